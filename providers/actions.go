@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"reclaim/providers/aws/catalog"
 	"reclaim/providers/aws/registry"
 )
 
@@ -18,9 +19,21 @@ var ownActions = map[string][]string{
 
 // moreActions are those of native types that the registry does not name.
 var moreActions = map[string]map[string][]string{
-	"AWS::IAM::Role": {"read": {"iam:ListRoleTags"}},
+	"AWS::IAM::Role":               {"read": {"iam:ListRoleTags"}},
+	"AWS::IAM::Policy":             {"read": {"iam:GetRolePolicy", "iam:GetUserPolicy", "iam:GetGroupPolicy"}},
+	"AWS::Route53::RecordSet":      recordActions,
+	"AWS::Route53::RecordSetGroup": recordActions,
+	"AWS::SNS::TopicPolicy":        oneWrite("sns:SetTopicAttributes", "sns:GetTopicAttributes"),
+	"AWS::SQS::QueuePolicy":        oneWrite("sqs:SetQueueAttributes", "sqs:GetQueueAttributes"),
 	"Reclaim::IAM::RolePolicyAttachment": {
 		"create": {"iam:AttachRolePolicy"}, "read": {"iam:ListAttachedRolePolicies"}, "delete": {"iam:DetachRolePolicy"}},
+}
+
+var recordActions = oneWrite("route53:ChangeResourceRecordSets", "route53:ListResourceRecordSets", "route53:ListHostedZonesByName")
+
+// oneWrite are the actions of a type that one operation creates, updates and deletes.
+func oneWrite(write string, reads ...string) map[string][]string {
+	return map[string][]string{"create": {write}, "update": {write}, "delete": {write}, "read": reads}
 }
 
 // Actions returns the IAM actions that the calls of a type need, sorted, by "create", "read", "update", "delete" and "list"; those of a
@@ -40,6 +53,7 @@ func Actions(typ string) map[string][]string {
 			add(ownActions)
 		}
 	}
+	add(catalog.Actions(typ))
 	add(moreActions[typ])
 	for _, call := range slices.Collect(maps.Keys(out)) {
 		slices.Sort(out[call])

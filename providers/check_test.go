@@ -41,7 +41,7 @@ func TestSchemasCheckParamsTogether(t *testing.T) {
 		"a policy on one role":                       {iam, `{"Roles":["a"]}`, nil},
 		"on one that is not known yet":               {iam, `{"Roles":[{"$unknown":["Role"]}]}`, nil},
 		"on a list that is not known yet":            {iam, `{"Roles":{"$unknown":["Role"]}}`, nil},
-		"on two":                                     {iam, `{"Roles":["a","b"]}`, []string{"Roles"}},
+		"on two":                                     {iam, `{"Roles":["a","b"]}`, nil},
 		"on none":                                    {iam, `{"Roles":[]}`, []string{"Roles"}},
 		"a WebSocket API that chooses no route":      {api, `{"ProtocolType":"WEBSOCKET"}`, []string{""}},
 		"an HTTP API does by itself":                 {api, `{"ProtocolType":"HTTP"}`, nil},

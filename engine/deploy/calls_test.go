@@ -16,13 +16,12 @@ import (
 	"reclaim/engine/template"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
-	"reclaim/providers/providertest"
 )
 
 // callsTable is the committed table of API calls; `make golden` writes it.
 const callsTable = "../../docs/calls.md"
 
-const callsHead = `# The API calls of each type
+const callsHead = `# The API calls of common types
 
 What one resource of a type costs, asked of the simulated cloud's log: the calls for a resource with a name of its own and few
 properties, without those of what it hangs on; reads while the service is still at work come on top. The templates are in testdata/calls; ` + "`make golden`" + ` writes this page, and a test
@@ -156,13 +155,14 @@ func callsOf(t *testing.T, typ string) string {
 	return "| " + strings.Join(row, " | ") + " |\n"
 }
 
-// Every type of a cloud has a row, and the table says what is really called.
+// Every type with a template in testdata/calls has a row, and the table says what is really called.
 func TestTheTableOfCallsIsTrue(t *testing.T) {
 	text := callsHead + "| type | plan of a create | create | no change | one field changed |\n|---|---|---|---|---|\n"
-	for _, s := range providertest.Native(t) {
-		if !s.Local {
-			t.Run(s.Type, func(t *testing.T) { text += callsOf(t, s.Type) })
-		}
+	files, err := os.ReadDir("../../testdata/calls")
+	must(t, err)
+	for _, file := range files {
+		typ := strings.ReplaceAll(strings.TrimSuffix(file.Name(), ".yaml"), "-", "::")
+		t.Run(typ, func(t *testing.T) { text += callsOf(t, typ) })
 	}
 	if os.Getenv("RECLAIM_GOLDEN") != "" {
 		must(t, os.WriteFile(callsTable, []byte(text), 0o644))

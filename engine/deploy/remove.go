@@ -27,7 +27,7 @@ func (t *task) delete(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 		tomb := t.tombstone(rec, "not found when given up", f.Summary)
 		return t.dropped(ctx, rec, tomb, "nothing was found", event.Done, with...)
 	}
-	if len(it.Calls) == 0 && s.Look.Obs != nil {
+	if len(it.Calls) == 0 && s.Look.Obs != nil && !t.provider.Schema().Undeletable {
 		return t.dropped(ctx, rec, t.tombstone(rec, "not ours any more", it.Detail), it.Detail, event.Done, with...)
 	}
 	if len(it.Calls) == 0 {

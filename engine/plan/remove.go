@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // removal: no template names the resource any more, its generation was replaced, or the stack is destroyed.
@@ -37,6 +38,8 @@ func (s Subject) remove(it *Item, policy string) {
 		}
 	case policy == record.PolicySnapshot && !s.Provider.Schema().Snapshots:
 		it.block(Unsupported, "its policy asks for a snapshot, which %s does not have here", it.Type)
+	case s.Provider.Schema().Undeletable:
+		it.Action, it.Needs, it.Detail = Delete, []Grant{GrantChange}, words.GoesWithParent.With().String()
 	case s.Look.Err != nil:
 		s.lookFailed(it)
 	case obs == nil && s.early():

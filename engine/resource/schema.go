@@ -219,6 +219,9 @@ type Schema struct {
 	Data        string // what that is: "log events"
 	Snapshots   bool   `json:",omitempty"` // Unmake can take a last copy of it (Delete.Snapshot)
 
+	// Undeletable: the service has no call that deletes it; it goes with its parent. Removing it only drops the record.
+	Undeletable bool `json:",omitempty"`
+
 	// Parent names the params that must be the same for siblings to be confused (SAFETY S13); empty for none.
 	Parent []string
 

@@ -57,6 +57,9 @@ func (s *Server) act(a Action, at *call) error {
 }
 
 func findOperation(service, name string) (string, operation, error) {
+	if op, ok := operations["dynamodb"][name]; ok && service == "" && strings.HasSuffix(name, "Table") {
+		return "dynamodb", op, nil // scripts need not name the service, although Glue has tables too
+	}
 	var found string
 	for candidate, table := range operations {
 		if _, ok := table[name]; !ok || service != "" && service != candidate {

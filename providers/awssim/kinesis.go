@@ -2,6 +2,7 @@ package awssim
 
 import (
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -15,8 +16,11 @@ const streamTime = 100 * time.Millisecond
 
 func streamOperations() []operation {
 	stream := []string{"StreamName", "StreamARN"}
+	change := func(name string, apply func(model, sent map[string]any)) operation {
+		return operation{name, stream, func(s *Server, c *call) (any, *failure) { return s.changeStream(c, apply) }}
+	}
 	set := func(name, property, param string) operation {
-		return operation{name, stream, func(s *Server, c *call) (any, *failure) { return s.setStream(c, property, param) }}
+		return change(name, func(model, sent map[string]any) { model[property] = sent[param] })
 	}
 	return []operation{
 		{"CreateStream", stream, (*Server).createStream},
@@ -28,8 +32,14 @@ func streamOperations() []operation {
 		set("DecreaseStreamRetentionPeriod", "RetentionPeriodHours", "RetentionPeriodHours"),
 		set("UpdateShardCount", "ShardCount", "TargetShardCount"),
 		set("UpdateStreamMode", "StreamModeDetails", "StreamModeDetails"),
-		set("StartStreamEncryption", "StreamEncryption", ""),
-		set("StopStreamEncryption", "StreamEncryption", ""),
+		set("UpdateMaxRecordSize", "MaxRecordSizeInKiB", "MaxRecordSizeInKiB"),
+		set("UpdateStreamWarmThroughput", "WarmThroughputMiBps", "WarmThroughputMiBps"),
+		change("StartStreamEncryption", func(model, sent map[string]any) {
+			model["StreamEncryption"] = map[string]any{"EncryptionType": sent["EncryptionType"], "KeyId": sent["KeyId"]}
+		}),
+		change("StopStreamEncryption", func(model, _ map[string]any) { delete(model, "StreamEncryption") }),
+		change("EnableEnhancedMonitoring", func(model, sent map[string]any) { monitor(model, sent, true) }),
+		change("DisableEnhancedMonitoring", func(model, sent map[string]any) { monitor(model, sent, false) }),
 		{"AddTagsToStream", stream, (*Server).tagStream},
 		{"RemoveTagsFromStream", stream, (*Server).tagStream},
 		{"ListTagsForStream", stream, (*Server).listStreamTags},
@@ -71,7 +81,7 @@ func (s *Server) createStream(c *call) (any, *failure) {
 		return nil, f
 	}
 	model := map[string]any{"Name": name}
-	for _, key := range []string{"ShardCount", "StreamModeDetails"} {
+	for _, key := range []string{"ShardCount", "StreamModeDetails", "MaxRecordSizeInKiB"} {
 		if v := c.params[key]; v != nil {
 			model[key] = v
 		}
@@ -94,7 +104,8 @@ func (s *Server) describeStream(c *call) (any, *failure) {
 	}
 	out := map[string]any{"StreamName": r.ID, "StreamARN": r.Model["Arn"], "StreamStatus": streamStatus(c, r), "StreamCreationTimestamp": seconds(r.CreatedAt),
 		"RetentionPeriodHours": r.Model["RetentionPeriodHours"], "StreamModeDetails": r.Model["StreamModeDetails"], "OpenShardCount": max(number(r.Model["ShardCount"]), 1),
-		"ConsumerCount": 0, "EnhancedMonitoring": []any{map[string]any{"ShardLevelMetrics": []any{}}}, "EncryptionType": "NONE", "Shards": []any{}, "HasMoreShards": false}
+		"ConsumerCount": 0, "EnhancedMonitoring": []any{map[string]any{"ShardLevelMetrics": r.Model["DesiredShardLevelMetrics"]}},
+		"MaxRecordSizeInKiB": r.Model["MaxRecordSizeInKiB"], "EncryptionType": "NONE", "Shards": []any{}, "HasMoreShards": false}
 	if encryption, ok := r.Model["StreamEncryption"].(map[string]any); ok {
 		out["EncryptionType"], out["KeyId"] = encryption["EncryptionType"], encryption["KeyId"]
 	}
@@ -120,22 +131,23 @@ func (s *Server) quietStream(c *call) (*Resource, *failure) {
 	return r, f
 }
 
-// setStream sets one property; without a param it is the encryption, which is started with a key and stopped.
-func (s *Server) setStream(c *call, property, param string) (any, *failure) {
+// monitor switches the named metrics of shards on or off.
+func monitor(model, sent map[string]any, on bool) {
+	have, _ := model["DesiredShardLevelMetrics"].([]any)
+	named, _ := sent["ShardLevelMetrics"].([]any)
+	have = slices.DeleteFunc(slices.Clone(have), func(metric any) bool { return slices.Contains(named, metric) })
+	if on {
+		have = append(have, named...)
+	}
+	model["DesiredShardLevelMetrics"] = have
+}
+
+func (s *Server) changeStream(c *call, apply func(model, sent map[string]any)) (any, *failure) {
 	r, f := s.quietStream(c)
 	if f != nil {
 		return nil, f
 	}
-	switch {
-	case param != "" && c.params[param] == nil:
-		return nil, fail("ValidationException", http.StatusBadRequest, "1 validation error detected: Value null at '%s' failed to satisfy constraint: Member must not be null", lowerFirst(param))
-	case param != "":
-		r.Model[property] = c.params[param]
-	case r.Model[property] == nil:
-		r.Model[property] = map[string]any{"EncryptionType": c.params["EncryptionType"], "KeyId": c.params["KeyId"]}
-	default:
-		delete(r.Model, property)
-	}
+	apply(r.Model, c.params)
 	s.streamWork(c, r, "UPDATING")
 	return nil, nil
 }

@@ -62,9 +62,9 @@ func functionOperations() []operation {
 		{"UpdateFunctionConfiguration", name, (*Server).updateFunctionConfiguration},
 		{"DeleteFunction", name, (*Server).deleteFunction},
 		{"Invoke", name, (*Server).invoke},
-		{"ListTags", resource, (*Server).listFunctionTags},
-		{"TagResource", resource, (*Server).tagFunction},
-		{"UntagResource", resource, (*Server).untagFunction},
+		{"ListTags", resource, orMapping((*Server).listFunctionTags)},
+		{"TagResource", resource, orMapping((*Server).tagFunction)},
+		{"UntagResource", resource, orMapping((*Server).untagFunction)},
 	}
 }
 

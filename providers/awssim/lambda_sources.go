@@ -2,6 +2,7 @@ package awssim
 
 import (
 	"net/http"
+	"strings"
 	"time"
 
 	"reclaim/providers/awssim/models"
@@ -153,4 +154,24 @@ func (s *Server) deleteMapping(c *call) (any, *failure) {
 	}
 	r.Parts = s.work(c, "Deleting")
 	return s.showMapping(c, r, "Deleting"), s.dropResource(c, r, c.now.Add(s.scaled(mappingTime)))
+}
+
+// orMapping lets a tagging operation of functions serve mappings too.
+func orMapping(ofFunction func(*Server, *call) (any, *failure)) func(*Server, *call) (any, *failure) {
+	return func(s *Server, c *call) (any, *failure) {
+		_, id, isMapping := strings.Cut(c.str("Resource"), ":event-source-mapping:")
+		if !isMapping {
+			return ofFunction(s, c)
+		}
+		r := s.resource(c, mappingType, id)
+		if r == nil {
+			return nil, notFound("ResourceNotFoundException", "The resource you requested does not exist.")
+		}
+		if !c.changes {
+			return map[string]any{"Tags": tagsOf(r)}, nil
+		}
+		tags, _ := c.params["Tags"].(map[string]any)
+		retag(r, tags, texts(c.params["TagKeys"]))
+		return nil, nil
+	}
 }

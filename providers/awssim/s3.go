@@ -1,6 +1,7 @@
 package awssim
 
 import (
+	"encoding/xml"
 	"net/http"
 	"slices"
 	"strings"
@@ -115,6 +116,9 @@ func (s *Server) createBucket(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
+	if c.str("X-Amz-Bucket-Object-Lock-Enabled") == "true" {
+		r.Parts = properties{"part object-lock": "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled></ObjectLockConfiguration>"}
+	}
 	if tags, _ := sent["Tags"].(map[string]any); tags != nil {
 		retag(r, tagPairs(several(tags, "Tag")), nil)
 	}
@@ -209,6 +213,9 @@ func (s *Server) getPart(c *call, word string, part bucketPart) (any, *failure) 
 	if word == "tagging" && len(tagsOf(r)) > 0 {
 		return reply{root: "Tagging", body: tree{"TagSet": list{"Tag", tagList(tagsOf(r), "Key", "Value")}}}, nil
 	}
+	if part.missing == "NoSuchConfiguration" && c.str("Id") == "" {
+		return listParts(r, word, part), nil
+	}
 	if body, ok := r.part(strings.TrimPrefix(partKey(c, word), "part ")); ok {
 		return reply{raw: []byte(body)}, nil
 	}
@@ -216,6 +223,17 @@ func (s *Server) getPart(c *call, word string, part bucketPart) (any, *failure) 
 		return nil, notFound(part.missing, "The bucket has no %s", part.name)
 	}
 	return reply{root: part.root, body: tree{}}, nil
+}
+
+// listParts answers all documents of a kind that a bucket has several of.
+func listParts(r *Resource, word string, part bucketPart) reply {
+	root, all := "List"+part.name+"Result>", "<IsTruncated>false</IsTruncated>"
+	for _, key := range sortedKeys(r.Parts) {
+		if body, _ := r.Parts[key].(string); strings.HasPrefix(key, "part "+word+" ") {
+			all += strings.TrimPrefix(body, xml.Header)
+		}
+	}
+	return reply{raw: []byte("<" + root + all + "</" + root)}
 }
 
 // part returns a document as it was sent, or as every bucket begins with it.

@@ -107,7 +107,7 @@ func TestWhatReachesNoOperationIsRefusedInTheServicesOwnWords(t *testing.T) {
 		"no credentials, Logs":         {testRequest(t, "POST", url+"/", "", "{}", target("DescribeLogGroups")), 400, `"__type":"MissingAuthenticationTokenException"`},
 		"no credentials, API Gateway":  {testRequest(t, "GET", url+"/v2/apis", "", "", nil), 403, "Missing Authentication Token"},
 		"another scheme":               {testRequest(t, "POST", url+"/", "", "", map[string]string{"Authorization": "Bearer x"}), 400, "IncompleteSignature"},
-		"an unknown service":           {testRequest(t, "POST", url+"/", "s3", "", nil), 400, "InvalidAction"},
+		"an unknown service":           {testRequest(t, "POST", url+"/", "shelf", "", nil), 400, "InvalidAction"},
 		"an unknown IAM action":        {testRequest(t, "POST", url+"/", "iam", "Action=Explode&Version=2010-05-08", form), 400, "<Code>InvalidAction</Code>"},
 		"another version of IAM":       {testRequest(t, "POST", url+"/", "iam", "Action=ListRoles&Version=1999-01-01", form), 400, "<Code>InvalidAction</Code>"},
 		"an unknown Logs operation":    {testRequest(t, "POST", url+"/", "logs", "{}", target("Explode")), 400, `"__type":"UnknownOperationException"`},

@@ -21,6 +21,7 @@ func receiptOperations() []operation {
 		{"CreateReceiptRule", set, (*Server).createReceiptRule},
 		{"DescribeReceiptRule", set, (*Server).describeReceiptRule},
 		{"UpdateReceiptRule", set, (*Server).updateReceiptRule},
+		{"SetReceiptRulePosition", set, (*Server).moveReceiptRule},
 		{"DeleteReceiptRule", set, (*Server).deleteReceiptRule},
 	}
 }
@@ -107,11 +108,28 @@ func (s *Server) createReceiptRule(c *call) (any, *failure) {
 	if models.Text(rule, "Name") == "" {
 		return nil, invalid(c.service, "Value null at 'rule.name' failed to satisfy constraint: Member must not be null")
 	}
+	return placeRule(c, set, rule)
+}
+
+func (s *Server) moveReceiptRule(c *call) (any, *failure) {
+	set, at, f := s.receiptRule(c)
+	if f != nil {
+		return nil, f
+	}
+	rest := &Resource{Parts: properties{"rules": slices.Delete(slices.Clone(rulesOf(set)), at, at+1)}}
+	out, f := placeRule(c, rest, rulesOf(set)[at])
+	if f == nil {
+		set.Parts = rest.Parts
+	}
+	return out, f
+}
+
+func placeRule(c *call, set *Resource, rule any) (any, *failure) {
 	after := ruleAt(set, c.str("After"))
 	if c.str("After") != "" && after < 0 {
 		return nil, fail("RuleDoesNotExist", http.StatusBadRequest, "Rule does not exist: %s", c.str("After"))
 	}
-	set.Parts = properties{"rules": slices.Insert(slices.Clone(rulesOf(set)), after+1, any(rule))}
+	set.Parts = properties{"rules": slices.Insert(slices.Clone(rulesOf(set)), after+1, rule)}
 	return tree{}, nil
 }
 

@@ -45,7 +45,7 @@ func (s *Server) putParameter(c *call) (any, *failure) {
 	}
 	model := map[string]any{"Name": name, "Value": value, "Type": kind}
 	for _, key := range []string{"Description", "AllowedPattern", "Tier", "DataType", "Policies"} {
-		if v := c.str(key); v != "" {
+		if v, sent := c.params[key]; sent {
 			model[key] = v
 		}
 	}

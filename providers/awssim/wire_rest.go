@@ -88,6 +88,11 @@ func (s3Wire) decode(r *http.Request, body []byte) (operation, map[string]any, *
 	for k, v := range r.URL.Query() {
 		params[textproto.CanonicalMIMEHeaderKey(k)] = v[0]
 	}
+	for _, header := range []string{"X-Amz-Acl", "X-Amz-Bucket-Object-Lock-Enabled", "X-Amz-Transition-Default-Minimum-Object-Size"} {
+		if text := r.Header.Get(header); text != "" {
+			params[header] = text
+		}
+	}
 	name, known := s3Operation(r.Method, bucket, key, r.URL.Query())
 	op, served := operations["s3"][name]
 	if !known || !served {

@@ -113,7 +113,7 @@ func Ministack(t *testing.T) *Backend {
 	_, port, _ := strings.Cut(addr, ":")
 	cmd := exec.Command(path)
 	env := slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "AWS_") })
-	cmd.Env = append(env, "GATEWAY_PORT="+port, "BIND_HOST=127.0.0.1")
+	cmd.Env = append(env, "GATEWAY_PORT="+port, "BIND_HOST=127.0.0.1", "IOT_MTLS_ENABLED=0", "SFTP_ENABLED=0", "DOCKER_HOST=unix://"+t.TempDir()+"/none")
 	if err := cmd.Start(); err != nil {
 		t.Fatalf("start ministack: %v", err)
 	}

@@ -302,7 +302,9 @@ func canonical(f *resource.Field, v value.Value) value.Value {
 	case f.Type == resource.TObject && v.Kind() == value.Object:
 		m := value.Map{}
 		for name, e := range v.Fields() {
-			m[name] = canonical(f.Lookup(name), e)
+			if part := f.Lookup(name); part == nil || !part.WriteOnly {
+				m[name] = canonical(part, e)
+			}
 		}
 		return value.OfMap(m)
 	case f.Type == resource.TList && v.Kind() == value.List:

@@ -32,7 +32,8 @@ type Service struct {
 	Signing string // its name in signatures; "" for Host
 	Speaks  Protocol
 	Codes   map[string]resource.Kind // error codes that mean something of their own here
-	Global  bool                     // it has one endpoint for all regions
+	// Global returns the one endpoint of a service without regions, and the region to sign for.
+	Global func(context.Context, *session.Session) (url, region string, err error)
 	// Region says where a request goes, by its members; nil or "" for the session's region.
 	Region func(members value.Map) string
 }
@@ -63,7 +64,8 @@ type Request struct {
 	Path      string    // REST only: escaped, with its query
 	Members   value.Map // what the operation is told
 	Body      []byte    // REST XML only: the document
-	Once      bool      // never sent a second time (SAFETY S10, S20)
+	Header    map[string]string
+	Once      bool // never sent a second time (SAFETY S10, S20)
 }
 
 // Call sends a request and returns the members of the answer.
@@ -85,14 +87,11 @@ func (c *Client) do(ctx context.Context, r *Request, _ ...func(*struct{})) (*val
 }
 
 func (c *Client) send(ctx context.Context, r *Request) (value.Map, error) {
-	region := c.Session.Region()
-	if c.Region != nil {
-		region = cmp.Or(c.Region(r.Members), region)
+	at, region, err := c.locate(ctx, r)
+	if err != nil {
+		return nil, err
 	}
-	req, err := c.request(ctx, r, region)
-	if c.Global {
-		_, region = globalEndpoint(c.Host, region)
-	}
+	req, err := c.request(r, at)
 	if err != nil {
 		return nil, err
 	}
@@ -113,28 +112,24 @@ func (c *Client) send(ctx context.Context, r *Request) (value.Map, error) {
 	return out.Result.(value.Map), nil
 }
 
-// globalEndpoint is the endpoint that a service without regions has in a partition, and the region that signatures name.
-func globalEndpoint(host, region string) (url, signing string) {
-	switch {
-	case strings.HasPrefix(region, "cn-"):
-		return "https://" + host + ".amazonaws.com.cn", "cn-northwest-1"
-	case strings.HasPrefix(region, "us-gov-"):
-		return "https://" + host + ".us-gov.amazonaws.com", "us-gov-west-1"
+// locate returns where a request goes, and the region to sign for.
+func (c *Client) locate(ctx context.Context, r *Request) (url, region string, err error) {
+	region = c.Session.Region()
+	if c.Region != nil {
+		region = cmp.Or(c.Region(r.Members), region)
 	}
-	return "https://" + host + ".amazonaws.com", "us-east-1"
+	switch {
+	case c.endpoint != nil:
+		return *c.endpoint, region, nil
+	case c.Global != nil:
+		return c.Global(ctx, c.Session)
+	}
+	url, err = c.Session.OwnEndpoint(ctx, c.Host, region)
+	return url, region, err
 }
 
 // request is the request before it is signed.
-func (c *Client) request(ctx context.Context, r *Request, region string) (*smithyhttp.Request, error) {
-	at := aws.ToString(c.endpoint)
-	if at == "" && c.Global {
-		at, _ = globalEndpoint(c.Host, region)
-	} else if at == "" {
-		var err error
-		if at, err = c.Session.OwnEndpoint(ctx, c.Host, region); err != nil {
-			return nil, err
-		}
-	}
+func (c *Client) request(r *Request, at string) (*smithyhttp.Request, error) {
 	req := smithyhttp.NewStackRequest().(*smithyhttp.Request)
 	body, err := c.Speaks.encode(req.Header, r)
 	if err != nil {
@@ -145,6 +140,9 @@ func (c *Client) request(ctx context.Context, r *Request, region string) (*smith
 		return nil, err
 	}
 	req.Method, req.URL = plain.Method, plain.URL
+	for name, text := range r.Header {
+		req.Header.Set(name, text)
+	}
 	if len(body) == 0 {
 		return req, nil
 	}

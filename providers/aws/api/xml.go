@@ -20,7 +20,7 @@ func decodeXML(text []byte) (value.Map, error) {
 		}
 		if _, ok := t.(xml.StartElement); ok {
 			v, err := element(d)
-			if err == nil && v.Kind() != value.Object && v.Reveal() != "" {
+			if err == nil && v.Kind() != value.Object && strings.TrimSpace(v.Reveal()) != "" {
 				err = errNoObject
 			}
 			return v.Fields(), err
@@ -58,6 +58,9 @@ func element(d *xml.Decoder) (value.Value, error) {
 
 func whole(names []string, children map[string][]value.Value, text string) value.Value {
 	if len(names) == 0 {
+		if strings.Contains(text, "\n") && strings.TrimSpace(text) == "" {
+			text = "" // the indentation of an empty element
+		}
 		return value.Of(text)
 	}
 	m := value.Map{}

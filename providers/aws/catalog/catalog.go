@@ -11,123 +11,78 @@ import (
 	"time"
 
 	"reclaim/engine/resource"
-	"reclaim/engine/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/cloudcontrol"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/session"
-	"reclaim/providers/aws/wire"
 )
 
 // definition is a type before its service is opened.
 type definition struct {
 	service api.Service
-	adapt   func(*resource.Schema) // says of the schema what the registry does not
-	build   func(*api.Client) native.Type
-	spread  func(*api.Client) native.Spread // instead of build, for a document on several objects
+	schema  func() *resource.Schema
+	open    func(*api.Client) resource.Provider
 }
 
-var definitions = map[string]func() definition{}
+var definitions = map[string]definition{}
+
+// define adds a type. adapt says what the registry's schema does not. Nothing is built until the type is asked for.
+func define(name string, service api.Service, adapt func(*resource.Schema), table func(*api.Client) native.Type) {
+	schema := sync.OnceValue(func() *resource.Schema {
+		t := table(nil)
+		t.Schema = adapted(name, adapt)
+		return t.Described().Schema
+	})
+	definitions[name] = definition{service, schema, func(c *api.Client) resource.Provider {
+		t := table(c)
+		t.Schema = schema()
+		return native.New(t)
+	}}
+}
+
+// definePolicy adds a type that puts one policy on several objects.
+func definePolicy(name string, service api.Service, adapt func(*resource.Schema), table func(*api.Client) native.Spread) {
+	bind := func(t native.Spread, s *resource.Schema) native.Spread {
+		t.Schema, t.Document, t.Over = s, "PolicyDocument", s.Key
+		return t
+	}
+	schema := sync.OnceValue(func() *resource.Schema { return bind(table(nil), adapted(name, adapt)).Described().Schema })
+	definitions[name] = definition{service, schema, func(c *api.Client) resource.Provider { return native.NewSpread(bind(table(c), schema())) }}
+}
+
+func adapted(name string, adapt func(*resource.Schema)) *resource.Schema {
+	known, ok := cloudcontrol.Described(name)
+	if !ok {
+		panic("the registry lacks " + name)
+	}
+	s := *known
+	s.Params, s.TokenLife, s.Unsupported = slices.Clone(known.Params), 0, map[string]string{}
+	// GetAtt can name a param as it is. As an output, a secret one would be stored in the clear.
+	s.Outputs = slices.DeleteFunc(slices.Clone(known.Outputs), func(o resource.Output) bool { return s.Param(o.Name) != nil })
+	s.Deadlines = resource.Deadlines{Call: 30 * time.Second, Settle: 10 * time.Minute, Delete: 5 * time.Minute}
+	adapt(&s)
+	_, page, _ := strings.Cut(known.Doc, ". ") // where AWS describes the properties
+	s.Doc, s.DataBearing = s.Doc+" "+page, s.Data != ""
+	return &s
+}
 
 // Names returns the types of this package, sorted.
 func Names() []string { return slices.Sorted(maps.Keys(definitions)) }
 
-var schemas sync.Map // by name: a func() *resource.Schema that builds it once
-
 // Schema returns the schema of a type; false when this package has none of that name. Do not change it.
 func Schema(name string) (*resource.Schema, bool) {
-	define, ok := definitions[name]
+	d, ok := definitions[name]
 	if !ok {
 		return nil, false
 	}
-	build, _ := schemas.LoadOrStore(name, sync.OnceValue(func() *resource.Schema { return schemaOf(name, define()) }))
-	return build.(func() *resource.Schema)(), true
-}
-
-func schemaOf(name string, d definition) *resource.Schema {
-	s := &resource.Schema{Type: name}
-	if known, ok := cloudcontrol.Described(name); ok {
-		*s = *known
-		s.Params, s.Outputs = slices.Clone(known.Params), slices.Clone(known.Outputs)
-	}
-	s.TokenLife = 0
-	s.Deadlines = resource.Deadlines{Call: 30 * time.Second, Settle: 2 * time.Minute, Delete: 2 * time.Minute}
-	if d.build != nil {
-		t := d.build(&api.Client{})
-		s.Create, s.Delete = t.Create.Name, t.Delete.Name
-	}
-	about := s.Doc
-	d.adapt(s)
-	_, page, _ := strings.Cut(about, ". ") // where AWS describes the properties
-	s.Doc = strings.TrimSpace(s.Doc + " " + page)
-	return s
+	return d.schema(), true
 }
 
 // Provider returns the provider of a type; false when this package has none of that name.
 func Provider(s *session.Session, name string) (resource.Provider, bool) {
-	schema, ok := Schema(name)
+	d, ok := definitions[name]
 	if !ok {
 		return nil, false
 	}
-	d := definitions[name]()
-	c := api.Open(s, d.service)
-	if d.spread != nil {
-		t := d.spread(c)
-		t.Schema, t.Document = schema, "PolicyDocument"
-		if t.Over == nil {
-			t.Over = schema.Key
-		}
-		return native.NewSpread(t), true
-	}
-	t := d.build(c)
-	t.Schema = schema
-	return native.New(t), true
-}
-
-// defaults says what the service fills in where config says nothing.
-func defaults(s *resource.Schema, all map[string]any) {
-	for name, v := range all {
-		s.Param(name).Default = value.Of(v)
-	}
-}
-
-// documents are params that hold JSON, as an object or as its text.
-func documents(s *resource.Schema, names ...string) {
-	for _, name := range names {
-		f := s.Param(name)
-		f.Type, f.Fields, f.Elem = resource.TJSON, nil, nil
-	}
-}
-
-// policyOn is the schema of a resource policy that is put on each object of a list by one operation, which also takes it away.
-func policyOn(over, operation, doc string) func(*resource.Schema) {
-	return func(s *resource.Schema) {
-		s.Doc, s.Create, s.Delete = doc, operation, operation
-		s.Identity, s.Key, s.Ref, s.Parent, s.Outputs, s.DeleteFirst = resource.Upsert, []string{over}, over, nil, nil, true
-		s.Unsupported = map[string]string{"Id": "CloudFormation makes it up, and the service does not know it"}
-		s.Param(over).Mode, s.Param(over).Set = resource.KeyParam, true
-		documents(s, "PolicyDocument")
-		s.Param("PolicyDocument").Equal = resource.IAMPolicy
-	}
-}
-
-// document is a policy as a service returns it, absent for none.
-func document(v value.Value) value.Value {
-	if wire.Empty(v) {
-		return value.Value{}
-	}
-	return wire.Parsed(v)
-}
-
-// properties are the properties of a type that the registry does not have.
-func properties(mode resource.Mode, all ...resource.Field) []resource.Field {
-	for i := range all {
-		all[i].Mode, all[i].Loose = mode, true
-	}
-	return all
-}
-
-// object is a property with properties of its own.
-func object(name string, all ...resource.Field) resource.Field {
-	return resource.Field{Name: name, Type: resource.TObject, Equal: resource.EmptyIsNil, Fields: properties("", all...)}
+	return d.open(api.Open(s, d.service)), true
 }

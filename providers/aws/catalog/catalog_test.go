@@ -79,7 +79,7 @@ func makeOne(t *testing.T, b *providertest.Backend, typ string, params value.Map
 func TestEveryTypeHasASchemaOfItsOwn(t *testing.T) {
 	for _, name := range catalog.Names() {
 		s, ok := catalog.Schema(name)
-		if !ok || s.Type != name || len(s.Params) == 0 || len(s.Key) == 0 || s.Create == "" || s.Delete == "" {
+		if !ok || s.Type != name || len(s.Params) == 0 || len(s.Key) == 0 || s.Create == "" || (s.Delete == "") != s.Undeletable {
 			t.Errorf("%s: %+v", name, s)
 		}
 		if s.Identity == resource.Assigned && !s.Taggable() && len(s.Parent) == 0 {

@@ -30,13 +30,9 @@ func withTopic(s api.Service) api.Service {
 }
 
 func init() {
-	definitions["AWS::SNS::TopicPolicy"] = func() definition {
-		return definition{service: sns, adapt: policyOn("Topics", "SetTopicAttributes", "Who may publish to topics and subscribe to them. A topic has one policy: without this the one that the service made."), spread: topicPolicy}
-	}
-	definitions["AWS::SNS::Topic"] = func() definition { return definition{service: sns, adapt: topicSchema, build: topic} }
-	definitions["AWS::SNS::Subscription"] = func() definition {
-		return definition{service: withTopic(sns), adapt: subscriptionSchema, build: subscription}
-	}
+	define("AWS::SNS::Topic", sns, topicSchema, topic)
+	define("AWS::SNS::Subscription", withTopic(sns), subscriptionSchema, subscription)
+	definePolicy("AWS::SNS::TopicPolicy", sns, policyOn("Topics", "SetTopicAttributes", "Who may publish to topics and subscribe to them. It takes the place of a topic's default policy."), topicPolicy)
 }
 
 // topicSchema: a second create is answered with the topic that is there, if it is the same.
@@ -44,7 +40,7 @@ func topicSchema(s *resource.Schema) {
 	s.Doc = "A topic, which hands what is published to it to all who subscribed. An account has at most one of a name in a region."
 	s.Identity, s.Natural, s.Parent = resource.Upsert, []string{"TopicName"}, nil
 	s.Name = &resource.NameRule{Param: "TopicName", Max: 256, NoDot: true, Ends: map[string]string{"FifoTopic": ".fifo"}}
-	s.DataBearing, s.Data = false, ""
+	s.Data = ""
 	documents(s, "ArchivePolicy", "DataProtectionPolicy")
 	defaults(s, map[string]any{"DisplayName": "", "KmsMasterKeyId": "", "SignatureVersion": "1", "TracingConfig": "PassThrough",
 		"ContentBasedDeduplication": false, "FifoThroughputScope": "Topic", "FifoTopic": false})
@@ -52,7 +48,7 @@ func topicSchema(s *resource.Schema) {
 }
 
 func topic(c *api.Client) native.Type {
-	resourceARN := func(m value.Map) value.Map { return m.Without("TopicArn").With("ResourceArn", m["TopicArn"]) }
+	resourceARN := native.Rename("TopicArn", "ResourceArn")
 	return native.Type{
 		Client: c,
 		Create: native.Op{Name: "CreateTopic", Members: newTopic},
@@ -72,15 +68,15 @@ func topic(c *api.Client) native.Type {
 		Tags: native.Tags{List: true,
 			Read: native.Op{Name: "ListTagsForResource", Members: resourceARN},
 			Add:  native.Op{Name: "TagResource", Members: resourceARN}, Remove: native.Op{Name: "UntagResource", Members: resourceARN}},
-		Reset: map[string]func(value.Map) value.Value{"ArchivePolicy": func(value.Map) value.Value { return value.Of("{}") }},
+		Reset: resets(map[string]any{"ArchivePolicy": "{}", "DataProtectionPolicy": ""}),
 		Got:   seenTopic,
 		Taken: []string{"InvalidParameter"},
 		Lookup: func(ctx context.Context, q resource.Query) ([]resource.Key, error) {
-			scope, err := c.Session.Verify(ctx)
+			arn, err := arnOf(ctx, c, q.Key["TopicName"])
 			if err != nil || q.Key["TopicName"] == "" {
 				return nil, err
 			}
-			return []resource.Key{{"TopicArn": strings.Join([]string{"arn", scope.Partition, "sns", scope.Region, scope.Account, q.Key["TopicName"]}, ":")}}, nil
+			return []resource.Key{{"TopicArn": arn}}, nil
 		},
 	}
 }
@@ -173,11 +169,11 @@ func subscribers(c *api.Client, change resource.Change) []native.Step {
 		steps = append(steps, native.Step{Detail: wire.Shown(s.Get("Endpoint")), Members: s.Fields()})
 	}
 	for _, s := range without(recorded, desired) {
-		steps = append(steps, native.Step{Op: native.Op{Name: "Unsubscribe"}, Detail: wire.Shown(s.Get("Endpoint")),
+		steps = append(steps, native.Step{Detail: wire.Shown(s.Get("Endpoint")), Op: native.Op{Name: "Unsubscribe",
 			Fill: func(ctx context.Context, m value.Map) (value.Map, error) {
 				arn, err := subscriptionARN(ctx, c, s.Fields().With("TopicArn", m["TopicArn"]))
 				return value.Map{"SubscriptionArn": value.Of(arn)}, err
-			}})
+			}}})
 	}
 	return steps
 }
@@ -243,8 +239,11 @@ func subscription(c *api.Client) native.Type {
 			return answer.With("Arn", answer["SubscriptionArn"])
 		},
 		UniqueID: "Arn",
-		Reset:    map[string]func(value.Map) value.Value{"FilterPolicy": func(value.Map) value.Value { return value.Of("{}") }},
+		Reset:    resets(map[string]any{"FilterPolicy": "{}"}),
 		Lookup: func(ctx context.Context, q resource.Query) ([]resource.Key, error) {
+			if q.Key["TopicArn"] == "" {
+				return nil, nil
+			}
 			arn, err := subscriptionARN(ctx, c, value.Map{"TopicArn": value.Of(q.Key["TopicArn"]), "Protocol": value.Of(q.Key["Protocol"]), "Endpoint": value.Of(q.Key["Endpoint"])})
 			return []resource.Key{{"Arn": arn}}, err
 		},

@@ -18,10 +18,8 @@ var sqs = api.Service{ID: "SQS", Host: "sqs", Speaks: api.JSON("1.0", "AmazonSQS
 }}
 
 func init() {
-	definitions["AWS::SQS::QueuePolicy"] = func() definition {
-		return definition{service: sqs, adapt: policyOn("Queues", "SetQueueAttributes", "Who may send to queues and receive from them. A queue has one policy."), spread: queuePolicy}
-	}
-	definitions["AWS::SQS::Queue"] = func() definition { return definition{service: sqs, adapt: queueSchema, build: queue} }
+	define("AWS::SQS::Queue", sqs, queueSchema, queue)
+	definePolicy("AWS::SQS::QueuePolicy", sqs, policyOn("Queues", "SetQueueAttributes", "Who may send to queues and receive from them. A queue has one policy."), queuePolicy)
 }
 
 // queueSchema: a second create with the same attributes is answered with the queue that is there.
@@ -29,7 +27,7 @@ func queueSchema(s *resource.Schema) {
 	s.Doc = "A queue of messages. The service gives it a URL, and an account has at most one of a name in a region."
 	s.Identity, s.Natural, s.Parent = resource.Upsert, []string{"QueueName"}, nil
 	s.Name = &resource.NameRule{Param: "QueueName", Max: 80, NoDot: true, Ends: map[string]string{"FifoQueue": ".fifo"}}
-	s.DataBearing, s.Data = true, "messages"
+	s.Data = "messages"
 	documents(s, "RedrivePolicy", "RedriveAllowPolicy")
 	defaults(s, map[string]any{"DelaySeconds": 0, "MaximumMessageSize": 1048576, "MessageRetentionPeriod": 345600, "ReceiveMessageWaitTimeSeconds": 0,
 		"VisibilityTimeout": 30, "KmsMasterKeyId": "", "KmsDataKeyReusePeriodSeconds": 300, "SqsManagedSseEnabled": true, "ContentBasedDeduplication": false,
@@ -40,13 +38,11 @@ func queue(c *api.Client) native.Type {
 	return native.Type{
 		Client: c,
 		Create: native.Op{Name: "CreateQueue", Members: newQueue},
-		Read: native.Op{Name: "GetQueueAttributes", Members: func(m value.Map) value.Map {
-			return m.With("AttributeNames", value.Of([]string{"All"}))
-		}},
+		Read:   native.Op{Name: "GetQueueAttributes", Members: with("AttributeNames", []string{"All"})},
 		Delete: native.Op{Name: "DeleteQueue"},
 		Writes: []native.Write{{Op: native.Op{Name: "SetQueueAttributes", Members: attributes("QueueUrl")}}},
 		Tags:   native.Tags{Read: native.Op{Name: "ListQueueTags"}, Add: native.Op{Name: "TagQueue"}, Remove: native.Op{Name: "UntagQueue"}},
-		Got:    seenQueue, Proof: "Arn", Created: "CreatedTimestamp",
+		Got:    seenQueue, Keyless: true, Required: []string{"Arn"}, Created: "CreatedTimestamp",
 		Lookup: func(ctx context.Context, q resource.Query) ([]resource.Key, error) {
 			if q.Key["QueueName"] == "" {
 				return nil, nil

@@ -5,11 +5,17 @@ package iam
 
 import (
 	"context"
+	"errors"
+	"slices"
 
-	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/service/iam"
+	"github.com/aws/smithy-go/auth"
+	smithyhttp "github.com/aws/smithy-go/transport/http"
 
 	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/session"
 )
 
@@ -25,30 +31,37 @@ var codes = map[string]resource.Kind{
 
 // Providers returns the providers of this package's types.
 func Providers(s *session.Session) []resource.Provider {
-	c := iam.NewFromConfig(s.AWS())
-	roles := &role{schema: roleSchema(), api: c, svc: s.Service("IAM", c.Options().BaseEndpoint, codes)}
-	return []resource.Provider{
-		roles,
-		&attachment{schema: attachmentSchema(), role: roles},
-		&inline{schema: rolePolicySchema(), role: roles},
-		policyProvider(roles),
+	c := api.Open(s, api.Service{ID: "IAM", Host: "iam", Speaks: api.Query("2010-05-08"), Codes: codes, Global: endpoint})
+	return []resource.Provider{native.New(role(c)), native.New(attachment(c)), native.New(rolePolicy(c)), native.NewSpread(policy(c))}
+}
+
+// endpoint asks the SDK, since each partition names IAM's endpoint in its own way.
+func endpoint(ctx context.Context, s *session.Session) (url, region string, err error) {
+	region = s.Region()
+	fips, dualStack := s.Variants()
+	at, err := iam.NewDefaultEndpointResolverV2().ResolveEndpoint(ctx, iam.EndpointParameters{Region: &region, UseFIPS: &fips, UseDualStack: &dualStack})
+	options, _ := auth.GetAuthOptions(&at.Properties)
+	for _, o := range options {
+		if signing, ok := smithyhttp.GetSigV4SigningRegion(&o.SignerProperties); ok {
+			region = signing
+		}
 	}
+	return at.URI.String(), region, err
 }
 
-// role implements resource.Provider and resource.Finder.
-type role struct {
-	schema *resource.Schema
-	api    *iam.Client
-	svc    *session.Service
+func list(name, items string) native.Op { return native.Op{Name: name, Items: items, Token: "Marker"} }
+
+// removal is an operation that is done when its target is already gone.
+func removal(name string) native.Op { return native.Op{Name: name, None: []string{"NoSuchEntity"}} }
+
+// dependency marks refusals about something else that is not visible yet. A missing principal has the code of a malformed document.
+func dependency(_ context.Context, err error, _ int, params value.Map) error {
+	e, ok := errors.AsType[*resource.Error](err)
+	switch {
+	case !ok:
+	case e.Kind == resource.NotFound && slices.Contains([]string{"PutRolePermissionsBoundary", "AttachRolePolicy", "PutRolePolicy"}, e.Op),
+		e.Code == "MalformedPolicyDocument" && e.Op != "PutRolePolicy" && namesPrincipal(params["AssumeRolePolicyDocument"]):
+		e.Kind = resource.NotReady
+	}
+	return err
 }
-
-// Schema implements resource.Provider.
-func (p *role) Schema() *resource.Schema { return p.schema }
-
-// call sends one operation of the service.
-func call[In, Out any](ctx context.Context, p *role, do func(context.Context, *In, ...func(*iam.Options)) (*Out, error), in *In, opts ...func(*iam.Options)) (*Out, session.Reply, error) {
-	return session.Call(ctx, p.svc, do, in, opts...)
-}
-
-// once turns the SDK's retries off: for calls that must be sent at most once (SAFETY S10, S20).
-func once(o *iam.Options) { o.Retryer = aws.NopRetryer{} }

@@ -2,12 +2,11 @@ package iam
 
 import (
 	"context"
-
-	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/service/iam"
+	"strings"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/session"
 )
@@ -35,83 +34,39 @@ func somebody(params value.Map) []resource.Problem {
 			return nil
 		}
 	}
-	return []resource.Problem{{Text: "it is for nobody", Hint: "Name whom the policy is for in Roles, Users or Groups"}}
+	return []resource.Problem{{Param: "Roles", Text: "it is for nobody", Hint: "Name whom the policy is for in Roles, Users or Groups"}}
 }
 
-// policyProvider puts the policy on everybody that the key names, by the operation that each kind has.
-func policyProvider(p *role) resource.Provider {
-	return native.NewSpread(native.Spread{
+// policy puts one document on every role, user and group that the key names.
+func policy(c *api.Client) native.Spread {
+	kind := func(at native.Place) string { return strings.TrimSuffix(at.Over, "s") }
+	call := func(ctx context.Context, verb string, at native.Place, document value.Value) (value.Map, session.Reply, error) {
+		return c.Call(ctx, api.Request{Operation: verb + kind(at) + "Policy", Once: verb != "Get",
+			Members: value.Map{kind(at) + "Name": value.Of(at.Name), "PolicyName": value.Of(at.Key["PolicyName"]), "PolicyDocument": document}})
+	}
+	return native.Spread{
 		Schema: policySchema(), Document: "PolicyDocument", Over: []string{"Roles", "Users", "Groups"},
 		Names: func(at native.Place) (put, drop string) {
-			kind := map[string]string{"Roles": "Role", "Users": "User", "Groups": "Group"}[at.Over]
-			return "Put" + kind + "Policy", "Delete" + kind + "Policy"
+			return "Put" + kind(at) + "Policy", "Delete" + kind(at) + "Policy"
 		},
 		Get: func(ctx context.Context, at native.Place) (value.Value, session.Reply, error) {
-			encoded, reply, err := getPolicy(ctx, p, at)
+			answer, reply, err := call(ctx, "Get", at, value.Value{})
 			if err != nil {
 				return value.Value{}, reply, err
 			}
-			if encoded == nil {
-				return value.Value{}, reply, session.Invalid("read the policy of "+at.Name, "the answer holds no policy")
-			}
-			doc, err := decodeDocument(*encoded)
+			doc, err := decodeDocument(answer.Text("PolicyDocument"))
 			if err != nil {
 				err = session.Invalid("read the policy of "+at.Name, "it is not a URL-encoded JSON document")
 			}
 			return doc, reply, err
 		},
 		Put: func(ctx context.Context, at native.Place, document string) (session.Reply, error) {
-			return putPolicy(ctx, p, at, document)
+			_, reply, err := call(ctx, "Put", at, value.Of(document))
+			return reply, err
 		},
-		Drop: func(ctx context.Context, at native.Place) error { return dropPolicy(ctx, p, at) },
-	})
-}
-
-func getPolicy(ctx context.Context, p *role, at native.Place) (*string, session.Reply, error) {
-	name := aws.String(at.Key["PolicyName"])
-	switch at.Over {
-	case "Users":
-		out, reply, err := call(ctx, p, p.api.GetUserPolicy, &iam.GetUserPolicyInput{UserName: &at.Name, PolicyName: name})
-		if err != nil {
-			return nil, reply, err
-		}
-		return out.PolicyDocument, reply, nil
-	case "Groups":
-		out, reply, err := call(ctx, p, p.api.GetGroupPolicy, &iam.GetGroupPolicyInput{GroupName: &at.Name, PolicyName: name})
-		if err != nil {
-			return nil, reply, err
-		}
-		return out.PolicyDocument, reply, nil
-	}
-	out, reply, err := call(ctx, p, p.api.GetRolePolicy, &iam.GetRolePolicyInput{RoleName: &at.Name, PolicyName: name})
-	if err != nil {
-		return nil, reply, err
-	}
-	return out.PolicyDocument, reply, nil
-}
-
-func putPolicy(ctx context.Context, p *role, at native.Place, document string) (reply session.Reply, err error) {
-	name := aws.String(at.Key["PolicyName"])
-	switch at.Over {
-	case "Users":
-		_, reply, err = call(ctx, p, p.api.PutUserPolicy, &iam.PutUserPolicyInput{UserName: &at.Name, PolicyName: name, PolicyDocument: &document}, once)
-	case "Groups":
-		_, reply, err = call(ctx, p, p.api.PutGroupPolicy, &iam.PutGroupPolicyInput{GroupName: &at.Name, PolicyName: name, PolicyDocument: &document}, once)
-	default:
-		_, reply, err = call(ctx, p, p.api.PutRolePolicy, &iam.PutRolePolicyInput{RoleName: &at.Name, PolicyName: name, PolicyDocument: &document}, once)
-	}
-	return reply, err
-}
-
-func dropPolicy(ctx context.Context, p *role, at native.Place) (err error) {
-	name := aws.String(at.Key["PolicyName"])
-	switch at.Over {
-	case "Users":
-		_, _, err = call(ctx, p, p.api.DeleteUserPolicy, &iam.DeleteUserPolicyInput{UserName: &at.Name, PolicyName: name}, once)
-	case "Groups":
-		_, _, err = call(ctx, p, p.api.DeleteGroupPolicy, &iam.DeleteGroupPolicyInput{GroupName: &at.Name, PolicyName: name}, once)
-	default:
-		_, _, err = call(ctx, p, p.api.DeleteRolePolicy, &iam.DeleteRolePolicyInput{RoleName: &at.Name, PolicyName: name}, once)
-	}
-	return err
+		Drop: func(ctx context.Context, at native.Place) error {
+			_, _, err := call(ctx, "Delete", at, value.Value{})
+			return err
+		},
+	}.Described()
 }

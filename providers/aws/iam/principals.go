@@ -5,10 +5,10 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/aws/aws-sdk-go-v2/aws"
-
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/wire"
 )
 
 // uniqueID is how a trust policy shows a role that was deleted, or, for a moment, one that was just made.
@@ -17,12 +17,12 @@ var uniqueID = regexp.MustCompile(`\bAROA[A-Z0-9]{12,}\b`)
 // readPrincipals looks up whose the unique IDs in the trust policy are. The role that an ARN names may have been made
 // again since, with another ID, so only what lives now can tell. A list that is denied leaves them unknown. Users' IDs
 // (AIDA…) are not looked up.
-func (p *role) readPrincipals(ctx context.Context, _ string, o *resource.Observation) error {
+func readPrincipals(ctx context.Context, t *native.Type, o *resource.Observation) error {
 	ids := uniqueID.FindAllString(principalsIn(o.Params["AssumeRolePolicyDocument"]), -1)
 	if len(ids) == 0 {
 		return nil
 	}
-	roles, err := p.listRoles(ctx)
+	answer, err := t.All(ctx, t.List, nil)
 	switch {
 	case resource.Is(err, resource.AccessDenied) || resource.Is(err, resource.ReadInvalid):
 		return nil
@@ -36,9 +36,10 @@ func (p *role) readPrincipals(ctx context.Context, _ string, o *resource.Observa
 	for _, id := range ids {
 		found.Live[id] = ""
 	}
-	for _, r := range roles {
-		if _, asked := found.Live[aws.ToString(r.RoleId)]; asked {
-			found.Live[aws.ToString(r.RoleId)] = aws.ToString(r.Arn)
+	for _, r := range answer["Roles"].Items() {
+		id := r.Fields().Text("RoleId")
+		if _, asked := found.Live[id]; asked {
+			found.Live[id] = r.Fields().Text("Arn")
 		}
 	}
 	o.Principals = found
@@ -57,4 +58,14 @@ func principalsIn(doc value.Value) string {
 		text.WriteString(s.Get("Principal").String() + " " + s.Get("NotPrincipal").String() + " ")
 	}
 	return text.String()
+}
+
+// namesPrincipal reports whether a trust policy names a role, a user or an account.
+func namesPrincipal(trust value.Value) bool {
+	found := false
+	wire.Parsed(trust).Walk("", func(_ value.Path, v value.Value) bool {
+		found = found || v.Get("Principal").Get("AWS").IsSet()
+		return !found
+	})
+	return found
 }

@@ -21,7 +21,7 @@ const (
 
 // Schemas returns the types of this package.
 func Schemas() []*resource.Schema {
-	return []*resource.Schema{roleSchema(), attachmentSchema(), rolePolicySchema(), policySchema()}
+	return []*resource.Schema{role(nil).Schema, attachmentSchema(), rolePolicySchema(), policy(nil).Schema}
 }
 
 func bound(n int64) *int64 { return &n }
@@ -32,9 +32,6 @@ func roleSchema() *resource.Schema {
 		Doc:      "An IAM role: who may assume it, and what it may do through inline and managed policies.",
 		Identity: resource.Named,
 		Space:    resource.PerAccount,
-		Create:   "CreateRole",
-		Delete:   "DeleteRole",
-		Unsent:   later,
 		Key:      []string{"RoleName"},
 		FoldKey:  true,
 		Ref:      "RoleName",

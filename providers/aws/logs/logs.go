@@ -6,12 +6,16 @@ package logs
 
 import (
 	"context"
-
-	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/service/cloudwatchlogs"
+	"fmt"
+	"slices"
+	"strings"
 
 	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/wire"
 )
 
 // classDelivery is the class whose retention the service keeps to itself.
@@ -26,24 +30,68 @@ var codes = map[string]resource.Kind{
 
 // Providers returns the providers of this package's types.
 func Providers(s *session.Session) []resource.Provider {
-	c := cloudwatchlogs.NewFromConfig(s.AWS())
-	return []resource.Provider{&group{schema: groupSchema(), api: c, svc: s.Service("CloudWatch Logs", c.Options().BaseEndpoint, codes)}}
+	return []resource.Provider{native.New(group(api.Open(s, api.Service{ID: "CloudWatch Logs", Host: "logs", Speaks: api.JSON("1.1", "Logs_20140328"), Codes: codes})))}
 }
 
-// group implements resource.Provider and resource.Finder.
-type group struct {
-	schema *resource.Schema
-	api    *cloudwatchlogs.Client
-	svc    *session.Service
+func group(c *api.Client) native.Type {
+	protection := func(verb string) native.Op {
+		return native.Op{Name: verb + "DataProtectionPolicy", Members: native.Rename("logGroupName", "logGroupIdentifier")}
+	}
+	return native.Type{
+		Schema: groupSchema(), Client: c, Spell: native.Lower, Renames: map[string]string{"DataProtectionPolicy": "policyDocument"},
+		Create: native.Op{Name: "CreateLogGroup"},
+		Read:   native.Op{Name: "DescribeLogGroups", Items: "logGroups", Members: native.Rename("logGroupName", "logGroupNamePrefix"), Pick: exactName},
+		List:   native.Op{Name: "DescribeLogGroups", Items: "logGroups"},
+		Delete: native.Op{Name: "DeleteLogGroup"},
+		Parts:  []native.Part{{Op: protection("Get"), Params: []string{"DataProtectionPolicy"}, If: protected}},
+		Writes: []native.Write{
+			{Op: native.Op{Name: "AssociateKmsKey"}, Params: []string{"KmsKeyId"}},
+			{Op: protection("Put"), Params: []string{"DataProtectionPolicy"}, Later: true},
+			{Op: native.Op{Name: "PutRetentionPolicy"}, Params: []string{"RetentionInDays"}, Later: true, Unless: delivers},
+		},
+		Clear: map[string]native.Op{"KmsKeyId": {Name: "DisassociateKmsKey"}, "DataProtectionPolicy": protection("Delete"), "RetentionInDays": {Name: "DeleteRetentionPolicy"}},
+		Tags: native.Tags{Read: native.Op{Name: "ListTagsForResource", Items: "tags"}, Add: native.Op{Name: "TagResource"}, Remove: native.Op{Name: "UntagResource"},
+			Address: func(_ context.Context, g value.Map) (value.Map, error) {
+				return value.Map{"ResourceArn": value.Of(bareARN(g))}, nil
+			}},
+		Silent: true, Created: "CreationTime", Required: []string{"CreationTime"}, Holds: size, Seen: seen,
+	}.Described()
 }
 
-// Schema implements resource.Provider.
-func (p *group) Schema() *resource.Schema { return p.schema }
-
-// call sends one operation of the service.
-func call[In, Out any](ctx context.Context, p *group, do func(context.Context, *In, ...func(*cloudwatchlogs.Options)) (*Out, error), in *In, opts ...func(*cloudwatchlogs.Options)) (*Out, session.Reply, error) {
-	return session.Call(ctx, p.svc, do, in, opts...)
+// exactName picks the group from a search, which the service only does by prefix.
+func exactName(answer, at value.Map) value.Map {
+	return native.First(answer["logGroups"], func(g value.Map) bool { return g.Text("logGroupName") == at.Text("LogGroupName") })
 }
 
-// once turns the SDK's retries off: for calls that must be sent at most once (SAFETY S10, S20).
-func once(o *cloudwatchlogs.Options) { o.Retryer = aws.NopRetryer{} }
+func protected(g value.Map) bool {
+	return !slices.Contains([]string{"", "DELETED"}, g.Text("dataProtectionStatus"))
+}
+
+func delivers(params value.Map) bool { return wire.Name(params["LogGroupClass"]) == classDelivery }
+
+// bareARN is the ARN without ":*", as the tagging operations take it.
+func bareARN(output value.Map) string { return strings.TrimSuffix(output.Text("Arn"), ":*") }
+
+func seen(o *resource.Observation) {
+	if arn := bareARN(o.Output); arn != "" {
+		o.Output["Arn"] = value.Of(arn + ":*")
+	}
+	if delivers(o.Params) {
+		delete(o.Params, "RetentionInDays")
+		o.Gaps["RetentionInDays"] = resource.Gap{Kind: resource.GapNotReturned, Reason: "the service fixes it for class " + classDelivery}
+	}
+}
+
+// size says how much a group holds.
+func size(g value.Map) string {
+	n, _ := g["storedBytes"].Int()
+	if n == 0 {
+		return "" // may be a count from before the first event
+	}
+	unit := []string{"kB", "MB", "GB", "TB"}
+	amount := float64(n) / 1000
+	for amount >= 1000 && len(unit) > 1 {
+		amount, unit = amount/1000, unit[1:]
+	}
+	return fmt.Sprintf("%.1f %s", amount, unit[0])
+}

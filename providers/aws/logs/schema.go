@@ -14,7 +14,7 @@ const LogGroupType = "AWS::Logs::LogGroup"
 var retentions = []int64{0, 1, 3, 5, 7, 14, 30, 60, 90, 120, 150, 180, 365, 400, 545, 731, 1096, 1827, 2192, 2557, 2922, 3288, 3653}
 
 // Schemas returns the types of this package.
-func Schemas() []*resource.Schema { return []*resource.Schema{groupSchema()} }
+func Schemas() []*resource.Schema { return []*resource.Schema{group(nil).Schema} }
 
 func bound(n int64) *int64 { return &n }
 
@@ -24,9 +24,6 @@ func groupSchema() *resource.Schema {
 		Doc:      "A CloudWatch log group: where log events are kept, how long, and under which key.",
 		Identity: resource.Named,
 		Space:    resource.PerRegion,
-		Create:   "CreateLogGroup",
-		Delete:   "DeleteLogGroup",
-		Unsent:   later,
 		Key:      []string{"LogGroupName"},
 		Ref:      "LogGroupName",
 		Params:   groupParams(),

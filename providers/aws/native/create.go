@@ -3,7 +3,6 @@ package native
 import (
 	"cmp"
 	"context"
-	"maps"
 	"net/http"
 	"slices"
 
@@ -22,14 +21,13 @@ func (p *Provider) Create(ctx context.Context, c resource.Create) (resource.Crea
 	if err := p.check(op.Name, c.Params, c.Params.Keys()); err != nil {
 		return resource.Created{}, err
 	}
-	later := p.unsent(c.Params)
-	in := c.Params.Without(later...)
+	in := p.carried(c.Params)
 	if len(c.Key) > 0 { // what the service assigns has no place yet
 		at, err := p.address(ctx, c.Key)
 		if err != nil {
 			return resource.Created{}, err
 		}
-		in = joined(in, at)
+		in = Join(in, at)
 	}
 	if s.TagParam != "" {
 		in = in.Without(s.TagParam)
@@ -39,10 +37,10 @@ func (p *Provider) Create(ctx context.Context, c resource.Create) (resource.Crea
 	}
 	answer, reply, err := p.call(ctx, op, in, true)
 	if err != nil {
-		return resource.Created{}, wire.Conceal(p.refused(ctx, err, reply, c), c.Params)
+		return resource.Created{}, p.refused(ctx, err, reply, c)
 	}
-	got := p.params(answer)
-	made := resource.Created{Key: resource.Key{}, Output: value.Map{}, ServedAt: reply.ServedAt, Unsent: later}
+	got := p.params(op.object(answer, in))
+	made := resource.Created{Key: resource.Key{}, Output: value.Map{}, ServedAt: reply.ServedAt, Unsent: p.unsent(c.Params)}
 	for _, name := range s.Key {
 		text := got.Text(name)
 		if text == "" && (p.Silent || name != p.id()) {
@@ -52,7 +50,7 @@ func (p *Provider) Create(ctx context.Context, c resource.Create) (resource.Crea
 			made.Key[name] = text
 		}
 	}
-	if made.Key[p.id()] == "" {
+	if made.Key[p.id()] == "" || !p.Silent && !p.Keyless && p.lacks(got) {
 		return resource.Created{}, session.Unacknowledged(op.Name, reply, "it succeeded, but did not say what it made")
 	}
 	for _, o := range s.Outputs {
@@ -61,21 +59,51 @@ func (p *Provider) Create(ctx context.Context, c resource.Create) (resource.Crea
 		}
 	}
 	made.Identity = resource.Identity{UniqueID: got.Text(p.UniqueID), CreatedAt: moment(got[p.Created])}
+	if p.Identify {
+		made.Identity = p.identify(ctx, made.Key)
+	}
 	return made, nil
 }
 
-// joined is a with what b has.
-func joined(a, b value.Map) value.Map {
-	out := maps.Clone(a)
-	maps.Copy(out, b)
-	return out
+// identify reads the identity of what a create has just made. Without an answer, our nonce alone tells the object.
+func (p *Provider) identify(ctx context.Context, key resource.Key) resource.Identity {
+	o, err := p.Read(ctx, key)
+	if err != nil || o.Owner[resource.TagNonce] != "" { // with a nonce it may be a stale read of an earlier object
+		return resource.Identity{}
+	}
+	return o.Identity
+}
+
+// carried are the params that go with the create.
+func (t *Type) carried(params value.Map) value.Map {
+	for _, w := range t.Writes {
+		if w.Later {
+			params = params.Without(w.Params...)
+		}
+	}
+	for name := range t.Clear {
+		if t.blank(name, params[name]) {
+			params = params.Without(name)
+		}
+	}
+	return params
+}
+
+// blank reports whether a param asks for nothing: it is empty, or a scalar at its default.
+func (t *Type) blank(name string, v value.Value) bool {
+	f := t.Schema.Param(name)
+	if f.Type == resource.TObject && f.Equal != resource.EmptyIsNil && !f.Loose {
+		return !wire.Set(v) // an empty object may switch something on
+	}
+	text, ok := f.Default.Str()
+	return wire.Empty(v) || ok && text != "" && text == v.Reveal()
 }
 
 // unsent are the params of a create that have calls of their own.
 func (t *Type) unsent(params value.Map) (names []string) {
 	for _, w := range t.Writes {
 		for _, name := range w.Params {
-			if w.Later && !wire.Empty(params[name]) {
+			if w.Later && !t.blank(name, params[name]) && (w.Unless == nil || !w.Unless(params)) {
 				names = append(names, name)
 			}
 		}
@@ -98,10 +126,7 @@ func (p *Provider) refused(ctx context.Context, err error, reply session.Reply, 
 		}
 		err = &typed
 	}
-	if p.Refused != nil {
-		err = p.Refused(ctx, err, reply.Status, c.Params)
-	}
-	return err
+	return p.explain(ctx, err, reply, c.Params)
 }
 
 // check refuses params that exclude each other, before the service does in words of its own. It judges those that are to be written.

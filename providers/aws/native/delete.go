@@ -16,9 +16,11 @@ import (
 func alike(was, is value.Value) bool {
 	was, is = wire.Parsed(was), wire.Parsed(is)
 	switch was.Kind() {
+	case value.Hash:
+		return true // only the engine has the key, and it has compared them
 	case value.Object:
 		for name, v := range was.Fields() {
-			if wire.Set(v) && !alike(v, is.Get(name)) {
+			if !wire.Empty(v) && !alike(v, is.Get(name)) {
 				return false
 			}
 		}
@@ -34,22 +36,18 @@ func alike(was, is value.Value) bool {
 // Delete implements resource.Provider. Without consent to a loss of data nothing is even looked at (SAFETY S25).
 func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
 	op, s := p.Type.Delete, p.Type.Schema
+	if s.Undeletable {
+		return Rejected("delete", "the service cannot delete it by itself")
+	}
 	if s.DataBearing && !d.Consent {
 		return Rejected(op.Name, "it deletes "+s.Data+", and nobody consented to that; allow it by name")
-	}
-	o, err := p.Read(ctx, d.Key)
-	if err != nil {
-		return err
-	}
-	if err := p.confirm(d, o); err != nil {
-		return err
 	}
 	at, err := p.address(ctx, d.Key)
 	if err != nil {
 		return err
 	}
-	if p.Repeats {
-		at = joined(o.Params, at)
+	if err := p.confirm(ctx, d, at); err != nil {
+		return err
 	}
 	_, _, err = p.call(ctx, op, at, true)
 	if err != nil && p.InUse != nil {
@@ -58,26 +56,54 @@ func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
 	return err
 }
 
-// confirm reports whether an object is the one to delete (SAFETY S20).
-func (p *Provider) confirm(d resource.Delete, o *resource.Observation) error {
-	if !o.Identity.IsZero() || p.Type.Schema.Taggable() {
-		return session.Confirm(p.Type.Delete.Name, d, o)
+// confirm reads as much as it takes to tell that the object is the one to delete: its identity, our nonce, or its params (S20).
+func (p *Provider) confirm(ctx context.Context, d resource.Delete, at value.Map) error {
+	op := p.Type.Delete.Name
+	o, answer, err := p.head(ctx, d.Key, at)
+	if err != nil {
+		return err
 	}
-	known := !slices.ContainsFunc(p.Type.Schema.Params, func(f resource.Field) bool { return f.Mode != resource.KeyParam })
-	for name, v := range d.Recorded {
-		now, ok := o.Params[name]
-		if !ok || !wire.Set(v) {
-			continue
+	marked := d.Nonce != "" && p.Type.Schema.Taggable()
+	if _, known := d.Expect.Same(o.Identity); !known && marked {
+		if err := p.readTags(ctx, o); err != nil {
+			return err
 		}
-		if !alike(v, now) {
-			known = false
-			break
+	}
+	if marked || !o.Identity.IsZero() {
+		return session.Confirm(op, d, o)
+	}
+	if err := p.complete(ctx, o, at, answer); err != nil {
+		return err
+	}
+	if !p.asRecorded(d.Recorded, o) {
+		return changed(op)
+	}
+	return nil
+}
+
+func (t *Type) asRecorded(recorded value.Map, o *resource.Observation) bool {
+	return len(recorded) > 0 && !slices.ContainsFunc(t.Schema.Params, func(f resource.Field) bool {
+		was, is := recorded[f.Name], o.Params[f.Name]
+		switch {
+		case !wire.Set(was):
+			return f.Required
+		case f.Loose && f.Type != resource.TJSON:
+			return is.IsSet() && !f.Shared && !alike(was, is)
 		}
-		known = known || p.Type.Schema.Param(name).Mode != resource.KeyParam
-	}
-	if known {
-		return nil
-	}
-	return &resource.Error{Kind: resource.IdentityMismatch, Op: p.Type.Delete.Name, Executed: resource.No,
+		return !wire.SameDocument(was, is)
+	})
+}
+
+func changed(operation string) error {
+	return &resource.Error{Kind: resource.IdentityMismatch, Op: operation, Executed: resource.No,
 		Err: errors.New("what was recorded is not what is there; nothing was deleted")}
+}
+
+// Unmake implements resource.Provider: it removes our members from shared lists. Those of others stay (S26).
+func (p *Provider) Unmake(d resource.Delete, o *resource.Observation) ([]resource.Call, error) {
+	if o == nil || len(p.Detaches) == 0 {
+		return nil, nil
+	}
+	read := slices.DeleteFunc(slices.Clone(p.Detaches), func(name string) bool { return !o.Params[name].IsSet() })
+	return p.Sync(resource.Change{Key: d.Key, Recorded: d.Recorded, Observed: o, Write: read})
 }

@@ -1,9 +1,13 @@
 package native
 
 import (
+	"context"
 	"errors"
 
 	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/wire"
 )
 
 // Retype lets change see a copy of the error of a request that was refused with a code. Any other error stays as it is.
@@ -27,4 +31,22 @@ func Rejected(operation, why string) error {
 // Missing is the error of a look that found nothing.
 func Missing(operation, why string) error {
 	return &resource.Error{Kind: resource.NotFound, Op: operation, Executed: resource.No, Err: errors.New(why)}
+}
+
+func code(err error) string {
+	if e, ok := asError(err); ok {
+		return e.Code
+	}
+	return ""
+}
+
+// explain applies the type's knowledge to the error of a create or a write, and hides secrets in it.
+func (t *Type) explain(ctx context.Context, err error, reply session.Reply, params value.Map) error {
+	for _, young := range t.Young {
+		err = Retype(err, young, func(e *resource.Error) { e.Young = true })
+	}
+	if err != nil && t.Refused != nil {
+		err = t.Refused(ctx, err, reply.Status, params)
+	}
+	return wire.Conceal(err, params)
 }

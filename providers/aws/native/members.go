@@ -1,40 +1,56 @@
 package native
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
-	"github.com/aws/smithy-go/encoding/httpbinding"
-
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/wire"
 )
 
-// Lower spells a member as REST JSON services do: its first letter is small.
+// Lower spells a member with a small first letter.
 func Lower(name string) string { return strings.ToLower(name[:1]) + name[1:] }
 
-// at fills params into the path of an operation, and returns those that are not in it.
-func (op Op) at(params value.Map) (method, path string, rest value.Map) {
-	path = op.Path
-	for name, v := range params {
-		if place := "{" + name + "}"; strings.Contains(path, place) {
-			path = strings.ReplaceAll(path, place, httpbinding.EscapePath(v.Reveal(), true))
-			params = params.Without(name)
-		}
+func (t *Type) spell(name string) string {
+	if t.Spell == nil {
+		return name
 	}
-	return op.Method, path, params
+	return t.Spell(name)
 }
 
-// members are params as the service takes them: typed by the schema, spelled and shaped as its own.
+// member is the dotted path at which the service has a property of parent; parent is "" at the top.
+func (t *Type) member(parent, name string) string {
+	return cmp.Or(t.Renames[parent+"."+name], t.Renames[name], t.spell(name))
+}
+
+// Get returns the value at a dotted path.
+func Get(m value.Map, path string) value.Value {
+	name, rest, nested := strings.Cut(path, ".")
+	if nested {
+		return Get(m[name].Fields(), rest)
+	}
+	return m[name]
+}
+
+// Put returns a copy of m with v at a dotted path.
+func Put(m value.Map, path string, v value.Value) value.Map {
+	name, rest, nested := strings.Cut(path, ".")
+	if nested {
+		v = value.OfMap(Put(m[name].Fields(), rest, v))
+	}
+	return m.With(name, v)
+}
+
+// members are params as the service takes them.
 func (t *Type) members(params value.Map) value.Map {
 	typed := value.Map{}
 	for name, v := range params {
-		if f := t.Schema.Param(name); f != nil && name != t.Schema.TagParam {
-			v = t.encode(f, v)
-		}
 		if wire.Set(v) {
-			typed[name] = v
+			typed[name] = t.encode(name, t.Schema.Param(name), v)
 		}
 	}
 	if t.Send != nil {
@@ -42,44 +58,32 @@ func (t *Type) members(params value.Map) value.Map {
 	}
 	out := value.Map{}
 	for name, v := range typed {
-		out[t.Spell(name)] = v
+		out = Put(out, t.member("", name), v)
 	}
 	return out
 }
 
-// encode gives a param the JSON type that its schema names, however the template wrote it.
-func (t *Type) encode(f *resource.Field, v value.Value) value.Value {
-	if f == nil || !wire.Set(v) {
-		return v
-	}
-	switch f.Type {
-	case resource.TInt, resource.TNumber:
+// encode gives a property the JSON type that its schema names, however the template wrote it.
+func (t *Type) encode(name string, f *resource.Field, v value.Value) value.Value {
+	switch {
+	case f == nil || !wire.Set(v):
+	case f.Type == resource.TInt || f.Type == resource.TNumber:
 		return keep(v, value.Num(v.Reveal()))
-	case resource.TBool:
-		return keep(v, value.Of(v.IsTrue()))
-	case resource.TString:
-		return keep(v, value.Of(v.Reveal()))
-	case resource.TJSON:
+	case f.Type == resource.TBool:
+		return keep(v, value.Of(strings.EqualFold(v.Reveal(), "true")))
+	case f.Type == resource.TString || f.Type == resource.TJSON:
 		if text, err := wire.Document(v); err == nil {
 			return keep(v, value.Of(text))
 		}
-	case resource.TList:
-		items := make([]value.Value, 0, len(v.Items()))
-		for _, e := range v.Items() {
-			items = append(items, t.encode(f.Elem, e))
-		}
-		return value.ListOf(items...)
-	case resource.TMap:
+	case f.Type == resource.TList && v.Kind() == value.List:
+		return MapItems(v, func(e value.Value) value.Value { return t.encode(name, f.Elem, e) })
+	case f.Type == resource.TMap && v.Kind() == value.Object:
+		return mapFields(v, func(e value.Value) value.Value { return t.encode(name, f.Elem, e) })
+	case f.Type == resource.TObject:
 		m := value.Map{}
-		for name, e := range v.Fields() {
-			m[name] = t.encode(f.Elem, e)
-		}
-		return value.OfMap(m)
-	case resource.TObject:
-		m := value.Map{}
-		for name, e := range v.Fields() {
+		for part, e := range v.Fields() {
 			if wire.Set(e) {
-				m[t.Spell(name)] = t.encode(f.Lookup(name), e)
+				m = Put(m, t.member(name, part), t.encode(part, f.Lookup(part), e))
 			}
 		}
 		return value.OfMap(m)
@@ -97,12 +101,9 @@ func keep(was, now value.Value) value.Value {
 
 // params are the params, outputs and keys in an answer. What it left out is absent.
 func (t *Type) params(answer value.Map) value.Map {
-	named := value.Map{}
-	for name, v := range answer {
-		named[name] = v
-	}
-	for _, name := range t.names() {
-		if v, ok := answer[t.Spell(name)]; ok {
+	named, names := Join(answer, nil), t.names()
+	for _, name := range names {
+		if v := Get(answer, t.member("", name)); v.IsSet() {
 			named[name] = v
 		}
 	}
@@ -110,8 +111,8 @@ func (t *Type) params(answer value.Map) value.Map {
 		named = t.Got(named)
 	}
 	out := value.Map{}
-	for _, name := range t.names() {
-		if v := t.decode(t.Schema.Param(name), named[name]); wire.Set(v) {
+	for _, name := range names {
+		if v := t.decode(name, t.Schema.Param(name), named[name]); wire.Set(v) {
 			out[name] = v
 		}
 	}
@@ -134,47 +135,58 @@ func (t *Type) names() []string {
 }
 
 // decode is the reverse of encode.
-func (t *Type) decode(f *resource.Field, v value.Value) value.Value {
-	if f == nil || !wire.Set(v) {
-		return v
-	}
+func (t *Type) decode(name string, f *resource.Field, v value.Value) value.Value {
 	text := v.Kind() == value.String
 	switch {
-	case f.Type == resource.TInt || f.Type == resource.TNumber:
-		if text && v.Reveal() != "" {
-			return value.Num(v.Reveal())
-		}
+	case f == nil || !wire.Set(v):
+	case (f.Type == resource.TInt || f.Type == resource.TNumber) && text:
+		return wire.Parsed(v)
 	case f.Type == resource.TBool && text:
-		return value.Of(v.IsTrue())
+		return value.Of(strings.EqualFold(v.Reveal(), "true"))
 	case f.Type == resource.TString && v.Kind() == value.Number:
 		return value.Of(v.Reveal())
 	case f.Type == resource.TJSON:
 		return wire.Parsed(v)
 	case f.Type == resource.TList:
-		if text && v.Reveal() == "" {
-			return value.ListOf()
-		}
-		items := make([]value.Value, 0, len(v.Items()))
-		for _, e := range v.Items() {
-			items = append(items, t.decode(f.Elem, e))
-		}
-		return value.ListOf(items...)
+		return MapItems(v, func(e value.Value) value.Value { return t.decode(name, f.Elem, e) })
 	case f.Type == resource.TMap:
-		m := value.Map{}
-		for name, e := range v.Fields() {
-			m[name] = t.decode(f.Elem, e)
-		}
-		return value.OfMap(m)
+		return mapFields(v, func(e value.Value) value.Value { return t.decode(name, f.Elem, e) })
 	case f.Type == resource.TObject:
 		m := value.Map{}
-		for _, field := range f.Fields {
-			if e := v.Get(t.Spell(field.Name)); wire.Set(e) {
-				m[field.Name] = t.decode(&field, e)
+		for i := range f.Fields {
+			part := &f.Fields[i]
+			if e := Get(v.Fields(), t.member(name, part.Name)); wire.Set(e) {
+				m[part.Name] = t.decode(part.Name, part, e)
 			}
 		}
 		return value.OfMap(m)
 	}
 	return v
+}
+
+// MapItems converts each item of a list. As in XML, one item may stand alone.
+func MapItems(list value.Value, convert func(value.Value) value.Value) value.Value {
+	var items []value.Value
+	for _, e := range api.Items(list) {
+		items = append(items, convert(e))
+	}
+	return value.ListOf(items...)
+}
+
+func mapFields(v value.Value, convert func(value.Value) value.Value) value.Value {
+	m := value.Map{}
+	for name, e := range v.Fields() {
+		m[name] = convert(e)
+	}
+	return value.OfMap(m)
+}
+
+// Join returns a with what b has.
+func Join(a, b value.Map) value.Map {
+	out := make(value.Map, len(a)+len(b))
+	maps.Copy(out, a)
+	maps.Copy(out, b)
+	return out
 }
 
 // Texts writes every value as text, as attribute maps want it.
@@ -186,4 +198,12 @@ func Texts(m value.Map) value.Map {
 		}
 	}
 	return out
+}
+
+func asParams(key resource.Key) value.Map {
+	m := value.Map{}
+	for name, text := range key {
+		m[name] = value.Of(text)
+	}
+	return m
 }

@@ -36,8 +36,13 @@ type Place struct {
 
 // NewSpread returns the provider of a type.
 func NewSpread(s Spread) resource.Provider {
-	s.Schema.Unsent = s.unsent
 	return &spread{s}
+}
+
+// Described completes the schema with what the table says about calls.
+func (s Spread) Described() Spread {
+	s.Schema.Unsent = s.unsent
+	return s
 }
 
 type spread struct{ Spread }
@@ -172,7 +177,7 @@ func (p *spread) Unmake(d resource.Delete, o *resource.Observation) ([]resource.
 	for _, at := range places[:len(places)-1] {
 		_, drop := p.names(at)
 		calls = append(calls, resource.Call{Name: drop, Detail: at.Name, Run: func(ctx context.Context) error {
-			return session.SkipGone(p.Drop(ctx, at))
+			return session.SkipGone(p.remove(ctx, d, at))
 		}})
 	}
 	return calls, nil
@@ -181,8 +186,12 @@ func (p *spread) Unmake(d resource.Delete, o *resource.Observation) ([]resource.
 // Delete implements resource.Provider. Without identity, what was recorded must be equal to what is there (SAFETY S20).
 func (p *spread) Delete(ctx context.Context, d resource.Delete) error {
 	places := p.places(d.Key)
-	last := places[len(places)-1]
-	doc, _, err := p.Get(ctx, last)
+	return p.remove(ctx, d, places[len(places)-1])
+}
+
+// remove takes the document from one object, if it still is the recorded one there.
+func (p *spread) remove(ctx context.Context, d resource.Delete, at Place) error {
+	doc, _, err := p.Get(ctx, at)
 	if err != nil {
 		return err
 	}
@@ -192,7 +201,7 @@ func (p *spread) Delete(ctx context.Context, d resource.Delete) error {
 	if err := p.confirm(d, &resource.Observation{Params: value.Map{p.Document: doc}}); err != nil {
 		return err
 	}
-	return p.Drop(ctx, last)
+	return p.Drop(ctx, at)
 }
 
 // confirm reports whether the document is the one that was recorded. One that is missing somewhere is taken from the others.
@@ -201,8 +210,7 @@ func (p *spread) confirm(d resource.Delete, o *resource.Observation) error {
 	if wire.Empty(doc) || wire.SameDocument(d.Recorded[p.Document], doc) {
 		return nil
 	}
-	return &resource.Error{Kind: resource.IdentityMismatch, Op: p.Spread.Schema.Delete, Executed: resource.No,
-		Err: errors.New("what was recorded is not what is there; nothing was deleted")}
+	return changed(p.Spread.Schema.Delete)
 }
 
 func retyped(err error, kind resource.Kind) error {

@@ -21,7 +21,13 @@ func (p *Provider) Sync(c resource.Change) ([]resource.Call, error) {
 	if err := p.check("sync "+s.Type, c.Desired, c.Write); err != nil {
 		return nil, err
 	}
-	calls := p.ownTags(c)
+	c.Write = slices.DeleteFunc(slices.Clone(c.Write), func(name string) bool { return s.Param(name).Stays && !wire.Set(c.Desired[name]) })
+	for _, w := range p.Writes {
+		if w.Unless != nil && w.Unless(c.Observed.Params) {
+			c.Write = slices.DeleteFunc(c.Write, func(name string) bool { return slices.Contains(w.Params, name) })
+		}
+	}
+	calls := p.retag(c, "ownership tags", c.Own, nil, nil)
 	c, cleared := p.clear(c)
 	calls = append(calls, cleared...)
 	c, dropped := p.drop(c)
@@ -40,7 +46,7 @@ func (p *Provider) write(w Write, c resource.Change) []resource.Call {
 	}
 	write := slices.DeleteFunc(slices.Clone(own), func(name string) bool { return !slices.Contains(c.Write, name) })
 	if slices.ContainsFunc(write, func(name string) bool { return slices.Contains(w.Together, name) }) {
-		write = append(write, w.Together...)
+		write = slices.Compact(slices.Sorted(slices.Values(append(write, w.Together...))))
 	}
 	if w.Steps != nil && len(write) > 0 {
 		return p.steps(w, c, write)
@@ -48,15 +54,15 @@ func (p *Provider) write(w Write, c resource.Change) []resource.Call {
 	in, params := value.Map{}, []string(nil)
 	for _, name := range own {
 		v := p.wanted(name, c)
-		if slices.Contains(write, name) && (wire.Set(v) || p.Ask[name] != nil) {
+		if (w.Everything || slices.Contains(write, name)) && (wire.Set(v) || p.Ask[name] != nil) {
 			in[name], params = v, append(params, name)
 		}
 	}
-	if len(params) == 0 && (!w.Everything || len(write) == 0) {
-		return nil
-	}
 	if w.Everything {
-		in, params = c.Desired, write
+		params = write
+	}
+	if len(params) == 0 {
+		return nil
 	}
 	return []resource.Call{p.change(w.Op, c, in, params, w.Check)}
 }
@@ -79,13 +85,8 @@ func (p *Provider) steps(w Write, c resource.Change, write []string) []resource.
 				return err
 			}
 			maps.Copy(at, s.Members)
-			if s.Fill != nil {
-				if at, err = s.Fill(ctx, at); err != nil {
-					return err
-				}
-			}
-			_, _, err = p.call(ctx, op, at, false)
-			return wire.Conceal(err, c.Desired)
+			_, reply, err := p.call(ctx, op, at, false)
+			return p.explain(ctx, err, reply, c.Desired)
 		}})
 	}
 	return calls
@@ -96,7 +97,7 @@ func (p *Provider) clear(c resource.Change) (resource.Change, []resource.Call) {
 	var calls []resource.Call
 	for _, name := range c.Write {
 		op, ok := p.Clear[name]
-		if !ok || wire.Set(c.Desired[name]) && !(wire.Empty(c.Desired[name]) && p.Type.Schema.Param(name).Equal == resource.EmptyIsNil) {
+		if !ok || !p.blank(name, c.Desired[name]) {
 			continue
 		}
 		calls = append(calls, p.change(op, c, nil, []string{name}, nil))
@@ -209,9 +210,9 @@ func (p *Provider) change(op Op, c resource.Change, in value.Map, params []strin
 			}
 			at[name] = v
 		}
-		answer, _, err := p.call(ctx, op, at, false)
+		answer, reply, err := p.call(ctx, op, at, false)
 		if err != nil {
-			return wire.Conceal(err, c.Desired)
+			return p.explain(ctx, err, reply, c.Desired)
 		}
 		if check != nil {
 			return check(c, answer)

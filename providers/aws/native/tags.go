@@ -1,37 +1,34 @@
 package native
 
 import (
+	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
 
 // Tags says how a type is tagged.
 type Tags struct {
-	Read        Op     // "": the tags come with the object
-	Member      string // of the answer of Read; "Tags" where it is not said
-	Add, Remove Op     // are told the address with Tags and TagKeys
-	List        bool   // operations take a list of Key and Value, not a map
-	// Address is what these operations are told of where an object is; nil where it is that of all operations.
-	Address func(ctx context.Context, key value.Map) (value.Map, error)
+	Read        Op   // none where the tags come with the object; they are in its Items, or in Tags
+	Add, Remove Op   // get the address with Tags or TagKeys
+	Replace     Op   // instead of those two, where the service only takes the whole set
+	List        bool // operations take a list of Key and Value, not a map
+	Fold        bool // the service compares names without case
+	// Address tells these operations where an object is, from its key and outputs; nil where the type's address does.
+	Address func(ctx context.Context, object value.Map) (value.Map, error)
 }
 
-func (t *Type) tagAddress(ctx context.Context, key resource.Key) (value.Map, error) {
+func (t *Type) tagAddress(ctx context.Context, key resource.Key, output value.Map) (value.Map, error) {
 	if t.Tags.Address == nil {
 		return t.address(ctx, key)
 	}
-	return t.Tags.Address(ctx, asParams(key))
-}
-
-func (t Tags) member() string {
-	if t.Member != "" {
-		return t.Member
-	}
-	return "Tags"
+	return t.Tags.Address(ctx, Join(output, asParams(key)))
 }
 
 // write is tags as operations take them.
@@ -42,7 +39,34 @@ func (t Tags) write(tags map[string]string) value.Value {
 	return value.Of(tags)
 }
 
-// tagged puts the tags that a read returned into o: config's own among the params, the marks apart.
+// readTags is fetchTags that leaves a gap where the tags cannot be read.
+func (p *Provider) readTags(ctx context.Context, o *resource.Observation) error {
+	if err := p.fetchTags(ctx, o); err != nil {
+		return session.Gap(o, value.Path(p.Type.Schema.TagParam), err)
+	}
+	return nil
+}
+
+// fetchTags reads the tags, where that takes a call.
+func (p *Provider) fetchTags(ctx context.Context, o *resource.Observation) error {
+	op := p.Tags.Read
+	if op.Name == "" {
+		return nil
+	}
+	o.Sources["tags"] = op.Name
+	at, err := p.tagAddress(ctx, o.Key, o.Output)
+	if err != nil {
+		return err
+	}
+	answer, err := p.All(ctx, op, at)
+	if err != nil {
+		return err
+	}
+	p.tagged(o, answer[cmp.Or(op.Items, "Tags")], op.Name)
+	return nil
+}
+
+// tagged puts tags into o: the template's among the params, ownership tags apart.
 func (t *Type) tagged(o *resource.Observation, tags value.Value, source string) {
 	own, marks := resource.SplitTags(wire.Tags(tags))
 	o.Owner, o.Sources["tags"] = marks, source
@@ -51,38 +75,67 @@ func (t *Type) tagged(o *resource.Observation, tags value.Value, source string) 
 	}
 }
 
-// ownTags returns the call that marks an adopted object as ours.
-func (p *Provider) ownTags(c resource.Change) []resource.Call {
-	if len(c.Own) == 0 {
-		return nil
-	}
-	return []resource.Call{p.tag(c, "ownership tags", p.Tags.Add, "Tags", p.Tags.write(c.Own), nil)}
-}
-
-// syncTags returns the calls that bring the config's own tags about.
+// syncTags returns the calls that write the template's tags.
 func (p *Provider) syncTags(c resource.Change) []resource.Call {
 	name := p.Type.Schema.TagParam
 	if name == "" || !slices.Contains(c.Write, name) {
 		return nil
 	}
-	set, remove := wire.TagChange(wire.Tags(c.Desired[name]), wire.Tags(c.Recorded[name]), wire.Observed(c.Observed, name))
-	var calls []resource.Call
+	wanted := wire.Tags(c.Desired[name])
+	set, remove := wire.TagChange(wanted, wire.Tags(c.Recorded[name]), wire.Observed(c.Observed, name))
+	for kept := range wanted {
+		remove = slices.DeleteFunc(remove, func(old string) bool { return p.Tags.Fold && strings.EqualFold(kept, old) })
+	}
+	return p.retag(c, "tags", set, remove, []string{name})
+}
+
+// retag returns the calls that set and remove some tags, and keep all others.
+func (p *Provider) retag(c resource.Change, detail string, set map[string]string, remove, params []string) (calls []resource.Call) {
+	add := func(op Op, detail string, run func(context.Context) error) {
+		calls = append(calls, resource.Call{Name: op.Name, Detail: detail, Params: params, Run: run})
+	}
+	if p.Tags.Replace.Name != "" && len(set)+len(remove) > 0 {
+		add(p.Tags.Replace, detail, func(ctx context.Context) error { return p.replaceTags(ctx, c, set, remove) })
+		return calls
+	}
 	if len(set) > 0 {
-		calls = append(calls, p.tag(c, "tags", p.Tags.Add, "Tags", p.Tags.write(set), []string{name}))
+		add(p.Tags.Add, detail, func(ctx context.Context) error { return p.sendTags(ctx, c, p.Tags.Add, "Tags", p.Tags.write(set)) })
 	}
 	if len(remove) > 0 {
-		calls = append(calls, p.tag(c, "tags "+strings.Join(remove, ", "), p.Tags.Remove, "TagKeys", value.Of(remove), []string{name}))
+		add(p.Tags.Remove, detail+" "+strings.Join(remove, ", "), func(ctx context.Context) error {
+			return p.sendTags(ctx, c, p.Tags.Remove, "TagKeys", value.Of(remove))
+		})
 	}
 	return calls
 }
 
-func (p *Provider) tag(c resource.Change, detail string, op Op, member string, v value.Value, params []string) resource.Call {
-	return resource.Call{Name: op.Name, Detail: detail, Params: params, Run: func(ctx context.Context) error {
-		at, err := p.tagAddress(ctx, c.Key)
-		if err != nil {
-			return err
-		}
-		_, _, err = p.call(ctx, op, at.With(member, v), false)
-		return wire.Conceal(err, c.Desired)
-	}}
+// replaceTags reads the set right before it writes it, so that tags of others survive (S26).
+func (p *Provider) replaceTags(ctx context.Context, c resource.Change, set map[string]string, remove []string) error {
+	at, err := p.address(ctx, c.Key)
+	if err != nil {
+		return err
+	}
+	o, _, err := p.head(ctx, c.Key, at)
+	if err == nil {
+		err = p.fetchTags(ctx, o)
+	}
+	if err != nil {
+		return err
+	}
+	all := map[string]string(o.Owner)
+	maps.Copy(all, wire.Observed(o, p.Type.Schema.TagParam))
+	maps.Copy(all, set)
+	for _, name := range remove {
+		delete(all, name)
+	}
+	return p.sendTags(ctx, c, p.Tags.Replace, "Tags", p.Tags.write(all))
+}
+
+func (p *Provider) sendTags(ctx context.Context, c resource.Change, op Op, member string, v value.Value) error {
+	at, err := p.tagAddress(ctx, c.Key, c.Observed.Output)
+	if err != nil {
+		return err
+	}
+	_, _, err = p.call(ctx, op, at.With(member, v), false)
+	return wire.Conceal(err, c.Desired)
 }

@@ -1,9 +1,7 @@
 package route53
 
 import (
-	"bytes"
 	"context"
-	"encoding/xml"
 	"errors"
 	"net/http"
 	"net/url"
@@ -14,6 +12,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
@@ -163,65 +162,21 @@ func (p *provider) change(ctx context.Context, zone string, changes []one, comme
 	return reply, err
 }
 
-// members are the parts of a record in the order in which the service wants them.
-var members = []string{"Name", "Type", "SetIdentifier", "Weight", "Region", "GeoLocation", "Failover", "MultiValueAnswer", "TTL", "ResourceRecords", "AliasTarget",
-	"HealthCheckId", "CidrRoutingConfig", "GeoProximityLocation"}
-
 func batch(changes []one, comment string) []byte {
-	var b bytes.Buffer
-	b.WriteString(xml.Header + `<ChangeResourceRecordSetsRequest xmlns="` + namespace + `"><ChangeBatch>`)
-	if comment != "" {
-		text(&b, "Comment", comment)
-	}
-	b.WriteString("<Changes>")
+	var all []value.Value
 	for _, c := range changes {
-		b.WriteString("<Change>")
-		text(&b, "Action", c.action)
-		b.WriteString("<ResourceRecordSet>")
-		for _, name := range members {
-			element(&b, name, c.record[name])
+		r := c.record.Without("ResourceRecords")
+		if texts := c.record["ResourceRecords"]; !wire.Empty(texts) {
+			r = native.Put(r, "ResourceRecords.ResourceRecord", native.MapItems(texts, func(v value.Value) value.Value { return value.OfMap(value.Map{"Value": v}) }))
 		}
-		b.WriteString("</ResourceRecordSet></Change>")
+		if alias := r["AliasTarget"]; wire.Set(alias) {
+			r = native.Put(r, "AliasTarget.EvaluateTargetHealth", value.Of(alias.Get("EvaluateTargetHealth").IsTrue()))
+		}
+		all = append(all, value.OfMap(value.Map{"Action": value.Of(c.action), "ResourceRecordSet": value.OfMap(r)}))
 	}
-	b.WriteString("</Changes></ChangeBatch></ChangeResourceRecordSetsRequest>")
-	return b.Bytes()
-}
-
-// order is that of the members of nested parts, where it is not that of the alphabet.
-var order = map[string][]string{"AliasTarget": {"HostedZoneId", "DNSName", "EvaluateTargetHealth"}, "CidrRoutingConfig": {"CollectionId", "LocationName"},
-	"GeoProximityLocation": {"AWSRegion", "LocalZoneGroup", "Coordinates", "Bias"}}
-
-func element(b *bytes.Buffer, name string, v value.Value) {
-	switch {
-	case !wire.Set(v):
-	case name == "ResourceRecords":
-		b.WriteString("<ResourceRecords>")
-		for _, record := range api.Items(v) {
-			b.WriteString("<ResourceRecord>")
-			text(b, "Value", record.Reveal())
-			b.WriteString("</ResourceRecord>")
-		}
-		b.WriteString("</ResourceRecords>")
-	case v.Kind() == value.Object:
-		if name == "AliasTarget" && !v.Get("EvaluateTargetHealth").IsSet() {
-			v = value.OfMap(v.Fields().With("EvaluateTargetHealth", value.Of(false)))
-		}
-		parts := order[name]
-		if parts == nil {
-			parts = v.Fields().Keys()
-		}
-		b.WriteString("<" + name + ">")
-		for _, part := range parts {
-			element(b, part, v.Get(part))
-		}
-		b.WriteString("</" + name + ">")
-	default:
-		text(b, name, v.Reveal())
+	body := native.Put(nil, "ChangeBatch.Changes.Change", value.ListOf(all...))
+	if comment != "" {
+		body = native.Put(body, "ChangeBatch.Comment", value.Of(comment))
 	}
-}
-
-func text(b *bytes.Buffer, name, s string) {
-	b.WriteString("<" + name + ">")
-	xml.EscapeText(b, []byte(s))
-	b.WriteString("</" + name + ">")
+	return api.XML("ChangeResourceRecordSetsRequest", namespace, body)
 }

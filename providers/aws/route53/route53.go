@@ -27,9 +27,20 @@ const (
 	list   = "ListResourceRecordSets"
 )
 
-var service = api.Service{ID: "Route 53", Host: "route53", Speaks: api.RESTXML, Codes: map[string]resource.Kind{
+var service = api.Service{ID: "Route 53", Host: "route53", Speaks: api.RESTXML, Global: endpoint, Codes: map[string]resource.Kind{
 	"NoSuchHostedZone": resource.NotFound, "PriorRequestNotComplete": resource.Busy, "InvalidChangeBatch": resource.Rejected,
 }}
+
+// endpoint is the one that Route 53 has in a partition.
+func endpoint(_ context.Context, s *session.Session) (url, region string, err error) {
+	switch {
+	case strings.HasPrefix(s.Region(), "cn-"):
+		return "https://route53.amazonaws.com.cn", "cn-northwest-1", nil
+	case strings.HasPrefix(s.Region(), "us-gov-"):
+		return "https://route53.us-gov.amazonaws.com", "us-gov-west-1", nil
+	}
+	return "https://route53.amazonaws.com", "us-east-1", nil
+}
 
 // Schemas returns the schemas of this service's types.
 func Schemas() []*resource.Schema { return []*resource.Schema{schemaOf(single), schemaOf(group)} }
@@ -49,6 +60,7 @@ func schemaOf(name string) *resource.Schema {
 	s.Unsupported = map[string]string{"Id": "CloudFormation makes it up, and the service does not know it"}
 	s.Doc, s.Ref = "A DNS record of a hosted zone.", "Name"
 	if name == group {
+		s.DeleteFirst = true // the next group may share records with this one
 		s.Derived["Records"] = []string{"RecordSets"}
 		s.Doc, s.Ref = "DNS records of one hosted zone that change together.", "Records"
 		s.Param("RecordSets").Set, s.Param("RecordSets").Mode = true, resource.Mutable

@@ -121,7 +121,7 @@ type body struct{ io.ReadCloser }
 
 // reads reports whether an operation changes nothing, by its name.
 func reads(operation string) bool {
-	for _, verb := range []string{"Get", "List", "Describe"} {
+	for _, verb := range []string{"Get", "List", "Describe", "BatchGet"} {
 		if strings.HasPrefix(operation, verb) {
 			return true
 		}

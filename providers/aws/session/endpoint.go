@@ -40,15 +40,21 @@ func (s *Session) Endpoint(id string) *string {
 // OwnEndpoint returns AWS's own endpoint of the service whose host name begins with label, in this partition, FIPS and dual stack as
 // configured: what the SDK says of STS, which every region has.
 func (s *Session) OwnEndpoint(ctx context.Context, label, region string) (string, error) {
-	o := s.sts.Options().EndpointOptions
+	fips, dualStack := s.Variants()
 	at, err := sts.NewDefaultEndpointResolverV2().ResolveEndpoint(ctx, sts.EndpointParameters{
 		Region:            &region,
-		UseFIPS:           aws.Bool(o.UseFIPSEndpoint == aws.FIPSEndpointStateEnabled),
-		UseDualStack:      aws.Bool(o.UseDualStackEndpoint == aws.DualStackEndpointStateEnabled),
+		UseFIPS:           &fips,
+		UseDualStack:      &dualStack,
 		UseGlobalEndpoint: aws.Bool(false),
 	})
 	if err != nil {
 		return "", fmt.Errorf("find the endpoint of %s: %w", label, err)
 	}
 	return "https://" + label + strings.TrimPrefix(at.URI.Host, "sts"), nil
+}
+
+// Variants reports which kind of AWS's own endpoints the configuration asks for.
+func (s *Session) Variants() (fips, dualStack bool) {
+	o := s.sts.Options().EndpointOptions
+	return o.UseFIPSEndpoint == aws.FIPSEndpointStateEnabled, o.UseDualStackEndpoint == aws.DualStackEndpointStateEnabled
 }

@@ -1,0 +1,63 @@
+package catalog_test
+
+import (
+	"encoding/base64"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/providers/aws/catalog"
+	"reclaim/providers/awssim"
+	"reclaim/providers/providertest"
+)
+
+func graphQLAPI(t *testing.T) string {
+	return parent(t, "AWS::AppSync::GraphQLApi", params("Name", "orders", "AuthenticationType", "API_KEY"))["ApiId"]
+}
+
+func TestApiKey(t *testing.T) {
+	const typ = "AWS::AppSync::ApiKey"
+	b := providertest.Sim(t)
+	id, expires := graphQLAPI(t), time.Now().Add(72*time.Hour).Unix()
+	c := fullCase(typ, "ListApiKeys", func(int) value.Map { return params("ApiId", id, "Expires", expires) })
+	c.Changed["Expires"] = value.Of(expires + 7200)
+	c.Absent, c.ListOp, c.Page = resource.Key{"ApiId": id, "Fingerprint": "0"}, "ListApiKeys", 1
+	runFull(t, b, typ, c)
+}
+
+// S32
+func TestAnApiKeyIsNeverShown(t *testing.T) {
+	p, _ := catalog.Provider(providertest.Sim(t).Session, "AWS::AppSync::ApiKey")
+	o, err := p.Read(t.Context(), parent(t, p.Schema().Type, params("ApiId", graphQLAPI(t))))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if key := o.Output["ApiKey"].Reveal(); !strings.HasPrefix(key, "da2-") || strings.Contains(fmt.Sprint(o), key) {
+		t.Errorf("the key is %q in %v; want it hidden", key, o)
+	}
+}
+
+func TestASchemaInS3IsSentAsText(t *testing.T) {
+	const definition = "type Query { total: Int }"
+	b := providertest.Sim(t)
+	key := resource.Key{"ApiId": graphQLAPI(t)}
+	p, _ := catalog.Provider(b.Session, "AWS::AppSync::GraphQLSchema")
+	if _, err := p.Read(t.Context(), key); !resource.Is(err, resource.NotFound) {
+		t.Errorf("read of an API without a schema: %v, want not found", err)
+	}
+	parent(t, "AWS::S3::Bucket", params("BucketName", "assets"))
+	if err := b.Sim.Do(awssim.Action{Op: "PutObject", Params: map[string]any{"Bucket": "assets", "Key": "a b.graphql", "Body": definition}}); err != nil {
+		t.Fatal(err)
+	}
+	parent(t, p.Schema().Type, params("ApiId", key["ApiId"], "DefinitionS3Location", "s3://assets/a b.graphql"))
+	log := b.Sim.Log()
+	if got := log[len(log)-1].Params["definition"]; got != base64.StdEncoding.EncodeToString([]byte(definition)) {
+		t.Errorf("sent %v, want the object's text", got)
+	}
+	if _, err := p.Read(t.Context(), key); err != nil {
+		t.Errorf("read: %v", err)
+	}
+}

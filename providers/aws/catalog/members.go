@@ -1,0 +1,71 @@
+package catalog
+
+import (
+	"context"
+	"strings"
+
+	"reclaim/engine/value"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/wire"
+)
+
+// arnOf is the ARN of an object in the client's account and region.
+func arnOf(ctx context.Context, c *api.Client, name string) (string, error) {
+	scope, err := c.Session.Verify(ctx)
+	return strings.Join([]string{"arn", scope.Partition, c.Host, scope.Region, scope.Account, name}, ":"), err
+}
+
+// with returns a Members function that adds one fixed member.
+func with(name string, v any) func(value.Map) value.Map {
+	return func(m value.Map) value.Map { return m.With(name, value.Of(v)) }
+}
+
+// resets says what is sent for params that the template no longer sets, where that is no default that reads return.
+func resets(all map[string]any) map[string]func(value.Map) value.Value {
+	out := map[string]func(value.Map) value.Value{}
+	for name, v := range all {
+		out[name] = func(value.Map) value.Value { return value.Of(v) }
+	}
+	return out
+}
+
+var noItems, noFields = value.ListOf(), value.OfMap(nil)
+
+// nameFrom moves the Name inside a param to the top, where a key needs it.
+func nameFrom(param, key string) func(value.Map) value.Map {
+	return func(params value.Map) value.Map {
+		if name := params[param].Get("Name"); wire.Set(name) {
+			return native.Put(params, param+".Name", value.Value{}).With(key, name)
+		}
+		return params
+	}
+}
+
+// nameInto is the reverse of nameFrom, for a request.
+func nameInto(key, param string) func(value.Map) value.Map {
+	return func(m value.Map) value.Map {
+		if !m[param].IsSet() {
+			return m
+		}
+		return native.Put(m.Without(key), param+".Name", m[key])
+	}
+}
+
+// edit converts each object at a dotted path, which may lead through lists. Where nothing is there, nothing changes.
+func edit(m value.Map, path string, convert func(value.Map) value.Map) value.Map {
+	if path == "" {
+		return convert(m)
+	}
+	name, rest, _ := strings.Cut(path, ".")
+	one := func(v value.Value) value.Value {
+		if v.Kind() != value.Object {
+			return v
+		}
+		return value.OfMap(edit(v.Fields(), rest, convert))
+	}
+	if m[name].Kind() == value.List {
+		return m.With(name, native.MapItems(m[name], one))
+	}
+	return m.With(name, one(m[name]))
+}

@@ -1,0 +1,130 @@
+package catalog_test
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"os/exec"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/providers"
+	"reclaim/providers/aws/catalog"
+	"reclaim/providers/aws/native"
+	"reclaim/providers/awssim"
+	"reclaim/providers/providertest"
+)
+
+// filled returns a value with every part of a field set. Variants 0 and 1 differ wherever the schema allows.
+func filled(f *resource.Field, variant int) value.Value {
+	if f == nil {
+		return value.Of("item")
+	}
+	switch f.Type {
+	case resource.TObject:
+		m := value.Map{}
+		for i := range f.Fields {
+			m[f.Fields[i].Name] = filled(&f.Fields[i], variant)
+		}
+		return value.OfMap(m)
+	case resource.TList:
+		return list(filled(f.Elem, variant))
+	case resource.TMap, resource.TJSON, resource.TAny:
+		return object("key", fmt.Sprint("value", variant))
+	case resource.TBool:
+		return value.Of((variant == 0) != f.Default.IsTrue())
+	case resource.TInt, resource.TNumber:
+		return value.Of(*cmp.Or(f.Min, new(int64(10))) + 3 + int64(variant))
+	}
+	if len(f.Enum) > 0 {
+		return value.Of(f.Enum[variant%len(f.Enum)])
+	}
+	return value.Of(fmt.Sprint("some", f.Name, variant))
+}
+
+// fullCase sets and changes every property of a type. own says, by dotted path, what the n-th object has instead.
+func fullCase(typ, readOp string, own func(n int) value.Map) providertest.Case {
+	s, _ := catalog.Schema(typ)
+	c, all := providertest.Case{ReadOp: readOp, Changed: value.Map{}, Stranger: value.Map{}}, value.Map{}
+	for i := range s.Params {
+		f := &s.Params[i]
+		all[f.Name] = filled(f, 0)
+		if f.Mode == resource.Mutable {
+			c.Changed[f.Name] = filled(f, 1)
+		}
+		if f.Shared {
+			c.Stranger[f.Name] = filled(f, 2)
+		}
+	}
+	c.Sample = func(n int) value.Map { return override(all, own(n)) }
+	c.Absent, _ = s.KeyOf(c.Sample(999), "")
+	return c
+}
+
+func override(m, paths value.Map) value.Map {
+	for _, path := range paths.Keys() {
+		m = native.Put(m, path, paths[path])
+	}
+	return m
+}
+
+func numbered(param string) func(int) value.Map {
+	return func(n int) value.Map { return params(param, fmt.Sprintf("ledger-%03d", n)) }
+}
+
+// runFull puts a case through the conformance suite on the simulated cloud. That returns whatever it was sent, so the requests are
+// also checked against AWS's API models.
+func runFull(t *testing.T, b *providertest.Backend, typ string, cases ...providertest.Case) {
+	p, _ := catalog.Provider(b.Session, typ)
+	for i := range cases {
+		c := &cases[i]
+		c.Name, c.Provider, c.Log, c.Break, c.CreateOp, c.DeleteOp = b.Name, p, b.Log(), b.Break(), p.Schema().Create, p.Schema().Delete
+	}
+	setUp := len(b.Sim.Log())
+	providertest.Run(t, cases...)
+	t.Run("every request fits the API", func(t *testing.T) { checkRequests(t, b.Sim.Log()[setUp:]) })
+}
+
+func checkRequests(t *testing.T, log []awssim.Request) {
+	ministack, _ := exec.LookPath("ministack") // it brings a botocore that is as new as our facts
+	ministack, _ = filepath.EvalSymlinks(ministack)
+	python := filepath.Dir(ministack) + "/python3"
+	if exec.Command(python, "-c", "import botocore").Run() != nil {
+		t.Skip("skipped: needs ministack in a virtual environment, for its botocore")
+	}
+	text, err := json.Marshal(log)
+	if err != nil {
+		t.Fatal(err)
+	}
+	cmd := exec.Command(python, "testdata/check_requests.py")
+	cmd.Stdin = bytes.NewReader(text)
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Errorf("%v\n%s", err, out)
+	}
+}
+
+// parent creates an object of any type, and returns its key.
+func parent(t *testing.T, typ string, params value.Map) resource.Key {
+	t.Helper()
+	cloud, err := providers.Open(t.Context(), providers.Config{}, []string{typ})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, _ := cloud.Provider(typ)
+	key, _ := p.Schema().KeyOf(params, "")
+	made, err := p.Create(t.Context(), resource.Create{Key: key, Params: params})
+	for tries := 0; resource.Is(err, resource.NotReady) && tries < 500; tries++ {
+		time.Sleep(20 * time.Millisecond)
+		made, err = p.Create(t.Context(), resource.Create{Key: key, Params: params})
+	}
+	if err != nil {
+		t.Fatalf("create %s: %v", typ, err)
+	}
+	return made.Key
+}
+
+const lags = "an object that reads do not see yet is not found, and is not made twice"

@@ -1,0 +1,87 @@
+package catalog
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/providers/aws/wire"
+)
+
+// defaults says what the service fills in where config says nothing.
+func defaults(s *resource.Schema, all map[string]any) {
+	for name, v := range all {
+		field(s, name).Default = value.Of(v)
+	}
+}
+
+// documents are params that hold JSON, as an object or as its text.
+func documents(s *resource.Schema, names ...string) {
+	for _, name := range names {
+		f := field(s, name)
+		f.Type, f.Fields, f.Elem = resource.TJSON, nil, nil
+	}
+}
+
+// policyOn is the schema of a resource policy that is put on each object of a list by one operation, which also takes it away.
+func policyOn(over, operation, doc string) func(*resource.Schema) {
+	return func(s *resource.Schema) {
+		s.Doc, s.Create, s.Delete = doc, operation, operation
+		keyedBy(s, over)
+		mutable(s)
+		s.Identity, s.DeleteFirst, s.Param(over).Set = resource.Upsert, true, true
+		documents(s, "PolicyDocument")
+		s.Param("PolicyDocument").Equal = resource.IAMPolicy
+	}
+}
+
+// document is a policy as a service returns it, absent for none.
+func document(v value.Value) value.Value {
+	if wire.Empty(v) {
+		return value.Value{}
+	}
+	return wire.Parsed(v)
+}
+
+// field returns the property at a dotted path, to be changed. It copies what lies on the way, which the registry's schema shares.
+func field(s *resource.Schema, path string) *resource.Field {
+	names := strings.Split(path, ".")
+	f := s.Param(names[0])
+	for _, name := range names[1:] {
+		if f.Elem != nil {
+			f.Elem = new(*f.Elem)
+			f = f.Elem
+		}
+		f.Fields = slices.Clone(f.Fields)
+		f = f.Lookup(name)
+	}
+	return f
+}
+
+// keyedBy makes params the address of a type for which CloudFormation makes up an Id. Ref gives the last of them.
+func keyedBy(s *resource.Schema, names ...string) {
+	s.Identity, s.Key, s.Ref, s.Parent = resource.Named, names, names[len(names)-1], nil
+	for _, name := range names {
+		s.Param(name).Mode = resource.KeyParam
+	}
+	refuse(s, "CloudFormation makes it up, and the service does not know it", "Id")
+}
+
+// mutable marks all params but the key as changeable in place. The registry says so only of types that Cloud Control updates.
+func mutable(s *resource.Schema) {
+	for i := range s.Params {
+		if s.Params[i].Mode != resource.KeyParam {
+			s.Params[i].Mode = resource.Mutable
+		}
+	}
+}
+
+// refuse takes properties and attributes out of the schema, with the reason that users see.
+func refuse(s *resource.Schema, why string, names ...string) {
+	for _, name := range names {
+		s.Unsupported[name] = why
+		s.Params = slices.DeleteFunc(s.Params, func(f resource.Field) bool { return f.Name == name })
+		s.Outputs = slices.DeleteFunc(s.Outputs, func(o resource.Output) bool { return strings.HasPrefix(o.Name+".", name+".") })
+	}
+}

@@ -1,0 +1,30 @@
+package catalog_test
+
+import (
+	"testing"
+
+	"reclaim/engine/value"
+	"reclaim/providers/providertest"
+)
+
+func TestReceiptRuleSet(t *testing.T) {
+	const typ = "AWS::SES::ReceiptRuleSet"
+	b := providertest.Sim(t)
+	c := fullCase(typ, "DescribeReceiptRuleSet", numbered("RuleSetName"))
+	runFull(t, b, typ, c)
+}
+
+func TestReceiptRule(t *testing.T) {
+	const typ = "AWS::SES::ReceiptRule"
+	b := providertest.Sim(t)
+	parent(t, "AWS::SES::ReceiptRuleSet", params("RuleSetName", "inbox"))
+	for _, name := range []string{"first", "second"} {
+		parent(t, typ, params("RuleSetName", "inbox", "RuleName", name, "Rule", object()))
+	}
+	c := fullCase(typ, "DescribeReceiptRule", func(n int) value.Map {
+		return both(numbered("Rule.Name")(n), params("RuleSetName", "inbox", "After", "first"))
+	})
+	c.Changed = override(c.Changed, params("Rule.Name", value.Value{}, "After", "second"))
+	c.Needs, c.Disagrees = map[string]string{"Rule.Name": "it is the key"}, map[string]string{lags: "a rule is seen with its set"}
+	runFull(t, b, typ, c)
+}

@@ -1,0 +1,78 @@
+"""Checks requests against AWS's API models in botocore. Reads the simulated cloud's log as JSON; prints what does not fit."""
+import json
+import sys
+from xml.etree import ElementTree
+
+from botocore.loaders import Loader
+from botocore.model import ServiceModel
+
+SCALARS = {"string": str, "boolean": bool, "integer": int, "long": int}
+
+
+def wire_names(shape):
+    return {member.serialization.get("name", name): name for name, member in shape.members.items()}
+
+
+def missing(shape, present, at):
+    return [f"{at}: {name} is missing" for name in shape.required_members if name not in present]
+
+
+def check_members(shape, value, at, typed):
+    if shape.type_name == "structure" and not shape.is_document_type:
+        names = wire_names(shape) | {name: name for name in shape.members}
+        yield from missing(shape, [names.get(key) for key in value], at)
+        for key, item in value.items():
+            if key in names:
+                yield from check_members(shape.members[names[key]], item, f"{at}.{key}", typed)
+            else:
+                yield f"{at}: {key} is unknown"
+    elif shape.type_name == "list" and isinstance(value, list):
+        for item in value:
+            yield from check_members(shape.member, item, at, typed)
+    elif typed and not isinstance(value, (SCALARS | {"list": list, "map": dict}).get(shape.type_name, object)):
+        yield f"{at} is no {shape.type_name}"
+
+
+def check_xml(shape, element, at):
+    tags = [child.tag.partition("}")[2] for child in element]
+    if shape.type_name == "list":
+        for tag, child in zip(tags, element):
+            if tag != shape.member.serialization.get("name"):
+                yield f"{at}: {tag} is unknown"
+            yield from check_xml(shape.member, child, at)
+    elif shape.type_name == "structure":
+        names = wire_names(shape)
+        yield from missing(shape, [names.get(tag) for tag in tags], at)
+        for tag, child in zip(tags, element):
+            member = shape.members.get(names.get(tag))
+            if member is None:
+                yield f"{at}: {tag} is unknown"
+            else:
+                yield from check_xml(member.member if member.serialization.get("flattened") else member, child, f"{at}.{tag}")
+    elif tags:
+        yield f"{at} is no text"
+
+
+def check(model, request):
+    name, params = request["operation"], request.get("params", {})
+    if model.service_name != "s3":
+        yield from check_members(model.operation_model(name).input_shape, params, name, "json" in model.protocol)
+    elif params["Body"].startswith("<"):
+        shape = model.operation_model(name).input_shape
+        payload, root = shape.members[shape.serialization["payload"]], ElementTree.fromstring(params["Body"])
+        if root.tag.partition("}")[2] != payload.serialization["name"]:
+            yield f"{name}: the document is called {root.tag}"
+        yield from check_xml(payload, root, name)
+
+
+def main():
+    models, problems = {}, set()
+    for request in json.load(sys.stdin):
+        service = request["service"]
+        if service not in models:
+            models[service] = ServiceModel(Loader().load_service_model(service, "service-2"), service)
+        problems.update(check(models[service], request))
+    sys.exit("\n".join(sorted(problems)) or 0)
+
+
+main()

@@ -1,0 +1,165 @@
+package native
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/session"
+)
+
+// Find implements resource.Finder.
+func (p *Provider) Find(ctx context.Context, q resource.Query) ([]resource.Candidate, error) {
+	s := p.Type.Schema
+	key, named := s.KeyOf(Join(q.Like, asParams(q.Key)), "")
+	switch {
+	case named && s.KeyByParams():
+		return p.findByName(ctx, q, key)
+	case p.Lookup != nil:
+		return p.lookup(ctx, q)
+	case p.List.Name == "", s.KeyByParams() && s.Taggable() && q.Nonce == "" && q.Resource == "":
+		return nil, nil
+	}
+	parents, err := p.parents(ctx, q.Key)
+	if err != nil {
+		return nil, err
+	}
+	var found []resource.Candidate
+	for _, parent := range parents {
+		err := p.Each(ctx, parent, func(o *resource.Observation) error {
+			c, err := p.candidate(ctx, q, o)
+			if c != nil {
+				found = append(found, *c)
+			}
+			return session.SkipGone(err) // since it was listed
+		})
+		if len(s.Parent) > 0 {
+			err = session.SkipGone(err) // what is not there has no children
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return found, nil
+}
+
+// findByName reads one name. A service that ignores case in names may still read only the exact spelling, which its list tells.
+func (p *Provider) findByName(ctx context.Context, q resource.Query, key resource.Key) ([]resource.Candidate, error) {
+	if p.Type.Schema.FoldKey && p.List.Name != "" {
+		listed := false
+		err := p.Each(ctx, key, func(o *resource.Observation) error {
+			if p.sameID(o.Key, key) {
+				key, listed = o.Key, true
+			}
+			return nil
+		})
+		if err != nil || !listed {
+			return nil, err
+		}
+	}
+	o, err := p.Read(ctx, key)
+	if err != nil {
+		return nil, session.SkipGone(err)
+	}
+	c := resource.Candidate{Observation: *o, ByName: true}
+	c.ByNonce, c.ByTags = session.Match(q, o.Owner)
+	return []resource.Candidate{c}, nil
+}
+
+// candidate is a listed object, read whole, if it answers the query. Unreadable tags are an error: the object may be ours.
+func (p *Provider) candidate(ctx context.Context, q resource.Query, o *resource.Observation) (*resource.Candidate, error) {
+	if err := p.fetchTags(ctx, o); err != nil {
+		return nil, err
+	}
+	c, ok := p.judge(q, o)
+	if !ok {
+		return nil, nil
+	}
+	if len(p.Parts) > 0 {
+		whole, err := p.Read(ctx, o.Key)
+		if err != nil {
+			return nil, err
+		}
+		c.Observation = *whole
+	}
+	return &c, nil
+}
+
+// lookup reads what a query may mean.
+func (p *Provider) lookup(ctx context.Context, q resource.Query) ([]resource.Candidate, error) {
+	keys, err := p.Lookup(ctx, q)
+	if err != nil {
+		return nil, session.SkipGone(err)
+	}
+	var found []resource.Candidate
+	for _, key := range keys {
+		o, err := p.Read(ctx, key)
+		if session.Gone(err) {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		c := resource.Candidate{Observation: *o, ByKey: true}
+		c.ByNonce, c.ByTags = session.Match(q, o.Owner)
+		found = append(found, c)
+	}
+	return found, nil
+}
+
+// parents are where a query looks.
+func (p *Provider) parents(ctx context.Context, key resource.Key) ([]resource.Key, error) {
+	for _, name := range append(slices.Clone(p.Type.Schema.Parent), p.Type.Schema.Natural...) {
+		if key[name] != "" {
+			continue
+		}
+		if p.Parents == nil {
+			return nil, nil
+		}
+		return p.Parents(ctx)
+	}
+	return []resource.Key{key}, nil
+}
+
+// judge says how an object that was listed answers a query, and whether it does.
+func (p *Provider) judge(q resource.Query, o *resource.Observation) (resource.Candidate, bool) {
+	c, s := resource.Candidate{Observation: *o}, p.Type.Schema
+	if len(s.Natural) > 0 {
+		c.ByKey = !slices.ContainsFunc(s.Natural, func(name string) bool { return o.Params.Text(name) != q.Key[name] })
+		return c, c.ByKey
+	}
+	if !s.Taggable() {
+		return c, true // which of them is equal to what was sent is for the engine to say
+	}
+	c.ByNonce, c.ByTags = session.Match(q, o.Owner)
+	name := q.Like.Text("Name")
+	c.ByName = name != "" && o.Params.Text("Name") == name
+	return c, c.ByNonce || c.ByTags || c.ByName
+}
+
+// Each visits every object, or every one in a parent, over all pages.
+func (p *Provider) Each(ctx context.Context, parent resource.Key, visit func(*resource.Observation) error) error {
+	in := value.Map{}
+	for _, name := range p.Type.Schema.Parent {
+		if parent[name] != "" {
+			in[name] = value.Of(parent[name])
+		}
+	}
+	op := p.List
+	op.Items = cmp.Or(op.Items, p.spell("Items"))
+	return p.pages(ctx, op, in, func(answer value.Map, reply session.Reply) (bool, error) {
+		for _, item := range api.Items(answer[op.Items]) {
+			o, err := p.observe(item.Fields(), parent, reply.ServedAt, op.Name)
+			if err == nil {
+				err = visit(o)
+			}
+			if err != nil {
+				return false, err
+			}
+		}
+		return false, nil
+	})
+}

@@ -1,0 +1,158 @@
+package native
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/aws/smithy-go/encoding/httpbinding"
+
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/wire"
+)
+
+// Op is one operation of the service.
+type Op struct {
+	Name         string
+	Method, Path string // REST: "GET", "/v2/apis/{ApiId}"
+	// Fill completes the params with what only a read right before the call can tell.
+	Fill func(ctx context.Context, params value.Map) (value.Map, error)
+	// Members changes the members before they are sent. Request then sets what members cannot say: headers, an XML body.
+	Members func(value.Map) value.Map
+	Request func(*api.Request)
+	// In is the member of the answer that holds the object, Items the one that holds a list. An answer without it is invalid.
+	In, Items string
+	// Pick takes the object out of an answer; nil means that it is not on this page.
+	Pick func(answer, address value.Map) value.Map
+	// Token and Next name the page token in request and answer. Both default to NextToken.
+	Token, Next string
+	// None are error codes that mean "there is none": an empty answer to a read, success for a removal.
+	None []string
+}
+
+// at fills params into the path, and returns those that are not in it.
+func (op Op) at(params value.Map) (path string, rest value.Map) {
+	path = op.Path
+	for name, v := range params {
+		if place := "{" + name + "}"; strings.Contains(path, place) {
+			path = strings.ReplaceAll(path, place, httpbinding.EscapePath(v.Reveal(), true))
+			params = params.Without(name)
+		}
+	}
+	return path, params
+}
+
+// object takes what an answer says about one object; nil where it says nothing.
+func (op Op) object(answer, address value.Map) value.Map {
+	if op.In != "" {
+		answer = answer[op.In].Fields()
+	}
+	if op.Pick != nil {
+		return op.Pick(answer, address)
+	}
+	return answer
+}
+
+func (t *Type) address(ctx context.Context, key resource.Key) (value.Map, error) {
+	if t.Address == nil {
+		return asParams(key), nil
+	}
+	return t.Address(ctx, asParams(key))
+}
+
+// call sends one request. once turns retries off (S10, S20).
+func (t *Type) call(ctx context.Context, op Op, params value.Map, once bool) (value.Map, session.Reply, error) {
+	if op.Fill != nil {
+		var err error
+		if params, err = op.Fill(ctx, params); err != nil {
+			return nil, session.Reply{}, err
+		}
+	}
+	path, rest := op.at(params)
+	r := api.Request{Operation: op.Name, Method: op.Method, Path: path, Members: t.members(rest), Once: once}
+	if op.Members != nil {
+		r.Members = op.Members(r.Members)
+	}
+	if op.Request != nil {
+		op.Request(&r)
+	}
+	answer, reply, err := t.Client.Call(ctx, r)
+	if slices.Contains(op.None, code(err)) {
+		return value.Map{}, reply, nil
+	}
+	return answer, reply, wire.Conceal(err, params)
+}
+
+// pages visits each page of a read until visit is done.
+func (t *Type) pages(ctx context.Context, op Op, in value.Map, visit func(value.Map, session.Reply) (done bool, err error)) error {
+	name := cmp.Or(op.Token, "NextToken")
+	return session.Pages(op.Name, func(token *string) (*string, error) {
+		if token != nil {
+			in = in.With(name, value.Of(*token))
+		}
+		answer, reply, err := t.call(ctx, op, in, false)
+		if err != nil {
+			return nil, err
+		}
+		if needed := cmp.Or(op.In, op.Items); needed != "" && !wire.Set(answer[needed]) {
+			return nil, session.Invalid(op.Name, "the answer holds no "+needed)
+		}
+		if done, err := visit(answer, reply); done || err != nil {
+			return nil, err
+		}
+		next := answer.Text(t.spell(cmp.Or(op.Next, name)))
+		if next == "" && answer["IsTruncated"].IsTrue() {
+			return nil, session.Invalid(op.Name, "there is another page, but no token to ask for it")
+		}
+		return &next, nil
+	})
+}
+
+// one reads until a page has the object.
+func (t *Type) one(ctx context.Context, op Op, at value.Map) (object value.Map, last session.Reply, err error) {
+	found := false
+	err = t.pages(ctx, op, at, func(answer value.Map, reply session.Reply) (bool, error) {
+		object, last = op.object(answer, at), reply
+		found = object != nil || op.Pick == nil
+		return found, nil
+	})
+	if err == nil && !found {
+		err = &resource.Error{Kind: resource.NotFound, Op: op.Name, Executed: resource.No, ServedAt: last.ServedAt, Err: errors.New("the answer does not list it")}
+	}
+	return object, last, err
+}
+
+// All sends a read and joins the lists of all its pages.
+func (t *Type) All(ctx context.Context, op Op, at value.Map) (value.Map, error) {
+	all := value.Map{}
+	err := t.pages(ctx, op, at, func(answer value.Map, _ session.Reply) (bool, error) {
+		for name, v := range op.object(answer, at) {
+			if v.Kind() == value.List || all[name].Kind() == value.List {
+				v = value.ListOf(slices.Concat(api.Items(all[name]), api.Items(v))...)
+			}
+			all[name] = v
+		}
+		return false, nil
+	})
+	return all, err
+}
+
+// Rename returns a Members function that renames one member.
+func Rename(from, to string) func(value.Map) value.Map {
+	return func(m value.Map) value.Map { return m.Without(from).With(to, m[from]) }
+}
+
+// First returns the first item of a list that fits; nil where none does.
+func First(list value.Value, fits func(value.Map) bool) value.Map {
+	for _, item := range api.Items(list) {
+		if fits(item.Fields()) {
+			return item.Fields()
+		}
+	}
+	return nil
+}

@@ -1,0 +1,77 @@
+package awssim
+
+import (
+	"net/http"
+
+	"reclaim/providers/awssim/models"
+)
+
+func glueOperations() []operation {
+	table := []string{"Name"}
+	return []operation{
+		{"CreateTable", table, (*Server).createGlueTable},
+		{"GetTable", table, (*Server).getGlueTable},
+		{"UpdateTable", table, (*Server).updateGlueTable},
+		{"DeleteTable", table, (*Server).deleteGlueTable},
+	}
+}
+
+const glueTableType = "AWS::Glue::Table"
+
+func missingEntity(format string, args ...any) *failure {
+	return fail("EntityNotFoundException", http.StatusBadRequest, format, args...)
+}
+
+func (s *Server) glueTable(c *call, name string) (*Resource, *failure) {
+	if s.resource(c, "AWS::Glue::Database", c.str("DatabaseName")) == nil {
+		return nil, missingEntity("Database %s not found.", c.str("DatabaseName"))
+	}
+	r := s.resource(c, glueTableType, c.str("DatabaseName")+"|"+name)
+	if r == nil || !c.changes && !c.sees(r.Birth) {
+		return nil, missingEntity("Table %s not found.", name)
+	}
+	return r, nil
+}
+
+func (s *Server) createGlueTable(c *call) (any, *failure) {
+	input, _ := c.params["TableInput"].(map[string]any)
+	name := models.Text(input, "Name")
+	if name == "" {
+		return nil, invalid(c.service, "Table name cannot be null")
+	}
+	if _, f := s.glueTable(c, name); f == nil {
+		return nil, fail("AlreadyExistsException", http.StatusBadRequest, "Table already exists.")
+	} else if s.resource(c, "AWS::Glue::Database", c.str("DatabaseName")) == nil {
+		return nil, f
+	}
+	s.store(c, glueTableType, c.str("DatabaseName")+"|"+name, input)
+	return map[string]any{}, nil
+}
+
+func (s *Server) getGlueTable(c *call) (any, *failure) {
+	r, f := s.glueTable(c, c.str("Name"))
+	if f != nil {
+		return nil, f
+	}
+	return map[string]any{"Table": merged(r.Parts, map[string]any{"DatabaseName": c.str("DatabaseName"), "CatalogId": c.account, "CreateTime": seconds(r.CreatedAt),
+		"UpdateTime": seconds(r.CreatedAt), "VersionId": "0", "IsRegisteredWithLakeFormation": false})}, nil
+}
+
+// updateGlueTable replaces the whole table: what is not sent is gone.
+func (s *Server) updateGlueTable(c *call) (any, *failure) {
+	input, _ := c.params["TableInput"].(map[string]any)
+	r, f := s.glueTable(c, models.Text(input, "Name"))
+	if f != nil {
+		return nil, f
+	}
+	r.Parts = input
+	return map[string]any{}, nil
+}
+
+func (s *Server) deleteGlueTable(c *call) (any, *failure) {
+	r, f := s.glueTable(c, c.str("Name"))
+	if f != nil {
+		return nil, f
+	}
+	return map[string]any{}, s.dropResource(c, r, c.now)
+}
