@@ -67,8 +67,8 @@ crash:
 
 # Puts each template of FOLDER through its whole life on a cloud of this machine: deployed, killed in the middle, recovered, deployed to the
 # end, destroyed. CLOUD is sim or ministack; SEED kills where an earlier run did.
-FOLDER ?= testdata/stacks
-CLOUD  ?= sim
+stacks: FOLDER ?= testdata/stacks/native testdata/stacks/typical
+stacks: CLOUD ?= sim
 stacks:
 	$(GO) run ./engine/crash/stacks -cloud $(CLOUD) $(if $(SEED),-seed $(SEED)) $(FOLDER)
 

@@ -77,7 +77,7 @@ func operation(r *http.Request, body []byte) (name string, changing bool) {
 	if name == "" {
 		return r.Method + " " + r.URL.Path, r.Method != http.MethodGet && r.Method != http.MethodHead
 	}
-	for _, verb := range []string{"Get", "List", "Describe"} {
+	for _, verb := range []string{"Get", "List", "Describe", "BatchGet"} {
 		if strings.HasPrefix(name, verb) {
 			return name, false
 		}

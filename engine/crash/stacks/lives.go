@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"sync"
 	"time"
@@ -100,7 +101,10 @@ func (o options) one(ctx context.Context, cloud cloud, dir, file string, n int) 
 	return r, at
 }
 
-// layOut makes a life's folder: the template, and the folders beside it, which it may name.
+// kept matches the policies that would leave something behind on purpose.
+var kept = regexp.MustCompile(`(DeletionPolicy["']?\s*:\s*["']?)(Retain(ExceptOnCreate)?|Snapshot)`)
+
+// layOut makes a life's folder: the template, and the folders beside it, which it may name. In the copy, destroy deletes everything.
 func layOut(dir, file string) error {
 	text, err := os.ReadFile(file)
 	if err != nil {
@@ -115,7 +119,7 @@ func layOut(dir, file string) error {
 			err = os.CopyFS(filepath.Join(dir, e.Name()), os.DirFS(filepath.Join(filepath.Dir(file), e.Name())))
 		}
 	}
-	return errors.Join(err, os.WriteFile(filepath.Join(dir, filepath.Base(file)), text, 0o644))
+	return errors.Join(err, os.WriteFile(filepath.Join(dir, filepath.Base(file)), kept.ReplaceAll(text, []byte("${1}Delete")), 0o644))
 }
 
 func stem(file string) string {

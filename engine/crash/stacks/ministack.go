@@ -105,11 +105,16 @@ func (m *ministack) left() (map[*place][]string, error) {
 			}
 			for _, key := range slices.Sorted(maps.Keys(store.Data)) {
 				parts := strings.Split(key, "\x00")
-				if p := m.places[parts[0]]; p != nil {
-					out[p] = append(out[p], strings.TrimSuffix(filepath.Base(file), ".json")+name+" "+parts[len(parts)-1])
+				if p := m.places[parts[0]]; p != nil && isObject(parts[len(parts)-1], store.Data[key]) {
+					out[p] = append(out[p], strings.TrimSuffix(filepath.Base(file), ".json")+" "+name+" "+parts[len(parts)-1])
 				}
 			}
 		}
 	}
 	return out, nil
+}
+
+// isObject tells what a deploy made from ministack's bookkeeping: empty containers, counters at zero, and every account's default event bus.
+func isObject(name string, saved json.RawMessage) bool {
+	return name != "'default'" && !slices.Contains([]string{"{}", "[]", "0"}, string(saved))
 }
