@@ -220,6 +220,10 @@ func (t *task) appeared(f *recovery.Finding, ours []resource.Candidate) string {
 // send commits an attempt, together with what must not be separate from it, sends it, and commits what came back.
 func (t *task) send(ctx context.Context, s *plan.Subject, rec *record.Record, with ...change) ending {
 	for {
+		release, end := t.turn(rec)
+		if end.ended() {
+			return end
+		}
 		t.attempts++
 		var created resource.Created
 		var committed error
@@ -231,6 +235,7 @@ func (t *task) send(ctx context.Context, s *plan.Subject, rec *record.Record, wi
 			created, err = t.callCreate(ctx, s, rec)
 			return err
 		})
+		release()
 		if committed != nil {
 			return t.notCommitted(committed)
 		}
@@ -419,7 +424,8 @@ func (t *task) acknowledge(ctx context.Context, s *plan.Subject, rec *record.Rec
 	rec.Status, rec.Pending = record.Acknowledged, rec.Intent.Params
 	rec.Incomplete = created.Incomplete
 	// What a token answers for may be gone since: a read follows.
-	whole := rec.Incomplete == "" && (rec.Intent.Token == "" || len(rec.Intent.Attempts) == 1) && len(created.Unsent) == 0 && schema.Identity != resource.Upsert && !schema.Settles && answers(schema, created.Output)
+	whole := rec.Incomplete == "" && (rec.Intent.Token == "" || len(rec.Intent.Attempts) == 1) && len(created.Unsent) == 0 && schema.Identity != resource.Upsert && !schema.Settles &&
+		!schema.Serial.ReadBack && answers(schema, created.Output)
 	if whole {
 		rec.Status, rec.Pending, rec.Intent = record.Made, nil, rec.Intent.Settled()
 	}

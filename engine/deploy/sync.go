@@ -107,11 +107,15 @@ func (t *task) runCalls(ctx context.Context, rec *record.Record, calls []resourc
 
 func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call) ending {
 	for try := 1; ; try++ {
-		var end ending
+		release, end := t.turn(rec)
+		if end.ended() {
+			return end
+		}
 		err := t.changing(ctx, c.Name, func() (time.Time, bool) {
 			end = t.announce(ctx, rec, c.Name)
 			return rec.TouchedAt, !end.ended()
 		}, func(ctx context.Context) error { return t.sendCall(ctx, c) })
+		release()
 		if end.ended() {
 			return end
 		}

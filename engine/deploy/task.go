@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"reclaim/engine/crash"
@@ -33,6 +34,7 @@ type shared struct {
 	places  chan struct{} // for calls under way; its capacity is --parallel
 
 	siblings siblings
+	turns    sync.Map // shared object → *sync.Mutex
 }
 
 // source says what a task's resource should be.

@@ -221,6 +221,10 @@ type Schema struct {
 
 	// Undeletable: the service has no call that deletes it; it goes with its parent. Removing it only drops the record.
 	Undeletable bool `json:",omitempty"`
+	// Losses lists the updates that destroy data.
+	Losses []Loss `json:"-"`
+	// Serial is set where the service takes one change at a time.
+	Serial Serial `json:"-"`
 
 	// Parent names the params that must be the same for siblings to be confused (SAFETY S13); empty for none.
 	Parent []string

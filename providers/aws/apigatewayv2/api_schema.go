@@ -49,6 +49,7 @@ func apiSchema() *resource.Schema {
 		},
 		Tags:      resource.TagMap,
 		TagParam:  "Tags",
+		Serial:    perAPI,
 		Window:    30 * time.Second,
 		Deadlines: resource.Deadlines{Call: 30 * time.Second, Settle: 2 * time.Minute, Delete: 2 * time.Minute},
 	}

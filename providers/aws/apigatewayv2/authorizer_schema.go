@@ -24,6 +24,7 @@ func authorizerSchema() *resource.Schema {
 		Params:    authorizerParams(),
 		Outputs:   []resource.Output{{Name: "AuthorizerId", Doc: "ID that the service gave the authorizer."}},
 		Parent:    []string{"ApiId"},
+		Serial:    perAPI,
 		Window:    childWindow,
 		Deadlines: quick,
 	}

@@ -47,6 +47,7 @@ func integrationSchema() *resource.Schema {
 		Params:    integrationParams(),
 		Outputs:   []resource.Output{{Name: "IntegrationId", Doc: "ID that the service gave the integration."}},
 		Parent:    []string{"ApiId"},
+		Serial:    perAPI,
 		Window:    childWindow,
 		Deadlines: quick,
 	}

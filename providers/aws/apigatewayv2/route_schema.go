@@ -24,6 +24,7 @@ func routeSchema() *resource.Schema {
 		Params:    routeParams(),
 		Outputs:   []resource.Output{{Name: "RouteId", Doc: "ID that the service gave the route."}},
 		Parent:    []string{"ApiId"},
+		Serial:    perAPI,
 		Window:    childWindow,
 		Deadlines: quick,
 	}

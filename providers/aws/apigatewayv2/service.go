@@ -26,6 +26,9 @@ const (
 var service = api.Service{ID: "ApiGatewayV2", Host: "apigateway", Speaks: api.RESTJSON,
 	Codes: map[string]resource.Kind{"NotFoundException": resource.NotFound, conflict: resource.Busy}}
 
+// perAPI is shared by an API and its parts, because the service refuses overlapping changes to one API.
+var perAPI = resource.Serial{Of: "AWS::ApiGatewayV2::Api", By: []string{"ApiId"}}
+
 // Schemas returns the types of this package.
 func Schemas() []*resource.Schema {
 	return []*resource.Schema{apiSchema(), authorizerSchema(), integrationSchema(), routeSchema(), stageSchema()}

@@ -28,6 +28,7 @@ func stageSchema() *resource.Schema {
 		Tags:      resource.TagMap,
 		TagParam:  "Tags",
 		Parent:    []string{"ApiId"},
+		Serial:    perAPI,
 		Window:    childWindow,
 		Deadlines: quick,
 	}

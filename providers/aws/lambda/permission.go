@@ -60,6 +60,7 @@ func permissionSchema() *resource.Schema {
 		},
 		Outputs:   []resource.Output{{Name: "Id", Doc: "The statement ID."}},
 		Tags:      resource.NonceOnly,
+		Serial:    resource.Serial{Of: FunctionType, By: []string{"FunctionName"}, ReadBack: true},
 		Window:    10 * time.Second,
 		Deadlines: resource.Deadlines{Call: 30 * time.Second, Settle: 30 * time.Second, Delete: time.Minute},
 	}

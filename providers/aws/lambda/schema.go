@@ -58,6 +58,7 @@ func functionSchema() *resource.Schema {
 		TagParam:  "Tags",
 		Settles:   true,
 		Derived:   map[string][]string{"CodeSha256": {"Code"}},
+		Serial:    resource.Serial{Of: FunctionType, By: []string{"FunctionName"}},
 		Window:    10 * time.Second,
 		Deadlines: resource.Deadlines{Call: time.Minute, Settle: 10 * time.Minute, Delete: time.Minute},
 	}

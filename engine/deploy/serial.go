@@ -1,0 +1,30 @@
+package deploy
+
+import (
+	"sync"
+
+	"reclaim/engine/event"
+	"reclaim/engine/record"
+)
+
+// turn waits until no other call of this run changes an object that the record shares (S39). The caller holds no place
+// and has journaled nothing yet, so waiting costs neither parallelism nor the call's deadline.
+func (t *task) turn(rec *record.Record) (release func(), end ending) {
+	var held []*sync.Mutex
+	for _, name := range t.provider.Schema().Serial.Objects(rec.Key, rec.Params, rec.Pending, sent(rec)) {
+		entry, _ := t.turns.LoadOrStore(name, new(sync.Mutex))
+		lock := entry.(*sync.Mutex)
+		lock.Lock()
+		held = append(held, lock)
+	}
+	release = func() {
+		for _, lock := range held {
+			lock.Unlock()
+		}
+	}
+	if why := t.halt.draining(); why != "" && len(held) > 0 && !t.acted { // a long queue must not outlast Ctrl-C
+		release()
+		return nil, ending{event.Skipped, "not begun: " + why}
+	}
+	return release, again
+}

@@ -1,0 +1,18 @@
+package resource
+
+import "reclaim/engine/value"
+
+// Loss describes an update that destroys data (SAFETY S25).
+type Loss struct {
+	Param string // top-level
+	What  string // "log events older than the new retention"
+	// When reports whether this change of Param loses data. A value that is not set arrives as the param's Default.
+	When func(have, want value.Value) bool
+}
+
+// Shorter is a Loss.When for a retention period. No period means for ever.
+func Shorter(have, want value.Value) bool {
+	from, limited := have.Int()
+	to, limits := want.Int()
+	return limits && (!limited || to < from)
+}
