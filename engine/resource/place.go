@@ -32,3 +32,6 @@ func Taken(ctx context.Context) context.Context {
 	}
 	return ctx
 }
+
+// InRun reports whether the engine makes the call, and so retries it when it is throttled.
+func InRun(ctx context.Context) bool { return ctx.Value(runKey{}) != nil }

@@ -147,6 +147,7 @@ type Observation struct {
 	Gaps      map[value.Path]Gap
 	Ready     bool
 	NotReady  string // why it is not Ready yet, or has failed
+	Failed    bool   // the service has given up: waiting will not make it Ready
 	// Holds is how much of Schema.Data was in it when the service last counted, in words; "" where it does not say. It moves by
 	// itself and trails: it is told to whoever consents to a loss, and decides nothing.
 	Holds string
@@ -246,6 +247,7 @@ type Provider interface {
 	// Sync returns the calls, in order; none when nothing is to do. It calls nothing itself.
 	Sync(c Change) ([]Call, error)
 	// Unmake returns the calls that must come before Delete (detaching our own policies), in order; often none.
+	// It returns an error where observed shows that the delete would be refused (SAFETY S42).
 	Unmake(d Delete, observed *Observation) ([]Call, error)
 	// Delete reads the identity again and makes one deleting call. Gone already is NotFound.
 	Delete(ctx context.Context, d Delete) error

@@ -221,6 +221,8 @@ type Schema struct {
 
 	// Undeletable: the service has no call that deletes it; it goes with its parent. Removing it only drops the record.
 	Undeletable bool `json:",omitempty"`
+	// Replaces names changes to mutable params that need a new object all the same. nil where Mode says all.
+	Replaces func(have, want value.Map) []value.Path `json:"-"`
 	// Losses lists the updates that destroy data.
 	Losses []Loss `json:"-"`
 	// Serial is set where the service takes one change at a time.
@@ -261,6 +263,12 @@ func (s *Schema) Tokened() bool { return s.TokenLife > 0 }
 
 // Taggable reports whether objects can carry our nonce.
 func (s *Schema) Taggable() bool { return s.Tags != NoTags }
+
+// Untagged reports whether a read showed no tags at all, as it may while an object is new (SAFETY S12).
+func (s *Schema) Untagged(o *Observation) bool {
+	own := o.Params[s.TagParam]
+	return (s.Tags == TagList || s.Tags == TagMap) && len(o.Owner)+len(own.Items())+len(own.Fields()) == 0
+}
 
 // Param returns the named top-level param, nil when the type has none of that name.
 func (s *Schema) Param(name string) *Field {

@@ -45,10 +45,11 @@ func Call[In, Out, Opt any](ctx context.Context, s *Service, do func(context.Con
 
 // watch sees one call on the wire, all of its attempts.
 type watch struct {
-	mu       sync.Mutex
-	last     Reply
-	answered bool // the last attempt got an answer
-	left     bool // some attempt may have reached the service and got no answer
+	mu        sync.Mutex
+	last      Reply
+	answered  bool  // the last attempt got an answer
+	left      bool  // some attempt may have reached the service and got no answer
+	throttled error // the last throttle that was retried
 }
 
 type watchKey struct{}
@@ -57,6 +58,12 @@ func (w *watch) reply() Reply {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.last
+}
+
+func (w *watch) throttle(err error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.throttled = err
 }
 
 // attempt records one attempt: whether a connection was there to write to, and what came back.

@@ -2,6 +2,7 @@ package session
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"net/http"
@@ -71,6 +72,9 @@ func (s *Service) classify(err error, w *watch) error {
 		e.Op, e.Err = op.OperationName, op.Err
 	}
 	read := reads(e.Op)
+	if w.throttled != nil && errors.Is(err, context.DeadlineExceeded) && (read || w.answered && w.last.Status/100 == 4) { // keep the service's last answer
+		err, e.Err, w.answered = w.throttled, w.throttled, true
+	}
 	if _, ok := errors.AsType[*credentialsError](err); ok && !w.left {
 		e.Kind, e.Executed = resource.Expired, resource.No
 		e.Err = fmt.Errorf("%w; next: %s", e.Err, s.renew())

@@ -1,33 +1,66 @@
 package session
 
 import (
+	"context"
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/aws/ratelimit"
 	"github.com/aws/aws-sdk-go-v2/aws/retry"
+	"github.com/aws/smithy-go/middleware"
+
+	"reclaim/engine/resource"
 )
 
-// patient is the SDK's retryer, which comes back more often where the service throttles: a stack of a few hundred resources reads
-// faster than some quotas allow, and a read that gives up ends the run. AWS_MAX_ATTEMPTS and the like win over it.
-type patient struct{ aws.RetryerV2 }
+// patient is the SDK's retryer with two changes. It retries a throttled read more often, because a large stack reads faster than some
+// quotas allow. It leaves a throttled change to the engine, whose retries no call deadline cuts off (SAFETY S40).
+type patient struct {
+	aws.RetryerV2
+	unthrottled int // attempts for other errors
+}
 
 const (
 	throttledAttempts = 12              // half a minute at the most
 	longestPause      = 3 * time.Second // between two of them
 )
 
-func newPatient() aws.Retryer {
-	return patient{retry.NewStandard(func(o *retry.StandardOptions) {
-		o.MaxAttempts, o.MaxBackoff, o.RateLimiter = throttledAttempts, longestPause, ratelimit.None
-	})}
+// newPatient follows AWS_RETRY_MODE and AWS_MAX_ATTEMPTS; zero values mean that they are not set.
+func newPatient(mode aws.RetryMode, attempts int) aws.Retryer {
+	throttled := attempts
+	if attempts == 0 {
+		attempts, throttled = retry.DefaultMaxAttempts, throttledAttempts
+	}
+	standard := func(o *retry.StandardOptions) {
+		o.MaxAttempts, o.MaxBackoff, o.RateLimiter = throttled, longestPause, ratelimit.None
+	}
+	if mode == aws.RetryModeAdaptive {
+		return patient{retry.NewAdaptiveMode(func(o *retry.AdaptiveModeOptions) {
+			o.StandardOptions = append(o.StandardOptions, standard)
+		}), attempts}
+	}
+	return patient{retry.NewStandard(standard), attempts}
 }
 
-var throttles = retry.IsErrorThrottles(retry.DefaultThrottles)
+func throttled(err error) bool {
+	return retry.IsErrorThrottles(retry.DefaultThrottles).IsErrorThrottle(err) == aws.TrueTernary
+}
+
+// GetRetryToken implements aws.Retryer: its error ends the retries.
+func (p patient) GetRetryToken(ctx context.Context, err error) (func(error) error, error) {
+	if throttled(err) {
+		if resource.InRun(ctx) && !reads(middleware.GetOperationName(ctx)) {
+			return nil, err
+		}
+		if w, ok := ctx.Value(watchKey{}).(*watch); ok {
+			w.throttle(err)
+		}
+	}
+	return p.RetryerV2.GetRetryToken(ctx, err)
+}
 
 // RetryDelay implements aws.Retryer: its error ends the retries.
 func (p patient) RetryDelay(attempt int, err error) (time.Duration, error) {
-	if attempt >= retry.DefaultMaxAttempts && throttles.IsErrorThrottle(err) != aws.TrueTernary {
+	if attempt >= p.unthrottled && !throttled(err) {
 		return 0, err
 	}
 	return p.RetryerV2.RetryDelay(attempt, err)

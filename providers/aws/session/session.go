@@ -18,7 +18,6 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
-	awshttp "github.com/aws/aws-sdk-go-v2/aws/transport/http"
 	"github.com/aws/aws-sdk-go-v2/config"
 	"github.com/aws/aws-sdk-go-v2/service/sts"
 	"github.com/aws/smithy-go/logging"
@@ -74,17 +73,12 @@ func Open(ctx context.Context, c Config) (*Session, error) {
 	}
 	at.base = cfg.BaseEndpoint
 	cfg.Logger = logging.Nop{} // the SDK's would write warnings to the terminal, raw, beside what is shown there
-	if cfg.Retryer == nil && cfg.RetryMaxAttempts == 0 {
-		cfg.Retryer = newPatient
-	}
+	cfg.Retryer = func() aws.Retryer { return newPatient(cfg.RetryMode, cfg.RetryMaxAttempts) }
 	s := &Session{cfg: cfg, endpoints: map[string]string{}}
 	s.creds = newCredentials(c, cfg)
 	s.cfg.Credentials = s.creds
-	next := cfg.HTTPClient
-	if next == nil { // set only where the environment asks for one of its own, such as AWS_CA_BUNDLE
-		next = awshttp.NewBuildableClient()
-	}
-	s.cfg.HTTPClient = &client{next: next}
+	// The SDK sets its socket timeouts only on a client that is not wrapped, so let it build one first.
+	s.cfg.HTTPClient = &client{next: limited{sts.NewFromConfig(cfg).Options().HTTPClient, readLimit}}
 	s.sts = sts.NewFromConfig(s.cfg)
 	s.code = s.Service("STS", s.sts.Options().BaseEndpoint, nil)
 	return s, nil
@@ -187,7 +181,15 @@ func orAWS(host string) string {
 }
 
 // awsDomains end the host names of AWS's own endpoints, VPC endpoints included.
-var awsDomains = []string{".amazonaws.com", ".amazonaws.com.cn", ".api.aws", ".amazonaws.eu", ".c2s.ic.gov", ".sc2s.sgov.gov"}
+var awsDomains = []string{
+	".amazonaws.com", ".api.aws",
+	".amazonaws.com.cn", ".api.amazonwebservices.com.cn",
+	".amazonaws.eu", ".api.amazonwebservices.eu",
+	".c2s.ic.gov", ".api.aws.ic.gov",
+	".sc2s.sgov.gov", ".api.aws.scloud",
+	".cloud.adc-e.uk", ".api.cloud-aws.adc-e.uk",
+	".csp.hci.ic.gov", ".api.aws.hci.ic.gov",
+}
 
 // Custom reports whether an endpoint is not AWS's own.
 func Custom(endpoint *string) bool { return customHost(endpoint) != "" }

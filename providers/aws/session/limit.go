@@ -1,0 +1,54 @@
+package session
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"time"
+
+	"github.com/aws/aws-sdk-go-v2/aws"
+	"github.com/aws/smithy-go/middleware"
+)
+
+// readLimit bounds one attempt of a read. Changes get their deadline from the engine.
+const readLimit = 15 * time.Second
+
+// limited ends a read that gets no whole answer in time, so that it can be retried.
+type limited struct {
+	next  aws.HTTPClient
+	limit time.Duration
+}
+
+// Do implements aws.HTTPClient.
+func (l limited) Do(r *http.Request) (*http.Response, error) {
+	if !reads(middleware.GetOperationName(r.Context())) {
+		return l.next.Do(r)
+	}
+	ctx, cancel := context.WithTimeoutCause(r.Context(), l.limit, silence(l.limit))
+	resp, err := l.next.Do(r.WithContext(ctx))
+	if err != nil {
+		cancel()
+		return nil, err
+	}
+	resp.Body = cancelOnClose{resp.Body, cancel}
+	return resp, nil
+}
+
+// silence is the error of a read that reached its limit.
+type silence time.Duration
+
+func (s silence) Error() string { return fmt.Sprintf("timed out after %s", time.Duration(s)) }
+
+// Timeout makes the SDK retry.
+func (silence) Timeout() bool { return true }
+
+type cancelOnClose struct {
+	io.ReadCloser
+	cancel func()
+}
+
+func (c cancelOnClose) Close() error {
+	defer c.cancel()
+	return c.ReadCloser.Close()
+}
