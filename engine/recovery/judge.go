@@ -39,6 +39,7 @@ var table = []row{
 		(*inquiry).sayPresumed},
 	{"6", VerdictAmbiguous, func(q *inquiry) bool { return q.window() <= 0 && len(q.equal) > 0 }, (*inquiry).sayAlike},
 	{"5w", VerdictNotVisible, func(q *inquiry) bool { return q.window() > 0 && len(q.equal) > 0 && len(q.equal) == len(q.left) }, (*inquiry).sayEarly},
+	{"7w", VerdictNotVisible, (*inquiry).tagsLag, (*inquiry).sayTagsLag},
 	{"7", VerdictUnproven, func(q *inquiry) bool { return len(q.left) > 0 }, (*inquiry).sayUnproven},
 	{"8", VerdictNotCreated, (*inquiry).allRefused, (*inquiry).sayRefused},
 	{"9", VerdictUnreadable, func(q *inquiry) bool { return q.answeredExists() != nil }, (*inquiry).sayUnreadable},
