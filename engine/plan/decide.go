@@ -305,7 +305,7 @@ func (s Subject) existing(it *Item) {
 	switch {
 	case s.Look.Err != nil:
 		s.lookFailed(it)
-	case obs == nil && s.early():
+	case obs == nil && s.early(), s.tagsLag(obs):
 		s.wait(it, "not visible yet")
 	case obs == nil:
 		it.Action, it.Needs, it.Calls, it.Gen = Create, []Grant{GrantChange}, s.createCalls(s.Desired), s.LastGen+1
@@ -327,6 +327,7 @@ func (s Subject) existing(it *Item) {
 	default:
 		s.planSync(it, obs)
 		s.incomplete(it, r.Incomplete)
+		s.failed(it, obs)
 	}
 }
 
@@ -404,6 +405,9 @@ func (s Subject) planSync(it *Item, obs *resource.Observation) {
 	}
 	write, cause, maybe := Sort(res.Fields)
 	cause = append(cause, s.Fixed...)
+	if replaces := s.Provider.Schema().Replaces; replaces != nil {
+		cause = append(cause, replaces(obs.Params, s.Desired)...)
+	}
 	it.MaybeReplace = append(maybe, perhaps(s.Provider.Schema(), res.Fields)...)
 	if len(cause) > 0 || s.Remake {
 		s.planReplace(it, cause)
@@ -420,6 +424,7 @@ func (s Subject) planSync(it *Item, obs *resource.Observation) {
 	}
 	it.Calls = append(it.Calls, callNames(calls)...)
 	s.settleAction(it, calls)
+	s.guardUpdate(it, obs, write)
 }
 
 func (s Subject) settleAction(it *Item, calls []resource.Call) {

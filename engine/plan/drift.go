@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/schedule"
+	"reclaim/engine/words"
 )
 
 // DriftState says how an object compares with its record.
@@ -129,10 +130,15 @@ func (s Subject) drifted(it *DriftItem) {
 		it.State, it.Detail = DriftWaiting, "absent, and its window is open until "+s.visibleFrom().UTC().Format(time.TimeOnly)
 	case obs == nil:
 		it.State, it.Detail = DriftGone, "nothing is at the recorded key; the next deploy makes it again"
+	case s.tagsLag(obs):
+		it.State, it.Detail = DriftWaiting, words.TagsNotVisible.With().String()
 	case s.another(obs) != "":
 		it.State, it.Detail = DriftAnother, s.another(obs)
 	default:
 		s.differing(it, obs)
+		if obs.Failed {
+			it.State, it.Detail = DriftDiffers, obs.NotReady
+		}
 	}
 }
 

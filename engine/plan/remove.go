@@ -42,7 +42,7 @@ func (s Subject) remove(it *Item, policy string) {
 		it.Action, it.Needs, it.Detail = Delete, []Grant{GrantChange}, words.GoesWithParent.With().String()
 	case s.Look.Err != nil:
 		s.lookFailed(it)
-	case obs == nil && s.early():
+	case obs == nil && s.early(), s.tagsLag(obs):
 		s.wait(it, "not visible yet")
 	case obs == nil:
 		it.Action, it.Needs, it.Detail = Delete, []Grant{GrantChange}, "gone already; only the record goes"

@@ -1,0 +1,37 @@
+package plan
+
+import (
+	"reclaim/engine/command"
+	"reclaim/engine/resource"
+	"reclaim/engine/words"
+)
+
+// tagsLag reports whether only missing tags make the object look like a stranger's, while they may still appear (S12).
+func (s Subject) tagsLag(obs *resource.Observation) bool {
+	if obs == nil || !s.early() || !s.recorded().Untagged(obs) {
+		return false
+	}
+	_, known := s.Record.Identity.Same(obs.Identity)
+	return !known && s.another(obs) != ""
+}
+
+// failed shows a state that the service calls final, and offers the replacement (S41).
+func (s Subject) failed(it *Item, obs *resource.Observation) {
+	if !obs.Failed || it.Incomplete != "" {
+		return
+	}
+	if it.Action == Noop {
+		it.Action, it.Needs = Update, []Grant{GrantChange}
+	}
+	switch {
+	case it.Action == Update:
+		it.Incomplete, it.Detail = obs.NotReady, GaveUp(s.ID, obs).String()
+	case it.Action == Replace && s.Remake:
+		it.Detail = obs.NotReady
+	}
+}
+
+// GaveUp gives the service's reason for a failed object, and the ways out.
+func GaveUp(id string, obs *resource.Observation) words.Fact {
+	return words.ServiceGaveUp.With(obs.NotReady, command.Shell("--allow-replace", id+"="+string(DeleteFirst)))
+}
