@@ -488,7 +488,7 @@ func (c *Case) unmakesNone(t *testing.T, key resource.Key, recorded value.Map, p
 	t.Helper()
 	o := c.read(t, key)
 	calls, err := c.Provider.Unmake(resource.Delete{Key: key, Expect: o.Identity, Recorded: recorded}, o)
-	if err != nil {
+	if err != nil && !resource.Is(err, resource.InUse) { // a refusal touches nothing (S42)
 		t.Fatalf("unmake: %v", err)
 	}
 	for _, call := range calls {
