@@ -1,6 +1,9 @@
 package apigatewayv2
 
 import (
+	"slices"
+	"strings"
+
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 )
@@ -18,6 +21,7 @@ func routeSchema() *resource.Schema {
 		Space:     resource.PerRegion,
 		Create:    "CreateRoute",
 		Delete:    "DeleteRoute",
+		Check:     checkRoute,
 		Key:       []string{"ApiId", "RouteId"},
 		Natural:   []string{"ApiId", "RouteKey"},
 		Ref:       "RouteId",
@@ -28,6 +32,16 @@ func routeSchema() *resource.Schema {
 		Window:    childWindow,
 		Deadlines: quick,
 	}
+}
+
+var methods = []string{"ANY", "DELETE", "GET", "HEAD", "OPTIONS", "PATCH", "POST", "PUT"}
+
+// checkRoute checks keys of the form "METHOD /path". Any other key may belong to a WebSocket API.
+func checkRoute(m value.Map) []resource.Problem {
+	if method, _, http := strings.Cut(m.Text("RouteKey"), " /"); http && !slices.Contains(methods, method) {
+		return []resource.Problem{{Param: "RouteKey", Text: "the route key does not start with an HTTP method in upper case", Hint: "Use one of " + strings.Join(methods, ", ")}}
+	}
+	return nil
 }
 
 func routeParams() []resource.Field {

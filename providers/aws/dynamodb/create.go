@@ -53,7 +53,7 @@ func (p *table) existing(ctx context.Context, err error, name string) error {
 	case session.Gone(looked):
 		e.Err = fmt.Errorf("%w; no table of this name can be read, so it may be on its way in or out", e.Err)
 	case looked == nil && t.TableStatus == types.TableStatusDeleting:
-		e.Err = fmt.Errorf("%w; another table of this name is being deleted", e.Err)
+		e.Kind, e.Err = resource.Cooldown, fmt.Errorf("%w; another table of this name is being deleted", e.Err)
 	default:
 		e.Kind = resource.AlreadyExists
 	}
@@ -239,8 +239,10 @@ func (p *table) Delete(ctx context.Context, d resource.Delete) error {
 		return &resource.Error{Kind: resource.InUse, Op: "DeleteTable", Executed: resource.No, Blockers: []string{"DeletionProtectionEnabled"},
 			Err: errors.New("the table is protected against deletion and nothing was sent; set DeletionProtectionEnabled to false, deploy, then delete it")}
 	}
-	if _, err := p.idle(ctx, "DeleteTable", *t.TableName, o.Identity); err != nil {
-		return err
+	if !o.Ready {
+		if _, err := p.idle(ctx, "DeleteTable", *t.TableName, o.Identity); err != nil {
+			return err
+		}
 	}
 	_, _, err = call(ctx, p, p.api.DeleteTable, &dynamodb.DeleteTableInput{TableName: t.TableName}, once)
 	return err

@@ -7,6 +7,7 @@ package dynamodb
 import (
 	"context"
 	"errors"
+	"strings"
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
@@ -49,7 +50,16 @@ func (p *table) Schema() *resource.Schema { return p.schema }
 
 // call sends one operation of the service.
 func call[In, Out any](ctx context.Context, p *table, do func(context.Context, *In, ...func(*dynamodb.Options)) (*Out, error), in *In, opts ...func(*dynamodb.Options)) (*Out, session.Reply, error) {
-	return session.Call(ctx, p.svc, do, in, opts...)
+	out, reply, err := session.Call(ctx, p.svc, do, in, opts...)
+	if e, ok := errors.AsType[*resource.Error](err); ok && e.Code == "LimitExceededException" && quota(e.Err.Error()) {
+		e.Kind = resource.Rejected
+	}
+	return out, reply, err
+}
+
+// quota tells a limit that no retry lifts from too many operations at once. Both have one code, and neither was executed.
+func quota(message string) bool {
+	return strings.HasPrefix(message, "Subscriber limit exceeded") && !strings.Contains(message, "simultaneously")
 }
 
 // once turns the SDK's retries off: for calls that must be sent at most once (SAFETY S10, S20).

@@ -102,20 +102,21 @@ func (s *change) keyAttributes(had, want map[string]value.Value) map[string]bool
 	return used
 }
 
+func attributeTypes(definitions value.Value) map[string]string {
+	out := map[string]string{}
+	for _, d := range definitions.Items() {
+		out[wire.Name(d.Get("AttributeName"))] = wire.Name(d.Get("AttributeType"))
+	}
+	return out
+}
+
 // checkDefinitions refuses what no call can do: definitions come and go with the keys that use them, and the type of one
 // that stays is fixed.
 func (s *change) checkDefinitions(had, want map[string]value.Value) error {
 	if !s.writes(defined) {
 		return nil
 	}
-	typesOf := func(v value.Value) map[string]string {
-		out := map[string]string{}
-		for _, d := range v.Items() {
-			out[wire.Name(d.Get("AttributeName"))] = wire.Name(d.Get("AttributeType"))
-		}
-		return out
-	}
-	is, to := typesOf(s.have(defined)), typesOf(s.want(defined))
+	is, to := attributeTypes(s.have(defined)), attributeTypes(s.want(defined))
 	used := s.keyAttributes(had, want)
 	for name := range used {
 		if to[name] != "" && is[name] != to[name] {

@@ -27,9 +27,7 @@ func (p *table) Read(ctx context.Context, key resource.Key) (*resource.Observati
 // whole completes a table that was found with the parts that are calls of their own.
 func (p *table) whole(ctx context.Context, t *types.TableDescription, served time.Time) (*resource.Observation, error) {
 	o := observe(t, served)
-	for _, part := range []func(context.Context, *types.TableDescription, *resource.Observation) error{
-		p.readTags, p.readTimeToLive, p.readBackups, p.readInsights, p.readPolicies, p.readStreaming,
-	} {
+	for _, part := range p.parts(ctx, o) {
 		err := part(ctx, t, o)
 		if session.Gone(err) {
 			return nil, p.vanished(ctx, aws.ToString(t.TableName))
@@ -39,6 +37,20 @@ func (p *table) whole(ctx context.Context, t *types.TableDescription, served tim
 		}
 	}
 	return o, nil
+}
+
+// part reads what has a call of its own.
+type part func(context.Context, *types.TableDescription, *resource.Observation) error
+
+// parts lists what a read needs besides DescribeTable. A brief one needs no tags, because the table's ID tells whose it is.
+func (p *table) parts(ctx context.Context, o *resource.Observation) []part {
+	switch {
+	case !resource.Brief(ctx):
+		return []part{p.readTags, p.readTimeToLive, p.readBackups, p.readInsights, p.readPolicies, p.readStreaming}
+	case o.Ready: // a Kinesis destination may still be changing
+		return []part{p.readStreaming}
+	}
+	return nil
 }
 
 // vanished says what it means that a part of a table which was just there is not: the table is gone only when it does not

@@ -49,6 +49,8 @@ func tableSchema() *resource.Schema {
 		Settles:     true,
 		DataBearing: true,
 		Data:        "items",
+		Losses:      losses,
+		Replaces:    retypedKeys,
 		Window:      30 * time.Second,
 		Deadlines:   resource.Deadlines{Call: time.Minute, Settle: 30 * time.Minute, Delete: 10 * time.Minute},
 	}
@@ -193,7 +195,7 @@ func settingParams() []resource.Field {
 		{Name: "PointInTimeRecoverySpecification", Doc: "Whether the table can be restored as it was at a time.",
 			Type: resource.TObject, Mode: resource.Mutable, Default: off("PointInTimeRecoveryEnabled"), Equal: resource.OffIsNil, Fields: []resource.Field{
 				{Name: "PointInTimeRecoveryEnabled", Doc: "Whether it can.", Type: resource.TBool, Default: value.Of(false)},
-				{Name: "RecoveryPeriodInDays", Doc: "How far back, in days.", Type: resource.TInt, Default: value.Of(35), Min: bound(1), Max: bound(35)},
+				{Name: "RecoveryPeriodInDays", Doc: "How far back, in days.", Type: resource.TInt, Default: value.Of(longestRecovery), Min: bound(1), Max: bound(longestRecovery)},
 			}},
 		contributors,
 		{Name: "ResourcePolicy", Doc: "Who else may use the table.",

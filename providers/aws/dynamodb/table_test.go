@@ -115,7 +115,7 @@ func TestInUseMeansExistsOrBusyAndAReadTells(t *testing.T) {
 		"one that is being deleted leaves its name in a moment": {func(t *testing.T, s sim) {
 			s.make(t, "orders", nil)
 			s.do(t, "DeleteTable", map[string]any{"TableName": "orders"})
-		}, resource.Busy},
+		}, resource.Cooldown},
 		"one that no read shows may be on its way": {func(t *testing.T, s sim) {
 			s.make(t, "orders", nil)
 			s.AddFault(awssim.Fault{Operation: "DescribeTable", Kind: awssim.Lag, Delay: time.Hour})

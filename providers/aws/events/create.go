@@ -99,13 +99,23 @@ func dependency(err error, roles ...*string) error {
 	return err
 }
 
-// Unmake implements resource.Provider: the targets that we recorded as ours and that are still there come off first. Those
-// of others stay, and DeleteRule is then refused (SAFETY S26).
+// Unmake implements resource.Provider: the targets that we recorded as ours and that are still there come off first. Any
+// other target would make DeleteRule fail, so then none is removed (SAFETY S26, S42).
 func (p *rule) Unmake(d resource.Delete, observed *resource.Observation) ([]resource.Call, error) {
 	if observed == nil {
 		return nil, nil
 	}
 	there, ours := ids(observed.Params["Targets"]), ids(d.Recorded["Targets"])
+	if others := slices.DeleteFunc(slices.Clone(there), func(id string) bool { return slices.Contains(ours, id) }); len(others) > 0 {
+		e := &resource.Error{Kind: resource.InUse, Op: "DeleteRule", Executed: resource.No,
+			Err: errors.New("the rule has targets that this stack did not add, so nothing is sent; remove them, or keep the rule with a Retain policy")}
+		if len(ours) == len(d.Recorded["Targets"].Items()) { // otherwise one of these IDs may be a secret
+			for _, id := range others {
+				e.Blockers = append(e.Blockers, "target "+id)
+			}
+		}
+		return nil, e
+	}
 	return p.removeTargets(d.Key, slices.DeleteFunc(ours, func(id string) bool { return !slices.Contains(there, id) })), nil
 }
 
@@ -181,8 +191,8 @@ func (p *rule) inTheWay(ctx context.Context, key resource.Key, err error) error 
 		e.Blockers = []string{"perhaps a target: the list failed with " + string(resource.KindOf(listErr))}
 		return err
 	}
+	e.Kind = resource.InUse // also with none listed: DeleteRule learns of a removal late
 	for _, t := range targets {
-		e.Kind = resource.InUse
 		e.Blockers = append(e.Blockers, "target "+aws.ToString(t.Id)+" ("+aws.ToString(t.Arn)+")")
 	}
 	return err

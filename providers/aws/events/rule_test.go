@@ -332,19 +332,20 @@ func TestARuleThatAnotherServiceManagesIsForeign(t *testing.T) {
 	}
 }
 
-// S26: ours come off first; what others added makes the delete refused, by name.
+// S26: ours come off first; what others add after the look makes the delete refused, by name.
 func TestStrangersTargetsKeepARuleFromBeingDeleted(t *testing.T) {
 	s := start(t)
 	params := value.Map{"Name": value.Of("tick"), "ScheduleExpression": value.Of(everyDay)}
 	if _, err := s.p.Create(t.Context(), resource.Create{Key: keyOf("tick"), Params: params, Tags: resource.Tags{resource.TagNonce: "n1"}}); err != nil {
 		t.Fatal(err)
 	}
-	s.targets(t, "ours", "theirs")
+	s.targets(t, "ours")
 	d := resource.Delete{Key: keyOf("tick"), Nonce: "n1", Recorded: targetList(t, "ours", "long-gone")}
 	calls, err := s.p.Unmake(d, s.read(t, "tick"))
 	if err != nil || len(calls) != 1 || calls[0].Detail != "targets ours" {
 		t.Fatalf("unmake: %v, %v; want ours alone", calls, err)
 	}
+	s.targets(t, "theirs")
 	if err := calls[0].Run(t.Context()); err != nil {
 		t.Fatal(err)
 	}

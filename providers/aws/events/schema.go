@@ -59,6 +59,11 @@ func check(m value.Map) []resource.Problem {
 	case scheduled && bus != "" && bus != defaultBus && !strings.HasSuffix(bus, ":event-bus/"+defaultBus):
 		return []resource.Problem{{Param: "ScheduleExpression", Text: "only rules on the default bus have a schedule", Hint: "Take EventBusName out"}}
 	}
+	if schedule := m.Text("ScheduleExpression"); schedule != "" {
+		if why := scheduleProblem(schedule); why != "" {
+			return []resource.Problem{{Param: "ScheduleExpression", Text: why, Hint: "Write it like rate(1 hour), rate(5 minutes) or cron(0 12 * * ? *)"}}
+		}
+	}
 	return nil
 }
 

@@ -57,12 +57,15 @@ func once(o *lambda.Options) { o.Retryer = aws.NopRetryer{} }
 // InvalidParameterValueException, as for every other bad value, and nothing but the message tells them apart; all that
 // is asked of it is whether it speaks of a role. A role that is simply wrong comes out the same: then the engine, which
 // comes again only while a dependency is new, reports it.
-func roleNotReady(err error) error {
+func roleNotReady(err error) error { return notReadyIf(err, "role") }
+
+// notReadyIf types the refusal of a bad value whose message has the word.
+func notReadyIf(err error, word string) error {
 	e, ok := errors.AsType[*resource.Error](err)
 	if !ok || e.Code != "InvalidParameterValueException" {
 		return err
 	}
-	if api, ok := errors.AsType[smithy.APIError](e.Err); ok && strings.Contains(strings.ToLower(api.ErrorMessage()), "role") {
+	if api, ok := errors.AsType[smithy.APIError](e.Err); ok && strings.Contains(strings.ToLower(api.ErrorMessage()), word) {
 		e.Kind = resource.NotReady
 	}
 	return err

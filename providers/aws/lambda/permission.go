@@ -143,7 +143,7 @@ func (p *permission) Create(ctx context.Context, c resource.Create) (resource.Cr
 	}
 	out, reply, err := call(ctx, p.service, p.api.AddPermission, in, once)
 	if err != nil {
-		err = conflicting(dependency(err), func() error { _, err := p.Read(ctx, key); return err })
+		err = conflicting(notReadyIf(dependency(err), "principal"), func() error { _, err := p.Read(ctx, key); return err })
 		return resource.Created{}, wire.Conceal(err, c.Params)
 	}
 	if s, err := parseStatement(aws.ToString(out.Statement)); err != nil || s.Sid != key["Id"] {

@@ -26,8 +26,8 @@ func (p *function) Schema() *resource.Schema { return p.schema }
 func (p *function) Read(ctx context.Context, key resource.Key) (*resource.Observation, error) {
 	name := key["FunctionName"]
 	o, err := p.look(ctx, name)
-	if err != nil {
-		return nil, err
+	if err != nil || resource.Brief(ctx) {
+		return o, err
 	}
 	parts := []func(context.Context, string, *resource.Observation) error{p.readLoop}
 	if o.Params.Text("PackageType") != packageImage { // images have neither
@@ -164,6 +164,8 @@ func observe(c *types.FunctionConfiguration) observation {
 	}}
 	o.NotReady = notReady(c)
 	o.Ready = o.NotReady == ""
+	working := c.State == types.StatePending || c.LastUpdateStatus == types.LastUpdateStatusInProgress
+	o.Failed = !working && (c.State == types.StateFailed || c.LastUpdateStatus == types.LastUpdateStatusFailed)
 	for param, text := range map[string]*string{
 		"Role": c.Role, "Handler": c.Handler, "Description": c.Description, "CodeSha256": c.CodeSha256, "KmsKeyArn": c.KMSKeyArn,
 		"Runtime": enum(c.Runtime), "PackageType": enum(c.PackageType),

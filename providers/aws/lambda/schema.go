@@ -58,10 +58,16 @@ func functionSchema() *resource.Schema {
 		TagParam:  "Tags",
 		Settles:   true,
 		Derived:   map[string][]string{"CodeSha256": {"Code"}},
+		Losses:    []resource.Loss{{Param: "DurableConfig", What: "execution history older than the new retention", When: shorterHistory}},
 		Serial:    resource.Serial{Of: FunctionType, By: []string{"FunctionName"}},
 		Window:    10 * time.Second,
 		Deadlines: resource.Deadlines{Call: time.Minute, Settle: 10 * time.Minute, Delete: time.Minute},
 	}
+}
+
+func shorterHistory(have, want value.Value) bool {
+	const days = "RetentionPeriodInDays"
+	return have.IsSet() && resource.Shorter(have.Get(days), want.Get(days))
 }
 
 func functionParams() []resource.Field {

@@ -1,0 +1,40 @@
+package events
+
+import (
+	"strconv"
+	"strings"
+)
+
+// scheduleProblem says why EventBridge would refuse a schedule; "" if its form is right.
+func scheduleProblem(schedule string) string {
+	kind, rest, _ := strings.Cut(strings.TrimSpace(schedule), "(")
+	inner, closed := strings.CutSuffix(rest, ")")
+	fields := strings.Fields(inner)
+	switch {
+	case !closed || kind != "rate" && kind != "cron":
+		return "a schedule is rate(…) or cron(…)"
+	case kind == "rate":
+		return rateProblem(fields)
+	case len(fields) != 6:
+		return "cron takes six fields: minute, hour, day, month, weekday and year"
+	case (fields[2] == "?") == (fields[4] == "?"):
+		return "cron needs ? for exactly one of day and weekday"
+	}
+	return ""
+}
+
+func rateProblem(fields []string) string {
+	const form = "rate takes a positive whole number and minutes, hours or days"
+	if len(fields) != 2 {
+		return form
+	}
+	n, err := strconv.Atoi(fields[0])
+	unit, plural := strings.CutSuffix(fields[1], "s")
+	switch {
+	case err != nil || n < 1 || unit != "minute" && unit != "hour" && unit != "day":
+		return form
+	case plural == (n == 1):
+		return "rate takes a singular unit for 1 and a plural unit otherwise"
+	}
+	return ""
+}
