@@ -21,13 +21,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// maxAttempts bounds the attempts of one intent, and the tries of one call, that one run makes because the service said to
-// come again.
+// maxAttempts bounds how often one run sends a create after a look. Refusals have their own budget (retryBudget).
 const maxAttempts = 6
-
-// maxThrottled bounds those that were throttled, which says nothing of the resource: with hundreds of them, a quota of ten calls a second is
-// come back to for minutes.
-const maxThrottled = 60
 
 // create writes an intent and sends it, or sends another attempt of one that is known to have made nothing.
 func (t *task) create(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
@@ -160,7 +155,7 @@ func (t *task) retry(ctx context.Context, s *plan.Subject) ending {
 	if rec.Intent == nil {
 		return ending{event.Blocked, "its record holds no intent, so nobody knows what was sent; give it up: " + t.line("recover", t.stack.String(), "--decide", rec.ID+"=abandon")}
 	}
-	if t.attempts-t.throttled >= maxAttempts {
+	if t.attempts >= maxAttempts {
 		return ending{event.Unsure, fmt.Sprintf("given up for now after %d attempts: %s", t.attempts, s.Finding.Summary)}
 	}
 	if s.Finding.Verdict == recovery.VerdictReplayable {
@@ -219,12 +214,13 @@ func (t *task) appeared(f *recovery.Finding, ours []resource.Candidate) string {
 
 // send commits an attempt, together with what must not be separate from it, sends it, and commits what came back.
 func (t *task) send(ctx context.Context, s *plan.Subject, rec *record.Record, with ...change) ending {
+	t.attempts++
+	retries := &retrier{t: t, rec: rec}
 	for {
 		release, end := t.turn(rec)
 		if end.ended() {
 			return end
 		}
-		t.attempts++
 		var created resource.Created
 		var committed error
 		err := t.changing(ctx, t.provider.Schema().CreateCall(), func() (time.Time, bool) {
@@ -240,11 +236,8 @@ func (t *task) send(ctx context.Context, s *plan.Subject, rec *record.Record, wi
 			return t.notCommitted(committed)
 		}
 		with, t.acted = nil, true
-		end, retry := t.answered(ctx, s, rec, created, err)
-		if !retry {
-			return end
-		}
-		if !t.backOff(ctx, t.attempts) {
+		end, retry := t.answered(ctx, s, rec, created, err, retries)
+		if !retry || !retries.pause(ctx, err) {
 			return end
 		}
 	}
@@ -310,7 +303,7 @@ func (s *shared) drainExpired(err error) {
 }
 
 // answered commits the outcome of an attempt. retry: the service said that nothing was executed and to come again.
-func (t *task) answered(ctx context.Context, s *plan.Subject, rec *record.Record, created resource.Created, err error) (end ending, retry bool) {
+func (t *task) answered(ctx context.Context, s *plan.Subject, rec *record.Record, created resource.Created, err error, retries *retrier) (end ending, retry bool) {
 	if err == nil || created.Incomplete != "" && len(created.Key) > 0 {
 		if key := orKey(created.Key, rec.Intent.Key); len(key) > 0 {
 			created.Key = key
@@ -335,7 +328,7 @@ func (t *task) answered(ctx context.Context, s *plan.Subject, rec *record.Record
 	case last.Outcome != record.Refused:
 		return again, false
 	}
-	end, retry = failed("%v", err), t.comeAgain(err, rec)
+	end, retry = failed("%v", err), retries.worth(err)
 	if retry && last.Spent { // the same token would have the same answer for ever
 		t.renew(rec, s.Desired)
 	}
@@ -368,48 +361,6 @@ func outcomeOf(err error) record.Outcome {
 	default:
 		return record.Unsure
 	}
-}
-
-// comeAgain reports whether a refused call is worth sending again by itself.
-func (t *task) comeAgain(err error, rec *record.Record) bool {
-	if t.halt.draining() != "" {
-		return false
-	}
-	switch resource.KindOf(err) {
-	case resource.Throttled:
-		t.throttled++
-		return t.throttled < maxThrottled
-	case resource.Busy, resource.Cooldown:
-		return t.attempts-t.throttled < maxAttempts
-	}
-	e, ok := errors.AsType[*resource.Error](err)
-	return ok && (e.Kind == resource.NotReady || e.Young) && t.freshParent(rec) // which bounds it: the parent's window ends
-}
-
-// freshParent reports whether a dependency was acknowledged inside its consistency window, by any execution (S14).
-func (t *task) freshParent(rec *record.Record) bool {
-	depends := rec.DependsOn
-	if t.wanted != nil { // config may depend on what is newer than the record
-		depends = append(slices.Clone(depends), t.refs(t.wanted.dependsOn)...)
-	}
-	for _, d := range depends {
-		parent := t.journal.generation(d.ID, d.Gen)
-		if parent == nil {
-			continue
-		}
-		p, ok := t.env.Cloud.Provider(parent.Type)
-		if ok && t.env.Clock.Now().Before(parent.TouchedAt.Add(crash.Scale(p.Schema().Window))) {
-			return true
-		}
-	}
-	return false
-}
-
-// backOff sleeps 0.25 s, doubled each time up to 8 s; false when the run was stopped.
-func (t *task) backOff(ctx context.Context, n int) bool {
-	d := crash.Scale(min(8*time.Second, 250*time.Millisecond<<min(n-1, 5)))
-	t.phase("wait", "the service said to come again", t.env.Clock.Now().Add(d))
-	return t.env.Clock.Sleep(ctx, d) == nil
 }
 
 // acknowledge commits key, identity and output before any further call (S8).
@@ -449,12 +400,12 @@ func (t *task) acknowledge(ctx context.Context, s *plan.Subject, rec *record.Rec
 // nonce is seen or, where the type has no tags, the params that were sent (S9). Without that the verdict table speaks.
 func (t *task) prove(ctx context.Context, rec *record.Record) ending {
 	schema := t.provider.Schema()
-	for {
+	for n := 0; ; n++ {
 		l := t.read(ctx, rec.Key)
-		if l.Err != nil {
+		if l.Err != nil && !resource.Is(l.Err, resource.NotReady) {
 			return again
 		}
-		if l.Obs != nil {
+		if l.Obs != nil && !schema.Untagged(l.Obs) {
 			if !t.shown(schema, rec, l.Obs) {
 				return again
 			}
@@ -466,7 +417,7 @@ func (t *task) prove(ctx context.Context, rec *record.Record) ending {
 			return again
 		}
 		t.phase("wait", "not visible yet", until)
-		if t.env.Clock.Sleep(ctx, crash.Scale(time.Second)) != nil {
+		if !t.poll(ctx, n) {
 			return ending{event.Unsure, "stopped before a read showed that it is ours"}
 		}
 	}

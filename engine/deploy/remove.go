@@ -151,7 +151,7 @@ func visibleAgain(rec *record.Record, s *resource.Schema) time.Time {
 func (t *task) confirmGone(ctx context.Context, rec *record.Record, visible time.Time) ending {
 	deadline := later(visible, t.env.Clock.Now()).Add(crash.Scale(t.provider.Schema().Deadlines.Delete))
 	for n := 0; ; n++ {
-		l := t.read(ctx, rec.Key)
+		l := t.read(resource.Briefly(ctx), rec.Key)
 		now := t.env.Clock.Now()
 		switch {
 		case l.Err != nil && !now.Before(deadline):
@@ -164,7 +164,7 @@ func (t *task) confirmGone(ctx context.Context, rec *record.Record, visible time
 			return failed("its deletion was accepted and it is still there; the next run looks again")
 		}
 		t.phase("confirm", "until it is gone", deadline)
-		if t.env.Clock.Sleep(ctx, crash.Scale(min(5*time.Second, 200*time.Millisecond<<min(n, 5)))) != nil {
+		if !t.poll(ctx, n) {
 			return ending{event.Skipped, "stopped before its deletion was confirmed"}
 		}
 	}

@@ -113,7 +113,7 @@ func TestAnotherToolsMarksAreStruck(t *testing.T) {
 			for k, v := range c.tags {
 				c.tags[k] = strings.Replace(v, "STACK", w.stack.String(), 1)
 			}
-			must(t, w.sim.Do(awssim.Action{Op: c.op, Params: c.params, Tags: c.tags}))
+			must(t, w.sim.Do(awssim.Action{Service: serviceOf[c.op], Op: c.op, Params: c.params, Tags: c.tags}))
 			w.elapse()
 			w.wantRow(c.id, "b")
 			f := w.findings()[c.id]

@@ -208,7 +208,7 @@ func (w *world) state() plan.State {
 // stranger acts in the cloud as somebody else.
 func (w *world) stranger(op string, params map[string]any) {
 	w.t.Helper()
-	must(w.t, w.sim.Do(awssim.Action{Op: op, Region: "eu-west-1", Params: params}))
+	must(w.t, w.sim.Do(awssim.Action{Service: serviceOf[op], Op: op, Region: "eu-west-1", Params: params}))
 }
 
 func (w *world) planDestroy() *plan.Plan {
@@ -223,3 +223,6 @@ func (w *world) elapse() {
 	w.t.Helper()
 	must(w.t, w.clock.Sleep(w.t.Context(), 20*time.Minute))
 }
+
+// serviceOf picks the service for operations that several have.
+var serviceOf = map[string]string{"CreateTable": "dynamodb", "DeleteTable": "dynamodb"}

@@ -106,7 +106,8 @@ func (t *task) runCalls(ctx context.Context, rec *record.Record, calls []resourc
 }
 
 func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call) ending {
-	for try := 1; ; try++ {
+	retries := &retrier{t: t, rec: rec, changed: rec.TouchedAt}
+	for {
 		release, end := t.turn(rec)
 		if end.ended() {
 			return end
@@ -121,6 +122,9 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 		}
 		if err == nil {
 			rec.InFlight, t.refers = nil, nil
+			for _, d := range rec.DependsOn {
+				t.used.Store(d, t.env.Clock.Now())
+			}
 			return again
 		}
 		if resource.Is(err, resource.NeedsReplacement) && len(t.fixed) == 0 {
@@ -130,15 +134,14 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 			return failed("%v. It may have been executed; the next deploy looks and goes on", err)
 		}
 		rec.InFlight = nil
-		t.attempts = try
-		if !t.comeAgain(err, rec) || !t.idle(ctx, rec, err) || !t.backOff(ctx, try) {
+		if end := retries.await(ctx, err); end.ended() {
 			if t.refers != nil {
 				rec.DependsOn = *t.refers
 			}
 			if werr := t.journal.put(after(ctx, rec.ID), rec, record.StepCall(rec.ID, c.Name, "rejected"), err.Error()); werr != nil {
 				return t.notCommitted(werr)
 			}
-			return failed("%v", err)
+			return end
 		}
 	}
 }
@@ -156,15 +159,6 @@ func (t *task) replaceInstead(ctx context.Context, rec *record.Record, c resourc
 		return t.notCommitted(err)
 	}
 	return anew
-}
-
-// idle waits where a service was busy with an earlier change, which may take it minutes; false when that did not end in time.
-func (t *task) idle(ctx context.Context, rec *record.Record, why error) bool {
-	if !resource.Is(why, resource.Busy) || !t.provider.Schema().Settles {
-		return true
-	}
-	_, end := t.ready(ctx, rec)
-	return !end.ended()
 }
 
 // sendCall makes one journaled call.
@@ -193,7 +187,7 @@ func (t *task) announce(ctx context.Context, rec *record.Record, call string) en
 func (t *task) settle(ctx context.Context, s *plan.Subject, changed bool) (value.Map, ending) {
 	schema, rec := t.provider.Schema(), s.Record
 	moves := slices.ContainsFunc(schema.Outputs, func(o resource.Output) bool { return len(o.Follows) > 0 })
-	if !schema.Settles && !(changed && moves) {
+	if !schema.Settles && !(changed && moves) || !changed && s.Look.Obs.Ready {
 		return s.Look.Obs.Output, again
 	}
 	obs, end := t.ready(ctx, rec)
@@ -203,13 +197,16 @@ func (t *task) settle(ctx context.Context, s *plan.Subject, changed bool) (value
 	return schema.Conceal(obs.Output, s.Desired, rec.Params), again
 }
 
-// ready reads until the object is Ready, and returns that read.
+// ready reads until the object is Ready or has failed, and returns that read.
 func (t *task) ready(ctx context.Context, rec *record.Record) (*resource.Observation, ending) {
 	deadline := t.env.Clock.Now().Add(crash.Scale(t.provider.Schema().Deadlines.Settle))
 	for n := 1; ; n++ {
-		l := t.read(ctx, rec.Key)
+		l := t.read(resource.Briefly(ctx), rec.Key)
 		if l.Err == nil && l.Obs != nil && l.Obs.Ready {
 			return l.Obs, again
+		}
+		if l.Obs != nil && l.Obs.Failed {
+			return l.Obs, failed("%s", plan.GaveUp(rec.ID, l.Obs))
 		}
 		if !t.env.Clock.Now().Before(deadline) {
 			return nil, failed("it was not ready in time (%s); the next deploy goes on", notReady(l))
@@ -218,7 +215,7 @@ func (t *task) ready(ctx context.Context, rec *record.Record) (*resource.Observa
 		if err := t.journal.put(ctx, rec, record.StepSettle(rec.ID, n), notReady(l)); err != nil {
 			return nil, t.notCommitted(err)
 		}
-		if t.env.Clock.Sleep(ctx, crash.Scale(time.Second)) != nil {
+		if !t.poll(ctx, n) {
 			return nil, ending{event.Skipped, "stopped while waiting until it is ready"}
 		}
 	}

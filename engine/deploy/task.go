@@ -35,6 +35,7 @@ type shared struct {
 
 	siblings siblings
 	turns    sync.Map // shared object → *sync.Mutex
+	used     sync.Map // record.Ref → when this run last changed something that depends on it
 }
 
 // source says what a task's resource should be.
@@ -65,13 +66,12 @@ type task struct {
 	// generation to remove, a record to recover.
 	follows []plan.Action
 
-	came      plan.Action   // what a planned wait led to first; "" until then
-	asked     []string      // params that config asks to be written, as a wait has shown
-	acted     bool          // this run changed something here, or waited for it
-	refers    *[]record.Ref // what the object refers to for certain, as no call of an update was carried out; nil: one may have been
-	fixed     []value.Path  // fields that the service refused to change in place
-	attempts  int
-	throttled int // of them, since the service had no time
+	came     plan.Action   // what a planned wait led to first; "" until then
+	asked    []string      // params that config asks to be written, as a wait has shown
+	acted    bool          // this run changed something here, or waited for it
+	refers   *[]record.Ref // what the object refers to for certain, as no call of an update was carried out; nil: one may have been
+	fixed    []value.Path  // fields that the service refused to change in place
+	attempts int
 }
 
 // ending is what a step leads to: the zero ending means look again and decide anew.
@@ -193,16 +193,29 @@ func (t *shared) inFlightUntil(rec *record.Record) time.Time {
 	}
 	var until time.Time
 	if c := rec.InFlight; c != nil && c.Execution != t.hold.Execution {
-		until = c.SentAt.Add(c.Deadline)
+		until = t.sentBy(c.SentAt).Add(c.Deadline)
 	}
 	if a := rec.Intent.Last(); a != nil && a.Outcome == record.Going && a.Request == "" && a.Execution != t.hold.Execution { // what was taken is under way for all to see
-		sent := a.SentAt
+		sent := t.sentBy(a.SentAt)
 		if now := t.env.Clock.Now(); sent.After(now) { // the clock was set back since
 			sent = now
 		}
 		until = later(until, sent.Add(crash.Scale(schema.Deadlines.Call)))
 	}
 	return until
+}
+
+// takenFromElsewhere reports whether this run took the lock from another machine.
+func (t *shared) takenFromElsewhere() bool {
+	return t.hold.Taken != nil && t.hold.Taken.Owner.Host != t.hold.Owner.Host
+}
+
+// sentBy is the latest time, by our clock, at which the former holder journaled a call. Another machine's times say nothing here.
+func (t *shared) sentBy(recorded time.Time) time.Time {
+	if t.takenFromElsewhere() {
+		return t.hold.Since
+	}
+	return recorded
 }
 
 func later(a, b time.Time) time.Time {
@@ -228,7 +241,6 @@ func (t *task) observe(ctx context.Context) (plan.Subject, error) {
 		NewName: t.newName, Adopt: t.adopt, Fixed: t.fixed,
 		Retired: t.journal.leftOver(t.planned.ID),
 	}
-	s.Remake = rec != nil && rec.Incomplete != "" && slices.Contains(t.grants, plan.GrantDeleteFirst)
 	if c := t.journal.current(t.planned.ID); c != nil && rec != nil {
 		s.Current = c.Gen == rec.Gen
 	}
@@ -248,13 +260,28 @@ func (t *task) observe(ctx context.Context) (plan.Subject, error) {
 		s.Entered = t.decision.Entered
 	}
 	t.phase("look", "", time.Time{})
-	var err error
-	t.call(func() { err = plan.Observe(ctx, t.lookEnv(), &s) })
+	err := t.look(ctx, &s)
+	broken := s.Look.Obs != nil && s.Look.Obs.Failed && t.planned.Incomplete != "" && !t.acted // a new one that fails too is kept
+	s.Remake = rec != nil && (rec.Incomplete != "" || broken) && slices.Contains(t.grants, plan.GrantDeleteFirst)
 	t.drainExpired(s.Look.Err)
 	if s.Void != nil {
 		s.Inside = t.nests.Kept(s.Record, t.journal.all, t.journal.givenUp, func(string) bool { return false })
 	}
 	return s, err
+}
+
+// look reads what is there. It retries while the service knows a new object but not yet its parts.
+func (t *task) look(ctx context.Context, s *plan.Subject) (err error) {
+	asked, retries := *s, &retrier{t: t, rec: s.Record}
+	for {
+		t.call(func() { err = plan.Observe(ctx, t.lookEnv(), s) })
+		lags := err == nil && asked.Record != nil && resource.Is(s.Look.Err, resource.NotReady) && retries.recent(asked.Record.TouchedAt)
+		if !lags || !retries.pause(ctx, s.Look.Err) {
+			return err
+		}
+		*s = asked
+		s.Now = t.env.Clock.Now()
+	}
 }
 
 func (t *shared) lookEnv() plan.Env {
@@ -422,7 +449,7 @@ func fits(it *plan.Item) ending {
 // permitFollowing lets a task without a plan do what its approval implies, and leaves the rest for a plan to show. A
 // recovery creates only what the verdict table says was not created, and changes nothing that may be somebody else's.
 func (t *task) permitFollowing(it *plan.Item) ending {
-	doubted := it.Action == plan.Update && slices.Contains(it.Needs, plan.GrantPresumed)
+	doubted := it.Action == plan.Update && (slices.Contains(it.Needs, plan.GrantPresumed) || it.Loss != "")
 	if slices.Contains(t.follows, it.Action) && (it.Action != plan.Create || it.Finding != nil) && !doubted {
 		return again
 	}

@@ -1,0 +1,67 @@
+package deploy_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/plan"
+)
+
+func TestS25AnUpdateThatLosesDataNeedsConsent(t *testing.T) {
+	restorable := func(days int) string {
+		return table + fmt.Sprintf("      PointInTimeRecoverySpecification: {PointInTimeRecoveryEnabled: true, RecoveryPeriodInDays: %d}\n", days)
+	}
+	durable := func(days int) string {
+		return role + code + fmt.Sprintf("      DurableConfig: {ExecutionTimeout: 60, RetentionPeriodInDays: %d}\n", days)
+	}
+	for name, c := range map[string]struct {
+		from, to string
+		loses    bool
+	}{
+		"items begin to expire": {table, table + expiring, true},
+		"shorter recovery":      {restorable(30), restorable(7), true},
+		"no recovery":           {restorable(30), table, true},
+		"longer recovery":       {restorable(7) + expiring, restorable(30) + expiring, false},
+		"shorter history":       {durable(30), durable(7), true},
+		"longer history":        {durable(7), durable(30), false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, quickCloud)
+			wantDone(t, w.deploy(stack(c.from)))
+			g, before := w.graph(stack(c.to)), len(w.sim.Log())
+			p := w.plan(g)
+			it := p.Items[len(p.Items)-1]
+			o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: []deploy.Approval{{ID: it.ID, Grants: []plan.Grant{plan.GrantChange}}}})
+			asks, held := strings.Contains(told(o), "--allow-data-loss "+it.ID), len(w.changing(before)) == 0
+			if asks != c.loses || held != c.loses || (it.Loss != "") != c.loses {
+				t.Errorf("loss %q, sent %v: %s", it.Loss, w.changing(before), told(o))
+			}
+			wantDone(t, w.deploy(stack(c.to)))
+			w.wantNoop(stack(c.to))
+		})
+	}
+}
+
+func TestAnotherKeyTypeReplacesTheTable(t *testing.T) {
+	w := newWorld(t)
+	wantDone(t, w.deploy(stack(table)))
+	text := stack(strings.Replace(table, "AttributeType: S", `AttributeType: "N"`, 1))
+	if it := w.plan(w.graph(text)).Item("Table", 0); it.Action != plan.Replace || !slices.Contains(it.Needs, plan.GrantDataLoss) {
+		t.Fatalf("%s, needs %v: %s", it.Action, it.Needs, it.Detail)
+	}
+	wantDone(t, w.deploy(text))
+	w.wantNoop(text)
+}
+
+func TestS42ARuleWithAStrangersTargetIsNotStripped(t *testing.T) {
+	w := newWorld(t)
+	wantDone(t, w.deploy(stack(ruleWithTarget)))
+	w.stranger("PutTargets", map[string]any{"Rule": "nightly", "Targets": []any{map[string]any{"Id": "theirs", "Arn": "arn:aws:sqs:eu-west-1:123456789012:other"}}})
+	before := len(w.sim.Log())
+	if o := w.destroy(); o.Exit != deploy.ExitBlocked || !strings.Contains(told(o), "target theirs") || len(w.changing(before)) > 0 {
+		t.Errorf("exit %d, sent %v: %s", o.Exit, w.changing(before), told(o))
+	}
+}

@@ -1,0 +1,130 @@
+package deploy
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"reclaim/engine/crash"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/engine/words"
+)
+
+const (
+	retryBudget  = 5 * time.Minute   // the sum of one call's pauses
+	busyBudget   = 100 * time.Second // shorter, because some services give a quota the same code
+	firstPause   = 250 * time.Millisecond
+	longestPause = 8 * time.Second
+	longestPoll  = 3 * time.Second
+	// spread multiplies a dependency's window: other services learn of a new role later than IAM's own reads do.
+	spread = 2
+)
+
+// retrier decides whether one refused call is sent again, and when (S40).
+type retrier struct {
+	t       *task
+	rec     *record.Record
+	changed time.Time // the object's last change before this call; zero for a create
+	shown   *resource.Error
+	tries   int
+	paused  time.Duration
+}
+
+// worth reports whether waiting may cure a refusal.
+func (r *retrier) worth(err error) bool {
+	e, ok := errors.AsType[*resource.Error](err)
+	if !ok || r.paused >= retryBudget || r.t.halt.draining() != "" {
+		return false
+	}
+	switch e.Kind {
+	case resource.Throttled, resource.Cooldown:
+		return true
+	case resource.Busy:
+		return r.paused < busyBudget
+	case resource.NotFound, resource.NotReady:
+		return r.recent(r.changed) || r.freshDependency()
+	case resource.InUse:
+		at, used := r.t.used.Load(r.rec.Ref())
+		return r.recent(r.changed) || used && r.recent(at.(time.Time))
+	}
+	return e.Young && r.freshDependency()
+}
+
+// recent reports whether the object's window after a change is still open.
+func (r *retrier) recent(change time.Time) bool {
+	return r.t.env.Clock.Now().Before(change.Add(crash.Scale(r.t.provider.Schema().Window)))
+}
+
+// freshDependency reports whether the last change to a dependency, by any execution, may still be spreading (S14).
+func (r *retrier) freshDependency() bool {
+	t, depends := r.t, r.rec.DependsOn
+	if t.wanted != nil { // the template may depend on more than the record does
+		depends = slices.Concat(depends, t.refs(t.wanted.dependsOn))
+	}
+	return slices.ContainsFunc(depends, func(d record.Ref) bool {
+		parent := t.journal.generation(d.ID, d.Gen)
+		if parent == nil {
+			return false
+		}
+		p, ok := t.env.Cloud.Provider(parent.Type)
+		return ok && t.env.Clock.Now().Before(parent.TouchedAt.Add(crash.Scale(spread*p.Schema().Window)))
+	})
+}
+
+// pause shows the refusal and sleeps until the next try. It returns false when the run was stopped.
+func (r *retrier) pause(ctx context.Context, refusal error) bool {
+	d := r.t.backoff(r.tries, longestPause)
+	r.tries++
+	r.paused += d
+	if e, ok := errors.AsType[*resource.Error](refusal); ok && (r.shown == nil || e.Code != r.shown.Code) {
+		r.shown = e // a repeat differs only in its request ID, and would fill the log
+	}
+	r.t.phase("wait", words.Retrying.With(r.shown).String(), r.t.env.Clock.Now().Add(crash.Scale(d)))
+	return r.t.env.Clock.Sleep(ctx, crash.Scale(d)) == nil
+}
+
+// poll sleeps between two reads that wait for the service, after n earlier pauses. It returns false when the run was stopped.
+func (t *task) poll(ctx context.Context, n int) bool {
+	return t.env.Clock.Sleep(ctx, crash.Scale(t.backoff(n, longestPoll))) == nil
+}
+
+// backoff is the pause after n earlier ones. The jitter is a hash, so resources fall out of step and a run stays repeatable.
+func (t *task) backoff(n int, longest time.Duration) time.Duration {
+	d := min(longest, firstPause<<min(n, 8))
+	jitter := sha256.Sum256(fmt.Appendln(nil, t.stack.Name, t.planned.ID, n))[0]
+	return d - d*time.Duration(jitter)/512
+}
+
+// await waits until a refused call on an existing object may be sent again, or ends the task with the service's last answer.
+func (r *retrier) await(ctx context.Context, refusal error) ending {
+	t, schema := r.t, r.t.provider.Schema()
+	for r.worth(refusal) && r.pause(ctx, refusal) {
+		var obs *resource.Observation
+		switch kind := resource.KindOf(refusal); {
+		case kind == resource.Busy && schema.Settles: // the earlier change may take longer than the budget
+			var end ending
+			if obs, end = t.ready(ctx, r.rec); end.ended() && (obs == nil || r.rec.Status != record.Deleting) { // a failed object can still be deleted
+				return end
+			}
+		case kind == resource.NotFound || kind == resource.NotReady: // it may really be gone, and its name taken
+			obs = t.read(resource.Briefly(ctx), r.rec.Key).Obs
+		default:
+			return again
+		}
+		if obs == nil {
+			continue
+		}
+		same, known := r.rec.Identity.Same(obs.Identity)
+		if same || !known && (r.rec.Nonce == "" || !schema.Taggable() || obs.Owner == nil || obs.Owner[resource.TagNonce] == r.rec.Nonce) {
+			return again
+		}
+		if known || !schema.Untagged(obs) {
+			return failed("%s", words.ReplacedMeanwhile.With(refusal))
+		}
+	}
+	return failed("%v", refusal)
+}

@@ -1,0 +1,220 @@
+package deploy_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/providers/awssim"
+)
+
+const (
+	ruleWithTarget = `  Rule:
+    Type: AWS::Events::Rule
+    Properties: {Name: nightly, ScheduleExpression: rate(1 day), Targets: [{Id: ours, Arn: "arn:aws:sqs:eu-west-1:123456789012:q"}]}
+`
+	expiring = "      TimeToLiveSpecification: {Enabled: true, AttributeName: until}\n"
+	reserved = "      ReservedConcurrentExecutions: 1\n"
+)
+
+// requests counts the requests of an operation, executed or not.
+func (w *world) requests(op string) (n int) {
+	for _, r := range w.sim.Log() {
+		if r.Operation == op {
+			n++
+		}
+	}
+	return n
+}
+
+// quickCloud shortens the cloud's delays, because a table's provider waits for them by the real clock.
+func quickCloud(c *awssim.Config) { c.Scale = 0.001 }
+
+func refuse(op, code, message string, times int) awssim.Fault {
+	return awssim.Fault{Operation: op, Kind: awssim.Refused, Code: code, Message: message, Times: times}
+}
+
+func TestS40PassingRefusalsAreWaitedOut(t *testing.T) {
+	const missing, invalid = "ResourceNotFoundException", "InvalidParameterValueException"
+	for _, c := range []struct {
+		text  string
+		fault awssim.Fault
+	}{
+		{role, refuse("PutRolePolicy", "NoSuchEntity", "", 3)},
+		{role, refuse("PutRolePolicy", "Throttling", "", 20)},
+		{role, refuse("ListRolePolicies", "NoSuchEntity", "", 2)},
+		{role, refuse("DeleteRole", "DeleteConflict", "", 3)},
+		{role[:strings.Index(role, "      Policies")] + attachment, refuse("DeleteRole", "DeleteConflict", "", 3)},
+		{logs, refuse("PutRetentionPolicy", missing, "", 3)},
+		{ruleWithTarget, refuse("PutTargets", missing, "", 3)},
+		{ruleWithTarget, refuse("DeleteRule", "ValidationException", "Rule can't be deleted since it has targets.", 3)},
+		{table + expiring, refuse("UpdateTimeToLive", missing, "", 3)},
+		{table, refuse("CreateTable", "ResourceInUseException", "", 15)},
+		{role + code + reserved, refuse("PutFunctionConcurrency", missing, "", 2)},
+		{role + code, refuse("CreateFunction", invalid, "The role defined for the function cannot be assumed by Lambda.", 12)},
+		{role + code + permission, refuse("AddPermission", invalid, "The provided principal was invalid.", 3)},
+	} {
+		t.Run(c.fault.Operation+" "+c.fault.Code, func(t *testing.T) {
+			w := newWorld(t, quickCloud)
+			w.sim.AddFault(c.fault)
+			wantDone(t, w.deploy(stack(c.text)))
+			w.wantNoop(stack(c.text))
+			w.elapse()
+			wantDone(t, w.destroy())
+			if n := w.requests(c.fault.Operation); n <= c.fault.Times {
+				t.Errorf("only %d requests", n)
+			}
+		})
+	}
+}
+
+func TestS40RetriesEndWithTheServicesLastAnswer(t *testing.T) {
+	for name, c := range map[string]struct {
+		text, id string
+		fault    awssim.Fault
+		most     int
+	}{
+		"throttle":    {role, "Role", refuse("PutRolePolicy", "Throttling", "Rate exceeded", -1), 80},
+		"lag":         {logs, "Logs", refuse("PutRetentionPolicy", "ResourceNotFoundException", "No such group", -1), 9},
+		"quota":       {ruleWithTarget, "Rule", refuse("PutTargets", "LimitExceededException", "Too many targets", -1), 1},
+		"table quota": {table, "Table", refuse("CreateTable", "LimitExceededException", "Subscriber limit exceeded: There is a limit of 2500 tables", -1), 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			w.sim.AddFault(c.fault)
+			o := w.deploy(stack(c.text))
+			if why := reason(o, c.id); o.Exit != deploy.ExitError || !strings.Contains(why, c.fault.Message) || strings.Contains(why, "may have been") {
+				t.Errorf("exit %d: %s", o.Exit, why)
+			}
+			if n := w.requests(c.fault.Operation); n > c.most {
+				t.Errorf("%d requests, want at most %d", n, c.most)
+			}
+		})
+	}
+}
+
+func TestS40AQueueNamesCooldownIsWaitedOut(t *testing.T) {
+	w := newWorld(t)
+	text := stack("  Queue: {Type: AWS::SQS::Queue, Properties: {QueueName: orders}}\n")
+	wantDone(t, w.deploy(text))
+	w.elapse()
+	wantDone(t, w.destroy())
+	wantDone(t, w.deploy(text))
+	if n := w.requests("CreateQueue"); n < 10 {
+		t.Errorf("%d creates: the name had no cooldown", n)
+	}
+}
+
+func TestS40EachCallToABusyObjectHasItsOwnBudget(t *testing.T) {
+	w := newWorld(t)
+	wantDone(t, w.deploy(stack(role, code)))
+	for _, op := range []string{"UpdateFunctionConfiguration", "UpdateFunctionCode", "PutFunctionConcurrency"} {
+		w.sim.AddFault(refuse(op, "ResourceConflictException", "", 15))
+	}
+	text := stack(role, strings.Replace(code, "null", "1", 1), reserved, "      Timeout: 9\n")
+	wantDone(t, w.deploy(text))
+	w.wantNoop(text)
+}
+
+func TestS40ARetryNeverReachesAStrangersObject(t *testing.T) {
+	w := newWorld(t)
+	group := map[string]any{"logGroupName": "/orders/app"}
+	w.sim.AddFault(awssim.Fault{Operation: "PutRetentionPolicy", Then: []awssim.Action{{Op: "DeleteLogGroup", Params: group}}})
+	w.clock.wake = func() { w.stranger("CreateLogGroup", group) }
+	if o := w.deploy(stack(logs)); o.Exit == 0 || w.requests("PutRetentionPolicy") != 1 {
+		t.Errorf("exit %d after %d requests: %s", o.Exit, w.requests("PutRetentionPolicy"), told(o))
+	}
+}
+
+func TestS12TagsThatShowLateAreWaitedFor(t *testing.T) {
+	for _, c := range []struct{ text, create string }{{rule, "PutRule"}, {table, "CreateTable"}, {code, "CreateFunction"}} {
+		for _, answer := range []awssim.FaultKind{"", awssim.ExecutedUnanswered} {
+			t.Run(c.create+" "+string(answer), func(t *testing.T) {
+				w := newWorld(t)
+				wantDone(t, w.deploy(stack(role)))
+				w.elapse()
+				w.sim.AddFault(awssim.Fault{Operation: c.create, Kind: answer})
+				for _, read := range []string{"ListTagsForResource", "ListTagsOfResource", "GetFunction", "ListTags"} {
+					w.sim.AddFault(awssim.Fault{Operation: read, Kind: awssim.Untagged, Delay: 8 * time.Second, Times: -1})
+				}
+				wantDone(t, w.deploy(stack(role, c.text)))
+				if n := w.requests(c.create); n != 1 {
+					t.Errorf("%d creates", n)
+				}
+			})
+		}
+	}
+}
+
+func TestS41AFailedFunctionEndsAtOnceAndCanBeReplaced(t *testing.T) {
+	for _, op := range []string{"CreateFunction", "UpdateFunctionConfiguration"} {
+		t.Run(op, func(t *testing.T) {
+			w := newWorld(t)
+			wantDone(t, w.deploy(stack(role)))
+			w.elapse()
+			if op != "CreateFunction" {
+				wantDone(t, w.deploy(stack(role, code)))
+			}
+			text := stack(role, code, "      Timeout: 9\n")
+			w.sim.AddFault(awssim.Fault{Operation: op, Kind: awssim.NeverReady})
+			for range 2 {
+				if o := w.deploy(text); result(o, "Code") != event.Failed || !strings.Contains(reason(o, "Code"), "has failed: ") {
+					t.Fatal(told(o))
+				}
+			}
+			if n := w.requests("GetFunction"); n > 30 {
+				t.Errorf("read %d times", n)
+			}
+			drift, err := plan.FindDrift(t.Context(), w.planEnv(), w.stack)
+			must(t, err)
+			g := w.graph(text)
+			p := w.plan(g)
+			if detail := p.Item("Code", 0).Detail; !drift.Drifted() || !strings.Contains(detail, "--allow-replace Code=delete-first") {
+				t.Errorf("drifted: %t; the plan says: %s", drift.Drifted(), detail)
+			}
+			if op == "CreateFunction" { // the simulated cloud does not delete a function in state Failed
+				return
+			}
+			replace := deploy.Approval{ID: "Code", Grants: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}}
+			wantDone(t, w.run(deploy.Request{Plan: p, Graph: g, Approvals: append(approveAll(p), replace)}))
+			w.wantNoop(text)
+		})
+	}
+}
+
+func TestAnOperationThatIsNotOfferedBlocksNothing(t *testing.T) {
+	for status, name := range map[int]string{404: "UnknownOperationException", 501: "NotImplemented"} {
+		w := newWorld(t)
+		w.sim.AddFault(awssim.Fault{Operation: "GetFunctionRecursionConfig", Kind: awssim.Refused, Code: name, Status: status, Times: -1})
+		wantDone(t, w.deploy(stack(role, code)))
+		w.wantNoop(stack(role, code))
+	}
+}
+
+func TestWaitingForATableDoesNotReadItsSettings(t *testing.T) {
+	w := newWorld(t)
+	wantDone(t, w.deploy(stack(table)))
+	if n := w.requests("DescribeContinuousBackups"); n != 1 {
+		t.Errorf("its backups were read %d times", n)
+	}
+}
+
+func TestS33AnotherMachinesClockDoesNotShortenTheWait(t *testing.T) {
+	w := newWorld(t)
+	wantDone(t, w.deploy(stack(logs)))
+	w.tamper(func(r *record.Record) {
+		r.Status = record.Updating
+		r.InFlight = &record.InFlight{Call: "PutRetentionPolicy", Execution: "e-far", SentAt: w.clock.Now().Add(-time.Hour), Deadline: time.Minute}
+	})
+	_, err := w.store.Acquire(t.Context(), record.Hold{Stack: w.stack, Execution: "e-far", Verb: "deploy", Owner: record.Owner{Host: "elsewhere"}})
+	must(t, err)
+	taken := w.clock.Now()
+	wantDone(t, w.recover(deploy.RecoverRequest{TakeHold: "e-far"}))
+	if waited := w.clock.Now().Sub(taken); waited < time.Minute {
+		t.Errorf("the lock was released after %s", waited)
+	}
+}
