@@ -8,7 +8,8 @@ import (
 	"reclaim/engine/plan"
 )
 
-func TestS40ResourcesRetryOutOfStep(t *testing.T) {
+// S40
+func TestResourcesRetryOutOfStep(t *testing.T) {
 	pauses := map[time.Duration]bool{}
 	for i := range 20 {
 		route := &task{shared: &shared{}, planned: &plan.Item{ID: "Route" + strconv.Itoa(i)}}

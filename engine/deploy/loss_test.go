@@ -10,7 +10,8 @@ import (
 	"reclaim/engine/plan"
 )
 
-func TestS25AnUpdateThatLosesDataNeedsConsent(t *testing.T) {
+// S25
+func TestAnUpdateThatLosesDataNeedsConsent(t *testing.T) {
 	restorable := func(days int) string {
 		return table + fmt.Sprintf("      PointInTimeRecoverySpecification: {PointInTimeRecoveryEnabled: true, RecoveryPeriodInDays: %d}\n", days)
 	}
@@ -56,7 +57,8 @@ func TestAnotherKeyTypeReplacesTheTable(t *testing.T) {
 	w.wantNoop(text)
 }
 
-func TestS42ARuleWithAStrangersTargetIsNotStripped(t *testing.T) {
+// S42
+func TestARuleWithAStrangersTargetIsNotStripped(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(ruleWithTarget)))
 	w.stranger("PutTargets", map[string]any{"Rule": "nightly", "Targets": []any{map[string]any{"Id": "theirs", "Arn": "arn:aws:sqs:eu-west-1:123456789012:other"}}})

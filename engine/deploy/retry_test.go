@@ -38,7 +38,8 @@ func refuse(op, code, message string, times int) awssim.Fault {
 	return awssim.Fault{Operation: op, Kind: awssim.Refused, Code: code, Message: message, Times: times}
 }
 
-func TestS40PassingRefusalsAreWaitedOut(t *testing.T) {
+// S40
+func TestPassingRefusalsAreWaitedOut(t *testing.T) {
 	const missing, invalid = "ResourceNotFoundException", "InvalidParameterValueException"
 	for _, c := range []struct {
 		text  string
@@ -72,7 +73,8 @@ func TestS40PassingRefusalsAreWaitedOut(t *testing.T) {
 	}
 }
 
-func TestS40RetriesEndWithTheServicesLastAnswer(t *testing.T) {
+// S40
+func TestRetriesEndWithTheServicesLastAnswer(t *testing.T) {
 	for name, c := range map[string]struct {
 		text, id string
 		fault    awssim.Fault
@@ -97,7 +99,8 @@ func TestS40RetriesEndWithTheServicesLastAnswer(t *testing.T) {
 	}
 }
 
-func TestS40AQueueNamesCooldownIsWaitedOut(t *testing.T) {
+// S40
+func TestAQueueNamesCooldownIsWaitedOut(t *testing.T) {
 	w := newWorld(t)
 	text := stack("  Queue: {Type: AWS::SQS::Queue, Properties: {QueueName: orders}}\n")
 	wantDone(t, w.deploy(text))
@@ -109,7 +112,8 @@ func TestS40AQueueNamesCooldownIsWaitedOut(t *testing.T) {
 	}
 }
 
-func TestS40EachCallToABusyObjectHasItsOwnBudget(t *testing.T) {
+// S40
+func TestEachCallToABusyObjectHasItsOwnBudget(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(role, code)))
 	for _, op := range []string{"UpdateFunctionConfiguration", "UpdateFunctionCode", "PutFunctionConcurrency"} {
@@ -120,7 +124,8 @@ func TestS40EachCallToABusyObjectHasItsOwnBudget(t *testing.T) {
 	w.wantNoop(text)
 }
 
-func TestS40ARetryNeverReachesAStrangersObject(t *testing.T) {
+// S40
+func TestARetryNeverReachesAStrangersObject(t *testing.T) {
 	w := newWorld(t)
 	group := map[string]any{"logGroupName": "/orders/app"}
 	w.sim.AddFault(awssim.Fault{Operation: "PutRetentionPolicy", Then: []awssim.Action{{Op: "DeleteLogGroup", Params: group}}})
@@ -130,7 +135,8 @@ func TestS40ARetryNeverReachesAStrangersObject(t *testing.T) {
 	}
 }
 
-func TestS12TagsThatShowLateAreWaitedFor(t *testing.T) {
+// S12
+func TestTagsThatShowLateAreWaitedFor(t *testing.T) {
 	for _, c := range []struct{ text, create string }{{rule, "PutRule"}, {table, "CreateTable"}, {code, "CreateFunction"}} {
 		for _, answer := range []awssim.FaultKind{"", awssim.ExecutedUnanswered} {
 			t.Run(c.create+" "+string(answer), func(t *testing.T) {
@@ -150,7 +156,8 @@ func TestS12TagsThatShowLateAreWaitedFor(t *testing.T) {
 	}
 }
 
-func TestS41AFailedFunctionEndsAtOnceAndCanBeReplaced(t *testing.T) {
+// S41
+func TestAFailedFunctionEndsAtOnceAndCanBeReplaced(t *testing.T) {
 	for _, op := range []string{"CreateFunction", "UpdateFunctionConfiguration"} {
 		t.Run(op, func(t *testing.T) {
 			w := newWorld(t)
@@ -203,7 +210,8 @@ func TestWaitingForATableDoesNotReadItsSettings(t *testing.T) {
 	}
 }
 
-func TestS33AnotherMachinesClockDoesNotShortenTheWait(t *testing.T) {
+// S33
+func TestAnotherMachinesClockDoesNotShortenTheWait(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(logs)))
 	w.tamper(func(r *record.Record) {
@@ -216,5 +224,19 @@ func TestS33AnotherMachinesClockDoesNotShortenTheWait(t *testing.T) {
 	wantDone(t, w.recover(deploy.RecoverRequest{TakeHold: "e-far"}))
 	if waited := w.clock.Now().Sub(taken); waited < time.Minute {
 		t.Errorf("the lock was released after %s", waited)
+	}
+}
+
+// S40
+func TestAStreamThatIsBusyAfterEachCallIsUpdated(t *testing.T) {
+	w := newWorld(t)
+	const stream = "  Stream:\n    Type: AWS::Kinesis::Stream\n    Properties:\n      Name: orders\n"
+	wantDone(t, w.deploy(stack(stream, "      ShardCount: 1\n")))
+	text := stack(stream, "      ShardCount: 2\n      RetentionPeriodHours: 48\n      StreamEncryption: {EncryptionType: KMS, KeyId: alias/aws/kinesis}\n")
+	before := len(w.sim.Log())
+	wantDone(t, w.deploy(text))
+	w.wantNoop(text)
+	if sent := w.changing(before); len(sent) <= 3 {
+		t.Errorf("the stream was never busy: %v", sent)
 	}
 }

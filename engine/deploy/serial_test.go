@@ -13,7 +13,8 @@ import (
 	"reclaim/providers/awssim"
 )
 
-func TestS39ChangesToOneObjectNeverOverlap(t *testing.T) {
+// S39
+func TestChangesToOneObjectNeverOverlap(t *testing.T) {
 	const children = 10
 	for name, c := range map[string]struct {
 		parent, child string
@@ -47,7 +48,8 @@ func TestS39ChangesToOneObjectNeverOverlap(t *testing.T) {
 	}
 }
 
-func TestS39ADroppedCreateIsNotDone(t *testing.T) {
+// S39
+func TestADroppedCreateIsNotDone(t *testing.T) {
 	w := newWorld(t)
 	text := stack(role, code, permission)
 	h := w.hook()
