@@ -214,7 +214,6 @@ func (t *task) appeared(f *recovery.Finding, ours []resource.Candidate) string {
 
 // send commits an attempt, together with what must not be separate from it, sends it, and commits what came back.
 func (t *task) send(ctx context.Context, s *plan.Subject, rec *record.Record, with ...change) ending {
-	t.attempts++
 	retries := &retrier{t: t, rec: rec}
 	for {
 		release, end := t.turn(rec)
@@ -236,6 +235,9 @@ func (t *task) send(ctx context.Context, s *plan.Subject, rec *record.Record, wi
 			return t.notCommitted(committed)
 		}
 		with, t.acted = nil, true
+		if outcomeOf(err) != record.Refused {
+			t.attempts++
+		}
 		end, retry := t.answered(ctx, s, rec, created, err, retries)
 		if !retry || !retries.pause(ctx, err) {
 			return end
