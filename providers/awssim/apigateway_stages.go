@@ -98,7 +98,7 @@ func (s *Server) createStage(c *call) (any, *failure) {
 	}
 	st := &Stage{Birth: c.born(), Name: name, UpdatedAt: c.now, Tags: tags}
 	spec := StageSpec{DefaultRouteSettings: noSettings(p), RouteSettings: map[string]RouteSettings{}, StageVariables: map[string]string{}}
-	if st.StageSpec, f = c.stage(p, spec); f != nil {
+	if st.StageSpec, f = s.stage(c, p, spec); f != nil {
 		return nil, f
 	}
 	if findChild(p.Stages, name) != nil {
@@ -125,7 +125,7 @@ func (s *Server) updateStage(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
-	changed, f := c.stage(p, st.StageSpec)
+	changed, f := s.stage(c, p, st.StageSpec)
 	if f != nil {
 		return nil, f
 	}
@@ -172,7 +172,7 @@ func (s *Server) deleteRouteSettings(c *call) (any, *failure) {
 
 // stage returns spec with what was sent, checked. Settings are merged member by member, so what was once set is only taken
 // away by its own call, if there is one.
-func (c *call) stage(p *Api, spec StageSpec) (StageSpec, *failure) {
+func (s *Server) stage(c *call, p *Api, spec StageSpec) (StageSpec, *failure) {
 	a := c.args()
 	a.boolean("autoDeploy")
 	a.opt("clientCertificateId", text1024)
@@ -200,7 +200,7 @@ func (c *call) stage(p *Api, spec StageSpec) (StageSpec, *failure) {
 	if l := out.AccessLogSettings; l != nil {
 		l.DestinationArn = strings.TrimSuffix(l.DestinationArn, ":*")
 	}
-	return out, c.checkStage(p, out)
+	return out, s.checkStage(c, p, out)
 }
 
 // merge returns the settings with the members that were sent.
@@ -223,7 +223,7 @@ func merge(had, sent RouteSettings) RouteSettings {
 	return had
 }
 
-func (c *call) checkStage(p *Api, st StageSpec) *failure {
+func (s *Server) checkStage(c *call, p *Api, st StageSpec) *failure {
 	if f := checkSettings(p, st.DefaultRouteSettings); f != nil {
 		return f
 	}
@@ -248,7 +248,7 @@ func (c *call) checkStage(p *Api, st StageSpec) *failure {
 		switch {
 		case isTrue(st.AutoDeploy):
 			return badRequest("Deployment ID cannot be set while AutoDeploy is enabled")
-		case findChild(p.Deployments, st.DeploymentID) == nil:
+		case findChild(p.Deployments, st.DeploymentID) == nil && s.resource(c, "AWS::ApiGatewayV2::Deployment", p.ID+"|"+st.DeploymentID) == nil:
 			return badRequest("Invalid deployment identifier specified: %v", v)
 		}
 	}

@@ -128,7 +128,7 @@ func (s *Server) function(c *call, a *args, read bool) (*Function, *failure) {
 		qualifier = q
 	}
 	fn := s.findFunction(c.account, c.region, name)
-	if fn == nil || read && !c.sees(fn.Birth) || qualifier != "" && qualifier != "$LATEST" {
+	if fn == nil || read && !c.sees(fn.Birth) || qualifier != "" && qualifier != "$LATEST" && !s.published(c, fn, qualifier) {
 		arn := (&Function{Account: c.account, Region: c.region, Name: name}).arn()
 		if qualifier != "" {
 			arn += ":" + qualifier
@@ -136,6 +136,21 @@ func (s *Server) function(c *call, a *args, read bool) (*Function, *failure) {
 		return nil, notFound("ResourceNotFoundException", "Function not found: %s", arn)
 	}
 	return fn, nil
+}
+
+// published reports whether Cloud Control has made this alias or version of a function.
+func (s *Server) published(c *call, fn *Function, qualifier string) bool {
+	arn := fn.arn() + ":" + qualifier
+	return s.resource(c, "AWS::Lambda::Alias", arn) != nil || s.resource(c, "AWS::Lambda::Version", arn) != nil
+}
+
+// qualified is what a call adds to the ARN of its function: ":live", or "".
+func (c *call) qualified() string {
+	qualifier := c.str("Qualifier")
+	if m := functionReference().FindStringSubmatch(c.str("FunctionName")); m != nil && qualifier == "" {
+		qualifier = m[5]
+	}
+	return strings.TrimSuffix(":"+qualifier, ":")
 }
 
 // changeFunction finds the function that a change names. While Lambda still works on it, it takes no other.

@@ -24,6 +24,7 @@ const maxFunctionPolicy = 20 << 10 // bytes
 type Permission struct {
 	Birth
 	Sid         string `json:"sid"`
+	On          string `json:"on,omitempty"` // ":live" in the policy of that alias or version
 	Action      string `json:"action"`
 	Principal   string `json:"principal"` // service, "*", or ARN; an account stands as its root
 	SourceARN   string `json:"sourceArn,omitempty"`
@@ -54,7 +55,7 @@ type statementJSON struct {
 }
 
 func (p *Permission) show(resource string) statementJSON {
-	out := statementJSON{Sid: p.Sid, Effect: "Allow", Action: p.Action, Resource: resource}
+	out := statementJSON{Sid: p.Sid, Effect: "Allow", Action: p.Action, Resource: resource + p.On}
 	switch {
 	case p.Principal == "*":
 		out.Principal = "*"
@@ -91,7 +92,7 @@ func (p *Permission) show(resource string) statementJSON {
 func (f *Function) policy(c *call) (text string, statements int) {
 	list := []statementJSON{}
 	for _, p := range f.Policy {
-		if c.sees(p.Birth) {
+		if c.sees(p.Birth) && p.On == c.qualified() {
 			list = append(list, p.show(f.arn()))
 		}
 	}
@@ -103,7 +104,7 @@ func (f *Function) policy(c *call) (text string, statements int) {
 
 func (s *Server) addPermission(c *call) (any, *failure) {
 	a := c.args()
-	p := &Permission{Birth: c.born(), Sid: a.need("StatementId", statementShape), Action: a.need("Action", grantShape), Principal: a.need("Principal", principalShape)}
+	p := &Permission{Birth: c.born(), On: c.qualified(), Sid: a.need("StatementId", statementShape), Action: a.need("Action", grantShape), Principal: a.need("Principal", principalShape)}
 	put(&p.SourceARN, a.opt("SourceArn", sourceARNShape))
 	put(&p.SourceOwner, a.opt("SourceAccount", accountIDShape))
 	put(&p.EventToken, a.opt("EventSourceToken", eventTokenShape))
@@ -125,7 +126,7 @@ func (s *Server) addPermission(c *call) (any, *failure) {
 	}
 	changed := *fn
 	changed.Policy = append(changed.Policy[:len(changed.Policy):len(changed.Policy)], p)
-	if text, _ := changed.policy(&call{now: p.VisibleAt}); len(text) > maxFunctionPolicy {
+	if text, _ := changed.policy(&call{now: p.VisibleAt, params: c.params}); len(text) > maxFunctionPolicy {
 		return nil, fail("PolicyLengthExceededException", http.StatusBadRequest, "The final policy size (%d) is bigger than the limit (%d).", len(text), maxFunctionPolicy)
 	}
 	*fn = changed
@@ -133,7 +134,7 @@ func (s *Server) addPermission(c *call) (any, *failure) {
 	return map[string]string{"Statement": string(mustJSON(p.show(fn.arn())))}, nil
 }
 
-// policyHolder finds the function whose policy a call is about. $LATEST has none of its own, and there are no versions.
+// policyHolder finds the function whose policy a call is about. $LATEST has none of its own.
 func (s *Server) policyHolder(c *call, a *args, read bool) (*Function, *failure) {
 	if c.str("Qualifier") == "$LATEST" || strings.HasSuffix(c.str("FunctionName"), ":$LATEST") {
 		return nil, badFunction("We currently do not support adding policies for $LATEST.")
@@ -217,7 +218,7 @@ func (s *Server) mayInvoke(function, principal, sourceARN string) bool {
 // know (tokens, function URLs, organisations) is not granted.
 func (p *Permission) allows(principal, sourceARN string) bool {
 	invokes := p.Action == "*" || p.Action == "lambda:*" || strings.EqualFold(p.Action, "lambda:InvokeFunction")
-	if !invokes || p.Principal != "*" && p.Principal != principal || p.EventToken+p.URLAuth+p.OrgID != "" || p.ViaURL != nil {
+	if !invokes || p.On != "" || p.Principal != "*" && p.Principal != principal || p.EventToken+p.URLAuth+p.OrgID != "" || p.ViaURL != nil {
 		return false
 	}
 	if p.SourceARN != "" && !arnLike(p.SourceARN, sourceARN) {

@@ -93,7 +93,7 @@ func (s *Server) createMapping(c *call) (any, *failure) {
 	for name, v := range c.params {
 		model[name] = v
 	}
-	model["FunctionName"] = fn.arn()
+	model["FunctionName"] = fn.arn() + c.qualified()
 	delete(model, "Tags")
 	r, f := s.hold(c, mappingType, model, nil)
 	if f != nil {
@@ -135,7 +135,7 @@ func (s *Server) updateMapping(c *call) (any, *failure) {
 		if f != nil {
 			return nil, f
 		}
-		r.Model["FunctionName"] = fn.arn()
+		r.Model["FunctionName"] = fn.arn() + c.qualified()
 	}
 	for name, v := range c.params {
 		if name != "FunctionName" && name != "UUID" {

@@ -38,6 +38,12 @@ func (l *life) live(ctx context.Context) error {
 		return err
 	}
 	for _, p := range t.Parameters() { // what else is wrong with the template is the program's to say
+		if name, _ := p.Default.Str(); strings.HasPrefix(p.Type, "AWS::SSM::Parameter::Value") && name != "" && !strings.HasPrefix(name, "/aws/") {
+			if err := l.at.ssm(ctx, "PutParameter", map[string]any{"Name": name, "Type": "String", "Value": stored(p), "Overwrite": true}); err != nil {
+				return err
+			}
+			defer l.at.ssm(ctx, "DeleteParameter", map[string]any{"Name": name}) // one that stays is reported as left in the cloud
+		}
 		if v, ok := plausible(&p); ok {
 			l.given = append(l.given, "--parameters", p.Name+"="+v)
 		}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"regexp"
 	"strconv"
 	"strings"
@@ -43,19 +44,31 @@ func plausible(p *template.Parameter) (text string, ok bool) {
 	case item == "Number":
 		return "1", true
 	case ids[item] != "":
-		return ids[item], true
+		return distinct(p, ids[item]), true
 	}
 	for _, h := range hints {
 		if strings.Contains(strings.ToLower(p.Name), h.in) && fits(p, h.text) {
-			return h.text, true
+			return distinct(p, h.text), true
 		}
 	}
 	for _, t := range texts {
 		if fits(p, t) {
-			return t, true
+			return distinct(p, t), true
 		}
 	}
 	return texts[0], true // which the program refuses with the pattern
+}
+
+// distinct keeps two parameters from naming the same bucket or subnet, where the parameter allows it.
+func distinct(p *template.Parameter, text string) string {
+	own := strings.Replace(text, "0718", fmt.Sprintf("%04d", p.Line), 1)
+	if text == texts[0] {
+		own += strconv.Itoa(p.Line)
+	}
+	if fits(p, own) {
+		return own
+	}
+	return text
 }
 
 func fits(p *template.Parameter, text string) bool {
