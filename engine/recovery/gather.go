@@ -240,15 +240,10 @@ func (l *looker) key() resource.Key {
 }
 
 func (l *looker) byKey(ctx context.Context) error {
-	if key := l.key(); l.complete(key) && !l.has(key) {
+	if key := l.key(); l.e.Schema.Complete(key) && !l.has(key) {
 		return l.read(ctx, key)
 	}
 	return nil
-}
-
-// complete reports whether key addresses one object.
-func (l *looker) complete(key resource.Key) bool {
-	return len(key) > 0 && !slices.ContainsFunc(l.e.Schema.Key, func(part string) bool { return key[part] == "" })
 }
 
 // bySearch finds by nonce, tags and place: always where the service assigns the ID, and where the service said that
@@ -334,7 +329,7 @@ func (l *looker) queries() []resource.Query {
 // others reads what an operator typed and what acknowledgements outside a hold named.
 func (l *looker) others(ctx context.Context) error {
 	for _, s := range l.e.Stray {
-		if l.complete(s.Key) {
+		if l.e.Schema.Complete(s.Key) {
 			l.extra = append(l.extra, s.Key)
 		}
 	}
@@ -370,7 +365,7 @@ func (l *looker) requests(ctx context.Context) error {
 			return err
 		}
 		l.e.Requests = append(l.e.Requests, Request{in.Nonce, name, said})
-		if key := said.Key; l.complete(key) && !l.has(key) {
+		if key := said.Key; l.e.Schema.Complete(key) && !l.has(key) {
 			if err := l.read(ctx, key); err != nil {
 				return err
 			}

@@ -186,6 +186,6 @@ func isSought(e *Evidence, c *resource.Candidate) bool {
 
 // askable reports whether the look had anything to ask by.
 func askable(e *Evidence) bool {
-	complete := len(e.Record.Key) > 0 && !slices.ContainsFunc(e.Schema.Key, func(part string) bool { return e.Record.Key[part] == "" })
+	complete := e.Schema.Complete(e.Record.Key)
 	return complete || e.Schema.Taggable() && !e.Schema.KeyByParams() && len(e.Record.Nonces()) > 0
 }

@@ -347,6 +347,13 @@ func (s *Schema) KeyOf(params value.Map, machine string) (key Key, ok bool) {
 	return key, len(s.AnyOf) == 0 || slices.ContainsFunc(s.AnyOf, func(k string) bool { return key[k] != "" })
 }
 
+// Complete reports whether a key has all the parts that address an object.
+func (s *Schema) Complete(key Key) bool {
+	has := func(part string) bool { return key[part] != "" }
+	lacks := func(part string) bool { return !has(part) && !slices.Contains(s.AnyOf, part) }
+	return len(key) > 0 && !slices.ContainsFunc(s.Key, lacks) && (len(s.AnyOf) == 0 || slices.ContainsFunc(s.AnyOf, has))
+}
+
 func hollow(v value.Value) bool {
 	return !v.IsSet() || v.Kind() == value.Null || v.Kind() == value.List && len(v.Items()) == 0
 }
