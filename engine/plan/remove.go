@@ -170,8 +170,11 @@ func (s Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Dele
 // asRead returns params with what means the same as what was read spelled like it: a provider, which reads it once more, compares by the
 // letter. A secret is compared by its reference alone.
 func (s Subject) asRead(params value.Map, obs *resource.Observation) value.Map {
+	moved := s.unlike(params, obs)
 	for _, f := range s.recorded().Params {
-		if params[f.Name].HasReference() || (f.Type == resource.TJSON || f.Loose) && diff.Equal(&f, params[f.Name], obs.Params[f.Name], s.Sealer) {
+		// A loose field may be the same although the service fills parts in and hides others.
+		same := f.Loose && params[f.Name].IsSet() && obs.Params[f.Name].IsSet() && !slices.ContainsFunc(moved, func(p value.Path) bool { return p.Top() == f.Name })
+		if same || params[f.Name].HasReference() || (f.Type == resource.TJSON || f.Loose) && diff.Equal(&f, params[f.Name], obs.Params[f.Name], s.Sealer) {
 			params = params.With(f.Name, obs.Params[f.Name])
 		}
 	}

@@ -4,34 +4,12 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
-
-// alike reports whether what was recorded is in what is there: services fill in more, list in any order, and spell names their own way.
-func alike(was, is value.Value) bool {
-	was, is = wire.Parsed(was), wire.Parsed(is)
-	switch was.Kind() {
-	case value.Hash:
-		return true // only the engine has the key, and it has compared them
-	case value.Object:
-		for name, v := range was.Fields() {
-			if !wire.Empty(v) && !alike(v, is.Get(name)) {
-				return false
-			}
-		}
-		return true
-	case value.List:
-		return len(was.Items()) == len(is.Items()) && !slices.ContainsFunc(was.Items(), func(v value.Value) bool {
-			return !slices.ContainsFunc(is.Items(), func(o value.Value) bool { return alike(v, o) })
-		})
-	}
-	return strings.EqualFold(strings.TrimSuffix(was.Reveal(), "."), strings.TrimSuffix(is.Reveal(), "."))
-}
 
 // Delete implements resource.Provider. Without consent to a loss of data nothing is even looked at (SAFETY S25).
 func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
@@ -81,14 +59,15 @@ func (p *Provider) confirm(ctx context.Context, d resource.Delete, at value.Map)
 	return nil
 }
 
+// asRecorded compares by the letter: the engine has spelled the recorded params as the service does.
 func (t *Type) asRecorded(recorded value.Map, o *resource.Observation) bool {
 	return len(recorded) > 0 && !slices.ContainsFunc(t.Schema.Params, func(f resource.Field) bool {
 		was, is := recorded[f.Name], o.Params[f.Name]
 		switch {
 		case !wire.Set(was):
 			return f.Required
-		case f.Loose && f.Type != resource.TJSON:
-			return is.IsSet() && !f.Shared && !alike(was, is)
+		case f.WriteOnly || o.Gaps[value.Path(f.Name)].Kind == resource.GapNotReturned:
+			return false
 		}
 		return !wire.SameDocument(was, is)
 	})
