@@ -76,13 +76,13 @@ func TestAnAdoptionWritesOnlyWhatItsPlanShowed(t *testing.T) {
 	w.stranger("PutRetentionPolicy", map[string]any{"logGroupName": "/orders/app", "retentionInDays": 14})
 	w.hook().answered = func(_, call string, err error) error {
 		if call == "TagResource" {
-			w.stranger("PutRetentionPolicy", map[string]any{"logGroupName": "/orders/app", "retentionInDays": 90})
+			w.stranger("PutRetentionPolicy", map[string]any{"logGroupName": "/orders/app", "retentionInDays": 7})
 		}
 		return err
 	}
 	o := w.adopting(stack(logs), "Logs")
-	if result(o, "Logs") != event.Stale || w.sim.State().LogGroups[0].RetentionInDays != 90 {
-		t.Errorf("%s, the retention is %d; want it stale and 90 left", told(o), w.sim.State().LogGroups[0].RetentionInDays)
+	if result(o, "Logs") != event.Stale || w.sim.State().LogGroups[0].RetentionInDays != 7 {
+		t.Errorf("%s, the retention is %d; want it stale and 7 left", told(o), w.sim.State().LogGroups[0].RetentionInDays)
 	}
 }
 
@@ -215,10 +215,10 @@ func TestWhatChangedWhileItCouldNotBeSeenIsNotWrittenOver(t *testing.T) {
 		t.Fatalf("planned %s (%s)", it.Action, it.Detail)
 	}
 	w.sim.ClearFaults()
-	w.stranger("PutRetentionPolicy", map[string]any{"logGroupName": "/orders/app", "retentionInDays": 90})
+	w.stranger("PutRetentionPolicy", map[string]any{"logGroupName": "/orders/app", "retentionInDays": 7})
 	o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)})
-	if result(o, "Logs") != event.Stale || w.sim.State().LogGroups[0].RetentionInDays != 90 {
-		t.Errorf("%s, the retention is %d; want it stale and 90 left", told(o), w.sim.State().LogGroups[0].RetentionInDays)
+	if result(o, "Logs") != event.Stale || w.sim.State().LogGroups[0].RetentionInDays != 7 {
+		t.Errorf("%s, the retention is %d; want it stale and 7 left", told(o), w.sim.State().LogGroups[0].RetentionInDays)
 	}
 	wantDone(t, w.deploy(stack(logs)))
 	if got := w.sim.State().LogGroups[0].RetentionInDays; got != 14 {

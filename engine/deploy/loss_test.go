@@ -18,16 +18,31 @@ func TestAnUpdateThatLosesDataNeedsConsent(t *testing.T) {
 	durable := func(days int) string {
 		return role + code + fmt.Sprintf("      DurableConfig: {ExecutionTimeout: 60, RetentionPeriodInDays: %d}\n", days)
 	}
+	one := func(typ, format string) func(int) string {
+		return func(n int) string {
+			return fmt.Sprintf("  Data:\n    Type: "+typ+"\n    Properties: {"+format+"}\n", n)
+		}
+	}
+	events, messages := one("AWS::Logs::LogGroup", "RetentionInDays: %d"), one("AWS::SQS::Queue", "MessageRetentionPeriod: %d")
+	records := one("AWS::Kinesis::Stream", "ShardCount: 1, RetentionPeriodHours: %d")
+	objects := one("AWS::S3::Bucket", "LifecycleConfiguration: {Rules: [{Status: Enabled, ExpirationInDays: %d}]}")
 	for name, c := range map[string]struct {
 		from, to string
 		loses    bool
 	}{
-		"items begin to expire": {table, table + expiring, true},
-		"shorter recovery":      {restorable(30), restorable(7), true},
-		"no recovery":           {restorable(30), table, true},
-		"longer recovery":       {restorable(7) + expiring, restorable(30) + expiring, false},
-		"shorter history":       {durable(30), durable(7), true},
-		"longer history":        {durable(7), durable(30), false},
+		"events expire sooner":   {events(30), events(7), true},
+		"events begin to expire": {events(0), events(7), true},
+		"events never expire":    {events(7), events(0), false},
+		"messages expire sooner": {messages(600), messages(60), true},
+		"records expire sooner":  {records(48), records(24), true},
+		"objects expire sooner":  {objects(30), objects(7), true},
+		"objects expire later":   {objects(7), objects(30), false},
+		"items begin to expire":  {table, table + expiring, true},
+		"shorter recovery":       {restorable(30), restorable(7), true},
+		"no recovery":            {restorable(30), table, true},
+		"longer recovery":        {restorable(7) + expiring, restorable(30) + expiring, false},
+		"shorter history":        {durable(30), durable(7), true},
+		"longer history":         {durable(7), durable(30), false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, quickCloud)

@@ -183,9 +183,6 @@ func TestAFailedFunctionEndsAtOnceAndCanBeReplaced(t *testing.T) {
 			if detail := p.Item("Code", 0).Detail; !drift.Drifted() || !strings.Contains(detail, "--allow-replace Code=delete-first") {
 				t.Errorf("drifted: %t; the plan says: %s", drift.Drifted(), detail)
 			}
-			if op == "CreateFunction" { // the simulated cloud does not delete a function in state Failed
-				return
-			}
 			replace := deploy.Approval{ID: "Code", Grants: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}}
 			wantDone(t, w.run(deploy.Request{Plan: p, Graph: g, Approvals: append(approveAll(p), replace)}))
 			w.wantNoop(text)

@@ -559,10 +559,11 @@ func (s Subject) planReplace(it *Item, cause []value.Path) {
 		}
 	}
 	named := it.Order == DeleteFirst
-	if schema.DeleteFirst || s.Remake {
+	collides := schema.Collides != nil && schema.Collides(r.Params, desired)
+	if schema.DeleteFirst || s.Remake || collides {
 		it.Order = DeleteFirst
 	}
-	if s.taken(it) {
+	if !collides && s.taken(it) { // where they collide, a read finds the old one; the deploy reads again once that is gone
 		return
 	}
 	it.Detail = paths(cause) + " cannot be changed in place"

@@ -235,7 +235,9 @@ type Schema struct {
 	TokenLife time.Duration // how long a create's token is safe to use again, from its first use; 0 without tokens
 	// DeleteFirst: the service wants the old object gone before it takes the new one of a replacement.
 	DeleteFirst bool `json:",omitempty"`
-	Deadlines   Deadlines
+	// Collides is DeleteFirst for some replacements only: those whose new object would take a place that the old one has.
+	Collides  func(have, want value.Map) bool `json:"-"`
+	Deadlines Deadlines
 }
 
 // Member is where an object stands that is also a resource of its own. The first part of that one's key is the key of what holds it, the

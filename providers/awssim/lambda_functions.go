@@ -348,7 +348,7 @@ func (s *Server) deleteFunction(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
-	if state, _ := fn.status(c.now); state != "Active" {
+	if state, _ := fn.status(c.now); state == "Pending" {
 		return nil, conflict("The operation cannot be performed at this time. The function is currently in the following state: %s", state)
 	}
 	s.state.Functions = filter(s.state.Functions, func(o *Function) bool { return o != fn })

@@ -54,6 +54,7 @@ func graphQL(c *api.Client) native.Type {
 			}
 			return answer
 		}},
+		Failed: func(m value.Map) bool { return m.Text("status") == "FAILED" },
 		Ready: func(m value.Map) (bool, string) {
 			return m.Text("status") == "SUCCESS" || m.Text("status") == "ACTIVE", strings.TrimSpace(m.Text("status") + " " + m.Text("details"))
 		},

@@ -24,6 +24,8 @@ var (
 	s3Bytes = api.Service{ID: "S3", Host: "s3", Speaks: api.Bytes, Codes: s3Codes}
 )
 
+var perBucket = resource.Serial{Of: "AWS::S3::Bucket", By: []string{"BucketName", "Bucket"}}
+
 func init() {
 	define("AWS::S3::Bucket", s3, bucketSchema, bucket)
 	define("AWS::S3::BucketPolicy", s3Bytes, bucketPolicySchema, bucketPolicy)
@@ -32,6 +34,7 @@ func init() {
 // bucketSchema: in us-east-1 a second create by the owner succeeds, so only our nonce proves a create (S9).
 func bucketSchema(s *resource.Schema) {
 	s.Doc, s.Identity = "A bucket of objects. Its name is unique across all accounts. Only an empty bucket can be deleted.", resource.Upsert
+	s.Serial, s.Losses = perBucket, []resource.Loss{{Param: "LifecycleConfiguration", What: "objects that the new lifecycle rules expire", When: expiresMore}}
 	refuse(s, "it is not supported yet; leave it out", "AbacStatus", "MetadataConfiguration", "MetadataTableConfiguration", "BucketNamePrefix", "BucketNamespace")
 	defaults(s, map[string]any{"AccessControl": "Private", "ObjectLockEnabled": false, "PublicAccessBlockConfiguration": value.OfMap(publicAccess(true)),
 		"VersioningConfiguration": map[string]any{"Status": "Suspended"}, "AccelerateConfiguration": map[string]any{"AccelerationStatus": "Suspended"},
@@ -133,6 +136,7 @@ func addresses(ctx context.Context, c *api.Client, o *resource.Observation) erro
 
 func bucketPolicySchema(s *resource.Schema) {
 	s.Doc, s.Identity, s.Space = "Who may use a bucket and its objects. A bucket has one policy.", resource.Upsert, resource.Global
+	s.Serial = perBucket
 	documents(s, "PolicyDocument")
 	s.Param("PolicyDocument").Equal = resource.IAMPolicy
 }

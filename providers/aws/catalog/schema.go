@@ -25,12 +25,12 @@ func documents(s *resource.Schema, names ...string) {
 }
 
 // policyOn is the schema of a resource policy that is put on each object of a list by one operation, which also takes it away.
-func policyOn(over, operation, doc string) func(*resource.Schema) {
+func policyOn(over string, serial resource.Serial, operation, doc string) func(*resource.Schema) {
 	return func(s *resource.Schema) {
-		s.Doc, s.Create, s.Delete = doc, operation, operation
+		s.Doc, s.Create, s.Delete, s.Serial = doc, operation, operation, serial
 		keyedBy(s, over)
 		mutable(s)
-		s.Identity, s.DeleteFirst, s.Param(over).Set = resource.Upsert, true, true
+		s.Identity, s.Collides, s.Param(over).Set = resource.Upsert, resource.Sharing(over), true
 		documents(s, "PolicyDocument")
 		s.Param("PolicyDocument").Equal = resource.IAMPolicy
 	}

@@ -32,7 +32,7 @@ func withTopic(s api.Service) api.Service {
 func init() {
 	define("AWS::SNS::Topic", sns, topicSchema, topic)
 	define("AWS::SNS::Subscription", withTopic(sns), subscriptionSchema, subscription)
-	definePolicy("AWS::SNS::TopicPolicy", sns, policyOn("Topics", "SetTopicAttributes", "Who may publish to topics and subscribe to them. It takes the place of a topic's default policy."), topicPolicy)
+	definePolicy("AWS::SNS::TopicPolicy", sns, policyOn("Topics", resource.Serial{}, "SetTopicAttributes", "Who may publish to topics and subscribe to them. It takes the place of a topic's default policy."), topicPolicy)
 }
 
 // topicSchema: a second create is answered with the topic that is there, if it is the same.

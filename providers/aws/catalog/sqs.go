@@ -17,9 +17,11 @@ var sqs = api.Service{ID: "SQS", Host: "sqs", Speaks: api.JSON("1.0", "AmazonSQS
 	"QueueDeletedRecently": resource.Cooldown, "AWS.SimpleQueueService.QueueDeletedRecently": resource.Cooldown,
 }}
 
+var perQueue = resource.Serial{Of: "AWS::SQS::Queue", By: []string{"QueueUrl", "Queues"}}
+
 func init() {
 	define("AWS::SQS::Queue", sqs, queueSchema, queue)
-	definePolicy("AWS::SQS::QueuePolicy", sqs, policyOn("Queues", "SetQueueAttributes", "Who may send to queues and receive from them. A queue has one policy."), queuePolicy)
+	definePolicy("AWS::SQS::QueuePolicy", sqs, policyOn("Queues", perQueue, "SetQueueAttributes", "Who may send to queues and receive from them. A queue has one policy."), queuePolicy)
 }
 
 // queueSchema: a second create with the same attributes is answered with the queue that is there.
@@ -28,6 +30,8 @@ func queueSchema(s *resource.Schema) {
 	s.Identity, s.Natural, s.Parent = resource.Upsert, []string{"QueueName"}, nil
 	s.Name = &resource.NameRule{Param: "QueueName", Max: 80, NoDot: true, Ends: map[string]string{"FifoQueue": ".fifo"}}
 	s.Data = "messages"
+	s.Losses = []resource.Loss{{Param: "MessageRetentionPeriod", What: "messages older than the new retention", When: resource.Shorter}}
+	s.Serial = perQueue
 	documents(s, "RedrivePolicy", "RedriveAllowPolicy")
 	defaults(s, map[string]any{"DelaySeconds": 0, "MaximumMessageSize": 1048576, "MessageRetentionPeriod": 345600, "ReceiveMessageWaitTimeSeconds": 0,
 		"VisibilityTimeout": 30, "KmsMasterKeyId": "", "KmsDataKeyReusePeriodSeconds": 300, "SqsManagedSseEnabled": true, "ContentBasedDeduplication": false,

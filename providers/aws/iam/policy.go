@@ -22,7 +22,10 @@ func policySchema() *resource.Schema {
 	s.Params = append(s.Params, names("Users", "Names of users."), names("Groups", "Names of groups."))
 	s.Key = append(s.Key, "Users", "Groups")
 	s.AnyOf = []string{"Roles", "Users", "Groups"}
-	s.SameAs, s.DeleteFirst = RolePolicyType, true
+	s.SameAs = RolePolicyType
+	s.Collides = func(have, want value.Map) bool {
+		return resource.Sharing("PolicyName")(have, want) && resource.Sharing(s.AnyOf...)(have, want)
+	}
 	s.Check = somebody
 	s.Unsupported = map[string]string{"Id": "CloudFormation makes it up, and the service does not know it; use PolicyName"}
 	return s

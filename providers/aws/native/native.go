@@ -55,6 +55,8 @@ type Type struct {
 	Holds func(answer value.Map) string
 	// Ready says whether the service has finished its work; nil where it has when it answers.
 	Ready func(answer value.Map) (ready bool, why string)
+	// Failed says that the service has given up on it (S41).
+	Failed func(answer value.Map) bool
 	// Seen corrects an observation before its parts are read; More adds what no Part can describe.
 	Seen func(*resource.Observation)
 	More func(context.Context, *resource.Observation) error

@@ -92,6 +92,7 @@ func (t *Type) observe(answer value.Map, parent resource.Key, served time.Time, 
 	if t.Ready != nil {
 		o.Ready, o.NotReady = t.Ready(answer)
 	}
+	o.Failed = t.Failed != nil && t.Failed(answer)
 	if t.Holds != nil {
 		o.Holds = t.Holds(answer)
 	}

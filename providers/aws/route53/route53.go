@@ -53,6 +53,7 @@ func schemaOf(name string) *resource.Schema {
 	s := *known
 	s.Params, s.TokenLife, s.Parent, s.Outputs = slices.Clone(known.Params), 0, nil, nil
 	s.Identity, s.Space, s.FoldKey, s.Create, s.Delete = resource.Named, resource.PerAccount, true, change, change
+	s.Serial = resource.Serial{Of: "AWS::Route53::HostedZone", By: []string{"Zone"}}
 	s.Key = []string{"Zone", "Records"}
 	s.Window, s.Deadlines = 30*time.Second, resource.Deadlines{Call: 30 * time.Second, Settle: time.Minute, Delete: time.Minute}
 	s.DataBearing, s.Data = false, ""
@@ -60,7 +61,7 @@ func schemaOf(name string) *resource.Schema {
 	s.Unsupported = map[string]string{"Id": "CloudFormation makes it up, and the service does not know it"}
 	s.Doc, s.Ref = "A DNS record of a hosted zone.", "Name"
 	if name == group {
-		s.DeleteFirst = true // the next group may share records with this one
+		s.Collides = resource.Sharing("Records")
 		s.Derived["Records"] = []string{"RecordSets"}
 		s.Doc, s.Ref = "DNS records of one hosted zone that change together.", "Records"
 		s.Param("RecordSets").Set, s.Param("RecordSets").Mode = true, resource.Mutable
