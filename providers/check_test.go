@@ -19,13 +19,13 @@ func TestSchemasCheckParamsTogether(t *testing.T) {
 		typ, params string
 		at          []string // params that are shown; "" for the resource
 	}{
-		"an archive with all it needs":               {fn, `{"Code":{"ZipFile":"x"},"Runtime":"r","Handler":"h"}`, nil},
+		"an archive with all it needs":               {fn, `{"Code":{"ZipFile":"x"},"Runtime":"r","Handler":"index.h"}`, nil},
 		"an archive without a handler":               {fn, `{"Code":{"S3Bucket":"b","S3Key":"k"},"Runtime":"r"}`, []string{""}},
 		"an archive without both":                    {fn, `{"Code":{"ZipFile":"x"}}`, []string{"", ""}},
-		"an archive's path where its source belongs": {fn, `{"Code":{"ZipFile":"/srv/app.zip"},"Runtime":"r","Handler":"h"}`, []string{"Code"}},
+		"an archive's path where its source belongs": {fn, `{"Code":{"ZipFile":"/srv/app.zip"},"Runtime":"r","Handler":"index.h"}`, []string{"Code"}},
 		"an image needs neither":                     {fn, `{"Code":{"ImageUri":"r:1"},"PackageType":"Image"}`, nil},
 		"no code":                                    {fn, `{"Code":{}}`, []string{"Code"}},
-		"code that is not known yet":                 {fn, `{"Code":{"LocalPath":{"$unknown":["Bundle"]}},"Runtime":"r","Handler":"h"}`, nil},
+		"code that is not known yet":                 {fn, `{"Code":{"LocalPath":{"$unknown":["Bundle"]}},"Runtime":"r","Handler":"index.h"}`, nil},
 		"a table that is paid for by request":        {table, `{` + id + `],"BillingMode":"PAY_PER_REQUEST"}`, nil},
 		"a table with capacity":                      {table, `{` + id + `],` + units + `}`, nil},
 		"a table without":                            {table, `{` + id + `]}`, []string{""}},

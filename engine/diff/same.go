@@ -45,6 +45,9 @@ func EqualParams(schema *resource.Schema, sent, observed value.Map, gaps map[val
 	res := Compare(Input{Schema: schema, Desired: sent, Recorded: sent, Sealer: s,
 		Observed: &resource.Observation{Params: observed, Gaps: gaps}})
 	for _, f := range res.Fields {
+		if p := schema.Param(f.Path.Top()); p != nil && p.Progress {
+			continue
+		}
 		if f.Verdict != Match && !f.Folded && !neverReturned(schema, gaps, f) {
 			because = append(because, f.Path)
 		}

@@ -96,6 +96,7 @@ type Field struct {
 	WriteOnly bool // never returned by a read
 	ReadOnly  bool // of a nested field: the service fills it in, and no call may carry it
 	Stays     bool // no call takes it away once it is set: what config leaves out later stays as it is
+	Progress  bool `json:",omitempty"` // says how far a change of several calls has come, not which object this is
 	LocalPath bool // a path on this machine, made absolute against the template's folder
 	Equal     Equivalence
 	// Loose: the field is known from a registry that is not exact, and the service answers in a spelling of its own. What a template may

@@ -41,9 +41,14 @@ func NewSpread(s Spread) resource.Provider {
 
 // Described completes the schema with what the table says about calls.
 func (s Spread) Described() Spread {
-	s.Schema.Unsent = s.unsent
+	s.Schema.Unsent, s.Schema.Derived = s.unsent, map[string][]string{onAll: s.Over}
+	s.Schema.Params = append(s.Schema.Params, resource.Field{Name: onAll, Type: resource.TBool, Mode: resource.Mutable, Progress: true,
+		Doc: "Whether all of several targets have the same document."})
 	return s
 }
+
+// onAll is the param that a create leaves false when it has reached only the first of several objects.
+const onAll = "OnAll"
 
 type spread struct{ Spread }
 
@@ -69,20 +74,27 @@ func (s *Spread) places(key resource.Key) []Place {
 	return out
 }
 
-// unsent is the document, while there are objects that the create did not put it on.
+// unsent is onAll, while there are objects that the create did not put it on.
 func (s *Spread) unsent(params value.Map) []string {
 	n := 0
 	for _, over := range s.Over {
 		n += len(params[over].Items())
 	}
 	if n > 1 {
-		return []string{s.Document}
+		return []string{onAll}
 	}
 	return nil
 }
 
-// Read implements resource.Provider. The document is there while one object has it; it is that of an object which has another one, or
-// none, where there is such an object.
+// Expand implements resource.Expander.
+func (p *spread) Expand(_ context.Context, params value.Map) (value.Map, error) {
+	if len(p.unsent(params)) == 0 {
+		return params, nil
+	}
+	return params.With(onAll, value.Of(true)), nil
+}
+
+// Read implements resource.Provider. The document is there while one object has it; where objects disagree, it is not the first one's.
 func (p *spread) Read(ctx context.Context, key resource.Key) (*resource.Observation, error) {
 	o := &resource.Observation{Key: key, Params: value.Map{}, Output: value.Map{}, Gaps: map[value.Path]resource.Gap{}, Ready: true,
 		Sources: map[string]string{"object": p.Spread.Schema.Create}}
@@ -115,10 +127,11 @@ func (p *spread) Read(ctx context.Context, key resource.Key) (*resource.Observat
 	case there == 0:
 		return nil, &resource.Error{Kind: resource.NotFound, Op: "read " + p.Spread.Schema.Type, Executed: resource.No, ServedAt: o.ServedAt,
 			Err: errors.New("none of what it is for has it")}
-	case there < len(places):
-		o.Params[p.Document] = value.OfMap(nil) // it is missing somewhere: to be written again
 	case same:
 		o.Params[p.Document] = wire.Parsed(first)
+	}
+	if len(places) > 1 {
+		o.Params[onAll] = value.Of(same && there == len(places))
 	}
 	return o, nil
 }
@@ -146,10 +159,11 @@ func (p *spread) Create(ctx context.Context, c resource.Create) (resource.Create
 
 // Sync implements resource.Provider: the document goes to every object.
 func (p *spread) Sync(c resource.Change) ([]resource.Call, error) {
-	if !slices.Contains(c.Write, p.Document) {
+	write := slices.DeleteFunc(slices.Clone(c.Write), func(name string) bool { return name != p.Document && name != onAll })
+	if len(write) == 0 {
 		return nil, nil
 	}
-	if err := wire.Whole("sync "+p.Spread.Schema.Type, wire.Pick(c.Desired, c.Write)); err != nil {
+	if err := wire.Whole("sync "+p.Spread.Schema.Type, c.Desired); err != nil {
 		return nil, err
 	}
 	text, err := wire.Document(c.Desired[p.Document])
@@ -159,7 +173,7 @@ func (p *spread) Sync(c resource.Change) ([]resource.Call, error) {
 	var calls []resource.Call
 	for _, at := range p.places(c.Key) {
 		put, _ := p.names(at)
-		calls = append(calls, resource.Call{Name: put, Detail: at.Name, Params: []string{p.Document}, Run: func(ctx context.Context) error {
+		calls = append(calls, resource.Call{Name: put, Detail: at.Name, Params: write, Run: func(ctx context.Context) error {
 			_, err := p.Put(ctx, at, text)
 			return wire.Conceal(err, c.Desired)
 		}})
@@ -204,10 +218,10 @@ func (p *spread) remove(ctx context.Context, d resource.Delete, at Place) error 
 	return p.Drop(ctx, at)
 }
 
-// confirm reports whether the document is the one that was recorded. One that is missing somewhere is taken from the others.
+// confirm reports whether the document is the one that was recorded.
 func (p *spread) confirm(d resource.Delete, o *resource.Observation) error {
 	doc := o.Params[p.Document]
-	if wire.Empty(doc) || wire.SameDocument(d.Recorded[p.Document], doc) {
+	if wire.SameDocument(d.Recorded[p.Document], doc) {
 		return nil
 	}
 	return changed(p.Spread.Schema.Delete)

@@ -32,10 +32,12 @@ Resources:
   Work:
     Type: AWS::SQS::Queue
     Properties: {VisibilityTimeout: 120}
+  Audit:
+    Type: AWS::SQS::Queue
   MayQueue:
     Type: AWS::SQS::QueuePolicy
     Properties:
-      Queues: [!Ref Work]
+      Queues: [!Ref Work, !Ref Audit]
       PolicyDocument:
         Version: "2012-10-17"
         Statement: [{Effect: Allow, Principal: {Service: s3.amazonaws.com}, Action: "sqs:SendMessage", Resource: !GetAtt Work.Arn}]
