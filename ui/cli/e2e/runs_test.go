@@ -90,7 +90,7 @@ func TestWhatRanIsShownAgainAndRolledBackByKeys(t *testing.T) {
 	s.press("q")
 	s.shows("= settled")
 	s.press("t")
-	s.shows("AWS::DynamoDB::Table", "a second create would make a duplicate")
+	s.shows("2 of the local disk", "a second create would make a duplicate")
 	s.press("q", "q")
 	s.restored(0)
 }
