@@ -170,6 +170,11 @@ type TemplateRef struct {
 	// NAME=VALUE, file://PATH with an absolute path, or NAME=… for a secret.
 	Given  []string `json:"given,omitempty"`
 	Listed []string `json:"listed,omitempty"`
+	// Kept names the parameters that have the last deploy's value, Reset those that were told not to.
+	Kept  []string `json:"kept,omitempty"`
+	Reset []string `json:"reset,omitempty"`
+	// Displaces is the other file that the stack was last deployed from, where only their file names make them one stack.
+	Displaces string `json:"displaces,omitempty"`
 }
 
 // Output is one stack output.

@@ -36,8 +36,12 @@ const DefaultParallel = 16
 // Options of a plan.
 type Options struct {
 	Adopt map[string]string // ID → physical ID, or "" for what is at the key
-	// Given and Listed become TemplateRef's.
-	Given, Listed []string
+	// Given, Listed, Kept and Reset become TemplateRef's.
+	Given, Listed, Kept, Reset []string
+	// Set names the parameters that are not left to their defaults.
+	Set []string
+	// NamedByFile says that the stack's name is only the stem of the template's file.
+	NamedByFile bool
 }
 
 // maker makes one plan.
@@ -116,14 +120,14 @@ func Make(ctx context.Context, env Env, g *template.Graph, stack record.StackID,
 		return nil, err
 	}
 	p := m.plan(VerbDeploy, items)
-	p.Template = TemplateRef{Path: g.Path, SHA256: g.SHA256, Parameters: env.Sealer.SealMap(g.Parameters), Given: o.Given, Listed: o.Listed}
+	p.Template = TemplateRef{Path: g.Path, SHA256: g.SHA256, Parameters: env.Sealer.SealMap(g.Parameters), Given: o.Given, Listed: o.Listed, Kept: o.Kept, Reset: o.Reset}
+	p.Basis = basis(env, g)
 	if err := m.sinceLast(ctx, p); err != nil {
 		return nil, err
 	}
 	for _, o := range outputs {
 		p.Outputs = append(p.Outputs, Output{Name: o.Name, Value: env.Sealer.Seal(o.Value), Description: o.Description, Export: o.Export})
 	}
-	p.Basis = basis(env, g)
 	for _, n := range g.Notices {
 		p.Notes = append(p.Notes, n.String())
 	}

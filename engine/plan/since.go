@@ -2,64 +2,123 @@ package plan
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 
+	"reclaim/engine/command"
 	"reclaim/engine/record"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
-// sinceLast notes, where something would change, what else is not as at the last deploy: the template's path, as two templates of one file name
-// are one stack unless a name tells them apart, and parameters that were given then and are left to their defaults now.
+// SetParameters are the parameters that were not left to their defaults, sealed.
+func (p *Plan) SetParameters() value.Map {
+	if p.Basis.Parameters != nil {
+		return p.Basis.Parameters
+	}
+	out := value.Map{} // an older version's plan has only the words of the command line
+	for _, word := range slices.Concat(p.Template.Given, p.Template.Listed) {
+		if strings.HasPrefix(word, "file://") {
+			return p.Template.Parameters
+		}
+		name, _, _ := strings.Cut(word, "=")
+		out[name] = p.Template.Parameters[name]
+	}
+	return out
+}
+
+// LastParameters are the SetParameters of a stack's last deploy.
+func LastParameters(v record.View, stack record.StackID) (value.Map, error) {
+	runs, err := v.Executions(stack)
+	last := record.LastDeploy(runs)
+	if err != nil || last == nil {
+		return nil, err
+	}
+	if last.Basis.Parameters != nil {
+		return last.Basis.Parameters, nil
+	}
+	text, found, err := v.Plan(last.Plan)
+	if err != nil || !found {
+		return nil, err
+	}
+	p, err := Decode(text)
+	if err != nil {
+		return nil, fmt.Errorf("read the parameters of the last deploy of %s: %w", stack, err)
+	}
+	return p.SetParameters(), nil
+}
+
+// Assignments lists parameters as NAME=VALUE, without the values of secrets.
+func Assignments(params value.Map, names []string) string {
+	var out []string
+	for _, name := range names {
+		text, scalar := params[name].Str()
+		if params[name].HasSensitive() {
+			text = command.Placeholder
+		} else if !scalar {
+			text = params[name].String()
+		}
+		out = append(out, name+"="+text)
+	}
+	return strings.Join(out, ", ")
+}
+
+// sinceLast compares the plan's template file and parameters with those of the last deploy.
 func (m *maker) sinceLast(ctx context.Context, p *Plan) error {
-	if !slices.ContainsFunc(p.Items, func(it Item) bool { return it.Action != Noop && it.Action != Create }) {
-		return nil
-	}
-	var last record.Execution
-	var was struct {
-		Template TemplateRef `json:"template"`
-	}
+	var last *record.Execution
+	var was value.Map
 	err := m.env.Store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(m.stack)
-		for _, e := range slices.Backward(runs) {
-			if e.Template != "" { // else a rollback, or a recovery
-				last = e
-				break
-			}
+		if last = record.LastDeploy(runs); err == nil && len(p.Template.Parameters) > 0 {
+			was, err = LastParameters(v, m.stack)
 		}
-		if err != nil || last.Plan == "" {
-			return err
-		}
-		text, found, err := v.Plan(last.Plan)
-		if err != nil || !found { // plans are kept for a while only
-			return err
-		}
-		return json.Unmarshal(text, &was)
+		return err
 	})
 	if err != nil {
 		return fmt.Errorf("read the last deploy of %s: %w", m.stack, err)
 	}
-	if last.Template != "" && last.Template != p.Template.Path {
-		p.Notes = append(p.Notes, fmt.Sprintf("stack %s was last deployed from %s; if this template is meant to be another stack, name that one with --stack", m.stack.Name, last.Template))
+	changes := slices.ContainsFunc(p.Items, func(it Item) bool { return it.Action != Noop })
+	if changes && len(m.state.Records) > 0 && last != nil && last.Template != "" && !sameFile(last.Template, p.Template.Path) {
+		p.Notes = append(p.Notes, words.OtherTemplate.With(m.stack.Name, last.Template).String())
+		if m.opts.NamedByFile {
+			p.Template.Displaces = last.Template
+		}
 	}
-	if left := leftOut(&was.Template, &p.Template); len(left) > 0 {
-		p.Notes = append(p.Notes, "the last deploy was given "+strings.Join(left, ", ")+"; give it again with --parameters if it is to stay")
-	}
+	m.parameters(p, was)
 	return nil
 }
 
-// leftOut are the parameters that were given by name the last time, are not now, and have another value for it.
-func leftOut(was, now *TemplateRef) []string {
-	var out []string
-	for _, given := range slices.Concat(was.Given, was.Listed) {
-		name, _, named := strings.Cut(given, "=")
-		again := func(g string) bool { return strings.HasPrefix(g, name+"=") || strings.HasPrefix(g, "file://") }
-		old, had := was.Parameters[name]
-		if next, has := now.Parameters[name]; named && had && has && !value.Equal(old, next) && !slices.ContainsFunc(slices.Concat(now.Given, now.Listed), again) {
-			out = append(out, given)
+// parameters records which are set, and notes those that are kept and those that go back to their defaults.
+func (m *maker) parameters(p *Plan, was value.Map) {
+	now := p.Template.Parameters
+	if len(now) == 0 {
+		return
+	}
+	p.Basis.Parameters = value.Map{}
+	var left []string
+	for _, name := range now.Keys() {
+		if slices.Contains(m.opts.Set, name) {
+			p.Basis.Parameters[name] = now[name]
+		} else if was[name].IsSet() && !value.Equal(was[name], now[name]) {
+			if now[name].HasSensitive() { // it may have become NoEcho since
+				was = was.With(name, now[name])
+			}
+			left = append(left, name)
 		}
 	}
-	return out
+	if len(p.Template.Kept) > 0 {
+		p.Notes = append(p.Notes, words.ParametersKept.With(Assignments(now, p.Template.Kept)).String())
+	}
+	if len(left) > 0 {
+		p.Notes = append(p.Notes, words.ParametersLeft.With(Assignments(was, left)).String())
+	}
+}
+
+// sameFile follows links: one file may have several paths.
+func sameFile(a, b string) bool {
+	x, errX := os.Stat(a)
+	y, errY := os.Stat(b)
+	return a == b || errX == nil && errY == nil && os.SameFile(x, y)
 }

@@ -4,18 +4,37 @@ import (
 	"slices"
 
 	"reclaim/engine/resource"
+	"reclaim/engine/value"
 )
 
-// Basis is what a run takes from outside of its template and its parameters. It is written with the hold, so what a stack imports is known
+// Basis is what a run takes from outside of its template. It is written with the hold, so what a stack imports is known
 // before anything is made with it.
 type Basis struct {
 	StackID string              `json:"stackId,omitempty"` // AWS::StackId, for the life of the stack
 	Answers []resource.Answered `json:"answers,omitempty"` // sealed
+	// Parameters are those that were set rather than left to their defaults, sealed. Nil where an older version wrote it, or the template has none.
+	Parameters value.Map `json:"parameters,omitzero"`
 }
 
 // whole reports whether a run has ended well and was about all of its stack.
 func (e *Execution) whole(verb string) bool {
 	return e.Verb == verb && e.Exit == 0 && !e.Ended.IsZero() && len(e.Only) == 0
+}
+
+// LastDeploy returns the newest deploy that was not rolled back, however it ended; nil where the stack was destroyed since.
+func LastDeploy(runs []Execution) *Execution {
+	undone := map[string]bool{}
+	for i, e := range slices.Backward(runs) {
+		switch {
+		case e.whole("destroy"):
+			return nil
+		case e.whole("rollback"):
+			undone[e.Of] = true
+		case e.Verb == "deploy" && !undone[e.ID]:
+			return &runs[i]
+		}
+	}
+	return nil
 }
 
 // StackIDOf returns the AWS::StackId of a stack by its runs, "" where it was destroyed since or never had one.

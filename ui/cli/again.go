@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -71,13 +72,14 @@ func (t *target) options(w *work, adopt map[string]string) plan.Options {
 			listed = append(listed, k+"="+v)
 		}
 	}
-	return plan.Options{Adopt: adopt, Given: retold(t.given, params, absolute), Listed: retold(listed, params, asTyped)}
+	return plan.Options{Adopt: adopt, Given: retold(t.given, params, absolute), Listed: retold(listed, params, asTyped),
+		Kept: t.kept, Reset: t.reset, Set: slices.Collect(maps.Keys(t.params)), NamedByFile: t.byFile}
 }
 
 // words mean the target again here, after `plan` or `deploy`.
 func (t *target) words(params value.Map, adopt map[string]string, parallel int) []string {
 	words := append(slices.Clone(t.again), command.Each("--parameters", retold(t.given, params, asTyped))...)
-	words = append(words, adoptWords(adopt)...)
+	words = slices.Concat(words, command.Each("--reset-parameter", t.reset), adoptWords(adopt))
 	if parallel != plan.DefaultParallel {
 		words = append(words, "--parallel", strconv.Itoa(parallel))
 	}
@@ -117,7 +119,8 @@ func (s *session) again(p *plan.Plan) []string {
 	if s.lists(p) {
 		words, params = []string{p.Stack.Name}, p.Template.Given
 	}
-	return slices.Concat(words, command.Each("--parameters", params), adoptWords(adoptions(p)), s.regionWords(p.Stack.Scope))
+	return slices.Concat(words, command.Each("--parameters", params), command.Each("--reset-parameter", p.Template.Reset),
+		adoptWords(adoptions(p)), s.regionWords(p.Stack.Scope))
 }
 
 // lists reports whether reclaim.yaml, as found from here, names the plan's stack with its template.

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 type deployOptions struct {
@@ -35,7 +36,10 @@ func (s *session) deployCommand() *cobra.Command {
 store before it is sent. The first Ctrl-C finishes what is under way, the second stops now and says what is uncertain.
 
 --yes allows creates, updates and what recovery may do by itself. Deletes, replacements, adoptions and data each
-have their own flag: --allow-delete, --allow-replace, --adopt, --allow-data-loss.`,
+have their own flag: --allow-delete, --allow-replace, --adopt, --allow-data-loss.
+
+A parameter that is left out keeps the value that the last deploy set, unless reclaim.yaml lists parameters for the stack.
+A NoEcho one must be given again. If the stack was last deployed from another file, --yes needs --stack too.`,
 		Example: `  reclaim deploy orders.yaml
   reclaim deploy orders.yaml --stack orders-prod --parameters Stage=prod Origin=https://shop.example.com
   reclaim deploy --plan ci.plan --yes --scope 123456789012/eu-west-1
@@ -73,6 +77,13 @@ func (s *session) deploy(ctx context.Context, o *deployOptions, args []string) e
 	}
 	if err != nil || p == nil {
 		return err
+	}
+	if p.Template.Displaces != "" && (o.yes || !s.asks()) {
+		err := error(words.NameNeeded.With(p.Stack.Name, p.Template.Displaces, p.Template.Path))
+		if o.plan != "" {
+			err = fmt.Errorf("%w. Make the plan again with that flag", err)
+		}
+		return withExit(deploy.ExitBlocked, err)
 	}
 	r := deploy.Request{Plan: p, Graph: w.graph, Only: o.only, Parallel: o.parallel, Strict: o.strict, Adopt: adopt, Again: s.goesOn(p, nil)}
 	if o.onFailure == "rollback" {
@@ -118,6 +129,9 @@ func (s *session) planned(ctx context.Context, o *deployOptions, args []string) 
 	rest, given := splitParameters(args, o.parameters)
 	if len(rest) > 0 {
 		return nil, nil, usage("deploy takes FILE or --plan, not both: the plan names its template")
+	}
+	if len(o.reset) > 0 {
+		return nil, nil, usage("--reset-parameter cannot change a saved plan: give it to plan")
 	}
 	params, err := readParameters(given)
 	if err != nil {

@@ -149,7 +149,7 @@ func (s *session) oneOutput(j outputsJSON, name string) error {
 	return nil
 }
 
-// outputsMoved reports whether a deploy that has nothing to do would leave other outputs than are kept: then it runs all the
+// outputsMoved reports whether a deploy that has nothing to do would leave other outputs or parameters than are kept: then it runs all the
 // same, to keep them.
 func outputsMoved(ctx context.Context, w *work, p *plan.Plan) (bool, error) {
 	noop := func(it plan.Item) bool { return it.Action == plan.Noop }
@@ -165,7 +165,10 @@ func outputsMoved(ctx context.Context, w *work, p *plan.Plan) (bool, error) {
 	if e := lastOutputs(list); e != nil {
 		kept = e.Outputs
 	}
-	return !sameOutputs(kept, p.Outputs), nil
+	if !sameOutputs(kept, p.Outputs) {
+		return true, nil
+	}
+	return parametersMoved(ctx, w, p)
 }
 
 func sameOutputs(a, b []record.Output) bool {

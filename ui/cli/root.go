@@ -13,6 +13,7 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/template"
+	"reclaim/engine/words"
 	"reclaim/ui/text"
 )
 
@@ -106,6 +107,9 @@ func (r *reply) fail(err error, interrupted int) {
 		return
 	}
 	p := Problem{Exit: exitOf(err, interrupted), Message: err.Error()}
+	if f, ok := errors.AsType[words.Fact](err); ok {
+		p.Code = f.Code
+	}
 	if interrupted != 0 && p.Exit == interrupted {
 		p.Message = "interrupted"
 	}

@@ -16,12 +16,15 @@ import (
 
 // target is what a command that reads a template is about: which file, which stack, which parameters.
 type target struct {
-	file, name string
-	params     map[string]string
-	again      []string          // the words that mean file and stack on a command line
-	given      []string          // parameters as the command line gave them
-	listed     map[string]string // those of reclaim.yaml that it did not override
-	basis      *record.Basis     // of a plan that is carried out
+	file, name  string
+	params      map[string]string
+	again       []string          // the words that mean file and stack on a command line
+	given       []string          // parameters as the command line gave them
+	listed      map[string]string // those of reclaim.yaml that it did not override
+	basis       *record.Basis     // of a plan that is carried out
+	byFile      bool              // the name is only the file's stem
+	keeps       bool              // parameters that are left out keep their last values
+	kept, reset []string          // names of those that did, and of those that must not
 }
 
 // target finds out what the arguments mean: a template FILE, or a STACK of reclaim.yaml, which --stack alone picks too.
@@ -43,14 +46,16 @@ func (s *session) target(ctx context.Context, o *source, args []string) (target,
 		return target{}, err
 	}
 	if n != nil {
-		return s.ofNamed(n, params, given), nil
+		return s.ofNamed(n, params, given, o.reset), nil
 	}
 	if err := s.readable(ctx, rest[0]); err != nil {
 		return target{}, err
 	}
-	t := target{file: rest[0], params: params, given: given}
+	t := target{file: rest[0], params: params, given: given, reset: o.reset, keeps: true, byFile: o.stack == ""}
 	if t.name, err = o.nameOf(t.file); err != nil || stacks == nil || stacks.stack[t.name] == nil {
-		t.again = fileWords(t.file, t.name)
+		if t.again = []string{t.file}; !t.byFile {
+			t.again = append(t.again, "--stack", t.name)
+		}
 		return t, err
 	}
 	n = stacks.stack[t.name]
@@ -58,11 +63,11 @@ func (s *session) target(ctx context.Context, o *source, args []string) (target,
 		return target{}, fmt.Errorf("%s names the stack %s with the template %s, not %s; name another stack with --stack", stacks.path, t.name,
 			n.template, t.file)
 	}
-	return s.ofNamed(n, params, given), nil
+	return s.ofNamed(n, params, given, o.reset), nil
 }
 
 // ofNamed is the target that a stack of reclaim.yaml is; parameters of the command line win.
-func (s *session) ofNamed(n *named, params map[string]string, given []string) target {
+func (s *session) ofNamed(n *named, params map[string]string, given, reset []string) target {
 	s.note("stack %s as %s says", n.name, n.file)
 	listed := maps.Clone(n.parameters)
 	for k := range params {
@@ -70,7 +75,7 @@ func (s *session) ofNamed(n *named, params map[string]string, given []string) ta
 	}
 	all := maps.Clone(listed)
 	maps.Copy(all, params)
-	return target{file: n.template, name: n.name, params: all, again: []string{n.name}, given: given, listed: listed}
+	return target{file: n.template, name: n.name, params: all, again: []string{n.name}, given: given, listed: listed, reset: reset, keeps: len(n.parameters) == 0}
 }
 
 // pick returns the stack that an argument, or --stack without one, means; nil when the argument means a file. One that
@@ -157,15 +162,15 @@ func (f *stacksFile) unknown(name string) error {
 
 // bound reads a template and binds it to a stack in a scope. The error is all that is wrong with the template, in one
 // list; the template comes with the graph to be bound again once the scope is known.
-func (a *App) bound(path, name string, params map[string]string) (*template.Template, *template.Graph, resource.Scope, error) {
+func (a *App) bound(path, name string, params map[string]string) (*template.Template, *template.Graph, error) {
 	var guess resource.Scope
 	t, err := template.ParseFile(path)
 	if t == nil {
-		return nil, nil, guess, err
+		return nil, nil, err
 	}
 	if a.isLocal(t.Types()) {
 		guess = a.localScope()
 	}
 	g, err := t.Bind(a.binding(name, guess, params))
-	return t, g, guess, err
+	return t, g, err
 }

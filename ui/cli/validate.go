@@ -58,7 +58,7 @@ func (s *session) validate(ctx context.Context, src *source, args []string) erro
 	if err != nil {
 		return err
 	}
-	_, g, _, err := s.bound(at.file, at.name, at.params)
+	_, g, err := s.bound(at.file, at.name, at.params)
 	for _, typ := range s.newerTypes(err) {
 		if _, known := s.Types.Lookup(typ); !known {
 			s.note("%s is not known offline; plan asks AWS for it", typ)

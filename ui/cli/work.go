@@ -19,6 +19,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/template"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // stackName is what a stack may be called: it becomes part of names and tags of resources.
@@ -28,11 +29,13 @@ var stackName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,127}$`)
 type source struct {
 	stack      string
 	parameters []string
+	reset      []string
 	parallel   int
 }
 
 func (o *source) flags(f *pflag.FlagSet) {
 	o.nameFlags(f)
+	f.StringSliceVar(&o.reset, "reset-parameter", nil, "NAME that goes back to its default instead of keeping the value of the last deploy")
 	parallelFlag(f, &o.parallel)
 }
 
@@ -123,16 +126,22 @@ func (s *session) planning(w *work, parallel int) plan.Env {
 // withTemplate reads and binds a template, opens (or, with create, makes) the store and the cloud, and verifies where calls go.
 // Problems of the template are found before anything is made or asked. A store that is there is read meanwhile.
 func (s *session) withTemplate(ctx context.Context, at *target, create bool) (*work, error) {
-	name, params := at.name, at.params
 	path, err := filepath.Abs(at.file)
 	if err != nil {
 		return nil, err
 	}
-	ahead := s.openAhead(ctx, name)
+	ahead := s.openAhead(ctx, at.name)
 	defer ahead.drop()
-	t, graph, guess, err := s.bound(path, name, params)
-	if s.learnTypes(ctx, name, s.newerTypes(err)) {
-		t, graph, guess, err = s.bound(path, name, params)
+	t, graph, err := s.checked(ctx, path, at.name, at.params)
+	if t != nil && err != nil { // it may lack only what the last deploy set
+		for _, params := range ahead.possibleParameters(ctx, at, t) {
+			if _, _, err = s.checked(ctx, path, at.name, params); err == nil {
+				break
+			}
+		}
+	}
+	if t != nil {
+		err = cmp.Or(at.checkReset(t.Parameters()), err)
 	}
 	if err != nil {
 		return nil, inFile(err, path, at.file)
@@ -141,25 +150,46 @@ func (s *session) withTemplate(ctx context.Context, at *target, create bool) (*w
 	if err != nil {
 		return nil, err
 	}
-	w, err := s.newWork(st, record.StackID{Name: name}, name)
+	w, err := s.newWork(st, record.StackID{Name: at.name}, at.name)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.place(ctx, w, t.Types()); err != nil {
+	w.graph = graph
+	if err := s.bindToStack(ctx, w, at, t); err != nil {
 		w.close()
-		return nil, err
-	}
-	if err := s.noteTwin(ctx, w); err != nil {
-		w.close()
-		return nil, err
-	}
-	if w.graph = graph; w.stack.Scope != guess || len(graph.Lookups) > 0 {
-		if w.graph, err = plan.Bind(ctx, s.planning(w, 0), t, s.binding(name, w.stack.Scope, params), w.stack, at.basis); err != nil {
-			w.close()
-			return nil, inFile(err, path, at.file)
-		}
+		return nil, inFile(err, path, at.file)
 	}
 	return w, nil
+}
+
+// checked is bound, with the types that AWS has and this program does not know yet.
+func (s *session) checked(ctx context.Context, path, name string, params map[string]string) (*template.Template, *template.Graph, error) {
+	t, graph, err := s.bound(path, name, params)
+	if s.learnTypes(ctx, name, s.newerTypes(err)) {
+		return s.bound(path, name, params)
+	}
+	return t, graph, err
+}
+
+// bindToStack finds the stack's scope, and binds the template again where scope, lookups or kept parameters change its graph.
+func (s *session) bindToStack(ctx context.Context, w *work, at *target, t *template.Template) (err error) {
+	if err := s.place(ctx, w, t.Types()); err != nil {
+		return err
+	}
+	if err := s.noteTwin(ctx, w); err != nil {
+		return err
+	}
+	if err := at.keepParameters(ctx, w, t); err != nil {
+		return err
+	}
+	if w.graph != nil && w.graph.Scope == w.stack.Scope && len(w.graph.Lookups)+len(at.kept) == 0 {
+		return nil
+	}
+	w.graph, err = plan.Bind(ctx, s.planning(w, 0), t, s.binding(at.name, w.stack.Scope, at.params), w.stack, at.basis)
+	if err != nil && len(at.kept) > 0 {
+		s.note("%s", words.ParametersKept.With(some(at.kept)))
+	}
+	return err
 }
 
 // noteTwin says that nothing was ever run in a stack, while one of the same name is recorded in another place: a region or a
