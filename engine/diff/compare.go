@@ -14,6 +14,7 @@ const (
 	whyNotOurs   = "not recorded as ours"
 	whyFilled    = "filled in by the service"
 	whyUnfilled  = "somebody set it: the service does not fill it in"
+	whyAdded     = "somebody added to it: the service leaves it empty"
 	whyStays     = "config no longer sets it, and the service has no call that takes it away: it stays as it is; set it to the value it should have"
 	whyOnce      = "config no longer sets it; it cannot be read back, so it is reset once"
 )
@@ -86,6 +87,7 @@ type place struct {
 	shared     bool // a member of a shared collection
 	item       bool // a member of a collection: where it is not there it differs, whatever its parts wait for
 	writeOnly  bool // an outer field is
+	loose      bool // an outer field is
 	d, r, s, o value.Value
 }
 
@@ -119,7 +121,7 @@ func (p place) ours() bool { return !unset(p.r) || !unset(p.s) }
 // at returns the place of a member, described by f.
 func (p place) at(path value.Path, f *resource.Field, d, r, s, o value.Value) place {
 	return place{path: path, f: f, immutable: f.Mode == resource.Immutable || p.immutable && f.Mode == "", sensitive: p.sensitive || p.f.Sensitive,
-		writeOnly: p.writeOnly || p.f.WriteOnly, d: d, r: r, s: s, o: o}
+		writeOnly: p.writeOnly || p.f.WriteOnly, loose: p.loose || p.f.Loose, d: d, r: r, s: s, o: o}
 }
 
 type walker struct {
@@ -179,6 +181,12 @@ func (w *walker) emitCloud(p place, reason string, folded bool) {
 	w.emit(p, Unverified, reason)
 	last := &w.fields[len(w.fields)-1]
 	last.By, last.Folded = ByCloud, folded
+}
+
+// emitMember adds a member of a collection that config does not name. Services add their own to Loose ones, but not to tags.
+func (w *walker) emitMember(p place, reason string) {
+	w.emitCloud(p, reason, false)
+	w.fields[len(w.fields)-1].Outside = !p.loose || strings.HasSuffix(p.path.Top(), "Tags")
 }
 
 func (w *walker) visit(p place) {
@@ -335,15 +343,16 @@ func (w *walker) removed(p place) {
 // filled is what the cloud filled in. It is folded, unless it is known to be more than the service fills in.
 func (w *walker) filled(p place) {
 	if p.shared {
-		w.emitCloud(p, whyNotOurs, false)
+		w.emitMember(p, whyNotOurs)
 		return
 	}
 	if why := invalid(p.f, p.o); why != "" {
 		w.emitCloud(p, why, false)
 		return
 	}
-	if why := w.unlikeFilled(p.f, p.o); why != "" {
+	if why := cmp.Or(w.unlikeFilled(p.f, p.o), w.added(p.f, p.o)); why != "" {
 		w.emitCloud(p, why, false)
+		w.fields[len(w.fields)-1].Outside = true
 		return
 	}
 	w.emitCloud(p, whyFilled, true)
@@ -367,6 +376,19 @@ func (w *walker) unlikeFilled(f *resource.Field, v value.Value) string {
 		if why := w.unlikeFilled(under(f, member(f, name)), v.Get(name)); why != "" {
 			return name + ": " + why
 		}
+	}
+	return ""
+}
+
+// added says that a list or map in v has members. Where a service fills one in, a schema of our own gives the default.
+func (w *walker) added(f *resource.Field, v value.Value) string {
+	if f.Loose || f.ReadOnly || f.Default.IsSet() || w.compare.empty(f, v) {
+		return ""
+	}
+	inside := func(name string) bool { return w.added(member(f, name), v.Get(name)) != "" }
+	if f.Type == resource.TList && len(v.Items()) > 0 || f.Type == resource.TMap && elem(f).Type != resource.TObject && len(v.Fields()) > 0 ||
+		slices.ContainsFunc(v.Fields().Keys(), inside) {
+		return whyAdded
 	}
 	return ""
 }

@@ -49,7 +49,8 @@ func (w *walker) object(p place) bool {
 			c.shared = p.f.Shared
 			c.sensitive = c.sensitive || p.hidden() && !c.ours()
 			if !p.f.Shared && !c.ours() && c.o.IsSet() {
-				w.emitCloud(c, "config does not set it", false)
+				c.loose = c.loose || p.f.Type != resource.TMap // a member that is newer than the schema
+				w.emitMember(c, "config does not set it")
 				continue
 			}
 		}

@@ -44,6 +44,8 @@ type Field struct {
 	Immutable bool `json:"immutable,omitempty"`
 	// Folded: not worth a line unless asked for (filled in by the cloud, at its default or without one).
 	Folded bool `json:"folded,omitempty"`
+	// Outside: config does not set it and the service does not fill it in, so somebody else set it.
+	Outside bool `json:"outside,omitempty"`
 }
 
 // Input of a comparison. Params are top-level maps in config shape.

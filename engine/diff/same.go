@@ -45,7 +45,7 @@ func EqualParams(schema *resource.Schema, sent, observed value.Map, gaps map[val
 	res := Compare(Input{Schema: schema, Desired: sent, Recorded: sent, Sealer: s,
 		Observed: &resource.Observation{Params: observed, Gaps: gaps}})
 	for _, f := range res.Fields {
-		if f.Verdict != Match && !f.Folded && !neverReturned(schema, gaps, f) {
+		if f.Verdict != Match && !f.Folded && f.Reason != whyAdded && !neverReturned(schema, gaps, f) { // whyAdded is likely, and no evidence
 			because = append(because, f.Path)
 		}
 	}

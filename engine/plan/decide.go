@@ -490,7 +490,7 @@ func (s Subject) recordOnly(it *Item) string {
 	case s.Look.Obs != nil && !value.Equal(value.OfMap(r.Output), value.OfMap(s.Sealer.SealMap(s.Look.Obs.Output))):
 		return "its output"
 	}
-	return s.joined(it.Fields)
+	return cmp.Or(s.joined(it.Fields), s.declared())
 }
 
 // joined says of which collection config names members that are there already and were nobody's: "" where of none. They are the resource's

@@ -19,6 +19,7 @@ type DriftState string
 const (
 	DriftNone       DriftState = "as recorded"
 	DriftDiffers    DriftState = "differs"
+	DriftOutside    DriftState = "set outside" // as recorded, and somebody set what the template does not
 	DriftGone       DriftState = "gone"
 	DriftAnother    DriftState = "another object" // something else is at the recorded key
 	DriftWaiting    DriftState = "not visible yet"
@@ -30,12 +31,12 @@ const (
 
 // DriftStates returns all of them, in the order screens group them.
 func DriftStates() []DriftState {
-	return []DriftState{DriftUnfinished, DriftDenied, DriftInvalid, DriftFailed, DriftGone, DriftAnother, DriftDiffers, DriftWaiting, DriftNone}
+	return []DriftState{DriftUnfinished, DriftDenied, DriftInvalid, DriftFailed, DriftGone, DriftAnother, DriftDiffers, DriftOutside, DriftWaiting, DriftNone}
 }
 
 // Drifted reports whether the state is a difference from what is recorded.
 func (d DriftState) Drifted() bool {
-	return d == DriftDiffers || d == DriftGone || d == DriftAnother
+	return d == DriftDiffers || d == DriftOutside || d == DriftGone || d == DriftAnother
 }
 
 // Unknown reports whether nothing could be said.
@@ -117,6 +118,10 @@ func (m *maker) drift(ctx context.Context, r *record.Record) DriftItem {
 		Desired: r.Params, Look: At(ctx, m.env.Cloud, p, m.stack.Scope, recordedKey(r))}
 	it.ReadAt = s.Look.At
 	s.drifted(&it)
+	m.explain(r, p.Schema(), it.Fields)
+	if it.State == DriftOutside && len(Outside(it.Fields)) == 0 {
+		it.State = DriftNone
+	}
 	return it
 }
 
@@ -164,10 +169,12 @@ func (s Subject) differing(it *DriftItem, obs *resource.Observation) {
 		it.State, it.Detail = DriftInvalid, "a value that cannot be right is no evidence of drift"
 	case n > 0:
 		it.State, it.Detail = DriftDiffers, fmt.Sprintf("%d differ from what was written", n)
+	case len(Outside(it.Fields)) > 0:
+		it.State = DriftOutside
 	default:
 		it.State = DriftNone
 	}
-	if r.Pending != nil && it.State != DriftNone {
+	if r.Pending != nil && (res.Invalid || n > 0) {
 		it.Detail += "; an update of it was not finished, which may be why"
 	}
 	if b := count(it.Fields, diff.Blocked); b > 0 {

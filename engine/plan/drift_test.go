@@ -15,6 +15,8 @@ import (
 // S29 and what drift says of each kind of look. What is not a difference is not called one.
 func TestWhatDriftSays(t *testing.T) {
 	reached := map[DriftState]bool{DriftUnfinished: true} // said of records without a look
+	withVariables := *named
+	withVariables.Params = append(slices.Clone(named.Params), resource.Field{Name: "Variables", Type: resource.TMap, Mode: resource.Mutable})
 	for why, c := range map[string]struct {
 		of      Subject
 		state   DriftState
@@ -29,6 +31,7 @@ func TestWhatDriftSays(t *testing.T) {
 		"S30: a field that was denied is said":                  {of: removed(named, there(unread("Size", resource.GapDenied))), state: DriftNone, says: "1 could not be read"},
 		"an undecodable field is no evidence":                   {of: removed(named, there(unread("Size", resource.GapUndecodable))), state: DriftInvalid},
 		"a value that cannot be right is none either":           {of: removed(named, there(read("Shape", "blue"))), state: DriftInvalid},
+		"somebody added a variable":                             {of: removed(&withVariables, there(read("Variables", map[string]string{"A": "1"}))), state: DriftOutside},
 		"nothing is there":                                      {of: removed(named, gone), state: DriftGone},
 		"S12: absence inside the window is not gone":            {of: removed(named, gone, recently), state: DriftWaiting},
 		"another object is in its place":                        {of: removed(named, there(identity("U9"))), state: DriftAnother, says: "another object"},

@@ -238,6 +238,7 @@ func (m *maker) wanted(ctx context.Context, r *template.Resource) (*Item, error)
 		m.mu.Unlock()
 	}
 	it := Decide(s)
+	m.explain(s.Record, p.Schema(), it.Fields)
 	m.after(&it, p.Schema())
 	m.dependOn(&it)
 	m.publish(&it, s)

@@ -31,7 +31,7 @@ func (s *session) driftCommand() *cobra.Command {
 changed, in the cloud or in the store. What a service does not return is unverified: it is counted, and is no drift.
 
 Exit codes: 0 everything could be looked at, 3 creates are uncertain, 4 something could not be read;
-with --detailed-exitcode also 2: something differs, is gone, or is another object now.`,
+with --detailed-exitcode also 2: something differs, is gone, is another object now, or was set outside the template.`,
 		Args:              s.takes,
 		ValidArgsFunction: s.args(stackWords),
 		RunE:              s.run(func(ctx context.Context, args []string) error { return s.drift(ctx, &o, args[0]) }),

@@ -25,6 +25,7 @@ func (pg Page) Drift(d *plan.Drift, next []string) string {
 			}
 		}
 	}
+	w.driftOutside(d)
 	w.line()
 	w.line(w.driftCounts(counts, len(d.Items)))
 	w.next("next:", next)
@@ -59,7 +60,7 @@ func driftTone(s plan.DriftState) tone {
 }
 
 func (w *page) drifted(it *plan.DriftItem) {
-	if it.State == plan.DriftNone && !w.All {
+	if (it.State == plan.DriftNone || it.State == plan.DriftOutside) && !w.All {
 		return
 	}
 	w.line()

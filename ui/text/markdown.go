@@ -38,6 +38,7 @@ func Markdown(p *plan.Plan, same []string, all string) string {
 	m.section(p, "Deletions that destroy data", is(plan.Delete, true), m.item)
 	m.section(p, "Deletions", is(plan.Delete, false), m.item)
 	m.section(p, "Blocked", func(it *plan.Item) bool { return it.Action == plan.Blocked }, m.item)
+	m.section(p, "Set outside the template", func(it *plan.Item) bool { return len(plan.Outside(it.Fields)) > 0 }, m.outside)
 	m.section(p, "Not verified", func(it *plan.Item) bool { return len(unverified(it)) > 0 }, m.unverified)
 	for _, a := range []plan.Action{plan.Reclaim, plan.Adopt, plan.Wait, plan.Update, plan.Create, plan.Retain} {
 		m.fold(p, a)
@@ -81,6 +82,9 @@ func (m *markdown) counts(p *plan.Plan) []string {
 	}
 	if loss > 0 {
 		out = append(out, fmt.Sprintf("**data of %d destroyed**", loss))
+	}
+	if n := p.CountOutside(); n > 0 {
+		out = append(out, "**"+OutsideCount(n)+"**")
 	}
 	if open > 0 {
 		out = append(out, fmt.Sprintf("%d not verified", open))
@@ -172,7 +176,7 @@ func (m *markdown) item(it *plan.Item) string {
 func unverified(it *plan.Item) []*diff.Field {
 	var out []*diff.Field
 	for i := range it.Fields {
-		if f := &it.Fields[i]; f.Verdict == diff.Unverified && foldWord(f) == "" {
+		if f := &it.Fields[i]; f.Verdict == diff.Unverified && !f.Outside && foldWord(f) == "" {
 			out = append(out, f)
 		}
 	}
@@ -183,6 +187,14 @@ func (m *markdown) unverified(it *plan.Item) string {
 	var b strings.Builder
 	for _, f := range unverified(it) {
 		fmt.Fprintf(&b, "- %s %s: %s\n", code(it.ID), code(string(f.Path)), code(f.Reason))
+	}
+	return b.String()
+}
+
+func (m *markdown) outside(it *plan.Item) string {
+	var b strings.Builder
+	for _, f := range plan.Outside(it.Fields) {
+		fmt.Fprintf(&b, "- %s %s\n", code(it.ID), code(setting(&f)))
 	}
 	return b.String()
 }

@@ -82,6 +82,7 @@ func (pg Page) Plan(p *plan.Plan, same []string) string {
 	for _, a := range plan.Actions() {
 		w.actions(p, a)
 	}
+	w.planOutside(p)
 	w.outputs(p.Outputs)
 	w.verdict(p)
 	w.next("next:", same)
@@ -102,6 +103,7 @@ func (pg Page) NotBegun(p *plan.Plan) string {
 	for _, n := range p.Notes {
 		w.para(0, warn, "note: "+n)
 	}
+	w.planOutside(p)
 	return w.String()
 }
 
@@ -434,6 +436,8 @@ func (w *page) verdict(p *plan.Plan) {
 	}
 	w.line()
 	switch n := p.Counts()[plan.Blocked]; {
+	case run == 0 && n == 0 && p.CountOutside() > 0:
+		w.linef("No changes. %s.", OutsideCount(p.CountOutside()))
 	case run == 0 && n == 0:
 		w.line("No changes.")
 	case run == 0:

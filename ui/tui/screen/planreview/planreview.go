@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
+	"reclaim/ui/text"
 	"reclaim/ui/tui/screen"
 	"reclaim/ui/tui/widget"
 )
@@ -43,6 +44,7 @@ type Screen struct {
 	sum      screen.StackSummary
 	word     string // how commands name the stack
 	plan     *plan.Plan
+	outside  string // says how much of the plan was set outside the template; "" for nothing
 	loading  string // what is being waited for; "" for nothing
 	err      error
 	used     string            // fingerprint of the plan that was run from here
@@ -243,7 +245,10 @@ func (s *Screen) take(m loaded) tea.Cmd {
 	if moved {
 		s.void(m.plan)
 	}
-	s.plan, s.index = m.plan, indexOf(m.plan)
+	s.plan, s.index, s.outside = m.plan, indexOf(m.plan), ""
+	if n := m.plan.CountOutside(); n > 0 {
+		s.outside = text.OutsideCount(n)
+	}
 	if m.looked {
 		s.used = ""
 	}

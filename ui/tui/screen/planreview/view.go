@@ -162,6 +162,8 @@ func (s *Screen) foot(f screen.Frame) widget.Block {
 		text, role = fmt.Sprintf("marked * %d: A approves them together, U takes back, esc drops the marks", len(s.marked)), theme.Key
 	case len(s.plan.Only) > 0 && len(s.plan.Items) == 0:
 		text, role = "nothing to remove: it is not recorded any more", theme.Good
+	case len(s.runnable) == 0 && s.counts[plan.Blocked] == 0 && s.outside != "":
+		text, role = "nothing to do, but "+s.outside+"; x unfolds", theme.Warn
 	case len(s.runnable) == 0 && s.counts[plan.Blocked] == 0:
 		text, role = "nothing to do: what the cloud holds is what the template says", theme.Good
 	case len(s.runnable) == 0:

@@ -1,0 +1,107 @@
+package plan
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+)
+
+// Outside returns the fields that somebody set where the template says nothing.
+func Outside(fields []diff.Field) []diff.Field {
+	var out []diff.Field
+	for i := range fields {
+		if fields[i].Outside {
+			out = append(out, fields[i])
+		}
+	}
+	return out
+}
+
+// CountOutside is how many fields of all items were set outside the template.
+func (p *Plan) CountOutside() int {
+	n := 0
+	for i := range p.Items {
+		n += len(Outside(p.Items[i].Fields))
+	}
+	return n
+}
+
+// explain clears Outside where we set the field after all, or the object is not ours yet.
+func (m *maker) explain(r *record.Record, schema *resource.Schema, fields []diff.Field) {
+	for i := range fields {
+		switch f := &fields[i]; {
+		case !f.Outside:
+		case r == nil, r.Pending[f.Path.Top()].IsSet(): // an unfinished write may have set it
+			f.Outside = false
+		case schema.Local && value.OfMap(r.Params).HasSensitive(): // a secret file has a default mode of its own
+			f.Outside = false
+		default:
+			member := f.Observed
+			if key := schema.Param(f.Path.Top()).ItemKey; key != "" && member.Get(key).IsSet() {
+				member = member.Get(key)
+			}
+			adds := func(by record.Record) bool { return addsMember(&by, r, member) }
+			f.Outside = !slices.ContainsFunc(m.state.Records, adds) && !slices.ContainsFunc(m.state.Others, adds)
+		}
+	}
+}
+
+// addsMember reports whether a resource of the same service names both the holder and its member, as a role's policy or a topic's subscription does.
+func addsMember(by, holder *record.Record, member value.Value) bool {
+	if by.Type == holder.Type || service(by.Type) != service(holder.Type) {
+		return false
+	}
+	said := value.ListOf(value.OfMap(by.Params), value.OfMap(by.Pending), value.OfMap(by.Output))
+	names := append(scalars(said), by.Physical)
+	named := func(text string) bool { return slices.Contains(names, text) }
+	if !named(holder.Physical) && !slices.ContainsFunc(scalars(value.OfMap(holder.Output)), named) {
+		return false
+	}
+	parts := scalars(member)
+	if said.HasHash() && len(parts) > 1 { // a secret part cannot be compared
+		return slices.ContainsFunc(parts, named)
+	}
+	return !slices.ContainsFunc(parts, func(text string) bool { return !named(text) })
+}
+
+// service is the IAM of AWS::IAM::Role.
+func service(typ string) string {
+	_, rest, _ := strings.Cut(typ, "::")
+	name, _, _ := strings.Cut(rest, "::")
+	return name
+}
+
+// scalars are the readable texts in a value.
+func scalars(v value.Value) []string {
+	if text, ok := v.Str(); ok && text != "" {
+		return []string{text}
+	}
+	var out []string
+	for _, item := range v.Items() {
+		out = append(out, scalars(item)...)
+	}
+	for _, member := range v.Fields() {
+		out = append(out, scalars(member)...)
+	}
+	return out
+}
+
+// declared names a value that was set outside and that the template sets now. It needs no call, but drift goes by the record.
+func (s Subject) declared() string {
+	r := s.Record
+	if s.Look.Obs == nil || value.Equal(value.OfMap(r.Params), value.OfMap(s.Sealer.SealMap(s.Desired))) {
+		return ""
+	}
+	still := Outside(s.compare(s.Look.Obs).Fields)
+	s.Desired = r.Params
+	for _, was := range Outside(s.compare(s.Look.Obs).Fields) {
+		if !slices.ContainsFunc(still, func(f diff.Field) bool { return f.Path == was.Path }) {
+			return string(was.Path)
+		}
+	}
+	return ""
+}
