@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -17,6 +18,7 @@ import (
 	"reclaim/engine/schedule"
 	"reclaim/engine/template"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // Env is what making a plan needs from outside.
@@ -63,6 +65,7 @@ type maker struct {
 	holder  map[string]bool      // see holders
 	desired map[string]value.Map // by ID: what config says of resources of these types, which their items do not keep
 	users   map[string][]string  // see usersByID
+	twins   []string             // IDs that are created beside an object that may be meant
 	err     error
 }
 
@@ -127,6 +130,9 @@ func Make(ctx context.Context, env Env, g *template.Graph, stack record.StackID,
 	}
 	for _, o := range outputs {
 		p.Outputs = append(p.Outputs, Output{Name: o.Name, Value: env.Sealer.Seal(o.Value), Description: o.Description, Export: o.Export})
+	}
+	if slices.Sort(m.twins); len(m.twins) > 0 {
+		p.Notes = append(p.Notes, words.SecondOne.With(strings.Join(m.twins, ", ")).String())
 	}
 	for _, n := range g.Notices {
 		p.Notes = append(p.Notes, n.String())
@@ -242,6 +248,11 @@ func (m *maker) wanted(ctx context.Context, r *template.Resource) (*Item, error)
 	m.after(&it, p.Schema())
 	m.dependOn(&it)
 	m.publish(&it, s)
+	if it.Action == Create && len(s.Beside) > 0 {
+		m.mu.Lock()
+		m.twins = append(m.twins, it.ID)
+		m.mu.Unlock()
+	}
 	return &it, nil
 }
 
@@ -334,6 +345,8 @@ func PlannedOutput(it *Item, s Subject) value.Map {
 	switch {
 	case it.Action == Create || it.Action == Replace:
 		return nil
+	case len(s.Look.Ours) == 1 && (it.Action == Adopt || it.Action == Reclaim): // so that its children are looked for in this plan
+		out = s.Look.Ours[0].Output
 	case s.Look.Obs != nil:
 		out = s.Look.Obs.Output
 	case s.Finding != nil:
