@@ -136,7 +136,7 @@ func (w *world) choose(s *screen, text, made, copied, choice string) {
 		wants(w.t, "the API's record", text, "VERDICT  ambiguous", "reclaim 1", "reclaim 2")
 		s.press("d") // the candidates against what was intended
 		s.shows("CANDIDATE")
-		s.press("d")
+		s.press("d", "Down")
 		if strings.Contains(text, "reclaim 2 "+made) {
 			s.press("Down")
 		}

@@ -156,7 +156,7 @@ func harmless(t *testing.T, o *operator, doing string) {
 func TestHostileTextIsShownNotEmitted(t *testing.T) {
 	walks := [][]string{
 		{}, {"down"}, {"enter"}, {"x", "enter"}, {"A"}, {"D"}, {"B"}, {"A", "D"}, {"?"}, {"y"}, {"y", "down", "y"}, {"/", "x", "enter", "n"}, {"f", "x", "tab"}, {":", "x"}, {"w"}, {"w", "w"}, {"g", "A"}, {"end", "up", "g", "A"}, {"z", "enter"}, {"enter", "/", "e", "enter", "N"},
-		{"l"}, {"l", "C", "s"}, {"l", "d"}, {"l", "z"}, {"l", "B"}, {"l", "enter"}, {"l", "n", "d"}, {"l", "n", "n", "enter"}, {"l", "C", "C", "s", "tab", "enter"},
+		{"l"}, {"l", "C", "s"}, {"l", "d"}, {"l", "z"}, {"l", "B"}, {"l", "enter"}, {"l", "n", "d"}, {"l", "n", "n", "enter"}, {"l", "C", "down", "C", "s", "tab", "enter"},
 		{"down", "down", "down", "A", "D", "tab", "enter"}, {"a", "K", "B"}, {"a", "K", "s", "tab", "enter"}, {"a", "end", "F"}, {"down", "X"},
 		{"w"}, {"h", "down", "enter"}, {"h", "f", "x"}, {"h", "p", "left", "f", "space"}, {"h", "B"}, {"t", "enter"}, {"t", "f", "x"},
 	}

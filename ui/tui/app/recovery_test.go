@@ -42,7 +42,7 @@ func TestBulkChoosesOnlyWhatIsBeyondDoubt(t *testing.T) {
 
 // The last choice is undone from wherever the operator is by then.
 func TestTheLastChoiceIsUndoneFromTheNextRecord(t *testing.T) {
-	o := at(StartRecovery, held, "l", "C", "C")(t)
+	o := at(StartRecovery, held, "l", "C", "down", "C")(t)
 	o.sees("record 3 of 3", "decided 2 of 3")
 	o.press("U")
 	o.sees("Taken back: reclaim of OrdersApi", "record 2 of 3", "decided 1 of 3")
@@ -86,7 +86,7 @@ func TestZoomedEvidenceKeepsTheChoice(t *testing.T) {
 	first, second := copied()
 	o := at(StartRecovery, held, "l", "n")(t)
 	o.sees("+3 neutral; enter shows all", "reclaim 2 "+second)
-	o.press("z")
+	o.press("z", "down")
 	o.sees("not shown equal to what was sent", ">  reclaim 1 "+first)
 	o.seesNot("enter shows all")
 	o.seesNot("reclaim 2 " + second)
@@ -100,7 +100,7 @@ func TestZoomedEvidenceKeepsTheChoice(t *testing.T) {
 
 // What was being read is there again, when the screen is opened again; what was chosen is not.
 func TestRecoveryIsOpenedAgainAsItWasLeft(t *testing.T) {
-	o := at(StartStacks, held, "R", "l", "n", "z", "C", "p", "d")(t)
+	o := at(StartStacks, held, "R", "l", "n", "z", "down", "C", "p", "d")(t)
 	first, second := copied()
 	o.sees("CANDIDATES", "1  "+first)
 	o.press("esc", "d", "esc", "q")

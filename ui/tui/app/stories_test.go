@@ -51,7 +51,7 @@ func stories() []story {
 			o.sees("VERDICT  ours")
 			o.press("C")
 			o.sees("VERDICT  ambiguous")
-			o.press("C")
+			o.press("down", "C")
 			o.sees("VERDICT  unproven")
 			o.press("down", "down", "C")
 			o.sees("decided 3 of 3", "[> Cancel <]")

@@ -234,7 +234,10 @@ func TestRecoverThreeVerdicts(t *testing.T) {
 	o.press("d")
 	first, second := copied()
 	o.sees("CANDIDATES", "1  "+first, "2  "+second, "≠ -", "WHAT WOULD FOLLOW: 2 "+second)
-	o.press("d", "down", "C")
+	o.press("d", "C")
+	o.sees("Nothing is selected", "decided 1 of 3")
+	o.seesNot(">  reclaim")
+	o.press("down", "down", "C")
 	o.sees("record 3 of 3", "VERDICT  unproven", "decided 2 of 3")
 	o.press("C")
 	o.sees("Type /aws/lambda/orders")
@@ -298,7 +301,7 @@ func TestRecoveryLeadsToTheDeployThatFinishes(t *testing.T) {
 		return p, nil
 	}
 	o := operate(t, b, Options{Start: StartRecovery, Stack: shop, Theme: "none"})
-	o.press("l", "C", "C", "down", "down", "C", "tab", "enter")
+	o.press("l", "C", "down", "C", "down", "down", "C", "tab", "enter")
 	o.sees("The run has ended", "plan what is left", "D deploy…")
 	b.at(free)
 	o.press("D")
@@ -314,7 +317,7 @@ func TestRecoveryLeadsToTheDeployThatFinishes(t *testing.T) {
 func TestChoiceIsDroppedWhenFactsMove(t *testing.T) {
 	b := newBackend()
 	o := operate(t, b, Options{Start: StartRecovery, Stack: shop, Theme: "none"})
-	o.press("l", "C", "C")
+	o.press("l", "C", "down", "C")
 	o.sees("decided 2 of 3")
 	b.findings = func(look bool) []recovery.Finding {
 		list := findings(look)
@@ -384,7 +387,7 @@ func TestFilterIsShownAndDropped(t *testing.T) {
 func TestSmallestScreenShowsVerdictAndChoice(t *testing.T) {
 	o := operate(t, newBackend(), Options{Start: StartRecovery, Stack: shop, Theme: "none"})
 	o.size(40, 12)
-	o.press("l", "C", "C")
+	o.press("l", "C", "down", "C")
 	o.sees("VERDICT  unproven", ">  adopt", "decided 2 of 3")
 	o.press("down", "down", "down")
 	o.sees(">  later")

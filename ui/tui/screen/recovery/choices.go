@@ -40,10 +40,11 @@ func (s *Screen) choices(f *recovery.Finding, fr screen.Frame, height int) widge
 			role = theme.Warn
 		}
 		words := []string{sentence(o)}
-		if i == cur.At {
+		selected := i == cur.At && !s.unselected(f)
+		if selected {
 			at, words = ">", text
 		}
-		out = append(out, widget.Line{Selected: i == cur.At, Spans: []widget.Span{widget.T(theme.Plain, " "+at), widget.T(theme.Good, mark+" "),
+		out = append(out, widget.Line{Selected: selected, Spans: []widget.Span{widget.T(theme.Plain, " "+at), widget.T(theme.Good, mark+" "),
 			widget.Cell(role, optionName(o, f), name), widget.T(theme.Plain, "  "+words[0])}})
 		for _, rest := range words[1:] {
 			out = append(out, widget.Line{Selected: true, Spans: []widget.Span{widget.T(theme.Plain, strings.Repeat(" ", choiceIndent)+rest)}})

@@ -26,6 +26,9 @@ func (s *Screen) choose() tea.Cmd {
 	if f == nil {
 		return notice("Nothing is uncertain; there is nothing to choose.")
 	}
+	if s.unselected(f) {
+		return notice("Nothing is selected. d compares the candidates, ↑↓ selects a choice.")
+	}
 	list := options(f)
 	o := list[min(s.cursor(f).At, len(list)-1)]
 	switch o.Choice {

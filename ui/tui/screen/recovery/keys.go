@@ -24,7 +24,7 @@ func (s *Screen) stepKeys() []widget.Key {
 	move := func(n int) func() tea.Cmd {
 		return func() tea.Cmd {
 			if f := s.current(); f != nil {
-				s.cursor(f).Move(n, len(options(f)))
+				s.move(f, n)
 			}
 			return nil
 		}

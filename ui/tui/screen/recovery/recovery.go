@@ -53,6 +53,7 @@ type Screen struct {
 	ran      bool // the choices were carried out; a new look is needed
 
 	cursors map[ref]*widget.Cursor
+	pointed map[ref]string // the facts that were shown when the operator moved the cursor
 	decided map[ref]decision
 	made    int // choices made so far: the last one is taken back first
 	page    page
@@ -111,7 +112,7 @@ type (
 func New(ctx context.Context, p Port, s record.StackID, id string, replan func(record.StackID) screen.Screen) *Screen {
 	own, cancel := context.WithCancel(ctx)
 	return &Screen{parent: ctx, ctx: own, cancel: cancel, port: p, stack: s, replan: replan, word: s.String(), first: id,
-		cursors: map[ref]*widget.Cursor{}, decided: map[ref]decision{}}
+		cursors: map[ref]*widget.Cursor{}, pointed: map[ref]string{}, decided: map[ref]decision{}}
 }
 
 // Init reads the store; the cloud is looked at only when asked.
@@ -254,6 +255,21 @@ func (s *Screen) cursor(f *recovery.Finding) *widget.Cursor {
 		s.cursors[refOf(f)] = c
 	}
 	return c
+}
+
+// unselected reports whether there are several objects to choose from and the operator has not pointed at a choice yet.
+func (s *Screen) unselected(f *recovery.Finding) bool {
+	several := f.Verdict == recovery.VerdictAmbiguous || f.Verdict == recovery.VerdictOtherAttempt && len(f.Candidates) > 1
+	return several && s.pointed[refOf(f)] != f.Facts
+}
+
+// move moves the cursor; where nothing is selected, to the first choice.
+func (s *Screen) move(f *recovery.Finding, n int) {
+	if s.unselected(f) {
+		n = -s.cursor(f).At
+	}
+	s.pointed[refOf(f)] = f.Facts
+	s.cursor(f).Move(n, len(options(f)))
 }
 
 // Title is the place.
