@@ -107,24 +107,31 @@ func (b *backend) workOf(ctx context.Context, id record.StackID, verify bool) (*
 	return w, err
 }
 
-// Replan makes a new plan: of a deploy from the template and the parameters of the last plan, of a destroy from records, and of
-// a rollback from records and the execution that the last plan names.
-func (b *backend) Replan(ctx context.Context, id record.StackID, verb plan.Verb) (*plan.Plan, error) {
+// Replan makes the plan that is shown again. Without one of a deploy, it plans what was last deployed.
+func (b *backend) Replan(ctx context.Context, id record.StackID, verb plan.Verb, shown *plan.Plan) (p *plan.Plan, err error) {
 	if verb != plan.VerbDeploy {
-		return b.replanRecords(ctx, id, verb)
+		return b.replanRecords(ctx, id, verb, shown)
 	}
-	last, err := b.lastDeploy(ctx, id)
+	if shown == nil || shown.Verb != plan.VerbDeploy {
+		if shown, err = b.lastDeploy(ctx, id); err != nil {
+			return nil, err
+		}
+	}
+	w, err := b.rebind(ctx, shown, nil)
 	if err != nil {
 		return nil, err
 	}
-	w, err := b.rebind(ctx, last, nil)
-	if err != nil {
-		return nil, err
+	set, t := shown.SetParameters(), &shown.Template
+	for _, name := range set.Keys() {
+		if now := w.graph.Parameters[name]; set[name].HasSensitive() && now.IsSet() && !value.Equal(set[name], b.sealer.Seal(now)) {
+			return nil, fmt.Errorf("parameter %s is NoEcho and must be given again. Next: %s", name, b.line(b.goesOn(shown, nil)...))
+		}
 	}
-	return b.makePlan(ctx, w, plan.Options{Adopt: adoptions(last), Given: last.Template.Given, Listed: last.Template.Listed}, 0)
+	return b.makePlan(ctx, w, plan.Options{Adopt: adoptions(shown), Given: t.Given, Listed: t.Listed, Kept: t.Kept, Reset: t.Reset,
+		Set: set.Keys(), NamedByFile: t.Displaces != ""}, 0)
 }
 
-func (b *backend) replanRecords(ctx context.Context, id record.StackID, verb plan.Verb) (*plan.Plan, error) {
+func (b *backend) replanRecords(ctx context.Context, id record.StackID, verb plan.Verb, shown *plan.Plan) (*plan.Plan, error) {
 	w, err := b.workOf(ctx, id, true)
 	if err != nil {
 		return nil, err
@@ -132,11 +139,8 @@ func (b *backend) replanRecords(ctx context.Context, id record.StackID, verb pla
 	var p *plan.Plan
 	if verb == plan.VerbDestroy {
 		p, err = plan.MakeDestroy(ctx, b.planning(w, 0), id)
-	} else {
-		var last *plan.Plan
-		if last, err = b.LastPlan(ctx, id); err == nil && last != nil {
-			p, err = plan.MakeRollback(ctx, b.planning(w, 0), id, last.Of)
-		}
+	} else if shown != nil {
+		p, err = plan.MakeRollback(ctx, b.planning(w, 0), id, shown.Of)
 	}
 	if err != nil || p == nil {
 		return nil, err
@@ -166,27 +170,26 @@ func (b *backend) rebind(ctx context.Context, p *plan.Plan, basis *record.Basis)
 	return w, err
 }
 
-// lastDeploy is the last plan of a template that is kept of a stack. Where the plan of the last run is not kept any more, it is the template alone.
+// lastDeploy is the plan of a stack's last deploy, or as much of it as the run remembers. Where nothing ran, it is the last plan.
 func (b *backend) lastDeploy(ctx context.Context, id record.StackID) (*plan.Plan, error) {
-	last, err := b.LastPlan(ctx, id)
-	if err != nil {
-		return nil, err
-	}
-	if last != nil && last.Template.Path != "" {
-		return last, nil
-	}
-	sum, err := read(ctx, b.st, func(v record.View) (text.Stack, error) { return b.summarize(v, b.st.Dir(), id) })
-	if err != nil {
-		return nil, err
-	}
-	if sum.Template == "" {
-		return nil, fmt.Errorf("%w. Next: %s", errNoTemplate, b.line("plan", "FILE", "--stack", id.Name))
-	}
-	last, err = read(ctx, b.st, func(v record.View) (*plan.Plan, error) { return keptPlan(v, sum.Made) })
-	if last != nil || err != nil {
-		return last, err
-	}
-	return &plan.Plan{Stack: id, Template: plan.TemplateRef{Path: sum.Template}}, nil
+	return read(ctx, b.st, func(v record.View) (*plan.Plan, error) {
+		sum, err := b.summarize(v, b.st.Dir(), id)
+		if err != nil {
+			return nil, err
+		}
+		if sum.Template == "" {
+			if p, err := lastPlanOf(v, id); err != nil || p != nil && p.Verb == plan.VerbDeploy {
+				return p, err
+			}
+			return nil, fmt.Errorf("%w. Next: %s", errNoTemplate, b.line("plan", "FILE", "--stack", id.Name))
+		}
+		if p, err := keptPlan(v, sum.Made); p != nil || err != nil {
+			return p, err
+		}
+		set, err := plan.LastParameters(v, id)
+		return &plan.Plan{Stack: id, Verb: plan.VerbDeploy, Template: plan.TemplateRef{Path: sum.Template, Parameters: set, Kept: set.Keys()},
+			Basis: record.Basis{Parameters: set}}, err
+	})
 }
 
 // adoptions are the objects that a plan was made to take over.

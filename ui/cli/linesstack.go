@@ -106,7 +106,7 @@ func (s *session) planInLines(id record.StackID) func(context.Context) ([]door, 
 			return nil, err
 		}
 		verb := plan.VerbDeploy
-		look := door{"look at the cloud, and make a new plan; nothing is changed", func(ctx context.Context) error { return s.replan(ctx, id, verb) }}
+		look := door{"look at the cloud, and make a new plan; nothing is changed", func(ctx context.Context) error { return s.replan(ctx, id, verb, p) }}
 		if p == nil {
 			s.rep.text = "No plan is kept of " + id.String() + ".\n"
 			return []door{look}, nil
@@ -155,7 +155,7 @@ func (s *session) itemInFull(ctx context.Context, p *plan.Plan) error {
 }
 
 // replan looks at the cloud and keeps a new plan of the stack.
-func (s *session) replan(ctx context.Context, id record.StackID, verb plan.Verb) error {
+func (s *session) replan(ctx context.Context, id record.StackID, verb plan.Verb, shown *plan.Plan) error {
 	st, err := s.openStore(false, true)
 	if err != nil {
 		return err
@@ -165,6 +165,6 @@ func (s *session) replan(ctx context.Context, id record.StackID, verb plan.Verb)
 	if err != nil {
 		return err
 	}
-	_, err = b.Replan(ctx, id, verb)
+	_, err = b.Replan(ctx, id, verb, shown)
 	return err
 }

@@ -114,7 +114,7 @@ func TestAPlanAfterALeftDestroyKnowsTheParameters(t *testing.T) {
 		if err != nil || len(stacks) != 1 {
 			return fmt.Errorf("%d stacks: %w", len(stacks), err)
 		}
-		p, err := b.Replan(ctx, stacks[0].Stack, plan.VerbDeploy)
+		p, err := b.Replan(ctx, stacks[0].Stack, plan.VerbDeploy, nil)
 		if err == nil && slices.ContainsFunc(p.Items, func(it plan.Item) bool { return it.Action != plan.Noop }) {
 			t.Errorf("it plans %+v", p.Items)
 		}

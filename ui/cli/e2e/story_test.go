@@ -470,7 +470,7 @@ func (s *told) moved() {
 		}
 	}
 	defer s.inNoTime()()
-	s.tell("Replan", orders, plan.VerbDeploy)
+	s.tell("Replan", orders, plan.VerbDeploy, (*plan.Plan)(nil))
 }
 
 // swept deals with the tombstones of the refunds: the API that is there is kept, those that are gone are forgotten.

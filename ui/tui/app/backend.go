@@ -51,8 +51,9 @@ type Backend interface {
 	// Enter looks an ID up that an operator typed for an uncertain record, and judges the record with that object as the
 	// candidate (SAFETY S15). It changes nothing.
 	Enter(ctx context.Context, s record.StackID, id string, gen int, physical string) (recovery.Finding, error)
-	// Replan looks at the cloud and makes a new plan from the stack's template (deploy), or from its records (destroy).
-	Replan(ctx context.Context, s record.StackID, verb plan.Verb) (*plan.Plan, error)
+	// Replan looks at the cloud and makes a new plan from the stack's template (deploy), or from its records (destroy). Template
+	// and parameters are those of the plan that is shown; without one, those of the last deploy.
+	Replan(ctx context.Context, s record.StackID, verb plan.Verb, shown *plan.Plan) (*plan.Plan, error)
 	// Lifetime says, before what was approved is carried out, when the credentials run out earlier than that is likely to be
 	// done; "" when there is nothing to say.
 	Lifetime(ctx context.Context, p *plan.Plan, approvals []deploy.Approval) string

@@ -291,7 +291,7 @@ func (b *backend) Enter(_ context.Context, s record.StackID, id string, gen int,
 }
 
 // Replan finds everything as it was, unless a test says otherwise.
-func (b *backend) Replan(ctx context.Context, s record.StackID, verb plan.Verb) (*plan.Plan, error) {
+func (b *backend) Replan(ctx context.Context, s record.StackID, verb plan.Verb, _ *plan.Plan) (*plan.Plan, error) {
 	b.mu.Lock()
 	b.replans = append(b.replans, verb)
 	b.mu.Unlock()
@@ -302,7 +302,9 @@ func (b *backend) Replan(ctx context.Context, s record.StackID, verb plan.Verb) 
 }
 
 // moved is a look after somebody has changed the function.
-func moved() (*plan.Plan, error) { return told[*plan.Plan](free, "Replan", shop, plan.VerbDeploy) }
+func moved() (*plan.Plan, error) {
+	return told[*plan.Plan](free, "Replan", shop, plan.VerbDeploy, (*plan.Plan)(nil))
+}
 
 func (b *backend) Lifetime(context.Context, *plan.Plan, []deploy.Approval) string {
 	if b.lifetime != nil {

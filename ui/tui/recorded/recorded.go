@@ -107,7 +107,9 @@ func asked(with []any) ([]json.RawMessage, error) {
 	for _, a := range with {
 		switch of := a.(type) {
 		case *plan.Plan:
-			a = of.Fingerprint
+			if of != nil {
+				a = of.Fingerprint
+			}
 		case []recovery.Orphan:
 			a = len(of)
 		}

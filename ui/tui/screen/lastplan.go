@@ -20,14 +20,20 @@ func LastPlanned(ctx context.Context, port Plans, s record.StackID) (*plan.Plan,
 	if err != nil || p == nil {
 		return p, nil, err
 	}
-	h, err := port.History(ctx, s)
+	by, err := RunOf(ctx, port, p)
+	return p, by, err
+}
+
+// RunOf is the newest run that carried a plan out, nil where none did.
+func RunOf(ctx context.Context, port Plans, p *plan.Plan) (*record.Execution, error) {
+	h, err := port.History(ctx, p.Stack)
 	if err != nil {
-		return p, nil, err
+		return nil, err
 	}
 	for i := range h.Runs { // a plan that was made again after a run has the same fingerprint where nothing has changed
 		if e := &h.Runs[i]; e.Plan == p.Fingerprint && !e.Began.Before(p.MadeAt) {
-			return p, e, nil
+			return e, nil
 		}
 	}
-	return p, nil, nil
+	return nil, nil
 }

@@ -249,6 +249,9 @@ func (s *Screen) confirm(lifetime string) {
 		return
 	}
 	text := s.summary(given)
+	if from := source(s.plan); from != "" {
+		text = append(widget.Paragraph(theme.Dim, "from "+from, 0, dialogWidth), text...)
+	}
 	if lifetime != "" {
 		text = append(append(widget.Paragraph(theme.Warn, lifetime, 0, dialogWidth), widget.Line{}), text...)
 	}

@@ -26,7 +26,7 @@ type Port interface {
 	screen.Summaries
 	screen.Plans
 	Now() time.Time
-	Replan(ctx context.Context, s record.StackID, verb plan.Verb) (*plan.Plan, error)
+	Replan(ctx context.Context, s record.StackID, verb plan.Verb, shown *plan.Plan) (*plan.Plan, error)
 	Lifetime(ctx context.Context, p *plan.Plan, approvals []deploy.Approval) string
 	Deploy(ctx context.Context, p *plan.Plan, approvals []deploy.Approval, sink event.Sink) (deploy.Outcome, error)
 }
@@ -45,6 +45,7 @@ type Screen struct {
 	word     string // how commands name the stack
 	plan     *plan.Plan
 	outside  string // says how much of the plan was set outside the template; "" for nothing
+	rival    string // note about a newer plan from another source
 	loading  string // what is being waited for; "" for nothing
 	err      error
 	used     string            // fingerprint of the plan that was run from here
@@ -90,6 +91,7 @@ type loaded struct {
 	word   string
 	err    error
 	looked bool
+	rival  string
 }
 
 // ready is the answer of a look at the credentials for what is to be carried out.
@@ -138,13 +140,19 @@ func (s *Screen) Init() tea.Cmd {
 		return nil
 	}
 	s.loading = "reading the store…"
+	shown := s.plan
 	return func() tea.Msg {
 		p, by, err := screen.LastPlanned(s.ctx, s.port, s.stack)
+		other := rival(shown, p)
+		if other != "" {
+			p = shown
+			by, err = screen.RunOf(s.ctx, s.port, shown)
+		}
 		sum, word, sumErr := screen.SummaryOf(s.ctx, s.port, s.stack)
 		if err == nil {
 			err = sumErr
 		}
-		return loaded{of: s, plan: p, by: by, sum: sum, word: word, err: err}
+		return loaded{of: s, plan: p, by: by, sum: sum, word: word, err: err, rival: other}
 	}
 }
 
@@ -158,13 +166,19 @@ func (s *Screen) look() tea.Cmd {
 	if s.plan != nil && !s.leftover() {
 		verb = s.plan.Verb
 	}
+	shown := s.plan
 	return func() tea.Msg {
-		p, err := s.make(verb)
+		other := ""
+		if shown != nil && s.removal == nil {
+			last, _ := s.port.LastPlan(s.ctx, s.stack) // one that cannot be read must not stop a new one
+			other = rival(shown, last)
+		}
+		p, err := s.make(verb, shown)
 		sum, word, sumErr := screen.SummaryOf(s.ctx, s.port, s.stack)
 		if err == nil {
 			err = sumErr
 		}
-		return loaded{of: s, plan: p, sum: sum, word: word, err: err, looked: true}
+		return loaded{of: s, plan: p, sum: sum, word: word, err: err, looked: true, rival: other}
 	}
 }
 
@@ -203,11 +217,11 @@ func (s *Screen) ran() string {
 	return strings.TrimSuffix("this plan was run "+run+": "+s.by.Result, ": ") + "; " + next
 }
 
-func (s *Screen) make(verb plan.Verb) (*plan.Plan, error) {
+func (s *Screen) make(verb plan.Verb, shown *plan.Plan) (*plan.Plan, error) {
 	if s.removal != nil {
 		return s.removal(s.ctx)
 	}
-	return s.port.Replan(s.ctx, s.stack, verb)
+	return s.port.Replan(s.ctx, s.stack, verb, shown)
 }
 
 // Update takes what was read.
@@ -234,7 +248,7 @@ func (s *Screen) take(m loaded) tea.Cmd {
 		return nil
 	}
 	was := s.plan
-	s.sum, s.word, s.by = m.sum, m.word, m.by
+	s.sum, s.word, s.by, s.rival = m.sum, m.word, m.by, m.rival
 	if m.plan == nil {
 		s.plan, s.index = nil, indexOf(nil)
 		s.arrange()

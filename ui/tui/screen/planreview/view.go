@@ -122,6 +122,9 @@ func (s *Screen) head(f screen.Frame) widget.Block {
 		spans = append(spans, widget.T(theme.Dim, " no filter"))
 	}
 	out := widget.Block{widget.L(spans...)}
+	if s.rival != "" {
+		out = append(out, widget.Paragraph(theme.Warn, "note: "+s.rival, 1, f.Width).Upto(2)...)
+	}
 	for i, n := range s.plan.Notes {
 		if i == 2 && f.Height < 30 {
 			out = append(out, widget.L(widget.T(theme.Dim, " … "+widget.Count(len(s.plan.Notes)-i, "more note")+"; a higher window shows them")))
@@ -133,7 +136,7 @@ func (s *Screen) head(f screen.Frame) widget.Block {
 		out = append(out, widget.Paragraph(theme.Bad, "the look failed, this is the plan kept before: "+s.err.Error(), 1, f.Width)...)
 		out = out.Upto(max(f.Height/3, 2))
 	}
-	return append(out, widget.RuleLine(f.Width, ""))
+	return append(out, widget.RuleLine(f.Width, source(s.plan)))
 }
 
 // filterSpans stand first while there is a filter, so that nobody takes a part of the plan for all of it.
