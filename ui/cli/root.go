@@ -50,6 +50,7 @@ func (a *App) Run(ctx context.Context, args []string) int {
 	s.interrupt = in
 	root := s.root()
 	root.SetArgs(args)
+	root.PersistentPreRunE = func(c *cobra.Command, _ []string) error { return missingValue(c, args) }
 	cmd, err := root.ExecuteContextC(ctx)
 	if !s.ran {
 		s.command = commandName(cmd)

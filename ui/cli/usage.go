@@ -138,3 +138,16 @@ func wrongFlag(c *cobra.Command, err error) error {
 	}
 	return usage("%w. See: %s --help", err, c.CommandPath())
 }
+
+// missingValue refuses a flag that took the next flag for its value.
+func missingValue(c *cobra.Command, args []string) error {
+	for i := 0; i+1 < len(args) && args[i] != "--"; i++ {
+		name, long := strings.CutPrefix(args[i], "--")
+		f, next := c.Flags().Lookup(name), args[i+1]
+		if long && f != nil && f.Changed && f.NoOptDefVal == "" && strings.HasPrefix(next, "-") {
+			next, _, _ = strings.Cut(next, "=") // the rest may be a secret
+			return usage("--%s needs a value, and %s looks like a flag. If it is the value, write --%s=%s", name, next, name, next)
+		}
+	}
+	return nil
+}
