@@ -138,7 +138,7 @@ func executionWords(v record.View, _ []string) ([]string, error) {
 // ofStack completes what belongs to the stack that was typed as the first argument.
 func ofStack(list func(v record.View, id record.StackID) ([]string, error)) completer {
 	return func(v record.View, before []string) ([]string, error) {
-		id, err := findStack(v, before[0])
+		id, err := findStack(v, before[0], where{})
 		if err != nil {
 			return nil, err
 		}

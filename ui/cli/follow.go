@@ -50,7 +50,7 @@ func (s *session) follow(ctx context.Context, typed string) error {
 	}
 	defer st.Close()
 	hold, err := read(ctx, st, func(v record.View) (*record.Hold, error) {
-		id, err := findStack(v, typed)
+		id, err := findStack(v, typed, s.where)
 		if err != nil {
 			return nil, err
 		}

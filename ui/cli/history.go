@@ -74,7 +74,7 @@ func (s *session) history(ctx context.Context, args []string, all bool) error {
 	}
 	defer st.Close()
 	return st.Read(ctx, func(v record.View) error {
-		id, err := findStack(v, args[0])
+		id, err := findStack(v, args[0], s.where)
 		if err != nil {
 			return err
 		}

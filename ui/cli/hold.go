@@ -115,7 +115,7 @@ func (s *session) holdShow(ctx context.Context, args []string) error {
 
 // notHeld answers for a stack without a hold, which is no error, and for a name that means nothing, which is.
 func (s *session) notHeld(v record.View, typed string) error {
-	id, err := findStack(v, typed)
+	id, err := findStack(v, typed, s.where)
 	if err != nil {
 		return fmt.Errorf("no hold of an execution or stack %s: it ended, or the name is wrong. Next: %s", typed, s.line("status"))
 	}

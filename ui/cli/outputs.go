@@ -69,7 +69,7 @@ func (s *session) output(ctx context.Context, args []string) error {
 	}
 	defer st.Close()
 	return st.Read(ctx, func(v record.View) error {
-		id, err := findStack(v, args[0])
+		id, err := findStack(v, args[0], s.where)
 		if err != nil {
 			return err
 		}

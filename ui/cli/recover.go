@@ -121,7 +121,7 @@ func (s *session) recordsOf(ctx context.Context, typed string, write bool) (*wor
 	}
 	err = st.Read(ctx, func(v record.View) error {
 		var err error
-		w.stack, err = findStack(v, typed)
+		w.stack, err = findStack(v, typed, s.where)
 		w.word = stackArg(v, w.stack)
 		return err
 	})

@@ -120,7 +120,7 @@ func (s *session) stackOfExecution(ctx context.Context, execution string) (recor
 				return id, nil
 			}
 		}
-		if id, err := findStack(v, execution); err == nil {
+		if id, err := findStack(v, execution, s.where); err == nil {
 			return record.StackID{}, usage("%s is a stack: name one of its executions. Next: %s", execution, s.line("history", stackArg(v, id)))
 		}
 		return record.StackID{}, fmt.Errorf("no execution %s in this store. Next: %s", execution, s.line("history", "STACK"))

@@ -33,6 +33,7 @@ type session struct {
 	help      strings.Builder // what cobra prints by itself: help, version, completion
 	command   string          // as --json names it: "hold show"
 	ran       bool            // a command ran, so its reply counts
+	where     where
 	rep       reply
 	interrupt *interrupts
 	backup    string // path of the copy that was made before something was deleted
@@ -124,7 +125,7 @@ func problemOf(p template.Problem) Problem {
 // run makes a cobra RunE of a command's body.
 func (s *session) run(body func(ctx context.Context, args []string) error) func(*cobra.Command, []string) error {
 	return func(cmd *cobra.Command, args []string) error {
-		s.command, s.ran = commandName(cmd), true
+		s.command, s.ran, s.where = commandName(cmd), true, whereOf(cmd)
 		return body(cmd.Context(), args)
 	}
 }
@@ -137,6 +138,7 @@ func (s *session) root() *cobra.Command {
 After a crash it says what was tried, what the cloud really holds, and what can be done.
 
 Without a command it opens the full-screen interface. STACK is NAME or NAME@ACCOUNT/REGION.
+Among stacks of one name --region and --scope choose; without them, one that was destroyed or only planned does not count.
 
 Exit codes:
 ` + exitTable() + exitOrder,

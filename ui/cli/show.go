@@ -85,7 +85,7 @@ func (s *session) findPlan(ctx context.Context, name, stack string) (*plan.Plan,
 		if name != "" {
 			return planByFingerprint(v, name)
 		}
-		return lastPlan(v, stack)
+		return s.lastPlan(v, stack)
 	})
 }
 
@@ -116,13 +116,13 @@ func planByFingerprint(v record.View, name string) (*plan.Plan, error) {
 }
 
 // lastPlan is the newest plan of a stack, or of all stacks when none is named.
-func lastPlan(v record.View, stack string) (*plan.Plan, error) {
+func (s *session) lastPlan(v record.View, stack string) (*plan.Plan, error) {
 	ids, err := v.Stacks()
 	if err != nil {
 		return nil, err
 	}
 	if stack != "" {
-		id, err := findStack(v, stack)
+		id, err := findStack(v, stack, s.where)
 		if err != nil {
 			return nil, err
 		}

@@ -130,14 +130,14 @@ func (s *session) warnInCI(dir string) {
 }
 
 // findStack resolves NAME or NAME@SCOPE as typed to the one stack of the store that it means.
-func findStack(v record.View, typed string) (hit record.StackID, err error) {
+func findStack(v record.View, typed string, in where) (hit record.StackID, err error) {
 	all, err := v.Stacks()
 	if err != nil {
 		return hit, err
 	}
 	meant := slices.DeleteFunc(slices.Clone(all), func(id record.StackID) bool { return !id.Matches(typed) })
 	if len(meant) > 1 {
-		if meant, err = ranIn(v, meant); err != nil {
+		if meant, err = in.narrow(v, meant); err != nil {
 			return hit, err
 		}
 	}
@@ -162,27 +162,8 @@ func findStack(v record.View, typed string) (hit record.StackID, err error) {
 			names = append(names, id.String())
 		}
 		slices.Sort(names)
-		return hit, fmt.Errorf("stack %s is ambiguous; name one of: %s", typed, strings.Join(names, ", "))
+		return hit, fmt.Errorf("stack %s is ambiguous; choose with --region, or name one of: %s", typed, strings.Join(names, ", "))
 	}
-}
-
-// ranIn leaves out the stacks that were only ever planned, in the wrong region perhaps: they make no name ambiguous. Where nothing
-// ran in any, all are left.
-func ranIn(v record.View, ids []record.StackID) ([]record.StackID, error) {
-	var ran []record.StackID
-	for _, id := range ids {
-		planned, err := onlyPlanned(v, id)
-		if err != nil {
-			return nil, err
-		}
-		if !planned {
-			ran = append(ran, id)
-		}
-	}
-	if len(ran) == 0 {
-		return ids, nil
-	}
-	return ran, nil
 }
 
 // onlyPlanned reports whether nothing ever ran in a stack and nothing of it is recorded.
@@ -193,12 +174,13 @@ func onlyPlanned(v record.View, id record.StackID) (bool, error) {
 	return len(runs)+len(records)+len(bad)+len(tombs) == 0, errors.Join(err, rerr, terr)
 }
 
-// stackArg is the shortest text that means id in this store.
+// stackArg is the shortest text that means id in this store, whatever --region says.
 func stackArg(v record.View, id record.StackID) string {
-	if one, err := findStack(v, id.Name); err == nil && one == id {
-		return id.Name
+	all, err := v.Stacks()
+	if err != nil || slices.ContainsFunc(all, func(other record.StackID) bool { return other.Name == id.Name && other != id }) {
+		return id.String()
 	}
-	return id.String()
+	return id.Name
 }
 
 // holdOf adds to a hold whether its process lives.

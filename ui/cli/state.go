@@ -79,17 +79,17 @@ func (s *session) stateList(ctx context.Context, args []string) error {
 }
 
 // stacksNamed is the stack that is typed, or, where none is, all of them.
-func stacksNamed(v record.View, typed string) ([]record.StackID, error) {
+func (s *session) stacksNamed(v record.View, typed string) ([]record.StackID, error) {
 	if typed == "" {
 		return v.Stacks()
 	}
-	id, err := findStack(v, typed)
+	id, err := findStack(v, typed, s.where)
 	return []record.StackID{id}, err
 }
 
 // stacksAbout is stacksNamed, and the reply is about the one that is typed.
 func (s *session) stacksAbout(v record.View, typed string) ([]record.StackID, error) {
-	ids, err := stacksNamed(v, typed)
+	ids, err := s.stacksNamed(v, typed)
 	if err == nil && typed != "" {
 		s.rep.stack = ids[0].String()
 	}
@@ -126,7 +126,7 @@ func (s *session) stateShow(ctx context.Context, stack, id string) error {
 			}
 		}
 		if len(in) == 0 && stack == "" {
-			if sid, err := findStack(v, id); err == nil {
+			if sid, err := findStack(v, id, s.where); err == nil {
 				return fmt.Errorf("%s is a stack: name one of its records. Next: %s", id, s.line("state", "list", stackArg(v, sid)))
 			}
 		}

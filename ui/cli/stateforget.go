@@ -63,7 +63,7 @@ func (s *session) stateForget(ctx context.Context, o *forgetOptions, typed, id s
 	defer st.Close()
 	w := &work{store: st, word: typed}
 	l, err := read(ctx, st, func(v record.View) (*lost, error) {
-		stack, err := findStack(v, typed)
+		stack, err := findStack(v, typed, s.where)
 		if err != nil {
 			return nil, err
 		}

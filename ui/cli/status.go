@@ -95,7 +95,7 @@ func (s *session) status(ctx context.Context, args []string) error {
 }
 
 func (s *session) statusOf(v record.View, dir, typed string) error {
-	id, err := findStack(v, typed)
+	id, err := findStack(v, typed, s.where)
 	if err != nil {
 		return err
 	}

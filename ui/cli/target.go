@@ -134,7 +134,7 @@ func (s *session) readable(ctx context.Context, arg string) error {
 	}
 	defer st.Close()
 	again, err := read(ctx, st, func(v record.View) ([]string, error) {
-		id, err := findStack(v, arg)
+		id, err := findStack(v, arg, s.where)
 		if err != nil {
 			return nil, err
 		}
