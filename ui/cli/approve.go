@@ -76,6 +76,9 @@ func (c *consent) resolve(p *plan.Plan) (grants, error) {
 
 // notInPlan is the error of a flag that names a resource which the plan does not have.
 func notInPlan(p *plan.Plan, flag, id string) error {
+	if id == "*" {
+		return usage("%s takes no '*': name each resource", flag)
+	}
 	var known []string
 	for i := range p.Items {
 		known = append(known, p.Items[i].ID)

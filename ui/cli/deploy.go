@@ -245,10 +245,12 @@ func (s *session) runPlan(ctx context.Context, w *work, p *plan.Plan, c *consent
 	if err != nil {
 		return err
 	}
+	given, err := c.resolve(part)
+	if err != nil {
+		return err
+	}
+	s.noteUnused(part, given)
 	if !slices.ContainsFunc(part.Items, func(it plan.Item) bool { return it.CanRun() }) {
-		if _, err := c.resolve(part); err != nil {
-			return err
-		}
 		if err := s.checkScope(c, p.Stack.Scope); err != nil && c.scope != "" {
 			return err
 		}

@@ -73,6 +73,11 @@ func (s *session) plan(ctx context.Context, o *planOptions, args []string) error
 	if p == nil {
 		return unkept
 	}
+	given := grants{}
+	for id := range adopt {
+		given.give(id, plan.GrantAdopt)
+	}
+	s.noteUnused(p, given)
 	if o.out != "" {
 		if err := writePlan(o.out, p); err != nil {
 			return err

@@ -152,7 +152,7 @@ func TestOnlyThePlansOwnResourcesCanBeAllowed(t *testing.T) {
 		"a reclaim by its physical ID":         {consent: consent{decide: []string{"Found=reclaim:found-1"}}, covers: []string{"Found"}, missing: []string{"--allow-data-loss Old", "--allow-delete Old", "--allow-replace Swap=delete-first"}},
 		"a reclaim of another object":          {consent: consent{decide: []string{"Found=reclaim:found-2"}}, err: "would reclaim found-1, not found-2"},
 		"an ID that is not there":              {consent: consent{deletes: []string{"Odl"}}, err: "no such resource"},
-		"data of everything":                   {consent: consent{losses: []string{"*"}}, err: "no such resource"},
+		"data of everything":                   {consent: consent{losses: []string{"*"}}, err: "name each resource"},
 		"a choice that is recover's":           {consent: consent{decide: []string{"Found=abandon"}}, err: "belong to recover"},
 		"a replacement in an order unheard of": {consent: consent{replaces: []string{"Swap=later"}}, err: "want delete-first"},
 		"an empty ID":                          {consent: consent{adopt: []string{"=x"}}, err: "want ID or ID=VALUE"},
