@@ -19,10 +19,8 @@ import (
 
 // Times that decide how processes share the file.
 const (
-	poll       = time.Millisecond       // between looks at a lock somebody else holds; bbolt's own 50 ms is too slow
-	maxLocked  = 20 * time.Millisecond  // that the file stays locked while more is queued
-	maxPause   = 50 * time.Millisecond  // that one commit waits for a reader or another writer
-	pauseEvery = 200 * time.Millisecond // between two pauses, so that many readers cannot stop a writer
+	poll      = time.Millisecond      // between looks at a lock somebody else holds; bbolt's own 50 ms is too slow
+	maxLocked = 20 * time.Millisecond // that the file stays locked while more is queued
 )
 
 // reserved is the address space mapped for the file, so that bbolt need not map it again, which would wait for reads
@@ -49,8 +47,7 @@ type session struct {
 	broken bool     // a commit failed: do not use db again
 	stuck  bool     // bbolt panicked, perhaps with its own locks held: do not even close db
 
-	paused  time.Time // last pause for others
-	ignored bool      // the last one paused for did not let go
+	pace pace
 }
 
 func newSession(dir string, wait time.Duration) *session {
@@ -290,47 +287,6 @@ func (s *session) flock(f *os.File, deadline time.Time) error {
 			}
 			time.Sleep(poll)
 		}
-	}
-}
-
-// ring asks writers to pause by holding store.wait shared until the file is closed; nil when that cannot be done.
-func ring(dir string) *os.File {
-	f, err := os.OpenFile(filepath.Join(dir, waitName), os.O_RDONLY|unix.O_NONBLOCK|unix.O_NOFOLLOW, 0)
-	if err != nil {
-		return nil
-	}
-	if unix.Flock(int(f.Fd()), unix.LOCK_SH|unix.LOCK_NB) != nil {
-		f.Close() // a writer is looking at it; ask again at the next poll
-		return nil
-	}
-	return f
-}
-
-// pause waits, before the file is locked again, until nobody holds store.wait: at most maxPause, at most once per
-// pauseEvery, and not again for one who did not let go.
-func (s *session) pause() {
-	if time.Since(s.paused) < pauseEvery {
-		return
-	}
-	f, err := os.OpenFile(filepath.Join(s.dir, waitName), os.O_RDONLY|os.O_CREATE|unix.O_NONBLOCK|unix.O_NOFOLLOW, 0o600)
-	if err != nil {
-		return
-	}
-	defer f.Close()
-	for end := time.Now().Add(maxPause); ; {
-		if unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB) == nil {
-			s.ignored = false
-			return
-		}
-		s.paused = time.Now()
-		if s.ignored {
-			return
-		}
-		if s.paused.After(end) {
-			s.ignored = true
-			return
-		}
-		time.Sleep(poll)
 	}
 }
 

@@ -116,7 +116,7 @@ var errMoved = errors.New("the store is being written to without a pause")
 func copyStore(ctx context.Context, dir, path string, wait time.Duration, cached *snapshot) (*snapshot, error) {
 	var asked *os.File
 	defer func() { asked.Close() }()
-	deadline := time.Now().Add(wait)
+	deadline := time.Now().Add(readerWaits * wait)
 	for try := 1; ; try++ {
 		snap, err := tryCopy(path, cached)
 		if !errors.Is(err, errMoved) {

@@ -23,8 +23,8 @@
 // A reader takes no lock. It notes the newest transaction number N, copies the pages into memory of its own, and
 // looks again: bbolt never writes to a page of state N before N+1 is committed, so the copy is whole if the number is
 // still N. A suspended reader therefore blocks nobody. A writer that never pauses would starve a reader of a large
-// file: after two failed copies the reader takes store.wait, which makes the writer pause for at most maxPause, once
-// per pauseEvery, and only once for a reader that never lets go.
+// file: after two failed copies the reader takes store.wait, which makes the writer pause. A pause that was too short
+// is doubled the next time, up to longestPause. Pauses never take more than a fifth of the writer's time.
 //
 // A process that holds a stack reads through the open handle instead, under its own lock, because it reads often:
 // a copy for each look at its own hold would cost more than the look.

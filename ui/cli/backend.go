@@ -57,7 +57,7 @@ func (b *backend) Stacks(ctx context.Context) ([]app.StackSummary, error) {
 }
 
 func summaryOf(sum *text.Stack) app.StackSummary {
-	o := app.StackSummary{Stack: sum.ID, Uncertain: len(sum.Uncertain), Tombs: sum.Tombs, Bad: sum.Bad, Last: sum.Last, Template: sum.Template, Again: sum.Again, Progress: sum.Progress}
+	o := app.StackSummary{Stack: sum.ID, Uncertain: len(sum.Uncertain) + sum.UnderWay, Tombs: sum.Tombs, Bad: sum.Bad, Last: sum.Last, Template: sum.Template, Again: sum.Again, Progress: sum.Progress}
 	for _, n := range sum.Counts {
 		o.Records += n
 	}

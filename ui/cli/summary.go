@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
+	"reclaim/engine/resource"
 	"reclaim/ui/text"
 )
 
@@ -18,11 +19,23 @@ func (s *session) summarize(v record.View, dir string, id record.StackID) (text.
 	if err != nil {
 		return sum, err
 	}
+	hold, held, err := v.Hold(id)
+	if err != nil {
+		return sum, err
+	}
+	if held {
+		sum.Hold = s.holdOf(hold)
+		if sum.Progress, err = s.progress(dir, hold.Execution); err != nil {
+			return sum, err
+		}
+	}
 	sum.Bad = unusable
 	for i := range list {
 		r := &list[i]
 		sum.Counts[r.Status]++
 		switch {
+		case r.Uncertain() && underWay(r, sum.Hold):
+			sum.UnderWay++
 		case r.Refused():
 			sum.Refused = append(sum.Refused, r.ID)
 		case r.Uncertain():
@@ -34,21 +47,22 @@ func (s *session) summarize(v record.View, dir string, id record.StackID) (text.
 		return sum, err
 	}
 	sum.Tombs = len(tombs)
-	hold, held, err := v.Hold(id)
-	if err != nil {
-		return sum, err
-	}
-	if held {
-		sum.Hold = s.holdOf(hold)
-		if sum.Progress, err = s.progress(dir, hold.Execution); err != nil {
-			return sum, err
-		}
-	}
 	if err := s.lastExecution(v, &sum); err != nil {
 		return sum, err
 	}
 	sum.Next = s.nextOf(v, &sum)
 	return sum, nil
+}
+
+// underWay reports whether a living run is creating or adopting the record's object.
+func underWay(r *record.Record, h *text.Hold) bool {
+	if h == nil || h.Alive != resource.Yes {
+		return false
+	}
+	if last := r.Intent.Last(); last != nil && r.Status == record.Creating {
+		return last.Execution == h.Execution
+	}
+	return r.CreatedBy == h.Execution
 }
 
 // lastExecution fills in the last run, the last template that any run or hold names, and the words that plan it again.
@@ -91,6 +105,8 @@ func (s *session) lastExecution(v record.View, sum *text.Stack) error {
 func (s *session) nextOf(v record.View, sum *text.Stack) []string {
 	word := stackArg(v, sum.ID)
 	switch {
+	case len(sum.Bad) > 0: // every run would refuse
+		return []string{s.line("state", "check")}
 	case sum.Hold != nil:
 		return s.afterHeld(word, sum.Hold)
 	case len(sum.Uncertain) > 0:

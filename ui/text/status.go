@@ -16,6 +16,7 @@ type Stack struct {
 	Hold      *Hold
 	Counts    map[record.Status]int // live records
 	Uncertain []string              // logical IDs
+	UnderWay  int                   // creates that a living run has not finished yet
 	Refused   []string              // those whose create was refused
 	Tombs     int
 	Bad       []record.BadRecord

@@ -20,6 +20,9 @@ func TestARunIsFollowedFromAnotherProcess(t *testing.T) {
 		return strings.Contains(said.stdout, "CheckoutRole: create (")
 	})
 	wants(t, "status", said.stdout, "progress", "of 4 settled", "under way", "CheckoutRole: create (", "next       reclaim status checkout --follow")
+	if strings.Contains(said.stdout, "uncertain") {
+		t.Errorf("what a living run works on is called uncertain:\n%s", said.stdout)
+	}
 	var list []struct {
 		Progress struct {
 			Total    int

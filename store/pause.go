@@ -1,0 +1,72 @@
+package store
+
+import (
+	"os"
+	"path/filepath"
+	"time"
+
+	"golang.org/x/sys/unix"
+)
+
+// A writer pauses so that a reader can copy the file, or another writer can lock it.
+const (
+	firstPause   = 50 * time.Millisecond
+	longestPause = 16 * firstPause
+	workPerPause = 4 // times as long as the pause, so that many readers cannot stop a writer
+	readerWaits  = 6 // times LockWait: a writer that keeps committing is busy, not stuck
+)
+
+// pace says when a writer pauses next, and for how long at most.
+type pace struct {
+	next  time.Time
+	extra time.Duration
+}
+
+func (p pace) length() time.Duration { return firstPause + p.extra }
+
+// after is the pace after a pause that ended now. One that was too short, as on a busy machine, is doubled.
+func (p pace) after(now time.Time, enough bool) pace {
+	next := now.Add(workPerPause * p.length())
+	switch {
+	case enough:
+		return pace{next: next}
+	case p.length() < longestPause:
+		return pace{next, p.extra + p.length()}
+	default:
+		return pace{next, p.extra}
+	}
+}
+
+// ring asks writers to pause by holding store.wait shared until the file is closed; nil when that cannot be done.
+func ring(dir string) *os.File {
+	f, err := os.OpenFile(filepath.Join(dir, waitName), os.O_RDONLY|unix.O_NONBLOCK|unix.O_NOFOLLOW, 0)
+	if err != nil {
+		return nil
+	}
+	if unix.Flock(int(f.Fd()), unix.LOCK_SH|unix.LOCK_NB) != nil {
+		f.Close() // a writer is looking at it; ask again at the next poll
+		return nil
+	}
+	return f
+}
+
+// pause waits, before the file is locked again, until nobody holds store.wait, as far as the pace allows.
+func (s *session) pause() {
+	if time.Now().Before(s.pace.next) {
+		return
+	}
+	f, err := os.OpenFile(filepath.Join(s.dir, waitName), os.O_RDWR|os.O_CREATE|unix.O_NONBLOCK|unix.O_NOFOLLOW, 0o600) // NFS locks exclusively only what is open for writing
+	if err != nil {
+		return
+	}
+	defer f.Close()
+	asked := func() bool { return unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB) == unix.EWOULDBLOCK }
+	if !asked() {
+		s.pace = pace{}
+		return
+	}
+	for end := time.Now().Add(s.pace.length()); asked() && time.Now().Before(end); {
+		time.Sleep(poll)
+	}
+	s.pace = s.pace.after(time.Now(), !asked())
+}
