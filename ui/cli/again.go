@@ -189,8 +189,16 @@ func (s *session) againOf(v record.View, id record.StackID, template, fingerprin
 	}
 	if ok {
 		if p, err := plan.Decode(b); err == nil && p.Template.Path == template { // one that cannot be read is for state check to tell
+			p.Template.Reset = nil // the run has recorded it
+			p.Items = slices.DeleteFunc(p.Items, func(it plan.Item) bool { return it.Action != plan.Adopt || isAdopted(v, id, &it) })
 			return append([]string{"plan"}, s.again(p)...), nil
 		}
 	}
 	return slices.Concat([]string{"plan"}, fileWords(template, id.Name), s.regionWords(id.Scope)), nil
+}
+
+// isAdopted reports whether the adoption that an item planned is recorded.
+func isAdopted(v record.View, id record.StackID, it *plan.Item) bool {
+	r, ok, err := v.Record(id, it.ID, it.Gen)
+	return ok && err == nil && r.Origin == record.ByAdopt && r.Rev != it.Rev
 }

@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"fmt"
+	"maps"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
@@ -24,7 +25,11 @@ func (b *backend) Counts(ctx context.Context, id record.StackID) (screen.Counts,
 		if err := blockedIn(v, id, last, &c); err != nil {
 			return c, err
 		}
-		list, err := recovery.Orphans(v, id, b.namedBy(last), b.Alive)
+		named := b.namedBy(last)
+		if c.Missing, err = missing(v, id, named); err != nil {
+			return c, err
+		}
+		list, err := recovery.Orphans(v, id, named, b.Alive)
 		for i := range list {
 			if list[i].Kind != recovery.OrphanUnfinished {
 				c.Orphans++
@@ -32,6 +37,21 @@ func (b *backend) Counts(ctx context.Context, id record.StackID) (screen.Counts,
 		}
 		return c, err
 	})
+}
+
+// missing counts the resources that a template names and that were not created.
+func missing(v record.View, id record.StackID, named *recovery.Named) (int, error) {
+	if named == nil {
+		return 0, nil
+	}
+	records, _, err := v.Records(id)
+	left := maps.Clone(named.IDs)
+	for i := range records {
+		if !records[i].Uncertain() {
+			delete(left, records[i].ID)
+		}
+	}
+	return len(left), err
 }
 
 // blockedIn counts what is blocked in the last plan, or in the last run where that is newer.

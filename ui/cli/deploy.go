@@ -284,9 +284,6 @@ func (s *session) runPlan(ctx context.Context, w *work, p *plan.Plan, c *consent
 	s.flushText()
 	if left := g.missing(part); len(left) > 0 {
 		s.note("left out, since it is not approved; to allow it, add %s", flagList(left))
-		if p.Verb == plan.VerbDestroy && len(p.Only) == 0 {
-			r.Again = append(r.Again, allowed(left)...)
-		}
 	}
 	r.Approvals = g.approvals(part)
 	if err := s.backUpPlan(ctx, w, part, r.Approvals); err != nil {
@@ -294,7 +291,9 @@ func (s *session) runPlan(ctx context.Context, w *work, p *plan.Plan, c *consent
 	}
 	s.flushText()
 	return s.carryOut(ctx, w, o.events, func(ctx context.Context, env deploy.Env) (deploy.Outcome, error) {
-		return deploy.Run(ctx, env, r)
+		out, err := deploy.Run(ctx, env, r)
+		s.fitNext(&out, &r, part, g)
+		return out, err
 	})
 }
 

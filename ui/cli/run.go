@@ -121,6 +121,7 @@ type outcomeJSON struct {
 // outcomeReply makes the answer of a run from its outcome, and from nothing else.
 func (s *session) outcomeReply(w *work, o *deploy.Outcome) {
 	s.finished(o)
+	s.offerForget(w, o)
 	if o.Rollback != nil {
 		s.finished(o.Rollback)
 	}

@@ -93,6 +93,7 @@ type Counts struct {
 	Blocked   int       // in what BlockedIn names: "the plan made", "the deploy that ended"
 	BlockedIn string    // "" when there is neither a plan nor a run
 	BlockedAt time.Time // when that was
+	Missing   int       `json:",omitempty"` // resources of the last plan that have no record
 	Orphans   int       // beside the uncertain creates, which are orphans too once their run is dead
 }
 

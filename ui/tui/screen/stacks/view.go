@@ -116,6 +116,8 @@ func (s *Screen) look(sum screen.StackSummary) (mark, word string, role theme.Ro
 		return "!", fmt.Sprintf("%d blocked", c.Blocked), theme.Warn
 	case c.Orphans > 0:
 		return "o", fmt.Sprintf("%d orphaned", c.Orphans), theme.Warn
+	case c.Missing > 0:
+		return "+", fmt.Sprintf("%d to create", c.Missing), theme.Warn
 	}
 	return "=", "settled", theme.Dim
 }
