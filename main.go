@@ -140,7 +140,7 @@ func signals() (<-chan os.Signal, func()) {
 }
 
 func openStore(dir string, o cli.StoreOptions) (cli.Store, error) {
-	s, err := store.Open(dir, store.Options{Create: o.Create, ReadOnly: o.ReadOnly, AsItIs: o.AsItIs,
+	s, err := store.Open(dir, store.Options{Create: o.Create, Import: o.Import, ReadOnly: o.ReadOnly, AsItIs: o.AsItIs,
 		Log: func(format string, a ...any) { o.Note(fmt.Sprintf(format, a...)) }})
 	if err != nil {
 		return nil, err

@@ -69,6 +69,8 @@ var ErrClosed = errors.New("store was closed")
 type Options struct {
 	// Create lets Open make the folder and the file (SAFETY S35).
 	Create bool
+	// Import lets it do so where a store was lost: the new one is about to be filled.
+	Import bool
 	// AsItIs refuses an older schema with record.ErrOlder instead of bringing it up to date.
 	AsItIs bool
 	// ReadOnly refuses every write with record.ErrWrite.
@@ -114,6 +116,9 @@ func Open(dir string, o Options) (*Store, error) {
 	}
 	s := &Store{dir: dir, path: filepath.Join(dir, fileName), opts: o}
 	if _, err := os.Lstat(s.path); errors.Is(err, fs.ErrNotExist) {
+		if err := lostFile(dir); err != nil && !o.Import {
+			return nil, err
+		}
 		if !o.Create || o.ReadOnly {
 			return nil, fmt.Errorf("open store: %w at %s; plan or deploy makes one", record.ErrNoStore, dir)
 		}

@@ -41,6 +41,8 @@ type Store interface {
 	SpoolWriter(execution string) (io.WriteCloser, error)
 	// Check says what does not fit together; known says which types the program has.
 	Check(ctx context.Context, known func(typ string) bool) ([]record.Flaw, error)
+	// UnknownRuns returns the event files of runs of a stack that the store does not know.
+	UnknownRuns(ctx context.Context, stack record.StackID) ([]string, error)
 	// Backup copies the file to path, or beside the store in a name that says why, and returns the path.
 	Backup(ctx context.Context, path, why string) (string, error)
 	// ForgetPlans removes a stack of which there is nothing but plans.
@@ -55,6 +57,7 @@ type Store interface {
 // StoreOptions say how a store is opened.
 type StoreOptions struct {
 	Create   bool         // make it when there is none (SAFETY S35)
+	Import   bool         // also where one was lost: it is about to be filled
 	ReadOnly bool         // nothing of it is written, not even a lock file
 	AsItIs   bool         // one of an older version is refused, not brought up to date
 	Note     func(string) // things an operator should read: that it was made, a migration, an emergency file

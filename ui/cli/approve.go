@@ -116,8 +116,12 @@ func (c *consent) resolveValues(p *plan.Plan, g grants) error {
 	if err != nil {
 		return err
 	}
-	for id := range adopts {
-		g.give(id, plan.GrantAdopt)
+	for id, physical := range adopts {
+		grant := plan.GrantAdopt
+		if it := p.Item(id, 0); it != nil && it.Physical == physical && slices.Contains(it.Needs, plan.GrantReclaim) {
+			grant = plan.GrantReclaim // the object that was named turns out to be ours
+		}
+		g.give(id, grant)
 	}
 	return c.resolveDecisions(p, g)
 }

@@ -166,6 +166,9 @@ func (b *backend) rebind(ctx context.Context, p *plan.Plan, basis *record.Basis)
 	if w.stack != id {
 		return nil, fmt.Errorf("%w: stack %s, calls go to %s", errElsewhere, id, w.stack.Scope)
 	}
+	if err := w.refuseOlderCopy(ctx); err != nil {
+		return nil, err
+	}
 	w.graph, err = plan.Bind(ctx, b.planning(w, 0), t, b.binding(id.Name, id.Scope, plannedParameters(p, nil)), id, basis)
 	return w, err
 }

@@ -73,9 +73,9 @@ func (s *session) plan(ctx context.Context, o *planOptions, args []string) error
 	if p == nil {
 		return unkept
 	}
-	given := grants{}
-	for id := range adopt {
-		given.give(id, plan.GrantAdopt)
+	given, err := (&consent{adopt: o.adopt}).resolve(p)
+	if err != nil {
+		return err
 	}
 	s.noteUnused(p, given)
 	if o.out != "" {

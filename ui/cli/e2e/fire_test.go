@@ -258,6 +258,10 @@ func TestAnOlderCopyOfTheStoreMakesNothingTwice(t *testing.T) {
 	}
 	wants(t, "check", w.exits(1, "state", "check").stdout, "events/", "no run that the store knows")
 	before := w.changes()
+	wants(t, "deploy", w.exits(4, "deploy", "shop.yaml", "--yes", "--scope", scope).stderr, "older copy")
+	if err := os.RemoveAll(w.path(".reclaim/events")); err != nil {
+		t.Fatal(err)
+	}
 	r := w.exits(4, "deploy", "shop.yaml", "--yes", "--scope", scope)
 	if w.changes() != before {
 		t.Errorf("%d changing calls were sent", w.changes()-before)
@@ -265,9 +269,8 @@ func TestAnOlderCopyOfTheStoreMakesNothingTwice(t *testing.T) {
 	keep := "Api=reclaim:" + w.cloud.State().Apis[0].ID
 	wants(t, "deploy", r.stdout+r.stderr, "ours by its tags, no record", "--decide "+keep)
 	api := w.cloud.State().Apis[0].ID
-	r = w.exits(4, "deploy", "shop.yaml", "--yes", "--scope", scope, "--decide", keep) // only now is the log group's name known
-	wants(t, "deploy", r.stdout, "needs --decide Logs=reclaim")
-	w.exits(0, "deploy", "shop.yaml", "--yes", "--scope", scope, "--decide", "Logs=reclaim:/shop/"+api)
+	wants(t, "deploy", r.stdout, "--decide Logs=reclaim")
+	w.exits(0, "deploy", "shop.yaml", "--yes", "--scope", scope, "--decide", keep, "--decide", "Logs=reclaim:/shop/"+api)
 	w.exits(0, "plan", "shop.yaml", "--detailed-exitcode")
 	if s := w.cloud.State(); len(s.Apis) != 1 || len(s.Roles) != 1 || len(s.LogGroups) != 1 {
 		t.Errorf("the cloud holds %d APIs, %d roles and %d log groups, want one of each", len(s.Apis), len(s.Roles), len(s.LogGroups))

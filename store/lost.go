@@ -1,0 +1,75 @@
+package store
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"reclaim/engine/record"
+)
+
+// lostFile is an error where the folder shows that it had a store. A key alone does not: it is copied before an import.
+func lostFile(dir string) error {
+	entries, _ := os.ReadDir(dir) // no folder, no traces
+	used := slices.ContainsFunc(entries, func(e fs.DirEntry) bool {
+		return strings.HasPrefix(e.Name(), fileName+".") && strings.HasSuffix(e.Name(), backupSuffix)
+	}) || len(spools(dir)) > 0
+	path := filepath.Join(dir, fileName)
+	if _, err := os.Lstat(path); !used || !errors.Is(err, fs.ErrNotExist) { // another process may just have made it
+		return nil
+	}
+	return fmt.Errorf("%w: %s is missing beside its backups or events, and a new store would create everything again. "+
+		"Import an export or put a backup in its place%s. To start over, move the folder away", record.ErrDamaged, path, newestBackup(path))
+}
+
+// spools are the executions that have left events in the folder.
+func spools(dir string) (runs []string) {
+	entries, _ := os.ReadDir(filepath.Join(dir, spoolDir)) // no run has left any
+	for _, e := range entries {
+		if run, ok := strings.CutSuffix(e.Name(), spoolExt); ok && e.Type().IsRegular() {
+			runs = append(runs, run)
+		}
+	}
+	return runs
+}
+
+// UnknownRuns returns the event files of a stack's runs that the store does not know. Then it is an older copy.
+func (s *Store) UnknownRuns(ctx context.Context, stack record.StackID) (files []string, err error) {
+	runs := spools(s.dir) // before the read: a run is recorded before its first event
+	err = s.Read(ctx, func(v record.View) error {
+		known, err := v.Executions(stack)
+		for _, e := range known {
+			runs = slices.DeleteFunc(runs, func(run string) bool { return run == e.ID })
+		}
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	for _, run := range runs {
+		if path := filepath.Join(s.dir, spoolDir, run+spoolExt); spoolStack(path) == stack {
+			files = append(files, path)
+		}
+	}
+	return files, nil
+}
+
+// spoolStack is the stack that a spool's first event names; zero where it cannot be read, which Check reports.
+func spoolStack(path string) (stack record.StackID) {
+	f, err := os.Open(path)
+	if err != nil {
+		return stack
+	}
+	defer f.Close()
+	for dec := json.NewDecoder(f); ; { // token by token: the event goes on to list every resource
+		if token, err := dec.Token(); err != nil || token == "stack" && dec.Decode(&stack) == nil {
+			return stack
+		}
+	}
+}
