@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"reclaim/engine/plan"
 	"reclaim/engine/resource"
@@ -37,6 +38,8 @@ func (s *session) lifetime(ctx context.Context, w *work, p *plan.Plan, parallel 
 	case left < span.Most:
 		return fmt.Sprintf("the credentials run out at %s, in %s, and this plan may take up to %s. "+then,
 			text.Stamp(at), words.Span(left), words.Span(span.Most), cloud.Renew())
+	case span.Most > 0 && left < span.Most+time.Minute: // a prompt or one retry takes that
+		return fmt.Sprintf("the credentials run out at %s, in %s. "+then, text.Stamp(at), words.Span(left), cloud.Renew())
 	}
 	return ""
 }

@@ -96,8 +96,7 @@ func (w *page) driftField(f *diff.Field) {
 		verdict = strings.ToUpper(verdict)
 	}
 	w.line("     ", fit(clean.Clean(string(f.Path)), 24), verdict)
-	w.side("recorded", f.Recorded)
-	w.side("found", f.Observed)
+	w.difference("recorded", f.Recorded, f.Observed)
 	if f.Reason != "" {
 		w.labelled(7, 10, "why", f.Reason, plain)
 	}

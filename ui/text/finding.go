@@ -117,7 +117,7 @@ func (w *page) finding(f *recovery.Finding, n, total int) {
 	}
 	for i := range f.Namesakes {
 		c := &f.Namesakes[i]
-		w.para(2, faint, fmt.Sprintf("same name, not judged: %s", c.Physical))
+		w.para(2, faint, fmt.Sprintf("not judged: %s, because %s", c.Physical, WhyNoCandidate(c)))
 	}
 	w.line()
 	w.labelled(0, 9, "VERDICT", strings.TrimSpace(fmt.Sprintf("%s. %s", f.Verdict, f.Summary)), bold)
@@ -243,4 +243,12 @@ func orNone(s string) string {
 		return "none"
 	}
 	return strings.TrimRight(s, ".")
+}
+
+// WhyNoCandidate says why a namesake is only listed.
+func WhyNoCandidate(c *recovery.Candidate) string {
+	if len(c.Owner) > 0 {
+		return "its tags name another owner"
+	}
+	return "neither tags nor values tie it to this create"
 }

@@ -356,8 +356,7 @@ func (w *page) field(f *diff.Field) {
 		w.line(one, w.paint(t, verdict))
 	} else {
 		w.line("     ", fit(path, 24), w.paint(t, verdict))
-		w.side("want", f.Desired)
-		w.side("found", f.Observed)
+		w.difference("want", f.Desired, f.Observed)
 		if f.Verdict == diff.Changed || f.Verdict == diff.Removed {
 			w.side("recorded", f.Recorded)
 		}

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/value"
+	"reclaim/ui/text"
 	"reclaim/ui/tui/screen"
 	"reclaim/ui/tui/screen/fields"
 	"reclaim/ui/tui/theme"
@@ -42,7 +43,8 @@ func (s *Screen) candidates(f *recovery.Finding, fr screen.Frame, whole bool) wi
 		}
 	}
 	for _, n := range f.Namesakes {
-		out = append(out, widget.L(widget.T(theme.Dim, " listed, not judged: "+n.Physical+", made "+screen.Age(fr.Now, n.CreatedAt)+", "+strings.Join(n.How, " and "))))
+		out = append(out, widget.L(widget.T(theme.Dim, " listed, not judged: "+n.Physical+", made "+screen.Age(fr.Now, n.CreatedAt)+", "+strings.Join(n.How, " and "))),
+			widget.L(widget.T(theme.Dim, "   because "+text.WhyNoCandidate(&n))))
 	}
 	return out
 }
