@@ -70,7 +70,7 @@ func (p *fileProvider) Sync(c resource.Change) ([]resource.Call, error) {
 		return nil, err
 	}
 	modeToo := slices.Contains(c.Write, pMode)
-	if !modeToo {
+	if !modeToo && !private(c.Desired) {
 		w.mode = permissions(c.Observed.Params[pMode])
 	}
 	switch {

@@ -33,6 +33,9 @@ func fileWish(op string, params value.Map) (wish, error) {
 	if src := params[pSource]; src.IsSet() {
 		return wish{mode: mode, want: params.Text(pSourceSha256), write: copyOf(op, src.Reveal())}, nil
 	}
+	if private(params) {
+		mode = secretMode
+	}
 	text := params[pContent].Reveal()
 	sum := sha256.Sum256([]byte(text))
 	return wish{mode: mode, want: encode(sum[:]), write: func(_ context.Context, w io.Writer) error {
@@ -40,6 +43,11 @@ func fileWish(op string, params value.Map) (wish, error) {
 		return err
 	}}, nil
 }
+
+// secretMode is what a file gets whose Content is secret, when config sets no Mode.
+const secretMode = 0o600
+
+func private(params value.Map) bool { return params[pContent].HasSensitive() && !params[pMode].IsSet() }
 
 // checkFile holds what the schema cannot say.
 func checkFile(op string, params value.Map) error {
