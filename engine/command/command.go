@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
 )
 
 // program is how a line calls this program.
@@ -42,8 +43,8 @@ func Each(flag string, values []string) []string {
 	return out
 }
 
-// Shell joins words into a line that a POSIX shell with $'…' reads back as exactly these words. No control character, and
-// nothing else that a terminal acts on, is ever part of it.
+// Shell joins words into a line that a POSIX shell reads back as exactly these words. Nothing that a terminal acts on or hides is
+// ever part of it: only such a word needs $'…', which older versions of dash lack.
 func Shell(words ...string) string {
 	out := make([]string, len(words))
 	for i, w := range words {
@@ -60,8 +61,7 @@ func Quote(w string) string {
 	if w != "" && strings.IndexFunc(w, func(r rune) bool { return !safe(r) }) < 0 {
 		return w
 	}
-	odd := func(r rune) bool { return (r < 0x20 || r >= 0x7f) && r != '…' }
-	if strings.IndexFunc(w, odd) < 0 {
+	if visible(w) {
 		return "'" + strings.ReplaceAll(w, "'", `'\''`) + "'"
 	}
 	var b strings.Builder
@@ -78,4 +78,24 @@ func Quote(w string) string {
 		}
 	}
 	return b.String() + "'"
+}
+
+// blanks are letters that Unicode draws as nothing.
+const blanks = "\u115f\u1160\u2800\u3164\uffa0"
+
+// maxMarks is how many combining marks in a row a screen shows.
+const maxMarks = 4
+
+// visible reports whether a word can be printed as it is.
+func visible(w string) bool {
+	marks := 0
+	for _, r := range w {
+		if marks++; !unicode.IsMark(r) {
+			marks = 0
+		}
+		if !unicode.IsGraphic(r) || r == unicode.ReplacementChar || marks > maxMarks || strings.ContainsRune(blanks, r) {
+			return false
+		}
+	}
+	return true
 }

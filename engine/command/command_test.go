@@ -37,6 +37,16 @@ func TestShellWordsComeBackAsTheyWere(t *testing.T) {
 	}
 }
 
+func TestPathsInAnyScriptNeedOnlyPlainQuotes(t *testing.T) {
+	for _, word := range []string{"größe/it's.yaml", "gro\u0308ße", "注文/テンプレート.yaml", "заказы", "हिन्दी", "🚀"} {
+		line := command.Shell("printf", "%s", word)
+		out, err := exec.Command("sh", "-c", line).Output()
+		if err != nil || string(out) != word || strings.Contains(line, "$'") || clean.Clean(line) != line {
+			t.Errorf("%s: got %q, %v; want %q", line, out, err, word)
+		}
+	}
+}
+
 func TestShellNeverHoldsControls(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		word := string(rapid.SliceOf(rapid.Byte()).Draw(t, "word"))
