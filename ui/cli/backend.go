@@ -255,7 +255,7 @@ func (b *backend) Recover(ctx context.Context, r deploy.RecoverRequest, sink eve
 	if err := b.backUpDecisions(ctx, w, r.Decide); err != nil {
 		return deploy.Outcome{}, err
 	}
-	return b.runDrained(ctx, w, sink, func(ctx context.Context, env deploy.Env) (deploy.Outcome, error) { return deploy.Recover(ctx, env, r) })
+	return b.runDrained(ctx, w, sink, func(ctx context.Context, env deploy.Env) (deploy.Outcome, error) { return recoverRun(ctx, env, r) })
 }
 
 // runDrained runs with a context that does not end with the screen's: the screen's end drains.

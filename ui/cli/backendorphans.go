@@ -153,7 +153,7 @@ func (b *backend) resolveCreates(ctx context.Context, w *work, list []orphans.Re
 		return deploy.Outcome{}, err
 	}
 	return b.runDrained(ctx, w, sink, func(ctx context.Context, env deploy.Env) (deploy.Outcome, error) {
-		return deploy.Recover(ctx, env, deploy.RecoverRequest{Stack: w.stack, Decide: decide, Again: again})
+		return recoverRun(ctx, env, deploy.RecoverRequest{Stack: w.stack, Decide: decide, Again: again})
 	})
 }
 

@@ -255,7 +255,7 @@ func (s *session) resolve(ctx context.Context, o *recoverOptions, e *evidence, a
 		return err
 	}
 	return s.carryOut(ctx, e.work, o.events, func(ctx context.Context, env deploy.Env) (deploy.Outcome, error) {
-		return deploy.Recover(ctx, env, deploy.RecoverRequest{Stack: e.work.stack, TakeHold: take, Auto: o.yes, Decide: decisions,
+		return recoverRun(ctx, env, deploy.RecoverRequest{Stack: e.work.stack, TakeHold: take, Auto: o.yes, Decide: decisions,
 			AllowDataLoss: o.losses, Parallel: o.parallel, Again: again})
 	})
 }

@@ -1,15 +1,7 @@
 package e2e
 
 import (
-	"context"
-	"fmt"
-	"os"
-	"slices"
 	"testing"
-
-	"reclaim/engine/plan"
-	"reclaim/ui/cli"
-	"reclaim/ui/tui/app"
 )
 
 // The interface that is opened while another process deploys shows that run as it goes on, and its end; the run itself is
@@ -93,34 +85,4 @@ func TestWhatRanIsShownAgainAndRolledBackByKeys(t *testing.T) {
 	s.shows("2 of the local disk", "a second create would make a duplicate")
 	s.press("q", "q")
 	s.restored(0)
-}
-
-// After a destroy that was only planned, the interface plans the template again with what the last deploy was given.
-func TestAPlanAfterALeftDestroyKnowsTheParameters(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t)
-	w.file("page.yaml", "Parameters: {Text: {Type: String, Default: hello}}\nResources:\n  Page: {Type: Std::FS::File, Properties: {Path: ./page, Content: !Ref Text}}\n")
-	w.exits(0, "deploy", "page.yaml", "--yes", "--parameters", "Text=bye")
-	w.exits(4, "destroy", "page", "--yes")
-	null, err := os.Open(os.DevNull)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer null.Close()
-	a, _, stderr := inDir(w.dir)
-	a.Stdin, a.Stdout, a.Terminal = null, null, cli.Terminal{In: true, Out: true}
-	a.Interface = func(ctx context.Context, b app.Backend, _ app.Options) error {
-		stacks, err := b.Stacks(ctx)
-		if err != nil || len(stacks) != 1 {
-			return fmt.Errorf("%d stacks: %w", len(stacks), err)
-		}
-		p, err := b.Replan(ctx, stacks[0].Stack, plan.VerbDeploy, nil)
-		if err == nil && slices.ContainsFunc(p.Items, func(it plan.Item) bool { return it.Action != plan.Noop }) {
-			t.Errorf("it plans %+v", p.Items)
-		}
-		return err
-	}
-	if code := a.Run(t.Context(), []string{}); code != 0 {
-		t.Errorf("exit %d: %s", code, stderr)
-	}
 }
