@@ -14,13 +14,27 @@ const nothing = "nothing"
 
 // keep offers an object as the record's, and where the diff would replace it, that as two approvals in one walk (S16).
 func (q *inquiry) keep(o *object) []Option {
-	out := []Option{{Choice: record.Reclaim, Physical: o.physical, Call: "none", Loss: nothing,
+	out := []Option{{Choice: record.Reclaim, Physical: o.physical, Call: keepCall(o.fields), Loss: nothing,
 		Follows: q.kept(o)}}
 	if len(fixed(o.fields)) > 0 {
 		out = append(out, Option{Choice: record.Replace, Physical: o.physical, Call: q.schema.CreateCall() + ", then " + q.schema.DeleteCall(),
 			Loss: q.loss(o), Follows: "it is kept, then replaced: two approvals, in that order"})
 	}
 	return out
+}
+
+// keepCall is what the run that reclaims an object sends to it.
+func keepCall(fields []diff.Field) string {
+	call := "none"
+	for _, f := range fields {
+		switch {
+		case f.Verdict == diff.Invalid, f.Verdict == diff.Differs && f.Immutable:
+			return "none"
+		case f.Verdict == diff.Differs, f.Verdict == diff.Changed, f.Verdict == diff.Removed:
+			call = "an update"
+		}
+	}
+	return call
 }
 
 // kept is what follows from keeping an object: what was being sent is compared with it, and decides (S16).
