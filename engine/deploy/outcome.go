@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -209,10 +210,14 @@ func (s *shared) end(ctx context.Context, o *Outcome, counts map[event.Result]in
 	return true
 }
 
-func physicals(lost []record.Evidence) []string {
+func physicals(lost []record.Evidence) string {
 	var out []string
 	for _, e := range lost {
-		out = append(out, fmt.Sprintf("%s %s nonce %s key %v", e.Type, e.ID, e.Nonce, e.Key))
+		text := fmt.Sprintf("%s %s nonce %s", e.Type, e.ID, e.Nonce)
+		for _, name := range slices.Sorted(maps.Keys(e.Key)) {
+			text += " " + name + "=" + e.Key[name]
+		}
+		out = append(out, text)
 	}
-	return out
+	return strings.Join(out, ", ")
 }

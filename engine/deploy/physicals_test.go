@@ -1,0 +1,15 @@
+package deploy
+
+import (
+	"testing"
+
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+)
+
+func TestLostEvidenceIsListedInPlainText(t *testing.T) {
+	got := physicals([]record.Evidence{{Type: "T", ID: "Route", Nonce: "n", Key: resource.Key{"RouteId": "r", "ApiId": "a"}}})
+	if want := "T Route nonce n ApiId=a RouteId=r"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
