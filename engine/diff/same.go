@@ -48,7 +48,7 @@ func EqualParams(schema *resource.Schema, sent, observed value.Map, gaps map[val
 		if p := schema.Param(f.Path.Top()); p != nil && p.Progress {
 			continue
 		}
-		if f.Verdict != Match && !f.Folded && !neverReturned(schema, gaps, f) {
+		if f.Verdict != Match && !f.Folded && f.Reason != whyAdded && !neverReturned(schema, gaps, f) { // whyAdded is likely, and no evidence
 			because = append(because, f.Path)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -17,6 +18,7 @@ import (
 	"reclaim/engine/schedule"
 	"reclaim/engine/template"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // Env is what making a plan needs from outside.
@@ -36,8 +38,12 @@ const DefaultParallel = 16
 // Options of a plan.
 type Options struct {
 	Adopt map[string]string // ID → physical ID, or "" for what is at the key
-	// Given and Listed become TemplateRef's.
-	Given, Listed []string
+	// Given, Listed, Kept and Reset become TemplateRef's.
+	Given, Listed, Kept, Reset []string
+	// Set names the parameters that are not left to their defaults.
+	Set []string
+	// NamedByFile says that the stack's name is only the stem of the template's file.
+	NamedByFile bool
 }
 
 // maker makes one plan.
@@ -59,6 +65,7 @@ type maker struct {
 	holder  map[string]bool      // see holders
 	desired map[string]value.Map // by ID: what config says of resources of these types, which their items do not keep
 	users   map[string][]string  // see usersByID
+	twins   []string             // IDs that are created beside an object that may be meant
 	err     error
 }
 
@@ -116,14 +123,17 @@ func Make(ctx context.Context, env Env, g *template.Graph, stack record.StackID,
 		return nil, err
 	}
 	p := m.plan(VerbDeploy, items)
-	p.Template = TemplateRef{Path: g.Path, SHA256: g.SHA256, Parameters: env.Sealer.SealMap(g.Parameters), Given: o.Given, Listed: o.Listed}
+	p.Template = TemplateRef{Path: g.Path, SHA256: g.SHA256, Parameters: env.Sealer.SealMap(g.Parameters), Given: o.Given, Listed: o.Listed, Kept: o.Kept, Reset: o.Reset}
+	p.Basis = basis(env, g)
 	if err := m.sinceLast(ctx, p); err != nil {
 		return nil, err
 	}
 	for _, o := range outputs {
 		p.Outputs = append(p.Outputs, Output{Name: o.Name, Value: env.Sealer.Seal(o.Value), Description: o.Description, Export: o.Export})
 	}
-	p.Basis = basis(env, g)
+	if slices.Sort(m.twins); len(m.twins) > 0 {
+		p.Notes = append(p.Notes, words.SecondOne.With(strings.Join(m.twins, ", ")).String())
+	}
 	for _, n := range g.Notices {
 		p.Notes = append(p.Notes, n.String())
 	}
@@ -234,9 +244,15 @@ func (m *maker) wanted(ctx context.Context, r *template.Resource) (*Item, error)
 		m.mu.Unlock()
 	}
 	it := Decide(s)
+	m.explain(s.Record, p.Schema(), it.Fields)
 	m.after(&it, p.Schema())
 	m.dependOn(&it)
 	m.publish(&it, s)
+	if it.Action == Create && len(s.Beside) > 0 {
+		m.mu.Lock()
+		m.twins = append(m.twins, it.ID)
+		m.mu.Unlock()
+	}
 	return &it, nil
 }
 
@@ -329,6 +345,8 @@ func PlannedOutput(it *Item, s Subject) value.Map {
 	switch {
 	case it.Action == Create || it.Action == Replace:
 		return nil
+	case len(s.Look.Ours) == 1 && (it.Action == Adopt || it.Action == Reclaim): // so that its children are looked for in this plan
+		out = s.Look.Ours[0].Output
 	case s.Look.Obs != nil:
 		out = s.Look.Obs.Output
 	case s.Finding != nil:

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -71,13 +72,14 @@ func (t *target) options(w *work, adopt map[string]string) plan.Options {
 			listed = append(listed, k+"="+v)
 		}
 	}
-	return plan.Options{Adopt: adopt, Given: retold(t.given, params, absolute), Listed: retold(listed, params, asTyped)}
+	return plan.Options{Adopt: adopt, Given: retold(t.given, params, absolute), Listed: retold(listed, params, asTyped),
+		Kept: t.kept, Reset: t.reset, Set: slices.Collect(maps.Keys(t.params)), NamedByFile: t.byFile}
 }
 
 // words mean the target again here, after `plan` or `deploy`.
 func (t *target) words(params value.Map, adopt map[string]string, parallel int) []string {
 	words := append(slices.Clone(t.again), command.Each("--parameters", retold(t.given, params, asTyped))...)
-	words = append(words, adoptWords(adopt)...)
+	words = slices.Concat(words, command.Each("--reset-parameter", t.reset), adoptWords(adopt))
 	if parallel != plan.DefaultParallel {
 		words = append(words, "--parallel", strconv.Itoa(parallel))
 	}
@@ -117,7 +119,8 @@ func (s *session) again(p *plan.Plan) []string {
 	if s.lists(p) {
 		words, params = []string{p.Stack.Name}, p.Template.Given
 	}
-	return slices.Concat(words, command.Each("--parameters", params), adoptWords(adoptions(p)), s.regionWords(p.Stack.Scope))
+	return slices.Concat(words, command.Each("--parameters", params), command.Each("--reset-parameter", p.Template.Reset),
+		adoptWords(adoptions(p)), s.regionWords(p.Stack.Scope))
 }
 
 // lists reports whether reclaim.yaml, as found from here, names the plan's stack with its template.
@@ -186,8 +189,16 @@ func (s *session) againOf(v record.View, id record.StackID, template, fingerprin
 	}
 	if ok {
 		if p, err := plan.Decode(b); err == nil && p.Template.Path == template { // one that cannot be read is for state check to tell
+			p.Template.Reset = nil // the run has recorded it
+			p.Items = slices.DeleteFunc(p.Items, func(it plan.Item) bool { return it.Action != plan.Adopt || isAdopted(v, id, &it) })
 			return append([]string{"plan"}, s.again(p)...), nil
 		}
 	}
 	return slices.Concat([]string{"plan"}, fileWords(template, id.Name), s.regionWords(id.Scope)), nil
+}
+
+// isAdopted reports whether the adoption that an item planned is recorded.
+func isAdopted(v record.View, id record.StackID, it *plan.Item) bool {
+	r, ok, err := v.Record(id, it.ID, it.Gen)
+	return ok && err == nil && r.Origin == record.ByAdopt && r.Rev != it.Rev
 }

@@ -76,6 +76,9 @@ func (c *consent) resolve(p *plan.Plan) (grants, error) {
 
 // notInPlan is the error of a flag that names a resource which the plan does not have.
 func notInPlan(p *plan.Plan, flag, id string) error {
+	if id == "*" {
+		return usage("%s takes no '*': name each resource", flag)
+	}
 	var known []string
 	for i := range p.Items {
 		known = append(known, p.Items[i].ID)
@@ -113,8 +116,12 @@ func (c *consent) resolveValues(p *plan.Plan, g grants) error {
 	if err != nil {
 		return err
 	}
-	for id := range adopts {
-		g.give(id, plan.GrantAdopt)
+	for id, physical := range adopts {
+		grant := plan.GrantAdopt
+		if it := p.Item(id, 0); it != nil && it.Physical == physical && slices.Contains(it.Needs, plan.GrantReclaim) {
+			grant = plan.GrantReclaim // the object that was named turns out to be ours
+		}
+		g.give(id, grant)
 	}
 	return c.resolveDecisions(p, g)
 }

@@ -73,6 +73,11 @@ func (s *session) plan(ctx context.Context, o *planOptions, args []string) error
 	if p == nil {
 		return unkept
 	}
+	given, err := (&consent{adopt: o.adopt}).resolve(p)
+	if err != nil {
+		return err
+	}
+	s.noteUnused(p, given)
 	if o.out != "" {
 		if err := writePlan(o.out, p); err != nil {
 			return err

@@ -82,6 +82,7 @@ func (pg Page) Plan(p *plan.Plan, same []string) string {
 	for _, a := range plan.Actions() {
 		w.actions(p, a)
 	}
+	w.planOutside(p)
 	w.outputs(p.Outputs)
 	w.verdict(p)
 	w.next("next:", same)
@@ -102,6 +103,7 @@ func (pg Page) NotBegun(p *plan.Plan) string {
 	for _, n := range p.Notes {
 		w.para(0, warn, "note: "+n)
 	}
+	w.planOutside(p)
 	return w.String()
 }
 
@@ -354,8 +356,7 @@ func (w *page) field(f *diff.Field) {
 		w.line(one, w.paint(t, verdict))
 	} else {
 		w.line("     ", fit(path, 24), w.paint(t, verdict))
-		w.side("want", f.Desired)
-		w.side("found", f.Observed)
+		w.difference("want", f.Desired, f.Observed)
 		if f.Verdict == diff.Changed || f.Verdict == diff.Removed {
 			w.side("recorded", f.Recorded)
 		}
@@ -434,6 +435,8 @@ func (w *page) verdict(p *plan.Plan) {
 	}
 	w.line()
 	switch n := p.Counts()[plan.Blocked]; {
+	case run == 0 && n == 0 && p.CountOutside() > 0:
+		w.linef("No changes. %s.", OutsideCount(p.CountOutside()))
 	case run == 0 && n == 0:
 		w.line("No changes.")
 	case run == 0:
