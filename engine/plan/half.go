@@ -45,8 +45,11 @@ func (s Subject) marks(obs *resource.Observation) resource.Tags {
 // AsFound are the params of a half-made object as it was found, of those that were sent: what it is told by until it is whole.
 func AsFound(in *record.Intent, obs *resource.Observation) value.Map {
 	out := value.Map{}
-	for name := range in.Params {
+	for name, sent := range in.Params {
 		if v, ok := obs.Params[name]; ok {
+			if sent.HasHash() || sent.HasReference() { // the read has the secret in plain text
+				v = sent
+			}
 			out[name] = v
 		}
 	}
