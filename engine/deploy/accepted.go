@@ -46,7 +46,7 @@ func (t *task) await(ctx context.Context, name string) ending {
 
 // leaveHalfMade records why the service gave up on an object that is ours, and what is there of it. What to do about it is for a plan to show.
 func (t *task) leaveHalfMade(ctx context.Context, rec *record.Record, why string) ending {
-	if l := t.read(ctx, rec.Key); l.Obs != nil {
+	if l := t.read(ctx, rec.Key); l.Obs != nil && stillOurs(rec, l.Obs) {
 		t.own(rec, l.Obs)
 		rec.Params = t.env.Sealer.SealMap(plan.AsFound(rec.Intent, l.Obs))
 		if end := t.committed(after(ctx, rec.ID), rec, words.HalfMade.With(why).String()); end.ended() {
@@ -54,4 +54,12 @@ func (t *task) leaveHalfMade(ctx context.Context, rec *record.Record, why string
 		}
 	}
 	return failed("%s", words.HalfMadeKept.With(why, rec.ID))
+}
+
+// stillOurs reports whether a read shows the object that the create left, and not another one under its name.
+func stillOurs(rec *record.Record, obs *resource.Observation) bool {
+	if same, known := rec.Identity.Same(obs.Identity); known {
+		return same
+	}
+	return obs.Owner[resource.TagNonce] == rec.Nonce
 }
