@@ -139,8 +139,10 @@ func (q *inquiry) settle() {
 		outcome = record.Confirmed
 	case resource.Is(err, resource.AlreadyExists):
 		outcome = record.Exists
-	case resource.DefinitelyNotExecuted(err) || len(q.answer.Key) > 0 && !q.sees(q.answer.Key) && !q.fresh():
-		outcome = record.Refused // it made nothing, or what it began is not there
+	case len(q.answer.Key) == 0 && resource.DefinitelyNotExecuted(err):
+		outcome = record.Refused
+	case len(q.answer.Key) > 0 && !q.sees(q.answer.Key) && !q.fresh():
+		outcome = record.Refused // whatever the error says, only a read after the window shows that the named object is not there
 	}
 	q.intent.Attempts = slices.Clone(q.intent.Attempts)
 	for i := range q.intent.Attempts {
@@ -218,12 +220,19 @@ func (q *inquiry) compare(o *object) {
 // sibling. A name alone makes no candidate.
 func (q *inquiry) isCandidate(o *object) bool {
 	switch {
+	case q.awaited() && q.Entered == "":
+		return false
 	case q.atKey() || q.Entered != "" && o.physical == q.Entered || o.proven():
 		return true
 	case q.schema.Taggable():
 		return o.nonce || o.former || o.tagged || o.Owner == nil
 	}
 	return o.equal
+}
+
+// awaited reports whether the service named an ID that reads may not show yet. Until they do, an object with our tags may be a copy.
+func (q *inquiry) awaited() bool {
+	return !q.atKey() && q.answer != nil && q.answer.made(q.answer.Key) && !q.sees(q.answer.Key) && q.fresh()
 }
 
 // atKey reports whether the config addresses the object: by its key, or by a natural key.
