@@ -35,7 +35,7 @@ func (x *run) accounted(s *plan.State) {
 		switch where := x.standing(s, o); {
 		case where == "":
 			x.broken("%s, which we made for %s, is in no record and no tombstone", o.id, o.forID)
-		case where == "former" && !schemas[o.typ].KeyByParams() && o.typ != typeNatural && !x.risked[o.forID] && !o.tampered:
+		case where == "former" && !schemas[o.typ].KeyByParams() && o.typ != typeNatural && !x.risked[o.forID] && !o.tampered && !o.outlived:
 			x.broken("%s is a second object for %s, and nobody took that risk", o.id, o.forID)
 		}
 	}

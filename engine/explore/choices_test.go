@@ -68,14 +68,6 @@ func (c *choices) take(where string, n int, options []string) int {
 	return which
 }
 
-// last is what was chosen last; "" for the plain course.
-func (c *choices) last() string {
-	if c.quiet || len(c.taken) == 0 || c.taken[len(c.taken)-1].which == 0 {
-		return ""
-	}
-	return c.taken[len(c.taken)-1].what
-}
-
 // fresh reports whether the schedule has left the ground that an earlier one went over.
 func (c *choices) fresh() bool { return len(c.taken) >= len(c.prefix) }
 

@@ -1,7 +1,6 @@
 package explore_test
 
 import (
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -14,32 +13,9 @@ import (
 // cloud is what is truly there. Every change keeps what was there before, so that a read which lags can show that.
 type cloud struct {
 	clock    *clock
-	objects  []*object           // in the order in which they were made, gone ones too
-	requests map[string]*request // by token
-	n        int                 // numbers objects and changes
-}
-
-// request is a create that the service took under a token, with what it answers for it from then on.
-type request struct {
-	name   string
-	params map[string]string
-	at     time.Time
-	object *object
-	half   bool // it gave up on the object
-}
-
-func (r *request) state() resource.RequestState {
-	if r.half {
-		return resource.RequestFailed
-	}
-	return resource.RequestDone
-}
-
-func (r *request) err(x *run) error {
-	if !r.half {
-		return nil
-	}
-	return x.failure(resource.Uncertain, "create", errors.New("it did not stabilise"))
+	objects  []*object // in the order in which they were made, gone ones too
+	requests []*request
+	n        int // numbers objects and changes
 }
 
 // object is one thing in the cloud. maker and touched say who did something, which no service tells and the checks need.
@@ -51,6 +27,7 @@ type object struct {
 	forID    string // the logical ID that its create carried
 	maker    string // the execution whose create made it
 	late     bool   // made by a request that got no answer in time
+	outlived bool   // that request arrived after its token had expired
 	raced    bool   // changed by a process that had lost its hold while its request was about to go out
 	over     string // a stranger's: the nonce of the put of ours that wrote over it
 	adopted  bool   // a stranger's, that the operator had us take over
@@ -96,7 +73,7 @@ func keyOf(typ, id string, params map[string]string) resource.Key {
 
 // clone is an independent copy, on another clock.
 func (c *cloud) clone(on *clock) *cloud {
-	out := &cloud{clock: on, n: c.n, requests: map[string]*request{}}
+	out := &cloud{clock: on, n: c.n}
 	same := map[*object]*object{}
 	for _, o := range c.objects {
 		copied := *o
@@ -104,10 +81,10 @@ func (c *cloud) clone(on *clock) *cloud {
 		same[o] = &copied
 		out.objects = append(out.objects, &copied)
 	}
-	for token, r := range c.requests {
+	for _, r := range c.requests {
 		copied := *r
 		copied.object = same[r.object]
-		out.requests[token] = &copied
+		out.requests = append(out.requests, &copied)
 	}
 	return out
 }
@@ -202,7 +179,7 @@ func (c *cloud) observe(o *object, v *version) resource.Observation {
 	if schema := schemas[o.typ]; schema.HasOutput("Id") {
 		obs.Output["Id"] = value.Of(o.id)
 	}
-	if o.typ != typeUpsert { // rules and the like say neither who they are nor since when
+	if o.typ != typeUpsert && o.typ != typeGroup { // rules and the like say neither who they are nor since when
 		obs.Identity = resource.Identity{UniqueID: o.id}
 	} else {
 		obs.CreatedAt = time.Time{}

@@ -147,6 +147,9 @@ func (x *run) place(at string) [32]byte {
 			fmt.Fprintln(&b, v.params, v.tags, v.gone, v.stranger, v.shown.After(x.clock.now))
 		}
 	}
+	for _, r := range x.cloud.requests {
+		fmt.Fprintln(&b, r.name, r.token, r.state, r.how, r.at.UTC().Format(time.RFC3339Nano))
+	}
 	for _, d := range x.clock.due {
 		fmt.Fprintln(&b, "due", d.at.Sub(x.clock.now).Truncate(time.Minute))
 	}
@@ -157,14 +160,14 @@ func (x *run) place(at string) [32]byte {
 	return sha256.Sum256([]byte(x.alike(b.String())))
 }
 
-var varying = regexp.MustCompile(`\d{4}-\d\d-\d\dT[0-9:.]+Z|[0-9a-f]{8,}|\b(?:r-)?(?:Named|Upsert|Token|Queue|Assigned|Natural|Child)-\d+\b`)
+var varying = regexp.MustCompile(`\d{4}-\d\d-\d\dT[0-9:.]+Z|[0-9a-f]{8,}|\b(?:request|Key|Group|Named|Upsert|Token|Queue|Assigned|Natural|Child)-\d+\b`)
 
 // alike replaces what is random or counted by the order in which it first stands, and times by how long ago they were.
 func (x *run) alike(text string) string {
 	first := map[string]string{}
 	return varying.ReplaceAllStringFunc(text, func(s string) string {
 		if at, err := time.Parse(time.RFC3339Nano, s); err == nil {
-			for _, age := range []time.Duration{0, window, callTime, 90 * time.Second, 5 * time.Minute, 50 * time.Minute} {
+			for _, age := range []time.Duration{0, window, callTime, 90 * time.Second, 5 * time.Minute, 50 * time.Minute, requestLife} {
 				if x.clock.now.Sub(at) <= age {
 					return "at most " + age.String()
 				}
@@ -179,7 +182,7 @@ func (x *run) alike(text string) string {
 }
 
 // quick are the scenarios of the ordinary test: each type, each verb and each shape once.
-const quick = "^(Named/replace|Generated/create|Upsert/(create|replace)|(Token|Queue)/create|Assigned/(create|destroy|stale)|Natural/update|two/(parent and child|replacement|rolled)|three/parent)"
+const quick = "^(Named/replace|Generated/create|Upsert/(create|replace)|(Token|Queue|Jobs|Key|Group)/create|Assigned/(create|destroy|stale)|Natural/update|two/(parent and child|replacement|rolled)|three/parent)"
 
 // Every schedule of the scenarios, with at most as many faults as -faults says: in the test one, in make explore two. Those in
 // which less happens come first.

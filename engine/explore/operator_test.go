@@ -161,6 +161,7 @@ func (x *run) chooses(p *process, f *recovery.Finding) (recovery.Option, bool) {
 	if o := x.truly(f.ID); o != nil && o.typ == f.Type && o.last().shown.After(x.clock.now) && slices.Contains([]string{"11", "12", "14"}, f.Row) {
 		x.broken("S12: %s is judged absent inside its window (row %s), and it is there", f.ID, f.Row)
 	}
+	x.unaided(p, f)
 	if len(options) == 0 {
 		if !f.Auto && f.Row != "11" {
 			x.broken("S18: nothing that is offered for %s (row %s) resolves it", f.ID, f.Row)
@@ -222,7 +223,7 @@ func (x *run) facts(d *decided) string {
 		v := o.seen(x.clock.now)
 		switch {
 		case v == nil || o.typ != d.typ,
-			d.typ == typeAssigned && v.tags[resource.TagResource] != d.id && o.forID != d.id,
+			(d.typ == typeAssigned || d.typ == typeKey) && v.tags[resource.TagResource] != d.id && o.forID != d.id,
 			schemas[d.typ].KeyByParams() && !o.key().Equal(d.at),
 			d.typ == typeChild && v.params["Note"] != d.sent.Text("Note"): // nothing but what was sent tells a child
 			continue

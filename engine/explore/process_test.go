@@ -27,6 +27,8 @@ type process struct {
 	astray    int               // answers of Verify that are still to lead elsewhere
 	lookedAt  map[string]int    // by place: the last change that its last look can have shown
 	unseen    map[string]string // by type: what became of its last look, where that showed nothing
+	misled    bool              // one of its reads went wrong
+	fate      string            // of its last changing call
 	unacked   string            // nonce of a create that was answered well and has to be recorded next
 	plan      *plan.Plan        // that it carries out; nil: none
 	text      stack             // that it was made from
@@ -203,7 +205,9 @@ func (c processCloud) Provider(typ string) (resource.Provider, bool) {
 	switch typ {
 	case typeAssigned, typeNatural, typeChild:
 		return finder{b}, true
-	case typeToken, typeQueue:
+	case typeKey:
+		return listing{remembering{b}}, true
+	case typeToken, typeQueue, typeGroup:
 		return remembering{b}, true
 	}
 	return b, true

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
@@ -20,9 +19,6 @@ type provider struct {
 
 // finder is the provider of a type whose IDs the service assigns.
 type finder struct{ provider }
-
-// remembering is the provider of a type whose creates go out under a token, and whose service says what became of them.
-type remembering struct{ provider }
 
 func (b provider) Schema() *resource.Schema { return b.schema }
 
@@ -47,7 +43,7 @@ func (b provider) look(op string, key resource.Key) (gone bool, err error) {
 	what := x.fault(p.name+": "+op+" "+b.schema.Type, append([]string{"it is denied", "it gets no answer", "its answer is malformed", "it is made in another account"}, x.acts(b.schema.Type)...)...)
 	switch delete(p.unseen, b.schema.Type); what {
 	case "it is denied", "it gets no answer", "its answer is malformed", "it is made in another account":
-		p.unseen[b.schema.Type] = what
+		p.unseen[b.schema.Type], p.misled = what, true
 	}
 	switch what {
 	case "it is denied":
@@ -99,7 +95,7 @@ func (b finder) Find(_ context.Context, q resource.Query) ([]resource.Candidate,
 		}
 		c := resource.Candidate{Observation: x.cloud.observe(o, v)}
 		switch o.typ {
-		case typeAssigned:
+		case typeAssigned, typeKey:
 			c.ByNonce = q.Nonce != "" && v.tags[resource.TagNonce] == q.Nonce
 			c.ByTags = q.Stack != "" && v.tags[resource.TagStack] == q.Stack && v.tags[resource.TagResource] == q.Resource
 			c.ByName = q.Like.Text("Title") != "" && q.Like.Text("Title") == v.params["Title"]
@@ -120,26 +116,6 @@ func (b finder) Find(_ context.Context, q resource.Query) ([]resource.Candidate,
 	return out, nil
 }
 
-// Request implements resource.Requester.
-func (b remembering) Request(_ context.Context, name string) (resource.Request, error) {
-	gone, err := b.look("a question for a request of", nil)
-	if err != nil || gone {
-		return resource.Request{}, err
-	}
-	x := b.p.x
-	for _, r := range x.cloud.requests {
-		if r.name == name && x.clock.now.Before(r.at.Add(requestLife)) {
-			return resource.Request{State: r.state(), Key: r.object.key(), Err: r.err(x), EndedAt: r.at, ServedAt: x.clock.now}, nil
-		}
-	}
-	return resource.Request{ServedAt: x.clock.now}, nil
-}
-
-// Body implements resource.Bodied.
-func (b remembering) Body(c resource.Create) ([]byte, error) {
-	return fmt.Append(nil, c.Token, plain(c.Params), c.Tags), nil
-}
-
 // sent is a changing call of which no commit has said yet how it ended.
 type sent struct {
 	by *process
@@ -154,18 +130,13 @@ func (x *run) what(typ string, key resource.Key) string {
 	return ""
 }
 
-// What may become of a create that the service carries out in its own time, once it has named the request.
-const (
-	halfMade       = "it fails half way"
-	halfMadeUnsaid = "it fails half way, and its end is not answered"
-	unsaid         = "it is executed, and its end is not answered"
-)
-
 var fates = []string{
 	"it is not sent", "it is executed and not answered", "it is executed late", "it is executed late, just before the next call",
 	"it is rejected", "it is throttled", "it is denied", "the credentials have expired", "it is executed, and its answer is malformed",
 	"it is executed, and reads lag", "it is executed, and the process dies after it",
 }
+
+var createFates = append(slices.Clone(fates), "it is executed when nobody expects it any more", "the process dies, and it is executed when nobody expects it any more")
 
 // send is one changing call about one object. exec carries it out; lag says that reads show that later.
 func (b provider) send(op, about string, fate []string, exec func(lag bool) error) (what string, err error) {
@@ -192,6 +163,7 @@ func (b provider) send(op, about string, fate []string, exec func(lag bool) erro
 		fate = append(slices.Clone(fate), "it is executed, and the process stalls after it")
 	}
 	what = x.fault(p.name+": "+op+" of "+b.schema.Type, append(slices.Clone(fate), x.acts(b.schema.Type)...)...)
+	p.fate = what
 	x.note("  %s sends %s of %s: %s", p.name, op, b.schema.Type, what)
 	lost := x.failure(resource.Uncertain, op, errors.New("connection reset"))
 	switch what {
@@ -246,25 +218,14 @@ func (b provider) Create(_ context.Context, c resource.Create) (resource.Created
 	params, tags := plain(c.Params), map[string]string(c.Tags)
 	key, _ := b.schema.KeyOf(c.Params, "")
 	since, maker, answered := b.p.lastLook(typ, key), b.p.execution, false
-	may := append(slices.Clone(fates), "it is executed when nobody expects it any more", "the process dies, and it is executed when nobody expects it any more")
-	if b.schema.Tokened() {
-		may = append(may, halfMade, halfMadeUnsaid, unsaid)
-	}
-	half := false
-	what, err := b.send("create", tags[resource.TagNonce], may, func(lag bool) error {
+	what, err := b.send("create", tags[resource.TagNonce], createFates, func(lag bool) error {
 		x.journaled(typ, tags[resource.TagNonce])
 		n, first := x.cloud.n, x.cloud.under(tags[resource.TagNonce])
-		half = b.schema.Tokened() && !answered && (x.last() == halfMade || x.last() == halfMadeUnsaid)
-		o, err := x.create(typ, params, tags, c.Token, since, lag, half)
+		o, err := x.create(typ, params, tags, since, lag)
 		if err != nil {
 			return err
 		}
-		if r := x.cloud.requests[c.Token]; c.Token != "" && !answered && x.last() != "it is executed and not answered" {
-			half = r.half
-			c.Accepted(r.name)
-			x.named(b.p, r.name)
-		}
-		if o.versions[0].n > n && first != nil && !(answered && b.schema.Tokened()) { // a token that is forgotten answers for nothing
+		if o.versions[0].n > n && first != nil {
 			x.broken("a second object was made under the nonce of %s, which is there", first.id)
 		}
 		if o.versions[0].n > n {
@@ -287,17 +248,17 @@ func (b provider) Create(_ context.Context, c resource.Create) (resource.Created
 		return resource.Created{}, nil // a success that does not say the ID (S8)
 	case err != nil:
 		return resource.Created{}, err
-	case b.p.dead, what == halfMadeUnsaid, what == unsaid:
-		return resource.Created{}, x.failure(resource.Uncertain, "create", errors.New("connection reset"))
-	case half:
-		out.Incomplete = "it did not stabilise"
-		err = x.failure(resource.Uncertain, "create", errors.New(out.Incomplete))
 	}
-	b.p.unacked = tags[resource.TagNonce]
-	if b.p.execution != x.holder {
-		x.owed[b.p.unacked] = b.p
+	b.p.answered(tags[resource.TagNonce])
+	return out, nil
+}
+
+// answered notes an acknowledgement that the process has to record next.
+func (p *process) answered(nonce string) {
+	p.unacked = nonce
+	if p.execution != p.x.holder {
+		p.x.owed[nonce] = p
 	}
-	return out, err
 }
 
 func (b provider) Sync(c resource.Change) ([]resource.Call, error) {
@@ -351,7 +312,7 @@ func (b provider) Delete(_ context.Context, d resource.Delete) error {
 		switch {
 		case o == nil:
 			return x.failure(resource.NotFound, "delete", errors.New("no such object"))
-		case !expected(d, x.cloud.observe(o, o.last())):
+		case !expected(d, x.cloud.observe(o, o.last()), b.schema.Taggable()):
 			return x.failure(resource.IdentityMismatch, "delete", errors.New("another object"))
 		case len(x.cloud.children(o)) > 0:
 			return x.failure(resource.InUse, "delete", errors.New("it has children"))
@@ -364,12 +325,17 @@ func (b provider) Delete(_ context.Context, d resource.Delete) error {
 }
 
 // expected: by identity where there is one, else by nonce, else by the params recorded.
-func expected(d resource.Delete, o resource.Observation) bool {
+func expected(d resource.Delete, o resource.Observation, tagged bool) bool {
 	if same, known := d.Expect.Same(o.Identity); known {
 		return same
 	}
-	if d.Nonce != "" {
+	if d.Nonce != "" && tagged {
 		return o.Owner[resource.TagNonce] == d.Nonce
+	}
+	for name, text := range plain(d.Recorded) {
+		if !tagged && o.Params.Text(name) != text {
+			return false
+		}
 	}
 	return d.Expect.IsZero() && len(d.Recorded) > 0
 }
@@ -390,19 +356,6 @@ func (x *run) acked(nonce string) bool {
 	return slices.ContainsFunc(x.state().Records, func(r record.Record) bool {
 		return r.Intent != nil && r.Intent.Nonce == nonce && !r.AckedAt.IsZero()
 	})
-}
-
-// named: the service's own name of a request is recorded as soon as it is known.
-func (x *run) named(p *process, name string) {
-	if p.dead || p.full || p.execution != x.holder {
-		return
-	}
-	for _, r := range x.state().Records {
-		if r.Intent.Request() == name {
-			return
-		}
-	}
-	x.broken("S11: the service named the request %s, and no record holds that", name)
 }
 
 // journaled: a create is recorded with its attempt before it is sent (S6).

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
 	"time"
 
 	"reclaim/engine/deploy"
@@ -37,6 +38,9 @@ var (
 	upsert   = one("Upsert", typeUpsert, map[string]string{"Name": "nightly", "Note": "ours"})
 	tokened  = one("Token", typeToken, map[string]string{"Note": "ours", "Kind": "a"})
 	queue    = one("Queue", typeQueue, map[string]string{"Note": "ours", "Kind": "a", "Secret": "!Secret"}) // its name is generated
+	jobs     = one("Jobs", typeQueue, map[string]string{"Name": "jobs", "Note": "ours", "Kind": "a"})
+	keyed    = one("Key", typeKey, map[string]string{"Note": "ours", "Kind": "a"})
+	group    = one("Group", typeGroup, map[string]string{"Name": "admins", "Note": "ours", "Kind": "a"})
 	assigned = one("Assigned", typeAssigned, map[string]string{"Title": "orders", "Note": "ours", "Kind": "a"})
 	natural  = one("Natural", typeNatural, map[string]string{"Path": "/orders", "Note": "ours"})
 	child    = one("Child", typeChild, map[string]string{"Parent": "!Assigned", "Note": "ours", "Kind": "a"})
@@ -52,7 +56,7 @@ var each = []struct {
 	replace map[string]string
 }{
 	{named, kind}, {made, kind}, {upsert, map[string]string{"Name": "hourly"}}, {tokened, kind}, {queue, kind}, {assigned, kind},
-	{natural, map[string]string{"Path": "/other"}},
+	{natural, map[string]string{"Path": "/other"}}, {jobs, kind}, {keyed, kind}, {group, kind},
 }
 
 // scenarios are those of the exhaustive part: every type by itself through every verb, then pairs and threes that hang on
@@ -62,7 +66,7 @@ func scenarios() []scenario {
 	add := func(name, verb string, from, to stack) { out = append(out, scenario{name, from, to, verb}) }
 	for _, e := range each {
 		r := e.r
-		name := r.typ[len("Fake::"):]
+		name := r.id
 		if r.params["Name"] == "" && r.typ == typeNamed {
 			name = "Generated"
 		}
@@ -182,6 +186,10 @@ func (s *scenario) says(x *run, end stack) stack {
 	if s.from != nil && s.verb != "rollback" {
 		options = append(options, "the stack file says again what it said before")
 	}
+	const later = "he comes back when the requests are forgotten too"
+	if len(x.cloud.requests) > 0 {
+		options = append(options, later)
+	}
 	const back = "the run is rolled back"
 	if s.verb == "deploy" && x.first != "" {
 		options = append(options, back)
@@ -194,6 +202,9 @@ func (s *scenario) says(x *run, end stack) stack {
 		return nil
 	case late:
 		x.clock.pass(2 * tokenLife)
+		return end
+	case later:
+		x.clock.pass(2 * requestLife)
 		return end
 	case back:
 		x.rolled, x.back = x.first, true
@@ -290,6 +301,9 @@ func (x *run) finished(verb string) bool {
 // wrong, or because another has been here.
 func (x *run) stop(seen func(string) bool, at string) bool {
 	x.check()
+	if slices.ContainsFunc(x.cloud.requests, func(r *request) bool { return r.how.half }) {
+		x.secrets() // a later commit may overwrite the record of a half-made object
+	}
 	return len(x.wrong) > 0 || seen(at)
 }
 

@@ -33,7 +33,7 @@ func (x *run) acts(typ string) []string {
 	}
 	var out []string
 	ours := x.newest(typ)
-	if r := x.wanted(typ); r != nil && x.placed(r) && (typ != typeNamed && typ != typeQueue && typ != typeUpsert && typ != typeNatural || x.there(r) == nil) && typ != typeToken {
+	if r := x.wanted(typ); r != nil && x.placed(r) && (schemas[typ].Identity == resource.Assigned || x.there(r) == nil) && typ != typeToken {
 		if out = append(out, actMakes); typ == typeChild {
 			out = append(out, actOther)
 		}
@@ -48,10 +48,10 @@ func (x *run) acts(typ string) []string {
 	if schemas[typ].Taggable() {
 		out = append(out, actUntags, actRetags)
 	}
-	if typ == typeNamed || typ == typeQueue || typ == typeUpsert {
+	if typ == typeNamed || typ == typeQueue && !x.unpublished(ours) || typ == typeUpsert {
 		out = append(out, actReplace)
 	}
-	if typ == typeAssigned {
+	if typ == typeAssigned || typ == typeKey {
 		out = append(out, actCopies)
 	}
 	return out
@@ -158,18 +158,11 @@ func (x *run) act(typ, what string) {
 }
 
 // create is what the service does with a create that arrives. since is the last change that the look before can have shown.
-func (x *run) create(typ string, params, tags map[string]string, token string, since int, lag, half bool) (*object, error) {
+func (x *run) create(typ string, params, tags map[string]string, since int, lag bool) (*object, error) {
 	c := x.cloud
-	if r := c.requests[token]; r != nil && c.clock.now.Before(r.at.Add(tokenLife)) {
-		if !maps.Equal(r.params, params) {
-			x.broken("S11: another request was sent under the token of %s", r.name)
-			return nil, x.failure(resource.Rejected, "create", errors.New("another request under this token"))
-		}
-		return r.object, nil
-	}
 	exists := func() error { return x.failure(resource.AlreadyExists, "create", errors.New("it exists")) }
 	switch typ {
-	case typeNamed, typeQueue:
+	case typeNamed, typeQueue, typeGroup:
 		if c.at(typ, keyOf(typ, "", params)) != nil {
 			return nil, exists()
 		}
@@ -192,16 +185,7 @@ func (x *run) create(typ string, params, tags map[string]string, token string, s
 			return nil, x.failure(resource.NotReady, "create", fmt.Errorf("no parent %s", params["Parent"]))
 		}
 	}
-	if !schemas[typ].Tokened() {
-		return c.make(typ, params, tags, lag), nil
-	}
-	made := maps.Clone(params)
-	if half { // the last that it would have set
-		delete(made, "Note")
-	}
-	o := c.make(typ, made, tags, lag)
-	c.requests[token] = &request{name: "r-" + o.id, params: params, at: c.clock.now, object: o, half: half}
-	return o, nil
+	return c.make(typ, params, tags, lag), nil
 }
 
 // under is the living object of ours that a create with the nonce made, nil when there is none.

@@ -13,6 +13,8 @@ const (
 	typeUpsert   = "Fake::Upsert"   // a put: what is there is overwritten, and keeps its own tags
 	typeToken    = "Fake::Token"    // the service assigns the ID, remembers tokens, and works on after its answer; no tags
 	typeQueue    = "Fake::Queue"    // as typeNamed, under a token
+	typeKey      = "Fake::Key"      // as typeAssigned, under a token
+	typeGroup    = "Fake::Group"    // named by config, under a token; no tags and no unique ID
 	typeAssigned = "Fake::Assigned" // the service assigns the ID, every create makes one more; carries tags
 	typeNatural  = "Fake::Natural"  // the service assigns the ID and keeps a param unique; no tags
 	typeChild    = "Fake::Child"    // as typeAssigned, on a parent, and without tags: nothing but its params tells it
@@ -54,6 +56,16 @@ var schemas = map[string]*resource.Schema{
 		Type: typeQueue, Identity: resource.Named, Space: resource.PerRegion, Key: []string{"Name"}, Ref: "Name", Tags: resource.TagMap,
 		Params: []resource.Field{text("Name", resource.KeyParam), text("Note", resource.Mutable), text("Kind", resource.Immutable), {Name: "Secret", Type: resource.TString, Mode: resource.Mutable, Sensitive: true}},
 		Name:   &resource.NameRule{Param: "Name", Max: 60}, Window: window, TokenLife: tokenLife, Deadlines: deadlines,
+	},
+	typeKey: {
+		Type: typeKey, Identity: resource.Assigned, Space: resource.PerRegion, Key: []string{"Id"}, Ref: "Id", Tags: resource.TagMap,
+		Params:  []resource.Field{text("Note", resource.Mutable), text("Kind", resource.Immutable)},
+		Outputs: []resource.Output{{Name: "Id"}}, Window: window, TokenLife: tokenLife, Deadlines: deadlines,
+	},
+	typeGroup: {
+		Type: typeGroup, Identity: resource.Named, Space: resource.PerRegion, Key: []string{"Name"}, Ref: "Name",
+		Params: []resource.Field{text("Name", resource.KeyParam), text("Note", resource.Mutable), text("Kind", resource.Immutable)},
+		Window: window, TokenLife: tokenLife, Deadlines: deadlines,
 	},
 	typeAssigned: {
 		Type: typeAssigned, Identity: resource.Assigned, Space: resource.PerRegion, Key: []string{"Id"}, Ref: "Id", Tags: resource.TagMap,
