@@ -317,6 +317,7 @@ func (b *binder) graph(g *Graph) {
 		g.Resources = append(g.Resources, g.byID[id])
 	}
 	e := b.evaluation()
+	exported := map[string]string{}
 	for _, o := range b.Template.outputs {
 		if o.condition != nil && isFalse(b.conds[o.condition.text]) {
 			continue
@@ -324,17 +325,27 @@ func (b *binder) graph(g *Graph) {
 		g.Outputs = append(g.Outputs, OutputDef{Name: o.name, Description: o.description, Line: int(o.line), Col: int(o.col), value: o.value, export: o.export})
 		e.output(o.value)
 		if o.export != nil {
-			e.exportName(o.export)
+			name := e.exportName(o.export)
+			if first := exported[name]; name != "" && first != "" {
+				e.fail(o.export, "Rename one of them", words.ExportTwice.With(first, o.name))
+			}
+			exported[name] = o.name
 		}
 	}
 }
 
-// explicit returns what DependsOn names and exists.
+// explicit returns what DependsOn names and exists. A resource that makes nothing passes on what it waits for.
 func (b *binder) explicit(d *declared) map[string]*node {
 	out := make(map[string]*node, len(d.dependsOn))
-	for _, n := range d.dependsOn {
-		if to := b.Template.byID[n.text]; b.left[n.text] == "" && to != nil && !to.makesNothing() {
+	var passed []*declared
+	for todo := slices.Clone(d.dependsOn); len(todo) > 0; todo = todo[1:] {
+		n := todo[0]
+		switch to := b.Template.byID[n.text]; {
+		case to == nil || b.left[n.text] != "":
+		case !to.makesNothing():
 			out[n.text] = n
+		case !slices.Contains(passed, to):
+			passed, todo = append(passed, to), append(todo, to.dependsOn...)
 		}
 	}
 	return out

@@ -228,6 +228,9 @@ func (e *evaluation) fact(n *node) result {
 	if e.byID[n.text] == nil { // reported already
 		return result{v: value.Wait(), at: n}
 	}
+	if e.byID[n.text].makesNothing() {
+		return result{v: value.Of(""), at: n}
+	}
 	if e.needs != nil && e.needs[n.text] == nil {
 		e.needs[n.text] = n
 	}
@@ -301,7 +304,11 @@ func (e *evaluation) sub(n *node) result {
 	var m mix
 	var b strings.Builder
 	for _, part := range n.items {
-		b.WriteString(e.scalar(&m, e.eval(part), "Fn::Sub"))
+		r := e.eval(part)
+		if r.v.Kind() == value.Unknown {
+			e.lateName(b.String(), r)
+		}
+		b.WriteString(e.scalar(&m, r, "Fn::Sub"))
 	}
 	return result{v: m.give(value.Of(b.String())), at: n}
 }
@@ -311,6 +318,9 @@ func (e *evaluation) join(n *node) result {
 	delimiter := e.scalar(&m, e.eval(n.items[0]), "Fn::Join")
 	var texts []string
 	for _, item := range e.list(&m, n.items[1], "Fn::Join") {
+		if item.v.Kind() == value.Unknown {
+			e.lateName(strings.Join(texts, delimiter)+delimiter, item)
+		}
 		texts = append(texts, e.scalar(&m, item, "Fn::Join"))
 	}
 	return result{v: m.give(value.Of(strings.Join(texts, delimiter))), at: n}

@@ -33,9 +33,7 @@ func (e *evaluation) properties(r *Resource) value.Map {
 			continue
 		}
 		m[n.key] = e.fit(f, res)
-		if r.Schema.Local && m[n.key].HasReference() {
-			e.fail(n, "Pass the secret as a NoEcho parameter", words.SecretOnThisMachine.With(r.Schema.Type))
-		}
+		e.placeSecrets(r.Schema, n, m[n.key])
 		if n.key == r.Schema.TagParam {
 			e.ownTags(r.Schema, n, m[n.key])
 		}

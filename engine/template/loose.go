@@ -9,9 +9,10 @@ import (
 )
 
 // loosen brings what CloudFormation accepts into the shape of a Loose field: one value for a list of one, an object as JSON text, and
-// true in any case.
+// true in any case. Every list of texts takes one text.
 func loosen(f *resource.Field, r result) result {
-	if !f.Loose {
+	oneText := f.Type == resource.TList && f.Elem != nil && f.Elem.Type == resource.TString && r.v.Kind() == value.String
+	if !f.Loose && !oneText {
 		return r
 	}
 	secret := r.v.Sensitive()

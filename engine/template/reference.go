@@ -2,10 +2,12 @@ package template
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // plainReference is a reference to an SSM parameter that is no secret: {{resolve:ssm:NAME}} or {{resolve:ssm:NAME:VERSION}}.
@@ -64,4 +66,44 @@ func (e *evaluation) parameterIn(at *node, v value.Value) value.Value {
 		return e.scalar(&m, got, "{{resolve:ssm}}")
 	})
 	return m.give(value.Of(text))
+}
+
+// lateName refuses a part that a resource gives, if the text before it ends inside an SSM reference.
+func (e *evaluation) lateName(before string, part result) {
+	at := strings.LastIndex(before, "{{resolve:ssm:")
+	if at < 0 || strings.Contains(before[at:], "}}") {
+		return
+	}
+	for _, source := range part.v.Waits() {
+		if id, _, _ := strings.Cut(source, "."); e.byID[id] != nil {
+			e.fail(part.at, "Use Fn::GetAtt for the Value of a parameter in this stack", words.LateParameter.With(id))
+			return
+		}
+	}
+}
+
+// securePlaces are the top-level properties in which CloudFormation takes {{resolve:ssm-secure:…}}.
+var securePlaces = map[string]string{
+	"AWS::DirectoryService::MicrosoftAD":   "Password",
+	"AWS::DirectoryService::SimpleAD":      "Password",
+	"AWS::ElastiCache::ReplicationGroup":   "AuthToken",
+	"AWS::IAM::User":                       "LoginProfile",
+	"AWS::KinesisFirehose::DeliveryStream": "RedshiftDestinationConfiguration",
+	"AWS::RDS::DBCluster":                  "MasterUserPassword",
+	"AWS::RDS::DBInstance":                 "MasterUserPassword",
+	"AWS::Redshift::Cluster":               "MasterUserPassword",
+}
+
+// placeSecrets refuses references to secrets in a property that cannot keep them secret.
+func (e *evaluation) placeSecrets(s *resource.Schema, n *node, v value.Value) {
+	secure := func(ref string) bool { return strings.HasPrefix(ref, "{{resolve:ssm-secure:") }
+	switch {
+	case !v.HasReference():
+	case s.Local:
+		e.fail(n, "Pass the secret as a NoEcho parameter", words.SecretOnThisMachine.With(s.Type))
+	case slices.Contains(s.Key, n.key):
+		e.fail(n, "Use a parameter or {{resolve:ssm:…}}", words.SecretAsName.With(n.key))
+	case securePlaces[s.Type] != n.key && slices.ContainsFunc(v.References(), secure):
+		e.fail(n, "Use {{resolve:secretsmanager:…}}", words.SecureNotHere.With(n.key, s.Type))
+	}
 }
