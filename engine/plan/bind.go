@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"fmt"
@@ -45,8 +46,11 @@ func Bind(ctx context.Context, env Env, t *template.Template, in template.Bindin
 	}
 }
 
-// Overtaken says which answers of a plan the services would give otherwise now.
+// Overtaken says which answers of a plan the services would give otherwise now. It refuses a plan whose exports or imports no longer fit.
 func Overtaken(ctx context.Context, env Env, p *Plan) ([]words.Fact, error) {
+	if err := exportsHold(ctx, env, p); err != nil {
+		return nil, err
+	}
 	var questions []resource.Lookup
 	was := map[resource.Lookup]resource.Answer{}
 	for _, a := range p.Basis.Answers {
@@ -154,12 +158,17 @@ func ownAnswers(ctx context.Context, env Env, sc resource.Scope, questions []res
 					out[q] = resource.Answer{Value: e.Value, From: e.Stack.Name}
 				}
 			case resource.LookupOutput:
-				if q.Region != "" || q.Role != "" {
+				if q.Role != "" {
 					continue
 				}
-				o, ok, err := record.OutputOf(v, record.StackID{Name: q.Name, Scope: sc}, q.Output)
+				there := sc
+				there.Region = cmp.Or(q.Region, sc.Region)
+				o, ok, err := record.OutputOf(v, record.StackID{Name: q.Name, Scope: there}, q.Output)
 				if err != nil {
 					return err
+				}
+				if ok && o.Value.HasHash() {
+					return words.OutputSecret.With(q)
 				}
 				if ok {
 					out[q] = resource.Answer{Value: o.Value, From: q.Name}

@@ -23,7 +23,7 @@ func basis(env Env, g *template.Graph) record.Basis {
 }
 
 // Refusals are the codes of plans that are not made for the sake of other stacks.
-var Refusals = []words.Code{words.ExportTaken, words.ExportInUse, words.ExportMoves, words.StackImported}
+var Refusals = []words.Code{words.ExportTaken, words.ExportInUse, words.ExportMoves, words.StackImported, words.ImportStale}
 
 // exports refuses a plan that would take an export from the stacks that import it, or make one that another stack has.
 func (m *maker) exports(ctx context.Context, p *Plan) error {
@@ -78,6 +78,53 @@ func (m *maker) exports(ctx context.Context, p *Plan) error {
 		}
 	}
 	return m.exportedElsewhere(ctx, fresh)
+}
+
+// exportsUndone refuses a rollback that would delete what an imported export stands for: one that the run, or a later one, added or changed.
+func (m *maker) exportsUndone(ctx context.Context, execution string) error {
+	return m.env.Store.Read(ctx, func(v record.View) error {
+		runs, err := v.Executions(m.stack)
+		if err != nil {
+			return err
+		}
+		var before, now []record.Output
+		for _, e := range runs {
+			if e.ID == execution {
+				before = now
+			}
+			if e.Outputs != nil {
+				now = e.Outputs
+			}
+		}
+		users, err := record.Importers(v, m.stack.Scope)
+		for _, o := range now {
+			older := slices.ContainsFunc(before, func(b record.Output) bool { return b.Export == o.Export && value.Equal(b.Value, o.Value) })
+			if !older && len(users[o.Export]) > 0 {
+				return words.StackImported.With(o.Export, users[o.Export][0].Name)
+			}
+		}
+		return err
+	})
+}
+
+// exportsHold checks a saved plan again: other stacks may have imported or changed exports since it was made.
+func exportsHold(ctx context.Context, env Env, p *Plan) error {
+	var imports []resource.Lookup
+	for _, a := range p.Basis.Answers {
+		if a.Kind == resource.LookupExport {
+			imports = append(imports, a.Lookup)
+		}
+	}
+	now, err := answer(ctx, env, p.Stack.Scope, imports)
+	if err != nil {
+		return err
+	}
+	for _, a := range p.Basis.Answers {
+		if a.Kind == resource.LookupExport && !value.Equal(a.Value, now[a.Lookup].Value) {
+			return words.ImportStale.With(a.Lookup)
+		}
+	}
+	return (&maker{env: env, stack: p.Stack}).exports(ctx, p)
 }
 
 // exportedElsewhere refuses names that stacks of CloudFormation export.

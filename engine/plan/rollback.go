@@ -234,6 +234,11 @@ func MakeRollback(ctx context.Context, env Env, stack record.StackID, execution 
 	if m.err != nil {
 		return nil, m.err
 	}
+	if len(items) > 0 {
+		if err := m.exportsUndone(ctx, execution); err != nil {
+			return nil, err
+		}
+	}
 	keepUsed(items)
 	blockDependents(items)
 	p := m.plan(VerbRollback, items)
