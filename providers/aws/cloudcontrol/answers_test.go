@@ -125,6 +125,7 @@ type comparison struct {
 func newComparison(a answer) (*comparison, error) {
 	typ, _ := registry.Lookup(a.Type)
 	schema := schemaOf(typ)
+	optional(schema.Params, a.Declared)
 	unknown := &resource.Schema{Type: "Test::Unknown", Identity: resource.Assigned, Key: []string{"Id"}, Ref: "Id", Outputs: []resource.Output{{Name: "Id"}}}
 	src, err := json.Marshal(map[string]any{"Resources": map[string]any{
 		"Unknown": map[string]any{"Type": unknown.Type}, "It": map[string]any{"Type": a.Type, "Properties": hide(a.Declared)}}})
@@ -147,6 +148,16 @@ func newComparison(a answer) (*comparison, error) {
 	}
 	desired, err := g.Resource("It").Resolve(func(string, string) (value.Value, bool) { return value.Value{}, false })
 	return &comparison{a, typ, schema, desired}, err
+}
+
+// optional lets a declaration lack required properties: some recordings hold only the part that they are about.
+func optional(fields []resource.Field, declared map[string]any) {
+	for i := range fields {
+		fields[i].Required = false
+		if inner, ok := declared[fields[i].Name].(map[string]any); ok {
+			optional(fields[i].Fields, inner)
+		}
+	}
 }
 
 // hide puts a reference to a resource that is not made yet where a value was not known.

@@ -2,6 +2,8 @@ package cloudcontrol
 
 import (
 	"context"
+	"errors"
+	"regexp"
 
 	"github.com/aws/aws-sdk-go-v2/service/cloudcontrol"
 
@@ -34,8 +36,22 @@ func (p *provider) Delete(ctx context.Context, d resource.Delete) error {
 	if err != nil {
 		return p.idle(ctx, err)
 	}
-	return p.finish(ctx, "DeleteResource", status{event: out.ProgressEvent, reply: reply}, p.schema.Deadlines.Delete)
+	err = p.finish(ctx, "DeleteResource", status{event: out.ProgressEvent, reply: reply}, p.schema.Deadlines.Delete)
+	e, ok := errors.AsType[*resource.Error](err)
+	if !ok || e.Code == "" || e.Kind == resource.NotFound {
+		return err
+	}
+	if _, read := p.Read(resource.Taken(ctx), d.Key); session.Gone(read) { // some handlers report an object that is gone under another code
+		return read
+	}
+	if inUse.MatchString(e.Err.Error()) {
+		e.Kind, e.Executed = resource.Busy, resource.No
+	}
+	return err
 }
+
+// inUse matches the errors of a delete that works once another delete has finished.
+var inUse = regexp.MustCompile(`(?i)DependencyViolation|\bin use\b|has (a )?dependen`)
 
 // confirm reports whether an object is the one that a delete expects. Without an identity and tags it has to be as it was recorded.
 func (p *provider) confirm(d resource.Delete, o *resource.Observation) error {

@@ -28,7 +28,7 @@ func observe(s *resource.Schema, t *registry.Type, identifier string, properties
 		Ready: true, Sources: map[string]string{"object": "GetResource", "tags": "GetResource"}}
 	for _, out := range s.Outputs {
 		if v := at(doc, out.Name); set(v) {
-			o.Output[out.Name] = conceal(out.Name, v)
+			o.Output[out.Name] = conceal(s, out.Name, v)
 		}
 	}
 	for i := range s.Params {
@@ -105,9 +105,9 @@ func at(doc value.Value, name string) value.Value {
 
 func set(v value.Value) bool { return v.IsSet() && v.Kind() != value.Null }
 
-// conceal marks an output that is a secret by its name.
-func conceal(name string, v value.Value) value.Value {
-	if secret(name[strings.LastIndexByte(name, '.')+1:], resource.TString) {
+// conceal marks an output that is a secret by its name, or repeats a secret param.
+func conceal(s *resource.Schema, name string, v value.Value) value.Value {
+	if f := s.Param(name); f != nil && f.Sensitive || secret(name[strings.LastIndexByte(name, '.')+1:], resource.TString) {
 		return v.AsSensitive()
 	}
 	return v

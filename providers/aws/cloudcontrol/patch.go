@@ -2,6 +2,7 @@ package cloudcontrol
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 	"strings"
 
@@ -102,7 +103,17 @@ func (b *patch) put(path string, f *resource.Field, was, want, is value.Value) {
 			b.add(path, typed(f, all))
 		}
 	case !same(f, want, is):
+		b.expect(path, was, want, is)
 		b.add(path, payload(f, want))
+	}
+}
+
+// expect makes the patch fail if somebody changed a single value since it was read. Lists cannot be tested, because each read may order
+// them differently. Secrets are not, because the error would quote them.
+func (b *patch) expect(path string, was, want, is value.Value) {
+	single := is.Kind() == value.String || is.Kind() == value.Number || is.Kind() == value.Bool
+	if single && !want.HasSensitive() && !was.HasHash() && !was.HasReference() {
+		b.steps = append(b.steps, step{"test", path, is.Plain()})
 	}
 }
 
@@ -121,7 +132,7 @@ func (b *patch) drop(path string, f *resource.Field, was, is value.Value) {
 		if !same(f, f.Default, is) {
 			b.add(path, typed(f, f.Default))
 		}
-	case f.Type == resource.TObject && slices.ContainsFunc(f.Fields, func(m resource.Field) bool { return fixed(&m) && set(is.Get(m.Name)) }):
+	case f.Type == resource.TObject && slices.ContainsFunc(f.Fields, func(m resource.Field) bool { return (fixed(&m) || set(m.Default)) && set(is.Get(m.Name)) }):
 		for i := range f.Fields {
 			if m := &f.Fields[i]; !fixed(m) {
 				b.drop(pointer(path, m.Name), m, was.Get(m.Name), is.Get(m.Name))
@@ -143,7 +154,7 @@ func (b *patch) again(path string, f *resource.Field, want, is value.Value) {
 			m := &f.Fields[i]
 			b.again(pointer(path, m.Name), m, want.Get(m.Name), is.Get(m.Name))
 		}
-	case !set(is) && hides(f, 0):
+	case (!f.Shared || !set(is)) && hides(f, want):
 		b.add(path, payload(f, want))
 	}
 }
@@ -155,12 +166,17 @@ var acts = map[string]bool{
 	"AWS::SecretsManager::Secret/SecretString":         true,
 }
 
-// hides reports whether a field holds something that no read returns.
-func hides(f *resource.Field, depth int) bool {
-	if f == nil || depth > 6 { // a type may contain itself
+// hides reports whether a value holds something that no read returns and an update would lose.
+func hides(f *resource.Field, v value.Value) bool {
+	if f == nil || !set(v) || fixed(f) {
 		return false
 	}
-	return f.WriteOnly || hides(f.Elem, depth+1) || slices.ContainsFunc(f.Fields, func(m resource.Field) bool { return hides(&m, depth+1) })
+	for name, e := range v.Fields() {
+		if hides(cmp.Or(f.Lookup(name), f.Elem), e) {
+			return true
+		}
+	}
+	return f.WriteOnly || slices.ContainsFunc(v.Items(), func(e value.Value) bool { return hides(f.Elem, e) })
 }
 
 // husks takes away the empty objects and lists that a read adds and the update of the same type refuses.

@@ -199,5 +199,7 @@ func (p *provider) halfMade(ctx context.Context, c resource.Create, key resource
 		return resource.Created{}, failed
 	}
 	failed.Executed = resource.Yes
-	return resource.Created{Key: o.Key, Identity: o.Identity, Output: o.Output, ServedAt: o.ServedAt}, failed
+	identifier, _ := identifierOf(p.schema, o.Key)
+	// The output of the read may repeat a secret, and an acknowledgement is stored as it is.
+	return resource.Created{Key: o.Key, Identity: o.Identity, Output: addressed(p.schema, o.Key, identifier), ServedAt: o.ServedAt}, failed
 }

@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // quirk is what the registry does not say of a type, or says wrongly.
@@ -21,6 +22,7 @@ type quirk struct {
 	under   bool   // names have "_" and no "-"
 	fold    bool   // the service compares names without case
 
+	check      func(value.Map) []resource.Problem
 	attributes []string         // that GetAtt can name beside those that outputs finds
 	fields     map[string]field // by path, without "*"
 }
@@ -31,8 +33,9 @@ type field struct {
 	shared bool   // others add members: the service itself, or resources of other types
 	adds   string // a word that the service puts into the text
 	// empty is what the service has where config says nothing, and what an update sends to get it back: a removal succeeds and does nothing.
-	empty any
-	stays bool // nothing takes it away
+	empty  any
+	secret bool // although its name does not say so
+	stays  bool // nothing takes it away
 }
 
 func (q field) apply(f *resource.Field) {
@@ -40,6 +43,7 @@ func (q field) apply(f *resource.Field) {
 		f.Equal = q.equal
 	}
 	f.Shared, f.Adds, f.Stays = f.Shared || q.shared, q.adds, q.stays
+	f.Sensitive = f.Sensitive || q.secret
 	if q.empty != nil {
 		f.Default = value.Of(q.empty)
 	}
@@ -64,6 +68,7 @@ func spaceOf(name string, q quirk) resource.NameSpace {
 
 // quirks holds every type of which the registry does not say enough.
 var quirks = map[string]quirk{
+	"AWS::ApiGateway::ApiKey":                    {fields: map[string]field{"Value": {secret: true}}},
 	"AWS::ApiGateway::Authorizer":                {ref: "AuthorizerId"},
 	"AWS::ApiGateway::Deployment":                {ref: "DeploymentId"},
 	"AWS::ApiGateway::DocumentationPart":         {ref: "DocumentationPartId"},
@@ -191,8 +196,17 @@ var quirks = map[string]quirk{
 	"AWS::SSM::MaintenanceWindowTarget":          {ref: "WindowTargetId"},
 	"AWS::SSM::MaintenanceWindowTask":            {ref: "WindowTaskId"},
 	"AWS::SSM::Parameter":                        {identity: resource.Named, attributes: []string{"Type", "Value"}}, // it is put, and not over another one
+	"AWS::Scheduler::Schedule":                   {check: defaultGroup},
 	"AWS::StepFunctions::StateMachine": {fields: map[string]field{
 		"LoggingConfiguration/Level":   {empty: "OFF"},
 		"TracingConfiguration/Enabled": {empty: false},
 	}},
+}
+
+// defaultGroup refuses a schedule that could be created but never found again.
+func defaultGroup(params value.Map) []resource.Problem {
+	if !set(params["GroupName"]) || params.Text("GroupName") == "default" {
+		return nil
+	}
+	return []resource.Problem{{Param: "GroupName", Text: words.ScheduleElsewhere.With().String(), Hint: "Take GroupName out"}}
 }

@@ -15,7 +15,7 @@ import (
 
 // What the registry does not say of any type.
 const (
-	tokenLife = 35 * time.Hour // the service keeps a token for 36 hours; the rest is for clocks that disagree
+	tokenLife = 36 * time.Hour // as the service keeps it; recovery stops an hour earlier
 	timeout   = 120            // minutes that a handler may take where the registry names no others
 )
 
@@ -51,7 +51,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 		Type: t.Name, Doc: "Made through AWS Cloud Control. Its properties are described at " + page(t.Name),
 		Space: spaceOf(t.Name, q), Create: "CreateResource", Delete: "DeleteResource",
 		Key: keyNames(t), FoldKey: q.fold, Params: b.params(), Outputs: outputs(t, q.attributes),
-		Window: 30 * time.Second, TokenLife: tokenLife, DeleteFirst: t.DeleteFirst,
+		Window: 30 * time.Second, TokenLife: tokenLife, DeleteFirst: t.DeleteFirst, Check: q.check,
 		Deadlines: resource.Deadlines{Call: 2 * time.Minute, Settle: minutes(t, "create", "update"), Delete: minutes(t, "delete")},
 	}
 	s.Identity = cmp.Or(q.identity, identity(t, s))

@@ -31,18 +31,22 @@ func (p *provider) Sync(c resource.Change) ([]resource.Call, error) {
 	if err != nil {
 		return nil, err
 	}
-	document, err := encode(b.steps)
-	if err != nil {
-		return nil, err
-	}
-	in := &cloudcontrol.UpdateResourceInput{TypeName: &p.schema.Type, Identifier: &identifier, PatchDocument: aws.String(string(document))}
 	return []resource.Call{{Name: "UpdateResource", Detail: strings.Join(b.params, ", "), Params: b.params, Run: func(ctx context.Context) error {
-		return wire.Conceal(p.update(ctx, in), c.Desired)
+		err := p.update(ctx, identifier, b.steps)
+		if resource.Is(err, resource.Rejected) && strings.Contains(err.Error(), "Unsupported patch op: test") { // an emulator
+			err = p.update(ctx, identifier, slices.DeleteFunc(slices.Clone(b.steps), func(s step) bool { return s.Op == "test" }))
+		}
+		return wire.Conceal(err, c.Desired)
 	}}}, nil
 }
 
 // update sends a patch. The SDK gives it a token, and repeats it under that one where no answer came.
-func (p *provider) update(ctx context.Context, in *cloudcontrol.UpdateResourceInput) error {
+func (p *provider) update(ctx context.Context, identifier string, steps []step) error {
+	document, err := encode(steps)
+	if err != nil {
+		return &resource.Error{Kind: resource.Rejected, Op: "UpdateResource", Executed: resource.No, Err: err}
+	}
+	in := &cloudcontrol.UpdateResourceInput{TypeName: &p.schema.Type, Identifier: &identifier, PatchDocument: aws.String(string(document))}
 	if err := p.pace.change(ctx); err != nil {
 		return err
 	}
@@ -81,7 +85,7 @@ func (p *provider) idle(ctx context.Context, refused error) error {
 // tags writes the tags of config and the ownership tags of an adoption; those of others stay (SAFETY S4, S26).
 func (b *patch) tags(f *resource.Field) {
 	write := slices.Contains(b.c.Write, f.Name)
-	if !b.p.facts.Tags.Updates || !write && len(b.c.Own) == 0 {
+	if fixed(f) || !write && (len(b.c.Own) == 0 || !b.p.facts.Tags.Updates) { // a change in the template is for the service to refuse
 		return
 	}
 	was, want, is := b.c.Recorded[f.Name], b.c.Desired[f.Name], b.c.Observed.Params[f.Name]
