@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -121,8 +122,12 @@ func (r *Reader) parameters(ctx context.Context, asked []resource.Lookup, out ma
 	}
 	for _, p := range reply["Parameters"].Items() {
 		m := p.Fields()
+		number, _ := strconv.Atoi(m.Text("Version"))
 		for _, q := range asked {
 			if name, version := cutVersion(q.Name); name != m.Text("Name") && name != m.Text("ARN") || version != "" && version != m.Text("Version") {
+				continue
+			}
+			if was, _ := strconv.Atoi(out[q].Version); was > number { // the same call asked for an older version too
 				continue
 			}
 			if m.Text("Type") == "SecureString" {
