@@ -266,6 +266,10 @@ func (x *run) unblocks(made *plan.Plan) {
 		if it.Action == plan.Delete {
 			x.clears(x.cloud.at(it.Type, it.Key))
 		}
+		drifted := it.Action == plan.Replace && it.Type == typeGroup // its delete is refused while it differs from its record (S20)
+		if o := x.truly(it.ID); drifted && o != nil && o.last().stranger {
+			x.cloud.remove(o, false)
+		}
 		if it.Action != plan.Blocked {
 			continue
 		}

@@ -132,7 +132,9 @@ func (x *run) act(typ, what string) {
 		if typ == typeChild {
 			params["Parent"] = x.newest(typeAssigned).id
 		}
-		c.make(typ, params, map[string]string{}, false).stranger = true
+		o := c.make(typ, params, map[string]string{}, false)
+		// Without tags or an ID, nothing tells it from the object of ours that had its name.
+		o.stranger, o.adopted = true, typ == typeGroup && slices.ContainsFunc(c.objects, func(was *object) bool { return was != o && was.typ == typ && !was.stranger })
 	case actCopies:
 		c.make(typ, maps.Clone(ours.last().params), maps.Clone(ours.last().tags), false).stranger = true
 	case actChanges:
