@@ -10,7 +10,7 @@ import (
 )
 
 // IAM policy equivalence: a scalar and a list of one are equal, a single statement and a list of one too; actions,
-// resources, principals and condition values are sets; statements are a multiset, so that of two with one Sid none
+// resources, principals and condition values are sets; statements are a set of whole statements, so that of two with one Sid none
 // is lost; an account ID is its :root ARN; an empty Sid is none, and a numeric one may be the service's own.
 
 var (
@@ -35,7 +35,7 @@ func (c comparer) samePolicy(a, b value.Value) (answer, string) {
 	all, why := yes, ""
 	for _, k := range keys(a.Fields(), b.Fields()) {
 		if k == "Statement" {
-			all, why = and(all, why)(pair(asList(a.Get(k)), asList(b.Get(k)), c.sameStatement))
+			all, why = and(all, why)(c.sameSet(asList(a.Get(k)), asList(b.Get(k)), c.sameStatement))
 			continue
 		}
 		all, why = and(all, why)(c.sameJSON(a.Get(k), b.Get(k)))
@@ -62,7 +62,7 @@ func (c comparer) sameElement(name string, a, b value.Value) (answer, string) {
 	case "Sid":
 		return c.sameSid(a, b)
 	case "Action", "NotAction":
-		return c.sameScalars(a, b, c.sameJSON)
+		return c.sameScalars(a, b, c.sameAction)
 	case "Resource", "NotResource":
 		return c.sameScalars(a, b, c.sameResource)
 	case "Principal", "NotPrincipal":
@@ -78,6 +78,14 @@ func (c comparer) sameElement(name string, a, b value.Value) (answer, string) {
 				return c.sameScalars(x, y, c.sameQuoted)
 			})
 		})
+	}
+	return c.sameJSON(a, b)
+}
+
+// sameAction ignores case, as IAM does.
+func (c comparer) sameAction(a, b value.Value) (answer, string) {
+	if both(a, b, value.String) {
+		return of(strings.EqualFold(a.Reveal(), b.Reveal())), ""
 	}
 	return c.sameJSON(a, b)
 }
