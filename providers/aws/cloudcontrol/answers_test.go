@@ -125,6 +125,7 @@ type comparison struct {
 func newComparison(a answer) (*comparison, error) {
 	typ, _ := registry.Lookup(a.Type)
 	schema := schemaOf(typ)
+	schema.Check = nil // what cannot be deployed can still be compared
 	optional(schema.Params, a.Declared)
 	unknown := &resource.Schema{Type: "Test::Unknown", Identity: resource.Assigned, Key: []string{"Id"}, Ref: "Id", Outputs: []resource.Output{{Name: "Id"}}}
 	src, err := json.Marshal(map[string]any{"Resources": map[string]any{
