@@ -224,6 +224,8 @@ func (q *inquiry) isCandidate(o *object) bool {
 		return false
 	case q.atKey() || q.Entered != "" && o.physical == q.Entered || o.proven():
 		return true
+	case q.adopting() && (o.Key.Equal(q.Record.Key) || !o.Identity.IsZero() && q.sameIdentity(o)): // it has none of our marks yet
+		return true
 	case q.schema.Taggable():
 		return o.nonce || o.former || o.tagged || o.Owner == nil
 	}

@@ -81,7 +81,7 @@ var verdicts = map[string]claim{
 	"0: a second one whose tags cannot be read may carry the nonce too": {[]string{"Assigned taggable", "Token"}, nil, change(one(ourTags, ourNonce), two(ownerless)), unknown},
 
 	// Adopting.
-	"1: the adopted object is there": {[]string{"Named", "Upsert"}, nil, change(adopting("X1"), one(older, cfn)), "1 adopting | continue auto | continue later"},
+	"1: the adopted object is there": {[]string{"Named", "Upsert", "Assigned"}, nil, change(adopting("X1"), one(older, cfn)), "1 adopting | continue auto | continue later"},
 	"1b: another object is there":    {[]string{"Named", "Upsert"}, nil, change(adopting("X0"), one()), "1b changed | - | look abandon later"},
 	"1b: nothing is there":           {[]string{"Named", "Upsert"}, nil, change(adopting("X1")), "1b changed | - | look abandon later"},
 
