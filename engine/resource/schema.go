@@ -250,6 +250,8 @@ type Problem struct {
 	Param string // where it is shown; "" for the resource
 	Text  string // what is wrong
 	Hint  string // what to do, where that can be said
+	// Warning: the service accepts it, so the deploy goes on.
+	Warning bool
 }
 
 // Deadlines bound what the engine waits for, at full scale (see crash.Scale).

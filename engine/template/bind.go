@@ -305,6 +305,7 @@ func (b *binder) graph(g *Graph) {
 		e.needs = b.explicit(d)
 		if !d.badProps {
 			e.properties(r)
+			g.Notices = append(g.Notices, e.warnings...)
 		}
 		needs[d.id], ids = e.needs, append(ids, d.id)
 		r.DependsOn = slices.Sorted(slices.Values(keys(e.needs)))

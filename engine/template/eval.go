@@ -18,6 +18,7 @@ type evaluation struct {
 	*bound
 	facts    Facts                      // nil: nothing is known
 	problems *Problems                  // filled
+	warnings []Notice                   // filled
 	asked    map[resource.Lookup]asking // filled; nil when nobody asks
 	lenient  bool                       // what does not exist is unknown, and no problem
 	needs    map[string]*node           // resources referred to, with the first reference; nil when nobody asks

@@ -47,6 +47,10 @@ func (e *evaluation) properties(r *Resource) value.Map {
 			if i := slices.IndexFunc(members, func(n *node) bool { return n.key == p.Param }); i >= 0 {
 				at = members[i]
 			}
+			if p.Warning {
+				e.warnings = append(e.warnings, Notice{Fact: words.LikelyMistake.With(r.ID, p.Text, p.Hint), ID: r.ID, Line: int(at.keyLine), Col: int(at.keyCol)})
+				continue
+			}
 			e.fail(at, p.Hint, words.PropertiesDisagree.With(p.Text))
 		}
 	}

@@ -9,7 +9,7 @@ import (
 func scheduleProblem(schedule string) string {
 	kind, rest, _ := strings.Cut(strings.TrimSpace(schedule), "(")
 	inner, closed := strings.CutSuffix(rest, ")")
-	fields := strings.Fields(inner)
+	fields := strings.Fields(strings.ReplaceAll(inner, ", ", " ")) // published templates put commas between the fields of a cron
 	switch {
 	case !closed || kind != "rate" && kind != "cron":
 		return "a schedule is rate(…) or cron(…)"

@@ -17,13 +17,13 @@ func checkFunction(m value.Map) []resource.Problem {
 	return slices.Concat(checkCode(m), checkHandler(m), checkVariables(m["Environment"].Get("Variables")))
 }
 
-// checkHandler catches a handler that inline code cannot have. A layer may bring its own.
+// checkHandler catches a handler that inline code cannot have. A layer may bring its own, and placeholder code is common.
 func checkHandler(m value.Map) []resource.Problem {
 	handler, known := m["Handler"].Str()
 	if !known || !wire.Set(m["Code"].Get("ZipFile")) || !wire.Empty(m["Layers"]) || strings.HasPrefix(path.Clean(handler), "index.") {
 		return nil
 	}
-	return []resource.Problem{{Param: "Handler", Text: "inline code is stored as the module index, and Handler names another", Hint: "Write index.NAME"}}
+	return []resource.Problem{{Param: "Handler", Text: "inline code is stored as the module index, and Handler names another", Hint: "Write index.NAME", Warning: true}}
 }
 
 const maxVariables = 4096 // bytes of all names and values
