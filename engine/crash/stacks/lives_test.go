@@ -15,8 +15,9 @@ func TestOurTemplatesSurviveAKill(t *testing.T) {
 		t.Fatal(err)
 	}
 	for cloud, paths := range map[string][]string{
-		"sim":       {stacks + "native", stacks + "typical"},
-		"ministack": {stacks + "native", stacks + "orders.yaml"},
+		"sim": {stacks + "native", stacks + "typical"},
+		// Its Cloud Control keeps what it is sent and computes no attributes, which is enough for the last two.
+		"ministack": {stacks + "native", stacks + "orders.yaml", stacks + "typical/invoice-run.yaml", stacks + "typical/static-site.json"},
 	} {
 		t.Run(cloud, func(t *testing.T) {
 			files, err := templates(paths)

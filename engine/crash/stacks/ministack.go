@@ -100,6 +100,9 @@ func (m *ministack) left() (map[*place][]string, error) {
 			var store struct {
 				Data map[string]json.RawMessage `json:"data"`
 			}
+			if stem(file) == "cloudcontrol" && name != "resources" {
+				continue // its log of requests
+			}
 			if !bytes.Contains(saved.Payload[name], []byte("scoped__")) || json.Unmarshal(saved.Payload[name], &store) != nil {
 				continue // a counter, or what belongs to nobody
 			}
