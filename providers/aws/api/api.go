@@ -33,7 +33,7 @@ type Service struct {
 	Speaks  Protocol
 	Codes   map[string]resource.Kind // error codes that mean something of their own here
 	// Global returns the one endpoint of a service without regions, and the region to sign for.
-	Global func(context.Context, *session.Session) (url, region string, err error)
+	Global func(region string, fips, dualStack bool) (host, signing string)
 	// Region says where a request goes, by its members; nil or "" for the session's region.
 	Region func(members value.Map) string
 }
@@ -122,7 +122,9 @@ func (c *Client) locate(ctx context.Context, r *Request) (url, region string, er
 	case c.endpoint != nil:
 		return *c.endpoint, region, nil
 	case c.Global != nil:
-		return c.Global(ctx, c.Session)
+		fips, dualStack := c.Session.Variants()
+		host, signing := c.Global(region, fips, dualStack)
+		return "https://" + host, signing, nil
 	}
 	url, err = c.Session.OwnEndpoint(ctx, c.Host, region)
 	return url, region, err

@@ -2,67 +2,67 @@ package cloudcontrol
 
 import (
 	"context"
+	"errors"
 	"time"
-
-	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/service/rds"
 
 	"reclaim/engine/crash"
 	"reclaim/engine/resource"
+	"reclaim/engine/value"
 	"reclaim/engine/words"
+	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/session"
 )
 
-// snapshots says how the last copy of a type's data is taken, which Cloud Control cannot be asked for. Neptune answers at RDS's own
-// endpoint. Of other types that CloudFormation copies, none is worth a client of its own: their delete is refused.
-var snapshots = map[string]func(*snapshot, context.Context) error{
-	"AWS::RDS::DBInstance":    (*snapshot).ofInstance,
-	"AWS::RDS::DBCluster":     (*snapshot).ofCluster,
-	"AWS::Neptune::DBCluster": (*snapshot).ofCluster,
-}
+// snapshots are the types that can be copied before a delete, which Cloud Control cannot do, with RDS's name for the copy. Neptune
+// answers at RDS's endpoint. For other types a delete that asks for a snapshot is refused.
+var snapshots = map[string]string{"AWS::RDS::DBInstance": "DBSnapshot", "AWS::RDS::DBCluster": "DBClusterSnapshot", "AWS::Neptune::DBCluster": "DBClusterSnapshot"}
 
-type snapshot struct {
-	client   *rds.Client
-	svc      *session.Service
-	of, name string
-	patience time.Duration
-}
+var rds = api.Service{ID: "RDS", Host: "rds", Speaks: api.Query("2014-10-31"), Codes: map[string]resource.Kind{
+	"DBSnapshotNotFound": resource.NotFound, "DBClusterSnapshotNotFoundFault": resource.NotFound,
+	"InvalidDBInstanceState": resource.Busy, "InvalidDBClusterStateFault": resource.Busy,
+}}
 
-// Unmake implements resource.Provider: a snapshot that config asks for is whole before anything is deleted.
+// Unmake implements resource.Provider: a snapshot that the template asks for is available before anything is deleted.
 func (p *provider) Unmake(d resource.Delete, observed *resource.Observation) ([]resource.Call, error) {
 	if !d.Snapshot || observed == nil {
 		return nil, nil
 	}
-	take, ok := snapshots[p.schema.Type]
+	kind, ok := snapshots[p.schema.Type]
 	if !ok {
 		return nil, words.NoSnapshot.With(p.schema.Type)
 	}
-	client := rds.NewFromConfig(p.session.AWS())
-	s := &snapshot{client: client, svc: p.session.Service("RDS", client.Options().BaseEndpoint, nil), of: d.Key[p.schema.Key[0]], patience: crash.Scale(p.schema.Deadlines.Delete)}
-	s.name = s.of + "-final-" + time.Now().UTC().Format("20060102-150405")
-	return []resource.Call{{Name: "CreateSnapshot", Detail: s.name, Run: func(ctx context.Context) error { return take(s, ctx) }}}, nil
-}
-
-func (s *snapshot) ofInstance(ctx context.Context) error {
-	if _, _, err := session.Call(ctx, s.svc, s.client.CreateDBSnapshot, &rds.CreateDBSnapshotInput{DBInstanceIdentifier: &s.of, DBSnapshotIdentifier: &s.name}); err != nil {
-		return err
-	}
-	w := rds.NewDBSnapshotAvailableWaiter(s.client)
-	return s.whole(w.Wait(resource.Taken(ctx), &rds.DescribeDBSnapshotsInput{DBSnapshotIdentifier: &s.name}, s.patience))
-}
-
-func (s *snapshot) ofCluster(ctx context.Context) error {
-	if _, _, err := session.Call(ctx, s.svc, s.client.CreateDBClusterSnapshot, &rds.CreateDBClusterSnapshotInput{DBClusterIdentifier: &s.of, DBClusterSnapshotIdentifier: &s.name}); err != nil {
-		return err
-	}
-	w := rds.NewDBClusterSnapshotAvailableWaiter(s.client)
-	return s.whole(w.Wait(resource.Taken(ctx), &rds.DescribeDBClusterSnapshotsInput{DBClusterSnapshotIdentifier: aws.String(s.name)}, s.patience))
-}
-
-// whole is the error of a snapshot that did not come to be available: nothing is deleted then.
-func (s *snapshot) whole(err error) error {
-	if err == nil {
+	client, key := api.Open(p.session, rds), p.schema.Key[0]
+	return []resource.Call{{Name: "Create" + kind, Detail: d.Key[key] + "-final-…", Run: func(ctx context.Context) error {
+		name := d.Key[key] + "-final-" + time.Now().UTC().Format("20060102-150405")
+		snapshot := value.Map{kind + "Identifier": value.Of(name)}
+		if _, _, err := client.Call(ctx, api.Request{Operation: "Create" + kind, Members: snapshot.With(key, value.Of(d.Key[key]))}); err != nil {
+			return err
+		}
+		ctx, cancel := context.WithTimeout(resource.Taken(ctx), crash.Scale(p.schema.Deadlines.Delete))
+		defer cancel()
+		if err := awaitSnapshot(ctx, client, kind, snapshot); err != nil {
+			return &resource.Error{Kind: resource.Uncertain, Op: "Create" + kind, Executed: resource.Perhaps, Err: words.SnapshotNotWhole.With(name, err)}
+		}
 		return nil
+	}}}, nil
+}
+
+func awaitSnapshot(ctx context.Context, client *api.Client, kind string, snapshot value.Map) error {
+	for {
+		answer, _, err := client.Call(ctx, api.Request{Operation: "Describe" + kind + "s", Members: snapshot})
+		if err := session.SkipGone(err); err != nil { // it may not be listed yet
+			return err
+		}
+		switch status := answer[kind+"s"].Get(kind).Fields().Text("Status"); status {
+		case "available":
+			return nil
+		case "failed", "deleting", "deleted", "incompatible-restore", "incompatible-parameters":
+			return errors.New("its status is " + status)
+		}
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-time.After(crash.Scale(10 * time.Second)):
+		}
 	}
-	return &resource.Error{Kind: resource.Uncertain, Op: "CreateSnapshot", Executed: resource.Perhaps, Err: words.SnapshotNotWhole.With(s.name, err)}
 }

@@ -4,33 +4,39 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/service/rds"
-
 	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/cloudcontrol"
 	"reclaim/providers/providertest"
 )
 
 func TestASnapshotIsWholeBeforeADelete(t *testing.T) {
 	moto := providertest.Moto(t)
-	databases := rds.NewFromConfig(moto.Session.AWS())
-	if _, err := databases.CreateDBInstance(t.Context(), &rds.CreateDBInstanceInput{DBInstanceIdentifier: aws.String("orders"), DBInstanceClass: aws.String("db.t3.micro"),
-		Engine: aws.String("postgres"), AllocatedStorage: aws.Int32(20), MasterUsername: aws.String("root"), MasterUserPassword: aws.String("password1")}); err != nil {
-		t.Fatal(err)
+	client := api.Open(moto.Session, api.Service{ID: "RDS", Host: "rds", Speaks: api.Query("2014-10-31")})
+	call := func(operation string, members map[string]string) value.Map {
+		answer, _, err := client.Call(t.Context(), api.Request{Operation: operation, Members: value.Of(members).Fields()})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return answer
 	}
-	schema, _ := cloudcontrol.Schema("AWS::RDS::DBInstance")
-	d := resource.Delete{Key: resource.Key{"DBInstanceIdentifier": "orders"}, Snapshot: true, Consent: true}
-	calls, err := cloudcontrol.Provider(moto.Session, schema).Unmake(d, &resource.Observation{})
-	if err != nil || len(calls) != 1 {
-		t.Fatalf("unmake: %d calls, %v; want one", len(calls), err)
-	}
-	if err := calls[0].Run(t.Context()); err != nil {
-		t.Fatal(err)
-	}
-	out, err := databases.DescribeDBSnapshots(t.Context(), &rds.DescribeDBSnapshotsInput{DBInstanceIdentifier: aws.String("orders"), SnapshotType: aws.String("manual")})
-	if err != nil || len(out.DBSnapshots) != 1 || aws.ToString(out.DBSnapshots[0].Status) != "available" || !strings.HasPrefix(*out.DBSnapshots[0].DBSnapshotIdentifier, "orders-final-") {
-		t.Errorf("%d snapshots, %v; want one that is available", len(out.DBSnapshots), err)
+	for of, kind := range map[string]string{"DBInstance": "DBSnapshot", "DBCluster": "DBClusterSnapshot"} {
+		call("Create"+of, map[string]string{of + "Identifier": "orders", "DBInstanceClass": "db.t3.micro", "Engine": "postgres", "AllocatedStorage": "20",
+			"MasterUsername": "root", "MasterUserPassword": "password1"})
+		schema, _ := cloudcontrol.Schema("AWS::RDS::" + of)
+		d := resource.Delete{Key: resource.Key{of + "Identifier": "orders"}, Snapshot: true, Consent: true}
+		calls, err := cloudcontrol.Provider(moto.Session, schema).Unmake(d, &resource.Observation{})
+		if err != nil || len(calls) != 1 {
+			t.Fatalf("unmake: %d calls, %v; want one", len(calls), err)
+		}
+		if err := calls[0].Run(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		got := call("Describe"+kind+"s", map[string]string{"SnapshotType": "manual"})[kind+"s"].Get(kind).Fields()
+		if got.Text("Status") != "available" || !strings.HasPrefix(got.Text(kind+"Identifier"), "orders-final-") {
+			t.Errorf("the snapshot of the %s is %v; want one that is available", of, got)
+		}
 	}
 }
 

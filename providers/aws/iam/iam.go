@@ -8,10 +8,6 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/aws/aws-sdk-go-v2/service/iam"
-	"github.com/aws/smithy-go/auth"
-	smithyhttp "github.com/aws/smithy-go/transport/http"
-
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/api"
@@ -33,20 +29,6 @@ var codes = map[string]resource.Kind{
 func Providers(s *session.Session) []resource.Provider {
 	c := api.Open(s, api.Service{ID: "IAM", Host: "iam", Speaks: api.Query("2010-05-08"), Codes: codes, Global: endpoint})
 	return []resource.Provider{native.New(role(c)), native.New(attachment(c)), native.New(rolePolicy(c)), native.NewSpread(policy(c))}
-}
-
-// endpoint asks the SDK, since each partition names IAM's endpoint in its own way.
-func endpoint(ctx context.Context, s *session.Session) (url, region string, err error) {
-	region = s.Region()
-	fips, dualStack := s.Variants()
-	at, err := iam.NewDefaultEndpointResolverV2().ResolveEndpoint(ctx, iam.EndpointParameters{Region: &region, UseFIPS: &fips, UseDualStack: &dualStack})
-	options, _ := auth.GetAuthOptions(&at.Properties)
-	for _, o := range options {
-		if signing, ok := smithyhttp.GetSigV4SigningRegion(&o.SignerProperties); ok {
-			region = signing
-		}
-	}
-	return at.URI.String(), region, err
 }
 
 func list(name, items string) native.Op { return native.Op{Name: name, Items: items, Token: "Marker"} }

@@ -32,14 +32,16 @@ var service = api.Service{ID: "Route 53", Host: "route53", Speaks: api.RESTXML, 
 }}
 
 // endpoint is the one that Route 53 has in a partition.
-func endpoint(_ context.Context, s *session.Session) (url, region string, err error) {
+func endpoint(region string, fips, _ bool) (host, signing string) {
 	switch {
-	case strings.HasPrefix(s.Region(), "cn-"):
-		return "https://route53.amazonaws.com.cn", "cn-northwest-1", nil
-	case strings.HasPrefix(s.Region(), "us-gov-"):
-		return "https://route53.us-gov.amazonaws.com", "us-gov-west-1", nil
+	case strings.HasPrefix(region, "cn-"):
+		return "route53.amazonaws.com.cn", "cn-northwest-1"
+	case strings.HasPrefix(region, "us-gov-"):
+		return "route53.us-gov.amazonaws.com", "us-gov-west-1"
+	case fips:
+		return "route53-fips.amazonaws.com", "us-east-1"
 	}
-	return "https://route53.amazonaws.com", "us-east-1", nil
+	return "route53.amazonaws.com", "us-east-1"
 }
 
 // Schemas returns the schemas of this service's types.
