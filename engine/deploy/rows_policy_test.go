@@ -288,22 +288,3 @@ func TestAPolicyOnRolesAloneIsFoundAfterAKill(t *testing.T) {
 	w.elapse()
 	w.wantRow("Policy", "5")
 }
-
-// S22
-func TestAPolicyIsDeletedFirstOnlyWhereItWouldOverwriteItself(t *testing.T) {
-	w := newWorld(t)
-	text := asCDK(stack(role, policy))
-	wantDone(t, w.deploy(text))
-	for next, want := range map[string]plan.Order{
-		strings.Replace(text, "PolicyName: write", "PolicyName: put", 1): plan.CreateFirst,
-		strings.Replace(text, "[!Ref Role]", "[other]", 1):               plan.CreateFirst,
-		strings.Replace(text, "[!Ref Role]", "[!Ref Role, other]", 1):    plan.DeleteFirst,
-	} {
-		if it := w.plan(w.graph(next)).Item("Policy", 0); it.Action != plan.Replace || it.Order != want {
-			t.Errorf("%s, %s; want a replacement, %s, for\n%s", it.Action, it.Order, want, next)
-		}
-	}
-	both := strings.Replace(text, "[!Ref Role]", "[!Ref Role, !Ref Other]", 1) + strings.Replace(role, "Role:", "Other:", 1)
-	wantDone(t, w.deploy(both))
-	w.wantNoop(both)
-}

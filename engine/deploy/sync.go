@@ -38,6 +38,9 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 	if len(calls) > 0 && value.OfMap(s.Desired).HasHash() {
 		return done("kept; to finish it needs sensitive values that state does not hold: deploy from the stack file")
 	}
+	if end := t.addMembers(ctx, rec, s.Desired); end.ended() {
+		return end
+	}
 	if len(calls) > 0 { // what an earlier unfinished write was sending may be there too (S31)
 		rec.Pending = plan.JoinMembers(rec.Pending, t.env.Sealer.SealMap(s.Desired))
 		was := rec.DependsOn
@@ -51,6 +54,7 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 	if end := t.runCalls(ctx, rec, calls); end != again {
 		return end
 	}
+	t.dropMembers(rec, s.Desired)
 	output, end := t.settle(ctx, s, len(calls) > 0)
 	if end.ended() {
 		return end

@@ -45,8 +45,8 @@ func EqualParams(schema *resource.Schema, sent, observed value.Map, gaps map[val
 	res := Compare(Input{Schema: schema, Desired: sent, Recorded: sent, Sealer: s,
 		Observed: &resource.Observation{Params: observed, Gaps: gaps}})
 	for _, f := range res.Fields {
-		if p := schema.Param(f.Path.Top()); p != nil && p.Progress {
-			continue
+		if p := schema.Param(f.Path.Top()); p != nil && p.Mode == resource.MemberParam {
+			continue // says how far a change of several calls has come, not whose the object is
 		}
 		if f.Verdict != Match && !f.Folded && f.Reason != whyAdded && !neverReturned(schema, gaps, f) { // whyAdded is likely, and no evidence
 			because = append(because, f.Path)

@@ -559,11 +559,10 @@ func (s Subject) planReplace(it *Item, cause []value.Path) {
 		}
 	}
 	named := it.Order == DeleteFirst
-	collides := schema.Collides != nil && schema.Collides(r.Params, desired)
-	if schema.DeleteFirst || s.Remake || collides {
+	if schema.DeleteFirst || s.Remake {
 		it.Order = DeleteFirst
 	}
-	if !collides && s.taken(it) { // where they collide, a read finds the old one; the deploy reads again once that is gone
+	if s.taken(it) {
 		return
 	}
 	it.Detail = paths(cause) + " cannot be changed in place"

@@ -65,7 +65,7 @@ func Sort(fields []diff.Field) (write []string, cause, maybe []value.Path) {
 // SyncCalls asks for the calls of a change and drops each in which a blocked param travels (S30). held are the params
 // that are not written for it.
 func SyncCalls(p resource.Provider, c resource.Change, fields []diff.Field) (calls []resource.Call, held []string, err error) {
-	if len(c.Write) == 0 && len(c.Own) == 0 {
+	if len(c.Write) == 0 && len(c.Own) == 0 && !p.Schema().Shrinks(c.Key, c.Desired) {
 		return nil, nil, nil
 	}
 	all, err := p.Sync(c)

@@ -48,6 +48,8 @@ const (
 	Mutable   Mode = "mutable"
 	Immutable Mode = "immutable" // a change means replacement
 	KeyParam  Mode = "key"       // immutable, and part of the address
+	// MemberParam: a part of the address that lists objects. An update adds and removes them (S43).
+	MemberParam Mode = "members"
 	// MaybeMutable: some changes need another object, and only the service says which. A plan says "update, perhaps replacement".
 	MaybeMutable Mode = "maybe"
 )
@@ -96,7 +98,6 @@ type Field struct {
 	WriteOnly bool // never returned by a read
 	ReadOnly  bool // of a nested field: the service fills it in, and no call may carry it
 	Stays     bool // no call takes it away once it is set: what config leaves out later stays as it is
-	Progress  bool `json:",omitempty"` // says how far a change of several calls has come, not which object this is
 	LocalPath bool // a path on this machine, made absolute against the template's folder
 	Equal     Equivalence
 	// Loose: the field is known from a registry that is not exact, and the service answers in a spelling of its own. What a template may
@@ -236,9 +237,7 @@ type Schema struct {
 	TokenLife time.Duration // how long a create's token is safe to use again, from its first use; 0 without tokens
 	// DeleteFirst: the service wants the old object gone before it takes the new one of a replacement.
 	DeleteFirst bool `json:",omitempty"`
-	// Collides is DeleteFirst for some replacements only: those whose new object would take a place that the old one has.
-	Collides  func(have, want value.Map) bool `json:"-"`
-	Deadlines Deadlines
+	Deadlines   Deadlines
 }
 
 // Member is where an object stands that is also a resource of its own. The first part of that one's key is the key of what holds it, the

@@ -84,13 +84,20 @@ func accountForParams(t *testing.T, cases []Case) {
 		if !set {
 			t.Errorf("no sample sets %s", f.Name)
 		}
-		if f.Mode == resource.Mutable && !changed && !derived {
+		if f.Mode == resource.Mutable && !changed && !derived && !movesKey(cases[0].Provider.Schema(), f.Name) {
 			t.Errorf("no case changes %s", f.Name)
 		}
 		if f.Shared && !slices.ContainsFunc(cases, func(c Case) bool { return c.Stranger[f.Name].IsSet() }) {
 			t.Errorf("no case has a stranger's member of %s", f.Name)
 		}
 	}
+}
+
+// movesKey reports whether a param changes the members of the key. The engine's tests cover that, since it keeps the key (S43).
+func movesKey(s *resource.Schema, param string) bool {
+	return slices.ContainsFunc(s.Params, func(f resource.Field) bool {
+		return f.Mode == resource.MemberParam && slices.Contains(s.Derived[f.Name], param)
+	})
 }
 
 // accountForParts descends into what samples hold of one field.
@@ -253,7 +260,7 @@ func (c *Case) moved(a, b value.Map) []string {
 func immutableIsFlagged(t *testing.T, c *Case) {
 	o := c.make(t)
 	for _, f := range c.Provider.Schema().Params {
-		if f.Mode == resource.Mutable {
+		if f.Mode == resource.Mutable || f.Mode == resource.MemberParam {
 			continue
 		}
 		desired := o.params.With(f.Name, another(o.params[f.Name]))
@@ -341,7 +348,7 @@ func leaves(v value.Value) (out []string) {
 
 func removedIsRestored(t *testing.T, c *Case) {
 	for _, f := range c.Provider.Schema().Params {
-		if f.Mode != resource.Mutable || f.Required || !c.Sample(0)[f.Name].IsSet() || c.Lacks[f.Name]+c.Needs[f.Name] != "" || c.Provider.Schema().Local && !f.Default.IsSet() {
+		if f.Mode != resource.Mutable || f.Required || movesKey(c.Provider.Schema(), f.Name) || !c.Sample(0)[f.Name].IsSet() || c.Lacks[f.Name]+c.Needs[f.Name] != "" || c.Provider.Schema().Local && !f.Default.IsSet() {
 			continue
 		}
 		t.Run(f.Name, func(t *testing.T) {

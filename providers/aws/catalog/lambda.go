@@ -22,7 +22,7 @@ func mappingSchema(s *resource.Schema) {
 	defaults(s, map[string]any{"Enabled": true, "BisectBatchOnFunctionError": false, "MaximumBatchingWindowInSeconds": 0, "MaximumRecordAgeInSeconds": -1,
 		"MaximumRetryAttempts": -1, "ParallelizationFactor": 1, "TumblingWindowInSeconds": 0, "KmsKeyArn": ""})
 	s.Param("Topics").Mode, s.Param("Queues").Mode = resource.Immutable, resource.Immutable // no update takes them
-	s.Collides = resource.Sharing("EventSourceArn")                                         // a source and a function have at most one mapping
+	s.DeleteFirst = true                                                                    // a source and a function have at most one mapping
 }
 
 func mapping(c *api.Client) native.Type {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/md5"
 	"encoding/base64"
+	"fmt"
 	"net/http"
 	"net/url"
 	"slices"
@@ -66,11 +67,18 @@ func bucket(c *api.Client) native.Type {
 		Tags: native.Tags{List: true, Read: tags, Replace: s3Op("PutBucketTagging", http.MethodPut, "tagging", func(r *api.Request) {
 			r.Body = api.XML("Tagging", s3Namespace, native.Put(nil, "TagSet.Tag", r.Members["Tags"]))
 		})},
+		InUse: notEmpty,
 		Young: []string{"InvalidArgument"}, // S3 tries the destinations of notifications at once
 		More:  func(ctx context.Context, o *resource.Observation) error { return addresses(ctx, c, o) },
 	}
 	addSettings(&t)
 	return t
+}
+
+func notEmpty(_ context.Context, err error, key resource.Key) error {
+	return native.Retype(err, "BucketNotEmpty", func(e *resource.Error) {
+		e.Err = fmt.Errorf("the bucket has objects, and Reclaim deletes none. Empty it (aws s3 rm --recursive s3://%s, then any old versions), or keep it with a Retain policy", key["BucketName"])
+	})
 }
 
 const s3Namespace = "http://s3.amazonaws.com/doc/2006-03-01/"

@@ -30,7 +30,7 @@ func policyOn(over string, serial resource.Serial, operation, doc string) func(*
 		s.Doc, s.Create, s.Delete, s.Serial = doc, operation, operation, serial
 		keyedBy(s, over)
 		mutable(s)
-		s.Identity, s.Collides, s.Param(over).Set = resource.Upsert, resource.Sharing(over), true
+		s.Identity, s.Param(over).Mode, s.Param(over).Set = resource.Upsert, resource.MemberParam, true
 		documents(s, "PolicyDocument")
 		s.Param("PolicyDocument").Equal = resource.IAMPolicy
 	}

@@ -169,7 +169,7 @@ func subscribers(c *api.Client, change resource.Change) []native.Step {
 		steps = append(steps, native.Step{Detail: wire.Shown(s.Get("Endpoint")), Members: s.Fields()})
 	}
 	for _, s := range without(recorded, desired) {
-		steps = append(steps, native.Step{Detail: wire.Shown(s.Get("Endpoint")), Op: native.Op{Name: "Unsubscribe",
+		steps = append(steps, native.Step{Detail: wire.Shown(s.Get("Endpoint")), Op: native.Op{Name: "Unsubscribe", None: []string{"NotFound"},
 			Fill: func(ctx context.Context, m value.Map) (value.Map, error) {
 				arn, err := subscriptionARN(ctx, c, s.Fields().With("TopicArn", m["TopicArn"]))
 				return value.Map{"SubscriptionArn": value.Of(arn)}, err
@@ -204,8 +204,8 @@ func subscriptionARN(ctx context.Context, c *api.Client, like value.Map) (arn st
 		next := answer.Text("NextToken")
 		return &next, nil
 	})
-	if err == nil && arn == "" {
-		err = &resource.Error{Kind: resource.NotFound, Op: "ListSubscriptionsByTopic", Executed: resource.No, Err: errors.New("the topic has no such subscription")}
+	if err == nil && !strings.HasPrefix(arn, "arn:") { // an unconfirmed one has no ARN here, and expires by itself
+		err = &resource.Error{Kind: resource.NotFound, Code: "NotFound", Op: "ListSubscriptionsByTopic", Executed: resource.No, Err: errors.New("the topic has no such subscription")}
 	}
 	return arn, err
 }

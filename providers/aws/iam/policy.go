@@ -11,21 +11,18 @@ import (
 	"reclaim/providers/aws/session"
 )
 
-// policySchema: the key names all who have the policy, so that another list of them is another object.
+// policySchema: the key names all who have the policy.
 func policySchema() *resource.Schema {
 	names := func(name, doc string) resource.Field {
-		return resource.Field{Name: name, Doc: doc, Type: resource.TList, Mode: resource.KeyParam, Set: true, Equal: resource.FoldCase,
+		return resource.Field{Name: name, Doc: doc, Type: resource.TList, Mode: resource.MemberParam, Set: true, Equal: resource.FoldCase,
 			Elem: &resource.Field{Type: resource.TString, Min: bound(1), Max: bound(roleNameMax), Pattern: namePattern}}
 	}
 	s := inlineSchema(PolicyType, "One inline policy, the same on each of some roles, users and groups. "+apart, names("Roles", "Names of roles."))
-	s.Params[0].Required = false
+	s.Params[0].Required, s.Params[0].Mode = false, resource.MemberParam
 	s.Params = append(s.Params, names("Users", "Names of users."), names("Groups", "Names of groups."))
 	s.Key = append(s.Key, "Users", "Groups")
 	s.AnyOf = []string{"Roles", "Users", "Groups"}
 	s.SameAs = RolePolicyType
-	s.Collides = func(have, want value.Map) bool {
-		return resource.Sharing("PolicyName")(have, want) && resource.Sharing(s.AnyOf...)(have, want)
-	}
 	s.Check = somebody
 	s.Unsupported = map[string]string{"Id": "CloudFormation makes it up, and the service does not know it; use PolicyName"}
 	return s

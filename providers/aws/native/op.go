@@ -67,6 +67,14 @@ func (t *Type) address(ctx context.Context, key resource.Key) (value.Map, error)
 
 // call sends one request. once turns retries off (S10, S20).
 func (t *Type) call(ctx context.Context, op Op, params value.Map, once bool) (value.Map, session.Reply, error) {
+	answer, reply, err := t.send(ctx, op, params, once)
+	if slices.Contains(op.None, code(err)) {
+		return value.Map{}, reply, nil
+	}
+	return answer, reply, err
+}
+
+func (t *Type) send(ctx context.Context, op Op, params value.Map, once bool) (value.Map, session.Reply, error) {
 	if op.Fill != nil {
 		var err error
 		if params, err = op.Fill(ctx, params); err != nil {
@@ -82,9 +90,6 @@ func (t *Type) call(ctx context.Context, op Op, params value.Map, once bool) (va
 		op.Request(&r)
 	}
 	answer, reply, err := t.Client.Call(ctx, r)
-	if slices.Contains(op.None, code(err)) {
-		return value.Map{}, reply, nil
-	}
 	return answer, reply, wire.Conceal(err, params)
 }
 

@@ -41,14 +41,9 @@ func NewSpread(s Spread) resource.Provider {
 
 // Described completes the schema with what the table says about calls.
 func (s Spread) Described() Spread {
-	s.Schema.Unsent, s.Schema.Derived = s.unsent, map[string][]string{onAll: s.Over}
-	s.Schema.Params = append(s.Schema.Params, resource.Field{Name: onAll, Type: resource.TBool, Mode: resource.Mutable, Progress: true,
-		Doc: "Whether all of several targets have the same document."})
+	s.Schema.Unsent = s.unsent
 	return s
 }
-
-// onAll is the param that a create leaves false when it has reached only the first of several objects.
-const onAll = "OnAll"
 
 type spread struct{ Spread }
 
@@ -74,40 +69,22 @@ func (s *Spread) places(key resource.Key) []Place {
 	return out
 }
 
-// unsent is onAll, while there are objects that the create did not put it on.
-func (s *Spread) unsent(params value.Map) []string {
+// unsent are the lists with objects that the create does not reach.
+func (s *Spread) unsent(params value.Map) (lists []string) {
 	n := 0
 	for _, over := range s.Over {
-		n += len(params[over].Items())
-	}
-	if n > 1 {
-		return []string{onAll}
-	}
-	return nil
-}
-
-// Expand implements resource.Expander.
-func (p *spread) Expand(_ context.Context, params value.Map) (value.Map, error) {
-	if len(p.unsent(params)) == 0 {
-		return params, nil
-	}
-	return params.With(onAll, value.Of(true)), nil
-}
-
-// Read implements resource.Provider. The document is there while one object has it; where objects disagree, it is not the first one's.
-func (p *spread) Read(ctx context.Context, key resource.Key) (*resource.Observation, error) {
-	o := &resource.Observation{Key: key, Params: value.Map{}, Output: value.Map{}, Gaps: map[value.Path]resource.Gap{}, Ready: true,
-		Sources: map[string]string{"object": p.Spread.Schema.Create}}
-	for name, text := range key {
-		o.Params[name] = value.Of(text)
-		if slices.Contains(p.Over, name) {
-			o.Params[name] = value.Of(strings.Fields(text))
+		if n += len(params[over].Items()); n > 1 && !wire.Empty(params[over]) {
+			lists = append(lists, over)
 		}
 	}
-	var first value.Value
-	there, same := 0, true
-	places := p.places(key)
-	for _, at := range places {
+	return lists
+}
+
+// Read implements resource.Provider. The document is the first one found; the lists name the objects that have that document.
+func (p *spread) Read(ctx context.Context, key resource.Key) (*resource.Observation, error) {
+	o := &resource.Observation{Key: key, Params: asParams(key).Without(p.Over...), Output: value.Map{}, Gaps: map[value.Path]resource.Gap{}, Ready: true,
+		Sources: map[string]string{"object": p.Spread.Schema.Create}}
+	for _, at := range p.places(key) {
 		doc, reply, err := p.Get(ctx, at)
 		if err := session.SkipGone(err); err != nil {
 			return nil, err
@@ -116,69 +93,74 @@ func (p *spread) Read(ctx context.Context, key resource.Key) (*resource.Observat
 		if !wire.Set(doc) {
 			continue
 		}
-		if there++; there == 1 {
-			first = doc
-		} else if !wire.SameDocument(first, doc) {
-			same = false
-			o.Params[p.Document] = doc
+		if !o.Params[p.Document].IsSet() {
+			o.Params[p.Document] = wire.Parsed(doc)
+		}
+		if wire.SameDocument(o.Params[p.Document], doc) {
+			o.Params[at.Over] = value.Of(append(wire.Strings(o.Params[at.Over]), at.Name))
 		}
 	}
-	switch {
-	case there == 0:
+	if !o.Params[p.Document].IsSet() {
 		return nil, &resource.Error{Kind: resource.NotFound, Op: "read " + p.Spread.Schema.Type, Executed: resource.No, ServedAt: o.ServedAt,
-			Err: errors.New("none of what it is for has it")}
-	case same:
-		o.Params[p.Document] = wire.Parsed(first)
-	}
-	if len(places) > 1 {
-		o.Params[onAll] = value.Of(same && there == len(places))
+			Err: errors.New("none of its targets has it")}
 	}
 	return o, nil
 }
 
 // Create implements resource.Provider: it puts the document on the first object.
 func (p *spread) Create(ctx context.Context, c resource.Create) (resource.Created, error) {
-	op := p.Spread.Schema.Create
-	if err := wire.Whole(op, c.Params); err != nil {
-		return resource.Created{}, err
-	}
-	text, err := wire.Document(c.Params[p.Document])
 	places := p.places(c.Key)
-	if err != nil || len(places) == 0 {
-		return resource.Created{}, Rejected(op, "it is for nothing, or its "+p.Document+" is no document")
+	if len(places) == 0 {
+		return resource.Created{}, Rejected(p.Spread.Schema.Create, "it has no target")
 	}
-	reply, err := p.Put(ctx, places[0], text)
-	if resource.Is(err, resource.NotFound) {
-		err = retyped(err, resource.NotReady)
-	}
+	reply, err := p.put(ctx, places[0], c.Params)
 	if err != nil {
-		return resource.Created{}, wire.Conceal(err, c.Params)
+		return resource.Created{}, err
 	}
 	return resource.Created{Key: c.Key, ServedAt: reply.ServedAt, Unsent: p.unsent(c.Params)}, nil
 }
 
-// Sync implements resource.Provider: the document goes to every object.
-func (p *spread) Sync(c resource.Change) ([]resource.Call, error) {
-	write := slices.DeleteFunc(slices.Clone(c.Write), func(name string) bool { return name != p.Document && name != onAll })
-	if len(write) == 0 {
-		return nil, nil
+// Sync implements resource.Provider. Puts come first, so that a mistyped target fails before any other loses the document.
+func (p *spread) Sync(c resource.Change) (calls []resource.Call, err error) {
+	want, ok := p.Spread.Schema.KeyOf(c.Desired, "")
+	if !ok {
+		want = c.Key // a plan does not know all targets yet
 	}
-	if err := wire.Whole("sync "+p.Spread.Schema.Type, c.Desired); err != nil {
-		return nil, err
+	for _, at := range p.places(want) {
+		lacks := slices.Contains(c.Write, at.Over) && !slices.Contains(wire.Strings(c.Observed.Params[at.Over]), at.Name)
+		if put, _ := p.names(at); lacks || slices.Contains(c.Write, p.Document) {
+			calls = append(calls, resource.Call{Name: put, Detail: at.Name, Params: c.Write, Run: func(ctx context.Context) error {
+				_, err := p.put(ctx, at, c.Desired)
+				return err
+			}})
+		}
 	}
-	text, err := wire.Document(c.Desired[p.Document])
-	if err != nil {
-		return nil, Rejected("sync "+p.Spread.Schema.Type, err.Error())
+	if len(c.Recorded) == 0 { // nothing is recorded as ours (S26)
+		return calls, nil
 	}
-	var calls []resource.Call
-	for _, at := range p.places(c.Key) {
-		put, _ := p.names(at)
-		calls = append(calls, resource.Call{Name: put, Detail: at.Name, Params: write, Run: func(ctx context.Context) error {
-			_, err := p.Put(ctx, at, text)
-			return wire.Conceal(err, c.Desired)
-		}})
+	leaving, _ := p.Spread.Schema.Beyond(c.Key, want)
+	for _, at := range p.places(leaving) {
+		_, drop := p.names(at)
+		calls = append(calls, resource.Call{Name: drop, Detail: at.Name, Run: func(ctx context.Context) error { return session.SkipGone(p.Drop(ctx, at)) }})
 	}
 	return calls, nil
+}
+
+// put writes the document on one object. If that is not found, it may not be visible yet.
+func (p *spread) put(ctx context.Context, at Place, params value.Map) (session.Reply, error) {
+	op, _ := p.names(at)
+	if err := wire.Whole(op, params); err != nil {
+		return session.Reply{}, err
+	}
+	text, err := wire.Document(params[p.Document])
+	if err != nil {
+		return session.Reply{}, Rejected(op, p.Document+" is no JSON document")
+	}
+	reply, err := p.Put(ctx, at, text)
+	if resource.Is(err, resource.NotFound) {
+		err = retyped(err, resource.NotReady)
+	}
+	return reply, wire.Conceal(err, params)
 }
 
 // Unmake implements resource.Provider: Delete takes the document from the last object, this from the others.

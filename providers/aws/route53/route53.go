@@ -63,7 +63,6 @@ func schemaOf(name string) *resource.Schema {
 	s.Unsupported = map[string]string{"Id": "CloudFormation makes it up, and the service does not know it"}
 	s.Doc, s.Ref = "A DNS record of a hosted zone.", "Name"
 	if name == group {
-		s.Collides = resource.Sharing("Records")
 		s.Derived["Records"] = []string{"RecordSets"}
 		s.Doc, s.Ref = "DNS records of one hosted zone that change together.", "Records"
 		s.Param("RecordSets").Set, s.Param("RecordSets").Mode = true, resource.Mutable
@@ -77,12 +76,12 @@ func schemaOf(name string) *resource.Schema {
 	}
 	s.Params = append(s.Params,
 		resource.Field{Name: "Zone", Type: resource.TString, Mode: resource.KeyParam, Doc: "The hosted zone: its ID, or its name where the template has that."},
-		resource.Field{Name: "Records", Type: resource.TString, Mode: resource.KeyParam, Doc: "Which records these are: name and type of each, and what tells it from others of both."})
+		resource.Field{Name: "Records", Type: resource.TString, Mode: resource.MemberParam, Doc: "Which records these are: name and type of each, and what tells it from others of both."})
 	return &s
 }
 
-// fixed are the params that say which record it is.
-var fixed = []string{"HostedZoneId", "HostedZoneName", "Name", "Type", "SetIdentifier"}
+// fixed are the params whose change replaces a record. Another type does not: a CNAME can take the place of an address only in one batch.
+var fixed = []string{"HostedZoneId", "HostedZoneName", "Name"}
 
 // spell says what the registry does not.
 func spell(fields []resource.Field) {
@@ -246,21 +245,29 @@ func (p *provider) Create(ctx context.Context, c resource.Create) (resource.Crea
 	return resource.Created{Key: c.Key, Output: value.Map{}, ServedAt: reply.ServedAt}, nil
 }
 
-// Sync implements resource.Provider: one batch that writes every record as it is wanted.
+// Sync implements resource.Provider: one batch that removes the records that left the template, and writes the others.
 func (p *provider) Sync(c resource.Change) ([]resource.Call, error) {
-	params := slices.DeleteFunc(slices.Clone(c.Write), func(name string) bool { return p.schema.Param(name).Mode != resource.Mutable })
+	params := slices.DeleteFunc(slices.Clone(c.Write), func(name string) bool { return name == "Zone" || slices.Contains(fixed, name) })
 	if len(params) == 0 {
 		return nil, nil
 	}
-	if err := wire.Whole(change, c.Desired); err != nil {
-		return nil, err
-	}
-	var changes []one
-	for _, r := range p.records(c.Desired) {
-		changes = append(changes, one{"UPSERT", r})
-	}
-	return []resource.Call{{Name: change, Detail: c.Key["Records"], Params: params, Run: func(ctx context.Context) error {
-		_, err := p.change(ctx, c.Key["Zone"], changes, c.Desired.Text("Comment"))
+	return []resource.Call{{Name: change, Detail: c.Desired.Text("Records"), Params: params, Run: func(ctx context.Context) error {
+		if err := wire.Whole(change, c.Desired); err != nil {
+			return err
+		}
+		leaving, _ := p.schema.Beyond(c.Key, resource.Key{"Records": c.Desired.Text("Records")})
+		old, _, err := p.find(ctx, leaving)
+		if err != nil {
+			return err
+		}
+		var changes []one
+		for _, r := range old {
+			changes = append(changes, one{"DELETE", r})
+		}
+		for _, r := range p.records(c.Desired) {
+			changes = append(changes, one{"UPSERT", r})
+		}
+		_, err = p.change(ctx, c.Key["Zone"], changes, c.Desired.Text("Comment"))
 		return wire.Conceal(err, c.Desired)
 	}}}, nil
 }

@@ -1,0 +1,46 @@
+package deploy
+
+import (
+	"context"
+
+	"reclaim/engine/event"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+)
+
+// addMembers extends a record's key to the members that an update will add, once a read shows that none exists (S43). The first call's
+// commit stores the key, so no member is written that the record does not name.
+func (t *task) addMembers(ctx context.Context, rec *record.Record, desired value.Map) ending {
+	schema := t.provider.Schema()
+	want, ok := schema.KeyOf(desired, t.env.Cloud.Machine())
+	if !ok {
+		return again
+	}
+	added, some := schema.Beyond(want, rec.Key)
+	if !some {
+		return again
+	}
+	switch l := t.read(ctx, added); {
+	case l.Err != nil:
+		return failed("%v", l.Err)
+	case l.Obs != nil:
+		return ending{event.Blocked, words.MemberExists.With(schema.Physical(added)).String()}
+	}
+	t.rekey(rec, schema.Joined(rec.Key, added))
+	return again
+}
+
+// dropMembers takes the members out of a record's key that a finished update has removed.
+func (t *task) dropMembers(rec *record.Record, desired value.Map) {
+	if schema := t.provider.Schema(); schema.Shrinks(rec.Key, desired) {
+		want, _ := schema.KeyOf(desired, t.env.Cloud.Machine())
+		t.rekey(rec, want)
+	}
+}
+
+func (t *task) rekey(rec *record.Record, key resource.Key) {
+	schema := t.provider.Schema()
+	rec.Key, rec.Physical, rec.Claim = key, schema.Physical(key), schema.Claim(t.stack.Scope, key)
+}
