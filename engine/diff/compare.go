@@ -289,6 +289,8 @@ func (w *walker) leaf(p place) {
 	c := w.compare
 	c.written = w.written(p)
 	switch a, why := c.same(p.f, p.d, p.o); {
+	case a == yes && p.d.HasReference():
+		w.emit(p, Unverified, whyReference)
 	case a == yes:
 		w.emit(p, Match, "")
 	case a == unsure:

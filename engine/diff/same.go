@@ -62,7 +62,7 @@ func neverReturned(schema *resource.Schema, gaps map[value.Path]resource.Gap, f 
 	if g, ok := gapFor(gaps, f.Path); ok {
 		return g.Kind == resource.GapWriteOnly || g.Kind == resource.GapNotReturned
 	}
-	return f.Reason == whyWriteOnly
+	return f.Reason == whyWriteOnly || f.Reason == whyReference
 }
 
 // same compares a (desired) with b (observed). why explains unsure.
