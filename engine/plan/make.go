@@ -345,6 +345,8 @@ func PlannedOutput(it *Item, s Subject) value.Map {
 	switch {
 	case it.Action == Create || it.Action == Replace:
 		return nil
+	case it.Action == Update && slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Immutable && f.Verdict == diff.Unknown }):
+		return nil // it may be replaced once that field is known
 	case len(s.Look.Ours) == 1 && (it.Action == Adopt || it.Action == Reclaim): // so that its children are looked for in this plan
 		out = s.Look.Ours[0].Output
 	case s.Look.Obs != nil:
