@@ -25,6 +25,7 @@ type life struct {
 	at       *place
 	log      io.Writer
 	dice     *rand.Rand
+	kill     bool
 
 	step  string // that is under way
 	stack string // as the program names it: orders@123456789012/eu-west-1
@@ -99,7 +100,9 @@ func (l *life) dies(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	l.cut.arm(r.cmd.Process)
+	if l.kill {
+		l.cut.arm(r.cmd.Process)
+	}
 	a, err := r.wait()
 	l.killed = l.cut.disarm()
 	if errors.Is(err, errKilled) {

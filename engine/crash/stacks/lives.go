@@ -20,6 +20,7 @@ type options struct {
 	cloud    string
 	seed     uint64
 	parallel int
+	kill     bool
 }
 
 // result is what became of one template.
@@ -93,7 +94,7 @@ func (o options) one(ctx context.Context, cloud cloud, dir, file string, n int) 
 	defer log.Close()
 	name := fnv.New64()
 	name.Write([]byte(filepath.Base(file))) //nolint:errcheck // it cannot fail
-	l := &life{result: r, program: o.program, template: filepath.Base(file), at: at, log: log, dice: rand.New(rand.NewPCG(o.seed, name.Sum64()))}
+	l := &life{result: r, program: o.program, template: filepath.Base(file), at: at, log: log, kill: o.kill, dice: rand.New(rand.NewPCG(o.seed, name.Sum64()))}
 	if err := l.live(ctx); err != nil {
 		fmt.Fprintf(log, "\n%s: %v\n", l.step, err)
 		r.step, r.why = l.step, err.Error()

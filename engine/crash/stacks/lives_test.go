@@ -14,17 +14,22 @@ func TestOurTemplatesSurviveAKill(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for cloud, paths := range map[string][]string{
-		"sim": {stacks + "native", stacks + "typical"},
-		// Its Cloud Control keeps what it is sent and computes no attributes, which is enough for the last two.
-		"ministack": {stacks + "native", stacks + "orders.yaml", stacks + "typical/invoice-run.yaml", stacks + "typical/static-site.json"},
+	for _, c := range []struct {
+		cloud string
+		kill  bool
+		paths []string
+	}{
+		{"sim", true, []string{stacks + "native", stacks + "typical"}},
+		{"ministack", true, []string{stacks + "native/uploads.yaml", stacks + "orders.yaml"}},
+		// ministack ignores Cloud Control's tokens and a new stream's tags, so nothing can recover those creates there.
+		{"ministack", false, []string{stacks + "native/clicks.yaml", stacks + "typical/invoice-run.yaml", stacks + "typical/static-site.json"}},
 	} {
-		t.Run(cloud, func(t *testing.T) {
-			files, err := templates(paths)
+		t.Run(c.cloud, func(t *testing.T) {
+			files, err := templates(c.paths)
 			if err != nil {
 				t.Fatal(err)
 			}
-			results, err := options{program: program, cloud: cloud, seed: 1, parallel: 3}.live(t.Context(), t.TempDir(), files)
+			results, err := options{program: program, cloud: c.cloud, kill: c.kill, seed: 1, parallel: 3}.live(t.Context(), t.TempDir(), files)
 			if errors.Is(err, errNoMinistack) {
 				t.Skip("skipped: needs ministack")
 			}

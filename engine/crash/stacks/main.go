@@ -24,6 +24,7 @@ func main() {
 	flag.StringVar(&o.cloud, "cloud", "sim", "sim, the simulated cloud, or ministack, which has to be installed")
 	flag.Uint64Var(&o.seed, "seed", uint64(time.Now().UnixNano()), "of the moments at which the deploys are killed")
 	flag.IntVar(&o.parallel, "parallel", 4*runtime.NumCPU(), "lives at a time; most of a life is waiting")
+	flag.BoolVar(&o.kill, "kill", true, "kill the first deploy")
 	flag.Parse()
 	if err := run(o, flag.Args()); err != nil {
 		fmt.Fprintln(os.Stderr, err)
