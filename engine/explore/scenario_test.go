@@ -81,6 +81,7 @@ func scenarios() []scenario {
 	add("Named/back to the name it had", "back", stack{named}, stack{named.with(map[string]string{"Name": "refunds"})})
 	add("Upsert/back to the name it had", "back", stack{upsert}, stack{upsert.with(map[string]string{"Name": "hourly"})})
 	add("Generated/back to what it was", "back", stack{made}, stack{made.with(kind)})
+	add("Token/back to what it was", "back", stack{tokened}, stack{tokened.with(kind)})
 	add("two/parent and child are made", "deploy", nil, stack{assigned, child})
 	add("two/child is updated", "deploy", stack{assigned, child}, stack{assigned, child.with(other)})
 	add("two/child is replaced", "deploy", stack{assigned, child}, stack{assigned, child.with(kind)})
