@@ -306,8 +306,19 @@ func (s *Schema) Gives(attr string) bool {
 // Conceal returns params or output as read, with every Derived member marked sensitive whose origin is sensitive in one
 // of the known params (desired, recorded). A read alone cannot know: it sees bytes, not where they came from.
 func (s *Schema) Conceal(read value.Map, known ...value.Map) value.Map {
-	if !slices.ContainsFunc(known, func(m value.Map) bool { return value.OfMap(m).HasSensitive() }) {
+	if !slices.ContainsFunc(known, func(m value.Map) bool { return holdsSecret(value.OfMap(m)) }) {
 		return read
+	}
+	for _, o := range s.Outputs { // an output may repeat the param of its name
+		for _, m := range known {
+			sent := value.OfMap(m)
+			for step := range strings.SplitSeq(o.Name, ".") {
+				sent = sent.Get(step)
+			}
+			if v := read[o.Name]; v.Kind() == value.String && holdsSecret(sent) && !slices.Contains(s.Key, o.Name) {
+				read = read.With(o.Name, v.AsSensitive())
+			}
+		}
 	}
 	for name, from := range s.Derived {
 		v, ok := read[name]
@@ -320,6 +331,8 @@ func (s *Schema) Conceal(read value.Map, known ...value.Map) value.Map {
 	}
 	return read
 }
+
+func holdsSecret(v value.Value) bool { return v.HasSensitive() || v.HasReference() }
 
 // KeyByParams reports whether the key can be told from params alone, before anything is created.
 func (s *Schema) KeyByParams() bool {
