@@ -98,7 +98,7 @@ func (t *task) deleteObject(ctx context.Context, s *plan.Subject) ending {
 		return end
 	}
 	rec.Status = record.Deleting
-	before, err := t.provider.Unmake(d, obs)
+	before, err := s.Unmake(d, obs)
 	if err != nil {
 		return failed("%v", err)
 	}

@@ -99,7 +99,7 @@ func share(env Env, hold record.Hold, state plan.State, parallel int) *shared {
 	j.fence = record.Fence{Stack: hold.Stack, Execution: hold.Execution, Epoch: hold.Epoch}
 	state.ClampTimes(env.Clock.Now().UTC())
 	j.load(state.Records, state.Tombs)
-	return &shared{env: env, stack: hold.Stack, stores: state.Stores, hold: hold, journal: j, out: out, halt: h, known: plan.NewKnown(), nests: nests(env, state), places: make(chan struct{}, cmp.Or(parallel, plan.DefaultParallel))}
+	return &shared{env: env, stack: hold.Stack, stores: state.Stores, hold: hold, journal: j, out: out, halt: h, known: plan.NewKnown(), nests: nests(env, state), atStart: &state, places: make(chan struct{}, cmp.Or(parallel, plan.DefaultParallel))}
 }
 
 // nests are those of the stack. What changes only the store reaches no cloud, and has none.

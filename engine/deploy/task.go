@@ -31,6 +31,7 @@ type shared struct {
 	halt    *halt
 	known   *plan.Known
 	nests   *plan.Nests
+	atStart *plan.State
 	places  chan struct{} // for calls under way; its capacity is --parallel
 
 	siblings siblings
@@ -238,7 +239,7 @@ func (t *task) observe(ctx context.Context) (plan.Subject, error) {
 	s := plan.Subject{
 		ID: t.planned.ID, Provider: t.provider, Stores: t.stores, Sealer: t.env.Sealer, Now: t.env.Clock.Now(),
 		Stack: t.stack, Flags: t.env.Flags, Record: rec, LastGen: t.journal.lastGen(t.planned.ID), Preflight: true,
-		NewName: t.newName, Adopt: t.adopt, Fixed: t.fixed,
+		NewName: t.newName, Adopt: t.adopt, Fixed: t.fixed, State: t.atStart,
 		Retired: t.journal.leftOver(t.planned.ID),
 	}
 	if c := t.journal.current(t.planned.ID); c != nil && rec != nil {

@@ -59,6 +59,9 @@ type Subject struct {
 	Inside []string
 	Adopt  *string // the operator opted in; the text is a physical ID or ""
 
+	// State is from the start of the plan or run, because a read may still show what a record that is gone since had added.
+	State *State
+
 	Flags command.Flags // that a command in a message carries on
 
 	// Fixed are fields that the service has refused to change in place, in this run: only another object can have them.

@@ -233,7 +233,7 @@ func (m *maker) wanted(ctx context.Context, r *template.Resource) (*Item, error)
 	if physical, ok := m.opts.Adopt[r.ID]; ok {
 		s.Adopt = &physical
 	}
-	s.Inside = m.kept(s.Record)
+	s.Inside, s.State = m.kept(s.Record), &m.state
 	if err := Observe(ctx, m.env, &s); err != nil {
 		return nil, err
 	}
@@ -450,7 +450,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*Item, error) {
 	}
 	s := Subject{ID: r.ID, Provider: p, Stores: m.state.Stores, Sealer: m.env.Sealer, Now: m.env.Now(), Stack: m.stack, Flags: m.env.Flags,
 		Record: r, Current: m.index.Current(r.ID) == r, LastGen: m.index.Last(r.ID), DependsOn: it.DependsOn}
-	s.Inside = m.kept(s.Record)
+	s.Inside, s.State = m.kept(s.Record), &m.state
 	if m.undo != nil {
 		s.Undo = m.undo.of(&m.state, r)
 		s.DependsOn = m.undo.inside(&m.state, r)

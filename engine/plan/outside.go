@@ -45,23 +45,48 @@ func (m *maker) explain(r *record.Record, schema *resource.Schema, fields []diff
 				member = member.Get(key)
 			}
 			adds := func(by record.Record) bool { return addsMember(&by, r, member) }
-			f.Outside = !slices.ContainsFunc(m.state.Records, adds) && !slices.ContainsFunc(m.state.Others, adds)
+			f.Outside = !m.state.has(adds)
 		}
 	}
 }
 
+// has reports whether a record of this stack, or of another in its cloud, matches.
+func (s *State) has(match func(record.Record) bool) bool {
+	return slices.ContainsFunc(s.Records, match) || slices.ContainsFunc(s.Others, match)
+}
+
+// values are all that a record has sent and got back.
+func values(r *record.Record) value.Value {
+	all := []value.Value{value.Of(r.Physical), value.OfMap(r.Params), value.OfMap(r.Pending), value.OfMap(r.Output)}
+	if r.Intent != nil {
+		all = append(all, value.OfMap(r.Intent.Params))
+	}
+	return value.ListOf(all...)
+}
+
+// namedIn returns a test for the texts in v. It ignores case, as IAM does.
+func namedIn(v value.Value) func(string) bool {
+	names := scalars(v)
+	return func(text string) bool {
+		return slices.ContainsFunc(names, func(name string) bool { return strings.EqualFold(name, text) })
+	}
+}
+
+// refersTo reports whether a resource of another type names the holder.
+func refersTo(by, holder *record.Record) bool {
+	return by.Type != holder.Type && slices.ContainsFunc(append(scalars(value.OfMap(holder.Output)), holder.Physical), namedIn(values(by)))
+}
+
 // addsMember reports whether a resource of the same service names both the holder and its member, as a role's policy or a topic's subscription does.
 func addsMember(by, holder *record.Record, member value.Value) bool {
-	if by.Type == holder.Type || service(by.Type) != service(holder.Type) {
+	if service(by.Type) != service(holder.Type) || !refersTo(by, holder) {
 		return false
 	}
-	said := value.ListOf(value.OfMap(by.Params), value.OfMap(by.Pending), value.OfMap(by.Output))
-	names := append(scalars(said), by.Physical)
-	named := func(text string) bool { return slices.Contains(names, text) }
-	if !named(holder.Physical) && !slices.ContainsFunc(scalars(value.OfMap(holder.Output)), named) {
-		return false
+	if by.Uncertain() && by.Physical == "" { // the member may be the ID that its create never answered
+		return true
 	}
-	parts := scalars(member)
+	said := values(by)
+	named, parts := namedIn(said), scalars(member)
 	if said.HasHash() && len(parts) > 1 { // a secret part cannot be compared
 		return slices.ContainsFunc(parts, named)
 	}

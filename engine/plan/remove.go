@@ -102,7 +102,7 @@ func (s Subject) planDelete(it *Item, obs *resource.Observation) {
 
 // deleteCalls are the calls that take the record's object away.
 func (s Subject) deleteCalls(obs *resource.Observation) ([]string, error) {
-	calls, err := s.Provider.Unmake(s.DeleteOf(obs, false), obs)
+	calls, err := s.Unmake(s.DeleteOf(obs, false), obs)
 	return append(callNames(calls), s.recorded().DeleteCall()), err
 }
 

@@ -224,6 +224,8 @@ type Schema struct {
 	Undeletable bool `json:",omitempty"`
 	// Replaces names changes to mutable params that need a new object all the same. nil where Mode says all.
 	Replaces func(have, want value.Map) []value.Path `json:"-"`
+	// Detaches names the shared lists that must be empty before the object can be deleted (SAFETY S42).
+	Detaches []string `json:"-"`
 	// Losses lists the updates that destroy data.
 	Losses []Loss `json:"-"`
 	// Serial is set where the service takes one change at a time.

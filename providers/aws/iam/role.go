@@ -39,7 +39,6 @@ func role(c *api.Client) native.Type {
 			{Op: native.Op{Name: "AttachRolePolicy"}, Params: []string{"ManagedPolicyArns"}, Later: true, Steps: attachSteps},
 		},
 		Clear:    map[string]native.Op{"PermissionsBoundary": removal("DeleteRolePermissionsBoundary")},
-		Detaches: []string{"Policies", "ManagedPolicyArns"},
 		Tags:     native.Tags{List: true, Fold: true, Read: list("ListRoleTags", "Tags"), Add: native.Op{Name: "TagRole"}, Remove: native.Op{Name: "UntagRole"}},
 		UniqueID: "RoleId", Created: "CreateDate", Required: []string{"RoleId"},
 		Got: gotRole, Refused: dependency,

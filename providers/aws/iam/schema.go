@@ -36,6 +36,7 @@ func roleSchema() *resource.Schema {
 		FoldKey:  true,
 		Ref:      "RoleName",
 		Params:   roleParams(),
+		Detaches: []string{"Policies", "ManagedPolicyArns"},
 		Outputs: []resource.Output{
 			{Name: "Arn", Doc: "ARN of the role."},
 			{Name: "RoleId", Doc: "Unique ID of the role; a role created again under the same name has another."},

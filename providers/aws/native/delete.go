@@ -80,9 +80,9 @@ func changed(operation string) error {
 
 // Unmake implements resource.Provider: it removes our members from shared lists. Those of others stay (S26).
 func (p *Provider) Unmake(d resource.Delete, o *resource.Observation) ([]resource.Call, error) {
-	if o == nil || len(p.Detaches) == 0 {
+	if o == nil || len(p.Schema().Detaches) == 0 {
 		return nil, nil
 	}
-	read := slices.DeleteFunc(slices.Clone(p.Detaches), func(name string) bool { return !o.Params[name].IsSet() })
+	read := slices.DeleteFunc(slices.Clone(p.Schema().Detaches), func(name string) bool { return !o.Params[name].IsSet() })
 	return p.Sync(resource.Change{Key: d.Key, Recorded: d.Recorded, Observed: o, Write: read})
 }

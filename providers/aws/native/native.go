@@ -73,7 +73,6 @@ type Type struct {
 	// Clear holds, by param, operations that remove it; Drops those that remove one Member of it.
 	Clear, Drops map[string]Op
 	Merges       []string // params of which the service keeps what an update leaves out
-	Detaches     []string // shared lists from which our members must be removed before a delete
 	// Reset is written for an unset param without a default; Ask gets that value from the service.
 	Reset map[string]func(desired value.Map) value.Value
 	Ask   map[string]func(context.Context, resource.Key) (value.Value, error)
