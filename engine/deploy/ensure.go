@@ -537,7 +537,7 @@ func (t *task) own(rec *record.Record, obs *resource.Observation) {
 	if p, ok := t.env.Cloud.Provider(rec.Type); ok {
 		schema = p.Schema() // config may name another type by now
 	}
-	rec.Key, rec.Identity = obs.Key, obs.Identity
+	rec.Key, rec.Identity, rec.Filled = obs.Key, obs.Identity, nil
 	known := []value.Map{rec.Params, rec.Pending}
 	if rec.Intent != nil {
 		known = append(known, rec.Intent.Params)

@@ -51,7 +51,7 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 	if end := t.runCalls(ctx, rec, calls); end != again {
 		return end
 	}
-	output, end := t.settle(ctx, s, len(calls) > 0)
+	output, read, end := t.settle(ctx, s, len(calls) > 0)
 	if end.ended() {
 		return end
 	}
@@ -59,7 +59,9 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 	if rec.Identity.IsZero() {
 		rec.Identity = obs.Identity // not every create answers it
 	}
-	rec.Params, rec.Pending, rec.InFlight = t.recorded(s, it, held), nil, nil
+	params := t.recorded(s, it, held)
+	rec.Filled = t.filled(rec, params, write, read)
+	rec.Params, rec.Pending, rec.InFlight = params, nil, nil
 	rec.DependsOn, rec.DeletionPolicy, rec.UpdateReplacePolicy = s.Refs, s.Policies[0], s.Policies[1]
 	if rec.Incomplete != "" { // its marks went with the update, where it lacked them
 		rec.Incomplete, rec.Nonce = "", cmp.Or(s.Change(obs, nil).Own[resource.TagNonce], rec.Nonce)
@@ -183,18 +185,21 @@ func (t *task) announce(ctx context.Context, rec *record.Record, call string) en
 }
 
 // settle waits until the read says Ready, where the type goes on working after its answer, and returns the output. Types
-// whose output an update changes are read once.
-func (t *task) settle(ctx context.Context, s *plan.Subject, changed bool) (value.Map, ending) {
+// whose output an update changes are read once. It also returns the read after the last call, where there is one.
+func (t *task) settle(ctx context.Context, s *plan.Subject, changed bool) (value.Map, *resource.Observation, ending) {
 	schema, rec := t.provider.Schema(), s.Record
 	moves := slices.ContainsFunc(schema.Outputs, func(o resource.Output) bool { return len(o.Follows) > 0 })
-	if !schema.Settles && !(changed && moves) || !changed && s.Look.Obs.Ready {
-		return s.Look.Obs.Output, again
+	switch {
+	case !changed && (!schema.Settles || s.Look.Obs.Ready):
+		return s.Look.Obs.Output, s.Look.Obs, again
+	case !schema.Settles && !moves:
+		return s.Look.Obs.Output, nil, again
 	}
 	obs, end := t.ready(ctx, rec)
 	if end.ended() {
-		return nil, end
+		return nil, nil, end
 	}
-	return schema.Conceal(obs.Output, s.Desired, rec.Params), again
+	return schema.Conceal(obs.Output, s.Desired, rec.Params), obs, again
 }
 
 // ready reads until the object is Ready or has failed, and returns that read.

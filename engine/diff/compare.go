@@ -26,7 +26,7 @@ func Compare(in Input) Result {
 		obs = &resource.Observation{}
 	}
 	read := covered(in.Schema.Conceal(obs.Params, in.Desired, in.Recorded, in.Sending), in.Desired, in.Recorded, in.Sending)
-	w := &walker{compare: comparer{sealer: in.Sealer, sub: true, principals: obs.Principals}, gaps: obs.Gaps,
+	w := &walker{compare: comparer{sealer: in.Sealer, sub: true, principals: obs.Principals}, gaps: obs.Gaps, atCreate: in.Filled,
 		fields: make([]Field, 0, len(in.Schema.Params))}
 	for i := range in.Schema.Params {
 		f := param(in.Schema, i)
@@ -125,9 +125,10 @@ func (p place) at(path value.Path, f *resource.Field, d, r, s, o value.Value) pl
 }
 
 type walker struct {
-	compare comparer
-	gaps    map[value.Path]resource.Gap
-	fields  []Field
+	compare  comparer
+	gaps     map[value.Path]resource.Gap
+	atCreate Filled
+	fields   []Field
 }
 
 // emit adds one Field, sealed. Where one side is sensitive, all are.
@@ -187,6 +188,7 @@ func (w *walker) emitCloud(p place, reason string, folded bool) {
 func (w *walker) emitMember(p place, reason string) {
 	w.emitCloud(p, reason, false)
 	w.fields[len(w.fields)-1].Outside = !p.loose || strings.HasSuffix(p.path.Top(), "Tags")
+	w.markLater(p)
 }
 
 func (w *walker) visit(p place) {
@@ -356,6 +358,7 @@ func (w *walker) filled(p place) {
 		return
 	}
 	w.emitCloud(p, whyFilled, true)
+	w.markLater(p)
 }
 
 // unlikeFilled says how v, or a member of it, is known to be more than the service fills in by itself; "" when it is not.

@@ -46,6 +46,8 @@ type Field struct {
 	Folded bool `json:"folded,omitempty"`
 	// Outside: config does not set it and the service does not fill it in, so somebody else set it.
 	Outside bool `json:"outside,omitempty"`
+	// ListGrew: it is Outside only for list items that came after the create. Resources that use the object add those too.
+	ListGrew bool `json:"-"`
 }
 
 // Input of a comparison. Params are top-level maps in config shape.
@@ -54,6 +56,7 @@ type Input struct {
 	Desired  value.Map // resolved; sensitive values still readable, or sealed
 	Recorded value.Map // sealed; nil when nothing was acknowledged
 	Sending  value.Map // sealed; what an unfinished write was sending
+	Filled   Filled    // nil where the read after the create was not kept
 	Observed *resource.Observation
 	Sealer   value.Sealer // compares sensitive values; without a key they are unverified
 }

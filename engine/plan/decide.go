@@ -385,7 +385,7 @@ func (s Subject) lookFailed(it *Item) {
 func (s Subject) compare(obs *resource.Observation) diff.Result {
 	in := diff.Input{Schema: s.Provider.Schema(), Desired: s.Desired, Observed: obs, Sealer: s.Sealer}
 	if r := s.Record; r != nil {
-		in.Recorded, in.Sending = r.Params, r.Pending
+		in.Recorded, in.Sending, in.Filled = r.Params, r.Pending, r.Filled
 	}
 	if in.Observed == nil {
 		in.Observed = &resource.Observation{}

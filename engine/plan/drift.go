@@ -161,7 +161,7 @@ func lookState(err error) DriftState {
 // differing compares field by field with the params of the last acknowledged write.
 func (s Subject) differing(it *DriftItem, obs *resource.Observation) {
 	r := s.Record
-	res := diff.Compare(diff.Input{Schema: s.Provider.Schema(), Desired: r.Params, Recorded: r.Params, Observed: obs, Sealer: s.Sealer})
+	res := diff.Compare(diff.Input{Schema: s.Provider.Schema(), Desired: r.Params, Recorded: r.Params, Filled: r.Filled, Observed: obs, Sealer: s.Sealer})
 	for _, f := range res.Fields {
 		if f.Verdict == diff.Match {
 			it.Matches++

@@ -44,7 +44,7 @@ func (m *maker) explain(r *record.Record, schema *resource.Schema, fields []diff
 			if key := schema.Param(f.Path.Top()).ItemKey; key != "" && member.Get(key).IsSet() {
 				member = member.Get(key)
 			}
-			adds := func(by record.Record) bool { return addsMember(&by, r, member) }
+			adds := func(by record.Record) bool { return f.ListGrew && refersTo(&by, r) || addsMember(&by, r, member) }
 			f.Outside = !m.state.has(adds)
 		}
 	}

@@ -110,6 +110,9 @@ func (s *scanner) record(r *Record) {
 	if s.has("pending") {
 		r.Pending = members(s, s.value)
 	}
+	if s.has("filled") {
+		r.Filled = list(s, s.str)
+	}
 	if s.has("intent") {
 		r.Intent = new(Intent)
 		s.intent(r.Intent)

@@ -64,6 +64,10 @@ func (p *printer) record(r *Record) {
 			p.values(m.name, m.of)
 		}
 	}
+	if len(r.Filled) > 0 {
+		p.name("filled")
+		each(p, r.Filled, p.str)
+	}
 	if r.Intent != nil {
 		p.name("intent")
 		p.intent(r.Intent)

@@ -193,6 +193,8 @@ type Record struct {
 	Params value.Map `json:"params,omitempty"`
 	// Pending are params an unfinished write is sending, sealed.
 	Pending value.Map `json:"pending,omitempty"`
+	// Filled are keyed hashes of what the service filled in at the create (diff.Filled).
+	Filled []string `json:"filled,omitempty"`
 
 	Intent *Intent `json:"intent,omitempty"` // of the create; kept after it was acknowledged
 	// Former are intents that were given up for a new one and stay searchable (SAFETY S15).

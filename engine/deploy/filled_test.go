@@ -1,0 +1,41 @@
+package deploy_test
+
+import (
+	"fmt"
+	"testing"
+
+	"reclaim/engine/plan"
+)
+
+// S29
+func TestDriftTellsFilledInFromSetOutside(t *testing.T) {
+	const stream = "  Stream:\n    Type: AWS::Kinesis::Stream\n    Properties:\n      ShardCount: 1\n"
+	w := newWorld(t, quickCloud)
+	want := func(paths string) {
+		t.Helper()
+		d, err := plan.FindDrift(t.Context(), w.planEnv(), w.stack)
+		must(t, err)
+		got := ""
+		for _, f := range plan.Outside(d.Items[0].Fields) {
+			got += string(f.Path)
+		}
+		if got != paths || d.Items[0].State.Drifted() != (paths != "") {
+			t.Errorf("%s: %q set outside, want %q", d.Items[0].State, got, paths)
+		}
+	}
+	wantDone(t, w.deploy(stack(stream)))
+	want("")
+	const encryption = `{"EncryptionType": "KMS", "KeyId": "alias/theirs"}`
+	w.stranger("UpdateResource", map[string]any{"TypeName": "AWS::Kinesis::Stream", "Identifier": w.records()["Stream"].Physical,
+		"PatchDocument": fmt.Sprintf(`[{"op": "add", "path": "/StreamEncryption", "value": %s}]`, encryption)})
+	w.elapse()
+	want("StreamEncryption")
+	if n := w.plan(w.graph(stack(stream))).CountOutside(); n != 1 {
+		t.Errorf("the plan counts %d", n)
+	}
+	const longer = stream + "      RetentionPeriodHours: 48\n"
+	wantDone(t, w.deploy(stack(longer)))
+	want("StreamEncryption")
+	wantDone(t, w.deploy(stack(longer+"      StreamEncryption: "+encryption+"\n")))
+	want("")
+}
