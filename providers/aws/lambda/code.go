@@ -84,10 +84,18 @@ func local(op string, code value.Value) ([]byte, error) {
 		return nil, refused(op, fmt.Sprintf("the archive at %s: %v", wire.Shown(code.Get("LocalPath")), cause(err)))
 	case len(content) > maxArchive:
 		return nil, refused(op, fmt.Sprintf("the archive at %s has more than 50 MB, the most that can be sent; put it into S3", wire.Shown(code.Get("LocalPath"))))
+	case want != "" && !isHash(want):
+		return nil, refused(op, "Code.Sha256 must be a SHA-256 in standard base64 (44 characters), not hex or another encoding; compute it with: openssl dgst -sha256 -binary FILE | base64")
 	case want != "" && want != hash(content):
 		return nil, refused(op, fmt.Sprintf("the archive at %s is not the one that Code.Sha256 names; something else wrote it", wire.Shown(code.Get("LocalPath"))))
 	}
 	return content, nil
+}
+
+// isHash reports whether text is in the encoding that hash gives.
+func isHash(text string) bool {
+	sum, err := base64.StdEncoding.DecodeString(text)
+	return err == nil && len(sum) == sha256.Size && base64.StdEncoding.EncodeToString(sum) == text
 }
 
 // cause is what went wrong, without the path, which may not be ours to show.

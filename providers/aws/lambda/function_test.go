@@ -1,6 +1,8 @@
 package lambda_test
 
 import (
+	"encoding/base64"
+	"encoding/hex"
 	"os"
 	"path/filepath"
 	"slices"
@@ -276,6 +278,25 @@ func TestCodeIsToldByItsBytes(t *testing.T) {
 }
 
 func wireText(v value.Value) string { return v.Reveal() }
+
+func TestAChecksumInAnotherEncodingIsNotAnotherArchive(t *testing.T) {
+	s := start(t)
+	zip := bundle(t, "one")
+	sum, err := base64.StdEncoding.DecodeString(zip.Get("Sha256").Reveal())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for given, want := range map[string]string{
+		hex.EncodeToString(sum):                   "in standard base64",
+		base64.RawURLEncoding.EncodeToString(sum): "in standard base64",
+		bundle(t, "two").Get("Sha256").Reveal():   "something else wrote it",
+	} {
+		params := value.Map{"Code": value.OfMap(zip.Fields().With("Sha256", value.Of(given)))}
+		if _, err := s.p.(resource.Expander).Expand(t.Context(), params); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: %v, want %q", given, err, want)
+		}
+	}
+}
 
 // The rules of Code that a schema cannot say, and what Expand makes of it.
 func TestExpandComputesTheHashOfCode(t *testing.T) {
