@@ -62,6 +62,12 @@ func (o *object) seen(now time.Time) *version {
 	return nil
 }
 
+// tagsHidden reports whether reads show a new object of ours, but not yet its tags.
+func (o *object) tagsHidden(now time.Time) bool {
+	first := &o.versions[0]
+	return !o.stranger && o.seen(now) == first && len(first.tags) == 0 && len(o.last().tags) > 0
+}
+
 func (o *object) key() resource.Key { return keyOf(o.typ, o.id, o.versions[0].params) }
 
 func keyOf(typ, id string, params map[string]string) resource.Key {

@@ -36,6 +36,10 @@ var mutants = []mutant{
 		"return q.serviceNow().Before(q.tokenEnds())", "return !q.tokenEnds().IsZero()"},
 	{"S11: the service's own name of a request is forgotten", "engine/deploy/accepted.go",
 		"rec.Intent.Attempts[len(rec.Intent.Attempts)-1].Request = name\n", ""},
+	{"row 7w: tags that show late are missing", "engine/recovery/untagged.go",
+		"return q.window() > 0 &&", "return false &&"},
+	{"S25: an update that loses data needs no consent", "engine/plan/loss.go",
+		"append(it.Needs, GrantDataLoss)", "it.Needs"},
 	{"S15: what a failed create left is made again beside it", "engine/recovery/gather.go",
 		"l.e.Requests = append(l.e.Requests, Request{in.Nonce, name, said})",
 		"if said.State == resource.RequestFailed {\n\t\t\tsaid = resource.Request{State: said.State, Err: &resource.Error{Executed: resource.No}}\n\t\t}\n\t\tl.e.Requests = append(l.e.Requests, Request{in.Nonce, name, said})"},
@@ -114,6 +118,8 @@ var mutants = []mutant{
 
 // likely are, by the name of a seeded bug, the scenarios that are gone through first; for the others all take turns.
 var likely = map[string]string{
+	"row 7w: tags that show late are missing":                                             "^Upsert/create",
+	"S25: an update that loses data needs no consent":                                     "^Natural/lossy",
 	"row 2: a copy is ours while the named object is not visible (found by the explorer)": "^Key/create",
 	"S11: a lost create is never sent again":                                              "^Token/create",
 	"row 10r: a running request counts as one that made nothing":                          "^Key/create",

@@ -161,6 +161,9 @@ func (x *run) chooses(p *process, f *recovery.Finding) (recovery.Option, bool) {
 	if o := x.truly(f.ID); o != nil && o.typ == f.Type && o.last().shown.After(x.clock.now) && slices.Contains([]string{"11", "12", "14"}, f.Row) {
 		x.broken("S12: %s is judged absent inside its window (row %s), and it is there", f.ID, f.Row)
 	}
+	if o := x.truly(f.ID); o != nil && o.typ == f.Type && o.tagsHidden(x.clock.now) && (f.Verdict == recovery.VerdictForeign || f.Verdict == recovery.VerdictUnproven) {
+		x.broken("row 7w: %s is judged %s while its tags are not visible yet", f.ID, f.Verdict)
+	}
 	x.unaided(p, f)
 	if len(options) == 0 {
 		if !f.Auto && f.Row != "11" {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 )
@@ -138,6 +139,9 @@ var fates = []string{
 
 var createFates = append(slices.Clone(fates), "it is executed when nobody expects it any more", "the process dies, and it is executed when nobody expects it any more")
 
+// tagsLate is a fate of a put: EventBridge shows a new rule before its tags.
+const tagsLate = "it is executed, its tags show late, and the process dies after it"
+
 // send is one changing call about one object. exec carries it out; lag says that reads show that later.
 func (b provider) send(op, about string, fate []string, exec func(lag bool) error) (what string, err error) {
 	p, x := b.p, b.p.x
@@ -196,7 +200,7 @@ func (b provider) send(op, about string, fate []string, exec func(lag bool) erro
 		return what, x.failure(resource.NotFound, op, errors.New("no such object"))
 	case "it is executed, and reads lag":
 		return what, exec(true)
-	case "it is executed, and the process dies after it":
+	case "it is executed, and the process dies after it", tagsLate:
 		exec(false)
 		p.dead = true
 		return what, x.failure(resource.Uncertain, op, errDead)
@@ -218,7 +222,11 @@ func (b provider) Create(_ context.Context, c resource.Create) (resource.Created
 	params, tags := plain(c.Params), map[string]string(c.Tags)
 	key, _ := b.schema.KeyOf(c.Params, "")
 	since, maker, answered := b.p.lastLook(typ, key), b.p.execution, false
-	what, err := b.send("create", tags[resource.TagNonce], createFates, func(lag bool) error {
+	possible := createFates
+	if typ == typeUpsert {
+		possible = append(slices.Clone(possible), tagsLate)
+	}
+	what, err := b.send("create", tags[resource.TagNonce], possible, func(lag bool) error {
 		x.journaled(typ, tags[resource.TagNonce])
 		n, first := x.cloud.n, x.cloud.under(tags[resource.TagNonce])
 		o, err := x.create(typ, params, tags, since, lag)
@@ -230,6 +238,10 @@ func (b provider) Create(_ context.Context, c resource.Create) (resource.Created
 		}
 		if o.versions[0].n > n {
 			o.maker, o.late, o.raced = maker, answered, maker != x.holder
+			if !answered && b.p.fate == tagsLate {
+				x.cloud.put(o, *o.last(), true)
+				o.versions[0].tags = nil
+			}
 		} else if typ == typeUpsert {
 			o.raced = o.raced || answered || maker != x.holder // a put that came late wrote over what came after it
 		}
@@ -294,9 +306,26 @@ func (b provider) Sync(c resource.Change) ([]resource.Call, error) {
 	}
 	for _, name := range c.Write {
 		want := plain(c.Desired)[name]
-		add("Set"+name, []string{name}, func(o *object, lag bool) { x.cloud.change(o, map[string]string{name: want}, lag) })
+		unasked := b.losesUnasked(c, name)
+		add("Set"+name, []string{name}, func(o *object, lag bool) {
+			if unasked {
+				x.broken("S25: an update destroyed data of %s without consent", o.id)
+			}
+			x.cloud.change(o, map[string]string{name: want}, lag)
+		})
 	}
 	return calls, nil
+}
+
+// losesUnasked reports whether writing a param loses data although the process's plan asked for no such consent.
+func (b provider) losesUnasked(c resource.Change, param string) bool {
+	loses := func(l resource.Loss) bool {
+		return l.Param == param && l.When(c.Observed.Params[param], c.Desired[param])
+	}
+	asks := func(it plan.Item) bool {
+		return it.Type == b.schema.Type && slices.Contains(it.Needs, plan.GrantDataLoss)
+	}
+	return slices.ContainsFunc(b.schema.Losses, loses) && (b.p.plan == nil || !slices.ContainsFunc(b.p.plan.Items, asks))
 }
 
 func (b provider) Unmake(resource.Delete, *resource.Observation) ([]resource.Call, error) {

@@ -78,6 +78,7 @@ func scenarios() []scenario {
 		add(name+"/rollback of a create", "rollback", nil, stack{r})
 		add(name+"/stale plan", "stale", stack{r}, stack{r.with(other)})
 	}
+	add("Natural/lossy update", "deploy", stack{natural}, stack{natural.with(map[string]string{"Note": "shorter"})})
 	add("Named/back to the name it had", "back", stack{named}, stack{named.with(map[string]string{"Name": "refunds"})})
 	add("Upsert/back to the name it had", "back", stack{upsert}, stack{upsert.with(map[string]string{"Name": "hourly"})})
 	add("Generated/back to what it was", "back", stack{made}, stack{made.with(kind)})

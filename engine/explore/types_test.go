@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"reclaim/engine/resource"
+	"reclaim/engine/value"
 )
 
 // Types of the fake cloud, one for each way in which a second create goes: refused, silent, doubled; for each way in which an object can be told
@@ -75,6 +76,7 @@ var schemas = map[string]*resource.Schema{
 	typeNatural: {
 		Type: typeNatural, Identity: resource.Named, Space: resource.PerRegion, Key: []string{"Id"}, Natural: []string{"Path"}, Ref: "Id",
 		Params:  []resource.Field{text("Path", resource.Immutable), text("Note", resource.Mutable)},
+		Losses:  []resource.Loss{{Param: "Note", What: "old entries", When: func(have, want value.Value) bool { return have.Reveal() == "ours" && want.Reveal() == "shorter" }}},
 		Outputs: []resource.Output{{Name: "Id"}}, Window: window, Deadlines: deadlines,
 	},
 	typeChild: {
