@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 )
 
 // delete removes a record and, where it still has one, its object.
@@ -39,7 +40,17 @@ func (t *task) delete(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 	if end := t.deleteObject(ctx, s); end.ended() {
 		return end
 	}
-	return t.dropped(ctx, rec, t.remains(rec), "deleted", event.Done)
+	return t.deleted(ctx, rec, t.remains(rec), "deleted")
+}
+
+// deleted ends the record of a deleted object. Where another has its name already, a tombstone keeps that in sight (S21).
+func (t *task) deleted(ctx context.Context, rec *record.Record, tomb *record.Tombstone, why string) ending {
+	if t.cameBack {
+		tomb = t.tombstone(rec, why, words.NameTakenAgain.With().String())
+		why = words.CameBack.With().String()
+		t.out.emit(event.Warning{ID: rec.ID, Text: why})
+	}
+	return t.dropped(ctx, rec, tomb, why, event.Done)
 }
 
 // goBack gives the generation up that made nothing and is not wanted any more. What config wants instead comes next.
@@ -159,6 +170,7 @@ func (t *task) confirmGone(ctx context.Context, rec *record.Record, visible time
 		case l.Err == nil && l.Obs == nil && !now.Before(visible):
 			return again
 		case l.Obs != nil && isAnother(rec.Identity, l.Obs.Identity):
+			t.cameBack = true
 			return again
 		case l.Obs != nil && !now.Before(deadline):
 			return failed("its deletion was accepted and it is still there; the next run looks again")
@@ -202,5 +214,5 @@ func (t *task) deleteFound(ctx context.Context, s *plan.Subject) ending {
 	if end := t.deleteObject(ctx, s); end.ended() {
 		return end
 	}
-	return t.dropped(ctx, rec, t.tombstone(rec, "deleted as decided", ""), "deleted as decided", event.Done)
+	return t.deleted(ctx, rec, t.tombstone(rec, "deleted as decided", ""), "deleted as decided")
 }

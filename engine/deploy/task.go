@@ -72,6 +72,7 @@ type task struct {
 	acted    bool          // this run changed something here, or waited for it
 	refers   *[]record.Ref // what the object refers to for certain, as no call of an update was carried out; nil: one may have been
 	fixed    []value.Path  // fields that the service refused to change in place
+	cameBack bool          // the read after the delete found another object at the key
 	attempts int
 }
 

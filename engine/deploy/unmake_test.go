@@ -1,11 +1,14 @@
 package deploy_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/event"
 	"reclaim/engine/plan"
+	"reclaim/engine/recovery"
 )
 
 const allowReads = `{"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "s3:GetObject", "Resource": "*"}]}`
@@ -50,4 +53,36 @@ func TestPoliciesOfOtherRecordsDoNotBlockTheirRole(t *testing.T) {
 	w := newWorld(t, quickCloud)
 	wantDone(t, w.deploy(stack(role, attachment, policy, more)))
 	wantDone(t, w.destroy())
+}
+
+// S21
+func TestWhatComesBackAfterItsDeleteIsAnOrphan(t *testing.T) {
+	w := newWorld(t)
+	wantDone(t, w.deploy(stack(logs)))
+	w.elapse()
+	env, p := w.env(), w.planDestroy()
+	var warnings []string
+	env.Sink = event.SinkFunc(func(e event.Envelope) {
+		switch ev := e.Event.(type) {
+		case event.Called:
+			w.stranger("CreateLogGroup", map[string]any{"logGroupName": "/orders/app"})
+		case event.Warning:
+			warnings = append(warnings, ev.Text)
+		}
+	})
+	o, err := deploy.Run(t.Context(), env, deploy.Request{Plan: p, Approvals: approveAll(p)})
+	must(t, err)
+	wantDone(t, o)
+	state, err := plan.ReadState(t.Context(), w.store, w.stack)
+	must(t, err)
+	if len(warnings) != 1 || !strings.Contains(warnings[0], "another one of that name") || len(state.Records) != 0 || len(state.Tombs) != 1 {
+		t.Fatalf("warnings %q, %d records, %d tombstones", warnings, len(state.Records), len(state.Tombs))
+	}
+	orphan := &recovery.Orphan{Stack: w.stack, Tombstone: &state.Tombs[0]}
+	g := recovery.Gatherer{Store: w.store, Cloud: w.cloud, Sealer: env.Sealer, Now: w.clock.Now}
+	seen, err := g.Sight(t.Context(), orphan)
+	must(t, err)
+	if seen.State != recovery.SightAnother || slices.Contains(orphan.Resolutions(&seen), recovery.ToDelete) {
+		t.Errorf("%s, offered %v", seen.State, orphan.Resolutions(&seen))
+	}
 }
