@@ -59,6 +59,7 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 	if end.ended() {
 		return end
 	}
+	note := t.ignoredRemovals(ctx, s, it)
 	rec.Output = t.env.Sealer.SealMap(output)
 	if rec.Identity.IsZero() {
 		rec.Identity = obs.Identity // not every create answers it
@@ -75,7 +76,7 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 		return end
 	}
 	t.publish(s.Desired, output)
-	return done("")
+	return done(note)
 }
 
 // recorded are the params of the last acknowledged write: desired, but for what was blocked, or held back with it, and so

@@ -645,6 +645,8 @@ func (s Subject) guard(it *Item, destroyed bool) {
 	if loss := s.Loss(); destroyed && loss != "" {
 		it.Needs = append(it.Needs, GrantDataLoss)
 		it.Loss = loss
+	} else if destroyed {
+		it.Loss = s.recorded().Address
 	}
 	if s.Record.Origin == record.Presumed {
 		it.Needs = append(it.Needs, GrantPresumed)

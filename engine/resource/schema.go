@@ -219,6 +219,7 @@ type Schema struct {
 
 	DataBearing bool   // deleting destroys what users put in (SAFETY S25)
 	Data        string // what that is: "log events"
+	Address     string `json:"-"`          // what others know it by, and a new object does not get again: "its URL"
 	Snapshots   bool   `json:",omitempty"` // Unmake can take a last copy of it (Delete.Snapshot)
 
 	// Undeletable: the service has no call that deletes it; it goes with its parent. Removing it only drops the record.

@@ -5,6 +5,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/wire"
 	"reclaim/providers/awssim"
 )
 
@@ -69,5 +70,26 @@ func TestOnlyAReadSaysThatAFailedDeleteIsDone(t *testing.T) {
 				t.Errorf("got %v, want %s", err, tt.want)
 			}
 		})
+	}
+}
+
+// S26
+func TestAMemberAddedSinceTheReadStays(t *testing.T) {
+	_, p, stale := created(t)
+	for _, name := range []string{"theirs", "ours"} {
+		calls, err := p.Sync(resource.Change{Key: stale.Key, Observed: stale, Desired: value.Map{"Tags": wire.TagList(map[string]string{name: "1"})}, Write: []string{"Tags"}})
+		if err != nil || len(calls) != 1 {
+			t.Fatalf("%d calls, %v", len(calls), err)
+		}
+		if err := calls[0].Run(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+	}
+	o, err := p.Read(t.Context(), stale.Key)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if tags := wire.Tags(o.Params["Tags"]); tags["theirs"] == "" || tags["ours"] == "" {
+		t.Errorf("tags are %v, want both", tags)
 	}
 }

@@ -183,3 +183,15 @@ var harmless = map[string]string{
 	"WAFv2":                     "LoggingConfiguration RegexPatternSet RuleGroup WebACL WebACLAssociation",
 	"XRay":                      "Group ResourcePolicy SamplingRule TransactionSearchConfig",
 }
+
+// addresses are what others know an object by, and a new one does not get again. A plan shows the loss; it needs no consent.
+var addresses = map[string]string{
+	"AWS::ApiGateway::RestApi":                  "its URL",
+	"AWS::AppSync::GraphQLApi":                  "its URL",
+	"AWS::CloudFront::Distribution":             "its domain name",
+	"AWS::EC2::EIP":                             "its IP address",
+	"AWS::ElasticLoadBalancing::LoadBalancer":   "its DNS name",
+	"AWS::ElasticLoadBalancingV2::LoadBalancer": "its DNS name",
+	"AWS::GlobalAccelerator::Accelerator":       "its IP addresses",
+	"AWS::Lambda::Url":                          "its URL",
+}

@@ -67,7 +67,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 		s.Parent = parents(t, s)
 	}
 	tag(t, s)
-	s.Data = dataOf(t.Name)
+	s.Data, s.Address = dataOf(t.Name), addresses[t.Name]
 	s.DataBearing = s.Data != ""
 	_, s.Snapshots = snapshots[t.Name]
 	return s

@@ -22,9 +22,15 @@ var rds = api.Service{ID: "RDS", Host: "rds", Speaks: api.Query("2014-10-31"), C
 	"InvalidDBInstanceState": resource.Busy, "InvalidDBClusterStateFault": resource.Busy,
 }}
 
-// Unmake implements resource.Provider: a snapshot that the template asks for is available before anything is deleted.
+// Unmake implements resource.Provider. It refuses a protected object (S42), and a snapshot that the template asks for is available before anything is deleted.
 func (p *provider) Unmake(d resource.Delete, observed *resource.Observation) ([]resource.Call, error) {
-	if !d.Snapshot || observed == nil {
+	if observed == nil {
+		return nil, nil
+	}
+	if setting := protection(observed.Params); setting != "" {
+		return nil, words.DeleteProtected.With(setting)
+	}
+	if !d.Snapshot {
 		return nil, nil
 	}
 	kind, ok := snapshots[p.schema.Type]

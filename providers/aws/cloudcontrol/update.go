@@ -32,12 +32,35 @@ func (p *provider) Sync(c resource.Change) ([]resource.Call, error) {
 		return nil, err
 	}
 	return []resource.Call{{Name: "UpdateResource", Detail: strings.Join(b.params, ", "), Params: b.params, Run: func(ctx context.Context) error {
-		err := p.update(ctx, identifier, b.steps)
+		b, err := b.refreshed(ctx)
+		if err != nil || len(b.steps) == 0 {
+			return err
+		}
+		err = p.update(ctx, identifier, b.steps)
 		if resource.Is(err, resource.Rejected) && strings.Contains(err.Error(), "Unsupported patch op: test") { // an emulator
 			err = p.update(ctx, identifier, slices.DeleteFunc(slices.Clone(b.steps), func(s step) bool { return s.Op == "test" }))
 		}
 		return wire.Conceal(err, c.Desired)
 	}}}, nil
+}
+
+// refreshed merges shared lists again, from a read right before the write. No patch can test a list, and a retry may come minutes after
+// the first read: what others added meanwhile must stay (S26).
+func (b *patch) refreshed(ctx context.Context) (*patch, error) {
+	shared := slices.DeleteFunc(slices.Clone(b.params), func(name string) bool { return !b.p.schema.Param(name).Shared })
+	if len(shared) == 0 {
+		return b, nil
+	}
+	now, err := b.p.Read(ctx, b.c.Key)
+	if err != nil {
+		return nil, err
+	}
+	c, observed := b.c, *b.c.Observed
+	for _, name := range shared {
+		observed.Params = observed.Params.With(name, now.Params[name])
+	}
+	c.Observed = &observed
+	return b.p.build(c), nil
 }
 
 // update sends a patch. The SDK gives it a token, and repeats it under that one where no answer came.

@@ -1,0 +1,22 @@
+package cloudcontrol
+
+import (
+	"cmp"
+	"slices"
+
+	"reclaim/engine/value"
+	"reclaim/providers/aws/wire"
+)
+
+// protection names the setting that would make a delete fail; "" where none is on.
+func protection(params value.Map) string {
+	for _, name := range []string{"DeletionProtection", "DeletionProtectionEnabled", "DeleteProtection", "DisableApiTermination"} {
+		if slices.Contains([]string{"true", "ACTIVE", "ENABLED"}, cmp.Or(params[name].Fields().Text("Mode"), params.Text(name))) {
+			return name
+		}
+	}
+	if attribute := "deletion_protection.enabled"; wire.Tags(params["LoadBalancerAttributes"])[attribute] == "true" {
+		return attribute
+	}
+	return ""
+}
