@@ -14,6 +14,8 @@ type Basis struct {
 	Answers []resource.Answered `json:"answers,omitempty"` // sealed
 	// Parameters are those that were set rather than left to their defaults, sealed. Nil where an older version wrote it, or the template has none.
 	Parameters value.Map `json:"parameters,omitzero"`
+	// Template is the template's path from the folder that holds the store's folder. Empty where an older version wrote it.
+	Template string `json:"template,omitempty"`
 }
 
 // whole reports whether a run has ended well and was about all of its stack.
