@@ -44,6 +44,8 @@ type Options struct {
 	Set []string
 	// NamedByFile says that the stack's name is only the stem of the template's file.
 	NamedByFile bool
+	// StoreDir is the store's folder, by which a template is recognized in another checkout.
+	StoreDir string
 }
 
 // maker makes one plan.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -79,8 +80,9 @@ func (m *maker) sinceLast(ctx context.Context, p *Plan) error {
 	if err != nil {
 		return fmt.Errorf("read the last deploy of %s: %w", m.stack, err)
 	}
+	p.Basis.Template = besideStore(m.opts.StoreDir, p.Template.Path)
 	changes := slices.ContainsFunc(p.Items, func(it Item) bool { return it.Action != Noop })
-	if changes && len(m.state.Records) > 0 && last != nil && last.Template != "" && !sameFile(last.Template, p.Template.Path) {
+	if changes && len(m.state.Records) > 0 && last != nil && last.Template != "" && !sameTemplate(last, p.Template.Path, m.opts.StoreDir) {
 		p.Notes = append(p.Notes, words.OtherTemplate.With(m.stack.Name, last.Template).String())
 		if m.opts.NamedByFile {
 			p.Template.Displaces = last.Template
@@ -114,6 +116,29 @@ func (m *maker) parameters(p *Plan, was value.Map) {
 	if len(left) > 0 {
 		p.Notes = append(p.Notes, words.ParametersLeft.With(Assignments(was, left)).String())
 	}
+}
+
+// sameTemplate reports whether path is the template of the last deploy, which may have moved together with the store.
+func sameTemplate(last *record.Execution, path, storeDir string) bool {
+	if sameFile(last.Template, path) {
+		return true
+	}
+	now := besideStore(storeDir, path)
+	if last.Basis.Template != "" {
+		return last.Basis.Template == now
+	}
+	// Older versions recorded only the absolute path, so take the same ending outside this checkout.
+	return !filepath.IsLocal(besideStore(storeDir, last.Template)) && strings.HasSuffix(filepath.ToSlash(last.Template), "/"+now)
+}
+
+// besideStore is path relative to the parent of the store's folder; "" where there is no such path.
+func besideStore(storeDir, path string) string {
+	dir, err := filepath.Abs(storeDir)
+	if err != nil || storeDir == "" {
+		return ""
+	}
+	rel, _ := filepath.Rel(filepath.Dir(dir), path) // empty on another volume
+	return filepath.ToSlash(rel)
 }
 
 // sameFile follows links: one file may have several paths.
