@@ -25,9 +25,12 @@ var codes = map[string]resource.Kind{
 	"ServiceFailure":                resource.Uncertain,
 }
 
+// Service says how IAM is called.
+var Service = api.Service{ID: "IAM", Host: "iam", Speaks: api.Query("2010-05-08"), Codes: codes, Global: endpoint}
+
 // Providers returns the providers of this package's types.
 func Providers(s *session.Session) []resource.Provider {
-	c := api.Open(s, api.Service{ID: "IAM", Host: "iam", Speaks: api.Query("2010-05-08"), Codes: codes, Global: endpoint})
+	c := api.Open(s, Service)
 	return []resource.Provider{native.New(role(c)), native.New(attachment(c)), native.New(rolePolicy(c)), native.NewSpread(policy(c))}
 }
 
