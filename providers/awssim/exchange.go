@@ -102,6 +102,7 @@ var wires = map[string]wire{
 	"route53":         xmlWire{"route53", "https://route53.amazonaws.com/doc/2013-04-01/", zoneRoutes},
 	"ses":             queryWire{service: "ses", namespace: "http://ses.amazonaws.com/doc/2010-12-01/", version: "2010-12-01"},
 	"s3":              s3Wire{},
+	"tagging":         jsonWire{service: "tagging", prefix: "ResourceGroupsTaggingAPI_20170126."},
 	"ssm":             jsonWire{service: "ssm", prefix: "AmazonSSM."},
 	"secretsmanager":  jsonWire{service: "secretsmanager", prefix: "secretsmanager."},
 	"ec2":             ec2Wire{queryWire{service: "ec2", namespace: "http://ec2.amazonaws.com/doc/2016-11-15/", version: "2016-11-15"}},
@@ -232,7 +233,7 @@ func callerARN(account string) string { return "arn:aws:iam::" + account + ":use
 var protocols = map[string]string{
 	"iam": "query", "sts": "query", "sns": "query", "ses": "query", "ec2": "query", "cloudformation": "query", "route53": "query",
 	"cloudcontrolapi": "json", "ssm": "json", "secretsmanager": "json", "sqs": "json", "kinesis": "json", "codebuild": "json", "glue": "json",
-	"appsync": "lambda",
+	"appsync": "lambda", "tagging": "json",
 }
 
 // commonFailures are the refusals that a service gives before, or instead of, its operations' own.

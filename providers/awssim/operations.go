@@ -10,6 +10,7 @@ func init() { // a variable with this initialiser would refer to itself, through
 		"sts":             table(identityOperations()),
 		"iam":             table(roleOperations(), policyOperations(), profileOperations(), principalOperations()),
 		"cloudcontrolapi": table(cloudControlOperations()),
+		"tagging":         table(taggingOperations()),
 		"ssm":             table(parameterOperations()),
 		"secretsmanager":  table(secretOperations()),
 		"ec2":             table(networkOperations()),
