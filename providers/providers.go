@@ -19,6 +19,7 @@ import (
 	"reclaim/providers/aws/dynamodb"
 	"reclaim/providers/aws/events"
 	"reclaim/providers/aws/iam"
+	"reclaim/providers/aws/inventory"
 	"reclaim/providers/aws/lambda"
 	"reclaim/providers/aws/logs"
 	"reclaim/providers/aws/lookup"
@@ -195,6 +196,16 @@ func (c *Cloud) Answer(ctx context.Context, questions []resource.Lookup) (map[re
 		return nil, nil
 	}
 	return c.lookup.Answer(ctx, questions)
+}
+
+var _ resource.Lister = (*Cloud)(nil)
+
+// Inventory implements resource.Lister. It is nil without a cloud.
+func (c *Cloud) Inventory(ctx context.Context, store, stack string) resource.Inventory {
+	if c.aws == nil {
+		return nil
+	}
+	return inventory.New(ctx, c.aws, store, stack)
 }
 
 var _ resource.Vault = (*Cloud)(nil)

@@ -151,7 +151,7 @@ func (s Subject) fresh(it *Item) {
 		}
 		it.claimed(s.Claimant, s.Stack)
 	case len(s.Look.Ours) > 1:
-		it.block(Uncertain, "%d objects carry this resource's tags and no record tells them apart; adopt one with --adopt %s=PHYSICAL", len(s.Look.Ours), s.ID)
+		it.block(Uncertain, "%s", words.SeveralTagged.With(strconv.Itoa(len(s.Look.Ours)), physicals(schema, s.Look.Ours), s.ID))
 	case len(s.Look.Ours) == 1:
 		s.found(it, &s.Look.Ours[0].Observation)
 	case s.Look.Obs != nil:

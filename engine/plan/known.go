@@ -134,26 +134,33 @@ func expand(ctx context.Context, e resource.Expander, r *template.Resource, para
 	return out, nil
 }
 
-// NewName makes a name: stack, logical ID and 8 random hex digits, cut to the type's limit.
+// nameDigits is how many random hex digits a generated name has.
+const nameDigits = 8
+
+// NewName makes a name: stack, logical ID and random digits, cut to the type's limit.
 func NewName(stack, id string, rule *resource.NameRule) string {
-	var b [4]byte
+	var b [nameDigits / 2]byte
 	rand.Read(b[:])
-	tail := "-" + hex.EncodeToString(b[:])
+	head, end := nameParts(stack, id, rule)
+	return head + hex.EncodeToString(b[:]) + end
+}
+
+// nameParts returns what comes before and after the digits of a generated name.
+func nameParts(stack, id string, rule *resource.NameRule) (head, end string) {
 	if rule.NoDot {
 		stack = strings.ReplaceAll(stack, ".", "-")
 	}
-	tail += rule.End
-	head := rule.Fixed + stack + "-" + id
-	if rule.Max > 0 && len(head)+len(tail) > rule.Max {
-		head = head[:rule.Max-len(tail)]
+	head = rule.Fixed + stack + "-" + id
+	if room := rule.Max - len("-") - nameDigits - len(rule.End); rule.Max > 0 && len(head) > room {
+		head = head[:room]
 	}
 	if rule.Lower {
 		head = strings.ToLower(head)
 	}
 	if rule.Under {
-		return strings.ReplaceAll(head+tail, "-", "_")
+		return strings.ReplaceAll(head, "-", "_") + "_", strings.ReplaceAll(rule.End, "-", "_")
 	}
-	return head + tail
+	return head + "-", rule.End
 }
 
 // PinnedName is the generated name that a record already stands for.

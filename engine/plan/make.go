@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -46,6 +47,8 @@ type Options struct {
 	NamedByFile bool
 	// StoreDir is the store's folder, by which a template is recognized in another checkout.
 	StoreDir string
+	// Notes are the caller's own for Plan.Notes.
+	Notes []string
 }
 
 // maker makes one plan.
@@ -59,6 +62,9 @@ type maker struct {
 	known *Known
 	graph *template.Graph
 	undo  *rollback // of a rollback; nil otherwise
+
+	inventory  resource.Inventory // nil where the cloud has none
+	unsearched map[string]bool    // why searches of it failed; under mu
 
 	mu      sync.Mutex
 	items   map[string]*Item
@@ -90,6 +96,9 @@ func Make(ctx context.Context, env Env, g *template.Graph, stack record.StackID,
 		return nil, err
 	}
 	m.graph, m.opts = g, o
+	if l, ok := env.Cloud.(resource.Lister); ok {
+		m.inventory, m.unsearched = l.Inventory(ctx, m.state.Stores[0], stack.String()), map[string]bool{}
+	}
 	for id := range o.Adopt {
 		if g.Resource(id) == nil {
 			return nil, fmt.Errorf("--adopt %s: the template has no such resource%s", id, nearest(id, g))
@@ -126,7 +135,7 @@ func Make(ctx context.Context, env Env, g *template.Graph, stack record.StackID,
 	}
 	p := m.plan(VerbDeploy, items)
 	p.Template = TemplateRef{Path: g.Path, SHA256: g.SHA256, Parameters: env.Sealer.SealMap(g.Parameters), Given: o.Given, Listed: o.Listed, Kept: o.Kept, Reset: o.Reset}
-	p.Basis = basis(env, g)
+	p.Basis, p.Notes = basis(env, g), append(p.Notes, o.Notes...)
 	if err := m.sinceLast(ctx, p); err != nil {
 		return nil, err
 	}
@@ -135,6 +144,9 @@ func Make(ctx context.Context, env Env, g *template.Graph, stack record.StackID,
 	}
 	if slices.Sort(m.twins); len(m.twins) > 0 {
 		p.Notes = append(p.Notes, words.SecondOne.With(strings.Join(m.twins, ", ")).String())
+	}
+	if len(m.unsearched) > 0 {
+		p.Notes = append(p.Notes, words.SearchFailed.With(strings.Join(slices.Sorted(maps.Keys(m.unsearched)), "; ")).String())
 	}
 	for _, n := range g.Notices {
 		p.Notes = append(p.Notes, n.String())
@@ -245,7 +257,10 @@ func (m *maker) wanted(ctx context.Context, r *template.Resource) (*Item, error)
 		m.back[s.Record.Ref()] = true
 		m.mu.Unlock()
 	}
-	it := Decide(s)
+	it, err := m.decide(ctx, &s)
+	if err != nil {
+		return nil, err
+	}
 	m.explain(s.Record, p.Schema(), it.Fields)
 	m.after(&it, p.Schema())
 	m.dependOn(&it)

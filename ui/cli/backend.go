@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -166,9 +167,6 @@ func (b *backend) rebind(ctx context.Context, p *plan.Plan, basis *record.Basis)
 	if w.stack != id {
 		return nil, fmt.Errorf("%w: stack %s, calls go to %s", errElsewhere, id, w.stack.Scope)
 	}
-	if err := w.refuseOlderCopy(ctx); err != nil {
-		return nil, err
-	}
 	w.graph, err = plan.Bind(ctx, b.planning(w, 0), t, b.binding(id.Name, id.Scope, plannedParameters(p, nil)), id, basis)
 	return w, err
 }
@@ -231,7 +229,7 @@ func (b *backend) Deploy(ctx context.Context, p *plan.Plan, approvals []deploy.A
 		w, err = b.workOf(ctx, p.Stack, true)
 	} else if err = b.sameTemplate(p); err == nil {
 		if w, err = b.rebind(ctx, p, &p.Basis); err == nil {
-			r.Graph, err = w.graph, b.matchesWork(p, w)
+			r.Graph, err = w.graph, cmp.Or(b.matchesWork(p, w), w.refuseOlderCopy(ctx, p))
 		}
 	}
 	if err != nil {

@@ -78,6 +78,9 @@ func (s *session) deploy(ctx context.Context, o *deployOptions, args []string) e
 	if err != nil || p == nil {
 		return err
 	}
+	if err := w.refuseOlderCopy(ctx, p); err != nil {
+		return err
+	}
 	if p.Template.Displaces != "" && (o.yes || !s.asks()) {
 		err := error(words.NameNeeded.With(p.Stack.Name, p.Template.Displaces, p.Template.Path))
 		if o.plan != "" {

@@ -98,6 +98,13 @@ func (s *session) plan(ctx context.Context, o *planOptions, args []string) error
 
 // makePlan plans the deploy of a template and keeps the plan. One that was made and could not be kept comes with the error.
 func (s *session) makePlan(ctx context.Context, w *work, o plan.Options, parallel int) (*plan.Plan, error) {
+	older, err := w.olderCopy(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if older != nil {
+		o.Notes = []string{older.String()}
+	}
 	o.StoreDir = w.store.Dir()
 	p, err := plan.Make(ctx, s.planning(w, parallel), w.graph, w.stack, o)
 	if err != nil {

@@ -176,9 +176,6 @@ func (s *session) bindToStack(ctx context.Context, w *work, at *target, t *templ
 	if err := s.place(ctx, w, t.Types()); err != nil {
 		return err
 	}
-	if err := w.refuseOlderCopy(ctx); err != nil {
-		return err
-	}
 	if err := s.noteTwin(ctx, w); err != nil {
 		return err
 	}

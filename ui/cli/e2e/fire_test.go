@@ -258,7 +258,7 @@ func TestAnOlderCopyOfTheStoreMakesNothingTwice(t *testing.T) {
 	}
 	wants(t, "check", w.exits(1, "state", "check").stdout, "events/", "no run that the store knows")
 	before := w.changes()
-	wants(t, "deploy", w.exits(4, "deploy", "shop.yaml", "--yes", "--scope", scope).stderr, "older copy")
+	wants(t, "deploy", w.exits(4, "deploy", "shop.yaml", "--yes", "--scope", scope).stdout, "older copy")
 	if err := os.RemoveAll(w.path(".reclaim/events")); err != nil {
 		t.Fatal(err)
 	}

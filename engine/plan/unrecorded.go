@@ -1,0 +1,123 @@
+package plan
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+)
+
+// decide is Decide, after a search for what an unknown run created under another generated name (S5).
+func (m *maker) decide(ctx context.Context, s *Subject) (Item, error) {
+	s.takeFoundName()
+	it := Decide(*s)
+	schema := s.Provider.Schema()
+	creates := it.Action == Create || it.Action == Replace || it.Action == Wait
+	if !creates || !s.Generated || m.inventory == nil || schema.Tags != resource.TagList && schema.Tags != resource.TagMap {
+		return it, nil
+	}
+	found, err := m.unrecorded(ctx, s)
+	switch {
+	case err != nil:
+		return it, err
+	case found.Err != nil:
+		s.Look.Err = found.Err
+		s.lookFailed(&it)
+	case len(found.Ours) == 0:
+	case s.Record != nil:
+		forget := s.Flags.Line("state", "forget", s.Stack.String(), s.ID, "--gen", strconv.Itoa(s.Record.Gen))
+		it.block(Foreign, "%s", words.NewerTagged.With(physicals(schema, found.Ours), s.Record.Physical, forget))
+	default:
+		if s.Look = found; len(found.Ours) == 1 && found.Obs != nil {
+			s.Look.Ours = nil // as the deploy will see it, at its name
+		}
+		s.takeFoundName()
+		it = Decide(*s)
+	}
+	return it, nil
+}
+
+// unrecorded reads the listed names. Ours of the result has this resource's objects that no record or tombstone explains.
+func (m *maker) unrecorded(ctx context.Context, s *Subject) (found Look, err error) {
+	for _, name := range m.listedNames(s) {
+		at := *s
+		at.Record, at.Adopt, at.Preflight = nil, nil, true
+		at.rename(name)
+		if err := Observe(ctx, m.env, &at); err != nil || at.Look.Err != nil {
+			return at.Look, err
+		}
+		obs := at.Look.one()
+		if obs == nil || !s.ownTags(obs.Owner) {
+			continue
+		}
+		known, err := s.Explained(ctx, m.env, obs)
+		if err != nil {
+			return found, err
+		}
+		if !known {
+			at.Look.Ours = append(found.Ours, resource.Candidate{Observation: *obs, ByTags: true})
+			found = at.Look
+		}
+	}
+	return found, nil
+}
+
+// listedNames are the other names in the inventory that may have been generated for s. A failed search becomes a note.
+func (m *maker) listedNames(s *Subject) (names []string) {
+	schema := s.Provider.Schema()
+	listed, err := m.inventory(schema.Type)
+	if err != nil {
+		m.mu.Lock()
+		m.unsearched[err.Error()] = true
+		m.mu.Unlock()
+	}
+	head, end := nameParts(s.Stack.Name, s.ID, schema.Name.For(s.Desired))
+	for _, l := range listed {
+		if l.Resource != "" && l.Resource != s.ID {
+			continue
+		}
+		for part := range strings.FieldsFuncSeq(l.ARN, func(r rune) bool { return r == ':' || r == '/' }) {
+			if len(part) == len(head)+nameDigits+len(end) && strings.HasPrefix(part, head) && strings.HasSuffix(part, end) && part != s.Name {
+				names = append(names, part)
+			}
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// takeFoundName gives s the name of the object that was found for it. A new name would call for a replacement.
+func (s *Subject) takeFoundName() {
+	if obs := s.Look.one(); obs != nil && s.Generated && s.Record == nil {
+		param := s.Provider.Schema().Name.Param
+		s.rename(cmp.Or(obs.Key[param], obs.Params.Text(param), s.Name))
+	}
+}
+
+func (s *Subject) rename(name string) {
+	s.Name, s.Desired = name, s.Desired.With(s.Provider.Schema().Name.Param, value.Of(name))
+}
+
+// one is the object that the look found by its tags or at its key; nil where it found none or several.
+func (l Look) one() *resource.Observation {
+	switch len(l.Ours) {
+	case 0:
+		return l.Obs
+	case 1:
+		return &l.Ours[0].Observation
+	}
+	return nil
+}
+
+func physicals(schema *resource.Schema, list []resource.Candidate) string {
+	var out []string
+	for _, c := range list {
+		out = append(out, schema.Physical(c.Key))
+	}
+	return strings.Join(out, ", ")
+}

@@ -1,0 +1,84 @@
+// Package inventory lists a stack's objects without records.
+//
+// Its one rule: a deploy can do without it, so no call is retried or waited for long.
+package inventory
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/iam"
+	"reclaim/providers/aws/session"
+)
+
+// pageTimeout bounds the wait for a service that a private network does not reach.
+const pageTimeout = 3 * time.Second
+
+var tagging = api.Service{ID: "Resource Groups Tagging API", Host: "tagging", Speaks: api.JSON("1.1", "ResourceGroupsTaggingAPI_20170126")}
+
+// New returns the inventory of one stack.
+func New(ctx context.Context, s *session.Session, store, stack string) resource.Inventory {
+	roles := sync.OnceValues(func() ([]resource.Listed, error) { return listRoles(ctx, s) })
+	tagged := sync.OnceValues(func() ([]resource.Listed, error) { return listTagged(ctx, s, store, stack) })
+	return func(typ string) ([]resource.Listed, error) {
+		if typ == iam.RoleType { // the tagging API does not return roles
+			return roles()
+		}
+		return tagged()
+	}
+}
+
+func listRoles(ctx context.Context, s *session.Session) (out []resource.Listed, err error) {
+	err = pages(ctx, api.Open(s, iam.Service), "ListRoles", "Marker", value.Map{"MaxItems": value.Of("1000")}, func(page value.Map) {
+		for _, role := range api.Items(page["Roles"]) {
+			out = append(out, resource.Listed{ARN: role.Fields().Text("Arn")})
+		}
+	})
+	return out, err
+}
+
+func listTagged(ctx context.Context, s *session.Session, store, stack string) (out []resource.Listed, err error) {
+	if !s.SharesEndpoint(tagging.ID) {
+		return nil, errors.New("the tagging API has another endpoint than the other services; set AWS_ENDPOINT_URL_RESOURCE_GROUPS_TAGGING_API")
+	}
+	filter := func(key, text string) value.Value {
+		return value.OfMap(value.Map{"Key": value.Of(key), "Values": value.Of([]any{text})})
+	}
+	in := value.Map{"TagFilters": value.Of([]any{filter(resource.TagStore, store), filter(resource.TagStack, stack)}), "ResourcesPerPage": value.Of(100)}
+	err = pages(ctx, api.Open(s, tagging), "GetResources", "PaginationToken", in, func(page value.Map) {
+		for _, item := range page["ResourceTagMappingList"].Items() {
+			for _, tag := range item.Get("Tags").Items() {
+				if tag.Fields().Text("Key") == resource.TagResource {
+					out = append(out, resource.Listed{ARN: item.Fields().Text("ResourceARN"), Resource: tag.Fields().Text("Value")})
+				}
+			}
+		}
+	})
+	return out, err
+}
+
+func pages(ctx context.Context, c *api.Client, operation, token string, in value.Map, visit func(value.Map)) error {
+	for seen := map[string]bool{}; ; {
+		limited, cancel := context.WithTimeout(ctx, pageTimeout)
+		page, _, err := c.Call(limited, api.Request{Operation: operation, Members: in, Once: true})
+		cancel()
+		if err != nil {
+			return err
+		}
+		visit(page)
+		next := page.Text(token)
+		if next == "" {
+			return nil
+		}
+		if seen[next] {
+			return fmt.Errorf("%s repeats a page", operation)
+		}
+		seen[next], in = true, in.With(token, value.Of(next))
+	}
+}
