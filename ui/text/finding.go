@@ -67,28 +67,34 @@ func (pg Page) Findings(stack record.StackID, hold *Hold, list []recovery.Findin
 	if len(list) == 0 {
 		w.line("No uncertain records.")
 	}
-	for i := range list {
+	groups := foldFindings(list)
+	for _, group := range groups {
 		w.line(w.mark(strings.Repeat("-", w.width())))
-		w.finding(&list[i], i+1, len(list))
+		w.finding(&list[group[0]], group[0]+1, len(list))
+		w.likeFindings(list, group[1:])
 	}
-	w.verdicts(list)
+	w.verdicts(list, groups)
 	w.next("next:", next)
 	return w.String()
 }
 
-// verdicts are a line for each of several findings: what --yes does about it, if anything.
-func (w *page) verdicts(list []recovery.Finding) {
+// verdicts are a line for each group of findings: what --yes does about it, if anything.
+func (w *page) verdicts(list []recovery.Finding, groups [][]int) {
 	if len(list) < 2 {
 		return
 	}
 	rows := [][]string{{"RECORD", "VERDICT", "WITH --yes"}}
-	for i := range list {
-		f := &list[i]
+	for _, group := range groups {
+		f := &list[group[0]]
+		name := clean.Clean(f.ID)
+		if len(group) > 1 {
+			name += fmt.Sprintf(" and %d more", len(group)-1)
+		}
 		does := "nothing: yours to decide"
 		if f.Auto {
 			does = string(f.Default)
 		}
-		rows = append(rows, []string{clean.Clean(f.ID), string(f.Verdict), does})
+		rows = append(rows, []string{name, string(f.Verdict), does})
 	}
 	w.line(w.mark(strings.Repeat("-", w.width())))
 	w.table(0, rows)
