@@ -125,6 +125,14 @@ func (i *Item) There() string { return cmp.Or(i.Old, i.Physical, i.ID) }
 // MayBeReplaced reports whether approving a replacement too leads to anything, though the item is none.
 func (i *Item) MayBeReplaced() bool { return len(i.MaybeReplace) > 0 || i.Incomplete != "" }
 
+// Adoptable reports whether the item's detail ends by offering an adoption, and returns what comes before the flag.
+func (i *Item) Adoptable() (why string, ok bool) {
+	if i.Reason != Foreign {
+		return "", false
+	}
+	return strings.CutSuffix(i.Detail, adoptFlag(i.ID, i.Physical))
+}
+
 // CanRun reports whether approving the item leads to anything.
 func (i *Item) CanRun() bool { return i.Action != Blocked && i.Action != Noop }
 

@@ -174,6 +174,7 @@ type backend struct {
 	said      func(o *text.Orphan) // changes what a look at an orphan says
 	fails     error                // of a look at orphans
 
+	replanned *plan.Plan
 	replans   []plan.Verb
 	deploys   [][]deploy.Approval
 	recovers  []deploy.RecoverRequest
@@ -291,9 +292,9 @@ func (b *backend) Enter(_ context.Context, s record.StackID, id string, gen int,
 }
 
 // Replan finds everything as it was, unless a test says otherwise.
-func (b *backend) Replan(ctx context.Context, s record.StackID, verb plan.Verb, _ *plan.Plan) (*plan.Plan, error) {
+func (b *backend) Replan(ctx context.Context, s record.StackID, verb plan.Verb, shown *plan.Plan) (*plan.Plan, error) {
 	b.mu.Lock()
-	b.replans = append(b.replans, verb)
+	b.replans, b.replanned = append(b.replans, verb), shown
 	b.mu.Unlock()
 	if b.replan != nil {
 		return b.replan()

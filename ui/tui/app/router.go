@@ -95,7 +95,9 @@ func (r *router) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case tea.PasteStartMsg, tea.PasteEndMsg:
 		// What was pasted comes in one message.
 	case ageMsg:
-		return r, age()
+		var cmd tea.Cmd
+		r.open[len(r.open)-1], cmd = r.top().Update(screen.Tick{Now: r.at})
+		return r, tea.Batch(cmd, age())
 	case stopMsg:
 		return r, r.stop()
 	case screen.Notice:

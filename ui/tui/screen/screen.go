@@ -67,6 +67,12 @@ type (
 // Found tells a screen that its Find was asked and may have moved its cursor.
 type Found struct{}
 
+// Tick tells the screen on top the time, every few seconds.
+type Tick struct{ Now time.Time }
+
+// Ended reports whether a countdown to until has ended after since.
+func (t Tick) Ended(until, since time.Time) bool { return until.After(since) && !until.After(t.Now) }
+
 // Notice is a line for the operator that stays until the next key press.
 type Notice struct{ Text string }
 

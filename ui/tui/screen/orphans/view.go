@@ -108,7 +108,7 @@ func (s *Screen) next(l *line) string {
 			recovery.SightEarly:   "wait until the window has passed, then l looks again.",
 			recovery.SightUnknown: "see why the look gave no answer, then l looks again.",
 			recovery.SightSeveral: "nothing tells which is the one. Remove the copies by hand, then l looks again.",
-			recovery.SightAnother: "nothing proves that it is the one. If it is not needed, remove it by hand, then l looks again."}[l.Seen.State]
+			recovery.SightAnother: "nothing proves that it is the one. It may be somebody else's, so leave it. To take it over, press A on it in the plan."}[l.Seen.State]
 	}
 	return "Next: " + strings.Join(can, "; ") + "."
 }

@@ -50,6 +50,9 @@ func (s *Screen) approve() tea.Cmd {
 	case it == nil:
 		return notice("These are unchanged; there is nothing to approve. x unfolds them.")
 	case !it.CanRun():
+		if _, ok := it.Adoptable(); ok {
+			return s.planAdoption(it)
+		}
 		return notice("%s is %s; there is nothing to approve. %s", it.ID, it.Action, it.Detail)
 	case s.approved[refOf(it)]:
 		return notice("%s is approved already. U takes it back.", it.ID)

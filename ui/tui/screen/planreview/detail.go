@@ -67,7 +67,7 @@ func moreLines(n int) widget.Line {
 func (s *Screen) why(it *plan.Item, width int) widget.Block {
 	out := s.voided(it, width)
 	if !told(it) {
-		out = append(out, widget.Paragraph(theme.Plain, it.Detail, 1, width)...)
+		out = append(out, widget.Paragraph(theme.Plain, detailOf(it), 1, width)...)
 	}
 	if len(it.MaybeReplace) > 0 {
 		out = append(out, widget.Paragraph(theme.Warn, it.Perhaps().String()+waitsFor(it), 1, width)...)

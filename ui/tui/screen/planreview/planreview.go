@@ -48,6 +48,7 @@ type Screen struct {
 	rival    string // note about a newer plan from another source
 	loading  string // what is being waited for; "" for nothing
 	err      error
+	waited   time.Time         // when the end of a countdown last caused a refresh
 	used     string            // fingerprint of the plan that was run from here
 	by       *record.Execution // carried the plan out, as the store says; nil: none did
 	asked    bool              // the plan was made to be reviewed here, and is no leftover
@@ -157,7 +158,10 @@ func (s *Screen) Init() tea.Cmd {
 }
 
 // look makes a new plan from a look at the cloud. It only reads.
-func (s *Screen) look() tea.Cmd {
+func (s *Screen) look() tea.Cmd { return s.replan(s.plan) }
+
+// replan makes a new plan with the template, parameters and adoptions of shown.
+func (s *Screen) replan(shown *plan.Plan) tea.Cmd {
 	if s.loading != "" {
 		return nil
 	}
@@ -166,7 +170,6 @@ func (s *Screen) look() tea.Cmd {
 	if s.plan != nil && !s.leftover() {
 		verb = s.plan.Verb
 	}
-	shown := s.plan
 	return func() tea.Msg {
 		other := ""
 		if shown != nil && s.removal == nil {
@@ -236,10 +239,22 @@ func (s *Screen) Update(msg tea.Msg) (screen.Screen, tea.Cmd) {
 			s.loading = ""
 			s.confirm(msg.lifetime)
 		}
+	case screen.Tick:
+		return s, s.afterCountdown(msg)
 	case screen.Shown:
 		return s, s.Init()
 	}
 	return s, nil
+}
+
+// afterCountdown refreshes once when a wait is over, unless a new plan would drop the operator's work.
+func (s *Screen) afterCountdown(t screen.Tick) tea.Cmd {
+	over := func(it plan.Item) bool { return it.Finding != nil && t.Ended(it.Finding.Until, s.waited) }
+	if s.closed() != "" || s.leftover() || s.dialog != nil || len(s.approved)+len(s.marked) > 0 || !slices.ContainsFunc(s.plan.Items, over) {
+		return nil
+	}
+	s.waited = t.Now
+	return s.look()
 }
 
 func (s *Screen) take(m loaded) tea.Cmd {

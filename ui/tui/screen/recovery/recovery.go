@@ -50,7 +50,8 @@ type Screen struct {
 	loaded   bool
 	loading  string
 	err      error
-	ran      bool // the choices were carried out; a new look is needed
+	waited   time.Time // when the end of a countdown last caused a refresh
+	ran      bool      // the choices were carried out; a new look is needed
 
 	cursors map[ref]*widget.Cursor
 	pointed map[ref]string // the facts that were shown when the operator moved the cursor
@@ -148,10 +149,23 @@ func (s *Screen) Update(msg tea.Msg) (screen.Screen, tea.Cmd) {
 		if msg.of == s {
 			return s, s.takeEntered(msg)
 		}
+	case screen.Tick:
+		return s, s.afterCountdown(msg)
 	case screen.Shown:
 		return s, s.Init()
 	}
 	return s, nil
+}
+
+// afterCountdown refreshes once when a wait is over, unless that could drop the operator's work.
+func (s *Screen) afterCountdown(t screen.Tick) tea.Cmd {
+	over := func(f recovery.Finding) bool { return t.Ended(f.Until, s.waited) }
+	typed := s.box != nil || slices.ContainsFunc(s.list, func(f recovery.Finding) bool { return f.Entered != "" })
+	if s.loading != "" || s.dialog != nil || typed || len(s.decided) > 0 || !slices.ContainsFunc(s.list, over) {
+		return nil
+	}
+	s.waited = t.Now
+	return s.look()
 }
 
 func (s *Screen) take(m found) tea.Cmd {
