@@ -336,16 +336,23 @@ func (t *tx) DropRecord(r *record.Record, tb *record.Tombstone, step record.Step
 		return err
 	}
 	step.ID, step.Gen = r.ID, r.Gen
-	seq, err := t.PutStep(step)
-	if err != nil || tb == nil {
+	if tb != nil {
+		return t.PutTombstone(*tb, step)
+	}
+	_, err = t.PutStep(step)
+	return err
+}
+
+// PutTombstone writes a tombstone under the sequence number of its step.
+func (t *tx) PutTombstone(tb record.Tombstone, step record.Step) (err error) {
+	if err := t.own("tombstone "+tb.ID, tb.Stack); err != nil {
 		return err
 	}
-	left := *tb
-	left.Seq = seq
-	if err := t.own("tombstone "+left.ID, left.Stack); err != nil {
+	step.ID, step.Gen = tb.ID, tb.Gen
+	if tb.Seq, err = t.PutStep(step); err != nil {
 		return err
 	}
-	return t.put(bucketTombstones, tombstoneKey(left), left)
+	return t.put(bucketTombstones, tombstoneKey(tb), tb)
 }
 
 // PutStep appends a step of the fence's execution and returns its sequence number.

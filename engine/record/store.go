@@ -101,6 +101,8 @@ type Tx interface {
 	// DropUnusable removes what is at the key of a BadRecord of the fence's stack, and every claim that leads to it.
 	// A record that can be used is refused with ErrConflict.
 	DropUnusable(key string, step Step) error
+	// PutTombstone adds the tombstone of an object that has no record.
+	PutTombstone(t Tombstone, step Step) error
 	// DropTombstone removes the tombstone with t's ID, generation and Seq; ErrConflict when it is gone.
 	DropTombstone(t Tombstone, step Step) error
 	PutStep(Step) (uint64, error)
