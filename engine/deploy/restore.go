@@ -65,6 +65,7 @@ func (s *shared) found(ctx context.Context, tomb *record.Tombstone) (*record.Rec
 	s.keep(rec, p.Schema(), seen.Object)
 	if now := s.journal.current(tomb.ID); now != nil && now.Status != record.Retired {
 		rec.Status = record.Retired
+		rec.RolledBack = gen > now.Gen // or it would be the current one while it is being deleted
 	}
 	return rec, again
 }

@@ -128,6 +128,8 @@ func (f *finder) orphan(r *record.Record, all []record.Record) (Orphan, bool) {
 		o.Kind, o.Why = OrphanDeleting, "its deletion was not finished, and no run goes on with it"
 	case replaced:
 		o.Kind, o.Why = OrphanReplaced, "a later generation took its place, and its object was not removed"
+	case r.RolledBack && r.Status == record.Retired:
+		o.Kind, o.Why = OrphanReplaced, "an earlier generation is current, and its object was not removed"
 	case f.destroyed != "":
 		o.Kind, o.Why = OrphanLeft, "destroy "+f.destroyed+" ended and left it"
 	case f.named != nil && !f.named.IDs[r.ID]:
