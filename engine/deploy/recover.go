@@ -136,6 +136,9 @@ func (c *salvage) resolve(ctx context.Context, rec *record.Record) ItemResult {
 	}
 	t.provider, t.gen = p, rec.Gen
 	t.wanted = fromIntent(rec)
+	if end := t.keepUnchosen(ctx); end.ended() {
+		return t.end(end)
+	}
 	return t.reconcile(ctx)
 }
 
