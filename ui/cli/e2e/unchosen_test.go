@@ -1,37 +1,40 @@
 package e2e
 
 import (
+	"os"
+	"strings"
 	"testing"
 
 	"reclaim/providers/awssim"
 )
 
 func TestCandidatesThatWereNotChosenAreOrphans(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t)
-	w.file("api.yaml", "Resources:\n  Api: {Type: AWS::ApiGatewayV2::Api, Properties: {Name: shop, ProtocolType: HTTP}}\n")
-	w.cloud.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.ExecutedUnanswered})
-	w.exits(3, "deploy", "api.yaml", "--yes", "--scope", scope, "--strict")
-	ours := w.cloud.State().Apis[0]
-	for range 2 {
-		if err := w.cloud.Do(awssim.Action{Op: "CreateApi", Tags: ours.Tags, Params: map[string]any{"name": "shop", "protocolType": "HTTP"}}); err != nil {
-			t.Fatal(err)
-		}
+	s := newStage(t)
+	s.at("Feb 26 10:00:00")
+	run := func(code int, words ...string) string { return s.run("ops@ci", code, strings.Join(words, " ")) }
+	if err := os.WriteFile("api.yaml", []byte("Resources:\n  Api: {Type: AWS::ApiGatewayV2::Api, Properties: {Name: shop, ProtocolType: HTTP}}\n"), 0o600); err != nil {
+		t.Fatal(err)
 	}
-	all := w.cloud.State().Apis
-	w.exits(0, "recover", "api", "--scope", scope, "--decide", "Api=reclaim:"+ours.ID)
-	wants(t, "orphans", w.exits(0, "orphans", "--look").stdout, "not chosen", all[1].ID, all[2].ID)
-	w.exits(0, "plan", "api.yaml", "--detailed-exitcode")
+	s.cloud.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.ExecutedUnanswered})
+	run(3, "deploy", "api.yaml", "--yes", "--scope", scope, "--strict")
+	ours := s.cloud.State().Apis[0]
+	for range 2 {
+		s.stranger(awssim.Action{Op: "CreateApi", Tags: ours.Tags, Params: map[string]any{"name": "shop", "protocolType": "HTTP"}})
+	}
+	all := s.cloud.State().Apis
+	run(0, "recover", "api", "--scope", scope, "--decide", "Api=reclaim:"+ours.ID)
+	wants(t, "orphans", run(0, "orphans", "--look"), "not chosen", all[1].ID, all[2].ID)
+	run(0, "plan", "api.yaml", "--detailed-exitcode")
 
 	remove := func(code int, gen string) {
-		w.exits(code, "orphans", "resolve", "api", "Api", "delete", "--gen", gen, "--yes", "--scope", scope, "--allow-delete", "Api")
+		run(code, "orphans", "resolve", "api", "Api", "delete", "--gen", gen, "--yes", "--scope", scope, "--allow-delete", "Api")
 	}
 	remove(0, "2")
-	w.cloud.AddFault(awssim.Fault{Operation: "DeleteApi", Kind: awssim.Denied})
+	s.cloud.AddFault(awssim.Fault{Operation: "DeleteApi", Kind: awssim.Denied})
 	remove(1, "3")
 	// The copy has the higher generation. Its unfinished delete must not make it the current one.
-	w.exits(0, "deploy", "api.yaml", "--yes", "--scope", scope, "--allow-delete", "Api")
-	if left := w.cloud.State().Apis; len(left) != 1 || left[0].ID != ours.ID {
+	run(0, "deploy", "api.yaml", "--yes", "--scope", scope, "--allow-delete", "Api")
+	if left := s.cloud.State().Apis; len(left) != 1 || left[0].ID != ours.ID {
 		t.Errorf("%d APIs are left, want only %s", len(left), ours.ID)
 	}
 }
