@@ -96,7 +96,7 @@ func Ask(ctx context.Context, backend any, method string, with ...any) (Line, er
 var alike = cmp.Options{
 	cmpopts.EquateEmpty(),
 	cmp.Comparer(func(a, b value.Value) bool { return value.Digest(a) == value.Digest(b) }),
-	cmpopts.IgnoreFields(resource.Schema{}, "Unsent", "Check"),
+	cmpopts.IgnoreFields(resource.Schema{}, "Unsent", "Check", "Replaces", "Losses", "Serial"),
 	cmpopts.IgnoreFields(recovery.Candidate{}, "Observation"),
 	cmpopts.IgnoreFields(recovery.Sighting{}, "Object"),
 }
