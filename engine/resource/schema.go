@@ -219,7 +219,7 @@ type Schema struct {
 
 	DataBearing bool   // deleting destroys what users put in (SAFETY S25)
 	Data        string // what that is: "log events"
-	Address     string `json:"-"`          // what others know it by, and a new object does not get again: "its URL"
+	Address     string `json:",omitempty"` // what others know it by, and a new object does not get again: "its URL"
 	Snapshots   bool   `json:",omitempty"` // Unmake can take a last copy of it (Delete.Snapshot)
 
 	// Undeletable: the service has no call that deletes it; it goes with its parent. Removing it only drops the record.
@@ -227,7 +227,7 @@ type Schema struct {
 	// Replaces names changes to mutable params that need a new object all the same. nil where Mode says all.
 	Replaces func(have, want value.Map) []value.Path `json:"-"`
 	// Detaches names the shared lists that must be empty before the object can be deleted (SAFETY S42).
-	Detaches []string `json:"-"`
+	Detaches []string `json:",omitempty"`
 	// Losses lists the updates that destroy data.
 	Losses []Loss `json:"-"`
 	// Serial is set where the service takes one change at a time.

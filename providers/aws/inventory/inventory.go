@@ -6,7 +6,6 @@ package inventory
 import (
 	"context"
 	"errors"
-	"fmt"
 	"sync"
 	"time"
 
@@ -64,21 +63,14 @@ func listTagged(ctx context.Context, s *session.Session, store, stack string) (o
 }
 
 func pages(ctx context.Context, c *api.Client, operation, token string, in value.Map, visit func(value.Map)) error {
-	for seen := map[string]bool{}; ; {
-		limited, cancel := context.WithTimeout(ctx, pageTimeout)
-		page, _, err := c.Call(limited, api.Request{Operation: operation, Members: in, Once: true})
-		cancel()
-		if err != nil {
-			return err
+	return session.Pages(operation, func(at *string) (*string, error) {
+		if at != nil {
+			in = in.With(token, value.Of(*at))
 		}
+		ctx, cancel := context.WithTimeout(ctx, pageTimeout)
+		defer cancel()
+		page, _, err := c.Call(ctx, api.Request{Operation: operation, Members: in, Once: true})
 		visit(page)
-		next := page.Text(token)
-		if next == "" {
-			return nil
-		}
-		if seen[next] {
-			return fmt.Errorf("%s repeats a page", operation)
-		}
-		seen[next], in = true, in.With(token, value.Of(next))
-	}
+		return new(page.Text(token)), err
+	})
 }

@@ -13,7 +13,7 @@ import (
 
 // Nobody approves again what was done: the plan says which run carried it out and how that ended, and every key that approves says the same.
 func TestAPlanThatWasCarriedOutInvitesNothing(t *testing.T) {
-	const ran = "his plan was run by execution e-5a1640cb, exit 3: 1 done, 1 uncertain"
+	const ran = "his plan was run by execution e-d798c9bf, exit 3: 1 done, 1 uncertain"
 	o := at(StartPlan, lost)(t)
 	o.size(120, 40)
 	o.sees("t"+ran+"; l makes a new one", "was run:")
@@ -34,8 +34,8 @@ func TestAPlanThatWasCarriedOutInvitesNothing(t *testing.T) {
 // What a run that did not end left is for R; what somebody carries out now is watched.
 func TestAPlanThatIsBeingCarriedOutSaysByWhom(t *testing.T) {
 	for alive, want := range map[string]string{
-		"running":        "this plan is being run by execution e-e570518c; w on the stacks screen follows it",
-		"dead (boot id)": "this plan was run by execution e-e570518c, which holds the stack and has not ended; R steps through what it left",
+		"running":        "this plan is being run by execution e-29cbf1b1; w on the stacks screen follows it",
+		"dead (boot id)": "this plan was run by execution e-29cbf1b1, which holds the stack and has not ended; R steps through what it left",
 	} {
 		b := newBackend()
 		b.holder(alive)
@@ -99,7 +99,7 @@ func TestBulkApprovalIsOfferedWhereThereIsSomeOfIt(t *testing.T) {
 // What to do next stands at the end of a notice, and is never cut off on a usual screen. The list keeps its lines.
 func TestANoticeIsReadToItsEnd(t *testing.T) {
 	o := at(StartPlan, held, down(4, "A", "D")...)(t)
-	o.sees("─ Held by execution e-e570518c. R steps through what it left, and takes the\n  hold.\n", "approved 1 of the 3")
+	o.sees("─ Held by execution e-29cbf1b1. R steps through what it left, and takes the\n  hold.\n", "approved 1 of the 3")
 	o.r.notice = strings.Repeat("word ", 100)
 	lines := strings.Split(strings.TrimSuffix(o.screen(), "\n"), "\n")
 	if len(lines) != 24 || !strings.HasPrefix(lines[20], "─ word") || !strings.HasSuffix(lines[22], "…") {
