@@ -209,9 +209,10 @@ func (w *world) group(choice string) {
 	want := map[string]string{"team": "search"}
 	if choice == "adopt" {
 		want["reclaim:stack"], want["reclaim:resource"], want["reclaim:store"] = stack, "CheckoutLogs", g.Tags["reclaim:store"]
-		if g.RetentionInDays != 30 || g.Tags["reclaim:store"] == "" {
-			w.t.Errorf("the adopted group keeps its events %d days and has the tags %v, want 30 and the store's", g.RetentionInDays, g.Tags)
+		if g.RetentionInDays != 0 || g.Tags["reclaim:store"] == "" { // S25: a retention would delete the stranger's events
+			w.t.Errorf("the adopted group keeps its events %d days and has the tags %v, want no limit and the store's", g.RetentionInDays, g.Tags)
 		}
+		wants(w.t, "the next plan", w.exits(0, "plan", "checkout.yaml").stdout, "--allow-data-loss CheckoutLogs")
 	}
 	if !maps.Equal(g.Tags, want) { // S4: an adoption writes no nonce
 		w.t.Errorf("the group's tags are %v, want %v", g.Tags, want)

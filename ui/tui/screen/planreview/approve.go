@@ -141,6 +141,9 @@ func grantText(g plan.Grant, it *plan.Item) string {
 	case plan.GrantDelete:
 		return fmt.Sprintf("delete: %s is deleted.%s%s", object, fate("The object", it.OldFate), fate("Lost", it.Loss))
 	case plan.GrantDataLoss:
+		if it.Action == plan.Update {
+			return fmt.Sprintf("This update of %s deletes data for good.%s", object, fate("Lost", it.Loss))
+		}
 		return fmt.Sprintf("The data in %s is destroyed for good.%s", object, fate("Lost", it.Loss))
 	case plan.GrantAdopt:
 		return fmt.Sprintf("adopt: %s was made by someone else; it gets our ownership tags and is changed from now on. %s", object, it.Detail)
