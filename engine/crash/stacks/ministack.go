@@ -117,7 +117,7 @@ func (m *ministack) left() (map[*place][]string, error) {
 	return out, nil
 }
 
-// isObject tells what a deploy made from ministack's bookkeeping: empty containers, counters at zero, and every account's default event bus.
+// isObject tells what a deploy made from ministack's bookkeeping: empty containers, counters at zero, and the default event bus and parameter groups.
 func isObject(name string, saved json.RawMessage) bool {
-	return name != "'default'" && !slices.Contains([]string{"{}", "[]", "0"}, string(saved))
+	return !strings.HasPrefix(name, "'default") && !slices.Contains([]string{"{}", "[]", "0"}, string(saved))
 }
