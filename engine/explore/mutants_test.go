@@ -55,7 +55,7 @@ var mutants = []mutant{
 	{"S15: what took the place of a half-made object is ours (found by the explorer)", "engine/deploy/accepted.go",
 		" && stillOurs(rec, l.Obs)", ""},
 	{"row 2: a copy is ours while the named object is not visible (found by the explorer)", "engine/recovery/inquiry.go",
-		"case q.awaited() &&", "case false &&"},
+		":= q.awaited() &&", ":= false &&"},
 	{"S32: a half-made object is recorded with its secret (found by the explorer)", "engine/plan/half.go",
 		"sent.HasHash() ||", ""},
 	{"S12: absence inside the window is believed, in a plan", "engine/plan/decide.go",

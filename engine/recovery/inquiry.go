@@ -57,6 +57,7 @@ type inquiry struct {
 	tagged    []*object        // of left
 	equal     []*object        // of left, untaggable and fitting row 5 but for number and window
 	doubted   []*object        // of left
+	found     []*object        // objects, and those that count only once a window has passed: time alone must not void a decision (S17)
 	answer    *Request         // what the service says of the current intent's create; nil where it has not named one
 }
 
@@ -71,7 +72,12 @@ func inquire(e Evidence) *inquiry {
 	}
 	for _, c := range e.Candidates {
 		o := q.examine(c)
-		if q.isCandidate(o) {
+		candidate := q.isCandidate(o)
+		if candidate {
+			q.strike(o)
+			q.found = append(q.found, o)
+		}
+		if deferred := q.awaited() && q.Entered == ""; candidate && !deferred {
 			q.objects = append(q.objects, o)
 		} else if o.ByName || !q.atPreflight(o) { // a parent's other children are no news
 			q.namesakes = append(q.namesakes, o)
@@ -81,9 +87,9 @@ func inquire(e Evidence) *inquiry {
 		return cmp.Or(a.CreatedAt.Compare(b.CreatedAt), strings.Compare(a.physical, b.physical))
 	}
 	slices.SortStableFunc(q.objects, oldest) // of several, a copy comes after what it was made from
+	slices.SortStableFunc(q.found, oldest)
 	slices.SortStableFunc(q.namesakes, oldest)
 	for _, o := range q.objects {
-		q.strike(o)
 		if o.strike != "" {
 			continue
 		}
@@ -220,8 +226,6 @@ func (q *inquiry) compare(o *object) {
 // sibling. A name alone makes no candidate.
 func (q *inquiry) isCandidate(o *object) bool {
 	switch {
-	case q.awaited() && q.Entered == "":
-		return false
 	case q.atKey() || q.Entered != "" && o.physical == q.Entered || o.proven():
 		return true
 	case q.adopting() && (o.Key.Equal(q.Record.Key) || !o.Identity.IsZero() && q.sameIdentity(o)): // it has none of our marks yet
@@ -473,7 +477,7 @@ func (q *inquiry) facts() string {
 			all.Outcomes = append(all.Outcomes, a.Outcome)
 		}
 	}
-	for _, o := range q.objects {
+	for _, o := range q.found {
 		f := fact{Physical: o.physical, UniqueID: o.Identity.UniqueID, CreatedAt: o.Identity.CreatedAt.UTC(), Owner: o.Owner, Strike: o.strike,
 			Equal: o.equal, Fields: map[value.Path]string{}}
 		if o.claim != nil {
