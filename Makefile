@@ -19,9 +19,11 @@ RACING  := ./engine/deploy ./engine/plan ./engine/schedule ./store ./providers .
 	./ui/cli/... ./ui/text ./ui/tui/app ./ui/tui/screen/execution
 DRAWN   := TestHostile|TestEveryScreen|TestScreens|TestPictures|TestUnlistedKeys|TestListedKeys|TestPaletteHasEveryCommand|TestHistorySays|TestAPageAsMarkdown
 PRINTED := TestReadingVerbs|TestTheCommandsThatGoOn|TestTextFromOutside|TestTextAndJSON|TestEveryVerbNames|TestEveryCommandOfThePages
+# On resume, bubbletea v2.1.1 sets its terminal again (initInput) while its own resize listener reads it. `make test` still runs this one.
+UPSTREAM := TestTheInterfaceIsSuspendedAndGoesOn
 # What is skipped below a test stands last: of the alternatives, -skip takes the first that may lead to something.
 race:
-	$(GO) test -race -vet=off -timeout 15m -skip 'TestMoto|CommandLine|TestTheWholeAppSurvives|TestExplore|TestTheGuideIsWalkedByKeys|TestScripts|TestARecordInAnyStatus|$(DRAWN)|$(PRINTED)|/^moto$$' $(RACING)
+	$(GO) test -race -vet=off -timeout 15m -skip 'TestMoto|CommandLine|TestTheWholeAppSurvives|TestExplore|TestTheGuideIsWalkedByKeys|TestScripts|TestARecordInAnyStatus|$(DRAWN)|$(PRINTED)|$(UPSTREAM)|/^moto$$' $(RACING)
 
 # Format, vet with and without crash points, staticcheck, and the directions of imports.
 lint:
