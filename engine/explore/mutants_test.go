@@ -14,7 +14,7 @@ var mutants = []mutant{
 		"a.Err = err\n\t\treturn a", "return a"},
 	{"S4: another store's marks are no mark", "engine/plan/decide.go",
 		"if store != \"\" && store != s.Stores[0] &&", "if false &&"},
-	{"S5: what is found without a record is ours", "engine/plan/decide.go",
+	{"S5: any unrecorded object counts as ours", "engine/plan/decide.go",
 		"ours := s.ownTags(obs.Owner)", "ours := true"},
 	{"S6: the create is sent before its attempt is recorded", "engine/deploy/ensure.go",
 		"committed = t.journal.commit(ctx, append(with, change{rec: rec, step: record.StepCreating(rec.ID, rec.Gen)})...)\n", "committed = nil\n"},

@@ -57,7 +57,7 @@ func (s *Server) getGlueTable(c *call) (any, *failure) {
 		"UpdateTime": seconds(r.CreatedAt), "VersionId": "0", "IsRegisteredWithLakeFormation": false})}, nil
 }
 
-// updateGlueTable replaces the whole table: what is not sent is gone.
+// updateGlueTable replaces the whole table, so omitted fields are removed.
 func (s *Server) updateGlueTable(c *call) (any, *failure) {
 	input, _ := c.params["TableInput"].(map[string]any)
 	r, f := s.glueTable(c, models.Text(input, "Name"))

@@ -22,8 +22,8 @@ func (s *session) backupCommand() *cobra.Command {
 		Short: "Copy the store's file as it is at one moment",
 		Long: `Writes a whole, synced copy of store.db with mode 0600, to FILE or beside the store, also while a deploy runs. A file that
 is there already is never written over. To go back, stop what uses the store and put the copy in the place of store.db:
-it is the same store, with the same ID. hash.key and emergency files are not in it. plan and deploy stop on a stack that
-ran after the copy was made, and say how to go on.`,
+it is the same store, with the same ID. hash.key and emergency files are not in it. If a stack ran after the copy was
+made, plan warns, and deploy only reclaims and adopts.`,
 		Args: s.takes,
 		RunE: s.run(s.stateBackup),
 	}

@@ -59,7 +59,7 @@ func (p *Provider) confirm(ctx context.Context, d resource.Delete, at value.Map)
 	return nil
 }
 
-// asRecorded compares by the letter: the engine has spelled the recorded params as the service does.
+// asRecorded compares exactly: the engine has already converted the recorded params to the service's format.
 func (t *Type) asRecorded(recorded value.Map, o *resource.Observation) bool {
 	return len(recorded) > 0 && !slices.ContainsFunc(t.Schema.Params, func(f resource.Field) bool {
 		was, is := recorded[f.Name], o.Params[f.Name]

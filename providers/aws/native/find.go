@@ -132,7 +132,7 @@ func (p *Provider) judge(q resource.Query, o *resource.Observation) (resource.Ca
 		return c, c.ByKey
 	}
 	if !s.Taggable() {
-		return c, true // which of them is equal to what was sent is for the engine to say
+		return c, true // the engine compares each one with the create
 	}
 	c.ByNonce, c.ByTags = session.Match(q, o.Owner)
 	name := q.Like.Text("Name")

@@ -11,7 +11,7 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// complete adds what has separate reads. One that is denied or not served leaves a gap (S30).
+// complete reads the tags and parts. A denied or unsupported call leaves a gap (S30).
 func (p *Provider) complete(ctx context.Context, o *resource.Observation, at, answer value.Map) error {
 	err := p.readTags(ctx, o)
 	if err == nil {

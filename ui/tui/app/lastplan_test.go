@@ -125,11 +125,11 @@ func TestANameInThePaletteWins(t *testing.T) {
 func TestAnotherPlanOfTheStackIsOnlyANote(t *testing.T) {
 	b := newBackend()
 	b.plan = planOf(free, shop)
-	b.plan.Template.Path = "/work/shop/mine.yaml"
+	b.plan.Template.Path = "shop/mine.yaml"
 	o := operate(t, b, Options{Start: StartPlan, Stack: shop, Theme: "none"})
 	o.size(160, 40)
 	theirs := *b.plan
-	theirs.Fingerprint, theirs.Template.Path = "other", "/work/old/theirs.yaml"
+	theirs.Fingerprint, theirs.Template.Path = "other", "old/theirs.yaml"
 	b.plan = &theirs
 	o.send(screen.Shown{})
 	o.sees("─ shop/mine.yaml", "note: somebody made another plan of this stack meanwhile: deploy old/theirs.yaml")
