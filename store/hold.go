@@ -101,6 +101,7 @@ func (t *tx) raiseEpoch(s record.StackID) (epoch uint64, err error) {
 	if _, err = t.read(bucketEpochs, key, &epoch); err != nil {
 		return 0, err
 	}
+	//seed:raise-epoch
 	epoch++
 	return epoch, t.put(bucketEpochs, key, epoch)
 }

@@ -100,6 +100,7 @@ func (t *tx) checkFence(f record.Fence) error {
 		return err
 	case !found:
 		return fmt.Errorf("write %s: execution %s: %w (nobody holds it now)", f.Stack, f.Execution, record.ErrStale)
+	//seed:check-fence
 	case h.Execution != f.Execution || h.Epoch != f.Epoch:
 		return fmt.Errorf("write %s: execution %s at epoch %d: %w (%s at epoch %d)", f.Stack, f.Execution, f.Epoch,
 			record.ErrStale, h.Execution, h.Epoch)
@@ -368,6 +369,7 @@ func (t *tx) PutStep(step record.Step) (uint64, error) {
 	}
 	step.Execution, step.Epoch = t.fence.Execution, t.fence.Epoch
 	var err error
+	//seed:journal-number
 	if step.Seq, err = t.next(bucketJournal); err != nil {
 		return 0, err
 	}

@@ -17,6 +17,7 @@ import (
 // name. What cannot be written ends the run, and not the create, whose answer is still to come.
 func (t *task) accepted(ctx context.Context, rec *record.Record) func(string) {
 	return func(name string) {
+		//seed:request-name
 		rec.Intent.Attempts[len(rec.Intent.Attempts)-1].Request = name
 		_ = t.journal.put(after(ctx, rec.ID), rec, record.StepCreating(rec.ID, rec.Gen), "request "+name) // the journal halts the run
 	}
@@ -46,6 +47,7 @@ func (t *task) await(ctx context.Context, name string) ending {
 
 // leaveHalfMade records why the service gave up on an object that is ours, and what is there of it. What to do about it is for a plan to show.
 func (t *task) leaveHalfMade(ctx context.Context, rec *record.Record, why string) ending {
+	//seed:half-made-owner
 	if l := t.read(ctx, rec.Key); l.Obs != nil && stillOurs(rec, l.Obs) {
 		t.own(rec, l.Obs)
 		rec.Params = t.env.Sealer.SealMap(plan.AsFound(rec.Intent, l.Obs))

@@ -117,6 +117,7 @@ func (t *task) newRecord(s *plan.Subject, gen int) *record.Record {
 func (t *task) newIntent(s *plan.Subject) *record.Intent {
 	schema := t.provider.Schema()
 	now := t.env.Clock.Now().UTC()
+	//seed:new-nonce
 	in := &record.Intent{
 		Nonce: random(16), Execution: t.hold.Execution, At: now, Params: t.env.Sealer.SealMap(s.Desired),
 		Preflight: record.Preflight{At: s.Look.At, Absent: s.Look.Obs == nil, Existing: s.Look.Existing, Source: s.Look.Source},
@@ -224,6 +225,7 @@ func (t *task) send(ctx context.Context, s *plan.Subject, rec *record.Record, wi
 		var committed error
 		err := t.changing(ctx, t.provider.Schema().CreateCall(), func() (time.Time, bool) {
 			at := t.goingOut(rec)
+			//seed:record-create
 			committed = t.journal.commit(ctx, append(with, change{rec: rec, step: record.StepCreating(rec.ID, rec.Gen)})...)
 			return at, committed == nil
 		}, func(ctx context.Context) (err error) {
@@ -272,6 +274,7 @@ func (t *task) callCreate(ctx context.Context, s *plan.Subject, rec *record.Reco
 		return resource.Created{}, err
 	}
 	c := recovery.CreateOf(rec.Intent, t.tags(rec.Intent.Nonce), params)
+	//seed:token
 	c.Accepted = t.accepted(ctx, rec)
 	created, err := t.provider.Create(ctx, c)
 	t.called(t.provider.Schema().CreateCall(), "", began, err)
@@ -328,6 +331,7 @@ func (t *task) answered(ctx context.Context, s *plan.Subject, rec *record.Record
 	case ctx.Err() != nil && last.Outcome == record.Unsure:
 		return ending{event.Unsure, "stopped while the create was under way: it may have been executed"}, false
 	case last.Outcome != record.Refused:
+		//seed:read-before-retry
 		return again, false
 	}
 	end, retry = failed("%v", err), retries.worth(err)
@@ -361,6 +365,7 @@ func outcomeOf(err error) record.Outcome {
 	case resource.DefinitelyNotExecuted(err):
 		return record.Refused
 	default:
+		//seed:unanswered-create
 		return record.Unsure
 	}
 }
@@ -377,6 +382,7 @@ func (t *task) acknowledge(ctx context.Context, s *plan.Subject, rec *record.Rec
 	rec.Status, rec.Pending = record.Acknowledged, rec.Intent.Params
 	rec.Incomplete = created.Incomplete
 	// What a token answers for may be gone since: a read follows.
+	//seed:acknowledge
 	whole := rec.Incomplete == "" && (rec.Intent.Token == "" || len(rec.Intent.Attempts) == 1) && len(created.Unsent) == 0 && schema.Identity != resource.Upsert && !schema.Settles &&
 		!schema.Serial.ReadBack && answers(schema, created.Output)
 	if whole {
@@ -443,9 +449,11 @@ func answers(s *resource.Schema, output value.Map) bool {
 func (t *task) keepEvidence(ctx context.Context, rec *record.Record, why error) {
 	e := record.Evidence{At: t.env.Clock.Now().UTC(), Stack: t.stack, ID: rec.ID, Type: rec.Type, Gen: rec.Gen, Nonce: rec.Intent.Nonce,
 		Key: rec.Key, Identity: rec.Identity, Execution: t.hold.Execution, Epoch: t.hold.Epoch, Source: "stale holder"}
+	//seed:late-evidence
 	if errors.Is(why, record.ErrStale) && t.env.Store.AddEvidence(after(ctx, rec.ID), e) == nil {
 		return
 	}
+	//seed:emergency
 	t.halt.lose(e)
 }
 

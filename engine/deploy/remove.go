@@ -25,6 +25,7 @@ func (t *task) delete(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 		if rec.Refused() { // no request of it can be carried out late
 			return t.dropped(ctx, rec, nil, "nothing was made", event.Done, with...)
 		}
+		//seed:give-up
 		tomb := t.tombstone(rec, "not found when given up", f.Summary)
 		return t.dropped(ctx, rec, tomb, "nothing was found", event.Done, with...)
 	}
@@ -126,6 +127,7 @@ func (t *task) deleteObject(ctx context.Context, s *plan.Subject) ending {
 	if end := t.runCall(ctx, rec, del); end.ended() {
 		return end
 	}
+	//seed:confirm-delete
 	return t.confirmGone(ctx, rec, seen)
 }
 
@@ -191,6 +193,7 @@ func isAnother(ours, theirs resource.Identity) bool {
 func (t *task) abandon(ctx context.Context, s *plan.Subject, d *record.Decision) ending {
 	tomb := t.tombstone(s.Record, "abandoned", d.Note)
 	tomb.Who = d.Who
+	//seed:abandon
 	return t.dropped(ctx, s.Record, tomb, "a tombstone stays", event.Done)
 }
 

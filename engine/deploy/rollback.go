@@ -29,6 +29,7 @@ func (t *task) restored(s *plan.Subject) []change {
 
 // restore commits that the replaced generation is current again, before anything of the new one is removed (S23).
 func (t *task) restore(ctx context.Context, rec *record.Record, with []change) ending {
+	//seed:restore-old
 	if len(with) == 0 {
 		return again
 	}

@@ -406,6 +406,7 @@ func (d *deployment) old(ctx context.Context, it *plan.Item) {
 		t.grants = append(t.grants, a.Grants...)
 	}
 	switch waits := cmp.Or(d.waitsFor(item), d.journal.user(old.ID, old.Gen)); {
+	//seed:dependents-moved
 	case waits != "":
 		d.keep(item, t.end(ending{event.Skipped, "the replaced generation stays until " + waits + " has moved"}))
 	case next.Status != record.Made:

@@ -138,6 +138,7 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 			return t.replaceInstead(ctx, rec, c)
 		}
 		if !resource.DefinitelyNotExecuted(err) {
+			//seed:unanswered-call
 			return failed("%v. It may have been executed; the next deploy looks and goes on", err)
 		}
 		rec.InFlight = nil
@@ -272,6 +273,7 @@ func (t *task) replace(ctx context.Context, s *plan.Subject, it *plan.Item) endi
 	}
 	next.Intent.Replaces = old.Gen
 	why := fmt.Sprintf("replaced by generation %d because of %v", it.Gen, it.Cause)
+	//seed:retire
 	return t.send(ctx, s, next, append(t.vacated(next, old), change{rec: old, step: record.StepRetired(old.ID, old.Gen), why: why})...)
 }
 

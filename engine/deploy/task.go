@@ -120,6 +120,7 @@ func (t *task) reconcile(ctx context.Context) ItemResult {
 		if end := t.mayGoOn(ctx, round); end.ended() {
 			return t.end(end)
 		}
+		//seed:record-gone
 		if t.wanted == nil && t.record() == nil {
 			return t.end(ending{event.Unchanged, "its record is gone already"})
 		}
@@ -172,6 +173,7 @@ func (t *task) waitOut(ctx context.Context) ending {
 		return again
 	}
 	until := t.inFlightUntil(rec)
+	//seed:takeover-wait
 	if !until.After(t.env.Clock.Now()) {
 		return again
 	}
@@ -314,6 +316,7 @@ func (t *task) settleVerdict(ctx context.Context, s *plan.Subject, it *plan.Item
 		t.judged(f, "", "")
 		return again
 	}
+	//seed:verdict-gone
 	if f.Verdict == recovery.VerdictGone { // nothing is left to decide: the plan makes it again, or lets its record go
 		t.judged(f, "", "")
 		if t.follows != nil {
@@ -334,6 +337,7 @@ func (t *task) settleVerdict(ctx context.Context, s *plan.Subject, it *plan.Item
 		t.judged(f, f.Default, "beyond doubt")
 	}
 	if c := f.Target(); c != nil {
+		//seed:target
 		return t.choose(f, c.Physical)
 	}
 	return again
@@ -342,6 +346,7 @@ func (t *task) settleVerdict(ctx context.Context, s *plan.Subject, it *plan.Item
 // decided carries an operator's decision into the item. A decision whose facts or revision moved is void (S17).
 func (t *task) decided(ctx context.Context, s *plan.Subject, it *plan.Item, d *record.Decision) ending {
 	f := s.Finding
+	//seed:decision-facts
 	if d.Rev != f.Rev || d.Facts != f.Facts || d.Verdict != string(f.Verdict) {
 		return ending{event.Stale, fmt.Sprintf("the decision %q is void%s. Look again and decide anew; now: %s", d.Choice, movedWords(movedSince(d, f)), f.Summary)}
 	}
@@ -486,6 +491,7 @@ func (t *task) permitFields(it *plan.Item) ending {
 	}
 	shown, was := map[string]bool{}, map[value.Path]value.Value{}
 	for _, f := range t.planned.Fields {
+		//seed:shown-fields
 		if was[f.Path] = f.Observed; f.Verdict != diff.Match { // what matched was not to be written, and nobody was asked about it
 			shown[f.Path.Top()] = true
 		}
@@ -507,6 +513,7 @@ func (t *task) permitFields(it *plan.Item) ending {
 // permitAfterWait lets an unfinished create be brought to its end, and into a finished object only what config asks for since
 // it was last written: what somebody else changed while it could not be seen is for a plan to show.
 func (t *task) permitAfterWait(it *plan.Item) ending {
+	//seed:after-wait
 	if t.planned.Status != record.Made {
 		return again
 	}

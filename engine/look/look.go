@@ -93,10 +93,12 @@ func (f From) ask(ctx context.Context, call string, look func() ([]resource.Cand
 		a.Call, a.At = cmp.Or(e.Op, call), e.ServedAt
 	}
 	if err != nil && !resource.Is(err, resource.NotFound) {
+		//seed:read-error
 		a.Err = err
 		return a
 	}
 	if a.Found = found; len(found) == 0 {
+		//seed:verify-absence
 		a.Err = f.Verify(ctx)
 		return a
 	}

@@ -199,6 +199,7 @@ func adoptFlag(id, physical string) string { return command.Shell("--adopt", id+
 func (s Subject) found(it *Item, obs *resource.Observation) {
 	schema := s.Provider.Schema()
 	it.Key, it.Physical = obs.Key, schema.Physical(obs.Key)
+	//seed:own-tags
 	ours := s.ownTags(obs.Owner)
 	switch {
 	case len(s.AbsentDeps) > 0:
@@ -335,6 +336,8 @@ func (s Subject) existing(it *Item) {
 }
 
 // early reports whether the consistency window after the last send or acknowledgement is still open (S12).
+//
+//seed:plan-window
 func (s Subject) early() bool { return s.Now.Before(s.visibleFrom()) }
 
 func (s Subject) visibleFrom() time.Time {
@@ -355,6 +358,7 @@ func (s Subject) another(obs *resource.Observation) string {
 	nonce := s.Record.Nonce
 	proven := known || nonce != "" && obs.Owner[resource.TagNonce] == nonce
 	store := obs.Owner[resource.TagStore]
+	//seed:other-store
 	if store != "" && store != s.Stores[0] && !(proven && slices.Contains(s.Stores, store)) {
 		return "it now carries the tags of store " + store
 	}

@@ -47,6 +47,7 @@ func AsFound(in *record.Intent, obs *resource.Observation) value.Map {
 	out := value.Map{}
 	for name, sent := range in.Params {
 		if v, ok := obs.Params[name]; ok {
+			//seed:half-made-secret
 			if sent.HasHash() || sent.HasReference() { // the read has the secret in plain text
 				v = sent
 			}

@@ -27,6 +27,7 @@ func (s Subject) guardUpdate(it *Item, obs *resource.Observation, write []string
 		}
 	}
 	if len(lost) > 0 && len(it.Calls) > 0 {
+		//seed:lossy-update
 		it.Needs, it.Loss = append(it.Needs, GrantDataLoss), strings.Join(lost, "; ")
 	}
 }

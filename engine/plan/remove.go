@@ -48,6 +48,7 @@ func (s Subject) remove(it *Item, policy string) {
 		it.Action, it.Needs, it.Detail = Delete, []Grant{GrantChange}, "gone already; only the record goes"
 	case s.another(obs) != "":
 		it.Action, it.Needs, it.Detail = Delete, []Grant{GrantChange}, s.another(obs)+"; it is left alone, only the record goes"
+	//seed:nothing-recorded
 	case s.unrecorded(obs):
 		it.block(Foreign, "it has no identity of its own, and nothing is recorded to tell it by; it will not be deleted. Take it away by hand, or keep it with DeletionPolicy: Retain")
 	case s.edited(obs) != "":
@@ -149,6 +150,7 @@ func (s Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Dele
 	r := s.Record
 	d := resource.Delete{Key: r.Key, Expect: r.Identity, Nonce: r.Nonce, Recorded: r.Params, Consent: consent,
 		Snapshot: r.DeletionPolicy == record.PolicySnapshot || r.UpdateReplacePolicy == record.PolicySnapshot} // one too many loses nothing
+	//seed:delete-identity
 	if d.Expect.IsZero() && obs != nil {
 		d.Expect = obs.Identity
 	}

@@ -18,6 +18,7 @@ func (s Subject) Unmake(d resource.Delete, obs *resource.Observation) ([]resourc
 			inTheWay = append(inTheWay, param+": "+strings.Join(names, ", "))
 		}
 	}
+	//seed:in-the-way
 	if len(inTheWay) > 0 {
 		return nil, words.MembersInTheWay.With(strings.Join(inTheWay, "; "))
 	}

@@ -49,6 +49,7 @@ func Identical(p resource.Provider, s value.Sealer, store string, r *record.Reco
 	}
 	if _, tells := p.(resource.Bodied); tells {
 		body := BodyOf(p, s, CreateOf(in, Marks(store, r.Stack, r.ID, in.Nonce), params))
+		//seed:same-body
 		return params, body != "" && body == in.Body
 	}
 	return params, true

@@ -356,6 +356,7 @@ func (l *looker) requests(ctx context.Context) error {
 		if name == "" || !slices.ContainsFunc(in.Attempts, record.Attempt.MaybeExecuted) {
 			continue
 		}
+		//seed:request-status
 		said, err := l.Request(ctx, name)
 		look := record.Look{Call: "request status", At: said.ServedAt, Result: cmp.Or(string(said.State), "not known")}
 		if err != nil {

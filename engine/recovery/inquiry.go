@@ -77,6 +77,7 @@ func inquire(e Evidence) *inquiry {
 			q.strike(o)
 			q.found = append(q.found, o)
 		}
+		//seed:awaited
 		if deferred := q.awaited() && q.Entered == ""; candidate && !deferred {
 			q.objects = append(q.objects, o)
 		} else if o.ByName || !q.atPreflight(o) { // a parent's other children are no news
@@ -116,6 +117,7 @@ func (q *inquiry) examine(c resource.Candidate) *object {
 		o.CreatedAt = o.Identity.CreatedAt
 	}
 	nonce := c.Owner[resource.TagNonce]
+	//seed:nonce-match
 	o.nonce = nonce != "" && nonce == q.intent.Nonce
 	o.former = nonce != "" && slices.ContainsFunc(q.Record.Former, func(i record.Intent) bool { return i.Nonce == nonce })
 	same, known := q.Record.Identity.Same(c.Identity)
@@ -145,6 +147,7 @@ func (q *inquiry) settle() {
 		outcome = record.Confirmed
 	case resource.Is(err, resource.AlreadyExists):
 		outcome = record.Exists
+	//seed:failed-request
 	case len(q.answer.Key) == 0 && resource.DefinitelyNotExecuted(err):
 		outcome = record.Refused
 	case len(q.answer.Key) > 0 && !q.sees(q.answer.Key) && !q.fresh():
@@ -184,6 +187,7 @@ func (q *inquiry) ask(o *object) {
 		switch {
 		case r != q.answer:
 			o.former = o.former || !q.schema.KeyByParams()
+		//seed:unique-name
 		case !q.schema.KeyByParams() || q.intent.Name != "":
 			o.named = q.schema.Identity != resource.Upsert || untold
 		case q.absentBefore() && untold && r.State == resource.RequestDone:
@@ -262,6 +266,7 @@ func (q *inquiry) strike(o *object) {
 	case q.retiredWith(o) != nil:
 		o.retired = q.retiredWith(o)
 		set("d", "it has the unique ID of generation %d, which was replaced", o.retired.Gen)
+	//seed:preflight
 	case q.atPreflight(o):
 		set("c", "it was there before the intent was written")
 	case older:
@@ -408,6 +413,7 @@ func (q *inquiry) window() time.Duration {
 	if sent.IsZero() {
 		return 0
 	}
+	//seed:recovery-window
 	return sent.Add(crash.Scale(q.schema.Window)).Sub(q.serviceNow())
 }
 
@@ -430,11 +436,13 @@ func (q *inquiry) tokenEnds() time.Time {
 	return tried[0].SentAt.Add(q.intent.Offset + crash.Scale(q.schema.TokenLife-q.schema.TokenLife/36))
 }
 
+//seed:token-life
 func (q *inquiry) tokenAlive() bool { return q.serviceNow().Before(q.tokenEnds()) }
 
 // replayable: the same request again says what became of the first, and cannot make a second object. A put would write over what is there, and
 // what is there without our nonce, where it could carry that, is not explained by it.
 func (q *inquiry) replayable() bool {
+	//seed:replay
 	return q.Again && q.tokenAlive() && !q.acknowledged() && (len(q.left) == 0 || q.schema.Identity != resource.Upsert && !slices.ContainsFunc(q.left, func(o *object) bool {
 		return q.schema.Taggable() && !q.ownershipUnread(o)
 	}))

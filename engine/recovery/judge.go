@@ -30,6 +30,7 @@ var table = []row{
 	{"b", VerdictForeign, struck("b"), (*inquiry).sayForeign},
 	{"c", VerdictForeign, struck("c"), (*inquiry).sayForeign},
 	{"d", VerdictDeletion, struck("d"), (*inquiry).sayDeletion},
+	//seed:one-proven
 	{"2", VerdictOurs, func(q *inquiry) bool { return len(q.proven) == 1 }, (*inquiry).sayOurs},
 	{"3", VerdictAmbiguous, func(q *inquiry) bool { return len(q.proven) > 1 }, (*inquiry).sayCopied},
 	{"4", VerdictOtherAttempt, func(q *inquiry) bool { return len(q.tagged) > 0 }, (*inquiry).sayOtherAttempt},
@@ -46,6 +47,7 @@ var table = []row{
 	{"10", VerdictNotVisible, func(q *inquiry) bool { return q.window() > 0 }, (*inquiry).sayNotVisible},
 	{"11", VerdictGone, (*inquiry).acknowledged, (*inquiry).sayGone},
 	{"12", VerdictNotCreated, func(q *inquiry) bool {
+		//seed:not-created
 		return q.schema.Identity == resource.Named || q.schema.Identity == resource.Upsert
 	}, (*inquiry).sayNotCreated},
 	{"14", VerdictUncertain, func(*inquiry) bool { return true }, (*inquiry).sayUncertain},

@@ -10,6 +10,7 @@ import (
 // tagsLag reports whether our create may have made what is there, and its tags may still appear.
 func (q *inquiry) tagsLag() bool {
 	tagged := func(o *object) bool { return !q.schema.Untagged(&o.Observation) }
+	//seed:late-tags
 	return q.window() > 0 && len(q.left) > 0 && !slices.ContainsFunc(q.left, tagged) &&
 		slices.ContainsFunc(q.intent.Attempts, func(a record.Attempt) bool { return a.Outcome != record.Refused && a.Outcome != record.Exists })
 }

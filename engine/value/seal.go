@@ -42,6 +42,7 @@ func (s Sealer) Seal(v Value) Value {
 		case v.HasUnknown():
 			return Wait(v.Waits()...).AsSensitive()
 		}
+		//seed:seal
 		return HashOf(s.hash(v))
 	}
 	switch d := v.data.(type) {
