@@ -14,6 +14,9 @@ const stackType = "AWS::CloudFormation::Stack"
 func stackOperations() []operation {
 	return []operation{
 		{"CreateStack", []string{"StackName"}, (*Server).createStack},
+		{"DescribeStacks", []string{"StackName"}, (*Server).describeStacks},
+		{"GetTemplate", []string{"StackName"}, (*Server).getTemplate},
+		{"DeleteStack", []string{"StackName"}, (*Server).deleteStack},
 		{"ListExports", nil, (*Server).listExports},
 		{"DescribeType", []string{"TypeName"}, (*Server).describeType},
 	}
@@ -22,7 +25,7 @@ func stackOperations() []operation {
 // createStack keeps a template in JSON for its exports. It makes no resources.
 func (s *Server) createStack(c *call) (any, *failure) {
 	a := c.args()
-	name, body := a.need("StackName", newShape(1, 128, `[a-zA-Z][-a-zA-Z0-9]*`)), a.need("TemplateBody", shape{min: 1})
+	name, body := a.need("StackName", stackNameShape), a.need("TemplateBody", shape{min: 1})
 	if f := a.failure(); f != nil {
 		return nil, f
 	}
@@ -38,7 +41,46 @@ func (s *Server) createStack(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
+	r.Model["StackStatus"] = "CREATE_COMPLETE"
 	return tree{"StackId": r.ID}, nil
+}
+
+// stack finds the stack that a call names, by name or ID.
+func (s *Server) stack(c *call) (*Resource, *failure) {
+	name := c.str("StackName")
+	for _, r := range s.resources(c, stackType) {
+		if r.ID == name || r.Model["StackName"] == any(name) {
+			return r, nil
+		}
+	}
+	return nil, invalid(c.service, "Stack with id %s does not exist", name)
+}
+
+func (s *Server) describeStacks(c *call) (any, *failure) {
+	r, f := s.stack(c)
+	if f != nil {
+		return nil, f
+	}
+	return tree{"Stacks": []any{tree{"StackId": r.ID, "StackName": r.Model["StackName"], "StackStatus": r.Model["StackStatus"]}}}, nil
+}
+
+func (s *Server) getTemplate(c *call) (any, *failure) {
+	if c.str("ChangeSetName") != "" {
+		return s.changeSetTemplate(c)
+	}
+	r, f := s.stack(c)
+	if f != nil {
+		return nil, f
+	}
+	return tree{"TemplateBody": r.Model["TemplateBody"]}, nil
+}
+
+// deleteStack succeeds for a stack that does not exist.
+func (s *Server) deleteStack(c *call) (any, *failure) {
+	if r, _ := s.stack(c); r != nil {
+		return nil, s.dropResource(c, r, c.now)
+	}
+	return nil, nil
 }
 
 func (s *Server) listExports(c *call) (any, *failure) {

@@ -14,7 +14,7 @@ func init() { // a variable with this initialiser would refer to itself, through
 		"ssm":             table(parameterOperations()),
 		"secretsmanager":  table(secretOperations()),
 		"ec2":             table(networkOperations()),
-		"cloudformation":  table(stackOperations()),
+		"cloudformation":  table(stackOperations(), changeSetOperations()),
 		"sqs":             table(queueOperations()),
 		"sns":             table(topicOperations()),
 		"appsync":         table(graphOperations()),

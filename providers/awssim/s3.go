@@ -67,6 +67,9 @@ func (s *Server) anyBucket(c *call, name string) *Resource {
 }
 
 func (s *Server) bucket(c *call) (*Resource, *failure) {
+	if f := expiredURL(c); f != nil {
+		return nil, f
+	}
 	r := s.anyBucket(c, c.str("Bucket"))
 	switch {
 	case r == nil || !c.sees(r.Birth) && !c.changes:

@@ -2,9 +2,11 @@ package awssim
 
 import (
 	"crypto/md5"
+	"crypto/sha256"
 	"encoding/base64"
 	"encoding/hex"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -21,20 +23,94 @@ func objectOperations() []operation {
 		{"DeleteObject", key, (*Server).deleteObject},
 		{"DeleteObjects", key, (*Server).deleteObjects},
 		{"ListObjectsV2", key, (*Server).listObjects},
-		{"ListObjectVersions", key, (*Server).listObjects},
+		{"ListObjectVersions", key, (*Server).listVersions},
 	}
 }
 
-const objectPrefix = "object "
+const (
+	objectPrefix = "object "
+	maxKeys      = 1000 // in one page, and in one DeleteObjects
+)
 
+// objectVersion is one version of an object, or a delete marker. The newest holds the rest under "Older".
+type objectVersion map[string]any
+
+func (v objectVersion) id() string   { return orText(v["VersionId"], "null") }
+func (v objectVersion) marker() bool { return v["Body"] == nil }
+
+func (v objectVersion) body() []byte {
+	body, _ := base64.StdEncoding.DecodeString(models.Text(v, "Body")) // putObject encoded it
+	return body
+}
+
+// objectKeys returns every key that has a version or a delete marker.
 func objectKeys(r *Resource) []string {
 	var keys []string
-	for _, key := range sortedKeys(r.Parts) {
-		if strings.HasPrefix(key, objectPrefix) {
-			keys = append(keys, strings.TrimPrefix(key, objectPrefix))
+	for _, part := range sortedKeys(r.Parts) {
+		if key, ok := strings.CutPrefix(part, objectPrefix); ok {
+			keys = append(keys, key)
 		}
 	}
 	return keys
+}
+
+// versions returns the versions of a key, newest first.
+func (r *Resource) versions(key string) []objectVersion {
+	var out []objectVersion
+	for v, ok := r.Parts[objectPrefix+key].(map[string]any); ok; v, ok = v["Older"].(map[string]any) {
+		out = append(out, v)
+	}
+	return out
+}
+
+func (r *Resource) setVersions(key string, all []objectVersion) {
+	delete(r.Parts, objectPrefix+key)
+	for _, v := range slices.Backward(all) {
+		v["Older"] = r.Parts[objectPrefix+key]
+		r.Parts[objectPrefix+key] = map[string]any(v)
+	}
+}
+
+func (r *Resource) dropVersion(key, id string) {
+	r.setVersions(key, slices.DeleteFunc(r.versions(key), func(v objectVersion) bool { return v.id() == id }))
+}
+
+func (r *Resource) addVersion(c *call, key string, v objectVersion) {
+	if status, _ := r.part("versioning"); strings.Contains(status, ">Enabled<") {
+		v["VersionId"] = randomHex(16)
+	}
+	v["At"] = c.now.UTC().Format(time.RFC3339)
+	r.dropVersion(key, v.id())
+	r.setVersions(key, append([]objectVersion{v}, r.versions(key)...))
+}
+
+// object finds a version, or the current one if id is empty.
+func (r *Resource) object(key, id string) (objectVersion, bool) {
+	for _, v := range r.versions(key) {
+		if id == "" || v.id() == id {
+			return v, !v.marker()
+		}
+	}
+	return nil, false
+}
+
+// removeObject deletes a version. Without an ID, a bucket that ever had versioning only adds a delete marker.
+func (r *Resource) removeObject(c *call, key, id string) {
+	if _, versioned := r.part("versioning"); versioned && id == "" {
+		r.addVersion(c, key, objectVersion{})
+		return
+	}
+	r.dropVersion(key, orText(id, "null"))
+}
+
+// expiredURL refuses a presigned URL whose time is over.
+func expiredURL(c *call) *failure {
+	signed, err := time.Parse("20060102T150405Z", c.str("X-Amz-Date"))
+	seconds, _ := strconv.Atoi(c.str("X-Amz-Expires"))
+	if err == nil && c.now.After(signed.Add(time.Duration(seconds)*time.Second)) {
+		return fail("AccessDenied", http.StatusForbidden, "Request has expired")
+	}
+	return nil
 }
 
 func (s *Server) putObject(c *call) (any, *failure) {
@@ -42,12 +118,23 @@ func (s *Server) putObject(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
-	body := c.str("Body")
-	sum := md5.Sum([]byte(body))
-	tag := `"` + hex.EncodeToString(sum[:]) + `"`
-	r.Parts[objectPrefix+c.str("Key")] = map[string]any{"Body": base64.StdEncoding.EncodeToString([]byte(body)), "ETag": tag, "Size": len(body),
-		"ContentType": orText(c.params["ContentType"], "binary/octet-stream"), "At": c.now.UTC().Format(time.RFC3339)}
-	return reply{header: map[string]string{"ETag": tag}}, nil
+	body := []byte(c.str("Body"))
+	if want, sum := c.str("X-Amz-Checksum-Sha256"), sha256.Sum256(body); want != "" && want != base64.StdEncoding.EncodeToString(sum[:]) {
+		return nil, fail("BadDigest", http.StatusBadRequest, "The SHA256 you specified did not match the calculated checksum.")
+	}
+	sum := md5.Sum(body)
+	v := objectVersion{"Body": base64.StdEncoding.EncodeToString(body), "ETag": `"` + hex.EncodeToString(sum[:]) + `"`, "Size": len(body),
+		"ContentType": orText(c.params["ContentType"], "binary/octet-stream")}
+	r.addVersion(c, c.str("Key"), v)
+	return reply{header: v.header()}, nil
+}
+
+func (v objectVersion) header() map[string]string {
+	header := map[string]string{"ETag": models.Text(v, "ETag")}
+	if v.id() != "null" {
+		header["X-Amz-Version-Id"] = v.id()
+	}
+	return header
 }
 
 func (s *Server) getObject(c *call) (any, *failure) {
@@ -55,17 +142,18 @@ func (s *Server) getObject(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
-	o, ok := r.Parts[objectPrefix+c.str("Key")].(map[string]any)
+	v, ok := r.object(c.str("Key"), c.str("Versionid"))
+	if !ok && c.str("Versionid") != "" {
+		return nil, notFound("NoSuchVersion", "The specified version does not exist.")
+	}
 	if !ok {
 		return nil, notFound("NoSuchKey", "The specified key does not exist.")
 	}
-	body, err := base64.StdEncoding.DecodeString(models.Text(o, "Body"))
-	if err != nil {
-		return nil, common("s3", "internal")
-	}
-	at, _ := time.Parse(time.RFC3339, models.Text(o, "At")) //nolint:errcheck // written above
-	return reply{raw: body, header: map[string]string{"ETag": models.Text(o, "ETag"), "Content-Type": models.Text(o, "ContentType"),
-		"Content-Length": strconv.Itoa(len(body)), "Last-Modified": at.Format(http.TimeFormat)}}, nil
+	at, _ := time.Parse(time.RFC3339, models.Text(v, "At")) // addVersion wrote it
+	body, header := v.body(), v.header()
+	header["Content-Type"], header["Content-Length"] = models.Text(v, "ContentType"), strconv.Itoa(len(body))
+	header["Last-Modified"] = at.Format(http.TimeFormat)
+	return reply{raw: body, header: header}, nil
 }
 
 func (s *Server) deleteObject(c *call) (any, *failure) {
@@ -73,7 +161,7 @@ func (s *Server) deleteObject(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
-	delete(r.Parts, objectPrefix+c.str("Key"))
+	r.removeObject(c, c.str("Key"), c.str("Versionid"))
 	return reply{status: http.StatusNoContent}, nil
 }
 
@@ -83,37 +171,92 @@ func (s *Server) deleteObjects(c *call) (any, *failure) {
 		return nil, f
 	}
 	sent, err := readXML([]byte(c.str("Body")))
-	if err != nil {
+	objects := several(sent, "Object")
+	if err != nil || len(objects) == 0 || len(objects) > maxKeys {
 		return nil, malformedXML()
 	}
 	var deleted flat
-	for _, o := range several(sent, "Object") {
+	for _, o := range objects {
 		object, _ := o.(map[string]any)
-		key := models.Text(object, "Key")
-		delete(r.Parts, objectPrefix+key)
-		deleted = append(deleted, tree{"Key": key})
+		r.removeObject(c, models.Text(object, "Key"), models.Text(object, "VersionId"))
+		deleted = append(deleted, tree{"Key": object["Key"], "VersionId": object["VersionId"]})
 	}
 	return reply{root: "DeleteResult", body: tree{"Deleted": deleted}}, nil
 }
 
-// listObjects lists all at once; the buckets here are small.
+func pageSize(c *call) int {
+	if n, err := strconv.Atoi(c.str("Max-Keys")); err == nil && n > 0 {
+		return min(n, maxKeys)
+	}
+	return maxKeys
+}
+
+func (v objectVersion) listed(key string) tree {
+	return tree{"Key": key, "Size": v["Size"], "ETag": v["ETag"], "LastModified": v["At"], "StorageClass": "STANDARD"}
+}
+
 func (s *Server) listObjects(c *call) (any, *failure) {
 	r, f := s.bucket(c)
 	if f != nil {
 		return nil, f
 	}
+	keys := filter(objectKeys(r), func(key string) bool {
+		_, exists := r.object(key, "")
+		return exists && strings.HasPrefix(key, c.str("Prefix"))
+	})
+	keys, next, ok := page(keys, itself, c.str("Continuation-Token"), pageSize(c))
+	if !ok {
+		return nil, fail("InvalidArgument", http.StatusBadRequest, "The continuation token provided is incorrect")
+	}
 	var found flat
+	for _, key := range keys {
+		found = append(found, r.versions(key)[0].listed(key))
+	}
+	body := tree{"Name": r.ID, "Prefix": c.str("Prefix"), "KeyCount": len(found), "MaxKeys": pageSize(c), "IsTruncated": next != "",
+		"Contents": found}
+	if next != "" {
+		body["NextContinuationToken"] = next
+	}
+	return reply{root: "ListBucketResult", body: body}, nil
+}
+
+func (s *Server) listVersions(c *call) (any, *failure) {
+	r, f := s.bucket(c)
+	if f != nil {
+		return nil, f
+	}
+	all, size := versionsAfter(r, c.str("Prefix"), c.str("Key-Marker"), c.str("Version-Id-Marker")), pageSize(c)
+	body := tree{"Name": r.ID, "IsTruncated": len(all) > size}
+	if len(all) > size {
+		all = all[:size]
+		body["NextKeyMarker"], body["NextVersionIdMarker"] = all[size-1]["Key"], all[size-1]["VersionId"]
+	}
+	var versions, markers flat
+	for _, v := range all {
+		if v["ETag"] == nil {
+			markers = append(markers, v)
+		} else {
+			versions = append(versions, v)
+		}
+	}
+	body["Version"], body["DeleteMarker"] = versions, markers
+	return reply{root: "ListVersionsResult", body: body}, nil
+}
+
+func versionsAfter(r *Resource, prefix, lastKey, lastID string) []tree {
+	var out []tree
 	for _, key := range objectKeys(r) {
-		if o, ok := r.Parts[objectPrefix+key].(map[string]any); ok && strings.HasPrefix(key, c.str("Prefix")) {
-			found = append(found, tree{"Key": key, "Size": o["Size"], "ETag": o["ETag"], "LastModified": o["At"], "StorageClass": "STANDARD"})
+		if !strings.HasPrefix(key, prefix) || key < lastKey || key == lastKey && lastID == "" {
+			continue
+		}
+		for i, v := range r.versions(key) {
+			entry := v.listed(key)
+			entry["VersionId"], entry["IsLatest"] = v.id(), i == 0
+			out = append(out, entry)
+			if key == lastKey && v.id() == lastID {
+				out = nil
+			}
 		}
 	}
-	if _, versions := c.params["Versions"]; versions {
-		for _, o := range found {
-			o.(tree)["VersionId"], o.(tree)["IsLatest"] = "null", true
-		}
-		return reply{root: "ListVersionsResult", body: tree{"Name": r.ID, "IsTruncated": false, "Version": found}}, nil
-	}
-	return reply{root: "ListBucketResult", body: tree{"Name": r.ID, "Prefix": c.str("Prefix"), "KeyCount": len(found), "MaxKeys": 1000, "IsTruncated": false,
-		"Contents": found}}, nil
+	return out
 }

@@ -44,6 +44,7 @@ type Server struct {
 	cfg    Config
 	admin  http.Handler
 	states stateFiles
+	macros sync.Map // Macro by name
 
 	mu       sync.Mutex
 	state    State

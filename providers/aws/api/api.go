@@ -60,10 +60,12 @@ func Open(s *session.Session, service Service) *Client {
 // Request is one call of an operation.
 type Request struct {
 	Operation string
-	Method    string    // REST only: "GET"
-	Path      string    // REST only: escaped, with its query
-	Members   value.Map // what the operation is told
-	Body      []byte    // REST XML only: the document
+	Method    string        // REST only: "GET"
+	Path      string        // REST only: escaped, with its query
+	Members   value.Map     // what the operation is told
+	Body      []byte        // REST XML only: the document
+	Stream    io.ReadSeeker // REST XML only: Size bytes to send in place of Body
+	Size      int64
 	Header    map[string]string
 	Once      bool // never sent a second time (SAFETY S10, S20)
 }
@@ -144,6 +146,10 @@ func (c *Client) request(r *Request, at string) (*smithyhttp.Request, error) {
 	req.Method, req.URL = plain.Method, plain.URL
 	for name, text := range r.Header {
 		req.Header.Set(name, text)
+	}
+	if r.Size > 0 {
+		req.ContentLength = r.Size
+		return req.SetStream(r.Stream)
 	}
 	if len(body) == 0 {
 		return req, nil

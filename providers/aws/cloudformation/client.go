@@ -1,0 +1,32 @@
+// Package cloudformation calls the CloudFormation service, for the few things that only it can do.
+package cloudformation
+
+import (
+	"context"
+	"errors"
+	"strings"
+
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/session"
+)
+
+// Service describes CloudFormation's API.
+var Service = api.Service{ID: "CloudFormation", Host: "cloudformation", Speaks: api.Query("2010-05-15")}
+
+// Client calls CloudFormation.
+type Client struct{ api *api.Client }
+
+// Open returns a client. It calls nothing.
+func Open(s *session.Session) *Client { return &Client{api.Open(s, Service)} }
+
+// Call sends one operation. A stack that does not exist is an error of kind NotFound.
+func (c *Client) Call(ctx context.Context, operation string, members map[string]any) (value.Map, error) {
+	out, _, err := c.api.Call(ctx, api.Request{Operation: operation, Members: value.Of(members).Fields()})
+	// CloudFormation has no error code for a missing stack.
+	if e, ok := errors.AsType[*resource.Error](err); ok && e.Code == "ValidationError" && strings.Contains(e.Error(), "does not exist") {
+		e.Kind = resource.NotFound
+	}
+	return out, err
+}
