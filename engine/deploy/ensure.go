@@ -44,7 +44,7 @@ func (t *task) create(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 				return end
 			}
 		}
-		return t.send(ctx, s, t.newRecord(s, it.Gen))
+		return t.send(ctx, s, t.newRecord(s, it.Gen), t.instead(s)...)
 	}
 	if t.acted && rec.CreatedBy == t.hold.Execution && !rec.AckedAt.IsZero() {
 		return failed("%s was acknowledged by this run and is not visible, also after its window. Its record is kept, and nothing is made again; the next plan looks again", rec.Physical)
@@ -509,6 +509,9 @@ func unrecorded(s *plan.Subject) *resource.Observation {
 
 // instead ends the record in whose place an object was found, if there is one.
 func (t *task) instead(s *plan.Subject) []change {
+	if s.Elsewhere != nil {
+		return []change{t.leaving(s.Elsewhere)}
+	}
 	if s.Gone == nil {
 		return nil
 	}

@@ -256,6 +256,9 @@ func (t *task) observe(ctx context.Context) (plan.Subject, error) {
 		if err != nil {
 			return s, err
 		}
+		if !t.recovers {
+			s.Template = t.hold.Template
+		}
 		s.Wanted, s.Desired, s.Generated, s.Name = true, res.Desired, res.Generated, res.Name
 		s.DependsOn, s.Policies, s.Refs = t.wanted.dependsOn, t.wanted.policies, t.refs(t.wanted.dependsOn)
 	}

@@ -40,6 +40,9 @@ type Subject struct {
 	InPlace   bool         // the template wants an update where a replacement would be (template.Resource.KeptInPlace)
 	Entered   string       // the ID that an operator typed for an unfinished create: its object is looked up too
 
+	Template  string         // path of the template; "" in a recovery
+	Elsewhere *record.Record // of a local file in another checkout; Record is nil then
+
 	Stack    record.StackID
 	Record   *record.Record    // current generation; nil when nothing is recorded
 	Was      resource.Provider // of the record's type, where config names another type by now
@@ -181,7 +184,7 @@ func (s Subject) besideWords() string {
 		return ""
 	}
 	like := "has its name"
-	if Alike(s.Provider.Schema()) {
+	if schema := s.Provider.Schema(); Alike(schema) || schema.Tags == resource.NonceOnly {
 		like = "equals it"
 	}
 	more := ""
@@ -202,6 +205,8 @@ func (s Subject) found(it *Item, obs *resource.Observation) {
 	//seed:own-tags
 	ours := s.ownTags(obs.Owner)
 	switch {
+	case s.ownCopy(obs):
+		it.Action, it.Needs, it.Detail = Reclaim, []Grant{GrantChange}, words.OwnCopy.With().String()
 	case len(s.AbsentDeps) > 0:
 		it.block(DependencyAbsent, "%s exists without a record while %s, which it depends on, does not; nothing is changed until that is understood", it.Physical, strings.Join(s.AbsentDeps, ", "))
 	case ours:
@@ -230,7 +235,8 @@ func (s Subject) found(it *Item, obs *resource.Observation) {
 // ownTags reports whether tags name our store, this stack and this resource. An ancestor's do not prove anything without a
 // record: it may have gone on by itself (S4).
 func (s Subject) ownTags(t resource.Tags) bool {
-	return t[resource.TagStore] == s.Stores[0] && t[resource.TagStack] == s.Stack.String() && t[resource.TagResource] == s.ID
+	store := t[resource.TagStore]
+	return store != "" && (store == s.Stores[0] || s.Stores[0] == anyStore) && t[resource.TagStack] == s.Stack.String() && t[resource.TagResource] == s.ID
 }
 
 func (s Subject) ownerWords(o *resource.Observation) string {

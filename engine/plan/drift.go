@@ -3,6 +3,7 @@ package plan
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strconv"
 	"sync"
 	"time"
@@ -83,7 +84,15 @@ func FindDrift(ctx context.Context, env Env, stack record.StackID) (*Drift, erro
 	if err != nil {
 		return nil, err
 	}
-	d := &Drift{Stack: stack, Items: make([]DriftItem, len(m.state.Records))}
+	d := &Drift{Stack: stack, Notes: m.plan("", nil).Notes}
+	m.state.Records = slices.DeleteFunc(m.state.Records, func(r record.Record) bool {
+		away := onAnotherMachine(&r, env.Cloud.Machine())
+		if away {
+			d.Notes = append(d.Notes, words.NotComparable.With(r.ID).String())
+		}
+		return away
+	})
+	d.Items = make([]DriftItem, len(m.state.Records))
 	nodes := make([]schedule.Node, len(m.state.Records))
 	for i := range nodes {
 		nodes[i].Name = strconv.Itoa(i)
@@ -96,7 +105,6 @@ func FindDrift(ctx context.Context, env Env, stack record.StackID) (*Drift, erro
 		defer mu.Unlock()
 		d.Items[i] = it
 	})
-	d.Notes = m.plan("", nil).Notes
 	return d, ctx.Err()
 }
 

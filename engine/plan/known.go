@@ -53,6 +53,9 @@ func (k *Known) Facts(id, attr string) (value.Value, bool) {
 	if !ok {
 		return value.Value{}, false
 	}
+	if attr == "" && e.schema.RefOf != nil {
+		return e.schema.RefOf(e.params)
+	}
 	if attr == "" {
 		attr = e.schema.Ref
 	}

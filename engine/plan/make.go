@@ -49,6 +49,8 @@ type Options struct {
 	StoreDir string
 	// Notes are the caller's own for Plan.Notes.
 	Notes []string
+
+	survey *Survey // filled in instead of a plan
 }
 
 // maker makes one plan.
@@ -96,6 +98,11 @@ func Make(ctx context.Context, env Env, g *template.Graph, stack record.StackID,
 		return nil, err
 	}
 	m.graph, m.opts = g, o
+	if o.survey != nil {
+		if err := m.beginSurvey(); err != nil {
+			return nil, err
+		}
+	}
 	if l, ok := env.Cloud.(resource.Lister); ok && len(m.state.Bad) == 0 { // an unusable record may claim what is found, and stops a deploy anyway
 		m.inventory, m.unsearched = l.Inventory(ctx, m.state.Stores[0], stack.String()), map[string]bool{}
 	}
@@ -122,6 +129,9 @@ func Make(ctx context.Context, env Env, g *template.Graph, stack record.StackID,
 	items = append(items, m.removals(ctx, m.unwanted())...)
 	if m.err != nil {
 		return nil, m.err
+	}
+	if o.survey != nil {
+		return nil, cmp.Or(ctx.Err(), m.endSurvey())
 	}
 	if err := m.claimedTwice(ctx, items); err != nil {
 		return nil, err
@@ -239,7 +249,7 @@ func (m *maker) wanted(ctx context.Context, r *template.Resource) (*Item, error)
 		ID: r.ID, Provider: p, Stores: m.state.Stores, Sealer: m.env.Sealer, Now: m.env.Now(), Stack: m.stack, Flags: m.env.Flags,
 		Wanted: true, Desired: res.Desired, Generated: res.Generated, Name: res.Name, DependsOn: r.DependsOn,
 		Policies: [2]string{r.DeletionPolicy, r.UpdateReplacePolicy}, InPlace: r.KeptInPlace(), Record: rec, LastGen: m.index.Last(r.ID), Retired: m.index.retired[r.ID],
-		Refs: m.refs(r.DependsOn), AbsentDeps: m.absent(r.DependsOn),
+		Refs: m.refs(r.DependsOn), AbsentDeps: m.absent(r.DependsOn), Template: m.graph.Path,
 	}
 	if res.Generated {
 		s.NewName = NewName(m.stack.Name, r.ID, r.Schema.Name.For(res.Desired))
@@ -258,6 +268,9 @@ func (m *maker) wanted(ctx context.Context, r *template.Resource) (*Item, error)
 		m.mu.Unlock()
 	}
 	it, err := m.decide(ctx, &s)
+	if err == nil && m.opts.survey != nil {
+		err = m.survey(&s)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -364,7 +377,7 @@ func PlannedOutput(it *Item, s Subject) value.Map {
 		return nil
 	case it.Action == Update && slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Immutable && f.Verdict == diff.Unknown }):
 		return nil // it may be replaced once that field is known
-	case len(s.Look.Ours) == 1 && (it.Action == Adopt || it.Action == Reclaim): // so that its children are looked for in this plan
+	case len(s.Look.Ours) == 1 && (it.Action == Adopt || s.ownTags(s.Look.Ours[0].Owner)): // so that its children are looked for in this plan
 		out = s.Look.Ours[0].Output
 	case s.Look.Obs != nil:
 		out = s.Look.Obs.Output
@@ -451,6 +464,7 @@ func (m *maker) removals(ctx context.Context, records []*record.Record) []Item {
 		m.keep(nil, err)
 		items[i] = it
 	})
+	keepParts(records, items)
 	var out []Item
 	for _, it := range items {
 		if it != nil {

@@ -16,6 +16,9 @@ import (
 func Observe(ctx context.Context, env Env, s *Subject) error {
 	schema, rec := s.Provider.Schema(), s.Record
 	s.Look, s.Was, s.Gone = Look{Machine: env.Cloud.Machine()}, nil, nil
+	if key := s.relocated(); key != nil {
+		return s.observeCopy(ctx, env, key)
+	}
 	if err := s.Undo.look(ctx, env, s.Stack.Scope); err != nil {
 		return err
 	}
@@ -53,8 +56,9 @@ func Observe(ctx context.Context, env Env, s *Subject) error {
 	case key == nil && rec != nil:
 		s.Look.Unplaced = true
 	case key != nil:
-		s.Look = At(ctx, env.Cloud, p, s.Stack.Scope, key)
+		s.Look = At(s.narrowed(ctx), env.Cloud, p, s.Stack.Scope, key)
 		s.conceal()
+		s.findObstacles(ctx, env, p)
 		s.lookNext(ctx, env, key)
 		if err := s.succeed(ctx, env); err != nil {
 			return err
@@ -74,12 +78,13 @@ func Observe(ctx context.Context, env Env, s *Subject) error {
 func (s *Subject) lookBeside(ctx context.Context, env Env) error {
 	schema := s.Provider.Schema()
 	s.Beside = nil
-	if s.Record != nil || s.Preflight || schema.Identity != resource.Assigned { // a deploy does what its plan has shown
+	marked := schema.Tags == resource.NonceOnly                                            // its mark names no store, so it proves nothing without a record
+	if s.Record != nil || s.Preflight || schema.Identity != resource.Assigned && !marked { // a deploy does what its plan has shown
 		return nil
 	}
 	sent := env.Sealer.SealMap(s.Desired)
 	for _, c := range s.Look.Others {
-		if len(c.Owner) > 0 || Alike(schema) && len(s.unlike(sent, &c.Observation)) > 0 {
+		if len(c.Owner) > 0 && !marked || (marked || Alike(schema)) && len(s.unlike(sent, &c.Observation)) > 0 {
 			continue
 		}
 		switch r, err := claimant(ctx, env.Store, schema.Claim(s.Stack.Scope, c.Key)); {
@@ -179,7 +184,7 @@ func (s *Subject) claimed(ctx context.Context, env Env, obs *resource.Observatio
 
 func (s *Subject) search(ctx context.Context, env Env) Look {
 	return Search(ctx, env.Cloud, s.Provider, s.Stack.Scope, resource.Query{Stack: s.Stack.String(), Resource: s.ID,
-		Key: s.Provider.Schema().Place(s.Desired), Like: s.Desired})
+		Key: s.Provider.Schema().Place(s.Desired), Like: s.Desired, Marked: !s.Preflight && s.Record == nil})
 }
 
 // conceal marks output as sensitive that was computed from sensitive params: a read alone cannot know (S32).

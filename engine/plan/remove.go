@@ -40,6 +40,8 @@ func (s Subject) remove(it *Item, policy string) {
 		it.block(Unsupported, "its policy asks for a snapshot, which %s does not have here", it.Type)
 	case s.Provider.Schema().Undeletable:
 		it.Action, it.Needs, it.Detail = Delete, []Grant{GrantChange}, words.GoesWithParent.With().String()
+	case onAnotherMachine(s.Record, s.Look.Machine):
+		it.Action, it.Needs, it.Detail = Retain, []Grant{GrantChange}, words.OnOtherMachine.With().String()
 	case s.Look.Err != nil:
 		s.lookFailed(it)
 	case obs == nil && s.early(), s.tagsLag(obs):

@@ -16,6 +16,8 @@ type State struct {
 	Hold    *record.Hold
 	Tombs   []record.Tombstone
 	Others  []record.Record // of other stacks in the same cloud: their objects may be inside of ours
+
+	templateDirs map[string]string // by execution
 }
 
 // ReadState reads a stack's state.
@@ -33,6 +35,9 @@ func ReadState(ctx context.Context, st record.Store, stack record.StackID) (Stat
 		}
 		if held {
 			s.Hold = &h
+		}
+		if s.templateDirs, err = templateDirs(v, stack, s.Records); err != nil {
+			return err
 		}
 		if s.Tombs, err = v.Tombstones(stack); err != nil || stack.Scope.IsLocal() {
 			return err

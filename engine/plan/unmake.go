@@ -22,7 +22,45 @@ func (s Subject) Unmake(d resource.Delete, obs *resource.Observation) ([]resourc
 	if len(inTheWay) > 0 {
 		return nil, words.MembersInTheWay.With(strings.Join(inTheWay, "; "))
 	}
+	if obs != nil {
+		for _, o := range obs.Obstacles {
+			if !s.goesFirst(func(by record.Record) bool { return clears(&by, s.Record, o) }) {
+				return nil, o.Err
+			}
+		}
+	}
 	return s.Provider.Unmake(d, obs)
+}
+
+// goesFirst reports whether a matching record of this stack is deleted or moved before the subject is deleted.
+func (s Subject) goesFirst(match func(record.Record) bool) bool {
+	moves := s.Wanted || s.replaced()
+	return slices.ContainsFunc(s.State.Records, func(r record.Record) bool { return (moves || !Keeps(r.DeletionPolicy)) && match(r) })
+}
+
+// clears reports whether deleting a record may remove an obstacle. A custom resource may empty what it depends on.
+func clears(by, holder *record.Record, o resource.Obstacle) bool {
+	if o.Type != "" {
+		return by.Type == o.Type && by.Physical == o.Name
+	}
+	custom := strings.HasPrefix(by.Type, "Custom::") || by.Type == "AWS::CloudFormation::CustomResource"
+	return custom && (refersTo(by, holder) || slices.Contains(by.DependsOn, holder.Ref()))
+}
+
+// keepParts blocks the deletes that would strip an object which cannot be deleted, such as that of a full bucket's policy (S42).
+// items[i] is about records[i].
+func keepParts(records []*record.Record, items []*Item) {
+	for i, holder := range records {
+		if items[i] == nil || items[i].Reason != Unsupported {
+			continue
+		}
+		for j, part := range records {
+			if items[j] != nil && items[j].Action == Delete && service(part.Type) == service(holder.Type) &&
+				slices.Contains(part.DependsOn, holder.Ref()) && refersTo(part, holder) {
+				items[j].block(DependencyBlocked, "waits for %s", holder.ID)
+			}
+		}
+	}
 }
 
 // strangers names the members of a shared list that no record added.
@@ -42,7 +80,7 @@ func (s Subject) strangers(list *resource.Field, recorded value.Value, obs *reso
 		ours := func(m value.Value) bool { return value.Equal(id(m), name) }
 		adds := func(by record.Record) bool { return addsMember(&by, s.Record, name) }
 		switch {
-		case slices.ContainsFunc(recorded.Items(), ours), s.State.has(adds):
+		case slices.ContainsFunc(recorded.Items(), ours), s.goesFirst(adds):
 		case secret: // this may be the member with the secret name
 			names = append(names, name.AsSensitive().String())
 		default:

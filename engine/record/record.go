@@ -163,6 +163,9 @@ type Ref struct {
 // WhyRetained is what a tombstone says of an object that a policy kept.
 const WhyRetained = "retained"
 
+// WhyElsewhere is what a tombstone says of a local file after a deploy from another checkout (S58).
+const WhyElsewhere = "left in another checkout"
+
 // Policy values of DeletionPolicy and UpdateReplacePolicy. "" means Delete.
 const (
 	PolicyDelete         = "Delete"
@@ -312,8 +315,9 @@ type Tombstone struct {
 	Nonces   []string          `json:"nonces"`
 	Key      resource.Key      `json:"key,omitempty"`
 	Identity resource.Identity `json:"identity,omitzero"`
-	Nonce    string            `json:"nonce,omitempty"` // the one that the object of that identity has
-	Why      string            `json:"why"`             // "abandoned", "not found when given up", WhyRetained
+	Nonce    string            `json:"nonce,omitempty"`  // the one that the object of that identity has
+	Output   value.Map         `json:"output,omitempty"` // of WhyElsewhere: has the hash of the file, sealed
+	Why      string            `json:"why"`              // "abandoned", "not found when given up", WhyRetained
 	Note     string            `json:"note,omitempty"`
 	Who      string            `json:"who"`
 	At       time.Time         `json:"at"`

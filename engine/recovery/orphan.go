@@ -80,6 +80,9 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 	}
 	for i := range tombs {
 		t := &tombs[i]
+		if t.Why == record.WhyElsewhere && slices.ContainsFunc(records, func(r record.Record) bool { return r.ID == t.ID }) {
+			continue // the next deploy from that checkout uses it again
+		}
 		out = append(out, Orphan{Stack: t.Stack, ID: t.ID, Type: t.Type, Gen: t.Gen, Status: "tombstone", Kind: OrphanTombstone, Tombstone: t,
 			Why: gaveUp(t), Since: t.At})
 	}

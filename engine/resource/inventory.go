@@ -13,6 +13,6 @@ type Inventory func(typ string) ([]Listed, error)
 
 // Lister is the ability of a Cloud to list a stack's objects without records.
 type Lister interface {
-	// Inventory calls nothing until its result is used. store and stack are the values of TagStore and TagStack.
+	// Inventory calls nothing until its result is used. store and stack are the values of TagStore and TagStack; store "" means any.
 	Inventory(ctx context.Context, store, stack string) Inventory
 }

@@ -49,6 +49,9 @@ type Key map[string]string
 // Equal reports whether both address the same object.
 func (k Key) Equal(o Key) bool { return maps.Equal(k, o) }
 
+// Machine is the machine that a local object is on; "" for one in the cloud.
+func (k Key) Machine() string { return k["Machine"] }
+
 // Identity tells one object from another that later has the same key (SAFETY S20). Empty when the type has none.
 type Identity struct {
 	UniqueID  string    `json:"uniqueId,omitempty"` // RoleId, ApiId
@@ -151,6 +154,8 @@ type Observation struct {
 	// Holds is how much of Schema.Data was in it when the service last counted, in words; "" where it does not say. It moves by
 	// itself and trails: it is told to whoever consents to a loss, and decides nothing.
 	Holds string
+	// Obstacles is only read on request (Need).
+	Obstacles []Obstacle `json:"-"`
 	// Principals says whose the unique IDs are that stand in a policy document where config has ARNs; nil: not looked up.
 	Principals *Principals
 	// Sources names the call that each kind of evidence came from, for "ListRoleTags, 4 s ago": "tags", "object".
@@ -226,8 +231,10 @@ type Query struct {
 	// Key is Schema.Place of the params: the parent's key and the natural key, as far as they are known. A type with a
 	// Natural key answers the object that has it. An untaggable Assigned type answers every child of the parent: which
 	// of them is equal to what was sent is for the engine to say. Without the parent there is nothing to find.
-	Key  Key
-	Like value.Map // the params that were, or will be, sent; of a taggable type its name is used for the list of namesakes
+	Key Key
+	// Marked asks a NonceOnly type for every child of the parent that has a nonce.
+	Marked bool
+	Like   value.Map // the params that were, or will be, sent; of a taggable type its name is used for the list of namesakes
 }
 
 // Candidate is an object that may be the one.

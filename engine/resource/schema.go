@@ -228,6 +228,10 @@ type Schema struct {
 	Replaces func(have, want value.Map) []value.Path `json:"-"`
 	// Detaches names the shared lists that must be empty before the object can be deleted (SAFETY S42).
 	Detaches []string `json:",omitempty"`
+	// Obstacles: a read can name more that would make the delete fail (Need).
+	Obstacles bool `json:",omitempty"`
+	// RefOf computes Ref from params where no single one gives it; nil otherwise.
+	RefOf func(params value.Map) (v value.Value, known bool) `json:"-"`
 	// Losses lists the updates that destroy data.
 	Losses []Loss `json:"-"`
 	// Serial is set where the service takes one change at a time.

@@ -71,14 +71,24 @@ func bucket(c *api.Client) native.Type {
 		Young: []string{"InvalidArgument"}, // S3 tries the destinations of notifications at once
 		More:  func(ctx context.Context, o *resource.Observation) error { return addresses(ctx, c, o) },
 	}
+	t.Obstacles = func(ctx context.Context, at value.Map) []resource.Obstacle {
+		page, _ := t.All(ctx, s3Op("ListObjectVersions", http.MethodGet, "versions&max-keys=1", nil), at) // stops after one page
+		if !page["Version"].IsSet() && !page["DeleteMarker"].IsSet() {
+			return nil
+		}
+		return []resource.Obstacle{{Err: hasObjects(at.Text("Bucket"))}}
+	}
 	addSettings(&t)
 	return t
 }
 
 func notEmpty(_ context.Context, err error, key resource.Key) error {
-	return native.Retype(err, "BucketNotEmpty", func(e *resource.Error) {
-		e.Err = fmt.Errorf("the bucket has objects, and Reclaim deletes none. Empty it (aws s3 rm --recursive s3://%s, then any old versions), or keep it with a Retain policy", key["BucketName"])
-	})
+	return native.Retype(err, "BucketNotEmpty", func(e *resource.Error) { e.Err = hasObjects(key["BucketName"]) })
+}
+
+func hasObjects(bucket string) error {
+	return fmt.Errorf("the bucket has objects, and Reclaim deletes none. Empty it (aws s3 rm --recursive s3://%s, then any old versions), "+
+		"or keep it with a Retain policy", bucket)
 }
 
 const s3Namespace = "http://s3.amazonaws.com/doc/2006-03-01/"

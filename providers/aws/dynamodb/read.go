@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
@@ -44,13 +45,23 @@ type part func(context.Context, *types.TableDescription, *resource.Observation) 
 
 // parts lists what a read needs besides DescribeTable. A brief one needs no tags, because the table's ID tells whose it is.
 func (p *table) parts(ctx context.Context, o *resource.Observation) []part {
-	switch {
-	case !resource.Brief(ctx):
-		return []part{p.readTags, p.readTimeToLive, p.readBackups, p.readInsights, p.readPolicies, p.readStreaming}
-	case o.Ready: // a Kinesis destination may still be changing
-		return []part{p.readStreaming}
+	var parts []part
+	add := func(read part, params ...string) {
+		if slices.ContainsFunc(params, resource.NeedOf(ctx).Param) {
+			parts = append(parts, read)
+		}
 	}
-	return nil
+	if !resource.Brief(ctx) {
+		parts = append(parts, p.readTags)
+		add(p.readTimeToLive, "TimeToLiveSpecification")
+		add(p.readBackups, "PointInTimeRecoverySpecification")
+		add(p.readInsights, "ContributorInsightsSpecification", "GlobalSecondaryIndexes")
+		add(p.readPolicies, "ResourcePolicy", "StreamSpecification")
+	}
+	if !resource.Brief(ctx) || o.Ready { // a Kinesis destination may still be changing
+		add(p.readStreaming, "KinesisStreamSpecification")
+	}
+	return parts
 }
 
 // vanished says what it means that a part of a table which was just there is not: the table is gone only when it does not

@@ -30,7 +30,7 @@ func bound(n int64) *int64 { return &n }
 func ruleSchema() *resource.Schema {
 	return &resource.Schema{
 		Type: RuleType,
-		Doc: "An EventBridge rule: which events, or which schedule, call which targets. Ref gives the name, on every bus. " +
+		Doc: "An EventBridge rule: which events, or which schedule, call which targets. Ref gives the name, or bus|name on a custom bus. " +
 			"A rule on a bus of another account belongs to that account and is refused.",
 		Identity:  resource.Upsert,
 		Space:     resource.PerRegion,
@@ -40,6 +40,7 @@ func ruleSchema() *resource.Schema {
 		Check:     check,
 		Key:       []string{"EventBusName", "Name"},
 		Ref:       "Name",
+		RefOf:     ruleRef,
 		Params:    ruleParams(),
 		Outputs:   []resource.Output{{Name: "Arn", Doc: "ARN of the rule."}},
 		Name:      &resource.NameRule{Param: "Name", Max: ruleNameMax},
@@ -96,4 +97,20 @@ func tagField() *resource.Field {
 		{Name: "Key", Doc: "Name of the tag.", Type: resource.TString, Required: true, Min: bound(1), Max: bound(128)},
 		{Name: "Value", Doc: "Value of the tag.", Type: resource.TString, Required: true, Max: bound(256)},
 	}}
+}
+
+// ruleRef is what CloudFormation's Ref gives.
+func ruleRef(params value.Map) (value.Value, bool) {
+	bus, name := params["EventBusName"], params["Name"]
+	if bus.HasUnknown() || name.Kind() != value.String {
+		return value.Value{}, false
+	}
+	if !bus.IsSet() || bus.Reveal() == defaultBus {
+		return name, true
+	}
+	ref := value.Of(bus.Reveal() + "|" + name.Reveal())
+	if bus.Sensitive() || name.Sensitive() {
+		ref = ref.AsSensitive()
+	}
+	return ref, true
 }

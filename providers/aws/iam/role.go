@@ -3,6 +3,7 @@ package iam
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
 	"reclaim/engine/resource"
@@ -49,6 +50,15 @@ func role(c *api.Client) native.Type {
 			return err
 		}
 		return readPrincipals(ctx, &t, o)
+	}
+	t.Obstacles = func(ctx context.Context, at value.Map) (all []resource.Obstacle) {
+		answer, _ := t.All(ctx, listProfiles, at)
+		for _, profile := range answer[listProfiles.Items].Items() {
+			name := profile.Fields().Text("InstanceProfileName")
+			all = append(all, resource.Obstacle{Type: "AWS::IAM::InstanceProfile", Name: name,
+				Err: fmt.Errorf("the role is in instance profile %s. Remove it from there, or keep it with a Retain policy", name)})
+		}
+		return all
 	}
 	t.InUse = func(ctx context.Context, err error, key resource.Key) error {
 		return native.Retype(err, "DeleteConflict", func(e *resource.Error) { e.Blockers = blockers(ctx, &t, key["RoleName"]) })

@@ -49,7 +49,11 @@ func listTagged(ctx context.Context, s *session.Session, store, stack string) (o
 	filter := func(key, text string) value.Value {
 		return value.OfMap(value.Map{"Key": value.Of(key), "Values": value.Of([]any{text})})
 	}
-	in := value.Map{"TagFilters": value.Of([]any{filter(resource.TagStore, store), filter(resource.TagStack, stack)}), "ResourcesPerPage": value.Of(100)}
+	filters := []value.Value{filter(resource.TagStack, stack)}
+	if store != "" {
+		filters = append(filters, filter(resource.TagStore, store))
+	}
+	in := value.Map{"TagFilters": value.ListOf(filters...), "ResourcesPerPage": value.Of(100)}
 	err = pages(ctx, api.Open(s, tagging), "GetResources", "PaginationToken", in, func(page value.Map) {
 		for _, item := range page["ResourceTagMappingList"].Items() {
 			for _, tag := range item.Get("Tags").Items() {

@@ -29,9 +29,16 @@ func (p *function) Read(ctx context.Context, key resource.Key) (*resource.Observ
 	if err != nil || resource.Brief(ctx) {
 		return o, err
 	}
-	parts := []func(context.Context, string, *resource.Observation) error{p.readLoop}
-	if o.Params.Text("PackageType") != packageImage { // images have neither
-		parts = append(parts, p.readRuntimeManagement, p.readSigning)
+	var parts []func(context.Context, string, *resource.Observation) error
+	needs, archive := resource.NeedOf(ctx).Param, o.Params.Text("PackageType") != packageImage
+	if needs("RecursiveLoop") {
+		parts = append(parts, p.readLoop)
+	}
+	if archive && needs("RuntimeManagementConfig") {
+		parts = append(parts, p.readRuntimeManagement)
+	}
+	if archive && needs("CodeSigningConfigArn") {
+		parts = append(parts, p.readSigning)
 	}
 	for _, part := range parts {
 		if err := part(ctx, name, o); err != nil {

@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -95,6 +97,9 @@ func (p *permission) Read(ctx context.Context, key resource.Key) (*resource.Obse
 
 // Find implements resource.Finder: the statement whose ID holds the nonce, in the policy of the function.
 func (p *permission) Find(ctx context.Context, q resource.Query) ([]resource.Candidate, error) {
+	if q.Key["FunctionName"] != "" && q.Marked {
+		return p.marked(ctx, q.Key["FunctionName"])
+	}
 	if q.Key["FunctionName"] == "" || q.Nonce == "" {
 		return nil, nil
 	}
@@ -103,6 +108,20 @@ func (p *permission) Find(ctx context.Context, q resource.Query) ([]resource.Can
 		return nil, session.SkipGone(err)
 	}
 	return []resource.Candidate{{Observation: *o, ByNonce: true}}, nil
+}
+
+// marked returns the statements that any store of ours added to the function.
+func (p *permission) marked(ctx context.Context, function string) (found []resource.Candidate, err error) {
+	all, reply, err := p.policy(ctx, function)
+	if err != nil {
+		return nil, session.SkipGone(err)
+	}
+	for _, sid := range slices.Sorted(maps.Keys(all)) {
+		if o, err := observeStatement(function, all[sid], reply.ServedAt); err == nil && nonceOf(sid) != "" {
+			found = append(found, resource.Candidate{Observation: *o})
+		}
+	}
+	return found, nil
 }
 
 // nonceOf returns the nonce in a statement ID; "" in a stranger's.

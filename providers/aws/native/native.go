@@ -60,6 +60,8 @@ type Type struct {
 	// Seen corrects an observation before its parts are read; More adds what no Part can describe.
 	Seen func(*resource.Observation)
 	More func(context.Context, *resource.Observation) error
+	// Obstacles finds what would make the delete fail. It ignores errors, because the delete itself will tell.
+	Obstacles func(ctx context.Context, address value.Map) []resource.Obstacle
 
 	// Changing it.
 
@@ -131,5 +133,6 @@ func (p *Provider) Expand(_ context.Context, params value.Map) (value.Map, error
 func (t Type) Described() Type {
 	s := t.Schema
 	s.Create, s.Delete, s.Settles, s.Unsent = t.Create.Name, t.Delete.Name, t.Ready != nil, t.unsent
+	s.Obstacles = t.Obstacles != nil
 	return t
 }

@@ -3,6 +3,7 @@ package native
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 
 	"reclaim/engine/resource"
@@ -13,6 +14,11 @@ import (
 
 // complete reads the tags and parts. A denied or unsupported call leaves a gap (S30).
 func (p *Provider) complete(ctx context.Context, o *resource.Observation, at, answer value.Map) error {
+	if p.Obstacles != nil && resource.NeedOf(ctx).Obstacles {
+		var wg sync.WaitGroup
+		wg.Go(func() { o.Obstacles = p.Obstacles(ctx, at) })
+		defer wg.Wait()
+	}
 	err := p.readTags(ctx, o)
 	if err == nil {
 		err = p.readParts(ctx, o, at, answer)
@@ -34,7 +40,7 @@ func (p *Provider) readParts(ctx context.Context, o *resource.Observation, at, a
 	answers, errs := make([]value.Map, len(p.Parts)), make([]error, len(p.Parts))
 	var wg sync.WaitGroup
 	for i, part := range p.Parts {
-		if part.If == nil || part.If(answer) {
+		if (part.If == nil || part.If(answer)) && slices.ContainsFunc(part.Params, resource.NeedOf(ctx).Param) {
 			wg.Go(func() { answers[i], errs[i] = p.All(ctx, part.Op, at) })
 		}
 		if !p.Parallel {

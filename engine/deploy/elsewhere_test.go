@@ -1,0 +1,93 @@
+package deploy_test
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/providers"
+)
+
+func note(text string) string {
+	return stack("  Note: {Type: Std::FS::File, Properties: {Path: out/note, Content: " + text + "}}\n")
+}
+
+// switchTo continues with the same store in a checkout on a machine.
+func (w *world) switchTo(machine, dir string) {
+	cloud, err := providers.Open(w.t.Context(), providers.Config{Region: "eu-west-1", Machine: machine}, awsTypes)
+	must(w.t, err)
+	w.cloud, w.dir = cloud, dir
+}
+
+// deployNote deploys with --yes alone, and checks the planned action.
+func deployNote(t *testing.T, w *world, text string, want plan.Action) {
+	t.Helper()
+	g := w.graph(note(text))
+	p := w.plan(g)
+	if len(p.Items) != 1 || p.Items[0].Action != want {
+		t.Fatalf("want one %s, got %+v", want, p.Items)
+	}
+	if want != plan.Blocked {
+		wantDone(t, w.run(deploy.Request{Plan: p, Graph: g, Approvals: yes(p)}))
+		w.wantNoop(note(text))
+	}
+}
+
+func wantNote(t *testing.T, dir, want string) {
+	t.Helper()
+	if got, err := os.ReadFile(filepath.Join(dir, "out/note")); string(got) != want {
+		t.Errorf("the file has %q (%v), want %q", got, err, want)
+	}
+}
+
+// S58
+func TestEachCheckoutWritesItsOwnFiles(t *testing.T) {
+	for _, machine := range []string{"laptop", "runner"} {
+		t.Run(machine, func(t *testing.T) {
+			w, first, second := newWorld(t), t.TempDir(), t.TempDir()
+			w.switchTo("laptop", first)
+			deployNote(t, w, "one", plan.Create)
+			w.switchTo(machine, second)
+			deployNote(t, w, "two", plan.Create)
+			wantNote(t, first, "one")
+			w.switchTo("laptop", first)
+			deployNote(t, w, "three", plan.Reclaim)
+			wantNote(t, first, "three")
+			wantNote(t, second, "two")
+
+			must(t, os.WriteFile(filepath.Join(second, "out/note"), []byte("edited"), 0o644))
+			w.switchTo(machine, second)
+			deployNote(t, w, "three", plan.Blocked)
+		})
+	}
+}
+
+// S58
+func TestAMovedCheckoutKeepsItsFiles(t *testing.T) {
+	w, before, after := newWorld(t), t.TempDir(), filepath.Join(t.TempDir(), "moved")
+	w.switchTo("laptop", before)
+	deployNote(t, w, "one", plan.Create)
+	must(t, os.Rename(before, after))
+	w.switchTo("laptop", after)
+	deployNote(t, w, "one", plan.Reclaim)
+	wantDone(t, w.destroy())
+	wantNote(t, after, "")
+}
+
+// S58
+func TestAnotherMachinesFileStopsNeitherDriftNorDestroy(t *testing.T) {
+	w := newWorld(t)
+	deployNote(t, w, "one", plan.Create)
+	w.switchTo("runner", w.dir)
+	d, err := plan.FindDrift(t.Context(), w.planEnv(), w.stack)
+	if must(t, err); len(d.Items) != 0 || len(d.Notes) != 1 {
+		t.Errorf("drift: %+v", d)
+	}
+	if o := w.destroy(); result(o, "Note") != event.Kept {
+		t.Errorf("destroy: %s", told(o))
+	}
+	wantNote(t, w.dir, "one")
+}

@@ -1,0 +1,136 @@
+package plan
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/engine/template"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+)
+
+// Survey is what a stack's tags say after its store was lost (S59).
+type Survey struct {
+	Stack    record.StackID `json:"stack"`
+	Stores   []string       `json:"stores"`   // IDs in the tags of Found
+	Found    []Surveyed     `json:"found"`    // newest first
+	Untagged []Surveyed     `json:"untagged"` // no tags tell whose they are; Physical names an object that fits
+	Missing  []Surveyed     `json:"missing"`  // could have tags, and no object has them
+	Unnamed  []string       `json:"unnamed"`  // ARNs with the stack's tags that the template does not name
+
+	// Records stand for Found. The next deploy compares their objects with the template.
+	Records []record.Record `json:"-"`
+
+	from string
+}
+
+// Surveyed is one resource of a Survey.
+type Surveyed struct {
+	ID        string    `json:"id"`
+	Type      string    `json:"type"`
+	Physical  string    `json:"physical,omitempty"`
+	CreatedAt time.Time `json:"createdAt,omitzero"` // zero where the service does not say
+}
+
+// anyStore stands for a store ID that is not known yet.
+const anyStore = ""
+
+// MakeSurvey finds the objects of a stack that has no records. from is the ID of the lost store, or "" for any. It only reads.
+func MakeSurvey(ctx context.Context, env Env, g *template.Graph, stack record.StackID, from string) (*Survey, error) {
+	sv := &Survey{Stack: stack, from: from}
+	if _, err := Make(ctx, env, g, stack, Options{survey: sv}); err != nil {
+		return nil, err
+	}
+	slices.Sort(sv.Stores)
+	sv.Stores = slices.Compact(sv.Stores)
+	for _, list := range [][]Surveyed{sv.Found, sv.Untagged, sv.Missing} {
+		slices.SortFunc(list, func(a, b Surveyed) int {
+			return cmp.Or(b.CreatedAt.Compare(a.CreatedAt), strings.Compare(a.Type, b.Type), strings.Compare(a.ID, b.ID))
+		})
+	}
+	return sv, nil
+}
+
+// beginSurvey makes the plan see the lost store's tags as its own.
+func (m *maker) beginSurvey() error {
+	if len(m.state.Records)+len(m.state.Bad) > 0 {
+		return words.RebuildRecorded.With(m.stack.Name)
+	}
+	m.state.Stores = []string{m.opts.survey.from}
+	return nil
+}
+
+// survey notes one resource. It fails rather than call something missing that it could not search for.
+func (m *maker) survey(s *Subject) error {
+	schema, obs := s.Provider.Schema(), s.Look.one()
+	switch {
+	case s.Look.Err != nil:
+		return words.RebuildUnread.With(s.ID, s.Look.Err)
+	case len(s.Look.Ours) > 1:
+		var all []string
+		for _, c := range s.Look.Ours {
+			all = append(all, schema.Physical(c.Key)+" (store "+c.Owner[resource.TagStore]+")")
+		}
+		return words.RebuildSeveral.With(s.ID, strings.Join(all, ", "))
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	sv, entry := m.opts.survey, Surveyed{ID: s.ID, Type: schema.Type}
+	switch {
+	case obs != nil && s.ownTags(obs.Owner):
+		entry.Physical, entry.CreatedAt = schema.Physical(obs.Key), obs.CreatedAt
+		sv.Found, sv.Records = append(sv.Found, entry), append(sv.Records, s.rebuilt(obs))
+		sv.Stores = append(sv.Stores, obs.Owner[resource.TagStore])
+	case schema.Tags == resource.TagList || schema.Tags == resource.TagMap:
+		sv.Missing = append(sv.Missing, entry)
+	default:
+		if obs != nil {
+			entry.Physical = schema.Physical(obs.Key)
+		} else if len(s.Beside) == 1 {
+			entry.Physical = s.Beside[0]
+		}
+		sv.Untagged = append(sv.Untagged, entry)
+	}
+	return nil
+}
+
+// endSurvey adds the stack's objects that the template does not name.
+func (m *maker) endSurvey() error {
+	for why := range m.unsearched {
+		return words.RebuildUnread.With(m.stack.Name, why)
+	}
+	if m.inventory == nil {
+		return nil
+	}
+	listed, err := m.inventory("")
+	if err != nil {
+		return words.RebuildUnread.With(m.stack.Name, err)
+	}
+	for _, l := range listed {
+		if !m.wants(l.Resource) {
+			m.opts.survey.Unnamed = append(m.opts.survey.Unnamed, l.ARN)
+		}
+	}
+	return nil
+}
+
+// rebuilt is the record of an object that was found by its tags. What was last written to it is not known.
+func (s Subject) rebuilt(obs *resource.Observation) record.Record {
+	schema := s.Provider.Schema()
+	r := record.Record{Stack: s.Stack, ID: s.ID, Type: schema.Type, Gen: s.LastGen + 1, Status: record.Updating, Origin: record.ByCreate,
+		Key: obs.Key, Physical: schema.Physical(obs.Key), Claim: schema.Claim(s.Stack.Scope, obs.Key), Identity: obs.Identity,
+		Nonce: obs.Owner[resource.TagNonce], Output: s.Sealer.SealMap(schema.Conceal(obs.Output, s.Desired)), UpdatedAt: s.Now.UTC(),
+		DependsOn: s.Refs, DeletionPolicy: s.Policies[0], UpdateReplacePolicy: s.Policies[1]}
+	if r.Nonce == "" {
+		r.Origin = record.ByAdopt
+	}
+	if s.Generated {
+		r.Params = value.Map{schema.Name.Param: value.Of(s.Name)}
+	}
+	return r
+}
