@@ -67,19 +67,23 @@ func bucket(c *api.Client) native.Type {
 		Tags: native.Tags{List: true, Read: tags, Replace: s3Op("PutBucketTagging", http.MethodPut, "tagging", func(r *api.Request) {
 			r.Body = api.XML("Tagging", s3Namespace, native.Put(nil, "TagSet.Tag", r.Members["Tags"]))
 		})},
-		InUse: notEmpty,
+		InUse: notEmpty, Obstacles: objectsInTheWay(c),
 		Young: []string{"InvalidArgument"}, // S3 tries the destinations of notifications at once
 		More:  func(ctx context.Context, o *resource.Observation) error { return addresses(ctx, c, o) },
 	}
-	t.Obstacles = func(ctx context.Context, at value.Map) []resource.Obstacle {
-		page, _ := t.All(ctx, s3Op("ListObjectVersions", http.MethodGet, "versions&max-keys=1", nil), at) // stops after one page
+	addSettings(&t)
+	return t
+}
+
+func objectsInTheWay(c *api.Client) func(context.Context, value.Map) []resource.Obstacle {
+	return func(ctx context.Context, at value.Map) []resource.Obstacle {
+		page, _, _ := c.Call(ctx, api.Request{Operation: "ListObjectVersions", Method: http.MethodGet,
+			Path: "/" + url.PathEscape(at.Text("Bucket")) + "?versions&max-keys=1", Header: map[string]string{"X-Amz-Expected-Bucket-Owner": at.Text("Owner")}})
 		if !page["Version"].IsSet() && !page["DeleteMarker"].IsSet() {
 			return nil
 		}
 		return []resource.Obstacle{{Err: hasObjects(at.Text("Bucket"))}}
 	}
-	addSettings(&t)
-	return t
 }
 
 func notEmpty(_ context.Context, err error, key resource.Key) error {
