@@ -262,7 +262,7 @@ func (j *journal) commit(ctx context.Context, changes ...change) error {
 
 // held reads again whether the stack is held by this run at this epoch.
 func (j *journal) held(ctx context.Context) error {
-	err := j.st.Read(ctx, func(v record.View) error {
+	err := j.st.Read(record.Latest(ctx), func(v record.View) error {
 		h, ok, err := v.Hold(j.fence.Stack)
 		if err == nil && (!ok || h.Execution != j.fence.Execution || h.Epoch != j.fence.Epoch) {
 			err = record.ErrStale

@@ -22,6 +22,7 @@ type StackExport struct {
 	Stack      StackID     `json:"stack"`
 	Epoch      uint64      `json:"epoch"` // given last; no lower one may ever be given again (SAFETY S33)
 	Hold       *Hold       `json:"hold,omitempty"`
+	KeyID      string      `json:"keyId,omitempty"` // of its hash key, unless that is the store's first
 	Records    []Record    `json:"records"`
 	Tombstones []Tombstone `json:"tombstones"`
 	Journal    []Step      `json:"journal"`

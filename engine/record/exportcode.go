@@ -74,7 +74,7 @@ func (e *Export) check() error {
 	if e.Store == "" {
 		return errors.New("store: it does not say which store it was taken from")
 	}
-	c := exportCheck{export: e, stacks: map[StackID]bool{}, steps: map[uint64]bool{}, evidence: map[uint64]bool{}, claims: map[string]string{}}
+	c := exportCheck{export: e, stacks: map[StackID]bool{}, claims: map[string]string{}}
 	for i := range e.Stacks {
 		if err := c.stack(fmt.Sprintf("stacks[%d]", i), &e.Stacks[i]); err != nil {
 			return err
@@ -85,10 +85,9 @@ func (e *Export) check() error {
 
 // exportCheck is what entries of all stacks are compared with.
 type exportCheck struct {
-	export          *Export
-	stacks          map[StackID]bool
-	steps, evidence map[uint64]bool
-	claims          map[string]string
+	export *Export
+	stacks map[StackID]bool
+	claims map[string]string
 }
 
 func (c *exportCheck) stack(at string, s *StackExport) error {
@@ -147,24 +146,25 @@ func (c *exportCheck) records(at string, s *StackExport) error {
 	return nil
 }
 
-// history checks what is numbered.
+// history checks what is numbered. Numbers are unique within a stack.
 func (c *exportCheck) history(at string, s *StackExport) error {
+	steps, evidence := map[uint64]bool{}, map[uint64]bool{}
 	for i, t := range s.Tombstones {
 		if t.Stack != s.Stack || t.ID == "" || t.Gen < 1 || t.Seq > c.export.JournalSeq {
 			return fmt.Errorf("%s.tombstones[%d]: it is of %s, resource %q generation %d, step %d", at, i, t.Stack, t.ID, t.Gen, t.Seq)
 		}
 	}
 	for i, x := range s.Journal {
-		if x.Stack != s.Stack || x.Seq < 1 || x.Seq > c.export.JournalSeq || c.steps[x.Seq] {
+		if x.Stack != s.Stack || x.Seq < 1 || x.Seq > c.export.JournalSeq || steps[x.Seq] {
 			return fmt.Errorf("%s.journal[%d]: step %d of %s is of another stack, there twice, or beyond the last, %d", at, i, x.Seq, x.Stack, c.export.JournalSeq)
 		}
-		c.steps[x.Seq] = true
+		steps[x.Seq] = true
 	}
 	for i, x := range s.Evidence {
-		if x.Stack != s.Stack || x.Seq < 1 || x.Seq > c.export.EvidenceSeq || c.evidence[x.Seq] {
+		if x.Stack != s.Stack || x.Seq < 1 || x.Seq > c.export.EvidenceSeq || evidence[x.Seq] {
 			return fmt.Errorf("%s.evidence[%d]: number %d of %s is of another stack, there twice, or beyond the last, %d", at, i, x.Seq, x.Stack, c.export.EvidenceSeq)
 		}
-		c.evidence[x.Seq] = true
+		evidence[x.Seq] = true
 	}
 	return nil
 }

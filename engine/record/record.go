@@ -370,6 +370,7 @@ type Owner struct {
 	BootID    string `json:"bootId,omitempty"`    // of the running kernel
 	StartTick string `json:"startTick,omitempty"` // start time of the process, as the kernel says
 	Space     string `json:"space,omitempty"`     // PID namespace: a container counts its processes for itself
+	Job       string `json:"job,omitempty"`       // link to the CI job
 }
 
 // Hold is the exclusive right to change a stack. It survives a crash and never expires on its own.

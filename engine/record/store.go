@@ -31,7 +31,8 @@ var (
 	ErrDamaged = errors.New("store is damaged")
 	// ErrLocked: another process kept the file locked for the whole bounded wait.
 	ErrLocked = errors.New("store is locked")
-	// ErrWrite: the store could not be written; nothing of the transaction was (SAFETY S36).
+	// ErrWrite: the store could not be written (SAFETY S36). In a team store the whole transaction may still have arrived.
+	// That is safe: the caller sends nothing more, so it leaves what a kill would leave.
 	ErrWrite = errors.New("store could not be written")
 )
 
