@@ -202,7 +202,7 @@ func TestAnOperationThatIsNotOfferedBlocksNothing(t *testing.T) {
 func TestWaitingForATableDoesNotReadItsSettings(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(table)))
-	if n := w.requests("DescribeContinuousBackups"); n != 1 {
+	if n := w.requests("DescribeContinuousBackups"); n != 0 {
 		t.Errorf("its backups were read %d times", n)
 	}
 }
