@@ -2,12 +2,35 @@
 
 GO          ?= go
 STATICCHECK := honnef.co/go/tools/cmd/staticcheck@v0.8.2
-VERSION     := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
+GORELEASER  := github.com/goreleaser/goreleaser/v2@v2.17.0
+RELEASE     := v0.1.0
 
-.PHONY: build test race lint facts answers record golden screens crash stacks explore bench demo check
+.PHONY: install dist test-dist publish-as build test race lint facts answers record golden screens crash stacks explore bench demo check
 
 build:
-	$(GO) build -trimpath -ldflags '-X main.version=$(VERSION)' -o bin/reclaim .
+	$(GO) build -ldflags '-X main.version=$(RELEASE)' -o bin/reclaim .
+
+install:
+	$(GO) install -ldflags '-X main.version=$(RELEASE)' .
+
+# Archives, packages, checksums and a Homebrew formula in bin/dist. See docs/install.md.
+dist: build
+	rm -rf bin/share && mkdir -p bin/share/completions
+	bin/reclaim man --dir bin/share/man && gzip -n bin/share/man/*
+	for shell in bash zsh fish; do bin/reclaim completion $$shell > bin/share/completions/reclaim.$$shell || exit 1; done
+	VERSION=$(RELEASE) ADDRESS=$$($(GO) list -m) CGO_ENABLED=0 $(GO) run $(GORELEASER) release --snapshot --clean
+
+test-dist: dist
+	VERSION=$(RELEASE) $(GO) test -tags release -count=1 -timeout 20m ./ui/cli/release
+
+# make takes the word after publish-as for a target, so give it an empty rule.
+ifeq ($(firstword $(MAKECMDGOALS)),publish-as)
+export ADDRESS := $(word 2,$(MAKECMDGOALS))
+.DEFAULT:
+	@:
+endif
+publish-as:
+	@.ci/publish-as "$$ADDRESS"
 
 test:
 	$(GO) test ./...
@@ -30,7 +53,7 @@ lint:
 	@unformatted=$$(gofmt -l .); \
 	if [ -n "$$unformatted" ]; then echo "gofmt would change:"; echo "$$unformatted"; exit 1; fi
 	$(GO) vet ./...
-	$(GO) vet -tags crash,powercut ./...
+	$(GO) vet -tags crash,powercut,release ./...
 	$(GO) run $(STATICCHECK) ./...
 	$(GO) test -count=1 ./engine
 
