@@ -234,9 +234,9 @@ func TestPiecesAreTheText(t *testing.T) {
 
 func TestAlignIsTheLongestRun(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		draw := rapid.SliceOfN(rapid.IntRange(0, 3), 0, 12)
+		draw := rapid.SliceOfN(rapid.SampledFrom([]string{"a", "b", "c", "d"}), 0, 12)
 		a, b := draw.Draw(t, "a"), draw.Draw(t, "b")
-		got := align(len(a), len(b), func(i, j int) bool { return a[i] == b[j] })
+		got := align(a, b)
 		last := pair{-1, -1}
 		for _, p := range got {
 			if p.a <= last.a || p.b <= last.b || a[p.a] != b[p.b] {
@@ -250,7 +250,7 @@ func TestAlignIsTheLongestRun(t *testing.T) {
 	})
 }
 
-func longestRun(a, b []int) int {
+func longestRun(a, b []string) int {
 	best := make([][]int, len(a)+1)
 	for i := range best {
 		best[i] = make([]int, len(b)+1)

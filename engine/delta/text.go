@@ -22,7 +22,7 @@ func Pieces(old, new string) (was, is []Piece) {
 		return ends(old, new)
 	}
 	a, b := words(old), words(new)
-	pairs := align(len(a), len(b), func(i, j int) bool { return a[i] == b[j] })
+	pairs := align(a, b)
 	common := 0
 	for _, p := range pairs {
 		common += len(a[p.a])

@@ -1,13 +1,14 @@
 package plan
 
 import (
+	"cmp"
 	"context"
-	"fmt"
 	"slices"
 
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // goBack gives up a create that the service refused each time, so that nothing was made, where config does not want that object any more. Void
@@ -67,14 +68,13 @@ func (s Subject) formerly() *record.Record {
 
 // wayBack says how to go back to a generation that was replaced: not by making it anew beside itself, but by the rollback that
 // makes it current again (SAFETY S23); or it goes, as the replacement meant it to. One whose deletion was begun only goes.
-func (s Subject) wayBack(old *record.Record) string {
-	what := fmt.Sprintf("%s is generation %d of this resource, which was replaced and is not removed yet. ", old.Physical, old.Gen)
+func (s Subject) wayBack(old *record.Record) words.Fact {
 	if old.Status == record.Deleting {
-		return what + "Its deletion was begun: deploy once more what replaced it, which ends that; then this makes it anew"
+		return words.OldOneHalfDeleted.With(old.Physical)
 	}
-	back := "roll the execution back that replaced it"
+	run := "RUN"
 	if in := s.Record.Made(); in != nil {
-		back = "roll " + in.Maker() + " back, which replaced it"
+		run = cmp.Or(in.Maker(), run)
 	}
-	return what + "To go back to it, " + back + ": that makes it current again. To be rid of it, deploy once more what replaced it"
+	return words.OldOneInTheWay.With(old.Physical, s.Flags.Line("rollback", run))
 }

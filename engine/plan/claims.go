@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/command"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 )
 
 // claimedTwice blocks creates of a physical key that another live record, or another item of this plan, has.
@@ -54,9 +55,9 @@ func (m *maker) claimedTwice(ctx context.Context, items []Item) error {
 
 // claimed blocks what would take the object of a record of this or another stack.
 func (it *Item) claimed(by *record.Record, stack record.StackID) {
-	it.block(ClaimedTwice, "%s is already %s of stack %s (generation %d); give this resource another name or Path", cmp.Or(it.Physical, by.Physical), by.ID, by.Stack, by.Gen)
+	it.block(ClaimedTwice, words.InStack.With(cmp.Or(it.Physical, by.Physical), by.ID, by.Stack.Name))
 	if by.Stack != stack {
-		it.Detail += ", or, if that stack is meant, name it: " + command.Shell("--stack", by.Stack.Name)
+		it.also(words.MeantThatStack.With(command.Shell("--stack", by.Stack.Name)))
 	}
 }
 
@@ -73,10 +74,10 @@ func (m *maker) claim(schema *resource.Schema, it *Item) string {
 func (it *Item) collide(other *Item) {
 	mine, theirs := it.claims() || !other.claims(), other.claims() || !it.claims()
 	if mine {
-		it.block(ClaimedTwice, "%s is also %s in this template; give one of them another name or Path", cmp.Or(it.Physical, "what it names"), other.ID)
+		it.block(ClaimedTwice, words.NamedTwice.With(it.ID, other.ID))
 	}
 	if theirs {
-		other.block(ClaimedTwice, "%s is also %s in this template; give one of them another name or Path", cmp.Or(other.Physical, "what it names"), it.ID)
+		other.block(ClaimedTwice, words.NamedTwice.With(other.ID, it.ID))
 	}
 }
 

@@ -2,7 +2,6 @@ package plan
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -103,9 +102,9 @@ func Decide(s Subject) Item {
 	}
 	switch {
 	case NeedsVerdict(s.Record, s.Provider.Schema()) && s.Finding == nil:
-		it.block(ReadFailed, "its unfinished create could not be judged; look again")
+		it.block(ReadFailed, words.CreateUnchecked.With())
 	case s.Record != nil && s.Finding == nil && s.Look.Unplaced:
-		it.block(ReadFailed, "its record (%s) does not say where the object is, so that nothing can be said of it; nothing is made or given up", s.Record.Status)
+		it.block(ReadFailed, words.IDMissing.With(s.Flags.Line("state", "forget", s.Stack.String(), s.ID)))
 	case s.Undo != nil:
 		s.undo(&it)
 	case !s.Wanted:
@@ -119,9 +118,9 @@ func Decide(s Subject) Item {
 	}
 	if s.Void != nil && it.Action != Blocked {
 		if s.Record == nil {
-			it.Detail += fmt.Sprintf(" instead of generation %d, whose create was refused: nothing was made", s.Void.Gen)
+			it.also(words.EarlierCreateRefused.With())
 		} else {
-			it.Detail = fmt.Sprintf("generation %d is given up: its create was refused, and nothing was made. Generation %d is current again: %s", s.Void.Gen, s.Record.Gen, it.Detail)
+			it.also(words.ReplacementDropped.With())
 		}
 	}
 	if f := it.Finding; f != nil && len(f.Looks) > 0 {
@@ -132,14 +131,6 @@ func Decide(s Subject) Item {
 		it.Seen = seen(s.Look)
 	}
 	return it
-}
-
-func (it *Item) block(r Reason, format string, a ...any) {
-	if it.Action == Create {
-		it.Fields = nil // they compare with nothing
-	}
-	it.Action, it.Reason, it.Needs, it.Calls = Blocked, r, nil, nil
-	it.Detail = fmt.Sprintf(format, a...)
 }
 
 // fresh: nothing is recorded.
@@ -157,46 +148,44 @@ func (s Subject) fresh(it *Item) {
 		}
 		it.claimed(s.Claimant, s.Stack)
 	case len(s.Look.Ours) > 1:
-		it.block(Uncertain, "%s", words.SeveralTagged.With(strconv.Itoa(len(s.Look.Ours)), physicals(schema, s.Look.Ours), s.ID))
+		it.block(Uncertain, words.SeveralTagged.With(strconv.Itoa(len(s.Look.Ours)), physicals(schema, s.Look.Ours), s.ID))
 	case len(s.Look.Ours) == 1:
 		s.found(it, &s.Look.Ours[0].Observation)
 	case s.Look.Obs != nil:
 		s.found(it, s.Look.Obs)
 	case s.Adopt != nil && *s.Adopt != "":
-		it.block(ReadFailed, "--adopt names %s, and nothing is there; correct the ID, or leave --adopt out to make it", *s.Adopt)
+		it.block(ReadFailed, words.NothingToTakeOver.With(*s.Adopt))
 	default:
 		it.Action, it.Needs, it.Calls = Create, []Grant{GrantChange}, s.createCalls(s.Desired)
-		it.Detail = cmp.Or(it.Physical, "the service assigns its ID")
-		if n := len(schema.Natural); n > 0 && it.Physical == "" && s.Desired.Text(schema.Natural[n-1]) != "" {
-			it.Detail = s.Desired.Text(schema.Natural[n-1]) + ": " + it.Detail // a route is known by its key
+		it.Detail = it.Physical
+		if it.Physical == "" {
+			it.explain(words.AssignedID.With())
 		}
-		it.Detail += s.besideWords()
+		if n := len(schema.Natural); n > 0 && it.Physical == "" && s.Desired.Text(schema.Natural[n-1]) != "" {
+			it.explain(words.AssignedIDOf.With(s.Desired.Text(schema.Natural[n-1]))) // a route is known by its key
+		}
+		s.warnOfTwin(it)
 		if !s.Preflight { // a deploy shows nobody what it makes
 			it.Fields = s.compare(nil).Fields
 		}
 	}
 }
 
-// besideWords lists what is there already and may be meant; "" where nothing is. It holds nothing up: the new object touches none of
-// them, and whose they are only an operator can say.
-func (s Subject) besideWords() string {
+// warnOfTwin names existing objects that the user may mean. It does not block, since the create touches none of them.
+func (s Subject) warnOfTwin(it *Item) {
 	if len(s.Beside) == 0 {
-		return ""
+		return
 	}
-	like := "has its name"
-	if schema := s.Provider.Schema(); Alike(schema) || schema.Tags == resource.NonceOnly {
-		like = "equals it"
+	twin := words.TwinByName
+	if Alike(s.Provider.Schema()) {
+		twin = words.TwinBySettings
 	}
-	more := ""
-	if n := len(s.Beside) - 1; n > 0 {
-		more = fmt.Sprintf(" (and %d more)", n)
-	}
-	return fmt.Sprintf(". %s%s is there already, %s, and no record explains it: another one is made beside it. To take it over instead: %s",
-		s.Beside[0], more, like, adoptFlag(s.ID, s.Beside[0]))
+	it.explain(twin.With(words.Some(s.Beside, 1)), takeOver(s.ID, s.Beside[0]))
 }
 
-// adoptFlag is what opts in to take an object over, as a shell reads it: the parts of an ID are joined by "|".
-func adoptFlag(id, physical string) string { return command.Shell("--adopt", id+"="+physical) }
+func takeOver(id, physical string) words.Fact {
+	return words.TakeOverWith.With(approvalLine(GrantAdopt, id, physical))
+}
 
 // found: an object is at the key, or carries our tags, and no record says so (S5).
 func (s Subject) found(it *Item, obs *resource.Observation) {
@@ -206,24 +195,18 @@ func (s Subject) found(it *Item, obs *resource.Observation) {
 	ours := s.ownTags(obs.Owner)
 	switch {
 	case s.ownCopy(obs):
-		it.Action, it.Needs, it.Detail = Reclaim, []Grant{GrantChange}, words.OwnCopy.With().String()
+		it.act(Reclaim, GrantChange, words.OwnCopy.With())
 	case len(s.AbsentDeps) > 0:
-		it.block(DependencyAbsent, "%s exists without a record while %s, which it depends on, does not; nothing is changed until that is understood", it.Physical, strings.Join(s.AbsentDeps, ", "))
+		it.block(DependencyAbsent, words.ParentMissing.With(it.Physical, strings.Join(s.AbsentDeps, ", ")))
 	case ours:
-		it.Action, it.Needs = Reclaim, []Grant{GrantReclaim}
-		it.Detail = "exists, ours by its tags, no record: keep it as this resource"
+		it.act(Reclaim, GrantReclaim, words.YoursByTags.With())
 		if s.Gone != nil {
-			it.Detail = "ours by its tags, and the recorded " + s.Gone.Physical + " is gone: keep this one as the resource, no second one is made"
+			it.also(words.RecordedOneGone.With(s.Gone.Physical))
 		}
 	case s.Adopt != nil && (*s.Adopt == "" || *s.Adopt == it.Physical):
-		it.Action, it.Needs = Adopt, []Grant{GrantAdopt}
-		it.Detail = "taken over as asked (" + s.ownerWords(obs) + ")"
+		it.act(Adopt, GrantAdopt, words.TakenOver.With(), s.owner(obs))
 	default:
-		says := "exists and nothing shows that we made it (%s)"
-		if obs.Owner[resource.TagStore] != "" {
-			says = "exists and is %s; name that store with --store if you have it"
-		}
-		it.block(Foreign, "%s "+says+"; to take it over: %s", it.Physical, s.ownerWords(obs), adoptFlag(s.ID, it.Physical))
+		it.block(Foreign, words.NameTaken.With(it.Physical), s.owner(obs), takeOver(s.ID, it.Physical))
 		it.Fields = s.compare(obs).Fields
 		return
 	}
@@ -239,18 +222,18 @@ func (s Subject) ownTags(t resource.Tags) bool {
 	return store != "" && (store == s.Stores[0] || s.Stores[0] == anyStore) && t[resource.TagStack] == s.Stack.String() && t[resource.TagResource] == s.ID
 }
 
-func (s Subject) ownerWords(o *resource.Observation) string {
+func (s Subject) owner(o *resource.Observation) words.Fact {
 	switch {
 	case !s.Provider.Schema().Taggable():
-		return "it carries no owner tags"
+		return words.OwnerUntaggable.With()
 	case o.Owner == nil:
-		return "its tags could not be read"
+		return words.OwnerUnreadable.With()
 	case o.Owner[resource.TagStore] != "":
-		return fmt.Sprintf("tagged by store %s for %s of %s", o.Owner[resource.TagStore], o.Owner[resource.TagResource], o.Owner[resource.TagStack])
+		return words.OwnerStore.With(o.Owner[resource.TagStore], o.Owner[resource.TagResource], o.Owner[resource.TagStack])
 	case len(o.Owner.Foreign()) > 0:
-		return "marked " + strings.Join(o.Owner.Foreign(), ", ")
+		return words.OwnerTags.With(strings.Join(o.Owner.Foreign(), ", "))
 	default:
-		return "no mark of ours"
+		return words.OwnerNone.With()
 	}
 }
 
@@ -259,39 +242,38 @@ func (s Subject) unfinished(it *Item) {
 	f := s.Finding
 	it.Finding, it.Physical = f, cmp.Or(f.Physical, it.Physical)
 	if moved := s.movedIntent(); moved != "" && f.Verdict != recovery.VerdictOurs && f.Verdict != recovery.VerdictGone {
-		it.block(Uncertain, "config names another %s now, and what became of the create of %s is not settled (%s). To go on with that one: %s. To give it up: %s",
-			moved, cmp.Or(it.Physical, "generation "+strconv.Itoa(s.Record.Gen)), f.Verdict, s.Flags.Line("recover", s.Stack.String()),
-			s.Flags.Line("recover", s.Stack.String(), "--decide", s.ID+"="+string(record.Abandon)))
+		it.block(Uncertain, words.UncertainRenamed.With(moved, cmp.Or(it.Physical, s.ID), s.Flags.Line("recover", s.Stack.String()),
+			s.Flags.Line("recover", s.Stack.String(), "--decide", s.ID+"="+string(record.Abandon))))
 		return
 	}
 	if old := s.wantsBack(); old != nil {
-		it.block(ClaimedTwice, "%s", s.wayBack(old))
+		it.block(ClaimedTwice, s.wayBack(old))
 		return
 	}
 	switch f.Verdict {
 	case recovery.VerdictOurs, recovery.VerdictPresumed, recovery.VerdictAdopting:
-		it.Action, it.Needs, it.Detail = Reclaim, []Grant{GrantChange}, string(f.Verdict)
+		it.act(Reclaim, GrantChange, f.Why...)
 		if c := f.Target(); c != nil && c.Observation != nil {
 			s.planSync(it, c.Observation)
 		}
 		s.incomplete(it, f.Incomplete)
 	case recovery.VerdictNotCreated, recovery.VerdictReplayable:
 		it.Action, it.Needs, it.Calls = Create, []Grant{GrantChange}, s.createCalls(s.Desired)
-		it.Detail = f.Summary
+		it.explain(f.Why...)
 	case recovery.VerdictGone:
 		it.Action, it.Needs, it.Calls, it.Gen = Create, []Grant{GrantChange}, s.createCalls(s.Desired), s.LastGen+1
-		it.Detail = f.Summary
+		it.explain(f.Why...)
 		s.taken(it)
 	case recovery.VerdictNotVisible:
-		it.Action, it.Needs, it.Detail = Wait, []Grant{GrantChange}, f.Summary
+		it.act(Wait, GrantChange, f.Why...)
 	case recovery.VerdictDeletion:
 		if !f.Auto {
-			it.block(Uncertain, "%s", f.Summary)
+			it.block(Uncertain, f.Why...)
 			return
 		}
-		it.Action, it.Needs, it.Detail = Wait, []Grant{GrantChange}, f.Summary
+		it.act(Wait, GrantChange, f.Why...)
 	default:
-		it.block(Uncertain, "%s", f.Summary)
+		it.block(Uncertain, f.Why...)
 	}
 }
 
@@ -316,24 +298,24 @@ func (s Subject) existing(it *Item) {
 	case s.Look.Err != nil:
 		s.lookFailed(it)
 	case obs == nil && s.early(), s.tagsLag(obs):
-		s.wait(it, "not visible yet")
+		s.wait(it, words.NotVisibleYet.With())
 	case obs == nil:
 		it.Action, it.Needs, it.Calls, it.Gen = Create, []Grant{GrantChange}, s.createCalls(s.Desired), s.LastGen+1
-		it.Detail = "recorded, and gone since; made again"
+		it.explain(words.DeletedOutside.With())
 		if key, ok := schema.KeyOf(s.Desired, s.Look.Machine); ok {
 			it.Key, it.Physical = key, schema.Physical(key)
 		}
 		it.Fields = s.compare(nil).Fields
 		s.taken(it)
-	case s.another(obs) != "":
+	case s.isStranger(obs):
 		if s.Adopt != nil && (*s.Adopt == "" || *s.Adopt == it.Physical) {
-			it.Action, it.Needs, it.Detail = Adopt, []Grant{GrantAdopt}, s.another(obs)+"; taken over as asked"
+			it.act(Adopt, GrantAdopt, words.TakenOver.With(), s.stranger(obs))
 			s.planSync(it, obs)
 			return
 		}
-		it.block(Foreign, "%s; to take it over: %s", s.another(obs), adoptFlag(s.ID, it.Physical))
+		it.block(Foreign, s.stranger(obs), takeOver(s.ID, it.Physical))
 	case r.Status == record.Deleting && s.early():
-		s.wait(it, "its deletion was sent, and what is still there may be about to go")
+		s.wait(it, words.BeingDeleted.With())
 	default:
 		s.planSync(it, obs)
 		s.incomplete(it, r.Incomplete)
@@ -350,30 +332,33 @@ func (s Subject) visibleFrom() time.Time {
 	return s.Record.TouchedAt.Add(crash.Scale(s.recorded().Window))
 }
 
-func (s Subject) wait(it *Item, why string) {
-	it.Action, it.Needs = Wait, []Grant{GrantChange}
-	it.Detail = fmt.Sprintf("%s; judged again after %s", why, s.visibleFrom().UTC().Format(time.TimeOnly))
+func (s Subject) wait(it *Item, why words.Fact) {
+	it.act(Wait, GrantChange, why, words.CheckedAgainAt.With(words.Clock(s.visibleFrom())))
 }
 
-// another says why what is at the key is not the recorded object; "" when it is.
-func (s Subject) another(obs *resource.Observation) string {
+// isStranger reports whether the object at the recorded key is not the recorded one.
+func (s Subject) isStranger(obs *resource.Observation) bool { return !s.stranger(obs).IsZero() }
+
+// stranger gives the reason for isStranger.
+func (s Subject) stranger(obs *resource.Observation) words.Fact {
 	same, known := s.Record.Identity.Same(obs.Identity)
 	if known && !same {
-		return "another object is at the recorded key: ours had " + identityWords(s.Record.Identity) + ", this one has " + identityWords(obs.Identity)
+		return words.AnotherOneNow.With(identityWords(s.Record.Identity), identityWords(obs.Identity))
 	}
 	nonce := s.Record.Nonce
 	proven := known || nonce != "" && obs.Owner[resource.TagNonce] == nonce
 	store := obs.Owner[resource.TagStore]
 	//seed:other-store
 	if store != "" && store != s.Stores[0] && !(proven && slices.Contains(s.Stores, store)) {
-		return "it now carries the tags of store " + store
+		return words.Retagged.With(store)
 	}
 	if !proven && nonce != "" && s.recorded().Taggable() && obs.Owner != nil {
-		return "nothing shows that what is at the recorded key is ours: it does not carry the nonce of our create"
+		return words.TagGone.With()
 	}
-	return ""
+	return words.Fact{}
 }
 
+// identityWords is hashed into Item.Facts: other words would make stored plans stale.
 func identityWords(i resource.Identity) string {
 	if i.UniqueID != "" {
 		return "ID " + i.UniqueID
@@ -384,11 +369,11 @@ func identityWords(i resource.Identity) string {
 func (s Subject) lookFailed(it *Item) {
 	switch resource.KindOf(s.Look.Err) {
 	case resource.AccessDenied:
-		it.block(Denied, "the look was denied: %v", s.Look.Err)
+		it.block(Denied, words.ReadDenied.With(s.Look.Err))
 	case resource.ReadInvalid:
-		it.block(InvalidRead, "the answer could not be understood: %v", s.Look.Err)
+		it.block(InvalidRead, words.AnswerUnreadable.With(s.Look.Err))
 	default:
-		it.block(ReadFailed, "it could not be looked at: %v", s.Look.Err)
+		it.block(ReadFailed, words.ReadFailed.With(s.Look.Err))
 	}
 }
 
@@ -413,7 +398,7 @@ func (s Subject) planSync(it *Item, obs *resource.Observation) {
 	res := s.compare(obs)
 	it.Fields = res.Fields
 	if res.Invalid {
-		it.block(InvalidRead, "nothing is sent to it: the service says a value that it cannot have, and that is no evidence of drift. Look again, or deploy the rest")
+		it.block(InvalidRead, words.ImpossibleValue.With())
 		return
 	}
 	write, cause, maybe := Sort(res.Fields)
@@ -428,11 +413,11 @@ func (s Subject) planSync(it *Item, obs *resource.Observation) {
 	}
 	calls, held, err := SyncCalls(s.Provider, s.Change(obs, write), res.Fields)
 	if err != nil {
-		it.block(Unsupported, "%v", err)
+		it.block(Unsupported, words.CannotDo.With(err))
 		return
 	}
 	if len(held) > 0 && len(calls) == 0 && it.Action == "" {
-		it.block(Denied, "nothing can be written: %s would be sent in one call with what the service does not let us read", strings.Join(held, ", "))
+		it.block(Denied, words.PartUnreadable.With(strings.Join(held, ", ")))
 		return
 	}
 	it.Calls = append(it.Calls, callNames(calls)...)
@@ -442,35 +427,36 @@ func (s Subject) planSync(it *Item, obs *resource.Observation) {
 
 func (s Subject) settleAction(it *Item, calls []resource.Call) {
 	n, unknown := count(it.Fields, diff.Differs)+count(it.Fields, diff.Changed)+count(it.Fields, diff.Removed), count(it.Fields, diff.Unknown)
-	what := words.Plural(n, "field", "fields") + " to write"
-	switch {
-	case n == 0 && unknown > 0:
-		what = words.Plural(unknown, "field is", "fields are") + " compared once what it waits for is made"
-	case unknown > 0:
-		what += fmt.Sprintf("; %d more compared once what it waits for is made", unknown)
+	var changes words.Facts
+	if n > 0 || unknown == 0 {
+		changes = append(changes, words.ChangesSettings.With(words.Plural(n, "setting", "settings")))
+	}
+	if unknown > 0 {
+		changes = append(changes, words.KnownLater.With(words.Plural(unknown, "setting", "settings")))
 	}
 	recordOnly := s.recordOnly(it)
 	switch {
 	case it.Action == Reclaim || it.Action == Adopt:
 		if len(calls) > 0 || unknown > 0 {
-			it.Detail += ", then an update: " + what
+			it.also(changes...)
 		}
 	case len(calls) > 0 || unknown > 0:
-		it.Action, it.Needs, it.Detail = Update, []Grant{GrantChange}, what
+		it.act(Update, GrantChange, changes...)
 		if moved := s.doubted(); len(moved) > 0 {
 			it.Needs = append(it.Needs, GrantPresumed)
-			it.Detail += "; it is only presumed ours, and somebody else has changed " + paths(moved)
+			it.also(words.ProbablyYoursChanged.With(paths(moved)))
 		}
 	case s.Void != nil:
-		it.Action, it.Needs, it.Detail = Update, []Grant{GrantChange}, "it is as config says"
+		it.act(Update, GrantChange, words.AsTemplateSays.With())
 	case s.Record.Status != record.Made:
-		it.Action, it.Needs, it.Detail = Update, []Grant{GrantChange}, "finish what was begun; nothing left to send"
+		it.act(Update, GrantChange, words.FinishesOnly.With())
 	case recordOnly != "":
-		it.Action, it.Needs, it.Detail = Update, []Grant{GrantChange}, recordOnly+" changes in the record only"
+		it.act(Update, GrantChange, words.NotedOnly.With(recordOnly))
 	default:
-		it.Action, it.Detail = Noop, "as config says"
+		it.Action = Noop
+		it.explain(words.AsTemplateSays.With())
 		if b := count(it.Fields, diff.Blocked); b > 0 {
-			it.Detail += fmt.Sprintf("; %d blocked", b)
+			it.also(words.SettingsBlocked.With(words.Plural(b, "setting", "settings")))
 		}
 	}
 }
@@ -504,9 +490,9 @@ func (s Subject) recordOnly(it *Item) string {
 	case r.UpdateReplacePolicy != s.Policies[1]:
 		return "UpdateReplacePolicy"
 	case !slices.Equal(r.DependsOn, s.Refs):
-		return "what it depends on"
+		return "DependsOn"
 	case s.Look.Obs != nil && !value.Equal(value.OfMap(r.Output), value.OfMap(s.Sealer.SealMap(s.Look.Obs.Output))):
-		return "its output"
+		return "outputs"
 	}
 	return cmp.Or(s.joined(it.Fields), s.declared())
 }
@@ -527,12 +513,12 @@ func (s Subject) joined(fields []diff.Field) string {
 		want, have := s.Sealer.Seal(s.Desired[f.Name]), s.Record.Params[f.Name]
 		for _, member := range want.Items() {
 			if !slices.ContainsFunc(have.Items(), func(h value.Value) bool { return name(h).Equal(name(member)) }) {
-				return "what is ours of its " + f.Name
+				return f.Name
 			}
 		}
 		for key := range want.Fields() {
 			if _, ok := have.Fields()[key]; !ok {
-				return "what is ours of its " + f.Name
+				return f.Name
 			}
 		}
 	}
@@ -542,17 +528,17 @@ func (s Subject) joined(fields []diff.Field) string {
 // planReplace fills in a replacement: order, what becomes of the old object, and every approval it needs.
 func (s Subject) planReplace(it *Item, cause []value.Path) {
 	if s.InPlace {
-		it.block(Unsupported, "%s", words.KeptInPlace.With(paths(cause)))
+		it.block(Unsupported, words.KeptInPlace.With(paths(cause)))
 		return
 	}
 	schema, r := s.Provider.Schema(), s.Record
 	if r != nil && !schema.Snapshots && (r.UpdateReplacePolicy == record.PolicySnapshot || it.PolicyReplace == record.PolicySnapshot) {
-		it.block(Unsupported, "it must be replaced (%s), and its UpdateReplacePolicy asks for a snapshot, which %s does not have here", paths(cause), it.Type)
+		it.block(Unsupported, words.WantsSnapshot.With(it.Type), words.Immutable.With(paths(cause)))
 		return
 	}
 	if r == nil || it.Action == Reclaim || it.Action == Adopt {
 		it.Cause = cause
-		it.Detail += "; then a replacement, approved on its own, because " + paths(cause) + " cannot be changed in place"
+		it.also(words.ReplacedNext.With(paths(cause)))
 		return
 	}
 	it.Action, it.Cause, it.Order, it.Gen = Replace, cause, CreateFirst, s.LastGen+1
@@ -578,27 +564,27 @@ func (s Subject) planReplace(it *Item, cause []value.Path) {
 	if s.taken(it) {
 		return
 	}
-	it.Detail = paths(cause) + " cannot be changed in place"
+	it.explain(words.Immutable.With(paths(cause)))
 	switch {
 	case s.Remake:
-		it.Detail = words.HalfMade.With(r.Incomplete).String()
+		it.explain(words.HalfMade.With(r.Incomplete))
 	case len(s.Fixed) > 0:
-		it.Detail = words.NeedsReplacement.With(paths(cause)).String()
+		it.explain(words.NeedsReplacement.With(paths(cause)))
 	}
 	it.Old = r.Physical
-	it.OldFate = r.Physical + " will be deleted once the new one is made and its dependents have moved"
+	it.OldFate = words.DeletedAfter.With(r.Physical).String()
 	switch {
 	case keep && it.Order == DeleteFirst && !named:
-		it.block(Unsupported, "%s", words.KeptAndFirst.With(cmp.Or(paths(cause), it.Detail)))
+		it.block(Unsupported, words.KeptAndFirst.With(cmp.Or(paths(cause), it.Detail)))
 		return
 	case keep && it.Order == DeleteFirst:
-		it.block(Unsupported, "it must be replaced (%s) under the name it has, and UpdateReplacePolicy keeps the old one under that name; rename it", paths(cause))
+		it.block(Unsupported, words.OldOneMustStay.With(paths(cause)))
 		return
 	case keep:
-		it.OldFate = r.Physical + " is kept (UpdateReplacePolicy: Retain)"
+		it.OldFate = words.OldOneKept.With(r.Physical).String()
 	case it.Order == DeleteFirst:
 		it.Needs = append(it.Needs, GrantDeleteFirst)
-		it.OldFate = r.Physical + " will be deleted first, because the new one needs its name; until that is made there is none"
+		it.OldFate = words.DeletedForName.With(r.Physical).String()
 		if !named {
 			it.OldFate = words.DeletedFirst.With(r.Physical).String()
 		}
@@ -606,7 +592,7 @@ func (s Subject) planReplace(it *Item, cause []value.Path) {
 	if !keep {
 		gone, err := s.deleteCalls(s.Look.Obs)
 		if err != nil {
-			it.block(Unsupported, "%v", err)
+			it.block(Unsupported, words.CannotDo.With(err))
 			return
 		}
 		if it.Order == DeleteFirst {
@@ -622,27 +608,27 @@ func (s Subject) planReplace(it *Item, cause []value.Path) {
 func (s Subject) taken(it *Item) bool {
 	switch {
 	case s.Next.Err != nil:
-		it.block(ReadFailed, "the place of the new one could not be looked at: %v", s.Next.Err)
+		it.block(ReadFailed, words.NewNameUnchecked.With(s.Next.Err))
 	case s.Next.Obs != nil:
 		if old := s.formerly(); old != nil {
-			it.block(ClaimedTwice, "%s", s.wayBack(old))
+			it.block(ClaimedTwice, s.wayBack(old))
 			return true
 		}
-		physical, why := s.Provider.Schema().Physical(s.Next.Obs.Key), "nothing shows that we made it ("+s.ownerWords(s.Next.Obs)+")"
+		physical := s.Provider.Schema().Physical(s.Next.Obs.Key)
 		if o := s.Next.Obs.Owner; o[resource.TagStore] == s.Stores[0] && o[resource.TagResource] != s.ID {
-			it.block(ClaimedTwice, "%s is there already, made as %s of stack %s; choose another name", physical, o[resource.TagResource], o[resource.TagStack])
+			it.block(ClaimedTwice, words.InStack.With(physical, o[resource.TagResource], o[resource.TagStack]))
 			return true
 		}
-		if s.ownTags(s.Next.Obs.Owner) {
-			why = "carries this resource's tags, and no record says so: it was given up or kept"
-			if s.Provider.Schema().KeyByParams() { // by its tags alone, the next look would find the present one as well
-				it.block(Foreign, "%s exists and %s. To go back to it: %s, which leaves %s there without a record; then deploy with %s. Or choose another name",
-					physical, why, s.Flags.Line("state", "forget", s.Stack.String(), s.ID, "--gen", strconv.Itoa(s.Record.Gen)), s.Record.Physical,
-					command.Shell("--decide", s.ID+"=reclaim:"+physical))
-				return true
-			}
+		switch {
+		case !s.ownTags(s.Next.Obs.Owner):
+			it.block(Foreign, words.NameTaken.With(physical), s.owner(s.Next.Obs), words.ChooseAnotherName.With())
+		case s.Provider.Schema().KeyByParams():
+			forget := s.Flags.Line("state", "forget", s.Stack.String(), s.ID, "--gen", strconv.Itoa(s.Record.Gen))
+			it.block(Foreign, words.LetGoBefore.With(physical),
+				words.UseOldAgain.With(forget, s.Record.Physical, approvalLine(GrantReclaim, s.ID, physical)))
+		default: // there is no way back: a search by tags would find the present one too
+			it.block(Foreign, words.LetGoBefore.With(physical), words.ChooseAnotherName.With())
 		}
-		it.block(Foreign, "%s exists and %s; choose another name, or take it away", physical, why)
 	default:
 		return false
 	}
@@ -652,11 +638,11 @@ func (s Subject) taken(it *Item) bool {
 // guard adds the approvals that giving up the record's object needs of its own: one for the data that is destroyed with it
 // (S25), and one where it was only ever presumed ours (S19).
 func (s Subject) guard(it *Item, destroyed bool) {
-	if loss := s.Loss(); destroyed && loss != "" {
+	if lost := s.lost(); destroyed && len(lost) > 0 {
 		it.Needs = append(it.Needs, GrantDataLoss)
-		it.Loss = loss
-	} else if destroyed {
-		it.Loss = s.recorded().Address
+		it.lose(lost...)
+	} else if address := s.recorded().Address; destroyed && address != "" {
+		it.lose(words.LosesAddress.With(address))
 	}
 	if s.Record.Origin == record.Presumed {
 		it.Needs = append(it.Needs, GrantPresumed)

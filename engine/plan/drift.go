@@ -2,7 +2,6 @@ package plan
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strconv"
 	"sync"
@@ -55,6 +54,7 @@ type DriftItem struct {
 	Physical string        `json:"physical,omitempty"`
 	State    DriftState    `json:"state"`
 	Detail   string        `json:"detail,omitempty"`
+	Why      words.Facts   `json:"why,omitempty"` // Detail as codes
 	// Fields are those that differ or could not be compared: Recorded is what was last written. What matches is left out.
 	Fields  []diff.Field `json:"fields,omitempty"`
 	Matches int          `json:"matches"` // how many fields do
@@ -114,13 +114,13 @@ func (m *maker) drift(ctx context.Context, r *record.Record) DriftItem {
 	p, ok := m.env.Cloud.Provider(r.Type)
 	switch {
 	case !ok:
-		it.State, it.Detail = DriftFailed, fmt.Sprintf("type %s is not supported by this version", r.Type)
+		it.set(DriftFailed, words.TypeUnknown.With(r.Type))
 		return it
 	case NeedsVerdict(r, p.Schema()):
-		it.State, it.Detail = DriftUnfinished, "its create was not finished, and has to be judged first"
+		it.set(DriftUnfinished, words.DriftUnfinished.With())
 		return it
 	case recordedKey(r) == nil:
-		it.State, it.Detail = DriftFailed, "its record does not say where the object is"
+		it.set(DriftFailed, words.DriftNoID.With())
 		return it
 	}
 	s := Subject{ID: r.ID, Provider: p, Stores: m.state.Stores, Sealer: m.env.Sealer, Now: m.env.Now(), Stack: m.stack, Record: r,
@@ -138,19 +138,19 @@ func (m *maker) drift(ctx context.Context, r *record.Record) DriftItem {
 func (s Subject) drifted(it *DriftItem) {
 	switch obs := s.Look.Obs; {
 	case s.Look.Err != nil:
-		it.State, it.Detail = lookState(s.Look.Err), s.Look.Err.Error()
+		it.set(lookState(s.Look.Err), words.DriftUnread.With(s.Look.Err))
 	case obs == nil && s.early():
-		it.State, it.Detail = DriftWaiting, "absent, and its window is open until "+s.visibleFrom().UTC().Format(time.TimeOnly)
+		it.set(DriftWaiting, words.DriftEarly.With(words.Clock(s.visibleFrom())))
 	case obs == nil:
-		it.State, it.Detail = DriftGone, "nothing is at the recorded key; the next deploy makes it again"
+		it.set(DriftGone, words.DriftGone.With())
 	case s.tagsLag(obs):
-		it.State, it.Detail = DriftWaiting, words.TagsNotVisible.With().String()
-	case s.another(obs) != "":
-		it.State, it.Detail = DriftAnother, s.another(obs)
+		it.set(DriftWaiting, words.TagsNotVisible.With())
+	case s.isStranger(obs):
+		it.set(DriftAnother, s.stranger(obs))
 	default:
 		s.differing(it, obs)
 		if obs.Failed {
-			it.State, it.Detail = DriftDiffers, obs.NotReady
+			it.set(DriftDiffers, words.DriftBroken.With(obs.NotReady))
 		}
 	}
 }
@@ -180,25 +180,28 @@ func (s Subject) differing(it *DriftItem, obs *resource.Observation) {
 	n := count(it.Fields, diff.Differs)
 	switch {
 	case res.Invalid:
-		it.State, it.Detail = DriftInvalid, "a value that cannot be right is no evidence of drift"
+		it.set(DriftInvalid, words.DriftImpossible.With())
 	case n > 0:
-		it.State, it.Detail = DriftDiffers, fmt.Sprintf("%d differ from what was written", n)
+		it.set(DriftDiffers, words.DriftChanged.With(words.Plural(n, "setting", "settings")))
 	case len(Outside(it.Fields)) > 0:
 		it.State = DriftOutside
 	default:
 		it.State = DriftNone
 	}
 	if r.Pending != nil && (res.Invalid || n > 0) {
-		it.Detail += "; an update of it was not finished, which may be why"
+		it.also(words.DriftHalfUpdated.With())
 	}
 	if b := count(it.Fields, diff.Blocked); b > 0 {
-		it.Detail = join(it.Detail, fmt.Sprintf("%d could not be read", b))
+		it.also(words.SettingsBlocked.With(words.Plural(b, "setting", "settings")))
 	}
 }
 
-func join(a, b string) string {
-	if a == "" {
-		return b
-	}
-	return a + "; " + b
+func (it *DriftItem) set(state DriftState, why words.Fact) {
+	it.State, it.Why = state, nil
+	it.also(why)
+}
+
+func (it *DriftItem) also(why words.Fact) {
+	it.Why = append(it.Why, why)
+	it.Detail = it.Why.String()
 }

@@ -12,6 +12,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"reclaim/engine/words"
 )
 
 // Encode writes a plan as JSON, as json.Marshal does. Sensitive values are keyed hashes in it.
@@ -49,10 +51,10 @@ func Decode(b []byte) (*Plan, error) {
 		Fingerprint string `json:"fingerprint"`
 	}
 	if err := json.Unmarshal(b, &head); err != nil || head.Fingerprint == "" {
-		return nil, errors.New("read plan: this is no plan file")
+		return nil, words.NotAPlan.With()
 	}
 	if head.Schema != FormatVersion {
-		return nil, fmt.Errorf("read plan: format version %d, this program reads %d; make the plan again", head.Schema, FormatVersion)
+		return nil, words.PlanVersion.With(head.Schema, FormatVersion)
 	}
 	var p Plan
 	if err := json.Unmarshal(b, &p); err != nil {
@@ -63,7 +65,7 @@ func Decode(b []byte) (*Plan, error) {
 		return nil, err
 	}
 	if sum != p.Fingerprint {
-		return nil, fmt.Errorf("read plan %.12s: its content does not have this fingerprint: it was changed or damaged, make the plan again", p.Fingerprint)
+		return nil, words.PlanDamaged.With(fmt.Sprintf("%.12s", p.Fingerprint))
 	}
 	return &p, nil
 }

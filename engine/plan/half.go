@@ -19,15 +19,17 @@ func (s Subject) incomplete(it *Item, why string) {
 		return
 	}
 	it.Incomplete = why
-	it.Detail = words.HalfMade.With(why).String() + ". " + it.Detail
+	if !it.Why.Has(words.HalfMadeKept) {
+		it.explain(slices.Concat(words.Facts{words.HalfMade.With(why)}, it.Why)...)
+	}
 	if it.Action != Update {
 		return
 	}
-	flags := []string{"--allow-replace", s.ID + "=" + string(DeleteFirst)}
+	flags := it.Approval(GrantDeleteFirst)
 	if s.Loss() != "" {
-		flags = append(flags, "--allow-data-loss", s.ID)
+		flags = append(flags, it.Approval(GrantDataLoss)...)
 	}
-	it.Detail += ". " + words.HalfMadeAgain.With(command.Shell(flags...)).String()
+	it.also(words.HalfMadeAgain.With(command.Shell(flags...)))
 }
 
 // marks are the ownership tags that a half-made object still lacks, nil where it has them, or no call can add them.

@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // Action of an item (DESIGN §6).
@@ -81,13 +82,14 @@ const (
 
 // Item is one resource generation of the plan.
 type Item struct {
-	ID       string `json:"id"`
-	Type     string `json:"type"`
-	Gen      int    `json:"gen"` // the generation acted on; of a replacement, the new one
-	Action   Action `json:"action"`
-	Reason   Reason `json:"reason,omitempty"` // when blocked
-	Detail   string `json:"detail"`           // why, in one line, and what to do next
-	Physical string `json:"physical,omitempty"`
+	ID       string      `json:"id"`
+	Type     string      `json:"type"`
+	Gen      int         `json:"gen"` // the generation acted on; of a replacement, the new one
+	Action   Action      `json:"action"`
+	Reason   Reason      `json:"reason,omitempty"` // when blocked
+	Detail   string      `json:"detail"`           // why, in one line, and what to do next
+	Why      words.Facts `json:"why,omitempty"`    // Detail as codes; plans of older versions have none
+	Physical string      `json:"physical,omitempty"`
 	// Removal: no template names it any more, or a later generation took its place.
 	Removal bool `json:"removal,omitempty"`
 
@@ -106,6 +108,7 @@ type Item struct {
 	Old          string       `json:"old,omitempty"`          // physical ID of what a replacement replaces
 	OldFate      string       `json:"oldFate,omitempty"`      // what becomes of the old object
 	Loss         string       `json:"loss,omitempty"`         // what is destroyed with it
+	Lost         words.Facts  `json:"lost,omitempty"`         // Loss as codes
 
 	DependsOn []string `json:"dependsOn,omitempty"` // IDs in the plan
 	Needs     []Grant  `json:"needs,omitempty"`
@@ -125,13 +128,33 @@ func (i *Item) There() string { return cmp.Or(i.Old, i.Physical, i.ID) }
 // MayBeReplaced reports whether approving a replacement too leads to anything, though the item is none.
 func (i *Item) MayBeReplaced() bool { return len(i.MaybeReplace) > 0 || i.Incomplete != "" }
 
-// Adoptable reports whether the item's detail ends by offering an adoption, and returns what comes before the flag.
+// Adoptable reports whether taking the object over would unblock the item, and says why it is blocked.
 func (i *Item) Adoptable() (why string, ok bool) {
-	if i.Reason != Foreign {
-		return "", false
-	}
-	return strings.CutSuffix(i.Detail, adoptFlag(i.ID, i.Physical))
+	return i.Why.Without(words.TakeOverWith).String(), i.Reason == Foreign && i.Why.Has(words.TakeOverWith)
 }
+
+// explain replaces the item's explanation.
+func (i *Item) explain(why ...words.Fact) { i.Why, i.Detail = why, words.Facts(why).String() }
+
+// also adds to the item's explanation.
+func (i *Item) also(why ...words.Fact) { i.explain(slices.Concat(i.Why, why)...) }
+
+// act sets the action, the approval that it needs, and the explanation.
+func (i *Item) act(a Action, needs Grant, why ...words.Fact) {
+	i.Action, i.Needs = a, []Grant{needs}
+	i.explain(why...)
+}
+
+func (i *Item) block(r Reason, why ...words.Fact) {
+	if i.Action == Create {
+		i.Fields = nil // there is nothing to compare them with
+	}
+	i.Action, i.Reason, i.Needs, i.Calls = Blocked, r, nil, nil
+	i.explain(why...)
+}
+
+// lose records what the item destroys.
+func (i *Item) lose(lost ...words.Fact) { i.Lost, i.Loss = lost, lossText(lost) }
 
 // CanRun reports whether approving the item leads to anything.
 func (i *Item) CanRun() bool { return i.Action != Blocked && i.Action != Noop }

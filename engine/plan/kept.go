@@ -1,12 +1,12 @@
 package plan
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 )
 
 // Nests tells what is inside an object and goes with it: a service deletes an API with its integrations and routes, whatever their policies
@@ -60,17 +60,17 @@ func (n *Nests) Kept(r *record.Record, records func() []record.Record, tombs fun
 			policy = c.UpdateReplacePolicy
 		}
 		if Keeps(policy) && within(c.Type, c.Key) {
-			out = append(out, fmt.Sprintf("%s (%s), which is to be kept", c.ID, c.Physical))
+			out = append(out, words.InsideToKeep.With(c.ID, c.Physical).String())
 		}
 	}
 	for _, c := range n.others {
 		if within(c.Type, c.Key) {
-			out = append(out, fmt.Sprintf("%s (%s) of stack %s", c.ID, c.Physical, c.Stack.Name))
+			out = append(out, words.InsideOfStack.With(c.ID, c.Physical, c.Stack.Name).String())
 		}
 	}
 	for _, t := range tombs() {
 		if t.Why == record.WhyRetained && within(t.Type, t.Key) {
-			out = append(out, t.ID+", which was kept")
+			out = append(out, words.InsideKept.With(t.ID).String())
 		}
 	}
 	slices.Sort(out)
@@ -88,14 +88,26 @@ func (n *Nests) holds(key resource.Key) bool {
 }
 
 // Loss is what is destroyed with the subject's object: what users put in, and what is kept inside; "" for nothing.
-func (s Subject) Loss() string {
-	out := slices.Clone(s.Inside)
-	if schema := s.recorded(); schema.DataBearing {
-		data := schema.Data
-		if s.Look.Obs != nil && s.Look.Obs.Holds != "" {
-			data += " (" + s.Look.Obs.Holds + " at the service's last count)"
-		}
-		out = append([]string{data}, out...)
+func (s Subject) Loss() string { return lossText(s.lost()) }
+
+func (s Subject) lost() (out words.Facts) {
+	switch schema, obs := s.recorded(), s.Look.Obs; {
+	case !schema.DataBearing:
+	case obs != nil && obs.Holds != "":
+		out = append(out, words.LosesCountedData.With(schema.Data, obs.Holds))
+	default:
+		out = append(out, words.LosesData.With(schema.Data))
+	}
+	if len(s.Inside) > 0 {
+		out = append(out, words.LosesInside.With(strings.Join(s.Inside, "; "), len(s.Inside)))
+	}
+	return out
+}
+
+func lossText(lost words.Facts) string {
+	var out []string
+	for _, f := range lost {
+		out = append(out, f.String())
 	}
 	return strings.Join(out, "; ")
 }

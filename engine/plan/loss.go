@@ -2,17 +2,17 @@ package plan
 
 import (
 	"slices"
-	"strings"
 
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // guardUpdate asks for consent where writing these params destroys data (S25).
 func (s Subject) guardUpdate(it *Item, obs *resource.Observation, write []string) {
 	schema := s.Provider.Schema()
-	var lost []string
+	var lost words.Facts
 	for _, l := range schema.Losses {
 		if !slices.Contains(write, l.Param) || s.partOfCreate(l.Param) {
 			continue
@@ -23,12 +23,13 @@ func (s Subject) guardUpdate(it *Item, obs *resource.Observation, write []string
 		}
 		f := schema.Param(l.Param)
 		if l.When(orDefault(have, f), orDefault(s.Desired[l.Param], f)) {
-			lost = append(lost, l.What)
+			lost = append(lost, words.LosesByUpdate.With(l.What))
 		}
 	}
 	if len(lost) > 0 && len(it.Calls) > 0 {
 		//seed:lossy-update
-		it.Needs, it.Loss = append(it.Needs, GrantDataLoss), strings.Join(lost, "; ")
+		it.Needs = append(it.Needs, GrantDataLoss)
+		it.lose(lost...)
 	}
 }
 

@@ -329,7 +329,7 @@ func (m *maker) dependOn(it *Item) {
 	}
 	for _, id := range it.DependsOn {
 		if d := m.item(id); d != nil && d.Action == Blocked {
-			it.block(DependencyBlocked, "waits for %s", id)
+			it.block(DependencyBlocked, words.WaitsForBlocked.With(id))
 			return
 		}
 	}
@@ -342,11 +342,11 @@ func blockDependents(items []Item) {
 	for i := range items {
 		it := &items[i]
 		if it.Removal && again[it.ID] && it.CanRun() {
-			it.block(DependencyBlocked, "waits for %s, which is to be replaced once more, by a plan of its own", it.ID)
+			it.block(DependencyBlocked, words.WaitsForReplacement.With(it.ID))
 		}
 		again[it.ID] = again[it.ID] || len(it.Cause) > 0 && (it.Action == Reclaim || it.Action == Adopt)
 		if j := slices.IndexFunc(it.DependsOn, func(id string) bool { return blocked[id] }); j >= 0 && it.CanRun() {
-			it.block(DependencyBlocked, "waits for %s", it.DependsOn[j])
+			it.block(DependencyBlocked, words.WaitsForBlocked.With(it.DependsOn[j]))
 		}
 		if it.Action == Blocked {
 			blocked[it.ID] = true
@@ -478,7 +478,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*Item, error) {
 	it := Item{ID: r.ID, Type: r.Type, Gen: r.Gen, Rev: r.Rev, Status: r.Status, Physical: r.Physical, Removal: true, DependsOn: m.dependents(r)}
 	p, ok := m.env.Cloud.Provider(r.Type)
 	if !ok {
-		it.block(Unsupported, "type %s is not supported by this version", r.Type)
+		it.block(Unsupported, words.TypeUnknown.With(r.Type))
 		return &it, nil
 	}
 	s := Subject{ID: r.ID, Provider: p, Stores: m.state.Stores, Sealer: m.env.Sealer, Now: m.env.Now(), Stack: m.stack, Flags: m.env.Flags,
@@ -577,10 +577,10 @@ func afterDependents(items []Item, uses func(user, used *Item) bool) []Item {
 func (m *maker) plan(v Verb, items []Item) *Plan {
 	p := &Plan{Schema: FormatVersion, Stack: m.stack, StoreID: m.state.Stores[0], Verb: v, MadeAt: m.env.Now().UTC(), Items: items}
 	for _, b := range m.state.Bad {
-		p.Notes = append(p.Notes, fmt.Sprintf("record %s cannot be used: %s", b.Key, b.Reason))
+		p.Notes = append(p.Notes, words.BadRecord.With(b.Key, b.Reason).String())
 	}
 	if h := m.state.Hold; h != nil {
-		p.Notes = append(p.Notes, fmt.Sprintf("held by execution %s (%s, %s on %s, pid %d)", h.Execution, h.Verb, h.Owner.User, h.Owner.Host, h.Owner.PID))
+		p.Notes = append(p.Notes, words.PlanLocked.With(h.Execution, h.Verb, h.Owner.User, h.Owner.Host, h.Owner.PID).String())
 	}
 	return p
 }

@@ -5,6 +5,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // membersTwice blocks what would write or delete an object that the template names twice: as a resource, and as a member of another one (a
@@ -24,14 +25,13 @@ func (m *maker) membersTwice(items []Item) {
 		owner, param := &items[j], schema.MemberOf.Param
 		if it.Removal {
 			if it.Action == Delete && len(it.Calls) > 0 {
-				it.block(ClaimedTwice, "%s is what %s now names in its %s: deleting it would take it from there. To leave it to %s: %s",
-					it.Physical, owner.ID, param, owner.ID, m.env.Flags.Line("state", "forget", m.stack.String(), it.ID))
+				it.block(ClaimedTwice, words.NowInList.With(it.Physical, owner.ID, param, m.env.Flags.Line("state", "forget", m.stack.String(), it.ID)))
 			}
 			continue
 		}
 		for _, o := range []*Item{it, owner} {
 			if o.CanRun() {
-				o.block(ClaimedTwice, "%s is named by %s and, in its %s, by %s; take it out of one of them", schema.Physical(it.Key), it.ID, param, owner.ID)
+				o.block(ClaimedTwice, words.AlsoInList.With(schema.Physical(it.Key), it.ID, param, owner.ID))
 			}
 		}
 	}

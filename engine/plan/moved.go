@@ -4,15 +4,16 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
-	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // seenObject is the fact that says whether there is an object.
@@ -62,10 +63,10 @@ func Moved(was, now *Item) []string {
 	var out []string
 	say := func(what, before, after string) {
 		if before != after {
-			out = append(out, fmt.Sprintf("%s was %s, is %s", what, cmp.Or(before, "none"), cmp.Or(after, "none")))
+			out = append(out, words.Moved.With(what, cmp.Or(before, "none"), cmp.Or(after, "none")).String())
 		}
 	}
-	say("the verdict", verdictOf(was.Finding), verdictOf(now.Finding))
+	say("the finding", verdictOf(was.Finding), verdictOf(now.Finding))
 	if was.Finding != nil && now.Finding != nil {
 		say("what was found", candidates(was.Finding), candidates(now.Finding))
 	}
@@ -91,7 +92,7 @@ func verdictOf(f *recovery.Finding) string {
 	if f == nil {
 		return ""
 	}
-	return fmt.Sprintf("%q", f.Verdict)
+	return strconv.Quote(words.Verdict(string(f.Verdict)))
 }
 
 func candidates(f *recovery.Finding) string {
@@ -117,10 +118,10 @@ func movedFields(was, now []diff.Field) []string {
 			continue
 		}
 		if f.Observed.HasSensitive() || old.HasSensitive() {
-			out = append(out, fmt.Sprintf("%s (sensitive) has another value now", f.Path))
+			out = append(out, words.SecretMoved.With(f.Path).String())
 			continue
 		}
-		out = append(out, fmt.Sprintf("%s was %s, is %s", f.Path, observedWords(old), observedWords(f.Observed)))
+		out = append(out, words.Moved.With(f.Path, observedWords(old), observedWords(f.Observed)).String())
 	}
 	return out
 }

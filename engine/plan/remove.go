@@ -2,7 +2,6 @@ package plan
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"reclaim/engine/diff"
@@ -31,30 +30,29 @@ func (s Subject) remove(it *Item, policy string) {
 	obs := s.Look.Obs
 	switch {
 	case Keeps(policy):
-		it.Action, it.Needs = Retain, []Grant{GrantChange}
-		it.Detail = "kept by its DeletionPolicy"
+		it.act(Retain, GrantChange, words.Retained.With("DeletionPolicy"))
 		if s.replaced() {
-			it.Detail = "kept by its UpdateReplacePolicy"
+			it.explain(words.Retained.With("UpdateReplacePolicy"))
 		}
 	case policy == record.PolicySnapshot && !s.Provider.Schema().Snapshots:
-		it.block(Unsupported, "its policy asks for a snapshot, which %s does not have here", it.Type)
+		it.block(Unsupported, words.WantsSnapshot.With(it.Type))
 	case s.Provider.Schema().Undeletable:
-		it.Action, it.Needs, it.Detail = Delete, []Grant{GrantChange}, words.GoesWithParent.With().String()
+		it.act(Delete, GrantChange, words.GoesWithParent.With())
 	case onAnotherMachine(s.Record, s.Look.Machine):
-		it.Action, it.Needs, it.Detail = Retain, []Grant{GrantChange}, words.OnOtherMachine.With().String()
+		it.act(Retain, GrantChange, words.OnOtherMachine.With())
 	case s.Look.Err != nil:
 		s.lookFailed(it)
 	case obs == nil && s.early(), s.tagsLag(obs):
-		s.wait(it, "not visible yet")
+		s.wait(it, words.NotVisibleYet.With())
 	case obs == nil:
-		it.Action, it.Needs, it.Detail = Delete, []Grant{GrantChange}, "gone already; only the record goes"
-	case s.another(obs) != "":
-		it.Action, it.Needs, it.Detail = Delete, []Grant{GrantChange}, s.another(obs)+"; it is left alone, only the record goes"
+		it.act(Delete, GrantChange, words.GoneAlready.With())
+	case s.isStranger(obs):
+		it.act(Delete, GrantChange, s.stranger(obs), words.LeftAlone.With())
 	//seed:nothing-recorded
 	case s.unrecorded(obs):
-		it.block(Foreign, "it has no identity of its own, and nothing is recorded to tell it by; it will not be deleted. Take it away by hand, or keep it with DeletionPolicy: Retain")
+		it.block(Foreign, words.NothingToTellBy.With())
 	case s.edited(obs) != "":
-		it.block(Foreign, "it has no identity of its own and %s is not as we left it; it will not be deleted. Deploy to restore it first, or keep it with DeletionPolicy: Retain", s.edited(obs))
+		it.block(Foreign, words.EditedSince.With(s.edited(obs)))
 	default:
 		s.planDelete(it, obs)
 	}
@@ -86,18 +84,14 @@ func (s Subject) edited(obs *resource.Observation) string {
 	return paths(slices.DeleteFunc(moved, func(p value.Path) bool { return !r.Params[p.Top()].IsSet() && !r.Pending[p.Top()].IsSet() }))
 }
 
-// JustDeleted is the detail of a deletion of which there is no more to say than that it is one.
-const JustDeleted = "will be deleted"
-
 func (s Subject) planDelete(it *Item, obs *resource.Observation) {
-	it.Action, it.Needs = Delete, []Grant{GrantDelete}
-	it.Detail = JustDeleted
+	it.act(Delete, GrantDelete, words.WillBeDeleted.With())
 	if s.replaced() {
-		it.Detail = fmt.Sprintf("generation %d, which was replaced, will be deleted", s.Record.Gen)
+		it.explain(words.OldOneDeleted.With())
 	}
 	var err error
 	if it.Calls, err = s.deleteCalls(obs); err != nil {
-		it.block(Unsupported, "%v", err)
+		it.block(Unsupported, words.CannotDo.With(err))
 		return
 	}
 	s.guard(it, true)
@@ -115,30 +109,33 @@ func (s Subject) removeUnfinished(it *Item, policy string) {
 	ours := f.Verdict == recovery.VerdictOurs || f.Verdict == recovery.VerdictPresumed
 	switch {
 	case ours && Keeps(policy):
-		it.Action, it.Needs, it.Detail = Retain, []Grant{GrantChange}, f.Summary+" It will be kept by its DeletionPolicy"
+		it.act(Retain, GrantChange, f.Why...)
+		it.also(words.Retained.With("DeletionPolicy"))
 		return
 	case ours && policy == record.PolicySnapshot && !s.Provider.Schema().Snapshots:
-		it.block(Unsupported, "its policy asks for a snapshot, which %s does not have here", it.Type)
+		it.block(Unsupported, words.WantsSnapshot.With(it.Type))
 		return
 	}
 	switch f.Verdict {
 	case recovery.VerdictOurs, recovery.VerdictPresumed:
 		it.Action, it.Needs, it.Calls = Delete, []Grant{GrantDelete}, []string{s.recorded().DeleteCall()}
-		it.Detail = f.Summary + " It will be reclaimed, then deleted"
+		it.explain(f.Why...)
+		it.also(words.ReclaimedThenDeleted.With())
 		if f.Verdict == recovery.VerdictPresumed {
 			it.Needs = append(it.Needs, GrantPresumed)
 		}
 		if schema := s.Provider.Schema(); schema.DataBearing {
-			it.Needs, it.Loss = append(it.Needs, GrantDataLoss), schema.Data
+			it.Needs = append(it.Needs, GrantDataLoss)
+			it.lose(words.LosesData.With(schema.Data))
 		}
 	case recovery.VerdictNotCreated, recovery.VerdictGone:
-		it.Action, it.Needs, it.Detail = Delete, []Grant{GrantChange}, f.Summary+" Only the record goes; a tombstone stays"
+		it.act(Delete, GrantChange, words.NothingToDelete.With())
 	case recovery.VerdictAdopting:
-		it.Action, it.Needs, it.Detail = Retain, []Grant{GrantChange}, "its adoption was not finished; the object stays, the record goes"
+		it.act(Retain, GrantChange, words.TakeOverDropped.With())
 	case recovery.VerdictNotVisible, recovery.VerdictDeletion:
-		it.Action, it.Needs, it.Detail = Wait, []Grant{GrantChange}, f.Summary
+		it.act(Wait, GrantChange, f.Why...)
 	default:
-		it.block(Uncertain, "%s", f.Summary)
+		it.block(Uncertain, f.Why...)
 	}
 }
 

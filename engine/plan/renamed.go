@@ -1,6 +1,10 @@
 package plan
 
-import "slices"
+import (
+	"slices"
+
+	"reclaim/engine/words"
+)
 
 // wantedElsewhere blocks the delete of an object that the template names under another logical ID. A resource that was
 // renamed there is one object with two names: deleting it under the old one would destroy what the new one stands for.
@@ -19,8 +23,6 @@ func (m *maker) wantedElsewhere(items []Item) {
 		if j < 0 {
 			continue
 		}
-		it.block(ClaimedTwice, "%s is what %s in the template names: one object under two names. Name the resource %s again to keep it as it is; "+
-			"or hand it over: %s, then --adopt %s. To have it deleted, first deploy without %s",
-			it.Physical, items[j].ID, it.ID, m.env.Flags.Line("state", "forget", m.stack.String(), it.ID), items[j].ID, items[j].ID)
+		it.block(ClaimedTwice, words.Renamed.With(it.Physical, items[j].ID, it.ID, m.env.Flags.Line("state", "forget", m.stack.String(), it.ID)))
 	}
 }

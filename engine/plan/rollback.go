@@ -10,6 +10,7 @@ import (
 
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 )
 
 // Undo is what is known of a record that is removed because the execution that made it is rolled back (S23, S24).
@@ -29,7 +30,7 @@ func (u *Undo) look(ctx context.Context, env Env, scope resource.Scope) error {
 	}
 	p, ok := env.Cloud.Provider(u.Old.Type)
 	if !ok {
-		return fmt.Errorf("%s: the generation it replaced is of type %s, which is not supported", u.Old.ID, u.Old.Type)
+		return fmt.Errorf("%s: the one it replaced is of type %s, which is not supported", u.Old.ID, u.Old.Type)
 	}
 	u.OldOf = p
 	if key := recordedKey(u.Old); key != nil {
@@ -46,22 +47,22 @@ func (s Subject) undo(it *Item) {
 	r, u := s.Record, s.Undo
 	switch in := r.Made(); {
 	case in == nil || in.Maker() != u.Execution:
-		it.block(NotUndone, "nothing shows that execution %s made it", u.Execution)
+		it.block(NotUndone, words.NotFromThatDeploy.With(u.Execution))
 		return
 	case r.Origin == record.Presumed, !s.Provider.Schema().Taggable() && !r.Uncertain() && !in.Confirmed():
-		it.block(NotUndone, "it is only presumed ours, and a rollback never removes that; destroy does, with an approval of its own")
+		it.block(NotUndone, words.RollbackNoProof.With())
 		return
 	case u.UsedBy != "":
-		it.block(StillUsed, "%s, which stays, refers to it", u.UsedBy)
+		it.block(StillUsed, words.StillUsed.With(u.UsedBy))
 		return
 	case u.Later > 0:
-		it.block(NotUndone, "generation %d took its place since; the next deploy removes this one", u.Later)
+		it.block(NotUndone, words.NewerOneExists.With())
 		return
 	}
 	if in := r.Made(); in.Replaces > 0 && !s.restores(it) {
 		return
 	}
-	if obs := s.Look.Obs; s.Finding == nil && obs != nil && s.anotherObject(obs) == "" && s.unmarked(it, obs) {
+	if obs := s.Look.Obs; s.Finding == nil && obs != nil && !s.otherIdentity(obs) && s.unmarked(it, obs) {
 		return
 	}
 	policy := r.DeletionPolicy
@@ -79,50 +80,41 @@ func (s Subject) unmarked(it *Item, obs *resource.Observation) bool {
 	case !s.Provider.Schema().Taggable() || nonce != "" && obs.Owner[resource.TagNonce] == nonce:
 		return false
 	case obs.Owner == nil:
-		it.block(NotUndone, "whether it carries the nonce of its create could not be read")
+		it.block(NotUndone, words.OwnerUnreadable.With(), words.NotFromThatDeploy.With(s.Undo.Execution))
 	default:
-		it.block(NotUndone, "it does not carry the nonce of its create any more, so nothing shows that execution %s made it", s.Undo.Execution)
+		it.block(NotUndone, words.TagGone.With(), words.NotFromThatDeploy.With(s.Undo.Execution))
 	}
 	return true
 }
 
-// anotherObject says why an object of another identity than the recorded one is at the key; "" when that is not known.
-func (s Subject) anotherObject(obs *resource.Observation) string {
-	if same, known := s.Record.Identity.Same(obs.Identity); known && !same {
-		return s.another(obs)
-	}
-	return ""
+// otherIdentity reports whether the object's identity is known to differ from the recorded one.
+func (s Subject) otherIdentity(obs *resource.Observation) bool {
+	same, known := s.Record.Identity.Same(obs.Identity)
+	return known && !same
 }
-
-// What is left to do where a rollback cannot make a generation current again. A record of it stands in the way until the deploy that
-// replaced it has come to its end.
-const (
-	wayBack    = "to go back, deploy the former template"
-	wayThrough = "to go back, deploy once more what replaced it, then the former template"
-)
 
 // restores reports whether the generation that was replaced can be current again, and blocks where it cannot.
 func (s Subject) restores(it *Item) bool {
-	u, gen := s.Undo, s.Record.Made().Replaces
+	u := s.Undo
 	if u.Old == nil {
-		it.block(NotUndone, "it replaced generation %d, which is gone: without it there would be nothing; "+wayBack, gen)
+		it.block(NotUndone, words.OldOneGone.With(), words.DeployEarlier.With())
 		return false
 	}
 	old := Subject{ID: s.ID, Provider: u.OldOf, Stores: s.Stores, Stack: s.Stack, Record: u.Old, Look: u.OldLook, Now: s.Now}
 	switch obs := u.OldLook.Obs; {
 	case u.Old.Status == record.Deleting:
-		it.block(NotUndone, "it replaced generation %d, whose deletion was begun: without it there would be nothing; "+wayThrough, gen)
+		it.block(NotUndone, words.OldOneGoing.With(), words.DeployBoth.With())
 	case u.OldLook.Unplaced:
-		it.block(NotUndone, "it replaced generation %d, whose record does not say where its object is", gen)
+		it.block(NotUndone, words.OldIDMissing.With())
 	case u.OldLook.Err != nil:
 		old.lookFailed(it)
-		it.Detail = fmt.Sprintf("it replaced generation %d: %s", gen, it.Detail)
+		it.explain(slices.Concat(words.Facts{words.NeedsOldOne.With(u.Old.Physical)}, it.Why)...)
 	case obs == nil && old.early():
-		old.wait(it, fmt.Sprintf("generation %d, which is to be current again, is not visible yet", gen))
+		old.wait(it, words.OldOneNotVisible.With(u.Old.Physical))
 	case obs == nil:
-		it.block(NotUndone, "it replaced generation %d, whose object is gone: without it there would be nothing; "+wayThrough, gen)
-	case old.another(obs) != "":
-		it.block(NotUndone, "it replaced generation %d, which is gone: %s; "+wayThrough, gen, old.another(obs))
+		it.block(NotUndone, words.OldOneGone.With(), words.DeployBoth.With())
+	case old.isStranger(obs):
+		it.block(NotUndone, words.OldOneGone.With(), old.stranger(obs), words.DeployBoth.With())
 	default:
 		return true
 	}
@@ -132,15 +124,15 @@ func (s Subject) restores(it *Item) bool {
 // undone puts what was decided in the words of a rollback.
 func (s Subject) undone(it *Item) {
 	if f := s.Finding; f != nil && it.Action == Delete && slices.Contains(it.Needs, GrantPresumed) {
-		it.Loss = ""
-		it.block(NotUndone, "%s A rollback never removes what is only presumed ours", f.Summary)
+		it.lose()
+		it.block(NotUndone, words.RollbackNoProof.With())
 		return
 	}
 	if it.Action == Delete && s.Finding == nil && len(it.Calls) > 0 {
-		it.Detail = "made by " + s.Undo.Execution + "; deleted again"
+		it.explain(words.CreatedByRun.With(s.Undo.Execution))
 	}
 	if old := s.Undo.Old; old != nil && (it.Action == Delete || it.Action == Retain) {
-		it.OldFate = fmt.Sprintf("generation %d (%s) becomes current again first", old.Gen, old.Physical)
+		it.OldFate = words.OldOneRestored.With(old.Physical).String()
 	}
 }
 
@@ -252,16 +244,16 @@ func canUndo(ctx context.Context, env Env, stack record.StackID, execution strin
 	var all []record.Execution
 	err := env.Store.Read(ctx, func(v record.View) (err error) { all, err = v.Executions(stack); return err })
 	if err != nil {
-		return fmt.Errorf("read the executions of %s: %w", stack, err)
+		return fmt.Errorf("read the history of %s: %w", stack, err)
 	}
 	i := slices.IndexFunc(all, func(e record.Execution) bool { return e.ID == execution })
 	switch {
 	case i < 0:
-		return fmt.Errorf("no execution %s of %s. Next: %s", execution, stack, env.Flags.Line("history", stack.String()))
+		return words.RollbackNoRun.With(execution, stack, env.Flags.Line("history", stack.String()))
 	case all[i].Verb == string(VerbDestroy):
-		return fmt.Errorf("%s is a destroy, which can be resumed but not rolled back: what it deleted is gone. Next: %s", execution, env.Flags.Line("destroy", stack.String()))
+		return words.RollbackOfDestroy.With(execution, env.Flags.Line("destroy", stack.String()))
 	case all[i].Of != "":
-		return fmt.Errorf("%s is itself a rollback, which can be resumed but not rolled back. Next: %s", execution, env.Flags.Line("rollback", all[i].Of))
+		return words.RollbackOfRollback.With(execution, env.Flags.Line("rollback", all[i].Of))
 	}
 	return nil
 }
@@ -300,43 +292,40 @@ func keepUsed(items []Item) {
 	for i := range items {
 		it := &items[i]
 		if j := slices.IndexFunc(it.DependsOn, func(id string) bool { return kept[id] }); j >= 0 && it.CanRun() {
-			it.block(StillUsed, "%s, which its policy keeps, refers to it", it.DependsOn[j])
+			it.block(StillUsed, words.StillUsed.With(it.DependsOn[j]))
 		}
 	}
 }
 
 // stays says what else the execution did: none of it is taken back.
 func (b *rollback) stays(state *State, steps []record.Step) []string {
-	const adopted = "adopted or reclaimed by %[1]s, not made by it; kept"
-	const changed = "changed in place by %[1]s; a rollback restores no former values. Deploy the former template for that"
-	const removed = "removed by %[1]s; not made again"
-	what, recorded := map[string]string{}, map[record.Ref]bool{}
+	what, recorded := map[string]words.Code{}, map[record.Ref]bool{}
 	ids := map[string]bool{}
 	for i := range state.Records {
 		r := &state.Records[i]
 		recorded[r.Ref()], ids[r.ID] = true, true
 		if in := r.Made(); r.CreatedBy == b.execution && in == nil {
-			what[r.ID] = adopted
+			what[r.ID] = words.StaysTakenOver
 		} else if r.CreatedBy == b.execution && !b.made[r.Ref()] {
-			what[r.ID] = "begun by %[1]s, made by " + cmp.Or(in.Maker(), "nobody knows which execution") + "; kept"
+			what[r.ID] = words.StaysOfOtherRun
 		}
 	}
 	for _, s := range steps {
 		switch ref := (record.Ref{ID: s.ID, Gen: s.Gen}); {
 		case what[s.ID] != "" || b.made[ref]:
 		case strings.HasSuffix(s.Name, ":dropped") && !ids[s.ID]:
-			what[s.ID] = removed
+			what[s.ID] = words.StaysDeleted
 		case recorded[ref] && (s.Name == record.StepPersist(s.ID) || strings.HasPrefix(s.Name, "call:")):
-			what[s.ID] = changed
+			what[s.ID] = words.StaysChanged
 		}
 	}
-	by := map[string][]string{}
+	by := map[words.Code][]string{}
 	for _, id := range slices.Sorted(maps.Keys(what)) {
 		by[what[id]] = append(by[what[id]], id)
 	}
 	var notes []string
 	for _, why := range slices.Sorted(maps.Keys(by)) {
-		notes = append(notes, strings.Join(by[why], ", ")+": "+fmt.Sprintf(why, b.execution))
+		notes = append(notes, why.With(strings.Join(by[why], ", "), b.execution).String())
 	}
 	return notes
 }

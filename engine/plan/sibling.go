@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // Alike reports whether nothing but its params tells an object of the type from its siblings: the service assigns its ID, and
@@ -54,7 +55,7 @@ func (m *maker) after(it *Item, s *resource.Schema) {
 		case slices.Contains(before, r.ID):
 			it.DependsOn = append(slices.Clone(it.DependsOn), r.ID)
 		default:
-			it.block(Uncertain, "the create of %s may have made an equal object, and nothing would tell the two apart; resolve that first, with recover", r.ID)
+			it.block(Uncertain, words.WaitsForTwin.With(r.ID))
 			return
 		}
 	}

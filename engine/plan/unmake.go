@@ -57,7 +57,7 @@ func keepParts(records []*record.Record, items []*Item) {
 		for j, part := range records {
 			if items[j] != nil && items[j].Action == Delete && service(part.Type) == service(holder.Type) &&
 				slices.Contains(part.DependsOn, holder.Ref()) && refersTo(part, holder) {
-				items[j].block(DependencyBlocked, "waits for %s", holder.ID)
+				items[j].block(DependencyBlocked, words.WaitsForBlocked.With(holder.ID))
 			}
 		}
 	}

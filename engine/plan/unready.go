@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"reclaim/engine/command"
 	"reclaim/engine/resource"
 	"reclaim/engine/words"
 )
@@ -12,7 +11,7 @@ func (s Subject) tagsLag(obs *resource.Observation) bool {
 		return false
 	}
 	_, known := s.Record.Identity.Same(obs.Identity)
-	return !known && s.another(obs) != ""
+	return !known && s.isStranger(obs)
 }
 
 // failed shows a state that the service calls final, and offers the replacement (S41).
@@ -25,13 +24,14 @@ func (s Subject) failed(it *Item, obs *resource.Observation) {
 	}
 	switch {
 	case it.Action == Update:
-		it.Incomplete, it.Detail = obs.NotReady, GaveUp(s.ID, obs).String()
+		it.Incomplete = obs.NotReady
+		it.explain(GaveUp(s.ID, obs))
 	case it.Action == Replace && s.Remake:
-		it.Detail = obs.NotReady
+		it.explain(words.HalfMade.With(obs.NotReady))
 	}
 }
 
 // GaveUp gives the service's reason for a failed object, and the ways out.
 func GaveUp(id string, obs *resource.Observation) words.Fact {
-	return words.ServiceGaveUp.With(obs.NotReady, command.Shell("--allow-replace", id+"="+string(DeleteFirst)))
+	return words.ServiceGaveUp.With(obs.NotReady, approvalLine(GrantDeleteFirst, id, ""))
 }

@@ -31,7 +31,7 @@ func (m *maker) decide(ctx context.Context, s *Subject) (Item, error) {
 	case len(found.Ours) == 0:
 	case s.Record != nil:
 		forget := s.Flags.Line("state", "forget", s.Stack.String(), s.ID, "--gen", strconv.Itoa(s.Record.Gen))
-		it.block(Foreign, "%s", words.NewerTagged.With(physicals(schema, found.Ours), s.Record.Physical, forget))
+		it.block(Foreign, words.NewerTagged.With(physicals(schema, found.Ours), s.Record.Physical, forget))
 	default:
 		if s.Look = found; len(found.Ours) == 1 && found.Obs != nil {
 			s.Look.Ours = nil // as the deploy will see it, at its name

@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // Evidence is all that Judge may use. Gatherer collects it; tests write it by hand.
@@ -52,7 +53,7 @@ func (r *Request) failed() bool { return r != nil && r.State == resource.Request
 // why is the reason of a failure in the service's words.
 func (r *Request) why() string {
 	if r.Err == nil {
-		return "it did not say why"
+		return words.NoReason.With().String()
 	}
 	return r.Err.Error()
 }

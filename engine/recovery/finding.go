@@ -4,11 +4,13 @@
 package recovery
 
 import (
+	"slices"
 	"time"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 )
 
 // Verdict of the table.
@@ -46,11 +48,12 @@ const (
 
 // Line is one piece of evidence, for or against the object being ours.
 type Line struct {
-	Side   Side      `json:"side"`
-	Text   string    `json:"text"`
-	Source string    `json:"source"`        // "ListRoleTags", "store", "journal"
-	At     time.Time `json:"at,omitzero"`   // the service's clock
-	Seq    uint64    `json:"seq,omitempty"` // when the source is the journal
+	Side   Side       `json:"side"`
+	Code   words.Code `json:"code,omitempty"`
+	Text   string     `json:"text"`
+	Source string     `json:"source"`        // "ListRoleTags", "store", "journal"
+	At     time.Time  `json:"at,omitzero"`   // the service's clock
+	Seq    uint64     `json:"seq,omitempty"` // when the source is the journal
 	// Candidate is the number of the candidate it is about, where there are several; 0: the record.
 	Candidate int `json:"candidate,omitempty"`
 }
@@ -69,6 +72,7 @@ type Option struct {
 	Call     string        `json:"call"`               // "none", "DeleteRole"
 	Loss     string        `json:"loss"`               // what is lost; "nothing"
 	Follows  string        `json:"follows"`            // what follows
+	Effect   words.Facts   `json:"effect,omitempty"`   // Follows as codes
 	Typed    string        `json:"typed,omitempty"`    // text that must be typed to confirm; "" for none
 	Data     string        `json:"data,omitempty"`     // what is destroyed with the object; it wants a consent of its own (S25)
 }
@@ -99,9 +103,10 @@ type Finding struct {
 	Status   record.Status  `json:"status"`
 	Entered  string         `json:"entered,omitempty"` // the ID that an operator typed, whose object was looked up beside the others
 
-	Row     string  `json:"row"` // "2", "1b", "a"
-	Verdict Verdict `json:"verdict"`
-	Summary string  `json:"summary"` // one or two sentences for an operator
+	Row     string      `json:"row"` // "2", "1b", "a"
+	Verdict Verdict     `json:"verdict"`
+	Summary string      `json:"summary"`       // one or two sentences for the user
+	Why     words.Facts `json:"why,omitempty"` // Summary as codes
 	// Auto: SAFETY S19 lets deploy and `recover --yes` carry Default out without asking.
 	Auto bool `json:"auto"`
 	// Default is the table's default; "" when it is blocked or must be chosen.
@@ -118,6 +123,16 @@ type Finding struct {
 	Incomplete string        `json:"incomplete,omitempty"`
 	Facts      string        `json:"facts"` // SHA-256 of the facts used (SAFETY S17)
 	Looks      []record.Look `json:"looks"`
+}
+
+// explain replaces the finding's summary.
+func (f *Finding) explain(why ...words.Fact) { f.Why, f.Summary = why, words.Facts(why).String() }
+
+// then returns the option with more that follows from it.
+func (o Option) then(effect ...words.Fact) Option {
+	o.Effect = slices.Concat(o.Effect, effect)
+	o.Follows = o.Effect.String()
+	return o
 }
 
 // Target returns the candidate that the default is about; nil where it is about none, or a choice is left. Others may be listed beside it.

@@ -208,7 +208,7 @@ type looker struct {
 func (l *looker) look(ctx context.Context) {
 	l.e.Looked = true
 	if m := l.key()["Machine"]; m != "" && m != l.Cloud.Machine() {
-		l.e.Wrong = fmt.Sprintf("it lies on machine %s, and this is %s", m, l.Cloud.Machine())
+		l.e.Wrong = words.CheckOtherMachine.With(m, l.Cloud.Machine()).String()
 		return
 	}
 	for _, step := range []func(context.Context) error{l.requests, l.byKey, l.bySearch, l.others, l.Verify} {
@@ -271,13 +271,13 @@ func (l *looker) bySearch(ctx context.Context) error {
 func (l *looker) by(q resource.Query) string {
 	var by []string
 	if l.e.Schema.Taggable() && q.Nonce != "" {
-		by = append(by, "nonce "+short(q.Nonce))
+		by = append(by, "one-time tag "+short(q.Nonce))
 	}
 	if l.e.Schema.Taggable() && q.Resource != "" {
 		by = append(by, "tags")
 	}
 	if len(q.Like) > 0 {
-		by = append(by, "params")
+		by = append(by, "settings")
 	}
 	return strings.TrimSuffix(" by "+strings.Join(by, ", "), " by ")
 }
@@ -379,11 +379,11 @@ func (l *looker) requests(ctx context.Context) error {
 // read looks at one key.
 func (l *looker) read(ctx context.Context, key resource.Key) error {
 	a := l.Read(ctx, key)
-	what := " is absent"
+	what := words.CheckAbsent
 	if len(a.Found) > 0 {
-		what = " is there"
+		what = words.CheckPresent
 	}
-	return l.take(a, l.e.Schema.Physical(key)+what)
+	return l.take(a, what.With(l.e.Schema.Physical(key)).String())
 }
 
 // take keeps what a look found and writes down what it said. Its error is one that leaves everything open.

@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -36,7 +35,7 @@ type object struct {
 	rivals   []record.Record // other unfinished records that it is equal to as well
 	claim    *record.Record  // of another resource
 	strike   string
-	why      string
+	why      words.Fact
 	owner    string // of strike b: who has to be named
 	retired  *record.Record
 	fields   []diff.Field
@@ -256,21 +255,24 @@ func (q *inquiry) strike(o *object) {
 	if o.proven() || o.former || q.Record.Status == record.Adopting || q.ownershipUnread(o) {
 		return
 	}
-	set := func(s, format string, a ...any) { o.strike, o.why = s, fmt.Sprintf(format, a...) }
+	set := func(row string, why words.Fact) { o.strike, o.why = row, why }
 	switch older, by := q.older(o); {
 	case o.claim != nil:
-		set("a", "%s of stack %s (generation %d, %s) claims it", o.claim.ID, o.claim.Stack, o.claim.Gen, o.claim.Status)
+		set("a", words.OfOtherResource.With(o.physical, o.claim.ID, o.claim.Stack.Name))
 	case q.foreignOwner(o) != "":
 		o.owner = q.foreignOwner(o)
-		set("b", "it carries the marks of %s", o.owner)
+		set("b", words.OfOtherTool.With(o.physical, o.owner))
+		if !slices.Contains(o.Owner.Foreign(), o.owner) {
+			o.why = words.OfOtherStore.With(o.physical, o.owner)
+		}
 	case q.retiredWith(o) != nil:
 		o.retired = q.retiredWith(o)
-		set("d", "it has the unique ID of generation %d, which was replaced", o.retired.Gen)
+		set("d", words.IsOldOne.With(o.physical))
 	//seed:preflight
 	case q.atPreflight(o):
-		set("c", "it was there before the intent was written")
+		set("c", words.ExistedBefore.With(o.physical))
 	case older:
-		set("c", "it is %s older than the intent", words.Span(by))
+		set("c", words.OlderThanDeploy.With(o.physical, words.Span(by)))
 	}
 }
 

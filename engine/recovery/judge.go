@@ -2,7 +2,6 @@ package recovery
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
@@ -127,37 +126,38 @@ func (q *inquiry) physical() string {
 func (q *inquiry) sayUnknown(f *Finding) {
 	switch {
 	case q.Schema == nil:
-		f.Summary = fmt.Sprintf("This program does not know the type %s, so it cannot look.", q.Record.Type)
+		f.explain(words.TypeUnknown.With(q.Record.Type))
 	case !q.Looked:
-		f.Summary = "Not looked at yet. What the store knows is below."
+		f.explain(words.NotChecked.With())
 	case q.Wrong != "":
-		f.Summary = "The look was made in another place, so it says nothing: " + q.Wrong + "."
+		f.explain(words.WrongPlace.With(q.Wrong))
 	case q.LookErr != nil && resource.Is(q.LookErr, resource.AccessDenied):
-		f.Summary = "The look was denied. A denied look is no absence: allow the read, then look again."
+		f.explain(words.CheckDenied.With(q.lastCall()))
 	case q.LookErr != nil:
-		f.Summary = "The look failed (" + string(resource.KindOf(q.LookErr)) + "), so nothing is known. Look again."
+		f.explain(words.CheckFailed.With(resource.KindOf(q.LookErr)))
 	default:
-		f.Summary = "An object is there, but whose it is could not be read. Allow reading its tags, then look again."
+		f.explain(words.TagsDenied.With())
 	}
 	f.Offered = []Option{lookAgain(), q.abandon()}
 }
 
 func (q *inquiry) sayAdopting(f *Finding) {
-	f.Summary = "An adoption was under way and the object it named is still there."
+	f.explain(words.HalfTakenOver.With())
 	f.Auto, f.Default = true, record.GoOn
 	for _, o := range q.objects {
 		if q.sameIdentity(o) {
 			f.Physical = o.physical
-			f.Offered = []Option{{Choice: record.GoOn, Physical: o.physical, Call: q.tagCall(), Loss: "nothing", Follows: "the ordinary diff decides what is updated"}}
+			finish := Option{Choice: record.GoOn, Physical: o.physical, Call: q.tagCall(), Loss: NoLoss}
+			f.Offered = []Option{finish.then(words.FinishesTakeOver.With())}
 			return
 		}
 	}
 }
 
 func (q *inquiry) sayChanged(f *Finding) {
-	f.Summary = "An adoption was under way, and the object it named is no longer there."
+	f.explain(words.TakeOverGone.With())
 	if len(q.objects) > 0 {
-		f.Summary = "An adoption was under way, but another object is there now than the one that was approved."
+		f.explain(words.TakeOverSwapped.With())
 	}
 	f.Offered = []Option{lookAgain(), q.abandon()}
 }
@@ -165,9 +165,8 @@ func (q *inquiry) sayChanged(f *Finding) {
 func (q *inquiry) sayForeign(f *Finding) {
 	o := q.struckOne()
 	f.Physical = o.physical
-	f.Summary = fmt.Sprintf("%s is not ours: %s.", o.physical, o.why)
+	f.explain(o.why)
 	if o.strike == "a" {
-		f.Summary += " It is never adopted here."
 		f.Offered = []Option{q.abandon(), lookAgain()}
 		return
 	}
@@ -184,16 +183,14 @@ func (q *inquiry) sayDeletion(f *Finding) {
 	left := q.deletionWindow(o.retired)
 	switch {
 	case o.retired.UpdateReplacePolicy == record.PolicyRetain || o.retired.UpdateReplacePolicy == record.PolicyRetainOnCreate:
-		f.Summary = fmt.Sprintf("%s is generation %d of this resource, which is retained; the name is taken.", o.physical, o.retired.Gen)
-		give := q.abandon()
-		give.Follows += "; or give the resource another name in the stack file"
-		f.Offered = []Option{give, lookAgain()}
+		f.explain(words.OldOneHasName.With(o.physical))
+		f.Offered = []Option{q.abandon(), lookAgain()}
 	case left > 0:
-		f.Summary = fmt.Sprintf("%s is generation %d of this resource, whose deletion is still under way.", o.physical, o.retired.Gen)
+		f.explain(words.OldOneBeingDeleted.With(o.physical))
 		f.Auto, f.Default, f.Until = true, record.Wait, q.Now.Add(left)
 		f.Offered = []Option{wait(f.Until), q.deleteIt(o, ""), lookAgain()}
 	default:
-		f.Summary = fmt.Sprintf("%s is generation %d of this resource; its deletion should be over and it is still there.", o.physical, o.retired.Gen)
+		f.explain(words.OldOneOverdue.With(o.physical))
 		f.Offered = []Option{q.deleteIt(o, ""), q.abandon(), lookAgain()}
 	}
 }
@@ -201,19 +198,19 @@ func (q *inquiry) sayDeletion(f *Finding) {
 func (q *inquiry) sayOurs(f *Finding) {
 	o := q.proven[0]
 	f.Physical = o.physical
-	f.Summary = "This intent made this object: it carries the nonce."
+	f.explain(words.YoursByTag.With())
 	if !o.nonce {
-		f.Summary = "This is the object that the service acknowledged: it has the recorded unique ID."
+		f.explain(words.YoursByID.With())
 	}
 	if more := len(q.objects) - 1; more > 0 {
-		f.Summary += fmt.Sprintf(" %d more listed beside it; never touched.", more)
+		f.explain(f.Why[0], words.OthersLeftAlone.With(words.Plural(more, "other", "others")))
 	}
 	switch {
 	case q.answer.failed() && q.answer.made(o.Key):
 		f.Incomplete = q.answer.why()
-		f.Summary = words.HalfMadeKept.With(f.Incomplete, q.Record.ID).String()
+		f.explain(words.HalfMadeKept.With(f.Incomplete, q.Record.ID))
 	case !o.nonce && o.named:
-		f.Summary = words.RequestMadeIt.With().String()
+		f.explain(words.RequestMadeIt.With())
 	}
 	f.Auto, f.Default = true, record.Reclaim
 	f.Offered = append(q.keep(o), q.deleteIt(o, ""), q.abandon())
@@ -223,21 +220,21 @@ func (q *inquiry) sayOurs(f *Finding) {
 func (q *inquiry) sayHalfMade(f *Finding) {
 	o := q.doubted[0]
 	f.Physical, f.Incomplete = o.physical, q.answer.why()
-	f.Summary = words.HalfMadeReview.With(f.Incomplete).String()
+	f.explain(words.HalfMadeReview.With(f.Incomplete))
 	f.Offered = append(q.keep(o), q.deleteIt(o, o.physical), q.abandon())
 }
 
 func (q *inquiry) sayCopied(f *Finding) {
-	f.Summary = fmt.Sprintf("%d objects carry the nonce: one tag was copied, by hand perhaps. Choose one; the others are never touched.", len(q.proven))
+	f.explain(words.SeveralWithTag.With(len(q.proven), words.Nouns(len(q.proven), q.Record.Type)))
 	f.Offered = q.chooseFrom(q.proven)
 }
 
 func (q *inquiry) sayOtherAttempt(f *Finding) {
 	if len(q.tagged) == 1 {
 		f.Physical = q.tagged[0].physical
-		f.Summary = "It carries our stack and resource tags, but not the nonce of this intent: another attempt of ours made it, or its tags were changed. Review it."
+		f.explain(words.YoursFromBefore.With())
 	} else {
-		f.Summary = fmt.Sprintf("%d objects carry our stack and resource tags, none the nonce of this intent. Choose one; the others are never touched.", len(q.tagged))
+		f.explain(words.SeveralFromBefore.With(len(q.tagged)))
 	}
 	f.Offered = q.chooseFrom(q.tagged)
 }
@@ -245,14 +242,14 @@ func (q *inquiry) sayOtherAttempt(f *Finding) {
 func (q *inquiry) sayPresumed(f *Finding) {
 	o := q.equal[0]
 	f.Physical = o.physical
-	f.Summary = "Presumed ours: nothing was there before, a create was sent, and one object equal to what was sent is there. The type carries no tags, so nothing proves it."
+	f.explain(words.ProbablyYours.With())
 	f.Auto, f.Default = true, record.Reclaim
 	f.Offered = append(q.keep(o), q.abandon(), q.deleteIt(o, o.physical))
 }
 
 // sayEarly: rows 5 and 6 judge only what can be seen as a whole, after the window. To wait for that sends nothing.
 func (q *inquiry) sayEarly(f *Finding) {
-	f.Summary = "What is there is equal to what was sent, and more may not be visible yet: the window is open. It is judged after that."
+	f.explain(words.TooEarly.With())
 	if len(q.equal) == 1 {
 		f.Physical = q.equal[0].physical
 	}
@@ -261,17 +258,17 @@ func (q *inquiry) sayEarly(f *Finding) {
 }
 
 func (q *inquiry) sayAlike(f *Finding) {
-	f.Summary = fmt.Sprintf("%d equal objects could be the one. Choose one; the others are never touched.", len(q.equal))
+	f.explain(words.SeveralEqual.With(len(q.equal)))
 	if len(q.equal) == 1 {
-		f.Summary = fmt.Sprintf("One object is equal to what was sent, and %d unfinished records fit it. Choose which gets it.", len(q.equal[0].rivals)+1)
+		f.explain(words.OneForSeveral.With(len(q.equal[0].rivals) + 1))
 	}
 	f.Offered = q.chooseFrom(q.equal)
 }
 
 func (q *inquiry) sayUnproven(f *Finding) {
-	f.Summary = "An object is there and nothing proves that this intent made it."
+	f.explain(q.doubt(q.left[0])...)
 	if q.acknowledged() && q.schema.Identity == resource.Upsert {
-		f.Summary = "The create overwrote an existing object: it succeeded, and what is there does not carry our proof."
+		f.explain(words.Overwrote.With())
 	}
 	for _, o := range q.left {
 		f.Offered = append(f.Offered, q.adopt(o, o.physical))
@@ -282,48 +279,67 @@ func (q *inquiry) sayUnproven(f *Finding) {
 	f.Offered = append(f.Offered, lookAgain(), q.abandon())
 }
 
+// doubt tells an object that something speaks against from one that only lacks proof.
+func (q *inquiry) doubt(o *object) words.Facts {
+	against := slices.ContainsFunc(q.linesOf(o), func(l Line) bool { return l.Side == Against })
+	if !against && q.maybeSent() {
+		return words.Facts{words.MaybeYours.With(o.physical)}
+	}
+	why := words.Facts{words.ProbablyNotYours.With(o.physical)}
+	if tags := q.unsentTags(o); len(tags) > 0 {
+		why = append(why, words.OwnerTags.With(words.Some(tags, 3)))
+	}
+	return why
+}
+
+// lastCall names the last read, which is the one that failed if any did.
+func (q *inquiry) lastCall() string {
+	if len(q.Looks) == 0 {
+		return "the read"
+	}
+	return q.Looks[len(q.Looks)-1].Call
+}
+
 func (q *inquiry) sayRefused(f *Finding) {
-	f.Summary = "Every attempt was refused, and nothing is there."
+	f.explain(words.AllRefused.With())
 	q.offerRetry(f)
 }
 
 func (q *inquiry) sayUnreadable(f *Finding) {
-	f.Summary = fmt.Sprintf("The service answered that it exists (%s), yet nothing is found under our name.", cmp.Or(q.answeredExists().Code, "no code"))
-	again := lookAgain()
-	again.Follows = "it is looked up under the service's own idea of the name too (case, path)"
-	f.Offered = []Option{again, q.retry("a second look comes first; a new intent with a new nonce, the old one stays searchable"), q.enterID(), q.abandon()}
+	f.explain(words.ExistsNotFound.With(cmp.Or(q.answeredExists().Code, "no code")))
+	f.Offered = []Option{lookAgain(), q.retry(words.RetriesAfterCheck), q.enterID(), q.abandon()}
 }
 
 func (q *inquiry) sayNotVisible(f *Finding) {
-	f.Summary = "Nothing is there, and the window in which it may not be visible yet is open."
+	f.explain(words.NothingYet.With(words.Span(q.schema.Window)))
 	f.Auto, f.Default, f.Until = true, record.Wait, q.Now.Add(q.window())
 	f.Offered = []Option{wait(f.Until), lookAgain()}
 }
 
 func (q *inquiry) sayRunning(f *Finding) {
 	f.Request = q.running().Name
-	f.Summary = words.RequestRunning.With(f.Request).String()
+	f.explain(words.RequestRunning.With(f.Request))
 	f.Auto, f.Default, f.Until = true, record.Wait, q.Now.Add(max(q.window(), time.Second))
 	f.Offered = []Option{wait(f.Until), lookAgain()}
 }
 
 func (q *inquiry) sayGone(f *Finding) {
-	f.Summary = "It was acknowledged, and it is gone since. The plan makes it again."
+	f.explain(words.DeletedSince.With())
 	f.Offered = []Option{lookAgain()}
 }
 
 func (q *inquiry) sayNotCreated(f *Finding) {
-	f.Summary = "Nothing is there, and the window has passed. A second create would be refused if it appeared after all."
+	f.explain(words.NotCreated.With())
 	if q.schema.Identity == resource.Upsert {
-		f.Summary = "Nothing is there, and the window has passed. A second create writes the same object."
+		f.explain(words.NotWritten.With())
 	}
 	q.offerRetry(f)
 }
 
 func (q *inquiry) sayReplayable(f *Finding) {
-	f.Summary = words.SendsAgain.With(q.until()).String()
+	f.explain(words.SendsAgain.With(q.until()))
 	f.Auto, f.Default = true, record.Retry
-	f.Offered = []Option{q.retry(words.SendsAgainBy.With().String()), q.abandon()}
+	f.Offered = []Option{q.retry(words.SendsAgainBy), q.abandon()}
 }
 
 // until is when the token ends, by our clock.
@@ -332,23 +348,23 @@ func (q *inquiry) until() string {
 }
 
 func (q *inquiry) sayUncertain(f *Finding) {
-	f.Summary = "Nothing is found, and that proves nothing: the service assigns the ID, and a second create would make a second object."
+	f.explain(words.CannotTell.With())
 	f.Default = record.Later
-	again := q.retry("a new intent with a new nonce, the old one stays searchable")
-	again.Loss = "nothing now; a duplicate may be made: if the first create was carried out, there will be two"
-	f.Offered = []Option{again, q.enterID(), q.abandon()}
+	retry := q.retry(words.CreatesAnother)
+	retry.Loss = words.RiskOfTwo.With().String()
+	f.Offered = []Option{retry, q.enterID(), q.abandon()}
 	switch {
 	case q.tokenEnds().IsZero():
 	case !q.tokenAlive():
-		f.Summary = words.TokenOver.With().String()
+		f.explain(words.TokenOver.With())
 	case q.Removes:
-		f.Summary = words.TokenWaits.With(q.until()).String()
+		f.explain(words.TokenWaits.With(q.until()))
 	default:
-		f.Summary = words.TokenIdle.With(q.until()).String()
+		f.explain(words.TokenIdle.With(q.until()))
 	}
 }
 
 func (q *inquiry) offerRetry(f *Finding) {
 	f.Auto, f.Default = true, record.Retry
-	f.Offered = []Option{q.retry("another attempt of the same intent while the parameters are the same, else a new intent"), q.abandon()}
+	f.Offered = []Option{q.retry(words.RetriesSafely), q.abandon()}
 }

@@ -2,7 +2,6 @@ package recovery
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -30,7 +29,7 @@ func views(objects []*object) []Candidate {
 		}
 		obs := o.Observation
 		out = append(out, Candidate{N: i + 1, Physical: o.physical, Identity: o.Identity, CreatedAt: o.CreatedAt, Owner: o.Owner,
-			Strike: o.strike, StrikeWhy: o.why, How: how, Fields: o.fields, Observation: &obs})
+			Strike: o.strike, StrikeWhy: o.why.String(), How: how, Fields: o.fields, Observation: &obs})
 	}
 	return out
 }
@@ -51,8 +50,8 @@ func (q *inquiry) lines() []Line {
 	}
 	out = append(out, q.sent()...)
 	for _, e := range q.Stray {
-		out = append(out, Line{Side: For, Text: fmt.Sprintf("execution %s reported %s for it, outside a hold",
-			e.Execution, cmp.Or(e.Identity.UniqueID, q.schema.Physical(e.Key), "an object")), Source: e.Source, At: e.At, Seq: e.Seq})
+		id := cmp.Or(e.Identity.UniqueID, q.schema.Physical(e.Key), "it")
+		out = append(out, Line{Source: e.Source, At: e.At, Seq: e.Seq}.say(For, words.SignLateReport, e.Execution, id))
 	}
 	return append(out, q.requests()...)
 }
@@ -67,58 +66,58 @@ func (q *inquiry) linesOf(o *object) []Line {
 		out = append(out, sameness(o, object))
 	}
 	if o.retired != nil {
-		out = append(out, object.say(Against, "its unique ID is that of generation %d, replaced since", o.retired.Gen))
+		out = append(out, object.say(Against, words.SignOldID))
 	}
 	if o.known {
-		out = append(out, object.say(For, "its unique ID is the one that was acknowledged"))
+		out = append(out, object.say(For, words.SignSameID))
 	}
 	return out
 }
 
-func (l Line) say(side Side, format string, a ...any) Line {
-	l.Side, l.Text = side, fmt.Sprintf(format, a...)
+func (l Line) say(side Side, code words.Code, args ...any) Line {
+	l.Side, l.Code, l.Text = side, code, code.With(args...).String()
 	return l
 }
 
 func (q *inquiry) tagLines(o *object, tags Line) []Line {
 	switch {
 	case !q.schema.Taggable():
-		return []Line{tags.say(Missing, "the type carries no tags, so no nonce can prove it")}
+		return []Line{tags.say(Missing, words.SignUntaggable)}
 	case o.Owner == nil:
-		return []Line{tags.say(Missing, "its tags could not be read")}
+		return []Line{tags.say(Missing, words.SignTagsUnread)}
 	}
 	var out []Line
 	switch nonce := o.Owner[resource.TagNonce]; {
 	case nonce == "":
-		out = append(out, tags.say(Missing, "no tag %s", resource.TagNonce))
+		out = append(out, tags.say(Missing, words.SignNoTag))
 	case o.nonce:
-		out = append(out, tags.say(For, "tag %s is %s", resource.TagNonce, short(nonce)))
+		out = append(out, tags.say(For, words.SignSameTag, short(nonce)))
 	case o.former:
-		out = append(out, tags.say(For, "tag %s is %s, of an earlier intent of this resource", resource.TagNonce, short(nonce)))
+		out = append(out, tags.say(For, words.SignEarlierTag, short(nonce)))
 	case slices.ContainsFunc(q.Tombstones, func(t record.Tombstone) bool { return slices.Contains(t.Nonces, nonce) }):
-		out = append(out, tags.say(Neutral, "tag %s is %s, of a record of this resource that was given up", resource.TagNonce, short(nonce)))
+		out = append(out, tags.say(Neutral, words.SignLetGoTag, short(nonce)))
 	default:
-		out = append(out, tags.say(Against, "tag %s is %s, which is not ours", resource.TagNonce, short(nonce)))
+		out = append(out, tags.say(Against, words.SignOtherTag, short(nonce)))
 	}
 	switch store := o.Owner[resource.TagStore]; {
 	case store != "" && store != q.StoreID && slices.Contains(q.Ancestors, store):
-		out = append(out, tags.say(Neutral, "tagged by store %s, which this one was made from", store))
+		out = append(out, tags.say(Neutral, words.SignParentStore, store))
 	case store != "" && store != q.StoreID:
-		out = append(out, tags.say(Against, "tagged by another store, %s", store))
+		out = append(out, tags.say(Against, words.SignOtherStore, store))
 	}
 	switch stack, id := o.Owner[resource.TagStack], o.Owner[resource.TagResource]; {
 	case o.tagged:
-		out = append(out, tags.say(For, "tagged for %s of %s", id, stack))
+		out = append(out, tags.say(For, words.SignTaggedFor, id, stack))
 	case stack == "" && id == "":
-		out = append(out, tags.say(Missing, "no stack and resource tags"))
+		out = append(out, tags.say(Missing, words.SignNoStackTags))
 	default:
-		out = append(out, tags.say(Against, "tagged for %s of %s", cmp.Or(id, "no resource"), cmp.Or(stack, "no stack")))
+		out = append(out, tags.say(Against, words.SignTaggedFor, cmp.Or(id, "no resource"), cmp.Or(stack, "no stack")))
 	}
 	for _, mark := range o.Owner.Foreign() {
-		out = append(out, tags.say(Against, "marked %s", mark))
+		out = append(out, tags.say(Against, words.SignOtherTool, mark))
 	}
 	if own := q.unsentTags(o); len(own) > 0 && !o.proven() && !o.tagged {
-		out = append(out, tags.say(Against, "tagged %s, which was not sent", strings.Join(own, ", ")))
+		out = append(out, tags.say(Against, words.SignExtraTags, strings.Join(own, ", ")))
 	}
 	return out
 }
@@ -151,65 +150,65 @@ func tagsOf(params value.Map) map[string]string {
 // before says what the look before the intent says of the object.
 func (q *inquiry) before(o *object) Line {
 	p := q.intent.Preflight
-	l := Line{Source: cmp.Or(p.Source, "preflight"), At: p.At, Seq: q.creatingSeq()}
+	l := Line{Source: cmp.Or(p.Source, "first check"), At: p.At, Seq: q.creatingSeq()}
 	older, _ := q.older(o)
 	switch {
 	case q.atPreflight(o):
-		return l.say(Against, "it was there before the intent")
+		return l.say(Against, words.SignThereBefore)
 	case older && !q.atKey(): // the look asked for what is named alike, and this is not
-		return l.say(Neutral, "not among what the look before the intent listed")
+		return l.say(Neutral, words.SignNotListed)
 	case q.absentBefore() || len(p.Existing) > 0:
-		return l.say(For, "absent before the intent")
+		return l.say(For, words.SignAbsentBefore)
 	}
-	return l.say(Missing, "no look before the intent is recorded")
+	return l.say(Missing, words.SignNoCheckBefore)
 }
 
 func (q *inquiry) claims(o *object) Line {
 	l := Line{Source: "store"}
 	if o.claim != nil {
-		return l.say(Against, "%s of stack %s claims it", o.claim.ID, o.claim.Stack)
+		return l.say(Against, words.SignClaimed, o.claim.ID, o.claim.Stack)
 	}
 	if len(o.rivals) > 0 {
-		return l.say(Against, "%d other unfinished records fit it as well", len(o.rivals))
+		return l.say(Against, words.SignRivals, words.Plural(len(o.rivals), "other uncertain create", "other uncertain creates"))
 	}
-	return l.say(For, "no other record claims it")
+	return l.say(For, words.SignUnclaimed)
 }
 
 // age compares the creation time with the intent, both by the service's clock. Within five minutes it says nothing.
 func (q *inquiry) age(o *object, l Line) Line {
 	if o.CreatedAt.IsZero() {
-		return l.say(Missing, "the service does not say when it was created")
+		return l.say(Missing, words.SignNoAge)
 	}
 	if q.intent.At.IsZero() {
-		return l.say(Missing, "no time of an intent to compare its creation with")
+		return l.say(Missing, words.SignNoRequestTime)
 	}
 	after := o.CreatedAt.Sub(q.intent.At.Add(q.intent.Offset))
 	last := q.lastSend()
 	switch {
 	case after < -noEvidence:
-		return l.say(Against, "created %s before the intent", words.Span(-after))
+		return l.say(Against, words.SignOlder, words.Span(-after))
 	case after <= noEvidence:
-		return l.say(Neutral, "created within 5 min of the intent")
+		return l.say(Neutral, words.SignSameTime)
 	case !last.IsZero() && o.CreatedAt.Sub(last) <= noEvidence:
-		return l.say(For, "created after the intent, within 5 min of the last send")
+		return l.say(For, words.SignAtRetry)
 	}
-	return l.say(Neutral, "created %s after the intent", words.Span(after))
+	return l.say(Neutral, words.SignNewer, words.Span(after))
 }
 
 func sameness(o *object, l Line) Line {
 	if o.equal {
-		return l.say(For, "equal to what was sent")
+		return l.say(For, words.SignEqual)
 	}
-	return l.say(Neutral, "not shown equal to what was sent: %s", some(o.unequal))
+	return l.say(Neutral, words.SignUnequal, words.Some(o.unequal, 3))
 }
 
 // absence says what the looks said, where nothing was found that could be the one.
 func (q *inquiry) absence() []Line {
 	if !q.Looked {
-		return []Line{{Side: Missing, Text: "the cloud was not looked at", Source: "store"}}
+		return []Line{Line{Source: "store"}.say(Missing, words.SignNotChecked)}
 	}
 	if q.LookErr != nil {
-		l := Line{Side: Missing, Text: "no answer: " + string(resource.KindOf(q.LookErr)), Source: "look"}
+		l := Line{Source: "check"}.say(Missing, words.SignNoAnswer, resource.KindOf(q.LookErr))
 		if n := len(q.Looks); n > 0 {
 			l.Source, l.At = q.Looks[n-1].Call, q.Looks[n-1].At
 		}
@@ -217,11 +216,10 @@ func (q *inquiry) absence() []Line {
 	}
 	var out []Line
 	for _, k := range q.Looks {
-		out = append(out, Line{Side: Against, Text: k.Result, Source: k.Call, At: k.At})
+		out = append(out, Line{Source: k.Call, At: k.At}.say(Against, words.SignRead, k.Result))
 	}
 	if left := q.window(); left > 0 {
-		out = append(out, Line{Side: Neutral, Text: fmt.Sprintf("the window of %s is open for %s more: it may not be visible yet",
-			words.Span(q.schema.Window), words.Span(left)), Source: "schema"})
+		out = append(out, Line{Source: "schema"}.say(Neutral, words.SignEarly, words.Span(q.schema.Window), words.Span(left)))
 	}
 	return out
 }
@@ -229,28 +227,28 @@ func (q *inquiry) absence() []Line {
 // sent says what is known of each sending.
 func (q *inquiry) sent() []Line {
 	if q.Record.Intent == nil {
-		return []Line{{Side: Missing, Text: "the record has no intent", Source: "journal"}}
+		return []Line{Line{Source: "journal"}.say(Missing, words.SignNoRequest)}
 	}
 	if len(q.intent.Attempts) == 0 {
-		return []Line{{Side: Missing, Text: "no sending is recorded", Source: "journal", Seq: q.creatingSeq()}}
+		return []Line{Line{Source: "journal", Seq: q.creatingSeq()}.say(Missing, words.SignNotSent)}
 	}
 	var out []Line
 	for _, a := range q.intent.Attempts {
 		l := Line{Source: "journal", At: a.SentAt.Add(q.intent.Offset)}
 		switch a.Outcome {
 		case record.Refused:
-			l = l.say(Against, "attempt %d was refused%s: nothing was made", a.N, code(a))
+			l = l.say(Against, words.SignRefused, a.N, code(a))
 		case record.Exists:
-			l = l.say(Against, "attempt %d was answered: it exists%s", a.N, code(a))
+			l = l.say(Against, words.SignExists, a.N, code(a))
 		case record.Confirmed:
-			l = l.say(For, "attempt %d was acknowledged", a.N)
+			l = l.say(For, words.SignConfirmed, a.N)
 			if len(q.Record.Key) == 0 {
-				l = l.say(Neutral, "attempt %d succeeded, but no ID was recorded", a.N)
+				l = l.say(Neutral, words.SignConfirmedNoID, a.N)
 			}
 		case record.Unsure:
-			l = l.say(Neutral, "attempt %d may have been carried out%s", a.N, code(a))
+			l = l.say(Neutral, words.SignUnsure, a.N, code(a))
 		default:
-			l = l.say(Neutral, "attempt %d was about to be sent; no answer is recorded", a.N)
+			l = l.say(Neutral, words.SignUnanswered, a.N)
 		}
 		out = append(out, l)
 	}
@@ -269,16 +267,16 @@ func (q *inquiry) requests() []Line {
 	var out []Line
 	for i := range q.Requests {
 		r := &q.Requests[i]
-		l := Line{Source: "request status", At: r.ServedAt, Side: Missing}
+		l := Line{Source: "request status", At: r.ServedAt}
 		switch made := cmp.Or(q.schema.Physical(r.Key), "it"); r.State {
 		case resource.RequestRunning:
-			l.Side, l.Text = Neutral, words.RequestWorks.With(r.Name).String()
+			l = l.say(Neutral, words.RequestWorks, r.Name)
 		case resource.RequestDone:
-			l.Side, l.Text = For, words.RequestMade.With(r.Name, made).String()
+			l = l.say(For, words.RequestMade, r.Name, made)
 		case resource.RequestFailed:
-			l.Side, l.Text = Against, words.RequestFailed.With(r.Name, r.why()).String()
+			l = l.say(Against, words.RequestFailed, r.Name, r.why())
 		default:
-			l.Text = words.RequestForgotten.With(r.Name).String()
+			l = l.say(Missing, words.RequestForgotten, r.Name)
 		}
 		out = append(out, l)
 	}
@@ -289,22 +287,21 @@ func (q *inquiry) requests() []Line {
 func (q *inquiry) timeline() []Moment {
 	var out []Moment
 	if i := q.Record.Intent; i != nil {
-		out = append(out, Moment{Seq: q.creatingSeq(), At: i.At, Text: "intent written: " + intentWords(*i)})
+		out = append(out, Moment{Seq: q.creatingSeq(), At: i.At, Text: prepared(i).String()})
 		for _, a := range i.Attempts {
-			text := fmt.Sprintf("attempt %d going out", a.N)
+			sent := words.TimelineAnswered.With(a.N, a.Outcome, code(a))
 			if a.Outcome == record.Going {
-				text += "; no answer recorded"
-			} else {
-				text += ": " + string(a.Outcome) + code(a)
+				sent = words.TimelineUnanswered.With(a.N)
 			}
-			out = append(out, Moment{At: a.SentAt, Text: text})
+			out = append(out, Moment{At: a.SentAt, Text: sent.String()})
 		}
 	}
 	for _, f := range q.Record.Former {
-		out = append(out, Moment{At: f.At, Text: fmt.Sprintf("an earlier intent, nonce %s, given up after %s", short(f.Nonce), words.Plural(len(f.Attempts), "attempt", "attempts"))})
+		earlier := words.TimelineEarlier.With(short(f.Nonce), words.Plural(len(f.Attempts), "request", "requests"))
+		out = append(out, Moment{At: f.At, Text: earlier.String()})
 	}
 	if !q.Record.AckedAt.IsZero() {
-		out = append(out, Moment{At: q.Record.AckedAt, Text: "acknowledged as " + cmp.Or(q.Record.Physical, "an object without an ID")})
+		out = append(out, Moment{At: q.Record.AckedAt, Text: words.TimelineConfirmed.With(cmp.Or(q.Record.Physical, "created")).String()})
 	}
 	for _, s := range q.Steps {
 		if s.Gen == q.Record.Gen && s.Detail != "" && s.Name != record.StepCreating(q.Record.ID, q.Record.Gen) {
@@ -315,20 +312,18 @@ func (q *inquiry) timeline() []Moment {
 	return out
 }
 
-func intentWords(i record.Intent) string {
-	text := "nonce " + short(i.Nonce)
-	if i.Name != "" {
-		text = "name " + i.Name + ", " + text
-	}
+// prepared says what the check before a create found.
+func prepared(i *record.Intent) words.Fact {
+	code := words.TimelinePrepared
 	switch p := i.Preflight; {
 	case p.Absent:
-		text += "; " + cmp.Or(p.Source, "the look before it") + " found nothing"
+		code = words.TimelineFree
 	case p.Identity != nil:
-		text += "; " + cmp.Or(p.Source, "the look before it") + " found an object there"
+		code = words.TimelineOccupied
 	case len(p.Existing) > 0:
-		text += "; " + words.Plural(len(p.Existing), "other was", "others were") + " there already"
+		code = words.TimelineOthers
 	}
-	return text
+	return code.With(cmp.Or(i.Name, "a new one"), short(i.Nonce), len(i.Preflight.Existing))
 }
 
 // creatingSeq is the journal's number of the intent: of its step, or, while nothing was written since, of the record.

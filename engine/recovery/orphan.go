@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 )
 
 // OrphanKind says why nobody looks after a record or tombstone.
@@ -91,9 +92,9 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 }
 
 // unfinished says of each status of an uncertain record why it is an orphan.
-var unfinished = map[record.Status]string{
-	record.Creating: "its create was not finished, and no run goes on with it",
-	record.Adopting: "its adoption was not finished, and no run goes on with it",
+var unfinished = map[record.Status]words.Code{
+	record.Creating: words.OrphanUncertain,
+	record.Adopting: words.OrphanHalfTakenOver,
 }
 
 // finder is what records of one stack are compared with.
@@ -126,17 +127,17 @@ func (f *finder) orphan(r *record.Record, all []record.Record) (Orphan, bool) {
 	})
 	switch {
 	case r.Uncertain():
-		o.Kind, o.Why = OrphanUnfinished, unfinished[r.Status]
+		o.Kind, o.Why = OrphanUnfinished, unfinished[r.Status].With().String()
 	case r.Status == record.Deleting:
-		o.Kind, o.Why = OrphanDeleting, "its deletion was not finished, and no run goes on with it"
+		o.Kind, o.Why = OrphanDeleting, words.OrphanHalfDeleted.With().String()
 	case replaced:
-		o.Kind, o.Why = OrphanReplaced, "a later generation took its place, and its object was not removed"
+		o.Kind, o.Why = OrphanReplaced, words.OrphanReplaced.With().String()
 	case r.RolledBack && r.Status == record.Retired:
-		o.Kind, o.Why = OrphanReplaced, "an earlier generation is current, and its object was not removed"
+		o.Kind, o.Why = OrphanReplaced, words.OrphanRolledBack.With().String()
 	case f.destroyed != "":
-		o.Kind, o.Why = OrphanLeft, "destroy "+f.destroyed+" ended and left it"
+		o.Kind, o.Why = OrphanLeft, words.OrphanLeft.With(f.destroyed).String()
 	case f.named != nil && !f.named.IDs[r.ID]:
-		o.Kind, o.Why = OrphanUnnamed, f.named.Source+" does not name it"
+		o.Kind, o.Why = OrphanUnnamed, words.OrphanUnused.With(f.named.Source).String()
 	default:
 		return o, false
 	}
@@ -144,9 +145,9 @@ func (f *finder) orphan(r *record.Record, all []record.Record) (Orphan, bool) {
 }
 
 func gaveUp(t *record.Tombstone) string {
-	why := cmp.Or(t.Why, "given up")
+	why := words.Facts{words.OrphanDropped.With(cmp.Or(t.Who, "somebody"), words.WhyDropped(t.Why))}
 	if t.Note != "" {
-		why += ": " + t.Note
+		why = append(why, words.OrphanNote.With(t.Note))
 	}
-	return why + ", by " + cmp.Or(t.Who, "nobody named")
+	return why.String()
 }

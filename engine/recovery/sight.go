@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/diff"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 )
 
 // Sight is what a look for an orphan's object said.
@@ -69,7 +70,7 @@ func (g *Gatherer) Sight(ctx context.Context, o *Orphan) (Sighting, error) {
 	}
 	if claimed && (o.Record == nil || by.Stack != o.Stack || by.ID != o.ID || by.Gen != o.Gen) {
 		s.State, s.Object = SightClaimed, nil
-		s.Summary = fmt.Sprintf("%s is there, and %s generation %d of %s has it: it is looked after", s.Physical, by.ID, by.Gen, by.Stack)
+		s.Summary = words.OrphanUsedAgain.With(s.Physical, by.ID, by.Stack.Name).String()
 	}
 	return s, nil
 }
@@ -113,13 +114,13 @@ func sight(e *Evidence) Sighting {
 	s := Sighting{State: SightUnknown, Looks: append([]record.Look{}, e.Looks...)}
 	switch {
 	case e.Schema == nil:
-		s.Summary = "this version does not know its type"
+		s.Summary = words.TypeUnknown.With(r.Type).String()
 		return s
 	case e.Wrong != "":
-		s.Summary = e.Wrong
+		s.Summary = words.WrongPlace.With(e.Wrong).String()
 		return s
 	case e.LookErr != nil:
-		s.Summary = "the look gave no answer: " + e.LookErr.Error()
+		s.Summary = words.CheckFailed.With(e.LookErr).String()
 		return s
 	}
 	var proven, others []*resource.Candidate
@@ -140,19 +141,19 @@ func (s Sighting) settle(e *Evidence, proven, others []*resource.Candidate) Sigh
 	switch {
 	case len(proven) == 1:
 		s.State, s.Object, s.Physical = SightFound, proven[0], e.Schema.Physical(proven[0].Key)
-		s.Summary = s.Physical + " is there, and it is the one"
+		s.Summary = words.OrphanFound.With(s.Physical).String()
 	case len(proven) > 1:
-		s.State, s.Summary = SightSeveral, fmt.Sprintf("%d objects carry its nonce; one of them is a copy, and nothing tells which", len(proven))
+		s.State, s.Summary = SightSeveral, words.OrphanSeveral.With(len(proven)).String()
 	case len(others) > 0:
 		s.State, s.Physical = SightAnother, e.Schema.Physical(others[0].Key)
-		s.Summary = s.Physical + " is there, and nothing shows that it is the one"
+		s.Summary = words.NameTaken.With(s.Physical).String()
 	case !askable(e):
-		s.Summary = "it has no key and no nonce that could be looked for; look by hand"
+		s.Summary = words.OrphanUnsearchable.With().String()
 	case e.Now.Before(visible):
 		s.State, s.Until = SightEarly, visible
-		s.Summary = "nothing was found; what was written last may not be visible before " + visible.UTC().Format(time.TimeOnly) + " UTC"
+		s.Summary = words.OrphanEarly.With(words.Clock(visible)).String()
 	default:
-		s.State, s.Summary = SightAbsent, "nothing was found where it was, nor by its nonces"
+		s.State, s.Summary = SightAbsent, words.OrphanGone.With().String()
 	}
 	return s
 }

@@ -16,7 +16,7 @@ func (q *inquiry) tagsLag() bool {
 }
 
 func (q *inquiry) sayTagsLag(f *Finding) {
-	f.Summary = words.TagsNotVisible.With().String()
+	f.explain(words.TagsNotVisible.With())
 	f.Auto, f.Default, f.Until = true, record.Wait, q.Now.Add(q.window())
 	f.Offered = []Option{wait(f.Until), lookAgain(), q.abandon()}
 }

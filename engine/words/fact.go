@@ -2,6 +2,7 @@ package words
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -15,7 +16,10 @@ type Fact struct {
 	Args []string `json:"args,omitempty"`
 }
 
-var sentences = map[Code]string{}
+// Facts are whole sentences that are read together. The first one is the answer.
+type Facts []Fact
+
+var sentences, rows = map[Code]string{}, map[Code]string{}
 
 // define gives a code its sentence, in which %1 to %9 stand for the arguments.
 func define(c Code, sentence string) Code {
@@ -26,7 +30,13 @@ func define(c Code, sentence string) Code {
 	return c
 }
 
-// With is the fact that the code says of these.
+// defineRow is define for a code that also has a short form for a list.
+func defineRow(c Code, row, sentence string) Code {
+	rows[c] = row
+	return define(c, sentence)
+}
+
+// With returns the code's fact about args.
 func (c Code) With(args ...any) Fact {
 	f := Fact{Code: c}
 	for _, a := range args {
@@ -43,6 +53,16 @@ func (f Fact) String() string {
 	sentence, ok := sentences[f.Code]
 	if !ok {
 		return strings.TrimSpace(string(f.Code) + " " + strings.Join(f.Args, " "))
+	}
+	return f.fill(sentence)
+}
+
+// Row is the short form for a list, or "" if the code has none.
+func (f Fact) Row() string { return f.fill(rows[f.Code]) }
+
+func (f Fact) fill(sentence string) string {
+	if !strings.Contains(sentence, "%") {
+		return sentence
 	}
 	var b strings.Builder
 	for i := 0; i < len(sentence); i++ {
@@ -62,3 +82,32 @@ func (f Fact) String() string {
 
 // Error makes a fact an error, for code that returns one.
 func (f Fact) Error() string { return f.String() }
+
+// String joins the sentences.
+func (list Facts) String() string {
+	texts := make([]string, len(list))
+	for i, f := range list {
+		texts[i] = f.String()
+	}
+	return strings.Join(texts, " ")
+}
+
+// Row is the first short form in the list, or "".
+func (list Facts) Row() string {
+	for _, f := range list {
+		if row := f.Row(); row != "" {
+			return row
+		}
+	}
+	return ""
+}
+
+// Has reports whether a fact has the code.
+func (list Facts) Has(c Code) bool {
+	return slices.ContainsFunc(list, func(f Fact) bool { return f.Code == c })
+}
+
+// Without returns the facts that have none of the codes.
+func (list Facts) Without(codes ...Code) Facts {
+	return slices.DeleteFunc(slices.Clone(list), func(f Fact) bool { return slices.Contains(codes, f.Code) })
+}

@@ -15,6 +15,8 @@ import (
 type Hold struct {
 	record.Hold
 	Alive resource.Tri
+	// LastWrite is when its run last wrote to the store; zero if unknown.
+	LastWrite time.Time `json:",omitzero"`
 }
 
 // Liveness says whether the holder lives, and how that was found out.

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/diff"
 	"reclaim/engine/plan"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 	"reclaim/ui/text/clean"
 )
 
@@ -221,7 +222,7 @@ func (w *page) why(it *plan.Item) {
 	if it.Loss != "" {
 		reason = strings.TrimSuffix(reason, ", and with it "+it.Loss) // which has a line of its own
 	}
-	if reason != "" && reason != it.Physical && reason != plan.JustDeleted {
+	if reason != "" && reason != it.Physical && !it.Why.Has(words.WillBeDeleted) {
 		w.para(3, toneOf(it.Action), reason)
 	}
 	if len(it.Cause) > 0 && !strings.HasPrefix(reason, paths(it.Cause)) {

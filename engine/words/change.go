@@ -1,0 +1,44 @@
+package words
+
+// What a plan does with a resource, and why.
+var (
+	Retained             = defineRow("change.retained", "stays, unmanaged", "It stays, as its %1 says. Reclaim no longer manages it.")
+	NotVisibleYet        = defineRow("change.not-visible-yet", "not visible yet", "It is not visible yet.")
+	GoneAlready          = defineRow("change.gone-already", "gone already", "It is gone already. Only its record is dropped.")
+	LeftAlone            = define("change.left-alone", "It is left alone. Only the record is dropped.")
+	WillBeDeleted        = define("change.will-be-deleted", "It will be deleted.")
+	OldOneDeleted        = defineRow("change.old-one-deleted", "old one", "This is the old one of a replacement.")
+	ReclaimedThenDeleted = define("change.reclaimed-then-deleted", "It will be reclaimed, then deleted.")
+	NothingToDelete      = defineRow("change.nothing-to-delete", "nothing to delete",
+		"Nothing is there. Its record is dropped, and a note stays under orphans.")
+	TakeOverDropped = defineRow("change.take-over-dropped", "stays, unmanaged",
+		"It was only half taken over. It stays, and its record is dropped.")
+	EarlierCreateRefused = define("change.earlier-create-refused", "An earlier create was refused, and created nothing.")
+	ReplacementDropped   = define("change.replacement-dropped", "Its replacement was refused, so the old one stays in use.")
+	AssignedID           = define("change.assigned-id", "AWS chooses its ID.")
+	AssignedIDOf         = defineRow("change.assigned-idof", "%1", "AWS chooses the ID of %1.")
+	TwinByName           = defineRow("change.twin-by-name", "a second one", "%1 has the same name and no record. This creates a second one.")
+	TwinBySettings       = defineRow("change.twin-by-settings", "a second one",
+		"%1 has the same settings and no record. This creates a second one.")
+	YoursByTags = defineRow("change.yours-by-tags", "yours by its tags",
+		"It exists and has the tags of this resource, but no record. Reclaiming keeps it.")
+	RecordedOneGone      = define("change.recorded-one-gone", "The recorded one, %1, is gone.")
+	TakenOver            = defineRow("change.taken-over", "taken over", "It is taken over, as you asked.")
+	DeletedOutside       = defineRow("change.deleted-outside", "deleted since, drift", "Somebody deleted it. It is created again.")
+	BeingDeleted         = defineRow("change.being-deleted", "being deleted", "Its deletion was sent, and may still take effect.")
+	CheckedAgainAt       = define("change.checked-again-at", "It is checked again after %1.")
+	ChangesSettings      = define("change.changes-settings", "Changes %1.")
+	KnownLater           = define("change.known-later", "%1 will be known only during the deploy.")
+	ProbablyYoursChanged = define("change.probably-yours-changed", "It is only probably yours, and somebody else has changed its %1.")
+	AsTemplateSays       = defineRow("change.as-template-says", "does not change", "It is as the template says.")
+	FinishesOnly         = defineRow("change.finishes-only", "noted only", "Finishes an interrupted change. Nothing is left to send.")
+	NotedOnly            = defineRow("change.noted-only", "noted only: %1", "Nothing is sent. Only the record changes: %1.")
+	SettingsBlocked      = define("change.settings-blocked", "%1 could not be read.")
+	ReplacedNext         = define("change.replaced-next",
+		"%1 cannot be changed in place. The next plan replaces it, and asks for that separately.")
+	Immutable      = define("change.immutable", "%1 cannot be changed in place, so a new one is needed.")
+	DeletedAfter   = define("change.deleted-after", "%1 is deleted once the new one exists and is in use.")
+	OldOneKept     = define("change.old-one-kept", "%1 stays, as UpdateReplacePolicy says.")
+	DeletedForName = define("change.deleted-for-name",
+		"%1 is deleted first, because the new one needs its name. For a moment there is none.")
+)

@@ -1,0 +1,20 @@
+package words
+
+// Why something is an orphan, and what a check of it found.
+var (
+	OrphanUncertain     = define("orphan.uncertain", "A deploy stopped while it created this.")
+	OrphanHalfTakenOver = define("orphan.half-taken-over", "A deploy stopped while it took this over.")
+	OrphanHalfDeleted   = define("orphan.half-deleted", "Its deletion was started and never confirmed.")
+	OrphanReplaced      = define("orphan.replaced", "It was replaced. This old one was not deleted.")
+	OrphanRolledBack    = define("orphan.rolled-back", "It was rolled back. This newer one was not deleted.")
+	OrphanLeft          = define("orphan.left", "Destroy %1 ended and left it.")
+	OrphanUnused        = define("orphan.unused", "The template no longer names it (%1).")
+	OrphanDropped       = define("orphan.dropped", "Its record was dropped by %1: %2.")
+	OrphanNote          = define("orphan.note", "Note: %1")
+	OrphanUsedAgain     = define("orphan.used-again", "%1 exists, and %2 of stack %3 has it again.")
+	OrphanFound         = define("orphan.found", "%1 exists, and it is yours.")
+	OrphanSeveral       = define("orphan.several", "%1 carry its one-time tag, and nothing tells the copy from the original.")
+	OrphanUnsearchable  = define("orphan.unsearchable", "It has no name and no one-time tag to search for. Check by hand.")
+	OrphanEarly         = define("orphan.early", "Nothing is there yet. It could still appear until %1.")
+	OrphanGone          = define("orphan.gone", "Nothing has its name or its one-time tag.")
+)

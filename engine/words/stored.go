@@ -1,0 +1,45 @@
+package words
+
+import "cmp"
+
+// Stores and JSON keep these code values. People read the words on the right.
+var (
+	verdicts = map[string]string{
+		"unknown":               "not known",
+		"adopting":              "half taken over",
+		"changed":               "changed meanwhile",
+		"ours":                  "yours",
+		"ambiguous":             "several fit",
+		"ours, other attempt":   "yours, from before",
+		"presumed ours":         "probably yours",
+		"unproven":              "no proof that it is yours",
+		"exists but unreadable": "exists, not found",
+		"gone since":            "deleted since",
+		"replayable":            "safe to retry",
+		"uncertain":             "cannot tell",
+		"foreign":               "not yours",
+		"deletion pending":      "old one still there",
+	}
+	choices = map[string]string{
+		"adopt":    "take over",
+		"abandon":  "let go",
+		"continue": "finish",
+		"look":     "check again",
+		"enter-id": "type its ID",
+	}
+	drops = map[string]string{
+		"":                  "let go",
+		"abandoned":         "let go",
+		"retained":          "kept by its policy",
+		"not ours any more": "no longer yours",
+	}
+)
+
+// Verdict is what people call a recovery.Verdict.
+func Verdict(code string) string { return cmp.Or(verdicts[code], code) }
+
+// Choice is what people call a record.Choice.
+func Choice(code string) string { return cmp.Or(choices[code], code) }
+
+// WhyDropped is what people call a record.Tombstone's reason.
+func WhyDropped(code string) string { return cmp.Or(drops[code], code) }

@@ -1,0 +1,204 @@
+package describe
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/delta"
+	"reclaim/engine/diff"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+)
+
+// Change is one setting of a resource, as it is now and as it will be.
+type Change struct {
+	Field    *diff.Field
+	Label    string // "memory"
+	Old, New string // None where there is no value
+	Row      string // "memory 128 → 512"
+	Why      string // why it is drift, unverified, blocked or not known yet
+	Wider    string // a sentence about what it newly allows, or ""
+	Drift    bool   // it undoes what somebody changed outside Reclaim
+	Long     bool   // Old and New do not fit on a line: show Diff
+
+	broad bool // it allows all actions, or anyone
+}
+
+// Changes lists what an item changes. For a create, these are all its settings.
+func Changes(it *plan.Item) []Change {
+	if it.Action == plan.Create {
+		var out []Change
+		for _, name := range it.Desired.Keys() {
+			out = append(out, changeOf(&diff.Field{Path: value.Path("").Child(name), Verdict: diff.Differs, Desired: it.Desired[name]}))
+		}
+		return out
+	}
+	out := FieldChanges(it.Fields)
+	for i := range out {
+		// After an interrupted write, a difference from the record may be our own.
+		if c := &out[i]; it.Status == record.Made && it.Action != plan.Adopt && drifted(c.Field) {
+			c.Drift, c.Why = true, "somebody changed it since the last deploy"
+			if was := Value(c.Field.Recorded); isShort(was) && was != c.New {
+				c.Why += ", which set " + was
+			}
+		}
+	}
+	return out
+}
+
+// FieldChanges lists the fields that differ, or may differ once they are known.
+func FieldChanges(fields []diff.Field) []Change {
+	out := pick(fields, func(f *diff.Field) bool {
+		return f.Verdict == diff.Differs || f.Verdict == diff.Changed || f.Verdict == diff.Removed || f.Verdict == diff.Unknown
+	})
+	hasContent := slices.ContainsFunc(out, func(c Change) bool { return c.Field.Path == "Code.ZipFile" || c.Field.Path == "Content" })
+	return slices.DeleteFunc(out, func(c Change) bool { return hasContent && isChecksum(c.Field.Path) })
+}
+
+// Unverified lists the template's settings that no read could confirm.
+func Unverified(fields []diff.Field) []Change {
+	return pick(fields, func(f *diff.Field) bool { return f.Verdict == diff.Unverified && !f.Folded && !f.Outside })
+}
+
+// BlockedFields lists the settings that may not be read, or that came back with an impossible value.
+func BlockedFields(fields []diff.Field) []Change {
+	return pick(fields, func(f *diff.Field) bool { return f.Verdict == diff.Blocked || f.Verdict == diff.Invalid })
+}
+
+// Diff compares the two values line by line. Unless all is set, equal parts are folded.
+func (c Change) Diff(all bool) []Line {
+	old, new := sides(c.Field)
+	return Diff(old, new, all)
+}
+
+func pick(fields []diff.Field, match func(*diff.Field) bool) (out []Change) {
+	for i := range fields {
+		if match(&fields[i]) {
+			out = append(out, changeOf(&fields[i]))
+		}
+	}
+	return out
+}
+
+func isChecksum(p value.Path) bool { return p == "CodeSha256" || p == "Sha256" || p == "Code.Sha256" }
+
+// sides takes the recorded value as the old one where a read does not return it.
+func sides(f *diff.Field) (old, new value.Value) {
+	old, new = f.Observed, f.Desired
+	if !isSet(old) && (f.Verdict == diff.Changed || f.Verdict == diff.Removed) {
+		old = f.Recorded
+	}
+	if strings.HasSuffix(string(f.Path), "]") {
+		return tagValue(old), tagValue(new)
+	}
+	return old, new
+}
+
+func tagValue(v value.Value) value.Value {
+	if len(v.Fields()) == 2 && v.Get("Key").IsSet() && v.Get("Value").IsSet() {
+		return v.Get("Value")
+	}
+	return v
+}
+
+// drifted is true only where it is certain. AWS respells documents and names, so "not as recorded" proves drift only for plain values.
+func drifted(f *diff.Field) bool {
+	if f.Verdict != diff.Differs {
+		return false
+	}
+	if value.Equal(f.Recorded, f.Desired) {
+		return true
+	}
+	was, ok := f.Recorded.Str()
+	now, also := f.Observed.Str()
+	return ok && also && !strings.ContainsAny(was+now, "{[:") && !strings.EqualFold(was, now) && !value.EqualNumber(was, now)
+}
+
+func changeOf(f *diff.Field) Change {
+	old, new := sides(f)
+	c := Change{Field: f, Label: Label(f.Path), Old: Value(old), New: Value(new), Why: f.Reason}
+	c.Long = !isChecksum(f.Path) && (isLong(old, c.Old) || isLong(new, c.New))
+	switch f.Verdict {
+	case diff.Unverified:
+		c.Row = c.Label + " cannot be compared"
+	case diff.Blocked:
+		c.Row = c.Label + " cannot be read"
+	case diff.Invalid:
+		c.Row = c.Label + " has an impossible value"
+	default:
+		if !c.widen(old, new) {
+			c.Row = c.summary(old, new)
+		}
+	}
+	return c
+}
+
+func isLong(v value.Value, text string) bool { return !isShort(text) && v.Kind() != value.Unknown }
+
+// summary is the row of a change that does not widen permissions.
+func (c *Change) summary(old, new value.Value) string {
+	unit := units[c.Field.Path]
+	_, oldScalar := old.Str()
+	_, newScalar := new.Str()
+	switch {
+	case c.Field.Verdict == diff.Unknown:
+		return c.Label + " known during the deploy"
+	case !isSet(new):
+		return c.Label + " removed"
+	case isChecksum(c.Field.Path), old.Sensitive(), new.Sensitive():
+		return c.Label + " changes"
+	case !isSet(old) && (c.Long || !newScalar || strings.HasSuffix(c.Label, " "+c.New)):
+		return "+ " + c.Label
+	case !isSet(old):
+		return "+ " + c.Label + "=" + c.New + unit
+	case oldScalar && newScalar && !c.Long:
+		return c.Label + " " + c.Old + " → " + c.New + unit
+	case delta.IsCode(old, new):
+		added, gone, changed := delta.Count(delta.Lines(old, new))
+		return c.Label + ": " + words.Plural(max(added+changed, gone+changed, 1), "line", "lines")
+	}
+	return c.Label + nestedSummary(changedLeaves(delta.Between("", old, new)))
+}
+
+// nestedSummary names the changes inside a list or document if they are few, and counts them otherwise.
+func nestedSummary(leaves []delta.Node) string {
+	if len(leaves) == 0 {
+		return " changes"
+	}
+	if len(leaves) > 2 {
+		return fmt.Sprintf(": %d changes", len(leaves))
+	}
+	var parts []string
+	for _, n := range leaves {
+		name, old, new := Label(value.Path(n.Name)), shorten(Value(n.Old)), shorten(Value(n.New))
+		if len(n.Kids) > 0 {
+			_, id, _ := strings.Cut(n.Name, "=")
+			name, old, new = cmp.Or(id, name, "1 item"), "", ""
+		}
+		switch n.Op {
+		case delta.Added:
+			parts = append(parts, joined(" ", "+", name, new))
+		case delta.Gone:
+			parts = append(parts, joined(" ", "-", name, old))
+		default:
+			parts = append(parts, joined(" ", name, old, "→", new))
+		}
+	}
+	return " " + strings.Join(parts, " ")
+}
+
+// changedLeaves counts something that comes or goes as a whole once.
+func changedLeaves(nodes []delta.Node) (out []delta.Node) {
+	for _, n := range nodes {
+		if n.Op == delta.Changed && len(n.Kids) > 0 {
+			out = append(out, changedLeaves(n.Kids)...)
+		} else if n.Op != delta.Same {
+			out = append(out, n)
+		}
+	}
+	return out
+}

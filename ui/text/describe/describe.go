@@ -1,0 +1,57 @@
+// Package describe puts plans, findings and runs into the words that the terminal UI, the commands and Markdown share.
+//
+// For a plan, [Groups] gives the rows, [Sentences] the detail of one item and [Changes] its settings. For a recovery, [Finding] says whose
+// a resource is and [Answers] what can be done. All results are plain text. They contain names and values from outside, so pass them
+// through clean.Clean before they reach a terminal.
+package describe
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"reclaim/engine/value"
+)
+
+// Text says one thing in two lengths.
+type Text struct {
+	Row  string // for a column of a list
+	Full string // whole sentences
+}
+
+// None stands for a value that is not set.
+const None = "(none)"
+
+// Value is a value as text. Secrets are masked.
+func Value(v value.Value) string {
+	switch text, scalar := v.Str(); {
+	case !isSet(v):
+		return None
+	case scalar && text != "":
+		return text
+	}
+	return v.String()
+}
+
+// isSet treats null as not set, because a stored plan writes absent values as null.
+func isSet(v value.Value) bool { return v.IsSet() && v.Kind() != value.Null }
+
+// shortValue is how many characters of a value fit in a row.
+const shortValue = 40
+
+func isShort(text string) bool {
+	return utf8.RuneCountInString(text) <= shortValue && !strings.Contains(text, "\n")
+}
+
+// shorten keeps the end of a long text, where ARNs and paths differ.
+func shorten(text string) string {
+	if runes := []rune(text); len(runes) > shortValue {
+		return "…" + string(runes[len(runes)-shortValue+1:])
+	}
+	return text
+}
+
+// joined joins the parts that are not empty.
+func joined(separator string, parts ...string) string {
+	return strings.Join(slices.DeleteFunc(slices.Clone(parts), func(s string) bool { return s == "" }), separator)
+}

@@ -1,0 +1,140 @@
+package describe
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+)
+
+var signs = map[plan.Action]string{
+	plan.Create: "+", plan.Update: "~", plan.Delete: "-", plan.Replace: "+-", plan.Blocked: "!",
+	plan.Reclaim: "~", plan.Adopt: "~", plan.Wait: "?", plan.Retain: ".", plan.Noop: "=",
+}
+
+// Sign is the sign of an item's action.
+func Sign(it *plan.Item) string {
+	if it.Action == plan.Replace && it.Order == plan.DeleteFirst {
+		return "-+"
+	}
+	return signs[it.Action]
+}
+
+var actions = map[plan.Action]string{plan.Noop: "unchanged", plan.Adopt: "take over"}
+
+// Action is the word for an action.
+func Action(a plan.Action) string { return cmp.Or(actions[a], string(a)) }
+
+// Row says in a few words what an item changes. A loss comes first.
+func Row(it *plan.Item) string { return row(it, rowChanges(it)) }
+
+// rowChanges are the changes that decide an item's row and class. Of a create, only broad permissions do.
+func rowChanges(it *plan.Item) []Change {
+	switch it.Action {
+	case plan.Noop, plan.Blocked:
+		return nil
+	case plan.Create:
+		var out []Change
+		for _, name := range it.Desired.Keys() {
+			if strings.Contains(name, "Polic") {
+				out = append(out, changeOf(&diff.Field{Path: value.Path(name), Desired: it.Desired[name]}))
+			}
+		}
+		return slices.DeleteFunc(out, func(c Change) bool { return !c.broad })
+	}
+	return Changes(it)
+}
+
+func row(it *plan.Item, changes []Change) string {
+	name, why, loss := cmp.Or(it.Physical, it.Name), it.Why.Row(), Loss(it).Row
+	switch it.Action {
+	case plan.Noop:
+		return cmp.Or(name, "does not change")
+	case plan.Blocked:
+		if it.Why.Has(words.NameTaken) {
+			return joined(": ", why, name)
+		}
+		return cmp.Or(why, it.Detail)
+	case plan.Create:
+		return cmp.Or(joined(": ", why, cmp.Or(changesRow(changes), name)), "new")
+	case plan.Delete:
+		return cmp.Or(loss, joined(": ", why, name), "deleted")
+	case plan.Replace:
+		causes := slices.DeleteFunc(slices.Clone(changes), func(c Change) bool { return !slices.ContainsFunc(it.Cause, c.Field.Path.Within) })
+		return joined(": ", cmp.Or(loss, "new one"), cmp.Or(changesRow(causes), why, words.Some(it.Cause, 2)))
+	}
+	if len(it.MaybeReplace) > 0 {
+		why = cmp.Or(why, "may be replaced")
+	}
+	return cmp.Or(joined(": ", cmp.Or(loss, why), changesRow(changes)), it.Detail)
+}
+
+// changesRow names the first changes, those that can hurt before the others.
+func changesRow(changes []Change) string {
+	var urgent, known, later []string
+	for _, c := range changes {
+		switch {
+		case c.Drift:
+			urgent = append(urgent, c.Row+", drift")
+		case c.Wider != "":
+			urgent = append(urgent, c.Row)
+		case c.Field.Verdict == diff.Unknown:
+			later = append(later, c.Row)
+		default:
+			known = append(known, c.Row)
+		}
+	}
+	return words.Some(slices.Concat(urgent, known, later), 2)
+}
+
+// Sentences say what an item does and why. A loss comes first.
+func Sentences(it *plan.Item) []string {
+	first := cmp.Or(Loss(it).Full, deed(it))
+	out := append([]string{first}, Reasons(it, words.TakeOverWith)...)
+	return slices.DeleteFunc(out, func(s string) bool { return s == "" })
+}
+
+// Reasons are the sentences that say more than an item's action, loss and list of changes. Facts with a code in omit are left out.
+func Reasons(it *plan.Item, omit ...words.Code) []string {
+	why := it.Why.Without(words.WillBeDeleted, words.ChangesSettings, words.AssignedID, words.AssignedIDOf).Without(omit...).String()
+	if len(it.Why) == 0 && it.Detail != it.Physical { // a plan of an older version has no codes
+		why = it.Detail
+	}
+	out := []string{why}
+	if it.CanRun() {
+		out = append(out, snapshot(it), it.OldFate, it.Perhaps().String())
+	}
+	for _, c := range rowChanges(it) {
+		out = append(out, c.Wider)
+	}
+	return slices.DeleteFunc(out, func(s string) bool { return s == "" })
+}
+
+func deed(it *plan.Item) string {
+	switch {
+	case it.Action == plan.Create:
+		return "Creates " + subject(it) + "."
+	case it.Action == plan.Replace:
+		return "Replaces " + subject(it) + "."
+	case it.Action == plan.Update && it.Why.Has(words.ChangesSettings):
+		return "Changes " + subject(it) + "."
+	case it.Action == plan.Delete && slices.Contains(it.Needs, plan.GrantDelete):
+		return "Deletes " + subject(it) + "."
+	}
+	return ""
+}
+
+func subject(it *plan.Item) string { return "the " + words.Noun(it.Type) + " " + it.There() }
+
+func snapshot(it *plan.Item) string {
+	if it.Action == plan.Replace && it.PolicyReplace == record.PolicySnapshot ||
+		slices.Contains(it.Needs, plan.GrantDelete) && it.PolicyDelete == record.PolicySnapshot {
+		return "Takes a snapshot first."
+	}
+	return ""
+}

@@ -1,0 +1,80 @@
+package describe
+
+import (
+	"strconv"
+	"strings"
+
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+)
+
+// labels has the properties that people call something shorter. An empty label leaves the step out.
+var labels = map[string]string{
+	"AssumeRolePolicyDocument":         "trust policy",
+	"AttributeDefinitions":             "attribute",
+	"AttributeName":                    "",
+	"CodeSha256":                       "code",
+	"CorsConfiguration":                "cors",
+	"Environment":                      "env",
+	"GlobalSecondaryIndexes":           "index",
+	"KeySchema":                        "key",
+	"LocalSecondaryIndexes":            "local index",
+	"ManagedPolicyArns":                "managed policy",
+	"MemorySize":                       "memory",
+	"PointInTimeRecoveryEnabled":       "",
+	"PointInTimeRecoverySpecification": "backups",
+	"Policies":                         "policy",
+	"PolicyDocument":                   "",
+	"RetentionInDays":                  "keep logs",
+	"ScheduleExpression":               "schedule",
+	"Sha256":                           "content",
+	"Tags":                             "tag",
+	"Targets":                          "target",
+	"Value":                            "",
+	"Variables":                        "",
+	"ZipFile":                          "",
+}
+
+var units = map[value.Path]string{"RetentionInDays": " days"}
+
+// Label is what people call a setting: "memory" for MemorySize, "tag team" for Tags[Key=team].Value.
+func Label(path value.Path) string {
+	var parts []string
+	previous := ""
+	for rest := string(path); rest != ""; {
+		var name string
+		var own bool
+		name, own, rest = nextStep(rest)
+		label, known := labels[name]
+		switch {
+		case own || previous == "Variables" || strings.HasSuffix(previous, "Tags"):
+			label = name
+		case !known || label == "" && len(parts) == 0:
+			label = words.Spaced(name)
+		}
+		parts, previous = append(parts, label), name
+	}
+	return joined(" ", parts...)
+}
+
+// nextStep cuts the first step off a path. own is true for a name that the user chose. A list index has no name.
+func nextStep(path string) (name string, own bool, rest string) {
+	inside, bracket := strings.CutPrefix(strings.TrimPrefix(path, "."), "[")
+	if !bracket {
+		end := strings.IndexAny(inside+".", ".[")
+		return inside[:end], false, inside[end:]
+	}
+	keyed := false
+	if i := strings.IndexAny(inside, `="]`); i >= 0 && inside[i] == '=' {
+		inside, keyed = inside[i+1:], true
+	}
+	if quoted, err := strconv.QuotedPrefix(inside); err == nil && quoted[0] == '"' {
+		name, _ = strconv.Unquote(quoted)
+		return name, true, strings.TrimPrefix(inside[len(quoted):], "]")
+	}
+	name, rest, _ = strings.Cut(inside, "]")
+	if _, err := strconv.Atoi(name); err == nil && !keyed {
+		name = ""
+	}
+	return name, true, rest
+}

@@ -1,0 +1,47 @@
+package describe
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// Loss says what an item destroys. It is empty if no loss is known.
+func Loss(it *plan.Item) Text {
+	if it.Loss == "" || !it.CanRun() {
+		return Text{}
+	}
+	row, what := lost(it)
+	switch {
+	case !slices.Contains(it.Needs, plan.GrantDataLoss):
+		return Text{row, deed(it) + " It loses " + what + ". Whoever still uses that gets an error."}
+	case it.Action == plan.Delete:
+		return Text{row, "Deletes " + subject(it) + " with " + what + ". This cannot be undone."}
+	case it.Action == plan.Replace && it.Order == plan.DeleteFirst:
+		return Text{row, "Deletes " + subject(it) + " with " + what + ", then creates an empty one."}
+	case it.Action == plan.Replace:
+		return Text{row, "Creates an empty one, then deletes " + subject(it) + " with " + what + "."}
+	}
+	return Text{row, "Changing " + subject(it) + " deletes " + what + ". This cannot be undone."}
+}
+
+// lost names what is destroyed, for a row and for a sentence.
+func lost(it *plan.Item) (row, what string) {
+	if len(it.Lost) == 0 { // a plan of an older version has no codes
+		return it.Loss + " lost", it.Loss
+	}
+	var rows, parts []string
+	for _, f := range it.Lost {
+		short := f.Row()
+		if (f.Code == words.LosesData || f.Code == words.LosesCountedData) && len(f.Args) > 0 {
+			short = "all data lost"
+			if all := words.All(f.Args[0]); all != f.Args[0] {
+				short, f.Args = all+" lost", slices.Concat([]string{strings.ToUpper(all)}, f.Args[1:])
+			}
+		}
+		rows, parts = append(rows, short), append(parts, f.String())
+	}
+	return strings.Join(rows, ", "), strings.Join(parts, " and ")
+}

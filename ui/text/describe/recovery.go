@@ -1,0 +1,124 @@
+package describe
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/record"
+	"reclaim/engine/recovery"
+	"reclaim/engine/words"
+)
+
+// Finding says whose the resource of an uncertain create is.
+func Finding(f *recovery.Finding) Text {
+	return Text{cmp.Or(f.Why.Row(), Verdict(string(f.Verdict))), f.Summary}
+}
+
+// Verdict is the word for a recovery.Verdict, as events and decisions store it.
+func Verdict(code string) string { return words.Verdict(code) }
+
+// Choice is the word for a choice.
+func Choice(c record.Choice) string { return words.Choice(string(c)) }
+
+// Side says whether a line of evidence speaks for the resource being yours.
+func Side(s recovery.Side) string {
+	return map[recovery.Side]string{recovery.For: "yes", recovery.Against: "no", recovery.Neutral: "-", recovery.Missing: "?"}[s]
+}
+
+// Answer is one numbered thing to do about a finding.
+type Answer struct {
+	Text
+	Key    int
+	Option recovery.Option
+}
+
+// Answers numbers a finding's options, harmless ones first. Number 1 never deletes, and 0 is "later". Checking again is not an answer.
+func Answers(f *recovery.Finding) []Answer {
+	options := slices.DeleteFunc(slices.Clone(f.Offered), func(o recovery.Option) bool { return o.Choice == record.LookAgain })
+	slices.SortStableFunc(options, func(a, b recovery.Option) int { return cmp.Compare(risk(f, a), risk(f, b)) })
+	var out []Answer
+	key := 0
+	for _, o := range options {
+		switch key++; o.Choice {
+		case record.Later:
+			key = 0
+		case record.DeleteIt, record.Replace:
+			key = max(key, 2)
+		}
+		out = append(out, Answer{Option(f, o), key, o})
+	}
+	return out
+}
+
+func risk(f *recovery.Finding, o recovery.Option) int {
+	if f.Auto && o.Choice == f.Default {
+		return -2
+	}
+	return slices.Index([]record.Choice{record.Abandon, record.Retry, record.Adopt, record.Replace, record.DeleteIt, record.Later}, o.Choice)
+}
+
+// Option says what one option does. Among several candidates it names its own by number.
+func Option(f *recovery.Finding, o recovery.Option) Text {
+	t := Text{cmp.Or(o.Effect.Row(), Choice(o.Choice)), o.Follows}
+	if len(f.Candidates) < 2 {
+		return t
+	}
+	if i := slices.IndexFunc(f.Candidates, func(c recovery.Candidate) bool { return c.Physical == o.Physical }); i >= 0 {
+		t.Row = fmt.Sprintf("%s %d", Choice(o.Choice), f.Candidates[i].N)
+		if len(f.Candidates) == 2 {
+			t.Full += fmt.Sprintf(" Number %d is left alone.", f.Candidates[1-i].N)
+		} else {
+			t.Full += " The others are left alone."
+		}
+	} else if o.Choice == record.Abandon {
+		t.Row = "let all go"
+	}
+	return t
+}
+
+var orphanRows = map[recovery.OrphanKind]string{
+	recovery.OrphanUnfinished: "uncertain",
+	recovery.OrphanDeleting:   "half deleted",
+	recovery.OrphanReplaced:   "replaced, not deleted",
+	recovery.OrphanUnnamed:    "not in the template",
+	recovery.OrphanLeft:       "left by a destroy",
+	recovery.OrphanTombstone:  "let go",
+}
+
+var sightRows = map[recovery.Sight]string{
+	recovery.SightSeveral: "several fit",
+	recovery.SightClaimed: "used again",
+	recovery.SightAnother: "probably not yours",
+	recovery.SightEarly:   "not visible yet",
+	recovery.SightAbsent:  "gone",
+	recovery.SightUnknown: "cannot tell",
+}
+
+// Orphan says why something is an orphan, and what a check found. seen is nil before the check.
+func Orphan(o *recovery.Orphan, seen *recovery.Sighting) Text {
+	t := Text{cmp.Or(orphanRows[o.Kind], string(o.Kind)), o.Why}
+	if o.Tombstone != nil && o.Tombstone.Why == record.WhyRetained {
+		t.Row = words.WhyDropped(record.WhyRetained)
+	}
+	switch {
+	case seen == nil:
+		return t
+	case seen.Finding != nil:
+		t.Row = Finding(seen.Finding).Row
+	default:
+		t.Row = cmp.Or(sightRows[seen.State], t.Row)
+	}
+	t.Full = joined(" ", seen.Summary, o.Why)
+	return t
+}
+
+// Resolution says what an answer does to an orphan.
+func Resolution(r recovery.Resolution) Text {
+	return map[recovery.Resolution]Text{
+		recovery.ToReclaim: {"reclaim it", "Keeps it, and its stack manages it again."},
+		recovery.ToAbandon: {words.LetsGo.With().Row(), words.LetsGo.With().String()},
+		recovery.ToDelete:  {"delete it", "Deletes it. This cannot be undone."},
+		recovery.ToForget:  {"drop the note", "Deletes nothing. If a late request still creates it, Reclaim no longer searches for it."},
+	}[r]
+}

@@ -1,0 +1,92 @@
+package describe
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/event"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+)
+
+var phases = map[string]Text{
+	"look":    {"checking", "Checking it. This only reads."},
+	"judge":   {"checking", "Checking what became of its create."},
+	"create":  {"creating", "Creating it."},
+	"sync":    {"changing", "Changing its settings."},
+	"settle":  {"AWS prepares it", "AWS has accepted it and is preparing it."},
+	"delete":  {"deleting", "Deleting it."},
+	"confirm": {"AWS deletes it", "Waiting until it is gone."},
+	"wait":    {"waiting", "Waiting."},
+}
+
+// Phase says what a run is doing with a resource.
+func Phase(p event.Phase, now time.Time) Text {
+	t := cmp.Or(phases[p.Phase], Text{Row: p.Phase})
+	t.Full = joined(" ", t.Full, p.Detail)
+	if left := p.Until.Sub(now).Round(time.Second); p.Phase == "wait" && left > 0 {
+		t.Row = fmt.Sprintf("waits %d:%02d", int(left.Minutes()), int(left.Seconds())%60)
+	}
+	return t
+}
+
+var results = map[event.Result]Text{
+	event.Done:      {"done", "Done."},
+	event.Unchanged: {"unchanged", "It is as the template says."},
+	event.Failed:    {"failed", "It failed."},
+	event.Unsure:    {"uncertain", "No answer was recorded, so it may exist or not."},
+	event.Blocked:   {"blocked", "It is blocked."},
+	event.Stale:     {"changed meanwhile", "It changed after you planned. Plan again."},
+	event.Skipped:   {"not started", "The run did not get to it."},
+	event.Kept:      {"kept", "It stays, and Reclaim no longer manages it."},
+}
+
+// Result says how a run ended for one resource.
+func Result(r event.Result) Text { return cmp.Or(results[r], Text{Row: string(r)}) }
+
+var (
+	successes = map[string]string{"deploy": "deployed", "destroy": "destroyed", "rollback": "rolled back", "recover": "recovered", "import": "imported"}
+	endings   = map[int]string{
+		deploy.ExitChanges:     "changes left",
+		deploy.ExitUncertain:   "uncertain",
+		deploy.ExitBlocked:     "partly blocked",
+		deploy.ExitHeld:        "locked out",
+		deploy.ExitStore:       "store not writable",
+		deploy.ExitInterrupted: "stopped",
+	}
+)
+
+// Ending is the word for how a whole run ended.
+func Ending(verb string, exit int) string {
+	if exit == deploy.ExitDone {
+		return cmp.Or(successes[verb], "done")
+	}
+	return cmp.Or(endings[exit], "failed")
+}
+
+// Stopping says why a run starts nothing new.
+func Stopping(d event.Draining) Text {
+	why := map[string]string{"hold lost": "another run took the lock", "store failed": "the store cannot be written"}[d.Why]
+	return Text{"finishing", "Nothing new is started: " + cmp.Or(why, d.Why) + "."}
+}
+
+var doings = map[string]string{"deploy": "deploying", "destroy": "destroying", "rollback": "rolling back", "recover": "recovering"}
+
+// Lock says who has a stack's lock. It says "died" only where this machine can prove it. h is nil for a stack that is not locked.
+func Lock(h *record.Hold, alive resource.Tri) Text {
+	if h == nil {
+		return Text{Full: "Nobody else is deploying."}
+	}
+	who, since := h.Owner.User+" on "+h.Owner.Host, h.Since.UTC().Format("2 Jan 15:04 UTC")
+	switch alive {
+	case resource.Yes:
+		doing := " is " + cmp.Or(doings[h.Verb], "changing")
+		return Text{h.Owner.User + doing, who + doing + " this stack, since " + since + "."}
+	case resource.No:
+		return Text{h.Verb + " died", fmt.Sprintf("The %s by %s died. It began on %s.", h.Verb, who, since)}
+	}
+	return Text{h.Verb + ", maybe dead",
+		fmt.Sprintf("The %s by %s began on %s. This machine cannot see whether it still runs: ask %s first.", h.Verb, who, since, h.Owner.User)}
+}
