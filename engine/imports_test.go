@@ -54,9 +54,10 @@ var rules = map[string][]string{
 	"store":           {"engine/words", "engine/record", "engine/resource", "engine/value", "engine/crash"},
 	"store/storetest": {"engine/record", "engine/resource", "engine/value"},
 
-	"ui/cli/...":  {"engine/...", "ui/..."}, // gets stores and providers from main
+	"ui/app":      {"engine/...", "ui/text/..."}, // gets stores and providers from main
+	"ui/cli/...":  {"engine/...", "ui/..."},
 	"ui/text/...": {"engine/...", "ui/text/..."},
-	"ui/tui/...":  {"engine/...", "ui/text/...", "ui/tui/..."},
+	"ui/tui/...":  {"engine/...", "ui/app", "ui/text/...", "ui/tui/..."},
 
 	"engine/bench/...":           {"..."},
 	"engine/crash/crashtest/...": {"..."},
@@ -78,7 +79,7 @@ var others = map[string][]string{
 	"github.com/spf13/...":   {"ui/cli/..."},
 	"charm.land/...":         {"ui/..."},
 	"charm.land/bubbles/...": {"ui/tui/widget", "ui/tui/bench"},
-	"go.yaml.in/yaml/v3/...": {"engine/template", "ui/cli/..."},
+	"go.yaml.in/yaml/v3/...": {"engine/template", "ui/app"},
 }
 
 func TestImportsPointOneWay(t *testing.T) {

@@ -1,0 +1,74 @@
+// Package app is what Reclaim can do, without a user interface. Its functions take requests and return facts.
+// They print nothing and ask nothing. The commands, the terminal UI and line mode all call them.
+//
+// A change takes two steps: [App.Plan] or one of its siblings returns a [Change], and [App.Apply] runs the approved part.
+package app
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"time"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+)
+
+// App serves one invocation of the program. Set its fields before the first call; after that it is safe for concurrent use.
+type App struct {
+	Env
+	Options
+	// Notify receives warnings and remarks for the user, from any goroutine. It may be nil.
+	Notify func(message string)
+
+	mu    sync.Mutex
+	store Store // nil until first used
+}
+
+// Env is what the application needs from outside. Package main provides it.
+type Env struct {
+	Getenv func(string) string
+	Getwd  func() (string, error)
+	Clock  deploy.Clock
+
+	OpenStore func(location string, o StoreOptions) (Store, error)
+	// Discover finds the nearest store in a folder or above it.
+	Discover func(start string) (dir string, ok bool)
+	// Spooled calls line for each event that a run has written so far. Follow also waits for more, until ctx ends.
+	Spooled func(dir, run string, line func([]byte)) error
+	Follow  func(ctx context.Context, dir, run string, line func([]byte)) error
+
+	Types     Types
+	OpenCloud func(ctx context.Context, c CloudConfig, types []string) (resource.Cloud, error)
+
+	MachineID func() string
+	Owner     func() record.Owner
+	Alive     func(record.Owner) resource.Tri
+}
+
+// Options apply to every request. The zero value uses the defaults.
+type Options struct {
+	StorePath       string
+	ReadOnly        bool // never write to the store, not even a lock file
+	Region          string
+	Profile         string
+	Scope           string        // ACCOUNT/REGION; picks among stacks of one name
+	VisibilityDelay time.Duration // the least time that AWS gets to show a new resource
+	Parallel        int           // concurrent calls
+}
+
+// Now returns the local time.
+func (a *App) Now() time.Time { return a.Clock.Now() }
+
+// Who returns USER@HOST, as the journal records it.
+func (a *App) Who() string {
+	o := a.Owner()
+	return o.User + "@" + o.Host
+}
+
+func (a *App) notify(format string, args ...any) {
+	if a.Notify != nil {
+		a.Notify(fmt.Sprintf(format, args...))
+	}
+}

@@ -1,0 +1,229 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"reclaim/engine/command"
+	"reclaim/engine/deploy"
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/recovery"
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/ui/text"
+)
+
+// Line formats a command for the user to copy. It repeats the flags that select the store and the cloud.
+func (a *App) Line(args ...string) string { return a.flags().Line(args...) }
+
+func (a *App) flags() command.Flags {
+	flags := slices.Concat(optional("--store", a.StorePath), optional("--region", a.Region), optional("--profile", a.Profile))
+	if a.VisibilityDelay != 0 {
+		flags = append(flags, "--visibility-delay", a.VisibilityDelay.String())
+	}
+	return flags
+}
+
+func optional(flag, v string) []string {
+	if v == "" {
+		return nil
+	}
+	return []string{flag, v}
+}
+
+// requestArgs repeat a request in the same folder, after "plan" or "deploy".
+func (a *App) requestArgs(t *target, params value.Map, takeOver map[string]string) []string {
+	args := slices.Concat(t.args, command.Each("--parameters", redact(t.given, params, filepath.Clean)),
+		command.Each("--reset-parameter", t.reset), takeOverArgs(takeOver))
+	if a.Parallel != 0 && a.Parallel != plan.DefaultParallel {
+		args = append(args, "--parallel", strconv.Itoa(a.Parallel))
+	}
+	return args
+}
+
+func takeOverArgs(takeOver map[string]string) []string {
+	var args []string
+	for _, id := range slices.Sorted(maps.Keys(takeOver)) {
+		args = append(args, "--take-over", strings.TrimSuffix(id+"="+takeOver[id], "="))
+	}
+	return args
+}
+
+func fileArgs(file, stack string) []string {
+	if stem(file) == stack {
+		return []string{file}
+	}
+	return []string{file, "--stack", stack}
+}
+
+// regionArgs name a stack's region if the shell is set to another one.
+func (a *App) regionArgs(scope resource.Scope) []string {
+	if scope.IsLocal() || a.Region != "" || cmp.Or(a.Getenv("AWS_REGION"), a.Getenv("AWS_DEFAULT_REGION")) == scope.Region {
+		return nil
+	}
+	return []string{"--region", scope.Region}
+}
+
+// sourceArgs name a plan's template and parameters. They leave out what reclaim.yaml provides.
+func (a *App) sourceArgs(p *plan.Plan) (source, params []string) {
+	if config, _ := a.stackConfig(p.Stack.Name); config != nil && config.template == p.Template.Path {
+		return []string{p.Stack.Name}, p.Template.Given
+	}
+	return fileArgs(p.Template.Path, p.Stack.Name), slices.Concat(p.Template.Listed, p.Template.Given)
+}
+
+// planArgs make a deploy plan again, from any folder.
+func (a *App) planArgs(p *plan.Plan) []string {
+	source, params := a.sourceArgs(p)
+	return slices.Concat([]string{"plan"}, source, command.Each("--parameters", params),
+		command.Each("--reset-parameter", p.Template.Reset), takeOverArgs(takeOvers(p)), a.regionArgs(p.Stack.Scope))
+}
+
+// verbArgs run a plan that has no template.
+func verbArgs(p *plan.Plan) []string {
+	if p.Verb == plan.VerbRollback {
+		return []string{"rollback", p.Of}
+	}
+	return []string{string(p.Verb), p.Stack.String()}
+}
+
+// applyArgs run a change. file is where its plan was written, or "".
+func (a *App) applyArgs(c *Change, file string) []string {
+	p := c.Plan
+	switch {
+	case p.Verb != plan.VerbDeploy:
+		return verbArgs(p)
+	case file == "" && c.args != nil:
+		return append([]string{"deploy"}, c.args...)
+	}
+	_, params := a.sourceArgs(p)
+	return slices.Concat([]string{"deploy", "--plan", cmp.Or(file, text.Short(p.Fingerprint))},
+		command.Each("--parameters", p.Secrets(params)), takeOverArgs(takeOvers(p)))
+}
+
+// lineAllowing formats a command with the flags that the items of p need. args must already have --take-over.
+func (a *App) lineAllowing(args []string, p *plan.Plan) string {
+	var flags []string
+	given := map[plan.Grant]bool{plan.GrantAdopt: true}
+	for i := range p.Items {
+		if it := &p.Items[i]; it.CanRun() {
+			flags = append(flags, text.NeedFlags(it, given)...)
+		}
+	}
+	return strings.TrimSpace(a.Line(args...) + " " + joinFlags(flags))
+}
+
+// NextAfterPlan returns the commands to run after reading a plan. file is where the plan was written, or "".
+func (a *App) NextAfterPlan(ctx context.Context, c *Change, file string) []string {
+	var next []string
+	if anyItem(c.Plan, func(it *plan.Item) bool { return it.Action == plan.Blocked && it.Reason == plan.Uncertain }) {
+		next = append(next, a.Line("recover", a.ShortName(ctx, c.Plan.Stack)))
+	}
+	if HasChanges(c.Plan) {
+		next = append(next, a.lineAllowing(a.applyArgs(c, file), c.Plan))
+	}
+	return next
+}
+
+// retryArgs continue after a run that ended early. The engine provides those of a rollback.
+func (a *App) retryArgs(c *Change, only []string) []string {
+	switch p := c.Plan; {
+	case len(p.Only) > 0 && c.args != nil:
+		return c.args
+	case len(p.Only) > 0:
+		return []string{"orphans", "--check", "--stack", p.Stack.String()}
+	case p.Verb == plan.VerbDeploy:
+		return a.planArgs(p)
+	case p.Verb == plan.VerbDestroy:
+		return append(verbArgs(p), command.Each("--only", only)...)
+	default:
+		return nil
+	}
+}
+
+// refineRetry rewrites the retry command after a run: it drops flags that are done and adds missing approvals.
+func (a *App) refineRetry(o *deploy.Outcome, r *deploy.Request, part *plan.Plan, given Grants) {
+	i := slices.Index(o.Next, a.Line(r.Again...))
+	if i < 0 || o.Rollback != nil || len(part.Only) > 0 {
+		return
+	}
+	args, left := a.retryArgs(&Change{Plan: remaining(r.Plan, o)}, r.Only), remaining(part, o)
+	if given.MissingFlags(left) == "" {
+		o.Next[i] = a.Line(args...)
+		return
+	}
+	if part.Verb == plan.VerbDeploy {
+		args = slices.Concat([]string{"deploy"}, args[1:], command.Each("--only", r.Only))
+	}
+	o.Next[i] = a.lineAllowing(args, left)
+}
+
+// remaining returns the part of a plan that a run has not done.
+func remaining(p *plan.Plan, o *deploy.Outcome) *plan.Plan {
+	done := map[record.Ref]bool{}
+	for _, it := range o.Items {
+		done[record.Ref{ID: it.ID, Gen: it.Gen}] = it.Result == event.Done || it.Result == event.Kept
+	}
+	left := filterItems(p, func(it *plan.Item) bool { return !done[record.Ref{ID: it.ID, Gen: it.Gen}] })
+	left.Template.Reset = nil // the run has recorded it
+	return left
+}
+
+// forgetCommands offer a way out of failed deletes that may never succeed.
+func (a *App) forgetCommands(stack record.StackID, items []deploy.ItemResult) []string {
+	var lines []string
+	for _, it := range items {
+		if it.Action == string(plan.Delete) && it.Result == event.Failed && len(lines) < maxListed {
+			lines = append(lines, a.Line("state", "forget", stack.String(), it.ID, "--gen", strconv.Itoa(it.Gen))+
+				"  # only if it can never be deleted: the resource stays")
+		}
+	}
+	return lines
+}
+
+// ApplyCommand returns the command that does the same as Apply with these approvals. It does no I/O.
+func (a *App) ApplyCommand(c *Change, approvals []deploy.Approval) string {
+	p, find := c.Plan, c.Plan.Finder()
+	if len(approvals) == 0 {
+		return a.Line("show", text.Short(p.Fingerprint))
+	}
+	yes := append([]string{"--yes"}, ScopeArgs(p.Stack.Scope)...)
+	var only, flags, removals []string
+	for _, approval := range approvals {
+		it := *find(approval.ID, approval.Gen)
+		it.Needs = approval.Grants
+		needs := text.NeedFlags(&it, nil)
+		only, flags = append(only, it.ID), append(flags, needs...)
+		if len(p.Only) > 0 {
+			args := new(OrphanQuery).resolveArgs(p.Stack, record.Ref{ID: it.ID, Gen: it.Gen}, recovery.ToDelete)
+			removals = append(removals, strings.TrimSpace(a.Line(append(args, yes...)...)+" "+joinFlags(needs)))
+		}
+	}
+	if len(removals) > 0 {
+		return strings.Join(removals, " && ")
+	}
+	args := verbArgs(p)
+	if p.Verb == plan.VerbDeploy {
+		secrets := p.Secrets(slices.Concat(p.Template.Listed, p.Template.Given))
+		args = append([]string{"deploy", "--plan", text.Short(p.Fingerprint)}, command.Each("--parameters", secrets)...)
+	}
+	if len(approvals) < len(Grants{}.Approvals(p)) {
+		args = append(args, "--only", strings.Join(only, ","))
+	}
+	return strings.TrimSpace(a.Line(append(args, yes...)...) + " " + joinFlags(flags))
+}
+
+// ScopeArgs returns the --scope flag that a change needs when there is no terminal.
+func ScopeArgs(scope resource.Scope) []string {
+	if scope.IsLocal() {
+		return nil
+	}
+	return []string{"--scope", scope.String()}
+}

@@ -1,0 +1,70 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/recovery"
+)
+
+// Counts are figures for a list of stacks that take longer to compute than Status.
+type Counts struct {
+	Blocked   int       // in the last plan, or in the last run if that is newer
+	BlockedAt time.Time // the time of that plan or run
+	Missing   int       // resources in the last plan that do not exist yet
+	Orphans   int       // not counting uncertain creates
+
+	// These describe the last deploy plan, unless it has been applied.
+	Changes, Losses int
+	PlannedAt       time.Time
+}
+
+// Counts reads only the store.
+func (a *App) Counts(ctx context.Context, id record.StackID) (Counts, error) {
+	return read(ctx, a, func(v record.View) (c Counts, _ error) {
+		last, _ := lastPlan(v, id) // "state check" reports an unreadable plan
+		named := a.namedByPlan(last)
+		runs, runErr := runsOf(v, id)
+		records, _, recordErr := v.Records(id)
+		orphans, orphanErr := recovery.Orphans(v, id, named, a.Alive)
+		if last != nil {
+			c.countPlan(last, named != nil && runOf(runs, last) == nil)
+		}
+		if len(runs) > 0 && runs[0].Ended.After(c.BlockedAt) {
+			c.Blocked, c.BlockedAt = runs[0].Counts[string(event.Blocked)], runs[0].Ended
+		}
+		if named != nil {
+			for i := range records {
+				if !records[i].Uncertain() {
+					delete(named.IDs, records[i].ID)
+				}
+			}
+			c.Missing = len(named.IDs)
+		}
+		c.Orphans = len(slices.DeleteFunc(orphans, func(o recovery.Orphan) bool { return o.Kind == recovery.OrphanUnfinished }))
+		return c, cmp.Or(runErr, recordErr, orphanErr)
+	})
+}
+
+func (c *Counts) countPlan(p *plan.Plan, pending bool) {
+	c.BlockedAt = p.MadeAt
+	if pending {
+		c.PlannedAt = p.MadeAt
+	}
+	for i := range p.Items {
+		switch it := &p.Items[i]; {
+		case it.Action == plan.Blocked:
+			c.Blocked++
+		case pending && it.CanRun():
+			c.Changes++
+			if slices.Contains(it.Needs, plan.GrantDataLoss) {
+				c.Losses++
+			}
+		}
+	}
+}

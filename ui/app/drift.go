@@ -1,0 +1,34 @@
+package app
+
+import (
+	"context"
+	"fmt"
+
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+)
+
+// Drift compares a stack's resources with what was last deployed. It also returns the commands to run next.
+func (a *App) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, next []string, err error) {
+	w, err := a.connect(ctx, id)
+	if err != nil {
+		return nil, nil, err
+	}
+	if d, err = plan.FindDrift(ctx, a.planEnv(w), id); err != nil {
+		return nil, nil, fmt.Errorf("check %s: %w", id, err)
+	}
+	for i := range d.Items {
+		if d.Items[i].State == plan.DriftUnfinished {
+			next = append(next, a.Line("recover", a.ShortName(ctx, id)))
+			break
+		}
+	}
+	if !d.Drifted() {
+		return d, next, nil
+	}
+	status, err := a.Status(ctx, id)
+	if status.Again != nil {
+		next = append(next, a.Line(status.Again...))
+	}
+	return d, next, err
+}

@@ -1,0 +1,70 @@
+package app
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/template"
+	"reclaim/engine/words"
+)
+
+type exitError struct {
+	code int
+	err  error
+}
+
+func (e *exitError) Error() string { return e.err.Error() }
+func (e *exitError) Unwrap() error { return e.err }
+
+// WithExit attaches an exit code to an error.
+func WithExit(code int, err error) error { return &exitError{code, err} }
+
+// Blocked formats an error with the exit code for "blocked or stale".
+func Blocked(format string, args ...any) error {
+	return WithExit(deploy.ExitBlocked, fmt.Errorf(format, args...))
+}
+
+// ExitCode returns the exit code for an error.
+func ExitCode(err error) int {
+	if e, ok := errors.AsType[*exitError](err); ok {
+		return e.code
+	}
+	if _, ok := errors.AsType[*record.HeldError](err); ok {
+		return deploy.ExitHeld
+	}
+	if f, ok := errors.AsType[words.Fact](err); ok && slices.Contains(plan.Refusals, f.Code) {
+		return deploy.ExitBlocked
+	}
+	switch {
+	case errors.Is(err, record.ErrWrite):
+		return deploy.ExitStore
+	case errors.Is(err, record.ErrStale), errors.Is(err, record.ErrConflict):
+		return deploy.ExitBlocked
+	default:
+		return deploy.ExitError
+	}
+}
+
+// DidYouMean returns the end of an error message that suggests a similar name, or "" if none is similar.
+func DidYouMean(typed string, known []string) string {
+	if near := template.Nearest(typed, known); near != "" {
+		return ". Did you mean " + near + "?"
+	}
+	return ""
+}
+
+// maxListed is how many names a message lists.
+const maxListed = 10
+
+// ShortList joins the first few names and counts the rest.
+func ShortList(names []string) string {
+	if n := len(names) - maxListed; n > 0 {
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:maxListed], ", "), n)
+	}
+	return strings.Join(names, ", ")
+}

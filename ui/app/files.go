@@ -1,0 +1,37 @@
+package app
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+)
+
+// ReplaceFile writes a file atomically, with mode 0600.
+func ReplaceFile(path string, b []byte) error {
+	f, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+".*")
+	if err != nil {
+		return err
+	}
+	defer os.Remove(f.Name())
+	if err := writeAndClose(f, b); err != nil {
+		return err
+	}
+	return os.Rename(f.Name(), path)
+}
+
+// CreateFile writes a new file with mode 0600. It fails if the file exists.
+func CreateFile(path string, b []byte) error {
+	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return err
+	}
+	if err = writeAndClose(f, b); err != nil {
+		os.Remove(path)
+	}
+	return err
+}
+
+func writeAndClose(f *os.File, b []byte) error {
+	_, err := f.Write(b)
+	return errors.Join(err, f.Sync(), f.Close())
+}

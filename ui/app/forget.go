@@ -1,0 +1,177 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/record"
+	"reclaim/ui/text"
+)
+
+// ForgetRequest names what to remove from the store.
+type ForgetRequest struct {
+	Stack record.StackID
+	ID    string // a logical ID, or the key of an unreadable record
+	Gen   int    // needed if there are several versions
+	Note  bool   // the resource's notes instead of its record
+	Why   string // for the journal
+}
+
+// Forgetting describes what Forget would remove, and what would be lost with it.
+type Forgetting struct {
+	text.Forgets
+	request deploy.ForgetRequest
+}
+
+// PrepareForget finds what a request means. It changes nothing.
+func (a *App) PrepareForget(ctx context.Context, r ForgetRequest) (*Forgetting, error) {
+	state, err := a.State(ctx, r.Stack)
+	if err != nil {
+		return nil, err
+	}
+	found, stack := r.candidates(state), r.Stack.String()
+	switch {
+	case len(found) == 1:
+		found[0].request.Why = cmp.Or(r.Why, "no reason given")
+		return found[0], a.CheckUnlocked(ctx, r.Stack)
+	case len(found) > 1:
+		var gens []string
+		for _, f := range found {
+			gens = append(gens, strconv.Itoa(f.Gen))
+		}
+		return nil, fmt.Errorf("%s has %d versions. Choose one with --gen: %s", r.ID, len(found), strings.Join(gens, ", "))
+	case r.Note:
+		return nil, fmt.Errorf("no note of %s in %s. Next: %s", r.ID, stack, a.Line("orphans", "--stack", stack))
+	case slices.ContainsFunc(state.Notes, func(t record.Tombstone) bool { return r.matches(t.ID, t.Gen) }):
+		return nil, fmt.Errorf("no record %s, only a note. Next: %s", r.ID, a.Line("state", "forget", stack, r.ID, "--note"))
+	default:
+		return nil, fmt.Errorf("no record %s in %s. Next: %s", r.ID, stack, a.Line("state", "list", stack))
+	}
+}
+
+func (r *ForgetRequest) matches(id string, gen int) bool {
+	return id == r.ID && (r.Gen == 0 || gen == r.Gen)
+}
+
+func (r *ForgetRequest) candidates(state State) (found []*Forgetting) {
+	if r.Note {
+		byGen := map[int][]record.Tombstone{}
+		for _, t := range state.Notes {
+			if r.matches(t.ID, t.Gen) {
+				byGen[t.Gen] = append(byGen[t.Gen], t)
+			}
+		}
+		for _, gen := range slices.Sorted(maps.Keys(byGen)) {
+			found = append(found, forgettingNotes(r.Stack, byGen[gen]))
+		}
+		return found
+	}
+	for i := range state.Records {
+		if rec := &state.Records[i]; r.matches(rec.ID, rec.Gen) {
+			found = append(found, forgettingRecord(rec, state.Records))
+		}
+	}
+	for _, bad := range state.Unreadable {
+		if bad.Key == r.ID || r.matches(bad.ID, bad.Gen) {
+			f := newForgetting("unusable record", deploy.ForgetRequest{Stack: r.Stack, ID: r.ID, Gen: bad.Gen, Unusable: bad.Key})
+			f.addFact("key", bad.Key)
+			f.addFact("because", bad.Reason)
+			f.Lost = []string{"its content, which cannot be read; the backup keeps the bytes"}
+			found = append(found, f)
+		}
+	}
+	return found
+}
+
+func newForgetting(what string, r deploy.ForgetRequest) *Forgetting {
+	return &Forgetting{text.Forgets{Stack: r.Stack, ID: r.ID, Gen: r.Gen, What: what}, r}
+}
+
+func forgettingRecord(r *record.Record, all []record.Record) *Forgetting {
+	f := newForgetting("record", deploy.ForgetRequest{Stack: r.Stack, ID: r.ID, Gen: r.Gen, Rev: r.Rev})
+	f.addFact("type", r.Type)
+	f.addFact("status", string(r.Status))
+	f.addFact("object", r.Physical)
+	f.addFact("unique ID", r.Identity.UniqueID)
+	f.addFact("tags", strings.Join(r.Nonces(), ", "))
+	f.Lost = []string{"the means to find it: if it was created, it stays, and Reclaim no longer tracks it"}
+	if r.Physical != "" {
+		f.Lost = []string{"the proof that " + r.Physical + " is yours: it stays, and Reclaim no longer tracks it"}
+	}
+	if len(r.Params) > 0 {
+		f.Lost = append(f.Lost, "its last deployed settings: drift can no longer be detected")
+	}
+	if r.Claim != "" {
+		f.Lost = append(f.Lost, "its reserved name: another stack may take the resource")
+	}
+	for i := range all {
+		if all[i].ID != r.ID && slices.ContainsFunc(all[i].DependsOn, func(d record.Ref) bool { return d.ID == r.ID }) {
+			f.Lost = append(f.Lost, "a dependency of "+all[i].ID)
+		}
+	}
+	return f
+}
+
+func forgettingNotes(stack record.StackID, notes []record.Tombstone) *Forgetting {
+	f := newForgetting(text.Plural(len(notes), "note", "notes"),
+		deploy.ForgetRequest{Stack: stack, ID: notes[0].ID, Gen: notes[0].Gen, Tombstones: notes})
+	for _, t := range notes {
+		f.addFact("type", t.Type)
+		f.addFact("let go", fmt.Sprintf("%s, by %s, %s", t.Why, t.Who, text.Stamp(t.At)))
+		f.addFact("tags", strings.Join(t.Nonces, ", "))
+	}
+	f.Lost = []string{"its one-time tags: if the resource exists or appears later, nothing proves that it is yours"}
+	return f
+}
+
+func (f *Forgetting) addFact(name, what string) {
+	if what != "" {
+		f.Facts = append(f.Facts, text.Fact{Name: name, Text: what})
+	}
+}
+
+// Forget backs up the store and removes a record or notes from it. It changes nothing in AWS.
+func (a *App) Forget(ctx context.Context, f *Forgetting, ctl Control) (Result, error) {
+	st, err := a.Store()
+	if err != nil {
+		return Result{}, err
+	}
+	return a.forget(ctx, f, &backup{store: st}, ctl)
+}
+
+func (a *App) forget(ctx context.Context, f *Forgetting, copied *backup, ctl Control) (Result, error) {
+	if copied.path == "" { // one backup serves a whole batch
+		if err := copied.take(ctx, "forget"); err != nil {
+			return Result{}, err
+		}
+	}
+	f.request.Who = a.Who()
+	o, err := a.execute(ctx, &workspace{store: copied.store, stack: f.Stack}, ctl, func(env deploy.Env) (deploy.Outcome, error) {
+		return deploy.Forget(ctx, env, f.request)
+	})
+	if err == nil && o.Exit == deploy.ExitDone {
+		err = a.checkForgotten(ctx, &f.request)
+	}
+	return Result{o, copied.path}, err
+}
+
+func (a *App) checkForgotten(ctx context.Context, r *deploy.ForgetRequest) error {
+	state, err := a.State(ctx, r.Stack)
+	left := slices.ContainsFunc(state.Unreadable, func(b record.BadRecord) bool { return b.Key == r.Unusable })
+	if r.Unusable == "" && len(r.Tombstones) == 0 {
+		left = slices.ContainsFunc(state.Records, func(x record.Record) bool { return x.ID == r.ID && x.Gen == r.Gen })
+	}
+	for _, t := range r.Tombstones {
+		left = left || slices.ContainsFunc(state.Notes, func(x record.Tombstone) bool { return x.ID == t.ID && x.Gen == t.Gen && x.Seq == t.Seq })
+	}
+	if left {
+		return fmt.Errorf("%w: %s is still in the store", record.ErrWrite, r.ID)
+	}
+	return err
+}

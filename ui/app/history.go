@@ -1,0 +1,92 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/record"
+	"reclaim/ui/text"
+)
+
+// History lists the runs of a stack.
+type History struct {
+	Runs []record.Execution // newest first
+	Lock *text.Hold         // nil if the stack is not locked
+	Name string             // see ShortName
+}
+
+// Journal has the steps of one run, in order, and the decisions it applied.
+type Journal struct {
+	Steps     []record.Step
+	Decisions []record.Decision
+}
+
+// History reads only the store.
+func (a *App) History(ctx context.Context, id record.StackID) (History, error) {
+	return read(ctx, a, func(v record.View) (History, error) {
+		runs, runErr := runsOf(v, id)
+		lock, lockErr := a.lockOf(v, id)
+		return History{runs, lock, shortName(v, id)}, cmp.Or(runErr, lockErr)
+	})
+}
+
+// runsOf returns the newest run first.
+func runsOf(v record.View, id record.StackID) ([]record.Execution, error) {
+	runs, err := v.Executions(id)
+	slices.Reverse(runs)
+	return runs, err
+}
+
+// Journal reads only the store.
+func (a *App) Journal(ctx context.Context, id record.StackID, run string) (Journal, error) {
+	return read(ctx, a, func(v record.View) (Journal, error) { return journalOf(v, id, run) })
+}
+
+func journalOf(v record.View, id record.StackID, run string) (j Journal, _ error) {
+	stepErr := eachStep(v, id, func(step *record.Step) {
+		if step.Execution == run {
+			j.Steps = append(j.Steps, *step)
+		}
+	})
+	decisions, err := v.Decisions(id)
+	j.Decisions = slices.DeleteFunc(decisions, func(d record.Decision) bool { return d.Execution != run })
+	return j, cmp.Or(stepErr, err)
+}
+
+// stepsPerPage bounds the memory that reading a journal takes.
+const stepsPerPage = 10_000
+
+func eachStep(v record.View, id record.StackID, visit func(*record.Step)) error {
+	for from := uint64(0); ; {
+		page, err := v.Steps(id, from, stepsPerPage)
+		for i := range page {
+			visit(&page[i])
+		}
+		if err != nil || len(page) < stepsPerPage {
+			return err
+		}
+		from = page[len(page)-1].Seq + 1
+	}
+}
+
+// FindRun returns the stack that a run belongs to.
+func (a *App) FindRun(ctx context.Context, run string) (record.StackID, error) {
+	return read(ctx, a, func(v record.View) (none record.StackID, _ error) {
+		ids, err := v.Stacks()
+		if err != nil {
+			return none, err
+		}
+		for _, id := range ids {
+			runs, err := v.Executions(id)
+			if err != nil || slices.ContainsFunc(runs, func(e record.Execution) bool { return e.ID == run }) {
+				return id, err
+			}
+		}
+		if slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Matches(run) }) {
+			return none, fmt.Errorf("%s is a stack: name one of its runs. Next: %s", run, a.Line("history", run))
+		}
+		return none, fmt.Errorf("no run %s in this store. Next: %s", run, a.Line("history", "STACK"))
+	})
+}

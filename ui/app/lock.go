@@ -1,0 +1,108 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/ui/text"
+)
+
+// LockedError means that another run has locked the stack.
+type LockedError struct {
+	Lock *text.Hold
+	Next []string
+}
+
+// Error says who has the lock and what to do.
+func (e *LockedError) Error() string {
+	l, next := e.Lock, "Next"
+	if l.Alive == resource.Perhaps {
+		next = "Next, once you know that it has ended"
+	}
+	return fmt.Sprintf("%s is locked by %s %s (%s on %s, pid %d) since %s; its process is %s. %s: %s", l.Stack, l.Verb, l.Execution,
+		l.Owner.User, l.Owner.Host, l.Owner.PID, text.Stamp(l.Since), l.Liveness(), next, strings.Join(e.Next, "; "))
+}
+
+// Unwrap returns the engine's error.
+func (e *LockedError) Unwrap() error { return &record.HeldError{Hold: e.Lock.Hold} }
+
+// Locked returns the error for a lock.
+func (a *App) Locked(ctx context.Context, lock *text.Hold) *LockedError {
+	return &LockedError{lock, a.nextAfterLock(a.ShortName(ctx, lock.Stack), lock)}
+}
+
+func (a *App) nextAfterLock(stack string, lock *text.Hold) []string {
+	if lock.Alive == resource.Yes {
+		return []string{a.Line("status", stack, "--follow")}
+	}
+	return []string{a.Line("recover", stack, "--take-lock", lock.Execution)}
+}
+
+// Lock returns a stack's lock, or nil.
+func (a *App) Lock(ctx context.Context, id record.StackID) (*text.Hold, error) {
+	return read(ctx, a, func(v record.View) (*text.Hold, error) { return a.lockOf(v, id) })
+}
+
+// CheckUnlocked returns a *LockedError if the stack is locked.
+func (a *App) CheckUnlocked(ctx context.Context, id record.StackID) error {
+	lock, err := a.Lock(ctx, id)
+	if lock == nil || err != nil {
+		return err
+	}
+	return a.Locked(ctx, lock)
+}
+
+func (a *App) lockOf(v record.View, id record.StackID) (*text.Hold, error) {
+	h, locked, err := v.Hold(id)
+	if !locked || err != nil {
+		return nil, err
+	}
+	return a.withLiveness(h), nil
+}
+
+func (a *App) withLiveness(h record.Hold) *text.Hold {
+	return &text.Hold{Hold: h, Alive: a.Alive(h.Owner)}
+}
+
+// UnreadableLockError means that a stack's lock is damaged, so its owner is unknown.
+type UnreadableLockError struct {
+	Stack record.StackID
+	Err   error
+}
+
+// Error names the stack and the damage.
+func (e *UnreadableLockError) Error() string {
+	return fmt.Sprintf("the lock of %s cannot be read: %v", e.Stack, e.Err)
+}
+
+// Locks returns the locks of a run or stack, or all locks if typed is "". Another stack's unreadable lock is no error.
+func (a *App) Locks(ctx context.Context, typed string) ([]*text.Hold, error) {
+	return read(ctx, a, func(v record.View) (locks []*text.Hold, _ error) {
+		ids, err := v.Stacks()
+		for _, id := range ids {
+			matches := typed == "" || id.Matches(typed)
+			switch lock, err := a.lockOf(v, id); {
+			case err != nil && matches:
+				return nil, &UnreadableLockError{id, err}
+			case lock != nil && (matches || lock.Execution == typed):
+				locks = append(locks, lock)
+			}
+		}
+		return locks, err
+	})
+}
+
+// ClearLock removes a run's lock, or an unreadable lock if run is "". It returns the lock that the stack has afterwards.
+func (a *App) ClearLock(ctx context.Context, id record.StackID, run string) (*text.Hold, error) {
+	st, err := a.Store()
+	if err != nil {
+		return nil, err
+	}
+	clearErr := st.ClearHold(ctx, id, run)
+	left, err := a.Lock(ctx, id)
+	return left, cmp.Or(clearErr, err)
+}

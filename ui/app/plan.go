@@ -1,0 +1,255 @@
+package app
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/value"
+)
+
+// PlanRequest names a template, its stack and its parameters.
+type PlanRequest struct {
+	Target       string            // a template file or a stack in reclaim.yaml; "" means the only one there is
+	Stack        string            // default: the file's name without its extension
+	Parameters   []string          // NAME=VALUE or file://FILE
+	Reset        []string          // parameters that go back to their defaults
+	TakeOver     map[string]string // logical ID → physical ID, or "" for whatever has its name
+	FailIfLocked bool              // return a *LockedError instead of planning
+}
+
+// A Change is a plan, bound to the template and parameters it was made from. Other people's plans never affect it.
+// &Change{Plan: saved} is valid too: Apply then loads the template and checks that it is unchanged.
+type Change struct {
+	Plan *plan.Plan
+
+	workspace *workspace
+	params    map[string]string // includes secrets, which the plan lacks
+	takeOver  map[string]string
+	args      []string // repeat the request on a command line
+}
+
+// Plan plans the deploy of a template and saves the plan. If only saving fails, it returns both the change and the error.
+func (a *App) Plan(ctx context.Context, r PlanRequest) (*Change, error) {
+	t, err := a.resolveTarget(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	w, err := a.openTemplate(ctx, t)
+	if err == nil && r.FailIfLocked {
+		err = a.CheckUnlocked(ctx, w.stack)
+	}
+	if err != nil {
+		return nil, err
+	}
+	params := w.graph.Parameters
+	var listed []string
+	for _, name := range slices.Sorted(maps.Keys(t.listed)) {
+		listed = append(listed, name+"="+t.listed[name])
+	}
+	c, err := a.planTemplate(ctx, w, t, plan.Options{Adopt: r.TakeOver, Given: redact(t.given, params, absolute),
+		Listed: redact(listed, params, absolute), Kept: t.kept, Reset: t.reset, NamedByFile: t.namedByFile})
+	if c != nil {
+		c.args = a.requestArgs(t, params, r.TakeOver)
+	}
+	return c, err
+}
+
+func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, o plan.Options) (*Change, error) {
+	outdated, err := w.missingRuns(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if outdated != nil {
+		o.Notes = []string{outdated.String()}
+	}
+	o.StoreDir, o.Set = w.store.Dir(), slices.Collect(maps.Keys(t.params))
+	p, err := plan.Make(ctx, a.planEnv(w), w.graph, w.stack, o)
+	if err != nil {
+		return nil, fmt.Errorf("plan %s: %w", w.stack, err)
+	}
+	c := &Change{Plan: p, workspace: w, params: t.params, takeOver: o.Adopt}
+	return c, c.save(ctx)
+}
+
+func (c *Change) save(ctx context.Context) error {
+	if err := plan.Save(ctx, c.workspace.store, c.Plan); err != nil {
+		return fmt.Errorf("save the plan: %w", err)
+	}
+	return nil
+}
+
+// Replan makes a change again, from its own template file and parameters.
+func (a *App) Replan(ctx context.Context, c *Change) (*Change, error) {
+	switch p := c.Plan; {
+	case len(p.Only) > 0:
+		return a.PlanRemoval(ctx, p.Stack, p.Only...)
+	case p.Verb == plan.VerbDestroy:
+		return a.PlanDestroy(ctx, p.Stack)
+	case p.Verb == plan.VerbRollback:
+		return a.PlanRollback(ctx, p.Stack, p.Of)
+	default:
+		return a.ReplanTakingOver(ctx, c, nil)
+	}
+}
+
+// ReplanTakingOver is Replan for a deploy, with more resources to take over: logical ID → physical ID.
+func (a *App) ReplanTakingOver(ctx context.Context, c *Change, more map[string]string) (*Change, error) {
+	p, set := c.Plan, c.Plan.SetParameters()
+	t, err := a.targetOfPlan(p, set)
+	if err != nil {
+		return nil, err
+	}
+	maps.Copy(t.inherited, c.params)
+	w, err := a.openTemplate(ctx, t)
+	if err != nil {
+		return nil, err
+	}
+	if w.stack != p.Stack {
+		return nil, wrongScope(p.Stack, w.stack.Scope)
+	}
+	for _, name := range set.Keys() {
+		if now := w.graph.Parameters[name]; set[name].HasSensitive() && now.IsSet() && !value.Equal(set[name], w.sealer.Seal(now)) {
+			return nil, fmt.Errorf("parameter %s is NoEcho and must be given again. Next: %s", name, a.Line(a.planArgs(p)...))
+		}
+	}
+	ref, takeOver := &p.Template, takeOvers(p)
+	maps.Copy(takeOver, more)
+	return a.planTemplate(ctx, w, t, plan.Options{Adopt: takeOver, Given: ref.Given, Listed: ref.Listed, Kept: ref.Kept,
+		Reset: ref.Reset, NamedByFile: ref.Displaces != ""})
+}
+
+// PlanStack plans a stack with the template and parameters of its last deploy, or of its last plan if it was never deployed.
+func (a *App) PlanStack(ctx context.Context, id record.StackID) (*Change, error) {
+	status, err := a.Status(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	last, err := read(ctx, a, func(v record.View) (*plan.Plan, error) {
+		if status.Template == "" {
+			return lastPlan(v, id)
+		}
+		if p, err := savedPlan(v, status.Made); p != nil || err != nil {
+			return p, err
+		}
+		set, err := plan.LastParameters(v, id)
+		return &plan.Plan{Stack: id, Verb: plan.VerbDeploy, Basis: record.Basis{Parameters: set},
+			Template: plan.TemplateRef{Path: status.Template, Parameters: set, Kept: set.Keys()}}, err
+	})
+	if err != nil {
+		return nil, err
+	}
+	if last == nil || last.Verb != plan.VerbDeploy {
+		return nil, fmt.Errorf("this stack has no known template. Next: %s", a.Line("plan", "FILE", "--stack", id.Name))
+	}
+	return a.Replan(ctx, &Change{Plan: last})
+}
+
+// PlanDestroy plans to delete a stack's resources, and saves the plan.
+func (a *App) PlanDestroy(ctx context.Context, id record.StackID) (*Change, error) {
+	c, err := a.planRecords(ctx, id, func(env plan.Env) (*plan.Plan, error) { return plan.MakeDestroy(ctx, env, id) })
+	if err != nil {
+		return nil, err
+	}
+	return c, c.save(ctx)
+}
+
+// PlanRollback plans to delete what one run created. It saves the plan unless it is empty.
+func (a *App) PlanRollback(ctx context.Context, id record.StackID, run string) (*Change, error) {
+	if err := a.CheckUnlocked(ctx, id); err != nil {
+		return nil, err
+	}
+	c, err := a.planRecords(ctx, id, func(env plan.Env) (*plan.Plan, error) { return plan.MakeRollback(ctx, env, id, run) })
+	if err != nil || len(c.Plan.Items) == 0 {
+		return c, err
+	}
+	return c, c.save(ctx)
+}
+
+// PlanRemoval plans to delete the given resources and nothing else. It does not save the plan.
+func (a *App) PlanRemoval(ctx context.Context, id record.StackID, refs ...record.Ref) (*Change, error) {
+	return a.planRecords(ctx, id, func(env plan.Env) (*plan.Plan, error) { return plan.MakeRemoval(ctx, env, id, refs...) })
+}
+
+func (a *App) planRecords(ctx context.Context, id record.StackID, build func(plan.Env) (*plan.Plan, error)) (*Change, error) {
+	w, err := a.connect(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	p, err := build(a.planEnv(w))
+	if err != nil {
+		return nil, fmt.Errorf("plan %s: %w", id, err)
+	}
+	return &Change{Plan: p, workspace: w}, nil
+}
+
+// Select returns the part of a plan with the given resources and their dependencies. No IDs select everything.
+func Select(p *plan.Plan, ids []string) (*plan.Plan, error) {
+	if len(ids) == 0 {
+		return p, nil
+	}
+	selected, find := map[string]bool{}, p.Finder()
+	var add func(id string)
+	add = func(id string) {
+		if it := find(id, 0); it != nil && !selected[id] {
+			selected[id] = true
+			for _, dep := range it.DependsOn {
+				add(dep)
+			}
+		}
+	}
+	for _, id := range ids {
+		if add(id); !selected[id] {
+			return nil, NotInPlan(p, "--only", id)
+		}
+	}
+	return filterItems(p, func(it *plan.Item) bool { return selected[it.ID] }), nil
+}
+
+// NotInPlan returns the error for a flag that names a resource the plan does not have.
+func NotInPlan(p *plan.Plan, flag, id string) error {
+	if id == "*" {
+		return fmt.Errorf("%s does not take '*': name each resource", flag)
+	}
+	var known []string
+	for i := range p.Items {
+		known = append(known, p.Items[i].ID)
+	}
+	return fmt.Errorf("%s %s: the plan has no such resource%s", flag, id, DidYouMean(id, known))
+}
+
+// HasChanges reports whether any item of a plan can run.
+func HasChanges(p *plan.Plan) bool { return anyItem(p, (*plan.Item).CanRun) }
+
+func anyItem(p *plan.Plan, match func(*plan.Item) bool) bool {
+	for i := range p.Items {
+		if match(&p.Items[i]) {
+			return true
+		}
+	}
+	return false
+}
+
+func filterItems(p *plan.Plan, keep func(*plan.Item) bool) *plan.Plan {
+	part := *p
+	part.Items = nil
+	for i := range p.Items {
+		if keep(&p.Items[i]) {
+			part.Items = append(part.Items, p.Items[i])
+		}
+	}
+	return &part
+}
+
+func takeOvers(p *plan.Plan) map[string]string {
+	out := map[string]string{}
+	for i := range p.Items {
+		if it := &p.Items[i]; it.Action == plan.Adopt {
+			out[it.ID] = it.Physical
+		}
+	}
+	return out
+}

@@ -1,0 +1,104 @@
+package app
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/event"
+	"reclaim/engine/record"
+	"reclaim/engine/recovery"
+)
+
+// Findings examines a stack's uncertain resources. With check it asks AWS; without, it reads only the store.
+func (a *App) Findings(ctx context.Context, id record.StackID, check bool) ([]recovery.Finding, error) {
+	open := a.openOffline
+	if check {
+		open = a.connect
+	}
+	w, err := open(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	findings, err := a.gatherer(w).Survey(ctx, id, check)
+	if err != nil {
+		return nil, fmt.Errorf("check %s: %w", id, err)
+	}
+	return findings, nil
+}
+
+// Identify examines an uncertain resource again, with a physical ID that the user typed (S15). It changes nothing.
+func (a *App) Identify(ctx context.Context, f *recovery.Finding, physical string) (recovery.Finding, error) {
+	w, err := a.connect(ctx, f.Stack)
+	if err != nil {
+		return recovery.Finding{}, err
+	}
+	r, err := read(ctx, a, func(v record.View) (record.Record, error) {
+		r, ok, err := v.Record(f.Stack, f.ID, f.Gen)
+		if err == nil && !ok {
+			err = fmt.Errorf("%s is no longer in the store", f.ID)
+		}
+		return r, err
+	})
+	if err != nil {
+		return recovery.Finding{}, err
+	}
+	evidence, err := a.gatherer(w).Enter(ctx, r, physical)
+	if err != nil {
+		return recovery.Finding{}, fmt.Errorf("check %s for %s: %w", physical, f.ID, err)
+	}
+	return recovery.Judge(evidence), nil
+}
+
+// Decision binds one of a finding's options to the facts that the user saw. Recover refuses it if they change.
+func (a *App) Decision(f *recovery.Finding, o recovery.Option) record.Decision {
+	return record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, Facts: f.Facts, Verdict: string(f.Verdict),
+		Choice: o.Choice, Physical: o.Physical, Entered: f.Entered, Who: a.Who(), At: a.Now().UTC(), Looks: f.Looks}
+}
+
+// Recover saves the request's decisions and applies them. It sets r.Again and r.Parallel itself.
+func (a *App) Recover(ctx context.Context, r deploy.RecoverRequest, ctl Control) (Result, error) {
+	w, err := a.connect(ctx, r.Stack)
+	if err != nil {
+		return Result{}, err
+	}
+	status, err := a.Status(ctx, r.Stack)
+	if err != nil {
+		return Result{}, err
+	}
+	r.Again, r.Parallel = status.Again, a.Parallel
+	for _, d := range r.Decide {
+		if err := w.store.SaveDecision(ctx, d); err != nil {
+			return Result{}, fmt.Errorf("save the decision on %s: %w", d.ID, err)
+		}
+	}
+	copied := &backup{store: w.store}
+	if slices.ContainsFunc(r.Decide, func(d record.Decision) bool { return d.Choice == record.DeleteIt || d.Choice == record.Replace }) {
+		if err := copied.take(ctx, "recover"); err != nil {
+			return Result{}, err
+		}
+	}
+	o, err := a.execute(ctx, w, ctl, func(env deploy.Env) (deploy.Outcome, error) { return deploy.Recover(ctx, env, r) })
+	if err == nil && ctx.Err() == nil {
+		o = a.reportOvertaken(o, r)
+	}
+	return Result{o, copied.path}, err
+}
+
+// reportOvertaken marks a decision as stale if another run resolved its resource first.
+func (a *App) reportOvertaken(o deploy.Outcome, r deploy.RecoverRequest) deploy.Outcome {
+	for _, d := range r.Decide {
+		if !slices.ContainsFunc(o.Items, func(it deploy.ItemResult) bool { return it.ID == d.ID }) {
+			why := "another run resolved it first, so your answer was not applied. See: " + a.Line("history", r.Stack.String())
+			o = deploy.Join(o, notStarted(&recovery.Orphan{ID: d.ID, Gen: d.Gen}, event.Stale, deploy.ExitBlocked, why))
+			o.Summary += "; " + d.ID + ": " + why
+		}
+	}
+	return o
+}
+
+func notStarted(o *recovery.Orphan, r event.Result, exit int, why string) deploy.Outcome {
+	return deploy.Outcome{Exit: exit, Exits: []int{exit},
+		Items: []deploy.ItemResult{{ID: o.ID, Gen: o.Gen, Type: o.Type, Action: "resolve", Result: r, Reason: why}}}
+}

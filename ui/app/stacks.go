@@ -1,0 +1,119 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/record"
+)
+
+// StackIDs lists the stacks in the store.
+func (a *App) StackIDs(ctx context.Context) ([]record.StackID, error) {
+	return read(ctx, a, record.View.Stacks)
+}
+
+// FindStack resolves NAME or NAME@SCOPE.
+func (a *App) FindStack(ctx context.Context, typed string) (record.StackID, error) {
+	return read(ctx, a, func(v record.View) (none record.StackID, _ error) {
+		all, err := v.Stacks()
+		matches := slices.DeleteFunc(slices.Clone(all), func(id record.StackID) bool { return !id.Matches(typed) })
+		if err == nil && len(matches) > 1 {
+			matches, err = a.narrow(v, matches)
+		}
+		switch {
+		case err != nil:
+			return none, err
+		case len(matches) == 0:
+			return none, a.unknownStack(typed, all)
+		case len(matches) > 1:
+			return none, fmt.Errorf("several stacks are named %s. Choose with --region, or name one: %s",
+				typed, strings.Join(fullNames(matches), ", "))
+		}
+		return matches[0], nil
+	})
+}
+
+func (a *App) unknownStack(typed string, all []record.StackID) error {
+	if len(all) == 0 {
+		return fmt.Errorf("no stack %s: the store is empty. Next: %s", typed, a.Line("plan", "FILE"))
+	}
+	var names []string
+	for _, id := range all {
+		names = append(names, id.Name)
+	}
+	return fmt.Errorf("no stack %s in this store%s", typed, cmp.Or(DidYouMean(typed, names), "; it has "+ShortList(fullNames(all))))
+}
+
+func fullNames(ids []record.StackID) []string {
+	var names []string
+	for _, id := range ids {
+		names = append(names, id.String())
+	}
+	slices.Sort(names)
+	return names
+}
+
+// narrow picks among stacks of one name: by --region and --scope, then live ones before destroyed ones before planned ones.
+func (a *App) narrow(v record.View, ids []record.StackID) ([]record.StackID, error) {
+	var live, deployed, selected []record.StackID
+	for _, id := range ids {
+		if a.Region != "" && a.Region != id.Scope.Region || a.Scope != "" && !id.Matches(id.Name+"@"+a.Scope) {
+			continue
+		}
+		selected = append(selected, id)
+		planned, planErr := onlyPlanned(v, id)
+		records, bad, recordErr := v.Records(id)
+		if err := errors.Join(planErr, recordErr); err != nil {
+			return nil, err
+		}
+		if _, locked, err := v.Hold(id); locked || err != nil || len(records)+len(bad) > 0 { // an unreadable lock counts too
+			live = append(live, id)
+		}
+		if !planned {
+			deployed = append(deployed, id)
+		}
+	}
+	for _, group := range [][]record.StackID{live, deployed, selected} {
+		if len(group) > 0 {
+			return group, nil
+		}
+	}
+	return ids, nil
+}
+
+func onlyPlanned(v record.View, id record.StackID) (bool, error) {
+	runs, err := v.Executions(id)
+	records, bad, recordErr := v.Records(id)
+	notes, noteErr := v.Tombstones(id)
+	return len(runs)+len(records)+len(bad)+len(notes) == 0, errors.Join(err, recordErr, noteErr)
+}
+
+// RemoveIfOnlyPlanned removes a stack that was never deployed, and reports whether it did.
+func (a *App) RemoveIfOnlyPlanned(ctx context.Context, id record.StackID) (bool, error) {
+	st, err := a.Store()
+	if err != nil {
+		return false, err
+	}
+	if planned, err := read(ctx, a, func(v record.View) (bool, error) { return onlyPlanned(v, id) }); !planned || err != nil {
+		return false, err
+	}
+	return true, st.ForgetPlans(ctx, id)
+}
+
+// ShortName returns the shortest name that identifies a stack on a command line.
+func (a *App) ShortName(ctx context.Context, id record.StackID) string {
+	name, _ := read(ctx, a, func(v record.View) (string, error) { return shortName(v, id), nil })
+	return cmp.Or(name, id.String())
+}
+
+func shortName(v record.View, id record.StackID) string {
+	all, err := v.Stacks()
+	if err != nil || slices.ContainsFunc(all, func(other record.StackID) bool { return other.Name == id.Name && other != id }) {
+		return id.String()
+	}
+	return id.Name
+}

@@ -1,0 +1,127 @@
+package app
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+
+	"reclaim/engine/record"
+)
+
+// State is what the store has on a stack's resources.
+type State struct {
+	Records    []record.Record // all versions, sorted by ID
+	Unreadable []record.BadRecord
+	Notes      []record.Tombstone
+}
+
+// State reads only the store.
+func (a *App) State(ctx context.Context, id record.StackID) (State, error) {
+	return read(ctx, a, func(v record.View) (State, error) {
+		records, bad, recordErr := v.Records(id)
+		notes, noteErr := v.Tombstones(id)
+		return State{records, bad, notes}, cmp.Or(recordErr, noteErr)
+	})
+}
+
+// StoreCheck is the result of CheckStore.
+type StoreCheck struct {
+	Flaws           []record.Flaw
+	Opened          bool
+	Stacks, Records int
+}
+
+// CheckStore finds inconsistencies in the store and its plans. A store that is damaged or too new is a flaw, not an error.
+func (a *App) CheckStore(ctx context.Context) (StoreCheck, error) {
+	st, err := a.Store()
+	unopened := func(f record.Flaw) (StoreCheck, error) { return StoreCheck{Flaws: []record.Flaw{f}}, nil }
+	switch {
+	case errors.Is(err, record.ErrNewer):
+		return unopened(record.Flaw{Kind: record.FlawNewer, Text: err.Error(), Remedy: "use the version of reclaim that wrote it"})
+	case errors.Is(err, record.ErrDamaged):
+		return unopened(record.Flaw{Kind: record.FlawDamaged, Text: err.Error(), Remedy: "keep a copy of the file, and restore a backup"})
+	case err != nil:
+		return StoreCheck{}, err
+	}
+	flaws, err := st.Check(ctx, a.Types.usable)
+	if err != nil {
+		return StoreCheck{}, err
+	}
+	for i := range flaws {
+		for _, args := range flaws[i].Ways {
+			flaws[i].Next = append(flaws[i].Next, a.Line(args...))
+		}
+	}
+	return read(ctx, a, func(v record.View) (StoreCheck, error) {
+		ids, err := v.Stacks()
+		c := StoreCheck{Flaws: flaws, Opened: true, Stacks: len(ids)}
+		for _, id := range ids {
+			records, _, recordErr := v.Records(id)
+			c.Records += len(records)
+			c.Flaws, err = append(c.Flaws, planFlaws(v, id)...), cmp.Or(err, recordErr)
+		}
+		return c, err
+	})
+}
+
+func planFlaws(v record.View, id record.StackID) []record.Flaw {
+	f := record.Flaw{Kind: record.FlawPlan, Stack: id.String(), Remedy: "plan again; nothing else is lost"}
+	switch p, err := lastPlan(v, id); {
+	case err != nil:
+		f.Text = fmt.Sprintf("its last plan cannot be read: %v", err)
+	case p == nil || p.Stack == id:
+		return nil
+	default:
+		f.Where, f.Text = p.Fingerprint, fmt.Sprintf("its last plan belongs to stack %s", p.Stack)
+	}
+	return []record.Flaw{f}
+}
+
+// ImportedStore describes a store after ImportStore.
+type ImportedStore struct {
+	Store     string   `json:"store"` // its new ID
+	Ancestors []string `json:"ancestors"`
+	Stacks    []string `json:"stacks"`
+	Records   int      `json:"records"`
+	Locked    []string `json:"held"`
+}
+
+// ImportStore fills an empty or new store from an export. It checks the whole file first.
+func (a *App) ImportStore(ctx context.Context, file string) (*ImportedStore, error) {
+	b, err := os.ReadFile(file)
+	if err != nil {
+		return nil, fmt.Errorf("read export: %w", err)
+	}
+	if bytes.IndexByte(b, 0) >= 0 {
+		return nil, fmt.Errorf("import %s: this is not JSON. To restore a backup, copy it over store.db. Nothing was changed", file)
+	}
+	export, err := record.DecodeExport(b)
+	if err != nil {
+		return nil, fmt.Errorf("import %s: %w. Nothing was changed", file, err)
+	}
+	a.warnInCI()
+	st, err := a.openStore(StoreOptions{Create: true, Import: true})
+	if err != nil {
+		return nil, err
+	}
+	if err := st.Import(ctx, export); err != nil {
+		return nil, fmt.Errorf("%w. Name an empty or new store with --store", err)
+	}
+	return read(ctx, a, func(v record.View) (*ImportedStore, error) {
+		ids, err := v.Stacks()
+		out := &ImportedStore{Store: v.StoreID(), Ancestors: v.Ancestors(), Stacks: []string{}, Locked: []string{}}
+		for _, id := range ids {
+			records, _, recordErr := v.Records(id)
+			_, locked, lockErr := v.Hold(id)
+			out.Stacks = append(out.Stacks, id.String())
+			if out.Records += len(records); locked {
+				out.Locked = append(out.Locked, id.String())
+			}
+			err = cmp.Or(err, recordErr, lockErr)
+		}
+		return out, err
+	})
+}

@@ -1,0 +1,142 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/ui/text"
+)
+
+// Stacks returns the status of every stack, sorted by name. It reads only the store.
+func (a *App) Stacks(ctx context.Context) ([]text.Stack, error) {
+	stacks, err := read(ctx, a, func(v record.View) ([]text.Stack, error) {
+		ids, err := v.Stacks()
+		slices.SortFunc(ids, func(x, y record.StackID) int { return cmp.Compare(x.String(), y.String()) })
+		stacks := make([]text.Stack, len(ids))
+		for i := 0; i < len(ids) && err == nil; i++ {
+			stacks[i], err = a.status(v, ids[i])
+		}
+		return stacks, err
+	})
+	for i := 0; i < len(stacks) && err == nil; i++ {
+		err = a.addProgress(&stacks[i])
+	}
+	return stacks, err
+}
+
+// Status returns the status of one stack. It reads only the store.
+func (a *App) Status(ctx context.Context, id record.StackID) (text.Stack, error) {
+	s, err := read(ctx, a, func(v record.View) (text.Stack, error) { return a.status(v, id) })
+	if err == nil {
+		err = a.addProgress(&s)
+	}
+	return s, err
+}
+
+func (a *App) status(v record.View, id record.StackID) (text.Stack, error) {
+	records, bad, recordErr := v.Records(id)
+	lock, lockErr := a.lockOf(v, id)
+	notes, noteErr := v.Tombstones(id)
+	s := text.Stack{ID: id, Hold: lock, Bad: bad, Tombs: len(notes), Counts: map[record.Status]int{}}
+	for i := range records {
+		r := &records[i]
+		s.Counts[r.Status]++
+		switch {
+		case r.Uncertain() && inProgress(r, lock):
+			s.UnderWay++
+		case r.Refused():
+			s.Refused = append(s.Refused, r.ID)
+		case r.Uncertain():
+			s.Uncertain = append(s.Uncertain, r.ID)
+		}
+	}
+	if err := cmp.Or(recordErr, lockErr, noteErr, a.addLastRun(v, &s)); err != nil {
+		return s, err
+	}
+	s.Next = a.nextAfterStatus(shortName(v, id), &s)
+	return s, nil
+}
+
+// inProgress reports whether a running process is creating or taking over the resource.
+func inProgress(r *record.Record, lock *text.Hold) bool {
+	if lock == nil || lock.Alive != resource.Yes {
+		return false
+	}
+	if last := r.Intent.Last(); last != nil && r.Status == record.Creating {
+		return last.Execution == lock.Execution
+	}
+	return r.CreatedBy == lock.Execution
+}
+
+// addLastRun fills in the last run, the last template, and the commands that continue from there.
+func (a *App) addLastRun(v record.View, s *text.Stack) error {
+	runs, err := v.Executions(s.ID)
+	if err != nil {
+		return err
+	}
+	use := func(file, fingerprint string) { // a recovery names a template but no plan
+		if file != "" && (fingerprint != "" || file != s.Template) {
+			s.Template, s.Made = file, fingerprint
+		}
+	}
+	slices.SortStableFunc(runs, func(x, y record.Execution) int { return x.Began.Compare(y.Began) })
+	for i, r := range runs {
+		s.Last = &runs[i]
+		use(r.Template, r.Plan)
+		switch {
+		case r.Plan == "":
+		case r.Ended.IsZero(), r.Verb == string(plan.VerbDestroy) && len(r.Only) == 0 && r.Exit != deploy.ExitDone && len(s.Counts) > 0:
+			s.GoesOn = deploy.GoesOn(r, shortName(v, s.ID))
+		default:
+			s.GoesOn = nil
+		}
+	}
+	if s.Hold != nil {
+		use(s.Hold.Template, s.Hold.Plan)
+	}
+	s.Again = a.replanArgs(v, s)
+	return nil
+}
+
+// replanArgs plan a stack again. They are nil if no template is known. Unreadable plans are left for "state check" to report.
+func (a *App) replanArgs(v record.View, s *text.Stack) []string {
+	if s.Template == "" {
+		if p, err := lastPlan(v, s.ID); err == nil && p != nil && p.Verb == plan.VerbDeploy {
+			return a.planArgs(p)
+		}
+		return nil
+	}
+	p, err := savedPlan(v, s.Made)
+	if err != nil || p == nil || p.Template.Path != s.Template {
+		return slices.Concat([]string{"plan"}, fileArgs(s.Template, s.ID.Name), a.regionArgs(s.ID.Scope))
+	}
+	p.Template.Reset = nil // the run has recorded it
+	return a.planArgs(filterItems(p, func(it *plan.Item) bool { return it.Action == plan.Adopt && !takenOver(v, s.ID, it) }))
+}
+
+func takenOver(v record.View, id record.StackID, it *plan.Item) bool {
+	r, ok, err := v.Record(id, it.ID, it.Gen)
+	return ok && err == nil && r.Origin == record.ByAdopt && r.Rev != it.Rev
+}
+
+func (a *App) nextAfterStatus(name string, s *text.Stack) []string {
+	switch {
+	case len(s.Bad) > 0: // every run would refuse to start
+		return []string{a.Line("state", "check")}
+	case s.Hold != nil:
+		return a.nextAfterLock(name, s.Hold)
+	case len(s.Uncertain) > 0:
+		return []string{a.Line("recover", name)}
+	case s.GoesOn != nil:
+		return []string{a.Line(s.GoesOn...)}
+	case s.Again != nil:
+		return []string{a.Line(s.Again...)}
+	default:
+		return nil
+	}
+}

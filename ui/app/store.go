@@ -1,0 +1,158 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+	"sync"
+
+	"reclaim/engine/record"
+	"reclaim/engine/value"
+)
+
+// Store is the engine's store plus maintenance.
+type Store interface {
+	record.Store
+	// Dir returns the store's folder on this machine.
+	Dir() string
+	// ReadAhead loads the records of the stacks with this name, so that a later Read is fast.
+	ReadAhead(ctx context.Context, stack string) error
+	// Sealer hashes secrets. It has no key if the key file is missing.
+	Sealer() (value.Sealer, error)
+	// SpoolWriter takes a run's events, one per line, for watchers in other processes.
+	SpoolWriter(run string) (io.WriteCloser, error)
+	// Check finds inconsistencies. known reports whether a type is supported.
+	Check(ctx context.Context, known func(typ string) bool) ([]record.Flaw, error)
+	// UnknownRuns returns the event files of runs that the store has no record of.
+	UnknownRuns(ctx context.Context, stack record.StackID) ([]string, error)
+	// Backup copies the store to path and returns the path. An empty path means a file in Dir, named after why.
+	Backup(ctx context.Context, path, why string) (string, error)
+	// ForgetPlans removes a stack that has nothing but plans.
+	ForgetPlans(ctx context.Context, stack record.StackID) error
+	// Export returns everything except plans, and the number of unreadable records.
+	Export(ctx context.Context) (e record.Export, bad int, err error)
+	// Import fills an empty store and gives it a new ID.
+	Import(ctx context.Context, e *record.Export) error
+	Close() error
+}
+
+// StoreOptions say how to open a store.
+type StoreOptions struct {
+	Create   bool // create it if it does not exist (S35)
+	Import   bool // create it even where an earlier one was lost
+	ReadOnly bool
+	AsItIs   bool         // refuse an older format instead of migrating it
+	Note     func(string) // receives remarks for the user
+}
+
+// Store returns the store, and opens it on first use. If there is none, the error is record.ErrNoStore.
+func (a *App) Store() (Store, error) { return a.openStore(StoreOptions{}) }
+
+// openStore is the only place that opens a store.
+func (a *App) openStore(o StoreOptions) (Store, error) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.store != nil {
+		return a.store, nil
+	}
+	location, found, err := a.StoreLocation()
+	if err != nil {
+		return nil, err
+	}
+	if !o.Create && !found {
+		return nil, a.noStore(location)
+	}
+	o.ReadOnly, o.Note = a.ReadOnly, func(m string) { a.notify("%s", m) }
+	st, err := a.OpenStore(location, o)
+	switch {
+	case errors.Is(err, record.ErrNoStore):
+		return nil, a.noStore(location)
+	case err != nil:
+		return nil, fmt.Errorf("open store %s: %w", location, err)
+	}
+	a.store = st
+	return st, nil
+}
+
+// StoreLocation returns where the store is, or would be created. found is true if it was named or discovered.
+func (a *App) StoreLocation() (location string, found bool, err error) {
+	if named := a.namedStore(); named != "" {
+		location, err = filepath.Abs(named)
+		return location, true, err
+	}
+	wd, err := a.Getwd()
+	if err != nil {
+		return "", false, err
+	}
+	if dir, ok := a.Discover(wd); ok {
+		return dir, true, nil
+	}
+	return filepath.Join(wd, ".reclaim"), false, nil
+}
+
+func (a *App) namedStore() string { return cmp.Or(a.StorePath, a.Getenv("RECLAIM_STORE")) }
+
+// Close closes the store if it is open.
+func (a *App) Close() error {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	st := a.store
+	if st == nil {
+		return nil
+	}
+	a.store = nil
+	return st.Close()
+}
+
+type noStoreError struct{ error }
+
+func (noStoreError) Unwrap() error { return record.ErrNoStore }
+
+func (a *App) noStore(location string) error {
+	return noStoreError{fmt.Errorf("no store at %s or in a folder above. Name one with --store or RECLAIM_STORE, or create one: %s",
+		location, a.Line("plan", "FILE"))}
+}
+
+// prefetch reads a stack in the background, and returns a function that waits for it.
+// It does not migrate, because the template may still turn out to be invalid. Errors come up again on first use.
+func (a *App) prefetch(ctx context.Context, stack string) (wait func()) {
+	var wg sync.WaitGroup
+	wg.Go(func() {
+		if st, err := a.openStore(StoreOptions{AsItIs: true}); err == nil {
+			_ = st.ReadAhead(ctx, stack)
+		}
+	})
+	return wg.Wait
+}
+
+// warnInCI warns about a store that would vanish with the CI runner.
+func (a *App) warnInCI() {
+	location, _, err := a.StoreLocation()
+	wd, wdErr := a.Getwd()
+	if a.Getenv("CI") == "" || err != nil || wdErr != nil || a.namedStore() != "" && !isInside(wd, location) {
+		return
+	}
+	a.notify("warning: CI is set and the store %s is inside the workspace. If the runner dies, you lose the only record of "+
+		"what it was creating. Move the store with --store or RECLAIM_STORE", location)
+}
+
+func isInside(dir, path string) bool {
+	rel, err := filepath.Rel(dir, path)
+	return err == nil && filepath.IsLocal(rel)
+}
+
+// read runs f on a consistent view of the store. f must not call the store.
+func read[T any](ctx context.Context, a *App, f func(record.View) (T, error)) (out T, err error) {
+	st, err := a.Store()
+	if err != nil {
+		return out, err
+	}
+	err = st.Read(ctx, func(v record.View) (err error) {
+		out, err = f(v)
+		return err
+	})
+	return out, err
+}

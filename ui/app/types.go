@@ -1,0 +1,149 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+
+	"reclaim/engine/resource"
+	"reclaim/engine/template"
+)
+
+// Types describes the resource types that a template can use.
+type Types struct {
+	Lookup func(typ string) (*resource.Schema, bool)
+	Names  func() []string // all, sorted
+	Native func() []string // those with their own provider, sorted
+	// Refused says why an existing type is not supported. It returns "" for an unknown type.
+	Refused func(typ string) string
+	// Actions returns the IAM actions for "create", "read", "update", "delete" and "list".
+	Actions func(typ string) map[string][]string
+}
+
+// Schemas returns the schemas of the named types.
+func (t Types) Schemas(names []string) []*resource.Schema {
+	var out []*resource.Schema
+	for _, name := range names {
+		if schema, ok := t.Lookup(name); ok {
+			out = append(out, schema)
+		}
+	}
+	return out
+}
+
+// Data names the data that is lost when a resource of this type is deleted, or returns "".
+func (t Types) Data(typ string) string {
+	if schema, ok := t.Lookup(typ); ok && schema.DataBearing {
+		return schema.Data
+	}
+	return ""
+}
+
+// Find searches by parts of a name, ignoring case: "bucket", "s3 bucket", "S3::Bucket".
+// best is "" unless one match stands out. others are the remaining matches, native types first.
+func (t Types) Find(query string) (best string, others []string) {
+	parts := strings.FieldsFunc(strings.ToLower(query), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	if len(parts) == 0 {
+		return "", nil
+	}
+	native := t.Native()
+	rest := slices.DeleteFunc(slices.Clone(t.Names()), func(n string) bool { return slices.Contains(native, n) })
+	for _, name := range slices.Concat(native, rest) {
+		if strings.EqualFold(name, query) {
+			return name, nil
+		}
+		lower := strings.ToLower(name)
+		if !slices.ContainsFunc(parts, func(p string) bool { return !strings.Contains(lower, p) }) {
+			others = append(others, name)
+		}
+	}
+	if len(others) == 1 {
+		return others[0], nil
+	}
+	best = cmp.Or(soleWithSuffix(native, query), soleWithSuffix(others, query))
+	return best, slices.DeleteFunc(others, func(n string) bool { return n == best })
+}
+
+func soleWithSuffix(names []string, suffix string) string {
+	suffix = "::" + strings.ToLower(suffix)
+	names = slices.DeleteFunc(slices.Clone(names), func(n string) bool { return !strings.HasSuffix(strings.ToLower(n), suffix) })
+	if len(names) != 1 {
+		return ""
+	}
+	return names[0]
+}
+
+// NotFound explains why Find has no match.
+func (t Types) NotFound(query string) error {
+	if why := t.Refused(query); why != "" {
+		return fmt.Errorf("type %s is not supported. %s", query, why)
+	}
+	if near := template.NearestType(query, t.Names()); near != "" {
+		return fmt.Errorf("type %s is not supported. Did you mean %s?", query, near)
+	}
+	return fmt.Errorf("no type has %s in its name", query)
+}
+
+func (t Types) allLocal(types []string) bool {
+	return !slices.ContainsFunc(types, func(typ string) bool {
+		schema, ok := t.Lookup(typ)
+		return !ok || !schema.Local
+	})
+}
+
+// anyCloudType returns one type that needs an account, which makes OpenCloud connect to AWS.
+func (t Types) anyCloudType() []string {
+	for _, name := range t.Native() {
+		if schema, ok := t.Lookup(name); ok && !schema.Local {
+			return []string{name}
+		}
+	}
+	return nil
+}
+
+// usable reports whether the type's schema is built in or can be fetched from AWS.
+func (t Types) usable(typ string) bool {
+	_, known := t.Lookup(typ)
+	return known || strings.HasPrefix(typ, "AWS::")
+}
+
+// outdated returns the types whose built-in schemas may be too old, if they explain all of a template's problems.
+func (t Types) outdated(err error) []string {
+	problems, _ := errors.AsType[template.Problems](err)
+	types := problems.OfTypes()
+	if slices.ContainsFunc(types, func(typ string) bool { return slices.Contains(t.Native(), typ) }) {
+		return nil
+	}
+	return types
+}
+
+const schemaTimeout = 20 * time.Second
+
+// fetchSchemas asks AWS for current schemas, and reports whether any was new.
+func (a *App) fetchSchemas(ctx context.Context, t *target, types []string) (updated bool) {
+	if len(types) == 0 {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, schemaTimeout)
+	defer cancel()
+	config, err := a.stackConfig(t.name)
+	if err != nil {
+		return false // locate reports it
+	}
+	cloud, err := a.openCloud(ctx, config, t.region, types)
+	learner, ok := cloud.(resource.Learner)
+	for i := 0; ok && err == nil && i < len(types); i++ {
+		var learned bool
+		learned, err = learner.Learn(ctx, types[i])
+		updated = updated || learned
+	}
+	if err != nil {
+		a.notify("could not ask AWS for newer schemas of %s: %v", strings.Join(types, ", "), err)
+	}
+	return updated
+}
