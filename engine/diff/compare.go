@@ -7,16 +7,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
-)
-
-const (
-	whyWriteOnly = "write-only: the service never returns it"
-	whyNotOurs   = "not recorded as ours"
-	whyFilled    = "filled in by the service"
-	whyUnfilled  = "somebody set it: the service does not fill it in"
-	whyAdded     = "somebody added to it: the service leaves it empty"
-	whyStays     = "config no longer sets it, and the service has no call that takes it away: it stays as it is; set it to the value it should have"
-	whyOnce      = "config no longer sets it; it cannot be read back, so it is reset once"
+	"reclaim/engine/words"
 )
 
 // Compare compares what config sets with an unmerged read. A nil Observed is a read that returned nothing.
@@ -35,7 +26,7 @@ func Compare(in Input) Result {
 	}
 	for _, name := range in.Desired.Keys() {
 		if in.Schema.Param(name) == nil {
-			w.emit(place{path: value.Path("").Child(name), f: free, d: in.Desired[name]}, Unverified, "the type has no such property")
+			w.emit(place{path: value.Path("").Child(name), f: free, d: in.Desired[name]}, Unverified, words.FieldUnknown.With())
 		}
 	}
 	w.proven(in.Schema)
@@ -52,7 +43,8 @@ func (w *walker) proven(s *resource.Schema) {
 		}
 		for i := range w.fields {
 			if f := &w.fields[i]; f.Verdict == Unverified && f.By == ByConfig && slices.Contains(from, f.Path.Top()) {
-				f.Verdict, f.Reason = Match, name+" is equal, which is made from it"
+				f.Verdict = Match
+				f.explain(words.FieldProven.With(name))
 			}
 		}
 	}
@@ -132,7 +124,7 @@ type walker struct {
 }
 
 // emit adds one Field, sealed. Where one side is sensitive, all are.
-func (w *walker) emit(p place, v Verdict, reason string) {
+func (w *walker) emit(p place, v Verdict, reason words.Fact) {
 	d, o, r := p.d, p.o, p.r
 	if unset(r) {
 		r = p.s
@@ -144,7 +136,7 @@ func (w *walker) emit(p place, v Verdict, reason string) {
 	}
 	seal := w.compare.sealer.Seal
 	w.fields = append(w.fields, Field{Path: p.path, Verdict: v, Desired: seal(d), Observed: seal(o), Recorded: seal(r),
-		Reason: reason, By: ByConfig, Immutable: p.immutable})
+		Reason: reason.String(), Code: reason.Code, By: ByConfig, Immutable: p.immutable})
 }
 
 // markParts marks the parts of v that the schema calls sensitive; all of it where its shape is another one.
@@ -178,14 +170,14 @@ func mark(v value.Value) value.Value {
 }
 
 // emitCloud adds a Field that config did not set.
-func (w *walker) emitCloud(p place, reason string, folded bool) {
+func (w *walker) emitCloud(p place, reason words.Fact, folded bool) {
 	w.emit(p, Unverified, reason)
 	last := &w.fields[len(w.fields)-1]
 	last.By, last.Folded = ByCloud, folded
 }
 
 // emitMember adds a member of a collection that config does not name. Services add their own to Loose ones, but not to tags.
-func (w *walker) emitMember(p place, reason string) {
+func (w *walker) emitMember(p place, reason words.Fact) {
 	w.emitCloud(p, reason, false)
 	w.fields[len(w.fields)-1].Outside = !p.loose || strings.HasSuffix(p.path.Top(), "Tags")
 	w.markLater(p)
@@ -215,7 +207,7 @@ func (w *walker) gapped(p place) bool {
 	case ok:
 		w.gap(p, g)
 	case (p.f.WriteOnly || p.writeOnly || p.f.Loose && p.f.Sensitive) && unset(p.o): // no service returns a secret
-		w.unread(p, whyWriteOnly)
+		w.unread(p, words.FieldWriteOnly.With())
 	default:
 		return false
 	}
@@ -235,20 +227,20 @@ func (w *walker) gap(p place, g resource.Gap) {
 
 // unread is a field whose value cannot be read or compared: unverified, unless config moved since it was last
 // written (SAFETY S29).
-func (w *walker) unread(p place, why string) {
+func (w *walker) unread(p place, why words.Fact) {
 	switch {
 	case p.d.HasUnknown():
 		w.emit(p, Unknown, waits(p.d))
 	case unset(p.d) && p.f.Stays:
 		w.emit(p, Unverified, why)
 	case unset(p.d):
-		w.emit(p, Removed, whyOnce)
-	case why == whyNoKey || !w.moved(p):
+		w.emit(p, Removed, words.FieldOnce.With())
+	case why.Code == words.FieldNoKey || !w.moved(p):
 		w.emit(p, Unverified, why)
 	case p.immutable:
-		w.emit(p, Unverified, why+"; config differs from what was recorded, but what cannot be read is no reason to replace")
+		w.emit(p, Unverified, words.FieldChangedImmutable.With(why))
 	default:
-		w.emit(p, Changed, why+"; config differs from what was recorded")
+		w.emit(p, Changed, words.FieldChanged.With(why))
 	}
 }
 
@@ -284,7 +276,7 @@ func (w *walker) leaf(p place) {
 		w.gap(p, g)
 		return
 	}
-	if why := invalid(p.f, p.o); why != "" {
+	if why := invalid(p.f, p.o); !why.IsZero() {
 		w.emit(p, Invalid, why)
 		return
 	}
@@ -292,15 +284,15 @@ func (w *walker) leaf(p place) {
 	c.written = w.written(p)
 	switch a, why := c.same(p.f, p.d, p.o); {
 	case a == yes && p.d.HasReference():
-		w.emit(p, Unverified, whyReference)
+		w.emit(p, Unverified, words.FieldReference.With())
 	case a == yes:
-		w.emit(p, Match, "")
+		w.emit(p, Match, words.Fact{})
 	case a == unsure:
-		w.unread(p, why)
+		w.unread(p, why.With())
 	case unset(p.o):
-		w.emit(p, Differs, "not there")
+		w.emit(p, Differs, words.FieldMissing.With())
 	default:
-		w.emit(p, Differs, w.compare.unresolved(p.f, p.o))
+		w.emit(p, Differs, w.compare.unresolved(p.f, p.o).With())
 	}
 }
 
@@ -327,7 +319,7 @@ func (w *walker) removed(p place) {
 	if w.compare.empty(p.f, p.o) {
 		return
 	}
-	if why := invalid(p.f, p.o); why != "" {
+	if why := invalid(p.f, p.o); !why.IsZero() {
 		w.emit(p, Invalid, why)
 		return
 	}
@@ -338,73 +330,74 @@ func (w *walker) removed(p place) {
 		}
 	}
 	if p.f.Stays {
-		w.emit(p, Unverified, whyStays)
+		w.emit(p, Unverified, words.FieldStays.With())
 		return
 	}
-	w.emit(p, Removed, "config no longer sets it")
+	w.emit(p, Removed, words.FieldRemoved.With())
 }
 
 // filled is what the cloud filled in. It is folded, unless it is known to be more than the service fills in.
 func (w *walker) filled(p place) {
 	if p.shared {
-		w.emitMember(p, whyNotOurs)
+		w.emitMember(p, words.FieldNotOurs.With())
 		return
 	}
-	if why := invalid(p.f, p.o); why != "" {
+	if why := invalid(p.f, p.o); !why.IsZero() {
 		w.emitCloud(p, why, false)
 		return
 	}
-	if why := cmp.Or(w.unlikeFilled(p.f, p.o), w.added(p.f, p.o)); why != "" {
+	why := w.unlikeFilled(p.f, p.o)
+	if why.IsZero() && w.added(p.f, p.o) {
+		why = words.FieldAdded.With()
+	}
+	if !why.IsZero() {
 		w.emitCloud(p, why, false)
 		w.fields[len(w.fields)-1].Outside = true
 		return
 	}
-	w.emitCloud(p, whyFilled, true)
+	w.emitCloud(p, words.FieldFilled.With(), true)
 	w.markLater(p)
 }
 
 // unlikeFilled says how v, or a member of it, is known to be more than the service fills in by itself; "" when it is not.
 // The reason never holds the value.
-func (w *walker) unlikeFilled(f *resource.Field, v value.Value) string {
+func (w *walker) unlikeFilled(f *resource.Field, v value.Value) words.Fact {
 	switch {
 	case w.compare.empty(f, v):
-		return ""
+		return words.Fact{}
 	case f.Unfilled:
-		return whyUnfilled
+		return words.FieldUnfilled.With()
 	case f.Default.IsSet():
 		if a, _ := (comparer{sealer: w.compare.sealer}).same(f, f.Default, v); a == no {
-			return "differs from the service's default " + f.Default.String()
+			return words.FieldNotDefault.With(f.Default.String())
 		}
-		return ""
+		return words.Fact{}
 	}
 	for _, name := range v.Fields().Keys() {
-		if why := w.unlikeFilled(under(f, member(f, name)), v.Get(name)); why != "" {
-			return name + ": " + why
+		if why := w.unlikeFilled(under(f, member(f, name)), v.Get(name)); !why.IsZero() {
+			return words.FieldWithin.With(name, why)
 		}
 	}
-	return ""
+	return words.Fact{}
 }
 
 // added says that a list or map in v has members. Where a service fills one in, a schema of our own gives the default.
-func (w *walker) added(f *resource.Field, v value.Value) string {
+func (w *walker) added(f *resource.Field, v value.Value) bool {
 	if f.Loose || f.ReadOnly || f.Default.IsSet() || w.compare.empty(f, v) {
-		return ""
+		return false
 	}
-	inside := func(name string) bool { return w.added(member(f, name), v.Get(name)) != "" }
-	if f.Type == resource.TList && len(v.Items()) > 0 || f.Type == resource.TMap && elem(f).Type != resource.TObject && len(v.Fields()) > 0 ||
-		slices.ContainsFunc(v.Fields().Keys(), inside) {
-		return whyAdded
-	}
-	return ""
+	inside := func(name string) bool { return w.added(member(f, name), v.Get(name)) }
+	return f.Type == resource.TList && len(v.Items()) > 0 || f.Type == resource.TMap && elem(f).Type != resource.TObject && len(v.Fields()) > 0 ||
+		slices.ContainsFunc(v.Fields().Keys(), inside)
 }
 
-func waits(v value.Value) string { return "known after " + strings.Join(v.Waits(), ", ") }
+func waits(v value.Value) words.Fact { return words.FieldWaits.With(strings.Join(v.Waits(), ", ")) }
 
-func reasonOf(g resource.Gap) string {
+func reasonOf(g resource.Gap) words.Fact {
 	if g.Reason == "" {
-		return string(g.Kind)
+		return words.FieldGap.With(g.Kind)
 	}
-	return string(g.Kind) + ": " + g.Reason
+	return words.FieldGapBecause.With(g.Kind, g.Reason)
 }
 
 // gapFor returns the gap that p lies in, the gravest where there are several.

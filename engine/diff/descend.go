@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // descend compares a composite member by member, and reports whether it did. It does not where the value is one
@@ -50,7 +51,7 @@ func (w *walker) object(p place) bool {
 			c.sensitive = c.sensitive || p.hidden() && !c.ours()
 			if !p.f.Shared && !c.ours() && c.o.IsSet() {
 				c.loose = c.loose || p.f.Type != resource.TMap // a member that is newer than the schema
-				w.emitMember(c, "config does not set it")
+				w.emitMember(c, words.FieldNotSet.With())
 				continue
 			}
 		}
@@ -89,7 +90,7 @@ func (w *walker) whole(p place, before int) {
 	if unset(p.d) || slices.ContainsFunc(w.fields[before:], func(f Field) bool { return f.By == ByConfig }) {
 		return
 	}
-	w.emit(p, Match, "")
+	w.emit(p, Match, words.Fact{})
 }
 
 // keyed compares lists whose items have an identity.
@@ -150,7 +151,7 @@ func (w *walker) extra(list, p place) {
 	case p.ours() || p.shared || unset(p.o):
 		w.notSet(p)
 	default:
-		w.emit(p, Differs, "not in config")
+		w.emit(p, Differs, words.FieldExtra.With())
 	}
 }
 

@@ -6,6 +6,7 @@ package diff
 import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // Verdict of one field (DESIGN §5).
@@ -38,6 +39,7 @@ type Field struct {
 	Observed value.Value `json:"observed"`
 	Recorded value.Value `json:"recorded"`
 	Reason   string      `json:"reason,omitempty"` // why it is unverified, blocked, invalid; what it waits for
+	Code     words.Code  `json:"code,omitempty"`   // of Reason
 	By       Setter      `json:"by"`
 	// Immutable: the top-level param cannot be changed in place. With Differs it is evidence for replacement (S28); with
 	// Unknown, replacement is possible.
@@ -49,6 +51,11 @@ type Field struct {
 	// ListGrew: it is Outside only for list items that came after the create. Resources that use the object add those too.
 	ListGrew bool `json:"-"`
 }
+
+func (f *Field) explain(why words.Fact) { f.Code, f.Reason = why.Code, why.String() }
+
+// noReason goes with an answer that needs no explanation.
+const noReason words.Code = ""
 
 // Input of a comparison. Params are top-level maps in config shape.
 type Input struct {

@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // Filled is what a service filled in on a new object, as sorted keyed hashes: a read may repeat a secret (SAFETY S29, S32).
@@ -17,8 +18,6 @@ const (
 	maxFilled = 1000 // hashes; more might not fit into a record
 	hashChars = 12
 	keyCheck  = "" // its hash shows whether the key is still the same
-
-	whyLater = "somebody set it: it was not so after the create"
 )
 
 // FilledIn returns what a read shows beyond the recorded params; nil where that cannot be kept.
@@ -100,6 +99,7 @@ func (w *walker) markLater(p place) {
 		}
 	})
 	if later {
-		last.Outside, last.ListGrew, last.Folded, last.Reason = true, inList, false, whyLater
+		last.Outside, last.ListGrew, last.Folded = true, inList, false
+		last.explain(words.FieldLater.With())
 	}
 }

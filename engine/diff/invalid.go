@@ -1,7 +1,6 @@
 package diff
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -9,22 +8,23 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // invalid says why a value that was read breaks its value type; "" when it does not. The reason never holds the value. What is known of a
 // Loose field does not bind the service.
-func invalid(f *resource.Field, v value.Value) string {
+func invalid(f *resource.Field, v value.Value) words.Fact {
 	if f.Loose || unset(v) || v.Kind() == value.Hash || v.Kind() == value.Unknown {
-		return ""
+		return words.Fact{}
 	}
 	if f.Equal == resource.IAMPolicy {
 		if document(v).Kind() != value.Object {
-			return "not a policy document"
+			return words.FieldNotPolicy.With()
 		}
-		return ""
+		return words.Fact{}
 	}
 	if f.Equal == resource.EmptyIsNil && hollow(v) {
-		return ""
+		return words.Fact{}
 	}
 	switch f.Type {
 	case resource.TString:
@@ -33,7 +33,7 @@ func invalid(f *resource.Field, v value.Value) string {
 		return invalidInt(f, v)
 	case resource.TBool:
 		if v.Kind() != value.Bool && v.Reveal() != "true" && v.Reveal() != "false" {
-			return "not a boolean"
+			return words.FieldNotBoolean.With()
 		}
 	case resource.TList:
 		return invalidList(f, v)
@@ -41,84 +41,84 @@ func invalid(f *resource.Field, v value.Value) string {
 		return invalidObject(f, v)
 	case resource.TJSON:
 		if document(v).Kind() == value.String {
-			return "not a JSON document"
+			return words.FieldNotJSON.With()
 		}
 	}
-	return ""
+	return words.Fact{}
 }
 
-func invalidString(f *resource.Field, v value.Value) string {
+func invalidString(f *resource.Field, v value.Value) words.Fact {
 	if !isScalar(v) {
-		return "not a string but " + article(v.Kind())
+		return words.FieldWrongKind.With(article(value.String), article(v.Kind()))
 	}
 	text := v.Reveal()
 	if len(f.Enum) > 0 && !slices.ContainsFunc(f.Enum, func(e string) bool {
 		return e == text || f.Equal == resource.FoldCase && strings.EqualFold(e, text)
 	}) {
-		return "not " + some(f.Enum)
+		return words.FieldNotAllowed.With(some(f.Enum))
 	}
-	if why := outside(f, int64(utf8.RuneCountInString(text)), "length"); why != "" {
+	if why := outside(f, int64(utf8.RuneCountInString(text)), "length"); !why.IsZero() {
 		return why
 	}
 	if !f.Matches(text) {
-		return "does not match " + f.Pattern
+		return words.FieldPattern.With(f.Pattern)
 	}
-	return ""
+	return words.Fact{}
 }
 
-func invalidInt(f *resource.Field, v value.Value) string {
+func invalidInt(f *resource.Field, v value.Value) words.Fact {
 	n, ok := v.Int()
 	if !ok {
-		return "not an integer"
+		return words.FieldNotInteger.With()
 	}
 	if len(f.Ints) > 0 && !slices.Contains(f.Ints, n) {
-		words := make([]string, len(f.Ints))
+		allowed := make([]string, len(f.Ints))
 		for i, a := range f.Ints {
-			words[i] = strconv.FormatInt(a, 10)
+			allowed[i] = strconv.FormatInt(a, 10)
 		}
-		return "not " + some(words)
+		return words.FieldNotAllowed.With(some(allowed))
 	}
 	return outside(f, n, "value")
 }
 
-func invalidList(f *resource.Field, v value.Value) string {
+func invalidList(f *resource.Field, v value.Value) words.Fact {
 	if v.Kind() != value.List {
-		return "not a list but " + article(v.Kind())
+		return words.FieldWrongKind.With(article(value.List), article(v.Kind()))
 	}
-	if why := outside(f, int64(len(v.Items())), "length"); why != "" {
+	if why := outside(f, int64(len(v.Items())), "length"); !why.IsZero() {
 		return why
 	}
 	for i, e := range v.Items() {
 		if f.ItemKey != "" && !isScalar(e.Get(f.ItemKey)) {
-			return fmt.Sprintf("item %d has no %s", i, f.ItemKey)
+			return words.FieldItemWithoutKey.With(i, f.ItemKey)
 		}
-		if why := invalid(elem(f), e); why != "" {
-			return fmt.Sprintf("item %d: %s", i, why)
+		if why := invalid(elem(f), e); !why.IsZero() {
+			return words.FieldItem.With(i, why)
 		}
 	}
-	return ""
+	return words.Fact{}
 }
 
-func invalidObject(f *resource.Field, v value.Value) string {
+func invalidObject(f *resource.Field, v value.Value) words.Fact {
 	if v.Kind() != value.Object {
-		return "not an object but " + article(v.Kind())
+		return words.FieldWrongKind.With(article(value.Object), article(v.Kind()))
 	}
 	for _, k := range v.Fields().Keys() {
-		if why := invalid(member(f, k), v.Get(k)); why != "" {
-			return k + ": " + why
+		if why := invalid(member(f, k), v.Get(k)); !why.IsZero() {
+			return words.FieldWithin.With(k, why)
 		}
 	}
-	return ""
+	return words.Fact{}
 }
 
-func outside(f *resource.Field, n int64, what string) string {
+func outside(f *resource.Field, n int64, what string) words.Fact {
 	switch {
 	case f.Min != nil && n < *f.Min:
-		return fmt.Sprintf("%s below %d", what, *f.Min)
+		return words.FieldBelow.With(what, *f.Min)
 	case f.Max != nil && n > *f.Max:
-		return fmt.Sprintf("%s above %d", what, *f.Max)
+		return words.FieldAbove.With(what, *f.Max)
 	}
-	return ""
+	return words.Fact{}
 }
 
 // some lists what is allowed, cut after six.

@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // A Loose field is compared by what it means. Always equal are: 5 and "5", true and "true", an object and its JSON text, one value and a
@@ -15,9 +16,7 @@ import (
 // A service also has habits of its own: it sorts lists, folds case, and says 8.0.45 where it was told 8.0. Such an answer is no difference
 // while config still says what was written (comparer.written). Once config changes, every letter counts: the change has to be sent.
 
-const whyHidden = "the service hides it"
-
-func (c comparer) sameLoose(f *resource.Field, a, b value.Value) (answer, string) {
+func (c comparer) sameLoose(f *resource.Field, a, b value.Value) (answer, words.Code) {
 	switch {
 	case f.Type != resource.TList && both(a, b, value.List), f.Type == resource.TList && (a.Kind() == value.List || b.Kind() == value.List):
 		return c.sameLooseList(f, asList(a), asList(b))
@@ -36,24 +35,24 @@ func (c comparer) sameLoose(f *resource.Field, a, b value.Value) (answer, string
 }
 
 // sameSingle compares one value with a list of one.
-func (c comparer) sameSingle(f *resource.Field, a, b value.Value) (answer, string) {
+func (c comparer) sameSingle(f *resource.Field, a, b value.Value) (answer, words.Code) {
 	if x, y := asList(a), asList(b); len(x) == 1 && len(y) == 1 && (a.Kind() == value.List) != (b.Kind() == value.List) {
 		return c.same(elem(f), x[0], y[0])
 	}
 	return no, ""
 }
 
-func (c comparer) sameLooseObject(f *resource.Field, a, b value.Value) (answer, string) {
+func (c comparer) sameLooseObject(f *resource.Field, a, b value.Value) (answer, words.Code) {
 	if a.Get("Statement").IsSet() && b.Get("Statement").IsSet() {
 		return c.samePolicy(a, b)
 	}
-	all, why := yes, ""
+	all, why := yes, noReason
 	for _, k := range keys(a.Fields(), b.Fields()) {
 		m, x, y := member(f, k), a.Get(k), b.Get(k)
 		switch {
 		case m.ReadOnly || c.sub && unset(x) && f.Type != resource.TJSON && f.Type != "":
 		case m.WriteOnly && unset(y):
-			all, why = and(all, why)(unsure, whyWriteOnly)
+			all, why = and(all, why)(unsure, words.FieldWriteOnly)
 		default:
 			all, why = and(all, why)(c.same(m, x, y))
 		}
@@ -64,9 +63,9 @@ func (c comparer) sameLooseObject(f *resource.Field, a, b value.Value) (answer, 
 	return all, why
 }
 
-func (c comparer) sameLooseList(f *resource.Field, a, b []value.Value) (answer, string) {
-	eq := func(x, y value.Value) (answer, string) { return c.same(elem(f), x, y) }
-	all, why := of(len(a) == len(b)), ""
+func (c comparer) sameLooseList(f *resource.Field, a, b []value.Value) (answer, words.Code) {
+	eq := func(x, y value.Value) (answer, words.Code) { return c.same(elem(f), x, y) }
+	all, why := of(len(a) == len(b)), noReason
 	for i := 0; i < len(a) && all != no; i++ {
 		all, why = and(all, why)(eq(a[i], b[i]))
 	}
@@ -77,9 +76,9 @@ func (c comparer) sameLooseList(f *resource.Field, a, b []value.Value) (answer, 
 	return c.sameSet(a, b, eq)
 }
 
-func exactly(x, y value.Value) (answer, string) { return of(value.Equal(x, y)), "" }
+func exactly(x, y value.Value) (answer, words.Code) { return of(value.Equal(x, y)), "" }
 
-func (c comparer) sameText(f *resource.Field, a, b value.Value) (answer, string) {
+func (c comparer) sameText(f *resource.Field, a, b value.Value) (answer, words.Code) {
 	x, y := strings.TrimSpace(a.Reveal()), strings.TrimSpace(b.Reveal())
 	switch {
 	case x == y, f.Type != resource.TString && value.EqualNumber(x, y), f.Equal == resource.FoldCase && strings.EqualFold(x, y),
@@ -87,7 +86,7 @@ func (c comparer) sameText(f *resource.Field, a, b value.Value) (answer, string)
 		sameName(x, y), sameName(y, x):
 		return yes, ""
 	case len(y) > 2 && strings.Trim(y, "*") == "":
-		return unsure, whyHidden
+		return unsure, words.FieldHidden
 	case strings.HasPrefix(x, "{") || strings.HasPrefix(x, "["):
 		if p, q := document(a), document(b); p.Kind() != value.String && q.Kind() != value.String {
 			return c.sameLoose(f, p, q)

@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // IAM policy equivalence: a scalar and a list of one are equal, a single statement and a list of one too; actions,
@@ -21,18 +22,13 @@ var (
 	numeric = regexp.MustCompile(`^\d+$`)
 )
 
-const (
-	whyPrincipalID   = "a principal is shown as an ID; whether it is the one named was not looked up"
-	whyPrincipalGone = "a principal no longer resolves: the service shows the ID of a role that is gone"
-)
+type itemsEqual func(x, y value.Value) (answer, words.Code)
 
-type itemsEqual func(x, y value.Value) (answer, string)
-
-func (c comparer) samePolicy(a, b value.Value) (answer, string) {
+func (c comparer) samePolicy(a, b value.Value) (answer, words.Code) {
 	if !both(a, b, value.Object) {
 		return c.sameJSON(a, b)
 	}
-	all, why := yes, ""
+	all, why := yes, noReason
 	for _, k := range keys(a.Fields(), b.Fields()) {
 		if k == "Statement" {
 			all, why = and(all, why)(c.sameSet(asList(a.Get(k)), asList(b.Get(k)), c.sameStatement))
@@ -43,11 +39,11 @@ func (c comparer) samePolicy(a, b value.Value) (answer, string) {
 	return all, why
 }
 
-func (c comparer) sameStatement(a, b value.Value) (answer, string) {
+func (c comparer) sameStatement(a, b value.Value) (answer, words.Code) {
 	if !both(a, b, value.Object) {
 		return c.sameJSON(a, b)
 	}
-	all, why := yes, ""
+	all, why := yes, noReason
 	for _, k := range keys(a.Fields(), b.Fields()) {
 		all, why = and(all, why)(c.sameElement(k, a.Get(k), b.Get(k)))
 		if all == no {
@@ -57,7 +53,7 @@ func (c comparer) sameStatement(a, b value.Value) (answer, string) {
 	return all, why
 }
 
-func (c comparer) sameElement(name string, a, b value.Value) (answer, string) {
+func (c comparer) sameElement(name string, a, b value.Value) (answer, words.Code) {
 	switch name {
 	case "Sid":
 		return c.sameSid(a, b)
@@ -66,15 +62,15 @@ func (c comparer) sameElement(name string, a, b value.Value) (answer, string) {
 	case "Resource", "NotResource":
 		return c.sameScalars(a, b, c.sameResource)
 	case "Principal", "NotPrincipal":
-		return c.sameMembers(a, b, func(kind string, x, y value.Value) (answer, string) {
+		return c.sameMembers(a, b, func(kind string, x, y value.Value) (answer, words.Code) {
 			if kind == "AWS" {
 				return c.sameScalars(x, y, c.samePrincipal)
 			}
 			return c.sameScalars(x, y, c.sameJSON)
 		})
 	case "Condition":
-		return c.sameMembers(a, b, func(_ string, x, y value.Value) (answer, string) {
-			return c.sameMembers(x, y, func(_ string, x, y value.Value) (answer, string) {
+		return c.sameMembers(a, b, func(_ string, x, y value.Value) (answer, words.Code) {
+			return c.sameMembers(x, y, func(_ string, x, y value.Value) (answer, words.Code) {
 				return c.sameScalars(x, y, c.sameQuoted)
 			})
 		})
@@ -83,7 +79,7 @@ func (c comparer) sameElement(name string, a, b value.Value) (answer, string) {
 }
 
 // sameAction ignores case, as IAM does.
-func (c comparer) sameAction(a, b value.Value) (answer, string) {
+func (c comparer) sameAction(a, b value.Value) (answer, words.Code) {
 	if both(a, b, value.String) {
 		return of(strings.EqualFold(a.Reveal(), b.Reveal())), ""
 	}
@@ -91,14 +87,14 @@ func (c comparer) sameAction(a, b value.Value) (answer, string) {
 }
 
 // sameResource compares resources. API Gateway fills in which API is meant by execute-api:/path.
-func (c comparer) sameResource(a, b value.Value) (answer, string) {
+func (c comparer) sameResource(a, b value.Value) (answer, words.Code) {
 	if isScalar(a) && isScalar(b) && apiARN.ReplaceAllString(a.Reveal(), "execute-api:/") == apiARN.ReplaceAllString(b.Reveal(), "execute-api:/") {
 		return yes, ""
 	}
 	return c.sameJSON(a, b)
 }
 
-func (c comparer) sameSid(a, b value.Value) (answer, string) {
+func (c comparer) sameSid(a, b value.Value) (answer, words.Code) {
 	if noSid(a) && noSid(b) {
 		return yes, ""
 	}
@@ -113,11 +109,11 @@ func noSid(v value.Value) bool {
 }
 
 // sameMembers compares two objects of the same member names; anything else as written ("*" for all principals).
-func (c comparer) sameMembers(a, b value.Value, eq func(name string, x, y value.Value) (answer, string)) (answer, string) {
+func (c comparer) sameMembers(a, b value.Value, eq func(name string, x, y value.Value) (answer, words.Code)) (answer, words.Code) {
 	if !both(a, b, value.Object) {
 		return c.sameJSON(a, b)
 	}
-	all, why := yes, ""
+	all, why := yes, noReason
 	for _, k := range keys(a.Fields(), b.Fields()) {
 		x, inA := a.Fields()[k]
 		y, inB := b.Fields()[k]
@@ -130,7 +126,7 @@ func (c comparer) sameMembers(a, b value.Value, eq func(name string, x, y value.
 }
 
 // sameScalars compares a value or a list of values as sets. A list that was hashed as a whole cannot be taken apart.
-func (c comparer) sameScalars(a, b value.Value, eq itemsEqual) (answer, string) {
+func (c comparer) sameScalars(a, b value.Value, eq itemsEqual) (answer, words.Code) {
 	if unset(a) != unset(b) {
 		return no, ""
 	}
@@ -143,7 +139,7 @@ func (c comparer) sameScalars(a, b value.Value, eq itemsEqual) (answer, string) 
 }
 
 // sameQuoted compares condition values: false and "false", 10 and "10" are equal.
-func (c comparer) sameQuoted(a, b value.Value) (answer, string) {
+func (c comparer) sameQuoted(a, b value.Value) (answer, words.Code) {
 	if isScalar(a) && isScalar(b) {
 		return of(sameScalar(&resource.Field{Type: resource.TString}, a, b)), ""
 	}
@@ -152,7 +148,7 @@ func (c comparer) sameQuoted(a, b value.Value) (answer, string) {
 
 // samePrincipal compares AWS principals. An AROA… or AIDA… ID is how the service shows a role or user that was
 // deleted, perhaps re-created since: never equal to an ARN by its looks, only by the live ID of what the ARN names.
-func (c comparer) samePrincipal(a, b value.Value) (answer, string) {
+func (c comparer) samePrincipal(a, b value.Value) (answer, words.Code) {
 	if !isScalar(a) || !isScalar(b) {
 		return c.sameJSON(a, b)
 	}
@@ -169,14 +165,14 @@ func (c comparer) samePrincipal(a, b value.Value) (answer, string) {
 }
 
 // sameLive compares an ARN with a unique ID by what the read found under that. Roles of other accounts cannot be looked up.
-func (c comparer) sameLive(arn, id string) (answer, string) {
+func (c comparer) sameLive(arn, id string) (answer, words.Code) {
 	p := c.principals
 	if p == nil || !strings.Contains(arn, ":iam::"+p.Account+":role/") {
-		return unsure, whyPrincipalID
+		return unsure, words.FieldPrincipalID
 	}
 	switch live, ok := p.Live[id]; {
 	case !ok:
-		return unsure, whyPrincipalID
+		return unsure, words.FieldPrincipalID
 	case live == arn:
 		return yes, ""
 	}
@@ -184,13 +180,13 @@ func (c comparer) sameLive(arn, id string) (answer, string) {
 }
 
 // unresolved says of a policy that differs that it shows the ID of a role which lives no more.
-func (c comparer) unresolved(f *resource.Field, observed value.Value) string {
+func (c comparer) unresolved(f *resource.Field, observed value.Value) words.Code {
 	if f.Equal != resource.IAMPolicy || c.principals == nil {
 		return ""
 	}
 	for id, arn := range c.principals.Live {
 		if arn == "" && strings.Contains(observed.String(), strconv.Quote(id)) {
-			return whyPrincipalGone
+			return words.FieldPrincipalGone
 		}
 	}
 	return ""

@@ -5,6 +5,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 var policyField = &resource.Field{Type: resource.TJSON, Equal: resource.IAMPolicy}
@@ -74,19 +75,19 @@ func TestPrincipalShownAsAnIDIsToldByWhatLives(t *testing.T) {
 	for why, c := range map[string]struct {
 		looked  *resource.Principals
 		verdict Verdict
-		reason  string
+		reason  words.Code
 	}{
-		"not looked up":                   {nil, Unverified, whyPrincipalID},
+		"not looked up":                   {nil, Unverified, words.FieldPrincipalID},
 		"the role named has that ID":      {live("111122223333", id, arn), Match, ""},
 		"another role has it":             {live("111122223333", id, arn+"2"), Differs, ""},
-		"no role has it":                  {live("111122223333", id, ""), Differs, whyPrincipalGone},
-		"the role is of another account":  {live("999999999999", id, ""), Unverified, whyPrincipalID},
-		"that ID was not among the asked": {live("111122223333", id+"X", arn), Unverified, whyPrincipalID},
+		"no role has it":                  {live("111122223333", id, ""), Differs, words.FieldPrincipalGone},
+		"the role is of another account":  {live("999999999999", id, ""), Unverified, words.FieldPrincipalID},
+		"that ID was not among the asked": {live("111122223333", id+"X", arn), Unverified, words.FieldPrincipalID},
 	} {
 		t.Run(why, func(t *testing.T) {
 			in := Input{Schema: role, Desired: desired, Recorded: desired, Sealer: sealer(t), Observed: &resource.Observation{Principals: c.looked,
 				Params: obj(t, `{"AssumeRolePolicyDocument":{"Statement":[{"Principal":{"AWS":"`+id+`"}}]}}`)}}
-			if f := Compare(in).Fields[0]; f.Verdict != c.verdict || f.Reason != c.reason {
+			if f := Compare(in).Fields[0]; f.Verdict != c.verdict || f.Code != c.reason {
 				t.Errorf("got %s (%s), want %s (%s)", f.Verdict, f.Reason, c.verdict, c.reason)
 			}
 		})

@@ -10,6 +10,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 const secretText = "hunter2-hunter2"
@@ -112,7 +113,7 @@ func TestComparedWithItselfEverythingMatches(t *testing.T) {
 		seen := map[string]bool{}
 		for _, f := range res.Fields {
 			seen[f.Path.Top()] = true
-			if f.Verdict != Match && f.Reason != whyWriteOnly {
+			if f.Verdict != Match && f.Code != words.FieldWriteOnly {
 				t.Fatalf("%s", told(f))
 			}
 		}

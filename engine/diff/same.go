@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // answer of a comparison. What cannot be told is never guessed.
@@ -16,11 +17,6 @@ const (
 	no answer = iota
 	unsure
 	yes
-)
-
-const (
-	whyNoKey    = "sensitive, and the key of the keyed hashes is missing"
-	whyHashOnly = "sensitive, kept as a keyed hash: equal values may be spelled differently"
 )
 
 // comparer compares two values under a Field. With sub, members of objects that only b has do not count. With written, config still says
@@ -48,7 +44,7 @@ func EqualParams(schema *resource.Schema, sent, observed value.Map, gaps map[val
 		if p := schema.Param(f.Path.Top()); p != nil && p.Mode == resource.MemberParam {
 			continue // says how far a change of several calls has come, not whose the object is
 		}
-		if f.Verdict != Match && !f.Folded && f.Reason != whyAdded && !neverReturned(schema, gaps, f) { // whyAdded is likely, and no evidence
+		if f.Verdict != Match && !f.Folded && f.Code != words.FieldAdded && !neverReturned(schema, gaps, f) { // words.FieldAdded is likely, and no evidence
 			because = append(because, f.Path)
 		}
 	}
@@ -62,18 +58,18 @@ func neverReturned(schema *resource.Schema, gaps map[value.Path]resource.Gap, f 
 	if g, ok := gapFor(gaps, f.Path); ok {
 		return g.Kind == resource.GapWriteOnly || g.Kind == resource.GapNotReturned
 	}
-	return f.Reason == whyWriteOnly || f.Reason == whyReference
+	return f.Code == words.FieldWriteOnly || f.Code == words.FieldReference
 }
 
 // same compares a (desired) with b (observed). why explains unsure.
-func (c comparer) same(f *resource.Field, a, b value.Value) (res answer, why string) {
+func (c comparer) same(f *resource.Field, a, b value.Value) (res answer, why words.Code) {
 	switch {
 	case a.Kind() == value.Unknown || b.Kind() == value.Unknown:
 		return no, ""
 	case unset(a) || unset(b):
 		return c.sameUnset(f, a, b)
 	case !c.sealer.HasKey() && (a.HasSensitive() || b.HasSensitive()):
-		return unsure, whyNoKey
+		return unsure, words.FieldNoKey
 	case a.Kind() == value.Hash || b.Kind() == value.Hash:
 		return c.sameHash(f, a, b)
 	}
@@ -101,7 +97,7 @@ func (c comparer) same(f *resource.Field, a, b value.Value) (res answer, why str
 }
 
 // sameUnset compares where at least one side is not set: with the service's default, where it is known.
-func (c comparer) sameUnset(f *resource.Field, a, b value.Value) (answer, string) {
+func (c comparer) sameUnset(f *resource.Field, a, b value.Value) (answer, words.Code) {
 	if c.empty(f, a) && c.empty(f, b) {
 		return yes, ""
 	}
@@ -116,7 +112,7 @@ func (c comparer) sameUnset(f *resource.Field, a, b value.Value) (answer, string
 }
 
 // sameHash compares where at least one side is all that is left of a sensitive value.
-func (c comparer) sameHash(f *resource.Field, a, b value.Value) (answer, string) {
+func (c comparer) sameHash(f *resource.Field, a, b value.Value) (answer, words.Code) {
 	h, other := a, b
 	if h.Kind() != value.Hash {
 		h, other = b, a
@@ -131,12 +127,12 @@ func (c comparer) sameHash(f *resource.Field, a, b value.Value) (answer, string)
 	}
 	switch {
 	case !ok:
-		return unsure, "sensitive, and its hash was made without a key"
+		return unsure, words.FieldUnkeyed
 	case other.Kind() == value.Hash || isScalar(other) && f.Type != resource.TJSON &&
 		(f.Equal == resource.Exact || f.Equal == resource.EmptyIsNil):
 		return no, ""
 	}
-	return unsure, whyHashOnly
+	return unsure, words.FieldHashOnly
 }
 
 // spellings are the ways in which config may have written the value before it was hashed.
@@ -152,30 +148,30 @@ func spellings(v value.Value) []value.Value {
 	return out
 }
 
-func (c comparer) sameList(f *resource.Field, a, b []value.Value) (answer, string) {
+func (c comparer) sameList(f *resource.Field, a, b []value.Value) (answer, words.Code) {
 	el := elem(f)
 	switch {
 	case f.ItemKey != "":
-		return pair(a, b, func(x, y value.Value) (answer, string) {
+		return pair(a, b, func(x, y value.Value) (answer, words.Code) {
 			if x.Get(f.ItemKey).Reveal() != y.Get(f.ItemKey).Reveal() && !hashed(x, y) {
 				return no, ""
 			}
 			return c.same(el, x, y)
 		})
 	case f.Set:
-		return c.sameSet(a, b, func(x, y value.Value) (answer, string) { return c.same(el, x, y) })
+		return c.sameSet(a, b, func(x, y value.Value) (answer, words.Code) { return c.same(el, x, y) })
 	case len(a) != len(b):
 		return no, ""
 	}
-	all, why := yes, ""
+	all, why := yes, noReason
 	for i := range a {
 		all, why = and(all, why)(c.same(el, a[i], b[i]))
 	}
 	return all, why
 }
 
-func (c comparer) sameObject(f *resource.Field, a, b value.Map) (answer, string) {
-	all, why := yes, ""
+func (c comparer) sameObject(f *resource.Field, a, b value.Map) (answer, words.Code) {
+	all, why := yes, noReason
 	for _, k := range keys(a, b) {
 		if _, ok := a[k]; !ok && c.sub {
 			continue
@@ -186,11 +182,11 @@ func (c comparer) sameObject(f *resource.Field, a, b value.Map) (answer, string)
 }
 
 // sameSet compares without order and without repeats.
-func (c comparer) sameSet(a, b []value.Value, eq func(x, y value.Value) (answer, string)) (answer, string) {
+func (c comparer) sameSet(a, b []value.Value, eq func(x, y value.Value) (answer, words.Code)) (answer, words.Code) {
 	return pair(distinct(a, eq), distinct(b, eq), eq)
 }
 
-func distinct(l []value.Value, eq func(x, y value.Value) (answer, string)) []value.Value {
+func distinct(l []value.Value, eq func(x, y value.Value) (answer, words.Code)) []value.Value {
 	var out []value.Value
 	for _, e := range l {
 		if !slices.ContainsFunc(out, func(o value.Value) bool { a, _ := eq(o, e); return a == yes }) {
@@ -201,7 +197,7 @@ func distinct(l []value.Value, eq func(x, y value.Value) (answer, string)) []val
 }
 
 // pair compares as multisets: surely equal items are paired off first, then those that cannot be told.
-func pair(a, b []value.Value, eq func(x, y value.Value) (answer, string)) (answer, string) {
+func pair(a, b []value.Value, eq func(x, y value.Value) (answer, words.Code)) (answer, words.Code) {
 	if len(a) != len(b) {
 		return no, ""
 	}
@@ -209,7 +205,7 @@ func pair(a, b []value.Value, eq func(x, y value.Value) (answer, string)) (answe
 	if len(a) == 0 {
 		return yes, ""
 	}
-	var why string
+	var why words.Code
 	a, _ = unpaired(a, b, func(x, y value.Value) bool {
 		got, reason := eq(x, y)
 		if got == unsure {
@@ -238,7 +234,7 @@ func unpaired(a, b []value.Value, fits func(x, y value.Value) bool) (restA, rest
 }
 
 // sameJSON compares documents exactly, but for the order of members, the spelling of numbers, and hashed parts.
-func (c comparer) sameJSON(a, b value.Value) (answer, string) {
+func (c comparer) sameJSON(a, b value.Value) (answer, words.Code) {
 	switch {
 	case a.Kind() == value.Hash || b.Kind() == value.Hash:
 		return c.sameHash(&resource.Field{}, a, b)
@@ -246,13 +242,13 @@ func (c comparer) sameJSON(a, b value.Value) (answer, string) {
 		if len(a.Items()) != len(b.Items()) {
 			return no, ""
 		}
-		all, why := yes, ""
+		all, why := yes, noReason
 		for i, e := range a.Items() {
 			all, why = and(all, why)(c.sameJSON(e, b.Items()[i]))
 		}
 		return all, why
 	case both(a, b, value.Object):
-		all, why := yes, ""
+		all, why := yes, noReason
 		for _, k := range keys(a.Fields(), b.Fields()) {
 			x, inA := a.Fields()[k]
 			y, inB := b.Fields()[k]
@@ -385,17 +381,15 @@ func off(f *resource.Field, v value.Value) bool {
 	return false
 }
 
-const whyAlias = "an alias, and the service returns the key behind it"
-
 // sameKey compares two names of KMS keys: key ID, key ARN, alias or alias ARN.
-func sameKey(a, b string) (answer, string) {
+func sameKey(a, b string) (answer, words.Code) {
 	a, b = a[strings.LastIndex(a, ":")+1:], b[strings.LastIndex(b, ":")+1:]
 	aliased := strings.HasPrefix(a, "alias/") != strings.HasPrefix(b, "alias/")
 	switch {
 	case strings.TrimPrefix(a, "key/") == strings.TrimPrefix(b, "key/"):
 		return yes, ""
 	case aliased && a != "" && b != "":
-		return unsure, whyAlias
+		return unsure, words.FieldAlias
 	}
 	return no, ""
 }
@@ -418,8 +412,8 @@ func of(b bool) answer {
 }
 
 // and joins answers: the weaker one counts, with its reason.
-func and(a answer, why string) func(answer, string) (answer, string) {
-	return func(b answer, whyB string) (answer, string) {
+func and(a answer, why words.Code) func(answer, words.Code) (answer, words.Code) {
+	return func(b answer, whyB words.Code) (answer, words.Code) {
 		if b < a {
 			return b, whyB
 		}

@@ -2,8 +2,6 @@ package diff
 
 import "reclaim/engine/value"
 
-const whyReference = "it comes from a secret, which is not read for comparing"
-
 // covered returns a read without the secrets that config refers to. One that was sent is compared by its reference, so that a new version of
 // it changes nothing; where none was sent, what is there is different, and is not shown.
 func covered(read, desired value.Map, sent ...value.Map) value.Map {

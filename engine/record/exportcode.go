@@ -95,9 +95,9 @@ func (c *exportCheck) stack(at string, s *StackExport) error {
 	case s.Stack.IsZero() || s.Stack.Scope.Partition == "" || s.Stack.Scope.Account == "":
 		return fmt.Errorf("%s: it names no stack with a scope", at)
 	case c.stacks[s.Stack]:
-		return fmt.Errorf("%s: stack %s is there twice", at, s.Stack)
+		return fmt.Errorf("%s: stack %s appears twice", at, s.Stack)
 	case s.Hold != nil && (s.Hold.Stack != s.Stack || s.Hold.Execution == "" || s.Hold.Epoch > s.Epoch):
-		return fmt.Errorf("%s.hold: it does not fit stack %s at epoch %d", at, s.Stack, s.Epoch)
+		return fmt.Errorf("%s: its lock does not fit stack %s, which was locked %d times", at, s.Stack, s.Epoch)
 	}
 	c.stacks[s.Stack] = true
 	if err := c.records(at, s); err != nil {
@@ -108,12 +108,12 @@ func (c *exportCheck) stack(at string, s *StackExport) error {
 	}
 	for i, d := range s.Decisions {
 		if d.Stack != s.Stack || d.ID == "" {
-			return fmt.Errorf("%s.decisions[%d]: it is of %s, resource %q", at, i, d.Stack, d.ID)
+			return fmt.Errorf("%s.decisions[%d]: it belongs to %s, resource %q", at, i, d.Stack, d.ID)
 		}
 	}
 	for i, x := range s.Executions {
 		if x.Stack != s.Stack || x.ID == "" {
-			return fmt.Errorf("%s.executions[%d]: it is of %s, ID %q", at, i, x.Stack, x.ID)
+			return fmt.Errorf("%s.executions[%d]: it belongs to %s, ID %q", at, i, x.Stack, x.ID)
 		}
 	}
 	return nil
@@ -126,16 +126,16 @@ func (c *exportCheck) records(at string, s *StackExport) error {
 	seen := map[Ref]bool{}
 	for i := range s.Records {
 		r := &s.Records[i]
-		at := fmt.Sprintf("%s.records[%d] (%s generation %d)", at, i, r.ID, r.Gen)
+		at := fmt.Sprintf("%s.records[%d] (%s version %d)", at, i, r.ID, r.Gen)
 		switch {
 		case r.ID == "" || r.Gen < 1 || r.Type == "":
-			return fmt.Errorf("%s: it needs an ID, a generation from 1 and a type", at)
+			return fmt.Errorf("%s: it needs an ID, a type and a version of at least 1", at)
 		case r.Stack != s.Stack:
-			return fmt.Errorf("%s: it says stack %s and stands under %s", at, r.Stack, s.Stack)
+			return fmt.Errorf("%s: it names stack %s but is listed under %s", at, r.Stack, s.Stack)
 		case !slices.Contains(statuses, r.Status):
-			return fmt.Errorf("%s: no status is %q", at, r.Status)
+			return fmt.Errorf("%s: unknown status %q", at, r.Status)
 		case seen[r.Ref()]:
-			return fmt.Errorf("%s: it is there twice", at)
+			return fmt.Errorf("%s: it appears twice", at)
 		case r.Seq > c.export.JournalSeq:
 			return fmt.Errorf("%s: step %d wrote it, and only %d were written", at, r.Seq, c.export.JournalSeq)
 		case r.Claim != "" && c.claims[r.Claim] != "":
@@ -151,7 +151,7 @@ func (c *exportCheck) history(at string, s *StackExport) error {
 	steps, evidence := map[uint64]bool{}, map[uint64]bool{}
 	for i, t := range s.Tombstones {
 		if t.Stack != s.Stack || t.ID == "" || t.Gen < 1 || t.Seq > c.export.JournalSeq {
-			return fmt.Errorf("%s.tombstones[%d]: it is of %s, resource %q generation %d, step %d", at, i, t.Stack, t.ID, t.Gen, t.Seq)
+			return fmt.Errorf("%s.tombstones[%d]: it belongs to %s, resource %q version %d, step %d", at, i, t.Stack, t.ID, t.Gen, t.Seq)
 		}
 	}
 	for i, x := range s.Journal {

@@ -16,9 +16,9 @@ type Fence struct {
 // Errors of the store that callers branch on.
 var (
 	// ErrStale: the hold was taken by someone else. The process must stop changing anything.
-	ErrStale = errors.New("hold lost: another execution took it")
+	ErrStale = errors.New("lock lost: another run took it")
 	// ErrNoHold: the execution that was named holds nothing, and nobody else does.
-	ErrNoHold = errors.New("no such hold")
+	ErrNoHold = errors.New("no such lock")
 	// ErrConflict: the record is not at the revision the caller saw.
 	ErrConflict = errors.New("record changed since it was read")
 	// ErrNoStore: there is no store here, and this verb may not make one (SAFETY S35).
@@ -41,7 +41,7 @@ type HeldError struct{ Hold Hold }
 
 // Error names the holder and the line that takes the hold.
 func (e *HeldError) Error() string {
-	return fmt.Sprintf("%s is held by execution %s (%s, %s on %s, pid %d)", e.Hold.Stack, e.Hold.Execution,
+	return fmt.Sprintf("%s is locked by run %s (%s, %s on %s, pid %d)", e.Hold.Stack, e.Hold.Execution,
 		e.Hold.Verb, e.Hold.Owner.User, e.Hold.Owner.Host, e.Hold.Owner.PID)
 }
 
@@ -55,7 +55,7 @@ type ClaimedError struct {
 
 // Error names the other record.
 func (e *ClaimedError) Error() string {
-	return fmt.Sprintf("the same physical object is claimed by %s of stack %s (generation %d)", e.ID, e.By, e.Gen)
+	return fmt.Sprintf("it already belongs to %s of stack %s (version %d)", e.ID, e.By, e.Gen)
 }
 
 // View is a consistent read of the store. What it returns is copied and stays valid.

@@ -50,6 +50,9 @@ func (f Fact) IsZero() bool { return f.Code == "" }
 
 // String is the sentence. A code that this version does not know is shown with its arguments.
 func (f Fact) String() string {
+	if f.IsZero() {
+		return ""
+	}
 	sentence, ok := sentences[f.Code]
 	if !ok {
 		return strings.TrimSpace(string(f.Code) + " " + strings.Join(f.Args, " "))

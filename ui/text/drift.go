@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"strings"
 
-	"reclaim/engine/diff"
 	"reclaim/engine/plan"
 	"reclaim/ui/text/clean"
+	"reclaim/ui/text/describe"
 )
 
 // Drift shows what differs from what is recorded; what is as recorded is only counted, unless all is shown.
@@ -37,7 +37,7 @@ func (w *page) driftCounts(n map[plan.DriftState]int, total int) string {
 		return "Nothing is recorded."
 	}
 	if n[plan.DriftNone] == total {
-		return fmt.Sprintf("No drift: %s as recorded.", Plural(total, "object is", "objects are"))
+		return fmt.Sprintf("No drift: %s as recorded.", Plural(total, "resource is", "resources are"))
 	}
 	var parts []string
 	for _, st := range plan.DriftStates() {
@@ -68,36 +68,13 @@ func (w *page) drifted(it *plan.DriftItem) {
 	if it.Detail != "" {
 		w.para(3, plain, it.Detail)
 	}
-	unverified := 0
-	for i := range it.Fields {
-		f := it.Fields[i]
-		if f.Verdict == diff.Unverified && !w.All {
-			unverified++
-			continue
-		}
-		w.driftField(&f)
+	changes := describe.FieldChanges(it.Fields)
+	for i, c := range changes {
+		// Drift goes from what was deployed to what is there now, the reverse of a plan.
+		reversed := *c.Field
+		reversed.Observed, reversed.Desired = c.Field.Recorded, c.Field.Observed
+		changes[i] = describe.ChangeOf(&reversed)
 	}
-	var folded []string
-	if it.Matches > 0 {
-		folded = append(folded, fmt.Sprintf("%d match", it.Matches))
-	}
-	if unverified > 0 {
-		folded = append(folded, fmt.Sprintf("%d unverified", unverified))
-	}
-	if len(folded) > 0 {
-		w.para(5, faint, strings.Join(folded, ", ")+", folded")
-	}
-}
-
-// driftField is one field, both sides on lines of their own, so that nothing is cut away.
-func (w *page) driftField(f *diff.Field) {
-	verdict := string(f.Verdict)
-	if f.Verdict == diff.Invalid || f.Verdict == diff.Blocked {
-		verdict = strings.ToUpper(verdict)
-	}
-	w.line("     ", fit(clean.Clean(string(f.Path)), 24), verdict)
-	w.difference("recorded", f.Recorded, f.Observed)
-	if f.Reason != "" {
-		w.labelled(7, 10, "why", f.Reason, plain)
-	}
+	w.fields(it.Fields, changes)
+	w.equalSettings(it.Matches)
 }

@@ -8,7 +8,9 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 	"reclaim/ui/text/clean"
+	"reclaim/ui/text/describe"
 )
 
 // Hold is what is known of a hold: who has it, and whether that process lives.
@@ -25,9 +27,9 @@ func (h Hold) Liveness() string {
 	case resource.Yes:
 		return "running"
 	case resource.No:
-		return "dead (boot id, start time checked)"
+		return "dead"
 	default:
-		return "unknown: it ran on another machine, or this one cannot say"
+		return "maybe dead: this machine cannot see whether it still runs"
 	}
 }
 
@@ -41,12 +43,11 @@ func (h Hold) HoldLine() string {
 // Held says who holds a stack, all that is known of that process as the one that here describes sees it, and how to go on.
 func (pg Page) Held(h Hold, here record.Owner, next []string) string {
 	w := pg.open()
-	w.line(w.paint(bad, "held  "+clean.Clean(h.Stack.String())))
+	w.line(w.paint(bad, "locked "+clean.Clean(h.Stack.String())))
 	rows := [][]string{
-		{"execution", clean.Clean(h.Execution)},
-		{"verb", clean.Clean(h.Verb)},
+		{"run", clean.Clean(h.Execution)},
+		{"command", clean.Clean(h.Verb)},
 		{"since", Stamp(h.Since)},
-		{"epoch", fmt.Sprint(h.Epoch)},
 	}
 	if h.Template != "" {
 		rows = append(rows, []string{"template", clean.Clean(h.Template)})
@@ -62,12 +63,12 @@ func (pg Page) Findings(stack record.StackID, hold *Hold, list []recovery.Findin
 	w := pg.open()
 	w.line(w.paint(bold, "recover  "+clean.Clean(stack.String())))
 	if hold != nil {
-		w.para(0, warn, "hold: "+hold.HoldLine())
+		w.para(0, warn, "lock: "+hold.HoldLine())
 	} else {
-		w.line("hold: none")
+		w.line("lock: none")
 	}
 	if len(list) == 0 {
-		w.line("No uncertain records.")
+		w.line("Nothing is uncertain.")
 	}
 	groups := foldFindings(list)
 	for _, group := range groups {
@@ -85,18 +86,18 @@ func (w *page) verdicts(list []recovery.Finding, groups [][]int) {
 	if len(list) < 2 {
 		return
 	}
-	rows := [][]string{{"RECORD", "VERDICT", "WITH --yes"}}
+	rows := [][]string{{"RESOURCE", "FINDING", "WITH --yes"}}
 	for _, group := range groups {
 		f := &list[group[0]]
 		name := clean.Clean(f.ID)
 		if len(group) > 1 {
 			name += fmt.Sprintf(" and %d more", len(group)-1)
 		}
-		does := "nothing: yours to decide"
+		does := "nothing: needs you"
 		if f.Auto {
-			does = string(f.Default)
+			does = describe.Choice(f.Default)
 		}
-		rows = append(rows, []string{name, string(f.Verdict), does})
+		rows = append(rows, []string{name, clean.Clean(describe.Finding(f).Row), does})
 	}
 	w.line(w.mark(strings.Repeat("-", w.width())))
 	w.table(0, rows)
@@ -110,28 +111,31 @@ func (pg Page) Finding(f *recovery.Finding, n, total int) string {
 }
 
 func (w *page) finding(f *recovery.Finding, n, total int) {
-	w.line(w.paint(bold, clean.Clean(f.ID)), "  ", clean.Clean(f.Type), fmt.Sprintf("  record %d of %d, %s, generation %d", n, total, f.Status, f.Gen))
-	w.line(string(f.Class), ": ", secondCreate(f.Class))
+	w.line(w.paint(bold, clean.Clean(f.ID)), "  ", clean.Clean(words.Noun(f.Type)+"  "+describe.Finding(f).Row), fmt.Sprintf("  (%d of %d)", n, total))
+	w.para(2, bold, f.Summary)
 	if f.Physical != "" {
-		w.line(clean.Clean(f.Physical))
+		w.labelled(2, 9, "name", f.Physical, plain)
 	}
-	for _, m := range f.Timeline {
-		w.moment(m)
+	if !f.Until.IsZero() {
+		w.line("  It is checked again after ", Stamp(f.Until), ".")
 	}
 	w.line()
+	w.line("IS IT YOURS?")
 	w.sides(f)
 	for i := range f.Candidates {
 		w.candidate(&f.Candidates[i])
 	}
 	for i := range f.Namesakes {
 		c := &f.Namesakes[i]
-		w.para(2, faint, fmt.Sprintf("not judged: %s, because %s", c.Physical, WhyNoCandidate(c)))
+		w.para(2, faint, fmt.Sprintf("left alone: %s, because %s", c.Physical, WhyNoCandidate(c)))
 	}
 	w.line()
-	w.labelled(0, 9, "VERDICT", strings.TrimSpace(fmt.Sprintf("%s. %s", f.Verdict, f.Summary)), bold)
-	if !f.Until.IsZero() {
-		w.line("         judged again after ", Stamp(f.Until))
+	w.line("WHAT HAPPENED")
+	for _, m := range f.Timeline {
+		w.labelled(2, 14, clock(m.At), m.Text, plain)
 	}
+	w.line()
+	w.line("WHAT YOU CAN DO")
 	for i := range f.Offered {
 		w.option(f, i)
 	}
@@ -146,14 +150,6 @@ func secondCreate(c resource.Class) string {
 	default:
 		return "a second create would make a duplicate"
 	}
-}
-
-func (w *page) moment(m recovery.Moment) {
-	seq := ""
-	if m.Seq > 0 {
-		seq = fmt.Sprintf("seq %d", m.Seq)
-	}
-	w.labelled(1, 24, fit(seq, 10)+clock(m.At), m.Text, plain)
 }
 
 func clock(t time.Time) string {
@@ -174,12 +170,12 @@ func (w *page) sides(f *recovery.Finding) {
 			found = true
 			about := ""
 			if l.Candidate > 0 {
-				about = fmt.Sprintf("candidate %d: ", l.Candidate)
+				about = fmt.Sprintf("number %d: ", l.Candidate)
 			}
-			w.labelled(1, 9, string(side), about+l.Text+"  ["+w.source(l)+"]", sideTone(side))
+			w.labelled(2, 9, string(side), about+l.Text+"  ["+w.source(l)+"]", sideTone(side))
 		}
 		if !found && side != recovery.Neutral {
-			w.labelled(1, 9, string(side), w.none(), plain)
+			w.labelled(2, 9, string(side), w.none(), plain)
 		}
 	}
 }
@@ -197,8 +193,6 @@ func sideTone(s recovery.Side) tone {
 
 func (w *page) source(l recovery.Line) string {
 	switch {
-	case l.Seq > 0:
-		return fmt.Sprintf("%s, seq %d", l.Source, l.Seq)
 	case !l.At.IsZero():
 		return l.Source + ", " + Age(w.Now, l.At)
 	default:
@@ -207,18 +201,18 @@ func (w *page) source(l recovery.Line) string {
 }
 
 func (w *page) candidate(c *recovery.Candidate) {
-	head := fmt.Sprintf("candidate %d: %s", c.N, c.Physical)
+	head := fmt.Sprintf("number %d: %s", c.N, c.Physical)
 	if len(c.How) > 0 {
-		head += ", found by " + strings.Join(c.How, " and ")
+		head += ", found by " + describe.FoundBy(c)
 	}
 	if !c.CreatedAt.IsZero() {
 		head += ", created " + Stamp(c.CreatedAt)
 	}
-	w.para(1, plain, head)
+	w.para(2, plain, head)
 	if c.Strike != "" {
-		w.para(3, bad, fmt.Sprintf("struck (%s): %s", c.Strike, c.StrikeWhy))
+		w.para(4, bad, "Not the one: "+c.StrikeWhy)
 	}
-	w.fields(c.Fields, false)
+	w.fields(c.Fields, describe.FieldChanges(c.Fields))
 }
 
 // option is the choice at i: what it is called, which is what an operator types, and what it means.
@@ -234,14 +228,20 @@ func (w *page) option(f *recovery.Finding, i int) {
 	case o.Choice == f.Default:
 		mark = "> "
 	}
-	word := string(o.Choice)
+	word := describe.Typed(o.Choice)
 	if o.Physical != "" {
 		word += ":" + o.Physical
 	}
 	w.line(mark, w.paint(bold, clean.Clean(word)), usual)
-	detail := "calls " + orNone(o.Call) + ". Loss: " + orNone(o.Loss) + ". Then: " + orNone(o.Follows)
+	detail := describe.Option(f, *o).Full
+	if o.Choice == record.Replace {
+		detail += " Deletes " + o.Loss + "."
+	}
+	if o.Call != recovery.NoCall {
+		detail += " Calls: " + o.Call + "."
+	}
 	if o.Typed != "" {
-		detail += ". Typed: " + o.Typed
+		detail += " Asks you to type: " + o.Typed
 	}
 	w.para(4, plain, detail)
 }
@@ -250,7 +250,7 @@ func orNone(s string) string {
 	if s == "" {
 		return "none"
 	}
-	return strings.TrimRight(s, ".")
+	return s
 }
 
 // WhyNoCandidate says why a namesake is only listed.
@@ -258,5 +258,5 @@ func WhyNoCandidate(c *recovery.Candidate) string {
 	if len(c.Owner) > 0 {
 		return "its tags name another owner"
 	}
-	return "neither tags nor values tie it to this create"
+	return "neither its tags nor its settings fit your deploy"
 }

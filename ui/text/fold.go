@@ -44,6 +44,6 @@ func (w *page) likeFindings(list []recovery.Finding, rest []int) {
 	for _, i := range rest {
 		ids = append(ids, clean.Clean(list[i].ID))
 	}
-	w.para(0, bold, fmt.Sprintf("%d more have the same type and verdict (--json has the evidence of each):", len(rest)))
+	w.para(0, bold, fmt.Sprintf("%d more have the same type and finding (--json has the evidence of each):", len(rest)))
 	w.para(2, faint, strings.Join(ids, ", "))
 }

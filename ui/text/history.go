@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/record"
 	"reclaim/ui/text/clean"
+	"reclaim/ui/text/describe"
 )
 
 // historyFold is how many executions, or steps of one, are listed before the rest is only counted.
@@ -17,11 +18,11 @@ func (pg Page) History(stack record.StackID, list []record.Execution, hold *Hold
 	w := pg.open()
 	w.line(w.paint(bold, clean.Clean(stack.String())))
 	if len(list) == 0 {
-		w.line("No executions yet.")
+		w.line("No runs yet.")
 	}
 	for i := range list {
 		if i == historyFold && !w.All {
-			w.linef("and %d older ones, folded; --all lists them", len(list)-i)
+			w.linef("and %d older ones; --all lists them", len(list)-i)
 			break
 		}
 		w.ran(&list[i], hold)
@@ -49,13 +50,13 @@ func whoOf(o record.Owner) string { return o.User + " on " + o.Host }
 func endOf(e *record.Execution, hold *Hold) (string, tone) {
 	switch {
 	case !e.Ended.IsZero() && e.Exit == 0:
-		return fmt.Sprintf("done after %s: %s", took(e), e.Result), good
+		return fmt.Sprintf("%s in %s: %s", describe.Ending(e.Verb, e.Exit), took(e), e.Result), good
 	case !e.Ended.IsZero():
-		return fmt.Sprintf("exit %d after %s: %s", e.Exit, took(e), e.Result), bad
+		return fmt.Sprintf("%s (exit %d) after %s: %s", describe.Ending(e.Verb, e.Exit), e.Exit, took(e), e.Result), bad
 	case hold != nil && hold.Execution == e.ID:
-		return "holds the stack; its process is " + hold.Liveness(), warn
+		return "has the lock; its process is " + hold.Liveness(), warn
 	case e.Result != "":
-		return "it did not end by itself: " + e.Result, bad
+		return "did not finish: " + e.Result, bad
 	default:
 		return "no end is recorded", bad
 	}
@@ -100,16 +101,16 @@ func (w *page) decisions(list []record.Decision) {
 	w.line()
 	w.line("decisions")
 	if len(list) == 0 {
-		w.line("  none: nothing was left to an operator")
+		w.line("  none")
 	}
 	for _, d := range list {
-		choice := strings.TrimSuffix(string(d.Choice)+":"+d.Physical, ":")
-		w.para(2, plain, fmt.Sprintf("%s: %s, by %s at %s, on the verdict %q", d.ID, choice, d.Who, Stamp(d.At), d.Verdict))
+		choice := strings.TrimSuffix(describe.Typed(d.Choice)+":"+d.Physical, ":")
+		w.para(2, plain, fmt.Sprintf("%s: %s, by %s at %s; the finding was %q", d.ID, choice, d.Who, Stamp(d.At), describe.Verdict(d.Verdict)))
 		if d.Note != "" {
 			w.labelled(4, 9, "note", d.Note, plain)
 		}
 		if d.Outcome != "" {
-			w.labelled(4, 9, "became", d.Outcome, plain)
+			w.labelled(4, 9, "result", d.Outcome, plain)
 		}
 	}
 }
@@ -122,10 +123,10 @@ func (w *page) steps(list []record.Step) {
 	}
 	for i, s := range list {
 		if i == historyFold && !w.All {
-			w.linef("  and %d more, folded; --all lists them", len(list)-i)
+			w.linef("  and %d more; --all lists them", len(list)-i)
 			break
 		}
-		w.line(fmt.Sprintf("  %-6d", s.Seq), fit(clock(s.At), 14), clean.Clean(s.Name))
+		w.line(fmt.Sprintf("  %-6d", s.Seq), fit(clock(s.At), 14), clean.Clean(join(s.ID, describe.Step(s))))
 		if s.Detail != "" {
 			w.para(22, faint, s.Detail)
 		}

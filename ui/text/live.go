@@ -3,12 +3,15 @@ package text
 import (
 	"fmt"
 	"io"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
 
 	"reclaim/engine/event"
+	"reclaim/engine/plan"
 	"reclaim/ui/text/clean"
+	"reclaim/ui/text/describe"
 )
 
 // liveFold is how many items a run may have before the lines of those that simply succeed are folded into counts.
@@ -28,7 +31,7 @@ type Live struct {
 	page    Page
 	total   int
 	settled map[event.Result]int
-	said    map[string]int    // lines by what they are about
+	printed map[string]int    // lines by what they are about
 	busy    map[string]string // ID to phase, of what is under way
 	retried map[string]bool   // lines about attempts and waits, which may come again and again
 	quiet   bool              // nothing was printed since the last beat
@@ -38,7 +41,7 @@ type Live struct {
 
 // NewLive starts writing to w; Close ends the heartbeat.
 func NewLive(w io.Writer, pg Page) *Live {
-	l := &Live{w: w, page: pg, settled: map[event.Result]int{}, said: map[string]int{}, busy: map[string]string{}, retried: map[string]bool{},
+	l := &Live{w: w, page: pg, settled: map[event.Result]int{}, printed: map[string]int{}, busy: map[string]string{}, retried: map[string]bool{},
 		stop: make(chan struct{})}
 	l.stopped.Go(l.beat)
 	return l
@@ -73,7 +76,7 @@ func (l *Live) pulse() {
 	}
 	text := "  … " + settledWords(l.settled, l.total)
 	if l.page.Words {
-		text = "  still at it: " + settledWords(l.settled, l.total)
+		text = "  still running: " + settledWords(l.settled, l.total)
 	}
 	for id, phase := range l.busy {
 		text += fmt.Sprintf("; %s: %s", clean.Clean(id), clean.Clean(phase))
@@ -93,7 +96,7 @@ func (l *Live) Emit(e event.Envelope) {
 	case event.Began:
 		l.began(e, ev)
 	case event.Phase:
-		l.busy[ev.ID] = ev.Phase
+		l.busy[ev.ID] = describe.Phase(event.Phase{Phase: ev.Phase}, e.At).Row
 		if ev.Phase == "wait" && l.first("wait", ev.ID, ev.Detail) {
 			l.limited("waits", warn, fmt.Sprintf("  wait       %s until %s: %s", ev.ID, Stamp(ev.Until), ev.Detail))
 		}
@@ -105,13 +108,13 @@ func (l *Live) Emit(e event.Envelope) {
 		if !l.first("judged", ev.ID, ev.Row, string(ev.Choice)) {
 			break
 		}
-		l.limited("judged creates", plain, fmt.Sprintf("  judged     %s: %s (row %s)%s", ev.ID, ev.Verdict, ev.Row, judgedBy(ev)))
+		l.limited("checked creates", plain, fmt.Sprintf("  checked    %s: %s%s", ev.ID, describe.Verdict(ev.Verdict), judgedBy(ev)))
 	case event.Settled:
 		l.settle(ev)
 	case event.Warning:
 		l.limited("warnings", warn, "  warning    "+join(ev.ID, ev.Text))
 	case event.Draining:
-		l.say(warn, "  draining   no new change is started: "+ev.Why)
+		l.say(warn, "  stopping   "+describe.Stopping(ev).Full)
 	}
 }
 
@@ -121,18 +124,18 @@ func judgedBy(ev event.Judged) string {
 	case ev.Choice == "":
 		return ""
 	case ev.By == "":
-		return ": " + string(ev.Choice)
+		return ": " + describe.Choice(ev.Choice)
 	default:
-		return ": " + string(ev.Choice) + ", " + ev.By
+		return ": " + describe.Choice(ev.Choice) + ", " + ev.By
 	}
 }
 
 // first reports whether this is told for the first time: what is tried again is heard of in the heartbeat.
 func (l *Live) first(about ...string) bool {
 	key := strings.Join(about, "\x00")
-	told := l.retried[key]
+	seen := l.retried[key]
 	l.retried[key] = true
-	return !told
+	return !seen
 }
 
 func join(id, text string) string {
@@ -146,11 +149,11 @@ func (l *Live) began(e event.Envelope, b event.Began) {
 	l.total = len(b.Items)
 	clear(l.settled) // a rollback that follows a failed run counts for itself
 	clear(l.busy)
-	clear(l.said)
+	clear(l.printed)
 	clear(l.retried)
-	l.say(bold, fmt.Sprintf("%s %s: %s, execution %s", b.Verb, b.Stack, Plural(l.total, "resource", "resources"), e.Execution))
+	l.say(bold, fmt.Sprintf("%s %s: %s, run %s", b.Verb, b.Stack, Plural(l.total, "resource", "resources"), e.Execution))
 	if !b.Waits.IsZero() {
-		l.say(warn, "  waiting until "+Stamp(b.Waits)+" for calls that the former holder may still have under way")
+		l.say(warn, "  waiting until "+Stamp(b.Waits)+": a last request of the earlier run could still reach AWS")
 	}
 }
 
@@ -166,28 +169,28 @@ func (l *Live) settle(ev event.Settled) {
 		}
 	default:
 	}
-	text := fmt.Sprintf("  %s%s%s", fit(string(ev.Result), 11), tried(ev.Action, ev.Result), ev.ID)
+	text := fmt.Sprintf("  %s%s%s", fit(describe.Result(ev.Result).Row, 11), tried(ev.Action, ev.Result), ev.ID)
 	if ev.Physical != "" {
 		text += "  " + ev.Physical
 	}
 	if ev.Reason != "" && ev.Result != event.Done {
 		text += ": " + ev.Reason
 	}
-	l.limited("that are "+string(ev.Result), resultTone(ev.Result), text)
+	l.limited("with the result "+strconv.Quote(describe.Result(ev.Result).Row), resultTone(ev.Result), text)
 }
 
 // tried is the column of the action beside its result; empty for what the plan had blocked already.
 func tried(action string, r event.Result) string {
-	if action == string(r) {
+	if action == string(r) || r == event.Unchanged {
 		action = ""
 	}
-	return fit(action, 8)
+	return fit(describe.Action(plan.Action(action)), 8)
 }
 
 // limited is say for what may come thousands of times: from some number on, lines of a kind are only counted.
 func (l *Live) limited(kind string, t tone, text string) {
-	l.said[kind]++
-	switch n := l.said[kind]; {
+	l.printed[kind]++
+	switch n := l.printed[kind]; {
 	case n <= troubleLimit:
 		l.say(t, text)
 	case n == troubleLimit+1:

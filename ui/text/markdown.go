@@ -1,14 +1,15 @@
 package text
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 	"unicode"
 
-	"reclaim/engine/diff"
 	"reclaim/engine/plan"
 	"reclaim/ui/text/clean"
+	"reclaim/ui/text/describe"
 )
 
 // Bounds of a plan as Markdown. Comments of the usual forges end at 65,536 characters.
@@ -18,10 +19,9 @@ const (
 	inertRunes    = 300    // of one text from outside
 )
 
-// Markdown is a plan for a pull request: counts first, then what is lost (replacements with their cause, deletions), what is
-// blocked and what could not be verified; everything else is folded. Text from outside is inert in Markdown and in HTML.
-// same are the commands that lead on, and all is the one that lists the whole plan.
-func Markdown(p *plan.Plan, same []string, all string) string {
+// Markdown is a plan for a pull request: losses first, ordinary changes folded. Text from outside is inert in Markdown and HTML.
+// next are the commands to suggest, and all is the one that lists the whole plan.
+func Markdown(p *plan.Plan, next []string, all string) string {
 	m := &markdown{all: all}
 	m.linef("### reclaim %s: %s", inert(string(p.Verb)), code(p.Stack.String()))
 	m.linef("")
@@ -30,21 +30,22 @@ func Markdown(p *plan.Plan, same []string, all string) string {
 		m.linef("")
 		m.linef("> note: %s", code(n))
 	}
-	is := func(a plan.Action, loss bool) func(*plan.Item) bool {
-		return func(it *plan.Item) bool { return it.Action == a && (it.Loss != "") == loss }
+	classes := byClass(p)
+	for class, groups := range classes[:describe.Ordinary] {
+		if len(groups) > 0 {
+			m.linef("\n#### %s (%d)\n", describe.Class(class).Title(), countItems(groups))
+			m.groups(groups)
+		}
 	}
-	m.section(p, "Replacements that destroy data", is(plan.Replace, true), m.item)
-	m.section(p, "Replacements", is(plan.Replace, false), m.item)
-	m.section(p, "Deletions that destroy data", is(plan.Delete, true), m.item)
-	m.section(p, "Deletions", is(plan.Delete, false), m.item)
-	m.section(p, "Blocked", func(it *plan.Item) bool { return it.Action == plan.Blocked }, m.item)
-	m.section(p, "Set outside the template", func(it *plan.Item) bool { return len(plan.Outside(it.Fields)) > 0 }, m.outside)
-	m.section(p, "Not verified", func(it *plan.Item) bool { return len(unverified(it)) > 0 }, m.unverified)
-	for _, a := range []plan.Action{plan.Reclaim, plan.Adopt, plan.Wait, plan.Update, plan.Create, plan.Retain} {
-		m.fold(p, a)
+	m.section(p, "SET OUTSIDE THE TEMPLATE", func(it *plan.Item) bool { return len(plan.Outside(it.Fields)) > 0 }, m.outside)
+	m.section(p, "UNVERIFIED", func(it *plan.Item) bool { return len(describe.Unverified(it.Fields)) > 0 }, m.unverified)
+	if groups := classes[describe.Ordinary]; len(groups) > 0 {
+		m.linef("\n<details><summary>%s</summary>\n", Plural(countItems(groups), "ordinary change", "ordinary changes"))
+		m.groups(groups)
+		m.linef("\n</details>")
 	}
 	m.linef("")
-	for _, c := range same {
+	for _, c := range next {
 		m.linef("next: %s", code(c))
 		m.linef("")
 	}
@@ -64,10 +65,10 @@ func (m *markdown) counts(p *plan.Plan) []string {
 	var out []string
 	n, loss, open := p.Counts(), 0, 0
 	for i := range p.Items {
-		if p.Items[i].Loss != "" {
+		if slices.Contains(p.Items[i].Needs, plan.GrantDataLoss) {
 			loss++
 		}
-		if len(unverified(&p.Items[i])) > 0 {
+		if len(describe.Unverified(p.Items[i].Fields)) > 0 {
 			open++
 		}
 	}
@@ -77,17 +78,17 @@ func (m *markdown) counts(p *plan.Plan) []string {
 		case a == plan.Noop:
 			out = append(out, fmt.Sprintf("%d unchanged", n[a]))
 		default:
-			out = append(out, fmt.Sprintf("**%d %s**", n[a], a))
+			out = append(out, fmt.Sprintf("**%d %s**", n[a], describe.Action(a)))
 		}
 	}
 	if loss > 0 {
-		out = append(out, fmt.Sprintf("**data of %d destroyed**", loss))
+		out = slices.Insert(out, 0, "**"+Plural(loss, "loses", "lose")+" data**")
 	}
 	if n := p.CountOutside(); n > 0 {
 		out = append(out, "**"+OutsideCount(n)+"**")
 	}
 	if open > 0 {
-		out = append(out, fmt.Sprintf("%d not verified", open))
+		out = append(out, fmt.Sprintf("%d unverified", open))
 	}
 	if len(out) == 0 {
 		out = []string{"No resources."}
@@ -102,18 +103,11 @@ func (m *markdown) section(p *plan.Plan, title string, is func(*plan.Item) bool,
 		return
 	}
 	m.linef("\n#### %s (%d)\n", title, len(items))
-	m.list(items, show)
+	m.list(len(items), func(i int) string { return show(items[i]) })
 }
 
-// fold is section, folded.
-func (m *markdown) fold(p *plan.Plan, a plan.Action) {
-	items := pick(p, func(it *plan.Item) bool { return it.Action == a })
-	if len(items) == 0 {
-		return
-	}
-	m.linef("\n<details><summary>%d %s</summary>\n", len(items), a)
-	m.list(items, m.item)
-	m.linef("\n</details>")
+func (m *markdown) groups(groups []describe.Group) {
+	m.list(len(groups), func(i int) string { return markdownGroup(groups[i]) })
 }
 
 func pick(p *plan.Plan, is func(*plan.Item) bool) []*plan.Item {
@@ -126,67 +120,68 @@ func pick(p *plan.Plan, is func(*plan.Item) bool) []*plan.Item {
 	return out
 }
 
-func (m *markdown) list(items []*plan.Item, show func(*plan.Item) string) {
-	for i, it := range items {
-		text := show(it)
+func (m *markdown) list(n int, show func(i int) string) {
+	for i := range n {
+		text := show(i)
 		if m.b.Len()+len(text) > markdownBytes-markdownTail {
-			m.linef("- and %d more, for which there is no room here: %s lists them", len(items)-i, code(m.all))
+			m.linef("- and %d more that do not fit here: %s lists them", n-i, code(m.all))
 			return
 		}
 		m.b.WriteString(text)
 	}
 }
 
-// item is a list item with what matters below it.
-func (m *markdown) item(it *plan.Item) string {
+// markdownGroup is one row as a list item, with its details below it.
+func markdownGroup(g describe.Group) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "- %s %s", code(it.ID), code(it.Type))
-	if ph := physicalOf(it); ph != "" {
-		fmt.Fprintf(&b, " %s", code(ph))
-	}
-	b.WriteString("\n")
+	it := g.Items[0]
+	fmt.Fprintf(&b, "- %s %s, %s: %s\n", inert(describe.Action(it.Action)), code(g.Name), inert(g.Noun), code(g.Row))
 	row := func(label, text string) {
 		if text != "" {
 			fmt.Fprintf(&b, "  - %s: %s\n", label, code(text))
 		}
 	}
-	if it.Reason != "" || it.Detail != it.Physical {
-		row("why", strings.TrimPrefix(string(it.Reason)+": "+it.Detail, ": "))
+	if len(g.Items) > 1 {
+		row("resources", strings.Join(idsOf(g), ", "))
+	} else if name := cmp.Or(it.Physical, it.Name); name != g.Row {
+		row("name", name)
 	}
-	if cause := paths(it.Cause); !strings.HasPrefix(it.Detail, cause) {
-		row("cause", cause)
+	row("loss", describe.Loss(it).Full)
+	for _, reason := range describe.Reasons(it) {
+		row("note", reason)
 	}
-	row("loss", it.Loss)
-	if it.Order != "" {
-		row("order", orderWords(it.Order))
+	for _, c := range describe.BlockedFields(it.Fields) {
+		row(code(string(c.Field.Path))+" "+string(c.Field.Verdict), c.Why)
 	}
-	row("old", it.OldFate)
-	row("replacement is possible", paths(it.MaybeReplace))
-	for i := range it.Fields {
-		if f := &it.Fields[i]; foldWord(f) == "" && f.Verdict != diff.Unverified {
-			fmt.Fprintf(&b, "  - %s %s: want %s, found %s\n", code(string(f.Path)), inert(string(f.Verdict)), code(shown(f.Desired)), code(shown(f.Observed)))
-		}
+	for _, c := range describe.FieldChanges(it.Fields) {
+		markdownChange(&b, c)
 	}
 	row("calls", strings.Join(it.Calls, ", "))
 	row("needs", strings.Join(NeedFlags(it, nil), " "))
 	return b.String()
 }
 
-// unverified are the fields that config sets and no read could confirm.
-func unverified(it *plan.Item) []*diff.Field {
-	var out []*diff.Field
-	for i := range it.Fields {
-		if f := &it.Fields[i]; f.Verdict == diff.Unverified && !f.Outside && foldWord(f) == "" {
-			out = append(out, f)
-		}
+func markdownChange(b *strings.Builder, c describe.Change) {
+	path := code(string(c.Field.Path))
+	if !c.Long {
+		fmt.Fprintf(b, "  - %s: %s → %s\n", path, code(c.Old), code(c.New))
+		return
 	}
-	return out
+	lines := c.Diff(false)
+	fmt.Fprintf(b, "  - %s:\n    <pre>\n", path)
+	for _, l := range lines[:min(len(lines), diffLimit)] {
+		fmt.Fprintf(b, "    %s\n", inert(l.String()))
+	}
+	if len(lines) > diffLimit {
+		fmt.Fprintf(b, "    and %d more lines\n", len(lines)-diffLimit)
+	}
+	b.WriteString("    </pre>\n")
 }
 
 func (m *markdown) unverified(it *plan.Item) string {
 	var b strings.Builder
-	for _, f := range unverified(it) {
-		fmt.Fprintf(&b, "- %s %s: %s\n", code(it.ID), code(string(f.Path)), code(f.Reason))
+	for _, c := range describe.Unverified(it.Fields) {
+		fmt.Fprintf(&b, "- %s %s: %s\n", code(it.ID), code(string(c.Field.Path)), code(c.Why))
 	}
 	return b.String()
 }
@@ -215,7 +210,7 @@ func inert(s string) string {
 	var b strings.Builder
 	for i, r := range runes {
 		switch {
-		case unicode.IsLetter(r), unicode.IsDigit(r), r == ' ', slices.Contains([]rune("-/,()=…"), r):
+		case unicode.IsLetter(r), unicode.IsDigit(r), r == ' ', slices.Contains([]rune("-/,()=…→‹›"), r):
 			b.WriteRune(r)
 		case r == '.' && !strings.EqualFold(string(runes[max(0, i-3):i]), "www"): // a link without a scheme
 			b.WriteRune(r)

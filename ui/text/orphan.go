@@ -6,7 +6,9 @@ import (
 
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/words"
 	"reclaim/ui/text/clean"
+	"reclaim/ui/text/describe"
 )
 
 // Orphan is one line of the list of orphans.
@@ -21,8 +23,8 @@ var sightTone = map[recovery.Sight]tone{
 	recovery.SightFound: warn, recovery.SightSeveral: bad, recovery.SightAnother: bad, recovery.SightUnknown: bad, recovery.SightAbsent: good, recovery.SightClaimed: good,
 }
 
-// orphanLabel is the width of the column of labels: the longest is recovery.SightEarly.
-const orphanLabel = len(recovery.SightEarly) + 2
+// orphanLabel is the width of the column of labels.
+const orphanLabel = 15
 
 // Orphans lists orphans, and below each why it is one and, after a look, what the cloud says. hidden are those that the
 // filters leave out.
@@ -42,16 +44,17 @@ func (pg Page) Orphans(list []Orphan, hidden int, next []string) string {
 }
 
 func (w *page) orphan(o *Orphan) {
-	w.line(w.paint(bold, clean.Clean(o.ID)), fmt.Sprintf("  generation %d  ", o.Gen), clean.Clean(o.Status), "  ", clean.Clean(o.Type), "  ", clean.Clean(o.Stack.String()))
+	w.line(w.paint(bold, clean.Clean(o.ID)), clean.Clean(fmt.Sprintf("  version %d  %s  %s  %s", o.Gen, words.Noun(o.Type),
+		describe.Orphan(&o.Orphan, o.Seen).Row, o.Stack)))
 	w.labelled(2, orphanLabel, "why", o.Why, plain)
 	w.labelled(2, orphanLabel, "since", Age(w.Now, o.Since), plain)
 	if o.Physical != "" {
-		w.labelled(2, orphanLabel, "object", o.Physical, plain)
+		w.labelled(2, orphanLabel, "name", o.Physical, plain)
 	}
 	if o.Seen == nil {
 		return
 	}
-	w.labelled(2, orphanLabel, string(o.Seen.State), o.Seen.Summary, sightTone[o.Seen.State])
+	w.labelled(2, orphanLabel, "now", o.Seen.Summary, sightTone[o.Seen.State])
 	for _, c := range o.Next {
 		w.line("  ", fit("next", orphanLabel), clean.Clean(c))
 	}
@@ -63,7 +66,7 @@ func (pg Page) Orphan(o *Orphan) string {
 	w := pg.open()
 	w.orphan(o)
 	w.line()
-	w.labelled(2, orphanLabel, "nonces", orNone(strings.Join(o.Nonces(), ", ")), plain)
+	w.labelled(2, orphanLabel, "one-time tags", orNone(strings.Join(o.Nonces(), ", ")), plain)
 	if r := o.Record; r != nil {
 		w.labelled(2, orphanLabel, "unique ID", orNone(r.Identity.UniqueID), plain)
 		if r.DeletionPolicy != "" {
@@ -74,33 +77,39 @@ func (pg Page) Orphan(o *Orphan) string {
 		}
 	}
 	if o.Seen == nil {
-		w.labelled(2, orphanLabel, "looked", "not yet: all of this is from the store alone", faint)
+		w.labelled(2, orphanLabel, "checked", "not yet: all of this is from the store alone", faint)
 		return w.String()
 	}
 	if o.Seen.Verdict != "" {
-		w.labelled(2, orphanLabel, "verdict", string(o.Seen.Verdict)+"; recover shows the evidence for it", plain)
+		w.labelled(2, orphanLabel, "finding", describe.Verdict(string(o.Seen.Verdict))+"; recover shows the evidence for it", plain)
 	}
 	for _, l := range o.Seen.Looks {
 		when := ""
 		if !l.At.IsZero() { // a file has no service with a clock
 			when = ", " + Age(w.Now, l.At)
 		}
-		w.labelled(2, orphanLabel, "looked", l.Call+when+": "+l.Result, plain)
+		w.labelled(2, orphanLabel, "checked", l.Call+when+": "+l.Result, plain)
 	}
 	if !o.Seen.Until.IsZero() {
-		w.labelled(2, orphanLabel, "until", "absence counts from "+Stamp(o.Seen.Until), warn)
+		w.labelled(2, orphanLabel, "wait", "it could still appear until "+Stamp(o.Seen.Until), warn)
 	}
 	return w.String()
 }
 
 func (w *page) attempts(list []record.Attempt) {
 	for _, a := range list {
-		said := string(a.Outcome)
-		if a.Outcome == record.Going {
-			said = "no answer is recorded"
-		}
-		w.labelled(2, orphanLabel, fmt.Sprintf("attempt %d", a.N), strings.TrimSpace(fmt.Sprintf("sent %s by %s: %s %s", Age(w.Now, a.SentAt), a.Execution, said, a.Code)), plain)
+		w.labelled(2, orphanLabel, fmt.Sprintf("request %d", a.N), fmt.Sprintf("sent %s by %s: %s", Age(w.Now, a.SentAt), a.Execution, answerTo(a)), plain)
 	}
+}
+
+func answerTo(a record.Attempt) string {
+	switch {
+	case a.Outcome == record.Going:
+		return "no answer is recorded"
+	case a.Code != "":
+		return string(a.Outcome) + " (" + a.Code + ")"
+	}
+	return string(a.Outcome)
 }
 
 // Nonces are all that the object was ever looked for by.

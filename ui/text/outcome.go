@@ -6,8 +6,8 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
-	"reclaim/engine/plan"
 	"reclaim/ui/text/clean"
+	"reclaim/ui/text/describe"
 )
 
 // resultOrder is the order results are listed in: what wants attention first.
@@ -45,7 +45,7 @@ func (w *page) outcome(o *deploy.Outcome) {
 	}
 	w.para(0, exitTone(o.Exit), o.Summary)
 	if o.Execution != "" {
-		w.line("execution ", clean.Clean(o.Execution))
+		w.line("run ", clean.Clean(o.Execution))
 	}
 }
 
@@ -60,7 +60,7 @@ func resultCounts(n map[event.Result]int) string {
 	var parts []string
 	for _, r := range resultOrder {
 		if n[r] > 0 {
-			parts = append(parts, fmt.Sprintf("%d %s", n[r], r))
+			parts = append(parts, fmt.Sprintf("%d %s", n[r], describe.Result(r).Row))
 		}
 	}
 	return strings.Join(parts, ", ")
@@ -76,8 +76,8 @@ const screenful = 20
 // What progress has listed is not listed again, but for what wants attention and may have scrolled away.
 func (w *page) results(items []deploy.ItemResult, r event.Result, total, of int) {
 	calm := r == event.Done || r == event.Kept || r == event.Skipped
-	told := w.Told && (of <= screenful || calm && of <= liveFold)
-	if !w.All && (r == event.Unchanged || r == event.Done && total > resultFold || told) {
+	listed := w.Told && (of <= screenful || calm && of <= liveFold)
+	if !w.All && (r == event.Unchanged || r == event.Done && total > resultFold || listed) {
 		return
 	}
 	shown := 0
@@ -87,11 +87,11 @@ func (w *page) results(items []deploy.ItemResult, r event.Result, total, of int)
 			continue
 		}
 		if shown == resultFold && !w.All {
-			w.linef("  %s and %d more", fit(string(r), 10), total-shown)
+			w.linef("  %s and %d more", fit(describe.Result(r).Row, 10), total-shown)
 			return
 		}
 		shown++
-		w.line("  ", w.paint(resultTone(r), fit(string(r), 10)), tried(clean.Clean(actionWord(plan.Action(it.Action))), r), clean.Clean(it.ID), "  ",
+		w.line("  ", w.paint(resultTone(r), fit(describe.Result(r).Row, 10)), tried(clean.Clean(it.Action), r), clean.Clean(it.ID), "  ",
 			clean.Clean(it.Type), "  ", clean.Clean(it.Physical))
 		if it.Reason != "" && r != event.Done {
 			w.para(12, plain, it.Reason)

@@ -14,7 +14,7 @@ func WhyNotKnown(v value.Value) string {
 	case v.HasUnknown():
 		return "it was not known at the end of that deploy; it waits for " + strings.Join(v.Waits(), ", ")
 	case v.HasSensitive():
-		return "it is derived from a NoEcho parameter, or the type says that it is secret: the store keeps only a keyed hash of it"
+		return "it is a secret or comes from a NoEcho parameter, so the store keeps only its hash"
 	default:
 		return ""
 	}

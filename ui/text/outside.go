@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/diff"
 	"reclaim/engine/plan"
 	"reclaim/ui/text/clean"
+	"reclaim/ui/text/describe"
 )
 
 // outsider is a resource with the fields that were set outside the template.
@@ -51,7 +52,7 @@ func (w *page) outside(list []outsider) {
 	w.line(w.paint(warn, OutsideCount(n)))
 	for i, o := range list {
 		if i == foldAbove && !w.All {
-			w.para(3, faint, fmt.Sprintf("and %d more, folded; --all lists them", len(list)-i))
+			w.para(3, faint, fmt.Sprintf("and %d more; --all lists them", len(list)-i))
 			break
 		}
 		w.line("   ", clean.Clean(o.id), "  ", clean.Clean(o.typ))
@@ -65,7 +66,7 @@ func (w *page) outside(list []outsider) {
 // setting names a field, with its value only where that is a plain property: a variable that somebody added may hold a secret.
 func setting(f *diff.Field) string {
 	if _, scalar := f.Observed.Str(); scalar && f.Path.Top() == string(f.Path) {
-		return string(f.Path) + " = " + shown(f.Observed)
+		return string(f.Path) + " = " + limited(describe.Value(f.Observed))
 	}
 	return string(f.Path)
 }

@@ -1,62 +1,26 @@
 package text
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
-	"github.com/charmbracelet/x/ansi"
-
 	"reclaim/engine/command"
-	"reclaim/engine/diff"
 	"reclaim/engine/plan"
-	"reclaim/engine/value"
 	"reclaim/engine/words"
 	"reclaim/ui/text/clean"
+	"reclaim/ui/text/describe"
 )
 
 // foldAbove is how many harmless items of one action are listed before the rest is only counted.
 const foldAbove = 200
 
-// valueLimit is how much of one value is shown, in bytes; --json has all of it.
-const valueLimit = 2000
+// detailedRows is how many harmless rows of a class a plan may have and still show their settings.
+const detailedRows = 50
 
-// Symbol is the mark of an action; its word always stands beside it.
-func Symbol(it *plan.Item) string {
-	switch it.Action {
-	case plan.Blocked:
-		return "!"
-	case plan.Reclaim:
-		return "o"
-	case plan.Adopt:
-		return "@"
-	case plan.Wait:
-		return "?"
-	case plan.Replace:
-		if it.Order == plan.DeleteFirst {
-			return "-+"
-		}
-		return "+-"
-	case plan.Delete:
-		return "-"
-	case plan.Update:
-		return "~"
-	case plan.Create:
-		return "+"
-	case plan.Retain:
-		return "^"
-	default:
-		return "="
-	}
-}
-
-// actionWord is what an action is called: a resource that needs nothing is the same.
-func actionWord(a plan.Action) string {
-	if a == plan.Noop {
-		return "same"
-	}
-	return string(a)
-}
+// Symbol is the sign of an action.
+func Symbol(it *plan.Item) string { return describe.Sign(it) }
 
 func toneOf(a plan.Action) tone {
 	switch a {
@@ -71,22 +35,21 @@ func toneOf(a plan.Action) tone {
 	}
 }
 
-// Plan shows a plan: blocked first, what destroys before what makes, unchanged resources as a count. same are the
-// commands that lead on, as the caller knows them.
-func (pg Page) Plan(p *plan.Plan, same []string) string {
+// Plan shows a plan: losses first, equal changes as one row, unchanged resources as a count. next are the commands to suggest.
+func (pg Page) Plan(p *plan.Plan, next []string) string {
 	w := pg.open()
 	w.removes = p.Verb != plan.VerbDeploy
 	w.planHead(p)
 	for _, n := range p.Notes {
 		w.para(0, warn, "note: "+n)
 	}
-	for _, a := range plan.Actions() {
-		w.actions(p, a)
+	for _, groups := range byClass(p) {
+		w.class(groups)
 	}
 	w.planOutside(p)
 	w.outputs(p.Outputs)
-	w.verdict(p)
-	w.next("next:", same)
+	w.total(p)
+	w.next("next:", next)
 	return w.String()
 }
 
@@ -130,18 +93,18 @@ func (w *page) planHead(p *plan.Plan) {
 	}
 }
 
-// counts is "! 3 blocked  + 1 create  = 8 same", in the order the items are listed.
+// counts is "! 3 blocked  + 1 create  = 8 unchanged".
 func (w *page) counts(n map[plan.Action]int) string {
 	var parts []string
 	for _, a := range plan.Actions() {
 		if n[a] == 0 {
 			continue
 		}
-		word := actionWord(a)
+		word := describe.Action(a)
 		if a == plan.Noop && !w.All {
 			word += " (show --all lists them)"
 		}
-		parts = append(parts, w.paint(toneOf(a), fmt.Sprintf("%s%d %s", w.mark(Symbol(&plan.Item{Action: a})+" "), n[a], word)))
+		parts = append(parts, w.paint(toneOf(a), fmt.Sprintf("%s%d %s", w.mark(describe.Sign(&plan.Item{Action: a})+" "), n[a], word)))
 	}
 	if w.Words {
 		return strings.Join(parts, ", ")
@@ -149,227 +112,106 @@ func (w *page) counts(n map[plan.Action]int) string {
 	return strings.Join(parts, "  ")
 }
 
-func (w *page) actions(p *plan.Plan, a plan.Action) {
-	shown, total := 0, 0
-	for i := range p.Items {
-		it := &p.Items[i]
-		if it.Action != a {
-			continue
-		}
-		total++
-		if a == plan.Noop && !w.All {
-			continue
-		}
-		if foldable(a) && shown >= foldAbove && !w.All {
-			continue
-		}
-		shown++
-		w.item(it, total <= 50 || w.All)
+// byClass returns a plan's rows, one list for each class.
+func byClass(p *plan.Plan) (out [describe.Unchanged + 1][]describe.Group) {
+	for _, g := range describe.Groups(p.Items) {
+		out[g.Class] = append(out[g.Class], g)
 	}
-	if total > shown && a != plan.Noop { // the head counts those
-		w.line()
-		w.linef("%sand %d more to %s, folded; show --all lists them", w.mark(Symbol(&plan.Item{Action: a})+"  "), total-shown, a)
+	return out
+}
+
+func countItems(groups []describe.Group) (n int) {
+	for _, g := range groups {
+		n += len(g.Items)
+	}
+	return n
+}
+
+var classTones = map[describe.Class]tone{describe.LosesData: bad, describe.Deletes: bad, describe.Ordinary: bold, describe.Unchanged: faint}
+
+func (w *page) class(groups []describe.Group) {
+	if len(groups) == 0 || groups[0].Class == describe.Unchanged && !w.All {
+		return
+	}
+	class := groups[0].Class
+	w.line()
+	w.line(w.paint(cmp.Or(classTones[class], warn), fmt.Sprint(class.Title(), " ", countItems(groups))))
+	detailed := len(groups) <= detailedRows || w.All || class == describe.LosesData
+	for i, g := range groups {
+		if i == foldAbove && !w.All && (class == describe.Ordinary || class == describe.Blocked) {
+			w.linef("and %d more; show --all lists them", countItems(groups[i:]))
+			return
+		}
+		if i > 0 && detailed && class != describe.Unchanged {
+			w.line()
+		}
+		if !w.All {
+			w.group(g, detailed)
+			continue
+		}
+		for _, it := range g.Items {
+			g.Items, g.Name, g.Row = []*plan.Item{it}, it.ID, describe.Row(it)
+			w.group(g, true)
+		}
 	}
 }
 
-// foldable: a long list of these hides nothing that is lost.
-func foldable(a plan.Action) bool {
-	return a == plan.Create || a == plan.Noop || a == plan.Update || a == plan.Blocked
-}
-
-func (w *page) item(it *plan.Item, full bool) {
-	if full {
-		w.line()
+func (w *page) group(g describe.Group, detailed bool) {
+	it := g.Items[0]
+	w.line(w.paint(toneOf(it.Action), w.mark(fit(g.Sign, 3))+fit(describe.Action(it.Action), 9)),
+		clean.Clean(g.Name+"  "+g.Noun+"  "+w.spoken(g.Row)))
+	if len(g.Items) > 1 {
+		w.para(3, plain, words.Some(idsOf(g), detailedRows))
 	}
-	w.line(w.paint(toneOf(it.Action), w.mark(fit(Symbol(it), 3))+fit(actionWord(it.Action), 9)), clean.Clean(it.ID), "  ",
-		clean.Clean(it.Type), "  ", clean.Clean(physicalOf(it)))
 	if it.Action == plan.Noop {
+		w.fields(it.Fields, nil)
 		return
 	}
 	w.why(it)
-	if !full {
+	if !detailed {
 		return
+	}
+	if name := cmp.Or(it.Physical, it.Name); len(g.Items) == 1 && name != "" && it.CanRun() && it.Action != plan.Delete && g.Row != name {
+		w.labelled(3, 9, "name", name, plain)
 	}
 	switch {
 	case it.Action == plan.Create:
-		w.desired(it) // nothing to compare with
-	case it.Reason != plan.DependencyBlocked || w.All: // what it waits for decides what becomes of it
-		w.fields(it.Fields, it.Action == plan.Update)
+		w.settings(g)
+	case it.Reason != plan.DependencyBlocked || w.All: // its changes depend on the blocked resource
+		w.fields(it.Fields, describe.Changes(it))
 	}
-	if calls := strings.Join(it.Calls, ", "); calls != "" && calls != "create" && calls != "delete" { // local types have no more to say
+	if calls := strings.Join(it.Calls, ", "); calls != "" && calls != "create" && calls != "delete" { // those of local types say nothing new
 		w.labelled(3, 9, "calls", calls, plain)
 	}
 	w.needs(it)
 }
 
-func physicalOf(it *plan.Item) string {
-	switch {
-	case it.Physical != "":
-		return it.Physical
-	case it.Name != "":
-		return it.Name
-	default:
-		return ""
+func idsOf(g describe.Group) (ids []string) {
+	for _, it := range g.Items {
+		ids = append(ids, it.ID)
 	}
+	return ids
 }
 
-// why says the reason, then for a replacement its cause and loss before any field.
 func (w *page) why(it *plan.Item) {
-	reason := it.Detail
-	if it.Reason != "" && it.Reason != plan.DependencyBlocked && !strings.HasPrefix(reason, string(it.Reason)) {
-		reason = strings.TrimSuffix(string(it.Reason)+": "+reason, ": ")
+	if loss := describe.Loss(it).Full; loss != "" {
+		w.para(3, bad, loss)
 	}
-	if it.Loss != "" {
-		reason = strings.TrimSuffix(reason, ", and with it "+it.Loss) // which has a line of its own
+	for _, reason := range describe.Reasons(it, words.WaitsForBlocked) {
+		w.para(3, plain, reason)
 	}
-	if reason != "" && reason != it.Physical && !it.Why.Has(words.WillBeDeleted) {
-		w.para(3, toneOf(it.Action), reason)
+	if len(it.MaybeReplace) > 0 && it.CanRun() {
+		w.para(3, warn, "A replacement would need "+command.Shell(it.Approval(plan.GrantReplace)...))
 	}
-	if len(it.Cause) > 0 && !strings.HasPrefix(reason, paths(it.Cause)) {
-		w.labelled(3, 9, "cause", paths(it.Cause), plain)
-	}
-	if it.Loss != "" {
-		w.labelled(3, 9, "loss", it.Loss, bad)
-	}
-	if it.Order != "" {
-		w.labelled(3, 9, "order", orderWords(it.Order), plain)
-	}
-	if it.OldFate != "" {
-		w.labelled(3, 9, "old", it.OldFate, plain)
-	}
-	if len(it.MaybeReplace) > 0 {
-		w.labelled(3, 9, "perhaps", it.Perhaps().String()+"; it would need "+grantFlag(plan.GrantReplace, it), warn)
-	}
-	if f := it.Finding; f != nil {
-		said := fmt.Sprintf("%s (row %s)", f.Verdict, f.Row)
-		if f.Summary != "" && !strings.Contains(reason, f.Summary) {
-			said += ". " + f.Summary
+}
+
+// settings lists what a group's creates have in common.
+func (w *page) settings(g describe.Group) {
+	first, last := g.Items[0].Desired, g.Items[len(g.Items)-1].Desired
+	for _, name := range first.Keys() {
+		if text := w.shown(first[name]); text == w.shown(last[name]) {
+			w.labelled(5, 26, name, text, plain)
 		}
-		w.labelled(3, 9, "verdict", said, plain)
-	}
-}
-
-func orderWords(o plan.Order) string {
-	if o == plan.DeleteFirst {
-		return "delete-first: the name must stay, so there is a gap without it"
-	}
-	return "create-first"
-}
-
-func paths(p []value.Path) string {
-	var s []string
-	for _, x := range p {
-		s = append(s, string(x))
-	}
-	return strings.Join(s, ", ")
-}
-
-func (w *page) desired(it *plan.Item) {
-	for _, k := range it.Desired.Keys() {
-		w.labelled(5, 26, k, w.shown(it.Desired[k]), plain)
-	}
-}
-
-// isShown reports whether there is a value to show. A stored Absent comes back as Null, which config cannot say.
-func isShown(v value.Value) bool { return v.IsSet() && v.Kind() != value.Null }
-
-// shown is shown where nothing is also said.
-func (p Page) shown(v value.Value) string {
-	if !isShown(v) {
-		return p.none()
-	}
-	return shown(v)
-}
-
-// shown is a value as a line of text.
-func shown(v value.Value) string {
-	if !isShown(v) {
-		return "-"
-	}
-	s, ok := v.Str()
-	if !ok || v.Kind() != value.String {
-		s = v.String()
-	}
-	if len(s) > valueLimit {
-		return fmt.Sprintf("%s… (%d bytes; --json shows all)", strings.ToValidUTF8(s[:valueLimit], ""), len(s))
-	}
-	return s
-}
-
-// fields lists what matters and folds the rest into a count. Of an update, what cannot be compared is no part.
-func (w *page) fields(fields []diff.Field, update bool) {
-	folded := map[string]int{}
-	var order []string
-	for i := range fields {
-		f := &fields[i]
-		word := foldWord(f)
-		if word == "" && update && f.Verdict == diff.Unverified && !f.Immutable {
-			word = string(f.Verdict)
-		}
-		if word != "" && !w.All {
-			if folded[word] == 0 {
-				order = append(order, word)
-			}
-			folded[word]++
-			continue
-		}
-		w.field(f)
-	}
-	var parts []string
-	slices.Sort(order)
-	for _, word := range order {
-		parts = append(parts, fmt.Sprintf("%d %s", folded[word], word))
-	}
-	if len(parts) > 0 {
-		w.para(5, faint, strings.Join(parts, ", ")+", folded")
-	}
-}
-
-// foldWord names the heap a field is folded into; "" when it gets a line.
-func foldWord(f *diff.Field) string {
-	switch {
-	case f.Folded:
-		return "filled in by the cloud"
-	case f.Verdict == diff.Match:
-		return "match"
-	default:
-		return ""
-	}
-}
-
-// field is one line where it fits, else one line per side, so that no difference is cut away.
-func (w *page) field(f *diff.Field) {
-	verdict := string(f.Verdict)
-	t := plain
-	switch f.Verdict {
-	case diff.Invalid, diff.Blocked:
-		verdict, t = strings.ToUpper(verdict), bad
-	case diff.Differs, diff.Changed, diff.Removed:
-		t = warn
-	}
-	if f.Immutable && f.Verdict == diff.Differs {
-		verdict += ", immutable"
-	}
-	path := clean.Clean(string(f.Path))
-	d, o := clean.Clean(w.shown(f.Desired)), clean.Clean(w.shown(f.Observed))
-	one := fmt.Sprintf("     %s%s%s", fit(path, 24), fit("want "+d, 22), fit("found "+o, 22))
-	if ansi.StringWidth(one)+ansi.StringWidth(verdict) <= w.width() && f.Verdict != diff.Unverified {
-		w.line(one, w.paint(t, verdict))
-	} else {
-		w.line("     ", fit(path, 24), w.paint(t, verdict))
-		w.difference("want", f.Desired, f.Observed)
-		if f.Verdict == diff.Changed || f.Verdict == diff.Removed {
-			w.side("recorded", f.Recorded)
-		}
-	}
-	if f.Reason != "" {
-		w.labelled(7, 10, "why", f.Reason, plain)
-	}
-}
-
-func (w *page) side(label string, v value.Value) {
-	if isShown(v) {
-		w.labelled(7, 10, label, w.shown(v), plain)
 	}
 }
 
@@ -384,36 +226,10 @@ func (w *page) needs(it *plan.Item) {
 // NeedFlags are the command-line flags for the grants that an item needs beyond --yes and that are not in given.
 func NeedFlags(it *plan.Item, given map[plan.Grant]bool) []string {
 	var flags []string
-	for _, g := range it.Needs {
-		if g == plan.GrantReplace && slices.Contains(it.Needs, plan.GrantDeleteFirst) && !given[plan.GrantDeleteFirst] {
-			continue // the flag of delete-first gives both
-		}
-		if f := grantFlag(g, it); f != "" && !given[g] {
-			flags = append(flags, f)
-		}
+	for pair := range slices.Chunk(it.Approvals(given), 2) {
+		flags = append(flags, command.Shell(pair...))
 	}
 	return flags
-}
-
-func grantFlag(g plan.Grant, it *plan.Item) string {
-	switch g {
-	case plan.GrantReplace:
-		return command.Shell("--allow-replace", it.ID)
-	case plan.GrantDeleteFirst:
-		return command.Shell("--allow-replace", it.ID+"=delete-first")
-	case plan.GrantDelete:
-		return command.Shell("--allow-delete", it.ID)
-	case plan.GrantDataLoss:
-		return command.Shell("--allow-data-loss", it.ID)
-	case plan.GrantPresumed:
-		return command.Shell("--allow-presumed", it.ID)
-	case plan.GrantAdopt:
-		return command.Shell("--adopt", strings.TrimSuffix(it.ID+"="+it.Physical, "="))
-	case plan.GrantReclaim:
-		return command.Shell("--decide", strings.TrimSuffix(it.ID+"=reclaim:"+it.Physical, ":"))
-	default:
-		return ""
-	}
 }
 
 func (w *page) outputs(outs []plan.Output) {
@@ -427,7 +243,7 @@ func (w *page) outputs(outs []plan.Output) {
 	}
 }
 
-func (w *page) verdict(p *plan.Plan) {
+func (w *page) total(p *plan.Plan) {
 	run := 0
 	for i := range p.Items {
 		if p.Items[i].CanRun() {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"reclaim/engine/event"
+	"reclaim/ui/text/describe"
 )
 
 // Progress is how far an execution is, as its events say.
@@ -57,13 +58,13 @@ func ProgressOf(events func(yield func(event.Envelope))) *Progress {
 	return p
 }
 
-// settledWords is "3 of 10 settled (1 failed, 2 done)".
+// settledWords is "3 of 10 finished (1 failed, 2 done)".
 func settledWords(settled map[event.Result]int, total int) string {
 	n := 0
 	for _, c := range settled {
 		n += c
 	}
-	text := fmt.Sprintf("%d of %d settled", n, total)
+	text := fmt.Sprintf("%d of %d finished", n, total)
 	if c := resultCounts(settled); c != "" {
 		text += " (" + c + ")"
 	}
@@ -82,14 +83,14 @@ func (p *Progress) Done() int {
 	return n
 }
 
-// Far says how far the run is: "3 of 10 settled (1 failed, 2 done)".
+// Far says how far the run is: "3 of 10 finished (1 failed, 2 done)".
 func (p *Progress) Far() string { return settledWords(p.Settled, p.Total) }
 
 // Doing says what is under way, a few resources by name: "OrdersRole: create (5s)".
 func (p *Progress) Doing(now time.Time) []string {
 	var out []string
 	for _, a := range p.UnderWay[:min(len(p.UnderWay), underWayShown)] {
-		t := fmt.Sprintf("%s: %s (%s)", a.ID, a.Phase, span(max(0, now.Sub(a.Since))))
+		t := fmt.Sprintf("%s: %s (%s)", a.ID, describe.Phase(event.Phase{Phase: a.Phase}, now).Row, span(max(0, now.Sub(a.Since))))
 		if !a.Until.IsZero() {
 			t += ", until " + Stamp(a.Until)
 		}
@@ -108,7 +109,7 @@ func (w *page) progress(p *Progress) {
 	}
 	w.labelled(2, 11, "progress", text, plain)
 	if p.Draining != "" {
-		w.labelled(2, 11, "draining", p.Draining, warn)
+		w.labelled(2, 11, "stopping", describe.Stopping(event.Draining{Why: p.Draining}).Full, warn)
 	}
 	doing := p.Doing(w.Now)
 	if len(doing) > 0 {

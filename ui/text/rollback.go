@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/command"
 	"reclaim/engine/plan"
-	"reclaim/ui/text/clean"
 )
 
 // OnFailure says beforehand what a run rolls back by itself when a resource of it fails. dataOf names what deleting an object
@@ -19,7 +19,7 @@ func (pg Page) OnFailure(p *plan.Plan, dataOf func(typ string) string, losses []
 			continue
 		}
 		if data := dataOf(it.Type); data != "" && !slices.Contains(losses, it.ID) {
-			kept = append(kept, it.ID+" (holds "+data+": --allow-data-loss "+it.ID+")")
+			kept = append(kept, it.ID+" (has "+data+": "+command.Shell(it.Approval(plan.GrantDataLoss)...)+")")
 		} else {
 			made = append(made, it.ID)
 		}
@@ -33,8 +33,9 @@ func (pg Page) OnFailure(p *plan.Plan, dataOf func(typ string) string, losses []
 	say("deleted", made)
 	say("kept", kept)
 	if len(made)+len(kept) == 0 {
-		w.line("  nothing: this plan makes nothing new")
+		w.line("  nothing: this plan creates nothing")
 	}
-	w.para(2, plain, clean.Clean("What this run has made by then is deleted again, newest first. What it changed in place or deleted is not restored, but for a replaced generation that is still there."))
+	w.para(2, plain, "A rollback deletes what this run has created, newest first, and goes back to replaced resources that still exist. "+
+		"It does not undo updates or deletions.")
 	return w.String()
 }

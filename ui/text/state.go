@@ -10,6 +10,8 @@ import (
 	"reclaim/ui/text/clean"
 )
 
+var flawWords = map[record.FlawKind]string{record.FlawHold: "lock", record.FlawNonce: "no tag"}
+
 // Flaws lists what does not fit together in a store, each with what can be done.
 func (pg Page) Flaws(list []record.Flaw, checked string) string {
 	w := pg.open()
@@ -20,9 +22,9 @@ func (pg Page) Flaws(list []record.Flaw, checked string) string {
 	for _, f := range list {
 		about := f.Stack
 		if f.ID != "" {
-			about = strings.TrimSpace(fmt.Sprintf("%s generation %d  %s", f.ID, f.Gen, f.Stack))
+			about = strings.TrimSpace(fmt.Sprintf("%s version %d  %s", f.ID, f.Gen, f.Stack))
 		}
-		w.line(w.paint(bad, fit(string(f.Kind), 15)), clean.Clean(cmp.Or(about, f.Where)))
+		w.line(w.paint(bad, fit(cmp.Or(flawWords[f.Kind], string(f.Kind)), 15)), clean.Clean(cmp.Or(about, f.Where)))
 		w.para(2, plain, f.Text)
 		if f.Where != "" && about != "" {
 			w.labelled(2, 8, "where", f.Where, faint)
@@ -52,16 +54,16 @@ func (w *page) process(h Hold, here record.Owner) {
 	if o.Host != here.Host {
 		host = fmt.Sprintf("%s; this machine is %s", o.Host, here.Host)
 	}
-	boot := o.BootID + ", which still runs"
+	boot := o.BootID + ", the current one"
 	switch {
 	case o.BootID == "":
 		boot = "not recorded"
 	case o.Host != here.Host:
 		boot = o.BootID
 	case here.BootID == "":
-		boot = o.BootID + "; this machine does not say which it runs"
+		boot = o.BootID + "; this machine does not report its own"
 	case o.BootID != here.BootID:
-		boot = o.BootID + ", which has ended: the machine was started again since"
+		boot = o.BootID + "; the machine has restarted since"
 	}
 	start := "not recorded"
 	if o.StartTick != "" {
@@ -71,9 +73,20 @@ func (w *page) process(h Hold, here record.Owner) {
 			start += ", " + (time.Duration(n) * time.Second / ticks).Round(time.Second).String() + " after that boot"
 		}
 	}
-	w.line("process of the hold")
+	w.line("process that has the lock")
 	for _, row := range [][2]string{{"user", o.User}, {"host", host}, {"pid", fmt.Sprint(o.PID)}, {"boot", boot}, {"started", start}, {"now", h.Liveness()}} {
 		w.labelled(2, 11, row[0], row[1], plain)
+	}
+	w.signsOfLife(h)
+}
+
+// signsOfLife helps to judge a run on another machine.
+func (w *page) signsOfLife(h Hold) {
+	if !h.LastWrite.IsZero() {
+		w.labelled(2, 11, "last wrote", Age(w.Now, h.LastWrite), plain)
+	}
+	if h.Owner.Job != "" {
+		w.labelled(2, 11, "job", h.Owner.Job, plain)
 	}
 }
 
@@ -96,7 +109,7 @@ type Fact struct {
 // Forgets shows what is about to be forgotten.
 func (pg Page) Forgets(f Forgets) string {
 	w := pg.open()
-	w.line(w.paint(bad, "forget"), "  ", clean.Clean(f.What), "  ", clean.Clean(f.ID), fmt.Sprintf("  generation %d", f.Gen))
+	w.line(w.paint(bad, "forget"), "  ", clean.Clean(f.What), "  ", clean.Clean(f.ID), fmt.Sprintf("  version %d", f.Gen))
 	w.labelled(2, 11, "stack", f.Stack.String(), plain)
 	for _, fact := range f.Facts {
 		w.labelled(2, 11, fact.Name, fact.Text, plain)

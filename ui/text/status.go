@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/record"
 	"reclaim/ui/text/clean"
+	"reclaim/ui/text/describe"
 )
 
 // Stack is what status says of one stack, from the store alone.
@@ -47,9 +48,10 @@ func (pg Page) Status(stacks []Stack) string {
 func (w *page) stack(s *Stack) {
 	w.line(w.paint(bold, clean.Clean(s.ID.String())))
 	if s.Hold != nil {
-		w.labelled(2, 11, "hold", s.Hold.HoldLine(), warn)
+		w.labelled(2, 11, "lock", s.Hold.HoldLine(), warn)
+		w.signsOfLife(*s.Hold)
 	} else {
-		w.line("  hold       none")
+		w.line("  lock       none")
 	}
 	if s.Progress != nil {
 		w.progress(s.Progress)
@@ -60,10 +62,10 @@ func (w *page) stack(s *Stack) {
 		w.labelled(2, 11, "uncertain", strings.Join(s.Uncertain, ", "), bad)
 	}
 	if len(s.Refused) > 0 {
-		w.labelled(2, 11, "not made", strings.Join(s.Refused, ", ")+": the service refused; the next deploy tries again", warn)
+		w.labelled(2, 11, "refused", strings.Join(s.Refused, ", ")+": not created; the next deploy tries again", warn)
 	}
 	if s.Tombs > 0 {
-		w.labelled(2, 11, "given up", Plural(s.Tombs, "tombstone", "tombstones"), plain)
+		w.labelled(2, 11, "orphans", Plural(s.Tombs, "note", "notes"), plain)
 	}
 	for _, b := range s.Bad {
 		w.labelled(2, 11, "unusable", b.Key+": "+b.Reason, bad)
@@ -91,7 +93,7 @@ func lastRun(pg Page, e *record.Execution) string {
 func statusCounts(n map[record.Status]int) string {
 	var parts []string
 	for _, s := range slices.Sorted(maps.Keys(n)) {
-		parts = append(parts, fmt.Sprintf("%d %s", n[s], s))
+		parts = append(parts, fmt.Sprintf("%d %s", n[s], describe.Status(s)))
 	}
 	if len(parts) == 0 {
 		return "none"
@@ -117,19 +119,19 @@ func (pg Page) RecordsOfNote(list []record.Record, unusable []record.BadRecord, 
 	if len(some)+len(unusable) > 0 {
 		w.b.WriteString(pg.Records(some, unusable))
 	}
-	w.linef("%d created, folded; %s lists them", len(list)-len(some), clean.Clean(all))
+	w.linef("%d created; %s lists them", len(list)-len(some), clean.Clean(all))
 	return w.String()
 }
 
 // Records lists records, one line each, with what is wrong or unfinished about them.
 func (pg Page) Records(list []record.Record, unusable []record.BadRecord) string {
 	w := pg.open()
-	rows := [][]string{{"ID", "GEN", "STATUS", "TYPE", "PHYSICAL"}}
+	rows := [][]string{{"ID", "VERSION", "STATUS", "TYPE", "PHYSICAL"}}
 	for i := range list {
 		r := &list[i]
-		status := string(r.Status)
+		status := describe.Status(r.Status)
 		if r.Origin == record.Presumed {
-			status += ", presumed"
+			status += ", " + describe.Origin(r.Origin)
 		}
 		if r.RolledBack {
 			status += ", rolled back"
@@ -159,7 +161,7 @@ func (p Page) or(s string) string {
 // Record shows all of one generation.
 func (pg Page) Record(r *record.Record) string {
 	w := pg.open()
-	w.line(w.paint(bold, fmt.Sprintf("%s  generation %d", clean.Clean(r.ID), r.Gen)))
+	w.line(w.paint(bold, fmt.Sprintf("%s  version %d", clean.Clean(r.ID), r.Gen)))
 	row := func(label, text string) {
 		if text != "" {
 			w.labelled(2, 16, label, text, plain)
@@ -167,12 +169,12 @@ func (pg Page) Record(r *record.Record) string {
 	}
 	row("stack", r.Stack.String())
 	row("type", r.Type)
-	row("status", string(r.Status))
-	row("origin", string(r.Origin))
+	row("status", describe.Status(r.Status))
+	row("origin", describe.Origin(r.Origin))
 	row("physical", r.Physical)
 	row("unique ID", r.Identity.UniqueID)
-	row("nonce", r.Nonce)
-	row("revision", fmt.Sprintf("%d (seq %d)", r.Rev, r.Seq))
+	row("one-time tag", r.Nonce)
+	row("revision", fmt.Sprintf("%d (step %d)", r.Rev, r.Seq))
 	if !r.UpdatedAt.IsZero() {
 		row("updated", Stamp(r.UpdatedAt))
 	}
@@ -181,7 +183,7 @@ func (pg Page) Record(r *record.Record) string {
 	row("on delete", r.DeletionPolicy)
 	row("on replace", r.UpdateReplacePolicy)
 	row("note", r.Note)
-	w.values("params", r.Params.Keys(), func(k string) string { return pg.shown(r.Params[k]) })
+	w.values("settings", r.Params.Keys(), func(k string) string { return pg.shown(r.Params[k]) })
 	w.values("being written", r.Pending.Keys(), func(k string) string { return pg.shown(r.Pending[k]) })
 	w.values("output", r.Output.Keys(), func(k string) string { return pg.shown(r.Output[k]) })
 	w.intent(r)
@@ -191,7 +193,7 @@ func (pg Page) Record(r *record.Record) string {
 func refs(list []record.Ref) string {
 	var s []string
 	for _, r := range list {
-		s = append(s, fmt.Sprintf("%s (generation %d)", r.ID, r.Gen))
+		s = append(s, fmt.Sprintf("%s (version %d)", r.ID, r.Gen))
 	}
 	return strings.Join(s, ", ")
 }
@@ -214,16 +216,12 @@ func (w *page) intent(r *record.Record) {
 	if r.Intent == nil {
 		return
 	}
-	w.labelled(2, 16, "intent", fmt.Sprintf("nonce %s, written %s by %s", r.Intent.Nonce, Stamp(r.Intent.At),
+	w.labelled(2, 16, "create", fmt.Sprintf("one-time tag %s, written %s by %s", r.Intent.Nonce, Stamp(r.Intent.At),
 		r.Intent.Execution), plain)
 	for _, a := range r.Intent.Attempts {
-		text := fmt.Sprintf("%d, sent %s by %s: %s", a.N, Stamp(a.SentAt), a.Execution, a.Outcome)
-		if a.Code != "" {
-			text += " (" + a.Code + ")"
-		}
-		w.labelled(2, 16, "attempt", text, plain)
+		w.labelled(2, 16, "request", fmt.Sprintf("%d, sent %s by %s: %s", a.N, Stamp(a.SentAt), a.Execution, answerTo(a)), plain)
 	}
 	if len(r.Former) > 0 {
-		w.labelled(2, 16, "former intents", fmt.Sprint(len(r.Former)), plain)
+		w.labelled(2, 16, "earlier creates", fmt.Sprint(len(r.Former)), plain)
 	}
 }

@@ -12,15 +12,15 @@ import (
 // Types lists types. Of all is how many there are where only some are listed, 0 where those that were asked for are.
 func (pg Page) Types(list []*resource.Schema, ofAll int) string {
 	w := pg.open()
-	rows := [][]string{{"TYPE", "IDENTITY", "PROPERTIES", "TAGS", "WINDOW", "DATA"}}
+	rows := [][]string{{"TYPE", "IDENTITY", "PROPERTIES", "TAGS", "DELAY", "DATA"}}
 	for _, s := range list {
-		rows = append(rows, []string{s.Type, string(s.Identity), fmt.Sprint(len(s.Params)), pg.or(string(s.Tags)),
+		rows = append(rows, []string{s.Type, string(s.Identity), fmt.Sprint(len(s.Params)), pg.or(tagStyle(s)),
 			s.Window.String(), pg.or(s.Data)})
 	}
 	w.table(0, rows)
 	w.line()
 	if more := ofAll - len(list); more > 0 {
-		w.line(Plural(more, "more type is", "more types are") + " made through AWS Cloud Control.")
+		w.line(Plural(more, "more type is", "more types are") + " supported through AWS Cloud Control.")
 		w.line("types WORD finds those with WORD in their name: types bucket")
 	}
 	w.line("types TYPE shows the properties of one.")
@@ -50,7 +50,7 @@ func (pg Page) OtherTypes(names []string) string {
 	}
 	w := pg.open()
 	w.line()
-	w.line("found too")
+	w.line("also found")
 	for _, n := range names {
 		w.line("  " + n)
 	}
@@ -69,12 +69,12 @@ func (pg Page) Type(s *resource.Schema) string {
 	if s.Name != nil {
 		row("name", fmt.Sprintf("%s is generated when it is not set, at most %d bytes", s.Name.Param, s.Name.Max))
 	}
-	row("tags", orNone(string(s.Tags)))
-	row("window", s.Window.String()+": absence counts only after it")
+	row("tags", orNone(tagStyle(s)))
+	row("delay", "a new one can take "+s.Window.String()+" to show")
 	if s.DataBearing {
 		row("data", s.Data+": deleted only with --allow-data-loss")
 	}
-	row("deadlines", fmt.Sprintf("call %s, settle %s, delete %s", s.Deadlines.Call, s.Deadlines.Settle, s.Deadlines.Delete))
+	row("timeouts", fmt.Sprintf("call %s, ready %s, delete %s", s.Deadlines.Call, s.Deadlines.Settle, s.Deadlines.Delete))
 	w.line()
 	w.line("properties")
 	for i := range s.Params {
@@ -90,7 +90,7 @@ func (pg Page) Type(s *resource.Schema) string {
 	}
 	if len(s.Unsupported) > 0 {
 		w.line()
-		w.line("refused")
+		w.line("not supported")
 		for _, name := range slices.Sorted(maps.Keys(s.Unsupported)) {
 			w.labelled(2, 26, name, s.Unsupported[name], plain)
 		}
@@ -140,6 +140,13 @@ func fieldWords(f *resource.Field, top bool) []string {
 		words = append(words, "default "+f.Default.String())
 	}
 	return append(words, limits(f)...)
+}
+
+func tagStyle(s *resource.Schema) string {
+	if s.Tags == resource.NonceOnly {
+		return "in its ID"
+	}
+	return string(s.Tags)
 }
 
 func typeWord(f *resource.Field) string {

@@ -9,7 +9,7 @@ type DiedError struct {
 // Error says who died and what it left.
 func (e *DiedError) Error() string {
 	if e.Held {
-		return "the process of " + e.Execution + " is dead, and left its hold"
+		return "the process of " + e.Execution + " is dead, and left its lock"
 	}
-	return "the process of " + e.Execution + " is dead, and its hold is gone: someone has gone on from it, or its last events were not written"
+	return "the process of " + e.Execution + " is dead, and its lock is gone: somebody has recovered it, or its last events were not written"
 }

@@ -33,7 +33,7 @@ func Changes(it *plan.Item) []Change {
 	if it.Action == plan.Create {
 		var out []Change
 		for _, name := range it.Desired.Keys() {
-			out = append(out, changeOf(&diff.Field{Path: value.Path("").Child(name), Verdict: diff.Differs, Desired: it.Desired[name]}))
+			out = append(out, ChangeOf(&diff.Field{Path: value.Path("").Child(name), Verdict: diff.Differs, Desired: it.Desired[name]}))
 		}
 		return out
 	}
@@ -78,7 +78,7 @@ func (c Change) Diff(all bool) []Line {
 func pick(fields []diff.Field, match func(*diff.Field) bool) (out []Change) {
 	for i := range fields {
 		if match(&fields[i]) {
-			out = append(out, changeOf(&fields[i]))
+			out = append(out, ChangeOf(&fields[i]))
 		}
 	}
 	return out
@@ -118,10 +118,14 @@ func drifted(f *diff.Field) bool {
 	return ok && also && !strings.ContainsAny(was+now, "{[:") && !strings.EqualFold(was, now) && !value.EqualNumber(was, now)
 }
 
-func changeOf(f *diff.Field) Change {
+// ChangeOf describes one field, whether it changes or not.
+func ChangeOf(f *diff.Field) Change {
 	old, new := sides(f)
 	c := Change{Field: f, Label: Label(f.Path), Old: Value(old), New: Value(new), Why: f.Reason}
 	c.Long = !isChecksum(f.Path) && (isLong(old, c.Old) || isLong(new, c.New))
+	if f.Code == words.FieldMissing || f.Code == words.FieldWaits {
+		c.Why = "" // the values say that already
+	}
 	switch f.Verdict {
 	case diff.Unverified:
 		c.Row = c.Label + " cannot be compared"

@@ -42,7 +42,7 @@ func rowChanges(it *plan.Item) []Change {
 		var out []Change
 		for _, name := range it.Desired.Keys() {
 			if strings.Contains(name, "Polic") {
-				out = append(out, changeOf(&diff.Field{Path: value.Path(name), Desired: it.Desired[name]}))
+				out = append(out, ChangeOf(&diff.Field{Path: value.Path(name), Desired: it.Desired[name]}))
 			}
 		}
 		return slices.DeleteFunc(out, func(c Change) bool { return !c.broad })

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
@@ -20,6 +21,22 @@ func Verdict(code string) string { return words.Verdict(code) }
 
 // Choice is the word for a choice.
 func Choice(c record.Choice) string { return words.Choice(string(c)) }
+
+var typedChoices = map[record.Choice]string{record.Adopt: "take-over", record.Abandon: "let-go", record.LookAgain: "check"}
+
+// Typed is the word that a user types for a choice.
+func Typed(c record.Choice) string { return cmp.Or(typedChoices[c], string(c)) }
+
+var searches = map[string]string{"nonce": "one-time tag", "key": "name or ID", "natural key": "key"}
+
+// FoundBy says how a candidate was found: "one-time tag, name".
+func FoundBy(c *recovery.Candidate) string {
+	var out []string
+	for _, how := range c.How {
+		out = append(out, cmp.Or(searches[how], how))
+	}
+	return strings.Join(out, ", ")
+}
 
 // Side says whether a line of evidence speaks for the resource being yours.
 func Side(s recovery.Side) string {

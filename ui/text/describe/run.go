@@ -3,6 +3,7 @@ package describe
 import (
 	"cmp"
 	"fmt"
+	"strings"
 	"time"
 
 	"reclaim/engine/deploy"
@@ -71,6 +72,31 @@ func Stopping(d event.Draining) Text {
 	why := map[string]string{"hold lost": "another run took the lock", "store failed": "the store cannot be written"}[d.Why]
 	return Text{"finishing", "Nothing new is started: " + cmp.Or(why, d.Why) + "."}
 }
+
+var statuses = map[record.Status]string{record.Adopting: "taking over", record.Retired: "replaced"}
+
+// Status is the word for a record's status.
+func Status(s record.Status) string { return cmp.Or(statuses[s], string(s)) }
+
+var origins = map[record.Origin]string{record.ByAdopt: "taken over", record.Presumed: "probably yours"}
+
+// Origin is the word for how a record got its resource.
+func Origin(o record.Origin) string { return cmp.Or(origins[o], string(o)) }
+
+// Step puts the name of a journal step into words: "CreateRole sent". The step's ID says which resource it is about.
+func Step(s record.Step) string {
+	if call, ok := strings.CutPrefix(s.Name, "call:"+s.ID+":"); ok {
+		return strings.NewReplacer(":before", " sent", ":", " ").Replace(call)
+	}
+	rest, persisted := strings.CutPrefix(s.Name, record.StepPersist(s.ID))
+	if !persisted {
+		rest = strings.TrimPrefix(s.Name, "state")
+	}
+	kind, _, _ := strings.Cut(strings.TrimPrefix(rest, ":"), ":")
+	return cmp.Or(steps[kind], Status(record.Status(kind)))
+}
+
+var steps = map[string]string{"": "recorded", "settle": "waiting until ready", "forget": "forgotten", "restore": "restored"}
 
 var doings = map[string]string{"deploy": "deploying", "destroy": "destroying", "rollback": "rolling back", "recover": "recovering"}
 
