@@ -16,6 +16,7 @@ import (
 	"reclaim/providers/aws/apigatewayv2"
 	"reclaim/providers/aws/catalog"
 	"reclaim/providers/aws/cloudcontrol"
+	"reclaim/providers/aws/custom"
 	"reclaim/providers/aws/dynamodb"
 	"reclaim/providers/aws/events"
 	"reclaim/providers/aws/iam"
@@ -59,6 +60,9 @@ func Lookup(typ string) (*resource.Schema, bool) {
 	if s, ok := native(typ); ok {
 		return s, true
 	}
+	if resource.IsCustom(typ) {
+		return custom.Schema(typ)
+	}
 	return cloudcontrol.Schema(typ)
 }
 
@@ -95,6 +99,9 @@ func Names() []string {
 
 // Refused says why a type that AWS has is not supported; "" where nothing is known of it.
 func Refused(typ string) string {
+	if resource.IsCustom(typ) {
+		return "After Custom:: use 1 to 60 letters, digits, _, @ and -"
+	}
 	if t, ok := registry.Lookup(typ); ok && !t.Managed() {
 		return "AWS lets CloudFormation make it and nobody else. Make it in another way, and name it in a parameter"
 	}
@@ -119,6 +126,7 @@ type Cloud struct {
 
 	mu        sync.Mutex
 	providers map[string]resource.Provider
+	custom    *custom.Client  // nil until a custom type is used
 	asked     map[string]bool // types that AWS was asked for
 }
 
@@ -167,7 +175,15 @@ func (c *Cloud) Provider(typ string) (resource.Provider, bool) {
 	if !ok {
 		return nil, false
 	}
-	if p, ok := catalog.Provider(c.aws, typ); ok {
+	if resource.IsCustom(typ) {
+		if c.custom == nil {
+			c.custom = custom.Open(c.aws)
+		}
+		c.providers[typ] = c.custom.Provider(s)
+	} else if p, ok := catalog.Provider(c.aws, typ); ok {
+		if typ == "AWS::S3::Bucket" {
+			p = custom.AutoDelete(c.aws, p)
+		}
 		c.add([]resource.Provider{p})
 	} else if _, ok := native(typ); ok {
 		c.add(serviceOf(typ).providers(c.aws))

@@ -210,7 +210,7 @@ func (d *deployment) nodes() []node {
 		for _, user := range d.journal.usersOf(going) {
 			out = append(out, ends[user]...)
 		}
-		if going.ID != "" && d.req.OnFailure != nil {
+		if going.ID != "" && (d.req.OnFailure != nil || d.deletesLast(going)) {
 			out = append(out, allMade)
 		}
 		return out
@@ -399,6 +399,9 @@ func (d *deployment) old(ctx context.Context, it *plan.Item) {
 	p, ok := d.env.Cloud.Provider(old.Type)
 	if !ok {
 		return
+	}
+	if old.Custom != nil {
+		d.moveUnchanged(ctx, old, next)
 	}
 	item := &plan.Item{ID: old.ID, Type: old.Type, Gen: old.Gen, Action: plan.Delete, Removal: true, Physical: old.Physical, DependsOn: append(slices.Clone(d.users[it.ID]), it.ID)}
 	t := &task{shared: d.shared, planned: item, provider: p, gen: old.Gen, follows: []plan.Action{plan.Delete, plan.Retain}, auto: !d.req.Strict}

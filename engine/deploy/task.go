@@ -129,6 +129,12 @@ func (t *task) reconcile(ctx context.Context) ItemResult {
 			return t.end(failed("%v", err))
 		}
 		it := plan.Decide(s)
+		if s.Custom != nil {
+			if end := t.custom(ctx, &s, &it); end.ended() {
+				return t.end(end)
+			}
+			continue
+		}
 		if end := t.settleVerdict(ctx, &s, &it); end.ended() {
 			return t.end(end)
 		}

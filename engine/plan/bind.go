@@ -100,11 +100,16 @@ func basisOf(ctx context.Context, env Env, stack record.StackID, planned *record
 
 // newStackID makes an AWS::StackId, with a UUID as CloudFormation's have one: templates cut names out of it.
 func newStackID(stack record.StackID) string {
+	at := stack.Scope
+	return fmt.Sprintf("arn:%s:cloudformation:%s:%s:stack/%s/%s", at.Partition, at.Region, at.Account, stack.Name, NewUUID())
+}
+
+// NewUUID returns a random UUID.
+func NewUUID() string {
 	var b [16]byte
 	rand.Read(b[:])
 	b[6], b[8] = b[6]&0x0f|0x40, b[8]&0x3f|0x80
-	return fmt.Sprintf("arn:%s:cloudformation:%s:%s:stack/%s/%x-%x-%x-%x-%x", stack.Scope.Partition, stack.Scope.Region, stack.Scope.Account, stack.Name,
-		b[:4], b[4:6], b[6:8], b[8:10], b[10:])
+	return fmt.Sprintf("%x-%x-%x-%x-%x", b[:4], b[4:6], b[6:8], b[8:10], b[10:])
 }
 
 // answer asks our own stacks for their exports and outputs, and the cloud for the rest.

@@ -71,6 +71,8 @@ type Subject struct {
 	// Remake: a half-made object is deleted and made again, as was approved.
 	Remake bool
 
+	Custom *Custom // nil unless it is a custom resource
+
 	Undo *Undo // the record is removed because the execution that made it is rolled back; nil otherwise
 }
 
@@ -101,6 +103,8 @@ func Decide(s Subject) Item {
 		}
 	}
 	switch {
+	case s.Wanted && s.isCustom():
+		s.decideCustom(&it)
 	case NeedsVerdict(s.Record, s.Provider.Schema()) && s.Finding == nil:
 		it.block(ReadFailed, words.CreateUnchecked.With())
 	case s.Record != nil && s.Finding == nil && s.Look.Unplaced:

@@ -119,6 +119,9 @@ func (m *maker) drift(ctx context.Context, r *record.Record) DriftItem {
 	case NeedsVerdict(r, p.Schema()):
 		it.set(DriftUnfinished, words.DriftUnfinished.With())
 		return it
+	case r.Custom != nil:
+		it.State, it.Detail = DriftNone, words.CustomUnreadable.With().String()
+		return it
 	case recordedKey(r) == nil:
 		it.set(DriftFailed, words.DriftNoID.With())
 		return it

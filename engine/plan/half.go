@@ -90,6 +90,9 @@ func (i *Item) Perhaps() words.Fact {
 	if len(i.MaybeReplace) == 0 {
 		return words.Fact{}
 	}
+	if resource.IsCustom(i.Type) {
+		return words.CustomMaybeNew.With()
+	}
 	if slices.ContainsFunc(i.Fields, func(f diff.Field) bool { return f.Verdict == diff.Unknown && slices.Contains(i.MaybeReplace, f.Path) }) {
 		return words.MaybeUnknown.With(paths(i.MaybeReplace))
 	}

@@ -59,6 +59,9 @@ func (k *Known) Facts(id, attr string) (value.Value, bool) {
 	if attr == "" {
 		attr = e.schema.Ref
 	}
+	if resource.IsCustom(e.schema.Type) { // its attributes are exactly what the handler answered
+		return e.output[attr], e.output != nil
+	}
 	if e.schema.Param(attr) != nil {
 		if v, ok := e.params[attr]; ok && !v.HasUnknown() {
 			return v, true

@@ -373,6 +373,8 @@ func (m *maker) publish(it *Item, s Subject) {
 func PlannedOutput(it *Item, s Subject) value.Map {
 	var out value.Map
 	switch {
+	case s.isCustom():
+		return s.customOutput()
 	case it.Action == Create || it.Action == Replace:
 		return nil
 	case it.Action == Update && slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Immutable && f.Verdict == diff.Unknown }):

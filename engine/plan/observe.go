@@ -16,6 +16,9 @@ import (
 func Observe(ctx context.Context, env Env, s *Subject) error {
 	schema, rec := s.Provider.Schema(), s.Record
 	s.Look, s.Was, s.Gone = Look{Machine: env.Cloud.Machine()}, nil, nil
+	if s.isCustom() {
+		return s.observeCustom(ctx, env)
+	}
 	if key := s.relocated(); key != nil {
 		return s.observeCopy(ctx, env, key)
 	}

@@ -15,7 +15,7 @@ import (
 // removal: no template names the resource any more, its generation was replaced, or the stack is destroyed.
 func (s Subject) removal(it *Item) {
 	policy := s.Record.DeletionPolicy
-	if s.replaced() && !NeedsVerdict(s.Record, s.Provider.Schema()) {
+	if s.replaced() && (s.isCustom() || !NeedsVerdict(s.Record, s.Provider.Schema())) {
 		policy = s.Record.UpdateReplacePolicy
 	}
 	s.remove(it, policy)
@@ -23,6 +23,10 @@ func (s Subject) removal(it *Item) {
 
 // remove takes the record's object away, as the policy says.
 func (s Subject) remove(it *Item, policy string) {
+	if s.isCustom() {
+		s.removeCustom(it, policy)
+		return
+	}
 	if NeedsVerdict(s.Record, s.Provider.Schema()) {
 		s.removeUnfinished(it, policy)
 		return

@@ -43,8 +43,7 @@ func clears(by, holder *record.Record, o resource.Obstacle) bool {
 	if o.Type != "" {
 		return by.Type == o.Type && by.Physical == o.Name
 	}
-	custom := strings.HasPrefix(by.Type, "Custom::") || by.Type == "AWS::CloudFormation::CustomResource"
-	return custom && (refersTo(by, holder) || slices.Contains(by.DependsOn, holder.Ref()))
+	return by.Custom != nil && !resource.Native(by.Params) && (refersTo(by, holder) || slices.Contains(by.DependsOn, holder.Ref()))
 }
 
 // keepParts blocks the deletes that would strip an object which cannot be deleted, such as that of a full bucket's policy (S42).

@@ -134,6 +134,10 @@ func (s *scanner) record(r *Record) {
 		r.RolledBack = s.boolean()
 	}
 	s.strings(member{"note", &r.Note})
+	if s.has("custom") {
+		r.Custom = new(Custom)
+		s.bad = json.Unmarshal([]byte(s.nested()), r.Custom) != nil || s.bad
+	}
 	s.want("}")
 }
 

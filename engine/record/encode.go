@@ -1,6 +1,8 @@
 package record
 
 import (
+	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -100,6 +102,11 @@ func (p *printer) record(r *Record) {
 		p.truth("rolledBack", true)
 	}
 	p.optional("note", r.Note)
+	if r.Custom != nil {
+		p.name("custom")
+		text, err := json.Marshal(r.Custom)
+		p.b, p.err = append(p.b, text...), errors.Join(p.err, err)
+	}
 	p.end()
 }
 

@@ -219,12 +219,14 @@ type Record struct {
 	RolledBack bool `json:"rolledBack,omitempty"`
 	// Retained says why a destroyed stack's record was let go without deleting its object.
 	Note string `json:"note,omitempty"`
+	// Custom is nil unless this is a custom resource.
+	Custom *Custom `json:"custom,omitempty"`
 }
 
 // Uncertain reports whether a create was, or may have been, sent and not acknowledged, or a creating record stands
 // without an outcome.
 func (r *Record) Uncertain() bool {
-	return r.Status == Creating || r.Status == Adopting
+	return r.Status == Creating || r.Status == Adopting || r.OpenRequest() != nil
 }
 
 // Refused reports whether the service refused every attempt of an unfinished create: nothing was made, and the next plan tries again.

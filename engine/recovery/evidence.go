@@ -32,6 +32,7 @@ type Evidence struct {
 	Tombstones []record.Tombstone       // of this resource
 	Stray      []record.Evidence        // acknowledgements that came in outside a hold (S34, S36)
 	Requests   []Request                // what the service says of the creates that it has named
+	Reply      Reply                    // to a custom resource's open request
 	Again      bool                     // the last create can be sent again as it was: nothing of it is lost, and nobody removes the resource
 	Removes    bool                     // the resource is to go: nothing is sent again for it
 	Steps      []record.Step            // journal of this resource, for the timeline; may be empty

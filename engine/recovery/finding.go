@@ -123,6 +123,8 @@ type Finding struct {
 	Incomplete string        `json:"incomplete,omitempty"`
 	Facts      string        `json:"facts"` // SHA-256 of the facts used (SAFETY S17)
 	Looks      []record.Look `json:"looks"`
+	// Answer is that of a custom resource's handler; nil while there is none.
+	Answer *resource.CustomAnswer `json:"-"`
 }
 
 // explain replaces the finding's summary.

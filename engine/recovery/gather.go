@@ -101,6 +101,9 @@ func (g *Gatherer) gather(ctx context.Context, r record.Record, toLook bool, ent
 	if !ok || !toLook {
 		return e, nil
 	}
+	if r.OpenRequest() != nil {
+		return g.gatherReply(ctx, e, p, entered), nil
+	}
 	e.Removes = g.Removes
 	_, same := Identical(p, g.Sealer, e.StoreID, &r, g.Config)
 	e.Again = same && !g.Removes

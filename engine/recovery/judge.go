@@ -54,6 +54,9 @@ var table = []row{
 
 // Judge says what became of an unfinished create. It is a pure function of the evidence.
 func Judge(e Evidence) Finding {
+	if e.Record.OpenRequest() != nil {
+		return judgeRequest(e)
+	}
 	q := inquire(e)
 	r := e.Record
 	f := Finding{Stack: r.Stack, ID: r.ID, Type: r.Type, Gen: r.Gen, Rev: r.Rev, Class: q.schema.Identity, Status: r.Status,

@@ -298,7 +298,7 @@ func (s *Schema) HasOutput(name string) bool {
 
 // Gives reports whether GetAtt can name an attribute: an output, a param, or a member of one ("Endpoint.Port").
 func (s *Schema) Gives(attr string) bool {
-	if s.HasOutput(attr) {
+	if s.HasOutput(attr) || IsCustom(s.Type) {
 		return true
 	}
 	name, rest, _ := strings.Cut(attr, ".")

@@ -311,6 +311,7 @@ func (b *binder) graph(g *Graph) {
 		r.DependsOn = slices.Sorted(slices.Values(keys(e.needs)))
 		g.byID[d.id] = r
 	}
+	b.keepHandlers(g, ids, needs)
 	for _, c := range cycles(ids, needs) {
 		b.fail(needs[c[0]][c[1]], "Take one of these references out", words.ResourcesInCircle.With(draw(c)))
 	}

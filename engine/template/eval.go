@@ -237,6 +237,9 @@ func (e *evaluation) fact(n *node) result {
 	}
 	if e.facts != nil {
 		if v, ok := e.facts(n.text, n.attr); ok {
+			if !v.IsSet() && resource.IsCustom(e.byID[n.text].typ) {
+				return e.bad(n, "Correct the name, or fix the handler and change a property", words.CustomNoAttribute.With(n.text, quote(n.attr)))
+			}
 			if !v.IsSet() || v.Kind() == value.Null {
 				return e.bad(n, "Look again: the read did not return it", words.ValueNotRead.With(n.source()))
 			}

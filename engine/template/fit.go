@@ -29,7 +29,7 @@ func (e *evaluation) properties(r *Resource) value.Map {
 		}
 		res.key = n.key
 		f := e.param(r.Schema, n)
-		if f == nil || !res.v.IsSet() {
+		if f == nil || !res.v.IsSet() || nativeToken(r, n) {
 			continue
 		}
 		m[n.key] = e.fit(f, res)
@@ -70,6 +70,9 @@ func (d *declared) at() *node {
 func (e *evaluation) param(s *resource.Schema, n *node) *resource.Field {
 	if f := s.Param(n.key); f != nil {
 		return f
+	}
+	if resource.IsCustom(s.Type) {
+		return &resource.Field{Name: n.key, Type: resource.TAny}
 	}
 	at := n.atKey()
 	if reason, ok := s.Unsupported[n.key]; ok {

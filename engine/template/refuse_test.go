@@ -45,7 +45,7 @@ func TestRefusals(t *testing.T) {
 		"no type":                   {"Resources: {R: {Properties: {}}}\n", `1:13: Resources.R: the resource has no Type`},
 		"an empty resource":         {`{"Resources": {"R": {}}}`, `1:16: Resources.R: the resource has no Type`},
 		"a nested stack":            {"Resources: {R: {Type: AWS::CloudFormation::Stack}}\n", `1:23: Resources.R.Type: nested stacks are not supported yet`},
-		"custom resources, once":    {"Resources: {R: {Type: Custom::Thing}, S: {Type: AWS::CloudFormation::CustomResource}}\n", `1:23: Resources.R.Type: custom resources are not supported yet (2 places)`},
+		"wait conditions, once":     {"Resources: {R: {Type: AWS::CloudFormation::WaitCondition}, S: {Type: AWS::CloudFormation::WaitCondition}}\n", `1:23: Resources.R.Type: wait conditions are not supported yet (2 places)`},
 		"a SAM type":                {"Resources: {R: {Type: AWS::Serverless::Api}}\n", `1:23: Resources.R.Type: SAM is not supported yet`},
 		"a type, once":              {"Resources: {R: {Type: AWS::EC2::VPC}, S: {Type: AWS::EC2::VPC}}\n", `1:23: Resources.R.Type: the type "AWS::EC2::VPC" is not supported (2 places)`},
 		"an unknown type":           {"Resources: {R: {Type: AWS::IAM::Rolle}}\n", `1:23: Resources.R.Type: the type "AWS::IAM::Rolle" is not supported. Did you mean AWS::IAM::Role?`},

@@ -43,8 +43,6 @@ var attributes = map[string]string{
 // refusedTypes are types that are no resources of a service, by name or by prefix with "*".
 var refusedTypes = []struct{ name, feature, hint string }{
 	{"AWS::CloudFormation::Stack", "nested stacks are", "Deploy it as a stack of its own, and read its outputs with Fn::ImportValue or Fn::GetStackOutput"},
-	{"AWS::CloudFormation::CustomResource", "custom resources are", "Take them out"},
-	{"Custom::*", "custom resources are", "Take them out"},
 	{"AWS::CloudFormation::Macro", "macros are", "Write out what the macro makes"},
 	{"AWS::CloudFormation::WaitCondition", "wait conditions are", "Take it out: Reclaim waits until a read says that a resource is ready"},
 	{"AWS::Serverless::*", "SAM is", "Deploy what it makes"},

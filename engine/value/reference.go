@@ -36,34 +36,12 @@ func (v Value) WithSecrets(secrets map[string]string) Value {
 	if !v.HasReference() {
 		return v
 	}
-	return v.each(func(e Value) Value {
+	return v.Rewrite(func(e Value) Value {
 		if !e.HasReference() {
 			return e
 		}
 		return Of(reference.ReplaceAllStringFunc(e.Reveal(), func(ref string) string { return secrets[ref] })).AsSensitive()
 	})
-}
-
-// each returns v with every String in it replaced.
-func (v Value) each(f func(Value) Value) Value {
-	switch v.kind {
-	case String:
-		return f(v)
-	case List:
-		items := make([]Value, len(v.Items()))
-		for i, e := range v.Items() {
-			items[i] = e.each(f)
-		}
-		return v.like(ListOf(items...))
-	case Object:
-		m := make(Map, len(v.Fields()))
-		for k, e := range v.Fields() {
-			m[k] = e.each(f)
-		}
-		return v.like(OfMap(m))
-	default:
-		return v
-	}
 }
 
 // like marks o sensitive where v is.

@@ -38,6 +38,7 @@ type call struct {
 	now                      time.Time
 	lag                      time.Duration // what is younger is not seen by a read, or not yet shown by a create
 	n                        int           // Request.N; 0 for a stranger
+	requestID                string        // empty for a stranger
 	fate                     *Fault        // how a request that is carried out later ends
 	changes                  bool          // the operation may change something, so it sees what reads do not see yet
 	stranger                 bool          // may do what callers may not: aws: tags, service-linked roles
@@ -52,7 +53,7 @@ type operation struct {
 
 // changing reports whether the operation may change anything.
 func (o operation) changing() bool {
-	for _, verb := range []string{"Get", "List", "Describe", "Head", "BatchGet", "Scan", "AssumeRole"} {
+	for _, verb := range []string{"Get", "List", "Describe", "Filter", "Head", "BatchGet", "Scan", "AssumeRole"} {
 		if strings.HasPrefix(o.name, verb) {
 			return false
 		}
@@ -117,6 +118,7 @@ var wires = map[string]wire{
 func (s *Server) readExchange(w http.ResponseWriter, r *http.Request) *exchange {
 	x := &exchange{call: &call{account: s.cfg.Account, region: s.cfg.Region}}
 	x.entry = Request{RequestID: requestID(), UserAgent: r.UserAgent()}
+	x.call.requestID = x.entry.RequestID
 	body, tooLarge := readBody(w, r)
 	key, auth := s.authenticate(r, x.call)
 	x.wire = wires[x.call.service]

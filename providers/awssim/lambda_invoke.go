@@ -14,7 +14,7 @@ type invocation struct {
 	payload string
 }
 
-// invoke runs nothing: a function answers null. Its first run makes its log group, if its role may do that.
+// invoke runs only the handlers of custom resources: a function answers null. Its first run makes its log group, if its role may do that.
 func (s *Server) invoke(c *call) (any, *failure) {
 	a := c.args()
 	kind := a.enum("InvocationType", "RequestResponse", "RequestResponse", "Event", "DryRun")
@@ -35,6 +35,7 @@ func (s *Server) invoke(c *call) (any, *failure) {
 		return nil, fail("TooManyRequestsException", http.StatusTooManyRequests, "Rate Exceeded.")
 	}
 	s.run(c, fn)
+	s.deliver(fn, c.str("Payload"), c.requestID)
 	if kind == "Event" {
 		return invocation{status: http.StatusAccepted}, nil
 	}

@@ -21,6 +21,7 @@ func logDataOperations() []operation {
 	return []operation{
 		{"CreateLogStream", name, (*Server).createLogStream},
 		{"PutLogEvents", name, (*Server).putLogEvents},
+		{"FilterLogEvents", name, (*Server).filterLogEvents},
 		{"DescribeLogStreams", name, (*Server).describeLogStreams},
 	}
 }

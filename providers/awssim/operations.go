@@ -13,7 +13,7 @@ func init() { // a variable with this initialiser would refer to itself, through
 		"tagging":         table(taggingOperations()),
 		"ssm":             table(parameterOperations()),
 		"secretsmanager":  table(secretOperations()),
-		"ec2":             table(networkOperations()),
+		"ec2":             table(networkOperations(), defaultGroupOperations()),
 		"cloudformation":  table(stackOperations(), changeSetOperations()),
 		"sqs":             table(queueOperations()),
 		"sns":             table(topicOperations()),

@@ -19,6 +19,7 @@ import (
 	"net/http"
 	"net/netip"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -55,6 +56,8 @@ type Server struct {
 	settled  int                  // so many of the state's first requests have started
 	life     int                  // counts resets: what was pending before one never executes
 	saveErr  error                // the first failure to save, returned by Close
+
+	customHandler atomic.Pointer[func(*CustomRequest)]
 
 	closing chan struct{}
 	once    sync.Once

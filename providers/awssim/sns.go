@@ -26,6 +26,7 @@ func topicOperations() []operation {
 		{"TagResource", arn, (*Server).tagTopic},
 		{"UntagResource", arn, (*Server).tagTopic},
 		{"ListTagsForResource", arn, (*Server).listTopicTags},
+		{"Publish", topic, (*Server).publish},
 		{"Subscribe", topic, (*Server).subscribe},
 		{"Unsubscribe", subscription, (*Server).unsubscribe},
 		{"GetSubscriptionAttributes", subscription, (*Server).getSubscriptionAttributes},

@@ -102,7 +102,7 @@ type LogGroup struct {
 	Streams              []*LogStream      `json:"streams"`
 }
 
-// LogStream counts the events it holds; their text is not kept.
+// LogStream counts the events it holds; it keeps the text only of custom resource handlers.
 type LogStream struct {
 	Name       string    `json:"name"`
 	CreatedAt  time.Time `json:"createdAt"`
@@ -111,6 +111,7 @@ type LogStream struct {
 	FirstEvent int64     `json:"firstEvent,omitempty"` // milliseconds since 1970
 	LastEvent  int64     `json:"lastEvent,omitempty"`
 	IngestedAt time.Time `json:"ingestedAt"`
+	Lines      []string  `json:"lines,omitempty"`
 }
 
 // Api is an API Gateway v2 API.

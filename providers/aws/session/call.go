@@ -128,7 +128,7 @@ type body struct{ io.ReadCloser }
 
 // reads reports whether an operation changes nothing, by its name.
 func reads(operation string) bool {
-	for _, verb := range []string{"Get", "List", "Describe", "BatchGet"} {
+	for _, verb := range []string{"Get", "List", "Describe", "Filter", "BatchGet"} {
 		if strings.HasPrefix(operation, verb) {
 			return true
 		}

@@ -1,0 +1,227 @@
+package deploy
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/engine/words"
+)
+
+// customStep is one step in the life of a custom resource: at most one request and its answer.
+type customStep struct {
+	*task
+	s       *plan.Subject
+	rec     *record.Record
+	handler resource.Handler
+	secrets *plan.Secrets
+}
+
+// custom takes the place of the step table for a custom resource.
+func (t *task) custom(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
+	c := &customStep{task: t, s: s, rec: s.Record, handler: t.provider.(resource.Handler), secrets: s.Custom.Secrets}
+	switch {
+	case s.Finding != nil && s.Look.Err == nil:
+		return c.resume(ctx)
+	case s.Finding == nil && t.recovers:
+		return done("")
+	case it.Action == plan.Blocked || it.Action == plan.Noop:
+		return steps[it.Action](t, ctx, s, it)
+	}
+	if end := c.approved(it); end.ended() {
+		return end
+	}
+	switch {
+	case it.Action == plan.Retain:
+		return c.drop(ctx, t.tombstone(c.rec, record.WhyRetained, it.Detail), ending{event.Kept, it.Detail})
+	case s.Custom.Next.Type == "":
+		return c.updateRecord(ctx)
+	case it.Action == plan.Delete && c.successor() != "":
+		return c.drop(ctx, nil, done(words.CustomStillUsed.With(c.successor()).String()))
+	}
+	return c.request(ctx, s.Custom.Next)
+}
+
+// approved ends the task unless the plan showed the item and its grants were given.
+func (c *customStep) approved(it *plan.Item) ending {
+	replaced := c.follows != nil // by an Update of this run
+	missing := slices.DeleteFunc(slices.Clone(it.Needs), func(g plan.Grant) bool {
+		if replaced && g == plan.GrantDelete {
+			g = plan.GrantReplace
+		}
+		return slices.Contains(c.grants, g) || g == plan.GrantChange && (c.acted || replaced)
+	})
+	switch {
+	case len(missing) > 0 && replaced:
+		return ending{event.Kept, words.CustomOldStays.With(it.Physical).String()}
+	case len(missing) > 0:
+		return notApproved(it.Action, it.ID, missing)
+	case !c.acted && !replaced && it.Rev != c.planned.Rev:
+		return ending{event.Stale, words.CustomPlanAgain.With().String()}
+	}
+	return fits(it)
+}
+
+// successor names another native resource for the same log group or security group, as after a rename. A Delete would undo its work.
+func (c *customStep) successor() string {
+	if !resource.Native(c.rec.Params) {
+		return ""
+	}
+	for _, r := range c.journal.find(func(r *record.Record) bool { return r.Type == c.rec.Type && r.Physical == c.rec.Physical }) {
+		if r.ID != c.rec.ID && c.known.Has(r.ID) {
+			return r.ID
+		}
+	}
+	return ""
+}
+
+func (c *customStep) updateRecord(ctx context.Context) ending {
+	r := c.rec
+	r.Status, r.Params, r.Pending = record.Made, c.secrets.Seal(c.s.Desired), nil
+	r.DependsOn, r.DeletionPolicy, r.UpdateReplacePolicy = c.s.Refs, c.s.Policies[0], c.s.Policies[1]
+	return c.save(ctx, words.CustomRecordOnly.With())
+}
+
+// resume finishes a request that an earlier run left open, as the verdict or the operator says.
+func (c *customStep) resume(ctx context.Context) ending {
+	d, end := c.choose()
+	if end.ended() {
+		return end
+	}
+	q := *c.rec.OpenRequest()
+	switch d.Choice {
+	case record.Reclaim:
+		return c.apply(ctx, c.s.Finding.Answer)
+	case record.Retry:
+		return c.deliver(ctx, q)
+	case record.Wait:
+		if now := c.env.Clock.Now(); !now.Before(q.Deadline) {
+			q.Deadline = now.Add(timeout(q.Properties))
+		}
+		return c.awaitAnswer(ctx, q)
+	case record.Adopt:
+		c.rec.Origin = record.ByAdopt
+		return c.apply(ctx, &resource.CustomAnswer{Physical: d.Physical, Data: c.rec.Output})
+	case record.DeleteIt:
+		return c.deleteUnanswered(ctx, q, d.Physical)
+	case record.Abandon:
+		return c.giveUp(ctx, q, d)
+	}
+	return ending{event.Unsure, c.s.Finding.Summary}
+}
+
+// choose returns the operator's decision if it still fits (S17), else the default where that needs no approval (S19).
+func (c *customStep) choose() (record.Decision, ending) {
+	f, d := c.s.Finding, c.decision
+	if c.decision = nil; d == nil {
+		if !f.Auto || !c.auto {
+			c.judged(f, "", "")
+			return record.Decision{}, ending{event.Unsure, f.Summary}
+		}
+		c.judged(f, f.Default, "")
+		return record.Decision{Choice: f.Default}, again
+	}
+	option, offered := f.Option(d.Choice, d.Physical)
+	if !offered || d.Rev != f.Rev || d.Facts != f.Facts {
+		return *d, ending{event.Stale, words.CustomPlanAgain.With().String()}
+	}
+	c.judged(f, d.Choice, "decided by "+d.Who)
+	return record.Decision{Choice: d.Choice, Physical: option.Physical, Who: d.Who, Note: d.Note}, again
+}
+
+func (c *customStep) deleteUnanswered(ctx context.Context, q record.Request, physical string) ending {
+	if !c.consented() {
+		return notApproved(plan.Delete, c.rec.ID, []plan.Grant{plan.GrantDataLoss})
+	}
+	why := words.CustomGivenUp.With(q.Type)
+	c.closeRequest(&resource.CustomAnswer{Physical: physical, Failure: why.String()})
+	if end := c.save(ctx, why); end.ended() {
+		return end
+	}
+	return c.request(ctx, resource.CustomRequest{Type: resource.DeleteRequest, Properties: q.Properties})
+}
+
+func (c *customStep) giveUp(ctx context.Context, q record.Request, d record.Decision) ending {
+	why := words.CustomGivenUp.With(q.Type)
+	if q.Type == resource.UpdateRequest { // the resource still exists
+		c.closeRequest(&resource.CustomAnswer{Failure: why.String()})
+		return c.save(ctx, why)
+	}
+	tomb := c.tombstone(c.rec, "abandoned", d.Note)
+	tomb.Who = d.Who
+	return c.drop(ctx, tomb, done(why.String()))
+}
+
+// save commits the record with other generations of it. Their secrets are written before, and the outdated ones deleted after.
+func (c *customStep) save(ctx context.Context, why words.Fact, with ...change) ending {
+	ctx = after(ctx, c.rec.ID)
+	all := append(with, change{rec: c.rec, step: record.StepPersist(c.rec.ID), why: why.String()})
+	outdated := map[string]bool{}
+	for _, ch := range all {
+		outdated[ch.rec.Custom.Secrets] = true
+	}
+	for _, ch := range all {
+		if ch.drop {
+			continue
+		}
+		if err := c.secrets.Save(ctx, ch.rec); err != nil {
+			return failed("%v", err)
+		}
+		delete(outdated, ch.rec.Custom.Secrets)
+	}
+	if err := c.journal.commit(ctx, all...); err != nil {
+		return c.notCommitted(err)
+	}
+	c.acted = true
+	for location := range outdated {
+		c.deleteSecrets(ctx, location)
+	}
+	return again
+}
+
+// drop ends the record and returns then, unless the store fails.
+func (c *customStep) drop(ctx context.Context, tomb *record.Tombstone, then ending) ending {
+	if end := c.dropped(ctx, c.rec, tomb, then.reason, ""); end.ended() {
+		return end
+	}
+	c.deleteSecrets(after(ctx, c.rec.ID), c.rec.Custom.Secrets)
+	return then
+}
+
+func (c *customStep) deleteSecrets(ctx context.Context, location string) {
+	if location == "" {
+		return
+	}
+	if err := c.handler.DeleteSecrets(ctx, location); err != nil {
+		c.warn(words.CustomNotCleaned.With(err))
+	}
+}
+
+func (c *customStep) warn(facts ...words.Fact) {
+	for _, f := range facts {
+		c.out.emit(event.Warning{ID: c.planned.ID, Text: f.String()})
+	}
+}
+
+// deletesLast reports whether a generation is a custom resource's. Handlers count on a Delete coming after all creates and updates.
+func (d *deployment) deletesLast(going record.Ref) bool {
+	r := d.journal.generation(going.ID, going.Gen)
+	return r != nil && r.Custom != nil
+}
+
+// moveUnchanged points the unchanged dependents of a replaced custom resource at its new generation. No plan could foresee that one.
+func (d *deployment) moveUnchanged(ctx context.Context, old, next *record.Record) {
+	for _, user := range d.journal.usersOf(old.Ref()) {
+		if it := d.req.Plan.Item(user.ID, user.Gen); it == nil || it.Action != plan.Noop {
+			continue
+		}
+		r := d.journal.generation(user.ID, user.Gen)
+		if i := slices.Index(r.DependsOn, old.Ref()); i >= 0 {
+			r.DependsOn = slices.Replace(slices.Clone(r.DependsOn), i, i+1, next.Ref())
+			_ = d.journal.put(ctx, r, record.StepPersist(r.ID), "") // if this fails, the old generation stays
+		}
+	}
+}

@@ -1,0 +1,173 @@
+package deploy
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"reclaim/engine/crash"
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+)
+
+// policyDelay is how long a policy gets to spread. A function that starts earlier keeps its old permissions while it is warm.
+const policyDelay = 15 * time.Second
+
+func timeout(properties value.Map) time.Duration {
+	seconds, _ := properties[resource.ServiceTimeout].Int()
+	return crash.Scale(cmp.Or(time.Duration(seconds)*time.Second, time.Hour))
+}
+
+// request sends a new request and waits for its answer.
+func (c *customStep) request(ctx context.Context, next resource.CustomRequest) ending {
+	if waits := value.OfMap(next.Properties).Waits(); len(waits) > 0 {
+		return failed("it still waits for %v", waits)
+	}
+	q := record.Request{ID: plan.NewUUID(), Type: next.Type, Properties: c.secrets.Seal(next.Properties), Old: c.secrets.Seal(next.Old)}
+	switch q.Type {
+	case resource.CreateRequest:
+		c.rec = c.newRecord(c.s, c.s.LastGen+1)
+		c.rec.Custom = &record.Custom{StackID: c.hold.Basis.StackID}
+	case resource.UpdateRequest:
+		added := slices.DeleteFunc(slices.Clone(c.s.Refs), func(r record.Ref) bool { return slices.Contains(c.rec.DependsOn, r) })
+		c.rec.Status, c.rec.DependsOn = record.Updating, slices.Concat(c.rec.DependsOn, added)
+		if !plan.Keeps(c.rec.UpdateReplacePolicy) { // either policy keeps what the answer may replace
+			c.rec.UpdateReplacePolicy = c.s.Policies[1]
+		}
+	case resource.DeleteRequest:
+		c.rec.Status = record.Deleting
+	}
+	if !resource.Native(q.Properties) && c.stack.Scope.Endpoint == "" && !c.awaitPolicies(ctx) { // emulators have no such delay
+		return ending{event.Skipped, "stopped"}
+	}
+	return c.deliver(ctx, q)
+}
+
+// awaitPolicies returns false when the run was stopped.
+func (c *customStep) awaitPolicies(ctx context.Context) bool {
+	var until time.Time
+	seen := map[record.Ref]bool{}
+	for todo := slices.Clone(c.rec.DependsOn); len(todo) > 0; todo = todo[1:] {
+		r := c.journal.generation(todo[0].ID, todo[0].Gen)
+		if r == nil || seen[todo[0]] {
+			continue
+		}
+		seen[todo[0]], todo = true, append(todo, r.DependsOn...)
+		if strings.Contains(r.Type, "::IAM::") {
+			until = later(until, r.TouchedAt.Add(crash.Scale(policyDelay)))
+		}
+	}
+	left := until.Sub(c.env.Clock.Now())
+	if left <= 0 {
+		return true
+	}
+	c.phase("wait", words.CustomPolicyDelay.With().String(), until)
+	return c.env.Clock.Sleep(ctx, left) == nil
+}
+
+// deliver sends a request, new or open, and repeats it only while AWS certainly refuses it (S47).
+func (c *customStep) deliver(ctx context.Context, q record.Request) ending {
+	before := c.journal.generation(c.rec.ID, c.rec.Gen)
+	retries := &retrier{t: c.task, rec: c.rec}
+	for {
+		answer, end, err := c.sendOnce(ctx, &q)
+		switch refused := resource.DefinitelyNotExecuted(err); {
+		case end.ended():
+			return end
+		case answer != nil:
+			return c.apply(ctx, answer)
+		case (refused || resource.Native(q.Properties)) && retries.worth(err) && retries.pause(ctx, err):
+		case refused:
+			return c.refused(ctx, before, err)
+		case resource.Native(q.Properties):
+			return failed("%v", err)
+		default:
+			return c.awaitAnswer(ctx, q)
+		}
+	}
+}
+
+// sendOnce journals a request, sends it, and journals that AWS accepted it. Only a native resource answers at once.
+func (c *customStep) sendOnce(ctx context.Context, q *record.Request) (answer *resource.CustomAnswer, end ending, err error) {
+	r := resource.CustomRequest{Type: q.Type, ID: q.ID, StackID: c.rec.Custom.StackID, LogicalID: c.rec.ID, Physical: c.rec.Physical,
+		Properties: c.secrets.Unseal(q.Properties), Old: c.secrets.Unseal(q.Old)}
+	if r.ResponseURL, err = c.address(ctx, q); err != nil {
+		return nil, again, &resource.Error{Kind: resource.KindOf(err), Executed: resource.No, Err: err}
+	}
+	err = c.changing(ctx, string(q.Type), func() (time.Time, bool) {
+		end = c.open(ctx, *q)
+		return c.rec.TouchedAt, !end.ended()
+	}, func(ctx context.Context) error {
+		return c.sendCall(ctx, resource.Call{Name: string(q.Type), Run: func(ctx context.Context) (err error) {
+			if resource.Native(q.Properties) {
+				answer, err = c.handler.Run(ctx, r)
+			} else {
+				q.Delivery, err = c.handler.Send(ctx, r)
+			}
+			return err
+		}})
+	})
+	if err == nil && answer == nil && !end.ended() {
+		c.rec.SetRequest(*q)
+		end = c.save(ctx, words.CustomAccepted.With(q.Delivery))
+	}
+	return answer, end, err
+}
+
+// address sets the request's times and returns the URL for its answer. The wait never outlasts the URL.
+func (c *customStep) address(ctx context.Context, q *record.Request) (string, error) {
+	q.Execution, q.SentAt = c.hold.Execution, c.env.Clock.Now().UTC()
+	if q.Deadline = q.SentAt; resource.Native(q.Properties) {
+		return "", nil
+	}
+	wait := timeout(q.Properties)
+	box, err := c.handler.Mailbox(ctx, q.Bucket, q.ID, wait)
+	if err != nil {
+		return "", err
+	}
+	if box.Life < wait*9/10 { // fresh credentials of one hour are a little short of the default
+		c.warn(words.CustomShortWait.With(words.Span(box.Life)))
+	}
+	q.Bucket, q.Deadline, q.URLExpires = box.Bucket, q.SentAt.Add(min(wait, box.Life)), q.SentAt.Add(box.Life)
+	return box.URL, nil
+}
+
+// open commits the request that is about to be sent.
+func (c *customStep) open(ctx context.Context, q record.Request) ending {
+	if err := c.halt.stopped(); err != nil {
+		return ending{event.Skipped, err.Error()}
+	}
+	r := c.rec
+	r.SetRequest(q)
+	if r.TouchedAt = c.env.Clock.Now().UTC(); q.Type == resource.CreateRequest && r.Intent.Last() == nil {
+		c.goingOut(r)
+		r.Intent.Last().Request = q.ID
+	}
+	if resource.Native(q.Properties) { // the next run waits these calls out (S33)
+		r.InFlight = &record.InFlight{Call: string(q.Type), Execution: q.Execution, SentAt: r.TouchedAt,
+			Deadline: crash.Scale(c.provider.Schema().Deadlines.Call)}
+	}
+	return c.save(ctx, words.CustomRecorded.With(q.Type, q.ID))
+}
+
+// refused puts the record back as it was before a request that never arrived.
+func (c *customStep) refused(ctx context.Context, before *record.Record, err error) ending {
+	end := failed("%v", err)
+	switch {
+	case c.rec.OpenRequest() == nil:
+		return end
+	case before == nil:
+		return c.drop(ctx, nil, end)
+	case resource.Is(err, resource.NotFound) && !resource.Native(c.rec.OpenRequest().Properties):
+		end = failed("%s", words.CustomNoHandler.With(err, c.line("state", "forget", c.stack.String(), c.rec.ID)))
+	}
+	c.rec.Status, c.rec.DependsOn, c.rec.InFlight = before.Status, before.DependsOn, nil
+	c.rec.SetRequest(before.Custom.Request)
+	return cmp.Or(c.save(ctx, words.CustomRefused.With(err)), end)
+}

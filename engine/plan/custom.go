@@ -1,0 +1,218 @@
+package plan
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/record"
+	"reclaim/engine/recovery"
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+)
+
+// createFailed is the physical ID with which the CDK's handlers fail a Create. They answer a Delete of it without doing anything.
+const createFailed = "AWSCDK::CustomResourceProviderFramework::CREATE_FAILED"
+
+// Custom is what a Subject knows of a custom resource in place of a read.
+type Custom struct {
+	Secrets *Secrets
+	Next    resource.CustomRequest // what the handler is asked next; without a Type, nothing
+	Loss    string                 // what data that may destroy
+}
+
+func (s Subject) isCustom() bool {
+	return resource.IsCustom(s.Provider.Schema().Type) || s.Record != nil && resource.IsCustom(s.Record.Type)
+}
+
+// observeCustom takes the record for what is there, and judges an open request.
+func (s *Subject) observeCustom(ctx context.Context, env Env) error {
+	h, ok := s.Provider.(resource.Handler)
+	if !ok {
+		return nil // the type has changed, which decideCustom refuses
+	}
+	r, c := s.Record, &Custom{Secrets: &Secrets{handler: h, sealer: s.Sealer}}
+	if s.Custom, s.Look.Err = c, c.Secrets.load(ctx, r); s.Look.Err == nil {
+		if c.Next = s.nextRequest(); c.Next.Type != "" && c.Next.Physical != createFailed {
+			c.Loss, s.Look.Err = h.Loss(ctx, c.Next)
+		}
+	}
+	if r.OpenRequest() != nil {
+		g := recovery.Gatherer{Store: env.Store, Cloud: env.Cloud, Sealer: env.Sealer, Now: env.Now}
+		e, err := g.Enter(ctx, *r, s.Entered)
+		if err != nil {
+			return err
+		}
+		s.Finding = new(recovery.Judge(e))
+	} else if r != nil && s.Look.Err == nil {
+		s.Look.Obs = &resource.Observation{Key: r.Key, Output: c.Secrets.Unseal(r.Output), Ready: true}
+	}
+	return nil
+}
+
+// applied are the properties that the handler has, or has once it answers.
+func (s Subject) applied() value.Map {
+	if q := s.Record.OpenRequest(); q != nil {
+		return s.Custom.Secrets.Unseal(q.Properties)
+	}
+	return s.Custom.Secrets.Unseal(s.Record.Params)
+}
+
+// nextRequest never makes an Update whose old and new properties are the same (S48).
+func (s Subject) nextRequest() resource.CustomRequest {
+	r := s.Record
+	if r == nil {
+		return resource.CustomRequest{Type: resource.CreateRequest, Properties: s.Desired}
+	}
+	old := s.applied()
+	if !s.Wanted || r.Incomplete != "" {
+		return resource.CustomRequest{Type: resource.DeleteRequest, Physical: r.Physical, Properties: old}
+	}
+	if sameProperties(old, s.Desired) && r.Pending != nil && r.OpenRequest() == nil {
+		old = s.Custom.Secrets.Unseal(r.Pending) // takes back a failed Update
+	}
+	if sameProperties(old, s.Desired) {
+		return resource.CustomRequest{}
+	}
+	return resource.CustomRequest{Type: resource.UpdateRequest, Physical: r.Physical, Properties: s.Desired, Old: old}
+}
+
+func sameProperties(a, b value.Map) bool {
+	return value.Equal(value.OfMap(a.Without(resource.ServiceTimeout)), value.OfMap(b.Without(resource.ServiceTimeout)))
+}
+
+// decideCustom decides about a custom resource that the template names.
+func (s Subject) decideCustom(it *Item) {
+	it.Key = nil // handlers choose their IDs, and two resources may share one
+	switch r := s.Record; {
+	case r != nil && r.Type != it.Type:
+		it.block(Unsupported, words.CustomFixed.With("Type"))
+	case s.Look.Err != nil:
+		it.block(ReadFailed, words.CustomCannotPlan.With(s.Look.Err))
+	case r == nil && s.Adopt != nil:
+		it.block(Unsupported, words.CustomUnreadable.With())
+	case s.Finding != nil:
+		s.finishRequest(it)
+	case r == nil:
+		s.planRequest(it, Create, GrantChange)
+	case r.Incomplete != "":
+		s.planRecreate(it)
+	case s.Custom.Next.Type != "":
+		s.planCustomUpdate(it)
+	case r.Status != record.Made || [2]string{r.DeletionPolicy, r.UpdateReplacePolicy} != s.Policies ||
+		!slices.Equal(r.DependsOn, s.Refs) || !value.Equal(value.OfMap(r.Params), value.OfMap(it.Desired)):
+		it.act(Update, GrantChange, words.CustomRecordOnly.With())
+	default:
+		it.Action = Noop
+		it.explain(words.CustomSame.With())
+	}
+}
+
+// planRequest fills in an item that sends the next request.
+func (s Subject) planRequest(it *Item, a Action, needs ...Grant) {
+	next := s.Custom.Next
+	it.Action, it.Needs, it.Calls = a, needs, []string{string(next.Type)}
+	it.explain(words.CustomCalls.With(next.Type))
+	if resource.Native(next.Properties) {
+		it.explain(words.CustomNative.With())
+	}
+	if s.Custom.Loss != "" {
+		it.lose(words.LosesData.With(s.Custom.Loss))
+		it.Needs = append(it.Needs, GrantDataLoss)
+	}
+}
+
+// planRecreate cleans up after a failed Create. The Delete needs approval: the Create may have failed at something that was there.
+func (s Subject) planRecreate(it *Item) {
+	if s.Record.Physical == createFailed {
+		s.planRequest(it, Create, GrantChange)
+	} else {
+		s.planRequest(it, Replace, GrantReplace, GrantDeleteFirst)
+		it.Order, it.Old, it.OldFate = DeleteFirst, s.Record.Physical, words.DeletedFirst.With(s.Record.Physical).String()
+	}
+	it.Gen, it.Physical, it.Calls = s.LastGen+1, "", append(it.Calls, string(resource.CreateRequest))
+	it.explain(words.CustomRecreate.With(s.Record.Incomplete))
+}
+
+func (s Subject) planCustomUpdate(it *Item) {
+	next := s.Custom.Next
+	it.Fields = s.changedProperties(next.Old)
+	if token := s.Desired[resource.ServiceToken]; !token.HasUnknown() && !value.Equal(token, next.Old[resource.ServiceToken]) {
+		it.block(Unsupported, words.CustomFixed.With(resource.ServiceToken))
+		return
+	}
+	s.planRequest(it, Update, GrantChange)
+	for _, f := range it.Fields {
+		it.MaybeReplace = append(it.MaybeReplace, f.Path)
+	}
+	if count(it.Fields, diff.Unknown) == len(it.Fields) {
+		it.explain(words.CustomIfChanged.With(paths(it.MaybeReplace)))
+	}
+}
+
+// changedProperties compares by the letter, as a handler would.
+func (s Subject) changedProperties(old value.Map) (out []diff.Field) {
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(append(old.Keys(), s.Desired.Keys()...)))) {
+		was, want := old[name], s.Desired[name]
+		if value.Equal(was, want) {
+			continue
+		}
+		if was.HasSensitive() || want.HasSensitive() {
+			was, want = s.Sealer.Seal(was.AsSensitive()), s.Sealer.Seal(want.AsSensitive())
+		}
+		f := diff.Field{Path: value.Path("").Child(name), Verdict: diff.Differs, Desired: want, Observed: was, Recorded: was, By: diff.ByConfig}
+		switch {
+		case want.HasUnknown():
+			f.Verdict, f.Reason = diff.Unknown, strings.Join(want.Waits(), ", ")
+		case !want.IsSet():
+			f.Verdict = diff.Removed
+		}
+		out = append(out, f)
+	}
+	return out
+}
+
+// finishRequest plans the end of an open request, and the Update that may follow it.
+func (s Subject) finishRequest(it *Item) {
+	f := s.Finding
+	if it.Finding = f; !f.Auto {
+		it.block(Uncertain, f.Why...)
+		return
+	}
+	if it.Needs = []Grant{GrantChange}; s.Custom.Next.Type == resource.UpdateRequest {
+		if s.planCustomUpdate(it); it.Action == Blocked {
+			return
+		}
+	}
+	it.explain(f.Why...)
+	if it.Action = Reclaim; f.Default == record.Wait {
+		it.Action = Wait
+	}
+}
+
+// removeCustom plans the Delete. An open request is finished first, so that the two never overlap (S47).
+func (s Subject) removeCustom(it *Item, policy string) {
+	it.Key, it.Finding = nil, s.Finding
+	switch {
+	case s.Finding != nil && !s.Finding.Auto:
+		it.block(Uncertain, s.Finding.Why...)
+	case Keeps(policy):
+		it.act(Retain, GrantChange, words.CustomRecordOnly.With())
+	case policy == record.PolicySnapshot:
+		it.block(Unsupported, words.CustomNoSnapshot.With())
+	case s.Look.Err != nil:
+		it.block(ReadFailed, words.CustomCannotPlan.With(s.Look.Err))
+	default:
+		s.planRequest(it, Delete, GrantDelete)
+	}
+}
+
+// customOutput is nil where a request comes first, since its answer replaces every attribute.
+func (s Subject) customOutput() value.Map {
+	if s.Look.Obs == nil || s.Custom.Next.Type != "" {
+		return nil
+	}
+	return s.Look.Obs.Output
+}

@@ -1,0 +1,170 @@
+package recovery
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"time"
+
+	"reclaim/engine/look"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+)
+
+// Reply is what became of a custom resource's open request.
+type Reply struct {
+	Answer *resource.CustomAnswer // nil while there is none
+	Notes  []words.Fact
+}
+
+// ReadReply checks for the answer to a record's open request.
+func ReadReply(ctx context.Context, from look.From, r *record.Record) (Reply, error) {
+	q := r.OpenRequest()
+	if err := from.Verify(ctx); err != nil || resource.Native(q.Properties) {
+		return Reply{}, err
+	}
+	a, err := from.Provider.(resource.Handler).Answer(ctx, q.Bucket, q.ID)
+	if a != nil && a.RequestID != q.ID {
+		return Reply{Notes: []words.Fact{words.CustomOtherAnswer.With(a.RequestID)}}, nil
+	}
+	return Reply{Answer: a}, err
+}
+
+// HandlerLog returns what the function logged for a request. Handlers log their requests, so one with secrets gets no lines (S32).
+func HandlerLog(ctx context.Context, h resource.Handler, q *record.Request) []words.Fact {
+	group, lines, err := h.Log(ctx, q.Properties.Text(resource.ServiceToken), q.SentAt, q.ID, cmp.Or(q.Delivery, q.ID))
+	switch {
+	case err != nil:
+		return []words.Fact{words.CustomLogFailed.With(err)}
+	case group == "":
+		return nil
+	case len(lines) == 0:
+		return []words.Fact{words.CustomLogEmpty.With(group)}
+	case value.OfMap(q.Properties).HasSensitive() || value.OfMap(q.Old).HasSensitive():
+		return []words.Fact{words.CustomLogHidden.With(group)}
+	}
+	out := make([]words.Fact, len(lines))
+	for i, line := range lines {
+		out[i] = words.CustomLog.With(line)
+	}
+	return out
+}
+
+// TimedOut says what to check when a handler has not answered.
+func TimedOut(q *record.Request) words.Fact {
+	return words.CustomTimedOut.With(q.Type, deadlineOf(q), q.Bucket)
+}
+
+func deadlineOf(q *record.Request) string { return q.Deadline.UTC().Format("15:04:05 UTC") }
+
+func (g *Gatherer) gatherReply(ctx context.Context, e Evidence, p resource.Provider, entered string) Evidence {
+	q := e.Record.OpenRequest()
+	e.Looked, e.Entered = true, entered
+	e.Reply, e.LookErr = ReadReply(ctx, look.From{Cloud: g.Cloud, Provider: p, Scope: e.Record.Stack.Scope}, &e.Record)
+	if e.LookErr == nil && e.Reply.Answer == nil && !e.Now.Before(q.Deadline) {
+		e.Reply.Notes = append(e.Reply.Notes, HandlerLog(ctx, p.(resource.Handler), q)...)
+	}
+	return e
+}
+
+// judgeRequest judges an open request by the table of S47.
+func judgeRequest(e Evidence) Finding {
+	r, q := &e.Record, e.Record.OpenRequest()
+	f := Finding{Stack: r.Stack, ID: r.ID, Type: r.Type, Gen: r.Gen, Rev: r.Rev, Class: resource.Assigned, Status: r.Status,
+		Physical: r.Physical, Entered: e.Entered, Looks: []record.Look{}, Lines: requestLines(e), Answer: e.Reply.Answer,
+		Timeline: []Moment{{Seq: r.Seq, At: q.SentAt, Text: words.CustomRecorded.With(q.Type, q.ID).String()}}}
+	verdict := func(row string, v Verdict, auto record.Choice, summary words.Fact, offered ...Option) {
+		f.Row, f.Verdict, f.Offered = row, v, append(offered, later())
+		f.explain(summary)
+		if auto != "" && (e.Entered == "" || f.Answer != nil) {
+			f.Auto, f.Default = true, auto
+		}
+	}
+	switch a, early := f.Answer, e.Now.Before(q.Deadline); {
+	case !e.Looked:
+		verdict("r0", VerdictUnknown, "", words.CustomNotChecked.With(q.Type), lookAgain(), giveUp(q))
+	case e.LookErr != nil:
+		verdict("r0", VerdictUnknown, "", words.CustomUnknown.With(q.Type, e.LookErr), lookAgain(), giveUp(q))
+	case a != nil && a.Failure == "":
+		verdict("r1", VerdictOurs, record.Reclaim, words.CustomAnswered.With(q.Type, "SUCCESS"), offer(record.Reclaim, words.CustomThenRecord))
+	case a != nil:
+		verdict("r2", VerdictOurs, record.Reclaim, words.CustomAnswered.With(q.Type, "FAILED"), offer(record.Reclaim, words.CustomThenRecord))
+	case resource.Native(q.Properties):
+		verdict("r3", VerdictReplayable, record.Retry, words.CustomRepeatable.With(q.Type), resend(q), giveUp(q))
+	case early && q.Delivery == "":
+		verdict("r4", VerdictNotVisible, record.Wait, words.CustomMaybeSent.With(q.Type, deadlineOf(q)), withoutAnswer(e)...)
+	case early:
+		verdict("r4", VerdictNotVisible, record.Wait, words.CustomRunning.With(q.Type, deadlineOf(q)), withoutAnswer(e)...)
+	case q.Delivery == "":
+		verdict("r5", VerdictUncertain, "", words.CustomNeverSent.With(q.Type), withoutAnswer(e)...)
+	default:
+		verdict("r6", VerdictUncertain, "", TimedOut(q), withoutAnswer(e)...)
+	}
+	if f.Verdict == VerdictNotVisible {
+		f.Until = q.Deadline
+	}
+	f.Facts = fmt.Sprintf("%x", sha256.Sum256(fmt.Appendln(nil, q.ID, f.Row, e.Entered)))
+	return f
+}
+
+func requestLines(e Evidence) (lines []Line) {
+	q := e.Record.OpenRequest()
+	add := func(source string, at time.Time, f words.Fact) {
+		lines = append(lines, Line{Side: Neutral, Code: f.Code, Text: f.String(), Source: source, At: at})
+	}
+	add("store", q.SentAt, words.CustomRecorded.With(q.Type, q.ID))
+	if q.Delivery != "" {
+		add("store", q.SentAt, words.CustomAccepted.With(q.Delivery))
+	}
+	for _, note := range e.Reply.Notes {
+		add("handler", e.Now, note)
+	}
+	return lines
+}
+
+// withoutAnswer is what an operator can do while the handler says nothing.
+func withoutAnswer(e Evidence) (out []Option) {
+	q := e.Record.OpenRequest()
+	late := !e.Now.Before(q.Deadline)
+	if !late || q.Delivery != "" && e.Now.Before(q.URLExpires) {
+		out = append(out, offer(record.Wait, words.CustomThenWait))
+	}
+	out = append(out, resend(q))
+	if q.Type == resource.DeleteRequest {
+		return append(out, giveUp(q))
+	}
+	if physical := cmp.Or(e.Entered, e.Record.Physical); physical != "" {
+		success := offer(record.Adopt, words.CustomThenSuccess)
+		success.Physical, success.Typed = physical, physical
+		out = append(out, success)
+	}
+	if late && q.Type == resource.CreateRequest {
+		physical, data := cmp.Or(e.Entered, q.ID), words.CustomData.With().String() // many handlers use the request ID as physical ID
+		out = append(out, Option{Choice: record.DeleteIt, Physical: physical, Typed: physical, Call: string(resource.DeleteRequest),
+			Loss: data, Data: data}.then(words.CustomThenDelete.With()))
+	}
+	return append(out, offer(record.EnterID, words.CustomThenEnter), giveUp(q))
+}
+
+func offer(c record.Choice, follows words.Code) Option {
+	return Option{Choice: c, Call: NoCall, Loss: NoLoss}.then(follows.With())
+}
+
+func resend(q *record.Request) Option {
+	o := offer(record.Retry, words.CustomThenRetry)
+	if o.Call = string(q.Type); !resource.Native(q.Properties) {
+		o.Loss = words.CustomRetryRisk.With().String()
+		o = o.then(words.CustomRetryRisk.With())
+	}
+	return o
+}
+
+func giveUp(q *record.Request) Option {
+	if q.Type == resource.UpdateRequest {
+		return offer(record.Abandon, words.CustomThenFailed)
+	}
+	return offer(record.Abandon, words.CustomThenForget)
+}

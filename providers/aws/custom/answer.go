@@ -1,0 +1,66 @@
+package custom
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/providers/aws/session"
+)
+
+// Limits in bytes.
+const (
+	maxPhysical       = 1 << 10
+	maxPortableAnswer = 4 << 10  // what CloudFormation takes
+	maxAnswer         = 64 << 10 // it has to fit into a record
+)
+
+// Answer implements resource.Handler.
+func (c *Client) Answer(ctx context.Context, bucket, requestID string) (*resource.CustomAnswer, error) {
+	body, err := c.s3.Get(ctx, bucket, answers+requestID, "")
+	if err != nil {
+		return nil, session.SkipGone(err)
+	}
+	return parseAnswer(body, requestID), nil
+}
+
+// DeleteAnswer implements resource.Handler.
+func (c *Client) DeleteAnswer(ctx context.Context, bucket, requestID string) error {
+	return c.delete(ctx, bucket, answers+requestID)
+}
+
+// parseAnswer never quotes the body, which may contain secrets.
+func parseAnswer(body []byte, requestID string) *resource.CustomAnswer {
+	doc, _ := value.ParseJSON(body) // what is no JSON is no object either
+	m := doc.Fields()
+	a := &resource.CustomAnswer{RequestID: cmp.Or(m.Text("RequestId"), requestID), Physical: m.Text(resource.PhysicalID)}
+	if len(a.Physical) > maxPhysical {
+		a.Physical = ""
+	}
+	data := stringify(m["Data"])
+	if m["NoEcho"].IsTrue() {
+		data = data.AsSensitive()
+	}
+	switch status := m.Text("Status"); {
+	case doc.Kind() != value.Object:
+		a.Failure = "its answer is not a JSON object"
+	case len(body) > maxAnswer:
+		a.Failure = fmt.Sprintf("its answer has %d bytes; keep it under %d", len(body), maxPortableAnswer)
+	case status == "FAILED":
+		a.Failure, a.Data = cmp.Or(hideSignatures(strings.TrimSpace(m.Text("Reason"))), "it gave no reason"), data.Fields()
+	case status != "SUCCESS":
+		a.Failure = "the Status of its answer is neither SUCCESS nor FAILED"
+	case a.Physical == "":
+		a.Failure = fmt.Sprintf("its answer needs a PhysicalResourceId of 1 to %d bytes", maxPhysical)
+	case data.IsSet() && data.Kind() != value.Object && data.Kind() != value.Null:
+		a.Failure = "the Data of its answer is not an object"
+	default:
+		if a.Data = data.Fields(); len(body) > maxPortableAnswer {
+			a.Warning = fmt.Sprintf("the handler's answer has %d bytes; CloudFormation would refuse more than %d", len(body), maxPortableAnswer)
+		}
+	}
+	return a
+}

@@ -1,0 +1,102 @@
+package custom
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+	"reclaim/providers/aws/s3"
+	"reclaim/providers/aws/session"
+)
+
+const (
+	autoDeleteTag = "aws-cdk:auto-delete-objects"
+	maxCounted    = 10000
+)
+
+var errMore = errors.New("the bucket has more objects")
+
+type bucketProvider interface {
+	resource.Provider
+	resource.Finder
+	resource.Expander
+}
+
+type autoDelete struct {
+	bucketProvider
+	s3 *s3.Client
+}
+
+// AutoDelete makes the provider of buckets empty those with the CDK's auto-delete tag, as a part of their own delete.
+func AutoDelete(s *session.Session, buckets resource.Provider) resource.Provider {
+	return autoDelete{buckets.(bucketProvider), s3.Open(s)}
+}
+
+func mayEmpty(params value.Map) bool {
+	return slices.ContainsFunc(params["Tags"].Items(), func(tag value.Value) bool {
+		return tag.Fields().Text("Key") == autoDeleteTag && tag.Get("Value").IsTrue()
+	})
+}
+
+// Read counts the objects that would otherwise be in a delete's way.
+func (b autoDelete) Read(ctx context.Context, key resource.Key) (*resource.Observation, error) {
+	o, err := b.bucketProvider.Read(ctx, key)
+	if err != nil || len(o.Obstacles) == 0 || !mayEmpty(o.Params) {
+		return o, err
+	}
+	n := 0
+	err = b.s3.Versions(ctx, key["BucketName"], "", func(page []s3.Version) error {
+		if n += len(page); n >= maxCounted {
+			return errMore
+		}
+		return nil
+	})
+	if o.Obstacles, o.Holds = nil, words.Plural(n, "object", "objects"); err != nil {
+		o.Holds = "at least " + o.Holds
+	}
+	return o, nil
+}
+
+// Unmake empties the bucket only if the template set the tag and the bucket still has it.
+func (b autoDelete) Unmake(d resource.Delete, o *resource.Observation) ([]resource.Call, error) {
+	calls, err := b.bucketProvider.Unmake(d, o)
+	if err != nil || o == nil || !mayEmpty(o.Params) {
+		return calls, err
+	}
+	if !mayEmpty(d.Recorded) {
+		if o.Holds != "" {
+			err = fmt.Errorf("the bucket has %s, and the template did not set its tag %s. Empty it first", o.Holds, autoDeleteTag)
+		}
+		return calls, err
+	}
+	return append(calls, resource.Call{Name: "DeleteObjects", Run: func(ctx context.Context) error { return b.empty(ctx, d) }}), nil
+}
+
+// empty stops well before the call's deadline and asks to be called again, so a run that has lost its lock stops deleting (SAFETY S33).
+func (b autoDelete) empty(ctx context.Context, d resource.Delete) error {
+	if !d.Consent {
+		return rejected(words.DataWithoutConsent.With("objects"))
+	}
+	o, err := b.bucketProvider.Read(resource.Briefly(ctx), d.Key)
+	if err == nil && d.Nonce != "" {
+		err = session.Confirm("DeleteObjects", d, o)
+	}
+	if err != nil {
+		return session.SkipGone(err)
+	}
+	began := time.Now()
+	return b.s3.Versions(ctx, d.Key["BucketName"], "", func(page []s3.Version) error {
+		if err := b.s3.DeleteVersions(ctx, d.Key["BucketName"], page); err != nil {
+			return err
+		}
+		if deadline, ok := ctx.Deadline(); ok && len(page) > 0 && time.Until(deadline) < time.Since(began)/2 {
+			return &resource.Error{Kind: resource.Cooldown, Op: "DeleteObjects", Executed: resource.No, Err: errMore}
+		}
+		return nil
+	})
+}

@@ -1,0 +1,151 @@
+package custom
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+	"reclaim/providers/aws/api"
+)
+
+const (
+	autoDeleteType   = "Custom::S3AutoDeleteObjects"
+	defaultGroupType = "Custom::VpcRestrictDefaultSG"
+	retentionType    = "Custom::LogRetention"
+)
+
+var (
+	logs = api.Service{ID: "CloudWatch Logs", Host: "logs", Speaks: api.JSON("1.1", "Logs_20140328"), Codes: map[string]resource.Kind{
+		"ResourceNotFoundException": resource.NotFound, "OperationAbortedException": resource.Busy}}
+	ec2 = api.Service{ID: "EC2", Host: "ec2", Speaks: api.EC2Query("2016-11-15"), Codes: map[string]resource.Kind{
+		"InvalidGroup.NotFound": resource.NotFound}}
+)
+
+// step is one repeatable call. The error codes in done mean that its work is done already.
+type step struct {
+	operation string
+	members   map[string]any
+	done      []string
+}
+
+// Run implements resource.Handler.
+func (p *provider) Run(ctx context.Context, r resource.CustomRequest) (*resource.CustomAnswer, error) {
+	a := &resource.CustomAnswer{RequestID: r.ID}
+	var err error
+	switch p.schema.Type {
+	case autoDeleteType: // the bucket's own delete empties it, so nothing here can empty a bucket that stays
+		a.Physical = cmp.Or(r.Physical, r.ID)
+	case defaultGroupType:
+		a.Physical = target(r, "DefaultSecurityGroupId")
+		err = run(ctx, api.Open(p.session, ec2), defaultGroupSteps(r))
+	case retentionType:
+		a.Physical, a.Data = target(r, "LogGroupName"), value.Map{"LogGroupName": r.Properties["LogGroupName"]}
+		err = run(ctx, p.logsOf(r), retentionSteps(r))
+	default:
+		err = rejected(fmt.Errorf("%s needs a ServiceToken", p.schema.Type))
+	}
+	if err != nil {
+		return nil, err
+	}
+	return a, nil
+}
+
+// target is the physical ID. It changes only with the property, also where CloudFormation gave the first one.
+func target(r resource.CustomRequest, property string) string {
+	if r.Type == resource.UpdateRequest && value.Equal(r.Old[property], r.Properties[property]) {
+		return r.Physical
+	}
+	return cmp.Or(r.Properties.Text(property), r.ID)
+}
+
+func run(ctx context.Context, c *api.Client, steps []step) error {
+	for i, s := range steps {
+		_, _, err := c.Call(ctx, api.Request{Operation: s.operation, Members: value.Of(s.members).Fields()})
+		e, typed := errors.AsType[*resource.Error](err)
+		if err == nil || typed && slices.Contains(s.done, e.Code) {
+			continue
+		}
+		if typed && i > 0 {
+			e.Executed = resource.Perhaps // the steps before it were
+		}
+		return err
+	}
+	return nil
+}
+
+// defaultGroupSteps revoke the two rules that a VPC's default security group starts with. A Delete puts them back.
+func defaultGroupSteps(r resource.CustomRequest) []step {
+	verb, done := "Revoke", []string{"InvalidPermission.NotFound"}
+	if r.Type == resource.DeleteRequest {
+		verb, done = "Authorize", []string{"InvalidPermission.Duplicate", "InvalidGroup.NotFound"}
+	}
+	group := r.Properties["DefaultSecurityGroupId"]
+	rule := func(kind string, peer map[string]any) map[string]any {
+		return map[string]any{"GroupId": group, "IpPermissions": []any{map[string]any{"IpProtocol": "-1", kind: []any{peer}}}}
+	}
+	return []step{
+		{verb + "SecurityGroupEgress", rule("IpRanges", map[string]any{"CidrIp": "0.0.0.0/0"}), done},
+		{verb + "SecurityGroupIngress", rule("Groups", map[string]any{"GroupId": group, "UserId": r.Properties["Account"]}), done},
+	}
+}
+
+func (p *provider) logsOf(r resource.CustomRequest) *api.Client {
+	service := logs
+	service.Region = func(value.Map) string { return r.Properties.Text("LogGroupRegion") }
+	return api.Open(p.session, service)
+}
+
+func retentionSteps(r resource.CustomRequest) []step {
+	name := r.Properties["LogGroupName"]
+	group := map[string]any{"logGroupName": name}
+	create := step{"CreateLogGroup", group, []string{"ResourceAlreadyExistsException"}}
+	switch days, limited := r.Properties["RetentionInDays"].Int(); {
+	case r.Type == resource.DeleteRequest && r.Properties.Text("RemovalPolicy") == "destroy":
+		return []step{{"DeleteLogGroup", group, []string{"ResourceNotFoundException"}}}
+	case r.Type == resource.DeleteRequest:
+		return nil
+	case limited:
+		return []step{create, {operation: "PutRetentionPolicy", members: map[string]any{"logGroupName": name, "retentionInDays": days}}}
+	}
+	return []step{create, {operation: "DeleteRetentionPolicy", members: group}}
+}
+
+// Loss implements resource.Handler. A Delete counts as a loss unless the handler is known to destroy nothing (SAFETY S25).
+func (p *provider) Loss(ctx context.Context, r resource.CustomRequest) (string, error) {
+	switch typ, native := p.schema.Type, resource.Native(r.Properties); {
+	case native && typ == retentionType:
+		return p.lostLogs(ctx, r)
+	case native, r.Type != resource.DeleteRequest,
+		typ == "Custom::S3BucketNotifications" && r.Properties["NotificationConfiguration"].IsSet(),
+		typ == "Custom::CDKBucketDeployment" && (!r.Properties["RetainOnDelete"].IsSet() || r.Properties["RetainOnDelete"].IsTrue()),
+		typ == "Custom::AWS" && !r.Properties["Delete"].IsSet():
+		return "", nil
+	}
+	return words.CustomData.With().String(), nil
+}
+
+func (p *provider) lostLogs(ctx context.Context, r resource.CustomRequest) (string, error) {
+	name, days := r.Properties["LogGroupName"], r.Properties["RetentionInDays"]
+	switch {
+	case r.Type == resource.DeleteRequest && len(retentionSteps(r)) > 0:
+		return "log events", nil
+	case r.Type == resource.DeleteRequest, name.HasUnknown(), !days.IsSet():
+		return "", nil
+	}
+	// The exact name sorts first among those that begin with it.
+	out, reply, err := p.logsOf(r).Call(ctx, api.Request{Operation: "DescribeLogGroups", Members: value.Map{"logGroupNamePrefix": name}})
+	for _, g := range out["logGroups"].Items() {
+		kept, _ := days.Int()
+		created, _ := g.Get("creationTime").Int()
+		mayHaveOlder := created < reply.ServedAt.AddDate(0, 0, -int(kept)).UnixMilli() || r.Type == resource.UpdateRequest
+		if value.Equal(g.Get("logGroupName"), name) && mayHaveOlder && resource.Shorter(g.Get("retentionInDays"), days) {
+			return "log events older than the new retention", nil
+		}
+	}
+	return "", err
+}

@@ -1,0 +1,90 @@
+package custom
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"reclaim/engine/value"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/session"
+)
+
+const (
+	logLines     = 20
+	logLineRunes = 400
+	logPages     = 10
+	clockSkew    = 5 * time.Minute
+)
+
+var (
+	signature = sync.OnceValue(func() *regexp.Regexp {
+		return regexp.MustCompile(`(X-Amz-(Signature|Security-Token|Credential)=)[^&\s"'\\]+`)
+	})
+	noEcho = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`(?i)NoEcho\W+true`) })
+)
+
+// hideSignatures makes a ResponseURL useless to whoever reads the text.
+func hideSignatures(text string) string { return signature().ReplaceAllString(text, "$1****") }
+
+// Log implements resource.Handler. Only a function has one.
+func (c *Client) Log(ctx context.Context, token string, since time.Time, ids ...string) (group string, lines []string, err error) {
+	target, err := parseToken(token)
+	if err != nil || target.Service != "lambda" {
+		return "", nil, nil
+	}
+	// If this fails, the default group is still worth a try.
+	config, _, _ := api.Open(c.session, lambda).Call(ctx, api.Request{Operation: "GetFunctionConfiguration", Method: http.MethodGet,
+		Path: functionPath(token) + "/configuration"})
+	group = cmp.Or(config["LoggingConfig"].Fields().Text("LogGroup"), "/aws/lambda/"+strings.Split(target.Resource, ":")[1])
+	query := value.Map{"logGroupName": value.Of(group), "startTime": value.Of(since.Add(-clockSkew).UnixMilli())}
+	var events []value.Value
+	for range logPages {
+		page, _, err := api.Open(c.session, logs).Call(ctx, api.Request{Operation: "FilterLogEvents", Members: query})
+		if err != nil {
+			return group, nil, session.SkipGone(err)
+		}
+		events = append(events, page["events"].Items()...)
+		if query["nextToken"] = page["nextToken"]; page.Text("nextToken") == "" {
+			break
+		}
+	}
+	return group, linesOf(events, ids), nil
+}
+
+// linesOf leaves out other runs of the function, which may have logged another resource's secrets.
+func linesOf(events []value.Value, ids []string) (lines []string) {
+	for _, run := range runs(events) {
+		text := strings.Join(run, "\n")
+		if !slices.ContainsFunc(ids, func(id string) bool { return strings.Contains(text, id) }) {
+			continue
+		}
+		for line := range strings.Lines(strings.Join(slices.DeleteFunc(run, noEcho().MatchString), "\n")) {
+			if shown := []rune(hideSignatures(strings.Join(strings.Fields(line), " "))); len(shown) > 0 {
+				lines = append(lines, string(shown[:min(len(shown), logLineRunes)]))
+			}
+		}
+	}
+	return lines[max(0, len(lines)-logLines):]
+}
+
+// runs groups messages by the run that wrote them. A stream has one run at a time, and each ends with a report.
+func runs(events []value.Value) (out [][]string) {
+	open := map[string]int{}
+	for _, e := range events {
+		stream, message := e.Fields().Text("logStreamName"), e.Fields().Text("message")
+		if _, ok := open[stream]; !ok {
+			open[stream], out = len(out), append(out, nil)
+		}
+		out[open[stream]] = append(out[open[stream]], message)
+		if strings.HasPrefix(message, "REPORT RequestId") || strings.Contains(message, `"platform.report"`) {
+			delete(open, stream)
+		}
+	}
+	return out
+}

@@ -1,0 +1,35 @@
+package s3
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+
+	"reclaim/engine/resource"
+)
+
+const (
+	tlsOnly = `{"Version":"2012-10-17","Statement":[{"Effect":"Deny","Principal":"*","Action":"s3:*",` +
+		`"Resource":["arn:%[1]s:s3:::%[2]s","arn:%[1]s:s3:::%[2]s/*"],"Condition":{"Bool":{"aws:SecureTransport":"false"}}}]}`
+	expiry = `<LifecycleConfiguration xmlns="` + namespace + `"><Rule><ID>expire</ID><Filter><Prefix>%s</Prefix></Filter>` +
+		`<Status>Enabled</Status><Expiration><Days>%d</Days></Expiration></Rule></LifecycleConfiguration>`
+)
+
+// EnsureScratchBucket sets up a private bucket whose objects under prefix expire. The expiry comes last and marks the setup as finished.
+func (c *Client) EnsureScratchBucket(ctx context.Context, bucket, partition, prefix string, days int) error {
+	_, err := c.onBucket(ctx, "GetBucketLifecycleConfiguration", http.MethodGet, bucket, "lifecycle", nil)
+	if e, ok := errors.AsType[*resource.Error](err); !ok || e.Kind != resource.NotFound && e.Code != "NoSuchLifecycleConfiguration" {
+		return err
+	}
+	if err := c.CreateBucket(ctx, bucket); err != nil {
+		return err
+	}
+	if c.xml.Session.Endpoint("S3") == nil { // an emulator has no TLS
+		if _, err := c.onBucket(ctx, "PutBucketPolicy", http.MethodPut, bucket, "policy", fmt.Appendf(nil, tlsOnly, partition, bucket)); err != nil {
+			return err
+		}
+	}
+	_, err = c.onBucket(ctx, "PutBucketLifecycleConfiguration", http.MethodPut, bucket, "lifecycle", fmt.Appendf(nil, expiry, prefix, days))
+	return err
+}
