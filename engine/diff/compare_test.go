@@ -9,6 +9,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 func sealer(t testing.TB) value.Sealer {
@@ -67,7 +68,11 @@ func told(f Field) string {
 	if f.Immutable {
 		s += " immutable"
 	}
-	if f.Reason != "" {
+	switch {
+	case f.Code == noReason:
+	case f.Reason == f.Code.With().String(), f.Code == words.FieldChanged, f.Code == words.FieldChangedImmutable:
+		s += " (" + strings.TrimPrefix(string(f.Code), "field.") + ")"
+	default: // its arguments matter
 		s += " (" + f.Reason + ")"
 	}
 	return s
@@ -114,7 +119,7 @@ func TestVerdicts(t *testing.T) {
 			desired: `{"LogGroupClass":"DELIVERY"}`, observed: `{"LogGroupClass":"STANDARD"}`,
 			want: []string{"LogGroupClass differs immutable"}},
 		"an absent field that reads return differs": {schema: group,
-			desired: `{"RetentionInDays":14}`, observed: `{}`, want: []string{"RetentionInDays differs (not there)"}},
+			desired: `{"RetentionInDays":14}`, observed: `{}`, want: []string{"RetentionInDays differs (missing)"}},
 		"absent equals the service's default; 0 retention is never": {schema: group,
 			desired: `{"RetentionInDays":0,"LogGroupClass":"STANDARD"}`, observed: `{}`,
 			want: []string{"LogGroupClass match immutable", "RetentionInDays match"}},
@@ -126,7 +131,7 @@ func TestVerdicts(t *testing.T) {
 			want: []string{"RetentionInDays invalid (not 0,1,3,5,7,14…)"}},
 		"a value outside its bounds, enum or pattern is invalid": {schema: role,
 			desired: `{"Path":"/a/","MaxSessionDuration":3600,"AssumeRolePolicyDocument":{}}`, observed: `{"Path":"a","MaxSessionDuration":1,"AssumeRolePolicyDocument":"%7B"}`,
-			want: []string{"Path invalid immutable (does not match /|/.+/)", "AssumeRolePolicyDocument invalid (not a policy document)",
+			want: []string{"Path invalid immutable (does not match /|/.+/)", "AssumeRolePolicyDocument invalid (not-policy)",
 				"MaxSessionDuration invalid (value below 3600)"}},
 		"a list read as something else is invalid": {schema: role, desired: `{"Tags":[{"Key":"a","Value":"b"}]}`, observed: `{"Tags":"x"}`,
 			want: []string{"Tags invalid (not a list but a string)"}},
@@ -135,17 +140,17 @@ func TestVerdicts(t *testing.T) {
 			want: []string{"LogGroupClass invalid immutable (undecodable: bad UTF-8)"}},
 		"S29: write-only and equal to what was recorded is unverified": {schema: thing, desired: `{"Code":{"Bucket":"b"}}`,
 			recorded: `{"Code":{"Bucket":"b"}}`, observed: `{"Code":{"Sha256":"x"}}`,
-			want: []string{"Code.Bucket unverified (write-only: the service never returns it)", "Code.Sha256 unverified by cloud folded (filled in by the service)"}},
+			want: []string{"Code.Bucket unverified (write-only)", "Code.Sha256 unverified by cloud folded (filled)"}},
 		"S29: write-only and moved since is changed": {schema: thing, desired: `{"Code":{"Bucket":"b2"}}`, recorded: `{"Code":{"Bucket":"b"}}`, observed: `{}`,
-			want: []string{"Code.Bucket changed (write-only: the service never returns it; config differs from what was recorded)"}},
+			want: []string{"Code.Bucket changed (changed)"}},
 		"S29: an unfinished write of another value makes it changed": {schema: thing, desired: `{"Code":{"Bucket":"b"}}`, recorded: `{"Code":{"Bucket":"b"}}`,
 			sending: `{"Code":{"Bucket":"c"}}`, observed: `{}`,
-			want: []string{"Code.Bucket changed (write-only: the service never returns it; config differs from what was recorded)"}},
+			want: []string{"Code.Bucket changed (changed)"}},
 		"S29: what the unfinished create sent counts while nothing is recorded": {schema: thing, desired: `{"Code":{"Bucket":"b"}}`,
 			sending: `{"Code":{"Bucket":"b"}}`, observed: `{}`,
-			want: []string{"Code.Bucket unverified (write-only: the service never returns it)"}},
+			want: []string{"Code.Bucket unverified (write-only)"}},
 		"S29: an immutable field that cannot be read never changes and never replaces": {schema: thing, desired: `{"Seed":"b"}`, recorded: `{"Seed":"a"}`, observed: `{}`,
-			want: []string{"Seed unverified immutable (write-only: the service never returns it; config differs from what was recorded, but what cannot be read is no reason to replace)"}},
+			want: []string{"Seed unverified immutable (changed-immutable)"}},
 		"S30: denied is blocked, whatever was recorded": {schema: role, desired: `{"Tags":[{"Key":"a","Value":"b"}]}`, recorded: `{"Tags":[{"Key":"a","Value":"b"}]}`, observed: `{}`,
 			gaps: map[value.Path]resource.Gap{"Tags": {Kind: resource.GapDenied, Reason: "ListRoleTags: AccessDenied"}},
 			want: []string{"Tags blocked (denied: ListRoleTags: AccessDenied)"}},
@@ -155,20 +160,20 @@ func TestVerdicts(t *testing.T) {
 		"a declared property that the reader does not return is unverified, not removed": {schema: group, desired: `{"KmsKeyId":"k"}`, recorded: `{"KmsKeyId":"k"}`, observed: `{}`,
 			gaps: map[value.Path]resource.Gap{"KmsKeyId": {Kind: resource.GapNotReturned}}, want: []string{"KmsKeyId unverified (not returned)"}},
 		"S31: what we recorded and config dropped is removed": {schema: group, desired: `{}`, recorded: `{"KmsKeyId":"k"}`, observed: `{"KmsKeyId":"k"}`,
-			want: []string{"KmsKeyId removed (config no longer sets it)"}},
+			want: []string{"KmsKeyId removed (removed)"}},
 		"S31: what an unfinished write sent and config dropped is removed": {schema: group, desired: `{}`, sending: `{"KmsKeyId":"k"}`, observed: `{"KmsKeyId":"k"}`,
-			want: []string{"KmsKeyId removed (config no longer sets it)"}},
+			want: []string{"KmsKeyId removed (removed)"}},
 		"S31: what is gone already needs no removal": {schema: group, desired: `{}`, recorded: `{"KmsKeyId":"k","RetentionInDays":14}`, observed: `{"RetentionInDays":0}`,
-			want: []string{"RetentionInDays unverified by cloud folded (filled in by the service)"}},
+			want: []string{"RetentionInDays unverified by cloud folded (filled)"}},
 		"S31: what cannot be read back is reset while it is recorded": {schema: thing, desired: `{}`, recorded: `{"Secret":"secret:x"}`, observed: `{}`,
-			want: []string{"Secret removed (config no longer sets it; it cannot be read back, so it is reset once)"}},
+			want: []string{"Secret removed (once)"}},
 		"S31: and once only": {schema: thing, desired: `{}`, recorded: `{}`, observed: `{}`, want: nil},
 		"what the cloud filled in is folded, unless it is not the default": {schema: group, desired: `{"RetentionInDays":1}`,
 			observed: `{"RetentionInDays":1,"LogGroupClass":"DELIVERY","KmsKeyId":"k"}`,
-			want: []string{"RetentionInDays match", `LogGroupClass unverified by cloud immutable (differs from the service's default "STANDARD")`,
-				"KmsKeyId unverified by cloud folded (filled in by the service)"}},
+			want: []string{"RetentionInDays match", `LogGroupClass unverified by cloud immutable (differs from the default "STANDARD")`,
+				"KmsKeyId unverified by cloud folded (filled)"}},
 		"a property the type does not have is never silently dropped": {schema: group, desired: `{"Nope":1}`, observed: `{}`,
-			want: []string{"Nope unverified (the type has no such property)"}},
+			want: []string{"Nope unverified (unknown)"}},
 	})
 }
 
@@ -178,36 +183,36 @@ func TestCollections(t *testing.T) {
 		"S26: members that nobody recorded as ours are unverified": {schema: role,
 			desired: `{"ManagedPolicyArns":["arn:a","arn:b"]}`, recorded: `{"ManagedPolicyArns":["arn:a","arn:old"]}`,
 			observed: `{"ManagedPolicyArns":["arn:old","arn:c","arn:a"]}`,
-			want: []string{`ManagedPolicyArns["arn:a"] match`, `ManagedPolicyArns["arn:b"] differs (not there)`,
-				`ManagedPolicyArns["arn:old"] removed (config no longer sets it)`, `ManagedPolicyArns["arn:c"] unverified by cloud (not recorded as ours)`}},
+			want: []string{`ManagedPolicyArns["arn:a"] match`, `ManagedPolicyArns["arn:b"] differs (missing)`,
+				`ManagedPolicyArns["arn:old"] removed (removed)`, `ManagedPolicyArns["arn:c"] unverified by cloud (not-ours)`}},
 		"S26: so are tags, by name": {schema: role,
 			desired:  `{"Tags":[{"Key":"env","Value":"dev"},{"Key":"team","Value":"x"}]}`,
 			observed: `{"Tags":[{"Key":"cost","Value":"7"},{"Key":"team","Value":"y"},{"Key":"env","Value":"dev"}]}`,
-			want:     []string{"Tags[Key=env].Value match", "Tags[Key=team].Value differs", "Tags[Key=cost] unverified by cloud (not recorded as ours)"}},
+			want:     []string{"Tags[Key=env].Value match", "Tags[Key=team].Value differs", "Tags[Key=cost] unverified by cloud (not-ours)"}},
 		"S26: also where config sets none": {schema: api, desired: `{}`, recorded: `{"Tags":{"mine":"1"}}`, observed: `{"Tags":{"mine":"1","theirs":"2"}}`,
-			want: []string{"Tags.mine removed (config no longer sets it)", "Tags.theirs unverified by cloud (not recorded as ours)"}},
+			want: []string{"Tags.mine removed (removed)", "Tags.theirs unverified by cloud (not-ours)"}},
 		"an inline policy that is not there is one line": {schema: role,
 			desired:  `{"Policies":[{"PolicyName":"t","PolicyDocument":` + doc + `},{"PolicyName":"u","PolicyDocument":` + doc + `}]}`,
 			observed: `{"Policies":[{"PolicyName":"u","PolicyDocument":` + doc + `}]}`,
-			want:     []string{"Policies[PolicyName=t] differs (not there)", "Policies[PolicyName=u].PolicyDocument match"}},
+			want:     []string{"Policies[PolicyName=t] differs (missing)", "Policies[PolicyName=u].PolicyDocument match"}},
 		"an item that is not there differs even while a part of it is unknown": {schema: role,
 			desired:  `{"Policies":[{"PolicyName":"t","PolicyDocument":{"Statement":[{"Resource":{"$unknown":["T.Arn"]}}]}}]}`,
-			observed: `{"Policies":[]}`, want: []string{"Policies[PolicyName=t] differs (not there)"}},
+			observed: `{"Policies":[]}`, want: []string{"Policies[PolicyName=t] differs (missing)"}},
 		"an unknown member of a set is unknown alone": {schema: role,
 			desired: `{"ManagedPolicyArns":["arn:a",{"$unknown":["P"]}]}`, observed: `{"ManagedPolicyArns":["arn:a"]}`,
 			want: []string{`ManagedPolicyArns["arn:a"] match`, `ManagedPolicyArns[1] unknown (known after P)`}},
 		"an empty shared list asks for nothing": {schema: role, desired: `{"ManagedPolicyArns":[]}`, observed: `{}`, want: []string{"ManagedPolicyArns match"}},
 		"an empty shared list leaves others' members": {schema: role, desired: `{"ManagedPolicyArns":[]}`, observed: `{"ManagedPolicyArns":["arn:x"]}`,
-			want: []string{"ManagedPolicyArns match", `ManagedPolicyArns["arn:x"] unverified by cloud (not recorded as ours)`}},
+			want: []string{"ManagedPolicyArns match", `ManagedPolicyArns["arn:x"] unverified by cloud (not-ours)`}},
 		"lists go by item identity, sets without order, nested values for the keys config sets": {schema: thing,
 			desired:  `{"Indexes":[{"IndexName":"a","NonKeyAttributes":["z","b"]},{"IndexName":"b"}]}`,
 			observed: `{"Indexes":[{"IndexName":"b","Read":5},{"IndexName":"a","NonKeyAttributes":["b","z"],"Read":6}]}`,
 			want: []string{"Indexes[IndexName=a].NonKeyAttributes match", "Indexes[IndexName=b] match",
-				"Indexes[IndexName=a].Read unverified by cloud (differs from the service's default 5)",
-				"Indexes[IndexName=b].Read unverified by cloud folded (filled in by the service)"}},
+				"Indexes[IndexName=a].Read unverified by cloud (differs from the default 5)",
+				"Indexes[IndexName=b].Read unverified by cloud folded (filled)"}},
 		"a list that is config's as a whole has no room for more": {schema: thing, desired: `{"Indexes":[{"IndexName":"a"}]}`,
 			observed: `{"Indexes":[{"IndexName":"a"},{"IndexName":"x"}]}`,
-			want:     []string{"Indexes[IndexName=a] match", "Indexes[IndexName=x] differs (not in config)"}},
+			want:     []string{"Indexes[IndexName=a] match", "Indexes[IndexName=x] differs (extra)"}},
 		"ordered lists go by index": {schema: thing,
 			desired:  `{"KeySchema":[{"AttributeName":"p","KeyType":"HASH"},{"AttributeName":"s","KeyType":"RANGE"}],"Order":[1,2]}`,
 			observed: `{"KeySchema":[{"AttributeName":"p","KeyType":"HASH"},{"AttributeName":"t","KeyType":"RANGE"}],"Order":[2,1]}`,
@@ -217,7 +222,7 @@ func TestCollections(t *testing.T) {
 			observed: `{"Rules":[{"Port":"2","Cidr":"x"},{"Port":1,"Cidr":"y"}]}`, want: []string{"Rules match"}},
 		"a variable that config does not set is listed": {schema: thing, desired: `{"Environment":{"Variables":{"A":"1"}}}`,
 			observed: `{"Environment":{"Variables":{"A":"1","B":"2"}}}`,
-			want:     []string{"Environment.Variables.A match", "Environment.Variables.B unverified by cloud (config does not set it)"}},
+			want:     []string{"Environment.Variables.A match", "Environment.Variables.B unverified by cloud (not-set)"}},
 	})
 }
 
@@ -227,9 +232,9 @@ func TestKnownServiceSpellings(t *testing.T) {
 			desired:  `{"CorsConfiguration":{"AllowHeaders":["Content-Type","Authorization"],"AllowMethods":["GET","POST"],"MaxAge":86400}}`,
 			observed: `{"CorsConfiguration":{"AllowHeaders":["authorization","content-type"],"AllowMethods":["get","POST"],"MaxAge":86400,"ExposeHeaders":[]}}`,
 			want: []string{"CorsConfiguration.AllowHeaders match", "CorsConfiguration.AllowMethods differs", "CorsConfiguration.MaxAge match",
-				"CorsConfiguration.ExposeHeaders unverified by cloud folded (filled in by the service)"}},
+				"CorsConfiguration.ExposeHeaders unverified by cloud folded (filled)"}},
 		"an empty CORS configuration is not the absence of one": {schema: api, desired: `{"CorsConfiguration":{}}`, observed: `{}`,
-			want: []string{"CorsConfiguration differs (not there)"}},
+			want: []string{"CorsConfiguration differs (missing)"}},
 		"Environment absent, {} and {Variables:{}} are one": {schema: thing, desired: `{"Environment":{"Variables":{}}}`, observed: `{}`,
 			want: []string{"Environment.Variables match"}},
 		"S28: another case is no other key where the service compares without case": {schema: role, desired: `{"RoleName":"Orders"}`, observed: `{"RoleName":"orders"}`,
@@ -242,8 +247,8 @@ func TestKnownServiceSpellings(t *testing.T) {
 			want: []string{"Arn match"}},
 		"a log group is as the service fills it in": {schema: group, desired: `{"RetentionInDays":1}`,
 			observed: `{"RetentionInDays":1,"LogGroupClass":"STANDARD","DataProtectionPolicy":{}}`,
-			want: []string{"RetentionInDays match", "LogGroupClass unverified by cloud folded immutable (filled in by the service)",
-				"DataProtectionPolicy unverified by cloud folded (filled in by the service)"}},
+			want: []string{"RetentionInDays match", "LogGroupClass unverified by cloud folded immutable (filled)",
+				"DataProtectionPolicy unverified by cloud folded (filled)"}},
 		"JSON documents compare as what they say": {schema: thing, desired: `{"Pattern":"{\"b\": 1.0, \"a\": []}"}`, observed: `{"Pattern":{"a":[],"b":1}}`,
 			want: []string{"Pattern match"}},
 	})
@@ -256,11 +261,11 @@ func TestSensitive(t *testing.T) {
 			recorded: `{"Password":"secret:hunter2"}`, observed: `{"Password":"hunter2","Environment":{"Variables":{"K":"w"}}}`,
 			want: []string{"Password match", "Environment.Variables.K differs"}},
 		"without the key, unverified": {schema: thing, noKey: true, desired: `{"Password":"secret:hunter2"}`, recorded: `{"Password":"secret:x"}`,
-			observed: `{"Password":"hunter2"}`, want: []string{"Password unverified (sensitive, and the key of the keyed hashes is missing)"}},
+			observed: `{"Password":"hunter2"}`, want: []string{"Password unverified (no-key)"}},
 		"a write-only secret that moved is changed": {schema: thing, desired: `{"Secret":"secret:new"}`, recorded: `{"Secret":"secret:old"}`, observed: `{}`,
-			want: []string{"Secret changed (write-only: the service never returns it; config differs from what was recorded)"}},
+			want: []string{"Secret changed (changed)"}},
 		"a write-only secret that did not is unverified": {schema: thing, desired: `{"Secret":"secret:old"}`, recorded: `{"Secret":"secret:old"}`, observed: `{}`,
-			want: []string{"Secret unverified (write-only: the service never returns it)"}},
+			want: []string{"Secret unverified (write-only)"}},
 	})
 }
 

@@ -22,7 +22,7 @@ type decision struct {
 	action Action
 	reason Reason
 	needs  []Grant
-	says   string // part of Detail
+	says   words.Fact // one of Why, with at least these arguments
 	check  func(*testing.T, Item)
 }
 
@@ -30,6 +30,12 @@ var (
 	change  = []Grant{GrantChange}
 	nothing []Grant
 )
+
+func explains(why words.Facts, want words.Fact) bool {
+	return want.IsZero() || slices.ContainsFunc(why, func(f words.Fact) bool {
+		return f.Code == want.Code && !slices.ContainsFunc(want.Args, func(arg string) bool { return !slices.Contains(f.Args, arg) })
+	})
+}
 
 func calls(want ...string) func(*testing.T, Item) {
 	return func(t *testing.T, it Item) {
@@ -46,9 +52,9 @@ func noReplacement(t *testing.T, it Item) {
 	}
 }
 
-func order(o Order, fate string) func(*testing.T, Item) {
+func order(o Order, fate words.Code) func(*testing.T, Item) {
 	return func(t *testing.T, it Item) {
-		if it.Order != o || !strings.Contains(it.OldFate, fate) || it.Gen != 3 || len(it.Cause) == 0 {
+		if it.Order != o || it.OldFate != fate.With(it.Old).String() || it.Gen != 3 || len(it.Cause) == 0 {
 			t.Errorf("order %q, generation %d, cause %v, old one: %q; want %q, 3, one, %q", it.Order, it.Gen, it.Cause, it.OldFate, o, fate)
 		}
 	}
@@ -90,52 +96,52 @@ func fresh() map[string]decision {
 	}
 	oneOfThem := func(s *Subject) { s.Look.Ours = []resource.Candidate{{Observation: *observation()}} }
 	return map[string]decision{
-		"what is not there is made": {of: wanted(named), action: Create, needs: change, says: "orders", check: calls("create")},
-		"what the service names is made too": {of: wanted(assigned), action: Create, needs: change, says: "assigns its ID",
+		"what is not there is made": {of: wanted(named), action: Create, needs: change, check: calls("create")},
+		"what the service names is made too": {of: wanted(assigned), action: Create, needs: change, says: words.AssignedID.With(),
 			check: calls("create")},
 		"a name that is not known yet is no reason to wait with the plan": {of: wanted(named, func(s *Subject) {
 			s.Desired = s.Desired.With("Name", value.Wait("Other.Name"))
 		}), action: Create, needs: change},
 		"S5: what carries our tags is kept, once that is approved": {of: wanted(named, ours), action: Reclaim, needs: []Grant{GrantReclaim}},
 		"and what differs on it is named": {of: wanted(named, ours, desired("Size", 4)), action: Reclaim, needs: []Grant{GrantReclaim},
-			says: "then an update: 1 field to write", check: calls("Update (size and label)")},
+			says: words.ChangesSettings.With("1 setting"), check: calls("Update (size and label)")},
 		"what would have to be replaced is kept first": {of: wanted(named, ours, desired("Shape", "square")), action: Reclaim,
-			needs: []Grant{GrantReclaim}, says: "then a replacement, approved on its own, because Shape", check: func(t *testing.T, it Item) {
+			needs: []Grant{GrantReclaim}, says: words.ReplacedNext.With("Shape"), check: func(t *testing.T, it Item) {
 				if d := cmp.Diff([]value.Path{"Shape"}, it.Cause); d != "" || it.Order != "" {
 					t.Errorf("cause and order %q: %s", it.Order, d)
 				}
 			}},
 		"an Assigned one is found by its tags": {of: wanted(assigned, oneOfThem), action: Reclaim, needs: []Grant{GrantReclaim}},
-		"several of them are for the operator": {of: wanted(assigned, two), action: Blocked, reason: Uncertain, says: "--adopt Orders=PHYSICAL"},
+		"several of them are for the operator": {of: wanted(assigned, two), action: Blocked, reason: Uncertain, says: words.SeveralTagged.With()},
 		"a stranger's is left alone": {of: wanted(named, there(owner())), action: Blocked, reason: Foreign,
-			says: "nothing shows that we made it (no mark of ours); to take it over: --adopt Orders=orders"},
+			says: words.TakeOverWith.With("--adopt Orders=orders")},
 		"S4: another store's tags are shown, and block": {of: wanted(named, there(owner(resource.TagStore, "store-9", resource.TagStack, "x@y", resource.TagResource, "Theirs"))),
-			action: Blocked, reason: Foreign, says: "orders exists and is tagged by store store-9 for Theirs of x@y; name that store with --store if you have it; to take it over: --adopt Orders=orders"},
+			action: Blocked, reason: Foreign, says: words.OwnerStore.With("store-9", "Theirs", "x@y")},
 		"S4: an ancestor's tags are not ours where no ID is recorded": {of: wanted(named, there(owner(resource.TagStore, ancestor,
-			resource.TagStack, stack.String(), resource.TagResource, "Orders"))), action: Blocked, reason: Foreign, says: "tagged by store store-0"},
+			resource.TagStack, stack.String(), resource.TagResource, "Orders"))), action: Blocked, reason: Foreign, says: words.OwnerStore.With("store-0")},
 		"our tags for another resource are not for this one": {of: wanted(named, there(owner(resource.TagStore, store,
-			resource.TagStack, stack.String(), resource.TagResource, "Else"))), action: Blocked, reason: Foreign, says: "for Else"},
+			resource.TagStack, stack.String(), resource.TagResource, "Else"))), action: Blocked, reason: Foreign, says: words.OwnerStore.With("Else")},
 		"another tool's marks are shown": {of: wanted(named, there(owner("aws:cloudformation:stack-name", "old"))), action: Blocked, reason: Foreign,
-			says: "marked aws:cloudformation:stack-name=old"},
+			says: words.OwnerTags.With("aws:cloudformation:stack-name=old")},
 		"an owner that could not be read is not us": {of: wanted(named, there(func(o *resource.Observation) { o.Owner = nil })), action: Blocked,
-			reason: Foreign, says: "its tags could not be read"},
+			reason: Foreign, says: words.OwnerUnreadable.With()},
 		"a stranger's is taken over where that was asked": {of: wanted(named, there(owner()), adopt("")), action: Adopt, needs: []Grant{GrantAdopt},
-			says: "taken over as asked (no mark of ours)"},
+			says: words.TakenOver.With()},
 		"by its ID":                         {of: wanted(named, there(owner()), adopt("orders")), action: Adopt, needs: []Grant{GrantAdopt}},
 		"under another ID it was not asked": {of: wanted(named, there(owner()), adopt("other")), action: Blocked, reason: Foreign},
 		"nothing is made where an object was named to be taken over": {of: wanted(named, adopt("ordres")), action: Blocked, reason: ReadFailed,
-			says: "--adopt names ordres, and nothing is there"},
+			says: words.NothingToTakeOver.With("ordres")},
 		"to take over whatever is there may be nothing": {of: wanted(named, adopt("")), action: Create, needs: change},
 		"S3: an object of another record is not taken": {of: wanted(named, ours, func(s *Subject) {
 			s.Claimant = &record.Record{Stack: stack, ID: "Else", Gen: 4}
-		}), action: Blocked, reason: ClaimedTwice, says: "already Else of stack orders@123456789012/eu-west-1 (generation 4)"},
+		}), action: Blocked, reason: ClaimedTwice, says: words.InStack.With("orders", "Else", "orders")},
 		"S38: found, while what it depends on is not there": {of: wanted(named, ours, func(s *Subject) { s.AbsentDeps = []string{"Api"} }),
-			action: Blocked, reason: DependencyAbsent, says: "while Api, which it depends on, does not"},
+			action: Blocked, reason: DependencyAbsent, says: words.ParentMissing.With("Api")},
 		"S38: nor is it taken over then": {of: wanted(named, there(owner()), adopt(""), func(s *Subject) { s.AbsentDeps = []string{"Api"} }),
 			action: Blocked, reason: DependencyAbsent},
 		"S38: what is not there waits for nothing but its turn": {of: wanted(named, func(s *Subject) { s.AbsentDeps = []string{"Api"} }),
 			action: Create, needs: change},
-		"a denied look is no absence":              {of: wanted(named, failing(resource.AccessDenied)), action: Blocked, reason: Denied, says: "the look was denied"},
+		"a denied look is no absence":              {of: wanted(named, failing(resource.AccessDenied)), action: Blocked, reason: Denied, says: words.ReadDenied.With()},
 		"nor is an answer nobody understands":      {of: wanted(named, failing(resource.ReadInvalid)), action: Blocked, reason: InvalidRead},
 		"nor is a look that failed":                {of: wanted(named, failing(resource.Throttled)), action: Blocked, reason: ReadFailed},
 		"nor is one with expired credentials":      {of: wanted(named, failing(resource.Expired)), action: Blocked, reason: ReadFailed},
@@ -145,17 +151,17 @@ func fresh() map[string]decision {
 
 func existing() map[string]decision {
 	return map[string]decision{
-		"as config says": {of: recorded(named), action: Noop, needs: nothing, says: "as config says", check: calls()},
-		"what differs is written": {of: recorded(named, desired("Size", 4), desired("Note", "x")), action: Update, needs: change, says: "2 fields to write",
+		"as config says": {of: recorded(named), action: Noop, needs: nothing, says: words.AsTemplateSays.With(), check: calls()},
+		"what differs is written": {of: recorded(named, desired("Size", 4), desired("Note", "x")), action: Update, needs: change, says: words.ChangesSettings.With("2 settings"),
 			check: calls("PutNote", "Update (size and label)")},
-		"S31: what config no longer sets is written too": {of: recorded(named, undesired("Size")), action: Update, needs: change, says: "1 field to write",
+		"S31: what config no longer sets is written too": {of: recorded(named, undesired("Size")), action: Update, needs: change, says: words.ChangesSettings.With("1 setting"),
 			check: calls("Update (size and label)")},
 		"S28: an immutable field that was not returned is no evidence": {of: recorded(named, desired("Shape", "square"), there(unread("Shape", resource.GapNotReturned))),
 			action: Noop, needs: nothing, check: noReplacement},
 		"S28: nor one that is simply absent": {of: recorded(named, desired("Shape", "square"), there(func(o *resource.Observation) { o.Params = o.Params.Without("Shape") })),
 			action: Noop, needs: nothing, check: noReplacement},
 		"S28: nor one that could not be read": {of: recorded(named, desired("Shape", "square"), there(unread("Shape", resource.GapDenied))),
-			action: Noop, needs: nothing, says: "1 blocked", check: noReplacement},
+			action: Noop, needs: nothing, says: words.SettingsBlocked.With("1 setting"), check: noReplacement},
 		"S28: nor an invalid one": {of: recorded(named, there(read("Shape", "cubic"))), action: Blocked, reason: InvalidRead, check: noReplacement},
 		"S28: nor one that is not decodable": {of: recorded(named, desired("Shape", "square"), there(unread("Shape", resource.GapUndecodable))),
 			action: Blocked, reason: InvalidRead, check: noReplacement},
@@ -173,24 +179,24 @@ func existing() map[string]decision {
 			r.Params = r.Params.With("Seed", value.Of("a"))
 		})), action: Noop, needs: nothing, check: noReplacement},
 		"S29: a field that is not returned is written where config moved": {of: recorded(named, desired("Size", 4), there(unread("Size", resource.GapNotReturned))),
-			action: Update, needs: change, says: "1 field to write", check: calls("Update (size and label)")},
+			action: Update, needs: change, says: words.ChangesSettings.With("1 setting"), check: calls("Update (size and label)")},
 		"S29: and not where it did not": {of: recorded(named, there(unread("Size", resource.GapNotReturned))), action: Noop, needs: nothing},
 		"S30: a call in which a blocked field travels is not made": {of: recorded(named, desired("Size", 4), desired("Label", "x"), desired("Note", "y"),
 			there(unread("Size", resource.GapDenied))), action: Update, needs: change, check: calls("PutNote")},
 		"S30: where nothing is left to send, that is not as config says": {of: recorded(named, desired("Label", "x"), there(unread("Size", resource.GapDenied))),
-			action: Blocked, reason: Denied, says: "Label would be sent in one call"},
+			action: Blocked, reason: Denied, says: words.PartUnreadable.With("Label")},
 		"S30: a blocked field alone changes nothing": {of: recorded(named, there(unread("Size", resource.GapDenied))), action: Noop, needs: nothing,
-			says: "as config says; 1 blocked"},
+			says: words.SettingsBlocked.With("1 setting")},
 		"an unfinished update is brought to an end": {of: recorded(named, status(record.Updating)), action: Update, needs: change,
-			says: "finish what was begun; nothing left to send"},
+			says: words.FinishesOnly.With()},
 		"a policy that changed is a change of the record": {of: recorded(named, func(s *Subject) { s.Policies[0] = record.PolicyRetain }), action: Update,
-			needs: change, says: "DeletionPolicy changes in the record only", check: calls()},
+			needs: change, says: words.NotedOnly.With("DeletionPolicy"), check: calls()},
 		"so is the policy of replacements": {of: recorded(named, func(s *Subject) { s.Policies[1] = record.PolicyRetain }), action: Update, needs: change,
-			says: "UpdateReplacePolicy changes in the record only"},
+			says: words.NotedOnly.With("UpdateReplacePolicy")},
 		"so is what it depends on": {of: recorded(named, func(s *Subject) { s.Refs = []record.Ref{{ID: "Api", Gen: 1}} }), action: Update, needs: change,
-			says: "what it depends on changes in the record only"},
-		"S12: absent inside the window is not visible yet": {of: recorded(named, gone, recently), action: Wait, needs: change, says: "15:00:29"},
-		"S12: absent outside of it is gone, and made again": {of: recorded(named, gone), action: Create, needs: change, says: "gone since",
+			says: words.NotedOnly.With("DependsOn")},
+		"S12: absent inside the window is not visible yet": {of: recorded(named, gone, recently), action: Wait, needs: change, says: words.CheckedAgainAt.With("15:00:29 UTC")},
+		"S12: absent outside of it is gone, and made again": {of: recorded(named, gone), action: Create, needs: change, says: words.DeletedOutside.With(),
 			check: func(t *testing.T, it Item) {
 				if it.Gen != 3 || it.Rev != 7 {
 					t.Errorf("generation %d of revision %d, want the next, 3, of 7", it.Gen, it.Rev)
@@ -201,45 +207,45 @@ func existing() map[string]decision {
 		"a failed look is no absence either": {of: recorded(named, failing(resource.Busy)), action: Blocked, reason: ReadFailed},
 		"a denied one is not":                {of: recorded(named, failing(resource.AccessDenied)), action: Blocked, reason: Denied},
 		"S20: another object at the key is not ours": {of: recorded(named, there(identity("U9"))), action: Blocked, reason: Foreign,
-			says: "ours had ID U1, this one has ID U9; to take it over: --adopt Orders=orders"},
+			says: words.AnotherOneNow.With("ID U1", "ID U9")},
 		"S20: told by its creation time": {of: recorded(named, there(func(o *resource.Observation) { o.Identity = resource.Identity{CreatedAt: now} }), rec(func(r *record.Record) {
 			r.Identity = resource.Identity{CreatedAt: now.Add(-time.Minute)}
-		})), action: Blocked, reason: Foreign, says: "creation time 2026-03-01T14:59:00Z"},
+		})), action: Blocked, reason: Foreign, says: words.AnotherOneNow.With("creation time 2026-03-01T14:59:00Z")},
 		"another object is taken over where that was asked": {of: recorded(named, there(identity("U9")), adopt("orders")), action: Adopt,
-			needs: []Grant{GrantAdopt}, says: "taken over as asked"},
+			needs: []Grant{GrantAdopt}, says: words.TakenOver.With()},
 		"S4: another store's tags on our object": {of: recorded(named, there(owner(resource.TagStore, "store-9"))), action: Blocked, reason: Foreign,
-			says: "it now carries the tags of store store-9"},
+			says: words.Retagged.With("store-9")},
 		"S4: an ancestor's tags with the recorded ID are ours": {of: recorded(named, there(owner(resource.TagStore, ancestor))), action: Noop, needs: nothing},
 		"S4: an ancestor's tags and our nonce are ours": {of: recorded(named, there(identity(""), owner(resource.TagStore, ancestor, resource.TagNonce, nonce))),
 			action: Noop, needs: nothing},
 		"S4: an ancestor's tags alone are not": {of: recorded(named, there(identity(""), owner(resource.TagStore, ancestor)), rec(func(r *record.Record) { r.Nonce = "" })),
-			action: Blocked, reason: Foreign, says: "it now carries the tags of store store-0"},
+			action: Blocked, reason: Foreign, says: words.Retagged.With("store-0")},
 		"without an ID, another nonce is another object": {of: recorded(named, there(identity(""), owner(resource.TagNonce, "other"))), action: Blocked,
-			reason: Foreign, says: "does not carry the nonce of our create"},
+			reason: Foreign, says: words.TagGone.With()},
 		"without an ID, our nonce is enough": {of: recorded(named, there(identity(""))), action: Noop, needs: nothing},
 		"a deletion that was sent may be about to happen": {of: recorded(named, status(record.Deleting), recently), action: Wait, needs: change,
-			says: "its deletion was sent"},
-		"one that did not happen is taken back":        {of: recorded(named, status(record.Deleting)), action: Update, needs: change, says: "finish what was begun"},
+			says: words.BeingDeleted.With()},
+		"one that did not happen is taken back":        {of: recorded(named, status(record.Deleting)), action: Update, needs: change, says: words.FinishesOnly.With()},
 		"one that happened leaves it to be made again": {of: recorded(named, status(record.Deleting), gone), action: Create, needs: change},
 		"S23: a retired one whose replacement was given up is made current": {of: recorded(named, status(record.Retired), func(s *Subject) { s.LastGen = 3 }),
-			action: Update, needs: change, says: "finish what was begun"},
+			action: Update, needs: change, says: words.FinishesOnly.With()},
 		"a record that says no place is not judged": {of: recorded(named, func(s *Subject) { s.Look = Look{Unplaced: true} }), action: Blocked,
-			reason: ReadFailed, says: "does not say where the object is"},
+			reason: ReadFailed, says: words.IDMissing.With()},
 		"what cannot be written is unsupported": {of: recorded(named, desired("Size", 4), func(s *Subject) {
 			s.Provider = ProviderFns{schema: named, sync: func(resource.Change) ([]resource.Call, error) {
 				return nil, &resource.Error{Kind: resource.Rejected, Op: "Update"}
 			}}
-		}), action: Blocked, reason: Unsupported, says: "Update: rejected"},
+		}), action: Blocked, reason: Unsupported, says: words.CannotDo.With("Update: rejected")},
 		"S19: what somebody else changed on what is only presumed ours may be his": {of: recorded(named, presumed, there(read("Size", 4))), action: Update,
-			needs: []Grant{GrantChange, GrantPresumed}, says: "only presumed ours, and somebody else has changed Size"},
+			needs: []Grant{GrantChange, GrantPresumed}, says: words.ProbablyYoursChanged.With("Size")},
 		"S19: so it is where an unfinished write explains it but in part": {of: recorded(named, presumed, desired("Label", "x"), there(read("Size", 4), read("Label", "his")),
 			rec(func(r *record.Record) {
 				r.Params = r.Params.With("Label", value.Of("x"))
 				r.Pending = r.Params.With("Size", value.Of(4))
-			})), action: Update, needs: []Grant{GrantChange, GrantPresumed}, says: "has changed Label"},
+			})), action: Update, needs: []Grant{GrantChange, GrantPresumed}, says: words.ProbablyYoursChanged.With("Label")},
 		"S19: config's own change of it is an update like any": {of: recorded(named, presumed, desired("Size", 4)), action: Update, needs: change},
 		"what waits for others is an update": {of: recorded(named, func(s *Subject) { s.Desired = s.Desired.With("Note", value.Wait("Api.Arn")) }), action: Update,
-			needs: change, says: "1 field is compared once what it waits for is made"},
+			needs: change, says: words.KnownLater.With("1 setting")},
 	}
 }
 
@@ -255,48 +261,48 @@ func replacements() map[string]decision {
 	inPlace := []Grant{GrantReplace, GrantDeleteFirst}
 	retyped := func(s *Subject) { s.Was, s.Provider = s.Provider, ProviderFns{schema: upsert} }
 	return map[string]decision{
-		"a new name is made first": {of: recorded(named, renamed), action: Replace, needs: replace, says: "Name cannot be changed in place",
-			check: together(order(CreateFirst, "orders will be deleted once the new one is made"), calls("create", "delete"))},
+		"a new name is made first": {of: recorded(named, renamed), action: Replace, needs: replace, says: words.Immutable.With("Name"),
+			check: together(order(CreateFirst, words.DeletedAfter), calls("create", "delete"))},
 		"a generated name makes way for a new one": {of: recorded(named, reshaped, generated), action: Replace, needs: replace,
-			check: together(order(CreateFirst, "will be deleted once"), func(t *testing.T, it Item) {
+			check: together(order(CreateFirst, words.DeletedAfter), func(t *testing.T, it Item) {
 				if it.Name != "orders-2" || it.Physical != "orders-2" || it.Desired.Text("Name") != "orders-2" {
 					t.Errorf("name %q at %q, desired %v", it.Name, it.Physical, it.Desired)
 				}
 			})},
 		"S22: a name that must stay is given up first, approved on its own": {of: recorded(named, reshaped), action: Replace,
-			needs: []Grant{GrantReplace, GrantDeleteFirst}, check: together(order(DeleteFirst, "deleted first, because the new one needs its name"), calls("delete", "create"))},
+			needs: []Grant{GrantReplace, GrantDeleteFirst}, check: together(order(DeleteFirst, words.DeletedForName), calls("delete", "create"))},
 		"S22: a service may want the old one gone first": {of: recorded(first, reshaped), action: Replace, needs: inPlace,
-			check: together(order(DeleteFirst, "will be deleted first; until"), calls("delete", "create"))},
+			check: together(order(DeleteFirst, words.DeletedFirst), calls("delete", "create"))},
 		"which cannot be where it is to be kept": {of: recorded(first, reshaped, policies("", record.PolicyRetain)), action: Blocked, reason: Unsupported,
-			says: "only when the old one is gone"},
+			says: words.KeptAndFirst.With()},
 		"what only the service can say is an update, perhaps a replacement": {of: recorded(maybe, desired("Size", 4)), action: Update, needs: change,
 			check: together(noReplacement, func(t *testing.T, it Item) {
 				if d := cmp.Diff([]value.Path{"Size"}, it.MaybeReplace); d != "" || it.Perhaps().Code != words.MaybeRefused {
 					t.Errorf("%+v %s", it.Perhaps(), d)
 				}
 			})},
-		"and a replacement once it has said so": {of: recorded(maybe, desired("Size", 4), refused), action: Replace, needs: replace, check: order(CreateFirst, "")},
+		"and a replacement once it has said so": {of: recorded(maybe, desired("Size", 4), refused), action: Replace, needs: replace, check: order(CreateFirst, words.DeletedAfter)},
 		"what a create left half made is finished": {of: recorded(named, half, desired("Size", 4)), action: Update, needs: change,
-			says: "half made: it did not stabilise. 1 field to write", check: noReplacement},
+			says: words.HalfMade.With("it did not stabilise"), check: noReplacement},
 		"or made again, with the approvals of that": {of: recorded(holding, half, func(s *Subject) { s.Remake = true }), action: Replace,
-			needs: append(slices.Clone(inPlace), GrantDataLoss), says: "half made: it did not stabilise", check: loses("log events")},
-		"what the service names is made first": {of: recorded(assigned, reshaped), action: Replace, needs: replace, check: order(CreateFirst, "U1 will be deleted once")},
+			needs: append(slices.Clone(inPlace), GrantDataLoss), says: words.HalfMade.With("it did not stabilise"), check: loses("log events")},
+		"what the service names is made first": {of: recorded(assigned, reshaped), action: Replace, needs: replace, check: order(CreateFirst, words.DeletedAfter)},
 		"Retain keeps the old one beside the new": {of: recorded(named, renamed, policies("", record.PolicyRetain)), action: Replace, needs: replace,
-			check: together(order(CreateFirst, "orders is kept (UpdateReplacePolicy: Retain)"), loses(""))},
+			check: together(order(CreateFirst, words.OldOneKept), loses(""))},
 		"the record's Retain counts where the template dropped it": {of: recorded(named, renamed, policies("", record.PolicyRetain), func(s *Subject) { s.Policies[1] = "" }),
-			action: Replace, needs: replace, check: order(CreateFirst, "is kept")},
+			action: Replace, needs: replace, check: order(CreateFirst, words.OldOneKept)},
 		"Retain under a name that must stay is impossible": {of: recorded(named, reshaped, policies("", record.PolicyRetain)), action: Blocked, reason: Unsupported,
-			says: "UpdateReplacePolicy keeps the old one under that name; rename it"},
+			says: words.OldOneMustStay.With()},
 		"a snapshot is refused by name": {of: recorded(named, renamed, policies("", record.PolicySnapshot)), action: Blocked, reason: Unsupported,
-			says: "asks for a snapshot, which Test::Named does not have here"},
+			says: words.WantsSnapshot.With("Test::Named")},
 		"S25: data has an approval of its own": {of: recorded(holding, renamed), action: Replace, needs: []Grant{GrantReplace, GrantDataLoss}, check: loses("log events")},
 		"S25: in place too": {of: recorded(holding, reshaped), action: Replace, needs: []Grant{GrantReplace, GrantDeleteFirst, GrantDataLoss},
-			check: together(order(DeleteFirst, "until that is made there is none"), loses("log events"))},
+			check: together(order(DeleteFirst, words.DeletedForName), loses("log events"))},
 		"S25: data that is kept is not lost":                         {of: recorded(holding, renamed, policies("", record.PolicyRetain)), action: Replace, needs: replace, check: loses("")},
 		"S19: what is only presumed ours has an approval of its own": {of: recorded(named, renamed, presumed), action: Replace, needs: []Grant{GrantReplace, GrantPresumed}},
 		"S19: also where the old one is kept": {of: recorded(named, renamed, presumed, policies("", record.PolicyRetain)), action: Replace,
 			needs: []Grant{GrantReplace, GrantPresumed}},
-		"another type is another object":        {of: recorded(named, retyped), action: Replace, needs: replace, says: "Type", check: order(CreateFirst, "orders will be deleted once")},
+		"another type is another object":        {of: recorded(named, retyped), action: Replace, needs: replace, says: words.Immutable.With("Type"), check: order(CreateFirst, words.DeletedAfter)},
 		"S25: the data of the old type counts":  {of: recorded(holding, retyped), action: Replace, needs: []Grant{GrantReplace, GrantDataLoss}, check: loses("log events")},
 		"another type is not compared with":     {of: recorded(named, retyped, there(read("Shape", "cubic"))), action: Replace, needs: replace},
 		"another type waits for its own window": {of: recorded(named, retyped, gone, recently), action: Wait, needs: change},
@@ -306,23 +312,23 @@ func replacements() map[string]decision {
 			s.Retired, s.Next.Obs = []record.Record{old}, observation()
 			s.Next.Obs.Key, s.Next.Obs.Identity = resource.Key{"Name": "before"}, old.Identity
 			s.Record.Intent = &record.Intent{Execution: "e-new"}
-		}), action: Blocked, reason: ClaimedTwice, says: "before is generation 1 of this resource, which was replaced and is not removed yet. To go back to it, roll e-new back"},
+		}), action: Blocked, reason: ClaimedTwice, says: words.OldOneInTheWay.With("before", "reclaim rollback e-new")},
 		"what took the place of one that was replaced is a stranger's": {of: recorded(named, desired("Name", "before"), func(s *Subject) {
 			old := *s.Record
 			old.Gen, old.Status, old.Physical, old.Identity = 1, record.Retired, "before", resource.Identity{UniqueID: "U0"}
 			s.Retired, s.Next.Obs = []record.Record{old}, observation()
 			s.Next.Obs.Key, s.Next.Obs.Identity = resource.Key{"Name": "before"}, resource.Identity{UniqueID: "U9"}
-		}), action: Blocked, reason: Foreign, says: "before exists and"},
+		}), action: Blocked, reason: Foreign, says: words.LetGoBefore.With("before")},
 		"another object at the key is replaced by nobody": {of: recorded(named, renamed, there(identity("U9"))), action: Blocked, reason: Foreign},
 		"what is taken over is not replaced in one go": {of: recorded(named, renamed, there(identity("U9")), adopt("")), action: Adopt, needs: []Grant{GrantAdopt},
-			says: "then a replacement, approved on its own"},
+			says: words.ReplacedNext.With()},
 	}
 }
 
 func unfinished() map[string]decision {
 	recovered := time.Date(2026, 3, 1, 14, 0, 0, 0, time.UTC)
 	out := map[string]decision{
-		"ours is kept": {of: recorded(named, judged(recovery.VerdictOurs, observation())), action: Reclaim, needs: change, says: "ours"},
+		"ours is kept": {of: recorded(named, judged(recovery.VerdictOurs, observation())), action: Reclaim, needs: change, says: words.NotChecked.With()},
 		"it is as old as the looks of its verdict": {of: recorded(named, judged(recovery.VerdictOurs, observation()), func(s *Subject) {
 			s.Finding.Looks = []record.Look{{At: recovered}}
 		}), action: Reclaim, needs: change, check: func(t *testing.T, it Item) {
@@ -331,12 +337,12 @@ func unfinished() map[string]decision {
 			}
 		}},
 		"and brought to what config says": {of: recorded(named, judged(recovery.VerdictOurs, observation()), desired("Size", 4)), action: Reclaim, needs: change,
-			says: "then an update", check: calls("Update (size and label)")},
+			says: words.ChangesSettings.With(), check: calls("Update (size and label)")},
 		"S16: ours that must be replaced is kept first": {of: recorded(named, judged(recovery.VerdictOurs, observation()), desired("Shape", "square")),
-			action: Reclaim, needs: change, says: "then a replacement, approved on its own"},
+			action: Reclaim, needs: change, says: words.ReplacedNext.With()},
 		"presumed ours is kept": {of: recorded(named, judged(recovery.VerdictPresumed, observation())), action: Reclaim, needs: change},
 		"an adoption goes on":   {of: recorded(named, judged(recovery.VerdictAdopting, observation())), action: Reclaim, needs: change},
-		"what was not created is sent again": {of: recorded(named, judged(recovery.VerdictNotCreated)), action: Create, needs: change, says: "Summary",
+		"what was not created is sent again": {of: recorded(named, judged(recovery.VerdictNotCreated)), action: Create, needs: change, says: words.NotChecked.With(),
 			check: func(t *testing.T, it Item) {
 				if it.Gen != 2 { // S7, S15: another attempt of the same intent
 					t.Errorf("generation %d, want the same, 2", it.Gen)
@@ -354,18 +360,18 @@ func unfinished() map[string]decision {
 		"S9: an acknowledged Upsert is judged too": {of: recorded(upsert, judged(recovery.VerdictUnproven), status(record.Acknowledged)), action: Blocked, reason: Uncertain},
 		"an acknowledged Named is not":             {of: recorded(named, status(record.Acknowledged)), action: Update, needs: change},
 		"without a verdict nothing is done": {of: recorded(named, judged(""), func(s *Subject) { s.Finding = nil }), action: Blocked, reason: ReadFailed,
-			says: "could not be judged; look again"},
+			says: words.CreateUnchecked.With()},
 		"S7: a new name waits for the old create": {of: recorded(named, judged(recovery.VerdictNotCreated), desired("Name", "orders-2")), action: Blocked,
-			reason: Uncertain, says: "config names another key now, and what became of the create of orders is not settled (not created). To go on with that one: reclaim recover"},
+			reason: Uncertain, says: words.UncertainRenamed.With("key", "orders")},
 		"S7: a new type too": {of: recorded(named, judged(recovery.VerdictNotCreated), func(s *Subject) { s.Provider = ProviderFns{schema: holding} }),
-			action: Blocked, reason: Uncertain, says: "config names another type now"},
+			action: Blocked, reason: Uncertain, says: words.UncertainRenamed.With("type")},
 		"S7: what is proven ours can move on": {of: recorded(named, judged(recovery.VerdictOurs, observation()), func(s *Subject) {
 			s.Was, s.Provider = s.Provider, ProviderFns{schema: holding}
-		}), action: Reclaim, needs: change, says: "because Type cannot be changed"},
+		}), action: Reclaim, needs: change, says: words.ReplacedNext.With("Type")},
 	}
 	for _, v := range []recovery.Verdict{recovery.VerdictUnknown, recovery.VerdictChanged, recovery.VerdictAmbiguous, recovery.VerdictOtherAttempt, recovery.VerdictHalfMade,
 		recovery.VerdictUnproven, recovery.VerdictUnreadable, recovery.VerdictUncertain, recovery.VerdictForeign} {
-		out["for a person to decide: "+string(v)] = decision{of: recorded(named, judged(v)), action: Blocked, reason: Uncertain, says: "Summary"}
+		out["for a person to decide: "+string(v)] = decision{of: recorded(named, judged(v)), action: Blocked, reason: Uncertain, says: words.NotChecked.With()}
 	}
 	return out
 }
@@ -374,7 +380,7 @@ func removals() map[string]decision {
 	del := []Grant{GrantDelete}
 	replaced := func(s *Subject) { s.Record.Status, s.LastGen = record.Retired, 3 }
 	return map[string]decision{
-		"what no template names is deleted": {of: removed(named), action: Delete, needs: del, says: "deleted", check: calls("delete")},
+		"what no template names is deleted": {of: removed(named), action: Delete, needs: del, says: words.WillBeDeleted.With(), check: calls("delete")},
 		"what is in the way of that goes first": {of: removed(named, func(s *Subject) {
 			s.Provider = ProviderFns{schema: named, unmake: func() ([]resource.Call, error) {
 				return []resource.Call{{Name: "DetachPolicy", Detail: "arn:a"}}, nil
@@ -385,29 +391,29 @@ func removals() map[string]decision {
 				return nil, &resource.Error{Kind: resource.Rejected, Op: "Detach"}
 			}}
 		}), action: Blocked, reason: Unsupported},
-		"S25: data has an approval of its own": {of: removed(holding), action: Delete, needs: []Grant{GrantDelete, GrantDataLoss}, says: "will be deleted",
+		"S25: data has an approval of its own": {of: removed(holding), action: Delete, needs: []Grant{GrantDelete, GrantDataLoss}, says: words.WillBeDeleted.With(),
 			check: loses("log events")},
 		"and says how much it is, where the service has counted": {of: removed(holding, there(func(o *resource.Observation) { o.Holds = "3.2 GB" })), action: Delete,
-			needs: []Grant{GrantDelete, GrantDataLoss}, check: loses("log events (3.2 GB at the service's last count)")},
+			needs: []Grant{GrantDelete, GrantDataLoss}, check: loses(words.LosesCountedData.With("log events", "3.2 GB").String())},
 		"S19: so has what is only presumed ours": {of: removed(named, rec(func(r *record.Record) { r.Origin = record.Presumed })), action: Delete,
 			needs: []Grant{GrantDelete, GrantPresumed}},
-		"Retain keeps it":                                   {of: removed(named, policies(record.PolicyRetain, "")), action: Retain, needs: change, says: "kept by its DeletionPolicy", check: calls()},
+		"Retain keeps it":                                   {of: removed(named, policies(record.PolicyRetain, "")), action: Retain, needs: change, says: words.Retained.With("DeletionPolicy"), check: calls()},
 		"RetainExceptOnCreate keeps it":                     {of: removed(named, policies(record.PolicyRetainOnCreate, "")), action: Retain, needs: change},
 		"Retain keeps what is gone":                         {of: removed(named, policies(record.PolicyRetain, ""), failing(resource.AccessDenied)), action: Retain, needs: change},
-		"a snapshot is refused by name":                     {of: removed(named, policies(record.PolicySnapshot, "")), action: Blocked, reason: Unsupported, says: "Test::Named does not have"},
+		"a snapshot is refused by name":                     {of: removed(named, policies(record.PolicySnapshot, "")), action: Blocked, reason: Unsupported, says: words.WantsSnapshot.With("Test::Named")},
 		"S23: a replaced generation goes by its own policy": {of: removed(named, replaced, policies("", record.PolicyRetain)), action: Retain, needs: change},
-		"S23: and not by that of deletions":                 {of: removed(named, replaced, policies(record.PolicyRetain, "")), action: Delete, needs: del, says: "generation 2, which was replaced"},
-		"S21: gone outside the window is gone":              {of: removed(named, gone), action: Delete, needs: change, says: "gone already; only the record goes", check: calls()},
-		"S21: absent inside of it is not":                   {of: removed(named, gone, recently), action: Wait, needs: change, says: "15:00:29"},
+		"S23: and not by that of deletions":                 {of: removed(named, replaced, policies(record.PolicyRetain, "")), action: Delete, needs: del, says: words.OldOneDeleted.With()},
+		"S21: gone outside the window is gone":              {of: removed(named, gone), action: Delete, needs: change, says: words.GoneAlready.With(), check: calls()},
+		"S21: absent inside of it is not":                   {of: removed(named, gone, recently), action: Wait, needs: change, says: words.CheckedAgainAt.With("15:00:29 UTC")},
 		"S21: nor after a deletion":                         {of: removed(named, status(record.Deleting), gone, recently), action: Wait, needs: change},
 		"a deletion that did not happen is sent again":      {of: removed(named, status(record.Deleting)), action: Delete, needs: del, check: calls("delete")},
-		"S20: another object is left alone": {of: removed(named, there(identity("U9"))), action: Delete, needs: change, says: "it is left alone, only the record goes",
+		"S20: another object is left alone": {of: removed(named, there(identity("U9"))), action: Delete, needs: change, says: words.LeftAlone.With(),
 			check: calls()},
-		"S4: so is one with another store's tags": {of: removed(named, there(owner(resource.TagStore, "store-9"))), action: Delete, needs: change, says: "left alone",
+		"S4: so is one with another store's tags": {of: removed(named, there(owner(resource.TagStore, "store-9"))), action: Delete, needs: change, says: words.LeftAlone.With(),
 			check: calls()},
 		"S20: without identity it is deleted as it was left": {of: removed(holding, nameless), action: Delete, needs: []Grant{GrantDelete, GrantDataLoss}},
 		"S20: and not when it was edited": {of: removed(holding, nameless, func(s *Subject) { s.Look.Obs.Params = s.Look.Obs.Params.With("Size", value.Of(9)) }),
-			action: Blocked, reason: Foreign, says: "Size is not as we left it"},
+			action: Blocked, reason: Foreign, says: words.EditedSince.With("Size")},
 		"S20: an unfinished write counts as left": {of: removed(holding, nameless, func(s *Subject) {
 			s.Look.Obs.Params = s.Look.Obs.Params.With("Size", value.Of(9))
 			s.Record.Pending = s.Look.Obs.Params
@@ -427,15 +433,15 @@ func unfinishedRemovals() map[string]decision {
 			needs: []Grant{GrantDelete, GrantPresumed, GrantDataLoss}, check: loses("log events")},
 		"ours is kept by Retain":                  {of: removed(named, judged(recovery.VerdictOurs, observation()), policies(record.PolicyRetain, "")), action: Retain, needs: change},
 		"a snapshot is refused":                   {of: removed(named, judged(recovery.VerdictOurs, observation()), policies(record.PolicySnapshot, "")), action: Blocked, reason: Unsupported},
-		"of what was not created the record goes": {of: removed(named, judged(recovery.VerdictNotCreated)), action: Delete, needs: change, says: "a tombstone stays", check: calls()},
+		"of what was not created the record goes": {of: removed(named, judged(recovery.VerdictNotCreated)), action: Delete, needs: change, says: words.NothingToDelete.With(), check: calls()},
 		"so of what is gone":                      {of: removed(named, judged(recovery.VerdictGone)), action: Delete, needs: change, check: calls()},
-		"S4: what was being adopted stays":        {of: removed(named, judged(recovery.VerdictAdopting, observation())), action: Retain, needs: change, says: "the object stays"},
+		"S4: what was being adopted stays":        {of: removed(named, judged(recovery.VerdictAdopting, observation())), action: Retain, needs: change, says: words.TakeOverDropped.With()},
 		"what is not visible yet is waited for":   {of: removed(named, judged(recovery.VerdictNotVisible)), action: Wait, needs: change},
 		"a deletion under way is waited for":      {of: removed(named, judged(recovery.VerdictDeletion)), action: Wait, needs: change},
 	}
 	for _, v := range []recovery.Verdict{recovery.VerdictUnknown, recovery.VerdictChanged, recovery.VerdictAmbiguous, recovery.VerdictOtherAttempt, recovery.VerdictHalfMade,
 		recovery.VerdictUnproven, recovery.VerdictUnreadable, recovery.VerdictUncertain, recovery.VerdictForeign, recovery.VerdictReplayable} {
-		out["for a person to decide: "+string(v)] = decision{of: removed(named, judged(v)), action: Blocked, reason: Uncertain, says: "Summary"}
+		out["for a person to decide: "+string(v)] = decision{of: removed(named, judged(v)), action: Blocked, reason: Uncertain, says: words.NotChecked.With()}
 	}
 	return out
 }
@@ -445,7 +451,7 @@ func TestDecisions(t *testing.T) {
 		for why, c := range list {
 			t.Run(known+"/"+why, func(t *testing.T) {
 				it := Decide(c.of)
-				if it.Action != c.action || it.Reason != c.reason || !strings.Contains(it.Detail, c.says) {
+				if it.Action != c.action || it.Reason != c.reason || !explains(it.Why, c.says) {
 					t.Fatalf("%s %s: %s\nwant %s %s: …%s…", it.Action, it.Reason, it.Detail, c.action, c.reason, c.says)
 				}
 				if d := cmp.Diff(c.needs, it.Needs); d != "" {
@@ -467,6 +473,12 @@ func TestEveryDecisionIsWhole(t *testing.T) {
 				it := Decide(c.of)
 				if it.Detail == "" || it.Facts == "" || it.ID != "Orders" || it.Gen < 1 {
 					t.Errorf("not whole: %+v", it)
+				}
+				if it.Action == Blocked && it.Why.Row() == "" {
+					t.Errorf("no short form of %q", it.Detail)
+				}
+				if _, ok := it.Adoptable(); ok != strings.Contains(it.Detail, approvalLine(GrantAdopt, it.ID, it.Physical)) && it.Reason == Foreign {
+					t.Errorf("adoptable is %v: %s", ok, it.Detail)
 				}
 				if it.CanRun() != (len(it.Needs) > 0) {
 					t.Errorf("%s needs %v: what changes something is approved, what changes nothing is not", it.Action, it.Needs)

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // S29 and what drift says of each kind of look. What is not a difference is not called one.
@@ -20,33 +21,33 @@ func TestWhatDriftSays(t *testing.T) {
 	for why, c := range map[string]struct {
 		of      Subject
 		state   DriftState
-		says    string
+		says    words.Fact // one of Why, with at least these arguments
 		differs []string
 	}{
 		"as recorded":              {of: removed(named), state: DriftNone},
-		"somebody changed a field": {of: removed(named, there(read("Size", 9))), state: DriftDiffers, says: "1 differ", differs: []string{"Size"}},
+		"somebody changed a field": {of: removed(named, there(read("Size", 9))), state: DriftDiffers, says: words.DriftChanged.With("1 setting"), differs: []string{"Size"}},
 		"S29: what is not returned is unverified, and no drift": {of: removed(named, there(unread("Size", resource.GapNotReturned))), state: DriftNone},
 		"S29: nor is what is never returned":                    {of: removed(named, rec(func(r *record.Record) { r.Params = r.Params.With("Seed", value.Of("s")) })), state: DriftNone},
 		"nor what the service filled in":                        {of: removed(named, there(read("Note", "theirs"))), state: DriftNone},
-		"S30: a field that was denied is said":                  {of: removed(named, there(unread("Size", resource.GapDenied))), state: DriftNone, says: "1 could not be read"},
+		"S30: a field that was denied is said":                  {of: removed(named, there(unread("Size", resource.GapDenied))), state: DriftNone, says: words.SettingsBlocked.With("1 setting")},
 		"an undecodable field is no evidence":                   {of: removed(named, there(unread("Size", resource.GapUndecodable))), state: DriftInvalid},
 		"a value that cannot be right is none either":           {of: removed(named, there(read("Shape", "blue"))), state: DriftInvalid},
 		"somebody added a variable":                             {of: removed(&withVariables, there(read("Variables", map[string]string{"A": "1"}))), state: DriftOutside},
 		"nothing is there":                                      {of: removed(named, gone), state: DriftGone},
 		"S12: absence inside the window is not gone":            {of: removed(named, gone, recently), state: DriftWaiting},
-		"another object is in its place":                        {of: removed(named, there(identity("U9"))), state: DriftAnother, says: "another object"},
+		"another object is in its place":                        {of: removed(named, there(identity("U9"))), state: DriftAnother, says: words.AnotherOneNow.With()},
 		"S2: a denied look is not gone":                         {of: removed(named, failing(resource.AccessDenied)), state: DriftDenied},
 		"an answer nobody understands":                          {of: removed(named, failing(resource.ReadInvalid)), state: DriftInvalid},
 		"a look that failed":                                    {of: removed(named, failing(resource.Throttled)), state: DriftFailed},
 		"an unfinished update may be why": {of: removed(named, there(read("Size", 9)), rec(func(r *record.Record) { r.Pending = params() })), state: DriftDiffers,
-			says: "an update of it was not finished", differs: []string{"Size"}},
+			says: words.DriftHalfUpdated.With(), differs: []string{"Size"}},
 	} {
 		t.Run(why, func(t *testing.T) {
 			s, it := c.of, DriftItem{}
 			s.Desired = s.Record.Params
 			s.drifted(&it)
 			reached[it.State] = true
-			if it.State != c.state || !strings.Contains(it.Detail, c.says) {
+			if it.State != c.state || !explains(it.Why, c.says) {
 				t.Fatalf("%s: %s; want %s: …%s…", it.State, it.Detail, c.state, c.says)
 			}
 			var differs []string

@@ -12,6 +12,7 @@ import (
 
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 )
 
 const secret = "hunter2-7f3a9c21"
@@ -155,15 +156,15 @@ func TestAPlanThatCannotBeTrustedIsRefused(t *testing.T) {
 	p := secretPlan(t)
 	whole := string(encode(t, p))
 	for why, c := range map[string]struct{ text, says string }{
-		"an action was edited":          {strings.Replace(whole, `"action":"update"`, `"action":"noop"`, 1), "it was changed or damaged, make the plan again"},
+		"an action was edited":          {strings.Replace(whole, `"action":"update"`, `"action":"noop"`, 1), "it was changed or damaged"},
 		"a name was edited":             {strings.Replace(whole, `"physical":"a"`, `"physical":"z"`, 1), "read plan " + p.Fingerprint[:12]},
 		"its fingerprint was":           {strings.Replace(whole, p.Fingerprint, strings.Repeat("0", 64), 1), "changed or damaged"},
 		"it is from another version":    {strings.Replace(whole, `{"schema":2,`, `{"schema":3,`, 1), "format version 3, this program reads 2; make the plan again"},
 		"another version's other shape": {`{"schema":3,"fingerprint":"ab","items":{"A":1}}`, "format version 3, this program reads 2"},
-		"it has no fingerprint":         {`{"schema":2}`, "this is no plan file"},
-		"it is cut off":                 {whole[:len(whole)/2], "this is no plan file"},
-		"it is something else":          {"Resources:\n", "this is no plan file"},
-		"it is nothing":                 {"", "this is no plan file"},
+		"it has no fingerprint":         {`{"schema":2}`, words.NotAPlan.With().String()},
+		"it is cut off":                 {whole[:len(whole)/2], words.NotAPlan.With().String()},
+		"it is something else":          {"Resources:\n", words.NotAPlan.With().String()},
+		"it is nothing":                 {"", words.NotAPlan.With().String()},
 	} {
 		t.Run(why, func(t *testing.T) {
 			if c.text == whole {

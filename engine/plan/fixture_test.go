@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // ProviderFns is a provider of functions. Its Sync sends Size and Label in one call, everything else in one of its own.
@@ -256,7 +257,7 @@ func judged(v recovery.Verdict, candidates ...*resource.Observation) func(*Subje
 		s.Look.Obs = nil
 		s.Record.Status, s.Record.Identity, s.Record.Nonce = record.Creating, resource.Identity{}, ""
 		s.Record.Intent = &record.Intent{Nonce: nonce, Key: s.Record.Key, Params: params()}
-		f := &recovery.Finding{Verdict: v, Summary: "Summary of it.", Facts: "facts", Auto: true}
+		f := &recovery.Finding{Verdict: v, Why: words.Facts{words.NotChecked.With()}, Facts: "facts", Auto: true}
 		for i, o := range candidates {
 			f.Candidates = append(f.Candidates, recovery.Candidate{N: i + 1, Physical: "orders", Observation: o})
 			f.Default, f.Offered = record.Reclaim, []recovery.Option{{Choice: record.Reclaim, Physical: "orders"}}

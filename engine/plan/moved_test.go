@@ -48,7 +48,7 @@ func TestAStaleApprovalIsToldWhatMoved(t *testing.T) { // S17
 			[]string{"the object was there, is not readable"}},
 		"the object went": {Item{Seen: seen(there("a"))}, Item{}, []string{"the object was there, is absent"}},
 		"the verdict": {Item{Finding: found(recovery.VerdictOurs, "a")}, Item{Finding: found(recovery.VerdictAmbiguous, "a", "b")},
-			[]string{`the verdict was "ours", is "ambiguous"`, "what was found was a, is a, b"}},
+			[]string{`the finding was "yours", is "several fit"`, "what was found was a, is a, b"}},
 	} {
 		b, err := json.Marshal(c.was) // as it comes back from a plan's file
 		if err != nil {

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // ProviderFns is a provider that only reads; what it is not given it must not be asked.
@@ -169,7 +170,7 @@ func TestGatherReadsAtTheKey(t *testing.T) {
 	if f.Row != "2" || len(r.finds) != 0 {
 		t.Errorf("row %s, searches %v", f.Row, r.finds)
 	}
-	want := []record.Look{{Call: "GetThing", At: hourLater, Result: "orders is there"}}
+	want := []record.Look{{Call: "GetThing", At: hourLater, Result: words.CheckPresent.With("orders").String()}}
 	if d := cmp.Diff(want, f.Looks); d != "" {
 		t.Errorf("looks: %s", d)
 	}
@@ -215,7 +216,7 @@ func TestEveryNonceIsSearched(t *testing.T) {
 	for _, l := range f.Looks {
 		said = append(said, l.Call+": "+l.Result)
 	}
-	want := []string{"search: nothing found by nonce 5f0e…a1, tags, params", "search: nothing found by nonce former", "search: nothing found by nonce buried"}
+	want := []string{"search: nothing found by one-time tag 5f0e…a1, tags, settings", "search: nothing found by one-time tag former", "search: nothing found by one-time tag buried"}
 	if d := cmp.Diff(want, said); d != "" {
 		t.Errorf("what each search asked for: %s", d)
 	}

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // all stands for every class; the others are substrings of class names.
@@ -214,7 +215,7 @@ func TestVerdictTable(t *testing.T) {
 				if d := cmp.Diff(c.want, told(f)); d != "" {
 					t.Errorf("-want +got\n%s\n%s", d, f.Summary)
 				}
-				if f.Summary == "" || len(f.Lines) == 0 || f.Facts == "" || f.Rev != 7 {
+				if f.Why.Row() == "" || len(f.Lines) == 0 || f.Facts == "" || f.Rev != 7 {
 					t.Errorf("a finding without summary, evidence, facts or revision: %+v", f)
 				}
 				for _, o := range f.Offered {
@@ -269,14 +270,14 @@ func TestKeepingSaysWhatFollows(t *testing.T) {
 	s.Params = slices.Clone(s.Params)
 	s.Params[1].Ints = []int64{3, 9}
 	impossible := func(c *resource.Candidate) { c.Params = c.Params.With("Size", value.Of(4)) }
-	for follows, moved := range map[string][]func(*resource.Candidate){
-		"then nothing: no field is seen to differ from what was sent": nil,
-		"then an update: Size": {resized},
-		"Shape cannot be changed in place, so a replacement follows, approved on its own": {resized, reshaped},
-		"nothing is sent to it while Size reads as a value that cannot be right":          {impossible},
+	for follows, moved := range map[words.Code][]func(*resource.Candidate){
+		words.ThenNothing:  nil,
+		words.ThenUpdated:  {resized},
+		words.ReplacedNext: {resized, reshaped},
+		words.ThenBlocked:  {impossible},
 	} {
 		f := Judge(evidence(t, &s, one(append(moved, ourNonce)...)))
-		if o, ok := f.Option(record.Reclaim, "orders"); !ok || o.Follows != "kept as Orders; "+follows {
+		if o, ok := f.Option(record.Reclaim, "orders"); !ok || !o.Effect.Has(words.KeepsAs) || !o.Effect.Has(follows) {
 			t.Errorf("offered %v, follows %q, want %q", ok, o.Follows, follows)
 		}
 		if _, replace := f.Option(record.Replace, "orders"); replace != (len(moved) == 2) {
@@ -340,7 +341,7 @@ func TestRetrySaysWhatItNeeds(t *testing.T) {
 	e.Record.Intent.Params = e.Sealer.SealMap(value.Map{"Name": value.Of("orders"), "Size": value.Of(1).AsSensitive()})
 	f := Judge(e)
 	o, _ := f.Option(record.Retry, "")
-	if !strings.Contains(o.Follows, "stack file and its parameters are needed") {
+	if !o.Effect.Has(words.NeedsSecrets) {
 		t.Errorf("follows: %s", o.Follows)
 	}
 }
@@ -368,21 +369,21 @@ func TestEmptyRecord(t *testing.T) {
 func TestEvidenceIsListedForAgainstAndMissing(t *testing.T) {
 	f := Judge(evidence(t, classes["Named taggable"], one(ourTags, ourNonce)))
 	want := []string{
-		"for: tag reclaim:nonce is 5f0e…a1 [ListThingTags]",
-		"for: tagged for Orders of orders-prod@123456789012/eu-west-1 [ListThingTags]",
-		"for: absent before the intent [GetThing seq 118]",
-		"for: no other record claims it [store]",
-		"neutral: created within 5 min of the intent [GetThing]",
-		"for: equal to what was sent [GetThing]",
-		"neutral: attempt 1 was about to be sent; no answer is recorded [journal]",
+		"for: same-tag [ListThingTags]",
+		"for: tagged-for [ListThingTags]",
+		"for: absent-before [GetThing seq 118]",
+		"for: unclaimed [store]",
+		"neutral: same-time [GetThing]",
+		"for: equal [GetThing]",
+		"neutral: unanswered [journal]",
 	}
 	if d := cmp.Diff(want, shown(f.Lines)); d != "" {
 		t.Errorf("-want +got\n%s", d)
 	}
 	f = Judge(evidence(t, classes["Assigned taggable"]))
 	want = []string{
-		"against: orders is absent [GetThing]",
-		"neutral: attempt 1 was about to be sent; no answer is recorded [journal]",
+		"against: read [GetThing]",
+		"neutral: unanswered [journal]",
 	}
 	if d := cmp.Diff(want, shown(f.Lines)); d != "" {
 		t.Errorf("-want +got\n%s", d)
@@ -392,7 +393,7 @@ func TestEvidenceIsListedForAgainstAndMissing(t *testing.T) {
 func shown(lines []Line) []string {
 	var out []string
 	for _, l := range lines {
-		s := string(l.Side) + ": " + l.Text + " [" + l.Source
+		s := string(l.Side) + ": " + strings.TrimPrefix(string(l.Code), "evidence.sign-") + " [" + l.Source
 		if l.Seq > 0 {
 			s += " seq 118"
 		}
@@ -405,8 +406,8 @@ func TestTimeline(t *testing.T) {
 	e := evidence(t, classes["Named taggable"])
 	e.Record.Intent.Name = "orders-1a2b3c4d"
 	e.Steps = []record.Step{{Seq: 40, ID: "Orders", Gen: 2, Name: record.StepCreating("Orders", 2), At: t0}}
-	want := []Moment{{Seq: 40, At: t0, Text: "intent written: name orders-1a2b3c4d, nonce 5f0e…a1; GetThing found nothing"},
-		{At: t0, Text: "attempt 1 going out; no answer recorded"}}
+	want := []Moment{{Seq: 40, At: t0, Text: words.TimelineFree.With("orders-1a2b3c4d", "5f0e…a1").String()},
+		{At: t0, Text: words.TimelineUnanswered.With(1).String()}}
 	if d := cmp.Diff(want, Judge(e).Timeline); d != "" {
 		t.Errorf("-want +got\n%s", d)
 	}
@@ -436,12 +437,15 @@ func TestTagsThatWereNotSentAreAgainstIt(t *testing.T) {
 	} {
 		labelled := func(c *resource.Candidate) { c.Params = c.Params.With("Tags", labels) }
 		e := evidence(t, class(resource.Named, style, "Name"), one(labelled))
-		const against = "against: tagged env=prod, team=search, which was not sent [ListThingTags]"
+		const against = "against: extra-tags [ListThingTags]"
+		if why := Judge(e).Why; !why.Has(words.ProbablyNotYours) || why[1].Args[0] != "env=prod, team=search" {
+			t.Errorf("%s: %s", style, why)
+		}
 		if got := shown(Judge(e).Lines); !slices.Contains(got, against) {
 			t.Errorf("%s: %q", style, got)
 		}
 		e.Record.Intent.Params = e.Record.Intent.Params.With("Tags", labels)
-		if got := shown(Judge(e).Lines); slices.ContainsFunc(got, func(l string) bool { return strings.Contains(l, "not sent") }) {
+		if got := shown(Judge(e).Lines); slices.Contains(got, against) || !Judge(e).Why.Has(words.MaybeYours) {
 			t.Errorf("%s: what was sent is held against it: %q", style, got)
 		}
 	}

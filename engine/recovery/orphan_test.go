@@ -9,6 +9,7 @@ import (
 
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 )
 
 // orphanView is a stack with a hold and runs.
@@ -96,7 +97,7 @@ func TestATombstoneIsAnOrphan(t *testing.T) {
 	v := orphanView{memoryView: memoryView{tombstones: []record.Tombstone{{Stack: stack, ID: "Api", Type: "T", Gen: 1, Why: "abandoned", Note: "ticket 7", Who: "ann", At: t0}}},
 		hold: &record.Hold{Stack: stack}}
 	list, err := Orphans(v, stack, nil, func(record.Owner) resource.Tri { return resource.Yes })
-	if err != nil || len(list) != 1 || list[0].Kind != OrphanTombstone || list[0].Why != "abandoned: ticket 7, by ann" || list[0].Tombstone == nil {
+	if err != nil || len(list) != 1 || list[0].Kind != OrphanTombstone || list[0].Why != (words.Facts{words.OrphanDropped.With("ann", "let go"), words.OrphanNote.With("ticket 7")}).String() || list[0].Tombstone == nil {
 		t.Errorf("%+v, %v", list, err)
 	}
 }

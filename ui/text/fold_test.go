@@ -17,7 +17,7 @@ func TestLikeFindingsAreFolded(t *testing.T) {
 	}
 	list[7].Auto, list[9].Row = false, "other"
 	got := Page{Now: noon}.Findings(record.StackID{Name: "s"}, nil, list, nil)
-	wanted := []string{"record 1 of", "record 8 of", "record 10 of", "File000 and 347 more"}
+	wanted := []string{"(1 of 350)", "(8 of 350)", "(10 of 350)", "File000 and 347 more"}
 	for _, f := range list {
 		wanted = append(wanted, f.ID)
 	}

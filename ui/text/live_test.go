@@ -35,12 +35,12 @@ func TestALogOfASmallRunHasALinePerThingThatMatters(t *testing.T) {
 		event.Settled{ID: "D", Action: "blocked", Result: event.Blocked, Reason: "a name is taken"},
 		event.Draining{Why: "interrupted"})
 	l.Close()
-	want := `deploy orders-prod@123456789012/eu-west-1: 4 resources, execution e-1
+	want := `deploy orders-prod@123456789012/eu-west-1: 4 resources, run e-1
   done       create  A  a-1
   call       B CreateApi: uncertain RequestTimeout
   uncertain  create  B: no answer
   blocked            D: a name is taken
-  draining   no new change is started: interrupted
+  stopping   Nothing new is started: interrupted.
 `
 	if d := cmp.Diff(want, out.String()); d != "" {
 		t.Error(d)
@@ -63,7 +63,7 @@ func TestWhatIsTriedAgainIsLoggedOnce(t *testing.T) {
 	l.mu.Unlock()
 	l.Close()
 	got := out.String()
-	for line, want := range map[string]int{"dependency not ready": 1, "come again": 1, "throttled": 1, "a window is open": 1, "… 0 of 2 settled; Fn: wait": 1} {
+	for line, want := range map[string]int{"dependency not ready": 1, "come again": 1, "throttled": 1, "a window is open": 1, "… 0 of 2 finished; Fn: wait": 1} {
 		if n := strings.Count(got, line); n != want {
 			t.Errorf("%q is said %d times, want %d:\n%s", line, n, want, got)
 		}
@@ -81,7 +81,7 @@ func TestARunAfterAnotherCountsForItself(t *testing.T) {
 	l.pulse()
 	l.mu.Unlock()
 	l.Close()
-	if got := out.String(); !strings.HasSuffix(got, "\n  … 0 of 1 settled\n") {
+	if got := out.String(); !strings.HasSuffix(got, "\n  … 0 of 1 finished\n") {
 		t.Errorf("got\n%s", got)
 	}
 }
@@ -91,7 +91,7 @@ func TestWhatARunDoesAboutAVerdictIsSaidInWords(t *testing.T) {
 	l := NewLive(&out, Page{})
 	run(l, event.Judged{ID: "A", Verdict: "ours", Row: "2", Choice: record.Reclaim, By: "beyond doubt"}, event.Judged{ID: "B", Verdict: "unproven", Row: "7"})
 	l.Close()
-	if d := cmp.Diff("  judged     A: ours (row 2): reclaim, beyond doubt\n  judged     B: unproven (row 7)\n", out.String()); d != "" {
+	if d := cmp.Diff("  checked    A: yours: reclaim, beyond doubt\n  checked    B: no proof that it is yours\n", out.String()); d != "" {
 		t.Error(d)
 	}
 }
@@ -116,7 +116,7 @@ func TestALogOfALargeRunCountsWhatSucceedsAndListsTrouble(t *testing.T) {
 	if n := strings.Count(got, "\n"); n > troubleLimit+10 {
 		t.Errorf("%d lines for 10,000 resources", n)
 	}
-	for _, want := range []string{"failed     create  Bad: denied", "more       that are blocked are not listed", "9901 of 10000 settled (900 blocked, 1 failed, 9000 done)"} {
+	for _, want := range []string{"failed     create  Bad: denied", `"blocked" are not listed`, "9901 of 10000 finished (900 blocked, 1 failed, 9000 done)"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("no %q in the log", want)
 		}

@@ -25,11 +25,11 @@ func TestAPlanAsMarkdownSaysWhatIsLostFirst(t *testing.T) {
 	}}
 	got := Markdown(p, []string{"reclaim deploy --plan ci.plan"}, "")
 	at := 0
-	for _, want := range []string{"**1 blocked**", "**1 replace**", "**1 delete**", "1 unchanged", "**data of 1 destroyed**", "1 not verified",
-		"#### Replacements (1)", "cause: <code>Name</code>", "old: <code>swap-1 is deleted first</code>", "<code>--allow-replace Swap=delete-first</code>",
-		"#### Deletions that destroy data (1)", "loss: <code>log events</code>", "<code>--allow-delete Gone --allow-data-loss Gone</code>",
-		"#### Blocked (1)", "foreign", "#### Not verified (1)", "<code>Secret</code>: <code>write-only</code>",
-		"<details><summary>1 update</summary>", "want <code>2</code>, found <code>1</code>", "</details>", "<details><summary>1 create</summary>", "</details>",
+	for _, want := range []string{"**1 loses data**", "**1 blocked**", "**1 replace**", "**1 delete**", "1 unchanged", "1 unverified",
+		"#### LOSES DATA (1)", "log events lost", "<code>--allow-delete Gone --allow-data-loss Gone</code>",
+		"#### DELETES OR REPLACES (1)", "Name</code>", "<code>swap-1 is deleted first</code>", "<code>--allow-replace Swap=delete-first</code>",
+		"#### BLOCKED (1)", "Stuck=s-1", "#### UNVERIFIED (1)", "<code>Secret</code>: <code>write-only</code>",
+		"<details><summary>2 ordinary changes</summary>", "Made", "<code>1</code> → <code>2</code>", "</details>",
 		"next: <code>reclaim deploy --plan ci.plan</code>", "<code>abababababab</code>"} {
 		i := strings.Index(got[at:], want)
 		if i < 0 {
@@ -46,10 +46,11 @@ func TestTextFromOutsideCannotBreakOutOfThePage(t *testing.T) {
 		p.Items = append(p.Items, plan.Item{ID: evil, Type: evil, Action: a, Physical: evil, Detail: evil + " why", Reason: plan.Reason(evil), Loss: evil, OldFate: evil,
 			Order: plan.Order(evil), Cause: []value.Path{value.Path(evil)}, Calls: []string{evil}, Needs: []plan.Grant{plan.GrantDelete},
 			Fields: []diff.Field{{Path: value.Path(evil), Verdict: diff.Verdict(evil), Desired: value.Of(evil), Observed: value.Of(evil)},
-				{Path: value.Path(evil), Verdict: diff.Unverified, Reason: evil}}})
+				{Path: value.Path(evil), Verdict: diff.Unverified, Reason: evil},
+				{Path: value.Path(evil), Verdict: diff.Differs, Desired: value.Of(evil + "</pre>"), Observed: value.Of(evil)}}})
 	}
 	got := Markdown(p, []string{evil}, "")
-	ours := strings.NewReplacer("<details>", "", "</details>", "", "<summary>", "", "</summary>", "", "<code>", "", "</code>", "").Replace(got)
+	ours := strings.NewReplacer("<pre>", "", "</pre>", "", "<details>", "", "</details>", "", "<summary>", "", "</summary>", "", "<code>", "", "</code>", "").Replace(got)
 	for i, line := range strings.Split(ours, "\n") {
 		line = strings.TrimLeft(line, " ")
 		for _, head := range []string{"#### ", "### ", "- ", "> "} {
@@ -70,16 +71,17 @@ func TestTextFromOutsideCannotBreakOutOfThePage(t *testing.T) {
 
 func TestAPageAsMarkdownHasABound(t *testing.T) {
 	p := &plan.Plan{Fingerprint: strings.Repeat("ab", 32), Stack: stack}
+	long := strings.Repeat("|", 5_000)
 	for i := range 10_000 {
 		for _, a := range plan.Actions() {
-			p.Items = append(p.Items, plan.Item{ID: fmt.Sprint("R", i), Type: "T::A", Action: a, Detail: strings.Repeat("|", 5_000)})
+			p.Items = append(p.Items, plan.Item{ID: fmt.Sprint("R", i), Type: "T::A", Action: a, Detail: long})
 		}
 	}
 	got := Markdown(p, nil, "reclaim show ab12 --all --store '/a b'")
 	if len(got) > 65_536 || len(got) < markdownBytes/2 {
 		t.Errorf("%d bytes", len(got))
 	}
-	for _, want := range []string{"10000 unchanged", "#### Blocked (10000)", "reclaim show ab12 --all --store", "more, for which there is no room here", "<summary>10000 create</summary>"} {
+	for _, want := range []string{"10000 unchanged", "#### BLOCKED (10000)", "reclaim show ab12 --all --store", "more that do not fit here", "<summary>70000 ordinary changes</summary>"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("no %q", want)
 		}

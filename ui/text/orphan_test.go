@@ -28,11 +28,11 @@ func TestThePageOfAnOrphanSaysWhatItIsKnownBy(t *testing.T) {
 			}
 		}
 	}
-	has("nonces c0ffee", "unique ID none", "policy DeletionPolicy Retain", "attempt 1 sent 1h ago by e-1: rejected Throttling", "attempt 2 sent 1m ago by e-2: no answer is recorded",
+	has("one-time tags c0ffee", "unique ID none", "policy DeletionPolicy Retain", "request 1 sent 1h ago by e-1: rejected (Throttling)", "request 2 sent 1m ago by e-2: no answer is recorded",
 		"not yet: all of this is from the store alone")
 	o.Seen = &recovery.Sighting{State: recovery.SightEarly, Summary: "nothing was found", Verdict: recovery.VerdictNotVisible, Until: noon.Add(time.Minute),
 		Looks: []record.Look{{Call: "GetApis", At: noon.Add(-2 * time.Second), Result: "14 APIs"}, {Call: "ReadFile", Result: "absent"}}}
-	has("not visible yet nothing was found", "looked GetApis, 2s ago: 14 APIs", "looked ReadFile: absent", "absence counts from 2026-")
+	has("not visible yet", "now nothing was found", "checked GetApis, 2s ago: 14 APIs", "checked ReadFile: absent", "appear until 2026-")
 	o.Record, o.Tombstone, o.Seen = nil, &record.Tombstone{Nonces: []string{"aa", "bb"}}, nil
-	has("nonces aa, bb")
+	has("one-time tags aa, bb")
 }

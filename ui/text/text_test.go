@@ -18,6 +18,7 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 var (
@@ -49,11 +50,11 @@ func samplePlan() *plan.Plan {
 		Notes: []string{"record OrdersOld cannot be used: its key and body disagree on scope"},
 		Items: []plan.Item{
 			{ID: "OrdersTick", Type: "AWS::Events::Rule", Action: plan.Create, Gen: 1, Name: "orders-prod-OrdersTick-51c0aa01",
-				Detail: "not there yet", Needs: []plan.Grant{plan.GrantChange},
+				Needs: []plan.Grant{plan.GrantChange},
 				Desired: value.Map{"ScheduleExpression": value.Of("rate(5 minutes)"), "Password": value.Of("hunter2").AsSensitive(),
 					"RoleArn": value.Wait("OrdersRole.Arn")}},
 			{ID: "OrdersFn", Type: "AWS::Lambda::Function", Action: plan.Update, Gen: 1, Physical: "orders-prod-OrdersFn-1d77ab02",
-				Detail: "2 fields differ", Needs: []plan.Grant{plan.GrantChange}, Calls: []string{"UpdateFunctionConfiguration"},
+				Why: words.Facts{words.ChangesSettings.With("2 settings")}, Needs: []plan.Grant{plan.GrantChange}, Calls: []string{"UpdateFunctionConfiguration"},
 				Fields: []diff.Field{
 					{Path: "Timeout", Verdict: diff.Differs, Desired: value.Of(30), Observed: value.Of(10)},
 					{Path: "Description", Verdict: diff.Differs, Desired: value.Of("orders intake"), Observed: value.Of("a text that is far too long to stand beside the one that config wants, so each gets a line")},
@@ -62,10 +63,11 @@ func samplePlan() *plan.Plan {
 					{Path: "Layers", Verdict: diff.Unverified, By: diff.ByCloud, Folded: true},
 				}},
 			{ID: "OrdersLogs", Type: "AWS::Logs::LogGroup", Action: plan.Blocked, Reason: plan.InvalidRead, Gen: 1, Physical: "/aws/lambda/orders",
-				Detail: "RetentionInDays cannot be 15; look again, or deploy the rest",
+				Why:    words.Facts{words.ImpossibleValue.With()},
 				Fields: []diff.Field{{Path: "RetentionInDays", Verdict: diff.Invalid, Desired: value.Of(14), Observed: value.Of(15), Reason: "not one of 1 3 5 7 14 30"}}},
 			{ID: "OrdersTable", Type: "AWS::DynamoDB::Table", Action: plan.Replace, Order: plan.DeleteFirst, Gen: 2, Physical: "orders",
-				Detail: "KeySchema differs", Cause: []value.Path{"KeySchema"}, Loss: "all rows of orders", OldFate: "orders is deleted",
+				Why: words.Facts{words.Immutable.With("KeySchema")}, Cause: []value.Path{"KeySchema"}, OldFate: words.DeletedFirst.With("orders").String(),
+				Loss: "items", Lost: words.Facts{words.LosesCountedData.With("items", 1204)},
 				Needs: []plan.Grant{plan.GrantChange, plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantDataLoss}},
 			{ID: "OrdersRole", Type: "AWS::IAM::Role", Action: plan.Noop, Gen: 1, Physical: "orders-prod-OrdersRole-7f3a9c21"},
 		},
@@ -76,16 +78,16 @@ func samplePlan() *plan.Plan {
 
 func sampleFinding() recovery.Finding {
 	return recovery.Finding{Stack: stack, ID: "OrdersRole", Type: "AWS::IAM::Role", Gen: 1, Physical: "orders-prod-OrdersRole-7f3a9c21",
-		Class: resource.Named, Status: record.Creating, Row: "2", Verdict: recovery.VerdictOurs, Summary: "This intent made this role.",
+		Class: resource.Named, Status: record.Creating, Row: "2", Verdict: recovery.VerdictOurs, Summary: words.YoursByTag.With().String(),
 		Auto: true, Default: record.Reclaim,
 		Offered: []recovery.Option{
-			{Choice: record.Reclaim, Physical: "orders-prod-OrdersRole-7f3a9c21", Call: "none", Loss: "nothing", Follows: "1 update: add inline policy \"table\""},
-			{Choice: record.DeleteIt, Physical: "orders-prod-OrdersRole-7f3a9c21", Call: "DeleteRole", Loss: "the role", Follows: "OrdersFn waits for a new role", Typed: "orders-prod-OrdersRole-7f3a9c21"},
+			{Choice: record.Reclaim, Physical: "orders-prod-OrdersRole-7f3a9c21", Call: "none", Loss: "nothing", Follows: "Keeps it."},
+			{Choice: record.DeleteIt, Physical: "orders-prod-OrdersRole-7f3a9c21", Call: "DeleteRole", Loss: "the role", Follows: "Deletes it.", Typed: "orders-prod-OrdersRole-7f3a9c21"},
 		},
-		Timeline: []recovery.Moment{{Seq: 118, At: noon.Add(-time.Hour), Text: "intent written: name, nonce 5f0e…a1; GetRole said absent"}, {At: noon.Add(-59 * time.Minute), Text: "process killed; no answer recorded"}},
+		Timeline: []recovery.Moment{{Seq: 118, At: noon.Add(-time.Hour), Text: "wrote down the create"}, {At: noon.Add(-59 * time.Minute), Text: "process killed; no answer recorded"}},
 		Lines: []recovery.Line{{Side: recovery.For, Text: "tag reclaim:nonce is 5f0e…a1", Source: "ListRoleTags", At: noon.Add(-4 * time.Second)},
-			{Side: recovery.For, Text: "absent before the intent", Source: "GetRole", Seq: 118},
-			{Side: recovery.Neutral, Text: "created within 5 min of the intent", Source: "GetRole", At: noon.Add(-4 * time.Second)}},
+			{Side: recovery.For, Text: "absent before your request", Source: "GetRole", Seq: 118},
+			{Side: recovery.Neutral, Text: "created within 5 min of your request", Source: "GetRole", At: noon.Add(-4 * time.Second)}},
 		Candidates: []recovery.Candidate{{N: 1, Physical: "orders-prod-OrdersRole-7f3a9c21", CreatedAt: noon.Add(-time.Hour), How: []string{"nonce", "key"}}},
 	}
 }
@@ -102,11 +104,11 @@ func TestPagesLookAsTheyDid(t *testing.T) {
 		"plan.golden":       pg.Plan(samplePlan(), []string{"reclaim recover orders-prod", "reclaim deploy /srv/orders.yaml"}),
 		"plan-all.golden":   Page{Now: noon, All: true, Width: 120}.Plan(samplePlan(), nil),
 		"plan-color.golden": Page{Now: noon, Color: true}.Plan(samplePlan(), nil),
-		"findings.golden":   pg.Findings(stack, &hold, []recovery.Finding{sampleFinding()}, []string{"reclaim recover orders-prod --take-hold e-9c41"}),
-		"held.golden":       pg.Held(hold, record.Owner{Host: "ci-7"}, []string{"reclaim recover orders-prod --take-hold e-9c41"}),
+		"findings.golden":   pg.Findings(stack, &hold, []recovery.Finding{sampleFinding()}, []string{"reclaim recover orders-prod --take-lock e-9c41"}),
+		"held.golden":       pg.Held(hold, record.Owner{Host: "ci-7"}, []string{"reclaim recover orders-prod --take-lock e-9c41"}),
 		"status.golden": pg.Status([]Stack{{ID: stack, Hold: &hold, Counts: map[record.Status]int{record.Creating: 1, record.Made: 4},
 			Uncertain: []string{"OrdersRole"}, Tombs: 1, Bad: []record.BadRecord{{Key: "OrdersOld/1", Reason: "scope"}},
-			Last: &record.Execution{ID: "e-9c41", Verb: "deploy", Began: noon.Add(-time.Hour)}, Next: []string{"reclaim recover orders-prod --take-hold e-9c41"}},
+			Last: &record.Execution{ID: "e-9c41", Verb: "deploy", Began: noon.Add(-time.Hour)}, Next: []string{"reclaim recover orders-prod --take-lock e-9c41"}},
 			{ID: record.StackID{Name: "site", Scope: resource.Scope{Partition: "local", Account: "m1"}}}}),
 		"outcome.golden": pg.Outcome(&deploy.Outcome{Execution: "e-77", Exit: 6, Exits: []int{6, 3}, Summary: "Stopped: the store could not be written.",
 			Items: []deploy.ItemResult{{ID: "A", Type: "Std::FS::File", Action: "create", Result: event.Done, Physical: "/tmp/a"},
@@ -119,7 +121,12 @@ func TestPagesLookAsTheyDid(t *testing.T) {
 		"types.golden": pg.Types([]*resource.Schema{sampleSchema()}, 8),
 		"type.golden":  pg.Type(sampleSchema()),
 	} {
-		t.Run(name, func(t *testing.T) { golden(t, name, got) })
+		t.Run(name, func(t *testing.T) {
+			golden(t, name, got)
+			if found := words.Banned(got); len(found) > 0 {
+				t.Errorf("banned words %q", found)
+			}
+		})
 	}
 }
 
@@ -139,19 +146,20 @@ func sampleSchema() *resource.Schema {
 
 func TestWhatMattersIsNeverFolded(t *testing.T) {
 	p := samplePlan()
-	for range foldAbove + 30 {
-		p.Items = append(p.Items, plan.Item{ID: "F", Type: "Std::FS::File", Action: plan.Create}, plan.Item{ID: "D", Type: "Std::FS::File", Action: plan.Delete})
+	for i := range foldAbove + 30 {
+		p.Items = append(p.Items, plan.Item{ID: "F", Type: "Std::FS::File", Action: plan.Create, Desired: value.Map{"Content": value.Of(i)}},
+			plan.Item{ID: "D", Type: "Std::FS::File", Action: plan.Delete, Needs: []plan.Grant{plan.GrantDelete}})
 	}
 	got := Page{}.Plan(p, nil)
 	if n := strings.Count(got, "-  delete   D"); n != foldAbove+30 {
 		t.Errorf("%d of %d deletions are listed", n, foldAbove+30)
 	}
-	// One create stands before the 230.
-	if !strings.Contains(got, "and 31 more to create, folded; show --all lists them") {
+	// A create and an update stand before the 230.
+	if !strings.Contains(got, "and 32 more; show --all lists them") {
 		t.Errorf("the creates beyond %d are not counted:\n%s", foldAbove, got[len(got)-500:])
 	}
-	if blocked, replace := strings.Index(got, "!  blocked"), strings.Index(got, "-+ replace"); blocked < 0 || replace < blocked {
-		t.Errorf("blocked stands at %d, replace at %d: want blocked first", blocked, replace)
+	if blocked, replace := strings.Index(got, "!  blocked"), strings.Index(got, "-+ replace"); replace < 0 || blocked < replace {
+		t.Errorf("blocked stands at %d, replace at %d: want the loss first", blocked, replace)
 	}
 }
 
@@ -185,7 +193,7 @@ func TestTheStatusOfALargeStackListsWhatIsOfNote(t *testing.T) {
 		list = append(list, record.Record{ID: "Good", Status: record.Made})
 	}
 	got := Page{}.RecordsOfNote(list, []record.BadRecord{{Key: "Torn"}}, "reclaim state list big")
-	for line, want := range map[string]int{"Half": 1, "Guess": 1, "Torn": 1, "Good": 0, "50 created, folded; reclaim state list big lists them": 1} {
+	for line, want := range map[string]int{"Half": 1, "Guess": 1, "Torn": 1, "Good": 0, "50 created; reclaim state list big lists them": 1} {
 		if n := strings.Count(got, line); n != want {
 			t.Errorf("%s stands there %d times, want %d:\n%s", line, n, want, got)
 		}
@@ -210,6 +218,7 @@ func TestNothingFromOutsideReachesTheTerminalRaw(t *testing.T) {
 	for i := range p.Items {
 		it := &p.Items[i]
 		it.ID, it.Type, it.Physical, it.Name, it.Detail, it.Loss, it.OldFate = evil, evil, evil, evil, evil, evil, evil
+		it.Why, it.Lost = words.Facts{words.InStack.With(evil, evil, evil)}, words.Facts{words.LosesData.With(evil)}
 		it.Calls, it.Cause = []string{evil}, []value.Path{evil}
 		it.Desired = value.Map{evil: value.Of(evil)}
 		for j := range it.Fields {
@@ -273,7 +282,7 @@ func TestWordsStandWhereMarksDo(t *testing.T) {
 	f := recovery.Finding{ID: "A", Verdict: recovery.VerdictOurs, Default: record.Reclaim, Offered: []recovery.Option{{Choice: record.Reclaim}, {Choice: record.Abandon}}}
 	pg := Page{Words: true}
 	got := pg.Plan(p, nil) + pg.Findings(record.StackID{Name: "s"}, nil, []recovery.Finding{f}, nil)
-	for _, want := range []string{"1 blocked, 1 create, 1 same", "\ncreate   A", "found none", "\n1. reclaim, which is the usual choice", "\n2. abandon", " against  none"} {
+	for _, want := range []string{"1 blocked, 1 create, 1 unchanged", "\ncreate   A", "(none) to x", "\n1. reclaim, which is the usual choice", "\n2. let-go", " against  none"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("no %q in\n%s", want, got)
 		}

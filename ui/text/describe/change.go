@@ -164,6 +164,8 @@ func (c *Change) summary(old, new value.Value) string {
 	case delta.IsCode(old, new):
 		added, gone, changed := delta.Count(delta.Lines(old, new))
 		return c.Label + ": " + words.Plural(max(added+changed, gone+changed, 1), "line", "lines")
+	case newScalar && strings.Contains(c.Old+c.New, " ") && !strings.HasPrefix(c.New, "{"): // a part of a sentence says nothing
+		return c.Label + " changes"
 	}
 	return c.Label + nestedSummary(changedLeaves(delta.Between("", old, new)))
 }

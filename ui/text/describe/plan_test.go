@@ -1,0 +1,154 @@
+package describe
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+)
+
+func parse(t *testing.T, text string) value.Value {
+	t.Helper()
+	if text == "" {
+		return value.Value{}
+	}
+	v, err := value.ParseJSON([]byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return v
+}
+
+func update(path value.Path, old, new value.Value) plan.Item {
+	return plan.Item{ID: "A", Type: "AWS::IAM::Role", Action: plan.Update, Status: record.Made, Needs: []plan.Grant{plan.GrantChange},
+		Fields: []diff.Field{{Path: path, Verdict: diff.Differs, Recorded: old, Observed: old, Desired: new}}}
+}
+
+func allow(actions string) string {
+	return `{"Statement":[{"Sid":"T","Effect":"Allow","Action":[` + actions + `],"Resource":"pay"},{"Sid":"U","Effect":"Allow","Action":"a:b","Resource":"*"}]}`
+}
+
+func TestARowSaysWhatChangesOldBeforeNew(t *testing.T) {
+	for want, c := range map[string]struct {
+		path     value.Path
+		old, new string
+		class    Class
+	}{
+		"memory 128 → 512":               {"MemorySize", `128`, `512`, Ordinary},
+		"keep logs 14 → 365 days":        {"RetentionInDays", `14`, `365`, Ordinary},
+		"+ tag cost=42":                  {"Tags[Key=cost]", ``, `{"Key":"cost","Value":"42"}`, Ordinary},
+		"tag a.b] x → y":                 {value.Path("Tags").Item("Key", "a.b]").Child("Value"), `"x"`, `"y"`, Ordinary},
+		"env LOG_LEVEL a → b":            {"Environment.Variables.LOG_LEVEL", `"a"`, `"b"`, Ordinary},
+		"key id → sku":                   {"KeySchema[0].AttributeName", `"id"`, `"sku"`, Ordinary},
+		"cors removed":                   {"CorsConfiguration", `{"MaxAge":1}`, ``, Ordinary},
+		"cors allow origins + c":         {"CorsConfiguration.AllowOrigins", `["a"]`, `["a","c"]`, Ordinary},
+		"code: 2 lines":                  {"Code.ZipFile", `"a = 1\nb\nc = 1"`, `"a = 2\nb\nc = 2"`, Ordinary},
+		"policy t: + s3:* (all actions)": {"Policies[PolicyName=t].PolicyDocument", allow(`"s3:Get"`), allow(`"s3:Get","s3:*"`), Wider},
+		"policy t - s3:Put":              {"Policies[PolicyName=t].PolicyDocument", allow(`"s3:Get","s3:Put"`), allow(`"s3:Get"`), Ordinary},
+		"+ managed policy Admin":         {`ManagedPolicyArns["p/Admin"]`, ``, `"p/Admin"`, Wider},
+	} {
+		it := update(c.path, parse(t, c.old), parse(t, c.new))
+		if got := Row(&it); got != want || ClassOf(&it) != c.class {
+			t.Errorf("%q under %s, want %q under %s", got, ClassOf(&it).Title(), want, c.class.Title())
+		}
+	}
+}
+
+func TestDriftIsNamedOnlyWhereItIsCertain(t *testing.T) {
+	for why, c := range map[string]struct {
+		recorded, now, template any
+		status                  record.Status
+		want                    Class
+	}{
+		"the template is unchanged": {128, 192, 128, record.Made, UndoesDrift},
+		"both changed":              {128, 192, 512, record.Made, UndoesDrift},
+		"AWS respells it":           {"key", "arn:aws:kms:key", "other", record.Made, Ordinary},
+		"our own write was cut off": {512, 128, 512, record.Updating, Ordinary},
+	} {
+		it := update("P", value.Of(c.now), value.Of(c.template))
+		it.Fields[0].Recorded, it.Status = value.Of(c.recorded), c.status
+		if got := ClassOf(&it); got != c.want {
+			t.Errorf("%s: under %s", why, got.Title())
+		}
+	}
+}
+
+func TestALossComesFirst(t *testing.T) {
+	it := update("KeySchema[0].AttributeName", value.Of("id"), value.Of("sku"))
+	it.Type, it.Old, it.Action, it.Order, it.Cause = "AWS::DynamoDB::Table", "stock", plan.Replace, plan.DeleteFirst, []value.Path{"KeySchema"}
+	it.Needs, it.Loss, it.Lost = []plan.Grant{plan.GrantDataLoss}, "items", words.Facts{words.LosesCountedData.With("items", 12)}
+	if got := Row(&it); got != "all items lost: key id → sku" {
+		t.Error(got)
+	}
+	if got := Sentences(&it)[0]; !strings.HasPrefix(got, "Deletes the table stock with ALL ITEMS (AWS last counted 12)") {
+		t.Error(got)
+	}
+	if it.Lost = nil; !strings.HasPrefix(Row(&it), "items lost") {
+		t.Errorf("in a plan without codes: %s", Row(&it))
+	}
+}
+
+func TestOnlyEqualHarmlessChangesShareARow(t *testing.T) {
+	code := func(last string) plan.Item { return update("Code", value.Of("a\nb"), value.Of("a\n"+last)) }
+	loss := code("c")
+	loss.Needs = []plan.Grant{plan.GrantDataLoss}
+	items := []plan.Item{code("c"), code("d"), loss, code("c"), loss}
+	for i, size := range []int{1, 1, 1, 1, 2} {
+		name := fmt.Sprint("n", i)
+		items = append(items, plan.Item{ID: name, Type: "AWS::IAM::Policy", Action: plan.Create, Physical: name,
+			Desired: value.Map{"Name": value.Of(name), "Size": value.Of(size)}})
+	}
+	var got []string
+	for _, g := range Groups(items) {
+		got = append(got, g.Class.Title()+" "+g.Name)
+	}
+	if want := []string{"LOSES DATA A", "LOSES DATA A", "ORDINARY 2 roles", "ORDINARY A", "ORDINARY 4 policies", "ORDINARY n4"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestDiffsShowChangesWithTheirContext(t *testing.T) {
+	for want, c := range map[string][2]string{`
+  … 2 equal lines
+    3  c
+    4  d
+    5  e
+-   6  tax = 0.‹19›
++   6  tax = 0.‹21›
++   7  new
+    8  f`: {`"a\nb\nc\nd\ne\ntax = 0.19\nf"`, `"a\nb\nc\nd\ne\ntax = 0.21\nnew\nf"`}, `
+  Statement
+    Sid=T
+      Action
++       s3:*  (all actions)
+        … 1 equal item
+      Effect: Allow
+      Resource: pay
+    … 1 equal statement`: {allow(`"s3:Get"`), allow(`"s3:Get","s3:*"`)}} {
+		got := ""
+		for _, l := range Diff(parse(t, c[0]), parse(t, c[1]), false) {
+			got += "\n" + l.String()
+		}
+		if got != want {
+			t.Errorf("got%s\nwant%s", got, want)
+		}
+	}
+}
+
+func TestNoDescriptionShowsASecret(t *testing.T) {
+	secret := value.Of("hunter2\nhunter2").AsSensitive()
+	for _, v := range []value.Value{secret, value.ListOf(secret), parse(t, allow(`"hunter2"`)).AsSensitive(), parse(t, `{"hunter2":1}`).AsSensitive()} {
+		for _, it := range []plan.Item{update("Policy", value.Of("a\nb"), v), update("Policy", v, value.Of([]string{"a"}))} {
+			c := Changes(&it)[0]
+			if all := fmt.Sprint(Row(&it), Sentences(&it), c, c.Diff(true)); strings.Contains(all, "hunter2") {
+				t.Error(all)
+			}
+		}
+	}
+}

@@ -1,0 +1,49 @@
+package describe
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"reclaim/engine/record"
+	"reclaim/engine/recovery"
+	"reclaim/engine/resource"
+)
+
+func TestTheFirstAnswerIsHarmless(t *testing.T) {
+	for offered, want := range map[string]string{
+		"adopt abandon look later":              "1 abandon 2 adopt 0 later",
+		"delete abandon look later":             "1 abandon 2 delete 0 later",
+		"later retry enter-id abandon":          "1 enter-id 2 abandon 3 retry 0 later",
+		"reclaim replace reclaim abandon later": "1 reclaim 2 reclaim 3 abandon 4 replace 0 later",
+		"delete later":                          "2 delete 0 later",
+	} {
+		var f recovery.Finding
+		for choice := range strings.FieldsSeq(offered) {
+			f.Offered = append(f.Offered, recovery.Option{Choice: record.Choice(choice)})
+		}
+		var got []string
+		for _, a := range Answers(&f) {
+			got = append(got, fmt.Sprintf("%d %s", a.Key, a.Option.Choice))
+		}
+		if strings.Join(got, " ") != want {
+			t.Errorf("%s: got %q, want %s", offered, got, want)
+		}
+	}
+}
+
+func TestEveryKindOfOrphanHasARow(t *testing.T) {
+	for _, kind := range recovery.OrphanKinds() {
+		if orphanRows[kind] == "" {
+			t.Error(kind)
+		}
+	}
+}
+
+func TestARunDiedOnlyWhereThatIsProven(t *testing.T) {
+	for _, alive := range []resource.Tri{resource.Yes, resource.No, resource.Perhaps, ""} {
+		if got := Lock(&record.Hold{Verb: "deploy"}, alive); strings.Contains(got.Row+got.Full, "died") != (alive == resource.No) {
+			t.Errorf("alive %q: %q", alive, got)
+		}
+	}
+}
