@@ -34,7 +34,7 @@ var rules = map[string][]string{
 	"engine/delta":    {"engine/value"},
 	"engine/diff":     {"engine/value", "engine/resource", "engine/words"},
 	"engine/look":     {"engine/resource"},
-	"engine/recovery": {"engine/look", "engine/words", "engine/value", "engine/resource", "engine/record", "engine/diff", "engine/crash"},
+	"engine/recovery": {"engine/schedule", "engine/look", "engine/words", "engine/value", "engine/resource", "engine/record", "engine/diff", "engine/crash"},
 	"engine/plan": {
 		"engine/value", "engine/resource", "engine/record", "engine/template", "engine/diff", "engine/look", "engine/recovery",
 		"engine/schedule", "engine/crash", "engine/command", "engine/words",

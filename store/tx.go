@@ -338,14 +338,18 @@ func (t *tx) DropRecord(r *record.Record, tb *record.Tombstone, step record.Step
 	}
 	step.ID, step.Gen = r.ID, r.Gen
 	if tb != nil {
-		return t.PutTombstone(*tb, step)
+		return t.putTombstone(tb, step)
 	}
 	_, err = t.PutStep(step)
 	return err
 }
 
 // PutTombstone writes a tombstone under the sequence number of its step.
-func (t *tx) PutTombstone(tb record.Tombstone, step record.Step) (err error) {
+func (t *tx) PutTombstone(tb record.Tombstone, step record.Step) error {
+	return t.putTombstone(&tb, step)
+}
+
+func (t *tx) putTombstone(tb *record.Tombstone, step record.Step) (err error) {
 	if err := t.own("tombstone "+tb.ID, tb.Stack); err != nil {
 		return err
 	}
@@ -353,7 +357,7 @@ func (t *tx) PutTombstone(tb record.Tombstone, step record.Step) (err error) {
 	if tb.Seq, err = t.PutStep(step); err != nil {
 		return err
 	}
-	return t.put(bucketTombstones, tombstoneKey(tb), tb)
+	return t.put(bucketTombstones, tombstoneKey(*tb), tb)
 }
 
 // PutStep appends a step of the fence's execution and returns its sequence number.

@@ -77,8 +77,7 @@ func (t *task) equalCreate(desired value.Map) string {
 func (t *task) lookFirst(ctx context.Context, s *plan.Subject) ending {
 	look := *s
 	look.Record, look.Adopt = nil, nil
-	var err error
-	if t.call(func() { err = plan.Observe(ctx, t.lookEnv(), &look) }); err != nil {
+	if err := t.look(ctx, &look); err != nil {
 		return failed("%v", err)
 	}
 	s.Look = look.Look
@@ -381,10 +380,10 @@ func (t *task) acknowledge(ctx context.Context, s *plan.Subject, rec *record.Rec
 	rec.Params = rec.Intent.Params.Without(created.Unsent...)
 	rec.Status, rec.Pending = record.Acknowledged, rec.Intent.Params
 	rec.Incomplete = created.Incomplete
-	// What a token answers for may be gone since: a read follows.
 	//seed:acknowledge
-	whole := rec.Incomplete == "" && (rec.Intent.Token == "" || len(rec.Intent.Attempts) == 1) && len(created.Unsent) == 0 && schema.Identity != resource.Upsert && !schema.Settles &&
-		!schema.Serial.ReadBack && answers(schema, created.Output)
+	trusted := conclusive(schema, rec)
+	applied := trusted && len(created.Unsent) == 0
+	whole := applied && answers(schema, created.Output)
 	if whole {
 		rec.Status, rec.Pending, rec.Intent = record.Made, nil, rec.Intent.Settled()
 	}
@@ -395,13 +394,59 @@ func (t *task) acknowledge(ctx context.Context, s *plan.Subject, rec *record.Rec
 	switch {
 	case whole:
 		t.publish(s.Desired, created.Output)
+		t.recordFilled(ctx, rec, nil)
 		return done("")
+	case applied: // only a read for the other outputs is left
+		t.publish(s.Desired, created.Output)
+		t.releaseDependents()
+	case trusted && !schema.Tokened() && created.Identity.UniqueID != "" && answers(schema, created.Output) && !outputsMove(schema):
+		return t.sendRest(ctx, s, rec, created)
 	case rec.Incomplete != "":
 		return t.leaveHalfMade(ctx, rec, rec.Incomplete)
 	case schema.Identity == resource.Upsert:
 		return t.prove(ctx, rec)
 	}
 	return again
+}
+
+// conclusive reports whether the acknowledgement alone shows that the object is there, ours and ready.
+func conclusive(schema *resource.Schema, rec *record.Record) bool {
+	//seed:read-back
+	if schema.Serial.ReadBack {
+		return false
+	}
+	replayed := rec.Intent.Token != "" && len(rec.Intent.Attempts) > 1 // the object may be gone since
+	return rec.Incomplete == "" && !replayed && schema.Identity != resource.Upsert && !schema.Settles
+}
+
+// sendRest writes the params that the create could not carry. The acknowledgement said all that a read would (S45).
+func (t *task) sendRest(ctx context.Context, s *plan.Subject, rec *record.Record, created resource.Created) ending {
+	params, err := t.withSecrets(ctx, s.Desired)
+	if err != nil {
+		return failed("%v", err)
+	}
+	fresh := &resource.Observation{Key: rec.Key, Identity: rec.Identity, Params: params.Without(created.Unsent...), Output: created.Output}
+	calls, err := t.provider.Sync(resource.Change{Key: rec.Key, Desired: params, Recorded: rec.Params, Observed: fresh, Write: created.Unsent})
+	if err != nil {
+		return failed("%v", err)
+	}
+	if end := t.runCalls(ctx, rec, calls); end != again {
+		return end
+	}
+	rec.Params, rec.Pending = rec.Pending, nil
+	rec.DependsOn, rec.DeletionPolicy, rec.UpdateReplacePolicy = s.Refs, s.Policies[0], s.Policies[1]
+	rec.Status, rec.Intent = record.Made, rec.Intent.Settled()
+	if end := t.committed(after(ctx, rec.ID), rec, "as config says"); end.ended() {
+		return end
+	}
+	t.publish(s.Desired, created.Output)
+	t.recordFilled(ctx, rec, created.Unsent)
+	return done("")
+}
+
+// reuse lets the next round decide on a read that has just found the object.
+func (t *task) reuse(obs *resource.Observation) {
+	t.lastRead = &plan.Prefetched{Key: obs.Key, Began: t.env.Clock.Now(), Look: plan.Look{Obs: obs, At: obs.ServedAt, Machine: t.env.Cloud.Machine()}}
 }
 
 // prove reads what a put that was just answered has written, until its window is over. The record becomes ours once our
@@ -418,6 +463,7 @@ func (t *task) prove(ctx context.Context, rec *record.Record) ending {
 				return again
 			}
 			rec.Identity, rec.Status = l.Obs.Identity, record.Updating
+			t.reuse(l.Obs)
 			return t.committed(ctx, rec, "a read shows that it is ours")
 		}
 		until := rec.TouchedAt.Add(crash.Scale(schema.Window))
@@ -478,6 +524,9 @@ func (t *task) reclaim(ctx context.Context, s *plan.Subject, it *plan.Item) endi
 	rec.Pending = sent(rec)
 	why := fmt.Sprintf("reclaimed: verdict %q, row %s", s.Finding.Verdict, s.Finding.Row)
 	if rec.Incomplete = s.Finding.Incomplete; rec.Incomplete == "" {
+		if t.recovers && t.provider.Schema().KeyByParams() { // a search may show less than a read
+			t.reuse(c.Observation)
+		}
 		return t.committed(ctx, rec, why)
 	}
 	rec.Params = t.env.Sealer.SealMap(plan.AsFound(rec.Intent, c.Observation))

@@ -1,20 +1,46 @@
 package deploy
 
 import (
+	"context"
 	"slices"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // filled is the record's Filled once it has these params. read is the object after the last call; nil where it was not read again.
 func (t *task) filled(rec *record.Record, params value.Map, written []string, read *resource.Observation) diff.Filled {
-	if creating := sent(rec) != nil && rec.Origin != record.ByAdopt; creating && read != nil {
+	if creating(rec) && read != nil {
 		return diff.FilledIn(t.provider.Schema(), params, read, t.env.Sealer).Except(t.env.Sealer, written)
 	}
 	// An interrupted update has written some params already.
 	changed := slices.DeleteFunc(append(params.Keys(), rec.Params.Keys()...), func(name string) bool { return value.Equal(params[name], rec.Params[name]) })
 	return diff.Filled(rec.Filled).Except(t.env.Sealer, append(changed, written...))
+}
+
+// creating reports whether the record's own create is still being finished.
+func creating(rec *record.Record) bool { return sent(rec) != nil && rec.Origin != record.ByAdopt }
+
+// baselinePolls bounds the wait for a new object to show. Without a baseline, drift only judges less.
+const baselinePolls = 5
+
+// recordFilled reads a new object whose create needed no read, and records what the service filled in (S29).
+func (t *task) recordFilled(ctx context.Context, rec *record.Record, written []string) {
+	schema, sealer := t.provider.Schema(), t.env.Sealer
+	if !diff.KeepsFilled(schema, sealer) {
+		return
+	}
+	t.releaseDependents()
+	l := t.read(ctx, rec.Key)
+	for n := 0; l.Obs == nil && l.Err == nil && n < baselinePolls && t.poll(ctx, n); n++ {
+		l = t.read(ctx, rec.Key)
+	}
+	if l.Obs == nil || isAnother(rec.Identity, l.Obs.Identity) {
+		return
+	}
+	rec.Filled = diff.FilledIn(schema, rec.Params, l.Obs, sealer).Except(sealer, written)
+	t.committed(after(ctx, rec.ID), rec, words.BaselineRecorded.With().String()) // a failed write halts the run
 }

@@ -243,7 +243,7 @@ func (j *journal) commit(ctx context.Context, changes ...change) error {
 			j.mu.Lock()
 			j.unlink(j.records[c.rec.Ref()])
 			delete(j.records, c.rec.Ref())
-			if c.tomb != nil {
+			if c.tomb != nil && !c.tomb.Unconfirmed() {
 				j.tombs = append(j.tombs, *c.tomb)
 			}
 			j.mu.Unlock()

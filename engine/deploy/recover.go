@@ -69,13 +69,7 @@ func (c *salvage) run(ctx context.Context) Outcome {
 		nodes = append(nodes, n)
 		began.Items = append(began.Items, event.Item{ID: rec.ID, Gen: rec.Gen, Type: rec.Type, Action: recoverVerb, Physical: rec.Physical})
 	}
-	if c.takenFromElsewhere() { // the next run would trust that machine's clock, so wait for its updates and deletes too
-		began.Waits = c.waits(c.journal.find(func(*record.Record) bool { return true }))
-	}
 	c.out.emit(began)
-	if c.takenFromElsewhere() && !began.Waits.IsZero() && c.env.Clock.Sleep(ctx, began.Waits.Sub(c.env.Clock.Now())) != nil {
-		c.halt.drain("interrupted")
-	}
 	schedule.Run(ctx, nodes, c.inFlight(), func(ctx context.Context, name string) {
 		res := c.resolve(ctx, byName[name])
 		c.mu.Lock()
@@ -88,6 +82,7 @@ func (c *salvage) run(ctx context.Context) Outcome {
 	}
 	inOrder(c.items, at)
 	c.keepDecisions(ctx)
+	c.confirmDeletes(ctx)
 	return c.finish(ctx, c.items, nil)
 }
 

@@ -38,10 +38,32 @@ func (t *task) delete(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 	if end := t.restore(ctx, rec, with); end.ended() {
 		return end
 	}
-	if end := t.deleteObject(ctx, s); end.ended() {
+	return t.deleteAndDrop(ctx, s, t.remains(rec), "deleted")
+}
+
+// deleteAndDrop deletes the object and drops its record. It leaves tomb, unless that is nil.
+func (t *task) deleteAndDrop(ctx context.Context, s *plan.Subject, tomb *record.Tombstone, why string) ending {
+	rec, schema := s.Record, t.provider.Schema()
+	visible := visibleAgain(rec, schema)
+	acknowledged, end := t.sendDelete(ctx, s)
+	switch {
+	case end.ended():
+		return end
+	//seed:confirm-delete
+	case !acknowledged || schema.Window == 0:
+		end = t.confirmGone(ctx, rec, visible)
+	case tomb == nil && !schema.Settles:
+		return t.endAtAcknowledgement(ctx, rec, visible)
+	default: // wait while the service works on it, but not for the window: a tombstone keeps it in sight
+		conclusive := !t.env.Clock.Now().Before(visible)
+		if end = t.confirmGone(ctx, rec, time.Time{}); tomb == nil && !conclusive {
+			tomb = t.tombstone(rec, record.WhyUnconfirmed, "")
+		}
+	}
+	if end.ended() {
 		return end
 	}
-	return t.deleted(ctx, rec, t.remains(rec), "deleted")
+	return t.deleted(ctx, rec, tomb, why)
 }
 
 // deleted ends the record of a deleted object. Where another has its name already, a tombstone keeps that in sight (S21).
@@ -97,38 +119,33 @@ func (t *shared) tombstone(rec *record.Record, why, note string) *record.Tombsto
 	return tomb
 }
 
-// deleteObject deletes exactly the object that was read (S20), and returns once its absence is confirmed (S21). The
-// record is left at deleting, for the caller to end in one transaction with what comes next.
-func (t *task) deleteObject(ctx context.Context, s *plan.Subject) ending {
+// sendDelete deletes exactly the object that was read (S20). An answer of "not found" is no acknowledgement.
+func (t *task) sendDelete(ctx context.Context, s *plan.Subject) (acknowledged bool, end ending) {
 	rec, obs := s.Record, s.Look.Obs
 	if t.sharesObject(rec) {
-		return ending{event.Blocked, "the replacement turned out to be the same object; nothing is deleted"}
+		return false, ending{event.Blocked, "the replacement turned out to be the same object; nothing is deleted"}
 	}
-	seen := visibleAgain(rec, t.provider.Schema())
 	d := s.DeleteOf(obs, t.consented())
 	if end := t.guardData(s); end.ended() {
-		return end
+		return false, end
 	}
 	rec.Status = record.Deleting
 	before, err := s.Unmake(d, obs)
 	if err != nil {
-		return failed("%v", err)
+		return false, failed("%v", err)
 	}
 	if end := t.runCalls(ctx, rec, before); end.ended() {
-		return end
+		return false, end
 	}
 	del := resource.Call{Name: t.provider.Schema().DeleteCall(), Run: func(ctx context.Context) error {
 		err := t.provider.Delete(ctx, d)
-		if resource.Is(err, resource.NotFound) {
+		if acknowledged = err == nil; resource.Is(err, resource.NotFound) {
 			return nil // whether that is the truth is for confirm to say
 		}
 		return err
 	}}
-	if end := t.runCall(ctx, rec, del); end.ended() {
-		return end
-	}
-	//seed:confirm-delete
-	return t.confirmGone(ctx, rec, seen)
+	end = t.runCall(ctx, rec, del)
+	return acknowledged, end
 }
 
 // sharesObject reports whether another generation of the resource is the same object: a service may have answered a
@@ -214,8 +231,5 @@ func (t *task) deleteFound(ctx context.Context, s *plan.Subject) ending {
 		return end
 	}
 	s.Look.Obs = c.Observation
-	if end := t.deleteObject(ctx, s); end.ended() {
-		return end
-	}
-	return t.deleted(ctx, rec, t.tombstone(rec, "deleted as decided", ""), "deleted as decided")
+	return t.deleteAndDrop(ctx, s, t.tombstone(rec, "deleted as decided", ""), "deleted as decided")
 }

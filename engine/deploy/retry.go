@@ -40,6 +40,7 @@ func (r *retrier) worth(err error) bool {
 	if !ok || r.paused >= retryBudget || r.t.halt.draining() != "" {
 		return false
 	}
+	//seed:retry
 	switch e.Kind {
 	case resource.Throttled, resource.Cooldown:
 		return true
@@ -119,6 +120,7 @@ func (r *retrier) await(ctx context.Context, refusal error) ending {
 			continue
 		}
 		same, known := r.rec.Identity.Same(obs.Identity)
+		//seed:retry-identity
 		if same || !known && (r.rec.Nonce == "" || !schema.Taggable() || obs.Owner == nil || obs.Owner[resource.TagNonce] == r.rec.Nonce) {
 			return again
 		}

@@ -6,9 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"sync"
-	"time"
 
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
@@ -39,7 +37,8 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 		return Outcome{}, release(ctx, env, hold, err)
 	}
 	sh.again = r.Again
-	d := &deployment{shared: sh, req: r, results: map[string]event.Result{}, approvals: map[string][]Approval{}, users: users(r.Plan)}
+	d := &deployment{shared: sh, req: r, results: map[string]event.Result{}, approvals: map[string][]Approval{}, users: users(r.Plan),
+		finished: map[string]chan struct{}{}}
 	for _, a := range r.Approvals {
 		d.approvals[a.ID] = append(d.approvals[a.ID], a)
 	}
@@ -88,7 +87,8 @@ func begin(ctx context.Context, env Env, hold record.Hold, parallel int) (*share
 	if len(state.Bad) > 0 {
 		return nil, fmt.Errorf("%w: %s: %s. Nothing was changed; see: %s", plan.ErrBadRecords, state.Bad[0].Key, state.Bad[0].Reason, env.Flags.Line("state", "check"))
 	}
-	return share(env, hold, state, parallel), nil
+	s := share(env, hold, state, parallel)
+	return s, s.loadHosts(ctx)
 }
 
 // share is what a run's tasks have in common, from state read under its hold.
@@ -122,8 +122,9 @@ func release(ctx context.Context, env Env, hold record.Hold, why error) error {
 type deployment struct {
 	*shared
 	req       Request
-	approvals map[string][]Approval // by ID
-	users     map[string][]string   // ID → items that depend on it
+	approvals map[string][]Approval    // by ID
+	users     map[string][]string      // ID → items that depend on it
+	finished  map[string]chan struct{} // by ID, of creates that may release their dependents early
 
 	mu      sync.Mutex
 	results map[string]event.Result // by ID, of what is no removal: what goes is waited for until its record is gone
@@ -146,6 +147,7 @@ func (d *deployment) run(ctx context.Context) Outcome {
 		at[d.req.Plan.Items[i].ID] = i
 	}
 	inOrder(d.items, at)
+	d.confirmDeletes(ctx)
 	return d.finish(ctx, d.items, d.outputs())
 }
 
@@ -176,113 +178,15 @@ func (d *deployment) began() {
 	d.out.emit(b)
 }
 
-type node struct {
-	schedule.Node
-	work func(context.Context)
-}
-
-// nodes are the items of the plan, and one for the old generation of each replacement, which goes after everything that
-// depends on it has moved (S22). What depended on what may be the other way round by now: a generation that goes waits for the
-// generations that are recorded as depending on it, not for what the resources are to each other in the stack file.
-// Where a failure is to be rolled back, nothing goes before everything else is made: no rollback brings it back.
-func (d *deployment) nodes() []node {
-	p := d.req.Plan
-	const allMade = "all made"
-	made := node{Node: schedule.Node{Name: allMade}, work: func(context.Context) {}}
-	current := map[string]string{}    // ID → node of its item that is no removal
-	ends := map[record.Ref][]string{} // recorded generation → nodes after which it depends on nothing any more
-	for i := range p.Items {
-		it, name := &p.Items[i], strconv.Itoa(i)
-		if it.Removal {
-			ends[record.Ref{ID: it.ID, Gen: it.Gen}] = []string{name}
-			continue
-		}
-		current[it.ID], made.After = name, append(made.After, name)
-		if rec := d.journal.current(it.ID); rec != nil {
-			ends[rec.Ref()] = []string{name, "old " + name}
-		}
-	}
-	after := func(ids []string, going record.Ref) []string {
-		var out []string
-		for _, id := range ids {
-			out = append(out, current[id])
-		}
-		for _, user := range d.journal.usersOf(going) {
-			out = append(out, ends[user]...)
-		}
-		if going.ID != "" && (d.req.OnFailure != nil || d.deletesLast(going)) {
-			out = append(out, allMade)
-		}
-		return out
-	}
-	need := d.only()
-	out := []node{made}
-	for i := range p.Items {
-		it := &p.Items[i]
-		if need != nil && !need[it.ID] {
-			continue
-		}
-		going := record.Ref{} // nothing depends on it
-		if it.Removal {
-			going = record.Ref{ID: it.ID, Gen: it.Gen}
-		}
-		n := node{Node: schedule.Node{Name: strconv.Itoa(i), After: after(it.DependsOn, going)}, work: func(ctx context.Context) { d.item(ctx, it) }}
-		out = append(out, n)
-		if it.Action == plan.Replace || it.MayBeReplaced() {
-			if rec := d.journal.current(it.ID); rec != nil {
-				going = rec.Ref()
-			}
-			old := schedule.Node{Name: "old " + n.Name, After: append(after(d.users[it.ID], going), n.Name)}
-			out = append(out, node{Node: old, work: func(ctx context.Context) { d.old(ctx, it) }})
-		}
-	}
-	return out
-}
-
-// only returns the IDs that --only and what they need leave, nil for all.
-func (d *deployment) only() map[string]bool {
-	if len(d.req.Only) == 0 {
-		return nil
-	}
-	need, item := map[string]bool{}, d.req.Plan.Finder()
-	var add func(string)
-	add = func(id string) {
-		if need[id] {
-			return
-		}
-		need[id] = true
-		if it := item(id, 0); it != nil {
-			for _, dep := range it.DependsOn {
-				add(dep)
-			}
-		}
-	}
-	for _, id := range d.req.Only {
-		add(id)
-	}
-	return need
-}
-
-// users are, by ID, the resources of the stack file that depend on it, in the plan's order.
-func users(p *plan.Plan) map[string][]string {
-	out := map[string][]string{}
-	for i := range p.Items {
-		for _, dep := range p.Items[i].DependsOn { // of a removal: what depends on it
-			if dep != p.Items[i].ID && !p.Items[i].Removal {
-				out[dep] = append(out[dep], p.Items[i].ID)
-			}
-		}
-	}
-	return out
-}
-
 // item carries one item out and keeps its result.
-func (d *deployment) item(ctx context.Context, it *plan.Item) {
+func (d *deployment) item(ctx context.Context, it *plan.Item, release func()) {
 	if it.Action == plan.Noop {
 		d.keepNoop(ctx, it)
 		return
 	}
+	d.awaitOutputs(it)
 	t, err := d.task(it)
+	t.release = release
 	switch {
 	case err != nil:
 		d.keep(it, t.end(failed("%v", err)))
@@ -446,16 +350,4 @@ func (d *deployment) knowRecorded() {
 		}
 		d.known.Set(r.ID, r.Schema, plan.Readable(rec.Params), plan.Readable(rec.Output))
 	}
-}
-
-// waits is until when former holders' calls on any record may still be under way.
-func (s *shared) waits(records []record.Record) time.Time {
-	var until time.Time
-	for i := range records {
-		until = later(until, s.inFlightUntil(&records[i]))
-	}
-	if until.After(s.env.Clock.Now()) {
-		return until
-	}
-	return time.Time{}
 }

@@ -10,6 +10,7 @@ import (
 // turn waits until no other call of this run changes an object that the record shares (S39). The caller holds no place
 // and has journaled nothing yet, so waiting costs neither parallelism nor the call's deadline.
 func (t *task) turn(rec *record.Record) (release func(), end ending) {
+	//seed:serial
 	var held []*sync.Mutex
 	for _, name := range t.provider.Schema().Serial.Objects(rec.Key, rec.Params, rec.Pending, sent(rec)) {
 		entry, _ := t.turns.LoadOrStore(name, new(sync.Mutex))

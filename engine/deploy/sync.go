@@ -65,6 +65,7 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 		rec.Identity = obs.Identity // not every create answers it
 	}
 	params := t.recorded(s, it, held)
+	unread := read == nil && creating(rec)
 	rec.Filled = t.filled(rec, params, write, read)
 	rec.Params, rec.Pending, rec.InFlight = params, nil, nil
 	rec.DependsOn, rec.DeletionPolicy, rec.UpdateReplacePolicy = s.Refs, s.Policies[0], s.Policies[1]
@@ -76,6 +77,9 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 		return end
 	}
 	t.publish(s.Desired, output)
+	if unread {
+		t.recordFilled(ctx, rec, write)
+	}
 	return done(note)
 }
 
@@ -194,11 +198,10 @@ func (t *task) announce(ctx context.Context, rec *record.Record, call string) en
 // whose output an update changes are read once. It also returns the read after the last call, where there is one.
 func (t *task) settle(ctx context.Context, s *plan.Subject, changed bool) (value.Map, *resource.Observation, ending) {
 	schema, rec := t.provider.Schema(), s.Record
-	moves := slices.ContainsFunc(schema.Outputs, func(o resource.Output) bool { return len(o.Follows) > 0 })
 	switch {
 	case !changed && (!schema.Settles || s.Look.Obs.Ready):
 		return s.Look.Obs.Output, s.Look.Obs, again
-	case !schema.Settles && !moves:
+	case !schema.Settles && !outputsMove(schema):
 		return s.Look.Obs.Output, nil, again
 	}
 	obs, end := t.ready(ctx, rec)
@@ -206,6 +209,11 @@ func (t *task) settle(ctx context.Context, s *plan.Subject, changed bool) (value
 		return nil, nil, end
 	}
 	return schema.Conceal(obs.Output, s.Desired, rec.Params), obs, again
+}
+
+// outputsMove reports whether an update can change an output of the type.
+func outputsMove(schema *resource.Schema) bool {
+	return slices.ContainsFunc(schema.Outputs, func(o resource.Output) bool { return len(o.Follows) > 0 })
 }
 
 // ready reads until the object is Ready or has failed, and returns that read.
@@ -216,6 +224,7 @@ func (t *task) ready(ctx context.Context, rec *record.Record) (*resource.Observa
 		if l.Err == nil && l.Obs != nil && l.Obs.Ready {
 			return l.Obs, again
 		}
+		//seed:final-state
 		if l.Obs != nil && l.Obs.Failed {
 			return l.Obs, failed("%s", plan.GaveUp(rec.ID, l.Obs))
 		}
@@ -338,7 +347,11 @@ func (t *task) nextGeneration(ctx context.Context, s *plan.Subject, it *plan.Ite
 // generation are one transaction (S22).
 func (t *task) replaceInPlace(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
 	old := s.Record
-	if end := t.deleteObject(ctx, s); end.ended() {
+	visible := visibleAgain(old, t.provider.Schema())
+	if _, end := t.sendDelete(ctx, s); end.ended() {
+		return end
+	}
+	if end := t.confirmGone(ctx, old, visible); end.ended() {
 		return end
 	}
 	next, end := t.nextGeneration(ctx, s, it)

@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // shared is what the tasks of one run have in common.
@@ -32,7 +33,8 @@ type shared struct {
 	known   *plan.Known
 	nests   *plan.Nests
 	atStart *plan.State
-	places  chan struct{} // for calls under way; its capacity is --parallel
+	hosts   map[string]string // of earlier runs; see loadHosts
+	places  chan struct{}     // for calls under way; its capacity is --parallel
 
 	siblings siblings
 	turns    sync.Map // shared object → *sync.Mutex
@@ -74,6 +76,10 @@ type task struct {
 	fixed    []value.Path  // fields that the service refused to change in place
 	cameBack bool          // the read after the delete found another object at the key
 	attempts int
+	polls    int // reads that did not show the new object yet
+
+	release  func()           // lets dependents start; nil where they wait for the task's end
+	lastRead *plan.Prefetched // a read that the next round need not repeat
 }
 
 // ending is what a step leads to: the zero ending means look again and decide anew.
@@ -172,69 +178,6 @@ func (t *task) mayGoOn(ctx context.Context, round int) ending {
 	return again
 }
 
-// waitOut lets the deadline of a call pass that a former holder may still have under way (S33).
-func (t *task) waitOut(ctx context.Context) ending {
-	rec := t.record()
-	if rec == nil {
-		return again
-	}
-	until := t.inFlightUntil(rec)
-	//seed:takeover-wait
-	if !until.After(t.env.Clock.Now()) {
-		return again
-	}
-	t.phase("wait", "a call of an earlier execution may still be carried out", until)
-	if err := t.env.Clock.Sleep(ctx, until.Sub(t.env.Clock.Now())); err != nil {
-		return ending{event.Skipped, "stopped"}
-	}
-	return again
-}
-
-// inFlightUntil is when the last call of another execution on the record is over for certain. A process known to be dead
-// on this machine sends nothing any more, which is all that matters for local types.
-func (t *shared) inFlightUntil(rec *record.Record) time.Time {
-	p, ok := t.env.Cloud.Provider(rec.Type)
-	if !ok {
-		return time.Time{}
-	}
-	schema := p.Schema()
-	if schema.Local && t.hold.Taken != nil && t.env.Alive(t.hold.Taken.Owner) == resource.No {
-		return time.Time{}
-	}
-	var until time.Time
-	if c := rec.InFlight; c != nil && c.Execution != t.hold.Execution {
-		until = t.sentBy(c.SentAt).Add(c.Deadline)
-	}
-	if a := rec.Intent.Last(); a != nil && a.Outcome == record.Going && a.Request == "" && a.Execution != t.hold.Execution { // what was taken is under way for all to see
-		sent := t.sentBy(a.SentAt)
-		if now := t.env.Clock.Now(); sent.After(now) { // the clock was set back since
-			sent = now
-		}
-		until = later(until, sent.Add(crash.Scale(schema.Deadlines.Call)))
-	}
-	return until
-}
-
-// takenFromElsewhere reports whether this run took the lock from another machine.
-func (t *shared) takenFromElsewhere() bool {
-	return t.hold.Taken != nil && t.hold.Taken.Owner.Host != t.hold.Owner.Host
-}
-
-// sentBy is the latest time, by our clock, at which the former holder journaled a call. Another machine's times say nothing here.
-func (t *shared) sentBy(recorded time.Time) time.Time {
-	if t.takenFromElsewhere() {
-		return t.hold.Since
-	}
-	return recorded
-}
-
-func later(a, b time.Time) time.Time {
-	if a.After(b) {
-		return a
-	}
-	return b
-}
-
 func (t *task) record() *record.Record {
 	if t.gen > 0 {
 		return t.journal.generation(t.planned.ID, t.gen)
@@ -273,6 +216,7 @@ func (t *task) observe(ctx context.Context) (plan.Subject, error) {
 		s.Entered = t.decision.Entered
 	}
 	t.phase("look", "", time.Time{})
+	s.Prefetched, t.lastRead = t.lastRead, nil
 	err := t.look(ctx, &s)
 	broken := s.Look.Obs != nil && s.Look.Obs.Failed && t.planned.Incomplete != "" && !t.acted // a new one that fails too is kept
 	s.Remake = rec != nil && (rec.Incomplete != "" || broken) && slices.Contains(t.grants, plan.GrantDeleteFirst)
@@ -283,17 +227,27 @@ func (t *task) observe(ctx context.Context) (plan.Subject, error) {
 	return s, err
 }
 
-// look reads what is there. It retries while the service knows a new object but not yet its parts.
+// look reads the object. It retries while reads lag: they show a new object without its parts, or a deleted one (S44).
 func (t *task) look(ctx context.Context, s *plan.Subject) (err error) {
 	asked, retries := *s, &retrier{t: t, rec: s.Record}
-	for {
+	for n := 0; ; n++ {
+		s.Now, s.DeleteLags = t.env.Clock.Now(), false
 		t.call(func() { err = plan.Observe(ctx, t.lookEnv(), s) })
-		lags := err == nil && asked.Record != nil && resource.Is(s.Look.Err, resource.NotReady) && retries.recent(asked.Record.TouchedAt)
-		if !lags || !retries.pause(ctx, s.Look.Err) {
+		partial := asked.Record != nil && resource.Is(s.Look.Err, resource.NotReady) && retries.recent(asked.Record.TouchedAt)
+		switch {
+		case err != nil:
 			return err
+		//seed:await-deleted
+		case s.DeleteLags:
+			t.phase("wait", words.DeleteLags.With().String(), time.Time{})
+			if !t.poll(ctx, n) {
+				return context.Canceled
+			}
+		case !partial || !retries.pause(ctx, s.Look.Err):
+			return nil
 		}
 		*s = asked
-		s.Now = t.env.Clock.Now()
+		s.Prefetched = nil
 	}
 }
 
@@ -591,9 +545,13 @@ func (t *task) wait(ctx context.Context, s *plan.Subject, it *plan.Item) ending 
 	if f := s.Finding; f != nil {
 		until = later(until, f.Until)
 	} else if r := s.Record; r != nil && s.Finding == nil {
-		until = later(until, r.TouchedAt.Add(crash.Scale(t.provider.Schema().Window)))
+		until = later(until, visibleAgain(r, t.provider.Schema()))
 	}
 	t.phase("wait", it.Detail, until)
+	if t.acted && s.Finding == nil { // a new object mostly shows long before its window ends
+		until = earlier(until, t.env.Clock.Now().Add(crash.Scale(firstPause<<t.polls)))
+		t.polls++
+	}
 	if err := t.env.Clock.Sleep(ctx, until.Sub(t.env.Clock.Now())); err != nil {
 		return ending{event.Unsure, "stopped while waiting: " + it.Detail}
 	}

@@ -20,9 +20,14 @@ const (
 	keyCheck  = "" // its hash shows whether the key is still the same
 )
 
+// KeepsFilled reports whether the type needs a read to learn what the service fills in, and the result can be recorded.
+func KeepsFilled(schema *resource.Schema, s value.Sealer) bool {
+	return s.HasKey() && slices.ContainsFunc(schema.Params, func(f resource.Field) bool { return f.Loose })
+}
+
 // FilledIn returns what a read shows beyond the recorded params; nil where that cannot be kept.
 func FilledIn(schema *resource.Schema, recorded value.Map, obs *resource.Observation, s value.Sealer) Filled {
-	if !s.HasKey() || !slices.ContainsFunc(schema.Params, func(f resource.Field) bool { return f.Loose }) {
+	if !KeepsFilled(schema, s) {
 		return nil
 	}
 	texts := []string{keyCheck}

@@ -29,7 +29,7 @@ func (x *run) check() {
 // intent, the operator took the risk.
 func (x *run) accounted(s *plan.State) {
 	for _, o := range x.cloud.objects {
-		if o.stranger || !o.live() || x.asleep != nil && o.maker == x.asleep.execution {
+		if o.stranger && !o.cameBack || !o.live() || x.asleep != nil && o.maker == x.asleep.execution {
 			continue
 		}
 		switch where := x.standing(s, o); {
@@ -53,7 +53,7 @@ func (x *run) standing(s *plan.State, o *object) string {
 	if former {
 		return "former"
 	}
-	for _, t := range s.Tombs {
+	for _, t := range slices.Concat(s.Tombs, s.Unconfirmed) {
 		if slices.Contains(t.Nonces, o.nonce) || t.Type == o.typ && resource.Key(t.Key).Equal(o.key()) {
 			return "tombstone"
 		}
@@ -116,7 +116,7 @@ func (x *run) end() {
 		}
 	}
 	for _, o := range x.cloud.objects {
-		if !o.stranger && o.live() && has[o] == "" && !o.late && !o.raced && !o.tampered && !x.gaveUp[o.forID] && !x.risked[o.forID] && !x.retains(o.forID) {
+		if !o.stranger && o.live() && has[o] == "" && !o.late && !o.survived && !o.raced && !o.tampered && !x.gaveUp[o.forID] && !x.risked[o.forID] && !x.retains(o.forID) {
 			x.broken("%s, made for %s, is left over", o.id, o.forID)
 		}
 	}

@@ -32,6 +32,10 @@ type object struct {
 	over     string // a stranger's: the nonce of the put of ours that wrote over it
 	adopted  bool   // a stranger's, that the operator had us take over
 	tampered bool   // somebody else has taken it from us: deleted or marked it
+	failed   bool   // in state Failed
+	blocked  int    // the change that added a stranger's member; 0 without one
+	survived bool   // its delete was acknowledged and not executed
+	cameBack bool   // the service created it after we deleted its namesake
 	versions []version
 }
 
@@ -195,6 +199,12 @@ func (c *cloud) observe(o *object, v *version) resource.Observation {
 	}
 	if o.typ == typeToken && c.clock.now.Before(o.made.Add(3*time.Second)) {
 		obs.Ready, obs.NotReady = false, "being made"
+	}
+	if o.failed {
+		obs.Ready, obs.Failed, obs.NotReady = false, true, "out of addresses"
+	}
+	if o.blocked > 0 {
+		obs.Params["Members"] = value.ListOf(value.Of("theirs"))
 	}
 	return obs
 }

@@ -128,7 +128,7 @@ func (x *run) place(at string) [32]byte {
 		b.WriteByte('\n')
 	}
 	s := x.state()
-	s.Records, s.Tombs = slices.Clone(s.Records), slices.Clone(s.Tombs)
+	s.Records, s.Tombs = slices.Clone(s.Records), slices.Concat(s.Tombs, s.Unconfirmed)
 	for i := range s.Records {
 		s.Records[i].Rev, s.Records[i].Seq, s.Records[i].UpdatedAt = 0, 0, time.Time{}
 	}
@@ -142,7 +142,7 @@ func (x *run) place(at string) [32]byte {
 	say(s.Hold != nil)
 	say(x.evidence())
 	for _, o := range x.cloud.objects {
-		fmt.Fprintln(&b, o.typ, o.id, o.stranger, o.nonce, o.forID, o.maker, o.late, o.tampered, o.made.UTC().Format(time.RFC3339Nano))
+		fmt.Fprintln(&b, o.typ, o.id, o.stranger, o.nonce, o.forID, o.maker, o.late, o.tampered, o.failed, o.blocked > 0, o.survived, o.cameBack, o.made.UTC().Format(time.RFC3339Nano))
 		for _, v := range o.versions {
 			fmt.Fprintln(&b, v.params, v.tags, v.gone, v.stranger, v.shown.After(x.clock.now))
 		}
@@ -191,16 +191,7 @@ func TestEverySchedule(t *testing.T) {
 	if racing && *names == quick {
 		only = regexp.MustCompile("^two/parent and child")
 	}
-	var all []*explorer
-	for _, s := range scenarios() {
-		if only.MatchString(s.name) {
-			e, err := newExplorer(s)
-			if err != nil {
-				t.Fatal(err)
-			}
-			all = append(all, e)
-		}
-	}
+	all := explorers(t, only)
 	var until time.Time
 	if *long > 0 {
 		until = time.Now().Add(*long)
@@ -253,22 +244,7 @@ func TestHunt(t *testing.T) {
 		}
 	}
 	count()
-	first := regexp.MustCompile(*names)
-	var likely, others []*explorer
-	for _, s := range scenarios() {
-		e, err := newExplorer(s)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if first.MatchString(s.name) {
-			likely = append(likely, e)
-		} else {
-			others = append(others, e)
-		}
-	}
-	for _, all := range [][]*explorer{likely, others} {
-		hunts(t, all, func() { total++; count() })
-	}
+	hunts(t, explorers(t, regexp.MustCompile(*names)), func() { total++; count() })
 }
 
 // hunts runs the schedules of some scenarios until something breaks.
@@ -301,6 +277,20 @@ func hunts(t *testing.T, all []*explorer, count func()) {
 		}
 		all = slices.DeleteFunc(all, func(e *explorer) bool { return !e.deeper() })
 	}
+}
+
+func explorers(t *testing.T, only *regexp.Regexp) []*explorer {
+	var all []*explorer
+	for _, s := range scenarios() {
+		if only.MatchString(s.name) {
+			e, err := newExplorer(s)
+			if err != nil {
+				t.Fatal(err)
+			}
+			all = append(all, e)
+		}
+	}
+	return all
 }
 
 func newExplorer(s scenario) (*explorer, error) {

@@ -1,137 +1,97 @@
 package explore_test
 
 import (
-	"cmp"
-	"encoding/json"
 	"flag"
 	"fmt"
-	"go/parser"
-	"go/token"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 )
 
 var (
-	which = flag.String("mutants", "^(S5|S33: a commit)", "regular expression of the seeded bugs to look for")
+	which = flag.String("mutants", "^(S5|S6|S21: an|S4[0-2])", "regular expression of the seeded bugs to look for")
 	table = flag.String("table", "", "file for the table of seeded bugs and the number of schedules after which each was found")
 )
 
 // root is the module's folder, from here.
 const root = "../.."
 
-// apply returns the file with the bug in it.
-func (m *mutant) apply() ([]byte, error) {
-	b, err := os.ReadFile(filepath.Join(root, m.file))
-	if err != nil {
-		return nil, err
-	}
-	if n := strings.Count(string(b), m.old); n != 1 {
-		return nil, fmt.Errorf("%q: what it changes stands %d times in %s, want once:\n%s", m.name, n, m.file, m.old)
-	}
-	return []byte(strings.Replace(string(b), m.old, m.new, 1)), nil
-}
-
-// Every seeded bug can still be seeded: what it changes is there, and what it becomes is Go.
-func TestEveryMutantApplies(t *testing.T) {
-	names := map[string]bool{}
-	for _, m := range mutants {
-		text, err := m.apply()
-		if err != nil {
-			t.Error(err)
-			continue
-		}
-		if _, err := parser.ParseFile(token.NewFileSet(), m.file, text, parser.SkipObjectResolution); err != nil {
-			t.Errorf("%q: %v", m.name, err)
-		}
-		if names[m.name] {
-			t.Errorf("two are called %q", m.name)
-		}
-		names[m.name] = true
-	}
-	for name := range likely {
-		if !names[name] {
-			t.Errorf("no seeded bug is called %q", name)
-		}
-	}
-	if len(mutants) < 25 {
-		t.Errorf("there are %d", len(mutants))
-	}
-}
-
-// The explorer finds every seeded bug. The test looks for some of them, make explore for all.
+// Every seeded bug is found. By default all are compiled and some are searched for; make explore searches for all.
 func TestMutants(t *testing.T) {
 	if racing {
-		t.Skip("they are looked for without the race detector")
+		t.Skip("skipped under the race detector")
 	}
-	only := regexp.MustCompile(*which)
-	rows := make([]string, len(mutants))
+	only, o, bin := regexp.MustCompile(*which), newOverlay(t), t.TempDir()
+	chosen := slices.DeleteFunc(slices.Clone(mutants), func(m mutant) bool { return !only.MatchString(m.name) })
+	build := []string{"test", "-c", "-vet=off", "-overlay", o.write(t), "-o", bin + "/", "."}
+	if slices.ContainsFunc(chosen, mutant.byTest) {
+		build = append(build, "../deploy")
+	}
+	if out, err := exec.Command("go", build...).CombinedOutput(); err != nil {
+		t.Fatalf("build with the seeded bugs: %v\n%s", err, out)
+	}
+	rows := make([]string, len(chosen))
 	t.Run("seeded", func(t *testing.T) {
-		for i, m := range mutants {
-			if !only.MatchString(m.name) {
-				continue
-			}
+		for i, m := range chosen {
 			t.Run(m.name, func(t *testing.T) {
 				t.Parallel()
-				start := time.Now()
-				n, how, err := m.hunt(t.TempDir())
-				if err != nil {
-					t.Fatal(err)
+				search := m.hunt
+				if m.byTest() {
+					search = m.runTest
 				}
-				t.Logf("found after %d schedules, %v: %s", n, time.Since(start).Round(time.Second), how)
-				rows[i] = fmt.Sprintf("| %s | `%s` | %d | %s |\n", m.name, m.file, n, how)
+				schedules, how := search(t, bin)
+				t.Logf("found after %s schedules: %s", schedules, how)
+				rows[i] = fmt.Sprintf("| %s | `%s` | %s | %s |\n", m.name, o.files[m.marker], schedules, how)
 			})
 		}
 	})
 	if *table != "" && !t.Failed() {
-		text := "# Seeded bugs\n\nWritten by `make explore`; [exploring.md](exploring.md) says how. Schedules: how many were run until something broke; 0: what\n" +
-			"comes before any schedule, undisturbed, broke.\n\n| seeded bug | in | schedules | what broke first |\n|---|---|---|---|\n" + strings.Join(rows, "")
-		if err := os.WriteFile(*table, []byte(text), 0o644); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.WriteFile(*table, []byte(tableHead+strings.Join(rows, "")), 0o644))
 	}
 }
 
-// hunt builds the explorer with the bug and runs it until it finds something. The error says that it found nothing, or could
-// not be built.
-func (m *mutant) hunt(dir string) (schedules int, how string, err error) {
-	text, err := m.apply()
-	if err != nil {
-		return 0, "", err
+const tableHead = "# Seeded bugs\n\n`make explore` writes this page; see [exploring.md](exploring.md). " +
+	"\"Schedules\" counts the runs until a check failed; 0 means the setup failed one.\n\n" +
+	"| seeded bug | in | schedules | first failure |\n|---|---|---|---|\n"
+
+func (m mutant) byTest() bool { return strings.HasPrefix(m.where, "Test") }
+
+// runWithBug runs the test binary of an engine package with one bug on.
+func runWithBug(bin, pkg, bug string, args ...string) (string, error) {
+	cmd := exec.Command(filepath.Join(bin, pkg+".test"), args...)
+	cmd.Dir, cmd.Env = "../"+pkg, append(os.Environ(), bugVariable+"="+bug)
+	out, err := cmd.CombinedOutput()
+	return string(out), err
+}
+
+// runTest requires a test to pass without the bug and to fail with it.
+func (m mutant) runTest(t *testing.T, bin string) (schedules, how string) {
+	if out, err := runWithBug(bin, "deploy", "", "-test.run", m.where); err != nil {
+		t.Fatalf("%s fails without the bug:\n%s", m.where, out)
 	}
-	changed, overlay, count := filepath.Join(dir, "changed.go"), filepath.Join(dir, "overlay.json"), filepath.Join(dir, "count")
-	real, err := filepath.Abs(filepath.Join(root, m.file))
-	if err != nil {
-		return 0, "", err
+	out, _ := runWithBug(bin, "deploy", m.name, "-test.run", m.where)
+	failed := regexp.MustCompile(`--- FAIL: (\w+)`).FindStringSubmatch(out)
+	if failed == nil {
+		t.Fatalf("%s does not find it:\n%s", m.where, out)
 	}
-	laid, err := json.Marshal(map[string]map[string]string{"Replace": {real: changed}})
-	if err != nil {
-		return 0, "", err
+	return "–", "`" + failed[1] + "`"
+}
+
+// hunt runs the explorer with the bug until a check fails.
+func (m mutant) hunt(t *testing.T, bin string) (schedules, how string) {
+	count := filepath.Join(t.TempDir(), "count")
+	out, err := runWithBug(bin, "explore", m.name, "-test.run", "^TestHunt$", "-faults", strconv.Itoa(*faults), "-scenario", m.where, "-hunt", count)
+	if err == nil || !found(out) {
+		t.Fatalf("not found in %s: %v\n%s", m.where, err, out)
 	}
-	for name, b := range map[string][]byte{changed: text, overlay: laid} {
-		if err := os.WriteFile(name, b, 0o600); err != nil {
-			return 0, "", err
-		}
-	}
-	bin := filepath.Join(dir, "explore.test")
-	if out, err := exec.Command("go", "test", "-c", "-vet=off", "-overlay", overlay, "-o", bin, ".").CombinedOutput(); err != nil {
-		return 0, "", fmt.Errorf("build with %q: %w\n%s", m.name, err, out)
-	}
-	out, err := exec.Command(bin, "-test.run", "^TestHunt$", "-test.timeout", "0", "-faults", strconv.Itoa(*faults), "-scenario", cmp.Or(likely[m.name], "."), "-hunt", count).CombinedOutput()
-	if err == nil || !found(string(out)) {
-		return 0, "", fmt.Errorf("nothing found %q: %v\n%s", m.name, err, out)
-	}
-	b, err := os.ReadFile(count)
-	if err != nil {
-		return 0, "", fmt.Errorf("%q: %w\n%s", m.name, err, out)
-	}
-	_, err = fmt.Sscan(string(b), &schedules)
-	return schedules, firstWords(string(out)), err
+	n, err := os.ReadFile(count)
+	must(t, err)
+	return string(n), firstWords(out)
 }
 
 // found reports whether the explorer failed because something that it holds was broken, or because the program panicked. A file that could

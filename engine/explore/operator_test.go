@@ -82,6 +82,7 @@ func (x *run) runs(p *process, made *plan.Plan) {
 		return
 	}
 	x.note("%s: exit %d: %s", p.name, o.Exit, o.Summary)
+	x.checkRetried(p, o)
 }
 
 // refused: a run that did not begin says why, in one of the ways in which it may.
@@ -110,7 +111,7 @@ type decided struct {
 // recovers takes the hold that is left, and hands S19's set and the operator's decisions to the engine.
 func (x *run) recovers(p *process) {
 	ctx := context.Background()
-	g := recovery.Gatherer{Store: processStore{x.store, p}, Cloud: processCloud{p}, Sealer: x.seal, Now: p.Now}
+	g := recovery.Gatherer{Store: processStore{x.store, p}, Cloud: processCloud{p}, Sealer: x.seal, Now: p.Now, Parallel: 1}
 	found, err := g.Survey(ctx, stackID, true)
 	if err != nil {
 		x.refused(p, err)
@@ -255,6 +256,7 @@ func (x *run) elapse() { x.clock.pass(2 * time.Minute) }
 // tidy lets strangers take away what they made, so that only what is ours is left to settle.
 func (x *run) tidy() {
 	for _, o := range x.cloud.objects {
+		o.failed, o.blocked = false, 0
 		if o.stranger && o.live() {
 			for _, gone := range x.cloud.remove(o, false) {
 				gone.last().stranger = true

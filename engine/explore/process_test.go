@@ -29,6 +29,8 @@ type process struct {
 	unseen    map[string]string // by type: what became of its last look, where that showed nothing
 	misled    bool              // one of its reads went wrong
 	fate      string            // of its last changing call
+	lastCall  string            // its last changing call
+	sawFailed int               // reads in a row that showed a failed object since its last changing call
 	unacked   string            // nonce of a create that was answered well and has to be recorded next
 	plan      *plan.Plan        // that it carries out; nil: none
 	text      stack             // that it was made from

@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"time"
 
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/value"
 )
 
 // provider manages one type for one process.
@@ -65,7 +67,7 @@ func (b provider) look(op string, key resource.Key) (gone bool, err error) {
 	return false, nil
 }
 
-func (b provider) Read(_ context.Context, key resource.Key) (*resource.Observation, error) {
+func (b provider) Read(ctx context.Context, key resource.Key) (*resource.Observation, error) {
 	gone, err := b.look("a read of", key)
 	if err != nil {
 		return nil, err
@@ -75,6 +77,11 @@ func (b provider) Read(_ context.Context, key resource.Key) (*resource.Observati
 		for _, o := range x.cloud.objects {
 			if v := o.seen(x.clock.now); v != nil && o.typ == b.schema.Type && o.key().Equal(key) {
 				obs := x.cloud.observe(o, v)
+				if obs.Failed && resource.Brief(ctx) && b.p.lastCall != "delete" {
+					if b.p.sawFailed++; b.p.sawFailed > 1 {
+						x.broken("S41: the run waits for %s, which has failed", o.id)
+					}
+				}
 				return &obs, nil
 			}
 		}
@@ -133,7 +140,7 @@ func (x *run) what(typ string, key resource.Key) string {
 
 var fates = []string{
 	"it is not sent", "it is executed and not answered", "it is executed late", "it is executed late, just before the next call",
-	"it is rejected", "it is throttled", "it is denied", "the credentials have expired", "it is executed, and its answer is malformed",
+	"it is rejected", "it is throttled", busy, "it is denied", "the credentials have expired", "it is executed, and its answer is malformed",
 	"it is executed, and reads lag", "it is executed, and the process dies after it",
 }
 
@@ -158,6 +165,10 @@ func (b provider) send(op, about string, fate []string, exec func(lag bool) erro
 	if last := x.sent[about]; last.by != nil && last.by != p && (last.by.dead || last.by == x.asleep) && x.clock.now.Before(last.at.Add(callTime)) {
 		x.broken("S33: %s of %s is sent while a call of a former holder may still be carried out", op, b.schema.Type)
 	}
+	if p.fate == "it is denied" && p.plan != nil {
+		x.broken("S40: %s is sent after a denial", op)
+	}
+	p.lastCall, p.sawFailed = op, 0
 	x.sent[about] = sent{p, x.clock.now}
 	p.woken = false
 	for i := range p.decided { // what it looks at from here on is its own doing
@@ -169,8 +180,13 @@ func (b provider) send(op, about string, fate []string, exec func(lag bool) erro
 	what = x.fault(p.name+": "+op+" of "+b.schema.Type, append(slices.Clone(fate), x.acts(b.schema.Type)...)...)
 	p.fate = what
 	x.note("  %s sends %s of %s: %s", p.name, op, b.schema.Type, what)
+	if err := b.refusal(op, what); err != nil {
+		return what, err
+	}
 	lost := x.failure(resource.Uncertain, op, errors.New("connection reset"))
 	switch what {
+	case dropped:
+		return what, nil
 	case "it is not sent":
 		return what, lost
 	case "it is executed and not answered", "it is executed, and its answer is malformed":
@@ -226,6 +242,9 @@ func (b provider) Create(_ context.Context, c resource.Create) (resource.Created
 	if typ == typeUpsert {
 		possible = append(slices.Clone(possible), tagsLate)
 	}
+	if b.schema.Serial.ReadBack {
+		possible = append(slices.Clone(possible), dropped)
+	}
 	what, err := b.send("create", tags[resource.TagNonce], possible, func(lag bool) error {
 		x.journaled(typ, tags[resource.TagNonce])
 		n, first := x.cloud.n, x.cloud.under(tags[resource.TagNonce])
@@ -258,6 +277,10 @@ func (b provider) Create(_ context.Context, c resource.Create) (resource.Created
 	switch {
 	case what == "it is executed, and its answer is malformed" && resource.Is(err, resource.Uncertain) && !b.schema.KeyByParams():
 		return resource.Created{}, nil // a success that does not say the ID (S8)
+	case what == dropped:
+		x.cloud.n++
+		id := fmt.Sprint("Natural-", x.cloud.n)
+		out = resource.Created{Key: resource.Key{"Id": id}, Identity: resource.Identity{UniqueID: id}, Output: value.Map{"Id": value.Of(id)}}
 	case err != nil:
 		return resource.Created{}, err
 	}
@@ -278,7 +301,7 @@ func (b provider) Sync(c resource.Change) ([]resource.Call, error) {
 	var calls []resource.Call
 	add := func(name string, param []string, change func(*object, bool)) {
 		calls = append(calls, resource.Call{Name: name, Params: param, Run: func(context.Context) error {
-			_, err := b.send(name, x.what(b.schema.Type, c.Key), fates, func(lag bool) error {
+			_, err := b.send(name, x.what(b.schema.Type, c.Key), b.updateFates(c.Key), func(lag bool) error {
 				o := x.cloud.at(b.schema.Type, c.Key)
 				if o == nil {
 					return x.failure(resource.NotFound, name, errors.New("no such object"))
@@ -336,20 +359,30 @@ func (b provider) Unmake(resource.Delete, *resource.Observation) ([]resource.Cal
 // service: what a stranger does between the two nobody can prevent.
 func (b provider) Delete(_ context.Context, d resource.Delete) error {
 	x := b.p.x
-	_, err := b.send("delete", x.what(b.schema.Type, d.Key), append(slices.Clone(fates), "it is made in another account"), func(lag bool) error {
+	target := x.cloud.at(b.schema.Type, d.Key)
+	if target != nil && target.blocked > 0 && target.blocked <= b.p.lastLook(target.typ, d.Key) && !b.p.dead && b.p.lastCall != "delete" {
+		x.broken("S42: a delete of %s is sent, though a read showed a stranger's member", target.id)
+	}
+	what, err := b.send("delete", x.what(b.schema.Type, d.Key), b.deleteFates(), func(lag bool) error {
 		o := x.cloud.at(b.schema.Type, d.Key)
 		switch {
 		case o == nil:
 			return x.failure(resource.NotFound, "delete", errors.New("no such object"))
 		case !expected(d, x.cloud.observe(o, o.last()), b.schema.Taggable()):
 			return x.failure(resource.IdentityMismatch, "delete", errors.New("another object"))
-		case len(x.cloud.children(o)) > 0:
+		case len(x.cloud.children(o)) > 0 || o.blocked > 0:
 			return x.failure(resource.InUse, "delete", errors.New("it has children"))
 		}
 		x.cloud.remove(o, lag)
 		x.deleted(b.p, o)
 		return nil
 	})
+	if target != nil && what == dropped {
+		target.survived = true
+	}
+	if target != nil && what == comesBack && err == nil {
+		x.cloud.recreate(target)
+	}
 	return err
 }
 
@@ -399,7 +432,7 @@ func (x *run) journaled(typ, nonce string) {
 			}
 		}
 	}
-	for _, t := range x.state().Tombs {
+	for _, t := range slices.Concat(x.state().Tombs, x.state().Unconfirmed) {
 		if slices.Contains(t.Nonces, nonce) {
 			return
 		}

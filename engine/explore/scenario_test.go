@@ -293,6 +293,7 @@ func (x *run) finished(verb string) bool {
 	if !idle {
 		return false
 	}
+	x.checkConfirmed(verb)
 	x.end()
 	x.clock.pass(4 * tokenLife)
 	x.check()

@@ -15,15 +15,16 @@ import (
 // What somebody else may do to objects of a type, just before we look at them or change them. That is when it matters: what a
 // stranger does to objects of another type, or earlier, comes to the same.
 const (
-	actMakes   = "somebody else makes one"
-	actCopies  = "somebody else copies it with its tags"
-	actChanges = "somebody else changes it"
-	actDeletes = "somebody else deletes it"
-	actReplace = "somebody else deletes it and makes one in its place"
-	actUntags  = "somebody else takes its tags away"
-	actRetags  = "somebody else tags it as another store's"
-	actMoves   = "somebody else changes his own"
-	actOther   = "somebody else makes one that is not equal"
+	actMakes    = "somebody else makes one"
+	actCopies   = "somebody else copies it with its tags"
+	actChanges  = "somebody else changes it"
+	actDeletes  = "somebody else deletes it"
+	actReplace  = "somebody else deletes it and makes one in its place"
+	actUntags   = "somebody else takes its tags away"
+	actRetags   = "somebody else tags it as another store's"
+	actMoves    = "somebody else changes his own"
+	actAttaches = "somebody else adds a member that blocks its delete"
+	actOther    = "somebody else makes one that is not equal"
 )
 
 // acts are what strangers can do about a type now.
@@ -50,6 +51,9 @@ func (x *run) acts(typ string) []string {
 	}
 	if typ == typeNamed || typ == typeQueue && !x.unpublished(ours) || typ == typeUpsert {
 		out = append(out, actReplace)
+	}
+	if typ == typeNamed {
+		out = append(out, actAttaches)
 	}
 	if typ == typeAssigned || typ == typeKey {
 		out = append(out, actCopies)
@@ -135,6 +139,9 @@ func (x *run) act(typ, what string) {
 		o := c.make(typ, params, map[string]string{}, false)
 		// Without tags or an ID, nothing tells it from the object of ours that had its name.
 		o.stranger, o.adopted = true, typ == typeGroup && slices.ContainsFunc(c.objects, func(was *object) bool { return was != o && was.typ == typ && !was.stranger })
+	case actAttaches:
+		c.n++
+		ours.blocked = c.n
 	case actCopies:
 		c.make(typ, maps.Clone(ours.last().params), maps.Clone(ours.last().tags), false).stranger = true
 	case actChanges:

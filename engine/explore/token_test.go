@@ -23,6 +23,7 @@ type course struct {
 	invalid  bool // its error reads like a refusal, and reads show the object late
 	unnamed  bool // the answer with the request's name is lost
 	unended  bool // the answer with the result is lost
+	failed   bool // the request succeeds, and the object never gets ready
 	dies     bool
 }
 
@@ -98,10 +99,15 @@ func (b remembering) Create(_ context.Context, c resource.Create) (resource.Crea
 	}
 	var r *request
 	late := false
-	what, err := b.send("create", c.Tags[resource.TagNonce], slices.Concat(createFates, slices.Sorted(maps.Keys(courses))), func(lag bool) error {
+	possible := slices.Concat(createFates, slices.Sorted(maps.Keys(courses)))
+	if b.schema.Settles {
+		possible = append(possible, neverReady)
+	}
+	what, err := b.send("create", c.Tags[resource.TagNonce], possible, func(lag bool) error {
 		var how course
 		if !late {
 			how = courses[p.fate]
+			how.failed = p.fate == neverReady
 		}
 		r = b.take(c, how, lag, late)
 		return nil
@@ -189,7 +195,7 @@ func (x *run) finish(r *request, tags resource.Tags, lag bool) {
 			r.object.last().tags = map[string]string{}
 		}
 	default:
-		r.state = resource.RequestDone
+		r.state, r.object.failed = resource.RequestDone, r.how.failed
 	}
 }
 

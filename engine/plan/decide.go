@@ -63,6 +63,10 @@ type Subject struct {
 
 	// State is from the start of the plan or run, because a read may still show what a record that is gone since had added.
 	State *State
+	// Prefetched spares Observe its read; may be nil.
+	Prefetched *Prefetched
+	// DeleteLags is set where a read still showed an object that the stack has just deleted.
+	DeleteLags bool
 
 	Flags command.Flags // that a command in a message carries on
 

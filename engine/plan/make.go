@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -34,7 +33,7 @@ type Env struct {
 }
 
 // DefaultParallel is how many resources are worked on at once when nothing else is said.
-const DefaultParallel = 16
+const DefaultParallel = schedule.DefaultParallel
 
 // Options of a plan.
 type Options struct {
@@ -67,6 +66,8 @@ type maker struct {
 
 	inventory  resource.Inventory // nil where the cloud has none
 	unsearched map[string]bool    // why searches of it failed; under mu
+
+	prefetched map[string]*Prefetched // by ID
 
 	mu      sync.Mutex
 	items   map[string]*Item
@@ -117,6 +118,7 @@ func Make(ctx context.Context, env Env, g *template.Graph, stack record.StackID,
 		nodes = append(nodes, schedule.Node{Name: r.ID, After: slices.Concat(r.DependsOn, m.siblings(r.ID))})
 	}
 	m.holder, m.desired = m.holders(), map[string]value.Map{}
+	m.prefetched = m.prefetch(ctx)
 	schedule.Run(ctx, nodes, m.parallel(), func(ctx context.Context, id string) {
 		m.keep(m.wanted(ctx, g.Resource(id)))
 	})
@@ -249,7 +251,7 @@ func (m *maker) wanted(ctx context.Context, r *template.Resource) (*Item, error)
 		ID: r.ID, Provider: p, Stores: m.state.Stores, Sealer: m.env.Sealer, Now: m.env.Now(), Stack: m.stack, Flags: m.env.Flags,
 		Wanted: true, Desired: res.Desired, Generated: res.Generated, Name: res.Name, DependsOn: r.DependsOn,
 		Policies: [2]string{r.DeletionPolicy, r.UpdateReplacePolicy}, InPlace: r.KeptInPlace(), Record: rec, LastGen: m.index.Last(r.ID), Retired: m.index.retired[r.ID],
-		Refs: m.refs(r.DependsOn), AbsentDeps: m.absent(r.DependsOn), Template: m.graph.Path,
+		Refs: m.refs(r.DependsOn), AbsentDeps: m.absent(r.DependsOn), Prefetched: m.prefetched[r.ID], Template: m.graph.Path,
 	}
 	if res.Generated {
 		s.NewName = NewName(m.stack.Name, r.ID, r.Schema.Name.For(res.Desired))
@@ -456,12 +458,7 @@ func (m *maker) unwanted() []*record.Record {
 func (m *maker) removals(ctx context.Context, records []*record.Record) []Item {
 	m.users = m.usersByID()
 	items := make([]*Item, len(records))
-	nodes := make([]schedule.Node, len(records))
-	for i := range records {
-		nodes[i].Name = strconv.Itoa(i)
-	}
-	schedule.Run(ctx, nodes, m.parallel(), func(ctx context.Context, name string) {
-		i, _ := strconv.Atoi(name)
+	schedule.Each(len(records), m.parallel(), func(i int) {
 		it, err := m.remove(ctx, records[i])
 		m.keep(nil, err)
 		items[i] = it

@@ -59,7 +59,7 @@ func Observe(ctx context.Context, env Env, s *Subject) error {
 	case key == nil && rec != nil:
 		s.Look.Unplaced = true
 	case key != nil:
-		s.Look = At(s.narrowed(ctx), env.Cloud, p, s.Stack.Scope, key)
+		s.Look = s.read(s.narrowed(ctx), env, p, key)
 		s.conceal()
 		s.findObstacles(ctx, env, p)
 		s.lookNext(ctx, env, key)
@@ -68,6 +68,9 @@ func Observe(ctx context.Context, env Env, s *Subject) error {
 		}
 	case !schema.KeyByParams():
 		s.Look = s.search(ctx, env)
+	}
+	if rec == nil {
+		s.hideDeleted(&s.Look)
 	}
 	if s.Look.Obs != nil && rec == nil {
 		s.Claimant, err = claimant(ctx, env.Store, schema.Claim(s.Stack.Scope, s.Look.Obs.Key))
@@ -123,6 +126,7 @@ func (s *Subject) lookNext(ctx context.Context, env Env, key resource.Key) {
 		gone && schema.Taggable() && !schema.KeyByParams() {
 		s.Next = s.search(ctx, env)
 	}
+	s.hideDeleted(&s.Next)
 }
 
 // succeed puts what is at the place that config names, or carries this resource's tags, in the place of a record whose object is gone.

@@ -17,6 +17,8 @@ type State struct {
 	Tombs   []record.Tombstone
 	Others  []record.Record // of other stacks in the same cloud: their objects may be inside of ours
 
+	Unconfirmed []record.Tombstone // acknowledged deletes that no read has confirmed; not in Tombs
+
 	templateDirs map[string]string // by execution
 }
 
@@ -39,7 +41,8 @@ func ReadState(ctx context.Context, st record.Store, stack record.StackID) (Stat
 		if s.templateDirs, err = templateDirs(v, stack, s.Records); err != nil {
 			return err
 		}
-		if s.Tombs, err = v.Tombstones(stack); err != nil || stack.Scope.IsLocal() {
+		tombs, err := v.Tombstones(stack)
+		if s.Tombs, s.Unconfirmed = record.SplitTombstones(tombs); err != nil || stack.Scope.IsLocal() {
 			return err
 		}
 		s.Others, err = others(v, stack)
@@ -72,6 +75,11 @@ func others(v record.View, stack record.StackID) (out []record.Record, err error
 // ClampTimes takes what was written later than now for written now: the clock was set back since, and a window or a deadline that
 // counts from there would last as long as the clock was ahead.
 func (s *State) ClampTimes(now time.Time) {
+	for i := range s.Unconfirmed {
+		if t := &s.Unconfirmed[i]; t.At.After(now) {
+			t.At = now
+		}
+	}
 	for i := range s.Records {
 		r := &s.Records[i]
 		if r.TouchedAt.After(now) {

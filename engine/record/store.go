@@ -97,7 +97,7 @@ type Tx interface {
 	// step's sequence. A record with a Claim that another live record has is refused with *ClaimedError.
 	// Retired, adopted and abandoned: claims of tombstones do not count.
 	PutRecord(r *Record, step Step) error
-	// DropRecord removes a record and, unless t is nil, leaves a tombstone.
+	// DropRecord removes a record and, unless t is nil, leaves a tombstone and sets its Seq.
 	DropRecord(r *Record, t *Tombstone, step Step) error
 	// DropUnusable removes what is at the key of a BadRecord of the fence's stack, and every claim that leads to it.
 	// A record that can be used is refused with ErrConflict.

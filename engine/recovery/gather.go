@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/look"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/schedule"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
 )
@@ -26,6 +27,8 @@ type Gatherer struct {
 	Config value.Map
 	// Removes: what is judged is to go, so that nothing is sent again for it.
 	Removes bool
+	// Parallel is how many records Survey reads at once; 0: 16.
+	Parallel int
 }
 
 // Gather reads what the store knows of an unfinished record and, with look, asks the cloud: at the record's key, or by
@@ -61,14 +64,20 @@ func (g *Gatherer) Survey(ctx context.Context, stack record.StackID, look bool) 
 		return nil, fmt.Errorf("read unfinished records of %s: %w", stack, err)
 	}
 	slices.SortStableFunc(list, func(a, b record.Record) int { return cmp.Compare(a.Seq, b.Seq) })
-	var out []Finding
-	for _, r := range list {
-		own := slices.DeleteFunc(slices.Clone(steps), func(s record.Step) bool { return s.ID != r.ID || s.Gen != r.Gen })
-		e, err := g.gather(ctx, r, look, "", own)
-		if err != nil {
-			return nil, err
+	own := map[record.Ref][]record.Step{}
+	for _, s := range steps {
+		ref := record.Ref{ID: s.ID, Gen: s.Gen}
+		own[ref] = append(own[ref], s)
+	}
+	out, errs := make([]Finding, len(list)), make([]error, len(list))
+	schedule.Each(len(list), cmp.Or(g.Parallel, schedule.DefaultParallel), func(i int) {
+		var e Evidence
+		if e, errs[i] = g.gather(ctx, list[i], look, "", own[list[i].Ref()]); errs[i] == nil {
+			out[i] = Judge(e)
 		}
-		out = append(out, Judge(e))
+	})
+	if err := cmp.Or(errs...); err != nil {
+		return nil, err
 	}
 	return out, nil
 }
@@ -141,7 +150,7 @@ func recall(v record.View, e *Evidence) error {
 	if err != nil {
 		return err
 	}
-	e.Tombstones = slices.DeleteFunc(tombs, func(t record.Tombstone) bool { return t.ID != r.ID || t.Type != r.Type })
+	e.Tombstones = slices.DeleteFunc(tombs, func(t record.Tombstone) bool { return t.ID != r.ID || t.Type != r.Type || t.Unconfirmed() })
 	stray, err := v.Evidence(r.Stack)
 	if err != nil {
 		return err

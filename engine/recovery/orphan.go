@@ -79,6 +79,7 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 			out = append(out, o)
 		}
 	}
+	tombs, _ = record.SplitTombstones(tombs)
 	for i := range tombs {
 		t := &tombs[i]
 		if t.Why == record.WhyElsewhere && slices.ContainsFunc(records, func(r record.Record) bool { return r.ID == t.ID }) {

@@ -8,7 +8,11 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"sync/atomic"
 )
+
+// DefaultParallel is the default of --parallel.
+const DefaultParallel = 16
 
 // Node is one piece of work. After names nodes that must have ended before; names that do not exist are ignored.
 type Node struct {
@@ -113,4 +117,18 @@ func (q *queue) pop() int {
 		q.heap[i], q.heap[small] = q.heap[small], q.heap[i]
 		i = small
 	}
+}
+
+// Each calls work for 0 to n-1, at most parallel at once, and returns when all have ended.
+func Each(n, parallel int, work func(i int)) {
+	var next atomic.Int64
+	var workers sync.WaitGroup
+	for range min(max(parallel, 1), n) {
+		workers.Go(func() {
+			for i := int(next.Add(1)); i <= n; i = int(next.Add(1)) {
+				work(i - 1)
+			}
+		})
+	}
+	workers.Wait()
 }

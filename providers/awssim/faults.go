@@ -116,6 +116,9 @@ func (s *Server) outcome(x *exchange) answer {
 		x.call.lag = s.scaled(lag) // a configured lag is marked on the object already
 	}
 	x.entry.Fault = fault.Kind
+	if fault.Kind == "" && x.refused == nil {
+		fault = habit(x)
+	}
 	switch fault.Kind {
 	case ExecutedUnanswered:
 		s.execute(x) //nolint:errcheck // nobody is told

@@ -7,6 +7,24 @@ import (
 	"time"
 )
 
+const (
+	changeTime   = 5 * time.Millisecond // long enough for parallel calls to collide
+	tableTagsLag = time.Second          // less than the table takes to become active, so it delays nothing
+)
+
+// habit returns the fault that AWS always has for a request; the zero Fault for most.
+func habit(x *exchange) Fault {
+	switch service, op := x.call.service, x.op.name; {
+	case service == "apigateway" && x.op.changing() && x.call.str("apiId") != "":
+		return Fault{Kind: OverlapRefused, Delay: changeTime}
+	case service == "lambda" && (op == "AddPermission" || op == "RemovePermission"):
+		return Fault{Kind: OverlapLost, Delay: changeTime}
+	case service == "dynamodb" && op == "ListTagsOfResource":
+		return Fault{Kind: Untagged, Delay: tableTagsLag}
+	}
+	return Fault{}
+}
+
 // parents are the params that name what a child is a part of. Services change one child of it at a time.
 var parents = []string{"apiId", "FunctionName", "RoleName", "TopicArn", "QueueUrl", "Id"}
 
@@ -20,11 +38,13 @@ func (s *Server) overlapping(x *exchange, f Fault) answer {
 			break
 		}
 	}
-	if until, ok := s.underWay[key]; !ok || !x.call.now.Before(until) {
+	key = x.call.account + " " + x.call.region + " " + key
+	now := time.Now() // the answer waits in real time, whatever the cloud's clock says
+	if until, ok := s.underWay[key]; !ok || !now.Before(until) {
 		if s.underWay == nil {
 			s.underWay = map[string]time.Time{}
 		}
-		s.underWay[key] = x.call.now.Add(s.scaled(f.Delay))
+		s.underWay[key] = now.Add(s.cfg.Latency + s.scaled(f.Delay))
 		a := s.answer(x)
 		a.wait = s.scaled(f.Delay)
 		return a

@@ -36,6 +36,7 @@ type Config struct {
 	ID        string                   // stable ID in SimHeader; default: the state file's, else random
 	Scale     float64                  // factor on every Delay and Lag; 0 is 1
 	Lag       map[string]time.Duration // service, as in the credential scope → how long reads do not see a new object; default none
+	Latency   time.Duration            // added to every answer
 	Now       func() time.Time         // the cloud's clock; default time.Now
 	StateFile string                   // when set, state is loaded from it and saved after each change; the log stands beside it in StateFile+".log"
 }
@@ -174,7 +175,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	x := s.readExchange(w, r)
 	a := s.handle(x)
-	if a.wait > 0 && !s.sleep(r.Context(), a.wait) {
+	if a.wait += s.cfg.Latency; a.wait > 0 && !s.sleep(r.Context(), a.wait) {
 		s.unanswered(x)
 		panic(http.ErrAbortHandler)
 	}

@@ -1,0 +1,93 @@
+package deploy
+
+import (
+	"context"
+	"time"
+
+	"reclaim/engine/crash"
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/engine/schedule"
+	"reclaim/engine/words"
+)
+
+// endAtAcknowledgement ends a delete without waiting for the window. A tombstone stays until a read confirms the delete (S21).
+// From visible on, reads show the object's last write before the delete.
+func (t *task) endAtAcknowledgement(ctx context.Context, rec *record.Record, visible time.Time) ending {
+	tomb := t.tombstone(rec, record.WhyUnconfirmed, "")
+	//seed:unconfirmed-delete
+	end := t.dropped(ctx, rec, tomb, "deleted", event.Done)
+	if end.result != event.Done {
+		return end
+	}
+	t.releaseDependents()
+	conclusive := !t.env.Clock.Now().Before(visible)
+	switch l := t.read(resource.Briefly(ctx), rec.Key); {
+	case l.Obs != nil && !plan.MayBeDeleted(tomb, l.Obs):
+		t.keepAsOrphan(ctx, tomb, words.NameTakenAgain.With(), words.CameBack.With())
+		return done(words.CameBack.With().String())
+	case l.Obs == nil && l.Err == nil && conclusive:
+		t.replaceTombstone(ctx, tomb, nil, words.DeleteConfirmed.With())
+	}
+	return end
+}
+
+// confirmDeletes confirms the deletes of earlier runs. What it cannot confirm stays for the next run.
+func (s *shared) confirmDeletes(ctx context.Context) {
+	tombs := s.atStart.Unconfirmed
+	schedule.Each(len(tombs), cap(s.places), func(i int) {
+		if p, ok := s.env.Cloud.Provider(tombs[i].Type); ok && s.halt.draining() == "" {
+			s.confirmDelete(ctx, p, &tombs[i])
+		}
+	})
+}
+
+func (s *shared) confirmDelete(ctx context.Context, p resource.Provider, tomb *record.Tombstone) {
+	var successor record.Record
+	var claimed bool
+	err := s.env.Store.Read(ctx, func(v record.View) (err error) {
+		successor, claimed, err = v.Claimant(p.Schema().Claim(s.stack.Scope, tomb.Key))
+		return err
+	})
+	if err == nil && claimed && !plan.NeedsVerdict(&successor, p.Schema()) {
+		s.replaceTombstone(ctx, tomb, nil, words.DeleteSuperseded.With())
+	}
+	if err != nil || claimed || s.env.Clock.Now().Before(tomb.At.Add(crash.Scale(p.Schema().Window))) {
+		return
+	}
+	switch l := plan.At(resource.Briefly(ctx), s.env.Cloud, p, s.stack.Scope, tomb.Key); {
+	case l.Err != nil:
+	//seed:confirming-read
+	case l.Obs == nil:
+		s.replaceTombstone(ctx, tomb, nil, words.DeleteConfirmed.With())
+	case plan.MayBeDeleted(tomb, l.Obs):
+		s.keepAsOrphan(ctx, tomb, words.DeleteIgnored.With(), words.DeleteIgnored.With())
+	default:
+		s.keepAsOrphan(ctx, tomb, words.NameTakenAgain.With(), words.CameBack.With())
+	}
+}
+
+// keepAsOrphan turns an unconfirmed delete into an orphan, because an object is at its key.
+func (s *shared) keepAsOrphan(ctx context.Context, tomb *record.Tombstone, note, warning words.Fact) {
+	orphan := *tomb
+	orphan.Why, orphan.Note = "deleted", note.String()
+	//seed:came-back
+	s.replaceTombstone(ctx, tomb, &orphan, note)
+	s.out.emit(event.Warning{ID: tomb.ID, Text: warning.String()})
+}
+
+// replaceTombstone drops a tombstone and writes next, unless that is nil.
+func (s *shared) replaceTombstone(ctx context.Context, tomb, next *record.Tombstone, why words.Fact) {
+	step := s.step(record.StepPersist(tomb.ID)+":confirmed", why.String())
+	err := s.env.Store.Write(after(ctx, tomb.ID), s.journal.fence, func(tx record.Tx) error {
+		if err := tx.DropTombstone(*tomb, step); err != nil || next == nil {
+			return err
+		}
+		return tx.PutTombstone(*next, step)
+	})
+	if err != nil {
+		s.halt.onWrite(err)
+	}
+}

@@ -1,0 +1,62 @@
+package deploy
+
+import (
+	"context"
+	"sync"
+
+	"reclaim/engine/plan"
+	"reclaim/engine/schedule"
+	"reclaim/engine/value"
+)
+
+// releasesEarly reports whether an item may let its dependents start while only its reads are left (S45).
+func (d *deployment) releasesEarly(it *plan.Item) bool {
+	p, ok := d.env.Cloud.Provider(it.Type)
+	return ok && !p.Schema().Local && d.inFlight() > 1 && (it.Action == plan.Create || it.Action == plan.Delete)
+}
+
+// released names the node that ends when an item releases its dependents.
+func released(name string) string { return "released " + name }
+
+// split makes two nodes of an item: the first ends when it releases its dependents, the second when it has finished.
+func (d *deployment) split(n schedule.Node, it *plan.Item) []node {
+	free, finished := make(chan struct{}), make(chan struct{})
+	if !it.Removal {
+		d.finished[it.ID] = finished
+	}
+	release := sync.OnceFunc(func() { close(free) })
+	start := func(ctx context.Context) {
+		go func() {
+			defer close(finished)
+			defer release()
+			d.item(ctx, it, release)
+		}()
+		<-free
+	}
+	return []node{
+		{schedule.Node{Name: released(n.Name), After: n.After}, start},
+		{schedule.Node{Name: n.Name, After: []string{released(n.Name)}}, func(context.Context) { <-finished }},
+	}
+}
+
+// awaitOutputs waits for the reads of a create's dependencies if it needs an output that only they bring.
+func (d *deployment) awaitOutputs(it *plan.Item) {
+	if it.Action != plan.Create || len(it.DependsOn) == 0 {
+		return
+	}
+	if params, err := d.req.Graph.Resource(it.ID).Resolve(d.known.Facts); err == nil && !value.OfMap(params).HasUnknown() {
+		return
+	}
+	for _, id := range it.DependsOn {
+		if finished := d.finished[id]; finished != nil {
+			<-finished
+		}
+	}
+}
+
+// releaseDependents lets dependents start, because the service has acknowledged the task's last change.
+func (t *task) releaseDependents() {
+	if t.release != nil {
+		t.release()
+	}
+}

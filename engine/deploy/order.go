@@ -1,0 +1,140 @@
+package deploy
+
+import (
+	"context"
+	"strconv"
+
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/schedule"
+)
+
+type node struct {
+	schedule.Node
+	work func(context.Context)
+}
+
+// allApplied names the node that ends when only removals are left.
+const allApplied = "all applied"
+
+// order knows which nodes an item has to wait for.
+type order struct {
+	*deployment
+	applied  map[string]string       // ID → node that creates or updates it
+	usable   map[string]string       // ID → node after which a dependent may be created
+	unlinked map[record.Ref][]string // record → nodes after which it depends on nothing
+}
+
+func (d *deployment) order() order {
+	o := order{d, map[string]string{}, map[string]string{}, map[record.Ref][]string{}}
+	for i := range d.req.Plan.Items {
+		it, name := &d.req.Plan.Items[i], strconv.Itoa(i)
+		first := name
+		if d.releasesEarly(it) {
+			first = released(name)
+		}
+		if it.Removal {
+			o.unlinked[record.Ref{ID: it.ID, Gen: it.Gen}] = []string{first}
+			continue
+		}
+		o.applied[it.ID], o.usable[it.ID] = name, first
+		if rec := d.journal.current(it.ID); rec != nil {
+			o.unlinked[rec.Ref()] = []string{name, "old " + name}
+		}
+	}
+	return o
+}
+
+// nodes returns the plan's items, and a node for the old generation of each replacement.
+func (d *deployment) nodes() []node {
+	o, need := d.order(), d.only()
+	out := []node{{schedule.Node{Name: allApplied}, func(context.Context) {}}}
+	for i := range d.req.Plan.Items {
+		it := &d.req.Plan.Items[i]
+		if need != nil && !need[it.ID] {
+			continue
+		}
+		n := schedule.Node{Name: strconv.Itoa(i), After: o.before(it)}
+		if !it.Removal {
+			out[0].After = append(out[0].After, n.Name)
+		}
+		if d.releasesEarly(it) {
+			out = append(out, d.split(n, it)...)
+		} else {
+			out = append(out, node{n, func(ctx context.Context) { d.item(ctx, it, nil) }})
+		}
+		if it.Action == plan.Replace || it.MayBeReplaced() {
+			old := schedule.Node{Name: "old " + n.Name, After: append(pick(o.applied, d.users[it.ID]), n.Name)}
+			if rec := d.journal.current(it.ID); rec != nil {
+				old.After = append(old.After, o.beforeRemoval(rec.Ref())...)
+			}
+			out = append(out, node{old, func(ctx context.Context) { d.old(ctx, it) }})
+		}
+	}
+	return out
+}
+
+func (o order) before(it *plan.Item) []string {
+	switch {
+	case it.Removal:
+		return append(pick(o.applied, it.DependsOn), o.beforeRemoval(record.Ref{ID: it.ID, Gen: it.Gen})...)
+	case it.Action == plan.Create:
+		return pick(o.usable, it.DependsOn)
+	}
+	return pick(o.applied, it.DependsOn)
+}
+
+// beforeRemoval follows the recorded dependencies, because the template may have reversed them since (S22).
+func (o order) beforeRemoval(ref record.Ref) (names []string) {
+	for _, user := range o.journal.usersOf(ref) {
+		names = append(names, o.unlinked[user]...)
+	}
+	if o.req.OnFailure != nil || o.deletesLast(ref) { // a rollback cannot undo a delete
+		names = append(names, allApplied)
+	}
+	return names
+}
+
+func pick(nodes map[string]string, ids []string) (names []string) {
+	for _, id := range ids {
+		names = append(names, nodes[id])
+	}
+	return names
+}
+
+// only returns the IDs that --only and what they need leave, nil for all.
+func (d *deployment) only() map[string]bool {
+	if len(d.req.Only) == 0 {
+		return nil
+	}
+	need, item := map[string]bool{}, d.req.Plan.Finder()
+	var add func(string)
+	add = func(id string) {
+		if need[id] {
+			return
+		}
+		need[id] = true
+		if it := item(id, 0); it != nil {
+			for _, dep := range it.DependsOn {
+				add(dep)
+			}
+		}
+	}
+	for _, id := range d.req.Only {
+		add(id)
+	}
+	return need
+}
+
+// users are, by ID, the resources of the stack file that depend on it, in the plan's order.
+func users(p *plan.Plan) map[string][]string {
+	out := map[string][]string{}
+	for i := range p.Items {
+		for _, dep := range p.Items[i].DependsOn { // of a removal: what depends on it
+			if dep != p.Items[i].ID && !p.Items[i].Removal {
+				out[dep] = append(out[dep], p.Items[i].ID)
+			}
+		}
+	}
+	return out
+}

@@ -1,0 +1,112 @@
+package deploy
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"reclaim/engine/crash"
+	"reclaim/engine/event"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+)
+
+// unanswered returns the record's create attempt if it may still be on its way. One that the service has named has arrived.
+func unanswered(rec *record.Record) *record.Attempt {
+	if a := rec.Intent.Last(); a != nil && a.Outcome == record.Going && a.Request == "" {
+		return a
+	}
+	return nil
+}
+
+// loadHosts notes which machine each earlier run used, if any of them left a call unanswered.
+func (s *shared) loadHosts(ctx context.Context) error {
+	if !slices.ContainsFunc(s.atStart.Records, func(r record.Record) bool { return r.InFlight != nil || unanswered(&r) != nil }) {
+		return nil
+	}
+	return s.env.Store.Read(ctx, func(v record.View) error {
+		runs, err := v.Executions(s.stack)
+		s.hosts = map[string]string{}
+		for _, run := range runs {
+			s.hosts[run.ID] = run.Owner.Host
+		}
+		return err
+	})
+}
+
+// sentBy is the latest time, by our clock, at which an earlier run journaled a call.
+// Another machine's clock says nothing here, so every run counts from its own lock (S46).
+func (s *shared) sentBy(run string, recorded time.Time) time.Time {
+	host, known := s.hosts[run]
+	if !known && s.hold.Taken != nil {
+		host, known = s.hold.Taken.Owner.Host, true
+	}
+	//seed:foreign-clock
+	if known && host != s.hold.Owner.Host {
+		return s.hold.Since
+	}
+	return earlier(recorded, s.env.Clock.Now()) // the clock may have been set back
+}
+
+// inFlightUntil is when another run's last call on the record is certainly over.
+func (s *shared) inFlightUntil(rec *record.Record) (until time.Time) {
+	p, ok := s.env.Cloud.Provider(rec.Type)
+	if !ok || p.Schema().Local && s.hold.Taken != nil && s.env.Alive(s.hold.Taken.Owner) == resource.No { // a local call dies with its process
+		return until
+	}
+	if c := rec.InFlight; c != nil && c.Execution != s.hold.Execution {
+		until = s.sentBy(c.Execution, c.SentAt).Add(c.Deadline)
+	}
+	if a := unanswered(rec); a != nil && a.Execution != s.hold.Execution {
+		sent := s.sentBy(a.Execution, a.SentAt)
+		if !rec.AckedAt.IsZero() { // a recovery has waited for it; the attempt stays on the record for good
+			sent = earlier(sent, a.SentAt)
+		}
+		until = later(until, sent.Add(crash.Scale(p.Schema().Deadlines.Call)))
+	}
+	return until
+}
+
+func earlier(a, b time.Time) time.Time {
+	if a.Before(b) {
+		return a
+	}
+	return b
+}
+
+func later(a, b time.Time) time.Time {
+	if a.After(b) {
+		return a
+	}
+	return b
+}
+
+// waitOut lets the deadline of a call pass that a former holder may still have under way (S33).
+func (t *task) waitOut(ctx context.Context) ending {
+	rec := t.record()
+	if rec == nil {
+		return again
+	}
+	until := t.inFlightUntil(rec)
+	//seed:takeover-wait
+	if !until.After(t.env.Clock.Now()) {
+		return again
+	}
+	t.phase("wait", "a call of an earlier execution may still be carried out", until)
+	if err := t.env.Clock.Sleep(ctx, until.Sub(t.env.Clock.Now())); err != nil {
+		return ending{event.Skipped, "stopped"}
+	}
+	return again
+}
+
+// waits is until when former holders' calls on any record may still be under way.
+func (s *shared) waits(records []record.Record) time.Time {
+	var until time.Time
+	for i := range records {
+		until = later(until, s.inFlightUntil(&records[i]))
+	}
+	if until.After(s.env.Clock.Now()) {
+		return until
+	}
+	return time.Time{}
+}
