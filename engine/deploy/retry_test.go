@@ -8,7 +8,6 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 	"reclaim/providers/awssim"
 )
 
@@ -47,7 +46,7 @@ func TestPassingRefusalsAreWaitedOut(t *testing.T) {
 	}{
 		{role, refuse("PutRolePolicy", "NoSuchEntity", "", 3)},
 		{role, refuse("PutRolePolicy", "Throttling", "", 20)},
-		{role, refuse("ListRolePolicies", "NoSuchEntity", "", 2)},
+		{logs, refuse("ListTagsForResource", missing, "", 2)},
 		{role, refuse("DeleteRole", "DeleteConflict", "", 3)},
 		{role[:strings.Index(role, "      Policies")] + attachment, refuse("DeleteRole", "DeleteConflict", "", 3)},
 		{logs, refuse("PutRetentionPolicy", missing, "", 3)},
@@ -204,23 +203,6 @@ func TestWaitingForATableDoesNotReadItsSettings(t *testing.T) {
 	wantDone(t, w.deploy(stack(table)))
 	if n := w.requests("DescribeContinuousBackups"); n != 0 {
 		t.Errorf("its backups were read %d times", n)
-	}
-}
-
-// S33
-func TestAnotherMachinesClockDoesNotShortenTheWait(t *testing.T) {
-	w := newWorld(t)
-	wantDone(t, w.deploy(stack(logs)))
-	w.tamper(func(r *record.Record) {
-		r.Status = record.Updating
-		r.InFlight = &record.InFlight{Call: "PutRetentionPolicy", Execution: "e-far", SentAt: w.clock.Now().Add(-time.Hour), Deadline: time.Minute}
-	})
-	_, err := w.store.Acquire(t.Context(), record.Hold{Stack: w.stack, Execution: "e-far", Verb: "deploy", Owner: record.Owner{Host: "elsewhere"}})
-	must(t, err)
-	taken := w.clock.Now()
-	wantDone(t, w.recover(deploy.RecoverRequest{TakeHold: "e-far"}))
-	if waited := w.clock.Now().Sub(taken); waited < time.Minute {
-		t.Errorf("the lock was released after %s", waited)
 	}
 }
 

@@ -71,17 +71,27 @@ func (c *choices) take(where string, n int, options []string) int {
 // fresh reports whether the schedule has left the ground that an earlier one went over.
 func (c *choices) fresh() bool { return len(c.taken) >= len(c.prefix) }
 
-// beside are the choices of the schedules that go this way up to some choice after the prefix, and there another.
-func (c *choices) beside() [][]int {
-	var out [][]int
-	var way []int
+// variation is a schedule that follows an earlier one and then takes another option. Sharing the start keeps a million of them small.
+type variation struct {
+	start  []int
+	option int
+}
+
+func (v variation) choices() []int {
+	if v.option == 0 {
+		return v.start
+	}
+	return append(slices.Clone(v.start), v.option)
+}
+
+// variations returns the schedules that leave this one at some choice after its prefix.
+func (c *choices) variations() (out []variation) {
+	path := make([]int, len(c.taken))
 	for i, t := range c.taken {
-		if i >= len(c.prefix) {
-			for which := 1; which < t.n; which++ {
-				out = append(out, append(slices.Clone(way), which))
-			}
+		path[i] = t.which
+		for option := 1; option < t.n && i >= len(c.prefix); option++ {
+			out = append(out, variation{path[:i], option})
 		}
-		way = append(way, t.which)
 	}
 	return out
 }

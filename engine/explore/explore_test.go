@@ -11,20 +11,25 @@ import (
 	"flag"
 	"fmt"
 	"maps"
+	"math/rand/v2"
 	"os"
 	"regexp"
+	"runtime"
+	"runtime/debug"
 	"slices"
 	"strconv"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
+
+	"reclaim/engine/schedule"
 )
 
 var (
 	faults = flag.Int("faults", 1, "how many faults may happen in one schedule of the exhaustive part")
 	hunt   = flag.String("hunt", "", "file for the number of schedules run: until something breaks; first those of the scenarios that -scenario names")
 	long   = flag.Duration("for", 0, "how long the exhaustive part may take; 0: to the end")
+	order  = flag.Uint64("order", 1, "seed for the order of the schedules in a level")
 	names  = flag.String("scenario", quick, "regular expression of the scenarios to run")
 )
 
@@ -38,12 +43,11 @@ func TestMain(m *testing.M) {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
+	debug.SetGCPercent(400) // a schedule leaves only garbage
 	code := m.Run()
 	os.RemoveAll(dir)
 	os.Exit(code)
 }
-
-var errTime = errors.New("the time is over")
 
 // What is wrong with the explorer, or with the machine, and not with the program.
 const (
@@ -58,11 +62,10 @@ func broken(x *run) error {
 // explorer goes through the schedules of one scenario.
 type explorer struct {
 	scenario
-	from      *world
-	level     [][]int          // choices of the schedules to run, in each of which equally many things happen
-	next      [][]int          // the same of those with one more
-	visited   map[[32]byte]int // places between two processes, and how many faults could still happen there
-	schedules int
+	from    *world
+	level   []variation      // choices of the schedules to run, in each of which equally many things happen
+	next    []variation      // the same of those with one more
+	visited map[[32]byte]int // places between two processes, and how many faults could still happen there
 }
 
 // once runs one schedule.
@@ -87,31 +90,29 @@ func (e *explorer) once(c choices) (*run, error) {
 	if x.lost != "" {
 		x.broken(another+": %s", x.lost)
 	}
-	e.schedules++
 	return x, nil
 }
 
-// turn runs at most n of the schedules in which level things happen, and returns the first that breaks something. What can happen
-// besides is for the next level.
-func (e *explorer) turn(n int, until time.Time) (*run, error) {
+// turn runs up to n schedules of the current level and queues their variations for the next. It stops at a failure.
+func (e *explorer) turn(t *testing.T, n int) {
 	for ; n > 0 && len(e.level) > 0; n-- {
-		if !until.IsZero() && time.Now().After(until) {
-			return nil, errTime
-		}
-		prefix := e.level[0]
+		x, err := e.once(choices{prefix: e.level[0].choices(), budget: *faults})
 		e.level = e.level[1:]
-		x, err := e.once(choices{prefix: prefix, budget: *faults})
-		if err != nil || len(x.wrong) > 0 {
-			return x, err
+		if err == nil && len(x.wrong) > 0 {
+			err = fmt.Errorf("%w\n\nthe schedule:\n%v", broken(x), &x.choices)
 		}
-		e.next = append(e.next, x.beside()...)
+		if err != nil {
+			t.Errorf("%s\n%v", e.name, err)
+			return
+		}
+		e.next = append(e.next, x.variations()...)
 	}
-	return nil, nil
 }
 
 // deeper goes on to the schedules in which one thing more happens; false when there are none.
 func (e *explorer) deeper() bool {
 	e.level, e.next = e.next, nil
+	rand.New(rand.NewPCG(*order, 0)).Shuffle(len(e.level), func(i, j int) { e.level[i], e.level[j] = e.level[j], e.level[i] })
 	return len(e.level) > 0
 }
 
@@ -162,120 +163,86 @@ func (x *run) place(at string) [32]byte {
 
 var varying = regexp.MustCompile(`\d{4}-\d\d-\d\dT[0-9:.]+Z|[0-9a-f]{8,}|\b(?:request|Key|Group|Named|Upsert|Token|Queue|Assigned|Natural|Child)-\d+\b`)
 
-// alike replaces what is random or counted by the order in which it first stands, and times by how long ago they were.
+// alike numbers random and counted names by their first use, and replaces times by their age.
 func (x *run) alike(text string) string {
-	first := map[string]string{}
-	return varying.ReplaceAllStringFunc(text, func(s string) string {
+	var out strings.Builder
+	numbers, seen := map[string]string{}, map[string]string{}
+	replace := func(s string) string {
 		if at, err := time.Parse(time.RFC3339Nano, s); err == nil {
-			for _, age := range []time.Duration{0, window, callTime, 90 * time.Second, 5 * time.Minute, 50 * time.Minute, requestLife} {
-				if x.clock.now.Sub(at) <= age {
-					return "at most " + age.String()
-				}
+			limits := []time.Duration{0, window, callTime, 90 * time.Second, 5 * time.Minute, 50 * time.Minute, requestLife}
+			age, _ := slices.BinarySearch(limits, x.clock.now.Sub(at))
+			return "age " + strconv.Itoa(age)
+		}
+		if numbers[s] == "" {
+			numbers[s] = "#" + strconv.Itoa(len(numbers))
+		}
+		return numbers[s]
+	}
+	for part := range strings.SplitAfterSeq(text, `"`) { // the pattern is slow, and few parts can match it
+		if len(part) > len("Key-1") && strings.ContainsAny(part, "0123456789") {
+			if seen[part] == "" {
+				seen[part] = varying.ReplaceAllStringFunc(part, replace)
 			}
-			return "long ago"
+			part = seen[part]
 		}
-		if first[s] == "" {
-			first[s] = fmt.Sprintf("#%d", len(first))
-		}
-		return first[s]
-	})
+		out.WriteString(part)
+	}
+	return out.String()
 }
 
 // quick are the scenarios of the ordinary test: each type, each verb and each shape once.
 const quick = "^(Named/replace|Generated/create|Upsert/(create|replace)|(Token|Queue|Jobs|Key|Group)/create|Assigned/(create|destroy|stale)|Natural/update|two/(parent and child|replacement|rolled)|three/parent)"
 
-// Every schedule of the scenarios, with at most as many faults as -faults says: in the test one, in make explore two. Those in
-// which less happens come first.
+// Runs every schedule with at most -faults faults, simplest first. With -for, deeper levels are sampled evenly from all scenarios.
 func TestEverySchedule(t *testing.T) {
 	only := regexp.MustCompile(*names)
 	if racing && *names == quick {
 		only = regexp.MustCompile("^two/parent and child")
 	}
-	all := explorers(t, only)
-	var until time.Time
-	if *long > 0 {
-		until = time.Now().Add(*long)
-	}
-	var total atomic.Int64
-	for level, more := 0, true; more && !t.Failed(); level++ {
-		t.Run(fmt.Sprintf("%d things happen", level), func(t *testing.T) {
-			for _, e := range all {
-				if len(e.level) == 0 {
-					continue
-				}
-				t.Run(e.name, func(t *testing.T) {
-					t.Parallel()
-					n, start := len(e.level), time.Now()
-					x, err := e.turn(n, until)
-					total.Add(int64(n - len(e.level)))
-					if errors.Is(err, errTime) {
-						t.Skipf("the time is over; %d of %d schedules are left", len(e.level), n)
-					}
-					if err != nil {
-						t.Fatal(err)
-					}
-					if x != nil {
-						t.Fatalf("%v\n\nthe schedule:\n%v", broken(x), &x.choices)
-					}
-					t.Logf("%d schedules, %v each", n, time.Since(start)/time.Duration(n))
-				})
-			}
-		})
-		more = false
-		for _, e := range all {
-			if len(e.level) == 0 {
-				more = e.deeper() || more
-			}
+	all, start := explorers(t, only), time.Now()
+	for level := 0; len(all) > 0; level++ {
+		total := queued(all)
+		for queued(all) > 0 && !t.Failed() && (level < 2 || *long == 0 || time.Since(start) < *long) {
+			schedule.Each(len(all), runtime.GOMAXPROCS(0), func(i int) { all[i].turn(t, batch) })
 		}
-	}
-	t.Logf("%d schedules", total.Load())
-}
-
-// Hunt is what a seeded bug is looked for with: every schedule of every scenario, those in which less happens first, some of each
-// scenario in turn, until something breaks. Scenarios in which the bug is likely to show come before the others.
-func TestHunt(t *testing.T) {
-	if *hunt == "" {
-		t.Skip("it is run by TestMutants")
-	}
-	total := 0
-	count := func() {
-		if err := os.WriteFile(*hunt, []byte(strconv.Itoa(total)), 0o600); err != nil {
-			t.Fatal(err)
-		}
-	}
-	count()
-	hunts(t, explorers(t, regexp.MustCompile(*names)), func() { total++; count() })
-}
-
-// hunts runs the schedules of some scenarios until something breaks.
-func hunts(t *testing.T, all []*explorer, count func()) {
-	for len(all) > 0 {
-		left := all
-		for len(left) > 0 {
-			var rest []*explorer
-			for _, e := range left {
-				for range 50 {
-					count()
-					dog := time.AfterFunc(time.Minute, func() { panic(endless) })
-					x, err := e.turn(1, time.Time{})
-					dog.Stop()
-					if err != nil {
-						t.Fatal(err)
-					}
-					if x != nil {
-						t.Fatalf("%s\n%v\n\nthe schedule:\n%v", e.name, broken(x), &x.choices)
-					}
-					if len(e.level) == 0 {
-						break
-					}
-				}
-				if len(e.level) > 0 {
-					rest = append(rest, e)
-				}
-			}
-			left = rest
+		t.Logf("level %d: %d of %d schedules, after %v", level, total-queued(all), total, time.Since(start).Round(time.Second))
+		if queued(all) > 0 || t.Failed() {
+			return
 		}
 		all = slices.DeleteFunc(all, func(e *explorer) bool { return !e.deeper() })
+	}
+}
+
+// batch is how many schedules of one scenario run before the next scenario's turn.
+const batch = 20
+
+func queued(all []*explorer) (n int) {
+	for _, e := range all {
+		n += len(e.level)
+	}
+	return n
+}
+
+// TestHunt searches for the seeded bug that is switched on. It writes the count as it goes, because the bug may panic.
+func TestHunt(t *testing.T) {
+	if *hunt == "" {
+		t.Skip("TestMutants runs it")
+	}
+	count, err := os.Create(*hunt)
+	must(t, err)
+	defer count.Close()
+	write := func(n int) {
+		_, err := count.WriteAt([]byte(strconv.Itoa(n)), 0)
+		must(t, err)
+	}
+	write(0)
+	all := explorers(t, regexp.MustCompile(*names))
+	for n := 1; len(all) > 0 && !t.Failed(); n++ {
+		write(n)
+		watchdog := time.AfterFunc(time.Minute, func() { panic(endless) })
+		all[n%len(all)].turn(t, 1)
+		watchdog.Stop()
+		all = slices.DeleteFunc(all, func(e *explorer) bool { return len(e.level) == 0 && !e.deeper() })
 	}
 }
 
@@ -298,5 +265,5 @@ func newExplorer(s scenario) (*explorer, error) {
 	if err != nil {
 		return nil, fmt.Errorf("prepare %s: %w", s.name, err)
 	}
-	return &explorer{scenario: s, from: from, level: [][]int{nil}, visited: map[[32]byte]int{}}, nil
+	return &explorer{scenario: s, from: from, level: []variation{{}}, visited: map[[32]byte]int{}}, nil
 }

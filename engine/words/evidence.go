@@ -62,6 +62,6 @@ var (
 // What a check found.
 var (
 	CheckOtherMachine = define("check.on-other-machine", "it is on machine %1, and this is %2")
-	CheckAbsent    = define("check.absent", "%1 does not exist")
-	CheckPresent   = define("check.present", "%1 exists")
+	CheckAbsent       = define("check.absent", "%1 does not exist")
+	CheckPresent      = define("check.present", "%1 exists")
 )

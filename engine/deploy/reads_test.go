@@ -1,0 +1,132 @@
+package deploy_test
+
+import (
+	"context"
+	"fmt"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+)
+
+// logChain is n log groups. Each has a tag with the value link, in which %d is the number of the one before.
+func logChain(n int, link string) string {
+	text := stack("  L0: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: l0}}\n")
+	for i := 1; i < n; i++ {
+		text += fmt.Sprintf("  L%d: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: l%[1]d, Tags: [{Key: k, Value: "+link+"}]}}\n", i, i-1)
+	}
+	return text
+}
+
+// wantParallelReads holds back reads that find an object until n are under way.
+func (h *hookedType) wantParallelReads(t *testing.T, n int32) {
+	var arrived atomic.Int32
+	all := make(chan struct{})
+	h.read = func(obs *resource.Observation, err error) (*resource.Observation, error) {
+		if err != nil {
+			return nil, err
+		}
+		if arrived.Add(1) == n {
+			close(all)
+		}
+		select {
+		case <-all:
+		case <-time.After(time.Minute):
+			t.Error("the reads wait for each other")
+		}
+		return obs, nil
+	}
+}
+
+func (w *world) deployInParallel(text string) deploy.Outcome {
+	g := w.graph(text)
+	p := w.plan(g)
+	return w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Parallel: 16})
+}
+
+// S45
+func TestTheReadsOfAChainDoNotWaitForEachOther(t *testing.T) {
+	w, text := newWorld(t), logChain(3, "!Ref L%d")
+	h := w.hookLogGroups()
+	h.wantParallelReads(t, 3)
+	wantDone(t, w.deployInParallel(text))
+	h.wantParallelReads(t, 3)
+	w.wantNoop(text)
+
+	w.tamper(func(r *record.Record) { r.Status = record.Creating })
+	h.wantParallelReads(t, 3)
+	if found := w.findings(); len(found) != 3 {
+		t.Errorf("%d findings", len(found))
+	}
+}
+
+// S45
+func TestADependentWaitsForTheOutputItNeeds(t *testing.T) {
+	w, text := newWorld(t), logChain(3, `!Select [6, !Split [":", !GetAtt L%d.Arn]]`)
+	wantDone(t, w.deployInParallel(text))
+	w.wantNoop(text)
+	p := w.planDestroy()
+	wantDone(t, w.run(deploy.Request{Plan: p, Approvals: approveAll(p), Parallel: 16}))
+}
+
+// S45
+func TestAnEarlyReadIsJudgedByItsOwnTime(t *testing.T) {
+	w, text := newWorld(t), logChain(2, "!Ref L%d")
+	wantDone(t, w.deploy(text))
+	w.hookLogGroups().read = func(*resource.Observation, error) (*resource.Observation, error) {
+		w.elapse()
+		return nil, &resource.Error{Kind: resource.NotFound}
+	}
+	env := w.planEnv()
+	env.Parallel = 1
+	p, err := plan.Make(t.Context(), env, w.graph(text), w.stack, plan.Options{})
+	if must(t, err); p.Items[0].Action != plan.Wait {
+		t.Errorf("absence inside the window leads to %s", p.Items[0].Action)
+	}
+}
+
+// S29
+func TestEveryCreateRecordsWhatTheServiceFilledIn(t *testing.T) {
+	w := newWorld(t, quickCloud)
+	text := stack("  Gateway: {Type: AWS::EC2::InternetGateway}\n", "  Topic: {Type: AWS::SNS::Topic}\n",
+		"  Bucket: {Type: AWS::S3::Bucket, Properties: {VersioningConfiguration: {Status: Enabled}}}\n")
+	wantDone(t, w.deploy(text))
+	for id, r := range w.records() {
+		if len(r.Filled) == 0 {
+			t.Errorf("%s has no baseline", id)
+		}
+	}
+	if n := w.plan(w.graph(text)).CountOutside(); n != 0 {
+		t.Errorf("%d values count as set outside", n)
+	}
+}
+
+// S33, S46
+func TestAnInterruptedTakeoverWaitIsNotSkipped(t *testing.T) {
+	w := newWorld(t)
+	wantDone(t, w.deploy(stack(logs)))
+	w.tamper(func(r *record.Record) {
+		r.Status = record.Updating
+		r.InFlight = &record.InFlight{Call: "PutRetentionPolicy", Execution: "e-far", SentAt: w.clock.Now().Add(-time.Hour), Deadline: time.Minute}
+	})
+	_, err := w.store.Acquire(t.Context(), record.Hold{Stack: w.stack, Execution: "e-far", Verb: "deploy", Owner: record.Owner{Host: "elsewhere"}})
+	must(t, err)
+	wantDone(t, w.recover(deploy.RecoverRequest{TakeHold: "e-far"}))
+
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	w.clock.wake = interrupt
+	p := w.planDestroy()
+	_, err = deploy.Run(ctx, w.env(), deploy.Request{Plan: p, Approvals: approveAll(p)})
+	if must(t, err); w.executed("DeleteLogGroup") != 0 {
+		t.Fatal("it deleted without waiting")
+	}
+	w.clock.skew = 0 // the interrupted sleep did not pass
+	if wantDone(t, w.destroy()); w.clock.skew < 30*time.Second {
+		t.Errorf("the next run waited %s", w.clock.skew)
+	}
+}
