@@ -43,7 +43,7 @@ func (m *maker) prefetch(ctx context.Context) map[string]*Prefetched {
 // knownKey returns the key of a cloud object if its record or the template alone gives it.
 func (m *maker) knownKey(r *template.Resource) resource.Key {
 	switch rec := m.index.Current(r.ID); {
-	case r.Schema.Local, r.Schema.Custom, NeedsVerdict(rec, r.Schema), rec != nil && rec.Type != r.Type:
+	case r.Schema.Local, resource.IsCustom(r.Type), NeedsVerdict(rec, r.Schema), rec != nil && rec.Type != r.Type:
 		return nil
 	case rec != nil:
 		return recordedKey(rec)
