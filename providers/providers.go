@@ -103,7 +103,7 @@ func Refused(typ string) string {
 		return "After Custom:: use 1 to 60 letters, digits, _, @ and -"
 	}
 	if t, ok := registry.Lookup(typ); ok && !t.Managed() {
-		return "AWS lets CloudFormation make it and nobody else. Make it in another way, and name it in a parameter"
+		return "Only CloudFormation can create this type. Create it separately and pass it as a parameter"
 	}
 	return ""
 }

@@ -194,4 +194,4 @@ func (c *Client) attempt(ctx context.Context, in middleware.FinalizeInput, regio
 	return out, meta, nil
 }
 
-var errNoObject = errors.New("the answer is no object")
+var errNoObject = errors.New("the answer is not an object")

@@ -20,8 +20,8 @@ const (
 func bound(n int64) *int64 { return &n }
 
 func apiSchema() *resource.Schema {
-	const quick = "part of quick create, which makes integrations, routes and stages that no record would know; write them as resources of their own"
-	const imported = "part of an import, which makes integrations and routes that no record would know; write them as resources of their own"
+	const quick = "quick create adds integrations, routes and stages that Reclaim could not track; declare them as separate resources"
+	const imported = "an import adds integrations and routes that Reclaim could not track; declare them as separate resources"
 	return &resource.Schema{
 		Type:     APIType,
 		Doc:      "An HTTP or WebSocket API of API Gateway. Names are not unique: a second create makes a second API.",
@@ -34,7 +34,7 @@ func apiSchema() *resource.Schema {
 		Ref:      "ApiId",
 		Params:   apiParams(),
 		Outputs: []resource.Output{
-			{Name: "ApiId", Doc: "ID that the service gave the API."},
+			{Name: "ApiId", Doc: "ID of the API."},
 			{Name: "ApiEndpoint", Doc: "Address of the API's default endpoint."},
 		},
 		Unsupported: map[string]string{
@@ -60,21 +60,21 @@ func checkAPI(m value.Map) []resource.Problem {
 	if m.Text("ProtocolType") != "WEBSOCKET" || m["RouteSelectionExpression"].IsSet() {
 		return nil
 	}
-	return []resource.Problem{{Text: "a WebSocket API has a RouteSelectionExpression", Hint: "Add it, such as $request.body.action"}}
+	return []resource.Problem{{Text: "a WebSocket API needs a RouteSelectionExpression", Hint: "Add it, such as $request.body.action"}}
 }
 
 func apiParams() []resource.Field {
 	return []resource.Field{
-		{Name: "Name", Doc: "Name of the API; several may have the same.",
+		{Name: "Name", Doc: "Name of the API. It need not be unique.",
 			Type: resource.TString, Mode: resource.Mutable, Required: true, Min: bound(1), Max: bound(128)},
-		{Name: "ProtocolType", Doc: "Protocol that the API speaks.",
+		{Name: "ProtocolType", Doc: "Protocol of the API.",
 			Type: resource.TString, Mode: resource.Immutable, Required: true, Enum: []string{"HTTP", "WEBSOCKET"}},
 		{Name: "Description", Doc: "Description of the API.",
 			Type: resource.TString, Mode: resource.Mutable, Default: value.Of(""), Max: bound(1024)},
-		{Name: "Version", Doc: "Version of the API, for people.",
+		{Name: "Version", Doc: "Version label of the API.",
 			Type: resource.TString, Mode: resource.Mutable, Default: value.Of(""), Max: bound(64)},
 		corsField(),
-		{Name: "DisableExecuteApiEndpoint", Doc: "Closes the default endpoint, so that clients use a domain name of the account.",
+		{Name: "DisableExecuteApiEndpoint", Doc: "Disables the default endpoint, so that clients must use a custom domain.",
 			Type: resource.TBool, Mode: resource.Mutable, Default: value.Of(false)},
 		{Name: "DisableSchemaValidation", Doc: "Skips the validation of models at a deployment (WEBSOCKET).",
 			Type: resource.TBool, Mode: resource.Mutable, Default: value.Of(false)},
@@ -82,7 +82,7 @@ func apiParams() []resource.Field {
 			Type: resource.TString, Mode: resource.Mutable, Default: value.Of(defaultRouteSelection)},
 		{Name: "ApiKeySelectionExpression", Doc: "Where the API key of a request is found (WEBSOCKET).",
 			Type: resource.TString, Mode: resource.Mutable, Default: value.Of(defaultAPIKeySelection)},
-		{Name: "IpAddressType", Doc: "Kinds of addresses that can call the API.",
+		{Name: "IpAddressType", Doc: "IP address types that can call the API.",
 			Type: resource.TString, Mode: resource.Mutable, Default: value.Of(defaultIPAddressType), Enum: []string{defaultIPAddressType, "dualstack"}},
 		{Name: "Tags", Doc: "Tags of the API; tags that others set stay.",
 			Type: resource.TMap, Mode: resource.Mutable, Shared: true, Elem: &resource.Field{Type: resource.TString, Max: bound(256)}},
@@ -94,13 +94,13 @@ func corsField() resource.Field {
 		return resource.Field{Name: name, Doc: doc, Type: resource.TList, Set: true, Equal: resource.EmptyIsNil,
 			Elem: &resource.Field{Type: resource.TString, Equal: equal}}
 	}
-	return resource.Field{Name: "CorsConfiguration", Doc: "What browsers may ask of the API from other origins (HTTP); an empty one is not the same as none.",
+	return resource.Field{Name: "CorsConfiguration", Doc: "CORS settings (HTTP). An empty configuration differs from none.",
 		Type: resource.TObject, Mode: resource.Mutable, Fields: []resource.Field{
 			{Name: "AllowCredentials", Doc: "Whether requests may carry credentials.", Type: resource.TBool, Default: value.Of(false)},
 			names("AllowHeaders", "Headers that requests may carry.", resource.FoldCase),
 			names("AllowMethods", "Methods that requests may use.", resource.Exact),
 			names("AllowOrigins", "Origins that may call.", resource.Exact),
-			names("ExposeHeaders", "Headers of answers that scripts may see.", resource.FoldCase),
-			{Name: "MaxAge", Doc: "Seconds for which a browser may keep the answer to a preflight.", Type: resource.TInt, Default: value.Of(0), Min: bound(-1), Max: bound(86400)},
+			names("ExposeHeaders", "Response headers that scripts may read.", resource.FoldCase),
+			{Name: "MaxAge", Doc: "Seconds for which a browser may cache a preflight response.", Type: resource.TInt, Default: value.Of(0), Min: bound(-1), Max: bound(86400)},
 		}}
 }

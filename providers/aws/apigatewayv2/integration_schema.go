@@ -37,7 +37,7 @@ func textMap(name, doc string, max int64) resource.Field {
 func integrationSchema() *resource.Schema {
 	return &resource.Schema{
 		Type:      IntegrationType,
-		Doc:       "What an API hands requests to: a function, an HTTP endpoint, a service. It has neither name nor tags, and a second create makes a second one.",
+		Doc:       "The backend of a route: a function, an HTTP endpoint or an AWS service. It has no name or tags, so a second create makes a second one.",
 		Identity:  resource.Assigned,
 		Space:     resource.PerRegion,
 		Create:    "CreateIntegration",
@@ -45,7 +45,7 @@ func integrationSchema() *resource.Schema {
 		Key:       []string{"ApiId", "IntegrationId"},
 		Ref:       "IntegrationId",
 		Params:    integrationParams(),
-		Outputs:   []resource.Output{{Name: "IntegrationId", Doc: "ID that the service gave the integration."}},
+		Outputs:   []resource.Output{{Name: "IntegrationId", Doc: "ID of the integration."}},
 		Parent:    []string{"ApiId"},
 		Serial:    perAPI,
 		Window:    childWindow,
@@ -72,11 +72,11 @@ func integrationParams() []resource.Field {
 			Type: resource.TString, Mode: resource.Mutable, Default: value.Of(defaultConnection), Enum: []string{defaultConnection, "VPC_LINK"}},
 		{Name: "ConnectionId", Doc: "ID of the VPC link (HTTP).",
 			Type: resource.TString, Mode: resource.Mutable, Min: bound(1), Max: bound(1024)},
-		{Name: "CredentialsArn", Doc: "Role that the API takes for the call; none for the permissions of what is called.",
+		{Name: "CredentialsArn", Doc: "Role that the API assumes for the call. Without it, the backend's resource policy applies.",
 			Type: resource.TString, Mode: resource.Mutable, Default: value.Of("")},
-		{Name: "PayloadFormatVersion", Doc: "Format of what is sent to the integration, which an HTTP API needs.",
+		{Name: "PayloadFormatVersion", Doc: "Format of the payload sent to the backend. Required for an HTTP API.",
 			Type: resource.TString, Mode: resource.Mutable, Stays: true, Enum: []string{"1.0", "2.0"}},
-		{Name: "TimeoutInMillis", Doc: "Milliseconds until a call is given up; 30000 for HTTP and 29000 for WEBSOCKET when it is not set, which are also the most.",
+		{Name: "TimeoutInMillis", Doc: "Timeout in milliseconds. The default and maximum is 30000 for HTTP and 29000 for WEBSOCKET.",
 			Type: resource.TInt, Mode: resource.Mutable, Min: bound(50), Max: bound(httpTimeout)},
 		{Name: "TlsConfig", Doc: "Calls a private endpoint by HTTPS (HTTP).",
 			Type: resource.TObject, Mode: resource.Mutable, Equal: resource.EmptyIsNil, Fields: []resource.Field{

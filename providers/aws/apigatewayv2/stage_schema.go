@@ -13,7 +13,7 @@ const noLogs = "OFF" // the logging level that the service fills in (WEBSOCKET)
 func stageSchema() *resource.Schema {
 	return &resource.Schema{
 		Type:     StageType,
-		Doc:      "Where a deployment of an API is called: a name in its address.",
+		Doc:      "Serves a deployment of an API under a name in its URL.",
 		Identity: resource.Named,
 		Space:    resource.PerRegion,
 		Create:   "CreateStage",
@@ -23,7 +23,7 @@ func stageSchema() *resource.Schema {
 		Params:   stageParams(),
 		Check:    oneDeployer,
 		Unsupported: map[string]string{
-			"AccessPolicyId": "not supported by the service: CloudFormation's reference reserves it, and no operation takes it",
+			"AccessPolicyId": "not supported by the service: CloudFormation reserves the name, and no API call accepts it",
 		},
 		Tags:      resource.TagMap,
 		TagParam:  "Tags",
@@ -45,7 +45,7 @@ func oneDeployer(m value.Map) []resource.Problem {
 func stageParams() []resource.Field {
 	return []resource.Field{
 		parentField(),
-		{Name: "StageName", Doc: "Name of the stage; $default is called without one.",
+		{Name: "StageName", Doc: "Name of the stage. $default is served at the root URL.",
 			Type: resource.TString, Mode: resource.KeyParam, Required: true, Min: bound(1), Max: bound(128), Pattern: `\$default|[A-Za-z0-9_-]+`},
 		{Name: "Description", Doc: "Description of the stage.",
 			Type: resource.TString, Mode: resource.Mutable, Default: value.Of(""), Max: bound(1024)},
@@ -60,9 +60,9 @@ func stageParams() []resource.Field {
 				{Name: "DestinationArn", Doc: "ARN of a log group or a Firehose stream.", Type: resource.TString, Equal: resource.ARNStar},
 				{Name: "Format", Doc: "One line of the log, with $context variables.", Type: resource.TString},
 			}},
-		{Name: "DefaultRouteSettings", Doc: "How routes are served that have no settings of their own. The service keeps a throttle that was once set: give another one.",
+		{Name: "DefaultRouteSettings", Doc: "Settings of routes that have none of their own. AWS cannot remove a throttle once it is set: set another value.",
 			Type: resource.TObject, Mode: resource.Mutable, Equal: resource.EmptyIsNil, Fields: settingsFields()},
-		{Name: "RouteSettings", Doc: "How single routes are served, by route key.",
+		{Name: "RouteSettings", Doc: "Settings of single routes, by route key.",
 			Type: resource.TMap, Mode: resource.Mutable, Equal: resource.EmptyIsNil, Elem: &resource.Field{Type: resource.TObject, Fields: settingsFields()}},
 		textMap("StageVariables", "Variables that integrations can use.", 2048),
 		{Name: "Tags", Doc: "Tags of the stage; tags that others set stay.",
@@ -74,9 +74,9 @@ func stageParams() []resource.Field {
 func settingsFields() []resource.Field {
 	return []resource.Field{
 		{Name: "DataTraceEnabled", Doc: "Logs whole requests and responses (WEBSOCKET).", Type: resource.TBool, Default: value.Of(false)},
-		{Name: "DetailedMetricsEnabled", Doc: "Counts each route by itself.", Type: resource.TBool, Default: value.Of(false)},
-		{Name: "LoggingLevel", Doc: "What the execution log holds (WEBSOCKET).", Type: resource.TString, Default: value.Of(noLogs), Enum: []string{noLogs, "ERROR", "INFO"}},
-		{Name: "ThrottlingBurstLimit", Doc: "Requests that may come at once; 0 lets nothing through.", Type: resource.TInt, Unfilled: true, Min: bound(0)},
-		{Name: "ThrottlingRateLimit", Doc: "Requests a second, 0 lets nothing through.", Type: resource.TNumber, Unfilled: true, Min: bound(0)},
+		{Name: "DetailedMetricsEnabled", Doc: "Reports metrics for each route.", Type: resource.TBool, Default: value.Of(false)},
+		{Name: "LoggingLevel", Doc: "Level of the execution log (WEBSOCKET).", Type: resource.TString, Default: value.Of(noLogs), Enum: []string{noLogs, "ERROR", "INFO"}},
+		{Name: "ThrottlingBurstLimit", Doc: "Burst limit in requests. 0 blocks all requests.", Type: resource.TInt, Unfilled: true, Min: bound(0)},
+		{Name: "ThrottlingRateLimit", Doc: "Requests per second. 0 blocks all requests.", Type: resource.TNumber, Unfilled: true, Min: bound(0)},
 	}
 }

@@ -15,7 +15,7 @@ var codeBuild = api.Service{ID: "CodeBuild", Host: "codebuild", Speaks: api.JSON
 func init() { define("AWS::CodeBuild::Project", codeBuild, projectSchema, project) }
 
 func projectSchema(s *resource.Schema) {
-	s.Doc, s.Data = "How source code is built: from where, in which environment, and where the results go.", ""
+	s.Doc, s.Data = "A build project: its source, environment and artifacts.", ""
 	keyedBy(s, "Name")
 	mutable(s)
 	s.Name, s.Tags, s.TagParam = &resource.NameRule{Param: "Name", Max: 100, NoDot: true}, resource.TagList, "Tags"

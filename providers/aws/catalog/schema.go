@@ -65,7 +65,7 @@ func keyedBy(s *resource.Schema, names ...string) {
 	for _, name := range names {
 		s.Param(name).Mode = resource.KeyParam
 	}
-	refuse(s, "CloudFormation makes it up, and the service does not know it", "Id")
+	refuse(s, "only CloudFormation provides it", "Id")
 }
 
 // mutable marks all params but the key as changeable in place. The registry says so only of types that Cloud Control updates.

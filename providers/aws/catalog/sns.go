@@ -37,7 +37,7 @@ func init() {
 
 // topicSchema: a second create is answered with the topic that is there, if it is the same.
 func topicSchema(s *resource.Schema) {
-	s.Doc = "A topic, which hands what is published to it to all who subscribed. An account has at most one of a name in a region."
+	s.Doc = "A topic that sends published messages to its subscribers. Its name is unique in the account and region."
 	s.Identity, s.Natural, s.Parent = resource.Upsert, []string{"TopicName"}, nil
 	s.Name = &resource.NameRule{Param: "TopicName", Max: 256, NoDot: true, Ends: map[string]string{"FifoTopic": ".fifo"}}
 	s.Data = ""
@@ -212,7 +212,7 @@ func subscriptionARN(ctx context.Context, c *api.Client, like value.Map) (arn st
 
 // subscriptionSchema: a second create is answered with the subscription that is there.
 func subscriptionSchema(s *resource.Schema) {
-	s.Doc = "Hands what is published to a topic to one endpoint. Of a protocol and an endpoint a topic has at most one."
+	s.Doc = "Sends a topic's messages to one endpoint. A topic has at most one for each protocol and endpoint."
 	s.Identity, s.Natural, s.Parent = resource.Upsert, []string{"TopicArn", "Protocol", "Endpoint"}, []string{"TopicArn"}
 	documents(s, "DeliveryPolicy", "FilterPolicy", "RedrivePolicy", "ReplayPolicy")
 	defaults(s, map[string]any{"FilterPolicyScope": "MessageAttributes", "RawMessageDelivery": false})

@@ -26,7 +26,7 @@ func init() {
 
 // queueSchema: a second create with the same attributes is answered with the queue that is there.
 func queueSchema(s *resource.Schema) {
-	s.Doc = "A queue of messages. The service gives it a URL, and an account has at most one of a name in a region."
+	s.Doc = "A message queue. Its name is unique in the account and region."
 	s.Identity, s.Natural, s.Parent = resource.Upsert, []string{"QueueName"}, nil
 	s.Name = &resource.NameRule{Param: "QueueName", Max: 80, NoDot: true, Ends: map[string]string{"FifoQueue": ".fifo"}}
 	s.Data = "messages"

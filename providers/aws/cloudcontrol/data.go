@@ -15,7 +15,7 @@ func dataOf(name string) string {
 	if len(parts) == 3 && slices.Contains(strings.Fields(harmless[parts[1]]), parts[2]) {
 		return ""
 	}
-	return "whatever was put into it"
+	return "any data in it"
 }
 
 // data says what the types hold that people know best.

@@ -94,7 +94,7 @@ func (p *provider) list(ctx context.Context, parents *string) ([]string, error) 
 			return nil, err
 		}
 		if out.ResourceDescriptions == nil {
-			return nil, session.Invalid("ListResources", "the answer holds no list")
+			return nil, session.Invalid("ListResources", "the answer has no list")
 		}
 		for _, d := range out.ResourceDescriptions {
 			if id := aws.ToString(d.Identifier); !slices.Contains(all, id) {

@@ -68,7 +68,7 @@ func (p *provider) get(ctx context.Context, identifier string) (*resource.Observ
 		return nil, err
 	}
 	if out.ResourceDescription == nil || aws.ToString(out.ResourceDescription.Identifier) == "" {
-		return nil, session.Invalid("GetResource", "the answer holds no resource")
+		return nil, session.Invalid("GetResource", "the answer has no resource")
 	}
 	return observe(p.schema, p.facts, *out.ResourceDescription.Identifier, []byte(aws.ToString(out.ResourceDescription.Properties)), reply.ServedAt)
 }

@@ -208,5 +208,5 @@ func defaultGroup(params value.Map) []resource.Problem {
 	if !set(params["GroupName"]) || params.Text("GroupName") == "default" {
 		return nil
 	}
-	return []resource.Problem{{Param: "GroupName", Text: words.ScheduleElsewhere.With().String(), Hint: "Take GroupName out"}}
+	return []resource.Problem{{Param: "GroupName", Text: words.ScheduleElsewhere.With().String(), Hint: "Remove GroupName"}}
 }

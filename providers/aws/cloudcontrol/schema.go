@@ -48,7 +48,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	q := quirks[t.Name]
 	b := newFields(t, q)
 	s := &resource.Schema{
-		Type: t.Name, Doc: "Made through AWS Cloud Control. Its properties are described at " + page(t.Name),
+		Type: t.Name, Doc: "Managed through AWS Cloud Control. Its properties are described at " + page(t.Name),
 		Space: spaceOf(t.Name, q), Create: "CreateResource", Delete: "DeleteResource",
 		Key: keyNames(t), FoldKey: q.fold, Params: b.params(), Outputs: outputs(t, q.attributes),
 		Window: 30 * time.Second, TokenLife: tokenLife, DeleteFirst: t.DeleteFirst, Check: q.check,

@@ -15,7 +15,7 @@ const AttachmentType = "Reclaim::IAM::RolePolicyAttachment"
 func attachmentSchema() *resource.Schema {
 	return &resource.Schema{
 		Type: AttachmentType,
-		Doc: "One managed policy on one role, also on a role that is not of this stack. A role's own ManagedPolicyArns and an " +
+		Doc: "Attaches one managed policy to one role, which may be outside this stack. A role's own ManagedPolicyArns and an " +
 			"attachment leave each other's policies alone; one that both name is refused.",
 		Identity: resource.Upsert,
 		Space:    resource.PerAccount,

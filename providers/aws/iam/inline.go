@@ -15,12 +15,12 @@ const (
 )
 
 func rolePolicySchema() *resource.Schema {
-	return inlineSchema(RolePolicyType, "One inline policy of one role, also of a role that is not of this stack. "+apart,
+	return inlineSchema(RolePolicyType, "One inline policy of one role, which may be outside this stack. "+apart,
 		resource.Field{Name: "RoleName", Doc: "Name of the role.", Type: resource.TString, Min: bound(1), Max: bound(roleNameMax), Pattern: namePattern})
 }
 
 // apart is how these types live with AWS::IAM::Role.
-const apart = "A role's own Policies and this leave each other's alone; one that both name is refused."
+const apart = "It leaves the role's own Policies alone. A name that both use is refused."
 
 // inlineSchema is what both types have in common: all but how they name the role.
 func inlineSchema(typ, doc string, role resource.Field) *resource.Schema {

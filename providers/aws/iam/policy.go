@@ -17,14 +17,14 @@ func policySchema() *resource.Schema {
 		return resource.Field{Name: name, Doc: doc, Type: resource.TList, Mode: resource.MemberParam, Set: true, Equal: resource.FoldCase,
 			Elem: &resource.Field{Type: resource.TString, Min: bound(1), Max: bound(roleNameMax), Pattern: namePattern}}
 	}
-	s := inlineSchema(PolicyType, "One inline policy, the same on each of some roles, users and groups. "+apart, names("Roles", "Names of roles."))
+	s := inlineSchema(PolicyType, "One inline policy, shared by several roles, users and groups. "+apart, names("Roles", "Names of roles."))
 	s.Params[0].Required, s.Params[0].Mode = false, resource.MemberParam
 	s.Params = append(s.Params, names("Users", "Names of users."), names("Groups", "Names of groups."))
 	s.Key = append(s.Key, "Users", "Groups")
 	s.AnyOf = []string{"Roles", "Users", "Groups"}
 	s.SameAs = RolePolicyType
 	s.Check = somebody
-	s.Unsupported = map[string]string{"Id": "CloudFormation makes it up, and the service does not know it; use PolicyName"}
+	s.Unsupported = map[string]string{"Id": "only CloudFormation provides it; use PolicyName"}
 	return s
 }
 
@@ -34,7 +34,7 @@ func somebody(params value.Map) []resource.Problem {
 			return nil
 		}
 	}
-	return []resource.Problem{{Param: "Roles", Text: "it is for nobody", Hint: "Name whom the policy is for in Roles, Users or Groups"}}
+	return []resource.Problem{{Param: "Roles", Text: "the policy is attached to nothing", Hint: "Set Roles, Users or Groups"}}
 }
 
 // policy puts one document on every role, user and group that the key names.

@@ -51,9 +51,9 @@ func roleSchema() *resource.Schema {
 
 func roleParams() []resource.Field {
 	return []resource.Field{
-		{Name: "RoleName", Doc: "Name of the role, unique in the account whatever its case or path.",
+		{Name: "RoleName", Doc: "Name of the role. It is unique in the account, regardless of case and path.",
 			Type: resource.TString, Mode: resource.KeyParam, Min: bound(1), Max: bound(roleNameMax), Pattern: namePattern},
-		{Name: "Path", Doc: "Path in front of the name in the ARN; it makes no name space of its own.",
+		{Name: "Path", Doc: "Path before the name in the ARN. It is not a namespace.",
 			Type: resource.TString, Mode: resource.Immutable, Default: value.Of("/"), Min: bound(1), Max: bound(512), Pattern: `/|/[!-~]+/`},
 		{Name: "AssumeRolePolicyDocument", Doc: "Trust policy: who may assume the role.",
 			Type: resource.TJSON, Mode: resource.Mutable, Required: true, Equal: resource.IAMPolicy},
@@ -63,7 +63,7 @@ func roleParams() []resource.Field {
 			Type: resource.TInt, Mode: resource.Mutable, Default: value.Of(sessionShortest), Min: bound(sessionShortest), Max: bound(sessionLongest)},
 		{Name: "ManagedPolicyArns", Doc: "ARNs of managed policies attached to the role; policies that others attached stay.",
 			Type: resource.TList, Mode: resource.Mutable, Set: true, Shared: true, Elem: &resource.Field{Type: resource.TString}},
-		{Name: "PermissionsBoundary", Doc: "ARN of the managed policy that bounds what the role can be allowed.",
+		{Name: "PermissionsBoundary", Doc: "ARN of the managed policy that limits the role's permissions.",
 			Type: resource.TString, Mode: resource.Mutable, Default: value.Of(""), Equal: resource.EmptyIsNil},
 		{Name: "Policies", Doc: "Inline policies by name; policies that others put on the role stay.",
 			Type: resource.TList, Mode: resource.Mutable, ItemKey: "PolicyName", Shared: true,

@@ -252,7 +252,7 @@ func (r *Reader) output(ctx context.Context, q resource.Lookup) (resource.Answer
 func (r *Reader) object(ctx context.Context, at string) (resource.Answer, error) {
 	bucket, key, ok := strings.Cut(strings.TrimPrefix(at, "s3://"), "/")
 	if !ok || bucket == "" || key == "" {
-		return resource.Answer{}, fmt.Errorf("%q names no object: write s3://BUCKET/KEY", at)
+		return resource.Answer{}, fmt.Errorf("%q is not an S3 object: write s3://BUCKET/KEY", at)
 	}
 	reply, answer, err := r.call(ctx, objects, api.Request{Operation: "GetObject", Method: "GET", Path: (&url.URL{Path: bucket + "/" + key}).EscapedPath()})
 	if resource.Is(err, resource.NotFound) {

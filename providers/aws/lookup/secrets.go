@@ -83,7 +83,7 @@ func member(v value.Value, s secret) (string, error) {
 	}
 	doc, err := value.ParseJSON([]byte(v.Reveal()))
 	if err != nil || doc.Kind() != value.Object {
-		return "", fmt.Errorf("the secret %s is no JSON object: it has no key %s", s.id, s.key)
+		return "", fmt.Errorf("the secret %s is not a JSON object, so it has no key %s", s.id, s.key)
 	}
 	switch m := doc.Get(s.key); m.Kind() {
 	case value.String, value.Number, value.Bool:

@@ -112,7 +112,7 @@ type said struct {
 
 func (s *said) Unwrap() error { return s.err }
 func (s *said) Error() string {
-	text := cmp.Or(strings.TrimSuffix(s.text, "."), "the service says no more")
+	text := cmp.Or(strings.TrimSuffix(s.text, "."), "AWS gave no details")
 	if s.request != "" {
 		text += " (request " + s.request + ")"
 	}

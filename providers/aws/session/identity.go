@@ -13,17 +13,17 @@ func Confirm(operation string, d resource.Delete, o *resource.Observation) error
 		if same {
 			return nil
 		}
-		return mismatch(operation, "another object is at this key now; nothing was deleted")
+		return mismatch(operation, "another resource has this name now; nothing was deleted")
 	}
 	if d.Nonce == "" {
-		return mismatch(operation, "nothing is recorded that tells this object from another; nothing was deleted")
+		return mismatch(operation, "no recorded ID or tag proves that it is yours; nothing was deleted")
 	}
 	if o.Owner == nil {
 		return &resource.Error{Kind: resource.AccessDenied, Op: operation, Executed: resource.No,
 			Err: errors.New("the ownership tags could not be read; nothing was deleted")}
 	}
 	if o.Owner[resource.TagNonce] != d.Nonce {
-		return mismatch(operation, "the object does not carry our nonce; nothing was deleted")
+		return mismatch(operation, "it does not carry the one-time tag of your deploy; nothing was deleted")
 	}
 	return nil
 }

@@ -144,7 +144,7 @@ func (s *Session) Renew() string { return s.creds.renew() }
 func (s *Session) ask(ctx context.Context, host string) (resource.Scope, error) {
 	out, reply, err := Call(ctx, s.code, s.sts.GetCallerIdentity, &sts.GetCallerIdentityInput{})
 	if e, ok := errors.AsType[*resource.Error](err); ok && host != "" && reply.Status == 0 && !resource.Interrupted(err) {
-		e.Err = fmt.Errorf("%w. AWS_ENDPOINT_URL leads there: does it run?", e.Err)
+		e.Err = fmt.Errorf("%w. Is the server at AWS_ENDPOINT_URL running?", e.Err)
 	}
 	if err != nil {
 		return resource.Scope{}, err

@@ -243,7 +243,7 @@ func TestVerifySaysWhichEndpointDoesNotAnswer(t *testing.T) {
 		t.Fatalf("got %v", err)
 	}
 	text := err.Error()
-	for _, want := range []string{"no answer: ", srv.URL, "connection refused", "AWS_ENDPOINT_URL leads there: does it run?"} {
+	for _, want := range []string{"no answer: ", srv.URL, "connection refused", "AWS_ENDPOINT_URL running"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("no %q in %s", want, text)
 		}

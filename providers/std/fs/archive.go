@@ -141,7 +141,7 @@ func list(ctx context.Context, op, source string) ([]entry, error) {
 // checkFolder refuses to go into a folder that holds state.
 func checkFolder(op, path string, d fs.DirEntry) error {
 	if d.IsDir() && d.Name() == storeFolder {
-		return refuse(op, "Source holds %s, Reclaim's own state; name a folder without it", path)
+		return refuse(op, "Source contains %s, Reclaim's own state; name a folder without it", path)
 	}
 	return nil
 }
@@ -165,7 +165,7 @@ func nameIn(op, root, path string) (string, error) {
 		return "", failed(op, resource.No, err)
 	}
 	if !utf8.ValidString(name) || strings.Contains(name, `\`) {
-		return "", refuse(op, "%q has a name that is not UTF-8 or holds a backslash; rename it", path)
+		return "", refuse(op, "%q has a name that is not UTF-8 or contains a backslash; rename it", path)
 	}
 	return filepath.ToSlash(name), nil
 }

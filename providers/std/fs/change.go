@@ -167,5 +167,5 @@ func unmoved(op, path string, before *seen) error {
 }
 
 func moved(op, path string) error {
-	return mismatch(op, "%s changed while it was looked at; plan again", path)
+	return mismatch(op, "%s changed while it was read; plan again", path)
 }

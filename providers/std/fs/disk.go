@@ -42,13 +42,13 @@ func (d *disk) locate(op string, key resource.Key) (string, error) {
 func checkPath(op, path string) error {
 	switch {
 	case !utf8.ValidString(path) || strings.ContainsFunc(path, unicode.IsControl):
-		return refuse(op, "Path %q holds control characters or is not UTF-8; choose another", path)
+		return refuse(op, "Path %q contains control characters or is not UTF-8; choose another", path)
 	case !filepath.IsAbs(path):
 		return refuse(op, "Path %q is not absolute", path)
 	case path != filepath.Clean(path) || path == "/":
 		return refuse(op, "Path %q is not the plain path of a file; write %q", path, filepath.Clean(path))
 	case strings.HasPrefix(filepath.Base(path), tempPrefix):
-		return refuse(op, "Path %q has the name of a temporary file of ours; choose another", path)
+		return refuse(op, "Path %q has the name of one of Reclaim's temporary files; choose another", path)
 	case slices.Contains(strings.Split(path, "/"), storeFolder): // a plan would show hash.key, and an adoption overwrite it
 		return refuse(op, "Path %q is in Reclaim's own state; choose another", path)
 	}
@@ -73,7 +73,7 @@ func (d *disk) look(ctx context.Context, op, path string) (*seen, error) {
 	}
 	f, err := openPlain(path)
 	if errors.Is(err, unix.ELOOP) {
-		return nil, mismatch(op, "%s became a symbolic link while it was looked at; look again", path)
+		return nil, mismatch(op, "%s became a symbolic link while it was read; try again", path)
 	}
 	if err != nil {
 		return nil, readFailed(op, err)
@@ -121,7 +121,7 @@ func readAll(ctx context.Context, op string, f *os.File, info os.FileInfo) (*see
 	if after.Size() != info.Size() || !after.ModTime().Equal(info.ModTime()) {
 		return nil, &resource.Error{
 			Kind: resource.Busy, Op: op, Executed: resource.No,
-			Err: fmt.Errorf("%s was written to while it was read; look again", f.Name()),
+			Err: fmt.Errorf("%s was written to while it was read; try again", f.Name()),
 		}
 	}
 	return s, nil
@@ -148,14 +148,14 @@ func kindOfFile(info os.FileInfo) string {
 	case m&os.ModeDevice != 0:
 		return "a device"
 	default:
-		return "something special"
+		return "a special file"
 	}
 }
 
 // What every look says alike; nobody changes them.
 var (
 	gaps = map[value.Path]resource.Gap{
-		pSource: {Kind: resource.GapWriteOnly, Reason: "a file does not say where its bytes came from"},
+		pSource: {Kind: resource.GapWriteOnly, Reason: "a file does not record its source"},
 	}
 	sources = map[string]string{"object": "lstat and read"}
 )

@@ -125,7 +125,7 @@ func TestACreatedFileReadsBackAsConfigSaysIt(t *testing.T) {
 		},
 		Output:   wantOut,
 		ServedAt: o.ServedAt, Ready: true,
-		Gaps:    map[value.Path]resource.Gap{"Source": {Kind: resource.GapWriteOnly, Reason: "a file does not say where its bytes came from"}},
+		Gaps:    map[value.Path]resource.Gap{"Source": {Kind: resource.GapWriteOnly, Reason: "a file does not record its source"}},
 		Sources: map[string]string{"object": "lstat and read"},
 	}
 	if diff := cmp.Diff(want, o); diff != "" {

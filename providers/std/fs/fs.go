@@ -54,7 +54,7 @@ var fileSchema = local(resource.Schema{
 	Type: FileType,
 	Doc:  "A file on this machine, with content from the template or from another file.",
 	Params: []resource.Field{
-		pathField("Where the file is; missing folders above it are made and never removed."),
+		pathField("Path of the file. Missing parent folders are created, and never removed."),
 		{
 			Name: pContent, Type: resource.TString, Mode: resource.Mutable, Max: bound(MaxContent),
 			Doc: "The file's text, at most 256 KiB. Set either Content or Source.",
@@ -79,14 +79,14 @@ var fileSchema = local(resource.Schema{
 
 var zipSchema = local(resource.Schema{
 	Type: ZipType,
-	Doc:  "A zip archive of a file or folder on this machine: the same bytes for the same input, always.",
+	Doc:  "A zip archive of a file or folder on this machine. The same input always gives the same bytes.",
 	Params: []resource.Field{
-		pathField("Where the archive is; outside of Source. Missing folders above it are made and never removed."),
+		pathField("Path of the archive, outside Source. Missing parent folders are created, and never removed."),
 		{
 			Name: pSource, Type: resource.TString, Mode: resource.Mutable, Required: true, WriteOnly: true, LocalPath: true,
 			Doc: "The file or folder to pack. Empty folders are left out; symbolic links are refused.",
 		},
-		sourceSha256Field("the archive that Source gives"),
+		sourceSha256Field("the archive of Source"),
 	},
 	Derived: map[string][]string{
 		pSourceSha256: {pSource},

@@ -189,7 +189,7 @@ func sweepNamed(op, name string) (busy bool, err error) {
 		return false, err
 	}
 	if st, ok := info.Sys().(*syscall.Stat_t); !info.Mode().IsRegular() || !ok || int(st.Uid) != os.Geteuid() {
-		return false, refuse(op, "%s has the name of our temporary file but is not ours; move it away", name)
+		return false, refuse(op, "%s has the name of Reclaim's temporary file, but Reclaim did not write it; move it away", name)
 	}
 	f, err := openPlain(name)
 	if errors.Is(err, fs.ErrNotExist) {

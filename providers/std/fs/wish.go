@@ -141,7 +141,7 @@ func expectObserved(op, path string, o *resource.Observation) func(*seen) error 
 	return func(s *seen) error {
 		mode := o.Params[pMode]
 		if o.Output[oSha256].Reveal() != s.sha || mode.IsSet() && mode.Reveal() != octal(s.info.Mode()) {
-			return mismatch(op, "%s changed since it was looked at; plan again", path)
+			return mismatch(op, "%s changed since it was read; plan again", path)
 		}
 		return nil
 	}
@@ -153,7 +153,7 @@ func expectRecorded(path string, recorded value.Map, params func(*seen) value.Ma
 	return func(s *seen) error {
 		found := params(s)
 		if !recorded[pContent].IsSet() && !recorded[pSourceSha256].IsSet() {
-			return mismatch(opDelete, "nothing is recorded of the bytes of %s, so nothing proves that it is ours; remove it by hand", path)
+			return mismatch(opDelete, "the content of %s is not recorded, so nothing proves that it is yours; remove it by hand", path)
 		}
 		for _, name := range recorded.Keys() {
 			was, is := recorded[name], found[name]
