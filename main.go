@@ -1,6 +1,6 @@
-// Command reclaim deploys stacks of cloud resources, and finds out what became of a deploy that was killed.
+// Command reclaim deploys CloudFormation templates, and recovers deploys that were killed.
 //
-// This package only wires: it knows the store and the providers, hands them to ui/cli, and delivers signals.
+// This package only connects the commands to the store, the providers and the process.
 package main
 
 import (
@@ -22,6 +22,7 @@ import (
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 	"reclaim/store"
+	"reclaim/ui/app"
 	"reclaim/ui/cli"
 	tui "reclaim/ui/tui/app"
 )
@@ -29,20 +30,20 @@ import (
 // Set by the linker: -X main.version=1.2.3.
 var version, commit, date string
 
-// The heap is collected when it has reached smallHeap bytes, and from then on when it has tripled: to use memory again is cheaper than to
-// get more. From largeHeap on it grows by a fifth only: with 10,000 resources memory is worth more than the time (docs/performance.md).
+// The first collection runs at smallHeap, and later ones when the heap has tripled. Above largeHeap it may grow only
+// by a fifth: with 10,000 resources, memory matters more than time.
 const (
 	smallHeap = 24 << 20
 	largeHeap = 104 << 20
 )
 
 func main() {
-	tune()
-	os.Exit(app().Run(context.Background(), os.Args[1:]))
+	tuneGC()
+	os.Exit(program().Run(context.Background(), os.Args[1:]))
 }
 
-// tune sets what the Go runtime cannot know, unless the environment says otherwise.
-func tune() {
+// tuneGC paces the garbage collector, unless the environment already does.
+func tuneGC() {
 	if os.Getenv("GOGC") != "" || os.Getenv("GOMEMLIMIT") != "" {
 		return
 	}
@@ -50,10 +51,10 @@ func tune() {
 	afterCollection()
 }
 
-// runtimeHeap is what the runtime collects at first when the heap may grow by 100 percent.
+// runtimeHeap is the runtime's first collection target at GOGC=100.
 const runtimeHeap = 4 << 20
 
-// afterCollection says after this collection and each later one how far the heap may grow. The runtime knows only percents.
+// afterCollection sets the next target after each collection. The runtime takes only a percentage.
 func afterCollection() {
 	type sentinel struct{ _ [16]byte }
 	runtime.SetFinalizer(new(sentinel), func(*sentinel) {
@@ -67,28 +68,33 @@ func afterCollection() {
 	})
 }
 
-// app wires the commands to this process, the store and the providers.
-func app() *cli.App {
-	// A closed pipe is an error of a write, not the end of a run half way.
+func program() *cli.App {
+	// A closed pipe must not kill a run halfway.
 	signal.Ignore(syscall.SIGPIPE)
 	return &cli.App{
 		Build: build(),
 		Stdin: os.Stdin, Stdout: os.Stdout, Stderr: os.Stderr,
-		Terminal: terminal(),
-		Getenv:   os.Getenv,
-		Getwd:    os.Getwd,
-		Clock:    deploy.WallClock(),
-		Signals:  signals,
+		Terminal:  terminal(),
+		Signals:   signals,
+		Sim:       newSim,
+		Stacks:    exampleStacks(),
+		Interface: tui.Run,
+		Env:       environment(),
+	}
+}
 
+func environment() app.Env {
+	return app.Env{
+		Getenv:    os.Getenv,
+		Getwd:     os.Getwd,
+		Clock:     deploy.WallClock(),
 		OpenStore: openStore,
 		Discover:  store.Discover,
 		Spooled:   store.Spooled,
 		Follow:    store.Follow,
-		Types:     cli.Types{Lookup: providers.Lookup, Names: providers.Names, Native: providers.Native, Refused: providers.Refused, Actions: providers.Actions},
+		Types: app.Types{Lookup: providers.Lookup, Names: providers.Names, Native: providers.Native,
+			Refused: providers.Refused, Actions: providers.Actions},
 		OpenCloud: openCloud,
-		Sim:       newSim,
-		Stacks:    exampleStacks(),
-		Interface: tui.Run,
 		MachineID: store.MachineID,
 		Owner:     store.Owner,
 		Alive:     store.Alive,
@@ -128,7 +134,7 @@ func terminal() cli.Terminal {
 	return t
 }
 
-// signals delivers what asks a run to end, but for what the caller had ignored (nohup).
+// signals delivers requests to stop, except those that the parent ignores (nohup).
 func signals() (<-chan os.Signal, func()) {
 	ch := make(chan os.Signal, 4)
 	for _, s := range []os.Signal{os.Interrupt, syscall.SIGTERM, syscall.SIGHUP} {
@@ -139,7 +145,7 @@ func signals() (<-chan os.Signal, func()) {
 	return ch, func() { signal.Stop(ch) }
 }
 
-func openStore(dir string, o cli.StoreOptions) (cli.Store, error) {
+func openStore(dir string, o app.StoreOptions) (app.Store, error) {
 	s, err := store.Open(dir, store.Options{Create: o.Create, Import: o.Import, ReadOnly: o.ReadOnly, AsItIs: o.AsItIs,
 		Log: func(format string, a ...any) { o.Note(fmt.Sprintf(format, a...)) }})
 	if err != nil {
@@ -148,11 +154,11 @@ func openStore(dir string, o cli.StoreOptions) (cli.Store, error) {
 	return s, nil
 }
 
-func openCloud(ctx context.Context, c cli.CloudConfig, types []string) (resource.Cloud, error) {
+func openCloud(ctx context.Context, c app.CloudConfig, types []string) (resource.Cloud, error) {
 	return providers.Open(ctx, providers.Config{Region: c.Region, Profile: c.Profile, Machine: c.Machine, MinWindow: c.MinWindow}, types)
 }
 
-// The example stacks are also what the demo deploys.
+// The demo deploys one of these templates.
 //
 //go:embed testdata/stacks/*.yaml
 var examples embed.FS

@@ -7,7 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"reclaim/engine/plan"
-	"reclaim/ui/text"
+	"reclaim/ui/app"
 )
 
 // S25: data is asked for only where what holds it is to go.
@@ -18,7 +18,7 @@ func TestWhoRefusesAResourceIsNotAskedAboutItAgain(t *testing.T) {
 		{ID: "Table", Action: plan.Replace, Needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantDataLoss}, Loss: "items", Physical: "rows"},
 		{ID: "Queue", Action: plan.Replace, Needs: []plan.Grant{plan.GrantReplace}, Physical: "jobs"},
 	}}
-	first := "Carry out the 1 ordinary change (update Integ)? 1 deletion and 2 replacements are asked about after it."
+	first := "Apply 1 change (Integ)?"
 	for why, c := range map[string]struct {
 		typed, asked []string
 	}{
@@ -26,9 +26,8 @@ func TestWhoRefusesAResourceIsNotAskedAboutItAgain(t *testing.T) {
 		"the replacement, not the gap": {[]string{"yes", "", "Table"}, []string{first, "Delete 1 resource (Old)?", "Replace Table rows?", "Replace Queue jobs?", "Delete Table rows before"}},
 		"the deletion":                 {[]string{"", "Old"}, []string{first, "Delete 1 resource (Old)?", "Replace Table rows?", "Replace Queue jobs?", "Destroy the data of Old"}},
 	} {
-		var said strings.Builder
-		q := newAsker(strings.NewReader(strings.Join(c.typed, "\n")), &said, text.Page{Width: 200})
-		if err := (&session{App: &App{}}).askAll(t.Context(), q, p, grants{}); err != nil {
+		s, said := testSession(strings.Join(c.typed, "\n"), 200)
+		if err := s.askGrants(t.Context(), p, app.Grants{}); err != nil {
 			t.Fatal(err)
 		}
 		var asked []string
@@ -47,9 +46,8 @@ func TestWhoRefusesAResourceIsNotAskedAboutItAgain(t *testing.T) {
 }
 
 func TestAQuestionBreaksAtWords(t *testing.T) {
-	var said strings.Builder
-	q := newAsker(strings.NewReader(""), &said, text.Page{Width: 40})
-	if _, err := q.typed(t.Context(), "Replace Table? It is deleted once its dependents have moved.", "Table"); err != nil {
+	s, said := testSession("", 40)
+	if _, err := s.confirm(t.Context(), "Replace Table? It is deleted once its dependents have moved.", "Table"); err != nil {
 		t.Fatal(err)
 	}
 	want := "Replace Table? It is deleted once its\ndependents have moved.\n  type Table to approve; anything else\n  skips it: "

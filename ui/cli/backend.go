@@ -1,266 +1,118 @@
 package cli
 
 import (
-	"cmp"
 	"context"
-	"errors"
-	"fmt"
-	"time"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
-	"reclaim/engine/template"
-	"reclaim/engine/value"
+	"reclaim/engine/resource"
+	"reclaim/ui/app"
 	"reclaim/ui/text"
-	"reclaim/ui/tui/app"
+	"reclaim/ui/tui/screen"
+	"reclaim/ui/tui/screen/orphans"
 )
 
-// backend answers the full-screen interface with what the commands do.
-type backend struct {
-	*session
-	st     Store
-	sealer value.Sealer
-}
+// backend adapts the application to the terminal UI.
+type backend struct{ *app.App }
 
-func (s *session) backend(st Store) (*backend, error) {
-	sealer, err := st.Sealer()
-	return &backend{s, st, sealer}, err
-}
-
-var _ app.Backend = (*backend)(nil)
-
-// StorePath is the store's folder.
-func (b *backend) StorePath() string { return b.st.Dir() }
-
-// Now is the local clock.
-func (b *backend) Now() time.Time { return b.Clock.Now() }
-
-// Who is the operator's name for decisions.
-func (b *backend) Who() string { return who(b.Owner()) }
-
-// Line is a command of this program, with the flags of this call.
-func (b *backend) Line(words ...string) string { return b.line(words...) }
-
-// Stacks summarises every stack, from the store alone.
-func (b *backend) Stacks(ctx context.Context) ([]app.StackSummary, error) {
-	sums, err := b.summaries(ctx, b.st)
+func planOf(c *app.Change, err error) (*plan.Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	var out []app.StackSummary
-	for i := range sums {
-		out = append(out, summaryOf(&sums[i]))
+	return c.Plan, nil
+}
+
+func outcomeOf(r app.Result, err error) (deploy.Outcome, error) { return r.Outcome, err }
+func (b backend) StorePath() string                             { l, _, _ := b.StoreLocation(); return l }
+func (b backend) Types() []*resource.Schema                     { return b.App.Types.Schemas(b.App.Types.Names()) }
+func (b backend) Decide(context.Context, record.Decision) error { return nil }
+func (b backend) Stacks(ctx context.Context) (out []screen.StackSummary, _ error) {
+	all, err := b.App.Stacks(ctx)
+	for _, s := range all {
+		o := screen.StackSummary{Stack: s.ID, Uncertain: len(s.Uncertain) + s.UnderWay, Tombs: s.Tombs, Bad: s.Bad, Last: s.Last, Template: s.Template, Again: s.Again, Progress: s.Progress}
+		for _, n := range s.Counts {
+			o.Records += n
+		}
+		if s.Hold != nil {
+			o.Hold, o.HoldAlive = &s.Hold.Hold, s.Hold.Liveness()
+		}
+		out = append(out, o)
 	}
-	return out, nil
+	return out, err
 }
 
-func summaryOf(sum *text.Stack) app.StackSummary {
-	o := app.StackSummary{Stack: sum.ID, Uncertain: len(sum.Uncertain) + sum.UnderWay, Tombs: sum.Tombs, Bad: sum.Bad, Last: sum.Last, Template: sum.Template, Again: sum.Again, Progress: sum.Progress}
-	for _, n := range sum.Counts {
-		o.Records += n
+func (b backend) Counts(ctx context.Context, id record.StackID) (screen.Counts, error) {
+	c, err := b.App.Counts(ctx, id)
+	return screen.Counts{Blocked: c.Blocked, BlockedIn: "the last plan or run", BlockedAt: c.BlockedAt, Missing: c.Missing, Orphans: c.Orphans}, err
+}
+
+func (b backend) History(ctx context.Context, id record.StackID) (screen.History, error) {
+	h, err := b.App.History(ctx, id)
+	return screen.History{Runs: h.Runs, Hold: h.Lock, Word: h.Name}, err
+}
+
+func (b backend) Journal(ctx context.Context, id record.StackID, run string) (screen.Journal, error) {
+	j, err := b.App.Journal(ctx, id, run)
+	return screen.Journal(j), err
+}
+
+func (b backend) Recorded(_ context.Context, run string) ([]event.Envelope, error) {
+	return b.Events(run)
+}
+func (b backend) Rollback(ctx context.Context, id record.StackID, run string) (*plan.Plan, error) {
+	return planOf(b.PlanRollback(ctx, id, run))
+}
+func (b backend) LastPlan(ctx context.Context, id record.StackID) (*plan.Plan, error) {
+	return b.App.LastPlan(ctx, id)
+}
+func (b backend) Enter(ctx context.Context, s record.StackID, id string, gen int, physical string) (recovery.Finding, error) {
+	return b.Identify(ctx, &recovery.Finding{Stack: s, ID: id, Gen: gen}, physical)
+}
+func (b backend) Replan(ctx context.Context, id record.StackID, verb plan.Verb, shown *plan.Plan) (*plan.Plan, error) {
+	switch {
+	case shown != nil && shown.Verb == verb:
+		return planOf(b.App.Replan(ctx, &app.Change{Plan: shown}))
+	case verb == plan.VerbDestroy:
+		return planOf(b.PlanDestroy(ctx, id))
 	}
-	if sum.Hold != nil {
-		o.Hold, o.HoldAlive = &sum.Hold.Hold, sum.Hold.Liveness()
-	}
-	return o
+	return planOf(b.PlanStack(ctx, id))
 }
 
-// LastPlan returns the newest plan kept for the stack, nil when there is none.
-func (b *backend) LastPlan(ctx context.Context, id record.StackID) (*plan.Plan, error) {
-	return read(ctx, b.st, func(v record.View) (*plan.Plan, error) { return lastPlanOf(v, id) })
+func (b backend) Lifetime(ctx context.Context, p *plan.Plan, a []deploy.Approval) string {
+	return b.CredentialsWarning(ctx, &app.Change{Plan: p}, a)
 }
-
-// Decide keeps a decision.
-func (b *backend) Decide(ctx context.Context, d record.Decision) error {
-	return b.st.SaveDecision(ctx, d)
+func (b backend) Deploy(ctx context.Context, p *plan.Plan, a []deploy.Approval, sink event.Sink) (deploy.Outcome, error) {
+	return outcomeOf(b.Apply(context.WithoutCancel(ctx), &app.Change{Plan: p}, app.ApplyRequest{Approvals: a}, app.Control{Sink: sink, Stop: ctx.Done()}))
 }
-
-// Findings judges the stack's uncertain records; with look it looks at the cloud.
-func (b *backend) Findings(ctx context.Context, id record.StackID, look bool) ([]recovery.Finding, error) {
-	w, err := b.workOf(ctx, id, look)
+func (b backend) Recover(ctx context.Context, r deploy.RecoverRequest, sink event.Sink) (deploy.Outcome, error) {
+	return outcomeOf(b.App.Recover(context.WithoutCancel(ctx), r, app.Control{Sink: sink, Stop: ctx.Done()}))
+}
+func (b backend) Removal(ctx context.Context, id record.StackID, refs []record.Ref) (*plan.Plan, error) {
+	return planOf(b.PlanRemoval(ctx, id, refs...))
+}
+func (b backend) Orphans(ctx context.Context) ([]text.Orphan, error) {
+	l, err := b.App.Orphans(ctx, app.OrphanQuery{})
 	if err != nil {
 		return nil, err
 	}
-	return b.survey(ctx, w, look)
+	return l.Orphans, nil
 }
 
-// Enter judges a record with the object that an operator named.
-func (b *backend) Enter(ctx context.Context, id record.StackID, logical string, gen int, physical string) (recovery.Finding, error) {
-	w, err := b.workOf(ctx, id, true)
-	if err != nil {
-		return recovery.Finding{}, err
+func (b backend) Sight(ctx context.Context, list []recovery.Orphan) ([]text.Orphan, error) {
+	var l app.OrphanList
+	for _, o := range list {
+		l.Orphans = append(l.Orphans, text.Orphan{Orphan: o})
 	}
-	return b.enter(ctx, w, logical, gen, physical)
+	return l.Orphans, b.CheckOrphans(ctx, &l, nil)
 }
 
-// workOf is the open store and the cloud of a recorded stack; with verify, checked to be the stack's. The store stays
-// the interface's own and is not closed with it.
-func (b *backend) workOf(ctx context.Context, id record.StackID, verify bool) (*work, error) {
-	w := &work{store: b.st, sealer: b.sealer, stack: id, word: id.String(), flags: b.flags()}
-	if verify {
-		return w, b.reach(ctx, w)
+func (b backend) Resolve(ctx context.Context, id record.StackID, list []orphans.Resolve, sink event.Sink) (deploy.Outcome, error) {
+	var answers []app.Resolution
+	for _, r := range list {
+		answers = append(answers, app.Resolution(r))
 	}
-	var err error
-	w.cloud, err = b.cloudOf(ctx, id)
-	return w, err
-}
-
-// Replan makes the plan that is shown again. Without one of a deploy, it plans what was last deployed.
-func (b *backend) Replan(ctx context.Context, id record.StackID, verb plan.Verb, shown *plan.Plan) (p *plan.Plan, err error) {
-	if verb != plan.VerbDeploy {
-		return b.replanRecords(ctx, id, verb, shown)
-	}
-	if shown == nil || shown.Verb != plan.VerbDeploy {
-		if shown, err = b.lastDeploy(ctx, id); err != nil {
-			return nil, err
-		}
-	}
-	w, err := b.rebind(ctx, shown, nil)
-	if err != nil {
-		return nil, err
-	}
-	set, t := shown.SetParameters(), &shown.Template
-	for _, name := range set.Keys() {
-		if now := w.graph.Parameters[name]; set[name].HasSensitive() && now.IsSet() && !value.Equal(set[name], b.sealer.Seal(now)) {
-			return nil, fmt.Errorf("parameter %s is NoEcho and must be given again. Next: %s", name, b.line(b.goesOn(shown, nil)...))
-		}
-	}
-	return b.makePlan(ctx, w, plan.Options{Adopt: adoptions(shown), Given: t.Given, Listed: t.Listed, Kept: t.Kept, Reset: t.Reset,
-		Set: set.Keys(), NamedByFile: t.Displaces != ""}, 0)
-}
-
-func (b *backend) replanRecords(ctx context.Context, id record.StackID, verb plan.Verb, shown *plan.Plan) (*plan.Plan, error) {
-	w, err := b.workOf(ctx, id, true)
-	if err != nil {
-		return nil, err
-	}
-	var p *plan.Plan
-	if verb == plan.VerbDestroy {
-		p, err = plan.MakeDestroy(ctx, b.planning(w, 0), id)
-	} else if shown != nil {
-		p, err = plan.MakeRollback(ctx, b.planning(w, 0), id, shown.Of)
-	}
-	if err != nil || p == nil {
-		return nil, err
-	}
-	return p, plan.Save(ctx, b.st, p)
-}
-
-// errNoTemplate says that the store knows no template of the stack.
-var errNoTemplate = errors.New("no template of this stack is known yet")
-
-// rebind binds the template that a plan names again, as it is now, with the plan's parameters. basis is the plan's where that is carried
-// out, nil where a new one is made.
-func (b *backend) rebind(ctx context.Context, p *plan.Plan, basis *record.Basis) (*work, error) {
-	t, err := template.ParseFile(p.Template.Path)
-	if err != nil {
-		return nil, err
-	}
-	id := p.Stack
-	w := &work{store: b.st, sealer: b.sealer, stack: record.StackID{Name: id.Name}, word: id.String(), flags: b.flags()}
-	if err := b.place(ctx, w, t.Types()); err != nil {
-		return nil, err
-	}
-	if w.stack != id {
-		return nil, fmt.Errorf("%w: stack %s, calls go to %s", errElsewhere, id, w.stack.Scope)
-	}
-	w.graph, err = plan.Bind(ctx, b.planning(w, 0), t, b.binding(id.Name, id.Scope, plannedParameters(p, nil)), id, basis)
-	return w, err
-}
-
-// lastDeploy is the plan of a stack's last deploy, or as much of it as the run remembers. Where nothing ran, it is the last plan.
-func (b *backend) lastDeploy(ctx context.Context, id record.StackID) (*plan.Plan, error) {
-	return read(ctx, b.st, func(v record.View) (*plan.Plan, error) {
-		sum, err := b.summarize(v, b.st.Dir(), id)
-		if err != nil {
-			return nil, err
-		}
-		if sum.Template == "" {
-			if p, err := lastPlanOf(v, id); err != nil || p != nil && p.Verb == plan.VerbDeploy {
-				return p, err
-			}
-			return nil, fmt.Errorf("%w. Next: %s", errNoTemplate, b.line("plan", "FILE", "--stack", id.Name))
-		}
-		if p, err := keptPlan(v, sum.Made); p != nil || err != nil {
-			return p, err
-		}
-		set, err := plan.LastParameters(v, id)
-		return &plan.Plan{Stack: id, Verb: plan.VerbDeploy, Template: plan.TemplateRef{Path: sum.Template, Parameters: set, Kept: set.Keys()},
-			Basis: record.Basis{Parameters: set}}, err
-	})
-}
-
-// adoptions are the objects that a plan was made to take over.
-func adoptions(p *plan.Plan) map[string]string {
-	out := map[string]string{}
-	for i := range p.Items {
-		if it := &p.Items[i]; it.Action == plan.Adopt {
-			out[it.ID] = it.Physical
-		}
-	}
-	return out
-}
-
-// Lifetime says when the credentials run out before the part of a plan that is approved is done.
-func (b *backend) Lifetime(ctx context.Context, p *plan.Plan, approvals []deploy.Approval) string {
-	w, err := b.workOf(ctx, p.Stack, false)
-	if err != nil {
-		return "" // the run says it
-	}
-	part, item := *p, p.Finder()
-	part.Items = nil
-	for _, a := range approvals {
-		if it := item(a.ID, a.Gen); it != nil {
-			part.Items = append(part.Items, *it)
-		}
-	}
-	return b.lifetime(ctx, w, &part, plan.DefaultParallel)
-}
-
-// Deploy runs a plan. The end of ctx drains it.
-func (b *backend) Deploy(ctx context.Context, p *plan.Plan, approvals []deploy.Approval, sink event.Sink) (deploy.Outcome, error) {
-	r := deploy.Request{Plan: p, Approvals: approvals, Adopt: adoptions(p), Again: b.goesOn(p, nil)}
-	var w *work
-	var err error
-	if p.Verb != plan.VerbDeploy {
-		w, err = b.workOf(ctx, p.Stack, true)
-	} else if err = b.sameTemplate(p); err == nil {
-		if w, err = b.rebind(ctx, p, &p.Basis); err == nil {
-			r.Graph, err = w.graph, cmp.Or(b.matchesWork(p, w), w.refuseOlderCopy(ctx, p))
-		}
-	}
-	if err != nil {
-		return deploy.Outcome{}, err
-	}
-	if err := b.backUpPlan(ctx, w, p, approvals); err != nil {
-		return deploy.Outcome{}, err
-	}
-	return b.runDrained(ctx, w, sink, func(ctx context.Context, env deploy.Env) (deploy.Outcome, error) { return deploy.Run(ctx, env, r) })
-}
-
-// Recover carries decisions out. The end of ctx drains it.
-func (b *backend) Recover(ctx context.Context, r deploy.RecoverRequest, sink event.Sink) (deploy.Outcome, error) {
-	w, err := b.workOf(ctx, r.Stack, true)
-	if err != nil {
-		return deploy.Outcome{}, err
-	}
-	if r.Again, err = b.lastAgain(ctx, w); err != nil {
-		return deploy.Outcome{}, err
-	}
-	if err := b.backUpDecisions(ctx, w, r.Decide); err != nil {
-		return deploy.Outcome{}, err
-	}
-	return b.runDrained(ctx, w, sink, func(ctx context.Context, env deploy.Env) (deploy.Outcome, error) { return recoverRun(ctx, env, r) })
-}
-
-// runDrained runs with a context that does not end with the screen's: the screen's end drains.
-func (b *backend) runDrained(ctx context.Context, w *work, sink event.Sink, run func(context.Context, deploy.Env) (deploy.Outcome, error)) (deploy.Outcome, error) {
-	sp := &spool{store: b.st, note: func(string, ...any) {}}
-	defer sp.close()
-	env := b.engine(w, ctx.Done())
-	env.Sink = text.Sinks(sink, sp)
-	return run(context.WithoutCancel(ctx), env)
+	return outcomeOf(b.ResolveOrphans(context.WithoutCancel(ctx), id, answers, app.Control{Sink: sink, Stop: ctx.Done()}))
 }

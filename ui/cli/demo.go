@@ -20,14 +20,14 @@ import (
 func (s *session) demoCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "demo [FOLDER]",
-		Short: "A real crash to practise on, in the simulated cloud",
-		Long: `Deploys a small stack to the simulated cloud in a child process, kills that process with SIGKILL after the service
-executed its creates and before their answers could be recorded, and opens the full-screen interface on what is left:
-a role that is ours, an API that there are two of, and a log group that someone else made in between.
-Without a terminal it prints what happened, the status, and the commands that go on. Everything is in FOLDER
-(default: reclaim-demo, or reclaim-demo-2 and so on); remove it to be rid of it.`,
-		Args: s.takes,
-		RunE: s.run(s.demo),
+		Short: "Practise recovering a killed deploy, in the simulated cloud",
+		Long: `Deploys a small stack to the simulated cloud, kills the deploy halfway, and opens
+the UI. You find a role that is yours, an API that exists twice, and a log group
+that somebody else created. Without a terminal it prints what to try next.
+
+Everything is in FOLDER (default: reclaim-demo). Delete it when you are done.`,
+		Args: s.checkArgs,
+		RunE: s.reads(s.demo),
 	}
 }
 
@@ -45,7 +45,7 @@ type crashed struct {
 
 func (s *session) demo(ctx context.Context, args []string) error {
 	if s.json {
-		return usage("demo is for people; the same commands with --json are for programs")
+		return errors.New("demo has no JSON form")
 	}
 	dir := freeFolder("reclaim-demo")
 	if len(args) == 1 {
@@ -58,7 +58,7 @@ func (s *session) demo(ctx context.Context, args []string) error {
 	if err := c.crash(ctx); err != nil {
 		return errors.Join(err, c.cloud.Close())
 	}
-	if s.asks() {
+	if s.interactive() {
 		return s.practise(c)
 	}
 	return s.tell(c)
@@ -78,7 +78,7 @@ func freeFolder(name string) string {
 // prepareDemo makes the folder and starts the simulated cloud.
 func (s *session) prepareDemo(dir string) (*crashed, error) {
 	if left, err := os.ReadDir(dir); err == nil && len(left) > 0 {
-		return nil, usage("folder %s is not empty; remove it or name another: %s", dir, s.line("demo", "FOLDER"))
+		return nil, fmt.Errorf("folder %s is not empty; remove it or name another: %s", dir, s.app.Line("demo", "FOLDER"))
 	}
 	self, err := os.Executable()
 	if err != nil {
@@ -195,12 +195,7 @@ func (s *session) practise(c *crashed) error {
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = s.Stdin, s.Stdout, s.Stderr
 	err := cmd.Start()
 	if err == nil {
-		s.interrupt.deal(func(sig os.Signal) bool {
-			if sig != os.Interrupt { // which the terminal sends to the interface itself
-				_ = cmd.Process.Signal(sig) // it has ended already where that fails
-			}
-			return true
-		})
+		s.interrupt.forward(cmd.Process)
 		err = cmd.Wait()
 	}
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
@@ -237,7 +232,7 @@ func (c *crashed) goOn(title string) string {
 	text := title + "\n\n  cd " + command.Quote(c.dir) + "\n"
 	for _, l := range []struct{ args, what string }{
 		{"", "the interface (R recovers)"},
-		{"recover checkout", "the evidence and the verdicts, as text"},
+		{"recover checkout", "the evidence, as text"},
 		{"plan " + demoStack, "what a deploy would do now"},
 	} {
 		text += "\n" + l.what + ":\n  " + strings.TrimSpace(self+" sim --state cloud.json -- "+self+" "+l.args) + "\n"

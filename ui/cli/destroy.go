@@ -2,77 +2,52 @@ package cli
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/spf13/cobra"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/plan"
-	"reclaim/engine/record"
+	"reclaim/ui/app"
 )
 
-type destroyOptions struct {
-	consent
-	only     []string
-	parallel int
-	events   string
-}
-
 func (s *session) destroyCommand() *cobra.Command {
-	var o destroyOptions
+	var o runFlags
 	c := &cobra.Command{
 		Use:   "destroy STACK",
-		Short: "Delete what a stack has made, from its records alone",
-		Long: `Deletes what the records name, newest first, as their DeletionPolicy says. The template is not needed. Each object is read
-again before its delete, and one that is not the recorded one is left alone. Data goes only with --allow-data-loss ID.
-A stack that was only ever planned goes with its plans.`,
-		Args:              s.takes,
-		ValidArgsFunction: s.args(stackWords),
-		RunE:              s.run(func(ctx context.Context, args []string) error { return s.destroy(ctx, &o, args[0]) }),
+		Short: "Delete a stack's resources",
+		Long: `Deletes the stack's resources, newest first, following each DeletionPolicy. It
+needs no template. It reads each resource first, and leaves it alone if it is
+not the recorded one. Data is deleted only with --allow-data-loss ID.
+
+A stack that was never deployed is removed together with its plans.`,
+		Args:              s.checkArgs,
+		ValidArgsFunction: s.completeArgs(s.stackNames),
+		RunE:              s.writes(func(ctx context.Context, args []string) error { return s.destroy(ctx, &o, args[0]) }),
 	}
 	f := c.Flags()
-	o.scopeFlags(f)
-	o.deleteFlags(f)
-	f.StringSliceVar(&o.only, "only", nil, "ID to limit the run to, with what must go before it")
-	parallelFlag(f, &o.parallel)
-	f.StringVar(&o.events, "events", "", "write the event stream to this file as NDJSON")
+	s.addRunFlags(f, &o)
+	o.deleteFlag(f)
+	o.probablyYoursFlag(f)
+	onlyFlag(f, &o.Only)
 	return c
 }
 
-func (s *session) destroy(ctx context.Context, o *destroyOptions, typed string) error {
-	w, err := s.recordsOf(ctx, typed, true)
+func (s *session) destroy(ctx context.Context, o *runFlags, stack string) error {
+	id, err := s.unlockedStack(ctx, stack)
 	if err != nil {
 		return err
 	}
-	defer w.close()
-	if held, err := s.refuseHeld(ctx, w); held || err != nil {
-		return err
-	}
-	planned, err := read(ctx, w.store, func(v record.View) (bool, error) { return onlyPlanned(v, w.stack) })
+	removed, err := s.app.RemoveIfOnlyPlanned(ctx, id)
 	if err != nil {
 		return err
 	}
-	if planned {
-		return s.forgetPlanned(ctx, w)
+	if removed {
+		summary := "Removed " + id.String() + " and its plans. It was never deployed."
+		s.reportResult(&app.Result{Outcome: deploy.Outcome{Items: []deploy.ItemResult{}, Summary: summary}})
+		return nil
 	}
-	if err := s.reach(ctx, w); err != nil {
-		return err
-	}
-	p, err := plan.MakeDestroy(ctx, s.planning(w, o.parallel), w.stack)
+	c, err := s.app.PlanDestroy(ctx, id)
 	if err != nil {
-		return fmt.Errorf("plan to destroy %s: %w", w.stack, err)
-	}
-	if err := plan.Save(ctx, w.store, p); err != nil {
-		return fmt.Errorf("keep the plan: %w", err)
-	}
-	return s.runPlan(ctx, w, p, &o.consent, runOptions{only: o.only, events: o.events}, deploy.Request{Plan: p, Only: o.only, Parallel: o.parallel, Again: s.goesOn(p, o.only)})
-}
-
-// forgetPlanned lets go of a stack that was only ever planned.
-func (s *session) forgetPlanned(ctx context.Context, w *work) error {
-	if err := w.store.ForgetPlans(ctx, w.stack); err != nil {
 		return err
 	}
-	s.outcomeReply(w, &deploy.Outcome{Items: []deploy.ItemResult{}, Summary: "Nothing was ever made of " + w.stack.String() + ". Its plans are gone, and it with them."})
-	return nil
+	return s.apply(ctx, c, o, false)
 }

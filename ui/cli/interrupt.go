@@ -10,62 +10,64 @@ import (
 	"reclaim/engine/deploy"
 )
 
-// interrupts turns signals into what a command understands. A command that changes nothing stops at the first one: its
-// context ends. A run drains at the first and stops at the second.
+// exitTerminated is the exit code after SIGTERM or SIGHUP.
+const exitTerminated = 143
+
+// interrupts handles signals. By default the first one cancels the command's context.
 type interrupts struct {
-	code   atomic.Int32
-	stderr io.Writer
-	// take, when it is set, gets each signal first and says whether it dealt with it. Called by one goroutine.
-	take atomic.Pointer[func(os.Signal) bool]
+	code    atomic.Int32
+	stderr  io.Writer
+	handler atomic.Pointer[func(os.Signal) bool]
 }
 
-// watch follows signals until ctx ends.
-func watch(ctx context.Context, signals <-chan os.Signal, stderr io.Writer) (context.Context, *interrupts, context.CancelFunc) {
-	ctx, cancel := context.WithCancel(ctx)
-	in := &interrupts{stderr: stderr}
-	go func() {
-		for {
-			select {
-			case <-ctx.Done():
-				return
-			case sig := <-signals:
-				in.signal(sig, cancel)
-			}
+func (in *interrupts) listen(ctx context.Context, signals <-chan os.Signal, cancel context.CancelFunc) {
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case sig := <-signals:
+			in.signal(sig, cancel)
 		}
-	}()
-	return ctx, in, cancel
+	}
 }
 
-func (in *interrupts) signal(sig os.Signal, stop context.CancelFunc) {
+func (in *interrupts) signal(sig os.Signal, cancel context.CancelFunc) {
 	code := int32(exitTerminated)
 	if sig == os.Interrupt {
 		code = deploy.ExitInterrupted
 	}
 	in.code.CompareAndSwap(0, code)
-	if take := in.take.Load(); take != nil && (*take)(sig) {
-		return
+	if handle := in.handler.Load(); handle == nil || !(*handle)(sig) {
+		cancel()
 	}
-	stop()
 }
 
-// Code is the exit code of the first signal, 0 when there was none.
+// Code returns the exit code for the first signal, or 0.
 func (in *interrupts) Code() int { return int(in.code.Load()) }
 
-// drains makes the first signal from now on close the channel that it returns, which asks a run to start nothing new.
-// The second ends the context: the run stops now.
-func (in *interrupts) drains() <-chan struct{} {
-	drain := make(chan struct{})
-	once := false
-	in.deal(func(sig os.Signal) bool {
-		if once {
-			return false
-		}
-		once = true
-		fmt.Fprintf(in.stderr, "reclaim: %s: finishing what is under way, starting nothing new;\n  press Ctrl-C again to stop now\n", sig)
-		close(drain)
+// handle offers each signal to f first. f reports whether it has handled it.
+func (in *interrupts) handle(f func(os.Signal) bool) { in.handler.Store(&f) }
+
+func (in *interrupts) reset() { in.handler.Store(nil) }
+
+// graceful makes the next signal close the returned channel. The one after that cancels the context.
+func (in *interrupts) graceful() <-chan struct{} {
+	stop := make(chan struct{})
+	in.handle(func(sig os.Signal) bool {
+		in.reset()
+		fmt.Fprintf(in.stderr, "reclaim: %s: finishing the running calls, starting nothing new;\n  press Ctrl-C again to stop now\n", sig)
+		close(stop)
 		return true
 	})
-	return drain
+	return stop
 }
 
-func (in *interrupts) deal(f func(os.Signal) bool) { in.take.Store(&f) }
+// forward passes signals on to a child process. The terminal sends it Ctrl-C directly.
+func (in *interrupts) forward(child *os.Process) {
+	in.handle(func(sig os.Signal) bool {
+		if sig != os.Interrupt {
+			_ = child.Signal(sig) // fails only if it has exited
+		}
+		return true
+	})
+}

@@ -1,133 +1,90 @@
 package cli
 
 import (
-	"bufio"
-	"encoding/json"
+	"cmp"
+	"context"
 	"fmt"
-	"io"
+	"slices"
 	"strings"
-	"unicode"
 
-	"reclaim/engine/deploy"
+	"github.com/spf13/cobra"
+
+	"reclaim/engine/record"
+	"reclaim/ui/app"
+	"reclaim/ui/text"
 	"reclaim/ui/text/clean"
 )
 
-// reply is what a command has to say. The text, the JSON and the exit code all come from it.
-type reply struct {
-	stack    string // NAME@SCOPE; "" when the command is about none
-	result   any    // of --json
-	text     string // of stdout without --json
-	codes    []int
-	problems []Problem
+type outputsJSON struct {
+	Run     string            `json:"execution"`
+	Outputs []outputValueJSON `json:"outputs"`
+	Since   []string          `json:"since"`
 }
 
-// answer is the one value that --json prints.
-type answer struct {
-	Schema   int       `json:"schema"`
-	Command  string    `json:"command"`
-	Exit     int       `json:"exit"`
-	Stack    *string   `json:"stack"`
-	Result   any       `json:"result"`
-	Problems []Problem `json:"problems"`
+type outputValueJSON struct {
+	record.Output
+	Known bool   `json:"known"`
+	Why   string `json:"why,omitempty"` // why there is no value
 }
 
-// answerSchema is answer.Schema of this program.
-const answerSchema = 1
-
-// problem adds a problem and its exit code.
-func (r *reply) problem(p Problem) { r.problems = append(r.problems, p) }
-
-// exits returns every code that holds.
-func (r *reply) exits() []int {
-	codes := append([]int(nil), r.codes...)
-	for _, p := range r.problems {
-		codes = append(codes, p.Exit)
+func (s *session) outputCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "output STACK [NAME]",
+		Short: "Show a stack's outputs",
+		Long: `Shows the outputs of the last deploy. With NAME it prints only that value, for
+scripts. It reads only the store, which never has values derived from secrets.`,
+		Args:              s.checkArgs,
+		ValidArgsFunction: s.completeArgs(s.stackNames, s.outputNames),
+		RunE:              s.reads(s.output),
 	}
-	return codes
 }
 
-// printJSON writes the reply as one value on one line.
-func (r *reply) printJSON(w io.Writer, command string) error {
-	a := answer{Schema: answerSchema, Command: command, Exit: deploy.FirstExit(r.exits()), Result: r.result, Problems: r.problems}
-	if r.stack != "" {
-		a.Stack = &r.stack
-	}
-	if a.Problems == nil {
-		a.Problems = []Problem{}
-	}
-	b, err := json.Marshal(a)
+func (s *session) output(ctx context.Context, args []string) error {
+	id, err := s.stack(ctx, args[0])
 	if err != nil {
-		return fmt.Errorf("encode the answer: %w", err)
+		return err
 	}
-	_, err = io.WriteString(w, tame(string(b))+"\n")
-	return err
+	outputs, err := s.app.Outputs(ctx, id)
+	if err != nil {
+		return err
+	}
+	j := outputsJSON{Run: outputs.Run.ID, Outputs: []outputValueJSON{}, Since: orEmpty(outputs.Since)}
+	for _, o := range outputs.Run.Outputs {
+		why := text.WhyNotKnown(o.Value)
+		j.Outputs = append(j.Outputs, outputValueJSON{o, why == "", why})
+	}
+	if len(j.Since) > 0 {
+		s.note("these are the outputs of %s; later runs: %s", j.Run, strings.Join(j.Since, ", "))
+	}
+	if len(args) == 2 {
+		return s.oneOutput(j.Outputs, args[1])
+	}
+	s.rep.result, s.rep.text = j, s.page().Outputs(outputs.Run)
+	return nil
 }
 
-// tame escapes what a terminal would act on. Such characters occur in JSON only inside strings, so the value stays the
-// same.
-func tame(s string) string {
-	if !strings.ContainsFunc(s, wild) {
-		return s
+// oneOutput escapes control characters for a terminal. A script gets the exact value.
+func (s *session) oneOutput(outputs []outputValueJSON, name string) error {
+	var names []string
+	for _, o := range outputs {
+		names = append(names, o.Name)
 	}
-	var b strings.Builder
-	for _, r := range s {
-		switch {
-		case !wild(r):
-			b.WriteRune(r)
-		case r > 0xffff:
-			r -= 0x10000
-			fmt.Fprintf(&b, `\u%04x\u%04x`, 0xd800+(r>>10), 0xdc00+(r&0x3ff))
-		default:
-			fmt.Fprintf(&b, `\u%04x`, r)
-		}
+	i := slices.Index(names, name)
+	if i < 0 {
+		return fmt.Errorf("no output %s; the stack has %s%s", name, cmp.Or(app.ShortList(names), "none"), app.DidYouMean(name, names))
 	}
-	return b.String()
-}
-
-func wild(r rune) bool { return unicode.IsControl(r) || unicode.Is(unicode.Cf, r) }
-
-// printProblems writes one line per problem to stderr, but for those that the text on stdout says already.
-func (r *reply) printProblems(w io.Writer) {
-	for _, p := range r.problems {
-		if p.shown {
-			continue
-		}
-		where := ""
-		if p.File != "" {
-			where = fmt.Sprintf("%s:%d:%d: ", p.File, p.Line, p.Column)
-		}
-		for i, l := range clean.Lines(where + p.Message) {
-			if i == 0 {
-				l = "reclaim: " + l
-			}
-			fmt.Fprintln(w, l)
-		}
+	o := &outputs[i]
+	s.rep.result = o
+	if !o.Known {
+		return fmt.Errorf("output %s has no value to show: %s", name, o.Why)
 	}
-}
-
-// stdout is a buffered stdout that remembers its first failure: a closed pipe must not end a run, and must not look
-// like success either.
-type stdout struct {
-	b   *bufio.Writer
-	err error
-}
-
-func newStdout(w io.Writer) *stdout { return &stdout{b: bufio.NewWriter(w)} }
-
-func (o *stdout) Write(p []byte) (int, error) {
-	if o.err == nil {
-		_, o.err = o.b.Write(p)
+	line, ok := o.Value.Str()
+	if !ok {
+		line = o.Value.String()
 	}
-	if o.err != nil {
-		return 0, o.err
+	if s.Terminal.Out {
+		line = clean.Clean(line)
 	}
-	return len(p), nil
-}
-
-// Flush returns the first failure of any write.
-func (o *stdout) Flush() error {
-	if err := o.b.Flush(); o.err == nil {
-		o.err = err
-	}
-	return o.err
+	s.rep.text = line + "\n"
+	return nil
 }

@@ -1,196 +1,151 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"slices"
-	"strings"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
+	"reclaim/ui/app"
 	"reclaim/ui/text"
+	"reclaim/ui/text/clean"
 )
 
-// engine is what a run needs from outside, but for where its events go.
-func (s *session) engine(w *work, drain <-chan struct{}) deploy.Env {
-	return deploy.Env{Store: w.store, Cloud: w.cloud, Clock: s.Clock, Sealer: w.sealer, Owner: s.Owner(),
-		Drain: drain, Alive: s.Alive, Flags: s.flags()}
-}
-
-// spool appends a run's events to its spool in the store's folder. It opens with the first event, which names the
-// execution. A failure is noted once and ends it: the journal is what lasts.
-type spool struct {
-	store     Store
-	note      func(format string, args ...any)
-	file      io.WriteCloser
-	execution string // that the file is of
-	events    *text.Events
-	failed    bool
-}
-
-// Emit appends one event.
-func (p *spool) Emit(e event.Envelope) {
-	if p.failed {
-		return
-	}
-	if p.file != nil && p.execution != e.Execution { // a rollback that follows a failed run
-		p.close()
-		p.file = nil
-	}
-	if p.file == nil {
-		f, err := p.store.SpoolWriter(e.Execution)
-		if err != nil {
-			p.fail(err)
-			return
-		}
-		p.file, p.events, p.execution = f, text.NewEvents(f), e.Execution
-	}
-	p.events.Emit(e)
-}
-
-func (p *spool) fail(err error) {
-	p.failed = true
-	p.note("watchers in other processes will not see this run: %v", err)
-}
-
-func (p *spool) close() {
-	if p.file == nil {
-		return
-	}
-	if err := errors.Join(p.events.Close(), p.file.Close()); err != nil {
-		p.fail(err)
-	}
-}
-
-// carryOut runs what changes things: with progress on stderr, events in the file that was asked for and in the spool,
-// and signals that drain. The reply is the outcome.
-func (s *session) carryOut(ctx context.Context, w *work, eventsFile string, run func(context.Context, deploy.Env) (deploy.Outcome, error)) error {
-	live := text.NewLive(s.Stderr, s.stderrPage())
-	sp := &spool{store: w.store, note: s.note}
-	defer sp.close()
-	sinks := []event.Sink{live, sp}
-	var events *text.Events
-	if eventsFile != "" {
-		f, err := os.OpenFile(eventsFile, os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
-		if err != nil {
-			live.Close()
-			return fmt.Errorf("open events file: %w", err)
-		}
-		defer f.Close()
-		events = text.NewEvents(f)
-		sinks = append(sinks, events)
-	}
-	env := s.engine(w, s.interrupt.drains())
-	env.Sink = text.Sinks(sinks...)
-	o, err := run(ctx, env)
-	live.Close()
-	if events != nil {
-		if err := events.Close(); err != nil {
-			s.rep.problem(Problem{Exit: deploy.ExitError, Message: err.Error()})
-		}
-	}
-	if held, ok := errors.AsType[*record.HeldError](err); ok {
-		s.heldReply(w.word, held.Hold)
-		return nil
-	}
+// apply shows a plan, has it approved, and runs it. A plan that was already reviewed gets only its heading.
+func (s *session) apply(ctx context.Context, c *app.Change, o *runFlags, reviewed bool) error {
+	part, err := app.Select(c.Plan, o.Only)
 	if err != nil {
 		return err
 	}
-	s.outcomeReply(w, &o)
-	return nil
+	grants, err := o.grants(part)
+	if err != nil {
+		return err
+	}
+	s.noteUnused(part, grants)
+	s.rep.stack = part.Stack.String()
+	if app.HasChanges(part) {
+		s.rep.text += s.preview(*part, o, reviewed)
+		if warning := s.app.CredentialsWarning(ctx, c, grants.Approvals(part)); warning != "" {
+			s.note("%s", warning)
+		}
+		err = s.approve(ctx, o.yes, part, grants)
+	} else if err = s.checkScope(part.Stack.Scope); err == nil {
+		s.rep.text += s.page().NotBegun(part)
+	}
+	if err != nil {
+		s.rep.result = c.Plan
+		return err
+	}
+	o.Approvals, o.AllowDataLoss = grants.Approvals(part), o.losses
+	_, err = s.execute(o.events, func(ctl app.Control) (app.Result, error) { return s.app.Apply(ctx, c, o.ApplyRequest, ctl) })
+	return err
 }
 
-// stderrPage is the layout of progress.
-func (s *session) stderrPage() text.Page {
+func (s *session) preview(p plan.Plan, o *runFlags, reviewed bool) (out string) {
+	p.Outputs = nil // the run ends with them
+	if reviewed {
+		out = s.page().PlanHead(&p)
+	} else {
+		out = s.page().Plan(&p, nil)
+	}
+	if o.RollbackOnFailure {
+		out += s.page().OnFailure(&p, s.Types.Data, o.losses)
+	}
+	return out + "\n"
+}
+
+// execute runs a change with progress on stderr and a graceful Ctrl-C. Its result becomes the reply.
+func (s *session) execute(eventsFile string, run func(app.Control) (app.Result, error)) (app.Result, error) {
+	s.flushText()
+	var sinks []event.Sink
+	if eventsFile != "" {
+		events, err := s.openEvents(eventsFile)
+		if err != nil {
+			return app.Result{}, err
+		}
+		defer events.close(s)
+		sinks = append(sinks, events)
+	}
 	pg := s.page()
 	pg.Color = pg.Color && s.Terminal.Err
-	return pg
+	live := text.NewLive(s.Stderr, pg)
+	r, err := run(app.Control{Sink: text.Sinks(append(sinks, live)...), Stop: s.interrupt.graceful()})
+	s.interrupt.reset()
+	live.Close()
+	if err == nil {
+		s.reportResult(&r)
+	}
+	return r, err
 }
 
-// outcomeJSON is the result of what changes things.
-type outcomeJSON struct {
-	*deploy.Outcome
-	Backup string `json:"backup,omitempty"` // copy of the store from before it, where records were to go
+type eventLog struct {
+	*text.Events
+	file *os.File
 }
 
-// outcomeReply makes the answer of a run from its outcome, and from nothing else.
-func (s *session) outcomeReply(w *work, o *deploy.Outcome) {
-	s.finished(o)
-	s.offerForget(w, o)
-	if o.Rollback != nil {
-		s.finished(o.Rollback)
+// openEvents truncates the file for a command's first run, and appends for later ones.
+func (s *session) openEvents(path string) (*eventLog, error) {
+	mode := os.O_TRUNC
+	if s.wroteEvents {
+		mode = os.O_APPEND
 	}
-	s.rep.stack, s.rep.result = w.stack.String(), outcomeJSON{o, s.backup}
-	pg := s.page()
-	pg.Told = s.Terminal.Together && o.Execution != "" // without an execution there was no progress
-	s.rep.text += pg.Outcome(o)
-	s.rep.codes = append(slices.Clone(o.Exits), o.Exit)
-	items := o.Items
-	if o.Rollback != nil {
-		items = slices.Concat(items, o.Rollback.Items)
+	f, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY|mode, 0o600)
+	if err != nil {
+		return nil, fmt.Errorf("open events file: %w", err)
 	}
-	for i := range items {
-		if it := &items[i]; it.Reason != "" && resultCode(it.Result) != deploy.ExitDone {
-			s.rep.problem(Problem{Exit: resultCode(it.Result), ID: it.ID, Message: it.Reason, shown: true})
-		}
-	}
-	if o.Emergency != "" {
-		s.rep.problem(Problem{Exit: deploy.ExitStore, Message: "the store could not be written; the evidence is in " + o.Emergency, shown: true})
+	s.wroteEvents = true
+	return &eventLog{text.NewEvents(f), f}, nil
+}
+
+func (l *eventLog) close(s *session) {
+	if err := errors.Join(l.Close(), l.file.Close()); err != nil {
+		s.fail(err)
 	}
 }
 
-// finished puts what only the command line knows into an outcome: which signal came.
-func (s *session) finished(o *deploy.Outcome) {
-	if code := s.interrupt.Code(); code != 0 {
-		for i := range o.Exits {
-			if o.Exits[i] == deploy.ExitInterrupted {
-				o.Exits[i] = code
+var exitOfResult = map[event.Result]int{
+	event.Unsure: deploy.ExitUncertain, event.Blocked: deploy.ExitBlocked, event.Stale: deploy.ExitBlocked, event.Failed: deploy.ExitError,
+}
+
+func (s *session) reportResult(r *app.Result) {
+	for o := &r.Outcome; o != nil; o = o.Rollback {
+		s.useSignalCode(o)
+		for _, it := range o.Items {
+			if code, bad := exitOfResult[it.Result]; bad && it.Reason != "" {
+				s.rep.problem(Problem{Exit: code, ID: it.ID, Message: it.Reason, shown: true})
 			}
 		}
-		if o.Exit == deploy.ExitInterrupted {
-			o.Exit = code
-		}
+	}
+	if r.Emergency != "" {
+		s.rep.problem(Problem{Exit: deploy.ExitStore, Message: "the store could not be written; the evidence is in " + r.Emergency, shown: true})
+	}
+	if r.Backup != "" {
+		s.rep.text += "backup " + clean.Clean(r.Backup) + "\n"
+	}
+	pg := s.page()
+	pg.Told = s.Terminal.Together && r.Execution != "" // then the progress lines are already there
+	s.rep.text += pg.Outcome(&r.Outcome)
+	s.rep.result, s.rep.codes = r, append(slices.Clone(r.Exits), r.Exit)
+}
+
+// useSignalCode corrects the exit code of an interrupted run: the engine does not know which signal came.
+func (s *session) useSignalCode(o *deploy.Outcome) {
+	code := cmp.Or(s.interrupt.Code(), deploy.ExitInterrupted)
+	if i := slices.Index(o.Exits, deploy.ExitInterrupted); i >= 0 {
+		o.Exits[i] = code
+	}
+	if o.Exit == deploy.ExitInterrupted {
+		o.Exit = code
 	}
 }
 
-// resultCode is the exit code that an item's result stands for.
-func resultCode(r event.Result) int {
-	switch r {
-	case event.Unsure:
-		return deploy.ExitUncertain
-	case event.Blocked, event.Stale:
-		return deploy.ExitBlocked
-	case event.Failed:
-		return deploy.ExitError
-	default:
-		return deploy.ExitDone
-	}
-}
-
-// unchanged is the outcome of a plan in which nothing can run.
-func unchanged(p *plan.Plan) deploy.Outcome {
-	o := deploy.Outcome{Items: []deploy.ItemResult{}, Outputs: p.Outputs, Summary: "No changes."}
-	blocked := 0
-	for i := range p.Items {
-		it := &p.Items[i]
-		r := deploy.ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: string(it.Action), Result: event.Unchanged, Physical: it.Physical}
-		if it.Action == plan.Blocked {
-			blocked++
-			r.Result, r.Reason = event.Blocked, strings.TrimSuffix(string(it.Reason)+": "+it.Detail, ": ")
-			o.Exits = append(o.Exits, blockedCode(it))
-		}
-		o.Items = append(o.Items, r)
-	}
-	if blocked > 0 {
-		o.Summary = fmt.Sprintf("Nothing was changed: %s blocked.", text.Plural(blocked, "resource is", "resources are"))
-	}
-	o.Exit = deploy.FirstExit(o.Exits)
-	slices.Sort(o.Exits)
-	o.Exits = slices.Compact(o.Exits)
-	return o
+// nextStep prints the text of a finished step and starts a new reply, so that the last step decides the exit code.
+func (s *session) nextStep() {
+	s.flushText()
+	s.rep = reply{stack: s.rep.stack}
 }

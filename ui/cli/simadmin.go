@@ -9,10 +9,10 @@ import (
 	"net/http"
 )
 
-// simAdmin speaks to the simulated cloud's own paths, beside those of the services.
+// simAdmin calls the simulated cloud's control API.
 type simAdmin struct{ url string }
 
-// simState is what the demo asks of the cloud's state.
+// simState is the part of the cloud's state that the demo reads.
 type simState struct {
 	Roles  []struct{} `json:"roles"`
 	Groups []struct{} `json:"logGroups"`
@@ -27,7 +27,7 @@ func (a simAdmin) state(ctx context.Context) (simState, error) {
 	return st, err
 }
 
-// seen reports whether a request of an operation has been dealt with.
+// seen reports whether the cloud has handled a request for an operation.
 func (a simAdmin) seen(ctx context.Context, operation string) (bool, error) {
 	var log []struct {
 		Operation string `json:"operation"`

@@ -1,115 +1,122 @@
 package cli
 
 import (
+	"cmp"
 	"context"
+	"errors"
+	"fmt"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"reclaim/engine/record"
 	"reclaim/ui/text"
+	"reclaim/ui/text/clean"
 )
 
-// stackJSON is one stack of `status --json`, whose result is a list, also where one stack is asked for.
 type stackJSON struct {
-	Stack     string                `json:"stack"`
-	Hold      *holdJSON             `json:"hold"`
-	Last      *ranJSON              `json:"last"`
-	Counts    map[record.Status]int `json:"counts"`
-	Uncertain []string              `json:"uncertain"`
-	Refused   []string              `json:"refused"` // creates that the service refused: nothing was made
-	Tombs     int                   `json:"tombstones"`
-	Unusable  []record.BadRecord    `json:"unusable"`
-	Template  string                `json:"template,omitempty"`
-	Progress  *text.Progress        `json:"progress"` // of the execution that holds the stack
-	Next      []string              `json:"next"`
-	Records   []record.Record       `json:"records,omitempty"` // of `status STACK`
+	Stack      string                `json:"stack"`
+	Lock       *lockJSON             `json:"hold"`
+	Last       *runJSON              `json:"last"`
+	Counts     map[record.Status]int `json:"counts"`
+	Uncertain  []string              `json:"uncertain"`
+	Refused    []string              `json:"refused"` // AWS refused to create these
+	Notes      int                   `json:"tombstones"`
+	Unreadable []record.BadRecord    `json:"unusable"`
+	Template   string                `json:"template,omitempty"`
+	Progress   *text.Progress        `json:"progress"` // of the run that has the lock
+	Next       []string              `json:"next"`
+	Records    []record.Record       `json:"records,omitempty"` // only with STACK
 }
 
-func jsonOf(sum *text.Stack) stackJSON {
-	j := stackJSON{Stack: sum.ID.String(), Counts: sum.Counts, Uncertain: emptyNotNull(sum.Uncertain), Refused: emptyNotNull(sum.Refused),
-		Tombs: sum.Tombs, Unusable: emptyNotNull(sum.Bad), Template: sum.Template, Progress: sum.Progress, Next: emptyNotNull(sum.Next)}
-	if sum.Last != nil {
-		last := ranOf(sum.Last)
-		j.Last = &last
-	}
-	if sum.Hold != nil {
-		j.Hold = &holdJSON{sum.Hold.Hold, sum.Hold.Alive}
-	}
-	return j
-}
-
-// emptyNotNull makes a nil slice an empty one, so that JSON readers always find a list.
-func emptyNotNull[T any](s []T) []T {
-	if s == nil {
-		return []T{}
-	}
-	return s
+func stackToJSON(s *text.Stack, records []record.Record) stackJSON {
+	return stackJSON{Stack: s.ID.String(), Lock: lockToJSON(s.Hold), Last: runToJSON(s.Last), Counts: s.Counts,
+		Uncertain: orEmpty(s.Uncertain), Refused: orEmpty(s.Refused), Notes: s.Tombs, Unreadable: orEmpty(s.Bad),
+		Template: s.Template, Progress: s.Progress, Next: orEmpty(s.Next), Records: records}
 }
 
 func (s *session) statusCommand() *cobra.Command {
 	var follow bool
 	c := &cobra.Command{
 		Use:   "status [STACK]",
-		Short: "What the store knows of each stack: hold, last run, uncertain creates, what to run next",
-		Long: `Reads the store alone: no network, no credentials. It exits 0 when it could say how things are, however they are;
-recover STACK is the command whose exit code says that creates are uncertain. With --json its result is a list of stacks, of
-one where STACK is given, which then has its records.
-
-With --follow it prints what the execution that holds the stack does, from its beginning, until that ends.`,
-		Args:              s.takes,
-		ValidArgsFunction: s.args(stackWords),
-		RunE: s.run(func(ctx context.Context, args []string) error {
-			if !follow {
-				return s.status(ctx, args)
+		Short: "Show each stack's lock, last run and next step",
+		Long: `Reads only the store. It exits 0 even if a stack needs attention; use "reclaim
+recover STACK" for an exit code. With --json the result is always a list.`,
+		Args:              s.checkArgs,
+		ValidArgsFunction: s.completeArgs(s.stackNames),
+		RunE: s.reads(func(ctx context.Context, args []string) error {
+			switch {
+			case follow:
+				return s.follow(ctx, arg(args, 0))
+			case len(args) == 1:
+				return s.stackStatus(ctx, args[0])
+			default:
+				return s.status(ctx)
 			}
-			if len(args) == 0 {
-				return usage("--follow wants a STACK")
-			}
-			return s.follow(ctx, args[0])
 		}),
 	}
-	c.Flags().BoolVar(&follow, "follow", false, "follow the execution that holds the stack")
+	c.Flags().BoolVar(&follow, "follow", false, "print the events of the current run until it ends")
 	return c
 }
 
-func (s *session) status(ctx context.Context, args []string) error {
-	st, err := s.openStore(false, false)
-	if err != nil {
-		return err
-	}
-	defer st.Close()
-	if len(args) == 1 {
-		return st.Read(ctx, func(v record.View) error { return s.statusOf(v, st.Dir(), args[0]) })
-	}
-	sums, err := s.summaries(ctx, st)
+func (s *session) status(ctx context.Context) error {
+	stacks, err := s.app.Stacks(ctx)
 	if err != nil {
 		return err
 	}
 	list := []stackJSON{}
-	for i := range sums {
-		list = append(list, jsonOf(&sums[i]))
+	for i := range stacks {
+		list = append(list, stackToJSON(&stacks[i], nil))
 	}
-	s.rep.result = list
-	s.rep.text = "store " + st.Dir() + "\n\n" + s.page().Status(sums)
+	location, _, err := s.app.StoreLocation()
+	s.rep.result, s.rep.text = list, "store "+clean.Clean(location)+"\n\n"+s.page().Status(stacks)
+	return err
+}
+
+func (s *session) stackStatus(ctx context.Context, stack string) error {
+	id, err := s.stack(ctx, stack)
+	if err != nil {
+		return err
+	}
+	status, statusErr := s.app.Status(ctx, id)
+	state, stateErr := s.app.State(ctx, id)
+	if err := cmp.Or(statusErr, stateErr); err != nil {
+		return err
+	}
+	s.rep.result = []stackJSON{stackToJSON(&status, state.Records)}
+	s.rep.text = s.page().Status([]text.Stack{status}) + "\n" +
+		s.page().RecordsOfNote(state.Records, state.Unreadable, s.app.Line("state", "list", s.app.ShortName(ctx, id)))
 	return nil
 }
 
-func (s *session) statusOf(v record.View, dir, typed string) error {
-	id, err := findStack(v, typed, s.where)
+func (s *session) follow(ctx context.Context, stack string) error {
+	switch {
+	case stack == "":
+		return errors.New("--follow needs a STACK")
+	case s.json:
+		return errors.New("--follow has no JSON form. Use deploy --events FILE, or poll status --json")
+	}
+	id, err := s.stack(ctx, stack)
 	if err != nil {
 		return err
 	}
-	sum, err := s.summarize(v, dir, id)
+	lock, err := s.app.Lock(ctx, id)
 	if err != nil {
 		return err
 	}
-	list, unusable, err := v.Records(id)
-	if err != nil {
-		return err
+	if lock == nil {
+		s.rep.text = id.String() + " is not locked: nothing is running.\n"
+		return nil
 	}
-	j := jsonOf(&sum)
-	j.Records = list
-	s.rep.stack, s.rep.result = id.String(), []stackJSON{j}
-	s.rep.text = s.page().Status([]text.Stack{sum}) + "\n" + s.page().RecordsOfNote(list, unusable, s.line("state", "list", stackArg(v, id)))
-	return nil
+	live := text.NewLive(s.Stdout, s.page())
+	defer live.Close()
+	o, err := s.app.Watch(ctx, lock.Hold, live)
+	if died, ok := errors.AsType[*text.DiedError](err); ok {
+		s.rep.text = fmt.Sprintf("%s. Next: %s\n", died, strings.Join(o.Next, "; "))
+		return nil
+	}
+	if err == nil {
+		s.rep.text = clean.Clean(fmt.Sprintf("%s: %s (exit %d)", o.Execution, o.Summary, o.Exit)) + "\n"
+	}
+	return err
 }

@@ -14,10 +14,10 @@ import (
 func (s *session) typesCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:               "types [WORD]",
-		Short:             "List types, find them by a part of their name, or show everything about one",
-		Args:              s.takes,
-		ValidArgsFunction: s.typeWords,
-		RunE:              s.run(s.types),
+		Short:             "List resource types, search them, or describe one",
+		Args:              s.checkArgs,
+		ValidArgsFunction: s.completeType,
+		RunE:              s.reads(s.types),
 	}
 }
 
@@ -25,10 +25,10 @@ func (s *session) types(_ context.Context, args []string) error {
 	if len(args) == 0 {
 		return s.listTypes(s.Types.Names(), s.Types.Native())
 	}
-	one, others := s.findTypes(args[0])
+	one, others := s.Types.Find(args[0])
 	sc, ok := s.Types.Lookup(one)
 	if !ok && len(others) == 0 {
-		return s.noType(args[0])
+		return s.Types.NotFound(args[0])
 	}
 	if !ok {
 		return s.listTypes(others, others)
@@ -39,30 +39,20 @@ func (s *session) types(_ context.Context, args []string) error {
 	return nil
 }
 
-// listTypes answers with all of these types as JSON, and with those that are shown as text.
+// listTypes prints all types with --json, and only the shown ones without.
 func (s *session) listTypes(all, shown []string) error {
 	if !s.json {
-		s.rep.text = s.page().Types(s.schemas(shown), len(all))
+		s.rep.text = s.page().Types(s.Types.Schemas(shown), len(all))
 		return nil
 	}
 	list := []typeJSON{}
-	for _, sc := range s.schemas(all) {
+	for _, sc := range s.Types.Schemas(all) {
 		j := typeOf(sc)
 		j.Actions = s.Types.Actions(sc.Type)
 		list = append(list, j)
 	}
 	s.rep.result = list
 	return nil
-}
-
-func (s *session) schemas(names []string) []*resource.Schema {
-	var out []*resource.Schema
-	for _, name := range names {
-		if sc, ok := s.Types.Lookup(name); ok {
-			out = append(out, sc)
-		}
-	}
-	return out
 }
 
 // typeJSON is a schema in `types --json`.
@@ -80,8 +70,8 @@ type typeJSON struct {
 	Properties  []fieldJSON         `json:"properties"`
 	Outputs     []outputJSON        `json:"outputs"`
 	Unsupported map[string]string   `json:"unsupported"`
-	Actions     map[string][]string `json:"actions,omitempty"` // of IAM, by what they are needed for: "create"
-	Others      []string            `json:"others,omitempty"`  // that the word which was looked for fits too
+	Actions     map[string][]string `json:"actions,omitempty"` // IAM actions by operation
+	Others      []string            `json:"others,omitempty"`  // other matches of the search
 }
 
 type outputJSON struct {
@@ -110,7 +100,7 @@ type fieldJSON struct {
 	Shared    bool                 `json:"shared,omitempty"`
 	Items     *fieldJSON           `json:"items,omitempty"`
 	Fields    []fieldJSON          `json:"fields,omitempty"`
-	Like      string               `json:"like,omitempty"` // the field that has the same fields, and this one among them
+	Like      string               `json:"like,omitempty"` // for a recursive field: the enclosing field that it repeats
 }
 
 func typeOf(sc *resource.Schema) typeJSON {
@@ -126,11 +116,11 @@ func typeOf(sc *resource.Schema) typeJSON {
 	return t
 }
 
-// above are the fields that a field is in, outermost first.
-type above []*resource.Field
+// ancestors are the enclosing fields, outermost first.
+type ancestors []*resource.Field
 
-// fields are those of a field, or, where it is one of its own kind, the path of the field that it is like.
-func (in above) fields(f *resource.Field) (list []fieldJSON, like string) {
+// fields returns a field's children, or the path of the ancestor that it repeats.
+func (in ancestors) fields(f *resource.Field) (list []fieldJSON, like string) {
 	var path []string
 	for _, up := range in {
 		if up.Name != "" {
@@ -143,7 +133,7 @@ func (in above) fields(f *resource.Field) (list []fieldJSON, like string) {
 	return fieldsOf(f.Fields, append(slices.Clip(in), f)), ""
 }
 
-func fieldsOf(list []resource.Field, in above) []fieldJSON {
+func fieldsOf(list []resource.Field, in ancestors) []fieldJSON {
 	var out []fieldJSON
 	for i := range list {
 		out = append(out, fieldOf(&list[i], in))
@@ -151,7 +141,7 @@ func fieldsOf(list []resource.Field, in above) []fieldJSON {
 	return out
 }
 
-func fieldOf(f *resource.Field, in above) fieldJSON {
+func fieldOf(f *resource.Field, in ancestors) fieldJSON {
 	j := fieldJSON{Name: f.Name, Doc: f.Doc, Type: f.Type, Mode: f.Mode, Required: f.Required, Sensitive: f.Sensitive,
 		WriteOnly: f.WriteOnly, Stays: f.Stays, Equal: f.Equal, Enum: f.Enum, Ints: f.Ints, Min: f.Min, Max: f.Max, Pattern: f.Pattern, Set: f.Set,
 		ItemKey: f.ItemKey, Shared: f.Shared}

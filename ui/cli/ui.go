@@ -1,35 +1,47 @@
 package cli
 
 import (
+	"cmp"
 	"context"
+	"errors"
+	"fmt"
 	"os"
 
-	"reclaim/ui/tui/app"
+	"reclaim/engine/deploy"
+	"reclaim/ui/app"
+	tui "reclaim/ui/tui/app"
 )
 
-// ui opens the full-screen interface, from the store alone; with --plain, the one in lines.
-func (s *session) ui(ctx context.Context, _ []string) error {
-	if s.json {
-		return usage("--json wants a command, for example: %s", s.line("status", "--json"))
+// ui opens the terminal UI, or line mode with --plain. A FILE or --stack opens that plan first.
+func (s *session) ui(ctx context.Context, source *sourceFlags, args []string) error {
+	r, err := source.request(args)
+	var first *app.PlanRequest
+	if r.Target+r.Stack != "" {
+		first = &r
 	}
-	if s.plain {
-		return s.inLines(ctx)
+	switch {
+	case err != nil:
+		return err
+	case s.json:
+		return fmt.Errorf("--json needs a command, for example: %s", s.app.Line("status", "--json"))
+	case first != nil && !s.interactive():
+		return fmt.Errorf("the UI needs a terminal. Next: %s", s.app.Line("plan", cmp.Or(r.Target, r.Stack)))
+	case s.plain:
+		return s.lineMode(ctx, first)
 	}
 	in, _ := s.Stdin.(*os.File)
 	out, _ := s.Stdout.(*os.File)
-	if !s.asks() || in == nil || out == nil {
-		return app.ErrNoTerminal
+	if !s.interactive() || in == nil || out == nil {
+		return tui.ErrNoTerminal
 	}
-	st, err := s.openStore(false, true)
-	if err != nil {
+	if _, err := s.app.Store(); err != nil {
 		return err
 	}
-	defer st.Close()
-	b, err := s.backend(st)
-	if err != nil {
-		return err
-	}
-	err = s.Interface(ctx, b, app.Options{Theme: s.theme, NoColor: s.noColor, In: in, Out: out})
+	s.app.Notify = nil
+	err = s.Interface(ctx, backend{s.app}, tui.Options{Theme: s.theme, NoColor: s.noColor, In: in, Out: out})
 	s.rep.codes = append(s.rep.codes, s.interrupt.Code())
+	if _, ok := errors.AsType[*tui.StoppedError](err); ok {
+		return app.WithExit(deploy.ExitInterrupted, err)
+	}
 	return err
 }

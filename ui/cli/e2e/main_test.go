@@ -21,6 +21,7 @@ import (
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 	"reclaim/store"
+	"reclaim/ui/app"
 	"reclaim/ui/cli"
 )
 
@@ -57,25 +58,27 @@ func built(m *testing.M) int {
 // wired is the program in this process, wired as main does it, but for its streams.
 func wired() *cli.App {
 	return &cli.App{
-		Getenv:  os.Getenv,
-		Clock:   deploy.WallClock(),
 		Signals: func() (<-chan os.Signal, func()) { return nil, func() {} },
-		OpenStore: func(dir string, o cli.StoreOptions) (cli.Store, error) {
-			return store.Open(dir, store.Options{Create: o.Create, ReadOnly: o.ReadOnly,
-				Log: func(format string, a ...any) { o.Note(fmt.Sprintf(format, a...)) }})
-		},
-		Discover: store.Discover,
-		Spooled:  store.Spooled,
-		Follow:   store.Follow,
-		Types:    cli.Types{Lookup: providers.Lookup, Names: providers.Names, Native: providers.Native, Refused: providers.Refused, Actions: providers.Actions},
-		OpenCloud: func(ctx context.Context, c cli.CloudConfig, types []string) (resource.Cloud, error) {
-			return providers.Open(ctx, providers.Config{Region: c.Region, Profile: c.Profile, Machine: c.Machine, MinWindow: c.MinWindow}, types)
-		},
 		Sim: func(c cli.SimConfig) (cli.Sim, error) {
 			return awssim.New(awssim.Config{Region: c.Region, StateFile: c.State})
 		},
-		MachineID: store.MachineID,
-		Owner:     store.Owner,
-		Alive:     store.Alive,
+		Env: app.Env{
+			Getenv: os.Getenv,
+			Clock:  deploy.WallClock(),
+			OpenStore: func(dir string, o app.StoreOptions) (app.Store, error) {
+				return store.Open(dir, store.Options{Create: o.Create, ReadOnly: o.ReadOnly,
+					Log: func(format string, a ...any) { o.Note(fmt.Sprintf(format, a...)) }})
+			},
+			Discover: store.Discover,
+			Spooled:  store.Spooled,
+			Follow:   store.Follow,
+			Types:    app.Types{Lookup: providers.Lookup, Names: providers.Names, Native: providers.Native, Refused: providers.Refused, Actions: providers.Actions},
+			OpenCloud: func(ctx context.Context, c app.CloudConfig, types []string) (resource.Cloud, error) {
+				return providers.Open(ctx, providers.Config{Region: c.Region, Profile: c.Profile, Machine: c.Machine, MinWindow: c.MinWindow}, types)
+			},
+			MachineID: store.MachineID,
+			Owner:     store.Owner,
+			Alive:     store.Alive,
+		},
 	}
 }

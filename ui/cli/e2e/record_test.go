@@ -25,6 +25,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/providers/awssim"
+	application "reclaim/ui/app"
 	"reclaim/ui/cli"
 	"reclaim/ui/tui/app"
 	"reclaim/ui/tui/recorded"
@@ -248,7 +249,7 @@ func (s *stage) program(who string, pid int) (*cli.App, *strings.Builder) {
 		return resource.Yes
 	}
 	open := a.OpenCloud
-	a.OpenCloud = func(ctx context.Context, c cli.CloudConfig, types []string) (resource.Cloud, error) {
+	a.OpenCloud = func(ctx context.Context, c application.CloudConfig, types []string) (resource.Cloud, error) {
 		cloud, err := open(ctx, c, types)
 		if err == nil && !s.expires.IsZero() {
 			cloud = expiring{cloud, s.expires}

@@ -1,4 +1,4 @@
-package cli
+package app
 
 import (
 	"context"
@@ -16,32 +16,33 @@ import (
 	"reclaim/ui/text"
 )
 
-// heldStore is a store in which one stack is held, or is not.
-type heldStore struct {
+// lockedStore has one stack, with or without a lock.
+type lockedStore struct {
 	Store
 	hold *record.Hold
 }
 
-func (s heldStore) Dir() string { return "/srv/.reclaim" }
-func (s heldStore) Read(_ context.Context, f func(record.View) error) error {
-	return f(heldView{hold: s.hold})
+func (s lockedStore) Dir() string { return "/srv/.reclaim" }
+func (s lockedStore) Read(_ context.Context, f func(record.View) error) error {
+	return f(lockedView{hold: s.hold})
 }
 
-type heldView struct {
+type lockedView struct {
 	record.View
 	hold *record.Hold
 }
 
-func (v heldView) Stacks() ([]record.StackID, error) { return []record.StackID{{Name: "orders"}}, nil }
-func (v heldView) Hold(record.StackID) (record.Hold, bool, error) {
+func (v lockedView) Stacks() ([]record.StackID, error) {
+	return []record.StackID{{Name: "orders"}}, nil
+}
+func (v lockedView) Hold(record.StackID) (record.Hold, bool, error) {
 	if v.hold == nil {
 		return record.Hold{}, false, nil
 	}
 	return *v.hold, true, nil
 }
 
-// How a watched run is over: what its last event says, or that its process is dead and what it left. An end that was written
-// just before the process was gone counts, though the follower had not seen it yet.
+// An end that the process wrote just before it exited counts, even if the watcher had not seen it yet.
 func TestHowAWatchIsOver(t *testing.T) {
 	hold := record.Hold{Stack: record.StackID{Name: "orders"}, Execution: "e-1", Verb: "deploy"}
 	next := hold
@@ -55,7 +56,7 @@ func TestHowAWatchIsOver(t *testing.T) {
 	}
 	began, ended := line(1, event.Began{Verb: "deploy"}), line(2, event.Ended{Exit: 3, Exits: []int{3}, Summary: "1 uncertain", Next: []string{"reclaim recover orders"}})
 	foreign := `{"n":2,"kind":"from a newer version","data":{}}`
-	take := "reclaim recover orders --take-hold e-1"
+	take := "reclaim recover orders --take-lock e-1"
 	for why, c := range map[string]struct {
 		seen, left []string // lines that the follower sees, and that are there once the process is dead
 		alive      resource.Tri
@@ -71,9 +72,9 @@ func TestHowAWatchIsOver(t *testing.T) {
 		"it dies": {[]string{began}, []string{began, foreign}, resource.No, &hold,
 			deploy.Outcome{Exit: 5, Exits: []int{5}, Next: []string{take}}, &text.DiedError{Execution: "e-1", Held: true}, 1},
 		"it dies before its first event": {nil, nil, resource.No, &hold, deploy.Outcome{Exit: 5, Exits: []int{5}, Next: []string{take}}, &text.DiedError{Execution: "e-1", Held: true}, 0},
-		"it dies, and its hold was taken": {[]string{began}, []string{began}, resource.No, &next,
+		"it dies, and its lock was taken": {[]string{began}, []string{began}, resource.No, &next,
 			deploy.Outcome{Next: []string{"reclaim status orders"}}, &text.DiedError{Execution: "e-1"}, 1},
-		"it dies, and its hold was cleared": {[]string{began}, []string{began}, resource.No, nil,
+		"it dies, and its lock was cleared": {[]string{began}, []string{began}, resource.No, nil,
 			deploy.Outcome{Next: []string{"reclaim status orders"}}, &text.DiedError{Execution: "e-1"}, 1},
 	} {
 		t.Run(why, func(t *testing.T) {
@@ -82,7 +83,7 @@ func TestHowAWatchIsOver(t *testing.T) {
 					line([]byte(l))
 				}
 			}
-			s := &session{App: &App{
+			a := &App{store: lockedStore{hold: c.hold}, Env: Env{
 				Alive: func(record.Owner) resource.Tri { return c.alive },
 				Follow: func(ctx context.Context, _, _ string, line func([]byte)) error {
 					say(c.seen, line)
@@ -92,7 +93,7 @@ func TestHowAWatchIsOver(t *testing.T) {
 				Spooled: func(_, _ string, line func([]byte)) error { say(c.left, line); return nil },
 			}}
 			events := 0
-			got, err := s.watch(t.Context(), heldStore{hold: c.hold}, hold, event.SinkFunc(func(event.Envelope) { events++ }))
+			got, err := a.Watch(t.Context(), hold, event.SinkFunc(func(event.Envelope) { events++ }))
 			died, _ := errors.AsType[*text.DiedError](err)
 			if d := cmp.Diff(c.died, died); d != "" || (err == nil) != (c.died == nil) {
 				t.Errorf("error %v: %s", err, d)
@@ -109,13 +110,13 @@ func TestHowAWatchIsOver(t *testing.T) {
 }
 
 func TestAWatchEndsWithItsContext(t *testing.T) {
-	s := &session{App: &App{
+	a := &App{store: lockedStore{}, Env: Env{
 		Alive:  func(record.Owner) resource.Tri { return resource.Yes },
 		Follow: func(ctx context.Context, _, _ string, _ func([]byte)) error { <-ctx.Done(); return ctx.Err() },
 	}}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, err := s.watch(ctx, heldStore{}, record.Hold{Execution: "e-1"}, event.SinkFunc(func(event.Envelope) {})); !errors.Is(err, context.Canceled) {
+	if _, err := a.Watch(ctx, record.Hold{Execution: "e-1"}, event.SinkFunc(func(event.Envelope) {})); !errors.Is(err, context.Canceled) {
 		t.Errorf("got %v", err)
 	}
 }
@@ -145,14 +146,15 @@ func (v *steps) Decisions(record.StackID) ([]record.Decision, error) {
 // The steps of one run are found in a journal of any length, and the journal is never in memory as a whole.
 func TestAJournalIsReadInPieces(t *testing.T) {
 	v := &steps{}
-	for i := range 2*stepsAtOnce + 1 {
+	for i := range 2*stepsPerPage + 1 {
 		v.list = append(v.list, record.Step{Seq: uint64(3 * i), Execution: []string{"e-1", "e-2"}[i%2]})
 	}
-	got, decisions, err := journalOf(v, record.StackID{}, "e-1")
-	if err != nil || len(got) != stepsAtOnce+1 || got[len(got)-1].Seq != uint64(6*stepsAtOnce) {
+	j, err := journalOf(v, record.StackID{}, "e-1")
+	got, decisions := j.Steps, j.Decisions
+	if err != nil || len(got) != stepsPerPage+1 || got[len(got)-1].Seq != uint64(6*stepsPerPage) {
 		t.Errorf("%d steps, %v", len(got), err)
 	}
-	if v.most != stepsAtOnce {
+	if v.most != stepsPerPage {
 		t.Errorf("%d steps at once", v.most)
 	}
 	if len(decisions) != 1 || decisions[0].ID != "a" {

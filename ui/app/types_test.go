@@ -1,4 +1,4 @@
-package cli
+package app
 
 import (
 	"testing"
@@ -8,9 +8,9 @@ import (
 
 func TestTypesAreFoundByAnyPartOfTheirName(t *testing.T) {
 	native := []string{"AWS::Lambda::Function", "AWS::Logs::LogGroup"}
-	a := &App{Types: Types{Native: func() []string { return native }, Names: func() []string {
+	types := Types{Native: func() []string { return native }, Names: func() []string {
 		return []string{"AWS::CloudFront::Function", "AWS::EC2::Instance", "AWS::Lambda::Function", "AWS::Logs::LogGroup", "AWS::RDS::DBInstance", "AWS::S3::Bucket", "AWS::S3::BucketPolicy"}
-	}}}
+	}}
 	type found struct {
 		One    string
 		Others []string
@@ -27,7 +27,7 @@ func TestTypesAreFoundByAnyPartOfTheirName(t *testing.T) {
 		"":                {},
 		"::":              {},
 	} {
-		one, others := a.findTypes(word)
+		one, others := types.Find(word)
 		if d := cmp.Diff(want, found{one, others}); d != "" {
 			t.Errorf("%q (-want +got):\n%s", word, d)
 		}

@@ -1,4 +1,4 @@
-package cli
+package app
 
 import (
 	"os"
@@ -11,13 +11,13 @@ import (
 	"reclaim/engine/resource"
 )
 
-func stacksOf(t *testing.T, text string) (*stacksFile, error) {
+func stacksOf(t *testing.T, text string) (*configFile, error) {
 	t.Helper()
-	path := filepath.Join(t.TempDir(), stacksName)
+	path := filepath.Join(t.TempDir(), configName)
 	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	return readStacks(path)
+	return readConfig(path)
 }
 
 func TestValuesOfReclaimYAMLAreTakenAsWritten(t *testing.T) {
@@ -50,7 +50,7 @@ func TestReclaimYAMLIsRefusedByNameAndPlace(t *testing.T) {
 			t.Errorf("%s: taken", why)
 			continue
 		}
-		_, at, _ := strings.Cut(err.Error(), stacksName+":")
+		_, at, _ := strings.Cut(err.Error(), configName+":")
 		if !strings.HasPrefix(at, c.want) || strings.Contains(at, "swordfish") {
 			t.Errorf("%s: got %q, want %q", why, at, c.want)
 		}
@@ -63,17 +63,17 @@ func TestTheNearestReclaimYAMLCounts(t *testing.T) {
 	if err := os.MkdirAll(deep, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	s := &session{App: &App{Getwd: func() (string, error) { return deep, nil }}}
+	s := &App{Env: Env{Getwd: func() (string, error) { return deep, nil }}}
 	for _, at := range []string{dir, filepath.Join(dir, "a")} {
-		if err := os.WriteFile(filepath.Join(at, stacksName), []byte("stacks: {x: {template: t.yaml}}\n"), 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(at, configName), []byte("stacks: {x: {template: t.yaml}}\n"), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		n, err := s.namedStack("x")
+		n, err := s.stackConfig("x")
 		if err != nil || n == nil || n.template != filepath.Join(at, "t.yaml") {
 			t.Errorf("got %+v, %v; want the template beside %s", n, err, at)
 		}
 	}
-	if n, err := s.namedStack("y"); n != nil || err != nil {
+	if n, err := s.stackConfig("y"); n != nil || err != nil {
 		t.Errorf("a name that is not there: %v, %v", n, err)
 	}
 }
@@ -91,17 +91,17 @@ func TestTheScopeOfReclaimYAMLIsChecked(t *testing.T) {
 		"local": {"local", local, true}, "this machine": {"local/m1", local, true}, "another machine": {"local/m2", local, false},
 		"local, and it is a cloud": {"local", sim, false}, "a cloud, and it is local": {"123456789012/eu-west-1", local, false},
 	} {
-		if err := (&named{name: "x", scope: c.scope}).check(c.sc); (err == nil) != c.ok {
+		if err := (&stackConfig{name: "x", scope: c.scope}).check(c.sc); (err == nil) != c.ok {
 			t.Errorf("%s: %v", why, err)
 		}
 	}
-	if err := (*named)(nil).check(sim); err != nil || (*named)(nil).region() != "" {
+	if err := (*stackConfig)(nil).check(sim); err != nil || (*stackConfig)(nil).region() != "" {
 		t.Errorf("a stack that no file names: %v", err)
 	}
-	if r := (&named{scope: "123456789012/eu-west-1+sim-1"}).region(); r != "eu-west-1" {
+	if r := (&stackConfig{scope: "123456789012/eu-west-1+sim-1"}).region(); r != "eu-west-1" {
 		t.Errorf("region %q", r)
 	}
-	if r := (&named{scope: "local/m1"}).region(); r != "" {
+	if r := (&stackConfig{scope: "local/m1"}).region(); r != "" {
 		t.Errorf("region %q of a local stack", r)
 	}
 }

@@ -1,0 +1,92 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"reclaim/engine/command"
+	"reclaim/engine/deploy"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+)
+
+func TestAnErrorEndsWithTheCodeOfWhatItSays(t *testing.T) {
+	for want, err := range map[int]error{
+		deploy.ExitHeld: &record.HeldError{}, deploy.ExitStore: record.ErrWrite, deploy.ExitBlocked: record.ErrConflict, deploy.ExitError: record.ErrNoStore,
+	} {
+		if got := ExitCode(err); got != want {
+			t.Errorf("%v: code %d, want %d", err, got, want)
+		}
+	}
+}
+
+func TestASectionOfAPlanTakesWhatItNeeds(t *testing.T) {
+	p := &plan.Plan{Items: []plan.Item{{ID: "A"}, {ID: "B", DependsOn: []string{"A", "Elsewhere"}}, {ID: "C"}}}
+	part, err := Select(p, []string{"B"})
+	if err != nil || len(part.Items) != 2 || part.Items[0].ID != "A" || part.Items[1].ID != "B" || len(p.Items) != 3 {
+		t.Errorf("got %v, %v", part, err)
+	}
+	if _, err := Select(p, []string{"D"}); err == nil {
+		t.Error("an ID that is not there was taken")
+	}
+}
+
+func TestPrintedCommandsCanBePasted(t *testing.T) {
+	for word, want := range map[string]string{
+		"orders-prod@123/eu-west-1+sim": "orders-prod@123/eu-west-1+sim",
+		"my file.yaml":                  "'my file.yaml'",
+		"it's":                          `'it'\''s'`,
+		"$(rm -rf)":                     "'$(rm -rf)'",
+		"":                              "''",
+		"*":                             "'*'",
+	} {
+		if got := command.Quote(word); got != want {
+			t.Errorf("%q: got %s, want %s", word, got, want)
+		}
+	}
+	a := &App{Options: Options{StorePath: "/a b", Region: "eu-west-1"}}
+	want := "reclaim recover orders --store '/a b' --region eu-west-1"
+	if got := a.Line("recover", "orders"); got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestATemplateThatIsWrongCostsNoMigration(t *testing.T) {
+	dir := t.TempDir()
+	var opened []StoreOptions
+	a := &App{Env: Env{
+		Getwd: func() (string, error) { return dir, nil }, Getenv: func(string) string { return "" },
+		Discover: func(string) (string, bool) { return filepath.Join(dir, ".reclaim"), true }, MachineID: func() string { return "m1" },
+		OpenStore: func(_ string, o StoreOptions) (Store, error) {
+			opened = append(opened, o)
+			if o.AsItIs {
+				return nil, record.ErrOlder
+			}
+			return nil, errors.New("brought up to date")
+		}}}
+	_, err := a.openTemplate(t.Context(), &target{file: filepath.Join(dir, "none.yaml"), name: "none"})
+	if err == nil || len(opened) != 1 || !opened[0].AsItIs || opened[0].ReadOnly || opened[0].Create {
+		t.Fatalf("the store was opened %+v, %v", opened, err)
+	}
+	if _, err := a.Store(); err == nil || !strings.Contains(err.Error(), "brought up to date") {
+		t.Errorf("got %v, want the store opened again, and brought up to date", err)
+	}
+}
+
+// S12
+func TestTheVisibilityDelayReachesTheCloudAndPrintedCommands(t *testing.T) {
+	var got CloudConfig
+	a := &App{Options: Options{VisibilityDelay: 2 * time.Minute}, Env: Env{MachineID: func() string { return "m1" },
+		OpenCloud: func(_ context.Context, c CloudConfig, _ []string) (resource.Cloud, error) { got = c; return nil, nil }}}
+	if _, err := a.openCloud(t.Context(), nil, "eu-west-1", nil); err != nil || got.MinWindow != 2*time.Minute {
+		t.Errorf("got %+v, %v", got, err)
+	}
+	if line := a.Line("status"); line != "reclaim status --visibility-delay 2m0s" {
+		t.Error(line)
+	}
+}

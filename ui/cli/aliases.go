@@ -1,0 +1,112 @@
+package cli
+
+import (
+	"cmp"
+	"regexp"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"reclaim/engine/record"
+)
+
+// flagAliases are accepted but not shown in the help.
+var flagAliases = map[string]string{
+	// Earlier versions.
+	"adopt":          "take-over",
+	"allow-presumed": "allow-probably-yours",
+	"look":           "check",
+	"take-hold":      "take-lock",
+	"tombstone":      "note",
+	"window":         "visibility-delay",
+	// Other tools.
+	"auto-approve":         "yes",
+	"no-confirm-changeset": "yes",
+	"no-prompts":           "yes",
+	"parallelism":          "parallel",
+	"parameter-overrides":  "parameters",
+	"stack-name":           "stack",
+	"target":               "only",
+	"template":             "template-file",
+	"template-body":        "template-file",
+	"var":                  "parameters",
+}
+
+// flagHints answer flags of other tools that have no exact match.
+var flagHints = map[string]string{
+	"capabilities":               "Leave it out: the plan shows IAM changes",
+	"destroy":                    "Use: reclaim destroy STACK",
+	"disable-rollback":           "Leave it out: only --on-failure rollback rolls back",
+	"dry-run":                    "Use: reclaim plan",
+	"input":                      "Leave it out: Reclaim asks only on a terminal",
+	"no-execute-changeset":       "Use: reclaim plan",
+	"no-fail-on-empty-changeset": "Leave it out: a deploy without changes exits 0",
+	"output":                     "Use --json",
+	"refresh-only":               "Use: reclaim drift STACK",
+	"require-approval":           "Use --yes, and --allow-* for deletes and replacements",
+	"var-file":                   "Use --parameters file://FILE",
+}
+
+// commandHints answer commands of other tools that have no exact match.
+var commandHints = map[string]string{
+	"cancel":          "Press Ctrl-C in the running deploy. If it is dead, use: reclaim recover STACK",
+	"create-stack":    "Did you mean deploy?",
+	"delete":          "Did you mean destroy?",
+	"delete-stack":    "Did you mean destroy?",
+	"describe-stacks": "Did you mean status?",
+	"down":            "Did you mean destroy?",
+	"init":            "No setup is needed. Start with: reclaim plan FILE",
+	"list":            "Did you mean status?",
+	"ls":              "Did you mean status?",
+	"rm":              "Did you mean destroy?",
+	"state pull":      "Did you mean state export?",
+	"state push":      "Did you mean state import?",
+	"state rm":        "Did you mean state forget?",
+	"unlock":          "Did you mean lock clear?",
+	"update-stack":    "Did you mean deploy?",
+}
+
+// choiceAliases let --decide and "orphans resolve" take the words that the screens use.
+var choiceAliases = map[string]record.Choice{
+	"keep": record.Reclaim, "take-over": record.Adopt, "let-go": record.Abandon, "refresh": record.LookAgain,
+}
+
+func resolveFlagAlias(_ *pflag.FlagSet, name string) pflag.NormalizedName {
+	return pflag.NormalizedName(cmp.Or(flagAliases[name], name))
+}
+
+// hiddenAs renames a command. Unlike a cobra alias it stays out of the help, and --json reports the name that was typed.
+func hiddenAs(use string, c *cobra.Command) *cobra.Command {
+	c.Use, c.Hidden = use, true
+	return c
+}
+
+var singleDashFlag = regexp.MustCompile(`^-[a-z][a-z-]{2,}(=|$)`)
+
+// doubleDashes accepts terraform's long flags with one dash.
+func doubleDashes(args []string) []string {
+	args = append([]string{}, args...)
+	for i := 0; i < len(args) && args[i] != "--"; i++ {
+		if singleDashFlag.MatchString(args[i]) {
+			args[i] = "-" + args[i]
+		}
+	}
+	return args
+}
+
+// addStackFlag lets a command that takes STACK first also take it as --stack-name, like the aws CLI.
+func addStackFlag(c *cobra.Command) {
+	if strings.Trim(arg(strings.Fields(c.Use), 1), "[]") == "STACK" && c.Flags().Lookup("stack") == nil {
+		c.Flags().String("stack", "", "")
+		c.Flags().Lookup("stack").Hidden = true
+	}
+}
+
+// withStackFlag turns the flag of addStackFlag into the first argument.
+func withStackFlag(c *cobra.Command, args []string) []string {
+	if f := c.Flags().Lookup("stack"); f != nil && f.Hidden && f.Changed {
+		return append([]string{f.Value.String()}, args...)
+	}
+	return args
+}

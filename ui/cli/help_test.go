@@ -1,0 +1,76 @@
+package cli
+
+import (
+	"bytes"
+	"strings"
+	"testing"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+)
+
+func tree() (*session, *cobra.Command) {
+	s, _ := testSession("", 80)
+	root := s.root()
+	root.InitDefaultHelpCmd()
+	root.InitDefaultCompletionCmd("completion")
+	return s, root
+}
+
+func TestEveryCommandAndFlagIsInTheManual(t *testing.T) {
+	s, root := tree()
+	for _, c := range visibleCommands(root) {
+		page, err := s.manPage(c)
+		if err != nil || c.Short == "" {
+			t.Fatalf("%s: summary %q, %v", c.CommandPath(), c.Short, err)
+		}
+		want := []string{".TH ", ".SH NAME", ".SH SYNOPSIS", ".SH EXIT STATUS", c.Short, manName(c)}
+		c.Flags().VisitAll(func(f *pflag.Flag) {
+			if !f.Hidden {
+				want = append(want, "--"+f.Name)
+			}
+		})
+		if c.HasParent() {
+			want = append(want, manName(c.Parent())+"(1)")
+		}
+		for _, w := range want {
+			if !bytes.Contains(page, []byte(w)) {
+				t.Errorf("the page of %s lacks %q", c.CommandPath(), w)
+			}
+		}
+	}
+}
+
+func TestEveryExampleOfTheHelpIsACallOfItsCommand(t *testing.T) {
+	_, root := tree()
+	examples := 0
+	for _, c := range visibleCommands(root) {
+		for line := range strings.Lines(c.Example) {
+			examples++
+			words := strings.Fields(line)
+			_, again := tree() // whose flags nobody has set
+			of, rest, err := again.Find(words[1:])
+			if err != nil || words[0] != "reclaim" || of.CommandPath() != c.CommandPath() {
+				t.Errorf("%s is an example of %s, and calls %s: %v", line, c.CommandPath(), of.CommandPath(), err)
+				continue
+			}
+			if err := of.ParseFlags(rest); err != nil {
+				t.Errorf("%s: %v", line, err)
+			}
+		}
+	}
+	if examples < 5 {
+		t.Errorf("only %d examples", examples)
+	}
+}
+
+func TestOnlyHarmlessWordsAreOfferedToAShell(t *testing.T) {
+	for w, want := range map[string]bool{"orders-prod": true, "a@123456789012/eu-west-1+x": true, "": false, "$(rm)": false, "a b": false, "`x`": false, "a\x1b": false} {
+		if got := len(suggest(nil, w, "what\x1b\n")) > 0; got != want {
+			t.Errorf("%q is offered: %v", w, got)
+		}
+	}
+	if got := suggest(nil, "a", "\x1b[2J\n"); strings.ContainsAny(got[0], "\x1b\n") {
+		t.Errorf("raw text in %q", got)
+	}
+}

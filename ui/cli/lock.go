@@ -1,0 +1,152 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/ui/app"
+	"reclaim/ui/text"
+)
+
+type lockJSON struct {
+	record.Hold
+	Alive resource.Tri `json:"alive"`
+}
+
+type lockedJSON struct {
+	Lock *lockJSON `json:"hold"`
+	Next []string  `json:"next"`
+}
+
+type clearedJSON struct {
+	Removed *lockJSON `json:"removed"`
+	Lock    *lockJSON `json:"hold"` // the stack's lock afterwards
+}
+
+func lockToJSON(lock *text.Hold) *lockJSON {
+	if lock == nil {
+		return nil
+	}
+	return &lockJSON{lock.Hold, lock.Alive}
+}
+
+func (s *session) unlockedStack(ctx context.Context, typed string) (record.StackID, error) {
+	id, err := s.stack(ctx, typed)
+	if err != nil {
+		return id, err
+	}
+	return id, s.app.CheckUnlocked(ctx, id)
+}
+
+func (s *session) lockCommand() *cobra.Command {
+	c := &cobra.Command{Use: "lock", Short: "Show or clear a stack's lock", Args: unknownCommand, RunE: needsSubcommand}
+	c.AddCommand(s.lockClearCommand(), &cobra.Command{
+		Use:               "show [RUN|STACK]",
+		Short:             "Show who has the lock, and whether that process is running",
+		Args:              s.checkArgs,
+		ValidArgsFunction: s.completeArgs(both(s.lockOwners, s.stackNames)),
+		RunE:              s.reads(func(ctx context.Context, args []string) error { return s.lockShow(ctx, arg(args, 0)) }),
+	})
+	return c
+}
+
+func (s *session) lockClearCommand() *cobra.Command {
+	var force bool
+	c := &cobra.Command{
+		Use:   "clear RUN",
+		Short: "Remove a dead run's lock without recovering",
+		Long: `Removes the lock and nothing else: uncertain resources stay uncertain. After a
+crash you usually want "reclaim recover STACK" instead.
+
+If the process is running or on another machine, it may still change things.
+Then you must type the run's ID, or use --force. If a lock cannot be read, give
+its STACK instead of RUN.`,
+		Args:              s.checkArgs,
+		ValidArgsFunction: s.completeArgs(s.lockOwners),
+		RunE:              s.writes(func(ctx context.Context, args []string) error { return s.lockClear(ctx, args[0], force) }),
+	}
+	c.Flags().BoolVar(&force, "force", false, "remove it even if the process may be running")
+	return c
+}
+
+func (s *session) lockShow(ctx context.Context, typed string) error {
+	locks, err := s.app.Locks(ctx, typed)
+	if bad, ok := errors.AsType[*app.UnreadableLockError](err); ok {
+		return app.WithExit(deploy.ExitHeld, fmt.Errorf("%w. Next: %s", bad, s.app.Line("lock", "clear", bad.Stack.String())))
+	}
+	switch {
+	case err != nil:
+		return err
+	case len(locks) > 0:
+	case typed == "":
+		s.rep.text = "No stack is locked.\n"
+	default:
+		id, err := s.stack(ctx, typed)
+		if err != nil {
+			return fmt.Errorf("%s has no lock: the run has ended, or the name is wrong. Next: %s", typed, s.app.Line("status"))
+		}
+		s.rep.text = id.String() + " is not locked.\n"
+	}
+	list := []lockedJSON{}
+	for _, lock := range locks {
+		next := s.app.Locked(ctx, lock).Next
+		list = append(list, lockedJSON{lockToJSON(lock), next})
+		s.rep.text += s.page().Held(*lock, s.Owner(), next)
+	}
+	s.rep.result = list
+	return nil
+}
+
+func (s *session) lockClear(ctx context.Context, run string, force bool) error {
+	locks, err := s.app.Locks(ctx, run)
+	if bad, ok := errors.AsType[*app.UnreadableLockError](err); ok {
+		s.rep.stack = bad.Stack.String()
+		if err := s.confirmClear(ctx, force, bad.Error()+". Its run may still be changing things", s.rep.stack); err != nil {
+			return err
+		}
+		return s.removeLock(ctx, bad.Stack, "", nil)
+	}
+	if err != nil {
+		return err
+	}
+	i := slices.IndexFunc(locks, func(l *text.Hold) bool { return l.Execution == run })
+	if i < 0 {
+		return fmt.Errorf("no run %s has a lock. Next: %s", run, s.app.Line("lock", "show"))
+	}
+	lock := locks[i]
+	s.rep.stack, s.rep.result, s.rep.text = lock.Stack.String(), clearedJSON{Lock: lockToJSON(lock)}, s.page().Process(*lock, s.Owner())
+	risk := fmt.Sprintf("%s may still be changing things: its process (pid %d on %s) is %s", run, lock.Owner.PID, lock.Owner.Host, lock.Liveness())
+	if err := s.confirmClear(ctx, force || lock.Alive == resource.No, risk, run); err != nil {
+		return err
+	}
+	return s.removeLock(ctx, lock.Stack, run, lock)
+}
+
+func (s *session) confirmClear(ctx context.Context, allowed bool, risk, name string) error {
+	if allowed {
+		return nil
+	}
+	refused := fmt.Errorf("%s. The lock stays. Once you know that the run has ended: %s", risk, s.app.Line("lock", "clear", name, "--force"))
+	return s.require(ctx, risk+". Remove the lock anyway?", name, app.WithExit(deploy.ExitHeld, refused))
+}
+
+func (s *session) removeLock(ctx context.Context, id record.StackID, run string, lock *text.Hold) error {
+	left, err := s.app.ClearLock(ctx, id, run)
+	j := clearedJSON{Lock: lockToJSON(left)}
+	if err == nil && (left == nil || left.Execution != run) {
+		j.Removed = lockToJSON(lock)
+		s.rep.text += fmt.Sprintf("Removed the lock of %s. Its records are unchanged.\nnext: %s\n", id, s.app.Line("recover", id.String()))
+	}
+	if left != nil {
+		s.rep.problem(Problem{Exit: deploy.ExitHeld, Message: fmt.Sprintf("%s is still locked, by run %s", id, left.Execution)})
+	}
+	s.rep.result = j
+	return err
+}

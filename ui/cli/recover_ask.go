@@ -1,0 +1,143 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/record"
+	"reclaim/engine/recovery"
+	"reclaim/ui/app"
+)
+
+var errUndecided = errors.New("nothing was decided, and nothing was changed")
+
+// askRecovery fills in a request by asking about each finding. It ends with a list to confirm.
+func (s *session) askRecovery(ctx context.Context, e *evidence, r *deploy.RecoverRequest) error {
+	if len(e.findings) == 0 {
+		s.rep.text = s.page().Findings(e.stack, e.lock, nil, nil)
+	}
+	var answers []string
+	for i := range e.findings {
+		f := &e.findings[i]
+		option, err := s.askFinding(ctx, f, i+1, len(e.findings))
+		if err != nil {
+			return err
+		}
+		if option == nil {
+			continue
+		}
+		r.Decide = append(r.Decide, s.app.Decision(f, *option))
+		answers = append(answers, f.ID+"="+formatChoice(option.Choice, option.Physical))
+		if err := s.askDataLoss(ctx, f.ID, option, r); err != nil {
+			return err
+		}
+	}
+	return s.confirmRecovery(ctx, e, r, answers)
+}
+
+func (s *session) confirmRecovery(ctx context.Context, e *evidence, r *deploy.RecoverRequest, answers []string) error {
+	undecided := app.WithExit(deploy.ExitUncertain, errUndecided)
+	if len(answers) == 0 && len(e.findings) > 0 {
+		return undecided
+	}
+	if e.lock != nil && r.TakeHold == "" {
+		question := "The stack is locked: " + e.lock.HoldLine() + ". Take the lock?"
+		if err := s.require(ctx, question, e.lock.Execution, app.WithExit(deploy.ExitHeld, errUndecided)); err != nil {
+			return err
+		}
+		r.TakeHold = e.lock.Execution
+	}
+	if len(answers) == 0 {
+		return s.require(ctx, "Nothing is uncertain. Release the lock?", "yes", undecided)
+	}
+	return s.require(ctx, "Nothing was sent yet. Apply these answers? "+strings.Join(answers, "; "), "yes", undecided)
+}
+
+// askFinding repeats its question until it gets a valid answer. It returns nil for "later".
+func (s *session) askFinding(ctx context.Context, f *recovery.Finding, n, total int) (*recovery.Option, error) {
+	for {
+		s.rep.text += s.page().Finding(f, n, total)
+		choice, physical, err := s.askChoice(ctx, f)
+		if err != nil || choice == "" || choice == record.Later {
+			return nil, err
+		}
+		var option *recovery.Option
+		switch choice {
+		case record.LookAgain:
+			err = s.refreshFinding(ctx, f)
+		case record.EnterID: // the user sees the result before choosing
+			err = s.identify(ctx, f, physical)
+		default:
+			option, err = s.confirmChoice(ctx, f, choice, physical)
+		}
+		if option != nil || ctx.Err() != nil {
+			return option, ctx.Err()
+		}
+		if err != nil {
+			s.note("%v", err)
+		}
+	}
+}
+
+// askChoice takes an answer's number, or CHOICE[:PHYSICAL].
+func (s *session) askChoice(ctx context.Context, f *recovery.Finding) (choice record.Choice, physical string, err error) {
+	line, err := s.ask(ctx, "Your answer: ")
+	choice, physical = parseChoice(line)
+	for i, o := range f.Offered {
+		if s.plain && line == strconv.Itoa(i+1) {
+			choice, physical = o.Choice, o.Physical
+		}
+	}
+	if choice == record.EnterID && physical == "" {
+		physical, err = s.ask(ctx, "Its ID in AWS: ")
+	}
+	return choice, physical, err
+}
+
+// confirmChoice has the user type a name for a risky answer. It returns nil if they do not.
+func (s *session) confirmChoice(ctx context.Context, f *recovery.Finding, choice record.Choice, physical string) (*recovery.Option, error) {
+	o, err := findOption(f, choice, physical)
+	if err != nil {
+		return nil, err
+	}
+	if choice == record.Replace { // keeping and replacing are approved separately (S16)
+		if yes, err := s.confirm(ctx, fmt.Sprintf("1 of 2: keep %s as %s first?", o.Physical, f.ID), "yes"); !yes {
+			return nil, err
+		}
+	}
+	if o.Typed != "" || choice == record.Replace || choice == record.DeleteIt || choice == record.Adopt {
+		question := fmt.Sprintf("%s calls %s. Loss: %s.", formatChoice(choice, o.Physical), o.Call, o.Loss)
+		if yes, err := s.confirm(ctx, question, cmp.Or(o.Typed, f.ID)); !yes {
+			return nil, err
+		}
+	}
+	return &o, nil
+}
+
+// askDataLoss asks separately for data that an answer would destroy (S25).
+func (s *session) askDataLoss(ctx context.Context, id string, o *recovery.Option, r *deploy.RecoverRequest) error {
+	if o.Data == "" || slices.Contains(r.AllowDataLoss, id) {
+		return nil
+	}
+	yes, err := s.confirm(ctx, fmt.Sprintf("Destroy the data of %s %s: %s?", id, o.Physical, o.Data), id)
+	if yes {
+		r.AllowDataLoss = append(r.AllowDataLoss, id)
+	}
+	return err
+}
+
+func (s *session) refreshFinding(ctx context.Context, f *recovery.Finding) error {
+	findings, err := s.app.Findings(ctx, f.Stack, true)
+	for _, fresh := range findings {
+		if fresh.ID == f.ID && fresh.Gen == f.Gen {
+			*f = fresh
+		}
+	}
+	return err
+}

@@ -1,0 +1,175 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf16"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/template"
+	"reclaim/engine/words"
+	"reclaim/ui/app"
+	"reclaim/ui/text/clean"
+)
+
+// A reply is everything that a command reports.
+type reply struct {
+	stack    string // NAME@SCOPE, or ""
+	result   any    // printed with --json
+	text     string // printed without --json
+	codes    []int
+	problems []Problem
+}
+
+// Problem is one error or obstacle, with its exit code.
+type Problem struct {
+	Exit    int        `json:"exit"`
+	Code    words.Code `json:"code,omitempty"`
+	Count   int        `json:"count,omitempty"` // how many places have this problem, if it is reported only once
+	Message string     `json:"message"`
+	ID      string     `json:"id,omitempty"` // logical ID
+	File    string     `json:"file,omitempty"`
+	Line    int        `json:"line,omitempty"`
+	Column  int        `json:"column,omitempty"`
+	shown   bool       // the reply's text already reports it
+}
+
+// replyJSON is the value that --json prints.
+type replyJSON struct {
+	Schema   int       `json:"schema"`
+	Command  string    `json:"command"`
+	Exit     int       `json:"exit"`
+	Stack    *string   `json:"stack"`
+	Result   any       `json:"result"`
+	Problems []Problem `json:"problems"`
+}
+
+const replySchema = 1
+
+func (r *reply) problem(p Problem) { r.problems = append(r.problems, p) }
+
+func (r *reply) exitCode() int {
+	codes := slices.Clone(r.codes)
+	for _, p := range r.problems {
+		codes = append(codes, p.Exit)
+	}
+	return deploy.FirstExit(codes)
+}
+
+// fail adds an error to the reply.
+func (s *session) fail(err error) {
+	if problems, ok := errors.AsType[template.Problems](err); ok {
+		for _, p := range problems {
+			s.rep.problem(Problem{Exit: deploy.ExitError, Code: p.Code, Count: p.Count, Message: p.Message(), File: p.File, Line: p.Line, Column: p.Col})
+		}
+		return
+	}
+	p := Problem{Exit: app.ExitCode(err), Message: err.Error()}
+	if f, ok := errors.AsType[words.Fact](err); ok {
+		p.Code = f.Code
+	}
+	if locked, ok := errors.AsType[*app.LockedError](err); ok {
+		s.rep.stack, s.rep.result = locked.Lock.Stack.String(), lockedJSON{lockToJSON(locked.Lock), locked.Next}
+	}
+	if code := s.interrupt.Code(); code != 0 && p.Exit == deploy.ExitError && errors.Is(err, context.Canceled) {
+		p.Exit, p.Message = code, "interrupted"
+	}
+	s.rep.problem(p)
+}
+
+// finish prints the reply and returns the exit code.
+func (s *session) finish(err error) int {
+	switch {
+	case s.exit != nil && err != nil:
+		s.note("%v", err)
+		return deploy.ExitError
+	case s.exit != nil:
+		return *s.exit
+	case err != nil:
+		s.fail(err)
+	}
+	if err := s.print(); err != nil {
+		s.rep.codes = append(s.rep.codes, deploy.ExitError)
+		s.note("write the output: %v", err)
+	}
+	return s.rep.exitCode()
+}
+
+func (s *session) print() error {
+	if s.json {
+		return cmp.Or(s.rep.printJSON(s.out, s.command), s.out.Flush())
+	}
+	s.flushText()
+	for _, p := range s.rep.problems {
+		switch {
+		case p.shown:
+		case p.File != "":
+			s.note("%s:%d:%d: %s", p.File, p.Line, p.Column, p.Message)
+		default:
+			s.note("%s", p.Message)
+		}
+	}
+	return s.out.Flush()
+}
+
+// printf adds a line to the reply's text, with control characters escaped.
+func (s *session) printf(format string, args ...any) {
+	s.rep.text += clean.Clean(fmt.Sprintf(format, args...)) + "\n"
+}
+
+// flushText prints the text so far, so that it comes before a question or a run. finish reports write errors.
+func (s *session) flushText() {
+	if !s.json {
+		s.out.WriteString(s.rep.text)
+		s.out.Flush()
+	}
+	s.rep.text = ""
+}
+
+func (r *reply) printJSON(w io.Writer, name string) error {
+	j := replyJSON{Schema: replySchema, Command: name, Exit: r.exitCode(), Result: r.result, Problems: orEmpty(r.problems)}
+	if r.stack != "" {
+		j.Stack = &r.stack
+	}
+	b, err := json.Marshal(j)
+	if err != nil {
+		return err
+	}
+	_, err = io.WriteString(w, escapeJSON(string(b))+"\n")
+	return err
+}
+
+// escapeJSON escapes characters that a terminal would act on. They occur only inside strings, so the value is unchanged.
+func escapeJSON(s string) string {
+	if !strings.ContainsFunc(s, isControl) {
+		return s
+	}
+	var b strings.Builder
+	for _, r := range s {
+		if !isControl(r) {
+			b.WriteRune(r)
+			continue
+		}
+		for _, unit := range utf16.AppendRune(nil, r) {
+			fmt.Fprintf(&b, `\u%04x`, unit)
+		}
+	}
+	return b.String()
+}
+
+func isControl(r rune) bool { return r != '\n' && unicode.In(r, unicode.Cc, unicode.Cf) }
+
+// orEmpty makes a nil slice encode as [] instead of null.
+func orEmpty[T any](s []T) []T {
+	if s == nil {
+		return []T{}
+	}
+	return s
+}

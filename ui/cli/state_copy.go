@@ -1,0 +1,146 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+
+	"reclaim/ui/app"
+	"reclaim/ui/text"
+	"reclaim/ui/text/clean"
+)
+
+type copyJSON struct {
+	Path    string   `json:"path"`
+	Bytes   int64    `json:"bytes"`
+	Store   string   `json:"store"` // its ID
+	LeftOut []string `json:"leftOut"`
+}
+
+type importedJSON struct {
+	*app.ImportedStore
+	Next []string `json:"next"`
+}
+
+func (s *session) stateBackupCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "backup [FILE]",
+		Short: "Copy the store",
+		Long: `Writes a consistent copy of store.db to FILE or into the store's folder, even
+during a deploy. It never overwrites a file. The copy does not include hash.key
+or emergency files.
+
+To restore it, stop everything that uses the store and copy it over store.db.
+If a stack was deployed after the backup, plan warns, and deploy only takes
+existing resources back.`,
+		Args: s.checkArgs,
+		RunE: s.reads(s.stateBackup),
+	}
+}
+
+func (s *session) stateBackup(ctx context.Context, args []string) error {
+	st, err := s.app.Store()
+	if err != nil {
+		return err
+	}
+	path := arg(args, 0)
+	if path != "" {
+		if path, err = filepath.Abs(path); err != nil {
+			return err
+		}
+	}
+	if path, err = st.Backup(ctx, path, "manual"); err != nil {
+		return err
+	}
+	info, err := os.Stat(path)
+	if err != nil {
+		return fmt.Errorf("check the backup: %w", err)
+	}
+	s.rep.result = copyJSON{path, info.Size(), st.ID(), []string{"hash.key", "event files and emergency files"}}
+	s.rep.text = fmt.Sprintf("copied the store to %s (%d bytes). hash.key is not in it: keep a copy of that too.\n", clean.Clean(path), info.Size())
+	return nil
+}
+
+func (s *session) stateExportCommand() *cobra.Command {
+	var out string
+	c := &cobra.Command{
+		Use:   "export",
+		Short: "Write the store as JSON",
+		Long: `Prints all records, notes, journals and locks as one JSON document. The same
+state always gives the same bytes. Secrets appear only as keyed hashes. The key,
+plans and events are left out.`,
+		Args: s.checkArgs,
+		RunE: s.reads(func(ctx context.Context, _ []string) error { return s.stateExport(ctx, out) }),
+	}
+	c.Flags().StringVar(&out, "out", "", "write to the new `FILE`, readable only by you")
+	return c
+}
+
+func (s *session) stateExport(ctx context.Context, out string) error {
+	st, err := s.app.Store()
+	if err != nil {
+		return err
+	}
+	export, bad, err := st.Export(ctx)
+	if err != nil {
+		return err
+	}
+	b, err := export.Encode()
+	if err != nil {
+		return err
+	}
+	if bad > 0 {
+		s.fail(fmt.Errorf("%s could not be exported; see leftOut. Next: %s", text.Plural(bad, "record", "records"), s.app.Line("state", "check")))
+	}
+	content := escapeJSON(string(b))
+	if out == "" {
+		s.rep.result, s.rep.text = export, content
+		return nil
+	}
+	if out, err = filepath.Abs(out); err != nil {
+		return err
+	}
+	if err := app.CreateFile(out, []byte(content)); err != nil {
+		return fmt.Errorf("write export: %w", err)
+	}
+	s.rep.result = copyJSON{out, int64(len(content)), export.Store, export.LeftOut}
+	s.printf("exported %s to %s (%d bytes). Left out:", text.Plural(len(export.Stacks), "stack", "stacks"), out, len(content))
+	for _, what := range export.LeftOut {
+		s.printf("  %s", what)
+	}
+	return nil
+}
+
+func (s *session) stateImportCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "import FILE",
+		Short: "Fill a new or empty store from an export",
+		Long: `Checks the whole export, then imports it in one transaction. The store gets a new
+ID and remembers the old one. Copy hash.key into the store's folder first, or
+every secret will count as changed.`,
+		Args: s.checkArgs,
+		RunE: s.writes(s.stateImport),
+	}
+}
+
+func (s *session) stateImport(ctx context.Context, args []string) error {
+	imported, err := s.app.ImportStore(ctx, args[0])
+	if err != nil {
+		return err
+	}
+	j := importedJSON{imported, []string{s.app.Line("state", "check"), s.app.Line("status")}}
+	s.rep.result = j
+	location, _, err := s.app.StoreLocation()
+	s.printf("imported %s with %s into %s", text.Plural(len(j.Stacks), "stack", "stacks"), text.Plural(j.Records, "record", "records"), location)
+	s.printf("store ID %s; ancestor %s", j.Store, j.Ancestors[0])
+	for _, stack := range j.Locked {
+		s.printf("%s is still locked, as it was in the export. See: %s", stack, s.app.Line("lock", "show"))
+	}
+	for _, line := range j.Next {
+		s.printf("next: %s", line)
+	}
+	return err
+}
