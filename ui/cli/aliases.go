@@ -69,7 +69,7 @@ var commandHints = map[string]string{
 
 // choiceAliases let --decide and "orphans resolve" take the words that the screens use.
 var choiceAliases = map[string]record.Choice{
-	"keep": record.Reclaim, "take-over": record.Adopt, "let-go": record.Abandon, "refresh": record.LookAgain,
+	"keep": record.Reclaim, "take-over": record.Adopt, "let-go": record.Abandon, "check": record.LookAgain,
 }
 
 func resolveFlagAlias(_ *pflag.FlagSet, name string) pflag.NormalizedName {
