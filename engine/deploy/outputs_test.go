@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/diff"
 	"reclaim/engine/plan"
+	"reclaim/engine/words"
 )
 
 // What follows from a change of one resource is changed by the same run: a dependent that was planned as unchanged, with
@@ -69,7 +70,7 @@ func TestWhatNoCallTakesAwayStays(t *testing.T) {
 		t.Helper()
 		it := w.plan(w.graph(text)).Item("Endpoint", 0)
 		i := slices.IndexFunc(it.Fields, func(f diff.Field) bool { return f.Path == "IntegrationMethod" })
-		if it.Action != action || i < 0 || it.Fields[i].Verdict != diff.Unverified || !strings.Contains(it.Fields[i].Reason, "no call that takes it away") {
+		if it.Action != action || i < 0 || it.Fields[i].Verdict != diff.Unverified || it.Fields[i].Code != words.FieldStays {
 			t.Errorf("planned %s %+v", it.Action, it.Fields)
 		}
 	}

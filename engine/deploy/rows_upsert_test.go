@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
+	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
 
@@ -59,7 +60,7 @@ func TestAPutIsOursOnlyOnceARulesReadShowsIt(t *testing.T) {
 		w := newWorld(t)
 		w.sim.AddFault(awssim.Fault{Operation: "PutRule", Then: []awssim.Action{{Op: "PutRule", Params: theirRule}}})
 		o := w.deploy(text)
-		if o.Exit != deploy.ExitUncertain || !strings.Contains(reason(o, "Rule"), "overwrote") || !strings.Contains(o.Summary+reason(o, "Rule"), "overwrote an existing object") {
+		if o.Exit != deploy.ExitUncertain || !strings.Contains(reason(o, "Rule"), words.Overwrote.With().String()) {
 			t.Errorf("exit %d: %s", o.Exit, told(o))
 		}
 		w.wantRow("Rule", "7")

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
 
@@ -254,7 +255,7 @@ func TestTheOldObjectIsKeptWhenEitherPolicySaysSo(t *testing.T) {
 			next := stack(withPolicy(pathed(role), "UpdateReplacePolicy", c.next))
 			g := w.graph(next)
 			p := w.plan(g)
-			if it := p.Item("Role", 0); !strings.Contains(it.OldFate, "kept") {
+			if it := p.Item("Role", 0); it.OldFate != words.OldOneKept.With(it.Old).String() {
 				t.Fatalf("the plan says %q", it.OldFate)
 			}
 			before := len(w.sim.Log())
@@ -548,7 +549,7 @@ func TestTheWayBackToWhatWasKeptIsNamed(t *testing.T) {
 	w.deploy(before)
 	w.deploy(strings.Replace(before, "TableName: orders", "TableName: orders-2", 1))
 	it := w.plan(w.graph(before)).Item("Table", 0)
-	forget, with := "reclaim state forget "+w.stack.String()+" Table --gen 2,", "--decide Table=reclaim:orders."
+	forget, with := "reclaim state forget "+w.stack.String()+" Table --gen 2,", "--decide Table=reclaim:orders"
 	if it.Action != plan.Blocked || !strings.Contains(it.Detail, forget) || !strings.Contains(it.Detail, with) {
 		t.Fatalf("%s: %s; want %q and %q", it.Action, it.Detail, forget, with)
 	}
@@ -588,7 +589,7 @@ func TestWhatWasReplacedAndDeletedIsMadeAnew(t *testing.T) {
 		}
 		p := w.plan(w.graph(stack(logs)))
 		if !c.gone {
-			if it := p.Item("Logs", 0); it.Action != plan.Blocked || !strings.Contains(it.Detail, "Its deletion was begun") {
+			if it := p.Item("Logs", 0); it.Action != plan.Blocked || !it.Why.Has(words.OldOneHalfDeleted) {
 				t.Errorf("still there: %s %s", it.Action, it.Detail)
 			}
 			continue

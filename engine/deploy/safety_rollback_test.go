@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
 
@@ -127,7 +128,7 @@ func TestARollbackKeepsWhatSomethingOutsideRefersTo(t *testing.T) {
 		}
 	}
 	if !slices.ContainsFunc(p.Notes, func(n string) bool {
-		return strings.HasPrefix(n, "File: changed in place") && strings.Contains(n, "restores no former values")
+		return strings.HasPrefix(n, "File: changed in place") && strings.Contains(n, "restores no old values")
 	}) {
 		t.Errorf("the notes say nothing of File: %q", p.Notes)
 	}
@@ -191,7 +192,7 @@ func TestRollingAReplacementBackRefuses(t *testing.T) {
 		o := w.deploy(stack(pathed(role)))
 		before := len(w.sim.Log())
 		p := w.planRollback(o.Execution)
-		if it := p.Item("Role", 0); it.Action != plan.Blocked || !strings.Contains(it.Detail, "which is gone") {
+		if it := p.Item("Role", 0); it.Action != plan.Blocked || !it.Why.Has(words.OldOneGone) {
 			t.Errorf("planned %s: %s", it.Action, it.Detail)
 		}
 		if back := w.rollback(o.Execution); back.Exit != deploy.ExitBlocked || len(w.changing(before)) != 0 || len(w.sim.State().Roles) != 1 {
@@ -202,7 +203,7 @@ func TestRollingAReplacementBackRefuses(t *testing.T) {
 		w := newWorld(t)
 		w.deploy(stack(logs))
 		o := w.deploy(stack(strings.Replace(logs, "RetentionInDays", "LogGroupClass: INFREQUENT_ACCESS, RetentionInDays", 1)))
-		if it := w.planRollback(o.Execution).Item("Logs", 0); o.Exit != 0 || it.Action != plan.Blocked || !strings.Contains(it.Detail, "which is gone") {
+		if it := w.planRollback(o.Execution).Item("Logs", 0); o.Exit != 0 || it.Action != plan.Blocked || !it.Why.Has(words.OldOneGone) {
 			t.Errorf("exit %d, planned %+v", o.Exit, it)
 		}
 	})
@@ -219,7 +220,7 @@ func TestRollingAReplacementBackRefuses(t *testing.T) {
 		})
 		w.stranger("DeleteLogGroup", map[string]any{"logGroupName": "/orders/app"})
 		w.elapse()
-		if it := w.planRollback(o.Execution).Item("Logs", 0); it.Gen != 2 || it.Action != plan.Blocked || !strings.Contains(it.Detail, "object is gone") {
+		if it := w.planRollback(o.Execution).Item("Logs", 0); it.Gen != 2 || it.Action != plan.Blocked || !it.Why.Has(words.OldOneGone) {
 			t.Errorf("planned %+v", it)
 		}
 	})
@@ -330,7 +331,7 @@ func TestWhatCannotBeRolledBack(t *testing.T) {
 	back := w.rollback(o.Execution)
 	w.deploy(stack(api))
 	gone := w.destroy()
-	for execution, want := range map[string]string{gone.Execution: "is a destroy", back.Execution: "is itself a rollback", "e-none": "no execution e-none"} {
+	for execution, want := range map[string]string{gone.Execution: "is a destroy", back.Execution: "is itself a rollback", "e-none": "no run e-none"} {
 		if _, err := plan.MakeRollback(t.Context(), w.planEnv(), w.stack, execution); err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "Next: reclaim ") {
 			t.Errorf("%s: %v, want %q", execution, err, want)
 		}

@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
+	"reclaim/engine/words"
 )
 
 // ours are the tags that a run of this store gives, which the store may not know of: an older copy of it was put back.
@@ -126,7 +127,7 @@ func TestSwappedNamesAreNoStrangers(t *testing.T) {
 	other := strings.NewReplacer("  Logs:\n", "  Other:\n", "/orders/app", "/orders/other").Replace(logs)
 	w.deploy(stack(logs, other))
 	it := w.plan(w.graph(stack(strings.Replace(logs, "/orders/app", "/orders/other", 1), strings.Replace(other, "/orders/other", "/orders/app", 1)))).Item("Logs", 0)
-	if it.Action != plan.Blocked || it.Reason != plan.ClaimedTwice || !strings.Contains(it.Detail, "made as Other") {
+	if it.Action != plan.Blocked || it.Reason != plan.ClaimedTwice || !it.Why.Has(words.InStack) || it.Why[0].Args[1] != "Other" {
 		t.Errorf("planned %s, %s: %s", it.Action, it.Reason, it.Detail)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/diff"
 	"reclaim/engine/plan"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
 
@@ -50,7 +51,7 @@ func TestEveryFieldVerdictIsMetInARealRead(t *testing.T) {
 		}, item: "Logs", path: "RetentionInDays", verdict: diff.Differs, action: plan.Update},
 		"unknown: it waits for what is not made yet": {change: swap("Description: none", "x", "Role: !GetAtt Role.Arn", "Role: !GetAtt Second.Arn", "Resources:\n", "Resources:\n"+strings.Replace(role, "  Role:", "  Second:", 1)),
 			item: "Fn", path: "Role", verdict: diff.Unknown, action: plan.Update},
-		"match: no read returns it, and the hash that is made from it is equal": {change: swap("Timeout: 10", "Timeout: 20"), item: "Fn", path: "Code", verdict: diff.Match, reason: "CodeSha256 is equal", action: plan.Update},
+		"match: no read returns it, and the hash that is made from it is equal": {change: swap("Timeout: 10", "Timeout: 20"), item: "Fn", path: "Code", verdict: diff.Match, reason: words.FieldProven.With("CodeSha256").String(), action: plan.Update},
 		"unverified: the service does not return it":                            {change: swap("Name: socket", "Name: plug"), item: "Socket", path: "DisableSchemaValidation", verdict: diff.Unverified, reason: "not returned", action: plan.Update},
 		"unverified: the cloud filled it in":                                    {change: swap("Timeout: 10", "Timeout: 20"), item: "Fn", path: "MemorySize", verdict: diff.Unverified, reason: "filled in", action: plan.Update},
 		"changed: it cannot be read, and config says something else": {change: swap("DisableSchemaValidation: true", "DisableSchemaValidation: false"),
@@ -113,20 +114,20 @@ func TestEachReasonForUnverifiedIsMetInARealRead(t *testing.T) {
 		"a member that nobody recorded as ours": {text: stack(api), do: func(w *world) {
 			must(w.t, w.sim.Do(awssim.Action{Service: "apigateway", Op: "TagResource", Region: "eu-west-1",
 				Params: map[string]any{"resourceArn": "arn:aws:apigateway:eu-west-1::/apis/" + w.records()["Api"].Physical, "tags": map[string]any{"scanner": "seen"}}}))
-		}, item: "Api", path: "Tags.scanner", reason: "not recorded as ours"},
+		}, item: "Api", path: "Tags.scanner", reason: words.FieldNotOurs.With().String()},
 		"more than the service fills in": {text: stack(api, "  Stage: {Type: \"AWS::ApiGatewayV2::Stage\", Properties: {ApiId: !Ref Api, StageName: live}}\n"), do: func(w *world) {
 			w.stranger("UpdateStage", map[string]any{"apiId": w.records()["Api"].Physical, "stageName": "live", "defaultRouteSettings": map[string]any{"throttlingBurstLimit": 0}})
 		}, item: "Stage", path: "DefaultRouteSettings", reason: "somebody set it"},
 		"an alias, of which a read shows the key": {text: stack(strings.Replace(table, "BillingMode:", "SSESpecification: {SSEEnabled: true, KMSMasterKeyId: alias/orders}\n      BillingMode:", 1)),
 			item: "Table", path: "SSESpecification.KMSMasterKeyId", reason: "an alias"},
 		"a secret, and the key of the hashes is gone": {text: "Parameters: {Key: {Type: String, NoEcho: true, Default: swordfish}}\n" + stack("  Secret: {Type: \"Std::FS::File\", Properties: {Path: out/key, Content: !Ref Key}}\n"),
-			do: func(w *world) { must(w.t, os.Remove(filepath.Join(w.dir, ".reclaim/hash.key"))) }, item: "Secret", path: "Content", reason: "key of the keyed hashes is missing"},
+			do: func(w *world) { must(w.t, os.Remove(filepath.Join(w.dir, ".reclaim/hash.key"))) }, item: "Secret", path: "Content", reason: words.FieldNoKey.With().String()},
 		"a principal shown as an ID that could not be looked up": {text: stack(trusting), first: func(w *world) {
 			w.stranger("CreateRole", map[string]any{"RoleName": "them", "AssumeRolePolicyDocument": `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":{"Service":"lambda.amazonaws.com"},"Action":"sts:AssumeRole"}]}`})
 		}, do: func(w *world) {
 			w.stranger("DeleteRole", them)
 			w.sim.AddFault(awssim.Fault{Operation: "ListRoles", Kind: awssim.Denied, Times: -1})
-		}, item: "Guarded", path: "AssumeRolePolicyDocument", reason: "shown as an ID"},
+		}, item: "Guarded", path: "AssumeRolePolicyDocument", reason: words.FieldPrincipalID.With().String()},
 	} {
 		t.Run(why, func(t *testing.T) {
 			w := newWorld(t)

@@ -624,7 +624,8 @@ func (s Subject) taken(it *Item) bool {
 		}
 		physical := s.Provider.Schema().Physical(s.Next.Obs.Key)
 		if o := s.Next.Obs.Owner; o[resource.TagStore] == s.Stores[0] && o[resource.TagResource] != s.ID {
-			it.block(ClaimedTwice, words.InStack.With(physical, o[resource.TagResource], o[resource.TagStack]))
+			stack, _, _ := strings.Cut(o[resource.TagStack], "@")
+			it.block(ClaimedTwice, words.InStack.With(physical, o[resource.TagResource], stack))
 			return true
 		}
 		switch {
