@@ -1,7 +1,7 @@
-// Package command writes command lines that a person copies into a shell.
+// Package command writes the command lines that Reclaim suggests.
 //
-// Its one rule: a line does what was shown, or holds a placeholder that the program refuses. Every line that the program
-// prints is made here, and a shell reads it back as exactly the words it was made of.
+// Use [Flags.Line] for a whole command and [Shell] for a part of one. A shell reads the result back as exactly the given words. Secrets
+// become a [Placeholder], which the program refuses as input.
 package command
 
 import (
@@ -14,7 +14,7 @@ import (
 // program is how a line calls this program.
 const program = "reclaim"
 
-// Flags are those that every command of one call carries, as words: which store, which region, which profile.
+// Flags are the arguments that every suggested command repeats: store, region and profile.
 type Flags []string
 
 // Line is a command of this program, with the flags.
@@ -43,8 +43,7 @@ func Each(flag string, values []string) []string {
 	return out
 }
 
-// Shell joins words into a line that a POSIX shell reads back as exactly these words. Nothing that a terminal acts on or hides is
-// ever part of it: only such a word needs $'…', which older versions of dash lack.
+// Shell quotes and joins words for a POSIX shell. It escapes invisible characters with $'…', and only those, since older dash lacks it.
 func Shell(words ...string) string {
 	out := make([]string, len(words))
 	for i, w := range words {

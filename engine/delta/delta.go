@@ -1,8 +1,7 @@
-// Package delta lays two values over each other, so that a screen can show how one becomes the other: member by member,
-// item by item, and inside a text.
+// Package delta finds where two values differ, for display.
 //
-// Its one rule: it describes and decides nothing. Whether a field matches is the word of engine/diff; delta says where
-// the two sides of a field that differs part. It is pure, and formats nothing.
+// [Between] compares documents, [Lines] code and [Pieces] the words of a line. [Wider] lists what a policy newly allows. The package
+// neither formats nor decides anything: engine/diff says whether a field matches.
 package delta
 
 import (
@@ -12,7 +11,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// Op is what becomes of one place.
+// Op is the kind of a difference.
 type Op uint8
 
 const (
@@ -23,21 +22,20 @@ const (
 	Waits      // the new side is not known yet; its value says what it waits for
 )
 
-// Node is one place of two values laid over each other.
+// Node is one position in both values.
 type Node struct {
 	// Name is a member's name, or the identity of a list item: "Sid=table". An item without one has none.
 	Name string
-	Item bool // of a list; of a text of several lines: a line
+	Item bool // a list item or a line of text
 	Op   Op
-	Old  value.Value // of a place without Kids, and of one that is the same on both sides
+	Old  value.Value // set for leaves and for equal values
 	New  value.Value
-	Kids []Node // what a composite holds, where not all of it is the same
-	// Text: Old and New are texts, taken apart: as a JSON document, or line by line.
+	Kids []Node // the members of a value that differs
+	// Text is set if the values are strings that were parsed as JSON or split into lines.
 	Text bool
 }
 
-// Between returns how old becomes new: one node, or two where an object or list takes the place of something else.
-// name is the place's own. Absent and Null are nothing.
+// Between compares two values. It returns one node, or two if the shape changes. Absent and Null both count as not set.
 func Between(name string, old, new value.Value) []Node { return between(Node{Name: name}, old, new) }
 
 func between(at Node, old, new value.Value) []Node {
@@ -90,7 +88,7 @@ func inside(at Node, a, b value.Value) Node {
 	return at
 }
 
-// side is a place that one side alone has, with everything in it.
+// side returns the tree of a value that only one side has.
 func side(at Node, v value.Value, op Op) Node {
 	at.Op = op
 	if op == Added && v.Kind() == value.Unknown {
@@ -124,7 +122,7 @@ func members(a, b value.Map) []Node {
 	return out
 }
 
-// same reports whether two values are the same to read: a number or a truth value and its text are.
+// same treats a number or boolean as equal to its text.
 func same(a, b value.Value) bool {
 	if value.Equal(a, b) {
 		return true
@@ -134,21 +132,21 @@ func same(a, b value.Value) bool {
 	return ok && also && x == y
 }
 
-// none reports what counts as nothing there. A plan that comes from the store has null where nothing was returned.
+// none includes Null, because a stored plan writes absent values as null.
 func none(v value.Value) bool { return v.Kind() == value.Absent || v.Kind() == value.Null }
 
-// open reports whether a value has an inside that may be shown.
+// open reports whether a value has members that may be shown.
 func open(v value.Value) bool {
 	return !v.Sensitive() && (len(v.Fields()) > 0 || len(v.Items()) > 0)
 }
 
-// document is a value, or what a JSON text holds.
+// document is a value, possibly parsed from a JSON string.
 type document struct {
 	value.Value
 	text bool
 }
 
-// taken returns what a JSON text holds; any other value as it is.
+// taken parses a JSON string, and returns any other value unchanged.
 func taken(v value.Value) document {
 	text, ok := v.Str()
 	text = strings.TrimSpace(text)

@@ -22,7 +22,7 @@ func items(a, b []value.Value) []Node {
 	return append(out, unlike(a[i:], b[j:])...)
 }
 
-// unlike compares what lies between two items that are the same: what looks like a changed item is one.
+// unlike compares the items between two matches, pairing similar ones.
 func unlike(a, b []value.Value) []Node {
 	var out []Node
 	n := min(len(a), len(b))
@@ -42,7 +42,7 @@ func unlike(a, b []value.Value) []Node {
 	return out
 }
 
-// alike reports whether b is likely what became of a: both are composites of one kind, or texts with much in common.
+// alike reports whether b is probably an edit of a.
 func alike(a, b value.Value) bool {
 	if open(a) || open(b) {
 		return open(a) && open(b) && a.Kind() == b.Kind()
@@ -56,7 +56,7 @@ func alike(a, b value.Value) bool {
 	return len(old) != 1 || !old[0].Changed
 }
 
-// keyed pairs items by their identity, in the new order; what is gone stands last.
+// keyed pairs items by identity, in the new order. Removed items come last.
 func keyed(key string, a, b []value.Value) []Node {
 	was := map[string]value.Value{}
 	for _, v := range a {
@@ -76,8 +76,7 @@ func keyed(key string, a, b []value.Value) []Node {
 	return out
 }
 
-// identity is the member that tells the items of both lists apart, "" when there is none: each item has it, and no two
-// of a list have the same.
+// identity returns a member that is present and unique in the items of both lists, or "".
 func identity(a, b []value.Value) string {
 	all := slices.Concat(a, b)
 	if len(a) == 0 || len(b) == 0 {

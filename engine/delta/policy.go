@@ -7,8 +7,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// policy reports whether a value is an IAM policy document: the order of actions, resources and principals says nothing
-// there, and one of them alone is a list of one.
+// policy reports whether a value is an IAM policy document.
 func policy(v value.Value) bool {
 	if v.Sensitive() {
 		return false
@@ -17,7 +16,7 @@ func policy(v value.Value) bool {
 	return len(statements) > 0 && !slices.ContainsFunc(statements, func(s value.Value) bool { return !s.Get("Effect").IsSet() })
 }
 
-// normal writes a policy in one way: statements as a list, in each everything that is a set sorted. Anything else stays.
+// normal sorts a policy's sets and makes its statements a list. Other values stay unchanged.
 func normal(v value.Value) value.Value {
 	if !policy(v) {
 		return v
@@ -59,7 +58,7 @@ func each(v value.Value, f func(value.Value) value.Value) value.Value {
 	return value.OfMap(m)
 }
 
-// set returns a list in order, repeats left out; of one, that one.
+// set sorts a list and removes repeats. A list of one becomes its item.
 func set(v value.Value) value.Value {
 	if v.Sensitive() || v.Kind() == value.Object {
 		return v

@@ -62,7 +62,7 @@ func within(old, new value.Value) (was, is []Piece) {
 	return was, is
 }
 
-// Count says how many places come, go and change; what waits changes.
+// Count counts the leaves that differ. Unknown ones count as changed.
 func Count(nodes []Node) (added, gone, changed int) {
 	for _, n := range nodes {
 		switch a, g, c := Count(n.Kids); {

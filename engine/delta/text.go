@@ -5,14 +5,13 @@ import (
 	"unicode/utf8"
 )
 
-// Piece is a part of a text that the other side has too, or has not.
+// Piece is a changed or unchanged part of a text.
 type Piece struct {
 	Text    string
 	Changed bool
 }
 
-// longestText is how much of a text is compared word by word, in bytes; of longer ones only what both sides begin and end
-// with is told apart.
+// longestText limits comparison by words, in bytes. Longer texts are matched only at their ends.
 const longestText = 16 << 10
 
 // Pieces compares two texts word by word. Texts that have little in common are one changed piece each. The pieces of a
@@ -44,7 +43,7 @@ func whole(s string) []Piece {
 	return []Piece{{s, true}}
 }
 
-// joined makes pieces of words, as few as possible. A lone separator between two changed words has changed with them.
+// joined merges words into pieces. A lone separator between changed words counts as changed.
 func joined(words []string, keep []bool) []Piece {
 	for i := 1; i+1 < len(words); i++ {
 		if keep[i] && !keep[i-1] && !keep[i+1] && !wordy(words[i]) {
@@ -90,7 +89,7 @@ func words(s string) []string {
 	return out
 }
 
-// ends tells apart what both texts begin with, what they end with, and what lies between.
+// ends splits both texts into common prefix, middle and common suffix.
 func ends(old, new string) (was, is []Piece) {
 	head := 0
 	for head < len(old) && head < len(new) && old[head] == new[head] {

@@ -155,7 +155,7 @@ func TestAStrangersLogGroupIsLeftAlone(t *testing.T) {
 		t.Errorf("abandoning sent %v", sent)
 	}
 	it := w.plan(w.graph(whole)).Item("Logs", 0)
-	if it.Action != plan.Blocked || it.Reason != plan.Foreign || !strings.Contains(it.Detail, "--adopt Logs=/orders/app") {
+	if it.Action != plan.Blocked || it.Reason != plan.Foreign || !strings.Contains(it.Detail, "--take-over Logs=/orders/app") {
 		t.Errorf("next plan: %s %s %q; want blocked as foreign, with the way to opt in", it.Action, it.Reason, it.Detail)
 	}
 }

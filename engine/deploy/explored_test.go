@@ -278,7 +278,7 @@ func TestWhatIsInTheWayOfWhatIsGoneCanBeAdopted(t *testing.T) {
 	moved := stack(strings.Replace(logs, "/orders/app", "/orders/new", 1))
 	w.stranger("DeleteLogGroup", map[string]any{"logGroupName": "/orders/app"})
 	w.stranger("CreateLogGroup", map[string]any{"logGroupName": "/orders/new"})
-	if it := w.plan(w.graph(moved)).Item("Logs", 0); it.Action != plan.Blocked || !strings.Contains(it.Detail, "--adopt Logs=/orders/new") {
+	if it := w.plan(w.graph(moved)).Item("Logs", 0); it.Action != plan.Blocked || !strings.Contains(it.Detail, "--take-over Logs=/orders/new") {
 		t.Errorf("planned %s: %s", it.Action, it.Detail)
 	}
 	wantDone(t, w.adopting(moved, "Logs"))

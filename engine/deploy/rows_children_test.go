@@ -138,7 +138,7 @@ func TestWhatMayBeMeantInsteadOfANewObjectIsNamed(t *testing.T) {
 		if it.Action != plan.Create || !slices.Equal(it.Needs, []plan.Grant{plan.GrantChange}) {
 			t.Errorf("planned as %s, which needs %v", it.Action, it.Needs)
 		}
-		if says := strings.Contains(it.Detail, command.Shell("--adopt", id+"="+physical)); says != (physical != "") {
+		if says := strings.Contains(it.Detail, command.Shell("--take-over", id+"="+physical)); says != (physical != "") {
 			t.Errorf("it says %q; want %q named", it.Detail, physical)
 		}
 	}
@@ -250,7 +250,7 @@ func TestEqualSiblingsAreMadeOneAtATime(t *testing.T) {
 		if !slices.Contains(it.DependsOn, first) {
 			t.Errorf("%s is planned as %s, after %v", second, it.Action, it.DependsOn)
 		}
-		if strings.Contains(it.Detail, "--adopt") { // what is there is the first one's, most likely
+		if strings.Contains(it.Detail, "--take-over") { // what is there is the first one's, most likely
 			t.Errorf("%s is offered what %s may have made: %s", second, first, it.Detail)
 		}
 		w.elapse()

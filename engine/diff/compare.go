@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// Compare compares what config sets with an unmerged read. A nil Observed is a read that returned nothing.
+// Compare compares what the template sets with an unmerged read. A nil Observed is a read that returned nothing.
 func Compare(in Input) Result {
 	obs := in.Observed
 	if obs == nil {
@@ -34,8 +34,7 @@ func Compare(in Input) Result {
 	return Result{Fields: w.fields, Invalid: slices.ContainsFunc(w.fields, func(f Field) bool { return f.Verdict == Invalid })}
 }
 
-// proven lets what no read returns match where that which is computed from it does: a function does not say where its code came
-// from, and has the hash of it.
+// proven marks an unreadable field as matching if a value derived from it matches, such as a function's code and its hash.
 func (w *walker) proven(s *resource.Schema) {
 	for name, from := range s.Derived {
 		if !slices.ContainsFunc(w.fields, func(f Field) bool { return f.Path == value.Path(name) && f.Verdict == Match }) {
@@ -50,8 +49,7 @@ func (w *walker) proven(s *resource.Schema) {
 	}
 }
 
-// param returns the i-th param. A part of a key that the service compares without case is not different in another
-// case.
+// param returns the i-th param, made case-insensitive if it is part of such a key.
 func param(s *resource.Schema, i int) *resource.Field {
 	f := &s.Params[i]
 	if s.FoldKey && f.Mode == resource.KeyParam && f.Equal == resource.Exact {
@@ -62,7 +60,7 @@ func param(s *resource.Schema, i int) *resource.Field {
 	return f
 }
 
-// order puts config's own before what the cloud filled in.
+// order sorts the template's fields before those that the cloud filled in.
 func order(f Field) int {
 	if f.By == ByCloud {
 		return 1
@@ -75,9 +73,9 @@ type place struct {
 	path       value.Path
 	f          *resource.Field
 	immutable  bool
-	sensitive  bool // an outer field is, or a neighbour that this one cannot be told from
+	sensitive  bool // an outer field is sensitive, or a neighbour that could be this one
 	shared     bool // a member of a shared collection
-	item       bool // a member of a collection: where it is not there it differs, whatever its parts wait for
+	item       bool // a collection member, which differs if it is missing even while parts are unknown
 	writeOnly  bool // an outer field is
 	loose      bool // an outer field is
 	d, r, s, o value.Value
@@ -139,7 +137,7 @@ func (w *walker) emit(p place, v Verdict, reason words.Fact) {
 		Reason: reason.String(), Code: reason.Code, By: ByConfig, Immutable: p.immutable})
 }
 
-// markParts marks the parts of v that the schema calls sensitive; all of it where its shape is another one.
+// markParts marks the parts of v that the schema calls sensitive, or all of v if its shape is unexpected.
 func markParts(f *resource.Field, v value.Value) value.Value {
 	switch {
 	case f.Sensitive || unset(v):
@@ -169,14 +167,14 @@ func mark(v value.Value) value.Value {
 	return v
 }
 
-// emitCloud adds a Field that config did not set.
+// emitCloud adds a Field that the template did not set.
 func (w *walker) emitCloud(p place, reason words.Fact, folded bool) {
 	w.emit(p, Unverified, reason)
 	last := &w.fields[len(w.fields)-1]
 	last.By, last.Folded = ByCloud, folded
 }
 
-// emitMember adds a member of a collection that config does not name. Services add their own to Loose ones, but not to tags.
+// emitMember adds a member of a collection that the template does not name. Services add their own to Loose ones, but not to tags.
 func (w *walker) emitMember(p place, reason words.Fact) {
 	w.emitCloud(p, reason, false)
 	w.fields[len(w.fields)-1].Outside = !p.loose || strings.HasSuffix(p.path.Top(), "Tags")
@@ -184,7 +182,7 @@ func (w *walker) emitMember(p place, reason words.Fact) {
 }
 
 func (w *walker) visit(p place) {
-	if p.f.ReadOnly { // no call carries it, so that what config says of it means nothing
+	if p.f.ReadOnly { // no call sends it, so the template's value is irrelevant
 		p.d, p.r, p.s = value.Value{}, value.Value{}, value.Value{}
 	}
 	switch {
@@ -200,7 +198,7 @@ func (w *walker) visit(p place) {
 	}
 }
 
-// gapped deals with a place that the read could not give, and reports whether it did.
+// gapped handles a field that the read did not return, and reports whether it did.
 func (w *walker) gapped(p place) bool {
 	g, ok := gapFor(w.gaps, p.path)
 	switch {
@@ -225,8 +223,7 @@ func (w *walker) gap(p place, g resource.Gap) {
 	}
 }
 
-// unread is a field whose value cannot be read or compared: unverified, unless config moved since it was last
-// written (SAFETY S29).
+// unread handles a field that cannot be compared. It is unverified, unless the template changed it since the last write (S29).
 func (w *walker) unread(p place, why words.Fact) {
 	switch {
 	case p.d.HasUnknown():
@@ -244,7 +241,7 @@ func (w *walker) unread(p place, why words.Fact) {
 	}
 }
 
-// moved reports whether desired surely differs from what was last written, or may have been.
+// moved reports whether the desired value certainly differs from the recorded or pending one.
 func (w *walker) moved(p place) bool {
 	if !p.ours() {
 		return true
@@ -296,7 +293,7 @@ func (w *walker) leaf(p place) {
 	}
 }
 
-// notSet is a place that config says nothing of: removed when it was ours, else what the cloud filled in.
+// notSet handles a field that the template does not set: removed if we set it before, otherwise filled in.
 func (w *walker) notSet(p place) {
 	if !w.compare.empty(p.f, p.r) || !w.compare.empty(p.f, p.s) {
 		if !w.gapped(p) {
@@ -314,7 +311,7 @@ func (w *walker) notSet(p place) {
 	w.filled(p)
 }
 
-// removed: observed still holds what config no longer sets and we did (SAFETY S31).
+// removed handles a value that we set and the template no longer does (S31).
 func (w *walker) removed(p place) {
 	if w.compare.empty(p.f, p.o) {
 		return
@@ -336,7 +333,7 @@ func (w *walker) removed(p place) {
 	w.emit(p, Removed, words.FieldRemoved.With())
 }
 
-// filled is what the cloud filled in. It is folded, unless it is known to be more than the service fills in.
+// filled handles a value that we never set. It is folded unless somebody else must have set it.
 func (w *walker) filled(p place) {
 	if p.shared {
 		w.emitMember(p, words.FieldNotOurs.With())
@@ -359,8 +356,7 @@ func (w *walker) filled(p place) {
 	w.markLater(p)
 }
 
-// unlikeFilled says how v, or a member of it, is known to be more than the service fills in by itself; "" when it is not.
-// The reason never holds the value.
+// unlikeFilled says why the service cannot have filled in v by itself, or is zero. The reason never contains the value.
 func (w *walker) unlikeFilled(f *resource.Field, v value.Value) words.Fact {
 	switch {
 	case w.compare.empty(f, v):
@@ -381,7 +377,7 @@ func (w *walker) unlikeFilled(f *resource.Field, v value.Value) words.Fact {
 	return words.Fact{}
 }
 
-// added says that a list or map in v has members. Where a service fills one in, a schema of our own gives the default.
+// added reports whether a list or map in v has members. Our own schemas give a default wherever the service fills one in.
 func (w *walker) added(f *resource.Field, v value.Value) bool {
 	if f.Loose || f.ReadOnly || f.Default.IsSet() || w.compare.empty(f, v) {
 		return false
@@ -400,7 +396,7 @@ func reasonOf(g resource.Gap) words.Fact {
 	return words.FieldGapBecause.With(g.Kind, g.Reason)
 }
 
-// gapFor returns the gap that p lies in, the gravest where there are several.
+// gapFor returns the most serious gap that contains p.
 func gapFor(gaps map[value.Path]resource.Gap, p value.Path) (resource.Gap, bool) {
 	return gravest(gaps, func(q value.Path) bool { return p.Within(q) })
 }

@@ -9,8 +9,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// descend compares a composite member by member, and reports whether it did. It does not where the value is one
-// document, is sensitive as a whole, or was read in another shape than its type says.
+// descend compares a value member by member, and reports whether it did. It skips documents, secrets and unexpected shapes.
 func (w *walker) descend(p place) bool {
 	if p.f.Equal == resource.IAMPolicy || p.f.Equal == resource.JSONDoc || p.sensitive || p.f.Sensitive ||
 		p.d.Sensitive() || p.r.Sensitive() || p.s.Sensitive() || off(p.f, p.d) || off(p.f, p.o) {
@@ -61,7 +60,7 @@ func (w *walker) object(p place) bool {
 	return true
 }
 
-// under gives members of an object whose emptiness is absence the same meaning.
+// under passes EmptyIsNil on to an object's members.
 func under(parent, f *resource.Field) *resource.Field {
 	if parent.Equal != resource.EmptyIsNil || f.Equal != resource.Exact {
 		return f
@@ -85,7 +84,7 @@ func memberNames(p place) []string {
 	return out
 }
 
-// whole says that a collection config sets matches, where none of its members had a line.
+// whole reports a collection as matching if none of its members was reported.
 func (w *walker) whole(p place, before int) {
 	if unset(p.d) || slices.ContainsFunc(w.fields[before:], func(f Field) bool { return f.By == ByConfig }) {
 		return
@@ -123,7 +122,7 @@ func (w *walker) keyed(p place) bool {
 	return true
 }
 
-// item compares one item that config wants with the one of the same identity.
+// item compares one item that the template wants with the one of the same identity.
 func (w *walker) item(p place, key string) {
 	if w.gapped(p) {
 		return
@@ -142,8 +141,7 @@ func (w *walker) item(p place, key string) {
 	w.whole(p, before)
 }
 
-// extra is an item that config does not want: removed when it was ours; of a shared collection not ours to judge;
-// else a difference, because the list is config's as a whole.
+// extra handles an item that the template lacks. It is removed if we added it, ignored in a shared list, and otherwise a difference.
 func (w *walker) extra(list, p place) {
 	p.shared = list.f.Shared
 	p.sensitive = p.sensitive || list.hidden() && !p.ours()
@@ -184,7 +182,7 @@ func (w *walker) members(p place) bool {
 	}
 	for i, o := range rest {
 		if find(p.d.Items(), o) >= 0 {
-			continue // a repeat of what config wants
+			continue // a repeat of what the template wants
 		}
 		c := p.at(memberPath(p.path, i, o, hidden), el, value.Value{}, value.Value{}, value.Value{}, o)
 		c.shared, c.sensitive = true, c.sensitive || hidden
@@ -207,7 +205,7 @@ func memberPath(list value.Path, i int, v value.Value, hidden bool) value.Path {
 	return list.At(i)
 }
 
-// indexed compares an ordered list of objects item by item; of another length, or of scalars, it is one value.
+// indexed compares two lists of objects by position. Lists of scalars or of different lengths are compared whole.
 func (w *walker) indexed(p place) bool {
 	el := elem(p.f)
 	if el.Type != resource.TObject || p.d.Kind() != value.List || p.o.Kind() != value.List ||
@@ -278,7 +276,7 @@ func invalidKeys(f *resource.Field, list value.Value) bool {
 	return slices.ContainsFunc(list.Items(), func(e value.Value) bool { _, ok := itemID(f, e); return !ok })
 }
 
-// unclearKeys reports whether an item of config has an identity that must not be shown: the list is then one value.
+// unclearKeys reports whether an item's key is secret or malformed. Such a list is compared whole.
 func unclearKeys(f *resource.Field, list value.Value) bool {
 	return slices.ContainsFunc(list.Items(), func(e value.Value) bool {
 		k := e.Get(f.ItemKey)

@@ -1,6 +1,8 @@
-// Package diff compares what config asks for with what a read returned, field by field.
+// Package diff compares a template's values with a read, field by field.
 //
-// Its one rule: it is pure, and it merges nothing. Desired, recorded and observed come in apart and stay apart.
+// [Compare] takes three sets of params: desired (the template), recorded (the last acknowledged write) and observed (the read). It never
+// merges them, and has no side effects. Each [Field] gets a [Verdict]; a value that cannot be compared is unverified, never guessed.
+// [EqualParams] tells recovery whether an object is what a create sent.
 package diff
 
 import (
@@ -9,7 +11,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// Verdict of one field (DESIGN §5).
+// Verdict is the result for one field.
 type Verdict string
 
 const (
@@ -18,9 +20,9 @@ const (
 	Unknown    Verdict = "unknown"    // desired waits for something that does not exist yet
 	Unverified Verdict = "unverified" // not returned; Reason says why
 	Changed    Verdict = "changed"    // unverified, and desired differs from recorded: a mutable update (S29)
-	Removed    Verdict = "removed"    // config no longer sets it, we did (S31)
+	Removed    Verdict = "removed"    // we set it, and the template no longer does (S31)
 	Blocked    Verdict = "blocked"    // denied, or the service says that it cannot give it (S30)
-	Invalid    Verdict = "invalid"    // the value read breaks its value type
+	Invalid    Verdict = "invalid"    // the read returned an impossible value
 )
 
 // Setter says who set a field.
@@ -41,14 +43,13 @@ type Field struct {
 	Reason   string      `json:"reason,omitempty"` // why it is unverified, blocked, invalid; what it waits for
 	Code     words.Code  `json:"code,omitempty"`   // of Reason
 	By       Setter      `json:"by"`
-	// Immutable: the top-level param cannot be changed in place. With Differs it is evidence for replacement (S28); with
-	// Unknown, replacement is possible.
+	// Immutable is set if the field cannot be changed in place. With Differs that forces a replacement (S28); with Unknown it may.
 	Immutable bool `json:"immutable,omitempty"`
-	// Folded: not worth a line unless asked for (filled in by the cloud, at its default or without one).
+	// Folded is set for values that the cloud filled in, which are shown only on request.
 	Folded bool `json:"folded,omitempty"`
-	// Outside: config does not set it and the service does not fill it in, so somebody else set it.
+	// Outside is set if neither the template nor the service set the value, so somebody else did.
 	Outside bool `json:"outside,omitempty"`
-	// ListGrew: it is Outside only for list items that came after the create. Resources that use the object add those too.
+	// ListGrew is set if the field is Outside only because of new list items. Resources that use the object add those too.
 	ListGrew bool `json:"-"`
 }
 
@@ -57,7 +58,7 @@ func (f *Field) explain(why words.Fact) { f.Code, f.Reason = why.Code, why.Strin
 // noReason goes with an answer that needs no explanation.
 const noReason words.Code = ""
 
-// Input of a comparison. Params are top-level maps in config shape.
+// Input of a comparison. Params are top-level maps in template form.
 type Input struct {
 	Schema   *resource.Schema
 	Desired  value.Map // resolved; sensitive values still readable, or sealed
@@ -70,6 +71,6 @@ type Input struct {
 
 // Result of a comparison.
 type Result struct {
-	Fields  []Field // config's own first, in schema order; then what the cloud filled in
+	Fields  []Field // the template's fields in schema order, then those that the cloud filled in
 	Invalid bool    // some field is Invalid: the whole resource is left as it is
 }

@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// Filled is what a service filled in on a new object, as sorted keyed hashes: a read may repeat a secret (SAFETY S29, S32).
+// Filled is what a service filled in on a new object, as sorted keyed hashes: a read may repeat a secret (S29, S32).
 // It covers Loose params, whose schemas do not say what the service fills in.
 type Filled []string
 
@@ -46,7 +46,7 @@ func FilledIn(schema *resource.Schema, recorded value.Map, obs *resource.Observa
 	return Filled{}.with(s, texts)
 }
 
-// Except stops judging these params: the service may fill them in anew after an update.
+// Except stops tracking these params, because the service may fill them in again after an update.
 func (f Filled) Except(s value.Sealer, params []string) Filled {
 	if !f.has(s, keyCheck) {
 		return nil

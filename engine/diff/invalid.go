@@ -11,8 +11,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// invalid says why a value that was read breaks its value type; "" when it does not. The reason never holds the value. What is known of a
-// Loose field does not bind the service.
+// invalid says why a read value breaks its schema, or is zero. The reason never contains the value. Loose schemas are too inexact to
+// check.
 func invalid(f *resource.Field, v value.Value) words.Fact {
 	if f.Loose || unset(v) || v.Kind() == value.Hash || v.Kind() == value.Unknown {
 		return words.Fact{}

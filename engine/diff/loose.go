@@ -10,11 +10,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// A Loose field is compared by what it means. Always equal are: 5 and "5", true and "true", an object and its JSON text, one value and a
-// list of one, what is empty and what is absent, an ARN and the name that it ends in.
+// Loose fields are compared by meaning. These are always equal: 5 and "5", true and "true", an object and its JSON text, a value and a
+// list of it, empty and absent, an ARN and its final name.
 //
-// A service also has habits of its own: it sorts lists, folds case, and says 8.0.45 where it was told 8.0. Such an answer is no difference
-// while config still says what was written (comparer.written). Once config changes, every letter counts: the change has to be sent.
+// Services also sort lists, fold case, and answer 8.0.45 for 8.0. That is no difference while the template is unchanged
+// (comparer.written). Once it changes, the comparison is exact, so that the change is sent.
 
 func (c comparer) sameLoose(f *resource.Field, a, b value.Value) (answer, words.Code) {
 	switch {
@@ -72,7 +72,7 @@ func (c comparer) sameLooseList(f *resource.Field, a, b []value.Value) (answer, 
 	if all != no || !f.Set && !c.written {
 		return all, why
 	}
-	a, b = unpaired(distinct(a, exactly), distinct(b, exactly), value.Equal) // else an item that says little would be taken for any other
+	a, b = unpaired(distinct(a, exactly), distinct(b, exactly), value.Equal) // otherwise an item with few fields would match any other
 	return c.sameSet(a, b, eq)
 }
 
@@ -111,8 +111,7 @@ func sameName(name, full string) bool {
 	return ok && name != "" && (strings.HasPrefix(full, "arn:") || strings.Contains(full, "://")) && (strings.HasSuffix(rest, ":") || strings.HasSuffix(rest, "/"))
 }
 
-// respelled reports whether y is x as a service may write it: in another case, with a dot at the end, with the rest of a version, as the
-// version that is the latest, or as hours instead of minutes.
+// respelled reports whether y is a service's spelling of x: other case, a final dot, a full or latest version, or hours for minutes.
 func respelled(x, y string) bool {
 	x, y = strings.TrimSuffix(strings.ToLower(x), "."), strings.TrimSuffix(strings.ToLower(y), ".")
 	rest, longer := strings.CutPrefix(y, x+".")
@@ -122,7 +121,7 @@ func respelled(x, y string) bool {
 		rate(x) > 0 && rate(x) == rate(y)
 }
 
-// rate is how often "rate(2 hours)" is, in minutes; 0 for other texts.
+// rate returns the minutes of "rate(2 hours)", or 0 for other texts.
 func rate(text string) int {
 	var n int
 	var unit string
@@ -132,8 +131,7 @@ func rate(text string) int {
 	return n * map[string]int{"minute": 1, "hour": 60, "day": 24 * 60}[strings.TrimRight(unit, "s)")]
 }
 
-// identityOf returns the member that tells the items of both lists apart: each has it, none twice, and every wanted one is there. "" when
-// none does.
+// identityOf returns a member that identifies the items of both lists and finds every desired item, or "".
 func identityOf(f *resource.Field, desired, observed value.Value) string {
 	item := elem(f)
 	if item.Type != resource.TObject || len(desired.Items()) == 0 {
@@ -154,7 +152,7 @@ func identityOf(f *resource.Field, desired, observed value.Value) string {
 	return ""
 }
 
-// texts are what the items of a list say under a name; nil where one says nothing, or two the same.
+// texts returns each item's value of a member, or nil if one is missing or repeated.
 func texts(list value.Value, name string) []string {
 	var out []string
 	for _, item := range list.Items() {
@@ -167,8 +165,7 @@ func texts(list value.Value, name string) []string {
 	return out
 }
 
-// looseList compares a list of a Loose field: by the identity of its items where they have one, by their places where the order is as it was
-// written, and as one value where it is not.
+// looseList compares items by identity if they have one, by position if the order is unchanged, and otherwise as one value.
 func (w *walker) looseList(p place) bool {
 	if !fits(value.List, p.d, p.o, p.r, p.s) || unset(p.d) && !p.f.Shared {
 		return false
@@ -188,7 +185,7 @@ func (w *walker) looseList(p place) bool {
 	return w.indexed(p)
 }
 
-// written reports whether config still says what was last written, to a word.
+// written reports whether the template has exactly the value that was last written.
 func (w *walker) written(p place) bool { return p.f.Loose && p.ours() && !w.moved(p) }
 
 // equal compares one place as a whole.

@@ -10,9 +10,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// IAM policy equivalence: a scalar and a list of one are equal, a single statement and a list of one too; actions,
-// resources, principals and condition values are sets; statements are a set of whole statements, so that of two with one Sid none
-// is lost; an account ID is its :root ARN; an empty Sid is none, and a numeric one may be the service's own.
+// Two IAM policies are equal under these rules. A scalar or single statement equals a list of one. Actions, resources, principals and
+// condition values are sets. Statements are a set too, so a repeated Sid hides nothing. An account ID equals its :root ARN. An empty Sid
+// is none, and a numeric one may come from the service.
 
 var (
 	rootARN = regexp.MustCompile(`^arn:[a-z0-9-]+:iam::(\d{12}):root$`)
@@ -146,8 +146,8 @@ func (c comparer) sameQuoted(a, b value.Value) (answer, words.Code) {
 	return c.sameJSON(a, b)
 }
 
-// samePrincipal compares AWS principals. An AROA… or AIDA… ID is how the service shows a role or user that was
-// deleted, perhaps re-created since: never equal to an ARN by its looks, only by the live ID of what the ARN names.
+// samePrincipal compares AWS principals. IAM shows a deleted role or user as an AROA… or AIDA… ID, which equals an ARN only if that has
+// this ID now.
 func (c comparer) samePrincipal(a, b value.Value) (answer, words.Code) {
 	if !isScalar(a) || !isScalar(b) {
 		return c.sameJSON(a, b)
@@ -164,7 +164,7 @@ func (c comparer) samePrincipal(a, b value.Value) (answer, words.Code) {
 	return no, ""
 }
 
-// sameLive compares an ARN with a unique ID by what the read found under that. Roles of other accounts cannot be looked up.
+// sameLive compares an ARN with a unique ID, using the read's list of roles. That list covers only our account.
 func (c comparer) sameLive(arn, id string) (answer, words.Code) {
 	p := c.principals
 	if p == nil || !strings.Contains(arn, ":iam::"+p.Account+":role/") {
@@ -179,7 +179,7 @@ func (c comparer) sameLive(arn, id string) (answer, words.Code) {
 	return no, ""
 }
 
-// unresolved says of a policy that differs that it shows the ID of a role which lives no more.
+// unresolved returns a reason if a policy shows the ID of a deleted role.
 func (c comparer) unresolved(f *resource.Field, observed value.Value) words.Code {
 	if f.Equal != resource.IAMPolicy || c.principals == nil {
 		return ""

@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// answer of a comparison. What cannot be told is never guessed.
+// answer is the result of a comparison, which may be unsure.
 type answer int
 
 const (
@@ -19,8 +19,8 @@ const (
 	yes
 )
 
-// comparer compares two values under a Field. With sub, members of objects that only b has do not count. With written, config still says
-// what was last sent, and a Loose field may come back in the service's own spelling.
+// comparer compares two values under a Field. sub ignores members that only b has. written means that the template is unchanged, so a
+// Loose field may come back in the service's spelling.
 type comparer struct {
 	sealer     value.Sealer
 	sub        bool
@@ -28,21 +28,20 @@ type comparer struct {
 	principals *resource.Principals // nil: unique IDs in policies are not known
 }
 
-// Equal reports whether both values mean the same to the type that f describes. What cannot be told is not equal.
+// Equal reports whether two values certainly mean the same under f.
 func Equal(f *resource.Field, desired, observed value.Value, s value.Sealer) bool {
 	a, _ := comparer{sealer: s}.same(f, desired, observed)
 	return a == yes
 }
 
-// EqualParams reports whether observed is what a create that sent these params makes. Fields that the type never
-// returns do not count; everything else that is not shown to be equal is named in because, and so are values that
-// were not sent and are not the service's default.
+// EqualParams reports whether observed is what a create with these params makes. because lists the fields that are not proven equal, and
+// unsent values that are not defaults. Fields that the type never returns do not count.
 func EqualParams(schema *resource.Schema, sent, observed value.Map, gaps map[value.Path]resource.Gap, s value.Sealer) (equal bool, because []value.Path) {
 	res := Compare(Input{Schema: schema, Desired: sent, Recorded: sent, Sealer: s,
 		Observed: &resource.Observation{Params: observed, Gaps: gaps}})
 	for _, f := range res.Fields {
 		if p := schema.Param(f.Path.Top()); p != nil && p.Mode == resource.MemberParam {
-			continue // says how far a change of several calls has come, not whose the object is
+			continue // it shows the progress of a change, not who owns the object
 		}
 		if f.Verdict != Match && !f.Folded && f.Code != words.FieldAdded && !neverReturned(schema, gaps, f) { // words.FieldAdded is likely, and no evidence
 			because = append(because, f.Path)
@@ -111,7 +110,7 @@ func (c comparer) sameUnset(f *resource.Field, a, b value.Value) (answer, words.
 	return c.same(f, f.Default, set)
 }
 
-// sameHash compares where at least one side is all that is left of a sensitive value.
+// sameHash compares two values of which at least one is a hash.
 func (c comparer) sameHash(f *resource.Field, a, b value.Value) (answer, words.Code) {
 	h, other := a, b
 	if h.Kind() != value.Hash {
@@ -135,7 +134,7 @@ func (c comparer) sameHash(f *resource.Field, a, b value.Value) (answer, words.C
 	return unsure, words.FieldHashOnly
 }
 
-// spellings are the ways in which config may have written the value before it was hashed.
+// spellings are the ways in which the template may have written the value before it was hashed.
 func spellings(v value.Value) []value.Value {
 	if !isScalar(v) {
 		return []value.Value{v}
@@ -196,7 +195,7 @@ func distinct(l []value.Value, eq func(x, y value.Value) (answer, words.Code)) [
 	return out
 }
 
-// pair compares as multisets: surely equal items are paired off first, then those that cannot be told.
+// pair compares multisets. It pairs certainly equal items first, then unsure ones.
 func pair(a, b []value.Value, eq func(x, y value.Value) (answer, words.Code)) (answer, words.Code) {
 	if len(a) != len(b) {
 		return no, ""
@@ -281,8 +280,7 @@ func sameScalar(f *resource.Field, a, b value.Value) bool {
 	return false
 }
 
-// empty reports whether v says nothing: absent, under EmptyIsNil also "", [], {} and objects of such, under OffIsNil
-// also what is switched off.
+// empty reports whether v counts as absent under the field's equivalence.
 func (c comparer) empty(f *resource.Field, v value.Value) bool {
 	if unset(v) || off(f, v) {
 		return true
@@ -350,7 +348,7 @@ func itemEqual(e resource.Equivalence) resource.Equivalence {
 // free describes what the schema does not: compared as written.
 var free = &resource.Field{}
 
-// loose is what no registry describes, in a Loose field.
+// loose describes an undocumented member of a Loose field.
 var loose = &resource.Field{Loose: true}
 
 func member(f *resource.Field, key string) *resource.Field {
@@ -366,8 +364,7 @@ func member(f *resource.Field, key string) *resource.Field {
 	return free
 }
 
-// off reports whether v is an object that its own switch turns off (resource.OffIsNil). A switch that is not known yet,
-// or of which only a hash is left, says nothing.
+// off reports whether v is switched off (resource.OffIsNil). An unknown or hashed switch does not count.
 func off(f *resource.Field, v value.Value) bool {
 	if f.Equal != resource.OffIsNil || v.Kind() != value.Object {
 		return false

@@ -2,8 +2,8 @@ package diff
 
 import "reclaim/engine/value"
 
-// covered returns a read without the secrets that config refers to. One that was sent is compared by its reference, so that a new version of
-// it changes nothing; where none was sent, what is there is different, and is not shown.
+// covered masks referenced secrets in a read. A sent secret compares by its reference, so rotating it is no change. If none was sent, the
+// value differs and stays hidden.
 func covered(read, desired value.Map, sent ...value.Map) value.Map {
 	for name, o := range read {
 		was := value.Value{}

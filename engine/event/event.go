@@ -1,8 +1,7 @@
-// Package event is what a run says while it runs: immutable, numbered events. The terminal UI, plain text, --events
-// and a watcher in another process are consumers of the same stream.
+// Package event defines the immutable, numbered events of a run.
 //
-// Its one rule: an event carries facts, already sealed and in words of the domain; it never carries a colour, a
-// width, or the text of a sensitive value.
+// A run sends each [Envelope] to a [Sink], from [Began] to [Ended]. The terminal UI, plain text, --events and watchers in other processes
+// all read the same stream. Events carry facts, never layout or secrets.
 package event
 
 import (
@@ -43,7 +42,7 @@ type Began struct {
 	Owner record.Owner   `json:"owner"`
 	Epoch uint64         `json:"epoch"`
 	Items []Item         `json:"items"`          // what the run is about, in plan order
-	Waits time.Time      `json:"waits,omitzero"` // until when a former holder's calls are waited out
+	Waits time.Time      `json:"waits,omitzero"` // until when calls of the lock's previous owner may still arrive
 }
 
 // Item is one line of the run's list.
@@ -55,7 +54,7 @@ type Item struct {
 	Physical string `json:"physical,omitempty"`
 }
 
-// Phase says what a resource's step table does now.
+// Phase says what the run is doing with a resource.
 type Phase struct {
 	ID     string    `json:"id"`
 	Gen    int       `json:"gen"`
@@ -64,7 +63,7 @@ type Phase struct {
 	Until  time.Time `json:"until,omitzero"` // for wait
 }
 
-// Called is a changing call that came back, or did not.
+// Called is the outcome of a changing call.
 type Called struct {
 	ID        string        `json:"id"`
 	Gen       int           `json:"gen"`
@@ -83,9 +82,9 @@ const (
 	Done      Result = "done"
 	Unchanged Result = "unchanged"
 	Failed    Result = "failed"
-	Unsure    Result = "uncertain" // a create that may have been executed remains
+	Unsure    Result = "uncertain" // a create may or may not have been executed
 	Blocked   Result = "blocked"
-	Stale     Result = "stale"   // what the plan was made on has moved
+	Stale     Result = "stale"   // it changed after the plan was made
 	Skipped   Result = "skipped" // not reached, or waits for something that did not succeed
 	Kept      Result = "kept"    // record let go, object stays
 )
@@ -110,7 +109,7 @@ type Judged struct {
 	By      string        `json:"by,omitempty"`     // "beyond doubt", "decided by ops"; "" where nothing is decided yet
 }
 
-// Warning is something an operator should read.
+// Warning is something the user should read.
 type Warning struct {
 	ID   string `json:"id,omitempty"`
 	Text string `json:"text"`
@@ -156,7 +155,7 @@ type wire struct {
 // MarshalJSON writes one NDJSON line's value: n, at, execution, kind, data.
 func (e Envelope) MarshalJSON() ([]byte, error) { return e.AppendJSON(nil) }
 
-// AppendJSON appends what MarshalJSON writes. Encoders that call it themselves save encoding/json's second look at it.
+// AppendJSON appends what MarshalJSON writes. Calling it directly skips encoding/json's validation pass.
 func (e Envelope) AppendJSON(b []byte) ([]byte, error) {
 	if e.Event == nil {
 		return nil, fmt.Errorf("write event %d: there is none in it", e.N)

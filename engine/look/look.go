@@ -1,6 +1,7 @@
-// Package look asks the cloud what is there: by key, by a search, and by the service's own name of a request.
+// Package look reads the cloud for plans and recovery: by key, by search, and by request ID.
 //
-// Its one rule: nothing is absent unless the client was verified to lead to the right place, before the look and after it (SAFETY S2).
+// [From] verifies the account and region before each read, and again after one that finds nothing. So wrong credentials never make an
+// object seem absent (S2).
 package look
 
 import (
@@ -13,14 +14,14 @@ import (
 	"reclaim/engine/resource"
 )
 
-// From is where looks are made from: one type in the place that a record or a stack names.
+// From reads objects of one type in one scope.
 type From struct {
 	Cloud    resource.Cloud
 	Provider resource.Provider
 	Scope    resource.Scope
 }
 
-// Answer is what one look said. Err means that there is no answer; not found is one.
+// Answer is the result of one read. Finding nothing is not an error.
 type Answer struct {
 	Found []resource.Candidate
 	Call  string    // that answered, or did not
@@ -28,7 +29,7 @@ type Answer struct {
 	Err   error
 }
 
-// Elsewhere says that calls would go to another place than the one asked for.
+// Elsewhere is the error for credentials that lead to another scope.
 type Elsewhere struct{ Got, Want resource.Scope }
 
 func (e *Elsewhere) Error() string {
@@ -61,7 +62,7 @@ func (f From) Read(ctx context.Context, key resource.Key) Answer {
 	})
 }
 
-// Find searches, where the type can be searched; otherwise there is nothing to say.
+// Find searches. A type that cannot be searched finds nothing.
 func (f From) Find(ctx context.Context, q resource.Query) Answer {
 	finder, ok := f.Provider.(resource.Finder)
 	if !ok {
@@ -70,7 +71,7 @@ func (f From) Find(ctx context.Context, q resource.Query) Answer {
 	return f.ask(ctx, "search", func() ([]resource.Candidate, error) { return finder.Find(ctx, q) })
 }
 
-// Request asks what became of a create by the service's own name of it. Not to know the name is an answer: RequestUnknown.
+// Request returns the status of an asynchronous create. An ID that the service does not know gives RequestUnknown.
 func (f From) Request(ctx context.Context, name string) (resource.Request, error) {
 	r, ok := f.Provider.(resource.Requester)
 	if !ok || name == "" {

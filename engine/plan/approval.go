@@ -13,8 +13,8 @@ var grantFlags = map[Grant]string{
 	GrantDeleteFirst: "--allow-replace",
 	GrantDelete:      "--allow-delete",
 	GrantDataLoss:    "--allow-data-loss",
-	GrantPresumed:    "--allow-presumed",
-	GrantAdopt:       "--adopt",
+	GrantPresumed:    "--allow-probably-yours",
+	GrantAdopt:       "--take-over",
 	GrantReclaim:     "--decide",
 }
 

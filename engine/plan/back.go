@@ -11,9 +11,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// goBack gives up a create that the service refused each time, so that nothing was made, where config does not want that object any more. Void
-// is what is given up then. A generation that it was to replace is the subject again, and whether config wants that as it is, or yet
-// another, is for the decision to say. Where there is none, and config names another place or type, nothing is recorded any more.
+// goBack drops a create that the service always refused and that the template no longer asks for. The dropped record becomes Void. The
+// generation that it was to replace becomes the subject again. Without one, a new name or type starts from no record.
 func (s *Subject) goBack(ctx context.Context, env Env) error {
 	r, schema := s.Record, s.Provider.Schema()
 	if !s.Wanted || !r.Refused() || s.Finding.Verdict != recovery.VerdictNotCreated || value.DigestMap(r.Intent.Params) == value.DigestMap(s.Sealer.SealMap(s.Desired)) {
@@ -40,7 +39,7 @@ func (s *Subject) goBack(ctx context.Context, env Env) error {
 	return nil
 }
 
-// wantsBack is the replaced generation at the place that config names, nil when there is none.
+// wantsBack returns the replaced generation whose key the template names, or nil.
 func (s Subject) wantsBack() *record.Record {
 	key, ok := s.Provider.Schema().KeyOf(s.Desired, s.Look.Machine)
 	if !ok || s.Generated {
@@ -53,7 +52,7 @@ func (s Subject) wantsBack() *record.Record {
 	return &s.Retired[i]
 }
 
-// formerly is the retired generation whose object is at the place that a new one would have; nil when the object is another's.
+// formerly returns the replaced generation whose object has the new key, or nil.
 func (s Subject) formerly() *record.Record {
 	obs, schema := s.Next.Obs, s.Provider.Schema()
 	i := slices.IndexFunc(s.Retired, func(r record.Record) bool {
@@ -66,8 +65,7 @@ func (s Subject) formerly() *record.Record {
 	return &s.Retired[i]
 }
 
-// wayBack says how to go back to a generation that was replaced: not by making it anew beside itself, but by the rollback that
-// makes it current again (SAFETY S23); or it goes, as the replacement meant it to. One whose deletion was begun only goes.
+// wayBack explains how to return to a replaced generation. That takes a rollback, since a create would collide with it (S23).
 func (s Subject) wayBack(old *record.Record) words.Fact {
 	if old.Status == record.Deleting {
 		return words.OldOneHalfDeleted.With(old.Physical)

@@ -53,7 +53,7 @@ func (m *maker) claimedTwice(ctx context.Context, items []Item) error {
 	return nil
 }
 
-// claimed blocks what would take the object of a record of this or another stack.
+// claimed blocks an item whose object belongs to another record.
 func (it *Item) claimed(by *record.Record, stack record.StackID) {
 	it.block(ClaimedTwice, words.InStack.With(cmp.Or(it.Physical, by.Physical), by.ID, by.Stack.Name))
 	if by.Stack != stack {
@@ -61,8 +61,7 @@ func (it *Item) claimed(by *record.Record, stack record.StackID) {
 	}
 }
 
-// claim is what a record of the item will claim: its key, or the natural key of what has no ID yet; "" while neither is
-// known.
+// claim returns the item's key as a claim, or its natural key if it has no ID yet. It is "" while neither is known.
 func (m *maker) claim(schema *resource.Schema, it *Item) string {
 	if len(it.Key) > 0 {
 		return schema.Claim(m.stack.Scope, it.Key)
@@ -70,7 +69,7 @@ func (m *maker) claim(schema *resource.Schema, it *Item) string {
 	return schema.ClaimNatural(m.stack.Scope, schema.Place(it.Desired))
 }
 
-// collide blocks those of two items of one key that would take it; what has it already goes on.
+// collide resolves two items with one key: it blocks the newcomer, or both if neither has priority.
 func (it *Item) collide(other *Item) {
 	mine, theirs := it.claims() || !other.claims(), other.claims() || !it.claims()
 	if mine {
@@ -81,8 +80,7 @@ func (it *Item) collide(other *Item) {
 	}
 }
 
-// leaves reports whether the item is about a replaced generation of which nothing was seen any more: the next one of its resource
-// may have its place once that is certain.
+// leaves reports whether the item is a replaced generation that seems to be gone, so that its key may soon be free.
 func (it *Item) leaves() bool {
 	return it.Removal && it.Action == Wait && it.Finding == nil && (it.Status == record.Retired || it.Status == record.Deleting)
 }

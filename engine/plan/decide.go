@@ -17,8 +17,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// Subject is everything the decision about one resource is made from. Plan and deploy fill it in the same way, so that
-// both reach the same decision by the same code.
+// Subject is the input of the decision about one resource. Plan and deploy fill it in alike, so they reach the same decision.
 type Subject struct {
 	ID       string
 	Provider resource.Provider
@@ -29,63 +28,63 @@ type Subject struct {
 	// Wanted says that a template names the resource. Without it the record is to be removed.
 	Wanted    bool
 	Desired   value.Map // resolved, with explicit unknowns and the generated name filled in
-	Generated bool      // config sets no name: Name may be replaced by a new one
+	Generated bool      // the template sets no name, so a replacement may get a new one
 	Name      string    // the generated name, when there is one
 	NewName   string    // proposed for a replacement
-	Preflight bool      // look at a generated name too, although it was only just made up (S5)
+	Preflight bool      // read at a generated name too, although it is new (S5)
 	DependsOn []string
-	Refs      []record.Ref // dependencies as records would hold them
+	Refs      []record.Ref // dependencies, as records store them
 	Policies  [2]string    // DeletionPolicy, UpdateReplacePolicy of the template
-	InPlace   bool         // the template wants an update where a replacement would be (template.Resource.KeptInPlace)
-	Entered   string       // the ID that an operator typed for an unfinished create: its object is looked up too
+	InPlace   bool         // the template asks for an upgrade in place (template.Resource.KeptInPlace)
+	Entered   string       // an ID that the user typed for an unfinished create; it is read too
 
 	Template  string         // path of the template; "" in a recovery
 	Elsewhere *record.Record // of a local file in another checkout; Record is nil then
 
 	Stack    record.StackID
 	Record   *record.Record    // current generation; nil when nothing is recorded
-	Was      resource.Provider // of the record's type, where config names another type by now
-	Void     *record.Record    // the generation that made nothing and is given up, for Record or for a new one; see goBack
-	Gone     *record.Record    // the record whose object is gone, where another with its tags took its place; Record is nil then
+	Was      resource.Provider // the provider of the record's type, if the template has changed the type
+	Void     *record.Record    // a dropped generation that created nothing; see goBack
+	Gone     *record.Record    // the record whose object is gone, if another with its tags exists; Record is nil then
 	Current  bool              // Record is the current generation of its ID
 	LastGen  int               // the highest generation that was ever recorded
 	Retired  []record.Record   // generations that were replaced and are not removed yet
 	Look     Look
-	Next     Look              // at the key that config gives, where the record has another: what a new generation would find (S5)
+	Next     Look              // the read at the template's key, if the record has another key (S5)
 	Finding  *recovery.Finding // of a record that needs a verdict
 	Claimant *record.Record    // live record of another resource with the same physical key
-	Beside   []string          // physical IDs of unclaimed objects that may be meant instead of a new one
+	Beside   []string          // physical IDs of unclaimed objects that the user may mean
 	// AbsentDeps are dependencies without a record that do not exist (S38).
 	AbsentDeps []string
-	// Inside is what is to be kept inside the record's object and would go with it, in words.
+	// Inside names the children that should stay but would be deleted with the record's object.
 	Inside []string
-	Adopt  *string // the operator opted in; the text is a physical ID or ""
+	Adopt  *string // set if the user asked to take it over: a physical ID or ""
 
-	// State is from the start of the plan or run, because a read may still show what a record that is gone since had added.
+	// State is from the start of the plan or run, because a read may still show members that a since deleted resource added.
 	State *State
 	// Prefetched spares Observe its read; may be nil.
 	Prefetched *Prefetched
 	// DeleteLags is set where a read still showed an object that the stack has just deleted.
 	DeleteLags bool
 
-	Flags command.Flags // that a command in a message carries on
+	Flags command.Flags // added to commands in messages
 
-	// Fixed are fields that the service has refused to change in place, in this run: only another object can have them.
+	// Fixed lists the fields that the service refused to change in place during this run.
 	Fixed []value.Path
-	// Remake: a half-made object is deleted and made again, as was approved.
+	// Remake is set if the user approved deleting a half-made object and creating it again.
 	Remake bool
 
 	Custom *Custom // nil unless it is a custom resource
 
-	Undo *Undo // the record is removed because the execution that made it is rolled back; nil otherwise
+	Undo *Undo // set in a rollback
 }
 
-// NeedsVerdict reports whether what a record's object is can only be told by the verdict table.
+// NeedsVerdict reports whether recovery must decide whose the record's object is.
 func NeedsVerdict(r *record.Record, s *resource.Schema) bool {
 	return r != nil && (r.Uncertain() || r.Status == record.Acknowledged && s.Identity == resource.Upsert)
 }
 
-// recorded is the schema of the object that the record stands for.
+// recorded is the schema of the record's object.
 func (s Subject) recorded() *resource.Schema {
 	if s.Was != nil {
 		return s.Was.Schema()
@@ -93,7 +92,7 @@ func (s Subject) recorded() *resource.Schema {
 	return s.Provider.Schema()
 }
 
-// Decide says what is to be done about one resource, and why.
+// Decide returns what to do with one resource, and why.
 func Decide(s Subject) Item {
 	it := Item{
 		ID: s.ID, Type: s.Provider.Schema().Type, Gen: s.LastGen + 1, DependsOn: s.DependsOn, Name: s.Name, Removal: !s.Wanted,
@@ -173,7 +172,7 @@ func (s Subject) fresh(it *Item) {
 			it.explain(words.AssignedIDOf.With(s.Desired.Text(schema.Natural[n-1]))) // a route is known by its key
 		}
 		s.warnOfTwin(it)
-		if !s.Preflight { // a deploy shows nobody what it makes
+		if !s.Preflight { // only a plan shows the fields
 			it.Fields = s.compare(nil).Fields
 		}
 	}
@@ -195,7 +194,7 @@ func takeOver(id, physical string) words.Fact {
 	return words.TakeOverWith.With(approvalLine(GrantAdopt, id, physical))
 }
 
-// found: an object is at the key, or carries our tags, and no record says so (S5).
+// found handles an unrecorded object that is at the key or carries our tags (S5).
 func (s Subject) found(it *Item, obs *resource.Observation) {
 	schema := s.Provider.Schema()
 	it.Key, it.Physical = obs.Key, schema.Physical(obs.Key)
@@ -223,8 +222,7 @@ func (s Subject) found(it *Item, obs *resource.Observation) {
 	}
 }
 
-// ownTags reports whether tags name our store, this stack and this resource. An ancestor's do not prove anything without a
-// record: it may have gone on by itself (S4).
+// ownTags reports whether tags name our store, stack and resource. An ancestor store's tags prove nothing: it may still be in use (S4).
 func (s Subject) ownTags(t resource.Tags) bool {
 	store := t[resource.TagStore]
 	return store != "" && (store == s.Stores[0] || s.Stores[0] == anyStore) && t[resource.TagStack] == s.Stack.String() && t[resource.TagResource] == s.ID
@@ -245,13 +243,13 @@ func (s Subject) owner(o *resource.Observation) words.Fact {
 	}
 }
 
-// unfinished: a create was intended and not brought to an end; the finding says what is known.
+// unfinished handles an interrupted create, according to its finding.
 func (s Subject) unfinished(it *Item) {
 	f := s.Finding
 	it.Finding, it.Physical = f, cmp.Or(f.Physical, it.Physical)
 	if moved := s.movedIntent(); moved != "" && f.Verdict != recovery.VerdictOurs && f.Verdict != recovery.VerdictGone {
 		it.block(Uncertain, words.UncertainRenamed.With(moved, cmp.Or(it.Physical, s.ID), s.Flags.Line("recover", s.Stack.String()),
-			s.Flags.Line("recover", s.Stack.String(), "--decide", s.ID+"="+string(record.Abandon))))
+			s.Flags.Line("recover", s.Stack.String(), "--decide", s.ID+"=let-go")))
 		return
 	}
 	if old := s.wantsBack(); old != nil {
@@ -285,7 +283,7 @@ func (s Subject) unfinished(it *Item) {
 	}
 }
 
-// movedIntent names what config changed under an unresolved intent: "type" or "key" (S7).
+// movedIntent names what the template changed since an unresolved create: "type", "key" or "" (S7).
 func (s Subject) movedIntent() string {
 	r := s.Record
 	schema := s.Provider.Schema()
@@ -298,7 +296,7 @@ func (s Subject) movedIntent() string {
 	return ""
 }
 
-// existing: a record with a known object.
+// existing handles a record with a known object.
 func (s Subject) existing(it *Item) {
 	r, obs := s.Record, s.Look.Obs
 	schema := s.Provider.Schema()
@@ -396,8 +394,7 @@ func (s Subject) compare(obs *resource.Observation) diff.Result {
 	return diff.Compare(in)
 }
 
-// planSync compares desired with obs and fills in update, replace or noop. An action that is already set (reclaim,
-// adopt) stays and gets the calls that follow.
+// planSync compares the template with obs and chooses update, replace or noop. A reclaim or adopt keeps its action and gains the calls.
 func (s Subject) planSync(it *Item, obs *resource.Observation) {
 	if s.Record != nil && s.Record.Type != it.Type { // it cannot be compared with params of another type
 		s.planReplace(it, []value.Path{"Type"})
@@ -469,8 +466,7 @@ func (s Subject) settleAction(it *Item, calls []resource.Call) {
 	}
 }
 
-// doubted names what somebody else has changed on an object that is only presumed ours. It was taken for ours because it was as we had
-// sent it; now it may as well be his (S19).
+// doubted lists outside changes to a presumed object. Equal settings were the only evidence, so it may be somebody else's (S19).
 func (s Subject) doubted() []value.Path {
 	r, obs := s.Record, s.Look.Obs
 	if r.Origin != record.Presumed || obs == nil {
@@ -483,11 +479,11 @@ func (s Subject) doubted() []value.Path {
 	if len(r.Params) == 0 {
 		return moved
 	}
-	before := s.unlike(r.Params, obs) // of an unfinished update some is done
+	before := s.unlike(r.Params, obs) // an interrupted update may be partly applied
 	return slices.DeleteFunc(moved, func(p value.Path) bool { return !slices.Contains(before, p) })
 }
 
-// recordOnly names what changes in the record without any call: destroy works from records alone (S6).
+// recordOnly names a change that needs no call. It must still be recorded, because destroy works from records alone (S6).
 func (s Subject) recordOnly(it *Item) string {
 	r := s.Record
 	switch {
@@ -505,8 +501,7 @@ func (s Subject) recordOnly(it *Item) string {
 	return cmp.Or(s.joined(it.Fields), s.declared())
 }
 
-// joined says of which collection config names members that are there already and were nobody's: "" where of none. They are the resource's
-// from now on, and go with it (S26). What cannot be read is not recorded either.
+// joined names a readable collection in which the template now lists members that already exist. The resource owns them from now on (S26).
 func (s Subject) joined(fields []diff.Field) string {
 	for _, f := range s.Provider.Schema().Params {
 		if !f.Shared || slices.ContainsFunc(fields, func(d diff.Field) bool { return d.Path.Top() == f.Name && d.Verdict == diff.Blocked }) {
@@ -612,7 +607,7 @@ func (s Subject) planReplace(it *Item, cause []value.Path) {
 	s.guard(it, !keep)
 }
 
-// taken blocks what would make an object where one is already, or where nobody could look.
+// taken blocks a create whose key is in use or could not be checked.
 func (s Subject) taken(it *Item) bool {
 	switch {
 	case s.Next.Err != nil:
@@ -644,8 +639,7 @@ func (s Subject) taken(it *Item) bool {
 	return true
 }
 
-// guard adds the approvals that giving up the record's object needs of its own: one for the data that is destroyed with it
-// (S25), and one where it was only ever presumed ours (S19).
+// guard adds the approvals for destroying data (S25) and for giving up a presumed object (S19).
 func (s Subject) guard(it *Item, destroyed bool) {
 	if lost := s.lost(); destroyed && len(lost) > 0 {
 		it.Needs = append(it.Needs, GrantDataLoss)
@@ -658,13 +652,13 @@ func (s Subject) guard(it *Item, destroyed bool) {
 	}
 }
 
-// unlike names what is not as params say.
+// unlike lists the fields of obs that differ from params.
 func (s Subject) unlike(params value.Map, obs *resource.Observation) []value.Path {
 	_, because := diff.EqualParams(s.Provider.Schema(), params, obs.Params, obs.Gaps, s.Sealer)
 	return because
 }
 
-// Change is what Sync is asked for.
+// Change builds the request for Provider.Sync.
 func (s Subject) Change(obs *resource.Observation, write []string) resource.Change {
 	c := resource.Change{Key: obs.Key, Desired: s.Desired, Observed: obs, Write: write, Own: s.marks(obs)}
 	if r := s.Record; r != nil {

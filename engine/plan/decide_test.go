@@ -114,7 +114,7 @@ func fresh() map[string]decision {
 		"an Assigned one is found by its tags": {of: wanted(assigned, oneOfThem), action: Reclaim, needs: []Grant{GrantReclaim}},
 		"several of them are for the operator": {of: wanted(assigned, two), action: Blocked, reason: Uncertain, says: words.SeveralTagged.With()},
 		"a stranger's is left alone": {of: wanted(named, there(owner())), action: Blocked, reason: Foreign,
-			says: words.TakeOverWith.With("--adopt Orders=orders")},
+			says: words.TakeOverWith.With("--take-over Orders=orders")},
 		"S4: another store's tags are shown, and block": {of: wanted(named, there(owner(resource.TagStore, "store-9", resource.TagStack, "x@y", resource.TagResource, "Theirs"))),
 			action: Blocked, reason: Foreign, says: words.OwnerStore.With("store-9", "Theirs", "x@y")},
 		"S4: an ancestor's tags are not ours where no ID is recorded": {of: wanted(named, there(owner(resource.TagStore, ancestor,

@@ -25,12 +25,12 @@ const (
 	DriftAnother    DriftState = "another object" // something else is at the recorded key
 	DriftWaiting    DriftState = "not visible yet"
 	DriftDenied     DriftState = "access denied"
-	DriftInvalid    DriftState = "invalid read" // a value that cannot be right is no evidence of drift
+	DriftInvalid    DriftState = "invalid read" // an impossible value is not drift
 	DriftFailed     DriftState = "read failed"
-	DriftUnfinished DriftState = "unfinished" // its create is uncertain: for recover to judge
+	DriftUnfinished DriftState = "unfinished" // its create is uncertain and needs recovery
 )
 
-// DriftStates returns all of them, in the order screens group them.
+// DriftStates returns all states in display order.
 func DriftStates() []DriftState {
 	return []DriftState{DriftUnfinished, DriftDenied, DriftInvalid, DriftFailed, DriftGone, DriftAnother, DriftDiffers, DriftOutside, DriftWaiting, DriftNone}
 }
@@ -40,7 +40,7 @@ func (d DriftState) Drifted() bool {
 	return d == DriftDiffers || d == DriftOutside || d == DriftGone || d == DriftAnother
 }
 
-// Unknown reports whether nothing could be said.
+// Unknown reports whether the comparison failed.
 func (d DriftState) Unknown() bool {
 	return d == DriftDenied || d == DriftInvalid || d == DriftFailed
 }
@@ -55,13 +55,13 @@ type DriftItem struct {
 	State    DriftState    `json:"state"`
 	Detail   string        `json:"detail,omitempty"`
 	Why      words.Facts   `json:"why,omitempty"` // Detail as codes
-	// Fields are those that differ or could not be compared: Recorded is what was last written. What matches is left out.
+	// Fields lists those that differ or could not be compared.
 	Fields  []diff.Field `json:"fields,omitempty"`
 	Matches int          `json:"matches"` // how many fields do
 	ReadAt  time.Time    `json:"readAt,omitzero"`
 }
 
-// Drift compares every record of a stack with its object. Unverified fields are no drift (S29); they are listed.
+// Drift compares every record of a stack with its object. Unverified fields are listed, but are not drift (S29).
 type Drift struct {
 	Stack record.StackID `json:"stack"`
 	Items []DriftItem    `json:"items"` // in the order of the records
@@ -78,7 +78,7 @@ func (d *Drift) Drifted() bool {
 	return false
 }
 
-// FindDrift looks at the object of every record. It needs no template, and writes nothing.
+// FindDrift reads the object of every record. It needs no template and writes nothing.
 func FindDrift(ctx context.Context, env Env, stack record.StackID) (*Drift, error) {
 	m, err := newMaker(ctx, env, stack)
 	if err != nil {
@@ -137,7 +137,7 @@ func (m *maker) drift(ctx context.Context, r *record.Record) DriftItem {
 	return it
 }
 
-// drifted says what the look means.
+// drifted sets the item's state from the read.
 func (s Subject) drifted(it *DriftItem) {
 	switch obs := s.Look.Obs; {
 	case s.Look.Err != nil:

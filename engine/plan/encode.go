@@ -24,7 +24,7 @@ func Encode(p *Plan) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("encode plan: %w", err)
 	}
-	// Inside a string the quotes of this would be escaped, so it is the member.
+	// A string value would have escaped quotes, so this can only match the member.
 	before, behind, found := bytes.Cut(text, []byte(noItems))
 	if !found || p.Items == nil {
 		return append(text, '\n'), nil
@@ -40,11 +40,10 @@ func Encode(p *Plan) ([]byte, error) {
 	return out, nil
 }
 
-// noItems is how a plan without items says so.
+// noItems is how nil items are encoded.
 const noItems = `"items":null`
 
-// Decode reads what Encode wrote. A plan of another format version, and one whose content does not have its
-// fingerprint, is refused by name.
+// Decode reads what Encode wrote. It refuses other format versions, and content that does not match the fingerprint.
 func Decode(b []byte) (*Plan, error) {
 	var head struct {
 		Schema      int    `json:"schema"`
@@ -73,9 +72,7 @@ func Decode(b []byte) (*Plan, error) {
 // perSum is how many items are hashed as one: part of the format.
 const perSum = 256
 
-// fingerprint is a SHA-256 over template, params and the facts used of each observation: everything but the fingerprint
-// itself and the times at which things were looked at. It is the hash of the plan without items, as JSON, and of the
-// hashes of its items, so many together, which all processors make.
+// fingerprint is a SHA-256 of the whole plan, except the fingerprint and read times. Items are hashed in chunks so that all CPUs can help.
 func fingerprint(p *Plan) (string, error) {
 	c := *p
 	c.Fingerprint, c.MadeAt, c.Items = "", time.Time{}, nil
@@ -94,7 +91,7 @@ func fingerprint(p *Plan) (string, error) {
 	return hex.EncodeToString(sum[:]), nil
 }
 
-// eachPart does something with every perSum items, on all processors, and returns what came of it, in order.
+// eachPart calls do for each chunk of perSum items in parallel, and returns the results in order.
 func eachPart[V any](items []Item, do func([]Item) (V, error)) ([]V, error) {
 	out, errs := make([]V, (len(items)+perSum-1)/perSum), make([]error, runtime.NumCPU())
 	var next atomic.Int64
@@ -116,7 +113,7 @@ func hashItems(items []Item) (sum [sha256.Size]byte, err error) {
 	var it Item
 	for i := range items {
 		it = items[i]
-		it.ReadAt, it.Finding = time.Time{}, nil // of a finding, the facts are in Item.Facts
+		it.ReadAt, it.Finding = time.Time{}, nil // Item.Facts covers the finding
 		if err := enc.Encode(&it); err != nil {
 			return sum, err
 		}

@@ -7,17 +7,14 @@ import (
 	"reclaim/engine/resource"
 )
 
-// perCall is what a changing call takes with the look before it, when nothing is slow. It is an assumption, made to be too
-// small rather than too large.
+// perCall is a deliberately low guess for one changing call and the read before it.
 const perCall = 500 * time.Millisecond
 
-// Span is how long a plan may take in a cloud: hardly less than Least, and no more than Most unless the service is slower
-// than it is given time for, or throttles.
+// Span bounds how long a plan takes. Throttling or a slow service can exceed Most.
 type Span struct{ Least, Most time.Duration }
 
-// Estimate counts the calls of a plan along its longest chain, and all of them shared out among parallel ones. Most adds,
-// for each resource of that chain, the time that its type is given to settle, to be gone, or to be visible. Local types
-// need no credentials and count as nothing.
+// Estimate counts the calls on the longest dependency chain, and all calls divided by parallel. Most adds each type's timeouts along that
+// chain. Local types need no credentials and do not count.
 func Estimate(p *Plan, schema func(typ string) (*resource.Schema, bool), parallel int) Span {
 	e := estimate{items: map[string][]*Item{}, schema: schema, done: map[string]Span{}}
 	for i := range p.Items {
@@ -39,10 +36,10 @@ func Estimate(p *Plan, schema func(typ string) (*resource.Schema, bool), paralle
 type estimate struct {
 	items  map[string][]*Item // by ID
 	schema func(string) (*resource.Schema, bool)
-	done   map[string]Span // by ID, with all that it waits for
+	done   map[string]Span // by ID, including its dependencies
 }
 
-// chain is an ID with the longest of what it waits for.
+// chain is the time of an ID plus that of its slowest dependency.
 func (e estimate) chain(id string) Span {
 	if s, ok := e.done[id]; ok {
 		return s

@@ -12,8 +12,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// incomplete says of an object that the service gave up on how it can be brought to its end: by an update, or, with an approval of its own, by
-// making it again.
+// incomplete offers both ways to finish a half-made object: an update, or an approved replacement.
 func (s Subject) incomplete(it *Item, why string) {
 	if why == "" || it.Action == Blocked {
 		return
@@ -32,7 +31,7 @@ func (s Subject) incomplete(it *Item, why string) {
 	it.also(words.HalfMadeAgain.With(command.Shell(flags...)))
 }
 
-// marks are the ownership tags that a half-made object still lacks, nil where it has them, or no call can add them.
+// marks returns the ownership tags that a half-made object lacks, or nil if it has them or no call can add them.
 func (s Subject) marks(obs *resource.Observation) resource.Tags {
 	schema, r := s.Provider.Schema(), s.Record
 	if r == nil || r.Incomplete == "" || r.Intent == nil || obs.Owner == nil || obs.Owner[resource.TagNonce] == r.Intent.Nonce {
@@ -44,7 +43,7 @@ func (s Subject) marks(obs *resource.Observation) resource.Tags {
 	return recovery.Marks(s.Stores[0], s.Stack, s.ID, r.Intent.Nonce)
 }
 
-// AsFound are the params of a half-made object as it was found, of those that were sent: what it is told by until it is whole.
+// AsFound returns the sent params as a half-made object has them. They identify it until it is complete.
 func AsFound(in *record.Intent, obs *resource.Observation) value.Map {
 	out := value.Map{}
 	for name, sent := range in.Params {
@@ -59,7 +58,7 @@ func AsFound(in *record.Intent, obs *resource.Observation) value.Map {
 	return out
 }
 
-// perhaps are the fields to write of which only the service can say whether they can be changed in place.
+// perhaps lists the changed fields for which only the service knows whether they need a replacement.
 func perhaps(schema *resource.Schema, fields []diff.Field) []value.Path {
 	maybe := maybeMutable("", schema.Params)
 	var out []value.Path
@@ -85,7 +84,7 @@ func maybeMutable(at value.Path, fields []resource.Field) []value.Path {
 	return out
 }
 
-// Perhaps says why the item may turn out to be a replacement; zero where it cannot.
+// Perhaps says why the item may turn out to be a replacement. It is zero otherwise.
 func (i *Item) Perhaps() words.Fact {
 	if len(i.MaybeReplace) == 0 {
 		return words.Fact{}

@@ -9,11 +9,10 @@ import (
 	"reclaim/engine/words"
 )
 
-// Nests tells what is inside an object and goes with it: a service deletes an API with its integrations and routes, whatever their policies
-// say.
+// Nests finds children that are deleted with their parent. AWS deletes an API's integrations and routes, whatever their policies say.
 type Nests struct {
 	provider func(typ string) (resource.Provider, bool)
-	inside   map[string][]string // by type: the params that name what its objects are inside
+	inside   map[string][]string // by type: the params that name its parent
 	parents  map[string]bool     // those params, so that most objects need no search
 	others   []record.Record     // of other stacks
 }
@@ -45,7 +44,7 @@ func (n *Nests) know(typ string) {
 	}
 }
 
-// Kept says what stays by its policy, was kept, or is another stack's, inside the object of r. wanted reports whether the template still has a resource.
+// Kept names the children of r that a policy keeps or another stack owns. wanted reports whether the template still has a resource.
 func (n *Nests) Kept(r *record.Record, records func() []record.Record, tombs func() []record.Tombstone, wanted func(id string) bool) []string {
 	if n == nil || r == nil || len(r.Key) != 1 || !n.holds(r.Key) {
 		return nil
@@ -77,7 +76,7 @@ func (n *Nests) Kept(r *record.Record, records func() []record.Record, tombs fun
 	return slices.Compact(out)
 }
 
-// holds reports whether the key of an object may be what others are inside of.
+// holds reports whether the key may be a parent's.
 func (n *Nests) holds(key resource.Key) bool {
 	for param := range key {
 		if n.parents[param] {
@@ -87,7 +86,7 @@ func (n *Nests) holds(key resource.Key) bool {
 	return false
 }
 
-// Loss is what is destroyed with the subject's object: what users put in, and what is kept inside; "" for nothing.
+// Loss names the user data and kept children that are destroyed with the object, or "".
 func (s Subject) Loss() string { return lossText(s.lost()) }
 
 func (s Subject) lost() (out words.Facts) {

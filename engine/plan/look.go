@@ -15,20 +15,20 @@ import (
 	"reclaim/engine/value"
 )
 
-// Look is what one look at a resource said. Nothing in it is merged with what config or state say.
+// Look is the result of reading one resource. It is never merged with the template or the record.
 type Look struct {
-	Obs      *resource.Observation // the object at the key or natural key; nil: absent, failed, or not made
-	Ours     []resource.Candidate  // where the service assigns the ID and nothing is recorded: what carries our tags
-	Existing []string              // where the service assigns the ID: unique IDs of candidates that are there already
-	Others   []resource.Candidate  // those of them that neither a key nor tags make ours: namesakes, or siblings under one parent
-	Err      error                 // a look that gave no answer; never NotFound
-	Unplaced bool                  // nothing was looked at: a record is there and does not say where its object is
+	Obs      *resource.Observation // the object at the key or natural key; nil if absent or not read
+	Ours     []resource.Candidate  // objects with our tags, for an unrecorded resource whose ID the service assigns
+	Existing []string              // unique IDs of all candidates that the search found
+	Others   []resource.Candidate  // candidates with neither our key nor our tags: namesakes or siblings
+	Err      error                 // why the read failed; never NotFound
+	Unplaced bool                  // nothing was read, because the record has no key
 	At       time.Time             // the service's clock
 	Machine  string
 	Source   string
 }
 
-// At looks at the object that key addresses.
+// At reads the object at key.
 func At(ctx context.Context, cloud resource.Cloud, p resource.Provider, scope resource.Scope, key resource.Key) Look {
 	a := look.From{Cloud: cloud, Provider: p, Scope: scope}.Read(ctx, key)
 	l := Look{Machine: cloud.Machine(), Source: a.Call, At: a.At, Err: a.Err}
@@ -38,8 +38,7 @@ func At(ctx context.Context, cloud resource.Cloud, p resource.Provider, scope re
 	return l
 }
 
-// Search looks, where the service assigns the ID, for the object that has our natural key and for what carries our tags,
-// and lists what already exists (S5).
+// Search finds objects whose ID the service assigns, by natural key and by our tags. It also lists what already exists (S5).
 func Search(ctx context.Context, cloud resource.Cloud, p resource.Provider, scope resource.Scope, q resource.Query) Look {
 	a := look.From{Cloud: cloud, Provider: p, Scope: scope}.Find(ctx, q)
 	l := Look{Machine: cloud.Machine(), Source: a.Call, At: a.At, Err: a.Err}
@@ -59,8 +58,7 @@ func Search(ctx context.Context, cloud resource.Cloud, p resource.Provider, scop
 	return l
 }
 
-// facts hashes what a decision used of the look: existence, identity and the fields that were compared; not times or
-// counters that move by themselves (S17).
+// facts hashes what a decision depends on: existence, identity and compared fields, but no times or counters (S17).
 func facts(it *Item, l Look) string {
 	if it.Finding != nil {
 		return it.Finding.Facts
@@ -76,8 +74,7 @@ func facts(it *Item, l Look) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// tell appends texts, each after its length, so that two lists end as the same bytes only where all their texts are the
-// same.
+// tell prefixes each text with its length, so that different lists never give the same bytes.
 func tell(b []byte, texts ...string) []byte {
 	for _, t := range texts {
 		b = append(append(strconv.AppendInt(b, int64(len(t)), 10), ':'), t...)
@@ -85,7 +82,7 @@ func tell(b []byte, texts ...string) []byte {
 	return b
 }
 
-// tellObject appends what an object is and whose, and those of its fields that config sets, whatever order they came in.
+// tellObject appends an object's identity, owner and template-set fields, in a fixed order.
 func tellObject(b []byte, o *resource.Observation, fields []diff.Field) []byte {
 	identity := ""
 	if !o.Identity.IsZero() {

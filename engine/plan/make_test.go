@@ -251,7 +251,7 @@ func TestAssignedTypesAreLookedForByTheirTags(t *testing.T) {
 
 func TestOnlyWhatTheTemplateNamesIsTakenOver(t *testing.T) {
 	_, err := (&world{t: t}).make(resources(thing("A", "Test::Named", "Name: a")), Options{Adopt: map[string]string{"B": ""}})
-	if err == nil || !strings.Contains(err.Error(), "--adopt B: the template has no such resource") {
+	if err == nil || !strings.Contains(err.Error(), "--take-over B: the template has no such resource") {
 		t.Errorf("got %v", err)
 	}
 }

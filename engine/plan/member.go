@@ -8,8 +8,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// membersTwice blocks what would write or delete an object that the template names twice: as a resource, and as a member of another one (a
-// role's policy). Two that write it undo each other's work, and deleting the resource takes it from the other one (S26).
+// membersTwice blocks an object that the template names both as a resource and as a member of another, such as a role's policy. The two
+// would overwrite each other, and deleting one would take it from the other (S26).
 func (m *maker) membersTwice(items []Item) {
 	for i := range items {
 		it := &items[i]
@@ -37,7 +37,7 @@ func (m *maker) membersTwice(items []Item) {
 	}
 }
 
-// holders are the types of which a resource may name as a member what is, or was, a resource of its own.
+// holders returns the types that can list one of this stack's resources as a member.
 func (m *maker) holders() map[string]bool {
 	out := map[string]bool{}
 	see := func(s *resource.Schema) {
@@ -56,7 +56,7 @@ func (m *maker) holders() map[string]bool {
 	return out
 }
 
-// holds reports whether o names the object at key, which is of the type that s describes, as a member.
+// holds reports whether o lists the object at key as a member. s is that object's schema.
 func (m *maker) holds(o *Item, s *resource.Schema, key resource.Key) bool {
 	p, ok := m.env.Cloud.Provider(o.Type)
 	if !ok || o.Type != s.MemberOf.Type || len(o.Key) == 0 {

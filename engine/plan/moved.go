@@ -16,11 +16,10 @@ import (
 	"reclaim/engine/words"
 )
 
-// seenObject is the fact that says whether there is an object.
+// seenObject is a key of Item.Seen. Saved plans contain these keys, so they must not change.
 const seenObject = "the object"
 
-// seen says in words what a decision used of a look beside the fields that it compared, so that a stale approval can be
-// told what moved. nil where nothing was there.
+// seen records the facts other than fields, so that a stale approval can say what changed. It is nil if nothing was there.
 func seen(l Look) map[string]string {
 	out := map[string]string{}
 	switch {
@@ -57,8 +56,7 @@ func tagWords(t resource.Tags) string {
 	return strings.Join(out, ", ")
 }
 
-// Moved says what differs between what a plan was made on and what a later look shows, one fact each: identity, owner,
-// verdict, and the fields that were compared. Empty when nothing of it moved.
+// Moved lists what changed between a plan and a later read: identity, owner, verdict and compared fields.
 func Moved(was, now *Item) []string {
 	var out []string
 	say := func(what, before, after string) {
@@ -103,7 +101,7 @@ func candidates(f *recovery.Finding) string {
 	return strings.Join(out, ", ")
 }
 
-// movedFields compares what was observed of the fields that config sets.
+// movedFields compares what was observed of the fields that the template sets.
 func movedFields(was, now []diff.Field) []string {
 	before := map[value.Path]value.Value{}
 	for _, f := range was {

@@ -11,8 +11,8 @@ import (
 	"reclaim/engine/value"
 )
 
-// Observe makes the looks that the decision about s needs: at the key, by tags, or for a verdict. It fills in Look,
-// Finding and Claimant. An error means that state could not be read; what the cloud answers is in the Subject.
+// Observe makes the reads that Decide needs, and fills in Look, Finding and Claimant. Cloud errors go into the Subject and are not
+// returned.
 func Observe(ctx context.Context, env Env, s *Subject) error {
 	schema, rec := s.Provider.Schema(), s.Record
 	s.Look, s.Was, s.Gone = Look{Machine: env.Cloud.Machine()}, nil, nil
@@ -79,8 +79,7 @@ func Observe(ctx context.Context, env Env, s *Subject) error {
 	return s.lookBeside(ctx, env)
 }
 
-// lookBeside finds what an operator may have meant instead of a new object, where nothing is recorded and the service would make a
-// second one: what nobody has marked and no record claims, with the same name or, without tags, equal in all that is to be sent.
+// lookBeside finds objects that a create would duplicate: unclaimed and unmarked, with the same name or, without tags, the same params.
 func (s *Subject) lookBeside(ctx context.Context, env Env) error {
 	schema := s.Provider.Schema()
 	s.Beside = nil
@@ -112,7 +111,7 @@ func (s *Subject) lookBeside(ctx context.Context, env Env) error {
 	})
 }
 
-// lookNext looks at where a next generation would be, when that is not where the record's object is.
+// lookNext reads the key that a new generation would have, if it differs from the recorded one.
 func (s *Subject) lookNext(ctx context.Context, env Env, key resource.Key) {
 	schema, rec := s.Provider.Schema(), s.Record
 	if rec == nil || !s.Wanted || s.Generated {
@@ -129,9 +128,8 @@ func (s *Subject) lookNext(ctx context.Context, env Env, key resource.Key) {
 	s.hideDeleted(&s.Next)
 }
 
-// succeed puts what is at the place that config names, or carries this resource's tags, in the place of a record whose object is gone.
-// Where no record or tombstone says why it is there, it is as if nothing were recorded: what is ours was made by a run that this store does
-// not know, since an older copy of the store was put back, say, and another create would make a second one (S5); a stranger's can be adopted.
+// succeed handles a record whose object is gone while an unexplained one has its name or tags. It proceeds as if nothing were recorded.
+// The store may be an older copy, in which case another create would make a second object (S5). A stranger's object can be adopted.
 func (s *Subject) succeed(ctx context.Context, env Env) error {
 	if s.Record == nil || !s.Wanted || s.Look.Err != nil || s.Look.Obs != nil || s.Next.Err != nil || s.early() {
 		return nil
@@ -146,7 +144,7 @@ func (s *Subject) succeed(ctx context.Context, env Env) error {
 		}
 	}
 	if o := next.Obs; o != nil {
-		explained := s.claimed // a stranger's is nobody's as long as no record stands for it
+		explained := s.claimed // only a record can explain a stranger's object
 		if s.ownTags(o.Owner) {
 			explained = s.Explained
 		}
@@ -179,7 +177,7 @@ func (s *Subject) Explained(ctx context.Context, env Env, obs *resource.Observat
 	return known, err
 }
 
-// claimed reports whether a record stands for an object.
+// claimed reports whether a record has the object.
 func (s *Subject) claimed(ctx context.Context, env Env, obs *resource.Observation) (bool, error) {
 	schema := s.Provider.Schema()
 	if slices.ContainsFunc(s.Retired, func(r record.Record) bool { return r.Physical == schema.Physical(obs.Key) }) {
@@ -194,7 +192,7 @@ func (s *Subject) search(ctx context.Context, env Env) Look {
 		Key: s.Provider.Schema().Place(s.Desired), Like: s.Desired, Marked: !s.Preflight && s.Record == nil})
 }
 
-// conceal marks output as sensitive that was computed from sensitive params: a read alone cannot know (S32).
+// conceal marks outputs that derive from sensitive params. A read alone cannot know that (S32).
 func (s *Subject) conceal() {
 	if s.Look.Obs == nil {
 		return
@@ -208,8 +206,8 @@ func (s *Subject) conceal() {
 	s.Look.Obs = &obs
 }
 
-// lookKey returns the key to look at: the recorded one, the one typed for an adoption, or the one config gives; nil when
-// it is not known, or was only just made up.
+// lookKey returns the key to read: the record's, the one typed for an adoption, or the template's. It is nil if unknown or newly
+// generated.
 func lookKey(s Subject) (resource.Key, error) {
 	schema := s.Provider.Schema()
 	if s.Record != nil {
@@ -228,8 +226,7 @@ func lookKey(s Subject) (resource.Key, error) {
 	return key, nil
 }
 
-// recordedKey is where a record says its object is, nil when it does not. Config is not asked: it may name another place
-// by now.
+// recordedKey returns the record's key, or nil. It ignores the template, which may name another key by now.
 func recordedKey(r *record.Record) resource.Key {
 	if len(r.Key) == 0 && r.Intent != nil && len(r.Intent.Key) > 0 {
 		return r.Intent.Key

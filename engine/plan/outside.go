@@ -55,7 +55,7 @@ func (s *State) has(match func(record.Record) bool) bool {
 	return slices.ContainsFunc(s.Records, match) || slices.ContainsFunc(s.Others, match)
 }
 
-// values are all that a record has sent and got back.
+// values returns everything that a record sent and received.
 func values(r *record.Record) value.Value {
 	all := []value.Value{value.Of(r.Physical), value.OfMap(r.Params), value.OfMap(r.Pending), value.OfMap(r.Output)}
 	if r.Intent != nil {

@@ -12,7 +12,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// removal: no template names the resource any more, its generation was replaced, or the stack is destroyed.
+// removal handles a resource that left the template, was replaced, or is being destroyed.
 func (s Subject) removal(it *Item) {
 	policy := s.Record.DeletionPolicy
 	if s.replaced() && (s.isCustom() || !NeedsVerdict(s.Record, s.Provider.Schema())) {
@@ -21,7 +21,7 @@ func (s Subject) removal(it *Item) {
 	s.remove(it, policy)
 }
 
-// remove takes the record's object away, as the policy says.
+// remove deletes or retains the record's object, according to policy.
 func (s Subject) remove(it *Item, policy string) {
 	if s.isCustom() {
 		s.removeCustom(it, policy)
@@ -62,20 +62,19 @@ func (s Subject) remove(it *Item, policy string) {
 	}
 }
 
-// replaced reports whether a later generation took the record's place. Where that was given up, none did.
+// replaced reports whether a later generation, which was not given up, took the record's place.
 func (s Subject) replaced() bool {
 	return !s.Current && (s.Record.Status == record.Retired || s.LastGen > s.Record.Gen)
 }
 
-// unrecorded reports whether nothing at all tells the object from another (S20): an adoption that was cut off, say, has no
-// nonce and has recorded no params.
+// unrecorded reports whether nothing identifies the object. An interrupted adoption, for example, has no nonce and no params (S20).
 func (s Subject) unrecorded(obs *resource.Observation) bool {
 	r := s.Record
 	return r.Identity.IsZero() && obs.Identity.IsZero() && r.Nonce == "" && len(r.Params) == 0 && len(r.Pending) == 0
 }
 
-// edited names what differs from the recorded params on an object without identity, which is all there is to tell it by
-// (S20). An unfinished update counts with what it was sending. What nothing was recorded of is nobody's mark: no deploy would restore it.
+// edited names outside changes to an object that only its params identify (S20). The params of an interrupted update count as ours.
+// Unrecorded fields are ignored, since no deploy would restore them.
 func (s Subject) edited(obs *resource.Observation) string {
 	r := s.Record
 	if !r.Identity.IsZero() || r.Nonce != "" && obs.Owner[resource.TagNonce] == r.Nonce {
@@ -101,7 +100,7 @@ func (s Subject) planDelete(it *Item, obs *resource.Observation) {
 	s.guard(it, true)
 }
 
-// deleteCalls are the calls that take the record's object away.
+// deleteCalls names the calls that delete the record's object.
 func (s Subject) deleteCalls(obs *resource.Observation) ([]string, error) {
 	calls, err := s.Unmake(s.DeleteOf(obs, false), obs)
 	return append(callNames(calls), s.recorded().DeleteCall()), err
@@ -148,7 +147,7 @@ func Keeps(policy string) bool {
 	return policy == record.PolicyRetain || policy == record.PolicyRetainOnCreate
 }
 
-// DeleteOf is the deletion of the record's object as it was read.
+// DeleteOf builds the request to delete the record's object as it was read.
 func (s Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Delete {
 	r := s.Record
 	d := resource.Delete{Key: r.Key, Expect: r.Identity, Nonce: r.Nonce, Recorded: r.Params, Consent: consent,
@@ -158,12 +157,12 @@ func (s Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Dele
 		d.Expect = obs.Identity
 	}
 	switch {
-	case r.Pending == nil || r.Incomplete != "": // a half-made object is told by what was found of it
-	case d.Expect.IsZero() && !s.Provider.Schema().Taggable(): // told by its params alone: it holds the one or the other
+	case r.Pending == nil || r.Incomplete != "": // Params has what was found of a half-made object
+	case d.Expect.IsZero() && !s.Provider.Schema().Taggable(): // only params identify it: either the old or the pending ones
 		if len(r.Params) == 0 || obs == nil || len(s.unlike(r.Params, obs)) > 0 {
 			d.Recorded = r.Pending
 		}
-	default: // members of both are ours, and in the way
+	default: // the members of both are ours and must be removed first
 		d.Recorded = JoinMembers(r.Params, r.Pending)
 	}
 	if d.Expect.IsZero() && obs != nil {
@@ -172,8 +171,7 @@ func (s Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Dele
 	return d
 }
 
-// asRead returns params with what means the same as what was read spelled like it: a provider, which reads it once more, compares by the
-// letter. A secret is compared by its reference alone.
+// asRead respells equivalent params as the read had them, because the provider compares literally. Secrets compare by reference.
 func (s Subject) asRead(params value.Map, obs *resource.Observation) value.Map {
 	moved := s.unlike(params, obs)
 	for _, f := range s.recorded().Params {

@@ -6,8 +6,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// wantedElsewhere blocks the delete of an object that the template names under another logical ID. A resource that was
-// renamed there is one object with two names: deleting it under the old one would destroy what the new one stands for.
+// wantedElsewhere blocks the delete of an object that the template now has under another logical ID. That would destroy the renamed
+// resource.
 func (m *maker) wantedElsewhere(items []Item) {
 	for i := range items {
 		it := &items[i]

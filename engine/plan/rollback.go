@@ -13,7 +13,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// Undo is what is known of a record that is removed because the execution that made it is rolled back (S23, S24).
+// Undo is the context of one record in a rollback (S23, S24).
 type Undo struct {
 	Execution string
 	UsedBy    string         // a resource that stays and refers to it, "" for none
@@ -23,7 +23,7 @@ type Undo struct {
 	OldOf     resource.Provider
 }
 
-// look looks at the generation that is to be current again.
+// look reads the generation that the rollback restores.
 func (u *Undo) look(ctx context.Context, env Env, scope resource.Scope) error {
 	if u == nil || u.Old == nil {
 		return nil
@@ -41,8 +41,7 @@ func (u *Undo) look(ctx context.Context, env Env, scope resource.Scope) error {
 	return nil
 }
 
-// undo: the execution that made the record is rolled back. What it made is found by its nonce, or, without tags, at the
-// exact key that it had acknowledged; what is only presumed ours is never removed (S24).
+// undo handles a record in a rollback. Only its nonce, or without tags its acknowledged key, proves that the run created the object (S24).
 func (s Subject) undo(it *Item) {
 	r, u := s.Record, s.Undo
 	switch in := r.Made(); {
@@ -121,7 +120,7 @@ func (s Subject) restores(it *Item) bool {
 	return false
 }
 
-// undone puts what was decided in the words of a rollback.
+// undone adapts a removal to a rollback.
 func (s Subject) undone(it *Item) {
 	if f := s.Finding; f != nil && it.Action == Delete && slices.Contains(it.Needs, GrantPresumed) {
 		it.lose()
@@ -136,13 +135,13 @@ func (s Subject) undone(it *Item) {
 	}
 }
 
-// rollback is the rollback of one execution, as it is planned.
+// rollback is the state of planning one rollback.
 type rollback struct {
 	execution string
 	made      map[record.Ref]bool // what it made
 }
 
-// of says what is known of a record of the rollback.
+// of returns a record's Undo.
 func (b *rollback) of(state *State, r *record.Record) *Undo {
 	u := &Undo{Execution: b.execution}
 	for i := range state.Records {
@@ -167,7 +166,7 @@ func (u *Undo) see(o, r *record.Record) {
 	}
 }
 
-// UndoOf says what is known of a record under the run that rolls its execution back.
+// UndoOf returns a record's Undo during the rollback's run.
 func UndoOf(execution string, r *record.Record, others []record.Record) *Undo {
 	u := &Undo{Execution: execution}
 	for i := range others {
@@ -185,7 +184,7 @@ func (s *State) Uses(o *record.Record, gen record.Ref) bool {
 	})
 }
 
-// inside are the IDs of what the same execution made and depends on r: they go first.
+// inside returns the dependents of r that the same run created. They are deleted first.
 func (b *rollback) inside(state *State, r *record.Record) []string {
 	var out []string
 	for i := range state.Records {
@@ -197,8 +196,8 @@ func (b *rollback) inside(state *State, r *record.Record) []string {
 	return slices.Compact(out)
 }
 
-// MakeRollback says what rolling an execution back would do, from records and journal alone: it removes what the execution
-// made, newest first, and restores nothing but a generation that it replaced (S23, S24).
+// MakeRollback plans to remove what a run created, newest first, from records and journal alone. It restores only replaced generations
+// (S23, S24).
 func MakeRollback(ctx context.Context, env Env, stack record.StackID, execution string) (*Plan, error) {
 	m, err := newMaker(ctx, env, stack)
 	if err != nil {
@@ -239,7 +238,7 @@ func MakeRollback(ctx context.Context, env Env, stack record.StackID, execution 
 	return finish(p)
 }
 
-// canUndo refuses an execution that the store does not know, and one that made nothing by what it is.
+// canUndo refuses unknown runs, destroys and rollbacks.
 func canUndo(ctx context.Context, env Env, stack record.StackID, execution string) error {
 	var all []record.Execution
 	err := env.Store.Read(ctx, func(v record.View) (err error) { all, err = v.Executions(stack); return err })
@@ -281,7 +280,7 @@ func begun(steps []record.Step, r *record.Record) uint64 {
 	return 0
 }
 
-// keepUsed blocks what something refers to that its policy keeps.
+// keepUsed blocks the dependencies of retained resources.
 func keepUsed(items []Item) {
 	kept := map[string]bool{}
 	for i := range items {
@@ -297,7 +296,7 @@ func keepUsed(items []Item) {
 	}
 }
 
-// stays says what else the execution did: none of it is taken back.
+// stays returns notes about the run's changes that a rollback does not undo.
 func (b *rollback) stays(state *State, steps []record.Step) []string {
 	what, recorded := map[string]words.Code{}, map[record.Ref]bool{}
 	ids := map[string]bool{}

@@ -9,19 +9,17 @@ import (
 	"reclaim/engine/words"
 )
 
-// Alike reports whether nothing but its params tells an object of the type from its siblings: the service assigns its ID, and
-// it carries no tags.
+// Alike reports whether only params tell objects of a type apart: the service assigns the ID, and there are no tags.
 func Alike(s *resource.Schema) bool { return s.Identity == resource.Assigned && !s.Taggable() }
 
-// EqualCreate reports whether a record is of a create that may have made what another one with these params would make, so that
-// nothing could tell the two objects apart. Until it is resolved, the other is not sent (S13). params are sealed.
+// EqualCreate reports whether r is an unresolved create with the same sealed params. A second one must wait, or the two could not be told
+// apart (S13).
 func EqualCreate(r *record.Record, s *resource.Schema, params value.Map) bool {
 	return r.Type == s.Type && r.Status == record.Creating && r.Intent != nil &&
 		slices.ContainsFunc(r.Intent.Attempts, record.Attempt.MaybeExecuted) && value.DigestMap(r.Intent.Params) == value.DigestMap(params)
 }
 
-// siblings are the resources whose unresolved creates may equal that of id, and which therefore come first. What waits for id
-// itself cannot.
+// siblings returns the unresolved creates that may equal that of id and so must come first. It leaves out dependents of id.
 func (m *maker) siblings(id string) []string {
 	own := m.graph.Resource(id)
 	if !Alike(own.Schema) || m.index.Current(id) != nil {

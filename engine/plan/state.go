@@ -8,14 +8,14 @@ import (
 	"reclaim/engine/record"
 )
 
-// State is what the store says of one stack, read once.
+// State is a snapshot of one stack in the store.
 type State struct {
 	Stores  []string // our store ID, then its ancestors
 	Records []record.Record
 	Bad     []record.BadRecord
 	Hold    *record.Hold
 	Tombs   []record.Tombstone
-	Others  []record.Record // of other stacks in the same cloud: their objects may be inside of ours
+	Others  []record.Record // of other stacks in the same scope, which may own children of our objects
 
 	Unconfirmed []record.Tombstone // acknowledged deletes that no read has confirmed; not in Tombs
 
@@ -72,8 +72,7 @@ func others(v record.View, stack record.StackID) (out []record.Record, err error
 	return out, nil
 }
 
-// ClampTimes takes what was written later than now for written now: the clock was set back since, and a window or a deadline that
-// counts from there would last as long as the clock was ahead.
+// ClampTimes moves future timestamps to now. After the clock is set back, waits would otherwise grow by the difference.
 func (s *State) ClampTimes(now time.Time) {
 	for i := range s.Unconfirmed {
 		if t := &s.Unconfirmed[i]; t.At.After(now) {

@@ -9,8 +9,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// JoinMembers tells which members are ours after an unfinished write: those recorded and those being sent, of lists and
-// maps the members of both (S26).
+// JoinMembers merges recorded and pending params. After an interrupted write, the members of both are ours (S26).
 func JoinMembers(recorded, pending value.Map) value.Map {
 	out := value.Map{}
 	for k, v := range recorded {
@@ -62,8 +61,8 @@ func Sort(fields []diff.Field) (write []string, cause, maybe []value.Path) {
 	return slices.Compact(write), cause, maybe
 }
 
-// SyncCalls asks for the calls of a change and drops each in which a blocked param travels (S30). held are the params
-// that are not written for it.
+// SyncCalls returns the calls of a change, except those that carry a blocked param (S30). held lists the params that this leaves
+// unwritten.
 func SyncCalls(p resource.Provider, c resource.Change, fields []diff.Field) (calls []resource.Call, held []string, err error) {
 	if len(c.Write) == 0 && len(c.Own) == 0 && !p.Schema().Shrinks(c.Key, c.Desired) {
 		return nil, nil, nil
@@ -90,8 +89,7 @@ func SyncCalls(p resource.Provider, c resource.Change, fields []diff.Field) (cal
 	return calls, slices.Compact(held), nil
 }
 
-// createCalls names the calls that make an object: the create, and what adds the params that it cannot carry. What those are to be may
-// still wait for another resource; the param is named then.
+// createCalls names the create and the calls that complete it. For a param that is not known yet, it names the param instead.
 func (s Subject) createCalls(desired value.Map) []string {
 	schema := s.Provider.Schema()
 	out := []string{schema.CreateCall()}

@@ -10,9 +10,9 @@ import (
 // Custom is what a record keeps of a custom resource beside its params and output.
 type Custom struct {
 	StackID string `json:"stackId,omitempty"`
-	// Secrets is where the values behind the record's keyed hashes are kept (SAFETY S49).
+	// Secrets is where the values behind the record's keyed hashes are kept (S49).
 	Secrets string `json:"secrets,omitempty"`
-	// Request is open: it may have been sent, and no answer is recorded (SAFETY S47).
+	// Request is open: it may have been sent, and no answer is recorded (S47).
 	Request Request `json:"request,omitzero"`
 }
 

@@ -12,11 +12,8 @@ import (
 	"reclaim/engine/value"
 )
 
-// Decode reads a record as json.Marshal wrote it: the same record, and the same error, as json.Unmarshal gives. Text as
-// this version writes it, which is nearly all there is, is read in a fifth of the time (see the benchmark): members in the
-// order of the struct, without spaces. Anything else is left to json.Unmarshal, and so is every error.
-//
-// Strings of the record share text.
+// Decode is json.Unmarshal for a record, about five times faster on this version's own encoding. Other text, and every error, goes to
+// json.Unmarshal. The record's strings share memory with the input.
 func Decode(text string) (Record, error) {
 	var r Record
 	s := scanner{text: text}
@@ -26,7 +23,7 @@ func Decode(text string) (Record, error) {
 	return decodeAny(text)
 }
 
-// Head is what a record is told by, without what it holds.
+// Head is the part of a record that identifies it.
 type Head struct {
 	Stack  StackID `json:"stack"`
 	ID     string  `json:"id"`
@@ -42,8 +39,7 @@ func (r *Record) Head() Head {
 	return Head{r.Stack, r.ID, r.Type, r.Gen, r.Rev, r.Status, r.Claim}
 }
 
-// DecodeHead reads the head of a record. Of text as this version writes it, what stands behind the head is not looked at;
-// anything else is left to json.Unmarshal.
+// DecodeHead reads only the head of a record. Text that is not this version's encoding goes to json.Unmarshal.
 func DecodeHead(text string) (h Head, err error) {
 	s := scanner{text: text}
 	if s.head(&h); !s.bad {
@@ -63,7 +59,7 @@ func (s *scanner) head(h *Head) {
 	}
 }
 
-// behindHead is what may follow a head: where it is something else, the order or the spelling are not this version's.
+// behindHead lists what can follow the head in this version's encoding.
 var behindHead = []string{`,"identity":`, `,"nonce":`, `,"output":`, `,"params":`, `,"pending":`, `,"intent":`, `,"former":`, `,"inFlight":`,
 	`,"dependsOn":`, `,"deletionPolicy":`, `,"updateReplacePolicy":`, `,"createdBy":`, `,"ackedAt":`, `,"touchedAt":`, `,"updatedAt":`}
 
@@ -241,8 +237,7 @@ func (s *scanner) ref() (r Ref) {
 	return r
 }
 
-// scanner reads JSON of a known form. After the first thing that it does not know it is bad, and what it returns counts
-// for nothing.
+// scanner reads JSON of a known form. Anything unexpected makes it bad, and its results must then be discarded.
 type scanner struct {
 	text string
 	at   int
@@ -306,7 +301,7 @@ func (s *scanner) times(all ...moment) {
 	}
 }
 
-// members reads an object of values that one reads.
+// members reads an object, calling one for each value.
 func members[V any](s *scanner, one func() V) map[string]V {
 	if s.take("null") {
 		return nil
@@ -324,7 +319,7 @@ func members[V any](s *scanner, one func() V) map[string]V {
 	return m
 }
 
-// list reads an array of what one reads.
+// list reads an array, calling one for each item.
 func list[V any](s *scanner, one func() V) []V {
 	if s.take("null") {
 		return nil
@@ -340,7 +335,7 @@ func list[V any](s *scanner, one func() V) []V {
 	return l
 }
 
-// value reads any value. What is inside an array or object is value's own business.
+// value reads any value. It leaves arrays and objects to package value.
 func (s *scanner) value() (v value.Value) {
 	switch rest := s.text[s.at:]; {
 	case strings.HasPrefix(rest, `"`):
@@ -360,7 +355,7 @@ func (s *scanner) value() (v value.Value) {
 	return value.Num(s.digits())
 }
 
-// nested skips an array or object and returns its text, which nobody has checked.
+// nested skips an array or object and returns its unchecked text.
 func (s *scanner) nested() string {
 	from, depth := s.at, 0
 	for !s.bad && s.at < len(s.text) {
@@ -443,8 +438,7 @@ func (s *scanner) str() string {
 	return ""
 }
 
-// unescape returns what a string says. What encoding/json writes of plain text is read here, the rest, such as text that may
-// not be UTF-8, by encoding/json.
+// unescape decodes common escapes itself, and leaves the rest, such as invalid UTF-8, to encoding/json.
 func (s *scanner) unescape(inside string, plain bool) string {
 	if plain {
 		return inside

@@ -13,8 +13,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// Append appends a record as json.Marshal writes it, byte for byte, in about half the time (see the benchmark): every commit
-// of a run waits for it.
+// Append appends exactly what json.Marshal writes, in about half the time. Every commit of a run waits for it.
 func (r *Record) Append(b []byte) ([]byte, error) {
 	return appendJSON(b, func(p *printer) { p.record(r) })
 }
@@ -24,14 +23,14 @@ func (s *Step) Append(b []byte) ([]byte, error) {
 	return appendJSON(b, func(p *printer) { p.step(s) })
 }
 
-// appendJSON appends what write prints. A printer looks at what it wrote last, and must not see what was there before.
+// appendJSON gives write an empty buffer, because a printer inspects its last byte.
 func appendJSON(b []byte, write func(*printer)) ([]byte, error) {
 	p := printer{b: b[len(b):]}
 	write(&p)
-	return append(b, p.b...), p.err // which moves nothing where it was printed in place
+	return append(b, p.b...), p.err // copies nothing if it was printed in place
 }
 
-// printer appends JSON. Members of an object that are said to be optional are left out when they are empty.
+// printer appends JSON. It omits empty optional members.
 type printer struct {
 	b   []byte
 	err error
@@ -198,8 +197,7 @@ func (p *printer) attempt(a Attempt) {
 	p.end()
 }
 
-// name begins a member, and its object where that has not begun: nothing, or what a value or another member follows, is
-// before it.
+// name begins a member, and opens the object if this is its first.
 func (p *printer) name(name string) {
 	switch n := len(p.b); {
 	case n == 0 || p.b[n-1] == ':' || p.b[n-1] == '[' || p.b[n-1] == ',':
@@ -290,7 +288,7 @@ func (p *printer) object(m value.Map) {
 	p.end()
 }
 
-// begin begins an object whose members have names of any kind.
+// begin opens an object with arbitrary member names.
 func (p *printer) begin() (member func(name string)) {
 	p.b = append(p.b, '{')
 	first := len(p.b)
@@ -303,7 +301,7 @@ func (p *printer) begin() (member func(name string)) {
 	}
 }
 
-// each writes an array of what one writes.
+// each writes an array, calling one for each item.
 func each[V any](p *printer, all []V, one func(V)) {
 	if all == nil {
 		p.b = append(p.b, "null"...)

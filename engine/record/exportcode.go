@@ -19,8 +19,7 @@ func (e *Export) Encode() ([]byte, error) {
 	return append(b, '\n'), nil
 }
 
-// DecodeExport reads what Encode writes and checks that it fits together. A newer format is ErrNewer; damage is told with
-// its line and column, or with the place in the document.
+// DecodeExport reads and validates an export. A newer format is ErrNewer. Other errors give the position.
 func DecodeExport(b []byte) (*Export, error) {
 	var head struct {
 		Format *int `json:"reclaimExport"`
@@ -69,7 +68,7 @@ func lineOf(b []byte, offset int64) string {
 	return fmt.Sprintf("line %d, column %d", 1+bytes.Count(before, []byte("\n")), 1+len(before)-(1+bytes.LastIndexByte(before, '\n')))
 }
 
-// check reports the first thing in an export that does not fit together.
+// check returns the first inconsistency.
 func (e *Export) check() error {
 	if e.Store == "" {
 		return errors.New("store: it does not say which store it was taken from")
@@ -83,7 +82,7 @@ func (e *Export) check() error {
 	return nil
 }
 
-// exportCheck is what entries of all stacks are compared with.
+// exportCheck is the state that validation shares between stacks.
 type exportCheck struct {
 	export *Export
 	stacks map[StackID]bool

@@ -1,7 +1,10 @@
-// Package record is what state says: stacks, records, intents, attempts, holds, decisions, and the port to the store
-// that keeps them.
+// Package record defines what a store keeps, and the [Store] interface.
 //
-// Its one rule: types here only describe. Nothing in this package reads a clock, a file or a cloud.
+// A [Record] is one generation of one resource; a replacement makes the next generation. Before a create is sent, the record gets an
+// [Intent] with a nonce, the one-time tag that later proves ownership. Each change commits with a journal [Step]. A run, or [Execution],
+// must have the stack's lock, a [Hold]. A dropped record whose object may exist leaves a [Tombstone].
+//
+// The types only describe: nothing here reads a clock, a file or a cloud.
 package record
 
 import (
@@ -14,7 +17,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// StackID is name and scope (SAFETY S1).
+// StackID is name and scope (S1).
 type StackID struct {
 	Name  string         `json:"name"`
 	Scope resource.Scope `json:"scope"`
@@ -46,7 +49,7 @@ const (
 	Retired      Status = "retired" // replaced by a later generation; its policy still applies
 )
 
-// Unfinished reports whether a run has to go on with it.
+// Unfinished reports whether a run still has work to do on the record.
 func (s Status) Unfinished() bool { return s != Made && s != Retired }
 
 // Origin says how a record came to have its object.
@@ -58,7 +61,7 @@ const (
 	Presumed Origin = "presumed" // verdict row 5; destroying or replacing it asks for its own approval
 )
 
-// Outcome of an attempt (SAFETY S10).
+// Outcome of an attempt (S10).
 type Outcome string
 
 const (
@@ -69,7 +72,7 @@ const (
 	Confirmed Outcome = "acknowledged"
 )
 
-// Attempt is one sending of a create.
+// Attempt is one try of a create.
 type Attempt struct {
 	N         int       `json:"n"`
 	Execution string    `json:"execution"`
@@ -78,20 +81,20 @@ type Attempt struct {
 	Code      string    `json:"code,omitempty"`
 	RequestID string    `json:"requestId,omitempty"`
 	Message   string    `json:"message,omitempty"`
-	// Request is the service's own name of the request, under which it says what became of it; "" until it has answered with one.
+	// Request is the service's ID of an asynchronous request, once it is known.
 	Request string `json:"request,omitempty"`
-	// Spent: the service has ended the request, and answers the same for ever under this token.
+	// Spent is set once the request has ended: the token will always give the same answer.
 	Spent bool `json:"spent,omitempty"`
 }
 
 // MaybeExecuted reports whether the attempt can have made something.
 func (a Attempt) MaybeExecuted() bool { return a.Outcome != Refused && a.Outcome != Exists }
 
-// Intent is one intended create, immutable once written but for the attempts.
+// Intent is a create, written before it is sent. Only Attempts changes afterwards.
 type Intent struct {
 	Nonce     string        `json:"nonce"`
 	Token     string        `json:"token,omitempty"`
-	Body      string        `json:"body,omitempty"` // keyed hash of the bytes that go out under the token, where the type can tell them
+	Body      string        `json:"body,omitempty"` // keyed hash of the request body, if the type can give it
 	Execution string        `json:"execution"`
 	At        time.Time     `json:"at"`
 	Offset    time.Duration `json:"offset"` // service's clock minus ours, at the preflight
@@ -102,20 +105,20 @@ type Intent struct {
 	Attempts  []Attempt     `json:"attempts"`
 	// DeleteFirst is set when this generation replaces one that was deleted for it.
 	DeleteFirst bool `json:"deleteFirst,omitempty"`
-	// Replaces is the generation that this one was made to replace; 0 for none. A rollback makes it current again (SAFETY S23).
+	// Replaces is the generation that this one was made to replace; 0 for none. A rollback makes it current again (S23).
 	Replaces int `json:"replaces,omitempty"`
 }
 
-// Preflight is what the look before the intent said (SAFETY S5).
+// Preflight is the result of the read before a create (S5).
 type Preflight struct {
-	At       time.Time          `json:"at,omitzero"`        // service's Date of the look; zero where it did not say: an empty list has none
+	At       time.Time          `json:"at,omitzero"`        // the service's time of the read; zero for an empty list
 	Absent   bool               `json:"absent"`             // nothing at the key
 	Existing []string           `json:"existing,omitempty"` // Assigned: unique IDs of candidates that were already there
 	Identity *resource.Identity `json:"identity,omitempty"` // what was at the key
 	Source   string             `json:"source"`             // "GetRole"
 }
 
-// Settled is what stays of an intent whose create is done: who, when and how often, but not a second copy of the params.
+// Settled returns the intent of a finished create without its key and params, which the record has.
 func (i *Intent) Settled() *Intent {
 	if i == nil {
 		return nil
@@ -125,7 +128,7 @@ func (i *Intent) Settled() *Intent {
 	return &c
 }
 
-// Request is the service's own name of the last attempt that it took; "" while it has named none.
+// Request returns the service's ID of the last accepted attempt, or "".
 func (i *Intent) Request() string {
 	if i == nil {
 		return ""
@@ -160,7 +163,7 @@ type Ref struct {
 	Gen int    `json:"gen"`
 }
 
-// WhyRetained is what a tombstone says of an object that a policy kept.
+// WhyRetained is Tombstone.Why for an object that a policy kept.
 const WhyRetained = "retained"
 
 // WhyElsewhere is what a tombstone says of a local file after a deploy from another checkout (S58).
@@ -174,8 +177,7 @@ const (
 	PolicySnapshot       = "Snapshot"
 )
 
-// Record is what state says of one generation of one resource. Any field may be empty in any status; a record always
-// loads.
+// Record is one generation of one resource. Any field may be empty in any status, so that a record always loads.
 type Record struct {
 	Stack  StackID `json:"stack"`
 	ID     string  `json:"id"`
@@ -190,9 +192,9 @@ type Record struct {
 	Physical string            `json:"physical,omitempty"`
 	Claim    string            `json:"claim,omitempty"` // Schema.Claim of Key; unique among live records
 	Identity resource.Identity `json:"identity,omitzero"`
-	Nonce    string            `json:"nonce,omitempty"` // what the object carries, when we made or proved it
+	Nonce    string            `json:"nonce,omitempty"` // the nonce on the object
 	Output   value.Map         `json:"output,omitempty"`
-	// Params are recorded params: of the last acknowledged write, sealed.
+	// Params are those of the last acknowledged write, sealed.
 	Params value.Map `json:"params,omitempty"`
 	// Pending are params an unfinished write is sending, sealed.
 	Pending value.Map `json:"pending,omitempty"`
@@ -200,7 +202,7 @@ type Record struct {
 	Filled []string `json:"filled,omitempty"`
 
 	Intent *Intent `json:"intent,omitempty"` // of the create; kept after it was acknowledged
-	// Former are intents that were given up for a new one and stay searchable (SAFETY S15).
+	// Former are intents that were given up for a new one and stay searchable (S15).
 	Former   []Intent  `json:"former,omitempty"`
 	InFlight *InFlight `json:"inFlight,omitempty"`
 
@@ -213,18 +215,17 @@ type Record struct {
 	TouchedAt  time.Time `json:"touchedAt,omitzero"`  // last changing call sent or acknowledged
 	UpdatedAt  time.Time `json:"updatedAt"`
 	DeleteSent time.Time `json:"deleteSent,omitzero"`
-	// Incomplete is why the service gave up on the object after it had made it, in its own words; "" for one that is whole.
+	// Incomplete is the service's reason, if the object is half made.
 	Incomplete string `json:"incomplete,omitempty"`
-	// RolledBack: the generation that this one replaced is current again, and this one is to go (SAFETY S23).
+	// RolledBack is set once the previous generation is current again and this one awaits deletion (S23).
 	RolledBack bool `json:"rolledBack,omitempty"`
-	// Retained says why a destroyed stack's record was let go without deleting its object.
+	// Note says why a destroy let the record go without deleting its object.
 	Note string `json:"note,omitempty"`
 	// Custom is nil unless this is a custom resource.
 	Custom *Custom `json:"custom,omitempty"`
 }
 
-// Uncertain reports whether a create was, or may have been, sent and not acknowledged, or a creating record stands
-// without an outcome.
+// Uncertain reports whether a create or adoption has begun and is not acknowledged.
 func (r *Record) Uncertain() bool {
 	return r.Status == Creating || r.Status == Adopting || r.OpenRequest() != nil
 }
@@ -242,12 +243,10 @@ func (r *Record) Refused() bool {
 	return true
 }
 
-// Current reports whether the record can be the current generation of its resource: a later one did not take its place, and
-// it was not rolled back.
+// Current reports whether the record is neither replaced nor rolled back.
 func (r *Record) Current() bool { return r.Status != Retired && !r.RolledBack }
 
-// Made returns the intent that made the record's object, nil when none did: it was adopted, found by its tags, or nobody
-// knows.
+// Made returns the intent that created the object. It is nil if the object was adopted or found by its tags.
 func (r *Record) Made() *Intent {
 	if r.Origin == ByAdopt || r.Intent == nil {
 		return nil
@@ -260,9 +259,8 @@ func (r *Record) Made() *Intent {
 	return r.Intent
 }
 
-// Maker returns the execution that made what the intent stands for: the one whose attempt was acknowledged, else the only
-// one whose attempts may have been executed. Where none may have, it is the one that wrote the intent; of several nobody can
-// tell, and it is "".
+// Maker returns the run that created the object: the acknowledged one, or else the only one whose attempts may have been executed. It is
+// the intent's own run if none may have been, and "" if several.
 func (i *Intent) Maker() string {
 	maker := ""
 	for _, a := range i.Attempts {
@@ -290,7 +288,7 @@ func (i *Intent) Confirmed() bool {
 // Ref returns the record's own reference.
 func (r *Record) Ref() Ref { return Ref{ID: r.ID, Gen: r.Gen} }
 
-// Nonces are all that the resource's creates ever carried, the current one first.
+// Nonces returns every nonce that the record's creates sent, the current one first.
 func (r *Record) Nonces() []string {
 	var out []string
 	add := func(n string) {
@@ -308,7 +306,7 @@ func (r *Record) Nonces() []string {
 	return out
 }
 
-// Tombstone is what is left of a record that was given up; orphan look-ups still search it (SAFETY S18).
+// Tombstone remains of a dropped record, so that orphan searches can still find its object (S18).
 type Tombstone struct {
 	Stack    StackID           `json:"stack"`
 	ID       string            `json:"id"`
@@ -317,7 +315,7 @@ type Tombstone struct {
 	Nonces   []string          `json:"nonces"`
 	Key      resource.Key      `json:"key,omitempty"`
 	Identity resource.Identity `json:"identity,omitzero"`
-	Nonce    string            `json:"nonce,omitempty"`  // the one that the object of that identity has
+	Nonce    string            `json:"nonce,omitempty"`  // the nonce on the object with that identity
 	Output   value.Map         `json:"output,omitempty"` // of WhyElsewhere: has the hash of the file, sealed
 	Why      string            `json:"why"`              // "abandoned", "not found when given up", WhyRetained
 	Note     string            `json:"note,omitempty"`
@@ -352,10 +350,10 @@ func StepRetired(id string, gen int) string {
 	return fmt.Sprintf("state:persist:%s:retired:%d", id, gen)
 }
 
-// StepForget is the step that forgets a generation, or its tombstones; nothing else is left of them (SAFETY S18).
+// StepForget is the step that forgets a generation, or its tombstones; nothing else is left of them (S18).
 func StepForget(id string, gen int) string { return fmt.Sprintf("state:forget:%s:%d", id, gen) }
 
-// StepRestore is the step that makes a record of a tombstone again.
+// StepRestore is the step that turns a tombstone back into a record.
 func StepRestore(id string, gen int) string { return fmt.Sprintf("state:restore:%s:%d", id, gen) }
 
 // StepSettle is the n-th wait for readiness.
@@ -371,15 +369,15 @@ type Owner struct {
 	PID       int    `json:"pid"`
 	BootID    string `json:"bootId,omitempty"`    // of the running kernel
 	StartTick string `json:"startTick,omitempty"` // start time of the process, as the kernel says
-	Space     string `json:"space,omitempty"`     // PID namespace: a container counts its processes for itself
+	Space     string `json:"space,omitempty"`     // PID namespace, since each container has its own PIDs
 	Job       string `json:"job,omitempty"`       // link to the CI job
 }
 
-// Hold is the exclusive right to change a stack. It survives a crash and never expires on its own.
+// Hold is a stack's lock. It survives a crash and never expires.
 type Hold struct {
 	Stack     StackID   `json:"stack"`
 	Execution string    `json:"execution"`
-	Epoch     uint64    `json:"epoch"` // raised by every acquisition, a resume too (SAFETY S33)
+	Epoch     uint64    `json:"epoch"` // raised by every acquisition, a resume too (S33)
 	Verb      string    `json:"verb"`
 	Owner     Owner     `json:"owner"`
 	Since     time.Time `json:"since"`
@@ -387,9 +385,9 @@ type Hold struct {
 	Plan      string    `json:"plan,omitempty"`     // fingerprint
 	Of        string    `json:"of,omitempty"`       // of a rollback: the execution that is rolled back
 	Only      []string  `json:"only,omitempty"`     // IDs that the run was limited to, to say what to run next; nil for all
-	Gen       int       `json:"gen,omitempty"`      // of a removal of one generation: which; 0 otherwise
+	Gen       int       `json:"gen,omitempty"`      // set if the run removes one generation
 	Basis     Basis     `json:"basis,omitzero"`
-	// Taken is the hold this one was taken from; its owner may still be changing things until its deadline.
+	// Taken is the lock that this one replaced. Its owner may still send calls until their deadline.
 	Taken *Hold `json:"taken,omitempty"`
 }
 
@@ -399,8 +397,7 @@ func (h Hold) Begun() Execution {
 		Basis: h.Basis}
 }
 
-// Decision is what an operator approved for one uncertain record. It is bound to the record's revision and the facts
-// its verdict used (SAFETY S17).
+// Decision is the user's answer for one uncertain record. It is valid only for this revision and these facts (S17).
 type Decision struct {
 	Stack     StackID   `json:"stack"`
 	ID        string    `json:"id"`
@@ -410,7 +407,7 @@ type Decision struct {
 	Verdict   string    `json:"verdict"`
 	Choice    Choice    `json:"choice"`
 	Physical  string    `json:"physical,omitempty"` // which candidate
-	Entered   string    `json:"entered,omitempty"`  // the ID that an operator typed, whose object was looked up beside the others
+	Entered   string    `json:"entered,omitempty"`  // an ID that the user typed
 	Note      string    `json:"note,omitempty"`
 	Who       string    `json:"who"`
 	At        time.Time `json:"at"`
@@ -419,7 +416,7 @@ type Decision struct {
 	Outcome   string    `json:"outcome,omitempty"`
 }
 
-// Look is one look at the cloud: what it was and what it said.
+// Look is one read of the cloud and its result.
 type Look struct {
 	Call   string    `json:"call"`
 	At     time.Time `json:"at"` // the service's clock
@@ -432,7 +429,7 @@ type Choice string
 const (
 	Reclaim   Choice = "reclaim"  // keep the object as this record's
 	Adopt     Choice = "adopt"    // typed: take over an object that nothing proves ours
-	Replace   Choice = "replace"  // reclaim, then replace: two approvals in one walk
+	Replace   Choice = "replace"  // reclaim, then replace; each has its own approval
 	Retry     Choice = "retry"    // send the create again
 	DeleteIt  Choice = "delete"   // delete the object found
 	Abandon   Choice = "abandon"  // give the record up; a tombstone stays
@@ -443,8 +440,7 @@ const (
 	EnterID   Choice = "enter-id" // name the object; it is looked up and judged first
 )
 
-// Evidence is an acknowledgement or an emergency entry that arrived outside a hold (SAFETY S34, S36). It is read by
-// recovery and never changes a record by itself.
+// Evidence is an acknowledgement that a run could not commit (S34, S36). Recovery reads it; it never changes a record by itself.
 type Evidence struct {
 	Seq       uint64            `json:"seq"`
 	At        time.Time         `json:"at"`
@@ -460,8 +456,7 @@ type Evidence struct {
 	Source    string            `json:"source"` // "stale holder", "emergency file"
 }
 
-// Execution is the summary of one run, kept in the store for status, history and output. It is written with the hold and again
-// with its release; one that died keeps no end.
+// Execution is the summary of one run. It is written when the lock is taken and when it is released, so a run that died has no end.
 type Execution struct {
 	ID       string    `json:"id"`
 	Stack    StackID   `json:"stack"`
@@ -475,11 +470,11 @@ type Execution struct {
 	Result   string    `json:"result,omitempty"` // for a person
 	Exit     int       `json:"exit"`             // once it has ended
 	Only     []string  `json:"only,omitempty"`   // IDs that it was limited to; empty: all
-	Gen      int       `json:"gen,omitempty"`    // of a removal of one generation: which
+	Gen      int       `json:"gen,omitempty"`    // set if the run removes one generation
 	Basis    Basis     `json:"basis,omitzero"`
 	// Counts says how many items had each result, by the result's word.
 	Counts map[string]int `json:"counts,omitempty"`
-	// Outputs are the stack's outputs as a deploy left them, sealed. Nil: the run resolved none, and those of an earlier one stand.
+	// Outputs are the stack's outputs after the run, sealed. If nil, those of an earlier run still apply.
 	Outputs []Output `json:"outputs"`
 }
 

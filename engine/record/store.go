@@ -6,7 +6,7 @@ import (
 	"fmt"
 )
 
-// Fence is what every transaction on records, journal and tombstones is checked against (SAFETY S33).
+// Fence identifies a lock. Every write to records, journal and tombstones is checked against it (S33).
 type Fence struct {
 	Stack     StackID
 	Execution string
@@ -15,37 +15,37 @@ type Fence struct {
 
 // Errors of the store that callers branch on.
 var (
-	// ErrStale: the hold was taken by someone else. The process must stop changing anything.
+	// ErrStale means that another run took the lock. The process must stop changing anything.
 	ErrStale = errors.New("lock lost: another run took it")
-	// ErrNoHold: the execution that was named holds nothing, and nobody else does.
+	// ErrNoHold means that the stack is not locked.
 	ErrNoHold = errors.New("no such lock")
-	// ErrConflict: the record is not at the revision the caller saw.
+	// ErrConflict means that the record changed since the caller read it.
 	ErrConflict = errors.New("record changed since it was read")
-	// ErrNoStore: there is no store here, and this verb may not make one (SAFETY S35).
+	// ErrNoStore means that no store exists and this command may not create one (S35).
 	ErrNoStore = errors.New("no store")
-	// ErrOlder: the store has an older schema, and was not to be brought up to date.
+	// ErrOlder means that the store has an older schema and must not be upgraded.
 	ErrOlder = errors.New("store is from an older version")
-	// ErrNewer: the store was written by a newer version.
+	// ErrNewer means that a newer version wrote the store.
 	ErrNewer = errors.New("store is from a newer version")
-	// ErrDamaged: the store's file, or a bucket of it, cannot be read.
+	// ErrDamaged means that the store cannot be read.
 	ErrDamaged = errors.New("store is damaged")
-	// ErrLocked: another process kept the file locked for the whole bounded wait.
+	// ErrLocked means that waiting for another process's file lock timed out.
 	ErrLocked = errors.New("store is locked")
-	// ErrWrite: the store could not be written (SAFETY S36). In a team store the whole transaction may still have arrived.
+	// ErrWrite: the store could not be written (S36). In a team store the whole transaction may still have arrived.
 	// That is safe: the caller sends nothing more, so it leaves what a kill would leave.
 	ErrWrite = errors.New("store could not be written")
 )
 
-// HeldError says who holds a stack.
+// HeldError says who has a stack's lock.
 type HeldError struct{ Hold Hold }
 
-// Error names the holder and the line that takes the hold.
+// Error names the lock's owner.
 func (e *HeldError) Error() string {
 	return fmt.Sprintf("%s is locked by run %s (%s, %s on %s, pid %d)", e.Hold.Stack, e.Hold.Execution,
 		e.Hold.Verb, e.Hold.Owner.User, e.Hold.Owner.Host, e.Hold.Owner.PID)
 }
 
-// ClaimedError says that another live record has the physical key (SAFETY S3).
+// ClaimedError says that another live record has the physical key (S3).
 type ClaimedError struct {
 	Claim string
 	By    StackID
@@ -85,7 +85,7 @@ type View interface {
 type BadRecord struct {
 	Key    string
 	Reason string
-	// ID and Gen are what the key says, where it says them; the body may say otherwise.
+	// ID and Gen come from the key, if it has them. The body may disagree.
 	ID  string `json:",omitempty"`
 	Gen int    `json:",omitempty"`
 }
@@ -93,9 +93,8 @@ type BadRecord struct {
 // Tx is a transaction under a Fence. All of it is committed, or nothing.
 type Tx interface {
 	View
-	// PutRecord writes r. r.Rev must be the revision that was read (0 for a new one); the record gets the next, and the
-	// step's sequence. A record with a Claim that another live record has is refused with *ClaimedError.
-	// Retired, adopted and abandoned: claims of tombstones do not count.
+	// PutRecord writes r and gives it the next revision and the step's number. r.Rev must be the revision that was read, or 0 for a new
+	// record. It returns *ClaimedError if another live record has the claim; tombstones claim nothing.
 	PutRecord(r *Record, step Step) error
 	// DropRecord removes a record and, unless t is nil, leaves a tombstone and sets its Seq.
 	DropRecord(r *Record, t *Tombstone, step Step) error
@@ -111,7 +110,7 @@ type Tx interface {
 	PutExecution(Execution) error
 }
 
-// Store is the port. Implementations: store (bbolt). storetest is its conformance suite.
+// Store keeps records durably. Package store implements it, and storetest is its conformance suite.
 type Store interface {
 	ID() string
 	// Read runs f on a consistent view. It never waits longer than a bounded time for a writer (ErrLocked).
@@ -120,22 +119,21 @@ type Store interface {
 	// concurrent callers may share one commit; f may run more than once and must be free of other effects.
 	Write(ctx context.Context, fence Fence, f func(Tx) error) error
 
-	// Acquire makes a hold for h.Execution, *HeldError when there is one. It returns the hold with its epoch.
+	// Acquire locks the stack and returns the lock with its epoch, or *HeldError.
 	Acquire(ctx context.Context, h Hold) (Hold, error)
-	// Take replaces the hold of execution from by h and raises the epoch.
+	// Take replaces the lock of run from with h, and raises the epoch.
 	Take(ctx context.Context, from string, h Hold) (Hold, error)
-	// Release ends the hold if it is still the fence's.
+	// Release unlocks the stack if the fence still has the lock.
 	Release(ctx context.Context, fence Fence, e Execution) error
-	// ClearHold removes the hold of a dead execution, without an execution of its own. With no execution it removes a
-	// hold that cannot be read, and only that.
+	// ClearHold removes a dead run's lock. With no run given, it removes only an unreadable lock.
 	ClearHold(ctx context.Context, s StackID, execution string) error
 
-	// SavePlan keeps a plan; the only thing a reading verb writes (SAFETY S37).
+	// SavePlan stores a plan. It is the only write of a read-only command (S37).
 	SavePlan(ctx context.Context, s StackID, fingerprint string, plan []byte) error
-	// AddEvidence appends what a stale holder learned; it needs no hold (SAFETY S34).
+	// AddEvidence stores what a run learned after it lost the lock (S34).
 	AddEvidence(ctx context.Context, e Evidence) error
 	// Emergency writes evidence beside the store when the store itself cannot be written, and returns the file's path.
 	Emergency(e []Evidence) (string, error)
-	// SaveDecision keeps a decision before it is carried out; it needs no hold (SAFETY S17).
+	// SaveDecision stores a decision before it is carried out. It needs no lock (S17).
 	SaveDecision(ctx context.Context, d Decision) error
 }

@@ -6,7 +6,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// Marks are the ownership tags of S4. An adopted object has no nonce.
+// Marks returns the ownership tags (S4). An adopted object has no nonce.
 func Marks(store string, stack record.StackID, id, nonce string) resource.Tags {
 	tags := resource.Tags{resource.TagStore: store, resource.TagStack: stack.String(), resource.TagResource: id}
 	if nonce != "" {
@@ -15,7 +15,7 @@ func Marks(store string, stack record.StackID, id, nonce string) resource.Tags {
 	return tags
 }
 
-// CreateOf is the create that an intent stands for.
+// CreateOf builds the create request of an intent.
 func CreateOf(in *record.Intent, marks resource.Tags, params value.Map) resource.Create {
 	return resource.Create{Key: in.Key, Params: params, Token: in.Token, Tags: marks}
 }
@@ -33,8 +33,8 @@ func BodyOf(p resource.Provider, s value.Sealer, c resource.Create) string {
 	return s.Sum(text)
 }
 
-// Identical returns the params with which the last create of a record can be sent again as it was. Where it held secrets, which the store has
-// only as hashes, now must have the same ones. false: nobody can send it any more (SAFETY S11).
+// Identical returns the params that repeat a record's last create exactly, if possible. Secrets are stored as hashes, so now must supply
+// them (S11).
 func Identical(p resource.Provider, s value.Sealer, store string, r *record.Record, now value.Map) (value.Map, bool) {
 	in := r.Intent
 	if in == nil || in.Token == "" {

@@ -125,7 +125,7 @@ func requestLines(e Evidence) (lines []Line) {
 	return lines
 }
 
-// withoutAnswer is what an operator can do while the handler says nothing.
+// withoutAnswer is what the user can do while the handler says nothing.
 func withoutAnswer(e Evidence) (out []Option) {
 	q := e.Record.OpenRequest()
 	late := !e.Now.Before(q.Deadline)

@@ -18,33 +18,33 @@ type Evidence struct {
 	Now       time.Time
 	Sealer    value.Sealer
 
-	Looked  bool          // false: opened from the store alone
-	LookErr error         // the look gave no answer; never NotFound, which is one
-	Wrong   string        // why the look was made in another place than the record's (SAFETY S2); "" when it was not
-	Looks   []record.Look // what was asked, and what it said
-	Entered string        // physical ID that an operator typed; its object is a candidate however it was found
+	Looked  bool          // false if only the store was read
+	LookErr error         // why the read failed; never NotFound
+	Wrong   string        // set if the client points at another account or machine than the record's (S2)
+	Looks   []record.Look // the reads and their results
+	Entered string        // a physical ID that the user typed; its object is always a candidate
 
-	// Candidates are all objects found, unjudged. Owner nil on a taggable type: whose it is could not be read.
+	// Candidates are all objects found. For a taggable type, a nil Owner means that the tags could not be read.
 	Candidates []resource.Candidate
 	Claims     map[string]record.Record // by physical ID: the live record of another resource that claims it
 	Retired    []record.Record          // earlier generations of this resource
 	Rivals     []record.Record          // other unfinished records of the type, which a candidate may fit as well (S13)
 	Tombstones []record.Tombstone       // of this resource
-	Stray      []record.Evidence        // acknowledgements that came in outside a hold (S34, S36)
-	Requests   []Request                // what the service says of the creates that it has named
+	Stray      []record.Evidence        // acknowledgements from runs that could not commit them (S34, S36)
+	Requests   []Request                // the service's status of each asynchronous create
 	Reply      Reply                    // to a custom resource's open request
-	Again      bool                     // the last create can be sent again as it was: nothing of it is lost, and nobody removes the resource
-	Removes    bool                     // the resource is to go: nothing is sent again for it
+	Again      bool                     // the last create can be repeated exactly, and the resource is still wanted
+	Removes    bool                     // the resource is being removed, so no create is repeated
 	Steps      []record.Step            // journal of this resource, for the timeline; may be empty
 }
 
-// Request is what the service says of the create of one intent.
+// Request is the service's status of one intent's create.
 type Request struct {
 	Nonce, Name string
 	resource.Request
 }
 
-// made reports whether the request made, or may have made, the object at key. What it found there is somebody else's.
+// made reports whether the request may have created the object at key. One that existed already is somebody else's.
 func (r *Request) made(key resource.Key) bool {
 	return (r.State == resource.RequestDone || r.State == resource.RequestFailed) && len(r.Key) > 0 && r.Key.Equal(key) && !resource.Is(r.Err, resource.AlreadyExists)
 }

@@ -1,6 +1,9 @@
-// Package recovery collects the evidence about an unfinished create and judges it by the table of SAFETY.md.
+// Package recovery finds out what became of a create that got no answer.
 //
-// Its one rule: it only looks. Gather reads the store and the cloud, Judge is pure; engine/deploy carries decisions out.
+// A [Gatherer] reads the store and the cloud into [Evidence]. [Judge], a pure function, applies the verdict table of docs/safety.md and
+// returns a [Finding]: whose the object is, why, and the options. [Orphans] lists what no stack manages any more.
+//
+// The package only reads. Package deploy carries out the decisions.
 package recovery
 
 import (
@@ -54,7 +57,7 @@ type Line struct {
 	Source string     `json:"source"`        // "ListRoleTags", "store", "journal"
 	At     time.Time  `json:"at,omitzero"`   // the service's clock
 	Seq    uint64     `json:"seq,omitempty"` // when the source is the journal
-	// Candidate is the number of the candidate it is about, where there are several; 0: the record.
+	// Candidate is the candidate's number if there are several, and otherwise 0.
 	Candidate int `json:"candidate,omitempty"`
 }
 
@@ -74,10 +77,10 @@ type Option struct {
 	Follows  string        `json:"follows"`            // what follows
 	Effect   words.Facts   `json:"effect,omitempty"`   // Follows as codes
 	Typed    string        `json:"typed,omitempty"`    // text that must be typed to confirm; "" for none
-	Data     string        `json:"data,omitempty"`     // what is destroyed with the object; it wants a consent of its own (S25)
+	Data     string        `json:"data,omitempty"`     // the data destroyed with the object, which needs its own consent (S25)
 }
 
-// Candidate is one object that may be the one, as judged.
+// Candidate is one object that the create may have made.
 type Candidate struct {
 	N           int                   `json:"n"` // from 1
 	Physical    string                `json:"physical"`
@@ -91,7 +94,7 @@ type Candidate struct {
 	Observation *resource.Observation `json:"-"`
 }
 
-// Finding is what judge says of one record.
+// Finding is the result of Judge for one record.
 type Finding struct {
 	Stack    record.StackID `json:"stack"`
 	ID       string         `json:"id"`
@@ -101,13 +104,13 @@ type Finding struct {
 	Physical string         `json:"physical,omitempty"` // of the record, or of the only candidate
 	Class    resource.Class `json:"class"`
 	Status   record.Status  `json:"status"`
-	Entered  string         `json:"entered,omitempty"` // the ID that an operator typed, whose object was looked up beside the others
+	Entered  string         `json:"entered,omitempty"` // an ID that the user typed
 
 	Row     string      `json:"row"` // "2", "1b", "a"
 	Verdict Verdict     `json:"verdict"`
 	Summary string      `json:"summary"`       // one or two sentences for the user
 	Why     words.Facts `json:"why,omitempty"` // Summary as codes
-	// Auto: SAFETY S19 lets deploy and `recover --yes` carry Default out without asking.
+	// Auto is set if deploy and `recover --yes` may apply Default without asking (S19).
 	Auto bool `json:"auto"`
 	// Default is the table's default; "" when it is blocked or must be chosen.
 	Default    record.Choice `json:"default,omitempty"`
@@ -117,11 +120,11 @@ type Finding struct {
 	Lines      []Line        `json:"evidence"`
 	Timeline   []Moment      `json:"timeline"`
 	Until      time.Time     `json:"until,omitzero"` // of a wait, local clock
-	// Request is the service's own name of a create that it is still carrying out; "" otherwise.
+	// Request is the service's ID of a create that is still running.
 	Request string `json:"request,omitempty"`
-	// Incomplete is why the service gave up on the object, in its own words; "" where it did not.
+	// Incomplete is the service's reason, if the object is half made.
 	Incomplete string        `json:"incomplete,omitempty"`
-	Facts      string        `json:"facts"` // SHA-256 of the facts used (SAFETY S17)
+	Facts      string        `json:"facts"` // SHA-256 of the facts used (S17)
 	Looks      []record.Look `json:"looks"`
 	// Answer is that of a custom resource's handler; nil while there is none.
 	Answer *resource.CustomAnswer `json:"-"`
@@ -137,7 +140,7 @@ func (o Option) then(effect ...words.Fact) Option {
 	return o
 }
 
-// Target returns the candidate that the default is about; nil where it is about none, or a choice is left. Others may be listed beside it.
+// Target returns the candidate that Default applies to, or nil if there is not exactly one.
 func (f *Finding) Target() *Candidate {
 	o, ok := f.only(f.Default)
 	if !ok || o.Physical == "" {

@@ -20,26 +20,24 @@ import (
 // Gatherer collects evidence. It writes nothing and changes nothing.
 type Gatherer struct {
 	Store  record.Store
-	Cloud  resource.Cloud // may be nil where nothing is to be looked at
+	Cloud  resource.Cloud // may be nil if only the store is read
 	Sealer value.Sealer
 	Now    func() time.Time
-	// Config are the params that the stack file gives now, where there is one: a create that held secrets can be sent again only with them.
+	// Config has the template's current params, if any. A create with secrets can be repeated only with them.
 	Config value.Map
-	// Removes: what is judged is to go, so that nothing is sent again for it.
+	// Removes is set if the resource is being removed, so that no create is repeated.
 	Removes bool
 	// Parallel is how many records Survey reads at once; 0: 16.
 	Parallel int
 }
 
-// Gather reads what the store knows of an unfinished record and, with look, asks the cloud: at the record's key, or by
-// its nonces, tags and params. What the cloud answers, failures too, is evidence; an error means that the store could
-// not be read.
+// Gather collects the evidence about an unfinished record. With look, it also searches the cloud by key, nonces, tags and params. Cloud
+// failures are evidence; an error means that the store could not be read.
 func (g *Gatherer) Gather(ctx context.Context, r record.Record, look bool) (Evidence, error) {
 	return g.gather(ctx, r, look, "", nil)
 }
 
-// Enter is Gather with an ID that an operator typed: its object is looked up too and judged like any other (SAFETY
-// S15). A text that is no ID of the type is an error.
+// Enter is Gather with an ID that the user typed, which is judged like any other candidate (S15). A malformed ID is an error.
 func (g *Gatherer) Enter(ctx context.Context, r record.Record, physical string) (Evidence, error) {
 	return g.gather(ctx, r, true, physical, nil)
 }
@@ -82,7 +80,7 @@ func (g *Gatherer) Survey(ctx context.Context, stack record.StackID, look bool) 
 	return out, nil
 }
 
-// needsVerdict: an Upsert that was acknowledged is not yet owned (SAFETY S9).
+// needsVerdict includes acknowledged upserts, whose success does not prove ownership (S9).
 func (g *Gatherer) needsVerdict(r *record.Record) bool {
 	if r.Uncertain() || r.Status != record.Acknowledged {
 		return r.Uncertain()
@@ -132,7 +130,7 @@ func (g *Gatherer) gather(ctx context.Context, r record.Record, toLook bool, ent
 	return e, nil
 }
 
-// recall reads what the store knows. A failed f may be run again, so it sets what it reads.
+// recall reads the store. It overwrites its results, because the store may retry the read.
 func recall(v record.View, e *Evidence) error {
 	r := &e.Record
 	e.StoreID, e.Ancestors = v.StoreID(), v.Ancestors()
@@ -162,8 +160,7 @@ func recall(v record.View, e *Evidence) error {
 	return rivals(v, e)
 }
 
-// rivals are other unfinished records of an untaggable type: what one of them made cannot be told from what this one
-// made (SAFETY S13).
+// rivals finds other unfinished creates of an untaggable type, whose objects could be mistaken for ours (S13).
 func rivals(v record.View, e *Evidence) error {
 	stacks, err := v.Stacks()
 	if err != nil {
@@ -209,12 +206,12 @@ func claims(v record.View, e *Evidence) error {
 	return nil
 }
 
-// looker makes the looks of one record and writes down what they said.
+// looker makes the reads for one record and logs their results.
 type looker struct {
 	look.From
 	e     *Evidence
-	extra []resource.Key // to read besides: typed IDs, keys of stray acknowledgements
-	known bool           // the service has said what its create made, and that is there
+	extra []resource.Key // more keys to read: typed IDs and stray acknowledgements
+	known bool           // the service named the created object, and it exists
 }
 
 func (l *looker) look(ctx context.Context) {
@@ -235,7 +232,7 @@ func (l *looker) look(ctx context.Context) {
 	}
 }
 
-// key is where config or an acknowledgement says the object is; nil while only the cloud knows.
+// key returns the object's key from the record or its intent, or nil if only the cloud knows it.
 func (l *looker) key() resource.Key {
 	r := &l.e.Record
 	if len(r.Key) > 0 {
@@ -258,8 +255,7 @@ func (l *looker) byKey(ctx context.Context) error {
 	return nil
 }
 
-// bySearch finds by nonce, tags and place: always where the service assigns the ID, and where the service said that
-// something exists and nothing is at our spelling of the key.
+// bySearch searches if the service assigns the ID, or if it answered "exists" and nothing is at our spelling of the key.
 func (l *looker) bySearch(ctx context.Context) error {
 	if _, ok := l.Provider.(resource.Finder); !ok || l.known || l.e.Schema.KeyByParams() && !(len(l.e.Candidates) == 0 && answeredExists(l.e.Record.Intent)) {
 		return nil
@@ -298,7 +294,7 @@ func answeredExists(i *record.Intent) bool {
 	return i != nil && slices.ContainsFunc(i.Attempts, func(a record.Attempt) bool { return a.Outcome == record.Exists })
 }
 
-// place is what is known of where the object is: from what was sent, or from the part of the key that config gave.
+// place returns the known parts of the object's address.
 func (l *looker) place() resource.Key {
 	r := &l.e.Record
 	params := r.Params
@@ -314,7 +310,7 @@ func (l *looker) place() resource.Key {
 	return place
 }
 
-// queries: one for each nonce that this resource ever sent. The first asks for tags and params as well.
+// queries returns one query for each nonce that the resource ever sent. The first also matches tags and params.
 func (l *looker) queries() []resource.Query {
 	r := &l.e.Record
 	first := resource.Query{Stack: r.Stack.String(), Resource: r.ID, Key: l.place()}
@@ -338,7 +334,7 @@ func (l *looker) queries() []resource.Query {
 	return out
 }
 
-// others reads what an operator typed and what acknowledgements outside a hold named.
+// others reads the keys that the user typed or that stray acknowledgements name.
 func (l *looker) others(ctx context.Context) error {
 	for _, s := range l.e.Stray {
 		if l.e.Schema.Complete(s.Key) {
@@ -356,7 +352,7 @@ func (l *looker) others(ctx context.Context) error {
 	return nil
 }
 
-// requests asks the service what became of the creates that it has named, and looks at what they made.
+// requests asks for the status of asynchronous creates, and reads the objects that they name.
 func (l *looker) requests(ctx context.Context) error {
 	r := &l.e.Record
 	intents := r.Former
@@ -398,7 +394,7 @@ func (l *looker) read(ctx context.Context, key resource.Key) error {
 	return l.take(a, what.With(l.e.Schema.Physical(key)).String())
 }
 
-// take keeps what a look found and writes down what it said. Its error is one that leaves everything open.
+// take keeps a read's candidates and logs its result.
 func (l *looker) take(a look.Answer, says string) error {
 	if a.Err != nil {
 		says = string(resource.KindOf(a.Err))
@@ -410,7 +406,7 @@ func (l *looker) take(a look.Answer, says string) error {
 	return a.Err
 }
 
-// add keeps a candidate; one that was found in several ways is one.
+// add keeps a candidate, merging duplicates.
 func (l *looker) add(c resource.Candidate) {
 	for i := range l.e.Candidates {
 		have := &l.e.Candidates[i]

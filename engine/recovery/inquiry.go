@@ -17,7 +17,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// noEvidence is the difference between two clocks' times that says nothing (SAFETY S12).
+// noEvidence is the clock tolerance: a smaller difference proves nothing (S12).
 const noEvidence = 5 * time.Minute
 
 // object is one candidate with what was found out about it.
@@ -28,7 +28,7 @@ type object struct {
 	former   bool // carries the nonce of an intent that was given up for a later one
 	known    bool // has the unique ID that the acknowledgement gave
 	named    bool // the service says that our create made it
-	doubted  bool // the service says that our create failed at it, and only that nothing was there before speaks for it
+	doubted  bool // our create failed on it, and the only sign for us is that it is new
 	tagged   bool // carries our stack and resource tags
 	equal    bool // is equal to what was sent
 	unequal  []value.Path
@@ -36,7 +36,7 @@ type object struct {
 	claim    *record.Record  // of another resource
 	strike   string
 	why      words.Fact
-	owner    string // of strike b: who has to be named
+	owner    string // for row b: the owner that the user must type
 	retired  *record.Record
 	fields   []diff.Field
 }
@@ -44,7 +44,7 @@ type object struct {
 // proven reports whether the object is of the current intent beyond doubt.
 func (o *object) proven() bool { return o.nonce || o.known || o.named }
 
-// inquiry is the evidence with everything that follows from it, before a row is chosen.
+// inquiry is the evidence and the facts derived from it.
 type inquiry struct {
 	Evidence
 	schema    *resource.Schema // never nil
@@ -54,10 +54,10 @@ type inquiry struct {
 	left      []*object        // candidates without a strike
 	proven    []*object        // of left
 	tagged    []*object        // of left
-	equal     []*object        // of left, untaggable and fitting row 5 but for number and window
+	equal     []*object        // untaggable ones that fit row 5, apart from their number and the window
 	doubted   []*object        // of left
-	found     []*object        // objects, and those that count only once a window has passed: time alone must not void a decision (S17)
-	answer    *Request         // what the service says of the current intent's create; nil where it has not named one
+	found     []*object        // objects, including deferred ones, so that time alone never voids a decision (S17)
+	answer    *Request         // the service's status of the current create, or nil
 }
 
 func inquire(e Evidence) *inquiry {
@@ -79,14 +79,14 @@ func inquire(e Evidence) *inquiry {
 		//seed:awaited
 		if deferred := q.awaited() && q.Entered == ""; candidate && !deferred {
 			q.objects = append(q.objects, o)
-		} else if o.ByName || !q.atPreflight(o) { // a parent's other children are no news
+		} else if o.ByName || !q.atPreflight(o) { // skip a parent's earlier children
 			q.namesakes = append(q.namesakes, o)
 		}
 	}
 	oldest := func(a, b *object) int {
 		return cmp.Or(a.CreatedAt.Compare(b.CreatedAt), strings.Compare(a.physical, b.physical))
 	}
-	slices.SortStableFunc(q.objects, oldest) // of several, a copy comes after what it was made from
+	slices.SortStableFunc(q.objects, oldest) // so that a copy comes after its original
 	slices.SortStableFunc(q.found, oldest)
 	slices.SortStableFunc(q.namesakes, oldest)
 	for _, o := range q.objects {
@@ -130,7 +130,7 @@ func (q *inquiry) examine(c resource.Candidate) *object {
 	return o
 }
 
-// settle lets what the service says of the current create count as the outcome of all its attempts: under one token they are one request.
+// settle applies the request's status to all attempts, since under one token they are one request.
 func (q *inquiry) settle() {
 	for i := range q.Requests {
 		if r := &q.Requests[i]; r.Nonce == q.intent.Nonce {
@@ -155,7 +155,7 @@ func (q *inquiry) settle() {
 	q.intent.Attempts = slices.Clone(q.intent.Attempts)
 	for i := range q.intent.Attempts {
 		if a := &q.intent.Attempts[i]; a.MaybeExecuted() {
-			a.Outcome, a.Spent = outcome, outcome != record.Confirmed || len(q.answer.Key) > 0 // the same request again names the object
+			a.Outcome, a.Spent = outcome, outcome != record.Confirmed || len(q.answer.Key) > 0 // otherwise a repeat can still return the ID
 		}
 	}
 }
@@ -165,7 +165,7 @@ func (q *inquiry) sees(key resource.Key) bool {
 	return slices.ContainsFunc(q.Candidates, func(c resource.Candidate) bool { return c.Key.Equal(key) })
 }
 
-// fresh: the service ended the request so lately that what it made may not be visible.
+// fresh reports whether the request ended so recently that its object may not be visible.
 func (q *inquiry) fresh() bool {
 	ended := q.answer.EndedAt
 	if last := q.intent.Last(); ended.IsZero() && last != nil {
@@ -174,8 +174,8 @@ func (q *inquiry) fresh() bool {
 	return q.serviceNow().Before(ended.Add(crash.Scale(q.schema.Window)))
 }
 
-// ask sets what the service says of our creates against one object. An ID that the service assigns, and a name that was made up for this create,
-// nobody else can have had; under a name from config somebody else may have come first, or after.
+// ask matches the service's request results with an object. An assigned ID or generated name is proof. A name from the template is not,
+// because somebody else may have used it before or since.
 func (q *inquiry) ask(o *object) {
 	for i := range q.Requests {
 		r := &q.Requests[i]
@@ -197,7 +197,7 @@ func (q *inquiry) ask(o *object) {
 	}
 }
 
-// running is the request of the last intent that the service is still carrying out, nil when there is none.
+// running returns the last intent's request if it is still running, or nil.
 func (e *Evidence) running() *Request {
 	for i := range e.Requests {
 		if r := &e.Requests[i]; r.State == resource.RequestRunning && e.Record.Intent != nil && r.Nonce == e.Record.Intent.Nonce {
@@ -207,7 +207,7 @@ func (e *Evidence) running() *Request {
 	return nil
 }
 
-// compare sets the object against what was sent; without an intent there is nothing to compare with.
+// compare compares the object with what the intent sent.
 func (q *inquiry) compare(o *object) {
 	if q.intent.Params == nil || q.Schema == nil {
 		return
@@ -225,8 +225,7 @@ func (q *inquiry) compare(o *object) {
 	}
 }
 
-// isCandidate: the object at the key; for types without a key of ours, what carries our nonce or tags, or is an equal
-// sibling. A name alone makes no candidate.
+// isCandidate accepts the object at the key. For assigned IDs it accepts our nonce, our tags or equal params, but never a name alone.
 func (q *inquiry) isCandidate(o *object) bool {
 	switch {
 	case q.atKey() || q.Entered != "" && o.physical == q.Entered || o.proven():
@@ -244,13 +243,12 @@ func (q *inquiry) awaited() bool {
 	return !q.atKey() && q.answer != nil && q.answer.made(q.answer.Key) && !q.sees(q.answer.Key) && q.fresh()
 }
 
-// atKey reports whether the config addresses the object: by its key, or by a natural key.
+// atKey reports whether the template addresses the object: by its key, or by a natural key.
 func (q *inquiry) atKey() bool {
 	return q.schema.Identity == resource.Named || q.schema.Identity == resource.Upsert
 }
 
-// strike says why an object cannot be the one. What carries our nonce is never struck, and an adoption under way is
-// judged by the identity it names.
+// strike rules an object out. It spares objects with our nonce, and adoptions, which are judged by identity.
 func (q *inquiry) strike(o *object) {
 	if o.proven() || o.former || q.Record.Status == record.Adopting || q.ownershipUnread(o) {
 		return
@@ -281,7 +279,7 @@ func (q *inquiry) ownershipUnread(o *object) bool {
 }
 
 // foreignOwner names another store or tool whose marks the object carries. An ancestor's tags are ours only together
-// with the recorded unique ID (SAFETY S4).
+// with the recorded unique ID (S4).
 func (q *inquiry) foreignOwner(o *object) string {
 	switch store := o.Owner[resource.TagStore]; {
 	case store == "" || store == q.StoreID:
@@ -309,7 +307,7 @@ func (q *inquiry) atPreflight(o *object) bool {
 		return false
 	}
 	same, known := p.Identity.Same(o.Identity)
-	return known && same || !known && q.atKey() // nothing tells them apart: what was there is what is there
+	return known && same || !known && q.atKey() // without an identity, assume that it is the same object
 }
 
 // older reports whether the object is older than the intent beyond doubt, by the service's clock.
@@ -331,24 +329,24 @@ func (q *inquiry) retiredWith(o *object) *record.Record {
 	return nil
 }
 
-// presumable: what row 5 asks of one object, but for its number and the window.
+// presumable reports whether an object fits row 5, apart from uniqueness and the window.
 func (q *inquiry) presumable(o *object) bool {
 	return !q.schema.Taggable() && o.equal && q.absentBefore() && (q.acknowledged() || q.maybeSent())
 }
 
-// absentBefore reports whether the preflight said that nothing was there. For Assigned types, what was there is struck.
+// absentBefore reports whether the preflight found nothing. For Assigned types, whatever it found is ruled out separately.
 func (q *inquiry) absentBefore() bool {
 	p := q.intent.Preflight
 	return p.Absent || q.schema.Identity == resource.Assigned && !p.At.IsZero() && p.Identity == nil
 }
 
-// acknowledged reports whether the service named the object. A success without an ID is none.
+// acknowledged reports whether the service returned the object's ID.
 func (q *inquiry) acknowledged() bool {
 	return q.Record.Status == record.Acknowledged || !q.Record.AckedAt.IsZero() && len(q.Record.Key) > 0 ||
 		q.answer != nil && q.answer.State == resource.RequestDone && len(q.answer.Key) > 0
 }
 
-// attempts are all sendings, those of former intents too.
+// attempts returns the attempts of all intents.
 func (q *inquiry) attempts() []record.Attempt {
 	var all []record.Attempt
 	for _, i := range q.Record.Former {
@@ -361,7 +359,7 @@ func (q *inquiry) maybeSent() bool {
 	return slices.ContainsFunc(q.attempts(), record.Attempt.MaybeExecuted)
 }
 
-// allRefused: nothing that was sent can have been executed.
+// allRefused reports whether no attempt can have been executed.
 func (q *inquiry) allRefused() bool {
 	if q.Record.Intent == nil || q.acknowledged() {
 		return false
@@ -409,7 +407,7 @@ func (q *inquiry) lastSend() time.Time {
 	return last.Add(q.intent.Offset)
 }
 
-// window returns how much longer absence may be "not visible yet" (SAFETY S12); zero or less: it has passed.
+// window returns how much longer absence may be "not visible yet" (S12); zero or less: it has passed.
 func (q *inquiry) window() time.Duration {
 	sent := q.lastSend()
 	if sent.IsZero() {
@@ -419,7 +417,7 @@ func (q *inquiry) window() time.Duration {
 	return sent.Add(crash.Scale(q.schema.Window)).Sub(q.serviceNow())
 }
 
-// deletionWindow is the same after the deletion of a retired generation was sent.
+// deletionWindow is window for the deletion of a retired generation.
 func (q *inquiry) deletionWindow(r *record.Record) time.Duration {
 	if r.DeleteSent.IsZero() {
 		return 0
@@ -427,8 +425,8 @@ func (q *inquiry) deletionWindow(r *record.Record) time.Duration {
 	return r.DeleteSent.Add(q.intent.Offset + crash.Scale(q.schema.Window)).Sub(q.serviceNow())
 }
 
-// tokenEnds is until when the last create can be sent again under its token, by the service's clock: a little less than the service remembers it,
-// from its first use. Zero: it cannot, since the service has ended the request, or has none that may have been carried out.
+// tokenEnds returns when the token stops being safe, by the service's clock and with a margin. It is zero if the request has ended or
+// cannot have been executed.
 func (q *inquiry) tokenEnds() time.Time {
 	tried := q.intent.Attempts
 	if !q.schema.Tokened() || q.intent.Token == "" || !slices.ContainsFunc(tried, record.Attempt.MaybeExecuted) ||
@@ -441,8 +439,8 @@ func (q *inquiry) tokenEnds() time.Time {
 //seed:token-life
 func (q *inquiry) tokenAlive() bool { return q.serviceNow().Before(q.tokenEnds()) }
 
-// replayable: the same request again says what became of the first, and cannot make a second object. A put would write over what is there, and
-// what is there without our nonce, where it could carry that, is not explained by it.
+// replayable reports whether repeating the request reveals its result without making a second object. It is false if an upsert would
+// overwrite an existing object, or if one exists that should have our nonce and does not.
 func (q *inquiry) replayable() bool {
 	//seed:replay
 	return q.Again && q.tokenAlive() && !q.acknowledged() && (len(q.left) == 0 || q.schema.Identity != resource.Upsert && !slices.ContainsFunc(q.left, func(o *object) bool {
@@ -450,13 +448,13 @@ func (q *inquiry) replayable() bool {
 	}))
 }
 
-// sameIdentity: what an adoption named is there. An object of a type without identity is told by its key alone.
+// sameIdentity reports whether o is the object being adopted. Without an identity, the key decides.
 func (q *inquiry) sameIdentity(o *object) bool {
 	same, known := q.Record.Identity.Same(o.Identity)
 	return same || !known && q.Record.Identity.IsZero() && o.Identity.IsZero()
 }
 
-// facts hashes existence, identity, ownership and the compared fields; nothing that moves with time alone (SAFETY S17).
+// facts hashes existence, identity, ownership and the compared fields; nothing that moves with time alone (S17).
 func (q *inquiry) facts() string {
 	type fact struct {
 		Physical, UniqueID, Strike, Claim string
@@ -479,7 +477,7 @@ func (q *inquiry) facts() string {
 		all.Request += r.Name + " " + string(r.State) + "\n"
 	}
 	recorded := q.Record.Former
-	if q.Record.Intent != nil { // as it is written, not as the service's answer and the time make it
+	if q.Record.Intent != nil { // as stored: the derived outcomes change with time
 		recorded = append(slices.Clone(recorded), *q.Record.Intent)
 	}
 	for _, i := range recorded {

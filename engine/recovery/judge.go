@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// row is one line of the verdict table of SAFETY.md. Rows are tried in order; the first that fits is the verdict.
+// row is one line of the verdict table in docs/safety.md. The first row that fits decides.
 type row struct {
 	name    string
 	verdict Verdict
@@ -77,12 +77,12 @@ func Judge(e Evidence) Finding {
 	return f
 }
 
-// answered: the look says what is there.
+// answered reports whether the cloud was read successfully.
 func (q *inquiry) answered() bool {
 	return q.Schema != nil && q.Looked && q.LookErr == nil && q.Wrong == ""
 }
 
-// unread: something is there, and whose it is cannot be told.
+// unread reports whether a candidate's owner could not be read.
 func (q *inquiry) unread() bool { return slices.ContainsFunc(q.objects, q.ownershipUnread) }
 
 func (q *inquiry) adopting() bool { return q.Record.Status == record.Adopting }
@@ -96,17 +96,17 @@ func (q *inquiry) there() bool {
 	return false
 }
 
-// struck: every candidate is, the first by that strike. Types without a key of ours go on as absent.
+// struck fits if all candidates are ruled out, the deciding one by this row. Assigned types fall through as absent.
 func struck(strike string) func(*inquiry) bool {
 	return func(q *inquiry) bool {
 		return q.decidesByStrike() && len(q.left) == 0 && len(q.objects) > 0 && q.struckOne().strike == strike
 	}
 }
 
-// decidesByStrike: an object at our key is in the way of every further create. So is one that an operator named.
+// decidesByStrike reports whether a ruled-out object still matters: it has our key, or the user named it.
 func (q *inquiry) decidesByStrike() bool { return q.atKey() || q.Entered != "" }
 
-// struckOne is the object whose strike is the verdict: the one an operator named, else the first.
+// struckOne returns the object that the user named, or else the first.
 func (q *inquiry) struckOne() *object {
 	for _, o := range q.objects {
 		if o.physical == q.Entered {
@@ -219,7 +219,7 @@ func (q *inquiry) sayOurs(f *Finding) {
 	f.Offered = append(q.keep(o), q.deleteIt(o, ""), q.abandon())
 }
 
-// sayHalfMade: nothing but its place and its time speaks for an object under a name that others can use too.
+// sayHalfMade leaves the choice to the user: only its name and timing tie the object to our create.
 func (q *inquiry) sayHalfMade(f *Finding) {
 	o := q.doubted[0]
 	f.Physical, f.Incomplete = o.physical, q.answer.why()
@@ -250,7 +250,7 @@ func (q *inquiry) sayPresumed(f *Finding) {
 	f.Offered = append(q.keep(o), q.abandon(), q.deleteIt(o, o.physical))
 }
 
-// sayEarly: rows 5 and 6 judge only what can be seen as a whole, after the window. To wait for that sends nothing.
+// sayEarly waits, because rows 5 and 6 need all candidates to be visible. Waiting sends nothing.
 func (q *inquiry) sayEarly(f *Finding) {
 	f.explain(words.TooEarly.With())
 	if len(q.equal) == 1 {

@@ -34,7 +34,7 @@ func views(objects []*object) []Candidate {
 	return out
 }
 
-// lines lists the evidence: of each candidate, of what was sent, of what was looked at. What is missing is said.
+// lines lists the evidence about candidates, requests and reads, including what is missing.
 func (q *inquiry) lines() []Line {
 	var out []Line
 	for i, o := range q.objects {
@@ -122,7 +122,7 @@ func (q *inquiry) tagLines(o *object, tags Line) []Line {
 	return out
 }
 
-// unsentTags are tags that the create did not send: whoever made the object, or looks after it, may be told by them.
+// unsentTags lists the tags that the create did not send. They may identify the real owner.
 func (q *inquiry) unsentTags(o *object) []string {
 	sent := tagsOf(q.intent.Params)
 	var out []string
@@ -147,7 +147,7 @@ func tagsOf(params value.Map) map[string]string {
 	return out
 }
 
-// before says what the look before the intent says of the object.
+// before reports what the preflight knew of the object.
 func (q *inquiry) before(o *object) Line {
 	p := q.intent.Preflight
 	l := Line{Source: cmp.Or(p.Source, "first check"), At: p.At, Seq: q.creatingSeq()}
@@ -155,7 +155,7 @@ func (q *inquiry) before(o *object) Line {
 	switch {
 	case q.atPreflight(o):
 		return l.say(Against, words.SignThereBefore)
-	case older && !q.atKey(): // the look asked for what is named alike, and this is not
+	case older && !q.atKey(): // the preflight searched by name, and this has another
 		return l.say(Neutral, words.SignNotListed)
 	case q.absentBefore() || len(p.Existing) > 0:
 		return l.say(For, words.SignAbsentBefore)
@@ -202,7 +202,7 @@ func sameness(o *object, l Line) Line {
 	return l.say(Neutral, words.SignUnequal, words.Some(o.unequal, 3))
 }
 
-// absence says what the looks said, where nothing was found that could be the one.
+// absence lists the reads that found no candidate.
 func (q *inquiry) absence() []Line {
 	if !q.Looked {
 		return []Line{Line{Source: "store"}.say(Missing, words.SignNotChecked)}
@@ -224,7 +224,7 @@ func (q *inquiry) absence() []Line {
 	return out
 }
 
-// sent says what is known of each sending.
+// sent lists the outcome of each attempt.
 func (q *inquiry) sent() []Line {
 	if q.Record.Intent == nil {
 		return []Line{Line{Source: "journal"}.say(Missing, words.SignNoRequest)}
@@ -262,7 +262,7 @@ func code(a record.Attempt) string {
 	return " (" + a.Code + ")"
 }
 
-// requests says what the service says of the creates that it has named.
+// requests lists the status of each asynchronous create.
 func (q *inquiry) requests() []Line {
 	var out []Line
 	for i := range q.Requests {
@@ -326,7 +326,7 @@ func prepared(i *record.Intent) words.Fact {
 	return code.With(cmp.Or(i.Name, "a new one"), short(i.Nonce), len(i.Preflight.Existing))
 }
 
-// creatingSeq is the journal's number of the intent: of its step, or, while nothing was written since, of the record.
+// creatingSeq returns the intent's journal number. Without the journal, a record that is unchanged since then has it.
 func (q *inquiry) creatingSeq() uint64 {
 	for _, s := range q.Steps {
 		if s.Name == record.StepCreating(q.Record.ID, q.Record.Gen) {

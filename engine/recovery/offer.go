@@ -15,7 +15,7 @@ const (
 	NoLoss = "nothing"
 )
 
-// keep offers an object as the record's, and where the diff would replace it, that as two approvals in one walk (S16).
+// keep offers to reclaim an object, and also to replace it if the diff requires that (S16).
 func (q *inquiry) keep(o *object) []Option {
 	reclaim := Option{Choice: record.Reclaim, Physical: o.physical, Call: keepCall(o.fields), Loss: NoLoss}
 	out := []Option{reclaim.then(words.KeepsAs.With(o.physical, q.Record.ID), afterKeeping(o))}
@@ -81,7 +81,7 @@ func (q *inquiry) chooseFrom(objects []*object) []Option {
 	return append(out, q.abandon())
 }
 
-// adopt is always typed: nothing proves the object ours.
+// adopt always needs a typed confirmation, since nothing proves that the object is ours.
 func (q *inquiry) adopt(o *object, typed string) Option {
 	option := Option{Choice: record.Adopt, Physical: o.physical, Call: q.tagCall(), Typed: typed,
 		Loss: words.RiskOfOwner.With().String(),
@@ -99,7 +99,7 @@ func (q *inquiry) tagCall() string {
 	return NoCall
 }
 
-// deleteIt asks to type where only a presumption says that it is ours, or where data goes with it.
+// deleteIt needs a typed confirmation if ownership is only presumed or data is lost.
 func (q *inquiry) deleteIt(o *object, typed string) Option {
 	option := Option{Choice: record.DeleteIt, Physical: o.physical, Call: q.schema.DeleteCall(), Loss: q.loss(o), Typed: typed}
 	if q.schema.DataBearing {
@@ -139,7 +139,7 @@ func wait(until time.Time) Option {
 	return Option{Choice: record.Wait, Call: NoCall, Loss: NoLoss}.then(words.CheckedAgainAt.With(words.Clock(until)))
 }
 
-// later leaves a record uncertain; that can always be done.
+// later is always offered.
 func later() Option {
 	return Option{Choice: record.Later, Call: NoCall, Loss: NoLoss}.then(words.StaysUncertain.With())
 }

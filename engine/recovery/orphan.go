@@ -10,24 +10,24 @@ import (
 	"reclaim/engine/words"
 )
 
-// OrphanKind says why nobody looks after a record or tombstone.
+// OrphanKind says why a record or tombstone is an orphan.
 type OrphanKind string
 
 const (
-	OrphanUnfinished OrphanKind = "unfinished" // a create or adoption that no run is carrying on
-	OrphanDeleting   OrphanKind = "deleting"   // a delete that no run is carrying on
-	OrphanReplaced   OrphanKind = "replaced"   // an earlier generation whose object was to go
-	OrphanUnnamed    OrphanKind = "unnamed"    // the stack file that was looked at does not name it
+	OrphanUnfinished OrphanKind = "unfinished" // an interrupted create or adoption
+	OrphanDeleting   OrphanKind = "deleting"   // an interrupted delete
+	OrphanReplaced   OrphanKind = "replaced"   // a replaced generation that was not deleted
+	OrphanUnnamed    OrphanKind = "unnamed"    // the template no longer names it
 	OrphanLeft       OrphanKind = "left"       // a destroy ended and left it
 	OrphanTombstone  OrphanKind = "tombstone"  // given up; its object may be there, or may still come
 )
 
-// OrphanKinds returns all of them.
+// OrphanKinds returns all kinds.
 func OrphanKinds() []OrphanKind {
 	return []OrphanKind{OrphanUnfinished, OrphanDeleting, OrphanReplaced, OrphanUnnamed, OrphanLeft, OrphanTombstone}
 }
 
-// Orphan is a record whose resource no stack file names any more, an unfinished one that no run carries on, or a tombstone.
+// Orphan is a record that no template names, an interrupted one, or a tombstone.
 type Orphan struct {
 	Stack    record.StackID `json:"stack"`
 	ID       string         `json:"id"`
@@ -36,22 +36,21 @@ type Orphan struct {
 	Status   string         `json:"status"` // of the record; "tombstone"
 	Kind     OrphanKind     `json:"kind"`
 	Why      string         `json:"why"`
-	Physical string         `json:"physical,omitempty"` // of the record; of a tombstone only its schema can tell
-	Since    time.Time      `json:"since"`              // of the last that was written of it, local clock
+	Physical string         `json:"physical,omitempty"` // empty for a tombstone, whose key needs the schema
+	Since    time.Time      `json:"since"`              // the last write, local clock
 
 	Record    *record.Record    `json:"-"`
 	Tombstone *record.Tombstone `json:"-"` // one of both
 }
 
-// Named is what is known of the names in a stack's file.
+// Named has the logical IDs of a stack's template.
 type Named struct {
 	IDs    map[string]bool
 	Source string // "plan 7f3a91c2 of orders.yaml, made 2 h ago"
 }
 
-// Orphans lists a stack's orphans, from the store alone, by ID and generation. named is nil where nothing is known of the
-// stack's file: then no record is taken to be unnamed. alive says of a hold's process whether it runs; while it does, what
-// is unfinished is its business.
+// Orphans lists a stack's orphans from the store alone, by ID and generation. named is nil if the template is unknown. While the lock's
+// process is alive, its records are not orphans.
 func Orphans(v record.View, stack record.StackID, named *Named, alive func(record.Owner) resource.Tri) ([]Orphan, error) {
 	records, _, err := v.Records(stack)
 	if err != nil {
@@ -92,20 +91,20 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 	return out, nil
 }
 
-// unfinished says of each status of an uncertain record why it is an orphan.
+// unfinished has the reason for each uncertain status.
 var unfinished = map[record.Status]words.Code{
 	record.Creating: words.OrphanUncertain,
 	record.Adopting: words.OrphanHalfTakenOver,
 }
 
-// finder is what records of one stack are compared with.
+// finder classifies the records of one stack.
 type finder struct {
 	named     *Named
 	runs      bool   // a run is under way
-	destroyed string // the run that ended a destroy last; "" when the last was none
+	destroyed string // the last run, if it was a destroy
 }
 
-// destroyedBy names the last run if it was to destroy the whole stack. One that was limited says nothing of the rest.
+// destroyedBy names the last run if it destroyed the whole stack, not just a part.
 func destroyedBy(runs []record.Execution) string {
 	if len(runs) == 0 {
 		return ""
@@ -122,7 +121,7 @@ func (f *finder) orphan(r *record.Record, all []record.Record) (Orphan, bool) {
 	if f.runs {
 		return o, false
 	}
-	// While the replacement was not made, or was given up, the earlier generation is what there is.
+	// The earlier generation stays current until its replacement exists.
 	replaced := slices.ContainsFunc(all, func(other record.Record) bool {
 		return other.ID == r.ID && other.Gen > r.Gen && !other.Uncertain() && !other.RolledBack
 	})

@@ -12,8 +12,8 @@ const (
 	ToForget  Resolution = "forget"  // drop a tombstone whose object is gone
 )
 
-// Resolutions are what can be done about an orphan after a look; seen is nil when there was none. A record can always be
-// deleted, since the plan of its removal looks for itself; everything else wants evidence.
+// Resolutions lists what can be done about an orphan. seen is nil before a check. Only deleting a record needs none: its plan checks by
+// itself.
 func (o *Orphan) Resolutions(seen *Sighting) []Resolution {
 	if o.Tombstone != nil {
 		return o.afterTombstone(seen)
@@ -47,7 +47,7 @@ func (o *Orphan) finding(seen *Sighting) *Finding {
 	return seen.Finding
 }
 
-// only returns the option of a choice where there is one object that it can mean.
+// only returns the option for a choice if there is exactly one.
 func (f *Finding) only(c record.Choice) (Option, bool) {
 	var out Option
 	n := 0
@@ -59,7 +59,7 @@ func (f *Finding) only(c record.Choice) (Option, bool) {
 	return out, n == 1
 }
 
-// Option is what the verdict of an unfinished create offers for a resolution; false where it does not.
+// Option returns the finding's option for a resolution, if it offers one.
 func (o *Orphan) Option(to Resolution, seen *Sighting) (Option, bool) {
 	choice, ok := map[Resolution]record.Choice{ToReclaim: record.Reclaim, ToAbandon: record.Abandon}[to]
 	f := o.finding(seen)
@@ -69,8 +69,7 @@ func (o *Orphan) Option(to Resolution, seen *Sighting) (Option, bool) {
 	return f.only(choice)
 }
 
-// Decision is an unfinished create's resolution as the engine carries it out, bound to the revision and the facts of the
-// look (SAFETY S17); false where the look does not offer it. Who and when are for the caller to fill in.
+// Decision turns a resolution into a decision bound to the check's revision and facts (S17). The caller fills in Who and At.
 func (o *Orphan) Decision(to Resolution, seen *Sighting) (record.Decision, bool) {
 	opt, ok := o.Option(to, seen)
 	if !ok {

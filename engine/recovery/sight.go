@@ -13,7 +13,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// Sight is what a look for an orphan's object said.
+// Sight is the result of checking for an orphan's object.
 type Sight string
 
 const (
@@ -21,12 +21,12 @@ const (
 	SightSeveral Sight = "several"         // more than one that carries its nonce
 	SightClaimed Sight = "claimed"         // a live record has the object
 	SightAnother Sight = "another"         // something is at the key, and nothing shows that it is the one
-	SightEarly   Sight = "not visible yet" // absent, inside the consistency window (SAFETY S12)
-	SightAbsent  Sight = "absent"          // absent, in the verified scope, outside the window (SAFETY S2, S21)
-	SightUnknown Sight = "unknown"         // the look failed, was made elsewhere, or there is nothing to look by
+	SightEarly   Sight = "not visible yet" // absent, inside the consistency window (S12)
+	SightAbsent  Sight = "absent"          // absent, in the verified scope, outside the window (S2, S21)
+	SightUnknown Sight = "unknown"         // the read failed or went elsewhere, or there is nothing to search by
 )
 
-// Sighting is the answer to a look for an orphan's object.
+// Sighting is a Sight with its details.
 type Sighting struct {
 	State    Sight         `json:"state"`
 	Physical string        `json:"physical,omitempty"`
@@ -37,12 +37,11 @@ type Sighting struct {
 
 	// Object is the one that was found; nil otherwise.
 	Object *resource.Candidate `json:"-"`
-	// Finding is all of the verdict of an unfinished create, for a decision to bind to (S17); nil for others.
+	// Finding is set for an unfinished create, so that a decision can bind to it (S17).
 	Finding *Finding `json:"-"`
 }
 
-// Sight looks for an orphan's object: at its key, and by every nonce it ever had. Of an unfinished create it gives the
-// verdict of the table. An error means that the store could not be read.
+// Sight searches for an orphan's object by its key and all its nonces. An error means that the store could not be read.
 func (g *Gatherer) Sight(ctx context.Context, o *Orphan) (Sighting, error) {
 	if o.Record != nil && g.needsVerdict(o.Record) {
 		e, err := g.Gather(ctx, *o.Record, true)
@@ -88,7 +87,7 @@ func (o *Orphan) sought() record.Record {
 	return r
 }
 
-// sightOf puts a verdict in the words of a sighting.
+// sightOf converts a finding to a sighting.
 func sightOf(f Finding) Sighting {
 	s := Sighting{Physical: f.Physical, Summary: f.Summary, Verdict: f.Verdict, Until: f.Until, Looks: append([]record.Look{}, f.Looks...), Finding: &f}
 	switch f.Verdict {
@@ -165,14 +164,13 @@ func latest(a, b time.Time) time.Time {
 	return b
 }
 
-// isSought reports whether an object is proven to be the one that is looked for: by a nonce, by its identity, or, where its type has
-// neither, by being as it was recorded.
+// isSought reports whether a nonce or identity proves the object to be the orphan's. A type with neither must match its recorded params.
 func isSought(e *Evidence, c *resource.Candidate) bool {
 	r := &e.Record
 	n := c.Owner[resource.TagNonce]
 	marked := n != "" && slices.Contains(r.Nonces(), n)
 	if same, known := r.Identity.Same(c.Identity); known {
-		// Another object has the nonce of the one that was acknowledged only by a copy of its tags; an earlier attempt may have made it.
+		// The acknowledged nonce on another object is a copied tag. Any other nonce may be from an earlier attempt.
 		return same || marked && n != r.Nonce
 	}
 	if marked {
@@ -185,7 +183,7 @@ func isSought(e *Evidence, c *resource.Candidate) bool {
 	return equal
 }
 
-// askable reports whether the look had anything to ask by.
+// askable reports whether there is a key or nonce to search by.
 func askable(e *Evidence) bool {
 	complete := e.Schema.Complete(e.Record.Key)
 	return complete || e.Schema.Taggable() && !e.Schema.KeyByParams() && len(e.Record.Nonces()) > 0

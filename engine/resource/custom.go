@@ -59,7 +59,7 @@ type Mailbox struct {
 }
 
 // Handler is the ability of a custom type's provider. Nothing can read a custom resource, so the engine uses these calls instead of
-// Provider's (SAFETY S47).
+// Provider's (S47).
 type Handler interface {
 	// Loss says what data a request may destroy; "" for none. It only reads.
 	Loss(ctx context.Context, r CustomRequest) (string, error)
@@ -76,7 +76,7 @@ type Handler interface {
 	// Log returns the function's log group, and the last lines of the runs that mention one of the IDs.
 	Log(ctx context.Context, token string, since time.Time, ids ...string) (group string, lines []string, err error)
 
-	// PutSecrets keeps encrypted bytes in the account, and returns where they are (SAFETY S49).
+	// PutSecrets keeps encrypted bytes in the account, and returns where they are (S49).
 	PutSecrets(ctx context.Context, name string, encrypted []byte) (string, error)
 	GetSecrets(ctx context.Context, location string) ([]byte, error)
 	DeleteSecrets(ctx context.Context, location string) error

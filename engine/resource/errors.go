@@ -23,10 +23,10 @@ const (
 	InUse         Kind = "in use"
 	NotReady      Kind = "dependency not ready"
 	Rejected      Kind = "rejected"  // the service refused the request: it was not executed
-	Uncertain     Kind = "uncertain" // nobody knows whether it was executed
-	// NeedsReplacement: an update was refused because only another object can have what it asks for (Mode MaybeMutable). Nothing was changed.
+	Uncertain     Kind = "uncertain" // it may or may not have been executed
+	// NeedsReplacement means that the service cannot make the update in place (see MaybeMutable). Nothing was changed.
 	NeedsReplacement Kind = "needs replacement"
-	// IdentityMismatch: another object than the expected one is at the key (SAFETY S20). Nothing was changed.
+	// IdentityMismatch means that an unexpected object is at the key (S20). Nothing was changed.
 	IdentityMismatch Kind = "another object"
 )
 
@@ -38,9 +38,9 @@ type Error struct {
 	RequestID string    // as the service gave it
 	Executed  Tri       // was the request carried out
 	Blockers  []string  // for InUse: what is in the way
-	Young     bool      // something that was only just made, such as a role, may explain it: worth sending again while a dependency is fresh
+	Young     bool      // a new dependency, such as a role, may be the cause, so a retry may help
 	ServedAt  time.Time // the service's Date of the answer, where there was one
-	Err       error     // cause; its text is data, not to be matched on
+	Err       error     // the cause; never match on its text
 }
 
 // Error says what was done, what came back and its code.
@@ -49,7 +49,7 @@ func (e *Error) Error() string {
 	if e.Op != "" {
 		b.WriteString(e.Op + ": ")
 	}
-	if e.Kind == Uncertain && e.Executed == No { // of what was read nothing is uncertain but the answer
+	if e.Kind == Uncertain && e.Executed == No { // a failed read changed nothing
 		b.WriteString("no answer")
 	} else {
 		b.WriteString(string(e.Kind))
@@ -83,7 +83,7 @@ func KindOf(err error) Kind {
 // Is reports whether err is of kind k.
 func Is(err error, k Kind) bool { return err != nil && KindOf(err) == k }
 
-// DefinitelyNotExecuted reports whether err proves that the request changed nothing (SAFETY S10 "rejected").
+// DefinitelyNotExecuted reports whether err proves that the request changed nothing (S10 "rejected").
 func DefinitelyNotExecuted(err error) bool {
 	e, ok := errors.AsType[*Error](err)
 	return ok && e.Executed == No

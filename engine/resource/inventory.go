@@ -11,7 +11,7 @@ type Listed struct {
 // Inventory returns a list that has a stack's objects of one type, among others. It asks each service once, and is safe for concurrent use.
 type Inventory func(typ string) ([]Listed, error)
 
-// Lister is the ability of a Cloud to list a stack's objects without records.
+// Lister is a Cloud that can list a stack's objects without records.
 type Lister interface {
 	// Inventory calls nothing until its result is used. store and stack are the values of TagStore and TagStack; store "" means any.
 	Inventory(ctx context.Context, store, stack string) Inventory

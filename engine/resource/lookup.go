@@ -7,7 +7,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// Lookup is one thing that a template asks of its surroundings before its conditions and resources can be told.
+// Lookup is an outside value that a template needs before it can be evaluated.
 type Lookup struct {
 	Kind   LookupKind `json:"kind"`
 	Name   string     `json:"name,omitempty"`   // of the parameter, export, stack or object
@@ -56,25 +56,24 @@ type Answered struct {
 	Answer
 }
 
-// Answerer is the ability of a Cloud to answer lookups. It changes nothing. What does not exist is answered as Absent; an error means that
-// the services could not be asked.
+// Answerer is a Cloud that can answer lookups. A missing value is Absent; an error means that a service could not be asked.
 type Answerer interface {
 	Answer(ctx context.Context, questions []Lookup) (map[Lookup]Answer, error)
 }
 
-// Vault is the ability of a Cloud to read secrets for a call that is about to be sent.
+// Vault is a Cloud that can read secrets just before a call is sent.
 type Vault interface {
 	// Secrets returns what each reference stands for: {{resolve:secretsmanager:…}} and {{resolve:ssm-secure:…}}, as a template has them.
 	Secrets(ctx context.Context, references []string) (map[string]string, error)
 }
 
-// Learner is the ability of a Cloud to ask for types that this program does not know, or knows too little of.
+// Learner is a Cloud that can fetch the current schema of a type.
 type Learner interface {
-	// Learn reports whether the type is known better now. The service's answer that it has no such type is no error.
+	// Learn reports whether it found a better schema. An unknown type is not an error.
 	Learn(ctx context.Context, typ string) (bool, error)
 }
 
-// Compare orders lookups, for lists that are the same each time.
+// Compare gives lookups a stable order.
 func (l Lookup) Compare(o Lookup) int {
 	return cmp.Or(cmp.Compare(l.Kind, o.Kind), cmp.Compare(l.Name, o.Name), cmp.Compare(l.Output, o.Output), cmp.Compare(l.Region, o.Region),
 		cmp.Compare(l.Role, o.Role))

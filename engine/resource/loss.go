@@ -2,7 +2,7 @@ package resource
 
 import "reclaim/engine/value"
 
-// Loss describes an update that destroys data (SAFETY S25).
+// Loss describes an update that destroys data (S25).
 type Loss struct {
 	Param string // top-level
 	What  string // "log events older than the new retention"

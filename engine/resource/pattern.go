@@ -13,8 +13,7 @@ type pattern struct {
 
 var patterns sync.Map // pattern to *regexp.Regexp; nil for one that cannot be checked
 
-// Matches reports whether text fits the field's Pattern. Of a Loose field the pattern is ECMA 262 and may stand anywhere in the text; one
-// that RE2 does not have is not checked.
+// Matches reports whether text fits the field's Pattern. A Loose pattern is unanchored ECMA 262, and is skipped if RE2 cannot compile it.
 func (f *Field) Matches(text string) bool {
 	if f.Pattern == "" {
 		return true

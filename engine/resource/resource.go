@@ -1,9 +1,11 @@
-// Package resource is the contract between the engine and what manages one type of resource: schemas, providers,
-// observations and errors.
+// Package resource is the contract between the engine and the providers.
 //
-// Its one rule: a provider has primitives and no memory. It never decides the order of calls, never merges what it
-// was asked for into what it read, and makes exactly one changing call per Create, Call or Delete, so that the engine
-// can write each down before it is sent.
+// A [Schema] describes a type, and a [Provider] reads, creates, updates and deletes its objects. A [Cloud] hands out providers for one
+// verified account and region. Failures are an [*Error], which says whether the request may have been executed. Optional abilities, such
+// as [Finder] and [Expander], are separate interfaces.
+//
+// A provider keeps no state, and never merges what it was asked for into what it read. Each Create, Call and Delete makes exactly one
+// changing call, so that the engine can journal it first and decide the order.
 package resource
 
 import (
@@ -16,7 +18,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// Scope is where a stack lives (SAFETY S1). A stack of local types only has Partition "local" and the machine's ID as
+// Scope is where a stack lives (S1). A stack of local types only has Partition "local" and the machine's ID as
 // Account.
 type Scope struct {
 	Partition string `json:"partition"`          // "aws", "aws-cn", …, "local"
@@ -52,10 +54,10 @@ func (k Key) Equal(o Key) bool { return maps.Equal(k, o) }
 // Machine is the machine that a local object is on; "" for one in the cloud.
 func (k Key) Machine() string { return k["Machine"] }
 
-// Identity tells one object from another that later has the same key (SAFETY S20). Empty when the type has none.
+// Identity tells one object from another that later has the same key (S20). Empty when the type has none.
 type Identity struct {
 	UniqueID  string    `json:"uniqueId,omitempty"` // RoleId, ApiId
-	CreatedAt time.Time `json:"createdAt,omitzero"` // as the service says, where it says it exactly
+	CreatedAt time.Time `json:"createdAt,omitzero"` // only if the service reports it exactly
 }
 
 // IsZero reports whether nothing is known.
@@ -72,7 +74,7 @@ func (i Identity) Same(o Identity) (same, known bool) {
 	return false, false
 }
 
-// Ownership tags (SAFETY S4).
+// Ownership tags (S4).
 const (
 	TagStore    = "reclaim:store"
 	TagStack    = "reclaim:stack"
@@ -88,7 +90,7 @@ func IsMark(name string) bool {
 	return strings.HasPrefix(name, "reclaim:") || strings.HasPrefix(name, "aws:")
 }
 
-// SplitTags divides tags as read into the config's own and the marks.
+// SplitTags separates the user's tags from ownership and system tags.
 func SplitTags(all map[string]string) (own map[string]string, marks Tags) {
 	own, marks = map[string]string{}, Tags{}
 	for k, v := range all {
@@ -125,7 +127,7 @@ const (
 // Gap says why a field is absent from a read.
 type Gap struct {
 	Kind   GapKind `json:"kind"`
-	Reason string  `json:"reason,omitempty"` // for a person: the service's own words or ours
+	Reason string  `json:"reason,omitempty"` // for people
 }
 
 // GapKind is the kind of a Gap.
@@ -138,7 +140,7 @@ const (
 	GapUndecodable GapKind = "undecodable" // came back in a form that cannot be read: invalid
 )
 
-// Observation is what one read returned, in config shape, unmerged. Absent means not returned.
+// Observation is what one read returned, in template form, unmerged. Absent means not returned.
 type Observation struct {
 	Key       Key
 	Params    value.Map // without ownership and system tags
@@ -151,18 +153,17 @@ type Observation struct {
 	Ready     bool
 	NotReady  string // why it is not Ready yet, or has failed
 	Failed    bool   // the service has given up: waiting will not make it Ready
-	// Holds is how much of Schema.Data was in it when the service last counted, in words; "" where it does not say. It moves by
-	// itself and trails: it is told to whoever consents to a loss, and decides nothing.
+	// Holds is the service's last count of Schema.Data, or "". It lags, so it is only shown and never decides anything.
 	Holds string
 	// Obstacles is only read on request (Need).
 	Obstacles []Obstacle `json:"-"`
-	// Principals says whose the unique IDs are that stand in a policy document where config has ARNs; nil: not looked up.
+	// Principals resolves the unique IDs in a policy document. It is nil if they were not looked up.
 	Principals *Principals
 	// Sources names the call that each kind of evidence came from, for "ListRoleTags, 4 s ago": "tags", "object".
 	Sources map[string]string
 }
 
-// Principals are the roles that live in one account under unique IDs which a policy document shows.
+// Principals maps unique IDs in a policy document to the roles of one account.
 type Principals struct {
 	Account string
 	Live    map[string]string // unique ID to ARN; "": no role of the account has it
@@ -174,13 +175,11 @@ type Create struct {
 	Params value.Map
 	Tags   Tags
 	Token  string
-	// Accepted is told the service's own name of the request as soon as that is answered, before anything is waited for, so that it can
-	// be written down. nil where nobody listens.
+	// Accepted gets the ID of an asynchronous request before any waiting, so that it can be journaled. It may be nil.
 	Accepted func(request string) `json:"-"`
 }
 
-// Created is the acknowledgement of a create. It may come with an error when the service made something and then
-// failed: the error says what went wrong, Incomplete that a read found the object and that it is ours.
+// Created acknowledges a create. It may come with an error if the service failed half way; Incomplete then says that the object exists.
 type Created struct {
 	Key      Key
 	Identity Identity
@@ -188,8 +187,7 @@ type Created struct {
 	ServedAt time.Time
 	// Unsent names top-level params of the Create that this call could not carry and Sync must add.
 	Unsent []string
-	// Incomplete is why the service gave up on an object that exists at Key since this create, in its own words; "" for one that it
-	// finished. Such an object is ours and half made: it holds its name, and nobody finishes it.
+	// Incomplete is the service's reason for giving up half way. The object at Key is ours and occupies its name.
 	Incomplete string
 }
 
@@ -209,18 +207,18 @@ type Change struct {
 type Call struct {
 	Name   string   // the operation: "PutRolePolicy"
 	Detail string   // what it is about: "inline policy table"
-	Params []string // top-level params that travel in it; a blocked one stops the call (SAFETY S30)
+	Params []string // top-level params that it sends; a blocked one stops the call (S30)
 	Run    func(context.Context) error
 }
 
-// Delete asks for the deletion of exactly the object that Expect names (SAFETY S20).
+// Delete asks for the deletion of exactly the object that Expect names (S20).
 type Delete struct {
 	Key      Key
 	Expect   Identity
 	Nonce    string    // our nonce, when the object is known to carry it
-	Recorded value.Map // for objects without identity: must equal what is there; and what members are ours
-	Consent  bool      // data may be destroyed (SAFETY S25)
-	Snapshot bool      // a last copy of the data must be whole before; only of types with Schema.Snapshots
+	Recorded value.Map // identifies an object without an identity, and says which members are ours
+	Consent  bool      // data may be destroyed (S25)
+	Snapshot bool      // complete a snapshot first; needs Schema.Snapshots
 }
 
 // Query asks a Finder for candidates. Nonce, tags and name each widen the search; Key narrows it to a parent.
@@ -228,16 +226,15 @@ type Query struct {
 	Nonce    string
 	Stack    string // with Resource: our stack and resource tags
 	Resource string
-	// Key is Schema.Place of the params: the parent's key and the natural key, as far as they are known. A type with a
-	// Natural key answers the object that has it. An untaggable Assigned type answers every child of the parent: which
-	// of them is equal to what was sent is for the engine to say. Without the parent there is nothing to find.
+	// Key is Schema.Place of the params. With a natural key, Find returns the object that has it. For an untaggable Assigned type it
+	// returns all children of the parent, and the engine compares them. Without the parent it finds nothing.
 	Key Key
 	// Marked asks a NonceOnly type for every child of the parent that has a nonce.
 	Marked bool
-	Like   value.Map // the params that were, or will be, sent; of a taggable type its name is used for the list of namesakes
+	Like   value.Map // the create's params; a taggable type takes the name from them to list namesakes
 }
 
-// Candidate is an object that may be the one.
+// Candidate is an object that a search found.
 type Candidate struct {
 	Observation
 	ByNonce, ByTags, ByName bool // how it was found
@@ -254,13 +251,13 @@ type Provider interface {
 	// Sync returns the calls, in order; none when nothing is to do. It calls nothing itself.
 	Sync(c Change) ([]Call, error)
 	// Unmake returns the calls that must come before Delete (detaching our own policies), in order; often none.
-	// It returns an error where observed shows that the delete would be refused (SAFETY S42).
+	// It returns an error where observed shows that the delete would be refused (S42).
 	Unmake(d Delete, observed *Observation) ([]Call, error)
 	// Delete reads the identity again and makes one deleting call. Gone already is NotFound.
 	Delete(ctx context.Context, d Delete) error
 }
 
-// RequestState is how far a service is with a request that it carries out in its own time.
+// RequestState is the state of an asynchronous request.
 type RequestState string
 
 const (
@@ -270,41 +267,37 @@ const (
 	RequestFailed  RequestState = "failed"
 )
 
-// Request is what a service says of a create that it took.
+// Request is the status of an asynchronous create.
 type Request struct {
 	State RequestState
-	Key   Key   // of what it made, or may have made before it failed; nil where it does not say
+	Key   Key   // the object that it may have created, if the service names one
 	Err   error // why it failed; AlreadyExists: Key is somebody else's
-	// EndedAt is when it was done or had failed, by the service's clock: since then the object may not be visible yet.
+	// EndedAt is by the service's clock. The consistency window starts then.
 	EndedAt  time.Time
 	ServedAt time.Time
 }
 
-// Requester is the ability to ask what became of a create by the service's own name of the request, as Create.Accepted was told it. It
-// changes nothing.
+// Requester is a Provider that can read the status of a request that it passed to Create.Accepted.
 type Requester interface {
 	Request(ctx context.Context, name string) (Request, error)
 }
 
-// Bodied is the ability to say which bytes a create will send, always the same for the same Create. A token repeats only the identical
-// request, so the engine keeps a keyed hash of them and sends nothing under an old token whose body would differ (SAFETY S11).
+// Bodied is a Provider that can give the exact bytes of a create, the same each time. A token is safe only for an identical request, so
+// the engine compares their hash before it repeats one (S11).
 type Bodied interface {
 	Body(Create) ([]byte, error)
 }
 
-// Finder is the ability to look objects up by something else than their key: all pages, or an error.
+// Finder is a Provider that can search for objects. It returns all pages or an error.
 type Finder interface {
 	Find(ctx context.Context, q Query) ([]Candidate, error)
 }
 
-// Expander is the ability to compute params from others: what the bytes behind a local path are, how a value is
-// spelled. The engine calls Expand once params are resolved, before it compares, records or sends them, so that
-// desired, recorded and observed hold the same things.
+// Expander is a Provider that computes params, such as the hash of a local file. The engine expands params before it compares, records or
+// sends them.
 //
-// Expand reads local files and nothing else, changes nothing, and gives the same result for what it gave before. A
-// param that waits for an unknown one becomes unknown itself. While a dependency of the resource is still to be
-// changed by the same run, what Expand computes may change with it: a plan shows those params as unknown, and deploy
-// expands again when the dependency is done.
+// Expand reads only local files, changes nothing, and is idempotent. A param computed from an unknown one is unknown. If a dependency may
+// still change the files, a plan shows the computed params as unknown and the deploy expands them again.
 type Expander interface {
 	Expand(ctx context.Context, params value.Map) (value.Map, error)
 }
@@ -314,17 +307,16 @@ type Cloud interface {
 	// Provider returns the provider of a type; false when the type is not supported.
 	Provider(typ string) (Provider, bool)
 	// Verify returns the account, region and endpoint that calls go to now. It asks the service again after each
-	// refresh of the credentials and is cheap otherwise (SAFETY S2).
+	// refresh of the credentials and is cheap otherwise (S2).
 	Verify(ctx context.Context) (Scope, error)
 	// Machine is the ID of this machine, part of the keys of local types.
 	Machine() string
 }
 
-// Expirer is the ability of a Cloud to say how long its credentials last.
+// Expirer is a Cloud that knows how long its credentials last.
 type Expirer interface {
-	// Expires returns when the credentials at hand run out; false when nothing says so. Whatever gave them may give new
-	// ones then, or not: a role's are renewed while the sign-in behind it lasts, which nothing here can see.
+	// Expires returns when the current credentials run out, if known. Whether they can be renewed then is not visible here.
 	Expires(ctx context.Context) (at time.Time, known bool)
-	// Renew names the command, or the act, that renews the credentials; "" when there are none.
+	// Renew says how to renew the credentials, or "" if there are none.
 	Renew() string
 }

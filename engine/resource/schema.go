@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// Class says what a second create of the same thing would do (DESIGN §3).
+// Class says what a second create of the same thing would do.
 type Class string
 
 const (
@@ -19,7 +19,7 @@ const (
 	Assigned Class = "Assigned" // makes a duplicate
 )
 
-// NameSpace is where a key is unique (SAFETY S3).
+// NameSpace is where a key is unique (S3).
 type NameSpace string
 
 const (
@@ -36,8 +36,7 @@ const (
 	NoTags  TagStyle = ""
 	TagList TagStyle = "list" // [{Key, Value}]
 	TagMap  TagStyle = "map"  // {name: value}
-	// NonceOnly: the type has no tags, but its ID has room for the nonce. A read gives that in Observation.Owner, and
-	// nothing else: stack and resource cannot be told from it, and an adoption leaves no mark.
+	// NonceOnly types have no tags but carry the nonce in their ID. Observation.Owner has only the nonce, and an adoption leaves no mark.
 	NonceOnly TagStyle = "nonce"
 )
 
@@ -48,9 +47,9 @@ const (
 	Mutable   Mode = "mutable"
 	Immutable Mode = "immutable" // a change means replacement
 	KeyParam  Mode = "key"       // immutable, and part of the address
-	// MemberParam: a part of the address that lists objects. An update adds and removes them (S43).
+	// MemberParam is a part of the key that lists objects. An update adds and removes them (S43).
 	MemberParam Mode = "members"
-	// MaybeMutable: some changes need another object, and only the service says which. A plan says "update, perhaps replacement".
+	// MaybeMutable means that only the service knows whether a change needs a replacement.
 	MaybeMutable Mode = "maybe"
 )
 
@@ -66,15 +65,15 @@ const (
 	TObject ValueType = "object" // fixed fields: Fields
 	TMap    ValueType = "map"    // free names; Elem is the value's field
 	TJSON   ValueType = "json"   // a free document: object, or the same as a string
-	TAny    ValueType = "any"    // nobody says what it looks like: anything goes, and is passed on as it is
+	TAny    ValueType = "any"    // undocumented: any value is passed on as it is
 )
 
-// Equivalence names a normalisation that engine/diff applies before it compares (docs: types command).
+// Equivalence names a normalization that engine/diff applies before it compares.
 type Equivalence string
 
 const (
 	Exact      Equivalence = ""
-	IAMPolicy  Equivalence = "iam-policy"       // AWS.md "IAM policy equivalence"
+	IAMPolicy  Equivalence = "iam-policy"       // see engine/diff/policy.go
 	JSONDoc    Equivalence = "json"             // compared as JSON documents
 	FoldCase   Equivalence = "case-insensitive" // strings, or a list's items
 	EmptyIsNil Equivalence = "empty-is-absent"  // {} and [] and "" equal absent
@@ -82,7 +81,7 @@ const (
 	AtLeast    Equivalence = "at-least"         // a number that the service raises by itself and never lowers: more is enough
 	KMSKey     Equivalence = "kms-key"          // a key's ID and its ARN are one; an alias cannot be told from the key behind it
 	SSHKey     Equivalence = "ssh-key"          // a public key: what follows the key is a comment
-	OffIsNil   Equivalence = "off-is-absent"    // an object whose own switch, its first boolean field, is not on equals absent
+	OffIsNil   Equivalence = "off-is-absent"    // an object equals absent unless its first boolean field is true
 )
 
 // Field describes one param or one nested field of it.
@@ -92,16 +91,16 @@ type Field struct {
 	Type      ValueType
 	Mode      Mode // "" in a nested field: that of its parent
 	Required  bool
-	Default   value.Value `json:",omitzero"` // what the service fills in when config says nothing; Absent when it fills in nothing or we do not know
-	Unfilled  bool        // the service is known to fill in nothing: what is there though config says nothing, somebody set
+	Default   value.Value `json:",omitzero"` // the service's default; Absent if there is none or it is unknown
+	Unfilled  bool        // the service never fills it in, so somebody set any value that we did not
 	Sensitive bool
 	WriteOnly bool // never returned by a read
 	ReadOnly  bool // of a nested field: the service fills it in, and no call may carry it
-	Stays     bool // no call takes it away once it is set: what config leaves out later stays as it is
+	Stays     bool // no call can unset it, so it stays when the template drops it
 	LocalPath bool // a path on this machine, made absolute against the template's folder
 	Equal     Equivalence
-	// Loose: the field is known from a registry that is not exact, and the service answers in a spelling of its own. What a template may
-	// write and what a read returned are judged by what they mean: see Matches and engine/diff.
+	// Loose marks a field from the inexact registry, which the service may respell. It is compared by meaning: see Matches and
+	// engine/diff.
 	Loose bool `json:",omitempty"`
 
 	Enum     []string // allowed strings
@@ -112,7 +111,7 @@ type Field struct {
 	Adds    string  `json:",omitempty"` // a word that the service puts into the text by itself
 	Set     bool    // list order does not count
 	ItemKey string  // items are told apart by this field (Tags: Key)
-	Shared  bool    // a collection others may add members to (SAFETY S26)
+	Shared  bool    // a collection others may add members to (S26)
 	Elem    *Field  // item of a list, value of a map
 	Fields  []Field // of TObject
 }
@@ -140,21 +139,21 @@ func (f *Field) Nested() []Field {
 // Output is one attribute only the cloud knows.
 type Output struct {
 	Name, Doc string
-	// Follows names the params, or parts of them, whose change may change it (a file's hash follows its content): dependents
-	// cannot count on it before that is made. Every other update leaves it as it is.
+	// Follows names the params whose update can change the output, as a file's content changes its hash. Dependents wait for such an
+	// update.
 	Follows []value.Path
 }
 
-// NameRule says how a name is generated for a resource that sets none (DESIGN §2).
+// NameRule says how to generate a name for a resource that sets none.
 type NameRule struct {
 	Param string
 	Max   int               // longest name, in bytes
 	Lower bool              // lower case only
-	NoDot bool              // "." is no part of a name; a stack's may have some
-	Under bool              `json:",omitempty"` // "-" is no part of a name either; "_" stands for it
-	Fixed string            // template for types whose name has a fixed head; "" otherwise
+	NoDot bool              // names cannot contain ".", although a stack's name can
+	Under bool              `json:",omitempty"` // names use "_" instead of "-"
+	Fixed string            // a required prefix
 	End   string            `json:",omitempty"` // what every name ends in
-	Ends  map[string]string `json:",omitempty"` // the same for objects that have a switch on: {"FifoQueue": ".fifo"}
+	Ends  map[string]string `json:",omitempty"` // suffixes that a boolean param requires: {"FifoQueue": ".fifo"}
 }
 
 // For returns the rule for an object with these params.
@@ -178,26 +177,23 @@ type Schema struct {
 	Space    NameSpace
 	// Create and Delete name the service's operations, "CreateRole"; empty for local types.
 	Create, Delete string
-	// Unsent names the top-level params of a create with these params that its call cannot carry, and that Sync adds (Created.Unsent); nil
-	// where it carries all.
+	// Unsent names the params that the create call cannot carry and Sync must add (see Created.Unsent). It may be nil.
 	Unsent func(params value.Map) []string `json:"-"`
-	// Check says what is wrong with params that fit their fields one by one: what is missing beside, or excludes, another. It works
-	// offline, and takes what is unknown for set. nil where the fields say all.
+	// Check validates combinations of params. It works offline and treats unknown values as set. It may be nil.
 	Check func(params value.Map) []Problem `json:"-"`
 	// Key lists the address: names of params (Named, Upsert), or of outputs (Assigned), in display order. "Machine"
 	// is filled in with the ID of the machine for local types.
 	Key []string
 	// AnyOf are parts of Key of which one is enough: an object is on roles, on users, or on both.
 	AnyOf []string `json:",omitempty"`
-	// SameAs names another type that makes the same objects, so that a key of one is claimed for both; "" where none does. The parts of
-	// both keys are in one order.
+	// SameAs names another type that makes the same objects, so that the two share claims. Their keys must be in the same order.
 	SameAs string `json:",omitempty"`
 	// MemberOf names the param of another type that may hold the same objects as members; nil where none does.
 	MemberOf *Member `json:",omitempty"`
 	// Natural names params that the service keeps unique although it assigns the ID (a route's API and route key). The
 	// type is Named and Key holds the assigned ID: until that is known, a Finder looks the object up by these params.
 	Natural []string
-	// FoldKey: the service compares keys without case.
+	// FoldKey is set if the service ignores case in keys.
 	FoldKey bool
 	// Ref names the param or output that Ref gives.
 	Ref     string
@@ -210,23 +206,23 @@ type Schema struct {
 	Tags     TagStyle
 	TagParam string // the param that holds them, "Tags"
 
-	// Settles: the service goes on working after its answer; the engine reads until the observation is Ready.
+	// Settles is set if the service keeps working after it answers. The engine then polls until the object is Ready.
 	Settles bool
 
-	// Derived names outputs and params that are computed from params: by name, what from. They are sensitive whenever
-	// one of those is (SAFETY S32, see Conceal). A param in here is filled in by an Expander; a template cannot set it.
+	// Derived maps computed outputs and params to their source params, whose sensitivity they inherit (S32, see Conceal). An Expander
+	// fills in such a param; a template cannot set it.
 	Derived map[string][]string
 
-	DataBearing bool   // deleting destroys what users put in (SAFETY S25)
+	DataBearing bool   // deleting it destroys user data (S25)
 	Data        string // what that is: "log events"
-	Address     string `json:",omitempty"` // what others know it by, and a new object does not get again: "its URL"
-	Snapshots   bool   `json:",omitempty"` // Unmake can take a last copy of it (Delete.Snapshot)
+	Address     string `json:",omitempty"` // what a replacement cannot get back: "its URL"
+	Snapshots   bool   `json:",omitempty"` // Unmake can take a snapshot (Delete.Snapshot)
 
-	// Undeletable: the service has no call that deletes it; it goes with its parent. Removing it only drops the record.
+	// Undeletable is set if the object can only be deleted with its parent. Removing it just drops the record.
 	Undeletable bool `json:",omitempty"`
-	// Replaces names changes to mutable params that need a new object all the same. nil where Mode says all.
+	// Replaces names changes to mutable params that still need a replacement. It may be nil.
 	Replaces func(have, want value.Map) []value.Path `json:"-"`
-	// Detaches names the shared lists that must be empty before the object can be deleted (SAFETY S42).
+	// Detaches names the shared lists that must be empty before the object can be deleted (S42).
 	Detaches []string `json:",omitempty"`
 	// Obstacles: a read can name more that would make the delete fail (Need).
 	Obstacles bool `json:",omitempty"`
@@ -237,18 +233,17 @@ type Schema struct {
 	// Serial is set where the service takes one change at a time.
 	Serial Serial `json:"-"`
 
-	// Parent names the params that must be the same for siblings to be confused (SAFETY S13); empty for none.
+	// Parent names the params that identify the parent. Only children of one parent can be confused (S13).
 	Parent []string
 
-	Window    time.Duration // consistency window W (SAFETY S12)
+	Window    time.Duration // consistency window W (S12)
 	TokenLife time.Duration // how long a create's token is safe to use again, from its first use; 0 without tokens
-	// DeleteFirst: the service wants the old object gone before it takes the new one of a replacement.
+	// DeleteFirst is set if a replacement must delete the old object before it creates the new one.
 	DeleteFirst bool `json:",omitempty"`
 	Deadlines   Deadlines
 }
 
-// Member is where an object stands that is also a resource of its own. The first part of that one's key is the key of what holds it, the
-// second tells it among the members.
+// Member names a list in another type that can contain this object. The object's key is the owner's key, then its name in the list.
 type Member struct{ Type, Param string }
 
 // Problem is what Schema.Check found.
@@ -256,26 +251,25 @@ type Problem struct {
 	Param string // where it is shown; "" for the resource
 	Text  string // what is wrong
 	Hint  string // what to do, where that can be said
-	// Warning: the service accepts it, so the deploy goes on.
+	// Warning is set if the service accepts it, so that the deploy can go on.
 	Warning bool
 }
 
 // Deadlines bound what the engine waits for, at full scale (see crash.Scale).
 type Deadlines struct {
-	Call time.Duration // one API call, its retries included; of a create under a token, until the service has named the request (Create.Accepted)
+	Call time.Duration // one API call with its retries; for an asynchronous create, until Create.Accepted
 	// Settle is from the last changing call until the read says Ready, and from Create.Accepted until the create is answered.
 	Settle time.Duration
 	Delete time.Duration // from the delete call until the object is gone
 }
 
-// Tokened reports whether a create carries a token, under which the identical request again answers for the first one. It is an
-// ability beside the identity class.
+// Tokened reports whether a create has an idempotency token. That is independent of the identity class.
 func (s *Schema) Tokened() bool { return s.TokenLife > 0 }
 
 // Taggable reports whether objects can carry our nonce.
 func (s *Schema) Taggable() bool { return s.Tags != NoTags }
 
-// Untagged reports whether a read showed no tags at all, as it may while an object is new (SAFETY S12).
+// Untagged reports whether a read showed no tags at all, as it may while an object is new (S12).
 func (s *Schema) Untagged(o *Observation) bool {
 	own := o.Params[s.TagParam]
 	return (s.Tags == TagList || s.Tags == TagMap) && len(o.Owner)+len(own.Items())+len(own.Fields()) == 0
@@ -310,8 +304,7 @@ func (s *Schema) Gives(attr string) bool {
 	return f != nil && (rest == "" || f.Type == TMap || f.Type == TAny)
 }
 
-// Conceal returns params or output as read, with every Derived member marked sensitive whose origin is sensitive in one
-// of the known params (desired, recorded). A read alone cannot know: it sees bytes, not where they came from.
+// Conceal marks Derived values as sensitive if their source is sensitive in any of the known params. A read alone cannot know that.
 func (s *Schema) Conceal(read value.Map, known ...value.Map) value.Map {
 	if !slices.ContainsFunc(known, func(m value.Map) bool { return holdsSecret(value.OfMap(m)) }) {
 		return read
@@ -382,7 +375,7 @@ func hollow(v value.Value) bool {
 	return !v.IsSet() || v.Kind() == value.Null || v.Kind() == value.List && len(v.Items()) == 0
 }
 
-// address is what a param says as a part of a key: its text, or those of a list in a fixed order.
+// address returns a param as a key part. A list is sorted and joined.
 func (s *Schema) address(params value.Map, name string) string {
 	v := params[name]
 	if f := s.Param(name); f == nil || f.Type != TList || v.Kind() != value.List {
@@ -401,8 +394,7 @@ func (s *Schema) address(params value.Map, name string) string {
 	return strings.Join(all, " ")
 }
 
-// Place returns what params say of where an object is or will be: those of Key, Natural and Parent that are set. It is
-// what a Finder is told in Query.Key.
+// Place returns the set params among Key, Natural and Parent, for Query.Key.
 func (s *Schema) Place(params value.Map) Key {
 	place := Key{}
 	for _, name := range slices.Concat(s.Key, s.Natural, s.Parent) {
@@ -428,8 +420,7 @@ func (s *Schema) Physical(k Key) string {
 	return strings.Join(parts, "|")
 }
 
-// ParsePhysical is the reverse of Physical, for an ID that an operator types. Of a local type the whole text is the path,
-// which may hold a "|"; no service has it in a name.
+// ParsePhysical reverses Physical for an ID that the user typed. A local path may contain "|", which no service allows in a name.
 func (s *Schema) ParsePhysical(text, machine string) (Key, error) {
 	key := Key{}
 	var names []string
@@ -459,7 +450,7 @@ func (s *Schema) ParsePhysical(text, machine string) (Key, error) {
 	return key, nil
 }
 
-// parseAnyOf reads a key of which some parts may be missing: all but the first of those have their names before them.
+// parseAnyOf parses a key with optional parts. All but the first of them are prefixed with their name.
 func (s *Schema) parseAnyOf(text string) (Key, error) {
 	key, parts := Key{}, strings.Split(text, "|")
 	parts = slices.DeleteFunc(parts, func(part string) bool {
@@ -480,7 +471,7 @@ func (s *Schema) parseAnyOf(text string) (Key, error) {
 	return key, nil
 }
 
-// Claim returns the one text under which a physical key is unique in a store (SAFETY S3).
+// Claim returns the one text under which a physical key is unique in a store (S3).
 func (s *Schema) Claim(sc Scope, k Key) string {
 	return s.claim(cmp.Or(s.SameAs, s.Type), sc, s.Key, k)
 }

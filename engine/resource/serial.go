@@ -6,7 +6,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// Serial names the object on which a service takes one change at a time (SAFETY S39). The zero value names none.
+// Serial names the object on which a service takes one change at a time (S39). The zero value names none.
 type Serial struct {
 	// Of is the kind of the shared object. Types that change the same object use the same text: "AWS::SQS::Queue".
 	Of string

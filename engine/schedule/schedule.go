@@ -1,7 +1,6 @@
-// Package schedule runs work in dependency order, as early as dependencies allow.
+// Package schedule runs work in dependency order, as early as possible.
 //
-// Its one rule: it knows nothing of what it runs. A node starts once every node it comes after has ended, however that
-// ended; what a failure means is the caller's business.
+// [Run] starts a [Node] once all its predecessors have ended, whether they succeeded or not. The caller handles failures.
 package schedule
 
 import (
@@ -20,9 +19,8 @@ type Node struct {
 	After []string
 }
 
-// Run calls work for every node, at most parallel at once, and returns when all have ended. Ready nodes start in the
-// order of nodes. Nodes in a cycle (which only damaged state can have) are started in that order too, one after another,
-// once nothing else is left: nobody is left out.
+// Run calls work for every node, at most parallel at once, and waits for all. Ready nodes start in list order. Nodes in a cycle, which
+// only damaged state has, run last and one at a time.
 func Run(ctx context.Context, nodes []Node, parallel int, work func(ctx context.Context, name string)) {
 	if parallel < 1 {
 		parallel = 1
@@ -48,7 +46,7 @@ func Run(ctx context.Context, nodes []Node, parallel int, work func(ctx context.
 
 	start, ended := make(chan int, parallel), make(chan int, parallel)
 	var workers sync.WaitGroup
-	for range min(parallel, len(nodes)) { // kept workers: a new goroutine for each node would grow its stack again
+	for range min(parallel, len(nodes)) { // reuse workers, since each new goroutine would have to grow its stack
 		workers.Go(func() {
 			for i := range start {
 				work(ctx, nodes[i].Name)

@@ -16,14 +16,13 @@ func EqualNumber(a, b string) bool {
 	return okA && okB && x == y
 }
 
-// decimal is sign, digits and power of ten of a number. One number has one decimal: digits neither begin nor end with
-// 0, and zero is the zero decimal.
+// decimal is a number in canonical form: its digits have no leading or trailing 0, and zero is the zero value.
 type decimal struct {
 	sign, digits string // "" or "-"; no digits are zero
 	exp          int
 }
 
-// maxExponent bounds powers of ten: numbers beyond it are no numbers of any service.
+// maxExponent is larger than any exponent that a service accepts.
 const maxExponent = 1 << 20
 
 func parseDecimal(text string) (decimal, bool) {

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// reference is text that stands for a secret: only the service that it is meant for is told the secret itself (SAFETY S32).
+// reference matches a dynamic reference to a secret. Only the target service gets the secret itself (S32).
 var reference = regexp.MustCompile(`\{\{resolve:(?:ssm-secure|secretsmanager):[^{}]+\}\}`)
 
 // References returns the references to secrets in v, sorted, without repeats.
@@ -52,8 +52,7 @@ func (v Value) like(o Value) Value {
 	return o
 }
 
-// Covered returns what a read returned with references in the places in which known, what was sent, has them: a secret is compared by its
-// reference, and never shown. What cannot be told apart from a secret is sensitive.
+// Covered replaces secrets in a read with the references that known has there. Anything that might be a secret is marked sensitive.
 func Covered(read, known Value) Value {
 	switch {
 	case !read.IsSet() || !known.HasReference():
@@ -77,7 +76,7 @@ func Covered(read, known Value) Value {
 	}
 }
 
-// coveredItem finds the item that one of a read is: a service may return a list in another order.
+// coveredItem matches a read item with a sent one, since a service may reorder lists.
 func coveredItem(read Value, known []Value) Value {
 	for _, k := range known {
 		if c := Covered(read, k); Equal(c, k) {

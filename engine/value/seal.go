@@ -14,7 +14,7 @@ import (
 	"strings"
 )
 
-// Sealer turns sensitive values into keyed hashes (SAFETY S32). The zero Sealer has no key: what it seals can never
+// Sealer turns sensitive values into keyed hashes (S32). The zero Sealer has no key: what it seals can never
 // be compared again.
 type Sealer struct{ key []byte }
 
@@ -29,8 +29,7 @@ func NewSealer(key []byte) (Sealer, error) {
 // HasKey reports whether hashes made by s can be compared.
 func (s Sealer) HasKey() bool { return len(s.key) > 0 }
 
-// Seal returns v with every sensitive part replaced by its Hash. What is not sensitive stays as it is. What is Unknown
-// has no text yet: it stays, and a sensitive whole that waits for something becomes one sensitive Unknown.
+// Seal replaces every sensitive part of v with its Hash. A sensitive value with unknown parts becomes one sensitive Unknown.
 func (s Sealer) Seal(v Value) Value {
 	if !v.HasSensitive() {
 		return v
@@ -116,8 +115,8 @@ func Digest(v Value) [32]byte {
 // DigestMap is Digest of an object.
 func DigestMap(m Map) [32]byte { return Digest(OfMap(m)) }
 
-// appendCanonical appends one text for one value. With reveal it writes sensitive texts, and one text for equal numbers, so
-// that what is Equal has the same keyed hash. Markers begin with $, which nothing else does.
+// appendCanonical appends a canonical encoding. With reveal it includes secrets and normalizes numbers, so that Equal values hash alike.
+// Only markers begin with $.
 func appendCanonical(b []byte, v Value, reveal bool) []byte {
 	switch {
 	case v.sensitive && !reveal || v.kind == Unknown || v.kind == Hash:
@@ -208,8 +207,7 @@ func (v Value) show(b *bytes.Buffer) {
 	}
 }
 
-// Markers in stored JSON. Templates refuse config objects that have one of the first two as their only key; an object that
-// was read and consists of nothing but such keys is written inside the third.
+// Markers in stored JSON. Templates may not use the first two as an object's only key. The third wraps a read object that does.
 const (
 	markSensitive = "$sensitive" // keyed hash, or "" when the value was never sealed
 	markUnknown   = "$unknown"   // what it waits for
@@ -266,7 +264,7 @@ func marshalPlain(v Value) ([]byte, error) {
 	}
 }
 
-// escaped are the bytes that json.Marshal does not write as they are, or may not.
+// escaped are the bytes that json.Marshal may escape.
 var escaped = func() (is [256]bool) {
 	for c := range is {
 		is[c] = c < ' ' || c >= 0x7f || strings.IndexByte(`"\<>&`, byte(c)) >= 0
@@ -274,7 +272,7 @@ var escaped = func() (is [256]bool) {
 	return is
 }()
 
-// AppendText appends s as the string that json.Marshal makes of it. What is escaped, but for a newline, is encoding/json's business.
+// AppendText appends s as json.Marshal would. It leaves all escapes except the newline to encoding/json.
 func AppendText(b []byte, s string) []byte {
 	from, done := len(b), 0
 	b = append(slices.Grow(b, len(s)+2), '"')
@@ -371,7 +369,7 @@ func build(raw any, marks bool) Value {
 	}
 }
 
-// fromMarker reads what stands for a value that JSON cannot say.
+// fromMarker decodes a sensitive, unknown or wrapped value.
 func fromMarker(r map[string]any) (Value, bool) {
 	hash, sensitive := r[markSensitive].(string)
 	waits, unknown := r[markUnknown].([]any)

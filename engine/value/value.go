@@ -1,9 +1,7 @@
-// Package value holds config-shaped data: what a template says, what a record keeps and what a read returned.
+// Package value represents the data of templates, records and reads.
 //
-// Its one rule: a value that must not be shown cannot be shown by accident. Every way of printing or encoding a
-// sensitive value writes a marker or a keyed hash; only Reveal gives the text back.
-//
-// The package imports nothing of ours.
+// A [Value] is immutable JSON that can also be unknown until deploy time, or sensitive. Printing or encoding a sensitive value writes a
+// marker, so it cannot leak by accident; [Value.Reveal] returns its text. A [Sealer] replaces secrets with keyed hashes for storage.
 package value
 
 import (
@@ -44,9 +42,8 @@ type Value struct {
 	data      any    // List: []Value; Object: Map; Unknown: []string; of a sensitive value: **hidden
 }
 
-// hidden is the text or the members of a sensitive value. It is behind two pointers because fmt does not ask a Formatter
-// about unexported fields of other structs, nor for %p: it prints what it finds, follows one pointer, and prints the
-// address in it.
+// hidden is the content of a sensitive value. It is behind two pointers because fmt ignores Formatter for unexported fields and %p, and
+// follows one pointer.
 type hidden struct {
 	text string
 	data any
@@ -59,7 +56,7 @@ func (v Value) content() (text string, data any) {
 	return v.text, v.data
 }
 
-// Map is a config-shaped object: property name to value. A key that is missing is Absent.
+// Map is a JSON object: property name to value. A key that is missing is Absent.
 type Map map[string]Value
 
 // Of makes a Value from plain Go data as encoding/json decodes it (nil, bool, string, float64, json.Number-like
@@ -240,7 +237,7 @@ func (v Value) HasUnknown() bool { return v.any(func(e Value) bool { return e.ki
 // HasSensitive reports whether v or anything inside it is sensitive.
 func (v Value) HasSensitive() bool { return v.any(func(e Value) bool { return e.sensitive }) }
 
-// HasHash reports whether v or anything inside it is a Hash, whose text nobody can give back.
+// HasHash reports whether v or anything inside it is a Hash.
 func (v Value) HasHash() bool { return v.any(func(e Value) bool { return e.kind == Hash }) }
 
 func (v Value) any(ok func(Value) bool) bool {
@@ -304,7 +301,7 @@ func (v Value) Equal(o Value) bool { return v.sensitive == o.sensitive && Equal(
 
 // Keys returns the names in m, sorted.
 func (m Map) Keys() []string {
-	keys := make([]string, 0, len(m)) // slices.Sorted grows it for each of many thousand maps
+	keys := make([]string, 0, len(m)) // preallocated, unlike slices.Sorted: this runs for thousands of maps
 	for k := range m {
 		keys = append(keys, k)
 	}

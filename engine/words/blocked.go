@@ -13,7 +13,7 @@ var (
 	IDMissing       = defineRow("blocked.idmissing", "ID is missing",
 		"The store does not know its ID, so nothing is created or deleted. To drop the record: %1")
 	NothingToTakeOver = defineRow("blocked.nothing-to-take-over", "not found",
-		"You asked to take over %1, and it does not exist. Correct the ID, or leave out --adopt to create it.")
+		"You asked to take over %1, and it does not exist. Correct the ID, or leave out --take-over to create it.")
 	ParentMissing = defineRow("blocked.parent-missing", "parent is missing",
 		"%1 exists without a record, but %2, which it depends on, does not. Somebody may have deleted one of them by hand.")
 	NameTaken        = defineRow("blocked.name-taken", "the name is taken", "%1 exists, and nothing shows that it is yours.")
@@ -53,7 +53,7 @@ var (
 	AlsoInList = defineRow("blocked.also-in-list", "in a list of %4",
 		"%1 is the resource %2, and %4 lists it in its %3 too. Take it out of one of them.")
 	Renamed = defineRow("blocked.renamed", "renamed",
-		"The template now calls %1 %2, not %3. To keep it, use the name %3 again, or run %4 and deploy with --adopt %2. "+
+		"The template now calls %1 %2, not %3. To keep it, use the name %3 again, or run %4 and deploy with --take-over %2. "+
 			"To delete it, first deploy without %2.")
 	WaitsForTwin = defineRow("blocked.waits-for-twin", "waits for %1",
 		"An interrupted deploy may have created one just like it for %1. Recover that first.")

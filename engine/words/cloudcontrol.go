@@ -1,6 +1,6 @@
 package words
 
-// What is said of requests that AWS Cloud Control carries out in its own time.
+// Asynchronous requests to AWS Cloud Control.
 var (
 	StillRunning       = define("still-running", "it is still running as request %1; the next run asks what became of it")
 	RequestLost        = define("request-not-known", "AWS does not know request %1 any more; check whether the resource exists")

@@ -9,8 +9,7 @@ import (
 // Code names something that the engine found out. Programs match it, and JSON carries it; its sentence is for people.
 type Code string
 
-// Fact is a code with what it is about: names, numbers, words from outside. The engine hands facts on; what a screen, a command or a
-// page prints is their String, so that every sentence stands in this package.
+// Fact is a code with its arguments. The engine passes facts on, so that all sentences stay in this package.
 type Fact struct {
 	Code Code     `json:"code"`
 	Args []string `json:"args,omitempty"`
@@ -45,7 +44,7 @@ func (c Code) With(args ...any) Fact {
 	return f
 }
 
-// IsZero reports whether there is nothing to say.
+// IsZero reports whether the fact is empty.
 func (f Fact) IsZero() bool { return f.Code == "" }
 
 // String is the sentence. A code that this version does not know is shown with its arguments.

@@ -1,6 +1,6 @@
 package words
 
-// What a template asks of its surroundings.
+// Lookups, exports and imports.
 var (
 	CannotAsk     = define("lookup.cannot-ask", "the template needs the %1, which cannot be read here")
 	ExportSecret  = define("lookup.export-secret", "the export %1 of stack %2 is made of a secret, of which the store keeps only a hash: pass the value as a parameter")

@@ -1,6 +1,6 @@
 package words
 
-// Retries, and what no retry helps.
+// Retries, and failures that a retry cannot fix.
 var (
 	Retrying          = define("retrying", "retrying after %1")
 	ReplacedMeanwhile = define("replaced-meanwhile", "%1. Another object has its name now, so the call was not retried; make a new plan")

@@ -9,7 +9,7 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// Drift shows what differs from what is recorded; what is as recorded is only counted, unless all is shown.
+// Drift shows the resources that differ from their records, and counts the rest.
 func (pg Page) Drift(d *plan.Drift, next []string) string {
 	w := pg.open()
 	w.line(w.paint(bold, "drift  "+clean.Clean(d.Stack.String())))

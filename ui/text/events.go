@@ -9,15 +9,14 @@ import (
 	"reclaim/engine/event"
 )
 
-// Events writes a run's events as NDJSON, one event.Envelope a line. It is an event.Sink. A reader of the file sees a
-// line within flushEvery, and one that comes after a pause at once: thousands of resources make too many events for a write
-// each, and a process that is killed should leave what it was at.
+// Events is an event.Sink that writes NDJSON. It batches writes for flushEvery, since large runs have too many events for a write each. An
+// event after a pause is written at once, so that a killed run leaves its last step.
 type Events struct {
 	mu      sync.Mutex
 	next    []event.Envelope // what is not written yet
-	waiting bool             // for the next write, which is due later
+	waiting bool             // a write is scheduled
 
-	writing sync.Mutex // held from taking what is next until it is written: lines stay in order, and who emits does not wait
+	writing sync.Mutex // keeps lines in order without blocking Emit
 	w       io.Writer
 	lines   []byte // used again for each write
 	err     error
@@ -28,8 +27,8 @@ const flushEvery = 100 * time.Millisecond
 // NewEvents writes to w.
 func NewEvents(w io.Writer) *Events { return &Events{w: w} }
 
-// Emit takes one event; the first and the last of a run are written at once, so that a run that is killed early is known to have
-// begun. After a failed write nothing more is written.
+// Emit queues an event. A run's first and last events are written at once, so that even an early kill leaves a trace. After a failed write
+// nothing more is written.
 func (s *Events) Emit(e event.Envelope) {
 	s.mu.Lock()
 	s.next = append(s.next, e)
@@ -45,7 +44,7 @@ func (s *Events) Emit(e event.Envelope) {
 	}
 }
 
-// due writes what came since the last write. While there is something each time, it goes on.
+// due writes the queue, and schedules itself again unless the queue was empty.
 func (s *Events) due() {
 	s.mu.Lock()
 	s.waiting = len(s.next) > 0

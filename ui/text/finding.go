@@ -13,7 +13,7 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// Hold is what is known of a hold: who has it, and whether that process lives.
+// Hold is a stack's lock, and whether its process is alive.
 type Hold struct {
 	record.Hold
 	Alive resource.Tri
@@ -21,7 +21,7 @@ type Hold struct {
 	LastWrite time.Time `json:",omitzero"`
 }
 
-// Liveness says whether the holder lives, and how that was found out.
+// Liveness says whether the lock's process is alive.
 func (h Hold) Liveness() string {
 	switch h.Alive {
 	case resource.Yes:
@@ -33,14 +33,14 @@ func (h Hold) Liveness() string {
 	}
 }
 
-// HoldLine is one line about a hold.
+// HoldLine describes the lock in one line.
 func (h Hold) HoldLine() string {
 	o := h.Owner
 	return clean.Clean(fmt.Sprintf("%s, %s on %s, pid %d, %s since %s: %s", h.Execution, o.User, o.Host, o.PID, h.Verb,
 		Stamp(h.Since), h.Liveness()))
 }
 
-// Held says who holds a stack, all that is known of that process as the one that here describes sees it, and how to go on.
+// Held shows a lock and its process, as seen from the process here.
 func (pg Page) Held(h Hold, here record.Owner, next []string) string {
 	w := pg.open()
 	w.line(w.paint(bad, "locked "+clean.Clean(h.Stack.String())))
@@ -58,7 +58,7 @@ func (pg Page) Held(h Hold, here record.Owner, next []string) string {
 	return w.String()
 }
 
-// Findings shows each judged record: what was sent, what was seen, the verdict, and what can be done. hold may be nil.
+// Findings shows each uncertain create with its evidence and options. hold may be nil.
 func (pg Page) Findings(stack record.StackID, hold *Hold, list []recovery.Finding, next []string) string {
 	w := pg.open()
 	w.line(w.paint(bold, "recover  "+clean.Clean(stack.String())))
@@ -81,7 +81,7 @@ func (pg Page) Findings(stack record.StackID, hold *Hold, list []recovery.Findin
 	return w.String()
 }
 
-// verdicts are a line for each group of findings: what --yes does about it, if anything.
+// verdicts summarizes what --yes does with each group of findings.
 func (w *page) verdicts(list []recovery.Finding, groups [][]int) {
 	if len(list) < 2 {
 		return
@@ -159,7 +159,7 @@ func clock(t time.Time) string {
 	return t.UTC().Format("15:04:05.000")
 }
 
-// sides lists evidence for, neutral, against and missing; a side without a line says "-", so that its absence is seen.
+// sides lists the evidence by side. An empty side is shown too, so that its absence is noticed.
 func (w *page) sides(f *recovery.Finding) {
 	for _, side := range []recovery.Side{recovery.For, recovery.Neutral, recovery.Against, recovery.Missing} {
 		found := false
@@ -215,7 +215,7 @@ func (w *page) candidate(c *recovery.Candidate) {
 	w.fields(c.Fields, describe.FieldChanges(c.Fields))
 }
 
-// option is the choice at i: what it is called, which is what an operator types, and what it means.
+// option shows the word to type for option i, and what it does.
 func (w *page) option(f *recovery.Finding, i int) {
 	o := &f.Offered[i]
 	mark, usual := "  ", ""

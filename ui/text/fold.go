@@ -11,7 +11,7 @@ import (
 // foldFrom is how many like findings it takes to fold them.
 const foldFrom = 4
 
-// foldFindings groups like findings by their indexes. What an operator must decide stays alone: that takes its own evidence.
+// foldFindings groups similar findings by index. One that needs a decision stays alone, with its own evidence.
 func foldFindings(list []recovery.Finding) (groups [][]int) {
 	kind := func(i int) [3]string { return [3]string{list[i].Type, list[i].Row, string(list[i].Default)} }
 	folds := func(i int) bool {

@@ -13,7 +13,7 @@ import (
 // historyFold is how many executions, or steps of one, are listed before the rest is only counted.
 const historyFold = 200
 
-// History lists a stack's executions, in the order given. hold is the stack's, nil when nobody has it.
+// History lists a stack's runs. hold is nil if the stack is not locked.
 func (pg Page) History(stack record.StackID, list []record.Execution, hold *Hold) string {
 	w := pg.open()
 	w.line(w.paint(bold, clean.Clean(stack.String())))
@@ -30,7 +30,7 @@ func (pg Page) History(stack record.StackID, list []record.Execution, hold *Hold
 	return w.String()
 }
 
-// ran is one execution: what, who and when on one line, and how it ended below.
+// ran shows one run in two lines.
 func (w *page) ran(e *record.Execution, hold *Hold) {
 	w.line(fit(clean.Clean(e.ID), 12), fit(clean.Clean(verbOf(e)), 10), Stamp(e.Began), "  ", clean.Clean(whoOf(e.Owner)))
 	text, t := endOf(e, hold)
@@ -75,7 +75,7 @@ func (pg Page) Execution(e *record.Execution, hold *Hold, steps []record.Step, d
 	return w.String()
 }
 
-// Run says of one execution who ran what, when, and how it ended.
+// Run shows who ran what and when, and how it ended.
 func (pg Page) Run(e *record.Execution, hold *Hold) string {
 	w := pg.open()
 	w.run(e, hold)

@@ -14,13 +14,13 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// liveFold is how many items a run may have before the lines of those that simply succeed are folded into counts.
+// liveFold is the size of run above which successes are only counted.
 const liveFold = 50
 
 // troubleLimit is how many lines of one kind are printed one by one.
 const troubleLimit = 50
 
-// heartbeat is how often a run that prints nothing else says that it goes on.
+// heartbeat is how often a silent run reports its progress.
 const heartbeat = 10 * time.Second
 
 // Live writes a run's events as lines for a log: one for each thing that matters, and a heartbeat with counts. It is an
@@ -33,7 +33,7 @@ type Live struct {
 	settled map[event.Result]int
 	printed map[string]int    // lines by what they are about
 	busy    map[string]string // ID to phase, of what is under way
-	retried map[string]bool   // lines about attempts and waits, which may come again and again
+	retried map[string]bool   // retry and wait lines that were printed already
 	quiet   bool              // nothing was printed since the last beat
 	stop    chan struct{}
 	stopped sync.WaitGroup
@@ -68,7 +68,7 @@ func (l *Live) beat() {
 	}
 }
 
-// pulse says how far the run is, unless a line said so since the last one. Called with mu held.
+// pulse prints the progress if nothing was printed since the last beat. The caller locks mu.
 func (l *Live) pulse() {
 	if !l.quiet {
 		l.quiet = true
@@ -118,7 +118,7 @@ func (l *Live) Emit(e event.Envelope) {
 	}
 }
 
-// judgedBy is what a run does about a verdict, and on whose word; nothing where it does nothing.
+// judgedBy says what the run does about a finding, and who decided it.
 func judgedBy(ev event.Judged) string {
 	switch {
 	case ev.Choice == "":
@@ -130,7 +130,7 @@ func judgedBy(ev event.Judged) string {
 	}
 }
 
-// first reports whether this is told for the first time: what is tried again is heard of in the heartbeat.
+// first reports whether a line is new. Repeats show only in the heartbeat.
 func (l *Live) first(about ...string) bool {
 	key := strings.Join(about, "\x00")
 	seen := l.retried[key]
@@ -147,7 +147,7 @@ func join(id, text string) string {
 
 func (l *Live) began(e event.Envelope, b event.Began) {
 	l.total = len(b.Items)
-	clear(l.settled) // a rollback that follows a failed run counts for itself
+	clear(l.settled) // a rollback after a failed run has its own counts
 	clear(l.busy)
 	clear(l.printed)
 	clear(l.retried)
@@ -187,7 +187,7 @@ func tried(action string, r event.Result) string {
 	return fit(describe.Action(plan.Action(action)), 8)
 }
 
-// limited is say for what may come thousands of times: from some number on, lines of a kind are only counted.
+// limited prints up to troubleLimit lines of one kind.
 func (l *Live) limited(kind string, t tone, text string) {
 	l.printed[kind]++
 	switch n := l.printed[kind]; {

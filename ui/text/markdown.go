@@ -12,10 +12,10 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// Bounds of a plan as Markdown. Comments of the usual forges end at 65,536 characters.
+// Size limits. GitHub cuts comments at 65,536 characters.
 const (
 	markdownBytes = 60_000 // of the whole
-	markdownTail  = 2_000  // of it, kept for what closes the page
+	markdownTail  = 2_000  // reserved for the footer
 	inertRunes    = 300    // of one text from outside
 )
 
@@ -55,12 +55,12 @@ func Markdown(p *plan.Plan, next []string, all string) string {
 
 type markdown struct {
 	b   strings.Builder
-	all string // the command that lists what there is no room for
+	all string // the command that lists the whole plan
 }
 
 func (m *markdown) linef(format string, a ...any) { fmt.Fprintf(&m.b, format+"\n", a...) }
 
-// counts are the plan's, blocked first, with the words of the actions.
+// counts summarizes the plan, losses first.
 func (m *markdown) counts(p *plan.Plan) []string {
 	var out []string
 	n, loss, open := p.Counts(), 0, 0
@@ -194,12 +194,10 @@ func (m *markdown) outside(it *plan.Item) string {
 	return b.String()
 }
 
-// code shows text from outside: as code, in which neither mentions nor references are looked for.
+// code shows outside text as code, so that it triggers no mentions or issue links.
 func code(s string) string { return "<code>" + inert(s) + "</code>" }
 
-// inert writes text so that it means nothing but itself: everything that Markdown or HTML could act on is a character
-// reference, which both show as the character and neither reads as syntax. Control characters are shown, as on a screen.
-// A long text is cut.
+// inert escapes everything that Markdown or HTML could interpret. It makes control characters visible and cuts long text.
 func inert(s string) string {
 	runes := []rune(clean.Clean(s))
 	cut := ""

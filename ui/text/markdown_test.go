@@ -16,7 +16,7 @@ import (
 func TestAPlanAsMarkdownSaysWhatIsLostFirst(t *testing.T) {
 	p := &plan.Plan{Fingerprint: strings.Repeat("ab", 32), Stack: stack, Verb: plan.VerbDeploy, MadeAt: time.Unix(0, 0).UTC(), Items: []plan.Item{
 		{ID: "Made", Type: "T::A", Action: plan.Create, Desired: value.Map{"Name": value.Of("x")}, Needs: []plan.Grant{plan.GrantChange}},
-		{ID: "Stuck", Type: "T::A", Action: plan.Blocked, Reason: plan.Foreign, Detail: "exists; to take it over: --adopt Stuck=s-1"},
+		{ID: "Stuck", Type: "T::A", Action: plan.Blocked, Reason: plan.Foreign, Detail: "exists; to take it over: --take-over Stuck=s-1"},
 		{ID: "Gone", Type: "T::Log", Action: plan.Delete, Physical: "gone-1", Loss: "log events", Needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}},
 		{ID: "Swap", Type: "T::B", Action: plan.Replace, Physical: "swap-1", Order: plan.DeleteFirst, Cause: []value.Path{"Name"}, OldFate: "swap-1 is deleted first",
 			Needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}},

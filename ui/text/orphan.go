@@ -26,8 +26,7 @@ var sightTone = map[recovery.Sight]tone{
 // orphanLabel is the width of the column of labels.
 const orphanLabel = 15
 
-// Orphans lists orphans, and below each why it is one and, after a look, what the cloud says. hidden are those that the
-// filters leave out.
+// Orphans lists orphans with their reasons and check results. hidden counts those that filters left out.
 func (pg Page) Orphans(list []Orphan, hidden int, next []string) string {
 	w := pg.open()
 	if len(list) == 0 {
@@ -60,8 +59,7 @@ func (w *page) orphan(o *Orphan) {
 	}
 }
 
-// Orphan shows one orphan as the list does, and below it what it is known by, which attempts its create had, and what the
-// cloud was asked.
+// Orphan shows one orphan with its tags, requests and checks.
 func (pg Page) Orphan(o *Orphan) string {
 	w := pg.open()
 	w.orphan(o)
@@ -112,7 +110,7 @@ func answerTo(a record.Attempt) string {
 	return string(a.Outcome)
 }
 
-// Nonces are all that the object was ever looked for by.
+// Nonces returns all one-time tags that the object may have.
 func (o *Orphan) Nonces() []string {
 	if o.Record != nil {
 		return o.Record.Nonces()

@@ -69,11 +69,11 @@ func resultCounts(n map[event.Result]int) string {
 // resultFold is how many items of one result are listed before the rest is only counted; --json has all.
 const resultFold = 50
 
-// screenful is how many items a run may have for its progress to be in sight still when it ends.
+// screenful is the size of run whose progress is still on the screen when it ends.
 const screenful = 20
 
-// results lists the items of one result, up to a bound. What is unchanged is only counted, and so is what is done where it is much.
-// What progress has listed is not listed again, but for what wants attention and may have scrolled away.
+// results lists the items of one result. It skips unchanged ones, long lists of successes, and what the progress has shown, except for
+// problems that may have scrolled away.
 func (w *page) results(items []deploy.ItemResult, r event.Result, total, of int) {
 	calm := r == event.Done || r == event.Kept || r == event.Skipped
 	listed := w.Told && (of <= screenful || calm && of <= liveFold)

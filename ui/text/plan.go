@@ -53,7 +53,7 @@ func (pg Page) Plan(p *plan.Plan, next []string) string {
 	return w.String()
 }
 
-// PlanHead shows of a plan what it is, and how much there is to do.
+// PlanHead shows a plan's heading and counts.
 func (pg Page) PlanHead(p *plan.Plan) string {
 	w := pg.open()
 	w.planHead(p)
@@ -215,8 +215,7 @@ func (w *page) settings(g describe.Group) {
 	}
 }
 
-// needs names the flag that each approval beyond --yes wants, on one line, so that it can be copied. Where all is removed, that
-// a deletion has to be allowed is said once, by who asks for it.
+// needs prints the flags needed besides --yes, on one line for copying. A destroy or rollback asks for its deletions once, elsewhere.
 func (w *page) needs(it *plan.Item) {
 	if flags := NeedFlags(it, map[plan.Grant]bool{plan.GrantDelete: w.removes}); len(flags) > 0 {
 		w.line("   ", fit("needs", 9), clean.Clean(strings.Join(flags, " ")))

@@ -17,7 +17,7 @@ type Progress struct {
 	Settled  map[event.Result]int `json:"settled"`
 	UnderWay []Activity           `json:"underWay"` // by ID
 	Draining string               `json:"draining,omitempty"`
-	Waits    time.Time            `json:"waits,omitzero"` // until when a former holder's calls are waited out
+	Waits    time.Time            `json:"waits,omitzero"` // until when calls of the lock's previous owner may still arrive
 	Events   uint64               `json:"events"`
 	At       time.Time            `json:"at"` // of the last event
 	Ended    bool                 `json:"ended"`
@@ -74,7 +74,7 @@ func settledWords(settled map[event.Result]int, total int) string {
 // underWayShown is how many activities a line names.
 const underWayShown = 3
 
-// Done is how many items are settled.
+// Done counts the finished items.
 func (p *Progress) Done() int {
 	n := 0
 	for _, c := range p.Settled {

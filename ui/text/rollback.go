@@ -8,8 +8,7 @@ import (
 	"reclaim/engine/plan"
 )
 
-// OnFailure says beforehand what a run rolls back by itself when a resource of it fails. dataOf names what deleting an object
-// of a type destroys, "" for nothing; losses are the IDs whose data may go.
+// OnFailure previews an automatic rollback. dataOf names a type's data, or "". losses are the IDs whose data may be deleted.
 func (pg Page) OnFailure(p *plan.Plan, dataOf func(typ string) string, losses []string) string {
 	w := pg.open()
 	var made, kept []string

@@ -1,8 +1,7 @@
-// Package text writes plans, evidence, status and outcomes as lines of text, for terminals without the full-screen UI,
-// for logs and for screen readers.
+// Package text prints plans, findings, status and outcomes as lines, for commands, logs and screen readers.
 //
-// Its one rule: it only shows. It compares nothing, decides nothing, and everything that came from outside the program
-// passes through clean.Clean before it is written.
+// The methods of [Page] return one page each. [Live] and [Events] follow a running deploy, and [Markdown] formats a plan for a pull
+// request. The wording comes from package describe. All outside text passes through clean.Clean.
 package text
 
 import (
@@ -16,14 +15,14 @@ import (
 	"reclaim/ui/text/clean"
 )
 
-// DefaultWidth is the width of a page when the output is no terminal.
+// DefaultWidth is used when the output is not a terminal.
 const DefaultWidth = 80
 
 // Page says how text is laid out. The zero Page is plain, 80 columns wide and folds noise.
 type Page struct {
 	Width int       // columns; 0: DefaultWidth
 	Color bool      // SGR colours; every colour also has its word or symbol
-	Words bool      // words where there is a mark otherwise, and choices numbered: for a screen reader
+	Words bool      // for screen readers: words instead of signs, and numbered choices
 	All   bool      // unfold what is unchanged or filled in by the cloud
 	Told  bool      // progress on the same terminal has listed what was done
 	Now   time.Time // for ages; zero leaves ages out
@@ -36,7 +35,7 @@ func (p Page) width() int {
 	return max(p.Width, 40)
 }
 
-// mark is a symbol that stands beside its word; nothing where words alone are wanted.
+// mark returns a sign, or "" for a screen reader.
 func (p Page) mark(symbol string) string {
 	if p.Words {
 		return ""
@@ -74,7 +73,7 @@ func (p Page) paint(t tone, s string) string {
 // page is a Page being written.
 type page struct {
 	Page
-	removes bool // all that is planned is a removal
+	removes bool // the plan is a destroy or rollback
 	b       strings.Builder
 }
 
@@ -187,7 +186,7 @@ func (p *page) table(indent int, rows [][]string) {
 	}
 }
 
-// Age says how long ago t was, in one unit: "38s ago". A time after now, and no time, are said as they are.
+// Age says how long ago t was, in one unit: "38s ago".
 func Age(now, t time.Time) string {
 	switch d := now.Sub(t); {
 	case t.IsZero():
@@ -234,7 +233,7 @@ func Short(fingerprint string) string {
 	return fingerprint
 }
 
-// next writes the commands that go on from here.
+// next suggests commands.
 func (p *page) next(label string, commands []string) {
 	for i, c := range commands {
 		if i > 0 {

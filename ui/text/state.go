@@ -12,7 +12,7 @@ import (
 
 var flawWords = map[record.FlawKind]string{record.FlawHold: "lock", record.FlawNonce: "no tag"}
 
-// Flaws lists what does not fit together in a store, each with what can be done.
+// Flaws lists a store's inconsistencies with their remedies.
 func (pg Page) Flaws(list []record.Flaw, checked string) string {
 	w := pg.open()
 	if len(list) == 0 {
@@ -41,7 +41,7 @@ func (pg Page) Flaws(list []record.Flaw, checked string) string {
 // ticks is how many clock ticks Linux counts in a second, whatever its timer's rate.
 const ticks = 100
 
-// Process says all that is known of the process behind a hold, seen from the process that here describes.
+// Process describes the lock's process, as seen from the process here.
 func (pg Page) Process(h Hold, here record.Owner) string {
 	w := pg.open()
 	w.process(h, here)
@@ -90,7 +90,7 @@ func (w *page) signsOfLife(h Hold) {
 	}
 }
 
-// Forgets says what a record, or what is left of one, is known by, and what is lost when it is forgotten.
+// Forgets describes a record or tombstone, and what forgetting it loses.
 type Forgets struct {
 	Stack record.StackID `json:"stack"`
 	ID    string         `json:"id"`

@@ -11,7 +11,7 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// Stack is what status says of one stack, from the store alone.
+// Stack is one stack's status, from the store alone.
 type Stack struct {
 	ID        record.StackID
 	Hold      *Hold
@@ -25,12 +25,12 @@ type Stack struct {
 	Template  string
 	Made      string    `json:"-"` // fingerprint of the last plan of Template, "" when none is known
 	Again     []string  // words of the command that plans it again; nil when no template is known
-	GoesOn    []string  // words of the command that goes on with a destroy or rollback that was cut off, or a destroy that left something; nil after any other run
-	Progress  *Progress // of the execution that holds it; nil when nothing is known
+	GoesOn    []string  // the command that resumes an incomplete destroy or rollback, or nil
+	Progress  *Progress // of the run that has the lock, or nil
 	Next      []string  // commands
 }
 
-// Status shows each stack: what holds it, what is uncertain, and what to run next.
+// Status shows each stack's lock, its uncertain resources and what to run next.
 func (pg Page) Status(stacks []Stack) string {
 	w := pg.open()
 	if len(stacks) == 0 {
@@ -101,10 +101,10 @@ func statusCounts(n map[record.Status]int) string {
 	return strings.Join(parts, ", ")
 }
 
-// recordFold is how many records of a stack are listed under its status before those that are as they should be are only counted.
+// recordFold is the number of records above which healthy ones are only counted.
 const recordFold = 50
 
-// RecordsOfNote are Records without those that are simply made, where there are many; all is the command that lists them.
+// RecordsOfNote is Records, but only counts the healthy ones of a large stack. all is the command that lists them.
 func (pg Page) RecordsOfNote(list []record.Record, unusable []record.BadRecord, all string) string {
 	if len(list) <= recordFold || pg.All {
 		return pg.Records(list, unusable)
@@ -150,7 +150,7 @@ func (pg Page) Records(list []record.Record, unusable []record.BadRecord) string
 	return w.String()
 }
 
-// or is s, or what says that nothing is there.
+// or returns s, or a placeholder if it is empty.
 func (p Page) or(s string) string {
 	if s == "" {
 		return p.none()

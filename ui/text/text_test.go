@@ -296,7 +296,7 @@ func TestWordsStandWhereMarksDo(t *testing.T) {
 
 // The parts of an ID are joined by "|", which a shell takes for a pipe.
 func TestFlagsCanBePasted(t *testing.T) {
-	for g, want := range map[plan.Grant]string{plan.GrantAdopt: "--adopt 'Web=a1|b2'", plan.GrantReclaim: "--decide 'Web=reclaim:a1|b2'"} {
+	for g, want := range map[plan.Grant]string{plan.GrantAdopt: "--take-over 'Web=a1|b2'", plan.GrantReclaim: "--decide 'Web=reclaim:a1|b2'"} {
 		if got := NeedFlags(&plan.Item{ID: "Web", Physical: "a1|b2", Needs: []plan.Grant{g}}, nil); !slices.Equal(got, []string{want}) {
 			t.Errorf("%s: %q, want %q", g, got, want)
 		}

@@ -9,7 +9,7 @@ import (
 	"reclaim/engine/resource"
 )
 
-// Types lists types. Of all is how many there are where only some are listed, 0 where those that were asked for are.
+// Types lists types. ofAll is the total number if the list is only a sample, and otherwise 0.
 func (pg Page) Types(list []*resource.Schema, ofAll int) string {
 	w := pg.open()
 	rows := [][]string{{"TYPE", "IDENTITY", "PROPERTIES", "TAGS", "DELAY", "DATA"}}
@@ -98,7 +98,7 @@ func (pg Page) Type(s *resource.Schema) string {
 	return w.String()
 }
 
-// typeField shows a field and those in it. In are the fields that it is in itself: one that contains its own kind is shown once.
+// typeField shows a field and its members. in has its ancestors, so that a recursive type is shown once.
 func (w *page) typeField(indent int, f *resource.Field, in []*resource.Field) {
 	nested := f.Nested()
 	words := fieldWords(f, len(in) == 0)

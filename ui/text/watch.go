@@ -1,6 +1,6 @@
 package text
 
-// DiedError says that the process of a run that was followed is dead, and that it wrote no end.
+// DiedError says that a watched run died before it ended.
 type DiedError struct {
 	Execution string
 	Held      bool // its hold is still there

@@ -1,6 +1,6 @@
-// Package network is a network between the program and a cloud, for tests that kill the program while a call is on its way.
+// Package network is a proxy for tests that kill the program during a call.
 //
-// Its one rule: what arrived is executed, whether its sender lives or not.
+// A call that has arrived is executed even if its sender has died, as in AWS.
 package network
 
 import (
@@ -31,15 +31,14 @@ func (c *Call) SenderIsGone() bool { return c.request.Context().Err() != nil }
 // Deliver hands the call to the cloud and keeps the answer.
 func (c *Call) Deliver() { c.answer = c.forward() }
 
-// Start puts a network in front of a cloud. carry deals with each call that changes something: one that it does not deliver is lost, and
-// the answer of one that it delivers is on its way back when carry returns. Other calls pass.
+// Start puts a proxy in front of a cloud. carry gets each changing call, which is lost unless carry delivers it. Reads pass through.
 func Start(cloud string, carry func(*Call)) (*httptest.Server, error) {
 	to, err := url.Parse(cloud)
 	if err != nil {
 		return nil, fmt.Errorf("start a network in front of %s: %w", cloud, err)
 	}
 	proxy := httputil.NewSingleHostReverseProxy(to)
-	proxy.ErrorLog = log.New(io.Discard, "", 0) // that a sender died is what this is for
+	proxy.ErrorLog = log.New(io.Discard, "", 0) // dead senders are expected
 	return httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		body, err := io.ReadAll(r.Body)
 		if err != nil {

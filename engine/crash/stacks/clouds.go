@@ -12,22 +12,22 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// cloud is where templates live. It is on this machine.
+// cloud is a local stand-in for AWS.
 type cloud interface {
-	// open gives a life a place that nobody else uses.
+	// open returns an account for one test alone.
 	open(dir string, n int) (*place, error)
-	// left ends the cloud and says what each place still holds.
+	// left stops the cloud and lists what remains in each account.
 	left() (map[*place][]string, error)
 }
 
 // place is an account of its own.
 type place struct {
 	url string // of the cloud
-	via string // of the network in front of it, where the program is sent
+	via string // of the proxy that the program calls
 	key string // access key
 }
 
-// env is all that the program learns of AWS: none of the caller's own settings, which could lead elsewhere.
+// env is the program's whole AWS configuration. The caller's own could lead to a real account.
 func (p *place) env() []string {
 	return []string{"AWS_ENDPOINT_URL=" + p.via, "AWS_ACCESS_KEY_ID=" + p.key, "AWS_SECRET_ACCESS_KEY=secret", "AWS_REGION=eu-west-1", "AWS_EC2_METADATA_DISABLED=true"}
 }
@@ -42,7 +42,7 @@ func openCloud(ctx context.Context, name, dir string) (cloud, error) {
 	return nil, fmt.Errorf("-cloud %s: want sim or ministack", name)
 }
 
-// onThisMachine is an error unless a URL leads to a loopback address: whatever is deployed here is killed and destroyed.
+// onThisMachine refuses all but loopback URLs, because these tests kill deploys and destroy stacks.
 func onThisMachine(address string) error {
 	u, err := url.Parse(address)
 	if err != nil {
@@ -54,7 +54,7 @@ func onThisMachine(address string) error {
 	return nil
 }
 
-// sim is a simulated cloud for each life, whose file stays with what is broken: reclaim sim --state cloud.json.
+// sim starts one simulated cloud for each test. After a failure, open its file with reclaim sim --state cloud.json.
 type sim struct {
 	mu      sync.Mutex
 	servers map[*place]*awssim.Server

@@ -16,7 +16,7 @@ import (
 	"reclaim/engine/template"
 )
 
-// life is one template on its way from nothing to nothing.
+// life is the test of one template, from the first plan to the destroy.
 type life struct {
 	*result
 	program  string
@@ -38,7 +38,7 @@ func (l *life) live(ctx context.Context) error {
 	if t == nil {
 		return err
 	}
-	for _, p := range t.Parameters() { // what else is wrong with the template is the program's to say
+	for _, p := range t.Parameters() { // the program reports any other problem
 		if name, _ := p.Default.Str(); strings.HasPrefix(p.Type, "AWS::SSM::Parameter::Value") && name != "" && !strings.HasPrefix(name, "/aws/") {
 			if err := l.at.ssm(ctx, "PutParameter", map[string]any{"Name": name, "Type": "String", "Value": stored(p), "Overwrite": true}); err != nil {
 				return err
@@ -71,7 +71,7 @@ func (l *life) live(ctx context.Context) error {
 	return nil
 }
 
-// plan plans the first deploy and draws where it is killed: at one of the calls that the plan names.
+// plan plans the first deploy and picks one of its calls for the kill.
 func (l *life) plan(ctx context.Context) error {
 	a, err := l.reclaim(ctx, l.with("plan")...)
 	if err != nil {
@@ -115,8 +115,7 @@ func (l *life) dies(ctx context.Context) error {
 	return err
 }
 
-// recover lets the program bring to an end what the kill left. A create that is lost without a trace is sent again, as a person would who
-// sees that nothing was made.
+// recover recovers from the kill. It retries a create that left no trace, as a user would.
 func (l *life) recover(ctx context.Context) error {
 	a, err := l.reclaim(ctx, "recover", l.stack)
 	if err != nil || a.Exit == 0 {
@@ -127,7 +126,7 @@ func (l *life) recover(ctx context.Context) error {
 		args = append(args, "--take-hold", h.Execution)
 	}
 	if a, err = l.reclaim(ctx, args...); err != nil || a.Exit != 3 {
-		return err // of what it could not do, the deploy says whether it matters
+		return err // the next deploy shows whether a failure matters
 	}
 	if a, err = l.reclaim(ctx, "recover", l.stack); err != nil {
 		return err
@@ -177,7 +176,7 @@ func (l *life) destroy(ctx context.Context) error {
 	return l.again(ctx, args)
 }
 
-// again runs a command until it has done all, as its answer says.
+// again repeats a command until it has nothing left to do.
 func (l *life) again(ctx context.Context, args []string) error {
 	for n := 1; ; n++ {
 		a, err := l.reclaim(ctx, args...)
@@ -199,7 +198,7 @@ func (l *life) consent() []string {
 	return []string{"--yes", "--scope", scope}
 }
 
-// ways are those in which a call can be cut off by a kill of who sent it.
+// ways lists how a kill can interrupt a call.
 var ways = []string{"lost", "executed and not answered", "answered"}
 
 // cut kills the program at one of the calls that change something.

@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-// options say how templates are put through their lives.
+// options configure the tests.
 type options struct {
 	program  string
 	cloud    string
@@ -26,17 +26,17 @@ type options struct {
 // result is what became of one template.
 type result struct {
 	file      string
-	types     int // that were deployed, of the cloud's
+	types     int // deployed cloud resources
 	resources int
 	killed    string   // where the deploy was: "CreateRole, executed and not answered"; "" where it ended before
-	asked     []string // resources that only a person could decide on: their create may have been executed, and nothing could show it
+	asked     []string // uncertain creates that needed a user's decision
 	step      string   // that broke, "" for none
 	why       string
 	took      time.Duration
 	dir       string // where its store, its cloud and its log are
 }
 
-// live puts every template through its life and asks the cloud, when all have ended, what is left of them.
+// live tests every template, then checks the cloud for leftovers.
 func (o options) live(ctx context.Context, dir string, files []string) ([]*result, error) {
 	cloud, err := openCloud(ctx, o.cloud, dir)
 	if err != nil {
@@ -70,7 +70,7 @@ func (o options) live(ctx context.Context, dir string, files []string) ([]*resul
 	return results, ctx.Err()
 }
 
-// one puts a template through its life, in a folder and a place of the cloud of its own.
+// one tests one template in its own folder and account.
 func (o options) one(ctx context.Context, cloud cloud, dir, file string, n int) (*result, *place) {
 	began, r := time.Now(), &result{file: file, dir: dir}
 	defer func() { r.took = time.Since(began) }()
@@ -105,7 +105,7 @@ func (o options) one(ctx context.Context, cloud cloud, dir, file string, n int) 
 // kept matches the policies that would leave something behind on purpose.
 var kept = regexp.MustCompile(`(DeletionPolicy["']?\s*:\s*["']?)(Retain(ExceptOnCreate)?|Snapshot)`)
 
-// layOut makes a life's folder: the template, and the folders beside it, which it may name. In the copy, destroy deletes everything.
+// layOut copies the template and its neighbouring folders. It removes retain policies, so that destroy deletes everything.
 func layOut(dir, file string) error {
 	text, err := os.ReadFile(file)
 	if err != nil {

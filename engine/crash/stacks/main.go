@@ -1,9 +1,9 @@
-// Command stacks puts each template of a folder through a whole life on a cloud of this machine, with the real program: plan, deploy, a kill
-// in the middle, recovery, a deploy to the end, a plan without changes, destroy. Then it asks the cloud what is left.
+// Command stacks tests each template of a folder with the real program on a local cloud: plan, deploy, kill, recover, deploy, a plan
+// without changes, and destroy. Then it checks for leftovers.
 //
 //	go run ./engine/crash/stacks [-cloud sim|ministack] [-seed N] FOLDER|FILE ...
 //
-// Its one rule: nobody helps. A life in which the program wants a person although the evidence is there is a broken one.
+// A test fails if the program asks for a decision although it has the evidence.
 package main
 
 import (
@@ -66,7 +66,7 @@ func build(ctx context.Context, dir string) (string, error) {
 	return program, nil
 }
 
-// templates are the files that are named, and those that look like templates in the folders that are.
+// templates returns the given files, and the templates in the given folders.
 func templates(args []string) ([]string, error) {
 	var files []string
 	for _, a := range args {

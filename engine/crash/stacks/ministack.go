@@ -19,7 +19,7 @@ import (
 	"time"
 )
 
-// ministack is one process for all lives, each with an account of its own. When it ends it writes down all that it holds.
+// ministack is one process for all tests, with an account for each. It dumps its state when it ends.
 type ministack struct {
 	cmd *exec.Cmd
 	url string

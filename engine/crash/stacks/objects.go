@@ -10,7 +10,7 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// objects names all that a simulated cloud holds: every member of its lists that was born and is not gone.
+// objects names everything that exists in a simulated cloud.
 func objects(state awssim.State) ([]string, error) {
 	text, err := json.Marshal(state)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// ids are examples of what the cloud names.
+// ids are sample AWS IDs.
 var ids = map[string]string{
 	"AWS::EC2::VPC::Id": "vpc-0a1b2c3d4e5f60718", "AWS::EC2::Subnet::Id": "subnet-0a1b2c3d4e5f60718", "AWS::EC2::SecurityGroup::Id": "sg-0a1b2c3d4e5f60718",
 	"AWS::EC2::Image::Id": "ami-0a1b2c3d4e5f60718", "AWS::EC2::Instance::Id": "i-0a1b2c3d4e5f60718", "AWS::EC2::Volume::Id": "vol-0a1b2c3d4e5f60718",
@@ -18,7 +18,7 @@ var ids = map[string]string{
 	"AWS::Route53::HostedZone::Id": "Z0123456789ABCDEFGHIJ",
 }
 
-// texts are tried one after another where a parameter says what its value looks like; the first also where it does not.
+// texts are tried in order until one fits the parameter's constraints.
 var texts = []string{"example", "Example123", "team@example.com", "10.0.0.0/16", "123456789012", "example.com", "https://example.com/shop", "Example-1-password!",
 	"exampleexample16", "1", "12:00", "1.0.0", "s3://example/shop", "arn:aws:iam::123456789012:role/example", "arn:aws:s3:::example", "vpc-0a1b2c3d4e5f60718",
 	"subnet-0a1b2c3d4e5f60718", "ami-0a1b2c3d4e5f60718", "rate(1 hour)", "AKIAIOSFODNN7EXAMPLE", "/example", "true", "t3.micro"}
@@ -56,7 +56,7 @@ func plausible(p *template.Parameter) (text string, ok bool) {
 			return distinct(p, t), true
 		}
 	}
-	return texts[0], true // which the program refuses with the pattern
+	return texts[0], true // the program then reports the pattern
 }
 
 // distinct keeps two parameters from naming the same bucket or subnet, where the parameter allows it.

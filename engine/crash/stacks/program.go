@@ -15,7 +15,7 @@ import (
 	"time"
 )
 
-// patience is how long a command may take; scale shortens windows, deadlines and what the simulated cloud takes its time for.
+// patience is a command's timeout. scale shortens windows, deadlines and simulated delays.
 const (
 	patience = 3 * time.Minute
 	scale    = 0.05
@@ -74,7 +74,7 @@ type command struct {
 	life       *life
 }
 
-// start starts the program in the life's folder, where it can reach nothing but the life's place.
+// start runs the program in the test's folder, with access to its account only.
 func (l *life) start(ctx context.Context, args ...string) (*command, error) {
 	c := &command{life: l, cmd: exec.CommandContext(ctx, l.program, append(args, "--json")...)}
 	c.cmd.Dir = l.dir

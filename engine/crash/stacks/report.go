@@ -12,7 +12,7 @@ import (
 	"time"
 )
 
-// report prints a line for each template and what broke most, and returns how many lives are broken.
+// report prints each template's result and the commonest failures, and returns how many failed.
 func report(w io.Writer, results []*result) (broken int) {
 	lived, typical, killed, asked := 0, 0, 0, 0
 	classes := map[string][]string{}
@@ -53,7 +53,7 @@ var (
 	particular = regexp.MustCompile(`'[^']*'|\S*[0-9/]\S*`)
 )
 
-// alike is a message without what differs between two of a kind.
+// alike removes the varying parts of a message, so that equal failures can be counted.
 func alike(message string) string {
 	line, _, _ := strings.Cut(position.ReplaceAllString(message, ""), "\n")
 	return particular.ReplaceAllString(line[:min(len(line), 300)], "…")

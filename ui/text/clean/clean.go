@@ -1,7 +1,7 @@
-// Package clean makes text from outside safe to show: from the cloud, from templates, from errors, from file names.
+// Package clean makes outside text safe for a terminal.
 //
-// Its one rule: what comes out holds printable characters and spaces only. Everything that could move a cursor, colour
-// the screen, change the reading order or hide is shown as a visible escape, never passed on and never dropped.
+// [Clean] returns only printable characters and spaces. Anything that could move the cursor, colour the screen, reorder or hide text
+// becomes a visible escape. Nothing is dropped.
 package clean
 
 import (
@@ -53,7 +53,7 @@ func Lines(s string) []string {
 	return lines
 }
 
-// harmless is the fast way out: Plain characters only.
+// harmless is the fast path: it reports whether s has only Plain characters.
 func harmless(s string) bool {
 	for _, r := range s {
 		if !Plain(r) {
