@@ -1,8 +1,6 @@
 package template
 
 import (
-	"cmp"
-	"maps"
 	"path/filepath"
 	"reclaim/engine/words"
 	"slices"
@@ -16,6 +14,8 @@ import (
 // once Bind has returned.
 type bound struct {
 	*Template
+	nesting
+	tags    value.Map // of the top stack
 	base    string
 	params  map[string]value.Value
 	pseudo  map[string]value.Value
@@ -30,18 +30,17 @@ type binder struct {
 	*bound
 	Binding
 	problems Problems
-	asked    map[resource.Lookup]asking
+	*gathered
 }
 
-func newBinder(t *Template, in Binding) *binder {
-	return &binder{Binding: in, asked: map[resource.Lookup]asking{}, bound: &bound{Template: t, params: map[string]value.Value{},
-		conds: map[string]value.Value{}, left: map[string]string{}, schemas: map[string]*resource.Schema{}, answers: in.Answers}}
+func newBinder(in Binding, place nesting, all *gathered) *binder {
+	return &binder{Binding: in, gathered: all, bound: &bound{nesting: place, tags: value.Of(in.Tags).Fields(), answers: in.Answers,
+		params: map[string]value.Value{}, conds: map[string]value.Value{}, left: map[string]string{}, schemas: map[string]*resource.Schema{}}}
 }
 
 // constants evaluates what has to be known while a template is read; its parameters and mappings are.
 func (b *binder) constants(t *Template, into *Problems) *evaluation {
 	b.Template = t
-	b.path, b.from = cmp.Or(t.path, b.path), t.from
 	b.folder()
 	b.parameters()
 	b.pseudo = pseudoValues(b.Binding)
@@ -58,9 +57,26 @@ func (b *binder) fail(n *node, hint string, f words.Fact) {
 // Problems: those of the template's form as well, in the order of the file. Where a condition depends on an unknown pseudo parameter, both outcomes are checked and what it guards counts
 // as existing.
 func (t *Template) Bind(in Binding) (*Graph, error) {
-	b := newBinder(nil, in)
-	b.Template = t.settled(in, b.asked)
+	b := newBinder(in, nesting{}, newGathered())
+	g := b.bind(t)
+	if b.err != nil {
+		return nil, b.err
+	}
+	if err := b.problems.sorted(); err != nil {
+		return nil, err
+	}
+	b.finish(g)
+	return g, nil
+}
+
+// bind makes the graph of one template, with its nested stacks.
+func (b *binder) bind(t *Template) *Graph {
+	in := b.Binding
+	b.Template = t.settled(newBinder(in, b.nesting, b.gathered))
 	t, b.problems = b.Template, slices.Clone(b.broken)
+	if in.MayBeEmpty || t.open {
+		b.problems = slices.DeleteFunc(b.problems, func(p Problem) bool { return p.Code == words.NoResources })
+	}
 	b.folder()
 	g := &Graph{Path: t.path, SHA256: t.sha, Base: b.base, Stack: in.Stack, StackID: in.StackID, Scope: in.Scope,
 		Parameters: b.parameters(), Notices: slices.Clone(t.notices), bound: b.bound, byID: map[string]*Resource{}}
@@ -70,21 +86,10 @@ func (t *Template) Bind(in Binding) (*Graph, error) {
 	b.conditions()
 	b.exist()
 	b.rules(g)
+	b.nest(g)
 	b.graph(g)
-	for _, q := range slices.SortedFunc(maps.Keys(b.asked), resource.Lookup.Compare) {
-		if a, ok := b.answers[q]; ok {
-			if b.asked[q] == secretly && a.Value.IsSet() {
-				a.Value = a.Value.AsSensitive()
-			}
-			g.Answers = append(g.Answers, resource.Answered{Lookup: q, Answer: a})
-		} else {
-			g.Lookups = append(g.Lookups, q)
-		}
-	}
-	if err := b.problems.sorted(); err != nil {
-		return nil, err
-	}
-	return g, nil
+	b.flatten(g)
+	return g
 }
 
 func (b *binder) folder() {
@@ -112,6 +117,9 @@ func (b *binder) parameters() value.Map {
 	for _, p := range b.Template.parameters {
 		text, given := b.Parameters[p.Name]
 		switch {
+		case b.args[p.Name] != nil:
+			b.params[p.Name] = b.evaluation().argumentText(p).v
+			continue
 		case given:
 		case p.badDefault: // reported already
 			b.params[p.Name] = value.Wait(p.Name)
@@ -145,6 +153,9 @@ func (b *binder) missing(all []*parameter) {
 	}
 	for _, p := range all {
 		hint += " " + p.Name + "=…"
+	}
+	if b.parent != nil {
+		hint = "Pass it in the Parameters of " + strings.TrimSuffix(b.prefix, "/")
 	}
 	for _, p := range all {
 		b.fail(p.node.atKey(), hint, words.NoValue.With())
@@ -197,11 +208,11 @@ func pseudoValues(in Binding) map[string]value.Value {
 func (b *binder) types() {
 	missing := map[string]int{}
 	for _, d := range b.Template.resources {
-		if d.badType || d.makesNothing() || b.schemas[d.typ] != nil {
+		if d.badType || d.makesNothing() || d.typ == stackType || b.schemas[d.typ] != nil {
 			continue
 		}
 		if b.Schemas != nil {
-			if s, ok := b.Schemas(d.typ); ok {
+			if s, ok := b.Schemas(d.typ); ok && !(s.Local && b.remote()) {
 				b.schemas[d.typ] = s
 				continue
 			}
@@ -324,7 +335,8 @@ func (b *binder) graph(g *Graph) {
 		if o.condition != nil && isFalse(b.conds[o.condition.text]) {
 			continue
 		}
-		g.Outputs = append(g.Outputs, OutputDef{Name: o.name, Description: o.description, Line: int(o.line), Col: int(o.col), value: o.value, export: o.export})
+		g.Outputs = append(g.Outputs, OutputDef{Name: o.name, Description: o.description, Line: int(o.line), Col: int(o.col),
+			value: o.value, export: o.export, bound: b.bound})
 		e.output(o.value)
 		if o.export != nil {
 			name := e.exportName(o.export)

@@ -31,6 +31,7 @@ type result struct {
 	key    string   // in the object around it
 	items  []result // parts of a list or object literal
 	either []result // both branches, while the condition is unknown
+	isID   bool     // the ID or ARN of a resource, so not empty
 }
 
 var (
@@ -109,6 +110,9 @@ func (r result) secret() result {
 func (e *evaluation) eval(n *node) result {
 	switch n.op {
 	case opLiteral:
+		if n.secret {
+			return result{v: literal(n), at: n}.secret()
+		}
 		return result{v: literal(n), at: n}
 	case opList, opObject:
 		return e.collection(n)
@@ -181,6 +185,9 @@ func (e *evaluation) collection(n *node) result {
 
 func (e *evaluation) ref(n *node) result {
 	if v, ok := e.params[n.text]; ok {
+		if e.args[n.text] != nil {
+			return e.argument(n)
+		}
 		return e.parameter(n, v)
 	}
 	if v, ok := e.pseudo[n.text]; ok {
@@ -235,8 +242,11 @@ func (e *evaluation) fact(n *node) result {
 	if e.needs != nil && e.needs[n.text] == nil {
 		e.needs[n.text] = n
 	}
+	if e.byID[n.text].typ == stackType {
+		return e.nestedFact(n)
+	}
 	if e.facts != nil {
-		if v, ok := e.facts(n.text, n.attr); ok {
+		if v, ok := e.facts(e.prefix+n.text, n.attr); ok {
 			if !v.IsSet() && resource.IsCustom(e.byID[n.text].typ) {
 				return e.bad(n, "Correct the name, or fix the handler and change a property", words.CustomNoAttribute.With(n.text, quote(n.attr)))
 			}
@@ -246,7 +256,8 @@ func (e *evaluation) fact(n *node) result {
 			return result{v: v, at: n}
 		}
 	}
-	return result{v: value.Wait(n.source()), at: n}
+	isID := n.attr == "" || strings.HasSuffix(n.attr, "Arn") || strings.HasSuffix(n.attr, "Id")
+	return result{v: value.Wait(e.prefix + n.source()), at: n, isID: isID && !resource.IsCustom(e.byID[n.text].typ)}
 }
 
 // mix gathers what several parts do to the whole: one unknown part makes it unknown, one sensitive part sensitive.
@@ -453,6 +464,9 @@ func (e *evaluation) decide(n *node) value.Value {
 		m.add(v)
 		return m.give(value.Of(isFalse(v)))
 	case opEquals:
+		if e.comparesIDWithEmpty(n) {
+			return value.Of(false)
+		}
 		a, b := e.eval(n.items[0]).value(), e.eval(n.items[1]).value()
 		for _, v := range []value.Value{a, b} {
 			m.sensitive = m.sensitive || v.HasSensitive()

@@ -40,6 +40,7 @@ func (e *evaluation) properties(r *Resource) value.Map {
 	}
 	if r.Schema != nil {
 		e.required(r.declared.at(), r.Schema.Params, given)
+		e.addStackTags(r, m)
 	}
 	if r.Schema != nil && r.Schema.Check != nil && len(*e.problems) == before {
 		for _, p := range r.Schema.Check(m) {

@@ -97,10 +97,7 @@ func (p *parser) compile(n *node, in context) {
 // expand puts what Fn::Transform and Fn::ForEach make among the members of n.
 func (p *parser) expand(n *node) {
 	if n.tag == "!Transform" {
-		call := *n
-		call.tag, call.up = "", n
-		n.tag, n.items = "", nil
-		p.include(n, &call)
+		p.includeTagged(n)
 	}
 	if n.tag == "" {
 		p.transformed(n)
@@ -396,7 +393,7 @@ func (p *parser) sub(n, arg *node, in context) {
 func (p *parser) subParts(n, text, vars *node, in context) []*node {
 	var parts []*node
 	part := func(o op, s string) *node {
-		m := &node{op: o, kind: value.String, text: s, line: text.line, col: text.col, up: n}
+		m := &node{op: o, kind: value.String, text: s, line: text.line, col: text.col, up: n, secret: text.secret}
 		parts = append(parts, m)
 		return m
 	}

@@ -1,6 +1,7 @@
 package template
 
 import (
+	"reclaim/engine/asset"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
@@ -20,6 +21,13 @@ type Binding struct {
 	StackID string // AWS::StackId; empty while there is none
 	// Answers are what the surroundings said to the lookups of a graph before this one.
 	Answers map[resource.Lookup]resource.Answer
+	// Expand runs the macros of a template. Without it, what they make is Unread.
+	Expand func(Expansion) ([]byte, error)
+
+	// A CDK assembly adds these.
+	Tags       map[string]string // for every taggable resource
+	Assets     []asset.Asset
+	MayBeEmpty bool // a template without resources is no mistake
 }
 
 // Notice is what the template asks for and does not get.
@@ -32,7 +40,7 @@ type Notice struct {
 // Graph is a template bound to one stack: what exists under its conditions, in dependency order. It does not change
 // and may be used by several goroutines.
 type Graph struct {
-	Path, SHA256 string // the template's path as given, and the hex digest of its bytes
+	Path, SHA256 string // the template's path as given, and the hex digest of it with its nested templates and local code
 	Base, Stack  string // Base is absolute
 	StackID      string // AWS::StackId
 	Scope        resource.Scope
@@ -43,6 +51,9 @@ type Graph struct {
 	// Lookups have no answer yet: what waits for them is unknown, and the graph is not to be deployed. Answers were used.
 	Lookups []resource.Lookup
 	Answers []resource.Answered
+	// Unread names the macros and nested stacks whose resources are missing. Such a graph is not to be planned.
+	Unread []string
+	Assets []asset.Asset // to publish before the first change
 
 	bound *bound
 	byID  map[string]*Resource
@@ -68,6 +79,7 @@ type OutputDef struct {
 	Line, Col         int
 
 	value, export *node
+	bound         *bound
 }
 
 // ResolvedOutput is an output with its value, Unknown while it waits for a resource.
@@ -100,9 +112,9 @@ func (r *Resource) Resolve(f Facts) (value.Map, error) {
 // ResolveOutputs returns the outputs' values, in the order of Outputs. The error is Problems.
 func (g *Graph) ResolveOutputs(f Facts) ([]ResolvedOutput, error) {
 	var ps Problems
-	e := &evaluation{bound: g.bound, facts: f, problems: &ps}
 	out := make([]ResolvedOutput, 0, len(g.Outputs))
 	for _, o := range g.Outputs {
+		e := &evaluation{bound: o.bound, facts: f, problems: &ps}
 		r := ResolvedOutput{Name: o.Name, Description: o.Description, Value: e.output(o.value)}
 		if o.export != nil {
 			r.Export = e.exportName(o.export)

@@ -10,8 +10,9 @@ import (
 type asking uint8
 
 const (
-	openly   asking = iota + 1
-	secretly        // a NoEcho parameter has it
+	briefly asking = iota + 1 // a nested template, of which the graph keeps only the hash
+	openly
+	secretly // a NoEcho parameter has it
 )
 
 // lookup gives what the surroundings answered. Without an answer the value is unknown, and the graph lists the question.

@@ -74,11 +74,8 @@ func (e *evaluation) lateName(before string, part result) {
 	if at < 0 || strings.Contains(before[at:], "}}") {
 		return
 	}
-	for _, source := range part.v.Waits() {
-		if id, _, _ := strings.Cut(source, "."); e.byID[id] != nil {
-			e.fail(part.at, "Use Fn::GetAtt for the Value of a parameter in this stack", words.LateParameter.With(id))
-			return
-		}
+	if id := e.awaited(part.v); id != "" {
+		e.fail(part.at, "Use Fn::GetAtt for the Value of a parameter in this stack", words.LateParameter.With(id))
 	}
 }
 

@@ -25,8 +25,6 @@ func TestRefusals(t *testing.T) {
 		return "Resources:\n  A: {Type: Test::Any}\n  R:\n    Type: Test::Any\n    " + attr + "\n"
 	}
 	tests := map[string]struct{ src, want string }{
-		"SAM":                       {"Transform: AWS::Serverless-2016-10-31\n" + res("Properties: {Text: !Ref MadeBySAM}"), `1:12: Transform: SAM is not supported yet`},
-		"a macro":                   {"Transform: [AWS::LanguageExtensions, Explode]\n" + res(""), `1:38: Transform[1]: the macro "Explode" is not supported yet`},
 		"a rule without assertions": {"Rules: {A: {}}\n" + res(""), `1:12: Rules.A: a rule has a list of Assertions`},
 		"a rule that does not hold": {"Rules: {A: {Assertions: [{Assert: !Equals [a, b], AssertDescription: same}]}}\n" + res(""), `1:35: Rules.A.Assertions[0].Assert: the rule A does not hold: "same"`},
 		"an unknown section":        {"Resource: {}\n" + res(""), `1:1: Resource: "Resource" is not supported in a template. Did you mean Resources?`},
@@ -44,9 +42,7 @@ func TestRefusals(t *testing.T) {
 		"an unknown attribute":      {res("Propertys: {}"), `5:5: Resources.R.Propertys: "Propertys" is not supported in a resource. Did you mean Properties?`},
 		"no type":                   {"Resources: {R: {Properties: {}}}\n", `1:13: Resources.R: the resource has no Type`},
 		"an empty resource":         {`{"Resources": {"R": {}}}`, `1:16: Resources.R: the resource has no Type`},
-		"a nested stack":            {"Resources: {R: {Type: AWS::CloudFormation::Stack}}\n", `1:23: Resources.R.Type: nested stacks are not supported yet`},
 		"wait conditions, once":     {"Resources: {R: {Type: AWS::CloudFormation::WaitCondition}, S: {Type: AWS::CloudFormation::WaitCondition}}\n", `1:23: Resources.R.Type: wait conditions are not supported yet (2 places)`},
-		"a SAM type":                {"Resources: {R: {Type: AWS::Serverless::Api}}\n", `1:23: Resources.R.Type: SAM is not supported yet`},
 		"a type, once":              {"Resources: {R: {Type: AWS::EC2::VPC}, S: {Type: AWS::EC2::VPC}}\n", `1:23: Resources.R.Type: the type "AWS::EC2::VPC" is not supported (2 places)`},
 		"an unknown type":           {"Resources: {R: {Type: AWS::IAM::Rolle}}\n", `1:23: Resources.R.Type: the type "AWS::IAM::Rolle" is not supported. Did you mean AWS::IAM::Role?`},
 		"an unknown type, no near":  {"Resources: {R: {Type: AWS::EC2::VPC}}\n", `1:23: Resources.R.Type: the type "AWS::EC2::VPC" is not supported. See: reclaim types`},
@@ -97,7 +93,6 @@ func TestRefusals(t *testing.T) {
 		"Cidr of a word":               {inDoc(`{"Fn::Cidr": [a, 1, 2]}`), `23:12: Resources.R.Properties.Doc.V: Fn::Cidr takes a block of addresses, found "a"`},
 		"Cidr that does not fit":       {inDoc(`!Cidr [10.0.0.0/24, 3, 7]`), `23:12: Resources.R.Properties.Doc.V: 3 blocks of 7 bits do not fit into "10.0.0.0/24"`},
 		"Length without extensions":    {inDoc(`{"Fn::Length": [a]}`), `23:12: Resources.R.Properties.Doc.V: Fn::Length needs the language extensions`},
-		"a macro inside":               {inDoc(`{"Fn::Transform": {Name: x}}`), `23:37: Resources.R.Properties.Doc.V.Fn::Transform.Name: the macro "x" is not supported yet`},
 		"an unknown function":          {inDoc(`{"Fn::Joyn": []}`), `23:12: Resources.R.Properties.Doc.V: the function "Fn::Joyn" is not supported. Did you mean Fn::Join?`},
 		"an unknown tag":               {inDoc(`!Rain::Embed x.py`), `23:12: Resources.R.Properties.Doc.V: the tag "!Rain::Embed" is not supported`},
 		"a mistyped tag":               {inDoc(`!Reff x`), `23:12: Resources.R.Properties.Doc.V: the tag "!Reff" is not supported. Did you mean !Ref?`},

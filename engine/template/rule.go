@@ -3,6 +3,7 @@ package template
 import (
 	"slices"
 
+	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
 )
@@ -118,7 +119,16 @@ func (b *binder) rules(g *Graph) {
 			}
 		}
 		if open && len(b.problems) == before {
-			g.Notices = append(g.Notices, Notice{Fact: words.RuleNotChecked.With(r.name), Line: int(r.node.keyLine), Col: int(r.node.keyCol)})
+			g.Notices = append(g.Notices, Notice{Fact: b.notChecked(r), Line: int(r.node.keyLine), Col: int(r.node.keyCol)})
 		}
 	}
+}
+
+// notChecked says why a rule was not checked.
+func (b *binder) notChecked(r *rule) words.Fact {
+	_, asked := b.answers[resource.Lookup{Kind: resource.LookupParameter, Name: b.params["BootstrapVersion"].Reveal()}]
+	if asked && r.name == "CheckBootstrapVersion" {
+		return words.NoBootstrap.With()
+	}
+	return words.RuleNotChecked.With(r.name)
 }

@@ -30,7 +30,7 @@ type outputDecl struct {
 var sections = map[string]string{
 	"AWSTemplateFormatVersion": "", "Description": "", "Metadata": "", "Parameters": "", "Mappings": "", "Conditions": "",
 	"Resources": "", "Outputs": "",
-	"Transform": "", "Rules": "", "Globals": "", // of SAM, which is refused by itself
+	"Transform": "", "Rules": "", "Globals": "", // of SAM
 	"Hooks": "Take the section out: hooks are for blue-green deployments of ECS",
 }
 
@@ -42,10 +42,8 @@ var attributes = map[string]string{
 
 // refusedTypes are types that are no resources of a service, by name or by prefix with "*".
 var refusedTypes = []struct{ name, feature, hint string }{
-	{"AWS::CloudFormation::Stack", "nested stacks are", "Deploy it as a stack of its own, and read its outputs with Fn::ImportValue or Fn::GetStackOutput"},
-	{"AWS::CloudFormation::Macro", "macros are", "Write out what the macro makes"},
+	{"AWS::CloudFormation::Macro", "defining a macro is", "Deploy the macro with CloudFormation. Templates can then use it"},
 	{"AWS::CloudFormation::WaitCondition", "wait conditions are", "Take it out: Reclaim waits until a read says that a resource is ready"},
-	{"AWS::Serverless::*", "SAM is", "Deploy what it makes"},
 }
 
 // makesNothing reports whether the resource is there for CloudFormation alone.
@@ -54,22 +52,15 @@ func (d *declared) makesNothing() bool {
 }
 
 // template reads the sections of a root object.
-func (p *parser) template(root *node, b *binder) *Template {
+func (p *parser) template(root *node) *Template {
 	p.transforms(root)
 	p.members(root, sections, "a template")
 	p.formatVersion(root.get("AWSTemplateFormatVersion"))
 	p.text(root, "Description")
-	t := &Template{root: root, paramByName: map[string]*parameter{}, condByName: map[string]*node{},
-		mappings: map[string]*node{}, byID: map[string]*declared{}}
-	p.eachNamed(root.get("Parameters"), "parameter", func(n *node) {
-		if d := p.parameter(n); d != nil {
-			t.parameters = append(t.parameters, d)
-			t.paramByName[d.Name] = d
-		}
-	})
+	t := p.declarations(root)
 	p.eachNamed(root.get("Mappings"), "mapping", func(n *node) { p.mapping(n); t.mappings[n.key] = n })
-	if b != nil {
-		p.known = b.constants(t, &p.problems)
+	if p.binder != nil {
+		p.known = p.binder.constants(t, &p.problems)
 	}
 	p.eachNamed(root.get("Conditions"), "condition", func(n *node) { p.condition(n); t.add(n) })
 	p.resources(t, root)
@@ -81,6 +72,19 @@ func (p *parser) template(root *node, b *binder) *Template {
 	p.eachNamed(root.get("Rules"), "rule", func(n *node) { t.rules = append(t.rules, p.rule(n)) })
 	p.resolveNames(t)
 	p.resolveResources(t)
+	return t
+}
+
+// declarations starts a template with its parameters.
+func (p *parser) declarations(root *node) *Template {
+	t := &Template{path: p.path, root: root, paramByName: map[string]*parameter{}, condByName: map[string]*node{},
+		mappings: map[string]*node{}, byID: map[string]*declared{}}
+	p.eachNamed(root.get("Parameters"), "parameter", func(n *node) {
+		if d := p.parameter(n); d != nil {
+			t.parameters = append(t.parameters, d)
+			t.paramByName[d.Name] = d
+		}
+	})
 	return t
 }
 
@@ -203,8 +207,12 @@ func (p *parser) resource(n *node) *declared {
 	p.members(n, attributes, "a resource")
 	d := &declared{id: n.key, line: n.keyLine, col: n.keyCol, node: n, typeNode: n.get("Type"), props: n.get("Properties")}
 	p.resourceType(d)
+	p.localCode(d.typ, d.props)
 	if d.props != nil {
 		d.badProps = !p.isMap(d.props, "Properties") || !p.properties(d.props)
+	}
+	if d.typ == stackType && d.props != nil && !d.badProps {
+		p.members(d.props, stackProperties, "a nested stack")
 	}
 	d.condition = n.get("Condition")
 	d.dependsOn = p.dependsOn(n.get("DependsOn"))
@@ -242,6 +250,9 @@ func (p *parser) resourceType(d *declared) {
 		return
 	}
 	d.typ = d.typeNode.text
+	if d.badType = strings.HasPrefix(d.typ, samPrefix); d.badType {
+		p.fail(d.typeNode, "Add Transform: "+samMacro, words.SAMWithoutTransform.With(quote(d.typ)))
+	}
 	for _, r := range refusedTypes {
 		prefix, wild := strings.CutSuffix(r.name, "*")
 		if d.typ == r.name || wild && strings.HasPrefix(d.typ, prefix) {

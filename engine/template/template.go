@@ -4,7 +4,7 @@
 // that is not known yet is an explicit Unknown, never nil or empty.
 //
 // Parse reads a file by itself and knows no types; Bind adds parameters, scope and schemas; Resolve gives one
-// resource's params from the facts known at that moment. All three work offline.
+// resource's params from the facts known at that moment. All three work offline; macros run through Binding.Expand.
 //
 // What only the surroundings know, such as an SSM parameter or a zone, is a resource.Lookup: a graph lists those without an answer,
 // and Bind takes the answers. Loops, includes and logical IDs that are made of parameters are read anew by Bind, which knows their values.
@@ -21,8 +21,6 @@ import (
 	"io"
 	"os"
 	"slices"
-
-	"reclaim/engine/resource"
 )
 
 // Bounds of a template.
@@ -62,7 +60,7 @@ func Parse(path string, src []byte) (*Template, error) {
 		return nil, Problems{tooLarge(path)}
 	}
 	p := &parser{path: path}
-	t := p.parse(src, nil)
+	t := p.parse(src)
 	if t == nil {
 		return nil, p.problems.sorted()
 	}
@@ -75,26 +73,29 @@ func Parse(path string, src []byte) (*Template, error) {
 	return t, t.broken.sorted()
 }
 
-// parse reads a whole template, nil where its syntax is broken. A binding gives it what parameters decide.
-func (p *parser) parse(src []byte, b *binder) *Template {
+// parse reads a whole template, nil where its syntax is broken.
+func (p *parser) parse(src []byte) *Template {
 	root := p.read(src)
 	if root == nil {
 		return nil
 	}
-	t := p.template(root, b)
-	t.path, t.broken, t.from, t.open, t.notices, t.looped = p.path, p.problems, p.from, p.open, p.notices, p.types
+	var t *Template
+	if macros := macrosOf(root); len(macros) > 0 {
+		t = p.withMacros(root, macros)
+	} else {
+		t = p.template(root)
+	}
+	t.broken, t.from, t.open, t.notices, t.looped = p.problems, p.from, p.open, p.notices, p.types
 	return t
 }
 
 // settled is the template as the parameters of a binding make it.
-func (t *Template) settled(in Binding, asked map[resource.Lookup]asking) *Template {
+func (t *Template) settled(b *binder) *Template {
 	if t.late == nil {
 		return t
 	}
-	p := &parser{path: t.path}
-	b := newBinder(nil, in)
-	b.asked = asked
-	made := p.parse(t.late, b)
+	p := &parser{path: t.path, binder: b}
+	made := p.parse(t.late)
 	made.sha = t.sha
 	return made
 }

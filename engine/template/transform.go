@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 	"reclaim/engine/words"
 	"strings"
 
@@ -15,44 +14,28 @@ import (
 // features are what the Transform section turns on.
 type features struct {
 	extensions bool // AWS::LanguageExtensions
-	sam        bool
 }
 
 // transforms reads the Transform section.
 func (p *parser) transforms(root *node) {
-	n := root.get("Transform")
-	if n == nil {
-		return
-	}
-	items := []*node{n}
-	if n.op == opList && n.tag == "" {
-		items = n.items
-	}
-	for _, m := range items {
-		switch name := m.text; {
+	for _, m := range root.get("Transform").oneOrMore() {
+		switch {
 		case m.op == opObject && m.tag == "":
 			p.include(root, m)
-		case !m.isText():
+		case !m.isText() || m.text == includeMacro:
 			p.fail(m, "", words.TransformArguments.With(m.what()))
-		case name == "AWS::LanguageExtensions":
+		case m.text == extensionsMacro:
 			p.features.extensions = true
-		case strings.HasPrefix(name, "AWS::Serverless-"):
-			p.sam(m)
-		default:
-			p.macro(m, name)
 		}
 	}
 }
 
-// sam refuses SAM once for the whole template. What SAM would make is not known, so nothing is said of names that are missing.
-func (p *parser) sam(n *node) {
-	p.features.sam, p.open = true, true
-	p.refuse(n, "SAM is", "Deploy what it makes: aws cloudformation get-template --template-stage Processed shows it for a deployed stack")
-}
-
-func (p *parser) macro(n *node, name string) {
-	p.open = true
-	p.refuse(n, "the macro "+quote(name)+" is", "Write out what the macro makes")
+// includeTagged replaces a !Transform by what it includes.
+func (p *parser) includeTagged(n *node) {
+	call := *n
+	call.tag, call.up = "", n
+	n.tag, n.items = "", nil
+	p.include(n, &call)
 }
 
 // transformed puts what a Fn::Transform among the members of n makes into its place.
@@ -77,8 +60,8 @@ func (p *parser) include(n, call *node) {
 		p.fail(call, "Write Name: AWS::Include and Parameters: {Location: …}", words.TransformWithoutName.With())
 		return
 	}
-	if name.text != "AWS::Include" {
-		p.macro(name, name.text)
+	if name.text != includeMacro {
+		p.features.extensions = p.features.extensions || name.text == extensionsMacro
 		return
 	}
 	if location == nil {
@@ -125,15 +108,11 @@ func (p *parser) snippet(n *node, location string) (src []byte, ok bool) {
 		r := p.known.lookup(n, resource.Lookup{Kind: resource.LookupObject, Name: location})
 		return []byte(r.v.Reveal()), r.v.Kind() == value.String
 	}
-	if strings.Contains(location, "://") {
+	if strings.Contains(location, "://") || p.known.remote() {
 		p.fail(n, "Write s3://BUCKET/KEY, or the path of a file", words.BadLocation.With(quote(location)))
 		return nil, false
 	}
-	path := location
-	if !filepath.IsAbs(path) {
-		path = filepath.Join(p.known.base, path)
-	}
-	src, err := readBounded(path)
+	src, err := readBounded(p.known.localPath(location))
 	if err != nil {
 		p.fail(n, "Paths are relative to the template", words.CannotInclude.With(quote(location), printable(err.Error())))
 	}

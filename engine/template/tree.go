@@ -62,6 +62,7 @@ type node struct {
 	key             string
 	keyLine, keyCol int32
 	cond            bool // of a reference: stands in Conditions
+	secret          bool // of a literal: a macro put a NoEcho value into it
 }
 
 // get returns the member of an object, nil when there is none.
@@ -140,6 +141,7 @@ type parser struct {
 	problems Problems
 	refs     []*node // Ref, GetAtt, FindInMap and condition names, checked once everything is declared
 	features features
+	binder   *binder // nil until the parameters are given
 	// known computes what has to be known before a template can be read: loops, includes, logical IDs that are made of others. nil: the
 	// parameters are not given yet, and whatever needs them sets late.
 	known   *evaluation

@@ -1,0 +1,152 @@
+package asset
+
+import (
+	"archive/zip"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"io"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"reclaim/engine/words"
+)
+
+// entry is one file of a source.
+type entry struct {
+	name, path string
+	mode       os.FileMode
+}
+
+// list returns the files of a source in a fixed order. It follows links, as package managers fill folders with them.
+func list(source string) ([]entry, error) { return walk(nil, source, "", nil) }
+
+func walk(found []entry, at, name string, parents []os.FileInfo) ([]entry, error) {
+	info, err := os.Stat(at)
+	switch {
+	case err != nil:
+		return nil, err
+	case info.Mode().IsRegular():
+		return append(found, newEntry(at, name, info)), nil
+	case !info.IsDir():
+		return nil, words.AssetNotAFile.With(at)
+	case slices.ContainsFunc(parents, func(p os.FileInfo) bool { return os.SameFile(p, info) }):
+		return nil, words.AssetLinkLoop.With(at)
+	}
+	children, err := os.ReadDir(at)
+	for _, child := range children {
+		if inner := filepath.Join(at, child.Name()); err == nil && !isState(inner) {
+			found, err = walk(found, inner, path.Join(name, child.Name()), append(parents, info))
+		}
+	}
+	return found, err
+}
+
+// newEntry makes the file readable by all, whatever the umask was: Lambda runs code as another user.
+func newEntry(at, name string, info os.FileInfo) entry {
+	e := entry{name: name, path: at, mode: 0o644}
+	if name == "" {
+		e.name = filepath.Base(at)
+	}
+	if info.Mode()&0o111 != 0 {
+		e.mode = 0o755
+	}
+	return e
+}
+
+// isState reports whether a path is a store, which "CodeUri: ." must not upload: it has a key, and every run changes it.
+func isState(at string) bool {
+	_, err := os.Stat(filepath.Join(at, "hash.key"))
+	if err == nil {
+		_, err = os.Stat(filepath.Join(at, "store.db"))
+	}
+	return err == nil || filepath.Base(at) == ".reclaim"
+}
+
+// Hash identifies a file or folder by its names, executable bits and bytes.
+func Hash(source string) (string, error) {
+	return read(source, func(entry) (io.Writer, error) { return io.Discard, nil })
+}
+
+// read copies each file of a source to the writer that next gives for it, and returns the hash of what it copied.
+func read(source string, next func(entry) (io.Writer, error)) (string, error) {
+	entries, err := list(source)
+	if err != nil {
+		return "", err
+	}
+	all := sha256.New()
+	for _, e := range entries {
+		w, err := next(e)
+		if err != nil {
+			return "", err
+		}
+		one := sha256.New()
+		if err := copyFile(io.MultiWriter(w, one), e.path); err != nil {
+			return "", err
+		}
+		fmt.Fprintf(all, "%q %o %x\n", e.name, e.mode, one.Sum(nil))
+	}
+	return hex.EncodeToString(all.Sum(nil)), nil
+}
+
+func copyFile(w io.Writer, from string) error {
+	f, err := os.Open(from)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	_, err = io.Copy(w, f)
+	return err
+}
+
+// pack returns the bytes to upload in a file without a name, so a kill leaves nothing behind.
+func (a Asset) pack(ctx context.Context) (*os.File, error) {
+	f, err := os.CreateTemp("", "reclaim-asset-")
+	if err != nil {
+		return nil, err
+	}
+	os.Remove(f.Name())
+	hash, err := a.write(ctx, f)
+	if err == nil && a.Hash != "" && hash != a.Hash {
+		err = words.AssetChanged.With(a.Path)
+	}
+	if err == nil {
+		_, err = f.Seek(0, io.SeekStart)
+	}
+	if err != nil {
+		f.Close()
+		return nil, err
+	}
+	return f, nil
+}
+
+// zipTime is fixed so that equal sources give equal archives. No time zone takes it back before 1980, which zip cannot express.
+var zipTime = time.Date(1980, 1, 2, 0, 0, 0, 0, time.UTC)
+
+func (a Asset) write(ctx context.Context, w io.Writer) (hash string, err error) {
+	if !a.Zip {
+		return read(a.Path, func(e entry) (io.Writer, error) {
+			if e.path != a.Path {
+				return nil, words.AssetNotAFile.With(a.Path)
+			}
+			return w, nil
+		})
+	}
+	z := zip.NewWriter(w)
+	hash, err = read(a.Path, func(e entry) (io.Writer, error) {
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
+		header := &zip.FileHeader{Name: e.name, Method: zip.Deflate, Modified: zipTime}
+		header.SetMode(e.mode)
+		return z.CreateHeader(header)
+	})
+	if err != nil {
+		return "", err
+	}
+	return hash, z.Close()
+}

@@ -1,0 +1,53 @@
+package template
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/asset"
+	"reclaim/engine/resource"
+)
+
+// gathered is what one Bind collects over a template and all its nested stacks.
+type gathered struct {
+	asked   map[resource.Lookup]asking
+	sources []string          // hashes of nested templates and local code
+	hashes  map[string]string // of local code, by path
+	assets  []asset.Asset     // local code
+	inlined map[string]bool   // keys of assets that are nested templates
+	unread  []string
+	stacks  int
+	err     error // of Binding.Expand
+}
+
+func newGathered() *gathered {
+	return &gathered{asked: map[resource.Lookup]asking{}, hashes: map[string]string{}, inlined: map[string]bool{}}
+}
+
+// finish puts what was gathered into the top graph.
+func (b *binder) finish(g *Graph) {
+	for _, q := range slices.SortedFunc(maps.Keys(b.asked), resource.Lookup.Compare) {
+		a, answered := b.answers[q]
+		if b.asked[q] == secretly && a.Value.IsSet() {
+			a.Value = a.Value.AsSensitive()
+		}
+		if !answered {
+			g.Lookups = append(g.Lookups, q)
+		} else if b.asked[q] != briefly {
+			g.Answers = append(g.Answers, resource.Answered{Lookup: q, Answer: a})
+		}
+	}
+	g.Unread, g.Assets = b.unread, b.assets
+	for _, a := range b.Assets {
+		if !b.inlined[a.Key] {
+			g.Assets = append(g.Assets, a.In(b.Scope))
+		}
+	}
+	if len(b.sources) > 0 {
+		sum := sha256.Sum256([]byte(g.SHA256 + strings.Join(b.sources, "")))
+		g.SHA256 = hex.EncodeToString(sum[:])
+	}
+}

@@ -1,0 +1,79 @@
+package template
+
+import (
+	"encoding/hex"
+	"strings"
+
+	"reclaim/engine/words"
+)
+
+const (
+	samMacro  = "AWS::Serverless-2016-10-31"
+	samPrefix = "AWS::Serverless::"
+)
+
+// localTemplateURL carries the path of a nested template through CloudFormation, which takes only URLs. Nothing reads from it.
+const localTemplateURL = "https://s3.amazonaws.com/reclaim_local/"
+
+// prepareSAM replaces the local paths of a template that goes to CloudFormation.
+func (p *parser) prepareSAM(root *node) {
+	for _, global := range root.get("Globals").members() {
+		p.localCode(samPrefix+global.key, global)
+	}
+	root.get("Resources").walk(func(n *node) { // resources may stand inside loops
+		typ, props := n.get("Type"), n.get("Properties")
+		if typ == nil {
+			return
+		}
+		p.localCode(typ.text, props)
+		switch typ.text {
+		case stackType:
+			hidePath(props.get("TemplateURL"))
+		case samPrefix + "Application":
+			hidePath(props.get("Location"))
+			if id := props.get("Location").get("ApplicationId"); id != nil {
+				p.refuse(id, "the Serverless Application Repository is", "Download the application and name its template in Location")
+			}
+		case samPrefix + "Function", samPrefix + "LayerVersion":
+			p.checkBuilt(n)
+		}
+	})
+}
+
+// checkBuilt reports a function or layer that still needs sam build.
+func (p *parser) checkBuilt(n *node) {
+	metadata, image := n.get("Metadata"), n.get("Properties").get("ImageUri")
+	if file := metadata.get("Dockerfile"); file != nil && (image == nil || image.isText() && !strings.Contains(image.text, ".ecr.")) {
+		p.refuse(file, "building the images of a SAM template is", "Run sam build and sam package, and deploy the packaged template")
+	}
+	if method := metadata.get("BuildMethod"); method != nil && metadata.get("SamResourceId") == nil { // sam build adds the ID
+		p.notices = append(p.notices, Notice{Fact: words.CodeNotBuilt.With(n.key), Line: int(method.line), Col: int(method.col)})
+	}
+}
+
+func hidePath(n *node) {
+	if n != nil && n.isText() && !strings.Contains(n.text, "://") {
+		n.text = localTemplateURL + hex.EncodeToString([]byte(n.text))
+	}
+}
+
+// restoreApplications undoes hidePath.
+func restoreApplications(root *node) {
+	for _, n := range root.find("Resources.*.Properties.TemplateURL") {
+		encoded, hidden := strings.CutPrefix(n.text, localTemplateURL)
+		if path, err := hex.DecodeString(encoded); hidden && err == nil {
+			n.text = string(path)
+		}
+	}
+}
+
+// withoutSAM leaves the plain resources of a template, which can be checked offline.
+func withoutSAM(root *node) {
+	restoreApplications(root)
+	root.get("Resources").walk(func(n *node) {
+		n.remove(func(m *node) bool { return m.get("Type") != nil && strings.HasPrefix(m.get("Type").text, samPrefix) })
+	})
+	for _, n := range root.get("Resources").members() {
+		n.remove(func(m *node) bool { return m.key == "Connectors" })
+	}
+}

@@ -1,0 +1,40 @@
+package words
+
+// CDK apps and their assemblies.
+var (
+	NoAssembly       = define("assembly.none", "%1 has no manifest.json or cdk.json. Name a template file, a CDK app or its cdk.out")
+	AssemblyBroken   = define("assembly.broken", "%1: %2. Run cdk synth again")
+	AssemblyArtifact = define("assembly.artifact", "%1: the artifact %2 has the type %3, which Reclaim does not support")
+	AssemblyNewer    = define("assembly.newer", "the assembly has version %1. Reclaim knows versions up to %2 and ignores newer fields")
+	AssemblyMissing  = define("assembly.missing-lookup", "the app used a dummy value for the lookup %1. "+
+		"Run cdk synth with credentials and commit cdk.context.json")
+	AssemblyError  = define("assembly.error", "%1: the app reports an error: %2")
+	AssemblyNote   = define("assembly.note", "%1: %2")
+	AssemblyLegacy = define("assembly.legacy-assets", "%1: assets of the LegacyStackSynthesizer are not supported. Use the default synthesizer")
+	AssemblyTopics = define("assembly.notifications", "%1: notificationArns is ignored. Reclaim sends no stack events to SNS")
+	AssemblyEmpty  = define("assembly.empty", "%1 has no stacks")
+	AssemblyCycle  = define("assembly.cycle", "the stack %1 depends on itself")
+	NoStackMatches = define("assembly.no-match", "no stack matches %1. The app has: %2")
+	StackElsewhere = define("assembly.other-environment", "the stack %1 is for %2, but your credentials are for %3. Choose others with --profile")
+	StackProtected = define("assembly.protected", "%1 has termination protection. "+
+		"Turn it off in the app and deploy, or add --ignore-protection")
+	AppMissing     = define("app.missing", "%1 has no \"app\". Add the command that runs your CDK app")
+	AppFailed      = define("app.failed", "the command %1 of cdk.json failed: %2")
+	AppLookup      = define("app.lookup-failed", "the lookup %1 failed: %2")
+	NoBootstrap    = define("assembly.no-bootstrap", "this account and region have no CDK bootstrap. Only stacks with assets need one")
+	PlanIsAPreview = define("assembly.preview", "this plan assumes that %1 is deployed first")
+)
+
+// Assets.
+var (
+	AssetCommand   = define("asset.command", "%1: the asset %2 is built by an external command, which Reclaim does not support")
+	AssetBootstrap = define("asset.no-bootstrap", "the assets go to %1, which does not exist. Run: cdk bootstrap aws://%2/%3")
+	AssetNoDocker  = define("asset.no-docker", "the image %1 needs %2, which is not installed. Install it, or name another program in CDK_DOCKER")
+	AssetChanged   = define("asset.changed", "%1 changed after the plan was made. Plan again")
+	AssetLinkLoop  = define("asset.link-loop", "%1 links to a folder that contains it")
+	AssetNotAFile  = define("asset.not-a-file", "%1 is not a regular file")
+	AssetsToUpload = define("asset.to-upload", "the deploy first uploads %1 to %2")
+	AssetUploading = define("asset.uploading", "uploading %1")
+	AssetBuilding  = define("asset.building", "building and pushing the image %1")
+	AssetUploaded  = define("asset.uploaded", "uploaded %1 (%2 of %3)")
+)
