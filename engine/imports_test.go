@@ -30,7 +30,10 @@ var rules = map[string][]string{
 	"engine/resource": {"engine/value"},
 	"engine/record":   {"engine/value", "engine/resource"},
 	"engine/event":    {"engine/value", "engine/resource", "engine/record"},
-	"engine/template": {"engine/value", "engine/resource", "engine/command", "engine/words"},
+	"engine/asset":    {"engine/resource", "engine/words"},
+	"engine/assembly": {"engine/resource", "engine/words", "engine/asset"},
+	"engine/macro":    {"engine/value", "engine/resource", "engine/words", "engine/record", "engine/template"},
+	"engine/template": {"engine/asset", "engine/value", "engine/resource", "engine/command", "engine/words"},
 	"engine/delta":    {"engine/value"},
 	"engine/diff":     {"engine/value", "engine/resource", "engine/words"},
 	"engine/look":     {"engine/resource"},
@@ -44,8 +47,9 @@ var rules = map[string][]string{
 		"engine/plan", "engine/event", "engine/schedule", "engine/crash", "engine/command", "engine/words",
 	},
 
-	"providers":              {"engine/resource", "engine/value", "engine/crash", "providers/..."},
-	"providers/aws/...":      {"engine/resource", "engine/value", "engine/words", "engine/crash", "engine/command", "providers/aws/..."},
+	"providers": {"engine/resource", "engine/value", "engine/crash", "engine/asset", "engine/assembly", "engine/macro", "providers/..."},
+	"providers/aws/...": {"engine/resource", "engine/value", "engine/words", "engine/crash", "engine/command",
+		"engine/asset", "engine/assembly", "providers/aws/..."},
 	"providers/std/...":      {"engine/resource", "engine/value", "engine/crash"},
 	"providers/aws/registry": nil,
 	"providers/awssim/...":   {"providers/awssim/...", "providers/aws/registry"}, // a stand-in for the cloud knows nothing of who asks

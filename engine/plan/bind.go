@@ -48,6 +48,9 @@ func Bind(ctx context.Context, env Env, t *template.Template, in template.Bindin
 
 // Overtaken says which answers of a plan the services would give otherwise now. It refuses a plan whose exports or imports no longer fit.
 func Overtaken(ctx context.Context, env Env, p *Plan) ([]words.Fact, error) {
+	if first := p.Awaits(); first != "" {
+		return nil, words.PlanIsAPreview.With(first)
+	}
 	if err := exportsHold(ctx, env, p); err != nil {
 		return nil, err
 	}
@@ -66,7 +69,7 @@ func Overtaken(ctx context.Context, env Env, p *Plan) ([]words.Fact, error) {
 	now, err := cloud.Answer(ctx, questions)
 	var out []words.Fact
 	for _, q := range questions {
-		if a := now[q]; err == nil && (a.Version != was[q].Version || !a.Value.IsSet()) {
+		if a := now[q]; err == nil && (a.Version != was[q].Version || a.Value.IsSet() != was[q].Value.IsSet()) {
 			out = append(out, words.AnswerMoved.With(q))
 		}
 	}
@@ -120,7 +123,9 @@ func answer(ctx context.Context, env Env, sc resource.Scope, questions []resourc
 	}
 	var rest []resource.Lookup
 	for _, q := range questions {
-		if _, ok := own[q]; !ok {
+		if a, ok := env.Earlier.answer(sc, q); ok {
+			own[q] = a
+		} else if _, ok := own[q]; !ok {
 			rest = append(rest, q)
 		}
 	}

@@ -23,7 +23,8 @@ func basis(env Env, g *template.Graph) record.Basis {
 }
 
 // Refusals are the codes of plans that are not made for the sake of other stacks.
-var Refusals = []words.Code{words.ExportTaken, words.ExportInUse, words.ExportMoves, words.StackImported, words.ImportStale}
+var Refusals = []words.Code{words.ExportTaken, words.ExportInUse, words.ExportMoves, words.StackImported, words.ImportStale,
+	words.PlanIsAPreview, words.StackProtected, words.MacroNotPlanned}
 
 // exports refuses a plan that would take an export from the stacks that import it, or make one that another stack has.
 func (m *maker) exports(ctx context.Context, p *Plan) error {
@@ -67,7 +68,7 @@ func (m *maker) exports(ctx context.Context, p *Plan) error {
 		for _, user := range users[name] {
 			now, stays := next[name]
 			switch {
-			case user == m.stack:
+			case user == m.stack || m.env.Earlier.releases(user, name):
 			case p.Verb == VerbDestroy:
 				return words.StackImported.With(name, user.Name)
 			case !stays:

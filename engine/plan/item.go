@@ -206,6 +206,10 @@ type TemplateRef struct {
 	Reset []string `json:"reset,omitempty"`
 	// Displaces is the other file that the stack was last deployed from, where only their file names make them one stack.
 	Displaces string `json:"displaces,omitempty"`
+	// Sources is the digest of nested templates, local code and stack tags.
+	Sources string `json:"sources,omitempty"`
+	// Expansions are the encrypted results of macros.
+	Expansions map[string][]byte `json:"expansions,omitempty"`
 }
 
 // Output is one stack output.

@@ -156,7 +156,7 @@ func nameParts(stack, id string, rule *resource.NameRule) (head, end string) {
 	if rule.NoDot {
 		stack = strings.ReplaceAll(stack, ".", "-")
 	}
-	head = rule.Fixed + stack + "-" + id
+	head = rule.Fixed + stack + "-" + id[strings.LastIndex(id, "/")+1:] // without the nested stacks around it
 	if room := rule.Max - len("-") - nameDigits - len(rule.End); rule.Max > 0 && len(head) > room {
 		head = head[:room]
 	}

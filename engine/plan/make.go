@@ -29,7 +29,8 @@ type Env struct {
 	Now      func() time.Time
 	Parallel int // looks at once; 0: 16
 	// Flags are those that a command in a message carries on.
-	Flags command.Flags
+	Flags   command.Flags
+	Earlier Earlier
 }
 
 // DefaultParallel is how many resources are worked on at once when nothing else is said.
@@ -48,6 +49,9 @@ type Options struct {
 	StoreDir string
 	// Notes are the caller's own for Plan.Notes.
 	Notes []string
+	// Expansions become TemplateRef's, and CDK becomes Basis's.
+	Expansions map[string][]byte
+	CDK        record.CDK
 
 	survey *Survey // filled in instead of a plan
 }
@@ -94,6 +98,9 @@ func nearest(id string, g *template.Graph) string {
 
 // Make looks at everything a template names and everything recorded for the stack, and says what a deploy would do.
 func Make(ctx context.Context, env Env, g *template.Graph, stack record.StackID, o Options) (*Plan, error) {
+	if len(g.Unread) > 0 { // their resources would be planned as deletes (S52)
+		return nil, words.TemplatePartial.With(strings.Join(g.Unread, ", "))
+	}
 	m, err := newMaker(ctx, env, stack)
 	if err != nil {
 		return nil, err
@@ -148,6 +155,10 @@ func Make(ctx context.Context, env Env, g *template.Graph, stack record.StackID,
 	p := m.plan(VerbDeploy, items)
 	p.Template = TemplateRef{Path: g.Path, SHA256: g.SHA256, Parameters: env.Sealer.SealMap(g.Parameters), Given: o.Given, Listed: o.Listed, Kept: o.Kept, Reset: o.Reset}
 	p.Basis, p.Notes = basis(env, g), append(p.Notes, o.Notes...)
+	p.Template.Sources, p.Template.Expansions, p.Basis.CDK = g.Sources, o.Expansions, o.CDK
+	if first := p.Awaits(); first != "" {
+		p.Notes = append(p.Notes, words.PlanIsAPreview.With(first).String())
+	}
 	if err := m.sinceLast(ctx, p); err != nil {
 		return nil, err
 	}

@@ -16,6 +16,14 @@ type Basis struct {
 	Parameters value.Map `json:"parameters,omitzero"`
 	// Template is the template's path from the folder that holds the store's folder. Empty where an older version wrote it.
 	Template string `json:"template,omitempty"`
+	CDK      CDK    `json:"cdk,omitzero"`
+}
+
+// CDK is what a deploy of a CDK app's stack leaves for later commands.
+type CDK struct {
+	Stack     string `json:"stack,omitempty"`     // the name that the app gave it
+	Rerun     bool   `json:"rerun,omitempty"`     // Reclaim ran the app, with no context from the command line
+	Protected bool   `json:"protected,omitempty"` // against destroy
 }
 
 // whole reports whether a run has ended well and was about all of its stack.

@@ -2,10 +2,9 @@ package template
 
 import (
 	"crypto/sha256"
-	"encoding/hex"
+	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"reclaim/engine/asset"
 	"reclaim/engine/resource"
@@ -46,8 +45,7 @@ func (b *binder) finish(g *Graph) {
 			g.Assets = append(g.Assets, a.In(b.Scope))
 		}
 	}
-	if len(b.sources) > 0 {
-		sum := sha256.Sum256([]byte(g.SHA256 + strings.Join(b.sources, "")))
-		g.SHA256 = hex.EncodeToString(sum[:])
+	if len(b.sources)+len(b.Tags) > 0 {
+		g.Sources = fmt.Sprintf("%x", sha256.Sum256(fmt.Appendf(nil, "%q %q", b.sources, b.Tags)))
 	}
 }

@@ -40,7 +40,8 @@ type Notice struct {
 // Graph is a template bound to one stack: what exists under its conditions, in dependency order. It does not change
 // and may be used by several goroutines.
 type Graph struct {
-	Path, SHA256 string // the template's path as given, and the hex digest of it with its nested templates and local code
+	Path, SHA256 string // the template's path as given, and the hex digest of its bytes
+	Sources      string // digest of nested templates, local code and stack tags; "" without any
 	Base, Stack  string // Base is absolute
 	StackID      string // AWS::StackId
 	Scope        resource.Scope

@@ -47,7 +47,7 @@ func TestAnExpansionGetsRealValuesAndKeepsSecrets(t *testing.T) {
 			t.Errorf("no %s in %s", want, sent.Body)
 		}
 	}
-	if sent.Parameters.Text("Password") != "swordfish" || !sent.Repeatable || len(g.Unread) > 0 {
+	if sent.Parameters["Password"].Reveal() != "swordfish" || !sent.Repeatable || len(g.Unread) > 0 {
 		t.Errorf("sent %+v, unread %v", sent, g.Unread)
 	}
 	if r := g.Resource("FnRole"); r.Line != 5 || !resolve(t, g, r.ID, nil)["V"].Sensitive() {
@@ -97,7 +97,7 @@ func TestLocalCodeIsNamedByItsContent(t *testing.T) {
 	}
 	one, same, other := with("1"), with("1"), with("2")
 	key := resolve(t, one, "F", nil)["Code"].Fields().Text("S3Key")
-	if key != same.Assets[0].Key || key == other.Assets[0].Key || one.SHA256 == other.SHA256 {
+	if key != same.Assets[0].Key || key == other.Assets[0].Key || one.Sources == other.Sources {
 		t.Errorf("key %s, then %v and %v", key, same.Assets, other.Assets)
 	}
 }

@@ -96,7 +96,7 @@ Outputs: {First: {Value: !Ref A, Export: {Name: !Ref "AWS::StackName"}}, Private
 	}, func(b *Binding) { b.Tags = map[string]string{"team": "shop", "env": "prod"} })
 	var got []string
 	for _, r := range g.Resources {
-		got = append(got, strings.Join([]string{r.ID, strings.Join(r.DependsOn, ","), r.DeletionPolicy, resolve(t, g, r.ID, echo).Text("V")}, "|"))
+		got = append(got, strings.Join([]string{r.ID, strings.Join(r.DependsOn, ","), r.DeletionPolicy, resolve(t, g, r.ID, echo)["V"].Reveal()}, "|"))
 	}
 	want := []string{"A|||", "Kid/A|A|Retain|swordfish", "Kid/Deep/A|A,Kid/A|Retain|A>Arn 3 b", "User|Kid/A,Kid/Deep/A||Kid/A>"}
 	if d := cmp.Diff(want, got); d != "" {
@@ -146,7 +146,7 @@ func TestANestedTemplateInS3IsReadAndHashed(t *testing.T) {
 			t.Errorf("%s: lookups %v, unread %v", at, g.Lookups, g.Unread)
 		}
 		one, two := graphOf(t, main, answer("Resources: {B: {Type: T}}")), graphOf(t, main, answer("Resources: {C: {Type: T}}"))
-		if one.Resource("Kid/B") == nil || len(one.Answers)+len(one.Unread) > 0 || one.SHA256 == two.SHA256 {
+		if one.Resource("Kid/B") == nil || len(one.Answers)+len(one.Unread) > 0 || one.Sources == two.Sources {
 			t.Errorf("%s: %+v", at, one)
 		}
 		_, err := bindFiles(t, main, answer(nests("TemplateURL: main.yaml")+"  F: {Type: File}"))

@@ -2,11 +2,13 @@ package words
 
 // CDK apps and their assemblies.
 var (
-	NoAssembly       = define("assembly.none", "%1 has no manifest.json or cdk.json. Name a template file, a CDK app or its cdk.out")
-	AssemblyBroken   = define("assembly.broken", "%1: %2. Run cdk synth again")
-	AssemblyArtifact = define("assembly.artifact", "%1: the artifact %2 has the type %3, which Reclaim does not support")
-	AssemblyNewer    = define("assembly.newer", "the assembly has version %1. Reclaim knows versions up to %2 and ignores newer fields")
-	AssemblyMissing  = define("assembly.missing-lookup", "the app used a dummy value for the lookup %1. "+
+	NoAssembly         = define("assembly.none", "%1 has no manifest.json or cdk.json. Name a template file, a CDK app or its cdk.out")
+	NotJSONFile        = define("assembly.bad-json", "cannot read %1: %2")
+	AssemblyStage      = define("assembly.bad-stage", "%1: the stage %2 has no folder of its own. Run cdk synth again")
+	AssemblyDependency = define("assembly.bad-dependency", "%1 depends on %2, which the assembly does not have. Run cdk synth again")
+	AssemblyArtifact   = define("assembly.artifact", "%1: the artifact %2 has the type %3, which Reclaim does not support")
+	AssemblyNewer      = define("assembly.newer", "the assembly has version %1. Reclaim knows versions up to %2 and ignores newer fields")
+	AssemblyMissing    = define("assembly.missing-lookup", "the app used a dummy value for the lookup %1. "+
 		"Run cdk synth with credentials and commit cdk.context.json")
 	AssemblyError  = define("assembly.error", "%1: the app reports an error: %2")
 	AssemblyNote   = define("assembly.note", "%1: %2")
@@ -15,14 +17,18 @@ var (
 	AssemblyEmpty  = define("assembly.empty", "%1 has no stacks")
 	AssemblyCycle  = define("assembly.cycle", "the stack %1 depends on itself")
 	NoStackMatches = define("assembly.no-match", "no stack matches %1. The app has: %2")
-	StackElsewhere = define("assembly.other-environment", "the stack %1 is for %2, but your credentials are for %3. Choose others with --profile")
+	StackElsewhere = define("assembly.other-environment", "the stack %1 is for %2, but calls go to %3. Check --profile and --region")
 	StackProtected = define("assembly.protected", "%1 has termination protection. "+
 		"Turn it off in the app and deploy, or add --ignore-protection")
-	AppMissing     = define("app.missing", "%1 has no \"app\". Add the command that runs your CDK app")
-	AppFailed      = define("app.failed", "the command %1 of cdk.json failed: %2")
-	AppLookup      = define("app.lookup-failed", "the lookup %1 failed: %2")
-	NoBootstrap    = define("assembly.no-bootstrap", "this account and region have no CDK bootstrap. Only stacks with assets need one")
-	PlanIsAPreview = define("assembly.preview", "this plan assumes that %1 is deployed first")
+	SeveralStacks   = define("assembly.several", "the app has several stacks. Choose one: %1")
+	AssemblyMoved   = define("assembly.other-stack", "%1 is no longer the template of the CDK stack %2. Run reclaim plan in the app's folder")
+	AppMissing      = define("app.missing", "%1 has no \"app\". Add the command that runs your CDK app")
+	AppFailed       = define("app.failed", "the command \"%1\" in cdk.json failed: %2")
+	AppWroteNothing = define("app.no-output", "\"%1\" wrote no assembly to %2. Check that the app calls synth")
+	AppLookupEmpty  = define("app.lookup-empty", "the lookup %1 found nothing")
+	AppLookup       = define("app.lookup-failed", "the lookup %1 failed: %2")
+	NoBootstrap     = define("assembly.no-bootstrap", "this account and region have no CDK bootstrap. Only stacks with assets need one")
+	PlanIsAPreview  = define("assembly.preview", "some values come from %1, so this plan is a preview. Deploy that stack first")
 )
 
 // Assets.

@@ -21,6 +21,7 @@ var (
 	MacroExpanding  = define("macro.expanding", "expanding %1 through the temporary CloudFormation stack %2")
 	MacroFailed     = define("macro.failed", "CloudFormation could not expand the template: %1")
 	MacroNotPlanned = define("macro.not-planned", "the template, its code or its parameters changed after the plan was made. Plan again")
+	MacroExecuted   = define("macro.executed", "its status is %1, so someone ran the change set. Check and delete it yourself")
 	MacroCleaned    = define("macro.cleaned-up", "deleted the temporary CloudFormation stack %1, which an interrupted plan left behind")
 	MacroNotCleaned = define("macro.not-cleaned-up", "could not delete the temporary CloudFormation stack %1: %2. The next plan tries again")
 

@@ -215,6 +215,9 @@ func (s *Server) createFunction(c *call) (any, *failure) {
 	if f := fn.set(in); f != nil {
 		return nil, f
 	}
+	if f := s.fetchCode(c, in.Code); f != nil {
+		return nil, f
+	}
 	if f := fn.setCode(*in.Code); f != nil {
 		return nil, f
 	}
@@ -332,6 +335,9 @@ func (s *Server) updateFunctionCode(c *call) (any, *failure) {
 		return nil, f
 	}
 	changed := *fn
+	if f := s.fetchCode(c, &in.CodeInput); f != nil {
+		return nil, f
+	}
 	if f := changed.setCode(in.CodeInput); f != nil {
 		return nil, f
 	}

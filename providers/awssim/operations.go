@@ -19,6 +19,7 @@ func init() { // a variable with this initialiser would refer to itself, through
 		"sns":             table(topicOperations()),
 		"appsync":         table(graphOperations()),
 		"codebuild":       table(buildOperations()),
+		"ecr":             table(imageOperations()),
 		"glue":            table(glueOperations()),
 		"kinesis":         table(streamOperations()),
 		"route53":         table(zoneOperations()),

@@ -254,7 +254,15 @@ func (r *Reader) object(ctx context.Context, at string) (resource.Answer, error)
 	if !ok || bucket == "" || key == "" {
 		return resource.Answer{}, fmt.Errorf("%q is not an S3 object: write s3://BUCKET/KEY", at)
 	}
-	reply, answer, err := r.call(ctx, objects, api.Request{Operation: "GetObject", Method: "GET", Path: (&url.URL{Path: bucket + "/" + key}).EscapedPath()})
+	key, version, pinned := strings.Cut(key, "?versionId=")
+	get := api.Request{Operation: "GetObject", Method: "GET", Path: (&url.URL{Path: bucket + "/" + key}).EscapedPath()}
+	if pinned {
+		get.Path += "?versionId=" + url.QueryEscape(version)
+	}
+	reply, answer, err := r.call(ctx, objects, get)
+	if region := answer.Header.Get("X-Amz-Bucket-Region"); err != nil && region != "" && region != r.session.Region() {
+		reply, answer, err = api.Open(r.session.Derive(region, "", ""), objects).Call(ctx, get)
+	}
 	if resource.Is(err, resource.NotFound) {
 		return resource.Answer{}, nil
 	}

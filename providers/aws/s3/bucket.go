@@ -20,3 +20,25 @@ func (c *Client) CreateBucket(ctx context.Context, bucket string) error {
 	}
 	return nil
 }
+
+// EnsureBucket creates a bucket only if it is missing, so its later users need no right to create one.
+func (c *Client) EnsureBucket(ctx context.Context, bucket string) error {
+	if _, _, err := c.Size(ctx, bucket, ""); !resource.Is(err, resource.NotFound) {
+		return err
+	}
+	return c.CreateBucket(ctx, bucket)
+}
+
+// EncryptionHeader repeats a bucket's default encryption, which some policies demand on every upload.
+// It is empty if the caller may not read the setting.
+func (c *Client) EncryptionHeader(ctx context.Context, bucket string) map[string]string {
+	out, _ := c.onBucket(ctx, "GetBucketEncryption", http.MethodGet, bucket, "encryption", nil)
+	rule, header := out["Rule"].Get("ApplyServerSideEncryptionByDefault").Fields(), map[string]string{}
+	if algorithm := rule.Text("SSEAlgorithm"); algorithm != "" {
+		header["X-Amz-Server-Side-Encryption"] = algorithm
+	}
+	if key := rule.Text("KMSMasterKeyID"); key != "" {
+		header["X-Amz-Server-Side-Encryption-Aws-Kms-Key-Id"] = key
+	}
+	return header
+}

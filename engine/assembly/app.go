@@ -1,0 +1,170 @@
+package assembly
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"reclaim/engine/words"
+)
+
+const (
+	projectFile = "cdk.json"
+	contextFile = "cdk.context.json"
+)
+
+// App is a folder with a cdk.json.
+type App struct {
+	Dir             string            // absolute
+	Home            string            // where .cdk.json is
+	Context         map[string]string // from the command line
+	Account, Region string            // the caller's; empty offline
+	Profile         string
+	Output          io.Writer // gets what the app prints
+	// Lookup answers what the app asks of an account. It may be nil.
+	Lookup func(context.Context, Lookup) (answer any, err error)
+}
+
+type settings struct {
+	App           any // a command line, or its words
+	Build, Output string
+	Context       map[string]json.RawMessage
+}
+
+// IsApp reports whether a folder has a cdk.json.
+func IsApp(dir string) bool { return exists(filepath.Join(dir, projectFile)) }
+
+// Synthesize runs the app, and again after each round of lookups, and reads its assembly.
+func (a *App) Synthesize(ctx context.Context) (*Assembly, error) {
+	var s settings
+	file := filepath.Join(a.Dir, projectFile)
+	if err := readJSON(file, &s); err != nil {
+		return nil, err
+	}
+	command := a.command(s.App)
+	if command == "" {
+		return nil, words.AppMissing.With(file)
+	}
+	if info, err := os.Stat(a.path(command)); err == nil && info.IsDir() {
+		return Read(a.path(command))
+	}
+	if s.Build != "" {
+		if err := a.shell(ctx, s.Build, nil); err != nil {
+			return nil, err
+		}
+	}
+	answers := map[string]json.RawMessage{}
+	for {
+		out, err := a.run(ctx, command, &s, answers)
+		if err != nil {
+			return nil, err
+		}
+		if progress, err := a.answer(ctx, out.Missing, answers); !progress || err != nil {
+			return out, err
+		}
+	}
+}
+
+func (a *App) path(name string) string {
+	if filepath.IsAbs(name) {
+		return name
+	}
+	return filepath.Join(a.Dir, name)
+}
+
+func (a *App) command(app any) string {
+	command, _ := app.(string)
+	if list, ok := app.([]any); ok {
+		command = strings.TrimSpace(fmt.Sprintln(list...))
+	}
+	first, _, _ := strings.Cut(command, " ")
+	if info, err := os.Stat(a.path(first)); err == nil && filepath.Ext(first) == ".js" && info.Mode()&0o111 == 0 {
+		return "node " + command
+	}
+	return command
+}
+
+// run runs the app once. It deletes the old manifest first, so an app that writes nothing cannot pass off its last assembly.
+func (a *App) run(ctx context.Context, command string, s *settings, answers map[string]json.RawMessage) (*Assembly, error) {
+	out := a.path(cmp.Or(s.Output, "cdk.out"))
+	manifest := filepath.Join(out, manifestName)
+	if err := errors.Join(os.MkdirAll(out, 0o755), optional(os.Remove(manifest))); err != nil {
+		return nil, err
+	}
+	values, err := a.context(s, answers)
+	if err != nil {
+		return nil, err
+	}
+	env := map[string]string{"CDK_OUTDIR": out, "CDK_CONTEXT_JSON": string(values),
+		"CDK_DEFAULT_ACCOUNT": a.Account, "CDK_DEFAULT_REGION": a.Region, "AWS_PROFILE": a.Profile}
+	if len(values) > maxVariable {
+		overflow := filepath.Join(out, "context-overflow.json")
+		if err := os.WriteFile(overflow, values, 0o600); err != nil {
+			return nil, err
+		}
+		defer os.Remove(overflow)
+		env["CDK_CONTEXT_JSON"], env["CONTEXT_OVERFLOW_LOCATION_ENV"] = "{}", overflow
+	}
+	if err := a.shell(ctx, command, env); err != nil {
+		return nil, errors.Join(err, optional(os.Remove(manifest)))
+	}
+	if !exists(manifest) {
+		return nil, words.AppWroteNothing.With(command, out)
+	}
+	return Read(out)
+}
+
+// maxVariable stays below Linux's limit for one environment variable.
+const maxVariable = 120 << 10
+
+// context merges the app's context, weakest source first.
+func (a *App) context(s *settings, answers map[string]json.RawMessage) ([]byte, error) {
+	var user settings
+	var saved map[string]json.RawMessage
+	err := errors.Join(optional(readJSON(filepath.Join(a.Home, "."+projectFile), &user)), optional(readJSON(a.path(contextFile), &saved)))
+	if err != nil {
+		return nil, err
+	}
+	all := map[string]json.RawMessage{"aws:cdk:enable-path-metadata": []byte("true"), "aws:cdk:enable-asset-metadata": []byte("true"),
+		"aws:cdk:bundling-stacks": []byte(`["**"]`)}
+	for _, source := range []map[string]json.RawMessage{user.Context, saved, answers, s.Context} {
+		maps.Copy(all, source)
+	}
+	for key, text := range a.Context {
+		all[key], _ = json.Marshal(text) // a string always encodes
+	}
+	return json.Marshal(all)
+}
+
+func (a *App) shell(ctx context.Context, command string, env map[string]string) error {
+	cmd := exec.CommandContext(ctx, "sh", "-c", command)
+	cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = a.Dir, a.Output, a.Output, time.Second
+	cmd.Env = cmd.Environ()
+	for name, v := range env {
+		if v != "" {
+			cmd.Env = append(cmd.Env, name+"="+v)
+		}
+	}
+	// A build daemon may keep the output open after the app has ended.
+	if err := cmd.Run(); err != nil && !errors.Is(err, exec.ErrWaitDelay) && ctx.Err() == nil {
+		return words.AppFailed.With(command, err)
+	}
+	return ctx.Err()
+}
+
+func optional(err error) error {
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return err
+}

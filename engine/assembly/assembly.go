@@ -1,0 +1,220 @@
+// Package assembly runs CDK apps and reads the cloud assemblies that they write.
+//
+// An app exits with 0 even if its templates have dummy values or errors, so this package checks for both (S52).
+package assembly
+
+import (
+	"errors"
+	"maps"
+	"path"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"reclaim/engine/words"
+)
+
+// newestVersion is the newest schema that was tested. The CDK raises it with every new field, so newer ones are only noted.
+const newestVersion = 55
+
+// Assembly is the output of a CDK app, with all its stages.
+type Assembly struct {
+	Dir     string
+	Stacks  []*Stack // each after those that it depends on
+	Missing []Lookup
+	Notes   []words.Fact
+}
+
+// Read reads the assembly in a folder.
+func Read(dir string) (*Assembly, error) {
+	if !exists(filepath.Join(dir, manifestName)) {
+		return nil, words.NoAssembly.With(dir)
+	}
+	a := &Assembly{Dir: dir}
+	if err := a.read(dir); err != nil {
+		return nil, err
+	}
+	if len(a.Stacks) == 0 {
+		return nil, words.AssemblyEmpty.With(dir)
+	}
+	return a, a.readReport()
+}
+
+func (a *Assembly) read(dir string) error {
+	var m manifest
+	file := filepath.Join(dir, manifestName)
+	if err := readJSON(file, &m); err != nil {
+		return err
+	}
+	major, _, _ := strings.Cut(m.Version, ".")
+	if n, _ := strconv.Atoi(major); n > newestVersion && dir == a.Dir {
+		a.Notes = append(a.Notes, words.AssemblyNewer.With(m.Version, newestVersion))
+	}
+	for _, l := range m.Missing {
+		if !slices.ContainsFunc(a.Missing, func(known Lookup) bool { return known.Key == l.Key }) {
+			a.Missing = append(a.Missing, l)
+		}
+	}
+	added := map[string]*Stack{}
+	for _, id := range slices.Sorted(maps.Keys(m.Artifacts)) {
+		var err error
+		switch art := m.Artifacts[id]; art.Type {
+		case stackArtifact:
+			_, err = a.add(dir, &m, id, added)
+		case assemblyArtifact:
+			if name := art.Properties.DirectoryName; !filepath.IsLocal(name) || filepath.Clean(name) == "." {
+				return words.AssemblyStage.With(file, id)
+			}
+			err = a.read(filepath.Join(dir, art.Properties.DirectoryName))
+		case assetsArtifact, "cdk:tree", "cdk:feature-flag-report":
+		default:
+			err = words.AssemblyArtifact.With(file, id, art.Type)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// add appends a stack after its dependencies. In added, nil marks the stacks that are still waiting for theirs.
+func (a *Assembly) add(dir string, m *manifest, id string, added map[string]*Stack) (*Stack, error) {
+	if s, seen := added[id]; s != nil {
+		return s, nil
+	} else if seen {
+		return nil, words.AssemblyCycle.With(id)
+	}
+	added[id] = nil
+	s, err := newStack(dir, id, m.Artifacts[id])
+	for _, name := range m.Artifacts[id].Dependencies {
+		switch dep, known := m.Artifacts[name]; {
+		case err != nil:
+		case !known:
+			err = words.AssemblyDependency.With(id, name)
+		case dep.Type == assetsArtifact:
+			err = s.readAssets(filepath.Join(dir, dep.Properties.File))
+		case dep.Type == stackArtifact:
+			var before *Stack
+			before, err = a.add(dir, m, name, added)
+			s.Needs = append(s.Needs, before)
+		}
+	}
+	added[id], a.Stacks = s, append(a.Stacks, s)
+	return s, err
+}
+
+// readReport gives each stack the findings of the app's validation plugins.
+func (a *Assembly) readReport() error {
+	var report validationReport
+	file := filepath.Join(a.Dir, "validation-report.json")
+	if !exists(file) {
+		return nil
+	}
+	err := readJSON(file, &report)
+	for _, plugin := range report.PluginReports {
+		for _, v := range plugin.Violations {
+			for _, c := range v.ViolatingConstructs {
+				i := slices.IndexFunc(a.Stacks, func(s *Stack) bool { return strings.HasPrefix(c.ConstructPath+"/", s.Path+"/") })
+				if i >= 0 {
+					a.Stacks[i].annotate(c.ConstructPath, v.Description, plugin.Conclusion == "failure" && v.Severity != "warning")
+				}
+			}
+		}
+	}
+	return err
+}
+
+// Owning returns the assembly and the stack that a template file belongs to, or nil.
+func Owning(template string) (*Assembly, *Stack, error) {
+	dir := filepath.Dir(template)
+	if !lists(dir, filepath.Base(template)) {
+		return nil, nil, nil
+	}
+	for dir != filepath.Dir(dir) && lists(filepath.Dir(dir), filepath.Base(dir)) {
+		dir = filepath.Dir(dir)
+	}
+	a, err := Read(dir)
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, s := range a.Stacks {
+		if s.Template == template {
+			return a, s, nil
+		}
+	}
+	return nil, nil, nil
+}
+
+// lists reports whether dir has a manifest with this template or stage. Other tools also write files named manifest.json.
+func lists(dir, name string) bool {
+	var m manifest
+	_ = readJSON(filepath.Join(dir, manifestName), &m)
+	for _, art := range m.Artifacts {
+		if art.Properties.TemplateFile == name || art.Properties.DirectoryName == name {
+			return true
+		}
+	}
+	return false
+}
+
+// Check returns every reason why these stacks must not be deployed. A dummy value can reach any stack, so a missing lookup refuses all.
+func (a *Assembly) Check(stacks ...*Stack) error {
+	var errs []error
+	for _, l := range a.Missing {
+		errs = append(errs, words.AssemblyMissing.With(l.Key))
+	}
+	for _, s := range stacks {
+		errs = append(errs, s.errors...)
+	}
+	return errors.Join(errs...)
+}
+
+// Select returns the stacks whose path or name matches a pattern, in order. As in the CDK, * stays within a stage and ** crosses
+// stages. No patterns select every stack.
+func (a *Assembly) Select(patterns []string) ([]*Stack, error) {
+	for _, pattern := range patterns {
+		if !slices.ContainsFunc(a.Stacks, func(s *Stack) bool { return s.matches(pattern) }) {
+			return nil, words.NoStackMatches.With(pattern, strings.Join(Paths(a.Stacks), ", "))
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(a.Stacks), func(s *Stack) bool {
+		return len(patterns) > 0 && !slices.ContainsFunc(patterns, s.matches)
+	}), nil
+}
+
+// WithDependencies adds the stacks that the given ones depend on.
+func (a *Assembly) WithDependencies(stacks []*Stack) []*Stack {
+	for _, s := range slices.Backward(a.Stacks) {
+		if slices.Contains(stacks, s) {
+			stacks = slices.Concat(stacks, s.Needs)
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(a.Stacks), func(s *Stack) bool { return !slices.Contains(stacks, s) })
+}
+
+// Paths returns the path of each stack.
+func Paths(stacks []*Stack) []string {
+	var paths []string
+	for _, s := range stacks {
+		paths = append(paths, s.Path)
+	}
+	return paths
+}
+
+func (s *Stack) matches(pattern string) bool {
+	return pattern == s.Name || match(strings.Split(pattern, "/"), strings.Split(s.Path, "/"))
+}
+
+func match(pattern, parts []string) bool {
+	switch {
+	case len(pattern) == 0:
+		return len(parts) == 0
+	case pattern[0] == "**":
+		return match(pattern[1:], parts) || len(parts) > 0 && match(pattern, parts[1:])
+	case len(parts) == 0:
+		return false
+	}
+	ok, _ := path.Match(pattern[0], parts[0])
+	return ok && match(pattern[1:], parts[1:])
+}

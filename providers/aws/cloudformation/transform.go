@@ -1,0 +1,132 @@
+package cloudformation
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"reclaim/engine/asset"
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/s3"
+	"reclaim/providers/aws/session"
+)
+
+const (
+	expandChangeSet = "expand"
+	maxInlineBody   = 51200
+)
+
+// Transform implements macro.Service.
+func (c *Client) Transform(ctx context.Context, stack string, body []byte, parameters map[string]string) ([]byte, string, error) {
+	var list []any
+	for _, name := range slices.Sorted(maps.Keys(parameters)) {
+		list = append(list, map[string]string{"ParameterKey": name, "ParameterValue": parameters[name]})
+	}
+	request := map[string]any{"StackName": stack, "ChangeSetName": expandChangeSet, "ChangeSetType": "CREATE", "ClientToken": stack,
+		"Description":  "Reclaim reads the expanded template and deletes this stack. Do not execute.",
+		"Capabilities": []string{"CAPABILITY_IAM", "CAPABILITY_NAMED_IAM", "CAPABILITY_AUTO_EXPAND"}, "Parameters": list}
+	if len(body) <= maxInlineBody {
+		request["TemplateBody"] = string(body)
+	} else {
+		defer c.unstage(context.WithoutCancel(ctx), stack)
+		url, err := c.stage(ctx, stack, body)
+		if err != nil {
+			return nil, "", fmt.Errorf("upload the template, which is too large to send inline: %w", err)
+		}
+		request["TemplateURL"] = url
+	}
+	created, err := c.Call(ctx, "CreateChangeSet", request)
+	if err != nil {
+		return nil, "", err
+	}
+	processed, err := c.processed(ctx, stack)
+	return processed, created.Text("StackId"), err
+}
+
+// processed waits for the change set. One that failed after its macros ran still has the result: CloudFormation does not know
+// Reclaim's exports, and finds the names of deployed resources taken.
+func (c *Client) processed(ctx context.Context, stack string) ([]byte, error) {
+	set, err := c.awaitExpansion(ctx, stack)
+	if err != nil {
+		return nil, err
+	}
+	out, err := c.Call(ctx, "GetTemplate", map[string]any{"StackName": stack, "ChangeSetName": expandChangeSet, "TemplateStage": "Processed"})
+	text := []byte(out.Text("TemplateBody"))
+	if set.Text("Status") == "CREATE_COMPLETE" || isExpanded(text) {
+		return text, err
+	}
+	failed := words.MacroFailed.With(set.Text("StatusReason"))
+	if strings.Contains(set.Text("StatusReason"), "AWS::EarlyValidation") { // it has no code
+		return nil, &resource.Error{Kind: resource.Busy, Op: "CreateChangeSet", Err: failed}
+	}
+	return nil, failed
+}
+
+func isExpanded(text []byte) bool {
+	t, err := value.ParseJSON(text)
+	return err == nil && t.Get("Resources").IsSet() && !t.Get("Transform").IsSet() && !bytes.Contains(text, []byte(`"Fn::Transform"`))
+}
+
+func (c *Client) awaitExpansion(ctx context.Context, stack string) (value.Map, error) {
+	for pause := 100 * time.Millisecond; ; pause = min(2*pause, 2*time.Second) {
+		set, err := c.Call(ctx, "DescribeChangeSet", map[string]any{"StackName": stack, "ChangeSetName": expandChangeSet})
+		if status := set.Text("Status"); err != nil || status != "CREATE_PENDING" && status != "CREATE_IN_PROGRESS" {
+			return set, err
+		}
+		select {
+		case <-ctx.Done():
+			return nil, fmt.Errorf("wait for the change set of %s: %w", stack, ctx.Err())
+		case <-time.After(pause):
+		}
+	}
+}
+
+// Discard implements macro.Service.
+func (c *Client) Discard(ctx context.Context, stack string) (bool, error) {
+	c.unstage(ctx, stack)
+	out, err := c.Call(ctx, "DescribeStacks", map[string]any{"StackName": stack})
+	for _, found := range api.Items(out["Stacks"]) {
+		switch status := found.Fields().Text("StackStatus"); status {
+		case "DELETE_IN_PROGRESS", "DELETE_COMPLETE":
+		case "REVIEW_IN_PROGRESS":
+			_, err = c.Call(ctx, "DeleteStack", map[string]any{"StackName": found.Fields().Text("StackId")})
+		default:
+			err = words.MacroExecuted.With(status)
+		}
+	}
+	return len(api.Items(out["Stacks"])) > 0, session.SkipGone(err)
+}
+
+// stage puts a large template into Reclaim's bucket and returns its URL.
+func (c *Client) stage(ctx context.Context, stack string, body []byte) (string, error) {
+	scope, err := c.api.Session.Verify(ctx)
+	if err != nil {
+		return "", err
+	}
+	objects, bucket := s3.Open(c.api.Session), asset.Bucket(scope)
+	if err := objects.EnsureBucket(ctx, bucket); err != nil {
+		return "", err
+	}
+	if err := objects.Put(ctx, bucket, stack, bytes.NewReader(body), nil); err != nil {
+		return "", err
+	}
+	return objects.URL(ctx, bucket, stack)
+}
+
+// unstage ignores errors: most templates are not staged, and their users may have no rights in S3.
+func (c *Client) unstage(ctx context.Context, stack string) {
+	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
+	defer cancel()
+	scope, _ := c.api.Session.Verified()
+	objects := s3.Open(c.api.Session)
+	if _, staged, _ := objects.Size(ctx, asset.Bucket(scope), stack); staged {
+		_ = objects.Delete(ctx, asset.Bucket(scope), stack)
+	}
+}

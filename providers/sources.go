@@ -1,0 +1,24 @@
+package providers
+
+import (
+	"context"
+
+	"reclaim/engine/assembly"
+	"reclaim/engine/asset"
+	"reclaim/engine/macro"
+	"reclaim/providers/aws/assets"
+	"reclaim/providers/aws/cloudformation"
+)
+
+// These serve CDK apps and SAM templates. They need a Cloud that was opened for AWS.
+
+// Publisher returns what uploads assets.
+func (c *Cloud) Publisher() asset.Publisher { return assets.New(c.aws) }
+
+// Macros returns what expands macros.
+func (c *Cloud) Macros() macro.Service { return cloudformation.Open(c.aws) }
+
+// ContextValue implements assembly.Resolver.
+func (c *Cloud) ContextValue(ctx context.Context, l assembly.Lookup) (any, error) {
+	return c.lookup.ContextValue(ctx, l)
+}
