@@ -41,7 +41,7 @@ func (e *Expander) remember(stack string) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(json.NewEncoder(f).Encode(temporary{e.Scope, e.Owner, e.Now()}), f.Sync(), f.Close(), dir.Sync())
+	return errors.Join(json.NewEncoder(f).Encode(temporary{e.Scope, e.Owner(), e.Now()}), f.Sync(), f.Close(), dir.Sync())
 }
 
 // forget ignores errors: a name that stays only costs the next plan a read.
@@ -51,7 +51,7 @@ func (e *Expander) forget(stack string) { os.Remove(filepath.Join(e.Dir, stack))
 func (e *Expander) discard(ctx context.Context, stack string, abandoned bool) (deleted bool) {
 	ctx, cancel := context.WithTimeout(ctx, discardTimeout)
 	defer cancel()
-	found, err := e.Service.Discard(ctx, stack)
+	found, err := e.Service().Discard(ctx, stack)
 	if err != nil {
 		e.Notify(words.MacroNotCleaned.With(stack, err))
 		return false

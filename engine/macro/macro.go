@@ -29,11 +29,11 @@ type Service interface {
 
 // Expander expands the templates of one plan.
 type Expander struct {
-	Service Service
+	Service func() Service // called only when needed: most plans have no macros
 	Scope   resource.Scope
 	Dir     string // for the cache, and the names of temporary stacks
 	Sealer  value.Sealer
-	Owner   record.Owner
+	Owner   func() record.Owner
 	Alive   func(record.Owner) resource.Tri
 	Now     func() time.Time
 	Notify  func(words.Fact)
@@ -42,6 +42,7 @@ type Expander struct {
 
 	// Results has the encrypted expansions so far. A plan keeps them, so that its deploy runs what was reviewed.
 	Results map[string][]byte
+	Frozen  bool // Results come from a saved plan, and nothing else may be used
 }
 
 const (
@@ -59,6 +60,9 @@ const (
 func (e *Expander) Expand(ctx context.Context, x template.Expansion) ([]byte, error) {
 	key := e.keyOf(x)
 	sealed := e.Results[key.id]
+	if sealed == nil && e.Frozen {
+		return nil, words.MacroNotPlanned.With()
+	}
 	if sealed == nil && x.Repeatable {
 		sealed = e.cached(key.id)
 	}
@@ -71,9 +75,6 @@ func (e *Expander) Expand(ctx context.Context, x template.Expansion) ([]byte, er
 		if sealed = key.seal(text); x.Repeatable {
 			e.cache(key.id, sealed)
 		}
-	}
-	if e.Results == nil {
-		e.Results = map[string][]byte{}
 	}
 	e.Results[key.id] = sealed
 	return []byte(strings.NewReplacer(nameMark, x.Stack, uuidMark, path.Base(x.StackID)).Replace(string(text))), nil
@@ -100,7 +101,7 @@ func (e *Expander) transform(ctx context.Context, x template.Expansion) ([]byte,
 	e.Notify(words.MacroExpanding.With(strings.Join(x.Macros, ", "), stack))
 	limited, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	text, id, err := e.Service.Transform(limited, stack, x.Body, reveal(x.Parameters))
+	text, id, err := e.Service().Transform(limited, stack, x.Body, reveal(x.Parameters))
 	refusal, refused := errors.AsType[*resource.Error](err)
 	if id == "" && refused && refusal.Executed == resource.No {
 		e.forget(stack)

@@ -41,10 +41,7 @@ var attachedTo = map[string]string{
 func (b *binder) keepHandlers(g *Graph, ids []string, needs map[string]map[string]*node) {
 	for _, id := range ids {
 		r := g.byID[id]
-		if !resource.IsCustom(r.Type) || r.declared.badProps || r.declared.props == nil {
-			continue
-		}
-		token := r.declared.props.get(resource.ServiceToken)
+		token := b.serviceToken(r)
 		if token == nil || nativeToken(r, token) {
 			continue
 		}
@@ -64,6 +61,18 @@ func (b *binder) keepHandlers(g *Graph, ids []string, needs map[string]map[strin
 		}
 		r.DependsOn = slices.Sorted(slices.Values(keys(needs[id])))
 	}
+}
+
+// serviceToken returns the property that names a resource's handler, or nil. A nested stack may get one in any parameter.
+func (b *binder) serviceToken(r *Resource) *node {
+	custom := func(r *Resource) bool { return resource.IsCustom(r.Type) }
+	if child := b.children[r.ID]; child != nil && slices.ContainsFunc(child.Resources, custom) {
+		return r.declared.props.get("Parameters")
+	}
+	if !custom(r) || r.declared.badProps {
+		return nil
+	}
+	return r.declared.props.get(resource.ServiceToken)
 }
 
 // handlersOf returns what a ServiceToken refers to, and the function whose name it spells out.

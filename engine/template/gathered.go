@@ -42,7 +42,7 @@ func (b *binder) finish(g *Graph) {
 	g.Unread, g.Assets = b.unread, b.assets
 	for _, a := range b.Assets {
 		if !b.inlined[a.Key] {
-			g.Assets = append(g.Assets, a.In(b.Scope))
+			g.Assets = append(g.Assets, a)
 		}
 	}
 	if len(b.sources)+len(b.Tags) > 0 {

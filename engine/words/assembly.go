@@ -14,6 +14,7 @@ var (
 	AssemblyNote   = define("assembly.note", "%1: %2")
 	AssemblyLegacy = define("assembly.legacy-assets", "%1: assets of the LegacyStackSynthesizer are not supported. Use the default synthesizer")
 	AssemblyTopics = define("assembly.notifications", "%1: notificationArns is ignored. Reclaim sends no stack events to SNS")
+	AssemblyName   = define("assembly.bad-name", "%1 is not a valid stack name")
 	AssemblyEmpty  = define("assembly.empty", "%1 has no stacks")
 	AssemblyCycle  = define("assembly.cycle", "the stack %1 depends on itself")
 	NoStackMatches = define("assembly.no-match", "no stack matches %1. The app has: %2")

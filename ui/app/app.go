@@ -49,13 +49,15 @@ type Env struct {
 
 // Options apply to every request. The zero value uses the defaults.
 type Options struct {
-	StorePath       string
-	ReadOnly        bool // never write to the store, not even a lock file
-	Region          string
-	Profile         string
-	Scope           string        // ACCOUNT/REGION; picks among stacks of one name
-	VisibilityDelay time.Duration // the least time that AWS gets to show a new resource
-	Parallel        int           // concurrent calls
+	StorePath        string
+	ReadOnly         bool // never write to the store, not even a lock file
+	Region           string
+	Profile          string
+	Scope            string        // ACCOUNT/REGION; picks among stacks of one name
+	VisibilityDelay  time.Duration // the least time that AWS gets to show a new resource
+	Parallel         int           // concurrent calls
+	Transform        bool          // plans may expand macros through CloudFormation
+	IgnoreProtection bool          // destroy stacks that have termination protection
 }
 
 // Now returns the local time.

@@ -44,6 +44,11 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 	if err := a.beforeFirstChange(ctx, c, part, grants, copied); err != nil {
 		return Result{}, err
 	}
+	if grants.CoversAny(part) {
+		if err := a.publishAssets(ctx, w, ctl); err != nil {
+			return Result{}, err
+		}
+	}
 	request := deploy.Request{Plan: c.Plan, Graph: w.graph, Approvals: r.Approvals, Only: r.Only, Parallel: a.Parallel,
 		Strict: r.Strict, Adopt: c.takeOver, Again: a.retryArgs(c, r.Only)}
 	if r.RollbackOnFailure {

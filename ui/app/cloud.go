@@ -24,11 +24,12 @@ type CloudConfig struct {
 
 // A workspace has what the engine needs to work on one stack.
 type workspace struct {
-	store  Store
-	sealer value.Sealer
-	cloud  resource.Cloud
-	stack  record.StackID
-	graph  *template.Graph // nil without a template
+	store   Store
+	sealer  value.Sealer
+	cloud   resource.Cloud
+	stack   record.StackID
+	graph   *template.Graph // nil without a template
+	earlier plan.Earlier
 }
 
 func (a *App) newWorkspace(id record.StackID) (*workspace, error) {
@@ -41,7 +42,8 @@ func (a *App) newWorkspace(id record.StackID) (*workspace, error) {
 }
 
 func (a *App) planEnv(w *workspace) plan.Env {
-	return plan.Env{Store: w.store, Cloud: w.cloud, Sealer: w.sealer, Now: a.Now, Parallel: a.Parallel, Flags: a.flags()}
+	return plan.Env{Store: w.store, Cloud: w.cloud, Sealer: w.sealer, Now: a.Now, Parallel: a.Parallel, Flags: a.flags(),
+		Earlier: w.earlier}
 }
 
 func (a *App) gatherer(w *workspace) *recovery.Gatherer {

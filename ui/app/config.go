@@ -25,8 +25,9 @@ const configName = "reclaim.yaml"
 const maxConfigBytes = 1 << 20
 
 type configFile struct {
-	path  string // absolute
-	stack map[string]*stackConfig
+	path      string // absolute
+	stack     map[string]*stackConfig
+	transform bool // macros may be expanded through CloudFormation
 }
 
 // stackConfig is one stack in reclaim.yaml. Flags override it. Its scope is checked, never assumed.
@@ -60,8 +61,17 @@ func (n *stackConfig) check(sc resource.Scope) error {
 		Hint: chooseScope}}
 }
 
-// config reads the nearest reclaim.yaml in the current folder or above. It returns nil if there is none.
+// config returns the nearest reclaim.yaml, or nil if there is none or it lists no stacks.
 func (a *App) config() (*configFile, error) {
+	f, err := a.findConfig()
+	if f == nil || len(f.stack) == 0 {
+		return nil, err
+	}
+	return f, nil
+}
+
+// findConfig reads the nearest reclaim.yaml in the current folder or above. It returns nil if there is none.
+func (a *App) findConfig() (*configFile, error) {
 	wd, err := a.Getwd()
 	if err != nil {
 		return nil, err
@@ -147,7 +157,13 @@ func (r *configReader) read(src []byte) (*configFile, error) {
 		r.fail(&doc, "", "Add stacks: with a name and its template", "the file is empty")
 		return nil, r.problems
 	}
-	r.members(doc.Content[0], "", []string{"stacks"}, func(_ string, key, v *yaml.Node) {
+	r.members(doc.Content[0], "", []string{"stacks", "transform"}, func(section string, key, v *yaml.Node) {
+		if section == "transform" {
+			if f.transform = v.Value == transformValue; !f.transform {
+				r.fail(v, section, "Write transform: "+transformValue, "found %s", describe(v))
+			}
+			return
+		}
 		r.members(v, "stacks", nil, func(name string, key, v *yaml.Node) {
 			if !stackName.MatchString(name) {
 				r.fail(key, "stacks", "Use letters, digits, '.', '_' and '-'", "invalid stack name %q", name)
@@ -156,7 +172,7 @@ func (r *configReader) read(src []byte) (*configFile, error) {
 			f.stack[name] = r.stack(name, key, v)
 		})
 	})
-	if len(r.problems) == 0 && len(f.stack) == 0 {
+	if len(r.problems) == 0 && len(f.stack) == 0 && !f.transform {
 		r.fail(doc.Content[0], "", "Add stacks: with a name and its template", "it lists no stacks")
 	}
 	if len(r.problems) > 0 {

@@ -15,7 +15,7 @@ import (
 // TemplateFile is a template that can be planned.
 type TemplateFile struct {
 	Path      string // relative to the current folder
-	Stack     string // its stack in reclaim.yaml, or ""
+	Stack     string // its stack in reclaim.yaml or in the CDK app, or ""
 	Resources int
 	Local     bool // it needs no AWS account
 }
@@ -45,6 +45,7 @@ func (a *App) Templates(ctx context.Context) ([]TemplateFile, error) {
 		listed[configured[name]] = true
 		add(configured[name], name)
 	}
+	found = append(found, cdkTemplates(wd)...)
 	entries, err := os.ReadDir(wd)
 	for _, e := range entries {
 		path := filepath.Join(wd, e.Name())

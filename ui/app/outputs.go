@@ -11,6 +11,7 @@ import (
 
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
+	"reclaim/engine/resource"
 	"reclaim/engine/value"
 )
 
@@ -60,6 +61,9 @@ func (a *App) outputsDiffer(ctx context.Context, p *plan.Plan) (bool, error) {
 	}
 	return read(ctx, a, func(v record.View) (bool, error) {
 		runs, err := v.Executions(p.Stack)
+		if last := record.LastDeploy(runs); last != nil && basisDiffers(last.Basis, p.Basis) {
+			return true, err
+		}
 		stored := cmp.Or(lastWithOutputs(runs), &record.Execution{}).Outputs
 		if differ := !slices.EqualFunc(stored, p.Outputs, sameOutput); differ || err != nil || len(p.Template.Parameters) == 0 {
 			return differ, err
@@ -74,4 +78,17 @@ func sameOutput(x, y record.Output) bool {
 	xJSON, xErr := json.Marshal(x)
 	yJSON, yErr := json.Marshal(y)
 	return xErr == nil && yErr == nil && bytes.Equal(xJSON, yJSON) && value.Equal(x.Value, y.Value)
+}
+
+// basisDiffers reports a change that other commands go by: termination protection, or which exports the stack imports.
+func basisDiffers(x, y record.Basis) bool {
+	imports := func(b record.Basis) (names []string) {
+		for _, a := range b.Answers {
+			if a.Kind == resource.LookupExport {
+				names = append(names, a.Name)
+			}
+		}
+		return names
+	}
+	return x.CDK.Protected != y.CDK.Protected || !slices.Equal(imports(x), imports(y))
 }

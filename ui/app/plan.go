@@ -19,6 +19,8 @@ type PlanRequest struct {
 	Reset        []string          // parameters that go back to their defaults
 	TakeOver     map[string]string // logical ID → physical ID, or "" for whatever has its name
 	FailIfLocked bool              // return a *LockedError instead of planning
+	CDK          *CDKStack         // in place of Target and Stack
+	Earlier      plan.Earlier      // plans of the stacks that will be deployed first
 }
 
 // A Change is a plan, bound to the template and parameters it was made from. Other people's plans never affect it.
@@ -67,6 +69,7 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, o plan.
 		o.Notes = []string{outdated.String()}
 	}
 	o.StoreDir, o.Set = w.store.Dir(), slices.Collect(maps.Keys(t.params))
+	o.Notes, o.Expansions, o.CDK = append(o.Notes, w.assetNotes(ctx)...), t.expansions, t.cdk.basis()
 	p, err := plan.Make(ctx, a.planEnv(w), w.graph, w.stack, o)
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.stack, err)
@@ -100,6 +103,9 @@ func (a *App) Replan(ctx context.Context, c *Change) (*Change, error) {
 func (a *App) ReplanTakingOver(ctx context.Context, c *Change, more map[string]string) (*Change, error) {
 	p, set := c.Plan, c.Plan.SetParameters()
 	t, err := a.targetOfPlan(p, set)
+	if err == nil && p.Basis.CDK.Rerun {
+		err = a.rerunApp(ctx, t)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -150,6 +156,9 @@ func (a *App) PlanStack(ctx context.Context, id record.StackID) (*Change, error)
 
 // PlanDestroy plans to delete a stack's resources, and saves the plan.
 func (a *App) PlanDestroy(ctx context.Context, id record.StackID) (*Change, error) {
+	if err := a.CheckUnprotected(ctx, id); err != nil {
+		return nil, err
+	}
 	c, err := a.planRecords(ctx, id, func(env plan.Env) (*plan.Plan, error) { return plan.MakeDestroy(ctx, env, id) })
 	if err != nil {
 		return nil, err
@@ -179,6 +188,7 @@ func (a *App) planRecords(ctx context.Context, id record.StackID, build func(pla
 	if err != nil {
 		return nil, err
 	}
+	a.cleanUpMacros(ctx, w)
 	p, err := build(a.planEnv(w))
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", id, err)

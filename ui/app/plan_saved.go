@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 	"reclaim/ui/text"
 )
 
@@ -121,6 +122,7 @@ func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change,
 		return nil, err
 	}
 	t.basis, t.region = &p.Basis, "" // a plan file must not choose where calls go
+	t.expansions = p.Template.Expansions
 	if t.params, err = readParameters(r.Parameters); err != nil {
 		return nil, err
 	}
@@ -130,6 +132,9 @@ func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change,
 	w, err := a.openTemplate(ctx, t)
 	if err != nil {
 		return nil, err
+	}
+	if was := p.Basis.CDK.Stack; was != "" && was != t.cdk.basis().Stack {
+		return nil, Blocked("%w", words.AssemblyMoved.With(t.file, was))
 	}
 	if err := cmp.Or(a.checkPlanFits(p, w), a.CheckUnlocked(ctx, w.stack)); err != nil {
 		return nil, err
@@ -186,6 +191,9 @@ func (a *App) checkPlanFits(p *plan.Plan, w *workspace) error {
 		default:
 			return a.stalePlan(p, "parameter %s was %s and is now %s", name, planned, now[name])
 		}
+	}
+	if w.graph.Sources != p.Template.Sources {
+		return a.stalePlan(p, "a nested template, local code or a stack tag has changed")
 	}
 	return nil
 }

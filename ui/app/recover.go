@@ -63,6 +63,7 @@ func (a *App) Recover(ctx context.Context, r deploy.RecoverRequest, ctl Control)
 	if err != nil {
 		return Result{}, err
 	}
+	a.cleanUpMacros(ctx, w)
 	status, err := a.Status(ctx, r.Stack)
 	if err != nil {
 		return Result{}, err

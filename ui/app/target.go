@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/ui/text"
 )
@@ -33,6 +34,11 @@ type target struct {
 	kept, reset []string          // names that did keep their value, and names that must not
 
 	basis *record.Basis // set when a saved plan is applied
+
+	cdk        *CDKStack // nil for a plain template
+	rerun      bool      // its app was just run again
+	earlier    plan.Earlier
+	expansions map[string][]byte
 }
 
 // resolveTarget decides whether a request means a template file or a stack in reclaim.yaml.
@@ -45,7 +51,10 @@ func (a *App) resolveTarget(ctx context.Context, r PlanRequest) (*target, error)
 	if err != nil {
 		return nil, err
 	}
-	t := &target{params: params, given: r.Parameters, reset: r.Reset, keepLast: true}
+	t := &target{params: params, given: r.Parameters, reset: r.Reset, keepLast: true, earlier: r.Earlier}
+	if err := a.resolveCDK(ctx, t, r); err != nil || t.cdk != nil {
+		return t, err
+	}
 	if r.Target == "" && r.Stack == "" {
 		if r.Target, r.Stack, err = a.soleTarget(ctx, file); err != nil {
 			return nil, err
@@ -128,7 +137,7 @@ func (a *App) checkIsTemplate(ctx context.Context, arg string) error {
 	info, err := os.Stat(arg)
 	switch {
 	case err == nil && info.IsDir():
-		return fmt.Errorf("%s is a folder: name a template FILE in it", arg)
+		return fmt.Errorf("%s is a folder with no cdk.json or manifest.json: name a template FILE in it", arg)
 	case err == nil || !stackName.MatchString(arg) || filepath.Ext(arg) != "":
 		return nil
 	}

@@ -14,6 +14,9 @@ import (
 
 // loadTemplate is the only place that loads a template for use. Binding it reports all problems except broken syntax.
 func (a *App) loadTemplate(t *target) (*template.Template, error) {
+	if err := a.joinAssembly(t); err != nil {
+		return nil, err
+	}
 	tmpl, err := template.ParseFile(absolute(t.file))
 	if tmpl == nil {
 		return nil, err
@@ -61,7 +64,7 @@ func (a *App) openTemplate(ctx context.Context, t *target) (w *workspace, err er
 	if w, err = a.newWorkspace(record.StackID{Name: t.name}); err != nil {
 		return nil, err
 	}
-	w.graph = graph
+	w.graph, w.earlier = graph, t.earlier
 	return w, a.bindToStack(ctx, w, tmpl, t)
 }
 
@@ -92,20 +95,35 @@ func (a *App) checkTemplate(ctx context.Context, tmpl *template.Template, t *tar
 // bindOffline leaves account and region unknown.
 func (a *App) bindOffline(tmpl *template.Template, t *target) (*template.Graph, error) {
 	var scope resource.Scope
-	if a.Types.allLocal(tmpl.Types()) {
+	if a.Types.allLocal(a.typesOf(tmpl, t)) {
 		scope = a.localScope()
 	}
 	return tmpl.Bind(a.binding(t, scope))
 }
 
 func (a *App) binding(t *target, scope resource.Scope) template.Binding {
-	return template.Binding{Stack: t.name, Scope: scope, Parameters: t.params,
+	in := template.Binding{Stack: t.name, Scope: scope, Parameters: t.params,
 		Schemas: a.Types.Lookup, Known: a.Types.Names, Refused: a.Types.Refused}
+	if t.cdk != nil {
+		in.Tags, in.Assets, in.MayBeEmpty = t.cdk.Tags, t.cdk.Assets, true
+	}
+	return in
+}
+
+// typesOf decides whether a stack needs AWS. One of a CDK app does, even if it is empty.
+func (a *App) typesOf(tmpl *template.Template, t *target) []string {
+	if t.cdk != nil {
+		return append(tmpl.Types(), a.Types.anyCloudType()...)
+	}
+	return tmpl.Types()
 }
 
 // bindToStack finds the stack's scope. It binds again if the scope, lookups or kept parameters change the graph.
 func (a *App) bindToStack(ctx context.Context, w *workspace, tmpl *template.Template, t *target) (err error) {
-	if err := a.locate(ctx, w, t.region, tmpl.Types()); err != nil {
+	if err := a.locate(ctx, w, t.region, a.typesOf(tmpl, t)); err != nil {
+		return err
+	}
+	if err := a.checkCDKStack(ctx, w, t); err != nil {
 		return err
 	}
 	if err := a.warnOfNamesake(ctx, w.stack); err != nil {
@@ -117,7 +135,9 @@ func (a *App) bindToStack(ctx context.Context, w *workspace, tmpl *template.Temp
 	if w.graph != nil && w.graph.Scope == w.stack.Scope && len(w.graph.Lookups)+len(t.kept) == 0 {
 		return nil
 	}
-	w.graph, err = plan.Bind(ctx, a.planEnv(w), tmpl, a.binding(t, w.stack.Scope), w.stack, t.basis)
+	in := a.binding(t, w.stack.Scope)
+	in.Expand = a.expand(ctx, w, t)
+	w.graph, err = plan.Bind(ctx, a.planEnv(w), tmpl, in, w.stack, t.basis)
 	if err != nil && len(t.kept) > 0 {
 		a.notify("%s", words.ParametersKept.With(ShortList(t.kept)))
 	}

@@ -1,0 +1,125 @@
+package asset
+
+import (
+	"archive/zip"
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"reclaim/engine/words"
+)
+
+type bucket struct{ objects sync.Map }
+
+func (b *bucket) Published(_ context.Context, a Asset) (bool, error) {
+	_, ok := b.objects.Load(a.Key)
+	return ok, nil
+}
+
+func (b *bucket) Upload(_ context.Context, a Asset, content *os.File) error {
+	body, err := io.ReadAll(content)
+	if _, twice := b.objects.Swap(a.Key, body); twice {
+		return errors.New("uploaded twice")
+	}
+	return err
+}
+
+func (b *bucket) Registry(context.Context, Asset) (Registry, error) {
+	return Registry{Host: "registry.invalid", User: "AWS", Password: "swordfish"}, nil
+}
+
+func (b *bucket) publish(t *testing.T, assets ...Asset) error {
+	return Publish(t.Context(), b, assets, func(words.Fact) {})
+}
+
+func (b *bucket) get(key string) []byte {
+	body, _ := b.objects.Load(key)
+	out, _ := body.([]byte)
+	return out
+}
+
+func must(t *testing.T, errs ...error) {
+	t.Helper()
+	if err := errors.Join(errs...); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func write(t *testing.T, dir, name, text string, mode os.FileMode) {
+	path := filepath.Join(dir, name)
+	must(t, os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path, []byte(text), mode))
+}
+
+func wantCode(t *testing.T, err error, code words.Code) {
+	t.Helper()
+	if f, _ := errors.AsType[words.Fact](err); f.Code != code {
+		t.Errorf("want %s, got %v", code, err)
+	}
+}
+
+func TestAFolderIsZippedTheSameWayEachTimeAndUploadedOnce(t *testing.T) {
+	dir, b := t.TempDir(), &bucket{}
+	for _, name := range []string{".env", "lib/a.js", ".reclaim/x", "state/hash.key", "state/store.db"} {
+		write(t, dir, name, name, 0o600)
+	}
+	write(t, dir, "run", "", 0o700)
+	one, two := Asset{Path: dir, Zip: true, Key: "one"}, Asset{Path: dir, Zip: true, Key: "two"}
+	must(t, os.Symlink("lib", filepath.Join(dir, "link")), b.publish(t, one, one), b.publish(t, one, two))
+	z, err := zip.NewReader(bytes.NewReader(b.get("one")), int64(len(b.get("one"))))
+	must(t, err)
+	var got []string
+	for _, f := range z.File {
+		got = append(got, fmt.Sprintf("%s %o", f.Name, f.Mode()))
+	}
+	if !slices.Equal(got, []string{".env 644", "lib/a.js 644", "link/a.js 644", "run 755"}) || !bytes.Equal(b.get("one"), b.get("two")) {
+		t.Errorf("got %q", got)
+	}
+}
+
+// S51
+func TestNothingIsUploadedIfAnAssetCannotBeMade(t *testing.T) {
+	t.Setenv("PATH", t.TempDir())
+	t.Setenv("CDK_DOCKER", "")
+	loop, broken, b := t.TempDir(), t.TempDir(), &bucket{}
+	must(t, os.Symlink(".", filepath.Join(loop, "self")), os.Symlink("gone", filepath.Join(broken, "link")))
+	good := Asset{Path: t.TempDir(), Zip: true, Key: "good"}
+	wantCode(t, b.publish(t, good, Asset{Path: loop, Zip: true}), words.CodeUnreadable)
+	wantCode(t, b.publish(t, good, Asset{Path: broken, Zip: true}), words.CodeUnreadable)
+	wantCode(t, b.publish(t, good, Asset{Path: loop, Image: &Image{}}), words.AssetNoDocker)
+	good.Hash, _ = Hash(good.Path)
+	write(t, good.Path, "new.js", "", 0o644)
+	wantCode(t, b.publish(t, good), words.AssetChanged)
+	if b.get("good") != nil {
+		t.Error("an asset was uploaded")
+	}
+}
+
+func TestAnImageIsBuiltAndPushed(t *testing.T) {
+	dir, b := t.TempDir(), &bucket{}
+	write(t, dir, "docker", "#!/bin/sh\nread in\necho \"$*<$in\" >>calls\necho no space\n[ \"$1\" != \"$FAIL\" ]\n", 0o755)
+	t.Setenv("PATH", dir)
+	t.Setenv("CDK_DOCKER", "")
+	a := Asset{Path: dir, Store: "repo", Key: "tag", Image: &Image{Platform: "linux/arm64", DockerBuildArgs: map[string]string{"A": "$(id)"}}}
+	must(t, b.publish(t, a))
+	const want = `login --username AWS --password-stdin registry.invalid<swordfish
+build --tag=registry.invalid/repo:tag --platform=linux/arm64 --build-arg=A=$(id) .<
+push registry.invalid/repo:tag<
+`
+	if got, _ := os.ReadFile(filepath.Join(dir, "calls")); string(got) != want {
+		t.Errorf("got %s", got)
+	}
+	for _, step := range []string{"login", "build", "push"} {
+		t.Setenv("FAIL", step)
+		if err := b.publish(t, a); err == nil || !strings.Contains(err.Error(), "no space") {
+			t.Errorf("%s failed: %v", step, err)
+		}
+	}
+}
