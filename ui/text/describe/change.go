@@ -55,7 +55,9 @@ func FieldChanges(fields []diff.Field) []Change {
 	out := pick(fields, func(f *diff.Field) bool {
 		return f.Verdict == diff.Differs || f.Verdict == diff.Changed || f.Verdict == diff.Removed || f.Verdict == diff.Unknown
 	})
-	hasContent := slices.ContainsFunc(out, func(c Change) bool { return c.Field.Path == "Code.ZipFile" || c.Field.Path == "Content" })
+	hasContent := slices.ContainsFunc(out, func(c Change) bool {
+		return c.Field.Path.Top() == "Code" && !isChecksum(c.Field.Path) || c.Field.Path == "Content"
+	})
 	return slices.DeleteFunc(out, func(c Change) bool { return hasContent && isChecksum(c.Field.Path) })
 }
 
@@ -91,6 +93,9 @@ func sides(f *diff.Field) (old, new value.Value) {
 	old, new = f.Observed, f.Desired
 	if !isSet(old) && (f.Verdict == diff.Changed || f.Verdict == diff.Removed) {
 		old = f.Recorded
+	}
+	if f.Path == "Code" && new.Get("ZipFile").IsSet() && (old.Get("ZipFile").IsSet() || !isSet(old)) {
+		return old.Get("ZipFile"), new.Get("ZipFile")
 	}
 	if strings.HasSuffix(string(f.Path), "]") {
 		return tagValue(old), tagValue(new)
@@ -153,7 +158,7 @@ func (c *Change) summary(old, new value.Value) string {
 		return c.Label + " known during the deploy"
 	case !isSet(new):
 		return c.Label + " removed"
-	case isChecksum(c.Field.Path), old.Sensitive(), new.Sensitive():
+	case isChecksum(c.Field.Path), c.Field.Path == "Code" && !newScalar, old.Sensitive(), new.Sensitive():
 		return c.Label + " changes"
 	case !isSet(old) && (c.Long || !newScalar || strings.HasSuffix(c.Label, " "+c.New)):
 		return "+ " + c.Label

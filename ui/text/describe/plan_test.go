@@ -48,7 +48,7 @@ func TestARowSaysWhatChangesOldBeforeNew(t *testing.T) {
 		"key id → sku":                   {"KeySchema[0].AttributeName", `"id"`, `"sku"`, Ordinary},
 		"cors removed":                   {"CorsConfiguration", `{"MaxAge":1}`, ``, Ordinary},
 		"cors allow origins + c":         {"CorsConfiguration.AllowOrigins", `["a"]`, `["a","c"]`, Ordinary},
-		"code: 2 lines":                  {"Code.ZipFile", `"a = 1\nb\nc = 1"`, `"a = 2\nb\nc = 2"`, Ordinary},
+		"code: 2 lines":                  {"Code", `{"ZipFile":"a = 1\nb\nc = 1"}`, `{"ZipFile":"a = 2\nb\nc = 2"}`, Ordinary},
 		"policy t: + s3:* (all actions)": {"Policies[PolicyName=t].PolicyDocument", allow(`"s3:Get"`), allow(`"s3:Get","s3:*"`), Wider},
 		"policy t - s3:Put":              {"Policies[PolicyName=t].PolicyDocument", allow(`"s3:Get","s3:Put"`), allow(`"s3:Get"`), Ordinary},
 		"+ managed policy Admin":         {`ManagedPolicyArns["p/Admin"]`, ``, `"p/Admin"`, Wider},
