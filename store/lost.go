@@ -25,7 +25,7 @@ func lostFile(dir string) error {
 		return nil
 	}
 	return fmt.Errorf("%w: %s is missing beside its backups or events, and a new store would create everything again. "+
-		"Import an export or put a backup in its place%s. To start over, move the folder away", record.ErrDamaged, path, newestBackup(path))
+		"Import an export, run state rebuild, or put a backup in its place%s. To start over, move the folder away", record.ErrLost, path, newestBackup(path))
 }
 
 // spools are the executions that have left events in the folder.
@@ -45,7 +45,7 @@ func (s *Store) UnknownRuns(ctx context.Context, stack record.StackID) (files []
 	err = s.Read(ctx, func(v record.View) error {
 		known, err := v.Executions(stack)
 		for _, e := range known {
-			runs = slices.DeleteFunc(runs, func(run string) bool { return run == e.ID })
+			runs = slices.DeleteFunc(runs, func(run string) bool { return run == e.ID || s.beforeRebuild(run, e) })
 		}
 		return err
 	})
@@ -58,6 +58,15 @@ func (s *Store) UnknownRuns(ctx context.Context, stack record.StackID) (files []
 		}
 	}
 	return files, nil
+}
+
+// beforeRebuild reports whether e rebuilt the stack after a run's last event, and so found what that run created.
+func (s *Store) beforeRebuild(run string, e record.Execution) bool {
+	if e.Verb != record.VerbRebuild || e.Ended.IsZero() || e.Exit != 0 {
+		return false
+	}
+	info, err := os.Stat(filepath.Join(s.dir, spoolDir, run+spoolExt))
+	return err == nil && info.ModTime().Before(e.Began)
 }
 
 // spoolStack is the stack that a spool's first event names; zero where it cannot be read, which Check reports.

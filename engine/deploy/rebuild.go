@@ -8,16 +8,14 @@ import (
 	"reclaim/engine/record"
 )
 
-const rebuildVerb = "rebuild"
-
 // Rebuild records all objects of a survey in one transaction. It sends nothing to the cloud (S59).
 func Rebuild(ctx context.Context, env Env, sv *plan.Survey) (Outcome, error) {
-	item := event.Item{ID: sv.Stack.Name, Action: rebuildVerb}
-	return errand(ctx, env, sv.Stack, rebuildVerb, item, func(ctx context.Context, s *shared) (ending, event.Item) {
+	item := event.Item{ID: sv.Stack.Name, Action: record.VerbRebuild}
+	return errand(ctx, env, sv.Stack, record.VerbRebuild, item, func(ctx context.Context, s *shared) (ending, event.Item) {
 		err := s.env.Store.Write(ctx, s.journal.fence, func(tx record.Tx) error {
 			for _, r := range sv.Records {
 				r.CreatedBy = s.hold.Execution
-				if err := tx.PutRecord(&r, s.step(record.StepPersist(r.ID), rebuildVerb)); err != nil {
+				if err := tx.PutRecord(&r, s.step(record.StepPersist(r.ID), record.VerbRebuild)); err != nil {
 					return err
 				}
 			}

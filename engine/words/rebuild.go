@@ -6,5 +6,5 @@ var (
 	RebuildUnread   = define("rebuild.unread", "could not search for %1, so nothing was rebuilt: %2")
 	RebuildSeveral  = define("rebuild.several", "several objects have the tags of %1: %2. Choose a store with --from ID, or remove the reclaim:* tags from those you do not want")
 	RebuildNothing  = define("rebuild.nothing", "nothing in AWS has the tags of %1. Check --stack, --region and --profile")
-	RebuildStranger = define("rebuild.stranger", "this store has other stacks and does not come from store %1. Name a new folder with --store")
+	RebuildStranger = define("rebuild.stranger", "this store does not come from store %1. Name a new folder with --store: %2")
 )

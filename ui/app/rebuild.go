@@ -1,0 +1,93 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"os"
+	"slices"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/words"
+)
+
+// Rebuilding is a lost stack as its tags describe it.
+type Rebuilding struct {
+	*plan.Survey
+	next string // plans the stack, and takes over what has no tags
+}
+
+// PrepareRebuild searches AWS for the objects of a template. from is the lost store's ID, or "". It creates no store.
+func (a *App) PrepareRebuild(ctx context.Context, r PlanRequest, from string) (*Rebuilding, error) {
+	reader, discard, err := a.withSomeStore()
+	if err != nil {
+		return nil, err
+	}
+	defer discard()
+	t, err := reader.resolveTarget(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	w, err := reader.openTemplate(ctx, t)
+	if err != nil {
+		return nil, err
+	}
+	survey, err := plan.MakeSurvey(ctx, reader.planEnv(w), w.graph, w.stack, from)
+	if err != nil {
+		return nil, err
+	}
+	if len(survey.Found) == 0 {
+		return nil, words.RebuildNothing.With(w.stack)
+	}
+	takeOver := map[string]string{}
+	for _, u := range survey.Untagged {
+		if u.Physical != "" {
+			takeOver[u.ID] = u.Physical
+		}
+	}
+	return &Rebuilding{survey, a.Line(append([]string{"plan"}, a.requestArgs(t, w.graph.Parameters, takeOver)...)...)}, nil
+}
+
+// withSomeStore returns a, or an App on a temporary store if a has none. A new store in its place would hide that one was lost (S35).
+func (a *App) withSomeStore() (_ *App, discard func(), err error) {
+	if _, err := a.Store(); !errors.Is(err, record.ErrNoStore) && !errors.Is(err, record.ErrLost) {
+		return a, func() {}, err
+	}
+	scratch := &App{Env: a.Env, Options: a.Options}
+	scratch.StorePath, err = os.MkdirTemp("", "reclaim-rebuild-")
+	return scratch, func() {
+		scratch.Close()
+		os.RemoveAll(scratch.StorePath)
+	}, err
+}
+
+// Rebuild records what PrepareRebuild found. It creates the store if needed.
+func (a *App) Rebuild(ctx context.Context, r *Rebuilding, ctl Control) (Result, error) {
+	if err := a.descendFrom(ctx, r.Stores); err != nil {
+		return Result{}, err
+	}
+	w, err := a.newWorkspace(r.Stack)
+	if err != nil {
+		return Result{}, err
+	}
+	o, err := a.execute(ctx, w, ctl, func(env deploy.Env) (deploy.Outcome, error) { return deploy.Rebuild(ctx, env, r.Survey) })
+	o.Next = append(o.Next, r.next)
+	return Result{Outcome: o}, err
+}
+
+// descendFrom makes the lost stores ancestors of this one, unless an earlier rebuild has.
+func (a *App) descendFrom(ctx context.Context, lost []string) error {
+	st, err := a.openStore(StoreOptions{Create: true, Import: true})
+	if err != nil {
+		return err
+	}
+	known, err := read(ctx, a, func(v record.View) ([]string, error) { return append(v.Ancestors(), v.StoreID()), nil })
+	if err != nil || !slices.ContainsFunc(lost, func(id string) bool { return !slices.Contains(known, id) }) {
+		return err
+	}
+	if err := st.Import(ctx, &record.Export{Format: record.ExportFormat, Store: lost[0], Ancestors: lost[1:]}); err != nil {
+		return words.RebuildStranger.With(ShortList(lost), err)
+	}
+	return nil
+}
