@@ -244,6 +244,14 @@ func (c *Cloud) Expires(ctx context.Context) (time.Time, bool) {
 	return c.aws.Expires(ctx)
 }
 
+// Caller returns the ARN of the signed-in user or role, once Verify has run.
+func (c *Cloud) Caller() string {
+	if c.aws == nil {
+		return ""
+	}
+	return c.aws.Caller()
+}
+
 // Renew implements resource.Expirer.
 func (c *Cloud) Renew() string {
 	if c.aws == nil {

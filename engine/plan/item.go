@@ -187,6 +187,8 @@ type Plan struct {
 	Notes []string `json:"notes,omitempty"`
 	// Basis is what the deploy will go by, though it may have moved since.
 	Basis record.Basis `json:"basis,omitzero"`
+	// Selected limits a deploy to these resources and their dependencies. Items still has all.
+	Selected []string `json:"selected,omitempty"`
 }
 
 // FormatVersion is Plan.Schema of this program.

@@ -16,7 +16,9 @@ type Basis struct {
 	Parameters value.Map `json:"parameters,omitzero"`
 	// Template is the template's path from the folder that holds the store's folder. Empty where an older version wrote it.
 	Template string `json:"template,omitempty"`
-	CDK      CDK    `json:"cdk,omitzero"`
+	// Throwaway is set if the deploy declared the stack disposable, data included.
+	Throwaway bool `json:"throwaway,omitempty"`
+	CDK       CDK  `json:"cdk,omitzero"`
 }
 
 // CDK is what a deploy of a CDK app's stack leaves for later commands.

@@ -33,7 +33,7 @@ func (o *Orphan) afterTombstone(seen *Sighting) []Resolution {
 		return nil
 	case seen.State == SightFound:
 		return []Resolution{ToReclaim, ToDelete}
-	case seen.State == SightAbsent, seen.State == SightClaimed:
+	case seen.State == SightAbsent, seen.State == SightClaimed, seen.State == SightAnother:
 		return []Resolution{ToForget}
 	}
 	return nil

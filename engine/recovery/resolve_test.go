@@ -25,7 +25,7 @@ func TestWhatCanBeDoneAboutAnOrphan(t *testing.T) {
 		"a tombstone whose object another record has":    {tomb, &Sighting{State: SightClaimed}, []Resolution{ToForget}},
 		"a tombstone whose object may be hidden yet":     {tomb, &Sighting{State: SightEarly}, nil},
 		"a tombstone with two objects":                   {tomb, &Sighting{State: SightSeveral}, nil},
-		"a tombstone with something else in its place":   {tomb, &Sighting{State: SightAnother}, nil},
+		"a tombstone with something else in its place":   {tomb, &Sighting{State: SightAnother}, []Resolution{ToForget}},
 		"a tombstone of which the look gave no answer":   {tomb, &Sighting{State: SightUnknown}, nil},
 		"a create that was not looked at":                {half, nil, []Resolution{ToDelete}},
 		"a create that is ours":                          {half, offers(reclaim, abandon), []Resolution{ToReclaim, ToAbandon, ToDelete}},

@@ -28,6 +28,9 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 	if err != nil {
 		return Result{}, err
 	}
+	if len(r.Only) == 0 {
+		r.Only = c.Plan.Selected
+	}
 	part, err := Select(c.Plan, r.Only)
 	if err != nil {
 		return Result{}, err

@@ -177,7 +177,7 @@ func (a *App) resolveCDK(ctx context.Context, t *target, r PlanRequest) error {
 		t.cdk = &stacks[0]
 	}
 	t.file, t.name, t.args = relative(t.cdk.Template), t.cdk.Name, []string{relative(t.cdk.assembly.Dir), t.cdk.Path}
-	if !stackName.MatchString(t.name) {
+	if !validStackName(t.name) {
 		return words.AssemblyName.With(t.name)
 	}
 	return nil

@@ -48,6 +48,14 @@ func (a *App) requestArgs(t *target, params value.Map, takeOver map[string]strin
 	return args
 }
 
+func optionArgs(p *plan.Plan) []string {
+	args := command.Each("--only", p.Selected)
+	if p.Basis.Throwaway {
+		args = append(args, "--throwaway")
+	}
+	return args
+}
+
 func takeOverArgs(takeOver map[string]string) []string {
 	var args []string
 	for _, id := range slices.Sorted(maps.Keys(takeOver)) {
@@ -83,7 +91,7 @@ func (a *App) sourceArgs(p *plan.Plan) (source, params []string) {
 func (a *App) planArgs(p *plan.Plan) []string {
 	source, params := a.sourceArgs(p)
 	return slices.Concat([]string{"plan"}, source, command.Each("--parameters", params),
-		command.Each("--reset-parameter", p.Template.Reset), takeOverArgs(takeOvers(p)), a.regionArgs(p.Stack.Scope))
+		command.Each("--reset-parameter", p.Template.Reset), takeOverArgs(takeOvers(p)), optionArgs(p), a.regionArgs(p.Stack.Scope))
 }
 
 // verbArgs run a plan that has no template.
@@ -122,12 +130,16 @@ func (a *App) lineAllowing(args []string, p *plan.Plan) string {
 
 // NextAfterPlan returns the commands to run after reading a plan. file is where the plan was written, or "".
 func (a *App) NextAfterPlan(ctx context.Context, c *Change, file string) []string {
+	part, err := Select(c.Plan, nil)
+	if err != nil {
+		part = c.Plan // it is already a part
+	}
 	var next []string
-	if anyItem(c.Plan, func(it *plan.Item) bool { return it.Action == plan.Blocked && it.Reason == plan.Uncertain }) {
+	if anyItem(part, func(it *plan.Item) bool { return it.Action == plan.Blocked && it.Reason == plan.Uncertain }) {
 		next = append(next, a.Line("recover", a.ShortName(ctx, c.Plan.Stack)))
 	}
-	if HasChanges(c.Plan) {
-		next = append(next, a.lineAllowing(a.applyArgs(c, file), c.Plan))
+	if HasChanges(part) {
+		next = append(next, a.lineAllowing(a.applyArgs(c, file), part))
 	}
 	return next
 }
@@ -172,7 +184,7 @@ func remaining(p *plan.Plan, o *deploy.Outcome) *plan.Plan {
 		done[record.Ref{ID: it.ID, Gen: it.Gen}] = it.Result == event.Done || it.Result == event.Kept
 	}
 	left := filterItems(p, func(it *plan.Item) bool { return !done[record.Ref{ID: it.ID, Gen: it.Gen}] })
-	left.Template.Reset = nil // the run has recorded it
+	left.Template.Reset, left.Selected = nil, nil // these were for that run only
 	return left
 }
 

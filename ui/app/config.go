@@ -165,7 +165,7 @@ func (r *configReader) read(src []byte) (*configFile, error) {
 			return
 		}
 		r.members(v, "stacks", nil, func(name string, key, v *yaml.Node) {
-			if !stackName.MatchString(name) {
+			if !validStackName(name) {
 				r.fail(key, "stacks", "Use letters, digits, '.', '_' and '-'", "invalid stack name %q", name)
 				return
 			}

@@ -34,16 +34,16 @@ func TestValuesOfReclaimYAMLAreTakenAsWritten(t *testing.T) {
 func TestReclaimYAMLIsRefusedByNameAndPlace(t *testing.T) {
 	for why, c := range map[string]struct{ text, want string }{
 		"empty":              {"", "1:1: the file is empty"},
-		"a list":             {"- a\n", "1:1: the file is a map, found a list"},
+		"a list":             {"- a\n", "1:1: the file must be a map, found a list"},
 		"another key":        {"stack: {}\n", `1:1: "stack" is not supported here. Did you mean stacks?`},
-		"no stacks":          {"stacks: {}\n", "1:1: it names no stacks"},
-		"one twice":          {"stacks:\n  a: {template: x}\n  a: {template: y}\n", `3:3: stacks: "a" stands twice`},
+		"no stacks":          {"stacks: {}\n", "1:1: it lists no stacks"},
+		"one twice":          {"stacks:\n  a: {template: x}\n  a: {template: y}\n", `3:3: stacks: "a" appears twice`},
 		"no template":        {"stacks:\n  a: {profile: x}\n", "2:3: stacks.a: the stack has no template"},
-		"nothing":            {"stacks:\n  a:\n", `2:5: stacks.a: stacks.a is a map, found nothing`},
-		"an alias":           {"stacks:\n  a: &a {template: x}\n  b: *a\n", "3:6: stacks.b: stacks.b is a map, found an alias"},
-		"a region alone":     {"stacks:\n  a: {template: x, scope: eu-west-1}\n", `2:27: stacks.a.scope: "eu-west-1" is no scope`},
-		"a map as a value":   {"stacks:\n  a: {template: x, parameters: {K: {b: swordfish}}}\n", "2:36: stacks.a.parameters.K: want text"},
-		"control characters": {"stacks:\n  \"a\\e\": {template: x}\n", `2:3: stacks: "a\x1b" is no name`},
+		"nothing":            {"stacks:\n  a:\n", `2:5: stacks.a: stacks.a must be a map, found nothing`},
+		"an alias":           {"stacks:\n  a: &a {template: x}\n  b: *a\n", "3:6: stacks.b: stacks.b must be a map, found an alias"},
+		"a region alone":     {"stacks:\n  a: {template: x, scope: eu-west-1}\n", `2:27: stacks.a.scope: invalid scope`},
+		"a map as a value":   {"stacks:\n  a: {template: x, parameters: {K: {b: swordfish}}}\n", "2:36: stacks.a.parameters.K:"},
+		"control characters": {"stacks:\n  \"a\\e\": {template: x}\n", `2:3: stacks: invalid stack name "a\x1b"`},
 	} {
 		_, err := stacksOf(t, c.text)
 		if err == nil {

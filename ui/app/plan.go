@@ -18,6 +18,8 @@ type PlanRequest struct {
 	Parameters   []string          // NAME=VALUE or file://FILE
 	Reset        []string          // parameters that go back to their defaults
 	TakeOver     map[string]string // logical ID → physical ID, or "" for whatever has its name
+	Only         []string          // limit the plan to these resources and their dependencies
+	Throwaway    bool              // see ThrowawayLosses
 	FailIfLocked bool              // return a *LockedError instead of planning
 	CDK          *CDKStack         // in place of Target and Stack
 	Earlier      plan.Earlier      // plans of the stacks that will be deployed first
@@ -53,26 +55,36 @@ func (a *App) Plan(ctx context.Context, r PlanRequest) (*Change, error) {
 		listed = append(listed, name+"="+t.listed[name])
 	}
 	c, err := a.planTemplate(ctx, w, t, plan.Options{Adopt: r.TakeOver, Given: redact(t.given, params, absolute),
-		Listed: redact(listed, params, absolute), Kept: t.kept, Reset: t.reset, NamedByFile: t.namedByFile})
+		Listed: redact(listed, params, absolute), Kept: t.kept, Reset: t.reset, NamedByFile: t.namedByFile,
+		Selected: r.Only, Throwaway: r.Throwaway})
 	if c != nil {
-		c.args = a.requestArgs(t, params, r.TakeOver)
+		c.args = append(a.requestArgs(t, params, r.TakeOver), optionArgs(c.Plan)...)
 	}
 	return c, err
 }
 
 func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, o plan.Options) (*Change, error) {
 	outdated, err := w.missingRuns(ctx)
+	if err == nil && o.Throwaway {
+		err = a.checkMayBeThrowaway(ctx, w.stack)
+	}
 	if err != nil {
 		return nil, err
 	}
 	if outdated != nil {
 		o.Notes = []string{outdated.String()}
 	}
+	if len(o.Selected) > 0 {
+		o.Notes = append(o.Notes, "This plan changes only "+ShortList(o.Selected)+", and what must change first.")
+	}
 	o.StoreDir, o.Set = w.store.Dir(), slices.Collect(maps.Keys(t.params))
 	o.Notes, o.Expansions, o.CDK = append(o.Notes, w.assetNotes(ctx)...), t.expansions, t.cdk.basis()
 	p, err := plan.Make(ctx, a.planEnv(w), w.graph, w.stack, o)
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.stack, err)
+	}
+	if _, err := Select(p, nil); err != nil {
+		return nil, err
 	}
 	c := &Change{Plan: p, workspace: w, params: t.params, takeOver: o.Adopt}
 	return c, c.save(ctx)
@@ -125,7 +137,7 @@ func (a *App) ReplanTakingOver(ctx context.Context, c *Change, more map[string]s
 	ref, takeOver := &p.Template, takeOvers(p)
 	maps.Copy(takeOver, more)
 	return a.planTemplate(ctx, w, t, plan.Options{Adopt: takeOver, Given: ref.Given, Listed: ref.Listed, Kept: ref.Kept,
-		Reset: ref.Reset, NamedByFile: ref.Displaces != ""})
+		Reset: ref.Reset, NamedByFile: ref.Displaces != "", Selected: p.Selected, Throwaway: p.Basis.Throwaway})
 }
 
 // PlanStack plans a stack with the template and parameters of its last deploy, or of its last plan if it was never deployed.
@@ -151,6 +163,7 @@ func (a *App) PlanStack(ctx context.Context, id record.StackID) (*Change, error)
 	if last == nil || last.Verb != plan.VerbDeploy {
 		return nil, fmt.Errorf("this stack has no known template. Next: %s", a.Line("plan", "FILE", "--stack", id.Name))
 	}
+	last.Selected = nil
 	return a.Replan(ctx, &Change{Plan: last})
 }
 
@@ -196,8 +209,17 @@ func (a *App) planRecords(ctx context.Context, id record.StackID, build func(pla
 	return &Change{Plan: p, workspace: w}, nil
 }
 
-// Select returns the part of a plan with the given resources and their dependencies. No IDs select everything.
+// Select returns the part of a plan with the given resources and their dependencies.
+// No IDs select all that the plan was made for.
 func Select(p *plan.Plan, ids []string) (*plan.Plan, error) {
+	p, err := withDependencies(p, p.Selected)
+	if err != nil {
+		return nil, err
+	}
+	return withDependencies(p, ids)
+}
+
+func withDependencies(p *plan.Plan, ids []string) (*plan.Plan, error) {
 	if len(ids) == 0 {
 		return p, nil
 	}

@@ -20,7 +20,7 @@ import (
 	"reclaim/ui/text"
 )
 
-var fingerprintPrefix = regexp.MustCompile(`^[0-9a-f]{4,64}$`)
+var fingerprintPrefix = regexp.MustCompile(`^[0-9a-f]{4,}$`)
 
 // LoadPlan reads a plan from a file, or from the store by its fingerprint. A prefix finds only a stack's last plan.
 func (a *App) LoadPlan(ctx context.Context, name string) (*plan.Plan, error) {

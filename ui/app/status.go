@@ -115,7 +115,7 @@ func (a *App) replanArgs(v record.View, s *text.Stack) []string {
 	if err != nil || p == nil || p.Template.Path != s.Template {
 		return slices.Concat([]string{"plan"}, fileArgs(s.Template, s.ID.Name), a.regionArgs(s.ID.Scope))
 	}
-	p.Template.Reset = nil // the run has recorded it
+	p.Template.Reset, p.Selected = nil, nil // these were for that run only
 	return a.planArgs(filterItems(p, func(it *plan.Item) bool { return it.Action == plan.Adopt && !takenOver(v, s.ID, it) }))
 }
 

@@ -16,8 +16,10 @@ import (
 	"reclaim/ui/text"
 )
 
-// stackName limits stack names, because they become part of resource names and tags.
-var stackName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,127}$`)
+var stackNamePattern = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]*$`)
+
+// validStackName is strict because the name becomes part of resource names and tags.
+func validStackName(name string) bool { return len(name) <= 128 && stackNamePattern.MatchString(name) }
 
 // A target is a resolved request: one template, one stack name, and parameters.
 type target struct {
@@ -82,7 +84,7 @@ func (a *App) resolveFile(ctx context.Context, t *target, r PlanRequest, file *c
 	if !t.namedByFile {
 		t.args = append(t.args, "--stack", t.name)
 	}
-	if !stackName.MatchString(t.name) {
+	if !validStackName(t.name) {
 		return nil, fmt.Errorf("invalid stack name %q: use letters, digits, '.', '_' and '-'. Set the name with --stack", t.name)
 	}
 	if file == nil || file.stack[t.name] == nil {
@@ -138,7 +140,7 @@ func (a *App) checkIsTemplate(ctx context.Context, arg string) error {
 	switch {
 	case err == nil && info.IsDir():
 		return fmt.Errorf("%s is a folder with no cdk.json or manifest.json: name a template FILE in it", arg)
-	case err == nil || !stackName.MatchString(arg) || filepath.Ext(arg) != "":
+	case err == nil || !validStackName(arg) || filepath.Ext(arg) != "":
 		return nil
 	}
 	if id, err := a.FindStack(ctx, arg); err == nil {

@@ -105,7 +105,7 @@ func grantQuestion(grant plan.Grant, it *plan.Item) string {
 	case plan.GrantAdopt:
 		return fmt.Sprintf("Take over %s? Nothing proves that it is yours.", name)
 	case plan.GrantReclaim:
-		return fmt.Sprintf("Keep %s? %s", name, it.Detail)
+		return fmt.Sprintf("Reclaim %s? %s", name, it.Detail)
 	case plan.GrantPresumed:
 		return fmt.Sprintf("%s is only probably yours. Continue anyway?", name)
 	default:

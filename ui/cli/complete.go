@@ -51,7 +51,7 @@ func (s *session) flagCompletion(flag string) cobra.CompletionFunc {
 	var with completer
 	directive := cobra.ShellCompDirectiveNoFileComp
 	switch flag {
-	case "stack":
+	case "stack", "throwaway":
 		with = s.stackNames
 	case "take-lock":
 		with = s.lockOwners
@@ -61,6 +61,8 @@ func (s *session) flagCompletion(flag string) cobra.CompletionFunc {
 		with = s.resourceIDs
 	case "on-failure":
 		with = fixed("stop", "rollback")
+	case "format":
+		with = fixed("mermaid", "dot")
 	case "status":
 		with = fixed(orphanStatuses()...)
 	case "theme":

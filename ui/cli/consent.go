@@ -48,7 +48,7 @@ func (c *consent) grants(p *plan.Plan) (app.Grants, error) {
 	}
 	return g, cmp.Or(give("--allow-data-loss", plan.GrantDataLoss, c.losses),
 		give("--allow-probably-yours", plan.GrantPresumed, c.probablyYours),
-		give("--allow-delete", plan.GrantDelete, c.deletes), c.giveReplacements(p, g), c.giveKeeps(p, g))
+		give("--allow-delete", plan.GrantDelete, c.deletes), c.giveReplacements(p, g), c.giveReclaims(p, g))
 }
 
 func (c *consent) giveReplacements(p *plan.Plan, g app.Grants) error {
@@ -68,8 +68,8 @@ func (c *consent) giveReplacements(p *plan.Plan, g app.Grants) error {
 	return err
 }
 
-// giveKeeps handles deploy's --decide, which can only confirm what the plan proposes to keep.
-func (c *consent) giveKeeps(p *plan.Plan, g app.Grants) error {
+// giveReclaims handles deploy's --decide, which can only confirm what the plan proposes to reclaim.
+func (c *consent) giveReclaims(p *plan.Plan, g app.Grants) error {
 	for _, d := range c.decide {
 		id, choice, physical, err := parseDecision(d)
 		switch it := p.Item(id, 0); {
@@ -78,9 +78,9 @@ func (c *consent) giveKeeps(p *plan.Plan, g app.Grants) error {
 		case it == nil:
 			return app.NotInPlan(p, "--decide", id)
 		case choice != record.Reclaim:
-			return fmt.Errorf("--decide %s: deploy only takes keep. Use recover for the other answers", d)
+			return fmt.Errorf("--decide %s: deploy only takes reclaim. Use recover for the other answers", d)
 		case physical != "" && physical != it.Physical:
-			return app.Blocked("--decide %s: the plan would keep %s, not %s", id, it.Physical, physical)
+			return app.Blocked("--decide %s: the plan would reclaim %s, not %s", id, it.Physical, physical)
 		}
 		g.Give(id, plan.GrantReclaim)
 	}

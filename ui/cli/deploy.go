@@ -54,7 +54,7 @@ If the stack was last deployed from another file, --yes needs --stack too.`,
 	onlyFlag(f, &o.Only)
 	f.StringVar(&o.plan, "plan", "", "apply the saved `PLAN`: a file or a fingerprint")
 	f.StringSliceVar(&o.replaces, "allow-replace", nil, "allow replacing `ID`; ID=delete-first also allows downtime")
-	f.StringArrayVar(&o.decide, "decide", nil, "confirm a resource that the plan found: `ID=keep`[:PHYSICAL]")
+	f.StringArrayVar(&o.decide, "decide", nil, "confirm a resource that the plan found: `ID=reclaim`[:PHYSICAL]")
 	f.BoolVar(&o.Strict, "strict", false, "recover nothing automatically")
 	f.StringVar(&o.onFailure, "on-failure", "stop", "`ACTION` if a resource fails: stop, or rollback")
 	f.BoolVar(&o.resume, "resume", false, "take a dead run's lock, recover what is certain, then deploy")
@@ -92,8 +92,8 @@ func (s *session) reopen(ctx context.Context, o *deployOptions, r app.PlanReques
 	switch {
 	case r.Target != "":
 		return nil, errors.New("deploy takes FILE or --plan, not both: the plan names its template")
-	case len(r.Reset) > 0:
-		return nil, errors.New("--reset-parameter cannot change a saved plan: give it to plan")
+	case len(r.Reset) > 0, r.Throwaway:
+		return nil, errors.New("--reset-parameter and --throwaway cannot change a saved plan: give them to plan")
 	case o.resume || o.takeLock != "":
 		return nil, errors.New("--resume and --take-lock need a template: a saved plan is stale after a recovery")
 	}

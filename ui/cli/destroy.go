@@ -1,16 +1,26 @@
 package cli
 
 import (
+	"cmp"
 	"context"
+	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/plan"
 	"reclaim/ui/app"
 )
 
+type destroyOptions struct {
+	runFlags
+	throwaway string
+}
+
 func (s *session) destroyCommand() *cobra.Command {
-	var o runFlags
+	var o destroyOptions
 	c := &cobra.Command{
 		Use:   "destroy STACK",
 		Short: "Delete a stack's resources",
@@ -18,21 +28,33 @@ func (s *session) destroyCommand() *cobra.Command {
 needs no template. It reads each resource first, and leaves it alone if it is
 not the recorded one. Data is deleted only with --allow-data-loss ID.
 
+If every deploy of a stack had --throwaway, "destroy --throwaway STACK" needs no
+other approval, except for the data of resources that it took over.
+
 A stack that was never deployed is removed together with its plans.`,
-		Args:              s.checkArgs,
+		Args: func(c *cobra.Command, args []string) error {
+			if o.throwaway != "" && len(args) == 0 {
+				return nil
+			}
+			return s.checkArgs(c, args)
+		},
 		ValidArgsFunction: s.completeArgs(s.stackNames),
-		RunE:              s.writes(func(ctx context.Context, args []string) error { return s.destroy(ctx, &o, args[0]) }),
+		RunE:              s.writes(func(ctx context.Context, args []string) error { return s.destroy(ctx, &o, arg(args, 0)) }),
 	}
 	f := c.Flags()
-	s.addRunFlags(f, &o)
+	s.addRunFlags(f, &o.runFlags)
 	o.deleteFlag(f)
 	o.probablyYoursFlag(f)
 	onlyFlag(f, &o.Only)
+	f.StringVar(&o.throwaway, "throwaway", "", "destroy the throwaway `STACK` and its data without asking")
 	return c
 }
 
-func (s *session) destroy(ctx context.Context, o *runFlags, stack string) error {
-	id, err := s.unlockedStack(ctx, stack)
+func (s *session) destroy(ctx context.Context, o *destroyOptions, stack string) error {
+	if stack != "" && o.throwaway != "" && stack != o.throwaway {
+		return fmt.Errorf("--throwaway names %s, not %s. Nothing was changed", o.throwaway, stack)
+	}
+	id, err := s.unlockedStack(ctx, cmp.Or(stack, o.throwaway))
 	if err != nil {
 		return err
 	}
@@ -49,5 +71,27 @@ func (s *session) destroy(ctx context.Context, o *runFlags, stack string) error 
 	if err != nil {
 		return err
 	}
-	return s.apply(ctx, c, o, false)
+	if o.throwaway != "" {
+		if err := s.allowThrowaway(ctx, o, c.Plan); err != nil {
+			return err
+		}
+	}
+	return s.apply(ctx, c, &o.runFlags, false)
+}
+
+// allowThrowaway sets the approvals that --throwaway stands for. NAME@ACCOUNT/REGION also stands for --scope.
+func (s *session) allowThrowaway(ctx context.Context, o *destroyOptions, p *plan.Plan) error {
+	losses, err := s.app.ThrowawayLosses(ctx, p.Stack)
+	if err != nil {
+		return err
+	}
+	part, err := app.Select(p, o.Only)
+	if err != nil {
+		return err
+	}
+	_, scope, _ := strings.Cut(o.throwaway, "@")
+	s.app.Scope = cmp.Or(s.app.Scope, scope)
+	o.yes, o.deletes = true, []string{"*"}
+	o.losses = append(o.losses, slices.DeleteFunc(losses, func(id string) bool { return part.Item(id, 0) == nil })...)
+	return nil
 }

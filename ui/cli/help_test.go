@@ -7,6 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"reclaim/engine/words"
 )
 
 func tree() (*session, *cobra.Command) {
@@ -61,6 +63,16 @@ func TestEveryExampleOfTheHelpIsACallOfItsCommand(t *testing.T) {
 	}
 	if examples < 5 {
 		t.Errorf("only %d examples", examples)
+	}
+}
+
+func TestNoHelpHasABannedWord(t *testing.T) {
+	_, root := tree()
+	for _, c := range visibleCommands(root) {
+		help := c.Short + "\n" + c.Long + "\n" + strings.ReplaceAll(c.UsageString(), "--", "") // flags count too
+		if banned := words.Banned(help); len(banned) > 0 {
+			t.Errorf("the help of %s has %q", c.CommandPath(), banned)
+		}
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/ui/app"
 	"reclaim/ui/text"
+	"reclaim/ui/text/describe"
 )
 
 func (s *session) stacksMenu(ctx context.Context) (entries []entry, _ error) {
@@ -42,7 +43,7 @@ func stackLabel(stack *text.Stack) string {
 		label += fmt.Sprintf(", %d unreadable", n)
 	}
 	if stack.Hold != nil {
-		label += ", locked by " + stack.Hold.Execution + ", process " + stack.Hold.Liveness()
+		label += ", " + describe.Lock(&stack.Hold.Hold, stack.Hold.Alive).Row
 	}
 	return label
 }
@@ -94,8 +95,8 @@ func (s *session) orphansMenu(stack string) menu {
 
 func (s *session) orphanMenu(o text.Orphan) menu {
 	resolved := false
-	answer := func(label string, to recovery.Resolution) entry {
-		return entry{label, func(ctx context.Context) error {
+	answer := func(to recovery.Resolution) entry {
+		return entry{describe.Resolution(to).Row, func(ctx context.Context) error {
 			err := s.resolveOrphan(ctx, &resolveOptions{gen: o.Gen}, o.Stack.String(), o.ID, to)
 			resolved = err == nil
 			return err
@@ -106,7 +107,7 @@ func (s *session) orphanMenu(o text.Orphan) menu {
 			return nil, nil
 		}
 		s.rep.text = s.page().Orphans([]text.Orphan{o}, 0, nil)
-		return []entry{answer("keep it", recovery.ToReclaim), answer("delete it", recovery.ToDelete), answer("drop its note", recovery.ToForget)}, nil
+		return []entry{answer(recovery.ToReclaim), answer(recovery.ToDelete), answer(recovery.ToForget)}, nil
 	}
 }
 

@@ -26,15 +26,15 @@ type resolveOptions struct {
 func (s *session) resolveCommand() *cobra.Command {
 	var o resolveOptions
 	c := &cobra.Command{
-		Use:   "resolve STACK ID keep|delete|forget",
-		Short: "Keep, delete or forget one orphan",
+		Use:   "resolve STACK ID reclaim|delete|forget",
+		Short: "Reclaim, delete or forget one orphan",
 		Long: `Checks the orphan in AWS, and then:
-  keep    makes it part of the stack again
-  delete  deletes it like destroy; if it is gone, only its record or note goes
-  forget  drops its note, if the resource is gone or is somebody else's
+  reclaim  makes it part of the stack again
+  delete   deletes it like destroy; if it is gone, only its record or note goes
+  forget   drops its note, if the resource is gone or is somebody else's
 Without a terminal it needs --yes, and --allow-delete ID for a delete.`,
 		Args:              s.checkArgs,
-		ValidArgsFunction: s.completeArgs(s.stackNames, s.resourceIDs, fixed("keep", "delete", "forget")),
+		ValidArgsFunction: s.completeArgs(s.stackNames, s.resourceIDs, fixed("reclaim", "delete", "forget")),
 		RunE: s.writes(func(ctx context.Context, args []string) error {
 			to := cmp.Or(string(choiceAliases[args[2]]), args[2])
 			return s.resolveOrphan(ctx, &o, args[0], args[1], recovery.Resolution(to))
@@ -51,7 +51,7 @@ Without a terminal it needs --yes, and --allow-delete ID for a delete.`,
 
 func (s *session) resolveOrphan(ctx context.Context, o *resolveOptions, stack, id string, to recovery.Resolution) error {
 	if to != recovery.ToReclaim && to != recovery.ToDelete && to != recovery.ToForget {
-		return fmt.Errorf("orphans resolve: expected keep, delete or forget, got %q", to)
+		return fmt.Errorf("orphans resolve: expected reclaim, delete or forget, got %q", to)
 	}
 	list, err := s.findOrphan(ctx, o, stack, id)
 	if err != nil {
@@ -68,7 +68,7 @@ func (s *session) resolveOrphan(ctx context.Context, o *resolveOptions, stack, i
 		return fmt.Errorf("%s has a record, not a note. Delete it, or as a last resort: %s", id,
 			s.app.Line("state", "forget", list.Stack.String(), id, "--gen", strconv.Itoa(orphan.Gen)))
 	case orphan.Kind == recovery.OrphanUnfinished:
-		o.decide = []string{id + "=keep"}
+		o.decide = []string{id + "=reclaim"}
 		return s.recover(ctx, &recoverOptions{runFlags: o.runFlags}, list.Stack.String())
 	default:
 		return fmt.Errorf("%s is still part of the stack. To keep it, add it to the template", id)
@@ -130,7 +130,7 @@ func (s *session) resolveNotes(ctx context.Context, o *resolveOptions, list *app
 	if err := s.app.CheckKeepable(ctx, check.Found); err != nil {
 		return err
 	}
-	if err := approve("Keep it as " + id + "?"); err != nil {
+	if err := approve("Reclaim it as " + id + "?"); err != nil {
 		return err
 	}
 	_, err = s.restore(ctx, o, check.Found)

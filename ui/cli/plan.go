@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,6 +16,7 @@ import (
 
 type planOptions struct {
 	sourceFlags
+	only                    []string
 	out                     string
 	detailed, all, markdown bool
 }
@@ -45,6 +47,7 @@ Exits 3 if resources are uncertain, and 4 if a change is blocked.`,
 	f := c.Flags()
 	o.addForPlan(f)
 	s.parallelFlag(f)
+	onlyFlag(f, &o.only)
 	allFlag(f, &o.all)
 	f.StringVar(&o.out, "out", "", "also write the plan to `FILE`")
 	f.BoolVar(&o.detailed, "detailed-exitcode", false, "exit 2 if there are changes")
@@ -62,6 +65,7 @@ func (s *session) plan(ctx context.Context, o *planOptions, args []string) error
 	case app.IsPlanFile(r.Target):
 		return fmt.Errorf("%s is a saved plan, not a template. Next: %s", r.Target, s.app.Line("show", r.Target))
 	}
+	r.Only = o.only
 	c, saveErr := s.app.Plan(ctx, r)
 	if c == nil {
 		return saveErr
@@ -80,11 +84,14 @@ func (s *session) plan(ctx context.Context, o *planOptions, args []string) error
 	} else if lock != nil {
 		next = s.app.Locked(ctx, lock).Next
 	}
-	s.reportPlan(c.Plan, o, next)
-	return saveErr // reading a plan needs no write access, so it is shown anyway
+	return cmp.Or(s.reportPlan(c.Plan, o, next), saveErr) // reading a plan needs no write access, so it is shown anyway
 }
 
-func (s *session) reportPlan(p *plan.Plan, o *planOptions, next []string) {
+func (s *session) reportPlan(p *plan.Plan, o *planOptions, next []string) error {
+	p, err := app.Select(p, nil)
+	if err != nil {
+		return err
+	}
 	s.rep.stack, s.rep.result = p.Stack.String(), planJSON{p, orEmpty(next)}
 	if o.markdown {
 		s.rep.text += text.Markdown(p, next, s.app.Line("show", text.Short(p.Fingerprint), "--all"))
@@ -99,6 +106,7 @@ func (s *session) reportPlan(p *plan.Plan, o *planOptions, next []string) {
 	if o.detailed && app.HasChanges(p) {
 		s.rep.codes = append(s.rep.codes, deploy.ExitChanges)
 	}
+	return nil
 }
 
 func (s *session) writePlan(path string, p *plan.Plan) error {

@@ -46,12 +46,12 @@ func (s *session) recoverCommand() *cobra.Command {
 what you can do. On a terminal it asks about each one. Without a terminal it
 prints the evidence and exits 3, unless --yes or --decide say what to do.
 
---yes does only what is certain. It keeps resources with your one-time tag,
+--yes does only what is certain. It reclaims resources with your one-time tag,
 finishes take-overs, repeats requests that AWS surely did not run, and waits
 for resources that may not be visible yet.`,
 		Example: `  reclaim recover orders
   reclaim recover orders --take-lock e-9c41a0b2 --yes --scope 123456789012/eu-west-1
-  reclaim recover orders --decide Api=keep:a1b2c3 --decide Logs=let-go`,
+  reclaim recover orders --decide Api=reclaim:a1b2c3 --decide Logs=let-go`,
 		Args:              s.checkArgs,
 		ValidArgsFunction: s.completeArgs(s.stackNames),
 		RunE:              s.writes(func(ctx context.Context, args []string) error { return s.recover(ctx, &o, args[0]) }),

@@ -12,7 +12,10 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/words"
 	"reclaim/ui/app"
+	"reclaim/ui/text"
+	"reclaim/ui/text/describe"
 )
 
 var errUndecided = errors.New("nothing was decided, and nothing was changed")
@@ -21,6 +24,8 @@ var errUndecided = errors.New("nothing was decided, and nothing was changed")
 func (s *session) askRecovery(ctx context.Context, e *evidence, r *deploy.RecoverRequest) error {
 	if len(e.findings) == 0 {
 		s.rep.text = s.page().Findings(e.stack, e.lock, nil, nil)
+	} else {
+		s.printf("Recover %s. AWS gave no answer for %s.", e.stack, text.Plural(len(e.findings), "resource", "resources"))
 	}
 	var answers []string
 	for i := range e.findings {
@@ -61,15 +66,17 @@ func (s *session) confirmRecovery(ctx context.Context, e *evidence, r *deploy.Re
 
 // askFinding repeats its question until it gets a valid answer. It returns nil for "later".
 func (s *session) askFinding(ctx context.Context, f *recovery.Finding, n, total int) (*recovery.Option, error) {
-	for {
-		s.rep.text += s.page().Finding(f, n, total)
+	for inFull := !s.plain; ; {
+		s.showFinding(f, n, total, inFull)
 		choice, physical, err := s.askChoice(ctx, f)
 		if err != nil || choice == "" || choice == record.Later {
 			return nil, err
 		}
 		var option *recovery.Option
 		switch choice {
-		case record.LookAgain:
+		case "e":
+			inFull = true
+		case record.LookAgain, "r":
 			err = s.refreshFinding(ctx, f)
 		case record.EnterID: // the user sees the result before choosing
 			err = s.identify(ctx, f, physical)
@@ -85,13 +92,51 @@ func (s *session) askFinding(ctx context.Context, f *recovery.Finding, n, total 
 	}
 }
 
+// showFinding ends with the same numbered answers as the terminal UI.
+func (s *session) showFinding(f *recovery.Finding, n, total int, inFull bool) {
+	if inFull {
+		s.rep.text += s.page().Finding(f, n, total)
+	} else {
+		s.printf("%d of %d. %s, %s. %s", n, total, f.ID, words.Noun(f.Type), f.Summary)
+		for _, c := range f.Candidates {
+			s.printf("  Number %d, %s: %s.", c.N, c.Physical, candidateSummary(&c))
+		}
+	}
+	for _, a := range describe.Answers(f) {
+		if inFull {
+			s.printf("  %d. %s.", a.Key, a.Row)
+		} else {
+			s.printf("  %d. %s. %s", a.Key, a.Row, a.Full)
+		}
+	}
+	s.printf("  e shows the evidence, r checks again.")
+}
+
+func candidateSummary(c *recovery.Candidate) string {
+	var parts []string
+	if !c.CreatedAt.IsZero() {
+		parts = append(parts, "created "+text.Stamp(c.CreatedAt))
+	}
+	changes := describe.FieldChanges(c.Fields)
+	for _, change := range changes {
+		parts = append(parts, change.Label+" is different")
+	}
+	switch {
+	case c.Strike != "":
+		parts = append(parts, strings.TrimSuffix(c.StrikeWhy, "."))
+	case len(changes) == 0:
+		parts = append(parts, "no difference from your template was found")
+	}
+	return strings.Join(parts, ", ")
+}
+
 // askChoice takes an answer's number, or CHOICE[:PHYSICAL].
 func (s *session) askChoice(ctx context.Context, f *recovery.Finding) (choice record.Choice, physical string, err error) {
 	line, err := s.ask(ctx, "Your answer: ")
 	choice, physical = parseChoice(line)
-	for i, o := range f.Offered {
-		if s.plain && line == strconv.Itoa(i+1) {
-			choice, physical = o.Choice, o.Physical
+	for _, a := range describe.Answers(f) {
+		if line == strconv.Itoa(a.Key) {
+			choice, physical = a.Option.Choice, a.Option.Physical
 		}
 	}
 	if choice == record.EnterID && physical == "" {
@@ -112,7 +157,7 @@ func (s *session) confirmChoice(ctx context.Context, f *recovery.Finding, choice
 		}
 	}
 	if o.Typed != "" || choice == record.Replace || choice == record.DeleteIt || choice == record.Adopt {
-		question := fmt.Sprintf("%s calls %s. Loss: %s.", formatChoice(choice, o.Physical), o.Call, o.Loss)
+		question := fmt.Sprintf("%s: %s. %s", f.ID, formatChoice(choice, o.Physical), describe.Option(f, o).Full)
 		if yes, err := s.confirm(ctx, question, cmp.Or(o.Typed, f.ID)); !yes {
 			return nil, err
 		}

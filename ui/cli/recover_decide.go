@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/ui/app"
+	"reclaim/ui/text/describe"
 )
 
 // parseDecision parses ID=CHOICE[:PHYSICAL].
@@ -30,13 +31,7 @@ func parseChoice(s string) (choice record.Choice, physical string) {
 
 // formatChoice is the reverse of parseChoice.
 func formatChoice(choice record.Choice, physical string) string {
-	name := string(choice)
-	for alias, c := range choiceAliases {
-		if c == choice {
-			name = alias
-		}
-	}
-	return strings.TrimSuffix(name+":"+physical, ":")
+	return strings.TrimSuffix(describe.Typed(choice)+":"+physical, ":")
 }
 
 // offeredChoices lists what --decide takes for a finding.

@@ -30,11 +30,11 @@ func (s *session) show(ctx context.Context, o *planOptions, name string) error {
 	if err != nil {
 		return err
 	}
-	s.reportPlan(p, o, s.app.NextAfterPlan(ctx, &app.Change{Plan: p}, name))
+	err = s.reportPlan(p, o, s.app.NextAfterPlan(ctx, &app.Change{Plan: p}, name))
 	for i := range s.rep.problems { // showing a blocked plan is no failure
 		s.rep.problems[i].Exit = deploy.ExitDone
 	}
-	return nil
+	return err
 }
 
 func (s *session) findPlan(ctx context.Context, name, stack string) (*plan.Plan, error) {

@@ -221,7 +221,6 @@ func (w *page) option(f *recovery.Finding, i int) {
 	mark, usual := "  ", ""
 	switch {
 	case w.Words:
-		mark = fmt.Sprintf("%d. ", i+1)
 		if o.Choice == f.Default {
 			usual = ", which is the usual choice"
 		}

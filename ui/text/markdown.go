@@ -44,6 +44,7 @@ func Markdown(p *plan.Plan, next []string, all string) string {
 		m.groups(groups)
 		m.linef("\n</details>")
 	}
+	m.graph(p)
 	m.linef("")
 	for _, c := range next {
 		m.linef("next: %s", code(c))

@@ -48,6 +48,7 @@ type Session struct {
 	endpoints map[string]string // service name to the host of its endpoint, "" when it is AWS's own
 	verified  resource.Scope
 	key       string // credentials that verified was asked with; "" for none yet
+	caller    string // ARN
 }
 
 // Open reads the configuration. It calls no service; Verify does.
@@ -130,6 +131,13 @@ func (s *Session) Verified() (resource.Scope, bool) {
 	return s.verified, s.key != ""
 }
 
+// Caller returns the ARN of the user or role that Verify saw last.
+func (s *Session) Caller() string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.caller
+}
+
 // Expires returns when the credentials at hand run out; false when they do not say, or there are none.
 func (s *Session) Expires(ctx context.Context) (time.Time, bool) {
 	creds, err := s.creds.Retrieve(ctx)
@@ -153,6 +161,7 @@ func (s *Session) ask(ctx context.Context, host string) (resource.Scope, error) 
 	if err != nil || id.Partition == "" || id.AccountID == "" || id.AccountID != aws.ToString(out.Account) {
 		return resource.Scope{}, Invalid("GetCallerIdentity", "account and ARN do not say who the caller is")
 	}
+	s.caller = id.String()
 	scope := resource.Scope{Partition: id.Partition, Account: id.AccountID, Region: s.cfg.Region, Endpoint: host}
 	if sim := reply.Header.Get(SimHeader); host != "" && simID.MatchString(sim) {
 		scope.Endpoint = "sim-" + strings.TrimPrefix(sim, "sim-")

@@ -1,0 +1,127 @@
+package text
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
+)
+
+// Graph is a plan as a picture. An edge points from a resource to one that waits for it.
+type Graph struct {
+	Nodes []GraphNode `json:"nodes"`
+	Edges [][2]int    `json:"edges"` // indexes into Nodes
+}
+
+// GraphNode is one item of a plan.
+type GraphNode struct {
+	ID        string      `json:"id"`
+	Type      string      `json:"type"`
+	Action    plan.Action `json:"action"`
+	LosesData bool        `json:"losesData"`
+}
+
+// GraphOf draws all resources of a plan, or only those that change and their direct dependencies.
+func GraphOf(p *plan.Plan, changesOnly bool) Graph {
+	needed := map[string]bool{}
+	for _, it := range pick(p, func(it *plan.Item) bool { return it.Action != plan.Noop }) {
+		for _, dep := range it.DependsOn {
+			needed[dep] = true
+		}
+	}
+	items := pick(p, func(it *plan.Item) bool { return !changesOnly || it.Action != plan.Noop || needed[it.ID] })
+	g, index := Graph{[]GraphNode{}, [][2]int{}}, map[string]int{}
+	for i, it := range items {
+		g.Nodes = append(g.Nodes, GraphNode{it.ID, it.Type, it.Action, slices.Contains(it.Needs, plan.GrantDataLoss)})
+		if _, seen := index[it.ID]; !seen { // old versions come after the current one
+			index[it.ID] = i
+		}
+	}
+	for to, it := range items {
+		for _, dep := range it.DependsOn {
+			if from, ok := index[dep]; ok && from != to {
+				g.Edges = append(g.Edges, [2]int{from, to})
+			}
+		}
+	}
+	return g
+}
+
+// caption says in words what the colour shows.
+func (n GraphNode) caption() string {
+	caption := words.Noun(n.Type)
+	if n.Action != plan.Noop {
+		caption += ", " + describe.Action(n.Action)
+	}
+	if n.LosesData {
+		caption += ", LOSES DATA"
+	}
+	return caption
+}
+
+func (n GraphNode) color() string {
+	switch {
+	case n.LosesData, n.Action == plan.Delete, n.Action == plan.Replace, n.Action == plan.Blocked:
+		return "#cf222e"
+	case n.Action == plan.Create:
+		return "#1a7f37"
+	case n.Action == plan.Noop:
+		return "#8c959f"
+	default:
+		return "#bf8700"
+	}
+}
+
+// Mermaid formats the graph as a Mermaid flowchart.
+func (g Graph) Mermaid() string {
+	var b strings.Builder
+	b.WriteString("flowchart LR\n")
+	for i, n := range g.Nodes {
+		fmt.Fprintf(&b, "  n%d[\"%s (%s)\"]\n  style n%d stroke:%s\n", i, label(n.ID), label(n.caption()), i, n.color())
+	}
+	for _, e := range g.Edges {
+		fmt.Fprintf(&b, "  n%d --> n%d\n", e[0], e[1])
+	}
+	return b.String()
+}
+
+// DOT formats the graph for Graphviz.
+func (g Graph) DOT() string {
+	var b strings.Builder
+	b.WriteString("digraph plan {\n  rankdir=LR\n  node [shape=box]\n")
+	for i, n := range g.Nodes {
+		fmt.Fprintf(&b, "  n%d [label=\"%s\\n%s\", color=%q]\n", i, label(n.ID), label(n.caption()), n.color())
+	}
+	for _, e := range g.Edges {
+		fmt.Fprintf(&b, "  n%d -> n%d\n", e[0], e[1])
+	}
+	return b.String() + "}\n"
+}
+
+// label keeps only characters that mean nothing to Mermaid, DOT, Markdown or a terminal. Valid IDs have no others.
+func label(s string) string {
+	return strings.Map(func(r rune) rune {
+		if r < unicode.MaxASCII && (unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune(" ,/-", r)) {
+			return r
+		}
+		return '?'
+	}, s)
+}
+
+// Larger pictures are unreadable in a pull request, and Mermaid refuses over 500 edges.
+const maxGraphNodes, maxGraphEdges = 60, 300
+
+// graph adds the picture of what changes, if it shows a dependency and fits.
+func (m *markdown) graph(p *plan.Plan) {
+	g := GraphOf(p, true)
+	if len(g.Edges) == 0 || len(g.Nodes) > maxGraphNodes || len(g.Edges) > maxGraphEdges {
+		return
+	}
+	if picture := g.Mermaid(); m.b.Len()+len(picture) < markdownBytes-markdownTail {
+		m.linef("\n```mermaid\n%s```", picture)
+	}
+}

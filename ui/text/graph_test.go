@@ -1,0 +1,38 @@
+package text
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"reclaim/engine/plan"
+)
+
+func TestAGraphOfChangesKeepsTheirDependencies(t *testing.T) {
+	p := &plan.Plan{Items: []plan.Item{
+		{ID: "Alone", Action: plan.Noop},
+		{ID: "Role", Action: plan.Noop},
+		{ID: "Table", Action: plan.Replace, DependsOn: []string{"Role"}, Needs: []plan.Grant{plan.GrantDataLoss}},
+	}}
+	want := Graph{[]GraphNode{{ID: "Role", Action: plan.Noop}, {ID: "Table", Action: plan.Replace, LosesData: true}}, [][2]int{{0, 1}}}
+	if d := cmp.Diff(want, GraphOf(p, true)); d != "" {
+		t.Error(d)
+	}
+	if all := GraphOf(p, false); len(all.Nodes) != 3 {
+		t.Errorf("the whole graph is %v", all)
+	}
+	if page := Markdown(p, nil, ""); !strings.Contains(page, want.Mermaid()) {
+		t.Errorf("the picture is missing from\n%s", page)
+	}
+}
+
+func TestANameCannotLeaveItsLabel(t *testing.T) {
+	name := "a\"]\n```<b>\\\x1b"
+	g := Graph{Nodes: []GraphNode{{ID: name, Type: name}}}
+	for picture, quotes := range map[string]int{g.Mermaid(): 2, g.DOT(): 4} {
+		if strings.ContainsAny(picture, "`<\x1b") || strings.Count(picture, `"`) != quotes {
+			t.Errorf("%q", picture)
+		}
+	}
+}
