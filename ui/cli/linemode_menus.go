@@ -55,7 +55,7 @@ func (s *session) templatesMenu(ctx context.Context) (entries []entry, _ error) 
 	}
 	for _, t := range templates {
 		label := fmt.Sprintf("plan %s, %s", cmp.Or(t.Stack, t.Path), text.Plural(t.Resources, "resource", "resources"))
-		entries = append(entries, entry{label, s.openTemplate(app.PlanRequest{Target: cmp.Or(t.Stack, t.Path)})})
+		entries = append(entries, entry{label, s.openTemplate(app.PlanRequest{Target: t.Path, Stack: t.Stack})})
 	}
 	return entries, err
 }

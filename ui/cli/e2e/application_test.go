@@ -1,0 +1,223 @@
+package e2e
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"golang.org/x/sync/errgroup"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/ui/app"
+)
+
+const pageTemplate = `Parameters:
+  Text: {Type: String, Default: hello}
+  Key: {Type: String, Default: none, NoEcho: true}
+Resources:
+  Page: {Type: Std::FS::File, Properties: {Path: ./page, Content: !Ref Text}}
+  Other: {Type: Std::FS::File, Properties: {Path: ./other, Content: !Ref Key}}
+`
+
+// appIn returns the application as a UI in that folder would have it.
+func appIn(t *testing.T, dir string) *app.App {
+	commands, _, _ := inDir(dir)
+	a := &app.App{Env: commands.Env}
+	t.Cleanup(func() { a.Close() })
+	return a
+}
+
+// deployedPage deploys pageTemplate in another process.
+func deployedPage(t *testing.T, flags ...string) (*world, *app.App, record.StackID) {
+	t.Parallel()
+	w := newWorld(t)
+	w.file("page.yaml", pageTemplate)
+	w.exits(0, append([]string{"deploy", "page.yaml", "--yes"}, flags...)...)
+	a := appIn(t, w.dir)
+	id, err := a.FindStack(t.Context(), "page")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return w, a, id
+}
+
+func planPage(w *world, a *app.App, parameters ...string) *app.Change {
+	w.t.Helper()
+	c, err := a.Plan(w.t.Context(), app.PlanRequest{Target: w.path("page.yaml"), Parameters: parameters})
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	return c
+}
+
+func approveOrdinary(c *app.Change) []deploy.Approval {
+	g := app.Grants{}
+	g.GiveAll(c.Plan, plan.GrantChange)
+	return g.Approvals(c.Plan)
+}
+
+func TestAStackIsPlannedAsItWasDeployed(t *testing.T) {
+	w, a, id := deployedPage(t, "--parameters", "Text=bye")
+	for code, theirs := range map[int][]string{4: {"destroy", "page", "--yes"}, 0: {"plan", "page.yaml", "--parameters", "Text=theirs"}} {
+		w.exits(code, theirs...)
+		if c, err := a.PlanStack(t.Context(), id); err != nil || c.Plan.Counts()[plan.Noop] != 2 {
+			t.Errorf("after %v: %+v, %v", theirs, c, err)
+		}
+	}
+}
+
+func TestAChangeStaysWithItsTemplateAndParameters(t *testing.T) {
+	w, a, _ := deployedPage(t, "--parameters", "Text=mine")
+	mine := planPage(w, a, "Key=swordfish")
+	w.file("theirs.yaml", pageTemplate)
+	w.exits(0, "deploy", "theirs.yaml", "--stack", "page", "--parameters", "Text=theirs", "--yes")
+
+	since, err := a.ChangedSince(t.Context(), mine.Plan)
+	if err != nil || since.Edited || len(since.Changed) != 1 || since.Changed[0].ID != "Page" || since.Changed[0].Run.ID != w.status().Last.ID {
+		t.Errorf("since the plan: %+v, %v", since, err)
+	}
+	fresh, err := a.Replan(t.Context(), mine)
+	if err != nil || fresh.Plan.Template.Path != mine.Plan.Template.Path {
+		t.Fatalf("replanned %+v, %v", fresh, err)
+	}
+	w.file("page.yaml", strings.ReplaceAll(pageTemplate, "!Ref Text", "edited"))
+	if since, err := a.ChangedSince(t.Context(), fresh.Plan); err != nil || !since.Edited || len(since.Changed) > 0 {
+		t.Errorf("since the new plan: %+v, %v", since, err)
+	}
+	if r, err := a.Apply(t.Context(), fresh, app.ApplyRequest{Approvals: approveOrdinary(fresh)}, app.Control{}); err != nil || r.Exit != 0 {
+		t.Fatalf("%+v, %v", r, err)
+	}
+	for name, want := range map[string]string{"page": "mine", "other": "swordfish"} {
+		if got, _ := os.ReadFile(w.path(name)); string(got) != want {
+			t.Errorf("%s has %q, want %q", name, got, want)
+		}
+	}
+}
+
+func TestAReplanDoesNotResetASecret(t *testing.T) {
+	_, a, id := deployedPage(t, "--parameters", "Key=swordfish")
+	_, err := a.PlanStack(t.Context(), id)
+	wants(t, "the error", fmt.Sprint(err), "NoEcho", "Key=…")
+}
+
+func TestCountsKnowWhatIsMissingAndPlanned(t *testing.T) {
+	w, a, id := deployedPage(t, "--only", "Page")
+	for changes := range 2 {
+		if c, err := a.Counts(t.Context(), id); err != nil || c.Missing != 1 || c.Changes != changes {
+			t.Errorf("got %+v, %v; want 1 missing and %d changes", c, err, changes)
+		}
+		planPage(w, a)
+	}
+}
+
+func TestADecisionThatCameTooLateIsStale(t *testing.T) {
+	_, a, id := deployedPage(t)
+	late := record.Decision{Stack: id, ID: "Page", Gen: 1, Choice: record.Abandon}
+	r, err := a.Recover(t.Context(), deploy.RecoverRequest{Stack: id, Decide: []record.Decision{late}}, app.Control{})
+	if err != nil || r.Exit != deploy.ExitBlocked || len(r.Items) != 1 || r.Items[0].Result != event.Stale {
+		t.Errorf("got %+v, %v", r, err)
+	}
+}
+
+func TestTicksOutliveTheProcessAndBelongToOneUser(t *testing.T) {
+	w, a, _ := deployedPage(t)
+	p := planPage(w, a, "Text=new").Plan
+	if err := a.SaveTicks(p, []string{"Page"}); err != nil {
+		t.Fatal(err)
+	}
+	later := appIn(t, w.dir)
+	if got, err := later.Ticks(p); err != nil || !slices.Equal(got, []string{"Page"}) {
+		t.Errorf("got %v, %v", got, err)
+	}
+	later.Owner = func() record.Owner { return record.Owner{User: "another"} }
+	if got, err := later.Ticks(p); err != nil || len(got) > 0 {
+		t.Errorf("another user gets %v, %v", got, err)
+	}
+	w.exits(0, "state", "check")
+}
+
+func TestThePrintedCommandAppliesTheSameItems(t *testing.T) {
+	w, a, _ := deployedPage(t, "--only", "Page")
+	c := planPage(w, a, "Text=new")
+	page := slices.DeleteFunc(approveOrdinary(c), func(one deploy.Approval) bool { return one.ID != "Page" })
+	r := w.startAs("sh", "-c", a.ApplyCommand(c, page)).result()
+	if got, _ := os.ReadFile(w.path("page")); r.code != 0 || string(got) != "new" || exists(w.path("other")) {
+		t.Errorf("the page has %q after %+v", got, r)
+	}
+}
+
+func TestTheStoreCanBeReadDuringARun(t *testing.T) {
+	w, a, id := deployedPage(t)
+	c := planPage(w, a, "Text=new")
+	began, proceed := make(chan struct{}), make(chan struct{})
+	pause := sync.OnceFunc(func() { close(began); <-proceed })
+	var run errgroup.Group
+	run.Go(func() error {
+		ctl := app.Control{Sink: event.SinkFunc(func(event.Envelope) { pause() })}
+		_, err := a.Apply(t.Context(), c, app.ApplyRequest{Approvals: approveOrdinary(c)}, ctl)
+		return err
+	})
+	<-began
+	h, err := a.History(t.Context(), id)
+	close(proceed)
+	if err := errors.Join(err, run.Wait()); err != nil || len(h.Runs) != 2 {
+		t.Errorf("%d runs, %v", len(h.Runs), err)
+	}
+}
+
+func TestAFolderWithoutAStoreOffersItsTemplates(t *testing.T) {
+	dir := t.TempDir()
+	t.Chdir(dir)
+	write(t, dir, "page.yaml", pageTemplate)
+	write(t, dir, "notes.json", `{"Resources": "none"}`)
+	got, err := appIn(t, dir).Templates(t.Context())
+	if want := []app.TemplateFile{{Path: "page.yaml", Resources: 2, Local: true}}; err != nil || !slices.Equal(got, want) {
+		t.Errorf("got %+v, %v", got, err)
+	}
+	if code, said := byLines(t, dir, "q"); code != 0 || exists(".reclaim") {
+		t.Errorf("exit %d, or a store was created\n%s", code, said)
+	}
+	if _, said := byLines(t, dir, "1", "3", "Page", "q"); !exists("page") || exists("other") {
+		t.Errorf("Page alone was not deployed\n%s", said)
+	}
+	if _, said, _ := person(t, dir, []string{"3", "yes", "q"}, "page.yaml", "--plain"); !exists("other") {
+		t.Errorf("reclaim FILE did not open its plan\n%s", said)
+	}
+}
+
+func TestIdentityNamesTheCaller(t *testing.T) {
+	dir := t.TempDir()
+	uncertain(t, dir)
+	a := appIn(t, dir)
+	ids, err := a.StackIDs(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	wants(t, "the identity", a.Identity(t.Context(), ids[0]), "arn:aws:", "123456789012")
+}
+
+func TestDeployAsksBeforeItTakesADeadRunsLock(t *testing.T) {
+	w, a, id := deployedPage(t, "--only", "Page")
+	dead := a.Owner()
+	dead.StartTick = "1"
+	st, err := a.Store()
+	if err == nil {
+		_, err = st.Acquire(t.Context(), record.Hold{Stack: id, Execution: "e-dead", Verb: "deploy", Owner: dead, Since: a.Now()})
+	}
+	if err := errors.Join(err, a.Close()); err != nil {
+		t.Fatal(err)
+	}
+	if code, _, asked := person(t, w.dir, []string{"no"}, "deploy", w.path("page.yaml")); code != 5 || w.status().Hold == nil {
+		t.Errorf("after no: exit %d\n%s", code, asked)
+	}
+	if code, _, asked := person(t, w.dir, []string{"yes", "yes"}, "deploy", w.path("page.yaml")); code != 0 || !exists(w.path("other")) {
+		t.Errorf("after yes: exit %d\n%s", code, asked)
+	}
+}
