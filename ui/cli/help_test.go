@@ -13,6 +13,7 @@ import (
 
 func tree() (*session, *cobra.Command) {
 	s, _ := testSession("", 80)
+	s.Build.Version = "1.2.3"
 	root := s.root()
 	root.InitDefaultHelpCmd()
 	root.InitDefaultCompletionCmd("completion")
