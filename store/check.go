@@ -240,7 +240,11 @@ func (c *checker) checkReferences() error {
 			f.Remedy = "make a plan: it shows what " + d.ID + " is to be"
 			c.add(f)
 		}
-		if r.Seq > 0 && !c.steps[r.Seq] {
+		step, err := c.get(bucketJournal, stackKey(r.Stack)+number(r.Seq))
+		if err != nil {
+			return err
+		}
+		if r.Seq > 0 && (step == nil || !c.steps[r.Seq]) {
 			f := of(record.FlawJournal, bucketRecords, key)
 			f.Text = fmt.Sprintf("the journal does not hold step %d, which wrote it", r.Seq)
 			f.Remedy = "nothing is lost of the record itself; put a backup back if the history matters"

@@ -2,7 +2,6 @@ package store
 
 import (
 	"cmp"
-	"encoding/hex"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -56,12 +55,9 @@ func (s *Store) checkModes() (found []record.Flaw) {
 	path := filepath.Join(s.dir, keyName)
 	text, err := os.ReadFile(path)
 	if err == nil {
-		var key []byte
-		if key, err = hex.DecodeString(strings.TrimSpace(string(text))); err == nil && len(key) != keyBytes {
-			err = fmt.Errorf("it holds %d bytes, not %d", len(key), keyBytes)
-		}
+		_, err = parseKeyring(text)
 	}
-	if err != nil {
+	if err != nil && s.team == nil {
 		found = append(found, record.Flaw{Kind: record.FlawSecret, Where: path,
 			Text:   fmt.Sprintf("the key of the hashes of sensitive values cannot be used (%v): such values are unverified", err),
 			Remedy: "put its backup in its place"})

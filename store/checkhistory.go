@@ -63,12 +63,8 @@ func (c *checker) checkJournal() error {
 		func(f record.Flaw, s record.StackID, rest string, step *record.Step) {
 			c.runs[step.Execution], c.ids[name(s, step.ID)] = true, true
 			f.Kind, f.ID, f.Gen = record.FlawJournal, step.ID, step.Gen
-			switch {
-			case number(step.Seq) != rest:
+			if number(step.Seq) != rest {
 				f.Text = fmt.Sprintf("its body says number %d", step.Seq)
-				c.add(f)
-			case c.steps[step.Seq]:
-				f.Text = "its number was given twice"
 				c.add(f)
 			}
 			c.steps[step.Seq] = true

@@ -17,8 +17,10 @@ import (
 // job is one caller's transaction.
 type job struct {
 	ctx    context.Context
-	fence  *record.Fence // nil: only the store's ID is checked
-	points bool          // passes crash.BeforeCommit and crash.AfterCommit
+	stack  record.StackID // the one it changes
+	run    string         // that has or takes the lock
+	fence  *record.Fence  // nil: only the store's ID is checked
+	points bool           // passes crash.BeforeCommit and crash.AfterCommit
 	f      func(*tx) error
 
 	taken    atomic.Bool // by the committer, or by the caller who gives up
@@ -59,6 +61,9 @@ func (c *committer) do(j *job) error {
 	}
 	if err := j.ctx.Err(); err != nil {
 		return err
+	}
+	if j.fence != nil {
+		j.stack, j.run = j.fence.Stack, j.fence.Execution
 	}
 	j.done = make(chan struct{})
 	if !c.add(j) {
@@ -129,8 +134,12 @@ func (c *committer) loop() {
 	defer panicOnFault()()
 	for range c.wake {
 		group, stopped := c.take()
-		for len(group) > 0 {
-			group = c.session(group)
+		if team := c.store.team; team != nil {
+			team.commit(group)
+		} else {
+			for len(group) > 0 {
+				group = c.session(group)
+			}
 		}
 		if stopped {
 			return

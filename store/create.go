@@ -8,13 +8,11 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strings"
 	"time"
 
 	bolt "go.etcd.io/bbolt"
 
 	"reclaim/engine/record"
-	"reclaim/engine/value"
 )
 
 // Keys of the meta bucket.
@@ -23,17 +21,24 @@ const (
 	metaID        = "id"        // text
 	metaAncestors = "ancestors" // list of text
 	metaCreated   = "created"   // time
-	metaImported  = "imported/" // + name of an emergency file: time
-)
+	metaSeal      = "seal"      // seal
+	metaCopyOf    = "copyOf"    // URL of the team store
 
-const keyBytes = 32
+	// Prefixes in the copy of a team store. No stack's key begins with '#'.
+	metaPosition = "#position/" // + stack: position
+	metaWaiting  = "#waiting/"  // see waitingPrefix
+
+	// These follow a stack's key, and move with the stack.
+	metaKeyID    = "keyId"    // see keyOf
+	metaTransfer = "transfer" // ID of the transfer that brought the stack
+)
 
 // makingInfix is in the names of files that are being made.
 const makingInfix = ".making-"
 
 // create makes the folder, the key and the file; false when another process made the file first. The file appears
 // whole or not at all.
-func create(dir string) (made bool, err error) {
+func create(dir string, keys keyring, identify func(*tx) error) (made bool, err error) {
 	defer func() {
 		if err != nil {
 			err = fmt.Errorf("make store in %s: %w: %w", dir, record.ErrWrite, err)
@@ -42,14 +47,12 @@ func create(dir string) (made bool, err error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return false, err
 	}
-	key := make([]byte, keyBytes)
-	rand.Read(key) // never fails
-	if _, err := place(filepath.Join(dir, keyName), func(tmp string) error {
-		return writeSynced(tmp, []byte(hex.EncodeToString(key)+"\n"))
-	}); err != nil {
-		return false, err
+	if keys != nil {
+		if _, err := place(filepath.Join(dir, keyName), func(tmp string) error { return writeSynced(tmp, keys.encode()) }); err != nil {
+			return false, err
+		}
 	}
-	if made, err = place(filepath.Join(dir, fileName), makeFile); err != nil {
+	if made, err = place(filepath.Join(dir, fileName), func(tmp string) error { return makeFile(tmp, identify) }); err != nil {
 		return false, err
 	}
 	if err := syncDir(dir); err != nil {
@@ -77,7 +80,7 @@ func place(path string, write func(tmp string) error) (bool, error) {
 }
 
 // makeFile makes an empty store with an ID of its own.
-func makeFile(path string) error {
+func makeFile(path string, identify func(*tx) error) error {
 	db, err := bolt.Open(path, 0o600, &bolt.Options{PageSize: pageSize})
 	if err != nil {
 		return err
@@ -89,11 +92,7 @@ func makeFile(path string) error {
 			}
 		}
 		t := &tx{view: view{tx: btx, path: path}, run: &run{btx: btx}}
-		return errors.Join(
-			t.put(bucketMeta, metaSchema, schemaOf(migrations)),
-			t.put(bucketMeta, metaID, randomID()),
-			t.put(bucketMeta, metaAncestors, []string{}),
-			t.put(bucketMeta, metaCreated, time.Now().UTC()))
+		return errors.Join(identify(t), t.put(bucketMeta, metaCreated, time.Now().UTC()))
 	})
 	return errors.Join(err, db.Close())
 }
@@ -124,24 +123,4 @@ func syncDir(dir string) error {
 		return err
 	}
 	return errors.Join(d.Sync(), d.Close())
-}
-
-// Sealer returns the Sealer with the store's key. Without the key file it returns the zero Sealer and says so: then
-// sensitive fields are unverified (SAFETY S32).
-func (s *Store) Sealer() (value.Sealer, error) {
-	path := filepath.Join(s.dir, keyName)
-	text, err := os.ReadFile(path)
-	if errors.Is(err, fs.ErrNotExist) {
-		s.opts.Log("%s is missing: sensitive values cannot be compared and are unverified", path)
-		return value.Sealer{}, nil
-	}
-	if err != nil {
-		return value.Sealer{}, fmt.Errorf("read hash key: %w", err)
-	}
-	key, err := hex.DecodeString(strings.TrimSpace(string(text)))
-	if err != nil || len(key) != keyBytes {
-		return value.Sealer{}, fmt.Errorf("read hash key: %s is not %d bytes in hexadecimal; put its backup in its place, "+
-			"or move it away to go on with sensitive values unverified", path, keyBytes)
-	}
-	return value.NewSealer(key)
 }

@@ -5,8 +5,10 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -40,6 +42,14 @@ func (s *Store) Emergency(e []record.Evidence) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("write emergency file: %w", err)
 	}
+	path, err := s.writeEmergency(now, b)
+	if err != nil || s.team != nil {
+		s.logEvidence(e)
+	}
+	return path, err
+}
+
+func (s *Store) writeEmergency(now time.Time, b []byte) (string, error) {
 	var failed error
 	for _, at := range s.emergencyPlaces() {
 		path := at + now.Format("20060102T150405.000000000") + ".json"
@@ -136,7 +146,7 @@ func (s *Store) announce() {
 func (s *Store) ImportEmergency(ctx context.Context) error {
 	files, notes := s.pending()
 	for path, file := range files {
-		if err := s.importFile(ctx, filepath.Base(path), file); err != nil {
+		if err := s.importEvidence(ctx, file.Evidence, sourceEmergency); err != nil {
 			notes = append(notes, fmt.Errorf("import %s: %w", path, err))
 			continue
 		}
@@ -147,22 +157,33 @@ func (s *Store) ImportEmergency(ctx context.Context) error {
 	return errors.Join(notes...)
 }
 
-// importFile appends a file's evidence and notes its name in the same transaction, so that a crash before the rename
-// does not import it twice.
-func (s *Store) importFile(ctx context.Context, name string, file emergencyFile) error {
-	return s.commits.do(&job{ctx: ctx, f: func(t *tx) error {
-		if was, err := t.get(bucketMeta, metaImported+name); err != nil || was != nil {
+// importEvidence adds the evidence that the store lacks, so an import can be repeated after a crash or from another source.
+func (s *Store) importEvidence(ctx context.Context, list []record.Evidence, source string) error {
+	byStack := map[record.StackID][]record.Evidence{}
+	for _, e := range list {
+		if e.Stack.IsZero() {
+			return errors.New("the evidence names no stack")
+		}
+		e.Source = source
+		byStack[e.Stack] = append(byStack[e.Stack], e)
+	}
+	for id, list := range byStack {
+		if err := s.commits.do(&job{ctx: ctx, stack: id, f: func(t *tx) error { return t.addNewEvidence(id, list) }}); err != nil {
 			return err
 		}
-		for _, e := range file.Evidence {
-			if e.Stack.IsZero() {
-				return errors.New("it has evidence without a stack")
-			}
-			e.Source = sourceEmergency
-			if err := t.addEvidence(e); err != nil {
-				return err
-			}
+	}
+	return nil
+}
+
+func (t *tx) addNewEvidence(id record.StackID, list []record.Evidence) error {
+	known, err := t.Evidence(id)
+	for _, e := range list {
+		same := func(k record.Evidence) bool {
+			return k.ID == e.ID && k.Gen == e.Gen && k.Nonce == e.Nonce && k.Execution == e.Execution && k.At.Equal(e.At) && maps.Equal(k.Key, e.Key)
 		}
-		return t.put(bucketMeta, metaImported+name, time.Now().UTC())
-	}})
+		if err == nil && !slices.ContainsFunc(known, same) {
+			known, err = append(known, e), t.addEvidence(e)
+		}
+	}
+	return err
 }

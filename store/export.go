@@ -19,6 +19,7 @@ var leftOut = []string{
 // in LeftOut, and bad is how many entries that are.
 func (s *Store) Export(ctx context.Context) (e record.Export, bad int, err error) {
 	e = record.Export{Format: record.ExportFormat, Store: s.id, LeftOut: slices.Clone(leftOut), Stacks: []record.StackExport{}}
+	keys, _ := s.keyFile() // an export must work without them
 	err = s.readCopy(ctx, func(v *view) error {
 		e.Ancestors = emptyNotNil(v.Ancestors())
 		for bucket, into := range map[string]*uint64{bucketJournal: &e.JournalSeq, bucketEvidence: &e.EvidenceSeq} {
@@ -39,6 +40,9 @@ func (s *Store) Export(ctx context.Context) (e record.Export, bad int, err error
 			}
 			for _, u := range unusable {
 				e.LeftOut = append(e.LeftOut, fmt.Sprintf("record %q, which cannot be used: %s", u.Key, u.Reason))
+			}
+			if len(keys) > 0 && one.KeyID == keyID(keys[0]) {
+				one.KeyID = ""
 			}
 			bad += len(unusable)
 			e.Stacks = append(e.Stacks, one)
@@ -70,6 +74,9 @@ func (v *view) exported() ([]record.StackID, error) {
 func (v *view) exportStack(id record.StackID) (out record.StackExport, bad []record.BadRecord, err error) {
 	out.Stack = id
 	if _, err = v.read(bucketEpochs, stackKey(id), &out.Epoch); err != nil {
+		return out, nil, err
+	}
+	if out.KeyID, err = v.keyOf(id); err != nil {
 		return out, nil, err
 	}
 	hold, held, err := v.Hold(id)

@@ -51,7 +51,8 @@ func (s *Store) holdFor(ctx context.Context, h record.Hold, allow func(*tx) (*re
 	if h.Stack.IsZero() || h.Execution == "" {
 		return record.Hold{}, errors.New("hold stack: it needs a stack and an execution")
 	}
-	err := s.commits.do(&job{ctx: ctx, f: func(t *tx) (err error) {
+	keys, _ := s.keyFile() // SealerOf reports a bad key file
+	err := s.commits.do(&job{ctx: ctx, stack: h.Stack, run: h.Execution, f: func(t *tx) (err error) {
 		if h.Taken, err = allow(t); err != nil {
 			return err
 		}
@@ -59,11 +60,14 @@ func (s *Store) holdFor(ctx context.Context, h record.Hold, allow func(*tx) (*re
 		if err != nil {
 			return err
 		}
-		if err := t.begins(h); err != nil {
+		if err := errors.Join(t.begins(h), t.pinKey(h.Stack, keys)); err != nil {
 			return err
 		}
 		return t.put(bucketHolds, stackKey(h.Stack), h)
 	}})
+	if err == nil && s.team != nil {
+		err = s.team.confirmLock(ctx, h)
+	}
 	if err != nil {
 		return record.Hold{}, err
 	}
@@ -116,7 +120,7 @@ func (s *Store) Release(ctx context.Context, fence record.Fence, e record.Execut
 		return t.remove(bucketHolds, stackKey(fence.Stack))
 	}})
 	if err == nil || errors.Is(err, record.ErrStale) {
-		s.hold(false)
+		s.unlocked(fence.Stack)
 	}
 	if err != nil {
 		return err
@@ -130,10 +134,18 @@ func (s *Store) Release(ctx context.Context, fence record.Fence, e record.Execut
 	})
 }
 
+// unlocked notes that this process no longer has a stack's lock.
+func (s *Store) unlocked(stack record.StackID) {
+	s.hold(false)
+	if s.team != nil {
+		s.team.stopHeartbeat(stack)
+	}
+}
+
 // ClearHold removes the hold of an execution that the caller knows is dead. The epoch stays, so that the execution's
 // fence never holds again. No execution means a hold that cannot be read, and only that.
 func (s *Store) ClearHold(ctx context.Context, stack record.StackID, execution string) error {
-	return s.commits.do(&job{ctx: ctx, f: func(t *tx) error {
+	return s.commits.do(&job{ctx: ctx, stack: stack, f: func(t *tx) error {
 		h, err := t.heldBy(stack, execution)
 		switch {
 		case execution == "" && errors.Is(err, record.ErrDamaged): // whose it was cannot be said, nor that it was cut off

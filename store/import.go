@@ -14,9 +14,16 @@ import (
 // gets a new ID, and the export's and its own before become ancestors (SAFETY S4), so that no two stores ever have one
 // ID. A store that holds anything of a stack but plans, the number of an epoch too, is refused: so nothing can have a hold
 // whose fence would count (SAFETY S33). Nothing else may use s meanwhile.
-func (s *Store) Import(ctx context.Context, e *record.Export) error {
+func (s *Store) Import(ctx context.Context, e *record.Export, keyFile []byte) error {
+	if s.team != nil {
+		return errors.New("an export cannot be imported into a team store. Import it into a new folder, then run reclaim store move")
+	}
+	keys, err := s.keysAfter(keyFile)
+	if err != nil {
+		return err
+	}
 	next := randomID()
-	err := s.commits.do(&job{ctx: ctx, f: func(t *tx) error {
+	err = s.commits.do(&job{ctx: ctx, f: func(t *tx) error {
 		if err := t.empty(); err != nil {
 			return err
 		}
@@ -24,17 +31,36 @@ func (s *Store) Import(ctx context.Context, e *record.Export) error {
 			return err
 		}
 		for i := range e.Stacks {
-			if err := t.importStack(&e.Stacks[i]); err != nil {
+			if err := t.importStack(&e.Stacks[i], keys); err != nil {
 				return fmt.Errorf("stack %s: %w", e.Stacks[i].Stack, err)
 			}
 		}
-		return nil
+		if keyFile == nil {
+			return nil
+		}
+		return s.writeKeyFile(keys) // the store is empty, so this does no harm if the commit fails
 	}})
 	if err != nil {
 		return fmt.Errorf("import into store %s: %w; nothing was imported", s.path, err)
 	}
 	s.id, s.made = next, false
 	return nil
+}
+
+// keysAfter returns the keys that the store has after an import. The export's come first, so that its hashes stay comparable.
+func (s *Store) keysAfter(keyFile []byte) (keyring, error) {
+	own, err := s.keyFile()
+	if err != nil || keyFile == nil {
+		return own, err
+	}
+	keys, err := parseKeyring(keyFile)
+	if err != nil {
+		return nil, fmt.Errorf("read the export's key file: %w", err)
+	}
+	if s.made {
+		return keys, nil
+	}
+	return union(keys, own), nil
 }
 
 // ErrNotEmpty refuses an import into a store that holds a stack already.
@@ -64,7 +90,7 @@ func (t *tx) importMeta(e *record.Export, id string, fresh bool) error {
 		ancestors = append(append(ancestors, own), t.Ancestors()...)
 	}
 	for bucket, n := range map[string]uint64{bucketJournal: e.JournalSeq, bucketEvidence: e.EvidenceSeq} {
-		if err := t.setSequence(bucket, n); err != nil {
+		if err := t.raiseSequence(bucket, n); err != nil {
 			return err
 		}
 	}
@@ -72,18 +98,13 @@ func (t *tx) importMeta(e *record.Export, id string, fresh bool) error {
 		t.put(bucketMeta, metaCreated, time.Now().UTC()))
 }
 
-func (t *tx) setSequence(bucket string, n uint64) (err error) {
-	defer guard(t.path, &err)
-	b, err := t.bucket(bucket)
-	if err != nil {
-		return err
-	}
-	t.run.dirty = true
-	return b.SetSequence(n)
-}
-
 // importStack writes one stack. Claims are made from the records, and two records with one are refused.
-func (t *tx) importStack(e *record.StackExport) error {
+func (t *tx) importStack(e *record.StackExport, keys keyring) error {
+	if _, found := keys.find(e.KeyID); found && e.KeyID != "" {
+		if err := t.put(bucketMeta, stackKey(e.Stack)+metaKeyID, e.KeyID); err != nil {
+			return err
+		}
+	}
 	if e.Epoch > 0 {
 		if err := t.put(bucketEpochs, stackKey(e.Stack), e.Epoch); err != nil {
 			return err

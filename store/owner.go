@@ -18,7 +18,7 @@ import (
 
 // Owner describes this process, so that another can tell later whether it still runs.
 func Owner() record.Owner {
-	o := record.Owner{PID: os.Getpid(), BootID: bootID(), Space: pidSpace()}
+	o := record.Owner{PID: os.Getpid(), BootID: bootID(), Space: pidSpace(), Job: jobURL()}
 	o.Host, _ = os.Hostname()
 	if u, err := user.Current(); err == nil {
 		o.User = u.Username

@@ -78,7 +78,11 @@ type Options struct {
 	// LockWait bounds every wait for another process; 0: 5 s.
 	LockWait time.Duration
 	// Log takes notes for the user, such as "made store …". May be nil.
-	Log func(format string, a ...any)
+	Log Logf
+	// Team makes the folder a copy of a team store. Open never creates a team store; Init does.
+	Team *Team
+
+	transfer bool // a move, restore or upgrade opens it
 }
 
 // Store is a record.Store in a folder. It is safe for concurrent use.
@@ -89,6 +93,7 @@ type Store struct {
 	id   string
 	made bool
 
+	team    *team // nil for a local store
 	commits *committer
 	live    *session // this process's own handle, for writing and, while it holds a stack, for reading
 
@@ -104,34 +109,17 @@ var _ record.Store = (*Store)(nil)
 // Open opens the store in dir, a .reclaim folder. Errors wrap record.ErrNoStore, ErrNewer, ErrDamaged, ErrLocked or
 // ErrWrite.
 func Open(dir string, o Options) (*Store, error) {
-	if o.LockWait <= 0 {
-		o.LockWait = 5 * time.Second
-	}
-	if o.Log == nil {
-		o.Log = func(string, ...any) {}
-	}
 	dir, err := filepath.Abs(dir)
 	if err != nil {
 		return nil, fmt.Errorf("open store: %w", err)
 	}
-	s := &Store{dir: dir, path: filepath.Join(dir, fileName), opts: o}
-	if _, err := os.Lstat(s.path); errors.Is(err, fs.ErrNotExist) {
-		if err := lostFile(dir); err != nil && !o.Import {
-			return nil, err
-		}
-		if !o.Create || o.ReadOnly {
-			return nil, fmt.Errorf("open store: %w at %s; plan or deploy makes one", record.ErrNoStore, dir)
-		}
-		if s.made, err = create(dir); err != nil {
-			return nil, err
-		}
-		if s.made {
-			o.Log("made store %s", s.path)
-		}
+	s := newStore(dir, o)
+	if s.team != nil {
+		err = s.team.open()
+	} else if err = s.createIfMissing(); err == nil {
+		err = s.identify(migrations)
 	}
-	s.live = newSession(dir, o.LockWait)
-	s.commits = newCommitter(s)
-	if err := s.identify(migrations); err != nil {
+	if err != nil {
 		s.Close()
 		return nil, err
 	}
@@ -139,12 +127,47 @@ func Open(dir string, o Options) (*Store, error) {
 	return s, nil
 }
 
+func newStore(dir string, o Options) *Store {
+	if o.LockWait <= 0 {
+		o.LockWait = 5 * time.Second
+	}
+	if o.Log == nil {
+		o.Log = func(string, ...any) {}
+	}
+	s := &Store{dir: dir, path: filepath.Join(dir, fileName), opts: o, live: newSession(dir, o.LockWait)}
+	s.commits = newCommitter(s)
+	if o.Team != nil {
+		s.team = newTeam(s, *o.Team)
+	}
+	return s
+}
+
+func (s *Store) createIfMissing() (err error) {
+	if _, err := os.Lstat(s.path); !errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err := lostFile(s.dir); err != nil && !s.opts.Import && !s.opts.transfer {
+		return err
+	}
+	if !s.opts.Create || s.opts.ReadOnly {
+		return fmt.Errorf("open store: %w at %s; plan or deploy creates one", record.ErrNoStore, s.dir)
+	}
+	if s.made, err = (Place{Dir: s.dir}).create(context.Background(), newManifest(), nil); s.made {
+		s.opts.Log("made store %s", s.path)
+	}
+	return err
+}
+
 // identify reads the store's ID and brings an older schema up to date.
 func (s *Store) identify(table []migration) error {
 	var version int
+	var sealed seal
 	read := func(v *view) (err error) {
 		if version, err = v.schema(); err == nil {
 			s.id, err = v.storeID()
+		}
+		if err == nil && version == sealedSchema {
+			sealed, err = v.seal()
 		}
 		return err
 	}
@@ -152,6 +175,10 @@ func (s *Store) identify(table []migration) error {
 		return fmt.Errorf("open store: %w", err)
 	}
 	switch current := schemaOf(table); {
+	case sealed != seal{}:
+		return sealed.admits(s.opts)
+	case version < current && s.team != nil: // only the copy
+		return s.migrate(table)
 	case version > current:
 		return fmt.Errorf("open store: %w: %s has schema %d, this version knows %d; use a newer reclaim", record.ErrNewer,
 			s.path, version, current)
@@ -201,6 +228,9 @@ func (s *Store) Close() error {
 	s.closed = true
 	s.mu.Unlock()
 	s.commits.stop()
+	if s.team != nil {
+		s.team.close()
+	}
 	err := s.live.close()
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -224,6 +254,11 @@ func (s *Store) Read(ctx context.Context, f func(record.View) error) error {
 	s.mu.Lock()
 	holding, closed := s.holding, s.closed
 	s.mu.Unlock()
+	if s.team != nil && !closed {
+		if err := s.team.beforeRead(ctx); err != nil {
+			return fmt.Errorf("refresh %s: %w", s.Name(), err)
+		}
+	}
 	switch {
 	case closed:
 		return fmt.Errorf("read store: %w", ErrClosed)

@@ -9,6 +9,7 @@ import (
 	bolt "go.etcd.io/bbolt"
 
 	"reclaim/engine/record"
+	"reclaim/store/teamlog"
 )
 
 // run is one bbolt transaction that several jobs share.
@@ -23,6 +24,8 @@ type run struct {
 
 	// room is where values are encoded. bbolt keeps them where they are until the run is committed, and no longer.
 	room []byte
+
+	capture *capture // set for a trial on the copy of a team store
 }
 
 func (r *run) undo() {
@@ -49,7 +52,7 @@ func (s *Store) Write(ctx context.Context, fence record.Fence, f func(record.Tx)
 	case err == nil:
 		s.hold(true)
 	case errors.Is(err, record.ErrStale):
-		s.hold(false)
+		s.unlocked(fence.Stack)
 	}
 	return err
 }
@@ -87,10 +90,18 @@ func (t *tx) checkStore(s *Store) error {
 	case uint64(t.tx.ID()) <= s.live.met():
 		return fmt.Errorf("%w: %s was replaced by an older copy while this process used it; run it again, which goes on from the copy",
 			record.ErrWrite, t.path)
+	case version == sealedSchema:
+		sealed, err := t.seal()
+		return errors.Join(err, sealed.admits(s.opts))
 	case version > schemaOf(migrations):
 		return fmt.Errorf("write store: %w: another process brought it to schema %d", record.ErrNewer, version)
 	}
-	return nil
+	var url string
+	isCopy, err := t.read(bucketMeta, metaCopyOf, &url)
+	if isCopy && s.team == nil { // two stores with one ID would both manage the same resources
+		return fmt.Errorf("%w: %s is a copy of %s. Use that store, or export this copy and import it into a new one", record.ErrWrite, t.path, url)
+	}
+	return err
 }
 
 func (t *tx) checkFence(f record.Fence) error {
@@ -179,6 +190,9 @@ func (t *tx) putStored(bucket, key string, value []byte) (err error) {
 	if err := b.Put([]byte(key), value); err != nil {
 		return fmt.Errorf("write %q in bucket %q: %w", key, bucket, err)
 	}
+	if c := t.run.capture; c != nil {
+		return c.add(teamlog.Change{Table: bucket, Key: key, Value: value[:len(value)-sumSize]})
+	}
 	return nil
 }
 
@@ -189,7 +203,10 @@ func (t *tx) remove(bucket, key string) (err error) {
 		return err
 	}
 	t.touch(bucket)
-	return b.Delete([]byte(key))
+	if err := b.Delete([]byte(key)); err != nil || t.run.capture == nil {
+		return err
+	}
+	return t.run.capture.add(teamlog.Change{Table: bucket, Key: key, Delete: true})
 }
 
 // next returns the next number of a bucket. It is given back when the transaction is not committed, so that committed
@@ -201,6 +218,9 @@ func (t *tx) next(bucket string) (n uint64, err error) {
 		return 0, err
 	}
 	t.run.dirty = true
+	if c := t.run.capture; c != nil {
+		return c.next(b)
+	}
 	return b.NextSequence()
 }
 
@@ -278,7 +298,7 @@ func (t *tx) claim(r *record.Record, key, old string) error {
 			}
 		}
 		if by != key {
-			if err := t.put(bucketClaims, r.Claim, key); err != nil {
+			if err := t.putClaim(r.Claim, key); err != nil {
 				return err
 			}
 		}
@@ -289,16 +309,26 @@ func (t *tx) claim(r *record.Record, key, old string) error {
 	return t.unclaim(old, key)
 }
 
+func (t *tx) putClaim(claim, key string) error {
+	if c := t.run.capture; c != nil {
+		if err := c.refused[claim]; err != nil {
+			return err
+		}
+		c.claims[claim] = key
+	}
+	return t.put(bucketClaims, claim, key)
+}
+
 // claimedBy returns the *ClaimedError for the record at key by, nil when there is no such record.
-func (t *tx) claimedBy(claim, by string) error {
-	value, err := t.get(bucketRecords, by)
+func (v *view) claimedBy(claim, by string) error {
+	value, err := v.get(bucketRecords, by)
 	if err != nil || value == nil {
 		return err
 	}
 	// What it is stands in its key: a record that cannot be decoded claims too.
 	s, id, gen, err := splitRecordKey(by)
 	if err != nil {
-		return t.undecodable(bucketClaims, claim, err)
+		return v.undecodable(bucketClaims, claim, err)
 	}
 	return &record.ClaimedError{Claim: claim, By: s, ID: id, Gen: gen}
 }

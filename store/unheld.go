@@ -29,7 +29,7 @@ func (s *Store) SavePlan(ctx context.Context, stack record.StackID, fingerprint 
 	if stack.IsZero() || fingerprint == "" || strings.Contains(fingerprint, "/") {
 		return errors.New("save plan: it needs a stack and a fingerprint")
 	}
-	return s.unheld(&job{ctx: ctx, f: func(t *tx) error {
+	return s.unheld(&job{ctx: ctx, stack: stack, f: func(t *tx) error {
 		n, err := t.next(bucketPlans)
 		if err != nil {
 			return err
@@ -79,7 +79,7 @@ func (t *tx) letPlansGo(stack record.StackID, fingerprint, key string) error {
 
 // ForgetPlans removes the plans of a stack of which there is nothing else, and with them the stack. Of any other it removes nothing.
 func (s *Store) ForgetPlans(ctx context.Context, stack record.StackID) error {
-	return s.unheld(&job{ctx: ctx, f: func(t *tx) error {
+	return s.unheld(&job{ctx: ctx, stack: stack, f: func(t *tx) error {
 		var plans []string
 		for _, bucket := range stackBuckets {
 			err := t.scan(bucket, stackKey(stack), "", func(key string, _ []byte) error {
@@ -132,7 +132,7 @@ func (s *Store) SaveDecision(ctx context.Context, d record.Decision) error {
 	if d.Stack.IsZero() || d.ID == "" {
 		return errors.New("save decision: it needs a stack and a resource")
 	}
-	return s.unheld(&job{ctx: ctx, f: func(t *tx) error { return t.putDecision(d) }})
+	return s.unheld(&job{ctx: ctx, stack: d.Stack, f: func(t *tx) error { return t.putDecision(d) }})
 }
 
 // AddEvidence appends evidence. Its Seq is the evidence's own count, not the journal's.
@@ -140,7 +140,11 @@ func (s *Store) AddEvidence(ctx context.Context, e record.Evidence) error {
 	if e.Stack.IsZero() {
 		return errors.New("add evidence: it needs a stack")
 	}
-	return s.unheld(&job{ctx: ctx, f: func(t *tx) error { return t.addEvidence(e) }})
+	err := s.unheld(&job{ctx: ctx, stack: e.Stack, f: func(t *tx) error { return t.addEvidence(e) }})
+	if err == nil && s.team != nil {
+		return s.team.checkManifest(ctx) // evidence that arrives after a move would be lost
+	}
+	return err
 }
 
 func (t *tx) addEvidence(e record.Evidence) (err error) {

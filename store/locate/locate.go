@@ -1,0 +1,56 @@
+// Package locate turns what a user names as the store into a store.Place.
+package locate
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"reclaim/store"
+	"reclaim/store/bucket"
+	"reclaim/store/s3bucket"
+)
+
+// Place resolves a local store's folder, s3://BUCKET/PREFIX, or file:///SHARED/FOLDER. It sends no request.
+// profile is the AWS profile to use if the URL names none.
+func Place(ctx context.Context, location, profile string) (store.Place, error) {
+	switch scheme, rest, isURL := strings.Cut(location, "://"); {
+	case !isURL:
+		dir, err := filepath.Abs(location)
+		return store.Place{Dir: dir}, err
+	case scheme == "s3":
+		return inS3(ctx, location, profile)
+	case scheme == "file" && filepath.IsAbs(rest):
+		return withCopy("file://"+filepath.Clean(rest), "", bucket.Folder(rest))
+	}
+	return store.Place{}, errors.New("a store is a folder, s3://BUCKET/PREFIX, or file:///SHARED/FOLDER")
+}
+
+func inS3(ctx context.Context, location, profile string) (store.Place, error) {
+	at, err := s3bucket.Parse(location)
+	if err != nil {
+		return store.Place{}, err
+	}
+	if at.Profile == "" {
+		at.Profile = profile
+	}
+	b, err := s3bucket.Open(ctx, at)
+	if err != nil {
+		return store.Place{}, err
+	}
+	return withCopy(at.String(), b.Endpoint(), b)
+}
+
+// withCopy puts the copy into the user's cache folder, where no repository picks it up.
+func withCopy(url, endpoint string, b bucket.Bucket) (store.Place, error) {
+	cache, err := os.UserCacheDir()
+	if err != nil {
+		return store.Place{}, fmt.Errorf("find a folder for this machine's copy of %s: %w", url, err)
+	}
+	name := fmt.Sprintf("%.10x", sha256.Sum256([]byte(url+" "+endpoint)))
+	return store.Place{Dir: filepath.Join(cache, "reclaim", "stores", name), Team: &store.Team{URL: url, Bucket: b}}, nil
+}

@@ -1,0 +1,81 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"time"
+
+	"reclaim/engine/record"
+	"reclaim/store/teamlog"
+)
+
+// Restore creates a new store with what a team store had at a time, by the bucket's clock. The source stays as it is.
+// The new store has its own ID, with the source's as an ancestor (SAFETY S4).
+func Restore(ctx context.Context, from, to Place, until time.Time, log Logf) (record.Transfer, error) {
+	if from.Team == nil {
+		return record.Transfer{}, errors.New("only a team store keeps its history. To restore a local store, replace its store.db with a backup")
+	}
+	dir, err := os.MkdirTemp("", "reclaim-restore-")
+	if err != nil {
+		return record.Transfer{}, err
+	}
+	defer os.RemoveAll(dir)
+	past := newStore(dir, Options{Team: from.Team, Log: log, transfer: true})
+	defer past.Close()
+	if err := past.team.openAt(ctx, until); err != nil {
+		return record.Transfer{}, err
+	}
+	x := transfer{id: hashID("restore", past.id+until.UTC().String()), source: past, to: to, onlyNew: true, log: log}
+	if x.origin, err = past.manifest(ctx); err != nil {
+		return record.Transfer{}, err
+	}
+	if x.keys, err = past.keys(ctx); err != nil {
+		return record.Transfer{}, err
+	}
+	if err := to.prepare(ctx, log); err != nil {
+		return record.Transfer{}, err
+	}
+	return x.copy(ctx, newManifest())
+}
+
+// openAt fills a new copy with the entries up to a time.
+func (t *team) openAt(ctx context.Context, until time.Time) error {
+	if err := t.openCopy(); err != nil {
+		return err
+	}
+	stacks, err := t.log.Stacks(ctx)
+	if err != nil {
+		return err
+	}
+	var entries uint64
+	for _, id := range stacks {
+		at, err := t.replayUntil(ctx, id, until)
+		if err != nil {
+			return err
+		}
+		entries += at.Number
+	}
+	if entries == 0 {
+		return fmt.Errorf("%s was still empty at %s. Choose a later time", t.URL, until.Format(time.RFC3339))
+	}
+	return nil
+}
+
+func (t *team) replayUntil(ctx context.Context, id record.StackID, until time.Time) (at teamlog.Position, err error) {
+	for {
+		entries, err := t.log.Read(ctx, id, at, largeBatch)
+		if late := slices.IndexFunc(entries, func(e teamlog.Entry) bool { return e.Modified.After(until) }); late >= 0 {
+			entries, err = entries[:late], nil // later damage does not matter
+		}
+		if err != nil || len(entries) == 0 {
+			return at, err
+		}
+		at = entries[len(entries)-1].At
+		if err := t.apply(id, entries...); err != nil || len(entries) < largeBatch {
+			return at, err
+		}
+	}
+}

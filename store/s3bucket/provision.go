@@ -1,0 +1,92 @@
+package s3bucket
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/aws/aws-sdk-go-v2/service/s3"
+	"github.com/aws/aws-sdk-go-v2/service/s3/types"
+)
+
+// Provision creates and protects the bucket if it is missing. An existing bucket keeps its settings.
+// The store works without the protections, so those that fail come back as notes.
+func (b *Bucket) Provision(ctx context.Context) (notes []string, err error) {
+	if _, err := b.List(ctx, "log"); !errors.Is(err, errNoBucket) {
+		return nil, err
+	}
+	if err := b.attempt(ctx, "s3:CreateBucket", "", b.create); err != nil {
+		return nil, fmt.Errorf("create bucket %s: %w", b.at.Bucket, err)
+	}
+	notes = append(notes, "created bucket "+b.at.Bucket)
+	for _, step := range []struct {
+		what, permission string
+		send             func(context.Context, request) error
+	}{
+		{"turn on versioning", "s3:PutBucketVersioning", b.keepVersions},
+		{"block public access", "s3:PutBucketPublicAccessBlock", b.blockPublicAccess},
+		{"make the log append-only", "s3:PutBucketPolicy", b.protectLog},
+		{"expire old snapshots", "s3:PutLifecycleConfiguration", b.expireVersions},
+	} {
+		if err := b.attempt(ctx, step.permission, "", step.send); err != nil {
+			notes = append(notes, fmt.Sprintf("warning: could not %s: %v", step.what, err))
+		}
+	}
+	return notes, nil
+}
+
+func (b *Bucket) create(ctx context.Context, r request) error {
+	r.timer.Reset(6 * attemptTimeout)
+	in := &s3.CreateBucketInput{Bucket: &b.at.Bucket}
+	if region := r.Options().Region; region != defaultRegion {
+		in.CreateBucketConfiguration = &types.CreateBucketConfiguration{LocationConstraint: types.BucketLocationConstraint(region)}
+	}
+	_, err := r.CreateBucket(ctx, in)
+	return err
+}
+
+func (b *Bucket) keepVersions(ctx context.Context, r request) error {
+	_, err := r.PutBucketVersioning(ctx, &s3.PutBucketVersioningInput{Bucket: &b.at.Bucket, ExpectedBucketOwner: b.owner,
+		VersioningConfiguration: &types.VersioningConfiguration{Status: types.BucketVersioningStatusEnabled}})
+	return err
+}
+
+func (b *Bucket) blockPublicAccess(ctx context.Context, r request) error {
+	_, err := r.PutPublicAccessBlock(ctx, &s3.PutPublicAccessBlockInput{Bucket: &b.at.Bucket, ExpectedBucketOwner: b.owner,
+		PublicAccessBlockConfiguration: &types.PublicAccessBlockConfiguration{
+			BlockPublicAcls: new(true), BlockPublicPolicy: new(true), IgnorePublicAcls: new(true), RestrictPublicBuckets: new(true)}})
+	return err
+}
+
+func (b *Bucket) protectLog(ctx context.Context, r request) error {
+	partition := partitionOf(r.Options().Region)
+	policy, err := json.Marshal(bucketPolicy(func(key string) any { return b.at.arn(partition, key) }))
+	if err == nil {
+		_, err = r.PutBucketPolicy(ctx, &s3.PutBucketPolicyInput{Bucket: &b.at.Bucket, ExpectedBucketOwner: b.owner, Policy: new(string(policy))})
+	}
+	return err
+}
+
+func (b *Bucket) expireVersions(ctx context.Context, r request) error {
+	var rules []types.LifecycleRule
+	for _, folder := range overwritten {
+		rules = append(rules, types.LifecycleRule{ID: &folder, Status: types.ExpirationStatusEnabled,
+			Filter:                      &types.LifecycleRuleFilter{Prefix: new(b.at.key(folder) + "/")},
+			NoncurrentVersionExpiration: &types.NoncurrentVersionExpiration{NoncurrentDays: new(int32(1))}})
+	}
+	_, err := r.PutBucketLifecycleConfiguration(ctx, &s3.PutBucketLifecycleConfigurationInput{Bucket: &b.at.Bucket,
+		ExpectedBucketOwner: b.owner, LifecycleConfiguration: &types.BucketLifecycleConfiguration{Rules: rules}})
+	return err
+}
+
+func partitionOf(region string) string {
+	for prefix, partition := range map[string]string{"cn-": "aws-cn", "us-gov-": "aws-us-gov", "eusc-": "aws-eusc",
+		"us-iso-": "aws-iso", "us-isob-": "aws-iso-b", "eu-isoe-": "aws-iso-e", "us-isof-": "aws-iso-f"} {
+		if strings.HasPrefix(region, prefix) {
+			return partition
+		}
+	}
+	return "aws"
+}

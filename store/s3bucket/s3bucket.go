@@ -1,0 +1,156 @@
+// Package s3bucket implements bucket.Bucket with S3's conditional writes. Each call is one attempt; bucket.Retry repeats it.
+package s3bucket
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"path"
+	"sync/atomic"
+	"time"
+
+	"github.com/aws/aws-sdk-go-v2/aws"
+	"github.com/aws/aws-sdk-go-v2/aws/middleware"
+	awshttp "github.com/aws/aws-sdk-go-v2/aws/transport/http"
+	"github.com/aws/aws-sdk-go-v2/config"
+	"github.com/aws/aws-sdk-go-v2/service/s3"
+	"github.com/aws/smithy-go/logging"
+
+	"reclaim/store/bucket"
+)
+
+const (
+	defaultRegion = "us-east-1"
+	// S3 answers small requests in tens of milliseconds, so it is quicker to repeat a slow one than to wait.
+	attemptTimeout = 5 * time.Second
+	slowestRate    = 32 << 10 // bytes a second
+)
+
+// Bucket is a prefix of an S3 bucket.
+type Bucket struct {
+	at     Location
+	owner  *string
+	client atomic.Pointer[s3.Client] // replaced when S3 names the bucket's region
+}
+
+// Open reads the AWS configuration. It sends no request.
+func Open(ctx context.Context, at Location) (*Bucket, error) {
+	transport := awshttp.NewBuildableClient().WithTransportOptions(func(t *http.Transport) { t.MaxIdleConnsPerHost = t.MaxIdleConns })
+	cfg, err := config.LoadDefaultConfig(ctx, config.WithRegion(at.Region), config.WithDefaultRegion(defaultRegion),
+		config.WithSharedConfigProfile(at.Profile), config.WithHTTPClient(transport), config.WithLogger(logging.Nop{}),
+		config.WithCredentialsCacheOptions(func(o *aws.CredentialsCacheOptions) { o.ExpiryWindow = time.Minute }))
+	if err != nil {
+		return nil, fmt.Errorf("read the AWS configuration for %s: %w", at, err)
+	}
+	b := &Bucket{at: at, owner: optional(at.Owner)}
+	b.client.Store(s3.NewFromConfig(cfg, func(o *s3.Options) {
+		o.BaseEndpoint = cmp.Or(optional(at.Endpoint), o.BaseEndpoint)
+		o.UsePathStyle = o.BaseEndpoint != nil
+		o.Retryer, o.RetryMaxAttempts = aws.NopRetryer{}, 0
+	}))
+	return b, nil
+}
+
+func optional(text string) *string {
+	if text == "" {
+		return nil
+	}
+	return &text
+}
+
+// Endpoint returns the server's URL, or "" for AWS.
+func (b *Bucket) Endpoint() string { return aws.ToString(b.client.Load().Options().BaseEndpoint) }
+
+// Create implements bucket.Bucket.
+func (b *Bucket) Create(ctx context.Context, key string, body []byte) error {
+	return b.put(ctx, key, body, &s3.PutObjectInput{IfNoneMatch: new("*")})
+}
+
+// Swap implements bucket.Bucket.
+func (b *Bucket) Swap(ctx context.Context, key, tag string, body []byte) error {
+	return b.put(ctx, key, body, &s3.PutObjectInput{IfMatch: &tag})
+}
+
+func (b *Bucket) put(ctx context.Context, key string, body []byte, in *s3.PutObjectInput) error {
+	return b.attempt(ctx, "s3:PutObject", key, func(ctx context.Context, r request) error {
+		r.allow(int64(len(body)))
+		in.Bucket, in.Key, in.ExpectedBucketOwner, in.Body = &b.at.Bucket, new(b.at.key(key)), b.owner, bytes.NewReader(body)
+		_, err := r.PutObject(ctx, in)
+		return err
+	})
+}
+
+// Get implements bucket.Bucket.
+func (b *Bucket) Get(ctx context.Context, key string) (o bucket.Object, err error) {
+	// Without s3:ListBucket, S3 answers 403 for a missing object. That must never count as missing.
+	err = b.attempt(ctx, "s3:GetObject and s3:ListBucket", key, func(ctx context.Context, r request) error {
+		out, err := r.GetObject(ctx, &s3.GetObjectInput{Bucket: &b.at.Bucket, Key: new(b.at.key(key)), ExpectedBucketOwner: b.owner})
+		if err != nil {
+			return err
+		}
+		defer out.Body.Close()
+		r.allow(aws.ToInt64(out.ContentLength))
+		o.Tag, o.Modified = aws.ToString(out.ETag), aws.ToTime(out.LastModified)
+		if now, ok := middleware.GetServerTime(out.ResultMetadata); ok && out.LastModified != nil {
+			o.Age = max(0, now.Sub(o.Modified))
+		}
+		o.Body, err = io.ReadAll(out.Body)
+		return err
+	})
+	return o, err
+}
+
+// List implements bucket.Bucket.
+func (b *Bucket) List(ctx context.Context, folder string) (names []string, err error) {
+	in := &s3.ListObjectsV2Input{Bucket: &b.at.Bucket, Prefix: new(b.at.key(folder) + "/"), Delimiter: new("/"), ExpectedBucketOwner: b.owner}
+	err = b.attempt(ctx, "s3:ListBucket", folder, func(ctx context.Context, r request) error {
+		for pages := s3.NewListObjectsV2Paginator(r, in); pages.HasMorePages(); r.allow(0) {
+			page, err := pages.NextPage(ctx)
+			if err != nil {
+				return err
+			}
+			for _, p := range page.CommonPrefixes {
+				names = append(names, path.Base(aws.ToString(p.Prefix)))
+			}
+		}
+		return nil
+	})
+	return names, err
+}
+
+// request is a client with the timer that ends one attempt.
+type request struct {
+	*s3.Client
+	timer *time.Timer
+}
+
+// allow restarts the timer with enough time to transfer size bytes.
+func (r request) allow(size int64) {
+	r.timer.Reset(attemptTimeout + time.Duration(size/slowestRate)*time.Second)
+}
+
+// attempt sends a request, and once more if S3 says that the bucket is in another region.
+func (b *Bucket) attempt(ctx context.Context, permission, key string, send func(context.Context, request) error) error {
+	client := b.client.Load()
+	if _, err := client.Options().Credentials.Retrieve(ctx); err != nil { // before the timer starts: a sign-in can take long
+		return badCredentials(err.Error())
+	}
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	timer := time.AfterFunc(attemptTimeout, func() { cancel(errors.New("the request timed out")) })
+	defer timer.Stop()
+	err := send(ctx, request{client, timer})
+	if region := regionIn(err); region != "" && region != client.Options().Region {
+		client = s3.New(client.Options(), func(o *s3.Options) { o.Region = region })
+		b.client.Store(client)
+		err = send(ctx, request{client, timer})
+	}
+	if err != nil && ctx.Err() != nil {
+		return context.Cause(ctx)
+	}
+	return b.classify(err, permission, key)
+}

@@ -1,0 +1,212 @@
+package store
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+
+	bolt "go.etcd.io/bbolt"
+
+	"reclaim/engine/crash"
+	"reclaim/engine/record"
+	"reclaim/store/bucket"
+	"reclaim/store/teamlog"
+)
+
+// errRerun means that a trial ran on an outdated copy.
+var errRerun = errors.New("the copy was outdated")
+
+// capture collects what a trial run of some jobs writes.
+type capture struct {
+	prefix  string // of the stack's keys
+	changes []teamlog.Change
+	claims  map[string]string // new claim → key of its record
+	refused map[string]error  // claims that the bucket has shown to be another stack's
+}
+
+func (c *capture) add(change teamlog.Change) error {
+	if !slices.Contains(rowBuckets, change.Table) {
+		return nil
+	}
+	key, ok := strings.CutPrefix(change.Key, c.prefix)
+	if !ok {
+		return fmt.Errorf("write %q: a transaction on a team store can change only one stack", change.Key)
+	}
+	change.Key, change.Value = key, bytes.Clone(change.Value)
+	c.changes = append(c.changes, change)
+	return nil
+}
+
+// next numbers rows per stack, because the stacks of a team share no counter.
+func (c *capture) next(b *bolt.Bucket) (uint64, error) {
+	cursor := b.Cursor()
+	key, _ := cursor.Seek([]byte(c.prefix + "\xff"))
+	if key == nil {
+		key, _ = cursor.Last()
+	} else {
+		key, _ = cursor.Prev()
+	}
+	rest, found := strings.CutPrefix(string(key), c.prefix)
+	if !found {
+		return 1, nil
+	}
+	digits, _, _ := strings.Cut(rest, "/")
+	last, err := strconv.ParseUint(digits, 16, 64)
+	return last + 1, err
+}
+
+// commit answers every job. The jobs of one stack share an entry.
+func (t *team) commit(group []*job) {
+	byStack := map[record.StackID][]*job{}
+	for _, j := range group {
+		byStack[j.stack] = append(byStack[j.stack], j)
+	}
+	var wg sync.WaitGroup
+	for id, jobs := range byStack {
+		c := &teamCommit{team: t, stack: id, jobs: jobs, refused: map[string]error{}, confirmed: map[record.StackID]bool{id: true}}
+		wg.Go(func() { c.run(context.Background()) })
+	}
+	wg.Wait()
+}
+
+// teamCommit tries jobs on the copy, appends what they wrote to the log, and only then writes it to the copy (SAFETY S54).
+// The file is not locked while it waits for the bucket.
+type teamCommit struct {
+	*team
+	stack     record.StackID
+	jobs      []*job
+	refused   map[string]error
+	confirmed map[record.StackID]bool // stacks that were refreshed because they caused a refusal
+
+	trial *run
+	at    teamlog.Position // that the trial ran at
+}
+
+func (c *teamCommit) run(ctx context.Context) {
+	err := errRerun
+	for errors.Is(err, errRerun) {
+		c.trial = &run{}
+		if err = c.attempt(ctx); err != nil {
+			c.trial.undo()
+		}
+	}
+	if err != nil {
+		c.stopHeartbeat(c.stack)
+		answer(c.jobs, fmt.Errorf("%w: %s: %w", record.ErrWrite, c.URL, err))
+		return
+	}
+	for _, j := range c.jobs {
+		j.finish(j.err)
+	}
+}
+
+func (c *teamCommit) attempt(ctx context.Context) error {
+	if c.Offline {
+		return errOffline
+	}
+	if err := c.try(); err != nil {
+		return err
+	}
+	if err := c.verify(ctx, c.stack, c.at); err != nil {
+		return c.explain(err)
+	}
+	if err := c.confirmRefusals(ctx); err != nil {
+		return err
+	}
+	if len(c.trial.capture.changes) == 0 { // no entry will prove that the copy was current, so ask
+		return c.checkCurrent(ctx)
+	}
+	c.pass(crash.BeforeCommit)
+	if err := c.claimAll(ctx); err != nil {
+		return err
+	}
+	return c.append(ctx)
+}
+
+// try runs the jobs and leaves each result in the job. It starts over without a job that failed after it had written.
+func (c *teamCommit) try() (err error) {
+	for _, j := range c.jobs {
+		j.err, j.panicked = nil, nil
+	}
+	for spoiled := true; spoiled && err == nil; {
+		c.trial.undo()
+		err = c.update(func(tx *tx) error {
+			c.trial = tx.run
+			c.trial.capture = &capture{prefix: stackKey(c.stack), claims: map[string]string{}, refused: c.refused}
+			p, err := tx.position(c.stack)
+			c.at, spoiled = p.Position, slices.ContainsFunc(c.jobs, c.spoils)
+			return err
+		})
+	}
+	return err
+}
+
+func (c *teamCommit) spoils(j *job) bool {
+	if j.err != nil {
+		return false
+	}
+	c.trial.dirty = false
+	j.err = c.store.commits.call(c.trial, j)
+	return j.err != nil && c.trial.dirty
+}
+
+// checkCurrent returns errRerun if the log has moved on since the trial.
+func (c *teamCommit) checkCurrent(ctx context.Context) error {
+	if err := c.refresh(ctx, c.stack); err != nil {
+		return err
+	}
+	now, err := c.position(c.stack)
+	if err == nil && now != c.at {
+		return errRerun
+	}
+	return err
+}
+
+// catchUp is checkCurrent where the bucket has already shown that the log is further.
+func (c *teamCommit) catchUp(ctx context.Context) error {
+	if err := c.checkCurrent(ctx); err != nil {
+		return err
+	}
+	return c.explain(fmt.Errorf("%w: entry %d of %s is missing", teamlog.ErrDiverged, c.at.Number+1, c.stack))
+}
+
+func (c *teamCommit) append(ctx context.Context) error {
+	var run string
+	for _, j := range c.jobs {
+		if j.err == nil && j.run != "" {
+			run = j.run
+		}
+	}
+	e, err := c.log.Append(ctx, c.stack, c.at, run, c.trial.capture.changes)
+	if errors.Is(err, bucket.ErrTaken) {
+		return c.catchUp(ctx)
+	}
+	if err != nil {
+		return err
+	}
+	c.pass(crash.AfterCommit)
+	if err = c.apply(c.stack, e); err != nil {
+		c.store.opts.Log("saved to %s, but not to this machine's copy: %v", c.URL, err)
+	}
+	c.with(c.stack, func(s *teamStack) {
+		s.snapshotDue = s.snapshotDue || e.At.Number%snapshotEvery == 0
+		c.lagging = c.lagging || err != nil
+		if run != "" {
+			s.lastWrite = e.Written
+		}
+	})
+	return nil
+}
+
+func (c *teamCommit) pass(point crash.Point) {
+	for _, j := range c.jobs {
+		if j.err == nil && j.points {
+			crash.At(j.ctx, point)
+		}
+	}
+}

@@ -1,0 +1,123 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"reclaim/engine/record"
+	"reclaim/store/teamlog"
+)
+
+// snapshotEvery is the number of entries after which their writer saves a snapshot. A CI runner starts with no copy.
+const snapshotEvery = 32
+
+// position is where the copy stands in a stack's log.
+type position struct {
+	teamlog.Position
+	LastWrite time.Time `json:"lastWrite,omitzero"` // by a run with the lock
+}
+
+func (v *view) position(id record.StackID) (p position, err error) {
+	_, err = v.read(bucketMeta, metaPosition+stackKey(id), &p)
+	return p, err
+}
+
+func (t *team) position(id record.StackID) (teamlog.Position, error) {
+	var p position
+	err := t.store.readLive(func(v *view) (err error) { p, err = v.position(id); return err })
+	return p.Position, err
+}
+
+func (t *team) loadPositions(v *view) error {
+	return v.scan(bucketMeta, metaPosition, "", func(key string, _ []byte) error {
+		id, _, err := splitKey(strings.TrimPrefix(key, metaPosition))
+		if err != nil {
+			return v.undecodable(bucketMeta, key, err)
+		}
+		p, err := v.position(id)
+		t.with(id, func(s *teamStack) { s.lastWrite = p.LastWrite })
+		return err
+	})
+}
+
+// update runs f in a write transaction of the copy. It commits if f wrote something, unless the writes were only captured.
+func (t *team) update(f func(*tx) error) error {
+	s := t.store
+	db, err := s.live.enter()
+	if err != nil {
+		return err
+	}
+	defer s.live.leave()
+	defer panicOnFault()()
+	btx, err := begin(db, true, s.path)
+	if err != nil {
+		return err
+	}
+	r := &run{btx: btx}
+	if err := f(&tx{view: view{tx: btx, path: s.path}, run: r}); err != nil || !r.dirty || r.capture != nil {
+		btx.Rollback()
+		return err
+	}
+	if err = finish(btx, s.path); err != nil {
+		s.live.breakOff(errors.Is(err, record.ErrDamaged))
+	}
+	return err
+}
+
+func (t *team) apply(id record.StackID, entries ...teamlog.Entry) error {
+	return t.update(func(tx *tx) error { return tx.replay(id, entries) })
+}
+
+// replay writes entries to the copy. It skips those that another goroutine or process has applied already.
+func (t *tx) replay(id record.StackID, entries []teamlog.Entry) error {
+	p, err := t.position(id)
+	if err != nil {
+		return err
+	}
+	for _, e := range entries {
+		switch {
+		case e.At.Number <= p.Number:
+			continue
+		case e.Snapshot:
+			if e.Changes, err = t.replacing(id, e.Changes); err != nil {
+				return err
+			}
+		case e.Follows != p.Position:
+			return fmt.Errorf("%w: entry %d of %s does not follow the copy's entry %d", teamlog.ErrDiverged, e.At.Number, id, p.Number)
+		}
+		for _, c := range e.Changes {
+			if err := errors.Join(t.reindex(id, c), t.setRow(id, c)); err != nil {
+				return fmt.Errorf("entry %d of %s: %w", e.At.Number, id, err)
+			}
+		}
+		if p.Position = e.At; e.Run != "" || e.Snapshot {
+			p.LastWrite = e.Written
+		}
+	}
+	return t.put(bucketMeta, metaPosition+stackKey(id), p)
+}
+
+// saveSnapshots saves the snapshots that are due. A failure only makes other machines read more entries.
+func (t *team) saveSnapshots() {
+	for _, id := range t.where(func(s *teamStack) bool { return s.snapshotDue }) {
+		_ = t.await(t.ctx, writerWaits*t.Wait, func(ctx context.Context) error { return t.saveSnapshot(ctx, id) })
+	}
+}
+
+func (t *team) saveSnapshot(ctx context.Context, id record.StackID) error {
+	var at position
+	var rows []teamlog.Change
+	err := t.store.readLive(func(v *view) (err error) {
+		if at, err = v.position(id); err == nil {
+			rows, err = v.rows(id)
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return t.log.PutSnapshot(ctx, id, at.Position, rows)
+}

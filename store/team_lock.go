@@ -1,0 +1,85 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"reclaim/engine/record"
+)
+
+// confirmLock refreshes the whole copy after a lock was written, and starts the heartbeat.
+// A move seals the store first and looks for locks second, so either it sees this lock or this sees its seal (SAFETY S57).
+func (t *team) confirmLock(ctx context.Context, h record.Hold) error {
+	ctx = context.WithoutCancel(ctx) // the lock is written, and the caller must learn that
+	t.startHeartbeat(h)
+	err := t.refreshAll(ctx)
+	if err == nil {
+		return nil
+	}
+	t.stopHeartbeat(h.Stack)
+	if h.Taken != nil { // it stays, so that the next run also waits for the calls of the one before
+		return fmt.Errorf("%w: run %s took the lock and cannot continue: %w", record.ErrWrite, h.Execution, err)
+	}
+	return errors.Join(err, t.store.ClearHold(ctx, h.Stack, h.Execution))
+}
+
+func (t *team) startHeartbeat(h record.Hold) {
+	t.stopHeartbeat(h.Stack)
+	t.with(h.Stack, func(s *teamStack) {
+		if t.ctx.Err() != nil {
+			return
+		}
+		ctx, stop := context.WithCancel(t.ctx)
+		s.stopBeating = stop
+		t.background.Go(func() {
+			for sleep(ctx, t.Heartbeat) == nil {
+				_ = t.await(ctx, t.Wait, func(ctx context.Context) error { return t.log.Beat(ctx, h.Stack, h.Execution) }) // only a hint for people
+			}
+		})
+	})
+}
+
+func (t *team) stopHeartbeat(id record.StackID) {
+	t.with(id, func(s *teamStack) {
+		if s.stopBeating != nil {
+			s.stopBeating()
+			s.stopBeating = nil
+		}
+	})
+}
+
+// refreshLock notes whether a stack is locked, and when the lock's run last showed a sign of life.
+func (t *team) refreshLock(ctx context.Context, id record.StackID) error {
+	var lock record.Hold
+	var at position
+	err := t.store.readLive(func(v *view) (err error) {
+		lock, _, _ = v.Hold(id) // an unreadable lock is reported where it is used
+		at, err = v.position(id)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	locked := lock.Execution != ""
+	if running := len(t.ownLocks()) > 0; locked && !running { // a run has no use for heartbeats, and no time
+		beat, err := t.log.LastBeat(ctx, id, lock.Execution)
+		if err != nil {
+			return err
+		}
+		if beat.After(at.LastWrite) {
+			at.LastWrite = beat
+		}
+	}
+	t.with(id, func(s *teamStack) {
+		if s.locked = locked; at.LastWrite.After(s.lastWrite) {
+			s.lastWrite = at.LastWrite
+		}
+	})
+	return nil
+}
+
+// ownLocks returns the stacks that this process has locked.
+func (t *team) ownLocks() []record.StackID {
+	return t.where(func(s *teamStack) bool { return s.stopBeating != nil })
+}

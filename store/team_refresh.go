@@ -1,0 +1,262 @@
+package store
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"reclaim/engine/record"
+	"reclaim/store/teamlog"
+)
+
+// Each stack costs a request per refresh, so a process that stays open polls only locked stacks often.
+const (
+	pollLocked = 2 * time.Second
+	pollAll    = time.Minute
+)
+
+// How many entries are requested at once, and for how many stacks.
+const (
+	smallBatch     = 8
+	largeBatch     = 32
+	parallelStacks = 32
+)
+
+var errOffline = errors.New("--offline is set")
+
+// coalescer runs one refresh at a time. Callers who waited share the first one that began after they asked.
+type coalescer struct {
+	once  sync.Once
+	turn  chan struct{}
+	began time.Time // of the last one that succeeded
+}
+
+func (c *coalescer) do(ctx context.Context, refresh func() error) error {
+	asked := time.Now()
+	c.once.Do(func() { c.turn = make(chan struct{}, 1) })
+	select {
+	case c.turn <- struct{}{}:
+		defer func() { <-c.turn }()
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+	if c.began.After(asked) {
+		return nil
+	}
+	began := time.Now()
+	err := refresh()
+	if err == nil {
+		c.began = began
+	}
+	return err
+}
+
+// await runs f for as long as the bucket keeps answering, and cancels it after a silence.
+func (t *team) await(ctx context.Context, silence time.Duration, f func(context.Context) error) error {
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	go func() {
+		for sleep(ctx, silence) == nil {
+			if err := t.bucket.Silent(silence); err != nil {
+				cancel(err)
+			}
+		}
+	}()
+	if err := f(ctx); err != nil {
+		return cmp.Or(context.Cause(ctx), err)
+	}
+	return nil
+}
+
+// misleading reports whether a refresh found that the copy is not an earlier state of the store at all.
+func misleading(err error) bool {
+	return errors.Is(err, teamlog.ErrDiverged) || errors.Is(err, record.ErrMoved) || errors.Is(err, record.ErrNoStore)
+}
+
+// beforeRead refreshes the copy for a read that needs the latest state. Other reads never wait.
+func (t *team) beforeRead(ctx context.Context) error {
+	ours := t.ownLocks()
+	t.mu.Lock()
+	latest, problem := record.WantsLatest(ctx) || t.lagging, t.problem
+	t.mu.Unlock()
+	switch {
+	case latest && t.Offline:
+		return errOffline
+	case latest && len(ours) > 0:
+		return t.refreshEach(ctx, ours)
+	case latest:
+		return t.await(ctx, writerWaits*t.Wait, t.refreshAll)
+	}
+	t.poll()
+	if misleading(problem) && len(ours) == 0 {
+		return problem
+	}
+	return nil
+}
+
+// poll starts a refresh in the background if one is due.
+func (t *team) poll() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.Offline || t.polling || time.Since(t.polled) < pollLocked || t.ctx.Err() != nil {
+		return
+	}
+	refresh := t.refreshLocked
+	if t.polled.IsZero() || t.problem != nil || time.Since(t.asOf) > pollAll {
+		refresh = t.refreshAll
+	}
+	t.polling = true
+	t.background.Go(func() {
+		t.noteRefresh(t.await(t.ctx, writerWaits*t.Wait, refresh))
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		t.polling = false
+	})
+}
+
+func (t *team) noteRefresh(err error) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.polled, t.problem = time.Now(), err
+}
+
+func (t *team) refreshLocked(ctx context.Context) error {
+	return t.refreshEach(ctx, t.where(func(s *teamStack) bool { return s.locked && s.stopBeating == nil }))
+}
+
+// refreshAll brings the whole copy up to date. With no news that takes one round trip.
+func (t *team) refreshAll(ctx context.Context) error {
+	return t.all.do(ctx, func() error {
+		began := time.Now()
+		known := t.where(func(*teamStack) bool { return true })
+		var listed []record.StackID
+		var errs [3]error
+		var wg sync.WaitGroup
+		wg.Go(func() { errs[0] = t.checkManifest(ctx) })
+		wg.Go(func() { listed, errs[1] = t.log.Stacks(ctx) })
+		wg.Go(func() { errs[2] = t.refreshEach(ctx, known) })
+		wg.Wait()
+		if err := cmp.Or(errs[:]...); err != nil {
+			return err
+		}
+		if err := t.refreshEach(ctx, slices.DeleteFunc(listed, func(id record.StackID) bool { return slices.Contains(known, id) })); err != nil {
+			return err
+		}
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		t.asOf, t.polled, t.problem = began, began, nil
+		return os.WriteFile(filepath.Join(t.store.dir, refreshedName), []byte(t.URL+"\n"), 0o600)
+	})
+}
+
+// checkManifest returns an error unless the bucket still has the copy's store, and that store may be used.
+func (t *team) checkManifest(ctx context.Context) error {
+	m, err := t.manifest(ctx)
+	switch o := t.store.opts; {
+	case err != nil:
+		return err
+	case m.ID != t.store.id:
+		return t.explain(fmt.Errorf("%w: its ID is now %s, not %s", teamlog.ErrDiverged, m.ID, t.store.id))
+	case m.Schema < schemaOf(migrations) && !o.ReadOnly && !o.transfer:
+		return fmt.Errorf("%w. When the whole team has this version, run reclaim store upgrade", record.ErrOlder)
+	}
+	if err := m.admits(t.store.opts); err != nil {
+		return err
+	}
+	return t.update(func(tx *tx) error {
+		if slices.Equal(tx.Ancestors(), m.Ancestors) {
+			return nil
+		}
+		return tx.put(bucketMeta, metaAncestors, m.Ancestors)
+	})
+}
+
+// explain adds the next step to errors that need a person.
+func (t *team) explain(err error) error {
+	switch {
+	case errors.Is(err, teamlog.ErrDiverged):
+		return fmt.Errorf("%w. Was %s rolled back or replaced? Restore its newest object versions. "+
+			"To accept it as it is, save this machine's copy with reclaim state export --offline, then delete %s", err, t.URL, t.store.dir)
+	case errors.Is(err, teamlog.ErrCorrupt):
+		return fmt.Errorf("%w. Restore its previous version in %s", err, t.URL)
+	}
+	return err
+}
+
+func (t *team) refreshEach(ctx context.Context, stacks []record.StackID) error {
+	var g errgroup.Group
+	g.SetLimit(parallelStacks)
+	for _, id := range stacks {
+		g.Go(func() error { return t.refresh(ctx, id) })
+	}
+	return g.Wait()
+}
+
+// refresh brings one stack up to at least what its log had when refresh was called.
+func (t *team) refresh(ctx context.Context, id record.StackID) error {
+	var refreshes *coalescer
+	t.with(id, func(s *teamStack) { refreshes = &s.refreshes })
+	return t.explain(refreshes.do(ctx, func() error {
+		at, err := t.position(id)
+		if err != nil {
+			return err
+		}
+		var g errgroup.Group
+		g.Go(func() error { return t.verify(ctx, id, at) })
+		g.Go(func() error { return t.download(ctx, id, at) })
+		if err := g.Wait(); err != nil {
+			return err
+		}
+		return t.refreshLock(ctx, id)
+	}))
+}
+
+// verify checks once per process that the log still has the entry that the copy stands at.
+func (t *team) verify(ctx context.Context, id record.StackID, at teamlog.Position) (err error) {
+	var verified bool
+	t.with(id, func(s *teamStack) { verified = s.verified })
+	if !verified && at.Number > 0 {
+		_, err = t.log.Verify(ctx, id, at)
+	}
+	t.with(id, func(s *teamStack) { s.verified = err == nil })
+	return err
+}
+
+// download applies the entries after a position. A copy that is empty or far behind starts from the snapshot.
+func (t *team) download(ctx context.Context, id record.StackID, at teamlog.Position) (err error) {
+	more := true
+	for _, batch := range []int{1, smallBatch} {
+		if more && at.Number > 0 {
+			if more, err = t.downloadBatch(ctx, id, &at, batch); err != nil {
+				return err
+			}
+		}
+	}
+	if !more {
+		return nil
+	}
+	snapshot, found, err := t.log.Snapshot(ctx, id, at)
+	if found {
+		at, err = snapshot.At, t.apply(id, snapshot)
+	}
+	for batch := smallBatch; more && err == nil; batch = largeBatch {
+		more, err = t.downloadBatch(ctx, id, &at, batch)
+	}
+	return err
+}
+
+func (t *team) downloadBatch(ctx context.Context, id record.StackID, at *teamlog.Position, size int) (more bool, err error) {
+	entries, err := t.log.Read(ctx, id, *at, size)
+	if len(entries) > 0 {
+		*at, err = entries[len(entries)-1].At, cmp.Or(t.apply(id, entries...), err)
+	}
+	return len(entries) == size, err
+}
