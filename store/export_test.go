@@ -93,7 +93,7 @@ func TestAnImportedStoreHoldsWhatWasExported(t *testing.T) {
 	}
 	to := made(t)
 	before := to.ID()
-	must(t, to.Import(ctx, decoded(t, doc)))
+	must(t, to.Import(ctx, decoded(t, doc), nil))
 	if to.ID() == from.ID() || to.ID() == before {
 		t.Errorf("the store's ID is %s; the exported one is %s, its own was %s", to.ID(), from.ID(), before)
 	}
@@ -125,7 +125,7 @@ func TestAnImportThatCannotBeIsNotBegun(t *testing.T) {
 	doc := exported(t, lived(t))
 	full := lived(t)
 	before := exported(t, full)
-	if err := full.Import(ctx, decoded(t, doc)); !errors.Is(err, store.ErrNotEmpty) || !strings.Contains(err.Error(), "site@local") {
+	if err := full.Import(ctx, decoded(t, doc), nil); !errors.Is(err, store.ErrNotEmpty) || !strings.Contains(err.Error(), "site@local") {
 		t.Errorf("got %v, want ErrNotEmpty that names a stack", err)
 	}
 	if !bytes.Equal(before, exported(t, full)) {
@@ -137,13 +137,13 @@ func TestAnImportThatCannotBeIsNotBegun(t *testing.T) {
 	twice.Stacks[1] = stacks
 	empty := made(t)
 	id := empty.ID()
-	if err := empty.Import(ctx, twice); err == nil || !strings.Contains(err.Error(), "there twice") || empty.ID() != id {
+	if err := empty.Import(ctx, twice, nil); err == nil || !strings.Contains(err.Error(), "there twice") || empty.ID() != id {
 		t.Errorf("got %v, ID %s", err, empty.ID())
 	}
 	if e := decoded(t, exported(t, empty)); len(e.Stacks) > 0 || len(e.Ancestors) > 0 {
 		t.Errorf("half of it is there: %+v", e)
 	}
-	must(t, empty.Import(ctx, decoded(t, doc)))
+	must(t, empty.Import(ctx, decoded(t, doc), nil))
 }
 
 func TestWhatCannotBeExportedIsNamed(t *testing.T) {

@@ -30,6 +30,15 @@ func TestConformance(t *testing.T) {
 	})
 }
 
+// Earlier versions take a number that two stacks share for damage.
+func TestLocalStepsAreNumberedOverAllStacks(t *testing.T) {
+	for i, s := range stacksOf(t, deployed(t, made(t), "a", "b", "c")) {
+		if got := s.Journal[0].Seq; got != uint64(i+1) {
+			t.Errorf("step %d has number %d", i+1, got)
+		}
+	}
+}
+
 // made makes a store in a folder of its own.
 func made(t *testing.T) *store.Store {
 	t.Helper()

@@ -32,8 +32,8 @@ func (b *Bucket) classify(err error, permission, key string) error {
 		return errNoBucket
 	case "ExpiredToken", "InvalidToken", "TokenRefreshRequired", "InvalidAccessKeyId", "SignatureDoesNotMatch", "InvalidTokenId":
 		return badCredentials(api.ErrorCode())
-	case "RequestTimeTooSkewed":
-		return fmt.Errorf("%w: this machine's clock is wrong. Set it and try again", bucket.ErrRejected)
+	case "RequestTimeTooSkewed": // the SDK now knows the server's time
+		return api
 	case "ConditionalRequestConflict", "OperationAborted", "RequestTimeout", "IncompleteBody", "BadDigest": // a conflict names no winner yet
 		return api
 	}

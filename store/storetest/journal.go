@@ -15,7 +15,7 @@ import (
 
 // journal are claims about steps and their numbers.
 var journal = map[string]func(*fixture){
-	"numbers of committed steps have no gaps, over all stacks": func(f *fixture) {
+	"numbers of committed steps have no gaps, over all stacks or within each": func(f *fixture) {
 		one, two := f.acquire(orders, "x1"), f.acquire(abroad, "x2")
 		stop := errors.New("stop")
 		var seqs []uint64
@@ -30,8 +30,8 @@ var journal = map[string]func(*fixture){
 			f.refused(f.s.Write(ctx, fence, func(t record.Tx) error { return errors.Join(step(t), stop) }), stop)
 			seqs = seqs[:i+1]
 		}
-		if d := cmp.Diff([]uint64{1, 2, 3, 4, 5, 6}, seqs); d != "" {
-			f.Error(d)
+		if !cmp.Equal([]uint64{1, 2, 3, 4, 5, 6}, seqs) && !cmp.Equal([]uint64{1, 1, 2, 2, 3, 3}, seqs) {
+			f.Errorf("got %v", seqs)
 		}
 	},
 	"steps are read from a number on, and at most as many as asked": func(f *fixture) {
@@ -44,15 +44,12 @@ var journal = map[string]func(*fixture){
 				}))
 			}
 		}
-		var got []uint64
-		for _, step := range f.steps(orders, 4, 2) {
-			got = append(got, step.Seq)
+		all := f.steps(orders, 0, 0)
+		if len(all) != 5 {
+			f.Fatalf("%d steps in all, want 5", len(all))
 		}
-		if d := cmp.Diff([]uint64{5, 7}, got); d != "" {
+		if d := cmp.Diff(all[2:4], f.steps(orders, all[1].Seq+1, 2)); d != "" {
 			f.Error(d)
-		}
-		if n := len(f.steps(orders, 0, 0)); n != 5 {
-			f.Errorf("%d steps in all, want 5", n)
 		}
 	},
 }

@@ -1,0 +1,329 @@
+package store_test
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/store"
+	"reclaim/store/bucket"
+	"reclaim/store/storetest"
+	"reclaim/store/teamlog"
+)
+
+// shared is a team store in a folder. before sees every request and may fail it.
+type shared struct {
+	bucket.Folder
+	before func(write bool, key string) error
+}
+
+func (s shared) hook(write bool, key string) error {
+	if s.before == nil {
+		return nil
+	}
+	return s.before(write, key)
+}
+
+func (s shared) Create(ctx context.Context, key string, body []byte) error {
+	if err := s.hook(true, key); err != nil {
+		return err
+	}
+	return s.Folder.Create(ctx, key, body)
+}
+
+func (s shared) Swap(ctx context.Context, key, tag string, body []byte) error {
+	if err := s.hook(true, key); err != nil {
+		return err
+	}
+	return s.Folder.Swap(ctx, key, tag, body)
+}
+
+func (s shared) Get(ctx context.Context, key string) (bucket.Object, error) {
+	if err := s.hook(false, key); err != nil {
+		return bucket.Object{}, err
+	}
+	return s.Folder.Get(ctx, key)
+}
+
+func emptyShared(t *testing.T) shared { return shared{Folder: bucket.Folder(t.TempDir())} }
+
+func newShared(t *testing.T) shared {
+	s := emptyShared(t)
+	must(t, s.Create(ctx, "hash.key", []byte(strings.Repeat("ab", 32))))
+	s.setManifest(t, "team", 2)
+	return s
+}
+
+func (s shared) setManifest(t *testing.T, id string, schema int) {
+	must(t, os.WriteFile(string(s.Folder)+"/store.json", fmt.Appendf(nil, `{"reclaimStore": 1, "schema": %d, "id": %q}`, schema, id), 0o600))
+}
+
+// place is the store as a new machine sees it.
+func (s shared) place(t *testing.T) store.Place {
+	return store.Place{Dir: t.TempDir(), Team: &store.Team{URL: "file://" + string(s.Folder), Bucket: s, Wait: time.Minute}}
+}
+
+func (s shared) machine(t *testing.T) *store.Store { t.Helper(); return at(t, s.place(t)) }
+
+func (s shared) files(t *testing.T, pattern string) []string {
+	files, err := filepath.Glob(filepath.Join(string(s.Folder), pattern))
+	must(t, err)
+	return files
+}
+
+func at(t *testing.T, p store.Place) *store.Store {
+	t.Helper()
+	return opened(t, p.Dir, store.Options{Team: p.Team})
+}
+
+func openError(p store.Place) error {
+	s, err := store.Open(p.Dir, store.Options{Team: p.Team})
+	if err == nil {
+		s.Close()
+	}
+	return err
+}
+
+func wantError(t *testing.T, err, want error) {
+	t.Helper()
+	if !errors.Is(err, want) {
+		t.Fatalf("got %v, want %v", err, want)
+	}
+}
+
+func wantClaimed(t *testing.T, err error, by string) {
+	t.Helper()
+	if claimed, ok := errors.AsType[*record.ClaimedError](err); !ok || claimed.By.Name != by {
+		t.Fatalf("got %v, want a claim of %s", err, by)
+	}
+}
+
+func named(name string) record.StackID { return record.StackID{Name: name, Scope: stack.Scope} }
+
+// locked is a run that has locked a stack.
+type locked struct {
+	*store.Store
+	record.Fence
+}
+
+func lock(t *testing.T, s *store.Store, name string) locked {
+	t.Helper()
+	h, err := s.Acquire(ctx, record.Hold{Stack: named(name), Execution: "x1", Owner: store.Owner()})
+	must(t, err)
+	return locked{s, record.Fence{Stack: h.Stack, Execution: h.Execution, Epoch: h.Epoch}}
+}
+
+func (l locked) put(id string) error {
+	r := record.Record{Stack: l.Stack, ID: id, Gen: 1, Type: "T", Status: record.Made, Key: resource.Key{"Name": id}, Claim: id}
+	return l.Write(ctx, l.Fence, func(tx record.Tx) error { return tx.PutRecord(&r, record.Step{Name: "put"}) })
+}
+
+func (l locked) drop(id string) error {
+	r := record.Record{Stack: l.Stack, ID: id, Gen: 1, Rev: 1}
+	return l.Write(ctx, l.Fence, func(tx record.Tx) error { return tx.DropRecord(&r, nil, record.Step{Name: "drop"}) })
+}
+
+func (l locked) release() error {
+	return l.Release(ctx, l.Fence, record.Execution{Stack: l.Stack, ID: l.Execution})
+}
+
+// stacksOf refreshes and checks a store, and returns its content.
+func stacksOf(t *testing.T, s *store.Store) []record.StackExport {
+	t.Helper()
+	must(t, s.Read(record.Latest(ctx), func(record.View) error { return nil }))
+	if flaws, err := s.Check(ctx, nil); err != nil || len(flaws) > 0 {
+		t.Errorf("check: %v, %+v", err, flaws)
+	}
+	stacks := decoded(t, exported(t, s)).Stacks
+	for i := range stacks {
+		stacks[i].KeyID = ""
+	}
+	return stacks
+}
+
+func wantStacks(t *testing.T, s *store.Store, want []record.StackExport) {
+	t.Helper()
+	if d := cmp.Diff(want, stacksOf(t, s)); d != "" {
+		t.Error(d)
+	}
+}
+
+func TestTeamConformance(t *testing.T) { // S54
+	var team shared
+	storetest.Run(t, func(t *testing.T) record.Store { team = newShared(t); return team.machine(t) },
+		func(t *testing.T, _ record.Store) record.Store { return team.machine(t) })
+}
+
+func TestTeamDoesNotRefuseFromAnOldCopy(t *testing.T) { // S54
+	team := newShared(t)
+	first := lock(t, team.machine(t), "a")
+	must(t, first.put("Role"))
+	second, third := lock(t, team.machine(t), "b"), team.machine(t)
+	wantClaimed(t, second.put("Role"), "a")
+	must(t, first.drop("Role"), first.release(), second.put("Role"))
+	wantClaimed(t, lock(t, third, "a").put("Role"), "b")
+}
+
+func TestTeamLockCheckSeesATakeover(t *testing.T) { // S33
+	team := newShared(t)
+	old := lock(t, team.machine(t), "a")
+	must(t, team.machine(t).ClearHold(ctx, old.Stack, old.Execution))
+	must(t, old.Read(record.Latest(ctx), func(v record.View) error {
+		_, found, err := v.Hold(old.Stack)
+		if found {
+			t.Error("the run still sees its lock")
+		}
+		return err
+	}))
+}
+
+func TestTeamClaimsSurviveAnyOrderOfLogs(t *testing.T) { // S55
+	team := newShared(t)
+	late, s := team.machine(t), team.machine(t)
+	a, b := lock(t, s, "a"), lock(t, s, "b")
+	must(t, a.put("Role"))
+	between := team.machine(t)
+	must(t, a.drop("Role"), b.put("Role"))
+	for _, machine := range []*store.Store{late, between} {
+		must(t, machine.SavePlan(ctx, b.Stack, "p", []byte("{}"))) // reads the new owner's log first
+		wantStacks(t, machine, stacksOf(t, s))
+	}
+}
+
+func TestTeamStaleRunLeavesANewerClaimAlone(t *testing.T) { // S55
+	team := newShared(t)
+	old, other := lock(t, team.machine(t), "a"), team.machine(t)
+	must(t, other.ClearHold(ctx, old.Stack, old.Execution), lock(t, other, "a").put("Role"))
+	before, err := os.ReadFile(team.files(t, "claims/*")[0])
+	must(t, err)
+	wantError(t, old.put("Role"), record.ErrStale)
+	if after, _ := os.ReadFile(team.files(t, "claims/*")[0]); !bytes.Equal(before, after) {
+		t.Errorf("%s became %s", before, after)
+	}
+}
+
+func TestTeamRoleLimitedToItsStackCannotCancelAClaim(t *testing.T) { // S55
+	team := newShared(t)
+	var deny atomic.Bool
+	limited := shared{team.Folder, func(write bool, key string) error {
+		if write && deny.Load() && strings.HasPrefix(key, "log/a!") {
+			return bucket.ErrDenied
+		}
+		return nil
+	}}
+	a := lock(t, limited.machine(t), "a")
+	deny.Store(true)
+	wantError(t, a.put("Role"), record.ErrWrite)
+	wantClaimed(t, lock(t, limited.machine(t), "b").put("Role"), "a")
+	must(t, lock(t, team.machine(t), "c").put("Role"))
+}
+
+func TestTeamSnapshotsSaveRequests(t *testing.T) {
+	team := newShared(t)
+	run := lock(t, team.machine(t), "a")
+	must(t, run.put("Gone"))
+	behind := team.machine(t)
+	for i := range 40 {
+		must(t, run.put(fmt.Sprint("R", i)), run.SavePlan(ctx, run.Stack, fmt.Sprint("p", i), []byte("{}")))
+	}
+	must(t, run.drop("Gone"), run.release())
+	want := stacksOf(t, run.Store)
+	must(t, run.Close())
+	var requests atomic.Int32
+	fresh := shared{team.Folder, func(bool, string) error { requests.Add(1); return nil }}.machine(t)
+	if n := requests.Load(); n > 15 {
+		t.Errorf("a new machine sent %d requests", n)
+	}
+	wantStacks(t, fresh, want)
+	wantStacks(t, behind, want)
+	must(t, os.Truncate(team.files(t, "snapshots/*")[0], 400))
+	wantStacks(t, team.machine(t), want)
+}
+
+func TestTeamRefusesAnotherHistory(t *testing.T) { // S56
+	team := newShared(t)
+	laptop := team.place(t)
+	run := lock(t, at(t, laptop), "a")
+	must(t, run.put("A"), run.put("B"))
+	entries := team.files(t, "log/*/*")
+
+	team.setManifest(t, "another", 2)
+	wantError(t, openError(laptop), teamlog.ErrDiverged)
+	team.setManifest(t, "team", 2)
+	must(t, openError(laptop), os.Remove(entries[2]), team.machine(t).SavePlan(ctx, run.Stack, "p", []byte("{}")))
+	wantError(t, openError(laptop), teamlog.ErrDiverged)
+	must(t, os.Truncate(entries[1], 250))
+	wantError(t, openError(team.place(t)), teamlog.ErrCorrupt)
+	must(t, os.Remove(entries[1]))
+	wantError(t, openError(team.place(t)), teamlog.ErrDiverged)
+
+	laptop.Team.Offline = true
+	if saved := decoded(t, exported(t, at(t, laptop))); len(saved.Stacks[0].Records) != 2 {
+		t.Errorf("the copy lost records: %+v", saved)
+	}
+}
+
+func TestTeamCopyIsOnlyACopy(t *testing.T) {
+	laptop := newShared(t).place(t)
+	run := lock(t, at(t, laptop), "a")
+	must(t, run.put("A"))
+	want := stacksOf(t, run.Store)
+	wantError(t, locked{opened(t, laptop.Dir, store.Options{}), run.Fence}.put("B"), record.ErrWrite)
+	must(t, run.Close(), os.Truncate(dbFile(laptop.Dir), 100))
+	wantStacks(t, at(t, laptop), want)
+}
+
+func TestTeamLockShowsJobAndLastWrite(t *testing.T) {
+	t.Setenv("RECLAIM_JOB_URL", "https://token@ci.example.com/jobs/7")
+	team, long := newShared(t), time.Now().Add(-time.Hour)
+	waiting := team.place(t)
+	waiting.Team.Heartbeat = 20 * time.Millisecond
+	dead, alive := lock(t, team.machine(t), "dead"), lock(t, at(t, waiting), "alive")
+	for _, entry := range team.files(t, "log/*/*") {
+		must(t, os.Chtimes(entry, long, long))
+	}
+	must(t, team.machine(t).SavePlan(ctx, dead.Stack, "p", []byte("{}"))) // somebody else's write is no sign of life
+	for len(team.files(t, "alive/*!")) == 0 {
+		time.Sleep(time.Millisecond)
+	}
+	s := team.machine(t)
+	if d, a := time.Since(s.LastWrite(dead.Stack)), time.Since(s.LastWrite(alive.Stack)); d.Round(time.Hour) != time.Hour || a.Round(time.Hour) != 0 {
+		t.Errorf("the dead run wrote %s ago, the waiting one %s ago", d, a)
+	}
+	if job := stacksOf(t, s)[0].Hold.Owner.Job; job != "https://ci.example.com/jobs/7" {
+		t.Errorf("job %q", job)
+	}
+}
+
+func TestTeamIsUpgradedOnlyOnRequest(t *testing.T) {
+	team := newShared(t)
+	laptop := team.place(t)
+	run := lock(t, at(t, laptop), "a")
+	team.setManifest(t, "team", 1)
+	wantError(t, openError(laptop), record.ErrOlder)
+	if _, err := store.Upgrade(ctx, laptop, t.Logf); !errors.As(err, new(*record.HeldError)) {
+		t.Errorf("with a locked stack: %v", err)
+	}
+	must(t, run.release())
+	for _, want := range []bool{true, false} {
+		if upgraded, err := store.Upgrade(ctx, laptop, t.Logf); err != nil || upgraded != want {
+			t.Errorf("upgraded %v, want %v: %v", upgraded, want, err)
+		}
+	}
+	team.setManifest(t, "team", 99)
+	wantError(t, openError(laptop), record.ErrNewer)
+	if opened(t, laptop.Dir, store.Options{Team: laptop.Team, ReadOnly: true}).Copy().Problem == "" {
+		t.Error("a reader is not told that its copy is old")
+	}
+}
