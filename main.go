@@ -22,6 +22,7 @@ import (
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 	"reclaim/store"
+	"reclaim/store/locate"
 	"reclaim/ui/app"
 	"reclaim/ui/cli"
 	tui "reclaim/ui/tui/app"
@@ -85,13 +86,14 @@ func program() *cli.App {
 
 func environment() app.Env {
 	return app.Env{
-		Getenv:    os.Getenv,
-		Getwd:     os.Getwd,
-		Clock:     deploy.WallClock(),
-		OpenStore: openStore,
-		Discover:  store.Discover,
-		Spooled:   store.Spooled,
-		Follow:    store.Follow,
+		Getenv:        os.Getenv,
+		Getwd:         os.Getwd,
+		Clock:         deploy.WallClock(),
+		OpenStore:     openStore,
+		NewStoreAdmin: func(o app.StoreOptions) app.StoreAdmin { return storeAdmin(o) },
+		Discover:      store.Discover,
+		Spooled:       store.Spooled,
+		Follow:        store.Follow,
 		Types: app.Types{Lookup: providers.Lookup, Names: providers.Names, Native: providers.Native,
 			Refused: providers.Refused, Actions: providers.Actions},
 		OpenCloud: openCloud,
@@ -145,13 +147,26 @@ func signals() (<-chan os.Signal, func()) {
 	return ch, func() { signal.Stop(ch) }
 }
 
-func openStore(dir string, o app.StoreOptions) (app.Store, error) {
-	s, err := store.Open(dir, store.Options{Create: o.Create, Import: o.Import, ReadOnly: o.ReadOnly, AsItIs: o.AsItIs,
-		Log: func(format string, a ...any) { o.Note(fmt.Sprintf(format, a...)) }})
+func openStore(location string, o app.StoreOptions) (app.Store, error) {
+	admin := storeAdmin(o)
+	place, err := admin.Place(context.Background(), location)
+	if err != nil {
+		return nil, err
+	}
+	if place.Team != nil {
+		place.Team.Offline, place.Team.Background = o.Offline, o.Background
+	}
+	s, err := store.Open(place.Dir, store.Options{Team: place.Team, Log: admin.Log,
+		Create: o.Create, Import: o.Import, ReadOnly: o.ReadOnly, AsItIs: o.AsItIs})
 	if err != nil {
 		return nil, err
 	}
 	return s, nil
+}
+
+func storeAdmin(o app.StoreOptions) locate.Admin {
+	return locate.Admin{Defaults: locate.Defaults{Region: o.Region, Profile: o.Profile},
+		Log: func(format string, a ...any) { o.Note(fmt.Sprintf(format, a...)) }}
 }
 
 func openCloud(ctx context.Context, c app.CloudConfig, types []string) (resource.Cloud, error) {

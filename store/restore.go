@@ -25,10 +25,11 @@ func Restore(ctx context.Context, from, to Place, until time.Time, log Logf) (re
 	defer os.RemoveAll(dir)
 	past := newStore(dir, Options{Team: from.Team, Log: log, transfer: true})
 	defer past.Close()
-	if err := past.team.openAt(ctx, until); err != nil {
+	entries, err := past.team.openAt(ctx, until)
+	if err != nil {
 		return record.Transfer{}, err
 	}
-	x := transfer{id: hashID("restore", past.id+until.UTC().String()), source: past, to: to, onlyNew: true, log: log}
+	x := transfer{id: hashID("restore", fmt.Sprint(past.id, entries)), source: past, to: to, onlyNew: true, log: log}
 	if x.origin, err = past.manifest(ctx); err != nil {
 		return record.Transfer{}, err
 	}
@@ -41,27 +42,23 @@ func Restore(ctx context.Context, from, to Place, until time.Time, log Logf) (re
 	return x.copy(ctx, newManifest())
 }
 
-// openAt fills a new copy with the entries up to a time.
-func (t *team) openAt(ctx context.Context, until time.Time) error {
+// openAt fills a new copy with the entries up to a time, and counts them.
+func (t *team) openAt(ctx context.Context, until time.Time) (entries uint64, err error) {
 	if err := t.openCopy(); err != nil {
-		return err
+		return 0, err
 	}
 	stacks, err := t.log.Stacks(ctx)
-	if err != nil {
-		return err
-	}
-	var entries uint64
 	for _, id := range stacks {
 		at, err := t.replayUntil(ctx, id, until)
 		if err != nil {
-			return err
+			return 0, err
 		}
 		entries += at.Number
 	}
-	if entries == 0 {
-		return fmt.Errorf("%s was still empty at %s. Choose a later time", t.URL, until.Format(time.RFC3339))
+	if err == nil && entries == 0 {
+		err = fmt.Errorf("%s was still empty at %s. Choose a later time", t.URL, until.Format(time.RFC3339))
 	}
-	return nil
+	return entries, err
 }
 
 func (t *team) replayUntil(ctx context.Context, id record.StackID, until time.Time) (at teamlog.Position, err error) {

@@ -2,6 +2,7 @@
 package locate
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -15,29 +16,29 @@ import (
 	"reclaim/store/s3bucket"
 )
 
+// Defaults apply where a URL has no such option.
+type Defaults struct{ Region, Profile string }
+
 // Place resolves a local store's folder, s3://BUCKET/PREFIX, or file:///SHARED/FOLDER. It sends no request.
-// profile is the AWS profile to use if the URL names none.
-func Place(ctx context.Context, location, profile string) (store.Place, error) {
+func (d Defaults) Place(ctx context.Context, location string) (store.Place, error) {
 	switch scheme, rest, isURL := strings.Cut(location, "://"); {
-	case !isURL:
+	case !isURL && !strings.HasPrefix(location, "s3:"):
 		dir, err := filepath.Abs(location)
 		return store.Place{Dir: dir}, err
 	case scheme == "s3":
-		return inS3(ctx, location, profile)
+		return d.inS3(ctx, location)
 	case scheme == "file" && filepath.IsAbs(rest):
 		return withCopy("file://"+filepath.Clean(rest), "", bucket.Folder(rest))
 	}
 	return store.Place{}, errors.New("a store is a folder, s3://BUCKET/PREFIX, or file:///SHARED/FOLDER")
 }
 
-func inS3(ctx context.Context, location, profile string) (store.Place, error) {
+func (d Defaults) inS3(ctx context.Context, location string) (store.Place, error) {
 	at, err := s3bucket.Parse(location)
 	if err != nil {
 		return store.Place{}, err
 	}
-	if at.Profile == "" {
-		at.Profile = profile
-	}
+	at.Region, at.Profile = cmp.Or(at.Region, d.Region), cmp.Or(at.Profile, d.Profile)
 	b, err := s3bucket.Open(ctx, at)
 	if err != nil {
 		return store.Place{}, err

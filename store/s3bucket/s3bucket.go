@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"net/http"
 	"path"
@@ -18,8 +17,8 @@ import (
 	awshttp "github.com/aws/aws-sdk-go-v2/aws/transport/http"
 	"github.com/aws/aws-sdk-go-v2/config"
 	"github.com/aws/aws-sdk-go-v2/service/s3"
-	"github.com/aws/smithy-go/logging"
 
+	"reclaim/providers/aws/session"
 	"reclaim/store/bucket"
 )
 
@@ -40,11 +39,11 @@ type Bucket struct {
 // Open reads the AWS configuration. It sends no request.
 func Open(ctx context.Context, at Location) (*Bucket, error) {
 	transport := awshttp.NewBuildableClient().WithTransportOptions(func(t *http.Transport) { t.MaxIdleConnsPerHost = t.MaxIdleConns })
-	cfg, err := config.LoadDefaultConfig(ctx, config.WithRegion(at.Region), config.WithDefaultRegion(defaultRegion),
-		config.WithSharedConfigProfile(at.Profile), config.WithHTTPClient(transport), config.WithLogger(logging.Nop{}),
+	cfg, err := session.Load(ctx, session.Config{Region: at.Region, Profile: at.Profile},
+		config.WithDefaultRegion(defaultRegion), config.WithHTTPClient(transport),
 		config.WithCredentialsCacheOptions(func(o *aws.CredentialsCacheOptions) { o.ExpiryWindow = time.Minute }))
 	if err != nil {
-		return nil, fmt.Errorf("read the AWS configuration for %s: %w", at, err)
+		return nil, err
 	}
 	b := &Bucket{at: at, owner: optional(at.Owner)}
 	b.client.Store(s3.NewFromConfig(cfg, func(o *s3.Options) {

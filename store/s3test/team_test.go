@@ -39,7 +39,7 @@ func TestMain(m *testing.M) {
 
 // writeForever prints the ID of each record once the store has reported it written.
 func writeForever(url, dir string) error {
-	place, err := locate.Place(ctx, url, "")
+	place, err := locate.Defaults{}.Place(ctx, url)
 	if err != nil {
 		return err
 	}
@@ -92,7 +92,7 @@ func (t *team) want(err error, targets ...error) {
 
 // place is the store as a new machine sees it.
 func (t *team) place(url string) store.Place {
-	p, err := locate.Place(ctx, url, "")
+	p, err := locate.Defaults{}.Place(ctx, url)
 	t.must(err)
 	p.Dir = t.TempDir()
 	return p

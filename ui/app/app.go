@@ -8,6 +8,7 @@ import (
 	"context"
 	"fmt"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"reclaim/engine/deploy"
@@ -22,8 +23,10 @@ type App struct {
 	// Notify receives warnings and remarks for the user, from any goroutine. It may be nil.
 	Notify func(message string)
 
-	mu    sync.Mutex
-	store Store // nil until first used
+	mu      sync.Mutex
+	store   Store        // nil until first used
+	team    atomic.Value // the store again, if it is a team store
+	teamErr error        // why that did not open
 }
 
 // Env is what the application needs from outside. Package main provides it.
@@ -32,7 +35,8 @@ type Env struct {
 	Getwd  func() (string, error)
 	Clock  deploy.Clock
 
-	OpenStore func(location string, o StoreOptions) (Store, error)
+	OpenStore     func(location string, o StoreOptions) (Store, error)
+	NewStoreAdmin func(StoreOptions) StoreAdmin
 	// Discover finds the nearest store in a folder or above it.
 	Discover func(start string) (dir string, ok bool)
 	// Spooled calls line for each event that a run has written so far. Follow also waits for more, until ctx ends.
@@ -51,6 +55,8 @@ type Env struct {
 type Options struct {
 	StorePath        string
 	ReadOnly         bool // never write to the store, not even a lock file
+	Offline          bool // read a team store from this machine's copy only
+	StaysOpen        bool // a UI: reads never wait for a team store
 	Region           string
 	Profile          string
 	Scope            string        // ACCOUNT/REGION; picks among stacks of one name

@@ -32,13 +32,17 @@ type workspace struct {
 	earlier plan.Earlier
 }
 
-func (a *App) newWorkspace(id record.StackID) (*workspace, error) {
+// newWorkspace leaves the sealer to locate if the stack has no scope yet.
+func (a *App) newWorkspace(ctx context.Context, id record.StackID) (*workspace, error) {
 	st, err := a.Store()
 	if err != nil {
 		return nil, err
 	}
-	sealer, err := st.Sealer()
-	return &workspace{store: st, sealer: sealer, stack: id}, err
+	w := &workspace{store: st, stack: id}
+	if err = a.refreshCopy(ctx); err == nil && id.Scope != (resource.Scope{}) {
+		w.sealer, err = st.SealerOf(ctx, id)
+	}
+	return w, err
 }
 
 func (a *App) planEnv(w *workspace) plan.Env {
@@ -95,7 +99,7 @@ func verify(ctx context.Context, cloud resource.Cloud) (resource.Scope, error) {
 
 // openOffline opens a recorded stack in its own region, without any call.
 func (a *App) openOffline(ctx context.Context, id record.StackID) (*workspace, error) {
-	w, err := a.newWorkspace(id)
+	w, err := a.newWorkspace(ctx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -150,6 +154,9 @@ func (a *App) locate(ctx context.Context, w *workspace, region string, types []s
 	if a.Types.allLocal(types) {
 		w.stack.Scope = a.localScope()
 	} else if w.stack.Scope, err = verify(ctx, w.cloud); err != nil {
+		return err
+	}
+	if w.sealer, err = w.store.SealerOf(ctx, w.stack); err != nil {
 		return err
 	}
 	return config.check(w.stack.Scope)

@@ -27,7 +27,8 @@ const maxConfigBytes = 1 << 20
 type configFile struct {
 	path      string // absolute
 	stack     map[string]*stackConfig
-	transform bool // macros may be expanded through CloudFormation
+	store     string // a URL, an absolute path, or ""
+	transform bool   // macros may be expanded through CloudFormation
 }
 
 // stackConfig is one stack in reclaim.yaml. Flags override it. Its scope is checked, never assumed.
@@ -64,7 +65,7 @@ func (n *stackConfig) check(sc resource.Scope) error {
 // config returns the nearest reclaim.yaml, or nil if there is none or it lists no stacks.
 func (a *App) config() (*configFile, error) {
 	f, err := a.findConfig()
-	if f == nil || len(f.stack) == 0 {
+	if f == nil || len(f.stack) == 0 && f.store == "" {
 		return nil, err
 	}
 	return f, nil
@@ -157,7 +158,11 @@ func (r *configReader) read(src []byte) (*configFile, error) {
 		r.fail(&doc, "", "Add stacks: with a name and its template", "the file is empty")
 		return nil, r.problems
 	}
-	r.members(doc.Content[0], "", []string{"stacks", "transform"}, func(section string, key, v *yaml.Node) {
+	r.members(doc.Content[0], "", []string{"stacks", "store", "transform"}, func(section string, key, v *yaml.Node) {
+		if section == "store" {
+			f.store = r.store(v)
+			return
+		}
 		if section == "transform" {
 			if f.transform = v.Value == transformValue; !f.transform {
 				r.fail(v, section, "Write transform: "+transformValue, "found %s", describe(v))
@@ -172,7 +177,7 @@ func (r *configReader) read(src []byte) (*configFile, error) {
 			f.stack[name] = r.stack(name, key, v)
 		})
 	})
-	if len(r.problems) == 0 && len(f.stack) == 0 && !f.transform {
+	if len(r.problems) == 0 && len(f.stack) == 0 && !f.transform && f.store == "" {
 		r.fail(doc.Content[0], "", "Add stacks: with a name and its template", "it lists no stacks")
 	}
 	if len(r.problems) > 0 {

@@ -31,7 +31,7 @@ func (a *App) Counts(ctx context.Context, id record.StackID) (Counts, error) {
 		named := a.namedByPlan(last)
 		runs, runErr := runsOf(v, id)
 		records, _, recordErr := v.Records(id)
-		orphans, orphanErr := recovery.Orphans(v, id, named, a.Alive)
+		orphans, orphanErr := recovery.Orphans(v, id, named, a.alive)
 		if last != nil {
 			c.countPlan(last, named != nil && runOf(runs, last) == nil)
 		}

@@ -23,6 +23,12 @@ func (e *LockedError) Error() string {
 	if l.Alive == resource.Perhaps {
 		next = "Next, once you know that it has ended"
 	}
+	if l.Owner.Job != "" {
+		next = "See its job (" + l.Owner.Job + "). " + next
+	}
+	if !l.LastWrite.IsZero() {
+		next = "It last wrote at " + text.Stamp(l.LastWrite) + ". " + next
+	}
 	return fmt.Sprintf("%s is locked by %s %s (%s on %s, pid %d) since %s; its process is %s. %s: %s", l.Stack, l.Verb, l.Execution,
 		l.Owner.User, l.Owner.Host, l.Owner.PID, text.Stamp(l.Since), l.Liveness(), next, strings.Join(e.Next, "; "))
 }
@@ -65,7 +71,11 @@ func (a *App) lockOf(v record.View, id record.StackID) (*text.Hold, error) {
 }
 
 func (a *App) withLiveness(h record.Hold) *text.Hold {
-	return &text.Hold{Hold: h, Alive: a.Alive(h.Owner)}
+	lock := &text.Hold{Hold: h, Alive: a.alive(h.Owner)}
+	if st := a.teamStore(); st != nil {
+		lock.LastWrite = st.LastWrite(h.Stack)
+	}
+	return lock
 }
 
 // UnreadableLockError means that a stack's lock is damaged, so its owner is unknown.

@@ -24,7 +24,7 @@ func (a *App) expander(w *workspace) *macro.Expander {
 		return nil
 	}
 	return &macro.Expander{Service: cloud.Macros, Scope: w.stack.Scope, Dir: filepath.Join(w.store.Dir(), "macros"), Sealer: w.sealer,
-		Owner: a.Owner, Alive: a.Alive, Now: a.Now, Notify: a.notifyFact, Results: map[string][]byte{}}
+		Owner: a.Owner, Alive: a.alive, Now: a.Now, Notify: a.notifyFact, Results: map[string][]byte{}}
 }
 
 // cleanUpMacros deletes the temporary stacks of killed plans.

@@ -69,7 +69,7 @@ func (a *App) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...reco
 	return read(ctx, a, func(v record.View) (all []recovery.Orphan, _ error) {
 		for _, id := range ids {
 			last, _ := lastPlan(v, id) // "state check" reports an unreadable plan
-			found, err := recovery.Orphans(v, id, cmp.Or(wanted, a.namedByPlan(last)), a.Alive)
+			found, err := recovery.Orphans(v, id, cmp.Or(wanted, a.namedByPlan(last)), a.alive)
 			if err != nil {
 				return nil, err
 			}

@@ -77,7 +77,7 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, o plan.
 	if len(o.Selected) > 0 {
 		o.Notes = append(o.Notes, "This plan changes only "+ShortList(o.Selected)+", and what must change first.")
 	}
-	o.StoreDir, o.Set = w.store.Dir(), slices.Collect(maps.Keys(t.params))
+	o.StoreDir, o.Set = a.storeAnchor(w.store, w.graph.Path), slices.Collect(maps.Keys(t.params))
 	o.Notes, o.Expansions, o.CDK = append(o.Notes, w.assetNotes(ctx)...), t.expansions, t.cdk.basis()
 	p, err := plan.Make(ctx, a.planEnv(w), w.graph, w.stack, o)
 	if err != nil {

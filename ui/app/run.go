@@ -38,7 +38,7 @@ type Result struct {
 func (a *App) execute(ctx context.Context, w *workspace, ctl Control, run func(deploy.Env) (deploy.Outcome, error)) (deploy.Outcome, error) {
 	events := &spool{store: w.store, notify: a.notify}
 	defer events.close()
-	env := deploy.Env{Store: w.store, Cloud: w.cloud, Clock: a.Clock, Sealer: w.sealer, Owner: a.Owner(), Alive: a.Alive,
+	env := deploy.Env{Store: w.store, Cloud: w.cloud, Clock: a.Clock, Sealer: w.sealer, Owner: a.Owner(), Alive: a.alive,
 		Flags: a.flags(), Drain: ctl.Stop, Sink: events}
 	if ctl.Sink != nil {
 		env.Sink = text.Sinks(ctl.Sink, events)

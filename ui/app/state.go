@@ -102,12 +102,16 @@ func (a *App) ImportStore(ctx context.Context, file string) (*ImportedStore, err
 	if err != nil {
 		return nil, fmt.Errorf("import %s: %w. Nothing was changed", file, err)
 	}
+	keys, err := a.keyOfExport(file, export)
+	if err != nil {
+		return nil, err
+	}
 	a.warnInCI()
 	st, err := a.openStore(StoreOptions{Create: true, Import: true})
 	if err != nil {
 		return nil, err
 	}
-	if err := st.Import(ctx, export); err != nil {
+	if err := st.Import(ctx, export, keys); err != nil {
 		return nil, fmt.Errorf("%w. Name an empty or new store with --store", err)
 	}
 	return read(ctx, a, func(v record.View) (*ImportedStore, error) {

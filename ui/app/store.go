@@ -1,13 +1,13 @@
 package app
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
 	"sync"
+	"time"
 
 	"reclaim/engine/record"
 	"reclaim/engine/value"
@@ -20,8 +20,16 @@ type Store interface {
 	Dir() string
 	// ReadAhead loads the records of the stacks with this name, so that a later Read is fast.
 	ReadAhead(ctx context.Context, stack string) error
-	// Sealer hashes secrets. It has no key if the key file is missing.
-	Sealer() (value.Sealer, error)
+	// SealerOf hashes a stack's secrets. It has no key if the stack's key is missing.
+	SealerOf(ctx context.Context, stack record.StackID) (value.Sealer, error)
+	// ExportKeys returns the content of the key file, or nil.
+	ExportKeys(ctx context.Context) ([]byte, error)
+	// Copy describes this machine's copy of a team store.
+	Copy() *record.Copy
+	// LastWrite returns when the run that has a stack's lock last wrote to a team store.
+	LastWrite(stack record.StackID) time.Time
+	// ImportLog stores the evidence that a run printed into its log.
+	ImportLog(ctx context.Context, log io.Reader) ([]record.Evidence, error)
 	// SpoolWriter takes a run's events, one per line, for watchers in other processes.
 	SpoolWriter(run string) (io.WriteCloser, error)
 	// Check finds inconsistencies. known reports whether a type is supported.
@@ -35,7 +43,7 @@ type Store interface {
 	// Export returns everything except plans, and the number of unreadable records.
 	Export(ctx context.Context) (e record.Export, bad int, err error)
 	// Import fills an empty store and gives it a new ID.
-	Import(ctx context.Context, e *record.Export) error
+	Import(ctx context.Context, e *record.Export, keyFile []byte) error
 	Close() error
 }
 
@@ -46,6 +54,11 @@ type StoreOptions struct {
 	ReadOnly bool
 	AsItIs   bool         // refuse an older format instead of migrating it
 	Note     func(string) // receives remarks for the user
+
+	// For a team store:
+	Offline         bool   // read only this machine's copy
+	Background      bool   // open the copy at once and refresh it behind
+	Region, Profile string // unless its URL names them
 }
 
 // Store returns the store, and opens it on first use. If there is none, the error is record.ErrNoStore.
@@ -65,7 +78,12 @@ func (a *App) openStore(o StoreOptions) (Store, error) {
 	if !o.Create && !found {
 		return nil, a.noStore(location)
 	}
-	o.ReadOnly, o.Note = a.ReadOnly, func(m string) { a.notify("%s", m) }
+	if err := a.refuseSecondStore(location); err != nil {
+		return nil, err
+	}
+	if o = a.storeOptions(o); isURL(location) {
+		return a.openTeamStore(location, o)
+	}
 	st, err := a.OpenStore(location, o)
 	switch {
 	case errors.Is(err, record.ErrNoStore):
@@ -77,23 +95,32 @@ func (a *App) openStore(o StoreOptions) (Store, error) {
 	return st, nil
 }
 
-// StoreLocation returns where the store is, or would be created. found is true if it was named or discovered.
-func (a *App) StoreLocation() (location string, found bool, err error) {
-	if named := a.namedStore(); named != "" {
-		location, err = filepath.Abs(named)
-		return location, true, err
-	}
-	wd, err := a.Getwd()
-	if err != nil {
-		return "", false, err
-	}
-	if dir, ok := a.Discover(wd); ok {
-		return dir, true, nil
-	}
-	return filepath.Join(wd, ".reclaim"), false, nil
+func (a *App) storeOptions(o StoreOptions) StoreOptions {
+	o.ReadOnly, o.Offline, o.Background, o.Region, o.Profile = a.ReadOnly, a.Offline, a.StaysOpen, a.Region, a.Profile
+	o.Note = func(m string) { a.notify("%s", m) }
+	return o
 }
 
-func (a *App) namedStore() string { return cmp.Or(a.StorePath, a.Getenv("RECLAIM_STORE")) }
+// openTeamStore reports a missing store as a plain error, because no plan creates one.
+func (a *App) openTeamStore(url string, o StoreOptions) (Store, error) {
+	switch {
+	case a.Offline && !a.ReadOnly && !a.StaysOpen:
+		return nil, errOfflineWrite
+	case a.teamErr != nil && !a.StaysOpen: // a command waits for the bucket only once
+		return nil, a.teamErr
+	}
+	st, err := a.OpenStore(url, o)
+	switch {
+	case errors.Is(err, record.ErrNoStore):
+		a.teamErr = errors.New(err.Error())
+	case err != nil:
+		a.teamErr = fmt.Errorf("open store %s: %w", StoreName(url), err)
+	default:
+		a.store, a.teamErr = st, nil
+		a.team.Store(st)
+	}
+	return a.store, a.teamErr
+}
 
 // Close closes the store if it is open.
 func (a *App) Close() error {
@@ -132,11 +159,11 @@ func (a *App) prefetch(ctx context.Context, stack string) (wait func()) {
 func (a *App) warnInCI() {
 	location, _, err := a.StoreLocation()
 	wd, wdErr := a.Getwd()
-	if a.Getenv("CI") == "" || err != nil || wdErr != nil || a.namedStore() != "" && !isInside(wd, location) {
+	if a.Getenv("CI") == "" || err != nil || wdErr != nil || isURL(location) || a.namedStore() != "" && !isInside(wd, location) {
 		return
 	}
 	a.notify("warning: CI is set and the store %s is inside the workspace. If the runner dies, you lose the only record of "+
-		"what it was creating. Move the store with --store or RECLAIM_STORE", location)
+		"what it was creating. Move the store with --store or RECLAIM_STORE, or to S3 with reclaim store move", location)
 }
 
 func isInside(dir, path string) bool {

@@ -61,7 +61,7 @@ func (a *App) openTemplate(ctx context.Context, t *target) (w *workspace, err er
 			return nil, err
 		}
 	}
-	if w, err = a.newWorkspace(record.StackID{Name: t.name}); err != nil {
+	if w, err = a.newWorkspace(ctx, record.StackID{Name: t.name}); err != nil {
 		return nil, err
 	}
 	w.graph, w.earlier = graph, t.earlier

@@ -57,6 +57,9 @@ func (a *App) Watch(ctx context.Context, lock record.Hold, sink event.Sink) (dep
 	if err != nil {
 		return o, err
 	}
+	if a.runsElsewhere(lock.Execution) {
+		return a.watchJournal(ctx, lock, sink)
+	}
 	running, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	go a.stopWhenDead(running, lock.Owner, stop)
@@ -103,7 +106,7 @@ func (a *App) afterDeath(ctx context.Context, dead record.Hold) (deploy.Outcome,
 }
 
 func (a *App) stopWhenDead(ctx context.Context, owner record.Owner, stop context.CancelCauseFunc) {
-	for a.Alive(owner) != resource.No {
+	for a.alive(owner) != resource.No {
 		select {
 		case <-ctx.Done():
 			return

@@ -23,6 +23,7 @@ type completer func(ctx context.Context, args []string) []string
 func (s *session) complete(with completer, directive cobra.ShellCompDirective) cobra.CompletionFunc {
 	return func(c *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 		s.app.Notify = nil // the shell would show it in the middle of the line
+		s.app.Offline = true
 		found := slices.DeleteFunc(with(c.Context(), args), func(w string) bool { return !strings.HasPrefix(w, typed) })
 		slices.Sort(found)
 		return slices.Compact(found), directive

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -17,7 +18,8 @@ import (
 
 type lockJSON struct {
 	record.Hold
-	Alive resource.Tri `json:"alive"`
+	Alive     resource.Tri `json:"alive"`
+	LastWrite time.Time    `json:"lastWrite,omitzero"` // in a team store
 }
 
 type lockedJSON struct {
@@ -34,7 +36,7 @@ func lockToJSON(lock *text.Hold) *lockJSON {
 	if lock == nil {
 		return nil
 	}
-	return &lockJSON{lock.Hold, lock.Alive}
+	return &lockJSON{lock.Hold, lock.Alive, lock.LastWrite}
 }
 
 func (s *session) unlockedStack(ctx context.Context, typed string) (record.StackID, error) {

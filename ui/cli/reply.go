@@ -13,6 +13,7 @@ import (
 	"unicode/utf16"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/record"
 	"reclaim/engine/template"
 	"reclaim/engine/words"
 	"reclaim/ui/app"
@@ -26,6 +27,7 @@ type reply struct {
 	text     string // printed without --json
 	codes    []int
 	problems []Problem
+	copy     *record.Copy
 }
 
 // Problem is one error or obstacle, with its exit code.
@@ -43,12 +45,13 @@ type Problem struct {
 
 // replyJSON is the value that --json prints.
 type replyJSON struct {
-	Schema   int       `json:"schema"`
-	Command  string    `json:"command"`
-	Exit     int       `json:"exit"`
-	Stack    *string   `json:"stack"`
-	Result   any       `json:"result"`
-	Problems []Problem `json:"problems"`
+	Schema   int          `json:"schema"`
+	Command  string       `json:"command"`
+	Exit     int          `json:"exit"`
+	Stack    *string      `json:"stack"`
+	Result   any          `json:"result"`
+	Problems []Problem    `json:"problems"`
+	Copy     *record.Copy `json:"copy,omitempty"` // of a team store
 }
 
 const replySchema = 1
@@ -104,6 +107,7 @@ func (s *session) finish(err error) int {
 
 func (s *session) print() error {
 	if s.json {
+		s.rep.copy = s.app.StoreCopy()
 		return cmp.Or(s.rep.printJSON(s.out, s.command), s.out.Flush())
 	}
 	s.flushText()
@@ -134,7 +138,7 @@ func (s *session) flushText() {
 }
 
 func (r *reply) printJSON(w io.Writer, name string) error {
-	j := replyJSON{Schema: replySchema, Command: name, Exit: r.exitCode(), Result: r.result, Problems: orEmpty(r.problems)}
+	j := replyJSON{Schema: replySchema, Command: name, Exit: r.exitCode(), Result: r.result, Problems: orEmpty(r.problems), Copy: r.copy}
 	if r.stack != "" {
 		j.Stack = &r.stack
 	}

@@ -37,7 +37,10 @@ and --scope choose; without them, the one that has resources is meant.
 		DisableAutoGenTag: true,
 		Args:              commandOrFile,
 		Version:           s.Build.Version,
-		RunE:              s.writes(func(ctx context.Context, args []string) error { return s.ui(ctx, &source, args) }),
+		RunE: s.writes(func(ctx context.Context, args []string) error {
+			s.app.StaysOpen = true
+			return s.ui(ctx, &source, args)
+		}),
 	}
 	root.SetIn(s.Stdin)
 	root.SetOut(&s.help)
@@ -51,7 +54,7 @@ and --scope choose; without them, the one that has resources is meant.
 	addGroup(root, "Every day:", s.validateCommand(), s.planCommand(), s.showCommand(), s.deployCommand(), s.statusCommand(),
 		s.outputCommand(), s.driftCommand(), s.historyCommand(), s.destroyCommand())
 	addGroup(root, "When a run went wrong:", s.recoverCommand(), s.rollbackCommand(), s.lockCommand(), s.orphansCommand())
-	addGroup(root, "More:", s.graphCommand(), s.stateCommand(), s.typesCommand(), s.simCommand(),
+	addGroup(root, "More:", s.graphCommand(), s.stateCommand(), s.storeCommand(), s.typesCommand(), s.simCommand(),
 		s.demoCommand(), s.manCommand(), s.versionCommand())
 	root.SetHelpCommandGroupID("More:")
 	root.SetCompletionCommandGroupID("More:")
@@ -62,7 +65,8 @@ and --scope choose; without them, the one that has resources is meant.
 }
 
 func (s *session) globalFlags(f *pflag.FlagSet) {
-	f.StringVar(&s.app.StorePath, "store", "", "`PATH` of the store (default: $RECLAIM_STORE, or the nearest .reclaim)")
+	f.StringVar(&s.app.StorePath, "store", "", "`PATH` or s3:// URL (default: $RECLAIM_STORE, reclaim.yaml, .reclaim)")
+	f.BoolVar(&s.app.Offline, "offline", false, "read a team store from this machine's copy")
 	f.StringVar(&s.app.Region, "region", "", "AWS `REGION`")
 	f.StringVar(&s.app.Profile, "profile", "", "AWS `PROFILE`")
 	f.DurationVar(&s.app.VisibilityDelay, "visibility-delay", 0, "give AWS at least this `TIME` to show a new resource, such as 2m")

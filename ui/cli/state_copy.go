@@ -18,6 +18,7 @@ type copyJSON struct {
 	Bytes   int64    `json:"bytes"`
 	Store   string   `json:"store"` // its ID
 	LeftOut []string `json:"leftOut"`
+	Key     string   `json:"key,omitempty"` // path of the hash key beside it
 }
 
 type importedJSON struct {
@@ -30,8 +31,8 @@ func (s *session) stateBackupCommand() *cobra.Command {
 		Use:   "backup [FILE]",
 		Short: "Copy the store",
 		Long: `Writes a consistent copy of store.db to FILE or into the store's folder, even
-during a deploy. It never overwrites a file. The copy does not include hash.key
-or emergency files.
+during a deploy. It never overwrites a file. The key that compares secrets goes
+to FILE.key; in another folder, restore that as hash.key.
 
 To restore it, stop everything that uses the store and copy it over store.db.
 If a stack was deployed after the backup, plan warns, and deploy only takes
@@ -59,9 +60,20 @@ func (s *session) stateBackup(ctx context.Context, args []string) error {
 	if err != nil {
 		return fmt.Errorf("check the backup: %w", err)
 	}
-	s.rep.result = copyJSON{path, info.Size(), st.ID(), []string{"hash.key", "event files and emergency files"}}
+	j := &copyJSON{Path: path, Bytes: info.Size(), Store: st.ID(), LeftOut: []string{"hash.key", "event files and emergency files"}}
+	s.rep.result = j
 	s.rep.text = fmt.Sprintf("copied the store to %s (%d bytes). hash.key is not in it: keep a copy of that too.\n", clean.Clean(path), info.Size())
-	return nil
+	if len(args) == 0 { // it lies beside hash.key
+		return nil
+	}
+	return s.saveKey(ctx, j)
+}
+
+func (s *session) saveKey(ctx context.Context, j *copyJSON) (err error) {
+	if j.Key, err = s.app.SaveKey(ctx, j.Path); j.Key != "" {
+		s.printf("Saved hash.key as %s. Keep it private, and take it along to another machine.", j.Key)
+	}
+	return err
 }
 
 func (s *session) stateExportCommand() *cobra.Command {
@@ -70,8 +82,8 @@ func (s *session) stateExportCommand() *cobra.Command {
 		Use:   "export",
 		Short: "Write the store as JSON",
 		Long: `Prints all records, notes, journals and locks as one JSON document. The same
-state always gives the same bytes. Secrets appear only as keyed hashes. The key,
-plans and events are left out.`,
+state always gives the same bytes. Secrets appear only as keyed hashes. Plans
+and events are left out. With --out, the key of those hashes goes to FILE.key.`,
 		Args: s.checkArgs,
 		RunE: s.reads(func(ctx context.Context, _ []string) error { return s.stateExport(ctx, out) }),
 	}
@@ -106,12 +118,13 @@ func (s *session) stateExport(ctx context.Context, out string) error {
 	if err := app.CreateFile(out, []byte(content)); err != nil {
 		return fmt.Errorf("write export: %w", err)
 	}
-	s.rep.result = copyJSON{out, int64(len(content)), export.Store, export.LeftOut}
+	j := &copyJSON{Path: out, Bytes: int64(len(content)), Store: export.Store, LeftOut: export.LeftOut}
+	s.rep.result = j
 	s.printf("exported %s to %s (%d bytes). Left out:", text.Plural(len(export.Stacks), "stack", "stacks"), out, len(content))
 	for _, what := range export.LeftOut {
 		s.printf("  %s", what)
 	}
-	return nil
+	return s.saveKey(ctx, j)
 }
 
 func (s *session) stateImportCommand() *cobra.Command {
@@ -119,8 +132,8 @@ func (s *session) stateImportCommand() *cobra.Command {
 		Use:   "import FILE",
 		Short: "Fill a new or empty store from an export",
 		Long: `Checks the whole export, then imports it in one transaction. The store gets a new
-ID and remembers the old one. Copy hash.key into the store's folder first, or
-every secret will count as changed.`,
+ID and remembers the old one. It takes the hash key from FILE.key. Without that
+key, every secret counts as changed once.`,
 		Args: s.checkArgs,
 		RunE: s.writes(s.stateImport),
 	}

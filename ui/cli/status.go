@@ -68,8 +68,8 @@ func (s *session) status(ctx context.Context) error {
 	for i := range stacks {
 		list = append(list, stackToJSON(&stacks[i], nil))
 	}
-	location, _, err := s.app.StoreLocation()
-	s.rep.result, s.rep.text = list, "store "+clean.Clean(location)+"\n\n"+s.page().Status(stacks)
+	heading, err := s.storeHeading()
+	s.rep.result, s.rep.text = list, heading+"\n"+s.page().Status(stacks)
 	return err
 }
 

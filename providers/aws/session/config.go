@@ -1,0 +1,27 @@
+package session
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/aws/aws-sdk-go-v2/aws"
+	"github.com/aws/aws-sdk-go-v2/config"
+	"github.com/aws/smithy-go/logging"
+)
+
+// Load reads the SDK's configuration. It calls no service.
+func Load(ctx context.Context, c Config, opts ...func(*config.LoadOptions) error) (aws.Config, error) {
+	at := &endpoint{}
+	cfg, err := config.LoadDefaultConfig(ctx, append(opts, config.WithRegion(c.Region), config.WithSharedConfigProfile(c.Profile),
+		config.WithAssumeRoleCredentialOptions(at.assume))...)
+	if missing, ok := errors.AsType[config.SharedConfigProfileNotExistError](err); ok {
+		return cfg, fmt.Errorf("read AWS configuration: %w; give an existing one with --profile or AWS_PROFILE", missing)
+	}
+	if err != nil {
+		return cfg, fmt.Errorf("read AWS configuration: %w", err)
+	}
+	at.base = cfg.BaseEndpoint
+	cfg.Logger = logging.Nop{} // the SDK's logger would write into the UI
+	return cfg, nil
+}

@@ -1,0 +1,60 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+)
+
+// StoreAdmin works on whole stores. A location is a folder or a URL.
+type StoreAdmin interface {
+	// Template returns a CloudFormation template with the bucket and who may use it.
+	Template(location string) ([]byte, error)
+	Init(ctx context.Context, location string) (created bool, err error)
+	Upgrade(ctx context.Context, location string) (upgraded bool, err error)
+	Move(ctx context.Context, from, to string) (record.Transfer, error)
+	Restore(ctx context.Context, from, to string, until time.Time) (record.Transfer, error)
+}
+
+var errOfflineWrite = errors.New("--offline works only with commands that just read the store, such as status")
+
+// Admin returns the operations on whole stores.
+func (a *App) Admin() (StoreAdmin, error) {
+	if a.Offline {
+		return nil, errOfflineWrite
+	}
+	return a.NewStoreAdmin(a.storeOptions(StoreOptions{})), nil
+}
+
+// teamStore returns the open store if it is a team store. It never waits, so it is safe inside a read.
+func (a *App) teamStore() Store {
+	st, _ := a.team.Load().(Store)
+	return st
+}
+
+// StoreCopy says how old this machine's copy of a team store is. It is nil for a local store, and before the first read.
+func (a *App) StoreCopy() *record.Copy {
+	if st := a.teamStore(); st != nil {
+		return st.Copy()
+	}
+	return nil
+}
+
+// refreshCopy brings the copy of a team store up to date before it is compared with AWS, unless opening it just did.
+func (a *App) refreshCopy(ctx context.Context) error {
+	if c := a.StoreCopy(); c == nil || c.Problem == "" && !a.StaysOpen {
+		return nil
+	}
+	return a.teamStore().Read(record.Latest(ctx), func(record.View) error { return nil })
+}
+
+// alive reports whether a run's process still exists. CI runners share host names, so in a team another boot proves nothing.
+func (a *App) alive(o record.Owner) resource.Tri {
+	if a.teamStore() != nil && o.BootID != a.Owner().BootID {
+		return resource.Perhaps
+	}
+	return a.Alive(o)
+}
