@@ -3,7 +3,6 @@ package s3test
 import (
 	"bytes"
 	"context"
-	"fmt"
 	"io"
 	"log"
 	"maps"
@@ -96,8 +95,7 @@ func (r *Request) ArriveLate(delay time.Duration) {
 // Refuse answers with an error of S3, and returns that answer's header.
 func (r *Request) Refuse(status int, code string) http.Header {
 	r.answer = httptest.NewRecorder()
-	r.answer.WriteHeader(status)
-	fmt.Fprintf(r.answer, "<Error><Code>%s</Code><Message>refused</Message></Error>", code)
+	writeError(r.answer, status, code)
 	return r.answer.Header()
 }
 

@@ -65,7 +65,7 @@ func (n *stackConfig) check(sc resource.Scope) error {
 // config returns the nearest reclaim.yaml, or nil if there is none or it lists no stacks.
 func (a *App) config() (*configFile, error) {
 	f, err := a.findConfig()
-	if f == nil || len(f.stack) == 0 && f.store == "" {
+	if f == nil || len(f.stack) == 0 {
 		return nil, err
 	}
 	return f, nil

@@ -67,7 +67,7 @@ func (a *App) Rebuild(ctx context.Context, r *Rebuilding, ctl Control) (Result, 
 	if err := a.descendFrom(ctx, r.Stores); err != nil {
 		return Result{}, err
 	}
-	w, err := a.newWorkspace(r.Stack)
+	w, err := a.newWorkspace(ctx, r.Stack)
 	if err != nil {
 		return Result{}, err
 	}

@@ -58,7 +58,7 @@ var storeLine = regexp.MustCompile(`(?i)\bstore["']?\s*:|(s3|file)://`)
 
 // configuredStore returns the store that reclaim.yaml names, or "".
 func (a *App) configuredStore() (string, error) {
-	f, err := a.config()
+	f, err := a.findConfig()
 	if problems, ok := errors.AsType[template.Problems](err); ok {
 		if text, readErr := os.ReadFile(problems[0].File); readErr == nil && !storeLine.Match(text) {
 			return "", nil // a typo elsewhere must not stop status

@@ -1,0 +1,113 @@
+//go:build crash
+
+package crashtest
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"reclaim/engine/record"
+	"reclaim/store/s3test"
+)
+
+const (
+	deadRunners = 20
+	runnerJob   = "https://ci.example.com/jobs/7"
+)
+
+// A runner is killed at a random moment of a deploy, and its folder is deleted. A machine that shares only the bucket
+// sees who has the lock, takes it, recovers and finishes (S54).
+func TestAnotherMachineFinishesADeadRunnersDeploy(t *testing.T) {
+	server, seed := s3test.MinIO(t), cmp.Or(*killSeed, rand.Uint64())
+	t.Logf("again with: -seed %d", seed)
+	first := newRunner(t, s3test.URL(server, "measured"))
+	took := first.measure(life[0])
+	for n := range deadRunners {
+		t.Run(fmt.Sprint("moment ", n+1), func(t *testing.T) {
+			t.Parallel()
+			fraction, took := rand.New(rand.NewPCG(seed, uint64(n))).Float64(), took
+			for try := 0; took > 0; try++ { // a deploy that ended first does not count
+				runner := newRunner(t, s3test.URL(server, fmt.Sprint("kill", n, "-", try)))
+				took = runner.loseMachine(time.Duration(fraction * float64(took)))
+			}
+		})
+	}
+}
+
+func newRunner(t *testing.T, url string) *world {
+	w := newWorld(t, "0.1", "4") // a call's deadline must outlast the commit before it
+	w.cloud, w.team = farSim(t).cloud, url
+	if a := w.reclaim(nil, "store", "init", "--yes"); a.Exit != 0 {
+		t.Fatal(a.text)
+	}
+	return w
+}
+
+func (w *world) teamEnv() []string {
+	if w.team == "" {
+		return nil
+	}
+	return []string{"RECLAIM_STORE=" + w.team, "AWS_ACCESS_KEY_ID=" + s3test.AccessKey, "AWS_SECRET_ACCESS_KEY=" + s3test.SecretKey,
+		"XDG_CACHE_HOME=" + w.path("cache"), "RECLAIM_JOB_URL=" + runnerJob}
+}
+
+// storeDir returns the folder of the store, or of this machine's copy.
+func (w *world) storeDir() string {
+	if copies, _ := filepath.Glob(w.path("cache/reclaim/stores/*")); len(copies) > 0 {
+		return copies[0]
+	}
+	return w.path("store")
+}
+
+// loseMachine kills a deploy and finishes it from another machine. If the deploy had already ended, it returns how long that took.
+func (w *world) loseMachine(after time.Duration) (ended time.Duration) {
+	r, began := w.begin("first")
+	time.Sleep(time.Until(began.Add(after)))
+	r.cmd.Process.Kill()
+	r.wait()
+	lasted, there := w.lasted(began), w.cloud.objects(w.t)
+	must(w.t, os.RemoveAll(w.dir))
+
+	laptop := newWorld(w.t, w.scale, w.parallel)
+	laptop.cloud, laptop.team = w.cloud, w.team
+	lock := laptop.shownLock()
+	if lock == nil {
+		return lasted
+	}
+	if lock.Owner.PID != r.cmd.Process.Pid || lock.Owner.Job != runnerJob || lock.LastWrite.IsZero() {
+		w.t.Errorf("status shows the lock as %+v", lock)
+	}
+	records := laptop.records()
+	w.t.Logf("killed after %s with %d records; uncertain: %q", after.Round(time.Millisecond), len(records), uncertain(records, there))
+	if a := laptop.reclaim(nil, laptop.verb("first")...); a.Exit != 5 {
+		if laptop.hold() == nil && a.Exit == 0 { // the release was on its way
+			return lasted
+		}
+		w.t.Fatalf("a deploy of the locked stack ended with %d:\n%s", a.Exit, a.text)
+	}
+	laptop.recover()
+	laptop.finish("first")
+	if d := laptop.damage(life[0], there); d != (damage{}) {
+		w.t.Errorf("%+v", d)
+	}
+	return 0
+}
+
+type shownLock struct {
+	record.Hold
+	LastWrite time.Time
+}
+
+func (w *world) shownLock() *shownLock {
+	var stacks []struct{ Hold *shownLock }
+	if a := w.reclaim(nil, "status"); json.Unmarshal(a.Result, &stacks) != nil || len(stacks) != 1 {
+		w.t.Fatal(a.text)
+	}
+	return stacks[0].Hold
+}
