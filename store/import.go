@@ -16,7 +16,7 @@ import (
 // whose fence would count (SAFETY S33). Nothing else may use s meanwhile.
 func (s *Store) Import(ctx context.Context, e *record.Export, keyFile []byte) error {
 	if s.team != nil {
-		return errors.New("an export cannot be imported into a team store. Import it into a new folder, then run reclaim store move")
+		return errors.New("this needs a local store; reclaim store move can then merge that into the team store")
 	}
 	keys, err := s.keysAfter(keyFile)
 	if err != nil {

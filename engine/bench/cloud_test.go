@@ -107,7 +107,7 @@ func (s shape) benchmark(b *testing.B) {
 	for b.Loop() {
 		times := map[string][]time.Duration{}
 		for range cloudRounds {
-			startSlowCloud(b)
+			startSlowCloud(b, callTime)
 			dir := b.TempDir()
 			write(b, filepath.Join(dir, "bench.yaml"), text)
 			for _, args := range commands {
@@ -123,9 +123,9 @@ func (s shape) benchmark(b *testing.B) {
 	}
 }
 
-// startSlowCloud points the environment at a new simulated cloud that takes callTime for each answer.
-func startSlowCloud(b *testing.B) {
-	sim, err := awssim.New(awssim.Config{ID: "sim-bench", Latency: callTime})
+// startSlowCloud points the environment at a new simulated cloud that takes latency for each answer.
+func startSlowCloud(b *testing.B, latency time.Duration) {
+	sim, err := awssim.New(awssim.Config{ID: "sim-bench", Latency: latency})
 	if err != nil {
 		b.Fatal(err)
 	}

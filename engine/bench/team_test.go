@@ -22,6 +22,7 @@ const (
 // BenchmarkTeamStore deploys 100 roles from machines that have no copy of the store yet.
 // Targets: at most 3 times the local store's time, and four machines with four stacks in at most 1.6 times the time of one.
 func BenchmarkTeamStore(b *testing.B) {
+	binary(b)
 	for b.Loop() {
 		var local, one, four []time.Duration
 		for range rounds {

@@ -86,7 +86,7 @@ func (a *App) descendFrom(ctx context.Context, lost []string) error {
 	if err != nil || !slices.ContainsFunc(lost, func(id string) bool { return !slices.Contains(known, id) }) {
 		return err
 	}
-	if err := st.Import(ctx, &record.Export{Format: record.ExportFormat, Store: lost[0], Ancestors: lost[1:]}); err != nil {
+	if err := st.Import(ctx, &record.Export{Format: record.ExportFormat, Store: lost[0], Ancestors: lost[1:]}, nil); err != nil {
 		return words.RebuildStranger.With(ShortList(lost), err)
 	}
 	return nil

@@ -66,6 +66,7 @@ type world struct {
 	scale    string // of windows, deadlines and delays
 	parallel string
 	texts    map[string]string
+	team     string // URL of a team store, or ""
 }
 
 // newWorld lays out the folder; the cloud is the caller's to set.
@@ -167,7 +168,7 @@ func (w *world) start(env []string, args ...string) *run {
 	r.cmd.Dir = w.path("stack")
 	r.cmd.Env = append([]string{"PATH=" + os.Getenv("PATH"), "HOME=" + w.dir, "RECLAIM_STORE=" + w.path("store"), "RECLAIM_TIME_SCALE=" + w.scale,
 		"AWS_ENDPOINT_URL=" + w.cloud.url(), "AWS_REGION=" + region, "AWS_ACCESS_KEY_ID=AKIDEXAMPLE", "AWS_SECRET_ACCESS_KEY=secret",
-		"AWS_EC2_METADATA_DISABLED=true"}, env...)
+		"AWS_EC2_METADATA_DISABLED=true"}, append(w.teamEnv(), env...)...)
 	r.cmd.Stdout, r.cmd.Stderr = &r.out, &r.notes
 	must(w.t, r.cmd.Start())
 	return r
@@ -237,7 +238,7 @@ func (w *world) verb(name string) []string {
 // reads looks at the stack in the store itself: the program is started only for what it does. f is not called where nothing was committed.
 func (w *world) reads(f func(record.View, record.StackID) error) {
 	w.t.Helper()
-	s, err := store.Open(w.path("store"), store.Options{ReadOnly: true})
+	s, err := store.Open(w.storeDir(), store.Options{ReadOnly: true})
 	if errors.Is(err, record.ErrNoStore) {
 		return
 	}
