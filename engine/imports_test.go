@@ -36,19 +36,20 @@ var rules = map[string][]string{
 	"engine/template": {"engine/asset", "engine/value", "engine/resource", "engine/command", "engine/words"},
 	"engine/delta":    {"engine/value"},
 	"engine/diff":     {"engine/value", "engine/resource", "engine/words"},
+	"engine/cfn":      {"engine/words"},
 	"engine/look":     {"engine/resource"},
 	"engine/recovery": {"engine/schedule", "engine/look", "engine/words", "engine/value", "engine/resource", "engine/record", "engine/diff", "engine/crash"},
 	"engine/plan": {
-		"engine/value", "engine/resource", "engine/record", "engine/template", "engine/diff", "engine/look", "engine/recovery",
+		"engine/cfn", "engine/value", "engine/resource", "engine/record", "engine/template", "engine/diff", "engine/look", "engine/recovery",
 		"engine/schedule", "engine/crash", "engine/command", "engine/words",
 	},
 	"engine/deploy": {
-		"engine/value", "engine/resource", "engine/record", "engine/template", "engine/diff", "engine/look", "engine/recovery",
+		"engine/cfn", "engine/value", "engine/resource", "engine/record", "engine/template", "engine/diff", "engine/look", "engine/recovery",
 		"engine/plan", "engine/event", "engine/schedule", "engine/crash", "engine/command", "engine/words",
 	},
 
-	"providers": {"engine/resource", "engine/value", "engine/crash", "engine/asset", "engine/assembly", "engine/macro", "providers/..."},
-	"providers/aws/...": {"engine/resource", "engine/value", "engine/words", "engine/crash", "engine/command",
+	"providers": {"engine/cfn", "engine/resource", "engine/value", "engine/crash", "engine/asset", "engine/assembly", "engine/macro", "providers/..."},
+	"providers/aws/...": {"engine/cfn", "engine/resource", "engine/value", "engine/words", "engine/crash", "engine/command",
 		"engine/asset", "engine/assembly", "providers/aws/..."},
 	"providers/std/...":      {"engine/resource", "engine/value", "engine/crash"},
 	"providers/aws/registry": nil,
@@ -83,7 +84,7 @@ var others = map[string][]string{
 	"github.com/spf13/...":   {"ui/cli/..."},
 	"charm.land/...":         {"ui/..."},
 	"charm.land/bubbles/...": {"ui/tui/widget", "ui/tui/bench"},
-	"go.yaml.in/yaml/v3/...": {"engine/template", "ui/app"},
+	"go.yaml.in/yaml/v3/...": {"engine/cfn", "engine/template", "ui/app"},
 }
 
 func TestImportsPointOneWay(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 
 	"reclaim/engine/assembly"
 	"reclaim/engine/asset"
+	"reclaim/engine/cfn"
 	"reclaim/engine/macro"
 	"reclaim/providers/aws/assets"
 	"reclaim/providers/aws/cloudformation"
@@ -17,6 +18,9 @@ func (c *Cloud) Publisher() asset.Publisher { return assets.New(c.aws) }
 
 // Macros returns what expands macros.
 func (c *Cloud) Macros() macro.Service { return cloudformation.Open(c.aws) }
+
+// CloudFormation returns the service from which stacks are taken over.
+func (c *Cloud) CloudFormation() cfn.Service { return cloudformation.Open(c.aws) }
 
 // ContextValue implements assembly.Resolver.
 func (c *Cloud) ContextValue(ctx context.Context, l assembly.Lookup) (any, error) {

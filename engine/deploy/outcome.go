@@ -164,6 +164,8 @@ func (s *shared) next(codes []int, counts map[event.Result]int, uncertain []reco
 func GoesOn(cut record.Execution, stack string) []string {
 	only := command.Each("--only", cut.Only)
 	switch {
+	case cut.Verb == record.VerbImport || cut.Verb == record.VerbLetGo:
+		return []string{"import", "--from-cloudformation", cut.Stack.Name}
 	case cut.Of != "":
 		return append([]string{"rollback", cut.Of}, only...)
 	case cut.Gen > 0: // not the resource as a whole, whose other generation may be the live one

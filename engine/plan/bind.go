@@ -86,7 +86,7 @@ func basisOf(ctx context.Context, env Env, stack record.StackID, planned *record
 		runs, err := v.Executions(stack)
 		out.StackID = record.StackIDOf(runs)
 		for _, a := range record.Used(runs) {
-			if a.Kind == resource.LookupZones {
+			if a.Kind == resource.LookupZones || a.Kind == resource.LookupNestedID {
 				out.Answers = append(out.Answers, a)
 			}
 		}

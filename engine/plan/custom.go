@@ -33,7 +33,7 @@ func (s *Subject) observeCustom(ctx context.Context, env Env) error {
 	if !ok {
 		return nil // the type has changed, which decideCustom refuses
 	}
-	r, c := s.Record, &Custom{Secrets: &Secrets{handler: h, sealer: s.Sealer}}
+	r, c := s.Record, &Custom{Secrets: NewSecrets(h, s.Sealer)}
 	if s.Custom, s.Look.Err = c, c.Secrets.load(ctx, r); s.Look.Err == nil {
 		if c.Next = s.nextRequest(); c.Next.Type != "" && c.Next.Physical != createFailed {
 			c.Loss, s.Look.Err = h.Loss(ctx, c.Next)
@@ -102,7 +102,7 @@ func (s Subject) decideCustom(it *Item) {
 	case s.Custom.Next.Type != "":
 		s.planCustomUpdate(it)
 	case r.Status != record.Made || [2]string{r.DeletionPolicy, r.UpdateReplacePolicy} != s.Policies ||
-		!slices.Equal(r.DependsOn, s.Refs) || !value.Equal(value.OfMap(r.Params), value.OfMap(it.Desired)):
+		!slices.Equal(r.DependsOn, s.Refs) || !value.Equal(value.OfMap(s.Sealer.SealMap(r.Params)), value.OfMap(it.Desired)):
 		it.act(Update, GrantChange, words.CustomRecordOnly.With())
 	default:
 		it.Action = Noop

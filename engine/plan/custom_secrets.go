@@ -24,6 +24,11 @@ type Secrets struct {
 	byHash  value.Map
 }
 
+// NewSecrets returns an empty set.
+func NewSecrets(h resource.Handler, sealer value.Sealer) *Secrets {
+	return &Secrets{handler: h, sealer: sealer}
+}
+
 func (s *Secrets) load(ctx context.Context, r *record.Record) error {
 	if r == nil || r.Custom == nil || r.Custom.Secrets == "" {
 		return nil

@@ -24,7 +24,9 @@ func basis(env Env, g *template.Graph) record.Basis {
 
 // Refusals are the codes of plans that are not made for the sake of other stacks.
 var Refusals = []words.Code{words.ExportTaken, words.ExportInUse, words.ExportMoves, words.StackImported, words.ImportStale,
-	words.PlanIsAPreview, words.StackProtected, words.MacroNotPlanned}
+	words.PlanIsAPreview, words.StackProtected, words.MacroNotPlanned,
+	words.ImportDiffers, words.ImportExportUsed, words.ImportNameTaken, words.ImportNotFound, words.ImportOutput, words.ImportOwned,
+	words.ImportProtected, words.ImportUnmatched, words.ImportUnstable}
 
 // exports refuses a plan that would take an export from the stacks that import it, or make one that another stack has.
 func (m *maker) exports(ctx context.Context, p *Plan) error {
@@ -131,7 +133,7 @@ func exportsHold(ctx context.Context, env Env, p *Plan) error {
 // exportedElsewhere refuses names that stacks of CloudFormation export.
 func (m *maker) exportedElsewhere(ctx context.Context, names []resource.Lookup) error {
 	cloud, ok := m.env.Cloud.(resource.Answerer)
-	if !ok || len(names) == 0 {
+	if !ok || len(names) == 0 || m.opts.importing {
 		return nil
 	}
 	found, err := cloud.Answer(ctx, names)

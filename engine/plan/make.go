@@ -57,6 +57,9 @@ type Options struct {
 	CDK        record.CDK
 
 	survey *Survey // filled in instead of a plan
+
+	importing bool            // CloudFormation still has the stack and its exports
+	assumed   []record.Record // of an import, in place of the recorded ones
 }
 
 // maker makes one plan.
@@ -109,6 +112,10 @@ func Make(ctx context.Context, env Env, g *template.Graph, stack record.StackID,
 		return nil, err
 	}
 	m.graph, m.opts = g, o
+	if o.assumed != nil {
+		m.state.Records = o.assumed
+		m.index = m.state.Index()
+	}
 	if o.survey != nil {
 		if err := m.beginSurvey(); err != nil {
 			return nil, err

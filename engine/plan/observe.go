@@ -16,6 +16,7 @@ import (
 func Observe(ctx context.Context, env Env, s *Subject) error {
 	schema, rec := s.Provider.Schema(), s.Record
 	s.Look, s.Was, s.Gone = Look{Machine: env.Cloud.Machine()}, nil, nil
+	s.skipImportedHashes()
 	if s.isCustom() {
 		return s.observeCustom(ctx, env)
 	}

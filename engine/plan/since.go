@@ -70,8 +70,10 @@ func Assignments(params value.Map, names []string) string {
 func (m *maker) sinceLast(ctx context.Context, p *Plan) error {
 	var last *record.Execution
 	var was value.Map
+	var halfImported bool
 	err := m.env.Store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(m.stack)
+		halfImported = record.HalfImported(runs) && !m.opts.importing
 		if last = record.LastDeploy(runs); err == nil && len(p.Template.Parameters) > 0 {
 			was, err = LastParameters(v, m.stack)
 		}
@@ -79,6 +81,9 @@ func (m *maker) sinceLast(ctx context.Context, p *Plan) error {
 	})
 	if err != nil {
 		return fmt.Errorf("read the last deploy of %s: %w", m.stack, err)
+	}
+	if halfImported {
+		p.Notes = append(p.Notes, words.ImportUnfinished.With(m.env.Flags.Line("import", "--from-cloudformation", m.stack.Name)).String())
 	}
 	p.Basis.Template = besideStore(m.opts.StoreDir, p.Template.Path)
 	changes := slices.ContainsFunc(p.Items, func(it Item) bool { return it.Action != Noop })

@@ -19,6 +19,8 @@ type Basis struct {
 	// Throwaway is set if the deploy declared the stack disposable, data included.
 	Throwaway bool `json:"throwaway,omitempty"`
 	CDK       CDK  `json:"cdk,omitzero"`
+	// Imported is set by an import.
+	Imported []ImportedStack `json:"imported,omitempty"`
 }
 
 // CDK is what a deploy of a CDK app's stack leaves for later commands.
@@ -42,7 +44,7 @@ func LastDeploy(runs []Execution) *Execution {
 			return nil
 		case e.whole("rollback"):
 			undone[e.Of] = true
-		case e.Verb == "deploy" && !undone[e.ID]:
+		case e.Verb == "deploy" && !undone[e.ID], e.whole(VerbImport):
 			return &runs[i]
 		}
 	}

@@ -25,6 +25,8 @@ const (
 	LookupExport    LookupKind = "export"             // value: a text
 	LookupOutput    LookupKind = "stack-output"       // value: a text
 	LookupObject    LookupKind = "s3-object"          // Name is s3://BUCKET/KEY; value: its text
+	// LookupNestedID is never asked: an import answers it for a nested stack such as "Network/". value: its AWS::StackId
+	LookupNestedID LookupKind = "nested-stack-id"
 )
 
 // String names what is asked for, for people.

@@ -84,6 +84,11 @@ func (b *binder) child(d *declared) *Graph {
 	b.sources = append(b.sources, t.sha)
 	in := b.Binding
 	in.Stack, in.StackID, in.Base, in.Parameters, in.Tags = b.Stack+"-"+d.id, nestedStackID(b.StackID, d.id), "", nil, nil
+	imported := resource.Lookup{Kind: resource.LookupNestedID, Name: b.prefix + d.id + "/"}
+	if a, ok := b.answers[imported]; ok { // it keeps the name and ID that CloudFormation gave it
+		in.StackID, b.asked[imported] = a.Value.Reveal(), openly
+		in.Stack = filepath.Base(filepath.Dir(in.StackID))
+	}
 	inner := newBinder(in, nesting{parent: b.bound, prefix: b.prefix + d.id + "/", args: args, tagsNode: d.props.get("Tags")}, b.gathered)
 	g := inner.bind(t)
 	for name, arg := range args {

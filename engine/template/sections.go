@@ -47,8 +47,11 @@ var refusedTypes = []struct{ name, feature, hint string }{
 }
 
 // makesNothing reports whether the resource is there for CloudFormation alone.
-func (d *declared) makesNothing() bool {
-	return d.typ == "AWS::CDK::Metadata" || d.typ == "AWS::CloudFormation::WaitConditionHandle"
+func (d *declared) makesNothing() bool { return MakesNothing(d.typ) }
+
+// MakesNothing reports whether a graph leaves out the resources of a type.
+func MakesNothing(typ string) bool {
+	return typ == "AWS::CDK::Metadata" || typ == "AWS::CloudFormation::WaitConditionHandle"
 }
 
 // template reads the sections of a root object.

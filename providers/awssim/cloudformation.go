@@ -1,59 +1,102 @@
 package awssim
 
 import (
-	"encoding/json"
 	"net/http"
+	"slices"
+	"time"
 
 	"reclaim/providers/aws/registry"
 	"reclaim/providers/awssim/models"
 )
 
-const stackType = "AWS::CloudFormation::Stack"
+const (
+	stackType = "AWS::CloudFormation::Stack"
+	stackPage = 100
+	stackWork = 2 * time.Second // of an update or a delete; scaled
+)
 
-// stackOperations are those that a deploy without CloudFormation still asks: what other stacks export, and what a type is.
 func stackOperations() []operation {
+	stack := []string{"StackName"}
 	return []operation{
-		{"CreateStack", []string{"StackName"}, (*Server).createStack},
-		{"DescribeStacks", []string{"StackName"}, (*Server).describeStacks},
-		{"GetTemplate", []string{"StackName"}, (*Server).getTemplate},
-		{"DeleteStack", []string{"StackName"}, (*Server).deleteStack},
+		{"CreateStack", stack, (*Server).createStack},
+		{"DescribeStacks", stack, (*Server).describeStacks},
+		{"ListStackResources", stack, (*Server).listStackResources},
+		{"GetTemplate", stack, (*Server).getTemplate},
+		{"UpdateTerminationProtection", stack, (*Server).protectStack},
+		{"DeleteStack", stack, (*Server).deleteStack},
 		{"ListExports", nil, (*Server).listExports},
+		{"ListImports", []string{"ExportName"}, (*Server).listImports},
 		{"DescribeType", []string{"TypeName"}, (*Server).describeType},
 	}
 }
 
-// createStack keeps a template in JSON for its exports. It makes no resources.
+// createStack creates the resources at once. It refuses a template that it cannot carry out, and leaves the stack as CREATE_FAILED.
 func (s *Server) createStack(c *call) (any, *failure) {
 	a := c.args()
-	name, body := a.need("StackName", stackNameShape), a.need("TemplateBody", shape{min: 1})
+	name := a.need("StackName", stackNameShape)
 	if f := a.failure(); f != nil {
 		return nil, f
 	}
-	if _, err := models.Decode(body); err != nil {
-		return nil, fail("ValidationError", http.StatusBadRequest, "Template format error: the simulated cloud reads templates in JSON: %v", err)
+	if r, _ := s.stack(c); r != nil {
+		return nil, fail("AlreadyExistsException", http.StatusBadRequest, "Stack [%s] already exists", name)
 	}
-	for _, r := range s.resources(c, stackType) {
-		if r.Model["StackName"] == any(name) {
-			return nil, fail("AlreadyExistsException", http.StatusBadRequest, "Stack [%s] already exists", name)
-		}
-	}
-	r, f := s.hold(c, stackType, map[string]any{"StackName": name, "TemplateBody": body}, nil)
+	body, f := s.templateOf(c)
 	if f != nil {
 		return nil, f
 	}
-	r.Model["StackStatus"] = "CREATE_COMPLETE"
+	r, err := s.buildStack(c, name, body, stackParameters(c, nil))
+	if err != nil {
+		return nil, invalid(c.service, "%v", err)
+	}
 	return tree{"StackId": r.ID}, nil
 }
 
-// stack finds the stack that a call names, by name or ID.
+// stackParameters returns those of a call; previous has the values that it may ask to keep.
+func stackParameters(c *call, previous map[string]any) map[string]any {
+	out := map[string]any{}
+	for _, item := range several(c.params, "Parameters") {
+		p := asObject(item)
+		key := models.Text(p, "ParameterKey")
+		if out[key] = p["ParameterValue"]; models.Text(p, "UsePreviousValue") == "true" {
+			out[key] = previous[key]
+		}
+	}
+	return out
+}
+
+func asObject(v any) map[string]any {
+	m, _ := v.(map[string]any)
+	return m
+}
+
+// stack finds the stack that a call names. A deleted one is found only by its ID.
 func (s *Server) stack(c *call) (*Resource, *failure) {
 	name := c.str("StackName")
-	for _, r := range s.resources(c, stackType) {
-		if r.ID == name || r.Model["StackName"] == any(name) {
+	for _, r := range s.state.Resources {
+		here := r.Type == stackType && r.Account == c.account && r.Region == c.region
+		if here && (r.ID == name || r.Model["StackName"] == any(name) && r.there(c.now)) {
 			return r, nil
 		}
 	}
 	return nil, invalid(c.service, "Stack with id %s does not exist", name)
+}
+
+func stackStatus(r *Resource, now time.Time) string {
+	updated, _ := time.Parse(time.RFC3339Nano, models.Text(r.Parts, "UpdatedAt")) // zero if it never was
+	switch {
+	case !r.there(now):
+		return "DELETE_COMPLETE"
+	case !r.GoneAt.IsZero():
+		return "DELETE_IN_PROGRESS"
+	case now.Before(updated):
+		return "UPDATE_IN_PROGRESS"
+	}
+	return models.Text(r.Model, "StackStatus")
+}
+
+func stackTemplate(r *Resource) map[string]any {
+	template, _ := models.Decode(models.Text(r.Model, "TemplateBody")) // a stack in review has none
+	return template
 }
 
 func (s *Server) describeStacks(c *call) (any, *failure) {
@@ -61,7 +104,47 @@ func (s *Server) describeStacks(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
-	return tree{"Stacks": []any{tree{"StackId": r.ID, "StackName": r.Model["StackName"], "StackStatus": r.Model["StackStatus"]}}}, nil
+	var parameters, outputs []any
+	values, declared := asObject(r.Parts["Parameters"]), asObject(stackTemplate(r)["Parameters"])
+	for _, key := range sortedKeys(values) {
+		p := tree{"ParameterKey": key, "ParameterValue": values[key]}
+		if models.Text(asObject(declared[key]), "NoEcho") == "true" {
+			p["ParameterValue"] = "****"
+		}
+		parameters = append(parameters, p)
+	}
+	for _, o := range several(map[string]any(r.Parts), "Outputs") {
+		outputs = append(outputs, tree(asObject(o)))
+	}
+	return tree{"Stacks": []any{tree{"StackId": r.ID, "StackName": r.Model["StackName"], "StackStatus": stackStatus(r, c.now),
+		"Parameters": parameters, "Outputs": outputs, "ParentId": r.Parts["ParentId"],
+		"EnableTerminationProtection": orText(r.Parts["Protected"], "false")}}}, nil
+}
+
+func (s *Server) listStackResources(c *call) (any, *failure) {
+	r, f := s.stack(c)
+	if f != nil {
+		return nil, f
+	}
+	all := asObject(r.Parts["Resources"])
+	ids, next, ok := page(sortedKeys(all), itself, c.str("NextToken"), stackPage)
+	if !ok {
+		return nil, invalid(c.service, "Invalid NextToken")
+	}
+	var summaries []any
+	for _, id := range ids {
+		made := asObject(all[id])
+		summaries = append(summaries, tree{"LogicalResourceId": id, "PhysicalResourceId": made["Ref"], "ResourceType": made["Type"],
+			"ResourceStatus": "CREATE_COMPLETE", "LastUpdatedTimestamp": r.CreatedAt.UTC().Format(time.RFC3339)})
+	}
+	return withNextToken(tree{"StackResourceSummaries": summaries}, next), nil
+}
+
+func withNextToken(out tree, next string) tree {
+	if next != "" {
+		out["NextToken"] = next
+	}
+	return out
 }
 
 func (s *Server) getTemplate(c *call) (any, *failure) {
@@ -72,34 +155,69 @@ func (s *Server) getTemplate(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
+	if c.str("TemplateStage") == "Original" {
+		return tree{"TemplateBody": r.Parts["Original"]}, nil
+	}
 	return tree{"TemplateBody": r.Model["TemplateBody"]}, nil
 }
 
-// deleteStack succeeds for a stack that does not exist.
+func (s *Server) protectStack(c *call) (any, *failure) {
+	r, f := s.stack(c)
+	if f != nil {
+		return nil, f
+	}
+	r.Parts = merged(r.Parts, map[string]any{"Protected": models.Text(c.params, "EnableTerminationProtection")})
+	return tree{"StackId": r.ID}, nil
+}
+
+// deleteStack succeeds for a stack that does not exist, and also where an imported export cancels the delete.
 func (s *Server) deleteStack(c *call) (any, *failure) {
-	if r, _ := s.stack(c); r != nil {
-		return nil, s.dropResource(c, r, c.now)
+	r, _ := s.stack(c)
+	switch {
+	case r == nil || !r.GoneAt.IsZero():
+	case r.Parts["Protected"] == any("true"):
+		return nil, invalid(c.service, "Stack [%s] cannot be deleted while TerminationProtection is enabled", r.Model["StackName"])
+	case stackStatus(r, c.now) == "UPDATE_IN_PROGRESS":
+		return nil, invalid(c.service, "Stack [%s] cannot be deleted while in status UPDATE_IN_PROGRESS", r.Model["StackName"])
+	case !slices.ContainsFunc(exportsOf(r), func(e any) bool { return len(s.importers(c, e.(tree)["Name"])) > 0 }):
+		s.dropStack(c, r)
 	}
 	return nil, nil
 }
 
-func (s *Server) listExports(c *call) (any, *failure) {
-	exports := []any{}
-	for _, r := range s.resources(c, stackType) {
-		var template struct {
-			Outputs map[string]struct {
-				Value  any
-				Export struct{ Name string }
-			}
-		}
-		json.Unmarshal([]byte(models.Text(r.Model, "TemplateBody")), &template) //nolint:errcheck // a template in YAML exports nothing here
-		for _, key := range sortedKeys(template.Outputs) {
-			if out := template.Outputs[key]; out.Export.Name != "" {
-				exports = append(exports, tree{"ExportingStackId": r.ID, "Name": out.Export.Name, "Value": out.Value})
-			}
+func exportsOf(r *Resource) (exports []any) {
+	for _, item := range several(map[string]any(r.Parts), "Outputs") {
+		if o := asObject(item); o["ExportName"] != nil {
+			exports = append(exports, tree{"ExportingStackId": r.ID, "Name": o["ExportName"], "Value": o["OutputValue"]})
 		}
 	}
-	return tree{"Exports": exports}, nil
+	return exports
+}
+
+func (s *Server) exports(c *call) []any {
+	exports := []any{}
+	for _, r := range s.resources(c, stackType) {
+		exports = append(exports, exportsOf(r)...)
+	}
+	return exports
+}
+
+func (s *Server) listExports(c *call) (any, *failure) { return tree{"Exports": s.exports(c)}, nil }
+
+func (s *Server) importers(c *call, export any) (names []any) {
+	for _, r := range s.resources(c, stackType) {
+		if slices.Contains(several(map[string]any(r.Parts), "Imports"), export) {
+			names = append(names, r.Model["StackName"])
+		}
+	}
+	return names
+}
+
+func (s *Server) listImports(c *call) (any, *failure) {
+	if names := s.importers(c, c.str("ExportName")); len(names) > 0 {
+		return tree{"Imports": names}, nil
+	}
+	return nil, invalid(c.service, "Export '%s' is not imported by any stack.", c.str("ExportName"))
 }
 
 func (s *Server) describeType(c *call) (any, *failure) {

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
-	"slices"
 	"strings"
 
 	"reclaim/providers/awssim/models"
@@ -28,19 +27,24 @@ func changeSetOperations() []operation {
 	stack := []string{"StackName"}
 	return []operation{
 		{"CreateChangeSet", stack, (*Server).createChangeSet},
+		{"ExecuteChangeSet", stack, (*Server).executeChangeSet},
+		{"DeleteChangeSet", stack, (*Server).deleteChangeSet},
 		{"DescribeChangeSet", stack, (*Server).describeChangeSet},
 	}
 }
 
 // changeSet finds the change set that a call names, and its stack.
 func (s *Server) changeSet(c *call) (*Resource, map[string]any, *failure) {
-	r, f := s.stack(c)
-	if f != nil {
+	name := c.str("ChangeSetName")
+	named, f := s.stack(c)
+	if f != nil && !strings.HasPrefix(name, "arn:") {
 		return nil, nil, f
 	}
-	for _, part := range r.Parts {
-		if set, ok := part.(map[string]any); ok && slices.Contains([]any{set["ChangeSetName"], set["ChangeSetId"]}, any(c.str("ChangeSetName"))) {
-			return r, set, nil
+	for _, r := range s.resources(c, stackType) {
+		for _, part := range r.Parts {
+			if set := asObject(part); set["ChangeSetId"] == any(name) || r == named && set["ChangeSetName"] == any(name) {
+				return r, set, nil
+			}
 		}
 	}
 	return nil, nil, notFound("ChangeSetNotFound", "ChangeSet [%s] does not exist", c.str("ChangeSetName"))
@@ -87,6 +91,8 @@ func (s *Server) createChangeSet(c *call) (any, *failure) {
 		}
 	case kind == "CREATE" && r.Model["StackStatus"] != "REVIEW_IN_PROGRESS":
 		f = invalid(c.service, "Stack [%s] already exists and cannot be created again with the changeSet [%s].", c.str("StackName"), name)
+	case kind == "UPDATE" && r != nil && stackStatus(r, c.now) != "CREATE_COMPLETE" && stackStatus(r, c.now) != "UPDATE_COMPLETE":
+		f = invalid(c.service, "Stack:%s is in %s state and can not be updated.", r.ID, stackStatus(r, c.now))
 	case r != nil && r.Parts[changeSetPrefix+name] != nil:
 		f = fail("AlreadyExistsException", http.StatusBadRequest, "ChangeSet %s already exists", name)
 	}
@@ -97,8 +103,9 @@ func (s *Server) createChangeSet(c *call) (any, *failure) {
 	set := map[string]any{"ChangeSetName": name, "ChangeSetId": id, "Original": body, "Status": "CREATE_COMPLETE"}
 	if processed, err := s.transform(c, body); err != nil {
 		set["Status"], set["StatusReason"] = "FAILED", err.Error()
-	} else {
-		set["Processed"] = processed
+	} else if set["Processed"] = processed; kind == "UPDATE" {
+		template, _ := models.Decode(processed) // what is no JSON has no resources
+		s.compareStack(c, r, set, template, stackParameters(c, asObject(r.Parts["Parameters"])))
 	}
 	r.Parts = merged(r.Parts, map[string]any{changeSetPrefix + name: set})
 	return tree{"Id": id, "StackId": r.ID}, nil
@@ -162,7 +169,7 @@ func (s *Server) describeChangeSet(c *call) (any, *failure) {
 	if set["Status"] == "CREATE_COMPLETE" {
 		out["ExecutionStatus"] = "AVAILABLE"
 	}
-	return out, nil
+	return withChanges(c, out, set)
 }
 
 // changeSetTemplate is GetTemplate with a ChangeSetName.

@@ -54,7 +54,7 @@ and --scope choose; without them, the one that has resources is meant.
 	addGroup(root, "Every day:", s.validateCommand(), s.planCommand(), s.showCommand(), s.deployCommand(), s.statusCommand(),
 		s.outputCommand(), s.driftCommand(), s.historyCommand(), s.destroyCommand())
 	addGroup(root, "When a run went wrong:", s.recoverCommand(), s.rollbackCommand(), s.lockCommand(), s.orphansCommand())
-	addGroup(root, "More:", s.graphCommand(), s.stateCommand(), s.storeCommand(), s.typesCommand(), s.simCommand(),
+	addGroup(root, "More:", s.importCommand(), s.graphCommand(), s.stateCommand(), s.storeCommand(), s.typesCommand(), s.simCommand(),
 		s.demoCommand(), s.manCommand(), s.versionCommand())
 	root.SetHelpCommandGroupID("More:")
 	root.SetCompletionCommandGroupID("More:")

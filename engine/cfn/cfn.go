@@ -1,0 +1,123 @@
+// Package cfn describes a CloudFormation stack that Reclaim takes over, and decides whether it is safe to let go of (SAFETY S50).
+//
+// It only reads. Package deploy makes the calls that change something.
+package cfn
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/words"
+)
+
+// NestedType is the resource type of a nested stack.
+const NestedType = "AWS::CloudFormation::Stack"
+
+// Stack is a stack as CloudFormation describes it.
+type Stack struct {
+	ID, Name, ParentID        string
+	Status, Reason            string
+	Protected                 bool
+	Parameters, Outputs, Tags map[string]string
+	Exports                   []string
+
+	// Inspect fills in the rest.
+	Template  []byte              // after macros
+	Resources map[string]Resource // by logical ID
+	Importers map[string][]string // by export: the stacks that import it
+
+	Path string // in Read's result: what the IDs of its resources begin with, such as "Network/"
+}
+
+// Resource is one resource of a Stack.
+type Resource struct{ Type, Physical, Status string }
+
+// Service is CloudFormation.
+type Service interface {
+	// Describe takes a name or an ID. It returns nil for a stack that does not exist or was deleted.
+	Describe(ctx context.Context, stack string) (*Stack, error)
+	Inspect(ctx context.Context, s *Stack) error
+	// CreateChangeSet proposes another template with the present parameters, and returns the change set's ID.
+	CreateChangeSet(ctx context.Context, s *Stack, name string, template []byte) (string, error)
+	DescribeChangeSet(ctx context.Context, id string) (ChangeSet, error)
+	ExecuteChangeSet(ctx context.Context, id string) error
+	DeleteChangeSet(ctx context.Context, id string) error
+	DeleteStack(ctx context.Context, id string) error
+}
+
+// Read returns a stack and its nested stacks, parents first. It refuses what Check refuses.
+func Read(ctx context.Context, service Service, name string) ([]*Stack, error) {
+	return read(ctx, service, name, "")
+}
+
+func read(ctx context.Context, service Service, name, path string) ([]*Stack, error) {
+	s, err := service.Describe(ctx, name)
+	switch {
+	case err != nil:
+		return nil, err
+	case s == nil:
+		return nil, words.ImportNoStack.With(name)
+	case path == "" && s.ParentID != "":
+		return nil, words.ImportNested.With(s.Name, NameOf(s.ParentID))
+	case !s.Stable():
+		return nil, words.ImportUnstable.With(s.Name, s.Status)
+	}
+	if err := service.Inspect(ctx, s); err != nil {
+		return nil, err
+	}
+	s.Path = path
+	all := []*Stack{s}
+	for _, id := range slices.Sorted(maps.Keys(s.Resources)) {
+		if r := s.Resources[id]; r.Type == NestedType {
+			nested, err := read(ctx, service, r.Physical, path+id+"/")
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, nested...)
+		}
+	}
+	return all, s.Check()
+}
+
+// NameOf returns the name in a stack's ID. A name stays as it is.
+func NameOf(stack string) string {
+	if parts := strings.Split(stack, "/"); len(parts) == 3 {
+		return parts[1]
+	}
+	return stack
+}
+
+// Stable reports whether the stack's resources are as its template says, and it can be updated.
+func (s *Stack) Stable() bool {
+	return slices.Contains([]string{"CREATE_COMPLETE", "UPDATE_COMPLETE", "UPDATE_ROLLBACK_COMPLETE", "IMPORT_COMPLETE",
+		"IMPORT_ROLLBACK_COMPLETE"}, s.Status)
+}
+
+// Busy reports whether CloudFormation is working on the stack.
+func (s *Stack) Busy() bool { return strings.HasSuffix(s.Status, "_IN_PROGRESS") }
+
+// Check refuses a stack that CloudFormation would not delete.
+func (s *Stack) Check() error {
+	if s.Protected {
+		return words.ImportProtected.With(s.Name)
+	}
+	for _, export := range s.Exports {
+		if users := s.Importers[export]; len(users) > 0 {
+			return words.ImportExportUsed.With(export, strings.Join(users, ", "))
+		}
+	}
+	return nil
+}
+
+// Digest changes when CloudFormation adds, removes or replaces a resource.
+func (s *Stack) Digest() string {
+	sum := sha256.New()
+	for _, id := range slices.Sorted(maps.Keys(s.Resources)) {
+		fmt.Fprintf(sum, "%q %q %q\n", id, s.Resources[id].Type, s.Resources[id].Physical)
+	}
+	return fmt.Sprintf("%x", sum.Sum(nil))
+}

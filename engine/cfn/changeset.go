@@ -1,0 +1,83 @@
+package cfn
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"reclaim/engine/words"
+)
+
+// ChangeSet is what an update would do.
+type ChangeSet struct {
+	Status, Reason string
+	Changes        []Change
+}
+
+// Change is what an update would do to one resource.
+type Change struct {
+	ID, Action, Replacement string
+	Scope                   []string // the attributes that change
+	Details                 []Detail
+	Nested                  *ChangeSet // of a nested stack
+}
+
+// Detail is one cause of a Change.
+type Detail struct {
+	Attribute, Name string // "Properties", "ImageId"
+	Source, Cause   string // "ResourceAttribute", "Network.Outputs.VpcId"
+	Dynamic         bool   // known only during the update
+}
+
+// Pending reports whether CloudFormation is still working the changes out.
+func (c ChangeSet) Pending() bool {
+	return c.Status == "CREATE_PENDING" || c.Status == "CREATE_IN_PROGRESS"
+}
+
+// Check refuses a change set unless it shows that it changes only DeletionPolicy and UpdateReplacePolicy.
+// Any update also reads SSM parameters again, so a newer "latest AMI" would replace an instance.
+func (c ChangeSet) Check() error {
+	if c.Status != "CREATE_COMPLETE" {
+		return words.LetGoChangeSetFailed.With(cmp.Or(c.Reason, c.Status))
+	}
+	if others := c.otherChanges(""); len(others) > 0 {
+		return words.LetGoWouldChange.With(strings.Join(others, ", "))
+	}
+	return nil
+}
+
+func (c ChangeSet) otherChanges(path string) (out []string) {
+	for _, change := range c.Changes {
+		if what := c.beyondPolicies(change); what != "" {
+			out = append(out, path+change.ID+" ("+what+")")
+		}
+		if change.Nested != nil {
+			out = append(out, change.Nested.otherChanges(path+change.ID+"/")...)
+		}
+	}
+	return out
+}
+
+// beyondPolicies names what else a change does, or may do.
+func (c ChangeSet) beyondPolicies(change Change) string {
+	harmless := []string{deletionPolicy, updateReplacePolicy}
+	for _, d := range change.Details {
+		if d.Attribute != deletionPolicy && d.Attribute != updateReplacePolicy && !c.fromNested(change, d) {
+			return cmp.Or(d.Name, d.Attribute, change.Action)
+		}
+		harmless = append(harmless, d.Attribute)
+	}
+	if change.Action != "Modify" || change.Replacement == "True" || len(change.Scope)+len(change.Details) == 0 {
+		return cmp.Or(change.Action, "unknown")
+	}
+	return strings.Join(slices.DeleteFunc(slices.Clone(change.Scope), func(s string) bool { return slices.Contains(harmless, s) }), ", ")
+}
+
+// fromNested reports whether a detail only says that a nested stack may change. CloudFormation always says so; its change set tells.
+func (c ChangeSet) fromNested(change Change, d Detail) bool {
+	stack, _, _ := strings.Cut(d.Cause, ".Outputs.")
+	if d.Source == "Automatic" {
+		stack = change.ID
+	}
+	return d.Dynamic && slices.ContainsFunc(c.Changes, func(n Change) bool { return n.ID == stack && n.Nested != nil })
+}

@@ -1,0 +1,114 @@
+package deploy
+
+import (
+	"context"
+	"errors"
+
+	"reclaim/engine/crash"
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/engine/schedule"
+	"reclaim/engine/words"
+)
+
+// Import records the resources of a CloudFormation stack in one transaction, tags them, and proves that a deploy would change nothing.
+// Only a run that ends well allows LetGo (S50). The error is non-nil only when nothing was recorded.
+func Import(ctx context.Context, env Env, im *plan.Import, parallel int) (Outcome, error) {
+	p := im.Plan
+	// Taking the lock records the stack's ID, so a stack that must be refused is refused before that too.
+	if err := errors.Join(im.Check(p), plan.CanImport(ctx, env.Store, p.Stack, p.Basis.StackID)); err != nil {
+		return Outcome{}, err
+	}
+	hold, err := env.Store.Acquire(ctx, record.Hold{Stack: p.Stack, Execution: NewExecution(), Verb: record.VerbImport, Owner: env.Owner,
+		Since: env.Clock.Now().UTC(), Template: p.Template.Path, Basis: p.Basis})
+	if err != nil {
+		return Outcome{}, err
+	}
+	s, err := begin(ctx, env, hold, parallel)
+	if err == nil {
+		err = s.recordImport(ctx, im)
+	}
+	if err != nil {
+		return Outcome{}, release(ctx, env, hold, err)
+	}
+	defer s.watchDrain(ctx)()
+	s.again = GoesOn(hold.Begun(), "")
+	items := s.tagImport(ctx, im.Records)
+	if err := im.Prove(ctx, s.lookEnv()); err != nil {
+		s.out.emit(event.Warning{Text: err.Error()})
+		items = append(items, ItemResult{ID: p.Stack.Name, Action: record.VerbImport, Result: event.Stale, Reason: err.Error()})
+	}
+	return s.finish(ctx, items, p.Outputs), nil
+}
+
+// recordImport replaces whatever an earlier import of the stack recorded.
+func (s *shared) recordImport(ctx context.Context, im *plan.Import) error {
+	if err := plan.CanImport(ctx, s.env.Store, s.stack, s.hold.Basis.StackID); err != nil {
+		return err
+	}
+	var changes []change
+	for _, old := range s.journal.all() {
+		changes = append(changes, change{rec: &old, step: record.StepPersist(old.ID) + ":dropped", drop: true})
+	}
+	for _, r := range im.Records {
+		if r.CreatedBy = s.hold.Execution; r.Custom != nil {
+			p, _ := s.env.Cloud.Provider(r.Type)
+			secrets := plan.NewSecrets(p.(resource.Handler), s.env.Sealer)
+			r.Params, r.Output = secrets.Seal(r.Params), secrets.Seal(r.Output)
+			if err := secrets.Save(ctx, &r); err != nil {
+				return err
+			}
+		}
+		changes = append(changes, change{rec: &r, step: record.StepPersist(r.ID), why: words.ImportRecorded.With().String()})
+	}
+	if len(changes) == 0 {
+		return nil
+	}
+	return s.journal.commit(ctx, changes...)
+}
+
+func (s *shared) tagImport(ctx context.Context, records []record.Record) []ItemResult {
+	began := event.Began{Stack: s.stack, Verb: record.VerbImport, Owner: s.hold.Owner, Epoch: s.hold.Epoch}
+	for _, r := range records {
+		began.Items = append(began.Items, event.Item{ID: r.ID, Gen: r.Gen, Type: r.Type, Action: string(plan.Adopt), Physical: r.Physical})
+	}
+	s.out.emit(began)
+	items := make([]ItemResult, len(records))
+	schedule.Each(len(records), s.inFlight(), func(i int) {
+		r := &records[i]
+		t := &task{shared: s, planned: &plan.Item{ID: r.ID, Gen: r.Gen, Type: r.Type, Action: plan.Adopt}}
+		t.provider, _ = s.env.Cloud.Provider(r.Type)
+		items[i] = t.end(t.tagImported(crash.With(ctx, r.ID)))
+	})
+	return items
+}
+
+// tagImported adds the ownership tags (S4). The record works without them, so a refusal is only reported.
+func (t *task) tagImported(ctx context.Context) ending {
+	if end := t.mayGoOn(ctx, 0); end.ended() {
+		return end
+	}
+	if style := t.provider.Schema().Tags; style != resource.TagList && style != resource.TagMap {
+		return done("")
+	}
+	rec := t.record()
+	l := t.read(ctx, rec.Key)
+	if l.Obs == nil || isAnother(rec.Identity, l.Obs.Identity) || l.Obs.Owner[resource.TagStore] != "" {
+		return done("") // the proof judges it
+	}
+	calls, err := t.provider.Sync(resource.Change{Key: rec.Key, Desired: l.Obs.Params, Observed: l.Obs, Own: t.tags("")})
+	if err != nil {
+		return done(words.ImportNotTagged.With(err).String())
+	}
+	note := ""
+	if end := t.runCalls(ctx, rec, calls); end != again {
+		note = words.ImportNotTagged.With(end.reason).String()
+	}
+	rec.Status = record.Made
+	if end := t.committed(after(ctx, rec.ID), rec, note); end.ended() {
+		return end
+	}
+	return done(note)
+}

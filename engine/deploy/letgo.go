@@ -1,0 +1,197 @@
+package deploy
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+	"time"
+
+	"reclaim/engine/cfn"
+	"reclaim/engine/crash"
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/words"
+)
+
+const (
+	stackDeadline = time.Hour        // for one operation of CloudFormation
+	stackLag      = 20 * time.Second // until a stack's status shows an operation that was accepted
+	stackCall     = time.Minute
+)
+
+// LetGo deletes the CloudFormation stacks of the last import and keeps all their resources (S50). Each step follows from what
+// CloudFormation says now, so a killed run is simply run again.
+func LetGo(ctx context.Context, env Env, stack record.StackID, service cfn.Service) (Outcome, error) {
+	item := event.Item{ID: stack.Name, Type: cfn.NestedType, Action: record.VerbLetGo}
+	return errand(ctx, env, stack, record.VerbLetGo, item, func(ctx context.Context, s *shared) (ending, event.Item) {
+		defer s.watchDrain(ctx)()
+		err := (&handover{&task{shared: s, planned: &plan.Item{ID: stack.Name}}, service}).run(ctx)
+		switch refusal, refused := errors.AsType[words.Fact](err); {
+		case err == nil:
+			return done(words.LetGoDone.With().String()), item
+		case refusal.Code == words.LetGoStopped:
+			return ending{event.Skipped, err.Error()}, item
+		case refused:
+			return ending{event.Blocked, err.Error()}, item
+		}
+		return failed("%v", err), item
+	})
+}
+
+type handover struct {
+	*task
+	service cfn.Service
+}
+
+// run goes parents first: a parent that retains its nested stacks leaves them as stacks of their own.
+func (h *handover) run(ctx context.Context) error {
+	var stacks []record.ImportedStack
+	err := h.env.Store.Read(ctx, func(v record.View) error {
+		runs, err := v.Executions(h.stack)
+		stacks = record.Imported(runs)
+		return err
+	})
+	if err == nil && len(stacks) == 0 {
+		err = words.LetGoMoved.With(h.stack.Name)
+	}
+	for _, imported := range stacks {
+		if err == nil {
+			err = h.letGo(ctx, imported)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	return h.confirmAlive(ctx)
+}
+
+func (h *handover) letGo(ctx context.Context, imported record.ImportedStack) error {
+	s, err := h.idle(ctx, imported, func(*cfn.Stack) bool { return true })
+	if err == nil && s != nil && !s.Retained() {
+		if err = h.setRetain(ctx, s); err == nil {
+			s, err = h.idle(ctx, imported, (*cfn.Stack).Retained)
+		}
+	}
+	if err != nil || s == nil {
+		return err
+	}
+	// After a failed update the template may say Retain although the resources do not.
+	if !s.Retained() || !s.Stable() && s.Status != "DELETE_FAILED" {
+		return words.LetGoNotRetained.With(s.Name, s.Status)
+	}
+	if err := h.change(ctx, "DeleteStack", s, func(ctx context.Context) error { return h.service.DeleteStack(ctx, s.ID) }); err != nil {
+		return err
+	}
+	if s, err = h.idle(ctx, imported, func(*cfn.Stack) bool { return false }); err != nil || s == nil {
+		return err
+	}
+	return words.LetGoNotDeleted.With(s.Name, cmp.Or(s.Reason, s.Status))
+}
+
+// idle waits until CloudFormation does nothing to the stack, and a little longer until it is as expected. It is nil once it is gone.
+func (h *handover) idle(ctx context.Context, imported record.ImportedStack, expected func(*cfn.Stack) bool) (s *cfn.Stack, err error) {
+	shown := h.env.Clock.Now().Add(crash.Scale(stackLag))
+	err = h.until(ctx, func() (ok bool, err error) {
+		if s, err = h.service.Describe(ctx, imported.ID); err != nil || s == nil || s.Busy() {
+			return s == nil, err
+		}
+		if err := h.service.Inspect(ctx, s); err != nil {
+			return false, err
+		}
+		// An update that began meanwhile shows its template before it has applied it.
+		if now, err := h.service.Describe(ctx, s.ID); err != nil || now == nil || now.Status != s.Status {
+			return false, err
+		}
+		return expected(s) || h.env.Clock.Now().After(shown), nil
+	})
+	switch {
+	case err != nil || s == nil:
+		return nil, err
+	case s.Digest() != imported.Digest:
+		return nil, words.LetGoMoved.With(s.Name)
+	}
+	return s, s.Check()
+}
+
+func (h *handover) setRetain(ctx context.Context, s *cfn.Stack) error {
+	if !s.Stable() {
+		return words.ImportUnstable.With(s.Name, s.Status)
+	}
+	body, err := s.WithRetain()
+	if err != nil {
+		return err
+	}
+	var id string
+	err = h.change(ctx, "CreateChangeSet", s, func(ctx context.Context) (err error) {
+		id, err = h.service.CreateChangeSet(ctx, s, "reclaim-retain-"+h.hold.Execution, body)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	var set cfn.ChangeSet
+	err = h.until(ctx, func() (ok bool, err error) {
+		set, err = h.service.DescribeChangeSet(ctx, id)
+		return !set.Pending(), err
+	})
+	if err != nil {
+		return err
+	}
+	if err := set.Check(); err != nil {
+		return errors.Join(err, h.change(ctx, "DeleteChangeSet", s, func(ctx context.Context) error { return h.service.DeleteChangeSet(ctx, id) }))
+	}
+	return h.change(ctx, "ExecuteChangeSet", s, func(ctx context.Context) error { return h.service.ExecuteChangeSet(ctx, id) })
+}
+
+// change journals a call under the lock (S33), then sends it.
+func (h *handover) change(ctx context.Context, name string, s *cfn.Stack, send func(context.Context) error) error {
+	if h.halt.draining() != "" {
+		return words.LetGoStopped.With()
+	}
+	ctx, cancel := context.WithTimeout(ctx, stackCall)
+	defer cancel()
+	err := h.env.Store.Write(ctx, h.journal.fence, func(tx record.Tx) error {
+		_, err := tx.PutStep(h.step(record.StepCall(s.Name, name, "before"), s.ID))
+		return err
+	})
+	if err != nil {
+		h.halt.onWrite(err)
+		return err
+	}
+	began := h.env.Clock.Now()
+	err = send(ctx)
+	h.called(name, s.Name, began, err)
+	return err
+}
+
+func (h *handover) until(ctx context.Context, check func() (bool, error)) error {
+	deadline := h.env.Clock.Now().Add(crash.Scale(stackDeadline))
+	for n := 0; ; n++ {
+		if ok, err := check(); ok || err != nil {
+			return err
+		}
+		h.phase("wait", words.LetGoWaiting.With().String(), deadline)
+		if !h.poll(ctx, n) || h.halt.draining() != "" || h.env.Clock.Now().After(deadline) {
+			return words.LetGoStopped.With()
+		}
+	}
+}
+
+func (h *handover) confirmAlive(ctx context.Context) error {
+	drift, err := plan.FindDrift(ctx, h.lookEnv(), h.stack)
+	if err != nil {
+		return err
+	}
+	var lost []string
+	for _, it := range drift.Items {
+		if it.State == plan.DriftGone || it.State == plan.DriftWaiting || it.State == plan.DriftAnother || it.State.Unknown() {
+			lost = append(lost, it.ID)
+		}
+	}
+	if len(lost) > 0 {
+		return words.LetGoLost.With(strings.Join(lost, ", "))
+	}
+	return nil
+}

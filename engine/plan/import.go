@@ -1,0 +1,287 @@
+package plan
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+	"sync"
+
+	"reclaim/engine/cfn"
+	"reclaim/engine/diff"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/engine/schedule"
+	"reclaim/engine/template"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+)
+
+// Import is the take-over of a CloudFormation stack (S50). Make fills in what follows the first group.
+type Import struct {
+	Stacks     []*cfn.Stack
+	Graph      *template.Graph
+	Options    Options
+	Attributes map[string]string // of custom resources, by ID.NAME
+	AllowDrift []string          // IDs that the next deploy may update
+
+	// Records are those to write. Only those of custom resources are not sealed yet.
+	Records []record.Record
+	// Plan is what a deploy would do after the import.
+	Plan *Plan
+}
+
+// importer finds the resources of an Import.
+type importer struct {
+	*Import
+	env   Env
+	stack record.StackID
+	known *Known
+}
+
+// Make finds every resource, and plans as if they were recorded. It writes nothing.
+func (im *Import) Make(ctx context.Context, env Env, stack record.StackID) (err error) {
+	if err := cmp.Or(CanImport(ctx, env.Store, stack, im.Stacks[0].ID), im.match()); err != nil {
+		return err
+	}
+	if im.Records, err = (&importer{im, env, stack, NewKnown()}).records(ctx); err != nil {
+		return err
+	}
+	o := im.Options
+	o.importing, o.assumed = true, im.Records
+	if im.Plan, err = Make(ctx, env, im.Graph, stack, o); err != nil {
+		return err
+	}
+	for _, s := range im.Stacks {
+		im.Plan.Basis.Imported = append(im.Plan.Basis.Imported, record.ImportedStack{ID: s.ID, Digest: s.Digest()})
+	}
+	im.addNotes()
+	return nil
+}
+
+// CanImport refuses a stack with records, unless an import of the same CloudFormation stack wrote them and no deploy has run since.
+func CanImport(ctx context.Context, st record.Store, stack record.StackID, id string) error {
+	return st.Read(ctx, func(v record.View) error {
+		records, bad, err := v.Records(stack)
+		if err != nil || len(records)+len(bad) == 0 {
+			return err
+		}
+		runs, err := v.Executions(stack)
+		imported := map[string]bool{}
+		for _, e := range runs {
+			if e.Verb == string(VerbDeploy) {
+				clear(imported)
+			}
+			imported[e.ID] = e.Verb == record.VerbImport && e.Basis.StackID == id
+		}
+		if err == nil && (len(bad) > 0 || slices.ContainsFunc(records, func(r record.Record) bool { return !imported[r.CreatedBy] })) {
+			return words.ImportNameTaken.With(stack.Name)
+		}
+		return err
+	})
+}
+
+// source returns a resource of the graph as CloudFormation lists it.
+func (im *Import) source(id string) (*cfn.Stack, cfn.Resource) {
+	dir, name := path.Split(id)
+	for _, s := range im.Stacks {
+		if s.Path == dir {
+			return s, s.Resources[name]
+		}
+	}
+	return nil, cfn.Resource{}
+}
+
+// match refuses unless the template and the stack have the same resources. Any other would be let go of and recorded nowhere.
+func (im *Import) match() error {
+	var odd []string
+	for _, r := range im.Graph.Resources {
+		_, listed := im.source(r.ID)
+		if listed.Type != r.Type || listed.Physical == "" || !strings.HasSuffix(listed.Status, "_COMPLETE") || listed.Status == "DELETE_COMPLETE" {
+			odd = append(odd, r.ID)
+		}
+	}
+	for _, s := range im.Stacks {
+		for id, r := range s.Resources {
+			if im.Graph.Resource(s.Path+id) == nil && r.Type != cfn.NestedType && !template.MakesNothing(r.Type) {
+				odd = append(odd, s.Path+id)
+			}
+		}
+	}
+	if slices.Sort(odd); len(odd) > 0 {
+		return words.ImportUnmatched.With(strings.Join(odd, ", "))
+	}
+	for name := range im.Attributes {
+		id, _, dotted := strings.Cut(name, ".")
+		if r := im.Graph.Resource(id); !dotted || r == nil || !resource.IsCustom(r.Type) {
+			return words.ImportNotCustom.With(name)
+		}
+	}
+	return nil
+}
+
+func (im *importer) records(ctx context.Context) (out []record.Record, first error) {
+	var nodes []schedule.Node
+	for _, r := range im.Graph.Resources {
+		nodes = append(nodes, schedule.Node{Name: r.ID, After: r.DependsOn})
+	}
+	var mu sync.Mutex
+	schedule.Run(ctx, nodes, cmp.Or(im.env.Parallel, DefaultParallel), func(ctx context.Context, id string) {
+		rec, err := im.record(ctx, im.Graph.Resource(id))
+		mu.Lock()
+		defer mu.Unlock()
+		if out = append(out, rec); first == nil {
+			first = err
+		}
+	})
+	slices.SortFunc(out, func(a, b record.Record) int { return cmp.Compare(a.ID, b.ID) })
+	return out, first
+}
+
+// record takes the template's values for the recorded ones, because CloudFormation has applied them.
+func (im *importer) record(ctx context.Context, r *template.Resource) (record.Record, error) {
+	rec := record.Record{Stack: im.stack, ID: r.ID, Type: r.Type, Gen: 1, Status: record.Made, Origin: record.ByAdopt,
+		DeletionPolicy: r.DeletionPolicy, UpdateReplacePolicy: r.UpdateReplacePolicy}
+	for _, id := range r.DependsOn {
+		rec.DependsOn = append(rec.DependsOn, record.Ref{ID: id, Gen: 1})
+	}
+	p, _ := im.env.Cloud.Provider(r.Type) // the graph has only supported types
+	res, err := Resolve(ctx, p, r, im.known.Facts, im.stack.Name, "", nil)
+	if err != nil {
+		return rec, err
+	}
+	if resource.IsCustom(r.Type) {
+		im.recordCustom(&rec, res.Desired)
+		im.known.Set(r.ID, r.Schema, nil, rec.Output)
+		return rec, nil
+	}
+	obs, err := im.locate(ctx, p, r.ID, res)
+	if err != nil {
+		return rec, err
+	}
+	params := asDeployed(r.Schema, res, obs)
+	output := r.Schema.Conceal(obs.Output, params)
+	im.known.Set(r.ID, r.Schema, params, output)
+	rec.Key, rec.Identity, rec.Physical, rec.Claim = obs.Key, obs.Identity, r.Schema.Physical(obs.Key), r.Schema.Claim(im.stack.Scope, obs.Key)
+	rec.Params, rec.Output = im.env.Sealer.SealMap(params), im.env.Sealer.SealMap(output)
+	return rec, im.checkOwner(ctx, &rec, obs)
+}
+
+// asDeployed gives params CloudFormation's generated name. It drops a hash that differs: CloudFormation zips inline code its own way.
+func asDeployed(schema *resource.Schema, res Resolved, obs *resource.Observation) value.Map {
+	params := res.Desired
+	if res.Generated {
+		name := schema.Name.Param
+		params = params.With(name, value.Of(cmp.Or(obs.Key[name], obs.Params.Text(name))))
+	}
+	for name := range schema.Derived {
+		if !value.Equal(params[name], obs.Params[name]) && !slices.Contains(schema.Key, name) {
+			params = params.Without(name)
+		}
+	}
+	return params
+}
+
+// skipImportedHashes leaves out what asDeployed dropped, until its sources change.
+func (s *Subject) skipImportedHashes() {
+	r := s.Record
+	if r == nil || r.Origin != record.ByAdopt || len(r.Params) == 0 {
+		return
+	}
+	changed := func(source string) bool { return !value.Equal(r.Params[source], s.Sealer.Seal(s.Desired[source])) }
+	for name, sources := range s.Provider.Schema().Derived {
+		if !r.Params[name].IsSet() && !r.Pending[name].IsSet() && !slices.ContainsFunc(sources, changed) {
+			s.Desired = s.Desired.Without(name)
+		}
+	}
+}
+
+// recordCustom never calls the handler. Attributes come from the stack's outputs and from the user.
+func (im *importer) recordCustom(rec *record.Record, properties value.Map) {
+	stack, listed := im.source(rec.ID)
+	rec.Physical, rec.Key = listed.Physical, resource.Key{resource.PhysicalID: listed.Physical}
+	rec.Params, rec.Custom = properties, &record.Custom{StackID: stack.ID}
+	rec.Output = value.Map{resource.CustomRef: value.Of(listed.Physical)}
+	if resource.Native(properties) {
+		rec.Output = rec.Output.With("LogGroupName", properties["LogGroupName"])
+	}
+	const mark = "\x00"
+	outputs, _ := im.Graph.ResolveOutputs(func(id, attr string) (value.Value, bool) { // without them the user is asked
+		return value.Of(mark + attr + mark), id == rec.ID && attr != ""
+	})
+	for _, o := range outputs {
+		attr := strings.Trim(o.Value.Reveal(), mark)
+		if text := im.Stacks[0].Outputs[o.Name]; o.Value.Reveal() == mark+attr+mark && !strings.Contains(attr, mark) && !hidden(text) {
+			rec.Output[attr] = value.Of(text)
+		}
+	}
+	for name, text := range im.Attributes {
+		if attr, ok := strings.CutPrefix(name, rec.ID+"."); ok {
+			rec.Output[attr] = attribute(text)
+		}
+	}
+}
+
+// attribute reads a value that the user typed. A JSON array is a list.
+func attribute(text string) value.Value {
+	if list, err := value.ParseJSON([]byte(text)); err == nil && list.Kind() == value.List {
+		return list
+	}
+	return value.Of(text)
+}
+
+func hidden(text string) bool { return strings.Contains(text, "****") }
+
+func (im *Import) addNotes() {
+	p := im.Plan
+	var unchecked []string
+	for _, it := range p.Items {
+		for _, f := range it.Fields {
+			if f.By == diff.ByConfig && f.Desired.IsSet() && (f.Verdict == diff.Unverified || f.Verdict == diff.Blocked) {
+				unchecked = append(unchecked, it.ID+"."+f.Path.Top())
+			}
+		}
+		if resource.IsCustom(it.Type) {
+			unchecked = append(unchecked, it.ID)
+		}
+	}
+	if len(unchecked) > 0 {
+		p.Notes = append(p.Notes, words.ImportUnchecked.With(strings.Join(slices.Compact(unchecked), ", ")).String())
+	}
+	if tags := im.Stacks[0].Tags; len(tags) > 0 {
+		p.Notes = append(p.Notes, words.ImportStackTags.With(strings.Join(slices.Sorted(maps.Keys(tags)), ", ")).String())
+	}
+}
+
+// Check refuses a plan that changes anything but the allowed drift.
+func (im *Import) Check(p *Plan) error {
+	var changed []string
+	for _, it := range p.Items {
+		if it.Action != Noop && (it.Action != Update || !slices.Contains(im.AllowDrift, it.ID)) {
+			changed = append(changed, it.ID)
+		}
+	}
+	if len(changed) > 0 {
+		return words.ImportDiffers.With(strings.Join(changed, ", "))
+	}
+	for _, o := range p.Outputs { // other stacks may import these; a plain output may just be outdated
+		was := im.Stacks[0].Outputs[o.Name]
+		if text, plain := o.Value.Str(); o.Export != "" && plain && text != was && !hidden(was) {
+			return words.ImportOutput.With(o.Name)
+		}
+	}
+	return nil
+}
+
+// Prove plans again from the records that the store has now, and checks that plan.
+func (im *Import) Prove(ctx context.Context, env Env) error {
+	o := im.Options
+	o.importing = true
+	p, err := Make(ctx, env, im.Graph, im.Plan.Stack, o)
+	if err != nil {
+		return err
+	}
+	return im.Check(p)
+}

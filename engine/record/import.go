@@ -1,0 +1,38 @@
+package record
+
+import "slices"
+
+// The verbs of the two runs that take a CloudFormation stack over.
+const (
+	VerbImport = "import"
+	VerbLetGo  = "let-go"
+)
+
+// ImportedStack is a CloudFormation stack whose resources an import records.
+type ImportedStack struct {
+	ID     string `json:"id"`
+	Digest string `json:"digest"` // of its resources' IDs
+}
+
+// Imported returns the stacks of the last import, parents first. It is nil if that import did not end well or was destroyed since.
+func Imported(runs []Execution) []ImportedStack {
+	for _, e := range slices.Backward(runs) {
+		if e.whole(VerbImport) {
+			return e.Basis.Imported
+		}
+		if e.Verb == VerbImport || e.whole("destroy") {
+			break
+		}
+	}
+	return nil
+}
+
+// HalfImported reports whether an import has begun and CloudFormation has not let go yet.
+func HalfImported(runs []Execution) bool {
+	for _, e := range slices.Backward(runs) {
+		if e.Verb == VerbImport || e.whole(VerbLetGo) || e.whole("destroy") {
+			return e.Verb == VerbImport
+		}
+	}
+	return false
+}

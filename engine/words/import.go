@@ -1,0 +1,43 @@
+package words
+
+// Why a CloudFormation stack is not taken over.
+var (
+	ImportNoStack    = define("import.no-stack", "CloudFormation has no stack %1 here. Check the name, --region and --profile")
+	ImportNested     = define("import.nested", "%1 is a nested stack. Import its parent, %2")
+	ImportUnstable   = define("import.unstable", "stack %1 is %2. Let CloudFormation finish, or repair the stack there first")
+	ImportProtected  = define("import.protected", "stack %1 has termination protection. Turn it off in CloudFormation first")
+	ImportExportUsed = define("import.export-used", "the export %1 is imported by %2. Take over the stacks that import it first")
+	ImportNameTaken  = define("import.name-taken", "Reclaim already manages a stack named %1 here, and an import keeps the stack's name")
+	ImportFileExists = define("import.file-exists", "%1 exists and is not the stack's template. Move it, or choose another folder with --out")
+	ImportNoEcho     = define("import.no-echo", "CloudFormation hides the parameter %1. Give its present value with --parameters %1=…")
+	ImportParameter  = define("import.parameter", "an import keeps the stack's parameters, and %1 is not one of its NoEcho parameters")
+	ImportAttribute  = define("import.attribute", "CloudFormation does not show this attribute. Give it with --attribute ID.NAME=VALUE")
+	ImportNotCustom  = define("import.not-custom", "--attribute %1: the stack has no such custom resource. Write ID.NAME=VALUE")
+	ImportUnmatched  = define("import.unmatched", "the stack and its template disagree about %1. Update the stack in CloudFormation first")
+	ImportNotFound   = define("import.not-found", "cannot find %1 (%2) by its ID %3. If it was deleted, remove it from the stack first")
+	ImportOwned      = define("import.owned", "%1 (%2) already belongs to %3")
+	ImportDiffers    = define("import.differs", "a deploy would change %1. Undo the drift first, or accept an update with --allow-drift ID")
+	ImportOutput     = define("import.output", "the output %1 would not keep the value that it has in CloudFormation")
+)
+
+// Taking a stack over.
+var (
+	ImportRecorded   = define("import.recorded", "taken over from CloudFormation")
+	ImportNotTagged  = define("import.not-tagged", "taken over without Reclaim's tags: %1")
+	ImportUnfinished = define("import.unfinished", "CloudFormation still manages this stack too. Finish the import before you deploy: %1")
+	ImportStackTags  = define("import.stack-tags", "The stack's tags (%1) stay on its resources. Add them to the template, or they show as drift.")
+	ImportUnchecked  = define("import.unchecked", "AWS does not show these values, so the template is trusted: %1.")
+)
+
+// Letting go of it.
+var (
+	LetGoMoved           = define("let-go.moved", "CloudFormation changed the resources of %1 after the import. Run the import again")
+	LetGoChangeSetFailed = define("let-go.change-set-failed", "CloudFormation refused the update that sets Retain: %1")
+	LetGoWouldChange     = define("let-go.would-change", "setting Retain would also change %1. Update the stack in CloudFormation first")
+	LetGoNotRetained     = define("let-go.not-retained", "stack %1 is %2 and still lacks Retain on some resource, so it was not deleted")
+	LetGoNotDeleted      = define("let-go.not-deleted", "CloudFormation did not delete stack %1: %2")
+	LetGoWaiting         = define("let-go.waiting", "waiting for CloudFormation")
+	LetGoStopped         = define("let-go.stopped", "stopped before CloudFormation had let go. Run the same command again")
+	LetGoLost            = define("let-go.lost", "the stack is deleted, but these resources are missing or cannot be read: %1")
+	LetGoDone            = define("let-go.done", "CloudFormation's stack is deleted, and every resource is still there")
+)

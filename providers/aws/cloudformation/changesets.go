@@ -1,0 +1,84 @@
+package cloudformation
+
+import (
+	"context"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"reclaim/engine/cfn"
+	"reclaim/engine/value"
+	"reclaim/providers/aws/api"
+)
+
+// CreateChangeSet implements cfn.Service.
+func (c *Client) CreateChangeSet(ctx context.Context, s *cfn.Stack, name string, template []byte) (id string, err error) {
+	var parameters []any
+	for _, key := range slices.Sorted(maps.Keys(s.Parameters)) {
+		parameters = append(parameters, map[string]any{"ParameterKey": key, "UsePreviousValue": true})
+	}
+	request := map[string]any{"StackName": s.ID, "ChangeSetName": name, "ChangeSetType": "UPDATE", "ClientToken": name + "-" + path.Base(s.ID),
+		"Parameters": parameters, "IncludeNestedStacks": true,
+		"Capabilities": []string{"CAPABILITY_IAM", "CAPABILITY_NAMED_IAM", "CAPABILITY_AUTO_EXPAND"}}
+	if len(template) <= maxInlineBody {
+		request["TemplateBody"] = string(template)
+	} else {
+		defer c.unstage(context.WithoutCancel(ctx), name) // CloudFormation reads it during the call
+		if request["TemplateURL"], err = c.stage(ctx, name, template); err != nil {
+			return "", err
+		}
+	}
+	out, err := c.Call(ctx, "CreateChangeSet", request)
+	return out.Text("Id"), err
+}
+
+// DescribeChangeSet implements cfn.Service.
+func (c *Client) DescribeChangeSet(ctx context.Context, id string) (cfn.ChangeSet, error) {
+	changes, page, err := c.list(ctx, "DescribeChangeSet", "Changes", map[string]any{"ChangeSetName": id})
+	set := cfn.ChangeSet{Status: page.Text("Status"), Reason: page.Text("StatusReason")}
+	if err != nil || set.Pending() {
+		return set, err
+	}
+	for _, item := range changes {
+		m := item.Get("ResourceChange").Fields()
+		change := changeOf(m)
+		if id := m.Text("ChangeSetId"); id != "" {
+			nested, err := c.DescribeChangeSet(ctx, id)
+			// A change set without changes counts as failed.
+			if err != nil || nested.Status != "CREATE_COMPLETE" && !unchanged(nested.Reason) {
+				return nested, err
+			}
+			change.Nested = &nested
+		}
+		set.Changes = append(set.Changes, change)
+	}
+	return set, nil
+}
+
+func unchanged(reason string) bool {
+	return strings.Contains(reason, "didn't contain changes") || strings.Contains(reason, "No updates are to be performed")
+}
+
+func changeOf(m value.Map) cfn.Change {
+	change := cfn.Change{ID: m.Text("LogicalResourceId"), Action: m.Text("Action"), Replacement: m.Text("Replacement"),
+		Scope: texts(api.Items(m["Scope"]))}
+	for _, item := range api.Items(m["Details"]) {
+		d, target := item.Fields(), item.Get("Target").Fields()
+		change.Details = append(change.Details, cfn.Detail{Attribute: target.Text("Attribute"), Name: target.Text("Name"),
+			Source: d.Text("ChangeSource"), Cause: d.Text("CausingEntity"), Dynamic: d.Text("Evaluation") == "Dynamic"})
+	}
+	return change
+}
+
+// ExecuteChangeSet implements cfn.Service.
+func (c *Client) ExecuteChangeSet(ctx context.Context, id string) error {
+	_, err := c.Call(ctx, "ExecuteChangeSet", map[string]any{"ChangeSetName": id, "ClientRequestToken": path.Base(id)})
+	return err
+}
+
+// DeleteChangeSet implements cfn.Service.
+func (c *Client) DeleteChangeSet(ctx context.Context, id string) error {
+	_, err := c.Call(ctx, "DeleteChangeSet", map[string]any{"ChangeSetName": id})
+	return err
+}

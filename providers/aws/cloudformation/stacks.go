@@ -1,0 +1,107 @@
+package cloudformation
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/cfn"
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/session"
+)
+
+var _ cfn.Service = (*Client)(nil)
+
+// Describe implements cfn.Service.
+func (c *Client) Describe(ctx context.Context, stack string) (*cfn.Stack, error) {
+	out, err := c.Call(ctx, "DescribeStacks", map[string]any{"StackName": stack})
+	if err != nil {
+		return nil, session.SkipGone(err)
+	}
+	found := api.Items(out["Stacks"])
+	if len(found) != 1 {
+		return nil, session.Invalid("DescribeStacks", "the answer is not about one stack")
+	}
+	m := found[0].Fields()
+	if m.Text("StackStatus") == "DELETE_COMPLETE" {
+		return nil, nil
+	}
+	return &cfn.Stack{
+		ID: m.Text("StackId"), Name: m.Text("StackName"), ParentID: m.Text("ParentId"), Status: m.Text("StackStatus"),
+		Reason: m.Text("StackStatusReason"), Protected: m["EnableTerminationProtection"].IsTrue(),
+		Parameters: pairs(m["Parameters"], "ParameterKey", "ParameterValue"), Tags: pairs(m["Tags"], "Key", "Value"),
+		Outputs: pairs(m["Outputs"], "OutputKey", "OutputValue"),
+		Exports: slices.Sorted(maps.Keys(pairs(m["Outputs"], "ExportName", "OutputValue"))),
+	}, nil
+}
+
+func pairs(list value.Value, key, text string) map[string]string {
+	out := map[string]string{}
+	for _, item := range api.Items(list) {
+		if m := item.Fields(); m.Text(key) != "" {
+			out[m.Text(key)] = m.Text(text)
+		}
+	}
+	return out
+}
+
+// list returns a member's items from all pages, and the last page.
+func (c *Client) list(ctx context.Context, operation, member string, request map[string]any) (all []value.Value, page value.Map, err error) {
+	err = session.Pages(operation, func(token *string) (next *string, err error) {
+		if token != nil {
+			request["NextToken"] = *token
+		}
+		page, err = c.Call(ctx, operation, request)
+		all = append(all, api.Items(page[member])...)
+		return new(page.Text("NextToken")), err
+	})
+	return all, page, err
+}
+
+// Inspect implements cfn.Service. DescribeStackResources would stop at 100 resources without saying so.
+func (c *Client) Inspect(ctx context.Context, s *cfn.Stack) error {
+	listed, _, err := c.list(ctx, "ListStackResources", "StackResourceSummaries", map[string]any{"StackName": s.ID})
+	if err != nil {
+		return err
+	}
+	s.Resources, s.Importers = map[string]cfn.Resource{}, map[string][]string{}
+	for _, item := range listed {
+		m := item.Fields()
+		s.Resources[m.Text("LogicalResourceId")] = cfn.Resource{Type: m.Text("ResourceType"), Physical: m.Text("PhysicalResourceId"),
+			Status: m.Text("ResourceStatus")}
+	}
+	for _, export := range s.Exports {
+		if s.Importers[export], err = c.importers(ctx, export); err != nil {
+			return err
+		}
+	}
+	out, err := c.Call(ctx, "GetTemplate", map[string]any{"StackName": s.ID, "TemplateStage": "Processed"})
+	s.Template = []byte(out.Text("TemplateBody"))
+	return err
+}
+
+func (c *Client) importers(ctx context.Context, export string) ([]string, error) {
+	all, _, err := c.list(ctx, "ListImports", "Imports", map[string]any{"ExportName": export})
+	// An export without importers is an error that has no code of its own.
+	if e, ok := errors.AsType[*resource.Error](err); ok && e.Code == "ValidationError" && strings.Contains(e.Error(), "is not imported") {
+		return nil, nil
+	}
+	return texts(all), session.SkipGone(err)
+}
+
+func texts(list []value.Value) (out []string) {
+	for _, v := range list {
+		out = append(out, v.Reveal())
+	}
+	return out
+}
+
+// DeleteStack implements cfn.Service.
+func (c *Client) DeleteStack(ctx context.Context, id string) error {
+	_, err := c.Call(ctx, "DeleteStack", map[string]any{"StackName": id})
+	return err
+}

@@ -1,0 +1,192 @@
+package awssim
+
+import (
+	"archive/zip"
+	"bytes"
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"reclaim/providers/awssim/models"
+)
+
+// stackedType says how a stack creates a type through its service's own operations.
+type stackedType struct {
+	service, noun string // the operations are Create and Delete with the noun
+	name          string // the property that names it
+	arn           string // of region, account and name
+}
+
+var stackedTypes = map[string]stackedType{
+	"AWS::DynamoDB::Table":  {"dynamodb", "Table", "TableName", "arn:aws:dynamodb:%s:%s:table/%s"},
+	"AWS::IAM::Role":        {"iam", "Role", "RoleName", "arn:aws:iam::%[2]s:role/%[3]s"},
+	"AWS::Lambda::Function": {"lambda", "Function", "FunctionName", "arn:aws:lambda:%s:%s:function:%s"},
+	"AWS::Logs::LogGroup":   {"logs", "LogGroup", "LogGroupName", "arn:aws:logs:%s:%s:log-group:%s:*"},
+	"AWS::S3::Bucket":       {"s3", "Bucket", "BucketName", "arn:aws:s3:::%[3]s"},
+}
+
+// create returns what Ref and Fn::GetAtt give. A custom resource's handler is not called: its attributes are its properties.
+func (r *stackRun) create(id, typ string, p map[string]any) (string, map[string]any) {
+	name := strings.ToLower(fmt.Sprintf("%.24s-%.24s-%s", r.stack.Model["StackName"], id, randomHex(6)))
+	switch t, own := stackedTypes[typ]; {
+	case own:
+		name = cmp.Or(models.Text(p, t.name), name)
+		r.createOwn(t, id, name, p)
+		return name, map[string]any{"Arn": fmt.Sprintf(t.arn, r.c.region, r.c.account, name)}
+	case typ == stackType:
+		return r.createNested(name, p)
+	case typ == "AWS::IAM::Policy":
+		for _, role := range texts(p["Roles"]) {
+			r.putRolePolicy(role, p)
+		}
+		return name, nil
+	case strings.HasPrefix(typ, "Custom::"), typ == "AWS::CDK::Metadata":
+		return name, p
+	case typeOf(typ) == nil:
+		return name, asObject(r.fail("unrecognized resource type %s", typ))
+	}
+	made, f := r.s.makeResource(r.c, typeOf(typ), p)
+	if f != nil {
+		return name, asObject(r.fail("%s: %s", id, f.Message))
+	}
+	return made.ID, merged(made.Model, nil)
+}
+
+func (r *stackRun) do(service, op string, params map[string]any, tags map[string]string) {
+	r.err = cmp.Or(r.err, r.s.act(Action{Service: service, Op: op, Params: params, Tags: tags}, r.c))
+}
+
+func (r *stackRun) createOwn(t stackedType, id, name string, p map[string]any) {
+	tags := map[string]string{"aws:cloudformation:stack-id": r.stack.ID, "aws:cloudformation:logical-id": id,
+		"aws:cloudformation:stack-name": models.Text(r.stack.Model, "StackName")}
+	for key, text := range tagPairs(several(p, "Tags")) {
+		tags[key] = fmt.Sprint(text)
+	}
+	delete(p, "Tags")
+	switch p[t.name] = name; t.noun {
+	case "Bucket":
+		r.createBucket(name, p, tags)
+		return
+	case "Role":
+		r.createRole(name, p, tags)
+		return
+	case "Function":
+		if code := asObject(p["Code"]); code["ZipFile"] != nil {
+			code["ZipFile"] = zipped(models.Text(code, "ZipFile"))
+		}
+	}
+	if r.do(t.service, "Create"+t.noun, p, tags); p["RetentionInDays"] != nil {
+		r.do("logs", "PutRetentionPolicy", p, nil)
+	}
+}
+
+func (r *stackRun) createBucket(name string, p map[string]any, tags map[string]string) {
+	bucket, f := r.s.makeResource(r.c, typeOf(bucketType), map[string]any{"BucketName": name})
+	if f != nil {
+		r.fail("%s", f.Message)
+		return
+	}
+	for key, text := range tags {
+		retag(bucket, map[string]any{key: text}, nil)
+	}
+	for property, v := range p {
+		if property == "VersioningConfiguration" {
+			r.do("s3", "PutBucketVersioning", map[string]any{"Bucket": name,
+				"Body": fmt.Sprintf("<%s><Status>%v</Status></%[1]s>", property, asObject(v)["Status"])}, nil)
+		} else if property != "BucketName" {
+			r.fail("a stack of the simulated cloud cannot set a bucket's %s", property)
+		}
+	}
+}
+
+func (r *stackRun) createRole(name string, p map[string]any, tags map[string]string) {
+	p["AssumeRolePolicyDocument"] = string(mustJSON(p["AssumeRolePolicyDocument"]))
+	r.do("iam", "CreateRole", p, tags)
+	for _, arn := range texts(p["ManagedPolicyArns"]) {
+		r.do("iam", "AttachRolePolicy", map[string]any{"RoleName": name, "PolicyArn": arn}, nil)
+	}
+	for _, policy := range several(p, "Policies") {
+		r.putRolePolicy(name, asObject(policy))
+	}
+	if role := r.s.findRole(r.c.account, name); role != nil { // CloudFormation would wait until Lambda knows the role
+		role.CreatedAt = role.CreatedAt.AddDate(0, 0, -1)
+	}
+}
+
+func (r *stackRun) putRolePolicy(role string, policy map[string]any) {
+	r.do("iam", "PutRolePolicy", map[string]any{"RoleName": role, "PolicyName": policy["PolicyName"],
+		"PolicyDocument": string(mustJSON(policy["PolicyDocument"]))}, nil)
+}
+
+// zipped packs inline code. As at AWS, no client can predict the archive's hash.
+func zipped(source string) []byte {
+	var b bytes.Buffer
+	w := zip.NewWriter(&b)
+	file, _ := w.CreateHeader(&zip.FileHeader{Name: "index", Comment: randomHex(4)}) // a buffer cannot fail
+	fmt.Fprint(file, source)
+	w.Close()
+	return b.Bytes()
+}
+
+func (r *stackRun) createNested(name string, p map[string]any) (string, map[string]any) {
+	c := *r.c
+	c.params = p
+	body, f := r.s.templateOf(&c)
+	if f != nil || body == r.stack.Parts["Original"] || len(r.s.resources(r.c, stackType)) >= maxStacks {
+		return name, asObject(r.fail("cannot nest %s", path.Base(c.str("TemplateURL"))))
+	}
+	child, err := r.s.buildStack(r.c, name, body, asObject(p["Parameters"]))
+	if err != nil {
+		return name, asObject(r.fail("%w", err))
+	}
+	child.Parts["ParentId"] = r.stack.ID
+	outputs := map[string]any{}
+	for _, o := range several(map[string]any(child.Parts), "Outputs") {
+		outputs["Outputs."+models.Text(asObject(o), "OutputKey")] = asObject(o)["OutputValue"]
+	}
+	return child.ID, outputs
+}
+
+const maxStacks = 2000
+
+// dropStack deletes every resource that the template does not retain, newest first.
+func (s *Server) dropStack(c *call, stack *Resource) {
+	run := &stackRun{s: s, c: c, stack: stack, template: stackTemplate(stack)}
+	order := texts(stack.Parts["Order"])
+	for _, id := range slices.Backward(order) {
+		if !strings.HasPrefix(models.Text(asObject(run.section("Resources")[id]), "DeletionPolicy"), "Retain") {
+			run.delete(run.resource(id))
+		}
+	}
+	switch {
+	case run.err != nil:
+		stack.Model["StackStatus"] = "DELETE_FAILED"
+	case len(order) == 0:
+		stack.GoneAt = c.now
+	default:
+		stack.GoneAt = c.now.Add(s.scaled(stackWork))
+	}
+}
+
+func (r *stackRun) delete(made map[string]any) {
+	typ, ref := models.Text(made, "Type"), models.Text(made, "Ref")
+	switch t, generic := stackedTypes[typ], r.s.resource(r.c, typ, ref); {
+	case t.noun == "Role":
+		r.s.state.Roles = slices.DeleteFunc(r.s.state.Roles, func(role *Role) bool { return role.Account == r.c.account && role.Name == ref })
+	case typ == "AWS::IAM::Policy":
+		p := asObject(made["Properties"])
+		for _, role := range texts(p["Roles"]) {
+			r.do("iam", "DeleteRolePolicy", map[string]any{"RoleName": role, "PolicyName": p["PolicyName"]}, nil)
+		}
+	case generic != nil && typ == stackType:
+		r.s.dropStack(r.c, generic)
+	case generic != nil:
+		if f := r.s.dropResource(r.c, generic, r.c.now); f != nil {
+			r.fail("%s", f.Message)
+		}
+	case t.noun != "" && r.s.structured(r.c, typ, ref):
+		r.do(t.service, "Delete"+t.noun, map[string]any{t.name: ref}, nil)
+	}
+}

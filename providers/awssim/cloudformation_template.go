@@ -1,0 +1,152 @@
+package awssim
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"strings"
+
+	"reclaim/providers/awssim/models"
+)
+
+var subVariable = pattern(`\$\{[^}!]+\}`)
+
+// stackRun evaluates a stack's template. It knows Ref, Fn::GetAtt, Fn::Join, Fn::ImportValue and Fn::Sub of a text, and no conditions.
+type stackRun struct {
+	s          *Server
+	c          *call
+	stack      *Resource
+	template   map[string]any
+	parameters map[string]any
+	creates    bool // a reference to a missing resource creates it
+	err        error
+}
+
+func (s *Server) buildStack(c *call, name, original string, parameters map[string]any) (*Resource, error) {
+	body, err := s.transform(c, original)
+	if err != nil {
+		return nil, err
+	}
+	r, f := s.hold(c, stackType, map[string]any{"StackName": name, "TemplateBody": body}, nil)
+	if f != nil {
+		return nil, fmt.Errorf("%s", f.Message)
+	}
+	run := s.newStackRun(c, r, stackTemplate(r), parameters)
+	run.creates, r.Parts = true, properties{"Original": original, "Parameters": run.parameters, "Resources": map[string]any{}}
+	for _, id := range sortedKeys(run.section("Resources")) {
+		run.resource(id)
+	}
+	for _, key := range sortedKeys(run.section("Outputs")) {
+		o := asObject(run.eval(run.section("Outputs")[key]))
+		run.note("Outputs", map[string]any{"OutputKey": key, "OutputValue": o["Value"], "ExportName": asObject(o["Export"])["Name"]})
+	}
+	if r.Model["StackStatus"] = "CREATE_COMPLETE"; run.err != nil {
+		r.Model["StackStatus"] = "CREATE_FAILED"
+	}
+	return r, run.err
+}
+
+func (s *Server) newStackRun(c *call, stack *Resource, template, given map[string]any) *stackRun {
+	run := &stackRun{s: s, c: c, stack: stack, template: template, parameters: map[string]any{}}
+	for name, p := range run.section("Parameters") {
+		if run.parameters[name] = cmp.Or(given[name], asObject(p)["Default"]); run.parameters[name] == nil {
+			run.fail("parameter %s must have a value", name)
+		}
+	}
+	return run
+}
+
+func (r *stackRun) section(name string) map[string]any { return asObject(r.template[name]) }
+
+// note appends to a list that the stack keeps.
+func (r *stackRun) note(list string, item any) {
+	r.stack.Parts[list] = append(several(map[string]any(r.stack.Parts), list), item)
+}
+
+func (r *stackRun) fail(format string, args ...any) any {
+	r.err = cmp.Or(r.err, fmt.Errorf(format, args...))
+	return nil
+}
+
+func (r *stackRun) eval(v any) any {
+	switch v := v.(type) {
+	case []any:
+		out := make([]any, len(v))
+		for i := range v {
+			out[i] = r.eval(v[i])
+		}
+		return out
+	case map[string]any:
+		out := maps.Clone(v)
+		for key := range v {
+			if out[key] = r.eval(v[key]); len(v) == 1 && (key == "Ref" || strings.HasPrefix(key, "Fn::")) {
+				return r.function(key, out[key])
+			}
+		}
+		return out
+	}
+	return v
+}
+
+func (r *stackRun) function(name string, arg any) any {
+	text, _ := arg.(string)
+	switch list, _ := arg.([]any); {
+	case name == "Ref", name == "Fn::GetAtt":
+		return r.reference(cmp.Or(text, strings.Join(texts(arg), ".")))
+	case name == "Fn::Join" && len(list) == 2:
+		return strings.Join(texts(list[1]), fmt.Sprint(list[0]))
+	case name == "Fn::Sub" && text != "":
+		return subVariable().ReplaceAllStringFunc(text, func(v string) string { return fmt.Sprint(r.reference(v[2 : len(v)-1])) })
+	case name == "Fn::ImportValue":
+		for _, e := range r.s.exports(r.c) {
+			if e.(tree)["Name"] == any(text) {
+				r.note("Imports", text)
+				return e.(tree)["Value"]
+			}
+		}
+	}
+	return r.fail("the simulated cloud cannot evaluate %s of %v", name, arg)
+}
+
+// reference reads a parameter of an SSM type afresh each time, as CloudFormation does in each operation.
+func (r *stackRun) reference(name string) any {
+	if strings.HasPrefix(models.Text(asObject(r.section("Parameters")[name]), "Type"), "AWS::SSM::Parameter::Value") {
+		if p := r.s.resource(r.c, "AWS::SSM::Parameter", models.Text(r.parameters, name)); p != nil {
+			return p.Model["Value"]
+		}
+		return r.fail("unable to fetch parameter %s", name)
+	}
+	known := merged(r.parameters, map[string]any{"AWS::StackName": r.stack.Model["StackName"], "AWS::StackId": r.stack.ID,
+		"AWS::Region": r.c.region, "AWS::AccountId": r.c.account, "AWS::Partition": "aws", "AWS::URLSuffix": "amazonaws.com"})
+	if v, ok := known[name]; ok {
+		return v
+	}
+	id, attribute, _ := strings.Cut(name, ".")
+	if made := r.resource(id); attribute == "" {
+		return made["Ref"]
+	} else if v := asObject(made["Attributes"])[attribute]; v != nil {
+		return v
+	}
+	return r.fail("the simulated cloud does not know %s", name)
+}
+
+// resource returns what the stack keeps of a resource: Type, Properties, Ref and Attributes.
+func (r *stackRun) resource(id string) map[string]any {
+	all, declared := asObject(r.stack.Parts["Resources"]), asObject(r.section("Resources")[id])
+	if all[id] != nil || !r.creates {
+		return asObject(all[id])
+	}
+	if declared == nil || declared["Condition"] != nil {
+		return asObject(r.fail("the simulated cloud cannot create %s: it is missing or has a condition", id))
+	}
+	made := map[string]any{"Type": declared["Type"]}
+	all[id] = made
+	for _, other := range several(declared, "DependsOn") {
+		r.resource(fmt.Sprint(other))
+	}
+	if made["Properties"] = r.eval(declared["Properties"]); r.err == nil {
+		made["Ref"], made["Attributes"] = r.create(id, models.Text(declared, "Type"), merged(asObject(r.eval(made["Properties"])), nil))
+		r.note("Order", id)
+	}
+	return made
+}

@@ -1,0 +1,105 @@
+package awssim
+
+import (
+	"bytes"
+	"maps"
+	"net/http"
+	"strings"
+	"time"
+
+	"reclaim/providers/awssim/models"
+)
+
+// compareStack fills in the Changes of a change set that updates a stack to a template.
+func (s *Server) compareStack(c *call, stack *Resource, set, template, parameters map[string]any) {
+	run := s.newStackRun(c, stack, template, parameters)
+	was, changes := asObject(stackTemplate(stack)["Resources"]), map[string]any{}
+	for id := range merged(was, run.section("Resources")) {
+		if change := run.change(id, asObject(was[id]), set); change != nil {
+			change["LogicalResourceId"], changes[id] = id, change
+		}
+	}
+	if set["Changes"] = changes; run.err != nil {
+		set["Status"], set["StatusReason"] = "FAILED", run.err.Error()
+	} else if len(changes) == 0 {
+		set["Status"], set["StatusReason"] = "FAILED", "The submitted information didn't contain changes."
+	}
+}
+
+// change returns nil for a resource that stays as it is.
+func (r *stackRun) change(id string, was, set map[string]any) map[string]any {
+	now, made := asObject(r.section("Resources")[id]), r.resource(id)
+	if was == nil || now == nil {
+		set["ChangesResources"] = true
+		return map[string]any{"Action": map[bool]string{true: "Add", false: "Remove"}[was == nil]}
+	}
+	change := map[string]any{"Action": "Modify", "ResourceType": now["Type"], "PhysicalResourceId": made["Ref"], "Replacement": "False"}
+	add := func(attribute string, name any, evaluation, source string) {
+		change["Scope"] = append(several(change, "Scope"), attribute)
+		change["Details"] = append(several(change, "Details"), map[string]any{"Evaluation": evaluation, "ChangeSource": source,
+			"Target": map[string]any{"Attribute": attribute, "Name": name}})
+	}
+	for _, attribute := range []string{"DeletionPolicy", "UpdateReplacePolicy", "Metadata"} {
+		if !bytes.Equal(mustJSON(was[attribute]), mustJSON(now[attribute])) {
+			add(attribute, nil, "Static", "DirectModification")
+		}
+	}
+	old, wanted := asObject(made["Properties"]), asObject(r.eval(now["Properties"]))
+	for _, name := range sortedKeys(merged(old, wanted)) {
+		if !bytes.Equal(mustJSON(old[name]), mustJSON(wanted[name])) {
+			add("Properties", name, "Static", "DirectModification")
+			set["ChangesResources"] = true
+		}
+	}
+	if child := r.s.resource(r.c, stackType, models.Text(made, "Ref")); child != nil {
+		if add("Properties", nil, "Dynamic", "Automatic"); r.c.str("IncludeNestedStacks") == "true" {
+			nested := map[string]any{"ChangeSetId": models.Text(set, "ChangeSetId") + "-" + id, "Status": "CREATE_COMPLETE", "Polled": true}
+			r.s.compareStack(r.c, child, nested, stackTemplate(child), asObject(wanted["Parameters"]))
+			child.Parts[changeSetPrefix], change["ChangeSetId"] = nested, nested["ChangeSetId"]
+		}
+	}
+	if change["Scope"] == nil {
+		return nil
+	}
+	return change
+}
+
+// withChanges adds a page of changes to the description of a change set.
+func withChanges(c *call, out tree, set map[string]any) (any, *failure) {
+	all := asObject(set["Changes"])
+	ids, next, ok := page(sortedKeys(all), itself, c.str("NextToken"), stackPage)
+	if !ok {
+		return nil, invalid(c.service, "Invalid NextToken")
+	}
+	var changes []any
+	for _, id := range ids {
+		changes = append(changes, tree{"Type": "Resource", "ResourceChange": all[id]})
+	}
+	out["Changes"] = changes
+	return withNextToken(out, next), nil
+}
+
+// executeChangeSet changes policies and metadata, and refuses to change resources.
+func (s *Server) executeChangeSet(c *call) (any, *failure) {
+	r, set, f := s.changeSet(c)
+	switch {
+	case f != nil:
+		return nil, f
+	case set["Status"] != any("CREATE_COMPLETE") || set["Polled"] == nil || set["Processed"] == nil:
+		return nil, fail("InvalidChangeSetStatus", http.StatusBadRequest, "ChangeSet [%s] cannot be executed", set["ChangeSetId"])
+	case set["Changes"] == nil || set["ChangesResources"] != nil:
+		return nil, invalid(c.service, "The simulated cloud executes only change sets that leave the resources as they are.")
+	}
+	maps.DeleteFunc(r.Parts, func(part string, _ any) bool { return strings.HasPrefix(part, changeSetPrefix) })
+	r.Model["TemplateBody"], r.Model["StackStatus"], r.Parts["Original"] = set["Processed"], "UPDATE_COMPLETE", set["Original"]
+	r.Parts["UpdatedAt"] = c.now.Add(s.scaled(stackWork)).Format(time.RFC3339Nano)
+	return tree{}, nil
+}
+
+func (s *Server) deleteChangeSet(c *call) (any, *failure) {
+	r, set, f := s.changeSet(c)
+	if f == nil {
+		delete(r.Parts, changeSetPrefix+models.Text(set, "ChangeSetName"))
+	}
+	return tree{}, f
+}

@@ -1,0 +1,235 @@
+package app
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"reclaim/engine/cfn"
+	"reclaim/engine/deploy"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/engine/template"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+)
+
+// ImportRequest names a CloudFormation stack to take over.
+type ImportRequest struct {
+	Stack      string            // its name or ID
+	Folder     string            // for its template files
+	Parameters []string          // the NoEcho ones: NAME=VALUE or file://FILE
+	Attributes map[string]string // of custom resources, by ID.NAME
+	AllowDrift []string
+}
+
+// An Import is a take-over that is ready for review.
+type Import struct {
+	Stack record.StackID `json:"-"`
+	// Plan is what a deploy would do afterwards. It is nil if the resources are recorded already and only letting go is left.
+	Plan    *plan.Plan `json:"plan,omitempty"`
+	Files   []string   `json:"files,omitempty"` // the templates, the top one first
+	Refusal error      `json:"-"`               // why Plan forbids the import
+
+	workspace *workspace
+	service   cfn.Service
+	survey    *plan.Import
+}
+
+// PlanImport reads a CloudFormation stack and its resources, and saves its templates as files. It changes nothing in AWS.
+func (a *App) PlanImport(ctx context.Context, r ImportRequest) (*Import, error) {
+	im, err := a.openImport(ctx, cfn.NameOf(r.Stack))
+	if err != nil {
+		return nil, err
+	}
+	if recorded, err := a.alreadyImported(ctx, im, r.Stack); recorded || err != nil {
+		return im, err
+	}
+	stacks, err := cfn.Read(ctx, im.service, r.Stack)
+	if err != nil {
+		return nil, err
+	}
+	if im.Files, err = saveTemplates(r.Folder, stacks); err != nil {
+		return nil, err
+	}
+	im.survey = &plan.Import{Stacks: stacks, Attributes: r.Attributes, AllowDrift: r.AllowDrift}
+	if err := a.bindImport(ctx, im, r.Parameters); err != nil {
+		return nil, err
+	}
+	if err := im.survey.Make(ctx, a.planEnv(im.workspace), im.Stack); err != nil {
+		return nil, askForAttributes(err)
+	}
+	im.Plan, im.Refusal = im.survey.Plan, im.survey.Check(im.survey.Plan)
+	for _, id := range r.AllowDrift {
+		if im.Plan.Item(id, 0) == nil {
+			return nil, NotInPlan(im.Plan, "--allow-drift", id)
+		}
+	}
+	return im, nil
+}
+
+func (a *App) openImport(ctx context.Context, name string) (*Import, error) {
+	if !validStackName(name) {
+		return nil, fmt.Errorf("%q is not the name or ID of a CloudFormation stack", name)
+	}
+	a.warnInCI()
+	if _, err := a.openStore(StoreOptions{Create: true}); err != nil {
+		return nil, err
+	}
+	w, err := a.newWorkspace(ctx, record.StackID{Name: name})
+	if err == nil {
+		err = a.locate(ctx, w, "", a.Types.anyCloudType())
+	}
+	if err != nil {
+		return nil, err
+	}
+	service := w.cloud.(interface{ CloudFormation() cfn.Service }).CloudFormation()
+	return &Import{Stack: w.stack, workspace: w, service: service}, a.CheckUnlocked(ctx, w.stack)
+}
+
+// alreadyImported reports whether an earlier import recorded all that CloudFormation's stacks have now.
+func (a *App) alreadyImported(ctx context.Context, im *Import, name string) (bool, error) {
+	runs, err := read(ctx, a, func(v record.View) ([]record.Execution, error) { return v.Executions(im.Stack) })
+	imported := record.Imported(runs)
+	if err != nil || len(imported) == 0 {
+		return false, err
+	}
+	top, err := im.service.Describe(ctx, name)
+	if err != nil || top == nil || top.ID != imported[0].ID || !top.Stable() {
+		return top == nil || top.ID == imported[0].ID, err
+	}
+	stacks, err := cfn.Read(ctx, im.service, top.ID)
+	return slices.EqualFunc(stacks, imported, func(s *cfn.Stack, was record.ImportedStack) bool { return s.Digest() == was.Digest }), err
+}
+
+// bindImport binds the saved template with the stack's own parameters and IDs.
+func (a *App) bindImport(ctx context.Context, im *Import, given []string) (err error) {
+	stacks, w := im.survey.Stacks, im.workspace
+	t := &target{file: im.Files[0], name: im.Stack.Name, basis: &record.Basis{StackID: stacks[0].ID}}
+	defer func() { err = t.relabel(err) }()
+	for _, s := range stacks[1:] {
+		t.basis.Answers = append(t.basis.Answers, resource.Answered{Lookup: resource.Lookup{Kind: resource.LookupNestedID, Name: s.Path},
+			Answer: resource.Answer{Value: value.Of(s.ID)}})
+	}
+	tmpl, err := template.ParseFile(absolute(t.file))
+	if tmpl == nil {
+		return err
+	}
+	if t.params, err = a.importParameters(tmpl.Parameters(), stacks[0].Parameters, given); err != nil {
+		return err
+	}
+	if _, err := a.checkTemplate(ctx, tmpl, t); err != nil {
+		return err
+	}
+	im.survey.Options = plan.Options{StoreDir: w.store.Dir(), Set: slices.Collect(maps.Keys(t.params))}
+	im.survey.Graph, err = plan.Bind(ctx, a.planEnv(w), tmpl, a.binding(t, w.stack.Scope), w.stack, t.basis)
+	return err
+}
+
+// importParameters takes the stack's values. Only NoEcho ones come from the user, and their defaults prove nothing.
+func (a *App) importParameters(declared []template.Parameter, deployed map[string]string, given []string) (map[string]string, error) {
+	params, err := readParameters(given)
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range declared {
+		_, typed := params[p.Name]
+		switch text, listed := deployed[p.Name]; {
+		case typed && !p.NoEcho:
+			return nil, words.ImportParameter.With(p.Name)
+		case typed:
+		case p.NoEcho:
+			if params[p.Name] = a.Getenv(envPrefix + p.Name); params[p.Name] == "" {
+				return nil, words.ImportNoEcho.With(p.Name)
+			}
+		case listed:
+			params[p.Name] = text
+		}
+	}
+	return params, nil
+}
+
+func askForAttributes(err error) error {
+	problems, _ := errors.AsType[template.Problems](err)
+	for i := range problems {
+		if problems[i].Code == words.CustomNoAttribute {
+			problems[i].Hint = words.ImportAttribute.With().String()
+		}
+	}
+	return err
+}
+
+// saveTemplates writes one file for each stack, and points parents at the files of their nested stacks.
+func saveTemplates(folder string, stacks []*cfn.Stack) (files []string, err error) {
+	name := func(s *cfn.Stack) string {
+		stem := stacks[0].Name + "." + strings.ReplaceAll(s.Path, "/", ".")
+		if s.IsJSON() {
+			return filepath.Base(stem + "json")
+		}
+		return filepath.Base(stem + "yaml")
+	}
+	for _, s := range stacks {
+		nested := map[string]string{}
+		for _, child := range stacks[1:] {
+			if parent, id := path.Split(path.Clean(child.Path)); parent == s.Path {
+				nested[id] = name(child)
+			}
+		}
+		text, err := s.WithTemplateURLs(nested)
+		if files = append(files, filepath.Join(folder, name(s))); err == nil {
+			err = saveTemplate(files[len(files)-1], text)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return files, nil
+}
+
+// saveTemplate overwrites only what a killed import left: the beginning of the same text.
+func saveTemplate(file string, text []byte) error {
+	switch old, err := os.ReadFile(file); {
+	case err != nil && !errors.Is(err, fs.ErrNotExist):
+		return err
+	case !bytes.HasPrefix(text, old):
+		return words.ImportFileExists.With(file)
+	case len(old) == len(text):
+		return nil
+	}
+	if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
+		return err
+	}
+	return os.WriteFile(file, text, 0o666)
+}
+
+// Import records the resources, then deletes CloudFormation's stack without them, unless keepStack is set.
+func (a *App) Import(ctx context.Context, im *Import, keepStack bool, ctl Control) (Result, error) {
+	o, err := a.execute(ctx, im.workspace, ctl, func(env deploy.Env) (o deploy.Outcome, err error) {
+		if im.survey != nil {
+			if o, err = deploy.Import(ctx, env, im.survey, a.Parallel); err != nil || o.Exit != deploy.ExitDone {
+				return o, err
+			}
+		}
+		if keepStack {
+			return deploy.Join(o), nil
+		}
+		second, err := deploy.LetGo(ctx, env, im.Stack, im.service)
+		return deploy.Join(o, second), err
+	})
+	switch {
+	case keepStack || o.Exit != deploy.ExitDone:
+		o.Next = []string{a.Line("import", "--from-cloudformation", im.Stack.Name)}
+	case len(im.Files) > 0:
+		o.Next = []string{a.Line("plan", im.Files[0])}
+	}
+	return Result{Outcome: o}, err
+}
