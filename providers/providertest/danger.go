@@ -253,7 +253,12 @@ func deniedParts(t *testing.T, c *Case) {
 		for kind, want := range map[string]resource.GapKind{Denied: resource.GapDenied, Malformed: resource.GapUndecodable} {
 			t.Run(op+" "+kind, func(t *testing.T) {
 				c.Break(op, kind)
-				got := c.read(t, o.key)
+				// Parts are read in any order, and two may share an operation: the one fault must hit this part.
+				only := resource.Need{Param: func(name string) bool { return name == param }}
+				got, err := c.Provider.Read(resource.Needing(t.Context(), only), o.key)
+				if err != nil {
+					t.Fatalf("read: %v", err)
+				}
 				if !slices.ContainsFunc(slices.Collect(maps.Keys(got.Gaps)), func(p value.Path) bool { return p.Top() == param && got.Gaps[p].Kind == want }) {
 					t.Errorf("gaps are %v, want %s for %s", got.Gaps, want, param)
 				}

@@ -5,6 +5,7 @@
 package api
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -77,6 +78,11 @@ func (c *Client) Call(ctx context.Context, r Request) (value.Map, session.Reply,
 		return nil, reply, err
 	}
 	return *out, reply, nil
+}
+
+// EntryError classifies an entry that failed inside a successful response. done says whether other entries took effect.
+func (c *Client) EntryError(operation, code string, r session.Reply, done resource.Tri, cause error) error {
+	return c.svc.Entry(operation, code, r, done, cause)
 }
 
 func (c *Client) do(ctx context.Context, r *Request, _ ...func(*struct{})) (*value.Map, error) {
@@ -155,7 +161,7 @@ func (c *Client) request(r *Request, at string) (*smithyhttp.Request, error) {
 		return req, nil
 	}
 	req.ContentLength = int64(len(body))
-	return req.SetStream(strings.NewReader(string(body)))
+	return req.SetStream(bytes.NewReader(body))
 }
 
 // attempt signs the request, sends it and reads the answer.

@@ -7,19 +7,72 @@ import (
 	"reclaim/engine/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/prop"
 	"reclaim/providers/aws/session"
 )
+
+// IntegrationType is the CloudFormation name of the type.
+const IntegrationType = "AWS::ApiGatewayV2::Integration"
+
+// What the service fills in.
+const (
+	defaultPassthrough = "WHEN_NO_MATCH"
+	httpTimeout        = 30000 // milliseconds
+	webSocketTimeout   = 29000
+)
+
+func integrationSchema() *resource.Schema {
+	return inAPI(&resource.Schema{
+		Type:     IntegrationType,
+		Doc:      "The backend of a route: a function, an HTTP endpoint or an AWS service. It has no name or tags, so a second create makes a second one.",
+		Identity: resource.Assigned,
+		Key:      []string{"ApiId", "IntegrationId"},
+		Ref:      "IntegrationId",
+		Params:   integrationParams(),
+		Outputs:  []resource.Output{{Name: "IntegrationId", Doc: "ID of the integration."}},
+	})
+}
+
+func integrationParams() []resource.Field {
+	// Timeout, method, payload format and pass-through have no Default: theirs depend on the protocol or kind of integration.
+	return prop.All(
+		apiID(),
+		prop.Text("IntegrationType", "Kind of integration. HTTP APIs take AWS_PROXY and HTTP_PROXY.").
+			Required().OneOf("AWS", "AWS_PROXY", "HTTP", "HTTP_PROXY", "MOCK"),
+		prop.Text("IntegrationSubtype", "AWS service action to call (AWS_PROXY in an HTTP API).").Stays().Between(1, 128),
+		prop.Text("IntegrationUri", "Function, URL or load balancer listener to call.").Stays().OrEmpty().Max(2048),
+		prop.Text("IntegrationMethod", "HTTP method of the call.").Stays().Between(1, 64),
+		prop.Text("Description", "Description of the integration.").Default("").Max(1024),
+		prop.Text("ConnectionType", "How the endpoint is reached.").Default("INTERNET").OneOf("INTERNET", "VPC_LINK"),
+		prop.Text("ConnectionId", "ID of the VPC link (HTTP).").Between(1, 1024),
+		prop.Text("CredentialsArn", "Role used for the call. Without it, the target's policy decides.").Default(""),
+		prop.Text("PayloadFormatVersion", "Format of the payload. HTTP APIs require it.").Stays().OneOf("1.0", "2.0"),
+		prop.Int("TimeoutInMillis", "Timeout. Default and maximum are 30000 for HTTP, 29000 for WEBSOCKET.").Between(50, httpTimeout),
+		prop.Object("TlsConfig", "Calls a private endpoint over HTTPS (HTTP).",
+			prop.Text("ServerNameToVerify", "Name that the endpoint's certificate must have.")).OrEmpty(),
+		prop.Text("RequestParameters", "Changes to the request, or the parameters of a service action.").Max(2048).Map().OrEmpty(),
+		prop.Object("ResponseParameters", "Changes to the response, by status code (HTTP).",
+			prop.Object("ResponseParameters", "The changes.",
+				prop.Text("Destination", "What to change, such as append:header.x or overwrite:statuscode.").Required(),
+				prop.Text("Source", "The new value.").Required()).ListBy("Destination")).Map().OrEmpty(),
+		prop.Text("RequestTemplates", "Body templates, by content type (WEBSOCKET).").Max(32768).Map().OrEmpty(),
+		prop.Text("TemplateSelectionExpression", "Selects the request template (WEBSOCKET).").Default(""),
+		prop.Text("PassthroughBehavior", "Handles content without a template (WEBSOCKET). Removing it sets WHEN_NO_MATCH.").
+			OneOf(defaultPassthrough, "NEVER", "WHEN_NO_TEMPLATES"),
+		prop.Text("ContentHandlingStrategy", "Converts the response (WEBSOCKET).").Stays().OneOf("CONVERT_TO_BINARY", "CONVERT_TO_TEXT"),
+	)
+}
 
 func integrationType(c *api.Client, apis, routes *native.Provider) native.Type {
 	t := operations(c, integrationSchema(), "Integration", "/v2/apis/{ApiId}/integrations", "IntegrationId")
 	t.UniqueID = "IntegrationId"
 	t.Merges = []string{"RequestParameters", "RequestTemplates", "ResponseParameters"}
-	t.Send, t.Got = responsesAsMaps, responsesAsLists
+	t.ToAPI, t.FromAPI = responsesAsMaps, responsesAsLists
 	t.Reset = map[string]func(value.Map) value.Value{
 		"ConnectionId":        func(value.Map) value.Value { return value.Of("") },
 		"PassthroughBehavior": func(value.Map) value.Value { return value.Of(defaultPassthrough) },
 	}
-	t.Ask = map[string]func(context.Context, resource.Key) (value.Value, error){
+	t.FetchDefault = map[string]func(context.Context, resource.Key) (value.Value, error){
 		"TimeoutInMillis": func(ctx context.Context, key resource.Key) (value.Value, error) {
 			return defaultTimeout(ctx, apis, key)
 		},

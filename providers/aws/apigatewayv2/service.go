@@ -8,11 +8,14 @@ package apigatewayv2
 import (
 	"context"
 	"net/http"
+	"strings"
+	"time"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/prop"
 	"reclaim/providers/aws/session"
 )
 
@@ -28,6 +31,23 @@ var service = api.Service{ID: "ApiGatewayV2", Host: "apigateway", Speaks: api.RE
 
 // perAPI is shared by an API and its parts, because the service refuses overlapping changes to one API.
 var perAPI = resource.Serial{Of: "AWS::ApiGatewayV2::Api", By: []string{"ApiId"}}
+
+var deadlines = resource.Deadlines{Call: 30 * time.Second, Settle: 2 * time.Minute, Delete: 2 * time.Minute}
+
+// inAPI adds what the schemas of an API's children have in common.
+func inAPI(s *resource.Schema) *resource.Schema {
+	name := strings.TrimPrefix(s.Type, "AWS::ApiGatewayV2::")
+	s.Create, s.Delete = "Create"+name, "Delete"+name
+	s.Space, s.Parent, s.Serial = resource.PerRegion, []string{"ApiId"}, perAPI
+	s.Window, s.Deadlines = 10*time.Second, deadlines
+	return s
+}
+
+func apiID() prop.Prop { return prop.Text("ApiId", "ID of the API.").Key().Required().Min(1) }
+
+func tagMap() prop.Prop {
+	return prop.Text("Tags", "Tags. Those that others add are kept.").Max(256).Map().Shared()
+}
 
 // Schemas returns the types of this package.
 func Schemas() []*resource.Schema {

@@ -47,7 +47,7 @@ func graphQL(c *api.Client) native.Type {
 			return value.Map{"definition": value.Of(base64.StdEncoding.EncodeToString([]byte(m["Definition"].Reveal())))}
 		}}
 	return native.Type{
-		Client: c, Silent: true, Keyless: true, Create: start, Writes: []native.Write{{Op: start, Everything: true}},
+		Client: c, SilentCreate: true, Keyless: true, Create: start, Writes: []native.Write{{Op: start, Everything: true}},
 		Read: native.Op{Name: "GetSchemaCreationStatus", Method: http.MethodGet, Path: path, Pick: func(answer, _ value.Map) value.Map {
 			if answer.Text("status") == "NOT_APPLICABLE" {
 				return nil
@@ -100,11 +100,11 @@ func apiKey(c *api.Client) native.Type {
 		return params.Without("Fingerprint").With("ApiKeyId", key["id"].AsSensitive()), err
 	}
 	return native.Type{
-		Client: c, Spell: native.Lower, UniqueID: "Fingerprint", Got: gotAPIKey, Normalize: fullHour, Read: read, List: list,
+		Client: c, Spell: native.Lower, UniqueID: "Fingerprint", FromAPI: apiKeyFromAPI, Normalize: fullHour, Read: read, List: list,
 		Create: native.Op{Name: "CreateApiKey", Method: http.MethodPost, Path: all, In: "apiKey"},
 		Delete: native.Op{Name: "DeleteApiKey", Method: http.MethodDelete, Path: one, Fill: byID},
 		Writes: []native.Write{{Op: native.Op{Name: "UpdateApiKey", Method: http.MethodPost, Path: one, Fill: byID}, Everything: true}},
-		More: func(ctx context.Context, o *resource.Observation) error {
+		ReadMore: func(ctx context.Context, o *resource.Observation, _ value.Map) error {
 			arn, err := arnOf(ctx, c, "apis/"+o.Key["ApiId"]+"/apikey/"+o.Output["ApiKey"].Reveal())
 			o.Output["Arn"] = value.Of(arn).AsSensitive()
 			return err
@@ -117,7 +117,7 @@ func fingerprint(key value.Value) string {
 	return hex.EncodeToString(sum[:8])
 }
 
-func gotAPIKey(m value.Map) value.Map {
+func apiKeyFromAPI(m value.Map) value.Map {
 	if id := m["id"]; !wire.Empty(id) {
 		m["Fingerprint"], m["ApiKey"], m["ApiKeyId"] = value.Of(fingerprint(id)), id.AsSensitive(), id.AsSensitive()
 	}

@@ -40,20 +40,20 @@ func project(c *api.Client) native.Type {
 		Delete: native.Op{Name: "DeleteProject"},
 		Writes: []native.Write{
 			{Op: update},
-			{Op: native.Op{Name: "UpdateProjectVisibility", Members: native.Rename("name", "projectArn")}, Params: visibility, Together: visibility, Later: true, Steps: visibilitySteps},
-			{Op: webhook("Create"), Others: []native.Op{webhook("Update")}, Params: []string{"Triggers"}, Later: true, Steps: webhookSteps},
+			{Op: native.Op{Name: "UpdateProjectVisibility", Members: native.Rename("name", "projectArn")}, Params: visibility, Together: visibility, AfterCreate: true, Steps: visibilitySteps},
+			{Op: webhook("Create"), Others: []native.Op{webhook("Update")}, Params: []string{"Triggers"}, AfterCreate: true, Steps: webhookSteps},
 		},
 		Clear: map[string]native.Op{"Triggers": webhook("Delete")},
 		Tags:  native.Tags{List: true, Replace: update},
 		Reset: resets(map[string]any{"ConcurrentBuildLimit": -1, "EncryptionKey": "alias/aws/s3", "BuildBatchConfig": noFields, "VpcConfig": noFields,
 			"FileSystemLocations": noItems, "SecondaryArtifacts": noItems, "SecondarySources": noItems, "SecondarySourceVersions": noItems,
 			"LogsConfig": map[string]any{"CloudWatchLogs": map[string]any{"Status": "ENABLED"}, "S3Logs": map[string]any{"Status": "DISABLED"}}}),
-		Created: "Created", Young: []string{"InvalidInputException"}, Got: gotProject, Normalize: onlyWithWebhook,
+		Created: "Created", RetryCodes: []string{"InvalidInputException"}, FromAPI: projectFromAPI, Normalize: onlyWithWebhook,
 	}
 }
 
-func gotProject(m value.Map) value.Map {
-	return edit(m, "Triggers", with("webhook", true)).With("BadgeEnabled", native.Get(m, "badge.badgeEnabled"))
+func projectFromAPI(m value.Map) value.Map {
+	return native.Edit(m, "Triggers", with("webhook", true)).With("BadgeEnabled", native.Get(m, "badge.badgeEnabled"))
 }
 
 // onlyWithWebhook drops triggers that are switched off: the service has nothing for them.

@@ -23,7 +23,7 @@ func aclEntrySchema(s *resource.Schema) {
 
 func aclEntry(c *api.Client) native.Type {
 	return native.Type{
-		Client: c, Silent: true, Normalize: effectiveEntry,
+		Client: c, SilentCreate: true, Normalize: effectiveEntry,
 		Create: native.Op{Name: "CreateNetworkAclEntry"},
 		Read: native.Op{Name: "DescribeNetworkAcls", Items: "networkAclSet", Pick: pickEntry,
 			Members: func(m value.Map) value.Map { return value.Map{"NetworkAclId": value.ListOf(m["NetworkAclId"])} }},

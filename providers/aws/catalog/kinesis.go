@@ -45,18 +45,18 @@ func stream(c *api.Client) native.Type {
 			{Op: native.Op{Name: "UpdateShardCount", Members: func(m value.Map) value.Map {
 				return native.Rename("ShardCount", "TargetShardCount")(m).With("ScalingType", value.Of("UNIFORM_SCALING"))
 			}}, Params: []string{"ShardCount"}},
-			{Op: native.Op{Name: "IncreaseStreamRetentionPeriod"}, Params: []string{"RetentionPeriodHours"}, Later: true, Steps: retentionSteps},
-			{Op: native.Op{Name: "StartStreamEncryption"}, Params: []string{"StreamEncryption"}, Later: true, Steps: encryptionSteps},
-			{Op: native.Op{Name: "EnableEnhancedMonitoring"}, Params: []string{shardMetrics}, Later: true, Steps: metricSteps},
+			{Op: native.Op{Name: "IncreaseStreamRetentionPeriod"}, Params: []string{"RetentionPeriodHours"}, AfterCreate: true, Steps: retentionSteps},
+			{Op: native.Op{Name: "StartStreamEncryption"}, Params: []string{"StreamEncryption"}, AfterCreate: true, Steps: encryptionSteps},
+			{Op: native.Op{Name: "EnableEnhancedMonitoring"}, Params: []string{shardMetrics}, AfterCreate: true, Steps: metricSteps},
 		},
 		Tags: native.Tags{Read: native.Op{Name: "ListTagsForStream", Items: "Tags", Members: with("Limit", 50)}, // all that a stream can have
 			Add: native.Op{Name: "AddTagsToStream"}, Remove: native.Op{Name: "RemoveTagsFromStream"}},
-		Silent: true, Identify: true, Taken: []string{"ResourceInUseException"}, Created: "StreamCreationTimestamp", Got: gotStream, Normalize: everyMetric,
+		SilentCreate: true, Identify: true, ExistsCodes: []string{"ResourceInUseException"}, Created: "StreamCreationTimestamp", FromAPI: streamFromAPI, Normalize: everyMetric,
 		Ready: func(m value.Map) (bool, string) { return m.Text("StreamStatus") == "ACTIVE", m.Text("StreamStatus") },
 	}
 }
 
-func gotStream(m value.Map) value.Map {
+func streamFromAPI(m value.Map) value.Map {
 	if native.Get(m, "StreamModeDetails.StreamMode").Reveal() != "ON_DEMAND" { // there the count moves by itself
 		m["ShardCount"] = m["OpenShardCount"]
 	}

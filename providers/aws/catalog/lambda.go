@@ -47,8 +47,8 @@ func mapping(c *api.Client) native.Type {
 				return value.Map{"Resource": value.Of(arn)}, err
 			}},
 		Parents:  func(context.Context) ([]resource.Key, error) { return []resource.Key{{}}, nil }, // without a function the list has all
-		UniqueID: "Id", Reset: reset, Young: []string{"InvalidParameterValueException"},
-		Got: func(m value.Map) value.Map {
+		UniqueID: "Id", Reset: reset, RetryCodes: []string{"InvalidParameterValueException"},
+		FromAPI: func(m value.Map) value.Map {
 			return m.With("FunctionName", m["FunctionArn"]).With("Enabled", value.Of(!strings.HasPrefix(m.Text("State"), "Disabl")))
 		},
 		Ready: func(m value.Map) (bool, string) {

@@ -51,21 +51,3 @@ func nameInto(key, param string) func(value.Map) value.Map {
 		return native.Put(m.Without(key), param+".Name", m[key])
 	}
 }
-
-// edit converts each object at a dotted path, which may lead through lists. Where nothing is there, nothing changes.
-func edit(m value.Map, path string, convert func(value.Map) value.Map) value.Map {
-	if path == "" {
-		return convert(m)
-	}
-	name, rest, _ := strings.Cut(path, ".")
-	one := func(v value.Value) value.Value {
-		if v.Kind() != value.Object {
-			return v
-		}
-		return value.OfMap(edit(v.Fields(), rest, convert))
-	}
-	if m[name].Kind() == value.List {
-		return m.With(name, native.MapItems(m[name], one))
-	}
-	return m.With(name, one(m[name]))
-}

@@ -60,7 +60,7 @@ func bucket(c *api.Client) native.Type {
 		return value.Map{"Tags": value.ListOf(api.Items(native.Get(answer, "TagSet.Tag"))...)}
 	}
 	t := native.Type{
-		Client: c, Silent: true, Keyless: true, Parallel: true, Renames: s3Renames, Normalize: modernBucket, Address: ownedBucket(c),
+		Client: c, SilentCreate: true, Keyless: true, Renames: s3Renames, Normalize: modernBucket, Address: ownedBucket(c),
 		Create: s3Op("CreateBucket", http.MethodPut, "", func(r *api.Request) { newBucket(r, c.Session.Region()) }),
 		Read:   versioning.read(), // HeadBucket would refuse without saying why
 		Delete: s3Op("DeleteBucket", http.MethodDelete, "", nil),
@@ -68,8 +68,8 @@ func bucket(c *api.Client) native.Type {
 			r.Body = api.XML("Tagging", s3Namespace, native.Put(nil, "TagSet.Tag", r.Members["Tags"]))
 		})},
 		InUse: notEmpty, Obstacles: objectsInTheWay(c),
-		Young: []string{"InvalidArgument"}, // S3 tries the destinations of notifications at once
-		More:  func(ctx context.Context, o *resource.Observation) error { return addresses(ctx, c, o) },
+		RetryCodes: []string{"InvalidArgument"}, // S3 tries the destinations of notifications at once
+		ReadMore:   func(ctx context.Context, o *resource.Observation, _ value.Map) error { return addresses(ctx, c, o) },
 	}
 	addSettings(&t)
 	return t
@@ -168,12 +168,12 @@ func bucketPolicy(c *api.Client) native.Type {
 		r.Body, r.Header["Content-Type"] = []byte(r.Members["Body"].Reveal()), "application/json"
 	})
 	return native.Type{
-		Client: c, Silent: true, Keyless: true, Required: []string{"PolicyDocument"}, Renames: map[string]string{"PolicyDocument": "Body"}, Address: ownedBucket(c),
+		Client: c, SilentCreate: true, Keyless: true, Required: []string{"PolicyDocument"}, Renames: map[string]string{"PolicyDocument": "Body"}, Address: ownedBucket(c),
 		Create: put, Writes: []native.Write{{Op: put}},
-		Read:   s3Op("GetBucketPolicy", http.MethodGet, "policy", nil),
-		Delete: s3Op("DeleteBucketPolicy", http.MethodDelete, "policy", nil),
-		Young:  []string{"MalformedPolicy"}, // also the code for a principal that S3 does not see yet
-		Got: func(m value.Map) value.Map {
+		Read:       s3Op("GetBucketPolicy", http.MethodGet, "policy", nil),
+		Delete:     s3Op("DeleteBucketPolicy", http.MethodDelete, "policy", nil),
+		RetryCodes: []string{"MalformedPolicy"}, // also the code for a principal that S3 does not see yet
+		FromAPI: func(m value.Map) value.Map {
 			if wire.Parsed(m["PolicyDocument"]).Kind() != value.Object {
 				return nil
 			}

@@ -35,9 +35,9 @@ func settings() []setting {
 		{param: "AccelerateConfiguration", query: "accelerate", name: "BucketAccelerateConfiguration", none: []string{"MethodNotAllowed", "UnsupportedArgument"}},
 		{param: "CorsConfiguration", query: "cors", name: "BucketCors", root: "CORSConfiguration", none: []string{"NoSuchCORSConfiguration"}, remove: "DeleteBucketCors"},
 		{param: "LifecycleConfiguration", query: "lifecycle", name: "BucketLifecycleConfiguration", none: []string{"NoSuchLifecycleConfiguration"},
-			remove: "DeleteBucketLifecycle", request: minimumSize, send: sendLifecycle, got: gotLifecycle},
-		{param: "LoggingConfiguration", query: "logging", name: "BucketLogging", root: "BucketLoggingStatus", request: sendLogging, got: gotLogging},
-		{param: "NotificationConfiguration", query: "notification", name: "BucketNotificationConfiguration", send: emptyElement("EventBridgeConfiguration"), got: gotNotifications},
+			remove: "DeleteBucketLifecycle", request: minimumSize, send: sendLifecycle, got: lifecycleFromAPI},
+		{param: "LoggingConfiguration", query: "logging", name: "BucketLogging", root: "BucketLoggingStatus", request: sendLogging, got: loggingFromAPI},
+		{param: "NotificationConfiguration", query: "notification", name: "BucketNotificationConfiguration", send: emptyElement("EventBridgeConfiguration"), got: notificationsFromAPI},
 		{param: "ReplicationConfiguration", query: "replication", name: "BucketReplication", none: []string{"ReplicationConfigurationNotFoundError"},
 			remove: "DeleteBucketReplication", send: sendReplication},
 		{param: "WebsiteConfiguration", query: "website", name: "BucketWebsite", none: []string{"NoSuchWebsiteConfiguration"}, remove: "DeleteBucketWebsite"},
@@ -52,7 +52,7 @@ func addSettings(t *native.Type) {
 			t.Clear[s.param] = s3Op(s.remove, http.MethodDelete, s.query, nil)
 		}
 	}
-	t.Writes = append(t.Writes, native.Write{Params: []string{"AccessControl"}, Later: true, Steps: aclSteps})
+	t.Writes = append(t.Writes, native.Write{Params: []string{"AccessControl"}, AfterCreate: true, Steps: aclSteps})
 	addObjectLock(t)
 	addList(t, "AnalyticsConfiguration", "analytics")
 	addList(t, "IntelligentTieringConfiguration", "intelligent-tiering")
@@ -75,7 +75,7 @@ func (s setting) read() native.Op {
 }
 
 func (s setting) write() native.Write {
-	return native.Write{Params: []string{s.param}, Later: true, Everything: true, Op: s3Op("Put"+s.name, http.MethodPut, s.query, func(r *api.Request) {
+	return native.Write{Params: []string{s.param}, AfterCreate: true, Everything: true, Op: s3Op("Put"+s.name, http.MethodPut, s.query, func(r *api.Request) {
 		if s.request != nil {
 			s.request(r)
 		}
@@ -123,7 +123,7 @@ func addList(t *native.Type, root, query string) {
 	param := root + "s"
 	list := s3Op("ListBucket"+param, http.MethodGet, query, nil)
 	list.Pick = func(answer, _ value.Map) value.Map {
-		return value.Map{param: value.ListOf(api.Items(edit(answer, root, gotListed)[root])...)}
+		return value.Map{param: value.ListOf(api.Items(native.Edit(answer, root, listedFromAPI)[root])...)}
 	}
 	put := s3Op("PutBucket"+root, http.MethodPut, query+"&id={Id}", func(r *api.Request) {
 		r.Body = api.XML(root, s3Namespace, sendListed(r.Members[param].Items()[0].Fields()))
@@ -131,7 +131,7 @@ func addList(t *native.Type, root, query string) {
 	remove := s3Op("DeleteBucket"+root, http.MethodDelete, query+"&id={Id}", nil)
 	remove.None = []string{"NoSuchConfiguration"}
 	t.Parts = append(t.Parts, native.Part{Op: list, Params: []string{param}})
-	t.Writes = append(t.Writes, native.Write{Op: put, Params: []string{param}, Later: true, Steps: func(c resource.Change, _ []string) (steps []native.Step) {
+	t.Writes = append(t.Writes, native.Write{Op: put, Params: []string{param}, AfterCreate: true, Steps: func(c resource.Change, _ []string) (steps []native.Step) {
 		items, ids := native.ListChange(c, param, func(v value.Value) value.Value { return v.Get("Id") }, value.Equal)
 		for _, item := range items {
 			steps = append(steps, native.Step{Detail: wire.Shown(item.Get("Id")), Members: value.Map{"Id": item.Get("Id"), param: value.ListOf(item)}})

@@ -43,15 +43,15 @@ func publicAccess(blocked bool) value.Map {
 
 // modernBucket rewrites params into the form that reads return.
 func modernBucket(params value.Map) value.Map {
-	params = edit(params, "LifecycleConfiguration.Rules", modernRule)
-	params = edit(params, "NotificationConfiguration", func(m value.Map) value.Map {
+	params = native.Edit(params, "LifecycleConfiguration.Rules", modernRule)
+	params = native.Edit(params, "NotificationConfiguration", func(m value.Map) value.Map {
 		if native.Get(m, "EventBridgeConfiguration.EventBridgeEnabled").Reveal() == "false" {
 			return m.Without("EventBridgeConfiguration")
 		}
 		return m
 	})
 	// A switch that is left out is off, although a new bucket has it on.
-	return edit(params, "PublicAccessBlockConfiguration", func(m value.Map) value.Map { return native.Join(publicAccess(false), m) })
+	return native.Edit(params, "PublicAccessBlockConfiguration", func(m value.Map) value.Map { return native.Join(publicAccess(false), m) })
 }
 
 // modernRule replaces deprecated properties of a lifecycle rule.
@@ -67,7 +67,7 @@ func modernRule(rule value.Map) value.Map {
 	if rule.Text("ExpiredObjectDeleteMarker") == "false" { // S3 refuses it beside days or a date
 		rule = rule.Without("ExpiredObjectDeleteMarker")
 	}
-	return edit(midnight("ExpirationDate")(rule), "Transitions", midnight("TransitionDate"))
+	return native.Edit(midnight("ExpirationDate")(rule), "Transitions", midnight("TransitionDate"))
 }
 
 // midnight drops the milliseconds that S3 adds to a date.
@@ -108,10 +108,10 @@ func minimumSize(r *api.Request) {
 	}
 }
 
-func sendLifecycle(m value.Map) value.Map { return edit(m, "Rule", intoFilter) }
+func sendLifecycle(m value.Map) value.Map { return native.Edit(m, "Rule", intoFilter) }
 
-func gotLifecycle(m value.Map) value.Map {
-	return edit(edit(edit(m, "Rule", outOfFilter), "Rule.Expiration", midnight("Date")), "Rule.Transition", midnight("Date"))
+func lifecycleFromAPI(m value.Map) value.Map {
+	return native.Edit(native.Edit(native.Edit(m, "Rule", outOfFilter), "Rule.Expiration", midnight("Date")), "Rule.Transition", midnight("Date"))
 }
 
 const inventoryTarget = "Destination.S3BucketDestination"
@@ -120,23 +120,23 @@ func sendListed(m value.Map) value.Map {
 	if m = intoFilter(m); wire.Empty(m["Filter"]) {
 		m = m.Without("Filter")
 	}
-	return edit(m, inventoryTarget, native.Rename("BucketAccountId", "AccountId"))
+	return native.Edit(m, inventoryTarget, native.Rename("BucketAccountId", "AccountId"))
 }
 
-func gotListed(m value.Map) value.Map {
-	return edit(outOfFilter(m), inventoryTarget, native.Rename("AccountId", "BucketAccountId"))
+func listedFromAPI(m value.Map) value.Map {
+	return native.Edit(outOfFilter(m), inventoryTarget, native.Rename("AccountId", "BucketAccountId"))
 }
 
 // sendLogging fills in what S3 requires and templates may leave out: a bucket logs to itself, without a prefix.
 func sendLogging(r *api.Request) {
 	bucket, _, _ := strings.Cut(strings.TrimPrefix(r.Path, "/"), "?")
-	r.Members = edit(r.Members, "LoggingConfiguration.LoggingEnabled", func(target value.Map) value.Map {
-		return native.Join(value.Map{"TargetBucket": value.Of(bucket), "TargetPrefix": value.Of("")}, edit(target, "TargetObjectKeyFormat", emptyElement("SimplePrefix")))
+	r.Members = native.Edit(r.Members, "LoggingConfiguration.LoggingEnabled", func(target value.Map) value.Map {
+		return native.Join(value.Map{"TargetBucket": value.Of(bucket), "TargetPrefix": value.Of("")}, native.Edit(target, "TargetObjectKeyFormat", emptyElement("SimplePrefix")))
 	})
 }
 
-func gotLogging(m value.Map) value.Map {
-	return edit(m, "LoggingEnabled.TargetObjectKeyFormat", emptyElement("SimplePrefix"))
+func loggingFromAPI(m value.Map) value.Map {
+	return native.Edit(m, "LoggingEnabled.TargetObjectKeyFormat", emptyElement("SimplePrefix"))
 }
 
 // emptyElement empties an element that means something just by being there.
@@ -149,8 +149,8 @@ func emptyElement(name string) func(value.Map) value.Map {
 	}
 }
 
-// gotNotifications gives each event an entry of its own, as templates have it.
-func gotNotifications(m value.Map) value.Map {
+// notificationsFromAPI gives each event an entry of its own, as templates have it.
+func notificationsFromAPI(m value.Map) value.Map {
 	for _, kind := range []string{"CloudFunctionConfiguration", "QueueConfiguration", "TopicConfiguration"} {
 		var entries []value.Value
 		for _, entry := range api.Items(m[kind]) {
@@ -170,7 +170,7 @@ func gotNotifications(m value.Map) value.Map {
 
 // sendReplication: a rule needs a filter or a prefix, if only an empty one.
 func sendReplication(m value.Map) value.Map {
-	return edit(m, "Rule", func(rule value.Map) value.Map {
+	return native.Edit(m, "Rule", func(rule value.Map) value.Map {
 		if rule["Filter"].IsSet() {
 			return rule
 		}

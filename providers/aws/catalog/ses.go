@@ -23,7 +23,7 @@ func ruleSetSchema(s *resource.Schema) {
 
 func ruleSet(c *api.Client) native.Type {
 	return native.Type{
-		Client: c, Silent: true, Keyless: true, Created: "CreatedTimestamp",
+		Client: c, SilentCreate: true, Keyless: true, Created: "CreatedTimestamp",
 		Create: native.Op{Name: "CreateReceiptRuleSet"},
 		Read:   native.Op{Name: "DescribeReceiptRuleSet", In: "Metadata"},
 		Delete: native.Op{Name: "DeleteReceiptRuleSet"},
@@ -43,7 +43,7 @@ func receiptRuleSchema(s *resource.Schema) {
 func receiptRule(c *api.Client) native.Type {
 	named := nameInto("RuleName", "Rule")
 	return native.Type{
-		Client: c, Silent: true, Normalize: nameFrom("Rule", "RuleName"), Got: nameFrom("Rule", "RuleName"),
+		Client: c, SilentCreate: true, Normalize: nameFrom("Rule", "RuleName"), FromAPI: nameFrom("Rule", "RuleName"),
 		Create: native.Op{Name: "CreateReceiptRule", Members: named},
 		Read:   native.Op{Name: "DescribeReceiptRule"},
 		Delete: native.Op{Name: "DeleteReceiptRule"},
@@ -51,6 +51,6 @@ func receiptRule(c *api.Client) native.Type {
 			{Op: native.Op{Name: "UpdateReceiptRule", Members: named}},
 			{Op: native.Op{Name: "SetReceiptRulePosition"}, Params: []string{"After"}, Everything: true},
 		},
-		Young: []string{"InvalidS3Configuration", "InvalidLambdaFunction", "InvalidSnsTopic"}, // SES tries its permissions at once
+		RetryCodes: []string{"InvalidS3Configuration", "InvalidLambdaFunction", "InvalidSnsTopic"}, // SES tries its permissions at once
 	}
 }

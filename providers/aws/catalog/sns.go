@@ -61,16 +61,16 @@ func topic(c *api.Client) native.Type {
 		Writes: []native.Write{
 			{Op: native.Op{Name: "SetTopicAttributes"}, Steps: setAttributes(topicAttributes)},
 			{Op: native.Op{Name: "PutDataProtectionPolicy", Members: resourceARN}, Params: []string{"DataProtectionPolicy"}},
-			{Op: native.Op{Name: "Subscribe"}, Params: []string{"Subscription"}, Later: true, Steps: func(change resource.Change, _ []string) []native.Step {
+			{Op: native.Op{Name: "Subscribe"}, Params: []string{"Subscription"}, AfterCreate: true, Steps: func(change resource.Change, _ []string) []native.Step {
 				return subscribers(c, change)
 			}},
 		},
 		Tags: native.Tags{List: true,
 			Read: native.Op{Name: "ListTagsForResource", Members: resourceARN},
 			Add:  native.Op{Name: "TagResource", Members: resourceARN}, Remove: native.Op{Name: "UntagResource", Members: resourceARN}},
-		Reset: resets(map[string]any{"ArchivePolicy": "{}", "DataProtectionPolicy": ""}),
-		Got:   seenTopic,
-		Taken: []string{"InvalidParameter"},
+		Reset:       resets(map[string]any{"ArchivePolicy": "{}", "DataProtectionPolicy": ""}),
+		FromAPI:     seenTopic,
+		ExistsCodes: []string{"InvalidParameter"},
 		Lookup: func(ctx context.Context, q resource.Query) ([]resource.Key, error) {
 			arn, err := arnOf(ctx, c, q.Key["TopicName"])
 			if err != nil || q.Key["TopicName"] == "" {
@@ -232,7 +232,7 @@ func subscription(c *api.Client) native.Type {
 		Read:   native.Op{Name: "GetSubscriptionAttributes", Members: subscriptionOnly},
 		Delete: native.Op{Name: "Unsubscribe", Members: subscriptionOnly},
 		Writes: []native.Write{{Op: native.Op{Name: "SetSubscriptionAttributes", Members: subscriptionOnly}, Steps: setAttributes(native.Texts)}},
-		Got: func(answer value.Map) value.Map {
+		FromAPI: func(answer value.Map) value.Map {
 			if m := answer["Attributes"].Fields(); m != nil {
 				answer = m
 			}

@@ -40,13 +40,13 @@ func queueSchema(s *resource.Schema) {
 
 func queue(c *api.Client) native.Type {
 	return native.Type{
-		Client: c,
-		Create: native.Op{Name: "CreateQueue", Members: newQueue},
-		Read:   native.Op{Name: "GetQueueAttributes", Members: with("AttributeNames", []string{"All"})},
-		Delete: native.Op{Name: "DeleteQueue"},
-		Writes: []native.Write{{Op: native.Op{Name: "SetQueueAttributes", Members: attributes("QueueUrl")}}},
-		Tags:   native.Tags{Read: native.Op{Name: "ListQueueTags"}, Add: native.Op{Name: "TagQueue"}, Remove: native.Op{Name: "UntagQueue"}},
-		Got:    seenQueue, Keyless: true, Required: []string{"Arn"}, Created: "CreatedTimestamp",
+		Client:  c,
+		Create:  native.Op{Name: "CreateQueue", Members: newQueue},
+		Read:    native.Op{Name: "GetQueueAttributes", Members: with("AttributeNames", []string{"All"})},
+		Delete:  native.Op{Name: "DeleteQueue"},
+		Writes:  []native.Write{{Op: native.Op{Name: "SetQueueAttributes", Members: attributes("QueueUrl")}}},
+		Tags:    native.Tags{Read: native.Op{Name: "ListQueueTags"}, Add: native.Op{Name: "TagQueue"}, Remove: native.Op{Name: "UntagQueue"}},
+		FromAPI: seenQueue, Keyless: true, Required: []string{"Arn"}, Created: "CreatedTimestamp",
 		Lookup: func(ctx context.Context, q resource.Query) ([]resource.Key, error) {
 			if q.Key["QueueName"] == "" {
 				return nil, nil

@@ -40,7 +40,7 @@ func parameter(c *api.Client) native.Type {
 		},
 	}
 	return native.Type{
-		Client: c, Renames: map[string]string{"Arn": "ARN"}, Silent: true, Keyless: true,
+		Client: c, Renames: map[string]string{"Arn": "ARN"}, SilentCreate: true, Keyless: true,
 		Create: native.Op{Name: "PutParameter"},
 		Read:   native.Op{Name: "GetParameter", In: "Parameter"},
 		Delete: native.Op{Name: "DeleteParameter"},

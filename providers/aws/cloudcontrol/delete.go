@@ -5,8 +5,6 @@ import (
 	"errors"
 	"regexp"
 
-	"github.com/aws/aws-sdk-go-v2/service/cloudcontrol"
-
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
@@ -32,11 +30,11 @@ func (p *provider) Delete(ctx context.Context, d resource.Delete) error {
 	if err := p.pace.change(ctx); err != nil {
 		return err
 	}
-	out, reply, err := session.Call(ctx, p.svc, p.client.DeleteResource, &cloudcontrol.DeleteResourceInput{TypeName: &p.schema.Type, Identifier: &identifier}, once)
+	s, err := p.submit(ctx, "DeleteResource", "", value.Map{"Identifier": value.Of(identifier)})
 	if err != nil {
 		return p.idle(ctx, err)
 	}
-	err = p.finish(ctx, "DeleteResource", status{event: out.ProgressEvent, reply: reply}, p.schema.Deadlines.Delete)
+	err = p.finish(ctx, "DeleteResource", s, p.schema.Deadlines.Delete)
 	e, ok := errors.AsType[*resource.Error](err)
 	if !ok || e.Code == "" || e.Kind == resource.NotFound {
 		return err

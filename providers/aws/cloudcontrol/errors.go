@@ -7,11 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/service/cloudcontrol"
-	cc "github.com/aws/aws-sdk-go-v2/service/cloudcontrol/types"
-
 	"reclaim/engine/resource"
+	"reclaim/engine/value"
 	"reclaim/engine/words"
 	"reclaim/providers/aws/session"
 )
@@ -26,23 +23,23 @@ type failure struct {
 }
 
 // failures are the codes of handlers.
-var failures = map[cc.HandlerErrorCode]failure{
-	cc.HandlerErrorCodeAlreadyExists:                {kind: resource.AlreadyExists, done: resource.No},
-	cc.HandlerErrorCodeNotFound:                     {kind: resource.NotFound, done: resource.No},
-	cc.HandlerErrorCodeNotUpdatable:                 {kind: resource.NeedsReplacement, done: resource.No},
-	cc.HandlerErrorCodeInvalidRequest:               {kind: resource.Rejected, done: resource.No, young: true},
-	cc.HandlerErrorCodeServiceLimitExceeded:         {kind: resource.Rejected, done: resource.No},
-	cc.HandlerErrorCodeAccessDenied:                 {kind: resource.AccessDenied, done: resource.No, young: true},
-	cc.HandlerErrorCodeUnauthorizedTaggingOperation: {kind: resource.AccessDenied, done: resource.No},
-	cc.HandlerErrorCodeInvalidCredentials:           {kind: resource.AccessDenied, done: resource.No},
-	cc.HandlerErrorCodeThrottling:                   {kind: resource.Throttled, done: resource.No},
-	cc.HandlerErrorCodeResourceConflict:             {kind: resource.Busy, done: resource.No},
-	cc.HandlerErrorCodeNotStabilized:                {kind: resource.Uncertain, done: resource.Perhaps},
-	cc.HandlerErrorCodeGeneralServiceException:      {kind: resource.Uncertain, done: resource.Perhaps, young: true},
-	cc.HandlerErrorCodeServiceInternalError:         {kind: resource.Uncertain, done: resource.Perhaps},
-	cc.HandlerErrorCodeInternalFailure:              {kind: resource.Uncertain, done: resource.Perhaps},
-	cc.HandlerErrorCodeServiceTimeout:               {kind: resource.Uncertain, done: resource.Perhaps},
-	cc.HandlerErrorCodeNetworkFailure:               {kind: resource.Uncertain, done: resource.Perhaps},
+var failures = map[string]failure{
+	"AlreadyExists":                {kind: resource.AlreadyExists, done: resource.No},
+	"NotFound":                     {kind: resource.NotFound, done: resource.No},
+	"NotUpdatable":                 {kind: resource.NeedsReplacement, done: resource.No},
+	"InvalidRequest":               {kind: resource.Rejected, done: resource.No, young: true},
+	"ServiceLimitExceeded":         {kind: resource.Rejected, done: resource.No},
+	"AccessDenied":                 {kind: resource.AccessDenied, done: resource.No, young: true},
+	"UnauthorizedTaggingOperation": {kind: resource.AccessDenied, done: resource.No},
+	"InvalidCredentials":           {kind: resource.AccessDenied, done: resource.No},
+	"Throttling":                   {kind: resource.Throttled, done: resource.No},
+	"ResourceConflict":             {kind: resource.Busy, done: resource.No},
+	"NotStabilized":                {kind: resource.Uncertain, done: resource.Perhaps},
+	"GeneralServiceException":      {kind: resource.Uncertain, done: resource.Perhaps, young: true},
+	"ServiceInternalError":         {kind: resource.Uncertain, done: resource.Perhaps},
+	"InternalFailure":              {kind: resource.Uncertain, done: resource.Perhaps},
+	"ServiceTimeout":               {kind: resource.Uncertain, done: resource.Perhaps},
+	"NetworkFailure":               {kind: resource.Uncertain, done: resource.Perhaps},
 }
 
 // Codes of refusals that no handler has.
@@ -59,7 +56,7 @@ func codes() map[string]resource.Kind {
 		underWay: resource.Busy, "ConcurrentModificationException": resource.Busy, tokenConflict: resource.Uncertain,
 	}
 	for code, f := range failures {
-		all[strings.TrimSuffix(string(code), "Exception")+"Exception"] = f.kind
+		all[strings.TrimSuffix(code, "Exception")+"Exception"] = f.kind
 	}
 	return all
 }
@@ -67,7 +64,7 @@ func codes() map[string]resource.Kind {
 // failed is the error of a request that the service took and that did not succeed.
 func (p *provider) failed(operation string, s status) *resource.Error {
 	e := s.event
-	f, known := failures[e.ErrorCode]
+	f, known := failures[e.Text("ErrorCode")]
 	if f.kind == resource.NotFound && operation == "CreateResource" { // what is not there is something that the new object refers to
 		f.kind = resource.NotReady
 	}
@@ -75,27 +72,28 @@ func (p *provider) failed(operation string, s status) *resource.Error {
 		f = failure{kind: resource.Uncertain, done: resource.Perhaps}
 	}
 	var why error = words.NoReason.With()
-	if said := aws.ToString(e.StatusMessage); said != "" {
+	if said := e.Text("StatusMessage"); said != "" {
 		why = errors.New(said)
 	}
-	if e.OperationStatus == cc.OperationStatusCancelComplete {
-		why = words.Cancelled.With(aws.ToString(e.RequestToken))
+	if e.Text("OperationStatus") == "CANCEL_COMPLETE" {
+		why = words.Cancelled.With(e.Text("RequestToken"))
 	}
 	if hook, refused := refusal(s.hooks); refused {
 		why, f = hook, failure{kind: resource.Rejected, done: resource.No}
 	} else if f.kind == resource.AccessDenied {
 		why = words.DeniedByAction.With(strings.TrimSuffix(why.Error(), "."), strings.Join(p.permissions(operation), ", "))
 	}
-	return &resource.Error{Kind: f.kind, Op: operation, Code: string(e.ErrorCode), RequestID: aws.ToString(e.RequestToken), ServedAt: s.reply.ServedAt,
+	return &resource.Error{Kind: f.kind, Op: operation, Code: e.Text("ErrorCode"), RequestID: e.Text("RequestToken"), ServedAt: s.reply.ServedAt,
 		Executed: f.done, Young: f.young, Err: why}
 }
 
 // refusal is what an organisation's hook said before the handler ran. One that ran afterwards leaves what was made.
-func refusal(hooks []cc.HookProgressEvent) (words.Fact, bool) {
-	for _, h := range hooks {
-		failed := slices.Contains([]string{"HOOK_COMPLETE_FAILED", "HOOK_FAILED"}, aws.ToString(h.HookStatus))
-		if failed && aws.ToString(h.FailureMode) != "WARN" && aws.ToString(h.InvocationPoint) == "PRE_PROVISION" {
-			return words.HookRefused.With(aws.ToString(h.HookTypeName), cmp.Or(aws.ToString(h.HookStatusMessage), words.NoReason.With().String())), true
+func refusal(hooks []value.Value) (words.Fact, bool) {
+	for _, hook := range hooks {
+		h := hook.Fields()
+		failed := slices.Contains([]string{"HOOK_COMPLETE_FAILED", "HOOK_FAILED"}, h.Text("HookStatus"))
+		if failed && h.Text("FailureMode") != "WARN" && h.Text("InvocationPoint") == "PRE_PROVISION" {
+			return words.HookRefused.With(h.Text("HookTypeName"), cmp.Or(h.Text("HookStatusMessage"), words.NoReason.With().String())), true
 		}
 	}
 	return words.Fact{}, false
@@ -131,8 +129,6 @@ func codeOf(err error) string {
 func lacks(err error) bool {
 	return slices.Contains([]string{"UnsupportedActionException", "TypeNotFoundException", "UnknownOperationException", "NotImplemented", "InvalidAction"}, codeOf(err))
 }
-
-func once(o *cloudcontrol.Options) { o.Retryer = aws.NopRetryer{} }
 
 // uncertain is the error of a request of which nobody can say how it ended.
 func uncertain(operation string, r session.Reply, why error) error {

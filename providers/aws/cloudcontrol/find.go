@@ -7,11 +7,12 @@ import (
 	"strings"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/service/cloudcontrol"
 	"golang.org/x/sync/errgroup"
 
 	"reclaim/engine/resource"
+	"reclaim/engine/value"
 	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/wire"
 )
 
 const (
@@ -58,13 +59,13 @@ func (p *provider) Find(ctx context.Context, q resource.Query) ([]resource.Candi
 
 // parents is the model that a list of this type wants; false where the type has no list, or the parent is not known: there is nothing to
 // find then.
-func (p *provider) parents(q resource.Query) (*string, bool) {
+func (p *provider) parents(q resource.Query) (string, bool) {
 	list, ok := p.facts.Handlers["list"]
 	if !ok {
-		return nil, false
+		return "", false
 	}
 	if len(list.Parents) == 0 {
-		return nil, true
+		return "", true
 	}
 	model := map[string]any{}
 	for _, name := range list.Parents {
@@ -73,35 +74,35 @@ func (p *provider) parents(q resource.Query) (*string, bool) {
 			text = v.Reveal()
 		}
 		if text == "" {
-			return nil, false
+			return "", false
 		}
 		model[name] = text
 	}
 	text, err := json.Marshal(model)
-	return aws.String(string(text)), err == nil
+	return string(text), err == nil
 }
 
 // list returns the identifiers of all objects, or of those that the parents have. A place that has no lists has nothing to say.
-func (p *provider) list(ctx context.Context, parents *string) ([]string, error) {
+func (p *provider) list(ctx context.Context, parents string) ([]string, error) {
 	var all []string
 	err := session.Pages("ListResources", func(token *string) (*string, error) {
 		if err := p.pace.read(ctx); err != nil {
 			return nil, err
 		}
-		out, _, err := session.Call(ctx, p.svc, p.client.ListResources, &cloudcontrol.ListResourcesInput{TypeName: &p.schema.Type, ResourceModel: parents, NextToken: token,
-			MaxResults: aws.Int32(perPage)})
+		in := value.Map{"ResourceModel": value.Of(parents), "NextToken": value.Of(aws.ToString(token)), "MaxResults": value.Of(perPage)}
+		answer, _, err := p.call(ctx, "ListResources", wire.Compact(in))
 		if err != nil {
 			return nil, err
 		}
-		if out.ResourceDescriptions == nil {
+		if answer["ResourceDescriptions"].Kind() != value.List {
 			return nil, session.Invalid("ListResources", "the answer has no list")
 		}
-		for _, d := range out.ResourceDescriptions {
-			if id := aws.ToString(d.Identifier); !slices.Contains(all, id) {
+		for _, d := range answer["ResourceDescriptions"].Items() {
+			if id := d.Fields().Text("Identifier"); !slices.Contains(all, id) {
 				all = append(all, id)
 			}
 		}
-		return out.NextToken, nil
+		return wire.Text(answer["NextToken"]), nil
 	})
 	if lacks(err) || session.Gone(err) { // the parent is gone, and all that it had
 		return nil, nil

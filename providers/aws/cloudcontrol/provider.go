@@ -4,14 +4,11 @@ import (
 	"context"
 	"errors"
 
-	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/service/cloudcontrol"
-	cc "github.com/aws/aws-sdk-go-v2/service/cloudcontrol/types"
-
 	"reclaim/engine/crash"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
+	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/registry"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
@@ -22,8 +19,7 @@ type provider struct {
 	schema  *resource.Schema
 	facts   *registry.Type
 	session *session.Session
-	client  *cloudcontrol.Client
-	svc     *session.Service
+	client  *api.Client
 	pace    pace
 }
 
@@ -39,9 +35,9 @@ func Provider(s *session.Session, schema *resource.Schema) resource.Provider {
 	if !ok {
 		panic("cloudcontrol: the registry has no " + schema.Type)
 	}
-	c := cloudcontrol.NewFromConfig(s.AWS())
-	p := &provider{schema: schema, facts: facts, session: s, client: c, svc: s.Service("CloudControl", c.Options().BaseEndpoint, codes()), pace: common}
-	if session.Custom(c.Options().BaseEndpoint) {
+	service := api.Service{ID: "CloudControl", Host: "cloudcontrolapi", Speaks: api.JSON("1.0", "CloudApiService"), Codes: codes()}
+	p := &provider{schema: schema, facts: facts, session: s, client: api.Open(s, service), pace: common}
+	if session.Custom(s.Endpoint(service.ID)) {
 		p.pace = unlimited
 	}
 	return p
@@ -63,14 +59,15 @@ func (p *provider) get(ctx context.Context, identifier string) (*resource.Observ
 	if err := p.pace.read(ctx); err != nil {
 		return nil, err
 	}
-	out, reply, err := session.Call(ctx, p.svc, p.client.GetResource, &cloudcontrol.GetResourceInput{TypeName: &p.schema.Type, Identifier: &identifier})
+	answer, reply, err := p.call(ctx, "GetResource", value.Map{"Identifier": value.Of(identifier)})
 	if err != nil {
 		return nil, err
 	}
-	if out.ResourceDescription == nil || aws.ToString(out.ResourceDescription.Identifier) == "" {
+	found := answer["ResourceDescription"].Fields()
+	if found.Text("Identifier") == "" {
 		return nil, session.Invalid("GetResource", "the answer has no resource")
 	}
-	return observe(p.schema, p.facts, *out.ResourceDescription.Identifier, []byte(aws.ToString(out.ResourceDescription.Properties)), reply.ServedAt)
+	return observe(p.schema, p.facts, found.Text("Identifier"), []byte(found.Text("Properties")), reply.ServedAt)
 }
 
 // Create implements resource.Provider. Under the token of an earlier create the service answers for that one: it may be long over.
@@ -94,15 +91,11 @@ func (p *provider) create(ctx context.Context, c resource.Create) (resource.Crea
 	if err := p.pace.change(ctx); err != nil {
 		return resource.Created{}, &resource.Error{Kind: resource.Rejected, Op: "CreateResource", Executed: resource.No, Err: err}
 	}
-	in := &cloudcontrol.CreateResourceInput{TypeName: &p.schema.Type, DesiredState: aws.String(string(body))}
-	if c.Token != "" {
-		in.ClientToken = &c.Token
-	}
-	s, differs, err := p.send(ctx, in)
+	s, differs, err := p.send(ctx, body, c.Token)
 	if err != nil {
 		return resource.Created{}, err
 	}
-	if request := aws.ToString(s.event.RequestToken); request != "" && c.Accepted != nil {
+	if request := s.event.Text("RequestToken"); request != "" && c.Accepted != nil {
 		c.Accepted(request)
 	}
 	replayed := s.over()
@@ -118,21 +111,15 @@ func (p *provider) create(ctx context.Context, c resource.Create) (resource.Crea
 }
 
 // send sends a create once. Where another body went out under its token before, that request is the answer, and differs is true.
-func (p *provider) send(ctx context.Context, in *cloudcontrol.CreateResourceInput) (s status, differs bool, err error) {
-	out, reply, err := session.Call(ctx, p.svc, p.client.CreateResource, in, once)
-	if first := other(err, tokenConflict); first != "" && in.ClientToken != nil {
+func (p *provider) send(ctx context.Context, body []byte, token string) (s status, differs bool, err error) {
+	s, err = p.submit(ctx, "CreateResource", token, value.Map{"DesiredState": value.Of(string(body))})
+	if first := other(err, tokenConflict); first != "" && token != "" {
 		if s, err = p.ask(ctx, first); err != nil {
 			return status{}, true, unanswered(err)
 		}
 		return s, true, nil
 	}
-	if err != nil {
-		return status{}, false, err
-	}
-	if out.ProgressEvent == nil {
-		return status{}, false, uncertain("CreateResource", reply, words.NoRequest.With())
-	}
-	return status{event: out.ProgressEvent, reply: reply}, false, nil
+	return s, false, err
 }
 
 // mutable names the params that a first request may have set to something else.
@@ -149,18 +136,18 @@ func (p *provider) mutable(params value.Map) []string {
 // ended says what a create has made, once its request is over.
 func (p *provider) ended(ctx context.Context, c resource.Create, s status, replayed bool) (resource.Created, error) {
 	key, ok := p.made(s, c.Params)
-	if s.event.OperationStatus != cc.OperationStatusSuccess {
+	if s.event.Text("OperationStatus") != "SUCCESS" {
 		return p.halfMade(ctx, c, key, p.failed("CreateResource", s))
 	}
 	if !ok {
 		return resource.Created{}, uncertain("CreateResource", s.reply, words.NoIdentifier.With())
 	}
-	created := resource.Created{Key: key, Identity: p.identity(key), Output: addressed(p.schema, key, aws.ToString(s.event.Identifier)), ServedAt: s.reply.ServedAt}
-	if old := s.reply.ServedAt.Sub(aws.ToTime(s.event.EventTime)) > crash.Scale(p.schema.Window); !replayed || !old {
+	created := resource.Created{Key: key, Identity: p.identity(key), Output: addressed(p.schema, key, s.event.Text("Identifier")), ServedAt: s.reply.ServedAt}
+	if old := s.reply.ServedAt.Sub(wire.Time(s.event["EventTime"])) > crash.Scale(p.schema.Window); !replayed || !old {
 		return created, nil
 	}
 	if _, err := p.Read(ctx, key); session.Gone(err) { // the service says that it made the object, also after somebody deleted it
-		return resource.Created{}, &resource.Error{Kind: resource.Rejected, Op: "CreateResource", RequestID: aws.ToString(s.event.RequestToken),
+		return resource.Created{}, &resource.Error{Kind: resource.Rejected, Op: "CreateResource", RequestID: s.event.Text("RequestToken"),
 			ServedAt: s.reply.ServedAt, Executed: resource.No, Err: words.GoneSince.With()}
 	}
 	return created, nil

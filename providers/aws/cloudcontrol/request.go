@@ -6,27 +6,25 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/service/cloudcontrol"
-	cc "github.com/aws/aws-sdk-go-v2/service/cloudcontrol/types"
-
 	"reclaim/engine/crash"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
+	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/wire"
 )
 
 // status is what the service says of a request at one moment.
 type status struct {
-	event *cc.ProgressEvent
-	hooks []cc.HookProgressEvent
+	event value.Map
+	hooks []value.Value
 	reply session.Reply
 }
 
 func (s status) over() bool {
-	switch s.event.OperationStatus {
-	case cc.OperationStatusSuccess, cc.OperationStatusFailed, cc.OperationStatusCancelComplete:
+	switch s.event.Text("OperationStatus") {
+	case "SUCCESS", "FAILED", "CANCEL_COMPLETE":
 		return true
 	}
 	return false
@@ -37,19 +35,20 @@ func (p *provider) ask(ctx context.Context, request string) (status, error) {
 	if err := p.pace.read(ctx); err != nil {
 		return status{}, err
 	}
-	out, reply, err := session.Call(ctx, p.svc, p.client.GetResourceRequestStatus, &cloudcontrol.GetResourceRequestStatusInput{RequestToken: &request})
+	in := value.Map{"RequestToken": value.Of(request)}
+	answer, reply, err := p.client.Call(ctx, api.Request{Operation: "GetResourceRequestStatus", Members: in})
 	switch {
 	case err != nil:
 		return status{}, err
-	case out.ProgressEvent == nil:
+	case answer["ProgressEvent"].Fields() == nil:
 		return status{}, session.Invalid("GetResourceRequestStatus", words.NoRequest.With().String())
 	}
-	return status{out.ProgressEvent, out.HooksProgressEvent, reply}, nil
+	return status{answer["ProgressEvent"].Fields(), answer["HooksProgressEvent"].Items(), reply}, nil
 }
 
 // await asks until a request has ended, however it does. Its error says that nobody knows yet: the request goes on without us.
 func (p *provider) await(ctx context.Context, operation string, s status, patience time.Duration) (status, error) {
-	request, began := aws.ToString(s.event.RequestToken), time.Now()
+	request, began := s.event.Text("RequestToken"), time.Now()
 	if request == "" && !s.over() {
 		return s, uncertain(operation, s.reply, words.NoRequest.With())
 	}
@@ -59,7 +58,7 @@ func (p *provider) await(ctx context.Context, operation string, s status, patien
 		select {
 		case <-ctx.Done():
 			return s, uncertain(operation, s.reply, words.StillRunning.With(request))
-		case <-time.After(pause(n, time.Since(began), s.event.RetryAfter)):
+		case <-time.After(pause(n, time.Since(began), wire.Time(s.event["RetryAfter"]))):
 		}
 		next, err := p.ask(ctx, request)
 		switch {
@@ -87,7 +86,7 @@ func unanswered(err error) error {
 
 // pause is how long to wait before the next question: as the service says, else 1 s, half as long again each time up to 10 s, and 30 s
 // after ten minutes. Some of it is chance, so that many requests do not ask at once.
-func pause(n int, waited time.Duration, retryAfter *time.Time) time.Duration {
+func pause(n int, waited time.Duration, retryAfter time.Time) time.Duration {
 	const first, longest, later, atOnceAgain = time.Second, 10 * time.Second, 30 * time.Second, 20 * time.Millisecond
 	d := first
 	for range min(n, 10) {
@@ -97,8 +96,8 @@ func pause(n int, waited time.Duration, retryAfter *time.Time) time.Duration {
 		d = later
 	}
 	d = crash.Scale(d)
-	switch said := time.Until(aws.ToTime(retryAfter)); {
-	case retryAfter == nil || said > later || said < -later: // a clock that is wrong says nothing useful
+	switch said := time.Until(retryAfter); {
+	case retryAfter.IsZero() || said > later || said < -later: // a clock that is wrong says nothing useful
 	case said > 0:
 		d = said
 	case n == 0:
@@ -119,11 +118,11 @@ func (p *provider) Request(ctx context.Context, name string) (resource.Request, 
 	r := resource.Request{State: resource.RequestRunning, ServedAt: s.reply.ServedAt}
 	r.Key, _ = p.made(s, nil)
 	if s.over() {
-		r.EndedAt = aws.ToTime(s.event.EventTime)
+		r.EndedAt = wire.Time(s.event["EventTime"])
 	}
 	switch {
 	case !s.over():
-	case s.event.OperationStatus == cc.OperationStatusSuccess:
+	case s.event.Text("OperationStatus") == "SUCCESS":
 		r.State = resource.RequestDone
 	default:
 		r.State, r.Err = resource.RequestFailed, p.failed("CreateResource", s)
@@ -136,9 +135,9 @@ func (p *provider) Request(ctx context.Context, name string) (resource.Request, 
 
 // made is the key of what a request is about. known are params that help to tell its parts apart.
 func (p *provider) made(s status, known value.Map) (resource.Key, bool) {
-	if model, err := value.ParseJSON([]byte(aws.ToString(s.event.ResourceModel))); err == nil && model.Kind() == value.Object {
+	if model, err := value.ParseJSON([]byte(s.event.Text("ResourceModel"))); err == nil && model.Kind() == value.Object {
 		known = model.Fields()
 	}
-	key, err := parseIdentifier(p.schema, aws.ToString(s.event.Identifier), known)
+	key, err := parseIdentifier(p.schema, s.event.Text("Identifier"), known)
 	return key, err == nil
 }

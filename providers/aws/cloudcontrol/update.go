@@ -7,14 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/service/cloudcontrol"
-	cc "github.com/aws/aws-sdk-go-v2/service/cloudcontrol/types"
-
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
-	"reclaim/engine/words"
-	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
 
@@ -63,30 +57,27 @@ func (b *patch) refreshed(ctx context.Context) (*patch, error) {
 	return b.p.build(c), nil
 }
 
-// update sends a patch. The SDK gives it a token, and repeats it under that one where no answer came.
+// update sends a patch. If no response comes, it is retried under the same token.
 func (p *provider) update(ctx context.Context, identifier string, steps []step) error {
 	document, err := encode(steps)
 	if err != nil {
 		return &resource.Error{Kind: resource.Rejected, Op: "UpdateResource", Executed: resource.No, Err: err}
 	}
-	in := &cloudcontrol.UpdateResourceInput{TypeName: &p.schema.Type, Identifier: &identifier, PatchDocument: aws.String(string(document))}
+	in := value.Map{"Identifier": value.Of(identifier), "PatchDocument": value.Of(string(document))}
 	if err := p.pace.change(ctx); err != nil {
 		return err
 	}
-	out, reply, err := session.Call(ctx, p.svc, p.client.UpdateResource, in)
+	s, err := p.submit(ctx, "UpdateResource", "", in)
 	if err != nil {
 		return p.idle(ctx, err)
 	}
-	return p.finish(ctx, "UpdateResource", status{event: out.ProgressEvent, reply: reply}, p.schema.Deadlines.Settle)
+	return p.finish(ctx, "UpdateResource", s, p.schema.Deadlines.Settle)
 }
 
 // finish waits for the end of an update or a delete.
 func (p *provider) finish(ctx context.Context, operation string, s status, patience time.Duration) error {
-	if s.event == nil {
-		return uncertain(operation, s.reply, words.NoRequest.With())
-	}
 	s, err := p.await(resource.Taken(ctx), operation, s, patience)
-	if err != nil || s.event.OperationStatus == cc.OperationStatusSuccess {
+	if err != nil || s.event.Text("OperationStatus") == "SUCCESS" {
 		return err
 	}
 	return p.failed(operation, s)

@@ -1,67 +1,76 @@
 package dynamodb
 
 import (
-	"fmt"
+	"maps"
 	"slices"
+	"strconv"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/wire"
 )
 
-// check holds what the schema cannot say of single params: keys and definitions name the same attributes, and capacity is
-// there where it is provisioned.
+// check requires capacity where it is provisioned, and definitions for exactly the attributes in keys.
 func check(m value.Map) []resource.Problem {
-	var out []resource.Problem
-	keyed := []value.Value{value.OfMap(m)}
-	for _, indexes := range []string{"GlobalSecondaryIndexes", "LocalSecondaryIndexes"} {
-		keyed = append(keyed, m[indexes].Items()...)
+	problems := checkAttributes(m)
+	if mode := m[billing]; mode.Kind() == value.Unknown || wire.Name(mode) == onDemand {
+		return problems
 	}
-	if !m["AttributeDefinitions"].HasUnknown() && !slices.ContainsFunc(keyed[1:], value.Value.HasUnknown) && !m["KeySchema"].HasUnknown() {
-		out = undefined(m["AttributeDefinitions"], keyed)
+	const hint = "Add it, or BillingMode: " + onDemand
+	if units := m[capacity]; !wire.Set(units) || isZero(units) {
+		problems = append(problems, resource.Problem{Text: "a provisioned table needs ProvisionedThroughput", Hint: hint})
 	}
-	if mode := m["BillingMode"]; mode.Kind() == value.Unknown || wire.Name(mode) == onDemand {
-		return out
-	}
-	for i, k := range keyed {
-		if units := k.Get(capacity); wire.Set(units) && !idle(units) {
-			continue
+	for _, index := range m[indexes].Items() {
+		if units := index.Get(capacity); !wire.Set(units) || isZero(units) {
+			text := "the index " + wire.Shown(index.Get("IndexName")) + " of a provisioned table needs ProvisionedThroughput"
+			problems = append(problems, resource.Problem{Param: indexes, Text: text, Hint: hint})
 		}
-		p := resource.Problem{Text: "a table has ProvisionedThroughput unless it is paid for by request", Hint: "Add it, or BillingMode: " + onDemand}
-		if i > 0 { // only global indexes have one of their own
-			if i > len(m["GlobalSecondaryIndexes"].Items()) {
-				break
-			}
-			p.Param, p.Text = "GlobalSecondaryIndexes", fmt.Sprintf("the index %s has ProvisionedThroughput unless the table is paid for by request", wire.Shown(k.Get("IndexName")))
-		}
-		out = append(out, p)
 	}
-	return out
+	return problems
 }
 
-// undefined compares the attributes that are defined with those in keys.
-func undefined(definitions value.Value, keyed []value.Value) []resource.Problem {
-	var out []resource.Problem
-	var used, defined []string
-	for _, k := range keyed {
-		for _, key := range k.Get("KeySchema").Items() {
-			used = append(used, wire.Name(key.Get("AttributeName")))
+func checkAttributes(m value.Map) (problems []resource.Problem) {
+	if value.ListOf(m[attributes], m["KeySchema"], m[indexes], m[localIndexes]).HasUnknown() {
+		return nil
+	}
+	used, defined := keyAttributes(m, m[indexes].Items()), wire.Index(m[attributes], "AttributeName")
+	report := func(items value.Map, text, hint string) {
+		for _, name := range items.Keys() {
+			shown := strconv.Quote(wire.Shown(items[name].Get("AttributeName")))
+			problems = append(problems, resource.Problem{Param: attributes, Text: shown + text, Hint: hint})
 		}
 	}
-	for _, d := range definitions.Items() {
-		defined = append(defined, wire.Name(d.Get("AttributeName")))
+	report(defined.Without(used.Keys()...), " is defined, and no key uses it", "Only key attributes are defined, so take it out")
+	report(used.Without(defined.Keys()...), " is in a key, and not defined", "Add its definition")
+	return problems
+}
+
+// keyAttributes returns the key elements of a table, its local indexes and the given global ones, by attribute name.
+func keyAttributes(table value.Map, global []value.Value) value.Map {
+	used := wire.Index(table["KeySchema"], "AttributeName")
+	for _, index := range slices.Concat(table[localIndexes].Items(), global) {
+		maps.Copy(used, wire.Index(index.Get("KeySchema"), "AttributeName"))
 	}
-	for _, name := range defined {
-		if !slices.Contains(used, name) {
-			out = append(out, resource.Problem{Param: "AttributeDefinitions", Text: fmt.Sprintf("%q is defined, and no key uses it", name),
-				Hint: "Take it out: only attributes in keys are defined"})
+	return used
+}
+
+// dropZeroCapacity accepts zero capacity beside PAY_PER_REQUEST, as templates that offer both modes write it.
+func dropZeroCapacity(params value.Map) value.Map {
+	if wire.Name(params[billing]) != onDemand {
+		return params
+	}
+	drop := func(m value.Map) value.Map {
+		if isZero(m[capacity]) {
+			return m.Without(capacity)
 		}
+		return m
 	}
-	slices.Sort(used)
-	for _, name := range slices.Compact(used) {
-		if !slices.Contains(defined, name) {
-			out = append(out, resource.Problem{Param: "AttributeDefinitions", Text: fmt.Sprintf("%q is in a key, and not defined", name), Hint: "Add its definition"})
-		}
-	}
-	return out
+	return native.Edit(drop(params), indexes, drop)
+}
+
+func isZero(units value.Value) bool {
+	read, hasRead := units.Get("ReadCapacityUnits").Int()
+	write, hasWrite := units.Get("WriteCapacityUnits").Int()
+	return hasRead && hasWrite && read == 0 && write == 0
 }

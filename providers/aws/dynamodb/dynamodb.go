@@ -1,160 +1,153 @@
 // Package dynamodb provides AWS::DynamoDB::Table.
 //
-// Its one rule: a table is never hurried. The service works on after each answer and takes one change at a time, so
-// every change waits, inside its own call, until the table that was looked at is idle, and is then sent once.
+// DynamoDB keeps working after it responds, and takes one change at a time. So each call first waits until the table is idle.
 package dynamodb
 
 import (
 	"context"
-	"errors"
+	"fmt"
 	"strings"
 	"time"
 
-	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/service/dynamodb"
-	"github.com/aws/aws-sdk-go-v2/service/dynamodb/types"
-
 	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/wire"
 )
 
-// codes are the service's own error codes. ResourceInUseException also says that a table exists: Create looks.
-var codes = map[string]resource.Kind{
+var service = api.Service{ID: "DynamoDB", Host: "dynamodb", Speaks: api.JSON("1.0", "DynamoDB_20120810"), Codes: map[string]resource.Kind{
 	"ResourceInUseException":                 resource.Busy,
 	"LimitExceededException":                 resource.Busy,
 	"ContinuousBackupsUnavailableException":  resource.Busy,
 	"ResourceNotFoundException":              resource.NotFound,
 	"TableNotFoundException":                 resource.NotFound,
-	codeNoPolicy:                             resource.NotFound,
+	"PolicyNotFoundException":                resource.NotFound,
 	"ProvisionedThroughputExceededException": resource.Throttled,
-}
-
-// codeNoPolicy is the answer for a table that has no resource policy.
-const codeNoPolicy = "PolicyNotFoundException"
+}}
 
 // Providers returns the providers of this package's types.
 func Providers(s *session.Session) []resource.Provider {
-	c := dynamodb.NewFromConfig(s.AWS())
-	return []resource.Provider{&table{schema: tableSchema(), api: c, svc: s.Service("DynamoDB", c.Options().BaseEndpoint, codes)}}
+	return []resource.Provider{newTable(api.Open(s, service))}
 }
 
-// table implements resource.Provider and resource.Finder.
-type table struct {
-	schema *resource.Schema
-	api    *dynamodb.Client
-	svc    *session.Service
+type table struct{ *native.Provider }
+
+func newTable(c *api.Client) *table {
+	p := &table{}
+	p.Provider = native.New(native.Type{
+		Schema: tableSchema(), Client: c, Normalize: dropZeroCapacity,
+		Create: native.Op{Name: "CreateTable", In: "TableDescription", Fill: fillCreate},
+		Read:   native.Op{Name: "DescribeTable", In: "Table", Needs: "Table.TableStatus"},
+		List:   native.Op{Name: "ListTables", Items: "TableNames", Token: "ExclusiveStartTableName", Next: "LastEvaluatedTableName"},
+		Delete: native.Op{Name: "DeleteTable"},
+		Parts:  parts, PartsOf: partsOf, Writes: p.writes(), ListsNames: true,
+		Tags: native.Tags{List: true, Address: native.ARNAs("ResourceArn"), Read: native.Op{Name: "ListTagsOfResource", Items: "Tags"},
+			Add: native.Op{Name: "TagResource"}, Remove: native.Op{Name: "UntagResource"}},
+		UniqueID: "TableId", Created: "CreationDateTime", Required: []string{"Arn", "CreationDateTime"},
+		FromAPI: fromAPI, ToAPI: toAPI, Ready: ready, Holds: itemCount, Unavailable: unavailable,
+		Validate: validate, Refused: p.refused, BeforeDelete: p.beforeDelete,
+		InUse: func(_ context.Context, err error, _ resource.Key) error { return overQuota(err) },
+	}.Described())
+	return p
 }
 
-// Schema implements resource.Provider.
-func (p *table) Schema() *resource.Schema { return p.schema }
-
-// call sends one operation of the service.
-func call[In, Out any](ctx context.Context, p *table, do func(context.Context, *In, ...func(*dynamodb.Options)) (*Out, error), in *In, opts ...func(*dynamodb.Options)) (*Out, session.Reply, error) {
-	out, reply, err := session.Call(ctx, p.svc, do, in, opts...)
-	if e, ok := errors.AsType[*resource.Error](err); ok && e.Code == "LimitExceededException" && quota(e.Err.Error()) {
-		e.Kind = resource.Rejected
-	}
-	return out, reply, err
-}
-
-// quota tells a limit that no retry lifts from too many operations at once. Both have one code, and neither was executed.
-func quota(message string) bool {
-	return strings.HasPrefix(message, "Subscriber limit exceeded") && !strings.Contains(message, "simultaneously")
-}
-
-// once turns the SDK's retries off: for calls that must be sent at most once (SAFETY S10, S20).
-func once(o *dynamodb.Options) { o.Retryer = aws.NopRetryer{} }
-
-// look reads the table itself.
-func (p *table) look(ctx context.Context, name string) (*types.TableDescription, time.Time, error) {
-	out, reply, err := call(ctx, p, p.api.DescribeTable, &dynamodb.DescribeTableInput{TableName: &name})
-	switch {
-	case err != nil:
-		return nil, reply.ServedAt, err
-	case out.Table == nil || aws.ToString(out.Table.TableName) != name:
-		return nil, reply.ServedAt, session.Invalid("DescribeTable", "the answer is not the table that was asked for")
-	case out.Table.CreationDateTime == nil || out.Table.TableStatus == "" || aws.ToString(out.Table.TableArn) == "":
-		return nil, reply.ServedAt, session.Invalid("DescribeTable", "the table has no creation time, status or ARN")
-	}
-	return out.Table, reply.ServedAt, nil
-}
-
-// identity tells a table from another of its name.
-func identity(t *types.TableDescription) resource.Identity {
-	return resource.Identity{UniqueID: aws.ToString(t.TableId), CreatedAt: t.CreationDateTime.UTC()}
-}
-
-// working says what the service is still doing with a table; "" when it is idle.
-func working(t *types.TableDescription) string {
-	if t.TableStatus != types.TableStatusActive {
-		return "the table is " + string(t.TableStatus)
-	}
-	for _, g := range t.GlobalSecondaryIndexes {
-		if g.IndexStatus != types.IndexStatusActive && g.IndexStatus != "" {
-			return "index " + aws.ToString(g.IndexName) + " is " + string(g.IndexStatus)
+// Sync implements resource.Provider.
+func (p *table) Sync(c resource.Change) ([]resource.Call, error) {
+	calls, err := p.Provider.Sync(c)
+	for i, call := range calls {
+		calls[i].Run = func(ctx context.Context) error {
+			if err := p.awaitIdle(ctx, call.Name, c.Key, c.Observed.Identity); err != nil {
+				return wire.Conceal(err, c.Desired)
+			}
+			return overQuota(call.Run(ctx))
 		}
 	}
-	if s := t.SSEDescription; s != nil && s.Status == types.SSEStatusUpdating {
-		return "its encryption is " + string(s.Status)
-	}
-	return ""
+	return calls, err
 }
 
-// idle waits until the service is done with the table that expect names, and returns it. It uses at most two thirds of
-// ctx's time, so that what follows can be sent and answered; then it is Busy, and nothing was sent.
-func (p *table) idle(ctx context.Context, operation, name string, expect resource.Identity) (*types.TableDescription, error) {
-	return await(ctx, operation, func() (*types.TableDescription, string, error) {
-		t, _, err := p.look(ctx, name)
-		if err != nil {
-			return nil, "", err
+// overQuota tells a limit that no retry lifts from too many operations at once. Both have the same code.
+func overQuota(err error) error {
+	return native.Retype(err, "LimitExceededException", func(e *resource.Error) {
+		if text := e.Err.Error(); strings.HasPrefix(text, "Subscriber limit exceeded") && !strings.Contains(text, "simultaneously") {
+			e.Kind = resource.Rejected
 		}
-		if same, known := identity(t).Same(expect); known && !same {
-			return nil, "", &resource.Error{Kind: resource.IdentityMismatch, Op: operation, Executed: resource.No,
-				Err: errors.New("another table has this name now; nothing was sent")}
-		}
-		return t, working(t), nil
 	})
 }
 
-// await looks again and again, until look says that nothing is in the way any more.
-func await[T any](ctx context.Context, operation string, look func() (got T, busy string, err error)) (T, error) {
-	var none T
-	var limit time.Time
-	if till, ok := ctx.Deadline(); ok {
-		limit = till.Add(-time.Until(till) / 3)
-	}
-	for pause := 50 * time.Millisecond; ; pause = min(2*pause, 3*time.Second) {
-		got, busy, err := look()
-		switch {
-		case err != nil:
-			return none, unsent(err)
-		case busy == "":
-			return got, nil
-		case !limit.IsZero() && time.Now().Add(pause).After(limit) || !sleep(ctx, pause):
-			return none, &resource.Error{Kind: resource.Busy, Op: operation, Executed: resource.No,
-				Err: errors.New(busy + ", and was for as long as this call may wait; nothing was sent, and the next deploy goes on")}
+// refused reads the table to tell "exists" from "the name is not free yet". A failed read counts as "exists".
+func (p *table) refused(ctx context.Context, err error, _ int, params value.Map) error {
+	return native.Retype(overQuota(err), "ResourceInUseException", func(e *resource.Error) {
+		if e.Op != "CreateTable" {
+			return
 		}
-	}
+		switch _, answer, err := p.Head(ctx, resource.Key{"TableName": wire.Name(params["TableName"])}); {
+		case session.Gone(err):
+			e.Err = fmt.Errorf("%w; no such table is visible, so one may be being created or deleted", e.Err)
+		case err == nil && answer.Text("TableStatus") == "DELETING":
+			e.Kind, e.Err = resource.Cooldown, fmt.Errorf("%w; another table of this name is being deleted", e.Err)
+		default:
+			e.Kind = resource.AlreadyExists
+		}
+	})
 }
 
-// sleep reports whether ctx was still there at the end of the pause.
-func sleep(ctx context.Context, pause time.Duration) bool {
-	t := time.NewTimer(pause)
-	defer t.Stop()
-	select {
-	case <-t.C:
-		return true
-	case <-ctx.Done():
-		return false
+// beforeDelete never turns deletion protection off: that is for the user to do.
+func (p *table) beforeDelete(ctx context.Context, o *resource.Observation, answer value.Map) (underWay bool, err error) {
+	switch {
+	case answer.Text("TableStatus") == "DELETING":
+		return true, nil
+	case answer[protection].IsTrue():
+		e := native.NotSent(resource.InUse, "DeleteTable",
+			"the table is protected against deletion and nothing was sent; set DeletionProtectionEnabled to false, deploy, then delete it")
+		e.Blockers = []string{protection}
+		return false, e
+	case !o.Ready:
+		return false, p.awaitIdle(ctx, "DeleteTable", o.Key, o.Identity)
 	}
+	return false, nil
 }
 
-// unsent says of a failed look before a change that the change was not sent.
-func unsent(err error) error {
-	if e, ok := errors.AsType[*resource.Error](err); ok {
-		c := *e
-		c.Executed = resource.No
-		return &c
+func (p *table) awaitIdle(ctx context.Context, operation string, key resource.Key, expect resource.Identity) error {
+	return await(ctx, operation, func() (string, error) {
+		o, _, err := p.Head(ctx, key)
+		if err != nil {
+			return "", err
+		}
+		if same, known := o.Identity.Same(expect); known && !same {
+			return "", native.NotSent(resource.IdentityMismatch, operation, "another table has this name now; nothing was sent")
+		}
+		return o.NotReady, nil
+	})
+}
+
+// afterPart returns an operation that first waits until a part of the table has stopped changing.
+func (p *table) afterPart(operation string, read native.Op, busy func(answer value.Map) string) native.Op {
+	return native.Op{Name: operation, Fill: func(ctx context.Context, in value.Map) (value.Map, error) {
+		return in, await(ctx, operation, func() (string, error) {
+			answer, err := p.All(ctx, read, wire.Pick(in, []string{"TableName", "IndexName"}))
+			return busy(answer), err
+		})
+	}}
+}
+
+// await polls until nothing is busy. It leaves a third of ctx's time for the call that follows.
+func await(ctx context.Context, operation string, poll func() (busy string, err error)) error {
+	deadline, limited := ctx.Deadline()
+	deadline = deadline.Add(-time.Until(deadline) / 3)
+	for pause := 50 * time.Millisecond; ; pause = min(2*pause, 3*time.Second) {
+		busy, err := poll()
+		if err != nil || busy == "" {
+			return err
+		}
+		if !limited || time.Until(deadline) >= pause {
+			select {
+			case <-time.After(pause):
+				continue
+			case <-ctx.Done():
+			}
+		}
+		return native.NotSent(resource.Busy, operation, busy+", so nothing was sent; deploy again to continue")
 	}
-	return err
 }

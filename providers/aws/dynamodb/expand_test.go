@@ -10,7 +10,7 @@ func TestNoCapacityIsSaidInTwoWays(t *testing.T) {
 	zero := map[string]any{"ReadCapacityUnits": 0, "WriteCapacityUnits": "0"}
 	m := value.Map{"BillingMode": value.Of(onDemand), capacity: value.Of(zero),
 		"GlobalSecondaryIndexes": value.Of([]any{map[string]any{"IndexName": "a", capacity: zero}})}
-	got, err := (&table{}).Expand(t.Context(), m)
+	got, err := newTable(nil).Expand(t.Context(), m)
 	want := value.Map{"BillingMode": value.Of(onDemand), "GlobalSecondaryIndexes": value.Of([]any{map[string]any{"IndexName": "a"}})}
 	if err != nil || !value.Equal(value.OfMap(want), value.OfMap(got)) {
 		t.Errorf("got %v, %v", got, err)

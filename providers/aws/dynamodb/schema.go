@@ -1,52 +1,73 @@
 package dynamodb
 
 import (
+	"slices"
 	"time"
-
-	"github.com/aws/aws-sdk-go-v2/service/dynamodb/types"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/prop"
+	"reclaim/providers/aws/wire"
 )
 
 // TableType is the CloudFormation name of the type.
 const TableType = "AWS::DynamoDB::Table"
 
+// Names of properties.
 const (
-	provisioned = "PROVISIONED" // also what a table is of which the service says nothing
-	onDemand    = "PAY_PER_REQUEST"
+	attributes   = "AttributeDefinitions"
+	indexes      = "GlobalSecondaryIndexes"
+	localIndexes = "LocalSecondaryIndexes"
+	billing      = "BillingMode"
+	capacity     = "ProvisionedThroughput"
+	limits       = "OnDemandThroughput"
+	warm         = "WarmThroughput"
+	protection   = "DeletionProtectionEnabled"
+	encryption   = "SSESpecification"
+	stream       = "StreamSpecification"
+	kinesis      = "KinesisStreamSpecification"
+	precision    = "ApproximateCreationDateTimePrecision"
+	timeToLive   = "TimeToLiveSpecification"
+	backups      = "PointInTimeRecoverySpecification"
+	backupsOn    = "PointInTimeRecoveryEnabled"
+	insights     = "ContributorInsightsSpecification"
+	policy       = "ResourcePolicy"
 )
 
-// Schemas returns the types of this package.
-func Schemas() []*resource.Schema { return []*resource.Schema{tableSchema()} }
+const (
+	provisioned     = "PROVISIONED"
+	onDemand        = "PAY_PER_REQUEST"
+	allKeys         = "ACCESSED_AND_THROTTLED_KEYS"
+	longestRecovery = 35 // days; also the default
+)
 
-func bound(n int64) *int64 { return &n }
+var noLimits = value.Map{"MaxReadRequestUnits": value.Of(-1), "MaxWriteRequestUnits": value.Of(-1)}
+
+// Schemas returns the types of this package.
+func Schemas() []*resource.Schema { return []*resource.Schema{newTable(nil).Schema()} }
 
 func tableSchema() *resource.Schema {
 	return &resource.Schema{
 		Type:     TableType,
-		Doc:      "A DynamoDB table: its keys and indexes, what it can take, how it is kept, and where its changes go.",
+		Doc:      "A DynamoDB table with its indexes, capacity, backups and streams.",
 		Identity: resource.Named,
 		Space:    resource.PerRegion,
-		Create:   "CreateTable",
-		Delete:   "DeleteTable",
-		Unsent:   later,
+		Unsent:   afterCreate,
 		Check:    check,
 		Key:      []string{"TableName"},
 		Ref:      "TableName",
-		Params:   append(append(keyParams(), capacityParams()...), settingParams()...),
+		Params:   slices.Concat(keyAndCapacityParams(), settingParams()),
 		Outputs: []resource.Output{
 			{Name: "Arn", Doc: "ARN of the table."},
-			{Name: "StreamArn", Doc: "ARN of the table's stream; there is none without StreamSpecification, and another each time that is turned on.",
+			{Name: "StreamArn", Doc: "ARN of the stream, if StreamSpecification is set. Each new stream has a new ARN.",
 				Follows: []value.Path{"StreamSpecification.StreamViewType"}},
 		},
 		Name: &resource.NameRule{Param: "TableName", Max: 255},
 		Unsupported: map[string]string{
-			"ImportSourceSpecification": "an import from S3 makes the table by another, long request, after which nobody can tell imported items from others; import with the service's own tools, then adopt the table",
+			"ImportSourceSpecification": "an interrupted import cannot be recovered; import with the AWS CLI, then take over the table",
 		},
 		Tags:        resource.TagList,
 		TagParam:    "Tags",
-		Settles:     true,
 		DataBearing: true,
 		Data:        "items",
 		Losses:      losses,
@@ -56,157 +77,80 @@ func tableSchema() *resource.Schema {
 	}
 }
 
-func attributeName(doc string) resource.Field {
-	return resource.Field{Name: "AttributeName", Doc: doc, Type: resource.TString, Required: true, Min: bound(1), Max: bound(255)}
+func attributeName() prop.Prop {
+	return prop.Text("AttributeName", "Name of the attribute.").Required().Between(1, 255)
 }
 
-func keySchema(doc string, most int64) resource.Field {
-	return resource.Field{Name: "KeySchema", Doc: doc, Type: resource.TList, Required: true, Min: bound(1), Max: bound(most),
-		Elem: &resource.Field{Type: resource.TObject, Fields: []resource.Field{
-			attributeName("Attribute that is part of the key."),
-			{Name: "KeyType", Doc: "HASH for a partition key, RANGE for a sort key.", Type: resource.TString, Required: true, Enum: []string{"HASH", "RANGE"}},
-		}}}
+func keySchema(doc string, longest int64) prop.Prop {
+	keyType := prop.Text("KeyType", "HASH for a partition key, RANGE for a sort key.").Required().OneOf("HASH", "RANGE")
+	return prop.Object("KeySchema", doc, attributeName(), keyType).List().Required().Between(1, longest)
 }
 
-func indexName() resource.Field {
-	return resource.Field{Name: "IndexName", Doc: "Name of the index, unique in its table.",
-		Type: resource.TString, Required: true, Min: bound(3), Max: bound(255), Pattern: `[a-zA-Z0-9_.\-]+`}
+func insightsProp() prop.Prop {
+	return toggle(insights, "Reports the most used keys.", "Enabled",
+		prop.Bool("Enabled", "Turns it on.").Required(),
+		prop.Text("Mode", "Which keys are reported.").Default(allKeys).OneOf(allKeys, "THROTTLED_KEYS"))
 }
 
-func projection() resource.Field {
-	return resource.Field{Name: "Projection", Doc: "What the index holds besides keys.", Type: resource.TObject, Required: true, Fields: []resource.Field{
-		{Name: "ProjectionType", Doc: "Everything, only keys, or keys and NonKeyAttributes.", Type: resource.TString, Enum: []string{"ALL", "KEYS_ONLY", "INCLUDE"}},
-		{Name: "NonKeyAttributes", Doc: "Attributes that are projected with INCLUDE.", Type: resource.TList, Set: true, Equal: resource.EmptyIsNil, Max: bound(20),
-			Elem: &resource.Field{Type: resource.TString, Min: bound(1), Max: bound(255)}},
-	}}
+// toggle declares an object that equals none while its member flag is false.
+func toggle(name, doc, flag string, members ...prop.Prop) prop.Prop {
+	return prop.Object(name, doc, members...).Default(wire.Object(flag, false)).Equal(resource.OffIsNil)
 }
 
-// keyParams are the table's keys and indexes. An attribute definition comes and goes with the keys that use it.
-func keyParams() []resource.Field {
-	key := keySchema("Primary key: one HASH element, then at most one RANGE element.", 2)
-	key.Mode = resource.Immutable
-	return []resource.Field{
-		{Name: "TableName", Doc: "Name of the table, unique in account and region.",
-			Type: resource.TString, Mode: resource.KeyParam, Min: bound(3), Max: bound(255), Pattern: `[a-zA-Z0-9_.\-]+`},
-		key,
-		{Name: "AttributeDefinitions", Doc: "Types of exactly the attributes that are in a key of the table or of an index.",
-			Type: resource.TList, Mode: resource.Mutable, Required: true, ItemKey: "AttributeName",
-			Elem: &resource.Field{Type: resource.TObject, Fields: []resource.Field{
-				attributeName("Attribute that is in a key."),
-				{Name: "AttributeType", Doc: "String, number or binary.", Type: resource.TString, Required: true, Enum: []string{"S", "N", "B"}},
-			}}},
-		{Name: "GlobalSecondaryIndexes", Doc: "Indexes with keys of their own, made and removed one at a time.",
-			Type: resource.TList, Mode: resource.Mutable, ItemKey: "IndexName", Default: value.ListOf(), Equal: resource.EmptyIsNil, Max: bound(20),
-			Elem: &resource.Field{Type: resource.TObject, Fields: []resource.Field{
-				indexName(), keySchema("Key of the index; another key needs another index name.", 8), projection(),
-				units(""), most(""), warm(""), insights("Whether the index reports who reads and writes it most."),
-			}}},
-		{Name: "LocalSecondaryIndexes", Doc: "Indexes with the table's partition key, made with the table.",
-			Type: resource.TList, Mode: resource.Immutable, ItemKey: "IndexName", Default: value.ListOf(), Equal: resource.EmptyIsNil, Max: bound(5),
-			Elem: &resource.Field{Type: resource.TObject, Fields: []resource.Field{
-				indexName(), keySchema("The table's HASH element, then one RANGE element.", 2), projection(),
-			}}},
-	}
-}
-
-// units, most and warm are the same of a table and of an index; mode is "" for an index.
-func units(mode resource.Mode) resource.Field {
-	return resource.Field{Name: "ProvisionedThroughput", Doc: "Capacity units per second, where BillingMode is PROVISIONED.", Mode: mode,
-		Type: resource.TObject, Fields: []resource.Field{
-			{Name: "ReadCapacityUnits", Doc: "Read units per second.", Type: resource.TInt, Required: true, Min: bound(0)},
-			{Name: "WriteCapacityUnits", Doc: "Write units per second.", Type: resource.TInt, Required: true, Min: bound(0)},
-		}}
-}
-
-func most(mode resource.Mode) resource.Field {
-	none := value.Of(unlimited)
-	return resource.Field{Name: "OnDemandThroughput", Doc: "Bounds of an on-demand table; -1 is no bound.", Mode: mode,
-		Type: resource.TObject, Default: value.OfMap(value.Map{"MaxReadRequestUnits": none, "MaxWriteRequestUnits": none}), Fields: []resource.Field{
-			{Name: "MaxReadRequestUnits", Doc: "Most read units per second.", Type: resource.TInt, Default: none, Min: bound(unlimited)},
-			{Name: "MaxWriteRequestUnits", Doc: "Most write units per second.", Type: resource.TInt, Default: none, Min: bound(unlimited)},
-		}}
-}
-
-// unlimited is how a bound is taken away.
-const unlimited = -1
-
-func warm(mode resource.Mode) resource.Field {
-	return resource.Field{Name: "WarmThroughput", Doc: "What can be taken at once; it is raised by use too, and never lowered.", Mode: mode,
-		Type: resource.TObject, Stays: true, Fields: []resource.Field{
-			{Name: "ReadUnitsPerSecond", Doc: "Read units at once.", Type: resource.TInt, Stays: true, Min: bound(1), Equal: resource.AtLeast},
-			{Name: "WriteUnitsPerSecond", Doc: "Write units at once.", Type: resource.TInt, Stays: true, Min: bound(1), Equal: resource.AtLeast},
-		}}
-}
-
-func insights(doc string) resource.Field {
-	return resource.Field{Name: "ContributorInsightsSpecification", Doc: doc, Type: resource.TObject, Equal: resource.OffIsNil,
-		Default: value.OfMap(value.Map{"Enabled": value.Of(false)}), Fields: []resource.Field{
-			{Name: "Enabled", Doc: "Whether it does.", Type: resource.TBool, Required: true},
-			{Name: "Mode", Doc: "Which keys are reported.", Type: resource.TString, Default: value.Of(allKeys), Enum: []string{allKeys, "THROTTLED_KEYS"}},
-		}}
-}
-
-const allKeys = "ACCESSED_AND_THROTTLED_KEYS"
-
-func capacityParams() []resource.Field {
-	return []resource.Field{
-		{Name: "BillingMode", Doc: "Whether capacity is provisioned or paid for by request.",
-			Type: resource.TString, Mode: resource.Mutable, Default: value.Of(provisioned), Enum: []string{provisioned, onDemand}},
-		units(resource.Mutable), most(resource.Mutable), warm(resource.Mutable),
-	}
-}
-
-func policyDocument() resource.Field {
-	return resource.Field{Name: "PolicyDocument", Doc: "IAM policy with principals.", Type: resource.TJSON, Required: true, Equal: resource.IAMPolicy}
+func keyAndCapacityParams() []resource.Field {
+	const namePattern = `[a-zA-Z0-9_.\-]+`
+	indexName := prop.Text("IndexName", "Name of the index, unique in its table.").Required().Between(3, 255).Pattern(namePattern)
+	projection := prop.Object("Projection", "What the index contains besides keys.",
+		prop.Text("ProjectionType", "Everything, only keys, or keys and NonKeyAttributes.").OneOf("ALL", "KEYS_ONLY", "INCLUDE"),
+		prop.Text("NonKeyAttributes", "Attributes for INCLUDE.").Between(1, 255).Set().OrEmpty().Max(20)).Required()
+	units := prop.Object(capacity, "Capacity, if BillingMode is PROVISIONED.",
+		prop.Int("ReadCapacityUnits", "Read units per second.").Required().Min(0),
+		prop.Int("WriteCapacityUnits", "Write units per second.").Required().Min(0))
+	maximum := prop.Object(limits, "Limits on on-demand capacity. -1 means none.",
+		prop.Int("MaxReadRequestUnits", "Most read units per second.").Default(-1).Min(-1),
+		prop.Int("MaxWriteRequestUnits", "Most write units per second.").Default(-1).Min(-1)).Default(noLimits)
+	instant := prop.Object(warm, "Capacity that is available at once. Use raises it too, and nothing lowers it.",
+		prop.Int("ReadUnitsPerSecond", "Read units.").Stays().Min(1).Equal(resource.AtLeast),
+		prop.Int("WriteUnitsPerSecond", "Write units.").Stays().Min(1).Equal(resource.AtLeast)).Stays()
+	return prop.All(
+		prop.Text("TableName", "Name, unique in the account and region.").Key().Between(3, 255).Pattern(namePattern),
+		keySchema("Primary key: one HASH element, then at most one RANGE element.", 2).Immutable(),
+		prop.Object(attributes, "Types of exactly the attributes that the table's and indexes' keys use.", attributeName(),
+			prop.Text("AttributeType", "String, number or binary.").Required().OneOf("S", "N", "B")).ListBy("AttributeName").Required(),
+		prop.Object(indexes, "Indexes with their own keys, created and deleted one at a time.",
+			indexName, keySchema("Key of the index. To change it, rename the index.", 8), projection, units, maximum, instant, insightsProp(),
+		).ListBy("IndexName").Default(value.ListOf()).OrEmpty().Max(20),
+		prop.Object(localIndexes, "Indexes with the table's partition key, created with the table.",
+			indexName, keySchema("The table's HASH element, then one RANGE element.", 2), projection,
+		).ListBy("IndexName").Default(value.ListOf()).OrEmpty().Max(5).Immutable(),
+		prop.Text(billing, "Provisioned or on-demand capacity.").Default(provisioned).OneOf(provisioned, onDemand),
+		units, maximum, instant,
+	)
 }
 
 func settingParams() []resource.Field {
-	contributors := insights("Whether the table reports who reads and writes it most.")
-	contributors.Mode = resource.Mutable
-	off := func(name string) value.Value { return value.OfMap(value.Map{name: value.Of(false)}) }
-	return []resource.Field{
-		{Name: "TableClass", Doc: "Price class, by whether storage or access costs more.",
-			Type: resource.TString, Mode: resource.Mutable, Default: value.Of(standard), Enum: []string{standard, "STANDARD_INFREQUENT_ACCESS"}},
-		{Name: "DeletionProtectionEnabled", Doc: "Whether the service refuses to delete the table.",
-			Type: resource.TBool, Mode: resource.Mutable, Default: value.Of(false)},
-		{Name: "SSESpecification", Doc: "Encryption with a KMS key instead of one that DynamoDB owns.",
-			Type: resource.TObject, Mode: resource.Mutable, Default: off("SSEEnabled"), Equal: resource.OffIsNil, Fields: []resource.Field{
-				{Name: "SSEEnabled", Doc: "Whether a KMS key is used.", Type: resource.TBool, Required: true},
-				{Name: "SSEType", Doc: "KMS is the only one.", Type: resource.TString, Default: value.Of("KMS"), Enum: []string{"KMS"}},
-				{Name: "KMSMasterKeyId", Doc: "ID, ARN or alias of the key; without it AWS's own key for DynamoDB.", Type: resource.TString, Equal: resource.KMSKey},
-			}},
-		{Name: "StreamSpecification", Doc: "A stream of the changes of items; another view of them needs another stream.",
-			Type: resource.TObject, Mode: resource.Mutable, Fields: []resource.Field{
-				{Name: "StreamViewType", Doc: "What of a changed item is in the stream.", Type: resource.TString, Required: true,
-					Enum: []string{"NEW_IMAGE", "OLD_IMAGE", "NEW_AND_OLD_IMAGES", "KEYS_ONLY"}},
-				{Name: "ResourcePolicy", Doc: "Who else may read the stream.", Type: resource.TObject, Equal: resource.EmptyIsNil, Fields: []resource.Field{policyDocument()}},
-			}},
-		{Name: "KinesisStreamSpecification", Doc: "A Kinesis stream that changes of items go to.",
-			Type: resource.TObject, Mode: resource.Mutable, Fields: []resource.Field{
-				{Name: "StreamArn", Doc: "ARN of the Kinesis stream.", Type: resource.TString, Required: true, Min: bound(37), Max: bound(1024)},
-				{Name: "ApproximateCreationDateTimePrecision", Doc: "Precision of the times in the stream.",
-					Type: resource.TString, Default: value.Of(string(types.ApproximateCreationDateTimePrecisionMillisecond)), Enum: []string{"MICROSECOND", "MILLISECOND"}},
-			}},
-		{Name: "TimeToLiveSpecification", Doc: "The attribute that says when an item expires; the service takes up to an hour to change it.",
-			Type: resource.TObject, Mode: resource.Mutable, Default: off("Enabled"), Equal: resource.OffIsNil, Fields: []resource.Field{
-				{Name: "Enabled", Doc: "Whether items expire.", Type: resource.TBool, Required: true},
-				{Name: "AttributeName", Doc: "Attribute that holds the time, in seconds since 1970.", Type: resource.TString, Min: bound(1), Max: bound(255)},
-			}},
-		{Name: "PointInTimeRecoverySpecification", Doc: "Whether the table can be restored as it was at a time.",
-			Type: resource.TObject, Mode: resource.Mutable, Default: off("PointInTimeRecoveryEnabled"), Equal: resource.OffIsNil, Fields: []resource.Field{
-				{Name: "PointInTimeRecoveryEnabled", Doc: "Whether it can.", Type: resource.TBool, Default: value.Of(false)},
-				{Name: "RecoveryPeriodInDays", Doc: "How far back, in days.", Type: resource.TInt, Default: value.Of(longestRecovery), Min: bound(1), Max: bound(longestRecovery)},
-			}},
-		contributors,
-		{Name: "ResourcePolicy", Doc: "Who else may use the table.",
-			Type: resource.TObject, Mode: resource.Mutable, Equal: resource.EmptyIsNil, Fields: []resource.Field{policyDocument()}},
-		{Name: "Tags", Doc: "Tags of the table; tags that others set stay.",
-			Type: resource.TList, Mode: resource.Mutable, ItemKey: "Key", Shared: true,
-			Elem: &resource.Field{Type: resource.TObject, Fields: []resource.Field{
-				{Name: "Key", Doc: "Name of the tag.", Type: resource.TString, Required: true, Min: bound(1), Max: bound(128)},
-				{Name: "Value", Doc: "Value of the tag.", Type: resource.TString, Required: true, Max: bound(256)},
-			}}},
-	}
+	document := prop.JSON("PolicyDocument", "IAM policy with principals.").Required().Equal(resource.IAMPolicy)
+	return prop.All(
+		prop.Text("TableClass", "Price class.").Default("STANDARD").OneOf("STANDARD", "STANDARD_INFREQUENT_ACCESS"),
+		prop.Bool(protection, "Makes DynamoDB refuse to delete the table.").Default(false),
+		toggle(encryption, "Encryption with a KMS key instead of one that DynamoDB owns.", "SSEEnabled",
+			prop.Bool("SSEEnabled", "Turns it on.").Required(),
+			prop.Text("SSEType", "Always KMS.").Default("KMS").OneOf("KMS"),
+			prop.Text("KMSMasterKeyId", "ID, ARN or alias of the key. Defaults to the AWS managed key.").Equal(resource.KMSKey)),
+		prop.Object(stream, "A stream of item changes. Changing the view type starts a new stream.",
+			prop.Text("StreamViewType", "What a record contains.").Required().OneOf("NEW_IMAGE", "OLD_IMAGE", "NEW_AND_OLD_IMAGES", "KEYS_ONLY"),
+			prop.Object(policy, "Who else may read the stream.", document).OrEmpty()),
+		prop.Object(kinesis, "A Kinesis stream that receives item changes.",
+			prop.Text("StreamArn", "ARN of the Kinesis stream.").Required().Between(37, 1024),
+			prop.Text(precision, "Precision of its timestamps.").Default("MILLISECOND").OneOf("MICROSECOND", "MILLISECOND")),
+		toggle(timeToLive, "Expiry of items. A change takes up to an hour.", "Enabled",
+			prop.Bool("Enabled", "Turns it on.").Required(),
+			prop.Text("AttributeName", "Attribute with the expiry time, in seconds since 1970.").Between(1, 255)),
+		toggle(backups, "Lets you restore the table to an earlier time.", backupsOn,
+			prop.Bool(backupsOn, "Turns it on.").Default(false),
+			prop.Int("RecoveryPeriodInDays", "How far back, in days.").Default(longestRecovery).Between(1, longestRecovery)),
+		insightsProp(),
+		prop.Object(policy, "Who else may use the table.", document).OrEmpty(),
+		prop.Tags(),
+	)
 }
-
-const standard = "STANDARD"

@@ -1,254 +1,199 @@
 package dynamodb
 
 import (
+	"cmp"
 	"context"
+	"fmt"
+	"maps"
 	"slices"
-	"strings"
-
-	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/service/dynamodb"
-	"github.com/aws/aws-sdk-go-v2/service/dynamodb/types"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/wire"
 )
 
-// change is one Sync: the calls that it has come to so far.
-type change struct {
-	resource.Change
-	p     *table
-	name  string
-	calls []resource.Call
+func (p *table) writes() []native.Write {
+	update := native.Op{Name: "UpdateTable"}
+	return []native.Write{
+		{Op: update, Params: []string{indexes, attributes, billing, capacity, limits, warm}, Steps: p.indexSteps},
+		{Op: update, Params: []string{"TableClass"}},
+		{Op: update, Params: []string{encryption}},
+		{Op: update, Params: []string{stream}, Steps: p.streamSteps},
+		{Params: []string{kinesis}, AfterCreate: true, Steps: p.kinesisSteps},
+		{Params: []string{timeToLive}, AfterCreate: true, Steps: p.ttlSteps},
+		{Op: native.Op{Name: "UpdateContinuousBackups"}, Params: []string{backups}, AfterCreate: true, Steps: backupSteps},
+		{Params: []string{insights}, AfterCreate: true, Steps: func(c resource.Change, _ []string) []native.Step {
+			return []native.Step{p.insightsStep(current(c, insights), c.Desired[insights])}
+		}},
+		{Params: []string{policy}, Steps: func(c resource.Change, _ []string) []native.Step {
+			return p.policySteps(c, "Arn", "policy of the table", c.Observed.Params[policy], c.Desired[policy])
+		}},
+		{Op: update, Params: []string{protection}},
+	}
 }
 
-// Sync implements resource.Provider. Ownership tags come first, so that an adoption is marked before it changes anything
-// else; then what goes, then what changes, then what comes, because the service has quotas. Each call waits for those
-// before it (idle).
-func (p *table) Sync(c resource.Change) ([]resource.Call, error) {
-	if err := wire.Whole("sync table", wire.Pick(c.Desired, c.Write)); err != nil {
-		return nil, err
+func on(v value.Value, flag string) bool { return v.Get(flag).IsTrue() }
+
+// afterCreate names the params that ask for something that CreateTable cannot do.
+func afterCreate(m value.Map) []string {
+	needed := map[string]bool{
+		timeToLive: on(m[timeToLive], "Enabled"),
+		backups:    on(m[backups], backupsOn),
+		insights:   on(m[insights], "Enabled"),
+		kinesis:    wire.Set(m[kinesis]),
+		stream:     !wire.Empty(m[stream].Get(policy)),
+		indexes:    native.First(m[indexes], func(index value.Map) bool { return on(index[insights], "Enabled") }) != nil,
 	}
-	s := &change{Change: c, p: p, name: c.Key["TableName"]}
-	if len(c.Own) > 0 {
-		s.tag("ownership tags", c.Own, nil)
-	}
-	if err := s.indexesAndCapacity(); err != nil {
-		return nil, err
-	}
-	for _, step := range []struct {
-		param string
-		plan  func() error
-	}{
-		{"TableClass", s.class},
-		{"SSESpecification", s.encryption},
-		{"StreamSpecification", s.stream},
-		{"KinesisStreamSpecification", s.streaming},
-		{"TimeToLiveSpecification", s.timeToLive},
-		{"PointInTimeRecoverySpecification", s.backups},
-		{"ContributorInsightsSpecification", s.insights},
-		{"ResourcePolicy", s.policy},
-		{"DeletionProtectionEnabled", s.protection},
-		{"Tags", s.tags},
-	} {
-		if !s.writes(step.param) {
-			continue
-		}
-		if err := step.plan(); err != nil {
-			return nil, err
-		}
-	}
-	return s.calls, nil
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(needed)), func(name string) bool { return !needed[name] })
 }
 
-func (s *change) writes(param string) bool { return slices.Contains(s.Write, param) }
+func fillCreate(_ context.Context, m value.Map) (value.Map, error) {
+	if !on(m[encryption], "SSEEnabled") {
+		m = m.Without(encryption)
+	}
+	return withoutEmpty(native.Edit(m, policy, wire.Compact)), nil
+}
 
-// have and want are a param as observed and as desired.
-func (s *change) have(param string) value.Value { return s.Observed.Params[param] }
-func (s *change) want(param string) value.Value { return s.Desired[param] }
+func toAPI(m value.Map) value.Map {
+	m = native.Edit(m, encryption, func(sse value.Map) value.Map {
+		if !sse["SSEEnabled"].IsTrue() {
+			return value.Map{"Enabled": value.Of(false)} // DynamoDB takes nothing else with it
+		}
+		return native.Rename("SSEEnabled", "Enabled")(wire.Compact(sse))
+	})
+	m = native.Edit(m, stream, func(s value.Map) value.Map {
+		return s.Without(policy).With("StreamEnabled", value.Of(s["StreamViewType"].IsSet()))
+	})
+	return m.With(policy, m[policy].Get("PolicyDocument"))
+}
 
-// shown is a text out of a param for a person: not where any of the param is sensitive, whichever side it was read from.
-func (s *change) shown(param, text string) string {
-	if s.want(param).HasSensitive() || s.Recorded[param].HasSensitive() {
+// current is a param as read, or as recorded if the read left a gap.
+func current(c resource.Change, param string) value.Value {
+	if _, gap := c.Observed.Gaps[value.Path(param)]; gap {
+		return c.Recorded[param]
+	}
+	return c.Observed.Params[param]
+}
+
+// shown hides text that comes from a param with a secret in it, even if the text was read from AWS.
+func shown(c resource.Change, param, text string) string {
+	if c.Desired[param].HasSensitive() || c.Recorded[param].HasSensitive() {
 		return "(sensitive)"
 	}
 	return text
 }
 
-// live is what is there of a param: as read, or where the read could not say, as last recorded.
-func (s *change) live(param string) value.Value {
-	if _, gap := s.Observed.Gaps[value.Path(param)]; gap {
-		return s.Recorded[param]
+// switchOver turns off the old value of a setting that cannot change in place, then turns on the new one. "" means off.
+func switchOver(from, to string, off, on native.Step) (steps []native.Step) {
+	if from != to && from != "" {
+		steps = append(steps, off)
 	}
-	return s.have(param)
-}
-
-// add appends a call that is sent once the table is idle. send is told the table as it is then.
-func (s *change) add(operation, detail string, params []string, send func(context.Context, *types.TableDescription) error) {
-	s.calls = append(s.calls, resource.Call{Name: operation, Detail: detail, Params: params, Run: func(ctx context.Context) error {
-		t, err := s.p.idle(ctx, operation, s.name, s.Observed.Identity)
-		if err == nil {
-			err = send(ctx, t)
-		}
-		return wire.Conceal(err, s.Desired)
-	}})
-}
-
-// update appends one UpdateTable.
-func (s *change) update(detail string, params []string, in *dynamodb.UpdateTableInput) {
-	in.TableName = &s.name
-	s.add("UpdateTable", detail, params, func(ctx context.Context, _ *types.TableDescription) error {
-		_, _, err := call(ctx, s.p, s.p.api.UpdateTable, in)
-		return err
-	})
-}
-
-func (s *change) class() error {
-	class := wire.Name(s.want("TableClass"))
-	if class == "" {
-		class = standard
+	if from != to && to != "" {
+		steps = append(steps, on)
 	}
-	s.update("table class "+class, []string{"TableClass"}, &dynamodb.UpdateTableInput{TableClass: types.TableClass(class)})
-	return nil
+	return steps
 }
 
-func (s *change) protection() error {
-	protect := s.want("DeletionProtectionEnabled").IsTrue()
-	detail := "deletion protection off"
-	if protect {
-		detail = "deletion protection on"
+func (p *table) streamSteps(c resource.Change, _ []string) []native.Step {
+	live, desired := c.Observed.Params[stream], c.Desired[stream]
+	from, to := wire.Name(live.Get("StreamViewType")), wire.Name(desired.Get("StreamViewType"))
+	steps := switchOver(from, to,
+		native.Step{Detail: "stream off", Members: value.Map{stream: value.OfMap(nil)}},
+		native.Step{Detail: "stream of " + wire.Shown(desired.Get("StreamViewType")), Members: value.Map{stream: desired}})
+	if from != to {
+		live = value.Value{} // the policy goes with the old stream
 	}
-	s.update(detail, []string{"DeletionProtectionEnabled"}, &dynamodb.UpdateTableInput{DeletionProtectionEnabled: &protect})
-	return nil
+	return append(steps, p.policySteps(c, "StreamArn", "policy of the stream", live.Get(policy), desired.Get(policy))...)
 }
 
-func (s *change) encryption() error {
-	s.update("encryption", []string{"SSESpecification"}, &dynamodb.UpdateTableInput{SSESpecification: encryption(s.want("SSESpecification"))})
-	return nil
-}
-
-// stream turns the stream off and on: the service changes no view in place. Its policy goes with it.
-func (s *change) stream() error {
-	params := []string{"StreamSpecification"}
-	view := func(v value.Value) string { return wire.Name(v.Get("StreamViewType")) }
-	had, wanted := view(s.have("StreamSpecification")), view(s.want("StreamSpecification"))
-	if had != "" && had != wanted {
-		s.update("stream off", params, &dynamodb.UpdateTableInput{StreamSpecification: &types.StreamSpecification{StreamEnabled: aws.Bool(false)}})
-	}
-	if wanted != "" && had != wanted {
-		s.update("stream of "+wanted, params, &dynamodb.UpdateTableInput{
-			StreamSpecification: &types.StreamSpecification{StreamEnabled: aws.Bool(true), StreamViewType: types.StreamViewType(wanted)}})
-	}
-	policy := s.have("StreamSpecification").Get("ResourcePolicy")
-	if had != wanted {
-		policy = value.Value{}
-	}
-	return s.putPolicy("policy of the stream", params, policy, s.want("StreamSpecification").Get("ResourcePolicy"),
-		func(t *types.TableDescription) *string { return t.LatestStreamArn })
-}
-
-func (s *change) policy() error {
-	return s.putPolicy("policy of the table", []string{"ResourcePolicy"}, s.have("ResourcePolicy"), s.want("ResourcePolicy"),
-		func(t *types.TableDescription) *string { return t.TableArn })
-}
-
-// putPolicy puts or deletes a resource policy; of is told the table as it is when the call is sent.
-func (s *change) putPolicy(detail string, params []string, had, wanted value.Value, of func(*types.TableDescription) *string) error {
-	doc := wanted.Get("PolicyDocument")
-	switch {
-	case wire.Empty(doc) && wire.Empty(had):
-		return nil
-	case wire.Empty(doc):
-		s.add("DeleteResourcePolicy", detail, params, func(ctx context.Context, t *types.TableDescription) error {
-			_, _, err := call(ctx, s.p, s.p.api.DeleteResourcePolicy, &dynamodb.DeleteResourcePolicyInput{ResourceArn: of(t)})
-			return err
-		})
-		return nil
-	case wire.SameDocument(doc, had.Get("PolicyDocument")):
+// policySteps reads the output with the ARN right before the call, because an earlier step may have started a new stream.
+func (p *table) policySteps(c resource.Change, output, detail string, live, desired value.Value) []native.Step {
+	doc := desired.Get("PolicyDocument")
+	if wire.Empty(doc) && wire.Empty(live) || wire.SameDocument(doc, live.Get("PolicyDocument")) {
 		return nil
 	}
-	text, err := wire.Document(doc)
-	if err != nil {
-		return rejected("PutResourcePolicy", "%v", err)
-	}
-	s.add("PutResourcePolicy", detail, params, func(ctx context.Context, t *types.TableDescription) error {
-		_, _, err := call(ctx, s.p, s.p.api.PutResourcePolicy, &dynamodb.PutResourcePolicyInput{ResourceArn: of(t), Policy: &text})
-		return err
-	})
-	return nil
-}
-
-// streaming moves the changes of items to another Kinesis stream, or to none.
-func (s *change) streaming() error {
-	const param = "KinesisStreamSpecification"
-	stream := func(v value.Value) string { return wire.Name(v.Get("StreamArn")) }
-	precision := func(v value.Value) types.ApproximateCreationDateTimePrecision {
-		return types.ApproximateCreationDateTimePrecision(wire.Name(v.Get("ApproximateCreationDateTimePrecision")))
-	}
-	live, want := s.live(param), s.want(param)
-	had, wanted := stream(live), stream(want)
-	if had != "" && had != wanted {
-		in := &dynamodb.DisableKinesisStreamingDestinationInput{TableName: &s.name, StreamArn: &had}
-		s.addStreaming("DisableKinesisStreamingDestination", "no longer to "+s.shown(param, had), func(ctx context.Context) error {
-			_, _, err := call(ctx, s.p, s.p.api.DisableKinesisStreamingDestination, in)
-			return err
-		})
-	}
-	switch to := precision(want); {
-	case wanted != "" && had != wanted:
-		in := &dynamodb.EnableKinesisStreamingDestinationInput{TableName: &s.name, StreamArn: &wanted}
-		if to != "" {
-			in.EnableKinesisStreamingConfiguration = &types.EnableKinesisStreamingConfiguration{ApproximateCreationDateTimePrecision: to}
-		}
-		s.addStreaming("EnableKinesisStreamingDestination", "to "+s.shown(param, wanted), func(ctx context.Context) error {
-			_, _, err := call(ctx, s.p, s.p.api.EnableKinesisStreamingDestination, in)
-			return err
-		})
-	case wanted != "" && to != precision(live):
-		if to == "" {
-			to = types.ApproximateCreationDateTimePrecisionMillisecond
-		}
-		in := &dynamodb.UpdateKinesisStreamingDestinationInput{TableName: &s.name, StreamArn: &wanted,
-			UpdateKinesisStreamingConfiguration: &types.UpdateKinesisStreamingConfiguration{ApproximateCreationDateTimePrecision: to}}
-		s.addStreaming("UpdateKinesisStreamingDestination", "precision "+string(to), func(ctx context.Context) error {
-			_, _, err := call(ctx, s.p, s.p.api.UpdateKinesisStreamingDestination, in)
-			return err
-		})
-	}
-	return nil
-}
-
-// addStreaming is add for a call on Kinesis destinations, which the service changes one at a time.
-func (s *change) addStreaming(operation, detail string, send func(context.Context) error) {
-	s.add(operation, detail, []string{"KinesisStreamSpecification"}, func(ctx context.Context, _ *types.TableDescription) error {
-		_, err := await(ctx, operation, func() (struct{}, string, error) {
-			all, err := s.p.streaming(ctx, s.name)
-			return struct{}{}, changing(all), err
-		})
+	op := native.Op{Name: "PutResourcePolicy", Members: native.Texts, Fill: func(ctx context.Context, _ value.Map) (value.Map, error) {
+		o, _, err := p.Head(ctx, c.Key)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		return send(ctx)
-	})
+		return wire.Compact(value.Map{"ResourceArn": o.Output[output], "Policy": doc}), nil
+	}}
+	if wire.Empty(doc) {
+		op.Name = "DeleteResourcePolicy"
+	}
+	return []native.Step{{Op: op, Detail: detail}}
 }
 
-func (s *change) tags() error {
-	set, remove := wire.TagChange(wire.Tags(s.want("Tags")), wire.Tags(s.Recorded["Tags"]), wire.Observed(s.Observed, "Tags"))
-	if len(set) > 0 {
-		s.tag("tags", set, []string{"Tags"})
+func (p *table) kinesisSteps(c resource.Change, _ []string) []native.Step {
+	step := func(verb, detail, arn, unit string) native.Step {
+		members := value.Map{"StreamArn": value.Of(arn)}
+		if unit != "" {
+			members[verb+"KinesisStreamingConfiguration"] = wire.Object(precision, unit)
+		}
+		op := p.afterPart(verb+"KinesisStreamingDestination", describeKinesis, kinesisBusy)
+		return native.Step{Op: op, Detail: detail + shown(c, kinesis, arn), Members: members}
 	}
-	if len(remove) > 0 {
-		s.add("UntagResource", "tags "+strings.Join(remove, ", "), []string{"Tags"}, func(ctx context.Context, t *types.TableDescription) error {
-			_, _, err := call(ctx, s.p, s.p.api.UntagResource, &dynamodb.UntagResourceInput{ResourceArn: t.TableArn, TagKeys: remove})
-			return err
-		})
+	live, desired := current(c, kinesis), c.Desired[kinesis]
+	from, to, unit := wire.Name(live.Get("StreamArn")), wire.Name(desired.Get("StreamArn")), wire.Name(desired.Get(precision))
+	if from == to && to != "" && unit != wire.Name(live.Get(precision)) {
+		return []native.Step{step("Update", "precision of ", to, cmp.Or(unit, "MILLISECOND"))}
 	}
-	return nil
+	return switchOver(from, to, step("Disable", "no longer to ", from, ""), step("Enable", "to ", to, unit))
 }
 
-func (s *change) tag(detail string, tags map[string]string, params []string) {
-	s.add("TagResource", detail, params, func(ctx context.Context, t *types.TableDescription) error {
-		_, _, err := call(ctx, s.p, s.p.api.TagResource, &dynamodb.TagResourceInput{ResourceArn: t.TableArn, Tags: tagList(tags)})
-		return err
-	})
+// switching describes a feature while its status member says that it is being turned on or off.
+func switching(member, format string) func(value.Map) string {
+	return func(answer value.Map) string {
+		if status := answer.Text(member); status == "ENABLING" || status == "DISABLING" {
+			return fmt.Sprintf(format, status)
+		}
+		return ""
+	}
+}
+
+func ttlAttribute(spec value.Value) string {
+	if !on(spec, "Enabled") {
+		return ""
+	}
+	return wire.Name(spec.Get("AttributeName"))
+}
+
+// ttlSteps never turns off what is off, which DynamoDB refuses. Turning off takes the name of the live attribute.
+func (p *table) ttlSteps(c resource.Change, _ []string) []native.Step {
+	op := p.afterPart("UpdateTimeToLive", describeTTL, switching("TimeToLiveStatus", "time to live is %s, which takes up to an hour"))
+	step := func(detail, attribute string, enabled bool) native.Step {
+		spec := value.Of(map[string]any{"AttributeName": attribute, "Enabled": enabled})
+		return native.Step{Op: op, Detail: detail + shown(c, timeToLive, attribute), Members: value.Map{timeToLive: spec}}
+	}
+	from, to := ttlAttribute(current(c, timeToLive)), ttlAttribute(c.Desired[timeToLive])
+	return switchOver(from, to, step("off, by ", from, false), step("on, by ", to, true))
+}
+
+// resetting returns a desired member, or its default if the live value has to be reset.
+func resetting(live, desired value.Value, member string, standard any) value.Value {
+	if !wire.Set(desired.Get(member)) && wire.Set(live.Get(member)) {
+		return value.Of(standard)
+	}
+	return desired.Get(member)
+}
+
+func backupSteps(c resource.Change, _ []string) []native.Step {
+	const days = "RecoveryPeriodInDays"
+	if !on(c.Desired[backups], backupsOn) {
+		return []native.Step{{Detail: "point in time recovery off", Members: value.Map{backups: wire.Object(backupsOn, false)}}}
+	}
+	spec := value.Map{backupsOn: value.Of(true), days: resetting(c.Observed.Params[backups], c.Desired[backups], days, longestRecovery)}
+	return []native.Step{{Detail: "point in time recovery on", Members: value.Map{backups: value.OfMap(spec)}}}
+}
+
+func (p *table) insightsStep(live, desired value.Value) native.Step {
+	const action = "ContributorInsightsAction"
+	op := p.afterPart("UpdateContributorInsights", describeInsights, switching("ContributorInsightsStatus", "contributor insights are %s"))
+	if !on(desired, "Enabled") {
+		return native.Step{Op: op, Detail: "contributor insights off", Members: value.Map{action: value.Of("DISABLE")}}
+	}
+	members := value.Map{action: value.Of("ENABLE"), "ContributorInsightsMode": resetting(live, desired, "Mode", allKeys)}
+	return native.Step{Op: op, Detail: "contributor insights on", Members: members}
 }

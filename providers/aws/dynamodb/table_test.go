@@ -154,6 +154,9 @@ func TestATableThatWasMadeByAFailedCreateIsFoundByItsNonce(t *testing.T) {
 	if _, err := s.p.Create(t.Context(), create); !resource.Is(err, resource.AlreadyExists) {
 		t.Fatalf("create: %v, want already exists", err)
 	}
+	for i := 0; i < 1000 && len(s.read(t, "orders").Owner) == 0; i++ { // tags appear later than their table
+		time.Sleep(10 * time.Millisecond)
+	}
 	found, err := s.p.(resource.Finder).Find(t.Context(), resource.Query{Nonce: "n1", Key: keyOf("orders"), Like: create.Params})
 	if err != nil || len(found) != 1 || !found[0].ByNonce || found[0].Identity.UniqueID == "" {
 		t.Errorf("found %+v, %v; want the one with our nonce", found, err)
@@ -399,7 +402,12 @@ func TestADeniedPartOfOneIndexIsAGapOfThatIndex(t *testing.T) {
 	s.make(t, "orders", value.Map{"AttributeDefinitions": attrs("pk", "a", "b"), "GlobalSecondaryIndexes": value.ListOf(
 		local("by-a", keys("a"), "ALL"), local("by-b", keys("b"), "ALL"))})
 	s.AddFault(awssim.Fault{Operation: "DescribeContributorInsights", Skip: 1, Kind: awssim.Denied})
-	o := s.read(t, "orders")
+	// Parts are read in any order, so the table's own insights must not meet the fault.
+	need := resource.Need{Param: func(name string) bool { return name != "ContributorInsightsSpecification" }}
+	o, err := s.p.Read(resource.Needing(t.Context(), need), keyOf("orders"))
+	if err != nil {
+		t.Fatal(err)
+	}
 	var gaps []string
 	for p := range o.Gaps {
 		gaps = append(gaps, string(p))

@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/prop"
 	"reclaim/providers/aws/wire"
 )
 
@@ -23,9 +24,7 @@ const (
 const defaultBus = "default"
 
 // Schemas returns the types of this package.
-func Schemas() []*resource.Schema { return []*resource.Schema{ruleSchema()} }
-
-func bound(n int64) *int64 { return &n }
+func Schemas() []*resource.Schema { return []*resource.Schema{newRule(nil).Schema()} }
 
 func ruleSchema() *resource.Schema {
 	return &resource.Schema{
@@ -34,9 +33,6 @@ func ruleSchema() *resource.Schema {
 			"A rule on a bus of another account belongs to that account and is refused.",
 		Identity:  resource.Upsert,
 		Space:     resource.PerRegion,
-		Create:    "PutRule",
-		Delete:    "DeleteRule",
-		Unsent:    later,
 		Check:     check,
 		Key:       []string{"EventBusName", "Name"},
 		Ref:       "Name",
@@ -69,34 +65,18 @@ func check(m value.Map) []resource.Problem {
 }
 
 func ruleParams() []resource.Field {
-	return []resource.Field{
-		{Name: "Name", Doc: "Name of the rule, unique on its bus.",
-			Type: resource.TString, Mode: resource.KeyParam, Min: bound(1), Max: bound(ruleNameMax), Pattern: `[\.\-_A-Za-z0-9]+`},
-		{Name: "EventBusName", Doc: "Name or ARN of the bus of this account and region; the default bus when it is left out.",
-			Type: resource.TString, Mode: resource.KeyParam, Default: value.Of(defaultBus), Min: bound(1), Max: bound(1600)},
-		{Name: "Description", Doc: "Description of the rule.",
-			Type: resource.TString, Mode: resource.Mutable, Default: value.Of(""), Max: bound(512)},
-		{Name: "EventPattern", Doc: "Which events the rule matches; it needs this, a schedule, or both.",
-			Type: resource.TJSON, Mode: resource.Mutable, Equal: resource.JSONDoc},
-		{Name: "ScheduleExpression", Doc: "When the rule runs: cron(…) or rate(…), on the default bus only.",
-			Type: resource.TString, Mode: resource.Mutable, Default: value.Of(""), Max: bound(256), Equal: resource.EmptyIsNil},
-		{Name: "State", Doc: "Whether the rule is enabled; for management events from CloudTrail it has a state of its own.",
-			Type: resource.TString, Mode: resource.Mutable, Default: value.Of("ENABLED"),
-			Enum: []string{"ENABLED", "DISABLED", "ENABLED_WITH_ALL_CLOUDTRAIL_MANAGEMENT_EVENTS"}},
-		{Name: "RoleArn", Doc: "ARN of the role with which the rule reaches a bus of another account.",
-			Type: resource.TString, Mode: resource.Mutable, Default: value.Of(""), Max: bound(1600), Equal: resource.EmptyIsNil},
-		{Name: "Targets", Doc: "What the rule calls, by Id; targets that others added stay. A target of ours is written as a whole.",
-			Type: resource.TList, Mode: resource.Mutable, ItemKey: "Id", Shared: true, Elem: targetField()},
-		{Name: "Tags", Doc: "Tags of the rule; tags that others set stay.",
-			Type: resource.TList, Mode: resource.Mutable, ItemKey: "Key", Shared: true, Elem: tagField()},
-	}
-}
-
-func tagField() *resource.Field {
-	return &resource.Field{Type: resource.TObject, Fields: []resource.Field{
-		{Name: "Key", Doc: "Name of the tag.", Type: resource.TString, Required: true, Min: bound(1), Max: bound(128)},
-		{Name: "Value", Doc: "Value of the tag.", Type: resource.TString, Required: true, Max: bound(256)},
-	}}
+	return prop.All(
+		prop.Text("Name", "Name of the rule, unique on its bus.").Key().Between(1, ruleNameMax).Pattern(`[\.\-_A-Za-z0-9]+`),
+		prop.Text("EventBusName", "Name or ARN of a bus in this account and region.").Key().Default(defaultBus).Between(1, 1600),
+		prop.Text("Description", "Description of the rule.").Default("").Max(512),
+		prop.JSON("EventPattern", "Events to match. A rule needs this, a schedule, or both.").Equal(resource.JSONDoc),
+		prop.Text("ScheduleExpression", "cron(…) or rate(…), on the default bus only.").Default("").Max(256).OrEmpty(),
+		prop.Text("State", "Whether the rule is enabled. CloudTrail management events have their own state.").
+			Default("ENABLED").OneOf("ENABLED", "DISABLED", "ENABLED_WITH_ALL_CLOUDTRAIL_MANAGEMENT_EVENTS"),
+		prop.Text("RoleArn", "Role used to reach a bus in another account.").Default("").Max(1600).OrEmpty(),
+		target().ListBy("Id").Shared(),
+		prop.Tags(),
+	)
 }
 
 // ruleRef is what CloudFormation's Ref gives.

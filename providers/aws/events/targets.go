@@ -1,164 +1,154 @@
 package events
 
 import (
-	"encoding/json"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
 	"strings"
-
-	"github.com/aws/aws-sdk-go-v2/service/eventbridge/types"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
 
-// renamed are the fields that CloudFormation calls otherwise than the API does; every other name is the same but for case.
-var renamed = map[string]string{"TagList": "Tags", "PlacementStrategies": "PlacementStrategy"}
-
-// encode returns a target as the API takes it. Its members have the SDK's names, which encoding/json matches without case.
-func encode(target value.Value) (types.Target, error) {
-	var out types.Target
-	raw, err := json.Marshal(apiShape(targetField(), target).Plain())
-	if err == nil {
-		err = json.Unmarshal(raw, &out)
-	}
-	return out, err
+// targetRenames are the members of EcsParameters that the API spells differently.
+var targetRenames = map[string]string{
+	"TagList": "Tags", "PlacementStrategies": "PlacementStrategy", "AwsVpcConfiguration": "awsvpcConfiguration",
+	"CapacityProvider": "capacityProvider", "Weight": "weight", "Base": "base",
+	"Type": "type", "Expression": "expression", "Field": "field",
 }
 
-// apiShape gives members the API's names.
-func apiShape(f *resource.Field, v value.Value) value.Value {
-	switch {
-	case f.Type == resource.TObject && v.Kind() == value.Object:
-		out := value.Map{}
-		for name, e := range v.Fields() {
-			member := f.Lookup(name)
-			if member == nil || !wire.Set(e) {
-				continue
-			}
-			if api := renamed[name]; api != "" {
-				name = api
-			}
-			out[name] = apiShape(member, e)
+var listTargets = native.Op{Name: "ListTargetsByRule", Items: "Targets", Members: native.Rename("Name", "Rule"),
+	Check: func(_, answer value.Map, _ session.Reply) error {
+		if wire.Index(answer["Targets"], "Id")[""].IsSet() {
+			return session.Invalid("ListTargetsByRule", "a target has no ID")
 		}
-		return value.OfMap(out)
-	case f.Type == resource.TList && v.Kind() == value.List:
-		items := make([]value.Value, 0, len(v.Items()))
-		for _, e := range v.Items() {
-			items = append(items, apiShape(f.Elem, e))
+		return nil
+	}}
+
+// targetOp is a call with a list of entries that can fail one by one. The first failure's code classifies the error.
+func (p *rule) targetOp(name, list string) native.Op {
+	check := func(sent, answer value.Map, reply session.Reply) error {
+		entries, total := answer["FailedEntries"].Items(), len(sent[list].Items())
+		count, _ := answer["FailedEntryCount"].Int()
+		failed, executed := max(int(count), len(entries)), resource.No
+		switch {
+		case failed == 0:
+			return nil
+		case len(entries) == 0:
+			return session.Unacknowledged(name, reply, fmt.Sprintf("%d of %d targets failed; the response does not say which", failed, total))
+		case failed < total:
+			executed = resource.Yes
 		}
-		return value.ListOf(items...)
-	case !wire.Set(v):
-	case f.Type == resource.TString:
-		return value.Of(wire.Name(v)) // a number written without quotes is text to the API
-	case f.Type == resource.TInt && v.Kind() == value.String:
-		return value.Num(v.Reveal())
-	case f.Type == resource.TBool:
-		return value.Of(v.IsTrue())
+		var texts []string
+		for _, entry := range entries {
+			e := entry.Fields()
+			texts = append(texts, fmt.Sprintf("target %s: %s: %s", e.Text("TargetId"), e.Text("ErrorCode"), e.Text("ErrorMessage")))
+		}
+		return p.Client.EntryError(name, entries[0].Fields().Text("ErrorCode"), reply, executed, errors.New(strings.Join(texts, "; ")))
 	}
-	return v
+	return native.Op{Name: name, Members: native.Rename("Name", "Rule"), Check: check}
 }
 
-// decode returns a target as config writes it.
-func decode(target types.Target) (value.Value, error) {
-	raw, err := json.Marshal(target)
-	if err != nil {
-		return value.Value{}, err
+func targetID(target value.Value) value.Value { return target.Get("Id") }
+
+// targetSteps adds before it removes, so that no event is lost, unless the quota has no room for both.
+func (p *rule) targetSteps(c resource.Change, _ []string) []native.Step {
+	recorded := wire.Index(c.Recorded["Targets"], "Id")
+	put, remove := native.ListChange(c, "Targets", targetID, func(desired, live value.Value) bool {
+		return !differs(p.Schema().Param("Targets").Elem, desired, recorded[wire.Name(targetID(desired))], live)
+	})
+	var puts, removals []native.Step
+	for batch := range slices.Chunk(put, targetsPerCall) {
+		var ids []string
+		for _, target := range batch {
+			ids = append(ids, wire.Shown(targetID(target)))
+		}
+		puts = append(puts, native.Step{Detail: "targets " + strings.Join(ids, ", "), Members: value.Map{"Targets": value.Of(batch)}})
 	}
-	v, err := value.ParseJSON(raw)
-	if err != nil {
-		return value.Value{}, err
+	op := p.targetOp("RemoveTargets", "Ids")
+	op.None = []string{"ResourceNotFoundException"}
+	for ids := range slices.Chunk(remove, targetsPerCall) {
+		removals = append(removals, native.Step{Op: op, Detail: "targets " + strings.Join(ids, ", "), Members: value.Map{"Ids": value.Of(ids)}})
 	}
-	return configShape(targetField(), v), nil
+	if both := native.Join(wire.Index(c.Observed.Params["Targets"], "Id"), wire.Index(value.Of(put), "Id")); len(both) > targetsPerRule {
+		return slices.Concat(removals, puts)
+	}
+	return slices.Concat(puts, removals)
 }
 
-// configShape gives members config's names, and leaves out what is null or, where that is the same, at its zero value.
-func configShape(f *resource.Field, v value.Value) value.Value {
-	switch {
-	case f.Type == resource.TObject && v.Kind() == value.Object:
-		out := value.Map{}
-		for i := range f.Fields {
-			member := &f.Fields[i]
-			if e := configShape(member, apiMember(v, member.Name)); !unsaid(member, e) {
-				out[member.Name] = e
-			}
-		}
-		return value.OfMap(out)
-	case f.Type == resource.TList && v.Kind() == value.List:
-		items := make([]value.Value, 0, len(v.Items()))
-		for _, e := range v.Items() {
-			items = append(items, configShape(f.Elem, e))
-		}
-		return value.ListOf(items...)
+// Unmake implements resource.Provider. It removes our targets, unless a stranger's would make the delete fail anyway (S26, S42).
+func (p *rule) Unmake(d resource.Delete, o *resource.Observation) ([]resource.Call, error) {
+	if o == nil || wire.Empty(o.Params["Targets"]) {
+		return nil, nil
 	}
-	return v
-}
-
-// apiMember returns the member that the API has for a field of config.
-func apiMember(v value.Value, name string) value.Value {
-	if api := renamed[name]; api != "" {
-		name = api
+	c := resource.Change{Key: d.Key, Recorded: d.Recorded, Observed: o, Write: []string{"Targets"}}
+	_, ours := native.ListChange(c, "Targets", targetID, value.Equal)
+	others := wire.Index(o.Params["Targets"], "Id").Without(ours...)
+	if len(others) == 0 {
+		return p.Sync(c)
 	}
-	for k, e := range v.Fields() {
-		if strings.EqualFold(k, name) {
-			return e
+	e := native.NotSent(resource.InUse, "DeleteRule",
+		"the rule has targets that this stack did not add, so nothing is sent; remove them, or keep the rule with a Retain policy")
+	if !native.MapItems(d.Recorded["Targets"], targetID).HasSensitive() { // otherwise one of these IDs may be a secret
+		for _, id := range others.Keys() {
+			e.Blockers = append(e.Blockers, "target "+id)
 		}
 	}
-	return value.Value{}
+	return nil, e
 }
 
-// unsaid reports whether a member of an answer says nothing: null, the zero of what is never null, or no enum at all.
-func unsaid(f *resource.Field, v value.Value) bool {
-	return !wire.Set(v) || f.Default.IsSet() && value.Equal(v, f.Default) || len(f.Enum) > 0 && wire.Empty(v)
-}
-
-// differs reports whether a target has to be put so that every field config sets (d) is as it says, and every field that
-// was recorded (r) and that config no longer sets is away. What the service or somebody else added to it (o) does not count:
-// that is no reason to write.
-func differs(f *resource.Field, d, r, o value.Value) bool {
-	switch {
-	case !wire.Set(d):
-		return wire.Set(r) && !same(f, value.Value{}, o)
-	case f.Type == resource.TObject && d.Kind() == value.Object && o.Kind() == value.Object:
-		for i := range f.Fields {
-			name := f.Fields[i].Name
-			if differs(&f.Fields[i], d.Get(name), r.Get(name), o.Get(name)) {
-				return true
-			}
+// nameTargets explains a delete that failed because of targets, which has the code of any bad value.
+func (p *rule) nameTargets(ctx context.Context, err error, key resource.Key) error {
+	return native.Retype(err, "ValidationException", func(e *resource.Error) {
+		answer, err := p.All(ctx, listTargets, native.KeyParams(key))
+		if err != nil {
+			e.Blockers = []string{"perhaps a target: the list failed with " + string(resource.KindOf(err))}
+			return
 		}
-		return false
-	}
-	return !same(f, d, o)
+		e.Kind = resource.InUse // even with none listed: DeleteRule learns of a removal late
+		for _, t := range answer["Targets"].Items() {
+			e.Blockers = append(e.Blockers, "target "+t.Fields().Text("Id")+" ("+t.Fields().Text("Arn")+")")
+		}
+	})
 }
 
-// same reports whether two values of a field mean the same to the service.
+// differs reports whether a target must be written. Members that only the service or a stranger set are no reason.
+func differs(f *resource.Field, desired, recorded, live value.Value) bool {
+	if f.Type == resource.TObject && desired.Kind() == value.Object && live.Kind() == value.Object {
+		return slices.ContainsFunc(f.Fields, func(m resource.Field) bool {
+			return differs(&m, desired.Get(m.Name), recorded.Get(m.Name), live.Get(m.Name))
+		})
+	}
+	return (wire.Set(desired) || wire.Set(recorded)) && !same(f, desired, live)
+}
+
 func same(f *resource.Field, a, b value.Value) bool {
-	if f.Equal == resource.JSONDoc && wire.Set(a) && wire.Set(b) {
-		return wire.SameDocument(a, b)
-	}
-	a, b = plain(f, a), plain(f, b)
-	if !f.Set && f.ItemKey == "" || a.Kind() != value.List || b.Kind() != value.List {
-		return value.Equal(a, b)
-	}
-	return within(a.Items(), b.Items()) && within(b.Items(), a.Items())
+	return value.Equal(canonical(f, a), canonical(f, b))
 }
 
-func within(a, b []value.Value) bool {
-	for _, x := range a {
-		found := false
-		for _, y := range b {
-			found = found || value.Equal(x, y)
-		}
-		if !found {
-			return false
-		}
-	}
-	return true
-}
-
-// plain returns a value without what says nothing, as a read of it would look.
-func plain(f *resource.Field, v value.Value) value.Value {
-	v = configShape(f, apiShape(f, v))
-	if !wire.Set(v) || f.Equal == resource.EmptyIsNil && wire.Empty(v) || f.Default.IsSet() && value.Equal(v, f.Default) {
+// canonical gives values that mean the same to the service one spelling.
+func canonical(f *resource.Field, v value.Value) value.Value {
+	switch v = native.Encode(f, v); {
+	case !wire.Set(v), value.Equal(v, f.Default), f.Equal == resource.EmptyIsNil && wire.Empty(v):
 		return value.Value{}
+	case f.Equal == resource.JSONDoc:
+		return wire.Parsed(v)
+	case f.Type == resource.TObject:
+		m := value.Map{}
+		for _, member := range f.Fields {
+			m = m.With(member.Name, canonical(&member, v.Get(member.Name)))
+		}
+		return value.OfMap(m)
+	case f.ItemKey != "":
+		return value.OfMap(wire.Index(v, f.ItemKey))
+	case f.Set:
+		return value.Of(slices.Compact(slices.Sorted(slices.Values(wire.Strings(v)))))
+	case f.Type == resource.TList:
+		return native.MapItems(v, func(item value.Value) value.Value { return canonical(f.Elem, item) })
 	}
 	return v
 }

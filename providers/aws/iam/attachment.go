@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/prop"
 )
 
 // AttachmentType is the name of the type, which CloudFormation does not have.
@@ -25,12 +26,10 @@ func attachmentSchema() *resource.Schema {
 		FoldKey:  true,
 		MemberOf: &resource.Member{Type: RoleType, Param: "ManagedPolicyArns"},
 		Ref:      "PolicyArn",
-		Params: []resource.Field{
-			{Name: "RoleName", Doc: "Name of the role.", Required: true,
-				Type: resource.TString, Mode: resource.KeyParam, Min: bound(1), Max: bound(roleNameMax), Pattern: namePattern},
-			{Name: "PolicyArn", Doc: "ARN of the managed policy, exactly as the service writes it.", Required: true,
-				Type: resource.TString, Mode: resource.KeyParam, Min: bound(20), Max: bound(2048), Pattern: `arn:[^|\s]+`},
-		},
+		Params: prop.All(
+			entityName("RoleName", "Name of the role.", roleNameMax).Key().Required(),
+			prop.Text("PolicyArn", "Exact ARN of the managed policy.").Key().Required().Between(20, 2048).Pattern(`arn:[^|\s]+`),
+		),
 		Window:    30 * time.Second,
 		Deadlines: resource.Deadlines{Call: 30 * time.Second, Settle: 30 * time.Second, Delete: time.Minute},
 	}
@@ -43,6 +42,6 @@ func attachment(c *api.Client) native.Type {
 	read.Pick = func(answer, at value.Map) value.Map {
 		return native.First(answer[read.Items], func(p value.Map) bool { return p.Text("PolicyArn") == at.Text("PolicyArn") })
 	}
-	return native.Type{Schema: attachmentSchema(), Client: c, Silent: true,
+	return native.Type{Schema: attachmentSchema(), Client: c, SilentCreate: true,
 		Create: native.Op{Name: "AttachRolePolicy"}, Read: read, Delete: native.Op{Name: "DetachRolePolicy"}}
 }

@@ -8,27 +8,29 @@ import (
 	"reclaim/engine/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/prop"
 	"reclaim/providers/aws/session"
 )
 
 // policySchema: the key names all who have the policy.
 func policySchema() *resource.Schema {
-	names := func(name, doc string) resource.Field {
-		return resource.Field{Name: name, Doc: doc, Type: resource.TList, Mode: resource.MemberParam, Set: true, Equal: resource.FoldCase,
-			Elem: &resource.Field{Type: resource.TString, Min: bound(1), Max: bound(roleNameMax), Pattern: namePattern}}
+	names := func(name, doc string) prop.Prop {
+		return entityName(name, doc, roleNameMax).Set().Equal(resource.FoldCase)
 	}
 	s := inlineSchema(PolicyType, "One inline policy, shared by several roles, users and groups. "+apart, names("Roles", "Names of roles."))
-	s.Params[0].Required, s.Params[0].Mode = false, resource.MemberParam
-	s.Params = append(s.Params, names("Users", "Names of users."), names("Groups", "Names of groups."))
+	s.Params = append(s.Params, prop.All(names("Users", "Names of users."), names("Groups", "Names of groups."))...)
 	s.Key = append(s.Key, "Users", "Groups")
 	s.AnyOf = []string{"Roles", "Users", "Groups"}
+	for _, name := range s.AnyOf {
+		s.Param(name).Mode = resource.MemberParam
+	}
 	s.SameAs = RolePolicyType
-	s.Check = somebody
+	s.Check = checkPolicy
 	s.Unsupported = map[string]string{"Id": "only CloudFormation provides it; use PolicyName"}
 	return s
 }
 
-func somebody(params value.Map) []resource.Problem {
+func checkPolicy(params value.Map) []resource.Problem {
 	for _, who := range []string{"Roles", "Users", "Groups"} {
 		if v := params[who]; v.IsSet() && (v.Kind() != value.List || len(v.Items()) > 0) {
 			return nil

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
@@ -36,16 +37,16 @@ func role(c *api.Client) native.Type {
 			{Op: native.Op{Name: "UpdateAssumeRolePolicy", Members: native.Rename(trust, "PolicyDocument")}, Params: []string{trust}},
 			{Op: native.Op{Name: "PutRolePermissionsBoundary"}, Params: []string{"PermissionsBoundary"}},
 			{Op: native.Op{Name: "UpdateRole"}, Params: roleSettings, Together: roleSettings, Steps: settingSteps},
-			{Op: native.Op{Name: "PutRolePolicy", Members: native.Texts}, Params: []string{"Policies"}, Later: true, Steps: inlineSteps},
-			{Op: native.Op{Name: "AttachRolePolicy"}, Params: []string{"ManagedPolicyArns"}, Later: true, Steps: attachSteps},
+			{Op: native.Op{Name: "PutRolePolicy", Members: native.Texts}, Params: []string{"Policies"}, AfterCreate: true, Steps: inlineSteps},
+			{Op: native.Op{Name: "AttachRolePolicy"}, Params: []string{"ManagedPolicyArns"}, AfterCreate: true, Steps: attachSteps},
 		},
 		Clear:    map[string]native.Op{"PermissionsBoundary": removal("DeleteRolePermissionsBoundary")},
 		Tags:     native.Tags{List: true, Fold: true, Read: list("ListRoleTags", "Tags"), Add: native.Op{Name: "TagRole"}, Remove: native.Op{Name: "UntagRole"}},
 		UniqueID: "RoleId", Created: "CreateDate", Required: []string{"RoleId"},
-		Got: gotRole, Refused: dependency,
-		Seen: func(o *resource.Observation) { decodeIn(o, o.Params, trust, trust) },
+		FromAPI: roleFromAPI, Refused: dependency,
+		Adjust: func(o *resource.Observation, _ value.Map) { decodeIn(o, o.Params, trust, trust) },
 	}
-	t.More = func(ctx context.Context, o *resource.Observation) error {
+	t.ReadMore = func(ctx context.Context, o *resource.Observation, _ value.Map) error {
 		if err := readDocuments(ctx, &t, o); err != nil {
 			return err
 		}
@@ -66,7 +67,7 @@ func role(c *api.Client) native.Type {
 	return t.Described()
 }
 
-func gotRole(m value.Map) value.Map {
+func roleFromAPI(m value.Map) value.Map {
 	if names, ok := m[listInline.Items]; ok {
 		m["Policies"] = native.MapItems(names, func(name value.Value) value.Value { return value.OfMap(value.Map{"PolicyName": name}) })
 	}
@@ -79,10 +80,16 @@ func gotRole(m value.Map) value.Map {
 // readDocuments adds its document to each inline policy: the list has only names.
 func readDocuments(ctx context.Context, t *native.Type, o *resource.Observation) error {
 	policies := slices.Clone(o.Params["Policies"].Items())
+	answers, errs := make([]value.Map, len(policies)), make([]error, len(policies))
+	var wg sync.WaitGroup
+	for i, p := range policies {
+		in := p.Fields().With("RoleName", o.Params["RoleName"])
+		wg.Go(func() { answers[i], errs[i] = t.All(ctx, native.Op{Name: "GetRolePolicy"}, in) })
+	}
+	wg.Wait()
 	for i, p := range policies {
 		at := value.Path("Policies").Item("PolicyName", p.Fields().Text("PolicyName")).Child("PolicyDocument")
-		answer, err := t.All(ctx, native.Op{Name: "GetRolePolicy"}, p.Fields().With("RoleName", o.Params["RoleName"]))
-		if err == nil {
+		if answer, err := answers[i], errs[i]; err == nil {
 			decodeIn(o, answer, "PolicyDocument", at)
 			policies[i] = value.OfMap(p.Fields().With("PolicyDocument", answer["PolicyDocument"]))
 		} else if err := session.Gap(o, at, err); err != nil {

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"reclaim/engine/value"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/wire"
 )
 
@@ -33,8 +34,8 @@ func (p *function) Expand(_ context.Context, params value.Map) (value.Map, error
 	if waits := append(code.Waits(), params["Runtime"].Waits()...); len(waits) > 0 {
 		return params.With("CodeSha256", value.Wait(waits...)), nil
 	}
-	if err := oneSource("read code", code); err != nil {
-		return nil, err
+	if why := sourceProblem(code); why != "" {
+		return nil, native.Rejected("read code", why)
 	}
 	bytes, err := archive("read code", params)
 	if err != nil { // perhaps a dependency has still to build it: what cannot be read has a hash that is not known
@@ -48,14 +49,6 @@ func (p *function) Expand(_ context.Context, params value.Map) (value.Map, error
 		sum = sum.AsSensitive()
 	}
 	return params.With("CodeSha256", sum), nil
-}
-
-// oneSource refuses code whose sources do not fit together.
-func oneSource(op string, code value.Value) error {
-	if why := sourceProblem(code); why != "" {
-		return refused(op, why)
-	}
-	return nil
 }
 
 // archive returns the bytes that Code sends along; nil when it names what is elsewhere.
@@ -72,22 +65,23 @@ func archive(op string, params value.Map) ([]byte, error) {
 
 // local reads an archive from this machine, and refuses one that is not the one that config means.
 func local(op string, code value.Value) ([]byte, error) {
-	path := wire.Name(code.Get("LocalPath"))
+	path, shown := wire.Name(code.Get("LocalPath")), wire.Shown(code.Get("LocalPath"))
 	f, err := os.Open(path)
 	if err != nil {
-		return nil, refused(op, fmt.Sprintf("the archive at %s: %v; build it, or correct Code.LocalPath", wire.Shown(code.Get("LocalPath")), cause(err)))
+		return nil, native.Rejected(op, fmt.Sprintf("the archive at %s: %v; build it, or correct Code.LocalPath", shown, cause(err)))
 	}
 	defer f.Close()
 	content, err := io.ReadAll(io.LimitReader(f, maxArchive+1))
 	switch want := wire.Name(code.Get("Sha256")); {
 	case err != nil:
-		return nil, refused(op, fmt.Sprintf("the archive at %s: %v", wire.Shown(code.Get("LocalPath")), cause(err)))
+		return nil, native.Rejected(op, fmt.Sprintf("the archive at %s: %v", shown, cause(err)))
 	case len(content) > maxArchive:
-		return nil, refused(op, fmt.Sprintf("the archive at %s has more than 50 MB, the most that can be sent; put it into S3", wire.Shown(code.Get("LocalPath"))))
+		return nil, native.Rejected(op, fmt.Sprintf("the archive at %s has more than 50 MB, the most that can be sent; put it into S3", shown))
 	case want != "" && !isHash(want):
-		return nil, refused(op, "Code.Sha256 must be a SHA-256 in standard base64 (44 characters), not hex or another encoding; compute it with: openssl dgst -sha256 -binary FILE | base64")
+		return nil, native.Rejected(op, "Code.Sha256 must be a SHA-256 in standard base64 (44 characters), not hex or another encoding; "+
+			"compute it with: openssl dgst -sha256 -binary FILE | base64")
 	case want != "" && want != hash(content):
-		return nil, refused(op, fmt.Sprintf("the archive at %s is not the one that Code.Sha256 names; something else wrote it", wire.Shown(code.Get("LocalPath"))))
+		return nil, native.Rejected(op, fmt.Sprintf("the archive at %s is not the one that Code.Sha256 names; something else wrote it", shown))
 	}
 	return content, nil
 }
@@ -116,7 +110,7 @@ func inline(op, source, runtime string) ([]byte, error) {
 	case strings.HasPrefix(runtime, "python"):
 		name = "index.py"
 	default:
-		return nil, refused(op, "inline code (Code.ZipFile) is for Node.js and Python only; use LocalPath with a Std::FS::Zip")
+		return nil, native.Rejected(op, "inline code (Code.ZipFile) is for Node.js and Python only; use LocalPath with a Std::FS::Zip")
 	}
 	var b bytes.Buffer
 	z := zip.NewWriter(&b)
@@ -129,7 +123,7 @@ func inline(op, source, runtime string) ([]byte, error) {
 		_, err = io.WriteString(w, source)
 	}
 	if err = errors.Join(err, z.Close()); err != nil {
-		return nil, refused(op, err.Error())
+		return nil, native.Rejected(op, err.Error())
 	}
 	return b.Bytes(), nil
 }
@@ -140,17 +134,24 @@ func hash(content []byte) string {
 	return base64.StdEncoding.EncodeToString(sum[:])
 }
 
-// send returns the bytes to send, which must be those whose hash Expand computed.
-func send(op string, params value.Map) ([]byte, error) {
-	if err := oneSource(op, params["Code"]); err != nil {
+// plannedArchive returns the archive, which must still have the hash that Expand computed.
+func plannedArchive(op string, params value.Map) ([]byte, error) {
+	if err := wire.Whole(op, wire.Pick(params, []string{"Code", "CodeSha256", "Runtime"})); err != nil {
 		return nil, err
 	}
 	content, err := archive(op, params)
-	if err != nil || content == nil {
-		return nil, err
+	if want := wire.Name(params["CodeSha256"]); content != nil && want != "" && want != hash(content) {
+		return nil, native.Rejected(op, "the code changed on disk after the plan; plan again")
 	}
-	if want := wire.Name(params["CodeSha256"]); want != "" && want != hash(content) {
-		return nil, refused(op, "the code changed on disk since it was looked at; plan again")
+	return content, err
+}
+
+// codeToSend returns Code as the API takes it.
+func codeToSend(op string, params value.Map) (value.Value, error) {
+	content, err := plannedArchive(op, params)
+	code := params["Code"].Fields().Without("LocalPath", "Sha256")
+	if content != nil {
+		code["ZipFile"] = wire.Like(code["ZipFile"], value.Of(base64.StdEncoding.EncodeToString(content)))
 	}
-	return content, nil
+	return value.OfMap(code), err
 }

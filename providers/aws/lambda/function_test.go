@@ -376,7 +376,7 @@ func TestNothingEmptyIsSentWithACreate(t *testing.T) {
 // Secrets in the environment are not in the errors of calls that carry them.
 func TestAnErrorHoldsNoSecret(t *testing.T) {
 	s := start(t)
-	secret := value.OfMap(value.Map{"Variables": value.OfMap(value.Map{"AWS_REGION": value.Of("hunter2-region").AsSensitive()})})
+	secret := value.OfMap(value.Map{"Variables": value.OfMap(value.Map{"PASSWORD": value.Of("hunter2-region").AsSensitive()})})
 	s.AddFault(awssim.Fault{Operation: "CreateFunction", Kind: awssim.Refused, Code: "InvalidParameterValueException", Message: "bad value hunter2-region"})
 	if err := s.create(t, value.Map{"Environment": secret}, nil); err == nil || strings.Contains(err.Error(), "hunter2") {
 		t.Errorf("create: %v", err)

@@ -2,15 +2,15 @@ package lambda
 
 import (
 	"context"
+	"net/url"
 	"regexp"
 	"time"
 
-	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/service/lambda"
-	"github.com/aws/aws-sdk-go-v2/service/lambda/types"
-
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/prop"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
@@ -23,41 +23,32 @@ const sidPrefix = "reclaim-"
 
 // permission implements resource.Provider, resource.Finder and resource.Expander.
 type permission struct {
-	service
+	client *api.Client
 	schema *resource.Schema
 }
 
 // permissionSchema describes one statement of a function's policy. Its statement ID holds the nonce, which is proof.
 func permissionSchema() *resource.Schema {
-	text := func(name, doc, pattern string) resource.Field {
-		return resource.Field{Name: name, Doc: doc, Type: resource.TString, Mode: resource.Immutable, Pattern: pattern}
-	}
-	required := func(f resource.Field) resource.Field {
-		f.Required = true
-		return f
-	}
-	urlAuth := text("FunctionUrlAuthType", "How callers of the function's URL are known; for lambda:InvokeFunctionUrl only.", "")
-	urlAuth.Enum = []string{"AWS_IAM", "NONE"}
 	return &resource.Schema{
 		Type:     PermissionType,
-		Doc:      "Permission for a service or account to call a Lambda function: one statement of the function's policy. Nothing of it can be changed in place.",
+		Doc:      "Lets a service or account call a function. It is one statement of the function's policy. Any change replaces it.",
 		Identity: resource.Named,
 		Space:    resource.PerRegion,
 		Create:   "AddPermission",
 		Delete:   "RemovePermission",
 		Key:      []string{"FunctionName", "Id"},
 		Ref:      "Id",
-		Params: []resource.Field{
-			required(text("FunctionName", "Name, partial ARN or ARN of the function, or of a version or alias; told by its name.", functionForm)),
-			required(text("Action", "What is allowed, such as lambda:InvokeFunction.", `lambda:[*]|lambda:[a-zA-Z]+|[*]`)),
-			required(text("Principal", "Who may: a service, an account or its root's ARN (which are one), a role's or user's ARN, or *.", `[^\s]+`)),
-			text("SourceArn", "ARN of what the service calls for; * and ? stand for anything.", `arn:.+`),
-			text("SourceAccount", "Account of what the service calls for.", `\d{12}`),
-			text("EventSourceToken", "Token that the caller must send (Alexa).", `[a-zA-Z0-9._\-]{0,256}`),
-			urlAuth,
-			text("PrincipalOrgID", "Organization that callers must belong to; with the principal * only.", `o-[a-z0-9]{10,32}`),
-			{Name: "InvokedViaFunctionUrl", Doc: "Whether only calls through the function's URL are allowed.", Type: resource.TBool, Mode: resource.Immutable},
-		},
+		Params: prop.All(
+			prop.Text("FunctionName", "Name or ARN of the function, version or alias.").Immutable().Required().Pattern(functionForm),
+			prop.Text("Action", "Such as lambda:InvokeFunction.").Immutable().Required().Pattern(`lambda:[*]|lambda:[a-zA-Z]+|[*]`),
+			prop.Text("Principal", "A service, an account, an IAM ARN, or *.").Immutable().Required().Pattern(`[^\s]+`),
+			prop.Text("SourceArn", "ARN of the calling resource. * and ? are wildcards.").Immutable().Pattern(`arn:.+`),
+			prop.Text("SourceAccount", "Account of the calling resource.").Immutable().Pattern(`\d{12}`),
+			prop.Text("EventSourceToken", "Token that the caller must send (Alexa).").Immutable().Pattern(`[a-zA-Z0-9._\-]{0,256}`),
+			prop.Text("FunctionUrlAuthType", "Authentication, for lambda:InvokeFunctionUrl only.").Immutable().OneOf("AWS_IAM", "NONE"),
+			prop.Text("PrincipalOrgID", "Organization of the callers, with the principal * only.").Immutable().Pattern(`o-[a-z0-9]{10,32}`),
+			prop.Bool("InvokedViaFunctionUrl", "Allows only calls through the function's URL.").Immutable(),
+		),
 		Outputs:   []resource.Output{{Name: "Id", Doc: "The statement ID."}},
 		Tags:      resource.NonceOnly,
 		Serial:    resource.Serial{Of: FunctionType, By: []string{"FunctionName"}, ReadBack: true},
@@ -69,11 +60,11 @@ func permissionSchema() *resource.Schema {
 // Schema implements resource.Provider.
 func (p *permission) Schema() *resource.Schema { return p.schema }
 
-// functionForm is how config may name a function. Its groups, in functionParts: region, account (twice), name with a
-// version or alias.
-const functionForm = `(?:arn:aws[a-zA-Z-]*:lambda:[a-z0-9-]+:\d{12}:function:|\d{12}:function:|function:)?[a-zA-Z0-9_-]{1,64}(?::(?:\$LATEST|[a-zA-Z0-9_-]+))?`
+// functionForm matches the ways to name a function. Its groups are the region, the account (twice), and the name with its alias.
+const functionForm = `(?:arn:aws[a-zA-Z-]*:lambda:([a-z0-9-]+):(\d{12}):function:|(\d{12}):function:|function:)?` +
+	`([a-zA-Z0-9_-]{1,64}(?::(?:\$LATEST|[a-zA-Z0-9_-]+))?)`
 
-var functionParts = regexp.MustCompile(`^(?:arn:aws[a-zA-Z-]*:lambda:([a-z0-9-]+):(\d{12}):function:|(\d{12}):function:|function:)?([a-zA-Z0-9_-]{1,64}(?::(?:\$LATEST|[a-zA-Z0-9_-]+))?)$`)
+var functionParts = regexp.MustCompile("^" + functionForm + "$")
 
 var accountRoot = regexp.MustCompile(`^arn:aws[a-zA-Z-]*:iam::(\d{12}):root$`)
 
@@ -84,28 +75,20 @@ func (p *permission) Expand(_ context.Context, params value.Map) (value.Map, err
 	if v := params["FunctionName"]; v.Kind() == value.String {
 		m := functionParts.FindStringSubmatch(v.Reveal())
 		if m == nil {
-			return nil, refused("read FunctionName", "FunctionName is neither a function's name nor its ARN")
+			return nil, native.Rejected("read FunctionName", "FunctionName is neither a function's name nor its ARN")
 		}
-		if region := p.session.Region(); m[1] != "" && m[1] != region {
-			return nil, refused("read FunctionName", "the function is in "+m[1]+", and this stack in "+region+"; put the permission into a stack of that region")
+		if region := p.client.Session.Region(); m[1] != "" && m[1] != region {
+			return nil, native.Rejected("read FunctionName", "the function is in "+m[1]+", not "+region+"; deploy the permission there")
 		}
-		if scope, ok := p.session.Verified(); ok && m[2]+m[3] != "" && m[2]+m[3] != scope.Account {
-			return nil, refused("read FunctionName", "the function belongs to account "+m[2]+m[3]+", and this stack to "+scope.Account+"; put the permission into a stack of that account")
+		if scope, ok := p.client.Session.Verified(); ok && m[2]+m[3] != "" && m[2]+m[3] != scope.Account {
+			return nil, native.Rejected("read FunctionName", "the function belongs to account "+m[2]+m[3]+"; deploy the permission there")
 		}
-		params = params.With("FunctionName", like(v, m[4]))
+		params = params.With("FunctionName", wire.Like(v, value.Of(m[4])))
 	}
 	if v := params["Principal"]; v.Kind() == value.String {
-		params = params.With("Principal", like(v, bareAccount(v.Reveal())))
+		params = params.With("Principal", wire.Like(v, value.Of(bareAccount(v.Reveal()))))
 	}
 	return params, nil
-}
-
-// like is a text that is as sensitive as v.
-func like(v value.Value, text string) value.Value {
-	if v.Sensitive() {
-		return value.Of(text).AsSensitive()
-	}
-	return value.Of(text)
 }
 
 // bareAccount returns the number of an account that is named by its root's ARN; other principals as they are.
@@ -123,33 +106,26 @@ func (p *permission) Create(ctx context.Context, c resource.Create) (resource.Cr
 	}
 	nonce := c.Tags[resource.TagNonce]
 	if nonce == "" {
-		return resource.Created{}, refused("AddPermission", "there is no nonce for the statement ID, which nobody could tell from a stranger's")
+		return resource.Created{}, native.Rejected("AddPermission", "the statement ID needs an ownership mark, and none was given")
 	}
-	m := c.Params
-	key := resource.Key{"FunctionName": wire.Name(m["FunctionName"]), "Id": sidPrefix + nonce}
-	name, qualifier := split(key["FunctionName"])
-	in := &lambda.AddPermissionInput{
-		FunctionName:          name,
-		Qualifier:             qualifier,
-		StatementId:           aws.String(key["Id"]),
-		Action:                wire.Text(m["Action"]),
-		Principal:             wire.Text(m["Principal"]),
-		SourceArn:             nonEmpty(m["SourceArn"]),
-		SourceAccount:         nonEmpty(m["SourceAccount"]),
-		EventSourceToken:      nonEmpty(m["EventSourceToken"]),
-		FunctionUrlAuthType:   types.FunctionUrlAuthType(wire.Name(m["FunctionUrlAuthType"])),
-		PrincipalOrgID:        nonEmpty(m["PrincipalOrgID"]),
-		InvokedViaFunctionUrl: wire.Bool(m["InvokedViaFunctionUrl"]),
+	key := resource.Key{"FunctionName": wire.Name(c.Params["FunctionName"]), "Id": sidPrefix + nonce}
+	sid := value.Of(key["Id"])
+	members := value.Map{"StatementId": sid}
+	for name, v := range wire.Compact(c.Params).Without("FunctionName") {
+		members[name] = native.Encode(p.schema.Param(name), v)
 	}
-	out, reply, err := call(ctx, p.service, p.api.AddPermission, in, once)
+	path := policyPath(key["FunctionName"], "")
+	answer, reply, err := p.client.Call(ctx, api.Request{Operation: "AddPermission", Method: "POST", Path: path, Members: members, Once: true})
 	if err != nil {
-		err = conflicting(notReadyIf(dependency(err), "principal"), func() error { _, err := p.Read(ctx, key); return err })
+		err = native.Retype(err, "ResourceNotFoundException", func(e *resource.Error) { e.Kind = resource.NotReady })
+		err = existsIf(notReadyIf(err, "principal"), func() error { _, err := p.Read(ctx, key); return err })
 		return resource.Created{}, wire.Conceal(err, c.Params)
 	}
-	if s, err := parseStatement(aws.ToString(out.Statement)); err != nil || s.Sid != key["Id"] {
-		return resource.Created{}, session.Unacknowledged("AddPermission", reply, "it succeeded, but the statement that it answers is not the one that was sent")
+	if !value.Equal(wire.Parsed(answer["Statement"]).Get("Sid"), sid) {
+		return resource.Created{}, session.Unacknowledged("AddPermission", reply, "it succeeded, but returned another statement")
 	}
-	return resource.Created{Key: key, Identity: identity(key["Id"]), Output: value.Map{"Id": value.Of(key["Id"])}, ServedAt: reply.ServedAt}, nil
+	identity := resource.Identity{UniqueID: key["Id"]}
+	return resource.Created{Key: key, Identity: identity, Output: value.Map{"Id": sid}, ServedAt: reply.ServedAt}, nil
 }
 
 // Sync implements resource.Provider: nothing of a permission can be changed, and an adopted one can carry no mark.
@@ -166,10 +142,12 @@ func (p *permission) Delete(ctx context.Context, d resource.Delete) error {
 	if err != nil {
 		return err
 	}
-	if err := confirm("RemovePermission", d, o); err != nil {
-		return err
+	if d.Nonce != "" || !d.Expect.IsZero() || !sameScalars(d.Recorded, o) {
+		if err := session.Confirm("RemovePermission", d, o); err != nil {
+			return err
+		}
 	}
-	name, qualifier := split(d.Key["FunctionName"])
-	_, _, err = call(ctx, p.service, p.api.RemovePermission, &lambda.RemovePermissionInput{FunctionName: name, Qualifier: qualifier, StatementId: aws.String(d.Key["Id"])}, once)
+	path := policyPath(d.Key["FunctionName"], "/"+url.PathEscape(d.Key["Id"]))
+	_, _, err = p.client.Call(ctx, api.Request{Operation: "RemovePermission", Method: "DELETE", Path: path, Once: true})
 	return err
 }

@@ -1,32 +1,19 @@
 package lambda
 
 import (
+	"slices"
 	"time"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/prop"
+	"reclaim/providers/aws/wire"
 )
 
 // FunctionType is the CloudFormation name of the type.
 const FunctionType = "AWS::Lambda::Function"
 
-// What the service fills in.
-const (
-	defaultMemory    = 128 // MiB
-	defaultTimeout   = 3   // seconds
-	defaultStorage   = 512 // MiB
-	defaultTracing   = "PassThrough"
-	defaultFormat    = "Text"
-	defaultPackage   = "Zip"
-	defaultLoop      = "Terminate"
-	defaultUpdateOn  = "Auto"
-	defaultSnapStart = "None"
-	packageImage     = "Image"
-)
-
-const noManagedInstances = "Reclaim does not publish versions, which run on a capacity provider needs; use on-demand functions"
-
-func bound(n int64) *int64 { return &n }
+const noManagedInstances = "a capacity provider needs published versions, which this type does not create; use an on-demand function"
 
 // functionSchema describes a function. It has no unique ID and no creation time: it is told by the nonce among its tags.
 func functionSchema() *resource.Schema {
@@ -35,13 +22,10 @@ func functionSchema() *resource.Schema {
 		Doc:      "A Lambda function: its code, how it runs, and as which role.",
 		Identity: resource.Named,
 		Space:    resource.PerRegion,
-		Create:   "CreateFunction",
-		Delete:   "DeleteFunction",
-		Unsent:   later,
 		Check:    checkFunction,
 		Key:      []string{"FunctionName"},
 		Ref:      "FunctionName",
-		Params:   functionParams(),
+		Params:   slices.Concat(functionParams(), settingParams()),
 		Outputs: []resource.Output{
 			{Name: "Arn", Doc: "ARN of the function."},
 			{Name: "SnapStartResponse", Doc: "What SnapStart is set to, and whether it works.", Follows: []value.Path{"SnapStart"}},
@@ -56,7 +40,6 @@ func functionSchema() *resource.Schema {
 		},
 		Tags:      resource.TagList,
 		TagParam:  "Tags",
-		Settles:   true,
 		Derived:   map[string][]string{"CodeSha256": {"Code"}},
 		Losses:    []resource.Loss{{Param: "DurableConfig", What: "execution history older than the new retention", When: shorterHistory}},
 		Serial:    resource.Serial{Of: FunctionType, By: []string{"FunctionName"}},
@@ -71,55 +54,74 @@ func shorterHistory(have, want value.Value) bool {
 }
 
 func functionParams() []resource.Field {
-	return append([]resource.Field{
-		{Name: "FunctionName", Doc: "Name of the function, unique in account and region.",
-			Type: resource.TString, Mode: resource.KeyParam, Min: bound(1), Max: bound(64), Pattern: `[a-zA-Z0-9_-]+`},
-		codeField(),
-		{Name: "CodeSha256", Doc: "SHA-256 of the archive that Code gives, in base64. Computed; a template cannot set it.",
-			Type: resource.TString, Mode: resource.Mutable},
-		{Name: "Role", Doc: "ARN of the role that the function runs as.",
-			Type: resource.TString, Mode: resource.Mutable, Required: true, Pattern: `arn:(aws[a-zA-Z-]*)?:iam::\d{12}:role/?[a-zA-Z_0-9+=,.@\-_/]+`},
-		{Name: "PackageType", Doc: "Whether the code is an archive (Zip) or a container image (Image).",
-			Type: resource.TString, Mode: resource.Immutable, Default: value.Of(defaultPackage), Enum: []string{defaultPackage, packageImage}},
-		{Name: "Runtime", Doc: "What runs an archive, such as nodejs22.x or python3.13.", Type: resource.TString, Mode: resource.Mutable},
-		{Name: "Handler", Doc: "Method in an archive that Lambda calls, such as index.handler.",
-			Type: resource.TString, Mode: resource.Mutable, Max: bound(128), Pattern: `[^\s]+`},
-		{Name: "Description", Doc: "Description of the function.",
-			Type: resource.TString, Mode: resource.Mutable, Default: value.Of(""), Max: bound(256)},
-		{Name: "Timeout", Doc: "Longest run, in seconds.",
-			Type: resource.TInt, Mode: resource.Mutable, Default: value.Of(defaultTimeout), Min: bound(1), Max: bound(900)},
-		{Name: "MemorySize", Doc: "Memory of the function, in MiB.",
-			Type: resource.TInt, Mode: resource.Mutable, Default: value.Of(defaultMemory), Min: bound(128), Max: bound(32768)},
-		{Name: "EphemeralStorage", Doc: "The function's /tmp folder.",
-			Type: resource.TObject, Mode: resource.Mutable, Default: value.OfMap(value.Map{"Size": value.Of(defaultStorage)}),
-			Fields: []resource.Field{{Name: "Size", Doc: "Its size in MiB.", Type: resource.TInt, Required: true, Default: value.Of(defaultStorage), Min: bound(512), Max: bound(10240)}}},
-		{Name: "Architectures", Doc: "Instruction set of the code: x86_64 or arm64.",
-			Type: resource.TList, Mode: resource.Mutable, Default: value.Of([]string{"x86_64"}), Min: bound(1), Max: bound(1),
-			Elem: &resource.Field{Type: resource.TString, Enum: []string{"x86_64", "arm64"}}},
-	}, settingFields()...)
+	return prop.All(
+		prop.Text("FunctionName", "Name, unique in the account and region.").Key().Between(1, 64).Pattern(`[a-zA-Z0-9_-]+`),
+		prop.Object("Code", "One of LocalPath, ZipFile, S3Bucket and ImageUri. Archives are compared by hash, except those in S3.",
+			prop.Text("LocalPath", "An archive on this machine, such as the Path of a Std::FS::Zip.").LocalPath(),
+			prop.Text("Sha256", "Expected SHA-256 of LocalPath in base64, such as the Sha256 of a Std::FS::Zip."),
+			prop.Text("ZipFile", "Node.js or Python source, packed as index.js (never .mjs) or index.py.").Max(maxInline),
+			prop.Text("S3Bucket", "Bucket of an archive, in the function's region."),
+			prop.Text("S3Key", "Key of the archive."),
+			prop.Text("S3ObjectVersion", "Version of the archive."),
+			prop.Text("S3ObjectStorageMode", "Whether Lambda copies the archive or refers to it.").OneOf("COPY", "REFERENCE"),
+			prop.Text("ImageUri", "URI of a container image in ECR."),
+			prop.Text("SourceKMSKeyArn", "ARN of the key that encrypts the archive. Not for images.")).Required(),
+		prop.Text("CodeSha256", "SHA-256 of the archive, in base64. It is computed, so a template cannot set it."),
+		prop.Text("Role", "ARN of the execution role.").Required().Pattern(`arn:(aws[a-zA-Z-]*)?:iam::\d{12}:role/?[a-zA-Z_0-9+=,.@\-_/]+`),
+		prop.Text("PackageType", "An archive or a container image.").Immutable().Default("Zip").OneOf("Zip", "Image"),
+		prop.Text("Runtime", "Runtime of an archive, such as nodejs22.x or python3.13."),
+		prop.Text("Handler", "Method that Lambda calls, such as index.handler.").Max(128).Pattern(`[^\s]+`),
+		prop.Text("Description", "Description of the function.").Default("").Max(256),
+		prop.Int("Timeout", "Longest run, in seconds.").Default(3).Between(1, 900),
+		prop.Int("MemorySize", "Memory, in MiB.").Default(128).Between(128, 32768),
+		prop.Object("EphemeralStorage", "The function's /tmp folder.",
+			prop.Int("Size", "Size, in MiB.").Required().Default(512).Between(512, 10240)).Default(wire.Object("Size", 512)),
+		prop.Text("Architectures", "x86_64 or arm64.").OneOf("x86_64", "arm64").List().Default([]string{"x86_64"}).Between(1, 1),
+	)
 }
 
-// codeField lists the sources of code, of which config sets one.
-func codeField() resource.Field {
-	text := func(name, doc string) resource.Field {
-		return resource.Field{Name: name, Doc: doc, Type: resource.TString}
-	}
-	local := text("LocalPath", "An archive on this machine, such as the Path of a Std::FS::Zip.")
-	local.LocalPath = true
-	inline := text("ZipFile", "Source text of a function for Node.js or Python, packed as index.js or index.py (mjs is not known).")
-	inline.Max = bound(maxInline)
-	key := text("SourceKMSKeyArn", "ARN of the key that encrypts the archive; not for images.")
-	return resource.Field{Name: "Code", Type: resource.TObject, Mode: resource.Mutable, Required: true,
-		Doc: "The function's code: one of LocalPath, ZipFile, S3Bucket with S3Key, and ImageUri. Archives are compared by their hash, code in S3 not at all.",
-		Fields: []resource.Field{
-			local,
-			text("Sha256", "SHA-256 that the archive at LocalPath must have, in base64, such as the Sha256 of a Std::FS::Zip."),
-			inline,
-			text("S3Bucket", "Bucket of an archive, in the function's region."),
-			text("S3Key", "Key of the archive."),
-			text("S3ObjectVersion", "Version of the archive."),
-			{Name: "S3ObjectStorageMode", Doc: "Whether Lambda copies the archive or refers to it.", Type: resource.TString, Enum: []string{"COPY", "REFERENCE"}},
-			text("ImageUri", "URI of a container image in ECR."),
-			key,
-		}}
+func settingParams() []resource.Field {
+	return prop.All(
+		prop.Object("Environment", "Environment variables.", prop.Text("Variables", "Values by name, 4 KB in all.").Map()).OrEmpty(),
+		prop.Text("KmsKeyArn", "ARN of the key that encrypts the environment variables.").Default("").OrEmpty(),
+		prop.Object("VpcConfig", "The VPC that the function connects to. Empty lists mean none.",
+			prop.Text("SubnetIds", "Subnets of the VPC.").Set(),
+			prop.Text("SecurityGroupIds", "Security groups of the VPC.").Set(),
+			prop.Bool("Ipv6AllowedForDualStack", "Allows IPv6 in dual-stack subnets.").Default(false)).OrEmpty(),
+		prop.Object("FileSystemConfigs", "File systems to mount.",
+			prop.Text("Arn", "ARN of the access point.").Required(),
+			prop.Text("LocalMountPath", "Path under /mnt.").Required().Pattern(`/mnt/[a-zA-Z0-9-_.]+`)).ListBy("LocalMountPath").OrEmpty(),
+		prop.Text("Layers", "ARNs of layer versions, unpacked in this order.").List().OrEmpty(),
+		prop.Object("ImageConfig", "Overrides the settings of a container image.",
+			prop.Text("Command", "Arguments of the entry point.").List(),
+			prop.Text("EntryPoint", "The program and its first arguments.").List(),
+			prop.Text("WorkingDirectory", "Working directory.").Max(1000)).OrEmpty(),
+		prop.Object("LoggingConfig", "Destination and format of logs.",
+			prop.Text("LogFormat", "Log format.").Default("Text").OneOf("JSON", "Text"),
+			prop.Text("ApplicationLogLevel", "Lowest level of the function's messages (JSON only).").
+				Default("INFO").OneOf("TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL"),
+			prop.Text("SystemLogLevel", "Lowest level of Lambda's messages (JSON only).").Default("INFO").OneOf("DEBUG", "INFO", "WARN"),
+			prop.Text("LogGroup", "Log group. Defaults to /aws/lambda/NAME.").Between(1, 512).Pattern(`[\.\-_/#A-Za-z0-9]+`)),
+		prop.Object("TracingConfig", "Tracing with X-Ray.",
+			prop.Text("Mode", "Whether requests are sampled.").Required().Default("PassThrough").OneOf("Active", "PassThrough"),
+		).Default(wire.Object("Mode", "PassThrough")),
+		prop.Object("SnapStart", "Starts published versions from a snapshot.",
+			prop.Text("ApplyOn", "What it applies to.").Required().Default("None").OneOf("PublishedVersions", "None"),
+		).Default(wire.Object("ApplyOn", "None")),
+		prop.Object("DeadLetterConfig", "Where failed asynchronous events go.", prop.Text("TargetArn", "ARN of a queue or topic.")).OrEmpty(),
+		prop.Object("DurableConfig", "Durable executions. It can change, but cannot be added or removed later.",
+			prop.Int("ExecutionTimeout", "Longest execution, in seconds.").Required().Between(1, 31622400),
+			prop.Int("RetentionPeriodInDays", "Days to keep its history.").Between(1, 90)),
+		prop.Object("TenancyConfig", "Tenant isolation.",
+			prop.Text("TenantIsolationMode", "Isolation mode.").Required().OneOf("PER_TENANT")).Immutable(),
+		prop.Int("ReservedConcurrentExecutions", "Reserved and maximum concurrency. 0 stops the function.").Unfilled().Min(0),
+		prop.Text("RecursiveLoop", "What happens when the function invokes itself.").Default("Terminate").OneOf("Allow", "Terminate"),
+		prop.Object("RuntimeManagementConfig", "Runtime updates.",
+			prop.Text("UpdateRuntimeOn", "When to update.").Required().Default("Auto").OneOf("Auto", "FunctionUpdate", "Manual"),
+			prop.Text("RuntimeVersionArn", "Pinned version (Manual only).").OrEmpty()).Default(wire.Object("UpdateRuntimeOn", "Auto")),
+		prop.Text("CodeSigningConfigArn", "ARN of the code signing configuration.").Default("").OrEmpty(),
+		prop.Object("Tags", "Tags. Those that others add are kept.",
+			prop.Text("Key", "Tag key.").Required().Between(1, 128),
+			prop.Text("Value", "Tag value.").Max(256)).ListBy("Key").Shared(),
+	)
 }

@@ -1,98 +1,71 @@
 package lambda
 
 import (
+	"cmp"
 	"context"
-	"encoding/json"
-	"errors"
-	"fmt"
-	"maps"
-	"slices"
+	"net/url"
 	"strings"
 	"time"
 
-	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/service/lambda"
-
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/wire"
 )
 
-// statement is one statement of a function's policy.
-type statement struct {
-	Sid       string
-	Effect    string
-	Action    string
-	Principal json.RawMessage
-	Condition map[string]map[string]string
-	other     []string // members that a permission cannot say
+// conditions maps a statement's conditions to params. It is in lower case, because IAM ignores case here.
+var conditions = map[string]string{
+	"arnlike aws:sourcearn":                   "SourceArn",
+	"stringequals aws:sourceaccount":          "SourceAccount",
+	"stringequals lambda:eventsourcetoken":    "EventSourceToken",
+	"stringequals lambda:functionurlauthtype": "FunctionUrlAuthType",
+	"stringequals aws:principalorgid":         "PrincipalOrgID",
+	"bool lambda:invokedviafunctionurl":       "InvokedViaFunctionUrl",
 }
 
-// parseStatement reads a statement; an error says that it has another shape than any that AddPermission makes.
-func parseStatement(text string) (*statement, error) {
-	s := &statement{}
-	if err := json.Unmarshal([]byte(text), s); err != nil {
-		return nil, errors.New("the statement is none that AddPermission makes")
+// policyPath addresses the policy of "name" or "name:alias".
+func policyPath(function, suffix string) string {
+	if name, qualifier, ok := strings.Cut(function, ":"); ok && name != "arn" {
+		function, suffix = name, suffix+"?Qualifier="+url.QueryEscape(qualifier)
 	}
-	var members map[string]json.RawMessage
-	if err := json.Unmarshal([]byte(text), &members); err != nil {
-		return nil, err
-	}
-	for _, name := range []string{"NotAction", "NotPrincipal", "NotResource"} {
-		if members[name] != nil {
-			s.other = append(s.other, name)
-		}
-	}
-	return s, nil
+	return functions + "/" + url.QueryEscape(function) + "/policy" + suffix
 }
 
-// policy returns the statements of a function's policy, by statement ID and undecoded: others' may have any shape. A
-// function without a policy is not found, as the service says it.
-func (p *permission) policy(ctx context.Context, function string) (map[string]json.RawMessage, session.Reply, error) {
-	name, qualifier := split(function)
-	out, reply, err := call(ctx, p.service, p.api.GetPolicy, &lambda.GetPolicyInput{FunctionName: name, Qualifier: qualifier})
+// policy returns a function's statements by ID. Lambda reports a function without a policy as not found.
+func (p *permission) policy(ctx context.Context, function string) (value.Map, session.Reply, error) {
+	answer, reply, err := p.client.Call(ctx, api.Request{Operation: "GetPolicy", Method: "GET", Path: policyPath(function, "")})
 	if err != nil {
 		return nil, reply, err
 	}
-	var doc struct{ Statement []json.RawMessage }
-	if err := json.Unmarshal([]byte(aws.ToString(out.Policy)), &doc); err != nil || doc.Statement == nil {
-		return nil, reply, session.Invalid("GetPolicy", "the answer holds no policy with statements")
+	list, all := wire.Parsed(answer["Policy"]).Get("Statement"), value.Map{}
+	if list.Kind() != value.List {
+		return nil, reply, session.Invalid("GetPolicy", "the response has no policy with statements")
 	}
-	all := make(map[string]json.RawMessage, len(doc.Statement))
-	for _, raw := range doc.Statement {
-		var s struct{ Sid string }
-		if err := json.Unmarshal(raw, &s); err != nil {
-			return nil, reply, session.Invalid("GetPolicy", "the policy has a statement that is none")
+	for _, s := range list.Items() {
+		sid := s.Fields().Text("Sid")
+		if s.Kind() != value.Object || sid != "" && all[sid].IsSet() {
+			return nil, reply, session.Invalid("GetPolicy", "the policy has a malformed or repeated statement "+sid)
 		}
-		if s.Sid != "" && all[s.Sid] != nil {
-			return nil, reply, session.Invalid("GetPolicy", "the policy has two statements with the ID "+s.Sid)
-		}
-		all[s.Sid] = raw
+		all[sid] = s
 	}
-	return all, reply, nil
+	return all.Without(""), reply, nil
 }
 
-// split divides a function's normal name from its version or alias.
-func split(function string) (name, qualifier *string) {
-	base, q, ok := strings.Cut(function, ":")
-	if !ok || strings.HasPrefix(function, "arn:") {
-		return &function, nil
-	}
-	return &base, &q
-}
-
-// Read implements resource.Provider: the one statement of the function's policy.
+// Read implements resource.Provider.
 func (p *permission) Read(ctx context.Context, key resource.Key) (*resource.Observation, error) {
 	all, reply, err := p.policy(ctx, key["FunctionName"])
 	if err != nil {
 		return nil, err
 	}
-	raw, ok := all[key["Id"]]
-	if !ok || key["Id"] == "" {
-		return nil, &resource.Error{Kind: resource.NotFound, Op: "GetPolicy", RequestID: reply.RequestID, Executed: resource.No, ServedAt: reply.ServedAt,
-			Err: errors.New("the function's policy has no statement with this ID")}
+	s, ok := all[key["Id"]]
+	if !ok {
+		e := native.NotSent(resource.NotFound, "GetPolicy", "the function's policy has no statement with this ID")
+		e.RequestID, e.ServedAt = reply.RequestID, reply.ServedAt
+		return nil, e
 	}
-	return observeStatement(key["FunctionName"], raw, reply.ServedAt)
+	return observeStatement(key["FunctionName"], s.Fields(), reply.ServedAt)
 }
 
 // Find implements resource.Finder: the statement whose ID holds the nonce, in the policy of the function.
@@ -116,97 +89,54 @@ func (p *permission) marked(ctx context.Context, function string) (found []resou
 	if err != nil {
 		return nil, session.SkipGone(err)
 	}
-	for _, sid := range slices.Sorted(maps.Keys(all)) {
-		if o, err := observeStatement(function, all[sid], reply.ServedAt); err == nil && nonceOf(sid) != "" {
+	for _, sid := range all.Keys() {
+		if o, err := observeStatement(function, all[sid].Fields(), reply.ServedAt); err == nil && len(o.Owner) > 0 {
 			found = append(found, resource.Candidate{Observation: *o})
 		}
 	}
 	return found, nil
 }
 
-// nonceOf returns the nonce in a statement ID; "" in a stranger's.
-func nonceOf(sid string) string {
-	nonce, _ := strings.CutPrefix(sid, sidPrefix)
-	if nonce == sid {
-		return ""
-	}
-	return nonce
-}
-
-// identity of a statement: an ID that holds a nonce is given once. A stranger's can be given again, and tells nothing.
-func identity(sid string) resource.Identity {
-	if nonceOf(sid) == "" {
-		return resource.Identity{}
-	}
-	return resource.Identity{UniqueID: sid}
-}
-
-// observeStatement turns a statement into config shape. One that says more than a permission can say is not understood.
-func observeStatement(function string, raw json.RawMessage, served time.Time) (*resource.Observation, error) {
-	s, err := parseStatement(string(raw))
-	if err == nil && (s.Effect != "Allow" || len(s.other) > 0) {
-		err = fmt.Errorf("the statement is a %s with %v, which no permission says", s.Effect, s.other)
-	}
+func observeStatement(function string, s value.Map, served time.Time) (*resource.Observation, error) {
+	params, err := statementParams(s)
 	if err != nil {
-		return nil, session.Invalid("GetPolicy", err.Error())
+		return nil, err
 	}
-	principal, err := s.principal()
-	if err != nil {
-		return nil, session.Invalid("GetPolicy", err.Error())
-	}
+	sid := s.Text("Sid")
 	o := &resource.Observation{
-		Key:      resource.Key{"FunctionName": function, "Id": s.Sid},
-		Params:   value.Map{"FunctionName": value.Of(function), "Action": value.Of(s.Action), "Principal": value.Of(principal)},
-		Output:   value.Map{"Id": value.Of(s.Sid)},
-		Identity: identity(s.Sid),
-		Owner:    resource.Tags{},
-		ServedAt: served,
-		Gaps:     map[value.Path]resource.Gap{},
-		Ready:    true,
-		Sources:  map[string]string{"object": "GetPolicy", "tags": "GetPolicy"},
+		Key:     resource.Key{"FunctionName": function, "Id": sid},
+		Params:  params.With("FunctionName", value.Of(function)),
+		Output:  value.Map{"Id": value.Of(sid)},
+		Sources: map[string]string{"object": "GetPolicy", "tags": "GetPolicy"},
+		Owner:   resource.Tags{}, Gaps: map[value.Path]resource.Gap{}, ServedAt: served, Ready: true,
 	}
-	if nonce := nonceOf(s.Sid); nonce != "" {
-		o.Owner[resource.TagNonce] = nonce
-	}
-	for operator, keys := range s.Condition {
-		for name, text := range keys {
-			param := conditions[strings.ToLower(operator+" "+name)]
-			switch {
-			case param == "":
-				return nil, session.Invalid("GetPolicy", "the statement has the condition "+operator+" "+name+", which no permission says")
-			case param == "InvokedViaFunctionUrl":
-				o.Params[param] = value.Of(text == "true")
-			default:
-				o.Params[param] = value.Of(text)
-			}
-		}
+	if nonce, ours := strings.CutPrefix(sid, sidPrefix); ours && nonce != "" { // any other ID can be reused, so it is no identity
+		o.Owner[resource.TagNonce], o.Identity.UniqueID = nonce, sid
 	}
 	return o, nil
 }
 
-// conditions are the params by the conditions that stand for them, in lower case as neither part has one.
-var conditions = map[string]string{
-	"arnlike aws:sourcearn":                   "SourceArn",
-	"stringequals aws:sourceaccount":          "SourceAccount",
-	"stringequals lambda:eventsourcetoken":    "EventSourceToken",
-	"stringequals lambda:functionurlauthtype": "FunctionUrlAuthType",
-	"stringequals aws:principalorgid":         "PrincipalOrgID",
-	"bool lambda:invokedviafunctionurl":       "InvokedViaFunctionUrl",
-}
-
-// principal returns whom a statement is about, an account by its number.
-func (s *statement) principal() (string, error) {
-	var name string
-	if json.Unmarshal(s.Principal, &name) == nil && name != "" {
-		return bareAccount(name), nil
+// statementParams fails for a statement that says more than a permission can.
+func statementParams(s value.Map) (value.Map, error) {
+	principal := s.Text("Principal")
+	if kinds := s["Principal"].Fields(); len(kinds) == 1 {
+		principal = cmp.Or(kinds.Text("Service"), kinds.Text("AWS"))
 	}
-	var kinds map[string]string
-	if json.Unmarshal(s.Principal, &kinds) == nil && len(kinds) == 1 {
-		for kind, name := range kinds {
-			if (kind == "Service" || kind == "AWS") && name != "" {
-				return bareAccount(name), nil
+	negated := s["NotAction"].IsSet() || s["NotPrincipal"].IsSet() || s["NotResource"].IsSet()
+	if s.Text("Effect") != "Allow" || negated || s.Text("Action") == "" || principal == "" {
+		return nil, session.Invalid("GetPolicy", "the statement does not allow exactly one action for one principal")
+	}
+	params := value.Map{"Action": s["Action"], "Principal": value.Of(bareAccount(principal))}
+	for operator, keys := range s["Condition"].Fields() {
+		for name, v := range keys.Fields() {
+			param := conditions[strings.ToLower(operator+" "+name)]
+			if param == "" || v.Kind() != value.String {
+				return nil, session.Invalid("GetPolicy", "a permission cannot express the statement's condition "+operator+" "+name)
+			}
+			if params[param] = v; param == "InvokedViaFunctionUrl" {
+				params[param] = value.Of(v.IsTrue())
 			}
 		}
 	}
-	return "", errors.New("the statement has a principal that no permission says")
+	return params, nil
 }

@@ -46,15 +46,15 @@ func group(c *api.Client) native.Type {
 		Parts:  []native.Part{{Op: protection("Get"), Params: []string{"DataProtectionPolicy"}, If: protected}},
 		Writes: []native.Write{
 			{Op: native.Op{Name: "AssociateKmsKey"}, Params: []string{"KmsKeyId"}},
-			{Op: protection("Put"), Params: []string{"DataProtectionPolicy"}, Later: true},
-			{Op: native.Op{Name: "PutRetentionPolicy"}, Params: []string{"RetentionInDays"}, Later: true, Unless: delivers},
+			{Op: protection("Put"), Params: []string{"DataProtectionPolicy"}, AfterCreate: true},
+			{Op: native.Op{Name: "PutRetentionPolicy"}, Params: []string{"RetentionInDays"}, AfterCreate: true, Unless: delivers},
 		},
 		Clear: map[string]native.Op{"KmsKeyId": {Name: "DisassociateKmsKey"}, "DataProtectionPolicy": protection("Delete"), "RetentionInDays": {Name: "DeleteRetentionPolicy"}},
 		Tags: native.Tags{Read: native.Op{Name: "ListTagsForResource", Items: "tags"}, Add: native.Op{Name: "TagResource"}, Remove: native.Op{Name: "UntagResource"},
 			Address: func(_ context.Context, g value.Map) (value.Map, error) {
 				return value.Map{"ResourceArn": value.Of(bareARN(g))}, nil
 			}},
-		Silent: true, Created: "CreationTime", Required: []string{"CreationTime"}, Holds: size, Seen: seen,
+		SilentCreate: true, Created: "CreationTime", Required: []string{"CreationTime"}, Holds: size, Adjust: adjust,
 	}.Described()
 }
 
@@ -72,7 +72,7 @@ func delivers(params value.Map) bool { return wire.Name(params["LogGroupClass"])
 // bareARN is the ARN without ":*", as the tagging operations take it.
 func bareARN(output value.Map) string { return strings.TrimSuffix(output.Text("Arn"), ":*") }
 
-func seen(o *resource.Observation) {
+func adjust(o *resource.Observation, _ value.Map) {
 	if arn := bareARN(o.Output); arn != "" {
 		o.Output["Arn"] = value.Of(arn + ":*")
 	}

@@ -5,6 +5,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/prop"
 )
 
 // LogGroupType is the CloudFormation name of the type.
@@ -15,8 +16,6 @@ var retentions = []int64{0, 1, 3, 5, 7, 14, 30, 60, 90, 120, 150, 180, 365, 400,
 
 // Schemas returns the types of this package.
 func Schemas() []*resource.Schema { return []*resource.Schema{group(nil).Schema} }
-
-func bound(n int64) *int64 { return &n }
 
 func groupSchema() *resource.Schema {
 	return &resource.Schema{
@@ -46,23 +45,13 @@ func groupSchema() *resource.Schema {
 }
 
 func groupParams() []resource.Field {
-	return []resource.Field{
-		{Name: "LogGroupName", Doc: "Name of the log group, unique in account and region.",
-			Type: resource.TString, Mode: resource.KeyParam, Min: bound(1), Max: bound(512), Pattern: `[.\-_/#A-Za-z0-9]+`},
-		{Name: "LogGroupClass", Doc: "Class of the group, which decides its price and features.",
-			Type: resource.TString, Mode: resource.Immutable, Default: value.Of("STANDARD"),
-			Enum: []string{"STANDARD", "INFREQUENT_ACCESS", classDelivery, "ESSENTIALS"}},
-		{Name: "RetentionInDays", Doc: "Days after which events expire. 0 or no value means never.",
-			Type: resource.TInt, Mode: resource.Mutable, Default: value.Of(0), Ints: retentions},
-		{Name: "KmsKeyId", Doc: "ARN of the KMS key that encrypts the events.",
-			Type: resource.TString, Mode: resource.Mutable, Default: value.Of(""), Equal: resource.EmptyIsNil},
-		{Name: "DataProtectionPolicy", Doc: "Document that says which data is masked in the events.",
-			Type: resource.TJSON, Mode: resource.Mutable, Default: value.OfMap(nil), Equal: resource.JSONDoc},
-		{Name: "Tags", Doc: "Tags of the group; tags that others set stay.",
-			Type: resource.TList, Mode: resource.Mutable, ItemKey: "Key", Shared: true,
-			Elem: &resource.Field{Type: resource.TObject, Fields: []resource.Field{
-				{Name: "Key", Doc: "Name of the tag.", Type: resource.TString, Required: true, Min: bound(1), Max: bound(128)},
-				{Name: "Value", Doc: "Value of the tag.", Type: resource.TString, Required: true, Max: bound(256)},
-			}}},
-	}
+	return prop.All(
+		prop.Text("LogGroupName", "Name, unique in the account and region.").Key().Between(1, 512).Pattern(`[.\-_/#A-Za-z0-9]+`),
+		prop.Text("LogGroupClass", "Class of the group, which decides its price and features.").
+			Immutable().Default("STANDARD").OneOf("STANDARD", "INFREQUENT_ACCESS", classDelivery, "ESSENTIALS"),
+		prop.Int("RetentionInDays", "Days until events expire. 0 means never.").Default(0).OneOfInts(retentions...),
+		prop.Text("KmsKeyId", "ARN of the KMS key that encrypts the events.").Default("").OrEmpty(),
+		prop.JSON("DataProtectionPolicy", "Says which data is masked in events.").Default(value.Map{}).Equal(resource.JSONDoc),
+		prop.Tags(),
+	)
 }

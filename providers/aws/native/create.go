@@ -5,6 +5,7 @@ import (
 	"context"
 	"net/http"
 	"slices"
+	"strings"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
@@ -40,17 +41,21 @@ func (p *Provider) Create(ctx context.Context, c resource.Create) (resource.Crea
 		return resource.Created{}, p.refused(ctx, err, reply, c)
 	}
 	got := p.params(op.object(answer, in))
-	made := resource.Created{Key: resource.Key{}, Output: value.Map{}, ServedAt: reply.ServedAt, Unsent: p.unsent(c.Params)}
+	made := resource.Created{Key: resource.Key{}, Output: value.Map{}, ServedAt: reply.ServedAt}
+	if s.Unsent != nil {
+		made.Unsent = s.Unsent(c.Params)
+	}
 	for _, name := range s.Key {
 		text := got.Text(name)
-		if text == "" && (p.Silent || name != p.id()) {
+		if text == "" && (p.SilentCreate || name != p.id()) {
 			text = cmp.Or(c.Key[name], c.Params.Text(name))
 		}
 		if text != "" {
 			made.Key[name] = text
 		}
 	}
-	if made.Key[p.id()] == "" || !p.Silent && !p.Keyless && p.lacks(got) {
+	another := c.Key[p.id()] != "" && !p.sameID(made.Key, c.Key)
+	if made.Key[p.id()] == "" || !p.SilentCreate && !p.Keyless && (p.lacks(got) || another) {
 		return resource.Created{}, session.Unacknowledged(op.Name, reply, "it succeeded, but did not say what it made")
 	}
 	for _, o := range s.Outputs {
@@ -58,7 +63,7 @@ func (p *Provider) Create(ctx context.Context, c resource.Create) (resource.Crea
 			made.Output[o.Name] = v
 		}
 	}
-	made.Identity = resource.Identity{UniqueID: got.Text(p.UniqueID), CreatedAt: moment(got[p.Created])}
+	made.Identity = resource.Identity{UniqueID: got.Text(p.UniqueID), CreatedAt: wire.Time(got[p.Created])}
 	if p.Identify {
 		made.Identity = p.identify(ctx, made.Key)
 	}
@@ -77,7 +82,7 @@ func (p *Provider) identify(ctx context.Context, key resource.Key) resource.Iden
 // carried are the params that go with the create.
 func (t *Type) carried(params value.Map) value.Map {
 	for _, w := range t.Writes {
-		if w.Later {
+		if w.AfterCreate {
 			params = params.Without(w.Params...)
 		}
 	}
@@ -103,7 +108,7 @@ func (t *Type) blank(name string, v value.Value) bool {
 func (t *Type) unsent(params value.Map) (names []string) {
 	for _, w := range t.Writes {
 		for _, name := range w.Params {
-			if w.Later && !t.blank(name, params[name]) && (w.Unless == nil || !w.Unless(params)) {
+			if w.AfterCreate && !t.blank(name, params[name]) && (w.Unless == nil || !w.Unless(params)) {
 				names = append(names, name)
 			}
 		}
@@ -119,14 +124,14 @@ func (p *Provider) refused(ctx context.Context, err error, reply session.Reply, 
 		switch {
 		case e.Kind == resource.NotFound:
 			typed.Kind = resource.NotReady
-		case reply.Status != http.StatusTooManyRequests && slices.Contains(p.Taken, e.Code):
+		case reply.Status != http.StatusTooManyRequests && slices.Contains(p.ExistsCodes, e.Code):
 			if found, err := p.Find(ctx, resource.Query{Key: p.Type.Schema.Place(c.Params)}); err == nil && len(found) > 0 {
 				typed.Kind = resource.AlreadyExists
 			}
 		}
 		err = &typed
 	}
-	return p.explain(ctx, err, reply, c.Params)
+	return p.explain(ctx, err, reply, Join(KeyParams(c.Key), c.Params))
 }
 
 // check refuses params that exclude each other, before the service does in words of its own. It judges those that are to be written.
@@ -135,8 +140,8 @@ func (t *Type) check(operation string, params value.Map, write []string) error {
 		return nil
 	}
 	for _, wrong := range t.Schema.Check(params) {
-		if slices.Contains(write, wrong.Param) {
-			return Rejected(operation, wrong.Text)
+		if slices.Contains(write, wrong.Param) && !wrong.Warning {
+			return Rejected(operation, strings.TrimSuffix(wrong.Text+". "+wrong.Hint, ". "))
 		}
 	}
 	return nil

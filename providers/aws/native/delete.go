@@ -2,7 +2,6 @@ package native
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"reclaim/engine/resource"
@@ -24,8 +23,17 @@ func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
 	if err != nil {
 		return err
 	}
-	if err := p.confirm(ctx, d, at); err != nil {
+	o, answer, err := p.head(ctx, d.Key, at)
+	if err != nil {
 		return err
+	}
+	if err := p.confirm(ctx, d, o, at, answer); err != nil {
+		return err
+	}
+	if p.BeforeDelete != nil {
+		if underWay, err := p.BeforeDelete(ctx, o, answer); underWay || err != nil {
+			return err
+		}
 	}
 	_, _, err = p.call(ctx, op, at, true)
 	if err != nil && p.InUse != nil {
@@ -35,15 +43,11 @@ func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
 }
 
 // confirm reads as much as it takes to tell that the object is the one to delete: its identity, our nonce, or its params (S20).
-func (p *Provider) confirm(ctx context.Context, d resource.Delete, at value.Map) error {
+func (p *Provider) confirm(ctx context.Context, d resource.Delete, o *resource.Observation, at, answer value.Map) error {
 	op := p.Type.Delete.Name
-	o, answer, err := p.head(ctx, d.Key, at)
-	if err != nil {
-		return err
-	}
 	marked := d.Nonce != "" && p.Type.Schema.Taggable()
 	if _, known := d.Expect.Same(o.Identity); !known && marked {
-		if err := p.readTags(ctx, o); err != nil {
+		if err := p.leaveGaps(ctx, o, answer, p.readTags(ctx, o)); err != nil {
 			return err
 		}
 	}
@@ -61,6 +65,9 @@ func (p *Provider) confirm(ctx context.Context, d resource.Delete, at value.Map)
 
 // asRecorded compares exactly: the engine has already converted the recorded params to the service's format.
 func (t *Type) asRecorded(recorded value.Map, o *resource.Observation) bool {
+	if t.Matches != nil {
+		return t.Matches(recorded, o)
+	}
 	return len(recorded) > 0 && !slices.ContainsFunc(t.Schema.Params, func(f resource.Field) bool {
 		was, is := recorded[f.Name], o.Params[f.Name]
 		switch {
@@ -74,8 +81,7 @@ func (t *Type) asRecorded(recorded value.Map, o *resource.Observation) bool {
 }
 
 func changed(operation string) error {
-	return &resource.Error{Kind: resource.IdentityMismatch, Op: operation, Executed: resource.No,
-		Err: errors.New("what was recorded is not what is there; nothing was deleted")}
+	return NotSent(resource.IdentityMismatch, operation, "the resource differs from its record; nothing was deleted")
 }
 
 // Unmake implements resource.Provider: it removes our members from shared lists. Those of others stay (S26).

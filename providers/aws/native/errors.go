@@ -23,15 +23,16 @@ func Retype(err error, code string, change func(*resource.Error)) error {
 
 func asError(err error) (*resource.Error, bool) { return errors.AsType[*resource.Error](err) }
 
-// Rejected is the error of a call that was not sent, because it makes no sense.
-func Rejected(operation, why string) error {
-	return &resource.Error{Kind: resource.Rejected, Op: operation, Executed: resource.No, Err: errors.New(why)}
+// NotSent returns an error that is sure to have changed nothing.
+func NotSent(kind resource.Kind, operation, why string) *resource.Error {
+	return &resource.Error{Kind: kind, Op: operation, Executed: resource.No, Err: errors.New(why)}
 }
 
-// Missing is the error of a look that found nothing.
-func Missing(operation, why string) error {
-	return &resource.Error{Kind: resource.NotFound, Op: operation, Executed: resource.No, Err: errors.New(why)}
-}
+// Rejected is the error of a call that is invalid and was not sent.
+func Rejected(operation, why string) error { return NotSent(resource.Rejected, operation, why) }
+
+// Missing is the error of a read that found nothing.
+func Missing(operation, why string) error { return NotSent(resource.NotFound, operation, why) }
 
 func code(err error) string {
 	if e, ok := asError(err); ok {
@@ -42,7 +43,7 @@ func code(err error) string {
 
 // explain applies the type's knowledge to the error of a create or a write, and hides secrets in it.
 func (t *Type) explain(ctx context.Context, err error, reply session.Reply, params value.Map) error {
-	for _, young := range t.Young {
+	for _, young := range t.RetryCodes {
 		err = Retype(err, young, func(e *resource.Error) { e.Young = true })
 	}
 	if err != nil && t.Refused != nil {

@@ -14,7 +14,7 @@ import (
 // Find implements resource.Finder.
 func (p *Provider) Find(ctx context.Context, q resource.Query) ([]resource.Candidate, error) {
 	s := p.Type.Schema
-	key, named := s.KeyOf(Join(q.Like, asParams(q.Key)), "")
+	key, named := s.KeyOf(Join(q.Like, KeyParams(q.Key)), "")
 	switch {
 	case named && s.KeyByParams():
 		return p.findByName(ctx, q, key)
@@ -36,7 +36,7 @@ func (p *Provider) Find(ctx context.Context, q resource.Query) ([]resource.Candi
 			}
 			return session.SkipGone(err) // since it was listed
 		})
-		if len(s.Parent) > 0 {
+		if len(p.within()) > 0 {
 			err = session.SkipGone(err) // what is not there has no children
 		}
 		if err != nil {
@@ -110,9 +110,11 @@ func (p *Provider) lookup(ctx context.Context, q resource.Query) ([]resource.Can
 	return found, nil
 }
 
+func (t *Type) within() []string { return slices.Concat(t.Schema.Parent, t.Within) }
+
 // parents are where a query looks.
 func (p *Provider) parents(ctx context.Context, key resource.Key) ([]resource.Key, error) {
-	for _, name := range append(slices.Clone(p.Type.Schema.Parent), p.Type.Schema.Natural...) {
+	for _, name := range slices.Concat(p.within(), p.Type.Schema.Natural) {
 		if key[name] != "" {
 			continue
 		}
@@ -143,7 +145,7 @@ func (p *Provider) judge(q resource.Query, o *resource.Observation) (resource.Ca
 // Each visits every object, or every one in a parent, over all pages.
 func (p *Provider) Each(ctx context.Context, parent resource.Key, visit func(*resource.Observation) error) error {
 	in := value.Map{}
-	for _, name := range p.Type.Schema.Parent {
+	for _, name := range p.within() {
 		if parent[name] != "" {
 			in[name] = value.Of(parent[name])
 		}
@@ -152,7 +154,10 @@ func (p *Provider) Each(ctx context.Context, parent resource.Key, visit func(*re
 	op.Items = cmp.Or(op.Items, p.spell("Items"))
 	return p.pages(ctx, op, in, func(answer value.Map, reply session.Reply) (bool, error) {
 		for _, item := range api.Items(answer[op.Items]) {
-			o, err := p.observe(item.Fields(), parent, reply.ServedAt, op.Name)
+			o, err := p.listed(ctx, item, parent, reply)
+			if session.Gone(err) {
+				continue
+			}
 			if err == nil {
 				err = visit(o)
 			}
@@ -162,4 +167,13 @@ func (p *Provider) Each(ctx context.Context, parent resource.Key, visit func(*re
 		}
 		return false, nil
 	})
+}
+
+// listed observes one item of a list. If the list has only names, that takes a read.
+func (p *Provider) listed(ctx context.Context, item value.Value, parent resource.Key, reply session.Reply) (*resource.Observation, error) {
+	if !p.ListsNames {
+		return p.observe(item.Fields(), parent, reply.ServedAt, p.List.Name)
+	}
+	o, _, err := p.Head(ctx, resource.Key{p.id(): item.Reveal()})
+	return o, err
 }

@@ -53,8 +53,8 @@ func (t *Type) members(params value.Map) value.Map {
 			typed[name] = t.encode(name, t.Schema.Param(name), v)
 		}
 	}
-	if t.Send != nil {
-		typed = t.Send(typed)
+	if t.ToAPI != nil {
+		typed = t.ToAPI(typed)
 	}
 	out := value.Map{}
 	for name, v := range typed {
@@ -63,17 +63,23 @@ func (t *Type) members(params value.Map) value.Map {
 	return out
 }
 
+// Encode gives v the JSON types that f names, and renames nothing.
+func Encode(f *resource.Field, v value.Value) value.Value { return new(Type).encode("", f, v) }
+
+// Decode gives a response the types that f names, and drops members that f lacks.
+func Decode(f *resource.Field, v value.Value) value.Value { return new(Type).decode("", f, v) }
+
 // encode gives a property the JSON type that its schema names, however the template wrote it.
 func (t *Type) encode(name string, f *resource.Field, v value.Value) value.Value {
 	switch {
 	case f == nil || !wire.Set(v):
 	case f.Type == resource.TInt || f.Type == resource.TNumber:
-		return keep(v, value.Num(v.Reveal()))
+		return wire.Like(v, value.Num(v.Reveal()))
 	case f.Type == resource.TBool:
-		return keep(v, value.Of(strings.EqualFold(v.Reveal(), "true")))
+		return wire.Like(v, value.Of(strings.EqualFold(v.Reveal(), "true")))
 	case f.Type == resource.TString || f.Type == resource.TJSON:
 		if text, err := wire.Document(v); err == nil {
-			return keep(v, value.Of(text))
+			return wire.Like(v, value.Of(text))
 		}
 	case f.Type == resource.TList && v.Kind() == value.List:
 		return MapItems(v, func(e value.Value) value.Value { return t.encode(name, f.Elem, e) })
@@ -91,14 +97,6 @@ func (t *Type) encode(name string, f *resource.Field, v value.Value) value.Value
 	return v
 }
 
-// keep returns now, as secret as was.
-func keep(was, now value.Value) value.Value {
-	if was.Sensitive() {
-		return now.AsSensitive()
-	}
-	return now
-}
-
 // params are the params, outputs and keys in an answer. What it left out is absent.
 func (t *Type) params(answer value.Map) value.Map {
 	named, names := Join(answer, nil), t.names()
@@ -107,8 +105,8 @@ func (t *Type) params(answer value.Map) value.Map {
 			named[name] = v
 		}
 	}
-	if t.Got != nil {
-		named = t.Got(named)
+	if t.FromAPI != nil {
+		named = t.FromAPI(named)
 	}
 	out := value.Map{}
 	for _, name := range names {
@@ -121,9 +119,11 @@ func (t *Type) params(answer value.Map) value.Map {
 
 // names are all that an answer may tell of an object.
 func (t *Type) names() []string {
-	names := slices.Clone(t.Schema.Key)
-	if t.Created != "" {
-		names = append(names, t.Created)
+	names := slices.Concat(t.Schema.Key, t.Required)
+	for _, name := range []string{t.Created, t.UniqueID} {
+		if name != "" {
+			names = append(names, name)
+		}
 	}
 	for i := range t.Schema.Params {
 		names = append(names, t.Schema.Params[i].Name)
@@ -194,16 +194,35 @@ func Texts(m value.Map) value.Map {
 	out := value.Map{}
 	for name, v := range m {
 		if text, err := wire.Document(v); err == nil && wire.Set(v) {
-			out[name] = keep(v, value.Of(text))
+			out[name] = wire.Like(v, value.Of(text))
 		}
 	}
 	return out
 }
 
-func asParams(key resource.Key) value.Map {
+// KeyParams returns a key as params.
+func KeyParams(key resource.Key) value.Map {
 	m := value.Map{}
 	for name, text := range key {
 		m[name] = value.Of(text)
 	}
 	return m
+}
+
+// Edit converts each object at a dotted path, which may lead through lists. Where nothing is there, nothing changes.
+func Edit(m value.Map, path string, convert func(value.Map) value.Map) value.Map {
+	if path == "" {
+		return convert(m)
+	}
+	name, rest, _ := strings.Cut(path, ".")
+	one := func(v value.Value) value.Value {
+		if v.Kind() != value.Object {
+			return v
+		}
+		return value.OfMap(Edit(v.Fields(), rest, convert))
+	}
+	if m[name].Kind() == value.List {
+		return m.With(name, MapItems(m[name], one))
+	}
+	return m.With(name, one(m[name]))
 }

@@ -20,6 +20,7 @@ type Type struct {
 	// List returns all objects, or all in a parent. A type without it is only looked up by its key.
 	Create, Read, Delete, List Op
 	Parts                      []Part
+	PartsOf                    func(*resource.Observation) []Part // more parts, which depend on the object
 	Writes                     []Write
 	Tags                       Tags
 
@@ -29,8 +30,8 @@ type Type struct {
 	Spell func(string) string
 	// Renames overrides Spell for "Name" or "Parent.Name". Dots nest the member: "ExpirationInDays": "Expiration.Days".
 	Renames map[string]string
-	// Send and Got convert what differs by more than its name.
-	Send, Got func(value.Map) value.Map
+	// ToAPI and FromAPI convert what differs by more than its name.
+	ToAPI, FromAPI func(value.Map) value.Map
 	// Normalize rewrites params into the one form that reads return.
 	Normalize func(value.Map) value.Map
 
@@ -40,6 +41,9 @@ type Type struct {
 	Address func(ctx context.Context, key value.Map) (value.Map, error)
 	// Lookup returns the keys that a natural key may stand for; nil where List tells.
 	Lookup func(context.Context, resource.Query) ([]resource.Key, error)
+	// Within names the params that List takes besides Schema.Parent.
+	Within     []string
+	ListsNames bool // List returns names, not objects
 	// Parents lists where to search when a query names no parent; nil searches nowhere.
 	Parents func(context.Context) ([]resource.Key, error)
 
@@ -50,34 +54,41 @@ type Type struct {
 	Required []string // an answer without these is invalid
 	Keyless  bool     // a read does not repeat the key
 	Hidden   []string // params that an answer may leave out although they are set
-	Parallel bool     // read the parts at the same time
+	// Unavailable says why a part that failed with err cannot be read for now; "" treats err as usual.
+	Unavailable func(answer value.Map, part value.Path, err error) string
 	// Holds says how much data is in the object.
 	Holds func(answer value.Map) string
 	// Ready says whether the service has finished its work; nil where it has when it answers.
 	Ready func(answer value.Map) (ready bool, why string)
 	// Failed says that the service has given up on it (S41).
 	Failed func(answer value.Map) bool
-	// Seen corrects an observation before its parts are read; More adds what no Part can describe.
-	Seen func(*resource.Observation)
-	More func(context.Context, *resource.Observation) error
+	// Adjust corrects an observation before its parts are read; ReadMore adds what no Part can describe.
+	Adjust   func(o *resource.Observation, answer value.Map)
+	ReadMore func(ctx context.Context, o *resource.Observation, answer value.Map) error
 	// Obstacles finds what would make the delete fail. It ignores errors, because the delete itself will tell.
 	Obstacles func(ctx context.Context, address value.Map) []resource.Obstacle
 
 	// Changing it.
 
-	Silent   bool     // the answer of a create does not name the object
-	Identify bool     // read the identity right after the create, for endpoints that drop the tags of a create
-	Taken    []string // codes of a refused create that mean "exists", if a search finds something
-	Young    []string // codes that a dependency created moments ago, such as a role, may explain
+	SilentCreate bool     // the answer of a create does not name the object
+	Identify     bool     // read the identity right after the create, for endpoints that drop the tags of a create
+	ExistsCodes  []string // codes of a refused create that mean "exists", if a search finds something
+	RetryCodes   []string // codes that a dependency created moments ago, such as a role, may explain
+	// Validate rejects a change that no call can make, before anything is sent.
+	Validate func(resource.Change) error
+	// Matches replaces the exact comparison that identifies an object without identity or nonce (S20).
+	Matches func(recorded value.Map, o *resource.Observation) bool
+	// BeforeDelete runs once the object is confirmed as ours. It may wait, refuse, or report that the delete is under way.
+	BeforeDelete func(ctx context.Context, o *resource.Observation, answer value.Map) (underWay bool, err error)
 	// Refused corrects the error of a create or a write, InUse that of a delete.
 	Refused func(ctx context.Context, err error, status int, params value.Map) error
 	InUse   func(ctx context.Context, err error, key resource.Key) error
 	// Clear holds, by param, operations that remove it; Drops those that remove one Member of it.
 	Clear, Drops map[string]Op
 	Merges       []string // params of which the service keeps what an update leaves out
-	// Reset is written for an unset param without a default; Ask gets that value from the service.
-	Reset map[string]func(desired value.Map) value.Value
-	Ask   map[string]func(context.Context, resource.Key) (value.Value, error)
+	// Reset is written for an unset param without a default; FetchDefault gets that value from the service.
+	Reset        map[string]func(desired value.Map) value.Value
+	FetchDefault map[string]func(context.Context, resource.Key) (value.Value, error)
 }
 
 // Part is a separate read for some params.
@@ -86,15 +97,19 @@ type Part struct {
 	Params []string
 	// If decides from the object's own answer whether the call is needed; nil for always.
 	If func(answer value.Map) bool
+	// Store puts the response into the observation. The default copies Params by name.
+	Store   func(o *resource.Observation, answer value.Map)
+	Path    value.Path // where a failure leaves its gap, if the part is nested in a param
+	Settles bool       // the part decides readiness, so brief reads need it too
 }
 
 // Write is an operation that changes some params.
 type Write struct {
 	Op
-	Params     []string // nil: every mutable param that no other write has
-	Together   []string // params that are all sent when one is
-	Everything bool     // the call replaces the object, so all its params are sent
-	Later      bool     // the create cannot carry these params
+	Params      []string // nil: every mutable param that no other write has
+	Together    []string // params that are all sent when one is
+	Everything  bool     // the call replaces the object, so all its params are sent
+	AfterCreate bool     // the create cannot carry these params
 	// Unless reports that an object with these params does not take the call.
 	Unless func(params value.Map) bool
 	// Steps are the calls, where one call with all params does not do.
@@ -109,6 +124,7 @@ type Write struct {
 type Step struct {
 	Op      Op // that of the write where it has no name
 	Detail  string
+	Params  []string // what the call changes; nil for all changed params of the write
 	Members value.Map
 }
 
@@ -132,7 +148,10 @@ func (p *Provider) Expand(_ context.Context, params value.Map) (value.Map, error
 // Described completes the schema with what the table says about calls.
 func (t Type) Described() Type {
 	s := t.Schema
-	s.Create, s.Delete, s.Settles, s.Unsent = t.Create.Name, t.Delete.Name, t.Ready != nil, t.unsent
+	s.Create, s.Delete, s.Settles = t.Create.Name, t.Delete.Name, t.Ready != nil
+	if s.Unsent == nil {
+		s.Unsent = t.unsent
+	}
 	s.Obstacles = t.Obstacles != nil
 	return t
 }

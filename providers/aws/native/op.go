@@ -33,6 +33,12 @@ type Op struct {
 	Token, Next string
 	// None are error codes that mean "there is none": an empty answer to a read, success for a removal.
 	None []string
+	// Needs is the dotted path of a member without which a read's response is invalid.
+	Needs string
+	// Check finds failures inside a successful response.
+	Check func(sent, answer value.Map, reply session.Reply) error
+	// Optional marks a read that emulators may lack. Their server errors are not retried.
+	Optional bool
 }
 
 // at fills params into the path, and returns those that are not in it.
@@ -60,16 +66,25 @@ func (op Op) object(answer, address value.Map) value.Map {
 
 func (t *Type) address(ctx context.Context, key resource.Key) (value.Map, error) {
 	if t.Address == nil {
-		return asParams(key), nil
+		return KeyParams(key), nil
 	}
-	return t.Address(ctx, asParams(key))
+	return t.Address(ctx, KeyParams(key))
 }
 
-// call sends one request. once turns retries off (S10, S20).
+// call sends one request and validates the response. once turns retries off (S10, S20).
 func (t *Type) call(ctx context.Context, op Op, params value.Map, once bool) (value.Map, session.Reply, error) {
-	answer, reply, err := t.send(ctx, op, params, once)
-	if slices.Contains(op.None, code(err)) {
+	answer, reply, err := t.send(ctx, op, params, once || op.Optional)
+	if op.Optional && (resource.Is(err, resource.Throttled) || resource.Is(err, resource.Uncertain)) && !session.Unserved(err) {
+		answer, reply, err = t.send(ctx, op, params, once)
+	}
+	switch {
+	case slices.Contains(op.None, code(err)):
 		return value.Map{}, reply, nil
+	case err != nil:
+	case op.Needs != "" && wire.Empty(Get(answer, op.Needs)):
+		err = session.Invalid(op.Name, "the response has no "+op.Needs)
+	case op.Check != nil:
+		err = op.Check(params, answer, reply)
 	}
 	return answer, reply, err
 }

@@ -1,8 +1,8 @@
 package native
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"sync"
 
@@ -12,52 +12,91 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// complete reads the tags and parts. A denied or unsupported call leaves a gap (S30).
+// complete reads tags, parts and obstacles at the same time. A denied or unsupported call leaves a gap (S30).
 func (p *Provider) complete(ctx context.Context, o *resource.Observation, at, answer value.Map) error {
 	if p.Obstacles != nil && resource.NeedOf(ctx).Obstacles {
 		var wg sync.WaitGroup
 		wg.Go(func() { o.Obstacles = p.Obstacles(ctx, at) })
 		defer wg.Wait()
 	}
-	err := p.readTags(ctx, o)
-	if err == nil {
-		err = p.readParts(ctx, o, at, answer)
-	}
-	if err == nil && p.More != nil {
-		err = p.More(ctx, o)
-	}
-	if !session.Gone(err) {
+	failures := p.readParts(ctx, o, at, answer)
+	if err := p.leaveGaps(ctx, o, answer, failures); err != nil || p.ReadMore == nil {
 		return err
 	}
-	// Only the object's own read may say that it is gone.
-	if _, _, err := p.head(ctx, o.Key, at); err != nil {
-		return err
+	err := p.ReadMore(ctx, o, answer)
+	if session.Gone(err) {
+		return p.leaveGaps(ctx, o, answer, []failure{{err: err}})
 	}
-	return &resource.Error{Kind: resource.NotReady, Op: p.Type.Read.Name, Executed: resource.No, Err: errors.New("it changed while it was read; try again")}
+	return err
 }
 
-func (p *Provider) readParts(ctx context.Context, o *resource.Observation, at, answer value.Map) error {
-	answers, errs := make([]value.Map, len(p.Parts)), make([]error, len(p.Parts))
+// failure is a part that could not be read.
+type failure struct {
+	path value.Path
+	err  error
+}
+
+// neededParts leaves out the parts that the caller does not use.
+func (p *Provider) neededParts(ctx context.Context, o *resource.Observation, answer value.Map) []Part {
+	parts := slices.Clone(p.Parts)
+	if p.PartsOf != nil {
+		parts = append(parts, p.PartsOf(o)...)
+	}
+	return slices.DeleteFunc(parts, func(part Part) bool {
+		return part.If != nil && !part.If(answer) ||
+			resource.Brief(ctx) && !(part.Settles && o.Ready) ||
+			!slices.ContainsFunc(part.Params, resource.NeedOf(ctx).Param)
+	})
+}
+
+func (p *Provider) readParts(ctx context.Context, o *resource.Observation, at, answer value.Map) (failures []failure) {
+	parts := p.neededParts(ctx, o, answer)
+	answers, errs := make([]value.Map, len(parts)), make([]error, len(parts))
 	var wg sync.WaitGroup
-	for i, part := range p.Parts {
-		if (part.If == nil || part.If(answer)) && slices.ContainsFunc(part.Params, resource.NeedOf(ctx).Param) {
-			wg.Go(func() { answers[i], errs[i] = p.All(ctx, part.Op, at) })
-		}
-		if !p.Parallel {
-			wg.Wait()
-		}
+	for i, part := range parts {
+		wg.Go(func() { answers[i], errs[i] = p.All(ctx, part.Op, at) })
+	}
+	// A brief read needs no tags if the create returned an identity to compare with.
+	if !resource.Brief(ctx) || p.SilentCreate || o.Identity.IsZero() {
+		failures = p.readTags(ctx, o)
 	}
 	wg.Wait()
-	for i, part := range p.Parts {
+	for i, part := range parts {
+		if errs[i] == nil && part.Store != nil {
+			part.Store(o, answers[i])
+			continue
+		}
 		got := p.params(answers[i])
 		for _, name := range part.Params {
 			if errs[i] != nil {
-				if err := session.Gap(o, value.Path(name), errs[i]); err != nil {
-					return err
-				}
+				failures = append(failures, failure{cmp.Or(part.Path, value.Path(name)), errs[i]})
 			} else if wire.Set(got[name]) {
 				o.Params[name] = got[name]
 			}
+		}
+	}
+	return failures
+}
+
+// leaveGaps turns failures into gaps where it can, and returns the first that it cannot.
+func (p *Provider) leaveGaps(ctx context.Context, o *resource.Observation, answer value.Map, failures []failure) error {
+	if slices.ContainsFunc(failures, func(f failure) bool { return session.Gone(f.err) }) {
+		if _, _, err := p.Head(ctx, o.Key); err != nil { // only the object's own read may say that it is gone
+			return err
+		}
+	}
+	for _, f := range failures {
+		if p.Unavailable != nil {
+			if why := p.Unavailable(answer, f.path, f.err); why != "" {
+				o.Gaps[f.path] = resource.Gap{Kind: resource.GapNotReturned, Reason: why}
+				continue
+			}
+		}
+		if session.Gone(f.err) {
+			return NotSent(resource.NotReady, p.Type.Read.Name, "it changed during the read; try again")
+		}
+		if err := session.Gap(o, f.path, f.err); err != nil {
+			return err
 		}
 	}
 	return nil

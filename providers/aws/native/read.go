@@ -2,9 +2,7 @@ package native
 
 import (
 	"context"
-	"math"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -30,7 +28,15 @@ func (p *Provider) Read(ctx context.Context, key resource.Key) (*resource.Observ
 	return o, nil
 }
 
-// head reads the object itself, without its parts.
+// Head reads the object without its parts, and also returns the response.
+func (p *Provider) Head(ctx context.Context, key resource.Key) (*resource.Observation, value.Map, error) {
+	at, err := p.address(ctx, key)
+	if err != nil {
+		return nil, nil, err
+	}
+	return p.head(ctx, key, at)
+}
+
 func (p *Provider) head(ctx context.Context, key resource.Key, at value.Map) (*resource.Observation, value.Map, error) {
 	op := p.Type.Read
 	answer, reply, err := p.one(ctx, op, at)
@@ -79,10 +85,12 @@ func (t *Type) observe(answer value.Map, parent resource.Key, served time.Time, 
 			o.Params[name] = v
 		}
 	}
-	o.CreatedAt = moment(got[t.Created])
+	o.CreatedAt = wire.Time(got[t.Created])
 	o.Identity = resource.Identity{UniqueID: got.Text(t.UniqueID), CreatedAt: o.CreatedAt}
 	if t.Schema.TagParam != "" && t.Tags.Read.Name == "" {
 		t.tagged(o, got[t.Schema.TagParam], source)
+	} else if t.Tags.Inline && !wire.Empty(answer["Tags"]) {
+		t.tagged(o, answer["Tags"], source)
 	}
 	for _, name := range t.Hidden {
 		if !o.Params[name].IsSet() {
@@ -96,20 +104,8 @@ func (t *Type) observe(answer value.Map, parent resource.Key, served time.Time, 
 	if t.Holds != nil {
 		o.Holds = t.Holds(answer)
 	}
-	if t.Seen != nil {
-		t.Seen(o)
+	if t.Adjust != nil {
+		t.Adjust(o, answer)
 	}
 	return o, nil
-}
-
-// moment reads a time: seconds or milliseconds since 1970, or text.
-func moment(v value.Value) time.Time {
-	if n, err := strconv.ParseFloat(v.Reveal(), 64); err == nil {
-		if n < 1e11 { // as milliseconds that would be before 1974
-			n *= 1000
-		}
-		return time.UnixMilli(int64(math.Round(n))).UTC()
-	}
-	at, _ := time.Parse(time.RFC3339, v.Reveal())
-	return at.UTC()
 }

@@ -82,7 +82,7 @@ func (s *Spread) unsent(params value.Map) (lists []string) {
 
 // Read implements resource.Provider. The document is the first one found; the lists name the objects that have that document.
 func (p *spread) Read(ctx context.Context, key resource.Key) (*resource.Observation, error) {
-	o := &resource.Observation{Key: key, Params: asParams(key).Without(p.Over...), Output: value.Map{}, Gaps: map[value.Path]resource.Gap{}, Ready: true,
+	o := &resource.Observation{Key: key, Params: KeyParams(key).Without(p.Over...), Output: value.Map{}, Gaps: map[value.Path]resource.Gap{}, Ready: true,
 		Sources: map[string]string{"object": p.Spread.Schema.Create}}
 	for _, at := range p.places(key) {
 		doc, reply, err := p.Get(ctx, at)
@@ -192,7 +192,7 @@ func (p *spread) remove(ctx context.Context, d resource.Delete, at Place) error 
 		return err
 	}
 	if !wire.Set(doc) {
-		return &resource.Error{Kind: resource.NotFound, Op: p.Spread.Schema.Delete, Executed: resource.No, Err: errors.New("it has none")}
+		return NotSent(resource.NotFound, p.Spread.Schema.Delete, "it has none")
 	}
 	if err := p.confirm(d, &resource.Observation{Params: value.Map{p.Document: doc}}); err != nil {
 		return err

@@ -18,6 +18,11 @@ func (p *Provider) Sync(c resource.Change) ([]resource.Call, error) {
 	if err := wire.Whole("sync "+s.Type, wire.Pick(c.Desired, c.Write)); err != nil {
 		return nil, err
 	}
+	if p.Validate != nil {
+		if err := p.Validate(c); err != nil {
+			return nil, err
+		}
+	}
 	if err := p.check("sync "+s.Type, c.Desired, c.Write); err != nil {
 		return nil, err
 	}
@@ -54,7 +59,7 @@ func (p *Provider) write(w Write, c resource.Change) []resource.Call {
 	in, params := value.Map{}, []string(nil)
 	for _, name := range own {
 		v := p.wanted(name, c)
-		if (w.Everything || slices.Contains(write, name)) && (wire.Set(v) || p.Ask[name] != nil) {
+		if (w.Everything || slices.Contains(write, name)) && (wire.Set(v) || p.FetchDefault[name] != nil) {
 			in[name], params = v, append(params, name)
 		}
 	}
@@ -79,14 +84,17 @@ func (p *Provider) steps(w Write, c resource.Change, write []string) []resource.
 		if op.Name == "" {
 			op = w.Op
 		}
-		calls = append(calls, resource.Call{Name: op.Name, Detail: s.Detail, Params: write, Run: func(ctx context.Context) error {
+		if s.Params == nil {
+			s.Params = write
+		}
+		calls = append(calls, resource.Call{Name: op.Name, Detail: s.Detail, Params: s.Params, Run: func(ctx context.Context) error {
 			at, err := p.address(ctx, c.Key)
 			if err != nil {
 				return err
 			}
 			maps.Copy(at, s.Members)
 			_, reply, err := p.call(ctx, op, at, false)
-			return p.explain(ctx, err, reply, c.Desired)
+			return wire.Conceal(p.explain(ctx, err, reply, Join(c.Desired, s.Members)), c.Desired)
 		}})
 	}
 	return calls
@@ -176,10 +184,7 @@ func (t *Type) wanted(name string, c resource.Change) value.Value {
 // merged is a map or an object for a service that keeps what is not mentioned: what config no longer sets is written as nothing, or as
 // what the service fills in.
 func merged(f *resource.Field, desired, recorded value.Value) value.Value {
-	m := value.Map{}
-	for name, v := range desired.Fields() {
-		m[name] = v
-	}
+	m := Join(desired.Fields(), nil)
 	for name := range recorded.Fields() {
 		if wire.Set(m[name]) {
 			continue
@@ -204,7 +209,7 @@ func (p *Provider) change(op Op, c resource.Change, in value.Map, params []strin
 		}
 		for name, v := range in {
 			if !wire.Set(v) {
-				if v, err = p.Ask[name](ctx, c.Key); err != nil {
+				if v, err = p.FetchDefault[name](ctx, c.Key); err != nil {
 					return err
 				}
 			}

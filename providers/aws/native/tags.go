@@ -9,7 +9,6 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
-	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
 
@@ -19,6 +18,7 @@ type Tags struct {
 	Add, Remove Op   // get the address with Tags or TagKeys
 	Replace     Op   // instead of those two, where the service only takes the whole set
 	List        bool // operations take a list of Key and Value, not a map
+	Inline      bool // tags come with the object, and Read only confirms that there are none
 	Fold        bool // the service compares names without case
 	// Address tells these operations where an object is, from its key and outputs; nil where the type's address does.
 	Address func(ctx context.Context, object value.Map) (value.Map, error)
@@ -28,7 +28,14 @@ func (t *Type) tagAddress(ctx context.Context, key resource.Key, output value.Ma
 	if t.Tags.Address == nil {
 		return t.address(ctx, key)
 	}
-	return t.Tags.Address(ctx, Join(output, asParams(key)))
+	return t.Tags.Address(ctx, Join(output, KeyParams(key)))
+}
+
+// ARNAs returns a Tags.Address that sends the output Arn as the given member.
+func ARNAs(member string) func(context.Context, value.Map) (value.Map, error) {
+	return func(_ context.Context, object value.Map) (value.Map, error) {
+		return value.Map{member: object["Arn"]}, nil
+	}
 }
 
 // write is tags as operations take them.
@@ -39,10 +46,14 @@ func (t Tags) write(tags map[string]string) value.Value {
 	return value.Of(tags)
 }
 
-// readTags is fetchTags that leaves a gap where the tags cannot be read.
-func (p *Provider) readTags(ctx context.Context, o *resource.Observation) error {
+// readTags is fetchTags for callers that can do with a gap.
+func (p *Provider) readTags(ctx context.Context, o *resource.Observation) []failure {
+	path := value.Path(p.Type.Schema.TagParam)
+	if _, refused := o.Gaps[path]; refused {
+		return nil
+	}
 	if err := p.fetchTags(ctx, o); err != nil {
-		return session.Gap(o, value.Path(p.Type.Schema.TagParam), err)
+		return []failure{{path, err}}
 	}
 	return nil
 }
@@ -50,7 +61,7 @@ func (p *Provider) readTags(ctx context.Context, o *resource.Observation) error 
 // fetchTags reads the tags, where that takes a call.
 func (p *Provider) fetchTags(ctx context.Context, o *resource.Observation) error {
 	op := p.Tags.Read
-	if op.Name == "" {
+	if op.Name == "" || o.Owner != nil {
 		return nil
 	}
 	o.Sources["tags"] = op.Name
@@ -111,11 +122,7 @@ func (p *Provider) retag(c resource.Change, detail string, set map[string]string
 
 // replaceTags reads the set right before it writes it, so that tags of others survive (S26).
 func (p *Provider) replaceTags(ctx context.Context, c resource.Change, set map[string]string, remove []string) error {
-	at, err := p.address(ctx, c.Key)
-	if err != nil {
-		return err
-	}
-	o, _, err := p.head(ctx, c.Key, at)
+	o, _, err := p.Head(ctx, c.Key)
 	if err == nil {
 		err = p.fetchTags(ctx, o)
 	}

@@ -67,7 +67,7 @@ func (p *provider) find(ctx context.Context, key resource.Key) (found []value.Ma
 			}
 			served, query = reply.ServedAt, next(answer, name, kind)
 			for _, r := range api.Items(answer["ResourceRecordSets"].Get("ResourceRecordSet")) {
-				if m := p.shaped(r.Fields()); idOf(m) == id {
+				if m := p.fromAPI(r.Fields()); idOf(m) == id {
 					found, query = append(found, m), nil
 				}
 			}
@@ -84,14 +84,11 @@ func next(answer value.Map, name, kind string) url.Values {
 	return url.Values{"name": {name}, "type": {kind}, "identifier": {answer.Text("NextRecordIdentifier")}}
 }
 
-// shaped is a record of an answer in the shape of a template.
-func (p *provider) shaped(m value.Map) value.Map {
+// fromAPI is a record of an answer in the shape of a template.
+func (p *provider) fromAPI(m value.Map) value.Map {
 	if records, ok := m["ResourceRecords"]; ok {
-		var texts []value.Value
-		for _, r := range api.Items(records.Get("ResourceRecord")) {
-			texts = append(texts, r.Get("Value"))
-		}
-		m = m.With("ResourceRecords", value.ListOf(texts...))
+		text := func(r value.Value) value.Value { return r.Get("Value") }
+		m = m.With("ResourceRecords", native.MapItems(records.Get("ResourceRecord"), text))
 	}
 	if m["AliasTarget"].IsSet() {
 		m = m.Without("TTL") // an alias has that of its target, and some answers say 0
@@ -100,25 +97,8 @@ func (p *provider) shaped(m value.Map) value.Map {
 	if p.schema.Type == group {
 		fields = p.schema.Param("RecordSets").Elem.Fields
 	}
-	return spelled(typed(&resource.Field{Type: resource.TObject, Fields: fields}, value.OfMap(m))).Fields()
-}
-
-// typed gives the texts of an answer the types of the schema.
-func typed(f *resource.Field, v value.Value) value.Value {
-	switch {
-	case f == nil:
-	case v.Kind() == value.Object:
-		m := value.Map{}
-		for name, e := range v.Fields() {
-			m[name] = typed(f.Lookup(name), e)
-		}
-		return value.OfMap(m)
-	case f.Type == resource.TInt:
-		return value.Num(v.Reveal())
-	case f.Type == resource.TBool:
-		return value.Of(strings.EqualFold(v.Reveal(), "true"))
-	}
-	return v
+	record := native.Decode(&resource.Field{Type: resource.TObject, Fields: fields}, value.OfMap(m))
+	return normalized(value.OfMap(native.Join(m, record.Fields()))).Fields() // a delete must repeat members that the schema lacks
 }
 
 // sameRecord reports whether two records say the same.
@@ -145,14 +125,14 @@ func canonical(v value.Value) value.Value {
 	return value.Of(v.Reveal())
 }
 
-// one is one change of a batch.
-type one struct {
+// recordChange is one entry of a batch.
+type recordChange struct {
 	action string
 	record value.Map
 }
 
 // change sends a batch.
-func (p *provider) change(ctx context.Context, zone string, changes []one, comment string) (session.Reply, error) {
+func (p *provider) change(ctx context.Context, zone string, changes []recordChange, comment string) (session.Reply, error) {
 	id, err := p.zoneID(ctx, zone)
 	if err != nil {
 		return session.Reply{}, err
@@ -162,7 +142,7 @@ func (p *provider) change(ctx context.Context, zone string, changes []one, comme
 	return reply, err
 }
 
-func batch(changes []one, comment string) []byte {
+func batch(changes []recordChange, comment string) []byte {
 	var all []value.Value
 	for _, c := range changes {
 		r := c.record.Without("ResourceRecords")

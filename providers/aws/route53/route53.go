@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/cloudcontrol"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
@@ -60,15 +61,15 @@ func schemaOf(name string) *resource.Schema {
 	s.Window, s.Deadlines = 30*time.Second, resource.Deadlines{Call: 30 * time.Second, Settle: time.Minute, Delete: time.Minute}
 	s.DataBearing, s.Data = false, ""
 	s.Derived = map[string][]string{"Zone": {"HostedZoneId", "HostedZoneName"}, "Records": {"Name", "Type", "SetIdentifier"}}
-	s.Unsupported = map[string]string{"Id": "CloudFormation makes it up, and the service does not know it"}
+	s.Unsupported = map[string]string{"Id": "only CloudFormation provides it"}
 	s.Doc, s.Ref = "A DNS record of a hosted zone.", "Name"
 	if name == group {
 		s.Derived["Records"] = []string{"RecordSets"}
 		s.Doc, s.Ref = "DNS records of one hosted zone that change together.", "Records"
 		s.Param("RecordSets").Set, s.Param("RecordSets").Mode = true, resource.Mutable
-		spell(s.Param("RecordSets").Elem.Fields)
+		annotate(s.Param("RecordSets").Elem.Fields)
 	}
-	spell(s.Params)
+	annotate(s.Params)
 	for i := range s.Params {
 		if s.Params[i].Mode = resource.Mutable; slices.Contains(fixed, s.Params[i].Name) {
 			s.Params[i].Mode = resource.Immutable
@@ -83,8 +84,8 @@ func schemaOf(name string) *resource.Schema {
 // fixed are the params whose change replaces a record. Another type does not: a CNAME can take the place of an address only in one batch.
 var fixed = []string{"HostedZoneId", "HostedZoneName", "Name"}
 
-// spell says what the registry does not.
-func spell(fields []resource.Field) {
+// annotate adds what the registry does not.
+func annotate(fields []resource.Field) {
 	for i := range fields {
 		f := &fields[i]
 		switch f.Name {
@@ -113,13 +114,13 @@ func (p *provider) Schema() *resource.Schema { return p.schema }
 
 // Expand implements resource.Expander: it says which zone and records are meant, and spells names in one way, as a read does.
 func (p *provider) Expand(_ context.Context, params value.Map) (value.Map, error) {
-	params = spelled(value.OfMap(params)).Fields()
+	params = normalized(value.OfMap(params)).Fields()
 	zone := params["HostedZoneId"]
 	if !wire.Set(zone) {
 		zone = params["HostedZoneName"]
 	}
 	if !wire.Set(zone) {
-		return nil, &resource.Error{Kind: resource.Rejected, Op: "read " + p.schema.Type, Executed: resource.No, Err: errors.New("HostedZoneId or HostedZoneName must say in which zone the record is")}
+		return nil, native.NotSent(resource.Rejected, "read "+p.schema.Type, "HostedZoneId or HostedZoneName must say in which zone the record is")
 	}
 	params = params.With("Zone", zone)
 	var ids []string
@@ -159,14 +160,10 @@ func dnsName(name string) string {
 	return strings.ReplaceAll(strings.TrimSuffix(strings.ToLower(name), "."), `\052`, "*")
 }
 
-// spelled has every name and zone in one spelling.
-func spelled(v value.Value) value.Value {
+// normalized has every name and zone in one spelling.
+func normalized(v value.Value) value.Value {
 	if v.Kind() == value.List {
-		items := slices.Clone(v.Items())
-		for i := range items {
-			items[i] = spelled(items[i])
-		}
-		return value.ListOf(items...)
+		return native.MapItems(v, normalized)
 	}
 	if v.Kind() != value.Object {
 		return v
@@ -176,7 +173,7 @@ func spelled(v value.Value) value.Value {
 		text, ok := e.Str()
 		switch {
 		case !ok:
-			e = spelled(e)
+			e = normalized(e)
 		case name == "Name" || name == "DNSName" || name == "HostedZoneName":
 			e = value.Of(dnsName(text))
 		case name == "HostedZoneId":
@@ -222,9 +219,9 @@ func (p *provider) Create(ctx context.Context, c resource.Create) (resource.Crea
 	if err := wire.Whole(change, c.Params); err != nil {
 		return resource.Created{}, err
 	}
-	var changes []one
+	var changes []recordChange
 	for _, r := range p.records(c.Params) {
-		changes = append(changes, one{"CREATE", r})
+		changes = append(changes, recordChange{"CREATE", r})
 	}
 	reply, err := p.change(ctx, c.Key["Zone"], changes, c.Params.Text("Comment"))
 	if e, ok := errors.AsType[*resource.Error](err); ok && e.Executed == resource.No {
@@ -260,12 +257,12 @@ func (p *provider) Sync(c resource.Change) ([]resource.Call, error) {
 		if err != nil {
 			return err
 		}
-		var changes []one
+		var changes []recordChange
 		for _, r := range old {
-			changes = append(changes, one{"DELETE", r})
+			changes = append(changes, recordChange{"DELETE", r})
 		}
 		for _, r := range p.records(c.Desired) {
-			changes = append(changes, one{"UPSERT", r})
+			changes = append(changes, recordChange{"UPSERT", r})
 		}
 		_, err = p.change(ctx, c.Key["Zone"], changes, c.Desired.Text("Comment"))
 		return wire.Conceal(err, c.Desired)
@@ -290,12 +287,12 @@ func (p *provider) Delete(ctx context.Context, d resource.Delete) error {
 	for _, r := range p.records(d.Recorded) {
 		recorded[idOf(r)] = r
 	}
-	var changes []one
+	var changes []recordChange
 	for _, r := range found {
 		if !sameRecord(recorded[idOf(r)], r) {
-			return &resource.Error{Kind: resource.IdentityMismatch, Op: change, Executed: resource.No, Err: errors.New(idOf(r) + " is not what was recorded; nothing was deleted")}
+			return native.NotSent(resource.IdentityMismatch, change, idOf(r)+" is not what was recorded; nothing was deleted")
 		}
-		changes = append(changes, one{"DELETE", r})
+		changes = append(changes, recordChange{"DELETE", r})
 	}
 	_, err = p.change(ctx, d.Key["Zone"], changes, "")
 	return err

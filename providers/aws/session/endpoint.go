@@ -50,7 +50,16 @@ func (s *Session) OwnEndpoint(ctx context.Context, label, region string) (string
 	if err != nil {
 		return "", fmt.Errorf("find the endpoint of %s: %w", label, err)
 	}
-	return "https://" + label + strings.TrimPrefix(at.URI.Host, "sts"), nil
+	rest := strings.TrimPrefix(at.URI.Host, "sts")
+	if fips && strings.HasPrefix(region, "us-gov-") { // there, services differ in whether the plain endpoint serves FIPS
+		switch label {
+		case "lambda", "cloudcontrolapi":
+			rest = "-fips" + strings.TrimPrefix(rest, "-fips")
+		case "events":
+			rest = strings.TrimPrefix(rest, "-fips")
+		}
+	}
+	return "https://" + label + rest, nil
 }
 
 // Variants reports which kind of AWS's own endpoints the configuration asks for.

@@ -7,8 +7,11 @@ import (
 	"bytes"
 	"encoding/json"
 	"errors"
+	"maps"
 	"math"
+	"strconv"
 	"strings"
+	"time"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
@@ -241,3 +244,42 @@ func Conceal(err error, params value.Map) error {
 	c.Err = errors.New(text)
 	return &c
 }
+
+// Time reads a time: seconds or milliseconds since 1970, or text.
+func Time(v value.Value) time.Time {
+	if n, err := strconv.ParseFloat(v.Reveal(), 64); err == nil {
+		if n < 1e11 { // as milliseconds that would be before 1974
+			n *= 1000
+		}
+		return time.UnixMilli(int64(math.Round(n))).UTC()
+	}
+	at, _ := time.Parse(time.RFC3339, v.Reveal())
+	return at.UTC()
+}
+
+// Like returns v, marked as sensitive if origin is.
+func Like(origin, v value.Value) value.Value {
+	if origin.Sensitive() {
+		return v.AsSensitive()
+	}
+	return v
+}
+
+// Compact returns m without its empty members.
+func Compact(m value.Map) value.Map {
+	m = maps.Clone(m)
+	maps.DeleteFunc(m, func(_ string, v value.Value) bool { return Empty(v) })
+	return m
+}
+
+// Index returns the items of a list by the text of one member.
+func Index(list value.Value, member string) value.Map {
+	items := value.Map{}
+	for _, item := range list.Items() {
+		items[Name(item.Get(member))] = item
+	}
+	return items
+}
+
+// Object returns an object with one member.
+func Object(name string, v any) value.Value { return value.OfMap(value.Map{name: value.Of(v)}) }
