@@ -5,7 +5,7 @@ STATICCHECK := honnef.co/go/tools/cmd/staticcheck@v0.8.2
 GORELEASER  := github.com/goreleaser/goreleaser/v2@v2.17.0
 RELEASE     := v0.1.0
 
-.PHONY: install dist test-dist publish-as build test race lint facts answers record golden screens crash stacks explore bench demo check
+.PHONY: install dist test-dist publish-as build test race lint facts answers golden screens crash stacks explore bench demo check
 
 build:
 	$(GO) build -ldflags '-X main.version=$(RELEASE)' -o bin/reclaim .
@@ -36,17 +36,17 @@ test:
 	$(GO) test ./...
 
 # What has something to race with: the packages that do things at the same time, without their tests that only drive moto or the aws CLI, only draw,
-# only compare what is printed, or repeat one run for every place at which it can die. The walk through the guide waits for windows of real time,
+# only compare what is printed, or repeat one run for every place at which it can die. The stories in tmux wait for windows of real time,
 # which a racing program overruns.
 RACING  := ./engine/deploy ./engine/plan ./engine/schedule ./store ./providers ./providers/aws/session ./providers/awssim ./providers/std/fs \
-	./ui/cli/... ./ui/text ./ui/tui/app ./ui/tui/screen/execution
-DRAWN   := TestHostile|TestEveryScreen|TestScreens|TestPictures|TestUnlistedKeys|TestListedKeys|TestPaletteHasEveryCommand|TestHistorySays|TestAPageAsMarkdown
+	./ui/cli/... ./ui/text ./ui/tui
+DRAWN   := TestHostile|TestScreens|TestNoLowerCaseKey|TestRandomKeys|TestAPageAsMarkdown
 PRINTED := TestReadingVerbs|TestTheCommandsThatGoOn|TestTextFromOutside|TestTextAndJSON|TestEveryVerbNames|TestEveryCommandOfThePages
 # On resume, bubbletea v2.1.1 sets its terminal again (initInput) while its own resize listener reads it. `make test` still runs this one.
 UPSTREAM := TestTheInterfaceIsSuspendedAndGoesOn
 # What is skipped below a test stands last: of the alternatives, -skip takes the first that may lead to something.
 race:
-	$(GO) test -race -vet=off -timeout 15m -skip 'TestMoto|CommandLine|TestTheWholeAppSurvives|TestExplore|TestTheGuideIsWalkedByKeys|TestScripts|TestARecordInAnyStatus|$(DRAWN)|$(PRINTED)|$(UPSTREAM)|/^moto$$' $(RACING)
+	$(GO) test -race -vet=off -timeout 15m -skip 'TestMoto|CommandLine|TestTheWholeAppSurvives|TestExplore|TestStory|TestScripts|TestARecordInAnyStatus|$(DRAWN)|$(PRINTED)|$(UPSTREAM)|/^moto$$' $(RACING)
 
 # Format, vet with and without crash points, staticcheck, and the directions of imports.
 lint:
@@ -56,11 +56,6 @@ lint:
 	$(GO) vet -tags crash,powercut,release ./...
 	$(GO) run $(STATICCHECK) ./...
 	$(GO) test -count=1 ./engine
-
-# Lets the program live through the story that its screens are drawn from, against the simulated cloud, and writes down what its interface is told:
-# testdata/events/shop.ndjson. Look at what changed; then make golden draws the screens anew.
-record:
-	RECLAIM_RECORD=1 $(GO) test -count=1 -run TestWhatTheInterfaceIsToldIsRecorded ./ui/cli/e2e
 
 # The one writer of golden files.
 golden:
@@ -79,9 +74,9 @@ answers: FILE ?= providers/aws/cloudcontrol/testdata/answers.jsonl
 answers:
 	$(GO) test -count=1 -run Answers -v ./providers/aws/cloudcontrol -args -answers '$(abspath $(FILE))'
 
-# Draws every screen: as text with its looks in testdata/screens, as SVG in docs/screens, and where the README and the guide show one.
+# Draws every screen again from runs against the simulated cloud: in testdata/screens, docs/screens and the pages that show one.
 screens:
-	RECLAIM_GOLDEN=1 $(GO) test -count=1 -run 'TestScreens|TestTheLegendOfTheScreens|TestPicturesOfScreens' ./ui/tui/app
+	RECLAIM_GOLDEN=1 $(GO) test -count=1 ./ui/tui
 
 # Kills a deploy, update, replace, rollback, recover and destroy at every recorded point, the steps of a local write by themselves, and
 # the whole life of a stack at 80 drawn moments, and, where moto is installed, its deploy against that at 20 moments spread over it. Before

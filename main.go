@@ -25,7 +25,6 @@ import (
 	"reclaim/store/locate"
 	"reclaim/ui/app"
 	"reclaim/ui/cli"
-	tui "reclaim/ui/tui/app"
 )
 
 // Set by the linker: -X main.version=1.2.3.
@@ -75,12 +74,11 @@ func program() *cli.App {
 	return &cli.App{
 		Build: build(),
 		Stdin: os.Stdin, Stdout: os.Stdout, Stderr: os.Stderr,
-		Terminal:  terminal(),
-		Signals:   signals,
-		Sim:       newSim,
-		Stacks:    exampleStacks(),
-		Interface: tui.Run,
-		Env:       environment(),
+		Terminal: terminal(),
+		Signals:  signals,
+		Sim:      newSim,
+		Stacks:   exampleStacks(),
+		Env:      environment(),
 	}
 }
 

@@ -74,7 +74,7 @@ var rules = map[string][]string{
 // forTests are packages that only test files and each other may import.
 var forTests = []string{
 	"providers/providertest", "store/storetest", "engine/bench/...", "engine/crash/crashtest/...", "engine/crash/network", "engine/crash/stacks",
-	"engine/explore/...", "ui/tui/recorded",
+	"engine/explore/...",
 }
 
 // others says who may import what is not ours and is heavy, or belongs to one layer.
@@ -83,8 +83,8 @@ var others = map[string][]string{
 	"go.etcd.io/bbolt/...":   {"store/..."},
 	"github.com/spf13/...":   {"ui/cli/..."},
 	"charm.land/...":         {"ui/..."},
-	"charm.land/bubbles/...": {"ui/tui/widget", "ui/tui/bench"},
 	"go.yaml.in/yaml/v3/...": {"engine/cfn", "engine/template", "ui/app"},
+	"charm.land/bubbles/...": {"ui/tui/..."},
 }
 
 func TestImportsPointOneWay(t *testing.T) {
@@ -151,10 +151,10 @@ func TestTheRulesRefuse(t *testing.T) {
 		"a conformance suite is for tests":              {"store", "reclaim/store/storetest", false, true},
 		"the AWS SDK stays with its providers":          {"engine/recovery", "github.com/aws/smithy-go", false, true},
 		"the terminal library stays in the UI":          {"engine/event", "charm.land/lipgloss/v2", false, true},
-		"a line editor of others stays in the widgets":  {"ui/tui/screen/browse", "charm.land/bubbles/v2/textinput", false, true},
+		"bubbles stay in the terminal UI":               {"ui/cli", "charm.land/bubbles/v2/textinput", false, true},
 		"widgets are made of it":                        {"ui/tui/widget", "charm.land/bubbles/v2/textinput", false, false},
 		"bbolt stays in the store":                      {"engine/record", "go.etcd.io/bbolt", false, true},
-		"screens ask the engine":                        {"ui/tui/screen/stacks", "reclaim/engine/deploy", false, false},
+		"screens ask the engine":                        {"ui/tui", "reclaim/engine/deploy", false, false},
 		"providers fulfil the engine's contract":        {"providers/std/fs", "reclaim/engine/resource", false, false},
 		"the store fulfils the engine's port":           {"store", "reclaim/engine/record", false, false},
 		"main wires":                                    {".", "reclaim/providers", false, false},

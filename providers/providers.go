@@ -7,6 +7,7 @@ package providers
 import (
 	"context"
 	"errors"
+	"net/http"
 	"slices"
 	"strings"
 	"sync"
@@ -115,6 +116,8 @@ type Config struct {
 	Machine string // ID of this machine, part of the keys of local types
 	// MinWindow raises the consistency window of cloud types that have a shorter one (--window); it lowers none.
 	MinWindow time.Duration
+	// Transport replaces the network, for a simulated cloud in the same process. It may be nil.
+	Transport http.RoundTripper
 }
 
 // Cloud implements resource.Cloud. It is safe for use by several goroutines.
@@ -138,7 +141,7 @@ func Open(ctx context.Context, c Config, types []string) (*Cloud, error) {
 	if !slices.ContainsFunc(types, inAWS) {
 		return out, nil
 	}
-	config := session.Config{Region: c.Region, Profile: c.Profile}
+	config := session.Config{Region: c.Region, Profile: c.Profile, Transport: c.Transport}
 	s, err := session.Open(ctx, config)
 	if err != nil {
 		return nil, err

@@ -226,7 +226,9 @@ func (a *App) ApplyCommand(c *Change, approvals []deploy.Approval) string {
 		secrets := p.Secrets(slices.Concat(p.Template.Listed, p.Template.Given))
 		args = append([]string{"deploy", "--plan", text.Short(p.Fingerprint)}, command.Each("--parameters", secrets)...)
 	}
-	if len(approvals) < len(Grants{}.Approvals(p)) {
+	approved, byYes := grantsOf(approvals), Grants{}
+	byYes.GiveAll(p, plan.GrantChange)
+	if anyItem(p, func(it *plan.Item) bool { return byYes.Covers(it) && approved[it.ID] == nil }) {
 		args = append(args, "--only", strings.Join(only, ","))
 	}
 	return strings.TrimSpace(a.Line(append(args, yes...)...) + " " + joinFlags(flags))

@@ -19,7 +19,6 @@ import (
 	"reclaim/ui/app"
 	"reclaim/ui/text"
 	"reclaim/ui/text/clean"
-	tui "reclaim/ui/tui/app"
 )
 
 // App is what the commands need from outside. Package main provides it.
@@ -33,8 +32,6 @@ type App struct {
 	Signals func() (<-chan os.Signal, func())
 	Sim     func(SimConfig) (Sim, error)
 	Stacks  fs.FS // example templates for the demo
-	// Interface runs the terminal UI.
-	Interface func(ctx context.Context, b tui.Backend, o tui.Options) error
 }
 
 // Terminal describes the standard streams.

@@ -81,6 +81,11 @@ func (s *session) prepareDemo(dir string) (*crashed, error) {
 		return nil, fmt.Errorf("folder %s is not empty; remove it or name another: %s", dir, s.app.Line("demo", "FOLDER"))
 	}
 	self, err := os.Executable()
+	if err != nil { // there is no /proc
+		if self, err = exec.LookPath(os.Args[0]); err == nil {
+			self, err = filepath.Abs(self)
+		}
+	}
 	if err != nil {
 		return nil, fmt.Errorf("find this program: %w", err)
 	}
@@ -179,9 +184,9 @@ func (c *crashed) awaitCreates(ctx context.Context) error {
 // command is this program, in the demo's folder, against its cloud, and with a store of its own: one further up is the user's.
 func (c *crashed) command(args ...string) *exec.Cmd {
 	cmd := exec.Command(c.self, args...)
-	cmd.Dir = c.dir
+	cmd.Dir, cmd.Stdin = c.dir, strings.NewReader("") // nil would need /dev/null
 	cmd.Env = append(withoutAWS(os.Environ()), c.env...)
-	cmd.Env = append(cmd.Env, "RECLAIM_STORE=.reclaim")
+	cmd.Env = append(cmd.Env, "RECLAIM_STORE=.reclaim", "RECLAIM_DEMO=1")
 	return cmd
 }
 
@@ -231,7 +236,7 @@ func (c *crashed) goOn(title string) string {
 	self = command.Quote(self)
 	text := title + "\n\n  cd " + command.Quote(c.dir) + "\n"
 	for _, l := range []struct{ args, what string }{
-		{"", "the interface (R recovers)"},
+		{"", "the UI"},
 		{"recover checkout", "the evidence, as text"},
 		{"plan " + demoStack, "what a deploy would do now"},
 	} {

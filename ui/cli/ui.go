@@ -6,10 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 
 	"reclaim/engine/deploy"
 	"reclaim/ui/app"
-	tui "reclaim/ui/tui/app"
+	"reclaim/ui/tui"
 )
 
 // ui opens the terminal UI, or line mode with --plain. A FILE or --stack opens that plan first.
@@ -34,11 +35,11 @@ func (s *session) ui(ctx context.Context, source *sourceFlags, args []string) er
 	if !s.interactive() || in == nil || out == nil {
 		return tui.ErrNoTerminal
 	}
-	if _, err := s.app.Store(); err != nil {
-		return err
+	o := tui.Options{Plan: first, AfterDemo: s.app.Getenv("RECLAIM_DEMO") != "", Theme: s.theme, NoColor: s.noColor, In: in, Out: out}
+	if self, err := os.Executable(); err == nil {
+		o.Demo = func() *exec.Cmd { return exec.Command(self, "demo") }
 	}
-	s.app.Notify = nil
-	err = s.Interface(ctx, backend{s.app}, tui.Options{Theme: s.theme, NoColor: s.noColor, In: in, Out: out})
+	err = tui.Run(ctx, s.app, o)
 	s.rep.codes = append(s.rep.codes, s.interrupt.Code())
 	if _, ok := errors.AsType[*tui.StoppedError](err); ok {
 		return app.WithExit(deploy.ExitInterrupted, err)

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"net/http"
 	"net/url"
 	"regexp"
 	"slices"
@@ -35,6 +36,8 @@ var simID = regexp.MustCompile(`^[A-Za-z0-9-]{1,64}$`)
 type Config struct {
 	Region  string // --region
 	Profile string // --profile
+
+	Transport http.RoundTripper // replaces the network; may be nil
 }
 
 // Session is AWS's configuration, opened. It is safe for use by several goroutines.
@@ -71,6 +74,9 @@ func Open(ctx context.Context, c Config) (*Session, error) {
 	}
 	if cfg.Region == "" {
 		return nil, errors.New("no AWS region: give --region, set AWS_REGION, or set region in the profile (aws configure)")
+	}
+	if c.Transport != nil {
+		cfg.HTTPClient = &http.Client{Transport: c.Transport}
 	}
 	at.base = cfg.BaseEndpoint
 	cfg.Logger = logging.Nop{} // the SDK's would write warnings to the terminal, raw, beside what is shown there

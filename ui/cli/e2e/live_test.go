@@ -12,23 +12,12 @@ func (w *world) running() (s *screen, release func()) {
 	w.t.Helper()
 	s = w.terminal(80, 24)
 	w.example("checkout.yaml")
-	w.exits(0, "plan", "checkout.yaml")
 	release = w.hold("CreateRole")
-	s.command("reclaim")
-	s.shows("checkout@" + scope)
-	s.press("Enter")
-	s.shows("approved 0 of the 4")
-	s.press("B")
-	s.shows("Type 4 ")
-	s.types("4")
-	s.press("Enter")
-	s.shows("approved 4 of the 4")
-	s.press("D")
-	s.shows("[> Cancel <]")
-	s.press("Tab")
-	s.shows("[> Deploy <]")
-	s.press("Enter")
+	s.command("reclaim checkout.yaml")
+	s.shows("4 of 4 ticked")
+	s.confirms()
 	w.until("CreateRole is under way", func() bool { return w.sent("CreateRole") == 1 })
+	s.shows("2 of 4")
 	return s, release
 }
 
@@ -38,15 +27,15 @@ func TestALiveRunIsDrawnAfterTheTerminalChangesItsSize(t *testing.T) {
 	s, release := w.running()
 	for _, size := range [][2]int{{200, 50}, {41, 13}, {30, 5}, {120, 40}, {80, 24}} {
 		s.must("resize-window", "-x", fmt.Sprint(size[0]), "-y", fmt.Sprint(size[1]))
-		want := "CheckoutR" // in few columns it is cut short once the run takes long
+		want := "CheckoutRole"
 		if size[0] < 40 {
-			want = "needs 40×12 cells"
+			want = "needs 40 columns"
 		}
 		s.shows(want)
 	}
 	release()
-	s.shows("The run has ended", "exit 0")
-	s.press("q", "q", "q")
+	s.shows("deployed: 4 of 4")
+	s.press("q", "q")
 	s.restored(0)
 }
 
@@ -56,9 +45,9 @@ func TestCtrlCDuringALiveRunDrainsIt(t *testing.T) {
 	s, release := w.running()
 	s.shows("CheckoutRole")
 	s.press("C-c")
-	s.shows("DRAINING")
+	s.shows("stopping")
 	release()
-	s.shows("The run has ended", "exit 130")
+	s.shows("stopped: ")
 	if after := w.status(); after.Hold != nil || len(after.Uncertain) > 0 || !strings.Contains(after.Last.Result, "interrupted") {
 		t.Errorf("after the drain: %+v", after)
 	}
@@ -71,9 +60,9 @@ func TestCtrlCTwiceStopsNow(t *testing.T) {
 	w := newWorld(t)
 	s, _ := w.running()
 	s.press("C-c")
-	s.shows("DRAINING")
+	s.shows("stopping")
 	s.press("C-c")
-	s.shows("under way: CheckoutRole", prompt)
+	s.shows("under way: ", "CheckoutRole", prompt)
 	s.restored(130)
 	if left := w.status(); len(left.Uncertain) != 1 || left.Hold == nil || left.Hold.Alive != "no" {
 		t.Errorf("it left %+v, want the role uncertain under the hold of a dead process", left)
@@ -89,11 +78,11 @@ func TestASignalEndsTheInterfaceAndRestoresTheTerminal(t *testing.T) {
 			w.crash()
 			s := w.terminal(80, 24)
 			s.command("reclaim")
-			s.shows("3 uncertain")
+			s.shows("3 resources uncertain")
 			s.press("m") // the mouse is on, and a page is open
 			s.shows("Mouse on")
 			s.press("?")
-			s.shows("capitals act")
+			s.shows("only capitals")
 			s.signal(sig)
 			s.restored(143)
 		})
@@ -109,7 +98,7 @@ func TestASignalDuringALiveRunDrainsItFirst(t *testing.T) {
 			s, release := w.running()
 			s.shows("CheckoutRole")
 			s.signal(sig)
-			s.shows("DRAINING")
+			s.shows("stopping")
 			release()
 			s.shows(prompt)
 			s.restored(143)
@@ -157,24 +146,24 @@ func TestTheInterfaceIsSuspendedAndGoesOn(t *testing.T) {
 	w.crash()
 	s := w.terminal(80, 24)
 	s.command("reclaim")
-	s.shows("3 uncertain")
+	s.shows("3 resources uncertain")
 	s.press("m")
 	s.shows("Mouse on")
 	s.press("R")
-	s.shows("Not looked at yet")
+	s.shows("NEEDS YOU 2")
 	for _, size := range [][2]int{{120, 40}, {80, 24}} {
 		s.press("C-z")
 		s.shows("Stopped")
 		s.sane()
 		s.must("resize-window", "-x", fmt.Sprint(size[0]), "-y", fmt.Sprint(size[1]))
 		s.command("fg")
-		s.shows("Not looked at yet", "same as: reclaim recover", "\n"+strings.Repeat("─", size[0])+"\n")
+		s.shows("NEEDS YOU 2", "same as: reclaim recover", map[int]string{80: "\n─ CheckoutApi", 120: "┬─ CheckoutApi"}[size[0]])
 		s.await(func() string {
 			return s.must("display-message", "-p", "alternate screen and mouse: #{alternate_on}#{mouse_any_flag}")
 		}, "mouse: 11")
 	}
 	s.press("q")
-	s.shows("3 uncertain")
+	s.shows("3 resources uncertain")
 	s.press("q")
 	s.restored(0)
 }
@@ -184,7 +173,7 @@ func TestALiveRunIsNotSuspended(t *testing.T) {
 	w := newWorld(t)
 	s, release := w.running()
 	s.press("C-z")
-	s.shows("A run is live")
+	s.shows("Not while your deploy")
 	release()
-	s.shows("The run has ended", "exit 0")
+	s.shows("deployed: 4 of 4")
 }

@@ -156,3 +156,23 @@ func TestWhatIsTypedAheadIsForTheShell(t *testing.T) {
 	release()
 	s.shows("4 done", "typed ahead")
 }
+
+// key presses one key and waits for its effect.
+func (s *screen) key(name string, shows ...string) string {
+	s.w.t.Helper()
+	s.press(name)
+	return s.shows(shows...)
+}
+
+// confirms presses D and then Y, which only counts once there was time to read the question.
+func (s *screen) confirms() {
+	s.w.t.Helper()
+	asked := s.w.changes()
+	s.key("D", "Go back")
+	s.w.until("the question is complete", func() bool { return !strings.Contains(s.text(), "checking your credentials") })
+	time.Sleep(350 * time.Millisecond)
+	if s.w.changes() != asked {
+		s.w.t.Error("something was sent before Y")
+	}
+	s.press("Y")
+}

@@ -3,7 +3,6 @@ package e2e
 import (
 	"fmt"
 	"maps"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -62,98 +61,6 @@ func (w *world) nonces() map[string]string {
 		}
 	}
 	return out
-}
-
-// The test of it all: a deploy is killed in the middle of three creates, and an operator recovers it by keys alone. The
-// cloud is asked afterwards.
-func TestAKilledDeployIsRecoveredByKeys(t *testing.T) {
-	t.Parallel()
-	for _, size := range [][2]int{{80, 24}, {200, 50}} {
-		for _, choice := range []string{"abandon", "adopt"} {
-			t.Run(fmt.Sprintf("%dx%d, the stranger's group: %s", size[0], size[1], choice), func(t *testing.T) {
-				t.Parallel()
-				w := newWorld(t)
-				s := w.terminal(size[0], size[1])
-				made, copied := w.crash()
-				nonces, asked := w.nonces(), w.changes()
-				if held := w.status(); len(held.Uncertain) != 3 || held.Hold == nil || held.Hold.Alive != "no" {
-					t.Fatalf("the crash left %+v, want three uncertain creates and the hold of a dead process", held)
-				}
-				w.walk(s, made, copied, choice)
-				w.recovered(nonces, made, copied, choice)
-				if choice == "abandon" && w.changes() != asked+1 {
-					t.Errorf("%d changing calls were sent, want the one that completes the role", w.changes()-asked)
-				}
-				s.press("q")
-				s.shows("Nothing is uncertain")
-				s.press("q")
-				s.shows("0 uncertain creates")
-				s.press("q")
-				s.restored(0)
-			})
-		}
-	}
-}
-
-// walk goes through the three records by keys alone and leaves the result of the run on the screen.
-func (w *world) walk(s *screen, made, copied, choice string) {
-	w.t.Helper()
-	asked, heard := w.changes(), len(w.cloud.Log())
-	s.command("reclaim")
-	s.shows("3 uncertain", "checkout@"+scope, "1 held")
-	s.press("R")
-	s.shows("Not looked at yet", "take-hold")
-	if log := w.cloud.Log(); len(log) != heard {
-		w.t.Errorf("the store alone is to be read until someone looks; the cloud was asked %+v", log[heard:])
-	}
-	s.press("l")
-	for n := range 3 { // in the order in which the creates were begun
-		w.choose(s, s.shows(fmt.Sprintf("decided %d of 3", n), "looked "), made, copied, choice)
-	}
-	summary := []string{"Carry out in " + stack, "takes the hold of", "reclaim  CheckoutRole", made, "[> Cancel <]"}
-	s.shows(summary...) // the last choice opens it
-	s.press("Escape")
-	s.shows("decided 3 of 3")
-	if w.changes() != asked {
-		w.t.Errorf("%d changing calls were sent before the summary was confirmed", w.changes()-asked)
-	}
-	s.press("s")
-	s.shows(summary...)
-	s.press("Tab")
-	s.shows("[> Carry out <]")
-	s.press("Enter")
-	s.shows("The run has ended", "exit 0")
-}
-
-// choose decides the record that is on the screen.
-func (w *world) choose(s *screen, text, made, copied, choice string) {
-	w.t.Helper()
-	switch {
-	case strings.Contains(text, "CheckoutRole  IAM::Role"):
-		wants(w.t, "the role's record", text, "VERDICT  ours", ">  reclaim")
-		s.press("C")
-	case strings.Contains(text, "CheckoutApi  ApiGatewayV2::Api"):
-		wants(w.t, "the API's record", text, "VERDICT  ambiguous", "reclaim 1", "reclaim 2")
-		s.press("d") // the candidates against what was intended
-		s.shows("CANDIDATE")
-		s.press("d", "Down")
-		if strings.Contains(text, "reclaim 2 "+made) {
-			s.press("Down")
-		}
-		s.press("C")
-	case strings.Contains(text, "CheckoutLogs  Logs::LogGroup"):
-		wants(w.t, "the log group's record", text, "VERDICT  unproven", "adopt", "abandon")
-		if choice == "abandon" {
-			s.press("Down", "Down", "C")
-			return
-		}
-		s.press("C")
-		s.shows("Type " + groups)
-		s.types(groups)
-		s.press("Enter")
-	default:
-		w.t.Fatalf("no record is on the screen:\n%s", text)
-	}
 }
 
 // recovered asks the cloud and the store what became of the three records.
@@ -219,48 +126,6 @@ func (w *world) group(choice string) {
 	}
 }
 
-func TestAPlanIsReviewedApprovedAndDeployedByKeys(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t)
-	s := w.terminal(80, 24)
-	w.example("checkout.yaml")
-	w.exits(0, "plan", "checkout.yaml")
-	s.command("reclaim")
-	s.shows("checkout@" + scope)
-	s.press("Enter")
-	s.shows("4 create", "approved 0 of the 4")
-	s.press("D") // nothing is approved: nothing may run
-	s.press("A")
-	s.shows("approved 1 of the 4")
-	s.press("B")
-	s.shows("Type 3 ")
-	s.types("3")
-	s.press("Enter")
-	s.shows("approved 4 of the 4")
-	s.press("D")
-	s.shows("[> Cancel <]")
-	s.press("Enter") // on Cancel
-	s.shows("approved 4 of the 4")
-	if w.changes() != 0 {
-		t.Fatalf("%d changing calls were sent before the deploy was confirmed", w.changes())
-	}
-	s.press("D")
-	s.shows("[> Cancel <]")
-	s.press("Tab")
-	s.shows("[> Deploy <]")
-	s.press("Enter")
-	s.shows("The run has ended", "exit 0", "4 of 4 settled")
-	if b, err := os.ReadFile(w.path("out/checkout.env")); err != nil || !strings.Contains(string(b), "CHECKOUT_ROLE=arn:aws:iam::123456789012:role/checkout-CheckoutRole-") {
-		t.Errorf("the file of the stack is %q, %v", b, err)
-	}
-	s.press("q")
-	s.press("q")
-	s.press("q")
-	s.restored(0)
-	r := w.exits(0, "plan", "checkout.yaml", "--detailed-exitcode")
-	wants(t, "the next plan", r.stdout, "No changes")
-}
-
 // Credentials that run out before the plan can be done are told in the last question before the first change.
 func TestAShortLifetimeIsToldBeforeTheDeployByKeys(t *testing.T) {
 	t.Parallel()
@@ -277,23 +142,16 @@ func TestAShortLifetimeIsToldBeforeTheDeployByKeys(t *testing.T) {
       KeySchema: [{AttributeName: id, KeyType: HASH}]
 `)
 	for life, warned := range map[string]bool{"90": true, "90000": false} {
-		w.file("life", "90000")
-		w.exits(0, "plan", "shop.yaml")
 		w.file("life", life)
 		s := w.terminal(90, 40)
-		s.command("reclaim")
-		s.shows("shop@" + scope)
-		s.press("Enter")
-		s.shows("approved 0 of the 1")
-		s.press("A")
-		s.shows("approved 1 of the 1")
-		s.press("D")
-		text := s.shows("[> Cancel <]")
-		if strings.Contains(text, "the credentials run out at") != warned {
+		s.command("reclaim shop.yaml")
+		s.shows("1 of 1 ticked")
+		text := s.key("D", "Go back", "planned ")
+		if strings.Contains(text, "credentials expire at") != warned {
 			t.Errorf("with %s s left:\n%s", life, text)
 		}
 		if warned {
-			s.shows("of profile ops")
+			s.shows("ops")
 		}
 		s.press("Enter")
 		if w.changes() != 0 {

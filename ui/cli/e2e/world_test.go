@@ -102,7 +102,7 @@ func cleanEnv(home string) []string {
 		return strings.HasPrefix(name, "AWS_") || strings.HasPrefix(name, "RECLAIM_") || strings.HasPrefix(name, "TMUX") ||
 			slices.Contains([]string{"CI", "NO_COLOR", "HOME", "TERM", "TMPDIR"}, name)
 	})
-	return append(env, "HOME="+home, "TERM=xterm-256color")
+	return append(env, "HOME="+home, "TERM=xterm-256color", "LC_ALL=C.UTF-8")
 }
 
 // file writes a file into the world's folder.

@@ -1,15 +1,12 @@
-// Package bench times what an operator feels of the terminal UI: how long a screen takes to open, and from a key to its frame.
-// docs/performance.md says how to read the numbers.
-//
-// Its one rule: it reports ratios of two things measured in one run and asserts none. It is a module of its own, so that the list it
-// is compared with is no part of the program.
+// Package bench measures the terminal UI on a real store. docs/ui.md has the figures.
 package bench
 
 import (
 	"context"
 	"fmt"
-	"reflect"
-	"runtime"
+	"os"
+	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -17,268 +14,153 @@ import (
 
 	"charm.land/bubbles/v2/list"
 	tea "charm.land/bubbletea/v2"
+	"github.com/creack/pty"
 
-	"reclaim/engine/plan"
-	"reclaim/ui/tui/app"
+	"reclaim/engine/deploy"
+	"reclaim/engine/resource"
+	"reclaim/providers"
+	"reclaim/store"
+	"reclaim/ui/app"
+	"reclaim/ui/tui"
 )
 
-// The terminal that is drawn on: the largest of the goldens.
-const columns, lines = 200, 50
+const columns, lines = 120, 40
 
-// seat drives a model as a program does, without a terminal: a key, the commands that follow from it, and the frame.
-type seat struct {
-	model tea.Model
-	frame string
-}
-
-func sit(m tea.Model) *seat {
-	s := &seat{model: m}
-	s.send(tea.WindowSizeMsg{Width: columns, Height: lines})
-	s.do(m.Init())
-	s.draw()
-	return s
-}
-
-func (s *seat) send(msg tea.Msg) {
-	var cmd tea.Cmd
-	s.model, cmd = s.model.Update(msg)
-	s.do(cmd)
-}
-
-// do runs commands, but for those that wait for time to pass: clocks, and the cursor that blinks in the other list's box.
-func (s *seat) do(cmd tea.Cmd) {
-	if cmd == nil {
-		return
-	}
-	if name := runtime.FuncForPC(reflect.ValueOf(cmd).Pointer()).Name(); strings.Contains(name, ".Tick.") || strings.Contains(name, "/cursor.") {
-		return
-	}
-	switch msg := cmd().(type) {
-	case nil:
-	case tea.BatchMsg:
-		for _, c := range msg {
-			s.do(c)
-		}
-	default:
-		s.send(msg)
-	}
-}
-
-func (s *seat) draw() { s.frame = s.model.View().Content }
-
-// key presses a key and returns how long its frame took.
-func (s *seat) key(k tea.KeyPressMsg) time.Duration {
-	began := time.Now()
-	s.send(k)
-	s.draw()
-	return time.Since(began)
-}
-
-// moves goes down and up again, so that no list comes to its end, and returns how long a key took, as quick has it.
-func (s *seat) moves() time.Duration {
-	const far, times = 25, 6
-	var all []time.Duration
-	for range times {
-		for _, k := range []tea.KeyPressMsg{down, up} {
-			for range far {
-				all = append(all, s.key(k))
-			}
-		}
-	}
-	return quick(all)
-}
-
-// quick is the time that a fifth of the keys did not take: what else a busy machine does falls on the others.
-func quick(all []time.Duration) time.Duration {
-	s := slices.Sorted(slices.Values(all))
-	return s[len(s)/5]
-}
-
-// typed types a text and returns how long a letter took, as quick has it.
-func (s *seat) typed(text string) time.Duration {
-	var all []time.Duration
-	for _, c := range text {
-		all = append(all, s.key(letter(c)))
-	}
-	return quick(all)
-}
-
-func letter(c rune) tea.KeyPressMsg { return tea.KeyPressMsg{Code: c, Text: string(c)} }
-
-var (
-	down  = tea.KeyPressMsg{Code: tea.KeyDown}
-	up    = tea.KeyPressMsg{Code: tea.KeyUp}
-	enter = tea.KeyPressMsg{Code: tea.KeyEnter}
-	esc   = tea.KeyPressMsg{Code: tea.KeyEscape}
-)
-
-// What the benchmarks time still opens: they are not run by the tests.
-func TestThePlansOpen(t *testing.T) { review(t, planOf(100)).moves() }
-
-// review opens the review of a plan.
-func review(b testing.TB, p *plan.Plan) *seat {
+func must(b *testing.B, err error) {
 	b.Helper()
-	m, err := app.Model(context.Background(), kept{plan: p}, app.Options{Start: app.StartPlan, Stack: stack, Theme: "dark"})
 	if err != nil {
 		b.Fatal(err)
 	}
-	s := sit(m)
-	if !strings.Contains(s.frame, p.Items[0].ID) {
-		b.Fatalf("the plan is not on the screen:\n%s", s.frame)
-	}
-	return s
 }
 
-// row is a resource in the other list.
-type row struct{ text string }
+// template writes n files that all differ, so that each has its own row.
+func template(b *testing.B, n int) (path string) {
+	text := []byte("Resources:\n")
+	for i := range n {
+		text = fmt.Appendf(text, "  File%05d: {Type: Std::FS::File, Properties: {Path: ./out/%05[1]d, Content: text %[1]d}}\n", i)
+	}
+	path = filepath.Join(b.TempDir(), "site.yaml")
+	must(b, os.WriteFile(path, text, 0o600))
+	return path
+}
 
-func (r row) Title() string       { return r.text }
+// review opens the plan of n resources, and returns a function that handles a key and draws.
+func review(b *testing.B, n int) func(tea.Msg) {
+	path := template(b, n)
+	a := &app.App{Options: app.Options{StorePath: filepath.Join(b.TempDir(), "store")}, Env: app.Env{
+		Getenv: os.Getenv, Getwd: os.Getwd, Clock: deploy.WallClock(), MachineID: store.MachineID, Owner: store.Owner, Alive: store.Alive,
+		Types: app.Types{Lookup: providers.Lookup, Names: providers.Names, Native: providers.Native, Refused: providers.Refused},
+		OpenStore: func(dir string, o app.StoreOptions) (app.Store, error) {
+			return store.Open(dir, store.Options{Create: o.Create})
+		},
+		OpenCloud: func(ctx context.Context, c app.CloudConfig, types []string) (resource.Cloud, error) {
+			return providers.Open(ctx, providers.Config{Machine: c.Machine}, types)
+		},
+	}}
+	b.Cleanup(func() { a.Close() })
+	m, err := tui.New(b.Context(), a, tui.Options{Plan: &app.PlanRequest{Target: path}, Theme: "dark"})
+	must(b, err)
+	untilPlanned := tea.WithFilter(func(m tea.Model, msg tea.Msg) tea.Msg {
+		if text := m.View().Content; strings.Contains(text, "ticked") {
+			return tea.QuitMsg{}
+		} else if strings.Contains(text, "retry") {
+			b.Fatal(text)
+		}
+		return msg
+	})
+	_, err = tea.NewProgram(m, untilPlanned, tea.WithInput(nil), tea.WithoutRenderer(), tea.WithWindowSize(columns, lines)).Run()
+	must(b, err)
+	return func(msg tea.Msg) { m.Update(msg); m.View() }
+}
+
+type row string
+
+func (r row) Title() string       { return string(r) }
 func (r row) Description() string { return "" }
-func (r row) FilterValue() string { return r.text }
+func (r row) FilterValue() string { return string(r) }
 
-// other is a model that shows nothing but bubbles' own list.
-type other struct{ list.Model }
-
-func (o other) Init() tea.Cmd { return nil }
-func (o other) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
-	var cmd tea.Cmd
-	o.Model, cmd = o.Model.Update(msg)
-	return o, cmd
-}
-func (o other) View() tea.View { return tea.NewView(o.Model.View()) }
-
-// bubbles opens a list of the same rows, a line each.
-func bubbles(p *plan.Plan) *seat {
-	var rows []list.Item
-	for i := range p.Items {
-		if it := &p.Items[i]; it.Action != plan.Noop {
-			rows = append(rows, row{rowText(it)})
-		}
+// bubbles is bubbles' list alone, with one line for each of n rows.
+func bubbles(n int) func(tea.Msg) {
+	rows := make([]list.Item, n)
+	for i := range rows {
+		rows[i] = row(fmt.Sprintf("[x] +  File%05d  file  out/%05[1]d", i))
 	}
-	one := list.NewDefaultDelegate()
-	one.ShowDescription = false
-	one.SetSpacing(0)
-	return sit(other{list.New(rows, one, columns, lines)})
+	delegate := list.NewDefaultDelegate()
+	delegate.ShowDescription = false
+	delegate.SetSpacing(0)
+	m := list.New(rows, delegate, columns, lines)
+	return func(msg tea.Msg) { m, _ = m.Update(msg); m.View() }
 }
 
-// BenchmarkKeyToFrame: one line down in plans of 100 and 10,000 resources, and in bubbles' list of the same rows. Targets: at most 1.5
-// times from the small plan to the large one, and less than the list.
+func reportMedian(b *testing.B, times []time.Duration, name string) {
+	slices.Sort(times)
+	b.ReportMetric(times[len(times)/2].Seconds()*1000, "ms/"+name)
+}
+
+// BenchmarkKeyToFrame moves the cursor in plans of 100 and 10,000 rows. They take turns, so that a busy machine slows all alike.
 func BenchmarkKeyToFrame(b *testing.B) {
-	small, large := planOf(100), planOf(10_000)
-	for b.Loop() {
-		few, many, theirs := review(b, small), review(b, large), bubbles(large)
-		var at100, at10000, list []time.Duration
-		for range 7 { // in turns, so that what else the machine does falls on all three
-			at100 = append(at100, few.moves())
-			at10000 = append(at10000, many.moves())
-			list = append(list, theirs.moves())
-		}
-		micros(b, at100, "100")
-		micros(b, at10000, "10000")
-		micros(b, list, "bubbles")
-		b.ReportMetric(ratio(at10000, at100), "x/100")
-		b.ReportMetric(ratio(at10000, list), "x/bubbles")
+	screens := map[string]func(tea.Msg){
+		"100": review(b, 100), "10000": review(b, 10_000), "bubbles-100": bubbles(100), "bubbles-10000": bubbles(10_000),
 	}
-}
-
-// BenchmarkFilterAsTyped: each letter of a filter narrows the list at once. Reported beside bubbles' filter of the same rows.
-func BenchmarkFilterAsTyped(b *testing.B) {
-	const text = "resource0123"
-	small, large := planOf(100), planOf(10_000)
+	times := map[string][]time.Duration{}
 	for b.Loop() {
-		few, many, theirs := review(b, small), review(b, large), bubbles(large)
-		var at100, at10000, list []time.Duration
-		for range 5 {
-			for _, one := range []struct {
-				s    *seat
-				open rune
-				into *[]time.Duration
-			}{{few, 'f', &at100}, {many, 'f', &at10000}, {theirs, '/', &list}} {
-				one.s.key(letter(one.open))
-				*one.into = append(*one.into, one.s.typed(text))
-				one.s.key(esc)
+		for i := range 300 {
+			for name, press := range screens {
+				began := time.Now()
+				press(tea.KeyPressMsg{Code: []rune{tea.KeyDown, tea.KeyUp}[i/50%2]})
+				times[name] = append(times[name], time.Since(began))
 			}
 		}
-		micros(b, at100, "100")
-		micros(b, at10000, "10000")
-		micros(b, list, "bubbles")
-		b.ReportMetric(ratio(at10000, list), "x/bubbles")
+	}
+	for name := range times {
+		reportMedian(b, times[name], name)
 	}
 }
 
-// BenchmarkOpen: from the message that the plan was read to its first frame, and what the screens hold in memory beside the plan.
-func BenchmarkOpen(b *testing.B) {
-	for _, n := range []int{100, 10_000} {
-		b.Run(fmt.Sprint(n), func(b *testing.B) {
-			p := planOf(n)
-			for b.Loop() {
-				var all []time.Duration
-				var s *seat
-				before := held()
-				for range 11 {
-					began := time.Now()
-					s = review(b, p)
-					all = append(all, time.Since(began))
-				}
-				micros(b, all, "open")
-				b.ReportMetric((held()-before)/1e6, "MB-held")
-				runtime.KeepAlive(s)
-			}
-		})
+// start runs the program on a terminal until its output has the stack, and returns the output that follows.
+func start(b *testing.B, program, dir string) (output <-chan string, stop func()) {
+	cmd := exec.Command(program)
+	cmd.Dir, cmd.Env = dir, []string{"TERM=xterm-256color"}
+	terminal, err := pty.StartWithSize(cmd, &pty.Winsize{Cols: columns, Rows: lines})
+	must(b, err)
+	chunks := make(chan string, 1024)
+	go func() {
+		defer close(chunks)
+		buffer := make([]byte, 1<<16)
+		for n, err := terminal.Read(buffer); err == nil; n, err = terminal.Read(buffer) {
+			chunks <- string(buffer[:n])
+		}
+	}()
+	for text := ""; !strings.Contains(text, "DEPLOYED"); {
+		chunk, open := <-chunks
+		if text += chunk; !open {
+			b.Fatalf("the program ended: %q", text)
+		}
 	}
+	return chunks, func() { cmd.Process.Kill(); cmd.Wait(); terminal.Close() }
 }
 
-// held is how much memory is in use, in bytes.
-func held() float64 {
-	runtime.GC()
-	var m runtime.MemStats
-	runtime.ReadMemStats(&m)
-	return float64(m.HeapAlloc)
-}
-
-// BenchmarkLongItem: an item that is much to read: 200 fields, and the difference of two policies of 5,000 lines. First its frame when
-// the cursor comes to it, then each line down in it, against a line down in an item of six fields.
-func BenchmarkLongItem(b *testing.B) {
-	for name, p := range map[string]*plan.Plan{"200 fields": wide(200), "policy of 5000 lines": policy(5000)} {
-		b.Run(name, func(b *testing.B) {
-			for b.Loop() {
-				short := review(b, wide(6))
-				short.key(enter)
-				var first, next, base []time.Duration
-				for range 5 {
-					s := review(b, p)
-					took := s.key(letter('x')) // everything is unfolded, so that it is drawn again
-					if len(p.Items) > 1 {
-						took = s.key(down)
-					}
-					first = append(first, took)
-					s.key(enter)
-					next = append(next, s.moves())
-					base = append(base, short.moves())
-				}
-				micros(b, first, "first")
-				micros(b, next, "next")
-				b.ReportMetric(ratio(next, base), "x/6-fields")
-			}
-		})
+// BenchmarkFirstPictureAndIdle times the real program from exec to its list of stacks, then counts what it writes in five idle seconds.
+func BenchmarkFirstPictureAndIdle(b *testing.B) {
+	path, program := template(b, 20), filepath.Join(b.TempDir(), "reclaim")
+	dir := filepath.Dir(path)
+	must(b, exec.Command("go", "build", "-o", program, "../../..").Run())
+	must(b, exec.Command(program, "deploy", path, "--yes", "--store", filepath.Join(dir, ".reclaim")).Run())
+	var times []time.Duration
+	for b.Loop() {
+		for range 21 {
+			began := time.Now()
+			_, stop := start(b, program, dir)
+			times = append(times, time.Since(began))
+			stop()
+		}
 	}
-}
+	reportMedian(b, times, "first-picture")
 
-func micros(b *testing.B, all []time.Duration, what string) {
-	b.ReportMetric(float64(median(all).Nanoseconds())/1e3, "us/"+what)
-}
-
-func median(d []time.Duration) time.Duration {
-	s := slices.Sorted(slices.Values(d))
-	return s[len(s)/2]
-}
-
-// ratio is the median of the ratios of two things that took turns.
-func ratio(a, b []time.Duration) float64 {
-	var r []float64
-	for i := range a {
-		r = append(r, float64(a[i])/float64(b[i]))
-	}
-	slices.Sort(r)
-	return r[len(r)/2]
+	output, stop := start(b, program, dir)
+	defer stop()
+	time.Sleep(time.Second)
+	before := len(output)
+	time.Sleep(5 * time.Second)
+	b.ReportMetric(float64(len(output)-before), "writes/idle")
 }

@@ -1,8 +1,7 @@
-// Package theme gives the parts of a screen their looks.
+// Package theme gives each role of text its style.
 //
-// Its one rule: a colour never says anything alone. Every state a colour marks is also a word on the screen, so the
-// theme without colour loses nothing. Text colours keep WCAG AA contrast (4.5 to 1) on the backgrounds they are for, with
-// all the colours of a terminal and with 256 or 16 of them.
+// A colour never says anything alone, so the theme without colours loses nothing. Text keeps WCAG AA contrast (4.5 to 1)
+// in true colour, with 256 colours and with 16.
 package theme
 
 import (
@@ -12,6 +11,7 @@ import (
 	"io/fs"
 	"os"
 
+	"charm.land/lipgloss/v2"
 	"github.com/charmbracelet/colorprofile"
 	"github.com/charmbracelet/x/ansi"
 )
@@ -20,20 +20,17 @@ import (
 type Role uint8
 
 const (
-	Plain  Role = iota
-	Dim         // what can be skipped: ages, folded counts, sources
-	Strong      // what the line is about
-	Title       // the header
-	Rule        // lines between the parts
-	Bad         // blocked, destroyed, against
-	Warn        // needs a second look: replace, adopt, missing
-	Change      // update
-	Good        // create, done, for
-	Info        // reclaim, verdicts
-	Key         // the key in "A approve"
-	// Selected is the line under the cursor. It has one look, whatever its parts are, so that nothing on it can lose
-	// its contrast.
-	Selected
+	Plain    Role = iota
+	Dim           // can be skipped
+	Strong        // titles and headings
+	Rule          // lines between panes
+	Bad           // lost or failed
+	Warn          // needs a person
+	Change        // the changed part of a line in a diff
+	Good          // done, yours, added
+	Info          // runs now
+	Key           // a key in a hint
+	Selected      // the row under the cursor; one style for all its parts keeps their contrast
 	roles
 )
 
@@ -44,12 +41,12 @@ const (
 	Auto  Name = "auto" // asks the terminal for its background; legible on any until it answers
 	Dark  Name = "dark"
 	Light Name = "light"
-	None  Name = "none" // no colour: bold, faint and reverse only
+	None  Name = "none" // no colour: bold, underline and reverse only
 )
 
-// Theme is a set of styles, for each number of colours that a terminal may have. The zero Theme styles nothing.
+// Theme is a set of styles, for each number of colours that a terminal may have.
 type Theme struct {
-	styles [depths][roles]ansi.Style
+	styles [depths]*[roles]lipgloss.Style
 	depth  depth
 }
 
@@ -76,7 +73,7 @@ func Parse(name string) (Theme, error) {
 	case Light:
 		return coloured(light), nil
 	case None:
-		return colourless(), nil
+		return coloured(palette{}), nil
 	}
 	return Theme{}, fmt.Errorf(errNames, name)
 }
@@ -119,15 +116,6 @@ func (t Theme) At(p colorprofile.Profile) Theme {
 	return t
 }
 
-// Style returns text in the looks of a role.
-func (t Theme) Style(r Role, text string) string {
-	style := t.styles[t.depth][r]
-	if len(style) == 0 || text == "" {
-		return text
-	}
-	return style.Styled(text)
-}
-
 // colours are those of a theme on one kind of terminal. A nil colour is the terminal's own; without a colour for its back
 // the selected line is reversed.
 type colours struct {
@@ -150,18 +138,18 @@ func of16(i uint8) color.Color { return ansi.BasicColor(i) }
 // relied on, on a light one only red, magenta and blue. The last palette is for any background; of the 16 none is.
 var (
 	dark = palette{
-		{dim: rgb(0x9aa4b2), rule: rgb(0x8a93a0), bad: rgb(0xff8080), warn: rgb(0xffb454),
-			change: rgb(0xe6cc66), good: rgb(0x86d992), info: rgb(0x7fc4ff),
-			selectedText: rgb(0xffffff), selectedBack: rgb(0x1f4a7a)},
+		{dim: rgb(0x949ba6), rule: rgb(0x8a93a0), bad: rgb(0xff7a6e), warn: rgb(0xeab54a),
+			change: rgb(0xe6cc66), good: rgb(0x6fd08c), info: rgb(0x74b9ff),
+			selectedText: rgb(0xffffff), selectedBack: rgb(0x1c324d)},
 		{dim: of256(248), rule: of256(246), bad: of256(210), warn: of256(215), change: of256(185), good: of256(114), info: of256(117),
 			selectedText: of256(231), selectedBack: of256(24)},
 		{dim: of16(7), rule: of16(7), bad: of16(9), warn: of16(11), change: of16(11), good: of16(10), info: of16(14),
 			selectedText: of16(15), selectedBack: of16(4)},
 	}
 	light = palette{
-		{dim: rgb(0x59636e), rule: rgb(0x636c76), bad: rgb(0xb3141d), warn: rgb(0x8a4b00),
-			change: rgb(0x6f5600), good: rgb(0x0f6b2e), info: rgb(0x0a58a6),
-			selectedText: rgb(0xffffff), selectedBack: rgb(0x0a58a6)},
+		{dim: rgb(0x5f6672), rule: rgb(0x636c76), bad: rgb(0xb3261e), warn: rgb(0x8a5a00),
+			change: rgb(0x6f5600), good: rgb(0x1b7a3d), info: rgb(0x0b5cad),
+			selectedText: rgb(0xffffff), selectedBack: rgb(0x0b5cad)},
 		{dim: of256(241), rule: of256(241), bad: of256(124), warn: of256(94), change: of256(58), good: of256(22), info: of256(25),
 			selectedText: of256(231), selectedBack: of256(25)},
 		{bad: of16(1), warn: of16(5), change: of16(5), good: of16(4), info: of16(4), selectedText: of16(15), selectedBack: of16(4)},
@@ -184,36 +172,31 @@ func coloured(p palette) Theme {
 	return t
 }
 
-func (c colours) styles() [roles]ansi.Style {
-	fg := func(c color.Color) ansi.Style {
-		if c == nil {
-			return nil
-		}
-		return ansi.NewStyle().ForegroundColor(c)
+// Of returns the style of a role.
+func (t Theme) Of(r Role) lipgloss.Style { return t.styles[t.depth][r] }
+
+// Style returns text in the style of a role.
+func (t Theme) Style(r Role, text string) string {
+	if text == "" {
+		return ""
 	}
-	var s [roles]ansi.Style
-	s[Plain] = fg(c.text)
-	s[Dim] = fg(c.dim)
-	s[Strong] = fg(c.text).Bold()
-	s[Title] = fg(c.text).Bold()
-	s[Rule] = fg(c.rule)
-	s[Bad] = fg(c.bad).Bold()
-	s[Warn] = fg(c.warn)
-	s[Change] = fg(c.change)
-	s[Good] = fg(c.good)
-	s[Info] = fg(c.info)
-	s[Key] = fg(c.info).Bold()
-	if s[Selected] = ansi.NewStyle().Reverse(true); c.selectedBack != nil {
-		s[Selected] = ansi.NewStyle().Bold().ForegroundColor(c.selectedText).BackgroundColor(c.selectedBack)
-	}
-	return s
+	return t.Of(r).Render(text)
 }
 
-func colourless() Theme {
-	var s [roles]ansi.Style
-	for _, r := range []Role{Strong, Title, Bad, Key} {
-		s[r] = ansi.NewStyle().Bold()
+func (c colours) styles() *[roles]lipgloss.Style {
+	fg := func(c color.Color) lipgloss.Style {
+		if c == nil {
+			return lipgloss.NewStyle()
+		}
+		return lipgloss.NewStyle().Foreground(c)
 	}
-	s[Selected] = ansi.NewStyle().Reverse(true)
-	return Theme{styles: [depths][roles]ansi.Style{s, s, s}}
+	selected := lipgloss.NewStyle().Reverse(true)
+	if c.selectedBack != nil {
+		selected = fg(c.selectedText).Background(c.selectedBack).Bold(true)
+	}
+	return &[roles]lipgloss.Style{
+		Plain: fg(c.text), Dim: fg(c.dim), Strong: fg(c.text).Bold(true), Rule: fg(c.rule), Bad: fg(c.bad).Bold(true),
+		Warn: fg(c.warn).Bold(c.warn == nil), Change: fg(c.change).Bold(true), Good: fg(c.good), Info: fg(c.info),
+		Key: fg(c.info).Bold(true).Underline(c.info == nil), Selected: selected,
+	}
 }

@@ -91,7 +91,7 @@ func TestThemeNoneHasNoColour(t *testing.T) {
 	}
 	for r := range roles {
 		out := none.Style(r, "word")
-		if strings.Contains(out, "38;") || strings.Contains(out, "48;") || !strings.Contains(out, "word") {
+		if strings.Contains(out, "38;") || strings.Contains(out, "48;") || ansi.Strip(out) != "word" {
 			t.Errorf("role %d: %q", r, out)
 		}
 	}
@@ -134,11 +134,11 @@ func TestThemeFileSetsColours(t *testing.T) {
 
 // The documented example is a theme, and every key is documented.
 func TestThemesAreDocumented(t *testing.T) {
-	page, err := os.ReadFile("../../../docs/themes.md")
+	page, err := os.ReadFile("../../../docs/ui.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, example, _ := strings.Cut(string(page), "```\n")
+	_, example, _ := strings.Cut(string(page), "```yaml\n")
 	example, _, ok := strings.Cut(example, "```")
 	if _, err := Read("example", strings.NewReader(example)); err != nil || !ok {
 		t.Errorf("example: %v", err)

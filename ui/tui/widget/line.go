@@ -1,11 +1,11 @@
-// Package widget draws the parts that screens are made of: lines, lists, tables, dialogs, header and footer.
+// Package widget has the parts that every screen is made of: one list, one detail pane, a pager, a text field and key tables.
 //
-// Its one rule: a screen is described as lines of text with roles, and only Block.Render makes terminal output of it.
-// Render cleans every text and fits every line, so that no text from outside can leave its place and no screen can
-// be wider than the terminal.
+// Screens describe text as spans with roles. Only Line.Render turns spans into terminal output, and it escapes control
+// characters first. lipgloss and bubbles pass escape sequences through (TestLipglossAloneEmitsHostileText), so they only get rendered lines.
 package widget
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -22,14 +22,15 @@ type Span struct {
 	Text string
 }
 
-// Line is one line of a screen.
+// Line is one line, or one paragraph before it is wrapped.
 type Line struct {
-	Spans    []Span
-	Selected bool // the line under the cursor: drawn in one look over the whole width
+	Spans []Span
+	Hang  int  // indent of the lines that wrapping adds
+	Stop  bool // a pager jumps here on tab
 }
 
-// Block is consecutive lines.
-type Block []Line
+// Text is consecutive lines.
+type Text []Line
 
 // L makes a line.
 func L(spans ...Span) Line { return Line{Spans: spans} }
@@ -37,116 +38,24 @@ func L(spans ...Span) Line { return Line{Spans: spans} }
 // T makes a span.
 func T(r theme.Role, text string) Span { return Span{Role: r, Text: text} }
 
-// Width returns how many terminal cells s takes at most once it is cleaned: terminals do not agree on all of Unicode.
+// Width returns the most cells that s can take on a screen.
 func Width(s string) int {
-	if n, ok := narrow(s); ok {
-		return n
-	}
-	n := 0
-	for rest := clean.Clean(s); rest != ""; {
-		cluster, w := first(rest)
-		n, rest = n+w, rest[len(cluster):]
-	}
+	_, _, n := split(clean.Clean(s), 1<<30)
 	return n
 }
 
-// widest is the most cells that a character takes.
-const widest = 2
-
-// first is the first character of a clean text that is not empty, with all that belongs to it, and how many cells it takes at most: some
-// terminals draw a cluster as one character, and some each of its code points. One that might be wider than any character counts as several.
+// first returns the first character of a clean text and its width. Terminals disagree about clusters, so the wider reading counts.
 func first(text string) (cluster string, width int) {
+	if text[0] < utf8.RuneSelf && (len(text) == 1 || text[1] < utf8.RuneSelf) {
+		return text[:1], 1
+	}
 	cluster, width = ansi.FirstGraphemeCluster(text, ansi.GraphemeWidth)
-	if width = max(width, ansi.StringWidthWc(cluster)); width <= widest && cluster != "" {
-		return cluster, width
-	}
-	cells := func(n int) int { return max(ansi.StringWidth(text[:n]), ansi.StringWidthWc(text[:n])) }
-	_, n := utf8.DecodeRuneInString(text)
-	for _, r := range text[n:] { // its marks stay with it, as far as they fit
-		if !unicode.Is(unicode.M, r) || cells(n+utf8.RuneLen(r)) > widest {
-			break
-		}
-		n += utf8.RuneLen(r)
-	}
-	return text[:n], cells(n)
+	return cluster, max(width, ansi.StringWidthWc(cluster))
 }
 
-// narrow returns the number of characters of a text that takes one cell for each, which is most of them.
-func narrow(s string) (n int, ok bool) {
-	for _, r := range s {
-		if !clean.Plain(r) {
-			return 0, false
-		}
-		n++
-	}
-	return n, true
-}
-
-// Cell makes a span of exactly width cells: longer text is cut at its end and marked with an ellipsis.
-func Cell(r theme.Role, text string, width int) Span { return T(r, pad(Cut(text, width), width)) }
-
-// CellTail is Cell for text whose end tells more than its start: names, ARNs, paths.
-func CellTail(r theme.Role, text string, width int) Span {
-	return T(r, pad(CutTail(text, width), width))
-}
-
-// Cut returns text cleaned and cut to at most width cells, its end replaced by an ellipsis.
-func Cut(text string, width int) string {
-	text = bounded(text, width)
-	if Width(text) <= width {
-		return clean.Clean(text)
-	}
-	if width <= 0 {
-		return ""
-	}
-	head, _ := split(clean.Clean(text), width-1)
-	return head + "…"
-}
-
-// CutTail returns text cleaned and cut to at most width cells, its start replaced by an ellipsis.
-func CutTail(text string, width int) string {
-	text = clean.Clean(text)
-	w := Width(text)
-	if w <= width {
-		return text
-	}
-	if width <= 0 {
-		return ""
-	}
-	_, tail := split(text, w-width+1)
-	for Width(tail) > width-1 { // a wide character lay across the cut
-		_, n := first(tail)
-		_, tail = split(tail, max(n, 1))
-	}
-	return "…" + tail
-}
-
-// bounded drops what can never be shown, so that a megabyte of policy costs no more than a line of it.
-func bounded(text string, width int) string {
-	limit := 32*max(width, 0) + 64
-	if len(text) <= limit {
-		return text
-	}
-	for limit > 0 && !utf8.RuneStart(text[limit]) {
-		limit--
-	}
-	return text[:limit]
-}
-
-// split divides clean text after at most width cells.
-func split(text string, width int) (head, tail string) {
-	if width <= 0 {
-		return "", text
-	}
-	if n, ok := narrow(text); ok {
-		if n <= width {
-			return text, ""
-		}
-		if n == len(text) {
-			return text[:width], text[width:]
-		}
-	}
-	used, at := 0, 0
+// split divides a clean text after at most width cells.
+func split(text string, width int) (head, tail string, used int) {
+	at := 0
 	for at < len(text) {
 		cluster, n := first(text[at:])
 		if used+n > width {
@@ -154,63 +63,38 @@ func split(text string, width int) (head, tail string) {
 		}
 		used, at = used+n, at+len(cluster)
 	}
-	return text[:at], text[at:]
+	return text[:at], text[at:], used
 }
 
-// Flow breaks spans into lines of at most width cells, wherever the width ends. It returns at least one line.
-func Flow(spans []Span, width int) []Line {
-	width = max(width, widest)
-	out, used := []Line{{}}, 0
-	for _, s := range spans {
-		for rest := clean.Clean(s.Text); rest != ""; {
-			head, tail := split(rest, width-used)
-			if head != "" {
-				last := &out[len(out)-1]
-				last.Spans, used = append(last.Spans, T(s.Role, head)), used+Width(head)
-			}
-			if rest = tail; rest != "" {
-				if joins(rest) && head != "\u00a0" { // a mark at the start of a line needs something to stand on
-					rest = "\u00a0" + rest
-				}
-				out, used = append(out, Line{}), 0
-			}
-		}
+// Cut cleans text and shortens it to width cells, with an ellipsis.
+func Cut(text string, width int) string {
+	if width <= 0 {
+		return ""
 	}
-	return out
+	text = clean.Clean(text[:min(len(text), 32*width+64)]) // a megabyte costs no more than a line
+	if _, tail, _ := split(text, width); tail == "" {
+		return text
+	}
+	head, _, _ := split(text, width-1)
+	return head + "…"
 }
 
-// Wrapped breaks a line that is wider than the page at spaces, and a word that is wider wherever the page ends. hang is how far the lines after
-// the first are set in.
-func Wrapped(spans []Span, width, hang int) []Line {
-	if l := L(spans...); l.Width() <= width {
-		return []Line{l}
+// CutMiddle keeps both ends, where generated names and paths differ.
+func CutMiddle(text string, width int) string {
+	if Width(text) <= width {
+		return text
 	}
-	var out []Line
-	var line []Span
-	used := 0
-	flush := func() {
-		last := &line[len(line)-1]
-		last.Text = strings.TrimRight(last.Text, " ") // for which there may be no room
-		out = append(out, Flow(line, width)...)
-		line, used = []Span{T(theme.Plain, strings.Repeat(" ", hang))}, hang
-	}
-	for _, s := range spans {
-		for word := range strings.SplitAfterSeq(s.Text, " ") {
-			if n := Width(strings.TrimRight(word, " ")); n > 0 && used > hang && used+n > width {
-				flush()
-			}
-			line, used = append(line, T(s.Role, word)), used+Width(word)
-		}
-	}
-	return append(out, Flow(line, width)...)
+	_, tail, _ := split(clean.Clean(text), Width(text)-width/2+1)
+	return Cut(text, width-Width(tail)) + tail
 }
 
-func pad(text string, width int) string {
-	if n := width - Width(text); n > 0 {
-		return text + strings.Repeat(" ", n)
-	}
-	return text
+// Cell makes a span of exactly width cells.
+func Cell(r theme.Role, text string, width int) Span {
+	text = Cut(text, width)
+	return T(r, text+spaces(width-Width(text)))
 }
+
+func spaces(n int) string { return strings.Repeat(" ", max(n, 0)) }
 
 // Width returns how many cells the line takes.
 func (l Line) Width() int {
@@ -221,157 +105,157 @@ func (l Line) Width() int {
 	return n
 }
 
-// fit returns the line's cells from from to to, exactly that many: wide characters at the edges become spaces.
-func (l Line) fit(from, to int) Line {
-	out := Line{Selected: l.Selected}
-	at := 0
-	for _, s := range l.Spans {
-		text := clean.Clean(s.Text)
-		w := Width(text)
-		if at+w <= from || at >= to {
-			at += w
-			continue
-		}
-		rest := text
-		if skip := from - at; skip > 0 {
-			var head string
-			head, rest = split(text, skip)
-			if short := skip - Width(head); short > 0 {
-				cluster, n := first(rest)
-				rest = strings.Repeat(" ", max(n-short, 0)) + rest[len(cluster):]
-			}
-			for joins(rest) { // the letter under a mark is cut away, and leaves the mark's place
-				_, n := utf8.DecodeRuneInString(rest)
-				rest = strings.Repeat(" ", ansi.StringWidthWc(rest[:n])) + rest[n:]
-			}
-		}
-		head, _ := split(rest, to-max(at, from))
-		out.Spans = append(out.Spans, T(s.Role, head))
-		at += w
-	}
-	if n := (to - from) - out.Width(); n > 0 {
-		out.Spans = append(out.Spans, T(theme.Plain, strings.Repeat(" ", n)))
-	}
-	return out
-}
-
-// Truncate returns the line cut to at most width cells, marked with an ellipsis where something is missing.
-func (l Line) Truncate(width int) Line {
-	if l.Width() <= width {
-		return l
-	}
-	if width <= 0 {
-		return Line{Selected: l.Selected}
-	}
-	out := l.fit(0, width-1)
-	out.Spans = append(out.Spans, T(theme.Dim, "…"))
-	return out
-}
-
-// render returns the line as terminal output of at most width cells.
-func (l Line) render(t theme.Theme, width int) string {
-	l = l.Truncate(width)
-	if l.Selected {
-		l = l.fit(0, width).marked()
-	}
+// String returns the line without roles.
+func (l Line) String() string {
 	var b strings.Builder
 	for _, s := range l.Spans {
-		b.WriteString(t.Style(s.Role, clean.Clean(s.Text)))
+		b.WriteString(clean.Clean(s.Text))
 	}
 	return b.String()
 }
 
-// marked returns the line with the look of the selected line on every part.
-func (l Line) marked() Line {
-	out := Line{Spans: make([]Span, len(l.Spans))}
-	for i, s := range l.Spans {
-		out.Spans[i] = T(theme.Selected, s.Text)
+// With returns the line with more spans at its end.
+func (l Line) With(spans ...Span) Line {
+	l.Spans = slices.Concat(l.Spans, spans)
+	return l
+}
+
+// Render returns terminal output of at most width cells.
+func (l Line) Render(t *theme.Theme, width int) string {
+	var b strings.Builder
+	for _, s := range l.Spans {
+		text := Cut(s.Text, width)
+		width -= Width(text)
+		b.WriteString(t.Style(s.Role, text))
+	}
+	return b.String()
+}
+
+// Spread puts right at the right edge. It is left out where both do not fit.
+func Spread(left Line, right Span, width int) Line {
+	gap := width - left.Width() - Width(right.Text)
+	if gap < 2 || right.Text == "" {
+		return left
+	}
+	return left.With(T(theme.Plain, spaces(gap)), right)
+}
+
+// wrap breaks a line at spaces, and a longer word wherever the width ends.
+func (l Line) wrap(width int) Text {
+	if l.Width() <= width {
+		return Text{l}
+	}
+	hang := l.Hang
+	if hang > width/2 {
+		hang = 2
+	}
+	out, used := Text{{Stop: l.Stop}}, 0
+	next := func() { out, used = append(out, L(T(theme.Plain, spaces(hang)))), hang }
+	for _, s := range l.Spans {
+		for word := range strings.SplitAfterSeq(clean.Clean(s.Text), " ") {
+			if n := Width(strings.TrimRight(word, " ")); n > 0 && used+n > width && n <= width-hang {
+				next()
+			}
+			for word != "" {
+				head, tail, n := split(word, width-used)
+				if head == "" && used <= hang { // one cluster is wider than the pane
+					head, n = first(word)
+					tail = word[len(head):]
+				}
+				out[len(out)-1].write(s.Role, head)
+				if used, word = used+n, strings.TrimLeft(tail, " "); word != "" {
+					next()
+				}
+			}
+		}
 	}
 	return out
 }
 
-// Render returns terminal output of exactly height lines, none wider than width.
-func (b Block) Render(t theme.Theme, width, height int) string {
-	var out strings.Builder
-	for i := range height {
-		if i > 0 {
-			out.WriteByte('\n')
-		}
-		if i < len(b) {
-			out.WriteString(b[i].render(t, width))
-		}
+func (l *Line) write(r theme.Role, text string) {
+	if n := len(l.Spans); n > 0 && l.Spans[n-1].Role == r {
+		l.Spans[n-1].Text += text
+		return
 	}
-	return out.String()
+	l.Spans = append(l.Spans, T(r, text))
 }
 
-// Text returns the block as plain text, for tests and for copying.
-func (b Block) Text() string {
-	var out strings.Builder
-	for _, l := range b {
-		for _, s := range l.Spans {
-			out.WriteString(clean.Clean(s.Text))
-		}
-		out.WriteByte('\n')
+// Wrap breaks every line to fit width.
+func (t Text) Wrap(width int) Text {
+	var out Text
+	for _, l := range t {
+		out = append(out, l.wrap(width)...)
 	}
-	return out.String()
-}
-
-// Head returns the first n lines, filled up with empty ones to exactly n.
-func (b Block) Head(n int) Block {
-	n = max(n, 0)
-	out := make(Block, n)
-	copy(out, b)
 	return out
 }
 
-// Over returns base with top laid over it at column x and line y; top is drawn width cells wide.
-func Over(base, top Block, x, y, width, total int) Block {
-	out := append(Block(nil), base...)
-	for i, l := range top {
-		if y+i < 0 || y+i >= len(out) {
+// Say adds a paragraph for each line of text.
+func (t *Text) Say(r theme.Role, text string) {
+	for line := range strings.Lines(text) {
+		*t = append(*t, L(T(r, strings.TrimSuffix(line, "\n"))))
+	}
+}
+
+// Pair adds a label and a text that wraps beside it.
+func (t *Text) Pair(label Span, width int, text Span) {
+	label.Text += spaces(max(width-Width(label.Text), 2))
+	*t = append(*t, Line{Spans: []Span{label, text}, Hang: width})
+}
+
+// Fact adds a labelled value, unless it is empty.
+func (t *Text) Fact(label, text string) {
+	if text != "" {
+		t.Pair(T(theme.Dim, label), 12, T(theme.Plain, text))
+	}
+}
+
+// Gap adds an empty line between two parts.
+func (t *Text) Gap() {
+	if n := len(*t); n > 0 && !blank((*t)[n-1]) {
+		*t = append(*t, Line{})
+	}
+}
+
+// Section adds a part after a gap and its heading, unless the part is empty.
+func (t *Text) Section(heading string, part Text) {
+	if len(part) > 0 {
+		t.Gap()
+		t.Say(theme.Strong, heading)
+		*t = append(*t, part...)
+	}
+}
+
+func blank(l Line) bool { return len(l.Spans) == 0 }
+
+// Contains reports whether part is in text, whatever the case.
+func Contains(text, part string) bool {
+	return strings.Contains(strings.ToLower(text), strings.ToLower(part))
+}
+
+// highlight marks the first match in each span.
+func (l Line) highlight(part string) Line {
+	if part == "" {
+		return l
+	}
+	var out Line
+	for _, s := range l.Spans {
+		i := strings.Index(strings.ToLower(s.Text), strings.ToLower(part))
+		end := i + len(part)
+		if i < 0 || end > len(s.Text) || !strings.EqualFold(s.Text[i:end], part) || strings.IndexFunc(s.Text[end:], unicode.IsMark) == 0 {
+			out.Spans = append(out.Spans, s)
 			continue
 		}
-		below := out[y+i]
-		var spans []Span
-		spans = append(spans, below.fit(0, x).Spans...)
-		spans = append(spans, l.Truncate(width).fit(0, width).Spans...)
-		spans = append(spans, below.fit(x+width, max(total, x+width)).Spans...)
-		out[y+i] = Line{Spans: spans}
+		out.Spans = append(out.Spans, T(s.Role, s.Text[:i]), T(theme.Selected, s.Text[i:end]), T(s.Role, s.Text[end:]))
 	}
 	return out
 }
 
-// Upto returns the first n lines; an ellipsis at the end of the last says that there are more.
-func (b Block) Upto(n int) Block {
-	n = max(n, 0)
-	if len(b) <= n {
-		return b
-	}
-	out := append(Block(nil), b[:n]...)
-	if n > 0 {
-		last := out[n-1]
-		out[n-1] = Line{Spans: append(append([]Span(nil), last.Spans...), T(theme.Dim, " …")), Selected: last.Selected}
-	}
-	return out
-}
-
-// Beside puts two blocks side by side: left is left cells wide, a vertical rule between them.
-func Beside(a, b Block, left, height int) Block {
-	out := make(Block, height)
-	for i := range out {
-		var l, r Line
-		if i < len(a) {
-			l = a[i]
+// next returns the first of count places after at that matches, going round in direction dir.
+func next(count, at, dir int, match func(int) bool) (int, bool) {
+	for n := 1; n <= count; n++ {
+		if i := (at + n*dir + 2*count) % count; match(i) {
+			return i, true
 		}
-		if i < len(b) {
-			r = b[i]
-		}
-		l = l.Truncate(left).fit(0, left)
-		if l.Selected {
-			l = l.marked()
-		}
-		l.Spans = append(l.Spans, T(theme.Rule, "│"))
-		out[i] = L(append(l.Spans, r.Spans...)...)
 	}
-	return out
+	return at, false
 }

@@ -1,42 +1,194 @@
 package widget
 
-// Cursor is a place in a list that may be longer than the screen. The zero Cursor is at the start.
-type Cursor struct {
-	At  int // the row chosen
-	top int // the first row in view
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/ui/tui/theme"
+)
+
+// Row is one line of a list: a heading, or something that the cursor can stand on.
+type Row struct {
+	Key        string // identifies the thing across refreshes; "" for a heading
+	Role       theme.Role
+	Mark       string
+	Name, Type string
+	Text       string
+	Note       string        // at the right edge: a heading's hint, or a row's answer
+	Urgent     bool          // tab stops here
+	Values     func() string // what find and filter search beside the visible text; may be nil
+	Data       any
 }
 
-// Move goes n rows down (up when negative) in a list of count rows and stops at its ends.
-func (c *Cursor) Move(n, count int) { c.Set(c.At+n, count) }
+// Heading makes a row that titles the rows after it.
+func Heading(r theme.Role, title, hint string) Row { return Row{Role: r, Name: title, Note: hint} }
 
-// Set goes to a row, or to the nearest there is.
-func (c *Cursor) Set(at, count int) { c.At = min(max(at, 0), max(count-1, 0)) }
-
-// Window returns the rows in view of a list of count rows on height lines: from and up to, not including, to. It
-// scrolls as little as it must. Rows out of view are never drawn, so a list costs the same whatever its length.
-func (c *Cursor) Window(count, height int) (from, to int) {
-	if height <= 0 || count <= 0 {
-		return 0, 0
+// Matches reports whether the row contains every word of query.
+func (r *Row) Matches(query string) bool {
+	for word := range strings.FieldsSeq(query) {
+		if !Contains(r.Name+" "+r.Type+" "+r.Text+" "+r.Note, word) && (r.Values == nil || !Contains(r.Values(), word)) {
+			return false
+		}
 	}
-	c.Set(c.At, count)
-	c.top = min(c.top, c.At)
-	c.top = max(c.top, c.At-height+1, 0)
-	c.top = min(c.top, max(count-height, 0))
-	return c.top, min(c.top+height, count)
+	return true
 }
 
-// Scroll is a place in a text that is read by pages. The zero Scroll is at the start.
-type Scroll struct {
-	top   int
-	found int // the line that was found last, from 1; 0 for none since it was moved
+// List shows rows under headings, and draws only those in view.
+// bubbles' list and table have no headings, and the list slows down as it grows: see BenchmarkKeyToFrame in ui/tui/bench.
+type List struct {
+	all, rows         []Row
+	filter            string
+	at, top, height   int
+	moved             bool // until then the cursor stays on the first row
+	headings          int
+	name, kind, notes int // column widths
 }
 
-// Move goes n lines down (up when negative).
-func (s *Scroll) Move(n int) { s.top, s.found = max(s.top+n, 0), 0 }
+// Set replaces the rows. The cursor stays on the same thing.
+func (l *List) Set(rows []Row) {
+	was := l.Current().Key
+	l.all, l.rows = rows, rows
+	if l.filter != "" {
+		l.rows = filtered(rows, l.filter)
+	}
+	l.headings, l.name, l.kind, l.notes = 0, 0, 0, 0
+	for i := range l.rows {
+		r := &l.rows[i]
+		if r.Key == "" {
+			l.headings++
+			continue
+		}
+		if r.Key == was {
+			l.at = i
+		}
+		l.name, l.kind, l.notes = max(l.name, len(r.Name)), max(l.kind, len(r.Type)), max(l.notes, len(r.Note))
+	}
+	if !l.moved {
+		l.at = 0
+	}
+	l.place(l.at, 1)
+}
 
-// Window returns the lines in view, and how many are above and below.
-func (s *Scroll) Window(b Block, height int) (view Block, above, below int) {
-	s.top = min(s.top, max(len(b)-height, 0))
-	end := min(s.top+max(height, 0), len(b))
-	return b[s.top:end], s.top, len(b) - end
+func filtered(rows []Row, query string) []Row {
+	var out, heading []Row
+	for i := range rows {
+		if rows[i].Key == "" {
+			heading = rows[i : i+1]
+		} else if rows[i].Matches(query) {
+			out, heading = append(append(out, heading...), rows[i]), nil
+		}
+	}
+	return out
+}
+
+// Rows returns the rows that pass the filter.
+func (l *List) Rows() []Row { return l.rows }
+
+// Filter returns the words that rows must contain.
+func (l *List) Filter() string { return l.filter }
+
+// SetFilter hides the rows that lack a word of query.
+func (l *List) SetFilter(query string) {
+	l.filter = query
+	l.Set(l.all)
+}
+
+// Current returns the row under the cursor, or a zero row.
+func (l *List) Current() Row {
+	if l.at >= len(l.rows) {
+		return Row{}
+	}
+	return l.rows[l.at]
+}
+
+// place puts the cursor on the nearest row that is no heading, searching in direction dir first.
+func (l *List) place(at, dir int) {
+	l.at = max(min(at, len(l.rows)-1), 0)
+	for _, d := range []int{dir, -dir} {
+		for i := l.at; i >= 0 && i < len(l.rows); i += d {
+			if l.rows[i].Key != "" {
+				l.at = i
+				return
+			}
+		}
+	}
+}
+
+// Pin keeps the cursor on its row when others appear above it.
+func (l *List) Pin() { l.moved = len(l.rows) > 0 }
+
+// Move moves the cursor by n rows.
+func (l *List) Move(n int) {
+	l.Pin()
+	if n < 0 {
+		l.place(l.at+n, -1)
+	} else {
+		l.place(l.at+n, 1)
+	}
+}
+
+// Height is the number of rows in view.
+func (l *List) Height() int { return l.height }
+
+// Seek moves to the next row that matches.
+func (l *List) Seek(dir int, match func(*Row) bool) (found bool) {
+	l.at, found = next(len(l.rows), l.at, dir, func(i int) bool { return l.rows[i].Key != "" && match(&l.rows[i]) })
+	l.moved = l.moved || found
+	return found
+}
+
+// Find moves to the next row that contains query.
+func (l *List) Find(query string, dir int) bool {
+	return l.Seek(dir, func(r *Row) bool { return r.Matches(query) })
+}
+
+// Next moves to the next urgent row.
+func (l *List) Next() bool { return l.Seek(1, func(r *Row) bool { return r.Urgent }) }
+
+// view returns the rows in view, and which they are if there are more.
+func (l *List) view(width, height int, airy bool) (out Text, position string) {
+	l.height = height
+	l.top = max(min(l.top, l.at-1, len(l.rows)-height), l.at-height+1, 0)
+	if tail := l.rows[min(l.at+1, len(l.rows)):]; len(tail) < height && !slices.ContainsFunc(tail, func(r Row) bool { return r.Key != "" }) {
+		l.top = max(len(l.rows)-height, 0) // the cursor cannot reach trailing headings
+	}
+	end := min(l.top+height, len(l.rows))
+	for i := l.top; i < end; i++ {
+		if airy && i > 0 && l.rows[i].Key == "" && len(l.rows)+l.headings <= height {
+			out.Gap()
+		}
+		out = append(out, l.line(&l.rows[i], i == l.at, width))
+	}
+	if len(l.rows) == 0 && l.filter != "" {
+		out.Say(theme.Dim, " No row matches. esc shows all.")
+	}
+	if len(l.rows) > height {
+		position = fmt.Sprintf("rows %d-%d of %d", l.top+1, end, len(l.rows))
+	}
+	return out, position
+}
+
+func (l *List) line(r *Row, selected bool, width int) Line {
+	if r.Key == "" {
+		return Spread(L(T(r.Role, " "+r.Name)), T(theme.Dim, r.Note), width-1)
+	}
+	name := min(l.name, width*3/10)
+	if r.Mark == "" { // a list of plain names
+		name = min(l.name, width*6/10)
+	}
+	out := L(T(r.Role, " "+r.Mark+" "), Cell(theme.Plain, CutMiddle(r.Name, name), name+2))
+	if kind := min(l.kind, width/5); kind > 0 && width >= 64 {
+		out = out.With(Cell(theme.Dim, Cut(r.Type, kind), kind+2))
+	}
+	room := width - 1 - out.Width()
+	if notes := min(l.notes, room/2); r.Note != "" {
+		out = out.With(Cell(r.Role, r.Text, min(room-notes-1, 32)), T(theme.Plain, " "+Cut(r.Note, notes)))
+	} else {
+		out = out.With(T(r.Role, Cut(r.Text, room)))
+	}
+	if selected {
+		return L(Cell(theme.Selected, ">"+out.String()[1:], width))
+	}
+	return out
 }

@@ -1,0 +1,52 @@
+package tui
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"reclaim/ui/tui/widget"
+)
+
+// choice is a numbered answer for a row. Number 1 never deletes, and 0 is always "later".
+type choice struct {
+	number       int
+	name, effect string
+	risky        bool
+	chosen       bool
+	alias        string // a hidden key that does the same
+	do           func()
+}
+
+// offer adds a key, what it is called and what it does.
+func offer(to *widget.Text, name, word string, effect widget.Span) {
+	const column = 17
+	gap := strings.Repeat(" ", max(column-widget.Width(name+word)-1, 2))
+	*to = append(*to, widget.Line{Spans: []widget.Span{key(name), strong(" " + word + gap), effect}, Hang: column})
+}
+
+func choiceText(choices []choice) widget.Text {
+	var out widget.Text
+	for _, c := range choices {
+		name := when(c.number > 9, ":") + strconv.Itoa(c.number) // there is no such key, but the palette has it
+		offer(&out, name, c.name+when(c.chosen, " ✓"), pick(c.risky, warn, plain)(c.effect))
+	}
+	return out
+}
+
+// choiceKeys binds the digits. off is why nothing can be chosen now.
+func choiceKeys(choices []choice, off string) widget.Keys {
+	var keys widget.Keys
+	var numbers []string
+	for _, c := range choices {
+		n := strconv.Itoa(c.number)
+		numbers = append(numbers, n)
+		keys = append(keys, widget.Key{Names: n + " " + c.alias, Help: when(c.number > 9, n+" ") + c.name, Effect: widget.Chooses, Off: off, Do: c.do})
+	}
+	wrong := "Nothing to choose for this row."
+	if len(choices) > 0 {
+		wrong = "Press " + strings.Join(numbers, ", ") + "."
+		keys = append(keys, widget.Key{Names: "digits", Show: strings.Join(numbers[:min(len(numbers), 9)], " "), Word: "choose", Effect: widget.Chooses})
+	}
+	return append(keys, widget.Key{Names: "0 1 2 3 4 5 6 7 8 9", Effect: widget.Chooses, Off: cmp.Or(off, wrong)})
+}

@@ -1,0 +1,130 @@
+package tui
+
+import (
+	"fmt"
+	"slices"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/recovery"
+	"reclaim/engine/value"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// evidence lists the signs of some sides, in that order, each with the call that showed it.
+func evidence(f *recovery.Finding, sources bool, sides ...recovery.Side) widget.Text {
+	roles := map[recovery.Side]theme.Role{recovery.For: theme.Good, recovery.Against: theme.Warn}
+	var out widget.Text
+	for _, side := range sides {
+		for _, l := range f.Lines {
+			if l.Side == side {
+				out.Pair(widget.T(roles[side], string(side)), 10, plain(when(l.Candidate > 0, fmt.Sprintf("%d: ", l.Candidate))+l.Text))
+				out[len(out)-1] = out[len(out)-1].With(dim(when(sources && l.Source != "", "  ("+l.Source+")")))
+			}
+		}
+	}
+	return out
+}
+
+// why is all evidence and what happened. What speaks against comes first, so that a short pane still shows it.
+func (m *model) why(f *recovery.Finding, sources bool) widget.Text {
+	var out, timeline widget.Text
+	out.Section("IS IT YOURS?", evidence(f, sources, recovery.Against, recovery.Missing, recovery.For, recovery.Neutral))
+	for _, moment := range f.Timeline {
+		timeline.Fact(m.clock(moment.At), moment.Text)
+	}
+	for _, check := range f.Looks {
+		timeline.Fact(m.clock(check.At), "checked: "+check.Result)
+	}
+	out.Section("WHAT HAPPENED", timeline)
+	out.Section("SAME NAME, LEFT ALONE", collect(f.Namesakes, func(c recovery.Candidate) widget.Line { return line(plain(c.Physical)) }))
+	return out
+}
+
+// candidates says of each when it was created, and whether it is what the deploy asked for.
+func (m *model) candidates(f *recovery.Finding) widget.Text {
+	var out widget.Text
+	for _, c := range f.Candidates {
+		differs := collect(describe.FieldChanges(c.Fields), func(c describe.Change) string { return c.Label })
+		facts := when(!c.CreatedAt.IsZero(), "created "+m.clock(c.CreatedAt)+", ")
+		facts += pick(len(differs) > 0, "differs: "+some(differs), pick(len(c.Fields) > 0, "as your deploy asked", "not compared"))
+		if n := len(describe.Unverified(c.Fields)); n > 0 {
+			facts += fmt.Sprintf("; unverified %d", n)
+		}
+		if n := len(describe.BlockedFields(c.Fields)); n > 0 {
+			facts += fmt.Sprintf("; blocked %d", n)
+		}
+		out.Pair(dim(pick(len(f.Candidates) > 1, fmt.Sprintf("number %d", c.N), "found")), 10, plain(c.Physical+": "+facts))
+	}
+	return out
+}
+
+// comparison sets the candidates beside what the deploy asked for. Values wrap, so none is cut.
+func comparison(f *recovery.Finding, width int, all bool) widget.Text {
+	var paths []value.Path
+	cells, differs := map[value.Path][]widget.Span{}, map[value.Path]bool{}
+	head := []widget.Span{dim(""), strong("your deploy asked")}
+	for i, c := range f.Candidates {
+		head = append(head, strong(fmt.Sprintf("%d %s", c.N, c.Physical)))
+		for _, field := range c.Fields {
+			if cells[field.Path] == nil {
+				paths = append(paths, field.Path)
+				cells[field.Path] = append([]widget.Span{dim(describe.Label(field.Path)), plain(describe.Value(field.Desired))},
+					make([]widget.Span, len(f.Candidates))...)
+			}
+			cells[field.Path][i+2] = observed(field)
+			differs[field.Path] = differs[field.Path] || !matches(field) && !field.Folded
+		}
+	}
+	if len(paths) == 0 {
+		return nil
+	}
+	shown := slices.DeleteFunc(slices.Clone(paths), func(p value.Path) bool { return !all && !differs[p] })
+	out := tableRow(head, width)
+	for _, path := range shown {
+		out = append(out, tableRow(cells[path], width)...)
+	}
+	out.Say(theme.Dim, when(len(shown) < len(paths), "… "+count(len(paths)-len(shown), "equal setting")+": x shows them"))
+	return out
+}
+
+func observed(f diff.Field) widget.Span {
+	switch {
+	case matches(f) || f.Folded:
+		return plain(describe.Value(f.Observed))
+	case f.Verdict == diff.Blocked || f.Verdict == diff.Invalid:
+		return warn("blocked: " + f.Reason)
+	case !f.Observed.IsSet() && (f.Verdict == diff.Unverified || f.Verdict == diff.Changed):
+		return dim("unverified: " + f.Reason)
+	}
+	return warn(describe.Value(f.Observed))
+}
+
+func tableRow(cells []widget.Span, width int) widget.Text {
+	column := min(max((width-2)/len(cells), 9), 36)
+	var out widget.Text
+	for i, cell := range cells {
+		out = beside(out, widget.Text{line(cell)}.Wrap(column-1), i*column)
+	}
+	return out
+}
+
+// openEvidence shows why a resource counts as yours or not.
+func (m *model) openEvidence(f *recovery.Finding, choices func() []choice) {
+	p := m.openPage(func(p *page) (string, widget.Text) {
+		said := describe.Finding(f)
+		var out widget.Text
+		out.Say(theme.Plain, said.Full)
+		out.Section("", m.candidates(f))
+		parts := []widget.Text{m.why(f, true), comparison(f, m.canvas.Width, p.unfolded), choiceText(choices())}
+		if len(f.Candidates) > 1 {
+			parts = append(parts[1:], parts[0])
+		}
+		for _, part := range parts {
+			out.Section("", part)
+		}
+		return title(f.ID, f.Type, f.Physical) + "   " + pick(len(f.Candidates) > 1, "which one is yours?", said.Row+": why"), out
+	})
+	p.toggle("x", "equal parts", &p.unfolded)
+}

@@ -1,0 +1,102 @@
+package tui
+
+import (
+	tea "charm.land/bubbletea/v2"
+
+	"reclaim/ui/text/clean"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// field is a text field that has the keyboard.
+type field struct {
+	*widget.Input
+	prompt   string
+	keys     widget.Keys
+	changed  func(text string) // may be nil
+	about    *widget.Detail    // puts the field into the detail pane; nil for the line above the keys
+	mustType bool              // pasted text does not count
+}
+
+func (f *field) edit(msg tea.Msg) {
+	f.Update(msg)
+	if f.changed != nil {
+		f.changed(f.Value())
+	}
+}
+
+func (m *model) paste(f *field, msg tea.PasteMsg) {
+	if f.mustType {
+		m.tell("Type it: pasting does not count here.")
+		return
+	}
+	f.edit(msg)
+}
+
+func (f *field) show(frame *widget.Frame, width int) {
+	if f.about == nil {
+		frame.Message = f.Line(f.prompt, width-4)
+		return
+	}
+	frame.Detail, frame.Asking = *f.about, true
+	frame.Detail.Choices = widget.Text{line(plain(f.prompt)), f.Line("   > ", 38)}
+}
+
+// ask opens a field. accept returns whether the text will do.
+func (v *view) ask(prompt, word string, accept func(text string) bool) *field {
+	f := &field{Input: widget.NewInput(""), prompt: prompt}
+	f.keys = widget.Keys{
+		{Names: "enter", Word: word, Help: word, Do: func() {
+			if accept(f.Value()) {
+				v.field = nil
+			}
+		}},
+		{Names: "esc", Word: "cancel", Help: "cancel", Do: func() {
+			if v.field = nil; f.changed != nil {
+				f.changed("")
+			}
+		}},
+	}
+	v.field = f
+	return f
+}
+
+func (v *view) askFind() {
+	v.ask("find: ", "find", func(text string) bool {
+		v.search(text, v.list.Filter())
+		v.find(1)
+		return true
+	})
+}
+
+func (v *view) askFilter() {
+	f := v.ask("filter: ", "keep it", func(string) bool { return true })
+	f.Input, f.changed = widget.NewInput(v.list.Filter()), func(text string) { v.search(v.sought, text) }
+}
+
+// askTyped calls then once name was typed.
+func (v *view) askTyped(prompt, word, name string, then func()) *field {
+	f := v.ask(prompt, word, func(text string) bool {
+		if text != clean.Clean(name) {
+			v.tell("Not the same yet. Type %s, or esc.", name)
+			return false
+		}
+		then()
+		return true
+	})
+	f.mustType = true
+	return f
+}
+
+// askName asks for a typed consent, with what it costs in sight (S25).
+func (m *model) askName(title, cost, name string, then func()) {
+	f := m.top().base().askTyped("To confirm, type "+name, "confirm", name, then)
+	f.about = &widget.Detail{Title: title}
+	f.about.Lead.Say(theme.Bad, cost)
+	f.about.Facts.Say(theme.Dim, "Nothing is sent now. D lists everything once more, and asks.")
+}
+
+// nameToType is the name in AWS, or the one in the template where that is a long path, URL or ARN.
+func nameToType(physical, id string) string {
+	return pick(physical != "" && len(physical) <= 32, physical, id)
+}

@@ -1,0 +1,148 @@
+package tui
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	"reclaim/engine/record"
+	"reclaim/ui/text"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+func line(spans ...widget.Span) widget.Line { return widget.L(spans...) }
+
+func plain(s string) widget.Span  { return widget.T(theme.Plain, s) }
+func strong(s string) widget.Span { return widget.T(theme.Strong, s) }
+func dim(s string) widget.Span    { return widget.T(theme.Dim, s) }
+func bad(s string) widget.Span    { return widget.T(theme.Bad, s) }
+func warn(s string) widget.Span   { return widget.T(theme.Warn, s) }
+func good(s string) widget.Span   { return widget.T(theme.Good, s) }
+func info(s string) widget.Span   { return widget.T(theme.Info, s) }
+func key(s string) widget.Span    { return widget.T(theme.Key, s) }
+
+// pick and when keep key tables and rows to one expression each.
+func pick[T any](condition bool, yes, no T) T {
+	if condition {
+		return yes
+	}
+	return no
+}
+
+func when(condition bool, s string) string { return pick(condition, s, "") }
+
+func count(n int, noun string) string { return text.Plural(n, noun, noun+"s") }
+
+func capital(s string) string {
+	r, n := utf8.DecodeRuneInString(s)
+	return when(s != "", string(unicode.ToUpper(r))+s[n:])
+}
+
+// some lists the first few names and counts the rest.
+func some(names []string) string {
+	const most = 6
+	if len(names) > most {
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
+	}
+	return strings.Join(names, ", ")
+}
+
+// ago counts in minutes at the finest, so that an idle screen stays still.
+func (m *model) ago(at time.Time) string {
+	switch d := m.now().Sub(at); {
+	case d < time.Minute:
+		return "just now"
+	case d < time.Hour:
+		return fmt.Sprintf("%dm ago", d/time.Minute)
+	case d < 48*time.Hour:
+		return fmt.Sprintf("%dh ago", d/time.Hour)
+	default:
+		return fmt.Sprintf("%dd ago", d/(24*time.Hour))
+	}
+}
+
+// clock is a local time, with its day unless that is today.
+func (m *model) clock(at time.Time) string {
+	now := m.now()
+	at = at.In(now.Location())
+	return when(!at.IsZero(), at.Format(pick(at.Format(time.DateOnly) == now.Format(time.DateOnly), time.TimeOnly, "2 Jan 15:04:05")))
+}
+
+// stopwatch is a duration as minutes and seconds.
+func stopwatch(d time.Duration) string {
+	d = max(d, 0)
+	return fmt.Sprintf("%d:%02d", d/time.Minute, d%time.Minute/time.Second)
+}
+
+func who(o record.Owner) string { return o.User + " on " + o.Host }
+
+func where(id record.StackID) string {
+	return pick(id.Scope.IsLocal(), "this machine", id.Scope.Account+" "+id.Scope.Region)
+}
+
+// whereExactly also names an endpoint that is not AWS's own.
+func whereExactly(id record.StackID) string {
+	return where(id) + when(id.Scope.Endpoint != "", " at "+id.Scope.Endpoint)
+}
+
+// place is the left half of the first line.
+func place(name string, parts ...widget.Span) widget.Line {
+	out := line(strong(name))
+	for _, p := range parts {
+		if p.Text != "" {
+			out = out.With(widget.T(p.Role, "   "+p.Text))
+		}
+	}
+	return out
+}
+
+// scope names the region, and the account where there is room.
+func (v *view) scope() widget.Span {
+	return dim(when(!v.stack.IsZero(), pick(v.canvas.Width < widget.TwoPanes, v.stack.Scope.Region, where(v.stack))))
+}
+
+// shortPath is relative to the working folder where the file is inside it.
+func (m *model) shortPath(path string) string {
+	if rel, err := filepath.Rel(m.folder, path); err == nil && filepath.IsLocal(rel) {
+		return rel
+	}
+	return path
+}
+
+// group puts a counted heading over rows, unless there are none.
+func group(role theme.Role, title string, n int, hint string, rows []widget.Row) []widget.Row {
+	if n == 0 {
+		return nil
+	}
+	return append([]widget.Row{widget.Heading(role, fmt.Sprintf("%s %d", title, n), hint)}, rows...)
+}
+
+// entry adds a line to the list of a question.
+func entry(to *widget.Text, role theme.Role, sign, name, what string) {
+	to.Pair(widget.T(role, fmt.Sprintf(" %-2s %s", sign, name)), 20, widget.T(role, what))
+}
+
+func outputText(outputs []record.Output) widget.Text {
+	var out widget.Text
+	for _, c := range outputClips(outputs) {
+		out.Fact(c.name, c.text)
+	}
+	return out
+}
+
+func outputClips(outputs []record.Output) []clip {
+	return collect(outputs, func(o record.Output) clip { return clip{o.Name, describe.Value(o.Value)} })
+}
+
+// titled adds a counted heading and its lines, unless the count is zero.
+func titled(to *widget.Text, role theme.Role, title string, n int, lines widget.Text) {
+	if n > 0 {
+		to.Say(role, fmt.Sprint(title, " ", n))
+		*to = append(*to, lines...)
+	}
+}

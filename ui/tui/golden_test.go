@@ -1,0 +1,130 @@
+package tui
+
+import (
+	"fmt"
+	"html"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"github.com/charmbracelet/x/ansi"
+	"github.com/charmbracelet/x/vt"
+	"github.com/google/go-cmp/cmp"
+
+	"reclaim/ui/tui/widget"
+)
+
+// manuals show screens, as text after a comment that names one or as a link to an SVG.
+var manuals = []string{"README.md", "docs/ui.md"}
+
+// picture compares the screen with testdata/screens and the manuals, and tries it at other sizes. RECLAIM_GOLDEN=1 writes the files.
+func (u *user) picture(name string, moreSizes ...[2]int) *user {
+	u.Helper()
+	for _, size := range append(moreSizes, [2]int{120, 40}, [2]int{80, 24}) {
+		u.golden(fmt.Sprintf("testdata/screens/%s-%dx%d.txt", name, size[0], size[1]), u.steady(u.size(size[0], size[1]).screen()))
+	}
+	block := regexp.MustCompile("(?s)(<!-- screen: " + name + " -->\n```text\n).*?```\n")
+	for _, file := range manuals {
+		page, err := os.ReadFile(filepath.Join(root, file))
+		u.must(err)
+		if m := block.FindStringSubmatch(string(page)); m != nil {
+			compact := regexp.MustCompile("\n\n+").ReplaceAllString(u.steady(u.size(80, 24).screen()), "\n\n")
+			u.golden(file, strings.Replace(string(page), m[0], m[1]+compact+"```\n", 1))
+		}
+		if strings.Contains(string(page), "screens/"+name+".svg") {
+			u.golden("docs/screens/"+name+".svg", svg(u.steady(u.size(120, 25).m.View().Content), 120, 25))
+		}
+	}
+	return u.fitsEverySize()
+}
+
+func (u *user) fitsEverySize() *user {
+	u.Helper()
+	for _, size := range [][2]int{{40, 12}, {41, 18}, {63, 17}, {99, 19}, {100, 12}, {160, 45}, {300, 100}, {80, 24}} {
+		u.size(size[0], size[1]).fits()
+	}
+	return u
+}
+
+var styleCode = regexp.MustCompile("\x1b\\[[0-9;]*m")
+
+// fits checks that the frame fills the terminal, and has nothing but text and styles.
+func (u *user) fits() {
+	u.Helper()
+	c, text := u.m.canvas, styleCode.ReplaceAllString(u.m.View().Content, "")
+	lines := strings.Split(text, "\n")
+	if len(lines) != c.Height {
+		u.Fatalf("%d lines at %dx%d:\n%s", len(lines), c.Width, c.Height, text)
+	}
+	for _, l := range lines {
+		if ansi.StringWidth(l) > c.Width || widget.L(plain(l)).String() != l {
+			u.Fatalf("too wide or not clean at %dx%d: %q", c.Width, c.Height, l)
+		}
+	}
+}
+
+func (u *user) golden(file, got string) {
+	u.Helper()
+	path := filepath.Join(root, file)
+	if os.Getenv("RECLAIM_GOLDEN") == "1" {
+		u.must(os.WriteFile(path, []byte(got), 0o644))
+	}
+	want, err := os.ReadFile(path)
+	if diff := cmp.Diff(string(want), got); err != nil || diff != "" {
+		u.Errorf("%s differs; make screens writes it again: %v\n%s", file, err, diff)
+	}
+}
+
+var requestID = regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`)
+
+var randomDigits = regexp.MustCompile(`(\be-|--plan |reclaim show )([0-9a-f]+)`)
+
+// steady replaces what is random by text of the same width: run IDs, fingerprints, one-time tags and the IDs of APIs.
+func (u *user) steady(text string) string {
+	text = randomDigits.ReplaceAllStringFunc(text, func(s string) string {
+		m := randomDigits.FindStringSubmatch(s)
+		return m[1] + "55a02aae4f17"[:len(m[2])]
+	})
+	text = requestID.ReplaceAllString(text, "0db3c724-ae76-992e-4bf9-5689eea32bbf")
+	for _, a := range u.cloud.State().Apis {
+		id := pick(strings.Contains(asJSON(a), "a.example"), "e3f6b30598", "6a778224ed") // an original or a copy
+		text = strings.ReplaceAll(text, a.ID, id)
+		for n := 1; n < len(id); n++ {
+			text = strings.ReplaceAll(text, ":"+a.ID[:n]+"…", ":"+id[:n]+"…")
+		}
+	}
+	return regexp.MustCompile(`\b[0-9a-f]{4}…[0-9a-f]{2}\b`).ReplaceAllString(text, "7d42…90")
+}
+
+// svg draws what a terminal emulator makes of a frame.
+func svg(frame string, columns, rows int) string {
+	const w, h = 8.4, 18
+	term := vt.NewEmulator(columns, rows)
+	defer term.Close()
+	term.WriteString(strings.ReplaceAll(frame, "\n", "\r\n"))
+	hex := func(r, g, b, _ uint32) string { return fmt.Sprintf("#%02x%02x%02x", r>>8, g>>8, b>>8) }
+	out := fmt.Appendf(nil, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="-12 -12 %.0f %d" fill="#e6edf3" font-size="14" `+
+		`font-family="ui-monospace,Menlo,Consolas,'DejaVu Sans Mono',monospace">`+"\n"+
+		`<rect x="-12" y="-12" width="100%%" height="100%%" rx="8" fill="#0d1117"/>`+"\n", float64(columns)*w+24, rows*h+24)
+	for y := range rows {
+		for x, end := 0, 0; x < columns; x = end {
+			style, text := term.CellAt(x, y).Style, ""
+			for ; end < columns && term.CellAt(end, y).Style.Equal(&style); end++ {
+				text += term.CellAt(end, y).Content
+			}
+			left, width, attributes := float64(x)*w, float64(end-x)*w, when(style.Attrs != 0, ` font-weight="bold"`)
+			if style.Bg != nil {
+				out = fmt.Appendf(out, `<rect x="%.1f" y="%d" width="%.1f" height="%d" fill="%s"/>`+"\n", left, y*h, width, h, hex(style.Bg.RGBA()))
+			}
+			if style.Fg != nil {
+				attributes += ` fill="` + hex(style.Fg.RGBA()) + `"`
+			}
+			if strings.TrimSpace(text) != "" {
+				out = fmt.Appendf(out, `<text x="%.1f" y="%d" textLength="%.1f" xml:space="preserve"%s>%s</text>`+"\n",
+					left, y*h+14, width, attributes, html.EscapeString(text))
+			}
+		}
+	}
+	return string(out) + "</svg>\n"
+}

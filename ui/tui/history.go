@@ -1,0 +1,111 @@
+package tui
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/event"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/ui/app"
+	"reclaim/ui/text"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// historyScreen lists the runs of a stack.
+type historyScreen struct {
+	view
+	history app.History
+	reads   poller
+}
+
+func (m *model) openHistory(id record.StackID) {
+	s := &historyScreen{view: m.newView(id)}
+	s.command = m.app.Line("history", m.home.lookup(id).word)
+	m.open(s)
+	s.tick()
+}
+
+func (s *historyScreen) tick() {
+	poll(&s.view, &s.reads, func(ctx context.Context) (app.History, error) { return s.app.History(ctx, s.stack) }, func(h app.History, err error) {
+		if s.err = err; err == nil {
+			s.history = h
+			s.list.Set(collect(h.Runs, func(e record.Execution) widget.Row { return s.runRow(&e, h.Lock) }))
+		}
+	})
+}
+
+func (m *model) runRow(e *record.Execution, lock *text.Hold) widget.Row {
+	row := widget.Row{Key: e.ID, Mark: "✓", Name: m.ago(e.Began), Type: who(e.Owner), Text: describe.Ending(e.Verb, e.Exit), Data: e,
+		Values: func() string { return e.ID + " " + e.Verb + " " + e.Template + " " + e.Result }}
+	switch {
+	case lock != nil && lock.Execution == e.ID:
+		row.Mark, row.Role, row.Text = pick(lock.Alive == resource.Yes, "*", "?"), theme.Warn, describe.Lock(&lock.Hold, lock.Alive).Row
+	case e.Ended.IsZero():
+		row.Mark, row.Text = "?", e.Verb+" did not end"
+	case e.Exit == deploy.ExitError:
+		row.Mark, row.Role = "x", theme.Bad
+	case e.Exit != deploy.ExitDone:
+		row.Mark = "!"
+	}
+	results := collect(slices.Sorted(maps.Keys(e.Counts)), func(result string) string {
+		return fmt.Sprint(e.Counts[result], " ", describe.Result(event.Result(result)).Row)
+	})
+	row.Text, row.Urgent = row.Text+when(len(results) > 0, ": "+strings.Join(results, ", ")), row.Mark != "✓"
+	return row
+}
+
+func (m *model) recentRuns(h app.History) (out widget.Text) {
+	for i := range min(len(h.Runs), 3) {
+		row := m.runRow(&h.Runs[i], h.Lock)
+		out.Fact(row.Name, row.Type+", "+row.Text)
+	}
+	return out
+}
+
+func (s *historyScreen) frame() widget.Frame {
+	f := widget.Frame{Title: "Deploys: newest first", Place: place(s.stack.Name, plain("history")), Status: s.scope()}
+	d, e := &f.Detail, current[*record.Execution](&s.view)
+	if e == nil {
+		d.Lead.Say(theme.Plain, when(s.history.Name != "" && len(s.history.Runs) == 0, "Nothing has run in this stack yet."))
+		return f
+	}
+	d.Title = capital(e.Verb) + " by " + who(e.Owner)
+	d.Lead.Say(theme.Plain, capital(s.list.Current().Text)+".")
+	d.Facts.Fact("began", s.clock(e.Began))
+	d.Facts.Fact("took", when(!e.Ended.IsZero(), fmt.Sprintf("%s, exit code %d", stopwatch(e.Ended.Sub(e.Began)), e.Exit)))
+	d.Facts.Fact("template", s.shortPath(e.Template))
+	d.Facts.Fact("only", some(e.Only))
+	d.Facts.Fact("job", e.Owner.Job)
+	d.Facts.Fact("run", e.ID)
+	d.Facts.Fact("undoes", e.Of)
+	d.Facts.Section("OUTPUTS", outputText(e.Outputs))
+	return f
+}
+
+func (s *historyScreen) copies() []clip { return []clip{{"run", s.list.Current().Key}} }
+
+func (s *historyScreen) keys() widget.Keys {
+	e := current[*record.Execution](&s.view)
+	off := cmp.Or(s.waiting(), when(e == nil, "No run is chosen."))
+	return widget.Keys{
+		{Names: "enter", Word: "steps", Help: "every step, with its time", Off: off, Do: func() { s.openSteps(e) }},
+		{Names: "p", Word: "play again", Help: "play the run again", Off: off, Do: func() { s.openPast(e, true) }},
+		{Names: "Z B", Word: "roll back…", Help: "roll back what it created", Effect: widget.Acts,
+			Off: cmp.Or(off, s.home.lookup(s.stack).whyLocked()), Do: func() { s.openRollback(s.stack, e.ID) }},
+		{Names: "r l h", Help: "refresh", Do: s.tick},
+	}
+}
+
+func (s *historyScreen) openSteps(e *record.Execution) {
+	load(&s.view, "reading the store", func(ctx context.Context) (app.Journal, error) { return s.app.Journal(ctx, s.stack, e.ID) }, func(j app.Journal) {
+		s.openPrinted("Steps", func(p text.Page) string { return p.Execution(e, s.history.Lock, j.Steps, j.Decisions) })
+	})
+}

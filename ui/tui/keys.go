@@ -1,0 +1,161 @@
+package tui
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"reclaim/ui/tui/widget"
+)
+
+// press runs the row for a key, or says why it does nothing.
+func (m *model) press(msg tea.KeyPressMsg) {
+	m.notice = ""
+	name, v := msg.String(), m.top().base()
+	if m.canvas.TooSmall() && !strings.HasPrefix(name, "ctrl+") { // nobody can see what the key would do
+		return
+	}
+	k, found := m.activeKeys().Find(name)
+	switch {
+	case found:
+		m.perform(k)
+	case v.field != nil:
+		v.field.edit(msg)
+	case v.modal:
+		m.tell("%s does nothing here. esc goes back.", name)
+	default:
+		m.tell("%s does nothing here. ? shows the keys.", name)
+	}
+}
+
+func (m *model) perform(k widget.Key) {
+	if k.Off != "" {
+		m.tell("%s", k.Off)
+		return
+	}
+	if k.Effect == widget.Chooses {
+		m.top().base().list.Pin()
+	}
+	k.Do()
+}
+
+// activeKeys is the whole key table of the moment.
+func (m *model) activeKeys() widget.Keys {
+	s := m.top()
+	v := s.base()
+	switch {
+	case v.field != nil:
+		return slices.Concat(v.field.keys, m.processKeys())
+	case v.modal:
+		return slices.Concat(s.keys(), moveKeys(v), m.processKeys())
+	}
+	var short widget.Keys
+	if m.canvas.Short() && v.pager == nil { // the detail, with the choices, is not in view
+		short = widget.Keys{{Names: "z", Word: "detail", Help: "the detail alone", Do: func() { m.zoom(s) }}}
+	}
+	return slices.Concat(matchKeys(v), short, s.keys(), moveKeys(v), m.readKeys(s), m.placeKeys(s), m.processKeys())
+}
+
+func moveKeys(v *view) widget.Keys {
+	s := v.scroller()
+	by := func(n int) func() { return func() { s.Move(n) } }
+	return widget.Keys{
+		{Names: "down j", Show: "↑↓", Word: when(v.pager != nil, "read"), Help: "one row (or j k)", Do: by(1)},
+		{Names: "up k", Do: by(-1)},
+		{Names: "pgdown", Show: "pgdn pgup", Help: "one page", Do: by(s.Height())},
+		{Names: "pgup", Do: by(-s.Height())},
+		{Names: "ctrl+d", Do: by(s.Height() / 2)},
+		{Names: "ctrl+u", Do: by(-s.Height() / 2)},
+		{Names: "g home", Show: "g G", Help: "first, last row", Do: by(-math.MaxInt32 / 2)},
+		{Names: "G end", Do: by(math.MaxInt32 / 2)},
+	}
+}
+
+// matchKeys work while a search or a filter is active.
+func matchKeys(v *view) widget.Keys {
+	switch {
+	case v.sought != "":
+		return widget.Keys{
+			{Names: "n", Show: "n N", Word: "next match", Help: "next, previous match", Do: func() { v.find(1) }},
+			{Names: "N", Do: func() { v.find(-1) }},
+			{Names: "esc", Word: "end search", Help: "end the search", Do: func() { v.search("", v.list.Filter()) }},
+		}
+	case v.list.Filter() != "":
+		return widget.Keys{{Names: "esc", Word: "all rows", Help: "show all rows", Do: func() { v.search("", "") }}}
+	}
+	return nil
+}
+
+func (m *model) readKeys(s screen) widget.Keys {
+	v := s.base()
+	keys := widget.Keys{
+		{Names: "tab n", Help: "next one that needs you", Do: v.next},
+		{Names: "/", Word: "find", Help: "find, also in values", Do: v.askFind},
+	}
+	if v.pager == nil {
+		keys = append(keys,
+			widget.Key{Names: "f", Word: when(len(v.list.Rows()) > 12, "filter"), Help: "show only some rows", Do: v.askFilter},
+			widget.Key{Names: "z enter", Help: "the detail alone", Do: func() { m.zoom(s) }})
+	}
+	return append(keys, widget.Key{Names: "y", Word: "copy", Help: "copy command, name or ID", Do: func() { m.openCopy(s) }})
+}
+
+// placeKeys lead to other screens.
+func (m *model) placeKeys(s screen) widget.Keys {
+	id, first := s.subject(), len(m.screens) == 1
+	st := m.home.lookup(id)
+	none := when(id.IsZero(), "Choose a stack first.")
+	return widget.Keys{
+		{Names: "R", Word: when(first, "recover"), Help: "recover a dead deploy", Effect: widget.Acts,
+			Off: cmp.Or(none, st.whyNoRecovery()), Do: func() { m.openRecovery(id, "") }},
+		{Names: "S", Help: "stop your deploy", Effect: widget.Acts, Off: when(len(m.runs) == 0, "No deploy of yours is running."),
+			Do: func() { cmp.Or(m.runOf(id), m.runs[0]).askStop() }},
+		{Names: "h", Word: when(first, "history"), Help: "history of this stack", Off: none, Do: func() { m.openHistory(id) }},
+		{Names: "w", Help: "watch the running deploy", Do: func() { m.watch(st) },
+			Off: cmp.Or(none, when(st.Hold == nil && m.runOf(id) == nil, "Nobody is deploying "+id.Name+". h shows what ran."))},
+		{Names: "o", Word: when(first, "orphans"), Help: "orphans of all stacks", Do: m.openOrphans},
+		{Names: "t", Help: "types for templates", Do: m.openTypes},
+		{Names: "esc", Word: "back", Help: "one step back", Off: when(first, "This is the first screen. q quits."), Do: m.back},
+		{Names: "q", Word: when(first, "quit"), Help: "back, or quit", Do: m.quit},
+		{Names: ":", Word: "commands", Help: "commands, stacks and rows", Do: m.openPalette},
+		{Names: "m", Help: "mouse wheel on or off", Do: m.toggleMouse},
+		{Names: "?", Word: "help", Help: "help", Do: m.openHelp},
+	}
+}
+
+func (m *model) processKeys() widget.Keys {
+	return widget.Keys{
+		{Names: "ctrl+c", Help: "stop your deploy, or quit", Do: m.interrupt},
+		{Names: "ctrl+z", Help: "suspend", Off: m.whyNoPause(), Do: func() { m.do(tea.Suspend) }},
+	}
+}
+
+// whyNoPause refuses to give the terminal away during a run, whose calls could time out meanwhile.
+func (m *model) whyNoPause() string {
+	return when(len(m.runs) > 0, "Not while your deploy is running. S stops it.")
+}
+
+func (m *model) toggleMouse() {
+	m.mouse = !m.mouse
+	m.tell("%s", pick(m.mouse, "Mouse on: the wheel scrolls.", "Mouse off: the terminal selects text."))
+}
+
+func (v *view) refreshKey(do func()) widget.Key {
+	return widget.Key{Names: "r l", Word: "refresh", Help: "refresh", Off: v.waiting(), Do: do}
+}
+
+func (v *view) next() {
+	if !v.scroller().Next() {
+		v.tell("Nothing else needs you here.")
+	}
+}
+
+func (v *view) find(dir int) {
+	if v.sought != "" && !v.scroller().Find(v.sought, dir) {
+		v.tell("Nothing matches %s.", v.sought)
+		v.search("", v.list.Filter())
+	}
+}

@@ -1,0 +1,240 @@
+package tui
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"charm.land/bubbles/v2/spinner"
+	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/colorprofile"
+
+	"reclaim/engine/record"
+	"reclaim/ui/app"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// noticeTime is how long the answer to a key stays.
+const noticeTime = 5 * time.Second
+
+// model is the Bubble Tea model. It keeps the open screens and what they share.
+type model struct {
+	ctx     context.Context
+	app     *app.App
+	folder  string   // the working folder
+	screens []screen // the stacks first, the visible one last
+	home    *stacksScreen
+	runs    []*runScreen // started here and still going, visible or not
+	pending []tea.Cmd    // what the current update has started
+
+	working sync.WaitGroup // the goroutines of runs
+	saved   chan struct{}  // closed once the latest ticks are saved
+
+	// Answers outlive their screens, so that esc loses nothing.
+	unfinished     map[record.StackID]*recoveryScreen
+	checkedOrphans []*orphan
+
+	canvas      widget.Canvas
+	colours     colorprofile.Profile
+	autoTheme   bool
+	ascii       bool
+	mouse       bool
+	spinner     spinner.Model
+	notice      string
+	noticeUntil time.Time
+
+	leaving bool  // quit when the last run has ended
+	result  error // of Run
+}
+
+// step is a message that runs in Update. Background work changes the model only through one.
+type step func()
+
+func (m *model) now() time.Time { return m.app.Clock.Now() }
+func (m *model) top() screen    { return m.screens[len(m.screens)-1] }
+func (m *model) do(cmd tea.Cmd) { m.pending = append(m.pending, cmd) }
+
+func (m *model) after(d time.Duration, then step) {
+	m.do(tea.Tick(d, func(time.Time) tea.Msg { return then }))
+}
+
+// tell answers the last key in the line above the keys.
+func (m *model) tell(format string, args ...any) {
+	m.notice, m.noticeUntil = fmt.Sprintf(format, args...), m.now().Add(noticeTime)
+}
+
+// Init starts the clock and the first reads.
+func (m *model) Init() tea.Cmd {
+	if m.autoTheme {
+		m.do(tea.RequestBackgroundColor)
+	}
+	m.tick()
+	return m.flush()
+}
+
+func (m *model) tick() {
+	for _, s := range m.screens {
+		s.tick()
+	}
+	m.after(time.Second, m.tick)
+}
+
+func (m *model) flush() tea.Cmd {
+	cmd := tea.Batch(m.pending...)
+	m.pending = nil
+	return cmd
+}
+
+// Update handles one message. It never reads or writes anything but the model.
+func (m *model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
+	switch msg := msg.(type) {
+	case step:
+		msg()
+	case tea.KeyPressMsg:
+		m.press(msg)
+	case tea.PasteMsg:
+		if f := m.top().base().field; f != nil {
+			m.paste(f, msg)
+		}
+	case tea.MouseWheelMsg:
+		m.top().base().scroller().Move(map[tea.MouseButton]int{tea.MouseWheelUp: -3, tea.MouseWheelDown: 3}[msg.Button])
+	case tea.WindowSizeMsg:
+		m.canvas.Width, m.canvas.Height = msg.Width, msg.Height
+	case tea.ColorProfileMsg:
+		m.colours, m.canvas.Theme = msg.Profile, new(m.canvas.Theme.At(msg.Profile))
+	case tea.BackgroundColorMsg:
+		if m.autoTheme {
+			m.canvas.Theme = new(theme.For(msg.IsDark()).At(m.colours))
+		}
+	case spinner.TickMsg:
+		if slices.ContainsFunc(m.screens, func(s screen) bool { return s.base().busy != "" }) {
+			next, cmd := m.spinner.Update(msg)
+			m.spinner = next
+			m.do(cmd)
+		}
+	}
+	return m, m.flush()
+}
+
+// View draws the screen on top.
+func (m *model) View() tea.View {
+	canvas := m.canvas
+	canvas.Sought = m.top().base().sought
+	content := canvas.Draw(m.compose())
+	if m.ascii {
+		content = widget.ASCII.Replace(content)
+	}
+	v := tea.NewView(content)
+	v.AltScreen, v.WindowTitle = true, "reclaim"
+	if m.mouse {
+		v.MouseMode = tea.MouseModeCellMotion
+	}
+	return v
+}
+
+// compose adds what all screens share to the frame of the one on top.
+func (m *model) compose() widget.Frame {
+	s := m.top()
+	v, f := s.base(), s.frame()
+	f.List, f.Pager, f.Keys = &v.list, v.pager, m.activeKeys()
+	if v.busy != "" {
+		f.Status = info(m.spinner.View() + " " + v.busy)
+	}
+	if len(m.runs) > 0 && f.Status.Role == theme.Dim && !slices.Contains(m.screens, screen(m.runs[0])) {
+		f.Status = info(m.runs[0].name() + " " + m.runs[0].count())
+	}
+	if f.Message.Spans == nil && v.command != "" {
+		f.Message = line(dim("same as: " + v.command))
+	}
+	if c := m.home.teamCopy; c != nil && c.Problem != "" {
+		f.Message, f.Urgent = line(warn("The team store cannot be reached. This is as of "+m.clock(c.AsOf)+": "+c.Problem)), true
+	}
+	if v.err != nil {
+		showError(&f, v.err)
+	}
+	if v.field != nil {
+		v.field.show(&f, m.canvas.Width)
+	}
+	if m.notice != "" && m.now().Before(m.noticeUntil) {
+		f.Message, f.Urgent = line(warn(m.notice)), true
+	}
+	return f
+}
+
+// showError reports a failed read, and leaves what was known on the screen.
+func showError(f *widget.Frame, err error) {
+	if len(f.List.Rows()) > 0 {
+		f.Message, f.Urgent = line(bad("Refresh failed, r retries: "+err.Error())), true
+		return
+	}
+	f.Detail = widget.Detail{Title: "Error"}
+	f.Detail.Lead.Say(theme.Bad, err.Error())
+	offer(&f.Detail.Choices, "r", "retry", plain("nothing was changed"))
+}
+
+func (m *model) open(s screen) { m.screens = append(m.screens, s) }
+
+// close leaves a screen and all that lie over it.
+func (m *model) close(s screen) {
+	for len(m.screens) > 1 && slices.Contains(m.screens, s) {
+		m.top().base().cancel()
+		m.screens = m.screens[:len(m.screens)-1]
+	}
+	m.top().tick()
+}
+
+func (m *model) back() { m.close(m.top()) }
+
+func (m *model) goHome() {
+	if len(m.screens) > 1 {
+		m.close(m.screens[1])
+	}
+}
+
+// quit is q: one step back, and out from the first screen.
+func (m *model) quit() {
+	switch {
+	case len(m.screens) > 1:
+		m.back()
+	case len(m.runs) > 0:
+		m.tell("Your %s of %s is running. S stops it.", m.runs[0].verb, m.runs[0].name())
+	default:
+		m.do(tea.Quit)
+	}
+}
+
+// interrupt is ctrl+c. It quits, but first lets running changes finish; the second time it does not wait.
+func (m *model) interrupt() {
+	switch {
+	case len(m.runs) == 0:
+		m.do(tea.Quit)
+	case slices.ContainsFunc(m.runs, func(r *runScreen) bool { return !r.stopAsked }):
+		m.stopRuns()
+		m.tell("Stopping: what is under way finishes. ctrl+c again stops now.")
+	default:
+		stopped := &StoppedError{}
+		for _, r := range m.runs {
+			stopped.Underway = append(stopped.Underway, r.underWay()...)
+		}
+		m.result = stopped
+		m.do(tea.Quit)
+	}
+}
+
+func (m *model) stopRuns() {
+	for _, r := range m.runs {
+		r.stop()
+	}
+}
+
+// leave answers a signal: running changes finish, then the UI ends.
+func (m *model) leave() {
+	m.leaving = true
+	m.stopRuns()
+	if len(m.runs) == 0 {
+		m.do(tea.Quit)
+	}
+}

@@ -1,0 +1,53 @@
+package tui
+
+import (
+	"testing"
+	"time"
+
+	"reclaim/providers/awssim"
+)
+
+// S25: what is known only by a note is deleted by its typed name, and never in bulk.
+func TestARetainedResourceIsDeletedByName(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("auth.yaml", with(retain, table("A", "id")), with(retain, table("B", "id")))
+		w.deploy("auth.yaml", role("Auth", ""))
+		u := w.open("").press("o 3 enter").sees("0 of 2").enters("shop-a").press("B").sees("1 of 2 answered")
+		u.press("D").sees("ALL ITEMS").sent().press("Y").sent("DeleteTable").sees("cleaned up: 1 of 1").press("o").sees("0 of 1 answered", "shop-b")
+	})
+}
+
+func TestAStrangersResourceCannotBeDeletedAsAnOrphan(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.orphans()
+		w.open("").press("o").on("LoginLogs").press("3 2 X K").sees("0 of 8 answered").press("1 D Y").sent()
+	})
+}
+
+// S17: an answer is void once the facts have changed, on the screen and in the run.
+func TestAnAnswerForAnOrphanIsBoundToItsFacts(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.orphans()
+		u := w.open("").press("o G 1 esc o").sees("5 of 8 answered")
+		w.byHand("CreateLogGroup", named("/shop/job03"), nil)
+		u.press("r").sees("4 of 8 answered", "again: Job03").on("OldApi").press("3 D")
+		w.deploy("api.yaml", api("OldApi", origin), role("Api", "")) // it is wanted again
+		u.wait(time.Second).press("Y").sent().sees("NOT DONE 1")
+	})
+}
+
+func TestOrphansOfALockedStackAreLeftToRecovery(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.crash()
+		w.open("").press("o 1 2 3").sees("0 of 4 answered").press("enter").sees("4 uncertain resources")
+	})
+}
+
+func TestUnfinishedCreatesAreReclaimedTogether(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.fault(awssim.ExecutedUnanswered, "CreateApi", 2)
+		w.deploy("one.yaml", api("Api", origin))
+		w.deploy("two.yaml", api("Api", origin))
+		w.open("").press("o 2 B D Y").sent().sees("cleaned up: 2 of 2").press("o").sees("No orphans")
+	})
+}

@@ -1,0 +1,415 @@
+package tui
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/ui/app"
+	"reclaim/ui/text"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// planner makes or reads a plan.
+type planner func(context.Context) (*app.Change, error)
+
+// planScreen shows one plan and collects ticks for it. Only r replaces the plan, and only from its own template.
+type planScreen struct {
+	view
+	*review   // nil until the first plan is there
+	planner   planner
+	sincePoll poller
+	waited    time.Time // when a countdown last caused a refresh
+	unfolded  bool      // x: unchanged resources too
+	runOrder  bool      // v
+}
+
+// review is a plan with all that belongs to it. A new plan gets a new review, so that no tick outlives what it was given for.
+type review struct {
+	change  *app.Change
+	plan    *plan.Plan
+	groups  []*planRow
+	rowOf   map[*plan.Item]*planRow
+	users   map[string][]string
+	records map[string]*record.Record // the current ones, for what the plan does not repeat
+	due     []time.Time               // when waits end
+	outside int                       // settings made by others
+
+	ticked     map[*plan.Item]bool
+	mayReplace map[*plan.Item]bool   // allowed in case it turns out to be needed
+	was        map[*plan.Item]string // what a row said before r changed it
+	since      app.Since
+	stale      map[string]*record.Execution // who changed a resource after the plan
+
+	runnable       int
+	title, counted string
+	preview        widget.Text // of what D would send
+}
+
+// planRow is one resource, or several with the same change.
+type planRow struct {
+	describe.Group
+	key     string
+	members []*planRow // nil for one resource
+	open    bool
+	values  func() string
+	detail  *widget.Detail // made on first use
+}
+
+func itemID(it *plan.Item) string { return it.ID }
+
+func newPlanRow(g describe.Group) *planRow {
+	return &planRow{Group: g, key: fmt.Sprint(g.Items[0].ID, "/", g.Items[0].Gen, len(g.Items) > 1),
+		values: sync.OnceValue(func() string { return strings.Join(collect(g.Items, searchText), "\n") })}
+}
+
+// newReview does the costly wording, off the UI's goroutine.
+func newReview(c *app.Change, p *plan.Plan, unticked []string, records []record.Record) *review {
+	r := &review{change: c, plan: p, outside: p.CountOutside(), rowOf: map[*plan.Item]*planRow{}, users: map[string][]string{},
+		ticked: map[*plan.Item]bool{}, mayReplace: map[*plan.Item]bool{}, was: map[*plan.Item]string{}}
+	r.records = map[string]*record.Record{}
+	for i := range records {
+		if records[i].Current() {
+			r.records[records[i].ID] = &records[i]
+		}
+	}
+	slices.Sort(unticked)
+	for _, g := range describe.Groups(p.Items) {
+		row := newPlanRow(g)
+		r.groups = append(r.groups, row)
+		for _, it := range g.Items {
+			if r.rowOf[it] = row; len(g.Items) > 1 {
+				one := g
+				one.Items, one.Name, one.Row = []*plan.Item{it}, it.ID, describe.Row(it)
+				r.rowOf[it] = newPlanRow(one)
+				row.members = append(row.members, r.rowOf[it])
+			}
+			_, leftOut := slices.BinarySearch(unticked, it.ID)
+			r.ticked[it] = ordinary(it) && !leftOut
+			for _, id := range it.DependsOn {
+				r.users[id] = append(r.users[id], it.ID)
+			}
+			if it.Finding != nil {
+				r.due = append(r.due, it.Finding.Until)
+			}
+		}
+	}
+	return r
+}
+
+func (m *model) openPlan(id record.StackID, first planner) {
+	s := &planScreen{view: m.newView(id), planner: first, waited: m.now()}
+	m.open(s)
+	s.refresh()
+}
+
+func (m *model) openSavedPlan(id record.StackID) {
+	m.openPlan(id, func(ctx context.Context) (*app.Change, error) {
+		p, err := m.app.LastPlan(ctx, id)
+		if p == nil && err == nil {
+			return m.app.PlanStack(ctx, id)
+		}
+		return &app.Change{Plan: p}, err
+	})
+}
+
+func (m *model) openDestroy(id record.StackID) {
+	m.openPlan(id, func(ctx context.Context) (*app.Change, error) { return m.app.PlanDestroy(ctx, id) })
+}
+
+func (m *model) openRollback(id record.StackID, run string) {
+	m.openPlan(id, func(ctx context.Context) (*app.Change, error) { return m.app.PlanRollback(ctx, id, run) })
+}
+
+// openRest plans what is left to do: an unfinished destroy or rollback, or else the stack's template.
+func (m *model) openRest(id record.StackID) {
+	m.openPlan(id, func(ctx context.Context) (*app.Change, error) {
+		h, err := m.app.History(ctx, id)
+		if err != nil {
+			return nil, err
+		}
+		if i := slices.IndexFunc(h.Runs, func(e record.Execution) bool { return e.Plan != "" }); i >= 0 {
+			e := h.Runs[i]
+			if cutShort := e.Ended.IsZero() || e.Counts[string(event.Failed)] > 0; cutShort && e.Verb != string(plan.VerbDeploy) && len(e.Only) == 0 {
+				return m.app.Replan(ctx, &app.Change{Plan: &plan.Plan{Stack: id, Verb: plan.Verb(e.Verb), Of: e.Of}})
+			}
+		}
+		return m.app.PlanStack(ctx, id)
+	})
+}
+
+func (s *planScreen) refresh() { s.replan(s.planner) }
+
+func (s *planScreen) replan(makePlan planner) {
+	saved := s.saved
+	load(&s.view, "planning", func(ctx context.Context) (*review, error) {
+		c, err := makePlan(ctx)
+		if text, ok := app.TransformQuestion(err); ok {
+			return nil, consentError{text}
+		} else if err != nil {
+			return nil, err
+		}
+		<-saved
+		unticked, ticksErr := s.app.Ticks(c.Plan)
+		since, sinceErr := s.app.ChangedSince(ctx, c.Plan)
+		state, stateErr := s.app.State(ctx, c.Plan.Stack)
+		selected, err := app.Select(c.Plan, nil)
+		if err != nil {
+			return nil, err
+		}
+		r := newReview(c, selected, unticked, state.Records)
+		r.setSince(since)
+		return r, cmp.Or(ticksErr, sinceErr, stateErr)
+	}, func(r *review) {
+		s.uncover()
+		old := s.review
+		s.review, s.stack = r, r.plan.Stack
+		s.planner = func(ctx context.Context) (*app.Change, error) { return s.app.Replan(ctx, r.change) }
+		s.arrange()
+		if old != nil {
+			s.carryTicks(old)
+		}
+		s.home.tick()
+	})
+}
+
+func (r *review) setSince(since app.Since) {
+	r.since, r.stale = since, map[string]*record.Execution{}
+	for _, c := range since.Changed {
+		r.stale[c.ID] = c.Run
+	}
+}
+
+func (s *planScreen) tick() {
+	r := s.review
+	if r == nil || s.busy != "" {
+		return
+	}
+	poll(&s.view, &s.sincePoll, func(ctx context.Context) (app.Since, error) { return s.app.ChangedSince(ctx, r.plan) },
+		func(since app.Since, err error) {
+			if err != nil { // the run checks every resource again anyway
+				return
+			}
+			changed := len(since.Changed) != len(r.stale)
+			if r.setSince(since); changed {
+				s.arrange()
+			}
+		})
+	if s.countdownEnded(&s.waited, r.due) && !slices.ContainsFunc(s.approved(), func(it *plan.Item) bool { return !ordinary(it) }) {
+		s.refresh()
+	}
+}
+
+func roleOf(c describe.Class) theme.Role {
+	switch c {
+	case describe.LosesData, describe.Deletes:
+		return theme.Bad
+	case describe.Ordinary, describe.Unchanged:
+		return theme.Plain
+	}
+	return theme.Warn
+}
+
+var classHints = map[describe.Class]string{
+	describe.LosesData: "each asks for its name", describe.Deletes: "tick them yourself", describe.TakesOver: "tick them yourself",
+	describe.Blocked: "the rest can go ahead", describe.UndoesDrift: "ticked from the start", describe.Wider: "ticked from the start",
+	describe.Ordinary: "ticked from the start",
+}
+
+// arrange rebuilds the rows and everything else that follows from the ticks.
+func (s *planScreen) arrange() {
+	counts := s.plan.Counts()
+	changes := len(s.plan.Items) - counts[plan.Noop]
+	s.title = pick(s.plan.Verb == plan.VerbDeploy, "Plan", capital(s.verb())) + ": " + count(changes, "change")
+	s.runnable = changes - counts[plan.Blocked]
+	s.counted = fmt.Sprintf("%d of %d ticked", len(s.approved()), s.runnable)
+	if changes == 0 {
+		s.title, s.counted = "Nothing to change: "+count(len(s.plan.Items), "resource"), when(s.outside > 0, text.OutsideCount(s.outside))
+	}
+	s.command, s.preview = s.sameAs(), nil
+	rows := collect(s.plan.Notes, func(note string) widget.Row {
+		return widget.Row{Key: note, Mark: "    i ", Name: "note", Text: note, Data: note}
+	})
+	all := s.unfolded || changes == 0 || s.list.Filter()+s.sought != ""
+	if s.runOrder {
+		rows = slices.Concat([]widget.Row{widget.Heading(theme.Strong, "IN THE ORDER OF THE RUN", "v: danger first")}, s.inRunOrder(all), rows)
+	} else {
+		rows = append(s.byClass(all), rows...)
+	}
+	if n := counts[plan.Noop]; n > 0 && !all {
+		rows = append(rows, widget.Heading(theme.Dim, "    =  "+text.Plural(n, "does not change", "do not change"), "x shows them"))
+	}
+	s.list.Set(rows)
+}
+
+func (s *planScreen) inRunOrder(all bool) (rows []widget.Row) {
+	for i := range s.plan.Items {
+		if it := &s.plan.Items[i]; all || it.Action != plan.Noop {
+			rows = append(rows, s.row(s.rowOf[it]))
+		}
+	}
+	return rows
+}
+
+func (s *planScreen) byClass(all bool) []widget.Row {
+	var stale []widget.Row
+	var rows [describe.Unchanged + 1][]widget.Row
+	var items [describe.Unchanged + 1]int
+	for _, g := range s.groups {
+		shown := []*planRow{g}
+		if g.members != nil && (g.open || s.list.Filter()+s.sought != "" || slices.ContainsFunc(g.Items, s.standsAlone)) {
+			shown = g.members
+		}
+		for _, r := range shown {
+			if s.stale[r.Items[0].ID] != nil {
+				stale = append(stale, s.row(r))
+			} else if all || r.Class != describe.Unchanged {
+				rows[r.Class], items[r.Class] = append(rows[r.Class], s.row(r)), items[r.Class]+len(r.Items)
+			}
+		}
+	}
+	out := group(theme.Warn, "CHANGED SINCE YOU PLANNED", len(stale), "r plans again", stale)
+	for c := range describe.Unchanged + 1 {
+		out = append(out, group(cmp.Or(roleOf(c), theme.Strong), c.Title(), items[c], classHints[c], rows[c])...)
+	}
+	return out
+}
+
+func (s *planScreen) standsAlone(it *plan.Item) bool { return s.stale[it.ID] != nil || s.was[it] != "" }
+
+func (s *planScreen) row(r *planRow) widget.Row {
+	it, box := r.Items[0], "[x] "
+	switch {
+	case s.stale[it.ID] != nil:
+		box = "[?] "
+	case !it.CanRun():
+		box = "    "
+	case !s.allTicked(r.Items):
+		box = pick(slices.ContainsFunc(r.Items, s.sends), "[.] ", "[ ] ")
+	}
+	return widget.Row{Key: r.key, Role: roleOf(r.Class), Mark: box + (r.Sign + " ")[:2], Name: r.Name, Type: r.Noun, Values: r.values, Data: r,
+		Text: r.Row + when(s.was[it] != "", "; was "+s.was[it]), Urgent: box != "[x] " && r.Class != describe.Unchanged}
+}
+
+func (s *planScreen) frame() widget.Frame {
+	f := widget.Frame{Title: "Plan", Place: place(cmp.Or(s.stack.Name, "reclaim"), s.scope())}
+	if s.review == nil {
+		f.Detail.Lead.Say(theme.Plain, "Comparing with what exists. This only reads.")
+		return f
+	}
+	f.Place = place(s.stack.Name, s.scope(), plain(widget.CutMiddle(s.shortPath(s.plan.Template.Path), s.canvas.Width/3)))
+	f.Title, f.Count, f.Status, f.Detail, f.Side = s.title, s.counted, s.status(), s.detail(), s.wouldSend
+	return f
+}
+
+func (s *planScreen) status() widget.Span {
+	switch st := s.home.lookup(s.stack); {
+	case st.Hold != nil:
+		return warn(st.lock().Row + st.howFar())
+	case s.since.Edited:
+		return warn("template edited: r plans again")
+	case len(s.since.Runs) > 0:
+		e := &s.since.Runs[0]
+		return warn(e.Owner.User + " " + describe.Ending(e.Verb, 0) + " " + s.ago(cmp.Or(e.Ended, e.Began)))
+	}
+	return dim("planned " + s.ago(s.plan.MadeAt))
+}
+
+func (s *planScreen) detail() (d widget.Detail) {
+	r := current[*planRow](&s.view)
+	if r == nil {
+		d.Lead.Say(theme.Plain, cmp.Or(current[string](&s.view), when(len(s.plan.Items) == 0, "There is nothing to "+s.verb()+".")))
+		return d
+	}
+	if r.detail == nil {
+		r.detail = new(s.groupDetail(&r.Group))
+	}
+	d, it := *r.detail, r.Items[0]
+	if e := s.stale[it.ID]; e != nil {
+		d.Lead = nil
+		d.Lead.Say(theme.Warn, fmt.Sprintf("%s changed it at %s%s, after you planned. It will not run as it is.",
+			who(e.Owner), s.clock(e.Began), when(e.Template != "", " with "+s.shortPath(e.Template))))
+		d.Lead.Say(theme.Plain, "r plans your own template again. Your other ticks stay.")
+		return d
+	}
+	d.Choices = choiceText(s.waysOut(it))
+	if it.Reason == plan.Uncertain {
+		offer(&d.Choices, "R", "recover", plain("finds out what became of it"))
+	}
+	return d
+}
+
+// item is the first resource of the row under the cursor, or an empty one that cannot run.
+func (s *planScreen) item() *plan.Item {
+	if r := current[*planRow](&s.view); r != nil {
+		return r.Items[0]
+	}
+	return &plan.Item{Action: plan.Noop}
+}
+
+func (s *planScreen) copies() []clip {
+	if s.review == nil {
+		return nil
+	}
+	it := s.item()
+	out := slices.Concat([]clip{{"name", it.ID}, {"ID", it.Physical}}, attributes(s.recordOf(it)), outputClips(s.plan.Outputs))
+	for _, f := range it.Fields {
+		out = append(out, clip{string(f.Path), when(f.Observed.IsSet(), describe.Value(f.Observed))})
+	}
+	return out
+}
+
+func (s *planScreen) keys() widget.Keys {
+	if consent, ok := errors.AsType[consentError](s.err); ok {
+		return widget.Keys{{Names: "D", Word: "allow…", Help: "allow its macros", Effect: widget.Acts, Do: func() { s.askConsent(consent) }},
+			s.refreshKey(s.refresh)}
+	}
+	if s.review == nil {
+		return widget.Keys{s.refreshKey(s.refresh), {Names: "D space", Off: cmp.Or(s.waiting(), "There is no plan. r retries.")}}
+	}
+	it, wait := s.item(), s.waiting()
+	flip := func(flag *bool) func() { return func() { *flag = !*flag; s.arrange() } }
+	return append(choiceKeys(s.waysOut(it), wait), widget.Keys{
+		{Names: "space", Word: "tick", Help: "tick or untick, and go on", Effect: widget.Chooses, Off: cmp.Or(wait, s.whyNoTick(it)), Do: s.toggle},
+		{Names: "A", Effect: widget.Chooses, Off: cmp.Or(wait, s.whyNoTick(it), when(s.ticked[it], "It is ticked.")), Do: s.toggle},
+		{Names: "enter", Word: "open", Help: "open the row", Do: s.enter},
+		{Names: "D", Word: s.verb() + "…", Help: s.verb() + " what is ticked", Effect: widget.Acts, Off: s.whyNoDeploy(), Do: s.askDeploy},
+		s.refreshKey(s.refresh),
+		{Names: "B", Word: when(s.plan.Verb != plan.VerbDeploy, "tick all"), Help: "tick all of its kind", Effect: widget.Chooses, Off: wait, Do: s.tickAll},
+		{Names: "U", Help: "untick all", Effect: widget.Chooses, Off: wait, Do: func() { clear(s.ticked); s.ticksChanged() }},
+		{Names: "x", Help: "show what is folded", Do: flip(&s.unfolded)},
+		{Names: "v", Help: "sort by danger or order", Do: flip(&s.runOrder)},
+		{Names: "e", Help: "edit the template", Do: func() { s.editFile(s.plan.Template.Path) },
+			Off: cmp.Or(s.whyNoPause(), when(s.plan.Template.Path == "", "This plan has no template."))},
+	}...)
+}
+
+func (s *planScreen) enter() {
+	switch r := current[*planRow](&s.view); {
+	case r == nil:
+		s.zoom(s)
+	case r.members == nil:
+		s.openItem(r.Items[0])
+	default:
+		r.open = true
+		s.list.Pin()
+		s.arrange()
+	}
+}
+
+// searchChanged unfolds everything while a search or filter is active.
+func (s *planScreen) searchChanged() {
+	if s.review != nil {
+		s.arrange()
+	}
+}

@@ -1,0 +1,80 @@
+package tui
+
+import (
+	"testing"
+	"time"
+
+	"reclaim/engine/resource"
+	"reclaim/providers/awssim"
+)
+
+// S19: only what is beyond doubt is answered from the start.
+func TestWhatIsNotAnsweredStaysUncertain(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.crash()
+		time.Sleep(time.Hour)
+		u := w.open("").press("enter C tab C").on("Orders").press("B").sees("2 of 4 answered")
+		u.press("D Y").sent("CreateRole").press("esc").sees("2 resources uncertain")
+	})
+}
+
+// S17: an answer is void once the facts have changed.
+func TestAnAnswerIsBoundToItsFacts(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.crash()
+		time.Sleep(time.Hour)
+		u := w.open("").press("enter 1 1").sees("3 of 4 answered").press("tab 1 r esc enter").sees("4 of 4 answered")
+		w.copyAPI("OrdersApi")
+		u.press("r").sees("3 of 4 answered", "again: OrdersApi")
+	})
+}
+
+// S25: deleting data in a recovery needs the typed name too.
+func TestDeletingInARecoveryIsTyped(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("orders.yaml", table("Orders", "id"))
+		w.kill("orders.yaml", "CreateTable")
+		u := w.open("").press("enter 3").enters("yes").press("esc D").seesNo("DELETES")
+		u.press("esc 3").enters("shop-orders").press("D").sees("DELETES 1").sent().press("Y").sent("DeleteTable")
+	})
+}
+
+// S33: a lock is never taken from a run that is alive, and from one elsewhere only with the runner's name.
+func TestTakingALock(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("orders.yaml", role("Orders", ""))
+		w.kill("orders.yaml", "CreateRole")
+		w.open("orders.yaml").press("D").sees("Not now").seesNo("Go back")
+		w.alive.Store("ci", resource.Yes)
+		u := w.open("").press("R").sees("Not now")
+		w.alive.Store("ci", resource.Perhaps)
+		u.wait(6 * time.Second).seesNo("died").press("R D Y enter").sees("Not the same").enters("runner-7").finish().sees("recovered")
+	})
+}
+
+func TestNothingIsRecoveredWithoutACheck(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.crash()
+		w.fault(awssim.Denied, "GetCallerIdentity", -1)
+		w.open("").press("enter 1 D").sees("not checked").press("Y").sent()
+	})
+}
+
+// S15: a typed ID is checked before it can be chosen.
+func TestATypedIDIsCheckedFirst(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.fault(awssim.NotExecutedUnanswered, "CreateApi", 1)
+		w.deploy("shop.yaml", api("Api", origin))
+		w.byHand("CreateApi", map[string]any{"name": "other", "protocolType": "HTTP"}, nil)
+		id := w.cloud.State().Apis[0].ID
+		u := w.open("").press("enter").picture("recovery-cannot-tell").press("1").enters(id).sees(id, "0 of 1 answered", "take it over")
+		u.press("r").sees(id).press("D").seesNo("Go back").sent()
+	})
+}
+
+func TestARecoveryChecksAgainWhenAWaitIsOver(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.crash()
+		w.open("").press("enter").sees("not visible yet").wait(3 * time.Minute).sees("not created").sent()
+	})
+}

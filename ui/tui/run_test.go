@@ -1,0 +1,53 @@
+package tui
+
+import (
+	"errors"
+	"slices"
+	"testing"
+	"time"
+)
+
+// deploying waits for the answer to CreateRole, with a function still to come.
+func (w *world) deploying() *user {
+	w.write("shop.yaml", role("Pay", ""), function("Pay", 128, "pass"))
+	w.slow(20*time.Second, "CreateRole")
+	return w.open("shop.yaml").press("D Y").sees("RUNNING 1")
+}
+
+func TestARunGoesOnWhenItsScreenIsLeft(t *testing.T) {
+	inWorld(t, func(w *world) {
+		u := w.deploying().press("esc q").sees("is running", "shop 0 of 2").press("ctrl+z").sees("Not while").press("enter").sees("S stop")
+		if u.press("esc t").sent("CreateRole", "CreateFunction"); u.quit {
+			t.Error("q ended the UI during a run")
+		}
+	})
+}
+
+func TestStoppingFinishesWhatIsUnderWay(t *testing.T) {
+	for _, keys := range []string{"S Y", "ctrl+c"} {
+		inWorld(t, func(w *world) { w.deploying().press(keys).sees("stopping").sent("CreateRole").sees("stopped: 1 of 2") })
+	}
+}
+
+func TestStoppingNowLeadsToRecovery(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploying().press("S X").finish().sees("UNCERTAIN 1").press("R D Y").finish().sent("CreateRole").sees("recovered: 1 of 1")
+	})
+}
+
+func TestASecondInterruptQuitsAndNamesWhatIsUnderWay(t *testing.T) {
+	inWorld(t, func(w *world) {
+		u := w.deploying().press("ctrl+c ctrl+c")
+		if stopped, ok := errors.AsType[*StoppedError](u.m.result); !u.quit || !ok || !slices.Equal(stopped.Underway, []string{"PayRole"}) {
+			t.Errorf("quit %v with %v", u.quit, u.m.result)
+		}
+	})
+}
+
+func TestARollbackFromTheHistoryIsReviewedFirst(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", logs("PayLogs", 7))
+		w.deploy("shop.yaml", logs("PayLogs", 7), role("Pay", ""))
+		w.open("").press("h Z D").sees("0 of 1 ticked").sent().press("space D Y").sent("DeleteRole")
+	})
+}

@@ -1,0 +1,143 @@
+package tui
+
+import (
+	"cmp"
+	"fmt"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/event"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/ui/app"
+	"reclaim/ui/text"
+	"reclaim/ui/text/describe"
+)
+
+// stack is what the store says about one stack.
+type stack struct {
+	text.Stack
+	word    string // names it in a command
+	planned app.Counts
+}
+
+// state sorts stacks by what they need.
+type state int
+
+const (
+	damaged state = iota
+	uncertain
+	failed
+	elsewhere // locked by a run on another machine, which may be alive or not
+	running
+	planned
+	deployed
+	empty
+)
+
+func (s *stack) state() state {
+	switch {
+	case len(s.Bad) > 0:
+		return damaged
+	case s.lockedBy(resource.Yes):
+		return running
+	case s.Hold != nil && !s.lockedBy(resource.No):
+		return elsewhere
+	case s.Hold != nil || len(s.Uncertain) > 0:
+		return uncertain
+	case s.Last != nil && (s.Last.Exit == deploy.ExitError || s.Last.Exit == deploy.ExitStore) && !s.plannedLast():
+		return failed
+	case s.planned.Changes+s.planned.Missing+s.planned.Blocked > 0 || s.Last == nil || s.GoesOn != nil || s.Last.Exit != 0 && !s.plannedLast():
+		return planned
+	case s.resources() == 0:
+		return empty
+	}
+	return deployed
+}
+
+func (s *stack) lockedBy(alive resource.Tri) bool { return s.Hold != nil && s.Hold.Alive == alive }
+
+// plannedLast reports whether a plan was made after the last run.
+func (s *stack) plannedLast() bool {
+	return !s.planned.PlannedAt.IsZero() && (s.Last == nil || s.planned.PlannedAt.After(cmp.Or(s.Last.Ended, s.Last.Began)))
+}
+
+func (s *stack) resources() int { return total(s.Counts) - s.Counts[record.Creating] }
+
+func total[K comparable](counts map[K]int) (n int) {
+	for _, c := range counts {
+		n += c
+	}
+	return n
+}
+
+func (s *stack) lock() describe.Text { return describe.Lock(&s.Hold.Hold, s.Hold.Alive) }
+
+// howFar says how much the run that has the lock has done.
+func (s *stack) howFar() string {
+	if s.Progress == nil {
+		return ""
+	}
+	return fmt.Sprintf(": %d of %d", s.Progress.Done(), s.Progress.Total)
+}
+
+// lastSign is when the run that has the lock was last heard of.
+func (m *model) lastSign(s *stack) string {
+	if s.Progress != nil {
+		return m.ago(s.Progress.At)
+	}
+	return m.ago(cmp.Or(s.Hold.LastWrite, s.Hold.Since))
+}
+
+// whyLocked refuses a change while another run has the lock.
+func (s *stack) whyLocked() string {
+	switch {
+	case s.Hold == nil:
+		return ""
+	case s.lockedBy(resource.Yes):
+		return "Not now: " + s.lock().Row + " this stack. w watches."
+	case s.lockedBy(resource.No):
+		return "Not now: a " + s.Hold.Verb + " died here. R recovers it."
+	}
+	return "Not now: " + who(s.Hold.Owner) + " has the lock. If that run is dead, R takes it."
+}
+
+func (s *stack) whyNoRecovery() string {
+	return cmp.Or(when(s.lockedBy(resource.Yes), s.whyLocked()),
+		when(s.Hold == nil && len(s.Uncertain)+len(s.Refused)+s.Counts[record.Acknowledged] == 0, "Nothing to recover in "+s.ID.Name+"."))
+}
+
+// summary is the stack's row.
+func (m *model) summary(s *stack) string {
+	unsure := when(len(s.Uncertain) > 0, count(len(s.Uncertain), "resource")+" uncertain")
+	switch s.state() {
+	case damaged:
+		return count(len(s.Bad), "record") + " cannot be read"
+	case uncertain:
+		if s.Hold == nil {
+			return unsure
+		}
+		return s.lock().Row + " " + m.lastSign(s) + when(unsure != "", ", "+unsure)
+	case failed:
+		return fmt.Sprintf("%s failed %s on %d of %d", s.Last.Verb, m.ago(s.Last.Ended), s.Last.Counts[string(event.Failed)], total(s.Last.Counts))
+	case elsewhere:
+		return "locked by " + who(s.Hold.Owner) + ", last heard of " + m.lastSign(s)
+	case running:
+		return s.lock().Row + s.howFar() + ", " + stopwatch(m.now().Sub(s.Hold.Since))
+	case planned:
+		return m.pendingWork(s)
+	}
+	return count(s.resources(), "resource") + ", " + m.ago(cmp.Or(s.Last.Ended, s.Last.Began))
+}
+
+func (m *model) pendingWork(s *stack) string {
+	switch c := s.planned; {
+	case s.plannedLast():
+		return count(c.Changes+c.Blocked, "change") + when(c.Losses > 0, ", "+text.Plural(c.Losses, "loses data", "lose data")) +
+			", planned " + m.ago(c.PlannedAt)
+	case c.Missing > 0:
+		return count(s.resources(), "resource") + fmt.Sprintf(", %d not created yet", c.Missing)
+	case s.Last == nil:
+		return "not deployed yet"
+	}
+	return "not all changes were made, " + m.ago(cmp.Or(s.Last.Ended, s.Last.Began))
+}

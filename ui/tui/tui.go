@@ -1,0 +1,137 @@
+// Package tui is the terminal UI. It asks package app for facts and package describe for words, and draws with package widget.
+//
+// A screen fills a list, describes the row under the cursor, and has a key table. The model keeps the open screens and adds the
+// keys that they share. Reads run in the background (load, poll). Changes start only from a question, and run as a runScreen.
+package tui
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"slices"
+	"strings"
+	"sync"
+
+	"charm.land/bubbles/v2/spinner"
+	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/colorprofile"
+	"golang.org/x/term"
+
+	"reclaim/engine/record"
+	"reclaim/ui/app"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// Options say how the UI starts.
+type Options struct {
+	Plan      *app.PlanRequest // opens this plan at once; may be nil
+	AfterDemo bool             // the first screen tells what the demo did
+	Demo      func() *exec.Cmd // runs the demo; may be nil
+	Theme     string           // auto, dark, light, none or a file; "" is auto
+	NoColor   bool
+	In, Out   *os.File
+}
+
+// ErrNoTerminal means that stdin or stdout is not a terminal.
+var ErrNoTerminal = errors.New("the UI needs a terminal on stdin and stdout; use a command, such as status, plan or recover")
+
+// StoppedError means that the user quit without waiting for a run. What was under way is uncertain.
+type StoppedError struct{ Underway []string }
+
+// Error says what was under way and what to do.
+func (e *StoppedError) Error() string {
+	return "stopped without waiting; under way: " + cmp.Or(some(e.Underway), "nothing") + ". Open reclaim again to recover"
+}
+
+// Run shows the UI until the user leaves it. When ctx ends, running changes finish first.
+func Run(ctx context.Context, a *app.App, o Options) error {
+	if o.In == nil || o.Out == nil || !term.IsTerminal(int(o.In.Fd())) || !term.IsTerminal(int(o.Out.Fd())) {
+		return ErrNoTerminal
+	}
+	m, err := newModel(ctx, a, o)
+	if err != nil {
+		return err
+	}
+	options := []tea.ProgramOption{tea.WithInput(o.In), tea.WithOutput(o.Out), tea.WithoutSignalHandler()}
+	if o.colourless(a) {
+		options = append(options, tea.WithColorProfile(colorprofile.ASCII))
+	}
+	p := tea.NewProgram(m, options...)
+	defer showNotes(a, func(note string) { go p.Send(step(func() { m.tell("%s", capital(note)) })) })()
+	defer context.AfterFunc(ctx, func() { p.Send(step(m.leave)) })()
+	_, err = p.Run()
+	m.finish()
+	if err != nil {
+		return fmt.Errorf("run the terminal UI: %w", err)
+	}
+	return m.result
+}
+
+// showNotes sends the application's notes to the screen. The function that it returns passes them on to the shell,
+// since one may be the only trace of a resource when the store failed.
+func showNotes(a *app.App, show func(string)) (passOn func()) {
+	var mu sync.Mutex
+	var notes []string
+	shell := a.Notify
+	a.Notify = func(note string) {
+		mu.Lock()
+		defer mu.Unlock()
+		if show(note); shell != nil && !slices.Contains(notes, note) {
+			notes = append(notes, note)
+		}
+	}
+	return func() {
+		mu.Lock()
+		defer mu.Unlock()
+		for _, note := range notes {
+			shell(note)
+		}
+	}
+}
+
+// New returns the UI without a terminal, for benchmarks.
+func New(ctx context.Context, a *app.App, o Options) (tea.Model, error) { return newModel(ctx, a, o) }
+
+func (o Options) colourless(a *app.App) bool {
+	return o.NoColor || a.Getenv("NO_COLOR") != "" || o.Theme == string(theme.None)
+}
+
+func newModel(ctx context.Context, a *app.App, o Options) (*model, error) {
+	name := pick(o.colourless(a), string(theme.None), cmp.Or(o.Theme, string(theme.Auto)))
+	th, themeErr := theme.Load(name)
+	folder, folderErr := a.Getwd()
+	if err := cmp.Or(themeErr, folderErr); err != nil {
+		return nil, err
+	}
+	m := &model{ctx: ctx, app: a, folder: folder, autoTheme: name == string(theme.Auto), ascii: needsASCII(a.Getenv),
+		canvas: widget.Canvas{Theme: &th, Width: 80, Height: 24}, spinner: spinner.New(),
+		unfinished: map[record.StackID]*recoveryScreen{}, saved: make(chan struct{})}
+	close(m.saved)
+	m.openStacks(o)
+	if o.Plan != nil {
+		m.openPlan(record.StackID{}, func(ctx context.Context) (*app.Change, error) { return a.Plan(ctx, *o.Plan) })
+	}
+	return m, nil
+}
+
+// needsASCII reports a locale that is not UTF-8, or a terminal that draws arrows and lines two cells wide.
+func needsASCII(getenv func(string) string) bool {
+	locale := cmp.Or(getenv("LC_ALL"), getenv("LC_CTYPE"), getenv("LANG"), "UTF-8")
+	return !strings.Contains(strings.ToUpper(locale), "UTF") || getenv("RUNEWIDTH_EASTASIAN") == "1"
+}
+
+// finish waits for what must outlive the terminal: saving ticks, and runs that the user did not cut off.
+func (m *model) finish() {
+	for _, s := range m.screens {
+		s.base().cancel()
+	}
+	<-m.saved
+	if m.result == nil {
+		m.stopRuns()
+		m.working.Wait()
+	}
+}

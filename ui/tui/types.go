@@ -1,0 +1,72 @@
+package tui
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/engine/words"
+	"reclaim/ui/text"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// typesScreen lists what templates can contain. It loads only the schema under the cursor.
+type typesScreen struct {
+	view
+	total int
+}
+
+var afterNoAnswer = map[resource.Class]string{
+	resource.Named:    "It is safe to ask again: a second one of the same name is refused.",
+	resource.Upsert:   "Asking again writes over the same one.",
+	resource.Assigned: "Asking again could create a second one, so Reclaim never does that on a guess.",
+}
+
+func (m *model) openTypes() {
+	s := &typesScreen{view: m.newView(record.StackID{})}
+	m.open(s)
+	load(&s.view, "reading", func(context.Context) ([]string, error) { return m.app.Types.Names(), nil }, func(names []string) {
+		native := m.app.Types.Native()
+		others := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return slices.Contains(native, name) })
+		row := func(name string) widget.Row { return widget.Row{Key: name, Name: name, Text: words.Noun(name)} }
+		s.total = len(names)
+		s.list.Set(append(group(theme.Strong, "BUILT IN", len(native), "", collect(native, row)),
+			group(theme.Strong, "THROUGH CLOUD CONTROL", len(others), "", collect(others, row))...))
+	})
+}
+
+func (s *typesScreen) frame() widget.Frame {
+	f := widget.Frame{Title: "Types", Place: place("types", plain("what templates can contain")), Status: dim(count(s.total, "type"))}
+	schema, ok := s.app.Types.Lookup(s.list.Current().Key)
+	if !ok {
+		return f
+	}
+	var fixed []string
+	for _, p := range schema.Params {
+		if p.Mode == resource.Immutable {
+			fixed = append(fixed, p.Name)
+		}
+	}
+	d := &f.Detail
+	d.Title, s.command = schema.Type, s.app.Line("types", schema.Type)
+	d.Lead.Say(theme.Plain, schema.Doc)
+	d.Facts.Fact("no answer?", afterNoAnswer[schema.Identity])
+	d.Facts.Fact("replaced", when(len(fixed) > 0, "when you change "+some(fixed)))
+	d.Facts.Fact("its data", when(schema.DataBearing, schema.Data))
+	d.Facts.Fact("appears", when(schema.Window > 0, "within "+words.Span(schema.Window)))
+	return f
+}
+
+func (s *typesScreen) copies() []clip { return []clip{{"type", s.list.Current().Key}} }
+
+func (s *typesScreen) keys() widget.Keys {
+	schema, ok := s.app.Types.Lookup(s.list.Current().Key)
+	return widget.Keys{
+		{Names: "enter", Word: "settings", Help: "settings and permissions", Off: when(!ok, "No type is chosen."), Do: func() {
+			s.openPrinted(schema.Type, func(p text.Page) string { return p.Type(schema) + p.Actions(s.app.Types.Actions(schema.Type)) })
+		}},
+		{Names: "t", Off: "These are the types."},
+	}
+}

@@ -1,0 +1,186 @@
+package tui
+
+import (
+	"os/exec"
+	"slices"
+	"strings"
+	"testing/synctest"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/x/ansi"
+
+	"reclaim/engine/words"
+	"reclaim/ui/app"
+)
+
+// user sits in front of the UI.
+type user struct {
+	*world
+	m        *model
+	messages chan tea.Msg
+	before   int // requests in the cloud's log that are not this user's
+	quit     bool
+}
+
+// open starts the UI, on the plan of a file unless that is "".
+func (w *world) open(file string) *user {
+	o := Options{Theme: "dark", Demo: func() *exec.Cmd { return exec.Command("true") }}
+	if file != "" {
+		o.Plan = &app.PlanRequest{Target: file}
+	}
+	m, err := newModel(w.Context(), w.as("dev"), o)
+	w.must(err)
+	u := &user{world: w, m: m, messages: make(chan tea.Msg), before: len(w.cloud.Log())}
+	w.Cleanup(func() { m.result = nil; m.finish() })
+	u.run(m.Init())
+	return u.settle()
+}
+
+func (u *user) run(cmd tea.Cmd) {
+	if cmd == nil {
+		return
+	}
+	go func() {
+		select {
+		case u.messages <- cmd():
+		case <-u.Context().Done():
+		}
+	}()
+}
+
+func (u *user) send(msg tea.Msg) {
+	switch msg := msg.(type) {
+	case tea.BatchMsg:
+		for _, cmd := range msg {
+			u.run(cmd)
+		}
+	case tea.QuitMsg:
+		u.quit = true
+	default:
+		_, cmd := u.m.Update(msg)
+		u.run(cmd)
+	}
+}
+
+// wait lets time pass, and then draws.
+func (u *user) wait(d time.Duration) *user {
+	for over := time.After(d); ; {
+		select {
+		case msg := <-u.messages:
+			u.send(msg)
+		case <-over:
+			synctest.Wait()
+			u.m.View()
+			return u
+		}
+	}
+}
+
+// settle waits until the screen has read what it needs. Its odd pace never ties with a timer of the UI.
+func (u *user) settle() *user {
+	for u.wait(131 * time.Millisecond).wait(301 * time.Millisecond); u.m.top().base().busy != ""; {
+		u.wait(time.Second)
+	}
+	return u
+}
+
+// finish waits for the end of the user's runs.
+func (u *user) finish() *user {
+	for len(u.m.runs) > 0 {
+		u.wait(5 * time.Second)
+	}
+	return u.settle()
+}
+
+func keyPress(name string) tea.KeyPressMsg {
+	codes := map[string]rune{"enter": tea.KeyEnter, "esc": tea.KeyEscape, "tab": tea.KeyTab, "space": tea.KeySpace, "down": tea.KeyDown,
+		"up": tea.KeyUp, "left": tea.KeyLeft, "right": tea.KeyRight, "pgdown": tea.KeyPgDown, "home": tea.KeyHome, "end": tea.KeyEnd}
+	if letter, ok := strings.CutPrefix(name, "ctrl+"); ok {
+		return tea.KeyPressMsg{Code: rune(letter[0]), Mod: tea.ModCtrl}
+	}
+	if code, ok := codes[name]; ok {
+		return tea.KeyPressMsg{Code: code}
+	}
+	return tea.KeyPressMsg{Code: []rune(name)[0], Text: name}
+}
+
+// press presses keys at the pace of somebody who reads.
+func (u *user) press(keys string) *user {
+	for name := range strings.FieldsSeq(keys) {
+		u.send(keyPress(name))
+		u.settle()
+	}
+	return u
+}
+
+// types sends letters without a pause.
+func (u *user) types(text string) *user {
+	for _, r := range text {
+		u.send(keyPress(string(r)))
+	}
+	return u
+}
+
+func (u *user) enters(text string) *user { return u.types(text).press("enter") }
+
+// on moves the cursor to a row.
+func (u *user) on(name string) *user {
+	u.Helper()
+	list := &u.m.top().base().list
+	u.types("g")
+	for range list.Rows() {
+		if list.Current().Name == name {
+			return u
+		}
+		u.types("j")
+	}
+	u.Fatalf("no row %s:\n%s", name, u.screen())
+	return u
+}
+
+func (u *user) size(width, height int) *user {
+	u.send(tea.WindowSizeMsg{Width: width, Height: height})
+	return u
+}
+
+// screen returns the text on the screen. Every screen that a test reads is checked for banned words.
+func (u *user) screen() string {
+	u.Helper()
+	text := strings.Join(collect(strings.Split(ansi.Strip(u.m.View().Content), "\n"), func(l string) string { return strings.TrimRight(l, " ") }), "\n")
+	if found := words.Banned(text); len(found) > 0 {
+		u.Errorf("banned words %q in\n%s", found, text)
+	}
+	return text + "\n"
+}
+
+func (u *user) sees(parts ...string) *user   { u.Helper(); return u.expect(true, parts) }
+func (u *user) seesNo(parts ...string) *user { u.Helper(); return u.expect(false, parts) }
+
+func (u *user) expect(want bool, parts []string) *user {
+	u.Helper()
+	text := u.screen()
+	for _, part := range parts {
+		if strings.Contains(strings.Join(strings.Fields(text), " "), part) != want {
+			u.Fatalf("%q on the screen: want %v\n%s", part, want, text)
+		}
+	}
+	return u
+}
+
+// sent checks all changing requests since the UI was opened, in any order.
+func (u *user) sent(want ...string) *user {
+	u.Helper()
+	u.finish()
+	var got []string
+	for _, r := range u.cloud.Log()[u.before:] {
+		if r.Changing {
+			got = append(got, r.Operation)
+		}
+	}
+	slices.Sort(got)
+	if slices.Sort(want); !slices.Equal(got, want) {
+		u.Fatalf("sent %q, want %q\n%s", got, want, u.screen())
+	}
+	return u
+}

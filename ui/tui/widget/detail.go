@@ -1,0 +1,44 @@
+package widget
+
+import (
+	"slices"
+
+	"reclaim/ui/tui/theme"
+)
+
+// Detail describes one row. Where room is short, its facts are cut before its lead or its choices.
+type Detail struct {
+	Title                string
+	Lead, Facts, Choices Text
+}
+
+// All returns the whole detail.
+func (d Detail) All() Text {
+	var out Text
+	for _, part := range []Text{d.Lead, d.Facts, d.Choices} {
+		out.Section("", part)
+	}
+	return out
+}
+
+// needs is the height of what must not be cut.
+func (d Detail) needs(width int) int {
+	return len(d.Lead.Wrap(width)) + len(d.Choices.Wrap(width)) + min(len(d.Facts), 3)
+}
+
+// fit wraps the detail and shortens it to height lines.
+func (d Detail) fit(width, height int) Text {
+	d.Lead, d.Facts, d.Choices = d.Lead.Wrap(width), d.Facts[:min(len(d.Facts), 2*height)].Wrap(width), d.Choices.Wrap(width)
+	if all := d.All(); len(all) <= height {
+		return all
+	}
+	top := slices.DeleteFunc(slices.Concat(d.Lead, d.Facts), blank)
+	return shorten(append(shorten(top, max(height-len(d.Choices), 2)), d.Choices...), height)
+}
+
+func shorten(t Text, height int) Text {
+	if len(t) <= height {
+		return t
+	}
+	return append(t[:height-1], L(T(theme.Dim, "… z shows the rest")))
+}

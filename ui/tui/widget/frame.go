@@ -1,0 +1,181 @@
+package widget
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"charm.land/bubbles/v2/progress"
+	"charm.land/lipgloss/v2"
+
+	"reclaim/ui/tui/theme"
+)
+
+// Sizes at which the layout changes.
+const (
+	minWidth, minHeight = 40, 12
+	detailHeight        = 18
+	TwoPanes            = 100
+	ThreePanes          = 160
+	longestLine         = 76
+)
+
+// Frame is everything on a screen. Its body is a list with a detail, or a pager.
+type Frame struct {
+	Place        Line // first line, left
+	Status       Span // first line, right
+	Title, Count string
+
+	List   *List
+	Detail Detail
+	Side   func() Detail // a third pane on wide screens; may be nil
+	Asking bool          // the detail has a text field, so it must be in view
+
+	Pager  *Pager
+	Text   Text
+	Pinned Text // stays in view below the pager
+
+	Message Line // above the keys
+	Urgent  bool // the message wraps instead of being cut
+	Keys    Keys
+}
+
+// Canvas is the terminal that frames are drawn on.
+type Canvas struct {
+	Theme         *theme.Theme
+	Width, Height int
+	Sought        string // is highlighted
+}
+
+// TooSmall reports whether no frame fits.
+func (c Canvas) TooSmall() bool { return c.Width < minWidth || c.Height < minHeight }
+
+// Short reports whether lists are shown without their detail.
+func (c Canvas) Short() bool { return c.Height < detailHeight && c.Width < TwoPanes }
+
+// Draw returns the terminal output for a frame.
+func (c Canvas) Draw(f Frame) string {
+	if c.TooSmall() {
+		text := fmt.Sprintf("Reclaim needs %d columns and %d rows; here are %d and %d.", minWidth, minHeight, c.Width, c.Height)
+		return lipgloss.NewStyle().Width(c.Width).MaxHeight(c.Height).Render(text)
+	}
+	message := Text{f.Message}
+	if f.Urgent {
+		message = message.Wrap(c.Width - 4)
+		message = message[:min(len(message), 4)]
+	}
+	height := c.Height - 2 - len(message)
+	out := []string{c.header(f), fill(c.body(f, height), height)}
+	for _, l := range message {
+		out = append(out, c.rule(l, "", c.Width))
+	}
+	return strings.Join(append(out, c.footer(f.Keys)), "\n")
+}
+
+// header shortens the place for a status that needs attention, and otherwise drops the status.
+func (c Canvas) header(f Frame) string {
+	place, room := f.Place, c.Width-4-Width(f.Status.Text)
+	for f.Status.Role != theme.Dim && len(place.Spans) > 1 && place.Width() > room {
+		place.Spans = place.Spans[:len(place.Spans)-1]
+	}
+	return " " + Spread(place, f.Status, c.Width-2).Render(c.Theme, c.Width-2)
+}
+
+func (c Canvas) body(f Frame, height int) string {
+	switch {
+	case f.Asking && (f.Pager != nil || c.Short()):
+		return c.detail(f.Detail, c.Width, height)
+	case f.Pager != nil:
+		return c.page(f, height)
+	case len(f.List.all) == 0:
+		f.Detail.Title = f.Title
+		return c.detail(f.Detail, c.Width, height)
+	case c.Short():
+		return c.list(f, c.Width, height)
+	case c.Width < TwoPanes:
+		rows := min(max(len(f.List.rows), 1), height*3/5, max(height-2-f.Detail.needs(min(c.Width-2, longestLine)), 3)) + 1
+		return fill(c.list(f, c.Width, rows), rows) + "\n" + c.detail(f.Detail, c.Width, height-rows)
+	}
+	left, panes := min(c.Width*23/40, 110), []Detail{f.Detail}
+	if c.Width >= ThreePanes && f.Side != nil {
+		left, panes = max(c.Width*39/100, 69), append(panes, f.Side())
+	}
+	border := lipgloss.NormalBorder()
+	divider := c.Theme.Style(theme.Rule, border.MiddleTop) + strings.Repeat("\n"+c.Theme.Style(theme.Rule, border.Left), height-1)
+	columns := []string{c.list(f, left, height)}
+	for i, d := range panes {
+		columns = append(columns, divider, c.detail(d, (c.Width-left+i)/len(panes)-1, height))
+	}
+	return lipgloss.JoinHorizontal(lipgloss.Top, columns...)
+}
+
+func (c Canvas) list(f Frame, width, height int) string {
+	rows, position := f.List.view(width, height-1, c.Width >= TwoPanes)
+	if f.List.filter != "" {
+		f.Title = "Filter: " + f.List.filter
+	}
+	return strings.Join(append([]string{c.title(f.Title, width, f.Count, position)}, c.lines(rows, "", width)...), "\n")
+}
+
+func (c Canvas) detail(d Detail, width, height int) string {
+	text := d.fit(min(width-2, longestLine), height-1)
+	return strings.Join(append([]string{c.title(d.Title, width)}, c.lines(text, " ", width)...), "\n")
+}
+
+func (c Canvas) page(f Frame, height int) string {
+	pinned := c.lines(f.Pinned.Wrap(c.Width-2), " ", c.Width)
+	text, position := f.Pager.view(c, f.Text, height-1-len(pinned))
+	if position != "" { // that there is more matters more than the end of the title
+		f.Title = Cut(f.Title, c.Width-7-len(position))
+	}
+	return strings.Join(append([]string{c.title(f.Title, c.Width, f.Count, position), text}, pinned...), "\n")
+}
+
+func (c Canvas) lines(t Text, margin string, width int) []string {
+	out := make([]string, len(t))
+	for i, l := range t {
+		out[i] = margin + l.highlight(c.Sought).Render(c.Theme, width-len(margin))
+	}
+	return out
+}
+
+// title draws a rule with a title, and as many notes as fit.
+func (c Canvas) title(title string, width int, notes ...string) string {
+	notes = slices.DeleteFunc(notes, func(s string) bool { return s == "" })
+	for len(notes) > 0 && Width(title+strings.Join(notes, ", "))+7 > width {
+		notes = notes[:len(notes)-1]
+	}
+	return c.rule(L(T(theme.Strong, title)), strings.Join(notes, ", "), width)
+}
+
+func (c Canvas) rule(left Line, right string, width int) string {
+	dashes := func(n int) string {
+		return c.Theme.Style(theme.Rule, strings.Repeat(lipgloss.NormalBorder().Top, max(n, 0)))
+	}
+	text := left.Render(c.Theme, width-4)
+	if text != "" {
+		text = " " + text + " "
+	}
+	if right != "" {
+		right = L(T(theme.Dim, " "+right+" ")).Render(c.Theme, width)
+	}
+	return dashes(1) + text + dashes(width-2-lipgloss.Width(text+right)) + right + dashes(1)
+}
+
+// fill makes a block exactly height lines high.
+func fill(block string, height int) string {
+	lines := make([]string, height)
+	copy(lines, strings.Split(block, "\n"))
+	return strings.Join(lines, "\n")
+}
+
+// Bar draws how much of a run is done.
+func Bar(done, total, width int) Span {
+	bar := progress.New(progress.WithWidth(width), progress.WithoutPercentage(), progress.WithFillCharacters('█', '░'))
+	bar.FullColor, bar.EmptyColor = lipgloss.NoColor{}, lipgloss.NoColor{}
+	return T(theme.Info, bar.ViewAs(float64(done)/float64(max(total, 1))))
+}
+
+// ASCII replaces the signs of a drawn frame, cell for cell, for terminals that lack them.
+var ASCII = strings.NewReplacer("─", "-", "│", "|", "┬", "+", "✓", "v", "→", ">", "←", "<", "…", "~", "‹", "<", "›", ">",
+	"█", "#", "░", ".", "↑", "^", "↓", "v")

@@ -1,0 +1,227 @@
+package tui
+
+import (
+	"cmp"
+	"context"
+	"net"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/providers"
+	"reclaim/providers/awssim"
+	"reclaim/store"
+	"reclaim/ui/app"
+)
+
+// world is the real application, store and providers with the simulated cloud. It runs on synctest's clock, so waits cost nothing.
+type world struct {
+	*testing.T
+	dir     string
+	cloud   *awssim.Server
+	store   *store.Store // nil until it is used
+	opening sync.Mutex
+	network *http.Transport
+	alive   sync.Map  // user → resource.Tri; the default is Yes
+	expires time.Time // of the credentials; zero for never
+}
+
+// shownTypes keeps the pictures the same when the program learns a type.
+var shownTypes = []string{"AWS::ApiGatewayV2::Api", "AWS::DynamoDB::Table", "AWS::IAM::Role", "AWS::Logs::LogGroup", "Std::FS::File"}
+
+// root is the repository. Tests change the working folder.
+var root, _ = filepath.Abs("../..")
+
+func inWorld(t *testing.T, story func(*world)) {
+	dir := t.TempDir()
+	t.Chdir(dir)
+	for name, v := range map[string]string{"AWS_ENDPOINT_URL": "http://127.0.0.1:9", "AWS_ACCESS_KEY_ID": "simulated", "AWS_PROFILE": "",
+		"AWS_SECRET_ACCESS_KEY": "simulated", "AWS_REGION": "eu-west-1", "AWS_EC2_METADATA_DISABLED": "true", "HOME": dir} {
+		t.Setenv(name, v)
+	}
+	synctest.Test(t, func(t *testing.T) {
+		time.Sleep(time.Until(time.Date(2026, 3, 2, 18, 58, 0, 0, time.UTC)))
+		w := &world{T: t, dir: dir}
+		var err error
+		w.cloud, err = awssim.New(awssim.Config{ID: "sim-test"})
+		w.must(err)
+		listener := &pipes{conns: make(chan net.Conn), closed: make(chan struct{})}
+		server := &http.Server{Handler: w.cloud}
+		go server.Serve(listener)
+		w.network = &http.Transport{DialContext: listener.dial, DisableKeepAlives: true}
+		t.Cleanup(func() {
+			server.Close()
+			w.cloud.Close()
+			w.closeStore()
+			time.Sleep(2 * time.Hour) // every timer runs out
+		})
+		story(w)
+	})
+}
+
+// pipes is a network in memory: synctest's clock stands still while a goroutine waits on a socket.
+type pipes struct {
+	conns  chan net.Conn
+	closed chan struct{}
+}
+
+func (p *pipes) Addr() net.Addr { return &net.TCPAddr{} }
+func (p *pipes) Close() error   { close(p.closed); return nil }
+
+func (p *pipes) Accept() (net.Conn, error) {
+	select {
+	case c := <-p.conns:
+		return c, nil
+	case <-p.closed:
+		return nil, net.ErrClosed
+	}
+}
+
+func (p *pipes) dial(context.Context, string, string) (net.Conn, error) {
+	client, server := net.Pipe()
+	select {
+	case p.conns <- server:
+		return client, nil
+	case <-p.closed:
+		return nil, net.ErrClosed
+	}
+}
+
+type utc struct{ deploy.Clock }
+
+func (c utc) Now() time.Time { return c.Clock.Now().UTC() }
+
+type expiring struct {
+	*providers.Cloud
+	at time.Time
+}
+
+func (e expiring) Expires(context.Context) (time.Time, bool) { return e.at, !e.at.IsZero() }
+
+// as returns the application of one user.
+func (w *world) as(user string) *app.App {
+	names := func() []string { return shownTypes }
+	return &app.App{Env: app.Env{
+		Getenv: func(name string) string { return when(name == "AWS_REGION", "eu-west-1") }, Getwd: os.Getwd, Clock: utc{deploy.WallClock()},
+		Discover: func(string) (string, bool) { return filepath.Join(w.dir, ".reclaim"), true }, Spooled: store.Spooled, Follow: store.Follow,
+		OpenStore: w.openStore,
+		Types:     app.Types{Lookup: providers.Lookup, Names: names, Native: names, Refused: providers.Refused, Actions: providers.Actions},
+		OpenCloud: func(ctx context.Context, c app.CloudConfig, types []string) (resource.Cloud, error) {
+			cloud, err := providers.Open(ctx, providers.Config{Region: c.Region, Machine: c.Machine, Transport: w.network}, types)
+			return expiring{cloud, w.expires}, err
+		},
+		MachineID: func() string { return "51ab70c2d9e84f16" },
+		Owner: func() record.Owner {
+			return record.Owner{User: user, Host: pick(user == "ci", "runner-7", "laptop"), PID: 4821}
+		},
+		Alive: func(o record.Owner) resource.Tri {
+			alive, _ := w.alive.LoadOrStore(o.User, resource.Yes)
+			return alive.(resource.Tri)
+		},
+	}}
+}
+
+// openStore gives all users one handle: waiting for another's file lock would stop synctest's clock. ui/cli/e2e has real processes.
+func (w *world) openStore(dir string, o app.StoreOptions) (_ app.Store, err error) {
+	w.opening.Lock()
+	defer w.opening.Unlock()
+	if w.store == nil {
+		w.store, err = store.Open(dir, store.Options{Create: o.Create})
+	}
+	return w.store, err
+}
+
+func (w *world) closeStore() {
+	if w.store != nil {
+		w.must(w.store.Close())
+		w.store = nil
+	}
+}
+
+func (w *world) must(err error) {
+	w.Helper()
+	if err != nil {
+		w.Fatal(err)
+	}
+}
+
+// write writes a template.
+func (w *world) write(file string, resources ...string) {
+	w.must(os.MkdirAll(filepath.Dir(file), 0o700))
+	w.must(os.WriteFile(file, []byte("Resources:\n  "+strings.Join(resources, "\n  ")+"\n"), 0o600))
+}
+
+func (w *world) plan(a *app.App, file string) *app.Change {
+	w.Helper()
+	time.Sleep(time.Second)
+	c, err := a.Plan(w.Context(), app.PlanRequest{Target: file, Stack: strings.TrimSuffix(filepath.Base(file), ".yaml")})
+	w.must(err)
+	return c
+}
+
+// begin starts a colleague's deploy, with everything approved. The function that it returns waits for the end.
+func (w *world) begin(ctx context.Context, user, file string) (wait func()) {
+	w.Helper()
+	a, r := w.as(user), app.ApplyRequest{Strict: true}
+	c := w.plan(a, file)
+	for _, it := range c.Plan.Items {
+		r.Approvals = append(r.Approvals, deploy.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
+	}
+	var running sync.WaitGroup
+	running.Go(func() {
+		if _, err := a.Apply(ctx, c, r, app.Control{}); err != nil && ctx.Err() == nil {
+			w.Errorf("deploy %s: %v", file, err)
+		}
+	})
+	w.Cleanup(running.Wait)
+	return running.Wait
+}
+
+// deploy lets a colleague deploy a template. It takes ten minutes, so that no picture depends on how fast it was.
+func (w *world) deploy(file string, resources ...string) {
+	w.Helper()
+	w.write(file, resources...)
+	over := time.After(10 * time.Minute)
+	w.begin(w.Context(), "ops", file)()
+	<-over
+}
+
+// kill deploys until these operations are executed but not answered, and leaves the store as SIGKILL would at that moment.
+func (w *world) kill(file string, operations ...string) {
+	w.slow(time.Hour, operations...)
+	ctx, cancel := context.WithCancel(w.Context())
+	wait := w.begin(ctx, "ci", file)
+	time.Sleep(2 * time.Second)
+	synctest.Wait()
+	w.must(os.CopyFS("killed", os.DirFS(".reclaim")))
+	cancel()
+	wait()
+	w.closeStore()
+	w.must(cmp.Or(os.RemoveAll(".reclaim"), os.Rename("killed", ".reclaim"), os.Chmod(".reclaim/hash.key", 0o600)))
+	w.alive.Store("ci", resource.No)
+}
+
+// slow delays the next answer of each operation.
+func (w *world) slow(delay time.Duration, operations ...string) {
+	for _, op := range operations {
+		w.cloud.AddFault(awssim.Fault{Operation: op, Kind: awssim.AnsweredLate, Delay: delay})
+	}
+}
+
+func (w *world) fault(kind awssim.FaultKind, operation string, times int) {
+	w.cloud.AddFault(awssim.Fault{Operation: operation, Kind: kind, Times: times})
+}
+
+// byHand changes the cloud behind Reclaim's back.
+func (w *world) byHand(operation string, params map[string]any, tags map[string]string) {
+	w.Helper()
+	w.must(w.cloud.Do(awssim.Action{Op: operation, Params: params, Tags: tags}))
+}
