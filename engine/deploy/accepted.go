@@ -31,7 +31,7 @@ func (t *task) await(ctx context.Context, name string) ending {
 	t.phase("wait", said, until)
 	for pause := time.Second; ; pause = min(pause*3/2, 10*time.Second) {
 		if t.env.Clock.Sleep(ctx, crash.Scale(pause)) != nil {
-			return ending{event.Unsure, "stopped while waiting: " + said}
+			return ends(event.Unsure, words.RunStoppedWaiting.With(said))
 		}
 		var r resource.Request
 		var err error
@@ -40,7 +40,7 @@ func (t *task) await(ctx context.Context, name string) ending {
 			return again
 		}
 		if !t.env.Clock.Now().Before(until) {
-			return ending{event.Unsure, said + " Run the same again to go on waiting"}
+			return ends(event.Unsure, words.RunStillRunning.With(said))
 		}
 	}
 }
@@ -55,7 +55,7 @@ func (t *task) leaveHalfMade(ctx context.Context, rec *record.Record, why string
 			return end
 		}
 	}
-	return failed("%s", words.HalfMadeKept.With(why, rec.ID))
+	return failed(words.HalfMadeKept.With(why, rec.ID))
 }
 
 // stillOurs reports whether a read shows the object that the create left, and not another one under its name.

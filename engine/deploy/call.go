@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/crash"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 )
 
 // inFlight is how many resources may be under way. Only calls take a place: one that waits for the store, for a window or for
@@ -64,7 +65,7 @@ func (t *task) within(ctx context.Context, op string, at time.Time, send func(co
 	left := crash.Scale(schema.Deadlines.Call) - since
 	if left <= 0 {
 		return &resource.Error{Kind: resource.Busy, Op: op, Executed: resource.No,
-			Err: fmt.Errorf("not sent: %s have passed since it was written down, and another execution may go on from there", since.Round(time.Millisecond))}
+			Err: words.RunSendTooLate.With(since.Round(time.Millisecond))}
 	}
 	if schema.Local && since > fresh {
 		if err := t.journal.held(ctx); err != nil {

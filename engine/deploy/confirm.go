@@ -27,7 +27,7 @@ func (t *task) endAtAcknowledgement(ctx context.Context, rec *record.Record, vis
 	switch l := t.read(resource.Briefly(ctx), rec.Key); {
 	case l.Obs != nil && !plan.MayBeDeleted(tomb, l.Obs):
 		t.keepAsOrphan(ctx, tomb, words.NameTakenAgain.With(), words.CameBack.With())
-		return done(words.CameBack.With().String())
+		return ends(event.Done, words.CameBack.With())
 	case l.Obs == nil && l.Err == nil && conclusive:
 		t.replaceTombstone(ctx, tomb, nil, words.DeleteConfirmed.With())
 	}

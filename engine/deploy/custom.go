@@ -40,7 +40,7 @@ func (t *task) custom(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 	case s.Custom.Next.Type == "":
 		return c.updateRecord(ctx)
 	case it.Action == plan.Delete && c.successor() != "":
-		return c.drop(ctx, nil, done(words.CustomStillUsed.With(c.successor()).String()))
+		return c.drop(ctx, nil, ends(event.Done, words.CustomStillUsed.With(c.successor())))
 	}
 	return c.request(ctx, s.Custom.Next)
 }
@@ -56,11 +56,11 @@ func (c *customStep) approved(it *plan.Item) ending {
 	})
 	switch {
 	case len(missing) > 0 && replaced:
-		return ending{event.Kept, words.CustomOldStays.With(it.Physical).String()}
+		return ends(event.Kept, words.CustomOldStays.With(it.Physical))
 	case len(missing) > 0:
-		return notApproved(it.Action, it.ID, missing)
+		return notApproved(it, missing)
 	case !c.acted && !replaced && it.Rev != c.planned.Rev:
-		return ending{event.Stale, words.CustomPlanAgain.With().String()}
+		return ends(event.Stale, words.CustomPlanAgain.With())
 	}
 	return fits(it)
 }
@@ -126,7 +126,7 @@ func (c *customStep) choose() (record.Decision, ending) {
 	}
 	option, offered := f.Option(d.Choice, d.Physical)
 	if !offered || d.Rev != f.Rev || d.Facts != f.Facts {
-		return *d, ending{event.Stale, words.CustomPlanAgain.With().String()}
+		return *d, ends(event.Stale, words.CustomPlanAgain.With())
 	}
 	c.judged(f, d.Choice, "decided by "+d.Who)
 	return record.Decision{Choice: d.Choice, Physical: option.Physical, Who: d.Who, Note: d.Note}, again
@@ -134,7 +134,7 @@ func (c *customStep) choose() (record.Decision, ending) {
 
 func (c *customStep) deleteUnanswered(ctx context.Context, q record.Request, physical string) ending {
 	if !c.consented() {
-		return notApproved(plan.Delete, c.rec.ID, []plan.Grant{plan.GrantDataLoss})
+		return notApproved(c.planned, []plan.Grant{plan.GrantDataLoss})
 	}
 	why := words.CustomGivenUp.With(q.Type)
 	c.closeRequest(&resource.CustomAnswer{Physical: physical, Failure: why.String()})
@@ -168,7 +168,7 @@ func (c *customStep) save(ctx context.Context, why words.Fact, with ...change) e
 			continue
 		}
 		if err := c.secrets.Save(ctx, ch.rec); err != nil {
-			return failed("%v", err)
+			return failed(err)
 		}
 		delete(outdated, ch.rec.Custom.Secrets)
 	}

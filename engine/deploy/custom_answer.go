@@ -31,13 +31,13 @@ func (c *customStep) awaitAnswer(ctx context.Context, q record.Request) ending {
 			return c.apply(ctx, reply.Answer)
 		case err != nil && late, resource.Is(err, resource.Expired), resource.Is(err, resource.AccessDenied):
 			c.drainExpired(err)
-			return ending{event.Unsure, words.CustomUnknown.With(q.Type, err).String()}
+			return ends(event.Unsure, words.CustomUnknown.With(q.Type, err))
 		case late:
 			c.warn(append(reply.Notes, recovery.HandlerLog(ctx, c.handler, &q)...)...)
 			return ending{event.Unsure, recovery.TimedOut(&q).String()}
 		}
 	}
-	return ending{event.Unsure, words.CustomStopped.With(q.Type).String()}
+	return ends(event.Unsure, words.CustomStopped.With(q.Type))
 }
 
 // apply records the answer to the open request. The answer's object is deleted last, so a kill before that loses nothing.
@@ -58,11 +58,11 @@ func (c *customStep) apply(ctx context.Context, a *resource.CustomAnswer) ending
 	switch removing, deleted := c.wanted == nil, q.Type == resource.DeleteRequest; {
 	case a.Failure != "" && (deleted || !removing):
 		c.warn(recovery.HandlerLog(ctx, c.handler, &q)...)
-		return failed("%s", words.CustomFailed.With(q.Type, a.Failure))
+		return failed(words.CustomFailed.With(q.Type, a.Failure))
 	case c.recovers, removing && deleted:
 		return done("")
 	case removing && c.rec.Gen != gen: // now there are two to delete
-		return ending{event.Stale, words.CustomPlanAgain.With().String()}
+		return ends(event.Stale, words.CustomPlanAgain.With())
 	}
 	return again
 }

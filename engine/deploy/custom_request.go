@@ -27,7 +27,7 @@ func timeout(properties value.Map) time.Duration {
 // request sends a new request and waits for its answer.
 func (c *customStep) request(ctx context.Context, next resource.CustomRequest) ending {
 	if waits := value.OfMap(next.Properties).Waits(); len(waits) > 0 {
-		return failed("it still waits for %v", waits)
+		return failed(words.RunMissingValue.With(waits))
 	}
 	q := record.Request{ID: plan.NewUUID(), Type: next.Type, Properties: c.secrets.Seal(next.Properties), Old: c.secrets.Seal(next.Old)}
 	switch q.Type {
@@ -44,7 +44,7 @@ func (c *customStep) request(ctx context.Context, next resource.CustomRequest) e
 		c.rec.Status = record.Deleting
 	}
 	if !resource.Native(q.Properties) && c.stack.Scope.Endpoint == "" && !c.awaitPolicies(ctx) { // emulators have no such delay
-		return ending{event.Skipped, "stopped"}
+		return ends(event.Skipped, words.RunStopped.With())
 	}
 	return c.deliver(ctx, q)
 }
@@ -86,7 +86,7 @@ func (c *customStep) deliver(ctx context.Context, q record.Request) ending {
 		case refused:
 			return c.refused(ctx, before, err)
 		case resource.Native(q.Properties):
-			return failed("%v", err)
+			return failed(err)
 		default:
 			return c.awaitAnswer(ctx, q)
 		}
@@ -158,14 +158,14 @@ func (c *customStep) open(ctx context.Context, q record.Request) ending {
 
 // refused puts the record back as it was before a request that never arrived.
 func (c *customStep) refused(ctx context.Context, before *record.Record, err error) ending {
-	end := failed("%v", err)
+	end := failed(err)
 	switch {
 	case c.rec.OpenRequest() == nil:
 		return end
 	case before == nil:
 		return c.drop(ctx, nil, end)
 	case resource.Is(err, resource.NotFound) && !resource.Native(c.rec.OpenRequest().Properties):
-		end = failed("%s", words.CustomNoHandler.With(err, c.line("state", "forget", c.stack.String(), c.rec.ID)))
+		end = failed(words.CustomNoHandler.With(err, c.line("state", "forget", c.stack.String(), c.rec.ID)))
 	}
 	c.rec.Status, c.rec.DependsOn, c.rec.InFlight = before.Status, before.DependsOn, nil
 	c.rec.SetRequest(before.Custom.Request)

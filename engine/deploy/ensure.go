@@ -6,7 +6,6 @@ import (
 	"crypto/rand"
 	"encoding/hex"
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
@@ -27,7 +26,7 @@ const maxAttempts = 6
 // create writes an intent and sends it, or sends another attempt of one that is known to have made nothing.
 func (t *task) create(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
 	if waits := value.OfMap(s.Desired).Waits(); len(waits) > 0 {
-		return failed("it still waits for %v", waits)
+		return failed(words.RunMissingValue.With(waits))
 	}
 	rec := s.Record
 	first, end := t.siblings.alone(t.provider.Schema(), s.Desired)
@@ -36,7 +35,7 @@ func (t *task) create(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 		return t.retry(ctx, s)
 	}
 	if other := t.equalCreate(s.Desired); other != "" {
-		return ending{event.Blocked, "the create of " + other + " may have made an equal object, and nothing would tell the two apart; resolve that first: " + t.line("recover", t.stack.String())}
+		return ends(event.Blocked, words.RunEqualSibling.With(other, t.line("recover", t.stack.String())))
 	}
 	if rec == nil {
 		if !first { // what a sibling of this run has made was not there at the look
@@ -47,7 +46,7 @@ func (t *task) create(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 		return t.send(ctx, s, t.newRecord(s, it.Gen), t.instead(s)...)
 	}
 	if t.acted && rec.CreatedBy == t.hold.Execution && !rec.AckedAt.IsZero() {
-		return failed("%s was acknowledged by this run and is not visible, also after its window. Its record is kept, and nothing is made again; the next plan looks again", rec.Physical)
+		return failed(words.RunNeverVisible.With(rec.Physical))
 	}
 	if end := t.waitForPlace(ctx, s); end.ended() {
 		return end
@@ -56,7 +55,7 @@ func (t *task) create(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 		return end
 	}
 	next := t.newRecord(s, it.Gen)
-	return t.send(ctx, s, next, append(t.vacated(next, rec), t.dropping(rec, "gone since"))...)
+	return t.send(ctx, s, next, append(t.vacated(next, rec), t.dropping(rec, words.RunGoneSince.With().String()))...)
 }
 
 // equalCreate names a resource with an unresolved create that equals one with these params (S13); "" where there is none.
@@ -78,15 +77,15 @@ func (t *task) lookFirst(ctx context.Context, s *plan.Subject) ending {
 	look := *s
 	look.Record, look.Adopt = nil, nil
 	if err := t.look(ctx, &look); err != nil {
-		return failed("%v", err)
+		return failed(err)
 	}
 	s.Look = look.Look
 	switch {
 	case look.Look.Err != nil:
-		return failed("look before the create: %v", look.Look.Err)
+		return failed(words.RunReadBeforeCreate.With(look.Look.Err))
 	case look.Look.Obs != nil:
 		physical := t.provider.Schema().Physical(look.Look.Obs.Key)
-		return ending{event.Blocked, physical + " is there already, and nothing shows it to be ours; nothing was sent for it. Choose another name, or make a new plan to take it over"}
+		return ends(event.Blocked, words.RunNameTaken.With(physical))
 	}
 	return again
 }
@@ -153,16 +152,16 @@ func random(n int) string {
 func (t *task) retry(ctx context.Context, s *plan.Subject) ending {
 	rec := s.Record
 	if rec.Intent == nil {
-		return ending{event.Blocked, "its record holds no intent, so nobody knows what was sent; give it up: " + t.line("recover", t.stack.String(), "--decide", rec.ID+"=abandon")}
+		return ends(event.Blocked, words.RunNoRequest.With(t.line("recover", t.stack.String(), "--decide", rec.ID+"=let-go")))
 	}
 	if t.attempts >= maxAttempts {
-		return ending{event.Unsure, fmt.Sprintf("given up for now after %d attempts: %s", t.attempts, s.Finding.Summary)}
+		return ends(event.Unsure, words.RunTooManyTries.With(t.attempts, s.Finding.Summary))
 	}
 	if s.Finding.Verdict == recovery.VerdictReplayable {
 		return t.replay(ctx, s)
 	}
 	if value.OfMap(s.Desired).HasHash() {
-		return ending{event.Blocked, "a retry needs the sensitive values that were sent, which state does not hold; deploy from the stack file"}
+		return ends(event.Blocked, words.RunRetryNeedsSecrets.With())
 	}
 	// A token that may have been used answers for what it was used for: every other request gets its own (S11).
 	same := s.Finding.Verdict == recovery.VerdictNotCreated && !t.provider.Schema().Tokened() &&
@@ -173,7 +172,7 @@ func (t *task) retry(ctx context.Context, s *plan.Subject) ending {
 			return end
 		}
 		if c := t.appeared(s.Finding, s.Look.Ours); c != "" {
-			return ending{event.Unsure, c + " carries this resource's tags and was not there a moment ago; nothing was sent. Look again: " + t.line("recover", t.stack.String())}
+			return ends(event.Unsure, words.RunAppeared.With(c, t.line("recover", t.stack.String())))
 		}
 		former := rec.Intent
 		rec.Intent = t.newIntent(s)
@@ -191,7 +190,7 @@ func (t *task) retry(ctx context.Context, s *plan.Subject) ending {
 func (t *task) replay(ctx context.Context, s *plan.Subject) ending {
 	params, same := recovery.Identical(t.provider, t.env.Sealer, t.stores[0], s.Record, s.Desired)
 	if !same {
-		return ending{event.Unsure, words.TokenConflict.With().String()}
+		return ends(event.Unsure, words.TokenConflict.With())
 	}
 	first := *s
 	first.Desired = params
@@ -257,10 +256,10 @@ func (t *task) goingOut(rec *record.Record) time.Time {
 
 func (t *task) notCommitted(err error) ending {
 	if c, ok := errors.AsType[*record.ClaimedError](err); ok {
-		return ending{event.Blocked, c.Error() + "; rename one of them"}
+		return ends(event.Blocked, words.RunNameShared.With(c))
 	}
 	if errors.Is(err, record.ErrConflict) {
-		return ending{event.Stale, "its record changed under the run; make a new plan"}
+		return ends(event.Stale, words.RunRecordChanged.With())
 	}
 	return ending{event.Skipped, err.Error()}
 }
@@ -314,7 +313,7 @@ func (t *task) answered(ctx context.Context, s *plan.Subject, rec *record.Record
 			return t.acknowledge(ctx, s, rec, created), false
 		}
 		err = &resource.Error{Kind: resource.Uncertain, Op: t.provider.Schema().CreateCall(), Executed: resource.Perhaps,
-			Err: errors.New("the service answered success without an ID")} // S8
+			Err: words.RunNoID.With()} // S8
 	}
 	last := &rec.Intent.Attempts[len(rec.Intent.Attempts)-1]
 	last.Outcome, last.Message = outcomeOf(err), err.Error()
@@ -322,18 +321,18 @@ func (t *task) answered(ctx context.Context, s *plan.Subject, rec *record.Record
 		last.Code, last.RequestID = e.Code, e.RequestID
 	}
 	last.Spent = last.Request != "" && last.Outcome != record.Unsure || last.Outcome == record.Refused && resource.Is(err, resource.Rejected)
-	detail := fmt.Sprintf("attempt %d: %s %s", last.N, last.Outcome, last.Code)
+	detail := words.RunTry.With(last.N, last.Outcome, last.Code).String()
 	if werr := t.journal.put(after(ctx, rec.ID), rec, record.StepCreating(rec.ID, rec.Gen), detail); werr != nil {
 		return ending{event.Unsure, werr.Error()}, false
 	}
 	switch {
 	case ctx.Err() != nil && last.Outcome == record.Unsure:
-		return ending{event.Unsure, "stopped while the create was under way: it may have been executed"}, false
+		return ends(event.Unsure, words.RunStoppedCreating.With()), false
 	case last.Outcome != record.Refused:
 		//seed:read-before-retry
 		return again, false
 	}
-	end, retry = failed("%v", err), retries.worth(err)
+	end, retry = failed(err), retries.worth(err)
 	if retry && last.Spent { // the same token would have the same answer for ever
 		t.renew(rec, s.Desired)
 	}
@@ -387,9 +386,9 @@ func (t *task) acknowledge(ctx context.Context, s *plan.Subject, rec *record.Rec
 	if whole {
 		rec.Status, rec.Pending, rec.Intent = record.Made, nil, rec.Intent.Settled()
 	}
-	if err := t.journal.put(after(ctx, rec.ID), rec, record.StepPersist(rec.ID), "acknowledged"); err != nil {
+	if err := t.journal.put(after(ctx, rec.ID), rec, record.StepPersist(rec.ID), words.RunAccepted.With().String()); err != nil {
 		t.keepEvidence(ctx, rec, err)
-		return ending{event.Unsure, "created, and the acknowledgement could not be recorded: " + err.Error()}
+		return ends(event.Unsure, words.RunCreateNotRecorded.With(err))
 	}
 	switch {
 	case whole:
@@ -423,12 +422,12 @@ func conclusive(schema *resource.Schema, rec *record.Record) bool {
 func (t *task) sendRest(ctx context.Context, s *plan.Subject, rec *record.Record, created resource.Created) ending {
 	params, err := t.withSecrets(ctx, s.Desired)
 	if err != nil {
-		return failed("%v", err)
+		return failed(err)
 	}
 	fresh := &resource.Observation{Key: rec.Key, Identity: rec.Identity, Params: params.Without(created.Unsent...), Output: created.Output}
 	calls, err := t.provider.Sync(resource.Change{Key: rec.Key, Desired: params, Recorded: rec.Params, Observed: fresh, Write: created.Unsent})
 	if err != nil {
-		return failed("%v", err)
+		return failed(err)
 	}
 	if end := t.runCalls(ctx, rec, calls); end != again {
 		return end
@@ -436,7 +435,7 @@ func (t *task) sendRest(ctx context.Context, s *plan.Subject, rec *record.Record
 	rec.Params, rec.Pending = rec.Pending, nil
 	rec.DependsOn, rec.DeletionPolicy, rec.UpdateReplacePolicy = s.Refs, s.Policies[0], s.Policies[1]
 	rec.Status, rec.Intent = record.Made, rec.Intent.Settled()
-	if end := t.committed(after(ctx, rec.ID), rec, "as config says"); end.ended() {
+	if end := t.committed(after(ctx, rec.ID), rec, words.RunInSync.With().String()); end.ended() {
 		return end
 	}
 	t.publish(s.Desired, created.Output)
@@ -464,15 +463,15 @@ func (t *task) prove(ctx context.Context, rec *record.Record) ending {
 			}
 			rec.Identity, rec.Status = l.Obs.Identity, record.Updating
 			t.reuse(l.Obs)
-			return t.committed(ctx, rec, "a read shows that it is ours")
+			return t.committed(ctx, rec, words.RunVerified.With().String())
 		}
 		until := rec.TouchedAt.Add(crash.Scale(schema.Window))
 		if !t.env.Clock.Now().Before(until) {
 			return again
 		}
-		t.phase("wait", "not visible yet", until)
+		t.phase("wait", words.RunNotVisible.With().String(), until)
 		if !t.poll(ctx, n) {
-			return ending{event.Unsure, "stopped before a read showed that it is ours"}
+			return ends(event.Unsure, words.RunStoppedUnverified.With())
 		}
 	}
 }
@@ -522,7 +521,7 @@ func (t *task) reclaim(ctx context.Context, s *plan.Subject, it *plan.Item) endi
 	}
 	rec.AckedAt = t.env.Clock.Now().UTC()
 	rec.Pending = sent(rec)
-	why := fmt.Sprintf("reclaimed: verdict %q, row %s", s.Finding.Verdict, s.Finding.Row)
+	why := words.RunReclaimed.With(words.Verdict(string(s.Finding.Verdict))).String()
 	if rec.Incomplete = s.Finding.Incomplete; rec.Incomplete == "" {
 		if t.recovers && t.provider.Schema().KeyByParams() { // a search may show less than a read
 			t.reuse(c.Observation)
@@ -534,9 +533,9 @@ func (t *task) reclaim(ctx context.Context, s *plan.Subject, it *plan.Item) endi
 	case end.ended():
 		return end
 	case begun: // its own create failed: no plan has shown how it is to be finished
-		return failed("%s", words.HalfMadeKept.With(rec.Incomplete, rec.ID))
+		return failed(words.HalfMadeKept.With(rec.Incomplete, rec.ID))
 	case t.follows != nil:
-		return done(words.HalfMadeKept.With(rec.Incomplete, rec.ID).String())
+		return ends(event.Done, words.HalfMadeKept.With(rec.Incomplete, rec.ID))
 	}
 	return again
 }
@@ -545,7 +544,7 @@ func (t *task) reclaim(ctx context.Context, s *plan.Subject, it *plan.Item) endi
 func (t *task) reclaimByTags(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
 	rec := t.found(s, it, unrecorded(s))
 	rec.Origin, rec.Status = record.ByCreate, record.Updating
-	return t.committed(ctx, rec, "reclaimed by its tags; there was no record", t.instead(s)...)
+	return t.committed(ctx, rec, words.RunReclaimedByTags.With().String(), t.instead(s)...)
 }
 
 // unrecorded is the object that was found without a record, at its key or by its tags.
@@ -564,7 +563,7 @@ func (t *task) instead(s *plan.Subject) []change {
 	if s.Gone == nil {
 		return nil
 	}
-	return []change{t.dropping(s.Gone, "gone since")}
+	return []change{t.dropping(s.Gone, words.RunGoneSince.With().String())}
 }
 
 // takeOver adopts a foreign object that the operator opted in for (S4): it gets ownership tags and no create nonce.
@@ -624,7 +623,7 @@ func (t *task) adoptObject(ctx context.Context, rec *record.Record, obs *resourc
 	t.own(rec, obs)
 	rec.Status, rec.Origin, rec.Nonce, rec.InFlight = record.Adopting, record.ByAdopt, "", nil
 	rec.Params = nil // of what was there before, if anything: no member of the adopted object is recorded as ours (S26)
-	if end := t.committed(ctx, rec, "adopting", with...); end.ended() {
+	if end := t.committed(ctx, rec, words.RunTakingOver.With().String(), with...); end.ended() {
 		return end
 	}
 	mark := resource.Change{Key: obs.Key, Desired: obs.Params, Observed: obs}
@@ -633,13 +632,13 @@ func (t *task) adoptObject(ctx context.Context, rec *record.Record, obs *resourc
 	}
 	calls, err := t.provider.Sync(mark)
 	if err != nil {
-		return failed("tag it as ours: %v", err)
+		return failed(words.RunNotTagged.With(err))
 	}
 	if end := t.runCalls(ctx, rec, calls); end.ended() {
 		return end
 	}
 	rec.Status, rec.Pending = record.Updating, nil
-	return t.committed(ctx, rec, "adopted")
+	return t.committed(ctx, rec, words.RunTakenOver.With().String())
 }
 
 // committed writes a record, together with what must not be separate from it, and goes on.

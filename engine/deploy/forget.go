@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
+	"reclaim/engine/words"
 )
 
 // ForgetRequest lets go of what state says of one resource. Nothing is asked of the cloud and nothing in it is changed,
@@ -39,7 +40,7 @@ func Forget(ctx context.Context, env Env, r ForgetRequest) (Outcome, error) {
 		if err != nil {
 			return s.unwritten(err), item
 		}
-		return done("forgotten; nothing in the cloud was changed"), item
+		return ends(event.Done, words.RunForgotten.With()), item
 	})
 }
 
@@ -47,17 +48,17 @@ func Forget(ctx context.Context, env Env, r ForgetRequest) (Outcome, error) {
 func (r *ForgetRequest) forget(tx record.Tx, step func(name, detail string) record.Step) (event.Item, error) {
 	item := event.Item{ID: r.ID, Gen: r.Gen, Action: "forget"}
 	say := func(what string) record.Step {
-		s := step(record.StepForget(r.ID, r.Gen), fmt.Sprintf("%s by %s: %s", what, r.Who, r.Why))
+		s := step(record.StepForget(r.ID, r.Gen), words.RunForgottenBy.With(what, r.Who, r.Why).String())
 		s.ID, s.Gen = r.ID, r.Gen
 		return s
 	}
 	switch {
 	case r.Unusable != "":
-		return item, tx.DropUnusable(r.Unusable, say("unusable record "+r.Unusable))
+		return item, tx.DropUnusable(r.Unusable, say(words.RunUnusableRecord.With(r.Unusable).String()))
 	case len(r.Tombstones) > 0:
 		for _, t := range r.Tombstones {
 			item.Type = t.Type
-			if err := tx.DropTombstone(t, say("tombstone ("+t.Why+"; "+trail(t.Key, t.Identity.UniqueID, t.Nonces)+")")); err != nil {
+			if err := tx.DropTombstone(t, say(words.RunForgottenNote.With(trail(t.Key, t.Identity.UniqueID, t.Nonces)).String())); err != nil {
 				return item, err
 			}
 		}
@@ -68,10 +69,10 @@ func (r *ForgetRequest) forget(tx record.Tx, step func(name, detail string) reco
 	case err != nil:
 		return item, err
 	case !found || rec.Rev != r.Rev:
-		return item, fmt.Errorf("forget %s generation %d: %w", r.ID, r.Gen, record.ErrConflict)
+		return item, fmt.Errorf("forget %s version %d: %w", r.ID, r.Gen, record.ErrConflict)
 	}
 	item.Type, item.Physical = rec.Type, rec.Physical
-	return item, tx.DropRecord(&rec, nil, say("record ("+string(rec.Status)+"; "+trail(rec.Key, rec.Identity.UniqueID, rec.Nonces())+")"))
+	return item, tx.DropRecord(&rec, nil, say(words.RunForgottenRecord.With(string(rec.Status), trail(rec.Key, rec.Identity.UniqueID, rec.Nonces())).String()))
 }
 
 // trail is what history keeps of a forgotten object, so that it can be searched for by hand.
@@ -82,13 +83,13 @@ func trail(key map[string]string, unique string, nonces []string) string {
 	}
 	slices.Sort(parts)
 	if unique != "" {
-		parts = append(parts, "unique ID "+unique)
+		parts = append(parts, words.RunUniqueID.With(unique).String())
 	}
 	for _, n := range nonces {
-		parts = append(parts, "nonce "+n)
+		parts = append(parts, words.RunOneTimeTag.With(n).String())
 	}
 	if len(parts) == 0 {
-		return "no key, no nonce"
+		return words.RunNoTrail.With().String()
 	}
 	return strings.Join(parts, ", ")
 }
@@ -128,11 +129,11 @@ func (s *shared) unwritten(err error) ending {
 	s.halt.onWrite(err)
 	switch {
 	case errors.Is(err, record.ErrConflict):
-		return ending{event.Stale, "it changed since it was looked at (" + err.Error() + "); look again"}
+		return ends(event.Stale, words.RunChangedMeanwhile.With(err))
 	default:
 		if c, ok := errors.AsType[*record.ClaimedError](err); ok {
 			return ending{event.Blocked, c.Error()}
 		}
-		return failed("%v", err)
+		return failed(err)
 	}
 }

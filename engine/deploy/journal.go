@@ -294,9 +294,9 @@ func (h *halt) onWrite(err error) {
 	if _, ok := errors.AsType[*record.ClaimedError](err); ok || errors.Is(err, record.ErrConflict) || errors.Is(err, context.Canceled) {
 		return
 	}
-	why := "store failed"
+	why := whyStoreFailed
 	if errors.Is(err, record.ErrStale) {
-		why = "hold lost"
+		why = whyLockLost
 	}
 	h.mu.Lock()
 	if h.fatal == nil {

@@ -24,10 +24,10 @@ func (t *task) addMembers(ctx context.Context, rec *record.Record, desired value
 	}
 	switch l := t.read(ctx, added); {
 	case l.Err != nil:
-		return failed("%v", l.Err)
+		return failed(l.Err)
 		//seed:member-exists
 	case l.Obs != nil:
-		return ending{event.Blocked, words.MemberExists.With(schema.Physical(added)).String()}
+		return ends(event.Blocked, words.MemberExists.With(schema.Physical(added)))
 	}
 	//seed:grow-key
 	t.rekey(rec, schema.Joined(rec.Key, added))

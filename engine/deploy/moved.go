@@ -1,11 +1,11 @@
 package deploy
 
 import (
-	"fmt"
 	"strings"
 
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/words"
 )
 
 // maxMoved is how many facts that moved a message names.
@@ -13,7 +13,7 @@ const maxMoved = 5
 
 func movedWords(moved []string) string {
 	if n := len(moved); n > maxMoved {
-		moved = append(moved[:maxMoved:maxMoved], fmt.Sprintf("and %d more", n-maxMoved))
+		moved = append(moved[:maxMoved:maxMoved], words.RunMore.With(n-maxMoved).String())
 	}
 	if len(moved) == 0 {
 		return ""
@@ -25,10 +25,10 @@ func movedWords(moved []string) string {
 func movedSince(d *record.Decision, f *recovery.Finding) []string {
 	var out []string
 	if d.Verdict != string(f.Verdict) {
-		out = append(out, fmt.Sprintf("the verdict was %q, is %q", d.Verdict, f.Verdict))
+		out = append(out, words.RunFindingMoved.With(words.Verdict(d.Verdict), words.Verdict(string(f.Verdict))).String())
 	}
 	if d.Rev != f.Rev {
-		out = append(out, fmt.Sprintf("the record was revision %d, is %d", d.Rev, f.Rev))
+		out = append(out, words.RunRevisionMoved.With(d.Rev, f.Rev).String())
 	}
 	now := map[string]string{}
 	for _, l := range f.Looks {
@@ -36,11 +36,11 @@ func movedSince(d *record.Decision, f *recovery.Finding) []string {
 	}
 	for _, l := range d.Looks {
 		if r, looked := now[l.Call]; looked && r != l.Result {
-			out = append(out, fmt.Sprintf("%s said %s, says %s", l.Call, l.Result, r))
+			out = append(out, words.RunReadMoved.With(l.Call, l.Result, r).String())
 		}
 	}
 	if len(out) == 0 {
-		out = append(out, "the object's identity, or a field that was compared, is another now")
+		out = append(out, words.RunObjectMoved.With().String())
 	}
 	return out
 }

@@ -16,10 +16,17 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 )
 
-// whyExpired is why a run drains whose credentials ran out.
-const whyExpired = "credentials expired"
+// Codes for why a run starts nothing new.
+const (
+	whyExpired     = "credentials expired"
+	whyInterrupted = "interrupted"
+	whyFailed      = "a resource failed"
+	whyLockLost    = "hold lost"
+	whyStoreFailed = "store failed"
+)
 
 // Exit codes (DESIGN §10).
 const (
@@ -107,7 +114,7 @@ func (s *shared) exits(counts map[event.Result]int, uncertain []record.Record) [
 	add(counts[event.Blocked]+counts[event.Stale] > 0, ExitBlocked)
 	add(counts[event.Failed] > 0, ExitError)
 	add(s.halt.draining() == whyExpired, ExitError)
-	add(s.halt.draining() == "interrupted", ExitInterrupted)
+	add(s.halt.draining() == whyInterrupted, ExitInterrupted)
 	add(len(codes) == 0 && counts[event.Skipped] > 0, ExitBlocked)
 	return codes
 }
@@ -121,10 +128,10 @@ func summary(counts map[event.Result]int, why string) string {
 	}
 	text := strings.Join(parts, ", ")
 	if text == "" {
-		text = "nothing to do"
+		text = words.RunNothingToDo.With().String()
 	}
 	if why != "" {
-		text += "; stopped early: " + why
+		text = words.RunStoppedEarly.With(text, words.Stopping(why)).String()
 	}
 	return text
 }
@@ -149,8 +156,8 @@ func (s *shared) next(codes []int, counts map[event.Result]int, uncertain []reco
 		out = append(out, s.line(s.again...))
 	}
 	if was := s.hold.Taken; was != nil {
-		if words := GoesOn(was.Begun(), s.stack.String()); words != nil {
-			out = append(out, s.line(words...))
+		if args := GoesOn(was.Begun(), s.stack.String()); args != nil {
+			out = append(out, s.line(args...))
 		}
 	}
 	if s.hold.Of == "" && counts[event.Failed] > 0 && s.halt.stopped() == nil && s.journal.madeHere() {
@@ -178,7 +185,7 @@ func GoesOn(cut record.Execution, stack string) []string {
 }
 
 // line is a command to run next.
-func (s *shared) line(words ...string) string { return s.env.Flags.Line(words...) }
+func (s *shared) line(args ...string) string { return s.env.Flags.Line(args...) }
 
 // rollbackLine is the command that takes back what the run made.
 func (s *shared) rollbackLine() string { return s.line("rollback", s.hold.Execution) }
@@ -188,7 +195,7 @@ func (s *shared) end(ctx context.Context, o *Outcome, counts map[event.Result]in
 	if lost := s.halt.lostEvidence(); len(lost) > 0 {
 		path, err := s.env.Store.Emergency(lost)
 		if err != nil {
-			o.Summary += fmt.Sprintf("; the emergency file could not be written either: %v; lost: %v", err, physicals(lost))
+			o.Summary = words.RunEmergencyFailed.With(o.Summary, err, physicals(lost)).String()
 		}
 		o.Emergency = path
 	}
@@ -203,7 +210,7 @@ func (s *shared) end(ctx context.Context, o *Outcome, counts map[event.Result]in
 	}
 	crash.At(ctx, crash.BeforeRelease)
 	if err := s.env.Store.Release(ctx, s.journal.fence, e); err != nil {
-		o.Summary += "; the hold could not be released: " + err.Error()
+		o.Summary = words.RunStillLocked.With(o.Summary, err).String()
 		s.halt.onWrite(err)
 		o.Exits = append(o.Exits, ExitStore)
 		o.Exit = FirstExit(o.Exits)
@@ -215,7 +222,7 @@ func (s *shared) end(ctx context.Context, o *Outcome, counts map[event.Result]in
 func physicals(lost []record.Evidence) string {
 	var out []string
 	for _, e := range lost {
-		text := fmt.Sprintf("%s %s nonce %s", e.Type, e.ID, e.Nonce)
+		text := words.RunLostCreate.With(e.Type, e.ID, e.Nonce).String()
 		for _, name := range slices.Sorted(maps.Keys(e.Key)) {
 			text += " " + name + "=" + e.Key[name]
 		}

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/schedule"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // recoverVerb is the verb of a recovery, and what is said of a record for which nothing was chosen.
@@ -127,7 +128,7 @@ func (c *salvage) resolve(ctx context.Context, rec *record.Record) ItemResult {
 		dataLoss: slices.Contains(c.req.AllowDataLoss, rec.ID)}
 	p, ok := c.env.Cloud.Provider(rec.Type)
 	if !ok {
-		return t.end(ending{event.Blocked, fmt.Sprintf("type %s is not supported by this version", rec.Type)})
+		return t.end(ends(event.Blocked, words.RunUnknownType.With(rec.Type)))
 	}
 	t.provider, t.gen = p, rec.Gen
 	t.wanted = fromIntent(rec)

@@ -2,7 +2,6 @@ package deploy
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
@@ -23,11 +22,11 @@ func (t *task) delete(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 			return t.reclaim(ctx, s, it)
 		}
 		if rec.Refused() { // no request of it can be carried out late
-			return t.dropped(ctx, rec, nil, "nothing was made", event.Done, with...)
+			return t.dropped(ctx, rec, nil, words.RunNothingCreated.With().String(), event.Done, with...)
 		}
 		//seed:give-up
 		tomb := t.tombstone(rec, "not found when given up", f.Summary)
-		return t.dropped(ctx, rec, tomb, "nothing was found", event.Done, with...)
+		return t.dropped(ctx, rec, tomb, words.RunNothingFound.With().String(), event.Done, with...)
 	}
 	if len(it.Calls) == 0 && s.Look.Obs != nil && !t.provider.Schema().Undeletable {
 		return t.dropped(ctx, rec, t.tombstone(rec, "not ours any more", it.Detail), it.Detail, event.Done, with...)
@@ -78,9 +77,9 @@ func (t *task) deleted(ctx context.Context, rec *record.Record, tomb *record.Tom
 
 // goBack gives the generation up that made nothing and is not wanted any more. What config wants instead comes next.
 func (t *task) goBack(ctx context.Context, s *plan.Subject, _ *plan.Item) ending {
-	why := "nothing was made"
+	why := words.RunNothingCreated.With().String()
 	if s.Record != nil {
-		why += fmt.Sprintf("; generation %d is current again", s.Record.Gen)
+		why = words.RunBackTo.With(s.Record.Gen).String()
 	}
 	return t.dropped(ctx, s.Void, nil, why, "")
 }
@@ -96,7 +95,7 @@ func (t *shared) remains(rec *record.Record) *record.Tombstone {
 	if !slices.ContainsFunc(rec.Former, maybe) && (rec.Intent == nil || !maybe(*rec.Intent)) {
 		return nil
 	}
-	return t.tombstone(rec, "deleted", "an earlier attempt of its create was never answered")
+	return t.tombstone(rec, "deleted", words.RunEarlierUnanswered.With().String())
 }
 
 // dropped ends a record, with what must not be separate from it.
@@ -123,7 +122,7 @@ func (t *shared) tombstone(rec *record.Record, why, note string) *record.Tombsto
 func (t *task) sendDelete(ctx context.Context, s *plan.Subject) (acknowledged bool, end ending) {
 	rec, obs := s.Record, s.Look.Obs
 	if t.sharesObject(rec) {
-		return false, ending{event.Blocked, "the replacement turned out to be the same object; nothing is deleted"}
+		return false, ends(event.Blocked, words.RunSameObject.With())
 	}
 	d := s.DeleteOf(obs, t.consented())
 	if end := t.guardData(s); end.ended() {
@@ -132,7 +131,7 @@ func (t *task) sendDelete(ctx context.Context, s *plan.Subject) (acknowledged bo
 	rec.Status = record.Deleting
 	before, err := s.Unmake(d, obs)
 	if err != nil {
-		return false, failed("%v", err)
+		return false, failed(err)
 	}
 	if end := t.runCalls(ctx, rec, before); end.ended() {
 		return false, end
@@ -168,7 +167,7 @@ func (t *task) consented() bool {
 // guardData lets no data be destroyed without a consent that names the resource (S25).
 func (t *task) guardData(s *plan.Subject) ending {
 	if loss := s.Loss(); loss != "" && !t.consented() {
-		return ending{event.Blocked, "it holds " + loss + "; deleting it needs --allow-data-loss " + t.planned.ID}
+		return ends(event.Blocked, words.RunLosesData.With(loss, t.planned.ID))
 	}
 	return again
 }
@@ -185,18 +184,18 @@ func (t *task) confirmGone(ctx context.Context, rec *record.Record, visible time
 		now := t.env.Clock.Now()
 		switch {
 		case l.Err != nil && !now.Before(deadline):
-			return failed("its deletion was sent and could not be confirmed: %v", l.Err)
+			return failed(words.RunDeleteUnconfirmed.With(l.Err))
 		case l.Err == nil && l.Obs == nil && !now.Before(visible):
 			return again
 		case l.Obs != nil && isAnother(rec.Identity, l.Obs.Identity):
 			t.cameBack = true
 			return again
 		case l.Obs != nil && !now.Before(deadline):
-			return failed("its deletion was accepted and it is still there; the next run looks again")
+			return failed(words.RunDeleteSlow.With())
 		}
-		t.phase("confirm", "until it is gone", deadline)
+		t.phase("confirm", words.RunUntilGone.With().String(), deadline)
 		if !t.poll(ctx, n) {
-			return ending{event.Skipped, "stopped before its deletion was confirmed"}
+			return ends(event.Skipped, words.RunStoppedDeleting.With())
 		}
 	}
 }
@@ -211,7 +210,7 @@ func (t *task) abandon(ctx context.Context, s *plan.Subject, d *record.Decision)
 	tomb := t.tombstone(s.Record, "abandoned", d.Note)
 	tomb.Who = d.Who
 	//seed:abandon
-	return t.dropped(ctx, s.Record, tomb, "a tombstone stays", event.Done)
+	return t.dropped(ctx, s.Record, tomb, words.RunLetGo.With().String(), event.Done)
 }
 
 // deleteFound deletes the object that an operator chose to delete: reclaimed first, so that a crash leaves a record that
@@ -219,7 +218,7 @@ func (t *task) abandon(ctx context.Context, s *plan.Subject, d *record.Decision)
 func (t *task) deleteFound(ctx context.Context, s *plan.Subject) ending {
 	c := chosen(s.Finding)
 	if c == nil {
-		return ending{event.Blocked, "there is nothing that may be deleted"}
+		return ends(event.Blocked, words.RunNothingToDelete.With())
 	}
 	if end := t.guardData(s); end.ended() {
 		return end // before anything is written: the decision can be made again
@@ -227,7 +226,7 @@ func (t *task) deleteFound(ctx context.Context, s *plan.Subject) ending {
 	rec := s.Record
 	t.own(rec, c.Observation)
 	rec.Pending = sent(rec)
-	if end := t.committed(ctx, rec, "reclaimed, to be deleted as decided"); end.ended() {
+	if end := t.committed(ctx, rec, words.RunReclaimedToDelete.With().String()); end.ended() {
 		return end
 	}
 	s.Look.Obs = c.Observation

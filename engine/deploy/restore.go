@@ -3,12 +3,12 @@ package deploy
 import (
 	"context"
 	"errors"
-	"fmt"
 
 	"reclaim/engine/event"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 )
 
 // RestoreRequest makes a record of a tombstone again, so that every verb that works on records works on its object: a plan
@@ -31,14 +31,14 @@ func Restore(ctx context.Context, env Env, r RestoreRequest) (Outcome, error) {
 		}
 		item.Gen, item.Physical = rec.Gen, rec.Physical
 		err := s.env.Store.Write(ctx, s.journal.fence, func(tx record.Tx) error {
-			step := s.step(record.StepRestore(tomb.ID, rec.Gen), fmt.Sprintf("tombstone (%s) became a record again, by %s", tomb.Why, r.Who))
+			step := s.step(record.StepRestore(tomb.ID, rec.Gen), words.RunNoteRestored.With(r.Who).String())
 			again := *rec
 			return errors.Join(tx.DropTombstone(tomb, step), tx.PutRecord(&again, step))
 		})
 		if err != nil {
 			return s.unwritten(err), item
 		}
-		return done("kept as " + tomb.ID + " again"), item
+		return ends(event.Done, words.RunRestored.With(tomb.ID)), item
 	})
 }
 
@@ -47,13 +47,13 @@ func Restore(ctx context.Context, env Env, r RestoreRequest) (Outcome, error) {
 func (s *shared) found(ctx context.Context, tomb *record.Tombstone) (*record.Record, ending) {
 	p, ok := s.env.Cloud.Provider(tomb.Type)
 	if !ok {
-		return nil, ending{event.Blocked, fmt.Sprintf("type %s is not supported by this version", tomb.Type)}
+		return nil, ends(event.Blocked, words.RunUnknownType.With(tomb.Type))
 	}
 	g := recovery.Gatherer{Store: s.env.Store, Cloud: s.env.Cloud, Sealer: s.env.Sealer, Now: s.env.Clock.Now}
 	seen, err := g.Sight(ctx, &recovery.Orphan{Stack: s.stack, ID: tomb.ID, Gen: tomb.Gen, Type: tomb.Type, Tombstone: tomb})
 	switch {
 	case err != nil:
-		return nil, failed("%v", err)
+		return nil, failed(err)
 	case seen.Object == nil:
 		return nil, ending{event.Blocked, seen.Summary}
 	}

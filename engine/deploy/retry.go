@@ -125,8 +125,8 @@ func (r *retrier) await(ctx context.Context, refusal error) ending {
 			return again
 		}
 		if known || !schema.Untagged(obs) {
-			return failed("%s", words.ReplacedMeanwhile.With(refusal))
+			return failed(words.ReplacedMeanwhile.With(refusal))
 		}
 	}
-	return failed("%v", refusal)
+	return failed(refusal)
 }

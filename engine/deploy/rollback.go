@@ -5,12 +5,12 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"slices"
 
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
+	"reclaim/engine/words"
 )
 
 // restored is the change that makes the generation current again which the record of a rollback replaced; none where it
@@ -24,7 +24,7 @@ func (t *task) restored(s *plan.Subject) []change {
 	if old.Pending != nil || old.InFlight != nil {
 		old.Status = record.Updating // as it was when it was replaced
 	}
-	return []change{{rec: &old, step: record.StepPersist(old.ID), why: fmt.Sprintf("current again: generation %d is rolled back", s.Record.Gen)}}
+	return []change{{rec: &old, step: record.StepPersist(old.ID), why: words.RunCurrentAgain.With(s.Record.Gen).String()}}
 }
 
 // restore commits that the replaced generation is current again, before anything of the new one is removed (S23).
@@ -34,7 +34,7 @@ func (t *task) restore(ctx context.Context, rec *record.Record, with []change) e
 		return again
 	}
 	rec.RolledBack = true
-	why := fmt.Sprintf("rolled back: generation %d is current again", with[0].rec.Gen)
+	why := words.RunRolledBack.With(with[0].rec.Gen).String()
 	if err := t.journal.commit(ctx, append(with, change{rec: rec, step: record.StepPersist(rec.ID), why: why})...); err != nil {
 		return t.notCommitted(err)
 	}
@@ -55,8 +55,8 @@ func (d *deployment) failed(ctx context.Context, o *Outcome) bool {
 	if !slices.ContainsFunc(o.Items, func(it ItemResult) bool { return it.Result == event.Failed }) || !d.journal.madeHere() {
 		return false
 	}
-	if ctx.Err() != nil || d.halt.stopped() != nil || d.halt.draining() != "a resource failed" {
-		o.Summary += "; what it made was not rolled back"
+	if ctx.Err() != nil || d.halt.stopped() != nil || d.halt.draining() != whyFailed {
+		o.Summary = words.RunNotRolledBack.With(o.Summary).String()
 		return false
 	}
 	return true
@@ -99,7 +99,7 @@ func (f *OnFailure) covers(it *plan.Item) bool {
 }
 
 func notUndone(env Env, execution string, why error) Outcome {
-	o := Outcome{Items: []ItemResult{}, Exit: ExitError, Summary: "what " + execution + " made was not rolled back: " + why.Error(), Next: []string{env.Flags.Line("rollback", execution)}}
+	o := Outcome{Items: []ItemResult{}, Exit: ExitError, Summary: words.RunRollbackFailed.With(execution, why).String(), Next: []string{env.Flags.Line("rollback", execution)}}
 	if _, held := errors.AsType[*record.HeldError](why); held {
 		o.Exit = ExitHeld
 	}
@@ -134,6 +134,6 @@ func (s *shared) keptOutputs(outputs []plan.Output) []plan.Output {
 	if err == nil && len(b) <= maxOutputs {
 		return outputs
 	}
-	s.out.emit(event.Warning{Text: fmt.Sprintf("the outputs are %d bytes and are not kept; the bound is %d", len(b), maxOutputs)})
+	s.out.emit(event.Warning{Text: words.RunOutputsTooLarge.With(len(b), maxOutputs).String()})
 	return nil
 }

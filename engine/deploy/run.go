@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/schedule"
+	"reclaim/engine/words"
 )
 
 // Run carries a plan out under a hold. The error is non-nil only when nothing was begun: the stack is held
@@ -53,8 +54,9 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 func NewExecution() string { return "e-" + random(4) }
 
 func checkRequest(env Env, r Request) error {
+	short := fmt.Sprintf("%.8s", r.Plan.Fingerprint)
 	if r.Plan.StoreID != env.Store.ID() {
-		return fmt.Errorf("plan %.8s was made with store %s, this is store %s; make the plan again here", r.Plan.Fingerprint, r.Plan.StoreID, env.Store.ID())
+		return words.RunOtherStore.With(short, r.Plan.StoreID, env.Store.ID())
 	}
 	gens := map[string][]int{}
 	for i := range r.Plan.Items {
@@ -62,17 +64,17 @@ func checkRequest(env Env, r Request) error {
 	}
 	for _, a := range r.Approvals {
 		if g := gens[a.ID]; len(g) == 0 || a.Gen != 0 && !slices.Contains(g, a.Gen) {
-			return fmt.Errorf("approval of %s: the plan has no such item", a.ID)
+			return words.RunUnknownApproval.With(a.ID)
 		}
 	}
 	for i := range r.Plan.Items {
 		if it := &r.Plan.Items[i]; !it.Removal && (r.Graph == nil || r.Graph.Resource(it.ID) == nil) {
-			return fmt.Errorf("plan %.8s is about %s, which the template does not have; make the plan again", r.Plan.Fingerprint, it.ID)
+			return words.RunOtherTemplate.With(short, it.ID)
 		}
 	}
 	for _, id := range r.Only {
 		if gens[id] == nil {
-			return fmt.Errorf("--only %s: the plan has no such item", id)
+			return words.RunUnknownOnly.With(id)
 		}
 	}
 	return nil
@@ -158,9 +160,9 @@ func (s *shared) watchDrain(ctx context.Context) (stop func()) {
 	watcher.Go(func() {
 		select {
 		case <-s.env.Drain: // a nil channel never is ready
-			s.halt.drain("interrupted")
+			s.halt.drain(whyInterrupted)
 		case <-ctx.Done():
-			s.halt.drain("interrupted")
+			s.halt.drain(whyInterrupted)
 		case <-over:
 		}
 	})
@@ -189,17 +191,17 @@ func (d *deployment) item(ctx context.Context, it *plan.Item, release func()) {
 	t.release = release
 	switch {
 	case err != nil:
-		d.keep(it, t.end(failed("%v", err)))
+		d.keep(it, t.end(failed(err)))
 	case d.waitsFor(it) != "":
-		d.keep(it, t.end(ending{event.Skipped, "waits for " + d.waitsFor(it)}))
+		d.keep(it, t.end(ends(event.Skipped, words.RunWaitsFor.With(d.waitsFor(it)))))
 	case it.Removal && d.journal.user(it.ID, it.Gen) != "":
-		d.keep(it, t.end(ending{event.Skipped, d.journal.user(it.ID, it.Gen) + " still depends on it"}))
+		d.keep(it, t.end(ends(event.Skipped, words.RunStillUsed.With(d.journal.user(it.ID, it.Gen)))))
 	case it.Action == plan.Blocked && it.Finding != nil && it.Reason == plan.Uncertain:
 		d.keep(it, t.end(ending{event.Unsure, it.Detail}))
 	case it.Action == plan.Blocked:
 		d.keep(it, t.end(ending{event.Blocked, it.Detail}))
 	case len(t.grants) == 0:
-		d.keep(it, t.end(notApproved(it.Action, it.ID, it.Needs)))
+		d.keep(it, t.end(notApproved(it, it.Needs)))
 	default:
 		d.keep(it, t.reconcile(ctx))
 	}
@@ -249,7 +251,7 @@ func (d *deployment) keep(it *plan.Item, r ItemResult) {
 		d.results[it.ID] = r.Result
 	}
 	if r.Result == event.Failed {
-		d.halt.drain("a resource failed")
+		d.halt.drain(whyFailed)
 	}
 }
 
@@ -263,7 +265,7 @@ func (d *deployment) task(it *plan.Item) (*task, error) {
 	}
 	p, ok := d.env.Cloud.Provider(it.Type)
 	if !ok {
-		return t, fmt.Errorf("type %s is not supported", it.Type)
+		return t, words.RunUnknownType.With(it.Type)
 	}
 	t.provider = p
 	if physical, ok := d.req.Adopt[it.ID]; ok {
@@ -315,9 +317,9 @@ func (d *deployment) old(ctx context.Context, it *plan.Item) {
 	switch waits := cmp.Or(d.waitsFor(item), d.journal.user(old.ID, old.Gen)); {
 	//seed:dependents-moved
 	case waits != "":
-		d.keep(item, t.end(ending{event.Skipped, "the replaced generation stays until " + waits + " has moved"}))
+		d.keep(item, t.end(ends(event.Skipped, words.RunOldStillUsed.With(waits))))
 	case next.Status != record.Made:
-		d.keep(item, t.end(ending{event.Skipped, "the replaced generation stays until the new one is made"}))
+		d.keep(item, t.end(ends(event.Skipped, words.RunOldAwaitsNew.With())))
 	default:
 		d.keep(item, t.reconcile(ctx))
 	}
@@ -331,7 +333,7 @@ func (d *deployment) outputs() []plan.Output {
 	d.knowRecorded()
 	resolved, err := d.req.Graph.ResolveOutputs(d.known.Facts)
 	if err != nil {
-		d.out.emit(event.Warning{Text: "outputs: " + err.Error()})
+		d.out.emit(event.Warning{Text: words.RunOutputsFailed.With(err).String()})
 		return nil
 	}
 	out := []plan.Output{}

@@ -2,11 +2,11 @@ package deploy
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // withSecrets returns params as the service gets them: with the secrets that config refers to. They are read for this call, and kept
@@ -16,7 +16,7 @@ func (t *task) withSecrets(ctx context.Context, params value.Map) (value.Map, er
 	if len(refs) == 0 {
 		return params, nil
 	}
-	err := errors.New("secrets cannot be read here")
+	var err error = words.RunNoSecrets.With()
 	if vault, ok := t.env.Cloud.(resource.Vault); ok {
 		var secrets map[string]string
 		if secrets, err = vault.Secrets(ctx, refs); err == nil {

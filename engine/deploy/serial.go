@@ -5,6 +5,7 @@ import (
 
 	"reclaim/engine/event"
 	"reclaim/engine/record"
+	"reclaim/engine/words"
 )
 
 // turn waits until no other call of this run changes an object that the record shares (S39). The caller holds no place
@@ -25,7 +26,7 @@ func (t *task) turn(rec *record.Record) (release func(), end ending) {
 	}
 	if why := t.halt.draining(); why != "" && len(held) > 0 && !t.acted { // a long queue must not outlast Ctrl-C
 		release()
-		return nil, ending{event.Skipped, "not begun: " + why}
+		return nil, ends(event.Skipped, words.RunNotStarted.With(words.Stopping(why)))
 	}
 	return release, again
 }

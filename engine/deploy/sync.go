@@ -3,7 +3,6 @@ package deploy
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -15,12 +14,13 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // update brings the object from observed to desired, settles, and commits recorded params.
 func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
 	if waits := value.OfMap(s.Desired).Waits(); len(waits) > 0 {
-		return failed("it still waits for %v", waits)
+		return failed(words.RunMissingValue.With(waits))
 	}
 	rec, obs := s.Record, s.Look.Obs
 	write, _, _ := plan.Sort(it.Fields)
@@ -28,15 +28,15 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 	if len(write) > 0 {
 		var err error
 		if change.Desired, err = t.withSecrets(ctx, change.Desired); err != nil {
-			return failed("%v", err)
+			return failed(err)
 		}
 	}
 	calls, held, err := plan.SyncCalls(t.provider, change, it.Fields)
 	if err != nil {
-		return failed("%v", err)
+		return failed(err)
 	}
 	if len(calls) > 0 && value.OfMap(s.Desired).HasHash() {
-		return done("kept; to finish it needs sensitive values that state does not hold: deploy from the stack file")
+		return ends(event.Done, words.RunFinishNeedsSecrets.With())
 	}
 	if end := t.addMembers(ctx, rec, s.Desired); end.ended() {
 		return end
@@ -73,7 +73,7 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 		rec.Incomplete, rec.Nonce = "", cmp.Or(s.Change(obs, nil).Own[resource.TagNonce], rec.Nonce)
 	}
 	rec.Status, rec.Intent = record.Made, rec.Intent.Settled()
-	if end := t.committed(after(ctx, rec.ID), rec, "as config says"); end.ended() {
+	if end := t.committed(after(ctx, rec.ID), rec, words.RunInSync.With().String()); end.ended() {
 		return end
 	}
 	t.publish(s.Desired, output)
@@ -143,7 +143,7 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 		}
 		if !resource.DefinitelyNotExecuted(err) {
 			//seed:unanswered-call
-			return failed("%v. It may have been executed; the next deploy looks and goes on", err)
+			return failed(words.RunUnanswered.With(err))
 		}
 		rec.InFlight = nil
 		if end := retries.await(ctx, err); end.ended() {
@@ -226,17 +226,17 @@ func (t *task) ready(ctx context.Context, rec *record.Record) (*resource.Observa
 		}
 		//seed:final-state
 		if l.Obs != nil && l.Obs.Failed {
-			return l.Obs, failed("%s", plan.GaveUp(rec.ID, l.Obs))
+			return l.Obs, failed(plan.GaveUp(rec.ID, l.Obs))
 		}
 		if !t.env.Clock.Now().Before(deadline) {
-			return nil, failed("it was not ready in time (%s); the next deploy goes on", notReady(l))
+			return nil, failed(words.RunNeverReady.With(notReady(l)))
 		}
 		t.phase("settle", notReady(l), deadline)
 		if err := t.journal.put(ctx, rec, record.StepSettle(rec.ID, n), notReady(l)); err != nil {
 			return nil, t.notCommitted(err)
 		}
 		if !t.poll(ctx, n) {
-			return nil, ending{event.Skipped, "stopped while waiting until it is ready"}
+			return nil, ends(event.Skipped, words.RunStoppedUnready.With())
 		}
 	}
 }
@@ -252,7 +252,7 @@ func notReady(l plan.Look) string {
 	case l.Err != nil:
 		return l.Err.Error()
 	case l.Obs == nil:
-		return "not visible"
+		return words.RunNotVisible.With().String()
 	default:
 		return l.Obs.NotReady
 	}
@@ -264,7 +264,7 @@ func (t *task) replace(ctx context.Context, s *plan.Subject, it *plan.Item) endi
 		return t.replaceInPlace(ctx, s, it)
 	}
 	if waits := value.OfMap(s.Desired).Waits(); len(waits) > 0 {
-		return failed("it still waits for %v", waits)
+		return failed(words.RunMissingValue.With(waits))
 	}
 	if end := t.waitForPlace(ctx, s); end.ended() {
 		return end
@@ -281,7 +281,7 @@ func (t *task) replace(ctx context.Context, s *plan.Subject, it *plan.Item) endi
 		old.UpdateReplacePolicy = s.Policies[1]
 	}
 	next.Intent.Replaces = old.Gen
-	why := fmt.Sprintf("replaced by generation %d because of %v", it.Gen, it.Cause)
+	why := words.RunReplaced.With(it.Gen, it.Cause).String()
 	//seed:retire
 	return t.send(ctx, s, next, append(t.vacated(next, old), change{rec: old, step: record.StepRetired(old.ID, old.Gen), why: why})...)
 }
@@ -299,9 +299,9 @@ func (t *task) waitForPlace(ctx context.Context, s *plan.Subject) ending {
 		if !until.After(t.env.Clock.Now()) {
 			continue
 		}
-		t.phase("wait", fmt.Sprintf("generation %d, which was deleted there, may not be gone yet", old.Gen), until)
+		t.phase("wait", words.RunOldNotGone.With(old.Gen).String(), until)
 		if err := t.env.Clock.Sleep(ctx, until.Sub(t.env.Clock.Now())); err != nil {
-			return ending{event.Skipped, "stopped"}
+			return ends(event.Skipped, words.RunStopped.With())
 		}
 	}
 	return again
@@ -311,7 +311,7 @@ func (t *task) waitForPlace(ctx context.Context, s *plan.Subject) ending {
 func (t *task) vacated(next, now *record.Record) []change {
 	var out []change
 	for _, old := range t.formerAt(next.Claim, now) {
-		out = append(out, t.dropping(&old, fmt.Sprintf("gone; generation %d takes its place", next.Gen)))
+		out = append(out, t.dropping(&old, words.RunVacated.With(next.Gen).String()))
 	}
 	return out
 }
@@ -333,11 +333,10 @@ func (t *task) nextGeneration(ctx context.Context, s *plan.Subject, it *plan.Ite
 	for _, c := range s.Look.Ours {
 		known, err := s.Explained(ctx, t.lookEnv(), &c.Observation)
 		if err != nil {
-			return nil, failed("%v", err)
+			return nil, failed(err)
 		}
 		if !known {
-			return nil, ending{event.Blocked, fmt.Sprintf("%s carries this resource's tags, and no record says why: a run that this copy of the store does not know has made it, perhaps as this very replacement. "+
-				"Nothing was sent. Put the newer copy back; or, if it is not meant, take its tag %s away", t.provider.Schema().Physical(c.Key), resource.TagResource)}
+			return nil, ends(event.Blocked, words.RunUnknownSuccessor.With(t.provider.Schema().Physical(c.Key), resource.TagResource))
 		}
 	}
 	return t.newRecord(s, it.Gen), again
@@ -359,5 +358,5 @@ func (t *task) replaceInPlace(ctx context.Context, s *plan.Subject, it *plan.Ite
 		return end
 	}
 	next.Intent.DeleteFirst, next.Intent.Replaces = true, old.Gen
-	return t.send(ctx, s, next, t.dropping(old, fmt.Sprintf("deleted for generation %d", it.Gen)))
+	return t.send(ctx, s, next, t.dropping(old, words.RunDeletedFirst.With(it.Gen).String()))
 }

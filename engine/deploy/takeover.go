@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/event"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 )
 
 // unanswered returns the record's create attempt if it may still be on its way. One that the service has named has arrived.
@@ -26,9 +27,9 @@ func (s *shared) loadHosts(ctx context.Context) error {
 	}
 	return s.env.Store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(s.stack)
-		s.hosts = map[string]string{}
+		s.hosts = map[string]record.Owner{}
 		for _, run := range runs {
-			s.hosts[run.ID] = run.Owner.Host
+			s.hosts[run.ID] = run.Owner
 		}
 		return err
 	})
@@ -37,12 +38,12 @@ func (s *shared) loadHosts(ctx context.Context) error {
 // sentBy is the latest time, by our clock, at which an earlier run journaled a call.
 // Another machine's clock says nothing here, so every run counts from its own lock (S46).
 func (s *shared) sentBy(run string, recorded time.Time) time.Time {
-	host, known := s.hosts[run]
+	owner, known := s.hosts[run]
 	if !known && s.hold.Taken != nil {
-		host, known = s.hold.Taken.Owner.Host, true
+		owner, known = s.hold.Taken.Owner, true
 	}
 	//seed:foreign-clock
-	if known && host != s.hold.Owner.Host {
+	if known && (owner.Host != s.hold.Owner.Host || owner.BootID != s.hold.Owner.BootID) { // CI runners often share a host name
 		return s.hold.Since
 	}
 	return earlier(recorded, s.env.Clock.Now()) // the clock may have been set back
@@ -92,9 +93,9 @@ func (t *task) waitOut(ctx context.Context) ending {
 	if !until.After(t.env.Clock.Now()) {
 		return again
 	}
-	t.phase("wait", "a call of an earlier execution may still be carried out", until)
+	t.phase("wait", words.RunDeadRunsCall.With().String(), until)
 	if err := t.env.Clock.Sleep(ctx, until.Sub(t.env.Clock.Now())); err != nil {
-		return ending{event.Skipped, "stopped"}
+		return ends(event.Skipped, words.RunStopped.With())
 	}
 	return again
 }

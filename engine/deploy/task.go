@@ -3,12 +3,11 @@ package deploy
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
+	"reclaim/engine/command"
 	"reclaim/engine/crash"
 	"reclaim/engine/diff"
 	"reclaim/engine/event"
@@ -33,8 +32,8 @@ type shared struct {
 	known   *plan.Known
 	nests   *plan.Nests
 	atStart *plan.State
-	hosts   map[string]string // of earlier runs; see loadHosts
-	places  chan struct{}     // for calls under way; its capacity is --parallel
+	hosts   map[string]record.Owner // of earlier runs; see loadHosts
+	places  chan struct{}           // for calls under way; its capacity is --parallel
 
 	siblings siblings
 	turns    sync.Map // shared object → *sync.Mutex
@@ -97,7 +96,9 @@ var anew = ending{reason: "decided anew"}
 
 func done(reason string) ending { return ending{event.Done, reason} }
 
-func failed(format string, a ...any) ending { return ending{event.Failed, fmt.Sprintf(format, a...)} }
+func failed(err error) ending { return ending{event.Failed, err.Error()} }
+
+func ends(result event.Result, why words.Fact) ending { return ending{result, why.String()} }
 
 // step carries one action out, once.
 type step func(t *task, ctx context.Context, s *plan.Subject, it *plan.Item) ending
@@ -128,11 +129,11 @@ func (t *task) reconcile(ctx context.Context) ItemResult {
 		}
 		//seed:record-gone
 		if t.wanted == nil && t.record() == nil {
-			return t.end(ending{event.Unchanged, "its record is gone already"})
+			return t.end(ends(event.Unchanged, words.RunRecordGone.With()))
 		}
 		s, err := t.observe(ctx)
 		if err != nil {
-			return t.end(failed("%v", err))
+			return t.end(failed(err))
 		}
 		it := plan.Decide(s)
 		if s.Custom != nil {
@@ -158,7 +159,7 @@ func (t *task) reconcile(ctx context.Context) ItemResult {
 			return t.end(end)
 		}
 	}
-	return t.end(failed("it did not settle after %d looks; make a new plan", maxRounds))
+	return t.end(failed(words.RunKeepsChanging.With(maxRounds)))
 }
 
 // mayGoOn stops a task that must not begin, or must not go on.
@@ -167,10 +168,10 @@ func (t *task) mayGoOn(ctx context.Context, round int) ending {
 		return ending{event.Skipped, err.Error()}
 	}
 	if ctx.Err() != nil {
-		return ending{event.Skipped, "stopped"}
+		return ends(event.Skipped, words.RunStopped.With())
 	}
 	if why := t.halt.draining(); why != "" && round == 0 {
-		return ending{event.Skipped, "not begun: " + why}
+		return ends(event.Skipped, words.RunNotStarted.With(words.Stopping(why)))
 	}
 	if round == 0 {
 		return t.waitOut(ctx)
@@ -283,7 +284,7 @@ func (t *task) settleVerdict(ctx context.Context, s *plan.Subject, it *plan.Item
 	if f.Verdict == recovery.VerdictGone { // nothing is left to decide: the plan makes it again, or lets its record go
 		t.judged(f, "", "")
 		if t.follows != nil {
-			return done("nothing to recover; what comes next is for a plan to show: " + f.Summary)
+			return ends(event.Done, words.RunNothingToRecover.With(f.Summary))
 		}
 		return again
 	}
@@ -311,10 +312,10 @@ func (t *task) decided(ctx context.Context, s *plan.Subject, it *plan.Item, d *r
 	f := s.Finding
 	//seed:decision-facts
 	if d.Rev != f.Rev || d.Facts != f.Facts || d.Verdict != string(f.Verdict) {
-		return ending{event.Stale, fmt.Sprintf("the decision %q is void%s. Look again and decide anew; now: %s", d.Choice, movedWords(movedSince(d, f)), f.Summary)}
+		return ends(event.Stale, words.RunDecisionVoid.With(words.Choice(string(d.Choice)), movedWords(movedSince(d, f)), f.Summary))
 	}
 	if _, ok := f.Option(d.Choice, d.Physical); !ok {
-		return ending{event.Blocked, fmt.Sprintf("%q is not offered for the verdict %q", d.Choice, f.Verdict)}
+		return ends(event.Blocked, words.RunNotOffered.With(words.Choice(string(d.Choice)), words.Verdict(string(f.Verdict))))
 	}
 	t.judged(f, d.Choice, "decided by "+d.Who)
 	it.Reason, it.Needs = "", nil
@@ -337,7 +338,7 @@ func (t *task) decided(ctx context.Context, s *plan.Subject, it *plan.Item, d *r
 		}
 		return t.deleteFound(ctx, s)
 	default:
-		return ending{event.Unsure, "left as it is: " + f.Summary}
+		return ends(event.Unsure, words.RunLeftAlone.With(f.Summary))
 	}
 	return again
 }
@@ -351,7 +352,7 @@ func (t *task) choose(f *recovery.Finding, physical string) ending {
 		}
 	}
 	if len(kept) != 1 || kept[0].Observation == nil {
-		return ending{event.Blocked, "say which object is meant: --decide " + t.planned.ID + "=CHOICE:PHYSICAL"}
+		return ends(event.Blocked, words.RunChooseOne.With(t.planned.ID))
 	}
 	f.Candidates = kept
 	return again
@@ -370,10 +371,10 @@ func (t *task) permit(it *plan.Item) ending {
 		return t.permitFollowing(it)
 	}
 	if t.planned.Action == plan.Wait && !t.sameOrLess(it) {
-		return ending{event.Stale, fmt.Sprintf("the wait is over, and what is to be done now was no part of the plan: %s (%s); run it again", it.Action, it.Detail)}
+		return ends(event.Stale, words.RunUnplannedAfterWait.With(it.Detail))
 	}
 	if it.Action == plan.Adopt && t.acted { // it was approved of one object, and that one was taken over
-		return ending{event.Stale, "what is there now is not what was taken over (" + it.Detail + "); make a new plan"}
+		return ends(event.Stale, words.RunOtherTakenOver.With(it.Detail))
 	}
 	var missing []plan.Grant
 	for _, g := range it.Needs {
@@ -385,13 +386,12 @@ func (t *task) permit(it *plan.Item) ending {
 		}
 	}
 	if len(missing) > 0 {
-		return notApproved(it.Action, it.ID, missing)
+		return notApproved(it, missing)
 	}
 	if t.acted || t.sameOrLess(it) {
 		return t.permitFields(it)
 	}
-	return ending{event.Stale, fmt.Sprintf("what the plan was made on has moved%s. It planned %s (%s), now %s (%s); make a new plan",
-		movedWords(plan.Moved(t.planned, it)), t.planned.Action, t.planned.Detail, it.Action, it.Detail)}
+	return ends(event.Stale, words.RunPlanOutdated.With(movedWords(plan.Moved(t.planned, it))))
 }
 
 // maxParams bounds the params of a resource, in bytes of JSON. A record holds them up to three times, as sent by the
@@ -408,10 +408,10 @@ func fits(it *plan.Item) ending {
 	}
 	size, err := record.Size(it.Desired)
 	if err != nil {
-		return failed("encode params: %v", err)
+		return failed(words.RunNotEncoded.With(err))
 	}
 	if size > maxParams {
-		return failed("its params are %d bytes as a record holds them, and the bound is %d; nothing was sent. Make them smaller, or give a local path where the type takes one", size, maxParams)
+		return failed(words.RunTooLarge.With(size, maxParams))
 	}
 	return again
 }
@@ -423,7 +423,7 @@ func (t *task) permitFollowing(it *plan.Item) ending {
 	if slices.Contains(t.follows, it.Action) && (it.Action != plan.Create || it.Finding != nil) && !doubted {
 		return again
 	}
-	return done(fmt.Sprintf("kept; what comes next (%s: %s) is for a plan to show", it.Action, it.Detail))
+	return ends(event.Done, words.RunLeftForPlan.With(it.Detail))
 }
 
 // sameOrLess compares a first decision with the plan's.
@@ -450,7 +450,7 @@ func (t *task) permitFields(it *plan.Item) ending {
 		return t.permitAfterWait(it)
 	}
 	if it.Action == plan.Replace && t.planned.Action != plan.Replace && !t.planned.MayBeReplaced() {
-		return ending{event.Blocked, "it has to be replaced (" + it.Detail + "), which the plan did not show; make a new plan"}
+		return ends(event.Blocked, words.RunUnplannedReplace.With(it.Detail))
 	}
 	shown, was := map[string]bool{}, map[value.Path]value.Value{}
 	for _, f := range t.planned.Fields {
@@ -467,7 +467,7 @@ func (t *task) permitFields(it *plan.Item) ending {
 	write, _, _ := plan.Sort(it.Fields)
 	for _, w := range write {
 		if !shown[w] {
-			return ending{event.Stale, w + " differs now, and did not when the plan was made; make a new plan"}
+			return ends(event.Stale, words.RunFieldChanged.With(w))
 		}
 	}
 	return again
@@ -485,43 +485,22 @@ func (t *task) permitAfterWait(it *plan.Item) ending {
 			continue
 		}
 		if f.Observed.IsSet() && value.Equal(f.Desired, f.Recorded) {
-			return ending{event.Stale, fmt.Sprintf("%s is not what was written, and it could not be seen when the plan was made; make a new plan", f.Path)}
+			return ends(event.Stale, words.RunFieldChangedUnseen.With(f.Path))
 		}
 		t.asked = append(t.asked, f.Path.Top())
 	}
 	return again
 }
 
-// notApproved ends a task whose approvals are missing, with what would give them.
-func notApproved(a plan.Action, id string, missing []plan.Grant) ending {
-	var words []string
-	for _, g := range missing {
-		if g != plan.GrantReplace || !slices.Contains(missing, plan.GrantDeleteFirst) { // which gives both
-			words = append(words, grantWords(g, id))
-		}
+// notApproved ends a task that lacks approvals, and names the flags that give them.
+func notApproved(it *plan.Item, missing []plan.Grant) ending {
+	lacking := *it
+	lacking.Needs = missing
+	flags := lacking.Approvals(nil)
+	if len(flags) == 0 {
+		flags = []string{plan.GrantChange.Flag()}
 	}
-	return ending{event.Blocked, fmt.Sprintf("%s was not approved; it needs %s", a, strings.Join(words, " and "))}
-}
-
-func grantWords(g plan.Grant, id string) string {
-	switch g {
-	case plan.GrantReplace:
-		return "--allow-replace " + id
-	case plan.GrantDeleteFirst:
-		return "--allow-replace " + id + "=delete-first"
-	case plan.GrantDelete:
-		return "--allow-delete " + id
-	case plan.GrantDataLoss:
-		return "--allow-data-loss " + id
-	case plan.GrantAdopt:
-		return "--adopt " + id
-	case plan.GrantPresumed:
-		return "an approval of its own, because it is only presumed ours: --allow-presumed " + id
-	case plan.GrantReclaim:
-		return "--decide " + id + "=reclaim"
-	default:
-		return "--yes"
-	}
+	return ends(event.Blocked, words.RunNotApproved.With(command.Shell(flags...)))
 }
 
 // blocked ends a task that may not change anything.
@@ -553,7 +532,7 @@ func (t *task) wait(ctx context.Context, s *plan.Subject, it *plan.Item) ending 
 		t.polls++
 	}
 	if err := t.env.Clock.Sleep(ctx, until.Sub(t.env.Clock.Now())); err != nil {
-		return ending{event.Unsure, "stopped while waiting: " + it.Detail}
+		return ends(event.Unsure, words.RunStoppedWaiting.With(it.Detail))
 	}
 	return again
 }
@@ -585,7 +564,7 @@ func (t *task) judged(f *recovery.Finding, c record.Choice, by string) {
 // end reports the result of the task. What was begun was not skipped, also where the store or the hold is lost before its end.
 func (t *task) end(e ending) ItemResult {
 	if e.result == event.Skipped && t.acted && t.halt.stopped() != nil {
-		e = failed("it was begun, and the run could not go on: %s. Its record says how far it came; the next run goes on from there", e.reason)
+		e = failed(words.RunCutShort.With(e.reason))
 	}
 	r := ItemResult{ID: t.planned.ID, Gen: t.planned.Gen, Type: t.planned.Type, Action: string(t.planned.Action),
 		Result: e.result, Physical: t.planned.Physical, Reason: e.reason}

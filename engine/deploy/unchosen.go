@@ -23,7 +23,7 @@ func (t *task) keepUnchosen(ctx context.Context) ending {
 	}
 	s, err := t.observe(ctx)
 	if err != nil {
-		return failed("%v", err)
+		return failed(err)
 	}
 	f := s.Finding
 	if f != nil && f.Verdict == recovery.VerdictUnknown {

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/event"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 )
 
 var phases = map[string]Text{
@@ -69,8 +70,7 @@ func Ending(verb string, exit int) string {
 
 // Stopping says why a run starts nothing new.
 func Stopping(d event.Draining) Text {
-	why := map[string]string{"hold lost": "another run took the lock", "store failed": "the store cannot be written"}[d.Why]
-	return Text{"finishing", "Nothing new is started: " + cmp.Or(why, d.Why) + "."}
+	return Text{"finishing", "Nothing new is started: " + words.Stopping(d.Why) + "."}
 }
 
 var statuses = map[record.Status]string{record.Adopting: "taking over", record.Retired: "replaced"}
