@@ -13,8 +13,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// accepted writes the service's own name of a request down while its create is still waited for: whoever comes after a crash asks for it by that
-// name. What cannot be written ends the run, and not the create, whose answer is still to come.
+// accepted records the request's ID as soon as the service gives it, so that a recovery can ask for its status.
 func (t *task) accepted(ctx context.Context, rec *record.Record) func(string) {
 	return func(name string) {
 		//seed:request-name
@@ -23,7 +22,7 @@ func (t *task) accepted(ctx context.Context, rec *record.Record) func(string) {
 	}
 }
 
-// await asks for a request that the service is still carrying out until it has come to its end. That it cannot be asked says nothing about it.
+// await polls a running request until it ends. A failed poll says nothing about the request.
 func (t *task) await(ctx context.Context, name string) ending {
 	from := look.From{Cloud: t.env.Cloud, Provider: t.provider, Scope: t.stack.Scope}
 	until := t.env.Clock.Now().Add(crash.Scale(t.provider.Schema().Deadlines.Settle))
@@ -45,7 +44,7 @@ func (t *task) await(ctx context.Context, name string) ending {
 	}
 }
 
-// leaveHalfMade records why the service gave up on an object that is ours, and what is there of it. What to do about it is for a plan to show.
+// leaveHalfMade records a failed create that left an object. The next plan decides what to do with it.
 func (t *task) leaveHalfMade(ctx context.Context, rec *record.Record, why string) ending {
 	//seed:half-made-owner
 	if l := t.read(ctx, rec.Key); l.Obs != nil && stillOurs(rec, l.Obs) {

@@ -11,9 +11,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// inFlight is how many resources may be under way. Only calls take a place: one that waits for the store, for a window or for
-// the service to settle leaves its place to another, and commits that are waited for together are made together. One place
-// means one resource after another.
+// inFlight is how many tasks may run. It exceeds --parallel, so that waiting tasks free their slots and share commits.
 func (s *shared) inFlight() int {
 	if n := cap(s.places); n > 1 {
 		return max(n, min(32*n, mostInFlight))
@@ -21,23 +19,20 @@ func (s *shared) inFlight() int {
 	return 1
 }
 
-// mostInFlight is less than the files that a process may have open.
+// mostInFlight stays below the usual limit on open files.
 const mostInFlight = 512
 
-// call takes a place for the time of f.
+// call runs f in one of the --parallel slots.
 func (s *shared) call(f func()) {
 	s.places <- struct{}{}
 	defer func() { <-s.places }()
 	f()
 }
 
-// changing makes a changing call. note commits that it is about to be sent, and says when that was written down and whether it
-// may be sent; send sends it, and is given what the former holder of a stack is waited out for (S33): the time that is left of
-// the call's deadline since then. An error of send is the call's; without one it may not have been sent.
+// changing journals a call with note and, if that succeeds, sends it. It returns only the error of send.
 //
-// What a service carries out has its place before the commit, so that nothing comes between that and the request, and keeps it until it
-// is answered, or taken on (resource.Taken). A local call
-// ends with its process and waits for its place after the commit: what many are about to do is then written down at once.
+// A cloud call takes its slot before the commit, so that no wait uses up its deadline (S33).
+// A local call takes it afterwards, so that many files share one commit.
 func (t *task) changing(ctx context.Context, op string, note func() (at time.Time, ok bool), send func(context.Context) error) error {
 	leave := sync.OnceFunc(func() { <-t.places })
 	if !t.provider.Schema().Local {
@@ -55,10 +50,10 @@ func (t *task) changing(ctx context.Context, op string, note func() (at time.Tim
 	return t.within(resource.WithPlace(ctx, leave), op, at, send)
 }
 
-// fresh is how long after a local call was written down it is sent without reading the epoch again.
+// fresh is how long a journaled local call may wait before the lock is checked again.
 const fresh = 100 * time.Millisecond
 
-// within sends a call unless what was read before it was written down is too old: a process that stalled sends nothing any more.
+// within sends a call unless its deadline has passed, so that a stalled process sends nothing (S33).
 func (t *task) within(ctx context.Context, op string, at time.Time, send func(context.Context) error) error {
 	schema := t.provider.Schema()
 	since := t.env.Clock.Now().Sub(at)

@@ -20,10 +20,10 @@ import (
 	"reclaim/engine/words"
 )
 
-// maxAttempts bounds how often one run sends a create after a look. Refusals have their own budget (retryBudget).
+// maxAttempts limits unanswered creates in one run. Refusals count against retryBudget instead.
 const maxAttempts = 6
 
-// create writes an intent and sends it, or sends another attempt of one that is known to have made nothing.
+// create records a new create and sends it, or retries an unfinished one.
 func (t *task) create(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
 	if waits := value.OfMap(s.Desired).Waits(); len(waits) > 0 {
 		return failed(words.RunMissingValue.With(waits))
@@ -38,7 +38,7 @@ func (t *task) create(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 		return ends(event.Blocked, words.RunEqualSibling.With(other, t.line("recover", t.stack.String())))
 	}
 	if rec == nil {
-		if !first { // what a sibling of this run has made was not there at the look
+		if !first { // the earlier read did not show the sibling
 			if end := t.lookFirst(ctx, s); end.ended() {
 				return end
 			}
@@ -58,7 +58,7 @@ func (t *task) create(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 	return t.send(ctx, s, next, append(t.vacated(next, rec), t.dropping(rec, words.RunGoneSince.With().String()))...)
 }
 
-// equalCreate names a resource with an unresolved create that equals one with these params (S13); "" where there is none.
+// equalCreate returns the ID of an unresolved create with equal params, or "" (S13).
 func (t *task) equalCreate(desired value.Map) string {
 	schema := t.provider.Schema()
 	if !plan.Alike(schema) {
@@ -71,8 +71,7 @@ func (t *task) equalCreate(desired value.Map) string {
 	return ""
 }
 
-// lookFirst looks at where a new intent will make its object, as if nothing were recorded (S5). s keeps the look. What is
-// there already is nobody's to overwrite: nothing is sent.
+// lookFirst reads the new object's key into s.Look, and blocks if something is there (S5).
 func (t *task) lookFirst(ctx context.Context, s *plan.Subject) ending {
 	look := *s
 	look.Record, look.Adopt = nil, nil
@@ -90,12 +89,12 @@ func (t *task) lookFirst(ctx context.Context, s *plan.Subject) ending {
 	return again
 }
 
-// dropping ends a record in the transaction that begins the next.
+// dropping is the change that drops a record together with the start of its successor.
 func (t *task) dropping(rec *record.Record, why string) change {
 	return change{rec: rec, drop: true, tomb: t.remains(rec), step: record.StepPersist(rec.ID) + ":dropped", why: why}
 }
 
-// newRecord is a creating record with its intent: generated name, nonce, token, preflight and params being sent (S6).
+// newRecord returns the record that must be stored before a create is sent (S6).
 func (t *task) newRecord(s *plan.Subject, gen int) *record.Record {
 	schema := t.provider.Schema()
 	r := &record.Record{
@@ -133,7 +132,7 @@ func (t *task) newIntent(s *plan.Subject) *record.Intent {
 	return in
 }
 
-// token gives an intent a new token, where the type has them, and writes down what goes out under it (S11).
+// token sets a new client token and the hash of the request, if the type takes tokens (S11).
 func (t *task) token(in *record.Intent, params value.Map) {
 	if t.provider.Schema().Tokened() {
 		in.Token = random(16)
@@ -147,8 +146,7 @@ func random(n int) string {
 	return hex.EncodeToString(b)
 }
 
-// retry sends another attempt: of the same intent where that is proven to have made nothing and the params are
-// identical, else of a new intent with the old one kept searchable (S15).
+// retry repeats a create. It reuses the intent only if that created nothing and the params are the same (S15).
 func (t *task) retry(ctx context.Context, s *plan.Subject) ending {
 	rec := s.Record
 	if rec.Intent == nil {
@@ -163,7 +161,7 @@ func (t *task) retry(ctx context.Context, s *plan.Subject) ending {
 	if value.OfMap(s.Desired).HasHash() {
 		return ends(event.Blocked, words.RunRetryNeedsSecrets.With())
 	}
-	// A token that may have been used answers for what it was used for: every other request gets its own (S11).
+	// A used token always returns its first result (S11).
 	same := s.Finding.Verdict == recovery.VerdictNotCreated && !t.provider.Schema().Tokened() &&
 		value.DigestMap(rec.Intent.Params) == value.DigestMap(t.env.Sealer.SealMap(s.Desired))
 	if !same {
@@ -185,8 +183,7 @@ func (t *task) retry(ctx context.Context, s *plan.Subject) ending {
 	return t.send(ctx, s, rec)
 }
 
-// replay sends the identical request once more under its token, also where config says something else by now: if the first one was carried
-// out, new params under a new token would make a second object (S11). The ordinary diff comes after.
+// replay repeats the identical request, even if the template has changed: a new token could create a second object (S11).
 func (t *task) replay(ctx context.Context, s *plan.Subject) ending {
 	params, same := recovery.Identical(t.provider, t.env.Sealer, t.stores[0], s.Record, s.Desired)
 	if !same {
@@ -200,7 +197,7 @@ func (t *task) replay(ctx context.Context, s *plan.Subject) ending {
 	return again
 }
 
-// appeared names an object with our tags that the verdict did not know: it may be what was sent.
+// appeared returns an object with our tags that the finding missed. The earlier request may have created it.
 func (t *task) appeared(f *recovery.Finding, ours []resource.Candidate) string {
 	for _, c := range ours {
 		physical := t.provider.Schema().Physical(c.Key)
@@ -211,7 +208,7 @@ func (t *task) appeared(f *recovery.Finding, ours []resource.Candidate) string {
 	return ""
 }
 
-// send commits an attempt, together with what must not be separate from it, sends it, and commits what came back.
+// send commits an attempt and the other changes in one transaction, sends it, and commits the answer.
 func (t *task) send(ctx context.Context, s *plan.Subject, rec *record.Record, with ...change) ending {
 	retries := &retrier{t: t, rec: rec}
 	for {
@@ -245,7 +242,7 @@ func (t *task) send(ctx context.Context, s *plan.Subject, rec *record.Record, wi
 	}
 }
 
-// goingOut adds the attempt that is about to be committed and sent, and returns its time.
+// goingOut appends a new attempt and returns its time.
 func (t *task) goingOut(rec *record.Record) time.Time {
 	now := t.env.Clock.Now().UTC()
 	rec.Intent.Attempts = append(slices.Clone(rec.Intent.Attempts), record.Attempt{
@@ -284,7 +281,7 @@ func (t *task) tags(nonce string) resource.Tags {
 	return recovery.Marks(t.stores[0], t.stack, t.planned.ID, nonce)
 }
 
-// called reports a changing call that came back, or did not.
+// called emits the result of a changing call.
 func (t *task) called(call, detail string, began time.Time, err error) {
 	t.drainExpired(err)
 	c := event.Called{ID: t.planned.ID, Gen: t.planned.Gen, Call: call, Detail: detail, Outcome: "ok", Took: t.env.Clock.Now().Sub(began)}
@@ -305,7 +302,7 @@ func (s *shared) drainExpired(err error) {
 	}
 }
 
-// answered commits the outcome of an attempt. retry: the service said that nothing was executed and to come again.
+// answered commits an attempt's outcome, and reports whether to retry it.
 func (t *task) answered(ctx context.Context, s *plan.Subject, rec *record.Record, created resource.Created, err error, retries *retrier) (end ending, retry bool) {
 	if err == nil || created.Incomplete != "" && len(created.Key) > 0 {
 		if key := orKey(created.Key, rec.Intent.Key); len(key) > 0 {
@@ -333,13 +330,13 @@ func (t *task) answered(ctx context.Context, s *plan.Subject, rec *record.Record
 		return again, false
 	}
 	end, retry = failed(err), retries.worth(err)
-	if retry && last.Spent { // the same token would have the same answer for ever
+	if retry && last.Spent { // the same token would return the same error
 		t.renew(rec, s.Desired)
 	}
 	return end, retry
 }
 
-// renew begins a new intent in the place of one that is known to have made nothing.
+// renew replaces an intent that is known to have created nothing.
 func (t *task) renew(rec *record.Record, params value.Map) {
 	rec.Former = append(slices.Clone(rec.Former), *rec.Intent)
 	next := *rec.Intent
@@ -355,7 +352,7 @@ func orKey(a, b resource.Key) resource.Key {
 	return b
 }
 
-// outcomeOf sorts an error of a create by S10.
+// outcomeOf classifies a create's error (S10).
 func outcomeOf(err error) record.Outcome {
 	switch {
 	case resource.Is(err, resource.AlreadyExists):
@@ -448,8 +445,7 @@ func (t *task) reuse(obs *resource.Observation) {
 	t.lastRead = &plan.Prefetched{Key: obs.Key, Began: t.env.Clock.Now(), Look: plan.Look{Obs: obs, At: obs.ServedAt, Machine: t.env.Cloud.Machine()}}
 }
 
-// prove reads what a put that was just answered has written, until its window is over. The record becomes ours once our
-// nonce is seen or, where the type has no tags, the params that were sent (S9). Without that the verdict table speaks.
+// prove polls after an upsert until a read shows our nonce or, without tags, our params (S9). Otherwise recovery judges it.
 func (t *task) prove(ctx context.Context, rec *record.Record) ending {
 	schema := t.provider.Schema()
 	for n := 0; ; n++ {
@@ -484,13 +480,12 @@ func (t *task) shown(schema *resource.Schema, rec *record.Record, obs *resource.
 	return equal && rec.Intent.Preflight.Absent
 }
 
-// answers reports whether a create's answer has every output; where it does not, a read follows before dependents go on.
+// answers reports whether a create returned every output.
 func answers(s *resource.Schema, output value.Map) bool {
 	return !slices.ContainsFunc(s.Outputs, func(o resource.Output) bool { return !output[o.Name].IsSet() })
 }
 
-// keepEvidence saves an acknowledgement that could not be committed: a stale holder's goes to the evidence bucket (S34),
-// one that the store cannot take to the emergency file (S36).
+// keepEvidence saves an acknowledgement that could not be committed: as evidence (S34), or for the emergency file (S36).
 func (t *task) keepEvidence(ctx context.Context, rec *record.Record, why error) {
 	e := record.Evidence{At: t.env.Clock.Now().UTC(), Stack: t.stack, ID: rec.ID, Type: rec.Type, Gen: rec.Gen, Nonce: rec.Intent.Nonce,
 		Key: rec.Key, Identity: rec.Identity, Execution: t.hold.Execution, Epoch: t.hold.Epoch, Source: "stale holder"}
@@ -502,7 +497,7 @@ func (t *task) keepEvidence(ctx context.Context, rec *record.Record, why error) 
 	t.halt.lose(e)
 }
 
-// reclaim makes an object that the evidence says is ours the record's own (S16).
+// reclaim records an object that the evidence shows to be ours (S16).
 func (t *task) reclaim(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
 	if s.Finding == nil {
 		return t.reclaimByTags(ctx, s, it)
@@ -532,7 +527,7 @@ func (t *task) reclaim(ctx context.Context, s *plan.Subject, it *plan.Item) endi
 	switch end := t.committed(ctx, rec, why); {
 	case end.ended():
 		return end
-	case begun: // its own create failed: no plan has shown how it is to be finished
+	case begun: // no plan has shown how to finish it
 		return failed(words.HalfMadeKept.With(rec.Incomplete, rec.ID))
 	case t.follows != nil:
 		return ends(event.Done, words.HalfMadeKept.With(rec.Incomplete, rec.ID))
@@ -555,7 +550,7 @@ func unrecorded(s *plan.Subject) *resource.Observation {
 	return s.Look.Obs
 }
 
-// instead ends the record in whose place an object was found, if there is one.
+// instead drops the record whose object is gone, if another object replaces it.
 func (t *task) instead(s *plan.Subject) []change {
 	if s.Elsewhere != nil {
 		return []change{t.leaving(s.Elsewhere)}
@@ -566,7 +561,7 @@ func (t *task) instead(s *plan.Subject) []change {
 	return []change{t.dropping(s.Gone, words.RunGoneSince.With().String())}
 }
 
-// takeOver adopts a foreign object that the operator opted in for (S4): it gets ownership tags and no create nonce.
+// takeOver adopts an object that the user named. It gets ownership tags but no nonce (S4).
 func (t *task) takeOver(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
 	if s.Finding != nil {
 		c := chosen(s.Finding)
@@ -582,7 +577,7 @@ func (t *task) takeOver(ctx context.Context, s *plan.Subject, it *plan.Item) end
 	return t.adoptObject(ctx, s.Record, s.Look.Obs)
 }
 
-// found is a new record for an object that is there already.
+// found returns a new record for an existing object.
 func (t *task) found(s *plan.Subject, it *plan.Item, obs *resource.Observation) *record.Record {
 	rec := &record.Record{Stack: t.stack, ID: it.ID, Type: it.Type, Gen: it.Gen, DependsOn: s.Refs,
 		DeletionPolicy: s.Policies[0], UpdateReplacePolicy: s.Policies[1], CreatedBy: t.hold.Execution}
@@ -590,11 +585,11 @@ func (t *task) found(s *plan.Subject, it *plan.Item, obs *resource.Observation) 
 	return rec
 }
 
-// own fills in a record from the object that it now stands for.
+// own points a record at an object.
 func (t *task) own(rec *record.Record, obs *resource.Observation) {
 	schema := t.provider.Schema()
 	if p, ok := t.env.Cloud.Provider(rec.Type); ok {
-		schema = p.Schema() // config may name another type by now
+		schema = p.Schema() // the template may name another type by now
 	}
 	rec.Key, rec.Identity, rec.Filled = obs.Key, obs.Identity, nil
 	known := []value.Map{rec.Params, rec.Pending}
@@ -606,11 +601,11 @@ func (t *task) own(rec *record.Record, obs *resource.Observation) {
 	rec.Nonce = obs.Owner[resource.TagNonce]
 	rec.Status = record.Acknowledged
 	if schema.Identity == resource.Upsert {
-		rec.Status = record.Updating // its owner was proven by the verdict; it is not judged again
+		rec.Status = record.Updating // so that it is not judged again
 	}
 }
 
-// sent are the params of a record's create; nil when it holds no intent.
+// sent returns the params of a record's unfinished create, or nil.
 func sent(rec *record.Record) value.Map {
 	if rec.Intent == nil {
 		return nil
@@ -622,7 +617,7 @@ func sent(rec *record.Record) value.Map {
 func (t *task) adoptObject(ctx context.Context, rec *record.Record, obs *resource.Observation, with ...change) ending {
 	t.own(rec, obs)
 	rec.Status, rec.Origin, rec.Nonce, rec.InFlight = record.Adopting, record.ByAdopt, "", nil
-	rec.Params = nil // of what was there before, if anything: no member of the adopted object is recorded as ours (S26)
+	rec.Params = nil // none of the adopted object's members is ours (S26)
 	if end := t.committed(ctx, rec, words.RunTakingOver.With().String(), with...); end.ended() {
 		return end
 	}
@@ -641,7 +636,7 @@ func (t *task) adoptObject(ctx context.Context, rec *record.Record, obs *resourc
 	return t.committed(ctx, rec, words.RunTakenOver.With().String())
 }
 
-// committed writes a record, together with what must not be separate from it, and goes on.
+// committed writes a record and the other changes in one transaction.
 func (t *task) committed(ctx context.Context, rec *record.Record, why string, with ...change) ending {
 	if err := t.journal.commit(ctx, append(with, change{rec: rec, step: record.StepPersist(rec.ID), why: why})...); err != nil {
 		return t.notCommitted(err)
@@ -650,7 +645,7 @@ func (t *task) committed(ctx context.Context, rec *record.Record, why string, wi
 	return again
 }
 
-// chosen is the candidate that was chosen, by the table or by the operator; nil when none was.
+// chosen returns the finding's only remaining candidate, or nil.
 func chosen(f *recovery.Finding) *recovery.Candidate {
 	if len(f.Candidates) != 1 || f.Candidates[0].Observation == nil {
 		return nil

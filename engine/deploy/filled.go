@@ -11,7 +11,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// filled is the record's Filled once it has these params. read is the object after the last call; nil where it was not read again.
+// filled returns the record's new baseline. read is the object after the last call, or nil.
 func (t *task) filled(rec *record.Record, params value.Map, written []string, read *resource.Observation) diff.Filled {
 	if creating(rec) && read != nil {
 		return diff.FilledIn(t.provider.Schema(), params, read, t.env.Sealer).Except(t.env.Sealer, written)

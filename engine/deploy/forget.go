@@ -13,9 +13,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// ForgetRequest lets go of what state says of one resource. Nothing is asked of the cloud and nothing in it is changed,
-// so it works on what no other verb can resolve (SAFETY S18). What is forgotten is either the record at revision Rev, or
-// the record that cannot be used at the key Unusable, or Tombstones.
+// ForgetRequest drops one record (Rev), one unusable record (Unusable) or Tombstones.
+// It makes no cloud call, so it works when nothing else does (S18).
 type ForgetRequest struct {
 	Stack record.StackID
 	ID    string
@@ -25,11 +24,10 @@ type ForgetRequest struct {
 	Unusable   string
 	Tombstones []record.Tombstone
 
-	Who, Why string // kept in the journal with what was lost
+	Who, Why string // kept in the journal
 }
 
-// Forget carries a ForgetRequest out under a hold, in one transaction with its step. The error is non-nil only when
-// nothing was begun.
+// Forget runs a ForgetRequest under the lock. It returns an error only if the run did not start.
 func Forget(ctx context.Context, env Env, r ForgetRequest) (Outcome, error) {
 	item := event.Item{ID: r.ID, Gen: r.Gen, Action: "forget"}
 	return errand(ctx, env, r.Stack, "forget", item, func(ctx context.Context, s *shared) (ending, event.Item) {
@@ -44,7 +42,7 @@ func Forget(ctx context.Context, env Env, r ForgetRequest) (Outcome, error) {
 	})
 }
 
-// forget drops what the request names, as it was seen.
+// forget drops what the request names, unless it has changed since.
 func (r *ForgetRequest) forget(tx record.Tx, step func(name, detail string) record.Step) (event.Item, error) {
 	item := event.Item{ID: r.ID, Gen: r.Gen, Action: "forget"}
 	say := func(what string) record.Step {
@@ -75,7 +73,7 @@ func (r *ForgetRequest) forget(tx record.Tx, step func(name, detail string) reco
 	return item, tx.DropRecord(&rec, nil, say(words.RunForgottenRecord.With(string(rec.Status), trail(rec.Key, rec.Identity.UniqueID, rec.Nonces())).String()))
 }
 
-// trail is what history keeps of a forgotten object, so that it can be searched for by hand.
+// trail describes a forgotten object, so that a user can still search for it.
 func trail(key map[string]string, unique string, nonces []string) string {
 	var parts []string
 	for k, v := range key {
@@ -94,8 +92,7 @@ func trail(key map[string]string, unique string, nonces []string) string {
 	return strings.Join(parts, ", ")
 }
 
-// errand is a run about one thing that changes state alone: it takes the hold, does it, and says how it went. Records that
-// cannot be used do not stop it, for it may be about one of them.
+// errand runs one change of the store under the lock. It ignores unusable records, because it may be dropping one.
 func errand(ctx context.Context, env Env, stack record.StackID, verb string, item event.Item, do func(context.Context, *shared) (ending, event.Item)) (Outcome, error) {
 	hold, err := env.Store.Acquire(ctx, record.Hold{Stack: stack, Execution: NewExecution(), Verb: verb, Owner: env.Owner, Since: env.Clock.Now().UTC()})
 	if err != nil {
@@ -119,12 +116,12 @@ func errand(ctx context.Context, env Env, stack record.StackID, verb string, ite
 	return o, nil
 }
 
-// step is a step of this run.
+// step returns a journal step of this run.
 func (s *shared) step(name, detail string) record.Step {
 	return record.Step{At: s.env.Clock.Now().UTC(), Stack: s.stack, Name: name, Detail: detail}
 }
 
-// unwritten sorts an error of a transaction that changed nothing.
+// unwritten turns a failed transaction into an ending.
 func (s *shared) unwritten(err error) ending {
 	s.halt.onWrite(err)
 	switch {

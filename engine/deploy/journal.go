@@ -12,8 +12,7 @@ import (
 	"reclaim/engine/record"
 )
 
-// journal is the run's own view of its records, and the only way it writes them: every write is fenced, and a write
-// that fails halts the run.
+// journal caches and writes the run's records. Every write checks the lock, and a failed write halts the run.
 type journal struct {
 	st    record.Store
 	fence record.Fence
@@ -23,7 +22,7 @@ type journal struct {
 	mu      sync.Mutex
 	records map[record.Ref]*record.Record
 	last    map[string]int
-	users   map[string]map[record.Ref]bool // ID → records that depend on it, of whichever generation
+	users   map[string]map[record.Ref]bool // ID → records that depend on any of its generations
 	tombs   []record.Tombstone
 	retired map[string]int // ID → generation that this run retired
 }
@@ -32,7 +31,6 @@ func newJournal(st record.Store, clock Clock, h *halt) *journal {
 	return &journal{st: st, clock: clock, halt: h, records: map[record.Ref]*record.Record{}, last: map[string]int{}, users: map[string]map[record.Ref]bool{}, retired: map[string]int{}}
 }
 
-// load fills the journal from state read under the hold.
 func (j *journal) load(records []record.Record, tombs []record.Tombstone) {
 	for i := range records {
 		j.keep(&records[i])
@@ -43,7 +41,7 @@ func (j *journal) load(records []record.Record, tombs []record.Tombstone) {
 	}
 }
 
-// givenUp lists the stack's tombstones, those of this run too.
+// givenUp lists the stack's tombstones, including this run's.
 func (j *journal) givenUp() []record.Tombstone {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -67,7 +65,7 @@ func (j *journal) keep(r *record.Record) {
 	}
 }
 
-// unlink takes away what a record says of others; nil says nothing. The caller holds the lock.
+// unlink removes a record's dependencies from users. The caller has locked mu.
 func (j *journal) unlink(old *record.Record) {
 	if old == nil {
 		return
@@ -77,8 +75,7 @@ func (j *journal) unlink(old *record.Record) {
 	}
 }
 
-// current returns a copy of the record of the highest generation that is not retired, else of the highest retired one;
-// nil when there is none. It says what plan.Index says.
+// current returns a copy of the record that plan.Index calls current, or nil.
 func (j *journal) current(id string) *record.Record {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -124,7 +121,7 @@ func (j *journal) generation(id string, gen int) *record.Record {
 	return &c
 }
 
-// leftOver are the generations of an ID that were replaced and are not removed yet, newest first.
+// leftOver returns the replaced generations that still have records, newest first.
 func (j *journal) leftOver(id string) []record.Record {
 	last := j.lastGen(id)
 	return slices.DeleteFunc(j.generations(id), func(r record.Record) bool {
@@ -132,8 +129,7 @@ func (j *journal) leftOver(id string) []record.Record {
 	})
 }
 
-// retiredHere returns the generation of an ID that this run retired, nil when it retired none. One that an earlier run
-// left is another matter: it is an item of the plan, with an approval of its own.
+// retiredHere returns the generation that this run retired, or nil. Older ones are plan items and need their own approval.
 func (j *journal) retiredHere(id string) *record.Record {
 	j.mu.Lock()
 	gen := j.retired[id]
@@ -141,8 +137,7 @@ func (j *journal) retiredHere(id string) *record.Record {
 	return j.generation(id, gen)
 }
 
-// user names a resource whose record still depends on a generation, "" when there is none: what it refers to is not
-// deleted before it has moved or gone (S22).
+// user returns a resource that still depends on the generation, or "" (S22).
 func (j *journal) user(id string, gen int) string {
 	if users := j.usersOf(record.Ref{ID: id, Gen: gen}); len(users) > 0 {
 		return users[0].ID
@@ -150,8 +145,7 @@ func (j *journal) user(id string, gen int) string {
 	return ""
 }
 
-// usersOf are the recorded generations of other resources that depend on a generation, in order. A reference to one that is no
-// longer recorded may mean this one.
+// usersOf returns the records that depend on a generation, sorted. A reference to an unrecorded generation counts too.
 func (j *journal) usersOf(of record.Ref) []record.Ref {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -173,10 +167,10 @@ func (j *journal) lastGen(id string) int {
 	return j.last[id]
 }
 
-// uncertain lists the records whose create stands without an outcome.
+// uncertain lists the unfinished creates and adoptions.
 func (j *journal) uncertain() []record.Record { return j.find((*record.Record).Uncertain) }
 
-// find lists the records for which fits, in no order.
+// find returns the matching records, unordered.
 func (j *journal) find(fits func(*record.Record) bool) []record.Record {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -189,7 +183,6 @@ func (j *journal) find(fits func(*record.Record) bool) []record.Record {
 	return out
 }
 
-// all lists the records.
 func (j *journal) all() []record.Record { return j.find(func(*record.Record) bool { return true }) }
 
 // change is one record of a transaction: written, or dropped with or without a tombstone.
@@ -206,7 +199,7 @@ func (j *journal) put(ctx context.Context, r *record.Record, step, why string) e
 	return j.commit(ctx, change{rec: r, step: step, why: why})
 }
 
-// drop commits the end of a record, with what must not be separate from it.
+// drop drops a record and commits the other changes in one transaction.
 func (j *journal) drop(ctx context.Context, r *record.Record, tomb *record.Tombstone, why string, with ...change) error {
 	return j.commit(ctx, append(with, change{rec: r, step: record.StepPersist(r.ID) + ":dropped", why: why, drop: true, tomb: tomb})...)
 }
@@ -260,7 +253,7 @@ func (j *journal) commit(ctx context.Context, changes ...change) error {
 	return nil
 }
 
-// held reads again whether the stack is held by this run at this epoch.
+// held checks that this run still has the lock.
 func (j *journal) held(ctx context.Context) error {
 	err := j.st.Read(record.Latest(ctx), func(v record.View) error {
 		h, ok, err := v.Hold(j.fence.Stack)
@@ -275,21 +268,21 @@ func (j *journal) held(ctx context.Context) error {
 	return err
 }
 
-// after is the context for committing what a call answered: it outlives "stop now", so that what is known is kept.
+// after returns a context that survives cancellation, so that an answer is always recorded.
 func after(ctx context.Context, id string) context.Context {
 	return crash.With(context.WithoutCancel(ctx), id)
 }
 
-// halt says whether, and why, the run starts nothing new, and whether it must not even go on.
+// halt tracks why a run starts nothing new, or stops altogether.
 type halt struct {
 	mu    sync.Mutex
 	why   string // "" while all is well
-	fatal error  // hold lost or store failed: no further changing call at all
+	fatal error  // the lock is lost or the store failed: send nothing more
 	lost  []record.Evidence
 	said  func(why string)
 }
 
-// onWrite sorts an error of the store. A lost claim or revision concerns one resource; the rest ends the run.
+// onWrite halts the run on a store error, unless the error concerns only one resource.
 func (h *halt) onWrite(err error) {
 	if _, ok := errors.AsType[*record.ClaimedError](err); ok || errors.Is(err, record.ErrConflict) || errors.Is(err, context.Canceled) {
 		return
@@ -306,7 +299,7 @@ func (h *halt) onWrite(err error) {
 	h.drain(why)
 }
 
-// drain lets no new change begin; the first reason stays.
+// drain stops new changes from starting. The first reason wins.
 func (h *halt) drain(why string) {
 	h.mu.Lock()
 	first := h.why == ""

@@ -8,7 +8,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// maxMoved is how many facts that moved a message names.
+// maxMoved limits the changes that one message lists.
 const maxMoved = 5
 
 func movedWords(moved []string) string {
@@ -21,7 +21,7 @@ func movedWords(moved []string) string {
 	return ": " + strings.Join(moved, "; ")
 }
 
-// movedSince says what moved since a decision was made (S17).
+// movedSince lists what changed since a decision (S17).
 func movedSince(d *record.Decision, f *recovery.Finding) []string {
 	var out []string
 	if d.Verdict != string(f.Verdict) {

@@ -102,7 +102,7 @@ func pick(nodes map[string]string, ids []string) (names []string) {
 	return names
 }
 
-// only returns the IDs that --only and what they need leave, nil for all.
+// only returns the IDs of --only and their dependencies, or nil for all.
 func (d *deployment) only() map[string]bool {
 	if len(d.req.Only) == 0 {
 		return nil
@@ -126,11 +126,11 @@ func (d *deployment) only() map[string]bool {
 	return need
 }
 
-// users are, by ID, the resources of the stack file that depend on it, in the plan's order.
+// users maps each ID to its dependents in the template.
 func users(p *plan.Plan) map[string][]string {
 	out := map[string][]string{}
 	for i := range p.Items {
-		for _, dep := range p.Items[i].DependsOn { // of a removal: what depends on it
+		for _, dep := range p.Items[i].DependsOn { // a removal lists its dependents here
 			if dep != p.Items[i].ID && !p.Items[i].Removal {
 				out[dep] = append(out[dep], p.Items[i].ID)
 			}

@@ -28,7 +28,7 @@ const (
 	whyStoreFailed = "store failed"
 )
 
-// Exit codes (DESIGN §10).
+// Exit codes.
 const (
 	ExitDone        = 0
 	ExitError       = 1
@@ -40,10 +40,10 @@ const (
 	ExitInterrupted = 130
 )
 
-// exitOrder is which of several codes a process ends with.
+// exitOrder lists the exit codes by priority.
 var exitOrder = []int{ExitStore, ExitUncertain, ExitHeld, ExitBlocked, ExitError, ExitInterrupted, 143, ExitChanges}
 
-// FirstExit returns the code that a process with all of these ends with; 0 for none.
+// FirstExit returns the code with the highest priority, or 0.
 func FirstExit(codes []int) int {
 	for _, c := range exitOrder {
 		if slices.Contains(codes, c) {
@@ -53,13 +53,12 @@ func FirstExit(codes []int) int {
 	return ExitDone
 }
 
-// inOrder sorts results as their IDs are numbered, and of one ID the newest generation first: they came as they ended, which
-// is another order each time.
+// inOrder sorts results by position and then newest generation first, so that output is stable.
 func inOrder(items []ItemResult, at map[string]int) {
 	slices.SortStableFunc(items, func(a, b ItemResult) int { return cmp.Or(cmp.Compare(at[a.ID], at[b.ID]), cmp.Compare(b.Gen, a.Gen)) })
 }
 
-// Join makes one outcome of several that ran one after another, for one answer.
+// Join merges the outcomes of consecutive runs.
 func Join(list ...Outcome) Outcome {
 	var all Outcome
 	counts := map[event.Result]int{}
@@ -78,7 +77,7 @@ func Join(list ...Outcome) Outcome {
 	return all
 }
 
-// finish releases the hold, saves what could not be recorded, and says how it went.
+// finish releases the lock and builds the outcome.
 func (s *shared) finish(ctx context.Context, items []ItemResult, outputs []plan.Output) Outcome {
 	ctx = context.WithoutCancel(ctx)
 	o := Outcome{Execution: s.hold.Execution, Items: items, Outputs: outputs}
@@ -166,8 +165,7 @@ func (s *shared) next(codes []int, counts map[event.Result]int, uncertain []reco
 	return out
 }
 
-// GoesOn returns the words of the command that goes on with a run that was cut off, nil for a deploy: what is left of that is for a plan to
-// show. stack is how the command names the stack.
+// GoesOn returns the arguments that resume an interrupted run. It is nil for a deploy, which needs a new plan.
 func GoesOn(cut record.Execution, stack string) []string {
 	only := command.Each("--only", cut.Only)
 	switch {
@@ -175,7 +173,7 @@ func GoesOn(cut record.Execution, stack string) []string {
 		return []string{"import", "--from-cloudformation", cut.Stack.Name}
 	case cut.Of != "":
 		return append([]string{"rollback", cut.Of}, only...)
-	case cut.Gen > 0: // not the resource as a whole, whose other generation may be the live one
+	case cut.Gen > 0: // another generation may be the live one
 		return []string{"orphans", "resolve", stack, cut.Only[0], "delete", "--gen", strconv.Itoa(cut.Gen)}
 	case cut.Verb == string(plan.VerbDestroy):
 		return append([]string{"destroy", stack}, only...)
@@ -184,13 +182,12 @@ func GoesOn(cut record.Execution, stack string) []string {
 	}
 }
 
-// line is a command to run next.
+// line formats a command to suggest.
 func (s *shared) line(args ...string) string { return s.env.Flags.Line(args...) }
 
-// rollbackLine is the command that takes back what the run made.
 func (s *shared) rollbackLine() string { return s.line("rollback", s.hold.Execution) }
 
-// end writes the emergency file where something could not be recorded, and releases the hold; false when it stays.
+// end writes the emergency file if needed, and reports whether it released the lock.
 func (s *shared) end(ctx context.Context, o *Outcome, counts map[event.Result]int) bool {
 	if lost := s.halt.lostEvidence(); len(lost) > 0 {
 		path, err := s.env.Store.Emergency(lost)

@@ -16,12 +16,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// recoverVerb is the verb of a recovery, and what is said of a record for which nothing was chosen.
+// recoverVerb is also the action of a record for which nothing was chosen.
 const recoverVerb = "recover"
 
-// Recover resolves the uncertain records of a stack, from records alone: S19's set where the request lets it, and the
-// decisions given. It takes the hold of a dead execution, or acquires one. What it leaves half made is for the next
-// deploy to finish. The error is non-nil only when nothing was begun.
+// Recover resolves a stack's uncertain records without a template, by the user's decisions and the automatic choices of S19.
+// It returns an error only if the run did not start.
 func Recover(ctx context.Context, env Env, r RecoverRequest) (Outcome, error) {
 	hold := record.Hold{Stack: r.Stack, Execution: NewExecution(), Verb: recoverVerb, Owner: env.Owner, Since: env.Clock.Now().UTC()}
 	var err error
@@ -87,7 +86,7 @@ func (c *salvage) run(ctx context.Context) Outcome {
 	return c.finish(ctx, c.items, nil)
 }
 
-// keepDecisions says of each decision which run carried it out, and what became of it. Its words are the item's result.
+// keepDecisions records each decision's run and result.
 func (c *salvage) keepDecisions(ctx context.Context) {
 	if len(c.req.Decide) == 0 || c.halt.stopped() != nil {
 		return
@@ -113,7 +112,7 @@ func (c *salvage) keepDecisions(ctx context.Context) {
 
 func nodeName(r record.Ref) string { return fmt.Sprintf("%s %d", r.ID, r.Gen) }
 
-// unjudged are the records that only a verdict can bring to an end.
+// unjudged returns the records that need a verdict.
 func (c *salvage) unjudged() []record.Record {
 	return c.journal.find(func(r *record.Record) bool {
 		p, ok := c.env.Cloud.Provider(r.Type)
@@ -121,7 +120,7 @@ func (c *salvage) unjudged() []record.Record {
 	})
 }
 
-// resolve brings one uncertain record to an end, as far as evidence and decisions go.
+// resolve finishes one uncertain record as far as evidence and decisions allow.
 func (c *salvage) resolve(ctx context.Context, rec *record.Record) ItemResult {
 	item := &plan.Item{ID: rec.ID, Type: rec.Type, Gen: rec.Gen, Action: plan.Reclaim, Physical: rec.Physical}
 	t := &task{shared: c.shared, planned: item, recovers: true, follows: []plan.Action{plan.Create, plan.Update, plan.Reclaim, plan.Adopt}, auto: c.req.Auto, decision: c.decision(rec),
@@ -147,8 +146,7 @@ func (c *salvage) decision(rec *record.Record) *record.Decision {
 	return nil
 }
 
-// fromIntent wants what the intent was sending: there may be no stack file any more. Sensitive values are only hashes, so
-// such a resource is reclaimed and left for a deploy to finish.
+// fromIntent uses the recorded params in place of a template. Secrets are only hashes there, so a deploy must finish such a resource.
 func fromIntent(rec *record.Record) *source {
 	var deps []string
 	for _, d := range rec.DependsOn {

@@ -21,7 +21,7 @@ func (t *task) delete(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 		if f.Verdict == recovery.VerdictOurs || f.Verdict == recovery.VerdictPresumed {
 			return t.reclaim(ctx, s, it)
 		}
-		if rec.Refused() { // no request of it can be carried out late
+		if rec.Refused() { // no request can arrive late
 			return t.dropped(ctx, rec, nil, words.RunNothingCreated.With().String(), event.Done, with...)
 		}
 		//seed:give-up
@@ -65,7 +65,7 @@ func (t *task) deleteAndDrop(ctx context.Context, s *plan.Subject, tomb *record.
 	return t.deleted(ctx, rec, tomb, why)
 }
 
-// deleted ends the record of a deleted object. Where another has its name already, a tombstone keeps that in sight (S21).
+// deleted drops a deleted object's record. If another object has its name, that becomes an orphan (S21).
 func (t *task) deleted(ctx context.Context, rec *record.Record, tomb *record.Tombstone, why string) ending {
 	if t.cameBack {
 		tomb = t.tombstone(rec, why, words.NameTakenAgain.With().String())
@@ -75,7 +75,7 @@ func (t *task) deleted(ctx context.Context, rec *record.Record, tomb *record.Tom
 	return t.dropped(ctx, rec, tomb, why, event.Done)
 }
 
-// goBack gives the generation up that made nothing and is not wanted any more. What config wants instead comes next.
+// goBack drops an unwanted generation that created nothing.
 func (t *task) goBack(ctx context.Context, s *plan.Subject, _ *plan.Item) ending {
 	why := words.RunNothingCreated.With().String()
 	if s.Record != nil {
@@ -84,8 +84,7 @@ func (t *task) goBack(ctx context.Context, s *plan.Subject, _ *plan.Item) ending
 	return t.dropped(ctx, s.Void, nil, why, "")
 }
 
-// remains is the tombstone for a record whose object is gone while another attempt of its create may still be carried out,
-// or may have made a second object that was never found (S18, S21); nil when nothing of the kind was sent.
+// remains returns a tombstone if an unanswered create may still produce an object, else nil (S18, S21).
 func (t *shared) remains(rec *record.Record) *record.Tombstone {
 	maybe := func(i record.Intent) bool {
 		return slices.ContainsFunc(i.Attempts, func(a record.Attempt) bool {
@@ -98,7 +97,7 @@ func (t *shared) remains(rec *record.Record) *record.Tombstone {
 	return t.tombstone(rec, "deleted", words.RunEarlierUnanswered.With().String())
 }
 
-// dropped ends a record, with what must not be separate from it.
+// dropped drops a record and commits the other changes in one transaction.
 func (t *task) dropped(ctx context.Context, rec *record.Record, tomb *record.Tombstone, why string, r event.Result, with ...change) ending {
 	if err := t.journal.drop(after(ctx, rec.ID), rec, tomb, why, with...); err != nil {
 		return t.notCommitted(err)
@@ -107,7 +106,7 @@ func (t *task) dropped(ctx context.Context, rec *record.Record, tomb *record.Tom
 	return ending{r, why}
 }
 
-// retain lets the record go and leaves the object, with a tombstone.
+// retain keeps the object and replaces its record by a tombstone.
 func (t *task) retain(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
 	return t.dropped(ctx, s.Record, t.tombstone(s.Record, record.WhyRetained, it.Detail), it.Detail, event.Kept, t.restored(s)...)
 }
@@ -139,7 +138,7 @@ func (t *task) sendDelete(ctx context.Context, s *plan.Subject) (acknowledged bo
 	del := resource.Call{Name: t.provider.Schema().DeleteCall(), Run: func(ctx context.Context) error {
 		err := t.provider.Delete(ctx, d)
 		if acknowledged = err == nil; resource.Is(err, resource.NotFound) {
-			return nil // whether that is the truth is for confirm to say
+			return nil // a read must confirm it
 		}
 		return err
 	}}
@@ -147,8 +146,7 @@ func (t *task) sendDelete(ctx context.Context, s *plan.Subject) (acknowledged bo
 	return acknowledged, end
 }
 
-// sharesObject reports whether another generation of the resource is the same object: a service may have answered a
-// replacement with what it was to replace (S22).
+// sharesObject reports whether another generation has the same object. A service may answer a create with the old one (S22).
 func (t *task) sharesObject(rec *record.Record) bool {
 	return slices.ContainsFunc(t.journal.generations(rec.ID), func(r record.Record) bool { return r.Gen != rec.Gen && sameObject(&r, rec) })
 }
@@ -164,7 +162,7 @@ func (t *task) consented() bool {
 	return t.dataLoss || slices.Contains(t.grants, plan.GrantDataLoss)
 }
 
-// guardData lets no data be destroyed without a consent that names the resource (S25).
+// guardData blocks a delete that destroys data without consent (S25).
 func (t *task) guardData(s *plan.Subject) ending {
 	if loss := s.Loss(); loss != "" && !t.consented() {
 		return ends(event.Blocked, words.RunLosesData.With(loss, t.planned.ID))
@@ -176,7 +174,7 @@ func visibleAgain(rec *record.Record, s *resource.Schema) time.Time {
 	return rec.TouchedAt.Add(crash.Scale(s.Window))
 }
 
-// confirmGone reads until the object is not there, and does not believe that inside the window of its last write.
+// confirmGone polls until the object is gone. Absence counts from visible on.
 func (t *task) confirmGone(ctx context.Context, rec *record.Record, visible time.Time) ending {
 	deadline := later(visible, t.env.Clock.Now()).Add(crash.Scale(t.provider.Schema().Deadlines.Delete))
 	for n := 0; ; n++ {
@@ -205,7 +203,7 @@ func isAnother(ours, theirs resource.Identity) bool {
 	return known && !same
 }
 
-// abandon gives a record up and keeps a tombstone (S18).
+// abandon replaces a record by a tombstone (S18).
 func (t *task) abandon(ctx context.Context, s *plan.Subject, d *record.Decision) ending {
 	tomb := t.tombstone(s.Record, "abandoned", d.Note)
 	tomb.Who = d.Who
@@ -213,15 +211,14 @@ func (t *task) abandon(ctx context.Context, s *plan.Subject, d *record.Decision)
 	return t.dropped(ctx, s.Record, tomb, words.RunLetGo.With().String(), event.Done)
 }
 
-// deleteFound deletes the object that an operator chose to delete: reclaimed first, so that a crash leaves a record that
-// says what is being deleted.
+// deleteFound deletes the candidate that the user chose. It records the object first, so that a crash does not lose it.
 func (t *task) deleteFound(ctx context.Context, s *plan.Subject) ending {
 	c := chosen(s.Finding)
 	if c == nil {
 		return ends(event.Blocked, words.RunNothingToDelete.With())
 	}
 	if end := t.guardData(s); end.ended() {
-		return end // before anything is written: the decision can be made again
+		return end // nothing is written yet, so the decision stays valid
 	}
 	rec := s.Record
 	t.own(rec, c.Observation)

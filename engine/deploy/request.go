@@ -1,7 +1,6 @@
-// Package deploy carries plans and decisions out. It is the only package that changes anything.
+// Package deploy runs plans and recovery decisions. It is the only package that changes resources.
 //
-// Its one rule: every changing call is committed to the journal before it is sent, under a fence, and what came back
-// is committed before anything else is done.
+// It journals every changing call before it sends it, and commits the answer before it does anything else.
 package deploy
 
 import (
@@ -32,11 +31,11 @@ type Env struct {
 	Sink   event.Sink
 	Sealer value.Sealer
 	Owner  record.Owner
-	// Drain, once closed, lets no new change begin; what has begun goes on. Cancelling the context stops now. May be nil.
+	// Closing Drain lets running changes finish and starts no new ones. Cancelling the context stops at once. May be nil.
 	Drain <-chan struct{}
-	// Alive reports whether the process that a hold names is still running; Perhaps for another machine.
+	// Alive reports whether a lock's process still runs; Perhaps on another machine.
 	Alive func(record.Owner) resource.Tri
-	// Flags are those that commands to run next carry on.
+	// Flags are added to suggested commands.
 	Flags command.Flags
 }
 
@@ -52,34 +51,34 @@ type Request struct {
 	Plan      *plan.Plan
 	Graph     *template.Graph   // nil for destroy
 	Approvals []Approval        // items without all the grants they need are not run
-	Only      []string          // limits the run to these IDs and what they need; empty: all that the plan is about
-	Parallel  int               // calls at once, looks included; 0: 16
-	Strict    bool              // S19's set is not carried out by itself
+	Only      []string          // limits the run to these IDs and their dependencies
+	Parallel  int               // calls at once, reads included; 0: 16
+	Strict    bool              // recover nothing automatically (S19)
 	Adopt     map[string]string // ID → physical ID or "", as the plan was made with
-	Again     []string          // words of the command that goes on where the run ends early; nil: none is known
-	OnFailure *OnFailure        // nil: a run in which a resource fails stops, and what it made stays
+	Again     []string          // arguments of the command to suggest next; may be nil
+	OnFailure *OnFailure        // nil: a failed run keeps what it created
 }
 
-// OnFailure rolls back what the run made when a resource of it fails, within what was approved for the run.
+// OnFailure rolls a run back if one of its resources fails.
 type OnFailure struct {
-	AllowDataLoss []string // IDs whose data may be destroyed with what the run made (S25)
-	// Before is called before anything is deleted, if anything is to be; after an error of it nothing is.
+	AllowDataLoss []string // IDs whose data the rollback may destroy (S25)
+	// Before runs before the first delete. An error cancels the rollback.
 	Before func(context.Context) error
 }
 
 // RecoverRequest resolves the uncertain records of a stack.
 type RecoverRequest struct {
 	Stack    record.StackID
-	TakeHold string            // execution whose hold is taken; "" when there is none
-	Auto     bool              // carry out S19's set
+	TakeHold string            // run whose lock to take, or ""
+	Auto     bool              // recover automatically where that is safe (S19)
 	Decide   []record.Decision // bound to revision and facts
 	// AllowDataLoss are the IDs for which a decision to delete may destroy data (S25).
 	AllowDataLoss []string
 	Parallel      int
-	Again         []string // words of the command that goes on afterwards; nil: none is known
+	Again         []string // arguments of the command to suggest next; may be nil
 }
 
-// ItemResult is what became of one item.
+// ItemResult is the result of one item.
 type ItemResult struct {
 	ID       string       `json:"id"`
 	Gen      int          `json:"gen"`
@@ -90,15 +89,15 @@ type ItemResult struct {
 	Reason   string       `json:"reason,omitempty"`
 }
 
-// Outcome of a run. Exit is the one value that both the printed verdict and the exit code come from.
+// Outcome is the result of a run.
 type Outcome struct {
 	Execution string        `json:"execution"`
 	Items     []ItemResult  `json:"items"`
 	Outputs   []plan.Output `json:"outputs,omitempty"`
-	Exit      int           `json:"exit"`  // the first that holds of 6, 3, 5, 4, 1, 130, 2, 0
-	Exits     []int         `json:"exits"` // all that hold
+	Exit      int           `json:"exit"`  // FirstExit of Exits
+	Exits     []int         `json:"exits"` // all that apply
 	Summary   string        `json:"summary"`
 	Next      []string      `json:"next,omitempty"`      // commands to run next
 	Emergency string        `json:"emergency,omitempty"` // file of S36
-	Rollback  *Outcome      `json:"rollback,omitempty"`  // of what the run made, after a failure
+	Rollback  *Outcome      `json:"rollback,omitempty"`  // after a failure
 }

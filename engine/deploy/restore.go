@@ -11,16 +11,14 @@ import (
 	"reclaim/engine/words"
 )
 
-// RestoreRequest makes a record of a tombstone again, so that every verb that works on records works on its object: a plan
-// can bring it to what is wanted, and a removal can delete it.
+// RestoreRequest turns a tombstone back into a record, so that its object can be updated or deleted.
 type RestoreRequest struct {
 	Tombstone record.Tombstone // as it was seen
 	Who       string
 }
 
-// Restore looks for the tombstone's object under a hold and, where exactly one is proven to be it, writes its record and
-// drops the tombstone in one transaction. Nothing in the cloud is changed. The error is non-nil only when nothing was
-// begun.
+// Restore runs a RestoreRequest if exactly one object is proven to be the tombstone's. It changes only the store.
+// It returns an error only if the run did not start.
 func Restore(ctx context.Context, env Env, r RestoreRequest) (Outcome, error) {
 	tomb := r.Tombstone
 	item := event.Item{ID: tomb.ID, Gen: tomb.Gen, Type: tomb.Type, Action: "restore"}
@@ -42,8 +40,7 @@ func Restore(ctx context.Context, env Env, r RestoreRequest) (Outcome, error) {
 	})
 }
 
-// found looks for the object and returns the record it would have. Where another record stands for the resource by now, it
-// is a replaced generation of it.
+// found finds the tombstone's object and returns its record. That is retired if the resource has a newer one.
 func (s *shared) found(ctx context.Context, tomb *record.Tombstone) (*record.Record, ending) {
 	p, ok := s.env.Cloud.Provider(tomb.Type)
 	if !ok {
@@ -70,8 +67,7 @@ func (s *shared) found(ctx context.Context, tomb *record.Tombstone) (*record.Rec
 	return rec, again
 }
 
-// keep fills in a record whose object was proven, from the look that proved it. That an object was ours before says nothing
-// of who made it, unless it carries the nonce of our create.
+// keep points a record at a proven object. It counts as created by us only if it has our nonce.
 func (s *shared) keep(rec *record.Record, schema *resource.Schema, c *resource.Candidate) {
 	rec.Key, rec.Identity, rec.Nonce = c.Key, c.Identity, c.Owner[resource.TagNonce]
 	rec.Physical, rec.Claim = schema.Physical(c.Key), schema.Claim(s.stack.Scope, c.Key)

@@ -13,8 +13,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// restored is the change that makes the generation current again which the record of a rollback replaced; none where it
-// replaced nothing, or that was done already.
+// restored returns the change that makes the replaced generation current again in a rollback, if any.
 func (t *task) restored(s *plan.Subject) []change {
 	if s.Undo == nil || s.Undo.Old == nil || s.Undo.Old.Status != record.Retired {
 		return nil
@@ -27,7 +26,7 @@ func (t *task) restored(s *plan.Subject) []change {
 	return []change{{rec: &old, step: record.StepPersist(old.ID), why: words.RunCurrentAgain.With(s.Record.Gen).String()}}
 }
 
-// restore commits that the replaced generation is current again, before anything of the new one is removed (S23).
+// restore makes the old generation current before the new one is deleted (S23).
 func (t *task) restore(ctx context.Context, rec *record.Record, with []change) ending {
 	//seed:restore-old
 	if len(with) == 0 {
@@ -42,7 +41,7 @@ func (t *task) restore(ctx context.Context, rec *record.Record, with []change) e
 	return again
 }
 
-// madeHere reports whether the run made something that is still recorded.
+// madeHere reports whether this run created something that is still recorded.
 func (j *journal) madeHere() bool {
 	return len(j.find(func(r *record.Record) bool {
 		in := r.Made()
@@ -50,7 +49,7 @@ func (j *journal) madeHere() bool {
 	})) > 0
 }
 
-// failed reports whether what the run made is to be rolled back: a resource failed, and nothing else ended the run.
+// failed reports whether a failed resource, and nothing else, ended a run that created something.
 func (d *deployment) failed(ctx context.Context, o *Outcome) bool {
 	if !slices.ContainsFunc(o.Items, func(it ItemResult) bool { return it.Result == event.Failed }) || !d.journal.madeHere() {
 		return false
@@ -62,8 +61,7 @@ func (d *deployment) failed(ctx context.Context, o *Outcome) bool {
 	return true
 }
 
-// undo rolls back what an execution made, under a hold of its own. Deleting what the run itself made is what was approved
-// with its plan; the data that is in it is not (S25).
+// undo rolls a run back under a new lock. The run's approval covers the deletes, but not a loss of data (S25).
 func undo(ctx context.Context, env Env, r Request, execution string) Outcome {
 	penv := plan.Env{Store: env.Store, Cloud: env.Cloud, Sealer: env.Sealer, Now: env.Clock.Now, Parallel: r.Parallel, Flags: env.Flags}
 	p, err := plan.MakeRollback(ctx, penv, r.Plan.Stack, execution)
@@ -107,7 +105,7 @@ func notUndone(env Env, execution string, why error) Outcome {
 	return o
 }
 
-// undone adds a rollback to the outcome of the run that it followed; line is the command that would have done it.
+// undone adds a rollback's outcome, and removes line, the suggestion to roll back.
 func (o *Outcome) undone(r Outcome, line string) {
 	o.Rollback = &r
 	for _, c := range r.Exits {
@@ -125,10 +123,10 @@ func (o *Outcome) undone(r Outcome, line string) {
 	}
 }
 
-// maxOutputs bounds the outputs that an execution keeps, in bytes of JSON; its summary has to fit into the store's 1 MiB.
+// maxOutputs limits the stored outputs, in bytes of JSON. A run's summary must fit into 1 MiB.
 const maxOutputs = 768 << 10
 
-// keptOutputs are the outputs that the store keeps: none where they are too large.
+// keptOutputs returns the outputs to store, or nil if they are too large.
 func (s *shared) keptOutputs(outputs []plan.Output) []plan.Output {
 	b, err := json.Marshal(outputs)
 	if err == nil && len(b) <= maxOutputs {

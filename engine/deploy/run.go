@@ -15,14 +15,13 @@ import (
 	"reclaim/engine/words"
 )
 
-// Run carries a plan out under a hold. The error is non-nil only when nothing was begun: the stack is held
-// (*record.HeldError), the plan is of another store, or state cannot be used.
+// Run runs a plan under the stack's lock. It returns an error only if the run did not start, such as *record.HeldError.
 func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	if err := checkRequest(env, r); err != nil {
 		return Outcome{}, err
 	}
 	if len(r.Only) == 0 {
-		r.Only = r.Plan.Limits() // so that no removal of one resource is kept as a destroy of all
+		r.Only = r.Plan.Limits() // or history would show one removal as a full destroy
 	}
 	hold := record.Hold{Stack: r.Plan.Stack, Execution: NewExecution(), Verb: string(r.Plan.Verb), Owner: env.Owner,
 		Since: env.Clock.Now().UTC(), Template: r.Plan.Template.Path, Plan: r.Plan.Fingerprint, Of: r.Plan.Of, Only: r.Only, Basis: r.Plan.Basis}
@@ -50,7 +49,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	return o, nil
 }
 
-// NewExecution makes the ID of an execution.
+// NewExecution returns a new run ID.
 func NewExecution() string { return "e-" + random(4) }
 
 func checkRequest(env Env, r Request) error {
@@ -80,7 +79,7 @@ func checkRequest(env Env, r Request) error {
 	return nil
 }
 
-// begin reads state under the hold.
+// begin reads the stack's state under the lock.
 func begin(ctx context.Context, env Env, hold record.Hold, parallel int) (*shared, error) {
 	state, err := plan.ReadState(ctx, env.Store, hold.Stack)
 	if err != nil {
@@ -93,7 +92,6 @@ func begin(ctx context.Context, env Env, hold record.Hold, parallel int) (*share
 	return s, s.loadHosts(ctx)
 }
 
-// share is what a run's tasks have in common, from state read under its hold.
 func share(env Env, hold record.Hold, state plan.State, parallel int) *shared {
 	out := &emitter{execution: hold.Execution, clock: env.Clock, sink: env.Sink}
 	h := &halt{said: func(why string) { out.emit(event.Draining{Why: why}) }}
@@ -104,7 +102,7 @@ func share(env Env, hold record.Hold, state plan.State, parallel int) *shared {
 	return &shared{env: env, stack: hold.Stack, stores: state.Stores, hold: hold, journal: j, out: out, halt: h, known: plan.NewKnown(), nests: nests(env, state), atStart: &state, places: make(chan struct{}, cmp.Or(parallel, plan.DefaultParallel))}
 }
 
-// nests are those of the stack. What changes only the store reaches no cloud, and has none.
+// nests is nil for a run that changes only the store.
 func nests(env Env, state plan.State) *plan.Nests {
 	if env.Cloud == nil {
 		return nil
@@ -112,7 +110,7 @@ func nests(env Env, state plan.State) *plan.Nests {
 	return plan.NewNests(env.Cloud.Provider, &state)
 }
 
-// release ends a hold under which nothing was begun, and returns why.
+// release unlocks a run that could not start, and returns why.
 func release(ctx context.Context, env Env, hold record.Hold, why error) error {
 	fence := record.Fence{Stack: hold.Stack, Execution: hold.Execution, Epoch: hold.Epoch}
 	e := hold.Begun()
@@ -129,7 +127,7 @@ type deployment struct {
 	finished  map[string]chan struct{} // by ID, of creates that may release their dependents early
 
 	mu      sync.Mutex
-	results map[string]event.Result // by ID, of what is no removal: what goes is waited for until its record is gone
+	results map[string]event.Result // by ID, without removals: those are tracked by their records
 	items   []ItemResult
 }
 
@@ -153,13 +151,13 @@ func (d *deployment) run(ctx context.Context) Outcome {
 	return d.finish(ctx, d.items, d.outputs())
 }
 
-// watchDrain drains the run when it is asked to end, until stop is called.
+// watchDrain drains the run on an interrupt, until stop is called.
 func (s *shared) watchDrain(ctx context.Context) (stop func()) {
 	over := make(chan struct{})
 	var watcher sync.WaitGroup
 	watcher.Go(func() {
 		select {
-		case <-s.env.Drain: // a nil channel never is ready
+		case <-s.env.Drain:
 			s.halt.drain(whyInterrupted)
 		case <-ctx.Done():
 			s.halt.drain(whyInterrupted)
@@ -180,7 +178,7 @@ func (d *deployment) began() {
 	d.out.emit(b)
 }
 
-// item carries one item out and keeps its result.
+// item runs one item and keeps its result. release may be nil.
 func (d *deployment) item(ctx context.Context, it *plan.Item, release func()) {
 	if it.Action == plan.Noop {
 		d.keepNoop(ctx, it)
@@ -207,8 +205,7 @@ func (d *deployment) item(ctx context.Context, it *plan.Item, release func()) {
 	}
 }
 
-// keepNoop makes an unchanged resource known to its dependents, without a look unless state holds only the hash of some
-// output.
+// keepNoop publishes an unchanged resource's outputs. It reads the object only for secret ones, which are not stored.
 func (d *deployment) keepNoop(ctx context.Context, it *plan.Item) {
 	d.keep(it, ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: string(it.Action), Result: event.Unchanged, Physical: it.Physical})
 	t, err := d.task(it)
@@ -229,7 +226,7 @@ func (d *deployment) keepNoop(ctx context.Context, it *plan.Item) {
 	d.known.Set(it.ID, t.provider.Schema(), res.Desired, output)
 }
 
-// waitsFor names a dependency that did not come to its end, "" when all did.
+// waitsFor returns a dependency that did not succeed, or "".
 func (d *deployment) waitsFor(it *plan.Item) string {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -282,7 +279,7 @@ func (d *deployment) task(it *plan.Item) (*task, error) {
 	return t, nil
 }
 
-// source resolves the item's resource from the template, with what is known by then.
+// source resolves the item's params from the template when the task asks for them.
 func (d *deployment) source(it *plan.Item) *source {
 	r := d.req.Graph.Resource(it.ID)
 	return &source{dependsOn: r.DependsOn, policies: [2]string{r.DeletionPolicy, r.UpdateReplacePolicy},
@@ -325,7 +322,7 @@ func (d *deployment) old(ctx context.Context, it *plan.Item) {
 	}
 }
 
-// outputs are the template's, with what is known by now; nil where there is no template, or they cannot be resolved.
+// outputs resolves the template's outputs. It returns nil without a template, or on an error.
 func (d *deployment) outputs() []plan.Output {
 	if d.req.Graph == nil {
 		return nil
@@ -343,7 +340,7 @@ func (d *deployment) outputs() []plan.Output {
 	return out
 }
 
-// knowRecorded makes known, from its record, what the run did not come to: outputs may name it all the same.
+// knowRecorded publishes the recorded outputs of resources that the run did not reach.
 func (d *deployment) knowRecorded() {
 	for _, r := range d.req.Graph.Resources {
 		rec := d.journal.current(r.ID)

@@ -9,8 +9,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// withSecrets returns params as the service gets them: with the secrets that config refers to. They are read for this call, and kept
-// nowhere (SAFETY S32).
+// withSecrets resolves secret references for one call. The values are never stored (S32).
 func (t *task) withSecrets(ctx context.Context, params value.Map) (value.Map, error) {
 	refs := value.OfMap(params).References()
 	if len(refs) == 0 {

@@ -8,8 +8,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// turn waits until no other call of this run changes an object that the record shares (S39). The caller holds no place
-// and has journaled nothing yet, so waiting costs neither parallelism nor the call's deadline.
+// turn waits until no other call of this run changes the same parent (S39).
+// The caller has no slot and has journaled nothing yet, so the wait costs neither parallelism nor deadline.
 func (t *task) turn(rec *record.Record) (release func(), end ending) {
 	//seed:serial
 	var held []*sync.Mutex

@@ -11,22 +11,18 @@ import (
 	"reclaim/engine/value"
 )
 
-// siblings lets children of one parent that nothing but their params tells apart be created one at a time (S13): the look
-// that says what was there before, the call, and the commit of its outcome come before the next one's look. Its zero value
-// is ready for use.
+// siblings serializes creates of children that differ only in their params (S13). The zero value is ready to use.
 type siblings struct {
 	mu      sync.Mutex
 	parents map[string]*parent
 }
 
-// parent is the object that siblings hang on.
 type parent struct {
 	turn sync.Mutex
-	sent bool // a create of this run has gone out
+	sent bool // this run has created a child
 }
 
-// alone waits for the turn of one create and returns what ends it. first says that no sibling was created by this run
-// before. Types that carry tags or have a key of their own do not wait.
+// alone waits for a create's turn, and reports whether it is this run's first under that parent. Call end afterwards.
 func (s *siblings) alone(schema *resource.Schema, params value.Map) (first bool, end func()) {
 	if !plan.Alike(schema) {
 		return true, func() {}

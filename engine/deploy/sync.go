@@ -17,7 +17,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// update brings the object from observed to desired, settles, and commits recorded params.
+// update sends the changes, waits until the object is ready, and records the new params.
 func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
 	if waits := value.OfMap(s.Desired).Waits(); len(waits) > 0 {
 		return failed(words.RunMissingValue.With(waits))
@@ -41,10 +41,10 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 	if end := t.addMembers(ctx, rec, s.Desired); end.ended() {
 		return end
 	}
-	if len(calls) > 0 { // what an earlier unfinished write was sending may be there too (S31)
+	if len(calls) > 0 { // an earlier unfinished update may have been applied too (S31)
 		rec.Pending = plan.JoinMembers(rec.Pending, t.env.Sealer.SealMap(s.Desired))
 		was := rec.DependsOn
-		t.refers, rec.DependsOn = &was, slices.Clone(was) // and with it what it refers to
+		t.refers, rec.DependsOn = &was, slices.Clone(was) // until the update ends, it may use old and new dependencies
 		for _, d := range s.Refs {
 			if !slices.Contains(rec.DependsOn, d) {
 				rec.DependsOn = append(rec.DependsOn, d)
@@ -62,14 +62,14 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 	note := t.ignoredRemovals(ctx, s, it)
 	rec.Output = t.env.Sealer.SealMap(output)
 	if rec.Identity.IsZero() {
-		rec.Identity = obs.Identity // not every create answers it
+		rec.Identity = obs.Identity // not every create returns it
 	}
 	params := t.recorded(s, it, held)
 	unread := read == nil && creating(rec)
 	rec.Filled = t.filled(rec, params, write, read)
 	rec.Params, rec.Pending, rec.InFlight = params, nil, nil
 	rec.DependsOn, rec.DeletionPolicy, rec.UpdateReplacePolicy = s.Refs, s.Policies[0], s.Policies[1]
-	if rec.Incomplete != "" { // its marks went with the update, where it lacked them
+	if rec.Incomplete != "" { // the update added any missing ownership tags
 		rec.Incomplete, rec.Nonce = "", cmp.Or(s.Change(obs, nil).Own[resource.TagNonce], rec.Nonce)
 	}
 	rec.Status, rec.Intent = record.Made, rec.Intent.Settled()
@@ -83,8 +83,7 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 	return done(note)
 }
 
-// recorded are the params of the last acknowledged write: desired, but for what was blocked, or held back with it, and so
-// not written, and with what no call takes away.
+// recorded returns the params to record. Fields that could not be written or removed keep their recorded values.
 func (t *task) recorded(s *plan.Subject, it *plan.Item, held []string) value.Map {
 	out := t.env.Sealer.SealMap(s.Desired)
 	for _, name := range held {
@@ -100,7 +99,7 @@ func (t *task) recorded(s *plan.Subject, it *plan.Item, held []string) value.Map
 	return out
 }
 
-// runCalls sends changing calls one by one, each journaled before, and the last outcome with the next commit.
+// runCalls journals and sends the calls in order. The caller's next commit records the last answer.
 func (t *task) runCalls(ctx context.Context, rec *record.Record, calls []resource.Call) ending {
 	for _, c := range calls {
 		if err := t.halt.stopped(); err != nil {
@@ -158,7 +157,7 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 	}
 }
 
-// replaceInstead keeps that the service refused a change in place: what comes next is a replacement, which needs its own approval.
+// replaceInstead records that the service refused an update in place. The replacement needs its own approval.
 func (t *task) replaceInstead(ctx context.Context, rec *record.Record, c resource.Call) ending {
 	rec.InFlight = nil
 	if t.refers != nil {
@@ -182,7 +181,7 @@ func (t *task) sendCall(ctx context.Context, c resource.Call) error {
 	return err
 }
 
-// announce commits that a changing call is about to be sent. The fence is checked in the same transaction (S33).
+// announce journals a call. The same transaction checks the lock (S33).
 func (t *task) announce(ctx context.Context, rec *record.Record, call string) ending {
 	now := t.env.Clock.Now().UTC()
 	rec.TouchedAt = now
@@ -194,8 +193,7 @@ func (t *task) announce(ctx context.Context, rec *record.Record, call string) en
 	return again
 }
 
-// settle waits until the read says Ready, where the type goes on working after its answer, and returns the output. Types
-// whose output an update changes are read once. It also returns the read after the last call, where there is one.
+// settle waits until the object is ready. It returns the outputs, and the read after the last call if there was one.
 func (t *task) settle(ctx context.Context, s *plan.Subject, changed bool) (value.Map, *resource.Observation, ending) {
 	schema, rec := t.provider.Schema(), s.Record
 	switch {
@@ -241,7 +239,6 @@ func (t *task) ready(ctx context.Context, rec *record.Record) (*resource.Observa
 	}
 }
 
-// read looks at a key of the task's type.
 func (t *task) read(ctx context.Context, key resource.Key) (l plan.Look) {
 	t.call(func() { l = plan.At(ctx, t.env.Cloud, t.provider, t.stack.Scope, key) })
 	return l
@@ -258,7 +255,7 @@ func notReady(l plan.Look) string {
 	}
 }
 
-// replace makes the next generation, create-first or delete-first as was approved.
+// replace creates the next generation, in the approved order.
 func (t *task) replace(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
 	if it.Order == plan.DeleteFirst {
 		return t.replaceInPlace(ctx, s, it)
@@ -277,7 +274,7 @@ func (t *task) replace(ctx context.Context, s *plan.Subject, it *plan.Item) endi
 		return end
 	}
 	old.Status = record.Retired
-	if !plan.Keeps(old.UpdateReplacePolicy) { // the plan said that the old one is kept when either policy says so
+	if !plan.Keeps(old.UpdateReplacePolicy) { // either policy can keep the old one
 		old.UpdateReplacePolicy = s.Policies[1]
 	}
 	next.Intent.Replaces = old.Gen
@@ -286,8 +283,7 @@ func (t *task) replace(ctx context.Context, s *plan.Subject, it *plan.Item) endi
 	return t.send(ctx, s, next, append(t.vacated(next, old), change{rec: old, step: record.StepRetired(old.ID, old.Gen), why: why})...)
 }
 
-// waitForPlace waits until nothing that was sent for a replaced generation can be carried out any more at the place that the next one
-// gets: a late delete would hit that. The look before the create comes after.
+// waitForPlace waits until a late delete of an old generation can no longer hit the new object's key.
 func (t *task) waitForPlace(ctx context.Context, s *plan.Subject) ending {
 	schema := t.provider.Schema()
 	claim := schema.ClaimNatural(t.stack.Scope, schema.Place(s.Desired))
@@ -307,7 +303,7 @@ func (t *task) waitForPlace(ctx context.Context, s *plan.Subject) ending {
 	return again
 }
 
-// vacated ends the records of replaced generations that still claim the place of the next one, where a look has just found nothing.
+// vacated drops old generations that still claim the new key. A read has just found nothing there.
 func (t *task) vacated(next, now *record.Record) []change {
 	var out []change
 	for _, old := range t.formerAt(next.Claim, now) {
@@ -316,12 +312,12 @@ func (t *task) vacated(next, now *record.Record) []change {
 	return out
 }
 
-// formerAt are the replaced generations of the resource that have a claim; not the one that is current now.
+// formerAt returns the replaced generations that have the claim.
 func (t *task) formerAt(claim string, now *record.Record) []record.Record {
 	return slices.DeleteFunc(t.journal.leftOver(t.planned.ID), func(r record.Record) bool { return claim == "" || r.Claim != claim || r.Gen == now.Gen })
 }
 
-// nextGeneration looks at where the new object will be (S5) and makes its record. s is changed to ask for the new one.
+// nextGeneration checks that the new key is free (S5) and returns the new record. It updates s to the new name.
 func (t *task) nextGeneration(ctx context.Context, s *plan.Subject, it *plan.Item) (*record.Record, ending) {
 	if s.Generated && it.Name != "" {
 		s.Name = it.Name
@@ -342,8 +338,7 @@ func (t *task) nextGeneration(ctx context.Context, s *plan.Subject, it *plan.Ite
 	return t.newRecord(s, it.Gen), again
 }
 
-// replaceInPlace deletes first, because the name must stay. That the old one is gone and the intent of the next
-// generation are one transaction (S22).
+// replaceInPlace deletes first. One transaction drops the old record and writes the new one (S22).
 func (t *task) replaceInPlace(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
 	old := s.Record
 	visible := visibleAgain(old, t.provider.Schema())

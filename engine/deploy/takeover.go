@@ -82,7 +82,7 @@ func later(a, b time.Time) time.Time {
 	return b
 }
 
-// waitOut lets the deadline of a call pass that a former holder may still have under way (S33).
+// waitOut waits for the deadline of an earlier run's unanswered call (S33).
 func (t *task) waitOut(ctx context.Context) ending {
 	rec := t.record()
 	if rec == nil {
@@ -100,7 +100,7 @@ func (t *task) waitOut(ctx context.Context) ending {
 	return again
 }
 
-// waits is until when former holders' calls on any record may still be under way.
+// waits returns when earlier runs' calls on the records are over, or zero if they already are.
 func (s *shared) waits(records []record.Record) time.Time {
 	var until time.Time
 	for i := range records {

@@ -19,12 +19,12 @@ import (
 	"reclaim/engine/words"
 )
 
-// shared is what the tasks of one run have in common.
+// shared is the state that all tasks of a run share.
 type shared struct {
 	env     Env
 	stack   record.StackID
 	stores  []string // our store ID and its ancestors
-	again   []string // words of the command that goes on; nil: none is known
+	again   []string // arguments of the command to suggest next; may be nil
 	hold    record.Hold
 	journal *journal
 	out     *emitter
@@ -33,21 +33,21 @@ type shared struct {
 	nests   *plan.Nests
 	atStart *plan.State
 	hosts   map[string]record.Owner // of earlier runs; see loadHosts
-	places  chan struct{}           // for calls under way; its capacity is --parallel
+	places  chan struct{}           // one slot for each of --parallel
 
 	siblings siblings
 	turns    sync.Map // shared object → *sync.Mutex
 	used     sync.Map // record.Ref → when this run last changed something that depends on it
 }
 
-// source says what a task's resource should be.
+// source gives a task its desired params.
 type source struct {
 	resolve   func(ctx context.Context, rec *record.Record) (plan.Resolved, error)
 	dependsOn []string
 	policies  [2]string
 }
 
-// task brings one resource from observed to desired, or removes it.
+// task creates, updates or removes one resource.
 type task struct {
 	*shared
 	planned  *plan.Item
@@ -57,21 +57,20 @@ type task struct {
 	grants   []plan.Grant
 	newName  string
 	adopt    *string
-	undo     string // the execution that made the record to remove, when that is rolled back
+	undo     string // the run that is being rolled back
 
-	auto     bool             // S19's set may be carried out
-	decision *record.Decision // what the operator decided; used once
-	dataLoss bool             // consent of a decision to delete
-	recovers bool             // no plan names its action: what was chosen does
-	choice   record.Choice    // the last that was made
-	// follows are the actions that follow from what was approved already, for a task that no plan shows: an old
-	// generation to remove, a record to recover.
+	auto     bool             // may recover automatically (S19)
+	decision *record.Decision // the user's decision; used once
+	dataLoss bool             // a decision to delete may destroy data
+	recovers bool             // part of a recovery, which has no plan
+	choice   record.Choice    // the latest recovery choice
+	// follows lists the allowed actions of a task that has no plan item: an old generation's removal, or a recovery.
 	follows []plan.Action
 
-	came     plan.Action   // what a planned wait led to first; "" until then
-	asked    []string      // params that config asks to be written, as a wait has shown
-	acted    bool          // this run changed something here, or waited for it
-	refers   *[]record.Ref // what the object refers to for certain, as no call of an update was carried out; nil: one may have been
+	came     plan.Action   // the first action after a planned wait
+	asked    []string      // params that the template changed, found after a wait
+	acted    bool          // this run has changed the resource or its record
+	refers   *[]record.Ref // dependencies to restore if no call of the update is executed
 	fixed    []value.Path  // fields that the service refused to change in place
 	cameBack bool          // the read after the delete found another object at the key
 	attempts int
@@ -81,7 +80,7 @@ type task struct {
 	lastRead *plan.Prefetched // a read that the next round need not repeat
 }
 
-// ending is what a step leads to: the zero ending means look again and decide anew.
+// ending is a step's result. Without a result, the task continues.
 type ending struct {
 	result event.Result
 	reason string
@@ -91,7 +90,7 @@ func (e ending) ended() bool { return e.result != "" }
 
 var again = ending{}
 
-// anew ends the calls of an update, not the task: what is to be done is decided anew.
+// anew skips an update's remaining calls and starts the next round.
 var anew = ending{reason: "decided anew"}
 
 func done(reason string) ending { return ending{event.Done, reason} }
@@ -100,10 +99,10 @@ func failed(err error) ending { return ending{event.Failed, err.Error()} }
 
 func ends(result event.Result, why words.Fact) ending { return ending{result, why.String()} }
 
-// step carries one action out, once.
+// step runs one action.
 type step func(t *task, ctx context.Context, s *plan.Subject, it *plan.Item) ending
 
-// steps is the step table. Every action has its row.
+// steps has an entry for every action.
 var steps = map[plan.Action]step{
 	plan.Create:  (*task).create,
 	plan.Update:  (*task).update,
@@ -117,10 +116,10 @@ var steps = map[plan.Action]step{
 	plan.Blocked: (*task).blocked,
 }
 
-// maxRounds bounds looks at one resource; each round does something or waits.
+// maxRounds limits the rounds of read, decide and act for one resource.
 const maxRounds = 24
 
-// reconcile looks, decides and acts until nothing is left to do or nothing may be done.
+// reconcile reads, decides and acts until the resource is finished or blocked.
 func (t *task) reconcile(ctx context.Context) ItemResult {
 	ctx = crash.With(ctx, t.planned.ID)
 	for round := range maxRounds {
@@ -162,7 +161,7 @@ func (t *task) reconcile(ctx context.Context) ItemResult {
 	return t.end(failed(words.RunKeepsChanging.With(maxRounds)))
 }
 
-// mayGoOn stops a task that must not begin, or must not go on.
+// mayGoOn ends a task if the run is stopping, and waits for an earlier run's call before the first round.
 func (t *task) mayGoOn(ctx context.Context, round int) ending {
 	if err := t.halt.stopped(); err != nil {
 		return ending{event.Skipped, err.Error()}
@@ -186,7 +185,7 @@ func (t *task) record() *record.Record {
 	return t.journal.current(t.planned.ID)
 }
 
-// observe resolves what is wanted and looks at what is there.
+// observe resolves the desired params and reads the object.
 func (t *task) observe(ctx context.Context) (plan.Subject, error) {
 	rec := t.record()
 	s := plan.Subject{
@@ -266,7 +265,7 @@ func (t *task) refs(ids []string) []record.Ref {
 	return out
 }
 
-// settleVerdict turns a verdict into what this run may do about it: the operator's decision, S19's set, or nothing.
+// settleVerdict applies the user's decision or the automatic choice (S19) to an uncertain record.
 func (t *task) settleVerdict(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
 	f := s.Finding
 	if f == nil {
@@ -281,7 +280,7 @@ func (t *task) settleVerdict(ctx context.Context, s *plan.Subject, it *plan.Item
 		return again
 	}
 	//seed:verdict-gone
-	if f.Verdict == recovery.VerdictGone { // nothing is left to decide: the plan makes it again, or lets its record go
+	if f.Verdict == recovery.VerdictGone { // the plan creates it again or drops its record
 		t.judged(f, "", "")
 		if t.follows != nil {
 			return ends(event.Done, words.RunNothingToRecover.With(f.Summary))
@@ -294,9 +293,9 @@ func (t *task) settleVerdict(ctx context.Context, s *plan.Subject, it *plan.Item
 	}
 	switch {
 	case f.Default == record.Wait:
-		t.judged(f, record.Wait, "") // which decides nothing
+		t.judged(f, record.Wait, "")
 	case f.Default == record.Retry && it.Action != plan.Create:
-		t.judged(f, "", "") // what was not created is not made to be removed
+		t.judged(f, "", "") // a removal never retries a create
 	default:
 		t.judged(f, f.Default, "beyond doubt")
 	}
@@ -307,7 +306,7 @@ func (t *task) settleVerdict(ctx context.Context, s *plan.Subject, it *plan.Item
 	return again
 }
 
-// decided carries an operator's decision into the item. A decision whose facts or revision moved is void (S17).
+// decided applies the user's decision, unless its facts have changed (S17).
 func (t *task) decided(ctx context.Context, s *plan.Subject, it *plan.Item, d *record.Decision) ending {
 	f := s.Finding
 	//seed:decision-facts
@@ -343,7 +342,7 @@ func (t *task) decided(ctx context.Context, s *plan.Subject, it *plan.Item, d *r
 	return again
 }
 
-// choose takes every candidate but the chosen one from what the steps see.
+// choose removes all other candidates from the finding.
 func (t *task) choose(f *recovery.Finding, physical string) ending {
 	var kept []recovery.Candidate
 	for _, c := range f.Candidates {
@@ -358,7 +357,7 @@ func (t *task) choose(f *recovery.Finding, physical string) ending {
 	return again
 }
 
-// permit lets through what was approved, or less.
+// permit ends the task if the action goes beyond what was approved.
 func (t *task) permit(it *plan.Item) ending {
 	switch it.Action {
 	case plan.Noop, plan.Blocked, plan.Wait:
@@ -373,13 +372,13 @@ func (t *task) permit(it *plan.Item) ending {
 	if t.planned.Action == plan.Wait && !t.sameOrLess(it) {
 		return ends(event.Stale, words.RunUnplannedAfterWait.With(it.Detail))
 	}
-	if it.Action == plan.Adopt && t.acted { // it was approved of one object, and that one was taken over
+	if it.Action == plan.Adopt && t.acted { // the approval was for one object only
 		return ends(event.Stale, words.RunOtherTakenOver.With(it.Detail))
 	}
 	var missing []plan.Grant
 	for _, g := range it.Needs {
 		if g == plan.GrantChange && t.acted {
-			continue // bringing to an end what was approved and begun
+			continue // this finishes an approved change
 		}
 		if !slices.Contains(t.grants, g) {
 			missing = append(missing, g)
@@ -394,12 +393,10 @@ func (t *task) permit(it *plan.Item) ending {
 	return ends(event.Stale, words.RunPlanOutdated.With(movedWords(plan.Moved(t.planned, it))))
 }
 
-// maxParams bounds the params of a resource, in bytes of JSON. A record holds them up to three times, as sent by the
-// create, by the last write, and by the one under way, and has to fit into the store's 1 MiB: an acknowledgement that
-// does not fit would be lost (S8).
+// maxParams limits a resource's params, in bytes of JSON. A record has up to three copies and must fit into 1 MiB (S8).
 const maxParams = 320 << 10
 
-// fits refuses params that could not be recorded, before anything is sent or deleted for them.
+// fits refuses params that are too large to record, before anything is sent.
 func fits(it *plan.Item) ending {
 	switch it.Action {
 	case plan.Create, plan.Update, plan.Replace:
@@ -416,8 +413,7 @@ func fits(it *plan.Item) ending {
 	return again
 }
 
-// permitFollowing lets a task without a plan do what its approval implies, and leaves the rest for a plan to show. A
-// recovery creates only what the verdict table says was not created, and changes nothing that may be somebody else's.
+// permitFollowing limits a task without a plan item. A recovery only retries creates, and never makes a doubtful or lossy update.
 func (t *task) permitFollowing(it *plan.Item) ending {
 	doubted := it.Action == plan.Update && (slices.Contains(it.Needs, plan.GrantPresumed) || it.Loss != "")
 	if slices.Contains(t.follows, it.Action) && (it.Action != plan.Create || it.Finding != nil) && !doubted {
@@ -426,7 +422,7 @@ func (t *task) permitFollowing(it *plan.Item) ending {
 	return ends(event.Done, words.RunLeftForPlan.With(it.Detail))
 }
 
-// sameOrLess compares a first decision with the plan's.
+// sameOrLess reports whether the run's first decision stays within the plan.
 func (t *task) sameOrLess(it *plan.Item) bool {
 	p := t.planned
 	switch {
@@ -441,7 +437,7 @@ func (t *task) sameOrLess(it *plan.Item) bool {
 	}
 }
 
-// permitFields refuses to write what the plan did not show. What this run made itself it may bring to an end.
+// permitFields refuses to write fields that the plan did not show, except on an object that this run created.
 func (t *task) permitFields(it *plan.Item) ending {
 	switch t.planned.Action {
 	case plan.Create, plan.Replace:
@@ -455,13 +451,13 @@ func (t *task) permitFields(it *plan.Item) ending {
 	shown, was := map[string]bool{}, map[value.Path]value.Value{}
 	for _, f := range t.planned.Fields {
 		//seed:shown-fields
-		if was[f.Path] = f.Observed; f.Verdict != diff.Match { // what matched was not to be written, and nobody was asked about it
+		if was[f.Path] = f.Observed; f.Verdict != diff.Match { // nobody approved writing a field that matched
 			shown[f.Path.Top()] = true
 		}
 	}
 	for _, f := range it.Fields {
 		if old, compared := was[f.Path]; compared && f.Verdict == diff.Differs && value.Equal(old, f.Observed) {
-			shown[f.Path.Top()] = true // it is as it was: what config asks for is another since, as a dependency was made
+			shown[f.Path.Top()] = true // the object is unchanged; a dependency gave the field a new value
 		}
 	}
 	write, _, _ := plan.Sort(it.Fields)
@@ -473,8 +469,7 @@ func (t *task) permitFields(it *plan.Item) ending {
 	return again
 }
 
-// permitAfterWait lets an unfinished create be brought to its end, and into a finished object only what config asks for since
-// it was last written: what somebody else changed while it could not be seen is for a plan to show.
+// permitAfterWait allows only the template's changes after a planned wait. The plan could not show drift, so that needs a new plan.
 func (t *task) permitAfterWait(it *plan.Item) ending {
 	//seed:after-wait
 	if t.planned.Status != record.Made {
@@ -511,8 +506,7 @@ func (t *task) blocked(_ context.Context, s *plan.Subject, it *plan.Item) ending
 	return ending{event.Blocked, it.Detail}
 }
 
-// leastWait is how long a wait is at least. A service's Date has whole seconds: less would be looks that see no later time.
-// At the scale of crash tests it is still long enough for maxRounds waits to pass a whole second.
+// leastWait is a second, the resolution of a service's Date. In crash tests, maxRounds waits still add up to more than that.
 func leastWait() time.Duration { return max(crash.Scale(time.Second), 100*time.Millisecond) }
 
 // wait sleeps until the resource can be judged again.
@@ -537,7 +531,7 @@ func (t *task) wait(ctx context.Context, s *plan.Subject, it *plan.Item) ending 
 	return again
 }
 
-// unchanged ends a task whose resource is as it should be. A record that was not finished is.
+// unchanged ends a task that has nothing left to do.
 func (t *task) unchanged(_ context.Context, s *plan.Subject, _ *plan.Item) ending {
 	t.publish(s.Desired, s.Look.Obs.Output)
 	if t.acted {
@@ -561,7 +555,7 @@ func (t *task) judged(f *recovery.Finding, c record.Choice, by string) {
 	t.out.emit(event.Judged{ID: f.ID, Gen: f.Gen, Row: f.Row, Verdict: string(f.Verdict), Choice: c, By: by})
 }
 
-// end reports the result of the task. What was begun was not skipped, also where the store or the hold is lost before its end.
+// end emits the task's result. A task that had begun counts as failed, not skipped, if the lock or store is lost.
 func (t *task) end(e ending) ItemResult {
 	if e.result == event.Skipped && t.acted && t.halt.stopped() != nil {
 		e = failed(words.RunCutShort.With(e.reason))

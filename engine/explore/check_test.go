@@ -13,36 +13,35 @@ import (
 	"reclaim/engine/value"
 )
 
-// check holds what must be true whenever no process of ours is at work.
+// check verifies the invariants that apply between processes.
 func (x *run) check() {
 	s := x.state()
 	if len(s.Bad) > 0 {
 		x.broken("a record cannot be used: %s", s.Bad[0].Reason)
 	}
-	x.accounted(&s)
+	x.checkTracked(&s)
 	if x.asleep == nil && len(x.late) == 0 {
-		x.agree(&s)
+		x.checkRecords(&s)
 	}
 }
 
-// accounted: every object of ours that is there has a record, a tombstone or kept evidence, and where it has only a former
-// intent, the operator took the risk.
-func (x *run) accounted(s *plan.State) {
+// checkTracked checks that the store knows every live object of ours, and that duplicates exist only where the user took that risk.
+func (x *run) checkTracked(s *plan.State) {
 	for _, o := range x.cloud.objects {
 		if o.stranger && !o.cameBack || !o.live() || x.asleep != nil && o.maker == x.asleep.execution {
 			continue
 		}
-		switch where := x.standing(s, o); {
+		switch where := x.trackedAs(s, o); {
 		case where == "":
-			x.broken("%s, which we made for %s, is in no record and no tombstone", o.id, o.forID)
+			x.broken("the store has lost track of %s", o.id)
 		case where == "former" && !schemas[o.typ].KeyByParams() && o.typ != typeNatural && !x.risked[o.forID] && !o.tampered && !o.outlived:
 			x.broken("%s is a second object for %s, and nobody took that risk", o.id, o.forID)
 		}
 	}
 }
 
-// standing is what state holds of an object: "record", "former", "tombstone" or "".
-func (x *run) standing(s *plan.State, o *object) string {
+// trackedAs says where the store knows an object: "record", "former", "tombstone" or "".
+func (x *run) trackedAs(s *plan.State, o *object) string {
 	former := false
 	for _, r := range s.Records {
 		if r.Nonce == o.nonce || r.Intent != nil && r.Intent.Nonce == o.nonce || r.Type == o.typ && r.Key.Equal(o.key()) {
@@ -61,8 +60,8 @@ func (x *run) standing(s *plan.State, o *object) string {
 	return ""
 }
 
-// agree: what a finished record says is what is there, unless somebody else has changed it.
-func (x *run) agree(s *plan.State) {
+// checkRecords checks that finished records match the cloud, unless a stranger changed it.
+func (x *run) checkRecords(s *plan.State) {
 	for _, r := range s.Records {
 		if r.Status != record.Made || r.InFlight != nil {
 			continue
@@ -88,17 +87,17 @@ func (x *run) agree(s *plan.State) {
 	}
 }
 
-// end holds what must be true once everything has come to its end.
+// end verifies the final state.
 func (x *run) end() {
-	x.sequences()
-	x.secrets()
+	x.checkJournal()
+	x.checkSecrets()
 	for nonce, p := range x.owed {
 		if !p.dead && !slices.ContainsFunc(x.evidence(), func(e record.Evidence) bool { return e.Nonce == nonce }) {
 			x.broken("S34, S36: a create with nonce %s was answered, and no evidence says so", nonce)
 		}
 	}
 	s := x.state()
-	has := map[*object]string{} // by object: the resource whose record stands for it
+	has := map[*object]string{} // the resource of each object
 	for _, r := range x.text {
 		rec := s.Index().Current(r.id)
 		if rec == nil || rec.Type != r.typ || rec.Status != record.Made {
@@ -112,7 +111,7 @@ func (x *run) end() {
 			x.broken("%s and %s have one object, %s", r.id, has[o], o.id)
 		default:
 			has[o] = r.id
-			x.wants(&r, o)
+			x.checkParams(&r, o)
 		}
 	}
 	for _, o := range x.cloud.objects {
@@ -122,8 +121,8 @@ func (x *run) end() {
 	}
 }
 
-// wants: the object is what the stack file says of the resource.
-func (x *run) wants(r *res, o *object) {
+// checkParams checks that the object matches the template.
+func (x *run) checkParams(r *res, o *object) {
 	for name, want := range r.params {
 		if have := o.last().params[name]; want[0] != '!' && have != want {
 			x.broken("the stack file says %s = %s for %s, and it is %q", name, want, r.id, have)
@@ -136,8 +135,8 @@ func (x *run) retains(id string) bool {
 	return slices.ContainsFunc(x.state().Tombs, func(t record.Tombstone) bool { return t.ID == id && t.Why == record.WhyRetained })
 }
 
-// sequences: the journal has no gap.
-func (x *run) sequences() {
+// checkJournal checks that the journal has no gap.
+func (x *run) checkJournal() {
 	err := x.store.Read(context.Background(), func(v record.View) error {
 		steps, err := v.Steps(stackID, 0, 0)
 		for i, s := range steps {
@@ -153,8 +152,8 @@ func (x *run) sequences() {
 	}
 }
 
-// secrets: no file of the store holds the secret (S32).
-func (x *run) secrets() {
+// checkSecrets checks that no file of the store contains the secret (S32).
+func (x *run) checkSecrets() {
 	err := filepath.WalkDir(x.dir, func(path string, d os.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
 			return err
@@ -172,7 +171,7 @@ func (x *run) secrets() {
 	}
 }
 
-// evidence is what the store keeps that came in outside a hold.
+// evidence returns the late acknowledgements in the store.
 func (x *run) evidence() (out []record.Evidence) {
 	err := x.store.Read(context.Background(), func(v record.View) (err error) {
 		out, err = v.Evidence(stackID)

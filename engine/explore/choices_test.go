@@ -6,26 +6,24 @@ import (
 	"strings"
 )
 
-// choices are the decisions of one schedule: what the cloud, the machine, a stranger or the operator does where it could do
-// something else. A schedule is its choices: run again with the same, it goes the same way.
+// choices records every decision of a schedule. The same choices always give the same run.
 type choices struct {
 	prefix []int // to be taken first
 	beyond func(n int) int
-	budget int    // faults that may still happen
-	only   string // kinds of faults that may happen; "": all
+	budget int // faults that may still happen
 	taken  []choice
-	lost   string // where a run was not the same again
-	quiet  bool   // nothing is chosen for now: the first, undisturbed course is taken
+	lost   string // where a replay diverged
+	quiet  bool   // no faults for now
 }
 
-// choice is one decision that was taken: the which-th of n.
+// choice is one decision: option which of n.
 type choice struct {
 	where    string
 	n, which int
 	what     string
 }
 
-// free decides what costs no fault. It is 0 where nothing happens.
+// free makes a choice that does not count as a fault. 0 is the default.
 func (c *choices) free(where string, n int) int {
 	if c.quiet || n < 2 {
 		return 0
@@ -33,11 +31,8 @@ func (c *choices) free(where string, n int) int {
 	return c.take(where, n, nil)
 }
 
-// fault decides whether one of the options happens here, which costs a fault; "" for none.
+// fault returns the fault that happens here, or "".
 func (c *choices) fault(where string, options ...string) string {
-	if c.only != "" {
-		options = slices.DeleteFunc(slices.Clone(options), func(o string) bool { return !strings.Contains(o, c.only) })
-	}
 	if c.quiet || c.budget == 0 || len(options) == 0 {
 		return ""
 	}
@@ -68,7 +63,7 @@ func (c *choices) take(where string, n int, options []string) int {
 	return which
 }
 
-// fresh reports whether the schedule has left the ground that an earlier one went over.
+// fresh reports whether the schedule is past its replayed prefix.
 func (c *choices) fresh() bool { return len(c.taken) >= len(c.prefix) }
 
 // variation is a schedule that follows an earlier one and then takes another option. Sharing the start keeps a million of them small.
@@ -96,7 +91,7 @@ func (c *choices) variations() (out []variation) {
 	return out
 }
 
-// String names the choices that were no plain course.
+// String lists the choices that are not the default.
 func (c *choices) String() string {
 	var out []string
 	for i, t := range c.taken {

@@ -5,14 +5,13 @@ import (
 	"time"
 )
 
-// clock is the time of one schedule. It moves only when a call takes time or somebody sleeps, and what is due on the way
-// happens on the way. Only one process runs at a time, so it needs no lock.
+// clock is virtual time. Only one process runs at a time, so it needs no lock.
 type clock struct {
 	now time.Time
 	due []due
 }
 
-// due is something that happens at a time by itself, as a request does that was on its way.
+// due is a scheduled event, such as a late request.
 type due struct {
 	at   time.Time
 	what func()

@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// cloud is what is truly there. Every change keeps what was there before, so that a read which lags can show that.
+// cloud is the fake service. It keeps old versions for lagging reads.
 type cloud struct {
 	clock    *clock
 	objects  []*object // in the order in which they were made, gone ones too
@@ -18,7 +18,7 @@ type cloud struct {
 	n        int // numbers objects and changes
 }
 
-// object is one thing in the cloud. maker and touched say who did something, which no service tells and the checks need.
+// object is one resource, with facts about its history that only the checks may use.
 type object struct {
 	typ, id  string
 	made     time.Time
@@ -28,10 +28,10 @@ type object struct {
 	maker    string // the execution whose create made it
 	late     bool   // made by a request that got no answer in time
 	outlived bool   // that request arrived after its token had expired
-	raced    bool   // changed by a process that had lost its hold while its request was about to go out
-	over     string // a stranger's: the nonce of the put of ours that wrote over it
-	adopted  bool   // a stranger's, that the operator had us take over
-	tampered bool   // somebody else has taken it from us: deleted or marked it
+	raced    bool   // changed by a process that had just lost its lock
+	over     string // nonce of our put that overwrote this stranger's object
+	adopted  bool   // a stranger's object that the user took over
+	tampered bool   // a stranger deleted or retagged it
 	failed   bool   // in state Failed
 	blocked  int    // the change that added a stranger's member; 0 without one
 	survived bool   // its delete was acknowledged and not executed
@@ -39,7 +39,7 @@ type object struct {
 	versions []version
 }
 
-// version is what an object was from a moment on.
+// version is one state of an object.
 type version struct {
 	n        int
 	params   map[string]string
@@ -53,7 +53,7 @@ func (o *object) last() *version { return &o.versions[len(o.versions)-1] }
 
 func (o *object) live() bool { return !o.last().gone }
 
-// seen is what a read shows: the newest version that has come through. nil: nothing.
+// seen returns the version that reads show, or nil.
 func (o *object) seen(now time.Time) *version {
 	for i := len(o.versions) - 1; i >= 0; i-- {
 		if v := &o.versions[i]; !v.shown.After(now) {
@@ -99,7 +99,7 @@ func (c *cloud) clone(on *clock) *cloud {
 	return out
 }
 
-// at returns the living object at a key, or with a natural key; nil when there is none.
+// at returns the live object at a key, or nil.
 func (c *cloud) at(typ string, key resource.Key) *object {
 	for _, o := range c.objects {
 		if o.typ == typ && o.live() && o.key().Equal(key) {
@@ -118,7 +118,7 @@ func (c *cloud) withPath(path string) *object {
 	return nil
 }
 
-// put adds a version of an object. lag: reads show it only when the window is about to end.
+// put adds a version. With lag, reads show it only just before the window ends.
 func (c *cloud) put(o *object, v version, lag bool) {
 	c.n++
 	v.n, v.shown = c.n, c.clock.now
@@ -158,7 +158,6 @@ func (c *cloud) remove(o *object, lag bool) []*object {
 	return gone
 }
 
-// children are the living objects that hang on o.
 func (c *cloud) children(o *object) []*object {
 	var out []*object
 	for _, child := range c.objects {
@@ -180,7 +179,7 @@ func plain(m value.Map) map[string]string {
 	return out
 }
 
-// observe is what a read of one object answers.
+// observe returns the answer to a read.
 func (c *cloud) observe(o *object, v *version) resource.Observation {
 	obs := resource.Observation{Key: o.key(), Params: value.Map{}, Output: value.Map{}, Owner: resource.Tags{}, CreatedAt: o.made, ServedAt: c.clock.now, Ready: true}
 	for k, text := range v.params {
@@ -189,12 +188,12 @@ func (c *cloud) observe(o *object, v *version) resource.Observation {
 	if schema := schemas[o.typ]; schema.HasOutput("Id") {
 		obs.Output["Id"] = value.Of(o.id)
 	}
-	if o.typ != typeUpsert && o.typ != typeGroup { // rules and the like say neither who they are nor since when
+	if o.typ != typeUpsert && o.typ != typeGroup { // these have no ID and no creation time
 		obs.Identity = resource.Identity{UniqueID: o.id}
 	} else {
 		obs.CreatedAt = time.Time{}
 	}
-	if schemas[o.typ].Taggable() { // the others carry none; ours are kept beside them only to know who made what
+	if schemas[o.typ].Taggable() { // other types keep tags only for the checks
 		maps.Copy(obs.Owner, v.tags)
 	}
 	if o.typ == typeToken && c.clock.now.Before(o.made.Add(3*time.Second)) {

@@ -1,7 +1,5 @@
-// Package explore_test runs the engine through every schedule of what may go wrong, on a fake clock, a fake cloud and the real
-// store.
-//
-// Its one rule: whatever could go another way is a choice, and a schedule is its choices.
+// Package explore_test runs the engine through schedules of faults, on a virtual clock, a fake cloud and the real store.
+// See docs/exploring.md.
 package explore_test
 
 import (
@@ -27,13 +25,13 @@ import (
 
 var (
 	faults = flag.Int("faults", 1, "how many faults may happen in one schedule of the exhaustive part")
-	hunt   = flag.String("hunt", "", "file for the number of schedules run: until something breaks; first those of the scenarios that -scenario names")
+	hunt   = flag.String("hunt", "", "file in which TestHunt counts its schedules")
 	long   = flag.Duration("for", 0, "how long the exhaustive part may take; 0: to the end")
 	order  = flag.Uint64("order", 1, "seed for the order of the schedules in a level")
 	names  = flag.String("scenario", quick, "regular expression of the scenarios to run")
 )
 
-// Each run keeps to a folder of its own, also for what a store writes elsewhere when it cannot write to its own.
+// TestMain sets TMPDIR, because a store writes emergency files there.
 func TestMain(m *testing.M) {
 	dir, err := os.MkdirTemp("", "explore-")
 	if err == nil {
@@ -49,23 +47,23 @@ func TestMain(m *testing.M) {
 	os.Exit(code)
 }
 
-// What is wrong with the explorer, or with the machine, and not with the program.
+// Failures of the explorer itself. They do not count as finding a bug.
 const (
 	endless = "it does not end" // a hunt panics with it when a schedule takes more than a minute
 	another = "the run is not the same again"
 )
 
 func broken(x *run) error {
-	return errors.New(strings.Join(x.wrong, "\n") + "\n\n" + strings.Join(x.trace, "\n"))
+	return errors.New(strings.Join(x.failures, "\n") + "\n\n" + strings.Join(x.trace, "\n"))
 }
 
 // explorer goes through the schedules of one scenario.
 type explorer struct {
 	scenario
 	from    *world
-	level   []variation      // choices of the schedules to run, in each of which equally many things happen
-	next    []variation      // the same of those with one more
-	visited map[[32]byte]int // places between two processes, and how many faults could still happen there
+	level   []variation      // schedules to run, all with the same number of non-default choices
+	next    []variation      // schedules with one more
+	visited map[[32]byte]int // states between processes, and the faults that were left there
 }
 
 // once runs one schedule.
@@ -98,7 +96,7 @@ func (e *explorer) turn(t *testing.T, n int) {
 	for ; n > 0 && len(e.level) > 0; n-- {
 		x, err := e.once(choices{prefix: e.level[0].choices(), budget: *faults})
 		e.level = e.level[1:]
-		if err == nil && len(x.wrong) > 0 {
+		if err == nil && len(x.failures) > 0 {
 			err = fmt.Errorf("%w\n\nthe schedule:\n%v", broken(x), &x.choices)
 		}
 		if err != nil {
@@ -109,15 +107,14 @@ func (e *explorer) turn(t *testing.T, n int) {
 	}
 }
 
-// deeper goes on to the schedules in which one thing more happens; false when there are none.
+// deeper moves to the next level and shuffles it. It reports whether there is one.
 func (e *explorer) deeper() bool {
 	e.level, e.next = e.next, nil
 	rand.New(rand.NewPCG(*order, 0)).Shuffle(len(e.level), func(i, j int) { e.level[i], e.level[j] = e.level[j], e.level[i] })
 	return len(e.level) > 0
 }
 
-// place is what the rest of a schedule depends on: state, cloud and what is under way, with names, IDs and times that mean the
-// same made the same.
+// place hashes everything that the rest of a schedule depends on.
 func (x *run) place(at string) [32]byte {
 	var b strings.Builder
 	say := func(v any) {
@@ -157,14 +154,14 @@ func (x *run) place(at string) [32]byte {
 	for _, nonce := range slices.Sorted(maps.Keys(x.owed)) {
 		fmt.Fprintln(&b, "owed", nonce, x.owed[nonce].dead)
 	}
-	fmt.Fprintln(&b, len(x.late), x.adopt, x.risked, x.gaveUp, x.unwanted, x.tried, x.hasty, x.back)
-	return sha256.Sum256([]byte(x.alike(b.String())))
+	fmt.Fprintln(&b, len(x.late), x.adopt, x.risked, x.gaveUp, x.unwanted, x.tried, x.skipRecovery, x.back)
+	return sha256.Sum256([]byte(x.normalize(b.String())))
 }
 
 var varying = regexp.MustCompile(`\d{4}-\d\d-\d\dT[0-9:.]+Z|[0-9a-f]{8,}|\b(?:request|Key|Group|Named|Upsert|Token|Queue|Assigned|Natural|Child)-\d+\b`)
 
-// alike numbers random and counted names by their first use, and replaces times by their age.
-func (x *run) alike(text string) string {
+// normalize numbers random and counted names by their first use, and replaces times by their age.
+func (x *run) normalize(text string) string {
 	var out strings.Builder
 	numbers, seen := map[string]string{}, map[string]string{}
 	replace := func(s string) string {
@@ -190,7 +187,7 @@ func (x *run) alike(text string) string {
 	return out.String()
 }
 
-// quick are the scenarios of the ordinary test: each type, each verb and each shape once.
+// quick selects the default scenarios: each type, command and shape once.
 const quick = "^(Named/replace|Generated/create|Upsert/(create|replace)|(Token|Queue|Jobs|Key|Group)/create|Assigned/(create|destroy|stale)|Natural/update|two/(parent and child|replacement|rolled)|three/parent)"
 
 // Runs every schedule with at most -faults faults, simplest first. With -for, deeper levels are sampled evenly from all scenarios.

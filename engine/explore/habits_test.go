@@ -19,17 +19,17 @@ const (
 	neverReady = "it is executed, and the object ends in state Failed"
 )
 
-// updateFates are the faults of an update of the object at key.
-func (b provider) updateFates(key resource.Key) []string {
-	x, out := b.p.x, slices.Clone(fates)
+// updateFaults are the faults of an update of the object at key.
+func (b provider) updateFaults(key resource.Key) []string {
+	x, out := b.p.x, slices.Clone(callFaults)
 	if o := x.cloud.at(b.schema.Type, key); o != nil && o.typ == typeNamed && !o.stranger && x.clock.now.Sub(o.made) < window/2 {
 		out = append(out, notYet, replaced)
 	}
 	return out
 }
 
-func (b provider) deleteFates() []string {
-	out := append(slices.Clone(fates), "it is made in another account", dropped)
+func (b provider) deleteFaults() []string {
+	out := append(slices.Clone(callFaults), "it is made in another account", dropped)
 	if b.schema.Type == typeNamed {
 		out = append(out, comesBack)
 	}
@@ -70,7 +70,7 @@ func (x *run) checkConfirmed(verb string) {
 	if len(x.state().Unconfirmed) == 0 {
 		return
 	}
-	x.process("the confirming run", func(p *process) { x.runs(p, x.plans(p, verb)) })
+	x.process("the confirming run", func(p *process) { x.apply(p, x.makePlan(p, verb)) })
 	for _, t := range x.state().Unconfirmed {
 		x.broken("S21: the delete of %s is never confirmed", t.ID)
 	}

@@ -91,17 +91,16 @@ func (m mutant) hunt(t *testing.T, bin string) (schedules, how string) {
 	}
 	n, err := os.ReadFile(count)
 	must(t, err)
-	return string(n), firstWords(out)
+	return string(n), firstFailure(out)
 }
 
-// found reports whether the explorer failed because something that it holds was broken, or because the program panicked. A file that could
-// not be written finds no bug, nor does a schedule that takes too long or goes another way the second time.
+// found reports whether the output shows a failed check or a panic of the engine.
 func found(out string) bool {
 	_, first, broke := strings.Cut(out, " BROKEN: ")
 	return broke && !strings.HasPrefix(first, another) || strings.Contains(out, "panic: ") && !strings.Contains(out, "panic: "+endless)
 }
 
-func TestOnlyWhatIsHeldFindsABug(t *testing.T) {
+func TestOnlyAFailedCheckFindsABug(t *testing.T) {
 	says := func(what string) string {
 		x := &run{clock: &clock{}}
 		x.broken("%s", what)
@@ -120,8 +119,8 @@ func TestOnlyWhatIsHeldFindsABug(t *testing.T) {
 	}
 }
 
-// firstWords is what the explorer said broke, without the names that are different each time.
-func firstWords(out string) string {
+// firstFailure returns the first failure, without random names.
+func firstFailure(out string) string {
 	switch lines := strings.Split(out, "\n"); {
 	case strings.Contains(out, "panic: "):
 		return "the program breaks: " + strings.TrimSpace(regexp.MustCompile(`panic: (.*)`).FindStringSubmatch(out)[1])

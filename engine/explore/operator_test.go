@@ -19,8 +19,8 @@ import (
 	"reclaim/engine/value"
 )
 
-// plans makes a plan as the process; nil when it could not.
-func (x *run) plans(p *process, verb string) *plan.Plan {
+// makePlan returns the process's plan, or nil if planning failed.
+func (x *run) makePlan(p *process, verb string) *plan.Plan {
 	ctx := context.Background()
 	p.text = x.text
 	var made *plan.Plan
@@ -36,29 +36,29 @@ func (x *run) plans(p *process, verb string) *plan.Plan {
 			x.broken("the stack file is refused: %v", gerr)
 			return nil
 		}
-		made, err = plan.Make(ctx, x.planEnv(p), g, stackID, plan.Options{Adopt: x.adopts()})
+		made, err = plan.Make(ctx, x.planEnv(p), g, stackID, plan.Options{Adopt: x.adoptions()})
 	}
 	if err != nil {
-		x.refused(p, err)
+		x.checkStartError(p, err)
 		return nil
 	}
 	p.plan, p.planned = made, x.cloud.n
 	return made
 }
 
-// adopts is what the operator opts in for of what the stack file names now.
-func (x *run) adopts() map[string]string {
+// adoptions returns the user's adoptions that the template still names.
+func (x *run) adoptions() map[string]string {
 	out := maps.Clone(x.adopt)
 	maps.DeleteFunc(out, func(id, _ string) bool { return x.text.find(id) == nil })
 	return out
 }
 
-// runs carries a plan out, with every approval that it asks for.
-func (x *run) runs(p *process, made *plan.Plan) {
+// apply runs a plan with all approvals.
+func (x *run) apply(p *process, made *plan.Plan) {
 	if made == nil {
 		return
 	}
-	r := deploy.Request{Plan: made, Parallel: 1, Adopt: x.adopts()}
+	r := deploy.Request{Plan: made, Parallel: 1, Adopt: x.adoptions()}
 	if made.Verb == "deploy" {
 		r.Graph, _ = x.text.graph()
 	}
@@ -72,21 +72,21 @@ func (x *run) runs(p *process, made *plan.Plan) {
 			o := x.cloud.at(it.Type, it.Key)
 			copied := o != nil && slices.Contains(grants, plan.GrantReclaim) && o.last().tags[resource.TagResource] == it.ID
 			if copied || o != nil && slices.Contains(grants, plan.GrantPresumed) {
-				o.adopted = o.stranger // he was told that only its tags speak for it, or only that it fits
+				o.adopted = o.stranger // the user approved it knowing the weak evidence
 			}
 		}
 	}
 	o, err := deploy.Run(context.Background(), x.env(p), r)
 	if err != nil {
-		x.refused(p, err)
+		x.checkStartError(p, err)
 		return
 	}
 	x.note("%s: exit %d: %s", p.name, o.Exit, o.Summary)
 	x.checkRetried(p, o)
 }
 
-// refused: a run that did not begin says why, in one of the ways in which it may.
-func (x *run) refused(p *process, err error) {
+// checkStartError checks that a run failed to start for an expected reason.
+func (x *run) checkStartError(p *process, err error) {
 	x.note("%s: %v", p.name, err)
 	_, held := errors.AsType[*record.HeldError](err)
 	switch {
@@ -96,25 +96,25 @@ func (x *run) refused(p *process, err error) {
 	}
 }
 
-// decided is what a decision was made on.
+// decided is a user's decision and the facts behind it.
 type decided struct {
 	id, typ string
 	gen     int
 	deletes bool
 	on      string // what was there
-	void    bool   // what is there has moved since, and a look has shown it
+	void    bool   // a later read showed other facts
 	looked  bool
-	at      resource.Key // where the record says that it is; empty while nobody knows
+	at      resource.Key // the recorded key, if known
 	sent    value.Map    // what the create set
 }
 
-// recovers takes the hold that is left, and hands S19's set and the operator's decisions to the engine.
-func (x *run) recovers(p *process) {
+// runRecovery takes over any lock and runs a recovery.
+func (x *run) runRecovery(p *process) {
 	ctx := context.Background()
 	g := recovery.Gatherer{Store: processStore{x.store, p}, Cloud: processCloud{p}, Sealer: x.seal, Now: p.Now, Parallel: 1}
 	found, err := g.Survey(ctx, stackID, true)
 	if err != nil {
-		x.refused(p, err)
+		x.checkStartError(p, err)
 		return
 	}
 	r := deploy.RecoverRequest{Stack: stackID, Auto: true, Parallel: 1}
@@ -122,7 +122,7 @@ func (x *run) recovers(p *process) {
 		r.TakeHold = h.Execution
 	}
 	for _, f := range found {
-		if o, ok := x.chooses(p, &f); ok {
+		if o, ok := x.decide(p, &f); ok {
 			r.Decide = append(r.Decide, record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, Facts: f.Facts, Verdict: string(f.Verdict),
 				Choice: o.Choice, Physical: o.Physical, Who: "ops", At: x.clock.now, Looks: f.Looks})
 			p.decided = append(p.decided, decided{id: f.ID, typ: f.Type, gen: f.Gen, deletes: o.Choice == record.DeleteIt})
@@ -140,7 +140,7 @@ func (x *run) recovers(p *process) {
 	}
 	o, err := deploy.Recover(ctx, x.env(p), r)
 	if err != nil {
-		x.refused(p, err)
+		x.checkStartError(p, err)
 		return
 	}
 	for _, d := range p.decided {
@@ -153,19 +153,19 @@ func (x *run) recovers(p *process) {
 	x.note("%s: exit %d: %s", p.name, o.Exit, o.Summary)
 }
 
-// chooses is what the operator decides: the first of what is sensible, unless the schedule says another option.
-func (x *run) chooses(p *process, f *recovery.Finding) (recovery.Option, bool) {
+// decide returns the user's decision: the sensible option, unless the schedule picks another.
+func (x *run) decide(p *process, f *recovery.Finding) (recovery.Option, bool) {
 	options := slices.DeleteFunc(slices.Clone(f.Offered), func(o recovery.Option) bool {
 		return slices.Contains([]record.Choice{record.LookAgain, record.EnterID, record.Later, record.Adopt, record.Replace, record.Wait}, o.Choice)
 	})
 	x.note("%s: %s %d: row %s, %s", p.name, f.ID, f.Gen, f.Row, f.Verdict)
-	if o := x.truly(f.ID); o != nil && o.typ == f.Type && o.last().shown.After(x.clock.now) && slices.Contains([]string{"11", "12", "14"}, f.Row) {
+	if o := x.liveObject(f.ID); o != nil && o.typ == f.Type && o.last().shown.After(x.clock.now) && slices.Contains([]string{"11", "12", "14"}, f.Row) {
 		x.broken("S12: %s is judged absent inside its window (row %s), and it is there", f.ID, f.Row)
 	}
-	if o := x.truly(f.ID); o != nil && o.typ == f.Type && o.tagsHidden(x.clock.now) && (f.Verdict == recovery.VerdictForeign || f.Verdict == recovery.VerdictUnproven) {
+	if o := x.liveObject(f.ID); o != nil && o.typ == f.Type && o.tagsHidden(x.clock.now) && (f.Verdict == recovery.VerdictForeign || f.Verdict == recovery.VerdictUnproven) {
 		x.broken("row 7w: %s is judged %s while its tags are not visible yet", f.ID, f.Verdict)
 	}
-	x.unaided(p, f)
+	x.checkAutomatic(p, f)
 	if len(options) == 0 {
 		if !f.Auto && f.Row != "11" {
 			x.broken("S18: nothing that is offered for %s (row %s) resolves it", f.ID, f.Row)
@@ -185,7 +185,7 @@ func (x *run) chooses(p *process, f *recovery.Finding) (recovery.Option, bool) {
 	}
 	what := x.fault(p.name+": decision", others...)
 	o := options[0]
-	if !f.Auto { // what did not help is not tried again
+	if !f.Auto { // do not repeat a choice that did not help
 		n := min(x.tried[f.ID+f.Row], len(options)-1)
 		o = options[n]
 		x.tried[f.ID+f.Row]++
@@ -204,7 +204,7 @@ func (x *run) chooses(p *process, f *recovery.Finding) (recovery.Option, bool) {
 			continue
 		}
 		if taken := x.cloud.at(f.Type, c.Observation.Key); taken != nil && taken.stranger && o.Choice != record.Abandon && cmp.Or(o.Physical, c.Physical) == c.Physical {
-			taken.adopted = true // he was shown whose marks it has, and took it
+			taken.adopted = true // the user saw its tags and took it
 		}
 	}
 	switch {
@@ -216,7 +216,7 @@ func (x *run) chooses(p *process, f *recovery.Finding) (recovery.Option, bool) {
 	return o, true
 }
 
-// facts is what is seen of what a decision may be about: not of what another record stands for.
+// facts describes the visible objects that a decision may concern.
 func (x *run) facts(d *decided) string {
 	var b strings.Builder
 	others := slices.DeleteFunc(slices.Clone(x.state().Records), func(r record.Record) bool { return r.ID == d.id && r.Gen == d.gen })
@@ -229,19 +229,19 @@ func (x *run) facts(d *decided) string {
 		case v == nil || o.typ != d.typ,
 			(d.typ == typeAssigned || d.typ == typeKey) && v.tags[resource.TagResource] != d.id && o.forID != d.id,
 			schemas[d.typ].KeyByParams() && !o.key().Equal(d.at),
-			d.typ == typeChild && v.params["Note"] != d.sent.Text("Note"): // nothing but what was sent tells a child
+			d.typ == typeChild && v.params["Note"] != d.sent.Text("Note"): // only its params identify a child
 			continue
 		}
 		id := o.id
 		if o.typ == typeUpsert {
-			id = "" // nothing in a read tells it from another with the same params and tags
+			id = "" // reads show no ID
 		}
 		fmt.Fprintln(&b, id, v.params["Note"], v.params["Kind"], v.tags[resource.TagStore], v.tags[resource.TagNonce])
 	}
 	return b.String()
 }
 
-// looked voids decisions whose facts have moved when the process looks again.
+// looked marks decisions as void if the process's first read shows other facts.
 func (x *run) looked(p *process, typ string) {
 	for i := range p.decided {
 		if d := &p.decided[i]; d.typ == typ && !d.looked {
@@ -250,10 +250,10 @@ func (x *run) looked(p *process, typ string) {
 	}
 }
 
-// elapse lets every window, every deadline and everything that is under way come to its end; not tokens.
+// elapse passes all windows and deadlines. Tokens stay alive.
 func (x *run) elapse() { x.clock.pass(2 * time.Minute) }
 
-// tidy lets strangers take away what they made, so that only what is ours is left to settle.
+// tidy removes strangers' objects and members and repairs failed objects, so that the stack can converge.
 func (x *run) tidy() {
 	for _, o := range x.cloud.objects {
 		o.failed, o.blocked = false, 0
@@ -265,20 +265,20 @@ func (x *run) tidy() {
 	}
 }
 
-// unblocks does what an operator has to do by himself, who knows what is truly his: say which object is meant, or take it away by hand.
-func (x *run) unblocks(made *plan.Plan) {
+// unblock resolves blocked items as an informed user would: by adopting or deleting the object.
+func (x *run) unblock(made *plan.Plan) {
 	for _, it := range made.Items {
 		if it.Action == plan.Delete {
-			x.clears(x.cloud.at(it.Type, it.Key))
+			x.deleteStrays(x.cloud.at(it.Type, it.Key))
 		}
 		drifted := it.Action == plan.Replace && it.Type == typeGroup // its delete is refused while it differs from its record (S20)
-		if o := x.truly(it.ID); drifted && o != nil && o.last().stranger {
+		if o := x.liveObject(it.ID); drifted && o != nil && o.last().stranger {
 			x.cloud.remove(o, false)
 		}
 		if it.Action != plan.Blocked {
 			continue
 		}
-		o := x.truly(it.ID)
+		o := x.liveObject(it.ID)
 		switch {
 		case it.Reason == plan.DependencyBlocked:
 			continue
@@ -287,7 +287,7 @@ func (x *run) unblocks(made *plan.Plan) {
 		}
 		if o == nil {
 			delete(x.adopt, it.ID)
-			x.unwanted[it.ID] = it.Reason == plan.Uncertain // config wants another one, and nothing is there: he gives it up, as he is told he may
+			x.unwanted[it.ID] = it.Reason == plan.Uncertain // nothing exists, so the user lets it go
 			continue
 		}
 		if physical := schemas[o.typ].Physical(o.key()); !it.Removal && x.adopt[it.ID] != physical {
@@ -302,15 +302,14 @@ func (x *run) unblocks(made *plan.Plan) {
 	}
 }
 
-// clears takes away by hand what keeps an object from being deleted and no record stands for: a second one that a risk led to, or
-// one that was given up.
-func (x *run) clears(parent *object) {
+// deleteStrays deletes unrecorded children that block a parent's delete.
+func (x *run) deleteStrays(parent *object) {
 	if parent == nil {
 		return
 	}
 	s := x.state()
 	for _, o := range x.cloud.children(parent) {
-		if x.standing(&s, o) != "record" {
+		if x.trackedAs(&s, o) != "record" {
 			x.note("the operator takes %s away", o.id)
 			x.cloud.remove(o, false)
 			o.last().stranger = true
@@ -318,8 +317,8 @@ func (x *run) clears(parent *object) {
 	}
 }
 
-// truly is the last object that was made for a resource and is there.
-func (x *run) truly(id string) *object {
+// liveObject returns the newest live object that we created for a resource.
+func (x *run) liveObject(id string) *object {
 	for i := len(x.cloud.objects) - 1; i >= 0; i-- {
 		if o := x.cloud.objects[i]; o.live() && !o.stranger && o.forID == id {
 			return o

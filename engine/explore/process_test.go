@@ -12,33 +12,32 @@ import (
 	"reclaim/engine/resource"
 )
 
-// process is one process of ours. It dies, stalls, or finds its disk full where the schedule says so. A dead process changes
-// nothing any more and sees nothing any more; what the engine still runs through has no effect.
+// process is one run of the program. Once it is dead, its goroutine continues without any effect.
 type process struct {
-	x         *run
-	name      string
-	execution string // whose hold it has, or had
-	dead      bool
-	full      bool              // the disk is: the store takes nothing more
-	stalled   chan struct{}     // closed when it wakes
-	paused    chan struct{}     // it stalls: whoever waits for it goes on
-	over      chan struct{}     // closed when it has ended
-	woken     bool              // it has woken and done nothing yet
-	astray    int               // answers of Verify that are still to lead elsewhere
-	lookedAt  map[string]int    // by place: the last change that its last look can have shown
-	unseen    map[string]string // by type: what became of its last look, where that showed nothing
-	misled    bool              // one of its reads went wrong
-	fate      string            // of its last changing call
-	lastCall  string            // its last changing call
-	sawFailed int               // reads in a row that showed a failed object since its last changing call
-	unacked   string            // nonce of a create that was answered well and has to be recorded next
-	plan      *plan.Plan        // that it carries out; nil: none
-	text      stack             // that it was made from
-	planned   int               // the last change before that was made
-	decided   []decided         // what it carries out of an operator's decisions
+	x            *run
+	name         string
+	execution    string // the run ID of its lock
+	dead         bool
+	full         bool              // the disk is full
+	stalled      chan struct{}     // closed when it wakes
+	paused       chan struct{}     // receives when it stalls
+	over         chan struct{}     // closed when it has ended
+	woken        bool              // it has woken and done nothing yet
+	wrongAccount int               // how many more Verify calls return another account
+	readAt       map[string]int    // by key: the newest change that its last read could show
+	unseen       map[string]string // by type: the fault of its last read
+	readFailed   bool              // one of its reads went wrong
+	fate         string            // of its last changing call
+	lastCall     string            // its last changing call
+	sawFailed    int               // reads in a row that showed a failed object since its last changing call
+	unacked      string            // nonce of an acknowledged create that it must record next
+	plan         *plan.Plan        // nil in a recovery
+	text         stack             // the plan's template
+	planned      int               // the newest change before the plan
+	decided      []decided         // the user's decisions
 }
 
-// place is where a look is at: one key of a type, or, without one, all objects of the type.
+// place names what a read covers: one key, or the whole type.
 func place(typ string, key resource.Key) string {
 	if len(key) == 0 {
 		return typ
@@ -46,14 +45,14 @@ func place(typ string, key resource.Key) string {
 	return fmt.Sprint(typ, key)
 }
 
-// lastLook is the last change that a look of the process can have shown of an object.
-func (p *process) lastLook(typ string, key resource.Key) int {
-	return max(p.lookedAt[typ], p.lookedAt[place(typ, key)])
+// lastRead returns the newest change that the process's reads of an object could show.
+func (p *process) lastRead(typ string, key resource.Key) int {
+	return max(p.readAt[typ], p.readAt[place(typ, key)])
 }
 
 var errDead = errors.New("the process is dead")
 
-// step is where something may happen to the process around what it does: f. It reports errDead once the process is dead.
+// step runs the commit f and lets the schedule inject a fault.
 func (p *process) step(where string, f func() error) error {
 	if p.dead {
 		return errDead
@@ -90,7 +89,7 @@ func (p *process) end(what string, err error) error {
 	return err
 }
 
-// stall hands over to whoever is to go on meanwhile, and waits until it is woken.
+// stall blocks until the process is woken. Others run meanwhile.
 func (p *process) stall() {
 	p.stalled = make(chan struct{})
 	p.x.asleep = p
@@ -112,7 +111,7 @@ func (p *process) Sleep(ctx context.Context, d time.Duration) error {
 	return ctx.Err()
 }
 
-// processStore is the real store as one process has it.
+// processStore wraps the real store with one process's faults.
 type processStore struct {
 	record.Store
 	p *process
@@ -191,8 +190,8 @@ func (c processCloud) Verify(context.Context) (resource.Scope, error) {
 	switch {
 	case c.p.dead:
 		return resource.Scope{}, c.p.x.failure(resource.Uncertain, "Verify", errDead)
-	case c.p.astray > 0:
-		c.p.astray--
+	case c.p.wrongAccount > 0:
+		c.p.wrongAccount--
 		return elsewhere, nil
 	}
 	return scope, nil
@@ -208,9 +207,9 @@ func (c processCloud) Provider(typ string) (resource.Provider, bool) {
 	case typeAssigned, typeNatural, typeChild:
 		return finder{b}, true
 	case typeKey:
-		return listing{remembering{b}}, true
+		return tokenFinder{tokenProvider{b}}, true
 	case typeToken, typeQueue, typeGroup:
-		return remembering{b}, true
+		return tokenProvider{b}, true
 	}
 	return b, true
 }

@@ -33,20 +33,19 @@ func (x *run) failure(k resource.Kind, op string, err error) *resource.Error {
 	return &resource.Error{Kind: k, Op: op, Executed: executed, ServedAt: x.clock.now, Err: err}
 }
 
-// look is one read: a stranger may act just before it, and it may go wrong. gone says that it was made in another account,
-// where nothing is. Key is what it is about; nil: all that there is.
+// look injects the fault of a read. gone means that it went to another account. A nil key means a search.
 func (b provider) look(op string, key resource.Key) (gone bool, err error) {
 	p, x := b.p, b.p.x
 	if p.dead {
 		return false, x.failure(resource.Uncertain, op, errDead)
 	}
-	p.recordedFirst(op)
+	p.checkAckRecorded(op)
 	p.x.mayWake(p, op)
 	x.clock.pass(tick)
 	what := x.fault(p.name+": "+op+" "+b.schema.Type, append([]string{"it is denied", "it gets no answer", "its answer is malformed", "it is made in another account"}, x.acts(b.schema.Type)...)...)
 	switch delete(p.unseen, b.schema.Type); what {
 	case "it is denied", "it gets no answer", "its answer is malformed", "it is made in another account":
-		p.unseen[b.schema.Type], p.misled = what, true
+		p.unseen[b.schema.Type], p.readFailed = what, true
 	}
 	switch what {
 	case "it is denied":
@@ -56,13 +55,13 @@ func (b provider) look(op string, key resource.Key) (gone bool, err error) {
 	case "its answer is malformed":
 		return false, x.failure(resource.ReadInvalid, op, errors.New("unexpected end"))
 	case "it is made in another account":
-		p.astray = 1
+		p.wrongAccount = 1
 		return true, nil
 	case "":
 	default:
 		x.act(b.schema.Type, what)
 	}
-	p.lookedAt[place(b.schema.Type, key)] = x.cloud.n
+	p.readAt[place(b.schema.Type, key)] = x.cloud.n
 	x.looked(p, b.schema.Type)
 	return false, nil
 }
@@ -96,7 +95,7 @@ func (b finder) Find(_ context.Context, q resource.Query) ([]resource.Candidate,
 	}
 	x := b.p.x
 	var out []resource.Candidate
-	for _, o := range slices.Backward(x.cloud.objects) { // no service promises an order: the copy of an object comes before it here
+	for _, o := range slices.Backward(x.cloud.objects) { // so that a copy is listed before its original
 		v := o.seen(x.clock.now)
 		if v == nil || o.typ != b.schema.Type {
 			continue
@@ -124,41 +123,41 @@ func (b finder) Find(_ context.Context, q resource.Query) ([]resource.Candidate,
 	return out, nil
 }
 
-// sent is a changing call of which no commit has said yet how it ended.
+// sent is a changing call whose answer is not recorded yet.
 type sent struct {
 	by *process
 	at time.Time
 }
 
-// what tells what a call is about: the nonce of the create that made it, or is to; "" when nothing is there.
-func (x *run) what(typ string, key resource.Key) string {
+// objectName identifies the object at key by its nonce or ID, or returns "".
+func (x *run) objectName(typ string, key resource.Key) string {
 	if o := x.cloud.at(typ, key); o != nil {
 		return cmp.Or(o.nonce, o.id)
 	}
 	return ""
 }
 
-var fates = []string{
+var callFaults = []string{
 	"it is not sent", "it is executed and not answered", "it is executed late", "it is executed late, just before the next call",
 	"it is rejected", "it is throttled", busy, "it is denied", "the credentials have expired", "it is executed, and its answer is malformed",
 	"it is executed, and reads lag", "it is executed, and the process dies after it",
 }
 
-var createFates = append(slices.Clone(fates), "it is executed when nobody expects it any more", "the process dies, and it is executed when nobody expects it any more")
+var createFaults = append(slices.Clone(callFaults), "it is executed when nobody expects it any more", "the process dies, and it is executed when nobody expects it any more")
 
 // tagsLate is a fate of a put: EventBridge shows a new rule before its tags.
 const tagsLate = "it is executed, its tags show late, and the process dies after it"
 
-// send is one changing call about one object. exec carries it out; lag says that reads show that later.
+// send checks a changing call, injects its fault and returns that. exec applies the call.
 func (b provider) send(op, about string, fate []string, exec func(lag bool) error) (what string, err error) {
 	p, x := b.p, b.p.x
 	if p.dead {
 		return "", x.failure(resource.Uncertain, op, errDead)
 	}
-	p.recordedFirst(op)
+	p.checkAckRecorded(op)
 	p.x.mayWake(p, op)
 	x.clock.pass(tick)
-	x.overdue()
+	x.deliverLate()
 	if p.execution != x.holder && !p.woken {
 		x.broken("S33: %s sent %s of %s, and %s holds the stack", p.execution, op, b.schema.Type, x.holder)
 	}
@@ -171,7 +170,7 @@ func (b provider) send(op, about string, fate []string, exec func(lag bool) erro
 	p.lastCall, p.sawFailed = op, 0
 	x.sent[about] = sent{p, x.clock.now}
 	p.woken = false
-	for i := range p.decided { // what it looks at from here on is its own doing
+	for i := range p.decided { // later reads show its own changes
 		p.decided[i].looked = p.decided[i].looked || p.decided[i].typ == b.schema.Type
 	}
 	if x.asleep == nil {
@@ -237,8 +236,8 @@ func (b provider) Create(_ context.Context, c resource.Create) (resource.Created
 	var out resource.Created
 	params, tags := plain(c.Params), map[string]string(c.Tags)
 	key, _ := b.schema.KeyOf(c.Params, "")
-	since, maker, answered := b.p.lastLook(typ, key), b.p.execution, false
-	possible := createFates
+	since, maker, answered := b.p.lastRead(typ, key), b.p.execution, false
+	possible := createFaults
 	if typ == typeUpsert {
 		possible = append(slices.Clone(possible), tagsLate)
 	}
@@ -246,8 +245,8 @@ func (b provider) Create(_ context.Context, c resource.Create) (resource.Created
 		possible = append(slices.Clone(possible), dropped)
 	}
 	what, err := b.send("create", tags[resource.TagNonce], possible, func(lag bool) error {
-		x.journaled(typ, tags[resource.TagNonce])
-		n, first := x.cloud.n, x.cloud.under(tags[resource.TagNonce])
+		x.checkJournaled(typ, tags[resource.TagNonce])
+		n, first := x.cloud.n, x.cloud.withNonce(tags[resource.TagNonce])
 		o, err := x.create(typ, params, tags, since, lag)
 		if err != nil {
 			return err
@@ -262,7 +261,7 @@ func (b provider) Create(_ context.Context, c resource.Create) (resource.Created
 				o.versions[0].tags = nil
 			}
 		} else if typ == typeUpsert {
-			o.raced = o.raced || answered || maker != x.holder // a put that came late wrote over what came after it
+			o.raced = o.raced || answered || maker != x.holder // a late put overwrote a newer one
 		}
 		out = resource.Created{Key: o.key(), Output: x.cloud.observe(o, o.last()).Output, ServedAt: x.clock.now}
 		if typ != typeUpsert {
@@ -273,7 +272,7 @@ func (b provider) Create(_ context.Context, c resource.Create) (resource.Created
 		}
 		return nil
 	})
-	answered = true // what is carried out from here on is late
+	answered = true // any execution from here on is late
 	switch {
 	case what == "it is executed, and its answer is malformed" && resource.Is(err, resource.Uncertain) && !b.schema.KeyByParams():
 		return resource.Created{}, nil // a success that does not say the ID (S8)
@@ -301,12 +300,12 @@ func (b provider) Sync(c resource.Change) ([]resource.Call, error) {
 	var calls []resource.Call
 	add := func(name string, param []string, change func(*object, bool)) {
 		calls = append(calls, resource.Call{Name: name, Params: param, Run: func(context.Context) error {
-			_, err := b.send(name, x.what(b.schema.Type, c.Key), b.updateFates(c.Key), func(lag bool) error {
+			_, err := b.send(name, x.objectName(b.schema.Type, c.Key), b.updateFaults(c.Key), func(lag bool) error {
 				o := x.cloud.at(b.schema.Type, c.Key)
 				if o == nil {
 					return x.failure(resource.NotFound, name, errors.New("no such object"))
 				}
-				x.written(b.p, o, name)
+				x.checkWrite(b.p, o, name)
 				change(o, lag)
 				return nil
 			})
@@ -355,15 +354,14 @@ func (b provider) Unmake(resource.Delete, *resource.Observation) ([]resource.Cal
 	return nil, nil
 }
 
-// Delete deletes what is at the key, if it is the object that is expected. Look and call are one here, as they are not in a
-// service: what a stranger does between the two nobody can prevent.
+// Delete checks the identity and deletes atomically. No engine could prevent a stranger's change between the two.
 func (b provider) Delete(_ context.Context, d resource.Delete) error {
 	x := b.p.x
 	target := x.cloud.at(b.schema.Type, d.Key)
-	if target != nil && target.blocked > 0 && target.blocked <= b.p.lastLook(target.typ, d.Key) && !b.p.dead && b.p.lastCall != "delete" {
+	if target != nil && target.blocked > 0 && target.blocked <= b.p.lastRead(target.typ, d.Key) && !b.p.dead && b.p.lastCall != "delete" {
 		x.broken("S42: a delete of %s is sent, though a read showed a stranger's member", target.id)
 	}
-	what, err := b.send("delete", x.what(b.schema.Type, d.Key), b.deleteFates(), func(lag bool) error {
+	what, err := b.send("delete", x.objectName(b.schema.Type, d.Key), b.deleteFaults(), func(lag bool) error {
 		o := x.cloud.at(b.schema.Type, d.Key)
 		switch {
 		case o == nil:
@@ -374,7 +372,7 @@ func (b provider) Delete(_ context.Context, d resource.Delete) error {
 			return x.failure(resource.InUse, "delete", errors.New("it has children"))
 		}
 		x.cloud.remove(o, lag)
-		x.deleted(b.p, o)
+		x.checkDelete(b.p, o)
 		return nil
 	})
 	if target != nil && what == dropped {
@@ -386,7 +384,7 @@ func (b provider) Delete(_ context.Context, d resource.Delete) error {
 	return err
 }
 
-// expected: by identity where there is one, else by nonce, else by the params recorded.
+// expected compares by identity, else by nonce, else by the recorded params.
 func expected(d resource.Delete, o resource.Observation, tagged bool) bool {
 	if same, known := d.Expect.Same(o.Identity); known {
 		return same
@@ -402,8 +400,8 @@ func expected(d resource.Delete, o resource.Observation, tagged bool) bool {
 	return d.Expect.IsZero() && len(d.Recorded) > 0
 }
 
-// recordedFirst: the acknowledgement of a create is recorded before the process does anything else (S8).
-func (p *process) recordedFirst(op string) {
+// checkAckRecorded checks that an acknowledgement is recorded before the next call (S8).
+func (p *process) checkAckRecorded(op string) {
 	nonce := p.unacked
 	if p.unacked = ""; nonce == "" || p.full || p.execution != p.x.holder {
 		return
@@ -420,8 +418,8 @@ func (x *run) acked(nonce string) bool {
 	})
 }
 
-// journaled: a create is recorded with its attempt before it is sent (S6).
-func (x *run) journaled(typ, nonce string) {
+// checkJournaled checks that a create was recorded before it was sent (S6).
+func (x *run) checkJournaled(typ, nonce string) {
 	for _, r := range x.state().Records {
 		if r.Intent != nil && r.Intent.Nonce == nonce && len(r.Intent.Attempts) > 0 && (r.Status == record.Creating || !r.AckedAt.IsZero()) {
 			return

@@ -2,5 +2,5 @@
 
 package explore_test
 
-// racing: what one goroutine at a time does has little to race with, and takes long.
+// racing shortens the search: the explorer is sequential, so the race detector finds little.
 const racing = true

@@ -12,8 +12,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// Schedules beyond what can be gone through one by one: stacks of up to six resources, any verb, up to six faults. A failure
-// prints its seed; go test -run TestRandomSchedules -rapid.seed=N tries it again, -rapid.checks=N draws more.
+// Draws stacks of up to six resources and up to six faults. Repeat a failure with -rapid.seed=N.
 func TestRandomSchedules(t *testing.T) {
 	checks := 150
 	if racing {
@@ -39,7 +38,6 @@ func TestRandomSchedules(t *testing.T) {
 	}
 }
 
-// randomSchedule draws a stack, what becomes of it, and what happens meanwhile.
 func randomSchedule(rt *rapid.T) {
 	e, err := newExplorer(drawScenario(rt))
 	if err != nil {
@@ -62,7 +60,7 @@ func randomSchedule(rt *rapid.T) {
 	if err != nil {
 		rt.Fatal(err)
 	}
-	if len(x.wrong) > 0 {
+	if len(x.failures) > 0 {
 		rt.Fatalf("%v\n\nfrom\n%v\nto (%s)\n%v\nthe schedule:\n%v", broken(x), e.scenario.from, e.verb, e.to, &x.choices)
 	}
 }
@@ -73,7 +71,7 @@ func given(name string) (yes bool) {
 	return yes
 }
 
-// drawScenario draws a stack and what becomes of it.
+// drawScenario draws a stack and a change to it.
 func drawScenario(rt *rapid.T) scenario {
 	all := stack{made, upsert, tokened, queue, keyed, assigned, natural, child, twin, upsert.named("Second").with(map[string]string{"Name": "second", "Note": "!Named"})}
 	ids := rapid.SliceOfNDistinct(rapid.IntRange(0, len(all)-1), 1, 6, rapid.ID).Draw(rt, "resources")
@@ -97,7 +95,7 @@ func drawScenario(rt *rapid.T) scenario {
 			s.from = append(s.from, r)
 		}
 	}
-	s.from, s.to = s.from.closed(all), s.to.closed(all)
+	s.from, s.to = s.from.withDependencies(all), s.to.withDependencies(all)
 	switch {
 	case s.verb == "destroy" && s.from != nil:
 		s.to = nil
@@ -119,8 +117,8 @@ func (r res) changed(param, to string) res {
 	return r.with(map[string]string{param: to})
 }
 
-// closed is the stack with everything that its resources refer to.
-func (s stack) closed(all stack) stack {
+// withDependencies adds every resource that the stack refers to.
+func (s stack) withDependencies(all stack) stack {
 	for i := 0; i < len(s); i++ {
 		for _, v := range slices.Sorted(maps.Values(s[i].params)) {
 			if v[0] == '!' && v != "!Secret" && s.find(v[1:]) == nil {

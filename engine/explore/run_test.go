@@ -29,36 +29,36 @@ var stackID = record.StackID{Name: "orders", Scope: scope}
 // secret is the value of a NoEcho parameter. No file of the store may hold it.
 const secret = "s3cr3t-0f-the-0rders"
 
-// run is one schedule while it goes: the world, and who did what in it.
+// run is the state of one running schedule.
 type run struct {
 	choices
-	clock *clock
-	cloud *cloud
-	dir   string
-	store *store.Store
-	seal  value.Sealer
-	known *plan.State // as state has read it; nil: something was committed since
-	trace []string
-	wrong []string
+	clock    *clock
+	cloud    *cloud
+	dir      string
+	store    *store.Store
+	seal     value.Sealer
+	known    *plan.State // cache of state; nil after a commit
+	trace    []string
+	failures []string
 
-	text   stack // what the stack file says; nil: it is gone
+	text   stack // the template; nil if it is gone
 	asleep *process
-	holder string // the execution that holds the stack, as the store has answered
+	holder string // the run that has the lock
 	epoch  uint64
 	late   []func()        // requests that reach the service with the next call
-	sent   map[string]sent // by the nonce of what they are about
+	sent   map[string]sent // by the object's nonce
 
-	owed map[string]*process // by nonce: creates that were answered and could not be recorded; evidence is to say so
+	owed map[string]*process // by nonce: unrecorded acknowledgements that must become evidence
 
-	adopt    map[string]string // what the operator opts in for
-	risked   map[string]bool   // IDs for which the operator took the risk of a duplicate
-	gaveUp   map[string]bool   // IDs that the operator abandoned
-	unwanted map[string]bool   // IDs whose create he will abandon
-	tried    map[string]int    // how often a verdict on a record was decided: by ID and row
-	rolled   string            // the execution that is rolled back
-	first    string            // the execution of the schedule's first run; "": it did not come to hold the stack
-	hasty    bool              // the operator's next run comes without a recovery
-	back     bool              // the operator's next run is the rollback
+	adopt        map[string]string // the user's --take-over flags
+	risked       map[string]bool   // IDs for which the operator took the risk of a duplicate
+	gaveUp       map[string]bool   // IDs that the operator abandoned
+	unwanted     map[string]bool   // IDs that the user will abandon
+	tried        map[string]int    // number of decisions, by ID and row
+	rolled       string            // the execution that is rolled back
+	first        string            // the first run's ID; "" if it never got the lock
+	skipRecovery bool              // the operator's next run comes without a recovery
+	back         bool              // the operator's next run is the rollback
 }
 
 func (x *run) note(format string, a ...any) {
@@ -66,11 +66,11 @@ func (x *run) note(format string, a ...any) {
 }
 
 func (x *run) broken(format string, a ...any) {
-	x.wrong = append(x.wrong, fmt.Sprintf(format, a...))
+	x.failures = append(x.failures, fmt.Sprintf(format, a...))
 	x.note("BROKEN: "+format, a...)
 }
 
-// world is what a schedule starts from: a store and a cloud after what was done before without any fault.
+// world is a snapshot of the store and the cloud.
 type world struct {
 	files map[string]file
 	cloud *cloud
@@ -81,7 +81,7 @@ type world struct {
 
 var began = time.Date(2026, 3, 1, 9, 0, 0, 0, time.UTC)
 
-// scratch is where stores are made: in memory, where the machine has that.
+// scratch creates a folder for a store, in memory if possible.
 func scratch() (string, error) {
 	dir, err := os.MkdirTemp("/dev/shm", "explore-")
 	if err != nil {
@@ -96,7 +96,9 @@ func (w *world) open(c choices) (*run, error) {
 	if err != nil {
 		return nil, err
 	}
-	x := &run{choices: c, clock: &clock{now: w.now}, dir: dir, epoch: w.epoch, sent: map[string]sent{}, adopt: map[string]string{}, risked: map[string]bool{}, gaveUp: map[string]bool{}, unwanted: map[string]bool{}, tried: map[string]int{}, owed: map[string]*process{}, rolled: w.first}
+	x := &run{choices: c, clock: &clock{now: w.now}, dir: dir, epoch: w.epoch, sent: map[string]sent{},
+		adopt: map[string]string{}, risked: map[string]bool{}, gaveUp: map[string]bool{}, unwanted: map[string]bool{},
+		tried: map[string]int{}, owed: map[string]*process{}, rolled: w.first}
 	x.cloud = w.cloud.clone(x.clock)
 	for name, f := range w.files {
 		if err := f.write(filepath.Join(dir, name)); err != nil {
@@ -110,13 +112,13 @@ func (w *world) open(c choices) (*run, error) {
 	return x, err
 }
 
-// file is a file without its holes, which most of a store is: every schedule begins with writing it.
+// file is a sparse file's data. Most of a store is holes, and every schedule copies it.
 type file struct {
 	size  int64
 	parts map[int64][]byte // by where each begins
 }
 
-// Linux says where a file has data and where a hole begins; elsewhere it is read whole.
+// SEEK_DATA and SEEK_HOLE of Linux.
 const seekData, seekHole = 3, 4
 
 func readFile(path string) (file, error) {
@@ -171,7 +173,7 @@ func (x *run) close() {
 	os.RemoveAll(x.dir)
 }
 
-// world is what another run can start from.
+// world is a snapshot of the store and the cloud.
 func (x *run) world() (*world, error) {
 	w := &world{files: map[string]file{}, cloud: x.cloud, now: x.clock.now, epoch: x.epoch}
 	if err := x.store.Close(); err != nil {
@@ -189,7 +191,7 @@ func (x *run) world() (*world, error) {
 
 // process runs one process of ours to its end, or until it stalls.
 func (x *run) process(name string, f func(*process)) {
-	p := &process{x: x, name: name, lookedAt: map[string]int{}, unseen: map[string]string{}, paused: make(chan struct{}), over: make(chan struct{})}
+	p := &process{x: x, name: name, readAt: map[string]int{}, unseen: map[string]string{}, paused: make(chan struct{}), over: make(chan struct{})}
 	x.note("%s begins", name)
 	go func() {
 		defer close(p.over)
@@ -205,7 +207,7 @@ func (p *process) wait() {
 	}
 }
 
-// mayWake lets the process that stalled go on at a moment at which another is about to do something.
+// mayWake lets the schedule wake the stalled process before another's next step.
 func (x *run) mayWake(by *process, where string) {
 	if x.asleep != nil && x.asleep != by && x.free(by.name+": before "+where+" the stalled process wakes", 2) == 1 {
 		x.wake()
@@ -220,8 +222,8 @@ func (x *run) wake() {
 	p.wait()
 }
 
-// overdue lets requests reach the service that were on their way.
-func (x *run) overdue() {
+// deliverLate delivers the delayed requests.
+func (x *run) deliverLate() {
 	late := x.late
 	x.late = nil
 	for _, f := range late {
@@ -232,18 +234,18 @@ func (x *run) overdue() {
 func (x *run) env(p *process) deploy.Env {
 	return deploy.Env{Store: processStore{x.store, p}, Cloud: processCloud{p}, Clock: p, Sealer: x.seal,
 		Owner: record.Owner{User: "ops", Host: "here", PID: 1}, Alive: func(record.Owner) resource.Tri { return resource.Perhaps },
-		Sink: event.SinkFunc(func(e event.Envelope) { x.told(p, e) })}
+		Sink: event.SinkFunc(func(e event.Envelope) { x.onEvent(p, e) })}
 }
 
-// told keeps of the events what a reader of a failure wants to know.
-func (x *run) told(p *process, e event.Envelope) {
+// onEvent checks events and adds them to the trace.
+func (x *run) onEvent(p *process, e event.Envelope) {
 	switch ev := e.Event.(type) {
 	case event.Judged:
 		x.note("  %s: %s %d is judged by row %s (%s): %s", p.name, ev.ID, ev.Gen, ev.Row, ev.Verdict, ev.Choice)
 		if absent := []string{"8", "9", "10", "11", "12", "13", "14"}; slices.Contains(absent, ev.Row) && p.unseen[x.typeOf(ev.ID, ev.Gen)] != "" {
 			x.broken("S2: %s is judged absent (row %s) by a look of which %s", ev.ID, ev.Row, p.unseen[x.typeOf(ev.ID, ev.Gen)])
 		}
-		if n := x.carrying(p, ev.ID, ev.Gen); ev.Row == "2" && n > 1 {
+		if n := x.countWithNonce(p, ev.ID, ev.Gen); ev.Row == "2" && n > 1 {
 			x.broken("row 3: %s is judged ours, and %d objects carry its nonce", ev.ID, n)
 		}
 	case event.Settled:
@@ -261,11 +263,11 @@ func (x *run) typeOf(id string, gen int) string {
 	return ""
 }
 
-// carrying counts the objects that carry a record's nonce and were there when the process last looked.
-func (x *run) carrying(p *process, id string, gen int) (n int) {
+// countWithNonce counts the objects that carry a record's nonce and were there when the process last looked.
+func (x *run) countWithNonce(p *process, id string, gen int) (n int) {
 	for _, r := range x.state().Records {
 		for _, o := range x.cloud.objects {
-			if v := o.seen(x.clock.now); v != nil && r.ID == id && r.Gen == gen && r.Intent != nil && v.tags[resource.TagNonce] == r.Intent.Nonce && v.n <= p.lastLook(o.typ, o.key()) && schemas[r.Type].Taggable() {
+			if v := o.seen(x.clock.now); v != nil && r.ID == id && r.Gen == gen && r.Intent != nil && v.tags[resource.TagNonce] == r.Intent.Nonce && v.n <= p.lastRead(o.typ, o.key()) && schemas[r.Type].Taggable() {
 				n++
 			}
 		}
@@ -277,7 +279,7 @@ func (x *run) planEnv(p *process) plan.Env {
 	return plan.Env{Store: processStore{x.store, p}, Cloud: processCloud{p}, Sealer: x.seal, Now: p.Now, Parallel: 1}
 }
 
-// state is what the store holds of the stack. It is read once between two commits, and belongs to all who ask.
+// state returns the stack's cached state. Callers must not change it.
 func (x *run) state() plan.State {
 	if x.known == nil {
 		s, err := plan.ReadState(context.Background(), x.store, stackID)
@@ -289,7 +291,7 @@ func (x *run) state() plan.State {
 	return *x.known
 }
 
-// stack is a stack file.
+// stack is a template.
 type stack []res
 
 // res is one resource of it. A param that is "!ID" is a Ref.

@@ -12,12 +12,11 @@ import (
 	"reclaim/engine/record"
 )
 
-// scenario is what is done, before anything goes wrong: from one stack file to another by one verb.
+// scenario is a change from one template to another.
 type scenario struct {
 	name     string
 	from, to stack // from nil: nothing is there; to nil: everything goes
-	// verb is "deploy", "destroy", "rollback" (of the deploy from from to to), "stale" (a plan, carried out after another) or "back" (a deploy,
-	// and the stack file says again what it said before).
+	// verb is "deploy", "destroy", "rollback", "stale" (another deploy overtakes the plan) or "back" (the template is reverted).
 	verb string
 }
 
@@ -50,7 +49,7 @@ var (
 	kind  = map[string]string{"Kind": "b"}
 )
 
-// each are the types by themselves, with what changes them in place and what replaces them.
+// each lists one resource of each type, with a change that replaces it.
 var each = []struct {
 	r       res
 	replace map[string]string
@@ -59,8 +58,7 @@ var each = []struct {
 	{natural, map[string]string{"Path": "/other"}}, {jobs, kind}, {keyed, kind}, {group, kind},
 }
 
-// scenarios are those of the exhaustive part: every type by itself through every verb, then pairs and threes that hang on
-// each other.
+// scenarios returns every type with every command, then small stacks with dependencies.
 func scenarios() []scenario {
 	var out []scenario
 	add := func(name, verb string, from, to stack) { out = append(out, scenario{name, from, to, verb}) }
@@ -103,7 +101,7 @@ func scenarios() []scenario {
 
 func (r res) named(id string) res { r.id = id; return r }
 
-// prepare runs what comes before, undisturbed.
+// prepare builds the starting state, without faults.
 func (s *scenario) prepare() (*world, error) {
 	x, err := (&world{cloud: &cloud{}, now: began}).open(choices{quiet: true})
 	if err != nil {
@@ -111,7 +109,7 @@ func (s *scenario) prepare() (*world, error) {
 	}
 	deploys := func(text stack) {
 		if x.text = text; text != nil {
-			x.process("before", func(p *process) { x.runs(p, x.plans(p, "deploy")) })
+			x.process("before", func(p *process) { x.apply(p, x.makePlan(p, "deploy")) })
 			x.clock.pass(time.Hour)
 		}
 	}
@@ -123,7 +121,7 @@ func (s *scenario) prepare() (*world, error) {
 	if err != nil {
 		return nil, err
 	}
-	if len(x.wrong) > 0 {
+	if len(x.failures) > 0 {
 		return nil, broken(x)
 	}
 	w, err := x.world()
@@ -133,8 +131,7 @@ func (s *scenario) prepare() (*world, error) {
 	return w, err
 }
 
-// play runs one schedule of the scenario. It stops early where seen says that it has come to a place that another schedule
-// has been at.
+// play runs one schedule. It stops early at a state that seen has met before.
 func (s *scenario) play(x *run, seen func(at string) bool) {
 	x.text = s.to
 	end := s.to
@@ -146,40 +143,40 @@ func (s *scenario) play(x *run, seen func(at string) bool) {
 	}
 	x.process("the run", func(p *process) {
 		if s.verb == "stale" {
-			late := x.plans(p, "deploy")
+			late := x.makePlan(p, "deploy")
 			x.process("another run", func(q *process) {
 				x.text = stack{s.from[0].with(map[string]string{"Note": "another"})}
-				x.runs(q, x.plans(q, "deploy"))
+				x.apply(q, x.makePlan(q, "deploy"))
 			})
 			x.text = s.to
-			x.runs(p, late)
+			x.apply(p, late)
 			return
 		}
 		verb := s.verb
 		if verb == "back" {
 			verb = "deploy"
 		}
-		x.runs(p, x.plans(p, verb))
+		x.apply(p, x.makePlan(p, verb))
 		x.first = p.execution
 	})
 	if x.stop(seen, "run") {
 		return
 	}
-	end = s.says(x, end)
+	end = s.changeCourse(x, end)
 	for round := range 12 {
 		text := end
 		if (round == 3 || round == 7) && (s.verb == "deploy" || s.verb == "back") && s.from != nil && end.String() == s.from.String() {
-			text = s.to // a replacement that was begun holds on to the name it had: it is brought to its end first
+			text = s.to // finish the replacement first, because it still claims the old name
 		}
-		if s.round(x, seen, text, round) && (text.String() == end.String() || len(x.wrong) > 0) {
+		if s.round(x, seen, text, round) && (text.String() == end.String() || len(x.failures) > 0) {
 			return
 		}
 	}
-	x.broken("it does not come to an end")
+	x.broken("the stack never converges")
 }
 
-// says is what the stack file says by the time the operator goes on.
-func (s *scenario) says(x *run, end stack) stack {
+// changeCourse lets the user change course after the first run, and returns the template to converge on.
+func (s *scenario) changeCourse(x *run, end stack) stack {
 	if s.verb == "back" {
 		return s.from
 	}
@@ -200,7 +197,7 @@ func (s *scenario) says(x *run, end stack) stack {
 	case options[0]:
 		return nil
 	case options[1]:
-		x.hasty = true
+		x.skipRecovery = true
 		return nil
 	case late:
 		x.clock.pass(2 * tokenLife)
@@ -229,21 +226,21 @@ func (s *scenario) round(x *run, seen func(string) bool, end stack, n int) bool 
 		x.tidy()
 		x.elapse()
 	}
-	if x.unfinished() && !x.hasty {
-		x.process("the recovery", x.recovers)
+	if x.unfinished() && !x.skipRecovery {
+		x.process("the recovery", x.runRecovery)
 		if x.stop(seen, fmt.Sprintf("recovery, first round %v", n == 0)) {
 			return true
 		}
 		x.elapse()
 	}
-	if h := x.state().Hold; x.hasty && h != nil && x.asleep == nil {
+	if h := x.state().Hold; x.skipRecovery && h != nil && x.asleep == nil {
 		if err := x.store.ClearHold(context.Background(), stackID, h.Execution); err != nil {
 			x.broken("a dead run's hold cannot be cleared: %v", err)
 		}
 		x.known = nil
 	}
-	x.hasty = false
-	x.process("the next run", func(p *process) { x.runs(p, x.plans(p, verb)) })
+	x.skipRecovery = false
+	x.process("the next run", func(p *process) { x.apply(p, x.makePlan(p, verb)) })
 	if x.asleep != nil {
 		x.wake()
 	}
@@ -264,10 +261,9 @@ func (x *run) unfinished() bool {
 	return s.Hold != nil
 }
 
-// finished reports whether the next plan has nothing to do, and if so brings what is still under way to its end and holds what
-// must be true then.
+// finished reports whether the next plan is empty, and if so runs the final checks.
 func (x *run) finished(verb string) bool {
-	x.overdue()
+	x.deliverLate()
 	x.elapse()
 	was := x.quiet
 	x.quiet = true
@@ -275,7 +271,7 @@ func (x *run) finished(verb string) bool {
 	x.tidy()
 	idle := false
 	x.process("the last plan", func(p *process) {
-		made := x.plans(p, verb)
+		made := x.makePlan(p, verb)
 		if made == nil {
 			return
 		}
@@ -287,7 +283,7 @@ func (x *run) finished(verb string) bool {
 			}
 		}
 		if !idle {
-			x.unblocks(made)
+			x.unblock(made)
 		}
 	})
 	if !idle {
@@ -300,14 +296,13 @@ func (x *run) finished(verb string) bool {
 	return true
 }
 
-// stop checks what has to be true between two processes, and reports whether the schedule ends here: because something is
-// wrong, or because another has been here.
+// stop runs the checks, and reports whether one failed or the state was seen before.
 func (x *run) stop(seen func(string) bool, at string) bool {
 	x.check()
 	if slices.ContainsFunc(x.cloud.requests, func(r *request) bool { return r.how.half }) {
-		x.secrets() // a later commit may overwrite the record of a half-made object
+		x.checkSecrets() // a later commit may overwrite the record of a half-made object
 	}
-	return len(x.wrong) > 0 || seen(at)
+	return len(x.failures) > 0 || seen(at)
 }
 
 func lastExecution(x *run) (id string, err error) {

@@ -12,8 +12,7 @@ import (
 	"reclaim/engine/resource"
 )
 
-// What somebody else may do to objects of a type, just before we look at them or change them. That is when it matters: what a
-// stranger does to objects of another type, or earlier, comes to the same.
+// What a stranger may do just before one of our calls. Acting earlier has the same effect.
 const (
 	actMakes    = "somebody else makes one"
 	actCopies   = "somebody else copies it with its tags"
@@ -27,14 +26,14 @@ const (
 	actOther    = "somebody else makes one that is not equal"
 )
 
-// acts are what strangers can do about a type now.
+// acts returns a stranger's possible actions on a type.
 func (x *run) acts(typ string) []string {
 	if x.budget == 0 || x.quiet {
 		return nil
 	}
 	var out []string
 	ours := x.newest(typ)
-	if r := x.wanted(typ); r != nil && x.placed(r) && (schemas[typ].Identity == resource.Assigned || x.there(r) == nil) && typ != typeToken {
+	if r := x.wanted(typ); r != nil && x.keyKnown(r) && (schemas[typ].Identity == resource.Assigned || x.atTemplateKey(r) == nil) && typ != typeToken {
 		if out = append(out, actMakes); typ == typeChild {
 			out = append(out, actOther)
 		}
@@ -61,7 +60,7 @@ func (x *run) acts(typ string) []string {
 	return out
 }
 
-// newest is the last object of a type that we made and that is there.
+// newest returns our newest live object of a type, or nil.
 func (x *run) newest(typ string) *object {
 	for i := len(x.cloud.objects) - 1; i >= 0; i-- {
 		if o := x.cloud.objects[i]; o.typ == typ && o.live() && !o.stranger {
@@ -71,7 +70,7 @@ func (x *run) newest(typ string) *object {
 	return nil
 }
 
-// theirs is a stranger's object of a type that is there, nil for none.
+// theirs returns a stranger's live object of a type, or nil.
 func (x *run) theirs(typ string) *object {
 	for _, o := range x.cloud.objects {
 		if o.typ == typ && o.live() && o.stranger {
@@ -91,8 +90,8 @@ func (x *run) wanted(typ string) *res {
 	return nil
 }
 
-// placed reports whether a stranger can know where the resource's object will be.
-func (x *run) placed(r *res) bool {
+// keyKnown reports whether a stranger can know where the resource's object will be.
+func (x *run) keyKnown(r *res) bool {
 	switch r.typ {
 	case typeNamed, typeQueue, typeUpsert:
 		return r.params["Name"] != ""
@@ -102,8 +101,8 @@ func (x *run) placed(r *res) bool {
 	return true
 }
 
-// there is what is at the key that the stack file gives.
-func (x *run) there(r *res) *object {
+// atTemplateKey returns the object at the template's key, or nil.
+func (x *run) atTemplateKey(r *res) *object {
 	if r.typ == typeNatural {
 		return x.cloud.withPath(r.params["Path"])
 	}
@@ -166,7 +165,7 @@ func (x *run) act(typ, what string) {
 	}
 }
 
-// create is what the service does with a create that arrives. since is the last change that the look before can have shown.
+// create executes a create. since is the newest change that the read before it could show.
 func (x *run) create(typ string, params, tags map[string]string, since int, lag bool) (*object, error) {
 	c := x.cloud
 	exists := func() error { return x.failure(resource.AlreadyExists, "create", errors.New("it exists")) }
@@ -197,8 +196,8 @@ func (x *run) create(typ string, params, tags map[string]string, since int, lag 
 	return c.make(typ, params, tags, lag), nil
 }
 
-// under is the living object of ours that a create with the nonce made, nil when there is none.
-func (c *cloud) under(nonce string) *object {
+// withNonce returns our live object with the nonce, or nil.
+func (c *cloud) withNonce(nonce string) *object {
 	for _, o := range c.objects {
 		if o.nonce == nonce && o.live() && !o.stranger {
 			return o
@@ -207,27 +206,27 @@ func (c *cloud) under(nonce string) *object {
 	return nil
 }
 
-// written checks that a write is one that may be made.
-func (x *run) written(p *process, o *object, call string) {
+// checkWrite checks that a write is allowed.
+func (x *run) checkWrite(p *process, o *object, call string) {
 	v := o.last()
 	o.raced = o.raced || p.execution != x.holder
-	since := p.lastLook(o.typ, o.key())
+	since := p.lastRead(o.typ, o.key())
 	switch {
 	case o.stranger && call == "Tag" && (o.versions[0].n <= p.planned || o.typ == typeUpsert):
-		o.adopted = true // the operator has seen it in the plan, or nothing tells it from what he has seen
+		o.adopted = true // the plan showed it, or an identical one
 	case o.adopted:
-	case o.stranger && x.untold(o): // what was adopted has neither identity nor nonce, and this lies where it lay
-	case o.stranger && o.versions[0].n > since: // it was put in the place of ours after the last look, which nobody can prevent
+	case o.stranger && x.unidentified(o): // it replaced an adopted object without identity or nonce
+	case o.stranger && o.versions[0].n > since: // it replaced ours after the last read, which nobody can prevent
 	case o.stranger:
 		x.broken("%s was sent to a stranger's %s", call, o.id)
 	case call != "Tag" && x.another(v) && v.n <= since:
 		x.broken("S4: %s was sent to %s, which another store has marked as its own", call, o.id)
-	case p.plan != nil && !p.completes(o.forID) && (call != "Tag" || x.adopt[o.forID] == "") && v.stranger && v.n > p.planned && v.n <= p.lastLook(o.typ, o.key()) && o.versions[0].n <= p.planned && !p.shows(o.forID, call):
+	case p.plan != nil && !p.completes(o.forID) && (call != "Tag" || x.adopt[o.forID] == "") && v.stranger && v.n > p.planned && v.n <= p.lastRead(o.typ, o.key()) && o.versions[0].n <= p.planned && !p.shows(o.forID, call):
 		x.broken("%s was sent to %s, whose change by somebody else its plan did not show", call, o.id)
 	}
 }
 
-// completes reports whether the plan of the process waits for what an unfinished create made, and completes it.
+// completes reports whether the plan waits for an unfinished create.
 func (p *process) completes(id string) bool {
 	return slices.ContainsFunc(p.plan.Items, func(it plan.Item) bool { return it.ID == id && it.Action == plan.Wait && it.Status != record.Made })
 }
@@ -242,25 +241,25 @@ func (p *process) shows(id, call string) bool {
 	return false
 }
 
-// deleted checks that a deletion is one that may be made.
-func (x *run) deleted(p *process, o *object) {
+// checkDelete checks that a delete is allowed.
+func (x *run) checkDelete(p *process, o *object) {
 	o.raced = o.raced || p.execution != x.holder
 	switch {
-	case o.stranger && !o.adopted && !x.untold(o):
+	case o.stranger && !o.adopted && !x.unidentified(o):
 		x.broken("a stranger's %s was deleted", o.id)
-	case x.another(o.last()) && o.last().n <= p.lastLook(o.typ, o.key()):
+	case x.another(o.last()) && o.last().n <= p.lastRead(o.typ, o.key()):
 		x.broken("S4: %s was deleted, which another store has marked as its own", o.id)
 	case x.user(o) != nil:
 		x.broken("S22: %s was deleted, and %s still refers to it", o.id, x.user(o).id)
 	case p.plan != nil && p.plan.Verb == "rollback" && x.replacing(o):
 		x.broken("S23: %s was deleted before what it had replaced was current again", o.id)
-	case !o.raced && !x.mayGo(p, o):
+	case !o.raced && !x.deleteApproved(p, o):
 		x.broken("%s was deleted, though %s is to stay as it is", o.id, o.forID)
 	}
 }
 
-// untold reports whether the record for what is at the object's key holds nothing that tells one object from another.
-func (x *run) untold(o *object) bool {
+// unidentified reports whether the record at the object's key has neither identity nor nonce.
+func (x *run) unidentified(o *object) bool {
 	return slices.ContainsFunc(x.state().Records, func(r record.Record) bool {
 		return r.Type == o.typ && r.Key.Equal(o.key()) && r.Identity.IsZero() && r.Nonce == "" && r.Origin == record.ByAdopt
 	})
@@ -273,7 +272,7 @@ func (x *run) another(v *version) bool { return v.tags[resource.TagStore] == "s-
 func (x *run) user(o *object) *object {
 	s := x.state()
 	for _, by := range x.cloud.objects {
-		if by == o || by.stranger || by.tampered || !by.live() || x.standing(&s, by) != "record" {
+		if by == o || by.stranger || by.tampered || !by.live() || x.trackedAs(&s, by) != "record" {
 			continue
 		}
 		for _, text := range by.last().params {
@@ -285,8 +284,8 @@ func (x *run) user(o *object) *object {
 	return nil
 }
 
-// mayGo reports whether something that was approved takes the object away.
-func (x *run) mayGo(p *process, o *object) bool {
+// deleteApproved reports whether the object's delete was approved.
+func (x *run) deleteApproved(p *process, o *object) bool {
 	if p.plan != nil && p.plan.Verb != "deploy" {
 		return p.plan.Of == "" || o.maker == p.plan.Of
 	}
@@ -298,7 +297,7 @@ func (x *run) mayGo(p *process, o *object) bool {
 	return p.plan != nil && (x.replaced(o) || !x.same(p.text, o, map[string]bool{}))
 }
 
-// replaced reports whether a later generation took the object's place, and is there; it is to go then, unless its policy keeps it.
+// replaced reports whether a newer generation exists and no policy keeps the object.
 func (x *run) replaced(o *object) bool {
 	s := x.state()
 	for _, r := range s.Records {
@@ -319,7 +318,7 @@ func (x *run) replacing(o *object) bool {
 	})
 }
 
-// same reports whether a stack file still asks for the object, as far as that cannot be changed in place.
+// same reports whether the object's immutable params still match the template.
 func (x *run) same(text stack, o *object, on map[string]bool) bool {
 	r := text.find(o.forID)
 	if r == nil || r.typ != o.typ || on[o.forID] {
@@ -343,7 +342,7 @@ func (x *run) same(text stack, o *object, on map[string]bool) bool {
 	return true
 }
 
-// kept reports whether what a Ref to id gave is to stay.
+// kept reports whether the object that a Ref resolved to stays.
 func (x *run) kept(text stack, id, physical string, on map[string]bool) bool {
 	for _, o := range x.cloud.objects {
 		if o.forID == id && o.live() && (o.id == physical || o.versions[0].params["Name"] == physical) {

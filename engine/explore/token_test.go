@@ -58,23 +58,23 @@ type request struct {
 	err                     error
 }
 
-// remembering is the provider of a type with client tokens. It answers as the Cloud Control provider does.
-type remembering struct{ provider }
+// tokenProvider is the provider of a type with client tokens. It answers as the Cloud Control provider does.
+type tokenProvider struct{ provider }
 
-// listing is remembering for a type that can also be searched.
-type listing struct{ remembering }
+// tokenFinder is remembering for a type that can also be searched.
+type tokenFinder struct{ tokenProvider }
 
-func (b listing) Find(ctx context.Context, q resource.Query) ([]resource.Candidate, error) {
+func (b tokenFinder) Find(ctx context.Context, q resource.Query) ([]resource.Candidate, error) {
 	return finder{b.provider}.Find(ctx, q)
 }
 
 // Body implements resource.Bodied.
-func (b remembering) Body(c resource.Create) ([]byte, error) {
+func (b tokenProvider) Body(c resource.Create) ([]byte, error) {
 	return fmt.Append(nil, c.Token, plain(c.Params), c.Tags), nil
 }
 
 // Request implements resource.Requester.
-func (b remembering) Request(_ context.Context, name string) (resource.Request, error) {
+func (b tokenProvider) Request(_ context.Context, name string) (resource.Request, error) {
 	gone, err := b.look("a question for a request of", resource.Key{"request": name})
 	if err != nil || gone {
 		return resource.Request{}, err
@@ -92,14 +92,14 @@ func (b remembering) Request(_ context.Context, name string) (resource.Request, 
 	return out, nil
 }
 
-func (b remembering) Create(_ context.Context, c resource.Create) (resource.Created, error) {
+func (b tokenProvider) Create(_ context.Context, c resource.Create) (resource.Created, error) {
 	p, x := b.p, b.p.x
 	if !p.dead && p.plan != nil && p.plan.Verb != "deploy" {
 		x.broken("S11: a %s sent a create", p.plan.Verb)
 	}
 	var r *request
 	late := false
-	possible := slices.Concat(createFates, slices.Sorted(maps.Keys(courses)))
+	possible := slices.Concat(createFaults, slices.Sorted(maps.Keys(courses)))
 	if b.schema.Settles {
 		possible = append(possible, neverReady)
 	}
@@ -139,9 +139,9 @@ func (b remembering) Create(_ context.Context, c resource.Create) (resource.Crea
 }
 
 // take starts a request, or returns the one that the token still stands for.
-func (b remembering) take(c resource.Create, how course, lag, late bool) *request {
+func (b tokenProvider) take(c resource.Create, how course, lag, late bool) *request {
 	x, nonce := b.p.x, c.Tags[resource.TagNonce]
-	x.journaled(b.schema.Type, nonce)
+	x.checkJournaled(b.schema.Type, nonce)
 	for _, r := range x.cloud.requests {
 		if r.token == c.Token && x.clock.now.Before(r.at.Add(tokenLife)) {
 			if !maps.Equal(r.params, plain(c.Params)) || r.nonce != nonce {
@@ -156,7 +156,7 @@ func (b remembering) take(c resource.Create, how course, lag, late bool) *reques
 	x.cloud.requests = append(x.cloud.requests, r)
 	raced := b.p.execution != x.holder
 	finish := func() {
-		first := x.cloud.under(nonce)
+		first := x.cloud.withNonce(nonce)
 		if x.finish(r, c.Tags, lag); r.object == nil {
 			return
 		}
@@ -209,10 +209,10 @@ func (x *run) named(p *process, name string) {
 	}
 }
 
-// unaided checks that a lost create needs no decision while its token lives, unless it held a secret or something else went wrong too.
-func (x *run) unaided(p *process, f *recovery.Finding) {
+// checkAutomatic checks that a lost create needs no decision while its token lives, unless it held a secret or something else went wrong too.
+func (x *run) checkAutomatic(p *process, f *recovery.Finding) {
 	meddled := slices.ContainsFunc(x.cloud.objects, func(o *object) bool { return o.stranger || o.tampered })
-	if f.Auto || meddled || p.misled || !schemas[f.Type].Tokened() {
+	if f.Auto || meddled || p.readFailed || !schemas[f.Type].Tokened() {
 		return
 	}
 	for _, r := range x.state().Records {

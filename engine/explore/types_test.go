@@ -7,8 +7,8 @@ import (
 	"reclaim/engine/value"
 )
 
-// Types of the fake cloud, one for each way in which a second create goes: refused, silent, doubled; for each way in which an object can be told
-// from another: by tags, by a natural key, by nothing but its params; and with and without tokens.
+// The fake types cover each result of a repeated create (refused, overwritten, duplicated),
+// each way to identify an object (tags, natural key, params), and creates with and without tokens.
 const (
 	typeNamed    = "Fake::Named"    // its name is config's, or generated; carries tags; two settings, one of them secret
 	typeUpsert   = "Fake::Upsert"   // a put: what is there is overwritten, and keeps its own tags
@@ -21,8 +21,7 @@ const (
 	typeChild    = "Fake::Child"    // as typeAssigned, on a parent, and without tags: nothing but its params tells it
 )
 
-// window is the consistency window of every type, callTime the deadline of a call, tokenLife how long tokens are remembered, requestLife how long requests
-// can be asked for.
+// Times of the fake cloud.
 const (
 	window    = 10 * time.Second
 	callTime  = 30 * time.Second
@@ -91,7 +90,7 @@ var schemas = map[string]*resource.Schema{
 
 func schemaOf(typ string) (*resource.Schema, bool) { s, ok := schemas[typ]; return s, ok }
 
-// scope is where the fake cloud is, elsewhere where credentials lead that have come to belong to another account.
+// scope is the stack's account; elsewhere is where wrong credentials lead.
 var (
 	scope     = resource.Scope{Partition: "aws", Account: "123456789012", Region: "eu-west-1", Endpoint: "fake"}
 	elsewhere = resource.Scope{Partition: "aws", Account: "999999999999", Region: "eu-west-1", Endpoint: "fake"}
