@@ -87,7 +87,7 @@ func TestACallThatWasWrittenDownTooLongAgoIsNotSent(t *testing.T) {
 			}
 			return err
 		}))
-		if said := strings.Join(words, "\n"); !strings.Contains(said, "attempt 1: rejected") {
+		if said := strings.Join(words, "\n"); !strings.Contains(said, "try 1: rejected") {
 			t.Errorf("the journal does not say that the first attempt was not sent:\n%s", said)
 		}
 		if n := strings.Count(strings.Join(w.changing(0), "\n"), "CreateRole"); n != 1 {

@@ -34,6 +34,12 @@ func (t *task) endAtAcknowledgement(ctx context.Context, rec *record.Record, vis
 	return end
 }
 
+// Confirmable reports whether the tombstone is an unconfirmed delete whose window has passed.
+func Confirmable(cloud resource.Cloud, tomb *record.Tombstone, now time.Time) bool {
+	p, ok := cloud.Provider(tomb.Type)
+	return ok && tomb.Unconfirmed() && !now.Before(tomb.At.Add(crash.Scale(p.Schema().Window)))
+}
+
 // confirmDeletes confirms the deletes of earlier runs. What it cannot confirm stays for the next run.
 func (s *shared) confirmDeletes(ctx context.Context) {
 	tombs := s.atStart.Unconfirmed
@@ -54,7 +60,7 @@ func (s *shared) confirmDelete(ctx context.Context, p resource.Provider, tomb *r
 	if err == nil && claimed && !plan.NeedsVerdict(&successor, p.Schema()) {
 		s.replaceTombstone(ctx, tomb, nil, words.DeleteSuperseded.With())
 	}
-	if err != nil || claimed || s.env.Clock.Now().Before(tomb.At.Add(crash.Scale(p.Schema().Window))) {
+	if err != nil || claimed || !Confirmable(s.env.Cloud, tomb, s.env.Clock.Now()) {
 		return
 	}
 	switch l := plan.At(resource.Briefly(ctx), s.env.Cloud, p, s.stack.Scope, tomb.Key); {

@@ -9,7 +9,7 @@ import (
 
 func TestLostEvidenceIsListedInPlainText(t *testing.T) {
 	got := physicals([]record.Evidence{{Type: "T", ID: "Route", Nonce: "n", Key: resource.Key{"RouteId": "r", "ApiId": "a"}}})
-	if want := "T Route nonce n ApiId=a RouteId=r"; got != want {
+	if want := "T Route one-time tag n ApiId=a RouteId=r"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
 
@@ -95,7 +96,7 @@ func TestWhatWasAcknowledgedAndIsGoneIsMadeAgain(t *testing.T) {
 	w.stranger("DeleteRule", map[string]any{"Name": "nightly"})
 	w.elapse()
 	w.wantRow("Rule", "11")
-	if o := w.recover(deploy.RecoverRequest{Auto: true}); !strings.Contains(reason(o, "Rule"), "for a plan to show") {
+	if o := w.recover(deploy.RecoverRequest{Auto: true}); !strings.Contains(reason(o, "Rule"), words.RunNothingToRecover.With("").String()) {
 		t.Errorf("recover: %s", reason(o, "Rule"))
 	}
 	wantDone(t, w.deploy(stack(rule)))

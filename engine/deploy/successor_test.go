@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
@@ -114,7 +115,7 @@ func TestAReplacementThatTheStoreForgotIsNotMadeAgain(t *testing.T) {
 			}
 			w.stranger("CreateApi", map[string]any{"name": "orders", "protocolType": "HTTP", "tags": tags})
 			o := w.deploy(stack(next))
-			if copied != (o.Exit == 0) || copied != (w.executed("CreateApi") == 2) || copied == strings.Contains(reason(o, "Api"), "no record says why") {
+			if copied != (o.Exit == 0) || copied != (w.executed("CreateApi") == 2) || copied == (result(o, "Api") == event.Blocked) {
 				t.Errorf("exit %d, %d made: %s", o.Exit, w.executed("CreateApi"), reason(o, "Api"))
 			}
 		})
