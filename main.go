@@ -61,7 +61,7 @@ func afterCollection() {
 		inUse := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 		metrics.Read(inUse)
 		if live := inUse[0].Value.Uint64(); live > 0 {
-			next := max(min(max(smallHeap, 3*live), largeHeap), live+live/5)
+			next := max(min(max(smallHeap, 3*live), largeHeap), live+live/5, min(2*live, live*live/largeHeap))
 			debug.SetGCPercent(int(next*100/live) - 100)
 		}
 		afterCollection()

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"context"
 	"os"
 	"path/filepath"
 	"time"
@@ -35,6 +36,22 @@ func (p pace) after(now time.Time, enough bool) pace {
 	default:
 		return pace{next, p.extra}
 	}
+}
+
+// awaitTurn queues the readers whose copy a commit has spoiled. If all retried at once, they would take the writer's CPU.
+// The turn lasts until the file is closed. It returns nil after wait, so that a suspended reader blocks nobody for long.
+func awaitTurn(ctx context.Context, dir string, wait time.Duration) *os.File {
+	f, err := os.Open(dir)
+	if err != nil {
+		return nil
+	}
+	for end := time.Now().Add(wait); unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB) == unix.EWOULDBLOCK; {
+		if time.Now().After(end) || sleep(ctx, firstPause) != nil {
+			f.Close()
+			return nil
+		}
+	}
+	return f
 }
 
 // ring asks writers to pause by holding store.wait shared until the file is closed; nil when that cannot be done.

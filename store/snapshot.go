@@ -114,8 +114,8 @@ var errMoved = errors.New("the store is being written to without a pause")
 
 // copyStore returns cached when it is still what the file says, else a new copy. It takes no lock on the file.
 func copyStore(ctx context.Context, dir, path string, wait time.Duration, cached *snapshot) (*snapshot, error) {
-	var asked *os.File
-	defer func() { asked.Close() }()
+	var asked, turn *os.File
+	defer func() { asked.Close(); turn.Close() }()
 	deadline := time.Now().Add(readerWaits * wait)
 	for try := 1; ; try++ {
 		snap, err := tryCopy(path, cached)
@@ -124,6 +124,9 @@ func copyStore(ctx context.Context, dir, path string, wait time.Duration, cached
 		}
 		if time.Now().After(deadline) {
 			return nil, lockedError("read store", path, err)
+		}
+		if try == 1 {
+			turn = awaitTurn(ctx, dir, wait)
 		}
 		if try >= 2 && asked == nil {
 			asked = ring(dir)
