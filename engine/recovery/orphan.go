@@ -84,8 +84,7 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 		if t.Why == record.WhyElsewhere && slices.ContainsFunc(records, func(r record.Record) bool { return r.ID == t.ID }) {
 			continue // the next deploy from that checkout uses it again
 		}
-		out = append(out, Orphan{Stack: t.Stack, ID: t.ID, Type: t.Type, Gen: t.Gen, Status: "tombstone", Kind: OrphanTombstone, Tombstone: t,
-			Why: gaveUp(t), Since: t.At})
+		out = append(out, OrphanOf(t))
 	}
 	slices.SortStableFunc(out, func(a, b Orphan) int { return cmp.Or(cmp.Compare(a.ID, b.ID), cmp.Compare(a.Gen, b.Gen)) })
 	return out, nil
@@ -150,4 +149,10 @@ func gaveUp(t *record.Tombstone) string {
 		why = append(why, words.OrphanNote.With(t.Note))
 	}
 	return why.String()
+}
+
+// OrphanOf returns a tombstone as an orphan.
+func OrphanOf(t *record.Tombstone) Orphan {
+	return Orphan{Stack: t.Stack, ID: t.ID, Type: t.Type, Gen: t.Gen, Status: "tombstone", Kind: OrphanTombstone, Tombstone: t,
+		Why: gaveUp(t), Since: t.At}
 }

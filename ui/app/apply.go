@@ -35,7 +35,7 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 	if err != nil {
 		return Result{}, err
 	}
-	if !HasChanges(part) {
+	if !HasChanges(part) && !a.confirmsDeletes(ctx, c) {
 		if differs, err := a.outputsDiffer(ctx, c.Plan); !differs || err != nil {
 			o := noChanges(part)
 			o.Next = a.NextAfterPlan(ctx, &Change{Plan: part}, "")

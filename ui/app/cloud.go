@@ -51,7 +51,7 @@ func (a *App) planEnv(w *workspace) plan.Env {
 }
 
 func (a *App) gatherer(w *workspace) *recovery.Gatherer {
-	return &recovery.Gatherer{Store: w.store, Cloud: w.cloud, Sealer: w.sealer, Now: a.Now}
+	return &recovery.Gatherer{Parallel: a.Parallel, Store: w.store, Cloud: w.cloud, Sealer: w.sealer, Now: a.Now}
 }
 
 // UnreachableError means that the credentials do not work, or are not for the stack's account and region (S2).

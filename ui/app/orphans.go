@@ -36,6 +36,9 @@ type OrphanList struct {
 	Hidden  int            // left out by Type, Status or Age
 	Stack   record.StackID // zero unless the query names one
 
+	Unconfirmed []text.Orphan // accepted deletes that no read has confirmed; see ConfirmDeletes
+	Confirmed   int
+
 	query OrphanQuery // with secrets redacted
 }
 
@@ -62,6 +65,9 @@ func (a *App) Orphans(ctx context.Context, q OrphanQuery) (*OrphanList, error) {
 		}
 	}
 	list.Hidden = len(found) - len(list.Orphans)
+	if err == nil {
+		list.Unconfirmed, err = a.unconfirmed(ctx, &q, ids)
+	}
 	return list, err
 }
 

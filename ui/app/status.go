@@ -42,7 +42,8 @@ func (a *App) status(v record.View, id record.StackID) (text.Stack, error) {
 	records, bad, recordErr := v.Records(id)
 	lock, lockErr := a.lockOf(v, id)
 	notes, noteErr := v.Tombstones(id)
-	s := text.Stack{ID: id, Hold: lock, Bad: bad, Tombs: len(notes), Counts: map[record.Status]int{}}
+	notes, unconfirmed := record.SplitTombstones(notes)
+	s := text.Stack{ID: id, Hold: lock, Bad: bad, Tombs: len(notes), Unconfirmed: len(unconfirmed), Counts: map[record.Status]int{}}
 	for i := range records {
 		r := &records[i]
 		s.Counts[r.Status]++

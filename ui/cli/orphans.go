@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -25,10 +26,12 @@ type orphanJSON struct {
 }
 
 type orphansJSON struct {
-	Checked bool         `json:"looked"`
-	Orphans []orphanJSON `json:"orphans"`
-	Hidden  int          `json:"hidden"` // left out by filters
-	Next    []string     `json:"next"`
+	Checked     bool         `json:"looked"`
+	Orphans     []orphanJSON `json:"orphans"`
+	Hidden      int          `json:"hidden"`    // left out by filters
+	Confirmed   int          `json:"confirmed"` // deletes that --check found to be done
+	Unconfirmed int          `json:"unconfirmed"`
+	Next        []string     `json:"next"`
 }
 
 func (s *session) orphansCommand() *cobra.Command {
@@ -75,7 +78,7 @@ func (s *session) orphans(ctx context.Context, q app.OrphanQuery, check bool) ([
 	}
 	list, err := s.app.Orphans(ctx, q)
 	if err == nil && check {
-		err = s.checkOrphans(ctx, list)
+		err = cmp.Or(s.checkOrphans(ctx, list), s.app.ConfirmDeletes(ctx, list))
 	}
 	if err != nil {
 		return nil, err
@@ -85,7 +88,8 @@ func (s *session) orphans(ctx context.Context, q app.OrphanQuery, check bool) ([
 }
 
 func (s *session) reportOrphans(list *app.OrphanList, checked bool) {
-	j := orphansJSON{Checked: checked, Orphans: []orphanJSON{}, Hidden: list.Hidden, Next: []string{}}
+	j := orphansJSON{Checked: checked, Orphans: []orphanJSON{}, Hidden: list.Hidden, Next: []string{},
+		Confirmed: list.Confirmed, Unconfirmed: len(list.Unconfirmed)}
 	for _, o := range list.Orphans {
 		j.Orphans = append(j.Orphans, orphanJSON{o.Orphan, o.Stack.String(), o.Seen, orEmpty(o.Next)})
 		if o.Seen != nil && o.Seen.State == recovery.SightUnknown {
@@ -99,6 +103,13 @@ func (s *session) reportOrphans(list *app.OrphanList, checked bool) {
 		s.rep.stack = list.Stack.String()
 	}
 	s.rep.result, s.rep.text = j, s.page().Orphans(list.Orphans, list.Hidden, j.Next)
+	if j.Confirmed > 0 {
+		s.printf("Confirmed: %s gone.", text.Plural(j.Confirmed, "deleted resource is", "deleted resources are"))
+	}
+	if j.Unconfirmed > 0 {
+		s.printf("%s deleted, to be confirmed by the next run or, once AWS has caught up, by: %s",
+			text.Plural(j.Unconfirmed, "resource is", "resources are"), s.app.Line(list.CheckArgs()...))
+	}
 }
 
 // statusNote is what users call recovery.OrphanTombstone.

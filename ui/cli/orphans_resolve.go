@@ -85,7 +85,10 @@ func (s *session) findOrphan(ctx context.Context, o *resolveOptions, stack, id s
 	if err != nil {
 		return nil, err
 	}
-	list.Orphans = slices.DeleteFunc(list.Orphans, func(one text.Orphan) bool { return one.ID != id || o.gen > 0 && one.Gen != o.gen })
+	other := func(one text.Orphan) bool { return one.ID != id || o.gen > 0 && one.Gen != o.gen }
+	if list.Orphans = slices.DeleteFunc(list.Orphans, other); len(list.Orphans) == 0 {
+		list.Orphans = slices.DeleteFunc(list.Unconfirmed, other)
+	}
 	switch {
 	case len(list.Orphans) == 0:
 		return nil, fmt.Errorf("%s is not an orphan of %s. Next: %s", id, list.Stack, s.app.Line("orphans", "--stack", list.Stack.String()))

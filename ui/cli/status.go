@@ -15,23 +15,24 @@ import (
 )
 
 type stackJSON struct {
-	Stack      string                `json:"stack"`
-	Lock       *lockJSON             `json:"hold"`
-	Last       *runJSON              `json:"last"`
-	Counts     map[record.Status]int `json:"counts"`
-	Uncertain  []string              `json:"uncertain"`
-	Refused    []string              `json:"refused"` // AWS refused to create these
-	Notes      int                   `json:"tombstones"`
-	Unreadable []record.BadRecord    `json:"unusable"`
-	Template   string                `json:"template,omitempty"`
-	Progress   *text.Progress        `json:"progress"` // of the run that has the lock
-	Next       []string              `json:"next"`
-	Records    []record.Record       `json:"records,omitempty"` // only with STACK
+	Stack       string                `json:"stack"`
+	Lock        *lockJSON             `json:"hold"`
+	Last        *runJSON              `json:"last"`
+	Counts      map[record.Status]int `json:"counts"`
+	Uncertain   []string              `json:"uncertain"`
+	Refused     []string              `json:"refused"` // AWS refused to create these
+	Notes       int                   `json:"tombstones"`
+	Unconfirmed int                   `json:"unconfirmed,omitempty"` // deletes
+	Unreadable  []record.BadRecord    `json:"unusable"`
+	Template    string                `json:"template,omitempty"`
+	Progress    *text.Progress        `json:"progress"` // of the run that has the lock
+	Next        []string              `json:"next"`
+	Records     []record.Record       `json:"records,omitempty"` // only with STACK
 }
 
 func stackToJSON(s *text.Stack, records []record.Record) stackJSON {
 	return stackJSON{Stack: s.ID.String(), Lock: lockToJSON(s.Hold), Last: runToJSON(s.Last), Counts: s.Counts,
-		Uncertain: orEmpty(s.Uncertain), Refused: orEmpty(s.Refused), Notes: s.Tombs, Unreadable: orEmpty(s.Bad),
+		Uncertain: orEmpty(s.Uncertain), Refused: orEmpty(s.Refused), Notes: s.Tombs, Unconfirmed: s.Unconfirmed, Unreadable: orEmpty(s.Bad),
 		Template: s.Template, Progress: s.Progress, Next: orEmpty(s.Next), Records: records}
 }
 

@@ -13,21 +13,22 @@ import (
 
 // Stack is one stack's status, from the store alone.
 type Stack struct {
-	ID        record.StackID
-	Hold      *Hold
-	Counts    map[record.Status]int // live records
-	Uncertain []string              // logical IDs
-	UnderWay  int                   // creates that a living run has not finished yet
-	Refused   []string              // those whose create was refused
-	Tombs     int
-	Bad       []record.BadRecord
-	Last      *record.Execution
-	Template  string
-	Made      string    `json:"-"` // fingerprint of the last plan of Template, "" when none is known
-	Again     []string  // words of the command that plans it again; nil when no template is known
-	GoesOn    []string  // the command that resumes an incomplete destroy or rollback, or nil
-	Progress  *Progress // of the run that has the lock, or nil
-	Next      []string  // commands
+	ID          record.StackID
+	Hold        *Hold
+	Counts      map[record.Status]int // live records
+	Uncertain   []string              // logical IDs
+	UnderWay    int                   // creates that a living run has not finished yet
+	Refused     []string              // those whose create was refused
+	Tombs       int
+	Unconfirmed int // accepted deletes that no read has confirmed
+	Bad         []record.BadRecord
+	Last        *record.Execution
+	Template    string
+	Made        string    `json:"-"` // fingerprint of the last plan of Template, "" when none is known
+	Again       []string  // words of the command that plans it again; nil when no template is known
+	GoesOn      []string  // the command that resumes an incomplete destroy or rollback, or nil
+	Progress    *Progress // of the run that has the lock, or nil
+	Next        []string  // commands
 }
 
 // Status shows each stack's lock, its uncertain resources and what to run next.
@@ -63,6 +64,9 @@ func (w *page) stack(s *Stack) {
 	}
 	if len(s.Refused) > 0 {
 		w.labelled(2, 11, "refused", strings.Join(s.Refused, ", ")+": not created; the next deploy tries again", warn)
+	}
+	if s.Unconfirmed > 0 {
+		w.labelled(2, 11, "deleted", Plural(s.Unconfirmed, "resource", "resources")+", to be confirmed by the next run", plain)
 	}
 	if s.Tombs > 0 {
 		w.labelled(2, 11, "orphans", Plural(s.Tombs, "note", "notes"), plain)
