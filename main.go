@@ -30,8 +30,8 @@ import (
 // Set by the linker: -X main.version=1.2.3.
 var version, commit, date string
 
-// The first collection runs at smallHeap, and later ones when the heap has tripled. Above largeHeap it may grow only
-// by a fifth: with 10,000 resources, memory matters more than time.
+// The first collection runs at smallHeap, and later ones when the heap has tripled. Around largeHeap it may grow only by a fifth,
+// which keeps 10,000 resources under 200 MB. From twice that size it may double, or collecting would cost too much CPU.
 const (
 	smallHeap = 24 << 20
 	largeHeap = 104 << 20

@@ -18,7 +18,7 @@ const (
 	cloudScope  = "123456789012/eu-west-1+sim-bench"
 )
 
-// kind is a resource with the calls that the safety rules need for it, one after another. docs/performance.md names them.
+// kind is a resource with the round trips that the safety rules need for it. docs/performance.md names them.
 type kind struct {
 	template             string
 	create, read, delete int
@@ -26,7 +26,7 @@ type kind struct {
 }
 
 var (
-	role = kind{create: 3, read: 5, delete: 3, template: `
+	role = kind{create: 3, read: 3, delete: 3, template: `
     Type: AWS::IAM::Role
     Properties:
       RoleName: bench-%d

@@ -18,7 +18,7 @@ func (t *task) accepted(ctx context.Context, rec *record.Record) func(string) {
 	return func(name string) {
 		//seed:request-name
 		rec.Intent.Attempts[len(rec.Intent.Attempts)-1].Request = name
-		_ = t.journal.put(after(ctx, rec.ID), rec, record.StepCreating(rec.ID, rec.Gen), "request "+name) // the journal halts the run
+		_ = t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCreating(rec.ID, rec.Gen), "request "+name) // the journal halts the run
 	}
 }
 
@@ -26,20 +26,20 @@ func (t *task) accepted(ctx context.Context, rec *record.Record) func(string) {
 func (t *task) await(ctx context.Context, name string) ending {
 	from := look.From{Cloud: t.env.Cloud, Provider: t.provider, Scope: t.stack.Scope}
 	until := t.env.Clock.Now().Add(crash.Scale(t.provider.Schema().Deadlines.Settle))
-	said := words.RequestRunning.With(name).String()
-	t.phase("wait", said, until)
+	status := words.RequestRunning.With(name).String()
+	t.phase("wait", status, until)
 	for pause := time.Second; ; pause = min(pause*3/2, 10*time.Second) {
 		if t.env.Clock.Sleep(ctx, crash.Scale(pause)) != nil {
-			return ends(event.Unsure, words.RunStoppedWaiting.With(said))
+			return ends(event.Unsure, words.RunStoppedWaiting.With(status))
 		}
 		var r resource.Request
 		var err error
 		t.call(func() { r, err = from.Request(ctx, name) })
 		if err == nil && r.State != resource.RequestRunning {
-			return again
+			return proceed
 		}
 		if !t.env.Clock.Now().Before(until) {
-			return ends(event.Unsure, words.RunStillRunning.With(said))
+			return ends(event.Unsure, words.RunStillRunning.With(status))
 		}
 	}
 }
@@ -50,7 +50,7 @@ func (t *task) leaveHalfMade(ctx context.Context, rec *record.Record, why string
 	if l := t.read(ctx, rec.Key); l.Obs != nil && stillOurs(rec, l.Obs) {
 		t.own(rec, l.Obs)
 		rec.Params = t.env.Sealer.SealMap(plan.AsFound(rec.Intent, l.Obs))
-		if end := t.committed(after(ctx, rec.ID), rec, words.HalfMade.With(why).String()); end.ended() {
+		if end := t.save(uncancelled(ctx, rec.ID), rec, words.HalfMade.With(why).String()); end.ended() {
 			return end
 		}
 	}

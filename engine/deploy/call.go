@@ -13,30 +13,30 @@ import (
 
 // inFlight is how many tasks may run. It exceeds --parallel, so that waiting tasks free their slots and share commits.
 func (s *shared) inFlight() int {
-	if n := cap(s.places); n > 1 {
-		return max(n, min(32*n, mostInFlight))
+	if n := cap(s.slots); n > 1 {
+		return max(n, min(32*n, maxInFlight))
 	}
 	return 1
 }
 
-// mostInFlight stays below the usual limit on open files.
-const mostInFlight = 512
+// maxInFlight stays below the usual limit on open files.
+const maxInFlight = 512
 
 // call runs f in one of the --parallel slots.
 func (s *shared) call(f func()) {
-	s.places <- struct{}{}
-	defer func() { <-s.places }()
+	s.slots <- struct{}{}
+	defer func() { <-s.slots }()
 	f()
 }
 
-// changing journals a call with note and, if that succeeds, sends it. It returns only the error of send.
+// journaledCall journals a call with note and, if that succeeds, sends it. It returns only the error of send.
 //
 // A cloud call takes its slot before the commit, so that no wait uses up its deadline (S33).
 // A local call takes it afterwards, so that many files share one commit.
-func (t *task) changing(ctx context.Context, op string, note func() (at time.Time, ok bool), send func(context.Context) error) error {
-	leave := sync.OnceFunc(func() { <-t.places })
+func (t *task) journaledCall(ctx context.Context, op string, note func() (at time.Time, ok bool), send func(context.Context) error) error {
+	leave := sync.OnceFunc(func() { <-t.slots })
 	if !t.provider.Schema().Local {
-		t.places <- struct{}{}
+		t.slots <- struct{}{}
 		defer leave()
 	}
 	at, ok := note()
@@ -44,17 +44,17 @@ func (t *task) changing(ctx context.Context, op string, note func() (at time.Tim
 		return nil
 	}
 	if t.provider.Schema().Local {
-		t.places <- struct{}{}
+		t.slots <- struct{}{}
 		defer leave()
 	}
-	return t.within(resource.WithPlace(ctx, leave), op, at, send)
+	return t.sendInTime(resource.WithPlace(ctx, leave), op, at, send)
 }
 
 // fresh is how long a journaled local call may wait before the lock is checked again.
 const fresh = 100 * time.Millisecond
 
-// within sends a call unless its deadline has passed, so that a stalled process sends nothing (S33).
-func (t *task) within(ctx context.Context, op string, at time.Time, send func(context.Context) error) error {
+// sendInTime sends a call unless its deadline has passed, so that a stalled process sends nothing (S33).
+func (t *task) sendInTime(ctx context.Context, op string, at time.Time, send func(context.Context) error) error {
 	schema := t.provider.Schema()
 	since := t.env.Clock.Now().Sub(at)
 	left := crash.Scale(schema.Deadlines.Call) - since
@@ -63,7 +63,7 @@ func (t *task) within(ctx context.Context, op string, at time.Time, send func(co
 			Err: words.RunSendTooLate.With(since.Round(time.Millisecond))}
 	}
 	if schema.Local && since > fresh {
-		if err := t.journal.held(ctx); err != nil {
+		if err := t.journal.checkLock(ctx); err != nil {
 			return &resource.Error{Kind: resource.Rejected, Op: op, Executed: resource.No, Err: fmt.Errorf("not sent: %w", err)}
 		}
 	}

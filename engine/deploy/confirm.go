@@ -18,7 +18,7 @@ import (
 func (t *task) endAtAcknowledgement(ctx context.Context, rec *record.Record, visible time.Time) ending {
 	tomb := t.tombstone(rec, record.WhyUnconfirmed, "")
 	//seed:unconfirmed-delete
-	end := t.dropped(ctx, rec, tomb, "deleted", event.Done)
+	end := t.dropRecord(ctx, rec, tomb, "deleted", event.Done)
 	if end.result != event.Done {
 		return end
 	}
@@ -43,7 +43,7 @@ func Confirmable(cloud resource.Cloud, tomb *record.Tombstone, now time.Time) bo
 // confirmDeletes confirms the deletes of earlier runs. What it cannot confirm stays for the next run.
 func (s *shared) confirmDeletes(ctx context.Context) {
 	tombs := s.atStart.Unconfirmed
-	schedule.Each(len(tombs), cap(s.places), func(i int) {
+	schedule.Each(len(tombs), cap(s.slots), func(i int) {
 		if p, ok := s.env.Cloud.Provider(tombs[i].Type); ok && s.halt.draining() == "" {
 			s.confirmDelete(ctx, p, &tombs[i])
 		}
@@ -87,7 +87,7 @@ func (s *shared) keepAsOrphan(ctx context.Context, tomb *record.Tombstone, note,
 // replaceTombstone drops a tombstone and writes next, unless that is nil.
 func (s *shared) replaceTombstone(ctx context.Context, tomb, next *record.Tombstone, why words.Fact) {
 	step := s.step(record.StepPersist(tomb.ID)+":confirmed", why.String())
-	err := s.env.Store.Write(after(ctx, tomb.ID), s.journal.fence, func(tx record.Tx) error {
+	err := s.env.Store.Write(uncancelled(ctx, tomb.ID), s.journal.fence, func(tx record.Tx) error {
 		if err := tx.DropTombstone(*tomb, step); err != nil || next == nil {
 			return err
 		}

@@ -118,18 +118,18 @@ func (c *customStep) choose() (record.Decision, ending) {
 	f, d := c.s.Finding, c.decision
 	if c.decision = nil; d == nil {
 		if !f.Auto || !c.auto {
-			c.judged(f, "", "")
+			c.emitVerdict(f, "", "")
 			return record.Decision{}, ending{event.Unsure, f.Summary}
 		}
-		c.judged(f, f.Default, "")
-		return record.Decision{Choice: f.Default}, again
+		c.emitVerdict(f, f.Default, "")
+		return record.Decision{Choice: f.Default}, proceed
 	}
 	option, offered := f.Option(d.Choice, d.Physical)
 	if !offered || d.Rev != f.Rev || d.Facts != f.Facts {
 		return *d, ends(event.Stale, words.CustomPlanAgain.With())
 	}
-	c.judged(f, d.Choice, "decided by "+d.Who)
-	return record.Decision{Choice: d.Choice, Physical: option.Physical, Who: d.Who, Note: d.Note}, again
+	c.emitVerdict(f, d.Choice, "decided by "+d.Who)
+	return record.Decision{Choice: d.Choice, Physical: option.Physical, Who: d.Who, Note: d.Note}, proceed
 }
 
 func (c *customStep) deleteUnanswered(ctx context.Context, q record.Request, physical string) ending {
@@ -157,7 +157,7 @@ func (c *customStep) giveUp(ctx context.Context, q record.Request, d record.Deci
 
 // save commits the record with other generations of it. Their secrets are written before, and the outdated ones deleted after.
 func (c *customStep) save(ctx context.Context, why words.Fact, with ...change) ending {
-	ctx = after(ctx, c.rec.ID)
+	ctx = uncancelled(ctx, c.rec.ID)
 	all := append(with, change{rec: c.rec, step: record.StepPersist(c.rec.ID), why: why.String()})
 	outdated := map[string]bool{}
 	for _, ch := range all {
@@ -173,21 +173,21 @@ func (c *customStep) save(ctx context.Context, why words.Fact, with ...change) e
 		delete(outdated, ch.rec.Custom.Secrets)
 	}
 	if err := c.journal.commit(ctx, all...); err != nil {
-		return c.notCommitted(err)
+		return c.commitFailed(err)
 	}
 	c.acted = true
 	for location := range outdated {
 		c.deleteSecrets(ctx, location)
 	}
-	return again
+	return proceed
 }
 
 // drop ends the record and returns then, unless the store fails.
 func (c *customStep) drop(ctx context.Context, tomb *record.Tombstone, then ending) ending {
-	if end := c.dropped(ctx, c.rec, tomb, then.reason, ""); end.ended() {
+	if end := c.dropRecord(ctx, c.rec, tomb, then.reason, ""); end.ended() {
 		return end
 	}
-	c.deleteSecrets(after(ctx, c.rec.ID), c.rec.Custom.Secrets)
+	c.deleteSecrets(uncancelled(ctx, c.rec.ID), c.rec.Custom.Secrets)
 	return then
 }
 

@@ -51,7 +51,7 @@ func (c *customStep) apply(ctx context.Context, a *resource.CustomAnswer) ending
 		return end
 	}
 	if q.Bucket != "" {
-		if err := c.handler.DeleteAnswer(after(ctx, c.rec.ID), q.Bucket, q.ID); err != nil {
+		if err := c.handler.DeleteAnswer(uncancelled(ctx, c.rec.ID), q.Bucket, q.ID); err != nil {
 			c.warn(words.CustomNotCleaned.With(err))
 		}
 	}
@@ -64,7 +64,7 @@ func (c *customStep) apply(ctx context.Context, a *resource.CustomAnswer) ending
 	case removing && c.rec.Gen != gen: // now there are two to delete
 		return ends(event.Stale, words.CustomPlanAgain.With())
 	}
-	return again
+	return proceed
 }
 
 // hideEchoes marks attributes that repeat a secret property (S32).
@@ -92,7 +92,7 @@ func (c *customStep) recordAnswer(ctx context.Context, q record.Request, a *reso
 	for _, old := range c.journal.generations(c.rec.ID) {
 		// The handler went back to an earlier ID, so a Delete for that generation would hit the live resource (S48).
 		if q.Type != resource.DeleteRequest && old.Gen < c.rec.Gen && old.Physical == c.rec.Physical {
-			with = append(with, c.dropping(&old, why.String()))
+			with = append(with, c.dropChange(&old, why.String()))
 		}
 	}
 	return c.save(ctx, why, with...)

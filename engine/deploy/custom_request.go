@@ -82,7 +82,7 @@ func (c *customStep) deliver(ctx context.Context, q record.Request) ending {
 			return end
 		case answer != nil:
 			return c.apply(ctx, answer)
-		case (refused || resource.Native(q.Properties)) && retries.worth(err) && retries.pause(ctx, err):
+		case (refused || resource.Native(q.Properties)) && retries.shouldRetry(err) && retries.pause(ctx, err):
 		case refused:
 			return c.refused(ctx, before, err)
 		case resource.Native(q.Properties):
@@ -98,9 +98,9 @@ func (c *customStep) sendOnce(ctx context.Context, q *record.Request) (answer *r
 	r := resource.CustomRequest{Type: q.Type, ID: q.ID, StackID: c.rec.Custom.StackID, LogicalID: c.rec.ID, Physical: c.rec.Physical,
 		Properties: c.secrets.Unseal(q.Properties), Old: c.secrets.Unseal(q.Old)}
 	if r.ResponseURL, err = c.address(ctx, q); err != nil {
-		return nil, again, &resource.Error{Kind: resource.KindOf(err), Executed: resource.No, Err: err}
+		return nil, proceed, &resource.Error{Kind: resource.KindOf(err), Executed: resource.No, Err: err}
 	}
-	err = c.changing(ctx, string(q.Type), func() (time.Time, bool) {
+	err = c.journaledCall(ctx, string(q.Type), func() (time.Time, bool) {
 		end = c.open(ctx, *q)
 		return c.rec.TouchedAt, !end.ended()
 	}, func(ctx context.Context) error {
@@ -146,7 +146,7 @@ func (c *customStep) open(ctx context.Context, q record.Request) ending {
 	r := c.rec
 	r.SetRequest(q)
 	if r.TouchedAt = c.env.Clock.Now().UTC(); q.Type == resource.CreateRequest && r.Intent.Last() == nil {
-		c.goingOut(r)
+		c.addAttempt(r)
 		r.Intent.Last().Request = q.ID
 	}
 	if resource.Native(q.Properties) { // the next run waits these calls out (S33)

@@ -9,7 +9,7 @@ import (
 
 // leaving ends the record of another checkout's file. Its tombstone lets that checkout recognize the file later (S58).
 func (t *task) leaving(rec *record.Record) change {
-	c := t.dropping(rec, record.WhyElsewhere)
+	c := t.dropChange(rec, record.WhyElsewhere)
 	noted := slices.ContainsFunc(t.atStart.Tombs, func(tomb record.Tombstone) bool {
 		return tomb.ID == rec.ID && tomb.Key.Equal(rec.Key) && value.Equal(value.OfMap(tomb.Output), value.OfMap(rec.Output))
 	})

@@ -22,7 +22,7 @@ func (t *task) filled(rec *record.Record, params value.Map, written []string, re
 }
 
 // creating reports whether the record's own create is still being finished.
-func creating(rec *record.Record) bool { return sent(rec) != nil && rec.Origin != record.ByAdopt }
+func creating(rec *record.Record) bool { return sentParams(rec) != nil && rec.Origin != record.ByAdopt }
 
 // baselinePolls bounds the wait for a new object to show. Without a baseline, drift only judges less.
 const baselinePolls = 5
@@ -42,5 +42,5 @@ func (t *task) recordFilled(ctx context.Context, rec *record.Record, written []s
 		return
 	}
 	rec.Filled = diff.FilledIn(schema, rec.Params, l.Obs, sealer).Except(sealer, written)
-	t.committed(after(ctx, rec.ID), rec, words.BaselineRecorded.With().String()) // a failed write halts the run
+	t.save(uncancelled(ctx, rec.ID), rec, words.BaselineRecorded.With().String()) // a failed write halts the run
 }

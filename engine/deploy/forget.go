@@ -30,13 +30,13 @@ type ForgetRequest struct {
 // Forget runs a ForgetRequest under the lock. It returns an error only if the run did not start.
 func Forget(ctx context.Context, env Env, r ForgetRequest) (Outcome, error) {
 	item := event.Item{ID: r.ID, Gen: r.Gen, Action: "forget"}
-	return errand(ctx, env, r.Stack, "forget", item, func(ctx context.Context, s *shared) (ending, event.Item) {
+	return runStoreChange(ctx, env, r.Stack, "forget", item, func(ctx context.Context, s *shared) (ending, event.Item) {
 		err := s.env.Store.Write(ctx, s.journal.fence, func(tx record.Tx) (err error) {
 			item, err = r.forget(tx, s.step)
 			return err
 		})
 		if err != nil {
-			return s.unwritten(err), item
+			return s.writeFailed(err), item
 		}
 		return ends(event.Done, words.RunForgotten.With()), item
 	})
@@ -56,7 +56,7 @@ func (r *ForgetRequest) forget(tx record.Tx, step func(name, detail string) reco
 	case len(r.Tombstones) > 0:
 		for _, t := range r.Tombstones {
 			item.Type = t.Type
-			if err := tx.DropTombstone(t, say(words.RunForgottenNote.With(trail(t.Key, t.Identity.UniqueID, t.Nonces)).String())); err != nil {
+			if err := tx.DropTombstone(t, say(words.RunForgottenNote.With(describeLost(t.Key, t.Identity.UniqueID, t.Nonces)).String())); err != nil {
 				return item, err
 			}
 		}
@@ -70,11 +70,11 @@ func (r *ForgetRequest) forget(tx record.Tx, step func(name, detail string) reco
 		return item, fmt.Errorf("forget %s version %d: %w", r.ID, r.Gen, record.ErrConflict)
 	}
 	item.Type, item.Physical = rec.Type, rec.Physical
-	return item, tx.DropRecord(&rec, nil, say(words.RunForgottenRecord.With(string(rec.Status), trail(rec.Key, rec.Identity.UniqueID, rec.Nonces())).String()))
+	return item, tx.DropRecord(&rec, nil, say(words.RunForgottenRecord.With(string(rec.Status), describeLost(rec.Key, rec.Identity.UniqueID, rec.Nonces())).String()))
 }
 
-// trail describes a forgotten object, so that a user can still search for it.
-func trail(key map[string]string, unique string, nonces []string) string {
+// describeLost describes a forgotten object, so that a user can still search for it.
+func describeLost(key map[string]string, unique string, nonces []string) string {
 	var parts []string
 	for k, v := range key {
 		parts = append(parts, k+"="+v)
@@ -92,8 +92,8 @@ func trail(key map[string]string, unique string, nonces []string) string {
 	return strings.Join(parts, ", ")
 }
 
-// errand runs one change of the store under the lock. It ignores unusable records, because it may be dropping one.
-func errand(ctx context.Context, env Env, stack record.StackID, verb string, item event.Item, do func(context.Context, *shared) (ending, event.Item)) (Outcome, error) {
+// runStoreChange runs one change of the store under the lock. It ignores unusable records, because it may be dropping one.
+func runStoreChange(ctx context.Context, env Env, stack record.StackID, verb string, item event.Item, do func(context.Context, *shared) (ending, event.Item)) (Outcome, error) {
 	hold, err := env.Store.Acquire(ctx, record.Hold{Stack: stack, Execution: NewExecution(), Verb: verb, Owner: env.Owner, Since: env.Clock.Now().UTC()})
 	if err != nil {
 		return Outcome{}, err
@@ -102,7 +102,7 @@ func errand(ctx context.Context, env Env, stack record.StackID, verb string, ite
 	if err != nil {
 		return Outcome{}, release(ctx, env, hold, err)
 	}
-	s := share(env, hold, state, 1)
+	s := newShared(env, hold, state, 1)
 	s.out.emit(event.Began{Stack: stack, Verb: verb, Owner: hold.Owner, Epoch: hold.Epoch, Items: []event.Item{item}})
 	end, item := do(ctx, s)
 	s.out.emit(event.Settled{ID: item.ID, Gen: item.Gen, Action: item.Action, Result: end.result, Physical: item.Physical, Reason: end.reason})
@@ -121,8 +121,8 @@ func (s *shared) step(name, detail string) record.Step {
 	return record.Step{At: s.env.Clock.Now().UTC(), Stack: s.stack, Name: name, Detail: detail}
 }
 
-// unwritten turns a failed transaction into an ending.
-func (s *shared) unwritten(err error) ending {
+// writeFailed turns a failed transaction into an ending.
+func (s *shared) writeFailed(err error) ending {
 	s.halt.onWrite(err)
 	switch {
 	case errors.Is(err, record.ErrConflict):

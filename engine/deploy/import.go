@@ -34,9 +34,9 @@ func Import(ctx context.Context, env Env, im *plan.Import, parallel int) (Outcom
 		return Outcome{}, release(ctx, env, hold, err)
 	}
 	defer s.watchDrain(ctx)()
-	s.again = GoesOn(hold.Begun(), "")
+	s.resumeArgs = GoesOn(hold.Begun(), "")
 	items := s.tagImport(ctx, im.Records)
-	if err := im.Prove(ctx, s.lookEnv()); err != nil {
+	if err := im.Prove(ctx, s.planEnv()); err != nil {
 		s.out.emit(event.Warning{Text: err.Error()})
 		items = append(items, ItemResult{ID: p.Stack.Name, Action: record.VerbImport, Result: event.Stale, Reason: err.Error()})
 	}
@@ -87,7 +87,7 @@ func (s *shared) tagImport(ctx context.Context, records []record.Record) []ItemR
 
 // tagImported adds the ownership tags (S4). The record works without them, so a refusal is only reported.
 func (t *task) tagImported(ctx context.Context) ending {
-	if end := t.mayGoOn(ctx, 0); end.ended() {
+	if end := t.mayContinue(ctx, 0); end.ended() {
 		return end
 	}
 	if style := t.provider.Schema().Tags; style != resource.TagList && style != resource.TagMap {
@@ -103,11 +103,11 @@ func (t *task) tagImported(ctx context.Context) ending {
 		return done(words.ImportNotTagged.With(err).String())
 	}
 	note := ""
-	if end := t.runCalls(ctx, rec, calls); end != again {
+	if end := t.runCalls(ctx, rec, calls); end != proceed {
 		note = words.ImportNotTagged.With(end.reason).String()
 	}
 	rec.Status = record.Made
-	if end := t.committed(after(ctx, rec.ID), rec, note); end.ended() {
+	if end := t.save(uncancelled(ctx, rec.ID), rec, note); end.ended() {
 		return end
 	}
 	return done(note)

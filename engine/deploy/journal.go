@@ -41,8 +41,8 @@ func (j *journal) load(records []record.Record, tombs []record.Tombstone) {
 	}
 }
 
-// givenUp lists the stack's tombstones, including this run's.
-func (j *journal) givenUp() []record.Tombstone {
+// tombstones lists the stack's tombstones, including this run's.
+func (j *journal) tombstones() []record.Tombstone {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	return slices.Clone(j.tombs)
@@ -121,8 +121,8 @@ func (j *journal) generation(id string, gen int) *record.Record {
 	return &c
 }
 
-// leftOver returns the replaced generations that still have records, newest first.
-func (j *journal) leftOver(id string) []record.Record {
+// replacedGenerations returns the replaced generations that still have records, newest first.
+func (j *journal) replacedGenerations(id string) []record.Record {
 	last := j.lastGen(id)
 	return slices.DeleteFunc(j.generations(id), func(r record.Record) bool {
 		return r.Gen == last || r.Status != record.Retired && r.Status != record.Deleting
@@ -253,8 +253,8 @@ func (j *journal) commit(ctx context.Context, changes ...change) error {
 	return nil
 }
 
-// held checks that this run still has the lock.
-func (j *journal) held(ctx context.Context) error {
+// checkLock checks that this run still has the lock.
+func (j *journal) checkLock(ctx context.Context) error {
 	err := j.st.Read(record.Latest(ctx), func(v record.View) error {
 		h, ok, err := v.Hold(j.fence.Stack)
 		if err == nil && (!ok || h.Execution != j.fence.Execution || h.Epoch != j.fence.Epoch) {
@@ -268,18 +268,18 @@ func (j *journal) held(ctx context.Context) error {
 	return err
 }
 
-// after returns a context that survives cancellation, so that an answer is always recorded.
-func after(ctx context.Context, id string) context.Context {
+// uncancelled returns a context that survives cancellation, so that an answer is always recorded.
+func uncancelled(ctx context.Context, id string) context.Context {
 	return crash.With(context.WithoutCancel(ctx), id)
 }
 
 // halt tracks why a run starts nothing new, or stops altogether.
 type halt struct {
-	mu    sync.Mutex
-	why   string // "" while all is well
-	fatal error  // the lock is lost or the store failed: send nothing more
-	lost  []record.Evidence
-	said  func(why string)
+	mu      sync.Mutex
+	why     string // "" while all is well
+	fatal   error  // the lock is lost or the store failed: send nothing more
+	lost    []record.Evidence
+	onDrain func(why string)
 }
 
 // onWrite halts the run on a store error, unless the error concerns only one resource.
@@ -307,8 +307,8 @@ func (h *halt) drain(why string) {
 		h.why = why
 	}
 	h.mu.Unlock()
-	if first && h.said != nil {
-		h.said(why)
+	if first && h.onDrain != nil {
+		h.onDrain(why)
 	}
 }
 
@@ -324,8 +324,8 @@ func (h *halt) stopped() error {
 	return h.fatal
 }
 
-// lose keeps an acknowledgement that could not be committed.
-func (h *halt) lose(e record.Evidence) {
+// keepLost keeps an acknowledgement that could not be committed.
+func (h *halt) keepLost(e record.Evidence) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.lost = append(h.lost, e)

@@ -25,7 +25,7 @@ const (
 // CloudFormation says now, so a killed run is simply run again.
 func LetGo(ctx context.Context, env Env, stack record.StackID, service cfn.Service) (Outcome, error) {
 	item := event.Item{ID: stack.Name, Type: cfn.NestedType, Action: record.VerbLetGo}
-	return errand(ctx, env, stack, record.VerbLetGo, item, func(ctx context.Context, s *shared) (ending, event.Item) {
+	return runStoreChange(ctx, env, stack, record.VerbLetGo, item, func(ctx context.Context, s *shared) (ending, event.Item) {
 		defer s.watchDrain(ctx)()
 		err := (&handover{&task{shared: s, planned: &plan.Item{ID: stack.Name}}, service}).run(ctx)
 		switch refusal, refused := errors.AsType[words.Fact](err); {
@@ -36,7 +36,7 @@ func LetGo(ctx context.Context, env Env, stack record.StackID, service cfn.Servi
 		case refused:
 			return ending{event.Blocked, err.Error()}, item
 		}
-		return failed("%v", err), item
+		return failed(err), item
 	})
 }
 
@@ -162,7 +162,7 @@ func (h *handover) change(ctx context.Context, name string, s *cfn.Stack, send f
 	}
 	began := h.env.Clock.Now()
 	err = send(ctx)
-	h.called(name, s.Name, began, err)
+	h.emitCall(name, s.Name, began, err)
 	return err
 }
 
@@ -180,7 +180,7 @@ func (h *handover) until(ctx context.Context, check func() (bool, error)) error 
 }
 
 func (h *handover) confirmAlive(ctx context.Context) error {
-	drift, err := plan.FindDrift(ctx, h.lookEnv(), h.stack)
+	drift, err := plan.FindDrift(ctx, h.planEnv(), h.stack)
 	if err != nil {
 		return err
 	}

@@ -16,11 +16,11 @@ func (t *task) addMembers(ctx context.Context, rec *record.Record, desired value
 	schema := t.provider.Schema()
 	want, ok := schema.KeyOf(desired, t.env.Cloud.Machine())
 	if !ok {
-		return again
+		return proceed
 	}
 	added, some := schema.Beyond(want, rec.Key)
 	if !some {
-		return again
+		return proceed
 	}
 	switch l := t.read(ctx, added); {
 	case l.Err != nil:
@@ -31,7 +31,7 @@ func (t *task) addMembers(ctx context.Context, rec *record.Record, desired value
 	}
 	//seed:grow-key
 	t.rekey(rec, schema.Joined(rec.Key, added))
-	return again
+	return proceed
 }
 
 // dropMembers takes the members out of a record's key that a finished update has removed.

@@ -11,7 +11,7 @@ import (
 // maxMoved limits the changes that one message lists.
 const maxMoved = 5
 
-func movedWords(moved []string) string {
+func listChanges(moved []string) string {
 	if n := len(moved); n > maxMoved {
 		moved = append(moved[:maxMoved:maxMoved], words.RunMore.With(n-maxMoved).String())
 	}
@@ -21,8 +21,8 @@ func movedWords(moved []string) string {
 	return ": " + strings.Join(moved, "; ")
 }
 
-// movedSince lists what changed since a decision (S17).
-func movedSince(d *record.Decision, f *recovery.Finding) []string {
+// changesSince lists what changed since a decision (S17).
+func changesSince(d *record.Decision, f *recovery.Finding) []string {
 	var out []string
 	if d.Verdict != string(f.Verdict) {
 		out = append(out, words.RunFindingMoved.With(words.Verdict(d.Verdict), words.Verdict(string(f.Verdict))).String())

@@ -53,8 +53,8 @@ func FirstExit(codes []int) int {
 	return ExitDone
 }
 
-// inOrder sorts results by position and then newest generation first, so that output is stable.
-func inOrder(items []ItemResult, at map[string]int) {
+// sortResults sorts results by position and then newest generation first, so that output is stable.
+func sortResults(items []ItemResult, at map[string]int) {
 	slices.SortStableFunc(items, func(a, b ItemResult) int { return cmp.Or(cmp.Compare(at[a.ID], at[b.ID]), cmp.Compare(b.Gen, a.Gen)) })
 }
 
@@ -151,15 +151,15 @@ func (s *shared) next(codes []int, counts map[event.Result]int, uncertain []reco
 	case len(codes) == 0:
 	case s.hold.Of != "":
 		out = append(out, s.line(GoesOn(s.hold.Begun(), s.stack.String())...))
-	case len(out) == login && s.again != nil:
-		out = append(out, s.line(s.again...))
+	case len(out) == login && s.resumeArgs != nil:
+		out = append(out, s.line(s.resumeArgs...))
 	}
 	if was := s.hold.Taken; was != nil {
 		if args := GoesOn(was.Begun(), s.stack.String()); args != nil {
 			out = append(out, s.line(args...))
 		}
 	}
-	if s.hold.Of == "" && counts[event.Failed] > 0 && s.halt.stopped() == nil && s.journal.madeHere() {
+	if s.hold.Of == "" && counts[event.Failed] > 0 && s.halt.stopped() == nil && s.journal.createdAny() {
 		out = append(out, s.rollbackLine())
 	}
 	return out

@@ -39,12 +39,12 @@ func Recover(ctx context.Context, env Env, r RecoverRequest) (Outcome, error) {
 	if err != nil {
 		return Outcome{}, release(ctx, env, hold, err)
 	}
-	sh.again = r.Again
-	return (&salvage{shared: sh, req: r}).run(ctx), nil
+	sh.resumeArgs = r.Again
+	return (&recoveryRun{shared: sh, req: r}).run(ctx), nil
 }
 
-// salvage is one run of recover.
-type salvage struct {
+// recoveryRun is one run of recover.
+type recoveryRun struct {
 	*shared
 	req RecoverRequest
 
@@ -52,9 +52,9 @@ type salvage struct {
 	items []ItemResult
 }
 
-func (c *salvage) run(ctx context.Context) Outcome {
+func (c *recoveryRun) run(ctx context.Context) Outcome {
 	defer c.watchDrain(ctx)()
-	records := c.unjudged()
+	records := c.needingVerdict()
 	slices.SortFunc(records, func(a, b record.Record) int { return cmp.Or(cmp.Compare(a.Seq, b.Seq), cmp.Compare(a.ID, b.ID)) })
 	began := event.Began{Stack: c.stack, Verb: recoverVerb, Owner: c.hold.Owner, Epoch: c.hold.Epoch, Waits: c.waits(records)}
 	var nodes []schedule.Node
@@ -80,14 +80,14 @@ func (c *salvage) run(ctx context.Context) Outcome {
 	for i := range records {
 		at[records[i].ID] = i
 	}
-	inOrder(c.items, at)
+	sortResults(c.items, at)
 	c.keepDecisions(ctx)
 	c.confirmDeletes(ctx)
 	return c.finish(ctx, c.items, nil)
 }
 
 // keepDecisions records each decision's run and result.
-func (c *salvage) keepDecisions(ctx context.Context) {
+func (c *recoveryRun) keepDecisions(ctx context.Context) {
 	if len(c.req.Decide) == 0 || c.halt.stopped() != nil {
 		return
 	}
@@ -112,8 +112,8 @@ func (c *salvage) keepDecisions(ctx context.Context) {
 
 func nodeName(r record.Ref) string { return fmt.Sprintf("%s %d", r.ID, r.Gen) }
 
-// unjudged returns the records that need a verdict.
-func (c *salvage) unjudged() []record.Record {
+// needingVerdict returns the records that need a verdict.
+func (c *recoveryRun) needingVerdict() []record.Record {
 	return c.journal.find(func(r *record.Record) bool {
 		p, ok := c.env.Cloud.Provider(r.Type)
 		return r.Uncertain() || ok && plan.NeedsVerdict(r, p.Schema())
@@ -121,7 +121,7 @@ func (c *salvage) unjudged() []record.Record {
 }
 
 // resolve finishes one uncertain record as far as evidence and decisions allow.
-func (c *salvage) resolve(ctx context.Context, rec *record.Record) ItemResult {
+func (c *recoveryRun) resolve(ctx context.Context, rec *record.Record) ItemResult {
 	item := &plan.Item{ID: rec.ID, Type: rec.Type, Gen: rec.Gen, Action: plan.Reclaim, Physical: rec.Physical}
 	t := &task{shared: c.shared, planned: item, recovers: true, follows: []plan.Action{plan.Create, plan.Update, plan.Reclaim, plan.Adopt}, auto: c.req.Auto, decision: c.decision(rec),
 		dataLoss: slices.Contains(c.req.AllowDataLoss, rec.ID)}
@@ -137,7 +137,7 @@ func (c *salvage) resolve(ctx context.Context, rec *record.Record) ItemResult {
 	return t.reconcile(ctx)
 }
 
-func (c *salvage) decision(rec *record.Record) *record.Decision {
+func (c *recoveryRun) decision(rec *record.Record) *record.Decision {
 	for i := range c.req.Decide {
 		if d := &c.req.Decide[i]; d.ID == rec.ID && (d.Gen == rec.Gen || d.Gen == 0) {
 			return d

@@ -16,34 +16,34 @@ import (
 
 // delete removes a record and, where it still has one, its object.
 func (t *task) delete(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
-	rec, with := s.Record, t.restored(s)
+	rec, with := s.Record, t.restoreChange(s)
 	if f := s.Finding; f != nil {
 		if f.Verdict == recovery.VerdictOurs || f.Verdict == recovery.VerdictPresumed {
 			return t.reclaim(ctx, s, it)
 		}
 		if rec.Refused() { // no request can arrive late
-			return t.dropped(ctx, rec, nil, words.RunNothingCreated.With().String(), event.Done, with...)
+			return t.dropRecord(ctx, rec, nil, words.RunNothingCreated.With().String(), event.Done, with...)
 		}
 		//seed:give-up
 		tomb := t.tombstone(rec, "not found when given up", f.Summary)
-		return t.dropped(ctx, rec, tomb, words.RunNothingFound.With().String(), event.Done, with...)
+		return t.dropRecord(ctx, rec, tomb, words.RunNothingFound.With().String(), event.Done, with...)
 	}
 	if len(it.Calls) == 0 && s.Look.Obs != nil && !t.provider.Schema().Undeletable {
-		return t.dropped(ctx, rec, t.tombstone(rec, "not ours any more", it.Detail), it.Detail, event.Done, with...)
+		return t.dropRecord(ctx, rec, t.tombstone(rec, "not ours any more", it.Detail), it.Detail, event.Done, with...)
 	}
 	if len(it.Calls) == 0 {
-		return t.dropped(ctx, rec, t.remains(rec), it.Detail, event.Done, with...)
+		return t.dropRecord(ctx, rec, t.lateCreateTombstone(rec), it.Detail, event.Done, with...)
 	}
 	if end := t.restore(ctx, rec, with); end.ended() {
 		return end
 	}
-	return t.deleteAndDrop(ctx, s, t.remains(rec), "deleted")
+	return t.deleteAndDrop(ctx, s, t.lateCreateTombstone(rec), "deleted")
 }
 
 // deleteAndDrop deletes the object and drops its record. It leaves tomb, unless that is nil.
 func (t *task) deleteAndDrop(ctx context.Context, s *plan.Subject, tomb *record.Tombstone, why string) ending {
 	rec, schema := s.Record, t.provider.Schema()
-	visible := visibleAgain(rec, schema)
+	visible := windowEnd(rec, schema)
 	acknowledged, end := t.sendDelete(ctx, s)
 	switch {
 	case end.ended():
@@ -62,30 +62,30 @@ func (t *task) deleteAndDrop(ctx context.Context, s *plan.Subject, tomb *record.
 	if end.ended() {
 		return end
 	}
-	return t.deleted(ctx, rec, tomb, why)
+	return t.dropDeleted(ctx, rec, tomb, why)
 }
 
-// deleted drops a deleted object's record. If another object has its name, that becomes an orphan (S21).
-func (t *task) deleted(ctx context.Context, rec *record.Record, tomb *record.Tombstone, why string) ending {
+// dropDeleted drops a deleted object's record. If another object has its name, that becomes an orphan (S21).
+func (t *task) dropDeleted(ctx context.Context, rec *record.Record, tomb *record.Tombstone, why string) ending {
 	if t.cameBack {
 		tomb = t.tombstone(rec, why, words.NameTakenAgain.With().String())
 		why = words.CameBack.With().String()
 		t.out.emit(event.Warning{ID: rec.ID, Text: why})
 	}
-	return t.dropped(ctx, rec, tomb, why, event.Done)
+	return t.dropRecord(ctx, rec, tomb, why, event.Done)
 }
 
-// goBack drops an unwanted generation that created nothing.
-func (t *task) goBack(ctx context.Context, s *plan.Subject, _ *plan.Item) ending {
+// dropUnwanted drops an unwanted generation that created nothing.
+func (t *task) dropUnwanted(ctx context.Context, s *plan.Subject, _ *plan.Item) ending {
 	why := words.RunNothingCreated.With().String()
 	if s.Record != nil {
 		why = words.RunBackTo.With(s.Record.Gen).String()
 	}
-	return t.dropped(ctx, s.Void, nil, why, "")
+	return t.dropRecord(ctx, s.Void, nil, why, "")
 }
 
-// remains returns a tombstone if an unanswered create may still produce an object, else nil (S18, S21).
-func (t *shared) remains(rec *record.Record) *record.Tombstone {
+// lateCreateTombstone returns a tombstone if an unanswered create may still produce an object, else nil (S18, S21).
+func (t *shared) lateCreateTombstone(rec *record.Record) *record.Tombstone {
 	maybe := func(i record.Intent) bool {
 		return slices.ContainsFunc(i.Attempts, func(a record.Attempt) bool {
 			return a.MaybeExecuted() && a.Outcome != record.Confirmed
@@ -97,10 +97,10 @@ func (t *shared) remains(rec *record.Record) *record.Tombstone {
 	return t.tombstone(rec, "deleted", words.RunEarlierUnanswered.With().String())
 }
 
-// dropped drops a record and commits the other changes in one transaction.
-func (t *task) dropped(ctx context.Context, rec *record.Record, tomb *record.Tombstone, why string, r event.Result, with ...change) ending {
-	if err := t.journal.drop(after(ctx, rec.ID), rec, tomb, why, with...); err != nil {
-		return t.notCommitted(err)
+// dropRecord drops a record and commits the other changes in one transaction.
+func (t *task) dropRecord(ctx context.Context, rec *record.Record, tomb *record.Tombstone, why string, r event.Result, with ...change) ending {
+	if err := t.journal.drop(uncancelled(ctx, rec.ID), rec, tomb, why, with...); err != nil {
+		return t.commitFailed(err)
 	}
 	t.acted = true
 	return ending{r, why}
@@ -108,7 +108,7 @@ func (t *task) dropped(ctx context.Context, rec *record.Record, tomb *record.Tom
 
 // retain keeps the object and replaces its record by a tombstone.
 func (t *task) retain(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
-	return t.dropped(ctx, s.Record, t.tombstone(s.Record, record.WhyRetained, it.Detail), it.Detail, event.Kept, t.restored(s)...)
+	return t.dropRecord(ctx, s.Record, t.tombstone(s.Record, record.WhyRetained, it.Detail), it.Detail, event.Kept, t.restoreChange(s)...)
 }
 
 func (t *shared) tombstone(rec *record.Record, why, note string) *record.Tombstone {
@@ -167,10 +167,10 @@ func (t *task) guardData(s *plan.Subject) ending {
 	if loss := s.Loss(); loss != "" && !t.consented() {
 		return ends(event.Blocked, words.RunLosesData.With(loss, t.planned.ID))
 	}
-	return again
+	return proceed
 }
 
-func visibleAgain(rec *record.Record, s *resource.Schema) time.Time {
+func windowEnd(rec *record.Record, s *resource.Schema) time.Time {
 	return rec.TouchedAt.Add(crash.Scale(s.Window))
 }
 
@@ -184,10 +184,10 @@ func (t *task) confirmGone(ctx context.Context, rec *record.Record, visible time
 		case l.Err != nil && !now.Before(deadline):
 			return failed(words.RunDeleteUnconfirmed.With(l.Err))
 		case l.Err == nil && l.Obs == nil && !now.Before(visible):
-			return again
+			return proceed
 		case l.Obs != nil && isAnother(rec.Identity, l.Obs.Identity):
 			t.cameBack = true
-			return again
+			return proceed
 		case l.Obs != nil && !now.Before(deadline):
 			return failed(words.RunDeleteSlow.With())
 		}
@@ -208,7 +208,7 @@ func (t *task) abandon(ctx context.Context, s *plan.Subject, d *record.Decision)
 	tomb := t.tombstone(s.Record, "abandoned", d.Note)
 	tomb.Who = d.Who
 	//seed:abandon
-	return t.dropped(ctx, s.Record, tomb, words.RunLetGo.With().String(), event.Done)
+	return t.dropRecord(ctx, s.Record, tomb, words.RunLetGo.With().String(), event.Done)
 }
 
 // deleteFound deletes the candidate that the user chose. It records the object first, so that a crash does not lose it.
@@ -222,8 +222,8 @@ func (t *task) deleteFound(ctx context.Context, s *plan.Subject) ending {
 	}
 	rec := s.Record
 	t.own(rec, c.Observation)
-	rec.Pending = sent(rec)
-	if end := t.committed(ctx, rec, words.RunReclaimedToDelete.With().String()); end.ended() {
+	rec.Pending = sentParams(rec)
+	if end := t.save(ctx, rec, words.RunReclaimedToDelete.With().String()); end.ended() {
 		return end
 	}
 	s.Look.Obs = c.Observation

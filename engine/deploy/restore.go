@@ -22,7 +22,7 @@ type RestoreRequest struct {
 func Restore(ctx context.Context, env Env, r RestoreRequest) (Outcome, error) {
 	tomb := r.Tombstone
 	item := event.Item{ID: tomb.ID, Gen: tomb.Gen, Type: tomb.Type, Action: "restore"}
-	return errand(ctx, env, tomb.Stack, "restore", item, func(ctx context.Context, s *shared) (ending, event.Item) {
+	return runStoreChange(ctx, env, tomb.Stack, "restore", item, func(ctx context.Context, s *shared) (ending, event.Item) {
 		rec, end := s.found(ctx, &tomb)
 		if end.ended() {
 			return end, item
@@ -30,11 +30,11 @@ func Restore(ctx context.Context, env Env, r RestoreRequest) (Outcome, error) {
 		item.Gen, item.Physical = rec.Gen, rec.Physical
 		err := s.env.Store.Write(ctx, s.journal.fence, func(tx record.Tx) error {
 			step := s.step(record.StepRestore(tomb.ID, rec.Gen), words.RunNoteRestored.With(r.Who).String())
-			again := *rec
-			return errors.Join(tx.DropTombstone(tomb, step), tx.PutRecord(&again, step))
+			written := *rec
+			return errors.Join(tx.DropTombstone(tomb, step), tx.PutRecord(&written, step))
 		})
 		if err != nil {
-			return s.unwritten(err), item
+			return s.writeFailed(err), item
 		}
 		return ends(event.Done, words.RunRestored.With(tomb.ID)), item
 	})
@@ -64,7 +64,7 @@ func (s *shared) found(ctx context.Context, tomb *record.Tombstone) (*record.Rec
 		rec.Status = record.Retired
 		rec.RolledBack = gen > now.Gen // or it would be the current one while it is being deleted
 	}
-	return rec, again
+	return rec, proceed
 }
 
 // keep points a record at a proven object. It counts as created by us only if it has our nonce.

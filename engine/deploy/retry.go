@@ -34,8 +34,8 @@ type retrier struct {
 	paused  time.Duration
 }
 
-// worth reports whether waiting may cure a refusal.
-func (r *retrier) worth(err error) bool {
+// shouldRetry reports whether waiting may cure a refusal.
+func (r *retrier) shouldRetry(err error) bool {
 	e, ok := errors.AsType[*resource.Error](err)
 	if !ok || r.paused >= retryBudget || r.t.halt.draining() != "" {
 		return false
@@ -103,7 +103,7 @@ func (t *task) backoff(n int, longest time.Duration) time.Duration {
 // await waits until a refused call on an existing object may be sent again, or ends the task with the service's last answer.
 func (r *retrier) await(ctx context.Context, refusal error) ending {
 	t, schema := r.t, r.t.provider.Schema()
-	for r.worth(refusal) && r.pause(ctx, refusal) {
+	for r.shouldRetry(refusal) && r.pause(ctx, refusal) {
 		var obs *resource.Observation
 		switch kind := resource.KindOf(refusal); {
 		case kind == resource.Busy && schema.Settles: // the earlier change may take longer than the budget
@@ -114,7 +114,7 @@ func (r *retrier) await(ctx context.Context, refusal error) ending {
 		case kind == resource.NotFound || kind == resource.NotReady: // it may really be gone, and its name taken
 			obs = t.read(resource.Briefly(ctx), r.rec.Key).Obs
 		default:
-			return again
+			return proceed
 		}
 		if obs == nil {
 			continue
@@ -122,7 +122,7 @@ func (r *retrier) await(ctx context.Context, refusal error) ending {
 		same, known := r.rec.Identity.Same(obs.Identity)
 		//seed:retry-identity
 		if same || !known && (r.rec.Nonce == "" || !schema.Taggable() || obs.Owner == nil || obs.Owner[resource.TagNonce] == r.rec.Nonce) {
-			return again
+			return proceed
 		}
 		if known || !schema.Untagged(obs) {
 			return failed(words.ReplacedMeanwhile.With(refusal))

@@ -13,8 +13,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// restored returns the change that makes the replaced generation current again in a rollback, if any.
-func (t *task) restored(s *plan.Subject) []change {
+// restoreChange returns the change that makes the replaced generation current again in a rollback, if any.
+func (t *task) restoreChange(s *plan.Subject) []change {
 	if s.Undo == nil || s.Undo.Old == nil || s.Undo.Old.Status != record.Retired {
 		return nil
 	}
@@ -30,28 +30,28 @@ func (t *task) restored(s *plan.Subject) []change {
 func (t *task) restore(ctx context.Context, rec *record.Record, with []change) ending {
 	//seed:restore-old
 	if len(with) == 0 {
-		return again
+		return proceed
 	}
 	rec.RolledBack = true
 	why := words.RunRolledBack.With(with[0].rec.Gen).String()
 	if err := t.journal.commit(ctx, append(with, change{rec: rec, step: record.StepPersist(rec.ID), why: why})...); err != nil {
-		return t.notCommitted(err)
+		return t.commitFailed(err)
 	}
 	t.acted = true
-	return again
+	return proceed
 }
 
-// madeHere reports whether this run created something that is still recorded.
-func (j *journal) madeHere() bool {
+// createdAny reports whether this run created something that is still recorded.
+func (j *journal) createdAny() bool {
 	return len(j.find(func(r *record.Record) bool {
 		in := r.Made()
 		return in != nil && in.Maker() == j.fence.Execution
 	})) > 0
 }
 
-// failed reports whether a failed resource, and nothing else, ended a run that created something.
-func (d *deployment) failed(ctx context.Context, o *Outcome) bool {
-	if !slices.ContainsFunc(o.Items, func(it ItemResult) bool { return it.Result == event.Failed }) || !d.journal.madeHere() {
+// needsRollback reports whether a failed resource, and nothing else, ended a run that created something.
+func (d *deployment) needsRollback(ctx context.Context, o *Outcome) bool {
+	if !slices.ContainsFunc(o.Items, func(it ItemResult) bool { return it.Result == event.Failed }) || !d.journal.createdAny() {
 		return false
 	}
 	if ctx.Err() != nil || d.halt.stopped() != nil || d.halt.draining() != whyFailed {
@@ -61,15 +61,15 @@ func (d *deployment) failed(ctx context.Context, o *Outcome) bool {
 	return true
 }
 
-// undo rolls a run back under a new lock. The run's approval covers the deletes, but not a loss of data (S25).
-func undo(ctx context.Context, env Env, r Request, execution string) Outcome {
+// rollBack rolls a run back under a new lock. The run's approval covers the deletes, but not a loss of data (S25).
+func rollBack(ctx context.Context, env Env, r Request, execution string) Outcome {
 	penv := plan.Env{Store: env.Store, Cloud: env.Cloud, Sealer: env.Sealer, Now: env.Clock.Now, Parallel: r.Parallel, Flags: env.Flags}
 	p, err := plan.MakeRollback(ctx, penv, r.Plan.Stack, execution)
 	if err == nil {
 		err = plan.Save(ctx, env.Store, p)
 	}
 	if err != nil {
-		return notUndone(env, execution, err)
+		return rollbackFailed(env, execution, err)
 	}
 	req := Request{Plan: p, Parallel: r.Parallel, Strict: r.Strict}
 	for i := range p.Items {
@@ -79,12 +79,12 @@ func undo(ctx context.Context, env Env, r Request, execution string) Outcome {
 	}
 	if before := r.OnFailure.Before; before != nil && len(req.Approvals) > 0 {
 		if err := before(ctx); err != nil {
-			return notUndone(env, execution, err)
+			return rollbackFailed(env, execution, err)
 		}
 	}
 	o, err := Run(ctx, env, req)
 	if err != nil {
-		return notUndone(env, execution, err)
+		return rollbackFailed(env, execution, err)
 	}
 	return o
 }
@@ -96,7 +96,7 @@ func (f *OnFailure) covers(it *plan.Item) bool {
 	})
 }
 
-func notUndone(env Env, execution string, why error) Outcome {
+func rollbackFailed(env Env, execution string, why error) Outcome {
 	o := Outcome{Items: []ItemResult{}, Exit: ExitError, Summary: words.RunRollbackFailed.With(execution, why).String(), Next: []string{env.Flags.Line("rollback", execution)}}
 	if _, held := errors.AsType[*record.HeldError](why); held {
 		o.Exit = ExitHeld
@@ -105,8 +105,8 @@ func notUndone(env Env, execution string, why error) Outcome {
 	return o
 }
 
-// undone adds a rollback's outcome, and removes line, the suggestion to roll back.
-func (o *Outcome) undone(r Outcome, line string) {
+// addRollback adds a rollback's outcome, and removes line, the suggestion to roll back.
+func (o *Outcome) addRollback(r Outcome, line string) {
 	o.Rollback = &r
 	for _, c := range r.Exits {
 		if !slices.Contains(o.Exits, c) {

@@ -36,15 +36,15 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	if err != nil {
 		return Outcome{}, release(ctx, env, hold, err)
 	}
-	sh.again = r.Again
+	sh.resumeArgs = r.Again
 	d := &deployment{shared: sh, req: r, results: map[string]event.Result{}, approvals: map[string][]Approval{}, users: users(r.Plan),
 		finished: map[string]chan struct{}{}}
 	for _, a := range r.Approvals {
 		d.approvals[a.ID] = append(d.approvals[a.ID], a)
 	}
 	o := d.run(ctx)
-	if r.OnFailure != nil && d.failed(ctx, &o) {
-		o.undone(undo(ctx, env, r, o.Execution), sh.rollbackLine())
+	if r.OnFailure != nil && d.needsRollback(ctx, &o) {
+		o.addRollback(rollBack(ctx, env, r, o.Execution), sh.rollbackLine())
 	}
 	return o, nil
 }
@@ -88,18 +88,18 @@ func begin(ctx context.Context, env Env, hold record.Hold, parallel int) (*share
 	if len(state.Bad) > 0 {
 		return nil, fmt.Errorf("%w: %s: %s. Nothing was changed; see: %s", plan.ErrBadRecords, state.Bad[0].Key, state.Bad[0].Reason, env.Flags.Line("state", "check"))
 	}
-	s := share(env, hold, state, parallel)
+	s := newShared(env, hold, state, parallel)
 	return s, s.loadHosts(ctx)
 }
 
-func share(env Env, hold record.Hold, state plan.State, parallel int) *shared {
+func newShared(env Env, hold record.Hold, state plan.State, parallel int) *shared {
 	out := &emitter{execution: hold.Execution, clock: env.Clock, sink: env.Sink}
-	h := &halt{said: func(why string) { out.emit(event.Draining{Why: why}) }}
+	h := &halt{onDrain: func(why string) { out.emit(event.Draining{Why: why}) }}
 	j := newJournal(env.Store, env.Clock, h)
 	j.fence = record.Fence{Stack: hold.Stack, Execution: hold.Execution, Epoch: hold.Epoch}
 	state.ClampTimes(env.Clock.Now().UTC())
 	j.load(state.Records, state.Tombs)
-	return &shared{env: env, stack: hold.Stack, stores: state.Stores, hold: hold, journal: j, out: out, halt: h, known: plan.NewKnown(), nests: nests(env, state), atStart: &state, places: make(chan struct{}, cmp.Or(parallel, plan.DefaultParallel))}
+	return &shared{env: env, stack: hold.Stack, stores: state.Stores, hold: hold, journal: j, out: out, halt: h, known: plan.NewKnown(), nests: nests(env, state), atStart: &state, slots: make(chan struct{}, cmp.Or(parallel, plan.DefaultParallel))}
 }
 
 // nests is nil for a run that changes only the store.
@@ -146,7 +146,7 @@ func (d *deployment) run(ctx context.Context) Outcome {
 	for i := range d.req.Plan.Items {
 		at[d.req.Plan.Items[i].ID] = i
 	}
-	inOrder(d.items, at)
+	sortResults(d.items, at)
 	d.confirmDeletes(ctx)
 	return d.finish(ctx, d.items, d.outputs())
 }
@@ -327,7 +327,7 @@ func (d *deployment) outputs() []plan.Output {
 	if d.req.Graph == nil {
 		return nil
 	}
-	d.knowRecorded()
+	d.publishRecorded()
 	resolved, err := d.req.Graph.ResolveOutputs(d.known.Facts)
 	if err != nil {
 		d.out.emit(event.Warning{Text: words.RunOutputsFailed.With(err).String()})
@@ -340,8 +340,8 @@ func (d *deployment) outputs() []plan.Output {
 	return out
 }
 
-// knowRecorded publishes the recorded outputs of resources that the run did not reach.
-func (d *deployment) knowRecorded() {
+// publishRecorded publishes the recorded outputs of resources that the run did not reach.
+func (d *deployment) publishRecorded() {
 	for _, r := range d.req.Graph.Resources {
 		rec := d.journal.current(r.ID)
 		if rec == nil || rec.Status != record.Made || rec.Type != r.Type || d.known.Has(r.ID) {

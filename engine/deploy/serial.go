@@ -13,7 +13,7 @@ import (
 func (t *task) turn(rec *record.Record) (release func(), end ending) {
 	//seed:serial
 	var held []*sync.Mutex
-	for _, name := range t.provider.Schema().Serial.Objects(rec.Key, rec.Params, rec.Pending, sent(rec)) {
+	for _, name := range t.provider.Schema().Serial.Objects(rec.Key, rec.Params, rec.Pending, sentParams(rec)) {
 		entry, _ := t.turns.LoadOrStore(name, new(sync.Mutex))
 		lock := entry.(*sync.Mutex)
 		lock.Lock()
@@ -28,5 +28,5 @@ func (t *task) turn(rec *record.Record) (release func(), end ending) {
 		release()
 		return nil, ends(event.Skipped, words.RunNotStarted.With(words.Stopping(why)))
 	}
-	return release, again
+	return release, proceed
 }

@@ -44,14 +44,14 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 	if len(calls) > 0 { // an earlier unfinished update may have been applied too (S31)
 		rec.Pending = plan.JoinMembers(rec.Pending, t.env.Sealer.SealMap(s.Desired))
 		was := rec.DependsOn
-		t.refers, rec.DependsOn = &was, slices.Clone(was) // until the update ends, it may use old and new dependencies
+		t.oldDependencies, rec.DependsOn = &was, slices.Clone(was) // until the update ends, it may use old and new dependencies
 		for _, d := range s.Refs {
 			if !slices.Contains(rec.DependsOn, d) {
 				rec.DependsOn = append(rec.DependsOn, d)
 			}
 		}
 	}
-	if end := t.runCalls(ctx, rec, calls); end != again {
+	if end := t.runCalls(ctx, rec, calls); end != proceed {
 		return end
 	}
 	t.dropMembers(rec, s.Desired)
@@ -73,7 +73,7 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 		rec.Incomplete, rec.Nonce = "", cmp.Or(s.Change(obs, nil).Own[resource.TagNonce], rec.Nonce)
 	}
 	rec.Status, rec.Intent = record.Made, rec.Intent.Settled()
-	if end := t.committed(after(ctx, rec.ID), rec, words.RunInSync.With().String()); end.ended() {
+	if end := t.save(uncancelled(ctx, rec.ID), rec, words.RunInSync.With().String()); end.ended() {
 		return end
 	}
 	t.publish(s.Desired, output)
@@ -108,11 +108,11 @@ func (t *task) runCalls(ctx context.Context, rec *record.Record, calls []resourc
 		if rec.Status == record.Made || rec.Status == record.Retired { // a retired one that is current again
 			rec.Status = record.Updating
 		}
-		if end := t.runCall(ctx, rec, c); end != again {
+		if end := t.runCall(ctx, rec, c); end != proceed {
 			return end
 		}
 	}
-	return again
+	return proceed
 }
 
 func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call) ending {
@@ -122,7 +122,7 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 		if end.ended() {
 			return end
 		}
-		err := t.changing(ctx, c.Name, func() (time.Time, bool) {
+		err := t.journaledCall(ctx, c.Name, func() (time.Time, bool) {
 			end = t.announce(ctx, rec, c.Name)
 			return rec.TouchedAt, !end.ended()
 		}, func(ctx context.Context) error { return t.sendCall(ctx, c) })
@@ -131,11 +131,11 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 			return end
 		}
 		if err == nil {
-			rec.InFlight, t.refers = nil, nil
+			rec.InFlight, t.oldDependencies = nil, nil
 			for _, d := range rec.DependsOn {
 				t.used.Store(d, t.env.Clock.Now())
 			}
-			return again
+			return proceed
 		}
 		if resource.Is(err, resource.NeedsReplacement) && len(t.fixed) == 0 {
 			return t.replaceInstead(ctx, rec, c)
@@ -146,11 +146,11 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 		}
 		rec.InFlight = nil
 		if end := retries.await(ctx, err); end.ended() {
-			if t.refers != nil {
-				rec.DependsOn = *t.refers
+			if t.oldDependencies != nil {
+				rec.DependsOn = *t.oldDependencies
 			}
-			if werr := t.journal.put(after(ctx, rec.ID), rec, record.StepCall(rec.ID, c.Name, "rejected"), err.Error()); werr != nil {
-				return t.notCommitted(werr)
+			if werr := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCall(rec.ID, c.Name, "rejected"), err.Error()); werr != nil {
+				return t.commitFailed(werr)
 			}
 			return end
 		}
@@ -160,16 +160,16 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 // replaceInstead records that the service refused an update in place. The replacement needs its own approval.
 func (t *task) replaceInstead(ctx context.Context, rec *record.Record, c resource.Call) ending {
 	rec.InFlight = nil
-	if t.refers != nil {
-		rec.DependsOn, t.refers = *t.refers, nil
+	if t.oldDependencies != nil {
+		rec.DependsOn, t.oldDependencies = *t.oldDependencies, nil
 	}
 	for _, p := range c.Params {
 		t.fixed = append(t.fixed, value.Path(p))
 	}
-	if err := t.journal.put(after(ctx, rec.ID), rec, record.StepCall(rec.ID, c.Name, "rejected"), string(resource.NeedsReplacement)); err != nil {
-		return t.notCommitted(err)
+	if err := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCall(rec.ID, c.Name, "rejected"), string(resource.NeedsReplacement)); err != nil {
+		return t.commitFailed(err)
 	}
-	return anew
+	return replan
 }
 
 // sendCall makes one journaled call.
@@ -177,7 +177,7 @@ func (t *task) sendCall(ctx context.Context, c resource.Call) error {
 	t.phase("sync", strings.TrimSpace(c.Name+" "+c.Detail), time.Time{})
 	began := t.env.Clock.Now()
 	err := c.Run(ctx)
-	t.called(c.Name, c.Detail, began, err)
+	t.emitCall(c.Name, c.Detail, began, err)
 	return err
 }
 
@@ -187,10 +187,10 @@ func (t *task) announce(ctx context.Context, rec *record.Record, call string) en
 	rec.TouchedAt = now
 	rec.InFlight = &record.InFlight{Call: call, Execution: t.hold.Execution, SentAt: now, Deadline: crash.Scale(t.provider.Schema().Deadlines.Call)}
 	if err := t.journal.put(ctx, rec, record.StepCall(rec.ID, call, "before"), ""); err != nil {
-		return t.notCommitted(err)
+		return t.commitFailed(err)
 	}
 	t.acted = true
-	return again
+	return proceed
 }
 
 // settle waits until the object is ready. It returns the outputs, and the read after the last call if there was one.
@@ -198,15 +198,15 @@ func (t *task) settle(ctx context.Context, s *plan.Subject, changed bool) (value
 	schema, rec := t.provider.Schema(), s.Record
 	switch {
 	case !changed && (!schema.Settles || s.Look.Obs.Ready):
-		return s.Look.Obs.Output, s.Look.Obs, again
+		return s.Look.Obs.Output, s.Look.Obs, proceed
 	case !schema.Settles && !outputsMove(schema):
-		return s.Look.Obs.Output, nil, again
+		return s.Look.Obs.Output, nil, proceed
 	}
 	obs, end := t.ready(ctx, rec)
 	if end.ended() {
 		return nil, nil, end
 	}
-	return schema.Conceal(obs.Output, s.Desired, rec.Params), obs, again
+	return schema.Conceal(obs.Output, s.Desired, rec.Params), obs, proceed
 }
 
 // outputsMove reports whether an update can change an output of the type.
@@ -220,7 +220,7 @@ func (t *task) ready(ctx context.Context, rec *record.Record) (*resource.Observa
 	for n := 1; ; n++ {
 		l := t.read(resource.Briefly(ctx), rec.Key)
 		if l.Err == nil && l.Obs != nil && l.Obs.Ready {
-			return l.Obs, again
+			return l.Obs, proceed
 		}
 		//seed:final-state
 		if l.Obs != nil && l.Obs.Failed {
@@ -231,7 +231,7 @@ func (t *task) ready(ctx context.Context, rec *record.Record) (*resource.Observa
 		}
 		t.phase("settle", notReady(l), deadline)
 		if err := t.journal.put(ctx, rec, record.StepSettle(rec.ID, n), notReady(l)); err != nil {
-			return nil, t.notCommitted(err)
+			return nil, t.commitFailed(err)
 		}
 		if !t.poll(ctx, n) {
 			return nil, ends(event.Skipped, words.RunStoppedUnready.With())
@@ -258,16 +258,16 @@ func notReady(l plan.Look) string {
 // replace creates the next generation, in the approved order.
 func (t *task) replace(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
 	if it.Order == plan.DeleteFirst {
-		return t.replaceInPlace(ctx, s, it)
+		return t.replaceDeleteFirst(ctx, s, it)
 	}
 	if waits := value.OfMap(s.Desired).Waits(); len(waits) > 0 {
 		return failed(words.RunMissingValue.With(waits))
 	}
-	if end := t.waitForPlace(ctx, s); end.ended() {
+	if end := t.awaitFreeKey(ctx, s); end.ended() {
 		return end
 	}
 	old := s.Record
-	_, over := t.siblings.alone(t.provider.Schema(), s.Desired)
+	_, over := t.siblings.lock(t.provider.Schema(), s.Desired)
 	defer over()
 	next, end := t.nextGeneration(ctx, s, it)
 	if end.ended() {
@@ -280,18 +280,18 @@ func (t *task) replace(ctx context.Context, s *plan.Subject, it *plan.Item) endi
 	next.Intent.Replaces = old.Gen
 	why := words.RunReplaced.With(it.Gen, it.Cause).String()
 	//seed:retire
-	return t.send(ctx, s, next, append(t.vacated(next, old), change{rec: old, step: record.StepRetired(old.ID, old.Gen), why: why})...)
+	return t.send(ctx, s, next, append(t.dropVacated(next, old), change{rec: old, step: record.StepRetired(old.ID, old.Gen), why: why})...)
 }
 
-// waitForPlace waits until a late delete of an old generation can no longer hit the new object's key.
-func (t *task) waitForPlace(ctx context.Context, s *plan.Subject) ending {
+// awaitFreeKey waits until a late delete of an old generation can no longer hit the new object's key.
+func (t *task) awaitFreeKey(ctx context.Context, s *plan.Subject) ending {
 	schema := t.provider.Schema()
 	claim := schema.ClaimNatural(t.stack.Scope, schema.Place(s.Desired))
 	if key, ok := schema.KeyOf(s.Desired, t.env.Cloud.Machine()); ok {
 		claim = schema.Claim(t.stack.Scope, key)
 	}
-	for _, old := range t.formerAt(claim, s.Record) {
-		until := later(visibleAgain(&old, schema), t.inFlightUntil(&old))
+	for _, old := range t.oldClaimants(claim, s.Record) {
+		until := later(windowEnd(&old, schema), t.inFlightUntil(&old))
 		if !until.After(t.env.Clock.Now()) {
 			continue
 		}
@@ -300,21 +300,21 @@ func (t *task) waitForPlace(ctx context.Context, s *plan.Subject) ending {
 			return ends(event.Skipped, words.RunStopped.With())
 		}
 	}
-	return again
+	return proceed
 }
 
-// vacated drops old generations that still claim the new key. A read has just found nothing there.
-func (t *task) vacated(next, now *record.Record) []change {
+// dropVacated drops old generations that still claim the new key. A read has just found nothing there.
+func (t *task) dropVacated(next, now *record.Record) []change {
 	var out []change
-	for _, old := range t.formerAt(next.Claim, now) {
-		out = append(out, t.dropping(&old, words.RunVacated.With(next.Gen).String()))
+	for _, old := range t.oldClaimants(next.Claim, now) {
+		out = append(out, t.dropChange(&old, words.RunVacated.With(next.Gen).String()))
 	}
 	return out
 }
 
-// formerAt returns the replaced generations that have the claim.
-func (t *task) formerAt(claim string, now *record.Record) []record.Record {
-	return slices.DeleteFunc(t.journal.leftOver(t.planned.ID), func(r record.Record) bool { return claim == "" || r.Claim != claim || r.Gen == now.Gen })
+// oldClaimants returns the replaced generations that have the claim.
+func (t *task) oldClaimants(claim string, now *record.Record) []record.Record {
+	return slices.DeleteFunc(t.journal.replacedGenerations(t.planned.ID), func(r record.Record) bool { return claim == "" || r.Claim != claim || r.Gen == now.Gen })
 }
 
 // nextGeneration checks that the new key is free (S5) and returns the new record. It updates s to the new name.
@@ -323,11 +323,11 @@ func (t *task) nextGeneration(ctx context.Context, s *plan.Subject, it *plan.Ite
 		s.Name = it.Name
 		s.Desired = s.Desired.With(t.provider.Schema().Name.Param, value.Of(it.Name))
 	}
-	if end := t.lookFirst(ctx, s); end.ended() {
+	if end := t.preflight(ctx, s); end.ended() {
 		return nil, end
 	}
 	for _, c := range s.Look.Ours {
-		known, err := s.Explained(ctx, t.lookEnv(), &c.Observation)
+		known, err := s.Explained(ctx, t.planEnv(), &c.Observation)
 		if err != nil {
 			return nil, failed(err)
 		}
@@ -335,13 +335,13 @@ func (t *task) nextGeneration(ctx context.Context, s *plan.Subject, it *plan.Ite
 			return nil, ends(event.Blocked, words.RunUnknownSuccessor.With(t.provider.Schema().Physical(c.Key), resource.TagResource))
 		}
 	}
-	return t.newRecord(s, it.Gen), again
+	return t.newRecord(s, it.Gen), proceed
 }
 
-// replaceInPlace deletes first. One transaction drops the old record and writes the new one (S22).
-func (t *task) replaceInPlace(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
+// replaceDeleteFirst deletes first. One transaction drops the old record and writes the new one (S22).
+func (t *task) replaceDeleteFirst(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
 	old := s.Record
-	visible := visibleAgain(old, t.provider.Schema())
+	visible := windowEnd(old, t.provider.Schema())
 	if _, end := t.sendDelete(ctx, s); end.ended() {
 		return end
 	}
@@ -353,5 +353,5 @@ func (t *task) replaceInPlace(ctx context.Context, s *plan.Subject, it *plan.Ite
 		return end
 	}
 	next.Intent.DeleteFirst, next.Intent.Replaces = true, old.Gen
-	return t.send(ctx, s, next, t.dropping(old, words.RunDeletedFirst.With(it.Gen).String()))
+	return t.send(ctx, s, next, t.dropChange(old, words.RunDeletedFirst.With(it.Gen).String()))
 }

@@ -82,22 +82,22 @@ func later(a, b time.Time) time.Time {
 	return b
 }
 
-// waitOut waits for the deadline of an earlier run's unanswered call (S33).
-func (t *task) waitOut(ctx context.Context) ending {
+// awaitEarlierCall waits for the deadline of an earlier run's unanswered call (S33).
+func (t *task) awaitEarlierCall(ctx context.Context) ending {
 	rec := t.record()
 	if rec == nil {
-		return again
+		return proceed
 	}
 	until := t.inFlightUntil(rec)
 	//seed:takeover-wait
 	if !until.After(t.env.Clock.Now()) {
-		return again
+		return proceed
 	}
 	t.phase("wait", words.RunDeadRunsCall.With().String(), until)
 	if err := t.env.Clock.Sleep(ctx, until.Sub(t.env.Clock.Now())); err != nil {
 		return ends(event.Skipped, words.RunStopped.With())
 	}
-	return again
+	return proceed
 }
 
 // waits returns when earlier runs' calls on the records are over, or zero if they already are.

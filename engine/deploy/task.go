@@ -21,19 +21,19 @@ import (
 
 // shared is the state that all tasks of a run share.
 type shared struct {
-	env     Env
-	stack   record.StackID
-	stores  []string // our store ID and its ancestors
-	again   []string // arguments of the command to suggest next; may be nil
-	hold    record.Hold
-	journal *journal
-	out     *emitter
-	halt    *halt
-	known   *plan.Known
-	nests   *plan.Nests
-	atStart *plan.State
-	hosts   map[string]record.Owner // of earlier runs; see loadHosts
-	places  chan struct{}           // one slot for each of --parallel
+	env        Env
+	stack      record.StackID
+	stores     []string // our store ID and its ancestors
+	resumeArgs []string // arguments of the command to suggest next; may be nil
+	hold       record.Hold
+	journal    *journal
+	out        *emitter
+	halt       *halt
+	known      *plan.Known
+	nests      *plan.Nests
+	atStart    *plan.State
+	hosts      map[string]record.Owner // of earlier runs; see loadHosts
+	slots      chan struct{}           // one slot for each of --parallel
 
 	siblings siblings
 	turns    sync.Map // shared object → *sync.Mutex
@@ -67,14 +67,14 @@ type task struct {
 	// follows lists the allowed actions of a task that has no plan item: an old generation's removal, or a recovery.
 	follows []plan.Action
 
-	came     plan.Action   // the first action after a planned wait
-	asked    []string      // params that the template changed, found after a wait
-	acted    bool          // this run has changed the resource or its record
-	refers   *[]record.Ref // dependencies to restore if no call of the update is executed
-	fixed    []value.Path  // fields that the service refused to change in place
-	cameBack bool          // the read after the delete found another object at the key
-	attempts int
-	polls    int // reads that did not show the new object yet
+	afterWait       plan.Action   // the first action after a planned wait
+	asked           []string      // params that the template changed, found after a wait
+	acted           bool          // this run has changed the resource or its record
+	oldDependencies *[]record.Ref // dependencies to restore if no call of the update is executed
+	fixed           []value.Path  // fields that the service refused to change in place
+	cameBack        bool          // the read after the delete found another object at the key
+	attempts        int
+	polls           int // reads that did not show the new object yet
 
 	release  func()           // lets dependents start; nil where they wait for the task's end
 	lastRead *plan.Prefetched // a read that the next round need not repeat
@@ -88,10 +88,11 @@ type ending struct {
 
 func (e ending) ended() bool { return e.result != "" }
 
-var again = ending{}
+// proceed lets the task continue.
+var proceed = ending{}
 
-// anew skips an update's remaining calls and starts the next round.
-var anew = ending{reason: "decided anew"}
+// replan skips an update's remaining calls and starts the next round.
+var replan = ending{reason: "decided anew"}
 
 func done(reason string) ending { return ending{event.Done, reason} }
 
@@ -123,7 +124,7 @@ const maxRounds = 24
 func (t *task) reconcile(ctx context.Context) ItemResult {
 	ctx = crash.With(ctx, t.planned.ID)
 	for round := range maxRounds {
-		if end := t.mayGoOn(ctx, round); end.ended() {
+		if end := t.mayContinue(ctx, round); end.ended() {
 			return t.end(end)
 		}
 		//seed:record-gone
@@ -141,18 +142,18 @@ func (t *task) reconcile(ctx context.Context) ItemResult {
 			}
 			continue
 		}
-		if end := t.settleVerdict(ctx, &s, &it); end.ended() {
+		if end := t.applyVerdict(ctx, &s, &it); end.ended() {
 			return t.end(end)
 		}
 		if end := t.permit(&it); end.ended() {
 			return t.end(end)
 		}
-		if t.came == "" && it.Action != plan.Wait && it.Action != plan.Noop {
-			t.came = it.Action
+		if t.afterWait == "" && it.Action != plan.Wait && it.Action != plan.Noop {
+			t.afterWait = it.Action
 		}
 		act := steps[it.Action]
 		if s.Void != nil && it.CanRun() && it.Action != plan.Wait {
-			act = (*task).goBack
+			act = (*task).dropUnwanted
 		}
 		if end := act(t, ctx, &s, &it); end.ended() {
 			return t.end(end)
@@ -161,8 +162,8 @@ func (t *task) reconcile(ctx context.Context) ItemResult {
 	return t.end(failed(words.RunKeepsChanging.With(maxRounds)))
 }
 
-// mayGoOn ends a task if the run is stopping, and waits for an earlier run's call before the first round.
-func (t *task) mayGoOn(ctx context.Context, round int) ending {
+// mayContinue ends a task if the run is stopping, and waits for an earlier run's call before the first round.
+func (t *task) mayContinue(ctx context.Context, round int) ending {
 	if err := t.halt.stopped(); err != nil {
 		return ending{event.Skipped, err.Error()}
 	}
@@ -173,9 +174,9 @@ func (t *task) mayGoOn(ctx context.Context, round int) ending {
 		return ends(event.Skipped, words.RunNotStarted.With(words.Stopping(why)))
 	}
 	if round == 0 {
-		return t.waitOut(ctx)
+		return t.awaitEarlierCall(ctx)
 	}
-	return again
+	return proceed
 }
 
 func (t *task) record() *record.Record {
@@ -192,7 +193,7 @@ func (t *task) observe(ctx context.Context) (plan.Subject, error) {
 		ID: t.planned.ID, Provider: t.provider, Stores: t.stores, Sealer: t.env.Sealer, Now: t.env.Clock.Now(),
 		Stack: t.stack, Flags: t.env.Flags, Record: rec, LastGen: t.journal.lastGen(t.planned.ID), Preflight: true,
 		NewName: t.newName, Adopt: t.adopt, Fixed: t.fixed, State: t.atStart,
-		Retired: t.journal.leftOver(t.planned.ID),
+		Retired: t.journal.replacedGenerations(t.planned.ID),
 	}
 	if c := t.journal.current(t.planned.ID); c != nil && rec != nil {
 		s.Current = c.Gen == rec.Gen
@@ -211,28 +212,28 @@ func (t *task) observe(ctx context.Context) (plan.Subject, error) {
 		s.Wanted, s.Desired, s.Generated, s.Name = true, res.Desired, res.Generated, res.Name
 		s.DependsOn, s.Policies, s.Refs = t.wanted.dependsOn, t.wanted.policies, t.refs(t.wanted.dependsOn)
 	}
-	s.Inside = t.nests.Kept(rec, t.journal.all, t.journal.givenUp, func(string) bool { return false }) // what is replaced is retired by now
+	s.Inside = t.nests.Kept(rec, t.journal.all, t.journal.tombstones, func(string) bool { return false }) // what is replaced is retired by now
 	if t.decision != nil {
 		s.Entered = t.decision.Entered
 	}
 	t.phase("look", "", time.Time{})
 	s.Prefetched, t.lastRead = t.lastRead, nil
-	err := t.look(ctx, &s)
+	err := t.refresh(ctx, &s)
 	broken := s.Look.Obs != nil && s.Look.Obs.Failed && t.planned.Incomplete != "" && !t.acted // a new one that fails too is kept
 	s.Remake = rec != nil && (rec.Incomplete != "" || broken) && slices.Contains(t.grants, plan.GrantDeleteFirst)
 	t.drainExpired(s.Look.Err)
 	if s.Void != nil {
-		s.Inside = t.nests.Kept(s.Record, t.journal.all, t.journal.givenUp, func(string) bool { return false })
+		s.Inside = t.nests.Kept(s.Record, t.journal.all, t.journal.tombstones, func(string) bool { return false })
 	}
 	return s, err
 }
 
-// look reads the object. It retries while reads lag: they show a new object without its parts, or a deleted one (S44).
-func (t *task) look(ctx context.Context, s *plan.Subject) (err error) {
+// refresh reads the object. It retries while reads lag: they show a new object without its parts, or a deleted one (S44).
+func (t *task) refresh(ctx context.Context, s *plan.Subject) (err error) {
 	asked, retries := *s, &retrier{t: t, rec: s.Record}
 	for n := 0; ; n++ {
 		s.Now, s.DeleteLags = t.env.Clock.Now(), false
-		t.call(func() { err = plan.Observe(ctx, t.lookEnv(), s) })
+		t.call(func() { err = plan.Observe(ctx, t.planEnv(), s) })
 		partial := asked.Record != nil && resource.Is(s.Look.Err, resource.NotReady) && retries.recent(asked.Record.TouchedAt)
 		switch {
 		case err != nil:
@@ -251,7 +252,7 @@ func (t *task) look(ctx context.Context, s *plan.Subject) (err error) {
 	}
 }
 
-func (t *shared) lookEnv() plan.Env {
+func (t *shared) planEnv() plan.Env {
 	return plan.Env{Store: t.env.Store, Cloud: t.env.Cloud, Sealer: t.env.Sealer, Now: t.env.Clock.Now, Flags: t.env.Flags}
 }
 
@@ -265,58 +266,58 @@ func (t *task) refs(ids []string) []record.Ref {
 	return out
 }
 
-// settleVerdict applies the user's decision or the automatic choice (S19) to an uncertain record.
-func (t *task) settleVerdict(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
+// applyVerdict applies the user's decision or the automatic choice (S19) to an uncertain record.
+func (t *task) applyVerdict(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
 	f := s.Finding
 	if f == nil {
-		return again
+		return proceed
 	}
 	if d := t.decision; d != nil {
 		t.decision = nil
-		return t.decided(ctx, s, it, d)
+		return t.applyDecision(ctx, s, it, d)
 	}
 	if it.Action == plan.Blocked {
-		t.judged(f, "", "")
-		return again
+		t.emitVerdict(f, "", "")
+		return proceed
 	}
 	//seed:verdict-gone
 	if f.Verdict == recovery.VerdictGone { // the plan creates it again or drops its record
-		t.judged(f, "", "")
+		t.emitVerdict(f, "", "")
 		if t.follows != nil {
 			return ends(event.Done, words.RunNothingToRecover.With(f.Summary))
 		}
-		return again
+		return proceed
 	}
 	if !f.Auto || !t.auto {
-		t.judged(f, "", "")
+		t.emitVerdict(f, "", "")
 		return ending{event.Unsure, cmp.Or(f.Summary, string(f.Verdict))}
 	}
 	switch {
 	case f.Default == record.Wait:
-		t.judged(f, record.Wait, "")
+		t.emitVerdict(f, record.Wait, "")
 	case f.Default == record.Retry && it.Action != plan.Create:
-		t.judged(f, "", "") // a removal never retries a create
+		t.emitVerdict(f, "", "") // a removal never retries a create
 	default:
-		t.judged(f, f.Default, "beyond doubt")
+		t.emitVerdict(f, f.Default, "beyond doubt")
 	}
 	if c := f.Target(); c != nil {
 		//seed:target
 		return t.choose(f, c.Physical)
 	}
-	return again
+	return proceed
 }
 
-// decided applies the user's decision, unless its facts have changed (S17).
-func (t *task) decided(ctx context.Context, s *plan.Subject, it *plan.Item, d *record.Decision) ending {
+// applyDecision applies the user's decision, unless its facts have changed (S17).
+func (t *task) applyDecision(ctx context.Context, s *plan.Subject, it *plan.Item, d *record.Decision) ending {
 	f := s.Finding
 	//seed:decision-facts
 	if d.Rev != f.Rev || d.Facts != f.Facts || d.Verdict != string(f.Verdict) {
-		return ends(event.Stale, words.RunDecisionVoid.With(words.Choice(string(d.Choice)), movedWords(movedSince(d, f)), f.Summary))
+		return ends(event.Stale, words.RunDecisionVoid.With(words.Choice(string(d.Choice)), listChanges(changesSince(d, f)), f.Summary))
 	}
 	if _, ok := f.Option(d.Choice, d.Physical); !ok {
 		return ends(event.Blocked, words.RunNotOffered.With(words.Choice(string(d.Choice)), words.Verdict(string(f.Verdict))))
 	}
-	t.judged(f, d.Choice, "decided by "+d.Who)
+	t.emitVerdict(f, d.Choice, "decided by "+d.Who)
 	it.Reason, it.Needs = "", nil
 	switch d.Choice {
 	case record.Reclaim, record.GoOn:
@@ -339,7 +340,7 @@ func (t *task) decided(ctx context.Context, s *plan.Subject, it *plan.Item, d *r
 	default:
 		return ends(event.Unsure, words.RunLeftAlone.With(f.Summary))
 	}
-	return again
+	return proceed
 }
 
 // choose removes all other candidates from the finding.
@@ -354,14 +355,14 @@ func (t *task) choose(f *recovery.Finding, physical string) ending {
 		return ends(event.Blocked, words.RunChooseOne.With(t.planned.ID))
 	}
 	f.Candidates = kept
-	return again
+	return proceed
 }
 
 // permit ends the task if the action goes beyond what was approved.
 func (t *task) permit(it *plan.Item) ending {
 	switch it.Action {
 	case plan.Noop, plan.Blocked, plan.Wait:
-		return again
+		return proceed
 	}
 	if end := fits(it); end.ended() {
 		return end
@@ -369,7 +370,7 @@ func (t *task) permit(it *plan.Item) ending {
 	if t.follows != nil {
 		return t.permitFollowing(it)
 	}
-	if t.planned.Action == plan.Wait && !t.sameOrLess(it) {
+	if t.planned.Action == plan.Wait && !t.withinPlan(it) {
 		return ends(event.Stale, words.RunUnplannedAfterWait.With(it.Detail))
 	}
 	if it.Action == plan.Adopt && t.acted { // the approval was for one object only
@@ -387,10 +388,10 @@ func (t *task) permit(it *plan.Item) ending {
 	if len(missing) > 0 {
 		return notApproved(it, missing)
 	}
-	if t.acted || t.sameOrLess(it) {
+	if t.acted || t.withinPlan(it) {
 		return t.permitFields(it)
 	}
-	return ends(event.Stale, words.RunPlanOutdated.With(movedWords(plan.Moved(t.planned, it))))
+	return ends(event.Stale, words.RunPlanOutdated.With(listChanges(plan.Moved(t.planned, it))))
 }
 
 // maxParams limits a resource's params, in bytes of JSON. A record has up to three copies and must fit into 1 MiB (S8).
@@ -401,7 +402,7 @@ func fits(it *plan.Item) ending {
 	switch it.Action {
 	case plan.Create, plan.Update, plan.Replace:
 	default:
-		return again
+		return proceed
 	}
 	size, err := record.Size(it.Desired)
 	if err != nil {
@@ -410,20 +411,20 @@ func fits(it *plan.Item) ending {
 	if size > maxParams {
 		return failed(words.RunTooLarge.With(size, maxParams))
 	}
-	return again
+	return proceed
 }
 
 // permitFollowing limits a task without a plan item. A recovery only retries creates, and never makes a doubtful or lossy update.
 func (t *task) permitFollowing(it *plan.Item) ending {
 	doubted := it.Action == plan.Update && (slices.Contains(it.Needs, plan.GrantPresumed) || it.Loss != "")
 	if slices.Contains(t.follows, it.Action) && (it.Action != plan.Create || it.Finding != nil) && !doubted {
-		return again
+		return proceed
 	}
 	return ends(event.Done, words.RunLeftForPlan.With(it.Detail))
 }
 
-// sameOrLess reports whether the run's first decision stays within the plan.
-func (t *task) sameOrLess(it *plan.Item) bool {
+// withinPlan reports whether the run's first decision stays within the plan.
+func (t *task) withinPlan(it *plan.Item) bool {
 	p := t.planned
 	switch {
 	case p.Action == plan.Wait:
@@ -441,7 +442,7 @@ func (t *task) sameOrLess(it *plan.Item) bool {
 func (t *task) permitFields(it *plan.Item) ending {
 	switch t.planned.Action {
 	case plan.Create, plan.Replace:
-		return again
+		return proceed
 	case plan.Wait:
 		return t.permitAfterWait(it)
 	}
@@ -466,14 +467,14 @@ func (t *task) permitFields(it *plan.Item) ending {
 			return ends(event.Stale, words.RunFieldChanged.With(w))
 		}
 	}
-	return again
+	return proceed
 }
 
 // permitAfterWait allows only the template's changes after a planned wait. The plan could not show drift, so that needs a new plan.
 func (t *task) permitAfterWait(it *plan.Item) ending {
 	//seed:after-wait
 	if t.planned.Status != record.Made {
-		return again
+		return proceed
 	}
 	for _, f := range it.Fields {
 		if f.Immutable || f.Verdict != diff.Differs || slices.Contains(t.asked, f.Path.Top()) {
@@ -484,7 +485,7 @@ func (t *task) permitAfterWait(it *plan.Item) ending {
 		}
 		t.asked = append(t.asked, f.Path.Top())
 	}
-	return again
+	return proceed
 }
 
 // notApproved ends a task that lacks approvals, and names the flags that give them.
@@ -506,19 +507,19 @@ func (t *task) blocked(_ context.Context, s *plan.Subject, it *plan.Item) ending
 	return ending{event.Blocked, it.Detail}
 }
 
-// leastWait is a second, the resolution of a service's Date. In crash tests, maxRounds waits still add up to more than that.
-func leastWait() time.Duration { return max(crash.Scale(time.Second), 100*time.Millisecond) }
+// minWait is a second, the resolution of a service's Date. In crash tests, maxRounds waits still add up to more than that.
+func minWait() time.Duration { return max(crash.Scale(time.Second), 100*time.Millisecond) }
 
 // wait sleeps until the resource can be judged again.
 func (t *task) wait(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
 	if f := s.Finding; f != nil && f.Request != "" {
 		return t.await(ctx, f.Request)
 	}
-	until := t.env.Clock.Now().Add(leastWait())
+	until := t.env.Clock.Now().Add(minWait())
 	if f := s.Finding; f != nil {
 		until = later(until, f.Until)
 	} else if r := s.Record; r != nil && s.Finding == nil {
-		until = later(until, visibleAgain(r, t.provider.Schema()))
+		until = later(until, windowEnd(r, t.provider.Schema()))
 	}
 	t.phase("wait", it.Detail, until)
 	if t.acted && s.Finding == nil { // a new object mostly shows long before its window ends
@@ -528,7 +529,7 @@ func (t *task) wait(ctx context.Context, s *plan.Subject, it *plan.Item) ending 
 	if err := t.env.Clock.Sleep(ctx, until.Sub(t.env.Clock.Now())); err != nil {
 		return ends(event.Unsure, words.RunStoppedWaiting.With(it.Detail))
 	}
-	return again
+	return proceed
 }
 
 // unchanged ends a task that has nothing left to do.
@@ -548,7 +549,7 @@ func (t *task) phase(name, detail string, until time.Time) {
 	t.out.emit(event.Phase{ID: t.planned.ID, Gen: t.planned.Gen, Phase: name, Detail: detail, Until: until})
 }
 
-func (t *task) judged(f *recovery.Finding, c record.Choice, by string) {
+func (t *task) emitVerdict(f *recovery.Finding, c record.Choice, by string) {
 	if c != "" {
 		t.choice = c
 	}
@@ -566,7 +567,7 @@ func (t *task) end(e ending) ItemResult {
 	case t.recovers:
 		r.Action = cmp.Or(string(t.choice), recoverVerb)
 	case t.planned.Action == plan.Wait:
-		r.Action = string(cmp.Or(t.came, plan.Wait))
+		r.Action = string(cmp.Or(t.afterWait, plan.Wait))
 	}
 	if rec := t.record(); rec != nil && rec.Physical != "" {
 		r.Physical, r.Gen = rec.Physical, rec.Gen

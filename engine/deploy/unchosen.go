@@ -16,9 +16,9 @@ func (t *task) keepUnchosen(ctx context.Context) ending {
 	d := t.decision
 	if d == nil || d.Choice != record.Reclaim || d.Physical == "" ||
 		d.Verdict != string(recovery.VerdictAmbiguous) && d.Verdict != string(recovery.VerdictOtherAttempt) || !t.provider.Schema().Taggable() {
-		return again
+		return proceed
 	}
-	if end := t.mayGoOn(ctx, 0); end.ended() {
+	if end := t.mayContinue(ctx, 0); end.ended() {
 		return end
 	}
 	s, err := t.observe(ctx)
@@ -30,10 +30,10 @@ func (t *task) keepUnchosen(ctx context.Context) ending {
 		return ending{event.Unsure, f.Summary}
 	}
 	if f == nil || f.Rev != d.Rev || f.Facts != d.Facts {
-		return again // reconcile reports the void decision
+		return proceed // reconcile reports the void decision
 	}
 	if _, offered := f.Option(d.Choice, d.Physical); !offered {
-		return again
+		return proceed
 	}
 	for _, c := range f.Candidates {
 		nonce := c.Owner[resource.TagNonce]
@@ -44,15 +44,15 @@ func (t *task) keepUnchosen(ctx context.Context) ending {
 		tomb := record.Tombstone{Stack: t.stack, ID: f.ID, Type: f.Type, Nonces: []string{}, Key: c.Observation.Key, Identity: c.Identity,
 			Nonce: nonce, Why: "not chosen", Who: d.Who, At: t.env.Clock.Now().UTC()}
 		if err := t.journal.addTombstone(ctx, tomb, t.step(record.StepPersist(f.ID)+":unchosen", c.Physical)); err != nil {
-			return t.unwritten(err)
+			return t.writeFailed(err)
 		}
 	}
-	return again
+	return proceed
 }
 
 // addTombstone writes a tombstone unless its object has one. It gets its own generation, so that --gen can name it.
 func (j *journal) addTombstone(ctx context.Context, tomb record.Tombstone, step record.Step) error {
-	if slices.ContainsFunc(j.givenUp(), func(t record.Tombstone) bool { return t.ID == tomb.ID && t.Key.Equal(tomb.Key) }) {
+	if slices.ContainsFunc(j.tombstones(), func(t record.Tombstone) bool { return t.ID == tomb.ID && t.Key.Equal(tomb.Key) }) {
 		return nil
 	}
 	tomb.Gen = j.lastGen(tomb.ID) + 1

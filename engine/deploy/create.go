@@ -29,7 +29,7 @@ func (t *task) create(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 		return failed(words.RunMissingValue.With(waits))
 	}
 	rec := s.Record
-	first, end := t.siblings.alone(t.provider.Schema(), s.Desired)
+	first, end := t.siblings.lock(t.provider.Schema(), s.Desired)
 	defer end()
 	if plan.NeedsVerdict(rec, t.provider.Schema()) && s.Finding.Verdict != recovery.VerdictGone {
 		return t.retry(ctx, s)
@@ -39,23 +39,23 @@ func (t *task) create(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 	}
 	if rec == nil {
 		if !first { // the earlier read did not show the sibling
-			if end := t.lookFirst(ctx, s); end.ended() {
+			if end := t.preflight(ctx, s); end.ended() {
 				return end
 			}
 		}
-		return t.send(ctx, s, t.newRecord(s, it.Gen), t.instead(s)...)
+		return t.send(ctx, s, t.newRecord(s, it.Gen), t.dropGone(s)...)
 	}
 	if t.acted && rec.CreatedBy == t.hold.Execution && !rec.AckedAt.IsZero() {
 		return failed(words.RunNeverVisible.With(rec.Physical))
 	}
-	if end := t.waitForPlace(ctx, s); end.ended() {
+	if end := t.awaitFreeKey(ctx, s); end.ended() {
 		return end
 	}
-	if end := t.lookFirst(ctx, s); end.ended() {
+	if end := t.preflight(ctx, s); end.ended() {
 		return end
 	}
 	next := t.newRecord(s, it.Gen)
-	return t.send(ctx, s, next, append(t.vacated(next, rec), t.dropping(rec, words.RunGoneSince.With().String()))...)
+	return t.send(ctx, s, next, append(t.dropVacated(next, rec), t.dropChange(rec, words.RunGoneSince.With().String()))...)
 }
 
 // equalCreate returns the ID of an unresolved create with equal params, or "" (S13).
@@ -71,11 +71,11 @@ func (t *task) equalCreate(desired value.Map) string {
 	return ""
 }
 
-// lookFirst reads the new object's key into s.Look, and blocks if something is there (S5).
-func (t *task) lookFirst(ctx context.Context, s *plan.Subject) ending {
+// preflight reads the new object's key into s.Look, and blocks if something is there (S5).
+func (t *task) preflight(ctx context.Context, s *plan.Subject) ending {
 	look := *s
 	look.Record, look.Adopt = nil, nil
-	if err := t.look(ctx, &look); err != nil {
+	if err := t.refresh(ctx, &look); err != nil {
 		return failed(err)
 	}
 	s.Look = look.Look
@@ -86,12 +86,12 @@ func (t *task) lookFirst(ctx context.Context, s *plan.Subject) ending {
 		physical := t.provider.Schema().Physical(look.Look.Obs.Key)
 		return ends(event.Blocked, words.RunNameTaken.With(physical))
 	}
-	return again
+	return proceed
 }
 
-// dropping is the change that drops a record together with the start of its successor.
-func (t *task) dropping(rec *record.Record, why string) change {
-	return change{rec: rec, drop: true, tomb: t.remains(rec), step: record.StepPersist(rec.ID) + ":dropped", why: why}
+// dropChange is the change that drops a record together with the start of its successor.
+func (t *task) dropChange(rec *record.Record, why string) change {
+	return change{rec: rec, drop: true, tomb: t.lateCreateTombstone(rec), step: record.StepPersist(rec.ID) + ":dropped", why: why}
 }
 
 // newRecord returns the record that must be stored before a create is sent (S6).
@@ -166,7 +166,7 @@ func (t *task) retry(ctx context.Context, s *plan.Subject) ending {
 		value.DigestMap(rec.Intent.Params) == value.DigestMap(t.env.Sealer.SealMap(s.Desired))
 	if !same {
 		rec.Former = append(slices.Clone(rec.Former), *rec.Intent)
-		if end := t.lookFirst(ctx, s); end.ended() {
+		if end := t.preflight(ctx, s); end.ended() {
 			return end
 		}
 		if c := t.appeared(s.Finding, s.Look.Ours); c != "" {
@@ -194,7 +194,7 @@ func (t *task) replay(ctx context.Context, s *plan.Subject) ending {
 	if end := t.send(ctx, &first, s.Record); end.result != event.Done {
 		return end
 	}
-	return again
+	return proceed
 }
 
 // appeared returns an object with our tags that the finding missed. The earlier request may have created it.
@@ -218,8 +218,8 @@ func (t *task) send(ctx context.Context, s *plan.Subject, rec *record.Record, wi
 		}
 		var created resource.Created
 		var committed error
-		err := t.changing(ctx, t.provider.Schema().CreateCall(), func() (time.Time, bool) {
-			at := t.goingOut(rec)
+		err := t.journaledCall(ctx, t.provider.Schema().CreateCall(), func() (time.Time, bool) {
+			at := t.addAttempt(rec)
 			//seed:record-create
 			committed = t.journal.commit(ctx, append(with, change{rec: rec, step: record.StepCreating(rec.ID, rec.Gen)})...)
 			return at, committed == nil
@@ -229,21 +229,21 @@ func (t *task) send(ctx context.Context, s *plan.Subject, rec *record.Record, wi
 		})
 		release()
 		if committed != nil {
-			return t.notCommitted(committed)
+			return t.commitFailed(committed)
 		}
 		with, t.acted = nil, true
 		if outcomeOf(err) != record.Refused {
 			t.attempts++
 		}
-		end, retry := t.answered(ctx, s, rec, created, err, retries)
+		end, retry := t.recordAnswer(ctx, s, rec, created, err, retries)
 		if !retry || !retries.pause(ctx, err) {
 			return end
 		}
 	}
 }
 
-// goingOut appends a new attempt and returns its time.
-func (t *task) goingOut(rec *record.Record) time.Time {
+// addAttempt appends a new attempt and returns its time.
+func (t *task) addAttempt(rec *record.Record) time.Time {
 	now := t.env.Clock.Now().UTC()
 	rec.Intent.Attempts = append(slices.Clone(rec.Intent.Attempts), record.Attempt{
 		N: len(rec.Intent.Attempts) + 1, Execution: t.hold.Execution, SentAt: now, Outcome: record.Going})
@@ -251,7 +251,7 @@ func (t *task) goingOut(rec *record.Record) time.Time {
 	return now
 }
 
-func (t *task) notCommitted(err error) ending {
+func (t *task) commitFailed(err error) ending {
 	if c, ok := errors.AsType[*record.ClaimedError](err); ok {
 		return ends(event.Blocked, words.RunNameShared.With(c))
 	}
@@ -272,7 +272,7 @@ func (t *task) callCreate(ctx context.Context, s *plan.Subject, rec *record.Reco
 	//seed:token
 	c.Accepted = t.accepted(ctx, rec)
 	created, err := t.provider.Create(ctx, c)
-	t.called(t.provider.Schema().CreateCall(), "", began, err)
+	t.emitCall(t.provider.Schema().CreateCall(), "", began, err)
 	return created, err
 }
 
@@ -281,8 +281,8 @@ func (t *task) tags(nonce string) resource.Tags {
 	return recovery.Marks(t.stores[0], t.stack, t.planned.ID, nonce)
 }
 
-// called emits the result of a changing call.
-func (t *task) called(call, detail string, began time.Time, err error) {
+// emitCall emits the result of a changing call.
+func (t *task) emitCall(call, detail string, began time.Time, err error) {
 	t.drainExpired(err)
 	c := event.Called{ID: t.planned.ID, Gen: t.planned.Gen, Call: call, Detail: detail, Outcome: "ok", Took: t.env.Clock.Now().Sub(began)}
 	if err != nil {
@@ -302,8 +302,8 @@ func (s *shared) drainExpired(err error) {
 	}
 }
 
-// answered commits an attempt's outcome, and reports whether to retry it.
-func (t *task) answered(ctx context.Context, s *plan.Subject, rec *record.Record, created resource.Created, err error, retries *retrier) (end ending, retry bool) {
+// recordAnswer commits an attempt's outcome, and reports whether to retry it.
+func (t *task) recordAnswer(ctx context.Context, s *plan.Subject, rec *record.Record, created resource.Created, err error, retries *retrier) (end ending, retry bool) {
 	if err == nil || created.Incomplete != "" && len(created.Key) > 0 {
 		if key := orKey(created.Key, rec.Intent.Key); len(key) > 0 {
 			created.Key = key
@@ -319,7 +319,7 @@ func (t *task) answered(ctx context.Context, s *plan.Subject, rec *record.Record
 	}
 	last.Spent = last.Request != "" && last.Outcome != record.Unsure || last.Outcome == record.Refused && resource.Is(err, resource.Rejected)
 	detail := words.RunTry.With(last.N, last.Outcome, last.Code).String()
-	if werr := t.journal.put(after(ctx, rec.ID), rec, record.StepCreating(rec.ID, rec.Gen), detail); werr != nil {
+	if werr := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCreating(rec.ID, rec.Gen), detail); werr != nil {
 		return ending{event.Unsure, werr.Error()}, false
 	}
 	switch {
@@ -327,9 +327,9 @@ func (t *task) answered(ctx context.Context, s *plan.Subject, rec *record.Record
 		return ends(event.Unsure, words.RunStoppedCreating.With()), false
 	case last.Outcome != record.Refused:
 		//seed:read-before-retry
-		return again, false
+		return proceed, false
 	}
-	end, retry = failed(err), retries.worth(err)
+	end, retry = failed(err), retries.shouldRetry(err)
 	if retry && last.Spent { // the same token would return the same error
 		t.renew(rec, s.Desired)
 	}
@@ -379,11 +379,11 @@ func (t *task) acknowledge(ctx context.Context, s *plan.Subject, rec *record.Rec
 	//seed:acknowledge
 	trusted := conclusive(schema, rec)
 	applied := trusted && len(created.Unsent) == 0
-	whole := applied && answers(schema, created.Output)
+	whole := applied && hasAllOutputs(schema, created.Output)
 	if whole {
 		rec.Status, rec.Pending, rec.Intent = record.Made, nil, rec.Intent.Settled()
 	}
-	if err := t.journal.put(after(ctx, rec.ID), rec, record.StepPersist(rec.ID), words.RunAccepted.With().String()); err != nil {
+	if err := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepPersist(rec.ID), words.RunAccepted.With().String()); err != nil {
 		t.keepEvidence(ctx, rec, err)
 		return ends(event.Unsure, words.RunCreateNotRecorded.With(err))
 	}
@@ -395,14 +395,14 @@ func (t *task) acknowledge(ctx context.Context, s *plan.Subject, rec *record.Rec
 	case applied: // only a read for the other outputs is left
 		t.publish(s.Desired, created.Output)
 		t.releaseDependents()
-	case trusted && !schema.Tokened() && created.Identity.UniqueID != "" && answers(schema, created.Output) && !outputsMove(schema):
+	case trusted && !schema.Tokened() && created.Identity.UniqueID != "" && hasAllOutputs(schema, created.Output) && !outputsMove(schema):
 		return t.sendRest(ctx, s, rec, created)
 	case rec.Incomplete != "":
 		return t.leaveHalfMade(ctx, rec, rec.Incomplete)
 	case schema.Identity == resource.Upsert:
 		return t.prove(ctx, rec)
 	}
-	return again
+	return proceed
 }
 
 // conclusive reports whether the acknowledgement alone shows that the object is there, ours and ready.
@@ -426,13 +426,13 @@ func (t *task) sendRest(ctx context.Context, s *plan.Subject, rec *record.Record
 	if err != nil {
 		return failed(err)
 	}
-	if end := t.runCalls(ctx, rec, calls); end != again {
+	if end := t.runCalls(ctx, rec, calls); end != proceed {
 		return end
 	}
 	rec.Params, rec.Pending = rec.Pending, nil
 	rec.DependsOn, rec.DeletionPolicy, rec.UpdateReplacePolicy = s.Refs, s.Policies[0], s.Policies[1]
 	rec.Status, rec.Intent = record.Made, rec.Intent.Settled()
-	if end := t.committed(after(ctx, rec.ID), rec, words.RunInSync.With().String()); end.ended() {
+	if end := t.save(uncancelled(ctx, rec.ID), rec, words.RunInSync.With().String()); end.ended() {
 		return end
 	}
 	t.publish(s.Desired, created.Output)
@@ -451,19 +451,19 @@ func (t *task) prove(ctx context.Context, rec *record.Record) ending {
 	for n := 0; ; n++ {
 		l := t.read(ctx, rec.Key)
 		if l.Err != nil && !resource.Is(l.Err, resource.NotReady) {
-			return again
+			return proceed
 		}
 		if l.Obs != nil && !schema.Untagged(l.Obs) {
 			if !t.shown(schema, rec, l.Obs) {
-				return again
+				return proceed
 			}
 			rec.Identity, rec.Status = l.Obs.Identity, record.Updating
 			t.reuse(l.Obs)
-			return t.committed(ctx, rec, words.RunVerified.With().String())
+			return t.save(ctx, rec, words.RunVerified.With().String())
 		}
 		until := rec.TouchedAt.Add(crash.Scale(schema.Window))
 		if !t.env.Clock.Now().Before(until) {
-			return again
+			return proceed
 		}
 		t.phase("wait", words.RunNotVisible.With().String(), until)
 		if !t.poll(ctx, n) {
@@ -480,8 +480,8 @@ func (t *task) shown(schema *resource.Schema, rec *record.Record, obs *resource.
 	return equal && rec.Intent.Preflight.Absent
 }
 
-// answers reports whether a create returned every output.
-func answers(s *resource.Schema, output value.Map) bool {
+// hasAllOutputs reports whether a create returned every output.
+func hasAllOutputs(s *resource.Schema, output value.Map) bool {
 	return !slices.ContainsFunc(s.Outputs, func(o resource.Output) bool { return !output[o.Name].IsSet() })
 }
 
@@ -490,11 +490,11 @@ func (t *task) keepEvidence(ctx context.Context, rec *record.Record, why error) 
 	e := record.Evidence{At: t.env.Clock.Now().UTC(), Stack: t.stack, ID: rec.ID, Type: rec.Type, Gen: rec.Gen, Nonce: rec.Intent.Nonce,
 		Key: rec.Key, Identity: rec.Identity, Execution: t.hold.Execution, Epoch: t.hold.Epoch, Source: "stale holder"}
 	//seed:late-evidence
-	if errors.Is(why, record.ErrStale) && t.env.Store.AddEvidence(after(ctx, rec.ID), e) == nil {
+	if errors.Is(why, record.ErrStale) && t.env.Store.AddEvidence(uncancelled(ctx, rec.ID), e) == nil {
 		return
 	}
 	//seed:emergency
-	t.halt.lose(e)
+	t.halt.keepLost(e)
 }
 
 // reclaim records an object that the evidence shows to be ours (S16).
@@ -515,16 +515,16 @@ func (t *task) reclaim(ctx context.Context, s *plan.Subject, it *plan.Item) endi
 		rec.Origin = record.Presumed
 	}
 	rec.AckedAt = t.env.Clock.Now().UTC()
-	rec.Pending = sent(rec)
+	rec.Pending = sentParams(rec)
 	why := words.RunReclaimed.With(words.Verdict(string(s.Finding.Verdict))).String()
 	if rec.Incomplete = s.Finding.Incomplete; rec.Incomplete == "" {
 		if t.recovers && t.provider.Schema().KeyByParams() { // a search may show less than a read
 			t.reuse(c.Observation)
 		}
-		return t.committed(ctx, rec, why)
+		return t.save(ctx, rec, why)
 	}
 	rec.Params = t.env.Sealer.SealMap(plan.AsFound(rec.Intent, c.Observation))
-	switch end := t.committed(ctx, rec, why); {
+	switch end := t.save(ctx, rec, why); {
 	case end.ended():
 		return end
 	case begun: // no plan has shown how to finish it
@@ -532,14 +532,14 @@ func (t *task) reclaim(ctx context.Context, s *plan.Subject, it *plan.Item) endi
 	case t.follows != nil:
 		return ends(event.Done, words.HalfMadeKept.With(rec.Incomplete, rec.ID))
 	}
-	return again
+	return proceed
 }
 
 // reclaimByTags records an object that carries our tags and has no record (S5).
 func (t *task) reclaimByTags(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
 	rec := t.found(s, it, unrecorded(s))
 	rec.Origin, rec.Status = record.ByCreate, record.Updating
-	return t.committed(ctx, rec, words.RunReclaimedByTags.With().String(), t.instead(s)...)
+	return t.save(ctx, rec, words.RunReclaimedByTags.With().String(), t.dropGone(s)...)
 }
 
 // unrecorded is the object that was found without a record, at its key or by its tags.
@@ -550,15 +550,15 @@ func unrecorded(s *plan.Subject) *resource.Observation {
 	return s.Look.Obs
 }
 
-// instead drops the record whose object is gone, if another object replaces it.
-func (t *task) instead(s *plan.Subject) []change {
+// dropGone drops the record whose object is gone, if another object replaces it.
+func (t *task) dropGone(s *plan.Subject) []change {
 	if s.Elsewhere != nil {
 		return []change{t.leaving(s.Elsewhere)}
 	}
 	if s.Gone == nil {
 		return nil
 	}
-	return []change{t.dropping(s.Gone, words.RunGoneSince.With().String())}
+	return []change{t.dropChange(s.Gone, words.RunGoneSince.With().String())}
 }
 
 // takeOver adopts an object that the user named. It gets ownership tags but no nonce (S4).
@@ -572,7 +572,7 @@ func (t *task) takeOver(ctx context.Context, s *plan.Subject, it *plan.Item) end
 	}
 	if s.Record == nil {
 		obs := unrecorded(s)
-		return t.adoptObject(ctx, t.found(s, it, obs), obs, t.instead(s)...)
+		return t.adoptObject(ctx, t.found(s, it, obs), obs, t.dropGone(s)...)
 	}
 	return t.adoptObject(ctx, s.Record, s.Look.Obs)
 }
@@ -605,8 +605,8 @@ func (t *task) own(rec *record.Record, obs *resource.Observation) {
 	}
 }
 
-// sent returns the params of a record's unfinished create, or nil.
-func sent(rec *record.Record) value.Map {
+// sentParams returns the params of a record's unfinished create, or nil.
+func sentParams(rec *record.Record) value.Map {
 	if rec.Intent == nil {
 		return nil
 	}
@@ -618,7 +618,7 @@ func (t *task) adoptObject(ctx context.Context, rec *record.Record, obs *resourc
 	t.own(rec, obs)
 	rec.Status, rec.Origin, rec.Nonce, rec.InFlight = record.Adopting, record.ByAdopt, "", nil
 	rec.Params = nil // none of the adopted object's members is ours (S26)
-	if end := t.committed(ctx, rec, words.RunTakingOver.With().String(), with...); end.ended() {
+	if end := t.save(ctx, rec, words.RunTakingOver.With().String(), with...); end.ended() {
 		return end
 	}
 	mark := resource.Change{Key: obs.Key, Desired: obs.Params, Observed: obs}
@@ -633,16 +633,16 @@ func (t *task) adoptObject(ctx context.Context, rec *record.Record, obs *resourc
 		return end
 	}
 	rec.Status, rec.Pending = record.Updating, nil
-	return t.committed(ctx, rec, words.RunTakenOver.With().String())
+	return t.save(ctx, rec, words.RunTakenOver.With().String())
 }
 
-// committed writes a record and the other changes in one transaction.
-func (t *task) committed(ctx context.Context, rec *record.Record, why string, with ...change) ending {
+// save writes a record and the other changes in one transaction.
+func (t *task) save(ctx context.Context, rec *record.Record, why string, with ...change) ending {
 	if err := t.journal.commit(ctx, append(with, change{rec: rec, step: record.StepPersist(rec.ID), why: why})...); err != nil {
-		return t.notCommitted(err)
+		return t.commitFailed(err)
 	}
 	t.acted = true
-	return again
+	return proceed
 }
 
 // chosen returns the finding's only remaining candidate, or nil.
