@@ -25,10 +25,10 @@ const (
 
 // App is a folder with a cdk.json.
 type App struct {
-	Dir             string            // absolute
-	Home            string            // where .cdk.json is
-	Context         map[string]string // from the command line
-	Account, Region string            // the caller's; empty offline
+	Dir             string   // absolute
+	Home            string   // where .cdk.json is
+	Context         []string // KEY=VALUE, from the command line
+	Account, Region string   // the caller's; empty offline
 	Profile         string
 	Output          io.Writer // gets what the app prints
 	// Lookup answers what the app asks of an account. It may be nil.
@@ -96,13 +96,13 @@ func (a *App) command(app any) string {
 
 // run runs the app once. It deletes the old manifest first, so an app that writes nothing cannot pass off its last assembly.
 func (a *App) run(ctx context.Context, command string, s *settings, answers map[string]json.RawMessage) (*Assembly, error) {
+	values, err := a.context(s, answers)
+	if err != nil {
+		return nil, err
+	}
 	out := a.path(cmp.Or(s.Output, "cdk.out"))
 	manifest := filepath.Join(out, manifestName)
 	if err := errors.Join(os.MkdirAll(out, 0o755), optional(os.Remove(manifest))); err != nil {
-		return nil, err
-	}
-	values, err := a.context(s, answers)
-	if err != nil {
 		return nil, err
 	}
 	env := map[string]string{"CDK_OUTDIR": out, "CDK_CONTEXT_JSON": string(values),
@@ -140,7 +140,11 @@ func (a *App) context(s *settings, answers map[string]json.RawMessage) ([]byte, 
 	for _, source := range []map[string]json.RawMessage{user.Context, saved, answers, s.Context} {
 		maps.Copy(all, source)
 	}
-	for key, text := range a.Context {
+	for _, pair := range a.Context {
+		key, text, ok := strings.Cut(pair, "=")
+		if !ok || key == "" {
+			return nil, errors.New("--context takes KEY=VALUE")
+		}
 		all[key], _ = json.Marshal(text) // a string always encodes
 	}
 	return json.Marshal(all)

@@ -167,8 +167,19 @@ func (a *Assembly) Check(stacks ...*Stack) error {
 	for _, s := range stacks {
 		errs = append(errs, s.errors...)
 	}
-	return errors.Join(errs...)
+	if errs == nil {
+		return nil
+	}
+	return &RefusedError{errs}
 }
+
+// RefusedError lists why an assembly must not be deployed.
+type RefusedError struct{ Reasons []error }
+
+func (e *RefusedError) Error() string { return errors.Join(e.Reasons...).Error() }
+
+// Unwrap returns the reasons.
+func (e *RefusedError) Unwrap() []error { return e.Reasons }
 
 // Select returns the stacks whose path or name matches a pattern, in order. As in the CDK, * stays within a stage and ** crosses
 // stages. No patterns select every stack.

@@ -96,7 +96,7 @@ func TestAnAppRunsAgainWithItsLookups(t *testing.T) {
 			{'key': 'theirs', 'provider': 'ssm', 'props': {'account': '2'}}, {'key': 'vpc', 'props': {'account': '1'}}]}`,
 	})
 	var out strings.Builder
-	app := App{Dir: dir, Home: dir, Account: "1", Context: map[string]string{"a": "flag"}, Output: &out,
+	app := App{Dir: dir, Home: dir, Account: "1", Context: []string{"a=flag"}, Output: &out,
 		Lookup: func(_ context.Context, l Lookup) (any, error) {
 			if l.Provider != "ssm" {
 				return nil, errors.ErrUnsupported

@@ -12,7 +12,6 @@ import (
 
 	"reclaim/engine/assembly"
 	"reclaim/engine/record"
-	"reclaim/engine/template"
 	"reclaim/engine/words"
 )
 
@@ -21,15 +20,16 @@ type CDKRequest struct {
 	Dir         string   // has a cdk.json, or is an assembly
 	Stacks      []string // patterns; none selects all
 	Exclusively bool     // leave out the stacks that these depend on
-	Context     map[string]string
-	Offline     bool // run the app without an account
+	Context     []string // KEY=VALUE
+	Offline     bool     // run the app without an account
 }
 
 // CDKStack is one selected stack.
 type CDKStack struct {
 	*assembly.Stack
-	assembly *assembly.Assembly
-	rerun    bool // running the app with no flags gives this stack again
+	assembly  *assembly.Assembly
+	rerun     bool // running the app with no flags gives this stack again
+	postponed bool // it has let an importer go first
 }
 
 // FindCDK splits command line arguments into a CDK folder and stack patterns. ok is false if they mean a plain template.
@@ -69,7 +69,8 @@ func (a *App) CDKStacks(ctx context.Context, r CDKRequest) ([]CDKStack, error) {
 		for _, note := range s.Notes {
 			a.notifyFact(note)
 		}
-		out = append(out, CDKStack{s, all, len(r.Context) == 0 && assembly.IsApp(r.Dir) && filepath.Dir(all.Dir) == absolute(r.Dir)})
+		rerun := len(r.Context) == 0 && assembly.IsApp(r.Dir) && isInside(absolute(r.Dir), all.Dir)
+		out = append(out, CDKStack{Stack: s, assembly: all, rerun: rerun})
 	}
 	return out, err
 }
@@ -133,12 +134,6 @@ func CheckCDK(stacks []CDKStack) error {
 	return stacks[0].assembly.Check(selected...)
 }
 
-// Declares reports whether the stack's template has a parameter.
-func (s CDKStack) Declares(name string) bool {
-	tmpl, _ := template.ParseFile(s.Template) // planning reports its problems
-	return tmpl != nil && slices.ContainsFunc(tmpl.Parameters(), func(p template.Parameter) bool { return p.Name == name })
-}
-
 // Recorded returns the stack's ID in the store. ok is false if it has none in the caller's account.
 func (a *App) Recorded(ctx context.Context, s CDKStack) (id record.StackID, ok bool, err error) {
 	w := &workspace{stack: record.StackID{Name: s.Name}}
@@ -177,6 +172,9 @@ func (a *App) resolveCDK(ctx context.Context, t *target, r PlanRequest) error {
 		t.cdk = &stacks[0]
 	}
 	t.file, t.name, t.args = relative(t.cdk.Template), t.cdk.Name, []string{relative(t.cdk.assembly.Dir), t.cdk.Path}
+	if len(t.cdk.Needs) > 0 && len(r.Parameters)+len(r.Reset)+len(r.TakeOver) > 0 { // these are for this stack alone
+		t.args = append(t.args, "--exclusively")
+	}
 	if !validStackName(t.name) {
 		return words.AssemblyName.With(t.name)
 	}
@@ -198,7 +196,7 @@ func (a *App) joinAssembly(t *target) error {
 		if s == nil {
 			return err
 		}
-		t.cdk = &CDKStack{s, all, t.rerun}
+		t.cdk = &CDKStack{Stack: s, assembly: all, rerun: t.rerun}
 	}
 	t.region = cmp.Or(t.cdk.Region, t.region)
 	listed := map[string]string{}

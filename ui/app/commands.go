@@ -42,6 +42,7 @@ func optional(flag, v string) []string {
 func (a *App) requestArgs(t *target, params value.Map, takeOver map[string]string) []string {
 	args := slices.Concat(t.args, command.Each("--parameters", redact(t.given, params, filepath.Clean)),
 		command.Each("--reset-parameter", t.reset), takeOverArgs(takeOver))
+	args = append(args, a.transformArgs(t.expansions)...)
 	if a.Parallel != 0 && a.Parallel != plan.DefaultParallel {
 		args = append(args, "--parallel", strconv.Itoa(a.Parallel))
 	}
@@ -91,7 +92,8 @@ func (a *App) sourceArgs(p *plan.Plan) (source, params []string) {
 func (a *App) planArgs(p *plan.Plan) []string {
 	source, params := a.sourceArgs(p)
 	return slices.Concat([]string{"plan"}, source, command.Each("--parameters", params),
-		command.Each("--reset-parameter", p.Template.Reset), takeOverArgs(takeOvers(p)), optionArgs(p), a.regionArgs(p.Stack.Scope))
+		command.Each("--reset-parameter", p.Template.Reset), takeOverArgs(takeOvers(p)), optionArgs(p), a.regionArgs(p.Stack.Scope),
+		a.transformArgs(p.Template.Expansions))
 }
 
 // verbArgs run a plan that has no template.

@@ -87,3 +87,11 @@ func (a *App) AllowTransform() error {
 	a.notify("adding %q to %s", strings.TrimSpace(line), relative(path))
 	return writeAndClose(f, []byte(line))
 }
+
+// transformArgs repeat --transform in a suggested command.
+func (a *App) transformArgs(expansions map[string][]byte) []string {
+	if a.Transform && len(expansions) > 0 {
+		return []string{"--transform"}
+	}
+	return nil
+}

@@ -36,6 +36,9 @@ var flagAliases = map[string]string{
 // flagHints answer flags of other tools that have no exact match.
 var flagHints = map[string]string{
 	"capabilities":               "Leave it out: the plan shows IAM changes",
+	"all":                        "Leave it out: a command on a CDK app takes all stacks unless you name some",
+	"app":                        "Name the folder instead, for example: reclaim plan cdk.out",
+	"resolve-s3":                 "Leave it out: Reclaim keeps a bucket for local code",
 	"destroy":                    "Use: reclaim destroy STACK",
 	"disable-rollback":           "Leave it out: only --on-failure rollback rolls back",
 	"dry-run":                    "Use: reclaim plan",
@@ -50,6 +53,9 @@ var flagHints = map[string]string{
 
 // commandHints answer commands of other tools that have no exact match.
 var commandHints = map[string]string{
+	"bootstrap":       "CDK stacks with assets need: cdk bootstrap. Other stacks need no setup",
+	"package":         "Leave it out: deploy uploads local code",
+	"synth":           "In a folder with cdk.json, validate and plan run the app",
 	"cancel":          "Press Ctrl-C in the running deploy. If it is dead, use: reclaim recover STACK",
 	"create-stack":    "Did you mean deploy?",
 	"delete":          "Did you mean destroy?",

@@ -36,7 +36,7 @@ A parameter comes from --parameters, else from $RECLAIM_PARAM_Name, else from
 reclaim.yaml. If reclaim.yaml lists none for the stack, an omitted parameter
 keeps its last value. NoEcho parameters must be given each time.
 
-If the stack was last deployed from another file, --yes needs --stack too.`,
+If the stack was last deployed from another file, --yes needs --stack too.` + cdkHelp,
 		Example: `  reclaim deploy orders.yaml
   reclaim deploy orders.yaml --stack orders-prod --parameters Stage=prod Size=2
   reclaim deploy ci.plan --yes --scope 123456789012/eu-west-1
@@ -48,6 +48,7 @@ If the stack was last deployed from another file, --yes needs --stack too.`,
 	}
 	f := c.Flags()
 	o.addForPlan(f)
+	s.addTemplateFlags(f, &o.sourceFlags)
 	s.addRunFlags(f, &o.runFlags)
 	o.deleteFlag(f)
 	o.probablyYoursFlag(f)
@@ -66,6 +67,11 @@ func (s *session) deploy(ctx context.Context, o *deployOptions, args []string) e
 	if o.onFailure != "stop" && o.onFailure != "rollback" {
 		return fmt.Errorf("--on-failure %s: expected stop or rollback", o.onFailure)
 	}
+	if o.plan == "" {
+		if r, ok := s.cdkRequest(&o.sourceFlags, args); ok {
+			return s.deployCDK(ctx, o, r)
+		}
+	}
 	r, err := o.request(args)
 	if err != nil {
 		return err
@@ -73,6 +79,10 @@ func (s *session) deploy(ctx context.Context, o *deployOptions, args []string) e
 	if o.plan == "" && app.IsPlanFile(r.Target) {
 		o.plan, r.Target = r.Target, ""
 	}
+	return s.deployStack(ctx, o, r)
+}
+
+func (s *session) deployStack(ctx context.Context, o *deployOptions, r app.PlanRequest) error {
 	o.RollbackOnFailure, o.takeOvers, r.FailIfLocked = o.onFailure == "rollback", r.TakeOver, true
 	prepare := s.planOrResume
 	if o.plan != "" {

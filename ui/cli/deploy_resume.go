@@ -13,7 +13,7 @@ import (
 
 // planOrResume plans a deploy. If a dead run has the lock and the user agrees, it recovers the stack first.
 func (s *session) planOrResume(ctx context.Context, o *deployOptions, r app.PlanRequest) (*app.Change, error) {
-	c, err := s.app.Plan(ctx, r)
+	c, err := s.planAsking(ctx, r)
 	locked, ok := errors.AsType[*app.LockedError](err)
 	if !ok {
 		return c, err

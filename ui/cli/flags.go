@@ -17,7 +17,8 @@ import (
 type sourceFlags struct {
 	file, stack                 string
 	parameters, reset, takeOver []string
-	throwaway                   bool
+	context                     []string
+	throwaway, exclusively      bool
 }
 
 func (o *sourceFlags) add(f *pflag.FlagSet) {
@@ -41,6 +42,8 @@ func (o *sourceFlags) request(args []string) (app.PlanRequest, error) {
 		files = append(files, strings.TrimPrefix(o.file, "file://"))
 	}
 	switch {
+	case len(o.context) > 0 || o.exclusively:
+		return app.PlanRequest{}, errNoCDK
 	case len(files) > 1:
 		return app.PlanRequest{}, fmt.Errorf("expected one template FILE or STACK, got %d arguments", len(files))
 	case slices.Contains(files, ""): // an unset shell variable must not mean "the only stack"

@@ -13,7 +13,7 @@ import (
 
 func (s *session) openTemplate(r app.PlanRequest) action {
 	return func(ctx context.Context) error {
-		c, err := s.app.Plan(ctx, r)
+		c, err := s.planAsking(ctx, r)
 		if err != nil {
 			return err
 		}

@@ -37,15 +37,17 @@ saved in the store, which is created if needed.
 
 STACK is a stack in reclaim.yaml. With only one stack, you can leave it out.
 
-Exits 3 if resources are uncertain, and 4 if a change is blocked.`,
+Exits 3 if resources are uncertain, and 4 if a change is blocked.` + cdkHelp,
 		Example: `  reclaim plan orders.yaml
   reclaim plan orders-prod --parameters file://prod.json
+  reclaim plan cdk.out 'Prod/*'
   reclaim plan orders.yaml --out ci.plan --markdown --detailed-exitcode`,
 		ValidArgsFunction: s.completeTarget,
 		RunE:              s.writes(func(ctx context.Context, args []string) error { return s.plan(ctx, &o, args) }),
 	}
 	f := c.Flags()
 	o.addForPlan(f)
+	s.addTemplateFlags(f, &o.sourceFlags)
 	s.parallelFlag(f)
 	onlyFlag(f, &o.only)
 	allFlag(f, &o.all)
@@ -56,17 +58,25 @@ Exits 3 if resources are uncertain, and 4 if a change is blocked.`,
 }
 
 func (s *session) plan(ctx context.Context, o *planOptions, args []string) error {
+	if o.markdown && s.json {
+		return errors.New("use --markdown or --json, not both")
+	}
+	if r, ok := s.cdkRequest(&o.sourceFlags, args); ok {
+		return s.planCDK(ctx, o, r)
+	}
 	r, err := o.request(args)
 	switch {
 	case err != nil:
 		return err
-	case o.markdown && s.json:
-		return errors.New("use --markdown or --json, not both")
 	case app.IsPlanFile(r.Target):
 		return fmt.Errorf("%s is a saved plan, not a template. Next: %s", r.Target, s.app.Line("show", r.Target))
 	}
 	r.Only = o.only
-	c, saveErr := s.app.Plan(ctx, r)
+	return s.planStack(ctx, o, r)
+}
+
+func (s *session) planStack(ctx context.Context, o *planOptions, r app.PlanRequest) error {
+	c, saveErr := s.planAsking(ctx, r)
 	if c == nil {
 		return saveErr
 	}

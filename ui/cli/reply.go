@@ -12,6 +12,7 @@ import (
 	"unicode"
 	"unicode/utf16"
 
+	"reclaim/engine/assembly"
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
 	"reclaim/engine/template"
@@ -68,6 +69,12 @@ func (r *reply) exitCode() int {
 
 // fail adds an error to the reply.
 func (s *session) fail(err error) {
+	if refused, ok := errors.AsType[*assembly.RefusedError](err); ok {
+		for _, reason := range refused.Reasons {
+			s.fail(reason)
+		}
+		return
+	}
 	if problems, ok := errors.AsType[template.Problems](err); ok {
 		for _, p := range problems {
 			s.rep.problem(Problem{Exit: deploy.ExitError, Code: p.Code, Count: p.Count, Message: p.Message(), File: p.File, Line: p.Line, Column: p.Col})
@@ -137,12 +144,16 @@ func (s *session) flushText() {
 	s.rep.text = ""
 }
 
-func (r *reply) printJSON(w io.Writer, name string) error {
+func (r *reply) toJSON(name string) replyJSON {
 	j := replyJSON{Schema: replySchema, Command: name, Exit: r.exitCode(), Result: r.result, Problems: orEmpty(r.problems), Copy: r.copy}
 	if r.stack != "" {
 		j.Stack = &r.stack
 	}
-	b, err := json.Marshal(j)
+	return j
+}
+
+func (r *reply) printJSON(w io.Writer, name string) error {
+	b, err := json.Marshal(r.toJSON(name))
 	if err != nil {
 		return err
 	}

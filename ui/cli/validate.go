@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/words"
+	"reclaim/ui/app"
 	"reclaim/ui/text"
 )
 
@@ -17,11 +18,12 @@ func (s *session) validateCommand() *cobra.Command {
 		Use:   "validate [FILE|STACK]",
 		Short: "Check a template, offline",
 		Long: `Checks a template against the schemas of its types and lists all problems at
-once. It needs no store, network or credentials.`,
+once. It needs no store, network or credentials.` + cdkHelp,
 		RunE:              s.reads(func(ctx context.Context, args []string) error { return s.validate(ctx, &source, args) }),
 		ValidArgsFunction: s.completeTarget,
 	}
 	source.add(c.Flags())
+	source.contextFlag(c.Flags())
 	return c
 }
 
@@ -52,10 +54,17 @@ type resourceJSON struct {
 }
 
 func (s *session) validate(ctx context.Context, source *sourceFlags, args []string) error {
+	if r, ok := s.cdkRequest(source, args); ok {
+		return s.validateCDK(ctx, source, r)
+	}
 	r, err := source.request(args)
 	if err != nil {
 		return err
 	}
+	return s.validateStack(ctx, r)
+}
+
+func (s *session) validateStack(ctx context.Context, r app.PlanRequest) error {
 	file, g, err := s.app.Validate(ctx, r)
 	if err != nil {
 		return err
