@@ -22,7 +22,6 @@ var codeProperties = map[string][]codeProperty{
 	"AWS::Serverless::Function":        {{path: "CodeUri", zip: true}},
 	"AWS::Serverless::LayerVersion":    {{path: "ContentUri", zip: true}},
 	"AWS::Serverless::Api":             {{path: "DefinitionUri"}},
-	"AWS::Serverless::HttpApi":         {{path: "DefinitionUri"}},
 	"AWS::Serverless::StateMachine":    {{path: "DefinitionUri"}},
 	"AWS::Serverless::GraphQLApi":      {{path: "SchemaUri"}, {path: "Functions.*.CodeUri"}, {path: "Resolvers.*.*.CodeUri"}},
 	"AWS::Lambda::Function":            {{"Code", true, "S3Bucket", "S3Key"}},

@@ -100,23 +100,13 @@ func (b *binder) child(d *declared) *Graph {
 	return g
 }
 
-// arguments returns the parameters that a nested stack is given. known is false while a condition hides them.
+// arguments returns the parameters that a nested stack is given. known is false if they cannot be read.
 func (b *binder) arguments(n *node) (args map[string]*node, known bool) {
-	for n != nil && n.op == opIf {
-		switch cond := b.conds[n.text]; {
-		case cond.Kind() != value.Bool:
-			return nil, false
-		case isFalse(cond):
-			n = n.items[1]
-		default:
-			n = n.items[0]
-		}
-	}
-	e := b.evaluation()
-	if n != nil && n.op != opObject && e.eval(n).v.IsSet() {
-		b.fail(n, "", words.WantsMap.With("Parameters", n.what()))
-		return nil, false
-	}
+if n = b.branch(n); n != nil && n.op != opObject {
+b.fail(n, "", words.WantsMap.With("Parameters", n.what()))
+return nil, false
+}
+e := b.evaluation()
 	args = map[string]*node{}
 	for _, m := range n.members() {
 		if m.op == opUnread {
