@@ -67,7 +67,7 @@ func wantCode(t *testing.T, err error, code words.Code) {
 
 func TestAFolderIsZippedTheSameWayEachTimeAndUploadedOnce(t *testing.T) {
 	dir, b := t.TempDir(), &bucket{}
-	for _, name := range []string{".env", "lib/a.js", ".reclaim/x", "state/hash.key", "state/store.db"} {
+	for _, name := range []string{".env", "lib/a.js", ".reclaim/x", ".git/config", "state/hash.key", "state/store.db"} {
 		write(t, dir, name, name, 0o600)
 	}
 	write(t, dir, "run", "", 0o700)

@@ -58,13 +58,13 @@ func newEntry(at, name string, info os.FileInfo) entry {
 	return e
 }
 
-// isState reports whether a path is a store, which "CodeUri: ." must not upload: it has a key, and every run changes it.
+// isState reports whether a path is a store or git's folder. "CodeUri: ." must not upload them: they have keys and change all the time.
 func isState(at string) bool {
 	_, err := os.Stat(filepath.Join(at, "hash.key"))
 	if err == nil {
 		_, err = os.Stat(filepath.Join(at, "store.db"))
 	}
-	return err == nil || filepath.Base(at) == ".reclaim"
+	return err == nil || filepath.Base(at) == ".reclaim" || filepath.Base(at) == ".git"
 }
 
 // Hash identifies a file or folder by its names, executable bits and bytes.

@@ -86,7 +86,7 @@ func (b *binder) bind(t *Template) *Graph {
 	b.conditions()
 	b.exist()
 	b.rules(g)
-b.convertOpenAPI()
+	b.convertOpenAPI()
 	b.nest(g)
 	b.graph(g)
 	b.flatten(g)

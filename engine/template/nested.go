@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	"reclaim/engine/resource"
-	"reclaim/engine/value"
 	"reclaim/engine/words"
 )
 
@@ -102,11 +101,11 @@ func (b *binder) child(d *declared) *Graph {
 
 // arguments returns the parameters that a nested stack is given. known is false if they cannot be read.
 func (b *binder) arguments(n *node) (args map[string]*node, known bool) {
-if n = b.branch(n); n != nil && n.op != opObject {
-b.fail(n, "", words.WantsMap.With("Parameters", n.what()))
-return nil, false
-}
-e := b.evaluation()
+	if n = b.branch(n); n != nil && n.op != opObject {
+		b.fail(n, "", words.WantsMap.With("Parameters", n.what()))
+		return nil, false
+	}
+	e := b.evaluation()
 	args = map[string]*node{}
 	for _, m := range n.members() {
 		if m.op == opUnread {

@@ -26,7 +26,9 @@ var openAPINames = map[string]string{
 	"authorizerCredentials": "AuthorizerCredentialsArn",
 }
 
-func (d *declared) hasOpenAPI() bool { return d.typ == apiV2+"Api" && !d.badProps && d.props.get("Body") != nil }
+func (d *declared) hasOpenAPI() bool {
+	return d.typ == apiV2+"Api" && !d.badProps && d.props.get("Body") != nil
+}
 
 // openAPI converts the Body of one API. It changes the template, which is parsed again for each Bind.
 type openAPI struct {

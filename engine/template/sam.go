@@ -25,9 +25,9 @@ func (p *parser) prepareSAM(root *node) {
 		if typ == nil {
 			return
 		}
-if typ.text == samPrefix+"HttpApi" {
-p.inlineDefinition(props.get("DefinitionUri"))
-}
+		if typ.text == samPrefix+"HttpApi" {
+			p.inlineDefinition(props.get("DefinitionUri"))
+		}
 		p.localCode(typ.text, props)
 		switch typ.text {
 		case stackType:
@@ -45,14 +45,14 @@ p.inlineDefinition(props.get("DefinitionUri"))
 
 // inlineDefinition turns an HTTP API's DefinitionUri into a DefinitionBody, since Reclaim creates the routes itself.
 func (p *parser) inlineDefinition(uri *node) {
-if uri == nil || !uri.isText() {
-return
-}
-call := uri.with(opObject, uri.member("Name", includeMacro))
-call.set("Parameters", uri.with(opObject, uri.member("Location", uri.text)))
-uri.key = "DefinitionBody"
-uri.become(opObject)
-p.include(uri, call)
+	if uri == nil || !uri.isText() {
+		return
+	}
+	call := uri.with(opObject, uri.member("Name", includeMacro))
+	call.set("Parameters", uri.with(opObject, uri.member("Location", uri.text)))
+	uri.key = "DefinitionBody"
+	uri.become(opObject)
+	p.include(uri, call)
 }
 
 // checkBuilt reports a function or layer that still needs sam build.

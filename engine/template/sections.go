@@ -217,7 +217,7 @@ func (p *parser) resource(n *node) *declared {
 	if d.typ == stackType && d.props != nil && !d.badProps {
 		p.members(d.props, stackProperties, "a nested stack")
 	}
-p.late = p.late || d.hasOpenAPI()
+	p.late = p.late || d.hasOpenAPI()
 	d.condition = n.get("Condition")
 	d.dependsOn = p.dependsOn(n.get("DependsOn"))
 	d.deletionPolicy = p.policy(n.get("DeletionPolicy"), "Delete", "Retain", "RetainExceptOnCreate", "Snapshot")

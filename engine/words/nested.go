@@ -25,7 +25,7 @@ var (
 	MacroCleaned    = define("macro.cleaned-up", "deleted the temporary CloudFormation stack %1, which an interrupted plan left behind")
 	MacroNotCleaned = define("macro.not-cleaned-up", "could not delete the temporary CloudFormation stack %1: %2. The next plan tries again")
 
-OpenAPIPart = define("openapi.unsupported", "%1 is not supported in the Body of an HTTP API")
+	OpenAPIPart = define("openapi.unsupported", "%1 is not supported in the Body of an HTTP API")
 
 	CodeUnreadable = define("code.unreadable", "cannot package %1: %2")
 	CodeNotBuilt   = define("code.not-built", "%1 has a BuildMethod, but Reclaim uploads code as it is. "+

@@ -20,7 +20,7 @@ var stackNameShape = newShape(1, 128, `[a-zA-Z][-a-zA-Z0-9]*`)
 // Macro expands a whole template, given as JSON. It must not call the server.
 type Macro func(template string, parameters map[string]string) (string, error)
 
-// AddMacro registers a transform for change sets. The simulated cloud has none of its own, not even SAM's.
+// AddMacro registers a transform for change sets.
 func (s *Server) AddMacro(name string, m Macro) { s.macros.Store(name, m) }
 
 func changeSetOperations() []operation {
@@ -128,6 +128,9 @@ func (s *Server) transform(c *call, body string) (string, error) {
 			name = m["Name"]
 		}
 		macro, ok := s.macros.Load(fmt.Sprint(name))
+		if !ok && name == any(SAM) {
+			macro, ok = translateSAM(c.region), true
+		}
 		if !ok {
 			return "", fmt.Errorf("the simulated cloud has no transform named %v", name)
 		}

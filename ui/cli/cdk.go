@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -118,6 +120,33 @@ func (s *session) deployCDK(ctx context.Context, o *deployOptions, r app.CDKRequ
 		own := *o
 		own.runFlags = *flags[stack.Path]
 		return s.deployStack(ctx, &own, requests[stack.Path])
+	})
+}
+
+// destroyTakesCDK extends the destroy command to the stacks of a CDK app. One recorded stack still needs no app.
+func (s *session) destroyTakesCDK(c *cobra.Command, o *runFlags) {
+	var source sourceFlags
+	source.contextFlag(c.Flags())
+	c.Flags().BoolVar(&s.app.IgnoreProtection, "ignore-protection", false, "also destroy CDK stacks that have termination protection")
+	checkOne, destroyOne := c.Args, c.RunE
+	c.Long, c.Args = c.Long+cdkHelp, cobra.ArbitraryArgs
+	c.RunE = s.writes(func(ctx context.Context, args []string) error {
+		r, ok := s.cdkRequest(&source, args)
+		if ok && len(args) == 1 {
+			ids, _ := s.app.StackIDs(ctx) // either path reports a missing store
+			name, _, _ := strings.Cut(args[0], "@")
+			ok = !slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Name == name })
+		}
+		if ok && len(args) > 0 {
+			return s.destroyCDK(ctx, o, r, func(own *runFlags, id record.StackID) error {
+				*o = *own
+				return destroyOne(c, []string{id.String()})
+			})
+		}
+		if err := checkOne(c, c.Flags().Args()); err != nil {
+			return err
+		}
+		return destroyOne(c, c.Flags().Args())
 	})
 }
 

@@ -47,6 +47,7 @@ A stack that was never deployed is removed together with its plans.`,
 	o.probablyYoursFlag(f)
 	onlyFlag(f, &o.Only)
 	f.StringVar(&o.throwaway, "throwaway", "", "destroy the throwaway `STACK` and its data without asking")
+	s.destroyTakesCDK(c, &o.runFlags)
 	return c
 }
 

@@ -20,16 +20,21 @@ type cloud interface {
 	left() (map[*place][]string, error)
 }
 
+const region = "eu-west-1"
+
 // place is an account of its own.
 type place struct {
-	url string // of the cloud
-	via string // of the proxy that the program calls
-	key string // access key
+	url     string // of the cloud
+	via     string // of the proxy that the program calls
+	key     string // access key
+	account string
+	sim     *awssim.Server // nil on ministack
 }
 
 // env is the program's whole AWS configuration. The caller's own could lead to a real account.
 func (p *place) env() []string {
-	return []string{"AWS_ENDPOINT_URL=" + p.via, "AWS_ACCESS_KEY_ID=" + p.key, "AWS_SECRET_ACCESS_KEY=secret", "AWS_REGION=eu-west-1", "AWS_EC2_METADATA_DISABLED=true"}
+	return []string{"AWS_ENDPOINT_URL=" + p.via, "AWS_ACCESS_KEY_ID=" + p.key, "AWS_SECRET_ACCESS_KEY=secret", "AWS_REGION=" + region,
+		"AWS_EC2_METADATA_DISABLED=true"}
 }
 
 func openCloud(ctx context.Context, name, dir string) (cloud, error) {
@@ -69,7 +74,7 @@ func (s *sim) open(dir string, _ int) (*place, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &place{url: at, key: "AKIDEXAMPLE"}
+	p := &place{url: at, key: "AKIDEXAMPLE", account: "123456789012", sim: server}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.servers[p] = server

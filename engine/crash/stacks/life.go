@@ -56,13 +56,17 @@ func (l *life) live(ctx context.Context) error {
 	defer srv.Close()
 	l.at.via = srv.URL
 	l.cut = &cut{}
-	for _, s := range []struct {
-		name string
-		do   func(context.Context) error
-	}{
-		{"plan", l.plan}, {"killed deploy", l.dies}, {"recover", l.recover}, {"deploy to the end", l.deploy},
-		{"plan without changes", l.unchanged}, {"destroy", l.destroy},
-	} {
+	return l.steps(ctx, step{"plan", l.plan}, step{"killed deploy", l.dies}, step{"recover", l.recover}, step{"deploy to the end", l.deploy},
+		step{"plan without changes", l.unchanged}, step{"destroy", l.destroy})
+}
+
+type step struct {
+	name string
+	do   func(context.Context) error
+}
+
+func (l *life) steps(ctx context.Context, steps ...step) error {
+	for _, s := range steps {
 		l.step = s.name
 		if err := s.do(ctx); err != nil {
 			return err
@@ -190,7 +194,7 @@ func (l *life) again(ctx context.Context, args []string) error {
 }
 
 func (l *life) with(verb string, more ...string) []string {
-	return slices.Concat([]string{verb, l.template}, l.given, more)
+	return slices.Concat([]string{verb, l.template, "--transform"}, l.given, more)
 }
 
 func (l *life) consent() []string {

@@ -2,16 +2,17 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"hash/fnv"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
-	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"time"
+
+	"reclaim/providers/awssim"
 )
 
 // options configure the tests.
@@ -32,6 +33,8 @@ type result struct {
 	asked     []string // uncertain creates that needed a user's decision
 	step      string   // that broke, "" for none
 	why       string
+	notes     []string
+	shared    []string // objects that belong to no stack
 	took      time.Duration
 	dir       string // where its store, its cloud and its log are
 }
@@ -58,8 +61,8 @@ func (o options) live(ctx context.Context, dir string, files []string) ([]*resul
 		return nil, fmt.Errorf("ask %s what is left: %w", o.cloud, err)
 	}
 	for i, r := range results {
-		if r.step == "" && len(left[places[i]]) > 0 {
-			r.step, r.why = "left in the cloud", strings.Join(left[places[i]], ", ")
+		if rest := slices.DeleteFunc(left[places[i]], r.mayStay); r.step == "" && len(rest) > 0 {
+			r.step, r.why = "left in the cloud", strings.Join(rest, ", ")
 		}
 		if r.step == "" {
 			if err := os.RemoveAll(r.dir); err != nil {
@@ -77,7 +80,7 @@ func (o options) one(ctx context.Context, cloud cloud, dir, file string, n int) 
 	fail := func(err error) {
 		r.step, r.why = "prepare", err.Error()
 	}
-	if err := layOut(dir, file); err != nil {
+	if err := layOut(filepath.Join(dir, sourceDir), file); err != nil {
 		fail(err)
 		return r, nil
 	}
@@ -94,33 +97,39 @@ func (o options) one(ctx context.Context, cloud cloud, dir, file string, n int) 
 	defer log.Close()
 	name := fnv.New64()
 	name.Write([]byte(filepath.Base(file))) //nolint:errcheck // it cannot fail
-	l := &life{result: r, program: o.program, template: filepath.Base(file), at: at, log: log, kill: o.kill, dice: rand.New(rand.NewPCG(o.seed, name.Sum64()))}
-	if err := l.live(ctx); err != nil {
+	l := &life{result: r, program: o.program, template: filepath.Join(sourceDir, filepath.Base(file)), at: at, log: log, kill: o.kill,
+		dice: rand.New(rand.NewPCG(o.seed, name.Sum64()))}
+	live := l.live
+	if isAssembly(file) {
+		live = (&cdkLife{life: l, trap: trap{sim: at.sim, creates: map[string]int{}}}).live
+	} else if _, err := os.Stat(file + recording); err == nil && at.sim != nil {
+		at.sim.AddMacro(awssim.SAM, awssim.Recorded(file+recording))
+	}
+	if err := live(ctx); err != nil {
 		fmt.Fprintf(log, "\n%s: %v\n", l.step, err)
 		r.step, r.why = l.step, err.Error()
 	}
+	r.allowHandlerLogs(at.sim)
 	return r, at
 }
 
-// kept matches the policies that would leave something behind on purpose.
-var kept = regexp.MustCompile(`(DeletionPolicy["']?\s*:\s*["']?)(Retain(ExceptOnCreate)?|Snapshot)`)
-
-// layOut copies the template and its neighbouring folders. It removes retain policies, so that destroy deletes everything.
-func layOut(dir, file string) error {
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return err
+// allowHandlerLogs notes the log groups that Lambda creates when a function runs. CloudFormation leaves them too.
+func (r *result) allowHandlerLogs(sim *awssim.Server) {
+	if sim == nil {
+		return
 	}
-	if err := os.Mkdir(dir, 0o755); err != nil {
-		return err
-	}
-	entries, err := os.ReadDir(filepath.Dir(file))
-	for _, e := range entries {
-		if err == nil && e.IsDir() {
-			err = os.CopyFS(filepath.Join(dir, e.Name()), os.DirFS(filepath.Join(filepath.Dir(file), e.Name())))
+	for _, g := range sim.State().LogGroups {
+		if len(g.Tags) == 0 && strings.HasPrefix(g.Name, "/aws/lambda/") {
+			r.shared, r.notes = append(r.shared, g.Name), append(r.notes, "stays, as Lambda made it: "+g.Name)
 		}
 	}
-	return errors.Join(err, os.WriteFile(filepath.Join(dir, filepath.Base(file)), kept.ReplaceAll(text, []byte("${1}Delete")), 0o644))
+}
+
+// mayStay reports whether an object belongs to no stack, like the buckets for assets and answers.
+func (r *result) mayStay(object string) bool {
+	return slices.ContainsFunc(append(r.shared, "reclaim-assets-", "reclaim-answers-"), func(name string) bool {
+		return strings.Contains(object, name)
+	})
 }
 
 func stem(file string) string {

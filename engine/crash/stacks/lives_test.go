@@ -19,7 +19,7 @@ func TestOurTemplatesSurviveAKill(t *testing.T) {
 		kill  bool
 		paths []string
 	}{
-		{"sim", true, []string{stacks + "native", stacks + "typical"}},
+		{"sim", true, []string{stacks + "native", stacks + "typical", stacks + "cdk", stacks + "sam"}},
 		{"ministack", true, []string{stacks + "native/uploads.yaml", stacks + "orders.yaml"}},
 		// ministack ignores Cloud Control's tokens and a new stream's tags, so nothing can recover those creates there.
 		{"ministack", false, []string{stacks + "native/clicks.yaml", stacks + "typical/invoice-run.yaml", stacks + "typical/static-site.json"}},

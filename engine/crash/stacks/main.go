@@ -1,5 +1,6 @@
 // Command stacks tests each template of a folder with the real program on a local cloud: plan, deploy, kill, recover, deploy, a plan
 // without changes, and destroy. Then it checks for leftovers.
+// A folder with CDK assemblies in or below it stands for those.
 //
 //	go run ./engine/crash/stacks [-cloud sim|ministack] [-seed N] FOLDER|FILE ...
 //
@@ -76,6 +77,13 @@ func templates(args []string) ([]string, error) {
 		}
 		if !info.IsDir() {
 			files = append(files, a)
+			continue
+		}
+		found, err := assemblies(a)
+		if err != nil {
+			return nil, err
+		}
+		if files = append(files, found...); len(found) > 0 {
 			continue
 		}
 		entries, err := os.ReadDir(a)

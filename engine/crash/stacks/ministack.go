@@ -70,7 +70,7 @@ func (m *ministack) open(_ string, n int) (*place, error) {
 	p := &place{url: m.url, key: fmt.Sprintf("%012d", 100_000_000_001+n)} // an access key of twelve digits is its account
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.places[p.key] = p
+	m.places[p.key], p.account = p, p.key
 	return p, nil
 }
 

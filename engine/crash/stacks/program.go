@@ -33,6 +33,7 @@ type answer struct {
 			ID, Type, Action, Result, Reason, Detail string
 			Calls, Needs                             []string
 		}
+		Stacks   []answer // of an assembly
 		Hold     *struct{ Execution string }
 		Findings []struct {
 			ID, Type, Row, Verdict, Summary string
@@ -49,6 +50,11 @@ func (a *answer) Error() string {
 	for _, it := range a.Result.Items {
 		if it.Result != "done" && it.Action != "noop" {
 			return fmt.Sprintf("%s %s: %s: %s", it.Type, it.ID, cmp.Or(it.Result, it.Action), cmp.Or(it.Reason, it.Detail))
+		}
+	}
+	for _, stack := range a.Result.Stacks {
+		if stack.Exit != 0 {
+			return stack.Error()
 		}
 	}
 	return fmt.Sprintf("exit code %d", a.Exit)

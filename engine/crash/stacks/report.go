@@ -18,6 +18,9 @@ func report(w io.Writer, results []*result) (broken int) {
 	classes := map[string][]string{}
 	for _, r := range results {
 		name := filepath.Base(r.file)
+		if isAssembly(r.file) { // most are called cdk.out
+			name = filepath.Join(filepath.Base(filepath.Dir(r.file)), name)
+		}
 		if r.step == "" {
 			lived++
 			fmt.Fprintf(w, "lived   %-40s %2d types %3d resources %6s  %s\n", name, r.types, r.resources, r.took.Round(100*time.Millisecond), cmp.Or(r.killed, "not killed"))
@@ -27,6 +30,9 @@ func report(w io.Writer, results []*result) (broken int) {
 				filepath.Join(r.dir, "log"))
 			class := r.step + ": " + alike(r.why)
 			classes[class] = append(classes[class], name)
+		}
+		for _, note := range r.notes {
+			fmt.Fprintf(w, "%8s%s\n", "", note)
 		}
 		if r.step == "" && r.types >= 4 {
 			typical++

@@ -26,7 +26,7 @@ func slowCall(ts *testscript.TestScript, _ bool, args []string) {
 // interrupts CODE SIGNAL OPERATION COMMAND ARGS… runs a command, sends it a signal once the cloud was sent one more such
 // operation, and wants its exit code.
 func interrupts(ts *testscript.TestScript, _ bool, args []string) {
-	sig, ok := map[string]syscall.Signal{"INT": syscall.SIGINT, "TERM": syscall.SIGTERM}[args[1]]
+	sig, ok := map[string]syscall.Signal{"INT": syscall.SIGINT, "TERM": syscall.SIGTERM, "KILL": syscall.SIGKILL}[args[1]]
 	if !ok {
 		ts.Fatalf("no signal %s", args[1])
 	}

@@ -167,6 +167,7 @@ func makeHold(ts *testscript.TestScript, _ bool, args []string) {
 func startSim(ts *testscript.TestScript, _ bool, _ []string) {
 	cloud, err := awssim.New(awssim.Config{ID: "sim-script"})
 	ts.Check(err)
+	cloud.AddMacro(awssim.SAM, awssim.Recorded(ts.MkAbs("expanded.json")))
 	url, err := cloud.Listen("127.0.0.1:0")
 	ts.Check(err)
 	ts.Defer(func() { cloud.Close() })
