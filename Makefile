@@ -85,9 +85,9 @@ crash:
 	$(GO) test -tags crash -vet=off -count=1 -run 'Kills|Points' ./store ./providers/aws/session
 	$(GO) test -tags crash -vet=off -count=1 -timeout 15m ./providers/std/fs ./engine/crash/...
 
-# Puts each template of FOLDER through its whole life on a cloud of this machine: deployed, killed in the middle, recovered, deployed to the
+# Puts each template or CDK assembly of FOLDER through its whole life on a cloud of this machine: deployed, killed in the middle, recovered, deployed to the
 # end, destroyed. CLOUD is sim or ministack; SEED kills where an earlier run did.
-stacks: FOLDER ?= testdata/stacks/native testdata/stacks/typical
+stacks: FOLDER ?= testdata/stacks/native testdata/stacks/typical testdata/stacks/cdk testdata/stacks/sam
 stacks: CLOUD ?= sim
 stacks:
 	$(GO) run ./engine/crash/stacks -cloud $(CLOUD) $(if $(SEED),-seed $(SEED)) $(FOLDER)
