@@ -177,6 +177,9 @@ func (s *session) destroyCDK(ctx context.Context, o *runFlags, r app.CDKRequest,
 			}
 		}
 	}
+	if len(stacks) == 0 {
+		return fmt.Errorf("there is nothing to destroy in this account and region. Next: %s", s.app.Line("status"))
+	}
 	return s.changeStacks(stacks, scopes, o.yes, func(stack *app.CDKStack) error {
 		return destroy(flags[stack.Path], record.StackID{Name: stack.Name, Scope: scopes[stack.Path]})
 	})

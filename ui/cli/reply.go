@@ -147,7 +147,7 @@ func (s *session) flushText() {
 func (r *reply) toJSON(name string) replyJSON {
 	j := replyJSON{Schema: replySchema, Command: name, Exit: r.exitCode(), Result: r.result, Problems: orEmpty(r.problems), Copy: r.copy}
 	if r.stack != "" {
-		j.Stack = &r.stack
+		j.Stack = new(r.stack)
 	}
 	return j
 }

@@ -16,7 +16,7 @@ const APIType = "AWS::ApiGatewayV2::Api"
 
 func apiSchema() *resource.Schema {
 	const quick = "quick create adds untracked integrations, routes and stages; declare them as resources"
-	const imported = "an import adds untracked integrations and routes; declare them as resources"
+	const imported = "an import adds untracked integrations and routes; use Body, or declare them as resources"
 	return &resource.Schema{
 		Type:     APIType,
 		Doc:      "An HTTP or WebSocket API of API Gateway. Names are not unique: a second create makes a second API.",
@@ -34,7 +34,7 @@ func apiSchema() *resource.Schema {
 		},
 		Unsupported: map[string]string{
 			"BasePath":       imported,
-			"Body":           imported,
+			"Body":           "it is not sent as it is; Reclaim deploys its routes, integrations and authorizers as resources",
 			"BodyS3Location": imported,
 			"CredentialsArn": quick,
 			"ExecuteApiArn":  "no template sets it; it is arn:${AWS::Partition}:execute-api:${AWS::Region}:${AWS::AccountId}: and the ApiId",
