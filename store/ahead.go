@@ -9,8 +9,7 @@ import (
 	"reclaim/engine/record"
 )
 
-// ahead holds the records of one snapshot that were decoded before anybody asked. They are handed to the first who asks,
-// and shared with nobody. The nil ahead has none.
+// ahead caches records that ReadAhead decoded. Only the first caller gets them, so they are never shared. It may be nil.
 type ahead struct {
 	mu sync.Mutex
 	of map[record.StackID]decoded
@@ -38,9 +37,7 @@ func (a *ahead) keep(s record.StackID, d decoded) {
 	a.of[s] = d
 }
 
-// ReadAhead decodes the records of the stacks of this name, for the next Read, while the caller does something else: it
-// leaves one processor alone. What it decoded belongs to the copy of the file that it was read from, so that a Read after
-// any write decodes anew.
+// ReadAhead decodes the stacks of this name for the next Read, and leaves one CPU to the caller. Any write discards the result.
 func (s *Store) ReadAhead(ctx context.Context, name string) error {
 	err := s.readCopy(ctx, func(v *view) error {
 		stacks, err := v.Stacks()

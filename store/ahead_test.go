@@ -28,7 +28,7 @@ func TestWhatWasReadAheadIsNeverOld(t *testing.T) {
 		if err := putFile(writer, fence, n); err != nil {
 			t.Fatal(err)
 		}
-		if n%2 == 0 { // what is read ahead at an odd number is old by the time of the Read
+		if n%2 == 0 { // in odd rounds a write outdates what was read ahead
 			if got := len(recordsOf(t, reader)); got != n {
 				t.Errorf("%d of %d records are read", got, n)
 			}

@@ -13,24 +13,19 @@ import (
 	bolt "go.etcd.io/bbolt"
 )
 
-// backupSuffix ends the name of every backup beside the store.
 const backupSuffix = ".backup"
 
-// Backups that a verb makes by itself before it loses something have a kind that begins so, and the newest of each kind are
-// kept. What an operator asked for, and what a migration left, is never removed.
+// Only automatic backups are pruned, each kind by itself. Manual ones and those of a migration stay.
 const (
 	automaticPrefix = "before-"
 	keptBackups     = 5
 )
 
-// backupStamp is when a backup was made, in its name.
 const backupStamp = "20060102T150405.000"
 
-// Backup copies the store's file, as it is at one moment, to a new file of mode 0600 at path, and returns the path. An
-// empty path is beside the store, in a name that says why and when. It takes no lock that a run would wait for. A file
-// that is there already is never written over. The copy is a store: put in the place of store.db it is this one, with
-// the same ID; hash.key and what is beside the file are not in it.
-// One in a name of ours with a kind that begins in "before-" is automatic: older ones of its kind are removed.
+// Backup writes a consistent copy of store.db to a new private file and returns its path. It never blocks a run.
+// The copy keeps the store's ID and does not include hash.key or other files.
+// With an empty path it goes into the store's folder, named after why. If why starts with "before-", older ones are pruned.
 func (s *Store) Backup(ctx context.Context, path, why string) (string, error) {
 	automatic := path == "" && strings.HasPrefix(why, automaticPrefix)
 	if path == "" {
@@ -53,13 +48,13 @@ func (s *Store) Backup(ctx context.Context, path, why string) (string, error) {
 	return path, nil
 }
 
-// prune removes all but the newest automatic backups of one kind; made is the one that was made just now.
+// prune removes all but the newest automatic backups of one kind. made is the new one.
 func (s *Store) prune(why, made string) error {
 	entries, err := os.ReadDir(s.dir)
 	if err != nil {
 		return err
 	}
-	var old []string // their names end in when they were made, so that they sort by it
+	var old []string // the names sort by time
 	for _, e := range entries {
 		stamp, ok := strings.CutPrefix(e.Name(), fileName+"."+why+"-")
 		if !ok || e.Name() == filepath.Base(made) || !e.Type().IsRegular() {
@@ -80,7 +75,7 @@ func (s *Store) prune(why, made string) error {
 	return failed
 }
 
-// backupPath is the name of a backup that is made beside the store now, and that no other has.
+// backupPath returns an unused name for a backup in the store's folder.
 func (s *Store) backupPath(why string) string {
 	for {
 		path := fmt.Sprintf("%s.%s-%s%s", s.path, why, time.Now().UTC().Format(backupStamp), backupSuffix)
@@ -91,7 +86,7 @@ func (s *Store) backupPath(why string) string {
 	}
 }
 
-// newestBackup names the newest backup beside the store's file, to end a sentence with: "" when there is none.
+// newestBackup returns a clause that names the newest backup, or "".
 func newestBackup(path string) string {
 	list, err := os.ReadDir(filepath.Dir(path))
 	if err != nil {
@@ -110,10 +105,10 @@ func newestBackup(path string) string {
 	if name == "" {
 		return ""
 	}
-	return fmt.Sprintf("; the newest beside it is %s of %s", name, made.UTC().Format(time.RFC3339))
+	return fmt.Sprintf("; the newest is %s from %s", name, made.UTC().Format(time.RFC3339))
 }
 
-// writeBackup writes the file as tx sees it: whole, synced and read again, or not at all.
+// writeBackup writes the file as tx sees it. The backup gets its name only after it is synced and checked.
 func writeBackup(tx *bolt.Tx, path string) error {
 	made, err := place(path, func(tmp string) error {
 		f, err := os.OpenFile(tmp, os.O_RDWR|os.O_CREATE|os.O_EXCL, 0o600)
@@ -130,7 +125,7 @@ func writeBackup(tx *bolt.Tx, path string) error {
 	case err != nil:
 		return err
 	case !made:
-		return fmt.Errorf("%s is there already; name another file", path)
+		return fmt.Errorf("%s already exists; choose another file", path)
 	}
 	return syncDir(filepath.Dir(path))
 }

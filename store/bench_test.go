@@ -63,8 +63,7 @@ func parallel(n int, do func(i int)) {
 	wg.Wait()
 }
 
-// BenchmarkCreates measures what a deploy of n files costs: their two durable writes each alone, the synced files
-// alone, and both together.
+// BenchmarkCreates measures a deploy of n files: the store's writes alone, the files alone, and both.
 func BenchmarkCreates(b *testing.B) {
 	for _, n := range []int{1000, 10000} {
 		b.Run(fmt.Sprintf("store/%d", n), func(b *testing.B) {
@@ -101,8 +100,7 @@ func syncedFile(b *testing.B, dir string, i int) {
 	f.Close()
 }
 
-// BenchmarkReads measures a look at the own hold by the process that has it, and reads by another of a store of 10,000
-// records: of its hold when nothing moved, when the file moved before each, and of all its records.
+// BenchmarkReads measures lock checks and full reads of 10,000 records, with and without writes in between.
 func BenchmarkReads(b *testing.B) {
 	s, f := benchStore(b)
 	parallel(10000, func(i int) { create(b, s, f, i) })

@@ -137,7 +137,7 @@ func TestFollowGivesWholeLinesFromTheBeginning(t *testing.T) {
 	lines := make(chan string, 10)
 	ended := make(chan error)
 	go func() { ended <- store.Follow(running, s.Dir(), "x1", func(b []byte) { lines <- string(b) }) }()
-	w, err := s.SpoolWriter("x1") // Follow has begun before, or begins after: both work
+	w, err := s.SpoolWriter("x1") // it does not matter whether Follow has started yet
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -179,7 +179,7 @@ func TestASpoolStaysInItsFolder(t *testing.T) {
 	}
 }
 
-// Backups that are made in the same moment have names of their own.
+// Backups made at the same moment get different names.
 func TestBackupsInOneMomentAreAllMade(t *testing.T) {
 	s := made(t)
 	names := map[string]bool{}

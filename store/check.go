@@ -10,8 +10,8 @@ import (
 	"reclaim/engine/record"
 )
 
-// Check explains what does not fit together in the store and beside it; nothing when all is well. known says which types
-// the program knows; nil: all. It changes nothing, and one flaw hides no other.
+// Check returns every inconsistency in the store and its folder, and changes nothing.
+// known reports whether a type is supported; nil accepts all.
 func (s *Store) Check(ctx context.Context, known func(typ string) bool) ([]record.Flaw, error) {
 	c := &checker{known: known, records: map[string]record.Record{}, live: map[string]bool{}, ids: map[string]bool{},
 		steps: map[uint64]bool{}, runs: map[string]bool{}}
@@ -37,19 +37,19 @@ type checker struct {
 	known func(string) bool
 	found []record.Flaw
 
-	records map[string]record.Record // usable ones by key, without what they hold
-	live    map[string]bool          // names of what has a record, usable or not
-	ids     map[string]bool          // names of what ever had one
+	records map[string]record.Record // readable records by key, without their values
+	live    map[string]bool          // resources with a record, readable or not
+	ids     map[string]bool          // resources that ever had a record
 	steps   map[uint64]bool          // numbers of the journal
-	runs    map[string]bool          // executions that anything names
+	runs    map[string]bool          // runs that the store mentions
 }
 
-// name is a resource in the maps of a checker.
+// name is a resource's key in a checker's maps.
 func name(s record.StackID, id string) string { return stackKey(s) + id }
 
 func (c *checker) add(f record.Flaw) { c.found = append(c.found, f) }
 
-// of begins a flaw of what is at a key of a bucket.
+// of returns a flaw with its location filled in.
 func of(kind record.FlawKind, bucket, key string) record.Flaw {
 	f := record.Flaw{Kind: kind, Where: bucket + " " + key}
 	s, rest, err := splitKey(key)
@@ -78,7 +78,7 @@ func (c *checker) checkRecords() error {
 		}
 		if err != nil {
 			f.Kind, f.Text = disagreement(key, r), err.Error()
-			f.Remedy = "every verb that changes the stack refuses until it is gone: put a backup back, or give it up"
+			f.Remedy = "the stack cannot be changed until you restore a backup or forget this record"
 			if f.Stack != "" {
 				f.Ways = [][]string{forgetWords(f)}
 			}
@@ -92,7 +92,7 @@ func (c *checker) checkRecords() error {
 	})
 }
 
-// disagreement tells what is wrong with a record that cannot be used.
+// disagreement classifies an unreadable record.
 func disagreement(key string, r record.Record) record.FlawKind {
 	s, _, _, err := splitRecordKey(key)
 	switch {
@@ -105,15 +105,15 @@ func disagreement(key string, r record.Record) record.FlawKind {
 	}
 }
 
-// checkSums looks at what no other check decodes.
+// checkSums verifies the buckets that no other check decodes.
 func (c *checker) checkSums() error {
 	for _, bucket := range []string{bucketMeta, bucketEpochs, bucketPlans} {
 		err := c.scan(bucket, "", "", func(key string, stored []byte) error {
 			if _, err := written(bucket, key, stored); err != nil {
 				f := of(record.FlawUnusable, bucket, key)
-				f.Text, f.Remedy = err.Error(), "put a backup back"
+				f.Text, f.Remedy = err.Error(), "restore a backup"
 				if bucket == bucketPlans {
-					f.Remedy = "nothing is lost but the plan; make a new one"
+					f.Remedy = "plan again; nothing else is lost"
 				}
 				c.add(f)
 			}
@@ -133,7 +133,6 @@ func forgetWords(f record.Flaw) []string {
 	return []string{"state", "forget", f.Stack, f.ID, "--gen", strconv.Itoa(f.Gen)}
 }
 
-// checkRecord looks at one record by itself.
 func (c *checker) checkRecord(f record.Flaw, r *record.Record) {
 	say := func(kind record.FlawKind, ways [][]string, remedy, format string, a ...any) {
 		f.Kind, f.Text, f.Remedy, f.Ways = kind, fmt.Sprintf(format, a...), remedy, ways
@@ -142,12 +141,12 @@ func (c *checker) checkRecord(f record.Flaw, r *record.Record) {
 	decide := [][]string{{"recover", f.Stack}, forgetWords(f)}
 	switch {
 	case r.Status == record.Creating && r.Intent == nil:
-		say(record.FlawNonce, decide, "look and decide, or give it up", "it is %s and holds no intent: nobody knows what was sent", r.Status)
+		say(record.FlawNonce, decide, "recover the stack, or forget the record", "it is %s, but the request was not recorded", r.Status)
 	case r.Status == record.Creating && r.Intent.Nonce == "":
-		say(record.FlawNonce, decide, "look and decide, or give it up", "its intent has no nonce: nothing on an object can prove it ours")
+		say(record.FlawNonce, decide, "recover the stack, or forget the record", "its request has no one-time tag, so no resource can be proven to be yours")
 	case !r.Uncertain() && len(r.Key) == 0:
-		say(record.FlawKeyless, [][]string{forgetWords(f)}, "find the object by hand, then give the record up",
-			"it is %s and has no key: no verb can find its object", r.Status)
+		say(record.FlawKeyless, [][]string{forgetWords(f)}, "find the resource yourself, then forget the record",
+			"it is %s but has no key, so its resource cannot be found", r.Status)
 	}
 	if c.known != nil && !c.known(r.Type) {
 		say(record.FlawType, nil, "use the version of reclaim that wrote it; until then the record stays as it is", "this version does not know its type %s", r.Type)
@@ -161,7 +160,7 @@ func (c *checker) checkClaims() error {
 			continue
 		}
 		by, err := c.claimed(r.Claim)
-		if err != nil || by == key { // one that cannot be read is told below
+		if err != nil || by == key { // an unreadable claim is reported below
 			first[r.Claim] = key
 		}
 	}
@@ -172,11 +171,11 @@ func (c *checker) checkClaims() error {
 		}
 		f := of(record.FlawClaim, bucketRecords, key)
 		f.Text = fmt.Sprintf("its claim %q is not in the index of claims", r.Claim)
-		f.Remedy = "deploy the stack, which notes the claim again"
+		f.Remedy = "deploy the stack to restore the claim"
 		if other := first[r.Claim]; other != "" {
 			f.Kind = record.FlawTwice
 			f.Text = fmt.Sprintf("%s claims the same object, %s", describe(other), r.Physical)
-			f.Remedy, f.Ways = "find out whose it is, then give the other record up", [][]string{forgetWords(f)}
+			f.Remedy, f.Ways = "find out which one owns it, then forget the other record", [][]string{forgetWords(f)}
 		}
 		c.add(f)
 		return nil
@@ -185,7 +184,7 @@ func (c *checker) checkClaims() error {
 		return err
 	}
 	return c.scan(bucketClaims, "", "", func(claim string, stored []byte) error {
-		f := record.Flaw{Kind: record.FlawClaim, Where: bucketClaims + " " + claim, Remedy: "put a backup back; as it is, the object can be given to no record"}
+		f := record.Flaw{Kind: record.FlawClaim, Where: bucketClaims + " " + claim, Remedy: "restore a backup; until then no record can claim the resource"}
 		var key string
 		value, err := written(bucketClaims, claim, stored)
 		if err == nil {
@@ -204,9 +203,9 @@ func (c *checker) checkClaims() error {
 			return err
 		}
 		if _, usable := c.records[key]; !usable && body != nil {
-			return nil // the record cannot be used, which is told already; it claims all the same
+			return nil // an unreadable record keeps its claim, and is reported already
 		}
-		f.Text = fmt.Sprintf("claim %q is noted for record %q, which does not claim it", claim, key)
+		f.Text = fmt.Sprintf("the index gives claim %q to record %q, which does not claim it", claim, key)
 		if body == nil {
 			f.Remedy = "nothing: the next record that claims the object takes it over"
 		}
@@ -221,10 +220,10 @@ func describe(key string) string {
 	if err != nil {
 		return fmt.Sprintf("record %q", key)
 	}
-	return fmt.Sprintf("%s generation %d of stack %s", id, gen, s)
+	return fmt.Sprintf("%s version %d of stack %s", id, gen, s)
 }
 
-// checkReferences looks at what records say of others: dependencies, and the step that wrote them.
+// checkReferences verifies each record's dependencies and its journal step.
 func (c *checker) checkReferences() error {
 	return c.scan(bucketRecords, "", "", func(key string, _ []byte) error {
 		r, usable := c.records[key]
@@ -236,8 +235,8 @@ func (c *checker) checkReferences() error {
 				continue
 			}
 			f := of(record.FlawDependency, bucketRecords, key)
-			f.Text = fmt.Sprintf("it depends on %s generation %d, which nothing records any more", d.ID, d.Gen)
-			f.Remedy = "make a plan: it shows what " + d.ID + " is to be"
+			f.Text = fmt.Sprintf("it depends on %s version %d, which has no record", d.ID, d.Gen)
+			f.Remedy = "run plan to see what happens to " + d.ID
 			c.add(f)
 		}
 		step, err := c.get(bucketJournal, stackKey(r.Stack)+number(r.Seq))
@@ -246,8 +245,8 @@ func (c *checker) checkReferences() error {
 		}
 		if r.Seq > 0 && (step == nil || !c.steps[r.Seq]) {
 			f := of(record.FlawJournal, bucketRecords, key)
-			f.Text = fmt.Sprintf("the journal does not hold step %d, which wrote it", r.Seq)
-			f.Remedy = "nothing is lost of the record itself; put a backup back if the history matters"
+			f.Text = fmt.Sprintf("the journal lacks step %d, which wrote it", r.Seq)
+			f.Remedy = "the record is intact; restore a backup if the history matters"
 			c.add(f)
 		}
 		return nil

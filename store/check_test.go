@@ -24,7 +24,7 @@ func put(bucket, key, value string) func(*bolt.Tx) error {
 	return func(tx *bolt.Tx) error { return tx.Bucket([]byte(bucket)).Put([]byte(key), []byte(value)) }
 }
 
-// sumless is what is stored without its sum. Put back without one, it is taken as it is.
+// sumless strips the checksum. The store accepts a value without one.
 func sumless(stored []byte) []byte { return stored[:len(stored)-5] }
 
 // first replaces text in the first value of a bucket.
@@ -50,7 +50,7 @@ func flip(bucket string, at int) func(*bolt.Tx) error {
 	}
 }
 
-// moveTo stores a value under another key, as it stands.
+// moveTo stores a value unchanged under another key.
 func moveTo(bucket, from, to string) func(*bolt.Tx) error {
 	return func(tx *bolt.Tx) error {
 		b := tx.Bucket([]byte(bucket))
@@ -86,7 +86,7 @@ func edit(change func(*record.Record)) func(*bolt.Tx) error {
 	}
 }
 
-// Each case breaks one thing; check must name that, and nothing besides.
+// Each case breaks one thing, and Check must report only that.
 func TestCheckExplainsWhatDoesNotFit(t *testing.T) {
 	for name, c := range map[string]struct {
 		change func(*bolt.Tx) error
@@ -122,12 +122,12 @@ func TestCheckExplainsWhatDoesNotFit(t *testing.T) {
 			}
 			return remove("journal")(tx)
 		}, record.FlawJournal, "steps 1 to 2 are missing"},
-		"a step is not its key's":         {first("journal", `"seq":1,`, `"seq":7,`), record.FlawJournal, "its body says number 7"},
+		"a step is not its key's":         {first("journal", `"seq":1,`, `"seq":7,`), record.FlawJournal, "its content says number 7"},
 		"a step cannot be decoded":        {put("journal", prefix+"00000000000000c9", "["), record.FlawUnusable, "unexpected end"},
 		"a hold has an epoch nobody gave": {remove("epochs"), record.FlawHold, "only 0 were given"},
 		"a hold is of another stack":      {first("holds", `"site"`, `"sute"`), record.FlawKey, "its body sute@local"},
 		"a hold cannot be decoded":        {put("holds", prefix, `{"execution":`), record.FlawUnusable, "unexpected end"},
-		"a tombstone is another's":        {put("tombstones", prefix+"A/00000001/0000000000000001", `{"stack":{"name":"site","scope":{"partition":"local","account":"0123456789abcdef"}},"id":"B","gen":1,"seq":1}`), record.FlawKey, "its body says B"},
+		"a tombstone is another's":        {put("tombstones", prefix+"A/00000001/0000000000000001", `{"stack":{"name":"site","scope":{"partition":"local","account":"0123456789abcdef"}},"id":"B","gen":1,"seq":1}`), record.FlawKey, "its content says B"},
 		"the index leads to no plan":      {remove("plans"), record.FlawPlan, "which is not there"},
 		"no index leads to a plan":        {remove("planIndex"), record.FlawPlan, "no index entry leads to plan"},
 		"a decision is about nothing": {put("decisions", prefix+"Never/00000001/0000000000000001/0000000000000001", `{"stack":{"name":"site","scope":{"partition":"local","account":"0123456789abcdef"}},"id":"Never","gen":1,"choice":"reclaim","who":"ops"}`),
@@ -139,7 +139,7 @@ func TestCheckExplainsWhatDoesNotFit(t *testing.T) {
 		"the count of an epoch changed":   {flip("epochs", 0), record.FlawUnusable, "its checksum differs"},
 		"the journal's count is too low":  {func(tx *bolt.Tx) error { return tx.Bucket([]byte("journal")).SetSequence(7) }, record.FlawJournal, "only 7 numbers were given"},
 		"a record is under another's key": {moveTo("records", prefix+"File00001/00000001", "sitf"+prefix[4:]+"File00001/00000001"), record.FlawUnusable, "its checksum differs"},
-		"evidence has another's number":   {first("evidence", `"seq":1`, `"seq":9`), record.FlawKey, "its body says number 9"},
+		"evidence has another's number":   {first("evidence", `"seq":1`, `"seq":9`), record.FlawKey, "its content says number 9"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir, _ := filled(t)
@@ -168,7 +168,7 @@ func TestCheckExplainsWhatDoesNotFit(t *testing.T) {
 	}
 }
 
-// flaws checks a store as a reading verb does.
+// flaws checks a store that is opened read-only.
 func flaws(t *testing.T, dir string) []record.Flaw {
 	t.Helper()
 	found, err := opened(t, dir, store.Options{ReadOnly: true}).Check(ctx, func(typ string) bool { return typ == "Std::FS::File" })

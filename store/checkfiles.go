@@ -12,7 +12,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// checkFiles looks at what lies beside the store's file. runs are the executions that the store knows.
+// checkFiles checks the other files in the store's folder. runs are those that the store knows.
 func (s *Store) checkFiles(runs map[string]bool) []record.Flaw {
 	found := s.checkEmergencies()
 	found = append(found, s.checkModes()...)
@@ -21,7 +21,7 @@ func (s *Store) checkFiles(runs map[string]bool) []record.Flaw {
 	for _, e := range entries {
 		if strings.Contains(e.Name(), makingInfix) {
 			found = append(found, record.Flaw{Kind: record.FlawLeftover, Where: filepath.Join(s.dir, e.Name()),
-				Text: "a process ended while it made this file", Remedy: "remove it once no reclaim runs here"})
+				Text: "a process ended before it finished this file", Remedy: "remove it once no reclaim runs here"})
 		}
 	}
 	return found
@@ -31,18 +31,18 @@ func (s *Store) checkEmergencies() (found []record.Flaw) {
 	files, notes := s.pending()
 	for path, file := range files {
 		found = append(found, record.Flaw{Kind: record.FlawEmergency, Where: path,
-			Text:   fmt.Sprintf("it holds evidence of %s that the store could not be told", words.Plural(len(file.Evidence), "call", "calls")),
-			Remedy: "keep it: the next run that changes the stack takes it in"})
+			Text:   fmt.Sprintf("it has the results of %s that could not be stored", words.Plural(len(file.Evidence), "call", "calls")),
+			Remedy: "keep it: the next run that changes the stack imports it"})
 	}
 	slices.SortFunc(found, func(a, b record.Flaw) int { return cmp.Compare(a.Where, b.Where) })
 	for _, err := range notes {
 		found = append(found, record.Flaw{Kind: record.FlawEmergency, Where: s.dir, Text: err.Error(),
-			Remedy: "read it by hand, keep what it says, and move it away"})
+			Remedy: "read it, save what you need, and move it away"})
 	}
 	return found
 }
 
-// checkModes looks at the permissions of what is private, and whether the key of the keyed hashes is there.
+// checkModes checks that private files are private, and that the hash key is usable.
 func (s *Store) checkModes() (found []record.Flaw) {
 	for _, name := range []string{fileName, keyName} {
 		path := filepath.Join(s.dir, name)
@@ -59,23 +59,23 @@ func (s *Store) checkModes() (found []record.Flaw) {
 	}
 	if err != nil && s.team == nil {
 		found = append(found, record.Flaw{Kind: record.FlawSecret, Where: path,
-			Text:   fmt.Sprintf("the key of the hashes of sensitive values cannot be used (%v): such values are unverified", err),
-			Remedy: "put its backup in its place"})
+			Text:   fmt.Sprintf("the hash key cannot be used (%v), so sensitive values are unverified", err),
+			Remedy: "restore it from a backup"})
 	}
 	return found
 }
 
-// checkSpools looks for events of runs that the store knows nothing of.
+// checkSpools finds event files of unknown runs.
 func (s *Store) checkSpools(runs map[string]bool) (found []record.Flaw) {
 	entries, err := os.ReadDir(filepath.Join(s.dir, spoolDir))
 	if err != nil {
-		return nil // no run has left any
+		return nil // no run has written events yet
 	}
 	for _, e := range entries {
 		run, ok := strings.CutSuffix(e.Name(), ".ndjson")
 		if !ok || !runs[run] {
 			found = append(found, record.Flaw{Kind: record.FlawSpool, Where: filepath.Join(s.dir, spoolDir, e.Name()),
-				Text: "it belongs to no run that the store knows", Remedy: "read it: a run that a backup put back later does not know of can have changed things; then it can be removed"})
+				Text: "it belongs to no run that the store knows", Remedy: "read it before you remove it: if you restored a backup, this run may have changed resources"})
 		}
 	}
 	return found

@@ -10,12 +10,11 @@ import (
 	"reclaim/engine/record"
 )
 
-// each decodes every value of a bucket whose keys begin with a stack, and calls visit for those that are of the stack
-// their key names. The others are flaws.
+// each calls visit for every value of a bucket. A value that is unreadable, or under another stack's key, becomes a flaw instead.
 func each[T any](c *checker, bucket string, stack func(*T) record.StackID, visit func(f record.Flaw, s record.StackID, rest string, one *T)) error {
 	return c.scan(bucket, "", "", func(key string, stored []byte) error {
 		f := of(record.FlawUnusable, bucket, key)
-		f.Remedy = "verbs that read it refuse; put a backup back"
+		f.Remedy = "commands that need it fail; restore a backup"
 		s, rest, err := splitKey(key)
 		var one T
 		var value []byte
@@ -26,7 +25,7 @@ func each[T any](c *checker, bucket string, stack func(*T) record.StackID, visit
 			err = json.Unmarshal(value, &one)
 		}
 		if bucket == bucketHolds {
-			f.Remedy, f.Ways = "verbs that change the stack refuse; make sure that no run is under way, then clear it", [][]string{{"hold", "clear", f.Stack}}
+			f.Remedy, f.Ways = "it blocks every change; make sure that nothing is running, then clear it", [][]string{{"lock", "clear", f.Stack}}
 		}
 		if err != nil {
 			f.Text = err.Error()
@@ -34,7 +33,7 @@ func each[T any](c *checker, bucket string, stack func(*T) record.StackID, visit
 			return nil
 		}
 		if in := stack(&one); in != s {
-			f.Kind, f.Text = record.FlawKey, fmt.Sprintf("its key says stack %s, its body %s", s, in)
+			f.Kind, f.Text = record.FlawKey, fmt.Sprintf("its key says stack %s, its content %s", s, in)
 			if in.Name == s.Name {
 				f.Kind = record.FlawScope
 			}
@@ -51,20 +50,20 @@ func (c *checker) checkTombstones() error {
 		func(f record.Flaw, s record.StackID, _ string, t *record.Tombstone) {
 			c.ids[name(s, t.ID)] = true
 			if t.ID != f.ID || t.Gen != f.Gen || tombstoneKey(*t) != strings.TrimPrefix(f.Where, bucketTombstones+" ") {
-				f.Kind, f.Text = record.FlawKey, fmt.Sprintf("its body says %s generation %d, step %d", t.ID, t.Gen, t.Seq)
+				f.Kind, f.Text = record.FlawKey, fmt.Sprintf("its content says %s version %d, step %d", t.ID, t.Gen, t.Seq)
 				c.add(f)
 			}
 		})
 }
 
-// checkJournal looks for steps that cannot be read and for numbers that are missing or given twice.
+// checkJournal finds unreadable, misnumbered and missing steps.
 func (c *checker) checkJournal() error {
 	err := each(c, bucketJournal, func(s *record.Step) record.StackID { return s.Stack },
 		func(f record.Flaw, s record.StackID, rest string, step *record.Step) {
 			c.runs[step.Execution], c.ids[name(s, step.ID)] = true, true
 			f.Kind, f.ID, f.Gen = record.FlawJournal, step.ID, step.Gen
 			if number(step.Seq) != rest {
-				f.Text = fmt.Sprintf("its body says number %d", step.Seq)
+				f.Text = fmt.Sprintf("its content says number %d", step.Seq)
 				c.add(f)
 			}
 			c.steps[step.Seq] = true
@@ -77,8 +76,8 @@ func (c *checker) checkJournal() error {
 		return err
 	}
 	if last := slices.Max(append(slices.Collect(maps.Keys(c.steps)), 0)); last > journal.Sequence() {
-		c.add(record.Flaw{Kind: record.FlawJournal, Where: bucketJournal, Text: fmt.Sprintf("step %d is there, and only %d numbers were given", last, journal.Sequence()),
-			Remedy: "runs refuse to write over a step; put a backup back"})
+		c.add(record.Flaw{Kind: record.FlawJournal, Where: bucketJournal, Text: fmt.Sprintf("step %d exists, but the counter is at %d", last, journal.Sequence()),
+			Remedy: "runs will fail rather than overwrite a step; restore a backup"})
 	}
 	for n := uint64(1); n <= journal.Sequence(); n++ {
 		if c.steps[n] {
@@ -88,10 +87,10 @@ func (c *checker) checkJournal() error {
 		for n < journal.Sequence() && !c.steps[n+1] {
 			n++
 		}
-		f := record.Flaw{Kind: record.FlawJournal, Where: bucketJournal, Text: fmt.Sprintf("step %d is missing in the journal", from),
-			Remedy: "records are what counts, and they are not changed by it; put a backup back if the history matters"}
+		f := record.Flaw{Kind: record.FlawJournal, Where: bucketJournal, Text: fmt.Sprintf("step %d is missing from the journal", from),
+			Remedy: "the records are intact; restore a backup if the history matters"}
 		if n > from {
-			f.Text = fmt.Sprintf("steps %d to %d are missing in the journal", from, n)
+			f.Text = fmt.Sprintf("steps %d to %d are missing from the journal", from, n)
 		}
 		c.add(f)
 	}
@@ -104,17 +103,17 @@ func (c *checker) checkHolds() error {
 			for from := h; from != nil; from = from.Taken {
 				c.runs[from.Execution] = true
 			}
-			f.Kind, f.Remedy, f.Ways = record.FlawHold, "see whose it is, then clear it", [][]string{{"hold", "show", f.Stack}}
+			f.Kind, f.Remedy, f.Ways = record.FlawHold, "check who has it, then clear it", [][]string{{"lock", "show", f.Stack}}
 			var last uint64
 			if _, err := c.read(bucketEpochs, stackKey(s), &last); err != nil {
 				f.Text = err.Error()
 				c.add(f)
 			} else if h.Epoch > last {
-				f.Text = fmt.Sprintf("it has epoch %d; only %d were given", h.Epoch, last)
+				f.Text = fmt.Sprintf("it has number %d, but the counter is at %d", h.Epoch, last)
 				c.add(f)
 			}
 			if h.Execution == "" {
-				f.Text = "it names no execution"
+				f.Text = "it names no run"
 				c.add(f)
 			}
 		})
@@ -125,15 +124,15 @@ func (c *checker) checkExecutions() error {
 		func(f record.Flaw, _ record.StackID, rest string, e *record.Execution) {
 			c.runs[rest], c.runs[e.ID] = true, true
 			if e.ID != rest {
-				f.Kind, f.Text = record.FlawKey, fmt.Sprintf("its body says execution %s", e.ID)
+				f.Kind, f.Text = record.FlawKey, fmt.Sprintf("its content says run %s", e.ID)
 				c.add(f)
 			}
 		})
 }
 
-// checkPlans looks for index entries without a plan and for plans that no index entry finds.
+// checkPlans compares the plans with their index.
 func (c *checker) checkPlans() error {
-	remedy := "nothing is lost but the plan; make a new one"
+	remedy := "plan again; nothing else is lost"
 	err := c.scan(bucketPlanIndex, "", "", func(fingerprint string, stored []byte) error {
 		var key string
 		var plan []byte
@@ -146,7 +145,7 @@ func (c *checker) checkPlans() error {
 		}
 		if err != nil || plan == nil {
 			c.add(record.Flaw{Kind: record.FlawPlan, Where: bucketPlanIndex + " " + fingerprint, Remedy: remedy,
-				Text: fmt.Sprintf("the index leads to plan %q, which is not there", key)})
+				Text: fmt.Sprintf("the index names plan %q, which is missing", key)})
 		}
 		return nil
 	})
@@ -164,22 +163,22 @@ func (c *checker) checkPlans() error {
 		}
 		var at string
 		if _, err := c.read(bucketPlanIndex, fingerprint, &at); err != nil || at != key {
-			f.Text = fmt.Sprintf("no index entry leads to plan %.12s", fingerprint)
+			f.Text = fmt.Sprintf("plan %.12s is missing from the index", fingerprint)
 			c.add(f)
 		}
 		return nil
 	})
 }
 
-// checkDecisions looks for decisions about what was never recorded. One about a record that has gone since is history.
+// checkDecisions finds decisions about resources that never had a record. A record that was removed later is fine.
 func (c *checker) checkDecisions() error {
 	return each(c, bucketDecisions, func(d *record.Decision) record.StackID { return d.Stack },
 		func(f record.Flaw, s record.StackID, _ string, d *record.Decision) {
 			if c.ids[name(s, d.ID)] {
 				return
 			}
-			f.Kind, f.Text = record.FlawDecision, fmt.Sprintf("%s decided %q about %s generation %d, which nothing in the store ever recorded", d.Who, d.Choice, d.ID, d.Gen)
-			f.Remedy = "it is carried out for no record; nothing needs doing"
+			f.Kind, f.Text = record.FlawDecision, fmt.Sprintf("%s decided %q about %s version %d, which never had a record", d.Who, d.Choice, d.ID, d.Gen)
+			f.Remedy = "nothing: it has no effect"
 			c.add(f)
 		})
 }
@@ -188,7 +187,7 @@ func (c *checker) checkEvidence() error {
 	return each(c, bucketEvidence, func(e *record.Evidence) record.StackID { return e.Stack },
 		func(f record.Flaw, _ record.StackID, rest string, e *record.Evidence) {
 			if number(e.Seq) != rest {
-				f.Kind, f.Text = record.FlawKey, fmt.Sprintf("its body says number %d", e.Seq)
+				f.Kind, f.Text = record.FlawKey, fmt.Sprintf("its content says number %d", e.Seq)
 				c.add(f)
 			}
 		})

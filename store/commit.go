@@ -39,10 +39,10 @@ func (j *job) finish(err error) {
 type committer struct {
 	store *Store
 	start sync.Once
-	wake  chan struct{} // holds one when the queue is not empty or stopped is set
+	wake  chan struct{} // signalled by a new job and by stop
 	ended chan struct{}
 
-	room []byte // that a run encodes in, for the next run
+	room []byte // encoding buffer, reused by the next run
 
 	mu      sync.Mutex
 	queue   []*job
@@ -53,8 +53,7 @@ func newCommitter(s *Store) *committer {
 	return &committer{store: s, wake: make(chan struct{}, 1), ended: make(chan struct{})}
 }
 
-// do queues a job and waits until it is durable or refused. A job whose ctx ends before it was begun is refused; one
-// that was begun is waited for, so that the answer is always true.
+// do queues a job and waits for its result. ctx cancels it only before it starts, so the result is always true.
 func (c *committer) do(j *job) error {
 	if c.store.opts.ReadOnly {
 		return fmt.Errorf("%w: %s is open for reading only", record.ErrWrite, c.store.path)
@@ -102,9 +101,9 @@ func (c *committer) signal() {
 	}
 }
 
-// take returns what is queued and not given up.
+// take returns the queued jobs that were not cancelled.
 func (c *committer) take() (group []*job, stopped bool) {
-	// Those who were just answered are about to ask for more: let them, so that they share the next commit.
+	// Let the callers who were just answered queue again, so that they share the next commit.
 	for range 4 {
 		runtime.Gosched()
 	}
@@ -147,8 +146,7 @@ func (c *committer) loop() {
 	}
 }
 
-// session commits group, and what is queued meanwhile, under one lock of the file until the lock is old. It returns
-// what it took and did not commit.
+// session keeps the file locked and commits group after group, for up to maxLocked. It returns the jobs that are left.
 func (c *committer) session(group []*job) (rest []*job) {
 	live := c.store.live
 	db, err := live.enter()
@@ -172,8 +170,8 @@ func (c *committer) session(group []*job) (rest []*job) {
 	return group
 }
 
-// commit runs group in one transaction and makes it durable. Jobs that fail are answered and left out; if one of them
-// had already written something, the transaction is begun again without it. The error says that db is unusable.
+// commit runs group in one durable transaction. If a job fails after it has written, the others run again without it.
+// An error means that db is unusable.
 func (c *committer) commit(db *bolt.DB, group []*job) error {
 	for len(group) > 0 {
 		btx, err := begin(db, true, c.store.path)
@@ -187,7 +185,7 @@ func (c *committer) commit(db *bolt.DB, group []*job) error {
 			btx.Rollback()
 			c.room = run.room
 			if spoiler != nil {
-				spoiler.finish(spoiler.err) // its caller has its record back as it was
+				spoiler.finish(spoiler.err) // only after the undo, which restores its caller's record
 			}
 			group = kept
 			continue
@@ -213,8 +211,8 @@ func (c *committer) commit(db *bolt.DB, group []*job) error {
 	return nil
 }
 
-// apply runs the jobs in order and returns those to keep. Jobs that fail without having written are answered; at one
-// that had written, the spoiler, it stops: its transaction must not be committed, and it is answered after that.
+// apply runs the jobs in order, answers those that fail without writing, and returns the rest.
+// It stops at a job that fails after writing, the spoiler. The transaction must then be rolled back.
 func (c *committer) apply(r *run, group []*job) (kept []*job, spoiler *job) {
 	for i, j := range group {
 		r.dirty = false
@@ -232,7 +230,7 @@ func (c *committer) apply(r *run, group []*job) (kept []*job, spoiler *job) {
 	return kept, nil
 }
 
-// call runs one job; a panic of its own is kept for its caller.
+// call runs one job, and saves a panic for the job's caller.
 func (c *committer) call(r *run, j *job) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
@@ -267,8 +265,7 @@ func begin(db *bolt.DB, writable bool, path string) (t *bolt.Tx, err error) {
 	}
 }
 
-// finish commits. After an error nothing of the transaction is in the file, unless the very last sync failed: then
-// the kernel cannot say, and the caller must treat it as not written.
+// finish commits. After an error the caller must treat the transaction as not written, although a failed last sync leaves that open.
 func finish(t *bolt.Tx, path string) (err error) {
 	defer guard(path, &err)
 	if err := t.Commit(); err != nil {

@@ -17,7 +17,7 @@ import (
 )
 
 func init() {
-	// whole is a run of one record from hold to release.
+	// whole locks the stack, writes one record and unlocks it.
 	childVerbs["whole"] = func(dir string) error {
 		s, f, err := childHold(dir, "child")
 		if err != nil {
@@ -31,7 +31,7 @@ func init() {
 	}
 }
 
-// A kill before a commit leaves nothing of it, a kill after it all.
+// A kill before a commit leaves none of it. A kill after it leaves all.
 func TestKillsAroundCommits(t *testing.T) {
 	of := record.StackID{Name: "child", Scope: stack.Scope}
 	for at, want := range map[string]struct{ held, written bool }{

@@ -33,15 +33,14 @@ const (
 	metaTransfer = "transfer" // ID of the transfer that brought the stack
 )
 
-// makingInfix is in the names of files that are being made.
+// makingInfix marks unfinished files.
 const makingInfix = ".making-"
 
-// create makes the folder, the key and the file; false when another process made the file first. The file appears
-// whole or not at all.
+// create creates the folder, the key and the file, each atomically. It returns false if another process was first.
 func create(dir string, keys keyring, identify func(*tx) error) (made bool, err error) {
 	defer func() {
 		if err != nil {
-			err = fmt.Errorf("make store in %s: %w: %w", dir, record.ErrWrite, err)
+			err = fmt.Errorf("create store in %s: %w: %w", dir, record.ErrWrite, err)
 		}
 	}()
 	if err := os.MkdirAll(dir, 0o700); err != nil {
@@ -61,8 +60,7 @@ func create(dir string, keys keyring, identify func(*tx) error) (made bool, err 
 	return made, syncDir(filepath.Dir(dir))
 }
 
-// place makes a file under another name and links it to path, so that it is never seen unfinished; false when path
-// already exists.
+// place writes a temporary file and links it to path, so that it is never seen unfinished. It returns false if path exists.
 func place(path string, write func(tmp string) error) (bool, error) {
 	if _, err := os.Lstat(path); err == nil {
 		return false, nil
@@ -79,7 +77,7 @@ func place(path string, write func(tmp string) error) (bool, error) {
 	return err == nil, err
 }
 
-// makeFile makes an empty store with an ID of its own.
+// makeFile creates an empty store.
 func makeFile(path string, identify func(*tx) error) error {
 	db, err := bolt.Open(path, 0o600, &bolt.Options{PageSize: pageSize})
 	if err != nil {
@@ -104,7 +102,7 @@ func randomID() string {
 	return hex.EncodeToString(b)
 }
 
-// writeSynced makes a new file of mode 0600 and syncs it: whole, or not at all.
+// writeSynced creates and syncs a private file. It removes the file on failure.
 func writeSynced(path string, b []byte) error {
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {

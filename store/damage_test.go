@@ -77,7 +77,7 @@ func TestWhatIsNoStoreIsDamagedAndNamed(t *testing.T) {
 	}
 }
 
-// A damaged store names the newest backup beside it, and that is the store once it is put in its place.
+// The error for a damaged store names the newest backup, and restoring that works.
 func TestADamagedStoreNamesItsNewestBackup(t *testing.T) {
 	dir, f := filled(t)
 	s := opened(t, dir, store.Options{})
@@ -123,7 +123,7 @@ func TestDamageThatComesWhileTheStoreIsOpen(t *testing.T) {
 	}
 }
 
-// used is how many bytes of a store file hold anything.
+// used returns how many bytes of a store file are in use.
 func used(file []byte) int64 { return int64(len(bytes.TrimRight(file, "\x00"))) }
 
 // tamper changes the file behind the store's back.

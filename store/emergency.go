@@ -23,7 +23,7 @@ const (
 	importedSuffix   = ".imported"
 	emergencyFormat  = 1
 	sourceEmergency  = "emergency file"
-	maxEmergencyFile = 64 << 20 // bytes that are read
+	maxEmergencyFile = 64 << 20 // bytes
 )
 
 // emergencyFile is what Emergency writes: evidence, never records (SAFETY S36).
@@ -34,8 +34,8 @@ type emergencyFile struct {
 	Evidence []record.Evidence `json:"evidence"`
 }
 
-// Emergency writes evidence to a synced file of mode 0600 in the store's folder, else in the folder for temporary
-// files, else in the current one, and returns its path.
+// Emergency writes evidence to a private file and returns its path. It tries the store's folder, the temporary one, then the current one.
+// For a team store, or if no file can be written, it also prints the evidence.
 func (s *Store) Emergency(e []record.Evidence) (string, error) {
 	now := time.Now().UTC()
 	b, err := json.MarshalIndent(emergencyFile{Format: emergencyFormat, Store: s.id, At: now, Evidence: e}, "", "  ")
@@ -65,7 +65,7 @@ func (s *Store) writeEmergency(now time.Time, b []byte) (string, error) {
 	return "", fmt.Errorf("write emergency file: %w", failed)
 }
 
-// emergencyPlaces are where emergency files are written and looked for: folder and beginning of the name.
+// emergencyPlaces returns the path prefixes of emergency files.
 func (s *Store) emergencyPlaces() []string {
 	places := []string{filepath.Join(s.dir, emergencyPrefix), filepath.Join(os.TempDir(), elsewherePrefix)}
 	if here, err := os.Getwd(); err == nil {
@@ -74,15 +74,14 @@ func (s *Store) emergencyPlaces() []string {
 	return places
 }
 
-// pending returns the emergency files of this store that were not imported, by path. What cannot be read is told in
-// notes.
+// pending returns this store's emergency files that await import, by path. notes name the unreadable ones.
 func (s *Store) pending() (files map[string]emergencyFile, notes []error) {
 	files = map[string]emergencyFile{}
 	for i, at := range s.emergencyPlaces() {
 		dir, prefix := filepath.Split(at)
 		entries, err := os.ReadDir(dir)
 		if err != nil {
-			continue // a place that is not there holds nothing
+			continue // a missing folder has no files
 		}
 		for _, entry := range entries {
 			name := entry.Name()
@@ -96,22 +95,22 @@ func (s *Store) pending() (files map[string]emergencyFile, notes []error) {
 			case i == 0 && err != nil:
 				notes = append(notes, err)
 			case i == 0:
-				notes = append(notes, fmt.Errorf("emergency file %s is of another store (%s)", filepath.Join(dir, name), file.Store))
+				notes = append(notes, fmt.Errorf("emergency file %s belongs to another store (%s)", filepath.Join(dir, name), file.Store))
 			}
 		}
 	}
 	return files, notes
 }
 
-// readEmergency reads a file that this user wrote. In a folder that is everybody's, another's file is no evidence.
+// readEmergency accepts only this user's files, because anyone can write to the temporary folder.
 func readEmergency(path string) (file emergencyFile, err error) {
 	f, info, err := openRegular(path, os.O_RDONLY)
 	if err != nil {
-		return file, fmt.Errorf("read emergency file %s: it is not a regular file that can be read", path)
+		return file, fmt.Errorf("read emergency file %s: it is unreadable or not a regular file", path)
 	}
 	defer f.Close()
 	if st, ok := info.Sys().(*syscall.Stat_t); ok && int(st.Uid) != os.Getuid() {
-		return file, fmt.Errorf("read emergency file %s: it is another user's", path)
+		return file, fmt.Errorf("read emergency file %s: it belongs to another user", path)
 	}
 	if info.Size() > maxEmergencyFile {
 		return file, fmt.Errorf("read emergency file %s: it is larger than %d bytes", path, maxEmergencyFile)
@@ -124,16 +123,16 @@ func readEmergency(path string) (file emergencyFile, err error) {
 		return file, fmt.Errorf("read emergency file %s: %w", path, err)
 	}
 	if file.Format != emergencyFormat {
-		return file, fmt.Errorf("read emergency file %s: its format %d is not known", path, file.Format)
+		return file, fmt.Errorf("read emergency file %s: unknown format %d", path, file.Format)
 	}
 	return file, nil
 }
 
-// announce says which emergency files wait.
+// announce tells the user about pending emergency files.
 func (s *Store) announce() {
 	files, notes := s.pending()
 	for path, file := range files {
-		s.opts.Log("emergency file %s holds evidence of %s; the next run that changes the stack imports it", path,
+		s.opts.Log("emergency file %s has the results of %s; the next run that changes the stack imports it", path,
 			words.Plural(len(file.Evidence), "call", "calls"))
 	}
 	for _, err := range notes {
@@ -141,8 +140,8 @@ func (s *Store) announce() {
 	}
 }
 
-// ImportEmergency appends what waiting emergency files hold to the evidence, once each, and renames them to
-// ….imported. Acquire and Take call it. Files that cannot be read stay where they are and are named in the error.
+// ImportEmergency adds pending emergency files to the evidence and renames them to *.imported. Acquire and Take call it.
+// Unreadable files stay, and the error names them.
 func (s *Store) ImportEmergency(ctx context.Context) error {
 	files, notes := s.pending()
 	for path, file := range files {

@@ -8,15 +8,13 @@ import (
 	"reclaim/engine/record"
 )
 
-// leftOut is what no export holds, in words.
 var leftOut = []string{
-	"hash.key, the key of the keyed hashes: without it sensitive values count as changed; copy it beside the new store by hand, in private",
-	"plans: they name the store they were made in; make them again",
-	"events of runs, emergency files and backups, which lie beside the store's file",
+	"hash.key: without it, sensitive values count as changed",
+	"plans: they name the store that made them; plan again",
+	"event files, emergency files and backups",
 }
 
-// Export returns all the store holds but for its plans, at one moment. What cannot be used cannot be exported: it is named
-// in LeftOut, and bad is how many entries that are.
+// Export returns a consistent copy of everything except plans. bad counts the unreadable records, which LeftOut names.
 func (s *Store) Export(ctx context.Context) (e record.Export, bad int, err error) {
 	e = record.Export{Format: record.ExportFormat, Store: s.id, LeftOut: slices.Clone(leftOut), Stacks: []record.StackExport{}}
 	keys, _ := s.keyFile() // an export must work without them
@@ -55,7 +53,7 @@ func (s *Store) Export(ctx context.Context) (e record.Export, bad int, err error
 	return e, bad, nil
 }
 
-// exported are the stacks that have anything but plans, the number of their epoch too: it must not be given again.
+// exported returns the stacks that have more than plans. An epoch alone counts, because it must never be reused.
 func (v *view) exported() ([]record.StackID, error) {
 	var out []record.StackID
 	for _, bucket := range []string{bucketRecords, bucketHolds, bucketExecutions, bucketTombstones, bucketEvidence, bucketJournal,
@@ -70,7 +68,7 @@ func (v *view) exported() ([]record.StackID, error) {
 	return slices.Compact(out), nil
 }
 
-// exportStack returns one stack, and the records of it that cannot be used.
+// exportStack returns one stack and its unreadable records.
 func (v *view) exportStack(id record.StackID) (out record.StackExport, bad []record.BadRecord, err error) {
 	out.Stack = id
 	if _, err = v.read(bucketEpochs, stackKey(id), &out.Epoch); err != nil {
@@ -109,7 +107,7 @@ func (v *view) exportStack(id record.StackID) (out record.StackExport, bad []rec
 
 func listed[T any](list []T, err error) ([]T, error) { return emptyNotNil(list), err }
 
-// emptyNotNil makes a nil slice an empty one, so that an export always has a list.
+// emptyNotNil makes JSON show [] instead of null.
 func emptyNotNil[T any](list []T) []T {
 	if list == nil {
 		return []T{}

@@ -18,8 +18,7 @@ import (
 	"reclaim/store"
 )
 
-// lived is a store in which everything has happened: two stacks, a tombstone, a hold that a crash left, evidence, a
-// decision, an ancestor, and a sensitive value.
+// lived returns a store with two stacks, a tombstone, a dead run's lock, evidence, a decision, an ancestor and a sensitive value.
 func lived(t *testing.T) *store.Store {
 	t.Helper()
 	s := made(t)
@@ -80,8 +79,7 @@ func decoded(t *testing.T, b []byte) *record.Export {
 	return e
 }
 
-// S4, S35: what is imported is what was exported, but for the ID: that is new, and the old one is an ancestor. Nothing in
-// the document is a secret.
+// S4, S35: an import equals its export, except that the old ID becomes an ancestor. The export contains no secret.
 func TestAnImportedStoreHoldsWhatWasExported(t *testing.T) {
 	from := lived(t)
 	doc := exported(t, from)
@@ -113,14 +111,14 @@ func TestAnImportedStoreHoldsWhatWasExported(t *testing.T) {
 	if d := cmp.Diff(string(a), string(b)); d != "" {
 		t.Error(d)
 	}
-	// The numbers go on where they were, so that no epoch and no step is given twice.
+	// The counters continue, so no epoch or step number is reused.
 	h, err := to.Acquire(ctx, record.Hold{Stack: stack, Execution: "x2", Owner: store.Owner()})
 	if err != nil || h.Epoch != 2 {
 		t.Errorf("epoch %d, %v; want 2", h.Epoch, err)
 	}
 }
 
-// S35: an import changes no store that holds a stack, and a failed one leaves nothing.
+// S35: an import never changes a store that has stacks, and a failed one leaves nothing.
 func TestAnImportThatCannotBeIsNotBegun(t *testing.T) {
 	doc := exported(t, lived(t))
 	full := lived(t)
@@ -137,7 +135,7 @@ func TestAnImportThatCannotBeIsNotBegun(t *testing.T) {
 	twice.Stacks[1] = stacks
 	empty := made(t)
 	id := empty.ID()
-	if err := empty.Import(ctx, twice, nil); err == nil || !strings.Contains(err.Error(), "there twice") || empty.ID() != id {
+	if err := empty.Import(ctx, twice, nil); err == nil || !strings.Contains(err.Error(), "appears twice") || empty.ID() != id {
 		t.Errorf("got %v, ID %s", err, empty.ID())
 	}
 	if e := decoded(t, exported(t, empty)); len(e.Stacks) > 0 || len(e.Ancestors) > 0 {
@@ -187,7 +185,7 @@ func TestABackupIsTheStoreAtOneMoment(t *testing.T) {
 	}
 }
 
-// What a verb copies by itself goes again after a while: the newest of each kind stay, and all that is an operator's.
+// Only the newest automatic backups of each kind stay. Manual ones all stay.
 func TestOnlyAutomaticBackupsAreRemovedAgain(t *testing.T) {
 	s := lived(t)
 	manual, err := s.Backup(ctx, "", "manual")
@@ -201,7 +199,7 @@ func TestOnlyAutomaticBackupsAreRemovedAgain(t *testing.T) {
 		path, err := s.Backup(ctx, "", "before-destroy")
 		must(t, err)
 		made = append(made, path)
-		time.Sleep(2 * time.Millisecond) // its name is when it was made
+		time.Sleep(2 * time.Millisecond) // the name contains the time
 	}
 	for i, path := range append([]string{manual, mine, forget}, made...) {
 		_, err := os.Stat(path)
@@ -220,7 +218,7 @@ func slicesOf(found []record.Flaw, kind record.FlawKind) (n int) {
 	return n
 }
 
-// A backup that is made while another process writes without a pause is whole, and delays no commit for long.
+// A backup during constant writes is consistent and delays no commit for long.
 func TestABackupDuringARunIsWhole(t *testing.T) {
 	s := made(t)
 	f := held(t, s)

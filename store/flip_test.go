@@ -18,7 +18,7 @@ import (
 	"reclaim/store"
 )
 
-// said is all that a store says of a stack, as a reader gets it.
+// said is everything that a reader gets about a stack.
 type said struct {
 	Records    []record.Record
 	Bad        []record.BadRecord
@@ -55,8 +55,8 @@ func text(t *testing.T, v any) string {
 	return string(b)
 }
 
-// Whatever happens to one byte, or to the end, of a store's file: it never ends or hangs the process, it never makes a
-// record, or the hold, another one or none without saying so, and what else says something else is found by state check.
+// A changed byte or a truncated file never crashes or hangs the process, and never silently changes a record or the lock.
+// Check finds any other change.
 func TestWhateverHappensToAByteIsHarmlessOrSaid(t *testing.T) {
 	dir, f := filled(t)
 	must(t, buried(dir, f))
@@ -123,7 +123,7 @@ func buried(dir string, f record.Fence) error {
 	})
 }
 
-// tell is everything that a file says; with also, that is done with the store too.
+// tell reads everything from a file, and then calls also on the store.
 func tell(t *testing.T, file []byte, also func(*store.Store)) (said, error) {
 	dir, err := os.MkdirTemp("", "reclaim-flip-")
 	if err != nil {
@@ -145,7 +145,7 @@ func tell(t *testing.T, file []byte, also func(*store.Store)) (said, error) {
 	return all, err
 }
 
-// judged says what became of a damage: "refused", "said" or "harmless". All else is a failure.
+// judged classifies the effect of some damage as "refused", "said" or "harmless". Anything else is a failure.
 func judged(t *testing.T, file []byte, f record.Fence, truth said, what string) string {
 	var found []record.Flaw
 	var checked, wrote error
@@ -179,7 +179,7 @@ func judged(t *testing.T, file []byte, f record.Fence, truth said, what string) 
 	return "said"
 }
 
-// A number that was given twice is no reason to write over what it was first given to.
+// A damaged counter must not overwrite an existing step.
 func TestAStepIsNeverWrittenOver(t *testing.T) {
 	dir, f := filled(t)
 	tamper(t, dir, func(tx *bolt.Tx) error {
@@ -194,7 +194,7 @@ func TestAStepIsNeverWrittenOver(t *testing.T) {
 	}
 }
 
-// A record whose key changed would be missed where it should be, and a second object made: its stack says where it is. (S1)
+// S1: a stack reports its record under a damaged key. Otherwise the resource would be created again.
 func TestWhatIsUnderAnotherStacksKeyIsToldInItsOwn(t *testing.T) {
 	dir, _ := filled(t)
 	wrong := "sitf" + prefix[4:]
@@ -215,7 +215,7 @@ func TestWhatIsUnderAnotherStacksKeyIsToldInItsOwn(t *testing.T) {
 	}
 }
 
-// A page that counts fewer elements than it holds hides records, and more of them are none: both are refused, page by page.
+// A page with a wrong element count would hide or invent records, so it is refused.
 func TestAPageThatMiscountsIsRefused(t *testing.T) {
 	dir, _ := filled(t)
 	whole, err := os.ReadFile(dbFile(dir))

@@ -8,11 +8,10 @@ import (
 	"reclaim/engine/record"
 )
 
-// DropUnusable removes a record that cannot be used, and the claims that lead to it. What it claimed cannot always be
-// read from it, so all claims are looked through.
+// DropUnusable removes an unreadable record and its claims. It searches all claims, because the record cannot name them.
 func (t *tx) DropUnusable(key string, step record.Step) error {
 	if t.fence == nil || !strings.HasPrefix(key, stackKey(t.fence.Stack)) {
-		return fmt.Errorf("drop %q: the hold is another stack's", key)
+		return fmt.Errorf("drop %q: this run has locked another stack", key)
 	}
 	stored, err := t.get(bucketRecords, key)
 	if err != nil {
@@ -26,7 +25,7 @@ func (t *tx) DropUnusable(key string, step record.Step) error {
 		_, bad = decodeRecord(key, string(value))
 	}
 	if bad == nil {
-		return fmt.Errorf("drop %q as unusable: it can be used: %w", key, record.ErrConflict)
+		return fmt.Errorf("drop %q as unreadable: it is readable: %w", key, record.ErrConflict)
 	}
 	claims, err := t.claimsOf(key)
 	if err != nil {
@@ -44,7 +43,7 @@ func (t *tx) DropUnusable(key string, step record.Step) error {
 	return err
 }
 
-// claimsOf returns the claims that are noted for the record at key.
+// claimsOf returns the claims that the index has for the record at key.
 func (v *view) claimsOf(key string) (claims []string, err error) {
 	err = v.scan(bucketClaims, "", "", func(claim string, _ []byte) error {
 		if by, err := v.claimed(claim); err == nil && by == key {
@@ -57,11 +56,11 @@ func (v *view) claimsOf(key string) (claims []string, err error) {
 
 // DropTombstone removes one tombstone.
 func (t *tx) DropTombstone(tb record.Tombstone, step record.Step) error {
-	if err := t.own("tombstone "+tb.ID, tb.Stack); err != nil {
+	if err := t.own("note "+tb.ID, tb.Stack); err != nil {
 		return err
 	}
 	if tb.ID == "" {
-		return errors.New("drop tombstone: it has no ID")
+		return errors.New("drop note: it has no ID")
 	}
 	key := tombstoneKey(tb)
 	value, err := t.get(bucketTombstones, key)
@@ -69,7 +68,7 @@ func (t *tx) DropTombstone(tb record.Tombstone, step record.Step) error {
 		return err
 	}
 	if value == nil {
-		return fmt.Errorf("drop tombstone of %s generation %d: it is gone: %w", tb.ID, tb.Gen, record.ErrConflict)
+		return fmt.Errorf("drop note of %s version %d: it is gone: %w", tb.ID, tb.Gen, record.ErrConflict)
 	}
 	if err := t.remove(bucketTombstones, key); err != nil {
 		return err

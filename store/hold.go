@@ -9,47 +9,47 @@ import (
 	"reclaim/engine/record"
 )
 
-// Acquire makes a hold, and imports emergency files that wait beside the store.
+// Acquire locks a stack and imports pending emergency files.
 func (s *Store) Acquire(ctx context.Context, h record.Hold) (record.Hold, error) {
 	return s.holdFor(ctx, h, func(t *tx) (*record.Hold, error) {
 		now, found, err := t.Hold(h.Stack)
 		if err == nil && found {
-			err = fmt.Errorf("hold %s: %w", h.Stack, &record.HeldError{Hold: now})
+			err = fmt.Errorf("lock %s: %w", h.Stack, &record.HeldError{Hold: now})
 		}
 		return nil, err
 	})
 }
 
-// Take replaces the hold of execution from. The hold it was taken from is kept in Taken, one level deep.
+// Take replaces the lock of the run from. Taken keeps that lock, but not the one before it.
 func (s *Store) Take(ctx context.Context, from string, h record.Hold) (record.Hold, error) {
 	return s.holdFor(ctx, h, func(t *tx) (*record.Hold, error) {
 		now, err := t.heldBy(h.Stack, from)
 		if err != nil {
-			return nil, fmt.Errorf("take hold of %s: %w", h.Stack, err)
+			return nil, fmt.Errorf("take the lock of %s: %w", h.Stack, err)
 		}
 		now.Taken = nil
 		return now, nil
 	})
 }
 
-// heldBy returns the hold of a stack if it is the execution's.
+// heldBy returns a stack's lock if it belongs to the run.
 func (t *tx) heldBy(s record.StackID, execution string) (*record.Hold, error) {
 	now, found, err := t.Hold(s)
 	switch {
 	case err != nil:
 		return nil, err
 	case !found:
-		return nil, fmt.Errorf("execution %s: %w", execution, record.ErrNoHold)
+		return nil, fmt.Errorf("run %s: %w", execution, record.ErrNoHold)
 	case now.Execution != execution:
 		return nil, &record.HeldError{Hold: now}
 	}
 	return &now, nil
 }
 
-// holdFor writes h with the next epoch, unless allow refuses; allow returns the hold that h replaces.
+// holdFor writes h with the next epoch. allow may refuse, and returns the lock that h replaces.
 func (s *Store) holdFor(ctx context.Context, h record.Hold, allow func(*tx) (*record.Hold, error)) (record.Hold, error) {
 	if h.Stack.IsZero() || h.Execution == "" {
-		return record.Hold{}, errors.New("hold stack: it needs a stack and an execution")
+		return record.Hold{}, errors.New("a lock needs a stack and a run")
 	}
 	keys, _ := s.keyFile() // SealerOf reports a bad key file
 	err := s.commits.do(&job{ctx: ctx, stack: h.Stack, run: h.Execution, f: func(t *tx) (err error) {
@@ -74,22 +74,22 @@ func (s *Store) holdFor(ctx context.Context, h record.Hold, allow func(*tx) (*re
 	crash.At(ctx, crash.HoldTaken)
 	s.hold(true)
 	if err := s.ImportEmergency(ctx); err != nil {
-		s.opts.Log("%v", err) // it waits for the next hold; this one is good without it
+		s.opts.Log("%v", err) // the lock is valid anyway, and the next run tries again
 	}
 	return h, nil
 }
 
-// begins writes the summary of the hold's execution, and says in that of the execution it was taken from what became of it.
+// begins records the start of h's run, and the fate of the run that it took the lock from.
 func (t *tx) begins(h record.Hold) error {
 	if h.Taken != nil {
-		if err := t.cutOff(*h.Taken, "its hold was taken by "+h.Execution+" ("+h.Verb+")"); err != nil {
+		if err := t.cutOff(*h.Taken, "its lock was taken by "+h.Execution+" ("+h.Verb+")"); err != nil {
 			return err
 		}
 	}
 	return t.putExecution(h.Begun())
 }
 
-// cutOff says in the summary of an execution that never released its hold why it has no end.
+// cutOff records why a run has no end.
 func (t *tx) cutOff(h record.Hold, why string) error {
 	e := h.Begun()
 	if _, err := t.read(bucketExecutions, executionKey(h.Stack, h.Execution), &e); err != nil {
@@ -99,7 +99,7 @@ func (t *tx) cutOff(h record.Hold, why string) error {
 	return t.putExecution(e)
 }
 
-// raiseEpoch gives the next epoch of a stack. The counter outlives holds, so that no epoch is given twice.
+// raiseEpoch returns a stack's next epoch. The counter outlives locks, so no epoch is reused.
 func (t *tx) raiseEpoch(s record.StackID) (epoch uint64, err error) {
 	key := stackKey(s)
 	if _, err = t.read(bucketEpochs, key, &epoch); err != nil {
@@ -110,7 +110,7 @@ func (t *tx) raiseEpoch(s record.StackID) (epoch uint64, err error) {
 	return epoch, t.put(bucketEpochs, key, epoch)
 }
 
-// Release ends the fence's hold and writes the execution's summary with it, then reads both again.
+// Release removes the lock and writes the run's summary in one commit. It then checks that the lock is gone.
 func (s *Store) Release(ctx context.Context, fence record.Fence, e record.Execution) error {
 	crash.At(ctx, crash.BeforeRelease)
 	err := s.commits.do(&job{ctx: ctx, fence: &fence, f: func(t *tx) error {
@@ -128,7 +128,7 @@ func (s *Store) Release(ctx context.Context, fence record.Fence, e record.Execut
 	return s.readLive(func(v *view) error {
 		h, found, err := v.Hold(fence.Stack)
 		if err == nil && found && h.Execution == fence.Execution && h.Epoch == fence.Epoch {
-			err = fmt.Errorf("%w: %s: the hold of %s is still there after it was released", record.ErrWrite, s.path, fence.Stack)
+			err = fmt.Errorf("%w: %s: %s is still locked after its release", record.ErrWrite, s.path, fence.Stack)
 		}
 		return err
 	})
@@ -142,18 +142,18 @@ func (s *Store) unlocked(stack record.StackID) {
 	}
 }
 
-// ClearHold removes the hold of an execution that the caller knows is dead. The epoch stays, so that the execution's
-// fence never holds again. No execution means a hold that cannot be read, and only that.
+// ClearHold removes a dead run's lock. The epoch stays, so that run can never write again.
+// An empty execution removes only an unreadable lock.
 func (s *Store) ClearHold(ctx context.Context, stack record.StackID, execution string) error {
 	return s.commits.do(&job{ctx: ctx, stack: stack, f: func(t *tx) error {
 		h, err := t.heldBy(stack, execution)
 		switch {
-		case execution == "" && errors.Is(err, record.ErrDamaged): // whose it was cannot be said, nor that it was cut off
+		case execution == "" && errors.Is(err, record.ErrDamaged): // its run is unknown, so no summary can be updated
 			return t.remove(bucketHolds, stackKey(stack))
 		case err != nil:
-			return fmt.Errorf("clear hold of %s: %w", stack, err)
+			return fmt.Errorf("clear the lock of %s: %w", stack, err)
 		}
-		if err := t.cutOff(*h, "its hold was cleared"); err != nil {
+		if err := t.cutOff(*h, "its lock was cleared"); err != nil {
 			return err
 		}
 		return t.remove(bucketHolds, stackKey(stack))

@@ -10,10 +10,9 @@ import (
 	"reclaim/engine/record"
 )
 
-// Import fills an empty store with an export, in one transaction: all of it is there afterwards, or nothing. The store
-// gets a new ID, and the export's and its own before become ancestors (SAFETY S4), so that no two stores ever have one
-// ID. A store that holds anything of a stack but plans, the number of an epoch too, is refused: so nothing can have a hold
-// whose fence would count (SAFETY S33). Nothing else may use s meanwhile.
+// Import fills an empty store from an export in one transaction. keyFile is the export's hash.key, or nil.
+// The store gets a new ID, so that no two stores share one; the earlier IDs become ancestors (SAFETY S4).
+// Even an epoch makes a store non-empty, so no old lock can become valid again (SAFETY S33). Nothing else may use s meanwhile.
 func (s *Store) Import(ctx context.Context, e *record.Export, keyFile []byte) error {
 	if s.team != nil {
 		return errors.New("this needs a local store; reclaim store move can then merge that into the team store")
@@ -63,8 +62,8 @@ func (s *Store) keysAfter(keyFile []byte) (keyring, error) {
 	return union(keys, own), nil
 }
 
-// ErrNotEmpty refuses an import into a store that holds a stack already.
-var ErrNotEmpty = errors.New("it holds stacks already")
+// ErrNotEmpty refuses an import into a store that has stacks.
+var ErrNotEmpty = errors.New("it already has stacks")
 
 func (v *view) empty() error {
 	stacks, err := v.exported()
@@ -75,11 +74,10 @@ func (v *view) empty() error {
 	for _, id := range stacks {
 		names = append(names, id.String())
 	}
-	return fmt.Errorf("%w (%s), and records of two stores in one could claim one object", ErrNotEmpty, strings.Join(names, ", "))
+	return fmt.Errorf("%w (%s), whose records could claim the same resources", ErrNotEmpty, strings.Join(names, ", "))
 }
 
-// importMeta gives the store its new ID, its ancestors and the numbers that were given last. The ID of a store that was made for this
-// import was never on any object.
+// importMeta sets the ID, ancestors and counters. A fresh store's own ID is on no resource, so it is not an ancestor.
 func (t *tx) importMeta(e *record.Export, id string, fresh bool) error {
 	own, err := t.storeID()
 	if err != nil {
@@ -98,7 +96,7 @@ func (t *tx) importMeta(e *record.Export, id string, fresh bool) error {
 		t.put(bucketMeta, metaCreated, time.Now().UTC()))
 }
 
-// importStack writes one stack. Claims are made from the records, and two records with one are refused.
+// importStack writes one stack and rebuilds its claims. It refuses two records with the same claim.
 func (t *tx) importStack(e *record.StackExport, keys keyring) error {
 	if _, found := keys.find(e.KeyID); found && e.KeyID != "" {
 		if err := t.put(bucketMeta, stackKey(e.Stack)+metaKeyID, e.KeyID); err != nil {
@@ -119,7 +117,7 @@ func (t *tx) importStack(e *record.StackExport, keys keyring) error {
 		r := &e.Records[i]
 		key := recordKey(r.Stack, r.ID, r.Gen)
 		if err := t.claim(r, key, ""); err != nil {
-			return fmt.Errorf("record %s generation %d: %w", r.ID, r.Gen, err)
+			return fmt.Errorf("record %s version %d: %w", r.ID, r.Gen, err)
 		}
 		if err := t.put(bucketRecords, key, r); err != nil {
 			return err
@@ -133,14 +131,14 @@ func (t *tx) importStack(e *record.StackExport, keys keyring) error {
 		putAll(t, bucketEvidence, e.Evidence, func(x record.Evidence) string { return stackKey(x.Stack) + number(x.Seq) }))
 }
 
-// putAll writes a list, each at its key, where nothing may be yet.
+// putAll writes a list and refuses duplicate keys.
 func putAll[T any](t *tx, bucket string, list []T, key func(T) string) error {
 	for _, one := range list {
 		at := key(one)
 		if was, err := t.get(bucket, at); err != nil {
 			return err
 		} else if was != nil {
-			return fmt.Errorf("%q in bucket %q is there twice", at, bucket)
+			return fmt.Errorf("%q in bucket %q appears twice", at, bucket)
 		}
 		if err := t.put(bucket, at, one); err != nil {
 			return err

@@ -10,13 +10,13 @@ import (
 	"reclaim/engine/resource"
 )
 
-// Buckets. All are at the top level; every key but those of meta, claims and planIndex begins with the stack's key.
+// The buckets, all at the top level.
 const (
-	bucketMeta       = "meta"       // schema, id, ancestors, created, imported/<emergency file>
+	bucketMeta       = "meta"       // see the meta constants
 	bucketRecords    = "records"    // stack, ID, generation → Record
-	bucketJournal    = "journal"    // stack, sequence → Step; its bbolt sequence is the store's
+	bucketJournal    = "journal"    // stack, sequence → Step; the bucket's sequence is the highest number
 	bucketPlans      = "plans"      // stack, number, fingerprint → plan, as it was given
-	bucketPlanIndex  = "planIndex"  // fingerprint → key in plans of the newest with it
+	bucketPlanIndex  = "planIndex"  // fingerprint → key of its newest plan
 	bucketDecisions  = "decisions"  // stack, ID, generation, revision, time → Decision
 	bucketHolds      = "holds"      // stack → Hold
 	bucketEpochs     = "epochs"     // stack → last epoch given; never removed (SAFETY S33)
@@ -29,8 +29,7 @@ const (
 var buckets = []string{bucketMeta, bucketRecords, bucketJournal, bucketPlans, bucketPlanIndex, bucketDecisions,
 	bucketHolds, bucketEpochs, bucketEvidence, bucketTombstones, bucketExecutions, bucketClaims}
 
-// stackKey is the beginning of every key of a stack: its name and the parts of its scope, escaped, each ended by a
-// slash. Readable, and no stack's key begins another's.
+// stackKey is the prefix of a stack's keys. Each part is escaped and ends in a slash, so no stack's prefix starts with another's.
 func stackKey(s record.StackID) string {
 	var b strings.Builder
 	parts := [...]string{s.Name, s.Scope.Partition, s.Scope.Account, s.Scope.Region, s.Scope.Endpoint}
@@ -73,7 +72,7 @@ func decisionKey(d record.Decision) string {
 	return recordKey(d.Stack, d.ID, d.Gen) + "/" + number(d.Rev) + "/" + number(uint64(d.At.UnixNano()))
 }
 
-// resourceKey ends in the generation, in eight digits at least.
+// resourceKey pads the generation to eight digits.
 func resourceKey(id string, gen int) string {
 	n := strconv.Itoa(gen)
 	return url.PathEscape(id) + "/" + "00000000"[:max(0, 8-len(n))] + n
@@ -91,12 +90,12 @@ func splitRecordKey(key string) (s record.StackID, id string, gen int, err error
 	gen, genErr := strconv.Atoi(number)
 	id, idErr := url.PathUnescape(id)
 	if genErr != nil || idErr != nil || gen < 1 {
-		return s, id, gen, errors.New("the key names no generation of a resource")
+		return s, id, gen, errors.New("the key names no version of a resource")
 	}
 	return s, id, gen, nil
 }
 
-// number is the form of sequence numbers in keys: sorts as the number does.
+// number formats n so that keys sort numerically.
 func number(n uint64) string {
 	var b [16]byte
 	for i := range b {

@@ -11,7 +11,7 @@ import (
 	"reclaim/engine/record"
 )
 
-// lockedError says who kept the file locked, as far as this machine can tell.
+// lockedError names the process that has the file locked, if it can be found.
 func lockedError(verb, path string, why error) error {
 	who := "another process"
 	if pid, ok := locker(path); ok {
@@ -20,7 +20,7 @@ func lockedError(verb, path string, why error) error {
 	if why != nil {
 		return fmt.Errorf("%s: %w: %s: %w (by %s); try again, or stop that process", verb, record.ErrLocked, path, why, who)
 	}
-	return fmt.Errorf("%s: %w: %s is kept by %s; try again, or stop that process", verb, record.ErrLocked, path, who)
+	return fmt.Errorf("%s: %w: %s is in use by %s; try again, or stop that process", verb, record.ErrLocked, path, who)
 }
 
 // locker finds the process that holds the exclusive lock in /proc/locks, whose lines read
@@ -46,7 +46,7 @@ func locker(path string) (pid int, ok bool) {
 	return 0, false
 }
 
-// commandOf returns the short name of a process. Its arguments are nobody's business: they can hold parameters.
+// commandOf returns a process's name without its arguments, which may contain secrets.
 func commandOf(pid int) string {
 	name, err := os.ReadFile(fmt.Sprintf("/proc/%d/comm", pid))
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 	"reclaim/engine/record"
 )
 
-// lostFile is an error where the folder shows that it had a store. A key alone does not: it is copied before an import.
+// lostFile returns an error if the folder once had a store. A key alone does not show that: users copy it in before an import.
 func lostFile(dir string) error {
 	entries, _ := os.ReadDir(dir) // no folder, no traces
 	used := slices.ContainsFunc(entries, func(e fs.DirEntry) bool {
@@ -24,13 +24,13 @@ func lostFile(dir string) error {
 	if _, err := os.Lstat(path); !used || !errors.Is(err, fs.ErrNotExist) { // another process may just have made it
 		return nil
 	}
-	return fmt.Errorf("%w: %s is missing beside its backups or events, and a new store would create everything again. "+
-		"Import an export, run state rebuild, or put a backup in its place%s. To start over, move the folder away", record.ErrLost, path, newestBackup(path))
+	return fmt.Errorf("%w: %s is missing, but its backups or events remain. A new store would create everything again. "+
+		"Import an export, run state rebuild, or restore a backup%s. To start over, move the folder away", record.ErrLost, path, newestBackup(path))
 }
 
-// spools are the executions that have left events in the folder.
+// spools returns the runs that have an event file.
 func spools(dir string) (runs []string) {
-	entries, _ := os.ReadDir(filepath.Join(dir, spoolDir)) // no run has left any
+	entries, _ := os.ReadDir(filepath.Join(dir, spoolDir)) // the folder may not exist yet
 	for _, e := range entries {
 		if run, ok := strings.CutSuffix(e.Name(), spoolExt); ok && e.Type().IsRegular() {
 			runs = append(runs, run)
@@ -39,7 +39,7 @@ func spools(dir string) (runs []string) {
 	return runs
 }
 
-// UnknownRuns returns the event files of a stack's runs that the store does not know. Then it is an older copy.
+// UnknownRuns returns the event files of a stack's runs that the store lacks. They show that it is an older copy.
 func (s *Store) UnknownRuns(ctx context.Context, stack record.StackID) (files []string, err error) {
 	runs := spools(s.dir) // before the read: a run is recorded before its first event
 	err = s.Read(ctx, func(v record.View) error {
@@ -69,7 +69,7 @@ func (s *Store) beforeRebuild(run string, e record.Execution) bool {
 	return err == nil && info.ModTime().Before(e.Began)
 }
 
-// spoolStack is the stack that a spool's first event names; zero where it cannot be read, which Check reports.
+// spoolStack returns the stack in a spool's first event, or zero if that is unreadable. Check reports such files.
 func spoolStack(path string) (stack record.StackID) {
 	f, err := os.Open(path)
 	if err != nil {

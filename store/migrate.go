@@ -17,7 +17,7 @@ var migrations = []migration{addSums}
 // schemaOf is the schema that a table of migrations leads to.
 func schemaOf(table []migration) int { return len(table) + 1 }
 
-// migrate copies the file beside itself and brings it to the newest schema in one transaction.
+// migrate backs the file up and brings it to the newest schema in one transaction.
 func (s *Store) migrate(table []migration) error {
 	db, err := s.live.enter()
 	if err != nil {
@@ -44,12 +44,12 @@ func (s *Store) migrate(table []migration) error {
 		return t.put(bucketMeta, metaSchema, version)
 	})
 	if err != nil {
-		return fmt.Errorf("migrate store %s: %w: %w; the file is as it was", s.path, record.ErrWrite, err)
+		return fmt.Errorf("migrate store %s: %w: %w; the file is unchanged", s.path, record.ErrWrite, err)
 	}
 	return nil
 }
 
-// backup copies the file as tx sees it beside itself.
+// backup copies the file as tx sees it into the store's folder.
 func (s *Store) backup(tx *bolt.Tx, version int) error {
 	path := s.backupPath(fmt.Sprintf("schema-%d", version))
 	if err := writeBackup(tx, path); err != nil {

@@ -74,7 +74,7 @@ func TestMigrationsRunInOrderOnceAndLeaveABackup(t *testing.T) {
 	}
 }
 
-// A store of schema 1 has no sums. Afterwards every value has one, nothing else changed, and the old file is beside it.
+// Migrating from schema 1 adds a checksum to every value, changes nothing else, and leaves a backup.
 func TestAStoreWithoutSumsGetsThem(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), folder)
 	s, err := Open(dir, Options{Create: true})

@@ -15,5 +15,5 @@ func nameless() (*os.File, error) {
 	return os.NewFile(uintptr(fd), "store copy"), nil
 }
 
-// populate asks for all pages of a mapping at once: a copy is read whole, and a fault for each page costs more.
+// populate maps all pages at once. A copy is read whole, so that is cheaper than a fault per page.
 const populate = unix.MAP_POPULATE

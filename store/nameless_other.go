@@ -17,5 +17,5 @@ func nameless() (*os.File, error) {
 	return f, nil
 }
 
-// populate is what Linux can do for a mapping that is read whole.
+// populate exists only on Linux.
 const populate = 0

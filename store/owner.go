@@ -27,8 +27,7 @@ func Owner() record.Owner {
 	return o
 }
 
-// Alive reports whether the process that o describes still runs. Yes and No are certain: the same boot of the same
-// host, and the process of that number did or did not start at the same moment. All else is Perhaps.
+// Alive reports whether a process still runs. It compares host, boot and start time, and returns Perhaps unless it is certain.
 func Alive(o record.Owner) resource.Tri {
 	host, err := os.Hostname()
 	boot := bootID()
@@ -36,10 +35,10 @@ func Alive(o record.Owner) resource.Tri {
 		return resource.Perhaps
 	}
 	if o.BootID != boot {
-		return resource.No // the machine was started again since
+		return resource.No // the machine has rebooted
 	}
 	if o.Space != pidSpace() {
-		return resource.Perhaps // its number means another process here, or none
+		return resource.Perhaps // its PID is from another namespace
 	}
 	tick, err := startTick(o.PID)
 	switch {
@@ -48,7 +47,7 @@ func Alive(o record.Owner) resource.Tri {
 	case err != nil:
 		return resource.Perhaps
 	case tick != o.StartTick:
-		return resource.No // another process has the number now
+		return resource.No // the PID was reused
 	default:
 		return resource.Yes
 	}
@@ -62,23 +61,22 @@ func bootID() string {
 	return strings.TrimSpace(string(b))
 }
 
-// pidSpace names the namespace that PIDs of this process count in; "" where the system does not say.
+// pidSpace returns this process's PID namespace, or "".
 func pidSpace() string {
 	s, _ := os.Readlink("/proc/self/ns/pid")
 	return s
 }
 
-// startTick returns field 22 of /proc/<pid>/stat: when the process started, in clock ticks since boot. A process that
-// has ended and waits for its parent counts as gone.
+// startTick returns a process's start time in clock ticks since boot: field 22 of /proc/PID/stat. A zombie counts as gone.
 func startTick(pid int) (string, error) {
 	b, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	if err != nil {
 		return "", err
 	}
-	// Field 2 is the command in parentheses and can hold spaces and parentheses itself; field 3 follows the last.
+	// Field 2, the command, may itself contain spaces and parentheses.
 	fields := strings.Fields(string(b[bytes.LastIndexByte(b, ')')+1:]))
 	if len(fields) < 20 {
-		return "", errors.New("read process: /proc has another form here")
+		return "", errors.New("read process: unknown format of /proc")
 	}
 	if fields[0] == "Z" || fields[0] == "X" {
 		return "", fs.ErrNotExist
@@ -86,9 +84,8 @@ func startTick(pid int) (string, error) {
 	return fields[19], nil
 }
 
-// MachineID returns a stable ID of this machine, 16 hexadecimal digits: a hash of the system's own machine ID, which
-// is not to be shown; where there is none, a random one kept in the user's config folder; else a hash of the host's
-// name.
+// MachineID returns a stable ID of 16 hexadecimal digits. It hashes the system's machine ID, which is confidential.
+// The fallbacks are a random ID in the user's config folder, then the host name.
 func MachineID() string {
 	if b, err := os.ReadFile("/etc/machine-id"); err == nil && len(bytes.TrimSpace(b)) >= 32 {
 		return hashID("machine-id", string(bytes.TrimSpace(b)))
@@ -102,7 +99,7 @@ func MachineID() string {
 	return hashID("host", host)
 }
 
-// keptID returns the ID in a file, which it makes when it is missing.
+// keptID returns the ID in a file, and creates the file if needed.
 func keptID(path string) (string, error) {
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return "", err

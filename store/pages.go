@@ -13,7 +13,7 @@ import (
 // machine's byte order, as bbolt writes them. A page starts with id (8 bytes), flags (2), count (2), overflow (4);
 // elements of 16 bytes follow.
 const (
-	pageSize   = 4096 // every store is made with it, whatever the machine's own is
+	pageSize   = 4096 // independent of the machine's page size
 	headerSize = 16
 	elemSize   = 16
 
@@ -30,7 +30,7 @@ const (
 
 var native = binary.NativeEndian
 
-// meta is what a meta page says: the state of the file after one transaction.
+// meta is a parsed meta page: the state of the file after one transaction.
 type meta struct {
 	txid     uint64
 	root     uint64 // page of the bucket of buckets
@@ -39,7 +39,7 @@ type meta struct {
 	page     []byte // the whole page
 }
 
-// parseMeta reads a meta page; false when it is not one, or is half written.
+// parseMeta returns false for an invalid or half-written page.
 func parseMeta(page []byte) (meta, bool) {
 	b := page[headerSize:]
 	sum := fnv.New64a()
@@ -52,8 +52,8 @@ func parseMeta(page []byte) (meta, bool) {
 		txid: native.Uint64(b[48:]), page: page}, true
 }
 
-// newestMeta returns the newer of the two meta pages. Both must be valid: a commit writes one of them, whole, in one sector, so
-// one that is not was damaged, and if it was the newer one, the other is the state before the last commit.
+// newestMeta returns the newer meta page. A commit writes one atomically, so an invalid one means damage.
+// Falling back on the other could silently lose the last commit.
 func newestMeta(f io.ReaderAt) (meta, error) {
 	b := make([]byte, 2*pageSize)
 	if _, err := f.ReadAt(b, 0); err != nil && !errors.Is(err, io.EOF) {
@@ -73,8 +73,8 @@ func newestMeta(f io.ReaderAt) (meta, error) {
 	}
 }
 
-// checkPages reports whether every page that can be reached from m lies inside data, is what it says it is, is
-// reached once, and holds its elements in order. bbolt itself trusts its pages and would crash, loop, or miss keys.
+// checkPages verifies that each page reachable from m is inside data, well-formed, sorted and used only once.
+// bbolt trusts its pages and would crash, loop or miss keys.
 func checkPages(data []byte, m meta) error {
 	if m.high < 2 || m.high > uint64(len(data))/pageSize {
 		return fmt.Errorf("it is %d bytes long and should be at least %d", len(data), m.high*pageSize)
@@ -93,8 +93,7 @@ type walker struct {
 	keys order // of the tree that is walked
 }
 
-// order checks that keys ascend over a whole tree: those of leaves strictly, and each branch's key between the leaves
-// before it and the first leaf below it.
+// order checks that keys ascend across a tree. A branch's key may equal the first key below it.
 type order struct {
 	last []byte
 	leaf bool // last was a leaf's
@@ -180,9 +179,9 @@ func elements(p []byte, keys *order, visit func(flags uint32, value []byte, chil
 		headerSize+count*elemSize > uint64(len(p)) {
 		return errors.New("wrong header")
 	}
-	end := headerSize + count*elemSize // bbolt writes what elements hold one after the other, right behind the last of them
+	end := headerSize + count*elemSize // bbolt packs keys and values right after the element headers
 	if count == 0 && bytes.ContainsFunc(p[headerSize:], func(r rune) bool { return r != 0 }) {
-		return errors.New("it says that it is empty, and is not")
+		return errors.New("it is marked empty but has data")
 	}
 	for i := range count {
 		at := headerSize + i*elemSize
@@ -202,7 +201,7 @@ func elements(p []byte, keys *order, visit func(flags uint32, value []byte, chil
 			return fmt.Errorf("element %d is outside the page", i)
 		}
 		if at+pos != end {
-			return fmt.Errorf("element %d is not where the one before it ends: the count or a place changed", i)
+			return fmt.Errorf("element %d does not follow the one before: a count or an offset is wrong", i)
 		}
 		end += ksize + vsize
 		if !keys.next(e[pos:pos+ksize], flags == flagLeaf) {
@@ -234,7 +233,7 @@ func (w *walker) freelist(id uint64) error {
 	for i := range count {
 		free := native.Uint64(ids[i*8:])
 		if free >= uint64(len(w.seen)) || w.seen[free] {
-			return fmt.Errorf("page %d is listed as free and is not", free)
+			return fmt.Errorf("page %d is wrongly listed as free", free)
 		}
 		w.seen[free] = true
 	}

@@ -54,25 +54,25 @@ func awaitTurn(ctx context.Context, dir string, wait time.Duration) *os.File {
 	return f
 }
 
-// ring asks writers to pause by holding store.wait shared until the file is closed; nil when that cannot be done.
+// ring asks writers to pause until the returned file is closed. It returns nil if it cannot lock store.wait.
 func ring(dir string) *os.File {
 	f, err := os.OpenFile(filepath.Join(dir, waitName), os.O_RDONLY|unix.O_NONBLOCK|unix.O_NOFOLLOW, 0)
 	if err != nil {
 		return nil
 	}
 	if unix.Flock(int(f.Fd()), unix.LOCK_SH|unix.LOCK_NB) != nil {
-		f.Close() // a writer is looking at it; ask again at the next poll
+		f.Close() // a writer is testing the lock; retry at the next poll
 		return nil
 	}
 	return f
 }
 
-// pause waits, before the file is locked again, until nobody holds store.wait, as far as the pace allows.
+// pause lets waiting processes in before the file is locked again, for as long as the pace allows.
 func (s *session) pause() {
 	if time.Now().Before(s.pace.next) {
 		return
 	}
-	f, err := os.OpenFile(filepath.Join(s.dir, waitName), os.O_RDWR|os.O_CREATE|unix.O_NONBLOCK|unix.O_NOFOLLOW, 0o600) // NFS locks exclusively only what is open for writing
+	f, err := os.OpenFile(filepath.Join(s.dir, waitName), os.O_RDWR|os.O_CREATE|unix.O_NONBLOCK|unix.O_NOFOLLOW, 0o600) // NFS needs write access for an exclusive lock
 	if err != nil {
 		return
 	}

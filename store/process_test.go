@@ -20,7 +20,7 @@ import (
 	"reclaim/store"
 )
 
-// The test binary runs itself as another process that uses a store; childVerb says what it does, childDir where.
+// The test binary runs itself as a second process. childVerb says what it does, and childDir in which store.
 const (
 	childVerb = "RECLAIM_STORE_TEST_CHILD"
 	childDir  = "RECLAIM_STORE_TEST_DIR"
@@ -130,8 +130,7 @@ var childVerbs = map[string]func(dir string) error{
 	},
 }
 
-// fullAt writes until the file may not be written beyond limited bytes, then goes on when it may again. It prints how
-// many records there are to be.
+// fullAt writes until it hits a file size limit, lifts the limit and continues. It prints the expected number of records.
 func fullAt(limited uint64) func(dir string) error {
 	return func(dir string) error {
 		signal.Ignore(syscall.SIGXFSZ)
@@ -284,7 +283,7 @@ func countRecords(t *testing.T, s record.Store, of record.StackID) (n int) {
 	return n
 }
 
-// fits fails unless Check finds nothing in the store; evidence may wait beside it.
+// fits fails if Check finds anything except pending evidence.
 func fits(t *testing.T, s *store.Store) {
 	t.Helper()
 	found, err := s.Check(ctx, nil)

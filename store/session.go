@@ -19,31 +19,30 @@ import (
 
 // Times that decide how processes share the file.
 const (
-	poll      = time.Millisecond      // between looks at a lock somebody else holds; bbolt's own 50 ms is too slow
-	maxLocked = 20 * time.Millisecond // that the file stays locked while more is queued
+	poll      = time.Millisecond      // between tries of a busy lock; bbolt's own 50 ms is too slow
+	maxLocked = 20 * time.Millisecond // how long the file stays locked while more jobs are queued
 )
 
-// reserved is the address space mapped for the file, so that bbolt need not map it again, which would wait for reads
-// in this process. It costs no memory.
+// reserved is the address space mapped for the file. It costs no memory and avoids remapping, which waits for readers.
 const reserved = 1 << 28
 
 // growBy is how much the file grows at a time, in bytes; each growth costs a sync.
 const growBy = 4 << 20
 
-// session is this process's own handle on the file: locked while somebody is in it, kept open in between.
+// session is this process's handle on the file. It stays open, but is locked only while in use.
 type session struct {
 	dir, path string
 	wait      time.Duration
 
 	mu     sync.Mutex
-	left   sync.Cond // signalled when the last one left
-	in     int       // how many are in it
-	since  time.Time // when the first of them came in
+	left   sync.Cond // signalled when the last user leaves
+	in     int       // number of users
+	since  time.Time // when the first one entered
 	db     *bolt.DB
 	file   *os.File // db's; the lock is on it
 	txid   uint64   // of the file when it was unlocked
-	newest uint64   // highest txid of all that this process met
-	filled int64    // bytes of the file, from its start, that the file system has blocks for
+	newest uint64   // highest txid that this process has seen
+	filled int64    // bytes that the file system has allocated
 	broken bool     // a commit failed: do not use db again
 	stuck  bool     // bbolt panicked, perhaps with its own locks held: do not even close db
 
@@ -56,7 +55,7 @@ func newSession(dir string, wait time.Duration) *session {
 	return s
 }
 
-// enter locks the file, or joins those who have it locked unless they must leave. leave must follow.
+// enter locks the file, or shares the current lock unless its time is up. Call leave afterwards.
 func (s *session) enter() (*bolt.DB, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -73,7 +72,7 @@ func (s *session) enter() (*bolt.DB, error) {
 	return s.db, nil
 }
 
-// leave unlocks the file after the last one.
+// leave unlocks the file after the last user.
 func (s *session) leave() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -89,15 +88,14 @@ func (s *session) leave() {
 	s.left.Broadcast()
 }
 
-// breakOff makes leave close the handle: after a failed commit, what bbolt has in memory cannot be trusted. stuck says
-// that bbolt panicked.
+// breakOff makes leave close the handle, because bbolt's memory is unreliable after a failed commit. stuck means that it panicked.
 func (s *session) breakOff(stuck bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.broken, s.stuck = true, stuck
 }
 
-// mustLeave reports whether those who are in it must unlock the file before they go on.
+// mustLeave reports whether the current users must unlock the file before they continue.
 func (s *session) mustLeave() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -106,9 +104,7 @@ func (s *session) mustLeave() bool {
 
 func (s *session) over() bool { return time.Since(s.since) > maxLocked || !s.inPlace(s.file) }
 
-// fill writes zeros where the file has grown and nothing was written yet. A sync of a file whose blocks are all there has
-// less to write. It is called by the committer, with the file locked; pages from the newest meta's high mark on belong to
-// nobody. A failure costs nothing but time.
+// fill writes zeros to the unused end of the locked file, because syncing allocated blocks is faster. A failure only costs time.
 func (s *session) fill() {
 	info, err := s.file.Stat()
 	if err != nil || info.Size() <= max(s.filled, 2*growBy) {
@@ -149,8 +145,8 @@ func (s *session) close() error {
 	return s.discard()
 }
 
-// discard closes the handle, which unlocks the file. Of a stuck one only the file is closed: closing the rest would
-// wait for bbolt's locks. Its mapping stays and would keep the lock, hence the unlock.
+// discard closes the handle and unlocks the file. Closing a stuck db would wait for bbolt's locks, so only its file is closed.
+// Its mapping stays and would keep the lock, hence the explicit unlock.
 func (s *session) discard() (err error) {
 	if s.db == nil {
 		return nil
@@ -164,8 +160,7 @@ func (s *session) discard() (err error) {
 	return err
 }
 
-// lock locks the file and opens it, or uses the open handle if it is still the file at the path and nobody else wrote
-// to it.
+// lock locks the file. It reuses the open handle unless another process has replaced or written the file.
 func (s *session) lock() error {
 	s.pause()
 	deadline := time.Now().Add(s.wait)
@@ -174,7 +169,7 @@ func (s *session) lock() error {
 			if err := s.open(deadline); err != nil || s.db != nil {
 				return err
 			}
-			continue // another file was put in its place
+			continue // the file was replaced
 		}
 		if err := s.flock(s.file, deadline); err != nil {
 			return err
@@ -186,28 +181,28 @@ func (s *session) lock() error {
 	}
 }
 
-// met is the highest txid of all that this process met.
+// met returns the highest txid that this process has seen.
 func (s *session) met() uint64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.newest
 }
 
-// inPlace reports whether f is still what the path names.
+// inPlace reports whether the path still leads to f.
 func (s *session) inPlace(f *os.File) bool {
 	info, err := f.Stat()
 	at, atErr := os.Lstat(s.path)
 	return err == nil && atErr == nil && os.SameFile(info, at)
 }
 
-// open locks and opens the file for writing. Both results nil: the file was replaced while open waited.
+// open locks and opens the file for writing. It leaves s.db nil if the file was replaced while it waited.
 func (s *session) open(deadline time.Time) error {
 	f, _, err := openRegular(s.path, os.O_RDWR)
 	switch {
 	case errors.Is(err, record.ErrDamaged):
 		return err
 	case errors.Is(err, fs.ErrNotExist):
-		return fmt.Errorf("%w: %w: %s is gone; what happened is in the cloud and in the emergency file", record.ErrWrite,
+		return fmt.Errorf("%w: %w: %s is gone; see the emergency file for what was created", record.ErrWrite,
 			record.ErrNoStore, s.path)
 	case err != nil:
 		return fmt.Errorf("%w: %w", record.ErrWrite, err)
@@ -243,7 +238,7 @@ func (s *session) bolt(f *os.File) (err error) {
 	return nil
 }
 
-// checkFile is checkPages of a locked file.
+// checkFile runs checkPages on a locked file.
 func checkFile(f *os.File) (err error) {
 	m, err := newestMeta(f)
 	if err != nil {
@@ -256,7 +251,7 @@ func checkFile(f *os.File) (err error) {
 	defer panicOnFault()()
 	defer func() {
 		if p := recover(); p != nil {
-			err = fmt.Errorf("it was cut off: %v", p)
+			err = fmt.Errorf("it is truncated: %v", p)
 		}
 	}()
 	data, err := unix.Mmap(int(f.Fd()), 0, int(info.Size()), unix.PROT_READ, unix.MAP_SHARED)
@@ -290,8 +285,7 @@ func (s *session) flock(f *os.File, deadline time.Time) error {
 	}
 }
 
-// panicOnFault makes a fault in mapped memory, where somebody cut the file off, a panic that guard can turn into an
-// error, until the returned function is called.
+// panicOnFault turns memory faults from a truncated file into panics for guard, until the returned function is called.
 func panicOnFault() func() {
 	before := debug.SetPanicOnFault(true)
 	return func() { debug.SetPanicOnFault(before) }

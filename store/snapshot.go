@@ -25,7 +25,7 @@ type snapshot struct {
 	old   bool // to be closed by the last of them
 }
 
-// readCopy runs f on a private copy of the file that is as new as the file was when readCopy began.
+// readCopy runs f on a private, up-to-date copy of the file.
 func (s *Store) readCopy(ctx context.Context, f func(*view) error) error {
 	snap, err := s.newestCopy(ctx)
 	if err != nil {
@@ -38,7 +38,7 @@ func (s *Store) readCopy(ctx context.Context, f func(*view) error) error {
 	})
 }
 
-// readLive runs f on the file itself, which stays locked meanwhile: for a look at little, for which a copy would be a waste.
+// readLive runs f on the locked file itself. Use it for small reads that are not worth a copy.
 func (s *Store) readLive(f func(*view) error) error {
 	db, err := s.live.enter()
 	if err != nil {
@@ -109,10 +109,10 @@ func (s *Store) letGo(snap *snapshot) {
 	}
 }
 
-// errMoved: the file was written to while it was copied.
-var errMoved = errors.New("the store is being written to without a pause")
+// errMoved means that the file changed while it was copied.
+var errMoved = errors.New("the store changes too fast to be copied")
 
-// copyStore returns cached when it is still what the file says, else a new copy. It takes no lock on the file.
+// copyStore returns cached if it is current, or else a new copy. It does not lock the file.
 func copyStore(ctx context.Context, dir, path string, wait time.Duration, cached *snapshot) (*snapshot, error) {
 	var asked, turn *os.File
 	defer func() { asked.Close(); turn.Close() }()
@@ -137,7 +137,7 @@ func copyStore(ctx context.Context, dir, path string, wait time.Duration, cached
 	}
 }
 
-// tryCopy is one attempt of copyStore; errMoved when the file moved meanwhile.
+// tryCopy is one try of copyStore.
 func tryCopy(path string, cached *snapshot) (*snapshot, error) {
 	f, info, err := openRegular(path, os.O_RDONLY)
 	if err != nil {
@@ -179,7 +179,7 @@ func tryCopy(path string, cached *snapshot) (*snapshot, error) {
 	return &snapshot{db: db, of: info, txid: before.txid, ahead: &ahead{of: map[record.StackID]decoded{}}}, nil
 }
 
-// settledMeta is newestMeta, tried again where a page was caught half written.
+// settledMeta retries newestMeta, because a page may be caught half written.
 func settledMeta(f io.ReaderAt) (m meta, err error) {
 	for range 3 {
 		if m, err = newestMeta(f); err == nil {
@@ -199,10 +199,10 @@ func copyPages(f *os.File, m meta) (copied *os.File, data []byte, err error) {
 	}
 	size := int64(m.high) * pageSize
 	if m.high < 2 || m.high > uint64(info.Size())/pageSize {
-		return nil, nil, fmt.Errorf("it is %d bytes long and should be %d: it was cut off", info.Size(), size)
+		return nil, nil, fmt.Errorf("it is %d bytes long and should be %d: it is truncated", info.Size(), size)
 	}
 	if copied, err = nameless(); err != nil {
-		return nil, nil, fmt.Errorf("make room for a copy: %w", err)
+		return nil, nil, fmt.Errorf("allocate a copy: %w", err)
 	}
 	fail := func(err error) (*os.File, []byte, error) { copied.Close(); return nil, nil, err }
 	if err := copied.Truncate(size); err != nil {
@@ -220,8 +220,7 @@ func copyPages(f *os.File, m meta) (copied *os.File, data []byte, err error) {
 	return copied, data, nil
 }
 
-// openRegular opens the store's file without following a link, waiting for a pipe's other end, or making it. What is
-// not a regular file is damage.
+// openRegular opens an existing file without following a link or blocking on a pipe. Anything but a regular file is damage.
 func openRegular(path string, flag int) (*os.File, os.FileInfo, error) {
 	f, err := os.OpenFile(path, flag|unix.O_NOFOLLOW|unix.O_NONBLOCK|unix.O_CLOEXEC, 0)
 	if err != nil {
@@ -242,15 +241,15 @@ func openRegular(path string, flag int) (*os.File, os.FileInfo, error) {
 }
 
 func notRegular(path string, info os.FileInfo) error {
-	return damaged(path, fmt.Errorf("it is no regular file (%s)", info.Mode().Type()))
+	return damaged(path, fmt.Errorf("it is not a regular file (%s)", info.Mode().Type()))
 }
 
-// damaged says that the file cannot be used, and what to do.
+// damaged wraps record.ErrDamaged and adds the next step.
 func damaged(path string, why error) error {
 	if errors.Is(why, record.ErrDamaged) {
 		return why
 	}
-	return fmt.Errorf("%w: %s: %v; nothing was changed: keep a copy of it and put a backup in its place%s",
+	return fmt.Errorf("%w: %s: %v. Nothing was changed. Keep a copy of the file and restore a backup%s",
 		record.ErrDamaged, path, why, newestBackup(path))
 }
 

@@ -16,28 +16,25 @@ import (
 	"reclaim/engine/record"
 )
 
-// What is kept of spools: the newest ones, and not more bytes than this unless the newest alone has more. That of an
-// execution that holds a stack stays whatever its age.
+// Limits for old spools. The newest, and those of runs that have a lock, always stay.
 const (
 	maxSpools     = 50
 	maxSpoolBytes = 64 << 20
 )
 
-// followEvery is how often Follow looks for new lines.
 const followEvery = 100 * time.Millisecond
 
-// spoolExt ends the names of spools.
 const spoolExt = ".ndjson"
 
 // spoolPath is the file of an execution's events.
 func spoolPath(dir, execution string) (string, error) {
 	if execution == "" || strings.HasPrefix(execution, ".") || strings.ContainsAny(execution, "/\\\x00") {
-		return "", fmt.Errorf("open spool: %q is no execution ID", execution)
+		return "", fmt.Errorf("%q is not a run ID", execution)
 	}
 	return filepath.Join(dir, spoolDir, execution+spoolExt), nil
 }
 
-// pruneSpools removes the oldest spools beyond the bounds. newest is about to be written and counts as one of them.
+// pruneSpools removes the oldest spools beyond the limits. newest is about to be written and counts too.
 func (s *Store) pruneSpools(newest string) error {
 	held := map[string]bool{newest: true}
 	err := s.Read(context.Background(), func(v record.View) error {
@@ -82,29 +79,27 @@ func (s *Store) pruneSpools(newest string) error {
 	return nil
 }
 
-// SpoolWriter returns a writer that appends to the execution's event spool. Each Write is one write to the file, so a
-// caller that writes whole lines is followed in whole lines. It is not synced: the journal is what lasts. Spools of older
-// executions that are over go beyond a bound.
+// SpoolWriter appends to a run's event file, and prunes old ones. It does not buffer, so followers see whole lines.
+// It does not sync either: the journal is the durable record.
 func (s *Store) SpoolWriter(execution string) (io.WriteCloser, error) {
 	path, err := spoolPath(s.dir, execution)
 	if err != nil {
 		return nil, err
 	}
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
-		return nil, fmt.Errorf("open spool: %w", err)
+		return nil, fmt.Errorf("open event file: %w", err)
 	}
 	if err := s.pruneSpools(execution); err != nil {
-		s.opts.Log("spools of old executions were not removed: %v", err)
+		s.opts.Log("old event files were not removed: %v", err)
 	}
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o600)
 	if err != nil {
-		return nil, fmt.Errorf("open spool: %w", err)
+		return nil, fmt.Errorf("open event file: %w", err)
 	}
 	return f, nil
 }
 
-// Spooled calls line for each whole line that an execution's spool has now; for none when there is no spool. dir is the
-// store's folder. line must not keep the slice.
+// Spooled calls line for each complete line that a run has written to the store in dir. line must not keep the slice.
 func Spooled(dir, execution string, line func([]byte)) error {
 	path, err := spoolPath(dir, execution)
 	if err != nil {
@@ -115,16 +110,16 @@ func Spooled(dir, execution string, line func([]byte)) error {
 		return nil
 	}
 	if err != nil {
-		return fmt.Errorf("read spool: %w", err)
+		return fmt.Errorf("read event file: %w", err)
 	}
 	defer f.Close()
 	if _, err := spoolLines(f, nil, line); err != nil {
-		return fmt.Errorf("read spool: %w", err)
+		return fmt.Errorf("read event file: %w", err)
 	}
 	return nil
 }
 
-// spoolLines reads to the end of what is there, calls line for each whole one after rest, and returns what is left.
+// spoolLines appends f to rest, calls line for each complete line, and returns the remainder.
 func spoolLines(f io.Reader, rest []byte, line func([]byte)) ([]byte, error) {
 	buf := make([]byte, 64<<10)
 	for {
@@ -139,9 +134,7 @@ func spoolLines(f io.Reader, rest []byte, line func([]byte)) ([]byte, error) {
 	}
 }
 
-// Follow calls line for each whole line of an execution's spool from its beginning, without the newline, as lines are
-// added, until ctx ends; it then returns ctx's error. dir is the store's folder. A spool that is not there yet is
-// waited for. line must not keep the slice.
+// Follow is like Spooled, but waits for the file and for new lines until ctx ends. It then returns ctx's error.
 func Follow(ctx context.Context, dir, execution string, line func([]byte)) error {
 	path, err := spoolPath(dir, execution)
 	if err != nil {
@@ -153,12 +146,12 @@ func Follow(ctx context.Context, dir, execution string, line func([]byte)) error
 	for {
 		if f == nil {
 			if f, err = os.Open(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
-				return fmt.Errorf("follow spool: %w", err)
+				return fmt.Errorf("follow event file: %w", err)
 			}
 		}
 		if f != nil {
 			if rest, err = spoolLines(f, rest, line); err != nil {
-				return fmt.Errorf("follow spool: %w", err)
+				return fmt.Errorf("follow event file: %w", err)
 			}
 		}
 		if err := sleep(ctx, followEvery); err != nil {

@@ -50,7 +50,7 @@ func spools(t *testing.T, s *store.Store) []string {
 	return out
 }
 
-// begin opens the spool of a new execution, which is when old ones go.
+// begin opens a new run's spool, which prunes old ones.
 func begin(t *testing.T, s *store.Store, execution string) {
 	t.Helper()
 	w, err := s.SpoolWriter(execution)
@@ -137,9 +137,8 @@ func TestAnotherProcessFollowsWithinASecond(t *testing.T) {
 	}
 }
 
-// BenchmarkWatched measures what watchers in other processes cost a run: 10,000 creates by 16 workers, whose durable
-// commits are timed one by one, alone, while another process follows the events, and while another asks for the status
-// once a second. late is how long the slowest line took to the follower.
+// BenchmarkWatched times the commits of 10,000 creates: alone, with a follower, and with a status every second.
+// late is the longest time that a line took to reach the follower.
 func BenchmarkWatched(b *testing.B) {
 	for _, watcher := range []string{"nobody", "follow", "status"} {
 		b.Run(watcher, func(b *testing.B) {

@@ -1,40 +1,39 @@
-// Package store keeps records, journal, holds, plans, decisions, evidence and tombstones in one bbolt file, behind the
-// port in engine/record.
+// Package store implements record.Store in one bbolt file. For a team, that file is a copy of logs in a bucket.
 //
-// Its one rule: what a call reported as written is on disk, and what it reported as refused is nowhere.
+// A write that succeeded is durable. A write that was refused left nothing.
 //
 // # The folder
 //
-//	store.db     everything; 0600, schema-versioned
-//	hash.key     key of the keyed hashes of sensitive values (SAFETY S32); 0600
-//	store.wait   held shared by whoever waits for the store; empty
-//	events/      one NDJSON spool of events per execution, for watchers; not synced; the newest 50, and 64 MiB
-//	emergency-*  evidence that could not be written to store.db (SAFETY S36)
+//	store.db     all data; mode 0600
+//	hash.key     the key for hashing sensitive values (SAFETY S32); mode 0600
+//	store.wait   an empty file that waiting processes lock
+//	events/      one NDJSON file per run, for watchers; not synced; at most 50 files and 64 MiB
+//	emergency-*  evidence that could not be stored (SAFETY S36)
 //
 // # Writing
 //
-// One goroutine commits. It takes everything that is queued, runs it in one bbolt transaction and makes it durable with
-// one commit. The file is locked only around such groups, never for longer than maxLocked while others wait, so a
-// stopped process blocks nobody unless it was stopped inside a commit; then the bounded wait names it. The bbolt handle
-// stays open in between and is used again when the file's transaction number says that no other process wrote.
+// One goroutine commits all queued transactions together. It locks the file for at most maxLocked at a time, so a suspended process
+// blocks others only if it stopped inside a commit. Their wait is bounded, and the error names that process.
+// The bbolt handle stays open, and is reused if no other process has written since.
 //
 // # Reading
 //
-// A reader takes no lock. It notes the newest transaction number N, copies the pages into memory of its own, and
-// looks again: bbolt never writes to a page of state N before N+1 is committed, so the copy is whole if the number is
-// still N. A suspended reader therefore blocks nobody. A writer that never pauses would starve a reader of a large
-// file: after two failed copies the reader takes store.wait, which makes the writer pause. A pause that was too short
-// is doubled the next time, up to longestPause. Pauses never take more than a fifth of the writer's time.
+// A reader takes no lock, so a suspended one blocks nobody. It notes the transaction number, copies the pages, and checks the number
+// again: bbolt does not overwrite a page of state N before it commits N+1. After two failed copies the reader locks store.wait,
+// which makes the writer pause. A pause that was too short doubles, up to longestPause and a fifth of the writer's time.
 //
-// A process that holds a stack reads through the open handle instead, under its own lock, because it reads often:
-// a copy for each look at its own hold would cost more than the look.
+// A process that has locked a stack reads too often for copies. It uses the open handle instead.
 //
 // # Damage
 //
-// Every value ends in a checksum over its bucket, its key and itself, so that a byte that changed on the disk is told: of one
-// record alone, where it is one record's, and Check names it. A record or a hold under another stack's key is told in its own.
-// Every page that can be reached is checked before bbolt walks it, so that a truncated or altered file is reported as
-// record.ErrDamaged and cannot crash or hang the process. Nothing is ever repaired silently.
+// Every value has a checksum over its bucket, key and content, so a changed byte affects one record and Check names it.
+// A record or lock under a damaged key is reported in its own stack. All pages are checked before bbolt reads them,
+// so a damaged file gives record.ErrDamaged instead of a crash or a hang. Nothing is repaired silently.
+//
+// # Team stores
+//
+// With Options.Team a commit is tried on the copy, appended to the stack's log (package teamlog), and then replayed into the copy
+// like any other machine's entry. If another writer took the entry's number, the copy catches up and the commit is tried again.
 package store
 
 import (
@@ -67,9 +66,9 @@ var ErrClosed = errors.New("store was closed")
 
 // Options say what Open may do.
 type Options struct {
-	// Create lets Open make the folder and the file (SAFETY S35).
+	// Create lets Open create the folder and the file (SAFETY S35).
 	Create bool
-	// Import lets it do so where a store was lost: the new one is about to be filled.
+	// Import allows that even where a store was lost, because the new one is about to be filled.
 	Import bool
 	// AsItIs refuses an older schema with record.ErrOlder instead of bringing it up to date.
 	AsItIs bool
@@ -95,12 +94,12 @@ type Store struct {
 
 	team    *team // nil for a local store
 	commits *committer
-	live    *session // this process's own handle, for writing and, while it holds a stack, for reading
+	live    *session // for writing, and for reading while this process has a stack locked
 
 	copying sync.Mutex // one copy at a time
-	mu      sync.Mutex // of the fields below
+	mu      sync.Mutex // guards the fields below
 	snap    *snapshot  // newest private copy, nil when there is none
-	holding bool       // this process holds a stack
+	holding bool       // this process has a stack locked
 	closed  bool
 }
 
@@ -185,7 +184,7 @@ func (s *Store) identify(table []migration) error {
 	case version < current && s.opts.AsItIs:
 		return fmt.Errorf("open store: %w: schema %d", record.ErrOlder, version)
 	case version < current && s.opts.ReadOnly:
-		return fmt.Errorf("open store: %s has the older schema %d and is open for reading only; a plan brings it up to date",
+		return fmt.Errorf("open store: %s has the older schema %d; run plan or store upgrade to update it",
 			s.path, version)
 	case version < current:
 		return s.migrate(table)
@@ -193,7 +192,7 @@ func (s *Store) identify(table []migration) error {
 	return nil
 }
 
-// Discover returns the nearest .reclaim folder from start upwards; when there is none, start's own and false.
+// Discover returns the nearest .reclaim folder in start or above. If there is none, it returns start/.reclaim and false.
 func Discover(start string) (dir string, found bool) {
 	if abs, err := filepath.Abs(start); err == nil {
 		start = abs
@@ -215,10 +214,10 @@ func (s *Store) ID() string { return s.id }
 // Dir returns the store's folder.
 func (s *Store) Dir() string { return s.dir }
 
-// Made reports whether this Open made the store.
+// Made reports whether Open created the store.
 func (s *Store) Made() bool { return s.made }
 
-// Close waits for what is being committed and lets everything go. The store's holds stay.
+// Close waits for pending commits and frees the file. Locks on stacks stay.
 func (s *Store) Close() error {
 	s.mu.Lock()
 	if s.closed {
@@ -269,7 +268,7 @@ func (s *Store) Read(ctx context.Context, f func(record.View) error) error {
 	}
 }
 
-// hold notes whether this process holds a stack, which decides how it reads.
+// hold notes whether this process has a stack locked, which decides how it reads.
 func (s *Store) hold(yes bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -136,8 +136,7 @@ func TestAnotherStoreInItsPlaceIsNotWritten(t *testing.T) { // S33: the store's 
 	}
 }
 
-// A backup that is put back under a running process is the same store, and may even have the same hold; going on from it would
-// give the same numbers and revisions twice.
+// A backup restored under a running process may have the same ID and lock. Continuing would reuse numbers and revisions.
 func TestAnOlderCopyInItsPlaceIsNotWritten(t *testing.T) { // S33
 	s := made(t)
 	f := held(t, s)
@@ -238,7 +237,7 @@ func TestClosedStoresRefuse(t *testing.T) {
 	}
 }
 
-// waiting is a context that says when a commit made with it is in the queue: only then does the store ask when it ends.
+// waiting is a context that reports when its commit is queued: the store calls Done only then.
 type waiting struct {
 	context.Context
 	say func()
@@ -249,7 +248,7 @@ func (w waiting) Done() <-chan struct{} {
 	return w.Context.Done()
 }
 
-// Transactions that wait at the same time share one commit, which is what many small files cost least in (decision 0001).
+// Transactions that wait at the same time share one commit, which makes many small writes cheap.
 func TestCommitsThatWaitTogetherAreOne(t *testing.T) {
 	const callers = 16
 	s := made(t)
@@ -257,7 +256,7 @@ func TestCommitsThatWaitTogetherAreOne(t *testing.T) {
 	before := commits(t, s.Dir())
 	var queued, answered sync.WaitGroup
 	queued.Add(callers)
-	err := s.Write(ctx, f, func(record.Tx) error { // while this one is being made, the others come
+	err := s.Write(ctx, f, func(record.Tx) error { // the others queue up during this one
 		for i := range callers {
 			answered.Go(func() {
 				r := benchRecord(f.Stack, i)
@@ -277,7 +276,7 @@ func TestCommitsThatWaitTogetherAreOne(t *testing.T) {
 	}
 }
 
-// commits is how many the file has gone through.
+// commits returns the file's number of commits.
 func commits(t *testing.T, dir string) (n int) {
 	t.Helper()
 	db, err := bolt.Open(dbFile(dir), 0o600, &bolt.Options{ReadOnly: true})
@@ -286,7 +285,7 @@ func commits(t *testing.T, dir string) (n int) {
 	return n
 }
 
-// What stands at the place of a hold and does not say whose it is refuses every execution, is never taken, and goes only by its stack.
+// A lock that names no run blocks every run and cannot be taken. It can only be cleared by naming its stack.
 func TestAHoldOfNobodyIsNeverTaken(t *testing.T) {
 	for name, spoil := range map[string]func(*bolt.Tx) error{
 		"empty": put("holds", prefix, ""), "null": put("holds", prefix, "null"), "without a field": put("holds", prefix, "{}"),

@@ -8,9 +8,8 @@ import (
 	bolt "go.etcd.io/bbolt"
 )
 
-// A stored value ends in sumMark and four bytes: the CRC-32C of its bucket, its key and itself, so that a byte that changed
-// on a disk is never taken for what was written, and a value never for another key's. No JSON text holds the mark. A value
-// without it was put there by hand, or before schema 2.
+// A stored value ends in sumMark and the CRC-32C of its bucket, key and content. That detects changed bytes and misplaced values.
+// JSON never contains the mark. A value without it was edited in, or is older than schema 2.
 const (
 	sumMark = 0x01
 	sumSize = 5
@@ -18,19 +17,18 @@ const (
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// errSum: a value is not the one that was written at its key.
-var errSum = errors.New("it is not what was written there: its checksum differs")
+var errSum = errors.New("its checksum differs from its content")
 
 func sumOf(bucket, key string, value []byte) uint32 {
 	return crc32.Update(crc32.Update(0, castagnoli, []byte(bucket+"\x00"+key+"\x00")), castagnoli, value)
 }
 
-// appendSum ends the value that begins at from in b with its sum.
+// appendSum appends the checksum of b[from:].
 func appendSum(b []byte, from int, bucket, key string) []byte {
 	return binary.BigEndian.AppendUint32(append(b, sumMark), sumOf(bucket, key, b[from:]))
 }
 
-// written returns the value in what is stored at a key; errSum where it is another.
+// written verifies and strips a stored value's checksum.
 func written(bucket, key string, stored []byte) ([]byte, error) {
 	at := len(stored) - sumSize
 	if at < 0 || stored[at] != sumMark {
@@ -42,7 +40,7 @@ func written(bucket, key string, stored []byte) ([]byte, error) {
 	return stored[:at:at], nil
 }
 
-// addSums is the way from schema 1 to 2: every value gets its sum.
+// addSums migrates schema 1 to 2 by adding a checksum to every value.
 func addSums(btx *bolt.Tx) error {
 	for _, name := range buckets {
 		b := btx.Bucket([]byte(name))

@@ -83,20 +83,20 @@ func misleading(err error) bool {
 
 // beforeRead refreshes the copy for a read that needs the latest state. Other reads never wait.
 func (t *team) beforeRead(ctx context.Context) error {
-	ours := t.ownLocks()
+	own := t.ownLocks()
 	t.mu.Lock()
 	latest, problem := record.WantsLatest(ctx) || t.lagging, t.problem
 	t.mu.Unlock()
 	switch {
 	case latest && t.Offline:
 		return errOffline
-	case latest && len(ours) > 0:
-		return t.refreshEach(ctx, ours)
+	case latest && len(own) > 0:
+		return t.refreshEach(ctx, own)
 	case latest:
 		return t.await(ctx, writerWaits*t.Wait, t.refreshAll)
 	}
 	t.poll()
-	if misleading(problem) && len(ours) == 0 {
+	if misleading(problem) && len(own) == 0 {
 		return problem
 	}
 	return nil

@@ -15,14 +15,13 @@ import (
 // run is one bbolt transaction that several jobs share.
 type run struct {
 	btx   *bolt.Tx
-	dirty bool     // the job that runs has written something
-	undos []func() // put back what PutRecord changed in its callers' records
+	dirty bool     // the current job has written something
+	undos []func() // restore what PutRecord changed in its callers' records
 
-	// passed are the fences that were compared with the file; nil says that not even the store's ID was. Jobs of one run share them
-	// until one of them writes a hold or meta.
+	// passed caches checked fences until a job writes a lock or meta. nil means that the store's ID is unchecked too.
 	passed map[record.Fence]bool
 
-	// room is where values are encoded. bbolt keeps them where they are until the run is committed, and no longer.
+	// room is the buffer for encoded values. bbolt refers to it until the commit.
 	room []byte
 
 	capture *capture // set for a trial on the copy of a team store
@@ -39,13 +38,12 @@ func (r *run) undo() {
 type tx struct {
 	view
 	run   *run
-	fence *record.Fence // nil for what needs no hold
+	fence *record.Fence // nil for writes that need no lock
 }
 
 var _ record.Tx = (*tx)(nil)
 
-// Write runs f in a durable transaction under the fence (SAFETY S33). f must not call the store. A ctx that ends
-// before f was begun refuses the write.
+// Write runs f in a durable transaction under the fence (SAFETY S33). f must not call the store. ctx cancels only before f starts.
 func (s *Store) Write(ctx context.Context, fence record.Fence, f func(record.Tx) error) error {
 	err := s.commits.do(&job{ctx: ctx, fence: &fence, points: true, f: func(t *tx) error { return f(t) }})
 	switch {
@@ -57,7 +55,7 @@ func (s *Store) Write(ctx context.Context, fence record.Fence, f func(record.Tx)
 	return err
 }
 
-// check refuses a transaction on another store than was opened, or one whose hold is no longer there.
+// check refuses a transaction if the store was replaced or the lock is lost.
 func (t *tx) check(s *Store) error {
 	if t.run.passed == nil {
 		if err := t.checkStore(s); err != nil {
@@ -73,8 +71,7 @@ func (t *tx) check(s *Store) error {
 	return err
 }
 
-// checkStore also refuses a file that is older than what this process met: a copy that somebody put back. What happened since
-// is not in it, and the same numbers and revisions would be given twice.
+// checkStore also refuses a backup that was restored meanwhile: it lacks later writes, and numbers and revisions would repeat.
 func (t *tx) checkStore(s *Store) error {
 	id, err := t.storeID()
 	if err != nil {
@@ -88,13 +85,13 @@ func (t *tx) checkStore(s *Store) error {
 	case id != s.id:
 		return fmt.Errorf("write store: %s was replaced by another store (%s): %w", t.path, id, record.ErrStale)
 	case uint64(t.tx.ID()) <= s.live.met():
-		return fmt.Errorf("%w: %s was replaced by an older copy while this process used it; run it again, which goes on from the copy",
+		return fmt.Errorf("%w: %s was replaced by an older copy while this process used it; run the command again to continue from that copy",
 			record.ErrWrite, t.path)
 	case version == sealedSchema:
 		sealed, err := t.seal()
 		return errors.Join(err, sealed.admits(s.opts))
 	case version > schemaOf(migrations):
-		return fmt.Errorf("write store: %w: another process brought it to schema %d", record.ErrNewer, version)
+		return fmt.Errorf("write store: %w: another process upgraded it to schema %d", record.ErrNewer, version)
 	}
 	var url string
 	isCopy, err := t.read(bucketMeta, metaCopyOf, &url)
@@ -110,10 +107,10 @@ func (t *tx) checkFence(f record.Fence) error {
 	case err != nil:
 		return err
 	case !found:
-		return fmt.Errorf("write %s: execution %s: %w (nobody holds it now)", f.Stack, f.Execution, record.ErrStale)
+		return fmt.Errorf("write %s: run %s: %w (the stack is unlocked now)", f.Stack, f.Execution, record.ErrStale)
 	//seed:check-fence
 	case h.Execution != f.Execution || h.Epoch != f.Epoch:
-		return fmt.Errorf("write %s: execution %s at epoch %d: %w (%s at epoch %d)", f.Stack, f.Execution, f.Epoch,
+		return fmt.Errorf("write %s: run %s with lock number %d: %w (%s has number %d)", f.Stack, f.Execution, f.Epoch,
 			record.ErrStale, h.Execution, h.Epoch)
 	}
 	return nil
@@ -125,7 +122,7 @@ func (t *tx) put(bucket, key string, value any) error {
 	return t.putEncoded(bucket, key, b, err)
 }
 
-// append writes a value as it encodes itself, in the run's room.
+// append writes a value that encodes itself into the run's buffer.
 func (t *tx) append(bucket, key string, value interface {
 	Append(b []byte) ([]byte, error)
 }) error {
@@ -154,16 +151,15 @@ func (t *tx) putEncoded(bucket, key string, b []byte, err error) error {
 
 func fits(bucket, key string, size int) error {
 	if size > maxRecord {
-		return fmt.Errorf("write %q in bucket %q: it is %d bytes, the bound is %d", key, bucket, size, maxRecord)
+		return fmt.Errorf("write %q in bucket %q: it is %d bytes, the limit is %d", key, bucket, size, maxRecord)
 	}
 	return nil
 }
 
-// sequential are the buckets whose keys come nearly in order: their pages are filled before they are split, which makes the
-// file, and every copy that a reader makes of it, a third smaller.
+// sequential buckets get their keys nearly in order. Filling their pages makes the file and its copies a third smaller.
 var sequential = map[string]bool{bucketJournal: true, bucketRecords: true, bucketClaims: true}
 
-// touch notes that something of bucket is written.
+// touch notes a write to bucket.
 func (t *tx) touch(bucket string) {
 	t.run.dirty = true
 	if bucket == bucketHolds || bucket == bucketMeta {
@@ -171,7 +167,7 @@ func (t *tx) touch(bucket string) {
 	}
 }
 
-// putRaw writes a value as it is given, with its sum.
+// putRaw writes bytes with their checksum.
 func (t *tx) putRaw(bucket, key string, value []byte) error {
 	stored := append(make([]byte, 0, len(value)+sumSize), value...)
 	return t.putStored(bucket, key, appendSum(stored, 0, bucket, key))
@@ -209,8 +205,7 @@ func (t *tx) remove(bucket, key string) (err error) {
 	return t.run.capture.add(teamlog.Change{Table: bucket, Key: key, Delete: true})
 }
 
-// next returns the next number of a bucket. It is given back when the transaction is not committed, so that committed
-// numbers have no gaps.
+// next returns a bucket's next number. A rollback gives it back, so committed numbers have no gaps.
 func (t *tx) next(bucket string) (n uint64, err error) {
 	defer guard(t.path, &err)
 	b, err := t.bucket(bucket)
@@ -224,31 +219,30 @@ func (t *tx) next(bucket string) (n uint64, err error) {
 	return b.NextSequence()
 }
 
-// free refuses a key that a number just given leads to and that is taken: the count of the bucket was damaged.
+// free checks that a newly numbered key is unused. If it is not, the bucket's counter is damaged.
 func (t *tx) free(bucket, key string) error {
 	was, err := t.get(bucket, key)
 	if err == nil && was != nil {
-		err = t.undecodable(bucket, key, errors.New("its number was given before"))
+		err = t.undecodable(bucket, key, errors.New("its number is already in use"))
 	}
 	return err
 }
 
-// own refuses what is not of the fence's stack.
+// own refuses a write to any stack but the locked one.
 func (t *tx) own(what string, s record.StackID) error {
 	if t.fence == nil || s != t.fence.Stack {
-		return fmt.Errorf("write %s of stack %s: the hold is another stack's", what, s)
+		return fmt.Errorf("write %s of stack %s: this run has locked another stack", what, s)
 	}
 	return nil
 }
 
-// PutRecord writes r, its claim and its step. r.Rev and r.Seq are set in r itself, and put back if the transaction is
-// not committed.
+// PutRecord writes r, its claim and its step. It updates r.Rev and r.Seq, and restores them if the commit fails.
 func (t *tx) PutRecord(r *record.Record, step record.Step) error {
 	if err := t.own("record "+r.ID, r.Stack); err != nil {
 		return err
 	}
 	if r.ID == "" || r.Gen < 1 || r.Type == "" || r.Status == "" {
-		return fmt.Errorf("write record %q: it needs an ID, a generation from 1, a type and a status", r.ID)
+		return fmt.Errorf("write record %q: it needs an ID, a version of at least 1, a type and a status", r.ID)
 	}
 	key := recordKey(r.Stack, r.ID, r.Gen)
 	old, found, err := t.headAt(key)
@@ -272,20 +266,20 @@ func (t *tx) PutRecord(r *record.Record, step record.Step) error {
 	return t.append(bucketRecords, key, r)
 }
 
-// sameRevision refuses a record that is not what its caller read.
+// sameRevision refuses a record that changed after its caller read it.
 func sameRevision(r *record.Record, old record.Head, found bool) error {
 	switch {
 	case !found && r.Rev != 0:
-		return fmt.Errorf("write record %s generation %d at revision %d: it is gone: %w", r.ID, r.Gen, r.Rev, record.ErrConflict)
+		return fmt.Errorf("write record %s version %d at revision %d: it is gone: %w", r.ID, r.Gen, r.Rev, record.ErrConflict)
 	case found && old.Rev != r.Rev:
-		return fmt.Errorf("write record %s generation %d at revision %d: it is at %d: %w", r.ID, r.Gen, r.Rev, old.Rev,
+		return fmt.Errorf("write record %s version %d at revision %d: it is at %d: %w", r.ID, r.Gen, r.Rev, old.Rev,
 			record.ErrConflict)
 	}
 	return nil
 }
 
-// claim moves the claim of the record at key from old to r's, unless another record has it (SAFETY S3). Every record
-// claims, a retired one and one that is being deleted too; only dropping it ends the claim.
+// claim replaces a record's old claim with r's, unless another record has that (SAFETY S3).
+// A record keeps its claim in every status, until it is dropped.
 func (t *tx) claim(r *record.Record, key, old string) error {
 	if r.Claim != "" {
 		by, err := t.claimed(r.Claim)
@@ -319,13 +313,13 @@ func (t *tx) putClaim(claim, key string) error {
 	return t.put(bucketClaims, claim, key)
 }
 
-// claimedBy returns the *ClaimedError for the record at key by, nil when there is no such record.
+// claimedBy returns a *ClaimedError for the record at key by, or nil if it does not exist.
 func (v *view) claimedBy(claim, by string) error {
 	value, err := v.get(bucketRecords, by)
 	if err != nil || value == nil {
 		return err
 	}
-	// What it is stands in its key: a record that cannot be decoded claims too.
+	// Use only the key, because an unreadable record keeps its claim.
 	s, id, gen, err := splitRecordKey(by)
 	if err != nil {
 		return v.undecodable(bucketClaims, claim, err)
@@ -333,7 +327,7 @@ func (v *view) claimedBy(claim, by string) error {
 	return &record.ClaimedError{Claim: claim, By: s, ID: id, Gen: gen}
 }
 
-// unclaim ends a claim if it is the record's at key.
+// unclaim removes a claim if it belongs to the record at key.
 func (t *tx) unclaim(claim, key string) error {
 	by, err := t.claimed(claim)
 	if err != nil || by != key {
@@ -353,7 +347,7 @@ func (t *tx) DropRecord(r *record.Record, tb *record.Tombstone, step record.Step
 		return err
 	}
 	if !found {
-		return fmt.Errorf("drop record %s generation %d: it is gone: %w", r.ID, r.Gen, record.ErrConflict)
+		return fmt.Errorf("drop record %s version %d: it is gone: %w", r.ID, r.Gen, record.ErrConflict)
 	}
 	if err := sameRevision(r, old, true); err != nil {
 		return err
@@ -380,7 +374,7 @@ func (t *tx) PutTombstone(tb record.Tombstone, step record.Step) error {
 }
 
 func (t *tx) putTombstone(tb *record.Tombstone, step record.Step) (err error) {
-	if err := t.own("tombstone "+tb.ID, tb.Stack); err != nil {
+	if err := t.own("note "+tb.ID, tb.Stack); err != nil {
 		return err
 	}
 	step.ID, step.Gen = tb.ID, tb.Gen
@@ -428,11 +422,11 @@ func (t *tx) putDecision(d record.Decision) error {
 
 // PutExecution writes the summary of an execution of the fence's stack.
 func (t *tx) PutExecution(e record.Execution) error {
-	if err := t.own("execution "+e.ID, e.Stack); err != nil {
+	if err := t.own("run "+e.ID, e.Stack); err != nil {
 		return err
 	}
 	if e.ID == "" {
-		return errors.New("write execution: it has no ID")
+		return errors.New("write run: it has no ID")
 	}
 	return t.putExecution(e)
 }

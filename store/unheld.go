@@ -9,14 +9,13 @@ import (
 	"reclaim/engine/record"
 )
 
-// What a stack keeps of its plans: the last ones, and not more bytes than this unless the last alone has more.
+// Limits for a stack's plans. The newest always stays.
 const (
 	maxPlans     = 20
 	maxPlanBytes = 8 << 20
 )
 
-// unheld commits what needs no hold. A copy that was read before is out of date afterwards: it is let go now, so that two
-// are never in memory at once.
+// unheld commits a job that needs no lock. It frees the cached copy first, so that two are never in memory at once.
 func (s *Store) unheld(j *job) error {
 	s.mu.Lock()
 	s.dropCopy()
@@ -24,7 +23,7 @@ func (s *Store) unheld(j *job) error {
 	return s.commits.do(j)
 }
 
-// SavePlan keeps a plan as it is given, and lets the stack's oldest go.
+// SavePlan stores a plan unchanged and prunes the stack's oldest.
 func (s *Store) SavePlan(ctx context.Context, stack record.StackID, fingerprint string, plan []byte) error {
 	if stack.IsZero() || fingerprint == "" || strings.Contains(fingerprint, "/") {
 		return errors.New("save plan: it needs a stack and a fingerprint")
@@ -45,7 +44,7 @@ func (s *Store) SavePlan(ctx context.Context, stack record.StackID, fingerprint 
 	}})
 }
 
-// letPlansGo removes the stack's plans beyond the bounds, and older copies of the one just saved at key.
+// letPlansGo removes plans beyond the limits, and older copies of the one just saved at key.
 func (t *tx) letPlansGo(stack record.StackID, fingerprint, key string) error {
 	type kept struct {
 		key, fingerprint string
@@ -77,7 +76,7 @@ func (t *tx) letPlansGo(stack record.StackID, fingerprint, key string) error {
 	return nil
 }
 
-// ForgetPlans removes the plans of a stack of which there is nothing else, and with them the stack. Of any other it removes nothing.
+// ForgetPlans removes a stack that has only plans. It refuses any other.
 func (s *Store) ForgetPlans(ctx context.Context, stack record.StackID) error {
 	return s.unheld(&job{ctx: ctx, stack: stack, f: func(t *tx) error {
 		var plans []string
@@ -135,7 +134,7 @@ func (s *Store) SaveDecision(ctx context.Context, d record.Decision) error {
 	return s.unheld(&job{ctx: ctx, stack: d.Stack, f: func(t *tx) error { return t.putDecision(d) }})
 }
 
-// AddEvidence appends evidence. Its Seq is the evidence's own count, not the journal's.
+// AddEvidence appends evidence. It is numbered separately from the journal.
 func (s *Store) AddEvidence(ctx context.Context, e record.Evidence) error {
 	if e.Stack.IsZero() {
 		return errors.New("add evidence: it needs a stack")

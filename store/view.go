@@ -17,12 +17,11 @@ import (
 	"reclaim/engine/record"
 )
 
-// view is a record.View on one bbolt transaction. Every touch of bbolt goes through bucket, get and scan, which turn
-// its panics into record.ErrDamaged.
+// view is a record.View on one bbolt transaction. bucket, get and scan turn bbolt's panics into record.ErrDamaged.
 type view struct {
 	tx    *bolt.Tx
 	path  string
-	ahead *ahead // nil but on a snapshot
+	ahead *ahead // set only on a snapshot
 }
 
 var _ record.View = (*view)(nil)
@@ -35,8 +34,7 @@ func (v *view) bucket(name string) (b *bolt.Bucket, err error) {
 	return b, nil
 }
 
-// get returns what is stored at key, nil when there is nothing; written takes the value from it. It is valid until the
-// transaction ends.
+// get returns the bytes at key with their checksum, or nil. They are valid until the transaction ends.
 func (v *view) get(bucket, key string) (value []byte, err error) {
 	defer guard(v.path, &err)
 	b, err := v.bucket(bucket)
@@ -46,7 +44,7 @@ func (v *view) get(bucket, key string) (value []byte, err error) {
 	return b.Get([]byte(key)), nil
 }
 
-// read decodes the value at key into into; false when there is none.
+// read decodes the value at key, and reports whether there is one.
 func (v *view) read(bucket, key string, into any) (bool, error) {
 	value, err := v.value(bucket, key)
 	if err != nil || value == nil {
@@ -78,7 +76,7 @@ func (v *view) undecodable(bucket, key string, err error) error {
 // errStop ends a scan early.
 var errStop = errors.New("stop")
 
-// scan calls visit for every key that begins with prefix and is not below from, in order, with what is stored there.
+// scan visits the keys with a prefix in order, starting at from.
 func (v *view) scan(bucket, prefix, from string, visit func(key string, stored []byte) error) (err error) {
 	defer guard(v.path, &err)
 	b, err := v.bucket(bucket)
@@ -97,8 +95,7 @@ func (v *view) scan(bucket, prefix, from string, visit func(key string, stored [
 	return nil
 }
 
-// list decodes all values of a stack in a bucket, in order of their keys. A value that cannot be decoded, or is of
-// another stack than its key, is an error: only records can be used one by one.
+// list decodes a stack's values in key order. One unreadable or misplaced value fails it; only records are usable one by one.
 func list[T any](v *view, bucket string, s record.StackID, from string, limit int, stack func(*T) record.StackID) ([]T, error) {
 	var out []T
 	prefix := stackKey(s)
@@ -112,7 +109,7 @@ func list[T any](v *view, bucket string, s record.StackID, from string, limit in
 			return v.undecodable(bucket, key, err)
 		}
 		if in := stack(&one); in != s {
-			return v.undecodable(bucket, key, fmt.Errorf("it is of stack %s", in))
+			return v.undecodable(bucket, key, fmt.Errorf("it belongs to stack %s", in))
 		}
 		out = append(out, one)
 		if len(out) == limit {
@@ -146,15 +143,15 @@ func (v *view) StoreID() string { id, _ := v.storeID(); return id }
 func (v *view) Ancestors() []string {
 	var ids []string
 	if _, err := v.read(bucketMeta, metaAncestors, &ids); err != nil {
-		return nil // none is the careful answer: nothing is taken for an ancestor's
+		return nil // the safe answer: no ancestor's resource counts as ours
 	}
 	return ids
 }
 
-// stackBuckets are those whose keys begin with a stack that is one of the store's.
+// A stack is listed if it has a key in one of these buckets.
 var stackBuckets = []string{bucketRecords, bucketHolds, bucketExecutions, bucketTombstones, bucketEvidence, bucketPlans}
 
-// Stacks returns every stack the store has anything of, ordered by name and scope.
+// Stacks returns all stacks, ordered by name and scope.
 func (v *view) Stacks() ([]record.StackID, error) {
 	var out []record.StackID
 	for _, bucket := range stackBuckets {
@@ -176,7 +173,7 @@ func (v *view) stacksIn(bucket string) (out []record.StackID, err error) {
 		more = false
 		err := v.scan(bucket, "", from, func(key string, _ []byte) error {
 			more = true
-			from = key + "\x00" // a key that names no stack is passed over: Check speaks of it
+			from = key + "\x00" // skip a key that names no stack; Check reports it
 			if s, rest, err := splitKey(key); err == nil {
 				out = append(out, s)
 				from = max(from, strings.TrimSuffix(key, rest)+"\xff") // past all keys of the stack
@@ -200,9 +197,9 @@ func agrees(h record.Head, key string) error {
 	case err != nil:
 		return err
 	case h.Stack != s:
-		return fmt.Errorf("its key says stack %s, its body %s", s, h.Stack)
+		return fmt.Errorf("its key says stack %s, its content %s", s, h.Stack)
 	case h.ID != id || h.Gen != gen:
-		return fmt.Errorf("its key says %s generation %d, its body %s generation %d", id, gen, h.ID, h.Gen)
+		return fmt.Errorf("its key says %s version %d, its content %s version %d", id, gen, h.ID, h.Gen)
 	case h.Type == "" || h.Status == "":
 		return errors.New("it has no type or no status")
 	}
@@ -218,7 +215,7 @@ func decodeRecord(key, value string) (record.Record, error) {
 	return r, agrees(r.Head(), key)
 }
 
-// Records returns the stack's records that can be used, and those that cannot.
+// Records returns the stack's readable and unreadable records.
 func (v *view) Records(s record.StackID) (list []record.Record, bad []record.BadRecord, err error) {
 	if d, ok := v.ahead.take(s); ok {
 		return d.list, d.bad, nil
@@ -226,7 +223,7 @@ func (v *view) Records(s record.StackID) (list []record.Record, bad []record.Bad
 	return v.decode(s, runtime.GOMAXPROCS(0))
 }
 
-// decode is Records with so many workers.
+// decode is Records with a given number of workers.
 func (v *view) decode(s record.StackID, workers int) (list []record.Record, bad []record.BadRecord, err error) {
 	var found []encoded
 	err = v.scan(bucketRecords, stackKey(s), "", func(key string, stored []byte) error {
@@ -262,8 +259,7 @@ type encoded struct {
 	err        error
 }
 
-// decodeAll decodes with several workers: of reading 10,000 records, decoding is nearly all the time. It returns as many
-// records and errors as it was given.
+// decodeAll works in parallel, because decoding is nearly all the time of a large read. The results line up with all.
 func decodeAll(all []encoded, workers int) ([]record.Record, []error) {
 	records, errs := make([]record.Record, len(all)), make([]error, len(all))
 	share := max(len(all)/workers+1, 128)
@@ -281,7 +277,7 @@ func decodeAll(all []encoded, workers int) ([]record.Record, []error) {
 	return records, errs
 }
 
-// strays are the records of a stack whose key is another's, or nobody's: they would be missed where they should be.
+// strays returns a stack's records whose key is damaged. They would otherwise seem to be missing.
 func (v *view) strays(s record.StackID) (bad []record.BadRecord, err error) {
 	own := stackKey(s)
 	err = v.scan(bucketRecords, "", "", func(key string, stored []byte) error {
@@ -290,14 +286,14 @@ func (v *view) strays(s record.StackID) (bad []record.BadRecord, err error) {
 		}
 		if in, stray := strayed(bucketRecords, key, stored); stray && in == s {
 			_, id, gen, _ := splitRecordKey(key)
-			bad = append(bad, record.BadRecord{Key: key, Reason: fmt.Sprintf("it is a record of %s, and its key is not: a byte of the key changed", s), ID: id, Gen: gen})
+			bad = append(bad, record.BadRecord{Key: key, Reason: fmt.Sprintf("it is a record of %s under a damaged key", s), ID: id, Gen: gen})
 		}
 		return nil
 	})
 	return bad, err
 }
 
-// strayed reports whether a value is not the one written at its key, and of which stack it says that it is.
+// strayed reports whether a value fails its checksum, and which stack its content names.
 func strayed(bucket, key string, stored []byte) (record.StackID, bool) {
 	if _, err := written(bucket, key, stored); err == nil {
 		return record.StackID{}, false
@@ -325,7 +321,7 @@ func (v *view) recordAt(key string) (r record.Record, found bool, err error) {
 	return r, true, nil
 }
 
-// headAt is recordAt for a writer, who needs to know only which record is there.
+// headAt is a cheaper recordAt that decodes only what identifies the record.
 func (v *view) headAt(key string) (h record.Head, found bool, err error) {
 	value, err := v.value(bucketRecords, key)
 	if err != nil || value == nil {
@@ -350,7 +346,7 @@ func (v *view) Claimant(claim string) (record.Record, bool, error) {
 	return v.recordAt(key)
 }
 
-// claimed returns the key of the record that claims claim; empty when none does.
+// claimed returns the key of the record that has a claim, or "".
 func (v *view) claimed(claim string) (key string, err error) {
 	value, err := v.value(bucketClaims, claim)
 	if n := len(value); n > 2 && value[0] == '"' && bytes.IndexByte(value, '\\') < 0 && utf8.Valid(value) && bytes.IndexByte(value[1:], '"') == n-2 {
@@ -365,7 +361,7 @@ func (v *view) claimed(claim string) (key string, err error) {
 	return key, nil
 }
 
-// Tombstones returns what was given up in a stack.
+// Tombstones returns what is left of a stack's dropped records.
 func (v *view) Tombstones(s record.StackID) ([]record.Tombstone, error) {
 	return list(v, bucketTombstones, s, "", 0, func(t *record.Tombstone) record.StackID { return t.Stack })
 }
@@ -375,23 +371,23 @@ func (v *view) Steps(s record.StackID, from uint64, limit int) ([]record.Step, e
 	return list(v, bucketJournal, s, number(from), limit, func(t *record.Step) record.StackID { return t.Stack })
 }
 
-// Hold returns the stack's hold; false when nobody has it.
+// Hold returns the stack's lock, if it has one.
 func (v *view) Hold(s record.StackID) (h record.Hold, found bool, err error) {
 	key := stackKey(s)
 	found, err = v.read(bucketHolds, key, &h)
 	if !found && err == nil {
 		err = v.scan(bucketHolds, "", "", func(other string, stored []byte) error {
 			if in, stray := strayed(bucketHolds, other, stored); stray && in == s {
-				return v.undecodable(bucketHolds, other, fmt.Errorf("it is the hold of %s, and its key is not: a byte of the key changed", s))
+				return v.undecodable(bucketHolds, other, fmt.Errorf("it is the lock of %s under a damaged key", s))
 			}
 			return nil
 		})
 	}
 	switch {
 	case found && h.Stack != s:
-		return record.Hold{}, false, v.undecodable(bucketHolds, key, fmt.Errorf("it is of stack %s", h.Stack))
+		return record.Hold{}, false, v.undecodable(bucketHolds, key, fmt.Errorf("it belongs to stack %s", h.Stack))
 	case found && h.Execution == "":
-		return record.Hold{}, false, v.undecodable(bucketHolds, key, errors.New("it names no execution"))
+		return record.Hold{}, false, v.undecodable(bucketHolds, key, errors.New("it names no run"))
 	}
 	return h, found, err
 }

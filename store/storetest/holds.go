@@ -9,9 +9,9 @@ import (
 	"reclaim/engine/value"
 )
 
-// holds are claims about the exclusive right to change a stack (SAFETY S33).
+// holds tests the lock of a stack (SAFETY S33).
 var holds = map[string]func(*fixture){
-	"a held stack refuses a second hold and says who has it": func(f *fixture) {
+	"a locked stack refuses a second lock and says who has it": func(f *fixture) {
 		f.acquire(orders, "x1")
 		_, err := f.other().Acquire(ctx, hold(orders, "x2"))
 		var held *record.HeldError
@@ -49,7 +49,7 @@ var holds = map[string]func(*fixture){
 		next(f.s.Acquire(ctx, hold(orders, "x3")))
 		next(f.s.Take(ctx, "x3", hold(orders, "x3")))
 	},
-	"a hold is taken only from the execution that is named": func(f *fixture) {
+	"a lock is taken only from the run that is named": func(f *fixture) {
 		f.acquire(orders, "x1")
 		_, err := f.s.Take(ctx, "x0", hold(orders, "x2"))
 		var held *record.HeldError
@@ -60,7 +60,7 @@ var holds = map[string]func(*fixture){
 			f.Errorf("the hold is now %q's", h.Execution)
 		}
 	},
-	"a taken hold keeps the former one, and not the one before": func(f *fixture) {
+	"a taken lock keeps the former one, and not the one before": func(f *fixture) {
 		f.acquire(orders, "x1")
 		_, err := f.s.Take(ctx, "x1", hold(orders, "x2"))
 		f.must(err)
@@ -71,12 +71,12 @@ var holds = map[string]func(*fixture){
 			f.Errorf("got %+v", h)
 		}
 	},
-	"what nobody holds can be neither taken nor cleared": func(f *fixture) {
+	"a missing lock cannot be taken or cleared": func(f *fixture) {
 		_, err := f.s.Take(ctx, "x1", hold(orders, "x2"))
 		f.refused(err, record.ErrNoHold)
 		f.refused(f.s.ClearHold(ctx, orders, "x1"), record.ErrNoHold)
 	},
-	"clearing names the execution, so that a newer hold is not cleared": func(f *fixture) {
+	"clearing names the run, so that a newer lock is not cleared": func(f *fixture) {
 		f.acquire(orders, "x2")
 		var held *record.HeldError
 		if err := f.s.ClearHold(ctx, orders, "x1"); !errors.As(err, &held) || held.Hold.Execution != "x2" {
@@ -86,7 +86,7 @@ var holds = map[string]func(*fixture){
 			f.Error("the hold is gone")
 		}
 	},
-	"a release ends the hold and leaves the summary": func(f *fixture) {
+	"a release ends the lock and leaves the summary": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
 		f.must(f.s.Release(ctx, fence, execution("x1")))
 		if _, found := f.holder(orders); found {
@@ -100,7 +100,7 @@ var holds = map[string]func(*fixture){
 			return err
 		})
 	},
-	"an execution is known from its hold on, and what became of it": func(f *fixture) {
+	"a run is recorded when it gets the lock and when it loses it": func(f *fixture) {
 		want := func(what string, want ...record.Execution) {
 			f.Helper()
 			f.view(func(v record.View) error {
@@ -121,11 +121,11 @@ var holds = map[string]func(*fixture){
 		later.Since = now.Add(1)
 		_, err = f.s.Take(ctx, fence.Execution, later)
 		f.must(err)
-		begun.Result = "its hold was taken by x2 (deploy)"
+		begun.Result = "its lock was taken by x2 (deploy)"
 		want("after its hold was taken", begun, later.Begun())
 		f.must(f.s.ClearHold(ctx, orders, "x2"))
 		cleared := later.Begun()
-		cleared.Result = "its hold was cleared"
+		cleared.Result = "its lock was cleared"
 		want("after that was cleared", begun, cleared)
 	},
 	"a release keeps counts and outputs": func(f *fixture) {
@@ -142,7 +142,7 @@ var holds = map[string]func(*fixture){
 			return err
 		})
 	},
-	"a hold outlives the process that made it": func(f *fixture) {
+	"a lock outlives the process that made it": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
 		h, found := f.holder(orders)
 		if !found || h.Execution != fence.Execution || h.Epoch != fence.Epoch {
@@ -155,16 +155,16 @@ func execution(id string) record.Execution {
 	return record.Execution{ID: id, Stack: orders, Verb: "deploy", Began: now, Ended: now.Add(1), Result: "done"}
 }
 
-// fences are claims about transactions whose hold is gone (SAFETY S33, S34).
+// fences tests transactions that have lost their lock (SAFETY S33, S34).
 var fences = map[string]func(*fixture){
-	"nothing is written without a hold": func(f *fixture) {
+	"nothing is written without a lock": func(f *fixture) {
 		r := role(orders, "A", 1, "")
 		f.refused(f.put(record.Fence{Stack: orders, Execution: "x1", Epoch: 1}, &r), record.ErrStale)
 		if got := f.records(orders); got != nil {
 			f.Errorf("got %v", got)
 		}
 	},
-	"a holder whose hold was taken writes nothing of any kind": func(f *fixture) {
+	"a run whose lock was taken writes nothing of any kind": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
 		r := role(orders, "A", 1, "k")
 		f.must(f.put(fence, &r))
@@ -187,14 +187,14 @@ var fences = map[string]func(*fixture){
 			f.Error(d)
 		}
 	},
-	"an old epoch of the same execution does not hold": func(f *fixture) {
+	"an old epoch of the same run cannot write": func(f *fixture) {
 		old := f.acquire(orders, "x1")
 		_, err := f.s.Take(ctx, "x1", hold(orders, "x1"))
 		f.must(err)
 		r := role(orders, "A", 1, "")
 		f.refused(f.put(old, &r), record.ErrStale)
 	},
-	"a cleared hold is lost for good": func(f *fixture) {
+	"a cleared lock is lost for good": func(f *fixture) {
 		old := f.acquire(orders, "x1")
 		f.must(f.s.ClearHold(ctx, orders, "x1"))
 		r := role(orders, "A", 1, "")
@@ -202,7 +202,7 @@ var fences = map[string]func(*fixture){
 		f.acquire(orders, "x1")
 		f.refused(f.put(old, &r), record.ErrStale)
 	},
-	"a release under a lost hold leaves the new one": func(f *fixture) {
+	"a release under a lost lock leaves the new one": func(f *fixture) {
 		old := f.acquire(orders, "x1")
 		_, err := f.s.Take(ctx, "x1", hold(orders, "x2"))
 		f.must(err)
@@ -211,7 +211,7 @@ var fences = map[string]func(*fixture){
 			f.Errorf("the hold is %q's", h.Execution)
 		}
 	},
-	"what a stale holder learned is kept as evidence": func(f *fixture) { // S34
+	"what a stale run learned is kept as evidence": func(f *fixture) { // S34
 		f.acquire(orders, "x1")
 		_, err := f.other().Take(ctx, "x1", hold(orders, "x2"))
 		f.must(err)
@@ -230,7 +230,7 @@ var fences = map[string]func(*fixture){
 			f.Errorf("evidence became records: %v", got)
 		}
 	},
-	"a hold writes its own stack only": func(f *fixture) {
+	"a lock writes its own stack only": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
 		r := role(abroad, "A", 1, "")
 		if err := f.put(fence, &r); err == nil {

@@ -13,7 +13,7 @@ import (
 	"reclaim/engine/record"
 )
 
-// journal are claims about steps and their numbers.
+// journal tests steps and their numbers.
 var journal = map[string]func(*fixture){
 	"numbers of committed steps have no gaps, over all stacks or within each": func(f *fixture) {
 		one, two := f.acquire(orders, "x1"), f.acquire(abroad, "x2")
@@ -54,7 +54,7 @@ var journal = map[string]func(*fixture){
 	},
 }
 
-// kept are claims about what needs no hold, and about the list of stacks.
+// kept tests writes that need no lock, and the list of stacks.
 var kept = map[string]func(*fixture){
 	"a plan comes back byte by byte, and the last one is known": func(f *fixture) {
 		for _, p := range []string{"p1", "p2"} {
@@ -108,7 +108,7 @@ var kept = map[string]func(*fixture){
 			return nil
 		})
 	},
-	"a decision is kept without a hold, and its outcome with one": func(f *fixture) { // S17
+	"a decision is kept without a lock, and its outcome with one": func(f *fixture) { // S17
 		d := record.Decision{Stack: orders, ID: "A", Gen: 1, Rev: 3, Facts: "f", Verdict: "ours", Choice: record.Reclaim,
 			Who: "ann", At: now, Looks: []record.Look{{Call: "GetRole", At: now, Result: "found"}}}
 		f.must(f.s.SaveDecision(ctx, d))
@@ -125,7 +125,7 @@ var kept = map[string]func(*fixture){
 			return err
 		})
 	},
-	"every stack that something is known of is listed once": func(f *fixture) {
+	"every known stack is listed once": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
 		r := role(orders, "A", 1, "")
 		f.must(f.put(fence, &r))
@@ -153,7 +153,7 @@ var kept = map[string]func(*fixture){
 	},
 }
 
-// together are claims about many callers at once.
+// together tests concurrent callers.
 var together = map[string]func(*fixture){
 	"concurrent transactions are all kept, and one that fails fails alone": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
@@ -191,7 +191,7 @@ var together = map[string]func(*fixture){
 			}
 		}
 	},
-	"of many that write one revision, one wins": func(f *fixture) {
+	"only one of many writers of a revision wins": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
 		r := role(orders, "A", 1, "")
 		f.must(f.put(fence, &r))
@@ -219,7 +219,7 @@ var together = map[string]func(*fixture){
 			f.Errorf("%d won", n)
 		}
 	},
-	"of many that acquire one stack, one holds it": func(f *fixture) { // S33
+	"only one of many callers gets the lock": func(f *fixture) { // S33
 		got := make(chan error, 10)
 		var wg sync.WaitGroup
 		for i := range cap(got) {
@@ -283,7 +283,7 @@ var together = map[string]func(*fixture){
 			f.Errorf("%d records in the end", n)
 		}
 	},
-	"a context that has ended refuses": func(f *fixture) {
+	"a cancelled context stops reads and writes": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
 		ended, cancel := context.WithCancel(ctx)
 		cancel()

@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// records are claims about records and what commits with them (SAFETY S6, S8).
+// records tests records and what is committed with them (SAFETY S6, S8).
 var records = map[string]func(*fixture){
 	"a record comes back as it was written, with its step": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
@@ -38,7 +38,7 @@ var records = map[string]func(*fixture){
 		}
 		for i, r := range f.records(orders) {
 			if r.Status != all[i] {
-				f.Errorf("generation %d is %s, want %s", i+1, r.Status, all[i])
+				f.Errorf("version %d is %s, want %s", i+1, r.Status, all[i])
 			}
 		}
 		if n := len(f.records(orders)); n != len(all) {
@@ -81,7 +81,7 @@ var records = map[string]func(*fixture){
 		f.refused(f.put(fence, &r), record.ErrConflict)
 		f.refused(f.drop(fence, &r, nil), record.ErrConflict)
 	},
-	"a transaction that fails leaves nothing, in the caller's record neither": func(f *fixture) {
+	"a transaction that fails leaves nothing, not even in the caller's record": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
 		stop := errors.New("stop")
 		r := role(orders, "A", 1, "iam/A")
@@ -157,7 +157,7 @@ var records = map[string]func(*fixture){
 			f.Errorf("it came back as %q, sensitive %v", got.Reveal(), got.Sensitive())
 		}
 	},
-	"what a view returned stays good after it": func(f *fixture) {
+	"results of a view stay valid after it ends": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
 		r := role(orders, "A", 1, "")
 		f.must(f.put(fence, &r))
@@ -180,7 +180,7 @@ var records = map[string]func(*fixture){
 	},
 }
 
-// forgotten are claims about what is let go for good (SAFETY S18).
+// forgotten tests permanent removal (SAFETY S18).
 var forgotten = map[string]func(*fixture){
 	"a tombstone is dropped once, with its step, and no other": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
@@ -214,7 +214,7 @@ var forgotten = map[string]func(*fixture){
 			f.Error("a tombstone of another stack was dropped")
 		}
 	},
-	"what can be used is not dropped as unusable": func(f *fixture) {
+	"a readable record is not dropped as unreadable": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
 		r := role(orders, "A", 1, "k")
 		f.must(f.put(fence, &r))
@@ -236,7 +236,7 @@ func (f *fixture) drop(fence record.Fence, r *record.Record, left *record.Tombst
 	})
 }
 
-// claims are claims about physical keys: one object, one record (SAFETY S3).
+// claims tests that a resource has only one record (SAFETY S3).
 var claims = map[string]func(*fixture){
 	"a key that another record has is refused, and the other named": func(f *fixture) {
 		f.claimed(role(orders, "A", 1, "k"), role(orders, "B", 1, "k"))
@@ -290,7 +290,7 @@ var claims = map[string]func(*fixture){
 		f.claimant("k", "B", 1)
 		f.claimant("l", "A", 1)
 	},
-	"no key claims nothing": func(f *fixture) {
+	"a record without a key claims nothing": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
 		a, b := role(orders, "A", 1, ""), role(orders, "B", 1, "")
 		f.must(f.put(fence, &a))
@@ -305,7 +305,7 @@ var claims = map[string]func(*fixture){
 	},
 }
 
-// claimed holds that next is refused because first has its key.
+// claimed checks that next is refused because first has its key.
 func (f *fixture) claimed(first, next record.Record) {
 	f.Helper()
 	f.must(f.put(f.acquire(first.Stack, "x1"), &first))
@@ -328,7 +328,7 @@ func (f *fixture) claimant(claim, id string, gen int) {
 	f.view(func(v record.View) error {
 		r, found, err := v.Claimant(claim)
 		if !found || r.ID != id || r.Gen != gen {
-			f.Errorf("%q is claimed by %s generation %d (%v), want %s generation %d", claim, r.ID, r.Gen, found, id, gen)
+			f.Errorf("%q is claimed by %s version %d (%v), want %s version %d", claim, r.ID, r.Gen, found, id, gen)
 		}
 		return err
 	})

@@ -1,7 +1,4 @@
-// Package storetest is the conformance suite of record.Store.
-//
-// Its one rule: it knows the port alone, so that every implementation, a shared one on a service too, passes the same
-// claims.
+// Package storetest is the conformance suite of record.Store. It uses only the port, so every implementation passes the same tests.
 package storetest
 
 import (
@@ -29,7 +26,7 @@ func Run(t *testing.T, open func(t *testing.T) record.Store, again func(t *testi
 	}
 }
 
-// fixture is an empty store and what claims are made with. Its methods end the test on errors.
+// fixture is an empty store with helpers. They end the test on errors.
 type fixture struct {
 	*testing.T
 	s     record.Store
@@ -60,7 +57,7 @@ func (f *fixture) refused(err, want error) {
 	}
 }
 
-// acquire holds a stack and returns its fence.
+// acquire locks a stack and returns its fence.
 func (f *fixture) acquire(s record.StackID, execution string) record.Fence {
 	f.Helper()
 	h, err := f.s.Acquire(ctx, hold(s, execution))
@@ -95,7 +92,7 @@ func (f *fixture) view(look func(record.View) error) {
 	f.must(f.other().Read(ctx, look))
 }
 
-// records returns the stack's records, of which none may be bad.
+// records returns the stack's records, and fails if one is unreadable.
 func (f *fixture) records(s record.StackID) (list []record.Record) {
 	f.Helper()
 	f.view(func(v record.View) error {

@@ -1,0 +1,33 @@
+package store
+
+import (
+	"encoding/binary"
+	"testing"
+	"time"
+
+	"golang.org/x/sys/unix"
+)
+
+// NFS refuses an exclusive lock on a read-only file, so a writer would never notice a waiting reader there.
+func TestTheWaitFileIsOpenedForWriting(t *testing.T) {
+	dir := t.TempDir()
+	watcher, err := unix.InotifyInit1(unix.IN_CLOEXEC)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer unix.Close(watcher)
+	if _, err := unix.InotifyAddWatch(watcher, dir, unix.IN_CLOSE); err != nil {
+		t.Fatal(err)
+	}
+	newSession(dir, time.Second).pause()
+	if n, err := unix.Poll([]unix.PollFd{{Fd: int32(watcher), Events: unix.POLLIN}}, 60_000); n != 1 {
+		t.Fatalf("%s was not opened: %v", waitName, err)
+	}
+	event := make([]byte, 4096)
+	if _, err := unix.Read(watcher, event); err != nil {
+		t.Fatal(err)
+	}
+	if mask := binary.NativeEndian.Uint32(event[4:]); mask != unix.IN_CLOSE_WRITE {
+		t.Errorf("%s was closed with event %#x, so it was not open for writing", waitName, mask)
+	}
+}
