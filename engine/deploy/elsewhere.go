@@ -1,11 +1,22 @@
 package deploy
 
 import (
+	"context"
 	"slices"
 
+	"reclaim/engine/event"
 	"reclaim/engine/record"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
+
+// leaveUnfinished ends an uncertain create of a file that can be neither checked nor written from here. Its tombstone keeps the path.
+func (t *task) leaveUnfinished(ctx context.Context, rec *record.Record) ending {
+	if err := t.journal.commit(ctx, t.leaving(rec)); err != nil {
+		return ending{event.Failed, err.Error()}
+	}
+	return ending{event.Done, words.OutOfReach.With().String()}
+}
 
 // leaving ends the record of another checkout's file. Its tombstone lets that checkout recognize the file later (S58).
 func (t *task) leaving(rec *record.Record) change {

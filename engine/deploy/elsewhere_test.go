@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
+	"reclaim/engine/record"
 	"reclaim/providers"
 )
 
@@ -90,4 +91,29 @@ func TestAnotherMachinesFileStopsNeitherDriftNorDestroy(t *testing.T) {
 		t.Errorf("destroy: %s", told(o))
 	}
 	wantNote(t, w.dir, "one")
+}
+
+// S58
+func TestRecoverLeavesAnUnfinishedFileThatIsOutOfReach(t *testing.T) {
+	for _, machine := range []string{"runner", "laptop"} {
+		t.Run(machine, func(t *testing.T) {
+			w, lost := newWorld(t), t.TempDir()
+			w.switchTo("runner", lost)
+			deployNote(t, w, "one", plan.Create)
+			lock, err := w.store.Acquire(t.Context(), record.Hold{Stack: w.stack, Execution: "e-dead"})
+			must(t, err)
+			must(t, w.store.Write(t.Context(), record.Fence{Stack: w.stack, Execution: "e-dead", Epoch: lock.Epoch}, func(tx record.Tx) error {
+				r, _, _ := tx.Record(w.stack, "Note", 1)
+				r.Status = record.Creating
+				return tx.PutRecord(&r, record.Step{Name: record.StepCreating("Note", 1)})
+			}))
+			must(t, os.RemoveAll(lost))
+			w.switchTo(machine, t.TempDir())
+			o, err := deploy.Recover(t.Context(), w.env(), deploy.RecoverRequest{Stack: w.stack, TakeHold: "e-dead", Auto: true})
+			must(t, err)
+			wantDone(t, o)
+			wantNote(t, lost, "")
+			deployNote(t, w, "one", plan.Create)
+		})
+	}
 }

@@ -130,6 +130,9 @@ func (c *recoveryRun) resolve(ctx context.Context, rec *record.Record) ItemResul
 		return t.end(ends(event.Blocked, words.RunUnknownType.With(rec.Type)))
 	}
 	t.provider, t.gen = p, rec.Gen
+	if t.auto && t.decision == nil && t.atStart.OutOfReach(rec, t.env.Cloud.Machine()) {
+		return t.end(t.leaveUnfinished(ctx, rec))
+	}
 	t.wanted = fromIntent(rec)
 	if end := t.keepUnchosen(ctx); end.ended() {
 		return t.end(end)

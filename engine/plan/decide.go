@@ -2,6 +2,7 @@ package plan
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -495,10 +496,17 @@ func (s Subject) recordOnly(it *Item) string {
 		return "UpdateReplacePolicy"
 	case !slices.Equal(r.DependsOn, s.Refs):
 		return "DependsOn"
-	case s.Look.Obs != nil && !value.Equal(value.OfMap(r.Output), value.OfMap(s.Sealer.SealMap(s.Look.Obs.Output))):
+	case s.Look.Obs != nil && s.outputsDiffer():
 		return "outputs"
 	}
 	return cmp.Or(s.joined(it.Fields), s.declared())
+}
+
+// outputsDiffer compares the recorded outputs with those read. Without the hash key, sensitive ones cannot be compared (S32).
+func (s Subject) outputsDiffer() bool {
+	return !maps.EqualFunc(s.Record.Output, s.Sealer.SealMap(s.Look.Obs.Output), func(recorded, read value.Value) bool {
+		return value.Equal(recorded, read) || !s.Sealer.HasKey() && recorded.HasHash() && read.HasHash()
+	})
 }
 
 // joined names a readable collection in which the template now lists members that already exist. The resource owns them from now on (S26).

@@ -2,6 +2,9 @@ package plan
 
 import (
 	"context"
+	"errors"
+	"io/fs"
+	"os"
 	"path/filepath"
 	"slices"
 
@@ -28,6 +31,16 @@ func templateDirs(v record.View, stack record.StackID, records []record.Record) 
 func onAnotherMachine(r *record.Record, machine string) bool {
 	at := recordedKey(r).Machine()
 	return at != "" && at != machine
+}
+
+// OutOfReach reports whether a record's file is on another machine, or inside a checkout that no longer exists.
+func (s *State) OutOfReach(r *record.Record, machine string) bool {
+	dir := s.templateDirs[r.CreatedBy]
+	if inside, err := filepath.Rel(dir, r.Physical); err != nil || !filepath.IsLocal(inside) || r.Key.Machine() != machine {
+		return onAnotherMachine(r, machine)
+	}
+	_, err := os.Stat(dir)
+	return errors.Is(err, fs.ErrNotExist)
 }
 
 // relocated returns the key of this checkout's copy of a recorded file; nil if the record is about this checkout.
