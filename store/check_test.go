@@ -94,11 +94,11 @@ func TestCheckExplainsWhatDoesNotFit(t *testing.T) {
 		text   string
 	}{
 		"nothing is wrong": {change: func(*bolt.Tx) error { return nil }},
-		"a record is in two scopes, by key and by body (S1)": {first("records", `"0123456789abcdef"}}`, `"fedcba9876543210"}}`), record.FlawScope, "its body site@local/fedcba9876543210"},
-		"a record is another's by its body":                  {first("records", `"id":"File00000"`, `"id":"File99999"`), record.FlawKey, "its body File99999"},
+		"a record is in two scopes, by key and by body (S1)": {first("records", `"0123456789abcdef"}}`, `"fedcba9876543210"}}`), record.FlawScope, "its content site@local/fedcba9876543210"},
+		"a record is another's by its body":                  {first("records", `"id":"File00000"`, `"id":"File99999"`), record.FlawKey, "its content File99999"},
 		"a record cannot be decoded":                         {put("records", prefix+"Bad/00000001", "{"), record.FlawUnusable, "cannot be decoded"},
-		"a key is no record's":                               {put("records", prefix+"Bad", "{}"), record.FlawUnusable, "names no generation"},
-		"a claim is noted for another":                       {put("claims", "c", `"`+prefix+`File00001/00000001"`), record.FlawClaim, `claim "c" is noted for record`},
+		"a key is no record's":                               {put("records", prefix+"Bad", "{}"), record.FlawUnusable, "no version"},
+		"a claim is noted for another":                       {put("claims", "c", `"`+prefix+`File00001/00000001"`), record.FlawClaim, `claim "c" to record`},
 		"a claim is noted for nobody":                        {put("claims", "c", `"`+prefix+`Gone/00000001"`), record.FlawClaim, "does not claim it"},
 		"a claim is not noted":                               {remove("claims"), record.FlawClaim, "is not in the index"},
 		"a claim leads nowhere":                              {put("claims", "c", `7`), record.FlawClaim, "cannot unmarshal"},
@@ -108,14 +108,14 @@ func TestCheckExplainsWhatDoesNotFit(t *testing.T) {
 				return err
 			}
 			return edit(func(r *record.Record) { r.Claim = other.Claim })(tx)
-		}, record.FlawTwice, "File00002 generation 1"},
-		"a create has an intent without a nonce":  {edit(func(r *record.Record) { r.Status, r.Intent.Nonce = record.Creating, "" }), record.FlawNonce, "has no nonce"},
-		"a create has no intent":                  {edit(func(r *record.Record) { r.Status, r.Intent = record.Creating, nil }), record.FlawNonce, "holds no intent"},
+		}, record.FlawTwice, "File00002 version 1"},
+		"a create has an intent without a nonce":  {edit(func(r *record.Record) { r.Status, r.Intent.Nonce = record.Creating, "" }), record.FlawNonce, "no one-time tag"},
+		"a create has no intent":                  {edit(func(r *record.Record) { r.Status, r.Intent = record.Creating, nil }), record.FlawNonce, "was not recorded"},
 		"what was made has no key":                {edit(func(r *record.Record) { r.Status, r.Key = record.Made, nil }), record.FlawKeyless, "has no key"},
-		"a dependency is recorded nowhere":        {edit(func(r *record.Record) { r.DependsOn = []record.Ref{{ID: "Role", Gen: 2}} }), record.FlawDependency, "depends on Role generation 2"},
+		"a dependency is recorded nowhere":        {edit(func(r *record.Record) { r.DependsOn = []record.Ref{{ID: "Role", Gen: 2}} }), record.FlawDependency, "depends on Role version 2"},
 		"a dependency was replaced":               {change: edit(func(r *record.Record) { r.DependsOn = []record.Ref{{ID: "File00002", Gen: 7}} })},
 		"a type is not known":                     {edit(func(r *record.Record) { r.Type = "AWS::Not::Yet" }), record.FlawType, "AWS::Not::Yet"},
-		"a record names a step that is not there": {edit(func(r *record.Record) { r.Seq = 4000 }), record.FlawJournal, "does not hold step 4000"},
+		"a record names a step that is not there": {edit(func(r *record.Record) { r.Seq = 4000 }), record.FlawJournal, "lacks step 4000"},
 		"steps are missing": {func(tx *bolt.Tx) error {
 			if err := remove("journal")(tx); err != nil {
 				return err
@@ -124,20 +124,20 @@ func TestCheckExplainsWhatDoesNotFit(t *testing.T) {
 		}, record.FlawJournal, "steps 1 to 2 are missing"},
 		"a step is not its key's":         {first("journal", `"seq":1,`, `"seq":7,`), record.FlawJournal, "its content says number 7"},
 		"a step cannot be decoded":        {put("journal", prefix+"00000000000000c9", "["), record.FlawUnusable, "unexpected end"},
-		"a hold has an epoch nobody gave": {remove("epochs"), record.FlawHold, "only 0 were given"},
-		"a hold is of another stack":      {first("holds", `"site"`, `"sute"`), record.FlawKey, "its body sute@local"},
+		"a hold has an epoch nobody gave": {remove("epochs"), record.FlawHold, "the counter is at 0"},
+		"a hold is of another stack":      {first("holds", `"site"`, `"sute"`), record.FlawKey, "its content sute@local"},
 		"a hold cannot be decoded":        {put("holds", prefix, `{"execution":`), record.FlawUnusable, "unexpected end"},
 		"a tombstone is another's":        {put("tombstones", prefix+"A/00000001/0000000000000001", `{"stack":{"name":"site","scope":{"partition":"local","account":"0123456789abcdef"}},"id":"B","gen":1,"seq":1}`), record.FlawKey, "its content says B"},
-		"the index leads to no plan":      {remove("plans"), record.FlawPlan, "which is not there"},
-		"no index leads to a plan":        {remove("planIndex"), record.FlawPlan, "no index entry leads to plan"},
+		"the index leads to no plan":      {remove("plans"), record.FlawPlan, "which is missing"},
+		"no index leads to a plan":        {remove("planIndex"), record.FlawPlan, "is missing from the index"},
 		"a decision is about nothing": {put("decisions", prefix+"Never/00000001/0000000000000001/0000000000000001", `{"stack":{"name":"site","scope":{"partition":"local","account":"0123456789abcdef"}},"id":"Never","gen":1,"choice":"reclaim","who":"ops"}`),
 			record.FlawDecision, `ops decided "reclaim" about Never`},
 		"a byte of a record changed":      {flip("records", 40), record.FlawUnusable, "its checksum differs"},
 		"a byte of a claim changed":       {flip("claims", 3), record.FlawClaim, "its checksum differs"},
 		"a byte of the store's times did": {flip("meta", 1), record.FlawUnusable, "its checksum differs"},
-		"a byte of a plan changed":        {flip("plans", 9000), record.FlawPlan, "leads to plan"},
+		"a byte of a plan changed":        {flip("plans", 9000), record.FlawPlan, "names plan"},
 		"the count of an epoch changed":   {flip("epochs", 0), record.FlawUnusable, "its checksum differs"},
-		"the journal's count is too low":  {func(tx *bolt.Tx) error { return tx.Bucket([]byte("journal")).SetSequence(7) }, record.FlawJournal, "only 7 numbers were given"},
+		"the journal's count is too low":  {func(tx *bolt.Tx) error { return tx.Bucket([]byte("journal")).SetSequence(7) }, record.FlawJournal, "the counter is at 7"},
 		"a record is under another's key": {moveTo("records", prefix+"File00001/00000001", "sitf"+prefix[4:]+"File00001/00000001"), record.FlawUnusable, "its checksum differs"},
 		"evidence has another's number":   {first("evidence", `"seq":1`, `"seq":9`), record.FlawKey, "its content says number 9"},
 	} {

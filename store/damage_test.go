@@ -91,7 +91,7 @@ func TestADamagedStoreNamesItsNewestBackup(t *testing.T) {
 	must(t, os.WriteFile(filepath.Join(dir, "store.db.torn.backup.part"), nil, 0o600))
 	must(t, os.WriteFile(dbFile(dir), []byte("no store"), 0o600))
 	_, err = store.Open(dir, store.Options{})
-	if !errors.Is(err, record.ErrDamaged) || !strings.Contains(err.Error(), "the newest beside it is "+filepath.Base(newest)+" of ") {
+	if !errors.Is(err, record.ErrDamaged) || !strings.Contains(err.Error(), "the newest is "+filepath.Base(newest)+" from ") {
 		t.Fatalf("open: %v, want it to name %s", err, newest)
 	}
 	must(t, os.Rename(newest, dbFile(dir)))

@@ -163,7 +163,7 @@ func TestABackupIsTheStoreAtOneMoment(t *testing.T) {
 	if info, err := os.Stat(path); err != nil || info.Mode().Perm() != 0o600 {
 		t.Errorf("mode %v, %v", info.Mode(), err)
 	}
-	if _, err := s.Backup(ctx, path, ""); err == nil || !strings.Contains(err.Error(), "is there already") {
+	if _, err := s.Backup(ctx, path, ""); err == nil || !strings.Contains(err.Error(), "already exists") {
 		t.Errorf("a backup was written over: %v", err)
 	}
 	beside, err := s.Backup(ctx, "", "before-forget")
