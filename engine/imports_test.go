@@ -57,6 +57,11 @@ var rules = map[string][]string{
 	"providers/providertest": {"engine/resource", "engine/value", "engine/diff", "engine/crash", "providers/..."},
 
 	"store":           {"engine/words", "engine/record", "engine/resource", "engine/value", "engine/crash"},
+	"store/bucket":    nil,
+	"store/teamlog":   {"engine/record", "engine/resource", "store/bucket"},
+	"store/s3bucket":  {"store/bucket", "providers/aws/session"},
+	"store/locate":    {"engine/record", "store/..."},
+	"store/s3test":    nil,
 	"store/storetest": {"engine/record", "engine/resource", "engine/value"},
 
 	"ui/app":      {"engine/...", "ui/text/..."}, // gets stores and providers from main
@@ -73,13 +78,14 @@ var rules = map[string][]string{
 
 // forTests are packages that only test files and each other may import.
 var forTests = []string{
-	"providers/providertest", "store/storetest", "engine/bench/...", "engine/crash/crashtest/...", "engine/crash/network", "engine/crash/stacks",
+	"providers/providertest", "store/storetest", "store/s3test",
+	"engine/bench/...", "engine/crash/crashtest/...", "engine/crash/network", "engine/crash/stacks",
 	"engine/explore/...",
 }
 
 // others says who may import what is not ours and is heavy, or belongs to one layer.
 var others = map[string][]string{
-	"github.com/aws/...":     {"providers/aws/...", "providers/providertest"},
+	"github.com/aws/...":     {"providers/aws/...", "store/s3bucket", "providers/providertest"},
 	"go.etcd.io/bbolt/...":   {"store/..."},
 	"github.com/spf13/...":   {"ui/cli/..."},
 	"charm.land/...":         {"ui/..."},

@@ -19,9 +19,7 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
-	"github.com/aws/aws-sdk-go-v2/config"
 	"github.com/aws/aws-sdk-go-v2/service/sts"
-	"github.com/aws/smithy-go/logging"
 
 	"reclaim/engine/resource"
 )
@@ -56,21 +54,9 @@ type Session struct {
 
 // Open reads the configuration. It calls no service; Verify does.
 func Open(ctx context.Context, c Config) (*Session, error) {
-	var opts []func(*config.LoadOptions) error
-	if c.Region != "" {
-		opts = append(opts, config.WithRegion(c.Region))
-	}
-	if c.Profile != "" {
-		opts = append(opts, config.WithSharedConfigProfile(c.Profile))
-	}
-	at := &endpoint{}
-	opts = append(opts, config.WithAssumeRoleCredentialOptions(at.assume))
-	cfg, err := config.LoadDefaultConfig(ctx, opts...)
-	if missing, ok := errors.AsType[config.SharedConfigProfileNotExistError](err); ok {
-		return nil, fmt.Errorf("read AWS configuration: %w; give an existing one with --profile or AWS_PROFILE", missing)
-	}
+	cfg, err := Load(ctx, c)
 	if err != nil {
-		return nil, fmt.Errorf("read AWS configuration: %w", err)
+		return nil, err
 	}
 	if cfg.Region == "" {
 		return nil, errors.New("no AWS region: give --region, set AWS_REGION, or set region in the profile (aws configure)")
@@ -78,8 +64,6 @@ func Open(ctx context.Context, c Config) (*Session, error) {
 	if c.Transport != nil {
 		cfg.HTTPClient = &http.Client{Transport: c.Transport}
 	}
-	at.base = cfg.BaseEndpoint
-	cfg.Logger = logging.Nop{} // the SDK's would write warnings to the terminal, raw, beside what is shown there
 	cfg.Retryer = func() aws.Retryer { return newPatient(cfg.RetryMode, cfg.RetryMaxAttempts) }
 	s := &Session{cfg: cfg, endpoints: map[string]string{}}
 	s.creds = newCredentials(c, cfg)
