@@ -13,8 +13,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// Bind makes the graph of a stack with everything that its template asks of the surroundings. What must not move by itself, the stack's ID
-// and its zones, is as in its last run; planned is what a plan that is carried out was made with, nil for a new one.
+// Bind builds a stack's graph and answers the template's lookups. The stack ID and zones stay as in the last run. planned is the basis of
+// a saved plan, or nil for a new plan.
 func Bind(ctx context.Context, env Env, t *template.Template, in template.Binding, stack record.StackID, planned *record.Basis) (*template.Graph, error) {
 	if stack.Scope.IsLocal() {
 		g, err := t.Bind(in)
@@ -29,7 +29,7 @@ func Bind(ctx context.Context, env Env, t *template.Template, in template.Bindin
 	}
 	in.StackID, in.Answers = basis.StackID, map[resource.Lookup]resource.Answer{}
 	for _, a := range basis.Answers {
-		if !a.Value.HasHash() { // a secret, which is asked for again
+		if !a.Value.HasHash() { // a secret must be read again
 			in.Answers[a.Lookup] = a.Answer
 		}
 	}
@@ -46,7 +46,7 @@ func Bind(ctx context.Context, env Env, t *template.Template, in template.Bindin
 	}
 }
 
-// Overtaken says which answers of a plan the services would give otherwise now. It refuses a plan whose exports or imports no longer fit.
+// Overtaken lists the lookups whose answers changed since the plan was made. It refuses a plan whose exports or imports no longer fit.
 func Overtaken(ctx context.Context, env Env, p *Plan) ([]words.Fact, error) {
 	if first := p.Awaits(); first != "" {
 		return nil, words.PlanIsAPreview.With(first)
@@ -76,7 +76,7 @@ func Overtaken(ctx context.Context, env Env, p *Plan) ([]words.Fact, error) {
 	return out, err
 }
 
-// basisOf is what a run of the stack has to go by.
+// basisOf returns the stack ID and the answers that a run must reuse.
 func basisOf(ctx context.Context, env Env, stack record.StackID, planned *record.Basis) (record.Basis, error) {
 	if planned != nil && planned.StackID != "" {
 		return *planned, nil
@@ -101,7 +101,7 @@ func basisOf(ctx context.Context, env Env, stack record.StackID, planned *record
 	return out, nil
 }
 
-// newStackID makes an AWS::StackId, with a UUID as CloudFormation's have one: templates cut names out of it.
+// newStackID includes a UUID like CloudFormation's, because templates cut names out of it.
 func newStackID(stack record.StackID) string {
 	at := stack.Scope
 	return fmt.Sprintf("arn:%s:cloudformation:%s:%s:stack/%s/%s", at.Partition, at.Region, at.Account, stack.Name, NewUUID())
@@ -149,7 +149,7 @@ func answer(ctx context.Context, env Env, sc resource.Scope, questions []resourc
 	return own, nil
 }
 
-// ownAnswers are those that the store knows.
+// ownAnswers answers the lookups that the store knows.
 func ownAnswers(ctx context.Context, env Env, sc resource.Scope, questions []resource.Lookup) (map[resource.Lookup]resource.Answer, error) {
 	out := map[resource.Lookup]resource.Answer{}
 	err := env.Store.Read(ctx, func(v record.View) error {

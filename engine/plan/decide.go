@@ -544,12 +544,12 @@ func (s Subject) planReplace(it *Item, cause []value.Path) {
 	}
 	schema, r := s.Provider.Schema(), s.Record
 	if r != nil && !schema.Snapshots && (r.UpdateReplacePolicy == record.PolicySnapshot || it.PolicyReplace == record.PolicySnapshot) {
-		it.block(Unsupported, words.WantsSnapshot.With(it.Type), words.Immutable.With(paths(cause)))
+		it.block(Unsupported, words.WantsSnapshot.With(it.Type), words.Immutable.With(words.Settings(cause)))
 		return
 	}
 	if r == nil || it.Action == Reclaim || it.Action == Adopt {
 		it.Cause = cause
-		it.also(words.ReplacedNext.With(paths(cause)))
+		it.also(words.ReplacedNext.With(words.Settings(cause)))
 		return
 	}
 	it.Action, it.Cause, it.Order, it.Gen = Replace, cause, CreateFirst, s.LastGen+1
@@ -575,7 +575,7 @@ func (s Subject) planReplace(it *Item, cause []value.Path) {
 	if s.taken(it) {
 		return
 	}
-	it.explain(words.Immutable.With(paths(cause)))
+	it.explain(words.Immutable.With(words.Settings(cause)))
 	switch {
 	case s.Remake:
 		it.explain(words.HalfMade.With(r.Incomplete))

@@ -106,7 +106,7 @@ func fresh() map[string]decision {
 		"and what differs on it is named": {of: wanted(named, ours, desired("Size", 4)), action: Reclaim, needs: []Grant{GrantReclaim},
 			says: words.ChangesSettings.With("1 setting"), check: calls("Update (size and label)")},
 		"what would have to be replaced is kept first": {of: wanted(named, ours, desired("Shape", "square")), action: Reclaim,
-			needs: []Grant{GrantReclaim}, says: words.ReplacedNext.With("Shape"), check: func(t *testing.T, it Item) {
+			needs: []Grant{GrantReclaim}, says: words.ReplacedNext.With("shape"), check: func(t *testing.T, it Item) {
 				if d := cmp.Diff([]value.Path{"Shape"}, it.Cause); d != "" || it.Order != "" {
 					t.Errorf("cause and order %q: %s", it.Order, d)
 				}
@@ -261,7 +261,7 @@ func replacements() map[string]decision {
 	inPlace := []Grant{GrantReplace, GrantDeleteFirst}
 	retyped := func(s *Subject) { s.Was, s.Provider = s.Provider, ProviderFns{schema: upsert} }
 	return map[string]decision{
-		"a new name is made first": {of: recorded(named, renamed), action: Replace, needs: replace, says: words.Immutable.With("Name"),
+		"a new name is made first": {of: recorded(named, renamed), action: Replace, needs: replace, says: words.Immutable.With("name"),
 			check: together(order(CreateFirst, words.DeletedAfter), calls("create", "delete"))},
 		"a generated name makes way for a new one": {of: recorded(named, reshaped, generated), action: Replace, needs: replace,
 			check: together(order(CreateFirst, words.DeletedAfter), func(t *testing.T, it Item) {
@@ -302,7 +302,7 @@ func replacements() map[string]decision {
 		"S19: what is only presumed ours has an approval of its own": {of: recorded(named, renamed, presumed), action: Replace, needs: []Grant{GrantReplace, GrantPresumed}},
 		"S19: also where the old one is kept": {of: recorded(named, renamed, presumed, policies("", record.PolicyRetain)), action: Replace,
 			needs: []Grant{GrantReplace, GrantPresumed}},
-		"another type is another object":        {of: recorded(named, retyped), action: Replace, needs: replace, says: words.Immutable.With("Type"), check: order(CreateFirst, words.DeletedAfter)},
+		"another type is another object":        {of: recorded(named, retyped), action: Replace, needs: replace, says: words.Immutable.With("type"), check: order(CreateFirst, words.DeletedAfter)},
 		"S25: the data of the old type counts":  {of: recorded(holding, retyped), action: Replace, needs: []Grant{GrantReplace, GrantDataLoss}, check: loses("log events")},
 		"another type is not compared with":     {of: recorded(named, retyped, there(read("Shape", "cubic"))), action: Replace, needs: replace},
 		"another type waits for its own window": {of: recorded(named, retyped, gone, recently), action: Wait, needs: change},
@@ -367,7 +367,7 @@ func unfinished() map[string]decision {
 			action: Blocked, reason: Uncertain, says: words.UncertainRenamed.With("type")},
 		"S7: what is proven ours can move on": {of: recorded(named, judged(recovery.VerdictOurs, observation()), func(s *Subject) {
 			s.Was, s.Provider = s.Provider, ProviderFns{schema: holding}
-		}), action: Reclaim, needs: change, says: words.ReplacedNext.With("Type")},
+		}), action: Reclaim, needs: change, says: words.ReplacedNext.With("type")},
 	}
 	for _, v := range []recovery.Verdict{recovery.VerdictUnknown, recovery.VerdictChanged, recovery.VerdictAmbiguous, recovery.VerdictOtherAttempt, recovery.VerdictHalfMade,
 		recovery.VerdictUnproven, recovery.VerdictUnreadable, recovery.VerdictUncertain, recovery.VerdictForeign} {

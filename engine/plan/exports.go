@@ -12,7 +12,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// basis is what a plan of a graph goes by, sealed. What was included from S3 is in the template's resources, and is not kept twice.
+// basis returns the graph's stack ID and sealed lookup answers.
 func basis(env Env, g *template.Graph) record.Basis {
 	out := record.Basis{StackID: g.StackID}
 	for _, a := range g.Answers {
@@ -22,7 +22,7 @@ func basis(env Env, g *template.Graph) record.Basis {
 	return out
 }
 
-// Refusals are the codes of plans that are not made for the sake of other stacks.
+// Refusals are the codes of plans that are refused to protect other stacks.
 var Refusals = []words.Code{words.ExportTaken, words.ExportInUse, words.ExportMoves, words.StackImported, words.ImportStale,
 	words.PlanIsAPreview, words.StackProtected, words.MacroNotPlanned,
 	words.ImportDiffers, words.ImportExportUsed, words.ImportNameTaken, words.ImportNotFound, words.ImportOutput, words.ImportOwned,
@@ -83,7 +83,7 @@ func (m *maker) exports(ctx context.Context, p *Plan) error {
 	return m.exportedElsewhere(ctx, fresh)
 }
 
-// exportsUndone refuses a rollback that would delete what an imported export stands for: one that the run, or a later one, added or changed.
+// exportsUndone refuses a rollback if another stack imports an export that this run or a later one added or changed.
 func (m *maker) exportsUndone(ctx context.Context, execution string) error {
 	return m.env.Store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(m.stack)
@@ -130,7 +130,7 @@ func exportsHold(ctx context.Context, env Env, p *Plan) error {
 	return (&maker{env: env, stack: p.Stack}).exports(ctx, p)
 }
 
-// exportedElsewhere refuses names that stacks of CloudFormation export.
+// exportedElsewhere refuses names that a CloudFormation stack exports.
 func (m *maker) exportedElsewhere(ctx context.Context, names []resource.Lookup) error {
 	cloud, ok := m.env.Cloud.(resource.Answerer)
 	if !ok || len(names) == 0 || m.opts.importing {

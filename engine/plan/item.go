@@ -1,7 +1,10 @@
-// Package plan says what would be done and why: items made from a template, records, observations and findings.
+// Package plan decides what a deploy, destroy or rollback would do, and why.
 //
-// Its one rule: a plan describes. It is immutable, collects no approvals, and may be more careful than the deploy,
-// never less.
+// [Bind] resolves a template's lookups, and [Make] turns the result into a [Plan] with one [Item] for each resource. [MakeDestroy] and
+// [MakeRollback] work from records alone. For each resource, [Observe] reads the cloud and [Decide] chooses the action. A deploy calls the
+// same two functions again before it changes anything, so a plan may be more careful than the deploy, but never less.
+//
+// A plan is immutable and named by its fingerprint. It lists the approvals that each item needs, and collects none.
 package plan
 
 import (
@@ -20,7 +23,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// Action of an item (DESIGN §6).
+// Action is what an item does.
 type Action string
 
 const (
@@ -29,14 +32,14 @@ const (
 	Replace Action = "replace"
 	Delete  Action = "delete"
 	Noop    Action = "noop"
-	Reclaim Action = "reclaim" // an uncertain create of ours, or an object ours by tags, is kept as the record's
-	Adopt   Action = "adopt"   // a foreign object that the operator opted in to take over
+	Reclaim Action = "reclaim" // keep an object that an uncertain create made, or that has our tags
+	Adopt   Action = "adopt"   // take over somebody else's object, at the user's request
 	Wait    Action = "wait"    // an uncertain create that is not visible yet
-	Retain  Action = "retain"  // the record goes, the object stays
+	Retain  Action = "retain"  // drop the record and keep the object
 	Blocked Action = "blocked"
 )
 
-// Actions returns all of them, in the order screens group them: blocked first, noop last.
+// Actions returns all actions in display order.
 func Actions() []Action {
 	return []Action{Blocked, Reclaim, Adopt, Wait, Replace, Delete, Update, Create, Retain, Noop}
 }
@@ -75,22 +78,22 @@ const (
 	GrantDeleteFirst Grant = "delete-first" // --allow-replace ID=delete-first
 	GrantDelete      Grant = "delete"       // --allow-delete ID
 	GrantDataLoss    Grant = "data-loss"    // --allow-data-loss ID; never implied by anything
-	GrantAdopt       Grant = "adopt"        // --adopt ID
-	GrantReclaim     Grant = "reclaim"      // approving a reclaim that is not in S19's set
-	GrantPresumed    Grant = "presumed"     // --allow-presumed ID: deleting or replacing what is only presumed ours, or changing back what somebody else changed on it (S19)
+	GrantAdopt       Grant = "adopt"        // --take-over ID
+	GrantReclaim     Grant = "reclaim"      // --decide ID=reclaim, where S19 does not make it automatic
+	GrantPresumed    Grant = "presumed"     // delete, replace or change back an object that is only presumed ours (S19)
 )
 
 // Item is one resource generation of the plan.
 type Item struct {
 	ID       string      `json:"id"`
 	Type     string      `json:"type"`
-	Gen      int         `json:"gen"` // the generation acted on; of a replacement, the new one
+	Gen      int         `json:"gen"` // for a replacement, the new generation
 	Action   Action      `json:"action"`
 	Reason   Reason      `json:"reason,omitempty"` // when blocked
 	Detail   string      `json:"detail"`           // why, in one line, and what to do next
 	Why      words.Facts `json:"why,omitempty"`    // Detail as codes; plans of older versions have none
 	Physical string      `json:"physical,omitempty"`
-	// Removal: no template names it any more, or a later generation took its place.
+	// Removal is set if the template no longer names it, or a later generation replaced it.
 	Removal bool `json:"removal,omitempty"`
 
 	Name    string        `json:"name,omitempty"` // generated and proposed
@@ -99,13 +102,13 @@ type Item struct {
 	Status  record.Status `json:"status,omitempty"`
 	Fields  []diff.Field  `json:"fields,omitempty"`
 	Desired value.Map     `json:"desired,omitempty"` // of a create: sealed; unknown parts explicit
-	Calls   []string      `json:"calls,omitempty"`   // changing calls, in order, where they can be told
+	Calls   []string      `json:"calls,omitempty"`   // changing calls in order, if known
 
 	Order        Order        `json:"order,omitempty"`        // of a replacement
 	Cause        []value.Path `json:"cause,omitempty"`        // fields that force it
-	MaybeReplace []value.Path `json:"maybeReplace,omitempty"` // fields for which a replacement is possible: not known yet, or for the service to say
-	Incomplete   string       `json:"incomplete,omitempty"`   // why the service gave up on the object when it was made; "" for one that is whole
-	Old          string       `json:"old,omitempty"`          // physical ID of what a replacement replaces
+	MaybeReplace []value.Path `json:"maybeReplace,omitempty"` // fields that may turn out to force a replacement
+	Incomplete   string       `json:"incomplete,omitempty"`   // the service's reason, if the object is half made
+	Old          string       `json:"old,omitempty"`          // physical ID of the replaced object
 	OldFate      string       `json:"oldFate,omitempty"`      // what becomes of the old object
 	Loss         string       `json:"loss,omitempty"`         // what is destroyed with it
 	Lost         words.Facts  `json:"lost,omitempty"`         // Loss as codes
@@ -115,17 +118,17 @@ type Item struct {
 
 	Finding *recovery.Finding `json:"finding,omitempty"`
 	Facts   string            `json:"facts,omitempty"` // hash of the facts used
-	Seen    map[string]string `json:"seen,omitempty"`  // what the facts were, in words, beside the fields; see Moved
+	Seen    map[string]string `json:"seen,omitempty"`  // the facts other than fields, readable; see Moved
 	ReadAt  time.Time         `json:"readAt,omitzero"` // service's clock
-	// PolicyDelete and PolicyReplace are DeletionPolicy and UpdateReplacePolicy as config or record says.
+	// PolicyDelete and PolicyReplace are the DeletionPolicy and UpdateReplacePolicy of the template or record.
 	PolicyDelete  string `json:"deletionPolicy,omitempty"`
 	PolicyReplace string `json:"updateReplacePolicy,omitempty"`
 }
 
-// There names the object that is there now: the one that approvals of a loss are about.
+// There names the existing object, which approvals of a loss refer to.
 func (i *Item) There() string { return cmp.Or(i.Old, i.Physical, i.ID) }
 
-// MayBeReplaced reports whether approving a replacement too leads to anything, though the item is none.
+// MayBeReplaced reports whether an update could use an approval to replace.
 func (i *Item) MayBeReplaced() bool { return len(i.MaybeReplace) > 0 || i.Incomplete != "" }
 
 // Adoptable reports whether taking the object over would unblock the item, and says why it is blocked.
@@ -156,7 +159,7 @@ func (i *Item) block(r Reason, why ...words.Fact) {
 // lose records what the item destroys.
 func (i *Item) lose(lost ...words.Fact) { i.Lost, i.Loss = lost, lossText(lost) }
 
-// CanRun reports whether approving the item leads to anything.
+// CanRun reports whether the item does anything once it is approved.
 func (i *Item) CanRun() bool { return i.Action != Blocked && i.Action != Noop }
 
 // Verb of a plan.
@@ -177,15 +180,15 @@ type Plan struct {
 	StoreID     string         `json:"storeId"`
 	Verb        Verb           `json:"verb"`
 	Of          string         `json:"of,omitempty"` // of a rollback: the execution
-	// Only are the recorded generations that a removal is limited to; empty: the plan is about the whole stack.
+	// Only limits a removal to these generations. Empty means the whole stack.
 	Only     []record.Ref `json:"only,omitempty"`
 	MadeAt   time.Time    `json:"madeAt"`
 	Template TemplateRef  `json:"template,omitzero"`
 	Items    []Item       `json:"items"` // in dependency order: what others wait for comes first (destroy: last)
 	Outputs  []Output     `json:"outputs,omitempty"`
-	// Notes are things to know that belong to no item: a hold, unusable records, another store's evidence.
+	// Notes are warnings that belong to no item, such as a lock or unusable records.
 	Notes []string `json:"notes,omitempty"`
-	// Basis is what the deploy will go by, though it may have moved since.
+	// Basis has the lookup answers that the deploy will use, even if they have changed since.
 	Basis record.Basis `json:"basis,omitzero"`
 	// Selected limits a deploy to these resources and their dependencies. Items still has all.
 	Selected []string `json:"selected,omitempty"`
@@ -203,10 +206,10 @@ type TemplateRef struct {
 	// NAME=VALUE, file://PATH with an absolute path, or NAME=… for a secret.
 	Given  []string `json:"given,omitempty"`
 	Listed []string `json:"listed,omitempty"`
-	// Kept names the parameters that have the last deploy's value, Reset those that were told not to.
+	// Kept names the parameters that have the last deploy's value, and Reset those that go back to their defaults.
 	Kept  []string `json:"kept,omitempty"`
 	Reset []string `json:"reset,omitempty"`
-	// Displaces is the other file that the stack was last deployed from, where only their file names make them one stack.
+	// Displaces is the stack's previous template, if only an equal file name ties this one to the stack.
 	Displaces string `json:"displaces,omitempty"`
 	// Sources is the digest of nested templates, local code and stack tags.
 	Sources string `json:"sources,omitempty"`
@@ -217,7 +220,7 @@ type TemplateRef struct {
 // Output is one stack output.
 type Output = record.Output
 
-// Limits are the IDs that a run of the plan is limited to, nil where the plan is about the whole stack.
+// Limits returns the IDs that the plan is limited to, or nil for the whole stack.
 func (p *Plan) Limits() []string {
 	var out []string
 	for _, r := range p.Only {
@@ -240,7 +243,7 @@ func (p *Plan) Item(id string, gen int) *Item {
 	return found
 }
 
-// Finder returns what Item does, for who asks about many.
+// Finder returns an indexed version of Item, for many lookups.
 func (p *Plan) Finder() func(id string, gen int) *Item {
 	type key struct {
 		id  string
@@ -266,8 +269,8 @@ func (p *Plan) Counts() map[Action]int {
 	return c
 }
 
-// Secrets are those of the words of Given and Listed that a deploy of this plan needs again, since no plan holds a secret:
-// the secrets, and files that may hold them. None where no parameter is one.
+// Secrets returns the entries of Given or Listed that a deploy needs again, since plans store no secrets: secrets, and files that may have
+// them.
 func (p *Plan) Secrets(words []string) []string {
 	if !slices.ContainsFunc(slices.Collect(maps.Values(p.Template.Parameters)), value.Value.HasSensitive) {
 		return nil

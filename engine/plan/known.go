@@ -14,8 +14,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// Known is what Ref and GetAtt may give: of each resource its desired params and what is known of its output. It is safe
-// for concurrent use.
+// Known stores each resource's params and known outputs for Ref and GetAtt. It is safe for concurrent use.
 type Known struct {
 	mu sync.Mutex
 	m  map[string]known
@@ -30,7 +29,7 @@ type known struct {
 // NewKnown returns an empty Known.
 func NewKnown() *Known { return &Known{m: map[string]known{}} }
 
-// Set says what is known of a resource; output nil: nothing yet.
+// Set records a resource's params and outputs. output is nil if none is known yet.
 func (k *Known) Set(id string, s *resource.Schema, params, output value.Map) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -90,16 +89,15 @@ func member(e known, attr string) (value.Value, bool) {
 	return v, true
 }
 
-// Resolved is one resource of a template with its params as far as they can be told.
+// Resolved has a template resource's params, as far as they are known.
 type Resolved struct {
 	Desired   value.Map
 	Generated bool
 	Name      string
 }
 
-// Resolve resolves a template resource: expands computed params, and fills in the generated name, which is name where
-// there is one already (pinned by an intent or proposed by a plan) and a new one otherwise. writers are the dependencies that may still
-// write files: what is computed from files waits for them.
+// Resolve evaluates a resource's params and expands computed ones. name is its generated name, or "" to make a new one. writers are the
+// dependencies that may still write files; params computed from files wait for them.
 func Resolve(ctx context.Context, p resource.Provider, r *template.Resource, f template.Facts, stack, name string, writers []string) (Resolved, error) {
 	params, err := r.Resolve(f)
 	if err != nil {
@@ -132,7 +130,7 @@ func expand(ctx context.Context, e resource.Expander, r *template.Resource, para
 	for k, v := range full {
 		switch _, set := params[k]; {
 		case r.Schema.Derived[k] == nil:
-			out = out.With(k, v) // only how it is spelled: no dependency can change that
+			out = out.With(k, v) // only normalized, which no dependency can affect
 		case !set:
 			out = out.With(k, value.Wait(writers...))
 		}
@@ -169,7 +167,7 @@ func nameParts(stack, id string, rule *resource.NameRule) (head, end string) {
 	return head + "-", rule.End
 }
 
-// PinnedName is the generated name that a record already stands for.
+// PinnedName returns the generated name that a record already has.
 func PinnedName(r *record.Record, s *resource.Schema) string {
 	if r == nil || s.Name == nil {
 		return ""

@@ -28,12 +28,12 @@ type Env struct {
 	Sealer   value.Sealer
 	Now      func() time.Time
 	Parallel int // looks at once; 0: 16
-	// Flags are those that a command in a message carries on.
+	// Flags are added to commands in messages.
 	Flags   command.Flags
 	Earlier Earlier
 }
 
-// DefaultParallel is how many resources are worked on at once when nothing else is said.
+// DefaultParallel is the default number of resources to work on at once.
 const DefaultParallel = schedule.DefaultParallel
 
 // Options of a plan.
@@ -47,7 +47,7 @@ type Options struct {
 	NamedByFile bool
 	// StoreDir is the store's folder, by which a template is recognized in another checkout.
 	StoreDir string
-	// Notes are the caller's own for Plan.Notes.
+	// Notes are added to Plan.Notes.
 	Notes []string
 	// Selected and Throwaway are copied into the plan.
 	Selected  []string
@@ -75,7 +75,7 @@ type maker struct {
 	undo  *rollback // of a rollback; nil otherwise
 
 	inventory  resource.Inventory // nil where the cloud has none
-	unsearched map[string]bool    // why searches of it failed; under mu
+	unsearched map[string]bool    // errors of inventory searches; guarded by mu
 
 	prefetched map[string]*Prefetched // by ID
 
@@ -84,13 +84,13 @@ type maker struct {
 	back    map[record.Ref]bool  // replaced generations that are current again; see Subject.goBack
 	writes  map[string]bool      // see writers
 	holder  map[string]bool      // see holders
-	desired map[string]value.Map // by ID: what config says of resources of these types, which their items do not keep
+	desired map[string]value.Map // by ID: the params of resources of these types, since items drop them
 	users   map[string][]string  // see usersByID
-	twins   []string             // IDs that are created beside an object that may be meant
+	twins   []string             // IDs whose create may duplicate an existing object
 	err     error
 }
 
-// nearest ends an error about an ID that a template does not have.
+// nearest suggests a similar ID, for the end of an error.
 func nearest(id string, g *template.Graph) string {
 	var known []string
 	for _, r := range g.Resources {
@@ -102,7 +102,7 @@ func nearest(id string, g *template.Graph) string {
 	return ""
 }
 
-// Make looks at everything a template names and everything recorded for the stack, and says what a deploy would do.
+// Make plans a deploy. It reads every resource that the template or the stack's records name.
 func Make(ctx context.Context, env Env, g *template.Graph, stack record.StackID, o Options) (*Plan, error) {
 	if len(g.Unread) > 0 { // their resources would be planned as deletes (S52)
 		return nil, words.TemplatePartial.With(strings.Join(g.Unread, ", "))
@@ -126,7 +126,7 @@ func Make(ctx context.Context, env Env, g *template.Graph, stack record.StackID,
 	}
 	for id := range o.Adopt {
 		if g.Resource(id) == nil {
-			return nil, fmt.Errorf("--adopt %s: the template has no such resource%s", id, nearest(id, g))
+			return nil, fmt.Errorf("--take-over %s: the template has no such resource%s", id, nearest(id, g))
 		}
 	}
 	nodes := make([]schedule.Node, 0, len(g.Resources))
@@ -191,18 +191,17 @@ func Make(ctx context.Context, env Env, g *template.Graph, stack record.StackID,
 	return finish(p)
 }
 
-// MakeDestroy says what destroying the stack would do, from records alone.
+// MakeDestroy plans the destruction of a stack, from records alone.
 func MakeDestroy(ctx context.Context, env Env, stack record.StackID) (*Plan, error) {
 	return makeRemovals(ctx, env, stack, nil)
 }
 
-// MakeRemoval says what removing some recorded generations would do, at least one, from records alone, and nothing of the
-// others. A run of the plan is limited to them, too.
+// MakeRemoval plans the removal of one or more generations, from records alone. Its run is limited to them too.
 func MakeRemoval(ctx context.Context, env Env, stack record.StackID, refs ...record.Ref) (*Plan, error) {
 	return makeRemovals(ctx, env, stack, refs)
 }
 
-// makeRemovals is about some recorded generations, or, without any named, about all.
+// makeRemovals plans the removal of the given generations, or of all if none is given.
 func makeRemovals(ctx context.Context, env Env, stack record.StackID, only []record.Ref) (*Plan, error) {
 	m, err := newMaker(ctx, env, stack)
 	if err != nil {
@@ -310,8 +309,7 @@ func (m *maker) wanted(ctx context.Context, r *template.Resource) (*Item, error)
 	return &it, nil
 }
 
-// writers are those of some dependencies that may write files on this machine before they are done, or wait for one that may:
-// only local types do.
+// writers returns the dependencies that may still write local files, directly or through their own dependencies.
 func (m *maker) writers(ids []string) []string {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -324,7 +322,7 @@ func (m *maker) writers(ids []string) []string {
 	return out
 }
 
-// refs are dependencies as records hold them: with the generation they will have.
+// refs returns dependencies with the generation that they will have.
 func (m *maker) refs(ids []string) []record.Ref {
 	var out []record.Ref
 	for _, id := range ids {
@@ -359,8 +357,8 @@ func (m *maker) dependOn(it *Item) {
 	}
 }
 
-// blockDependents blocks what waits for an item that was blocked after it was decided. Items come after those that they
-// wait for. What was replaced by an object that has to be replaced in turn stays until a plan shows that.
+// blockDependents passes late blocks on to dependents; items are in dependency order. It also keeps an old generation whose successor must
+// itself be replaced, until a plan shows that.
 func blockDependents(items []Item) {
 	blocked, again := map[string]bool{}, map[string]bool{}
 	for i := range items {
@@ -378,7 +376,7 @@ func blockDependents(items []Item) {
 	}
 }
 
-// publish says what dependents may count on.
+// publish makes the item's values available to its dependents.
 func (m *maker) publish(it *Item, s Subject) {
 	desired := s.Desired
 	if it.Name != s.Name && it.Name != "" {
@@ -422,8 +420,7 @@ func PlannedOutput(it *Item, s Subject) value.Map {
 	return out
 }
 
-// moves reports whether an output may change because the field is written, or may have to be once it is known what it is to
-// be.
+// moves reports whether a changed or unknown field may change an output.
 func moves(o resource.Output, f diff.Field) bool {
 	switch f.Verdict {
 	case diff.Differs, diff.Changed, diff.Removed, diff.Unknown:
@@ -432,7 +429,7 @@ func moves(o resource.Output, f diff.Field) bool {
 	return false
 }
 
-// Readable is recorded output without what state holds only as a keyed hash.
+// Readable returns the recorded outputs without those that are stored only as hashes.
 func Readable(recorded value.Map) value.Map {
 	out := recorded
 	for k, v := range recorded {
@@ -443,8 +440,7 @@ func Readable(recorded value.Map) value.Map {
 	return out
 }
 
-// trim drops what an item says twice: a create is shown by what is desired, everything else by its fields, of which an
-// unchanged item keeps those that are worth a look.
+// trim keeps plans small. A create keeps Desired, other items keep Fields, and unchanged items only the notable ones.
 func trim(it *Item) {
 	if it.Action == Create {
 		it.Fields = nil
@@ -464,7 +460,7 @@ func trim(it *Item) {
 	it.Fields = worth
 }
 
-// unwanted returns the records that no template resource stands for: removed ones and replaced generations.
+// unwanted returns the records of removed resources and replaced generations.
 func (m *maker) unwanted() []*record.Record {
 	var out []*record.Record
 	for i := range m.state.Records {
@@ -476,7 +472,7 @@ func (m *maker) unwanted() []*record.Record {
 	return out
 }
 
-// removals decides about records to be removed, in an order in which what others depend on goes last.
+// removals decides about records to remove, dependents first.
 func (m *maker) removals(ctx context.Context, records []*record.Record) []Item {
 	m.users = m.usersByID()
 	items := make([]*Item, len(records))
@@ -516,7 +512,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*Item, error) {
 	return &it, nil
 }
 
-// kept says what is to stay inside the object of a record.
+// kept names the children of a record's object that should stay.
 func (m *maker) kept(r *record.Record) []string {
 	return m.nests.Kept(r, func() []record.Record { return m.state.Records }, func() []record.Tombstone { return m.state.Tombs }, m.wants)
 }
@@ -524,7 +520,7 @@ func (m *maker) kept(r *record.Record) []string {
 // wants reports whether the template names a resource.
 func (m *maker) wants(id string) bool { return m.graph != nil && m.graph.Resource(id) != nil }
 
-// dependents are the IDs of what depends on r and must be gone, or have moved, before it.
+// dependents returns the IDs that must be deleted or updated before r can go.
 func (m *maker) dependents(r *record.Record) []string {
 	out := slices.DeleteFunc(slices.Clone(m.users[r.ID]), func(id string) bool { return id == r.ID })
 	if m.wants(r.ID) {
@@ -534,7 +530,7 @@ func (m *maker) dependents(r *record.Record) []string {
 	return slices.Compact(out)
 }
 
-// usersByID are, by ID, what depends on it in records and template; an ID may be there more than once.
+// usersByID maps each ID to its dependents in records and template, possibly with repeats.
 func (m *maker) usersByID() map[string][]string {
 	out := map[string][]string{}
 	for i := range m.state.Records {
@@ -552,8 +548,8 @@ func (m *maker) usersByID() map[string][]string {
 	return out
 }
 
-// uses returns whether what one item removes is recorded as depending on what another does, as State.Uses says it: of two resources,
-// an older generation may depend the other way round. One that waits for another generation of its own is as good as that.
+// uses returns State.Uses for items. It compares generations, because older ones may depend the other way round. Generations of one
+// resource count as using each other.
 func (m *maker) uses() func(user, used *Item) bool {
 	records := make(map[record.Ref]*record.Record, len(m.state.Records))
 	for i := range m.state.Records {

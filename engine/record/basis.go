@@ -7,8 +7,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// Basis is what a run takes from outside of its template. It is written with the hold, so what a stack imports is known
-// before anything is made with it.
+// Basis is a run's input other than its template. It is written with the lock, so imports are known before anything uses them.
 type Basis struct {
 	StackID string              `json:"stackId,omitempty"` // AWS::StackId, for the life of the stack
 	Answers []resource.Answered `json:"answers,omitempty"` // sealed
@@ -30,7 +29,7 @@ type CDK struct {
 	Protected bool   `json:"protected,omitempty"` // against destroy
 }
 
-// whole reports whether a run has ended well and was about all of its stack.
+// whole reports whether a run succeeded and covered the whole stack.
 func (e *Execution) whole(verb string) bool {
 	return e.Verb == verb && e.Exit == 0 && !e.Ended.IsZero() && len(e.Only) == 0
 }
@@ -61,7 +60,7 @@ func StackIDOf(runs []Execution) string {
 	return ""
 }
 
-// Used are the answers that what a stack has now may be made of: those of its last whole deploy, and of all runs since.
+// Used returns the lookup answers that a stack may still depend on: those of its last complete deploy and all later runs.
 func Used(runs []Execution) []resource.Answered {
 	var out []resource.Answered
 	for _, e := range slices.Backward(runs) {
@@ -76,7 +75,7 @@ func Used(runs []Execution) []resource.Answered {
 	return out
 }
 
-// left are the outputs that the last deploy of a stack left.
+// left returns the outputs of a stack's last deploy.
 func left(runs []Execution) []Output {
 	for _, e := range slices.Backward(runs) {
 		if e.whole("destroy") || e.Outputs != nil {
@@ -113,7 +112,7 @@ func OutputOf(v View, id StackID, name string) (Output, bool, error) {
 	return outputs[i], ok, err
 }
 
-// Exported is an output under the name by which other stacks find it.
+// Exported is an output with an export name.
 type Exported struct {
 	Output
 	Stack StackID

@@ -199,7 +199,7 @@ func sameness(o *object, l Line) Line {
 	if o.equal {
 		return l.say(For, words.SignEqual)
 	}
-	return l.say(Neutral, words.SignUnequal, words.Some(o.unequal, 3))
+	return l.say(Neutral, words.SignUnequal, words.Settings(o.unequal))
 }
 
 // absence lists the reads that found no candidate.

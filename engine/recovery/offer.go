@@ -1,6 +1,7 @@
 package recovery
 
 import (
+	"strings"
 	"time"
 
 	"reclaim/engine/diff"
@@ -55,9 +56,9 @@ func afterKeeping(o *object) words.Fact {
 	case len(o.fields) == 0:
 		return words.ThenCompared.With()
 	case len(still) > 0:
-		return words.ReplacedNext.With(words.Some(still, 3))
+		return words.ReplacedNext.With(words.Settings(still))
 	case len(update) > 0:
-		return words.ThenUpdated.With(words.Some(update, 3))
+		return words.ThenUpdated.With(words.Settings(update))
 	}
 	return words.ThenNothing.With()
 }
@@ -86,10 +87,23 @@ func (q *inquiry) adopt(o *object, typed string) Option {
 	option := Option{Choice: record.Adopt, Physical: o.physical, Call: q.tagCall(), Typed: typed,
 		Loss: words.RiskOfOwner.With().String(),
 	}.then(words.TakesOverAs.With(o.physical, q.Record.ID))
+	if lost := q.lostBySettings(o); len(lost) > 0 {
+		return option.then(words.ThenLoses.With(strings.Join(lost, " and ")))
+	}
 	if after := afterKeeping(o); after.Code != words.ThenNothing {
 		return option.then(after)
 	}
 	return option
+}
+
+// lostBySettings names the data that an object would lose if it got the params of our create.
+func (q *inquiry) lostBySettings(o *object) (lost []string) {
+	for _, l := range q.schema.Losses {
+		if want := q.intent.Params[l.Param]; want.IsSet() && l.When(o.Params[l.Param], want) {
+			lost = append(lost, l.What)
+		}
+	}
+	return lost
 }
 
 func (q *inquiry) tagCall() string {

@@ -145,7 +145,7 @@ func (f *finder) orphan(r *record.Record, all []record.Record) (Orphan, bool) {
 
 func gaveUp(t *record.Tombstone) string {
 	why := words.Facts{words.OrphanDropped.With(cmp.Or(t.Who, "somebody"), words.WhyDropped(t.Why))}
-	if t.Note != "" {
+	if t.Note != "" && t.Why != record.WhyRetained { // that note only repeats the reason
 		why = append(why, words.OrphanNote.With(t.Note))
 	}
 	return why.String()

@@ -10,8 +10,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// bound is what evaluation reads: a template with its parameters, scope, conditions and schemas. It does not change
-// once Bind has returned.
+// bound is a template with its parameters, scope, conditions and schemas. It is immutable after Bind.
 type bound struct {
 	*Template
 	nesting
@@ -38,7 +37,7 @@ func newBinder(in Binding, place nesting, all *gathered) *binder {
 		params: map[string]value.Value{}, conds: map[string]value.Value{}, left: map[string]string{}, schemas: map[string]*resource.Schema{}}}
 }
 
-// constants evaluates what has to be known while a template is read; its parameters and mappings are.
+// constants evaluates the values that parsing needs, from parameters and mappings.
 func (b *binder) constants(t *Template, into *Problems) *evaluation {
 	b.Template = t
 	b.folder()
@@ -53,9 +52,8 @@ func (b *binder) fail(n *node, hint string, f words.Fact) {
 	b.evaluation().fail(n, hint, f)
 }
 
-// Bind makes the graph of one stack. Nothing outside is asked: it works without credentials and network. The error is
-// Problems: those of the template's form as well, in the order of the file. Where a condition depends on an unknown pseudo parameter, both outcomes are checked and what it guards counts
-// as existing.
+// Bind builds the graph of one stack, offline. The error is Problems, including those of Parse, in file order. If a condition depends on
+// an unknown pseudo parameter, both outcomes are checked and its resources count as existing.
 func (t *Template) Bind(in Binding) (*Graph, error) {
 	b := newBinder(in, nesting{}, newGathered())
 	g := b.bind(t)
@@ -100,13 +98,12 @@ func (b *binder) folder() {
 	}
 	abs, err := filepath.Abs(base)
 	if err != nil {
-		b.fail(b.root, "Name the folder that local paths are relative to", words.NoFolder.With(printable(err.Error())))
+		b.fail(b.root, words.HintFolder, words.NoFolder.With(printable(err.Error())))
 	}
 	b.base = abs
 }
 
-// parameters gives every parameter its value. One that has none, or a bad one, counts as unknown so that the rest of the
-// template is still checked.
+// parameters assigns the values. A missing or bad one counts as unknown, so that the rest of the template is still checked.
 func (b *binder) parameters() value.Map {
 	out := value.Map{}
 	for _, name := range slices.Sorted(slices.Values(keys(b.Parameters))) {
@@ -148,15 +145,15 @@ func (b *binder) parameters() value.Map {
 
 // missing reports the parameters without a value, each at its place; the first says how to give all of them.
 func (b *binder) missing(all []*parameter) {
-	hint := "Give it with --parameters"
+	hint := words.HintGiveParameter
 	if len(all) > 1 {
-		hint = "Give them all with --parameters"
+		hint = words.HintGiveParameters
 	}
 	for _, p := range all {
 		hint += " " + p.Name + "=…"
 	}
 	if b.parent != nil {
-		hint = "Pass it in the Parameters of " + strings.TrimSuffix(b.prefix, "/")
+		hint = words.HintPassDown.With(strings.TrimSuffix(b.prefix, "/")).String()
 	}
 	for _, p := range all {
 		b.fail(p.node.atKey(), hint, words.NoValue.With())
@@ -178,7 +175,7 @@ var suffixes = map[string]string{
 	"aws-iso-f": "csp.hci.ic.gov", "aws-eusc": "amazonaws.eu",
 }
 
-// pseudoValues are the pseudo parameters of a scope; what it leaves empty is unknown. A local stack has none of AWS's.
+// pseudoValues returns a scope's pseudo parameters. Empty parts are unknown, and a local stack has no AWS ones.
 func pseudoValues(in Binding) map[string]value.Value {
 	out := map[string]value.Value{noValue: {}}
 	set := func(name, text string) {
@@ -225,7 +222,7 @@ func (b *binder) types() {
 			b.problems.about(d.typ, at)
 			missing[d.typ] = at
 		}
-		if at < len(b.problems) { // else there are too many to be collected
+		if at < len(b.problems) { // otherwise the list of problems is full
 			b.problems[at].Count++
 		}
 	}
@@ -247,7 +244,7 @@ func (b *binder) attributes() {
 		}
 		hint := did(n.attr, names)
 		if hint == "" && len(names) > 0 {
-			hint = "It has " + strings.Join(names, ", ")
+			hint = words.HintItHas.With(strings.Join(names, ", ")).String()
 		}
 		before := len(b.problems)
 		b.fail(n, hint, words.UnknownAttribute.With(s.Type, quote(n.attr)))
@@ -274,7 +271,7 @@ func (b *binder) conditionCycles() {
 		conditionRefs(n, needs[n.key])
 	}
 	for _, c := range cycles(names, needs) {
-		b.fail(needs[c[0]][c[1]], "Take one of these references out", words.ConditionsInCircle.With(draw(c)))
+		b.fail(needs[c[0]][c[1]], words.HintBreakCycle, words.ConditionsInCircle.With(draw(c)))
 	}
 }
 
@@ -297,12 +294,12 @@ func (b *binder) exist() {
 	}
 }
 
-// evaluation without facts, which collects into the binder's problems.
+// evaluation returns an evaluation without facts that reports to the binder.
 func (b *binder) evaluation() *evaluation {
 	return &evaluation{bound: b.bound, problems: &b.problems, asked: b.asked}
 }
 
-// graph evaluates what exists once, to check it and to learn what waits for what, and puts it in order.
+// graph evaluates each existing resource once to check it and find its dependencies, then sorts them.
 func (b *binder) graph(g *Graph) {
 	needs := map[string]map[string]*node{}
 	var ids []string
@@ -325,7 +322,7 @@ func (b *binder) graph(g *Graph) {
 	}
 	b.keepHandlers(g, ids, needs)
 	for _, c := range cycles(ids, needs) {
-		b.fail(needs[c[0]][c[1]], "Take one of these references out", words.ResourcesInCircle.With(draw(c)))
+		b.fail(needs[c[0]][c[1]], words.HintBreakCycle, words.ResourcesInCircle.With(draw(c)))
 	}
 	for _, id := range order(ids, needs) {
 		g.Resources = append(g.Resources, g.byID[id])
@@ -342,14 +339,14 @@ func (b *binder) graph(g *Graph) {
 		if o.export != nil {
 			name := e.exportName(o.export)
 			if first := exported[name]; name != "" && first != "" {
-				e.fail(o.export, "Rename one of them", words.ExportTwice.With(first, o.name))
+				e.fail(o.export, words.HintRenameOne, words.ExportTwice.With(first, o.name))
 			}
 			exported[name] = o.name
 		}
 	}
 }
 
-// explicit returns what DependsOn names and exists. A resource that makes nothing passes on what it waits for.
+// explicit returns the existing resources in DependsOn. One that creates nothing is replaced by its own dependencies.
 func (b *binder) explicit(d *declared) map[string]*node {
 	out := make(map[string]*node, len(d.dependsOn))
 	var passed []*declared

@@ -26,7 +26,7 @@ func (e *evaluation) cidr(n *node) result {
 	}
 	block, err := netip.ParsePrefix(texts[0])
 	if err != nil {
-		return e.bad(n, "Write it as 10.0.0.0/16", words.CidrBlock.With(show(m.give(value.Of(texts[0])))))
+		return e.bad(n, words.HintCidr, words.CidrBlock.With(show(m.give(value.Of(texts[0])))))
 	}
 	count, err := strconv.Atoi(texts[1])
 	if err != nil || count < 1 || count > 256 {
@@ -44,7 +44,7 @@ func (e *evaluation) cidr(n *node) result {
 	}
 	blocks := subnets(block.Masked(), count, bits)
 	if blocks == nil {
-		return e.bad(n, "Take fewer or smaller blocks", words.CidrTooSmall.With(count, bits, show(m.give(value.Of(texts[0])))))
+		return e.bad(n, words.HintFewerBlocks, words.CidrTooSmall.With(count, bits, show(m.give(value.Of(texts[0])))))
 	}
 	return result{v: m.give(value.Of(blocks)), at: n}
 }

@@ -56,7 +56,7 @@ func (p *parser) localCode(typ string, props *node) {
 func (p *parser) upload(n *node, c codeProperty) {
 	a, err := p.binder.localAsset(n.text, c.zip)
 	if err != nil {
-		p.fail(n, "Paths are relative to the template", words.CodeUnreadable.With(quote(n.text), printable(err.Error())))
+		p.fail(n, words.HintRelativePaths, words.CodeUnreadable.With(quote(n.text), printable(err.Error())))
 	}
 	if a.Hash == "" {
 		n.unread(n.text)

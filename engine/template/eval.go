@@ -12,21 +12,20 @@ import (
 	"reclaim/engine/value"
 )
 
-// evaluation computes values of a bound template from what is known now. What went wrong is recorded and becomes an
-// Unknown that waits for nothing, so that one error is reported once.
+// evaluation computes a bound template's values. An error becomes an Unknown that waits for nothing, so that it is reported only once.
 type evaluation struct {
 	*bound
 	facts    Facts                      // nil: nothing is known
 	problems *Problems                  // filled
 	warnings []Notice                   // filled
 	asked    map[resource.Lookup]asking // filled; nil when nobody asks
-	lenient  bool                       // what does not exist is unknown, and no problem
-	needs    map[string]*node           // resources referred to, with the first reference; nil when nobody asks
+	lenient  bool                       // treat missing values as unknown, not as problems
+	needs    map[string]*node           // the first reference to each resource; nil if not needed
 }
 
 // result is a value with the places its parts came from.
 type result struct {
-	v      value.Value // of a list or object literal only the kind; see value
+	v      value.Value // for a list or object literal, only the kind; see value
 	at     *node
 	key    string   // in the object around it
 	items  []result // parts of a list or object literal
@@ -45,7 +44,7 @@ func (e *evaluation) fail(n *node, hint string, f words.Fact) {
 	*e.problems = p.problems
 }
 
-// bad records a problem and gives the value that stands for it.
+// bad records a problem and returns a placeholder.
 func (e *evaluation) bad(n *node, hint string, f words.Fact) result {
 	e.fail(n, hint, f)
 	return result{v: value.Wait(), at: n}
@@ -197,7 +196,7 @@ func (e *evaluation) ref(n *node) result {
 		if !slices.Contains(pseudoNames(), n.text) { // reported already
 			return result{v: value.Wait(), at: n}
 		}
-		return e.bad(n, "Pass it as a parameter", words.NoCloudValue.With(n.text))
+		return e.bad(n, words.HintUseParameter, words.NoCloudValue.With(n.text))
 	}
 	return e.fact(n)
 }
@@ -228,10 +227,10 @@ func (n *node) source() string {
 	return n.text + "." + n.attr
 }
 
-// fact asks for what a resource gives.
+// fact returns a resource's Ref or attribute.
 func (e *evaluation) fact(n *node) result {
 	if cond := e.left[n.text]; cond != "" {
-		return e.bad(n, "Guard the reference with Fn::If", words.LeftOutByCondition.With(n.text, cond))
+		return e.bad(n, words.HintGuardReference, words.LeftOutByCondition.With(n.text, cond))
 	}
 	if e.byID[n.text] == nil { // reported already
 		return result{v: value.Wait(), at: n}
@@ -248,10 +247,10 @@ func (e *evaluation) fact(n *node) result {
 	if e.facts != nil {
 		if v, ok := e.facts(e.prefix+n.text, n.attr); ok {
 			if !v.IsSet() && resource.IsCustom(e.byID[n.text].typ) {
-				return e.bad(n, "Correct the name, or fix the handler and change a property", words.CustomNoAttribute.With(n.text, quote(n.attr)))
+				return e.bad(n, words.HintCustomAttribute, words.CustomNoAttribute.With(n.text, quote(n.attr)))
 			}
 			if !v.IsSet() || v.Kind() == value.Null {
-				return e.bad(n, "Look again: the read did not return it", words.ValueNotRead.With(n.source()))
+				return e.bad(n, words.HintReadAgain, words.ValueNotRead.With(n.source()))
 			}
 			return result{v: v, at: n}
 		}
@@ -260,7 +259,7 @@ func (e *evaluation) fact(n *node) result {
 	return result{v: value.Wait(e.prefix + n.source()), at: n, isID: isID && !resource.IsCustom(e.byID[n.text].typ)}
 }
 
-// mix gathers what several parts do to the whole: one unknown part makes it unknown, one sensitive part sensitive.
+// mix tracks the parts of a value: one unknown part makes the whole unknown, and one sensitive part makes it sensitive.
 type mix struct {
 	waits              []string
 	unknown, sensitive bool
@@ -273,7 +272,7 @@ func (m *mix) add(v value.Value) {
 	}
 }
 
-// give returns v, or what the parts make of it.
+// give returns v, made unknown or sensitive if a part was.
 func (m *mix) give(v value.Value) value.Value {
 	if m.unknown {
 		v = value.Wait(value.Wait(m.waits...).Waits()...)
@@ -289,13 +288,13 @@ func (e *evaluation) scalar(m *mix, r result, name string) string {
 	switch r.v.Kind() {
 	case value.Unknown:
 		m.add(r.v)
-	case value.Hash: // of a sensitive output: nobody can give its text back
+	case value.Hash: // a sealed output, whose text is lost
 		m.add(value.Wait(r.at.source()).AsSensitive())
 	case value.String, value.Number, value.Bool:
 		m.add(r.v)
 		return r.v.Reveal()
 	case value.Absent:
-		m.add(e.bad(r.at, "AWS::NoValue stands for a property or list item that is left out", words.TextNotNoValue.With(name)).v)
+		m.add(e.bad(r.at, words.HintNoValue, words.TextNotNoValue.With(name)).v)
 	default:
 		m.add(e.bad(r.at, "", words.WantsText.With(name, show(r.v))).v)
 	}
@@ -367,7 +366,7 @@ func (e *evaluation) selectItem(n *node) result {
 		return e.bad(n, "", words.NoSuchItem.With(show(at.v), len(items)))
 	}
 	for _, item := range items[:i+1] {
-		if item.either != nil { // it may be left out, and move the others
+		if item.either != nil { // it may be AWS::NoValue, which shifts the other items
 			m.add(item.v)
 		}
 	}
@@ -408,7 +407,7 @@ func (e *evaluation) findInMap(n *node) result {
 		if !m.sensitive {
 			path = fmt.Sprintf("%s, %s, %s", quote(keys[0]), quote(keys[1]), quote(keys[2]))
 		}
-		return e.bad(n, "Add it to Mappings", words.NoSuchMapping.With(path))
+		return e.bad(n, words.HintAddMapping, words.NoSuchMapping.With(path))
 	}
 	r := e.eval(found)
 	if m.sensitive {
@@ -437,8 +436,7 @@ func (e *evaluation) ifElse(n *node) result {
 	return r
 }
 
-// condition returns a named condition's value: a boolean, or Unknown. Bind fills them all in before anything else reads;
-// one that needs itself ends as Unknown.
+// condition returns a condition's value, or Unknown for a cycle. Bind evaluates all conditions first.
 func (e *evaluation) condition(name string) value.Value {
 	if v, ok := e.conds[name]; ok {
 		return v
@@ -484,7 +482,7 @@ func (e *evaluation) decide(n *node) value.Value {
 	}
 }
 
-// connective decides And and Or: one part that settles it is enough, whatever the others wait for.
+// connective evaluates And and Or. One decisive part is enough, even if others are unknown.
 func (e *evaluation) connective(n *node) value.Value {
 	var m mix
 	settled := false
@@ -515,7 +513,7 @@ func scalarKind(v value.Value) bool {
 func (e *evaluation) output(n *node) value.Value {
 	r := e.eval(n)
 	if !r.v.IsSet() {
-		e.fail(n, "Give the output a condition", words.OutputWithoutValue.With())
+		e.fail(n, words.HintOutputCondition, words.OutputWithoutValue.With())
 	}
 	return r.value()
 }

@@ -77,12 +77,12 @@ func (e *evaluation) param(s *resource.Schema, n *node) *resource.Field {
 	}
 	at := n.atKey()
 	if reason, ok := s.Unsupported[n.key]; ok {
-		e.fail(at, "Take it out", words.UnsupportedProperty.With(n.key, s.Type, reason))
+		e.fail(at, words.HintRemove, words.UnsupportedProperty.With(n.key, s.Type, reason))
 		return nil
 	}
 	hint := did(n.key, slices.Concat(fieldNames(s.Params), slices.Collect(maps.Keys(s.Unsupported))))
 	if hint == "" && s.HasOutput(n.key) {
-		hint = "It is assigned by the service; read it with Fn::GetAtt"
+		hint = words.HintReadOnly
 	}
 	e.fail(at, hint, words.UnknownProperty.With(s.Type, quote(n.key)))
 	return nil
@@ -96,7 +96,7 @@ func fieldNames(fields []resource.Field) []string {
 	return out
 }
 
-// required reports fields that must be given and are not. What is given but unknown counts as given.
+// required reports missing required fields. An unknown value counts as given.
 func (e *evaluation) required(at *node, fields []resource.Field, given map[string]bool) {
 	for i := range fields {
 		if fields[i].Required && !given[fields[i].Name] {
@@ -105,7 +105,7 @@ func (e *evaluation) required(at *node, fields []resource.Field, given map[strin
 	}
 }
 
-// ownTags refuses tags that tell who owns an object: they would be taken for evidence (SAFETY S4).
+// ownTags refuses ownership tags, which would be mistaken for evidence (S4).
 func (e *evaluation) ownTags(s *resource.Schema, n *node, v value.Value) {
 	names := v.Fields().Keys()
 	for _, item := range v.Items() {
@@ -113,7 +113,7 @@ func (e *evaluation) ownTags(s *resource.Schema, n *node, v value.Value) {
 	}
 	for _, name := range names {
 		if resource.IsMark(name) {
-			e.fail(n, "Choose another name", words.ReservedTag.With(quote(name), s.Type))
+			e.fail(n, words.HintOtherName, words.ReservedTag.With(quote(name), s.Type))
 		}
 	}
 }
@@ -127,7 +127,7 @@ func (e *evaluation) fit(f *resource.Field, r result) value.Value {
 		}
 	}
 	v := r.v
-	if v.Kind() == value.String && v.HasReference() { // what it stands for is known to the service alone
+	if v.Kind() == value.String && v.HasReference() { // only the service sees the secret
 		return v
 	}
 	if v.Kind() != value.Unknown && v.Kind() != value.Hash {
@@ -166,7 +166,7 @@ func (e *evaluation) fitKnown(f *resource.Field, r result) value.Value {
 	return v
 }
 
-// wrong reports a value that does not fit, and stands for it.
+// wrong reports a value that does not fit, and returns a placeholder.
 func (e *evaluation) wrong(f *resource.Field, r result, hint, want string) value.Value {
 	name := f.Name
 	if name == "" {
@@ -239,7 +239,7 @@ func (e *evaluation) fitInt(f *resource.Field, r result) value.Value {
 	return value.Of(n)
 }
 
-// fitNumber takes a number as it is written: how many digits count is the service's business.
+// fitNumber keeps a number as written. The service decides its precision.
 func (e *evaluation) fitNumber(f *resource.Field, r result) value.Value {
 	text := r.v.Reveal()
 	if (r.v.Kind() != value.Number && r.v.Kind() != value.String) || !number.MatchString(text) {
@@ -258,7 +258,7 @@ func (e *evaluation) fitBool(f *resource.Field, r result) value.Value {
 
 func (e *evaluation) fitList(f *resource.Field, r result) value.Value {
 	if r.v.Kind() != value.List {
-		return e.wrong(f, r, "Write a list", "a list")
+		return e.wrong(f, r, words.HintList, "a list")
 	}
 	parts := r.parts()
 	if !e.within(f, r, int64(len(parts)), "items") {
@@ -286,7 +286,7 @@ func (e *evaluation) distinct(f *resource.Field, parts []result, items []value.V
 			continue
 		}
 		if seen[id.Reveal()] {
-			e.fail(parts[i].at, "Keep one of them", words.ItemsAlike.With(f.Name, f.ItemKey, show(id)))
+			e.fail(parts[i].at, words.HintKeepOne, words.ItemsAlike.With(f.Name, f.ItemKey, show(id)))
 		}
 		seen[id.Reveal()] = true
 	}
@@ -294,8 +294,8 @@ func (e *evaluation) distinct(f *resource.Field, parts []result, items []value.V
 
 func (e *evaluation) fitObject(f *resource.Field, r result) value.Value {
 	if r.v.Kind() != value.Object {
-		hint := "Write a map"
-		if len(f.Fields) > 0 { // whoever wrote Code: ./dist does not know its members
+		hint := words.HintMap
+		if len(f.Fields) > 0 { // list the members, for a user who wrote Code: ./dist
 			hint += " with some of " + strings.Join(fieldNames(f.Fields), ", ")
 		}
 		return e.wrong(f, r, hint, "a map")
@@ -338,7 +338,7 @@ func (e *evaluation) fitJSON(f *resource.Field, r result) value.Value {
 		return e.wrong(f, r, "", "a JSON document, or one as a string")
 	}
 	if mark := marked(doc); mark != "" {
-		return e.bad(r.at, "Rename the key, or put another beside it", words.MarkAsKey.With(quote(mark))).v
+		return e.bad(r.at, words.HintRenameKey, words.MarkAsKey.With(quote(mark))).v
 	}
 	if f.Equal == resource.IAMPolicy {
 		e.distinctSids(f, r, doc)
@@ -366,7 +366,7 @@ func (e *evaluation) distinctSids(f *resource.Field, r result, doc value.Value) 
 			continue
 		}
 		if seen[sid.Reveal()] {
-			e.fail(r.at, "Rename one of them", words.StatementsAlike.With(f.Name, show(sid)))
+			e.fail(r.at, words.HintRenameOne, words.StatementsAlike.With(f.Name, show(sid)))
 		}
 		seen[sid.Reveal()] = true
 	}

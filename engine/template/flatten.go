@@ -88,7 +88,7 @@ func (b *binder) lift(g *Graph, stack *Resource) {
 		name := e.in(o.bound).exportName(o.export)
 		for _, other := range g.Outputs {
 			if name != "" && other.export != nil && e.in(other.bound).exportName(other.export) == name {
-				e.in(o.bound).fail(o.export, "Rename one of them", words.ExportTwice.With(other.Name, o.Name))
+				e.in(o.bound).fail(o.export, words.HintRenameOne, words.ExportTwice.With(other.Name, o.Name))
 			}
 		}
 		g.Outputs = append(g.Outputs, o)

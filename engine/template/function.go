@@ -17,13 +17,13 @@ type function struct {
 	compile   func(p *parser, n, arg *node, in context)
 }
 
-// context is where a value stands.
+// context is the part of the template that a value is in.
 type context uint8
 
 const (
 	inValue     context = iota // Properties and Outputs
 	inCondition                // Conditions: no resources
-	inConstant                 // what has to be known before the template can be read: no resources
+	inConstant                 // needed during parsing, so it cannot refer to resources
 	inRule                     // Rules: parameters only
 )
 
@@ -86,7 +86,7 @@ func (p *parser) compile(n *node, in context) {
 	case f.rule && in != inRule:
 		p.fail(n, "", words.OnlyInRules.With(name))
 	case f.condition && in != inCondition && in != inRule:
-		p.fail(n, "Name a condition in Conditions and use Fn::If", words.OnlyInConditions.With(name))
+		p.fail(n, words.HintNameCondition, words.OnlyInConditions.With(name))
 	case f.extension && !p.features.extensions:
 		p.fail(n, "Add Transform: AWS::LanguageExtensions", words.NeedsExtensions.With(name))
 	default:
@@ -94,7 +94,7 @@ func (p *parser) compile(n *node, in context) {
 	}
 }
 
-// expand puts what Fn::Transform and Fn::ForEach make among the members of n.
+// expand adds the members that Fn::Transform and Fn::ForEach produce.
 func (p *parser) expand(n *node) {
 	if n.tag == "!Transform" {
 		p.includeTagged(n)
@@ -119,7 +119,7 @@ func (p *parser) call(n *node, in context) (string, *node) {
 		case m.op == opUnread, !strings.HasPrefix(m.key, "Fn::") && m.key != "Ref" && (m.key != conditionFunction || in != inCondition && in != inRule):
 			continue
 		case len(n.items) > 1:
-			p.failKey(m, "A function is a map with one key", words.FunctionWithNeighbours.With(quote(m.key)))
+			p.failKey(m, words.HintOneKey, words.FunctionWithNeighbours.With(quote(m.key)))
 			return "", m
 		}
 		return m.key, m
@@ -159,7 +159,7 @@ func shortNames() []string {
 func (p *parser) plain(n *node, in context) {
 	switch {
 	case n.op == opLiteral && n.kind == value.Null:
-		p.fail(n, "Give a value, or leave the key out", words.NullValue.With())
+		p.fail(n, words.HintNoNull, words.NullValue.With())
 	case n.op == opLiteral, n.op == opUnread:
 	default:
 		for _, m := range n.items {
@@ -264,7 +264,7 @@ func (p *parser) split(n, arg *node, in context) {
 	if a := p.args(n, arg, in, "Fn::Split", 2, 2, "a delimiter and a text"); a != nil {
 		p.literalText(a[0], "the delimiter of Fn::Split")
 		if a[0].isText() && a[0].text == "" {
-			p.fail(a[0], "Name what stands between the parts", words.EmptyDelimiter.With())
+			p.fail(a[0], words.HintDelimiter, words.EmptyDelimiter.With())
 		}
 		n.become(opSplit, a...)
 	}
@@ -286,7 +286,7 @@ func (p *parser) wantList(n *node, name string) {
 
 func (p *parser) ifElse(n, arg *node, in context) {
 	if in == inCondition {
-		p.fail(n, "Combine conditions with Fn::And, Fn::Or and Fn::Not", words.IfInConditions.With())
+		p.fail(n, words.HintCombineConditions, words.IfInConditions.With())
 		return
 	}
 	const shape = "the name of a condition and two values"
@@ -363,12 +363,12 @@ func (n *node) isCondition() bool { return n.op >= opAnd }
 func (p *parser) wantConditions(items []*node, name string) {
 	for _, m := range items {
 		if !m.isCondition() {
-			p.fail(m, "Use Fn::Equals, Fn::And, Fn::Or, Fn::Not or Condition", words.WantsConditions.With(name, m.what()))
+			p.fail(m, words.HintConditionFunctions, words.WantsConditions.With(name, m.what()))
 		}
 	}
 }
 
-// subName is what may stand between ${ and }.
+// subName matches a name between ${ and }.
 var subName = regexp.MustCompile(`^[A-Za-z0-9_:.]+$`)
 
 // sub compiles Fn::Sub into the parts that are joined: literals, references and the variables' values.
@@ -415,7 +415,7 @@ func (p *parser) subParts(n, text, vars *node, in context) []*node {
 		case v != nil:
 			parts = append(parts, v)
 		case !subName.MatchString(name):
-			p.fail(text, "Write ${!…} for a literal ${…}", words.SubName.With(quote("${"+name+"}")))
+			p.fail(text, words.HintLiteralSub, words.SubName.With(quote("${"+name+"}")))
 		default:
 			id, attr, dotted := strings.Cut(name, ".")
 			m := part(opRef, id)

@@ -10,16 +10,16 @@ import (
 // Binding is what turns a template into the graph of one stack.
 type Binding struct {
 	Stack string // the stack's name, AWS::StackName
-	// Scope gives the pseudo parameters. What it leaves empty is unknown and waits for "AWS::AccountId" and the like.
+	// Scope gives the pseudo parameters. Empty parts are unknown.
 	Scope      resource.Scope
 	Parameters map[string]string // by name; defaults fill the rest
 	Base       string            // folder that local paths are relative to; empty: the template's own
 	Schemas    func(typ string) (*resource.Schema, bool)
 	Known      func() []string // type names to offer when a type is unknown; may be nil
-	// Refused says why a type that exists is not among the Schemas, "" where nothing is known of it; may be nil.
+	// Refused says why a real type is not supported, or returns "". It may be nil.
 	Refused func(typ string) string
 	StackID string // AWS::StackId; empty while there is none
-	// Answers are what the surroundings said to the lookups of a graph before this one.
+	// Answers has the results of an earlier graph's Lookups.
 	Answers map[resource.Lookup]resource.Answer
 	// Expand runs the macros of a template. Without it, what they make is Unread.
 	Expand func(Expansion) ([]byte, error)
@@ -30,10 +30,10 @@ type Binding struct {
 	MayBeEmpty bool // a template without resources is no mistake
 }
 
-// Notice is what the template asks for and does not get.
+// Notice warns of a template feature that is not carried out.
 type Notice struct {
 	words.Fact
-	ID        string // of the resource; "" where it is about none
+	ID        string // the resource, if any
 	Line, Col int
 }
 
@@ -46,10 +46,10 @@ type Graph struct {
 	StackID      string // AWS::StackId
 	Scope        resource.Scope
 	Parameters   value.Map   // every parameter's value; NoEcho ones are sensitive
-	Resources    []*Resource // what others wait for comes first; otherwise in the order of the file
+	Resources    []*Resource // dependencies first, otherwise in file order
 	Outputs      []OutputDef // sorted by place in the file
 	Notices      []Notice
-	// Lookups have no answer yet: what waits for them is unknown, and the graph is not to be deployed. Answers were used.
+	// Lookups are still unanswered, so the graph cannot be deployed yet. Answers are those that were used.
 	Lookups []resource.Lookup
 	Answers []resource.Answered
 	// Unread names the macros and nested stacks whose resources are missing. Such a graph is not to be planned.
@@ -87,19 +87,17 @@ type OutputDef struct {
 type ResolvedOutput struct {
 	Name, Description string
 	Value             value.Value
-	Export            string // the name under which other stacks find it; "" for none
+	Export            string // the export name, if any
 }
 
-// Facts answers what is known of a resource: its attribute, or what Ref gives when attr is "". With ok false the result
-// holds an Unknown that waits for "ID.Attr", or "ID" for Ref.
+// Facts returns a resource's attribute, or its Ref if attr is "". If ok is false, the value becomes Unknown.
 type Facts func(id, attr string) (v value.Value, ok bool)
 
 // Resource returns the resource of a logical ID, nil when there is none.
 func (g *Graph) Resource(id string) *Resource { return g.byID[id] }
 
-// Resolve returns the resource's params in config shape and in the schema's types. What AWS::NoValue removes is absent,
-// what waits for other resources is Unknown, what derives from a NoEcho parameter is sensitive, and local paths are
-// absolute. The error is Problems: a fact made a value that breaks the schema.
+// Resolve returns the resource's params in the schema's types. AWS::NoValue is absent, unresolved references are Unknown, values from
+// NoEcho parameters are sensitive, and local paths are absolute. The error is Problems.
 func (r *Resource) Resolve(f Facts) (value.Map, error) {
 	var ps Problems
 	e := &evaluation{bound: r.bound, facts: f, problems: &ps}

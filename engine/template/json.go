@@ -24,13 +24,13 @@ type jsonReader struct {
 }
 
 func (p *parser) readJSON(src []byte) *node {
-	if !utf8.Valid(src) { // the decoder would put U+FFFD in the place of each such byte, and say nothing
+	if !utf8.Valid(src) { // the decoder would silently replace such bytes with U+FFFD
 		at := 0
 		for c, n := utf8.DecodeRune(src); c != utf8.RuneError || n != 1; c, n = utf8.DecodeRune(src[at:]) {
 			at += n
 		}
 		line := src[bytes.LastIndexByte(src[:at], '\n')+1 : at]
-		p.failAt(1+bytes.Count(src[:at], []byte("\n")), 1+utf8.RuneCount(line), "", "Save the file as UTF-8", words.NotUTF8.With())
+		p.failAt(1+bytes.Count(src[:at], []byte("\n")), 1+utf8.RuneCount(line), "", words.HintSaveAsUTF8, words.NotUTF8.With())
 		return nil
 	}
 	r := &jsonReader{parser: p, src: src, dec: json.NewDecoder(bytes.NewReader(src)), line: 1, col: 1}
@@ -58,7 +58,7 @@ func (r *jsonReader) syntax(err error) {
 		r.advance(len(r.src))
 		err = errors.New("the file ends in the middle of a value")
 	}
-	r.failAt(int(r.line), int(r.col), "", "Correct the file's syntax", words.NotJSON.With(printable(err.Error())))
+	r.failAt(int(r.line), int(r.col), "", words.HintSyntax, words.NotJSON.With(printable(err.Error())))
 }
 
 // advance moves the place forward to an offset.
@@ -93,7 +93,7 @@ func (r *jsonReader) blank(at int) int {
 	return at
 }
 
-// fill reads the next value into n, whose place above is set.
+// fill reads the next value into n, whose parent is set.
 func (r *jsonReader) fill(n *node, depth int) error {
 	t, err := r.token()
 	if err != nil {

@@ -194,7 +194,7 @@ Rules:
 		}
 	}
 	ps := problems(t, src, func(b *Binding) { b.Parameters = map[string]string{"Stage": "prod"} })
-	if len(ps) != 1 || !strings.Contains(ps[0].Text, `the rule Prod does not hold: "never"`) {
+	if len(ps) != 1 || !strings.Contains(ps[0].Text, `the rule Prod is not met: "never"`) {
 		t.Error(ps)
 	}
 }

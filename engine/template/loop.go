@@ -13,7 +13,7 @@ const loopPrefix = "Fn::ForEach::"
 // maxLooped is how many values loops may make.
 const maxLooped = 1_000_000
 
-// loops puts the copies that Fn::ForEach makes in its place among the members of n.
+// loops replaces each Fn::ForEach in n with its copies.
 func (p *parser) loops(n *node) {
 	if !slices.ContainsFunc(n.items, func(m *node) bool { return strings.HasPrefix(m.key, "Fn::ForEach") }) {
 		return
@@ -61,7 +61,7 @@ func (p *parser) loop(n, call *node) []*node {
 	for _, item := range items {
 		for _, m := range body.items {
 			if p.looped += size(m); p.looped > maxLooped {
-				p.failKey(call, "Divide the template", words.LoopTooLarge.With(maxLooped))
+				p.failKey(call, words.HintSplitTemplate, words.LoopTooLarge.With(maxLooped))
 				return nil
 			}
 			s := substitution{name: call.items[0].text, item: item}
@@ -71,7 +71,7 @@ func (p *parser) loop(n, call *node) []*node {
 				continue
 			}
 			if slices.ContainsFunc(out, func(o *node) bool { return o.key == c.key }) {
-				p.failKey(call, "Use more of the item in the key", words.LoopKeyTwice.With(call.key, quote(c.key), quote(item)))
+				p.failKey(call, words.HintLoopKey, words.LoopKeyTwice.With(call.key, quote(c.key), quote(item)))
 				return nil
 			}
 			out = append(out, c)
@@ -80,14 +80,14 @@ func (p *parser) loop(n, call *node) []*node {
 	return out
 }
 
-// loopItems are the texts that a loop goes through.
+// loopItems returns the items of a loop.
 func (p *parser) loopItems(n *node, name string) ([]string, bool) {
 	v, ok := p.settled(n, name)
 	if !ok {
 		return nil, false
 	}
 	if v.Kind() != value.List {
-		p.fail(n, "Name a list parameter, or write a list", words.LoopWantsList.With(name, show(v)))
+		p.fail(n, words.HintLoopList, words.LoopWantsList.With(name, show(v)))
 		return nil, false
 	}
 	var out []string
@@ -115,11 +115,11 @@ func size(n *node) int {
 	return sum
 }
 
-// substitution copies what stands in a loop for one item. The loop's name stands for the item in keys, in Ref and Fn::Sub, and in the
-// names of resources and conditions; any other text stays as it is written.
+// substitution copies a loop's body for one item. It replaces the loop variable only in keys, Ref, Fn::Sub, and names of resources and
+// conditions.
 type substitution struct{ name, item string }
 
-// text puts the item where ${NAME} and &{NAME} stand; the latter without what a logical ID cannot have.
+// text replaces ${NAME} with the item, and &{NAME} with its letters and digits.
 func (s substitution) text(in string) string {
 	if !strings.Contains(in, "{"+s.name+"}") {
 		return in
@@ -168,7 +168,7 @@ func (s substitution) copy(n, up *node) *node {
 // names are the functions and attributes whose plain texts name resources and conditions.
 var names = map[string]bool{"Ref": true, "GetAtt": true, "If": true, "Condition": true, "DependsOn": true}
 
-// names replaces in the text of n, or in those of its items: of Fn::If in the first, which is the condition's name.
+// names substitutes in n's text or items. In Fn::If, only the first item is a name.
 func (s substitution) names(n *node) {
 	n.text = s.text(n.text)
 	for i, m := range n.items {
@@ -178,7 +178,7 @@ func (s substitution) names(n *node) {
 	}
 }
 
-// sub replaces in the text of a Fn::Sub. What the item itself has of ${ stays text.
+// sub substitutes in a Fn::Sub. A ${ inside the item stays literal.
 func (s substitution) sub(n *node) {
 	text := n
 	if n.op == opList && len(n.items) > 0 {
@@ -187,7 +187,7 @@ func (s substitution) sub(n *node) {
 	text.text = strings.ReplaceAll(text.text, "${"+s.name+"}", strings.ReplaceAll(s.item, "${", "${!"))
 }
 
-// called is the plain text that n gives a function, "" when n calls another one or none.
+// called returns the text argument if n calls the function, and otherwise "".
 func called(n *node, name string) string {
 	switch {
 	case n.tag == "!"+name && n.op == opLiteral:

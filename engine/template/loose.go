@@ -8,8 +8,8 @@ import (
 	"reclaim/engine/value"
 )
 
-// loosen brings what CloudFormation accepts into the shape of a Loose field: one value for a list of one, an object as JSON text, and
-// true in any case. Every list of texts takes one text.
+// loosen applies CloudFormation's coercions to a Loose field: a value for a list of one, JSON text for an object, and true in any case.
+// Any list of strings accepts one string.
 func loosen(f *resource.Field, r result) result {
 	oneText := f.Type == resource.TList && f.Elem != nil && f.Elem.Type == resource.TString && r.v.Kind() == value.String
 	if !f.Loose && !oneText {
@@ -32,8 +32,7 @@ func loosen(f *resource.Field, r result) result {
 	return r
 }
 
-// misspelled returns the allowed value that text has in another case; "" where there is none. Services get new values more often than
-// this program does, so that one which is not known is for the service to judge.
+// misspelled returns the allowed value that differs only in case, or "". Other unknown values pass, because services keep adding them.
 func misspelled(allowed []string, text string) string {
 	i := slices.IndexFunc(allowed, func(a string) bool { return strings.EqualFold(a, text) })
 	if i < 0 || slices.Contains(allowed, text) {

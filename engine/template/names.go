@@ -53,14 +53,14 @@ func (p *parser) checkRef(t *Template, n *node) {
 	case t.byID[n.text] == nil:
 		p.fail(n, did(n.text, slices.Concat(keys(t.paramByName), keys(t.byID), pseudoNames())), words.UnknownRef.With(quote(n.text)))
 	case n.cond:
-		p.fail(n, "Parameters and mappings may be used here", words.NotMadeYet.With(n.text))
+		p.fail(n, words.HintConstants, words.NotMadeYet.With(n.text))
 	}
 }
 
 func (p *parser) checkPseudo(n *node) {
 	switch {
 	case n.text == noValue && n.cond:
-		p.fail(n, "It stands for a property or list item that is left out", words.NoValueHere.With())
+		p.fail(n, words.HintNoValue, words.NoValueHere.With())
 	case !slices.Contains(pseudoNames(), n.text):
 		p.fail(n, did(n.text, pseudoNames()), words.UnknownPseudoParameter.With(quote(n.text)))
 	}
@@ -72,7 +72,7 @@ func (p *parser) checkGetAtt(t *Template, n *node) {
 	case t.byID[n.text] == nil:
 		p.fail(n, did(n.text, keys(t.byID)), words.UnknownResource.With(quote(n.text)))
 	case n.cond:
-		p.fail(n, "Parameters and mappings may be used here", words.NotMadeYet.With(n.text))
+		p.fail(n, words.HintConstants, words.NotMadeYet.With(n.text))
 	}
 }
 

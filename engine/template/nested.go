@@ -69,10 +69,10 @@ func (b *binder) child(d *declared) *Graph {
 		b.fail(d.at(), "Add TemplateURL", words.MissingProperty.With("TemplateURL"))
 		return nil
 	case strings.Count(b.prefix, "/") >= maxNesting:
-		b.fail(location, "Check whether a template nests itself", words.NestedTooDeep.With(maxNesting))
+		b.fail(location, words.HintSelfNesting, words.NestedTooDeep.With(maxNesting))
 		return nil
 	case b.stacks > maxNestedStacks:
-		b.fail(location, "Check whether a template nests itself", words.NestedTooMany.With(maxNestedStacks))
+		b.fail(location, words.HintSelfNesting, words.NestedTooMany.With(maxNestedStacks))
 		return nil
 	}
 	args, known := b.arguments(d.props.get("Parameters"))
@@ -159,7 +159,7 @@ func (b *binder) nestedSource(location *node) (path string, src []byte, ok bool)
 		return b.nestedFile(location, b.localPath(text))
 	}
 	if path, ok = s3Location(text); !ok {
-		b.fail(location, "Write a path, or https://BUCKET.s3.amazonaws.com/KEY", words.NestedURL.With(show(r.v)))
+		b.fail(location, words.HintTemplateURL, words.NestedURL.With(show(r.v)))
 		return "", nil, false
 	}
 	q := resource.Lookup{Kind: resource.LookupObject, Name: path}
@@ -174,7 +174,7 @@ func (b *binder) nestedSource(location *node) (path string, src []byte, ok bool)
 func (b *binder) nestedFile(location *node, path string) (string, []byte, bool) {
 	src, err := readBounded(path)
 	if err != nil {
-		b.fail(location, "Paths are relative to the template", words.NestedUnreadable.With(printable(err.Error())))
+		b.fail(location, words.HintRelativePaths, words.NestedUnreadable.With(printable(err.Error())))
 	}
 	return path, src, err == nil
 }

@@ -97,7 +97,7 @@ func (b *bound) declares(id string) bool {
 func (e *evaluation) tooLate(n *node, what string, v value.Value) bool {
 	id := e.awaited(v)
 	if id != "" {
-		e.fail(n, "Pass a plain value, or deploy the nested template as a stack of its own", words.NestedLate.With(what, id))
+		e.fail(n, words.HintPlainValue, words.NestedLate.With(what, id))
 	}
 	return id != ""
 }

@@ -2,7 +2,7 @@ package template
 
 import "reclaim/engine/words"
 
-// notices say what a resource asks of CloudFormation and does not get.
+// notices lists the resource's features that are not carried out.
 func (g *Graph) notices(d *declared) {
 	note := func(n *node, c words.Code) {
 		g.Notices = append(g.Notices, Notice{Fact: c.With(d.id), ID: d.id, Line: int(n.keyLine), Col: int(n.keyCol)})
@@ -28,8 +28,7 @@ func (n *node) members() []*node {
 	return n.items
 }
 
-// KeptInPlace reports whether the template asks for an update where the type would be replaced: a search domain that is upgraded, a cache
-// that is resharded. Reclaim cannot do these, and must not replace what holds data instead.
+// KeptInPlace reports whether the template asks for an upgrade or reshard in place. Reclaim cannot do that, and replacing would lose data.
 func (r *Resource) KeptInPlace() bool {
 	p := r.declared.updatePolicy
 	for _, name := range []string{"EnableVersionUpgrade", "UseOnlineResharding"} {

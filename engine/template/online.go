@@ -15,7 +15,7 @@ const (
 	secretly // a NoEcho parameter has it
 )
 
-// lookup gives what the surroundings answered. Without an answer the value is unknown, and the graph lists the question.
+// lookup returns a lookup's answer. Without one the value is unknown, and the graph lists the lookup.
 func (e *evaluation) lookup(n *node, q resource.Lookup) result {
 	a, ok := e.answers[q]
 	if e.asked != nil {
@@ -53,7 +53,7 @@ func (e *evaluation) zones(n *node) result {
 	return e.lookup(n, resource.Lookup{Kind: resource.LookupZones, Region: region})
 }
 
-// importValue takes the name of an export, which no resource can have a part in.
+// importValue compiles Fn::ImportValue, whose name cannot depend on a resource.
 func (p *parser) importValue(n, arg *node, in context) {
 	p.compile(arg, max(in, inConstant))
 	n.become(opImport, arg)

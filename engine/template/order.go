@@ -7,11 +7,10 @@ import (
 	"strings"
 )
 
-// maxCycles is how many circles are reported at once.
+// maxCycles is how many cycles are reported at once.
 const maxCycles = 10
 
-// cycles returns circles among ids as A, B, A: at least one of each group whose members need each other, up to
-// maxCycles. They are found from the first id on.
+// cycles returns up to maxCycles cycles as A, B, A, at least one for each group of mutually dependent IDs.
 func cycles(ids []string, needs map[string]map[string]*node) [][]string {
 	const (
 		open = 1
@@ -46,7 +45,7 @@ func cycles(ids []string, needs map[string]map[string]*node) [][]string {
 	return out
 }
 
-// draw writes a circle as A → B → A; a long one without its middle.
+// draw writes a cycle as A → B → A, leaving out the middle of a long one.
 func draw(circle []string) string {
 	if n := len(circle); n > 12 {
 		circle = append(append(slices.Clone(circle[:6]), "… "+strconv.Itoa(n-9)+" more …"), circle[n-3:]...)
@@ -62,8 +61,7 @@ func places(ids []string) map[string]int {
 	return place
 }
 
-// order sorts ids so that each comes after what it needs, and otherwise keeps their order: of those that could come
-// next, the first in ids does. What is in a circle is left out.
+// order is a stable topological sort. IDs in a cycle are left out.
 func order(ids []string, needs map[string]map[string]*node) []string {
 	place := places(ids)
 	waiting := make([]int, len(ids))

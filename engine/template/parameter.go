@@ -50,7 +50,7 @@ type parameter struct {
 	badDefault bool    // reported already
 }
 
-// parameterTypes are the types besides List<…> of those that AWS names.
+// parameterTypes are the supported types, apart from AWS-specific lists.
 var parameterTypes = []string{
 	"String", "Number", "CommaDelimitedList", "List<Number>", "List<String>", "AWS::SSM::Parameter::Name",
 	"AWS::EC2::AvailabilityZone::Name", "AWS::EC2::Image::Id", "AWS::EC2::Instance::Id", "AWS::EC2::KeyPair::KeyName",
@@ -140,7 +140,7 @@ func (p *parser) texts(n *node, key string) []string {
 func (p *parser) noEcho(n *node) bool {
 	text := p.text(n, "NoEcho")
 	if text != "" && text != "true" && text != "false" {
-		p.fail(n.get("NoEcho"), "Write true or false", words.NoEchoValue.With(quote(text)))
+		p.fail(n.get("NoEcho"), words.HintBoolean, words.NoEchoValue.With(quote(text)))
 	}
 	return text == "true"
 }
@@ -149,7 +149,7 @@ func (p *parser) noEcho(n *node) bool {
 func (p *parser) bound(n *node, key string) string {
 	text := p.text(n, key)
 	if _, ok := decimal(text); text != "" && !ok {
-		p.fail(n.get(key), "Write a number", words.AttributeWantsNumber.With(key, quote(text)))
+		p.fail(n.get(key), words.HintNumber, words.AttributeWantsNumber.With(key, quote(text)))
 		return ""
 	}
 	return text
@@ -168,7 +168,7 @@ func (p *parser) allowedPattern(n *node, d *parameter) {
 func (p *parser) defaultOf(n *node, d *parameter) {
 	if !n.isText() {
 		d.badDefault = true
-		p.fail(n, "A list is written as text, with commas", words.DefaultWantsText.With(n.what()))
+		p.fail(n, words.HintCommaList, words.DefaultWantsText.With(n.what()))
 		return
 	}
 	if text, hint := d.check(n.scalar()); text != "" {
@@ -187,11 +187,10 @@ func decimal(text string) (float64, bool) {
 	return f, err == nil && number.MatchString(text)
 }
 
-// check returns what is wrong with a value, as the end of a sentence, and the next step; "" when it is good. The text of
-// a NoEcho parameter is not in it.
+// check returns what is wrong with a value, and the next step. It never quotes a NoEcho value.
 func (p *parameter) check(text string) (wrong, hint string) {
 	items := []string{text}
-	if !p.fromSSM() { // whose constraints are the name's
+	if !p.fromSSM() { // the constraints apply to the name
 		items = p.split(text)
 	}
 	for _, item := range items {
@@ -210,9 +209,9 @@ func (p *parameter) checkItem(item string) (wrong, hint string) {
 	length := float64(utf8.RuneCountInString(item))
 	switch {
 	case !utf8.ValidString(item):
-		return "is not UTF-8", "Give the value as UTF-8"
+		return "is not UTF-8", words.HintUTF8
 	case (p.Type == "Number" || p.Type == "List<Number>") && !isNumber:
-		return "is no number", "Give a number"
+		return "is not a number", words.HintNumber
 	case len(p.AllowedValues) > 0 && !slices.Contains(p.AllowedValues, item):
 		return "is not one of the allowed values", p.allowed()
 	case p.pattern != nil && !p.pattern(item):
@@ -267,7 +266,7 @@ func (p *parameter) value(text string) value.Value {
 	if p.IsList() {
 		v = value.Of(p.split(text))
 	}
-	if p.NoEcho && !v.HasReference() { // which is no secret, and stands for one
+	if p.NoEcho && !v.HasReference() { // a reference to a secret is not secret itself
 		v = v.AsSensitive()
 	}
 	return v

@@ -10,8 +10,7 @@ import (
 // matcher reports whether a whole text matches.
 type matcher func(string) bool
 
-// compilePattern reads a pattern as CloudFormation's users write them: with look-around and back references, which Go's own package does
-// not have. nil: it cannot be read.
+// compilePattern supports look-around and back references, which templates use and regexp lacks. It returns nil for an unreadable pattern.
 func compilePattern(pattern string) matcher {
 	whole := "^(?:" + pattern + ")$"
 	if re, err := regexp.Compile(whole); err == nil {
@@ -21,7 +20,7 @@ func compilePattern(pattern string) matcher {
 	if err != nil {
 		return nil
 	}
-	re.MatchTimeout = time.Second // a pattern may go back without end
+	re.MatchTimeout = time.Second // backtracking may never end
 	return func(s string) bool {
 		ok, err := re.MatchString(s)
 		return ok || err != nil

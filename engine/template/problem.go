@@ -12,8 +12,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// Problem is one error of a template, with its place. Text from the template is quoted in it, never raw, and the text
-// of a sensitive value is never in it.
+// Problem is one error in a template, with its position. Template text in it is quoted, and secrets are left out.
 type Problem struct {
 	File  string     `json:"file"`
 	Line  int        `json:"line"`            // from 1
@@ -22,8 +21,8 @@ type Problem struct {
 	Code  words.Code `json:"code,omitempty"`  // what is wrong, for programs
 	Text  string     `json:"text"`            // what is wrong
 	Hint  string     `json:"hint,omitempty"`  // the next step
-	Count int        `json:"count,omitempty"` // how many places have it, where one problem stands for all of them
-	// Type is the type that is unknown, or that the properties do not fit; "" for any other problem. AWS may know more of it than this program.
+	Count int        `json:"count,omitempty"` // the number of places, if the problem stands for several
+	// Type is set if a type is unknown or its properties do not fit. AWS may have a newer schema.
 	Type string `json:"-"`
 }
 
@@ -41,7 +40,7 @@ func (ps Problems) OfTypes() []string {
 	return out
 }
 
-// about says which type the problems from a place on are about.
+// about sets the Type of the problems from an index on.
 func (ps Problems) about(typ string, from int) {
 	for i := range ps[from:] {
 		ps[from+i].Type = typ
@@ -93,7 +92,7 @@ func (ps Problems) sorted() error {
 	}
 	if ps.full() {
 		last := ps[len(ps)-1]
-		last.Text, last.Hint = "more problems follow and are not listed", "Correct these first"
+		last.Text, last.Hint = words.MoreProblems.With().String(), words.HintTheseFirst
 		ps = append(ps[:maxProblems-1:maxProblems-1], last)
 	}
 	ps = slices.Clone(ps)
@@ -101,7 +100,7 @@ func (ps Problems) sorted() error {
 		return cmp.Or(cmp.Compare(a.Line, b.Line), cmp.Compare(a.Col, b.Col))
 	})
 	return slices.CompactFunc(ps, func(a, b Problem) bool {
-		a.Type = b.Type // one may be found with its type and without
+		a.Type = b.Type // the same problem may be found with and without its type
 		return a == b
 	})
 }
@@ -140,15 +139,15 @@ func printable(s string) string {
 	return strings.ReplaceAll(q[1:len(q)-1], `\"`, `"`)
 }
 
-// did offers the name nearest to what was written, "" when none is near.
+// did suggests a similar name, if there is one.
 func did(name string, names []string) string {
 	if n := Nearest(name, names); n != "" {
-		return "Did you mean " + n + "?"
+		return words.HintDidYouMean.With(n).String()
 	}
 	return ""
 }
 
-// maxCompared is how many names are compared with one that is unknown: comparing takes time.
+// maxCompared bounds the search for a similar name, which is slow.
 const maxCompared = 2000
 
 // Nearest returns the known name at most three edits, and a third of its length, from what was written, ignoring case;

@@ -13,7 +13,7 @@ import (
 // plainReference is a reference to an SSM parameter that is no secret: {{resolve:ssm:NAME}} or {{resolve:ssm:NAME:VERSION}}.
 var plainReference = regexp.MustCompile(`\{\{resolve:ssm:([^{}]+)\}\}`)
 
-// resolved returns r with what {{resolve:ssm:…}} stands for. References to secrets stay text until the service gets them.
+// resolved replaces {{resolve:ssm:…}} in r. References to secrets stay until the call is sent.
 func (e *evaluation) resolved(r result) result {
 	for i, branch := range r.either {
 		r.either[i] = e.resolved(branch)
@@ -75,7 +75,7 @@ func (e *evaluation) lateName(before string, part result) {
 		return
 	}
 	if id := e.awaited(part.v); id != "" {
-		e.fail(part.at, "Use Fn::GetAtt for the Value of a parameter in this stack", words.LateParameter.With(id))
+		e.fail(part.at, words.HintOwnParameter, words.LateParameter.With(id))
 	}
 }
 
@@ -97,9 +97,9 @@ func (e *evaluation) placeSecrets(s *resource.Schema, n *node, v value.Value) {
 	switch {
 	case !v.HasReference():
 	case s.Local:
-		e.fail(n, "Pass the secret as a NoEcho parameter", words.SecretOnThisMachine.With(s.Type))
+		e.fail(n, words.HintNoEcho, words.SecretOnThisMachine.With(s.Type))
 	case slices.Contains(s.Key, n.key):
-		e.fail(n, "Use a parameter or {{resolve:ssm:…}}", words.SecretAsName.With(n.key))
+		e.fail(n, words.HintNoSecret, words.SecretAsName.With(n.key))
 	case securePlaces[s.Type] != n.key && slices.ContainsFunc(v.References(), secure):
 		e.fail(n, "Use {{resolve:secretsmanager:…}}", words.SecureNotHere.With(n.key, s.Type))
 	}

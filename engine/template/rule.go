@@ -8,7 +8,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// rule is one of Rules: what must hold of the parameters, perhaps only under a condition.
+// rule is one entry of the Rules section.
 type rule struct {
 	name       string
 	node, when *node // when is nil without a condition
@@ -32,13 +32,13 @@ func (p *parser) rule(n *node) *rule {
 	}
 	list := n.get("Assertions")
 	if list == nil || list.op != opList || list.tag != "" {
-		p.fail(n, "Write Assertions: and a list", words.RuleWithoutAssertions.With())
+		p.fail(n, words.HintAssertions, words.RuleWithoutAssertions.With())
 		return r
 	}
 	for _, a := range list.items {
 		holds := a.get("Assert")
 		if holds == nil {
-			p.fail(a, "Write Assert: and a condition", words.AssertionWithoutAssert.With())
+			p.fail(a, words.HintAssert, words.AssertionWithoutAssert.With())
 			continue
 		}
 		p.compile(holds, inRule)
@@ -48,7 +48,7 @@ func (p *parser) rule(n *node) *rule {
 	return r
 }
 
-// unchecked compiles functions that ask EC2 for attributes of what parameters name.
+// unchecked compiles rule functions that would need EC2 calls.
 func unchecked(name string) func(*parser, *node, *node, context) {
 	return func(_ *parser, n, _ *node, _ context) { n.unread(name) }
 }
@@ -96,7 +96,7 @@ func (e *evaluation) members(n *node) value.Value {
 	}
 }
 
-// rules holds the parameters against the template's rules. What cannot be told is named.
+// rules checks the parameters against the rules, and notes those that cannot be checked.
 func (b *binder) rules(g *Graph) {
 	for _, r := range b.Template.rules {
 		e := b.evaluation()
@@ -115,7 +115,7 @@ func (b *binder) rules(g *Graph) {
 			case v.Kind() == value.Unknown:
 				open = true
 			case isFalse(v) && !open:
-				b.fail(a.holds, "Give other parameters", words.RuleBroken.With(r.name, quote(a.text)))
+				b.fail(a.holds, words.HintOtherParameters, words.RuleBroken.With(r.name, quote(a.text)))
 			}
 		}
 		if open && len(b.problems) == before {

@@ -35,7 +35,7 @@ func (p *parser) prepareSAM(root *node) {
 		case samPrefix + "Application":
 			hidePath(props.get("Location"))
 			if id := props.get("Location").get("ApplicationId"); id != nil {
-				p.refuse(id, "the Serverless Application Repository is", "Download the application and name its template in Location")
+				p.refuse(id, "the Serverless Application Repository is", words.HintDownloadApplication)
 			}
 		case samPrefix + "Function", samPrefix + "LayerVersion":
 			p.checkBuilt(n)
@@ -59,7 +59,7 @@ func (p *parser) inlineDefinition(uri *node) {
 func (p *parser) checkBuilt(n *node) {
 	metadata, image := n.get("Metadata"), n.get("Properties").get("ImageUri")
 	if file := metadata.get("Dockerfile"); file != nil && (image == nil || image.isText() && !strings.Contains(image.text, ".ecr.")) {
-		p.refuse(file, "building the images of a SAM template is", "Run sam build and sam package, and deploy the packaged template")
+		p.refuse(file, "building the images of a SAM template is", words.HintSAMPackage)
 	}
 	if method := metadata.get("BuildMethod"); method != nil && metadata.get("SamResourceId") == nil { // sam build adds the ID
 		p.notices = append(p.notices, Notice{Fact: words.CodeNotBuilt.With(n.key), Line: int(method.line), Col: int(method.col)})

@@ -15,7 +15,7 @@ type declared struct {
 	dependsOn                           []*node
 	deletionPolicy, updateReplacePolicy string
 	creationPolicy, updatePolicy        *node // nil without
-	badType, badProps                   bool  // reported already: nothing that follows from it is
+	badType, badProps                   bool  // already reported, so its consequences are not
 }
 
 // outputDecl is an output as the template declares it.
@@ -31,7 +31,7 @@ var sections = map[string]string{
 	"AWSTemplateFormatVersion": "", "Description": "", "Metadata": "", "Parameters": "", "Mappings": "", "Conditions": "",
 	"Resources": "", "Outputs": "",
 	"Transform": "", "Rules": "", "Globals": "", // of SAM
-	"Hooks": "Take the section out: hooks are for blue-green deployments of ECS",
+	"Hooks": words.HintHooks,
 }
 
 // attributes of a resource, with the reason for those that are refused.
@@ -42,8 +42,8 @@ var attributes = map[string]string{
 
 // refusedTypes are types that are no resources of a service, by name or by prefix with "*".
 var refusedTypes = []struct{ name, feature, hint string }{
-	{"AWS::CloudFormation::Macro", "defining a macro is", "Deploy the macro with CloudFormation. Templates can then use it"},
-	{"AWS::CloudFormation::WaitCondition", "wait conditions are", "Take it out: Reclaim waits until a read says that a resource is ready"},
+	{"AWS::CloudFormation::Macro", "defining a macro is", words.HintDeployMacro},
+	{"AWS::CloudFormation::WaitCondition", "wait conditions are", words.HintWaitCondition},
 }
 
 // makesNothing reports whether the resource is there for CloudFormation alone.
@@ -96,7 +96,7 @@ func (t *Template) add(cond *node) {
 	t.condByName[cond.key] = cond
 }
 
-// members refuses keys that are not in the table, and those that the table gives a next step for.
+// members refuses keys that are unknown or unsupported.
 func (p *parser) members(n *node, table map[string]string, what string) {
 	for _, m := range n.items {
 		switch hint, ok := table[m.key]; {
@@ -133,9 +133,9 @@ func (p *parser) eachNamed(section *node, what string, visit func(*node)) {
 	for _, m := range section.items {
 		switch {
 		case strings.HasPrefix(m.key, "Fn::"):
-			p.failKey(m, "Write it out", words.FunctionNotHere.With(quote(m.key)))
+			p.failKey(m, words.HintWriteOut, words.FunctionNotHere.With(quote(m.key)))
 		case !isLogicalID(m.key):
-			p.failKey(m, "Use letters and digits, at most 255", words.BadName.With(quote(m.key), what))
+			p.failKey(m, words.HintLogicalID, words.BadName.With(quote(m.key), what))
 		case !seen[m.key]: // the second one was reported when it was read
 			seen[m.key] = true
 			visit(m)
@@ -186,12 +186,12 @@ func (p *parser) resources(t *Template, root *node) {
 	n := root.get("Resources")
 	switch {
 	case n == nil:
-		p.fail(root, "Write a Resources section", words.NoResources.With())
+		p.fail(root, words.HintResources, words.NoResources.With())
 		return
 	case n.op == opObject && n.tag == "" && len(n.items) == 0:
-		p.fail(n, "Declare one", words.NoResources.With())
+		p.fail(n, words.HintDeclareOne, words.NoResources.With())
 	case len(n.items) > maxResources:
-		p.fail(n, "Divide it into several stacks", words.TooManyResources.With(len(n.items), maxResources))
+		p.fail(n, words.HintSplitStack, words.TooManyResources.With(len(n.items), maxResources))
 		return
 	}
 	t.resources = make([]*declared, 0, len(n.items))
@@ -226,14 +226,14 @@ func (p *parser) resource(n *node) *declared {
 	return d
 }
 
-// properties compiles the members: the object itself is never a function. False says that it would be one.
+// properties compiles the members. It returns false if the whole object is a function, which is not allowed.
 func (p *parser) properties(n *node) bool {
 	members := true
 	p.transformed(n)
 	p.loops(n)
 	for _, m := range n.items {
 		if strings.HasPrefix(m.key, "Fn::") {
-			p.failKey(m, "Use functions in the single properties", words.ComputedProperties.With(quote(m.key)))
+			p.failKey(m, words.HintSingleProperties, words.ComputedProperties.With(quote(m.key)))
 			members = false
 			continue
 		}
@@ -246,7 +246,7 @@ func (p *parser) resourceType(d *declared) {
 	switch {
 	case d.typeNode == nil:
 		d.badType = true
-		p.failKey(d.node, "Write Type: and the name of a type", words.ResourceWithoutType.With())
+		p.failKey(d.node, words.HintType, words.ResourceWithoutType.With())
 		return
 	case !d.typeNode.isText() || d.typeNode.text == "":
 		d.badType = true
@@ -328,7 +328,7 @@ func (p *parser) resolveResources(t *Template) {
 	for _, d := range t.resources {
 		known(d.condition)
 		if t.paramByName[d.id] != nil {
-			p.failKey(d.node, "Rename one of them", words.NameTakenTwice.With(d.id))
+			p.failKey(d.node, words.HintRenameOne, words.NameTakenTwice.With(d.id))
 		}
 		for _, n := range d.dependsOn {
 			if t.byID[n.text] == nil && !p.open {

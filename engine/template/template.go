@@ -1,6 +1,6 @@
 // Package template reads stack files: source → positioned tree → graph of one stack.
 //
-// Its one rule: what it does not fully support is refused by name and place before anything else happens, and a value
+// what it does not fully support is refused by name and place before anything else happens, and a value
 // that is not known yet is an explicit Unknown, never nil or empty.
 //
 // Parse reads a file by itself and knows no types; Bind adds parameters, scope and schemas; Resolve gives one
@@ -21,6 +21,8 @@ import (
 	"io"
 	"os"
 	"slices"
+
+	"reclaim/engine/words"
 )
 
 // Bounds of a template.
@@ -45,16 +47,16 @@ type Template struct {
 	rules       []*rule
 	notices     []Notice
 	refs        []*node          // every reference, also in branches that are not taken
-	broken      Problems         // of its form; Bind lists them with its own
+	broken      Problems         // found by Parse; Bind reports them with its own
 	from        map[*node]string // files that parts of it were included from
 
-	late   []byte   // the source, where parameters decide how it reads
+	late   []byte   // kept if parsing depends on parameters
 	looped []string // types of resources in loops whose items are not known yet
 	open   bool     // not everything that it declares is known
 }
 
-// Parse reads a template in JSON or YAML. path names it in messages. The error is Problems: all that is wrong with its
-// form. Where its syntax is right the template comes with them, so that Bind finds what else is wrong, and lists all of it.
+// Parse reads a JSON or YAML template. path names it in messages. The error is Problems. Unless the syntax is broken, the template is
+// returned too, so that Bind can report all problems at once.
 func Parse(path string, src []byte) (*Template, error) {
 	if len(src) > maxBytes {
 		return nil, Problems{tooLarge(path)}
@@ -89,7 +91,7 @@ func (p *parser) parse(src []byte) *Template {
 	return t
 }
 
-// settled is the template as the parameters of a binding make it.
+// settled parses the template again with the binding's parameters, if it depends on them.
 func (t *Template) settled(b *binder) *Template {
 	if t.late == nil {
 		return t
@@ -116,7 +118,7 @@ func ParseFile(path string) (*Template, error) {
 
 func tooLarge(path string) Problem {
 	return Problem{File: path, Line: 1, Col: 1, Text: "the template is larger than 64 MiB",
-		Hint: "Divide it into several stacks"}
+		Hint: words.HintSplitStack}
 }
 
 // Parameters returns the declared parameters in the order of the file.

@@ -38,7 +38,7 @@ func (p *parser) includeTagged(n *node) {
 	p.include(n, &call)
 }
 
-// transformed puts what a Fn::Transform among the members of n makes into its place.
+// transformed replaces a Fn::Transform in n with its result.
 func (p *parser) transformed(n *node) {
 	for i := 0; i < len(n.items); i++ {
 		if m := n.items[i]; m.key == "Fn::Transform" {
@@ -53,11 +53,11 @@ func (p *parser) transformed(n *node) {
 func (p *parser) include(n, call *node) {
 	name, location := call.get("Name"), call.get("Parameters").get("Location")
 	if includedFrom(p.from, call) != "" {
-		p.fail(call, "Include both files in the template", words.IncludeInInclude.With())
+		p.fail(call, words.HintIncludeBoth, words.IncludeInInclude.With())
 		return
 	}
 	if name == nil || !name.isText() {
-		p.fail(call, "Write Name: AWS::Include and Parameters: {Location: …}", words.TransformWithoutName.With())
+		p.fail(call, words.HintInclude, words.TransformWithoutName.With())
 		return
 	}
 	if name.text != includeMacro {
@@ -94,7 +94,7 @@ func (p *parser) include(n, call *node) {
 	}
 	for _, m := range root.items {
 		if had := n.get(m.key); had != nil {
-			p.failKey(had, "Keep one of the two", words.IncludedKeyTwice.With(quote(m.key), quote(path)))
+			p.failKey(had, words.HintKeepOne, words.IncludedKeyTwice.With(quote(m.key), quote(path)))
 			continue
 		}
 		m.up, p.from[m] = n, path
@@ -109,12 +109,12 @@ func (p *parser) snippet(n *node, location string) (src []byte, ok bool) {
 		return []byte(r.v.Reveal()), r.v.Kind() == value.String
 	}
 	if strings.Contains(location, "://") || p.known.remote() {
-		p.fail(n, "Write s3://BUCKET/KEY, or the path of a file", words.BadLocation.With(quote(location)))
+		p.fail(n, words.HintLocation, words.BadLocation.With(quote(location)))
 		return nil, false
 	}
 	src, err := readBounded(p.known.localPath(location))
 	if err != nil {
-		p.fail(n, "Paths are relative to the template", words.CannotInclude.With(quote(location), printable(err.Error())))
+		p.fail(n, words.HintRelativePaths, words.CannotInclude.With(quote(location), printable(err.Error())))
 	}
 	return src, err == nil
 }
@@ -146,8 +146,7 @@ func (p *parser) unread(n, call *node, from string) {
 // isSection reports whether n is a section of the template.
 func isSection(n *node) bool { return n.up != nil && n.up.up == nil }
 
-// constant returns the text of a value that has to be known before the template can be read. ok is false when it was refused, or has to
-// wait for the parameters.
+// constant returns the text of a value that parsing needs. ok is false if it was refused or waits for parameters.
 func (p *parser) constant(n *node, what string) (text string, ok bool) {
 	if n.isText() {
 		return n.text, true

@@ -35,7 +35,7 @@ const (
 	opOutputOf  // stack, output, region, role
 	opLength    // a list
 	opToJSON    // a list or an object
-	opUnread    // text names what its content comes from, which is not known yet
+	opUnread    // not read yet; text names its source
 	opAnd       // conditions
 	opOr        // conditions
 	opNot       // one condition
@@ -47,8 +47,7 @@ const (
 	opCall      // a function that is being compiled, or was refused
 )
 
-// node is one value of the positioned tree. Reading makes literals, lists and objects; compile turns those that are
-// functions into their op, in place.
+// node is one value with its position. Reading makes literals, lists and objects, and compile turns function calls into their op.
 type node struct {
 	op        op
 	kind      value.Kind // of a literal
@@ -58,10 +57,10 @@ type node struct {
 	tag       string // short form of a function ("!Ref") until it is compiled
 	items     []*node
 	up        *node
-	// key is the name in the object above, with its own place.
+	// key is the node's name in its parent, with its own position.
 	key             string
 	keyLine, keyCol int32
-	cond            bool // of a reference: stands in Conditions
+	cond            bool // set for a reference inside Conditions
 	secret          bool // of a literal: a macro put a NoEcho value into it
 }
 
@@ -142,11 +141,11 @@ type parser struct {
 	refs     []*node // Ref, GetAtt, FindInMap and condition names, checked once everything is declared
 	features features
 	binder   *binder // nil until the parameters are given
-	// known computes what has to be known before a template can be read: loops, includes, logical IDs that are made of others. nil: the
-	// parameters are not given yet, and whatever needs them sets late.
+	// known evaluates loops, includes and computed logical IDs. It is nil before the parameters are given; whatever needs it then sets
+	// late.
 	known   *evaluation
 	late    bool
-	open    bool             // not all that the template declares is known: a name that is missing may be declared there
+	open    bool             // some declarations are not known yet, so a missing name is no error
 	from    map[*node]string // files that parts of the tree were included from
 	types   []string         // of resources in loops whose items are not known yet
 	looped  int              // values that loops made
@@ -165,7 +164,7 @@ func (p *parser) fail(n *node, hint string, f words.Fact) {
 	}
 }
 
-// includedFrom is the file that n stands in, "" for the template's own.
+// includedFrom is the included file that contains n, or "".
 func includedFrom(from map[*node]string, n *node) string {
 	for ; n != nil && len(from) > 0; n = n.up {
 		if file := from[n]; file != "" {
@@ -175,7 +174,7 @@ func includedFrom(from map[*node]string, n *node) string {
 	return ""
 }
 
-// refuse records that the template uses a feature that is not supported: once for all places, with their number.
+// refuse reports an unsupported feature once, with the number of places that use it.
 func (p *parser) refuse(n *node, feature, hint string) {
 	if i, ok := p.count[feature]; ok {
 		p.problems[i].Count++
@@ -198,12 +197,12 @@ func (p *parser) failAt(line, col int, where, hint string, f words.Fact) {
 	p.problems = append(p.problems, Problem{File: p.path, Line: max(line, 1), Col: max(col, 1), Where: where, Code: f.Code, Text: f.String(), Hint: hint})
 }
 
-// object checks a freshly read object: keys once, no merge keys, none of the marks of stored values.
+// object checks an object for repeated keys, merge keys and the markers of stored values.
 func (p *parser) object(n *node) {
 	if len(n.items) == 1 && (n.items[0].key == "$sensitive" || n.items[0].key == "$unknown") {
-		p.failKey(n.items[0], "Rename the key, or put another beside it", words.MarkAsKey.With(quote(n.items[0].key)))
+		p.failKey(n.items[0], words.HintRenameKey, words.MarkAsKey.With(quote(n.items[0].key)))
 	}
-	if len(n.items) <= 8 { // most have few members, for which a map costs more
+	if len(n.items) <= 8 { // a map is slower for the usual few members
 		for i := len(n.items) - 1; i > 0; i-- {
 			if at := slices.IndexFunc(n.items[:i], func(m *node) bool { return m.key == n.items[i].key }); at >= 0 {
 				p.duplicate(n.items[i], n.items[at])
@@ -230,7 +229,7 @@ func (p *parser) object(n *node) {
 	}
 }
 
-// duplicate notes a key that stands twice. As in CloudFormation, the last one counts.
+// duplicate notes a key that appears twice. As in CloudFormation, the last one counts.
 func (p *parser) duplicate(again, first *node) {
 	p.notices = append(p.notices, Notice{Fact: words.KeyTwice.With(quote(again.key), again.keyLine, first.keyLine), Line: int(again.keyLine), Col: int(again.keyCol)})
 }

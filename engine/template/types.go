@@ -5,10 +5,10 @@ import (
 	"strings"
 
 	"reclaim/engine/command"
+	"reclaim/engine/words"
 )
 
-// NearestType returns the known type that was most likely meant by a name that is none; "" when none is near. A resource of the same
-// product comes before one of the same name elsewhere. Without a product ("LogGroups") any will do.
+// NearestType returns the known type closest to an unknown name, or "". It prefers types of the same service.
 func NearestType(typed string, known []string) string {
 	product, resource := cutType(typed)
 	products := map[string][]string{} // the names of their resources
@@ -37,7 +37,7 @@ func NearestType(typed string, known []string) string {
 	return known[at]
 }
 
-// cutType parts "AWS::Logs::LogGroup" into "AWS::Logs" and "LogGroup".
+// cutType splits "AWS::Logs::LogGroup" into "AWS::Logs" and "LogGroup".
 func cutType(name string) (product, resource string) {
 	at := strings.LastIndex(name, "::")
 	if at < 0 {
@@ -46,7 +46,7 @@ func cutType(name string) (product, resource string) {
 	return name[:at], name[at+2:]
 }
 
-// typeHint says what may help whoever wrote a type that is not supported.
+// typeHint suggests what to do about an unsupported type.
 func (b *binder) typeHint(typ string) string {
 	if b.Refused != nil {
 		if why := b.Refused(typ); why != "" {
@@ -58,7 +58,7 @@ func (b *binder) typeHint(typ string) string {
 		known = b.Known()
 	}
 	if near := NearestType(typ, known); near != "" {
-		return "Did you mean " + near + "?"
+		return words.HintDidYouMean.With(near).String()
 	}
 	words := []string{"types"}
 	if product, _ := cutType(typ); product != "" && slices.ContainsFunc(known, func(k string) bool { return strings.HasPrefix(k, product+"::") }) {

@@ -22,7 +22,7 @@ func (p *parser) read(src []byte) *node {
 	src = bytes.TrimPrefix(src, []byte("\xef\xbb\xbf"))
 	head := bytes.TrimLeft(src, " \t\r\n")
 	if len(head) == 0 {
-		p.failAt(1, 1, "", "Write at least a Resources section", words.EmptyFile.With())
+		p.failAt(1, 1, "", words.HintResources, words.EmptyFile.With())
 		return nil
 	}
 	var root *node
@@ -32,7 +32,7 @@ func (p *parser) read(src []byte) *node {
 		root = p.readYAML(src)
 	}
 	if root != nil && root.op != opObject {
-		p.fail(root, "Write sections: Parameters, Resources, Outputs", words.TemplateWantsMap.With(root.what()))
+		p.fail(root, words.HintSections, words.TemplateWantsMap.With(root.what()))
 		return nil
 	}
 	return root
@@ -43,14 +43,14 @@ func (p *parser) readYAML(src []byte) *node {
 	var doc, more yaml.Node
 	if err := dec.Decode(&doc); err != nil {
 		if errors.Is(err, io.EOF) {
-			p.failAt(1, 1, "", "Write at least a Resources section", words.EmptyFile.With())
+			p.failAt(1, 1, "", words.HintResources, words.EmptyFile.With())
 		} else {
 			p.yamlSyntax(err)
 		}
 		return nil
 	}
 	if err := dec.Decode(&more); err == nil {
-		p.failAt(more.Line, more.Column, "", "Keep one template per file", words.SecondDocument.With())
+		p.failAt(more.Line, more.Column, "", words.HintOneTemplate, words.SecondDocument.With())
 	} else if !errors.Is(err, io.EOF) {
 		p.yamlSyntax(err)
 	}
@@ -73,7 +73,7 @@ func (p *parser) yamlSyntax(err error) {
 			line = n
 		}
 	}
-	hint := "Correct the file's syntax"
+	hint := words.HintSyntax
 	for says, means := range yamlHints {
 		if strings.Contains(text, says) {
 			hint = means
@@ -84,8 +84,8 @@ func (p *parser) yamlSyntax(err error) {
 
 // yamlHints say what some errors of the YAML library mean, which has no codes for them.
 var yamlHints = map[string]string{
-	"did not find expected":                       "The part that begins here breaks off further down: see whether its lines are indented alike",
-	"found character that cannot start any token": "Indent with spaces, not tabs, and quote a text that begins with a mark such as @, % or a backquote",
+	"did not find expected":                       words.HintIndentation,
+	"found character that cannot start any token": words.HintTabs,
 }
 
 // yamlReader copies the library's nodes into the tree.
@@ -96,11 +96,11 @@ type yamlReader struct {
 	stopped bool
 }
 
-// fill copies y into n, whose place above is set. It returns false when y was refused.
+// fill copies y into n, whose parent is set. It returns false if y was refused.
 func (r *yamlReader) fill(n *node, y *yaml.Node, depth int) bool {
 	n.line, n.col = int32(y.Line), int32(y.Column)
 	if depth > maxDepth {
-		r.fail(n, "Flatten it", words.TooDeep.With(maxDepth))
+		r.fail(n, words.HintFlatten, words.TooDeep.With(maxDepth))
 		return false
 	}
 	if len(r.open) > 0 {
@@ -140,12 +140,12 @@ func (r *yamlReader) alias(n *node, y *yaml.Node, depth int) bool {
 		return false
 	}
 	if slices.Contains(r.open, y.Alias) {
-		r.fail(n, "Write the value out", words.AnchorInItself.With(quote(y.Value)))
+		r.fail(n, words.HintWriteOut, words.AnchorInItself.With(quote(y.Value)))
 		return false
 	}
 	if r.aliased > maxAliased {
 		r.stopped = true
-		r.fail(n, "Write the values out", words.TooManyAliases.With(maxAliased))
+		r.fail(n, words.HintWriteValues, words.TooManyAliases.With(maxAliased))
 		return false
 	}
 	r.open = append(r.open, y.Alias)
@@ -165,11 +165,11 @@ func (r *yamlReader) members(n *node, y *yaml.Node, depth int) {
 		m.key = k.Value
 		switch {
 		case k.Kind != yaml.ScalarNode:
-			r.fail(m, "Write a plain name", words.KeyWantsText.With())
+			r.fail(m, words.HintPlainName, words.KeyWantsText.With())
 		case k.Tag == "!!merge":
-			r.fail(m, "Write the keys out", words.MergeKey.With())
+			r.fail(m, words.HintWriteKeys, words.MergeKey.With())
 		case k.Style&yaml.TaggedStyle != 0 && k.Tag != "!!str":
-			r.fail(m, "Write a plain name", words.TagOnKey.With(quote(k.Tag)))
+			r.fail(m, words.HintPlainName, words.TagOnKey.With(quote(k.Tag)))
 		default:
 			r.add(n, m, y.Content[i+1], depth)
 		}
@@ -183,14 +183,14 @@ func (r *yamlReader) tag(n *node, y *yaml.Node, usual string) string {
 	case y.Style&yaml.TaggedStyle == 0 || y.Tag == usual:
 		return ""
 	case strings.HasPrefix(y.Tag, "!!"):
-		r.fail(n, "Leave the tag out", words.UnsupportedYAMLTag.With(quote(y.Tag)))
+		r.fail(n, words.HintRemoveTag, words.UnsupportedYAMLTag.With(quote(y.Tag)))
 		return ""
 	default:
 		return y.Tag
 	}
 }
 
-// number is JSON's grammar: what else YAML reads as a number (0644, 0x1f, 1_000, .inf) stays text as written.
+// number is JSON's grammar. Other YAML numbers (0644, 0x1f, 1_000, .inf) stay text.
 var number = regexp.MustCompile(`^-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?$`)
 
 // scalar reads one scalar. Only true and false are booleans; dates and versions stay text.
@@ -216,13 +216,13 @@ func (r *yamlReader) plain(n *node) {
 	n.kind = plainKind(n.text)
 }
 
-// booleans are the unquoted words that stand for one.
+// booleans are the boolean words of YAML 1.1.
 var booleans = map[string]string{
 	"true": "true", "True": "true", "TRUE": "true", "yes": "true", "Yes": "true", "YES": "true", "on": "true", "On": "true", "ON": "true",
 	"false": "false", "False": "false", "FALSE": "false", "no": "false", "No": "false", "NO": "false", "off": "false", "Off": "false", "OFF": "false",
 }
 
-// scalar is the text of a literal as a value. Its text as a name stays as written: a condition may be called Yes.
+// scalar is a literal's text as a value. As a name it stays as written, since a condition may be called Yes.
 func (n *node) scalar() string {
 	if n.kind == value.Bool {
 		return booleans[n.text]

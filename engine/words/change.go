@@ -31,12 +31,12 @@ var (
 	KnownLater           = define("change.known-later", "%1 will be known only during the deploy.")
 	ProbablyYoursChanged = define("change.probably-yours-changed", "It is only probably yours, and somebody else has changed its %1.")
 	AsTemplateSays       = defineRow("change.as-template-says", "does not change", "It is as the template says.")
-	FinishesOnly         = defineRow("change.finishes-only", "noted only", "Finishes an interrupted change. Nothing is left to send.")
-	NotedOnly            = defineRow("change.noted-only", "noted only: %1", "Nothing is sent. Only the record changes: %1.")
+	FinishesOnly         = defineRow("change.finishes-only", "nothing is sent", "Finishes an interrupted change. Nothing is left to send.")
+	NotedOnly            = defineRow("change.noted-only", "nothing is sent: %1", "Nothing is sent. Only the record changes: %1.")
 	SettingsBlocked      = define("change.settings-blocked", "%1 could not be read.")
 	ReplacedNext         = define("change.replaced-next",
-		"%1 cannot be changed in place. The next plan replaces it, and asks for that separately.")
-	Immutable      = define("change.immutable", "%1 cannot be changed in place, so a new one is needed.")
+		"Its %1 cannot be changed in place. The next plan replaces it, and asks for that separately.")
+	Immutable      = define("change.immutable", "Its %1 cannot be changed in place, so a new one is needed.")
 	DeletedAfter   = define("change.deleted-after", "%1 is deleted once the new one exists and is in use.")
 	OldOneKept     = define("change.old-one-kept", "%1 stays, as UpdateReplacePolicy says.")
 	DeletedForName = define("change.deleted-for-name",

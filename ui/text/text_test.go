@@ -66,7 +66,7 @@ func samplePlan() *plan.Plan {
 				Why:    words.Facts{words.ImpossibleValue.With()},
 				Fields: []diff.Field{{Path: "RetentionInDays", Verdict: diff.Invalid, Desired: value.Of(14), Observed: value.Of(15), Reason: "not one of 1 3 5 7 14 30"}}},
 			{ID: "OrdersTable", Type: "AWS::DynamoDB::Table", Action: plan.Replace, Order: plan.DeleteFirst, Gen: 2, Physical: "orders",
-				Why: words.Facts{words.Immutable.With("KeySchema")}, Cause: []value.Path{"KeySchema"}, OldFate: words.DeletedFirst.With("orders").String(),
+				Why: words.Facts{words.Immutable.With("key")}, Cause: []value.Path{"KeySchema"}, OldFate: words.DeletedFirst.With("orders").String(),
 				Loss: "items", Lost: words.Facts{words.LosesCountedData.With("items", 1204)},
 				Needs: []plan.Grant{plan.GrantChange, plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantDataLoss}},
 			{ID: "OrdersRole", Type: "AWS::IAM::Role", Action: plan.Noop, Gen: 1, Physical: "orders-prod-OrdersRole-7f3a9c21"},

@@ -77,6 +77,11 @@ func (c Change) Diff(all bool) []Line {
 	return Diff(old, new, all)
 }
 
+// Label is what people call a setting.
+func Label(path value.Path) string { return words.Setting(string(path)) }
+
+var units = map[value.Path]string{"RetentionInDays": " days"}
+
 func pick(fields []diff.Field, match func(*diff.Field) bool) (out []Change) {
 	for i := range fields {
 		if match(&fields[i]) {

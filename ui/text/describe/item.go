@@ -66,7 +66,7 @@ func row(it *plan.Item, changes []Change) string {
 		return cmp.Or(loss, joined(": ", why, name), "deleted")
 	case plan.Replace:
 		causes := slices.DeleteFunc(slices.Clone(changes), func(c Change) bool { return !slices.ContainsFunc(it.Cause, c.Field.Path.Within) })
-		return joined(": ", cmp.Or(loss, "new one"), cmp.Or(changesRow(causes), why, words.Some(it.Cause, 2)))
+		return joined(": ", cmp.Or(loss, "new one"), cmp.Or(changesRow(causes), why, words.Settings(it.Cause)))
 	}
 	if len(it.MaybeReplace) > 0 {
 		why = cmp.Or(why, "may be replaced")

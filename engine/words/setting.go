@@ -1,11 +1,9 @@
-package describe
+package words
 
 import (
+	"slices"
 	"strconv"
 	"strings"
-
-	"reclaim/engine/value"
-	"reclaim/engine/words"
 )
 
 // labels has the properties that people call something shorter. An empty label leaves the step out.
@@ -35,13 +33,20 @@ var labels = map[string]string{
 	"ZipFile":                          "",
 }
 
-var units = map[value.Path]string{"RetentionInDays": " days"}
+// Settings names the first few settings of a list, without repeats.
+func Settings[P ~string](paths []P) string {
+	var names []string
+	for _, p := range paths {
+		names = append(names, Setting(string(p)))
+	}
+	return Some(slices.Compact(names), 3)
+}
 
-// Label is what people call a setting: "memory" for MemorySize, "tag team" for Tags[Key=team].Value.
-func Label(path value.Path) string {
+// Setting is what people call a setting: "memory" for MemorySize, "tag team" for Tags[Key=team].Value.
+func Setting(path string) string {
 	var parts []string
 	previous := ""
-	for rest := string(path); rest != ""; {
+	for rest := path; rest != ""; {
 		var name string
 		var own bool
 		name, own, rest = nextStep(rest)
@@ -50,11 +55,13 @@ func Label(path value.Path) string {
 		case own || previous == "Variables" || strings.HasSuffix(previous, "Tags"):
 			label = name
 		case !known || label == "" && len(parts) == 0:
-			label = words.Spaced(name)
+			label = Spaced(name)
 		}
-		parts, previous = append(parts, label), name
+		if previous = name; label != "" {
+			parts = append(parts, label)
+		}
 	}
-	return joined(" ", parts...)
+	return strings.Join(parts, " ")
 }
 
 // nextStep cuts the first step off a path. own is true for a name that the user chose. A list index has no name.
