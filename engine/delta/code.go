@@ -4,7 +4,7 @@ import "reclaim/engine/value"
 
 // IsCode reports whether two values are best compared with Lines: plain texts, at least one of several lines.
 func IsCode(old, new value.Value) bool {
-	plain := func(v value.Value) bool { _, ok := v.Str(); return ok && !taken(v).text || none(v) }
+	plain := func(v value.Value) bool { _, ok := v.Str(); return ok && !parsed(v).text || none(v) }
 	return (lines(old) || lines(new)) && plain(old) && plain(new)
 }
 

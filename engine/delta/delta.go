@@ -39,11 +39,11 @@ type Node struct {
 func Between(name string, old, new value.Value) []Node { return between(Node{Name: name}, old, new) }
 
 func between(at Node, old, new value.Value) []Node {
-	x, y := taken(old), taken(new)
+	x, y := parsed(old), parsed(new)
 	at.Text = x.text && none(y.Value) || y.text && none(x.Value) || x.text && y.text
 	a, b := x.Value, y.Value
 	if policy(a) || policy(b) {
-		a, b = normal(a), normal(b)
+		a, b = normalized(a), normalized(b)
 	}
 	switch {
 	case none(old) && none(new):
@@ -58,13 +58,13 @@ func between(at Node, old, new value.Value) []Node {
 	case same(a, b):
 		at.Old, at.New = a, b
 		return []Node{at}
-	case open(a) && open(b) && a.Kind() == b.Kind():
+	case hasMembers(a) && hasMembers(b) && a.Kind() == b.Kind():
 		return []Node{inside(at, a, b)}
 	case a.Kind() == value.List && b.Kind() != value.Object:
 		return []Node{inside(at, a, value.ListOf(b))} // one alone is a list of one
 	case b.Kind() == value.List && a.Kind() != value.Object:
 		return []Node{inside(at, value.ListOf(a), b)}
-	case open(a) || open(b): // one shape takes the place of another
+	case hasMembers(a) || hasMembers(b): // one shape takes the place of another
 		return []Node{side(at, old, Gone), side(at, new, Added)}
 	case lines(old) && lines(new):
 		at.Text = true
@@ -94,7 +94,7 @@ func side(at Node, v value.Value, op Op) Node {
 	if op == Added && v.Kind() == value.Unknown {
 		at.Op = Waits
 	}
-	if !open(v) {
+	if !hasMembers(v) {
 		at.Text = false
 		if op == Added {
 			at.New = v
@@ -135,8 +135,8 @@ func same(a, b value.Value) bool {
 // none includes Null, because a stored plan writes absent values as null.
 func none(v value.Value) bool { return v.Kind() == value.Absent || v.Kind() == value.Null }
 
-// open reports whether a value has members that may be shown.
-func open(v value.Value) bool {
+// hasMembers reports whether a value has members that may be shown.
+func hasMembers(v value.Value) bool {
 	return !v.Sensitive() && (len(v.Fields()) > 0 || len(v.Items()) > 0)
 }
 
@@ -146,14 +146,14 @@ type document struct {
 	text bool
 }
 
-// taken parses a JSON string, and returns any other value unchanged.
-func taken(v value.Value) document {
+// parsed parses a JSON string, and returns any other value unchanged.
+func parsed(v value.Value) document {
 	text, ok := v.Str()
 	text = strings.TrimSpace(text)
 	if !ok || v.Kind() != value.String || !strings.HasPrefix(text, "{") && !strings.HasPrefix(text, "[") {
 		return document{v, false}
 	}
-	if doc, err := value.ParseJSON([]byte(text)); err == nil && open(doc) {
+	if doc, err := value.ParseJSON([]byte(text)); err == nil && hasMembers(doc) {
 		return document{doc, true}
 	}
 	return document{v, false}

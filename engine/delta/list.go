@@ -15,15 +15,15 @@ func items(a, b []value.Value) []Node {
 	var out []Node
 	i, j := 0, 0
 	for _, p := range alignValues(a, b) {
-		out = append(out, unlike(a[i:p.a], b[j:p.b])...)
+		out = append(out, pairSimilar(a[i:p.a], b[j:p.b])...)
 		out = append(out, Node{Item: true, Old: a[p.a], New: b[p.b]})
 		i, j = p.a+1, p.b+1
 	}
-	return append(out, unlike(a[i:], b[j:])...)
+	return append(out, pairSimilar(a[i:], b[j:])...)
 }
 
-// unlike compares the items between two matches, pairing similar ones.
-func unlike(a, b []value.Value) []Node {
+// pairSimilar compares the items between two matches, pairing similar ones.
+func pairSimilar(a, b []value.Value) []Node {
 	var out []Node
 	n := min(len(a), len(b))
 	for i := range n {
@@ -44,8 +44,8 @@ func unlike(a, b []value.Value) []Node {
 
 // alike reports whether b is probably an edit of a.
 func alike(a, b value.Value) bool {
-	if open(a) || open(b) {
-		return open(a) && open(b) && a.Kind() == b.Kind()
+	if hasMembers(a) || hasMembers(b) {
+		return hasMembers(a) && hasMembers(b) && a.Kind() == b.Kind()
 	}
 	x, ok := a.Str()
 	y, also := b.Str()
@@ -89,14 +89,14 @@ func identity(a, b []value.Value) string {
 		}
 	}
 	for _, key := range first {
-		if apart(a, key) && apart(b, key) {
+		if uniqueBy(a, key) && uniqueBy(b, key) {
 			return key
 		}
 	}
 	return ""
 }
 
-func apart(list []value.Value, key string) bool {
+func uniqueBy(list []value.Value, key string) bool {
 	seen := map[string]bool{}
 	for _, v := range list {
 		name := id(v, key)

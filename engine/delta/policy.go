@@ -16,8 +16,8 @@ func policy(v value.Value) bool {
 	return len(statements) > 0 && !slices.ContainsFunc(statements, func(s value.Value) bool { return !s.Get("Effect").IsSet() })
 }
 
-// normal sorts a policy's sets and makes its statements a list. Other values stay unchanged.
-func normal(v value.Value) value.Value {
+// normalized sorts a policy's sets and makes its statements a list. Other values stay unchanged.
+func normalized(v value.Value) value.Value {
 	if !policy(v) {
 		return v
 	}

@@ -45,12 +45,12 @@ type statement struct {
 }
 
 func statementsIn(v value.Value) (out []statement) {
-	taken(v).Walk("", func(_ value.Path, e value.Value) bool {
-		doc := taken(e).Value
+	parsed(v).Walk("", func(_ value.Path, e value.Value) bool {
+		doc := parsed(e).Value
 		if !policy(doc) {
 			return !e.Sensitive()
 		}
-		for _, s := range normal(doc).Get("Statement").Items() {
+		for _, s := range normalized(doc).Get("Statement").Items() {
 			out = append(out, statement{s, s.Fields().Text("Effect"), patterns(s, "Action"), patterns(s, "Resource"), patterns(s, "Principal")})
 		}
 		return false

@@ -39,8 +39,8 @@ func (s *Subject) goBack(ctx context.Context, env Env) error {
 	return nil
 }
 
-// wantsBack returns the replaced generation whose key the template names, or nil.
-func (s Subject) wantsBack() *record.Record {
+// replacedAtKey returns the replaced generation whose key the template names, or nil.
+func (s Subject) replacedAtKey() *record.Record {
 	key, ok := s.Provider.Schema().KeyOf(s.Desired, s.Look.Machine)
 	if !ok || s.Generated {
 		return nil
@@ -52,8 +52,8 @@ func (s Subject) wantsBack() *record.Record {
 	return &s.Retired[i]
 }
 
-// formerly returns the replaced generation whose object has the new key, or nil.
-func (s Subject) formerly() *record.Record {
+// replacedAtNewKey returns the replaced generation whose object has the new key, or nil.
+func (s Subject) replacedAtNewKey() *record.Record {
 	obs, schema := s.Next.Obs, s.Provider.Schema()
 	i := slices.IndexFunc(s.Retired, func(r record.Record) bool {
 		same, known := r.Identity.Same(obs.Identity)

@@ -253,7 +253,7 @@ func (s Subject) unfinished(it *Item) {
 			s.Flags.Line("recover", s.Stack.String(), "--decide", s.ID+"=let-go")))
 		return
 	}
-	if old := s.wantsBack(); old != nil {
+	if old := s.replacedAtKey(); old != nil {
 		it.block(ClaimedTwice, s.wayBack(old))
 		return
 	}
@@ -427,11 +427,11 @@ func (s Subject) planSync(it *Item, obs *resource.Observation) {
 		return
 	}
 	it.Calls = append(it.Calls, callNames(calls)...)
-	s.settleAction(it, calls)
+	s.chooseAction(it, calls)
 	s.guardUpdate(it, obs, write)
 }
 
-func (s Subject) settleAction(it *Item, calls []resource.Call) {
+func (s Subject) chooseAction(it *Item, calls []resource.Call) {
 	n, unknown := count(it.Fields, diff.Differs)+count(it.Fields, diff.Changed)+count(it.Fields, diff.Removed), count(it.Fields, diff.Unknown)
 	var changes words.Facts
 	if n > 0 || unknown == 0 {
@@ -448,7 +448,7 @@ func (s Subject) settleAction(it *Item, calls []resource.Call) {
 		}
 	case len(calls) > 0 || unknown > 0:
 		it.act(Update, GrantChange, changes...)
-		if moved := s.doubted(); len(moved) > 0 {
+		if moved := s.changedByOthers(); len(moved) > 0 {
 			it.Needs = append(it.Needs, GrantPresumed)
 			it.also(words.ProbablyYoursChanged.With(paths(moved)))
 		}
@@ -467,20 +467,20 @@ func (s Subject) settleAction(it *Item, calls []resource.Call) {
 	}
 }
 
-// doubted lists outside changes to a presumed object. Equal settings were the only evidence, so it may be somebody else's (S19).
-func (s Subject) doubted() []value.Path {
+// changedByOthers lists outside changes to a presumed object. Equal settings were the only evidence, so it may be somebody else's (S19).
+func (s Subject) changedByOthers() []value.Path {
 	r, obs := s.Record, s.Look.Obs
 	if r.Origin != record.Presumed || obs == nil {
 		return nil
 	}
 	if r.Pending == nil {
-		return s.unlike(r.Params, obs)
+		return s.differingFrom(r.Params, obs)
 	}
-	moved := s.unlike(r.Pending, obs)
+	moved := s.differingFrom(r.Pending, obs)
 	if len(r.Params) == 0 {
 		return moved
 	}
-	before := s.unlike(r.Params, obs) // an interrupted update may be partly applied
+	before := s.differingFrom(r.Params, obs) // an interrupted update may be partly applied
 	return slices.DeleteFunc(moved, func(p value.Path) bool { return !slices.Contains(before, p) })
 }
 
@@ -621,7 +621,7 @@ func (s Subject) taken(it *Item) bool {
 	case s.Next.Err != nil:
 		it.block(ReadFailed, words.NewNameUnchecked.With(s.Next.Err))
 	case s.Next.Obs != nil:
-		if old := s.formerly(); old != nil {
+		if old := s.replacedAtNewKey(); old != nil {
 			it.block(ClaimedTwice, s.wayBack(old))
 			return true
 		}
@@ -660,8 +660,8 @@ func (s Subject) guard(it *Item, destroyed bool) {
 	}
 }
 
-// unlike lists the fields of obs that differ from params.
-func (s Subject) unlike(params value.Map, obs *resource.Observation) []value.Path {
+// differingFrom lists the fields of obs that differ from params.
+func (s Subject) differingFrom(params value.Map, obs *resource.Observation) []value.Path {
 	_, because := diff.EqualParams(s.Provider.Schema(), params, obs.Params, obs.Gaps, s.Sealer)
 	return because
 }

@@ -63,34 +63,34 @@ func facts(it *Item, l Look) string {
 	if it.Finding != nil {
 		return it.Finding.Facts
 	}
-	b := tell(make([]byte, 0, 1024), strconv.FormatBool(l.Err != nil), strconv.FormatBool(l.Obs != nil))
+	b := appendTexts(make([]byte, 0, 1024), strconv.FormatBool(l.Err != nil), strconv.FormatBool(l.Obs != nil))
 	if l.Obs != nil {
-		b = tellObject(b, l.Obs, it.Fields)
+		b = appendObject(b, l.Obs, it.Fields)
 	}
 	for _, c := range l.Ours {
-		b = tell(b, c.Identity.UniqueID)
+		b = appendTexts(b, c.Identity.UniqueID)
 	}
 	sum := sha256.Sum256(b)
 	return hex.EncodeToString(sum[:])
 }
 
-// tell prefixes each text with its length, so that different lists never give the same bytes.
-func tell(b []byte, texts ...string) []byte {
+// appendTexts prefixes each text with its length, so that different lists never give the same bytes.
+func appendTexts(b []byte, texts ...string) []byte {
 	for _, t := range texts {
 		b = append(append(strconv.AppendInt(b, int64(len(t)), 10), ':'), t...)
 	}
 	return b
 }
 
-// tellObject appends an object's identity, owner and template-set fields, in a fixed order.
-func tellObject(b []byte, o *resource.Observation, fields []diff.Field) []byte {
+// appendObject appends an object's identity, owner and template-set fields, in a fixed order.
+func appendObject(b []byte, o *resource.Observation, fields []diff.Field) []byte {
 	identity := ""
 	if !o.Identity.IsZero() {
 		identity = identityWords(o.Identity)
 	}
-	b = tell(b, identity, strconv.FormatBool(o.Owner != nil), strconv.Itoa(len(o.Owner)))
+	b = appendTexts(b, identity, strconv.FormatBool(o.Owner != nil), strconv.Itoa(len(o.Owner)))
 	for _, name := range slices.Sorted(maps.Keys(o.Owner)) {
-		b = tell(b, name, o.Owner[name])
+		b = appendTexts(b, name, o.Owner[name])
 	}
 	seen := make([]string, 0, len(fields))
 	for i := range fields {
@@ -100,5 +100,5 @@ func tellObject(b []byte, o *resource.Observation, fields []diff.Field) []byte {
 		}
 	}
 	slices.Sort(seen)
-	return tell(tell(b, strconv.Itoa(len(seen))), seen...)
+	return appendTexts(appendTexts(b, strconv.Itoa(len(seen))), seen...)
 }

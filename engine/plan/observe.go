@@ -40,7 +40,7 @@ func Observe(ctx context.Context, env Env, s *Subject) error {
 		s.Finding = &f
 		if f.Verdict == recovery.VerdictGone {
 			s.lookNext(ctx, env, recordedKey(rec))
-			return s.succeed(ctx, env)
+			return s.findSuccessor(ctx, env)
 		}
 		return s.goBack(ctx, env)
 	}
@@ -64,7 +64,7 @@ func Observe(ctx context.Context, env Env, s *Subject) error {
 		s.conceal()
 		s.findObstacles(ctx, env, p)
 		s.lookNext(ctx, env, key)
-		if err := s.succeed(ctx, env); err != nil {
+		if err := s.findSuccessor(ctx, env); err != nil {
 			return err
 		}
 	case !schema.KeyByParams():
@@ -90,7 +90,7 @@ func (s *Subject) lookBeside(ctx context.Context, env Env) error {
 	}
 	sent := env.Sealer.SealMap(s.Desired)
 	for _, c := range s.Look.Others {
-		if len(c.Owner) > 0 && !marked || (marked || Alike(schema)) && len(s.unlike(sent, &c.Observation)) > 0 {
+		if len(c.Owner) > 0 && !marked || (marked || Alike(schema)) && len(s.differingFrom(sent, &c.Observation)) > 0 {
 			continue
 		}
 		switch r, err := claimant(ctx, env.Store, schema.Claim(s.Stack.Scope, c.Key)); {
@@ -129,9 +129,9 @@ func (s *Subject) lookNext(ctx context.Context, env Env, key resource.Key) {
 	s.hideDeleted(&s.Next)
 }
 
-// succeed handles a record whose object is gone while an unexplained one has its name or tags. It proceeds as if nothing were recorded.
+// findSuccessor handles a record whose object is gone while an unexplained one has its name or tags. It proceeds as if nothing were recorded.
 // The store may be an older copy, in which case another create would make a second object (S5). A stranger's object can be adopted.
-func (s *Subject) succeed(ctx context.Context, env Env) error {
+func (s *Subject) findSuccessor(ctx context.Context, env Env) error {
 	if s.Record == nil || !s.Wanted || s.Look.Err != nil || s.Look.Obs != nil || s.Next.Err != nil || s.early() {
 		return nil
 	}

@@ -85,9 +85,9 @@ func addsMember(by, holder *record.Record, member value.Value) bool {
 	if by.Uncertain() && by.Physical == "" { // the member may be the ID that its create never answered
 		return true
 	}
-	said := values(by)
-	named, parts := namedIn(said), scalars(member)
-	if said.HasHash() && len(parts) > 1 { // a secret part cannot be compared
+	known := values(by)
+	named, parts := namedIn(known), scalars(member)
+	if known.HasHash() && len(parts) > 1 { // a secret part cannot be compared
 		return slices.ContainsFunc(parts, named)
 	}
 	return !slices.ContainsFunc(parts, func(text string) bool { return !named(text) })

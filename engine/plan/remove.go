@@ -80,9 +80,9 @@ func (s Subject) edited(obs *resource.Observation) string {
 	if !r.Identity.IsZero() || r.Nonce != "" && obs.Owner[resource.TagNonce] == r.Nonce {
 		return ""
 	}
-	moved := s.unlike(r.Params, obs)
+	moved := s.differingFrom(r.Params, obs)
 	if len(moved) > 0 && r.Pending != nil {
-		moved = s.unlike(r.Pending, obs)
+		moved = s.differingFrom(r.Pending, obs)
 	}
 	return paths(slices.DeleteFunc(moved, func(p value.Path) bool { return !r.Params[p.Top()].IsSet() && !r.Pending[p.Top()].IsSet() }))
 }
@@ -159,7 +159,7 @@ func (s Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Dele
 	switch {
 	case r.Pending == nil || r.Incomplete != "": // Params has what was found of a half-made object
 	case d.Expect.IsZero() && !s.Provider.Schema().Taggable(): // only params identify it: either the old or the pending ones
-		if len(r.Params) == 0 || obs == nil || len(s.unlike(r.Params, obs)) > 0 {
+		if len(r.Params) == 0 || obs == nil || len(s.differingFrom(r.Params, obs)) > 0 {
 			d.Recorded = r.Pending
 		}
 	default: // the members of both are ours and must be removed first
@@ -173,7 +173,7 @@ func (s Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Dele
 
 // asRead respells equivalent params as the read had them, because the provider compares literally. Secrets compare by reference.
 func (s Subject) asRead(params value.Map, obs *resource.Observation) value.Map {
-	moved := s.unlike(params, obs)
+	moved := s.differingFrom(params, obs)
 	for _, f := range s.recorded().Params {
 		// A loose field may be the same although the service fills parts in and hides others.
 		same := f.Loose && params[f.Name].IsSet() && obs.Params[f.Name].IsSet() && !slices.ContainsFunc(moved, func(p value.Path) bool { return p.Top() == f.Name })

@@ -33,7 +33,7 @@ type Evidence struct {
 	Stray      []record.Evidence        // acknowledgements from runs that could not commit them (S34, S36)
 	Requests   []Request                // the service's status of each asynchronous create
 	Reply      Reply                    // to a custom resource's open request
-	Again      bool                     // the last create can be repeated exactly, and the resource is still wanted
+	Repeatable bool                     // the last create can be repeated exactly, and the resource is still wanted
 	Removes    bool                     // the resource is being removed, so no create is repeated
 	Steps      []record.Step            // journal of this resource, for the timeline; may be empty
 }

@@ -74,7 +74,7 @@ func evidence(t testing.TB, s *resource.Schema, changes ...func(*Evidence)) Evid
 	if s.Tokened() {
 		intent.Token = "token-1"
 	}
-	e := Evidence{Schema: s, StoreID: store, Ancestors: []string{"store-0"}, Now: hourLater, Sealer: sealer(t), Looked: true, Again: s.Tokened(),
+	e := Evidence{Schema: s, StoreID: store, Ancestors: []string{"store-0"}, Now: hourLater, Sealer: sealer(t), Looked: true, Repeatable: s.Tokened(),
 		Record: record.Record{Stack: stack, ID: "Orders", Type: s.Type, Gen: 2, Rev: 7, Seq: 118, Status: record.Creating, Intent: intent},
 		Looks:  []record.Look{{Call: "GetThing", At: hourLater, Result: "orders is absent"}}}
 	for _, c := range changes {

@@ -113,7 +113,7 @@ func (g *Gatherer) gather(ctx context.Context, r record.Record, toLook bool, ent
 	}
 	e.Removes = g.Removes
 	_, same := Identical(p, g.Sealer, e.StoreID, &r, g.Config)
-	e.Again = same && !g.Removes
+	e.Repeatable = same && !g.Removes
 	l := looker{From: look.From{Cloud: g.Cloud, Provider: p, Scope: r.Stack.Scope}, e: &e}
 	if entered != "" {
 		key, err := e.Schema.ParsePhysical(entered, g.Cloud.Machine())
@@ -365,20 +365,20 @@ func (l *looker) requests(ctx context.Context) error {
 			continue
 		}
 		//seed:request-status
-		said, err := l.Request(ctx, name)
-		look := record.Look{Call: "request status", At: said.ServedAt, Result: cmp.Or(string(said.State), "not known")}
+		status, err := l.Request(ctx, name)
+		look := record.Look{Call: "request status", At: status.ServedAt, Result: cmp.Or(string(status.State), "not known")}
 		if err != nil {
 			look.Result = string(resource.KindOf(err))
 		}
 		if l.e.Looks = append(l.e.Looks, look); err != nil {
 			return err
 		}
-		l.e.Requests = append(l.e.Requests, Request{in.Nonce, name, said})
-		if key := said.Key; l.e.Schema.Complete(key) && !l.has(key) {
+		l.e.Requests = append(l.e.Requests, Request{in.Nonce, name, status})
+		if key := status.Key; l.e.Schema.Complete(key) && !l.has(key) {
 			if err := l.read(ctx, key); err != nil {
 				return err
 			}
-			l.known = l.known || said.State == resource.RequestDone && r.Intent != nil && in.Nonce == r.Intent.Nonce && l.has(key)
+			l.known = l.known || status.State == resource.RequestDone && r.Intent != nil && in.Nonce == r.Intent.Nonce && l.has(key)
 		}
 	}
 	return nil

@@ -203,7 +203,7 @@ func TestEveryNonceIsSearched(t *testing.T) {
 	rec.Former = []record.Intent{{Nonce: "former"}}
 	r.view.tombstones = []record.Tombstone{{ID: "Orders", Type: rec.Type, Nonces: []string{"buried", "former"}}, {ID: "Else", Type: rec.Type, Nonces: []string{"not mine"}}}
 	f := judged(t, r, rec)
-	var nonces, said []string
+	var nonces, status []string
 	for _, q := range r.finds {
 		nonces = append(nonces, q.Nonce)
 	}
@@ -214,10 +214,10 @@ func TestEveryNonceIsSearched(t *testing.T) {
 		t.Errorf("first query %+v", q)
 	}
 	for _, l := range f.Looks {
-		said = append(said, l.Call+": "+l.Result)
+		status = append(status, l.Call+": "+l.Result)
 	}
 	want := []string{"search: nothing found by one-time tag 5f0e…a1, tags, settings", "search: nothing found by one-time tag former", "search: nothing found by one-time tag buried"}
-	if d := cmp.Diff(want, said); d != "" {
+	if d := cmp.Diff(want, status); d != "" {
 		t.Errorf("what each search asked for: %s", d)
 	}
 }

@@ -23,22 +23,22 @@ const noEvidence = 5 * time.Minute
 // object is one candidate with what was found out about it.
 type object struct {
 	resource.Candidate
-	physical string
-	nonce    bool // carries the nonce of the current intent
-	former   bool // carries the nonce of an intent that was given up for a later one
-	known    bool // has the unique ID that the acknowledgement gave
-	named    bool // the service says that our create made it
-	doubted  bool // our create failed on it, and the only sign for us is that it is new
-	tagged   bool // carries our stack and resource tags
-	equal    bool // is equal to what was sent
-	unequal  []value.Path
-	rivals   []record.Record // other unfinished records that it is equal to as well
-	claim    *record.Record  // of another resource
-	strike   string
-	why      words.Fact
-	owner    string // for row b: the owner that the user must type
-	retired  *record.Record
-	fields   []diff.Field
+	physical   string
+	nonce      bool // carries the nonce of the current intent
+	former     bool // carries the nonce of an intent that was given up for a later one
+	known      bool // has the unique ID that the acknowledgement gave
+	named      bool // the service says that our create made it
+	doubted    bool // our create failed on it, and the only sign for us is that it is new
+	tagged     bool // carries our stack and resource tags
+	equal      bool // is equal to what was sent
+	unequal    []value.Path
+	rivals     []record.Record // other unfinished records that it is equal to as well
+	claim      *record.Record  // of another resource
+	ruledOutBy string
+	why        words.Fact
+	owner      string // for row b: the owner that the user must type
+	retired    *record.Record
+	fields     []diff.Field
 }
 
 // proven reports whether the object is of the current intent beyond doubt.
@@ -51,11 +51,11 @@ type inquiry struct {
 	intent    record.Intent    // zero when the record has none
 	objects   []*object        // candidates
 	namesakes []*object        // listed, not judged
-	left      []*object        // candidates without a strike
-	proven    []*object        // of left
-	tagged    []*object        // of left
+	remaining []*object        // candidates that are not ruled out
+	proven    []*object        // of remaining
+	tagged    []*object        // of remaining
 	equal     []*object        // untaggable ones that fit row 5, apart from their number and the window
-	doubted   []*object        // of left
+	doubted   []*object        // of remaining
 	found     []*object        // objects, including deferred ones, so that time alone never voids a decision (S17)
 	answer    *Request         // the service's status of the current create, or nil
 }
@@ -73,7 +73,7 @@ func inquire(e Evidence) *inquiry {
 		o := q.examine(c)
 		candidate := q.isCandidate(o)
 		if candidate {
-			q.strike(o)
+			q.ruleOut(o)
 			q.found = append(q.found, o)
 		}
 		//seed:awaited
@@ -90,10 +90,10 @@ func inquire(e Evidence) *inquiry {
 	slices.SortStableFunc(q.found, oldest)
 	slices.SortStableFunc(q.namesakes, oldest)
 	for _, o := range q.objects {
-		if o.strike != "" {
+		if o.ruledOutBy != "" {
 			continue
 		}
-		q.left = append(q.left, o)
+		q.remaining = append(q.remaining, o)
 		if o.proven() {
 			q.proven = append(q.proven, o)
 		}
@@ -182,14 +182,14 @@ func (q *inquiry) ask(o *object) {
 		if !r.made(o.Key) || q.atPreflight(o) {
 			continue
 		}
-		untold := !q.schema.Taggable() || o.Owner == nil
+		ownerUnknown := !q.schema.Taggable() || o.Owner == nil
 		switch {
 		case r != q.answer:
 			o.former = o.former || !q.schema.KeyByParams()
 		//seed:unique-name
 		case !q.schema.KeyByParams() || q.intent.Name != "":
-			o.named = q.schema.Identity != resource.Upsert || untold
-		case q.absentBefore() && untold && r.State == resource.RequestDone:
+			o.named = q.schema.Identity != resource.Upsert || ownerUnknown
+		case q.absentBefore() && ownerUnknown && r.State == resource.RequestDone:
 			o.named = q.schema.Identity != resource.Upsert || o.equal
 		default:
 			o.doubted = q.absentBefore() && r.State == resource.RequestFailed && !o.nonce
@@ -248,12 +248,12 @@ func (q *inquiry) atKey() bool {
 	return q.schema.Identity == resource.Named || q.schema.Identity == resource.Upsert
 }
 
-// strike rules an object out. It spares objects with our nonce, and adoptions, which are judged by identity.
-func (q *inquiry) strike(o *object) {
+// ruleOut excludes an object that cannot be ours. It spares objects with our nonce, and adoptions, which are judged by identity.
+func (q *inquiry) ruleOut(o *object) {
 	if o.proven() || o.former || q.Record.Status == record.Adopting || q.ownershipUnread(o) {
 		return
 	}
-	set := func(row string, why words.Fact) { o.strike, o.why = row, why }
+	set := func(row string, why words.Fact) { o.ruledOutBy, o.why = row, why }
 	switch older, by := q.older(o); {
 	case o.claim != nil:
 		set("a", words.OfOtherResource.With(o.physical, o.claim.ID, o.claim.Stack.Name))
@@ -443,7 +443,7 @@ func (q *inquiry) tokenAlive() bool { return q.serviceNow().Before(q.tokenEnds()
 // overwrite an existing object, or if one exists that should have our nonce and does not.
 func (q *inquiry) replayable() bool {
 	//seed:replay
-	return q.Again && q.tokenAlive() && !q.acknowledged() && (len(q.left) == 0 || q.schema.Identity != resource.Upsert && !slices.ContainsFunc(q.left, func(o *object) bool {
+	return q.Repeatable && q.tokenAlive() && !q.acknowledged() && (len(q.remaining) == 0 || q.schema.Identity != resource.Upsert && !slices.ContainsFunc(q.remaining, func(o *object) bool {
 		return q.schema.Taggable() && !q.ownershipUnread(o)
 	}))
 }
@@ -486,7 +486,7 @@ func (q *inquiry) facts() string {
 		}
 	}
 	for _, o := range q.found {
-		f := fact{Physical: o.physical, UniqueID: o.Identity.UniqueID, CreatedAt: o.Identity.CreatedAt.UTC(), Owner: o.Owner, Strike: o.strike,
+		f := fact{Physical: o.physical, UniqueID: o.Identity.UniqueID, CreatedAt: o.Identity.CreatedAt.UTC(), Owner: o.Owner, Strike: o.ruledOutBy,
 			Equal: o.equal, Fields: map[value.Path]string{}}
 		if o.claim != nil {
 			f.Claim = o.claim.Claim

@@ -25,10 +25,10 @@ var table = []row{
 	{"0", VerdictUnknown, (*inquiry).unread, (*inquiry).sayUnknown},
 	{"1", VerdictAdopting, func(q *inquiry) bool { return q.adopting() && q.there() }, (*inquiry).sayAdopting},
 	{"1b", VerdictChanged, (*inquiry).adopting, (*inquiry).sayChanged},
-	{"a", VerdictForeign, struck("a"), (*inquiry).sayForeign},
-	{"b", VerdictForeign, struck("b"), (*inquiry).sayForeign},
-	{"c", VerdictForeign, struck("c"), (*inquiry).sayForeign},
-	{"d", VerdictDeletion, struck("d"), (*inquiry).sayDeletion},
+	{"a", VerdictForeign, allRuledOut("a"), (*inquiry).sayForeign},
+	{"b", VerdictForeign, allRuledOut("b"), (*inquiry).sayForeign},
+	{"c", VerdictForeign, allRuledOut("c"), (*inquiry).sayForeign},
+	{"d", VerdictDeletion, allRuledOut("d"), (*inquiry).sayDeletion},
 	//seed:one-proven
 	{"2", VerdictOurs, func(q *inquiry) bool { return len(q.proven) == 1 }, (*inquiry).sayOurs},
 	{"3", VerdictAmbiguous, func(q *inquiry) bool { return len(q.proven) > 1 }, (*inquiry).sayCopied},
@@ -38,9 +38,9 @@ var table = []row{
 	{"5", VerdictPresumed, func(q *inquiry) bool { return q.window() <= 0 && len(q.equal) == 1 && len(q.equal[0].rivals) == 0 },
 		(*inquiry).sayPresumed},
 	{"6", VerdictAmbiguous, func(q *inquiry) bool { return q.window() <= 0 && len(q.equal) > 0 }, (*inquiry).sayAlike},
-	{"5w", VerdictNotVisible, func(q *inquiry) bool { return q.window() > 0 && len(q.equal) > 0 && len(q.equal) == len(q.left) }, (*inquiry).sayEarly},
+	{"5w", VerdictNotVisible, func(q *inquiry) bool { return q.window() > 0 && len(q.equal) > 0 && len(q.equal) == len(q.remaining) }, (*inquiry).sayEarly},
 	{"7w", VerdictNotVisible, (*inquiry).tagsLag, (*inquiry).sayTagsLag},
-	{"7", VerdictUnproven, func(q *inquiry) bool { return len(q.left) > 0 }, (*inquiry).sayUnproven},
+	{"7", VerdictUnproven, func(q *inquiry) bool { return len(q.remaining) > 0 }, (*inquiry).sayUnproven},
 	{"8", VerdictNotCreated, (*inquiry).allRefused, (*inquiry).sayRefused},
 	{"9", VerdictUnreadable, func(q *inquiry) bool { return q.answeredExists() != nil }, (*inquiry).sayUnreadable},
 	{"10", VerdictNotVisible, func(q *inquiry) bool { return q.window() > 0 }, (*inquiry).sayNotVisible},
@@ -96,18 +96,18 @@ func (q *inquiry) there() bool {
 	return false
 }
 
-// struck fits if all candidates are ruled out, the deciding one by this row. Assigned types fall through as absent.
-func struck(strike string) func(*inquiry) bool {
+// allRuledOut fits if all candidates are ruled out, the deciding one by this row. Assigned types fall through as absent.
+func allRuledOut(ruledOutBy string) func(*inquiry) bool {
 	return func(q *inquiry) bool {
-		return q.decidesByStrike() && len(q.left) == 0 && len(q.objects) > 0 && q.struckOne().strike == strike
+		return q.inTheWay() && len(q.remaining) == 0 && len(q.objects) > 0 && q.decidingObject().ruledOutBy == ruledOutBy
 	}
 }
 
-// decidesByStrike reports whether a ruled-out object still matters: it has our key, or the user named it.
-func (q *inquiry) decidesByStrike() bool { return q.atKey() || q.Entered != "" }
+// inTheWay reports whether a ruled-out object still matters: it has our key, or the user named it.
+func (q *inquiry) inTheWay() bool { return q.atKey() || q.Entered != "" }
 
-// struckOne returns the object that the user named, or else the first.
-func (q *inquiry) struckOne() *object {
+// decidingObject returns the object that the user named, or else the first.
+func (q *inquiry) decidingObject() *object {
 	for _, o := range q.objects {
 		if o.physical == q.Entered {
 			return o
@@ -120,8 +120,8 @@ func (q *inquiry) physical() string {
 	if q.Record.Physical != "" {
 		return q.Record.Physical
 	}
-	if len(q.left) == 1 {
-		return q.left[0].physical
+	if len(q.remaining) == 1 {
+		return q.remaining[0].physical
 	}
 	return cmp.Or(q.schema.Physical(q.intent.Key), q.intent.Name)
 }
@@ -166,22 +166,22 @@ func (q *inquiry) sayChanged(f *Finding) {
 }
 
 func (q *inquiry) sayForeign(f *Finding) {
-	o := q.struckOne()
+	o := q.decidingObject()
 	f.Physical = o.physical
 	f.explain(o.why)
-	if o.strike == "a" {
+	if o.ruledOutBy == "a" {
 		f.Offered = []Option{q.abandon(), lookAgain()}
 		return
 	}
 	typed := o.physical
-	if o.strike == "b" {
+	if o.ruledOutBy == "b" {
 		typed = o.owner
 	}
 	f.Offered = []Option{q.adopt(o, typed), q.abandon(), lookAgain()}
 }
 
 func (q *inquiry) sayDeletion(f *Finding) {
-	o := q.struckOne()
+	o := q.decidingObject()
 	f.Physical = o.physical
 	left := q.deletionWindow(o.retired)
 	switch {
@@ -269,15 +269,15 @@ func (q *inquiry) sayAlike(f *Finding) {
 }
 
 func (q *inquiry) sayUnproven(f *Finding) {
-	f.explain(q.doubt(q.left[0])...)
+	f.explain(q.doubt(q.remaining[0])...)
 	if q.acknowledged() && q.schema.Identity == resource.Upsert {
 		f.explain(words.Overwrote.With())
 	}
-	for _, o := range q.left {
+	for _, o := range q.remaining {
 		f.Offered = append(f.Offered, q.adopt(o, o.physical))
 	}
-	if len(q.left) == 1 {
-		f.Physical = q.left[0].physical
+	if len(q.remaining) == 1 {
+		f.Physical = q.remaining[0].physical
 	}
 	f.Offered = append(f.Offered, lookAgain(), q.abandon())
 }

@@ -184,7 +184,7 @@ var verdicts = map[string]claim{
 // tokens are the classes whose creates go out under one.
 var tokens = []string{"Token", "Ticket"}
 
-func lost(e *Evidence) { e.Again = false }
+func lost(e *Evidence) { e.Repeatable = false }
 
 func spent(e *Evidence) { e.Record.Intent.Attempts[len(e.Record.Intent.Attempts)-1].Spent = true }
 

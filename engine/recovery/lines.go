@@ -29,7 +29,7 @@ func views(objects []*object) []Candidate {
 		}
 		obs := o.Observation
 		out = append(out, Candidate{N: i + 1, Physical: o.physical, Identity: o.Identity, CreatedAt: o.CreatedAt, Owner: o.Owner,
-			Strike: o.strike, StrikeWhy: o.why.String(), How: how, Fields: o.fields, Observation: &obs})
+			Strike: o.ruledOutBy, StrikeWhy: o.why.String(), How: how, Fields: o.fields, Observation: &obs})
 	}
 	return out
 }

@@ -143,7 +143,7 @@ func (f *finder) orphan(r *record.Record, all []record.Record) (Orphan, bool) {
 	return o, true
 }
 
-func gaveUp(t *record.Tombstone) string {
+func whyDropped(t *record.Tombstone) string {
 	why := words.Facts{words.OrphanDropped.With(cmp.Or(t.Who, "somebody"), words.WhyDropped(t.Why))}
 	if t.Note != "" && t.Why != record.WhyRetained { // that note only repeats the reason
 		why = append(why, words.OrphanNote.With(t.Note))
@@ -154,5 +154,5 @@ func gaveUp(t *record.Tombstone) string {
 // OrphanOf returns a tombstone as an orphan.
 func OrphanOf(t *record.Tombstone) Orphan {
 	return Orphan{Stack: t.Stack, ID: t.ID, Type: t.Type, Gen: t.Gen, Status: "tombstone", Kind: OrphanTombstone, Tombstone: t,
-		Why: gaveUp(t), Since: t.At}
+		Why: whyDropped(t), Since: t.At}
 }

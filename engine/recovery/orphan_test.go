@@ -75,10 +75,10 @@ func TestWhatIsAnOrphan(t *testing.T) {
 
 // While its replacement was not made, or was given up, the earlier generation is the live one, and nobody is offered to delete it.
 func TestWhatWasNotReplacedIsNoOrphan(t *testing.T) {
-	gaveUp := []record.Tombstone{{Stack: stack, ID: "Table", Type: "T", Gen: 2, At: t0}}
+	whyDropped := []record.Tombstone{{Stack: stack, ID: "Table", Type: "T", Gen: 2, At: t0}}
 	for why, v := range map[string]memoryView{
 		"the new one was refused or is uncertain": {records: []record.Record{of("Table", 1, record.Retired), of("Table", 2, record.Creating)}},
-		"the new one was given up":                {records: []record.Record{of("Table", 1, record.Retired)}, tombstones: gaveUp},
+		"the new one was given up":                {records: []record.Record{of("Table", 1, record.Retired)}, tombstones: whyDropped},
 	} {
 		list, err := Orphans(orphanView{memoryView: v}, stack, nil, func(record.Owner) resource.Tri { return resource.No })
 		if err != nil {

@@ -42,7 +42,7 @@ func drawn(t *rapid.T, tb testing.TB) Evidence {
 		{"wrong place", func(e *Evidence) { e.Wrong = "elsewhere" }},
 		{"entered", func(e *Evidence) { e.Entered = e.Schema.Physical(resource.Key{"Id": "X1", "Name": "orders"}) }},
 		{"running", says(resource.RequestRunning, nil)}, {"failed", says(resource.RequestFailed, nil)}, {"half made", says(resource.RequestFailed, theObject)},
-		{"done", says(resource.RequestDone, theObject)}, {"lost for good", func(e *Evidence) { e.Again = false }},
+		{"done", says(resource.RequestDone, theObject)}, {"lost for good", func(e *Evidence) { e.Repeatable = false }},
 		{"early", at(t0.Add(time.Second))},
 		{"adopting", adopting("X1")}, // last: it drops the intent
 	} {
@@ -79,27 +79,27 @@ func TestWhateverTheEvidence(t *testing.T) {
 		if f.Auto && auto[f.Row] != f.Default { // S19
 			rt.Fatalf("row %s carries out %q by itself", f.Row, f.Default)
 		}
-		struckOne := map[string]string{}
+		decidingObject := map[string]string{}
 		for _, c := range f.Candidates {
-			struckOne[c.Physical] = c.Strike
+			decidingObject[c.Physical] = c.Strike
 			if c.Strike != "" && c.Owner[resource.TagNonce] == nonce && e.Record.Intent != nil {
 				rt.Fatalf("%s carries our nonce and is struck (%s)", c.Physical, c.Strike)
 			}
 		}
 		for _, o := range f.Offered {
-			strike := struckOne[o.Physical]
+			ruledOutBy := decidingObject[o.Physical]
 			switch o.Choice {
 			case record.Adopt:
-				if strike == "a" || o.Typed == "" {
-					rt.Fatalf("adopt of %s: strike %q, typed %q", o.Physical, strike, o.Typed)
+				if ruledOutBy == "a" || o.Typed == "" {
+					rt.Fatalf("adopt of %s: strike %q, typed %q", o.Physical, ruledOutBy, o.Typed)
 				}
 			case record.Reclaim, record.Replace:
-				if strike != "" {
-					rt.Fatalf("%s of %s, struck %s", o.Choice, o.Physical, strike)
+				if ruledOutBy != "" {
+					rt.Fatalf("%s of %s, struck %s", o.Choice, o.Physical, ruledOutBy)
 				}
 			case record.DeleteIt:
-				if strike != "" && strike != "d" {
-					rt.Fatalf("delete of %s, struck %s", o.Physical, strike)
+				if ruledOutBy != "" && ruledOutBy != "d" {
+					rt.Fatalf("delete of %s, struck %s", o.Physical, ruledOutBy)
 				}
 			case record.Retry:
 				if slices.ContainsFunc(f.Candidates, func(c Candidate) bool {

@@ -146,7 +146,7 @@ func (s Sighting) settle(e *Evidence, proven, others []*resource.Candidate) Sigh
 	case len(others) > 0:
 		s.State, s.Physical = SightAnother, e.Schema.Physical(others[0].Key)
 		s.Summary = words.NameTaken.With(s.Physical).String()
-	case !askable(e):
+	case !searchable(e):
 		s.Summary = words.OrphanUnsearchable.With().String()
 	case e.Now.Before(visible):
 		s.State, s.Until = SightEarly, visible
@@ -183,8 +183,8 @@ func isSought(e *Evidence, c *resource.Candidate) bool {
 	return equal
 }
 
-// askable reports whether there is a key or nonce to search by.
-func askable(e *Evidence) bool {
+// searchable reports whether there is a key or nonce to search by.
+func searchable(e *Evidence) bool {
 	complete := e.Schema.Complete(e.Record.Key)
 	return complete || e.Schema.Taggable() && !e.Schema.KeyByParams() && len(e.Record.Nonces()) > 0
 }

@@ -11,7 +11,7 @@ import (
 func (q *inquiry) tagsLag() bool {
 	tagged := func(o *object) bool { return !q.schema.Untagged(&o.Observation) }
 	//seed:late-tags
-	return q.window() > 0 && len(q.left) > 0 && !slices.ContainsFunc(q.left, tagged) &&
+	return q.window() > 0 && len(q.remaining) > 0 && !slices.ContainsFunc(q.remaining, tagged) &&
 		slices.ContainsFunc(q.intent.Attempts, func(a record.Attempt) bool { return a.Outcome != record.Refused && a.Outcome != record.Exists })
 }
 

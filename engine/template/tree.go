@@ -230,6 +230,6 @@ func (p *parser) object(n *node) {
 }
 
 // duplicate notes a key that appears twice. As in CloudFormation, the last one counts.
-func (p *parser) duplicate(again, first *node) {
-	p.notices = append(p.notices, Notice{Fact: words.KeyTwice.With(quote(again.key), again.keyLine, first.keyLine), Line: int(again.keyLine), Col: int(again.keyCol)})
+func (p *parser) duplicate(second, first *node) {
+	p.notices = append(p.notices, Notice{Fact: words.KeyTwice.With(quote(second.key), second.keyLine, first.keyLine), Line: int(second.keyLine), Col: int(second.keyCol)})
 }

@@ -27,7 +27,7 @@ func TestAPlanAsMarkdownSaysWhatIsLostFirst(t *testing.T) {
 	at := 0
 	for _, want := range []string{"**1 loses data**", "**1 blocked**", "**1 replace**", "**1 delete**", "1 unchanged", "1 unverified",
 		"#### LOSES DATA (1)", "log events lost", "<code>--allow-delete Gone --allow-data-loss Gone</code>",
-		"#### DELETES OR REPLACES (1)", "Name</code>", "<code>swap-1 is deleted first</code>", "<code>--allow-replace Swap=delete-first</code>",
+		"#### DELETES OR REPLACES (1)", "name</code>", "<code>swap-1 is deleted first</code>", "<code>--allow-replace Swap=delete-first</code>",
 		"#### BLOCKED (1)", "Stuck=s-1", "#### UNVERIFIED (1)", "<code>Secret</code>: <code>write-only</code>",
 		"<details><summary>2 ordinary changes</summary>", "Made", "<code>1</code> → <code>2</code>", "</details>",
 		"next: <code>reclaim deploy --plan ci.plan</code>", "<code>abababababab</code>"} {

@@ -152,7 +152,7 @@ func (l *life) recover(ctx context.Context) error {
 
 // deploy deploys until nothing is left to do. What a plan could only wait for is done by the next run.
 func (l *life) deploy(ctx context.Context) error {
-	return l.again(ctx, l.with("deploy", l.consent()...))
+	return l.repeat(ctx, l.with("deploy", l.consent()...))
 }
 
 func (l *life) unchanged(ctx context.Context) error {
@@ -177,11 +177,11 @@ func (l *life) destroy(ctx context.Context) error {
 			}
 		}
 	}
-	return l.again(ctx, args)
+	return l.repeat(ctx, args)
 }
 
-// again repeats a command until it has nothing left to do.
-func (l *life) again(ctx context.Context, args []string) error {
+// repeat repeats a command until it has nothing left to do.
+func (l *life) repeat(ctx context.Context, args []string) error {
 	for n := 1; ; n++ {
 		a, err := l.reclaim(ctx, args...)
 		if err != nil || a.Exit == 0 {

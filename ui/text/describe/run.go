@@ -27,7 +27,9 @@ var phases = map[string]Text{
 // Phase says what a run is doing with a resource.
 func Phase(p event.Phase, now time.Time) Text {
 	t := cmp.Or(phases[p.Phase], Text{Row: p.Phase})
-	t.Full = joined(" ", t.Full, p.Detail)
+	if p.Phase != "confirm" { // its detail says the same
+		t.Full = joined(" ", t.Full, p.Detail)
+	}
 	if left := p.Until.Sub(now).Round(time.Second); p.Phase == "wait" && left > 0 {
 		t.Row = fmt.Sprintf("waits %d:%02d", int(left.Minutes()), int(left.Seconds())%60)
 	}
