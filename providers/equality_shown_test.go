@@ -26,14 +26,14 @@ func TestWhatSomebodyElseSetIsShown(t *testing.T) {
 		"a throttle of one route":             {stage, `{}`, `{"RouteSettings":{"GET /a":{"ThrottlingBurstLimit":0}}}`, "RouteSettings", "GET /a: ThrottlingBurstLimit"},
 		"settings as the service has them":    {stage, `{}`, `{"DefaultRouteSettings":{"DetailedMetricsEnabled":false},"RouteSettings":{}}`, "", ""},
 		"a function that somebody stopped":    {fn, `{}`, `{"ReservedConcurrentExecutions":0}`, "ReservedConcurrentExecutions", "somebody set it"},
-		"a function with more memory":         {fn, `{}`, `{"MemorySize":256}`, "MemorySize", "service's default 128"},
-		"a function with another timeout":     {fn, `{}`, `{"Timeout":60}`, "Timeout", "service's default 3"},
-		"a function with more disk":           {fn, `{}`, `{"EphemeralStorage":{"Size":1024}}`, "EphemeralStorage", "service's default"},
+		"a function with more memory":         {fn, `{}`, `{"MemorySize":256}`, "MemorySize", "the default 128"},
+		"a function with another timeout":     {fn, `{}`, `{"Timeout":60}`, "Timeout", "the default 3"},
+		"a function with more disk":           {fn, `{}`, `{"EphemeralStorage":{"Size":1024}}`, "EphemeralStorage", "the default"},
 		"a function as the service makes it":  {fn, `{}`, `{"MemorySize":128,"Timeout":3,"EphemeralStorage":{"Size":512},"TracingConfig":{"Mode":"PassThrough"}}`, "", ""},
-		"a role that somebody put a bound on": {"AWS::IAM::Role", `{}`, `{"PermissionsBoundary":"arn:aws:iam::111122223333:policy/b"}`, "PermissionsBoundary", "service's default"},
-		"a rule that somebody switched off":   {"AWS::Events::Rule", `{}`, `{"State":"DISABLED"}`, "State", "service's default"},
-		"a class that nobody asked for":       {"AWS::Logs::LogGroup", `{}`, `{"LogGroupClass":"INFREQUENT_ACCESS"}`, "LogGroupClass", "service's default"},
-		"an integration by way of a link":     {"AWS::ApiGatewayV2::Integration", `{}`, `{"ConnectionType":"VPC_LINK"}`, "ConnectionType", "service's default"},
+		"a role that somebody put a bound on": {"AWS::IAM::Role", `{}`, `{"PermissionsBoundary":"arn:aws:iam::111122223333:policy/b"}`, "PermissionsBoundary", "the default"},
+		"a rule that somebody switched off":   {"AWS::Events::Rule", `{}`, `{"State":"DISABLED"}`, "State", "the default"},
+		"a class that nobody asked for":       {"AWS::Logs::LogGroup", `{}`, `{"LogGroupClass":"INFREQUENT_ACCESS"}`, "LogGroupClass", "the default"},
+		"an integration by way of a link":     {"AWS::ApiGatewayV2::Integration", `{}`, `{"ConnectionType":"VPC_LINK"}`, "ConnectionType", "the default"},
 	} {
 		t.Run(why, func(t *testing.T) {
 			var shown []diff.Field

@@ -249,38 +249,11 @@ var commonFailures = map[string]map[string]failure{
 		"throttled": {Code: "Throttling", Status: 400, Message: "Rate exceeded"},
 		"internal":  {Code: "InternalFailure", Status: 500, Message: "The request processing has failed because of an unknown error, exception or failure."},
 	},
-	"events": {
-		"missing":   {Code: "MissingAuthenticationTokenException", Status: 400, Message: "Missing Authentication Token"},
-		"unsigned":  {Code: "IncompleteSignatureException", Status: 400, Message: "The request signature does not conform to AWS standards."},
-		"expired":   {Code: "ExpiredTokenException", Status: 400, Message: "The security token included in the request is expired"},
-		"denied":    {Code: "AccessDeniedException", Status: 400},
-		"throttled": {Code: "ThrottlingException", Status: 400, Message: "Rate exceeded"},
-		"internal":  {Code: "InternalException", Status: 500, Message: "This exception occurs due to unexpected causes."},
-	},
-	"json": {
-		"missing":   {Code: "MissingAuthenticationTokenException", Status: 400, Message: "Missing Authentication Token"},
-		"unsigned":  {Code: "IncompleteSignatureException", Status: 400, Message: "The request signature does not conform to AWS standards."},
-		"expired":   {Code: "ExpiredTokenException", Status: 400, Message: "The security token included in the request is expired"},
-		"denied":    {Code: "AccessDeniedException", Status: 400},
-		"throttled": {Code: "ThrottlingException", Status: 400, Message: "Rate exceeded"},
-		"internal":  {Code: "InternalFailure", Status: 500, Message: "Internal failure."},
-	},
-	"logs": {
-		"missing":   {Code: "MissingAuthenticationTokenException", Status: 400, Message: "Missing Authentication Token"},
-		"unsigned":  {Code: "IncompleteSignatureException", Status: 400, Message: "The request signature does not conform to AWS standards."},
-		"expired":   {Code: "ExpiredTokenException", Status: 400, Message: "The security token included in the request is expired"},
-		"denied":    {Code: "AccessDeniedException", Status: 400},
-		"throttled": {Code: "ThrottlingException", Status: 400, Message: "Rate exceeded"},
-		"internal":  {Code: "InternalFailure", Status: 500, Message: "Internal failure."},
-	},
-	"apigateway": {
-		"missing":   {Code: "MissingAuthenticationTokenException", Status: 403, Message: "Missing Authentication Token"},
-		"unsigned":  {Code: "IncompleteSignatureException", Status: 403, Message: "The request signature does not conform to AWS standards."},
-		"expired":   {Code: "ExpiredTokenException", Status: 403, Message: "The security token included in the request is expired"},
-		"denied":    {Code: "AccessDeniedException", Status: 403},
-		"throttled": {Code: "TooManyRequestsException", Status: 429, Message: "Too Many Requests"},
-		"internal":  {Code: "InternalServerErrorException", Status: 500, Message: "Internal server error"},
-	},
+	"json":       jsonFailures(400, "InternalFailure", "Internal failure."),
+	"logs":       jsonFailures(400, "InternalFailure", "Internal failure."),
+	"events":     jsonFailures(400, "InternalException", "This exception occurs due to unexpected causes."),
+	"apigateway": restFailures("Too Many Requests", "InternalServerErrorException", "Internal server error"),
+	"lambda":     restFailures("Rate exceeded", "ServiceException", "Service encountered an internal error."),
 	"dynamodb": {
 		"missing":   {Code: "MissingAuthenticationTokenException", Status: 400, Message: "Request must contain either a valid (registered) AWS access key ID or X.509 certificate."},
 		"unsigned":  {Code: "IncompleteSignatureException", Status: 400, Message: "The request signature does not conform to AWS standards."},
@@ -297,14 +270,23 @@ var commonFailures = map[string]map[string]failure{
 		"throttled": {Code: "SlowDown", Status: 503, Message: "Please reduce your request rate."},
 		"internal":  {Code: "InternalError", Status: 500, Message: "We encountered an internal error. Please try again."},
 	},
-	"lambda": {
-		"missing":   {Code: "MissingAuthenticationTokenException", Status: 403, Message: "Missing Authentication Token"},
-		"unsigned":  {Code: "IncompleteSignatureException", Status: 403, Message: "The request signature does not conform to AWS standards."},
-		"expired":   {Code: "ExpiredTokenException", Status: 403, Message: "The security token included in the request is expired"},
-		"denied":    {Code: "AccessDeniedException", Status: 403},
-		"throttled": {Code: "TooManyRequestsException", Status: 429, Message: "Rate exceeded"},
-		"internal":  {Code: "ServiceException", Status: 500, Message: "Service encountered an internal error."},
-	},
+}
+
+func jsonFailures(status int, internalCode, internalMessage string) map[string]failure {
+	return map[string]failure{
+		"missing":   {Code: "MissingAuthenticationTokenException", Status: status, Message: "Missing Authentication Token"},
+		"unsigned":  {Code: "IncompleteSignatureException", Status: status, Message: "The request signature does not conform to AWS standards."},
+		"expired":   {Code: "ExpiredTokenException", Status: status, Message: "The security token included in the request is expired"},
+		"denied":    {Code: "AccessDeniedException", Status: status},
+		"throttled": {Code: "ThrottlingException", Status: 400, Message: "Rate exceeded"},
+		"internal":  {Code: internalCode, Status: 500, Message: internalMessage},
+	}
+}
+
+func restFailures(throttled, internalCode, internalMessage string) map[string]failure {
+	all := jsonFailures(403, internalCode, internalMessage)
+	all["throttled"] = failure{Code: "TooManyRequestsException", Status: 429, Message: throttled}
+	return all
 }
 
 func common(service, kind string) *failure {

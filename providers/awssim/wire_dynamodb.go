@@ -20,16 +20,7 @@ const (
 )
 
 func (dynamoWire) decode(r *http.Request, body []byte) (operation, map[string]any, *failure) {
-	name, ok := strings.CutPrefix(r.Header.Get("X-Amz-Target"), dynamoTarget)
-	op, known := operations["dynamodb"][name]
-	if !ok || !known || r.Method != http.MethodPost {
-		return operation{}, nil, &failure{Code: "UnknownOperationException", Status: http.StatusBadRequest}
-	}
-	params, err := decodeObject(body)
-	if err != nil {
-		return op, nil, fail("SerializationException", http.StatusBadRequest, "The request body is not a JSON object.")
-	}
-	return op, params, nil
+	return jsonWire{service: "dynamodb", prefix: dynamoTarget}.decode(r, body)
 }
 
 func (dynamoWire) encode(_ operation, out any, requestID string) answer {

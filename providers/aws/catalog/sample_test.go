@@ -1,12 +1,8 @@
 package catalog_test
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/json"
 	"fmt"
-	"os/exec"
-	"path/filepath"
 	"testing"
 	"time"
 
@@ -15,7 +11,6 @@ import (
 	"reclaim/providers"
 	"reclaim/providers/aws/catalog"
 	"reclaim/providers/aws/native"
-	"reclaim/providers/awssim"
 	"reclaim/providers/providertest"
 )
 
@@ -86,25 +81,7 @@ func runFull(t *testing.T, b *providertest.Backend, typ string, cases ...provide
 	}
 	setUp := len(b.Sim.Log())
 	providertest.Run(t, cases...)
-	t.Run("every request fits the API", func(t *testing.T) { checkRequests(t, b.Sim.Log()[setUp:]) })
-}
-
-func checkRequests(t *testing.T, log []awssim.Request) {
-	ministack, _ := exec.LookPath("ministack") // it brings a botocore that is as new as our facts
-	ministack, _ = filepath.EvalSymlinks(ministack)
-	python := filepath.Dir(ministack) + "/python3"
-	if exec.Command(python, "-c", "import botocore").Run() != nil {
-		t.Skip("skipped: needs ministack in a virtual environment, for its botocore")
-	}
-	text, err := json.Marshal(log)
-	if err != nil {
-		t.Fatal(err)
-	}
-	cmd := exec.Command(python, "testdata/check_requests.py")
-	cmd.Stdin = bytes.NewReader(text)
-	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Errorf("%v\n%s", err, out)
-	}
+	providertest.CheckRequests(t, b.Sim.Log()[setUp:])
 }
 
 // parent creates an object of any type, and returns its key.

@@ -14,7 +14,7 @@ import (
 // check requires capacity where it is provisioned, and definitions for exactly the attributes in keys.
 func check(m value.Map) []resource.Problem {
 	problems := checkAttributes(m)
-	if mode := m[billing]; mode.Kind() == value.Unknown || wire.Name(mode) == onDemand {
+	if mode := m[billing]; mode.HasUnknown() || mode.HasHash() || wire.Name(mode) == onDemand {
 		return problems
 	}
 	const hint = "Add it, or BillingMode: " + onDemand
@@ -31,7 +31,7 @@ func check(m value.Map) []resource.Problem {
 }
 
 func checkAttributes(m value.Map) (problems []resource.Problem) {
-	if value.ListOf(m[attributes], m["KeySchema"], m[indexes], m[localIndexes]).HasUnknown() {
+	if all := value.ListOf(m[attributes], m["KeySchema"], m[indexes], m[localIndexes]); all.HasUnknown() || all.HasHash() {
 		return nil
 	}
 	used, defined := keyAttributes(m, m[indexes].Items()), wire.Index(m[attributes], "AttributeName")

@@ -254,6 +254,7 @@ func TestTable(t *testing.T) {
 	t.Run("awssim", func(t *testing.T) {
 		b := providertest.Sim(t)
 		providertest.Run(t, onDemandCase(b), provisionedCase(b), plainCase(b))
+		providertest.CheckRequests(t, b.Sim.Log())
 	})
 	t.Run("moto", func(t *testing.T) {
 		b := providertest.Moto(t)

@@ -100,7 +100,7 @@ func (l layout) additions() (steps []native.Step) {
 			attributes:   value.Of(slices.DeleteFunc(slices.Clone(l.Desired[attributes].Items()), unused)),
 			indexUpdates: value.ListOf(wire.Object("Create", bareIndex(index.Fields()))),
 		}
-		detail := "make index " + shown(l.Change, indexes, indexName(index))
+		detail := "add index " + shown(l.Change, indexes, indexName(index))
 		steps = append(steps, native.Step{Detail: detail, Params: []string{indexes, attributes}, Members: members})
 	}
 	return steps

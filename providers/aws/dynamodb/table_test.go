@@ -171,7 +171,7 @@ func TestIndexesChangeOneAtATime(t *testing.T) {
 	desired := plain(value.Map{"AttributeDefinitions": attrs("pk", "b", "c", "d"), "GlobalSecondaryIndexes": value.ListOf(
 		local("by-c", keys("c"), "ALL"), local("by-d", keys("d", "b"), "KEYS_ONLY"))})
 	got := s.sync(t, "orders", desired, "AttributeDefinitions", "GlobalSecondaryIndexes")
-	want := []string{"UpdateTable: remove index by-a", "UpdateTable: remove index by-b", "UpdateTable: make index by-c", "UpdateTable: make index by-d"}
+	want := []string{"UpdateTable: remove index by-a", "UpdateTable: remove index by-b", "UpdateTable: add index by-c", "UpdateTable: add index by-d"}
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("calls (-want +got):\n%s", d)
 	}
@@ -202,7 +202,7 @@ func TestWhatCannotBeChangedInPlaceIsRefusedWithAWayOut(t *testing.T) {
 		"provisioned capacity without any":         {value.Map{"BillingMode": value.Value{}}, []string{"BillingMode"}, "needs ProvisionedThroughput"},
 		"units of an on-demand table":              {value.Map{"ProvisionedThroughput": capacity(1, 1)}, []string{"ProvisionedThroughput"}, "take it out"},
 		"time to live without an attribute":        {value.Map{"TimeToLiveSpecification": value.Of(map[string]any{"Enabled": true})}, []string{"TimeToLiveSpecification"}, "AttributeName"},
-		"a value that nobody has at hand any more": {value.Map{"TableClass": value.Wait("Other.Class")}, []string{"TableClass"}, "not at hand"},
+		"a value that nobody has at hand any more": {value.Map{"TableClass": value.Wait("Other.Class")}, []string{"TableClass"}, "not available"},
 	} {
 		t.Run(why, func(t *testing.T) {
 			s := start(t)

@@ -132,6 +132,7 @@ func TestRule(t *testing.T) {
 		b := providertest.Sim(t)
 		furnish(t, b.Sim)
 		providertest.Run(t, ruleCase(t, b), busCase(t, b))
+		providertest.CheckRequests(t, b.Sim.Log())
 	})
 	t.Run("moto", func(t *testing.T) {
 		b := providertest.Moto(t)

@@ -29,7 +29,7 @@ func Schemas() []*resource.Schema { return []*resource.Schema{newRule(nil).Schem
 func ruleSchema() *resource.Schema {
 	return &resource.Schema{
 		Type: RuleType,
-		Doc: "An EventBridge rule: which events, or which schedule, call which targets. Ref gives the name, or bus|name on a custom bus. " +
+		Doc: "An EventBridge rule that calls targets on events or a schedule. Ref gives the name, or bus|name on a custom bus. " +
 			"A rule on a bus of another account belongs to that account and is refused.",
 		Identity:  resource.Upsert,
 		Space:     resource.PerRegion,
@@ -52,9 +52,9 @@ func check(m value.Map) []resource.Problem {
 	scheduled, bus := !wire.Empty(m["ScheduleExpression"]), wire.Name(m["EventBusName"])
 	switch {
 	case wire.Empty(m["EventPattern"]) && !scheduled:
-		return []resource.Problem{{Text: "a rule has an EventPattern, a ScheduleExpression, or both", Hint: "Add one of them"}}
+		return []resource.Problem{{Text: "a rule needs an EventPattern, a ScheduleExpression, or both", Hint: "Add one of them"}}
 	case scheduled && bus != "" && bus != defaultBus && !strings.HasSuffix(bus, ":event-bus/"+defaultBus):
-		return []resource.Problem{{Param: "ScheduleExpression", Text: "only rules on the default bus have a schedule", Hint: "Take EventBusName out"}}
+		return []resource.Problem{{Param: "ScheduleExpression", Text: "only rules on the default bus can have a schedule", Hint: "Remove EventBusName"}}
 	}
 	if schedule := m.Text("ScheduleExpression"); schedule != "" {
 		if why := scheduleProblem(schedule); why != "" {

@@ -68,7 +68,7 @@ func checkCode(m value.Map) []resource.Problem {
 	var out []resource.Problem
 	for _, name := range []string{"Runtime", "Handler"} {
 		if !wire.Set(m[name]) {
-			out = append(out, resource.Problem{Text: fmt.Sprintf("a function whose code is an archive has a %s", name), Hint: "Add " + name})
+			out = append(out, resource.Problem{Text: fmt.Sprintf("a function with an archive needs a %s", name), Hint: "Add " + name})
 		}
 	}
 	return out
@@ -91,9 +91,9 @@ func sourceProblem(code value.Value) string {
 	case set[0] == "S3Bucket" && !wire.Set(code.Get("S3Key")):
 		return "Code sets S3Bucket and no S3Key; add the key of the archive"
 	case set[0] == "ZipFile" && isPath(code.Get("ZipFile").Reveal()):
-		return "ZipFile is the text of the source, and this is the path of an archive; write LocalPath instead"
+		return "ZipFile takes source code, not the path of an archive; use LocalPath instead"
 	case wire.Set(code.Get("Sha256")) && set[0] != "LocalPath":
-		return "Code sets Sha256, which only goes with LocalPath; take it out"
+		return "Code sets Sha256, which only goes with LocalPath; remove it"
 	}
 	return ""
 }

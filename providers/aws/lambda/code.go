@@ -76,12 +76,12 @@ func local(op string, code value.Value) ([]byte, error) {
 	case err != nil:
 		return nil, native.Rejected(op, fmt.Sprintf("the archive at %s: %v", shown, cause(err)))
 	case len(content) > maxArchive:
-		return nil, native.Rejected(op, fmt.Sprintf("the archive at %s has more than 50 MB, the most that can be sent; put it into S3", shown))
+		return nil, native.Rejected(op, fmt.Sprintf("the archive at %s is over the upload limit of 50 MB; put it in S3", shown))
 	case want != "" && !isHash(want):
 		return nil, native.Rejected(op, "Code.Sha256 must be a SHA-256 in standard base64 (44 characters), not hex or another encoding; "+
 			"compute it with: openssl dgst -sha256 -binary FILE | base64")
 	case want != "" && want != hash(content):
-		return nil, native.Rejected(op, fmt.Sprintf("the archive at %s is not the one that Code.Sha256 names; something else wrote it", shown))
+		return nil, native.Rejected(op, fmt.Sprintf("the archive at %s does not match Code.Sha256; something else wrote it", shown))
 	}
 	return content, nil
 }

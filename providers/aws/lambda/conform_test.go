@@ -216,6 +216,7 @@ func TestFunction(t *testing.T) {
 		b := providertest.Sim(t)
 		first, second := role(t, b, "ledger-worker"), role(t, b, "ledger-auditor")
 		providertest.Run(t, inlineCase(b, first, second), localCase(t, b, first), storedCase(b, first), imageCase(b, first))
+		providertest.CheckRequests(t, b.Sim.Log())
 	})
 	t.Run("moto", func(t *testing.T) {
 		b := providertest.Moto(t)

@@ -75,6 +75,7 @@ func TestPermission(t *testing.T) {
 		b := providertest.Sim(t)
 		plainFunction(t, b, role(t, b, "ledger-worker"), "ledger")
 		providertest.Run(t, gatewayCase(b), organisationCase(b), urlCase(b))
+		providertest.CheckRequests(t, b.Sim.Log())
 	})
 	t.Run("moto", func(t *testing.T) {
 		b := providertest.Moto(t)

@@ -19,7 +19,7 @@ const noManagedInstances = "a capacity provider needs published versions, which 
 func functionSchema() *resource.Schema {
 	return &resource.Schema{
 		Type:     FunctionType,
-		Doc:      "A Lambda function: its code, how it runs, and as which role.",
+		Doc:      "A Lambda function with its code, settings and role.",
 		Identity: resource.Named,
 		Space:    resource.PerRegion,
 		Check:    checkFunction,

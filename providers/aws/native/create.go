@@ -56,7 +56,7 @@ func (p *Provider) Create(ctx context.Context, c resource.Create) (resource.Crea
 	}
 	another := c.Key[p.id()] != "" && !p.sameID(made.Key, c.Key)
 	if made.Key[p.id()] == "" || !p.SilentCreate && !p.Keyless && (p.lacks(got) || another) {
-		return resource.Created{}, session.Unacknowledged(op.Name, reply, "it succeeded, but did not say what it made")
+		return resource.Created{}, session.Unacknowledged(op.Name, reply, "it succeeded, but did not say what it created")
 	}
 	for _, o := range s.Outputs {
 		if v := got[o.Name]; wire.Set(v) {

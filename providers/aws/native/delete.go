@@ -14,10 +14,10 @@ import (
 func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
 	op, s := p.Type.Delete, p.Type.Schema
 	if s.Undeletable {
-		return Rejected("delete", "the service cannot delete it by itself")
+		return Rejected("delete", "it can only be deleted with its parent")
 	}
 	if s.DataBearing && !d.Consent {
-		return Rejected(op.Name, "it deletes "+s.Data+", and nobody consented to that; allow it by name")
+		return Rejected(op.Name, "it deletes "+s.Data+"; approve that with --allow-data-loss")
 	}
 	at, err := p.address(ctx, d.Key)
 	if err != nil {

@@ -120,7 +120,7 @@ func (t *Type) pages(ctx context.Context, op Op, in value.Map, visit func(value.
 			return nil, err
 		}
 		if needed := cmp.Or(op.In, op.Items); needed != "" && !wire.Set(answer[needed]) {
-			return nil, session.Invalid(op.Name, "the answer holds no "+needed)
+			return nil, session.Invalid(op.Name, "the response has no "+needed)
 		}
 		if done, err := visit(answer, reply); done || err != nil {
 			return nil, err
@@ -142,7 +142,7 @@ func (t *Type) one(ctx context.Context, op Op, at value.Map) (object value.Map, 
 		return found, nil
 	})
 	if err == nil && !found {
-		err = &resource.Error{Kind: resource.NotFound, Op: op.Name, Executed: resource.No, ServedAt: last.ServedAt, Err: errors.New("the answer does not list it")}
+		err = &resource.Error{Kind: resource.NotFound, Op: op.Name, Executed: resource.No, ServedAt: last.ServedAt, Err: errors.New("the response does not list it")}
 	}
 	return object, last, err
 }

@@ -45,7 +45,7 @@ func (p *Provider) head(ctx context.Context, key resource.Key, at value.Map) (*r
 	}
 	o, err := p.observe(answer, key, reply.ServedAt, op.Name)
 	if err == nil && !p.sameID(o.Key, key) {
-		err = session.Invalid(op.Name, "the answer is not the object that was asked for")
+		err = session.Invalid(op.Name, "the response is not the object that was asked for")
 	}
 	return o, answer, err
 }
@@ -75,7 +75,7 @@ func (t *Type) observe(answer value.Map, parent resource.Key, served time.Time, 
 		got[name] = t.decode(name, t.Schema.Param(name), value.Of(o.Key[name]))
 	}
 	if o.Key[t.id()] == "" || t.lacks(got) {
-		return nil, session.Invalid(source, "the answer does not say which object it is about")
+		return nil, session.Invalid(source, "the response does not say which object it is about")
 	}
 	for name, v := range got {
 		if t.Schema.HasOutput(name) {

@@ -154,7 +154,7 @@ func (p *spread) put(ctx context.Context, at Place, params value.Map) (session.R
 	}
 	text, err := wire.Document(params[p.Document])
 	if err != nil {
-		return session.Reply{}, Rejected(op, p.Document+" is no JSON document")
+		return session.Reply{}, Rejected(op, p.Document+" is not a JSON document")
 	}
 	reply, err := p.Put(ctx, at, text)
 	if resource.Is(err, resource.NotFound) {

@@ -44,7 +44,7 @@ func (p *provider) zoneID(ctx context.Context, zone string) (string, error) {
 		return ids[0], nil
 	case 0:
 	default:
-		kind, why = resource.Rejected, "there are several hosted zones "+zone+"; name the one with HostedZoneId"
+		kind, why = resource.Rejected, "there are several hosted zones "+zone+"; choose one with HostedZoneId"
 	}
 	return "", &resource.Error{Kind: kind, Op: "ListHostedZonesByName", Executed: resource.No, ServedAt: reply.ServedAt, Err: errors.New(why)}
 }

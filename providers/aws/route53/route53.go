@@ -76,8 +76,8 @@ func schemaOf(name string) *resource.Schema {
 		}
 	}
 	s.Params = append(s.Params,
-		resource.Field{Name: "Zone", Type: resource.TString, Mode: resource.KeyParam, Doc: "The hosted zone: its ID, or its name where the template has that."},
-		resource.Field{Name: "Records", Type: resource.TString, Mode: resource.MemberParam, Doc: "Which records these are: name and type of each, and what tells it from others of both."})
+		resource.Field{Name: "Zone", Type: resource.TString, Mode: resource.KeyParam, Doc: "ID or name of the hosted zone."},
+		resource.Field{Name: "Records", Type: resource.TString, Mode: resource.MemberParam, Doc: "Name, type and set ID of each record."})
 	return &s
 }
 
@@ -120,7 +120,7 @@ func (p *provider) Expand(_ context.Context, params value.Map) (value.Map, error
 		zone = params["HostedZoneName"]
 	}
 	if !wire.Set(zone) {
-		return nil, native.NotSent(resource.Rejected, "read "+p.schema.Type, "HostedZoneId or HostedZoneName must say in which zone the record is")
+		return nil, native.NotSent(resource.Rejected, "read "+p.schema.Type, "a record needs HostedZoneId or HostedZoneName")
 	}
 	params = params.With("Zone", zone)
 	var ids []string

@@ -53,25 +53,6 @@ func Name(v value.Value) string {
 	return ""
 }
 
-// Int32 returns a number, also one written as a string; nil when it is absent or none.
-func Int32(v value.Value) *int32 {
-	n, ok := v.Int()
-	if !ok || n > math.MaxInt32 || n < math.MinInt32 {
-		return nil
-	}
-	i := int32(n)
-	return &i
-}
-
-// Bool returns a boolean, also one written as a string; nil when it is absent.
-func Bool(v value.Value) *bool {
-	if v.Kind() != value.Bool && v.Kind() != value.String {
-		return nil
-	}
-	b := v.IsTrue()
-	return &b
-}
-
 // Strings returns the texts of a list; nil when it is absent, empty but not nil when it is [].
 func Strings(v value.Value) []string {
 	if v.Kind() != value.List {
@@ -80,18 +61,6 @@ func Strings(v value.Value) []string {
 	out := make([]string, 0, len(v.Items()))
 	for _, e := range v.Items() {
 		out = append(out, Name(e))
-	}
-	return out
-}
-
-// Texts returns the texts of a map; nil when it is absent or empty.
-func Texts(v value.Value) map[string]string {
-	if len(v.Fields()) == 0 {
-		return nil
-	}
-	out := make(map[string]string, len(v.Fields()))
-	for name, e := range v.Fields() {
-		out[name] = Name(e)
 	}
 	return out
 }
@@ -193,12 +162,8 @@ func Join(own map[string]string, marks resource.Tags) map[string]string {
 		return nil
 	}
 	all := map[string]string{}
-	for name, text := range own {
-		all[name] = text
-	}
-	for name, text := range marks {
-		all[name] = text
-	}
+	maps.Copy(all, own)
+	maps.Copy(all, marks)
 	return all
 }
 
@@ -218,7 +183,7 @@ func Whole(operation string, params value.Map) error {
 		return nil
 	}
 	return &resource.Error{Kind: resource.Rejected, Op: operation, Executed: resource.No,
-		Err: errors.New("a sensitive or unknown value is not at hand; give the stack file and its parameters again")}
+		Err: errors.New("a secret or unknown value is not available; pass the template and its parameters again")}
 }
 
 // quoting writes a text as it stands in a JSON document that a service repeats.

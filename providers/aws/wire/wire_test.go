@@ -56,18 +56,9 @@ func TestTagsOfEitherStyleAreRead(t *testing.T) {
 // What config did not say is not sent, above all no zeros.
 func TestWhatIsAbsentStaysAbsent(t *testing.T) {
 	for why, v := range map[string]value.Value{"absent": {}, "null": value.Of(nil)} {
-		if wire.Text(v) != nil || wire.Int32(v) != nil || wire.Bool(v) != nil || wire.Strings(v) != nil {
+		if wire.Text(v) != nil || wire.Strings(v) != nil {
 			t.Errorf("%s becomes a value", why)
 		}
-	}
-	if got := wire.Int32(value.Of("14")); got == nil || *got != 14 {
-		t.Errorf("a number written as a string is %v, want 14", got)
-	}
-	if got := wire.Bool(value.Of("false")); got == nil || *got {
-		t.Errorf("false written as a string is %v, want false", got)
-	}
-	if got := wire.Int32(value.Num("4294967297")); got != nil {
-		t.Errorf("a number out of range is %d, want none", *got)
 	}
 	if got := wire.Strings(value.ListOf()); got == nil {
 		t.Error("[] becomes none")

@@ -17,15 +17,19 @@ func (p *fileProvider) Schema() *resource.Schema { return fileSchema }
 
 // Read returns the file as it is: both its text and its hash, since a file does not say where its bytes came from.
 func (p *fileProvider) Read(ctx context.Context, key resource.Key) (*resource.Observation, error) {
-	path, err := p.disk.locate(opRead, key)
+	return p.disk.read(ctx, key, fileParams)
+}
+
+func (d *disk) read(ctx context.Context, key resource.Key, params func(*seen) value.Map) (*resource.Observation, error) {
+	path, err := d.locate(opRead, key)
 	if err != nil {
 		return nil, err
 	}
-	s, err := p.disk.look(ctx, opRead, path)
+	s, err := d.look(ctx, opRead, path)
 	if err != nil {
 		return nil, err
 	}
-	return s.observation(key, fileParams(s)), nil
+	return s.observation(key, params(s)), nil
 }
 
 func fileParams(s *seen) value.Map {
@@ -38,19 +42,21 @@ func fileParams(s *seen) value.Map {
 
 // Create makes the file where nothing is.
 func (p *fileProvider) Create(ctx context.Context, c resource.Create) (resource.Created, error) {
-	path, err := p.disk.locate(opCreate, c.Key)
-	if err != nil {
-		return resource.Created{}, err
-	}
-	w, err := fileWish(opCreate, c.Params)
-	if err != nil {
-		return resource.Created{}, err
-	}
-	return p.disk.created(ctx, fileSchema, c, path, w)
+	return p.disk.created(ctx, fileSchema, c, fileWish)
 }
 
+type paramParser func(operation string, params value.Map) (wish, error)
+
 // created runs a create and acknowledges it.
-func (d *disk) created(ctx context.Context, schema *resource.Schema, c resource.Create, path string, w wish) (resource.Created, error) {
+func (d *disk) created(ctx context.Context, schema *resource.Schema, c resource.Create, parse paramParser) (resource.Created, error) {
+	path, err := d.locate(opCreate, c.Key)
+	if err != nil {
+		return resource.Created{}, err
+	}
+	w, err := parse(opCreate, c.Params)
+	if err != nil {
+		return resource.Created{}, err
+	}
 	done, err := d.create(ctx, path, w)
 	if done.sha == "" {
 		return resource.Created{}, err

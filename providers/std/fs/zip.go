@@ -19,30 +19,14 @@ func (p *zipProvider) Schema() *resource.Schema { return zipSchema }
 
 // Read returns the archive's hash; what was packed is compared by it.
 func (p *zipProvider) Read(ctx context.Context, key resource.Key) (*resource.Observation, error) {
-	path, err := p.disk.locate(opRead, key)
-	if err != nil {
-		return nil, err
-	}
-	s, err := p.disk.look(ctx, opRead, path)
-	if err != nil {
-		return nil, err
-	}
-	return s.observation(key, zipParams(s)), nil
+	return p.disk.read(ctx, key, zipParams)
 }
 
 func zipParams(s *seen) value.Map { return value.Map{pSourceSha256: value.Of(s.sha)} }
 
 // Create packs the archive where nothing is.
 func (p *zipProvider) Create(ctx context.Context, c resource.Create) (resource.Created, error) {
-	path, err := p.disk.locate(opCreate, c.Key)
-	if err != nil {
-		return resource.Created{}, err
-	}
-	w, err := zipWish(opCreate, c.Params)
-	if err != nil {
-		return resource.Created{}, err
-	}
-	return p.disk.created(ctx, zipSchema, c, path, w)
+	return p.disk.created(ctx, zipSchema, c, zipWish)
 }
 
 // Sync packs it anew when its bytes are to change.
