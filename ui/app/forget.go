@@ -11,6 +11,7 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
+	"reclaim/engine/words"
 	"reclaim/ui/text"
 )
 
@@ -123,7 +124,7 @@ func forgettingNotes(stack record.StackID, notes []record.Tombstone) *Forgetting
 		deploy.ForgetRequest{Stack: stack, ID: notes[0].ID, Gen: notes[0].Gen, Tombstones: notes})
 	for _, t := range notes {
 		f.addFact("type", t.Type)
-		f.addFact("let go", fmt.Sprintf("%s, by %s, %s", t.Why, t.Who, text.Stamp(t.At)))
+		f.addFact("why", fmt.Sprintf("%s, by %s, %s", words.WhyDropped(t.Why), t.Who, text.Stamp(t.At)))
 		f.addFact("tags", strings.Join(t.Nonces, ", "))
 	}
 	f.Lost = []string{"its one-time tags: if the resource exists or appears later, nothing proves that it is yours"}

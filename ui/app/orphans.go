@@ -100,7 +100,7 @@ func (a *App) namedByPlan(p *plan.Plan) *recovery.Named {
 	if p == nil || p.Verb != plan.VerbDeploy {
 		return nil
 	}
-	source := fmt.Sprintf("plan %s of %s, made %s,", text.Short(p.Fingerprint), filepath.Base(p.Template.Path), text.Age(a.Now(), p.MadeAt))
+	source := fmt.Sprintf("plan %s of %s, made %s", text.Short(p.Fingerprint), filepath.Base(p.Template.Path), text.Age(a.Now(), p.MadeAt))
 	named := &recovery.Named{IDs: map[string]bool{}, Source: source}
 	for i := range p.Items {
 		if !p.Items[i].Removal {

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/command"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
+	"reclaim/engine/words"
 	"reclaim/ui/text"
 	"reclaim/ui/text/clean"
 )
@@ -149,7 +150,7 @@ func (s *session) resourceIDs(ctx context.Context, args []string) (out []string)
 			out = suggest(out, bad.ID, "cannot be read")
 		}
 		for _, note := range state.Notes {
-			out = suggest(out, note.ID, "note: "+note.Why)
+			out = suggest(out, note.ID, "note: "+words.WhyDropped(note.Why))
 		}
 	}
 	return out

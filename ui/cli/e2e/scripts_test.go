@@ -41,7 +41,7 @@ func TestScripts(t *testing.T) {
 			return nil
 		},
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
-			"exits": exits, "json": jsonHolds, "same": storeSame, "hold": makeHold, "sim": startSim, "fault": addFault, "sent": wasSent,
+			"exits": exits, "json": jsonHolds, "same": storeSame, "lock": makeHold, "sim": startSim, "fault": addFault, "sent": wasSent,
 			"mode": hasMode, "execution": setExecution, "slow": slowCall, "interrupts": interrupts, "loses-store": losesStore,
 			"keyless": makeKeyless, "follows": followsNext, "faultless": dropFaults, "action": strangerActs, "unusable": makeUnusable, "torn": makeTornHold,
 		},
