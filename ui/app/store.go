@@ -88,6 +88,8 @@ func (a *App) openStore(o StoreOptions) (Store, error) {
 	switch {
 	case errors.Is(err, record.ErrNoStore):
 		return nil, a.noStore(location)
+	case errors.Is(err, record.ErrDamaged), errors.Is(err, record.ErrNewer):
+		return nil, err // these name the file
 	case err != nil:
 		return nil, fmt.Errorf("open store %s: %w", location, err)
 	}

@@ -49,7 +49,11 @@ func (s *session) planMenu(c *app.Change) menu {
 		return s.apply(ctx, c, &runFlags{}, true)
 	}
 	return func(ctx context.Context) ([]entry, error) {
-		s.rep.text = s.page().Plan(c.Plan, nil)
+		part, err := app.Select(c.Plan, nil)
+		if err != nil {
+			return nil, err
+		}
+		s.rep.text = s.page().Plan(part, nil)
 		entries := []entry{
 			{"refresh: plan again", refresh},
 			{"one resource in full", func(ctx context.Context) error { return s.showItem(ctx, c.Plan) }},

@@ -58,12 +58,12 @@ func TestTextAndJSONEndWithTheSameCode(t *testing.T) {
 	w.crash()
 	hold := w.status().Hold.Execution
 	for _, args := range [][]string{
-		{"status"}, {"state", "list"}, {"hold", "show"}, {"plan", "checkout.yaml"}, {"plan", "checkout.yaml", "--detailed-exitcode"},
+		{"status"}, {"state", "list"}, {"lock", "show"}, {"plan", "checkout.yaml"}, {"plan", "checkout.yaml", "--detailed-exitcode"},
 		{"show"}, {"recover", "checkout"}, {"deploy", "checkout.yaml", "--yes", "--scope", scope}, {"destroy", "checkout", "--yes", "--scope", scope},
-		{"recover", "checkout", "--take-hold", hold, "--decide", "CheckoutApi=retry", "--scope", scope}, {"status", "nonsense"}, {"version"}, {"types"},
+		{"recover", "checkout", "--take-lock", hold, "--decide", "CheckoutApi=retry", "--scope", scope}, {"status", "nonsense"}, {"version"}, {"types"},
 		{"drift", "checkout"}, {"drift", "checkout", "--detailed-exitcode"}, {"history", "checkout"}, {"history", "checkout", hold}, {"history", "nonsense"},
 		{"output", "checkout"}, {"rollback", hold}, {"rollback", "e-none"},
-		{"validate", "checkout.yaml"}, {"validate", "absent.yaml"}, {"hold", "clear", "e-none"},
+		{"validate", "checkout.yaml"}, {"validate", "absent.yaml"}, {"lock", "clear", "e-none"},
 	} {
 		text, json := w.run(args...), w.run(append(args, "--json")...)
 		json.decode(t, nil)

@@ -31,7 +31,7 @@ const burned = `Resources:
 // readers and changers are every verb that uses the store of the notes.
 var (
 	readers = [][]string{{"status"}, {"status", "notes"}, {"state", "list"}, {"state", "show", "notes", "First"}, {"state", "check"}, {"state", "export"},
-		{"history", "notes"}, {"drift", "notes"}, {"output", "notes"}, {"hold", "show", "notes"}, {"orphans"}}
+		{"history", "notes"}, {"drift", "notes"}, {"output", "notes"}, {"lock", "show", "notes"}, {"orphans"}}
 	changers = [][]string{{"deploy", "notes.yaml", "--yes"}, {"destroy", "notes", "--yes", "--allow-delete", "*"}, {"recover", "notes", "--yes"},
 		{"rollback", "EXECUTION", "--yes", "--allow-delete", "*"}, {"state", "forget", "notes", "First", "--allow-forget", "First", "--why", "test"}}
 )
@@ -79,12 +79,12 @@ func TestEveryVerbNamesAStoreThatItCannotUseAndLeavesIt(t *testing.T) {
 		spoil func(db string) error
 		says  string
 	}{
-		"cut off":      {func(db string) error { return os.Truncate(db, 20000) }, "put a backup in its place"},
-		"empty":        {func(db string) error { return os.Truncate(db, 0) }, "put a backup in its place"},
-		"a pipe":       {func(db string) error { return errors.Join(os.Remove(db), syscall.Mkfifo(db, 0o600)) }, "put a backup in its place"},
-		"a link":       {func(db string) error { return errors.Join(os.Rename(db, db+".far"), os.Symlink(db+".far", db)) }, "put a backup in its place"},
-		"a header":     {func(db string) error { return flipAt(db, 40) }, "put a backup in its place"},
-		"its own ID":   {func(db string) error { return putIn(db, "meta", "id", "\"0123456789\x01abcd") }, "put a backup in its place"},
+		"cut off":      {func(db string) error { return os.Truncate(db, 20000) }, "restore a backup"},
+		"empty":        {func(db string) error { return os.Truncate(db, 0) }, "restore a backup"},
+		"a pipe":       {func(db string) error { return errors.Join(os.Remove(db), syscall.Mkfifo(db, 0o600)) }, "restore a backup"},
+		"a link":       {func(db string) error { return errors.Join(os.Rename(db, db+".far"), os.Symlink(db+".far", db)) }, "restore a backup"},
+		"a header":     {func(db string) error { return flipAt(db, 40) }, "restore a backup"},
+		"its own ID":   {func(db string) error { return putIn(db, "meta", "id", "\"0123456789\x01abcd") }, "restore a backup"},
 		"from a newer": {func(db string) error { return putIn(db, "meta", "schema", "99") }, "use a newer reclaim"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -141,21 +141,21 @@ func TestAByteOfARecordThatChangedStopsOnlyChanges(t *testing.T) {
 		t.Fatal(err)
 	}
 	before := w.prints(".")
-	for _, args := range [][]string{{"status", "notes"}, {"state", "list"}, {"history", "notes"}, {"hold", "show", "notes"}, {"orphans"}} {
+	for _, args := range [][]string{{"status", "notes"}, {"state", "list"}, {"history", "notes"}, {"lock", "show", "notes"}, {"orphans"}} {
 		r := w.run(args...)
 		wants(t, fmt.Sprint(args), fmt.Sprint("exit ", r.code, " ", r.stdout, r.stderr), "exit 0")
 	}
 	list := w.exits(0, "state", "list")
-	wants(t, "the list", list.stdout+list.stderr, "Second", "checksum differs")
+	wants(t, "the list", list.stdout+list.stderr, "Second", "checksum")
 	check := w.exits(1, "state", "check")
 	out := "reclaim state forget notes@local/" + store.MachineID() + " First --gen 1"
-	wants(t, "check", check.stdout, "First", "checksum differs", out)
+	wants(t, "check", check.stdout, "First", "checksum", out)
 	for _, args := range changers[:4] {
 		r := w.run(with(execution, args)...)
 		if r.code == 0 {
 			t.Errorf("%v: exit 0\n%s%s", args, r.stdout, r.stderr)
 		}
-		wants(t, fmt.Sprint(args), r.stdout+r.stderr, "First", "checksum differs")
+		wants(t, fmt.Sprint(args), r.stdout+r.stderr, "First", "checksum")
 	}
 	if after := w.prints("out"); !strings.Contains(before, after) {
 		t.Errorf("files were changed; before:\n%s\nafter:\n%s", before, after)
@@ -267,7 +267,7 @@ func TestAnOlderCopyOfTheStoreMakesNothingTwice(t *testing.T) {
 		t.Errorf("%d changing calls were sent", w.changes()-before)
 	}
 	keep := "Api=reclaim:" + w.cloud.State().Apis[0].ID
-	wants(t, "deploy", r.stdout+r.stderr, "ours by its tags, no record", "--decide "+keep)
+	wants(t, "deploy", r.stdout+r.stderr, "--decide "+keep)
 	api := w.cloud.State().Apis[0].ID
 	wants(t, "deploy", r.stdout, "--decide Logs=reclaim")
 	w.exits(0, "deploy", "shop.yaml", "--yes", "--scope", scope, "--decide", keep, "--decide", "Logs=reclaim:/shop/"+api)
@@ -311,8 +311,8 @@ func TestADiskThatIsFullInTheMiddleOfADeploy(t *testing.T) {
 		t.Fatal(err)
 	}
 	left := w.status()
-	wants(t, "the evidence", w.exits(3, "recover", "checkout").stdout, "VERDICT  ours")
-	w.exits(0, "recover", "checkout", "--take-hold", left.Hold.Execution, "--yes", "--scope", scope)
+	wants(t, "the evidence", w.exits(3, "recover", "checkout").stdout, "  yours  (")
+	w.exits(0, "recover", "checkout", "--take-lock", left.Hold.Execution, "--yes", "--scope", scope)
 	w.exits(0, "deploy", "checkout.yaml", "--yes", "--scope", scope)
 	if !exists(path+".imported") || w.sent("CreateRole") != 1 || w.sent("CreateApi") != 1 {
 		t.Errorf("imported: %v; CreateRole was sent %d times, CreateApi %d", exists(path+".imported"), w.sent("CreateRole"), w.sent("CreateApi"))

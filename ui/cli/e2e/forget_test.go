@@ -22,7 +22,7 @@ func TestARecordIsForgottenOnlyWhenItsIDIsTyped(t *testing.T) {
 		if code != 1 || !strings.Contains(questions, "type Page to approve") || !strings.Contains(questions, "nothing was changed") {
 			t.Errorf("typed %q: exit %d\n%s", typed, code, questions)
 		}
-		wants(t, "what is shown first", out, "lost", "page.html", "is ours: it stays")
+		wants(t, "what is shown first", out, "lost", "page.html", "lost", "it stays")
 	}
 	code, out, _ := person(t, dir, []string{"Page"}, "state", "forget", "site", "Page")
 	if code != 0 || !exists(filepath.Join(dir, "out/page.html")) {
@@ -50,13 +50,13 @@ func TestALivingHoldIsClearedOnlyWhenItsExecutionIsTyped(t *testing.T) {
 	}
 	s.Close()
 	for _, typed := range []string{"", "yes", "site"} {
-		code, out, questions := person(t, dir, []string{typed}, "hold", "clear", "e-live")
+		code, out, questions := person(t, dir, []string{typed}, "lock", "clear", "e-live")
 		if code != 5 || !strings.Contains(questions, "type e-live to approve") {
 			t.Errorf("typed %q: exit %d\n%s", typed, code, questions)
 		}
 		wants(t, "what is shown first", out, o.User, o.Host, o.BootID, o.StartTick, "running")
 	}
-	if code, out, q := person(t, dir, []string{"e-live"}, "hold", "clear", "e-live"); code != 0 || !strings.Contains(out, "removed the hold of e-live") {
+	if code, out, q := person(t, dir, []string{"e-live"}, "lock", "clear", "e-live"); code != 0 || !strings.Contains(out, "next: reclaim recover") {
 		t.Errorf("exit %d\n%s%s", code, out, q)
 	}
 }

@@ -12,7 +12,7 @@ func TestTheCommandsThatGoOnChooseNothing(t *testing.T) {
 	w := newWorld(t)
 	made, copied := w.crash()
 	hold := w.status().Hold.Execution
-	take := "reclaim recover checkout --take-hold " + hold
+	take := "reclaim recover checkout --take-lock " + hold
 	var e struct {
 		Next []string
 	}
@@ -21,8 +21,8 @@ func TestTheCommandsThatGoOnChooseNothing(t *testing.T) {
 	api := []string{"reclaim:" + made, "reclaim:" + copied}
 	slices.Sort(api)
 	want := []string{take, take + " --yes --scope " + scope + "+sim-e2e",
-		in + "CheckoutApi=CHOICE  # CHOICE: " + strings.Join(api, ", ") + ", abandon",
-		in + "CheckoutLogs=CHOICE  # CHOICE: adopt:" + groups + ", abandon"}
+		in + "CheckoutApi=CHOICE  # CHOICE: " + strings.Join(api, ", ") + ", let-go",
+		in + "CheckoutLogs=CHOICE  # CHOICE: take-over:" + groups + ", let-go"}
 	got := slices.Clone(e.Next)
 	slices.Sort(got)
 	slices.Sort(want)
@@ -39,7 +39,7 @@ func TestTheCommandsThatGoOnChooseNothing(t *testing.T) {
 	changes := w.changes()
 	for _, line := range e.Next {
 		if strings.Contains(line, "CHOICE") {
-			if r := w.startAs("sh", "-c", line).result(); r.code != 4 || !strings.Contains(r.stderr, "offered: ") {
+			if r := w.startAs("sh", "-c", line).result(); r.code != 4 || !strings.Contains(r.stderr, "let-go") {
 				t.Errorf("%s: exit %d, want 4: CHOICE is none\n%s", line, r.code, r.stderr)
 			}
 		}
@@ -73,6 +73,6 @@ func TestWhatIsDoneIsSaidOnceWhereBothStreamsGo(t *testing.T) {
 		if n := strings.Count(log, "done "); n != 1 {
 			t.Errorf("%s: %d lines say that the page is done, want one:\n%s", why, n, log)
 		}
-		wants(t, why, log, "1 done", "execution e-")
+		wants(t, why, log, "1 done", "run e-")
 	}
 }

@@ -17,13 +17,13 @@ func TestASecondRunIsRefusedWhileTheFirstLives(t *testing.T) {
 	}
 	for _, args := range [][]string{
 		{"deploy", "checkout.yaml", "--yes", "--scope", scope}, {"destroy", "checkout", "--yes", "--scope", scope},
-		{"recover", "checkout", "--yes", "--scope", scope}, {"recover", "checkout", "--yes", "--scope", scope, "--take-hold", held.Execution},
+		{"recover", "checkout", "--yes", "--scope", scope}, {"recover", "checkout", "--yes", "--scope", scope, "--take-lock", held.Execution},
 	} {
 		r := w.exits(5, args...)
 		wants(t, fmt.Sprint(args), r.stdout+r.stderr, "running", fmt.Sprint("pid ", held.Owner.PID), "Next: reclaim status checkout --follow")
 	}
-	r := w.exits(5, "hold", "clear", held.Execution)
-	wants(t, "hold clear", r.stderr, "is running", "--force")
+	r := w.exits(5, "lock", "clear", held.Execution)
+	wants(t, "lock clear", r.stderr, "is running", "--force")
 	release()
 	if code := p.wait(); code != 0 {
 		t.Errorf("the first run exits %d, want 0\n%s", code, p.stderr.String())
@@ -39,8 +39,8 @@ func (w *world) stalled() (p *process, release func()) {
 	p, release = w.waiting("--json")
 	execution := w.status().Hold.Execution
 	p.signal(syscall.SIGSTOP)
-	w.exits(5, "recover", "checkout", "--take-hold", execution, "--yes", "--scope", scope) // it lives, as far as anybody can tell
-	w.exits(0, "hold", "clear", execution, "--force")
+	w.exits(5, "recover", "checkout", "--take-lock", execution, "--yes", "--scope", scope) // it lives, as far as anybody can tell
+	w.exits(0, "lock", "clear", execution, "--force")
 	return p, release
 }
 
@@ -71,7 +71,7 @@ func TestAStalledProcessHandsItsAnswerOverAsEvidence(t *testing.T) {
 		t.Fatalf("it left %+v, want the role uncertain, as its record says, and no hold", left)
 	}
 	r := w.exits(3, "recover", "checkout")
-	wants(t, "the evidence", r.stdout, "VERDICT  ours", "reported "+w.cloud.State().Roles[0].ID, "stale holder")
+	wants(t, "the evidence", r.stdout, "  yours  (", "created "+w.cloud.State().Roles[0].ID)
 }
 
 func TestAStalledProcessChangesNothingAfterAnotherTookOver(t *testing.T) {

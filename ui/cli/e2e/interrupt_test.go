@@ -77,7 +77,7 @@ func TestASecondInterruptStopsNowAndNamesWhatIsUncertain(t *testing.T) {
 	}
 	line := []string{"recover", "checkout", "--yes", "--scope", scope}
 	if left.Hold != nil {
-		line = append(line, "--take-hold", left.Hold.Execution)
+		line = append(line, "--take-lock", left.Hold.Execution)
 	}
 	w.exits(0, line...)
 	if n := len(w.cloud.State().Roles); n != 1 || w.sent("CreateRole") != 1 {

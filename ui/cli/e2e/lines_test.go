@@ -14,7 +14,7 @@ import (
 // numberOf is the number of the line that begins with what, in the last numbered list of a text.
 func numberOf(t *testing.T, text, what string) string {
 	t.Helper()
-	found := regexp.MustCompile(`(?m)^(\d+)\. `+regexp.QuoteMeta(what)).FindAllStringSubmatch(text, -1)
+	found := regexp.MustCompile(`(?m)^ *(\d+)\. `+regexp.QuoteMeta(what)).FindAllStringSubmatch(text, -1)
 	if found == nil {
 		t.Fatalf("no numbered line begins with %q:\n%s", what, text)
 	}
@@ -45,34 +45,32 @@ func TestAKilledDeployIsRecoveredByLines(t *testing.T) {
 	made, copied := w.crash()
 	nonces, asked := w.nonces(), w.changes()
 	s.command("reclaim --plain")
-	text := s.shows("3 uncertain", "process dead", "Number (q leaves):")
+	text := s.shows("3 uncertain", "died", "Number (q leaves):")
 	s.command(numberOf(t, text, "stack checkout@"))
-	text = s.shows("records, each in full", "Number (b goes back, q leaves):")
-	s.command(numberOf(t, text, "recover: "))
+	text = s.shows("5. resources", "Number (b goes back, q leaves):")
+	s.command(numberOf(t, text, "recover "))
 	for n := range 3 {
-		record := fmt.Sprintf("record %d of 3", n+1)
-		text = s.asks("Number of the choice for ", record)
+		record := fmt.Sprintf("%d of 3. ", n+1)
+		text = s.asks("Your answer", record)
 		_, text, _ = strings.Cut(text, record)
 		switch {
-		case strings.Contains(text, "for CheckoutRole ("):
-			wants(t, "the role", text, "VERDICT  ours", "which is the usual choice")
-			s.command(numberOf(t, text, "reclaim:"))
-		case strings.Contains(text, "for CheckoutApi ("):
-			wants(t, "the API", text, "VERDICT  ambiguous")
-			s.command(numberOf(t, text, "reclaim:"+made))
+		case strings.HasPrefix(text, "CheckoutRole"):
+			s.command(numberOf(t, text, "reclaim"))
+		case strings.HasPrefix(text, "CheckoutApi"):
+			candidate := regexp.MustCompile(`Number (\d), ` + made).FindStringSubmatch(text)[1]
+			s.command(numberOf(t, text, "reclaim "+candidate))
 		default:
-			wants(t, "the log group", text, "VERDICT  unproven")
-			s.command(numberOf(t, text, "abandon"))
+			s.command(numberOf(t, text, "let "))
 		}
 	}
-	s.shows("Take the hold over?", "anything else skips it:")
+	s.shows("Take the lock?", "anything else skips it:")
 	if w.changes() != asked {
 		t.Errorf("%d changing calls were sent before anything was confirmed", w.changes()-asked)
 	}
 	s.command(w.status().Hold.Execution)
-	s.shows("Nothing was sent yet. Carry out:", "type yes to approve")
+	s.shows("CheckoutLogs=let-go", "type yes to approve")
 	s.command("yes")
-	text = s.shows("\nexecution e-", "hold       none")
+	text = s.shows("\nrun e-", "lock       none")
 	if on := strings.TrimSpace(s.must("display-message", "-p", "#{alternate_on}#{cursor_flag}")); on != "01" {
 		t.Errorf("alternate screen and cursor are %q, want 01", on)
 	}
@@ -133,7 +131,7 @@ func TestApprovalsByLinesAreAsStrict(t *testing.T) {
 		t.Fatalf("exit %d\n%s", code, said)
 	}
 	inWords(t, "a deploy by lines", said)
-	if code, said := byLines(t, dir, "1", "1", "3", "b", "q"); code != 0 || !strings.Contains(said, "This plan was run by execution e-") || !strings.Contains(said, "Type one of the numbers") {
+	if code, said := byLines(t, dir, "1", "1", "3", "b", "q"); code != 0 || !strings.Contains(said, "run e-") || !strings.Contains(said, "Type one of the numbers") {
 		t.Errorf("a plan is offered again that was carried out: exit %d\n%s", code, said)
 	}
 
@@ -164,10 +162,10 @@ func TestEveryPlaceIsReadByLines(t *testing.T) {
 	}{
 		"the plan, one resource of it": {[]string{"1", "1", "2", "Page", "b"}, []string{"create", "Std::FS::File", "Logical ID: "}},
 		"no such resource":             {[]string{"1", "1", "2", "Pages", "b"}, []string{"the plan has no resource Pages"}},
-		"recover":                      {[]string{"1", "2"}, []string{"No uncertain records."}},
+		"recover":                      {[]string{"1", "2"}, []string{"lock: none"}},
 		"orphans":                      {[]string{"1", "3"}, []string{"No orphans."}},
-		"history":                      {[]string{"1", "4", "1"}, []string{"done after", "steps", "state:persist:Page"}},
-		"records":                      {[]string{"1", "5", "1"}, []string{"Page  generation 1", "Content"}},
+		"history":                      {[]string{"1", "4", "1"}, []string{"1 done", "steps", "Page: creating"}},
+		"records":                      {[]string{"1", "5", "1"}, []string{"Page  version 1", "Content"}},
 		"types":                        {[]string{"2", "1"}, []string{"AWS::ApiGatewayV2::Api", "outputs (GetAtt)"}},
 		"a type by a word":             {[]string{"2", fmt.Sprint(len(providers.Native()) + 1), "hostedzone"}, []string{"AWS::Route53::HostedZone", "outputs (GetAtt)"}},
 	} {
@@ -187,18 +185,18 @@ func TestEveryPlaceIsReadByLines(t *testing.T) {
 	}
 }
 
-// S15: an ID that an operator types is looked up and shown before it can be chosen, and S18's tombstone is resolved by its name.
-func TestATypedIDAndAnOrphanByLines(t *testing.T) {
+// S18: letting go leaves a note, which cannot be dropped while its resource exists.
+func TestLettingGoByLinesLeavesANote(t *testing.T) {
 	dir := t.TempDir()
 	uncertain(t, dir)
-	code, said := byLines(t, dir, "1", "2", "abandon", "yes", "q")
-	if code != 0 || !strings.Contains(said, "abandoned") && !strings.Contains(said, "tombstone") {
+	code, said := byLines(t, dir, "1", "2", "e", "r", "let-go", "yes", "q")
+	if code != 0 || !strings.Contains(said, "1 note") || !strings.Contains(said, "[GetApis") {
 		t.Fatalf("exit %d\n%s", code, said)
 	}
 	// the stack, its orphans, a look (2), the tombstone (1), forget (3): the object is still there, so that is refused
 	code, said = byLines(t, dir, "1", "3", "2", "1", "3", "b", "b", "q")
-	wants(t, "the orphans", said, "resolve Api, generation 1", "reclaim: keep its object")
-	if code != 0 || !strings.Contains(said, "not forgotten") && !strings.Contains(said, "still there") && !strings.Contains(said, "is there") {
+	wants(t, "the orphans", said, "resolve Api", "1. reclaim")
+	if code != 0 || !strings.Contains(said, "cannot forget Api") {
 		t.Errorf("exit %d\n%s", code, said)
 	}
 }

@@ -15,18 +15,19 @@ import (
 // reads are the commands that write nothing but plans, and how each is called (SAFETY S37).
 var reads = map[string][][]string{
 	"validate": {{"checkout.yaml"}}, "types": {{}, {"LogGroup"}}, "version": {{}}, "completion bash": {{}}, "completion zsh": {{}},
-	"completion fish": {{}}, "completion powershell": {{}}, "help": {{"deploy"}}, "man": {{}, {"hold", "show"}},
-	"status": {{}, {"checkout"}}, "show": {{}}, "hold show": {{}, {"checkout"}}, "state list": {{}, {"checkout"}}, "state show": {{"CheckoutRole"}},
+	"completion fish": {{}}, "completion powershell": {{}}, "help": {{"deploy"}}, "man": {{}, {"lock", "show"}},
+	"status": {{}, {"checkout"}}, "show": {{}}, "lock show": {{}, {"checkout"}}, "state list": {{}, {"checkout"}}, "state show": {{"CheckoutRole"}},
 	"history": {{"checkout"}}, "output": {{"checkout"}}, "drift": {{"checkout"}},
 	"state check": {{}}, "state export": {{}},
 	"recover": {{"checkout"}}, // with neither a terminal nor decisions it reads
 }
 
-// unsettled are those that say by their code that creates are uncertain, or that no deploy has ended.
-var unsettled = []string{"recover", "drift", "output"}
+// failAfterCrash exit with an error while resources are uncertain, or no deploy has finished.
+var failAfterCrash = []string{"recover", "drift", "output"}
 
 // changing are the others; a backup changes no state, and makes a file beside it.
-var changing = []string{"plan", "deploy", "destroy", "rollback", "hold clear", "sim", "demo", "orphans resolve", "state backup", "state forget", "state import"}
+var changing = []string{"plan", "deploy", "destroy", "rollback", "lock clear", "sim", "demo", "orphans resolve", "state backup", "state forget",
+	"state import", "state evidence", "state rebuild", "graph", "import", "store init", "store move", "store restore", "store upgrade"}
 
 // Every command of the program is one or the other; a new one must be put in a list.
 func TestReadingVerbsLeaveTheStoreAsItIs(t *testing.T) {
@@ -43,7 +44,7 @@ func TestReadingVerbsLeaveTheStoreAsItIs(t *testing.T) {
 			for _, form := range [][]string{nil, {"--json"}, {"--plain", "--no-color"}} {
 				before := sums(t, w.path(".reclaim"))
 				all := slices.Concat(strings.Fields(command), args, form)
-				if r := w.run(all...); r.code != 0 && !slices.Contains(unsettled, command) {
+				if r := w.run(all...); r.code != 0 && !slices.Contains(failAfterCrash, command) {
 					t.Errorf("%v: exit %d\n%s", all, r.code, r.stderr)
 				}
 				if after := sums(t, w.path(".reclaim")); after != before {

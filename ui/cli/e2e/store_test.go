@@ -54,8 +54,8 @@ func TestAStoreThatCannotBeWrittenStopsTheRun(t *testing.T) {
 				t.Fatalf("the store holds %+v, want the hold of the dead run and one uncertain create", left)
 			}
 			judged := w.exits(3, "recover", "checkout")
-			wants(t, "the evidence", judged.stdout, "VERDICT  ours", "--take-hold "+left.Hold.Execution)
-			w.exits(0, "recover", "checkout", "--take-hold", left.Hold.Execution, "--yes", "--scope", scope)
+			wants(t, "the evidence", judged.stdout, "  yours  (", "--take-lock "+left.Hold.Execution)
+			w.exits(0, "recover", "checkout", "--take-lock", left.Hold.Execution, "--yes", "--scope", scope)
 			if exists(path) || !exists(path+".imported") {
 				t.Errorf("the emergency file waits still: %v; imported: %v", exists(path), exists(path+".imported"))
 			}

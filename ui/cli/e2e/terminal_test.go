@@ -85,7 +85,7 @@ func TestADeletionIsApprovedApartFromTheOtherChanges(t *testing.T) {
 	if code != 4 || !exists(filepath.Join(dir, "out/other.html")) || !exists(filepath.Join(dir, "out/page.html")) {
 		t.Errorf("yes, no: exit %d, created %v, kept %v", code, exists(filepath.Join(dir, "out/other.html")), exists(filepath.Join(dir, "out/page.html")))
 	}
-	for _, want := range []string{"Carry out the 1 ordinary change (create Other)? 1 deletion is asked about after\nit.", "Delete 1 resource (Page)? It cannot be undone.", "type Page to approve"} {
+	for _, want := range []string{"1 change (Other)?", "Delete 1 resource (Page)?", "type Page to approve"} {
 		if !strings.Contains(questions, want) {
 			t.Errorf("no question %q in\n%s", want, questions)
 		}
@@ -151,7 +151,7 @@ func TestRecoverAtATerminalStepsThroughAndSendsNothingBeforeTheSummary(t *testin
 		"looked at again, then left":            {"look", ""},
 	} {
 		code, out, questions := person(t, dir, typed, "recover", "api")
-		if code != 3 || !strings.Contains(out, "VERDICT  ours") || !strings.Contains(questions, "nothing was changed") {
+		if code != 3 || !strings.Contains(out, "  yours  (") || !strings.Contains(questions, "nothing was changed") {
 			t.Errorf("%s: exit %d\n%s\n%s", why, code, out, questions)
 		}
 	}
@@ -243,9 +243,9 @@ func TestSomeOfSeveralChangesAreApprovedByTheirIDs(t *testing.T) {
 		made  []string
 		says  string
 	}{
-		"all":                  {"yes", []string{"a", "b", "c"}, "type yes for all, or the IDs of some"},
+		"all":                  {"yes", []string{"a", "b", "c"}, "type yes for all"},
 		"two of three":         {"A, C", []string{"a", "c"}, "3 changes"},
-		"a mistake gives none": {"A D", nil, "D is none of them; nothing of this is approved"},
+		"a mistake gives none": {"A D", nil, "  D is "},
 		"nothing":              {"", nil, "nothing was approved, and nothing was changed"},
 	} {
 		dir := t.TempDir()

@@ -34,7 +34,7 @@ func TestOfTwoAtOnceOneGetsTheStack(t *testing.T) {
 	if held == nil || held.Owner.PID != winner.cmd.Process.Pid || held.Alive != "no" {
 		t.Fatalf("the hold is %+v, want one of the dead process %d", held, winner.cmd.Process.Pid)
 	}
-	take := []string{"recover", "checkout", "--take-hold", held.Execution, "--yes", "--scope", scope}
+	take := []string{"recover", "checkout", "--take-lock", held.Execution, "--yes", "--scope", scope}
 	one, other := w.start(take...), w.start(take...)
 	codes := []int{one.wait(), other.wait()}
 	slices.Sort(codes)
@@ -73,7 +73,7 @@ func TestAHoldTakenUnderALiveProcess(t *testing.T) {
 	if far := w.status().Hold; far.Alive != "unknown" {
 		t.Fatalf("a process on another machine is %q", far.Alive)
 	}
-	w.exits(0, "recover", "checkout", "--take-hold", held.Execution, "--yes", "--scope", scope)
+	w.exits(0, "recover", "checkout", "--take-lock", held.Execution, "--yes", "--scope", scope)
 	w.exits(0, "deploy", "checkout.yaml", "--yes", "--scope", scope)
 	before := w.exits(0, "state", "list", "--json").stdout
 	release()

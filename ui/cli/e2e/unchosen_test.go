@@ -21,7 +21,7 @@ func TestCandidatesThatWereNotChosenAreOrphans(t *testing.T) {
 	}
 	all := w.cloud.State().Apis
 	run(0, "recover", "api", "--scope", scope, "--decide", "Api=reclaim:"+ours.ID)
-	wants(t, "orphans", run(0, "orphans", "--look"), "not chosen", all[1].ID, all[2].ID)
+	wants(t, "orphans", run(0, "orphans", "--check"), "not chosen", all[1].ID, all[2].ID)
 	run(0, "plan", "api.yaml", "--detailed-exitcode")
 
 	remove := func(code int, gen string) {

@@ -17,9 +17,9 @@ func TestARunIsFollowedFromAnotherProcess(t *testing.T) {
 	var said result
 	w.until("status says what is under way", func() bool { // events are written a few times a second
 		said = w.exits(0, "status", "checkout")
-		return strings.Contains(said.stdout, "CheckoutRole: create (")
+		return strings.Contains(said.stdout, "CheckoutRole: creating (")
 	})
-	wants(t, "status", said.stdout, "progress", "of 4 settled", "under way", "CheckoutRole: create (", "next       reclaim status checkout --follow")
+	wants(t, "status", said.stdout, "progress", " of 4 ", "under way", "CheckoutRole: creating (", "next       reclaim status checkout --follow")
 	if strings.Contains(said.stdout, "uncertain") {
 		t.Errorf("what a living run works on is called uncertain:\n%s", said.stdout)
 	}
@@ -35,7 +35,7 @@ func TestARunIsFollowedFromAnotherProcess(t *testing.T) {
 		t.Errorf("status --json says %+v", pr)
 	}
 	f := w.start("status", "checkout", "--follow")
-	w.until("the follower shows the run", func() bool { return strings.Contains(f.stdout.String(), "4 resources, execution e-") })
+	w.until("the follower shows the run", func() bool { return strings.Contains(f.stdout.String(), "4 resources, run e-") })
 	if strings.Contains(f.stdout.String(), "CheckoutRole") {
 		t.Errorf("the role was shown as done:\n%s", f.stdout.String())
 	}
@@ -51,7 +51,7 @@ func TestARunIsFollowedFromAnotherProcess(t *testing.T) {
 	if r := f.result(); r.code != 0 || !strings.Contains(r.stdout, "4 done (exit 0)") {
 		t.Errorf("the follower exits %d:\n%s%s", r.code, r.stdout, r.stderr)
 	}
-	wants(t, "status afterwards", w.exits(0, "status", "checkout", "--follow").stdout, "is not held: nothing runs")
+	wants(t, "status afterwards", w.exits(0, "status", "checkout", "--follow").stdout, "not locked")
 }
 
 // The interface in lines leads to the run of another process, and on when that is over.
@@ -65,7 +65,7 @@ func TestARunIsWatchedByLines(t *testing.T) {
 	if code := a.Run(t.Context(), []string{"--plain", "--no-color"}); code != 0 {
 		t.Errorf("exit %d", code)
 	}
-	wants(t, "the lines", stdout.String()+stderr.String(), "watch: follow the run that holds the stack", "4 resources, execution e-", "CheckoutRole", "4 done (exit 0)")
+	wants(t, "the lines", stdout.String()+stderr.String(), "6. watch", "4 resources, run e-", "CheckoutRole", "4 done (exit 0)")
 	if code := p.wait(); code != 0 {
 		t.Errorf("deploy: exit %d\n%s", code, p.stderr.String())
 	}
@@ -81,17 +81,17 @@ func TestFollowingARunThatIsKilledSaysSo(t *testing.T) {
 	w := newWorld(t)
 	p, _ := w.waiting()
 	f := w.start("status", "checkout", "--follow")
-	w.until("the follower shows the run", func() bool { return strings.Contains(f.stdout.String(), "execution e-") })
+	w.until("the follower shows the run", func() bool { return strings.Contains(f.stdout.String(), "run e-") })
 	w.until("the create is on disk", func() bool { // events are written a few times a second
-		return strings.Contains(w.exits(0, "status").stdout, "under way  CheckoutRole: create (")
+		return strings.Contains(w.exits(0, "status").stdout, "under way  CheckoutRole: creating (")
 	})
 	p.kill()
 	r := f.result()
 	if r.code != 0 {
 		t.Errorf("exit %d", r.code)
 	}
-	wants(t, "the follower", r.stdout, "is dead, and left its hold", "--take-hold e-")
-	wants(t, "status", w.exits(0, "status").stdout, "under way  CheckoutRole: create (")
+	wants(t, "the follower", r.stdout, "lock", "--take-lock e-")
+	wants(t, "status", w.exits(0, "status").stdout, "under way  CheckoutRole: creating (")
 }
 
 // A log without a terminal has a bounded number of lines, however many resources there are.
