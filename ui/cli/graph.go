@@ -31,6 +31,7 @@ points from a resource to one that waits for it.`,
 		RunE:              s.writes(func(ctx context.Context, args []string) error { return s.graph(ctx, &o, args) }),
 	}
 	o.add(c.Flags())
+	s.transformFlag(c.Flags())
 	c.Flags().StringVar(&o.format, "format", "mermaid", "`FORMAT`: mermaid or dot")
 	c.Flags().BoolVar(&o.changes, "changes", false, "only what changes, and what that depends on")
 	return c
@@ -46,7 +47,7 @@ func (s *session) graph(ctx context.Context, o *graphOptions, args []string) err
 	case app.IsPlanFile(r.Target):
 		c.Plan, err = s.app.LoadPlan(ctx, r.Target)
 	default:
-		c, err = s.app.Plan(ctx, r)
+		c, err = s.planAsking(ctx, r)
 	}
 	if err == nil {
 		c.Plan, err = app.Select(c.Plan, nil)
