@@ -92,7 +92,7 @@ func environment() app.Env {
 		Discover:      store.Discover,
 		Spooled:       store.Spooled,
 		Follow:        store.Follow,
-		Types: app.Types{Lookup: providers.Lookup, Names: providers.Names, Native: providers.Native,
+		Types: app.Types{Lookup: providers.Lookup, Names: providers.Names, Native: providers.Native, Slow: providers.Slow, Wait: providers.Wait,
 			Refused: providers.Refused, Actions: providers.Actions},
 		OpenCloud: openCloud,
 		MachineID: store.MachineID,
@@ -168,7 +168,8 @@ func storeAdmin(o app.StoreOptions) locate.Admin {
 }
 
 func openCloud(ctx context.Context, c app.CloudConfig, types []string) (resource.Cloud, error) {
-	return providers.Open(ctx, providers.Config{Region: c.Region, Profile: c.Profile, Machine: c.Machine, MinWindow: c.MinWindow}, types)
+	return providers.Open(ctx, providers.Config{Region: c.Region, Profile: c.Profile, Machine: c.Machine, MinWindow: c.MinWindow,
+		Timeouts: c.Timeouts}, types)
 }
 
 // The demo deploys one of these templates.

@@ -116,6 +116,8 @@ type Config struct {
 	Machine string // ID of this machine, part of the keys of local types
 	// MinWindow raises the consistency window of cloud types that have a shorter one (--window); it lowers none.
 	MinWindow time.Duration
+	// Timeouts replace the deadlines of types (--timeout).
+	Timeouts map[string]time.Duration
 	// Transport replaces the network, for a simulated cloud in the same process. It may be nil.
 	Transport http.RoundTripper
 }
@@ -124,6 +126,7 @@ type Config struct {
 type Cloud struct {
 	machine   string
 	minWindow time.Duration
+	timeouts  map[string]time.Duration
 	aws       *session.Session // nil when every type is local
 	lookup    *lookup.Reader   // with aws
 
@@ -136,7 +139,8 @@ type Cloud struct {
 // Open returns the providers for a run that uses these types. AWS's configuration is read only when one of them needs
 // it, and no service is called. A type that is not known may be newer than this program, and needs AWS too.
 func Open(ctx context.Context, c Config, types []string) (*Cloud, error) {
-	out := &Cloud{machine: c.Machine, minWindow: c.MinWindow, providers: map[string]resource.Provider{}, asked: map[string]bool{}}
+	out := &Cloud{machine: c.Machine, minWindow: c.MinWindow, timeouts: c.Timeouts,
+		providers: map[string]resource.Provider{}, asked: map[string]bool{}}
 	out.add(fs.Providers(c.Machine))
 	if !slices.ContainsFunc(types, inAWS) {
 		return out, nil
@@ -157,7 +161,7 @@ func inAWS(typ string) bool {
 
 func (c *Cloud) add(all []resource.Provider) {
 	for _, p := range all {
-		c.providers[p.Schema().Type] = raise(p, c.minWindow)
+		c.providers[p.Schema().Type] = raise(withSchema(p, timed(p.Schema(), c.timeouts)), c.minWindow)
 	}
 }
 
@@ -182,7 +186,7 @@ func (c *Cloud) Provider(typ string) (resource.Provider, bool) {
 		if c.custom == nil {
 			c.custom = custom.Open(c.aws)
 		}
-		c.providers[typ] = c.custom.Provider(s)
+		c.providers[typ] = c.custom.Provider(timed(s, c.timeouts))
 	} else if p, ok := catalog.Provider(c.aws, typ); ok {
 		if typ == "AWS::S3::Bucket" {
 			p = custom.AutoDelete(c.aws, p)
@@ -191,7 +195,7 @@ func (c *Cloud) Provider(typ string) (resource.Provider, bool) {
 	} else if _, ok := native(typ); ok {
 		c.add(serviceOf(typ).providers(c.aws))
 	} else {
-		c.add([]resource.Provider{cloudcontrol.Provider(c.aws, widened(s, c.minWindow))})
+		c.providers[typ] = cloudcontrol.Provider(c.aws, widened(timed(s, c.timeouts), c.minWindow))
 	}
 	return c.providers[typ], true
 }

@@ -19,7 +19,10 @@ func widened(s *resource.Schema, atLeast time.Duration) *resource.Schema {
 // raise returns p with a consistency window of at least atLeast (SAFETY S12). Local types have none. Of the optional
 // abilities it keeps those that native types have, resource.Finder and resource.Expander.
 func raise(p resource.Provider, atLeast time.Duration) resource.Provider {
-	s := widened(p.Schema(), atLeast)
+	return withSchema(p, widened(p.Schema(), atLeast))
+}
+
+func withSchema(p resource.Provider, s *resource.Schema) resource.Provider {
 	if s == p.Schema() {
 		return p
 	}

@@ -375,10 +375,10 @@ func (t *task) acknowledge(ctx context.Context, s *plan.Subject, rec *record.Rec
 	rec.Intent.Attempts[len(rec.Intent.Attempts)-1].Outcome = record.Confirmed
 	rec.Params = rec.Intent.Params.Without(created.Unsent...)
 	rec.Status, rec.Pending = record.Acknowledged, rec.Intent.Params
-	rec.Incomplete = created.Incomplete
+	rec.Incomplete, rec.Running = created.Incomplete, created.Running
 	//seed:acknowledge
 	trusted := conclusive(schema, rec)
-	applied := trusted && len(created.Unsent) == 0
+	applied := trusted && len(created.Unsent) == 0 && rec.Running == ""
 	whole := applied && hasAllOutputs(schema, created.Output)
 	if whole {
 		rec.Status, rec.Pending, rec.Intent = record.Made, nil, rec.Intent.Settled()
@@ -388,6 +388,9 @@ func (t *task) acknowledge(ctx context.Context, s *plan.Subject, rec *record.Rec
 		return ends(event.Unsure, words.RunCreateNotRecorded.With(err))
 	}
 	switch {
+	case rec.Running != "":
+		t.publish(s.Desired, created.Output)
+		return done(words.NotAwaited.With().String())
 	case whole:
 		t.publish(s.Desired, created.Output)
 		t.recordFilled(ctx, rec, nil)

@@ -99,7 +99,7 @@ func (c *customStep) resume(ctx context.Context) ending {
 		return c.deliver(ctx, q)
 	case record.Wait:
 		if now := c.env.Clock.Now(); !now.Before(q.Deadline) {
-			q.Deadline = now.Add(timeout(q.Properties))
+			q.Deadline = now.Add(c.timeout(q.Properties))
 		}
 		return c.awaitAnswer(ctx, q)
 	case record.Adopt:

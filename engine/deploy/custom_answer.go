@@ -129,5 +129,8 @@ func (c *customStep) closeRequest(a *resource.CustomAnswer) {
 }
 
 func setPhysical(r *record.Record, id string, data value.Map) {
-	r.Physical, r.Key, r.Output = id, resource.Key{resource.PhysicalID: id}, data.With(resource.CustomRef, value.Of(id))
+	r.Physical, r.Key, r.Output = id, resource.Key{resource.PhysicalID: id}, data
+	if r.Type != resource.WaitHandle { // whose Ref is its URL
+		r.Output = data.With(resource.CustomRef, value.Of(id))
+	}
 }

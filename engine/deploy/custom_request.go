@@ -19,9 +19,9 @@ import (
 // policyDelay is how long a policy gets to spread. A function that starts earlier keeps its old permissions while it is warm.
 const policyDelay = 15 * time.Second
 
-func timeout(properties value.Map) time.Duration {
+func (c *customStep) timeout(properties value.Map) time.Duration {
 	seconds, _ := properties[resource.ServiceTimeout].Int()
-	return crash.Scale(cmp.Or(time.Duration(seconds)*time.Second, time.Hour))
+	return crash.Scale(cmp.Or(time.Duration(seconds)*time.Second, c.provider.Schema().Deadlines.Settle))
 }
 
 // request sends a new request and waits for its answer.
@@ -126,7 +126,7 @@ func (c *customStep) address(ctx context.Context, q *record.Request) (string, er
 	if q.Deadline = q.SentAt; resource.Native(q.Properties) {
 		return "", nil
 	}
-	wait := timeout(q.Properties)
+	wait := c.timeout(q.Properties)
 	box, err := c.handler.Mailbox(ctx, q.Bucket, q.ID, wait)
 	if err != nil {
 		return "", err

@@ -57,6 +57,9 @@ type Request struct {
 	Adopt     map[string]string // ID → physical ID or "", as the plan was made with
 	Again     []string          // arguments of the command to suggest next; may be nil
 	OnFailure *OnFailure        // nil: a failed run keeps what it created
+	// NoWait says which types need not be waited for; nil for none.
+	NoWait   func(typ string) bool
+	FullWait bool
 }
 
 // OnFailure rolls a run back if one of its resources fails.

@@ -147,6 +147,9 @@ func (d *deployment) run(ctx context.Context) Outcome {
 		at[d.req.Plan.Items[i].ID] = i
 	}
 	sortResults(d.items, at)
+	if d.req.FullWait {
+		d.awaitVisible(ctx)
+	}
 	d.confirmDeletes(ctx)
 	return d.finish(ctx, d.items, d.outputs())
 }
@@ -201,7 +204,7 @@ func (d *deployment) item(ctx context.Context, it *plan.Item, release func()) {
 	case len(t.grants) == 0:
 		d.keep(it, t.end(notApproved(it, it.Needs)))
 	default:
-		d.keep(it, t.reconcile(ctx))
+		d.keep(it, t.reconcile(d.patient(ctx, it)))
 	}
 }
 

@@ -59,7 +59,10 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 	if end.ended() {
 		return end
 	}
-	note := t.ignoredRemovals(ctx, s, it)
+	note := words.NotAwaited.With().String()
+	if read != nil || !impatient(ctx, obs) {
+		note = t.ignoredRemovals(ctx, s, it)
+	}
 	rec.Output = t.env.Sealer.SealMap(output)
 	if rec.Identity.IsZero() {
 		rec.Identity = obs.Identity // not every create returns it
@@ -199,7 +202,7 @@ func (t *task) settle(ctx context.Context, s *plan.Subject, changed bool) (value
 	switch {
 	case !changed && (!schema.Settles || s.Look.Obs.Ready):
 		return s.Look.Obs.Output, s.Look.Obs, proceed
-	case !schema.Settles && !outputsMove(schema):
+	case !schema.Settles && !outputsMove(schema), impatient(ctx, s.Look.Obs):
 		return s.Look.Obs.Output, nil, proceed
 	}
 	obs, end := t.ready(ctx, rec)

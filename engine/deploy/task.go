@@ -174,7 +174,10 @@ func (t *task) mayContinue(ctx context.Context, round int) ending {
 		return ends(event.Skipped, words.RunNotStarted.With(words.Stopping(why)))
 	}
 	if round == 0 {
-		return t.awaitEarlierCall(ctx)
+		if end := t.awaitEarlierCall(ctx); end.ended() {
+			return end
+		}
+		return t.finishRunning(ctx)
 	}
 	return proceed
 }

@@ -126,7 +126,7 @@ func (s Subject) planRequest(it *Item, a Action, needs ...Grant) {
 
 // planRecreate cleans up after a failed Create. The Delete needs approval: the Create may have failed at something that was there.
 func (s Subject) planRecreate(it *Item) {
-	if s.Record.Physical == createFailed {
+	if s.Record.Physical == createFailed || resource.Native(s.Record.Params) {
 		s.planRequest(it, Create, GrantChange)
 	} else {
 		s.planRequest(it, Replace, GrantReplace, GrantDeleteFirst)

@@ -454,6 +454,8 @@ func (s Subject) chooseAction(it *Item, calls []resource.Call) {
 		}
 	case s.Void != nil:
 		it.act(Update, GrantChange, words.AsTemplateSays.With())
+	case s.Record.Running != "":
+		it.act(Update, GrantChange, words.AwaitsEarlier.With())
 	case s.Record.Status != record.Made:
 		it.act(Update, GrantChange, words.FinishesOnly.With())
 	case recordOnly != "":

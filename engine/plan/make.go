@@ -413,15 +413,15 @@ func PlannedOutput(it *Item, s Subject) value.Map {
 		out = Readable(s.Record.Output)
 	}
 	for _, o := range s.Provider.Schema().Outputs {
-		if slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return moves(o, f) }) {
+		if slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return Moves(o, f) }) {
 			out = out.Without(o.Name)
 		}
 	}
 	return out
 }
 
-// moves reports whether a changed or unknown field may change an output.
-func moves(o resource.Output, f diff.Field) bool {
+// Moves reports whether a changed or unknown field may change an output.
+func Moves(o resource.Output, f diff.Field) bool {
 	switch f.Verdict {
 	case diff.Differs, diff.Changed, diff.Removed, diff.Unknown:
 		return slices.ContainsFunc(o.Follows, func(p value.Path) bool { return f.Path.Within(p) || p.Within(f.Path) })

@@ -129,7 +129,7 @@ func (s *scanner) record(r *Record) {
 	if s.has("rolledBack") {
 		r.RolledBack = s.boolean()
 	}
-	s.strings(member{"note", &r.Note})
+	s.strings(member{"note", &r.Note}, member{"running", &r.Running})
 	if s.has("custom") {
 		r.Custom = new(Custom)
 		s.bad = json.Unmarshal([]byte(s.nested()), r.Custom) != nil || s.bad

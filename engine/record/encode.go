@@ -101,6 +101,7 @@ func (p *printer) record(r *Record) {
 		p.truth("rolledBack", true)
 	}
 	p.optional("note", r.Note)
+	p.optional("running", r.Running)
 	if r.Custom != nil {
 		p.name("custom")
 		text, err := json.Marshal(r.Custom)

@@ -221,6 +221,8 @@ type Record struct {
 	RolledBack bool `json:"rolledBack,omitempty"`
 	// Note says why a destroy let the record go without deleting its object.
 	Note string `json:"note,omitempty"`
+	// Running names a create request that no run has waited for yet (--no-wait).
+	Running string `json:"running,omitempty"`
 	// Custom is nil unless this is a custom resource.
 	Custom *Custom `json:"custom,omitempty"`
 }

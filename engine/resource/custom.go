@@ -17,9 +17,15 @@ const (
 	CustomRef = "!Ref"
 )
 
+// Wait conditions cannot be read either, so they are handled as Native custom resources.
+const (
+	WaitCondition = "AWS::CloudFormation::WaitCondition"
+	WaitHandle    = "AWS::CloudFormation::WaitConditionHandle"
+)
+
 // IsCustom reports whether a type name is that of a custom resource.
 func IsCustom(typ string) bool {
-	return strings.HasPrefix(typ, "Custom::") || typ == "AWS::CloudFormation::CustomResource"
+	return strings.HasPrefix(typ, "Custom::") || typ == "AWS::CloudFormation::CustomResource" || typ == WaitCondition || typ == WaitHandle
 }
 
 // Native reports whether Reclaim does a custom resource's work itself. The template then leaves its ServiceToken out.

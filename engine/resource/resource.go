@@ -189,6 +189,8 @@ type Created struct {
 	Unsent []string
 	// Incomplete is the service's reason for giving up half way. The object at Key is ours and occupies its name.
 	Incomplete string
+	// Running names the request if it was not waited for (Patience).
+	Running string
 }
 
 // Change asks Sync for the calls that bring an object from observed to desired.

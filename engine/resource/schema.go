@@ -292,7 +292,7 @@ func (s *Schema) HasOutput(name string) bool {
 
 // Gives reports whether GetAtt can name an attribute: an output, a param, or a member of one ("Endpoint.Port").
 func (s *Schema) Gives(attr string) bool {
-	if s.HasOutput(attr) || IsCustom(s.Type) {
+	if s.HasOutput(attr) || IsCustom(s.Type) && s.Param(ServiceToken) != nil {
 		return true
 	}
 	name, rest, _ := strings.Cut(attr, ".")

@@ -105,3 +105,13 @@ func reach(needs map[string]map[string]*node, id string, seen map[string]bool) m
 	}
 	return seen
 }
+
+// markHandles makes handles real where a wait condition may use them. Elsewhere they are only fillers.
+func (t *Template) markHandles() {
+	if !slices.ContainsFunc(t.resources, func(d *declared) bool { return d.typ == resource.WaitCondition }) {
+		return
+	}
+	for _, d := range t.resources {
+		d.signalled = d.typ == resource.WaitHandle
+	}
+}

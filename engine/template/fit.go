@@ -72,7 +72,7 @@ func (e *evaluation) param(s *resource.Schema, n *node) *resource.Field {
 	if f := s.Param(n.key); f != nil {
 		return f
 	}
-	if resource.IsCustom(s.Type) {
+	if resource.IsCustom(s.Type) && s.Param(resource.ServiceToken) != nil {
 		return &resource.Field{Name: n.key, Type: resource.TAny}
 	}
 	at := n.atKey()

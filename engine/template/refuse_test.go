@@ -42,7 +42,7 @@ func TestRefusals(t *testing.T) {
 		"an unknown attribute":      {res("Propertys: {}"), `5:5: Resources.R.Propertys: "Propertys" is not supported in a resource. Did you mean Properties?`},
 		"no type":                   {"Resources: {R: {Properties: {}}}\n", `1:13: Resources.R: the resource has no Type`},
 		"an empty resource":         {`{"Resources": {"R": {}}}`, `1:16: Resources.R: the resource has no Type`},
-		"wait conditions, once":     {"Resources: {R: {Type: AWS::CloudFormation::WaitCondition}, S: {Type: AWS::CloudFormation::WaitCondition}}\n", `1:23: Resources.R.Type: wait conditions are not supported yet (2 places)`},
+		"macros, once":              {"Resources: {R: {Type: AWS::CloudFormation::Macro}, S: {Type: AWS::CloudFormation::Macro}}\n", `1:23: Resources.R.Type: defining a macro is not supported yet (2 places)`},
 		"a type, once":              {"Resources: {R: {Type: AWS::EC2::VPC}, S: {Type: AWS::EC2::VPC}}\n", `1:23: Resources.R.Type: the type "AWS::EC2::VPC" is not supported (2 places)`},
 		"an unknown type":           {"Resources: {R: {Type: AWS::IAM::Rolle}}\n", `1:23: Resources.R.Type: the type "AWS::IAM::Rolle" is not supported. Did you mean AWS::IAM::Role?`},
 		"an unknown type, no near":  {"Resources: {R: {Type: AWS::EC2::VPC}}\n", `1:23: Resources.R.Type: the type "AWS::EC2::VPC" is not supported. See: reclaim types`},

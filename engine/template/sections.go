@@ -16,6 +16,7 @@ type declared struct {
 	deletionPolicy, updateReplacePolicy string
 	creationPolicy, updatePolicy        *node // nil without
 	badType, badProps                   bool  // already reported, so its consequences are not
+	signalled                           bool  // a handle in a template that has a wait condition
 }
 
 // outputDecl is an output as the template declares it.
@@ -43,13 +44,12 @@ var attributes = map[string]string{
 // refusedTypes are types that are no resources of a service, by name or by prefix with "*".
 var refusedTypes = []struct{ name, feature, hint string }{
 	{"AWS::CloudFormation::Macro", "defining a macro is", words.HintDeployMacro},
-	{"AWS::CloudFormation::WaitCondition", "wait conditions are", words.HintWaitCondition},
 }
 
 // makesNothing reports whether the resource is there for CloudFormation alone.
-func (d *declared) makesNothing() bool { return MakesNothing(d.typ) }
+func (d *declared) makesNothing() bool { return MakesNothing(d.typ) && !d.signalled }
 
-// MakesNothing reports whether a graph leaves out the resources of a type.
+// MakesNothing reports whether a graph may leave out the resources of a type.
 func MakesNothing(typ string) bool {
 	return typ == "AWS::CDK::Metadata" || typ == "AWS::CloudFormation::WaitConditionHandle"
 }
@@ -316,6 +316,7 @@ func (p *parser) output(n *node) *outputDecl {
 
 // resolveResources checks what resources and outputs name besides their values.
 func (p *parser) resolveResources(t *Template) {
+	t.markHandles()
 	known := func(n *node) {
 		switch {
 		case n == nil:

@@ -55,7 +55,6 @@ const (
 	HintSAMPackage          = "Run sam build and sam package, and deploy the packaged template"
 	HintHooks               = "Remove the section: hooks are for blue-green deployments of ECS"
 	HintDeployMacro         = "Deploy the macro with CloudFormation. Templates can then use it"
-	HintWaitCondition       = "Remove it: Reclaim waits until each resource is ready"
 	HintWriteOut            = "Write it out"
 	HintLogicalID           = "Use letters and digits, at most 255"
 	HintResources           = "Write a Resources section"

@@ -64,6 +64,8 @@ type Options struct {
 	Parallel         int           // concurrent calls
 	Transform        bool          // plans may expand macros through CloudFormation
 	IgnoreProtection bool          // destroy stacks that have termination protection
+	// Timeouts replace the deadlines of types.
+	Timeouts map[string]time.Duration
 }
 
 // Now returns the local time.

@@ -20,6 +20,7 @@ type ApplyRequest struct {
 	// RollbackOnFailure deletes what the run created if a resource fails. Resources with data must be in AllowDataLoss.
 	RollbackOnFailure bool
 	AllowDataLoss     []string
+	NoWait, FullWait  bool // see resource.Wait
 }
 
 // Apply runs the approved part of a change.
@@ -54,6 +55,9 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 	}
 	request := deploy.Request{Plan: c.Plan, Graph: w.graph, Approvals: r.Approvals, Only: r.Only, Parallel: a.Parallel,
 		Strict: r.Strict, Adopt: c.takeOver, Again: a.retryArgs(c, r.Only)}
+	if request.FullWait = r.FullWait; r.NoWait {
+		request.NoWait = func(typ string) bool { return a.Types.Wait(typ).Skippable }
+	}
 	if r.RollbackOnFailure {
 		request.OnFailure = &deploy.OnFailure{AllowDataLoss: r.AllowDataLoss,
 			Before: func(ctx context.Context) error { return copied.take(ctx, "rollback") }}

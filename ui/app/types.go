@@ -19,6 +19,8 @@ type Types struct {
 	Lookup func(typ string) (*resource.Schema, bool)
 	Names  func() []string // all, sorted
 	Native func() []string // those with their own provider, sorted
+	Slow   func() []string // those with a wait of their own, sorted
+	Wait   func(typ string) resource.Wait
 	// Refused says why an existing type is not supported. It returns "" for an unknown type.
 	Refused func(typ string) string
 	// Actions returns the IAM actions for "create", "read", "update", "delete" and "list".

@@ -50,6 +50,8 @@ If the stack was last deployed from another file, --yes needs --stack too.` + cd
 	o.addForPlan(f)
 	s.addTemplateFlags(f, &o.sourceFlags)
 	s.addRunFlags(f, &o.runFlags)
+	s.waitFlags(f, &o.runFlags)
+	f.BoolVar(&o.NoWait, "no-wait", false, "do not wait for slow resources that nothing depends on")
 	o.deleteFlag(f)
 	o.probablyYoursFlag(f)
 	onlyFlag(f, &o.Only)
@@ -71,6 +73,9 @@ func (s *session) deploy(ctx context.Context, o *deployOptions, args []string) e
 		if r, ok := s.cdkRequest(&o.sourceFlags, args); ok {
 			return s.deployCDK(ctx, o, r)
 		}
+	}
+	if o.NoWait && (o.FullWait || o.onFailure == "rollback") {
+		return errors.New("--no-wait cannot be combined with --full-wait or --on-failure rollback")
 	}
 	r, err := o.request(args)
 	if err != nil {

@@ -43,6 +43,7 @@ A stack that was never deployed is removed together with its plans.`,
 	}
 	f := c.Flags()
 	s.addRunFlags(f, &o.runFlags)
+	s.waitFlags(f, &o.runFlags)
 	o.deleteFlag(f)
 	o.probablyYoursFlag(f)
 	onlyFlag(f, &o.Only)

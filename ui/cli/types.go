@@ -12,13 +12,21 @@ import (
 )
 
 func (s *session) typesCommand() *cobra.Command {
-	return &cobra.Command{
+	var waits bool
+	c := &cobra.Command{
 		Use:               "types [WORD]",
 		Short:             "List resource types, search them, or describe one",
 		Args:              s.checkArgs,
 		ValidArgsFunction: s.completeType,
-		RunE:              s.reads(s.types),
+		RunE: s.reads(func(ctx context.Context, args []string) error {
+			if waits {
+				return s.listWaits(arg(args, 0))
+			}
+			return s.types(ctx, args)
+		}),
 	}
+	c.Flags().BoolVar(&waits, "waits", false, "show what a deploy waits for, and how long")
+	return c
 }
 
 func (s *session) types(_ context.Context, args []string) error {
@@ -35,7 +43,7 @@ func (s *session) types(_ context.Context, args []string) error {
 	}
 	j := typeOf(sc)
 	j.Others, j.Actions = others, s.Types.Actions(one)
-	s.rep.result, s.rep.text = j, s.page().Type(sc)+s.page().Actions(j.Actions)+s.page().OtherTypes(others)
+	s.rep.result, s.rep.text = j, s.page().Type(sc)+s.page().Wait(s.Types.Wait(one))+s.page().Actions(j.Actions)+s.page().OtherTypes(others)
 	return nil
 }
 

@@ -23,7 +23,7 @@ func (pg Page) Types(list []*resource.Schema, ofAll int) string {
 		w.line(Plural(more, "more type is", "more types are") + " supported through AWS Cloud Control.")
 		w.line("types WORD finds those with WORD in their name: types bucket")
 	}
-	w.line("types TYPE shows the properties of one.")
+	w.line("types TYPE shows the properties of one. types --waits shows the waits.")
 	return w.String()
 }
 

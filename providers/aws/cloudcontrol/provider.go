@@ -100,8 +100,13 @@ func (p *provider) create(ctx context.Context, c resource.Create) (resource.Crea
 	}
 	replayed := s.over()
 	ctx = resource.Taken(ctx)
-	if s, err = p.await(ctx, "CreateResource", s, p.schema.Deadlines.Settle); err != nil {
-		return resource.Created{}, err
+	var early resource.Created
+	s, err = p.await(ctx, "CreateResource", s, p.schema.Deadlines.Settle, func(s status) (ok bool) {
+		early, ok = p.early(ctx, c, s)
+		return ok
+	})
+	if err != nil || !s.over() {
+		return early, err
 	}
 	created, err := p.ended(ctx, c, s, replayed)
 	if differs && err == nil {

@@ -47,14 +47,14 @@ func (p *provider) ask(ctx context.Context, request string) (status, error) {
 }
 
 // await asks until a request has ended, however it does. Its error says that nobody knows yet: the request goes on without us.
-func (p *provider) await(ctx context.Context, operation string, s status, patience time.Duration) (status, error) {
+func (p *provider) await(ctx context.Context, operation string, s status, patience time.Duration, enough func(status) bool) (status, error) {
 	request, began := s.event.Text("RequestToken"), time.Now()
 	if request == "" && !s.over() {
 		return s, uncertain(operation, s.reply, words.NoRequest.With())
 	}
 	ctx, cancel := context.WithTimeout(ctx, crash.Scale(patience))
 	defer cancel()
-	for n := 0; !s.over(); n++ {
+	for n := 0; !s.over() && (enough == nil || !enough(s)); n++ {
 		select {
 		case <-ctx.Done():
 			return s, uncertain(operation, s.reply, words.StillRunning.With(request))

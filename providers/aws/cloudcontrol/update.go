@@ -76,8 +76,8 @@ func (p *provider) update(ctx context.Context, identifier string, steps []step) 
 
 // finish waits for the end of an update or a delete.
 func (p *provider) finish(ctx context.Context, operation string, s status, patience time.Duration) error {
-	s, err := p.await(resource.Taken(ctx), operation, s, patience)
-	if err != nil || s.event.Text("OperationStatus") == "SUCCESS" {
+	s, err := p.await(resource.Taken(ctx), operation, s, patience, func(s status) bool { return begun(ctx, s) })
+	if err != nil || !s.over() || s.event.Text("OperationStatus") == "SUCCESS" {
 		return err
 	}
 	return p.failed(operation, s)
@@ -91,7 +91,7 @@ func (p *provider) idle(ctx context.Context, refused error) error {
 	}
 	ctx = resource.Taken(ctx)
 	if s, err := p.ask(ctx, request); err == nil {
-		_, _ = p.await(ctx, "", s, p.schema.Deadlines.Settle) // however it ends: the refusal stands
+		_, _ = p.await(ctx, "", s, p.schema.Deadlines.Settle, nil) // however it ends: the refusal stands
 	}
 	return refused
 }

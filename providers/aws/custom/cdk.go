@@ -9,7 +9,6 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
-	"reclaim/engine/words"
 	"reclaim/providers/aws/api"
 )
 
@@ -35,11 +34,14 @@ type step struct {
 
 // Run implements resource.Handler.
 func (p *provider) Run(ctx context.Context, r resource.CustomRequest) (*resource.CustomAnswer, error) {
-	a := &resource.CustomAnswer{RequestID: r.ID}
+	a := &resource.CustomAnswer{RequestID: r.ID, Physical: cmp.Or(r.Physical, r.ID)}
 	var err error
 	switch p.schema.Type {
 	case autoDeleteType: // the bucket's own delete empties it, so nothing here can empty a bucket that stays
-		a.Physical = cmp.Or(r.Physical, r.ID)
+	case resource.WaitHandle:
+		err = p.runHandle(ctx, r, a)
+	case resource.WaitCondition:
+		err = p.runCondition(ctx, r, a)
 	case defaultGroupType:
 		a.Physical = target(r, "DefaultSecurityGroupId")
 		err = run(ctx, api.Open(p.session, ec2), defaultGroupSteps(r))
@@ -126,7 +128,7 @@ func (p *provider) Loss(ctx context.Context, r resource.CustomRequest) (string, 
 		typ == "Custom::AWS" && !r.Properties["Delete"].IsSet():
 		return "", nil
 	}
-	return words.CustomData.With().String(), nil
+	return p.schema.Data, nil
 }
 
 func (p *provider) lostLogs(ctx context.Context, r resource.CustomRequest) (string, error) {

@@ -6,6 +6,7 @@ package custom
 import (
 	"context"
 	"regexp"
+	"strings"
 	"sync"
 	"time"
 
@@ -23,13 +24,14 @@ var typeName = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(
 
 // Schema returns the schema of a custom type.
 func Schema(typ string) (*resource.Schema, bool) {
-	if !resource.IsCustom(typ) || typ != Type && !typeName().MatchString(typ) {
+	if !resource.IsCustom(typ) || strings.HasPrefix(typ, "Custom::") && !typeName().MatchString(typ) {
 		return nil, false
 	}
-	return &resource.Schema{
+	s := &resource.Schema{
 		Type: typ, Doc: "A resource that a function or an SNS topic manages. It takes any further property.",
 		Identity: resource.Assigned, Space: resource.PerRegion, Key: []string{resource.PhysicalID}, Ref: resource.CustomRef,
 		Create: string(resource.CreateRequest), Delete: string(resource.DeleteRequest), Check: check,
+		DataBearing: true, Data: words.CustomData.With().String(),
 		Params: []resource.Field{
 			{Name: resource.ServiceToken, Type: resource.TString, Mode: resource.Immutable, Required: true,
 				Doc: "The ARN of a Lambda function or an SNS topic in the stack's region."},
@@ -38,7 +40,11 @@ func Schema(typ string) (*resource.Schema, bool) {
 		},
 		Outputs:   []resource.Output{{Name: resource.CustomRef, Doc: "The physical ID that the handler answered."}},
 		Deadlines: resource.Deadlines{Call: 30 * time.Second, Settle: time.Hour, Delete: time.Hour},
-	}, true
+	}
+	if typ == resource.WaitCondition || typ == resource.WaitHandle {
+		signalSchema(s)
+	}
+	return s, true
 }
 
 func check(params value.Map) (out []resource.Problem) {

@@ -137,8 +137,11 @@ func (p *provider) change(ctx context.Context, zone string, changes []recordChan
 	if err != nil {
 		return session.Reply{}, err
 	}
-	_, reply, err := p.client.Call(ctx, api.Request{Operation: change, Method: http.MethodPost, Once: true,
+	answer, reply, err := p.client.Call(ctx, api.Request{Operation: change, Method: http.MethodPost, Once: true,
 		Path: "2013-04-01/hostedzone/" + url.PathEscape(id) + "/rrset/", Body: batch(changes, comment)})
+	if err == nil && resource.PatienceOf(ctx).Full {
+		err = p.awaitSync(ctx, answer)
+	}
 	return reply, err
 }
 

@@ -33,3 +33,16 @@ func (c *Client) EnsureScratchBucket(ctx context.Context, bucket, partition, pre
 	_, err = c.onBucket(ctx, "PutBucketLifecycleConfiguration", http.MethodPut, bucket, "lifecycle", fmt.Appendf(nil, expiry, prefix, days))
 	return err
 }
+
+// EnsureVersionedBucket sets up a private bucket that keeps every version of its objects.
+func (c *Client) EnsureVersionedBucket(ctx context.Context, bucket string) error {
+	if err := c.EnsureBucket(ctx, bucket); err != nil {
+		return err
+	}
+	out, err := c.onBucket(ctx, "GetBucketVersioning", http.MethodGet, bucket, "versioning", nil)
+	if err == nil && out.Text("Status") != "Enabled" {
+		body := `<VersioningConfiguration xmlns="` + namespace + `"><Status>Enabled</Status></VersioningConfiguration>`
+		_, err = c.onBucket(ctx, "PutBucketVersioning", http.MethodPut, bucket, "versioning", []byte(body))
+	}
+	return err
+}

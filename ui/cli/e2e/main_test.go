@@ -72,7 +72,8 @@ func wired() *cli.App {
 			Discover: store.Discover,
 			Spooled:  store.Spooled,
 			Follow:   store.Follow,
-			Types:    app.Types{Lookup: providers.Lookup, Names: providers.Names, Native: providers.Native, Refused: providers.Refused, Actions: providers.Actions},
+			Types: app.Types{Lookup: providers.Lookup, Slow: providers.Slow, Wait: providers.Wait,
+				Names: providers.Names, Native: providers.Native, Refused: providers.Refused, Actions: providers.Actions},
 			OpenCloud: func(ctx context.Context, c app.CloudConfig, types []string) (resource.Cloud, error) {
 				return providers.Open(ctx, providers.Config{Region: c.Region, Profile: c.Profile, Machine: c.Machine, MinWindow: c.MinWindow}, types)
 			},

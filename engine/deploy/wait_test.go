@@ -1,0 +1,123 @@
+package deploy_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/plan"
+	"reclaim/providers"
+	"reclaim/providers/awssim"
+)
+
+func (w *customWorld) deployWith(text string, r deploy.Request) deploy.Outcome {
+	w.t.Helper()
+	r.Graph = w.graph(text)
+	r.Plan = w.plan(r.Graph)
+	r.Approvals = approveAll(r.Plan)
+	return w.run(r)
+}
+
+var noWait = deploy.Request{NoWait: func(string) bool { return true }}
+
+const slowVPC = "  Vpc: {Type: AWS::EC2::VPC, Properties: {CidrBlock: 10.0.0.0/16, EnableDnsHostnames: false}}\n"
+
+func TestNoWaitSkipsOnlyWhatNothingNeeds(t *testing.T) {
+	for more, exit := range map[string]int{
+		"Outputs: {A: {Value: !GetAtt Fn.Arn}}":                    0,
+		"Outputs: {A: {Value: !GetAtt Fn.Arn, Export: {Name: a}}}": 1,
+		"  After: {Type: AWS::Logs::LogGroup, DependsOn: Fn}":      1,
+	} {
+		w, text := newCustomWorld(t), stack(handlerNamed("Fn"), more)
+		w.exits(0, w.deploy(text))
+		w.sim.AddFault(awssim.Fault{Operation: "UpdateFunctionCode", Kind: awssim.NeverReady}) // only a deploy that waits sees it fail
+		text = strings.Replace(text, "pass", "x = 1", 1)
+		w.exits(exit, w.deployWith(text, noWait))
+		must(t, w.clock.Sleep(t.Context(), time.Minute))
+		if it := w.plan(w.graph(text)).Item("Fn", 0); it.Incomplete == "" {
+			t.Errorf("%s: the next plan hides the failure: %+v", more, it)
+		}
+	}
+}
+
+func TestNoWaitLeavesASlowCreateToTheNextDeploy(t *testing.T) {
+	for kind, exit := range map[awssim.FaultKind]int{awssim.Slow: 0, awssim.HalfMade: 1} {
+		w, text := newCustomWorld(t), stack(slowVPC, "Outputs: {A: {Value: !GetAtt Vpc.DefaultNetworkAcl}}")
+		w.sim.AddFault(awssim.Fault{Operation: "CreateResource", Kind: kind, Code: "NotStabilized", Delay: 10 * time.Minute})
+		for range 2 {
+			o := w.deployWith(text, noWait)
+			if w.exits(0, o); o.Outputs[0].Value.HasUnknown() || w.records()["Vpc"].Running == "" || len(w.findings()) > 0 {
+				t.Fatalf("%v %+v", o.Outputs, w.records())
+			}
+		}
+		w.exits(exit, w.deploy(text))
+		if r := w.records()["Vpc"]; r.Running != "" || (r.Incomplete != "") != (exit != 0) || w.executed("CreateResource") != 1 {
+			t.Fatalf("%+v", r)
+		}
+		if exit == 0 {
+			w.sim.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.HandlerFails, Code: "NotStabilized", Delay: time.Minute})
+			text = strings.Replace(text, "false", "true", 1)
+			if w.exits(0, w.deployWith(text, noWait)); w.plan(w.graph(text)).Items[0].Action != plan.Update {
+				t.Error("the next plan hides the failed update")
+			}
+		}
+	}
+}
+
+func TestFullWaitWaitsForDNSAndConfirmsDeletes(t *testing.T) {
+	w := newCustomWorld(t)
+	zone := "  Zone: {Type: AWS::Route53::HostedZone, Properties: {Name: example.org}}\n"
+	record := "  A: {Type: AWS::Route53::RecordSet, Properties: {HostedZoneId: !Ref Zone, Name: a.example.org, Type: A, TTL: 60, ResourceRecords: [192.0.2.1]}}\n"
+	w.exits(0, w.deploy(stack(zone, logs)))
+	w.exits(0, w.deployWith(stack(zone, record), deploy.Request{FullWait: true}))
+	state, err := plan.ReadState(t.Context(), w.store, w.stack)
+	if must(t, err); w.executed("GetChange") == 0 || len(state.Unconfirmed) > 0 {
+		t.Errorf("%d checks of DNS, unconfirmed: %v", w.executed("GetChange"), state.Unconfirmed)
+	}
+}
+
+func TestATimeoutSetsTheDeadlineOfItsType(t *testing.T) {
+	w := &customWorld{world: newWorld(t, func(c *awssim.Config) { c.Scale = 100 })}
+	var err error
+	w.cloud, err = providers.Open(t.Context(), providers.Config{Timeouts: map[string]time.Duration{"AWS::DynamoDB::Table": time.Second}}, awsTypes)
+	must(t, err)
+	w.exits(1, w.deploy(stack("  T: {Type: AWS::DynamoDB::Table, Properties: {BillingMode: PAY_PER_REQUEST, "+
+		"AttributeDefinitions: [{AttributeName: id, AttributeType: S}], KeySchema: [{AttributeName: id, KeyType: HASH}]}}")))
+	if w.executed("CreateTable") != 1 || w.records()["T"].Physical == "" {
+		t.Error("the table is not recorded")
+	}
+}
+
+func TestAWaitConditionCountsSignals(t *testing.T) {
+	w := newCustomWorld(t)
+	text := customStack("URL: !Ref Handle", `  Handle: {Type: AWS::CloudFormation::WaitConditionHandle}
+  Wait: {Type: AWS::CloudFormation::WaitCondition, DependsOn: Thing, Properties: {Handle: !Ref Handle, Count: 2, Timeout: 0}}
+Outputs: {Data: {Value: !GetAtt Wait.Data}}`)
+	w.exits(1, w.deploy(text))
+	url := w.got("Create")[0].ResourceProperties["URL"].(string)
+	signal := func(id, status string) {
+		put, err := http.NewRequest(http.MethodPut, url, strings.NewReader(fmt.Sprintf(`{"Status": %q, "UniqueId": %q, "Data": "d"}`, status, id)))
+		must(t, err)
+		answer, err := http.DefaultClient.Do(put)
+		must(t, err)
+		answer.Body.Close()
+	}
+	signal("a", "SUCCESS")
+	signal("a", "SUCCESS")
+	signal("b", "FAILURE")
+	w.exits(1, w.deploy(text))
+	signal("b", "SUCCESS")
+	o := w.deploy(text)
+	records, _ := json.Marshal(w.records())
+	if w.exits(0, o); o.Outputs[0].Value.Reveal() != `{"a":"d","b":"d"}` || strings.Contains(string(records), "X-Amz-") {
+		t.Errorf("%v, or the URL is in the store", o.Outputs)
+	}
+	w.wantNoop(text)
+	if w.exits(0, w.destroy()); len(w.objects()) > 0 {
+		t.Error(w.objects())
+	}
+}

@@ -1,0 +1,36 @@
+package custom
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"reclaim/engine/value"
+)
+
+func TestAnAnswerThatBreaksTheProtocolFails(t *testing.T) {
+	const good = `{"Status": "SUCCESS", "PhysicalResourceId": "p"`
+	for _, body := range []string{"", "<html>", "[]", `{"Status": "SUCCESS"}`, `{"Status": "FAILED"}`, `{"Status": "ok", "PhysicalResourceId": "p"}`,
+		good + `, "Data": "text"}`, good + `, "Data": {"A": "` + strings.Repeat("x", maxAnswer) + `"}}`,
+		`{"Status": "SUCCESS", "PhysicalResourceId": "` + strings.Repeat("x", maxPhysical+1) + `"}`} {
+		if a := parseAnswer([]byte(body), "id"); a.Failure == "" || a.RequestID != "id" {
+			t.Errorf("%.60s: %+v", body, a)
+		}
+	}
+	a := parseAnswer([]byte(good+`, "Data": {"N": 14, "L": [true]}}`+strings.Repeat(" ", maxPortableAnswer)), "id")
+	if a.Failure != "" || a.Warning == "" || value.OfMap(a.Data).String() != `{"L":["true"],"N":"14"}` {
+		t.Errorf("%+v", a)
+	}
+}
+
+// S49
+func TestTheLogShowsOnlyTheRequestsOwnRun(t *testing.T) {
+	var events []value.Value
+	for _, e := range [][2]string{{"a", "earlier run"}, {"a", "REPORT RequestId: 1"}, {"a", "import failed"}, {"b", "parallel run"},
+		{"a", "START RequestId: ours"}, {"a", "{\"NoEcho\": true,\n\"Data\": 1}"}, {"a", "u?X-Amz-Security-Token=abc&x=1"}} {
+		events = append(events, value.Of(map[string]string{"logStreamName": e[0], "message": e[1]}))
+	}
+	if got := linesOf(events, []string{"ours"}); !slices.Equal(got, []string{"import failed", "START RequestId: ours", "u?X-Amz-Security-Token=****&x=1"}) {
+		t.Error(got)
+	}
+}

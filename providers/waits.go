@@ -1,0 +1,70 @@
+package providers
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"reclaim/engine/resource"
+	"reclaim/providers/aws/custom"
+)
+
+const accepted = "accepted"
+
+// waits lists the types that AWS takes its time for. Their deadlines are in their schemas.
+var waits = map[string]resource.Wait{
+	"AWS::AppSync::GraphQLSchema":               {Until: "compiled"},
+	"AWS::CertificateManager::Certificate":      {Until: "issued", Skippable: true},
+	"AWS::CloudFront::Distribution":             {Until: "deployed", Skippable: true},
+	"AWS::DynamoDB::Table":                      {Until: "active", Skippable: true},
+	"AWS::EC2::Instance":                        {Until: "running", Skippable: true},
+	"AWS::EC2::NatGateway":                      {Until: "available", Skippable: true},
+	"AWS::ECS::Service":                         {Until: "stable", Skippable: true},
+	"AWS::EKS::Cluster":                         {Until: "active", Skippable: true},
+	"AWS::EKS::Nodegroup":                       {Until: "active", Skippable: true},
+	"AWS::ElastiCache::ReplicationGroup":        {Until: "available", Skippable: true},
+	"AWS::ElastiCache::ServerlessCache":         {Until: "available", Skippable: true},
+	"AWS::ElasticLoadBalancingV2::LoadBalancer": {Until: "active", Skippable: true},
+	"AWS::Kinesis::Stream":                      {Until: "active", Skippable: true},
+	"AWS::Lambda::EventSourceMapping":           {Until: "on or off", Skippable: true},
+	"AWS::Lambda::Function":                     {Until: "active", Skippable: true},
+	"AWS::MSK::Cluster":                         {Until: "active", Skippable: true},
+	"AWS::OpenSearchService::Domain":            {Until: "active", Skippable: true},
+	"AWS::RDS::DBCluster":                       {Until: "available", Skippable: true},
+	"AWS::RDS::DBInstance":                      {Until: "available", Skippable: true},
+	"AWS::Redshift::Cluster":                    {Until: "available", Skippable: true},
+	"AWS::Route53::RecordSet":                   {Until: accepted, Full: "in sync"},
+	"AWS::Route53::RecordSetGroup":              {Until: accepted, Full: "in sync"},
+	custom.Type:                                 {Until: "answered"},
+	resource.WaitCondition:                      {Until: "signalled"},
+}
+
+// Slow returns the types that have a wait of their own, sorted.
+func Slow() []string { return slices.Sorted(maps.Keys(waits)) }
+
+// Wait says what a deploy waits for.
+func Wait(typ string) resource.Wait {
+	if w, listed := waits[typ]; listed {
+		return w
+	}
+	switch s, own := native(typ); {
+	case own && s.Settles:
+		return resource.Wait{Until: "ready"}
+	case own, typ == resource.WaitHandle:
+		return resource.Wait{Until: accepted}
+	case resource.IsCustom(typ):
+		return waits[custom.Type]
+	}
+	return resource.Wait{Until: "done"} // as Cloud Control reports it
+}
+
+// timed returns the schema with the user's deadline for its type, if there is one.
+func timed(s *resource.Schema, timeouts map[string]time.Duration) *resource.Schema {
+	d, ok := timeouts[s.Type]
+	if !ok {
+		return s
+	}
+	c := *s // schemas are shared
+	c.Deadlines.Settle, c.Deadlines.Delete = d, d
+	return &c
+}
