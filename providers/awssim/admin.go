@@ -89,7 +89,7 @@ func actionParams(service string, a Action) (map[string]any, error) {
 		}
 	}
 	first := unicode.ToUpper
-	if slices.Contains([]string{"logs", "apigateway", "codebuild", "appsync", "ecr"}, service) {
+	if slices.Contains([]string{"logs", "apigateway", "codebuild", "codecommit", "appsync", "ecr"}, service) {
 		first = unicode.ToLower
 	}
 	out := make(map[string]any, len(in)+1)

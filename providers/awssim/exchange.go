@@ -98,6 +98,8 @@ var wires = map[string]wire{
 	"sns":             queryWire{service: "sns", namespace: "http://sns.amazonaws.com/doc/2010-03-31/", version: "2010-03-31"},
 	"appsync":         lambdaWire{"appsync", graphRoutes},
 	"codebuild":       jsonWire{service: "codebuild", prefix: "CodeBuild_20161006."},
+	"codecommit":      jsonWire{service: "codecommit", prefix: "CodeCommit_20150413."},
+	"es":              lambdaWire{"es", domainRoutes},
 	"ecr":             jsonWire{service: "ecr", prefix: "AmazonEC2ContainerRegistry_V20150921."},
 	"glue":            jsonWire{service: "glue", prefix: "AWSGlue."},
 	"kinesis":         jsonWire{service: "kinesis", prefix: "Kinesis_20131202."},
@@ -236,7 +238,7 @@ func callerARN(account string) string { return "arn:aws:iam::" + account + ":use
 var protocols = map[string]string{
 	"iam": "query", "sts": "query", "sns": "query", "ses": "query", "ec2": "query", "cloudformation": "query", "route53": "query",
 	"cloudcontrolapi": "json", "ssm": "json", "secretsmanager": "json", "sqs": "json", "kinesis": "json", "codebuild": "json", "glue": "json",
-	"appsync": "lambda", "tagging": "json", "ecr": "json",
+	"appsync": "lambda", "tagging": "json", "ecr": "json", "codecommit": "json", "es": "lambda",
 }
 
 // commonFailures are the refusals that a service gives before, or instead of, its operations' own.

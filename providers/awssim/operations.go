@@ -19,6 +19,8 @@ func init() { // a variable with this initialiser would refer to itself, through
 		"sns":             table(topicOperations()),
 		"appsync":         table(graphOperations()),
 		"codebuild":       table(buildOperations()),
+		"codecommit":      table(repositoryOperations()),
+		"es":              table(domainOperations()),
 		"ecr":             table(imageOperations()),
 		"glue":            table(glueOperations()),
 		"kinesis":         table(streamOperations()),

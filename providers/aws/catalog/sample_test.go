@@ -29,6 +29,9 @@ func filled(f *resource.Field, variant int) value.Value {
 	case resource.TList:
 		return list(filled(f.Elem, variant))
 	case resource.TMap, resource.TJSON, resource.TAny:
+		if f.Elem != nil && f.Elem.Type == resource.TObject {
+			return object("key", filled(f.Elem, variant))
+		}
 		return object("key", fmt.Sprint("value", variant))
 	case resource.TBool:
 		return value.Of((variant == 0) != f.Default.IsTrue())
