@@ -45,9 +45,9 @@ func TestAKilledDeployIsRecoveredByLines(t *testing.T) {
 	made, copied := w.crash()
 	nonces, asked := w.nonces(), w.changes()
 	s.command("reclaim --plain")
-	text := s.shows("3 uncertain", "died", "Number (q leaves):")
+	text := s.shows("3 uncertain", "died", "Number (q quits):")
 	s.command(numberOf(t, text, "stack checkout@"))
-	text = s.shows("5. resources", "Number (b goes back, q leaves):")
+	text = s.shows("5. resources", "Number (b goes back, q quits):")
 	s.command(numberOf(t, text, "recover "))
 	for n := range 3 {
 		record := fmt.Sprintf("%d of 3. ", n+1)
