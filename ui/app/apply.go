@@ -37,7 +37,7 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 		return Result{}, err
 	}
 	if !HasChanges(part) && !a.confirmsDeletes(ctx, c) {
-		if differs, err := a.outputsDiffer(ctx, c.Plan); !differs || err != nil {
+		if differs, err := a.OutputsDiffer(ctx, c.Plan); !differs || err != nil {
 			o := noChanges(part)
 			o.Next = a.NextAfterPlan(ctx, &Change{Plan: part}, "")
 			return Result{Outcome: o}, err

@@ -53,8 +53,8 @@ func lastWithOutputs(runs []record.Execution) *record.Execution {
 	return nil
 }
 
-// outputsDiffer reports whether a deploy without changes must still run, to store new outputs or parameters.
-func (a *App) outputsDiffer(ctx context.Context, p *plan.Plan) (bool, error) {
+// OutputsDiffer reports whether a deploy without changes must still run, to store new outputs or parameters.
+func (a *App) OutputsDiffer(ctx context.Context, p *plan.Plan) (bool, error) {
 	if p.Verb != plan.VerbDeploy || anyItem(p, func(it *plan.Item) bool { return it.Action != plan.Noop }) ||
 		slices.ContainsFunc(p.Outputs, func(o plan.Output) bool { return o.Value.HasUnknown() }) {
 		return false, nil

@@ -20,7 +20,7 @@ type choice struct {
 
 // offer adds a key, what it is called and what it does.
 func offer(to *widget.Text, name, word string, effect widget.Span) {
-	const column = 17
+	const column = 18
 	gap := strings.Repeat(" ", max(column-widget.Width(name+word)-1, 2))
 	*to = append(*to, widget.Line{Spans: []widget.Span{key(name), strong(" " + word + gap), effect}, Hang: column})
 }

@@ -28,13 +28,13 @@ func (s *planScreen) whyNoDeploy() string {
 		when(locked != "", locked+" Your ticks stay."),
 		when(s.since.Edited, s.shortPath(s.plan.Template.Path)+" was edited: r plans again."),
 		when(ran, "This plan has run already. r plans again."),
-		when(s.runnable == 0, "Nothing in this plan can run. r plans again."))
+		when(s.runnable == 0 && !s.onlyOutputs, "Nothing in this plan can run. r plans again."))
 }
 
 // askDeploy lists all that is ticked, whatever the filter shows.
 func (s *planScreen) askDeploy() {
 	items := s.approved()
-	if len(items) == 0 {
+	if len(items) == 0 && !s.onlyOutputs {
 		s.tell("Nothing is ticked. space ticks a row, B all ordinary ones.")
 		return
 	}
@@ -43,6 +43,10 @@ func (s *planScreen) askDeploy() {
 	full, brief, leftOut := s.harmless(false), s.harmless(true), s.leftOut()
 	q := &question{verb: s.verb(), dangers: s.dangers(), yes: func() { s.deploy(items, approvals) },
 		title: fmt.Sprintf("%s %s?   %d of %s", capital(s.verb()), s.stack.Name, len(items), count(s.runnable, "change"))}
+	if s.onlyOutputs {
+		q.title = "Save the outputs and parameters of " + s.stack.Name + "?"
+		q.dangers.Section("OUTPUTS", outputText(s.plan.Outputs))
+	}
 	q.refusal = func() string {
 		return cmp.Or(s.whyNoDeploy(), when(len(s.stale) != stale, "Somebody deployed meanwhile. enter shows what changed."))
 	}
@@ -56,6 +60,7 @@ func (s *planScreen) askDeploy() {
 	if len(s.itemsWhere(func(it *plan.Item) bool { return !s.sends(it) || it.Action != plan.Delete && it.Action != plan.Retain })) == 0 {
 		q.typed = when(s.plan.Verb != plan.VerbRollback, s.stack.Name)
 	}
+	s.command = s.sameAs()
 	s.confirm(q)
 	background(&q.view, func(ctx context.Context) (string, error) { return s.app.Identity(ctx, change.Plan.Stack), nil },
 		func(arn string, _ error) { user = arn[strings.LastIndex(arn, ":")+1:] })

@@ -15,7 +15,8 @@ func logs(id string, days int) string {
 
 func table(id, key string) string {
 	return fmt.Sprintf(`%s: {Type: AWS::DynamoDB::Table, Properties: {TableName: shop-%s, BillingMode: PAY_PER_REQUEST,
-    AttributeDefinitions: [{AttributeName: %s, AttributeType: S}], KeySchema: [{AttributeName: %[3]s, KeyType: HASH}]}}`, id, strings.ToLower(id), key)
+    AttributeDefinitions: [{AttributeName: %s, AttributeType: S}], KeySchema: [{AttributeName: %[3]s, KeyType: HASH}]}}`,
+		id, strings.ToLower(id), key)
 }
 
 func api(id, origins string) string {

@@ -106,7 +106,7 @@ func svg(frame string, columns, rows int) string {
 	hex := func(r, g, b, _ uint32) string { return fmt.Sprintf("#%02x%02x%02x", r>>8, g>>8, b>>8) }
 	out := fmt.Appendf(nil, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="-12 -12 %.0f %d" fill="#e6edf3" font-size="14" `+
 		`font-family="ui-monospace,Menlo,Consolas,'DejaVu Sans Mono',monospace">`+"\n"+
-		`<rect x="-12" y="-12" width="100%%" height="100%%" rx="8" fill="#0d1117"/>`+"\n", float64(columns)*w+24, rows*h+24)
+		`<style>text{white-space:pre}</style><rect x="-12" y="-12" width="100%%" height="100%%" rx="8" fill="#0d1117"/>`+"\n", float64(columns)*w+24, rows*h+24)
 	for y := range rows {
 		for x, end := 0, 0; x < columns; x = end {
 			style, text := term.CellAt(x, y).Style, ""

@@ -12,7 +12,8 @@ import (
 )
 
 // routes lead from the first screen to every other.
-var routes = []string{"", "enter", "enter enter", "enter D", "G enter", "G enter enter", "G enter D", "G h", "G h p", "o", "o G 3 D", "t", "y", ":", "?"}
+var routes = []string{"", "enter", "enter enter", "enter D", "G enter", "G enter enter", "G enter D",
+	"G h", "G h p", "o", "o G 3 D", "t", "y", ":", "?"}
 
 var harmlessKeys = strings.Fields("a b c d e f g h i j k l m n o p q r s t u v w x y z 0 1 2 3 4 5 6 7 8 9 space enter tab esc down / : ?")
 
@@ -106,7 +107,8 @@ func TestHostileTextIsShownAndNeverEmitted(t *testing.T) {
 		w.deploy("logs.yaml", logs("PayLogs", 7))
 		w.begin(w.Context(), hostile, "shop.yaml")
 		u := w.open("").wait(time.Second)
-		for _, route := range []string{"", "enter", "enter enter", "enter y", "j enter", "j h", "j h enter", "j j enter", "j j enter enter", "j j enter D", "G z"} {
+		for _, route := range []string{"", "enter", "enter enter", "enter y", "j enter", "j h", "j h enter",
+			"j j enter", "j j enter enter", "j j enter D", "G z"} {
 			u.follow(route)
 			if u.fitsEverySize().size(200, 50).sees(`\x1b[5m`); strings.Contains(u.m.View().Content, "\x1b[5m") {
 				t.Errorf("after %q, a style from outside reaches the terminal", route)

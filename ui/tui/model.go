@@ -149,7 +149,7 @@ func (m *model) compose() widget.Frame {
 	if f.Message.Spans == nil && v.command != "" {
 		f.Message = line(dim("same as: " + v.command))
 	}
-	if c := m.home.teamCopy; c != nil && c.Problem != "" {
+	if c := m.home.snapshot.teamCopy; c != nil && c.Problem != "" {
 		f.Message, f.Urgent = line(warn("The team store cannot be reached. This is as of "+m.clock(c.AsOf)+": "+c.Problem)), true
 	}
 	if v.err != nil {

@@ -201,7 +201,9 @@ func orphanRow(same []*orphan) widget.Row {
 	o := same[0]
 	row := widget.Row{Key: o.key(), Mark: "?", Name: pick(len(same) > 1, words.Nouns(len(same), o.Type), o.ID), Type: words.Noun(o.Type),
 		Text: o.said().Row, Note: "what to do?", Urgent: o.answer == "", Data: same,
-		Values: func() string { return fmt.Sprintln("stack:"+o.Stack.String(), o.Type, o.physical(), o.said().Full) }}
+		Values: func() string {
+			return fmt.Sprintf("stack:%s status:%s seen:%s %s %s %s", o.Stack, o.Status, o.seen().State, typeTerms(o.Type), o.physical(), o.said().Full)
+		}}
 	if o.answer != "" {
 		row.Mark, row.Note, row.Role = pick(o.decided(), "✓", "."), o.answerName(o.answer), pick(o.answer == recovery.ToDelete, theme.Bad, theme.Plain)
 	}
@@ -247,12 +249,13 @@ func (s *orphansScreen) keys() widget.Keys {
 	unanswered := cmp.Or(s.waiting(), when(o.answer == "", "This row has no answer yet."))
 	return slices.Concat(choiceKeys(s.choices(), s.waiting()), widget.Keys{
 		{Names: "tab", Word: when(s.answered < len(s.orphans), "next"), Help: "next open one", Do: s.next},
-		{Names: "D s", Word: when(len(s.orphans) > 0, "clean up…"), Help: "clean up as answered", Effect: widget.Acts, Off: s.waiting(), Do: s.askCleanUp},
+		{Names: "D s", Word: when(len(s.orphans) > 0, "clean up…"), Help: "clean up as answered",
+			Effect: widget.Acts, Off: s.waiting(), Do: s.askCleanUp},
 		{Names: "B", Word: "all like it", Help: "same for all like it", Effect: widget.Chooses, Off: unanswered, Do: s.answerAlike},
 		{Names: "U", Help: "take the answer back", Effect: widget.Chooses, Off: unanswered, Do: func() { s.setAnswer(current[[]*orphan](&s.view), "") }},
 		{Names: "enter", Word: when(o.Kind == recovery.OrphanUnfinished, "recover"), Help: "open the row", Do: s.enter},
 		s.refreshKey(s.refresh),
-		{Names: "L o", Off: s.waiting(), Do: s.refresh},
+		{Names: "a o", Off: s.waiting(), Do: s.refresh},
 		{Names: "x", Help: "show what is folded", Do: s.unfold},
 	})
 }

@@ -18,6 +18,7 @@ type page struct {
 	raw      bool // v: as JSON
 
 	title string
+	width int
 	text  widget.Text // kept until a key or the clock may have changed it, since diffs are costly
 }
 
@@ -37,6 +38,9 @@ func (m *model) zoom(s screen) {
 			f.List = &widget.List{}
 			showError(&f, v.err)
 		}
+		if d := &f.Detail; m.canvas.Short() { // the choices must not be a page away
+			d.Facts, d.Choices = d.Choices, d.Facts
+		}
 		return f.Detail.Title, f.Detail.All()
 	})
 }
@@ -51,7 +55,8 @@ func (p *page) tick()          { p.text = nil }
 func (p *page) copies() []clip { return p.over.copies() }
 
 func (p *page) frame() widget.Frame {
-	if p.text == nil {
+	if p.text == nil || p.width != p.canvas.Width {
+		p.width = p.canvas.Width
 		p.title, p.text = p.content(p)
 	}
 	f := frameOver(p.over, p.title)

@@ -5,20 +5,23 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
 	"slices"
-	"strings"
-	"sync"
 	"time"
 
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
+	"reclaim/engine/template"
 	"reclaim/ui/app"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )
+
+// largePlan is the size from which spelling out the command would delay the frame after a tick.
+const largePlan = 1000
 
 // planner makes or reads a plan.
 type planner func(context.Context) (*app.Change, error)
@@ -32,79 +35,6 @@ type planScreen struct {
 	waited    time.Time // when a countdown last caused a refresh
 	unfolded  bool      // x: unchanged resources too
 	runOrder  bool      // v
-}
-
-// review is a plan with all that belongs to it. A new plan gets a new review, so that no tick outlives what it was given for.
-type review struct {
-	change  *app.Change
-	plan    *plan.Plan
-	groups  []*planRow
-	rowOf   map[*plan.Item]*planRow
-	users   map[string][]string
-	records map[string]*record.Record // the current ones, for what the plan does not repeat
-	due     []time.Time               // when waits end
-	outside int                       // settings made by others
-
-	ticked     map[*plan.Item]bool
-	mayReplace map[*plan.Item]bool   // allowed in case it turns out to be needed
-	was        map[*plan.Item]string // what a row said before r changed it
-	since      app.Since
-	stale      map[string]*record.Execution // who changed a resource after the plan
-
-	runnable       int
-	title, counted string
-	preview        widget.Text // of what D would send
-}
-
-// planRow is one resource, or several with the same change.
-type planRow struct {
-	describe.Group
-	key     string
-	members []*planRow // nil for one resource
-	open    bool
-	values  func() string
-	detail  *widget.Detail // made on first use
-}
-
-func itemID(it *plan.Item) string { return it.ID }
-
-func newPlanRow(g describe.Group) *planRow {
-	return &planRow{Group: g, key: fmt.Sprint(g.Items[0].ID, "/", g.Items[0].Gen, len(g.Items) > 1),
-		values: sync.OnceValue(func() string { return strings.Join(collect(g.Items, searchText), "\n") })}
-}
-
-// newReview does the costly wording, off the UI's goroutine.
-func newReview(c *app.Change, p *plan.Plan, unticked []string, records []record.Record) *review {
-	r := &review{change: c, plan: p, outside: p.CountOutside(), rowOf: map[*plan.Item]*planRow{}, users: map[string][]string{},
-		ticked: map[*plan.Item]bool{}, mayReplace: map[*plan.Item]bool{}, was: map[*plan.Item]string{}}
-	r.records = map[string]*record.Record{}
-	for i := range records {
-		if records[i].Current() {
-			r.records[records[i].ID] = &records[i]
-		}
-	}
-	slices.Sort(unticked)
-	for _, g := range describe.Groups(p.Items) {
-		row := newPlanRow(g)
-		r.groups = append(r.groups, row)
-		for _, it := range g.Items {
-			if r.rowOf[it] = row; len(g.Items) > 1 {
-				one := g
-				one.Items, one.Name, one.Row = []*plan.Item{it}, it.ID, describe.Row(it)
-				r.rowOf[it] = newPlanRow(one)
-				row.members = append(row.members, r.rowOf[it])
-			}
-			_, leftOut := slices.BinarySearch(unticked, it.ID)
-			r.ticked[it] = ordinary(it) && !leftOut
-			for _, id := range it.DependsOn {
-				r.users[id] = append(r.users[id], it.ID)
-			}
-			if it.Finding != nil {
-				r.due = append(r.due, it.Finding.Until)
-			}
-		}
-	}
-	return r
 }
 
 func (m *model) openPlan(id record.StackID, first planner) {
@@ -160,16 +90,7 @@ func (s *planScreen) replan(makePlan planner) {
 			return nil, err
 		}
 		<-saved
-		unticked, ticksErr := s.app.Ticks(c.Plan)
-		since, sinceErr := s.app.ChangedSince(ctx, c.Plan)
-		state, stateErr := s.app.State(ctx, c.Plan.Stack)
-		selected, err := app.Select(c.Plan, nil)
-		if err != nil {
-			return nil, err
-		}
-		r := newReview(c, selected, unticked, state.Records)
-		r.setSince(since)
-		return r, cmp.Or(ticksErr, sinceErr, stateErr)
+		return readReview(ctx, s.app, c)
 	}, func(r *review) {
 		s.uncover()
 		old := s.review
@@ -179,15 +100,8 @@ func (s *planScreen) replan(makePlan planner) {
 		if old != nil {
 			s.carryTicks(old)
 		}
-		s.home.tick()
+		s.home.refresh()
 	})
-}
-
-func (r *review) setSince(since app.Since) {
-	r.since, r.stale = since, map[string]*record.Execution{}
-	for _, c := range since.Changed {
-		r.stale[c.ID] = c.Run
-	}
 }
 
 func (s *planScreen) tick() {
@@ -232,11 +146,13 @@ func (s *planScreen) arrange() {
 	changes := len(s.plan.Items) - counts[plan.Noop]
 	s.title = pick(s.plan.Verb == plan.VerbDeploy, "Plan", capital(s.verb())) + ": " + count(changes, "change")
 	s.runnable = changes - counts[plan.Blocked]
-	s.counted = fmt.Sprintf("%d of %d ticked", len(s.approved()), s.runnable)
 	if changes == 0 {
-		s.title, s.counted = "Nothing to change: "+count(len(s.plan.Items), "resource"), when(s.outside > 0, text.OutsideCount(s.outside))
+		s.title = "Nothing to change: " + count(len(s.plan.Items), "resource")
 	}
-	s.command, s.preview = s.sameAs(), nil
+	if s.onlyOutputs {
+		s.title = "Only outputs or parameters change"
+	}
+	s.ticksCounted()
 	rows := collect(s.plan.Notes, func(note string) widget.Row {
 		return widget.Row{Key: note, Mark: "    i ", Name: "note", Text: note, Data: note}
 	})
@@ -250,6 +166,21 @@ func (s *planScreen) arrange() {
 		rows = append(rows, widget.Heading(theme.Dim, "    =  "+text.Plural(n, "does not change", "do not change"), "x shows them"))
 	}
 	s.list.Set(rows)
+}
+
+// ticksCounted updates what sums up the ticks.
+func (s *planScreen) ticksCounted() {
+	s.counted = pick(s.runnable > 0, fmt.Sprintf("%d of %d ticked", len(s.approved()), s.runnable), when(s.outside > 0, text.OutsideCount(s.outside)))
+	s.command, s.preview = "", nil
+	if len(s.plan.Items) < largePlan {
+		s.command = s.sameAs()
+		return
+	}
+	s.after(300*time.Millisecond, func() {
+		if s.command == "" {
+			s.command = s.sameAs()
+		}
+	})
 }
 
 func (s *planScreen) inRunOrder(all bool) (rows []widget.Row) {
@@ -375,7 +306,7 @@ func (s *planScreen) keys() widget.Keys {
 			s.refreshKey(s.refresh)}
 	}
 	if s.review == nil {
-		return widget.Keys{s.refreshKey(s.refresh), {Names: "D space", Off: cmp.Or(s.waiting(), "There is no plan. r retries.")}}
+		return widget.Keys{s.refreshKey(s.refresh), s.editKey(), {Names: "D space", Off: cmp.Or(s.waiting(), "There is no plan. r retries.")}}
 	}
 	it, wait := s.item(), s.waiting()
 	flip := func(flag *bool) func() { return func() { *flag = !*flag; s.arrange() } }
@@ -385,12 +316,15 @@ func (s *planScreen) keys() widget.Keys {
 		{Names: "enter", Word: "open", Help: "open the row", Do: s.enter},
 		{Names: "D", Word: s.verb() + "…", Help: s.verb() + " what is ticked", Effect: widget.Acts, Off: s.whyNoDeploy(), Do: s.askDeploy},
 		s.refreshKey(s.refresh),
-		{Names: "B", Word: when(s.plan.Verb != plan.VerbDeploy, "tick all"), Help: "tick all of its kind", Effect: widget.Chooses, Off: wait, Do: s.tickAll},
-		{Names: "U", Help: "untick all", Effect: widget.Chooses, Off: wait, Do: func() { clear(s.ticked); s.ticksChanged() }},
+		{Names: "R", Word: "recover", Help: "recover a dead deploy", Effect: widget.Acts, Off: s.home.lookup(s.stack).whyNoRecovery(),
+			Do: func() { s.openRecovery(s.stack, it.ID) }},
+		{Names: "B", Word: when(s.plan.Verb != plan.VerbDeploy, "tick all"), Help: "tick all of its kind",
+			Effect: widget.Chooses, Off: wait, Do: s.tickAll},
+		{Names: "U", Help: "untick all", Effect: widget.Chooses, Off: wait,
+			Do: func() { s.setTicks(s.itemsWhere((*plan.Item).CanRun), false) }},
 		{Names: "x", Help: "show what is folded", Do: flip(&s.unfolded)},
 		{Names: "v", Help: "sort by danger or order", Do: flip(&s.runOrder)},
-		{Names: "e", Help: "edit the template", Do: func() { s.editFile(s.plan.Template.Path) },
-			Off: cmp.Or(s.whyNoPause(), when(s.plan.Template.Path == "", "This plan has no template."))},
+		s.editKey(),
 	}...)
 }
 
@@ -412,4 +346,16 @@ func (s *planScreen) searchChanged() {
 	if s.review != nil {
 		s.arrange()
 	}
+}
+
+// editKey opens the file that has a problem, or else the plan's template.
+func (s *planScreen) editKey() widget.Key {
+	path := ""
+	if problems, _ := errors.AsType[template.Problems](s.err); len(problems) > 0 {
+		path = pick(filepath.IsAbs(problems[0].File), problems[0].File, filepath.Join(s.folder, problems[0].File))
+	} else if s.review != nil {
+		path = s.plan.Template.Path
+	}
+	return widget.Key{Names: "e", Word: when(s.err != nil, "edit"), Help: "edit the template",
+		Off: when(path == "", "There is no template to edit."), Do: func() { s.editFile(path) }}
 }

@@ -140,7 +140,8 @@ func TestTheQuestionWarnsOfExpiringCredentials(t *testing.T) {
 func TestSecretsStayHidden(t *testing.T) {
 	inWorld(t, func(w *world) {
 		secret := func(text string) string {
-			return role("Pay", "Description: !Ref Key") + "\nParameters: {Key: {Type: String, NoEcho: true, Default: " + text + "}}\nOutputs: {K: {Value: !Ref Key}}"
+			return role("Pay", "Description: !Ref Key") +
+				"\nParameters: {Key: {Type: String, NoEcho: true, Default: " + text + "}}\nOutputs: {K: {Value: !Ref Key}}"
 		}
 		w.deploy("shop.yaml", secret("swordfish1"))
 		w.write("shop.yaml", secret("swordfish2"))
@@ -159,4 +160,24 @@ func TestMacrosAreExpandedOnlyAfterConsent(t *testing.T) {
 		_, err := os.Stat("reclaim.yaml")
 		w.must(err)
 	})
+}
+
+func TestNewOutputsAloneCanBeDeployed(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", role("Pay", ""))
+		w.write("shop.yaml", role("Pay", "")+"\nOutputs: {Payer: {Value: !Ref PayRole}}")
+		w.open("shop.yaml").press("D Y").sent().press("esc").sees("Payer shop-pay").press("enter D").seesNo("Go back")
+	})
+}
+
+// S25: a replacement that only the run discovers needs the typed name too.
+func TestAPossibleReplacementNeedsItsOwnConsent(t *testing.T) {
+	for consent, deletes := range map[bool][]string{false: nil, true: {"CreateLogGroup", "DeleteLogGroup"}} {
+		inWorld(t, func(w *world) {
+			w.deploy("shop.yaml", "Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: old}}")
+			w.write("shop.yaml", api("Api", origin), "Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: !Ref Api}}")
+			u := w.open("shop.yaml").on("Logs").press("2").enters("old")
+			u.press(when(!consent, "U B") + " D Y").sent(append(deletes, "CreateApi")...)
+		})
+	}
 }

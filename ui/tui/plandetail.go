@@ -115,8 +115,8 @@ func changeTable(it *plan.Item) widget.Text {
 func (s *planScreen) relations(it *plan.Item) widget.Text {
 	var out widget.Text
 	out.Fact("calls", strings.Join(it.Calls, ", "))
-	out.Fact("needs", some(it.DependsOn))
-	out.Fact("needed by", some(s.users[it.ID]))
+	out.Fact(pick(it.Action == plan.Delete, "goes after", "needs"), some(it.DependsOn))
+	out.Fact(pick(it.Action == plan.Delete, "goes before", "needed by"), some(s.users[it.ID]))
 	return out
 }
 
@@ -124,10 +124,15 @@ func settings(fields []diff.Field, wanted func(diff.Field) bool) widget.Text {
 	var out widget.Text
 	for _, f := range fields {
 		if wanted(f) {
-			out.Pair(dim(describe.Label(f.Path)), 22, plain(describe.Value(f.Observed)))
+			out.Pair(dim(describe.Label(f.Path)), 22, plain(describe.Value(withoutKey(f.Observed))))
 		}
 	}
 	return out
+}
+
+// withoutKey reduces a tag to its value, since its label has the key.
+func withoutKey(v value.Value) value.Value {
+	return pick(len(v.Fields()) == 2 && v.Get("Key").IsSet() && v.Get("Value").IsSet(), v.Get("Value"), v)
 }
 
 // openItem shows everything about one resource.
@@ -250,10 +255,7 @@ func versions(it *plan.Item) (now, next string) {
 
 // searchText is what find and filter see of an item, including the filters action:, type: and field:.
 func searchText(it *plan.Item) string {
-	parts := []string{it.ID, it.Physical, it.Detail, "action:" + string(it.Action), it.Type, value.OfMap(it.Desired).String()}
-	for part := range strings.SplitSeq(it.Type, "::") {
-		parts = append(parts, "type:"+part)
-	}
+	parts := []string{it.ID, it.Physical, it.Detail, "action:" + string(it.Action), typeTerms(it.Type), value.OfMap(it.Desired).String()}
 	for _, f := range it.Fields {
 		parts = append(parts, string(f.Path), f.Desired.String(), f.Observed.String())
 		if !f.Folded {
@@ -261,4 +263,9 @@ func searchText(it *plan.Item) string {
 		}
 	}
 	return strings.ToLower(strings.Join(parts, "\n"))
+}
+
+// typeTerms lets the filter type: match a type or any of its parts.
+func typeTerms(typ string) string {
+	return "type:" + typ + " " + strings.ReplaceAll(typ, "::", " type:")
 }

@@ -105,17 +105,19 @@ func (s *planScreen) tickAll() {
 
 func (s *planScreen) setTicks(items []*plan.Item, on bool) {
 	for _, it := range items {
-		s.ticked[it] = on
+		s.ticked[it], s.mayReplace[it] = on, on && s.mayReplace[it]
 	}
-	s.ticksChanged()
+	if r := current[*planRow](&s.view); r != nil && slices.Equal(r.Items, items) && s.list.Filter() == "" {
+		s.list.Replace(s.row(r))
+		s.ticksCounted()
+	} else {
+		s.arrange()
+	}
+	s.saveTicks()
 }
 
-// ticksChanged redraws and saves. Saves run one after another, and the program waits for the last.
-func (s *planScreen) ticksChanged() {
-	for it := range s.mayReplace {
-		s.mayReplace[it] = s.mayReplace[it] && s.ticked[it]
-	}
-	s.arrange()
+// saveTicks saves in the background. Saves run one after another, and the program waits for the last.
+func (s *planScreen) saveTicks() {
 	p, unticked := s.plan, collect(s.itemsWhere(func(it *plan.Item) bool { return ordinary(it) && !s.ticked[it] }), itemID)
 	before, done := s.saved, make(chan struct{})
 	s.saved = done
@@ -150,7 +152,8 @@ func (s *planScreen) carryTicks(old *review) {
 			s.ticked[it] = old.ticked[before]
 		}
 	}
-	s.ticksChanged()
+	s.arrange()
+	s.saveTicks()
 	if len(lost) > 0 {
 		s.list.Seek(1, func(r *widget.Row) bool { return r.Data == s.rowOf[lost[0]] })
 		s.tell("Planned again. Needs a new tick: %s.", some(collect(lost, itemID)))

@@ -3,6 +3,7 @@ package tui
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"reclaim/engine/event"
@@ -65,6 +66,9 @@ func (p *progress) apply(env event.Envelope) {
 	switch e := env.Event.(type) {
 	case event.Began:
 		p.began = e
+		if e.Verb == verbRecover { // in the order of the recovery screen
+			e.Items = slices.SortedStableFunc(slices.Values(e.Items), func(a, b event.Item) int { return cmp.Compare(a.ID, b.ID) })
+		}
 		for _, it := range e.Items {
 			t := p.task(it.ID, it.Gen)
 			it.Type = cmp.Or(it.Type, t.Type)

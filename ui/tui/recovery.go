@@ -164,7 +164,9 @@ func (s *recoveryScreen) detail(d *doubt) widget.Detail {
 	if left := d.Until.Sub(s.now()); left > 0 {
 		out.Lead.Say(theme.Info, "Checks again by itself in "+stopwatch(left)+".")
 	}
-	out.Facts = append(out.Facts, evidence(&d.Finding, false, recovery.Against, recovery.Missing)...)
+	if s.canvas.Width < widget.ThreePanes {
+		out.Facts = append(out.Facts, evidence(&d.Finding, false, recovery.Against, recovery.Missing)...)
+	}
 	return out
 }
 
@@ -174,8 +176,10 @@ func (s *recoveryScreen) choices(d *doubt) []choice {
 	}
 	return collect(describe.Answers(&d.Finding), func(a describe.Answer) choice {
 		o := a.Option
-		return choice{number: a.Key, name: a.Row, effect: a.Full + when(needsTyping(o), " Asks for its name."), risky: needsTyping(o), chosen: d.answer != nil && d.answer.Key == a.Key,
-			alias: when(o.Choice == d.Default && len(d.Candidates) < 2 && !needsTyping(o), "C"), do: func() { s.choose(d, a) }}
+		usual := o.Choice == d.Default && len(d.Candidates) < 2 && !needsTyping(o)
+		return choice{number: a.Key, name: a.Row, effect: a.Full + when(needsTyping(o), " Asks for its name."), risky: needsTyping(o),
+			chosen: d.answer != nil && d.answer.Key == a.Key,
+			alias:  pick(o.Choice == record.EnterID, "E", when(usual, "C")), do: func() { s.choose(d, a) }}
 	})
 }
 
@@ -240,6 +244,7 @@ func (s *recoveryScreen) keys() widget.Keys {
 		{Names: "enter d", Word: "reasons", Help: "reasons and comparison", Off: when(d == nil, "No row is chosen."),
 			Do: func() { s.openEvidence(&d.Finding, func() []choice { return s.choices(d) }) }},
 		s.refreshKey(s.refresh),
+		{Names: "p", Do: func() { s.list.Move(-1) }},
 		{Names: "B", Help: "same for all like it", Effect: widget.Chooses, Off: unanswered, Do: func() { s.answerAlike(d) }},
 		{Names: "U", Help: "take the answer back", Effect: widget.Chooses, Off: unanswered, Do: func() { s.setAnswer(d, nil) }},
 	})

@@ -27,7 +27,8 @@ type film struct {
 func (m *model) openPast(e *record.Execution, play bool) {
 	r := m.newRun(e.Stack, e.Verb, m.app.Line("history", m.home.lookup(e.Stack).word, e.ID))
 	r.outcome.Outcome = deploy.Outcome{Execution: e.ID, Exit: e.Exit, Summary: e.Result, Outputs: e.Outputs}
-	load(m.top().base(), "reading the store", func(context.Context) ([]event.Envelope, error) { return m.app.Events(e.ID) }, func(events []event.Envelope) {
+	read := func(context.Context) ([]event.Envelope, error) { return m.app.Events(e.ID) }
+	load(m.top().base(), "reading the store", read, func(events []event.Envelope) {
 		if play && len(events) == 0 {
 			m.tell("This run can no longer be played. enter lists its steps.")
 			return

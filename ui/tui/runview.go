@@ -182,7 +182,7 @@ func (r *runScreen) activity() widget.Span {
 }
 
 func (r *runScreen) ending() widget.Span {
-	counted := when(len(r.tasks) > 0, ": "+r.count()+" done")
+	counted := when(r.size(done) > 0, ": "+r.count()+" done")
 	switch {
 	case r.died():
 		return warn("died" + counted)

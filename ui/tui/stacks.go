@@ -35,7 +35,8 @@ type stacksScreen struct {
 	byID      map[record.StackID]*stack // nil until the store was read
 	extras    map[record.StackID]stackExtra
 	templates []app.TemplateFile
-	teamCopy  *record.Copy // nil for a local store
+	snapshot  snapshot
+	extrasOf  string // the revision that extras were read at
 	byAge     bool
 
 	stackPoll, extraPoll poller
@@ -77,6 +78,7 @@ func (s *stacksScreen) lookup(id record.StackID) *stack {
 
 func (s *stacksScreen) refresh() {
 	s.stackPoll.due, s.extraPoll.due = time.Time{}, time.Time{}
+	s.snapshot.revision, s.extrasOf = "", ""
 	s.tick()
 	background(&s.view, s.app.Templates, func(found []app.TemplateFile, err error) {
 		if s.templates = found; err != nil {
@@ -86,20 +88,30 @@ func (s *stacksScreen) refresh() {
 	})
 }
 
+// snapshot is one read of the store.
+type snapshot struct {
+	revision string // "" if it cannot be reused
+	stacks   []text.Stack
+	teamCopy *record.Copy // nil for a local store
+}
+
 func (s *stacksScreen) tick() {
-	var copied *record.Copy
-	poll(&s.view, &s.stackPoll, func(ctx context.Context) ([]text.Stack, error) {
-		list, err := s.app.Stacks(ctx)
-		copied = s.app.StoreCopy()
-		return list, err
-	}, func(list []text.Stack, err error) {
-		s.teamCopy = copied
+	known := s.snapshot
+	poll(&s.view, &s.stackPoll, func(ctx context.Context) (now snapshot, err error) {
+		now.stacks = known.stacks
+		if now.revision, err = s.app.Revision(ctx); now.revision == "" || now.revision != known.revision {
+			now.stacks, err = s.app.Stacks(ctx)
+		}
+		now.teamCopy = s.app.StoreCopy()
+		return now, err
+	}, func(now snapshot, err error) {
 		if s.err = pick(errors.Is(err, record.ErrNoStore), nil, err); s.err != nil {
 			return
 		}
-		s.take(list)
-		if len(s.screens) == 1 {
-			s.readExtras(list)
+		s.snapshot = now
+		s.take(now.stacks)
+		if len(s.screens) == 1 && (now.revision == "" || now.revision != s.extrasOf) {
+			s.readExtras(now.stacks, now.revision)
 		}
 	})
 }
@@ -117,7 +129,7 @@ func (s *stacksScreen) take(list []text.Stack) {
 	s.arrange()
 }
 
-func (s *stacksScreen) readExtras(list []text.Stack) {
+func (s *stacksScreen) readExtras(list []text.Stack, revision string) {
 	poll(&s.view, &s.extraPoll, func(ctx context.Context) (map[record.StackID]stackExtra, error) {
 		extras, failure := map[record.StackID]stackExtra{}, error(nil)
 		for i := range list {
@@ -127,7 +139,7 @@ func (s *stacksScreen) readExtras(list []text.Stack) {
 		}
 		return extras, failure
 	}, func(extras map[record.StackID]stackExtra, err error) {
-		s.extras, s.err = extras, err
+		s.extras, s.extrasOf, s.err = extras, when(err == nil, revision), err
 		s.arrange()
 	})
 }
@@ -200,8 +212,8 @@ func (s *stacksScreen) frame() widget.Frame {
 	case len(s.stacks) == 0:
 		f.Title, f.Place, f.Status = "Start here", place("reclaim", plain("no stacks yet")), dim("nothing read from AWS yet")
 	}
-	if s.teamCopy != nil {
-		f.Status = dim("team store, read " + s.ago(s.teamCopy.AsOf))
+	if s.snapshot.teamCopy != nil {
+		f.Status = dim("team store, read " + s.ago(s.snapshot.teamCopy.AsOf))
 	}
 	f.Detail, s.command = s.detail()
 	return f
@@ -215,12 +227,14 @@ func (s *stacksScreen) detail() (d widget.Detail, command string) {
 	case *stack:
 		return s.stackDetail(row), s.app.Line("status")
 	case app.TemplateFile:
-		d.Facts.Say(theme.Plain, "enter compares "+row.Path+" with "+pick(row.Local, "this machine", "AWS")+" and shows what a deploy would do. It only reads.")
+		d.Facts.Say(theme.Plain, "enter compares "+row.Path+" with "+pick(row.Local, "this machine", "AWS")+
+			" and shows what a deploy would do. It only reads.")
 		d.Facts.Fact("profile", when(!row.Local, cmp.Or(s.app.Profile, s.app.Getenv("AWS_PROFILE"))))
 		d.Choices.Say(theme.Plain, "Nothing is ever changed before you have seen a list of it and pressed Y.")
 		return d, s.app.Line(append([]string{"plan", row.Path}, pick(row.Stack == "", nil, []string{"--stack", row.Stack})...)...)
 	case func() *exec.Cmd:
-		d.Facts.Say(theme.Plain, "enter kills a real deploy half way, and lets you recover it. It needs no AWS account, and creates the folder reclaim-demo.")
+		d.Facts.Say(theme.Plain, "enter kills a real deploy half way, and lets you recover it. "+
+			"It needs no AWS account, and creates the folder reclaim-demo.")
 		return d, s.app.Line("demo")
 	}
 	return d, ""

@@ -1,6 +1,9 @@
 package e2e
 
-import "testing"
+import (
+	"path/filepath"
+	"testing"
+)
 
 func TestADeployOfAnotherProcessIsWatchedInTheInterface(t *testing.T) {
 	t.Parallel()
@@ -48,5 +51,23 @@ func TestTheDemoStartsFromAnEmptyFolderAndTellsItsStory(t *testing.T) {
 	s.restored(0)
 	if exists(s.w.path(".reclaim")) {
 		t.Error("opening the UI created a store")
+	}
+}
+
+func TestTheEditorGetsTheTemplateAndBothVersions(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	s := w.terminal(80, 24)
+	w.file("good", page)
+	w.file("a $b.yaml", page+"Typo: 1\n")
+	w.file("editor", `if [ $# = 1 ]; then cp good "$1"; else grep -q hello "$2" && touch compared; fi; exit 7`)
+	s.command(`VISUAL='sh editor' reclaim 'a $b.yaml' --stack site`)
+	s.shows("Typo", "e edit")
+	s.key("e", "exit status 7")
+	s.key("r", "1 of 1 ticked")
+	s.key("Enter", "e editor")
+	s.key("e", "exit status 7")
+	if left, _ := filepath.Glob(w.path("tmp/reclaim-diff-*")); !exists(w.path("compared")) || len(left) > 0 {
+		t.Errorf("the editor did not get the new version, or %q is left", left)
 	}
 }

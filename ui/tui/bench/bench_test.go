@@ -112,6 +112,12 @@ func BenchmarkKeyToFrame(b *testing.B) {
 			}
 		}
 	}
+	for range 21 {
+		began := time.Now()
+		screens["10000"](tea.KeyPressMsg{Code: tea.KeySpace})
+		times["tick-10000"] = append(times["tick-10000"], time.Since(began))
+		time.Sleep(100 * time.Millisecond) // for the save
+	}
 	for name := range times {
 		reportMedian(b, times[name], name)
 	}

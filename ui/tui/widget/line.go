@@ -146,7 +146,7 @@ func (l Line) wrap(width int) Text {
 		return Text{l}
 	}
 	hang := l.Hang
-	if hang > width/2 {
+	if hang > width*2/5 {
 		hang = 2
 	}
 	out, used := Text{{Stop: l.Stop}}, 0

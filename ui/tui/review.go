@@ -1,0 +1,113 @@
+package tui
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/ui/app"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/widget"
+)
+
+// review is a plan with all that belongs to it. A new plan gets a new review, so that no tick outlives what it was given for.
+type review struct {
+	change  *app.Change
+	plan    *plan.Plan
+	groups  []*planRow
+	rowOf   map[*plan.Item]*planRow
+	users   map[string][]string
+	records map[string]*record.Record // the current ones, for what the plan does not repeat
+	due     []time.Time               // when waits end
+	outside int                       // settings made by others
+
+	ticked     map[*plan.Item]bool
+	mayReplace map[*plan.Item]bool   // allowed in case it turns out to be needed
+	was        map[*plan.Item]string // what a row said before r changed it
+	since      app.Since
+	stale      map[string]*record.Execution // who changed a resource after the plan
+
+	onlyOutputs    bool // no resource changes, but a deploy would save new outputs or parameters
+	runnable       int
+	title, counted string
+	preview        widget.Text // of what D would send
+}
+
+// planRow is one resource, or several with the same change.
+type planRow struct {
+	describe.Group
+	key     string
+	members []*planRow // nil for one resource
+	open    bool
+	values  func() string
+	detail  *widget.Detail // made on first use
+}
+
+func itemID(it *plan.Item) string { return it.ID }
+
+func newPlanRow(g describe.Group) *planRow {
+	return &planRow{Group: g, key: fmt.Sprint(g.Items[0].ID, "/", g.Items[0].Gen, len(g.Items) > 1),
+		values: sync.OnceValue(func() string { return strings.Join(collect(g.Items, searchText), "\n") })}
+}
+
+// readReview adds what the store knows to a change.
+func readReview(ctx context.Context, a *app.App, c *app.Change) (*review, error) {
+	selected, err := app.Select(c.Plan, nil)
+	unticked, ticksErr := a.Ticks(c.Plan)
+	since, sinceErr := a.ChangedSince(ctx, c.Plan)
+	state, stateErr := a.State(ctx, c.Plan.Stack)
+	if err := cmp.Or(err, ticksErr, sinceErr, stateErr); err != nil {
+		return nil, err
+	}
+	r := newReview(c, selected, unticked, state.Records)
+	r.setSince(since)
+	r.onlyOutputs, err = a.OutputsDiffer(ctx, c.Plan)
+	return r, err
+}
+
+// newReview does the costly wording, off the UI's goroutine.
+func newReview(c *app.Change, p *plan.Plan, unticked []string, records []record.Record) *review {
+	r := &review{change: c, plan: p, outside: p.CountOutside(), rowOf: map[*plan.Item]*planRow{}, users: map[string][]string{},
+		ticked: map[*plan.Item]bool{}, mayReplace: map[*plan.Item]bool{}, was: map[*plan.Item]string{}}
+	r.records = map[string]*record.Record{}
+	for i := range records {
+		if records[i].Current() {
+			r.records[records[i].ID] = &records[i]
+		}
+	}
+	slices.Sort(unticked)
+	for _, g := range describe.Groups(p.Items) {
+		row := newPlanRow(g)
+		r.groups = append(r.groups, row)
+		for _, it := range g.Items {
+			if r.rowOf[it] = row; len(g.Items) > 1 {
+				one := g
+				one.Items, one.Name, one.Row = []*plan.Item{it}, it.ID, describe.Row(it)
+				r.rowOf[it] = newPlanRow(one)
+				row.members = append(row.members, r.rowOf[it])
+			}
+			_, leftOut := slices.BinarySearch(unticked, it.ID)
+			r.ticked[it] = ordinary(it) && !leftOut
+			for _, id := range it.DependsOn {
+				r.users[id] = append(r.users[id], it.ID)
+			}
+			if it.Finding != nil {
+				r.due = append(r.due, it.Finding.Until)
+			}
+		}
+	}
+	return r
+}
+
+func (r *review) setSince(since app.Since) {
+	r.since, r.stale = since, map[string]*record.Execution{}
+	for _, c := range since.Changed {
+		r.stale[c.ID] = c.Run
+	}
+}
