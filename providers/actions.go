@@ -8,7 +8,7 @@ import (
 	"reclaim/providers/aws/registry"
 )
 
-// ownActions are what Cloud Control itself wants to be allowed, besides what the service behind it wants.
+// ownActions are the IAM actions that Cloud Control needs in addition to those of the service.
 var ownActions = map[string][]string{
 	"create": {"cloudformation:CreateResource", "cloudformation:GetResourceRequestStatus"},
 	"read":   {"cloudformation:GetResource"},
@@ -36,8 +36,8 @@ func oneWrite(write string, reads ...string) map[string][]string {
 	return map[string][]string{"create": {write}, "update": {write}, "delete": {write}, "read": reads}
 }
 
-// Actions returns the IAM actions that the calls of a type need, sorted, by "create", "read", "update", "delete" and "list"; those of a
-// property that is not used can be left out. It is empty for local types.
+// Actions returns a type's sorted IAM actions by "create", "read", "update", "delete" and "list". Local types have none.
+// A policy can omit the actions of unused properties.
 func Actions(typ string) map[string][]string {
 	out := map[string][]string{}
 	add := func(more map[string][]string) {

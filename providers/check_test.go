@@ -9,7 +9,7 @@ import (
 	"reclaim/providers"
 )
 
-// What a service would refuse in the middle of a deploy, and can be told offline from params together, is told offline.
+// Invalid combinations of params are reported offline, before a deploy starts.
 func TestSchemasCheckParamsTogether(t *testing.T) {
 	const fn, table, rule, api, iam = "AWS::Lambda::Function", "AWS::DynamoDB::Table", "AWS::Events::Rule", "AWS::ApiGatewayV2::Api", "AWS::IAM::Policy"
 	const id = `"KeySchema":[{"AttributeName":"id","KeyType":"HASH"}],"AttributeDefinitions":[{"AttributeName":"id","AttributeType":"S"}`

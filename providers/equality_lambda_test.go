@@ -8,7 +8,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// What config says of functions and permissions, and what Lambda really returns for it.
+// Templates of functions and permissions, compared with Lambda's real responses.
 func TestSchemasKnowWhatIsEqualToLambda(t *testing.T) {
 	const fn, allow = "AWS::Lambda::Function", "AWS::Lambda::Permission"
 	const asMade = `{"FunctionName":"f","Description":"","MemorySize":128,"Timeout":3,"Architectures":["x86_64"],"PackageType":"Zip","EphemeralStorage":{"Size":512},

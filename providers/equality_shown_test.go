@@ -8,8 +8,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// What somebody else set, and config says nothing of, is never called "filled in by the service": a throttle of 0 stops an
-// API, and reads like any number.
+// A value that a stranger set is never shown as a service default: a throttle of 0 stops an API.
 func TestWhatSomebodyElseSetIsShown(t *testing.T) {
 	const fn, stage = "AWS::Lambda::Function", "AWS::ApiGatewayV2::Stage"
 	for why, c := range map[string]struct {

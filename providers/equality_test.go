@@ -26,8 +26,7 @@ func compare(t *testing.T, typ, desired, observed string, gaps map[value.Path]re
 	return diff.Compare(diff.Input{Schema: s, Desired: parse(desired), Observed: &resource.Observation{Params: parse(observed), Gaps: gaps}})
 }
 
-// What config says, and what the services really return for it, are the same to the schemas; and what is not the same
-// is seen.
+// The schemas treat a template and the service's real response as equal, and still detect differences.
 func TestSchemasKnowWhatIsEqualToTheirService(t *testing.T) {
 	const group, role, api, rule = "AWS::Logs::LogGroup", "AWS::IAM::Role", "AWS::ApiGatewayV2::Api", "AWS::Events::Rule"
 	const table, integration, stage = "AWS::DynamoDB::Table", "AWS::ApiGatewayV2::Integration", "AWS::ApiGatewayV2::Stage"

@@ -1,7 +1,7 @@
-// Package providers is the registry: every type there is, and the providers of those that a run needs.
+// Package providers lists the supported resource types and opens their providers.
 //
-// Its one rule: nothing is made that is not asked for. A type is looked up by its name, a stack of local types needs no cloud,
-// and a service's client is made when one of its types is first used.
+// [Lookup] returns a schema by name, and [Open] the providers for a run. Everything is built on first use,
+// so a stack of local types needs no AWS configuration.
 package providers
 
 import (
@@ -37,7 +37,7 @@ type service struct {
 	providers func(*session.Session) []resource.Provider
 }
 
-// services are found by what their types' names begin with, so that no other service's schemas are made.
+// services is keyed by type prefix, so that a lookup builds only one service's schemas.
 var services = map[string]service{
 	"AWS::ApiGatewayV2": {sync.OnceValue(apigatewayv2.Schemas), apigatewayv2.Providers},
 	"AWS::DynamoDB":     {sync.OnceValue(dynamodb.Schemas), dynamodb.Providers},
@@ -55,8 +55,7 @@ var iamSchemas = sync.OnceValue(iam.Schemas)
 // serviceOf is the service that a type's name begins with.
 func serviceOf(typ string) service { return services[typ[:max(strings.LastIndex(typ, "::"), 0)]] }
 
-// Lookup returns the schema of a type; false when the type is not supported. Do not change it. What has no provider of its own is made
-// through AWS Cloud Control.
+// Lookup returns a type's shared, read-only schema, or false if it is unsupported. Types that are not native use Cloud Control.
 func Lookup(typ string) (*resource.Schema, bool) {
 	if s, ok := native(typ); ok {
 		return s, true
@@ -67,7 +66,7 @@ func Lookup(typ string) (*resource.Schema, bool) {
 	return cloudcontrol.Schema(typ)
 }
 
-// native returns the schema of a type that has a provider of its own.
+// native returns the schema of a type that has its own provider.
 func native(typ string) (*resource.Schema, bool) {
 	if list := serviceOf(typ).schemas; list != nil {
 		for _, s := range list() {
@@ -79,7 +78,7 @@ func native(typ string) (*resource.Schema, bool) {
 	return catalog.Schema(typ)
 }
 
-// Native returns the names of the types that have a provider of their own, sorted.
+// Native returns the names of the types that have their own provider, sorted.
 func Native() []string {
 	names := catalog.Names()
 	for _, service := range services {
@@ -88,7 +87,7 @@ func Native() []string {
 		}
 	}
 	slices.Sort(names)
-	return slices.Compact(names) // a service may have types of two heads
+	return slices.Compact(names) // a service may have two prefixes
 }
 
 // Names returns the name of every supported type, sorted.
@@ -98,7 +97,7 @@ func Names() []string {
 	return slices.Compact(all)
 }
 
-// Refused says why a type that AWS has is not supported; "" where nothing is known of it.
+// Refused says why an AWS type is unsupported, or "" if the type is unknown.
 func Refused(typ string) string {
 	if resource.IsCustom(typ) {
 		return "After Custom:: use 1 to 60 letters, digits, _, @ and -"
@@ -114,7 +113,7 @@ type Config struct {
 	Region  string // --region; empty leaves it to the SDK's chain
 	Profile string // --profile; empty leaves it to the SDK's chain
 	Machine string // ID of this machine, part of the keys of local types
-	// MinWindow raises the consistency window of cloud types that have a shorter one (--window); it lowers none.
+	// MinWindow raises shorter consistency windows of cloud types (--visibility-delay).
 	MinWindow time.Duration
 	// Timeouts replace the deadlines of types (--timeout).
 	Timeouts map[string]time.Duration
@@ -122,7 +121,7 @@ type Config struct {
 	Transport http.RoundTripper
 }
 
-// Cloud implements resource.Cloud. It is safe for use by several goroutines.
+// Cloud implements resource.Cloud. It is safe for concurrent use.
 type Cloud struct {
 	machine   string
 	minWindow time.Duration
@@ -136,8 +135,8 @@ type Cloud struct {
 	asked     map[string]bool // types that AWS was asked for
 }
 
-// Open returns the providers for a run that uses these types. AWS's configuration is read only when one of them needs
-// it, and no service is called. A type that is not known may be newer than this program, and needs AWS too.
+// Open returns the providers for these types without calling AWS. It reads the AWS configuration only if a type needs it.
+// An unknown type does, because it may be newer than this program.
 func Open(ctx context.Context, c Config, types []string) (*Cloud, error) {
 	out := &Cloud{machine: c.Machine, minWindow: c.MinWindow, timeouts: c.Timeouts,
 		providers: map[string]resource.Provider{}, asked: map[string]bool{}}

@@ -16,8 +16,7 @@ func widened(s *resource.Schema, atLeast time.Duration) *resource.Schema {
 	return &c
 }
 
-// raise returns p with a consistency window of at least atLeast (SAFETY S12). Local types have none. Of the optional
-// abilities it keeps those that native types have, resource.Finder and resource.Expander.
+// raise widens a cloud type's consistency window (S12). The wrapper keeps resource.Finder and resource.Expander.
 func raise(p resource.Provider, atLeast time.Duration) resource.Provider {
 	return withSchema(p, widened(p.Schema(), atLeast))
 }

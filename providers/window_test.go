@@ -40,7 +40,7 @@ func abilities(p resource.Provider) [3]bool {
 	return [3]bool{finds, expands, requests}
 }
 
-// S12: the Schema holds the window, and --window can raise it.
+// S12: --visibility-delay can raise the schema's window.
 func TestAWindowIsRaisedAndNeverLowered(t *testing.T) {
 	providertest.Sim(t) // sets the environment
 	for _, least := range []time.Duration{-time.Hour, 0, time.Second, 15 * time.Second, time.Hour} {

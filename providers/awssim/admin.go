@@ -14,8 +14,7 @@ import (
 
 const adminPrefix = "/_sim/"
 
-// Action is what a stranger does in the same cloud: an operation that no client of the tool sent. It is carried out like a
-// request but stands in the state (MadeBy 0), not in the log, and it may set aws: tags.
+// Action is an operation by a stranger. It shows in the state (MadeBy 0) but not in the log, and may set aws: tags.
 type Action struct {
 	Service string            `json:"service,omitempty"` // needed only where several services have the operation (TagResource, UntagResource)
 	Op      string            `json:"op"`
@@ -116,7 +115,7 @@ func actionParams(service string, a Action) (map[string]any, error) {
 	return out, nil
 }
 
-// Reset empties state, log and faults, and forgets what is still held back. The ID stays.
+// Reset clears state, log, faults and delayed requests. The ID stays.
 func (s *Server) Reset() {
 	s.mu.Lock()
 	defer s.mu.Unlock()

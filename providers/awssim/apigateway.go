@@ -71,7 +71,7 @@ type apiJSON struct {
 	Version                   string            `json:"version,omitempty"`
 }
 
-// showApi is an API as every operation returns it. disableSchemaValidation is taken and never given back.
+// showApi omits disableSchemaValidation, which the service accepts but never returns.
 func showApi(p *Api) apiJSON {
 	scheme := "https"
 	if p.Protocol == "WEBSOCKET" {
@@ -131,8 +131,7 @@ func (s *Server) createApi(c *call) (any, *failure) {
 	return showApi(p), nil
 }
 
-// setApi sets what was sent and leaves what was not. An empty description or version takes it away; a CORS configuration
-// replaces the whole of the old one.
+// setApi applies the members that were sent. An empty description or version removes it, and CORS is replaced as a whole.
 func (a *args) setApi(p *Api) {
 	set := func(name string, sh shape, to *string) {
 		if v := a.opt(name, sh); v != nil {
@@ -172,7 +171,7 @@ func (a *args) cors() *Cors {
 	return out
 }
 
-// checkApi refuses what the protocol does not have.
+// checkApi refuses what the protocol does not support.
 func (c *call) checkApi(p *Api) *failure {
 	for _, name := range []string{"routeKey", "target", "credentialsArn"} {
 		if c.params[name] != nil {

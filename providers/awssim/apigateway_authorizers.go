@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// AuthorizerSpec is what callers set of an authorizer. identityValidationExpression is taken and never given back.
+// AuthorizerSpec is an authorizer's settings. identityValidationExpression is accepted but never returned.
 type AuthorizerSpec struct {
 	CredentialsArn        string            `json:"authorizerCredentialsArn,omitempty"`
 	PayloadFormatVersion  string            `json:"authorizerPayloadFormatVersion,omitempty"`
@@ -19,7 +19,7 @@ type AuthorizerSpec struct {
 	Name                  string            `json:"name"`
 }
 
-// JWTConfiguration is whose tokens are taken, and for whom.
+// JWTConfiguration is the issuer and audience of accepted tokens.
 type JWTConfiguration struct {
 	Audience []string `json:"audience,omitempty"`
 	Issuer   string   `json:"issuer,omitempty"`
@@ -120,7 +120,7 @@ func otherAuthorizer(p *Api, z *Authorizer) *failure {
 	return nil
 }
 
-// deleteAuthorizer refuses while a route asks it.
+// deleteAuthorizer refuses while a route uses it.
 func (s *Server) deleteAuthorizer(c *call) (any, *failure) {
 	p, z, f := authorizers.get(s, c, false)
 	if f != nil {
@@ -136,7 +136,7 @@ func (s *Server) deleteAuthorizer(c *call) (any, *failure) {
 	return nil, nil
 }
 
-// authorizer returns spec with what was sent, checked and filled in.
+// authorizer applies the sent members to spec, adds defaults and validates it.
 func (c *call) authorizer(p *Api, spec AuthorizerSpec) (AuthorizerSpec, *failure) {
 	a := c.args()
 	a.opt("authorizerCredentialsArn", text2048)
@@ -155,7 +155,7 @@ func (c *call) authorizer(p *Api, spec AuthorizerSpec) (AuthorizerSpec, *failure
 	if f != nil {
 		return spec, f
 	}
-	switch { // what only the other kind has goes with it
+	switch { // drop the settings of the other kind
 	case out.AuthorizerType == "JWT":
 		out = AuthorizerSpec{AuthorizerType: "JWT", IdentitySource: out.IdentitySource, JwtConfiguration: out.JwtConfiguration, Name: out.Name}
 	case c.params["jwtConfiguration"] == nil:

@@ -6,8 +6,7 @@ import (
 	"slices"
 )
 
-// What an API holds: its integrations, routes, authorizers, stages and deployments share how they are found, listed,
-// patched and counted. They live and go with their API.
+// Shared code for an API's integrations, routes, authorizers, stages and deployments. They are deleted with their API.
 
 const (
 	maxApiChildren   = 300 // integrations, routes
@@ -33,8 +32,8 @@ var (
 // child is one object of an API.
 type child interface {
 	comparable
-	key() string  // what addresses it under its API
-	birth() Birth // when it was made
+	key() string  // its ID within the API
+	birth() Birth // when it was created
 }
 
 func findChild[T child](of []T, key string) T {
@@ -45,17 +44,17 @@ func findChild[T child](of []T, key string) T {
 	return none
 }
 
-// collection is one kind of children.
+// collection is one kind of child.
 type collection[T child] struct {
 	what   string // "integration", as messages say it
 	member string // the member that addresses one: "integrationId"
 	in     func(*Api) *[]T
-	page   int // items on a page that asks for no size
+	page   int // default page size
 	most   int // quota
 	show   func(T) any
 }
 
-// get finds the child that a call names. A read does not see one that is too young.
+// get finds the child that a call names. Reads miss a new one during a lag.
 func (k collection[T]) get(s *Server, c *call, read bool) (*Api, T, *failure) {
 	var none T
 	p, f := s.api(c, c.str("apiId"), read)
@@ -116,8 +115,7 @@ func (k collection[T]) remove(p *Api, e T) {
 	*k.in(p) = filter(*k.in(p), func(o T) bool { return o != e })
 }
 
-// patched returns a copy of spec with the members that were sent: what was not sent stays, and maps take the new members
-// and keep the old ones.
+// patched returns a copy of spec with the sent members applied. Maps are merged.
 func patched[S any](c *call, spec S) (S, *failure) {
 	var out S
 	if json.Unmarshal(mustJSON(spec), &out) != nil || json.Unmarshal(mustJSON(c.params), &out) != nil {
@@ -126,7 +124,7 @@ func patched[S any](c *call, spec S) (S, *failure) {
 	return out, nil
 }
 
-// dropEmpty takes away members that were set to nothing.
+// dropEmpty removes members that were set to an empty value.
 func dropEmpty[V any](m map[string]V, empty func(V) bool) {
 	for k, v := range m {
 		if empty(v) {
@@ -137,7 +135,7 @@ func dropEmpty[V any](m map[string]V, empty func(V) bool) {
 
 func isBlank(s string) bool { return s == "" }
 
-// notFor refuses the first member that was sent with a value and that the protocol does not have.
+// notFor refuses the first non-empty member that the protocol does not support.
 func (c *call) notFor(protocol string, members ...string) *failure {
 	for _, m := range members {
 		if v := c.params[m]; v != nil && v != "" && v != false {

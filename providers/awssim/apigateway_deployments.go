@@ -4,7 +4,7 @@ import (
 	"time"
 )
 
-// Deployment is what an API was when it was deployed. A stage serves its deployment, not the API.
+// Deployment is a snapshot of an API. A stage serves its deployment, not the current API.
 type Deployment struct {
 	Birth
 	ID          string          `json:"deploymentId"`
@@ -22,7 +22,7 @@ type DeployedRoute struct {
 func (d *Deployment) key() string  { return d.ID }
 func (d *Deployment) birth() Birth { return d.Birth }
 
-const maxDeployments = 1000 // not published; only keeps a loop of a test from filling the memory
+const maxDeployments = 1000 // not published; it only stops a looping test from filling memory
 
 var deployments = collection[*Deployment]{
 	what: "Deployment", member: "deploymentId", page: childPage, most: maxDeployments,
@@ -86,7 +86,7 @@ func (s *Server) createDeployment(c *call) (any, *failure) {
 	return deployments.show(d), nil
 }
 
-// deployment is what the API is now.
+// deployment takes a snapshot of the API.
 func (c *call) deployment(p *Api) *Deployment {
 	d := &Deployment{Birth: c.born(), ID: randomID(childIDAlphabet, deploymentIDLen), Routes: []DeployedRoute{}}
 	for _, r := range p.Routes {
@@ -129,7 +129,7 @@ func (s *Server) deleteDeployment(c *call) (any, *failure) {
 	return nil, nil
 }
 
-// autoDeploy deploys an API that was changed to the stages that ask for it. What no stage serves any more goes.
+// autoDeploy deploys a changed API to its AutoDeploy stages, and drops deployments that no stage serves.
 func (s *Server) autoDeploy(c *call, p *Api) {
 	for _, st := range p.Stages {
 		if isTrue(st.AutoDeploy) {

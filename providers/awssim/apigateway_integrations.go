@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// IntegrationSpec is what callers set of an integration.
+// IntegrationSpec is the integration's settings.
 type IntegrationSpec struct {
 	ConnectionID                string                       `json:"connectionId,omitempty"`
 	ConnectionType              string                       `json:"connectionType"`
@@ -32,7 +32,7 @@ type TLSConfig struct {
 	ServerNameToVerify string `json:"serverNameToVerify,omitempty"`
 }
 
-// Integration is what an API hands requests to.
+// Integration is the backend of a route.
 type Integration struct {
 	Birth
 	ID string `json:"integrationId"`
@@ -54,7 +54,7 @@ var integrations = collection[*Integration]{
 	},
 }
 
-// responseSelection is how the response of an integration that is no proxy is chosen; WebSocket only.
+// responseSelection selects the response of a non-proxy WebSocket integration.
 var responseSelection = map[string]string{
 	"MOCK": "${integration.response.statuscode}", "HTTP": "${integration.response.statuscode}",
 	"AWS": "${integration.response.body.errorMessage}",
@@ -126,7 +126,7 @@ func (s *Server) deleteIntegration(c *call) (any, *failure) {
 	return nil, nil
 }
 
-// integration returns spec with what was sent, checked and filled in.
+// integration applies the sent members to spec, adds defaults and validates it.
 func (c *call) integration(p *Api, spec IntegrationSpec) (IntegrationSpec, *failure) {
 	a := c.args()
 	a.opt("connectionId", text1024)

@@ -4,9 +4,8 @@ import (
 	"strings"
 )
 
-// RouteRequest returns the integration that a request to an HTTP API would be handed to: that of the route that fits best,
-// as the stage's deployment has it. path is without the stage and without a query. ok is false where the API would answer
-// for itself: no such API or stage, nothing deployed, no route, a route without an integration.
+// RouteRequest returns the integration of the deployed route that best matches a request. path has neither stage nor query.
+// ok is false if the API, stage, deployment, route or integration is missing.
 func (s *Server) RouteRequest(apiID, stage, method, path string) (integration Integration, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -34,11 +33,10 @@ func (s *Server) RouteRequest(apiID, stage, method, path string) (integration In
 	return *d.Routes[best].Integration, true
 }
 
-// fit says how closely a route key fits a request, the first that differs deciding: no $default; no greedy variable; the more
-// literal from the left; a method of its own.
+// fit ranks a match. In order: not $default, not greedy, more literal from the left, an explicit method.
 type fit struct {
 	keyed, whole bool
-	segments     string // one letter each: b literal, a variable; the later in the alphabet the closer
+	segments     string // b for a literal, a for a variable, so that the closer match sorts later
 	method       bool
 }
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// RouteSpec is what callers set of a route.
+// RouteSpec is the route's settings.
 type RouteSpec struct {
 	APIKeyRequired           bool                            `json:"apiKeyRequired"`
 	AuthorizationScopes      []string                        `json:"authorizationScopes,omitempty"`
@@ -22,12 +22,12 @@ type RouteSpec struct {
 	Target                   string                          `json:"target,omitempty"`
 }
 
-// ParameterConstraints says of a request parameter whether it must be there.
+// ParameterConstraints says whether a request parameter is required.
 type ParameterConstraints struct {
 	Required bool `json:"required"`
 }
 
-// Route is what picks the integration of a request.
+// Route maps requests to an integration.
 type Route struct {
 	Birth
 	ID string `json:"routeId"`
@@ -112,7 +112,7 @@ func otherRoute(p *Api, r *Route) *failure {
 	return nil
 }
 
-// deleteRoute takes the route's settings from the stages with it.
+// deleteRoute also removes the route's settings from the stages.
 func (s *Server) deleteRoute(c *call) (any, *failure) {
 	p, r, f := routes.get(s, c, false)
 	if f != nil {
@@ -142,7 +142,7 @@ func (s *Server) deleteRouteRequestParameter(c *call) (any, *failure) {
 	return nil, nil
 }
 
-// route returns spec with what was sent, checked.
+// route applies the sent members to spec and validates it.
 func (c *call) route(p *Api, spec RouteSpec) (RouteSpec, *failure) {
 	a := c.args()
 	a.boolean("apiKeyRequired")
@@ -171,7 +171,7 @@ func (c *call) route(p *Api, spec RouteSpec) (RouteSpec, *failure) {
 	return out, c.checkRoute(p, out)
 }
 
-// checkRoute refuses what the protocol does not have, and what points at nothing.
+// checkRoute refuses members that the protocol does not support, and dangling references.
 func (c *call) checkRoute(p *Api, r RouteSpec) *failure {
 	if r.RouteKey == "" {
 		return badRequest("RouteKey is required")

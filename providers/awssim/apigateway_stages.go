@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// StageSpec is what callers set of a stage, tags apart.
+// StageSpec is the stage's settings, tags apart.
 type StageSpec struct {
 	AccessLogSettings    *AccessLogSettings       `json:"accessLogSettings,omitempty"`
 	AutoDeploy           *bool                    `json:"autoDeploy,omitempty"` // comes back only where it was sent
@@ -25,7 +25,7 @@ type AccessLogSettings struct {
 	Format         string `json:"format,omitempty"`
 }
 
-// RouteSettings is how a stage serves a route. A throttle that was never set is not there; 0 lets nothing through.
+// RouteSettings configures a route in a stage. An unset throttle is absent, and 0 blocks all requests.
 type RouteSettings struct {
 	DataTraceEnabled       *bool    `json:"dataTraceEnabled,omitempty"`
 	DetailedMetricsEnabled *bool    `json:"detailedMetricsEnabled,omitempty"`
@@ -34,7 +34,7 @@ type RouteSettings struct {
 	ThrottlingRateLimit    *float64 `json:"throttlingRateLimit,omitempty"` // requests a second
 }
 
-// Stage is where a deployment of an API is called.
+// Stage serves a deployment under a name.
 type Stage struct {
 	Birth
 	Name      string    `json:"stageName"`
@@ -111,7 +111,7 @@ func (s *Server) createStage(c *call) (any, *failure) {
 	return stages.show(st), nil
 }
 
-// noSettings are the settings of a stage that was made without any. Only WebSocket APIs have execution logs.
+// noSettings returns a stage's default settings. Only WebSocket APIs have execution logs.
 func noSettings(p *Api) RouteSettings {
 	out := RouteSettings{DetailedMetricsEnabled: new(bool)}
 	if p.Protocol == "WEBSOCKET" {
@@ -170,8 +170,7 @@ func (s *Server) deleteRouteSettings(c *call) (any, *failure) {
 	return nil, nil
 }
 
-// stage returns spec with what was sent, checked. Settings are merged member by member, so what was once set is only taken
-// away by its own call, if there is one.
+// stage applies and checks the sent members. Settings are merged, so only a dedicated call can remove one.
 func (s *Server) stage(c *call, p *Api, spec StageSpec) (StageSpec, *failure) {
 	a := c.args()
 	a.boolean("autoDeploy")

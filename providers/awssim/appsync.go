@@ -57,7 +57,7 @@ func (s *Server) getGraph(c *call) (any, *failure) {
 		"uris": map[string]any{"GRAPHQL": r.Model["GraphQLUrl"], "REALTIME": r.Model["RealtimeUrl"]}}}, nil
 }
 
-// keyDays is how long a key lives that was made without an end.
+// keyDays is a key's default lifetime.
 const keyDays = 7 * 24 * time.Hour
 
 func showAPIKey(r *Resource) map[string]any {

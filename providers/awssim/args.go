@@ -23,12 +23,12 @@ func newShape(min, max int, expr string) shape {
 	return shape{min: min, max: max, pattern: expr, re: pattern(`^(?s:` + expr + `)$`)}
 }
 
-// pattern is compiled when it is first asked for: most processes never simulate anything.
+// pattern is compiled on first use, because most processes never run the simulator.
 func pattern(expr string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(expr) })
 }
 
-// args reads a call's params and collects what breaks their constraints, so that all of it is told at once as the services do.
+// args reads a call's params and collects all violations, to report them together as AWS does.
 type args struct {
 	c      *call
 	broken []string
@@ -36,7 +36,7 @@ type args struct {
 
 func (c *call) args() *args { return &args{c: c} }
 
-// failure is nil when every param that was read keeps its constraint.
+// failure reports the violations so far, or nil.
 func (a *args) failure() *failure {
 	if len(a.broken) == 0 {
 		return nil
@@ -92,7 +92,7 @@ func (a *args) need(name string, sh shape) string {
 	return a.str(name, sh)
 }
 
-// opt reads an optional string; nil when it was not sent.
+// opt reads an optional string, or nil if it was not sent.
 func (a *args) opt(name string, sh shape) *string {
 	if !a.has(name) {
 		return nil
@@ -152,7 +152,6 @@ func (a *args) integer(name string, absent, min, max int) int {
 	return n
 }
 
-// boolean reads an optional truth value.
 func (a *args) boolean(name string) *bool {
 	if !a.has(name) {
 		return nil
@@ -164,7 +163,7 @@ func (a *args) boolean(name string) *bool {
 	return &b
 }
 
-// list reads a list of strings, each of a shape; nil when it was not sent.
+// list reads a list of strings, each of a shape, or nil if it was not sent.
 func (a *args) list(name string, sh shape) []string {
 	if !a.has(name) {
 		return nil
@@ -186,7 +185,7 @@ func (a *args) list(name string, sh shape) []string {
 	return out
 }
 
-// tagMap reads a map of tags; nil when it was not sent.
+// tagMap reads a map of tags, or nil if it was not sent.
 func (a *args) tagMap(name string, key, value shape) map[string]string {
 	if !a.has(name) {
 		return nil
@@ -208,7 +207,7 @@ func (a *args) tagMap(name string, key, value shape) map[string]string {
 	return out
 }
 
-// str reads a param that the path or the query string gives; "" when it is not there.
+// str reads a param that the path or the query string gives, or "" if it is missing.
 func (c *call) str(name string) string {
 	s, _ := c.params[name].(string)
 	return s

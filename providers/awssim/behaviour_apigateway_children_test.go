@@ -16,7 +16,7 @@ var (
 	noID        = aws.String("none000")
 )
 
-// webSocket makes a WebSocket API.
+// webSocket creates a WebSocket API.
 func (k clients) webSocket() (*string, error) {
 	out, err := k.api(func(in *apigw.CreateApiInput) {
 		in.ProtocolType, in.RouteSelectionExpression = types.ProtocolTypeWebsocket, aws.String("$request.body.action")
@@ -27,7 +27,7 @@ func (k clients) webSocket() (*string, error) {
 	return out.ApiId, nil
 }
 
-// toFunction makes an integration of a function in an HTTP API, changed by edit.
+// toFunction creates an integration of a function in an HTTP API, changed by edit.
 func (k clients) toFunction(api *string, edit func(*apigw.CreateIntegrationInput)) (*apigw.CreateIntegrationOutput, error) {
 	in := &apigw.CreateIntegrationInput{ApiId: api, IntegrationType: types.IntegrationTypeAwsProxy, IntegrationUri: fnURI, PayloadFormatVersion: aws.String("2.0")}
 	if edit != nil {
@@ -44,7 +44,7 @@ func (k clients) addRoute(api *string, key string, edit func(*apigw.CreateRouteI
 	return k.apis.CreateRoute(k.ctx, in)
 }
 
-// routed makes a route to a function and returns both.
+// routed creates a route to a function and returns both.
 func (k clients) routed(api *string, key string) (route, integration *string, err error) {
 	i, err := k.toFunction(api, nil)
 	if err != nil {
@@ -79,7 +79,7 @@ func (k clients) stage(api *string, name string, edit func(*apigw.CreateStageInp
 	return err
 }
 
-// onSocket runs what comes after a plain WebSocket API was made.
+// onSocket runs a step after a plain WebSocket API was created.
 func onSocket(then func(k clients, id *string) error) func(clients) (any, any, error) {
 	return func(k clients) (any, any, error) {
 		id, err := k.webSocket()

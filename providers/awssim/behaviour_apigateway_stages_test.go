@@ -6,7 +6,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/apigatewayv2/types"
 )
 
-// onStage runs what comes after a stage "st" was made in an HTTP API with one route, changed by edit.
+// onStage runs a step after a stage "st" was created in an HTTP API with one route, changed by edit.
 func onStage(edit func(*apigw.CreateStageInput), then func(k clients, id *string) error) func(clients) (any, any, error) {
 	return onApi(func(k clients, id *string) error {
 		_, err := k.addRoute(id, "GET /a", nil)
@@ -20,7 +20,7 @@ func onStage(edit func(*apigw.CreateStageInput), then func(k clients, id *string
 	})
 }
 
-// stageAfter makes that stage, changes it, and reads it.
+// stageAfter creates that stage, changes it, and reads it.
 func stageAfter(k clients, edit func(*apigw.CreateStageInput), then func(k clients, id *string) error) (*apigw.GetStageOutput, error) {
 	var api *string
 	if _, _, err := onStage(edit, func(k clients, id *string) error { api = id; return then(k, id) })(k); err != nil {

@@ -20,7 +20,7 @@ var (
 		AllowOrigins: []string{"https://example.com"}, ExposeHeaders: []string{"X-Seen"}, MaxAge: aws.Int32(600), AllowCredentials: aws.Bool(true)}
 )
 
-// api makes an HTTP API, changed by edit.
+// api creates an HTTP API, changed by edit.
 func (k clients) api(edit func(*apigw.CreateApiInput)) (*apigw.CreateApiOutput, error) {
 	in := &apigw.CreateApiInput{Name: aws.String(k.name("a")), ProtocolType: types.ProtocolTypeHttp}
 	if edit != nil {
@@ -36,7 +36,7 @@ func createsApi(edit func(*apigw.CreateApiInput)) func(clients) (any, any, error
 	}
 }
 
-// onApi runs what comes after a plain API was made.
+// onApi runs a step after a plain API was created.
 func onApi(then func(k clients, id *string) error) func(clients) (any, any, error) {
 	return func(k clients) (any, any, error) {
 		out, err := k.api(nil)

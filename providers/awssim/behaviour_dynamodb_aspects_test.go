@@ -9,7 +9,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/dynamodb/types"
 )
 
-// tableAspectBehaviours are about what has calls of its own.
+// tableAspectBehaviours are about what has its own calls.
 func tableAspectBehaviours() []behaviour {
 	return []behaviour{
 		{claim: "tags of a table are set, removed and listed ten at a time", do: tagsByTens},

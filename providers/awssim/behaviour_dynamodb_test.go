@@ -38,7 +38,7 @@ func text(name string) types.AttributeDefinition {
 
 var all = &types.Projection{ProjectionType: types.ProjectionTypeAll}
 
-// newTable makes a table without waiting for it, on demand and with key pk, changed by edit.
+// newTable creates a table without waiting for it, on demand and with key pk, changed by edit.
 func (k clients) newTable(edit func(*tableInput)) (*types.TableDescription, error) {
 	in := &tableInput{TableName: aws.String(k.name("t")), KeySchema: []types.KeySchemaElement{hash("pk")},
 		AttributeDefinitions: []types.AttributeDefinition{text("pk")}, BillingMode: types.BillingModePayPerRequest}
@@ -302,7 +302,7 @@ func itemsComeAndGo(k clients) (any, any, error) {
 	return []int{len(one.Item), int(first.Count), int(rest.Count), int(left.Count)}, []int{2, 1, 1, 1}, nil
 }
 
-// noTableBehaviours ask every operation for a table that is not there.
+// noTableBehaviours ask every operation for a table that does not exist.
 func noTableBehaviours() []behaviour {
 	key := map[string]types.AttributeValue{"pk": &types.AttributeValueMemberS{Value: "a"}}
 	type call struct {

@@ -73,7 +73,7 @@ func ruleARN(name string) *string {
 	return aws.String("arn:aws:events:" + region + ":" + account + ":rule/" + name)
 }
 
-// caller makes a role that EventBridge can assume and returns its ARN.
+// caller creates a role that EventBridge can assume and returns its ARN.
 func (k clients) caller() (*string, error) {
 	name := aws.String(k.name("c"))
 	out, err := k.iam.CreateRole(k.ctx, &iam.CreateRoleInput{RoleName: name, AssumeRolePolicyDocument: &eventsAssume})
@@ -172,7 +172,7 @@ func eventBehaviours() []behaviour {
 	return append(append(out, targetBehaviours()...), noRuleBehaviours()...)
 }
 
-// noRuleBehaviours is each operation on a rule that is not there.
+// noRuleBehaviours is each operation on a rule that does not exist.
 func noRuleBehaviours() []behaviour {
 	none := aws.String("none")
 	var out []behaviour
@@ -402,7 +402,7 @@ func listsByPrefix(k clients) (any, any, error) {
 	return len(out.Rules), 1, nil
 }
 
-// bus makes a bus and returns its name and ARN.
+// bus creates a bus and returns its name and ARN.
 func (k clients) bus() (name, arn *string, err error) {
 	name = aws.String("bus-" + randomHex(4))
 	out, err := k.events.CreateEventBus(k.ctx, &events.CreateEventBusInput{Name: name})

@@ -72,7 +72,7 @@ func stsBehaviours() []behaviour {
 	}}
 }
 
-// trusting makes a role that trusts a principal of kind AWS.
+// trusting creates a role that trusts a principal of kind AWS.
 func (k clients) trusting(principal string) (string, error) {
 	return k.role(func(in *iam.CreateRoleInput) {
 		in.AssumeRolePolicyDocument = aws.String(`{"Version":"2012-10-17","Statement":{"Effect":"Allow","Action":"sts:AssumeRole","Principal":{"AWS":"` + principal + `"}}}`)
@@ -83,7 +83,7 @@ func (k clients) assumes(role string) (*sts.AssumeRoleOutput, error) {
 	return k.sts.AssumeRole(k.ctx, &sts.AssumeRoleInput{RoleArn: aws.String("arn:aws:iam::" + account + ":role/" + role), RoleSessionName: aws.String("ops")})
 }
 
-// role makes a role, changed by edit, and returns its name.
+// role creates a role, changed by edit, and returns its name.
 func (k clients) role(edit func(*iam.CreateRoleInput)) (string, error) {
 	in := &iam.CreateRoleInput{RoleName: aws.String(k.name("r")), AssumeRolePolicyDocument: aws.String(trustJSON)}
 	if edit != nil {
@@ -93,7 +93,7 @@ func (k clients) role(edit func(*iam.CreateRoleInput)) (string, error) {
 	return *in.RoleName, err
 }
 
-// onRole runs what comes after a plain role was made.
+// onRole runs a step after a plain role was created.
 func onRole(then func(k clients, role *string) error) func(clients) (any, any, error) {
 	return func(k clients) (any, any, error) {
 		role, err := k.role(nil)
@@ -397,7 +397,7 @@ func boundaryLife(k clients) (any, any, error) {
 	return []any{*with.Role.PermissionsBoundary.PermissionsBoundaryArn, without.Role.PermissionsBoundary == nil}, []any{readARN, true}, nil
 }
 
-// profile makes an instance profile with the role's name and puts the role in.
+// profile creates an instance profile with the role's name and puts the role in.
 func (k clients) profile(role *string) error {
 	_, err := k.iam.CreateInstanceProfile(k.ctx, &iam.CreateInstanceProfileInput{InstanceProfileName: role})
 	if err == nil {

@@ -9,7 +9,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/lambda/types"
 )
 
-// newRole makes a role that nobody waited for.
+// newRole creates a role that nobody waited for.
 func (k clients) newRole(trust string) (*string, error) {
 	out, err := k.iam.CreateRole(k.ctx, &iam.CreateRoleInput{RoleName: aws.String(k.name("r")), AssumeRolePolicyDocument: &trust})
 	if err != nil {
@@ -140,7 +140,7 @@ func functionRefusals() []behaviour {
 	}
 }
 
-// absentFunctionBehaviours: every operation says of a function that is not there that it is not.
+// absentFunctionBehaviours expects "not found" from every operation.
 func absentFunctionBehaviours() []behaviour {
 	var out []behaviour
 	for claim, do := range map[string]func(clients) error{

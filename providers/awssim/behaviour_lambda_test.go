@@ -41,8 +41,7 @@ func packed(source string) []byte {
 	return b.Bytes()
 }
 
-// claimScale makes the simulated cloud's waits short enough for hundreds of claims, and long enough that a claim about what
-// is refused meanwhile comes in time.
+// claimScale keeps waits short enough for hundreds of claims, yet long enough to observe a pending change.
 const claimScale = 0.05
 
 // runsAs returns a role that Lambda can assume; policies may write logs or nothing.
@@ -63,7 +62,7 @@ func (k clients) runsAs(policies ...string) (*string, error) {
 	return aws.String("arn:aws:iam::" + account + ":role/" + name), nil
 }
 
-// function makes a function of an archive, changed by edit, and does not wait for it.
+// function creates a function of an archive, changed by edit, and does not wait for it.
 func (k clients) function(edit func(*lambda.CreateFunctionInput)) (*lambda.CreateFunctionOutput, error) {
 	in := &lambda.CreateFunctionInput{FunctionName: aws.String(k.functionName()), Runtime: types.RuntimeNodejs22x, Handler: aws.String("index.handler"),
 		Code: &types.FunctionCode{ZipFile: archiveOne}}
@@ -104,7 +103,7 @@ func (k clients) settled(name *string) (*lambda.GetFunctionConfigurationOutput, 
 	}
 }
 
-// onFunction runs what comes after a function was made and settled.
+// onFunction runs a step after a function was created and settled.
 func onFunction(edit func(*lambda.CreateFunctionInput), then func(k clients, name *string) (any, any, error)) func(clients) (any, any, error) {
 	return func(k clients) (any, any, error) {
 		out, err := k.function(edit)

@@ -23,7 +23,7 @@ var (
 		`{"Sid":"mask","DataIdentifier":["arn:aws:dataprotection::aws:data-identifier/EmailAddress"],"Operation":{"Deidentify":{"MaskConfig":{}}}}]}`
 )
 
-// group makes a log group, changed by edit, and returns its name.
+// group creates a log group, changed by edit, and returns its name.
 func (k clients) group(edit func(*logs.CreateLogGroupInput)) (string, error) {
 	in := &logs.CreateLogGroupInput{LogGroupName: aws.String("/reclaim/" + k.name("g"))}
 	if edit != nil {
@@ -33,7 +33,7 @@ func (k clients) group(edit func(*logs.CreateLogGroupInput)) (string, error) {
 	return *in.LogGroupName, err
 }
 
-// describe reads one group by its whole name, nil when there is none.
+// describe reads one group by its whole name, or nil if there is none.
 func (k clients) describe(name string) (*types.LogGroup, error) {
 	out, err := k.logs.DescribeLogGroups(k.ctx, &logs.DescribeLogGroupsInput{LogGroupNamePrefix: &name})
 	if err != nil {
@@ -192,7 +192,7 @@ func logBehaviours() []behaviour {
 	return append(out, absentGroupBehaviours()...)
 }
 
-// absentGroupBehaviours: every operation on one group says that it is not there.
+// absentGroupBehaviours expects "not found" from every operation.
 func absentGroupBehaviours() []behaviour {
 	calls := map[string]func(k clients) error{
 		"deleting": func(k clients) error {

@@ -13,7 +13,7 @@ func inline(role *string, name, document string) *iam.PutRolePolicyInput {
 	return &iam.PutRolePolicyInput{RoleName: role, PolicyName: &name, PolicyDocument: &document}
 }
 
-// managed makes a customer policy and returns its ARN.
+// managed creates a customer policy and returns its ARN.
 func (k clients) managed() (*string, error) {
 	out, err := k.iam.CreatePolicy(k.ctx, &iam.CreatePolicyInput{PolicyName: aws.String(k.name("p")), PolicyDocument: aws.String(allowJSON)})
 	if err != nil {

@@ -10,8 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// behaviour is one claim about the real services that a client can check: the last call either answers what want says, or is
-// refused with code and status. The same claims run against the simulated cloud and against moto.
+// behaviour is a testable claim about AWS: the last call returns want, or fails with code and status. It runs on the simulator and moto.
 type behaviour struct {
 	claim  string
 	do     func(k clients) (got, want any, err error)
@@ -61,7 +60,7 @@ func TestTheSDKIsAnsweredAsByTheServices(t *testing.T) {
 //go:embed testdata/errors.txt
 var modelErrors string
 
-// besideTheModels are refusals that no model lists for the operation, with the reason why they are answered all the same.
+// besideTheModels are refusals that no model lists for the operation, with the reason why they are answered anyway.
 var besideTheModels = map[string]string{
 	"ValidationError":                                     "common to all operations of the Query protocol",
 	"ValidationException":                                 "common to all operations: a bound of the model is broken",
@@ -88,8 +87,7 @@ func fromTheModels(r Request) bool {
 // modelled reports whether the models of testdata have a service, or an operation of one.
 func modelled(what string) bool { return strings.Contains("\n"+modelErrors, "\n"+what) }
 
-// TestEveryOperationIsClaimed enumerates from the code, for what the models of testdata have: an operation that no claim carries out fails here, and so does a refusal with a
-// code or a status that the service does not have for it.
+// Every modelled operation needs a claim, and every error must have a code and status from its model.
 func TestEveryOperationIsClaimed(t *testing.T) {
 	t.Parallel()
 	s, url := newCloud(t, Config{Scale: claimScale})

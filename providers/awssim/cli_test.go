@@ -24,8 +24,8 @@ var cliWords = map[string]string{
 	"{function}": "arn:aws:lambda:" + region + ":" + account + ":function:f",
 }
 
-// cliScripts have of each service what its protocol can carry: a create with tags, a page, an error, a wait. That every operation answers as
-// it should is held by the claims, which the SDK asks for. The CLI takes about a second a call; the scripts run beside each other.
+// cliScripts covers each protocol: a create with tags, a page, an error and a wait. The SDK claims cover the operations.
+// The scripts run in parallel, because each CLI call takes about a second.
 var cliScripts = map[string][]cliStep{
 	"iam and sts": {
 		{words: "sts get-caller-identity", has: `"Account": "123456789012"`},

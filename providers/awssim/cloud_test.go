@@ -59,7 +59,7 @@ type clients struct {
 	dynamo *dynamodb.Client
 	// as is STS for somebody with other credentials.
 	as func(key, secret, token string) *sts.Client
-	// name makes a name that no other test uses.
+	// name creates a name that no other test uses.
 	name func(string) string
 }
 

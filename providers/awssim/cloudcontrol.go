@@ -80,7 +80,7 @@ func invalidModel(wrong []string) *failure {
 	return validation("Model validation failed (%s)", strings.Join(wrong, "\n"))
 }
 
-// addressed finds the object that a request names. Reads do not see what is too young for them.
+// addressed finds the object that a request names. Reads miss a new one during a lag.
 func (s *Server) addressed(c *call, t *registry.Type, id string, read bool) (*Resource, *failure) {
 	var r *Resource
 	if strings.HasPrefix(id, "{") { // an identifier may be written as JSON, by its properties
@@ -122,8 +122,7 @@ func (s *Server) getResource(c *call) (any, *failure) {
 	}{t.Name, resourceDescription{r.ID, string(mustJSON(s.shown(c, t, r)))}}, nil
 }
 
-// updateResource reads the object as any caller would, applies the patch, and judges the whole: what a read does not return is
-// gone from it unless the patch says it again.
+// updateResource patches the result of a read and validates the whole. Write-only values are lost unless the patch repeats them.
 func (s *Server) updateResource(c *call) (any, *failure) {
 	a := c.args()
 	id, document := a.need("Identifier", identifierShape), a.need("PatchDocument", jsonShape)
@@ -159,7 +158,7 @@ func (s *Server) updateResource(c *call) (any, *failure) {
 	return s.accept(c, &ResourceRequest{Type: t.Name, Operation: "UPDATE", Identifier: r.ID, Model: after}), nil
 }
 
-// applyPatch applies a patch document (RFC 6902), wholly or not at all.
+// applyPatch applies a patch document (RFC 6902), atomically.
 func applyPatch(model map[string]any, document string) (map[string]any, *failure) {
 	patch, err := jsonpatch.DecodePatch([]byte(document))
 	if err != nil {
@@ -176,7 +175,7 @@ func applyPatch(model map[string]any, document string) (map[string]any, *failure
 	return after, nil
 }
 
-// deleteResource accepts to delete what is not there: that it was not found is the request's end.
+// deleteResource accepts a request for a missing object, which then fails with NotFound.
 func (s *Server) deleteResource(c *call) (any, *failure) {
 	a := c.args()
 	id := a.need("Identifier", identifierShape)
@@ -198,7 +197,7 @@ func (s *Server) deleteResource(c *call) (any, *failure) {
 	return s.accept(c, &ResourceRequest{Type: t.Name, Operation: "DELETE", Identifier: id}), nil
 }
 
-// listResources says identifiers and little more, in an order of its own.
+// listResources returns little more than identifiers, in its own order.
 func (s *Server) listResources(c *call) (any, *failure) {
 	a := c.args()
 	token, limit, state := a.opt("NextToken", shape{}), a.integer("MaxResults", 100, 1, 100), a.opt("ResourceModel", jsonShape)
@@ -240,7 +239,7 @@ func (s *Server) listResources(c *call) (any, *failure) {
 	return out, nil
 }
 
-// identifying is the part of a model that a list and the event of a create say.
+// identifying returns the part of a model that lists and create events contain.
 func identifying(t *registry.Type, r *Resource) map[string]any {
 	out := map[string]any{}
 	for _, path := range t.Identifier {

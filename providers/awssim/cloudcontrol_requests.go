@@ -11,18 +11,18 @@ import (
 	"reclaim/providers/awssim/models"
 )
 
-// ResourceRequest is a change that Cloud Control accepted, and carries out in its own time.
+// ResourceRequest is an accepted Cloud Control change, which runs asynchronously.
 type ResourceRequest struct {
 	Token       string     `json:"requestToken"`
 	ClientToken string     `json:"clientToken,omitempty"`
-	Body        string     `json:"body"` // digest of what was sent; only the same is a repeat
+	Body        string     `json:"body"` // digest of the body, to recognize a repeat
 	Account     string     `json:"account"`
 	Region      string     `json:"region"`
 	Type        string     `json:"type"`
 	Operation   string     `json:"operation"` // CREATE, UPDATE, DELETE
 	Identifier  string     `json:"identifier,omitempty"`
 	Model       properties `json:"model,omitempty"` // what is wanted
-	Event       properties `json:"event,omitempty"` // what the end says of the object
+	Event       properties `json:"event,omitempty"` // the object's model in the final event
 	Code        string     `json:"code,omitempty"`  // why it failed
 	Message     string     `json:"message,omitempty"`
 	Fate        *Fault     `json:"fate,omitempty"` // a fault that decides how it ends
@@ -73,7 +73,7 @@ type progressEvent struct {
 
 func seconds(t time.Time) float64 { return float64(t.UnixMilli()) / 1000 }
 
-// event is what is said of a request. Its identifier is known as soon as the handler has one.
+// event returns a request's progress. It has the identifier as soon as the handler does.
 func (r *ResourceRequest) event(now time.Time) progressEvent {
 	e := progressEvent{TypeName: r.Type, RequestToken: r.Token, Operation: r.Operation, OperationStatus: r.status(now), EventTime: seconds(r.At)}
 	if r.Started {
@@ -100,8 +100,8 @@ func digest(c *call, operation string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// replay answers a client token that was used before: the same request with its first event, any other with a conflict that names
-// the first one's RequestToken. nil for a token that is new, or was first used 36 hours ago.
+// replay handles a token used in the last 36 hours, and returns nil for others.
+// The same request gets its first event. A different one gets a conflict that names the first RequestToken.
 func (s *Server) replay(c *call, a *args, operation string) (any, *failure) {
 	token := a.opt("ClientToken", clientTokenShape)
 	if f := a.failure(); f != nil || token == nil {
@@ -131,7 +131,7 @@ func (s *Server) busy(c *call, typeName, id string) *failure {
 	return nil
 }
 
-// accept takes a request on: its handler starts a little later.
+// accept queues a request. Its handler starts a little later.
 func (s *Server) accept(c *call, r *ResourceRequest) progress {
 	r.Token, r.Account, r.Region, r.At, r.Lag, r.MadeBy = requestID(), c.account, c.region, c.now, c.lag, c.n
 	r.ClientToken, r.Body, r.Fate = c.str("ClientToken"), digest(c, r.Operation), c.fate
@@ -162,7 +162,7 @@ func (s *Server) settle(now time.Time) {
 	}
 }
 
-// startHandler is a handler's work: it changes the objects at once, and is known to have ended later.
+// startHandler applies the change at once, but reports its end later.
 func (s *Server) startHandler(r *ResourceRequest) {
 	r.Started = true
 	c := &call{service: "cloudcontrolapi", account: r.Account, region: r.Region, now: r.StartsAt, lag: r.Lag, n: r.MadeBy}
@@ -257,7 +257,7 @@ func (s *Server) getResourceRequestStatus(c *call) (any, *failure) {
 	return progress{r.event(c.now)}, nil
 }
 
-// cancelResourceRequest stops what has not started. A handler that runs is left alone, and so is what it made.
+// cancelResourceRequest cancels only a request that has not started, and undoes nothing.
 func (s *Server) cancelResourceRequest(c *call) (any, *failure) {
 	r, f := s.request(c)
 	if f != nil {

@@ -79,7 +79,7 @@ func (k control) delete(typeName string, id *string) (*types.ProgressEvent, erro
 	return out.ProgressEvent, nil
 }
 
-// read returns the properties, "" for what is not there.
+// read returns the properties, "" for what is missing.
 func (k control) read(typeName string, id *string) string {
 	k.Helper()
 	out, err := k.GetResource(k.ctx, &cloudcontrol.GetResourceInput{TypeName: &typeName, Identifier: id})

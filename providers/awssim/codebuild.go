@@ -106,7 +106,7 @@ func (s *Server) publishProject(c *call) (any, *failure) {
 	return map[string]any{}, nil
 }
 
-// deleteProject succeeds for one that is not there, too.
+// deleteProject succeeds for one that does not exist.
 func (s *Server) deleteProject(c *call) (any, *failure) {
 	if r := s.resource(c, projectType, c.str("name")); r != nil {
 		return map[string]any{}, s.dropResource(c, r, c.now)

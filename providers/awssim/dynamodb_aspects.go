@@ -5,14 +5,14 @@ import (
 	"slices"
 )
 
-// Each aspect of a table has calls of its own, and most of them take their time.
+// These table features have their own calls, and most take time.
 
 func (s *Server) describeTimeToLive(c *call) (any, *failure) {
 	t, f := s.table(c, true)
 	if f != nil {
 		return nil, f
 	}
-	x := map[string]any{"TimeToLiveStatus": turning(t.TTL.On, t.TTL.Till, c.now, switching, switched)}
+	x := map[string]any{"TimeToLiveStatus": toggleStatus(t.TTL.On, t.TTL.Till, c.now, switching, switched)}
 	if t.TTL.On || c.now.Before(t.TTL.Till) {
 		x["AttributeName"] = t.TTL.Attribute
 	}
@@ -20,7 +20,7 @@ func (s *Server) describeTimeToLive(c *call) (any, *failure) {
 }
 
 func (s *Server) updateTimeToLive(c *call) (any, *failure) {
-	in, f := shaped[struct {
+	in, f := decodeInput[struct {
 		TimeToLiveSpecification *struct {
 			AttributeName string
 			Enabled       *bool
@@ -60,7 +60,7 @@ func (s *Server) describeBackups(c *call) (any, *failure) {
 	return showBackups(t), nil
 }
 
-// backupsCode: the operations on backups have a code of their own for a table that is not there.
+// backupsCode applies the backup operations' own code for a missing table.
 func backupsCode(f *failure) *failure {
 	if f.Code == "ResourceNotFoundException" {
 		f.Code = "TableNotFoundException"
@@ -78,7 +78,7 @@ func showBackups(t *Table) map[string]any {
 }
 
 func (s *Server) updateBackups(c *call) (any, *failure) {
-	in, f := shaped[struct {
+	in, f := decodeInput[struct {
 		PointInTimeRecoverySpecification *struct {
 			PointInTimeRecoveryEnabled *bool
 			RecoveryPeriodInDays       *int
@@ -130,7 +130,7 @@ func (s *Server) insights(c *call, read bool) (*Table, *TableInsights, *failure)
 }
 
 func (c *call) showInsights(t *Table, i *TableInsights) map[string]any {
-	x := map[string]any{"TableName": t.Name, "ContributorInsightsStatus": turning(i.Mode != "", i.Till, c.now, switching, switched)}
+	x := map[string]any{"TableName": t.Name, "ContributorInsightsStatus": toggleStatus(i.Mode != "", i.Till, c.now, switching, switched)}
 	if c.str("IndexName") != "" {
 		x["IndexName"] = c.str("IndexName")
 	}
@@ -200,13 +200,13 @@ func (s *Server) putTablePolicy(c *call) (any, *failure) {
 	if f := t.busy(c.now); f != nil {
 		return nil, f
 	}
-	if f := t.takePolicy(arn, text); f != nil {
+	if f := t.applyPolicy(arn, text); f != nil {
 		return nil, f
 	}
 	return map[string]any{"RevisionId": "1709841168699"}, nil
 }
 
-// deleteTablePolicy succeeds where there is no policy, and then says no revision.
+// deleteTablePolicy succeeds without a policy, and then returns no revision.
 func (s *Server) deleteTablePolicy(c *call) (any, *failure) {
 	t, arn, f := s.arnTable(c, c.args(), false)
 	if f != nil {
@@ -223,7 +223,7 @@ func (s *Server) deleteTablePolicy(c *call) (any, *failure) {
 }
 
 func (k *TableStreaming) show(c *call) map[string]any {
-	x := map[string]any{"StreamArn": k.StreamARN, "DestinationStatus": turning(k.On, k.Till, c.now, switching, streaming)}
+	x := map[string]any{"StreamArn": k.StreamARN, "DestinationStatus": toggleStatus(k.On, k.Till, c.now, switching, streaming)}
 	if k.Updating && c.now.Before(k.Till) {
 		x["DestinationStatus"] = "UPDATING"
 	}
@@ -253,9 +253,9 @@ type streamingIn struct {
 
 var precisions = []string{"MILLISECOND", "MICROSECOND"}
 
-// destination reads a call on a Kinesis destination; the one it names is nil where there is none.
+// destination finds the Kinesis destination that a call names, or nil.
 func (s *Server) destination(c *call) (*Table, *TableStreaming, streamingIn, *failure) {
-	in, f := shaped[streamingIn](c)
+	in, f := decodeInput[streamingIn](c)
 	if f != nil {
 		return nil, nil, in, f
 	}

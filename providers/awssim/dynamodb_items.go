@@ -17,7 +17,7 @@ func itemOperations() []operation {
 
 const maxScan = 100 // items on a page; AWS's is a megabyte
 
-// itemTable finds the table of a call on items: one that is not made yet, or no more, has none.
+// itemTable finds the table for an item call. One that is being created or deleted counts as missing.
 func (s *Server) itemTable(c *call) (*Table, *failure) {
 	t, f := s.table(c, false)
 	if f != nil {
@@ -29,7 +29,7 @@ func (s *Server) itemTable(c *call) (*Table, *failure) {
 	return t, nil
 }
 
-// primary is the primary key of an item as one text, and the key alone. Each part must be there, of the type that is defined.
+// primary returns an item's primary key as a string and as attributes. Each part must be present with its defined type.
 func (t *Table) primary(item ItemOfTable, only bool) (string, ItemOfTable, *failure) {
 	var parts []string
 	key := ItemOfTable{}
@@ -54,7 +54,7 @@ func (t *Table) primary(item ItemOfTable, only bool) (string, ItemOfTable, *fail
 }
 
 func (s *Server) putItem(c *call) (any, *failure) {
-	in, f := shaped[struct{ Item ItemOfTable }](c)
+	in, f := decodeInput[struct{ Item ItemOfTable }](c)
 	if f != nil {
 		return nil, f
 	}
@@ -70,9 +70,9 @@ func (s *Server) putItem(c *call) (any, *failure) {
 	return map[string]any{}, nil
 }
 
-// keyed finds the item that Key names; nil where there is none.
+// keyed finds the item that Key names, or nil if there is none.
 func (s *Server) keyed(c *call) (*Table, string, *failure) {
-	in, f := shaped[struct{ Key ItemOfTable }](c)
+	in, f := decodeInput[struct{ Key ItemOfTable }](c)
 	if f != nil {
 		return nil, "", f
 	}
@@ -95,7 +95,7 @@ func (s *Server) getItem(c *call) (any, *failure) {
 	return map[string]any{"Item": t.Items[key]}, nil
 }
 
-// deleteItem succeeds where there is nothing, as AWS's does.
+// deleteItem succeeds for a missing item, as at AWS.
 func (s *Server) deleteItem(c *call) (any, *failure) {
 	t, key, f := s.keyed(c)
 	if f != nil {
@@ -106,7 +106,7 @@ func (s *Server) deleteItem(c *call) (any, *failure) {
 }
 
 func (s *Server) scanItems(c *call) (any, *failure) {
-	in, f := shaped[struct{ ExclusiveStartKey ItemOfTable }](c)
+	in, f := decodeInput[struct{ ExclusiveStartKey ItemOfTable }](c)
 	if f != nil {
 		return nil, f
 	}

@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// Of an on-demand table and its indexes, what each can take at once without having been asked for.
+// Default warm throughput of an on-demand table and its indexes.
 const (
 	warmReads  = 12000
 	warmWrites = 4000
@@ -21,8 +21,7 @@ var (
 	tableKMSKey  = pattern(`^(arn:aws:kms:[a-z0-9-]+:\d{12}:)?(key/|alias/)?[A-Za-z0-9/_-]+$`)
 )
 
-// takeCapacity takes billing mode and units of a create.
-func (t *Table) takeCapacity(in tableIn) *failure {
+func (t *Table) applyCapacity(in tableIn) *failure {
 	switch in.BillingMode {
 	case "", "PROVISIONED":
 	case "PAY_PER_REQUEST":
@@ -34,7 +33,7 @@ func (t *Table) takeCapacity(in tableIn) *failure {
 	return t.checkCapacity()
 }
 
-// checkCapacity: units where capacity is provisioned, bounds where it is not.
+// checkCapacity allows units only when provisioned, and limits only on demand.
 func (t *Table) checkCapacity() *failure {
 	if f := t.Capacity.check("table", t.onDemand()); f != nil {
 		return f
@@ -67,7 +66,7 @@ func (x Capacity) check(of string, onDemand bool) *failure {
 	return nil
 }
 
-// base is what is warm without having been asked for.
+// base is the default warm throughput.
 func (x Capacity) base(onDemand bool) (reads, writes int64) {
 	if onDemand || x.Provisioned == nil {
 		return warmReads, warmWrites
@@ -75,7 +74,7 @@ func (x Capacity) base(onDemand bool) (reads, writes int64) {
 	return x.Provisioned.ReadCapacityUnits, x.Provisioned.WriteCapacityUnits
 }
 
-// warm is what is warm now: never less than what was asked for.
+// warm is the current warm throughput, never less than requested.
 func (x Capacity) warm(onDemand bool) (reads, writes int64) {
 	reads, writes = x.base(onDemand)
 	if x.Warm != nil && x.Warm.ReadUnitsPerSecond != nil {
@@ -87,25 +86,25 @@ func (x Capacity) warm(onDemand bool) (reads, writes int64) {
 	return reads, writes
 }
 
-// takeSettings takes what a create says besides keys and capacity.
-func (t *Table) takeSettings(c *call, in tableIn) *failure {
+// applySettings applies a create's members other than keys and capacity.
+func (t *Table) applySettings(c *call, in tableIn) *failure {
 	if in.TableClass != "" {
 		if f := t.takeClass(in.TableClass); f != nil {
 			return f
 		}
 	}
 	if in.SSESpecification != nil {
-		if f := t.takeSSE(*in.SSESpecification); f != nil {
+		if f := t.applySSE(*in.SSESpecification); f != nil {
 			return f
 		}
 	}
 	if s := in.StreamSpecification; s != nil && (s.StreamEnabled == nil || *s.StreamEnabled || s.StreamViewType != "") {
-		if f := t.takeStream(c, *s); f != nil {
+		if f := t.applyStream(c, *s); f != nil {
 			return f
 		}
 	}
 	if in.ResourcePolicy != nil {
-		return t.takePolicy(t.arn(), *in.ResourcePolicy)
+		return t.applyPolicy(t.arn(), *in.ResourcePolicy)
 	}
 	return nil
 }
@@ -118,8 +117,8 @@ func (t *Table) takeClass(class string) *failure {
 	return nil
 }
 
-// takeSSE keeps the ARN of the key that is behind what was given: an ID, an ARN, an alias, or nothing.
-func (t *Table) takeSSE(in sseIn) *failure {
+// applySSE stores the key's ARN, whether it got an ID, an ARN, an alias or nothing.
+func (t *Table) applySSE(in sseIn) *failure {
 	on := in.Enabled == nil || *in.Enabled
 	switch {
 	case !on && (in.SSEType != "" || in.KMSMasterKeyID != ""):
@@ -145,8 +144,8 @@ func (t *Table) takeSSE(in sseIn) *failure {
 	return nil
 }
 
-// takeStream turns the stream on or off; each time on is another stream.
-func (t *Table) takeStream(c *call, in streamIn) *failure {
+// applyStream turns the stream on or off. Turning it on always starts a new stream.
+func (t *Table) applyStream(c *call, in streamIn) *failure {
 	switch {
 	case in.StreamEnabled == nil:
 		return badTable("1 validation error detected: Value null at 'streamSpecification.streamEnabled' failed to satisfy constraint: Member must not be null")
@@ -166,8 +165,8 @@ func (t *Table) takeStream(c *call, in streamIn) *failure {
 	return nil
 }
 
-// takePolicy keeps a policy as it was written. It is not evaluated.
-func (t *Table) takePolicy(arn, text string) *failure {
+// applyPolicy keeps a policy as it was written. It is not evaluated.
+func (t *Table) applyPolicy(arn, text string) *failure {
 	var doc struct{ Statement any }
 	if json.Unmarshal([]byte(text), &doc) != nil || doc.Statement == nil || !strings.Contains(text, `"Principal"`) {
 		return badTable("Invalid policy document: it needs a Statement with a Principal")
@@ -179,7 +178,7 @@ func (t *Table) takePolicy(arn, text string) *failure {
 	return nil
 }
 
-func (t *Table) takeTags(c *call, tags []tagXML) *failure {
+func (t *Table) applyTags(c *call, tags []tagXML) *failure {
 	seen := map[string]bool{}
 	a := c.args()
 	for _, tag := range tags {
@@ -203,7 +202,7 @@ func (t *Table) takeTags(c *call, tags []tagXML) *failure {
 	return nil
 }
 
-// tableJSON is TableDescription. What was never set, the service does not mention.
+// tableJSON is TableDescription. It omits what was never set.
 type tableJSON struct {
 	TableName, TableArn, TableId, TableStatus string
 	CreationDateTime                          json.Number

@@ -7,8 +7,7 @@ import (
 	"time"
 )
 
-// How long DynamoDB works on a change, times Config.Scale. The real ones are minutes, up to hours for an index of a large
-// table and for time to live; what matters to a client is that they are not over with the answer.
+// Durations of changes, times Config.Scale. At AWS they take minutes to hours; what matters is that they outlast the response.
 const (
 	tableCreates = 4 * time.Second
 	tableUpdates = 3 * time.Second
@@ -19,7 +18,7 @@ const (
 	itemsTrail   = 6 * time.Hour   // ItemCount trails by about that much, unscaled: 0 never means empty
 )
 
-// Table is a DynamoDB table with everything that hangs on it. Times say until when the service is busy with it.
+// Table is a DynamoDB table with its indexes, settings and items. Its times say when pending changes end.
 type Table struct {
 	Birth
 	Account    string         `json:"account"`
@@ -32,7 +31,7 @@ type Table struct {
 	Locals     []LocalIndex   `json:"localSecondaryIndexes"`
 	Capacity
 	Billing     string                 `json:"billingMode,omitempty"` // "" for one that was never on demand: its summary is not returned
-	Class       string                 `json:"tableClass,omitempty"`  // "" where nobody ever set it
+	Class       string                 `json:"tableClass,omitempty"`  // "" if never set
 	Protected   bool                   `json:"deletionProtection"`
 	KMSKey      string                 `json:"kmsKeyArn,omitempty"` // "" for a key that DynamoDB owns
 	StreamView  string                 `json:"streamViewType,omitempty"`
@@ -46,7 +45,7 @@ type Table struct {
 	Items       map[string]ItemOfTable `json:"items"` // by primary key
 	CreatedTill time.Time              `json:"createdTill"`
 	UpdatedTill time.Time              `json:"updatedTill"`
-	DeletedTill time.Time              `json:"deletedTill,omitzero"` // zero while nobody deleted it
+	DeletedTill time.Time              `json:"deletedTill,omitzero"` // zero until a delete
 }
 
 // TableAttr is one attribute definition.
@@ -76,27 +75,27 @@ type MaxUnits struct {
 	MaxWriteRequestUnits *int64 `json:",omitempty"`
 }
 
-// WarmUnits are what a table or an index can take at once.
+// WarmUnits is the warm throughput of a table or an index.
 type WarmUnits struct {
 	ReadUnitsPerSecond  *int64 `json:",omitempty"`
 	WriteUnitsPerSecond *int64 `json:",omitempty"`
 }
 
-// Capacity is what tables and global indexes have alike.
+// Capacity is common to tables and global indexes.
 type Capacity struct {
 	Provisioned *Units     `json:"provisioned,omitempty"`
 	OnDemand    *MaxUnits  `json:"onDemand,omitempty"`
 	Warm        *WarmUnits `json:"warm,omitempty"`
 }
 
-// LocalIndex is made with its table and never changes.
+// LocalIndex is created with its table and never changes.
 type LocalIndex struct {
 	IndexName  string
 	KeySchema  []TableKey
 	Projection Projection
 }
 
-// GlobalIndex comes and goes on its own.
+// GlobalIndex can be added and removed after the table is created.
 type GlobalIndex struct {
 	LocalIndex
 	Capacity
@@ -139,7 +138,7 @@ func (t *Table) streamARN() string { return t.arn() + "/stream/" + t.StreamLabel
 
 func (t *Table) onDemand() bool { return t.Billing == "PAY_PER_REQUEST" }
 
-// status is what the cloud's clock says of the table now.
+// status returns the table's status by the cloud's clock.
 func (t *Table) status(now time.Time) string {
 	switch {
 	case !t.DeletedTill.IsZero():
@@ -164,8 +163,8 @@ func (g *GlobalIndex) status(now time.Time) string {
 	return "ACTIVE"
 }
 
-// passTables lets time pass: what was deleted long enough ago is gone.
-func (s *Server) passTables(now time.Time) {
+// expireTables removes what has finished deleting.
+func (s *Server) expireTables(now time.Time) {
 	past := func(till time.Time) bool { return !till.IsZero() && !now.Before(till) }
 	s.state.Tables = slices.DeleteFunc(s.state.Tables, func(t *Table) bool { return past(t.DeletedTill) })
 	for _, t := range s.state.Tables {

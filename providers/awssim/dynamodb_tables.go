@@ -35,8 +35,8 @@ func tableOperations() []operation {
 	}
 }
 
-// shaped reads a call's params into a struct of the model's member names.
-func shaped[T any](c *call) (in T, f *failure) {
+// decodeInput reads a call's params into a struct of the model's member names.
+func decodeInput[T any](c *call) (in T, f *failure) {
 	raw, err := json.Marshal(c.params)
 	if err == nil {
 		err = json.Unmarshal(raw, &in)
@@ -60,11 +60,11 @@ func tooMany(format string, args ...any) *failure {
 }
 
 func (s *Server) findTable(c *call, name string) *Table {
-	s.passTables(c.now)
+	s.expireTables(c.now)
 	return find(s.state.Tables, func(t *Table) bool { return t.Account == c.account && t.Region == c.region && t.Name == name })
 }
 
-// table finds the table that TableName names. A read does not see one that is too young.
+// table finds the table that TableName names. Reads miss a new one during a lag.
 func (s *Server) table(c *call, read bool) (*Table, *failure) {
 	a := c.args()
 	ref := a.need("TableName", tableRefShape)
@@ -79,7 +79,7 @@ func (s *Server) table(c *call, read bool) (*Table, *failure) {
 	return t, nil
 }
 
-// idleTable is table for an operation that the service does not take while it works on the table.
+// idleTable is table, but refuses while a change is pending.
 func (s *Server) idleTable(c *call) (*Table, *failure) {
 	t, f := s.table(c, false)
 	if f != nil {
@@ -131,7 +131,7 @@ type streamIn struct {
 }
 
 func (s *Server) createTable(c *call) (any, *failure) {
-	in, f := shaped[tableIn](c)
+	in, f := decodeInput[tableIn](c)
 	a := c.args()
 	ref := a.need("TableName", tableRefShape)
 	if f == nil {
@@ -147,11 +147,11 @@ func (s *Server) createTable(c *call) (any, *failure) {
 	t.CreatedTill = c.now.Add(s.scaled(tableCreates))
 	for _, check := range []func() *failure{
 		func() *failure { a.check("tableName", t.Name, tableNameShape); return a.failure() },
-		func() *failure { return t.takeIndexes(c, in) },
+		func() *failure { return t.applyIndexes(c, in) },
 		func() *failure { return t.checkKeys() },
-		func() *failure { return t.takeCapacity(in) },
-		func() *failure { return t.takeSettings(c, in) },
-		func() *failure { return t.takeTags(c, in.Tags) },
+		func() *failure { return t.applyCapacity(in) },
+		func() *failure { return t.applySettings(c, in) },
+		func() *failure { return t.applyTags(c, in.Tags) },
 	} {
 		if f := check(); f != nil {
 			return nil, f
@@ -164,8 +164,7 @@ func (s *Server) createTable(c *call) (any, *failure) {
 	return map[string]any{"TableDescription": s.showTable(t, c.now)}, nil
 }
 
-// takeIndexes takes the indexes of a create.
-func (t *Table) takeIndexes(c *call, in tableIn) *failure {
+func (t *Table) applyIndexes(c *call, in tableIn) *failure {
 	for param, empty := range map[string]bool{
 		"GlobalSecondaryIndexes": in.GlobalSecondaryIndexes != nil && len(in.GlobalSecondaryIndexes) == 0,
 		"LocalSecondaryIndexes":  in.LocalSecondaryIndexes != nil && len(in.LocalSecondaryIndexes) == 0,
@@ -188,7 +187,7 @@ func (t *Table) takeIndexes(c *call, in tableIn) *failure {
 	return nil
 }
 
-// sortProjection: projected attributes come back in an order of the service's.
+// sortProjection sorts projected attributes, because DynamoDB does not keep their order.
 func sortProjection(i *LocalIndex) { slices.Sort(i.Projection.NonKeyAttributes) }
 
 // checkKeys checks keys, indexes and attribute definitions against each other.
@@ -310,7 +309,7 @@ func (s *Server) listTables(c *call) (any, *failure) {
 	if f := a.failure(); f != nil {
 		return nil, f
 	}
-	s.passTables(c.now)
+	s.expireTables(c.now)
 	names := []string{}
 	for _, t := range s.state.Tables {
 		if t.Account == c.account && t.Region == c.region && c.sees(t.Birth) && (after == nil || t.Name > *after) {

@@ -23,9 +23,9 @@ type updateIn struct {
 	StreamSpecification       *streamIn
 }
 
-// updateTable makes one kind of change. That AWS also takes some kinds together is nothing that a client may count on.
+// updateTable allows one kind of change per call. AWS allows some combinations, but clients cannot rely on which.
 func (s *Server) updateTable(c *call) (any, *failure) {
-	in, f := shaped[updateIn](c)
+	in, f := decodeInput[updateIn](c)
 	if f != nil {
 		return nil, f
 	}
@@ -45,8 +45,8 @@ func (s *Server) updateTable(c *call) (any, *failure) {
 	add("index", come+gone > 0, func() *failure { return s.updateIndex(c, next, in, come+gone) })
 	add("class", in.TableClass != "", func() *failure { return next.takeClass(in.TableClass) })
 	add("protection", in.DeletionProtectionEnabled != nil, func() *failure { next.Protected = *in.DeletionProtectionEnabled; return nil })
-	add("encryption", in.SSESpecification != nil, func() *failure { return next.takeSSE(*in.SSESpecification) })
-	add("stream", in.StreamSpecification != nil, func() *failure { return next.takeStream(c, *in.StreamSpecification) })
+	add("encryption", in.SSESpecification != nil, func() *failure { return next.applySSE(*in.SSESpecification) })
+	add("stream", in.StreamSpecification != nil, func() *failure { return next.applyStream(c, *in.StreamSpecification) })
 	switch len(changes) {
 	case 0:
 		return nil, badTable("At least one of ProvisionedThroughput, BillingMode, StreamSpecification, GlobalSecondaryIndexUpdates, SSESpecification, TableClass, DeletionProtectionEnabled, OnDemandThroughput or WarmThroughput is required")
@@ -64,7 +64,7 @@ func (s *Server) updateTable(c *call) (any, *failure) {
 	return map[string]any{"TableDescription": s.showTable(t, c.now)}, nil
 }
 
-// copy is a table to change before it is known whether the change is taken.
+// copy lets an update be tried before it is accepted.
 func (t *Table) copy() *Table {
 	raw := mustJSON(t)
 	var out Table
@@ -74,7 +74,7 @@ func (t *Table) copy() *Table {
 	return &out
 }
 
-// kinds says what an update is about: units of any kind, how many indexes come and how many go.
+// kinds reports whether an update changes throughput, and how many indexes it adds and removes.
 func (in updateIn) kinds() (units bool, come, gone int) {
 	units = in.BillingMode != "" || in.ProvisionedThroughput != nil || in.OnDemandThroughput != nil || in.WarmThroughput != nil
 	for _, u := range in.GlobalSecondaryIndexUpdates {
@@ -126,7 +126,7 @@ func (t *Table) updateCapacity(in updateIn) *failure {
 	return t.checkCapacity()
 }
 
-// update takes new units. Provisioned ones that are the old ones are refused, and what is warm never cools.
+// update applies new throughput. It refuses unchanged provisioned units, and never lowers warm throughput.
 func (x *Capacity) update(of string, wasOnDemand bool, units *Units, most *MaxUnits, warm *WarmUnits) *failure {
 	if units != nil {
 		if x.Provisioned != nil && *x.Provisioned == *units {
@@ -237,8 +237,8 @@ func tableAspectOperations() []operation {
 	}
 }
 
-// turning is the status of what was turned on or off and takes its time.
-func turning(on bool, till, now time.Time, doing, done map[bool]string) string {
+// toggleStatus returns the status of a feature that takes time to turn on or off.
+func toggleStatus(on bool, till, now time.Time, doing, done map[bool]string) string {
 	if now.Before(till) {
 		return doing[on]
 	}
@@ -251,7 +251,7 @@ var (
 	streaming = map[bool]string{true: "ACTIVE", false: "DISABLED"}
 )
 
-// arnTable finds the table that ResourceArn names: its own ARN, or where streams count also that of its latest stream.
+// arnTable finds a table by its ARN or, if streams count, by that of its latest stream.
 func (s *Server) arnTable(c *call, a *args, read bool) (*Table, string, *failure) {
 	arn := a.need("ResourceArn", shape{min: 1, max: 1283})
 	if f := a.failure(); f != nil {
@@ -266,7 +266,7 @@ func (s *Server) arnTable(c *call, a *args, read bool) (*Table, string, *failure
 }
 
 func (s *Server) tagTable(c *call) (any, *failure) {
-	in, f := shaped[struct{ Tags []tagXML }](c)
+	in, f := decodeInput[struct{ Tags []tagXML }](c)
 	if f != nil {
 		return nil, f
 	}
@@ -279,7 +279,7 @@ func (s *Server) tagTable(c *call) (any, *failure) {
 		return nil, f
 	}
 	next := &Table{Tags: maps.Clone(t.Tags)}
-	if f := next.takeTags(c, in.Tags); f != nil {
+	if f := next.applyTags(c, in.Tags); f != nil {
 		return nil, f
 	}
 	t.Tags = next.Tags

@@ -24,16 +24,15 @@ func networkOperations() []operation {
 	}
 }
 
-// lasting is an ID that a region of an account always has: that of its default VPC, for one.
-func lasting(c *call, prefix, of string) string {
+// stableID returns a stable ID for an account and region, such as that of the default VPC.
+func stableID(c *call, prefix, of string) string {
 	sum := sha256.Sum256([]byte(c.account + c.region + of))
 	return prefix + "-" + hex.EncodeToString(sum[:])[:17]
 }
 
 func zones(c *call) []string { return []string{c.region + "a", c.region + "b", c.region + "c"} }
 
-// selected keeps what fits the request's filters, and its list of IDs. An unknown filter is refused, and so are IDs of which none is
-// there.
+// selected applies a request's filters and IDs. It refuses an unknown filter, and IDs that match nothing.
 func selected(c *call, idParam, idField, missing string, fields map[string]string, all []tree) ([]any, *failure) {
 	ids := texts(c.params[idParam])
 	filters, _ := c.params["Filter"].([]any)
@@ -70,7 +69,7 @@ func (s *Server) describeZones(c *call) (any, *failure) {
 }
 
 func (s *Server) describeVpcs(c *call) (any, *failure) {
-	all := []tree{{"vpcId": lasting(c, "vpc", ""), "cidrBlock": "172.31.0.0/16", "isDefault": "true", "state": "available", "ownerId": c.account}}
+	all := []tree{{"vpcId": stableID(c, "vpc", ""), "cidrBlock": "172.31.0.0/16", "isDefault": "true", "state": "available", "ownerId": c.account}}
 	for _, r := range s.resources(c, "AWS::EC2::VPC") {
 		if c.sees(r.Birth) {
 			all = append(all, tree{"vpcId": r.ID, "cidrBlock": r.Model["CidrBlock"], "isDefault": "false", "state": "available", "ownerId": c.account})
@@ -80,11 +79,11 @@ func (s *Server) describeVpcs(c *call) (any, *failure) {
 	return tree{"vpcSet": list{"item", found}}, f
 }
 
-// describeSubnets has the default subnet of each zone beside those that were made.
+// describeSubnets has the default subnet of each zone beside those that were created.
 func (s *Server) describeSubnets(c *call) (any, *failure) {
 	var all []tree
 	for i, zone := range zones(c) {
-		all = append(all, tree{"subnetId": lasting(c, "subnet", zone), "vpcId": lasting(c, "vpc", ""), "availabilityZone": zone, "defaultForAz": "true",
+		all = append(all, tree{"subnetId": stableID(c, "subnet", zone), "vpcId": stableID(c, "vpc", ""), "availabilityZone": zone, "defaultForAz": "true",
 			"cidrBlock": fmt.Sprintf("172.31.%d.0/20", i*16), "state": "available", "mapPublicIpOnLaunch": "true", "ownerId": c.account})
 	}
 	for _, r := range s.resources(c, "AWS::EC2::Subnet") {
@@ -98,7 +97,7 @@ func (s *Server) describeSubnets(c *call) (any, *failure) {
 	return tree{"subnetSet": list{"item", found}}, f
 }
 
-// networkAcl finds a network ACL: one that was made, or the one that a VPC came with.
+// networkAcl finds a network ACL: one that was created, or the one that a VPC came with.
 func (s *Server) networkAcl(c *call, id string) *Resource {
 	if r := s.resource(c, "AWS::EC2::NetworkAcl", id); r != nil {
 		return r
@@ -140,7 +139,7 @@ func (s *Server) createAclEntry(c *call) (any, *failure) {
 }
 
 func (s *Server) replaceAclEntry(c *call) (any, *failure) {
-	r, f := s.thatEntry(c)
+	r, f := s.aclWithEntry(c)
 	if f == nil {
 		r.Parts[entryKey(c)] = c.params
 	}
@@ -148,15 +147,15 @@ func (s *Server) replaceAclEntry(c *call) (any, *failure) {
 }
 
 func (s *Server) deleteAclEntry(c *call) (any, *failure) {
-	r, f := s.thatEntry(c)
+	r, f := s.aclWithEntry(c)
 	if f == nil {
 		delete(r.Parts, entryKey(c))
 	}
 	return tree{"return": "true"}, f
 }
 
-// thatEntry finds the network ACL of an entry that has to be there.
-func (s *Server) thatEntry(c *call) (*Resource, *failure) {
+// aclWithEntry finds the network ACL of an entry that must exist.
+func (s *Server) aclWithEntry(c *call) (*Resource, *failure) {
 	r, f := s.entryOf(c)
 	if f == nil && r.Parts[entryKey(c)] == nil {
 		f = fail("InvalidNetworkAclEntry.NotFound", http.StatusBadRequest, "The network acl entry identified by %s does not exist.", c.str("RuleNumber"))
@@ -164,7 +163,7 @@ func (s *Server) thatEntry(c *call) (*Resource, *failure) {
 	return r, f
 }
 
-// describeNetworkAcls shows each with the entry that every one ends with: everything else is denied.
+// describeNetworkAcls adds the final deny-all entry to each ACL.
 func (s *Server) describeNetworkAcls(c *call) (any, *failure) {
 	var all []tree
 	for _, r := range slices.Concat(s.resources(c, "AWS::EC2::NetworkAcl"), s.resources(c, "AWS::EC2::VPC")) {

@@ -21,7 +21,7 @@ const (
 	eventPageMost = 100
 )
 
-// EventBus is an EventBridge bus that somebody made. The default bus is always there and not in the state.
+// EventBus is a custom bus. The default bus always exists and is not stored.
 type EventBus struct {
 	Birth
 	Account     string            `json:"account"`
@@ -56,7 +56,7 @@ func (c *call) eventARN(kind string) string {
 	return "arn:aws:events:" + c.region + ":" + c.account + ":" + kind
 }
 
-// findBus finds a bus, whether it was made here or through Cloud Control.
+// findBus finds a bus, whether it was created here or through Cloud Control.
 func (s *Server) findBus(c *call, name string) *EventBus {
 	if r := s.resource(c, "AWS::Events::EventBus", name); r != nil {
 		return &EventBus{Birth: r.Birth, Account: r.Account, Region: r.Region, Name: name}
@@ -64,7 +64,7 @@ func (s *Server) findBus(c *call, name string) *EventBus {
 	return find(s.state.EventBuses, func(b *EventBus) bool { return b.Account == c.account && b.Region == c.region && b.Name == name })
 }
 
-// busOf reads a param that names a bus: by name, by ARN, or the default one when it is not there.
+// busOf reads a bus name or ARN. Without one it returns the default bus.
 func (a *args) busOf(param string) string {
 	ref := a.opt(param, busRefShape)
 	if ref == nil {
@@ -73,7 +73,7 @@ func (a *args) busOf(param string) string {
 	return strings.TrimPrefix(*ref, a.c.eventARN("event-bus/"))
 }
 
-// bus finds the bus that a request is about. An ARN of another account or region is a bus that nobody opened to this caller.
+// bus finds a request's bus. It denies access to another account's or region's.
 func (s *Server) bus(c *call, name string, read bool) *failure {
 	if name == defaultBus {
 		return nil
@@ -176,7 +176,7 @@ func (a *args) eventPage() (token string, limit int) {
 
 func badEventToken() *failure { return eventInvalid("Parameter NextToken is not valid.") }
 
-// deleteEventBus succeeds on nothing. A bus that still has rules stays.
+// deleteEventBus succeeds for a missing bus, and refuses one with rules.
 func (s *Server) deleteEventBus(c *call) (any, *failure) {
 	a := c.args()
 	name := a.need("Name", busNameShape)

@@ -70,7 +70,7 @@ func (r *Rule) arn() string {
 	return "arn:aws:events:" + r.Region + ":" + r.Account + ":rule/" + path
 }
 
-// rule finds the rule that param and EventBusName name, once the other params were found good.
+// rule finds the rule that param and EventBusName name, after validating the other params.
 func (s *Server) rule(c *call, a *args, param string, read bool) (*Rule, *failure) {
 	name, bus := a.need(param, ruleNameShape), a.busOf("EventBusName")
 	if f := a.failure(); f != nil {
@@ -94,8 +94,7 @@ func (c *call) managed(r *Rule, force *bool) *failure {
 	return fail("ManagedRuleException", http.StatusBadRequest, "The rule %s is managed by %s.", r.Name, r.ManagedBy)
 }
 
-// putRule makes a rule, or replaces all of one but its targets and tags: what the request leaves out is reset, and its tags
-// are ignored.
+// putRule creates or overwrites a rule. Overwriting resets omitted settings, keeps targets and ignores the request's tags.
 func (s *Server) putRule(c *call) (any, *failure) {
 	a := c.args()
 	next := Rule{Birth: c.born(), Account: c.account, Region: c.region, Name: a.need("Name", ruleNameShape), Bus: a.busOf("EventBusName"),
@@ -143,7 +142,7 @@ func (s *Server) newRule(c *call, r *Rule, tags []tagXML) (any, *failure) {
 	return map[string]string{"RuleArn": r.arn()}, nil
 }
 
-// checkRule refuses what the service refuses once the shapes are good.
+// checkRule makes the checks that go beyond the model's shapes.
 func (s *Server) checkRule(c *call, r *Rule) *failure {
 	if r.Pattern == "" && r.Schedule == "" {
 		return eventInvalid("Parameter(s) EventPattern or ScheduleExpression must be specified.")
@@ -165,8 +164,7 @@ func (s *Server) checkRule(c *call, r *Rule) *failure {
 	return nil
 }
 
-// checkEventRole refuses a role that EventBridge cannot assume: of this account, a role that is there, or there yet, and
-// trusts it. What another account holds cannot be known and is refused.
+// checkEventRole requires a visible role that trusts EventBridge. It cannot check another account's role, so it refuses that.
 func (s *Server) checkEventRole(c *call, arn string) *failure {
 	if m := roleARNShape().FindStringSubmatch(arn); m != nil && m[1] == c.account {
 		r := find(s.state.Roles, func(r *Role) bool { return r.ARN == arn })
@@ -226,8 +224,7 @@ func wrongFilters(doc map[string]any) string {
 	return ""
 }
 
-// goodSchedule reports whether the service takes a schedule: a rate with the right number, or a cron of six fields of which
-// exactly one of the days is open.
+// goodSchedule accepts a rate whose unit agrees with its number, or a six-field cron with ? in exactly one day field.
 func goodSchedule(text string) bool {
 	if m := rateShape().FindStringSubmatch(text); m != nil {
 		return (m[1] == "1") == (m[3] == "")
@@ -303,7 +300,7 @@ func (s *Server) rulesOn(c *call, bus string, keep func(*Rule) bool) []*Rule {
 	})
 }
 
-// deleteRule succeeds on nothing.
+// deleteRule succeeds for a missing rule.
 func (s *Server) deleteRule(c *call) (any, *failure) {
 	a := c.args()
 	force := a.boolean("Force")

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// node is a member of a nested shape in a service's model: exactly one of its kinds.
+// node is a member of a nested shape. Exactly one of its kinds is set.
 type node struct {
 	text     *shape
 	enum     []string
@@ -40,8 +40,7 @@ func structNode(required string, members map[string]node) node {
 
 const anyNumber = 1 << 31
 
-// targetNode is EventBridge's Target. Booleans and numbers that the model does not box come back as their zero value where
-// they were not sent; the SDK shows no difference.
+// targetNode is EventBridge's Target. Unboxed booleans and numbers that were not sent come back as zero, which the SDK cannot tell apart.
 var targetNode = structNode("Id Arn", map[string]node{
 	"Id":        textNode(1, 64, `[\.\-_A-Za-z0-9]+`),
 	"Arn":       textNode(1, 1600, ""),
@@ -105,7 +104,7 @@ var ecsNode = structNode("TaskDefinitionArn", map[string]node{
 	"Tags": listNode(structNode("Key Value", map[string]node{"Key": textNode(1, 128, ""), "Value": textNode(0, 256, "")}), 0),
 })
 
-// checked returns v as its shape keeps it, without members that the model does not have; what breaks it is noted.
+// checked drops the members that the model lacks, and records violations.
 func (a *args) checked(at string, v any, n node) any {
 	switch {
 	case n.members != nil:

@@ -27,8 +27,8 @@ var targetServices = map[string]bool{
 	"ssm": false, "inspector": true, "appsync": true, "ec2": false, "ssm-incidents": true, "glue": true,
 }
 
-// TargetsOf returns the targets that an event on a rule would go to: none of a rule that is not there or is disabled. rule is
-// a name on the default bus, bus/name, or an ARN; a name means the account and region of the configuration.
+// TargetsOf returns the targets that a rule would call: none if it is missing or disabled.
+// rule is an ARN, or a name or bus/name in the configured account and region.
 func (s *Server) TargetsOf(rule string) []EventTarget {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -52,8 +52,7 @@ type entriesJSON struct {
 	FailedEntries    []failedEntry
 }
 
-// putTargets adds targets, or replaces those of the same ID as a whole. One that names what is not there fails for itself,
-// in an answer that is a success.
+// putTargets adds or replaces whole targets. One that names a missing object becomes a failed entry in a successful response.
 func (s *Server) putTargets(c *call) (any, *failure) {
 	a := c.args()
 	targets := a.targets()
@@ -89,7 +88,6 @@ func (s *Server) putTargets(c *call) (any, *failure) {
 	return out, nil
 }
 
-// targets reads Targets.
 func (a *args) targets() []EventTarget {
 	items, _ := a.c.params["Targets"].([]any)
 	if len(items) == 0 || len(items) > maxTargetsCall {
@@ -109,7 +107,7 @@ func (a *args) targets() []EventTarget {
 	return out
 }
 
-// checkTarget refuses what the service refuses for the whole request.
+// checkTarget makes the checks that fail the whole request.
 func (s *Server) checkTarget(c *call, t EventTarget) *failure {
 	parts := strings.SplitN(t.ARN, ":", 6)
 	if len(parts) < 6 || parts[0] != "arn" || parts[5] == "" {
@@ -143,8 +141,7 @@ func (s *Server) checkTarget(c *call, t EventTarget) *failure {
 	return nil
 }
 
-// unreachable says why a target can be known not to be there: a bus of this account that does not exist. Whether a function
-// or a queue exists is not looked at, at AWS neither.
+// unreachable detects only a missing bus of this account. AWS does not check functions or queues either.
 func (s *Server) unreachable(c *call, t EventTarget) string {
 	name, ok := strings.CutPrefix(t.ARN, c.eventARN("event-bus/"))
 	if ok && name != defaultBus && s.findBus(c, name) == nil {
@@ -153,7 +150,7 @@ func (s *Server) unreachable(c *call, t EventTarget) string {
 	return ""
 }
 
-// removeTargets takes away the targets that are there; the others are no failures.
+// removeTargets ignores IDs that do not exist.
 func (s *Server) removeTargets(c *call) (any, *failure) {
 	a := c.args()
 	ids, force := a.list("Ids", newShape(1, 64, `[\.\-_A-Za-z0-9]+`)), a.boolean("Force")

@@ -18,7 +18,7 @@ func ids(targets []EventTarget) []string {
 	return out
 }
 
-// What an event would call is what stands in the state, also after it was saved and loaded; a disabled rule calls nothing.
+// Targets survive saving and loading the state. A disabled rule has none.
 func TestTargetsOfARuleAreWhatItWouldCall(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "cloud.json")
 	s, url := newCloud(t, Config{StateFile: file})
@@ -65,7 +65,7 @@ func TestTargetsOfARuleAreWhatItWouldCall(t *testing.T) {
 	check(again, "ledger/tick", "there")
 }
 
-// A rule that a service made for itself refuses its callers, but for what they force.
+// A managed rule refuses changes unless they are forced.
 func TestAManagedRuleRefusesItsCallers(t *testing.T) {
 	s, url := newCloud(t, Config{})
 	k := newClients(t, url, plainKey, region)

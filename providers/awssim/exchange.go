@@ -21,7 +21,7 @@ type exchange struct {
 	life    int // Server.life when it arrived
 }
 
-// answer is what goes back, or does not.
+// answer is a response, or the decision to send none.
 type answer struct {
 	status int
 	header map[string]string
@@ -30,13 +30,13 @@ type answer struct {
 	drop   bool          // close the connection instead
 }
 
-// call is what an operation is told.
+// call is an operation's input.
 type call struct {
 	service, account, region string
 	session                  *session // of a caller that assumed a role
 	params                   map[string]any
 	now                      time.Time
-	lag                      time.Duration // what is younger is not seen by a read, or not yet shown by a create
+	lag                      time.Duration // how long new objects stay invisible
 	n                        int           // Request.N; 0 for a stranger
 	requestID                string        // empty for a stranger
 	fate                     *Fault        // how a request that is carried out later ends
@@ -47,7 +47,7 @@ type call struct {
 // operation is one entry of a service's table.
 type operation struct {
 	name   string
-	target []string // the params that name what it is about; the first that is there counts
+	target []string // params that name its object; the first one present counts
 	run    func(*Server, *call) (any, *failure)
 }
 
@@ -117,7 +117,7 @@ var wires = map[string]wire{
 	"lambda":          lambdaWire{"lambda", lambdaRoutes},
 }
 
-// readExchange reads, authenticates and decodes one request. What is wrong with it stands in refused.
+// readExchange reads, authenticates and decodes a request. Any error is left in refused.
 func (s *Server) readExchange(w http.ResponseWriter, r *http.Request) *exchange {
 	x := &exchange{call: &call{account: s.cfg.Account, region: s.cfg.Region}}
 	x.entry = Request{RequestID: requestID(), UserAgent: r.UserAgent()}
@@ -159,7 +159,7 @@ func readBody(w http.ResponseWriter, r *http.Request) ([]byte, *failure) {
 func (s *Server) authenticate(r *http.Request, c *call) (key string, f *failure) {
 	c.service = guessService(r)
 	header := r.Header.Get("Authorization")
-	if q := r.URL.Query(); q.Get("X-Amz-Credential") != "" { // an address that was signed beforehand
+	if q := r.URL.Query(); q.Get("X-Amz-Credential") != "" { // a presigned URL
 		header = "AWS4-HMAC-SHA256 Credential=" + q.Get("X-Amz-Credential") + ", SignedHeaders=" + q.Get("X-Amz-SignedHeaders") + ", Signature=" + q.Get("X-Amz-Signature")
 	}
 	if header == "" {
@@ -203,8 +203,7 @@ func guessService(r *http.Request) string {
 	return "iam"
 }
 
-// refuseKey carries out what the access key asks for: EXPIRED…, and a session whose time is over, is expired, DENIED… may do nothing. GetCallerIdentity needs
-// no permission, at AWS too.
+// refuseKey rejects EXPIRED… keys and ended sessions, and denies DENIED… keys. As at AWS, GetCallerIdentity needs no permission.
 func (s *Server) refuseKey(key string, c *call, o operation) *failure {
 	switch {
 	case c.session != nil && !s.cfg.Now().Before(c.session.expires):
@@ -234,14 +233,14 @@ func orAny(s string) string {
 
 func callerARN(account string) string { return "arn:aws:iam::" + account + ":user/simulated" }
 
-// protocols says whose common failures a service has that has none of its own.
+// protocols selects the common failures of a service that has none of its own.
 var protocols = map[string]string{
 	"iam": "query", "sts": "query", "sns": "query", "ses": "query", "ec2": "query", "cloudformation": "query", "route53": "query",
 	"cloudcontrolapi": "json", "ssm": "json", "secretsmanager": "json", "sqs": "json", "kinesis": "json", "codebuild": "json", "glue": "json",
 	"appsync": "lambda", "tagging": "json", "ecr": "json", "codecommit": "json", "es": "lambda",
 }
 
-// commonFailures are the refusals that a service gives before, or instead of, its operations' own.
+// commonFailures are the errors that any operation of a service can return.
 var commonFailures = map[string]map[string]failure{
 	"query": {
 		"missing":   {Code: "MissingAuthenticationToken", Status: 403, Message: "Request is missing Authentication Token"},
@@ -310,8 +309,7 @@ func targetOf(o operation, params map[string]any) string {
 	return ""
 }
 
-// nameOf shortens the ARN of a log group, an API, a rule, a bus, a function or a table (or of its stream) to its name;
-// everything else stays.
+// nameOf reduces the ARN of a log group, API, rule, bus, function, table or table stream to a name.
 func nameOf(v string) string {
 	if _, name, ok := strings.Cut(v, ":log-group:"); ok && strings.HasPrefix(v, "arn:") {
 		return strings.TrimSuffix(name, ":*")

@@ -14,12 +14,12 @@ type FaultKind string
 
 // The kinds of faults.
 const (
-	ExecutedUnanswered    FaultKind = "executed-unanswered"     // executes, then closes the connection without an answer
+	ExecutedUnanswered    FaultKind = "executed-unanswered"     // executes, then closes the connection without a response
 	NotExecutedUnanswered FaultKind = "not-executed-unanswered" // closes the connection and never executes
 	ExecutedLate          FaultKind = "executed-late"           // closes the connection now, executes after Delay
 	AnsweredLate          FaultKind = "answered-late"           // executes now, answers after Delay
 	Refused               FaultKind = "error"                   // answers Code and Status (default: the service's internal failure), executes nothing
-	ErrorAfterExecute     FaultKind = "error-after-execute"     // executes, then answers Code and Status all the same
+	ErrorAfterExecute     FaultKind = "error-after-execute"     // executes, then answers Code and Status anyway
 	Throttled             FaultKind = "throttled"               // the service's throttling code, executes nothing
 	Denied                FaultKind = "denied"                  // the service's access-denied code, executes nothing
 	Expired               FaultKind = "expired"                 // the service's expired-credentials code, executes nothing
@@ -28,11 +28,11 @@ const (
 	Untagged              FaultKind = "untagged"                // on a read: what is younger than Delay shows no tags yet
 	OverlapRefused        FaultKind = "overlap-refused"         // a change takes Delay; another one of the same API, function or role is refused meanwhile
 	OverlapLost           FaultKind = "overlap-lost"            // the same, but the other one is answered with success, and lost
-	NeverReady            FaultKind = "never-ready"             // executes; the function that was made or changed ends in state Failed
+	NeverReady            FaultKind = "never-ready"             // executes; the function that was created or changed ends in state Failed
 
-	// How a request to Cloud Control ends that was accepted; Delay lengthens it.
+	// Outcomes of an accepted Cloud Control request. Delay makes it take longer.
 	HandlerFails    FaultKind = "handler-fails"     // FAILED with Code, and nothing was done
-	HalfMade        FaultKind = "half-made"         // FAILED with Code and the identifier of what was made all the same
+	HalfMade        FaultKind = "half-made"         // FAILED with Code and the identifier of the object that it left
 	HalfMadeUnnamed FaultKind = "half-made-unnamed" // the same without the identifier
 	Slow            FaultKind = "slow"              // Delay longer than usual, then as usual
 )
@@ -51,7 +51,7 @@ type Fault struct {
 	Skip      int           `json:"skip,omitempty"`    // let that many matching requests pass first
 	Times     int           `json:"times,omitempty"`   // how many it hits; 0 is once, -1 is all
 	Kind      FaultKind     `json:"kind,omitempty"`
-	Delay     time.Duration `json:"delay,omitempty"` // in JSON a string such as "3s", or nanoseconds. Of Lag: on a create, how long reads do not see the new object; on a read, objects younger than this are not seen
+	Delay     time.Duration `json:"delay,omitempty"` // JSON: "3s" or nanoseconds. For Lag, how long a new object stays invisible
 	Code      string        `json:"code,omitempty"`
 	Status    int           `json:"status,omitempty"` // 0: the status that the service gives the code
 	Message   string        `json:"message,omitempty"`
@@ -83,14 +83,13 @@ func (f *Fault) UnmarshalJSON(b []byte) error {
 	return err
 }
 
-// armed is a fault with what is left of it.
+// armed is a fault with its remaining counts.
 type armed struct {
 	Fault
 	skip, times int
 }
 
-// AddFault arms a fault. Of several that match a request, the first added that breaks something decides; those that only
-// lag, or only let a stranger act, apply together with it.
+// AddFault arms a fault. The first matching fault that breaks something wins. Lags and strangers' actions apply as well.
 func (s *Server) AddFault(f Fault) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -101,7 +100,7 @@ func (s *Server) AddFault(f Fault) {
 	s.faults = append(s.faults, &armed{Fault: f, skip: f.Skip, times: times})
 }
 
-// ClearFaults disarms all faults. What one of them still holds back stays under way.
+// ClearFaults disarms all faults. Requests that are already delayed still run.
 func (s *Server) ClearFaults() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -138,7 +137,7 @@ func (s *Server) outcome(x *exchange) answer {
 	case Malformed:
 		a := s.answer(x)
 		a.status, a.body = http.StatusOK, []byte("<<{ not an answer")
-		delete(a.header, "X-Amz-Crc32") // it is of another body
+		delete(a.header, "X-Amz-Crc32") // the checksum belongs to the original body
 		return a
 	case OverlapRefused, OverlapLost:
 		return s.overlapping(x, fault)
@@ -167,7 +166,7 @@ func (s *Server) answer(x *exchange) answer {
 	return x.wire.encode(x.op, out, x.entry.RequestID)
 }
 
-// hit finds the fault that decides over a request, and the lag of those that only hide.
+// hit returns the fault that decides a request, and any lag.
 func (s *Server) hit(x *exchange) (decides Fault, lag time.Duration) {
 	if x.refused != nil {
 		return Fault{}, 0 // it never reaches the service
@@ -216,7 +215,7 @@ func matchesTarget(pattern, target string) bool {
 	return pattern == target || err == nil && ok
 }
 
-// executeLate executes after d, or when the server closes; not when it was reset in between.
+// executeLate executes after d or on Close, unless the server is reset first.
 func (s *Server) executeLate(x *exchange, d time.Duration) {
 	life := s.life
 	s.late.Add(1)
@@ -239,7 +238,7 @@ func (s *Server) executeLate(x *exchange, d time.Duration) {
 	}()
 }
 
-// handlerFailure is the end of a request to Cloud Control; nil for one that is only slow.
+// handlerFailure returns how a Cloud Control request fails, or nil if it is only slow.
 func (f *Fault) handlerFailure() *failure {
 	if f.Kind == Slow {
 		return nil

@@ -25,11 +25,10 @@ func habit(x *exchange) Fault {
 	return Fault{}
 }
 
-// parents are the params that name what a child is a part of. Services change one child of it at a time.
+// parents names the params that identify a parent. Services change one of its children at a time.
 var parents = []string{"apiId", "FunctionName", "RoleName", "TopicArn", "QueueUrl", "Id"}
 
-// overlapping answers a change while another one of the same parent is still under way: refused, or answered and lost. The first
-// takes the fault's delay.
+// overlapping refuses or loses a change while another on the same parent is running. The first takes the fault's delay.
 func (s *Server) overlapping(x *exchange, f Fault) answer {
 	key := x.call.service + " " + x.entry.Target
 	for _, name := range parents {

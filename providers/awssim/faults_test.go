@@ -256,7 +256,7 @@ func TestAFaultPicksItsRequests(t *testing.T) {
 	}
 }
 
-// S5, strike b: a stranger takes the name between the look and the create.
+// S5, strike b: a stranger takes the name between the read and the create.
 func TestAStrangerActsJustBeforeARequest(t *testing.T) {
 	s, url := newCloud(t, Config{})
 	k := newClients(t, url, plainKey, region)

@@ -27,7 +27,7 @@ var (
 	statementMembers = []string{"Sid", "Effect", "Action", "NotAction", "Resource", "NotResource", "Principal", "NotPrincipal", "Condition"}
 )
 
-// parsePolicy checks what every kind of policy must keep. A policy without a Version is of version 2008-10-17.
+// parsePolicy makes the checks common to all policies. A missing Version means 2008-10-17.
 func parsePolicy(document string) (version string, statements []statement, f *failure) {
 	var doc map[string]json.RawMessage
 	if err := json.Unmarshal([]byte(document), &doc); err != nil || doc == nil {
@@ -154,8 +154,8 @@ func checkIdentityPolicy(document string, managed bool) *failure {
 	return nil
 }
 
-// acceptTrust checks a trust policy and returns it as IAM keeps it: an account as the ARN of its root, a role of this account
-// as its unique ID. So a role that is made again under the same name is not trusted.
+// acceptTrust checks a trust policy and stores it as IAM does: an account as its root ARN, a local role as its unique ID.
+// So a role that is recreated under the same name is not trusted.
 func (s *Server) acceptTrust(account, document string) (string, *failure) {
 	_, statements, f := parsePolicy(document)
 	if f != nil {
@@ -221,7 +221,7 @@ func (s *Server) checkTrustStatement(account string, st statement) *failure {
 	return nil
 }
 
-// principalExists knows roles of this account for sure; users and other accounts it has to believe in.
+// principalExists checks the roles of this account, and assumes that users and other accounts exist.
 func (s *Server) principalExists(account, kind, p string) bool {
 	switch kind {
 	case "Service":
@@ -274,8 +274,7 @@ func rewritePrincipals(document string, replace func(string) string) string {
 	return out.String()
 }
 
-// walkStrings calls visit for each string value of a JSON text, with the member names that lead to it and the bytes that it
-// takes up. Lists add nothing to the path.
+// walkStrings visits each JSON string with its member path and byte range. Lists add nothing to the path.
 func walkStrings(text string, visit func(path string, start, end int, value string)) {
 	d := json.NewDecoder(strings.NewReader(text))
 	var read func(path string)

@@ -13,8 +13,7 @@ import (
 //go:embed managed_policies.txt
 var managedPolicyNames string
 
-// managedPolicies are the AWS managed policies, by what follows "policy" in their ARN. Those of service-linked roles, which
-// nobody can attach, are left out.
+// managedPolicies lists AWS managed policies by path and name. It omits those of service-linked roles, which cannot be attached.
 var managedPolicies = strings.Fields(managedPolicyNames)
 
 var policyARN = pattern(`^arn:aws:iam::(aws|\d{12}):policy((?:/[\x21-\x2E\x30-\x7E]+)*/[\w+=,.@-]{1,128})$`)
@@ -119,7 +118,7 @@ func (s *Server) listRolePolicies(c *call) (any, *failure) {
 	}{members[string]{names}, end}, nil
 }
 
-// acceptPolicyARN refuses an ARN that is no policy's, and one whose policy does not exist.
+// acceptPolicyARN requires the ARN of an existing policy.
 func (s *Server) acceptPolicyARN(account, arn, missing string) *failure {
 	m := policyARN().FindStringSubmatch(arn)
 	switch {

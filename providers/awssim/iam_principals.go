@@ -8,7 +8,7 @@ import (
 	"reclaim/providers/awssim/models"
 )
 
-// principal is a kind of IAM identity that is no role.
+// principal is a user or a group.
 type principal struct{ kind, typeName, param, prefix string }
 
 var principals = []principal{{"User", "AWS::IAM::User", "UserName", "AIDA"}, {"Group", "AWS::IAM::Group", "GroupName", "AGPA"}}
@@ -82,7 +82,7 @@ func (s *Server) deletePrincipal(c *call, p principal) (any, *failure) {
 	return nil, s.dropResource(c, r, c.now)
 }
 
-// inlineOf are the inline policies, as Cloud Control shows them too: whoever made them.
+// inlineOf returns all inline policies, whichever API created them.
 func inlineOf(r *Resource) []any {
 	policies, _ := r.Model["Policies"].([]any)
 	return policies

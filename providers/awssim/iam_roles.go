@@ -164,13 +164,13 @@ func quota(name string, limit int) *failure {
 	return fail("LimitExceeded", http.StatusConflict, "Cannot exceed quota for %s: %d", name, limit)
 }
 
-// roleTaken: role names are unique in an account whatever their case and path.
+// roleTaken: role names are unique in an account regardless of case and path.
 func (s *Server) roleTaken(account, name string) bool {
 	return find(s.state.Roles, func(r *Role) bool { return r.Account == account && strings.EqualFold(r.Name, name) }) != nil ||
 		s.resource(&call{account: account, now: s.cfg.Now()}, "AWS::IAM::Role", name) != nil
 }
 
-// readRole finds the role that a read names, in the very spelling, if the read sees it yet.
+// readRole finds a visible role by its exact spelling.
 func (s *Server) readRole(c *call, a *args) (*Role, *failure) {
 	name := a.need("RoleName", roleNameShape)
 	if f := a.failure(); f != nil {
@@ -183,8 +183,7 @@ func (s *Server) readRole(c *call, a *args) (*Role, *failure) {
 	return r, nil
 }
 
-// changeRole finds the role that a change names. Changes go to the writing side, so a lag does not hide the role from them.
-// A service-linked role is not for callers to change.
+// changeRole finds a role even if reads cannot see it yet. Callers cannot change a service-linked role.
 func (s *Server) changeRole(c *call, a *args) (*Role, *failure) {
 	name := a.need("RoleName", roleNameShape)
 	if f := a.failure(); f != nil {
@@ -213,8 +212,7 @@ func (s *Server) getRole(c *call) (any, *failure) {
 	return roleResult{s.whole(r)}, nil
 }
 
-// updateRole sets the session duration back to its default when it is not sent, as IAM's reference says; a description that
-// is not sent stays.
+// updateRole resets an omitted session duration and keeps an omitted description, as IAM's reference says.
 func (s *Server) updateRole(c *call) (any, *failure) {
 	a := c.args()
 	description := a.opt("Description", descriptionShape)
@@ -356,7 +354,7 @@ func (a *args) tagList(name string) []tagXML {
 	return out
 }
 
-// mergeTags adds tags to those an object has. IAM's tag keys are told apart without regard to case.
+// mergeTags adds tags. IAM ignores case in tag keys.
 func (c *call) mergeTags(has map[string]string, add []tagXML, limit int) (map[string]string, *failure) {
 	out := maps.Clone(has)
 	if out == nil {
@@ -383,7 +381,7 @@ func (c *call) mergeTags(has map[string]string, add []tagXML, limit int) (map[st
 
 func reserved(tagKey string) bool { return strings.HasPrefix(strings.ToLower(tagKey), "aws:") }
 
-// countTags counts the tags that a quota counts: not the service's own.
+// countTags excludes aws: tags, as quotas do.
 func countTags(tags map[string]string) int {
 	n := 0
 	for k := range tags {
@@ -471,7 +469,7 @@ func (s *Server) putRoleBoundary(c *call) (any, *failure) {
 	return nil, nil
 }
 
-// deleteRoleBoundary refuses a role that has none, with the code of something that is not there.
+// deleteRoleBoundary returns NoSuchEntity for a role without a boundary.
 func (s *Server) deleteRoleBoundary(c *call) (any, *failure) {
 	r, f := s.changeRole(c, c.args())
 	if f != nil {

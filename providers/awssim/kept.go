@@ -1,8 +1,8 @@
 package awssim
 
-// Some services give back what they were given, and little else. Their objects are kept as they were sent, in Resource.Parts.
+// Some services mostly return what they were sent. Their objects are stored verbatim in Resource.Parts.
 
-// store makes such an object; false where there is one of that ID.
+// store creates such an object. It reports false if the ID exists.
 func (s *Server) store(c *call, typeName, id string, sent map[string]any) (*Resource, bool) {
 	if known := s.resource(c, typeName, id); known != nil {
 		return known, false
@@ -12,7 +12,7 @@ func (s *Server) store(c *call, typeName, id string, sent map[string]any) (*Reso
 	return r, true
 }
 
-// merged is a copy with some members replaced: the log holds what was sent, and never changes.
+// merged returns a copy with some members replaced, because the log shares the original.
 func merged(old, with map[string]any) properties {
 	out := properties{}
 	for _, m := range []map[string]any{old, with} {

@@ -11,7 +11,7 @@ import (
 
 const streamType = "AWS::Kinesis::Stream"
 
-// streamTime is how long a stream is made, changed or deleted; until then it takes no other change.
+// streamTime is how long a change takes. The stream refuses other changes meanwhile.
 const streamTime = 100 * time.Millisecond
 
 func streamOperations() []operation {
@@ -122,8 +122,8 @@ func (s *Server) listStreams(c *call) (any, *failure) {
 	return map[string]any{"StreamNames": names, "HasMoreStreams": false}, nil
 }
 
-// quietStream finds a stream on which Kinesis does not work.
-func (s *Server) quietStream(c *call) (*Resource, *failure) {
+// idleStream finds a stream with no pending change.
+func (s *Server) idleStream(c *call) (*Resource, *failure) {
 	r, f := s.stream(c)
 	if f == nil && streamStatus(c, r) != "ACTIVE" {
 		return nil, fail("ResourceInUseException", http.StatusBadRequest, "Stream %s under account %s not ACTIVE, instead in state %s", r.ID, c.account, streamStatus(c, r))
@@ -143,7 +143,7 @@ func monitor(model, sent map[string]any, on bool) {
 }
 
 func (s *Server) changeStream(c *call, apply func(model, sent map[string]any)) (any, *failure) {
-	r, f := s.quietStream(c)
+	r, f := s.idleStream(c)
 	if f != nil {
 		return nil, f
 	}
@@ -152,9 +152,9 @@ func (s *Server) changeStream(c *call, apply func(model, sent map[string]any)) (
 	return nil, nil
 }
 
-// deleteStream goes on for a while, in which the stream says DELETING and its name is taken.
+// deleteStream leaves the stream DELETING, with its name taken, for a while.
 func (s *Server) deleteStream(c *call) (any, *failure) {
-	r, f := s.quietStream(c)
+	r, f := s.idleStream(c)
 	if f != nil {
 		return nil, f
 	}

@@ -34,7 +34,7 @@ var (
 var lambdaRuntimes = []string{"nodejs20.x", "nodejs22.x", "nodejs24.x", "python3.10", "python3.11", "python3.12", "python3.13", "python3.14",
 	"java8.al2", "java11", "java17", "java21", "java25", "dotnet8", "dotnet10", "ruby3.2", "ruby3.3", "ruby3.4", "provided.al2", "provided.al2023"}
 
-// snapStarts are the beginnings of the runtimes that have SnapStart.
+// snapStarts are the prefixes of runtimes that support SnapStart.
 var snapStarts = []string{"java1", "java2", "python3.12", "python3.13", "python3.14", "dotnet"}
 
 // reservedVariables cannot be set by functions.
@@ -107,7 +107,7 @@ type CodeInput struct {
 	SourceKMSKeyArn                                                 string
 }
 
-// functionInput is what the requests that make or change a function hold; what was not sent is nil.
+// functionInput is a create or update request. Members that were not sent are nil.
 type functionInput struct {
 	CodeInput
 	Code                                             *CodeInput
@@ -244,7 +244,7 @@ func (a *args) oneOf(name, v string, values ...string) {
 	}
 }
 
-// set puts what was sent in the place of what was there, and checks that the whole fits together.
+// set applies the sent members and validates the result.
 func (f *Function) set(in *functionInput) *failure {
 	put(&f.Description, in.Description)
 	put(&f.Role, in.Role)
@@ -302,7 +302,7 @@ func firstFailure(all ...*failure) *failure {
 	return nil
 }
 
-// setDurable changes the settings of a durable function; being one is decided when it is created.
+// setDurable changes a durable function's settings. Only a create can make a function durable.
 func (f *Function) setDurable(in *functionInput) *failure {
 	if in.DurableConfig == nil {
 		return nil
@@ -352,7 +352,7 @@ func (f *Function) setArchitectures(in []string) *failure {
 	return nil
 }
 
-// checkPackage holds what archives need and images must not have.
+// checkPackage checks the members that archives need and images must not have.
 func (f *Function) checkPackage() *failure {
 	if f.PackageType == "Image" {
 		if f.Handler != "" || f.Runtime != "" || len(f.Layers) > 0 {
@@ -404,7 +404,7 @@ func (f *Function) checkParts() *failure {
 	return nil
 }
 
-// setCode takes an archive, or believes in a well-formed image or object in S3, whose place then has to do for its bytes.
+// setCode hashes an archive. For an image or an S3 object it checks only the form, and hashes the location.
 func (f *Function) setCode(in CodeInput) *failure {
 	image, stored := in.ImageUri != "", in.S3Bucket != "" && in.S3Key != ""
 	sources := 0
@@ -531,7 +531,7 @@ func orNone(list []string) []string {
 	return list
 }
 
-// vpcID is the VPC that the first subnet would lie in; "" when the function was taken out of it.
+// vpcID is the VPC that the first subnet would lie in, or "" if the function was taken out of it.
 func (v *VpcConfig) vpcID() string {
 	if len(v.SubnetIds) == 0 {
 		return ""

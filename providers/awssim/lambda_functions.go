@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// How long Lambda works on after its answer, and how long a new role cannot be assumed yet; scaled by Config.Scale.
+// Durations of Lambda's asynchronous work, times Config.Scale.
 const (
 	functionPending = 2 * time.Second // from create to Active
 	functionUpdate  = time.Second     // from an update to Successful
@@ -72,7 +72,7 @@ func (f *Function) arn() string {
 	return "arn:aws:lambda:" + f.Region + ":" + f.Account + ":function:" + f.Name
 }
 
-// status is where a function's work stands at a time.
+// status returns a function's state at a given time.
 func (f *Function) status(now time.Time) (state, update string) {
 	switch {
 	case now.Before(f.ActiveAt):
@@ -99,8 +99,7 @@ func (s *Server) findFunction(account, region, name string) *Function {
 	return find(s.state.Functions, func(f *Function) bool { return f.Account == account && f.Region == region && f.Name == name })
 }
 
-// reference reads how a call names a function: the name, and the version or alias, if any. A function of another
-// account or region is not there.
+// reference splits a function reference into name and qualifier. Another account's or region's function is not found.
 func (c *call) reference(a *args, member string) (name, qualifier string, f *failure) {
 	text := a.need(member, shape{min: 1, max: 170})
 	if f := a.failure(); f != nil {
@@ -153,7 +152,7 @@ func (c *call) qualified() string {
 	return strings.TrimSuffix(":"+qualifier, ":")
 }
 
-// changeFunction finds the function that a change names. While Lambda still works on it, it takes no other.
+// changeFunction finds a function, and refuses while another change is pending.
 func (s *Server) changeFunction(c *call, a *args) (*Function, *failure) {
 	fn, f := s.function(c, a, false)
 	if f != nil {
@@ -176,7 +175,7 @@ func checkRevision(c *call, fn *Function) *failure {
 	return nil
 }
 
-// touched notes a change that Lambda goes on working on.
+// touched starts an asynchronous update.
 func (s *Server) touched(c *call, fn *Function) {
 	fn.Revision, fn.ModifiedAt, fn.UpdatedAt, fn.Broken = requestID(), c.now, c.now.Add(s.scaled(functionUpdate)), ""
 }
@@ -234,8 +233,7 @@ func (s *Server) createFunction(c *call) (any, *failure) {
 	return fn.show(c.now), nil
 }
 
-// assumes refuses a role that Lambda cannot assume: one that is not there, that trusts somebody else, or that is so new
-// that not all of AWS knows it. All three have one answer.
+// assumes refuses a role that is missing, too new, or does not trust Lambda. All three get the same error.
 func (s *Server) assumes(c *call, arn string) *failure {
 	cannot := badFunction("The role defined for the function cannot be assumed by Lambda.")
 	if !strings.HasPrefix(arn, "arn:aws:iam::"+c.account+":") {

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// invocation is the answer of Invoke, whose body is the function's own.
+// invocation is the response of Invoke, whose body is the function's own.
 type invocation struct {
 	status  int
 	payload string
@@ -42,7 +42,7 @@ func (s *Server) invoke(c *call) (any, *failure) {
 	return invocation{status: http.StatusOK, payload: "null"}, nil
 }
 
-// run is one run of a function, with what it leaves in its logs: a group that nobody tagged, and a stream.
+// run records an invocation, which leaves an untagged log group and a stream.
 func (s *Server) run(c *call, fn *Function) {
 	fn.Invoked++
 	group := fn.LoggingConfig.LogGroup
@@ -73,7 +73,7 @@ var logWriters = []string{"/AdministratorAccess", "/PowerUserAccess", "/CloudWat
 	"/service-role/AWSLambdaVPCAccessExecutionRole", "/service-role/AWSLambdaSQSQueueExecutionRole",
 	"/service-role/AWSLambdaDynamoDBExecutionRole", "/service-role/AWSLambdaKinesisExecutionRole"}
 
-// roleMay reports whether a function's role may do something to its log group. A role that is gone may nothing.
+// roleMay reports whether a function's role allows an action on its log group. A deleted role allows nothing.
 func (s *Server) roleMay(fn *Function, action, group string) bool {
 	r := find(s.state.Roles, func(r *Role) bool { return r.ARN == fn.Role })
 	if r == nil {
@@ -101,8 +101,7 @@ func (s *Server) roleMay(fn *Function, action, group string) bool {
 	return allowed
 }
 
-// grantsOf reports what an identity policy says of an action on a resource. A condition is not known to hold, so it grants
-// nothing; NotAction and NotResource are not looked into.
+// grantsOf evaluates an identity policy. Conditional statements grant nothing, and NotAction and NotResource are ignored.
 func grantsOf(document, action, resource string) (grants, denies bool) {
 	_, statements, f := parsePolicy(document)
 	if f != nil {

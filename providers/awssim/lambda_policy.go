@@ -26,7 +26,7 @@ type Permission struct {
 	Sid         string `json:"sid"`
 	On          string `json:"on,omitempty"` // ":live" in the policy of that alias or version
 	Action      string `json:"action"`
-	Principal   string `json:"principal"` // service, "*", or ARN; an account stands as its root
+	Principal   string `json:"principal"` // service, "*" or ARN; an account is stored as its root ARN
 	SourceARN   string `json:"sourceArn,omitempty"`
 	SourceOwner string `json:"sourceAccount,omitempty"`
 	EventToken  string `json:"eventSourceToken,omitempty"`
@@ -189,8 +189,8 @@ func (s *Server) removePermission(c *call) (any, *failure) {
 	return nil, nil
 }
 
-// MayInvoke reports whether a service may call a function for what has sourceARN, by the function's policy. function is
-// an ARN, or the name of a function of the server's own account and region.
+// MayInvoke reports whether a function's policy lets a service invoke it for sourceARN.
+// function is an ARN, or a name in the configured account and region.
 func (s *Server) MayInvoke(function, principal, sourceARN string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -214,8 +214,7 @@ func (s *Server) mayInvoke(function, principal, sourceARN string) bool {
 	return fn != nil && find(fn.Policy, func(p *Permission) bool { return p.allows(principal, sourceARN) }) != nil
 }
 
-// allows reports whether a permission lets a service invoke the function for a source. What only the caller could
-// know (tokens, function URLs, organisations) is not granted.
+// allows evaluates one permission. Conditions on tokens, function URLs and organizations never match.
 func (p *Permission) allows(principal, sourceARN string) bool {
 	invokes := p.Action == "*" || p.Action == "lambda:*" || strings.EqualFold(p.Action, "lambda:InvokeFunction")
 	if !invokes || p.On != "" || p.Principal != "*" && p.Principal != principal || p.EventToken+p.URLAuth+p.OrgID != "" || p.ViaURL != nil {
@@ -228,7 +227,7 @@ func (p *Permission) allows(principal, sourceARN string) bool {
 	return p.SourceOwner == "" || len(parts) == 6 && parts[4] == p.SourceOwner
 }
 
-// arnLike is the condition operator: each of the six parts of an ARN is matched by itself, * and ? standing for anything.
+// arnLike implements the ArnLike operator, which matches wildcards within each of the six parts.
 func arnLike(pattern, arn string) bool {
 	want, have := strings.SplitN(pattern, ":", 6), strings.SplitN(arn, ":", 6)
 	if len(want) != 6 || len(have) != 6 {
@@ -249,7 +248,7 @@ func wild(pattern, text string) bool {
 	return regexp.MustCompile(`^(?s:` + quoted + `)$`).MatchString(text)
 }
 
-// trustsService reports whether a trust policy lets a service assume the role. A condition is not known to hold.
+// trustsService reports whether a trust policy lets a service assume the role unconditionally.
 func trustsService(document, service string) bool {
 	_, statements, f := parsePolicy(document)
 	if f != nil {
@@ -283,7 +282,7 @@ func anyOf(list []string, v string) bool {
 	return false
 }
 
-// anyWild reports whether one of the patterns matches, whatever the case, as actions are compared.
+// anyWild reports whether one of the patterns matches, regardless of case, as actions are compared.
 func anyWild(patterns []string, v string) bool {
 	for _, p := range patterns {
 		if wild(strings.ToLower(p), strings.ToLower(v)) {

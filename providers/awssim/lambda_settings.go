@@ -1,6 +1,6 @@
 package awssim
 
-// settingOperations are the settings of a function that have calls of their own.
+// settingOperations are the settings of a function that have their own calls.
 func settingOperations() []operation {
 	name := []string{"FunctionName"}
 	return []operation{

@@ -10,7 +10,7 @@ import (
 
 const mappingType = "AWS::Lambda::EventSourceMapping"
 
-// mappingTime is how long Lambda works on a mapping; until then it takes no other change of it.
+// mappingTime is how long a change takes. The mapping refuses other changes meanwhile.
 const mappingTime = 100 * time.Millisecond
 
 var mappingRoutes = []lambdaRoute{
@@ -32,7 +32,7 @@ func mappingOperations() []operation {
 	}
 }
 
-// showMapping says what Lambda is doing: "Creating", "Updating" and "Deleting" pass.
+// showMapping shows Creating, Updating or Deleting while a change is pending.
 func (s *Server) showMapping(c *call, r *Resource, doing string) map[string]any {
 	out := map[string]any{"UUID": r.ID, "FunctionArn": r.Model["FunctionName"], "EventSourceMappingArn": r.Model["EventSourceMappingArn"],
 		"LastModified": seconds(r.CreatedAt), "LastProcessingResult": "No records processed", "StateTransitionReason": "User action"}
@@ -146,7 +146,7 @@ func (s *Server) updateMapping(c *call) (any, *failure) {
 	return s.showMapping(c, r, ""), nil
 }
 
-// deleteMapping goes on for a while: until then the mapping is there, and says "Deleting".
+// deleteMapping leaves the mapping in state Deleting for a while.
 func (s *Server) deleteMapping(c *call) (any, *failure) {
 	r, f := s.mapping(c)
 	if f != nil {

@@ -72,7 +72,7 @@ func TestAServiceMayInvokeWhatThePolicySays(t *testing.T) {
 	}
 }
 
-// A role that is deleted after its function was made does not keep the function from running; it only writes no logs.
+// A role that is deleted after its function was created does not keep the function from running; it only writes no logs.
 func TestAFunctionOutlivesItsRole(t *testing.T) {
 	s, url := newCloud(t, Config{Scale: claimScale})
 	k := newClients(t, url, plainKey, region)

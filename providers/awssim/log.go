@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Request is one line of the log: what was asked, and what became of it.
+// Request is one log entry: a request and its outcome.
 type Request struct {
 	N         int            `json:"n"`         // order of arrival, from 1
 	At        time.Time      `json:"at"`        // arrival, by the cloud's clock
@@ -13,15 +13,15 @@ type Request struct {
 	Account   string         `json:"account"`
 	Region    string         `json:"region"`
 	Service   string         `json:"service"`          // as in the credential scope: iam, dynamodb, …
-	Operation string         `json:"operation"`        // as the service names it; "" when unknown
+	Operation string         `json:"operation"`        // as the service names it, or "" if unknown
 	Changing  bool           `json:"changing"`         // whether the operation may change anything
 	Target    string         `json:"target,omitempty"` // role name, policy ARN, log group name, rule name, API ID (its name for CreateApi)
 	Params    map[string]any `json:"params,omitempty"` // as sent, by the service's member names
-	Fault     FaultKind      `json:"fault,omitempty"`  // the fault that decided the answer
+	Fault     FaultKind      `json:"fault,omitempty"`  // the fault that decided the response
 	Outcome   string         `json:"outcome"`          // "ok", a code, or "" while it is still to be executed
-	Status    int            `json:"status"`           // HTTP status of the answer; 0 for none
+	Status    int            `json:"status"`           // HTTP status of the response; 0 for none
 	Executed  bool           `json:"executed"`         // the service carried it out; false for one that was refused
-	Answered  bool           `json:"answered"`         // an answer was sent
+	Answered  bool           `json:"answered"`         // a response was sent
 	UserAgent string         `json:"userAgent,omitempty"`
 }
 
@@ -38,7 +38,7 @@ func (s *Server) put(e Request) {
 	s.keep(s.states.appendLog(e))
 }
 
-// unanswered notes that nobody was there to take the answer.
+// unanswered records that the client left before the response.
 func (s *Server) unanswered(x *exchange) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

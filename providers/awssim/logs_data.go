@@ -8,7 +8,7 @@ import (
 
 var streamNameShape = newShape(1, 512, `[^:*]*`)
 
-// What PutLogEvents takes: not more than two hours ahead and not older than 14 days; 26 bytes are counted on top of each message.
+// PutLogEvents accepts events from 14 days ago to two hours ahead, and counts 26 extra bytes for each.
 const (
 	maxEvents     = 10000
 	eventOverhead = 26
@@ -44,7 +44,7 @@ func (s *Server) createLogStream(c *call) (any, *failure) {
 	return nil, nil
 }
 
-// event is one log event that arrived, with what counts of it.
+// event is a received log event.
 type event struct{ at, bytes int64 }
 
 // events reads logEvents: in the order of time, each with a message.
@@ -76,7 +76,7 @@ type rejectedJSON struct {
 	TooOldEnd   *int `json:"tooOldLogEventEndIndex,omitempty"`
 }
 
-// putLogEvents takes what lies in the service's time range, and says what it did not take; that is a success all the same.
+// putLogEvents succeeds even if it rejects events outside the time range, and lists those.
 func (s *Server) putLogEvents(c *call) (any, *failure) {
 	a := c.args()
 	name := a.need("logStreamName", streamNameShape)

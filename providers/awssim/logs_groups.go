@@ -67,7 +67,7 @@ func badParameter(format string, args ...any) *failure {
 	return fail("InvalidParameterException", http.StatusBadRequest, format, args...)
 }
 
-// group finds the log group that name names, once the other params were found good.
+// group finds a log group after validating the other params.
 func (s *Server) group(c *call, a *args, name string, read bool) (*LogGroup, *failure) {
 	if f := a.failure(); f != nil {
 		return nil, f
@@ -416,7 +416,7 @@ func (s *Server) putDataProtection(c *call) (any, *failure) {
 	return a.showDataProtection(g), nil
 }
 
-// getDataProtection answers without a policy where there is none; that is no error.
+// getDataProtection succeeds for a group without a policy.
 func (s *Server) getDataProtection(c *call) (any, *failure) {
 	a := c.args()
 	g, f := s.group(c, a, a.identified(), true)

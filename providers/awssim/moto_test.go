@@ -45,8 +45,8 @@ const (
 	motoEntries    = "PutTargets can fail for some entries in an answer of success; moto's never does"
 )
 
-// motoDisagrees lists the claims that moto 5.2.1 does not keep, each with why AWS is on the simulated cloud's side. A claim that moto
-// keeps after all fails the test, so that the list cannot go stale. docs/aws-fidelity.md tells the same at length.
+// motoDisagrees lists the claims that moto 5.2.1 breaks, with the evidence for AWS's behaviour. docs/aws.md has a summary.
+// A listed claim that passes fails the test, so the list stays current.
 var motoDisagrees = map[string]string{
 	"nobody assumes a role that is not there":                                                                  motoAssume,
 	"a role that trusts a service alone cannot be assumed by a user":                                           motoAssume,
@@ -277,7 +277,7 @@ func TestMotoAgreesButWhereWeSayWhyNot(t *testing.T) {
 		t.Run(b.claim, func(t *testing.T) {
 			diff := motoCheck(t, b, newClients(t, url, plainKey, region))
 			for range 2 {
-				if !strings.Contains(diff, "read tcp ") { // moto closes a connection now and then, in the middle of an answer
+				if !strings.Contains(diff, "read tcp ") { // moto closes a connection now and then, in the middle of a response
 					break
 				}
 				diff = motoCheck(t, b, newClients(t, url, plainKey, region))
@@ -298,7 +298,7 @@ func TestMotoAgreesButWhereWeSayWhyNot(t *testing.T) {
 	}
 }
 
-// motoCheck also counts an answer of moto's that lacks what a claim reads as a disagreement.
+// motoCheck also counts a response of moto's that lacks what a claim reads as a disagreement.
 func motoCheck(t *testing.T, b behaviour, k clients) (diff string) {
 	t.Helper()
 	defer func() {

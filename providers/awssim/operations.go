@@ -5,7 +5,7 @@ import "net/http"
 // operations is every operation that is served, by service and name. Tests enumerate it.
 var operations map[string]map[string]operation
 
-func init() { // a variable with this initialiser would refer to itself, through the faults that look operations up
+func init() { // an initializer would be cyclic, because faults look up operations
 	operations = map[string]map[string]operation{
 		"sts":             table(identityOperations()),
 		"iam":             table(roleOperations(), policyOperations(), profileOperations(), principalOperations()),
@@ -46,7 +46,7 @@ func table(parts ...[]operation) map[string]operation {
 	return out
 }
 
-// born is the birth of an object that a call makes now.
+// born returns the Birth of an object that this call creates.
 func (c *call) born() Birth {
 	return Birth{CreatedAt: c.now, VisibleAt: c.now.Add(c.lag), MadeBy: c.n}
 }

@@ -8,9 +8,8 @@ import (
 	"strings"
 )
 
-// page returns the items after a token, at most limit of them, in the order of their keys, and the token of the next page
-// ("" for none). Tokens say after which key to go on, so objects that come or go between two pages shift nothing.
-// ok is false for a token that this service did not give.
+// page returns up to limit items in key order, and the next token or "". ok is false for a token that it did not issue.
+// A token names the last key, so changes between pages shift nothing.
 func page[T any](items []T, key func(T) string, token string, limit int) (out []T, next string, ok bool) {
 	items = slices.Clone(items)
 	slices.SortFunc(items, func(a, b T) int { return strings.Compare(key(a), key(b)) })
@@ -51,7 +50,7 @@ func find[T any](items []*T, is func(*T) bool) *T {
 	return nil
 }
 
-// streamKey orders log streams. Descending order turns every byte of the key round.
+// streamKey orders log streams. For descending order it inverts each byte.
 func streamKey(order string, descending bool) func(*LogStream) string {
 	return func(st *LogStream) string {
 		key := st.Name + "\x00"

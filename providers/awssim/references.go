@@ -9,11 +9,10 @@ import (
 	"reclaim/providers/awssim/models"
 )
 
-// remembered is how long an object that was deleted is known as such: who refers to it is refused.
+// remembered is how long references to a deleted object are refused.
 const remembered = time.Hour
 
-// refuseReferences refuses a new object that needs a role which its service cannot assume yet, or lives in something that was
-// deleted.
+// refuseReferences refuses a create with a role that cannot be assumed yet, or a deleted parent.
 func (s *Server) refuseReferences(c *call, t *registry.Type, model map[string]any) *failure {
 	for _, path := range models.Of(t.Name).Roles {
 		if arn := models.Text(model, path); strings.HasPrefix(arn, "arn:aws:iam::"+c.account+":role/") && !s.known(c, arn) {

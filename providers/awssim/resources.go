@@ -9,7 +9,7 @@ import (
 	"reclaim/providers/awssim/models"
 )
 
-// Resource is an object of a registry type that has no structure of its own here.
+// Resource is an object of a registry type without a dedicated struct.
 type Resource struct {
 	Birth
 	Account string     `json:"account"`
@@ -17,11 +17,11 @@ type Resource struct {
 	Type    string     `json:"type"`
 	ID      string     `json:"id"` // primary identifier, its parts joined with |
 	Model   properties `json:"model"`
-	Parts   properties `json:"parts,omitempty"` // what its service keeps of it, and no template says
+	Parts   properties `json:"parts,omitempty"` // service state that is no property
 	GoneAt  time.Time  `json:"goneAt,omitzero"` // from then on it is deleted; kept as long as its name stays taken
 }
 
-// properties are plain JSON whose numbers stay as they were written, in the state's file too.
+// properties is plain JSON whose numbers keep their spelling, also in the state file.
 type properties map[string]any
 
 func (p *properties) UnmarshalJSON(raw []byte) error {
@@ -30,8 +30,8 @@ func (p *properties) UnmarshalJSON(raw []byte) error {
 	return err
 }
 
-// namesRest is how long a service refuses the name of an object that was deleted.
-var namesRest = map[string]time.Duration{"AWS::SQS::Queue": time.Minute, "AWS::SecretsManager::Secret": 7 * 24 * time.Hour}
+// nameCooldown is how long a service refuses the name of an object that was deleted.
+var nameCooldown = map[string]time.Duration{"AWS::SQS::Queue": time.Minute, "AWS::SecretsManager::Secret": 7 * 24 * time.Hour}
 
 func (c *call) regionOf(typeName string) string {
 	if models.Global(typeName) {
@@ -51,7 +51,7 @@ func (s *Server) resources(c *call, typeName string) []*Resource {
 	})
 }
 
-// resource finds an object by its identifier, nil where there is none.
+// resource finds an object by its identifier, or nil if there is none.
 func (s *Server) resource(c *call, typeName, id string) *Resource {
 	region, folds := c.regionOf(typeName), len(models.Of(typeName).Lower) > 0
 	return find(s.state.Resources, func(r *Resource) bool {
@@ -59,7 +59,7 @@ func (s *Server) resource(c *call, typeName, id string) *Resource {
 	})
 }
 
-// makeResource makes an object of a model that was found good.
+// makeResource creates an object from a validated model.
 func (s *Server) makeResource(c *call, t *registry.Type, model map[string]any) (*Resource, *failure) {
 	models.Complete(t, model, c.place())
 	r := &Resource{Birth: c.born(), Account: c.account, Region: c.regionOf(t.Name), Type: t.Name, Model: model}
@@ -79,11 +79,11 @@ func (s *Server) makeResource(c *call, t *registry.Type, model map[string]any) (
 		case !same:
 		case other.there(c.now):
 			return other, fail("AlreadyExists", 0, "Resource of type '%s' with identifier '%s' already exists.", t.Name, other.ID)
-		case c.now.Before(other.GoneAt.Add(s.scaled(namesRest[t.Name]))):
+		case c.now.Before(other.GoneAt.Add(s.scaled(nameCooldown[t.Name]))):
 			return nil, fail("InvalidRequest", 0, "The name of '%s' was deleted recently, or is scheduled for deletion, and cannot be used again yet.", other.ID)
 		}
 	}
-	s.bury(c.now)
+	s.pruneDeleted(c.now)
 	s.state.Resources = append(s.state.Resources, r)
 	return r, nil
 }
@@ -92,7 +92,7 @@ func (c *call) place() models.Place {
 	return models.Place{Account: c.account, Region: c.region, Now: c.now}
 }
 
-// structured reports whether there is an object of that name among those with a structure of their own.
+// structured reports whether an object with a dedicated struct has that name.
 func (s *Server) structured(c *call, typeName, id string) bool {
 	switch typeName {
 	case "AWS::IAM::Role":
@@ -113,7 +113,7 @@ func (s *Server) structured(c *call, typeName, id string) bool {
 	return false
 }
 
-// hold makes an object for the service's own API. exists is what the service answers when there is one already.
+// hold creates an object through the service's own API. exists is the error for a duplicate.
 func (s *Server) hold(c *call, typeName string, model map[string]any, exists *failure) (*Resource, *failure) {
 	r, f := s.makeResource(c, typeOf(typeName), model)
 	if f != nil && f.Code == "AlreadyExists" {
@@ -130,7 +130,7 @@ func (s *Server) seen(c *call, typeName, id string) *Resource {
 	return nil
 }
 
-// dropResource deletes an object from a time on, with what lives in it, unless another one holds it.
+// dropResource deletes an object and its children at a given time, unless another object uses it.
 func (s *Server) dropResource(c *call, r *Resource, at time.Time) *failure {
 	for _, holder := range models.Of(r.Type).HeldBy {
 		for _, other := range s.state.Resources {
@@ -151,7 +151,7 @@ func (s *Server) dropResource(c *call, r *Resource, at time.Time) *failure {
 	return nil
 }
 
-// livesIn reports whether an object is part of another one of the same service: the parent's identifier is a part of its own.
+// livesIn reports whether an object is a child: it has the same service, and its identifier contains the parent's.
 func (s *Server) livesIn(child, parent *Resource) bool {
 	service, _, _ := strings.Cut(strings.TrimPrefix(parent.Type, "AWS::"), "::")
 	if child == parent || child.Account != parent.Account || child.Region != parent.Region || !strings.HasPrefix(child.Type, "AWS::"+service+"::") {
@@ -181,9 +181,9 @@ func names(value any, id string) bool {
 	return false
 }
 
-// bury forgets deleted objects whose names are free again, and that nobody can still mean.
-func (s *Server) bury(now time.Time) {
+// pruneDeleted forgets deleted objects once neither their names nor references to them matter.
+func (s *Server) pruneDeleted(now time.Time) {
 	s.state.Resources = slices.DeleteFunc(s.state.Resources, func(r *Resource) bool {
-		return !r.there(now) && !now.Before(r.GoneAt.Add(max(s.scaled(namesRest[r.Type]), remembered)))
+		return !r.there(now) && !now.Before(r.GoneAt.Add(max(s.scaled(nameCooldown[r.Type]), remembered)))
 	})
 }

@@ -85,7 +85,7 @@ func (s *Server) deleteZone(c *call) (any, *failure) {
 	return reply{root: "DeleteHostedZoneResponse", body: tree{"ChangeInfo": changeInfo(c, "C"+randomID(roleIDAlphabet, 20), c.now, "PENDING")}}, nil
 }
 
-// listZones begins at the name that is asked for, and goes on behind it: the caller has to compare.
+// listZones starts at the given name and continues past it, so the caller must compare.
 func (s *Server) listZones(c *call) (any, *failure) {
 	zones := s.resources(c, zoneType)
 	slices.SortStableFunc(zones, func(a, b *Resource) int {
@@ -100,12 +100,12 @@ func (s *Server) listZones(c *call) (any, *failure) {
 	return reply{root: "ListHostedZonesByNameResponse", body: tree{"HostedZones": list{"HostedZone", shown}, "DNSName": c.str("dnsname"), "IsTruncated": false, "MaxItems": 100}}, nil
 }
 
-// dnsName is a name as Route 53 keeps it: in small letters, with a dot at its end and an asterisk by its code.
+// dnsName normalizes as Route 53 does: lower case, a final dot, and an escaped asterisk.
 func dnsName(name string) string {
 	return strings.ReplaceAll(strings.TrimSuffix(strings.ToLower(name), ".")+".", "*", `\052`)
 }
 
-// dnsOrder turns a name round, so that names sort by their last part first.
+// dnsOrder reverses the labels, so that names sort by the last one first.
 func dnsOrder(name string) string {
 	parts := strings.Split(strings.TrimSuffix(name, "."), ".")
 	slices.Reverse(parts)
@@ -120,7 +120,7 @@ func badBatch(format string, args ...any) *failure {
 	return fail("InvalidChangeBatch", http.StatusBadRequest, "["+format+"]", args...)
 }
 
-// changeRecords carries out a batch wholly or not at all.
+// changeRecords carries out a batch atomically.
 func (s *Server) changeRecords(c *call) (any, *failure) {
 	zone, f := s.zone(c)
 	if f != nil {
@@ -210,7 +210,7 @@ func (s *Server) getChange(c *call) (any, *failure) {
 	return nil, notFound("NoSuchChange", "A change with the specified change ID does not exist.")
 }
 
-// listRecords begins at a name and type, and goes on behind them. Every zone has its name servers and its authority.
+// listRecords starts at a name and type and continues past them. Every zone has NS and SOA records.
 func (s *Server) listRecords(c *call) (any, *failure) {
 	zone, f := s.zone(c)
 	if f != nil {
@@ -258,7 +258,7 @@ func valuesXML(values []string) []any {
 	return out
 }
 
-// echo writes again what readXML read: what stood several times, stands several times.
+// echo converts the result of readXML back, keeping repeated elements.
 func echo(v any) any {
 	switch v := v.(type) {
 	case map[string]any:

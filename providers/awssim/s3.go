@@ -12,14 +12,14 @@ import (
 
 const bucketType = "AWS::S3::Bucket"
 
-// bucketPart is a document that a bucket has beside its objects. It is kept as it was sent.
+// bucketPart is a bucket configuration document, stored verbatim.
 type bucketPart struct {
 	name    string // as the operations call it
-	missing string // the code for a bucket without it; "" where an empty document is answered
+	missing string // the code for a bucket without it, or "" if an empty document is answered
 	root    string // of that empty document
 }
 
-// bucketParts are the parts by their word in the query. A new bucket has three of them from the start.
+// bucketParts is keyed by query parameter. A new bucket has three of them.
 var bucketParts = map[string]bucketPart{
 	"accelerate":        {"BucketAccelerateConfiguration", "", "AccelerateConfiguration"},
 	"acl":               {"BucketAcl", "", "AccessControlPolicy"},
@@ -170,7 +170,7 @@ func (s *Server) deleteBucket(c *call) (any, *failure) {
 	return reply{status: http.StatusNoContent}, s.dropResource(c, r, c.now)
 }
 
-// partKey is where a part is kept; of some a bucket has several, by their ID.
+// partKey includes the ID for parts that a bucket can have several of.
 func partKey(c *call, word string) string {
 	return strings.TrimSpace("part " + word + " " + c.str("Id"))
 }
@@ -196,7 +196,7 @@ func (s *Server) putPart(c *call, word string) (any, *failure) {
 		return nil, fail("AccessControlListNotSupported", http.StatusBadRequest, "The bucket does not allow ACLs")
 	}
 	sent, err := readXML([]byte(body))
-	if err != nil && word != "acl" { // which may stand in a header
+	if err != nil && word != "acl" { // it may be in a header
 		return nil, malformedXML()
 	}
 	if word == "tagging" {
@@ -239,7 +239,7 @@ func listParts(r *Resource, word string, part bucketPart) reply {
 	return reply{raw: []byte("<" + root + all + "</" + root)}
 }
 
-// part returns a document as it was sent, or as every bucket begins with it.
+// part returns a stored document, or its default.
 func (r *Resource) part(word string) (string, bool) {
 	if body, ok := r.Parts["part "+word].(string); ok {
 		return body, true
@@ -256,7 +256,7 @@ func open(policy string) bool {
 	})
 }
 
-// firstParts are what every bucket begins with.
+// firstParts are a new bucket's documents.
 var firstParts = map[string]string{
 	"encryption": `<ServerSideEncryptionConfiguration><Rule><ApplyServerSideEncryptionByDefault><SSEAlgorithm>AES256</SSEAlgorithm></ApplyServerSideEncryptionByDefault>` +
 		`<BucketKeyEnabled>false</BucketKeyEnabled></Rule></ServerSideEncryptionConfiguration>`,

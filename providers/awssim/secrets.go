@@ -60,7 +60,7 @@ func (s *Server) getSecretValue(c *call) (any, *failure) {
 		"VersionId": requestID(), "CreatedDate": seconds(r.CreatedAt)}, nil
 }
 
-// generated is a password, in the template that a secret wants it in.
+// generated returns a password, inside the secret's template if it has one.
 func generated(wanted any) string {
 	w, _ := wanted.(map[string]any)
 	password := randomID("abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789", max(number(w["PasswordLength"]), 32))

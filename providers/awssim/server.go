@@ -1,12 +1,13 @@
-// Package awssim is a simulated cloud: one loopback HTTP server that answers as AWS does. Cloud Control serves every registry type; the
-// services that Reclaim also calls themselves have their own operations, each in its own protocol: wires names them. What Cloud Control
-// made is found by those services, and the other way round, but for the types of IAM roles, Lambda functions, log groups, rules, tables and
-// HTTP APIs, which have structures of their own here.
+// Package awssim is a simulated AWS: one loopback HTTP server that speaks each service's protocol.
 //
-// Its one rule: it must not flatter. Codes, statuses, pages and refusals are the real services', what a service does not
-// return is not returned, and what the simulator cannot know it refuses rather than grants. Everything it was asked stands in
-// its log, with what became of it, so a test can ask the cloud instead of the client. It is a stand-in, and says so in a
-// header (X-Reclaim-Sim) of every response.
+// Call [New] and [Server.Listen], and point AWS_ENDPOINT_URL at the result. [Server.AddFault] breaks requests, [Server.Do] acts as
+// a stranger, and [Server.State] and [Server.Log] show what really happened. Every response has the header X-Reclaim-Sim.
+//
+// Cloud Control serves every registry type, and wires lists the services with their own operations. Both see the same objects,
+// except IAM roles, Lambda functions, log groups, rules, tables and HTTP APIs, which have dedicated structs.
+//
+// It must be at least as strict as AWS: real codes, statuses and paging, no extra data, and a refusal when in doubt.
+// docs/aws.md lists where it guesses.
 package awssim
 
 import (
@@ -35,10 +36,10 @@ type Config struct {
 	Region    string                   // for requests whose credential scope names none; default eu-west-1
 	ID        string                   // stable ID in SimHeader; default: the state file's, else random
 	Scale     float64                  // factor on every Delay and Lag; 0 is 1
-	Lag       map[string]time.Duration // service, as in the credential scope → how long reads do not see a new object; default none
+	Lag       map[string]time.Duration // how long reads miss a new object, by signing name of the service
 	Latency   time.Duration            // added to every answer
 	Now       func() time.Time         // the cloud's clock; default time.Now
-	StateFile string                   // when set, state is loaded from it and saved after each change; the log stands beside it in StateFile+".log"
+	StateFile string                   // optional; loaded at start and saved after each change, with the log in StateFile+".log"
 }
 
 // Server is the simulated cloud, an http.Handler. Its methods may be called from any goroutine.
@@ -54,7 +55,7 @@ type Server struct {
 	faults   []*armed
 	sessions map[string]session   // by access key
 	underWay map[string]time.Time // until when a change holds up others of the same parent
-	settled  int                  // so many of the state's first requests have started
+	settled  int                  // number of leading requests that have started
 	life     int                  // counts resets: what was pending before one never executes
 	saveErr  error                // the first failure to save, returned by Close
 
@@ -66,7 +67,7 @@ type Server struct {
 	http    *http.Server
 }
 
-// New makes a simulated cloud and loads its state file, if there is one. A state file of another version is an error.
+// New creates a simulated cloud and loads its state file, if there is one. A state file of another version is an error.
 func New(cfg Config) (*Server, error) {
 	if cfg.Account == "" {
 		cfg.Account = "123456789012"
@@ -138,8 +139,7 @@ func (s *Server) Listen(addr string) (url string, err error) {
 	return "http://" + l.Addr().String(), nil
 }
 
-// Close stops serving, executes what an executed-late fault still holds back (an accepted request does not depend on how
-// long the simulator lives), saves, and returns the first error met while saving.
+// Close stops serving, executes delayed requests as AWS would, and saves. It returns the first error from saving.
 func (s *Server) Close() error {
 	var err error
 	s.once.Do(func() {
@@ -148,8 +148,7 @@ func (s *Server) Close() error {
 		server := s.http
 		s.mu.Unlock()
 		if server != nil {
-			// Every handler ends at once when closing; what is left is connections that were dialled and never used, which
-			// Shutdown would wait 5 s for.
+			// Handlers end at once on close. Shutdown would still wait 5 s for connections that were never used.
 			ctx, cancel := context.WithTimeout(context.Background(), 500*time.Millisecond)
 			defer cancel()
 			if err = server.Shutdown(ctx); errors.Is(err, context.DeadlineExceeded) {
@@ -160,7 +159,7 @@ func (s *Server) Close() error {
 	})
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.settle(s.cfg.Now().Add(time.Hour)) // what was accepted does not depend on it either
+	s.settle(s.cfg.Now().Add(time.Hour)) // accepted requests finish too
 	s.save()
 	return errors.Join(err, s.saveErr)
 }
@@ -207,7 +206,7 @@ func (s *Server) scaled(d time.Duration) time.Duration {
 	return time.Duration(float64(d) * s.cfg.Scale)
 }
 
-// handle logs one request, lets the faults have their say, executes it and encodes the answer.
+// handle logs a request, applies faults, executes it and encodes the response.
 func (s *Server) handle(x *exchange) answer {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -224,7 +223,7 @@ func (s *Server) handle(x *exchange) answer {
 	return a
 }
 
-// execute runs the operation, unless the request was refused before it reached one, and records what came of it.
+// execute runs the operation unless the request was already refused, and logs the outcome.
 func (s *Server) execute(x *exchange) (any, *failure) {
 	if x.refused != nil {
 		x.entry.Outcome = x.refused.Code
@@ -248,7 +247,7 @@ func randomHex(n int) string {
 	return hex.EncodeToString(b)
 }
 
-// randomID returns n characters of the alphabet, as the services' assigned IDs are made of.
+// randomID returns n random characters of the alphabet.
 func randomID(alphabet string, n int) string {
 	b := make([]byte, n)
 	rand.Read(b) //nolint:errcheck // never fails since Go 1.24

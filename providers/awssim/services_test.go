@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// step is one request of a story, as it goes over the wire, and what its answer says.
+// step is one request of a story, as it goes over the wire, and what its response says.
 type step struct {
 	service, ask, body string // ask is a target, an action, or a method and a path
 	status             int

@@ -152,7 +152,7 @@ func (s *Server) updateReceiptRule(c *call) (any, *failure) {
 	return tree{}, nil
 }
 
-// deleteReceiptRule succeeds for one that is not there, too.
+// deleteReceiptRule succeeds for one that does not exist.
 func (s *Server) deleteReceiptRule(c *call) (any, *failure) {
 	set, at, f := s.receiptRule(c)
 	if f != nil && f.Code == "RuleDoesNotExist" {

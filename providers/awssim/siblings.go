@@ -7,8 +7,7 @@ import (
 	"reclaim/providers/awssim/models"
 )
 
-// Some lists show what objects of another type put there: a security group's rules, a topic's subscriptions. Who writes such a list
-// anew and leaves them out takes them away.
+// Some lists include objects of another type, such as a security group's rules. Writing the list without them deletes them.
 
 // shown is a read's model of an object, with what its siblings add.
 func (s *Server) shown(c *call, t *registry.Type, r *Resource) map[string]any {

@@ -64,7 +64,7 @@ func (s *Server) topic(c *call, param string) (*Resource, *failure) {
 	return nil, notFound("NotFound", "Topic does not exist")
 }
 
-// createTopic answers a second create with the first topic, unless it wants something else.
+// createTopic returns an existing topic if the attributes match.
 func (s *Server) createTopic(c *call) (any, *failure) {
 	a := c.args()
 	name := a.need("Name", newShape(1, 256, `[\w-]+(\.fifo)?`))
@@ -132,7 +132,7 @@ func (s *Server) setTopicAttributes(c *call) (any, *failure) {
 	return nil, nil
 }
 
-// deleteTopic succeeds for one that is not there, too. Its subscriptions stay a while, and belong to nothing.
+// deleteTopic succeeds for a missing topic. Its subscriptions linger for a while.
 func (s *Server) deleteTopic(c *call) (any, *failure) {
 	r, f := s.topic(c, "TopicArn")
 	if f != nil && f.Code == "NotFound" {
@@ -195,8 +195,7 @@ func (s *Server) subscriptions(c *call, topic string) []*Resource {
 	return filter(s.resources(c, subscriptionType), func(r *Resource) bool { return topic == "" || r.Model["TopicArn"] == any(topic) })
 }
 
-// subscribe answers a second request for the same endpoint with the first subscription. One that its owner has to confirm has no
-// ARN yet, unless the caller asks for it.
+// subscribe returns an existing subscription for the same endpoint. An unconfirmed one shows its ARN only on request.
 func (s *Server) subscribe(c *call) (any, *failure) {
 	topic, f := s.topic(c, "TopicArn")
 	if f != nil {

@@ -70,7 +70,7 @@ var queueAttributes = []string{"ContentBasedDeduplication", "DeduplicationScope"
 	"KmsDataKeyReusePeriodSeconds", "KmsMasterKeyId", "MaximumMessageSize", "MessageRetentionPeriod", "ReceiveMessageWaitTimeSeconds", "RedriveAllowPolicy",
 	"RedrivePolicy", "SqsManagedSseEnabled", "VisibilityTimeout"}
 
-// setAttributes writes attributes, which are texts, into properties, which have types. An empty text takes one away.
+// setAttributes converts string attributes to typed properties. An empty string removes one.
 func setAttributes(r *Resource, attributes map[string]any, known []string) *failure {
 	t := typeOf(r.Type)
 	for _, name := range sortedKeys(attributes) {

@@ -89,8 +89,7 @@ func orText(v any, absent string) string {
 	return absent
 }
 
-// publicParameters is how the names of those begin that AWS keeps for everyone. Their values are images; the ID of one is always the
-// same here.
+// publicParameters is the prefix of AWS's public parameters. Here each is a stable image ID.
 var publicParameters = []string{"/aws/service/ami-", "/aws/service/bottlerocket/", "/aws/service/canonical/ubuntu/", "/aws/service/debian/release/",
 	"/aws/service/deeplearning/ami/", "/aws/service/ecs/optimized-ami/", "/aws/service/eks/optimized-ami/", "/aws/service/redhat/", "/aws/service/suse/"}
 
@@ -98,7 +97,7 @@ func publicParameter(c *call, name string) map[string]any {
 	if !slices.ContainsFunc(publicParameters, func(p string) bool { return strings.HasPrefix(name, p) }) {
 		return nil
 	}
-	image := lasting(c, "ami", name)
+	image := stableID(c, "ami", name)
 	if strings.HasSuffix(name, "/recommended") {
 		image = string(mustJSON(map[string]string{"image_id": image}))
 	}
@@ -106,7 +105,7 @@ func publicParameter(c *call, name string) map[string]any {
 		"LastModifiedDate": seconds(c.now)}
 }
 
-// shownParameter is a parameter by its name or ARN, with ":3" or ":label" behind it; nil where there is none.
+// shownParameter finds a parameter by name or ARN, with an optional ":3" or ":label".
 func (s *Server) shownParameter(c *call, asked string) map[string]any {
 	name := strings.TrimPrefix(asked, "arn:aws:ssm:"+c.region+":"+c.account+":parameter")
 	name, selector, _ := strings.Cut(name, ":")
@@ -122,7 +121,7 @@ func (s *Server) shownParameter(c *call, asked string) map[string]any {
 	}
 	value := models.Text(r.Model, "Value")
 	if decrypt := c.params["WithDecryption"]; r.Model["Type"] == "SecureString" && decrypt != true {
-		value = "AQICAH" + hex.EncodeToString([]byte(r.ID)) // what a key of KMS would make of it
+		value = "AQICAH" + hex.EncodeToString([]byte(r.ID)) // imitates KMS ciphertext
 	}
 	return map[string]any{"Name": r.ID, "Type": r.Model["Type"], "Value": value, "Version": max(versionOf(r), 1), "DataType": orText(r.Model["DataType"], "text"),
 		"ARN": parameterARN(c, r.ID), "LastModifiedDate": seconds(r.CreatedAt)}
@@ -145,7 +144,7 @@ func (s *Server) getParameter(c *call) (any, *failure) {
 	return map[string]any{"Parameter": p}, nil
 }
 
-// getParameters takes ten names at most, and lists those that are not there beside the others.
+// getParameters takes at most ten names, and lists the missing ones separately.
 func (s *Server) getParameters(c *call) (any, *failure) {
 	a := c.args()
 	names := a.list("Names", shape{min: 1})
@@ -166,7 +165,7 @@ func (s *Server) getParameters(c *call) (any, *failure) {
 	return map[string]any{"Parameters": found, "InvalidParameters": missing}, nil
 }
 
-// describeParameters says everything but the value.
+// describeParameters returns everything but the value.
 func (s *Server) describeParameters(c *call) (any, *failure) {
 	a := c.args()
 	token, limit := a.opt("NextToken", shape{}), a.integer("MaxResults", 10, 1, 50)

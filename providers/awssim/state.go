@@ -37,14 +37,14 @@ func emptyState(id string) State {
 		EventBuses: []*EventBus{}, Rules: []*Rule{}, Tables: []*Table{}, Functions: []*Function{}}
 }
 
-// Birth says when and by whom an object was made.
+// Birth says when and by whom an object was created.
 type Birth struct {
 	CreatedAt time.Time `json:"createdAt"`
 	VisibleAt time.Time `json:"visibleAt"` // reads before it do not see the object
 	MadeBy    int       `json:"madeBy"`    // Request.N that made it; 0 for a stranger
 }
 
-// Role is an IAM role with everything that hangs on it.
+// Role is an IAM role with its policies and tags.
 type Role struct {
 	Birth
 	Account     string            `json:"account"`
@@ -52,7 +52,7 @@ type Role struct {
 	Path        string            `json:"path"`
 	ID          string            `json:"roleId"` // AROA…, new for each create
 	ARN         string            `json:"arn"`
-	Trust       string            `json:"trust"` // JSON; roles as principals stand in it by unique ID, as IAM keeps them
+	Trust       string            `json:"trust"` // JSON, with role principals as unique IDs, as IAM stores them
 	Description *string           `json:"description,omitempty"`
 	MaxSession  int               `json:"maxSessionDuration"` // seconds
 	Boundary    string            `json:"permissionsBoundary,omitempty"`
@@ -74,7 +74,7 @@ type Policy struct {
 	Tags        map[string]string `json:"tags"`
 }
 
-// InstanceProfile holds at most one role; one that does keeps the role from being deleted.
+// InstanceProfile has at most one role; one that does keeps the role from being deleted.
 type InstanceProfile struct {
 	Birth
 	Account string `json:"account"`
@@ -171,7 +171,7 @@ func (s *Server) keep(err error) {
 	}
 }
 
-// stateFiles is the state's file and, beside it, the log's: one JSON value per line, where the last line with an N counts.
+// stateFiles are the state file and the log file. The log has one JSON value per line, and the last line for each N wins.
 type stateFiles struct{ path string }
 
 type savedState struct {

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// Bounds of AssumeRole, from its model. A session in seconds; a chained one, of a caller that is a session itself, an hour.
+// Limits of AssumeRole, in seconds. A chained session lasts at most an hour.
 const (
 	minSession     = 900
 	chainedSession = 3600
@@ -26,7 +26,7 @@ func identityOperations() []operation {
 	}
 }
 
-// session is what AssumeRole gave, by its access key. Sessions live in memory alone: who starts again assumes the role again.
+// session is an assumed role. Sessions are not saved, so callers must assume the role again after a restart.
 type session struct {
 	account, arn, id string
 	expires          time.Time
@@ -50,8 +50,7 @@ type (
 	assumedXML     struct{ AssumedRoleId, Arn string }
 )
 
-// assumeRole gives credentials of a role that is there and trusts the caller. That it is not there, and that it trusts somebody
-// else, have one answer.
+// assumeRole requires a role that exists and trusts the caller. Both failures get the same error.
 func (s *Server) assumeRole(c *call) (any, *failure) {
 	a := c.args()
 	arn, name := a.need("RoleArn", anyARNShape), a.need("RoleSessionName", sessionNameShape)
@@ -84,8 +83,7 @@ func (s *Server) assumeRole(c *call) (any, *failure) {
 	}{credentialsXML{key, randomHex(20), randomHex(32), xmlTime(made.expires)}, assumedXML{made.id, made.arn}}, nil
 }
 
-// trustsCaller reports whether a trust policy lets the caller assume its role: by account, ARN or everyone. Conditions are taken
-// as kept.
+// trustsCaller matches the caller by account, ARN or *. It assumes that conditions are met.
 func (s *Server) trustsCaller(policy string, c *call) bool {
 	arn, _ := c.who()
 	if c.session != nil { // a role is trusted by its own ARN

@@ -44,7 +44,7 @@ func tagList(tags map[string]any, key, value string) []any {
 	return out
 }
 
-// retag adds tags and takes others away.
+// retag adds tags and removes others.
 func retag(r *Resource, add map[string]any, remove []string) {
 	tags := map[string]any{}
 	for k, v := range tagsOf(r) {
@@ -75,7 +75,7 @@ func number(v any) int {
 	return n
 }
 
-// texts are the texts of a list.
+// texts are the strings of a list.
 func texts(v any) []string {
 	list, _ := v.([]any)
 	out := []string{}

@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-// dynamoWire is awsJson 1.0 as DynamoDB speaks it: the operation in a header, error codes with the model's name space, and
-// a checksum of each body.
+// dynamoWire is awsJson 1.0 as DynamoDB speaks it: the operation in a header, error codes with the model's namespace, and a checksum of
+// each body.
 type dynamoWire struct{}
 
 const (
@@ -52,12 +52,12 @@ func dynamoAnswer(status int, body []byte, requestID string) answer {
 	return a
 }
 
-// badTable is DynamoDB's code for whatever is wrong with a request.
+// badTable is DynamoDB's error for any invalid request.
 func badTable(format string, args ...any) *failure {
 	return fail("ValidationException", http.StatusBadRequest, format, args...)
 }
 
-// badParams is badTable in the words that DynamoDB puts before what it has to say of params together.
+// badParams is badTable with DynamoDB's prefix for an invalid combination of params.
 func badParams(format string, args ...any) *failure {
 	return badTable("One or more parameter values were invalid: %s", fmt.Sprintf(format, args...))
 }

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// jsonWire is awsJson, 1.1 where no version is given: the operation in a header, behind the service's prefix, JSON in and out.
+// jsonWire is awsJson, version 1.1 by default. A header has the service's prefix and the operation.
 type jsonWire struct{ service, prefix, version string }
 
 const (
@@ -105,7 +105,7 @@ var restRoutes = map[string]restRoute{
 	"DELETE /v2/apis/*/stages/*/routesettings/*":   {"DeleteRouteSettings", http.StatusNoContent},
 }
 
-// restMembers are the members that a segment of the path stands for, by the segment before it.
+// restMembers names the member in a path segment, by the preceding segment.
 var restMembers = map[string]string{
 	"apis": "apiId", "authorizers": "authorizerId", "deployments": "deploymentId", "integrations": "integrationId", "requestparameters": "requestParameterKey",
 	"routes": "routeId", "routesettings": "routeKey", "stages": "stageName", "tags": "resourceArn",

@@ -12,7 +12,7 @@ type lambdaWire struct {
 	routes  []lambdaRoute
 }
 
-// raw is an answer's body as it is.
+// raw is a response's body as it is.
 type raw string
 
 // lambdaRoute is an operation's method and path, with the status of its success. A segment in braces is that member.
@@ -83,7 +83,7 @@ func (w lambdaWire) decode(r *http.Request, body []byte) (operation, map[string]
 	return operation{}, nil, fail("UnknownOperationException", http.StatusNotFound, "No operation has this method and path.")
 }
 
-// lambdaParams reads what stands in body, query and headers. The body of an invocation is the event, and nobody's members.
+// lambdaParams reads members from body, query and headers. An invocation's body is the event, not members.
 func lambdaParams(r *http.Request, op operation, body []byte) (map[string]any, *failure) {
 	params := map[string]any{}
 	if op.name == "Invoke" {

@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// reply is an answer in REST-XML: a document, or a body as it is.
+// reply is a response in REST-XML: a document, or a body as it is.
 type reply struct {
 	status int // 0: 200
 	header map[string]string
@@ -18,7 +18,7 @@ type reply struct {
 	raw    []byte
 }
 
-// xmlWire is REST-XML as Route 53 speaks it. The members of path and query stand beside those of the body.
+// xmlWire is Route 53's REST XML. It merges the members of path, query and body.
 type xmlWire struct {
 	service, namespace string
 	routes             []lambdaRoute
@@ -74,7 +74,7 @@ func (x xmlWire) encodeFailure(f *failure, requestID string) answer {
 	return answer{status: f.Status, header: queryHeader(requestID), body: body}
 }
 
-// s3Wire is REST-XML as S3 speaks it: bucket and key in the path, and what of a bucket is meant as a word in the query.
+// s3Wire is S3's REST XML, with bucket and key in the path and the subresource in the query.
 type s3Wire struct{}
 
 const s3Namespace = "http://s3.amazonaws.com/doc/2006-03-01/"
@@ -136,7 +136,7 @@ func (s3Wire) encodeFailure(f *failure, requestID string) answer {
 	return a
 }
 
-// unchunk takes a body out of the chunks in which the SDKs sign it: a length, perhaps a signature, the bytes.
+// unchunk decodes the SDKs' chunked bodies: a length, an optional signature, then the bytes.
 func unchunk(body []byte) []byte {
 	var out bytes.Buffer
 	for {

@@ -8,10 +8,10 @@ import (
 	"strings"
 )
 
-// tree is an answer in XML: an element for each key, in their order. A list is an element with a member for each item.
+// tree is a response in XML: an element for each key, in their order. A list is an element with a member for each item.
 type tree map[string]any
 
-// list is a list whose items have a name of their own.
+// list is a list whose items have their own name.
 type list struct {
 	item  string
 	items []any
@@ -57,7 +57,7 @@ func encodeXML(e *xml.Encoder, key string, value any) error {
 	return e.EncodeElement(fmt.Sprint(value), start)
 }
 
-// document is an answer's whole body, with its root's name and name space.
+// document is a response's whole body, with its root's name and namespace.
 func document(root, namespace string, t tree) []byte {
 	var b bytes.Buffer
 	b.WriteString(xml.Header)
@@ -71,7 +71,7 @@ func document(root, namespace string, t tree) []byte {
 	return b.Bytes()
 }
 
-// readXML turns a document into nested maps; an element that stands several times is a list. Names are without their space.
+// readXML decodes a document into nested maps without namespaces. A repeated element becomes a list.
 func readXML(body []byte) (map[string]any, error) {
 	d := xml.NewDecoder(bytes.NewReader(body))
 	for {
@@ -129,7 +129,7 @@ func readElement(d *xml.Decoder, depth int) (any, error) {
 	}
 }
 
-// several returns what stands under a name as a list, however many there are.
+// several returns an element's occurrences as a list.
 func several(v any, name string) []any {
 	m, ok := v.(map[string]any)
 	if !ok {
@@ -145,7 +145,7 @@ func several(v any, name string) []any {
 	}
 }
 
-// ec2Wire is EC2's kind of the Query protocol: lists without "member", and an answer without a result around it.
+// ec2Wire is EC2's kind of the Query protocol: lists without "member", and a response without a result around it.
 type ec2Wire struct{ queryWire }
 
 func (w ec2Wire) encode(o operation, out any, requestID string) answer {

@@ -19,7 +19,7 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// Backend is a service that speaks AWS's protocols, with a session that goes there.
+// Backend is an AWS emulator with a session for it.
 type Backend struct {
 	Name    string // "awssim", "moto"
 	URL     string // where it listens
@@ -27,7 +27,7 @@ type Backend struct {
 	Sim     *awssim.Server // nil for moto
 }
 
-// Native returns the schema of every type that has a provider of its own.
+// Native returns the schema of every type that has its own provider.
 func Native(t *testing.T) []*resource.Schema {
 	t.Helper()
 	var out []*resource.Schema
@@ -41,7 +41,7 @@ func Native(t *testing.T) []*resource.Schema {
 	return out
 }
 
-// Sim starts a simulated cloud. The environment is the test's own until it ends.
+// Sim starts a simulated cloud, and sets the environment until the test ends.
 func Sim(t *testing.T) *Backend {
 	t.Helper()
 	s, err := awssim.New(awssim.Config{Account: "111122223333", Region: "eu-west-1", ID: "providertest", Scale: 0.01})
@@ -139,7 +139,7 @@ func awaitServer(t *testing.T, url string) {
 	t.Fatalf("moto_server did not start at %s", url)
 }
 
-// Log returns what the backend was sent, for Case.Log; nil where it keeps no log.
+// Log returns what the backend was sent, for Case.Log. It is nil if it keeps no log.
 func (b *Backend) Log() func() []Sent {
 	if b.Sim == nil {
 		return nil
@@ -154,7 +154,7 @@ func (b *Backend) Log() func() []Sent {
 	}
 }
 
-// Break arms one fault, for Case.Break; nil where the backend has none. "error:CODE" answers that code.
+// Break arms one fault, for Case.Break. It is nil if the backend has none. "error:CODE" answers that code.
 func (b *Backend) Break() func(op, kind string) {
 	if b.Sim == nil {
 		return nil

@@ -1,7 +1,6 @@
-// Package providertest is the conformance suite of resource.Provider.
+// Package providertest is the conformance suite for resource.Provider. Describe a type in a [Case] and call [Run].
 //
-// Its one rule: a claim is proved from what the service holds, or from what it was sent, and never from the answer of
-// the call that is under test. Every claim would fail against a service that does nothing.
+// Checks use the service's state or request log, never the response under test, so they all fail against a service that does nothing.
 package providertest
 
 import (
@@ -21,42 +20,40 @@ type Case struct {
 	Name     string // of the backend and variant: "awssim", "awssim websocket"
 	Provider resource.Provider
 
-	// Sample returns the params of the n-th object: every param that this variant of the type can have, none at the
-	// service's default, names distinct by n.
+	// Sample returns the params of the n-th object: all that this variant allows, none at its default, and names unique to n.
 	Sample func(n int) value.Map
-	// Changed holds another value for each mutable param.
+	// Changed has another value for each mutable param.
 	Changed value.Map
-	// Stranger holds, for each shared collection, one member that somebody else added.
+	// Stranger has, for each shared collection, one member that somebody else added.
 	Stranger value.Map
 	// Together lists params that the service takes in one call.
 	Together []string
-	// FilledIn holds what the service fills in for params whose default the schema cannot know, because it depends on others.
+	// FilledIn has what the service fills in for params whose default the schema cannot know, because it depends on others.
 	FilledIn value.Map
-	// With holds, by param, others that have to change with it, because neither is valid without the other; an absent value
-	// takes one away. Instead holds the same for a param that is taken away; where it is nil, With counts then too.
+	// With lists, by param, the others that must change with it. An absent value removes one.
+	// Instead does the same for removing a param, and defaults to With.
 	With, Instead map[string]value.Map
-	// Needs names params, and parts of them ("Code.ZipFile"), that this variant of the type cannot be without, though the type
-	// can, with the reason: none is taken away.
+	// Needs names the params or parts ("Code.ZipFile") that this variant requires, with the reason. The suite never removes them.
 	Needs map[string]string
 	// Missing names outputs that this variant does not have, with the reason.
 	Missing map[string]string
-	// Absent is a key at which nothing is.
+	// Absent is the key of an object that does not exist.
 	Absent resource.Key
 
 	CreateOp string            // the operation that creates
 	DeleteOp string            // the operation that deletes
 	ReadOp   string            // the operation that reads the object itself
-	Parts    map[string]string // operations that read a part: to the param that becomes a gap when it is denied
-	ListOp   string            // the operation that Find pages through; "" when the type has no Finder
+	Parts    map[string]string // maps each read of a part to the param that becomes a gap if it is denied
+	ListOp   string            // the operation that Find pages through, or "" if the type has no Finder
 	Page     int               // objects on one of its pages
-	Busy     string            // code by which DeleteOp says that another change is under way; "" when it never does
+	Busy     string            // DeleteOp's code for a concurrent change, if any
 
-	Log   func() []Sent         // what the service was sent; nil when it keeps no log
-	Break func(op, kind string) // arms a fault for the next call of op; nil when the service has none
+	Log   func() []Sent         // what the service was sent, or nil if it keeps no log
+	Break func(op, kind string) // arms a fault for the next call of op, or nil if the service has none
 
 	// Disagrees names claims that this backend is known to break, with the reason; they are skipped by name.
 	Disagrees map[string]string
-	// Unsent names params whose values do not leave this machine as they are written, with the reason.
+	// Unsent names the params that are not sent verbatim, with the reason.
 	Unsent map[string]string
 	// Lacks names params that this backend does not keep, with the reason; they are left out of every sample.
 	Lacks map[string]string
@@ -101,7 +98,7 @@ type object struct {
 	made   resource.Created
 }
 
-// sample returns the params of an object that was never made before, without what the backend lacks.
+// sample returns params for a new object, without those that the backend lacks.
 func (c *Case) sample(t *testing.T) (n int, params value.Map) {
 	t.Helper()
 	n = c.next
@@ -109,7 +106,7 @@ func (c *Case) sample(t *testing.T) (n int, params value.Map) {
 	return n, c.expand(t, c.Sample(n).Without(slices.Collect(maps.Keys(c.Lacks))...))
 }
 
-// create makes a new object, half made: with only what its create carries.
+// create sends only the create call, without the updates that complete it.
 func (c *Case) create(t *testing.T) object {
 	t.Helper()
 	return c.createTagged(t, nil)
@@ -131,7 +128,7 @@ func (c *Case) createTagged(t *testing.T, differ resource.Tags) object {
 	return object{n: n, key: made.Key, params: params, made: made}
 }
 
-// settle reads until the object is ready, as the engine does after its changing calls, where the service goes on working.
+// settle reads until the object is ready, as the engine does.
 func (c *Case) settle(t *testing.T, key resource.Key) {
 	t.Helper()
 	if !c.Provider.Schema().Settles {
@@ -177,7 +174,7 @@ func (c *Case) keyOf(params value.Map) resource.Key {
 	return key
 }
 
-// make creates a new object, whole.
+// make creates and completes a new object.
 func (c *Case) make(t *testing.T) object {
 	t.Helper()
 	o := c.create(t)
@@ -241,7 +238,7 @@ func (c *Case) read(t *testing.T, key resource.Key) *resource.Observation {
 	return o
 }
 
-// delete deletes the object at key as it is there now, its own parts first.
+// delete unmakes and deletes the current object at key.
 func (c *Case) delete(t *testing.T, key resource.Key, recorded value.Map) error {
 	t.Helper()
 	o := c.read(t, key)
@@ -258,7 +255,7 @@ func (c *Case) delete(t *testing.T, key resource.Key, recorded value.Map) error 
 	return c.Provider.Delete(t.Context(), d)
 }
 
-// remove cleans up, as far as the provider can: what a claim left on purpose goes with its backend.
+// remove cleans up what it can. The rest goes with the backend.
 func (c *Case) remove(key resource.Key) {
 	ctx := context.Background() // the test's own has ended when cleanups run
 	o, err := c.Provider.Read(ctx, key)
@@ -273,7 +270,7 @@ func (c *Case) remove(key resource.Key) {
 	_ = c.Provider.Delete(ctx, d)
 }
 
-// gone waits until nothing is at key, as the engine does after a delete, and reports whether that was reached.
+// gone waits until the object is gone, and reports whether it is.
 func (c *Case) gone(t *testing.T, key resource.Key) bool {
 	t.Helper()
 	for began := time.Now(); ; time.Sleep(20 * time.Millisecond) {
@@ -284,12 +281,12 @@ func (c *Case) gone(t *testing.T, key resource.Key) bool {
 	}
 }
 
-// same reports whether two params mean the same by their schema, and nothing more lenient than that.
+// same compares two params by their schema's rules and no others.
 func same(f *resource.Field, a, b value.Value) bool {
 	return value.Equal(canonical(f, a), canonical(f, b))
 }
 
-// canonical orders what has no order and parses what is a document.
+// canonical sorts sets and parses documents.
 func canonical(f *resource.Field, v value.Value) value.Value {
 	if f == nil {
 		return v

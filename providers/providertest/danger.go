@@ -157,7 +157,7 @@ func findOverPages(t *testing.T, c *Case) {
 	}
 }
 
-// findByNonceOnly: where only the ID holds the nonce, one object is found under its parent, and nothing by tags.
+// findByNonceOnly covers types with the nonce in their ID: they are found under their parent, not by tags.
 func findByNonceOnly(t *testing.T, c *Case, finder resource.Finder) {
 	schema := c.Provider.Schema()
 	var made []object
@@ -223,7 +223,7 @@ func findChildren(t *testing.T, c *Case, finder resource.Finder) {
 	}
 }
 
-// S2: only the service's own "not found" is one.
+// S2: only the service's "not found" means absence.
 func failedReads(t *testing.T, c *Case) {
 	if c.Break == nil {
 		return
@@ -243,7 +243,7 @@ func failedReads(t *testing.T, c *Case) {
 	})
 }
 
-// S30: what a part's own call could not give is not absent, and does not spoil the rest.
+// S30: an unreadable part is a gap, and the rest is still read.
 func deniedParts(t *testing.T, c *Case) {
 	if c.Break == nil {
 		return
@@ -295,7 +295,7 @@ func unansweredCreate(t *testing.T, c *Case) {
 	}
 }
 
-// S20: a delete is sent right after the look that allows it, and never again by itself.
+// S20: a delete follows the read that confirms it, and is not retried.
 func unansweredDelete(t *testing.T, c *Case) {
 	if c.Break == nil {
 		return
@@ -359,12 +359,12 @@ func fromElsewhere(t *testing.T, c *Case) {
 func notVisibleYet(t *testing.T, c *Case) {
 	schema := c.Provider.Schema()
 	if c.Break == nil || schema.Window == 0 || schema.Identity == resource.Upsert && !schema.Taggable() {
-		return // what is no object, but a member of another, is seen with that
+		return // a member is visible as soon as its parent is
 	}
 	n, params := c.sample(t)
 	owned := c.owned(n)
 	if owned != nil {
-		owned[resource.TagNonce] += "-" + rand.Text() // nobody can see it to take it away
+		owned[resource.TagNonce] += "-" + rand.Text() // it is invisible, so it cannot be cleaned up
 	}
 	c.Break(c.CreateOp, Lag)
 	made, err := c.Provider.Create(t.Context(), resource.Create{Key: c.keyOf(params), Params: params, Tags: owned})

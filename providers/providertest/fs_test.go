@@ -24,7 +24,7 @@ func fileIn(t *testing.T, name, text string) value.Value {
 	return value.Of(path)
 }
 
-// local is the case of a local type, whose n-th object has params and a path of its own.
+// local is the case of a local type, whose n-th object has params and its own path.
 func local(t *testing.T, name string, p resource.Provider, params, changed value.Map) providertest.Case {
 	dir := t.TempDir()
 	return providertest.Case{

@@ -14,7 +14,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// claim is one thing that every provider keeps.
+// claim is one check that every provider must pass.
 type claim struct {
 	name  string
 	holds func(*testing.T, *Case)
@@ -46,7 +46,7 @@ var claims = []claim{
 	{"a delete while another change is under way is busy, and was not executed", busyDelete},
 }
 
-// Run holds every claim against every case. Together the cases must set every param of the type.
+// Run checks every claim against every case. Together the cases must set every param of the type.
 func Run(t *testing.T, cases ...Case) {
 	t.Run("every param of the schema is in a sample", func(t *testing.T) { accountForParams(t, cases) })
 	for _, c := range cases {
@@ -126,7 +126,7 @@ func accountForParts(t *testing.T, path string, f *resource.Field, samples []val
 	}
 }
 
-// check compares what is there with what should be, param by param. A param that the read says it cannot give is left out.
+// check compares each readable param with the expected one.
 func (c *Case) check(t *testing.T, key resource.Key, want value.Map) {
 	t.Helper()
 	o := c.read(t, key)
@@ -200,7 +200,7 @@ func createTwice(t *testing.T, c *Case) {
 		if got := c.read(t, o.key).Owner[resource.TagNonce]; c.Provider.Schema().Taggable() && got != was.Owner[resource.TagNonce] {
 			t.Errorf("the nonce is %q, want the first one's: a put leaves an existing object's tags", got)
 		}
-		return // what it overwrote is its own to say
+		return // the type's own tests cover overwriting
 	} else if !resource.Is(err, resource.AlreadyExists) || !resource.DefinitelyNotExecuted(err) {
 		t.Fatalf("create again: %v, want already exists, and surely not executed", err)
 	}
@@ -225,7 +225,7 @@ func changedInPlace(t *testing.T, c *Case) {
 			o := c.make(t)
 			was := c.read(t, o.key)
 			desired := c.with(t, o.params, f.Name, v)
-			if calls := c.sync(t, o.key, desired, o.params, c.moved(o.params, desired)...); len(calls) == 0 {
+			if calls := c.sync(t, o.key, desired, o.params, c.differing(o.params, desired)...); len(calls) == 0 {
 				t.Fatal("no call was made")
 			}
 			c.check(t, o.key, desired)
@@ -246,8 +246,8 @@ func changedInPlace(t *testing.T, c *Case) {
 	}
 }
 
-// moved names the params in which a and b differ.
-func (c *Case) moved(a, b value.Map) []string {
+// differing names the params in which a and b differ.
+func (c *Case) differing(a, b value.Map) []string {
 	var names []string
 	for _, f := range c.Provider.Schema().Params {
 		if !value.Equal(a[f.Name], b[f.Name]) && a[f.Name].IsSet() != b[f.Name].IsSet() || a[f.Name].IsSet() && !value.Equal(a[f.Name], b[f.Name]) {
@@ -272,8 +272,7 @@ func immutableIsFlagged(t *testing.T, c *Case) {
 	}
 }
 
-// forcesReplacement checks that a present, valid, different value of a param that cannot be changed is found to differ,
-// which is what a plan replaces an object for (SAFETY S28).
+// forcesReplacement checks that another valid value of an immutable param is seen as different, which leads to a replacement (S28).
 func (c *Case) forcesReplacement(t *testing.T, f *resource.Field, o object, desired value.Map) {
 	t.Helper()
 	was := c.read(t, o.key)
@@ -328,7 +327,7 @@ func everythingIsSent(t *testing.T, c *Case) {
 	}
 }
 
-// leaves are the texts and numbers of a value, and the names in its maps, as they stand in JSON.
+// leaves returns a value's strings, numbers and map keys as JSON.
 func leaves(v value.Value) (out []string) {
 	switch v.Kind() {
 	case value.List:
@@ -408,8 +407,7 @@ func partIsRestored(t *testing.T, c *Case) {
 	}
 }
 
-// stays checks a param that no call takes away: left out, it is unverified and not to be written, leads to no call, and is as
-// it was.
+// stays checks that omitting a param that cannot be unset leaves it unverified and unchanged, without a call.
 func (c *Case) stays(t *testing.T, f *resource.Field, o object) {
 	t.Helper()
 	without := o.params.Without(f.Name)
@@ -425,10 +423,9 @@ func (c *Case) stays(t *testing.T, f *resource.Field, o object) {
 	c.check(t, o.key, o.params)
 }
 
-// restored reports whether v is what the service fills in. Of an object without a default it is that of each member; where
-// a member has none, the service's choice is not known here.
+// restored reports whether v is the default. An object without one is checked by member, and a member without one always passes.
 func restored(f *resource.Field, v, filledIn value.Value) bool {
-	if hollow(v) || same(f, v, filledIn) {
+	if isEmpty(v) || same(f, v, filledIn) {
 		return true
 	}
 	if f.Type != resource.TObject || filledIn.IsSet() {
@@ -442,8 +439,8 @@ func restored(f *resource.Field, v, filledIn value.Value) bool {
 	return true
 }
 
-// hollow reports whether v is not there, or an empty collection or text.
-func hollow(v value.Value) bool {
+// isEmpty reports whether v is missing, or an empty collection or text.
+func isEmpty(v value.Value) bool {
 	return v.Kind() == value.Absent || v.Kind() == value.Null ||
 		v.Kind() == value.String && v.Reveal() == "" || v.Kind() == value.List && len(v.Items()) == 0 || v.Kind() == value.Object && len(v.Fields()) == 0
 }
@@ -475,7 +472,7 @@ func strangersStay(t *testing.T, c *Case) {
 		t.Run(name, func(t *testing.T) {
 			o := c.make(t)
 			both := o.params.With(name, join(o.params[name], c.Stranger[name]))
-			c.sync(t, o.key, both, o.params, name) // the stranger's hand: nothing of it is recorded
+			c.sync(t, o.key, both, o.params, name) // as a stranger, so nothing is recorded
 			c.check(t, o.key, both)
 
 			c.sync(t, o.key, o.params, o.params, name)
@@ -490,7 +487,7 @@ func strangersStay(t *testing.T, c *Case) {
 	}
 }
 
-// unmakesNone checks that what stands on the object now is not touched before a delete.
+// unmakesNone checks that Unmake leaves the object's current members alone.
 func (c *Case) unmakesNone(t *testing.T, key resource.Key, recorded value.Map, param string) {
 	t.Helper()
 	o := c.read(t, key)

@@ -1,7 +1,7 @@
-// Package api calls operations of AWS by name, with plain values for members.
+// Package api calls AWS operations by name, with plain values as members.
 //
-// Its one rule: it knows protocols, no service. Credentials, signatures, retries and HTTP are the SDK's. Its generated clients, one
-// for each service, would each add up to 3 MB to the program.
+// Describe a [Service], [Open] a client and send a [Request]. The package knows protocols but no service.
+// Credentials, signing, retries and HTTP come from the SDK. Its generated clients would each add up to 3 MB to the program.
 package api
 
 import (
@@ -26,13 +26,13 @@ import (
 	"reclaim/providers/aws/session"
 )
 
-// Service says how one service is spoken to.
+// Service describes how to call one service.
 type Service struct {
 	ID      string // the SDK's name: "SQS"
-	Host    string // how its host name begins: "sqs"
+	Host    string // first label of the host name: "sqs"
 	Signing string // its name in signatures; "" for Host
 	Speaks  Protocol
-	Codes   map[string]resource.Kind // error codes that mean something of their own here
+	Codes   map[string]resource.Kind // error codes specific to this service
 	// Global returns the one endpoint of a service without regions, and the region to sign for.
 	Global func(region string, fips, dualStack bool) (host, signing string)
 	// Region says where a request goes, by its members; nil or "" for the session's region.
@@ -63,15 +63,15 @@ type Request struct {
 	Operation string
 	Method    string        // REST only: "GET"
 	Path      string        // REST only: escaped, with its query
-	Members   value.Map     // what the operation is told
+	Members   value.Map     // the input
 	Body      []byte        // REST XML only: the document
 	Stream    io.ReadSeeker // REST XML only: Size bytes to send in place of Body
 	Size      int64
 	Header    map[string]string
-	Once      bool // never sent a second time (SAFETY S10, S20)
+	Once      bool // never retried (S10, S20)
 }
 
-// Call sends a request and returns the members of the answer.
+// Call sends a request and returns the members of the response.
 func (c *Client) Call(ctx context.Context, r Request) (value.Map, session.Reply, error) {
 	out, reply, err := session.Call(ctx, c.svc, c.do, &r)
 	if err != nil {
@@ -138,7 +138,7 @@ func (c *Client) locate(ctx context.Context, r *Request) (url, region string, er
 	return url, region, err
 }
 
-// request is the request before it is signed.
+// request builds the unsigned request.
 func (c *Client) request(r *Request, at string) (*smithyhttp.Request, error) {
 	req := smithyhttp.NewStackRequest().(*smithyhttp.Request)
 	body, err := c.Speaks.encode(req.Header, r)
@@ -164,7 +164,7 @@ func (c *Client) request(r *Request, at string) (*smithyhttp.Request, error) {
 	return req.SetStream(bytes.NewReader(body))
 }
 
-// attempt signs the request, sends it and reads the answer.
+// attempt signs the request, sends it and reads the response.
 func (c *Client) attempt(ctx context.Context, in middleware.FinalizeInput, region string) (out middleware.FinalizeOutput, meta middleware.Metadata, err error) {
 	req := in.Request.(*smithyhttp.Request)
 	creds, err := c.Session.AWS().Credentials.Retrieve(ctx)

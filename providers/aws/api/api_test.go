@@ -16,7 +16,7 @@ import (
 	"reclaim/providers/providertest"
 )
 
-// heard is what a service was sent.
+// heard is a request that the service received.
 type heard struct {
 	method, uri, target string
 	body                string
@@ -103,7 +103,7 @@ func TestRefusalsAreKnownByTheirCode(t *testing.T) {
 	}
 }
 
-// S10: what must be sent once is sent once, also where the answer says that the service failed.
+// S10: a request marked Once is not retried, even after a server error.
 func TestACallThatGoesOutOnceIsNotRepeated(t *testing.T) {
 	client, all := serve(t, api.RESTJSON, 503, `{}`)
 	_, _, err := client.Call(t.Context(), api.Request{Operation: "PutBook", Members: book, Once: true})

@@ -18,17 +18,17 @@ import (
 	"reclaim/engine/value"
 )
 
-// Protocol is how members travel.
+// Protocol is a wire format.
 type Protocol struct {
 	json    string // content type
-	target  string // what stands before the operation in X-Amz-Target
+	target  string // prefix of X-Amz-Target
 	version string // of the query protocol
-	ec2     bool   // EC2's way with lists
+	ec2     bool   // lists have no "member" element
 	xml     bool   // answers are XML
-	bytes   bool   // answers but refusals are no documents
+	bytes   bool   // successful responses are raw bytes
 }
 
-// JSON is a protocol with one address and JSON both ways. version is "1.0" or "1.1", target what stands before the operation's name.
+// JSON is the awsJson protocol. version is "1.0" or "1.1", and target is the prefix of X-Amz-Target.
 func JSON(version, target string) Protocol {
 	return Protocol{json: "application/x-amz-json-" + version, target: target + "."}
 }
@@ -45,7 +45,7 @@ var RESTJSON = Protocol{json: "application/json"}
 // RESTXML is a protocol with a method and path for each operation, and XML bodies.
 var RESTXML = Protocol{xml: true}
 
-// Bytes is RESTXML whose answers are taken as they are, as the member Body.
+// Bytes is RESTXML that returns the raw response as the member Body.
 var Bytes = Protocol{xml: true, bytes: true}
 
 // encode returns the body of a request, and sets the headers that go with it.
@@ -77,7 +77,7 @@ func (p Protocol) encode(h http.Header, r *Request) ([]byte, error) {
 	return bytes.TrimSuffix(b.Bytes(), []byte("\n")), nil
 }
 
-// query is what of a REST request stands behind its path: members of what has no body.
+// query puts the members of a REST request without a body into the query string.
 func (p Protocol) query(r *Request) string {
 	if p.xml || p.target != "" || r.Method != http.MethodGet && r.Method != http.MethodDelete || len(r.Members) == 0 {
 		return ""
@@ -143,7 +143,7 @@ func (p Protocol) decode(text []byte) (value.Map, error) {
 	return v.Fields(), err
 }
 
-// refusal is the error that an answer tells.
+// refusal decodes an error response.
 func (p Protocol) refusal(h http.Header, text []byte) error {
 	p.bytes = false
 	said, _ := p.decode(text)

@@ -9,8 +9,8 @@ import (
 	"reclaim/engine/value"
 )
 
-// decodeXML returns what is inside the outermost element. Names that stand twice are a list, and so is what holds only "member" or
-// "item"; "entry" holds a key and a value. Whether an element that stands once is a list of one, only a schema knows.
+// decodeXML returns the contents of the root element. Repeated elements, "member" and "item" become lists, and "entry" a map.
+// A single element stays single, because only a schema knows whether it is a list.
 func decodeXML(text []byte) (value.Map, error) {
 	d := xml.NewDecoder(bytes.NewReader(text))
 	for {
@@ -81,7 +81,7 @@ func whole(names []string, children map[string][]value.Value, text string) value
 	return value.OfMap(m)
 }
 
-// Items returns a list as an XML answer tells it: one item may stand alone, and none as an empty text.
+// Items reads a list from XML, where one item looks like a single value and none like an empty string.
 func Items(v value.Value) []value.Value {
 	switch v.Kind() {
 	case value.List:

@@ -7,7 +7,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// XML writes members as the document of a REST XML request. A list is an element that stands several times.
+// XML writes the body of a REST XML request. A list becomes a repeated element.
 func XML(root, namespace string, members value.Map) []byte {
 	var b bytes.Buffer
 	b.WriteString(xml.Header)

@@ -50,7 +50,6 @@ func apiSchema() *resource.Schema {
 	}
 }
 
-// checkAPI holds what the schema cannot say of single params.
 func checkAPI(m value.Map) []resource.Problem {
 	if m.Text("ProtocolType") != "WEBSOCKET" || m["RouteSelectionExpression"].IsSet() {
 		return nil

@@ -71,8 +71,7 @@ func (s sim) sync(t *testing.T, key resource.Key, desired value.Map, write ...st
 	return names
 }
 
-// An API that was made by a create whose answer was lost is found by its nonce alone. Another of the same name is
-// listed, and is no candidate.
+// After a lost response, only the nonce identifies an API. A namesake is listed but is no candidate.
 func TestALostCreateIsFoundByItsNonceAndNamesakesAreListed(t *testing.T) {
 	s := start(t)
 	s.create(t, nil, nil) // a stranger's, of the same name
@@ -103,7 +102,7 @@ func TestALostCreateIsFoundByItsNonceAndNamesakesAreListed(t *testing.T) {
 	}
 }
 
-// No CORS and an empty CORS configuration are two things to the service, and stay two.
+// The service distinguishes no CORS from an empty configuration.
 func TestNoCORSAndEmptyCORSDiffer(t *testing.T) {
 	for why, c := range map[string]struct {
 		before, after value.Value
@@ -128,7 +127,7 @@ func TestNoCORSAndEmptyCORSDiffer(t *testing.T) {
 	}
 }
 
-// An update mentions what is written and nothing else, above all no zeros.
+// An update sends only changed params, and no zeros.
 func TestAnUpdateMentionsOnlyWhatIsWritten(t *testing.T) {
 	s := start(t)
 	key := s.create(t, value.Map{"Description": value.Of("old"), "DisableExecuteApiEndpoint": value.Of(true)}, nil)
@@ -174,7 +173,7 @@ func TestASettingThatIsNeverReturnedIsSentAndReadsAsAGap(t *testing.T) {
 	}
 }
 
-// Somebody else's import renames an API: that is a difference of its name, and it is still the same API.
+// An API that a stranger's import renamed is still the same API.
 func TestARenamedAPIIsStillTheSame(t *testing.T) {
 	s := start(t)
 	key := s.create(t, nil, resource.Tags{resource.TagNonce: "n1"})

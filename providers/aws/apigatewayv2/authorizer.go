@@ -12,7 +12,7 @@ import (
 // AuthorizerType is the CloudFormation name of the type.
 const AuthorizerType = "AWS::ApiGatewayV2::Authorizer"
 
-const defaultTTL = 300 // seconds; what the service fills in where there is an identity source
+const defaultTTL = 300 // seconds; the default with an identity source
 
 func authorizerSchema() *resource.Schema {
 	return inAPI(&resource.Schema{
@@ -50,7 +50,7 @@ func authorizerType(c *api.Client, routes *native.Provider) native.Type {
 	t.UniqueID = "AuthorizerId"
 	t.Hidden = []string{"IdentityValidationExpression"}
 	t.ExistsCodes = []string{conflict, badRequest}
-	t.Create.Members = func(m value.Map) value.Map { // the service wants the member, if only an empty one
+	t.Create.Members = func(m value.Map) value.Map { // the service requires the member, even if it is empty
 		if !m["identitySource"].IsSet() {
 			m["identitySource"] = value.ListOf()
 		}

@@ -76,8 +76,7 @@ func (s inAPI) equal(found []resource.Candidate, params value.Map) int {
 	return n
 }
 
-// A create whose answer was lost is found among the integrations of its API: it is equal to what was sent, whatever the
-// service filled in. An identical one that a stranger made is a second candidate, and one that differs is none.
+// After a lost response, every integration equal to the request is a candidate, ignoring defaults. That includes a stranger's.
 func TestALostIntegrationIsAmongTheChildrenOfItsAPI(t *testing.T) {
 	s := within(t, "HTTP", apigatewayv2.IntegrationType)
 	params := s.function(t)
@@ -114,8 +113,7 @@ func TestNoAPIHasNoChildren(t *testing.T) {
 	}
 }
 
-// The service has one code for "exists", "in use", and "somebody else is changing this", and the code of any bad request
-// for a name that is taken and for what is not there yet. A look tells.
+// One code covers "exists", "in use" and "busy". Another covers bad requests, taken names and missing targets. A read decides.
 func TestALookTellsWhatARefusalMeans(t *testing.T) {
 	route := func(s inAPI) value.Map { return s.params("RouteKey", "GET /a") }
 	stage := func(s inAPI) value.Map { return s.params("StageName", "live") }
@@ -177,7 +175,7 @@ func blockers(err error) []string {
 
 func on(op string, f awssim.Fault) awssim.Fault { f.Operation = op; return f }
 
-// A delete that routes are in the way of names them; one that met another change is tried again.
+// A delete blocked by routes names them. One that met a concurrent change is retried.
 func TestADeleteSaysWhichRoutesAreInTheWay(t *testing.T) {
 	for typ, uses := range map[string]func(inAPI, resource.Key) map[string]any{
 		apigatewayv2.IntegrationType: func(s inAPI, k resource.Key) map[string]any {
@@ -225,7 +223,7 @@ func TestResponseParametersTravelAsAMap(t *testing.T) {
 	}
 }
 
-// A throttle that config does not set is not mentioned: 0 would let nothing through. One that it sets to 0 is.
+// An unset throttle is not sent, because 0 blocks all requests. An explicit 0 is sent.
 func TestAThrottleThatIsNotSetIsNeverSent(t *testing.T) {
 	s := within(t, "HTTP", apigatewayv2.StageType)
 	s.route("GET /a")
@@ -248,7 +246,7 @@ func TestAThrottleThatIsNotSetIsNeverSent(t *testing.T) {
 	}
 }
 
-// No operation takes a default throttle away. The update says so instead of leaving the API slower than its config says.
+// A default throttle cannot be removed, and the update must say so.
 func TestADefaultThrottleThatStaysIsToldLoudly(t *testing.T) {
 	s := within(t, "HTTP", apigatewayv2.StageType)
 	before := s.params("StageName", "live", "DefaultRouteSettings", served("ThrottlingBurstLimit", 5))
@@ -262,7 +260,7 @@ func TestADefaultThrottleThatStaysIsToldLoudly(t *testing.T) {
 	}
 }
 
-// AutoDeploy owns the deployment: config cannot name one beside it, and a read shows none to compare with.
+// AutoDeploy owns the deployment: the template cannot name one beside it, and a read shows none to compare with.
 func TestAutoDeployOwnsTheDeployment(t *testing.T) {
 	s := within(t, "HTTP", apigatewayv2.StageType)
 	s.route("GET /a")
@@ -285,7 +283,7 @@ func TestAutoDeployOwnsTheDeployment(t *testing.T) {
 	}
 }
 
-// One setting of a route goes: what the service merges is taken away as a whole first, and nothing of it is lost.
+// To remove one route setting, the update deletes them all and writes the rest again.
 func TestOneSettingOfARouteIsTakenAway(t *testing.T) {
 	s := within(t, "HTTP", apigatewayv2.StageType)
 	s.route("GET /a")
@@ -312,7 +310,7 @@ func TestOneSettingOfARouteIsTakenAway(t *testing.T) {
 	}
 }
 
-// What is in an API goes with it.
+// Deleting an API deletes its children.
 func TestChildrenGoWithTheirAPI(t *testing.T) {
 	s := within(t, "HTTP", apigatewayv2.IntegrationType)
 	key := s.mustAdd(t, s.function(t)).Key

@@ -20,7 +20,7 @@ const (
 	logARN      = "arn:aws:logs:eu-west-1:111122223333:log-group:access"
 )
 
-// parent is an API for children to be in, and what those may point at. It is made with the service's own client.
+// parent is an API with the objects that its children refer to, created through the SDK.
 type parent struct {
 	t      *testing.T
 	b      *providertest.Backend
@@ -55,7 +55,7 @@ func of(t *testing.T, b *providertest.Backend, typ string) resource.Provider {
 	return nil
 }
 
-// integration makes one, and returns the target of routes to it.
+// integration creates one, and returns the target of routes to it.
 func (p *parent) integration() string {
 	p.t.Helper()
 	out, err := p.client.CreateIntegration(p.t.Context(), &apigw.CreateIntegrationInput{ApiId: &p.id, IntegrationType: types.IntegrationTypeAwsProxy,
@@ -66,7 +66,7 @@ func (p *parent) integration() string {
 	return "integrations/" + *out.IntegrationId
 }
 
-// tokens makes an authorizer by tokens, and returns its ID.
+// tokens creates an authorizer by tokens, and returns its ID.
 func (p *parent) tokens(name string) string {
 	p.t.Helper()
 	out, err := p.client.CreateAuthorizer(p.t.Context(), &apigw.CreateAuthorizerInput{ApiId: &p.id, Name: &name, AuthorizerType: types.AuthorizerTypeJwt,
@@ -77,7 +77,7 @@ func (p *parent) tokens(name string) string {
 	return *out.AuthorizerId
 }
 
-// route makes one.
+// route creates one.
 func (p *parent) route(key string) {
 	p.t.Helper()
 	if _, err := p.client.CreateRoute(p.t.Context(), &apigw.CreateRouteInput{ApiId: &p.id, RouteKey: &key}); err != nil {
@@ -85,7 +85,7 @@ func (p *parent) route(key string) {
 	}
 }
 
-// deployment makes one, and returns its ID; one of nothing where the backend has none.
+// deployment creates one and returns its ID, or a dummy ID if the backend has no deployments.
 func (p *parent) deployment() string {
 	p.t.Helper()
 	if p.b.Sim == nil {

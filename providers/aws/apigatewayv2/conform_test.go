@@ -71,7 +71,7 @@ func webSocketCase(b *providertest.Backend) providertest.Case {
 		"ApiKeySelectionExpression": value.Of("$request.header.x-api-key"),
 		"DisableSchemaValidation":   value.Of(false),
 	}
-	c.ListOp = "" // held by the other case
+	c.ListOp = "" // the other case covers it
 	return c
 }
 

@@ -27,7 +27,7 @@ func answeringAll(t *testing.T, body string) []resource.Provider {
 	return apigatewayv2.Providers(providertest.OpenAt(t, srv.URL))
 }
 
-// S2: success that says nothing is no evidence, neither of absence nor of a create.
+// S2: an empty success proves neither absence nor a create.
 func TestAnAnswerThatHoldsNothingProvesNothing(t *testing.T) {
 	for why, body := range map[string]string{"no fields": `{}`, "no body": ``, "another API": `{"apiId":"b2","name":"orders"}`} {
 		t.Run("read: "+why, func(t *testing.T) {
@@ -51,7 +51,7 @@ func TestAnAnswerThatHoldsNothingProvesNothing(t *testing.T) {
 	})
 }
 
-// The same of what an API is made of.
+// The same for an API's children.
 func TestAnAnswerAboutAChildThatHoldsNothingProvesNothing(t *testing.T) {
 	create := value.Map{"ApiId": value.Of("a1"), "RouteKey": value.Of("$default"), "Name": value.Of("z"), "StageName": value.Of("s"),
 		"IntegrationType": value.Of("MOCK"), "AuthorizerType": value.Of("JWT")}

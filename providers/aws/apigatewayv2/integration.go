@@ -14,7 +14,7 @@ import (
 // IntegrationType is the CloudFormation name of the type.
 const IntegrationType = "AWS::ApiGatewayV2::Integration"
 
-// What the service fills in.
+// Service defaults.
 const (
 	defaultPassthrough = "WHEN_NO_MATCH"
 	httpTimeout        = 30000 // milliseconds
@@ -83,8 +83,7 @@ func integrationType(c *api.Client, apis, routes *native.Provider) native.Type {
 	return t
 }
 
-// defaultTimeout is what the service fills in, in milliseconds: it depends on the API's protocol, and no update can say
-// "the default".
+// defaultTimeout reads the API's protocol, because the default depends on it and an update cannot ask for "the default".
 func defaultTimeout(ctx context.Context, apis *native.Provider, key resource.Key) (value.Value, error) {
 	o, err := apis.Read(ctx, resource.Key{"ApiId": key["ApiId"]})
 	if err != nil {

@@ -75,8 +75,7 @@ func routeType(c *api.Client) native.Type {
 	return t
 }
 
-// dangling types the refusal of a route whose integration or authorizer the service does not have, or not everywhere yet.
-// It gives that the code of any bad request, so a look tells.
+// dangling recognizes a route whose integration or authorizer is not visible yet. The code is that of any bad request, so it reads.
 func dangling(ctx context.Context, c *api.Client, err error, route value.Map) error {
 	return native.Retype(err, badRequest, func(e *resource.Error) {
 		integration, _ := strings.CutPrefix(wire.Name(route["Target"]), "integrations/")

@@ -1,8 +1,7 @@
-// Package apigatewayv2 provides AWS::ApiGatewayV2::Api and what an API is made of: Integration, Route, Stage, Authorizer.
+// Package apigatewayv2 provides AWS::ApiGatewayV2::Api, Integration, Route, Stage and Authorizer.
 //
-// Its one rule: a name proves nothing. An API is known by the ID that the service gave it, and what is in it by that ID
-// and its own; what was made without an answer is found by our tags, by what the service keeps unique, or among the
-// children of an API of ours.
+// The service assigns IDs, and API names are not unique. After a lost response, an object is found by our tags,
+// by a value that the service keeps unique, or by comparing the children of our API.
 package apigatewayv2
 
 import (
@@ -24,8 +23,7 @@ const (
 	badRequest = "BadRequestException"
 )
 
-// service has one code for an object that exists, one that is in use, and a concurrent change: it is the last, unless a look says
-// otherwise.
+// service has one code for "exists", "in use" and "busy". It counts as busy unless a read shows otherwise.
 var service = api.Service{ID: "ApiGatewayV2", Host: "apigateway", Speaks: api.RESTJSON,
 	Codes: map[string]resource.Kind{"NotFoundException": resource.NotFound, conflict: resource.Busy}}
 
@@ -61,7 +59,7 @@ func Providers(s *session.Session) []resource.Provider {
 	return []resource.Provider{apis, native.New(authorizerType(c, routes)), native.New(integrationType(c, apis, routes)), routes, native.New(stageType(c, apis))}
 }
 
-// operations are those of a type that lives at path, whose objects have the named ID.
+// operations returns the standard REST operations under path.
 func operations(c *api.Client, s *resource.Schema, name, path, id string) native.Type {
 	one := path + "/{" + id + "}"
 	return native.Type{Schema: s, Client: c, Spell: native.Lower,
@@ -76,7 +74,7 @@ func operations(c *api.Client, s *resource.Schema, name, path, id string) native
 	}
 }
 
-// overQuota types a refusal that no waiting helps: the service answers 429 with the code of a conflict.
+// overQuota recognizes a quota error, which has the code of a conflict and status 429. Retrying cannot help.
 func overQuota(err error, status int) error {
 	return native.Retype(err, conflict, func(e *resource.Error) {
 		if status == http.StatusTooManyRequests {
@@ -85,7 +83,7 @@ func overQuota(err error, status int) error {
 	})
 }
 
-// tags are the operations for the tags of what lives at path, which come with the object.
+// tags has no read, because tags come with the object.
 func tags(c *api.Client, path func(key value.Map) string) native.Tags {
 	return native.Tags{
 		Add:    native.Op{Name: "TagResource", Method: http.MethodPost, Path: "/v2/tags/{ResourceArn}"},
@@ -97,7 +95,7 @@ func tags(c *api.Client, path func(key value.Map) string) native.Tags {
 	}
 }
 
-// usedBy names the routes that keep an object from being deleted: the service gives that the code of a concurrent change.
+// usedBy names the routes that block a delete. The service reports them with the code of a concurrent change.
 func usedBy(routes *native.Provider, uses func(route value.Map, key resource.Key) bool) func(context.Context, error, resource.Key) error {
 	return func(ctx context.Context, err error, key resource.Key) error {
 		return native.Retype(err, conflict, func(e *resource.Error) {

@@ -90,8 +90,7 @@ func stageType(c *api.Client, apis *native.Provider) native.Type {
 	return t
 }
 
-// keptThrottle is the error of an update that was to take a default throttle away, after which it is still there: no
-// operation resets it, and silence would leave an API slower than its config says.
+// keptThrottle fails an update that could not remove a default throttle. Otherwise the API would stay throttled unnoticed.
 func keptThrottle(c resource.Change, now value.Map) error {
 	if !slices.Contains(c.Write, "DefaultRouteSettings") {
 		return nil

@@ -1,6 +1,6 @@
-// Package catalog has the native types that are tables: a file for each service.
+// Package catalog defines native types whose properties come from the CloudFormation registry, one file per service.
 //
-// Its one rule: a type's properties are those that the registry says. A type adds its operations, and what its service does otherwise.
+// A type calls define with its corrections to the registry's schema and its table of operations. See docs/types.md.
 package catalog
 
 import (
@@ -26,7 +26,7 @@ type definition struct {
 
 var definitions = map[string]definition{}
 
-// define adds a type. adapt says what the registry's schema does not. Nothing is built until the type is asked for.
+// define adds a type. adapt corrects the registry's schema. Nothing is built before first use.
 func define(name string, service api.Service, adapt func(*resource.Schema), table func(*api.Client) native.Type) {
 	schema := sync.OnceValue(func() *resource.Schema {
 		t := table(nil)
@@ -69,7 +69,7 @@ func adapted(name string, adapt func(*resource.Schema)) *resource.Schema {
 // Names returns the types of this package, sorted.
 func Names() []string { return slices.Sorted(maps.Keys(definitions)) }
 
-// Schema returns the schema of a type; false when this package has none of that name. Do not change it.
+// Schema returns the schema of a type, or false if this package has none of that name. Do not change it.
 func Schema(name string) (*resource.Schema, bool) {
 	d, ok := definitions[name]
 	if !ok {
@@ -78,7 +78,7 @@ func Schema(name string) (*resource.Schema, bool) {
 	return d.schema(), true
 }
 
-// Provider returns the provider of a type; false when this package has none of that name.
+// Provider returns the provider of a type, or false if this package has none of that name.
 func Provider(s *session.Session, name string) (resource.Provider, bool) {
 	d, ok := definitions[name]
 	if !ok {

@@ -59,7 +59,7 @@ func pickEntry(answer, at value.Map) value.Map {
 	return capitalized(native.Rename("icmpTypeCode", "icmp")(entry))
 }
 
-// capitalized spells an answer as requests are spelled: EC2 answers with small first letters.
+// capitalized spells a response as requests are spelled: EC2 answers with lower-case first letters.
 func capitalized(m value.Map) value.Map {
 	out := value.Map{}
 	for name, v := range m {

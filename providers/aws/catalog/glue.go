@@ -19,7 +19,7 @@ func glueTableSchema(s *resource.Schema) {
 	keyedBy(s, "CatalogId", "DatabaseName", "Name")
 	mutable(s)
 	s.Name = &resource.NameRule{Param: "Name", Max: 128, Lower: true, Under: true, NoDot: true}
-	format := s.Param("OpenTableFormatInput") // says how the table is set up, and is not kept
+	format := s.Param("OpenTableFormatInput") // an instruction for the create, which Glue does not store
 	format.Mode, format.WriteOnly = resource.Immutable, true
 	for _, path := range []string{"Parameters", "StorageDescriptor.Parameters", "StorageDescriptor.SerdeInfo.Parameters", "StorageDescriptor.SkewedInfo.SkewedColumnValueLocationMaps"} {
 		f := field(s, "TableInput."+path) // templates write true and 1; the service takes only text

@@ -49,7 +49,7 @@ func stream(c *api.Client) native.Type {
 			{Op: native.Op{Name: "StartStreamEncryption"}, Params: []string{"StreamEncryption"}, AfterCreate: true, Steps: encryptionSteps},
 			{Op: native.Op{Name: "EnableEnhancedMonitoring"}, Params: []string{shardMetrics}, AfterCreate: true, Steps: metricSteps},
 		},
-		Tags: native.Tags{Read: native.Op{Name: "ListTagsForStream", Items: "Tags", Members: with("Limit", 50)}, // all that a stream can have
+		Tags: native.Tags{Read: native.Op{Name: "ListTagsForStream", Items: "Tags", Members: with("Limit", 50)}, // the most tags that a stream can have
 			Add: native.Op{Name: "AddTagsToStream"}, Remove: native.Op{Name: "RemoveTagsFromStream"}},
 		SilentCreate: true, Identify: true, ExistsCodes: []string{"ResourceInUseException"}, Created: "StreamCreationTimestamp", FromAPI: streamFromAPI, Normalize: everyMetric,
 		Ready: func(m value.Map) (bool, string) { return m.Text("StreamStatus") == "ACTIVE", m.Text("StreamStatus") },
@@ -57,7 +57,7 @@ func stream(c *api.Client) native.Type {
 }
 
 func streamFromAPI(m value.Map) value.Map {
-	if native.Get(m, "StreamModeDetails.StreamMode").Reveal() != "ON_DEMAND" { // there the count moves by itself
+	if native.Get(m, "StreamModeDetails.StreamMode").Reveal() != "ON_DEMAND" { // on demand, Kinesis changes the count itself
 		m["ShardCount"] = m["OpenShardCount"]
 	}
 	if m.Text("EncryptionType") == "KMS" {

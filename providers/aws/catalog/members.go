@@ -21,7 +21,7 @@ func with(name string, v any) func(value.Map) value.Map {
 	return func(m value.Map) value.Map { return m.With(name, value.Of(v)) }
 }
 
-// resets says what is sent for params that the template no longer sets, where that is no default that reads return.
+// resets gives the values that clear a removed param, if they differ from the default that reads return.
 func resets(all map[string]any) map[string]func(value.Map) value.Value {
 	out := map[string]func(value.Map) value.Value{}
 	for name, v := range all {

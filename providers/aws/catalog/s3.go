@@ -41,7 +41,7 @@ func bucketSchema(s *resource.Schema) {
 		"VersioningConfiguration": map[string]any{"Status": "Suspended"}, "AccelerateConfiguration": map[string]any{"AccelerationStatus": "Suspended"},
 		"OwnershipControls": map[string]any{"Rules": []any{map[string]any{"ObjectOwnership": "BucketOwnerEnforced"}}}})
 	s.Param("ObjectLockEnabled").Stays = true
-	field(s, "LifecycleConfiguration.TransitionDefaultMinimumObjectSize").WriteOnly = true // it travels in a header
+	field(s, "LifecycleConfiguration.TransitionDefaultMinimumObjectSize").WriteOnly = true // it is sent as a header
 	for _, path := range []string{"LifecycleConfiguration.Rules.ExpiredObjectDeleteMarker", "ReplicationConfiguration.Rules.Prefix"} {
 		field(s, path).WriteOnly = false // only Cloud Control leaves them out
 	}
@@ -105,7 +105,7 @@ func ownedBucket(c *api.Client) func(context.Context, value.Map) (value.Map, err
 	}
 }
 
-// s3Op is an operation on a bucket. build sets its body and headers; nil where it has none.
+// s3Op is an operation on a bucket. build sets its body and headers, or nil if it has none.
 func s3Op(name, method, query string, build func(*api.Request)) native.Op {
 	return native.Op{Name: name, Method: method, Path: strings.TrimSuffix("/{Bucket}?"+query, "?"), Next: "NextContinuationToken", Request: func(r *api.Request) {
 		r.Header = map[string]string{"X-Amz-Expected-Bucket-Owner": r.Members.Text("Owner")}

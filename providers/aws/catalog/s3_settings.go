@@ -12,13 +12,13 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// setting is a param of a bucket that S3 keeps as a document of its own.
+// setting is a bucket param that S3 stores as a separate document.
 type setting struct {
 	param, query string
 	name         string             // of its operations, after Get, Put and Delete
-	root         string             // of the document; "" where that is the param's name
+	root         string             // of the document, or "" if that is the param's name
 	none         []string           // codes for a bucket that has none
-	remove       string             // the operation that removes it; "" where a put of the default does
+	remove       string             // the operation that removes it, or "" if a put of the default does
 	request      func(*api.Request) // prepares a put
 	send, got    func(value.Map) value.Map
 }

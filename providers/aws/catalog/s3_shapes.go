@@ -9,7 +9,7 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// s3Renames are the elements of S3's documents that templates call something else.
+// s3Renames maps property names to S3's element names.
 var s3Renames = map[string]string{
 	"Rules": "Rule", "Rules.Id": "ID", "TagFilters": "Tag", "TagFilter": "Tag", "AccelerationStatus": "Status",
 
@@ -82,7 +82,7 @@ func midnight(name string) func(value.Map) value.Map {
 
 var predicates = []string{"Prefix", "Tag", "ObjectSizeGreaterThan", "ObjectSizeLessThan", "AccessPointArn"}
 
-// intoFilter moves the conditions of a rule into its Filter; several stand inside an And.
+// intoFilter moves a rule's conditions into its Filter, inside an And if there are several.
 func intoFilter(rule value.Map) value.Map {
 	filter, n := value.Map{}, 0
 	for _, name := range predicates {
@@ -139,7 +139,7 @@ func loggingFromAPI(m value.Map) value.Map {
 	return native.Edit(m, "LoggingEnabled.TargetObjectKeyFormat", emptyElement("SimplePrefix"))
 }
 
-// emptyElement empties an element that means something just by being there.
+// emptyElement empties an element whose presence alone turns something on.
 func emptyElement(name string) func(value.Map) value.Map {
 	return func(m value.Map) value.Map {
 		if m[name].IsSet() {
@@ -149,7 +149,7 @@ func emptyElement(name string) func(value.Map) value.Map {
 	}
 }
 
-// notificationsFromAPI gives each event an entry of its own, as templates have it.
+// notificationsFromAPI gives each event its own entry, as templates have it.
 func notificationsFromAPI(m value.Map) value.Map {
 	for _, kind := range []string{"CloudFunctionConfiguration", "QueueConfiguration", "TopicConfiguration"} {
 		var entries []value.Value

@@ -9,14 +9,14 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// defaults says what the service fills in where config says nothing.
+// defaults sets the values that the service fills in.
 func defaults(s *resource.Schema, all map[string]any) {
 	for name, v := range all {
 		field(s, name).Default = value.Of(v)
 	}
 }
 
-// documents are params that hold JSON, as an object or as its text.
+// documents marks params that contain JSON, as an object or as text.
 func documents(s *resource.Schema, names ...string) {
 	for _, name := range names {
 		f := field(s, name)
@@ -24,7 +24,7 @@ func documents(s *resource.Schema, names ...string) {
 	}
 }
 
-// policyOn is the schema of a resource policy that is put on each object of a list by one operation, which also takes it away.
+// policyOn describes a resource policy that one operation sets and clears on each object of a list.
 func policyOn(over string, serial resource.Serial, operation, doc string) func(*resource.Schema) {
 	return func(s *resource.Schema) {
 		s.Doc, s.Create, s.Delete, s.Serial = doc, operation, operation, serial
@@ -44,7 +44,7 @@ func document(v value.Value) value.Value {
 	return wire.Parsed(v)
 }
 
-// field returns the property at a dotted path, to be changed. It copies what lies on the way, which the registry's schema shares.
+// field returns the property at a dotted path for editing. It copies the parents, because the registry's schema is shared.
 func field(s *resource.Schema, path string) *resource.Field {
 	names := strings.Split(path, ".")
 	f := s.Param(names[0])

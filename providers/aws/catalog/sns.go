@@ -17,7 +17,7 @@ import (
 var sns = api.Service{ID: "SNS", Host: "sns", Speaks: api.Query("2010-03-31"),
 	Codes: map[string]resource.Kind{"NotFound": resource.NotFound, "ResourceNotFound": resource.NotFound}}
 
-// withTopic is the service in the region of the topic: a subscription may be of a topic elsewhere.
+// withTopic sends calls to the topic's region, which may differ from the stack's.
 func withTopic(s api.Service) api.Service {
 	s.Region = func(m value.Map) string {
 		parts := strings.Split(m.Text("TopicArn")+m.Text("SubscriptionArn"), ":")
@@ -35,7 +35,7 @@ func init() {
 	definePolicy("AWS::SNS::TopicPolicy", sns, policyOn("Topics", resource.Serial{}, "SetTopicAttributes", "Who may publish to topics and subscribe to them. It takes the place of a topic's default policy."), topicPolicy)
 }
 
-// topicSchema: a second create is answered with the topic that is there, if it is the same.
+// topicSchema allows for a repeated, identical create, which returns the existing topic.
 func topicSchema(s *resource.Schema) {
 	s.Doc = "A topic that sends published messages to its subscribers. Its name is unique in the account and region."
 	s.Identity, s.Natural, s.Parent = resource.Upsert, []string{"TopicName"}, nil
@@ -100,7 +100,7 @@ func newTopic(m value.Map) value.Map {
 // logged are the protocols whose deliveries are logged, as attributes name them.
 var logged = map[string]string{"http/s": "HTTP", "http": "HTTP", "https": "HTTP", "sqs": "SQS", "lambda": "Lambda", "firehose": "Firehose", "application": "Application"}
 
-// topicAttributes are params as the service has them: texts, and an attribute for each part of the logging.
+// topicAttributes converts params to string attributes, with one for each logging setting.
 func topicAttributes(m value.Map) value.Map {
 	out := native.Texts(m.Without("DeliveryStatusLogging"))
 	for _, e := range m["DeliveryStatusLogging"].Items() {
@@ -139,7 +139,7 @@ func seenTopic(answer value.Map) value.Map {
 	return m
 }
 
-// setAttributes returns the calls that write params as attributes, one each. One without a value is taken away.
+// setAttributes returns one call per attribute. An empty value removes it.
 func setAttributes(attributes func(value.Map) value.Map) func(resource.Change, []string) []native.Step {
 	return func(c resource.Change, params []string) []native.Step {
 		all := attributes(wire.Pick(c.Desired, params))
@@ -161,7 +161,7 @@ func setAttributes(attributes func(value.Map) value.Map) func(resource.Change, [
 	}
 }
 
-// subscribers are the calls that add and take away the subscriptions that a topic lists itself.
+// subscribers returns the calls that add and remove a topic's inline subscriptions.
 func subscribers(c *api.Client, change resource.Change) []native.Step {
 	var steps []native.Step
 	desired, recorded := change.Desired["Subscription"].Items(), change.Recorded["Subscription"].Items()
@@ -210,7 +210,7 @@ func subscriptionARN(ctx context.Context, c *api.Client, like value.Map) (arn st
 	return arn, err
 }
 
-// subscriptionSchema: a second create is answered with the subscription that is there.
+// subscriptionSchema allows for a repeated create, which returns the existing subscription.
 func subscriptionSchema(s *resource.Schema) {
 	s.Doc = "Sends a topic's messages to one endpoint. A topic has at most one for each protocol and endpoint."
 	s.Identity, s.Natural, s.Parent = resource.Upsert, []string{"TopicArn", "Protocol", "Endpoint"}, []string{"TopicArn"}
@@ -254,7 +254,7 @@ func subscriptionOnly(m value.Map) value.Map {
 	return m.Without("Arn").With("SubscriptionArn", m["Arn"])
 }
 
-// ownPolicy is the ID of the policy that the service gives a topic. It cannot be without one.
+// ownPolicy is the ID of a topic's default policy. A topic always has a policy.
 const ownPolicy = "__default_policy_ID"
 
 func topicPolicy(c *api.Client) native.Spread {

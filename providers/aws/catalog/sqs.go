@@ -24,7 +24,7 @@ func init() {
 	definePolicy("AWS::SQS::QueuePolicy", sqs, policyOn("Queues", perQueue, "SetQueueAttributes", "Who may send to queues and receive from them. A queue has one policy."), queuePolicy)
 }
 
-// queueSchema: a second create with the same attributes is answered with the queue that is there.
+// queueSchema allows for a repeated, identical create, which returns the existing queue.
 func queueSchema(s *resource.Schema) {
 	s.Doc = "A message queue. Its name is unique in the account and region."
 	s.Identity, s.Natural, s.Parent = resource.Upsert, []string{"QueueName"}, nil
@@ -57,7 +57,7 @@ func queue(c *api.Client) native.Type {
 	}
 }
 
-// attributes puts all members but those named into a map of texts, called Attributes.
+// attributes puts all members but those named into a map of strings, called Attributes.
 func attributes(besides ...string) func(value.Map) value.Map {
 	return func(m value.Map) value.Map {
 		out := value.Map{}

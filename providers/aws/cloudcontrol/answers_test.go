@@ -42,8 +42,7 @@ const (
 	missedChanges    = 0.02 // of the values
 )
 
-// What was declared is accepted, and compared with what AWS answers it differs only where it truly does. After a change of any one value
-// in an answer the change is found.
+// Real responses differ from their declarations only where expected, and a change to any one value is detected.
 func TestAnswersAreComparedByWhatTheyMean(t *testing.T) {
 	answers := readAnswers(t, *answersFile)
 	var skipped, refused, wrong, missed, values, unseen int
@@ -184,7 +183,7 @@ func hide(v any) any {
 	return v
 }
 
-// differences compares an answer with what was declared and written.
+// differences compares a response with what was declared and written.
 func (c *comparison) differences(t *testing.T, live map[string]any) []diff.Field {
 	t.Helper()
 	text, err := json.Marshal(live)
@@ -222,7 +221,7 @@ func (c *comparison) identifier() string {
 	return strings.Join(parts, "|")
 }
 
-// mutation is an answer in which one value is another one.
+// mutation is a response with one value changed.
 type mutation struct {
 	path []string
 	live map[string]any
@@ -296,8 +295,8 @@ func get(v any, path []string) any {
 	return v
 }
 
-// find looks for a declared value in an answer: at its path, or in the item of a list that is most like the declared one, since lists come in
-// another order.
+// find looks for a declared value in a response: at its path, or in the item of a list that is most like the declared one, since lists
+// come in another order.
 func find(live, declared map[string]any, path []string) []string {
 	v, best := text(get(declared, path)), -1
 	var found []string

@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// Body implements resource.Bodied: names are in alphabetical order at every depth, so that the same create is the same bytes.
+// Body implements resource.Bodied. Keys are sorted at every depth, so the same create always has the same bytes.
 func (p *provider) Body(c resource.Create) ([]byte, error) {
 	state := map[string]any{}
 	for name, v := range c.Params {
@@ -32,7 +32,7 @@ func encode(v any) ([]byte, error) {
 	return bytes.TrimSuffix(b.Bytes(), []byte("\n")), err
 }
 
-// tags are an object's tags as the type wants them, a list or a map: own, and marks over them.
+// tags merges the template's tags with the ownership tags, as the list or map that the type takes.
 func (p *provider) tags(own value.Value, marks resource.Tags) any {
 	if p.schema.Tags == resource.TagMap {
 		all := map[string]any{}
@@ -53,7 +53,7 @@ func (p *provider) tags(own value.Value, marks resource.Tags) any {
 	}
 	for _, name := range value.Of(map[string]string(marks)).Fields().Keys() {
 		tag := map[string]any{"Key": name, "Value": marks[name]}
-		for _, f := range item.Fields { // AutoScaling asks whether instances get it, too: that would mark what is not ours
+		for _, f := range item.Fields { // Auto Scaling must not copy ownership tags to instances, which are not ours
 			if f.Type == resource.TBool && f.Required {
 				tag[f.Name] = false
 			}
@@ -63,7 +63,7 @@ func (p *provider) tags(own value.Value, marks resource.Tags) any {
 	return all
 }
 
-// typed is a value as the service wants it, which takes no text for a number and no JSON text for an object, as CloudFormation does.
+// typed converts a value to its schema's types. Unlike CloudFormation, Cloud Control takes no string for a number or an object.
 func typed(f *resource.Field, v value.Value) any {
 	if f == nil {
 		return v.Plain()
@@ -95,7 +95,7 @@ func typed(f *resource.Field, v value.Value) any {
 	return v.Plain()
 }
 
-// retyped is a text as what the field holds; text that does not say such a thing stays for the service to refuse.
+// retyped parses text as the field's type. Text that does not parse is left for the service to refuse.
 func retyped(t resource.ValueType, v value.Value) any {
 	text := v.Reveal()
 	switch t {

@@ -1,5 +1,5 @@
-// Package cloudcontrol provides the types of the CloudFormation registry that AWS Cloud Control manages.
+// Package cloudcontrol provides every registry type that AWS Cloud Control can manage.
 //
-// Its one rule: it knows types only by facts. What the registry says is turned into a schema; what it does not say stands in one table,
-// quirks, and nowhere else is a type called by its name.
+// [Schema] derives a type's schema from the registry, and [Provider] manages its resources. The logic is the same for all types.
+// What the registry omits or gets wrong belongs in the tables of quirks.go and data.go.
 package cloudcontrol

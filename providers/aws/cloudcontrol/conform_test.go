@@ -16,9 +16,9 @@ func tagList(name, text string) value.Value {
 
 func text(format string, n int) value.Value { return value.Of(fmt.Sprintf(format, n)) }
 
-// types differ in what matters to a provider that knows them by facts alone.
+// types covers the registry features that matter to the generic provider.
 var types = map[string]providertest.Case{
-	"AWS::SSM::Parameter": { // named by config; tags are a map; some settings are never read
+	"AWS::SSM::Parameter": { // named by the template; tags are a map; some settings are never read
 		Sample: func(n int) value.Map {
 			return value.Map{"Name": text("/jobs/%d", n), "Type": value.Of("String"), "Value": value.Of("on"), "DataType": value.Of("aws:ec2:image"), "Description": value.Of("a switch"),
 				"AllowedPattern": value.Of("^[a-z]+$"), "Tier": value.Of("Advanced"), "Policies": value.Of("[]"),
@@ -48,7 +48,7 @@ var types = map[string]providertest.Case{
 		Absent:  resource.Key{"RestApiId": "a1b2c3", "RequestValidatorId": "none"},
 		ListOp:  "ListResources", Page: 100,
 	},
-	"AWS::Cognito::UserPoolGroup": { // two parts that config gives; no tags to tell one from another
+	"AWS::Cognito::UserPoolGroup": { // two parts that the template gives; no tags to tell one from another
 		Sample: func(n int) value.Map {
 			return value.Map{"UserPoolId": value.Of("eu-west-1_abcdefghi"), "GroupName": text("admins-%d", n), "Description": value.Of("may do all"), "Precedence": value.Of(3),
 				"RoleArn": value.Of("arn:aws:iam::111122223333:role/admin")}

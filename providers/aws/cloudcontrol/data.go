@@ -5,8 +5,7 @@ import (
 	"strings"
 )
 
-// dataOf says what is destroyed for good with an object of a type; "" for types that hold only what a template says. A type holds data
-// unless harmless names it: that list can be incomplete, and must not be wrong.
+// dataOf names the data that a delete destroys, or "". Unless harmless lists a type, it is assumed to have data.
 func dataOf(name string) string {
 	if what := data[name]; what != "" {
 		return what
@@ -18,7 +17,7 @@ func dataOf(name string) string {
 	return "any data in it"
 }
 
-// data says what the types hold that people know best.
+// data describes the contents of well-known types.
 var data = map[string]string{
 	"AWS::ACMPCA::CertificateAuthority":     "its key, without which no certificate can be issued",
 	"AWS::AmazonMQ::Broker":                 "messages",
@@ -72,7 +71,8 @@ var data = map[string]string{
 	"AWS::Timestream::Table":                "rows",
 }
 
-// harmless names types that a template makes the same again, but for names and addresses, by service.
+// harmless lists, by service, the types that a template can fully recreate apart from names and addresses.
+// It may be incomplete, but must never be wrong.
 var harmless = map[string]string{
 	"ACMPCA":                    "Permission",
 	"APS":                       "ResourcePolicy RuleGroupsNamespace Scraper",
@@ -184,7 +184,7 @@ var harmless = map[string]string{
 	"XRay":                      "Group ResourcePolicy SamplingRule TransactionSearchConfig",
 }
 
-// addresses are what others know an object by, and a new one does not get again. A plan shows the loss; it needs no consent.
+// addresses names the address that a replacement loses. A plan shows the loss, which needs no approval.
 var addresses = map[string]string{
 	"AWS::ApiGateway::RestApi":                  "its URL",
 	"AWS::AppSync::GraphQLApi":                  "its URL",

@@ -32,7 +32,7 @@ func (p *provider) Delete(ctx context.Context, d resource.Delete) error {
 	}
 	s, err := p.submit(ctx, "DeleteResource", "", value.Map{"Identifier": value.Of(identifier)})
 	if err != nil {
-		return p.idle(ctx, err)
+		return p.awaitConflict(ctx, err)
 	}
 	err = p.finish(ctx, "DeleteResource", s, p.schema.Deadlines.Delete)
 	e, ok := errors.AsType[*resource.Error](err)
@@ -51,7 +51,7 @@ func (p *provider) Delete(ctx context.Context, d resource.Delete) error {
 // inUse matches the errors of a delete that works once another delete has finished.
 var inUse = regexp.MustCompile(`(?i)DependencyViolation|\bin use\b|has (a )?dependen`)
 
-// confirm reports whether an object is the one that a delete expects. Without an identity and tags it has to be as it was recorded.
+// confirm checks that this is the object to delete. Without identity or tags, it must match its record (S20).
 func (p *provider) confirm(d resource.Delete, o *resource.Observation) error {
 	if !d.Expect.IsZero() || d.Nonce != "" && p.schema.Taggable() {
 		return session.Confirm("DeleteResource", d, o)
@@ -62,7 +62,7 @@ func (p *provider) confirm(d resource.Delete, o *resource.Observation) error {
 	return nil
 }
 
-// asRecorded reports whether nothing that was recorded reads differently now. The engine has spelled it as the service does.
+// asRecorded compares the record with a read. The engine has already converted the record to the service's format.
 func (p *provider) asRecorded(recorded value.Map, o *resource.Observation) bool {
 	compared := false
 	for i := range p.schema.Params {

@@ -12,7 +12,7 @@ func (p *provider) early(ctx context.Context, c resource.Create, s status) (reso
 	if enough == nil {
 		return resource.Created{}, false
 	}
-	key, named := p.made(s, c.Params)
+	key, named := p.keyOf(s, c.Params)
 	if !named {
 		return resource.Created{}, false
 	}

@@ -13,12 +13,12 @@ import (
 	"reclaim/providers/aws/session"
 )
 
-// failure is what a code says, whether it refuses a request at once or ends one that was taken.
+// failure is the meaning of an error code, whether it comes at once or ends an accepted request.
 type failure struct {
 	kind resource.Kind
-	// done says whether a request that was taken and then failed so has changed anything, where nothing else tells.
+	// done says whether an accepted request that failed this way changed anything.
 	done resource.Tri
-	// young: something that was only just made, such as a role, explains it: the service comes to know of it in a minute.
+	// young means that a new dependency, such as a role, may explain it. The service sees those within a minute.
 	young bool
 }
 
@@ -42,14 +42,14 @@ var failures = map[string]failure{
 	"NetworkFailure":               {kind: resource.Uncertain, done: resource.Perhaps},
 }
 
-// Codes of refusals that no handler has.
+// Error codes of Cloud Control itself.
 const (
-	tokenConflict = "ClientTokenConflictException"
-	underWay      = "ConcurrentOperationException"
-	unknownName   = "RequestTokenNotFoundException"
+	tokenConflict  = "ClientTokenConflictException"
+	underWay       = "ConcurrentOperationException"
+	unknownRequest = "RequestTokenNotFoundException"
 )
 
-// codes are the same failures as the service answers them at once, and those of its own.
+// codes classifies immediate errors, both those of handlers and Cloud Control's own.
 func codes() map[string]resource.Kind {
 	all := map[string]resource.Kind{
 		"ResourceNotFoundException": resource.NotFound, "HandlerInternalFailureException": resource.Uncertain, "HandlerFailureException": resource.Uncertain,
@@ -61,11 +61,11 @@ func codes() map[string]resource.Kind {
 	return all
 }
 
-// failed is the error of a request that the service took and that did not succeed.
+// failed is the error of an accepted request that did not succeed.
 func (p *provider) failed(operation string, s status) *resource.Error {
 	e := s.event
 	f, known := failures[e.Text("ErrorCode")]
-	if f.kind == resource.NotFound && operation == "CreateResource" { // what is not there is something that the new object refers to
+	if f.kind == resource.NotFound && operation == "CreateResource" { // the missing object is a dependency
 		f.kind = resource.NotReady
 	}
 	if !known {
@@ -87,7 +87,7 @@ func (p *provider) failed(operation string, s status) *resource.Error {
 		Executed: f.done, Young: f.young, Err: why}
 }
 
-// refusal is what an organisation's hook said before the handler ran. One that ran afterwards leaves what was made.
+// refusal finds a hook that stopped the request before the handler ran. A later hook leaves the object behind.
 func refusal(hooks []value.Value) (words.Fact, bool) {
 	for _, hook := range hooks {
 		h := hook.Fields()
@@ -107,7 +107,7 @@ func (p *provider) permissions(operation string) []string {
 
 var named = regexp.MustCompile(`RequestToken ([-A-Za-z0-9+/=]+)`)
 
-// other is the request that a refusal says is in the way, or was there first; "" where it names none.
+// other returns the conflicting request that an error names, or "".
 func other(err error, code string) string {
 	if codeOf(err) != code {
 		return ""
@@ -125,12 +125,12 @@ func codeOf(err error) string {
 	return ""
 }
 
-// lacks reports whether a region, or an emulator, does not have the operation at all.
-func lacks(err error) bool {
+// unsupported reports whether a region, or an emulator, does not have the operation at all.
+func unsupported(err error) bool {
 	return slices.Contains([]string{"UnsupportedActionException", "TypeNotFoundException", "UnknownOperationException", "NotImplemented", "InvalidAction"}, codeOf(err))
 }
 
-// uncertain is the error of a request of which nobody can say how it ended.
+// uncertain is the error of a request with an unknown outcome.
 func uncertain(operation string, r session.Reply, why error) error {
 	return &resource.Error{Kind: resource.Uncertain, Op: operation, RequestID: r.RequestID, ServedAt: r.ServedAt, Executed: resource.Perhaps, Err: why}
 }

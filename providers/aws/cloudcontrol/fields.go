@@ -11,20 +11,18 @@ import (
 	"reclaim/providers/aws/registry"
 )
 
-// fields turns the properties of a type into what the engine knows of params. Paths are without "*": an item of a list lies where the
-// list does.
+// fields converts registry properties to engine fields. Paths omit "*", so an item has the path of its list.
 type fields struct {
 	t      *registry.Type
 	q      quirk
 	facts  map[string]fact
 	within map[string]bool // paths below which there are facts
-	// known are properties that were turned into fields, or are being turned into one: a type that contains itself becomes a field
-	// that contains itself.
+	// known caches converted properties, including unfinished ones, so that recursive types terminate.
 	known map[*registry.Property]*resource.Field
 	open  map[*registry.Property]*resource.Field
 }
 
-// fact is what the registry says of a path, beside its shape.
+// fact is what the registry says about a path besides its shape.
 type fact struct{ readOnly, writeOnly, createOnly, maybe bool }
 
 func newFields(t *registry.Type, q quirk) *fields {
@@ -75,7 +73,7 @@ func (b *fields) params() []resource.Field {
 			f.Mode = resource.KeyParam
 		case !updates && f.Mode == "":
 			f.Mode = resource.Immutable
-		case f.Mode == "" && f.Type == resource.TList && b.fixedWithin(name): // items come and go, and some parts of them stay as they are
+		case f.Mode == "" && f.Type == resource.TList && b.fixedWithin(name): // items can be added and removed even if some of their parts are immutable
 			f.Mode = resource.MaybeMutable
 		case f.Mode == "":
 			f.Mode = resource.Mutable
@@ -105,7 +103,7 @@ func (b *fields) field(path, name string, p *registry.Property) resource.Field {
 	case kmsKey.MatchString(name) && f.Type == resource.TString:
 		f.Equal = resource.KMSKey
 	case strings.HasSuffix(name, "Attributes") && f.Type == resource.TList && f.Elem != nil && f.Elem.Lookup("Key") != nil && f.Elem.Lookup("Value") != nil:
-		f.Shared = true // the service answers all of them
+		f.Shared = true // reads return all of them
 	}
 	if q, ok := b.q.fields[path]; ok {
 		q.apply(&f)
@@ -116,7 +114,7 @@ func (b *fields) field(path, name string, p *registry.Property) resource.Field {
 // kmsKey is the name of a property that says which KMS key is used.
 var kmsKey = regexp.MustCompile(`(?i)kms.*key|^EncryptionKey$|^TargetKeyId$`)
 
-// shape is what a property is, wherever it stands. Where nothing is said of the paths below, it is made once and shared.
+// shape converts a property regardless of its path. The result is shared unless paths below it have facts.
 func (b *fields) shape(path string, p *registry.Property) resource.Field {
 	if p == nil {
 		return resource.Field{Type: resource.TAny, Loose: true}
@@ -147,8 +145,7 @@ func (b *fields) shape(path string, p *registry.Property) resource.Field {
 	return *f
 }
 
-// members are the fields of an object, those of its alternatives among them. The slice has its place before the first member is looked
-// at, so that one that contains the object finds it.
+// members returns the fields of an object and its alternatives. The slice is cached before it is filled, for recursive types.
 func (b *fields) members(path string, p *registry.Property, f *resource.Field) {
 	all := map[string]*registry.Property{}
 	gather(p, all, 0)
@@ -187,7 +184,7 @@ func elemOf(p *registry.Property) *registry.Property {
 	return nil
 }
 
-// kindOf is the value type of a property. What may be a text or something else is passed on as it is.
+// kindOf returns a property's value type. One that allows both strings and other types is passed through.
 func (b *fields) kindOf(p *registry.Property) resource.ValueType {
 	kind, members := p.Kind, len(p.Fields) > 0
 	for _, a := range p.Any {
@@ -211,7 +208,7 @@ func (b *fields) kindOf(p *registry.Property) resource.ValueType {
 			return resource.TObject
 		case elemOf(p) != nil:
 			return resource.TMap
-		case !b.t.Managed(): // CloudFormation does not hold these types to their schema
+		case !b.t.Managed(): // CloudFormation does not enforce these types' schemas
 			return resource.TAny
 		}
 		return resource.TJSON
@@ -219,7 +216,7 @@ func (b *fields) kindOf(p *registry.Property) resource.ValueType {
 	return resource.TAny
 }
 
-// whole is a bound; one with a fraction bounds nothing that the engine checks.
+// whole converts a bound. The engine does not check fractional ones.
 func whole(f *float64) *int64 {
 	if f == nil || *f != math.Trunc(*f) || math.Abs(*f) > 1<<53 {
 		return nil

@@ -16,11 +16,11 @@ import (
 )
 
 const (
-	perPage = 100 // the most that the service lists at once
-	atOnce  = 8   // objects of a list that are read side by side
+	perPage       = 100 // the service's maximum
+	parallelReads = 8   // concurrent reads of listed objects
 )
 
-// Find implements resource.Finder. A list says identifiers surely and little else, so each object is read.
+// Find implements resource.Finder. A list reliably has only identifiers, so it reads each object.
 func (p *provider) Find(ctx context.Context, q resource.Query) ([]resource.Candidate, error) {
 	parents, ok := p.parents(q)
 	if !ok {
@@ -32,7 +32,7 @@ func (p *provider) Find(ctx context.Context, q resource.Query) ([]resource.Candi
 	}
 	seen := make([]*resource.Observation, len(identifiers))
 	group, reads := errgroup.WithContext(ctx)
-	group.SetLimit(atOnce)
+	group.SetLimit(parallelReads)
 	for i, identifier := range identifiers {
 		group.Go(func() (err error) {
 			seen[i], err = p.get(reads, identifier)
@@ -57,8 +57,7 @@ func (p *provider) Find(ctx context.Context, q resource.Query) ([]resource.Candi
 	return found, nil
 }
 
-// parents is the model that a list of this type wants; false where the type has no list, or the parent is not known: there is nothing to
-// find then.
+// parents returns the model that ListResources needs, or false if the type has no list or the parent is unknown.
 func (p *provider) parents(q resource.Query) (string, bool) {
 	list, ok := p.facts.Handlers["list"]
 	if !ok {
@@ -82,7 +81,7 @@ func (p *provider) parents(q resource.Query) (string, bool) {
 	return string(text), err == nil
 }
 
-// list returns the identifiers of all objects, or of those that the parents have. A place that has no lists has nothing to say.
+// list returns the identifiers under the parents. An endpoint that cannot list returns none.
 func (p *provider) list(ctx context.Context, parents string) ([]string, error) {
 	var all []string
 	err := session.Pages("ListResources", func(token *string) (*string, error) {
@@ -104,14 +103,13 @@ func (p *provider) list(ctx context.Context, parents string) ([]string, error) {
 		}
 		return wire.Text(answer["NextToken"]), nil
 	})
-	if lacks(err) || session.Gone(err) { // the parent is gone, and all that it had
+	if unsupported(err) || session.Gone(err) { // a deleted parent has no children
 		return nil, nil
 	}
 	return all, err
 }
 
-// namesake reports whether an object whose identifier the service assigns has the name that config gives: two of them are no mistake, and a
-// plan names the other.
+// namesake reports whether an object with an assigned ID has the template's name. That is allowed, and the plan mentions it.
 func (p *provider) namesake(q resource.Query, o *resource.Observation) bool {
 	if p.schema.Identity != resource.Assigned || !p.schema.Taggable() {
 		return false

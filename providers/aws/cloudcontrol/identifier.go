@@ -19,7 +19,7 @@ func identifierOf(s *resource.Schema, key resource.Key) (string, error) {
 	return strings.Join(parts, "|"), nil
 }
 
-// parseIdentifier takes an identifier apart. A part may itself hold a "|": what is known of the object then says where the others end.
+// parseIdentifier splits an identifier. If a part contains the separator, the known properties show where the other parts end.
 func parseIdentifier(s *resource.Schema, identifier string, known value.Map) (resource.Key, error) {
 	parts := strings.Split(identifier, "|")
 	if len(parts) > len(s.Key) {
@@ -38,7 +38,7 @@ func parseIdentifier(s *resource.Schema, identifier string, known value.Map) (re
 	return key, nil
 }
 
-// partsOf takes known parts off both ends until one is left, which is the rest; nil where that does not come out.
+// partsOf strips known parts from both ends until one is left. It returns nil if that fails.
 func partsOf(names []string, rest string, known value.Map) []string {
 	parts := make([]string, len(names))
 	first, last := 0, len(names)-1

@@ -6,8 +6,8 @@ import (
 	"golang.org/x/time/rate"
 )
 
-// pace keeps a process below what Cloud Control takes from one account: about 25 reads a second, and far fewer changes. AWS publishes
-// neither figure; what is throttled all the same is sent again by the session.
+// pace stays below Cloud Control's unpublished limits: about 25 reads a second per account, and far fewer changes.
+// Calls that are throttled anyway are retried.
 type pace struct{ reads, changes *rate.Limiter }
 
 // common is the pace of this process. All types count together.

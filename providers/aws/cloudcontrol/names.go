@@ -7,11 +7,11 @@ import (
 	"reclaim/engine/resource"
 )
 
-// usualName is the longest name that nearly every service takes; those that take less stand in the quirks, or say so.
-const usualName = 63
+// usualNameLength is a name length that nearly every service accepts. Shorter limits come from quirks or the registry.
+const usualNameLength = 63
 
-// nameRule says how a name is made where a template sets none: it is known before the create then, and a create whose answer was lost can
-// be looked up. nil where the service assigns the identifier, or wants the name to be given.
+// nameRule says how to generate a missing name, so that a create with a lost response can be looked up.
+// It is nil if the service assigns the identifier or the template must give the name.
 func nameRule(s *resource.Schema, q quirk) *resource.NameRule {
 	if q.given || !s.KeyByParams() {
 		return nil
@@ -28,12 +28,12 @@ func nameRule(s *resource.Schema, q quirk) *resource.NameRule {
 	if param == nil || len(param.Enum) > 0 || !strings.HasSuffix(param.Name, "Name") && param.Name != q.named {
 		return nil
 	}
-	longest := cmp.Or(q.longest, usualName)
+	longest := cmp.Or(q.longest, usualNameLength)
 	if param.Max != nil {
 		longest = min(longest, int(*param.Max))
 	}
 	whole := resource.Field{Loose: true}
-	if param.Pattern != "" { // what only has to stand somewhere in the text says what a name consists of
+	if param.Pattern != "" { // treat an unanchored pattern as describing the whole name
 		whole.Pattern = "^(?:" + param.Pattern + ")$"
 	}
 	for _, rule := range []resource.NameRule{{}, {Lower: true}, {Under: true}, {Under: true, Lower: true}} {

@@ -13,8 +13,7 @@ import (
 	"reclaim/providers/aws/session"
 )
 
-// observe turns the properties of a read into what the engine compares with config. It merges nothing and leaves out nothing but the
-// ownership tags, which stand apart.
+// observe converts a read to an observation. It changes nothing except to separate the ownership tags.
 func observe(s *resource.Schema, t *registry.Type, identifier string, properties []byte, served time.Time) (*resource.Observation, error) {
 	doc, err := value.ParseJSON(properties)
 	if err != nil || doc.Kind() != value.Object {
@@ -44,21 +43,21 @@ func observe(s *resource.Schema, t *registry.Type, identifier string, properties
 	return o, nil
 }
 
-// address fills in from the identifier what a read need not repeat.
+// address fills in values from the identifier, because a read may omit them.
 func address(s *resource.Schema, o *resource.Observation, identifier string) {
 	for name, text := range o.Key {
 		if s.Param(name) != nil && !set(o.Params[name]) {
 			o.Params[name] = value.Of(text)
 		}
 	}
-	maps.Copy(o.Output, addressed(s, o.Key, identifier))
+	maps.Copy(o.Output, keyOutputs(s, o.Key, identifier))
 	if s.Identity == resource.Assigned {
 		o.Identity.UniqueID = identifier
 	}
 }
 
-// addressed is the output that the identifier gives by itself: the parts of the key, and what Ref gives.
-func addressed(s *resource.Schema, key resource.Key, identifier string) value.Map {
+// keyOutputs returns the outputs that follow from the identifier: the key's parts and Ref.
+func keyOutputs(s *resource.Schema, key resource.Key, identifier string) value.Map {
 	out := value.Map{}
 	for name, text := range key {
 		out[name] = value.Of(text)
@@ -69,7 +68,7 @@ func addressed(s *resource.Schema, key resource.Key, identifier string) value.Ma
 	return out
 }
 
-// splitTags takes the marks, ours and those of other tools, out of the tags. What else a tag says, such as PropagateAtLaunch, stays with it.
+// splitTags separates ownership tags, ours and other tools'. The remaining tags keep members such as PropagateAtLaunch.
 func splitTags(s *resource.Schema, o *resource.Observation) {
 	o.Owner = resource.Tags{}
 	param := cmp.Or(s.TagParam, "Tags")

@@ -10,22 +10,22 @@ import (
 	"reclaim/engine/value"
 )
 
-// patch is a patch document (RFC 6902) in the making. The service applies it to what a read returns, and takes the result for the whole
-// object: what no read returns is lost unless the patch says it again, and what a read adds must be valid.
+// patch builds a JSON Patch (RFC 6902). The service applies it to a read and takes the result as the whole object.
+// So the patch must repeat write-only values, and remove invalid ones that the read adds.
 type patch struct {
 	p      *provider
 	c      resource.Change
 	steps  []step
-	params []string // that travel in it
+	params []string // the params that it changes
 }
 
 type step struct {
 	Op    string `json:"op"`
 	Path  string `json:"path"`
-	Value any    `json:"value,omitempty"` // nil of a removal alone
+	Value any    `json:"value,omitempty"` // nil only for a removal
 }
 
-// build makes the steps that bring what was read to what is wanted, leaf by leaf: a parent may hold parts that cannot be changed.
+// build patches leaf by leaf, because a parent may contain immutable parts.
 func (p *provider) build(c resource.Change) *patch {
 	b := &patch{p: p, c: c}
 	for i := range p.schema.Params {
@@ -56,14 +56,14 @@ func (p *provider) build(c resource.Change) *patch {
 			continue
 		}
 		if !slices.Contains(c.Write, f.Name) {
-			b.again(path, f, c.Desired[f.Name], c.Observed.Params[f.Name])
+			b.resendWriteOnly(path, f, c.Desired[f.Name], c.Observed.Params[f.Name])
 		}
 		if len(b.steps) > before {
 			b.params = append(b.params, f.Name)
 		}
-		b.husks(path, f, c.Desired[f.Name], c.Observed.Params[f.Name])
+		b.dropEmpty(path, f, c.Desired[f.Name], c.Observed.Params[f.Name])
 	}
-	if len(b.steps) == 0 { // what is taken away is left out, and something has to be sent
+	if len(b.steps) == 0 { // omitting the value removes it, but a patch cannot be empty
 		name := p.schema.Key[0]
 		b.steps = append(b.steps, step{"test", pointer("", name), c.Observed.Output[name].Plain()})
 	}
@@ -83,7 +83,7 @@ func pointer(parent, name string) string {
 func (b *patch) add(path string, v any) { b.steps = append(b.steps, step{"add", path, v}) }
 func (b *patch) remove(path string)     { b.steps = append(b.steps, step{Op: "remove", Path: path}) }
 
-// put brings a value to what is wanted. A list is written whole: its order and length may have changed since it was read.
+// put writes a value. Lists are written whole, because their order and length may have changed since the read.
 func (b *patch) put(path string, f *resource.Field, was, want, is value.Value) {
 	switch {
 	case f.Type == resource.TObject && want.Kind() == value.Object && is.Kind() == value.Object:
@@ -94,7 +94,7 @@ func (b *patch) put(path string, f *resource.Field, was, want, is value.Value) {
 			case fixed(m):
 			case set(want):
 				b.put(pointer(path, m.Name), m, was, want, is)
-			case set(was): // what nobody declared is the service's own
+			case set(was): // undeclared values belong to the service
 				b.drop(pointer(path, m.Name), m, was, is)
 			}
 		}
@@ -117,8 +117,7 @@ func (b *patch) expect(path string, was, want, is value.Value) {
 	}
 }
 
-// drop takes a value away that config does not set any more: only what a read shows can be removed, and the service may keep it without a
-// word where it has a default.
+// drop removes a value that left the template. Only values that a read shows can be removed, and the service may silently keep a default.
 func (b *patch) drop(path string, f *resource.Field, was, is value.Value) {
 	switch {
 	case f.Stays || !set(is):
@@ -143,72 +142,72 @@ func (b *patch) drop(path string, f *resource.Field, was, is value.Value) {
 	}
 }
 
-// again says what no read returns once more, or the update would lose it; not where that has an effect of its own.
-func (b *patch) again(path string, f *resource.Field, want, is value.Value) {
+// resendWriteOnly repeats write-only values that the update would lose, unless writing them has side effects.
+func (b *patch) resendWriteOnly(path string, f *resource.Field, want, is value.Value) {
 	switch {
-	case !set(want) || fixed(f) || acts[b.p.schema.Type+path]:
+	case !set(want) || fixed(f) || sideEffects[b.p.schema.Type+path]:
 	case f.WriteOnly:
 		b.add(path, payload(f, want))
 	case f.Type == resource.TObject && is.Kind() == value.Object:
 		for i := range f.Fields {
 			m := &f.Fields[i]
-			b.again(pointer(path, m.Name), m, want.Get(m.Name), is.Get(m.Name))
+			b.resendWriteOnly(pointer(path, m.Name), m, want.Get(m.Name), is.Get(m.Name))
 		}
-	case (!f.Shared || !set(is)) && hides(f, want):
+	case (!f.Shared || !set(is)) && hasWriteOnly(f, want):
 		b.add(path, payload(f, want))
 	}
 }
 
-// acts names properties that no read returns and whose every write does something: it deploys code, or makes a new password.
-var acts = map[string]bool{
+// sideEffects names write-only properties whose every write has an effect, such as deploying code or setting a password.
+var sideEffects = map[string]bool{
 	"AWS::Lambda::Function/Code":                       true,
 	"AWS::SecretsManager::Secret/GenerateSecretString": true,
 	"AWS::SecretsManager::Secret/SecretString":         true,
 }
 
-// hides reports whether a value holds something that no read returns and an update would lose.
-func hides(f *resource.Field, v value.Value) bool {
+// hasWriteOnly reports whether a value contains write-only parts that an update would lose.
+func hasWriteOnly(f *resource.Field, v value.Value) bool {
 	if f == nil || !set(v) || fixed(f) {
 		return false
 	}
 	for name, e := range v.Fields() {
-		if hides(cmp.Or(f.Lookup(name), f.Elem), e) {
+		if hasWriteOnly(cmp.Or(f.Lookup(name), f.Elem), e) {
 			return true
 		}
 	}
-	return f.WriteOnly || slices.ContainsFunc(v.Items(), func(e value.Value) bool { return hides(f.Elem, e) })
+	return f.WriteOnly || slices.ContainsFunc(v.Items(), func(e value.Value) bool { return hasWriteOnly(f.Elem, e) })
 }
 
-// husks takes away the empty objects and lists that a read adds and the update of the same type refuses.
-func (b *patch) husks(path string, f *resource.Field, want, is value.Value) {
+// dropEmpty removes the empty objects and lists that reads add and updates refuse.
+func (b *patch) dropEmpty(path string, f *resource.Field, want, is value.Value) {
 	switch {
 	case f.Required || fixed(f) || f.Shared || set(want) && is.Kind() != value.Object || slices.ContainsFunc(b.steps, func(s step) bool { return s.Path == path }):
-	case !set(want) && set(is) && hollow(is):
+	case !set(want) && set(is) && onlyEmpty(is):
 		b.remove(path)
 	case f.Type == resource.TObject && is.Kind() == value.Object:
 		for i := range f.Fields {
 			m := &f.Fields[i]
-			b.husks(pointer(path, m.Name), m, want.Get(m.Name), is.Get(m.Name))
+			b.dropEmpty(pointer(path, m.Name), m, want.Get(m.Name), is.Get(m.Name))
 		}
 	}
 }
 
-// hollow reports whether nothing is in a value but empty objects and lists.
-func hollow(v value.Value) bool {
+// onlyEmpty reports whether a value has only empty objects and lists.
+func onlyEmpty(v value.Value) bool {
 	for _, e := range v.Items() {
-		if !hollow(e) {
+		if !onlyEmpty(e) {
 			return false
 		}
 	}
 	for _, e := range v.Fields() {
-		if !hollow(e) {
+		if !onlyEmpty(e) {
 			return false
 		}
 	}
 	return v.Kind() == value.List || v.Kind() == value.Object
 }
 
-// payload is a value without the parts that no patch may carry: those that only a create takes and no read returns.
+// payload removes the parts that are both create-only and write-only, which no patch may carry.
 func payload(f *resource.Field, v value.Value) any {
 	if f.Type != resource.TObject || v.Kind() != value.Object {
 		return typed(f, v)
@@ -228,7 +227,7 @@ func payload(f *resource.Field, v value.Value) any {
 	return left
 }
 
-// merged are the members of a list or map to which others may add: theirs, and ours as wanted (SAFETY S26).
+// merged combines our members of a shared collection with those that others added (S26).
 func merged(f *resource.Field, was, want, is value.Value) value.Value {
 	if f.Type == resource.TMap {
 		all := is.Fields().Without(was.Fields().Keys()...)
@@ -254,7 +253,7 @@ func merged(f *resource.Field, was, want, is value.Value) value.Value {
 	return value.ListOf(append(all, want.Items()...)...)
 }
 
-// covers reports whether a member that was read is the declared one, whatever the service filled into it.
+// covers reports whether a live member is the declared one, ignoring what the service filled in.
 func covers(declared, read value.Value) bool {
 	if declared.Kind() != value.Object || read.Kind() != value.Object {
 		return strings.EqualFold(declared.Reveal(), read.Reveal()) && declared.Reveal() != "" || value.Equal(declared, read)
@@ -267,7 +266,7 @@ func covers(declared, read value.Value) bool {
 	return true
 }
 
-// same reports whether the service would be sent the same bytes, in whatever order where that does not count.
+// same compares two values as they would be sent, ignoring order in sets.
 func same(f *resource.Field, a, b value.Value) bool {
 	if !set(a) || !set(b) {
 		return set(a) == set(b)

@@ -8,7 +8,7 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// protection names the setting that would make a delete fail; "" where none is on.
+// protection names the setting that would make a delete fail, or "" if none is on.
 func protection(params value.Map) string {
 	for _, name := range []string{"DeletionProtection", "DeletionProtectionEnabled", "DeleteProtection", "DisableApiTermination"} {
 		if slices.Contains([]string{"true", "ACTIVE", "ENABLED"}, cmp.Or(params[name].Fields().Text("Mode"), params.Text(name))) {

@@ -14,7 +14,6 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// provider manages one type.
 type provider struct {
 	schema  *resource.Schema
 	facts   *registry.Type
@@ -29,7 +28,7 @@ var (
 	_ resource.Bodied    = (*provider)(nil)
 )
 
-// Provider returns the provider of the type that the schema is of.
+// Provider returns the provider for a schema.
 func Provider(s *session.Session, schema *resource.Schema) resource.Provider {
 	facts, ok := registry.Lookup(schema.Type)
 	if !ok {
@@ -70,7 +69,7 @@ func (p *provider) get(ctx context.Context, identifier string) (*resource.Observ
 	return observe(p.schema, p.facts, found.Text("Identifier"), []byte(found.Text("Properties")), reply.ServedAt)
 }
 
-// Create implements resource.Provider. Under the token of an earlier create the service answers for that one: it may be long over.
+// Create implements resource.Provider. With a reused token, the service reports on the earlier create, which may have ended long ago.
 func (p *provider) Create(ctx context.Context, c resource.Create) (resource.Created, error) {
 	if err := wire.Whole("CreateResource", c.Params); err != nil {
 		return resource.Created{}, err
@@ -108,18 +107,18 @@ func (p *provider) create(ctx context.Context, c resource.Create) (resource.Crea
 	if err != nil || !s.over() {
 		return early, err
 	}
-	created, err := p.ended(ctx, c, s, replayed)
+	created, err := p.createResult(ctx, c, s, replayed)
 	if differs && err == nil {
 		created.Unsent = p.mutable(c.Params)
 	}
 	return created, err
 }
 
-// send sends a create once. Where another body went out under its token before, that request is the answer, and differs is true.
+// send sends a create once. If its token was used with another body, it returns that request and sets differs.
 func (p *provider) send(ctx context.Context, body []byte, token string) (s status, differs bool, err error) {
 	s, err = p.submit(ctx, "CreateResource", token, value.Map{"DesiredState": value.Of(string(body))})
 	if first := other(err, tokenConflict); first != "" && token != "" {
-		if s, err = p.ask(ctx, first); err != nil {
+		if s, err = p.poll(ctx, first); err != nil {
 			return status{}, true, unanswered(err)
 		}
 		return s, true, nil
@@ -138,27 +137,27 @@ func (p *provider) mutable(params value.Map) []string {
 	return names
 }
 
-// ended says what a create has made, once its request is over.
-func (p *provider) ended(ctx context.Context, c resource.Create, s status, replayed bool) (resource.Created, error) {
-	key, ok := p.made(s, c.Params)
+// createResult returns the result of a finished create.
+func (p *provider) createResult(ctx context.Context, c resource.Create, s status, replayed bool) (resource.Created, error) {
+	key, ok := p.keyOf(s, c.Params)
 	if s.event.Text("OperationStatus") != "SUCCESS" {
-		return p.halfMade(ctx, c, key, p.failed("CreateResource", s))
+		return p.findLeftover(ctx, c, key, p.failed("CreateResource", s))
 	}
 	if !ok {
 		return resource.Created{}, uncertain("CreateResource", s.reply, words.NoIdentifier.With())
 	}
-	created := resource.Created{Key: key, Identity: p.identity(key), Output: addressed(p.schema, key, s.event.Text("Identifier")), ServedAt: s.reply.ServedAt}
+	created := resource.Created{Key: key, Identity: p.identity(key), Output: keyOutputs(p.schema, key, s.event.Text("Identifier")), ServedAt: s.reply.ServedAt}
 	if old := s.reply.ServedAt.Sub(wire.Time(s.event["EventTime"])) > crash.Scale(p.schema.Window); !replayed || !old {
 		return created, nil
 	}
-	if _, err := p.Read(ctx, key); session.Gone(err) { // the service says that it made the object, also after somebody deleted it
+	if _, err := p.Read(ctx, key); session.Gone(err) { // the service reports success even after the object was deleted
 		return resource.Created{}, &resource.Error{Kind: resource.Rejected, Op: "CreateResource", RequestID: s.event.Text("RequestToken"),
 			ServedAt: s.reply.ServedAt, Executed: resource.No, Err: words.GoneSince.With()}
 	}
 	return created, nil
 }
 
-// identity tells an object from a later one at the same key: only what the service assigns can.
+// identity is empty unless the service assigns the identifier, since a name can be reused.
 func (p *provider) identity(key resource.Key) resource.Identity {
 	if p.schema.Identity != resource.Assigned {
 		return resource.Identity{}
@@ -167,9 +166,8 @@ func (p *provider) identity(key resource.Key) resource.Identity {
 	return resource.Identity{UniqueID: identifier}
 }
 
-// halfMade looks whether a create that failed has left an object behind, and whose it is. key is what the service says of it, nil for
-// nothing; a name that config gives is looked at all the same.
-func (p *provider) halfMade(ctx context.Context, c resource.Create, key resource.Key, failed *resource.Error) (resource.Created, error) {
+// findLeftover checks whether a failed create left an object, and whose it is. If the service named no key, it tries the template's.
+func (p *provider) findLeftover(ctx context.Context, c resource.Create, key resource.Key, failed *resource.Error) (resource.Created, error) {
 	assigned := len(key) > 0 && p.schema.Identity == resource.Assigned
 	if len(key) == 0 {
 		key = c.Key
@@ -193,5 +191,5 @@ func (p *provider) halfMade(ctx context.Context, c resource.Create, key resource
 	failed.Executed = resource.Yes
 	identifier, _ := identifierOf(p.schema, o.Key)
 	// The output of the read may repeat a secret, and an acknowledgement is stored as it is.
-	return resource.Created{Key: o.Key, Identity: o.Identity, Output: addressed(p.schema, o.Key, identifier), ServedAt: o.ServedAt}, failed
+	return resource.Created{Key: o.Key, Identity: o.Identity, Output: keyOutputs(p.schema, o.Key, identifier), ServedAt: o.ServedAt}, failed
 }

@@ -9,7 +9,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// quirk is what the registry does not say of a type, or says wrongly.
+// quirk corrects or completes the registry's schema of a type.
 type quirk struct {
 	ref      string         // the param or output that Ref gives, where it is not the whole identifier
 	identity resource.Class // what a second create does
@@ -23,19 +23,19 @@ type quirk struct {
 	fold    bool   // the service compares names without case
 
 	check      func(value.Map) []resource.Problem
-	attributes []string         // that GetAtt can name beside those that outputs finds
+	attributes []string         // extra attributes for GetAtt
 	fields     map[string]field // by path, without "*"
 }
 
-// field is what the registry does not say of one property.
+// field corrects or completes one property.
 type field struct {
 	equal  resource.Equivalence
 	shared bool   // others add members: the service itself, or resources of other types
 	adds   string // a word that the service puts into the text
-	// empty is what the service has where config says nothing, and what an update sends to get it back: a removal succeeds and does nothing.
+	// empty is the service's default. An update sends it explicitly, because a removal succeeds without effect.
 	empty  any
 	secret bool // although its name does not say so
-	stays  bool // nothing takes it away
+	stays  bool // cannot be unset
 }
 
 func (q field) apply(f *resource.Field) {
@@ -51,7 +51,7 @@ func (q field) apply(f *resource.Field) {
 
 var shared = field{shared: true}
 
-// accountWide are services whose names are unique in an account, in whichever region they are asked.
+// accountWide lists services whose names are unique across the regions of an account.
 var accountWide = []string{"Billing", "Budgets", "CE", "CUR", "Chatbot", "CloudFront", "GlobalAccelerator", "IAM", "NetworkManager", "Organizations", "Route53",
 	"Route53RecoveryControl", "Route53RecoveryReadiness", "SSO", "Shield"}
 
@@ -66,7 +66,6 @@ func spaceOf(name string, q quirk) resource.NameSpace {
 	return resource.PerRegion
 }
 
-// quirks holds every type of which the registry does not say enough.
 var quirks = map[string]quirk{
 	"AWS::ApiGateway::ApiKey":                    {fields: map[string]field{"Value": {secret: true}}},
 	"AWS::ApiGateway::Authorizer":                {ref: "AuthorizerId"},
@@ -195,7 +194,7 @@ var quirks = map[string]quirk{
 	"AWS::SNS::Topic":                            {fields: map[string]field{"Subscription": shared}},
 	"AWS::SSM::MaintenanceWindowTarget":          {ref: "WindowTargetId"},
 	"AWS::SSM::MaintenanceWindowTask":            {ref: "WindowTaskId"},
-	"AWS::SSM::Parameter":                        {identity: resource.Named, attributes: []string{"Type", "Value"}}, // it is put, and not over another one
+	"AWS::SSM::Parameter":                        {identity: resource.Named, attributes: []string{"Type", "Value"}}, // its put does not overwrite
 	"AWS::Scheduler::Schedule":                   {check: defaultGroup},
 	"AWS::StepFunctions::StateMachine": {fields: map[string]field{
 		"LoggingConfiguration/Level":   {empty: "OFF"},

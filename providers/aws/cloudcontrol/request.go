@@ -15,7 +15,7 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// status is what the service says of a request at one moment.
+// status is one report on a request.
 type status struct {
 	event value.Map
 	hooks []value.Value
@@ -30,8 +30,8 @@ func (s status) over() bool {
 	return false
 }
 
-// ask reads how far a request is. It changes nothing.
-func (p *provider) ask(ctx context.Context, request string) (status, error) {
+// poll reads the status of a request.
+func (p *provider) poll(ctx context.Context, request string) (status, error) {
 	if err := p.pace.read(ctx); err != nil {
 		return status{}, err
 	}
@@ -46,13 +46,13 @@ func (p *provider) ask(ctx context.Context, request string) (status, error) {
 	return status{answer["ProgressEvent"].Fields(), answer["HooksProgressEvent"].Items(), reply}, nil
 }
 
-// await asks until a request has ended, however it does. Its error says that nobody knows yet: the request goes on without us.
-func (p *provider) await(ctx context.Context, operation string, s status, patience time.Duration, enough func(status) bool) (status, error) {
+// await polls until a request ends. An error means that the outcome is unknown and the request may still run.
+func (p *provider) await(ctx context.Context, operation string, s status, limit time.Duration, enough func(status) bool) (status, error) {
 	request, began := s.event.Text("RequestToken"), time.Now()
 	if request == "" && !s.over() {
 		return s, uncertain(operation, s.reply, words.NoRequest.With())
 	}
-	ctx, cancel := context.WithTimeout(ctx, crash.Scale(patience))
+	ctx, cancel := context.WithTimeout(ctx, crash.Scale(limit))
 	defer cancel()
 	for n := 0; !s.over() && (enough == nil || !enough(s)); n++ {
 		select {
@@ -60,20 +60,20 @@ func (p *provider) await(ctx context.Context, operation string, s status, patien
 			return s, uncertain(operation, s.reply, words.StillRunning.With(request))
 		case <-time.After(pause(n, time.Since(began), wire.Time(s.event["RetryAfter"]))):
 		}
-		next, err := p.ask(ctx, request)
+		next, err := p.poll(ctx, request)
 		switch {
 		case err == nil:
 			s = next
-		case codeOf(err) == unknownName:
+		case codeOf(err) == unknownRequest:
 			return s, uncertain(operation, s.reply, words.RequestLost.With(request))
 		case resource.Is(err, resource.Expired), resource.Is(err, resource.AccessDenied), resource.Is(err, resource.Rejected):
 			return s, unanswered(err)
-		} // any other failure of a question says nothing of the request
+		} // other polling errors say nothing about the request
 	}
 	return s, nil
 }
 
-// unanswered is the error of a question, as what it leaves of the change that was asked about.
+// unanswered marks a polling error as leaving the change's outcome unknown.
 func unanswered(err error) error {
 	e, ok := errors.AsType[*resource.Error](err)
 	if !ok {
@@ -84,10 +84,10 @@ func unanswered(err error) error {
 	return &left
 }
 
-// pause is how long to wait before the next question: as the service says, else 1 s, half as long again each time up to 10 s, and 30 s
-// after ten minutes. Some of it is chance, so that many requests do not ask at once.
+// pause follows the service's RetryAfter. Otherwise it grows by half from 1 s to 10 s, and is 30 s after ten minutes.
+// Jitter keeps many requests from polling together.
 func pause(n int, waited time.Duration, retryAfter time.Time) time.Duration {
-	const first, longest, later, atOnceAgain = time.Second, 10 * time.Second, 30 * time.Second, 20 * time.Millisecond
+	const first, longest, later, soon = time.Second, 10 * time.Second, 30 * time.Second, 20 * time.Millisecond
 	d := first
 	for range min(n, 10) {
 		d = min(d*3/2, longest)
@@ -97,26 +97,26 @@ func pause(n int, waited time.Duration, retryAfter time.Time) time.Duration {
 	}
 	d = crash.Scale(d)
 	switch said := time.Until(retryAfter); {
-	case retryAfter.IsZero() || said > later || said < -later: // a clock that is wrong says nothing useful
+	case retryAfter.IsZero() || said > later || said < -later: // ignore it if the clocks disagree
 	case said > 0:
 		d = said
 	case n == 0:
-		d = atOnceAgain
+		d = soon
 	}
 	return d + rand.N(d/5+1)
 }
 
 // Request implements resource.Requester.
 func (p *provider) Request(ctx context.Context, name string) (resource.Request, error) {
-	s, err := p.ask(ctx, name)
-	if codeOf(err) == unknownName {
+	s, err := p.poll(ctx, name)
+	if codeOf(err) == unknownRequest {
 		return resource.Request{State: resource.RequestUnknown}, nil
 	}
 	if err != nil {
 		return resource.Request{}, err
 	}
 	r := resource.Request{State: resource.RequestRunning, ServedAt: s.reply.ServedAt}
-	r.Key, _ = p.made(s, nil)
+	r.Key, _ = p.keyOf(s, nil)
 	if s.over() {
 		r.EndedAt = wire.Time(s.event["EventTime"])
 	}
@@ -133,8 +133,8 @@ func (p *provider) Request(ctx context.Context, name string) (resource.Request, 
 	return r, nil
 }
 
-// made is the key of what a request is about. known are params that help to tell its parts apart.
-func (p *provider) made(s status, known value.Map) (resource.Key, bool) {
+// keyOf returns the key of a request's object. The known params help to split the identifier.
+func (p *provider) keyOf(s status, known value.Map) (resource.Key, bool) {
 	if model, err := value.ParseJSON([]byte(s.event.Text("ResourceModel"))); err == nil && model.Kind() == value.Object {
 		known = model.Fields()
 	}

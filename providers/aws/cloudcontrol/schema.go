@@ -13,16 +13,15 @@ import (
 	"reclaim/providers/aws/registry"
 )
 
-// What the registry does not say of any type.
+// Values that the registry does not give.
 const (
 	tokenLife = 36 * time.Hour // as the service keeps it; recovery stops an hour earlier
-	timeout   = 120            // minutes that a handler may take where the registry names no others
+	timeout   = 120            // a handler's default limit, in minutes
 )
 
 var schemas sync.Map // by *registry.Type: a func() *resource.Schema that builds it once
 
-// Schema returns what the engine knows of a type; false when Cloud Control cannot make it. It is built when it is first asked for. Do not
-// change it.
+// Schema returns a type's shared, read-only schema, built on first use. It reports false if Cloud Control cannot create the type.
 func Schema(name string) (*resource.Schema, bool) {
 	if t, ok := registry.Lookup(name); !ok || !t.Managed() {
 		return nil, false
@@ -30,7 +29,7 @@ func Schema(name string) (*resource.Schema, bool) {
 	return Described(name)
 }
 
-// Described is Schema of any type that the registry has, for those who make its objects in another way.
+// Described is Schema for any registry type. Native providers start from it.
 func Described(name string) (*resource.Schema, bool) {
 	t, ok := registry.Lookup(name)
 	if !ok {
@@ -43,7 +42,6 @@ func Described(name string) (*resource.Schema, bool) {
 	return build.(func() *resource.Schema)(), true
 }
 
-// schemaOf turns the facts of a type into what the engine knows of types.
 func schemaOf(t *registry.Type) *resource.Schema {
 	q := quirks[t.Name]
 	b := newFields(t, q)
@@ -73,7 +71,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	return s
 }
 
-// wholeKey is the output that Ref gives where it is the whole identifier, all parts of it.
+// wholeKey names the output for a Ref that returns the whole identifier.
 const wholeKey = "Ref"
 
 // page is where AWS describes the properties of a type.
@@ -93,8 +91,8 @@ func keyNames(t *registry.Type) []string {
 
 func dotted(path string) string { return strings.ReplaceAll(path, "/", ".") }
 
-// outputs are what GetAtt can name: the attributes that only the service knows, those inside of objects too, and texts that a create settles
-// for good, since the service fills in the ones that a template leaves out: the name of a queue.
+// outputs lists what GetAtt can name: read-only attributes, nested ones included, and create-only strings.
+// The service fills in those strings, such as a queue's name, if the template omits them.
 func outputs(t *registry.Type, others []string) []resource.Output {
 	names := map[string]bool{}
 	for _, name := range others {
@@ -119,7 +117,7 @@ func outputs(t *registry.Type, others []string) []resource.Output {
 	var out []resource.Output
 	for _, name := range slices.Sorted(maps.Keys(names)) {
 		o := resource.Output{Name: name}
-		if slices.Contains(others, name) && t.Root.Fields[name] != nil { // it says what the param of its name does
+		if slices.Contains(others, name) && t.Root.Fields[name] != nil { // it follows the param of the same name
 			o.Follows = []value.Path{value.Path(name)}
 		}
 		out = append(out, o)
@@ -148,7 +146,7 @@ func identity(t *registry.Type, s *resource.Schema) resource.Class {
 	return resource.Named
 }
 
-// overwrites reports whether the create handler only calls what writes over an object that is there.
+// overwrites reports whether the create handler only uses calls that overwrite an existing object.
 func overwrites(t *registry.Type) bool {
 	writes := false
 	for _, permission := range t.Handlers["create"].Permissions {
@@ -168,7 +166,7 @@ func begins(text string, with ...string) bool {
 	return slices.ContainsFunc(with, func(w string) bool { return strings.HasPrefix(text, w) })
 }
 
-// parents are the params that objects must share to be confused.
+// parents names the params that siblings share (S13).
 func parents(t *registry.Type, s *resource.Schema) []string {
 	var out []string
 	for _, name := range slices.Concat(s.Key, t.Handlers["list"].Parents) {
@@ -179,8 +177,7 @@ func parents(t *registry.Type, s *resource.Schema) []string {
 	return out
 }
 
-// tag says where the type has its tags. Tags that no read returns prove nothing, and neither do those of types that cannot be tagged by the
-// registry's word: they are an ordinary param, to which others may add.
+// tag finds the type's tags. If they are write-only or the type is not taggable, they prove nothing and stay an ordinary shared param.
 func tag(t *registry.Type, s *resource.Schema) {
 	f := s.Param(cmp.Or(t.Tags.Property, "Tags"))
 	if f == nil || f.WriteOnly {

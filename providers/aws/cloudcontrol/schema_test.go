@@ -34,7 +34,7 @@ func TestEveryTypeOfTheRegistryHasAWholeSchema(t *testing.T) {
 	}
 }
 
-// A fact about a type or property that there is not would say nothing, and nobody would see it.
+// A quirk for a missing type or property would be silently ignored.
 func TestQuirksAreOfWhatThereIs(t *testing.T) {
 	for name, q := range quirks {
 		facts, ok := registry.Lookup(name)

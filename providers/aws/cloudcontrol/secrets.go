@@ -6,7 +6,7 @@ import (
 	"reclaim/engine/resource"
 )
 
-// secretName is how the registry's types call texts that nobody may see. The names of secrets, and where they are kept, are none.
+// secretName matches properties that contain a secret, but not those with a secret's name or location.
 var secretName = regexp.MustCompile(`(?i)(password|passphrase|privatekey|presharedkey|authkey|secretkey|secretaccesskey|secretstring|clientsecret|apikeysecret|appsecret|` +
 	`walletsecret|(access|api|auth|bearer|refresh|jwt|oauth|hec|sas|secret)token|(apikey|token)value)$|^(ApiKey|Token)$`)
 

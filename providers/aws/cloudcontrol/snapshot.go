@@ -13,8 +13,8 @@ import (
 	"reclaim/providers/aws/session"
 )
 
-// snapshots are the types that can be copied before a delete, which Cloud Control cannot do, with RDS's name for the copy. Neptune
-// answers at RDS's endpoint. For other types a delete that asks for a snapshot is refused.
+// snapshots maps the types that support a final snapshot to RDS's name for it. Other types refuse the policy.
+// Cloud Control cannot take snapshots. Neptune uses RDS's endpoint.
 var snapshots = map[string]string{"AWS::RDS::DBInstance": "DBSnapshot", "AWS::RDS::DBCluster": "DBClusterSnapshot", "AWS::Neptune::DBCluster": "DBClusterSnapshot"}
 
 var rds = api.Service{ID: "RDS", Host: "rds", Speaks: api.Query("2014-10-31"), Codes: map[string]resource.Kind{
@@ -22,7 +22,7 @@ var rds = api.Service{ID: "RDS", Host: "rds", Speaks: api.Query("2014-10-31"), C
 	"InvalidDBInstanceState": resource.Busy, "InvalidDBClusterStateFault": resource.Busy,
 }}
 
-// Unmake implements resource.Provider. It refuses a protected object (S42), and a snapshot that the template asks for is available before anything is deleted.
+// Unmake implements resource.Provider. It refuses a protected object (S42), and finishes a requested snapshot before the delete.
 func (p *provider) Unmake(d resource.Delete, observed *resource.Observation) ([]resource.Call, error) {
 	if observed == nil {
 		return nil, nil

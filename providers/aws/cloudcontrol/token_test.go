@@ -72,7 +72,7 @@ func TestAReplayedSuccessIsNoObject(t *testing.T) {
 	if err := p.Delete(t.Context(), resource.Delete{Key: made.Key, Expect: made.Identity, Consent: true}); err != nil {
 		t.Fatal(err)
 	}
-	time.Sleep(1100 * time.Millisecond) // the service's clock, as an answer says it, has whole seconds
+	time.Sleep(1100 * time.Millisecond) // the service's clock, as a response says it, has whole seconds
 	if again, err := p.Create(t.Context(), c); !resource.DefinitelyNotExecuted(err) || len(again.Key) > 0 {
 		t.Errorf("the request again, after somebody deleted what it made: %+v, %v; want a refusal", again, err)
 	}

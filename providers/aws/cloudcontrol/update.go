@@ -69,34 +69,34 @@ func (p *provider) update(ctx context.Context, identifier string, steps []step) 
 	}
 	s, err := p.submit(ctx, "UpdateResource", "", in)
 	if err != nil {
-		return p.idle(ctx, err)
+		return p.awaitConflict(ctx, err)
 	}
 	return p.finish(ctx, "UpdateResource", s, p.schema.Deadlines.Settle)
 }
 
 // finish waits for the end of an update or a delete.
-func (p *provider) finish(ctx context.Context, operation string, s status, patience time.Duration) error {
-	s, err := p.await(resource.Taken(ctx), operation, s, patience, func(s status) bool { return begun(ctx, s) })
+func (p *provider) finish(ctx context.Context, operation string, s status, limit time.Duration) error {
+	s, err := p.await(resource.Taken(ctx), operation, s, limit, func(s status) bool { return begun(ctx, s) })
 	if err != nil || !s.over() || s.event.Text("OperationStatus") == "SUCCESS" {
 		return err
 	}
 	return p.failed(operation, s)
 }
 
-// idle waits until the request is over that a refusal says is in the way, so that whoever comes again finds the object free.
-func (p *provider) idle(ctx context.Context, refused error) error {
+// awaitConflict waits for the conflicting request that an error names, so that the retry finds the object free.
+func (p *provider) awaitConflict(ctx context.Context, refused error) error {
 	request := other(refused, underWay)
 	if request == "" {
 		return refused
 	}
 	ctx = resource.Taken(ctx)
-	if s, err := p.ask(ctx, request); err == nil {
-		_, _ = p.await(ctx, "", s, p.schema.Deadlines.Settle, nil) // however it ends: the refusal stands
+	if s, err := p.poll(ctx, request); err == nil {
+		_, _ = p.await(ctx, "", s, p.schema.Deadlines.Settle, nil) // its outcome does not change our error
 	}
 	return refused
 }
 
-// tags writes the tags of config and the ownership tags of an adoption; those of others stay (SAFETY S4, S26).
+// tags writes the template's tags and, for an adoption, the ownership tags. Others' tags stay (S4, S26).
 func (b *patch) tags(f *resource.Field) {
 	write := slices.Contains(b.c.Write, f.Name)
 	if fixed(f) || !write && (len(b.c.Own) == 0 || !b.p.facts.Tags.Updates) { // a change in the template is for the service to refuse
@@ -108,7 +108,7 @@ func (b *patch) tags(f *resource.Field) {
 	}
 	marks := resource.Tags{}
 	for name, text := range b.c.Observed.Owner {
-		if !strings.HasPrefix(name, "aws:") { // nobody may send these
+		if !strings.HasPrefix(name, "aws:") { // reserved by AWS
 			marks[name] = text
 		}
 	}

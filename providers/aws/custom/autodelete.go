@@ -77,7 +77,7 @@ func (b autoDelete) Unmake(d resource.Delete, o *resource.Observation) ([]resour
 	return append(calls, resource.Call{Name: "DeleteObjects", Run: func(ctx context.Context) error { return b.empty(ctx, d) }}), nil
 }
 
-// empty stops well before the call's deadline and asks to be called again, so a run that has lost its lock stops deleting (SAFETY S33).
+// empty stops well before the call's deadline and asks to be called again, so a run that has lost its lock stops deleting (S33).
 func (b autoDelete) empty(ctx context.Context, d resource.Delete) error {
 	if !d.Consent {
 		return rejected(words.DataWithoutConsent.With("objects"))

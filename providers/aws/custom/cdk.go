@@ -117,7 +117,7 @@ func retentionSteps(r resource.CustomRequest) []step {
 	return []step{create, {operation: "DeleteRetentionPolicy", members: group}}
 }
 
-// Loss implements resource.Handler. A Delete counts as a loss unless the handler is known to destroy nothing (SAFETY S25).
+// Loss implements resource.Handler. A Delete counts as a loss unless the handler is known to destroy nothing (S25).
 func (p *provider) Loss(ctx context.Context, r resource.CustomRequest) (string, error) {
 	switch typ, native := p.schema.Type, resource.Native(r.Properties); {
 	case native && typ == retentionType:

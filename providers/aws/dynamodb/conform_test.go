@@ -36,7 +36,7 @@ func keys(hash string, ranges ...string) value.Value {
 	return value.ListOf(list...)
 }
 
-// index says everything that a global index has, so that a read can be compared with it as a whole.
+// index sets every member, so that a read can be compared as a whole.
 func index(name string, key value.Value, projection string, more value.Map) value.Value {
 	m := local(name, key, projection).Fields()
 	m["WarmThroughput"] = warm(13000, 5000)

@@ -14,7 +14,7 @@ import (
 
 const tableAnswer = `"TableName":"orders","TableArn":"arn:aws:dynamodb:eu-west-1:111122223333:table/orders","TableStatus":"ACTIVE","CreationDateTime":1900000000.5`
 
-// silent answers 200 to everything, with {} or what is in full; "500" is a page of something that is no AWS.
+// silent returns the response in full, or {}. "500" returns an HTML error page.
 func silent(t *testing.T, full map[string]string) resource.Provider {
 	t.Helper()
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -33,7 +33,7 @@ func silent(t *testing.T, full map[string]string) resource.Provider {
 	return dynamodb.Providers(providertest.OpenAt(t, srv.URL))[0]
 }
 
-// S2: success that says nothing is no evidence, neither of absence nor of a create.
+// S2: an empty success proves neither absence nor a create.
 func TestAnAnswerThatHoldsNothingProvesNothing(t *testing.T) {
 	for why, body := range map[string]string{
 		"an answer without a table":           `{}`,
@@ -62,7 +62,7 @@ func TestAnAnswerThatHoldsNothingProvesNothing(t *testing.T) {
 	}
 }
 
-// A part that says nothing is not absent.
+// An empty response does not mean that the part is absent.
 func TestPartsThatSayNothingAreGaps(t *testing.T) {
 	o, err := silent(t, map[string]string{"DescribeTable": `{"Table":{` + tableAnswer + `}}`}).Read(t.Context(), keyOf("orders"))
 	if err != nil {
@@ -93,7 +93,7 @@ func TestAnOperationThatAnEndpointDoesNotServeIsAGap(t *testing.T) {
 	}
 }
 
-// Whoever consents to the loss of a table's items is told how many they are, where the service has counted.
+// The data loss warning needs the item count, if there is one.
 func TestHowMuchATableHoldsIsSaidWhereItWasCounted(t *testing.T) {
 	for items, want := range map[string]string{"0": "", "1204": "1204"} {
 		o, err := silent(t, map[string]string{"DescribeTable": `{"Table":{` + tableAnswer + `,"ItemCount":` + items + `}}`}).Read(t.Context(), keyOf("orders"))

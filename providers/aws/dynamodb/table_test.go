@@ -139,7 +139,7 @@ func TestInUseMeansExistsOrBusyAndAReadTells(t *testing.T) {
 	}
 }
 
-// A create that was answered 500 and "in use" after it: the table there is the one that was made, known by its nonce.
+// After a 500 and then "in use", the nonce shows that the first create worked.
 func TestATableThatWasMadeByAFailedCreateIsFoundByItsNonce(t *testing.T) {
 	s := start(t)
 	create := resource.Create{Key: keyOf("orders"), Params: plain(nil), Tags: resource.Tags{resource.TagNonce: "n1"}}
@@ -163,7 +163,7 @@ func TestATableThatWasMadeByAFailedCreateIsFoundByItsNonce(t *testing.T) {
 	}
 }
 
-// Each index is a call of its own, and each call waits until the one before it is done.
+// Each index is its own call, and each call waits until the one before it is done.
 func TestIndexesChangeOneAtATime(t *testing.T) {
 	s := start(t)
 	s.make(t, "orders", value.Map{"AttributeDefinitions": attrs("pk", "a", "b"), "GlobalSecondaryIndexes": value.ListOf(
@@ -187,7 +187,7 @@ func TestIndexesChangeOneAtATime(t *testing.T) {
 	}
 }
 
-// What no call can do is said before anything is sent.
+// Impossible changes are refused before anything is sent.
 func TestWhatCannotBeChangedInPlaceIsRefusedWithAWayOut(t *testing.T) {
 	byA := value.ListOf(local("by-a", keys("a"), "ALL"))
 	for why, c := range map[string]struct {
@@ -237,7 +237,7 @@ func TestACallThatWaitsInVainSendsNothing(t *testing.T) {
 	}
 }
 
-// A change is for the table that was looked at, not for another that has its name by now.
+// A change must not reach a newer table of the same name.
 func TestAChangeIsNotSentToAnotherTableOfTheName(t *testing.T) {
 	s := start(t)
 	s.make(t, "orders", nil)
@@ -277,7 +277,7 @@ func TestTimeToLiveIsTurnedOffOnceByItsLiveAttribute(t *testing.T) {
 	}
 }
 
-// S25: items are there until somebody consents to their loss by name.
+// S25: deleting items needs an approval by name.
 func TestItemsAreLostOnlyWithConsent(t *testing.T) {
 	s := start(t)
 	s.make(t, "orders", nil)
@@ -318,7 +318,7 @@ func TestItemsAreLostOnlyWithConsent(t *testing.T) {
 	}
 }
 
-// A protection against deletion is for its owner to lift.
+// Only the user turns deletion protection off.
 func TestAProtectedTableIsNotDeletedAndSaysWhatToDo(t *testing.T) {
 	s := start(t)
 	s.make(t, "orders", value.Map{"DeletionProtectionEnabled": value.Of(true)})
@@ -357,7 +357,7 @@ func TestATableMadeAgainIsNotDeleted(t *testing.T) {
 	s.read(t, "orders")
 }
 
-// A stream's ARN is there while the stream is, and another one when it is turned on again.
+// The ARN exists only while the stream is on, and changes with each new stream.
 func TestTheStreamARNComesAndGoesWithTheStream(t *testing.T) {
 	s := start(t)
 	made := s.make(t, "orders", nil)
@@ -383,7 +383,7 @@ func TestTheStreamARNComesAndGoesWithTheStream(t *testing.T) {
 	}
 }
 
-// Config names one Kinesis stream: a table that writes to two is blocked there, and only there.
+// A template names one Kinesis stream, so a second blocks that property and no other.
 func TestTwoKinesisStreamsAreAGap(t *testing.T) {
 	s := start(t)
 	s.make(t, "orders", nil)

@@ -104,7 +104,7 @@ func busCase(t *testing.T, b *providertest.Backend) providertest.Case {
 	}
 	c.Changed = c.Changed.Without("ScheduleExpression")
 	c.Absent = resource.Key{"EventBusName": "ledger", "Name": "nobody-here"}
-	c.ListOp = "" // held by the other case
+	c.ListOp = "" // the other case covers it
 	c.Disagrees = map[string]string{
 		"a param that config no longer sets goes back to what the service fills in": "a rule without schedule cannot lose its pattern; held by the other case",
 	}
@@ -118,7 +118,7 @@ func act(t *testing.T, s *awssim.Server, service, op string, params map[string]a
 	}
 }
 
-// furnish makes what the samples refer to.
+// furnish creates what the samples refer to.
 func furnish(t *testing.T, s *awssim.Server) {
 	t.Helper()
 	for _, name := range []string{"caller", "bus-caller", "other-caller"} {
@@ -140,7 +140,7 @@ func TestRule(t *testing.T) {
 		plain.Disagrees = map[string]string{
 			"a second create of the same key is refused and changes nothing, succeeds where the type says Upsert, or makes another object where the service assigns the key": "moto's PutRule overwrites the tags of an existing rule",
 		}
-		plain.Page = 5 // slow: a rule after the other is asked for its tags
+		plain.Page = 5 // slow: tags are read rule by rule
 		providertest.Run(t, plain)
 	})
 }

@@ -68,8 +68,7 @@ func (s sim) sync(t *testing.T, desired, recorded value.Map, write ...string) ([
 
 const everyDay = "cron(0 0 * * ? *)"
 
-// S9, exists-011: a stranger's rule is overwritten, but a create never says that it is ours: its tags stay, and no target
-// was sent.
+// S9: a create overwrites a stranger's rule but does not claim it. Its tags stay, and no target is sent.
 func TestACreateOverARuleThatIsThereDoesNotPretend(t *testing.T) {
 	s := start(t)
 	s.put(t, map[string]any{"Name": "every-night", "EventPattern": `{"source":["bank"]}`, "Description": "theirs",
@@ -105,7 +104,7 @@ func TestAnUpdateKeepsWhatItDoesNotWrite(t *testing.T) {
 	}
 }
 
-// S30: all settings travel in one put; one that could not be read is not taken away by it.
+// S30: PutRule sends all settings, so it must not remove one that could not be read.
 func TestASettingThatCouldNotBeReadStopsThePut(t *testing.T) {
 	p := silent(t, map[string]string{"DescribeRule": `{"Name":"tick","Arn":"arn:aws:events:eu-west-1:111122223333:rule/tick","EventPattern":"{"}`,
 		"ListTagsForResource": `{"Tags":[]}`, "ListTargetsByRule": `{"Targets":[]}`})
@@ -124,7 +123,7 @@ func TestASettingThatCouldNotBeReadStopsThePut(t *testing.T) {
 	}
 }
 
-// The state has calls of its own, which touch nothing else.
+// The state has its own calls, which touch nothing else.
 func TestTheStateIsChangedAlone(t *testing.T) {
 	for why, c := range map[string]struct {
 		state value.Value
@@ -286,7 +285,7 @@ func TestFailedEntriesAreAFailure(t *testing.T) {
 	})
 }
 
-// A role that EventBridge cannot assume yet, and a bus that is not there, are about something else than the rule.
+// A role that cannot be assumed yet and a missing bus are dependency errors.
 func TestWhatARuleDependsOnMayNotBeReady(t *testing.T) {
 	s := start(t)
 	for why, c := range map[string]struct {
@@ -315,7 +314,7 @@ func TestWhatARuleDependsOnMayNotBeReady(t *testing.T) {
 	})
 }
 
-// A rule that another service manages says so among its marks, and refuses changes for good.
+// A rule that another service manages reads as foreign and refuses changes.
 func TestARuleThatAnotherServiceManagesIsForeign(t *testing.T) {
 	s := start(t)
 	s.put(t, map[string]any{"Name": "tick", "ScheduleExpression": everyDay, "ManagedBy": "states.amazonaws.com"})
@@ -332,7 +331,7 @@ func TestARuleThatAnotherServiceManagesIsForeign(t *testing.T) {
 	}
 }
 
-// S26: ours come off first; what others add after the look makes the delete refused, by name.
+// S26: our targets are removed first. One that a stranger adds later blocks the delete and is named.
 func TestStrangersTargetsKeepARuleFromBeingDeleted(t *testing.T) {
 	s := start(t)
 	params := value.Map{"Name": value.Of("tick"), "ScheduleExpression": value.Of(everyDay)}
@@ -358,7 +357,7 @@ func TestStrangersTargetsKeepARuleFromBeingDeleted(t *testing.T) {
 	}
 }
 
-// S20: a rule has no identity. Adopted, and so without our nonce, it is ours by what was recorded.
+// S20: an adopted rule has neither identity nor nonce, so its record identifies it.
 func TestAnAdoptedRuleIsDeletedOnlyAsItWasRecorded(t *testing.T) {
 	asIs := value.Map{"EventPattern": value.Of(`{"source": ["ledger"]}`), "Description": value.Of("closes"), "Tags": value.ListOf(tag("team", "ledger"))}
 	for why, c := range map[string]struct {
@@ -433,7 +432,7 @@ func TestTheBusIsSpelledInOneWay(t *testing.T) {
 	})
 }
 
-// A lookup by tags goes over the rules of every bus, and a failure on one of them is none found.
+// A search by tags covers every bus, and fails if any list does.
 func TestALookupGoesOverEveryBus(t *testing.T) {
 	s := start(t)
 	nonce := []any{map[string]any{"Key": resource.TagNonce, "Value": "n7"}}
@@ -490,7 +489,7 @@ func silent(t *testing.T, full map[string]string) resource.Provider {
 	return events.Providers(providertest.OpenAt(t, srv.URL))[0]
 }
 
-// S2: success that says nothing is no evidence, neither of absence nor of a create.
+// S2: an empty success proves neither absence nor a create.
 func TestAnAnswerThatHoldsNothingProvesNothing(t *testing.T) {
 	const bare = `{"Name":"tick","Arn":"arn:aws:events:eu-west-1:111122223333:rule/tick"}`
 	t.Run("a read without a rule is invalid", func(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 // RuleType is the CloudFormation name of the type.
 const RuleType = "AWS::Events::Rule"
 
-// Bounds of the service.
+// Service limits.
 const (
 	ruleNameMax    = 64
 	targetsPerRule = 5   // the quota; AWS raises it on request
@@ -47,7 +47,6 @@ func ruleSchema() *resource.Schema {
 	}
 }
 
-// check holds what the schema cannot say of single params.
 func check(m value.Map) []resource.Problem {
 	scheduled, bus := !wire.Empty(m["ScheduleExpression"]), wire.Name(m["EventBusName"])
 	switch {

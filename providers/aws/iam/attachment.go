@@ -35,7 +35,7 @@ func attachmentSchema() *resource.Schema {
 	}
 }
 
-// attachment is only a role and a policy: nothing of it can change, and it has neither tags nor identity.
+// attachment is immutable, and has neither tags nor identity.
 func attachment(c *api.Client) native.Type {
 	read := listAttached
 	read.Members = func(m value.Map) value.Map { return m.Without("PolicyArn") }

@@ -14,10 +14,10 @@ import (
 	"reclaim/providers/providertest"
 )
 
-// policies are AWS's own, which both backends have: as many attachments can be made on one role.
+// policies are AWS's own, which both backends have: as many attachments can be created on one role.
 var policies = []string{"ReadOnlyAccess", "SecurityAudit", "PowerUserAccess"}
 
-// attachmentCase attaches each policy to each of many roles, which are made first.
+// attachmentCase attaches each policy to each of many roles, which are created first.
 func attachmentCase(t *testing.T, b *providertest.Backend) providertest.Case {
 	roles := iam.Providers(b.Session)[0]
 	made := map[string]bool{}
@@ -184,7 +184,7 @@ func TestAnAttachmentIsReadByItsExactARNOverAllPages(t *testing.T) {
 	}
 }
 
-// S2: the role's absence is the attachment's.
+// S2: without the role, the attachment is absent.
 func TestAnAttachmentOnARoleThatIsNotThereIsNotThere(t *testing.T) {
 	s := startPair(t)
 	k := on("gone", "ReadOnlyAccess")
@@ -202,7 +202,7 @@ func TestAnAttachmentOnARoleThatIsNotThereIsNotThere(t *testing.T) {
 	}
 }
 
-// S20: an attachment has no identity, so what was recorded is all there is to tell it by.
+// S20: an attachment has no identity, so its record identifies it.
 func TestAnAttachmentIsDetachedOnlyAsItWasRecorded(t *testing.T) {
 	for why, recorded := range map[string]value.Map{
 		"nothing is recorded": nil,

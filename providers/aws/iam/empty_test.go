@@ -14,7 +14,7 @@ import (
 
 func silent(t *testing.T, full map[string]string) resource.Provider { return answered(t, full)[0] }
 
-// answered are the providers of a service that answers 200 to everything, with results that hold nothing but what is in full.
+// answered returns providers for a service that responds only with the results in full.
 func answered(t *testing.T, full map[string]string) []resource.Provider {
 	t.Helper()
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -27,7 +27,7 @@ func answered(t *testing.T, full map[string]string) []resource.Provider {
 
 const bare = `<Role><RoleName>app</RoleName><RoleId>AROA1</RoleId><Arn>arn:aws:iam::111122223333:role/app</Arn><Path>/</Path></Role>`
 
-// S2: success that says nothing is no evidence, neither of absence nor of a create.
+// S2: an empty success proves neither absence nor a create.
 func TestAnAnswerThatHoldsNothingProvesNothing(t *testing.T) {
 	t.Run("a read without a role is invalid", func(t *testing.T) {
 		if _, err := silent(t, nil).Read(t.Context(), keyOf("app")); !resource.Is(err, resource.ReadInvalid) {

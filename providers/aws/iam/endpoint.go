@@ -4,8 +4,7 @@ import (
 	"strings"
 )
 
-// partitions name IAM's one endpoint each in their own way. The SDK knows them too, but linking its client costs every run a megabyte of
-// memory; a test keeps the two equal.
+// partitions lists IAM's global endpoints. Linking the SDK's client for them would cost every run a megabyte. A test compares the two.
 var partitions = []struct{ prefix, signing, plain, fips, dualStack, both string }{
 	{"cn-", "cn-north-1", "iam.cn-north-1.amazonaws.com.cn", "iam-fips.amazonaws.com.cn", "iam.global.api.amazonwebservices.com.cn", "iam-fips.api.amazonwebservices.com.cn"},
 	{"us-gov-", "us-gov-west-1", "iam.us-gov.amazonaws.com", "iam.us-gov.amazonaws.com", "iam.us-gov.api.aws", "iam.us-gov.api.aws"},

@@ -1,6 +1,6 @@
 // Package iam provides AWS::IAM::Role, AWS::IAM::Policy, AWS::IAM::RolePolicy and Reclaim::IAM::RolePolicyAttachment.
 //
-// Its one rule: a role is shared. Policies and tags that nobody recorded as ours are reported and never removed.
+// Roles are shared. Policies and tags that are not recorded as ours are reported and never removed (S26).
 package iam
 
 import (

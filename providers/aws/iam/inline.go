@@ -17,14 +17,14 @@ const (
 )
 
 func rolePolicySchema() *resource.Schema {
-	return inlineSchema(RolePolicyType, "One inline policy of one role, which may be outside this stack. "+apart,
+	return inlineSchema(RolePolicyType, "One inline policy of one role, which may be outside this stack. "+inlineNote,
 		entityName("RoleName", "Name of the role.", roleNameMax).Key().Required())
 }
 
-// apart is how these types live with AWS::IAM::Role.
-const apart = "It leaves the role's own Policies alone. A name that both use is refused."
+// inlineNote explains how these types relate to AWS::IAM::Role.
+const inlineNote = "It leaves the role's own Policies alone. A name that both use is refused."
 
-// inlineSchema is what both types have in common: all but how they name the role.
+// inlineSchema serves both types, which differ only in how they name the role.
 func inlineSchema(typ, doc string, role prop.Prop) *resource.Schema {
 	params := prop.All(
 		role,

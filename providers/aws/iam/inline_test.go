@@ -16,7 +16,7 @@ import (
 	"reclaim/providers/providertest"
 )
 
-// inlineCase puts many policies on one role, which is made first. Both types do the same, and name the role in their own way.
+// inlineCase puts many policies on one role, which is created first. Both types do the same, and name the role in their own way.
 func inlineCase(t *testing.T, b *providertest.Backend, typ string) providertest.Case {
 	all := iam.Providers(b.Session)
 	p := all[slices.IndexFunc(all, func(p resource.Provider) bool { return p.Schema().Type == typ })]
@@ -78,7 +78,7 @@ func TestInlinePolicies(t *testing.T) {
 	}
 }
 
-// S2: the role's absence is the policy's.
+// S2: without the role, the policy is absent.
 func TestAPolicyOfARoleThatIsNotThereIsNotThere(t *testing.T) {
 	p := iam.Providers(providertest.Sim(t).Session)[2]
 	key, params := resource.Key{"RoleName": "gone", "PolicyName": "write"}, value.Map{"PolicyDocument": allow(t, "s3:PutObject", "*")}

@@ -12,12 +12,12 @@ import (
 	"reclaim/providers/aws/session"
 )
 
-// policySchema: the key names all who have the policy.
+// policySchema puts every role, user and group into the key (S43).
 func policySchema() *resource.Schema {
 	names := func(name, doc string) prop.Prop {
 		return entityName(name, doc, roleNameMax).Set().Equal(resource.FoldCase)
 	}
-	s := inlineSchema(PolicyType, "One inline policy, shared by several roles, users and groups. "+apart, names("Roles", "Names of roles."))
+	s := inlineSchema(PolicyType, "One inline policy, shared by several roles, users and groups. "+inlineNote, names("Roles", "Names of roles."))
 	s.Params = append(s.Params, prop.All(names("Users", "Names of users."), names("Groups", "Names of groups."))...)
 	s.Key = append(s.Key, "Users", "Groups")
 	s.AnyOf = []string{"Roles", "Users", "Groups"}

@@ -14,9 +14,8 @@ import (
 // uniqueID is how a trust policy shows a role that was deleted, or, for a moment, one that was just made.
 var uniqueID = regexp.MustCompile(`\bAROA[A-Z0-9]{12,}\b`)
 
-// readPrincipals looks up whose the unique IDs in the trust policy are. The role that an ARN names may have been made
-// again since, with another ID, so only what lives now can tell. A list that is denied leaves them unknown. Users' IDs
-// (AIDA…) are not looked up.
+// readPrincipals resolves the role IDs in a trust policy, because a recreated role has the same ARN and a new ID.
+// They stay unknown if the list is denied. User IDs (AIDA…) are not resolved.
 func readPrincipals(ctx context.Context, t *native.Type, o *resource.Observation) error {
 	ids := uniqueID.FindAllString(principalsIn(o.Params["AssumeRolePolicyDocument"]), -1)
 	if len(ids) == 0 {

@@ -10,8 +10,7 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// A trust policy shows a role that was deleted by its unique ID, also when another has its name since. The read looks up
-// who lives under that ID, so that the one is not taken for the other.
+// A trust policy shows a deleted role by its unique ID. The read resolves it, so a new role of that name is not mistaken for it.
 func TestUniqueIDsInATrustPolicyAreLookedUp(t *testing.T) {
 	s := start(t)
 	friend := s.role(t, "friend", nil)

@@ -28,7 +28,7 @@ func start(t *testing.T) sim {
 
 func keyOf(name string) resource.Key { return resource.Key{"RoleName": name} }
 
-// role makes a role with nothing but what it needs, and params.
+// role creates a role with nothing but what it needs, and params.
 func (s sim) role(t *testing.T, name string, params value.Map) *resource.Observation {
 	t.Helper()
 	all := value.Map{"RoleName": value.Of(name), "AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com")}
@@ -112,7 +112,7 @@ func TestARoleUnderAnotherSpellingIsFoundByName(t *testing.T) {
 	}
 }
 
-// S20, S26: what keeps a role is named; only what was recorded as ours is taken off.
+// S20, S26: blockers are named, and only our recorded policies are removed.
 func TestADeleteThatIsBlockedNamesWhatIsInTheWay(t *testing.T) {
 	s := start(t)
 	ours := value.Map{"ManagedPolicyArns": value.Of([]string{managed + "ReadOnlyAccess"}), "Policies": value.ListOf(inline(t, "ours", "s3:GetObject"))}
@@ -150,7 +150,7 @@ func TestADeleteThatIsBlockedNamesWhatIsInTheWay(t *testing.T) {
 	}
 }
 
-// Absence counts only when the role itself is not there: its parts may lag behind, or change while they are read.
+// Absence counts only when the role itself is missing: its parts may lag behind, or change while they are read.
 func TestAPartThatIsMissingIsNoMissingRole(t *testing.T) {
 	s := start(t)
 	s.role(t, "app", nil)
@@ -170,7 +170,7 @@ func TestAPartThatIsMissingIsNoMissingRole(t *testing.T) {
 	})
 }
 
-// UpdateRole resets what it is not given, so the setting that is not written travels along as it is.
+// UpdateRole resets omitted settings, so the unchanged one is sent too.
 func TestASettingThatIsNotWrittenStaysAsItIs(t *testing.T) {
 	s := start(t)
 	s.role(t, "app", value.Map{"MaxSessionDuration": value.Of(7200), "Description": value.Of("old")})
@@ -181,7 +181,7 @@ func TestASettingThatIsNotWrittenStaysAsItIs(t *testing.T) {
 	}
 }
 
-// S4, S26: system and ownership tags are neither written nor removed as the config's own.
+// S4, S26: system and ownership tags are neither written nor removed as the template's own.
 func TestMarksAreNeverWrittenAsTags(t *testing.T) {
 	s := start(t)
 	if _, err := s.p.Create(t.Context(), resource.Create{Key: keyOf("app"), Tags: resource.Tags{resource.TagNonce: "n1"},
@@ -213,8 +213,7 @@ func TestATagInAnotherSpellingStays(t *testing.T) {
 	}
 }
 
-// A create that waits for what it names made nothing, and is no conflict of the role; one that is simply wrong is
-// rejected.
+// A create with a missing dependency is "not ready". An invalid one is rejected.
 func TestWhatIsNotThereYetIsADependency(t *testing.T) {
 	trust := func(principal string) value.Value {
 		return doc(t, `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":`+principal+`,"Action":"sts:AssumeRole"}]}`)
@@ -266,7 +265,7 @@ func TestAHashIsNeverSent(t *testing.T) {
 	}
 }
 
-// S26: what could not be read is written anew and removed by what was recorded, and nothing else is touched.
+// S26: an unreadable list is written in full, and only recorded members are removed.
 func TestCollectionsThatCannotBeReadAreWrittenFromTheRecord(t *testing.T) {
 	s := start(t)
 	blind := &resource.Observation{Params: value.Map{}}

@@ -10,7 +10,7 @@ import (
 // RoleType is the CloudFormation name of the type.
 const RoleType = "AWS::IAM::Role"
 
-// Bounds of the service.
+// Service limits.
 const (
 	roleNameMax   = 64
 	policyNameMax = 128

@@ -1,6 +1,6 @@
-// Package inventory lists a stack's objects without records.
+// Package inventory finds a stack's resources in AWS without using records.
 //
-// Its one rule: a deploy can do without it, so no call is retried or waited for long.
+// A deploy can go on without it, so its calls have short timeouts and no retries.
 package inventory
 
 import (

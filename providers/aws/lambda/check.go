@@ -12,7 +12,6 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// checkFunction holds what the schema cannot say of single params.
 func checkFunction(m value.Map) []resource.Problem {
 	return slices.Concat(checkCode(m), checkHandler(m), checkVariables(m["Environment"].Get("Variables")))
 }
@@ -74,7 +73,7 @@ func checkCode(m value.Map) []resource.Problem {
 	return out
 }
 
-// isPath reports whether a source is what Ref gives of a Std::FS::Zip.
+// isPath reports whether source looks like the Ref of a Std::FS::Zip.
 func isPath(source string) bool { return strings.HasPrefix(source, "/") && path.Ext(source) == ".zip" }
 
 // sourceProblem says what is wrong with the sources of code; "" for nothing.

@@ -17,17 +17,16 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// Bounds of code that is sent along: the service takes 50 MB, and CloudFormation 4 MiB of inline source.
+// Lambda accepts uploads of 50 MB, and CloudFormation 4 MiB of inline source.
 const (
 	maxArchive = 50 << 20 // bytes
 	maxInline  = 4 << 20  // characters
 )
 
-// zipDate is the one date in an archive of inline source: 1980-01-01, the first day that MS-DOS can say.
+// zipDate is 1980-01-01, the earliest date in a zip file.
 const zipDate = 0x0021
 
-// Expand implements resource.Expander: it adds the hash of the archive that Code gives. Code in S3 and images have none
-// that could be told without them.
+// Expand implements resource.Expander. It adds the archive's hash. Code in S3 and images get none, since that would take a download.
 func (p *function) Expand(_ context.Context, params value.Map) (value.Map, error) {
 	params = params.Without("CodeSha256")
 	code := params["Code"]
@@ -38,7 +37,7 @@ func (p *function) Expand(_ context.Context, params value.Map) (value.Map, error
 		return nil, native.Rejected("read code", why)
 	}
 	bytes, err := archive("read code", params)
-	if err != nil { // perhaps a dependency has still to build it: what cannot be read has a hash that is not known
+	if err != nil { // a dependency may still have to build it
 		return params.With("CodeSha256", value.Wait("Code")), err
 	}
 	if bytes == nil {
@@ -51,7 +50,7 @@ func (p *function) Expand(_ context.Context, params value.Map) (value.Map, error
 	return params.With("CodeSha256", sum), nil
 }
 
-// archive returns the bytes that Code sends along; nil when it names what is elsewhere.
+// archive returns the bytes to upload, or nil for code in S3 and images.
 func archive(op string, params value.Map) ([]byte, error) {
 	code := params["Code"]
 	switch {
@@ -63,7 +62,7 @@ func archive(op string, params value.Map) ([]byte, error) {
 	return nil, nil
 }
 
-// local reads an archive from this machine, and refuses one that is not the one that config means.
+// local reads a local archive and checks it against Code.Sha256.
 func local(op string, code value.Value) ([]byte, error) {
 	path, shown := wire.Name(code.Get("LocalPath")), wire.Shown(code.Get("LocalPath"))
 	f, err := os.Open(path)
@@ -92,7 +91,7 @@ func isHash(text string) bool {
 	return err == nil && len(sum) == sha256.Size && base64.StdEncoding.EncodeToString(sum) == text
 }
 
-// cause is what went wrong, without the path, which may not be ours to show.
+// cause strips the path, which may be a secret.
 func cause(err error) error {
 	if e, ok := errors.AsType[*os.PathError](err); ok {
 		return e.Err
@@ -100,8 +99,7 @@ func cause(err error) error {
 	return err
 }
 
-// inline packs source text as CloudFormation does, into index.js or index.py: stored, with a fixed date, so that the
-// bytes never depend on when or with what they were packed.
+// inline packs source as CloudFormation does. It uses no compression and a fixed date, so the bytes are always the same.
 func inline(op, source, runtime string) ([]byte, error) {
 	var name string
 	switch {

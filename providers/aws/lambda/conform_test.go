@@ -29,7 +29,7 @@ func tag(name, text string) value.Value {
 	return value.Of(map[string]string{"Key": name, "Value": text})
 }
 
-// role makes a role that Lambda can assume, and returns its ARN.
+// role creates a role that Lambda can assume, and returns its ARN.
 func role(t *testing.T, b *providertest.Backend, name string) value.Value {
 	t.Helper()
 	p := iam.Providers(b.Session)[0]
@@ -158,7 +158,7 @@ func localCase(t *testing.T, b *providertest.Backend, runs value.Value) provider
 	c.Changed = value.Map{"Code": second, "Architectures": c.Changed["Architectures"], "VpcConfig": c.Changed["VpcConfig"]}
 	c.Needs = map[string]string{"Runtime": "an archive has a runtime", "Handler": "an archive has a handler", "Code.LocalPath": "that is the code",
 		"VpcConfig.SubnetIds": together, "VpcConfig.SecurityGroupIds": together}
-	c.ListOp = "" // held by the other case
+	c.ListOp = "" // the other case covers it
 	return c
 }
 

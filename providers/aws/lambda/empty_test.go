@@ -40,7 +40,7 @@ func of(more string) map[string]string {
 	return map[string]string{"orders": `{"Configuration":{` + arn + more + `},"Tags":{"a":"1"}}`}
 }
 
-// S2: success that says nothing is no evidence, neither of absence nor of a create.
+// S2: an empty success proves neither absence nor a create.
 func TestAnAnswerThatHoldsNothingProvesNothing(t *testing.T) {
 	for why, full := range map[string]map[string]string{
 		"no fields": nil, "another function": {"orders": `{"Configuration":{"FunctionName":"carts","FunctionArn":"a"}}`}, "no ARN": {"orders": `{"Configuration":{"FunctionName":"orders"}}`},
@@ -129,7 +129,7 @@ func TestWhatCannotBeReadIsAGap(t *testing.T) {
 	}
 }
 
-// Only a function that is there to be used and changed is ready, and one that failed says of what.
+// A function is ready once it takes changes. A failed one gives the reason.
 func TestAFunctionIsReadyWhenItIsSettled(t *testing.T) {
 	for state, want := range map[string]string{
 		`"State":"Active"`: "",
@@ -151,7 +151,7 @@ func TestAFunctionIsReadyWhenItIsSettled(t *testing.T) {
 	}
 }
 
-// What stands for nothing is nothing: an environment without variables, a VPC without subnets, no layers.
+// Empty variables, VPC lists and layers read as absent.
 func TestWhatIsEmptyIsAbsent(t *testing.T) {
 	plain := func(more string) any {
 		o, err := saying(t, of(more))[0].Read(t.Context(), orders)

@@ -112,7 +112,7 @@ func settle(t *testing.T, p resource.Provider, key resource.Key) *resource.Obser
 	}
 }
 
-// One code for two things: a look tells them apart.
+// One code for two things: a read tells them apart.
 func TestAConflictIsExistsOnlyWhereTheLookFindsIt(t *testing.T) {
 	for why, c := range map[string]struct {
 		there bool
@@ -142,11 +142,11 @@ func TestAConflictIsExistsOnlyWhereTheLookFindsIt(t *testing.T) {
 	}
 }
 
-// A role is known to Lambda some seconds after its create. Until then nothing is made, and to come again is right.
+// Lambda sees a new role after some seconds. Until then the create does nothing and can be retried.
 func TestARoleThatCannotBeAssumedYetIsADependencyThatIsNotReady(t *testing.T) {
 	b := providertest.Sim(t)
 	s := sim{b.Sim, b, lambda.Providers(b.Session)[0], value.Of("arn:aws:iam::111122223333:role/fresh")}
-	s.AddFault(awssim.Fault{Operation: "CreateFunction", Then: []awssim.Action{ // the role is made in the very moment of the request
+	s.AddFault(awssim.Fault{Operation: "CreateFunction", Then: []awssim.Action{ // the role is created in the very moment of the request
 		{Op: "CreateRole", Params: map[string]any{"RoleName": "fresh", "AssumeRolePolicyDocument": trust}}}})
 	if err := s.create(t, nil, nil); !resource.Is(err, resource.NotReady) || !resource.DefinitelyNotExecuted(err) {
 		t.Errorf("create with a new role: %v, want not ready, and surely not executed", err)
@@ -193,8 +193,7 @@ func TestAFunctionThatIsWorkedOnIsBusy(t *testing.T) {
 	}
 }
 
-// A plan may be made before what the code hangs on is settled: it names the call, also where the archive is not built
-// yet, and that call sends nothing.
+// A plan can name the code update before the archive exists. That call sends nothing.
 func TestCodeIsPlannedBeforeItCanBeRead(t *testing.T) {
 	s := start(t)
 	o := s.made(t, nil, nil)
@@ -209,7 +208,7 @@ func TestCodeIsPlannedBeforeItCanBeRead(t *testing.T) {
 	}
 }
 
-// Code is what its bytes are, whichever way config names them.
+// Code is compared by its bytes, however the template names it.
 func TestCodeIsToldByItsBytes(t *testing.T) {
 	s := start(t)
 	first := bundle(t, "one")
@@ -342,7 +341,7 @@ func TestExpandComputesTheHashOfCode(t *testing.T) {
 	}
 }
 
-// An update mentions what is written and nothing else; what config no longer says goes back to the service's own.
+// An update sends only changed params, and resets removed ones to their defaults.
 func TestAnUpdateMentionsOnlyWhatIsWritten(t *testing.T) {
 	s := start(t)
 	s.made(t, value.Map{"Timeout": value.Of(9), "MemorySize": value.Of(256), "Environment": object(map[string]any{"Variables": map[string]any{"STAGE": "test"}})}, nil)
@@ -383,7 +382,7 @@ func TestAnErrorHoldsNoSecret(t *testing.T) {
 	}
 }
 
-// The group that Lambda makes is nobody's of ours, and a delete of the function leaves it.
+// The log group that Lambda creates is not ours, so a delete leaves it.
 func TestADeleteLeavesTheLogs(t *testing.T) {
 	s := start(t)
 	o := s.made(t, nil, resource.Tags{resource.TagNonce: "n1"})
@@ -404,7 +403,7 @@ func TestADeleteLeavesTheLogs(t *testing.T) {
 	}
 }
 
-// What was adopted carries no nonce of ours: it is told by its recorded params.
+// An adopted function has no nonce, so its recorded params identify it.
 func TestAnAdoptedFunctionIsToldByItsParams(t *testing.T) {
 	s := start(t)
 	s.made(t, value.Map{"Timeout": value.Of(9)}, nil)
@@ -420,7 +419,7 @@ func TestAnAdoptedFunctionIsToldByItsParams(t *testing.T) {
 	}
 }
 
-// The existence of a function is never told from the first page of a list.
+// A search must not stop at the first page.
 func TestAFunctionBehindManyIsFoundByItsName(t *testing.T) {
 	s := start(t)
 	for n := range 55 {

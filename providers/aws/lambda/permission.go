@@ -18,7 +18,7 @@ import (
 // PermissionType is the CloudFormation name of the type.
 const PermissionType = "AWS::Lambda::Permission"
 
-// sidPrefix begins the statement IDs that we make; our nonce follows.
+// sidPrefix and the nonce make up our statement IDs.
 const sidPrefix = "reclaim-"
 
 // permission implements resource.Provider, resource.Finder and resource.Expander.
@@ -27,7 +27,7 @@ type permission struct {
 	schema *resource.Schema
 }
 
-// permissionSchema describes one statement of a function's policy. Its statement ID holds the nonce, which is proof.
+// permissionSchema needs no tags, because the nonce in the statement ID proves ownership.
 func permissionSchema() *resource.Schema {
 	return &resource.Schema{
 		Type:     PermissionType,
@@ -68,9 +68,8 @@ var functionParts = regexp.MustCompile("^" + functionForm + "$")
 
 var accountRoot = regexp.MustCompile(`^arn:aws[a-zA-Z-]*:iam::(\d{12}):root$`)
 
-// Expand implements resource.Expander: it names the function by its name (with its version or alias), and an account by
-// its number, whichever way config does, so that params, key and read agree. A function of another region or account
-// is refused: its name alone would mean one of ours.
+// Expand implements resource.Expander. It reduces the function to its name and alias, and an account to its number, as reads do.
+// It refuses a function in another region or account, whose bare name would mean a local one.
 func (p *permission) Expand(_ context.Context, params value.Map) (value.Map, error) {
 	if v := params["FunctionName"]; v.Kind() == value.String {
 		m := functionParts.FindStringSubmatch(v.Reveal())
@@ -91,7 +90,7 @@ func (p *permission) Expand(_ context.Context, params value.Map) (value.Map, err
 	return params, nil
 }
 
-// bareAccount returns the number of an account that is named by its root's ARN; other principals as they are.
+// bareAccount reduces a root ARN to its account number.
 func bareAccount(principal string) string {
 	if m := accountRoot.FindStringSubmatch(principal); m != nil {
 		return m[1]
@@ -99,7 +98,7 @@ func bareAccount(principal string) string {
 	return principal
 }
 
-// Create implements resource.Provider: one AddPermission, under a statement ID that holds the nonce.
+// Create implements resource.Provider.
 func (p *permission) Create(ctx context.Context, c resource.Create) (resource.Created, error) {
 	if err := wire.Whole("AddPermission", c.Params); err != nil {
 		return resource.Created{}, err
@@ -128,10 +127,10 @@ func (p *permission) Create(ctx context.Context, c resource.Create) (resource.Cr
 	return resource.Created{Key: key, Identity: identity, Output: value.Map{"Id": sid}, ServedAt: reply.ServedAt}, nil
 }
 
-// Sync implements resource.Provider: nothing of a permission can be changed, and an adopted one can carry no mark.
+// Sync implements resource.Provider. A permission is immutable and cannot be tagged.
 func (p *permission) Sync(resource.Change) ([]resource.Call, error) { return nil, nil }
 
-// Unmake implements resource.Provider: nothing has to go first.
+// Unmake implements resource.Provider.
 func (p *permission) Unmake(resource.Delete, *resource.Observation) ([]resource.Call, error) {
 	return nil, nil
 }

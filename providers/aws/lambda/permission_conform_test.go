@@ -10,7 +10,7 @@ import (
 	"reclaim/providers/providertest"
 )
 
-// plainFunction makes a function with little more than its name, and waits until it takes changes.
+// plainFunction creates a function with little more than its name, and waits until it takes changes.
 func plainFunction(t *testing.T, b *providertest.Backend, runs value.Value, name string) resource.Key {
 	t.Helper()
 	p := lambda.Providers(b.Session)[0]

@@ -50,7 +50,7 @@ func (s sim) stranger(t *testing.T, params map[string]any) {
 	}
 }
 
-// One function, named in every way that CloudFormation allows; and those that are not ours to name.
+// Every form that CloudFormation allows is accepted, except other accounts and regions.
 func TestAFunctionIsNamedByItsName(t *testing.T) {
 	s := start(t)
 	if _, err := s.b.Session.Verify(t.Context()); err != nil {
@@ -86,7 +86,7 @@ func TestAFunctionIsNamedByItsName(t *testing.T) {
 	}
 }
 
-// The nonce in the statement ID is the proof of a create whose answer was lost.
+// The nonce in the statement ID is the proof of a create whose response was lost.
 func TestALostPermissionIsFoundByItsStatementID(t *testing.T) {
 	s := permitted(t)
 	s.stranger(t, map[string]any{"Principal": "events.amazonaws.com", "SourceArn": "arn:aws:events:eu-west-1:111122223333:rule/tick"}) // equal, and not ours
@@ -130,7 +130,7 @@ func TestAConflictOfPermissionsIsLookedInto(t *testing.T) {
 	}
 }
 
-// A stranger's statement can be read and adopted, and is told by what it says.
+// A stranger's statement can be adopted, and its contents identify it.
 func TestAStrangersStatementIsReadAsItIs(t *testing.T) {
 	s := permitted(t)
 	s.stranger(t, map[string]any{"SourceArn": "arn:aws:s3:::shop", "SourceAccount": "111122223333"})

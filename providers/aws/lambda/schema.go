@@ -15,7 +15,6 @@ const FunctionType = "AWS::Lambda::Function"
 
 const noManagedInstances = "a capacity provider needs published versions, which this type does not create; use an on-demand function"
 
-// functionSchema describes a function. It has no unique ID and no creation time: it is told by the nonce among its tags.
 func functionSchema() *resource.Schema {
 	return &resource.Schema{
 		Type:     FunctionType,

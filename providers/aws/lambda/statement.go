@@ -68,7 +68,7 @@ func (p *permission) Read(ctx context.Context, key resource.Key) (*resource.Obse
 	return observeStatement(key["FunctionName"], s.Fields(), reply.ServedAt)
 }
 
-// Find implements resource.Finder: the statement whose ID holds the nonce, in the policy of the function.
+// Find implements resource.Finder. It looks for the nonce in the statement IDs.
 func (p *permission) Find(ctx context.Context, q resource.Query) ([]resource.Candidate, error) {
 	if q.Key["FunctionName"] != "" && q.Marked {
 		return p.marked(ctx, q.Key["FunctionName"])

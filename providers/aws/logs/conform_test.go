@@ -63,7 +63,7 @@ func rareCase(b *providertest.Backend) providertest.Case {
 	}
 	c.Changed = c.Changed.Without("DataProtectionPolicy")
 	c.Parts = map[string]string{"ListTagsForResource": "Tags"}
-	c.ListOp = "" // held by the other case
+	c.ListOp = "" // the other case covers it
 	return c
 }
 

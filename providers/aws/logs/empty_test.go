@@ -27,7 +27,7 @@ func silent(t *testing.T, full map[string]string) resource.Provider {
 	return logs.Providers(providertest.OpenAt(t, srv.URL))[0]
 }
 
-// S2: success that says nothing is no evidence of absence.
+// S2: an empty success does not prove absence.
 func TestAnAnswerThatHoldsNothingProvesNothing(t *testing.T) {
 	for why, c := range map[string]struct {
 		full map[string]string
@@ -55,7 +55,7 @@ func TestAnAnswerThatHoldsNothingProvesNothing(t *testing.T) {
 	})
 }
 
-// Whoever consents to the loss of a group's events is told how much they are, where the service has counted.
+// The data loss warning needs the group's size, if it is known.
 func TestHowMuchAGroupHoldsIsSaidWhereItWasCounted(t *testing.T) {
 	for bytes, want := range map[string]string{"0": "", "1500": "1.5 kB", "3200000000": "3.2 GB", "9000000000000000": "9000.0 TB"} {
 		o, err := silent(t, map[string]string{"DescribeLogGroups": `{"logGroups":[{"logGroupName":"g","creationTime":1900000000000,"storedBytes":` + bytes + `}]}`}).Read(t.Context(), keyOf("g"))

@@ -83,7 +83,7 @@ func TestAGroupIsReadByItsExactNameOverAllPages(t *testing.T) {
 	}
 }
 
-// A group that something else made, Lambda for a function say, carries no mark: it is unproven, and changed in place.
+// A group that another service created has no ownership tags. It is unproven, and can be changed in place.
 func TestAGroupMadeBySomethingElseIsReadWithoutMarks(t *testing.T) {
 	s := start(t)
 	s.do(t, "CreateLogGroup", map[string]any{"logGroupName": "/aws/lambda/orders"})
@@ -136,7 +136,7 @@ func TestARetentionOfZeroRemovesIt(t *testing.T) {
 	})
 }
 
-// The delivery class keeps its retention to itself: it is no drift, and never written.
+// The delivery class has a fixed retention, which is neither drift nor written.
 func TestTheRetentionOfADeliveryGroupIsLeftAlone(t *testing.T) {
 	s := start(t)
 	made, err := s.p.Create(t.Context(), resource.Create{Key: keyOf("d"), Params: value.Map{"LogGroupClass": value.Of("DELIVERY"), "RetentionInDays": value.Of(30)}})
@@ -174,7 +174,7 @@ func TestAGroupMadeAgainIsNotDeleted(t *testing.T) {
 	s.read(t, "g")
 }
 
-// S2: a group of another region is not there, and the scope says why.
+// S2: a group of another region is missing, and the scope says why.
 func TestAnotherRegionHoldsOtherGroups(t *testing.T) {
 	b := providertest.Sim(t)
 	s := sim{b.Sim, logs.Providers(b.Session)[0]}

@@ -1,7 +1,6 @@
 // Package logs provides AWS::Logs::LogGroup.
 //
-// Its one rule: a log group holds what cannot be made again. It is deleted only with consent, and a retention that is
-// not there is never written as a number.
+// Log events cannot be recreated, so a delete needs approval (S25). "Never expire" is the absence of a retention, not a number.
 package logs
 
 import (
@@ -18,7 +17,7 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// classDelivery is the class whose retention the service keeps to itself.
+// classDelivery is the class with a fixed retention.
 const classDelivery = "DELIVERY"
 
 // codes are the service's own error codes.

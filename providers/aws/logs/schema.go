@@ -11,7 +11,7 @@ import (
 // LogGroupType is the CloudFormation name of the type.
 const LogGroupType = "AWS::Logs::LogGroup"
 
-// retentions are the days that the service takes; 0 means never, which the service writes as no retention at all.
+// retentions are the allowed days. 0 means never, which the service stores as no retention.
 var retentions = []int64{0, 1, 3, 5, 7, 14, 30, 60, 90, 120, 150, 180, 365, 400, 545, 731, 1096, 1827, 2192, 2557, 2922, 3288, 3653}
 
 // Schemas returns the types of this package.

@@ -1,6 +1,6 @@
-// Package lookup answers what templates ask of an account: parameters, zones, exports, outputs, files and secrets.
+// Package lookup reads what templates refer to in an account: parameters, zones, exports, outputs, files and secrets.
 //
-// Its one rule: it reads, and says of what is not there that it is not there. Anything else that goes wrong is an error.
+// It never writes. It reports a value as missing only if the service says so; any other failure is an error.
 package lookup
 
 import (
@@ -139,7 +139,7 @@ func (r *Reader) parameters(ctx context.Context, asked []resource.Lookup, out ma
 	return nil
 }
 
-// cutVersion parts "NAME:3" into its name and its version.
+// cutVersion splits "NAME:3" into name and version.
 func cutVersion(text string) (name, version string) {
 	at := strings.LastIndex(text, ":")
 	if at < 0 || strings.Trim(text[at+1:], "0123456789") != "" {

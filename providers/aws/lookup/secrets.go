@@ -12,7 +12,7 @@ import (
 
 var _ resource.Vault = (*Reader)(nil)
 
-// secret is one version of a secret, and the member of it that is meant; "" for all of it.
+// secret names one version of a secret and, optionally, one member of it.
 type secret struct{ id, stage, version, key string }
 
 // Secrets implements resource.Vault. Each version of a secret is read once.
@@ -46,7 +46,7 @@ func (r *Reader) Secrets(ctx context.Context, references []string) (map[string]s
 	return out, nil
 }
 
-// parse reads ID:SecretString:KEY:STAGE:VERSION, of which only the ID must be there. An ID may be an ARN, which has six colons.
+// parse reads ID:SecretString:KEY:STAGE:VERSION. Only the ID is required. It may be an ARN, which has six colons.
 func parse(text string) secret {
 	parts := strings.Split(text, ":")
 	n := 1

@@ -13,7 +13,7 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// Create implements resource.Provider: one call, with all that it can carry.
+// Create implements resource.Provider. It sends one call, and leaves what that cannot carry to Sync.
 func (p *Provider) Create(ctx context.Context, c resource.Create) (resource.Created, error) {
 	op, s := p.Type.Create, p.Type.Schema
 	if err := wire.Whole(op.Name, c.Params); err != nil {
@@ -22,8 +22,8 @@ func (p *Provider) Create(ctx context.Context, c resource.Create) (resource.Crea
 	if err := p.check(op.Name, c.Params, c.Params.Keys()); err != nil {
 		return resource.Created{}, err
 	}
-	in := p.carried(c.Params)
-	if len(c.Key) > 0 { // what the service assigns has no place yet
+	in := p.createParams(c.Params)
+	if len(c.Key) > 0 { // an assigned ID is not known yet
 		at, err := p.address(ctx, c.Key)
 		if err != nil {
 			return resource.Created{}, err
@@ -55,7 +55,7 @@ func (p *Provider) Create(ctx context.Context, c resource.Create) (resource.Crea
 		}
 	}
 	another := c.Key[p.id()] != "" && !p.sameID(made.Key, c.Key)
-	if made.Key[p.id()] == "" || !p.SilentCreate && !p.Keyless && (p.lacks(got) || another) {
+	if made.Key[p.id()] == "" || !p.SilentCreate && !p.Keyless && (p.lacksRequired(got) || another) {
 		return resource.Created{}, session.Unacknowledged(op.Name, reply, "it succeeded, but did not say what it created")
 	}
 	for _, o := range s.Outputs {
@@ -70,7 +70,7 @@ func (p *Provider) Create(ctx context.Context, c resource.Create) (resource.Crea
 	return made, nil
 }
 
-// identify reads the identity of what a create has just made. Without an answer, our nonce alone tells the object.
+// identify reads a new object's identity. If that fails, our nonce still identifies it.
 func (p *Provider) identify(ctx context.Context, key resource.Key) resource.Identity {
 	o, err := p.Read(ctx, key)
 	if err != nil || o.Owner[resource.TagNonce] != "" { // with a nonce it may be a stale read of an earlier object
@@ -79,8 +79,8 @@ func (p *Provider) identify(ctx context.Context, key resource.Key) resource.Iden
 	return o.Identity
 }
 
-// carried are the params that go with the create.
-func (t *Type) carried(params value.Map) value.Map {
+// createParams are the params that go with the create.
+func (t *Type) createParams(params value.Map) value.Map {
 	for _, w := range t.Writes {
 		if w.AfterCreate {
 			params = params.Without(w.Params...)
@@ -104,7 +104,7 @@ func (t *Type) blank(name string, v value.Value) bool {
 	return wire.Empty(v) || ok && text != "" && text == v.Reveal()
 }
 
-// unsent are the params of a create that have calls of their own.
+// unsent names the params that need their own calls after the create.
 func (t *Type) unsent(params value.Map) (names []string) {
 	for _, w := range t.Writes {
 		for _, name := range w.Params {
@@ -116,8 +116,8 @@ func (t *Type) unsent(params value.Map) (names []string) {
 	return names
 }
 
-// refused types the refusal of a create. What it is put in, or points at, is not there, or not everywhere yet: NotReady. One of the
-// codes in Taken may mean that what was to be made exists, which a look tells; when that fails the refusal stands as it is.
+// refused classifies a create's error. "Not found" is about a dependency, which may not be visible yet.
+// One of ExistsCodes means "exists" only if a search finds the object.
 func (p *Provider) refused(ctx context.Context, err error, reply session.Reply, c resource.Create) error {
 	if e, ok := asError(err); ok && e.Executed == resource.No {
 		typed := *e
@@ -134,7 +134,7 @@ func (p *Provider) refused(ctx context.Context, err error, reply session.Reply, 
 	return p.explain(ctx, err, reply, Join(KeyParams(c.Key), c.Params))
 }
 
-// check refuses params that exclude each other, before the service does in words of its own. It judges those that are to be written.
+// check applies Schema.Check to the params being written, for a clearer error than the service's.
 func (t *Type) check(operation string, params value.Map, write []string) error {
 	if t.Schema.Check == nil {
 		return nil

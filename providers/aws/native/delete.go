@@ -10,7 +10,7 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// Delete implements resource.Provider. Without consent to a loss of data nothing is even looked at (SAFETY S25).
+// Delete implements resource.Provider. It makes no call unless the data loss is approved (S25).
 func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
 	op, s := p.Type.Delete, p.Type.Schema
 	if s.Undeletable {
@@ -42,7 +42,7 @@ func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
 	return err
 }
 
-// confirm reads as much as it takes to tell that the object is the one to delete: its identity, our nonce, or its params (S20).
+// confirm checks that this is the object to delete: by identity, else by our nonce, else by its params (S20).
 func (p *Provider) confirm(ctx context.Context, d resource.Delete, o *resource.Observation, at, answer value.Map) error {
 	op := p.Type.Delete.Name
 	marked := d.Nonce != "" && p.Type.Schema.Taggable()

@@ -10,7 +10,7 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// Retype lets change see a copy of the error of a request that was refused with a code. Any other error stays as it is.
+// Retype returns an edited copy of err if the service refused the request with code. Other errors pass through.
 func Retype(err error, code string, change func(*resource.Error)) error {
 	e, ok := asError(err)
 	if !ok || e.Code != code || e.Executed != resource.No {

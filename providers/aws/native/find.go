@@ -34,10 +34,10 @@ func (p *Provider) Find(ctx context.Context, q resource.Query) ([]resource.Candi
 			if c != nil {
 				found = append(found, *c)
 			}
-			return session.SkipGone(err) // since it was listed
+			return session.SkipGone(err) // deleted since it was listed
 		})
 		if len(p.within()) > 0 {
-			err = session.SkipGone(err) // what is not there has no children
+			err = session.SkipGone(err) // a missing parent has no children
 		}
 		if err != nil {
 			return nil, err
@@ -46,7 +46,7 @@ func (p *Provider) Find(ctx context.Context, q resource.Query) ([]resource.Candi
 	return found, nil
 }
 
-// findByName reads one name. A service that ignores case in names may still read only the exact spelling, which its list tells.
+// findByName reads one name. A service that ignores case may still need the exact spelling, so that comes from its list.
 func (p *Provider) findByName(ctx context.Context, q resource.Query, key resource.Key) ([]resource.Candidate, error) {
 	if p.Type.Schema.FoldKey && p.List.Name != "" {
 		listed := false
@@ -69,12 +69,12 @@ func (p *Provider) findByName(ctx context.Context, q resource.Query, key resourc
 	return []resource.Candidate{c}, nil
 }
 
-// candidate is a listed object, read whole, if it answers the query. Unreadable tags are an error: the object may be ours.
+// candidate reads a listed object fully if it matches the query. Unreadable tags are an error, because the object may be ours.
 func (p *Provider) candidate(ctx context.Context, q resource.Query, o *resource.Observation) (*resource.Candidate, error) {
 	if err := p.fetchTags(ctx, o); err != nil {
 		return nil, err
 	}
-	c, ok := p.judge(q, o)
+	c, ok := p.match(q, o)
 	if !ok {
 		return nil, nil
 	}
@@ -88,7 +88,6 @@ func (p *Provider) candidate(ctx context.Context, q resource.Query, o *resource.
 	return &c, nil
 }
 
-// lookup reads what a query may mean.
 func (p *Provider) lookup(ctx context.Context, q resource.Query) ([]resource.Candidate, error) {
 	keys, err := p.Lookup(ctx, q)
 	if err != nil {
@@ -112,7 +111,7 @@ func (p *Provider) lookup(ctx context.Context, q resource.Query) ([]resource.Can
 
 func (t *Type) within() []string { return slices.Concat(t.Schema.Parent, t.Within) }
 
-// parents are where a query looks.
+// parents returns the parents to search.
 func (p *Provider) parents(ctx context.Context, key resource.Key) ([]resource.Key, error) {
 	for _, name := range slices.Concat(p.within(), p.Type.Schema.Natural) {
 		if key[name] != "" {
@@ -126,8 +125,8 @@ func (p *Provider) parents(ctx context.Context, key resource.Key) ([]resource.Ke
 	return []resource.Key{key}, nil
 }
 
-// judge says how an object that was listed answers a query, and whether it does.
-func (p *Provider) judge(q resource.Query, o *resource.Observation) (resource.Candidate, bool) {
+// match reports whether and how a listed object matches a query.
+func (p *Provider) match(q resource.Query, o *resource.Observation) (resource.Candidate, bool) {
 	c, s := resource.Candidate{Observation: *o}, p.Type.Schema
 	if len(s.Natural) > 0 {
 		c.ByKey = !slices.ContainsFunc(s.Natural, func(name string) bool { return o.Params.Text(name) != q.Key[name] })

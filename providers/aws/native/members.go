@@ -12,7 +12,7 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// Lower spells a member with a small first letter.
+// Lower spells a member with a lower-case first letter.
 func Lower(name string) string { return strings.ToLower(name[:1]) + name[1:] }
 
 func (t *Type) spell(name string) string {
@@ -45,7 +45,7 @@ func Put(m value.Map, path string, v value.Value) value.Map {
 	return m.With(name, v)
 }
 
-// members are params as the service takes them.
+// members converts params to request members.
 func (t *Type) members(params value.Map) value.Map {
 	typed := value.Map{}
 	for name, v := range params {
@@ -97,7 +97,7 @@ func (t *Type) encode(name string, f *resource.Field, v value.Value) value.Value
 	return v
 }
 
-// params are the params, outputs and keys in an answer. What it left out is absent.
+// params extracts params, outputs and keys from a response.
 func (t *Type) params(answer value.Map) value.Map {
 	named, names := Join(answer, nil), t.names()
 	for _, name := range names {
@@ -117,7 +117,7 @@ func (t *Type) params(answer value.Map) value.Map {
 	return out
 }
 
-// names are all that an answer may tell of an object.
+// names lists everything that is taken from a response.
 func (t *Type) names() []string {
 	names := slices.Concat(t.Schema.Key, t.Required)
 	for _, name := range []string{t.Created, t.UniqueID} {
@@ -181,7 +181,7 @@ func mapFields(v value.Value, convert func(value.Value) value.Value) value.Value
 	return value.OfMap(m)
 }
 
-// Join returns a with what b has.
+// Join returns a copy of a, overlaid with b.
 func Join(a, b value.Map) value.Map {
 	out := make(value.Map, len(a)+len(b))
 	maps.Copy(out, a)

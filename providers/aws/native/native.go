@@ -1,7 +1,10 @@
-// Package native provides resource types from tables: a type is its schema, the operations of its service, and its quirks.
+// Package native implements resource types from tables. Fill in a [Type] and pass it to [New].
 //
-// Its one rule: a table never repeats the schema. Members have the names of properties, a removed property goes back to its
-// default, and a type writes down only where its service differs.
+// A table has the schema, the service's operations, and only what is unusual about them. By default, API members have the names
+// of properties, and a removed property goes back to its default. Package logs is a small example.
+//
+// A read sends Type.Read, then the tags and each [Part] at the same time. An update sends ownership tags, removals, each [Write]
+// in order, and the template's tags. A delete first confirms that the object is ours.
 package native
 
 import (
@@ -26,7 +29,7 @@ type Type struct {
 
 	// From params to members and back.
 
-	// Spell turns the name of a property into that of a member; nil where they are the same.
+	// Spell turns the name of a property into that of a member, or nil if they are the same.
 	Spell func(string) string
 	// Renames overrides Spell for "Name" or "Parent.Name". Dots nest the member: "ExpirationInDays": "Expiration.Days".
 	Renames map[string]string
@@ -37,9 +40,9 @@ type Type struct {
 
 	// Finding an object.
 
-	// Address tells operations where an object is; nil where its key does.
+	// Address converts a key to the members that operations need. The default is the key itself.
 	Address func(ctx context.Context, key value.Map) (value.Map, error)
-	// Lookup returns the keys that a natural key may stand for; nil where List tells.
+	// Lookup returns the possible keys for a natural key. The default is to search List.
 	Lookup func(context.Context, resource.Query) ([]resource.Key, error)
 	// Within names the params that List takes besides Schema.Parent.
 	Within     []string
@@ -51,14 +54,14 @@ type Type struct {
 
 	UniqueID string   // the param or output that tells an object from a later one with the same key
 	Created  string   // the member that says when it was created
-	Required []string // an answer without these is invalid
+	Required []string // a response without these is invalid
 	Keyless  bool     // a read does not repeat the key
-	Hidden   []string // params that an answer may leave out although they are set
+	Hidden   []string // params that a response may leave out although they are set
 	// Unavailable says why a part that failed with err cannot be read for now; "" treats err as usual.
 	Unavailable func(answer value.Map, part value.Path, err error) string
 	// Holds says how much data is in the object.
 	Holds func(answer value.Map) string
-	// Ready says whether the service has finished its work; nil where it has when it answers.
+	// Ready reports whether the service has finished its work. It is nil if changes are immediate.
 	Ready func(answer value.Map) (ready bool, why string)
 	// Failed says that the service has given up on it (S41).
 	Failed func(answer value.Map) bool
@@ -70,7 +73,7 @@ type Type struct {
 
 	// Changing it.
 
-	SilentCreate bool     // the answer of a create does not name the object
+	SilentCreate bool     // the response of a create does not name the object
 	Identify     bool     // read the identity right after the create, for endpoints that drop the tags of a create
 	ExistsCodes  []string // codes of a refused create that mean "exists", if a search finds something
 	RetryCodes   []string // codes that a dependency created moments ago, such as a role, may explain
@@ -83,9 +86,9 @@ type Type struct {
 	// Refused corrects the error of a create or a write, InUse that of a delete.
 	Refused func(ctx context.Context, err error, status int, params value.Map) error
 	InUse   func(ctx context.Context, err error, key resource.Key) error
-	// Clear holds, by param, operations that remove it; Drops those that remove one Member of it.
+	// Clear has the operation that removes a param, and Drops the one that removes one Member of it.
 	Clear, Drops map[string]Op
-	Merges       []string // params of which the service keeps what an update leaves out
+	Merges       []string // params whose members an update merges instead of replacing
 	// Reset is written for an unset param without a default; FetchDefault gets that value from the service.
 	Reset        map[string]func(desired value.Map) value.Value
 	FetchDefault map[string]func(context.Context, resource.Key) (value.Value, error)
@@ -95,7 +98,7 @@ type Type struct {
 type Part struct {
 	Op
 	Params []string
-	// If decides from the object's own answer whether the call is needed; nil for always.
+	// If decides from the object's own response whether the call is needed; nil for always.
 	If func(answer value.Map) bool
 	// Store puts the response into the observation. The default copies Params by name.
 	Store   func(o *resource.Observation, answer value.Map)
@@ -112,17 +115,17 @@ type Write struct {
 	AfterCreate bool     // the create cannot carry these params
 	// Unless reports that an object with these params does not take the call.
 	Unless func(params value.Map) bool
-	// Steps are the calls, where one call with all params does not do.
+	// Steps plans the calls if one is not enough.
 	Steps func(c resource.Change, params []string) []Step
 	// Others are further operations that Steps may name, for the list of IAM actions.
 	Others []Op
-	// Check judges the answer.
+	// Check verifies the response.
 	Check func(c resource.Change, answer value.Map) error
 }
 
 // Step is one call of a write that takes several.
 type Step struct {
-	Op      Op // that of the write where it has no name
+	Op      Op // defaults to the write's
 	Detail  string
 	Params  []string // what the call changes; nil for all changed params of the write
 	Members value.Map

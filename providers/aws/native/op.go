@@ -20,18 +20,18 @@ import (
 type Op struct {
 	Name         string
 	Method, Path string // REST: "GET", "/v2/apis/{ApiId}"
-	// Fill completes the params with what only a read right before the call can tell.
+	// Fill completes the params right before the call. It may read or wait.
 	Fill func(ctx context.Context, params value.Map) (value.Map, error)
 	// Members changes the members before they are sent. Request then sets what members cannot say: headers, an XML body.
 	Members func(value.Map) value.Map
 	Request func(*api.Request)
-	// In is the member of the answer that holds the object, Items the one that holds a list. An answer without it is invalid.
+	// In is the member of the response that holds the object, Items the one that holds a list. A response without it is invalid.
 	In, Items string
-	// Pick takes the object out of an answer; nil means that it is not on this page.
+	// Pick takes the object out of a response; nil means that it is not on this page.
 	Pick func(answer, address value.Map) value.Map
-	// Token and Next name the page token in request and answer. Both default to NextToken.
+	// Token and Next name the page token in request and response. Both default to NextToken.
 	Token, Next string
-	// None are error codes that mean "there is none": an empty answer to a read, success for a removal.
+	// None are error codes that mean "there is none": an empty response to a read, success for a removal.
 	None []string
 	// Needs is the dotted path of a member without which a read's response is invalid.
 	Needs string
@@ -53,7 +53,7 @@ func (op Op) at(params value.Map) (path string, rest value.Map) {
 	return path, params
 }
 
-// object takes what an answer says about one object; nil where it says nothing.
+// object extracts the object from a response, or nil.
 func (op Op) object(answer, address value.Map) value.Map {
 	if op.In != "" {
 		answer = answer[op.In].Fields()
@@ -167,7 +167,7 @@ func Rename(from, to string) func(value.Map) value.Map {
 	return func(m value.Map) value.Map { return m.Without(from).With(to, m[from]) }
 }
 
-// First returns the first item of a list that fits; nil where none does.
+// First returns the first item of a list that fits, or nil if none does.
 func First(list value.Value, fits func(value.Map) bool) value.Map {
 	for _, item := range api.Items(list) {
 		if fits(item.Fields()) {

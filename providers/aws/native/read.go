@@ -54,15 +54,15 @@ func (t *Type) sameID(a, b resource.Key) bool {
 	return a[t.id()] == b[t.id()] || t.Schema.FoldKey && strings.EqualFold(a[t.id()], b[t.id()])
 }
 
-// lacks reports whether an answer misses something that every answer has.
-func (t *Type) lacks(got value.Map) bool {
+// lacksRequired reports whether a response misses something that every response has.
+func (t *Type) lacksRequired(got value.Map) bool {
 	return slices.ContainsFunc(t.Required, func(name string) bool { return wire.Empty(got[name]) })
 }
 
-// id is the part of a key that an object has of its own; the others name what it is in.
+// id names the last part of the key. The other parts name the parents.
 func (t *Type) id() string { return t.Schema.Key[len(t.Schema.Key)-1] }
 
-// observe is an answer as an observation. What it does not say of the key, parent does: where the answer came from.
+// observe converts a response. parent supplies the parts of the key that it lacks.
 func (t *Type) observe(answer value.Map, parent resource.Key, served time.Time, source string) (*resource.Observation, error) {
 	got := t.params(answer)
 	o := &resource.Observation{Key: resource.Key{}, Params: value.Map{}, Output: value.Map{}, ServedAt: served, Gaps: map[value.Path]resource.Gap{},
@@ -74,7 +74,7 @@ func (t *Type) observe(answer value.Map, parent resource.Key, served time.Time, 
 		}
 		got[name] = t.decode(name, t.Schema.Param(name), value.Of(o.Key[name]))
 	}
-	if o.Key[t.id()] == "" || t.lacks(got) {
+	if o.Key[t.id()] == "" || t.lacksRequired(got) {
 		return nil, session.Invalid(source, "the response does not say which object it is about")
 	}
 	for name, v := range got {

@@ -12,8 +12,8 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// Spread is a type whose objects are one document on several others: a policy on queues, on topics, on roles and users. The first of
-// them gets it by the create, the others by calls of their own.
+// Spread is a type that puts one document on several targets, such as a policy on queues, topics or roles.
+// The create writes the first target, and Sync the others.
 type Spread struct {
 	Schema   *resource.Schema
 	Document string   // the param that holds the document
@@ -23,7 +23,7 @@ type Spread struct {
 	Get  func(context.Context, Place) (value.Value, session.Reply, error)
 	Put  func(ctx context.Context, at Place, document string) (session.Reply, error)
 	Drop func(context.Context, Place) error
-	// Names says how Put and Drop are called for an object; nil where the schema's names are right for all.
+	// Names returns the operations of Put and Drop for a target. The default is the schema's Create and Delete.
 	Names func(Place) (put, drop string)
 }
 
@@ -50,7 +50,6 @@ type spread struct{ Spread }
 // Schema implements resource.Provider.
 func (p *spread) Schema() *resource.Schema { return p.Spread.Schema }
 
-// names are how the operations are called.
 func (s *Spread) names(at Place) (put, drop string) {
 	if s.Names == nil {
 		return s.Schema.Create, s.Schema.Delete
@@ -127,8 +126,8 @@ func (p *spread) Sync(c resource.Change) (calls []resource.Call, err error) {
 		want = c.Key // a plan does not know all targets yet
 	}
 	for _, at := range p.places(want) {
-		lacks := slices.Contains(c.Write, at.Over) && !slices.Contains(wire.Strings(c.Observed.Params[at.Over]), at.Name)
-		if put, _ := p.names(at); lacks || slices.Contains(c.Write, p.Document) {
+		lacksRequired := slices.Contains(c.Write, at.Over) && !slices.Contains(wire.Strings(c.Observed.Params[at.Over]), at.Name)
+		if put, _ := p.names(at); lacksRequired || slices.Contains(c.Write, p.Document) {
 			calls = append(calls, resource.Call{Name: put, Detail: at.Name, Params: c.Write, Run: func(ctx context.Context) error {
 				_, err := p.put(ctx, at, c.Desired)
 				return err
@@ -163,7 +162,7 @@ func (p *spread) put(ctx context.Context, at Place, params value.Map) (session.R
 	return reply, wire.Conceal(err, params)
 }
 
-// Unmake implements resource.Provider: Delete takes the document from the last object, this from the others.
+// Unmake implements resource.Provider. It clears all targets but the last, which Delete clears.
 func (p *spread) Unmake(d resource.Delete, o *resource.Observation) ([]resource.Call, error) {
 	if err := p.confirm(d, o); err != nil {
 		return nil, err
@@ -179,7 +178,7 @@ func (p *spread) Unmake(d resource.Delete, o *resource.Observation) ([]resource.
 	return calls, nil
 }
 
-// Delete implements resource.Provider. Without identity, what was recorded must be equal to what is there (SAFETY S20).
+// Delete implements resource.Provider. There is no identity, so the document must match its record (S20).
 func (p *spread) Delete(ctx context.Context, d resource.Delete) error {
 	places := p.places(d.Key)
 	return p.remove(ctx, d, places[len(places)-1])

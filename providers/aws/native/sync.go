@@ -43,7 +43,6 @@ func (p *Provider) Sync(c resource.Change) ([]resource.Call, error) {
 	return append(calls, p.syncTags(c)...), nil
 }
 
-// write returns the calls of one write: none where there is nothing for it to do.
 func (p *Provider) write(w Write, c resource.Change) []resource.Call {
 	own := w.Params
 	if own == nil {
@@ -72,7 +71,6 @@ func (p *Provider) write(w Write, c resource.Change) []resource.Call {
 	return []resource.Call{p.change(w.Op, c, in, params, w.Check)}
 }
 
-// steps are the calls of a write that takes several.
 func (p *Provider) steps(w Write, c resource.Change, write []string) []resource.Call {
 	filled := c
 	for _, name := range write {
@@ -100,7 +98,7 @@ func (p *Provider) steps(w Write, c resource.Change, write []string) []resource.
 	return calls
 }
 
-// clear returns the calls that take away what config no longer sets and has an operation for that, and the change that is left.
+// clear returns the Clear calls for params that left the template, and the rest of the change.
 func (p *Provider) clear(c resource.Change) (resource.Change, []resource.Call) {
 	var calls []resource.Call
 	for _, name := range c.Write {
@@ -114,8 +112,7 @@ func (p *Provider) clear(c resource.Change) (resource.Change, []resource.Call) {
 	return c, calls
 }
 
-// drop returns the calls that take members out of a param which an update only adds to: those that config no longer sets, and those of
-// which it no longer sets a part.
+// drop removes the members that left the template or lost a part, for params that an update only adds to.
 func (p *Provider) drop(c resource.Change) (resource.Change, []resource.Call) {
 	var calls []resource.Call
 	for _, param := range c.Write {
@@ -161,7 +158,7 @@ func (t *Type) unclaimed() (names []string) {
 	return names
 }
 
-// wanted is what a param is written as: as config says, else what the service would fill in.
+// wanted returns the template's value of a param, or else its default.
 func (t *Type) wanted(name string, c resource.Change) value.Value {
 	v, f := c.Desired[name], t.Schema.Param(name)
 	if slices.Contains(t.Merges, name) {
@@ -181,8 +178,7 @@ func (t *Type) wanted(name string, c resource.Change) value.Value {
 	return value.OfMap(nil)
 }
 
-// merged is a map or an object for a service that keeps what is not mentioned: what config no longer sets is written as nothing, or as
-// what the service fills in.
+// merged resets removed members explicitly, for a service that keeps what an update omits.
 func merged(f *resource.Field, desired, recorded value.Value) value.Value {
 	m := Join(desired.Fields(), nil)
 	for name := range recorded.Fields() {

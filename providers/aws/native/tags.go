@@ -14,13 +14,13 @@ import (
 
 // Tags says how a type is tagged.
 type Tags struct {
-	Read        Op   // none where the tags come with the object; they are in its Items, or in Tags
+	Read        Op   // returns them in its Items or in Tags; unset if they come with the object
 	Add, Remove Op   // get the address with Tags or TagKeys
 	Replace     Op   // instead of those two, where the service only takes the whole set
 	List        bool // operations take a list of Key and Value, not a map
 	Inline      bool // tags come with the object, and Read only confirms that there are none
 	Fold        bool // the service compares names without case
-	// Address tells these operations where an object is, from its key and outputs; nil where the type's address does.
+	// Address converts key and outputs to the members that these operations need. The default is the type's address.
 	Address func(ctx context.Context, object value.Map) (value.Map, error)
 }
 
@@ -38,7 +38,6 @@ func ARNAs(member string) func(context.Context, value.Map) (value.Map, error) {
 	}
 }
 
-// write is tags as operations take them.
 func (t Tags) write(tags map[string]string) value.Value {
 	if t.List {
 		return wire.TagList(tags)

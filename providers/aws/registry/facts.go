@@ -11,7 +11,7 @@ import (
 	"sync"
 )
 
-// packed has the schema of every type as an entry of its own, sorted by name. `make facts` writes it.
+// packed has the schema of every type as its own entry, sorted by name. `make facts` writes it.
 //
 //go:embed facts.zip
 var packed []byte
@@ -44,8 +44,7 @@ func Names() []string { return names() }
 // parsed has the types that were asked for so far, by name: a func() (*Type, error) that parses once.
 var parsed sync.Map
 
-// Lookup returns the facts of a type, false when the registry had none of that name. Do not change them. Types that
-// are not Managed are found too.
+// Lookup returns a type's shared, read-only facts, even if it is not Managed.
 func Lookup(name string) (*Type, bool) {
 	if known, ok := parsed.Load(name); ok {
 		return known.(func() *Type)(), true
@@ -58,7 +57,7 @@ func Lookup(name string) (*Type, bool) {
 	return parse.(func() *Type)(), true
 }
 
-// Learn takes a schema that is newer than the embedded one, or of a type that is not embedded, for the time that the process runs.
+// Learn adds a schema, or overrides the embedded one, until the process ends.
 func Learn(schema []byte) (*Type, error) {
 	t, err := Parse(schema)
 	if err != nil {

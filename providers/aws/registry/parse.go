@@ -81,7 +81,7 @@ type handler struct {
 	}
 }
 
-// parents are the properties that a list wants; of several sets the first.
+// parents returns the properties that the list handler requires, taking the first of several alternatives.
 func (h *handler) parents() []string {
 	if h.HandlerSchema == nil {
 		return nil
@@ -157,7 +157,7 @@ func (p *parser) property(n *node) *Property {
 	return out
 }
 
-// follow resolves "#/definitions/Name" and "#/properties/Name". What is under way already contains itself.
+// follow resolves "#/definitions/Name" and "#/properties/Name", including recursive references.
 func (p *parser) follow(ref string) *Property {
 	if known, ok := p.refs[ref]; ok {
 		return known

@@ -1,11 +1,9 @@
-// Package registry holds the facts of the CloudFormation registry: which properties a type has, which of them the service
-// assigns, hides or fixes, how an object is addressed, and what its handlers need.
+// Package registry describes the types of the CloudFormation registry: their properties, identifiers and handlers.
 //
-// Its one rule: it only describes. It calls nothing, and knows neither the engine nor a provider, so that the simulated cloud
-// can work from the same facts.
+// It makes no calls and imports neither the engine nor a provider, so the simulator can use the same facts.
 //
-// facts.zip has the schemas of AWS's public registry without their descriptions, taken from the copy of them that
-// github.com/pulumi/pulumi-aws-native keeps (Apache License 2.0). `make facts FOLDER=…` writes it anew.
+// facts.zip has the schemas of AWS's public registry without descriptions. They come from the copy in
+// github.com/pulumi/pulumi-aws-native (Apache License 2.0). `make facts FOLDER=…` rebuilds it.
 package registry
 
 import "encoding/json"
@@ -20,14 +18,13 @@ type Type struct {
 
 	ReadOnly, WriteOnly, CreateOnly []string
 	MaybeCreateOnly                 []string // some changes of these need a new object; the service says which
-	DeleteFirst                     bool     // a replacement must be deleted before it is made again
+	DeleteFirst                     bool     // a replacement deletes before it creates
 
 	Tags     Tagging
 	Handlers map[string]Handler // by "create", "read", "update", "delete", "list"; one that is missing cannot be called
 }
 
-// Managed reports whether AWS Cloud Control can make, read and delete objects of the type. It cannot do so for those that only
-// CloudFormation itself makes.
+// Managed reports whether Cloud Control can create, read and delete the type. Some types work only in CloudFormation.
 func (t *Type) Managed() bool {
 	for _, name := range []string{"create", "read", "delete"} {
 		if _, ok := t.Handlers[name]; !ok {
@@ -68,11 +65,11 @@ type Property struct {
 	Kind     Kind                 // 0: the registry does not say
 	Fields   map[string]*Property // of an object with fixed names
 	Required []string             // of Fields
-	Elem     *Property            // item of a list, value of a map with free names; nil where it is not said
+	Elem     *Property            // item of a list or value of a map; nil if unspecified
 	Any      []*Property          // alternatives; the property is one of them, or has the fields of several
 
 	Unordered bool // the order of the list does not count
-	Unique    bool // no item of the list stands twice
+	Unique    bool // the list has no duplicates
 
 	Enum     []string
 	Pattern  string   // ECMA 262
@@ -80,7 +77,7 @@ type Property struct {
 	Default  json.RawMessage
 }
 
-// Field returns the nested property at a path, nil where there is none.
+// Field returns the nested property at a path, or nil if there is none.
 func (p *Property) Field(path ...string) *Property {
 	for _, name := range path {
 		switch {

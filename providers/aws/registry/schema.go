@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// Schema returns the schema that Parse reads a type from, nil when the registry had none of that name.
+// Schema returns the schema that Parse reads a type from, or nil if the registry had none of that name.
 func Schema(name string) []byte {
 	at, ok := slices.BinarySearchFunc(entries(), name, func(f *zip.File, name string) int { return strings.Compare(f.Name, name) })
 	if !ok {

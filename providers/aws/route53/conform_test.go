@@ -15,7 +15,7 @@ import (
 
 const createdTwice = "a second create of the same key is refused and changes nothing, succeeds where the type says Upsert, or makes another object where the service assigns the key"
 
-// zone makes a hosted zone and returns its ID.
+// zone creates a hosted zone and returns its ID.
 func zone(t *testing.T, b *providertest.Backend, name string) string {
 	t.Helper()
 	c := api.Open(b.Session, api.Service{ID: "Route 53", Host: "route53", Speaks: api.RESTXML})

@@ -22,7 +22,7 @@ const namespace = "https://route53.amazonaws.com/doc/2013-04-01/"
 // isName reports whether a zone is given by its name: an ID has no dot.
 func isName(zone string) bool { return strings.Contains(zone, ".") }
 
-// zoneID returns the ID of a zone. A name must belong to one public zone only, as CloudFormation wants it.
+// zoneID resolves a zone. As in CloudFormation, a name must match exactly one.
 func (p *provider) zoneID(ctx context.Context, zone string) (string, error) {
 	if !isName(zone) {
 		return zone, nil
@@ -49,7 +49,7 @@ func (p *provider) zoneID(ctx context.Context, zone string) (string, error) {
 	return "", &resource.Error{Kind: kind, Op: "ListHostedZonesByName", Executed: resource.No, ServedAt: reply.ServedAt, Err: errors.New(why)}
 }
 
-// find returns the records that a key names and that are there, as the service has them.
+// find returns the existing records of a key.
 func (p *provider) find(ctx context.Context, key resource.Key) (found []value.Map, served time.Time, err error) {
 	zone, err := p.zoneID(ctx, key["Zone"])
 	if err != nil {
@@ -76,7 +76,7 @@ func (p *provider) find(ctx context.Context, key resource.Key) (found []value.Ma
 	return found, served, nil
 }
 
-// next is the query for the next page; nil where no more record of the name and type can come.
+// next is the query for the next page, or nil if no more record of the name and type can come.
 func next(answer value.Map, name, kind string) url.Values {
 	if !answer["IsTruncated"].IsTrue() || dnsName(answer.Text("NextRecordName")) != name || answer.Text("NextRecordType") != kind {
 		return nil
@@ -91,7 +91,7 @@ func (p *provider) fromAPI(m value.Map) value.Map {
 		m = m.With("ResourceRecords", native.MapItems(records.Get("ResourceRecord"), text))
 	}
 	if m["AliasTarget"].IsSet() {
-		m = m.Without("TTL") // an alias has that of its target, and some answers say 0
+		m = m.Without("TTL") // an alias has that of its target, and some responses say 0
 	}
 	fields := p.schema.Params
 	if p.schema.Type == group {
@@ -101,12 +101,11 @@ func (p *provider) fromAPI(m value.Map) value.Map {
 	return normalized(value.OfMap(native.Join(m, record.Fields()))).Fields() // a delete must repeat members that the schema lacks
 }
 
-// sameRecord reports whether two records say the same.
 func sameRecord(a, b value.Map) bool {
 	return value.Equal(canonical(value.OfMap(a)), canonical(value.OfMap(b)))
 }
 
-// canonical leaves out what says nothing, and puts lists into one order.
+// canonical drops empty values and sorts lists.
 func canonical(v value.Value) value.Value {
 	switch v.Kind() {
 	case value.Object:

@@ -1,7 +1,6 @@
-// Package route53 provides DNS records: one, or a group of one zone that changes as a whole.
+// Package route53 provides AWS::Route53::RecordSet and RecordSetGroup.
 //
-// Its one rule: a change is one batch, which the service carries out whole or not at all. A create never overwrites a record, and a delete
-// names the record that it expects.
+// Each change is one atomic batch. A create never overwrites a record, and a delete names the exact record that it expects.
 package route53
 
 import (
@@ -81,7 +80,7 @@ func schemaOf(name string) *resource.Schema {
 	return &s
 }
 
-// fixed are the params whose change replaces a record. Another type does not: a CNAME can take the place of an address only in one batch.
+// fixed lists the params whose change replaces a record. Type is not one: a CNAME can only replace an address within one batch.
 var fixed = []string{"HostedZoneId", "HostedZoneName", "Name"}
 
 // annotate adds what the registry does not.
@@ -112,7 +111,7 @@ type provider struct {
 // Schema implements resource.Provider.
 func (p *provider) Schema() *resource.Schema { return p.schema }
 
-// Expand implements resource.Expander: it says which zone and records are meant, and spells names in one way, as a read does.
+// Expand implements resource.Expander. It derives the key, and normalizes names as a read does.
 func (p *provider) Expand(_ context.Context, params value.Map) (value.Map, error) {
 	params = normalized(value.OfMap(params)).Fields()
 	zone := params["HostedZoneId"]
@@ -134,7 +133,6 @@ func (p *provider) Expand(_ context.Context, params value.Map) (value.Map, error
 	return params.With("Records", value.Of(strings.Join(ids, " "))), nil
 }
 
-// records are what params describe: one record, or those of a group.
 func (p *provider) records(params value.Map) []value.Map {
 	if p.schema.Type == single {
 		return []value.Map{params.Without("HostedZoneId", "HostedZoneName", "Comment", "Zone", "Records")}
@@ -146,7 +144,7 @@ func (p *provider) records(params value.Map) []value.Map {
 	return out
 }
 
-// idOf tells a record from the others of its zone: "www.example.com/A", and "/blue" where several share name and type.
+// idOf identifies a record in its zone: "www.example.com/A", plus "/blue" for a set identifier.
 func idOf(r value.Map) string {
 	id := r.Text("Name") + "/" + r.Text("Type")
 	if set := r.Text("SetIdentifier"); set != "" {
@@ -155,7 +153,7 @@ func idOf(r value.Map) string {
 	return id
 }
 
-// dnsName is a name in the one spelling of this package: in small letters, without a dot at its end, and with an asterisk as itself.
+// dnsName normalizes a name: lower case, no final dot, and a literal asterisk.
 func dnsName(name string) string {
 	return strings.ReplaceAll(strings.TrimSuffix(strings.ToLower(name), "."), `\052`, "*")
 }
@@ -184,7 +182,7 @@ func normalized(v value.Value) value.Value {
 	return value.OfMap(m)
 }
 
-// Read implements resource.Provider. A group is there while one of its records is.
+// Read implements resource.Provider. A group exists as long as one of its records does.
 func (p *provider) Read(ctx context.Context, key resource.Key) (*resource.Observation, error) {
 	found, served, err := p.find(ctx, key)
 	if err != nil {
@@ -214,7 +212,7 @@ func (p *provider) Read(ctx context.Context, key resource.Key) (*resource.Observ
 	return o, nil
 }
 
-// Create implements resource.Provider: a batch that makes every record, and is refused where one is there.
+// Create implements resource.Provider. The batch fails if any record exists.
 func (p *provider) Create(ctx context.Context, c resource.Create) (resource.Created, error) {
 	if err := wire.Whole(change, c.Params); err != nil {
 		return resource.Created{}, err
@@ -269,12 +267,12 @@ func (p *provider) Sync(c resource.Change) ([]resource.Call, error) {
 	}}}, nil
 }
 
-// Unmake implements resource.Provider: nothing has to go first.
+// Unmake implements resource.Provider.
 func (p *provider) Unmake(resource.Delete, *resource.Observation) ([]resource.Call, error) {
 	return nil, nil
 }
 
-// Delete implements resource.Provider: a batch that names the records as they were read, once they are what was recorded (SAFETY S20).
+// Delete implements resource.Provider. It deletes the records as read, if they match what we recorded (S20).
 func (p *provider) Delete(ctx context.Context, d resource.Delete) error {
 	found, served, err := p.find(ctx, d.Key)
 	if err != nil {

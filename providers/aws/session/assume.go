@@ -7,11 +7,11 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/sts"
 )
 
-// endpoint is where the configuration sends calls, once it is read; nil for AWS's own. The SDK makes the clients that assume roles
-// before it knows that, so that with AWS_ENDPOINT_URL, which is for an emulator, the secrets of a chain would go to AWS all the same.
+// endpoint passes the configured endpoint to the clients that assume roles. The SDK builds them before it knows the endpoint,
+// so they would send credentials to AWS even with AWS_ENDPOINT_URL set.
 type endpoint struct{ base *string }
 
-// assume has a role assumed where every other call goes.
+// assume sends AssumeRole to the same endpoint as every other call.
 func (e *endpoint) assume(o *stscreds.AssumeRoleOptions) { o.Client = &assumer{o.Client, e} }
 
 type assumer struct {
@@ -19,10 +19,10 @@ type assumer struct {
 	at *endpoint
 }
 
-// AssumeRole is STS's.
+// AssumeRole calls STS at the configured endpoint.
 func (a *assumer) AssumeRole(ctx context.Context, in *sts.AssumeRoleInput, opts ...func(*sts.Options)) (*sts.AssumeRoleOutput, error) {
 	return a.AssumeRoleAPIClient.AssumeRole(ctx, in, append(opts, func(o *sts.Options) {
-		if o.BaseEndpoint == nil { // a service's own, such as AWS_ENDPOINT_URL_STS, is known to the client
+		if o.BaseEndpoint == nil { // the client already knows AWS_ENDPOINT_URL_STS
 			o.BaseEndpoint = a.at.base
 		}
 	})...)

@@ -12,7 +12,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/apigatewayv2/types"
 )
 
-// late is net/http as its two goroutines may run: it asks whether there is more of a request's body when the answer has begun.
+// late imitates a race in net/http: it reads the request body after the response has begun.
 type late struct{ sent io.ReadCloser }
 
 func (l *late) Do(r *http.Request) (*http.Response, error) {
@@ -32,7 +32,7 @@ func (l *late) Read(p []byte) (int, error) {
 
 func (l *late) Close() error { return nil }
 
-// A call that was carried out is not uncertain because its answer came early (seen with moto under load: "use of closed network
+// A call that was carried out is not uncertain because its response came early (seen with moto under load: "use of closed network
 // connection").
 func TestAnEarlyAnswerIsNotLost(t *testing.T) {
 	api := apigatewayv2.NewFromConfig(aws.Config{

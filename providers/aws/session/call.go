@@ -23,16 +23,15 @@ type Service struct {
 	renew func() string            // what renews the credentials
 }
 
-// Reply is what is known of a call besides its output.
+// Reply is a response's metadata.
 type Reply struct {
-	ServedAt  time.Time // the service's Date header; zero when there was no answer
+	ServedAt  time.Time // the service's Date header; zero when there was no response
 	RequestID string
-	Status    int // HTTP status of the last answer; 0 for none
+	Status    int // HTTP status of the last response; 0 for none
 	Header    http.Header
 }
 
-// Call sends one operation and types its error. Its ctx says how long it may take, retries included. Changing calls
-// that must be sent only once pass the SDK's option that turns retries off.
+// Call sends one operation and classifies its error. ctx limits the time, retries included.
 func Call[In, Out, Opt any](ctx context.Context, s *Service, do func(context.Context, *In, ...func(*Opt)) (*Out, error), in *In, opts ...func(*Opt)) (*Out, Reply, error) {
 	w := &watch{}
 	out, err := do(context.WithValue(ctx, watchKey{}, w), in, opts...)
@@ -43,13 +42,13 @@ func Call[In, Out, Opt any](ctx context.Context, s *Service, do func(context.Con
 	return out, reply, nil
 }
 
-// watch sees one call on the wire, all of its attempts.
+// watch observes all attempts of one call.
 type watch struct {
-	mu        sync.Mutex
-	last      Reply
-	answered  bool  // the last attempt got an answer
-	left      bool  // some attempt may have reached the service and got no answer
-	throttled error // the last throttle that was retried
+	mu         sync.Mutex
+	last       Reply
+	answered   bool  // the last attempt got a response
+	unanswered bool  // some attempt may have reached the service and got no response
+	throttled  error // the last throttle that was retried
 }
 
 type watchKey struct{}
@@ -72,11 +71,11 @@ func (w *watch) attempt(connected bool, resp *http.Response) {
 	defer w.mu.Unlock()
 	w.answered = resp != nil
 	if resp == nil {
-		w.left = w.left || connected
+		w.unanswered = w.unanswered || connected
 		return
 	}
 	if w.last.Status >= 500 {
-		w.left = true // an earlier attempt of this call ended with nobody knowing
+		w.unanswered = true // an earlier attempt has an unknown outcome
 	}
 	w.last = Reply{Status: resp.StatusCode, Header: resp.Header, RequestID: requestID(resp.Header)}
 	if at, err := http.ParseTime(resp.Header.Get("Date")); err == nil {
@@ -93,7 +92,7 @@ func requestID(h http.Header) string {
 	return ""
 }
 
-// client wraps the SDK's HTTP client: it sees each attempt, and is where a run can be killed around a changing call.
+// client wraps the SDK's HTTP client to observe each attempt, and has the crash points around changing calls.
 type client struct{ next aws.HTTPClient }
 
 // Do implements aws.HTTPClient.
@@ -121,9 +120,8 @@ func (c *client) Do(r *http.Request) (*http.Response, error) {
 	return resp, err
 }
 
-// body is a request's body that can only be read and closed. The SDK's own, once closed, writes itself as an error, and the SDK
-// closes it when the first byte of an answer is there. net/http may still be asking whether there is more of it: it then drops the
-// connection, and the answer of a call that was carried out is lost.
+// body hides the WriteTo of the SDK's request body, which fails once the SDK closes it at the first byte of the response.
+// If net/http is still reading then, it drops the connection and loses the response of a call that took effect.
 type body struct{ io.ReadCloser }
 
 // reads reports whether an operation changes nothing, by its name.
@@ -136,8 +134,7 @@ func reads(operation string) bool {
 	return false
 }
 
-// Pages calls page with each continuation token until there is none. A token that comes back is an answer that cannot
-// be understood: going on would never end, and stopping would read as absence.
+// Pages calls page for each token. A repeated token is an error: going on would never end, and stopping would look like absence.
 func Pages(operation string, page func(token *string) (next *string, err error)) error {
 	seen := map[string]bool{}
 	var token *string

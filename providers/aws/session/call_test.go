@@ -202,7 +202,7 @@ func TestADeadlineAfterItWasSentIsUncertain(t *testing.T) {
 	}
 }
 
-// S10: a refusal of the second attempt says nothing about the first, which got no answer.
+// S10: a refusal of the second attempt says nothing about the first, which got no response.
 func TestARefusalAfterAnUnansweredAttemptIsNoProof(t *testing.T) {
 	for why, first := range map[string]http.HandlerFunc{
 		"after a connection that ended": hangUp,
@@ -258,7 +258,7 @@ func TestPagesThatGoRoundAreNoList(t *testing.T) {
 	}
 }
 
-// S10: entries that failed inside an answer of success are typed by their code; what leaves it open stays open.
+// S10: failed entries are classified by their code, and internal errors stay uncertain.
 func TestAFailedEntryIsTypedByItsCode(t *testing.T) {
 	s := serve(t, say(200, "", "{}"))
 	for why, c := range map[string]struct {
@@ -285,7 +285,7 @@ func TestAFailedEntryIsTypedByItsCode(t *testing.T) {
 	}
 }
 
-// S10: a 5xx that the service has a name for is a 5xx all the same.
+// S10: a 5xx that the service has a name for is a 5xx anyway.
 func TestACodeThatMeansUncertainIsNoRefusal(t *testing.T) {
 	err := serve(t, say(500, "ServiceFailure", "{}")).create(t.Context())
 	if !resource.Is(err, resource.Uncertain) || resource.DefinitelyNotExecuted(err) {

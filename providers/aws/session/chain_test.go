@@ -19,7 +19,7 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// configured writes the AWS configuration of a home of its own, and leads the SDK to it and to endpoint.
+// configured writes an AWS configuration into a temporary home, and points the SDK at it and at endpoint.
 func configured(t *testing.T, endpoint, text string) (home string) {
 	t.Helper()
 	home = t.TempDir()
@@ -66,7 +66,7 @@ role_arn = arn:aws:iam::123456789012:role/last
 source_profile = chain
 `
 
-// Whatever is built on a sign-in, it is the sign-in that is named once it has ended; nothing was sent.
+// An ended sign-in is named, even at the root of a role chain. Nothing is sent.
 func TestAnEndedSignInIsNamedByTheProfileThatSignsIn(t *testing.T) {
 	home := configured(t, "http://127.0.0.1:1", corporate)
 	signedIn(t, home, "corp", time.Now().Add(-time.Minute))
@@ -83,7 +83,7 @@ func TestAnEndedSignInIsNamedByTheProfileThatSignsIn(t *testing.T) {
 	}
 }
 
-// A sign-in that lasts gives credentials, and says until when; when it ends in the middle of a run, the login is named.
+// A valid sign-in gives credentials with an expiry. If it ends during a run, the error names the login command.
 func TestASignInThatEndsInTheMiddleNamesTheLogin(t *testing.T) {
 	until := time.Now().Add(20 * time.Minute).Truncate(time.Millisecond)
 	var ended atomic.Bool
@@ -139,7 +139,7 @@ func simulated(t *testing.T) *awssim.Server {
 	return cloud
 }
 
-// Roles are assumed one from the other, by the SDK, as the profiles say. One that may not be is denied, by the profile's name.
+// The SDK follows the profiles' role chain. A denied role is reported with its profile.
 func TestRolesAreAssumedAlongTheChain(t *testing.T) {
 	cloud := simulated(t)
 	url, err := cloud.Listen("127.0.0.1:0")

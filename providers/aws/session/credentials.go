@@ -19,12 +19,12 @@ import (
 	"reclaim/engine/resource"
 )
 
-// credentials wraps the SDK's chain, so that a failure of it can be told from every other error of a call.
+// credentials wraps the SDK's chain to tell its failures from those of a call.
 type credentials struct {
 	next    aws.CredentialsProvider
-	profile string // as far as it is known: only messages need it
-	root    string // the profile that a chain of roles begins with, which is the one to sign in to
-	signIn  string // the command that signs in, when the root is a profile for people: "aws sso login"
+	profile string // for messages only; may be empty
+	root    string // the first profile of a role chain, which is the one to sign in to
+	signIn  string // the root's sign-in command, if any: "aws sso login"
 
 	mu     sync.Mutex
 	source string // provider that gave the last credentials; "" before the first
@@ -51,7 +51,7 @@ func newCredentials(c Config, cfg aws.Config) *credentials {
 	return out
 }
 
-// rootOf follows source_profile to the profile that has credentials of its own.
+// rootOf follows source_profile to the profile that has its own credentials.
 func rootOf(p *config.SharedConfig) *config.SharedConfig {
 	for p.Source != nil {
 		p = p.Source
@@ -77,12 +77,11 @@ func (c *credentials) Retrieve(ctx context.Context) (aws.Credentials, error) {
 	return creds, nil
 }
 
-// expiredCodes are what a service says when the credentials that new ones are asked with have run out.
+// expiredCodes mean that the source credentials have expired.
 var expiredCodes = map[string]bool{"ExpiredToken": true, "ExpiredTokenException": true, "UnauthorizedException": true, "InvalidClientTokenId": true}
 
-// explain turns a failed Retrieve into what the operator can do. Credentials that were there before, and a sign-in
-// that ended or was never made, are Expired; a role that may not be assumed is denied; a process that fails, and never having
-// had any, are a matter of configuration.
+// explain classifies a failed Retrieve and adds the next step. Lapsed credentials and a missing or ended sign-in are Expired.
+// A refused role is denied. A failing process, or no credentials at all, is a configuration error.
 func (c *credentials) explain(err error) error {
 	if resource.Interrupted(err) {
 		return err
@@ -105,7 +104,7 @@ func (c *credentials) explain(err error) error {
 		"aws configure", err)
 }
 
-// renew names the command, or the act, that renews the credentials.
+// renew tells the user how to renew the credentials.
 func (c *credentials) renew() string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -115,7 +114,7 @@ func (c *credentials) renew() string {
 		signIn = "aws sso login"
 	case logincreds.ProviderName:
 		signIn = "aws login"
-	case "", stscreds.ProviderName: // of a chain, the root's are what has to be renewed
+	case "", stscreds.ProviderName: // in a chain, the root needs renewing
 	case config.CredentialsSourceName:
 		signIn, profile = "", "" // no profile gave them
 	default:

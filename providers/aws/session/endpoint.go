@@ -10,7 +10,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/sts"
 )
 
-// Endpoint returns where configuration sends a service, which the SDK knows by id ("SQS"); nil for AWS's own endpoint.
+// Endpoint returns the configured endpoint of a service by its SDK ID ("SQS"), or nil for AWS's own.
 func (s *Session) Endpoint(id string) *string {
 	variable := "AWS_ENDPOINT_URL_" + strings.ToUpper(strings.ReplaceAll(id, " ", "_"))
 	if _, own := os.LookupEnv(variable); s.cfg.BaseEndpoint != nil && !own {
@@ -37,8 +37,7 @@ func (s *Session) Endpoint(id string) *string {
 	return nil
 }
 
-// OwnEndpoint returns AWS's own endpoint of the service whose host name begins with label, in this partition, FIPS and dual stack as
-// configured: what the SDK says of STS, which every region has.
+// OwnEndpoint returns AWS's endpoint for a host label. It derives partition, FIPS and dual stack from STS, which every region has.
 func (s *Session) OwnEndpoint(ctx context.Context, label, region string) (string, error) {
 	fips, dualStack := s.Variants()
 	at, err := sts.NewDefaultEndpointResolverV2().ResolveEndpoint(ctx, sts.EndpointParameters{

@@ -50,20 +50,20 @@ var common = map[string]resource.Kind{
 	"RequestExpired":        resource.Expired,
 }
 
-// nameless are the codes the SDK makes up when an error answer carried none: a proxy's, say.
-var nameless = map[string]bool{"": true, "UnknownError": true}
+// noCode lists the SDK's placeholders for an error without a code, such as a proxy's.
+var noCode = map[string]bool{"": true, "UnknownError": true}
 
-// Invalid is the error of an answer that arrived and makes no sense.
+// Invalid is the error for a response that cannot be understood.
 func Invalid(operation, why string) error {
 	return &resource.Error{Kind: resource.ReadInvalid, Op: operation, Executed: resource.No, Err: errors.New(why)}
 }
 
-// Unacknowledged is the error of a changing call whose success did not say what it made.
+// Unacknowledged is the error of a successful change whose response does not name the result.
 func Unacknowledged(operation string, r Reply, why string) error {
 	return &resource.Error{Kind: resource.Uncertain, Op: operation, RequestID: r.RequestID, Executed: resource.Perhaps, Err: errors.New(why)}
 }
 
-// classify types an error of one call, from what w saw on the wire and by the service's code.
+// classify derives an error's kind from its code and from what happened on the wire.
 func (s *Service) classify(err error, w *watch) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -72,19 +72,19 @@ func (s *Service) classify(err error, w *watch) error {
 		e.Op, e.Err = op.OperationName, op.Err
 	}
 	read := reads(e.Op)
-	if w.throttled != nil && errors.Is(err, context.DeadlineExceeded) && (read || w.answered && w.last.Status/100 == 4) { // keep the service's last answer
+	if w.throttled != nil && errors.Is(err, context.DeadlineExceeded) && (read || w.answered && w.last.Status/100 == 4) { // keep the service's last response
 		err, e.Err, w.answered = w.throttled, w.throttled, true
 	}
-	if _, ok := errors.AsType[*credentialsError](err); ok && !w.left {
+	if _, ok := errors.AsType[*credentialsError](err); ok && !w.unanswered {
 		e.Kind, e.Executed = resource.Expired, resource.No
 		e.Err = fmt.Errorf("%w; next: %s", e.Err, s.renew())
 		return e
 	}
 	if api, ok := errors.AsType[smithy.APIError](err); ok && w.answered {
 		e.Kind, e.Executed = s.kindOf(api.ErrorCode(), w.last.Status)
-		if !nameless[api.ErrorCode()] {
+		if !noCode[api.ErrorCode()] {
 			e.Code = api.ErrorCode()
-			e.Err = &said{e.Err, api.ErrorMessage(), w.last.RequestID}
+			e.Err = &serviceError{e.Err, api.ErrorMessage(), w.last.RequestID}
 		}
 	} else {
 		e.Kind, e.Executed = s.withoutCode(w, read)
@@ -95,8 +95,8 @@ func (s *Service) classify(err error, w *watch) error {
 	if e.Kind == resource.Expired {
 		e.Err = fmt.Errorf("%w; next: %s", e.Err, s.renew())
 	}
-	if w.left {
-		e.Executed = resource.Perhaps // an earlier attempt got no answer, whatever this one says
+	if w.unanswered {
+		e.Executed = resource.Perhaps // an earlier attempt got no response, whatever this one says
 	}
 	if read {
 		e.Executed = resource.No // a read changes nothing
@@ -104,14 +104,14 @@ func (s *Service) classify(err error, w *watch) error {
 	return e
 }
 
-// said is an error answer in the service's own words, without what the SDK puts around them: the code is told apart.
-type said struct {
+// serviceError is the service's message without the SDK's wrapping and the code.
+type serviceError struct {
 	err           error
 	text, request string
 }
 
-func (s *said) Unwrap() error { return s.err }
-func (s *said) Error() string {
+func (s *serviceError) Unwrap() error { return s.err }
+func (s *serviceError) Error() string {
 	text := cmp.Or(strings.TrimSuffix(s.text, "."), "AWS gave no details")
 	if s.request != "" {
 		text += " (request " + s.request + ")"
@@ -119,7 +119,7 @@ func (s *said) Error() string {
 	return text
 }
 
-// kindOf classifies an error answer.
+// kindOf classifies an error response.
 func (s *Service) kindOf(code string, status int) (resource.Kind, resource.Tri) {
 	if kind, ok := s.codes[code]; ok {
 		return kind, executed(kind)
@@ -127,13 +127,13 @@ func (s *Service) kindOf(code string, status int) (resource.Kind, resource.Tri) 
 	if kind, ok := common[code]; ok {
 		return kind, resource.No
 	}
-	if status >= 400 && status < 500 && status != 408 && !nameless[code] {
+	if status >= 400 && status < 500 && status != 408 && !noCode[code] {
 		return resource.Rejected, resource.No
 	}
 	return resource.Uncertain, resource.Perhaps
 }
 
-// executed says what an answer of a known kind tells of its request: only a refusal is certain.
+// executed reports whether a failed request may have taken effect.
 func executed(kind resource.Kind) resource.Tri {
 	if kind == resource.Uncertain {
 		return resource.Perhaps
@@ -141,8 +141,8 @@ func executed(kind resource.Kind) resource.Tri {
 	return resource.No
 }
 
-// Entry is the error of entries of a changing call that failed inside an answer of success, by their code. done says whether
-// any of the request was carried out; a code that leaves it open is uncertain all the same.
+// Entry classifies an entry that failed inside a successful response. done says whether other entries took effect.
+// An internal error stays uncertain either way.
 func (s *Service) Entry(operation, code string, r Reply, done resource.Tri, cause error) error {
 	status := http.StatusBadRequest
 	if strings.HasPrefix(code, "Internal") {
@@ -155,10 +155,10 @@ func (s *Service) Entry(operation, code string, r Reply, done resource.Tri, caus
 	return &resource.Error{Kind: kind, Op: operation, Code: code, RequestID: r.RequestID, ServedAt: r.ServedAt, Executed: tri, Err: cause}
 }
 
-// withoutCode classifies a failure that is no error answer of the service.
+// withoutCode classifies a failure that is not an error response.
 func (s *Service) withoutCode(w *watch, read bool) (resource.Kind, resource.Tri) {
 	switch {
-	case !w.answered && !w.left && w.last.Status == 0: // nothing left this machine: validation, signing, DNS, connection refused
+	case !w.answered && !w.unanswered && w.last.Status == 0: // nothing left this machine: validation, signing, DNS, connection refused
 		if read {
 			return resource.Uncertain, resource.No
 		}
@@ -170,10 +170,10 @@ func (s *Service) withoutCode(w *watch, read bool) (resource.Kind, resource.Tri)
 	}
 }
 
-// Gone reports whether err says that what a call was about is not there: for a call that removes, it is done.
+// Gone reports whether err means "not found".
 func Gone(err error) bool { return resource.Is(err, resource.NotFound) }
 
-// SkipGone is err, or nil when it says that what was to be removed is not there.
+// SkipGone turns "not found" into success.
 func SkipGone(err error) error {
 	if Gone(err) {
 		return nil

@@ -8,8 +8,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// Gap turns what a part's own read could not give into a gap of its param: it was denied, came back in a form that cannot be read, or
-// this endpoint does not serve it, as an emulator or a region may not. Other errors stay errors.
+// Gap records a part as unreadable if its call was denied, invalid, or unsupported by this endpoint. It returns other errors.
 func Gap(o *resource.Observation, param value.Path, err error) error {
 	gap := resource.Gap{Reason: err.Error()}
 	switch {
@@ -29,7 +28,7 @@ func Gap(o *resource.Observation, param value.Path, err error) error {
 // unserved are codes of operations that an endpoint does not have.
 var unserved = []string{"UnknownOperationException", "InvalidAction", "NotImplemented", "NotImplementedException"}
 
-// Unserved reports whether a read met an endpoint that does not have the operation: it says so, or answers without a code of the service.
+// Unserved reports whether the endpoint lacks the operation: it says so, or fails without an error code.
 func Unserved(err error) bool {
 	e, ok := errors.AsType[*resource.Error](err)
 	return ok && (slices.Contains(unserved, e.Code) || e.Kind == resource.Uncertain && e.Code == "" && !e.ServedAt.IsZero() && !resource.Interrupted(err))

@@ -6,8 +6,7 @@ import (
 	"reclaim/engine/resource"
 )
 
-// Confirm reports whether an object just read is the one that a delete expects (SAFETY S20): by unique ID or creation
-// time, else by our nonce. With nothing to tell it by, it is not.
+// Confirm checks that this is the object to delete: by unique ID or creation time, else by our nonce. Without any, it fails (S20).
 func Confirm(operation string, d resource.Delete, o *resource.Observation) error {
 	if same, known := d.Expect.Same(o.Identity); known {
 		if same {
@@ -32,7 +31,7 @@ func mismatch(operation, why string) error {
 	return &resource.Error{Kind: resource.IdentityMismatch, Op: operation, Executed: resource.No, Err: errors.New(why)}
 }
 
-// Match reports how an object's tags answer a query: by its nonce, or by our stack and resource tags.
+// Match compares tags with a query's nonce, and with its stack and resource.
 func Match(q resource.Query, tags map[string]string) (byNonce, byTags bool) {
 	byNonce = q.Nonce != "" && tags[resource.TagNonce] == q.Nonce
 	byTags = q.Stack != "" && q.Resource != "" && tags[resource.TagStack] == q.Stack && tags[resource.TagResource] == q.Resource

@@ -14,7 +14,7 @@ import (
 // readLimit bounds one attempt of a read. Changes get their deadline from the engine.
 const readLimit = 15 * time.Second
 
-// limited ends a read that gets no whole answer in time, so that it can be retried.
+// limited ends a read that gets no whole response in time, so that it can be retried.
 type limited struct {
 	next  aws.HTTPClient
 	limit time.Duration
@@ -25,7 +25,7 @@ func (l limited) Do(r *http.Request) (*http.Response, error) {
 	if !reads(middleware.GetOperationName(r.Context())) {
 		return l.next.Do(r)
 	}
-	ctx, cancel := context.WithTimeoutCause(r.Context(), l.limit, silence(l.limit))
+	ctx, cancel := context.WithTimeoutCause(r.Context(), l.limit, timeoutError(l.limit))
 	resp, err := l.next.Do(r.WithContext(ctx))
 	if err != nil {
 		cancel()
@@ -35,13 +35,13 @@ func (l limited) Do(r *http.Request) (*http.Response, error) {
 	return resp, nil
 }
 
-// silence is the error of a read that reached its limit.
-type silence time.Duration
+// timeoutError is the error of a read that reached its limit.
+type timeoutError time.Duration
 
-func (s silence) Error() string { return fmt.Sprintf("timed out after %s", time.Duration(s)) }
+func (s timeoutError) Error() string { return fmt.Sprintf("timed out after %s", time.Duration(s)) }
 
 // Timeout makes the SDK retry.
-func (silence) Timeout() bool { return true }
+func (timeoutError) Timeout() bool { return true }
 
 type cancelOnClose struct {
 	io.ReadCloser

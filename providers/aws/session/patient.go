@@ -13,7 +13,7 @@ import (
 )
 
 // patient is the SDK's retryer with two changes. It retries a throttled read more often, because a large stack reads faster than some
-// quotas allow. It leaves a throttled change to the engine, whose retries no call deadline cuts off (SAFETY S40).
+// quotas allow. It leaves a throttled change to the engine, whose retries no call deadline cuts off (S40).
 type patient struct {
 	aws.RetryerV2
 	unthrottled int // attempts for other errors

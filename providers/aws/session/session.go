@@ -1,7 +1,7 @@
-// Package session opens AWS for the providers: configuration, verified scope, and one way to send a call.
+// Package session connects providers to AWS.
 //
-// Its one rule: every call says what is certain. Whether the request left this machine, and whether the service carried
-// it out, is decided here, from the wire and by code, and never from the text of a message.
+// [Open] reads the configuration, [Session.Verify] confirms account and region, and [Call] sends an operation.
+// Every error says whether the request took effect. That comes from the wire and the error code, never from the message.
 package session
 
 import (
@@ -27,7 +27,7 @@ import (
 // SimHeader is how a simulated cloud names itself, so that its scope stays the same when its port changes.
 const SimHeader = "X-Reclaim-Sim"
 
-// simID is what a simulated cloud may call itself: its name becomes part of keys and of what is shown.
+// simID restricts a simulator's name, because it ends up in keys and on screen.
 var simID = regexp.MustCompile(`^[A-Za-z0-9-]{1,64}$`)
 
 // Config selects where calls go. Empty fields leave it to the SDK's own chain (environment, shared files).
@@ -38,7 +38,7 @@ type Config struct {
 	Transport http.RoundTripper // replaces the network; may be nil
 }
 
-// Session is AWS's configuration, opened. It is safe for use by several goroutines.
+// Session is a loaded AWS configuration. It is safe for concurrent use.
 type Session struct {
 	cfg   aws.Config
 	creds *credentials
@@ -46,9 +46,9 @@ type Session struct {
 	code  *Service
 
 	mu        sync.Mutex
-	endpoints map[string]string // service name to the host of its endpoint, "" when it is AWS's own
+	endpoints map[string]string // service name to the host of its endpoint, or "" if it is AWS's own
 	verified  resource.Scope
-	key       string // credentials that verified was asked with; "" for none yet
+	key       string // the credentials that were verified, or ""
 	caller    string // ARN
 }
 
@@ -81,8 +81,7 @@ func (s *Session) AWS() aws.Config { return s.cfg }
 // Region returns the region calls go to.
 func (s *Session) Region() string { return s.cfg.Region }
 
-// Service registers a service's endpoint, for Verify, and its error codes, for Call. endpoint is the client's
-// Options().BaseEndpoint.
+// Service registers a service's configured endpoint for Verify, and its error codes for Call.
 func (s *Session) Service(name string, endpoint *string, codes map[string]resource.Kind) *Service {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -90,8 +89,7 @@ func (s *Session) Service(name string, endpoint *string, codes map[string]resour
 	return &Service{codes: codes, renew: s.creds.renew}
 }
 
-// Verify returns the scope that calls go to now. It asks STS, and asks again after each refresh of the credentials
-// (SAFETY S2).
+// Verify returns the scope that calls go to. It asks STS again whenever the credentials change (S2).
 func (s *Session) Verify(ctx context.Context) (resource.Scope, error) {
 	creds, err := s.creds.Retrieve(ctx)
 	if err != nil {
@@ -128,17 +126,16 @@ func (s *Session) Caller() string {
 	return s.caller
 }
 
-// Expires returns when the credentials at hand run out; false when they do not say, or there are none.
+// Expires returns when the current credentials expire, or false if that is unknown.
 func (s *Session) Expires(ctx context.Context) (time.Time, bool) {
 	creds, err := s.creds.Retrieve(ctx)
 	return creds.Expires, err == nil && creds.CanExpire
 }
 
-// Renew names the command, or the act, that renews the credentials.
+// Renew tells the user how to renew the credentials.
 func (s *Session) Renew() string { return s.creds.renew() }
 
-// ask returns the scope as STS says it, at host ("" for AWS's own). A simulated cloud has a stable name instead of a
-// host and port.
+// ask reads the scope from STS. host is "" for AWS. A simulator gives a stable name instead of host and port.
 func (s *Session) ask(ctx context.Context, host string) (resource.Scope, error) {
 	out, reply, err := Call(ctx, s.code, s.sts.GetCallerIdentity, &sts.GetCallerIdentityInput{})
 	if e, ok := errors.AsType[*resource.Error](err); ok && host != "" && reply.Status == 0 && !resource.Interrupted(err) {
@@ -159,8 +156,7 @@ func (s *Session) ask(ctx context.Context, host string) (resource.Scope, error) 
 	return scope, nil
 }
 
-// oneHost returns the endpoint that all services share. Services that go to different places have no scope that one
-// caller identity could verify.
+// oneHost requires all services to share an endpoint, because one caller identity cannot verify several.
 func oneHost(endpoints map[string]string) (string, error) {
 	host := endpoints["STS"]
 	for _, name := range slices.Sorted(maps.Keys(endpoints)) {

@@ -164,7 +164,7 @@ func TestVerifyTakesTheRegionOfTheFlag(t *testing.T) {
 	}
 }
 
-// S2: an answer that does not say who the caller is verifies nothing.
+// S2: a response that does not say who the caller is verifies nothing.
 func TestVerifyRefusesAnAnswerThatContradictsItself(t *testing.T) {
 	for why, arn := range map[string]string{
 		"another account in the ARN": "arn:aws:iam::999999999999:user/me",
@@ -180,7 +180,7 @@ func TestVerifyRefusesAnAnswerThatContradictsItself(t *testing.T) {
 	}
 }
 
-// S2: the caller is asked for again when, and only when, the credentials are others.
+// S2: the caller is verified again exactly when the credentials change.
 func TestVerifyAsksAgainAfterARefresh(t *testing.T) {
 	url, asked := callers(t, "444455556666", "arn:aws:iam::444455556666:user/me", nil)
 	dir := t.TempDir()
@@ -233,7 +233,7 @@ func TestVerifyRefusesServicesAtTwoPlaces(t *testing.T) {
 	}
 }
 
-// Whoever stopped the simulated cloud, or mistyped its address, is told so in one line.
+// A stopped or mistyped endpoint gets a one-line error.
 func TestVerifySaysWhichEndpointDoesNotAnswer(t *testing.T) {
 	srv := httptest.NewServer(nil)
 	srv.Close() // nobody listens there any more

@@ -1,6 +1,6 @@
-// Package wire turns config-shaped values into the fields of requests and answers back into values.
+// Package wire has helpers for reading values into requests and out of responses.
 //
-// Its one rule: what is absent stays absent. Nothing here fills in a default or sends a zero that config did not say.
+// They never fill in a default or a zero. Most reveal secrets, so use [Shown] and [Conceal] for text that users see.
 package wire
 
 import (
@@ -17,10 +17,10 @@ import (
 	"reclaim/engine/value"
 )
 
-// Set reports whether v says anything: neither absent nor null.
+// Set reports whether v is neither absent nor null.
 func Set(v value.Value) bool { return v.IsSet() && v.Kind() != value.Null }
 
-// Empty reports whether v says nothing, or only "", [] or {}.
+// Empty reports whether v is absent, null, "", [] or {}.
 func Empty(v value.Value) bool {
 	switch v.Kind() {
 	case value.String:
@@ -34,7 +34,7 @@ func Empty(v value.Value) bool {
 	}
 }
 
-// Text returns the text of a scalar, sensitive or not; nil when it is absent. For requests only.
+// Text returns the text of a scalar, sensitive or not, or nil if it is absent. For requests only.
 func Text(v value.Value) *string {
 	switch v.Kind() {
 	case value.String, value.Number, value.Bool:
@@ -45,7 +45,7 @@ func Text(v value.Value) *string {
 	}
 }
 
-// Name is Text where an empty name means none.
+// Name is Text with "" for an absent value.
 func Name(v value.Value) string {
 	if s := Text(v); s != nil {
 		return *s
@@ -53,7 +53,7 @@ func Name(v value.Value) string {
 	return ""
 }
 
-// Strings returns the texts of a list; nil when it is absent, empty but not nil when it is [].
+// Strings returns the strings of a list, or nil if it is absent. An empty list is not nil.
 func Strings(v value.Value) []string {
 	if v.Kind() != value.List {
 		return nil
@@ -65,8 +65,7 @@ func Strings(v value.Value) []string {
 	return out
 }
 
-// Document returns a TJSON param as the text to send: a string as it is, else JSON without HTML escapes, which would
-// count against the size limits of policies.
+// Document returns a JSON param as text. It avoids HTML escapes, which would count against the size limits of policies.
 func Document(v value.Value) (string, error) {
 	if v.Kind() == value.String {
 		return v.Reveal(), nil
@@ -83,7 +82,7 @@ func Document(v value.Value) (string, error) {
 // SameDocument reports whether two TJSON values are the same JSON, whichever way each is written.
 func SameDocument(a, b value.Value) bool { return value.Equal(Parsed(a), Parsed(b)) }
 
-// Parsed returns a TJSON value as what it says; text that is no JSON as it is.
+// Parsed decodes a string that contains JSON, and returns other values unchanged.
 func Parsed(v value.Value) value.Value {
 	if v.Kind() != value.String {
 		return v
@@ -94,7 +93,7 @@ func Parsed(v value.Value) value.Value {
 	return v
 }
 
-// Shown returns a name for a person: the text, or the marker of a sensitive one.
+// Shown returns text for display, with secrets masked.
 func Shown(v value.Value) string {
 	if s, ok := v.Str(); ok {
 		return s
@@ -125,9 +124,8 @@ func TagList(tags map[string]string) value.Value {
 	return value.ListOf(list...)
 }
 
-// TagChange returns what to set and what to remove so that the tags named in desired are as it says. Only members
-// that recorded names are removed, and only while they are there; ownership and system tags are left alone (SAFETY
-// S4, S26). observed is nil when the tags could not be read.
+// TagChange returns the tags to set and to remove. It removes only recorded tags, and ignores ownership and system tags (S4, S26).
+// observed is nil if the tags could not be read.
 func TagChange(desired, recorded, observed map[string]string) (set map[string]string, remove []string) {
 	set = map[string]string{}
 	for name, text := range desired {
@@ -146,7 +144,7 @@ func TagChange(desired, recorded, observed map[string]string) (set map[string]st
 	return set, remove
 }
 
-// Observed returns the tags as read; nil when they could not be read.
+// Observed returns the tags as read, or nil if they could not be read.
 func Observed(o *resource.Observation, param string) map[string]string {
 	v, ok := o.Params[param]
 	if !ok {
@@ -155,8 +153,7 @@ func Observed(o *resource.Observation, param string) map[string]string {
 	return Tags(v)
 }
 
-// Join returns the tags of a create: the config's own and the ownership tags, which win. It is nil when there are
-// none: services refuse an empty list.
+// Join overlays the template's tags with the ownership tags. It returns nil for none, because services refuse an empty list.
 func Join(own map[string]string, marks resource.Tags) map[string]string {
 	if len(own)+len(marks) == 0 {
 		return nil
@@ -176,7 +173,7 @@ func Pick(params value.Map, names []string) value.Map {
 	return out
 }
 
-// Whole refuses params that hold a keyed hash or an unknown: nobody can give their text back (SAFETY S15).
+// Whole refuses params with a hashed or unknown value, which cannot be sent (S15).
 func Whole(operation string, params value.Map) error {
 	v := value.OfMap(params)
 	if !v.HasHash() && !v.HasUnknown() {
@@ -186,10 +183,10 @@ func Whole(operation string, params value.Map) error {
 		Err: errors.New("a secret or unknown value is not available; pass the template and its parameters again")}
 }
 
-// quoting writes a text as it stands in a JSON document that a service repeats.
+// quoting escapes text as it appears in a JSON document that an error quotes.
 var quoting = strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`, "\t", `\t`)
 
-// Conceal returns err without the sensitive texts of params: services repeat what they refuse (SAFETY S32).
+// Conceal masks the secrets of params in err, because services quote what they refuse (S32).
 func Conceal(err error, params value.Map) error {
 	e, ok := errors.AsType[*resource.Error](err)
 	if !ok || e.Err == nil || resource.Interrupted(err) {

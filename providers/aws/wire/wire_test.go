@@ -53,7 +53,7 @@ func TestTagsOfEitherStyleAreRead(t *testing.T) {
 	}
 }
 
-// What config did not say is not sent, above all no zeros.
+// Unset values are not sent, not even as zeros.
 func TestWhatIsAbsentStaysAbsent(t *testing.T) {
 	for why, v := range map[string]value.Value{"absent": {}, "null": value.Of(nil)} {
 		if wire.Text(v) != nil || wire.Strings(v) != nil {

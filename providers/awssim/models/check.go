@@ -1,7 +1,7 @@
-// Package models does with the properties of a resource what AWS's resource handlers do: it checks them, adds what the service
-// assigns and fills in, and shows them as a read would.
+// Package models imitates AWS's resource handlers for any registry type.
 //
-// Its one rule: a model is plain JSON, and the registry's facts with the habits of habits.txt say everything about its type.
+// A model is a resource's properties as plain JSON. [Check] validates it, [Complete] adds assigned values and defaults,
+// and [Shown] returns it as a read would. All knowledge of types comes from the registry and habits.txt.
 package models
 
 import (
@@ -16,8 +16,7 @@ import (
 	"reclaim/providers/aws/registry"
 )
 
-// Check returns what is wrong with a whole model, in the registry's words; nothing for a good one. What the service assigns is
-// taken as it is.
+// Check returns a model's validation errors in the registry's wording. It does not check read-only properties.
 func Check(t *registry.Type, model map[string]any) []string {
 	c := checker{assigned: t.ReadOnly}
 	c.check(&t.Root, model, "#")
@@ -35,7 +34,7 @@ func (c *checker) say(at, format string, args ...any) {
 	}
 }
 
-// isAssigned reports whether "#/Rules/0/Id" is the service's, or a part of what is.
+// isAssigned reports whether a pointer such as "#/Rules/0/Id" is in a read-only property.
 func (c *checker) isAssigned(at string) bool {
 	parts := strings.Split(strings.TrimPrefix(at, "#/"), "/")
 	for i, part := range parts {
@@ -100,7 +99,7 @@ func (c *checker) items(p *registry.Property, items []any, at string) {
 	}
 }
 
-// fields checks an object: one with fixed names takes no other, wherever an alternative does not have them.
+// fields checks an object's members. With fixed names, it refuses those that no alternative has.
 func (c *checker) fields(p *registry.Property, object map[string]any, at string) {
 	known := map[string]*registry.Property{}
 	fixed := collect(p, known, 0)
@@ -122,7 +121,7 @@ func (c *checker) fields(p *registry.Property, object map[string]any, at string)
 	}
 }
 
-// collect gathers the fields of an object and of its alternatives, and reports whether there are any, and no others.
+// collect gathers the fields of an object and its alternatives, and reports whether they are a closed, non-empty set.
 func collect(p *registry.Property, into map[string]*registry.Property, depth int) bool {
 	for key, field := range p.Fields {
 		if into[key] == nil {
@@ -183,7 +182,7 @@ func name(k registry.Kind) string {
 
 var patterns sync.Map // pattern → *regexp.Regexp, nil for one that Go cannot read
 
-// ecma compiles a pattern of the registry; nil where Go has no such expression (look-ahead, for one).
+// ecma compiles a pattern of the registry, or nil if Go has no such expression (look-ahead, for one).
 func ecma(pattern string) *regexp.Regexp {
 	if pattern == "" {
 		return nil

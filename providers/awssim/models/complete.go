@@ -10,7 +10,7 @@ import (
 	"reclaim/providers/aws/registry"
 )
 
-// Place is where and when an object is made.
+// Place is where and when an object is created.
 type Place struct {
 	Account, Region string
 	Now             time.Time
@@ -38,7 +38,7 @@ func Complete(t *registry.Type, model map[string]any, p Place) {
 	m.restate()
 }
 
-// Renew does to a changed model what its service does: what must not be empty gets its usual value again.
+// Renew restores the defaults of an updated model.
 func Renew(t *registry.Type, model map[string]any, p Place) {
 	m := maker{Place: p, t: t, model: model, habits: Of(t.Name), busy: map[string]bool{}}
 	m.fill()
@@ -50,10 +50,10 @@ type maker struct {
 	t      *registry.Type
 	model  map[string]any
 	habits *Habits
-	busy   map[string]bool // being made: a form that needs itself ends there
+	busy   map[string]bool // in progress; stops a form that refers to itself
 }
 
-// fill gives a value to what a service never leaves empty.
+// fill sets the defaults.
 func (m *maker) fill() {
 	for _, f := range m.habits.Filled {
 		if Get(m.model, f.Name) == nil {
@@ -69,7 +69,7 @@ func (m *maker) fill() {
 	}
 }
 
-// restate writes properties as the service keeps them, unless the caller already did.
+// restate converts properties to the form that the service stores.
 func (m *maker) restate() {
 	for _, kept := range m.habits.Kept {
 		head, _, _ := strings.Cut(kept.Value, "{")
@@ -91,7 +91,7 @@ func (m *maker) assigned(path string) bool {
 	return false
 }
 
-// need makes a property that has no value yet.
+// need generates a property that has no value yet.
 func (m *maker) need(path string) {
 	if m.busy[path] || Get(m.model, path) != nil {
 		return
@@ -99,7 +99,7 @@ func (m *maker) need(path string) {
 	m.busy[path] = true
 	parts := strings.Split(path, "/")
 	property := m.t.Root.Field(parts...)
-	if len(parts) > 1 && Get(m.model, parts[0]) == nil && !m.wholly(parts[0]) {
+	if len(parts) > 1 && Get(m.model, parts[0]) == nil && !m.allReadOnly(parts[0]) {
 		return // part of something that the caller did not ask for
 	}
 	for _, made := range m.habits.Made {
@@ -113,8 +113,8 @@ func (m *maker) need(path string) {
 	}
 }
 
-// wholly reports whether all fields of an object are the service's.
-func (m *maker) wholly(name string) bool {
+// allReadOnly reports whether all fields of an object are read-only.
+func (m *maker) allReadOnly(name string) bool {
 	p := m.t.Root.Field(name)
 	if p == nil || len(p.Fields) == 0 {
 		return false
@@ -154,7 +154,7 @@ func put(model map[string]any, path string, value any) {
 	model[parts[len(parts)-1]] = value
 }
 
-// literal reads a value as its property has it: text, unless it takes none.
+// literal parses text as the property's type.
 func literal(p *registry.Property, value string) any {
 	if p != nil && p.Kind&registry.String != 0 {
 		return strings.TrimPrefix(value, `""`)
@@ -165,7 +165,7 @@ func literal(p *registry.Property, value string) any {
 	return value
 }
 
-// Value reads the text of a top-level property as the property has it.
+// Value parses text as the type of a top-level property.
 func Value(t *registry.Type, property, text string) any {
 	p := t.Root.Fields[property]
 	if p != nil && p.Kind&registry.Object != 0 {
@@ -178,7 +178,7 @@ func Value(t *registry.Type, property, text string) any {
 
 var holes = regexp.MustCompile(`(/?)\{(/?)([A-Za-z][A-Za-z0-9]*)\}`)
 
-// expand fills the holes of a form; habits.txt lists them.
+// expand fills in a form's placeholders, which habits.txt lists.
 func (m *maker) expand(form string) string {
 	return holes.ReplaceAllStringFunc(form, func(hole string) string {
 		parts := holes.FindStringSubmatch(hole)

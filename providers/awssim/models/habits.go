@@ -7,30 +7,30 @@ import (
 	"sync"
 )
 
-// habitsText says what the services do beside what the registry knows. Its own head explains the lines.
+// habitsText describes service behaviour that the registry omits. Its header explains the format.
 //
 //go:embed habits.txt
 var habitsText string
 
 // Habits are what a service does with the objects of one type.
 type Habits struct {
-	Made   []Pair // read-only property → its form, in the order in which they are made
+	Made   []Pair // read-only property → its form, in the order in which they are created
 	Filled []Pair // property → the value that it gets when none is given
 	Kept   []Pair // property → the form in which the service keeps it
 	Husks  []Pair // property → an empty value that reads add, and updates refuse
 	HeldBy []Pair // type → its property; an object that such a property names cannot be deleted
 	Gather []Sibling
-	Unique []string // properties that no two objects have in common
+	Unique []string // properties that must be unique together
 	Lower  []string // shown in lower case
-	Roles  []string // that the service has to be able to assume already
+	Roles  []string // roles that the service must be able to assume
 	Sticky []string // removing it is answered with success, and changes nothing
 	Slow   int      // how many times as long as usual it takes
 }
 
-// Sibling is a type whose objects stand in a list of this one's, too.
+// Sibling is a type whose objects also appear in a list of this type.
 type Sibling struct{ List, Type, Key string }
 
-// Pair is a name and what belongs to it.
+// Pair is a name and its value.
 type Pair struct{ Name, Value string }
 
 var habits = sync.OnceValue(func() map[string]*Habits {

@@ -9,14 +9,14 @@ import (
 	"reclaim/providers/aws/registry"
 )
 
-// invent makes a plausible value for a property whose form nobody wrote down; nil where an empty one is as good.
+// invent generates a plausible value for a property without a known form, or nil if it can stay empty.
 func (m *maker) invent(p *registry.Property, name string) any {
 	if p == nil {
 		return nil
 	}
 	switch {
 	case len(p.Enum) > 0:
-		return literal(p, settled(p.Enum))
+		return literal(p, finalState(p.Enum))
 	case p.Kind&registry.String != 0:
 		return m.inventText(p, name)
 	case p.Kind&(registry.Integer|registry.Number) != 0:
@@ -32,8 +32,8 @@ func (m *maker) invent(p *registry.Property, name string) any {
 	return nil
 }
 
-// settled is the state of a list of states in which an object is when it was made.
-func settled(states []string) string {
+// finalState picks the state of a finished object from an enum.
+func finalState(states []string) string {
 	for _, s := range states {
 		if slices.Contains([]string{"ACTIVE", "AVAILABLE", "READY", "ENABLED", "RUNNING", "CREATED", "COMPLETE", "COMPLETED", "DEPLOYED", "SUCCEEDED"}, strings.ToUpper(s)) {
 			return s
@@ -119,11 +119,11 @@ func (m *maker) arn(kind string) string {
 	if Global(m.t.Name) {
 		region = ""
 	}
-	return "arn:aws:" + m.service() + ":" + region + ":" + m.Account + ":" + strings.ToLower(kind) + "/" + m.called()
+	return "arn:aws:" + m.service() + ":" + region + ":" + m.Account + ":" + strings.ToLower(kind) + "/" + m.displayName()
 }
 
-// called is what an object is known by: its name, else its ID.
-func (m *maker) called() string {
+// displayName returns an object's name, or else its ID.
+func (m *maker) displayName() string {
 	kind := strings.Split(m.t.Name, "::")[2]
 	for _, name := range []string{kind + "Name", "Name", kind + "Id", "Id", kind + "Identifier"} {
 		if m.t.Root.Fields[name] == nil {
@@ -139,7 +139,7 @@ func (m *maker) called() string {
 	return random(alphabets['a'], 12)
 }
 
-// newName is the name that a handler gives an object that has to have one.
+// newName generates a name, as a handler does when one is required.
 func (m *maker) newName(path string) any {
 	parts := strings.Split(path, "/")
 	p := m.t.Root.Field(parts...)
@@ -156,7 +156,7 @@ func (m *maker) newName(path string) any {
 	return m.inventText(p, parts[len(parts)-1])
 }
 
-// example is a text that a pattern takes, the shortest that is easily found; "" where Go cannot read the pattern.
+// example returns a short string that matches a pattern, or "" if Go cannot parse the pattern.
 func example(pattern string) string {
 	re, err := syntax.Parse(pattern, syntax.Perl)
 	if err != nil {

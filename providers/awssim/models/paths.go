@@ -10,7 +10,7 @@ import (
 // Keys returns an object's keys in order.
 func Keys[V any](object map[string]V) []string { return slices.Sorted(maps.Keys(object)) }
 
-// Get returns the value at a path without "*"; nil where there is none.
+// Get returns the value at a path without "*", or nil if there is none.
 func Get(model map[string]any, path string) any {
 	var at any = model
 	for key := range strings.SplitSeq(path, "/") {
@@ -23,7 +23,7 @@ func Get(model map[string]any, path string) any {
 	return at
 }
 
-// Text returns the text at a path, "" where there is none.
+// Text returns the text at a path, or "" if there is none.
 func Text(model map[string]any, path string) string {
 	if v := Get(model, path); v != nil {
 		return text(v)
@@ -78,12 +78,12 @@ func each(at any, path []string, do func(object map[string]any, key string)) {
 	}
 }
 
-// remove takes out what stands at a path.
+// remove deletes the values at a path.
 func remove(model map[string]any, path string) {
 	each(model, strings.Split(path, "/"), func(object map[string]any, key string) { delete(object, key) })
 }
 
-// at is everything that stands at a path, as one text to compare.
+// at returns all values at a path as one comparable string.
 func at(model map[string]any, path string) string {
 	var found []any
 	each(model, strings.Split(path, "/"), func(object map[string]any, key string) {

@@ -26,8 +26,7 @@ func Identifier(t *registry.Type, model map[string]any) string {
 	return strings.Join(parts, "|")
 }
 
-// Shown is what a read returns: nothing that is write-only, lists without an order in another one, names in the service's own
-// letters, and husks where the service adds them.
+// Shown returns a model as a read does: no write-only values, sets reordered, the service's case, and its empty placeholders.
 func Shown(t *registry.Type, model map[string]any) map[string]any {
 	out := Copy(model)
 	for _, path := range t.WriteOnly {
@@ -72,7 +71,7 @@ func reorder(p *registry.Property, value any, depth int) {
 	}
 }
 
-// Changed returns which of the properties differ between two models, as the registry points to them.
+// Changed returns the registry pointers of the given properties that differ between two models.
 func Changed(paths []string, before, after map[string]any) []string {
 	var out []string
 	for _, path := range paths {
@@ -98,8 +97,7 @@ func Husked(t *registry.Type, model map[string]any) string {
 	return ""
 }
 
-// Halve leaves of a wanted model what a handler that fails half way has done: the object is there with its name and its tags, and
-// without the settings that follow the create.
+// Halve reduces a model to what a handler leaves if it fails halfway: name and tags, without later settings.
 func Halve(t *registry.Type, model map[string]any) {
 	for _, name := range Keys(model) {
 		if name != t.Tags.Property && !slices.Contains(t.Root.Required, name) && !slices.Contains(t.Identifier, name) && !strings.HasSuffix(name, "Name") {
@@ -108,7 +106,7 @@ func Halve(t *registry.Type, model map[string]any) {
 	}
 }
 
-// Keep puts back what an update took out in vain: the service answers with success, and keeps it.
+// Keep restores the removed properties that the service silently keeps.
 func Keep(t *registry.Type, before, after map[string]any) {
 	for _, path := range Of(t.Name).Sticky {
 		if v := Get(before, path); v != nil && Get(after, path) == nil {

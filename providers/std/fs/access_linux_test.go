@@ -30,7 +30,7 @@ func asNobody(t *testing.T) {
 	})
 }
 
-// S2: what may not be seen is not absent.
+// S2: a denied read does not mean absence.
 func TestDeniedIsNotAbsent(t *testing.T) {
 	dir := t.TempDir()
 	locked, open := filepath.Join(dir, "locked"), filepath.Join(dir, "open")

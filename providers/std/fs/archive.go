@@ -15,15 +15,15 @@ import (
 	"reclaim/engine/resource"
 )
 
-// The fixed parts of an archive. Changing one changes the hash of every archive there is.
+// Changing one of these changes the hash of every archive.
 const (
 	zipLevel    = 6      // of DEFLATE
-	zipDate     = 0x0021 // 1980-01-01, the first day that MS-DOS can say; the time is 0
+	zipDate     = 0x0021 // 1980-01-01, the earliest date in a zip file
 	modePlain   = 0o644
 	modeProgram = 0o755
 )
 
-// storeFolder is where state is kept; it holds a key and never belongs into an archive.
+// storeFolder contains the store and its key, so it is never packed.
 const storeFolder = ".reclaim"
 
 // entry is one file of an archive.
@@ -33,8 +33,7 @@ type entry struct {
 	mode os.FileMode
 }
 
-// archiveOf writes a zip of the file or folder at source: sorted by name, fixed times, and of the modes only whether
-// the owner may execute.
+// archiveOf zips a file or folder reproducibly: sorted names, fixed times, and only the owner's execute bit.
 func archiveOf(op, source string) content {
 	return func(ctx context.Context, w io.Writer) error {
 		entries, err := list(ctx, op, source)
@@ -80,7 +79,7 @@ func add(ctx context.Context, op string, z *zip.Writer, e entry, left int64) (in
 	if err != nil {
 		return 0, failed(op, resource.No, err)
 	}
-	n, err := io.Copy(out, io.LimitReader(patient{ctx, f}, left+1))
+	n, err := io.Copy(out, io.LimitReader(contextReader{ctx, f}, left+1))
 	if err != nil {
 		return n, failed(op, resource.No, err)
 	}
@@ -146,7 +145,7 @@ func checkFolder(op, path string, d fs.DirEntry) error {
 	return nil
 }
 
-// entryOf says what of a file is packed, but for its name.
+// entryOf describes a file for packing, without its name.
 func entryOf(op, path string, info os.FileInfo) (entry, error) {
 	if !info.Mode().IsRegular() {
 		return entry{}, refuse(op, "%s is %s; only plain files and folders are packed", path, kindOfFile(info))
@@ -158,7 +157,7 @@ func entryOf(op, path string, info os.FileInfo) (entry, error) {
 	return e, nil
 }
 
-// nameIn is the name of an entry: one that every unpacker reads alike.
+// nameIn returns an entry name that all unzip tools read the same way.
 func nameIn(op, root, path string) (string, error) {
 	name, err := filepath.Rel(root, path)
 	if err != nil {

@@ -16,8 +16,7 @@ import (
 // benchText is the size of a small configuration file.
 var benchText = strings.Repeat("key = value\n", 16)
 
-// BenchmarkWriteSync writes 1,000 small files into one folder with 16 workers: as the provider creates them, and as a
-// program would that neither minds what is there nor what a power cut leaves of the folder.
+// BenchmarkWriteSync writes 1,000 small files with 16 workers, as the provider does and without its checks and folder syncs.
 func BenchmarkWriteSync(b *testing.B) {
 	provider := files()
 	for name, one := range map[string]func(path string) error{

@@ -17,11 +17,11 @@ const (
 	opWrite  = "WriteFile"
 	opChmod  = "Chmod"
 	opDelete = "DeleteFile"
-	opExpand = "read source" // changes nothing: no call, but the place in an error
+	opExpand = "read source" // only names the step in errors
 )
 
-// create puts a new file at path, where nothing may be: the whole file, durable, or nothing.
-func (d *disk) create(ctx context.Context, path string, w wish) (written, error) {
+// create writes a new file atomically and durably. It fails if the path exists.
+func (d *disk) create(ctx context.Context, path string, w spec) (written, error) {
 	crash.At(ctx, crash.BeforeSend)
 	t, done, err := d.writeTemp(ctx, opCreate, path, false, w)
 	if err != nil {
@@ -38,8 +38,8 @@ func (d *disk) create(ctx context.Context, path string, w wish) (written, error)
 	return done, nil
 }
 
-// replace puts a new file in the place of the one that was observed, at once, if it is still that one.
-func (d *disk) replace(ctx context.Context, op, path string, expect func(*seen) error, w wish) error {
+// replace atomically replaces the observed file, unless it has changed.
+func (d *disk) replace(ctx context.Context, op, path string, expect func(*fileState) error, w spec) error {
 	crash.At(ctx, crash.BeforeSend)
 	before, err := d.expected(ctx, op, path, expect)
 	if err != nil {
@@ -51,7 +51,7 @@ func (d *disk) replace(ctx context.Context, op, path string, expect func(*seen) 
 	}
 	defer t.discard()
 	return d.finish(ctx, op, path, t.f, func() error {
-		if err := unmoved(op, path, before); err != nil {
+		if err := checkUnchanged(op, path, before); err != nil {
 			return err
 		}
 		if err := os.Rename(t.name, path); err != nil {
@@ -63,7 +63,7 @@ func (d *disk) replace(ctx context.Context, op, path string, expect func(*seen) 
 }
 
 // chmod changes the mode of the file that was observed, if it is still that one.
-func (d *disk) chmod(ctx context.Context, path string, expect func(*seen) error, mode os.FileMode) error {
+func (d *disk) chmod(ctx context.Context, path string, expect func(*fileState) error, mode os.FileMode) error {
 	crash.At(ctx, crash.BeforeSend)
 	before, err := d.expected(ctx, opChmod, path, expect)
 	if err != nil {
@@ -93,7 +93,7 @@ func (d *disk) chmod(ctx context.Context, path string, expect func(*seen) error,
 }
 
 // remove deletes the file at path, if it is the one expected.
-func (d *disk) remove(ctx context.Context, path string, expect func(*seen) error) error {
+func (d *disk) remove(ctx context.Context, path string, expect func(*fileState) error) error {
 	crash.At(ctx, crash.BeforeSend)
 	before, err := d.expected(ctx, opDelete, path, expect)
 	if err != nil {
@@ -101,7 +101,7 @@ func (d *disk) remove(ctx context.Context, path string, expect func(*seen) error
 	}
 	sweep(opDelete, path)
 	return d.finish(ctx, opDelete, path, nil, func() error {
-		if err := unmoved(opDelete, path, before); err != nil {
+		if err := checkUnchanged(opDelete, path, before); err != nil {
 			return err
 		}
 		if err := os.Remove(path); err != nil {
@@ -111,7 +111,7 @@ func (d *disk) remove(ctx context.Context, path string, expect func(*seen) error
 	})
 }
 
-// finish commits the change of a name that was there.
+// finish commits a change to an existing path.
 func (d *disk) finish(ctx context.Context, op, path string, file *os.File, change func() error) error {
 	changed, err := d.commit(ctx, path, file, change)
 	switch {
@@ -123,8 +123,7 @@ func (d *disk) finish(ctx context.Context, op, path string, file *os.File, chang
 	return nil
 }
 
-// commit changes the name at path, durably, together with others: what is left of the call needs no place of its own. Nothing is
-// changed once the call's time is over.
+// commit changes path durably as part of a group, and frees the call's worker slot meanwhile. It changes nothing after the deadline.
 func (d *disk) commit(ctx context.Context, path string, file *os.File, change func() error) (changed bool, err error) {
 	resource.LeavePlace(ctx)
 	changed, err = d.folders.commit(filepath.Dir(path), file, func() error {
@@ -144,17 +143,17 @@ func (d *disk) commit(ctx context.Context, path string, file *os.File, change fu
 	return changed, err
 }
 
-// expected looks at path and returns what is there if expect agrees (SAFETY S20).
-func (d *disk) expected(ctx context.Context, op, path string, expect func(*seen) error) (*seen, error) {
-	s, err := d.look(ctx, op, path)
+// expected reads path and checks it with expect (S20).
+func (d *disk) expected(ctx context.Context, op, path string, expect func(*fileState) error) (*fileState, error) {
+	s, err := d.inspect(ctx, op, path)
 	if err != nil {
 		return nil, err
 	}
 	return s, expect(s)
 }
 
-// unmoved looks once more, as late as can be: the same file, not written to since.
-func unmoved(op, path string, before *seen) error {
+// checkUnchanged checks at the last moment that the file is the same and unmodified.
+func checkUnchanged(op, path string, before *fileState) error {
 	now, err := os.Lstat(path)
 	if err != nil {
 		return readFailed(op, err)

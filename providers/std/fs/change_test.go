@@ -113,8 +113,7 @@ func run(t *testing.T, list []resource.Call) {
 	}
 }
 
-// strangers are what may have come to our path between the look and the call. ours: the same bytes and mode would
-// satisfy anyone, so they are no stranger's.
+// strangers may appear at our path between the read and the call. ours marks those with the same bytes and mode, which count as ours.
 var strangers = map[string]func(path string) error{
 	"other bytes of the same length": func(p string) error { return os.WriteFile(p, []byte("eno"), 0o644) },
 	"another file":                   func(p string) error { os.Remove(p); return os.WriteFile(p, []byte("theirs"), 0o644) },
@@ -208,7 +207,7 @@ func TestDeleteRemovesWhatIsAsRecorded(t *testing.T) {
 	}
 }
 
-// S20: success on nothing would be no evidence.
+// S20: deleting a missing file must not report success.
 func TestDeletingNothingSaysSo(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "f")
 	err := files().Delete(t.Context(), resource.Delete{Key: keyOf(path), Recorded: value.Map{"Content": value.Of("")}})
@@ -234,7 +233,7 @@ func TestFromContentToSourceAndBack(t *testing.T) {
 	wantOnDisk(t, path, "one")
 }
 
-// What the system says, by code and never by text.
+// OS errors are classified by code, never by text.
 func TestErrorsOfTheSystemHaveAKind(t *testing.T) {
 	for errno, want := range map[syscall.Errno]resource.Kind{
 		syscall.EACCES: resource.AccessDenied, syscall.EPERM: resource.AccessDenied,

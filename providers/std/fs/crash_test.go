@@ -59,8 +59,7 @@ var changes = map[string]func(ctx context.Context, path string) error{
 	},
 }
 
-// A kill at any point leaves what was there or what was wanted, whole; and the same change again, where it is still
-// to be made, leaves nothing else behind.
+// A kill leaves the whole old or the whole new file, and repeating the change leaves no temporary files.
 func TestAKillLeavesTheOldOrTheNewNeverHalf(t *testing.T) {
 	before := map[string]string{"create": "", "update": "old", "delete": "old"} // "" is no file
 	after := map[string]string{"create": "new", "update": "new", "delete": ""}
@@ -114,7 +113,7 @@ type outcome struct {
 	points []string
 }
 
-// child makes one change in a process of its own, which dies at the point named; with none it records the points.
+// child makes one change in its own process, which dies at the point named; with none it records the points.
 func child(t *testing.T, do, before, at string) outcome {
 	t.Helper()
 	dir := t.TempDir()

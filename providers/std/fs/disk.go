@@ -21,14 +21,13 @@ import (
 	"reclaim/engine/value"
 )
 
-// disk is what both providers do to a path. It remembers nothing of what is on it.
+// disk has the file operations of both providers. It caches no contents.
 type disk struct {
 	machine string
 	folders folders
 }
 
-// locate returns the path that a key addresses. A key of another machine is denied, never absent: what is there cannot
-// be seen from here (SAFETY S2).
+// locate returns a key's path. Another machine's key is denied, not absent, because its files cannot be seen from here (S2).
 func (d *disk) locate(op string, key resource.Key) (string, error) {
 	if key[keyMachine] != d.machine {
 		return "", &resource.Error{
@@ -55,20 +54,20 @@ func checkPath(op, path string) error {
 	return nil
 }
 
-// seen is what one look at a path found: a plain file.
-type seen struct {
+// fileState is the result of reading a regular file.
+type fileState struct {
 	info os.FileInfo
 	sha  string // base64
 	text []byte // nil when longer than MaxContent
 }
 
-// look reads the file at path. It follows no link and never waits for the other end of a FIFO.
-func (d *disk) look(ctx context.Context, op, path string) (*seen, error) {
+// inspect reads the file at path. It follows no link and never waits for the other end of a FIFO.
+func (d *disk) inspect(ctx context.Context, op, path string) (*fileState, error) {
 	info, err := os.Lstat(path)
 	if err != nil {
 		return nil, readFailed(op, err)
 	}
-	if !info.Mode().IsRegular() { // opening a device can do something
+	if !info.Mode().IsRegular() { // opening a device can have side effects
 		return nil, notPlain(op, path, info)
 	}
 	f, err := openPlain(path)
@@ -94,11 +93,11 @@ func openPlain(path string) (*os.File, error) {
 }
 
 // readAll hashes f, and keeps its bytes when they are few enough.
-func readAll(ctx context.Context, op string, f *os.File, info os.FileInfo) (*seen, error) {
-	s := &seen{info: info}
+func readAll(ctx context.Context, op string, f *os.File, info os.FileInfo) (*fileState, error) {
+	s := &fileState{info: info}
 	var err error
 	if size := info.Size(); size <= MaxContent {
-		buf := make([]byte, size+1) // one more than there is, so that what was added is seen
+		buf := make([]byte, size+1) // one extra byte shows whether the file grew
 		var n int
 		if n, err = io.ReadAtLeast(f, buf, int(max(size, 1))); errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 			err = nil
@@ -108,7 +107,7 @@ func readAll(ctx context.Context, op string, f *os.File, info os.FileInfo) (*see
 		s.sha = encode(sum[:])
 	} else {
 		h := sha256.New()
-		_, err = io.Copy(h, patient{ctx, f})
+		_, err = io.Copy(h, contextReader{ctx, f})
 		s.sha = encode(h.Sum(nil))
 	}
 	if err != nil {
@@ -152,7 +151,7 @@ func kindOfFile(info os.FileInfo) string {
 	}
 }
 
-// What every look says alike; nobody changes them.
+// All observations share these. They are read-only.
 var (
 	gaps = map[value.Path]resource.Gap{
 		pSource: {Kind: resource.GapWriteOnly, Reason: "a file does not record its source"},
@@ -160,8 +159,8 @@ var (
 	sources = map[string]string{"object": "lstat and read"}
 )
 
-// observation is what both types report of a look. It keeps params.
-func (s *seen) observation(key resource.Key, params value.Map) *resource.Observation {
+// observation builds what both types report. It takes ownership of params.
+func (s *fileState) observation(key resource.Key, params value.Map) *resource.Observation {
 	params[pPath] = value.Of(key[pPath])
 	return &resource.Observation{
 		Key:      key,
@@ -194,13 +193,13 @@ func octal(m os.FileMode) string {
 
 func encode(sum []byte) string { return base64.StdEncoding.EncodeToString(sum) }
 
-// patient is a reader that ends with its context.
-type patient struct {
+// contextReader is a reader that ends with its context.
+type contextReader struct {
 	ctx context.Context
 	r   io.Reader
 }
 
-func (p patient) Read(b []byte) (int, error) {
+func (p contextReader) Read(b []byte) (int, error) {
 	if err := p.ctx.Err(); err != nil {
 		return 0, err
 	}

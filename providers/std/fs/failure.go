@@ -12,18 +12,17 @@ import (
 	"reclaim/engine/resource"
 )
 
-// refuse is the error for a request that cannot be carried out as it stands. Nothing was changed.
+// refuse is the error for an invalid request. Nothing was changed.
 func refuse(op, format string, args ...any) error {
 	return &resource.Error{Kind: resource.Rejected, Op: op, Executed: resource.No, Err: fmt.Errorf(format, args...)}
 }
 
-// mismatch says that what is at the path is not what was expected there. Nothing was changed.
+// mismatch is the error for an unexpected file at the path. Nothing was changed.
 func mismatch(op, format string, args ...any) error {
 	return &resource.Error{Kind: resource.IdentityMismatch, Op: op, Executed: resource.No, Err: fmt.Errorf(format, args...)}
 }
 
-// failed gives an error of the operating system its kind, by code. executed says whether the target was changed
-// before it happened. An error that has a kind already keeps it.
+// failed classifies an OS error, unless it already has a kind. executed says whether the target had changed by then.
 func failed(op string, executed resource.Tri, err error) error {
 	if e, ok := errors.AsType[*resource.Error](err); ok {
 		return e
@@ -41,7 +40,7 @@ func kindOf(err error, executed resource.Tri) resource.Kind {
 		return resource.Uncertain
 	case errors.Is(err, context.Canceled):
 		return resource.Uncertain
-	case errors.Is(err, context.DeadlineExceeded): // the disk was busy, and nothing was changed: it is worth coming again
+	case errors.Is(err, context.DeadlineExceeded): // the disk was busy and nothing changed, so a retry may work
 		return resource.Busy
 	case errors.Is(err, fs.ErrExist):
 		return resource.AlreadyExists
@@ -52,7 +51,7 @@ func kindOf(err error, executed resource.Tri) resource.Kind {
 	}
 }
 
-// readFailed is failed for looking: a missing file or folder is the answer that nothing is there.
+// readFailed is failed for reads, where a missing file or folder means not found.
 func readFailed(op string, err error) error {
 	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR) {
 		return &resource.Error{Kind: resource.NotFound, Op: op, Executed: resource.No, Err: err}

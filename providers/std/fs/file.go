@@ -15,24 +15,24 @@ type fileProvider struct{ disk *disk }
 
 func (p *fileProvider) Schema() *resource.Schema { return fileSchema }
 
-// Read returns the file as it is: both its text and its hash, since a file does not say where its bytes came from.
+// Read returns both text and hash, because a file does not show whether it came from Content or Source.
 func (p *fileProvider) Read(ctx context.Context, key resource.Key) (*resource.Observation, error) {
 	return p.disk.read(ctx, key, fileParams)
 }
 
-func (d *disk) read(ctx context.Context, key resource.Key, params func(*seen) value.Map) (*resource.Observation, error) {
+func (d *disk) read(ctx context.Context, key resource.Key, params func(*fileState) value.Map) (*resource.Observation, error) {
 	path, err := d.locate(opRead, key)
 	if err != nil {
 		return nil, err
 	}
-	s, err := d.look(ctx, opRead, path)
+	s, err := d.inspect(ctx, opRead, path)
 	if err != nil {
 		return nil, err
 	}
 	return s.observation(key, params(s)), nil
 }
 
-func fileParams(s *seen) value.Map {
+func fileParams(s *fileState) value.Map {
 	return value.Map{
 		pContent:      s.asContent(),
 		pSourceSha256: value.Of(s.sha),
@@ -40,12 +40,12 @@ func fileParams(s *seen) value.Map {
 	}
 }
 
-// Create makes the file where nothing is.
+// Create writes the file. It fails if the path exists.
 func (p *fileProvider) Create(ctx context.Context, c resource.Create) (resource.Created, error) {
-	return p.disk.created(ctx, fileSchema, c, fileWish)
+	return p.disk.created(ctx, fileSchema, c, fileSpec)
 }
 
-type paramParser func(operation string, params value.Map) (wish, error)
+type paramParser func(operation string, params value.Map) (spec, error)
 
 // created runs a create and acknowledges it.
 func (d *disk) created(ctx context.Context, schema *resource.Schema, c resource.Create, parse paramParser) (resource.Created, error) {
@@ -65,13 +65,13 @@ func (d *disk) created(ctx context.Context, schema *resource.Schema, c resource.
 	return resource.Created{Key: c.Key, Output: out, ServedAt: time.Now()}, err
 }
 
-// Sync writes the file anew when its bytes are to change, and the mode with it; a mode alone is one call of its own.
+// Sync rewrites the file with its mode if the bytes change. Otherwise it changes only the mode.
 func (p *fileProvider) Sync(c resource.Change) ([]resource.Call, error) {
 	path, err := p.disk.locate(opWrite, c.Key)
 	if err != nil {
 		return nil, err
 	}
-	w, err := fileWish(opWrite, c.Desired)
+	w, err := fileSpec(opWrite, c.Desired)
 	if err != nil {
 		return nil, err
 	}
@@ -94,13 +94,13 @@ func (p *fileProvider) Sync(c resource.Change) ([]resource.Call, error) {
 }
 
 // changesBytes reports whether the params to write leave the file with other bytes.
-func (w wish) changesBytes(c resource.Change) bool {
+func (w spec) changesBytes(c resource.Change) bool {
 	return slices.ContainsFunc(sourceParams(), func(name string) bool { return slices.Contains(c.Write, name) }) &&
 		(w.want == "" || w.want != c.Observed.Output[oSha256].Reveal())
 }
 
-// rewriting is the call that puts the wanted bytes in the place of those observed.
-func (d *disk) rewriting(name, path string, c resource.Change, w wish) resource.Call {
+// rewriting returns the call that replaces the observed file.
+func (d *disk) rewriting(name, path string, c resource.Change, w spec) resource.Call {
 	var params []string
 	for _, p := range append(sourceParams(), pMode) {
 		if slices.Contains(c.Write, p) {

@@ -144,7 +144,7 @@ func TestModeIsExactWhateverTheUmask(t *testing.T) {
 	}
 }
 
-// S3, and the rule of the package: never over a stranger's.
+// S3: a stranger's file is never overwritten.
 func TestCreateRefusesWhateverIsAtThePath(t *testing.T) {
 	for what, place := range map[string]func(path string) error{
 		"a file":                       func(p string) error { return os.WriteFile(p, []byte("theirs"), 0o600) },
@@ -293,7 +293,7 @@ func TestParamsThatCannotBeWrittenAreRefusedBeforeAnything(t *testing.T) {
 	}
 }
 
-// S32: the hash of a secret is a way to it.
+// S32: a secret can be guessed from its hash.
 func TestWhatIsDerivedFromASecretIsSecret(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "f")
 	params := value.Map{"Path": value.Of(path), "Content": value.Of("hunter2").AsSensitive()}

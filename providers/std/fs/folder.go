@@ -11,37 +11,35 @@ import (
 	"time"
 )
 
-// folders changes names in folders, durably. The zero value is ready.
+// folders changes directory entries durably. The zero value is ready.
 //
-// Calls that write into one folder at the same time are served together: their files are synced, then their names are put there,
-// then files and folder are synced. Who comes meanwhile is in the next group.
+// Concurrent calls for one folder commit as a group: sync the files, link them, then sync files and folder.
+// Calls that arrive meanwhile form the next group.
 type folders struct {
 	mu     sync.Mutex
-	groups map[string][]*naming // who waits, by folder; a folder that is being served is in it even when nobody does
-	// making is held while folders are made and synced, so that nobody acknowledges a file below a folder whose own
-	// entry is not durable yet.
+	groups map[string][]*entryChange // waiting changes by folder; an empty entry means that a commit is running
+	// making is locked while folders are created and synced, so that no file is acknowledged below a folder that is not durable.
 	making sync.RWMutex
 	made   map[string]bool // by this process; under making
 
 	alone atomic.Bool // each file is synced by itself from now on
 }
 
-// naming is one name that is to change.
-type naming struct {
-	file    *os.File     // what the name will lead to, written and not synced; nil when a name is taken away
-	change  func() error // puts the name there or takes it away
+// entryChange is a pending change to one directory entry.
+type entryChange struct {
+	file    *os.File     // written but not synced; nil for a removal
+	change  func() error // adds or removes the entry
 	changed bool
 	err     error
 	done    chan struct{}
 }
 
-// commit syncs file unless it is nil, calls change, which puts a name into dir or takes one away, and syncs dir. changed says
-// whether the name changed, also where the last sync failed.
+// commit syncs file, if any, calls change, and syncs dir. changed reports whether the entry changed, even if the last sync failed.
 func (s *folders) commit(dir string, file *os.File, change func() error) (changed bool, err error) {
-	n := &naming{file: file, change: change, done: make(chan struct{})}
+	n := &entryChange{file: file, change: change, done: make(chan struct{})}
 	s.mu.Lock()
 	if s.groups == nil {
-		s.groups = map[string][]*naming{}
+		s.groups = map[string][]*entryChange{}
 	}
 	group, served := s.groups[dir]
 	s.groups[dir] = append(group, n)
@@ -69,9 +67,9 @@ func (s *folders) serve(dir string) {
 	}
 }
 
-func (s *folders) commitAll(dir string, group []*naming) {
+func (s *folders) commitAll(dir string, group []*entryChange) {
 	s.syncFiles(group)
-	var changed []*naming
+	var changed []*entryChange
 	for _, n := range group {
 		if n.err == nil {
 			n.err = n.change()
@@ -80,7 +78,7 @@ func (s *folders) commitAll(dir string, group []*naming) {
 			changed = append(changed, n)
 		}
 	}
-	// The files once more: that an unnamed one has a link now is written with it, and not with the folder.
+	// Sync the files again: the new link count is stored with the file, not with the folder.
 	if len(changed) > 0 && !s.syncFiles(changed) {
 		err := syncFolder(dir)
 		for _, n := range changed {
@@ -93,13 +91,13 @@ func (s *folders) commitAll(dir string, group []*naming) {
 }
 
 const (
-	syncers = 16                     // files that are synced at once where each is synced by itself; with fewer none are synced together
-	longest = 500 * time.Millisecond // a sync of files together that took longer is the last
+	syncers = 16                     // concurrent single-file syncs, and the smallest group worth a file system sync
+	longest = 500 * time.Millisecond // a slower file system sync is not tried again
 )
 
-// syncFiles syncs the file that each name leads to or will lead to. all: everything else on their file system, too.
-func (s *folders) syncFiles(group []*naming) (all bool) {
-	var files []*naming
+// syncFiles syncs the group's files. all reports that it synced their whole file system.
+func (s *folders) syncFiles(group []*entryChange) (all bool) {
+	var files []*entryChange
 	for _, n := range group {
 		if n.file != nil {
 			files = append(files, n)
@@ -122,13 +120,13 @@ func (s *folders) syncFiles(group []*naming) (all bool) {
 	return false
 }
 
-// settled waits for folders that are being made. Call what it returns when done.
-func (s *folders) settled() (done func()) {
+// awaitFolders waits for folders that are being created. Call the result when done.
+func (s *folders) awaitFolders() (done func()) {
 	s.making.RLock()
 	return s.making.RUnlock
 }
 
-// make makes dir and the folders above it that are missing, 0755 less the umask, each durable before the next.
+// make creates dir and its missing parents with mode 0755 less the umask, each durable before the next.
 func (s *folders) make(dir string) error {
 	s.making.Lock()
 	defer s.making.Unlock()
@@ -144,7 +142,7 @@ func (s *folders) makeAll(dir string) error {
 		err = os.Mkdir(dir, 0o755)
 	}
 	if errors.Is(err, fs.ErrExist) {
-		// Made by somebody else meanwhile; what is no folder fails when the file is opened in it.
+		// Another process created it. If it is no folder, opening the file fails.
 		return nil
 	}
 	if err != nil {

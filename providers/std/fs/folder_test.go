@@ -12,7 +12,7 @@ import (
 	"reclaim/engine/resource"
 )
 
-// Many names of a folder are changed together, and each caller still learns what became of his own, however the files are synced.
+// In a group commit, each caller gets its own result, however the files are synced.
 func TestWhatIsCommittedTogetherIsAnsweredOneByOne(t *testing.T) {
 	for name, alone := range map[string]bool{"all files at once, where the system can do that": false, "each file by itself": true} {
 		t.Run(name, func(t *testing.T) {

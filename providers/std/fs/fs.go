@@ -1,8 +1,7 @@
-// Package fs manages files on the local disk: Std::FS::File and Std::FS::Zip.
+// Package fs provides Std::FS::File and Std::FS::Zip on the local disk.
 //
-// Its one rule: nothing that somebody else put at a path is ever overwritten, followed or removed. A create links a
-// finished, synced file to a path where nothing is; an update and a delete look at what is there immediately before
-// they touch it, and do nothing when it is not what was looked at.
+// It never overwrites, follows or removes what others put at a path. A create links a finished, synced file to a free path.
+// An update or delete checks the file again right before the change, and stops if it differs.
 package fs
 
 import (
@@ -18,15 +17,14 @@ const (
 	ZipType  = "Std::FS::Zip"
 )
 
-// Bounds. A file whose text is in the template is kept in records, of which each may have 1 MiB; what a Source names is
-// copied within one call's deadline.
+// Content must fit in a record of 1 MiB, and a Source must be copied within one call's deadline.
 const (
 	MaxContent = 256 << 10 // bytes of Content
 	MaxSource  = 256 << 20 // bytes behind Source, all files of a folder together
 	MaxEntries = 50_000    // files in an archive
 )
 
-// DefaultMode is what a file gets when config sets no Mode.
+// DefaultMode is what a file gets when the template sets no Mode.
 const DefaultMode = "0644"
 
 // Names of params and outputs.
@@ -108,7 +106,7 @@ func local(s resource.Schema) *resource.Schema {
 		{Name: oSha256, Doc: "The SHA-256 of the bytes, in base64.", Follows: content},
 		{Name: oSize, Doc: "The size in bytes.", Follows: content},
 	}
-	// A busy disk takes its time over a sync. Whoever takes the hold of a dead process of this machine does not wait it out.
+	// A sync can be slow on a busy disk. Taking the lock of a dead local process does not wait for this deadline.
 	s.Deadlines = resource.Deadlines{Call: time.Minute, Settle: 5 * time.Second, Delete: 5 * time.Second}
 	return &s
 }

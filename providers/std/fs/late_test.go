@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// A disk that is too slow for a call's deadline has changed nothing, and the engine comes again only to what is busy.
+// A missed deadline changes nothing and is reported as busy, so the engine retries.
 func TestACallThatCameTooLateIsComeBackTo(t *testing.T) {
 	ctx, cancel := context.WithDeadline(t.Context(), time.Now().Add(-time.Second))
 	defer cancel()

@@ -14,8 +14,7 @@ import (
 	"reclaim/engine/resource"
 )
 
-// What a call has acknowledged is on the disk, and not only in memory: a copy of a disk as it is when the last call has returned has every
-// file that was made or written anew, whole, and none that was deleted.
+// Acknowledged changes are durable: a copy of the disk taken right after the last call has them all.
 func TestWhatIsAcknowledgedSurvivesAPowerCut(t *testing.T) {
 	if os.Getuid() != 0 {
 		t.Skip("skipped: needs root, to mount a disk")
@@ -78,7 +77,7 @@ func each(t *testing.T, files map[string]string, do func(name, text string) erro
 	wg.Wait()
 }
 
-// afterACut wants exactly these files on a copy of the disk, which is taken as it is.
+// afterACut expects exactly these files on an unsynced copy of the disk.
 func afterACut(t *testing.T, disk string, want map[string]string) {
 	t.Helper()
 	copied := filepath.Join(t.TempDir(), "copy")

@@ -20,7 +20,7 @@ func copyOf(op, path string) content {
 			return err
 		}
 		defer f.Close()
-		n, err := io.Copy(w, io.LimitReader(patient{ctx, f}, MaxSource+1))
+		n, err := io.Copy(w, io.LimitReader(contextReader{ctx, f}, MaxSource+1))
 		if err != nil {
 			return failed(op, resource.No, err)
 		}

@@ -19,8 +19,7 @@ import (
 	"reclaim/engine/resource"
 )
 
-// tempPrefix begins the name of every temporary file. What follows is derived from the target's name, so that what a
-// killed process left is found again by name alone, and nothing else is ever taken for it.
+// tempPrefix starts each temporary name. The rest derives from the target, so a killed process's leftover is found by name alone.
 const tempPrefix = ".reclaim-tmp-"
 
 func tempName(target string) string {
@@ -37,8 +36,8 @@ type temp struct {
 	name string // "" while it has no name at all
 }
 
-// writeTemp makes a temporary file, not synced, with the bytes and mode wished for. The file has no name where the system can do that, unless it is needed for a rename.
-func (d *disk) writeTemp(ctx context.Context, op, target string, named bool, w wish) (*temp, written, error) {
+// writeTemp writes an unsynced temporary file. It is unnamed if the system allows that and no rename needs a name.
+func (d *disk) writeTemp(ctx context.Context, op, target string, named bool, w spec) (*temp, written, error) {
 	t, err := d.openTemp(ctx, op, target, named, w.mode)
 	if err != nil {
 		return nil, written{}, failed(op, resource.No, err)
@@ -60,7 +59,7 @@ type written struct {
 	size int64
 }
 
-func (t *temp) fill(ctx context.Context, w wish) (written, error) {
+func (t *temp) fill(ctx context.Context, w spec) (written, error) {
 	m := &meter{ctx: ctx, f: t.f, h: sha256.New()}
 	if err := w.write(ctx, m); err != nil {
 		return written{}, err
@@ -71,7 +70,7 @@ func (t *temp) fill(ctx context.Context, w wish) (written, error) {
 	return written{encode(m.h.Sum(nil)), m.n}, nil
 }
 
-// setMode gives the file its mode where it was not made with it: the umask has no say in it.
+// setMode applies the exact mode, regardless of the umask.
 func (t *temp) setMode(mode os.FileMode) error {
 	info, err := t.f.Stat()
 	if err != nil || info.Mode() == mode {
@@ -80,7 +79,7 @@ func (t *temp) setMode(mode os.FileMode) error {
 	return t.f.Chmod(mode)
 }
 
-// link puts the file at the target, where nothing may be.
+// link puts the file at the target. It fails if the path exists.
 func (t *temp) link(target string) error {
 	if t.name == "" {
 		return linkUnnamed(t.f, target)
@@ -88,7 +87,7 @@ func (t *temp) link(target string) error {
 	return os.Link(t.name, target)
 }
 
-// discard removes what is left of it. Its lock is given up last, so nobody takes a file in use for a leftover.
+// discard removes the file. It unlocks last, so that a file in use is never taken for a leftover.
 func (t *temp) discard() {
 	if t.name != "" {
 		os.Remove(t.name)
@@ -109,7 +108,7 @@ func (d *disk) openTemp(ctx context.Context, op, target string, named bool, mode
 }
 
 func (d *disk) tryTemp(ctx context.Context, op, target string, named bool, mode os.FileMode) (*temp, error) {
-	defer d.folders.settled()()
+	defer d.folders.awaitFolders()()
 	if !named {
 		f, err := openUnnamed(filepath.Dir(target), mode)
 		if err == nil {
@@ -125,8 +124,8 @@ func (d *disk) tryTemp(ctx context.Context, op, target string, named bool, mode 
 	return openNamed(ctx, op, target)
 }
 
-// openNamed makes the target's temporary file and locks it. The system drops the lock when its process dies, so a file
-// that can be locked is a leftover, and one that cannot is another process at work, which is waited for.
+// openNamed creates and locks the target's temporary file, waiting for any process that has it locked.
+// A lock ends with its process, so an existing file that can be locked is a leftover.
 func openNamed(ctx context.Context, op, target string) (*temp, error) {
 	name := tempName(target)
 	for {
@@ -175,8 +174,7 @@ func lock(f *os.File) (own bool, err error) {
 	return err == nil && os.SameFile(mine, there), nil
 }
 
-// sweep removes the temporary file that a killed process left for the same target, if there is one. It hinders nothing
-// when that fails: the file keeps its name and is met again.
+// sweep removes a killed process's temporary file. Failure is harmless, because the next call tries again.
 func sweep(op, target string) { _, _ = sweepNamed(op, tempName(target)) }
 
 // sweepNamed removes a leftover. busy: it belongs to a process that is alive.
@@ -209,7 +207,7 @@ func sweepNamed(op, name string) (busy bool, err error) {
 	return false, nil
 }
 
-// pause waits a moment; false when the context ended.
+// pause waits a moment, or false if the context ended.
 func pause(ctx context.Context) bool {
 	select {
 	case <-ctx.Done():

@@ -14,9 +14,9 @@ import (
 	"reclaim/engine/value"
 )
 
-func wishOf(t *testing.T, text string) wish {
+func wishOf(t *testing.T, text string) spec {
 	t.Helper()
-	w, err := fileWish(opCreate, value.Map{"Path": value.Of("/f"), "Content": value.Of(text)})
+	w, err := fileSpec(opCreate, value.Map{"Path": value.Of("/f"), "Content": value.Of(text)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -103,7 +103,7 @@ func TestACreateLeavesNoNameBehindBeforeItIsLinked(t *testing.T) {
 	dir := t.TempDir()
 	f, err := openUnnamed(dir, 0o600)
 	if errors.Is(err, errors.ErrUnsupported) {
-		return // this file system gives every file a name; the tests above hold that way
+		return // this file system has no unnamed files; the tests above cover that
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -11,15 +11,14 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// mostUnwritten is how many bytes may wait to be written, on the whole machine, for syncTogether to write them all.
-const mostUnwritten = 512 << 20
+// maxDirty is the most dirty bytes on the machine at which syncTogether still syncs everything.
+const maxDirty = 512 << 20
 
-// syncTogether syncs many files by syncing the file system that they are on, which is a third of the work for the system that it is to
-// sync each by itself. done: each file has its error. Nothing is done where that would not be as good, or where much waits to be written: what
-// others wrote there is written with it.
-func syncTogether(files []*naming) (done bool) {
+// syncTogether syncs the whole file system, which takes a third of the work of syncing each file. If done, each file has its error.
+// It declines if that is less safe, or if it would have to flush much data of other programs.
+func syncTogether(files []*entryChange) (done bool) {
 	fd := int(files[0].file.Fd())
-	if !syncfsIsEnough(fd) || unwritten() > mostUnwritten {
+	if !syncfsIsEnough(fd) || dirtyBytes() > maxDirty {
 		return false
 	}
 	err := os.NewSyscallError("syncfs", unix.Syncfs(fd))
@@ -29,13 +28,12 @@ func syncTogether(files []*naming) (done bool) {
 	return true
 }
 
-// writeError is what became of the bytes that were written to f, which are on their way or on the disk.
+// writeError returns any writeback error of f.
 func writeError(f *os.File) error {
 	return os.NewSyscallError("sync_file_range", unix.SyncFileRange(int(f.Fd()), 0, 0, unix.SYNC_FILE_RANGE_WAIT_BEFORE))
 }
 
-// syncfsIsEnough reports whether syncfs makes all that was written durable and says when it could not: since Linux 5.8, and on file
-// systems that are known to.
+// syncfsIsEnough reports whether syncfs is durable and reports errors: since Linux 5.8, on known file systems.
 func syncfsIsEnough(fd int) bool {
 	var on unix.Statfs_t
 	if !since58() || unix.Fstatfs(fd, &on) != nil {
@@ -54,8 +52,8 @@ var since58 = sync.OnceValue(func() bool {
 	return err == nil && (major > 5 || major == 5 && minor >= 8)
 })
 
-// unwritten is how many bytes wait to be written on this machine, as /proc/meminfo has it: more than any has where it does not say.
-func unwritten() (sum int64) {
+// dirtyBytes returns the machine's dirty bytes from /proc/meminfo, or a huge number if they are unknown.
+func dirtyBytes() (sum int64) {
 	const unknown = 1 << 62
 	info, err := os.ReadFile("/proc/meminfo")
 	if err != nil {

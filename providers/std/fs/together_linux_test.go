@@ -19,14 +19,14 @@ func TestOnlyAKnownFileSystemIsSyncedAsAWhole(t *testing.T) {
 	}
 	closed.Close()
 	for name, f := range map[string]*os.File{"unknown": unknown, "closed": closed} {
-		if syncTogether([]*naming{{file: f}}) {
+		if syncTogether([]*entryChange{{file: f}}) {
 			t.Errorf("%s: it was synced as a whole", name)
 		}
 	}
 }
 
 func TestWhatWaitsToBeWrittenIsReadFromTheSystem(t *testing.T) {
-	if n := unwritten(); n < 0 || n > 1<<50 {
+	if n := dirtyBytes(); n < 0 || n > 1<<50 {
 		t.Errorf("%d bytes wait to be written", n)
 	}
 }

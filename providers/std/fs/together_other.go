@@ -2,5 +2,5 @@
 
 package fs
 
-// syncTogether is Linux's alone; elsewhere each file is synced by itself.
-func syncTogether([]*naming) (done bool) { return false }
+// syncTogether needs Linux. Elsewhere each file is synced separately.
+func syncTogether([]*entryChange) (done bool) { return false }

@@ -17,8 +17,8 @@ var procFD = sync.OnceValue(func() bool {
 	return err == nil
 })
 
-// openUnnamed opens a new file, of this mode less the umask, that has no name and vanishes unless it is linked: a killed process leaves nothing.
-// It fails with errors.ErrUnsupported where the file system cannot do that.
+// openUnnamed opens a file that vanishes unless it is linked, so a killed process leaves nothing. The umask applies to its mode.
+// It returns errors.ErrUnsupported if the file system cannot do that.
 func openUnnamed(dir string, mode os.FileMode) (*os.File, error) {
 	if !procFD() {
 		return nil, errors.ErrUnsupported
@@ -33,7 +33,7 @@ func openUnnamed(dir string, mode os.FileMode) (*os.File, error) {
 	return os.NewFile(uintptr(fd), dir), nil
 }
 
-// linkUnnamed gives the file its name. It fails when anything is there, a link that leads nowhere too.
+// linkUnnamed gives the file its name. It fails if the path exists, even as a dangling link.
 func linkUnnamed(f *os.File, target string) error {
 	err := unix.Linkat(int(f.Fd()), "", unix.AT_FDCWD, target, unix.AT_EMPTY_PATH)
 	if errors.Is(err, unix.ENOENT) { // before Linux 6.10 only a privileged process may
@@ -45,7 +45,7 @@ func linkUnnamed(f *os.File, target string) error {
 	return nil
 }
 
-// linkByProc is open to everybody, and slower.
+// linkByProc is slower, but needs no privilege.
 func linkByProc(f *os.File, target string) error {
 	return unix.Linkat(unix.AT_FDCWD, "/proc/self/fd/"+strconv.Itoa(int(f.Fd())), unix.AT_FDCWD, target, unix.AT_SYMLINK_FOLLOW)
 }

@@ -7,7 +7,7 @@ import (
 	"os"
 )
 
-// openUnnamed is Linux's alone; elsewhere temporary files have a name.
+// openUnnamed needs Linux. Elsewhere temporary files have names.
 func openUnnamed(string, os.FileMode) (*os.File, error) { return nil, errors.ErrUnsupported }
 
 func linkUnnamed(*os.File, string) error { return errors.ErrUnsupported }

@@ -9,7 +9,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// opZip is the call that packs an archive anew.
+// opZip is the call that packs an archive again.
 const opZip = "WriteZip"
 
 // zipProvider manages Std::FS::Zip.
@@ -17,25 +17,25 @@ type zipProvider struct{ disk *disk }
 
 func (p *zipProvider) Schema() *resource.Schema { return zipSchema }
 
-// Read returns the archive's hash; what was packed is compared by it.
+// Read returns the archive's hash, which stands for its contents.
 func (p *zipProvider) Read(ctx context.Context, key resource.Key) (*resource.Observation, error) {
 	return p.disk.read(ctx, key, zipParams)
 }
 
-func zipParams(s *seen) value.Map { return value.Map{pSourceSha256: value.Of(s.sha)} }
+func zipParams(s *fileState) value.Map { return value.Map{pSourceSha256: value.Of(s.sha)} }
 
-// Create packs the archive where nothing is.
+// Create packs the archive. It fails if the path exists.
 func (p *zipProvider) Create(ctx context.Context, c resource.Create) (resource.Created, error) {
-	return p.disk.created(ctx, zipSchema, c, zipWish)
+	return p.disk.created(ctx, zipSchema, c, zipSpec)
 }
 
-// Sync packs it anew when its bytes are to change.
+// Sync packs it again when its bytes are to change.
 func (p *zipProvider) Sync(c resource.Change) ([]resource.Call, error) {
 	path, err := p.disk.locate(opZip, c.Key)
 	if err != nil {
 		return nil, err
 	}
-	w, err := zipWish(opZip, c.Desired)
+	w, err := zipSpec(opZip, c.Desired)
 	if err != nil || !w.changesBytes(c) {
 		return nil, err
 	}
@@ -62,26 +62,26 @@ func (p *zipProvider) Expand(ctx context.Context, params value.Map) (value.Map, 
 	if source := params[pSource]; source.HasUnknown() {
 		return params.With(pSourceSha256, value.Wait(source.Waits()...)), nil
 	}
-	w, err := zipWish(opExpand, params)
+	w, err := zipSpec(opExpand, params)
 	if err != nil {
 		return nil, err
 	}
 	return withSourceSha256(ctx, params, w.write)
 }
 
-// zipWish reads the params of a Std::FS::Zip.
-func zipWish(op string, params value.Map) (wish, error) {
+// zipSpec reads the params of a Std::FS::Zip.
+func zipSpec(op string, params value.Map) (spec, error) {
 	if err := checkSource(op, params); err != nil {
-		return wish{}, err
+		return spec{}, err
 	}
 	source := params.Text(pSource)
 	if source == "" {
-		return wish{}, refuse(op, "%s of %s sets no Source; add the file or folder to pack", ZipType, params.Text(pPath))
+		return spec{}, refuse(op, "%s of %s sets no Source; add the file or folder to pack", ZipType, params.Text(pPath))
 	}
 	if within(params.Text(pPath), source) {
-		return wish{}, refuse(op, "Path %s is inside of Source %s, so the archive would pack itself; move it out", params.Text(pPath), source)
+		return spec{}, refuse(op, "Path %s is inside of Source %s, so the archive would pack itself; move it out", params.Text(pPath), source)
 	}
-	return wish{mode: modePlain, want: params.Text(pSourceSha256), write: archiveOf(op, source)}, nil
+	return spec{mode: modePlain, want: params.Text(pSourceSha256), write: archiveOf(op, source)}, nil
 }
 
 // within reports whether path is dir or lies in it.

@@ -44,8 +44,7 @@ func tree(t *testing.T, names []string, at time.Time, mode os.FileMode) string {
 	return dir
 }
 
-// goldenSha must never change: it would make an update of every archive that anyone has deployed. If a new Go release
-// changes it, keep that release's predecessor of compress/flate in this package.
+// goldenSha must never change, or every deployed archive would be updated. If Go changes it, vendor the earlier compress/flate.
 const goldenSha = "207tgKUYfSUmarTsZlhISKfsAWf2sVj281YaZ92RtbU="
 
 func TestTheSameInputGivesTheSameBytesAlways(t *testing.T) {

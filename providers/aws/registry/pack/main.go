@@ -120,10 +120,10 @@ func readFile(path string, to map[string][]byte) error {
 	}
 }
 
-// prose are the keywords of a schema whose text only explains. A property may have such a name too: its value is no text.
+// prose lists a schema's documentation keywords. A property can have such a name too, but its value is no string.
 var prose = []string{"description", "markdownDescription", "title", "$comment", "$id", "$schema", "sourceUrl", "documentationUrl", "examples"}
 
-// withoutProse leaves out what only explains: the facts are kept, and none of AWS's sentences.
+// withoutProse removes AWS's documentation and keeps the facts.
 func withoutProse(v any) any {
 	switch v := v.(type) {
 	case map[string]any:

@@ -14,42 +14,41 @@ import (
 	"reclaim/engine/value"
 )
 
-// wish is what params ask to be at the path.
-type wish struct {
+// spec is the file that params describe.
+type spec struct {
 	mode  os.FileMode
-	want  string // SHA-256 that the bytes must have, in base64; "" when nobody read them before
+	want  string // expected SHA-256 in base64; "" if the source was not read yet
 	write content
 }
 
-// fileWish reads the params of a Std::FS::File.
-func fileWish(op string, params value.Map) (wish, error) {
+// fileSpec reads the params of a Std::FS::File.
+func fileSpec(op string, params value.Map) (spec, error) {
 	if err := checkFile(op, params); err != nil {
-		return wish{}, err
+		return spec{}, err
 	}
 	mode, err := parseMode(op, params[pMode])
 	if err != nil {
-		return wish{}, err
+		return spec{}, err
 	}
 	if src := params[pSource]; src.IsSet() {
-		return wish{mode: mode, want: params.Text(pSourceSha256), write: copyOf(op, src.Reveal())}, nil
+		return spec{mode: mode, want: params.Text(pSourceSha256), write: copyOf(op, src.Reveal())}, nil
 	}
 	if private(params) {
 		mode = secretMode
 	}
 	text := params[pContent].Reveal()
 	sum := sha256.Sum256([]byte(text))
-	return wish{mode: mode, want: encode(sum[:]), write: func(_ context.Context, w io.Writer) error {
+	return spec{mode: mode, want: encode(sum[:]), write: func(_ context.Context, w io.Writer) error {
 		_, err := io.WriteString(w, text)
 		return err
 	}}, nil
 }
 
-// secretMode is what a file gets whose Content is secret, when config sets no Mode.
+// secretMode is the default mode of a file with secret Content.
 const secretMode = 0o600
 
 func private(params value.Map) bool { return params[pContent].HasSensitive() && !params[pMode].IsSet() }
 
-// checkFile holds what the schema cannot say.
 func checkFile(op string, params value.Map) error {
 	content, source := params[pContent], params[pSource]
 	at := params.Text(pPath)
@@ -66,7 +65,6 @@ func checkFile(op string, params value.Map) error {
 	return checkSource(op, params)
 }
 
-// checkSource holds what is true of every Source.
 func checkSource(op string, params value.Map) error {
 	source := params[pSource]
 	if !source.IsSet() {
@@ -103,7 +101,7 @@ func isMode(v value.Value) bool {
 	return !v.IsSet() || isText(v) && !v.Sensitive() && len(v.Reveal()) <= 4
 }
 
-// permissions reads a mode as observed, less the bits that Mode cannot say.
+// permissions parses an observed mode, without the bits that Mode cannot set.
 func permissions(observed value.Value) os.FileMode {
 	n, err := strconv.ParseUint(observed.Reveal(), 8, 32)
 	if err != nil {
@@ -127,9 +125,8 @@ func normalFile(params value.Map) value.Map {
 	return params
 }
 
-// asContent is the Content of a file as observed. Bytes that no template can hold are shown as what they are, behind a
-// byte that no template can hold either: they never equal a config's text.
-func (s *seen) asContent() value.Value {
+// asContent returns a file's observed Content. Bytes that no template can contain get a prefix that never equals a template's text.
+func (s *fileState) asContent() value.Value {
 	if int64(len(s.text)) == s.info.Size() && utf8.Valid(s.text) && len(s.text) <= MaxContent {
 		return value.Of(string(s.text))
 	}
@@ -137,8 +134,8 @@ func (s *seen) asContent() value.Value {
 }
 
 // expectObserved refuses a file that is not the one of the observation.
-func expectObserved(op, path string, o *resource.Observation) func(*seen) error {
-	return func(s *seen) error {
+func expectObserved(op, path string, o *resource.Observation) func(*fileState) error {
+	return func(s *fileState) error {
 		mode := o.Params[pMode]
 		if o.Output[oSha256].Reveal() != s.sha || mode.IsSet() && mode.Reveal() != octal(s.info.Mode()) {
 			return mismatch(op, "%s changed since it was read; plan again", path)
@@ -147,10 +144,9 @@ func expectObserved(op, path string, o *resource.Observation) func(*seen) error 
 	}
 }
 
-// expectRecorded refuses a file that is not as recorded (SAFETY S20). Sensitive params are only a keyed hash here; the
-// engine has the key and compared them.
-func expectRecorded(path string, recorded value.Map, params func(*seen) value.Map) func(*seen) error {
-	return func(s *seen) error {
+// expectRecorded refuses a file that differs from its record (S20). Secrets are only hashes here; the engine has compared them.
+func expectRecorded(path string, recorded value.Map, params func(*fileState) value.Map) func(*fileState) error {
+	return func(s *fileState) error {
 		found := params(s)
 		if !recorded[pContent].IsSet() && !recorded[pSourceSha256].IsSet() {
 			return mismatch(opDelete, "the content of %s is not recorded, so nothing proves that it is yours; remove it by hand", path)
