@@ -41,7 +41,7 @@ test:
 RACING  := ./engine/deploy ./engine/plan ./engine/schedule ./store ./providers ./providers/aws/session ./providers/awssim ./providers/std/fs \
 	./ui/cli/... ./ui/text ./ui/tui
 DRAWN   := TestHostile|TestScreens|TestNoLowerCaseKey|TestRandomKeys|TestAPageAsMarkdown
-PRINTED := TestReadingVerbs|TestTheCommandsThatGoOn|TestTextFromOutside|TestTextAndJSON|TestEveryVerbNames|TestEveryCommandOfThePages
+PRINTED := TestReadingCommands|TestTheCommandsThatGoOn|TestTextFromOutside|TestTextAndJSON|TestEveryCommandNames|TestEveryCommandOfThePages
 # On resume, bubbletea v2.1.1 sets its terminal again (initInput) while its own resize listener reads it. `make test` still runs this one.
 UPSTREAM := TestTheInterfaceIsSuspendedAndGoesOn
 # What is skipped below a test stands last: of the alternatives, -skip takes the first that may lead to something.

@@ -124,7 +124,8 @@ func (a *App) openOffline(ctx context.Context, id record.StackID) (*workspace, e
 
 // openCloud takes profile and region from the flags, then from reclaim.yaml. region is the fallback.
 func (a *App) openCloud(ctx context.Context, config *stackConfig, region string, types []string) (resource.Cloud, error) {
-	c := CloudConfig{Region: cmp.Or(a.Region, config.region(), region), Profile: a.Profile, Machine: a.MachineID(), MinWindow: a.VisibilityDelay,
+	c := CloudConfig{Region: cmp.Or(a.Region, config.region(), region), Profile: a.Profile,
+		Machine: a.MachineID(), MinWindow: a.VisibilityDelay,
 		Timeouts: a.Timeouts}
 	if c.Profile == "" && config != nil {
 		c.Profile = config.profile

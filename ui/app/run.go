@@ -35,7 +35,8 @@ type Result struct {
 }
 
 // execute calls the engine. Every run that changes something goes through it.
-func (a *App) execute(ctx context.Context, w *workspace, ctl Control, run func(deploy.Env) (deploy.Outcome, error)) (deploy.Outcome, error) {
+func (a *App) execute(ctx context.Context, w *workspace, ctl Control,
+	run func(deploy.Env) (deploy.Outcome, error)) (deploy.Outcome, error) {
 	events := &spool{store: w.store, notify: a.notify}
 	defer events.close()
 	env := deploy.Env{Store: w.store, Cloud: w.cloud, Clock: a.Clock, Sealer: w.sealer, Owner: a.Owner(), Alive: a.alive,

@@ -121,7 +121,7 @@ func TestAWatchEndsWithItsContext(t *testing.T) {
 	}
 }
 
-// steps is a journal of which only a page is given at a time.
+// steps serves a journal in pages.
 type steps struct {
 	record.View
 	list []record.Step
@@ -143,7 +143,6 @@ func (v *steps) Decisions(record.StackID) ([]record.Decision, error) {
 	return []record.Decision{{ID: "a", Execution: "e-1"}, {ID: "b", Execution: "e-2"}, {ID: "c"}}, nil
 }
 
-// The steps of one run are found in a journal of any length, and the journal is never in memory as a whole.
 func TestAJournalIsReadInPieces(t *testing.T) {
 	v := &steps{}
 	for i := range 2*stepsPerPage + 1 {

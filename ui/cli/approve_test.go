@@ -10,7 +10,7 @@ import (
 	"reclaim/ui/app"
 )
 
-// S25: data is asked for only where what holds it is to go.
+// S25: the question about data comes only after the delete is approved.
 func TestWhoRefusesAResourceIsNotAskedAboutItAgain(t *testing.T) {
 	p := &plan.Plan{Items: []plan.Item{
 		{ID: "Integ", Action: plan.Update, Needs: []plan.Grant{plan.GrantChange}},

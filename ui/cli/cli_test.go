@@ -147,7 +147,7 @@ func TestAScopeIsTakenWithAndWithoutItsEndpoint(t *testing.T) {
 	}
 }
 
-func TestAnExecutionHasNoExitCodeBeforeItHasEnded(t *testing.T) {
+func TestARunHasNoExitCodeBeforeItHasEnded(t *testing.T) {
 	began := time.Date(2026, 3, 1, 14, 0, 0, 0, time.UTC)
 	for want, e := range map[string]record.Execution{
 		`"exit":null`: {ID: "e-1", Began: began},

@@ -124,7 +124,8 @@ func (s *session) lockClear(ctx context.Context, run string, force bool) error {
 	}
 	lock := locks[i]
 	s.rep.stack, s.rep.result, s.rep.text = lock.Stack.String(), clearedJSON{Lock: lockToJSON(lock)}, s.page().Process(*lock, s.Owner())
-	risk := fmt.Sprintf("%s may still be changing things: its process (pid %d on %s) is %s", run, lock.Owner.PID, lock.Owner.Host, lock.Liveness())
+	risk := fmt.Sprintf("%s may still be changing things: its process (pid %d on %s) is %s",
+		run, lock.Owner.PID, lock.Owner.Host, lock.Liveness())
 	if err := s.confirmClear(ctx, force || lock.Alive == resource.No, risk, run); err != nil {
 		return err
 	}

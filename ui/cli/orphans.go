@@ -122,7 +122,8 @@ func orphanStatuses() (out []string) {
 		}
 		out = append(out, string(kind))
 	}
-	for _, status := range []record.Status{record.Creating, record.Adopting, record.Acknowledged, record.Made, record.Updating, record.Retired} {
+	for _, status := range []record.Status{record.Creating, record.Adopting, record.Acknowledged, record.Made,
+		record.Updating, record.Retired} {
 		out = append(out, string(status))
 	}
 	return out

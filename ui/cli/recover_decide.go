@@ -108,7 +108,8 @@ func findOption(f *recovery.Finding, choice record.Choice, physical string) (rec
 	another := func(o recovery.Option) bool { return o.Choice == choice && o.Physical != option.Physical }
 	switch {
 	case !offered:
-		return option, app.Blocked("%s: %s is not offered. Choose from: %s", f.ID, formatChoice(choice, physical), cmp.Or(offeredChoices(f), "later"))
+		return option, app.Blocked("%s: %s is not offered. Choose from: %s",
+			f.ID, formatChoice(choice, physical), cmp.Or(offeredChoices(f), "later"))
 	case physical == "" && slices.ContainsFunc(f.Offered, another):
 		return option, app.Blocked("%s: several resources fit. Name one: %s", f.ID, offeredChoices(f))
 	}

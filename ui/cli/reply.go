@@ -77,7 +77,8 @@ func (s *session) fail(err error) {
 	}
 	if problems, ok := errors.AsType[template.Problems](err); ok {
 		for _, p := range problems {
-			s.rep.problem(Problem{Exit: deploy.ExitError, Code: p.Code, Count: p.Count, Message: p.Message(), File: p.File, Line: p.Line, Column: p.Col})
+			s.rep.problem(Problem{Exit: deploy.ExitError, Code: p.Code, Count: p.Count, Message: p.Message(),
+				File: p.File, Line: p.Line, Column: p.Col})
 		}
 		return
 	}

@@ -40,7 +40,8 @@ func (s *session) stateCommand() *cobra.Command {
 		}),
 	}
 	show.Flags().StringVar(&stack, "stack", "", "the resource's `STACK`")
-	c.AddCommand(list, show, s.stateCheckCommand(), s.stateBackupCommand(), s.stateExportCommand(), s.stateImportCommand(), s.stateRebuildCommand(),
+	c.AddCommand(list, show, s.stateCheckCommand(), s.stateBackupCommand(), s.stateExportCommand(),
+		s.stateImportCommand(), s.stateRebuildCommand(),
 		s.stateEvidenceCommand(), s.stateForgetCommand())
 	return c
 }

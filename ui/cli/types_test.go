@@ -7,7 +7,6 @@ import (
 	"reclaim/engine/resource"
 )
 
-// A rule may hold rules: the second is told as being like the first.
 func TestATypeThatContainsItselfIsToldOnce(t *testing.T) {
 	rules := resource.Field{Name: "Rules", Type: resource.TList, Elem: &resource.Field{Type: resource.TObject}}
 	rules.Elem.Fields = []resource.Field{{Name: "Id", Type: resource.TString}, {Name: "Below", Type: resource.TObject}}

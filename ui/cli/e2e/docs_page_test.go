@@ -87,7 +87,6 @@ func TestAPageCannotHideACommandFromTheRunner(t *testing.T) {
 	}
 }
 
-// A command that fails, or prints something else, is noticed; variables stay from one command to the next.
 func TestTheShellOfAPage(t *testing.T) {
 	sh := newShell(t)
 	for _, c := range []struct {

@@ -15,8 +15,7 @@ import (
 	"time"
 )
 
-// Every command of the pages that readers type along with is run as it stands there, in order, in one shell and a new
-// folder, and prints what the page says.
+// Each page runs in one shell in a new folder.
 func TestEveryCommandOfThePagesDoesWhatTheySay(t *testing.T) {
 	for _, name := range []string{"ci.md", "guide.md", "recovery.md"} {
 		t.Run(name, func(t *testing.T) {
@@ -45,7 +44,7 @@ func TestEveryCommandOfThePagesDoesWhatTheySay(t *testing.T) {
 	}
 }
 
-// docPage is what a test reads of a Markdown page: the steps in order, and the commands that its prose names.
+// docPage has a page's steps, and the commands that its prose mentions.
 type docPage struct {
 	steps    []step
 	mentions []string
@@ -145,7 +144,7 @@ func (p docPage) commands() []step {
 	return list
 }
 
-// notRun lists the commands that the prose names and that no command of the page holds.
+// notRun lists the commands that the prose mentions but the page does not run.
 func (p docPage) notRun() []string {
 	var missing []string
 	for _, m := range p.mentions {

@@ -13,7 +13,7 @@ import (
 	"reclaim/engine/deploy"
 )
 
-// Every exit code that the program's help names is reached by a script: what is added to it must be reached too.
+// Some script must reach every exit code in the help.
 func TestEveryExitCodeIsReached(t *testing.T) {
 	scripts, err := filepath.Glob("../../../testdata/scripts/*.txtar")
 	if err != nil || len(scripts) == 0 {
@@ -51,7 +51,6 @@ func TestEveryExitCodeIsReached(t *testing.T) {
 	}
 }
 
-// The verdict in the text, the JSON, and the exit code of the process say the same.
 func TestTextAndJSONEndWithTheSameCode(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

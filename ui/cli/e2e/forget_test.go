@@ -11,7 +11,7 @@ import (
 	"reclaim/store"
 )
 
-// S18: at a terminal, what is forgotten is typed by its ID; anything else leaves it.
+// S18
 func TestARecordIsForgottenOnlyWhenItsIDIsTyped(t *testing.T) {
 	dir := t.TempDir()
 	if code, _, q := person(t, dir, []string{"yes"}, "deploy", write(t, dir, "site.yaml", page)); code != 0 {
@@ -33,8 +33,7 @@ func TestARecordIsForgottenOnlyWhenItsIDIsTyped(t *testing.T) {
 	}
 }
 
-// A hold whose process may be alive goes only when its execution is typed, after all that is known of it was shown.
-func TestALivingHoldIsClearedOnlyWhenItsExecutionIsTyped(t *testing.T) {
+func TestALiveLockIsClearedOnlyWhenItsRunIsTyped(t *testing.T) {
 	dir := t.TempDir()
 	if code, _, q := person(t, dir, []string{"yes"}, "deploy", write(t, dir, "site.yaml", page)); code != 0 {
 		t.Fatalf("exit %d: %s", code, q)

@@ -1,8 +1,4 @@
-// Package e2e tests the program as people and pipelines run it: a built binary, real processes, real signals, a real
-// terminal, and the simulated cloud, which is asked afterwards what it was sent and what it holds.
-//
-// Its one rule: nothing is replaced but the cloud. Only the questions at a terminal are tested in this process, wired as
-// main wires the program.
+// Package e2e tests the built program with real processes, signals and terminals. Only the cloud is simulated.
 package e2e
 
 import (
@@ -49,13 +45,12 @@ func built(m *testing.M) int {
 	flag.Parse()
 	flag.Set("test.parallel", "12") // most of them wait: for late answers, and for calls of a dead run to run out
 	os.Setenv("PATH", dir+string(os.PathListSeparator)+os.Getenv("PATH"))
-	// Where the tests are run with nohup, the program would be too, and rightly not answer a hangup. What is handled here has its
-	// default in what is started from here.
+	// Under nohup the program would inherit an ignored SIGHUP. Handling it here restores the default for children.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP)
 	return m.Run()
 }
 
-// wired is the program in this process, wired as main does it, but for its streams.
+// wired returns the program as main wires it, without streams.
 func wired() *cli.App {
 	return &cli.App{
 		Signals: func() (<-chan os.Signal, func()) { return nil, func() {} },

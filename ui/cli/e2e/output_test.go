@@ -27,7 +27,7 @@ func TestAClosedPipeEndsWithoutPanicAndWithoutHanging(t *testing.T) {
 	}
 }
 
-// A pipe takes 64 KiB before it waits for its reader: what is longer arrives whole, and is one value, however slow that is.
+// The output is longer than a pipe's 64 KiB buffer.
 func TestALongAnswerIsWholeForASlowReader(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-// reads are the commands that write nothing but plans, and how each is called (SAFETY S37).
+// reads lists calls that must not change the store (S37).
 var reads = map[string][][]string{
 	"validate": {{"checkout.yaml"}}, "types": {{}, {"LogGroup"}}, "version": {{}}, "completion bash": {{}}, "completion zsh": {{}},
 	"completion fish": {{}}, "completion powershell": {{}}, "help": {{"deploy"}}, "man": {{}, {"lock", "show"}},
@@ -25,12 +25,12 @@ var reads = map[string][][]string{
 // failAfterCrash exit with an error while resources are uncertain, or no deploy has finished.
 var failAfterCrash = []string{"recover", "drift", "output"}
 
-// changing are the others; a backup changes no state, and makes a file beside it.
+// changing lists the other commands.
 var changing = []string{"plan", "deploy", "destroy", "rollback", "lock clear", "sim", "demo", "orphans resolve", "state backup", "state forget",
 	"state import", "state evidence", "state rebuild", "graph", "import", "store init", "store move", "store restore", "store upgrade"}
 
-// Every command of the program is one or the other; a new one must be put in a list.
-func TestReadingVerbsLeaveTheStoreAsItIs(t *testing.T) {
+// A new command must be added to one of the lists.
+func TestReadingCommandsLeaveTheStoreAsItIs(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.crash()

@@ -27,7 +27,7 @@ import (
 	"reclaim/store"
 )
 
-// TestScripts runs testdata/scripts: every verb's success and its errors, with exit codes and the shape of --json.
+// TestScripts runs testdata/scripts.
 func TestScripts(t *testing.T) {
 	t.Parallel()
 	testscript.Run(t, testscript.Params{
@@ -41,9 +41,9 @@ func TestScripts(t *testing.T) {
 			return nil
 		},
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
-			"exits": exits, "json": jsonHolds, "same": storeSame, "lock": makeHold, "sim": startSim, "fault": addFault, "sent": wasSent,
+			"exits": exits, "json": jsonHolds, "same": storeSame, "lock": makeLock, "sim": startSim, "fault": addFault, "sent": wasSent,
 			"mode": hasMode, "execution": setExecution, "slow": slowCall, "interrupts": interrupts, "loses-store": losesStore,
-			"keyless": makeKeyless, "follows": followsNext, "faultless": dropFaults, "action": strangerActs, "unusable": makeUnusable, "torn": makeTornHold,
+			"keyless": makeKeyless, "follows": followsNext, "faultless": dropFaults, "action": strangerActs, "unusable": makeUnusable, "torn": makeTornLock,
 		},
 	})
 }
@@ -140,9 +140,8 @@ func sumOf(ts *testscript.TestScript, dir string) string {
 	return fmt.Sprintf("%x", h.Sum(nil))
 }
 
-// hold NAME dead|running|elsewhere [STORE [VERB [ID]...]] makes a hold of execution e-NAME on the local stack NAME, as a crash leaves it: of a deploy,
-// or of another verb that may be limited to some resources.
-func makeHold(ts *testscript.TestScript, _ bool, args []string) {
+// lock NAME dead|running|elsewhere [STORE [VERB [ID]...]] locks the local stack NAME for run e-NAME.
+func makeLock(ts *testscript.TestScript, _ bool, args []string) {
 	s, err := store.Open(ts.MkAbs(slices.Concat(args[2:], []string{".reclaim"})[0]), store.Options{})
 	ts.Check(err)
 	defer s.Close()

@@ -7,8 +7,7 @@ import (
 	"testing"
 )
 
-// S36: when the store cannot be written in the middle of a run, nothing more is changed, what is known goes into an
-// emergency file that is named last, and the code is 6. Later the file is evidence.
+// S36: the run stops, writes an emergency file and exits 6. Recovery reads that file.
 func TestAStoreThatCannotBeWrittenStopsTheRun(t *testing.T) {
 	t.Parallel()
 	for _, form := range []string{"text", "json"} {
@@ -69,7 +68,7 @@ func TestAStoreThatCannotBeWrittenStopsTheRun(t *testing.T) {
 	}
 }
 
-// swap puts a folder in the place of the store's file, as a failing disk or a careless hand might.
+// swap replaces the store's file with a folder.
 func (w *world) swap(db, kept string) {
 	w.t.Helper()
 	if err := os.Rename(db, kept); err != nil {

@@ -25,7 +25,7 @@ func person(t *testing.T, dir string, lines []string, args ...string) (code int,
 	return code, stdout.String(), stderr.String()
 }
 
-// inDir is the program, but for its streams and its folder.
+// inDir returns the program in a folder, with its output captured.
 func inDir(dir string) (a *cli.App, stdout, stderr *strings.Builder) {
 	a, stdout, stderr = wired(), &strings.Builder{}, &strings.Builder{}
 	a.Stdout, a.Stderr, a.Stdin = stdout, stderr, strings.NewReader("")
@@ -267,7 +267,7 @@ func TestSomeOfSeveralChangesAreApprovedByTheirIDs(t *testing.T) {
 	}
 }
 
-// S25: at a terminal, too, data is asked for apart from the deletion that would destroy it.
+// S25
 func TestADecisionToDeleteAsksForTheDataApart(t *testing.T) {
 	w := newWorld(t)
 	for _, v := range w.env {

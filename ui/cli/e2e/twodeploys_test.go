@@ -7,8 +7,7 @@ import (
 	"testing"
 )
 
-// S33: of two deploys that begin at once one gets the stack and the other is told so; when that one is killed, of two who take
-// its hold at once one gets it. Whoever goes on makes nothing twice.
+// S33: of two deploys at once, one gets the lock. Of two recoveries, one takes it. Nothing is created twice.
 func TestOfTwoAtOnceOneGetsTheStack(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -53,9 +52,8 @@ func TestOfTwoAtOnceOneGetsTheStack(t *testing.T) {
 	w.exits(0, "state", "check")
 }
 
-// S33, S34: nobody can tell whether a process on another machine lives, so its hold can be taken under it. When it wakes, it writes
-// nothing and sends nothing more, and the answer that it gets at last is evidence.
-func TestAHoldTakenUnderALiveProcess(t *testing.T) {
+// S33, S34: a process on another machine can lose its lock while it runs. It then sends nothing more, and saves its late answer.
+func TestALockTakenUnderALiveProcess(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	p, release := w.waiting("--json")

@@ -54,7 +54,6 @@ func TestARunIsFollowedFromAnotherProcess(t *testing.T) {
 	wants(t, "status afterwards", w.exits(0, "status", "checkout", "--follow").stdout, "not locked")
 }
 
-// The interface in lines leads to the run of another process, and on when that is over.
 func TestARunIsWatchedByLines(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -71,7 +70,7 @@ func TestARunIsWatchedByLines(t *testing.T) {
 	}
 }
 
-// once is a reader that is at its end, and does something when it is read.
+// once is an empty reader that calls a function.
 type once func()
 
 func (f once) Read([]byte) (int, error) { f(); return 0, io.EOF }

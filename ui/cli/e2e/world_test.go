@@ -24,7 +24,7 @@ import (
 // scope is where the simulated cloud is.
 const scope = "123456789012/eu-west-1"
 
-// patience is how long a test waits for what must come; it ends a hang, and asserts no speed.
+// patience only ends a hang. It asserts no speed.
 const patience = 90 * time.Second
 
 // world is a folder, a simulated cloud, and the environment that leads the program to both.
@@ -95,7 +95,7 @@ func newWorld(t *testing.T) *world {
 	return w
 }
 
-// cleanEnv is the environment of a user of this machine who has a home and nothing set up: no account, no store, no wishes.
+// cleanEnv has no AWS account, store or preferences.
 func cleanEnv(home string) []string {
 	env := slices.DeleteFunc(os.Environ(), func(v string) bool {
 		name, _, _ := strings.Cut(v, "=")
@@ -236,7 +236,7 @@ func (w *world) run(args ...string) result {
 	return w.start(args...).result()
 }
 
-// ok runs the program and wants it to exit with a code.
+// exits runs the program and checks its exit code.
 func (w *world) exits(code int, args ...string) result {
 	w.t.Helper()
 	r := w.run(args...)

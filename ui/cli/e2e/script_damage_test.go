@@ -18,8 +18,7 @@ func localStack(name string) record.StackID {
 	return record.StackID{Name: name, Scope: resource.Scope{Partition: resource.LocalPartition, Account: store.MachineID()}}
 }
 
-// keyless NAME ID [STATUS] writes a record of the local stack NAME that says it was made, or has another status, and nothing of its object, as
-// an older version or a bug could have left it.
+// keyless NAME ID [STATUS] adds a record without a key to the local stack NAME.
 func makeKeyless(ts *testscript.TestScript, _ bool, args []string) {
 	s, err := store.Open(ts.MkAbs(".reclaim"), store.Options{})
 	ts.Check(err)
@@ -36,7 +35,7 @@ func makeKeyless(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Check(s.Release(context.Background(), fence, record.Execution{ID: h.Execution, Stack: id, Verb: "deploy"}))
 }
 
-// unusable NAME ID puts a record of the local stack NAME into the file that cannot be decoded.
+// unusable NAME ID adds a record that cannot be decoded.
 func makeUnusable(ts *testscript.TestScript, _ bool, args []string) {
 	db, err := bolt.Open(ts.MkAbs(".reclaim/store.db"), 0o600, nil)
 	ts.Check(err)
@@ -45,8 +44,8 @@ func makeUnusable(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Check(errors.Join(err, db.Close()))
 }
 
-// torn NAME [VALUE] cuts the hold of the local stack NAME off, as a failing disk could have, or puts VALUE in its place.
-func makeTornHold(ts *testscript.TestScript, _ bool, args []string) {
+// torn NAME [VALUE] truncates the lock of the local stack NAME, or replaces it with VALUE.
+func makeTornLock(ts *testscript.TestScript, _ bool, args []string) {
 	db, err := bolt.Open(ts.MkAbs(".reclaim/store.db"), 0o600, nil)
 	ts.Check(err)
 	key := args[0] + "/local/" + store.MachineID() + "///"

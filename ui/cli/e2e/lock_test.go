@@ -33,7 +33,7 @@ func TestASecondRunIsRefusedWhileTheFirstLives(t *testing.T) {
 	}
 }
 
-// stalled is a deploy that was stopped while the answer to its CreateRole was under way, and whose hold was cleared.
+// stalled is a deploy that was suspended during CreateRole, and whose lock was cleared.
 func (w *world) stalled() (p *process, release func()) {
 	w.t.Helper()
 	p, release = w.waiting("--json")
@@ -44,7 +44,7 @@ func (w *world) stalled() (p *process, release func()) {
 	return p, release
 }
 
-// goesOn lets the stalled process go on, and wants it to change nothing and to say that its hold is gone.
+// goesOn resumes the process. It must change nothing, and report its lost lock.
 func (p *process) goesOn(code int) {
 	p.w.t.Helper()
 	changes := p.w.changes()
@@ -60,7 +60,7 @@ func (p *process) goesOn(code int) {
 	}
 }
 
-// S33, S34: a process whose hold is gone changes nothing more, and what it learns is evidence for those who go on.
+// S33, S34: a process that lost its lock changes nothing more, and saves its late answer as evidence.
 func TestAStalledProcessHandsItsAnswerOverAsEvidence(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

@@ -18,7 +18,7 @@ import (
 	"reclaim/store"
 )
 
-// burned is a stack of local files.
+// burned is a stack of local files whose store the tests damage.
 const burned = `Resources:
   First:
     Type: Std::FS::File
@@ -28,7 +28,7 @@ const burned = `Resources:
     Properties: {Path: out/second, Content: two}
 `
 
-// readers and changers are every verb that uses the store of the notes.
+// readers and changers are the commands that use the store.
 var (
 	readers = [][]string{{"status"}, {"status", "notes"}, {"state", "list"}, {"state", "show", "notes", "First"}, {"state", "check"}, {"state", "export"},
 		{"history", "notes"}, {"drift", "notes"}, {"output", "notes"}, {"lock", "show", "notes"}, {"orphans"}}
@@ -36,7 +36,7 @@ var (
 		{"rollback", "EXECUTION", "--yes", "--allow-delete", "*"}, {"state", "forget", "notes", "First", "--allow-forget", "First", "--why", "test"}}
 )
 
-// noted is a world in which the notes were deployed by the execution it returns.
+// noted deploys that stack and returns the run's ID.
 func noted(t *testing.T) (*world, string) {
 	t.Helper()
 	w := newWorld(t)
@@ -45,12 +45,12 @@ func noted(t *testing.T) (*world, string) {
 	return w, w.status().Last.ID
 }
 
-// with puts an execution in the place of its word.
+// with replaces the placeholder by a run's ID.
 func with(execution string, args []string) []string {
 	return strings.Split(strings.ReplaceAll(strings.Join(args, "\x00"), "EXECUTION", execution), "\x00")
 }
 
-// prints lists all files of a folder with what they hold, but for backups and the file that whoever waits for the store locks.
+// prints lists a folder's files and their contents, except backups and the lock file.
 func (w *world) prints(dir string) string {
 	w.t.Helper()
 	var out strings.Builder
@@ -72,8 +72,7 @@ func (w *world) prints(dir string) string {
 	return out.String()
 }
 
-// A store that cannot be read at all is named by every verb, with what to do, and none of them changes anything.
-func TestEveryVerbNamesAStoreThatItCannotUseAndLeavesIt(t *testing.T) {
+func TestEveryCommandNamesAStoreThatItCannotUseAndLeavesIt(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
 		spoil func(db string) error
@@ -130,8 +129,7 @@ func putIn(db, bucket, key, value string) error {
 	return errors.Join(err, file.Close())
 }
 
-// One byte of one record changed on the disk: what can be read is read, check says which record it is and what to do, nothing is
-// changed on what is left, and the way out that check prints is one.
+// A damaged record blocks changes but not reads, and the remedy that state check prints works.
 func TestAByteOfARecordThatChangedStopsOnlyChanges(t *testing.T) {
 	t.Parallel()
 	w, execution := noted(t)
@@ -181,7 +179,6 @@ func editIn(db, bucket, key string, change func([]byte)) error {
 	return errors.Join(err, file.Close())
 }
 
-// Reading verbs work on a store that may not be written; the others say that they cannot, and change nothing.
 func TestAReadOnlyStoreCanBeRead(t *testing.T) {
 	t.Parallel()
 	w, execution := noted(t)
@@ -213,7 +210,7 @@ func TestAReadOnlyStoreCanBeRead(t *testing.T) {
 	}
 }
 
-// mortal runs the program as somebody whom permissions bind: root without the right to pass over them.
+// mortal runs the program without root's power to ignore file permissions.
 func (w *world) mortal(t *testing.T, args ...string) result {
 	t.Helper()
 	if os.Getuid() != 0 {
@@ -244,7 +241,7 @@ const (
 `
 )
 
-// A backup from before a deploy is put back: what was made since has no record, and is found by its tags. No second one is made.
+// After a backup is restored, newer resources are found by their tags.
 func TestAnOlderCopyOfTheStoreMakesNothingTwice(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -277,8 +274,7 @@ func TestAnOlderCopyOfTheStoreMakesNothingTwice(t *testing.T) {
 	}
 }
 
-// The disk is full in the middle of a deploy: nothing more is changed, and the emergency file, which finds no room beside the
-// store, is elsewhere and named last. With room again, the answer is there as evidence, and nothing is made twice. (S36)
+// S36: the run stops and writes its emergency file elsewhere. Recovery reads it, and creates nothing twice.
 func TestADiskThatIsFullInTheMiddleOfADeploy(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -337,7 +333,7 @@ func fill(path string) error {
 	return nil
 }
 
-// rewriteIn replaces text in the value at a key, which is without its sum then.
+// rewriteIn replaces text in a stored value and drops its checksum.
 func rewriteIn(db, bucket, key, old, new string) error {
 	file, err := bolt.Open(db, 0o600, nil)
 	if err != nil {

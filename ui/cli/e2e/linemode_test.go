@@ -21,7 +21,7 @@ func numberOf(t *testing.T, text, what string) string {
 	return found[len(found)-1][1]
 }
 
-// inWords fails when a text holds what only an eye can use: an escape, or a mark that stands alone.
+// inWords fails on text that a screen reader cannot say: an escape sequence or a lone sign.
 func inWords(t *testing.T, what, text string) {
 	t.Helper()
 	for l := range strings.SplitSeq(text, "\n") {
@@ -36,8 +36,7 @@ func inWords(t *testing.T, what, text string) {
 	}
 }
 
-// The test of the interface in lines: a killed deploy is recovered in a real terminal by numbers and words alone, and nothing is ever
-// drawn over what was said.
+// In a real terminal, line mode recovers by numbers and words, and redraws nothing.
 func TestAKilledDeployIsRecoveredByLines(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -94,15 +93,14 @@ func (s *screen) asks(question, above string) string {
 	return ""
 }
 
-// byLines runs the interface in lines with a person who types these, and returns all that was said and asked.
+// byLines types into line mode and returns all output.
 func byLines(t *testing.T, dir string, typed ...string) (code int, said string) {
 	t.Helper()
 	code, out, asked := person(t, dir, typed, "--plain")
 	return code, out + asked
 }
 
-// What changes anything is asked for as strictly as elsewhere: by its number when it is much, by its ID when it destroys; anything else
-// changes nothing, and the interface goes on.
+// Several changes need their number typed, and a delete its ID.
 func TestApprovalsByLinesAreAsStrict(t *testing.T) {
 	dir := t.TempDir()
 	file := write(t, dir, "site.yaml", `Resources:
@@ -142,14 +140,13 @@ func TestApprovalsByLinesAreAsStrict(t *testing.T) {
 		why, typed string
 		gone       bool
 	}{{"yes deletes nothing", "yes", false}, {"the ID does", "B", true}} {
-		// the stack, its plan, which was run, a new one (1 look, 2 one resource, 3 deploy), and that
+		// stack, plan, refresh, deploy
 		if code, said := byLines(t, dir, "1", "1", "1", "3", c.typed, "q"); code != 0 || exists(dir+"/b") == c.gone {
 			t.Errorf("%s: exit %d, there %v\n%s", c.why, code, exists(dir+"/b"), said)
 		}
 	}
 }
 
-// Every place is there in lines, and says itself in words.
 func TestEveryPlaceIsReadByLines(t *testing.T) {
 	dir := t.TempDir()
 	file := write(t, dir, "site.yaml", page)
@@ -193,7 +190,7 @@ func TestLettingGoByLinesLeavesANote(t *testing.T) {
 	if code != 0 || !strings.Contains(said, "1 note") || !strings.Contains(said, "[GetApis") {
 		t.Fatalf("exit %d\n%s", code, said)
 	}
-	// the stack, its orphans, a look (2), the tombstone (1), forget (3): the object is still there, so that is refused
+	// stack, orphans, check, the note, drop it
 	code, said = byLines(t, dir, "1", "3", "2", "1", "3", "b", "b", "q")
 	wants(t, "the orphans", said, "resolve Api", "1. reclaim")
 	if code != 0 || !strings.Contains(said, "cannot forget Api") {

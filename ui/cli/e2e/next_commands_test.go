@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// The commands that a reply names can be run as they stand, and none of them chooses for the operator.
+// Printed commands run as they are, and none chooses an answer for the user.
 func TestTheCommandsThatGoOnChooseNothing(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

@@ -10,8 +10,7 @@ import (
 // nextLine is a command to run next.
 var nextLine = regexp.MustCompile("(?m)^next: +(reclaim .*)$")
 
-// follows [FROM→TO] [WORDS] runs, in a shell, the first command that stdout says to run next, with words appended to it and, where
-// FROM→TO is given, with that part of it replaced, as a person does who puts a secret in.
+// follows [FROM→TO] [WORDS] runs the first "next:" command on stdout, with FROM replaced by TO and WORDS appended.
 func followsNext(ts *testscript.TestScript, neg bool, args []string) {
 	m := nextLine.FindStringSubmatch(ts.ReadFile("stdout"))
 	if m == nil {
