@@ -82,6 +82,7 @@ func (a *App) regionArgs(scope resource.Scope) []string {
 
 // sourceArgs name a plan's template and parameters. They leave out what reclaim.yaml provides.
 func (a *App) sourceArgs(p *plan.Plan) (source, params []string) {
+	p = a.inThisCheckout(p)
 	if config, _ := a.stackConfig(p.Stack.Name); config != nil && config.template == p.Template.Path {
 		return []string{p.Stack.Name}, p.Template.Given
 	}

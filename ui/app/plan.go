@@ -77,7 +77,7 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, o plan.
 	if len(o.Selected) > 0 {
 		o.Notes = append(o.Notes, "This plan changes only "+ShortList(o.Selected)+", and what must change first.")
 	}
-	o.StoreDir, o.Set = a.storeAnchor(w.store, w.graph.Path), slices.Collect(maps.Keys(t.params))
+	o.StoreDir, o.Set = a.storeAnchor(ctx, w), slices.Collect(maps.Keys(t.params))
 	o.Notes, o.Expansions, o.CDK = append(o.Notes, w.assetNotes(ctx)...), t.expansions, t.cdk.basis()
 	p, err := plan.Make(ctx, a.planEnv(w), w.graph, w.stack, o)
 	if err != nil {
@@ -164,7 +164,7 @@ func (a *App) PlanStack(ctx context.Context, id record.StackID) (*Change, error)
 		return nil, fmt.Errorf("this stack has no known template. Next: %s", a.Line("plan", "FILE", "--stack", id.Name))
 	}
 	last.Selected = nil
-	return a.Replan(ctx, &Change{Plan: last})
+	return a.Replan(ctx, &Change{Plan: a.inThisCheckout(last)})
 }
 
 // PlanDestroy plans to delete a stack's resources, and saves the plan.

@@ -104,7 +104,8 @@ func (a *App) addLastRun(v record.View, s *text.Stack) error {
 	return nil
 }
 
-// replanArgs plan a stack again. They are nil if no template is known. Unreadable plans are left for "state check" to report.
+// replanArgs plan a stack again, and point s at this checkout's template. They are nil if no template is known.
+// Unreadable plans are left for "state check" to report.
 func (a *App) replanArgs(v record.View, s *text.Stack) []string {
 	if s.Template == "" {
 		if p, err := lastPlan(v, s.ID); err == nil && p != nil && p.Verb == plan.VerbDeploy {
@@ -116,6 +117,7 @@ func (a *App) replanArgs(v record.View, s *text.Stack) []string {
 	if err != nil || p == nil || p.Template.Path != s.Template {
 		return slices.Concat([]string{"plan"}, fileArgs(s.Template, s.ID.Name), a.regionArgs(s.ID.Scope))
 	}
+	s.Template = a.inThisCheckout(p).Template.Path
 	p.Template.Reset, p.Selected = nil, nil // these were for that run only
 	return a.planArgs(filterItems(p, func(it *plan.Item) bool { return it.Action == plan.Adopt && !takenOver(v, s.ID, it) }))
 }

@@ -90,22 +90,6 @@ func (a *App) refuseSecondStore(location string) error {
 		configName, location, dir, a.Line("store", "move", location, "--store", dir))
 }
 
-// storeAnchor returns the folder that a template's path is recorded relative to, so that other checkouts recognize it.
-// For a team store that is where the project's local store would be.
-func (a *App) storeAnchor(st Store, templatePath string) string {
-	if a.teamStore() == nil {
-		return st.Dir()
-	}
-	for dir := filepath.Dir(templatePath); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
-		for _, marker := range []string{configName, ".git"} {
-			if _, err := os.Lstat(filepath.Join(dir, marker)); err == nil {
-				return filepath.Join(dir, storeFolder)
-			}
-		}
-	}
-	return absolute(storeFolder)
-}
-
 // store reads a folder, a URL, or a map of a URL and its options.
 func (r *configReader) store(n *yaml.Node) string {
 	var location string

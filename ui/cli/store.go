@@ -100,7 +100,9 @@ func (c *storeCall) init(ctx context.Context) error {
 	}
 	c.report(created, "Created the team store %s.", "%s is already a team store.")
 	c.printf("The server passed the test of conditional writes.")
-	c.suggestConfig(c.location)
+	if c.target != "" {
+		c.suggestConfig(c.target)
+	}
 	return nil
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"reclaim/engine/record"
+	"reclaim/engine/resource"
 	"reclaim/ui/text/clean"
 )
 
@@ -51,14 +52,15 @@ func (pg Page) Process(h Hold, here record.Owner) string {
 func (w *page) process(h Hold, here record.Owner) {
 	o := h.Owner
 	host := o.Host + ", this machine"
-	if o.Host != here.Host {
+	elsewhere := o.Host != here.Host || o.BootID != "" && here.BootID != "" && o.BootID != here.BootID && h.Alive == resource.Perhaps
+	if elsewhere { // CI runners can share a host name
 		host = fmt.Sprintf("%s; this machine is %s", o.Host, here.Host)
 	}
 	boot := o.BootID + ", the current one"
 	switch {
 	case o.BootID == "":
 		boot = "not recorded"
-	case o.Host != here.Host:
+	case elsewhere:
 		boot = o.BootID
 	case here.BootID == "":
 		boot = o.BootID + "; this machine does not report its own"

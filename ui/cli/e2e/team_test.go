@@ -54,7 +54,14 @@ func TestTeamStore(t *testing.T) {
 		}
 		wants(t, "the follower", follower.stdout.String(), "Role", "exit 0")
 		laptop.file("app.yaml", teamTemplate+"      Description: changed in another checkout\n")
+		wants(t, "the next step", laptop.exits(0, "status", "--json").stdout, `"template":"`+laptop.path("app.yaml"))
 		laptop.exits(0, deploy...)
+
+		otherProject := w.teammate(server, "follow")
+		otherProject.file("app.yaml", strings.Replace(teamTemplate, "  Role:", "  Unrelated:", 1))
+		if otherProject.exits(4, deploy...); w.sent("CreateRole") != 1 {
+			t.Error("another project's app.yaml was deployed into the stack")
+		}
 	})
 
 	t.Run("the job's log outlives the runner", func(t *testing.T) { // S36

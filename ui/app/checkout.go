@@ -1,0 +1,81 @@
+package app
+
+import (
+	"bytes"
+	"context"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+)
+
+// A team store knows a template by its path within the project, because every machine has its own checkout.
+// Two projects can have the same path, so the template must also fit the stack.
+
+// projectRoot returns the nearest folder with a reclaim.yaml or a repository, or else the current one.
+func projectRoot(dir string) string {
+	for ; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		for _, marker := range []string{configName, ".git"} {
+			if _, err := os.Lstat(filepath.Join(dir, marker)); err == nil {
+				return dir
+			}
+		}
+	}
+	return absolute(".")
+}
+
+// most reports whether more than half of a list matches.
+func most[T any](list []T, match func(T) bool) bool {
+	n := 0
+	for _, item := range list {
+		if match(item) {
+			n++
+		}
+	}
+	return 2*n > len(list)
+}
+
+// storeAnchor returns plan.Options.StoreDir. For a team store that is where the project's local store would be.
+func (a *App) storeAnchor(ctx context.Context, w *workspace) string {
+	if a.teamStore() == nil {
+		return w.store.Dir()
+	}
+	state, _ := a.State(ctx, w.stack) // the plan reports an unreadable stack
+	if len(state.Records) > 0 && !most(state.Records, func(r record.Record) bool { return w.graph.Resource(r.ID) != nil }) {
+		return w.store.Dir()
+	}
+	return filepath.Join(projectRoot(filepath.Dir(w.graph.Path)), storeFolder)
+}
+
+// inThisCheckout returns a teammate's plan with this checkout's paths, for planning again. If there are none, it returns p.
+func (a *App) inThisCheckout(p *plan.Plan) *plan.Plan {
+	theirs, inProject := strings.CutSuffix(p.Template.Path, "/"+p.Basis.Template)
+	if a.teamStore() == nil || !inProject {
+		return p
+	}
+	here, root := *p, projectRoot(absolute("."))
+	if here.Template.Path = filepath.Join(root, p.Basis.Template); root == theirs || !a.templateFits(&here) {
+		return p
+	}
+	here.Template.Given = slices.Clone(p.Template.Given)
+	for i, arg := range p.Template.Given {
+		if file, ok := strings.CutPrefix(arg, filePrefix+theirs+"/"); ok {
+			here.Template.Given[i] = filePrefix + filepath.Join(root, file)
+		}
+	}
+	return &here
+}
+
+func (a *App) templateFits(p *plan.Plan) bool {
+	if config, _ := a.stackConfig(p.Stack.Name); config != nil {
+		return config.template == p.Template.Path
+	}
+	text, err := os.ReadFile(p.Template.Path)
+	declared := func(it plan.Item) bool {
+		return bytes.Contains(text, []byte(" "+it.ID+":")) || bytes.Contains(text, []byte(`"`+it.ID+`"`))
+	}
+	return err == nil && (digest(text) == p.Template.SHA256 || most(p.Items, declared))
+}
