@@ -32,12 +32,21 @@ func (t *team) startHeartbeat(h record.Hold) {
 		}
 		ctx, stop := context.WithCancel(t.ctx)
 		s.stopBeating = stop
-		t.background.Go(func() {
-			for sleep(ctx, t.Heartbeat) == nil {
-				_ = t.await(ctx, t.Wait, func(ctx context.Context) error { return t.log.Beat(ctx, h.Stack, h.Execution) }) // only a hint for people
-			}
-		})
+		t.background.Go(func() { t.beat(ctx, h) })
 	})
+}
+
+// beat writes heartbeats for as long as the run has the lock. They are only a hint for people, so failures do not matter.
+func (t *team) beat(ctx context.Context, h record.Hold) {
+	for sleep(ctx, t.Heartbeat) == nil {
+		var now record.Hold
+		err := t.store.readLive(func(v *view) (err error) { now, _, err = v.Hold(h.Stack); return err })
+		if err == nil && now.Epoch != h.Epoch && ctx.Err() == nil {
+			t.stopHeartbeat(h.Stack)
+			return
+		}
+		_ = t.await(ctx, writerWaits*t.Wait, func(ctx context.Context) error { return t.log.Beat(ctx, h.Stack, h.Execution) })
+	}
 }
 
 func (t *team) stopHeartbeat(id record.StackID) {

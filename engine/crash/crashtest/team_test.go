@@ -27,14 +27,20 @@ func TestAnotherMachineFinishesADeadRunnersDeploy(t *testing.T) {
 	server, seed := s3test.MinIO(t), cmp.Or(*killSeed, rand.Uint64())
 	t.Logf("again with: -seed %d", seed)
 	first := newRunner(t, s3test.URL(server, "measured"))
-	took := first.measure(life[0])
+	first.measure(life[0])
+	length := len(first.passed()) // progress, unlike time, does not depend on the machine's load
 	for n := range deadRunners {
 		t.Run(fmt.Sprint("moment ", n+1), func(t *testing.T) {
 			t.Parallel()
-			fraction, took := rand.New(rand.NewPCG(seed, uint64(n))).Float64(), took
-			for try := 0; took > 0; try++ { // a deploy that ended first does not count
-				runner := newRunner(t, s3test.URL(server, fmt.Sprint("kill", n, "-", try)))
-				took = runner.loseMachine(time.Duration(fraction * float64(took)))
+			random := rand.New(rand.NewPCG(seed, uint64(n)))
+			for progress := (n*length + random.IntN(length)) / deadRunners; ; progress -= 5 { // a deploy that ended first does not count
+				runner := newRunner(t, s3test.URL(server, fmt.Sprint("kill", n, "-", progress)))
+				if runner.loseMachine(progress, time.Duration(random.IntN(10_000))*time.Microsecond) {
+					return
+				}
+				if progress < 0 {
+					t.Fatal("no kill left a lock")
+				}
 			}
 		})
 	}
@@ -65,29 +71,33 @@ func (w *world) storeDir() string {
 	return w.path("store")
 }
 
-// loseMachine kills a deploy and finishes it from another machine. If the deploy had already ended, it returns how long that took.
-func (w *world) loseMachine(after time.Duration) (ended time.Duration) {
+// loseMachine kills a deploy shortly after it has passed some crash points, and finishes it from another machine.
+// It returns false if the deploy had already ended.
+func (w *world) loseMachine(points int, delay time.Duration) bool {
 	r, began := w.begin("first")
-	time.Sleep(time.Until(began.Add(after)))
+	for len(w.passed()) < points && time.Since(began) < w.lasted(began)+5*time.Second {
+		time.Sleep(5 * time.Millisecond)
+	}
+	time.Sleep(delay)
 	r.cmd.Process.Kill()
 	r.wait()
-	lasted, there := w.lasted(began), w.cloud.objects(w.t)
+	there := w.cloud.objects(w.t)
 	must(w.t, os.RemoveAll(w.dir))
 
 	laptop := newWorld(w.t, w.scale, w.parallel)
 	laptop.cloud, laptop.team = w.cloud, w.team
 	lock := laptop.shownLock()
 	if lock == nil {
-		return lasted
+		return false
 	}
 	if lock.Owner.PID != r.cmd.Process.Pid || lock.Owner.Job != runnerJob || lock.LastWrite.IsZero() {
 		w.t.Errorf("status shows the lock as %+v", lock)
 	}
 	records := laptop.records()
-	w.t.Logf("killed after %s with %d records; uncertain: %q", after.Round(time.Millisecond), len(records), uncertain(records, there))
+	w.t.Logf("killed after %d points with %d records; uncertain: %q", points, len(records), uncertain(records, there))
 	if a := laptop.reclaim(nil, laptop.verb("first")...); a.Exit != 5 {
 		if laptop.hold() == nil && a.Exit == 0 { // the release was on its way
-			return lasted
+			return false
 		}
 		w.t.Fatalf("a deploy of the locked stack ended with %d:\n%s", a.Exit, a.text)
 	}
@@ -96,7 +106,7 @@ func (w *world) loseMachine(after time.Duration) (ended time.Duration) {
 	if d := laptop.damage(life[0], there); d != (damage{}) {
 		w.t.Errorf("%+v", d)
 	}
-	return 0
+	return true
 }
 
 type shownLock struct {
