@@ -31,7 +31,7 @@ func TestOnlyChangesOfPoliciesPass(t *testing.T) {
 	modify := func(details ...Detail) Change { return Change{ID: "A", Action: "Modify", Details: details} }
 	policy, image := Detail{Attribute: deletionPolicy}, Detail{Attribute: "Properties", Name: "ImageId"}
 	automatic := Detail{Attribute: "Properties", Source: "Automatic", Dynamic: true}
-	output := Detail{Attribute: "Properties", Cause: "Net.Outputs.Id", Dynamic: true}
+	output := Detail{Attribute: "Properties", Source: "ResourceAttribute", Cause: "Net.Outputs.Id", Dynamic: true}
 	nested := func(inside ...Change) Change {
 		return Change{ID: "Net", Action: "Modify", Details: []Detail{automatic}, Nested: &ChangeSet{Changes: inside}}
 	}
@@ -46,6 +46,7 @@ func TestOnlyChangesOfPoliciesPass(t *testing.T) {
 		"a removal":                  {[]Change{{Action: "Remove", Scope: []string{deletionPolicy}}}, false},
 		"an unchanged nested stack":  {[]Change{nested(), modify(policy, output)}, true},
 		"a change in a nested stack": {[]Change{nested(modify(image))}, false},
+		"an unexplained attribute":   {[]Change{modify(policy, output)}, false},
 		"an unexamined nested stack": {[]Change{modify(automatic)}, false},
 	} {
 		if err := (ChangeSet{Status: "CREATE_COMPLETE", Changes: c.changes}).Check(); (err == nil) != c.safe {

@@ -62,7 +62,7 @@ func (c ChangeSet) otherChanges(path string) (out []string) {
 func (c ChangeSet) beyondPolicies(change Change) string {
 	harmless := []string{deletionPolicy, updateReplacePolicy}
 	for _, d := range change.Details {
-		if d.Attribute != deletionPolicy && d.Attribute != updateReplacePolicy && !c.fromNested(change, d) {
+		if d.Attribute != deletionPolicy && d.Attribute != updateReplacePolicy && !c.follows(change, d) {
 			return cmp.Or(d.Name, d.Attribute, change.Action)
 		}
 		harmless = append(harmless, d.Attribute)
@@ -73,11 +73,15 @@ func (c ChangeSet) beyondPolicies(change Change) string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(change.Scope), func(s string) bool { return slices.Contains(harmless, s) }), ", ")
 }
 
-// fromNested reports whether a detail only says that a nested stack may change. CloudFormation always says so; its change set tells.
-func (c ChangeSet) fromNested(change Change, d Detail) bool {
-	stack, _, _ := strings.Cut(d.Cause, ".Outputs.")
-	if d.Source == "Automatic" {
-		stack = change.ID
+// follows reports whether a detail only says that something may change if another change of this set does more than it shows.
+// CloudFormation says so of every nested stack, and of every Fn::GetAtt of a resource whose policy changes. Those changes are checked too.
+func (c ChangeSet) follows(change Change, d Detail) bool {
+	cause, _, _ := strings.Cut(d.Cause, ".")
+	switch d.Source {
+	case "Automatic":
+		return d.Dynamic && change.Nested != nil
+	case "ResourceAttribute", "ResourceReference":
+		return d.Dynamic && slices.ContainsFunc(c.Changes, func(other Change) bool { return other.ID == cause })
 	}
-	return d.Dynamic && slices.ContainsFunc(c.Changes, func(n Change) bool { return n.ID == stack && n.Nested != nil })
+	return false
 }

@@ -35,7 +35,7 @@ func ReadReply(ctx context.Context, from look.From, r *record.Record) (Reply, er
 
 // HandlerLog returns what the function logged for a request. Handlers log their requests, so one with secrets gets no lines (S32).
 func HandlerLog(ctx context.Context, h resource.Handler, q *record.Request) []words.Fact {
-	group, lines, err := h.Log(ctx, q.Properties.Text(resource.ServiceToken), q.SentAt, q.ID, cmp.Or(q.Delivery, q.ID))
+	group, lines, err := h.Log(ctx, q.Properties.Text(resource.ServiceToken), q.Bucket, q.SentAt, q.ID, cmp.Or(q.Delivery, q.ID))
 	switch {
 	case err != nil:
 		return []words.Fact{words.CustomLogFailed.With(err)}

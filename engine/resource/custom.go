@@ -80,7 +80,7 @@ type Handler interface {
 	Answer(ctx context.Context, bucket, requestID string) (*CustomAnswer, error)
 	DeleteAnswer(ctx context.Context, bucket, requestID string) error
 	// Log returns the function's log group, and the last lines of the runs that mention one of the IDs.
-	Log(ctx context.Context, token string, since time.Time, ids ...string) (group string, lines []string, err error)
+	Log(ctx context.Context, token, bucket string, since time.Time, ids ...string) (group string, lines []string, err error)
 
 	// PutSecrets keeps encrypted bytes in the account, and returns where they are (S49).
 	PutSecrets(ctx context.Context, name string, encrypted []byte) (string, error)

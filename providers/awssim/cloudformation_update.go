@@ -19,10 +19,28 @@ func (s *Server) compareStack(c *call, stack *Resource, set, template, parameter
 			change["LogicalResourceId"], changes[id] = id, change
 		}
 	}
+	for id, change := range changes {
+		addAttributeUses(asObject(change), asObject(run.section("Resources")[id]), changes)
+	}
 	if set["Changes"] = changes; run.err != nil {
 		set["Status"], set["StatusReason"] = "FAILED", run.err.Error()
 	} else if len(changes) == 0 {
 		set["Status"], set["StatusReason"] = "FAILED", "The submitted information didn't contain changes."
+	}
+}
+
+var attributeUse = pattern(`"Fn::GetAtt":\["(\w+)","([^"]+)"`)
+
+// addAttributeUses says that a property may change with an attribute of any changed resource, even if only its policy changes.
+func addAttributeUses(change, declared, changes map[string]any) {
+	for name, v := range asObject(declared["Properties"]) {
+		for _, use := range attributeUse().FindAllStringSubmatch(string(mustJSON(v)), -1) {
+			if changes[use[1]] != nil {
+				change["Scope"], change["Replacement"] = append(several(change, "Scope"), "Properties"), "Conditional"
+				change["Details"] = append(several(change, "Details"), map[string]any{"Evaluation": "Dynamic", "ChangeSource": "ResourceAttribute",
+					"CausingEntity": use[1] + "." + use[2], "Target": map[string]any{"Attribute": "Properties", "Name": name}})
+			}
+		}
 	}
 }
 

@@ -167,7 +167,7 @@ func (w *world) start(env []string, args ...string) *run {
 	r := &run{w: w, cmd: exec.Command(bin, append(args, "--json")...)}
 	r.cmd.Dir = w.path("stack")
 	r.cmd.Env = append([]string{"PATH=" + os.Getenv("PATH"), "HOME=" + w.dir, "RECLAIM_STORE=" + w.path("store"), "RECLAIM_TIME_SCALE=" + w.scale,
-		"AWS_ENDPOINT_URL=" + w.cloud.url(), "AWS_REGION=" + region, "AWS_ACCESS_KEY_ID=AKIDEXAMPLE", "AWS_SECRET_ACCESS_KEY=secret",
+		"AWS_ENDPOINT_URL=" + w.cloud.url(), "AWS_REGION=" + region, "AWS_ACCESS_KEY_ID=test", "AWS_SECRET_ACCESS_KEY=test",
 		"AWS_EC2_METADATA_DISABLED=true"}, append(w.teamEnv(), env...)...)
 	r.cmd.Stdout, r.cmd.Stderr = &r.out, &r.notes
 	must(w.t, r.cmd.Start())

@@ -12,6 +12,7 @@ import (
 
 	"reclaim/engine/value"
 	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/s3"
 	"reclaim/providers/aws/session"
 )
 
@@ -33,7 +34,7 @@ var (
 func hideSignatures(text string) string { return signature().ReplaceAllString(text, "$1****") }
 
 // Log implements resource.Handler. Only a function has one.
-func (c *Client) Log(ctx context.Context, token string, since time.Time, ids ...string) (group string, lines []string, err error) {
+func (c *Client) Log(ctx context.Context, token, bucket string, since time.Time, ids ...string) (group string, lines []string, err error) {
 	target, err := parseToken(token)
 	if err != nil || target.Service != "lambda" {
 		return "", nil, nil
@@ -54,7 +55,23 @@ func (c *Client) Log(ctx context.Context, token string, since time.Time, ids ...
 			break
 		}
 	}
-	return group, linesOf(events, ids), nil
+	if lines = linesOf(events, ids); len(lines) == 0 && c.noSecrets(ctx, bucket) { // the delivery's ID may be lost, or not in the log
+		lines = linesOf(slices.DeleteFunc(events, func(e value.Value) bool {
+			at, _ := e.Get("timestamp").Int()
+			return at < since.UnixMilli()
+		}), []string{""})
+	}
+	return group, lines, nil
+}
+
+// noSecrets reports whether no custom resource that uses a bucket has secrets.
+func (c *Client) noSecrets(ctx context.Context, bucket string) bool {
+	found := 0
+	err := c.s3.Versions(ctx, bucket, secrets, func(page []s3.Version) error {
+		found += len(page)
+		return nil
+	})
+	return err == nil && found == 0
 }
 
 // linesOf leaves out other runs of the function, which may have logged another resource's secrets.
