@@ -101,6 +101,9 @@ func (a *App) run(ctx context.Context, command string, s *settings, answers map[
 		return nil, err
 	}
 	out := a.path(cmp.Or(s.Output, "cdk.out"))
+	if a.Account == "" { // without an account the templates may differ, so they must not replace the real ones
+		out = filepath.Join(out, "offline")
+	}
 	manifest := filepath.Join(out, manifestName)
 	if err := errors.Join(os.MkdirAll(out, 0o755), optional(os.Remove(manifest))); err != nil {
 		return nil, err

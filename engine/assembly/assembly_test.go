@@ -119,7 +119,7 @@ func TestAnAppRunsAgainWithItsLookups(t *testing.T) {
 func TestAFailedAppLeavesNoAssembly(t *testing.T) {
 	for command, code := range map[string]words.Code{"true": words.AppWroteNothing, "touch cdk.out/manifest.json; false": words.AppFailed} {
 		dir := folder(t, map[string]string{projectFile: `{'app': '` + command + `'}`, "cdk.out/" + manifestName: `{'artifacts': {'A': {STACK}}}`})
-		_, err := (&App{Dir: dir, Home: dir}).Synthesize(t.Context())
+		_, err := (&App{Dir: dir, Home: dir, Account: "1"}).Synthesize(t.Context())
 		wantCode(t, err, code)
 		_, err = Read(filepath.Join(dir, "cdk.out"))
 		wantCode(t, err, words.NoAssembly)

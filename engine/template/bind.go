@@ -72,6 +72,9 @@ func (b *binder) bind(t *Template) *Graph {
 	in := b.Binding
 	b.Template = t.settled(newBinder(in, b.nesting, b.gathered))
 	t, b.problems = b.Template, slices.Clone(b.broken)
+	if t.open {
+		b.unread = append(b.unread, t.path)
+	}
 	if in.MayBeEmpty || t.open {
 		b.problems = slices.DeleteFunc(b.problems, func(p Problem) bool { return p.Code == words.NoResources })
 	}

@@ -9,6 +9,9 @@ import (
 	"reclaim/engine/words"
 )
 
+// maxID is the length of a tag's value, which has the ID.
+const maxID = 256
+
 // flatten replaces each nested stack of a graph by its resources. As in CloudFormation, a nested stack starts after all that it
 // depends on, and what depends on it waits for all of it.
 func (b *binder) flatten(g *Graph) {
@@ -24,6 +27,9 @@ func (b *binder) flatten(g *Graph) {
 		}
 		switch child := b.children[r.ID]; {
 		case r.Type != stackType:
+			if len(b.prefix+r.ID) > maxID {
+				b.fail(r.declared.node.atKey(), "Shorten the logical IDs", words.NestedIDTooLong.With(maxID))
+			}
 			last[r.ID] = []string{b.prefix + r.ID}
 			r.ID, r.DependsOn = b.prefix+r.ID, union(after, r.reads())
 			all = append(all, r)

@@ -52,7 +52,7 @@ type Graph struct {
 	// Lookups are still unanswered, so the graph cannot be deployed yet. Answers are those that were used.
 	Lookups []resource.Lookup
 	Answers []resource.Answered
-	// Unread names the macros and nested stacks whose resources are missing. Such a graph is not to be planned.
+	// Unread names the templates and nested stacks of which parts are missing. Such a graph is not to be planned.
 	Unread []string
 	Assets []asset.Asset // to publish before the first change
 

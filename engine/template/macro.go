@@ -54,7 +54,6 @@ func (p *parser) withMacros(root *node, macros []string) *Template {
 			p.refs = nil
 			return p.template(expanded)
 		}
-		p.binder.unread = append(p.binder.unread, macros...)
 	}
 	p.open, p.refs = true, nil
 	p.notices = append(p.notices, Notice{Fact: words.MacroNotChecked.With(printable(strings.Join(macros, ", "))), Line: 1, Col: 1})

@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
 	"reclaim/engine/words"
 )
 
@@ -99,5 +101,27 @@ func TestLocalCodeIsNamedByItsContent(t *testing.T) {
 	key := resolve(t, one, "F", nil)["Code"].Fields().Text("S3Key")
 	if key != same.Assets[0].Key || key == other.Assets[0].Key || one.Sources == other.Sources {
 		t.Errorf("key %s, then %v and %v", key, same.Assets, other.Assets)
+	}
+}
+
+func TestSAMWaitsForIncludesFromS3(t *testing.T) {
+	const include = `{"Fn::Transform": {Name: "AWS::Include", Parameters: {Location: "s3://b/k"}}}`
+	all := fileSet{"main.yaml": `Transform: AWS::Serverless-2016-10-31
+Resources:
+  A: {Type: T, Properties: ` + include + `}
+  B: {Type: T, Properties: {V: ` + include + `}}
+  Api: {Type: AWS::Serverless::HttpApi, Properties: {DefinitionUri: "s3://b/k"}}
+  Fn: {Type: AWS::Serverless::Function, Properties: {}}`}
+	var sent string
+	answers := map[resource.Lookup]resource.Answer{}
+	online := func(b *Binding) {
+		b.Answers, b.Expand = answers, func(x Expansion) ([]byte, error) {
+			sent += string(x.Body)
+			return []byte("Resources: {A: {Type: T}}"), nil
+		}
+	}
+	answers[graphOf(t, all, online).Lookups[0]] = resource.Answer{Value: value.Of("V: 1")}
+	if g := graphOf(t, all, online); strings.Count(sent, `{"V":1}`) != 3 || strings.Count(sent, "CodeUri") != 1 || g.Assets[0].Path != g.Base {
+		t.Errorf("sent %s", sent)
 	}
 }

@@ -1,6 +1,7 @@
 package template
 
 import (
+	"cmp"
 	"encoding/hex"
 	"strings"
 
@@ -28,6 +29,9 @@ func (p *parser) prepareSAM(root *node) {
 		if typ.text == samPrefix+"HttpApi" {
 			p.inlineDefinition(props.get("DefinitionUri"))
 		}
+		if typ.text == samPrefix+"Function" && !hasCode(props) && !hasCode(root.get("Globals").get("Function")) {
+			props.set("CodeUri", typ.member("", ".")) // as the SAM CLI does
+		}
 		p.localCode(typ.text, props)
 		switch typ.text {
 		case stackType:
@@ -41,6 +45,10 @@ func (p *parser) prepareSAM(root *node) {
 			p.checkBuilt(n)
 		}
 	})
+}
+
+func hasCode(props *node) bool {
+	return cmp.Or(props.get("CodeUri"), props.get("InlineCode"), props.get("ImageUri")) != nil || props.get("PackageType").is("Image")
 }
 
 // inlineDefinition turns an HTTP API's DefinitionUri into a DefinitionBody, since Reclaim creates the routes itself.

@@ -232,6 +232,10 @@ func (p *parser) properties(n *node) bool {
 	p.transformed(n)
 	p.loops(n)
 	for _, m := range n.items {
+		if m.op == opUnread && strings.HasPrefix(m.key, "Fn::") { // more properties will come
+			p.open, members = true, false
+			continue
+		}
 		if strings.HasPrefix(m.key, "Fn::") {
 			p.failKey(m, words.HintSingleProperties, words.ComputedProperties.With(quote(m.key)))
 			members = false

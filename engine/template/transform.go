@@ -41,7 +41,7 @@ func (p *parser) includeTagged(n *node) {
 // transformed replaces a Fn::Transform in n with its result.
 func (p *parser) transformed(n *node) {
 	for i := 0; i < len(n.items); i++ {
-		if m := n.items[i]; m.key == "Fn::Transform" {
+		if m := n.items[i]; m.key == "Fn::Transform" && m.op != opUnread {
 			n.items = append(n.items[:i:i], n.items[i+1:]...)
 			p.include(n, m)
 			return

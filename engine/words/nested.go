@@ -4,6 +4,7 @@ package words
 var (
 	NestedTooDeep    = define("nested.too-deep", "stacks are nested more than %1 levels deep")
 	NestedTooMany    = define("nested.too-many", "there are more than %1 nested stacks")
+	NestedIDTooLong  = define("nested.id-too-long", "with the nested stacks around it, the ID has more than %1 characters")
 	NestedURL        = define("nested.bad-url", "%1 is neither a file nor an object in S3")
 	NestedUnreadable = define("nested.unreadable", "cannot read the nested template: %1")
 	NestedNoOutput   = define("nested.no-output", "the nested stack %1 has no %2")

@@ -140,15 +140,22 @@ func (s *Server) readExchange(w http.ResponseWriter, r *http.Request) *exchange 
 	x.entry.Account, x.entry.Region, x.entry.Service = x.call.account, x.call.region, x.call.service
 	x.entry.Operation, x.entry.Changing = op.name, op.changing()
 	x.entry.Params, x.entry.Target = params, targetOf(op, params)
+	if len(body) > maxLoggedObject && op.name == "PutObject" {
+		x.entry.Params = merged(params, map[string]any{"Body": nil})
+	}
 	return x
 }
 
 func readBody(w http.ResponseWriter, r *http.Request) ([]byte, *failure) {
-	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBody))
+	limit := int64(maxBody)
+	if strings.Contains(r.Header.Get("Authorization"), "/s3/") {
+		limit = maxObject
+	}
+	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, limit))
 	var tooLarge *http.MaxBytesError
 	switch {
 	case errors.As(err, &tooLarge):
-		return nil, fail("RequestEntityTooLarge", http.StatusRequestEntityTooLarge, "Request body exceeds %d bytes.", maxBody)
+		return nil, fail("RequestEntityTooLarge", http.StatusRequestEntityTooLarge, "Request body exceeds %d bytes.", limit)
 	case err != nil:
 		return nil, fail("RequestTimeout", http.StatusBadRequest, "The request body ended early.")
 	}

@@ -28,8 +28,10 @@ func objectOperations() []operation {
 }
 
 const (
-	objectPrefix = "object "
-	maxKeys      = 1000 // in one page, and in one DeleteObjects
+	objectPrefix    = "object "
+	maxKeys         = 1000      // in one page, and in one DeleteObjects
+	maxObject       = 256 << 20 // objects live in memory; this fits any function's code
+	maxLoggedObject = 64 << 10
 )
 
 // objectVersion is one version of an object, or a delete marker. The newest holds the rest under "Older".

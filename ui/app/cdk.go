@@ -269,7 +269,11 @@ func cdkTemplates(wd string) []TemplateFile {
 	var found []TemplateFile
 	if err == nil {
 		for _, s := range all.Stacks {
-			found = append(found, TemplateFile{Path: source, Stack: s.Path, Resources: len(resourceTypes(s.Template))})
+			name := s.Name // as the store lists it
+			if namesakes, _ := all.Select([]string{name}); len(namesakes) > 1 {
+				name = s.Path
+			}
+			found = append(found, TemplateFile{Path: source, Stack: name, Resources: len(resourceTypes(s.Template))})
 		}
 	}
 	return found

@@ -171,6 +171,9 @@ func (l *life) destroy(ctx context.Context) error {
 	}
 	args := append([]string{"destroy", l.stack, "--allow-delete", "*"}, l.consent()...)
 	for _, it := range a.Result.Items {
+		if it.Action == "retain" && it.Physical != "" { // SAM adds this policy after the copy was made
+			l.shared, l.notes = append(l.shared, it.Physical), append(l.notes, "retained by its policy: "+it.ID)
+		}
 		for _, flag := range []string{"data-loss", "presumed"} {
 			if slices.Contains(it.Needs, flag) {
 				args = append(args, "--allow-"+flag, it.ID)

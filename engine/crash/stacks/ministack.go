@@ -119,5 +119,8 @@ func (m *ministack) left() (map[*place][]string, error) {
 
 // isObject tells what a deploy made from ministack's bookkeeping: empty containers, counters at zero, and the default event bus and parameter groups.
 func isObject(name string, saved json.RawMessage) bool {
+	if strings.Contains(name, "-0000000") || bytes.Contains(saved, []byte(`"DELETE_COMPLETE"`)) { // the default VPC; a deleted stack
+		return false
+	}
 	return !strings.HasPrefix(name, "'default") && !slices.Contains([]string{"{}", "[]", "0"}, string(saved))
 }

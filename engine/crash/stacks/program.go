@@ -30,8 +30,8 @@ type answer struct {
 	Problems []struct{ ID, Message string }
 	Result   struct {
 		Items []struct {
-			ID, Type, Action, Result, Reason, Detail string
-			Calls, Needs                             []string
+			ID, Type, Action, Result, Reason, Detail, Physical string
+			Calls, Needs                                       []string
 		}
 		Stacks   []answer // of an assembly
 		Hold     *struct{ Execution string }
