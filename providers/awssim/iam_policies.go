@@ -128,6 +128,8 @@ func (s *Server) acceptPolicyARN(account, arn, missing string) *failure {
 		return nil
 	case m[1] == account && s.findPolicy(arn) != nil:
 		return nil
+	case s.resource(&call{account: account, now: s.cfg.Now()}, "AWS::IAM::ManagedPolicy", arn) != nil: // made through Cloud Control
+		return nil
 	}
 	return notFound("NoSuchEntity", missing, arn)
 }

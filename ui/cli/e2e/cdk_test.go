@@ -1,0 +1,45 @@
+package e2e
+
+import (
+	"strings"
+	"testing"
+
+	"reclaim/providers/awssim"
+	"reclaim/ui/app"
+)
+
+func TestTheUIFindsRunsAndRerunsACDKAppWithAMacro(t *testing.T) {
+	w := newWorld(t)
+	t.Chdir(w.dir)
+	for _, variable := range w.env {
+		name, v, _ := strings.Cut(variable, "=")
+		t.Setenv(name, v)
+	}
+	w.file("cdk.json", `{"app": "cp made cdk.out/manifest.json; cp source cdk.out/t.json"}`)
+	w.file("made", `{"artifacts": {"Shop": {"type": "aws:cloudformation:stack", "properties": {"templateFile": "t.json"}}}}`)
+	w.file("source", `{"Transform": "Logs"}`)
+	w.file("result", "Resources: {First: {Type: AWS::Logs::LogGroup}}")
+	w.cloud.AddMacro("Logs", awssim.Recorded(w.path("result")))
+	a, ctx := appIn(t, w.dir), t.Context()
+	found, err := a.Templates(ctx)
+	if err != nil || len(found) != 1 {
+		t.Fatal(found, err)
+	}
+	request := app.PlanRequest{Target: found[0].Path, Stack: found[0].Stack}
+	_, err = a.Plan(ctx, request)
+	if _, asks := app.TransformQuestion(err); !asks || w.changes() > 0 || a.AllowTransform() != nil {
+		t.Fatalf("before the consent: %v", err)
+	}
+	c, err := a.Plan(ctx, request)
+	if err != nil {
+		t.Fatal(err)
+	}
+	saved := &app.Change{Plan: c.Plan}
+	if r, err := a.Apply(ctx, saved, app.ApplyRequest{Approvals: approveOrdinary(c)}, app.Control{}); err != nil || r.Exit != 0 {
+		t.Fatal(r, err)
+	}
+	w.file("source", `{"Resources": {"Second": {"Type": "AWS::Logs::LogGroup"}}}`)
+	if c, err = a.PlanStack(ctx, c.Plan.Stack); err != nil || c.Plan.Item("Second", 0) == nil || !c.Plan.Item("First", 0).Removal {
+		t.Errorf("the next plan: %+v, %v", c, err)
+	}
+}
