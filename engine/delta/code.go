@@ -36,3 +36,12 @@ func Lines(old, new value.Value) []Node {
 	}
 	return out
 }
+
+// Count counts the lines of each kind in a result of Lines.
+func Count(lines []Node) (added, gone, changed int) {
+	var n [Waits + 1]int
+	for _, l := range lines {
+		n[l.Op]++
+	}
+	return n[Added], n[Gone], n[Changed]
+}

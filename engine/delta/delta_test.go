@@ -13,37 +13,50 @@ import (
 	"reclaim/engine/value"
 )
 
-// told writes rows as a screen might: one line each.
-func told(rows []Row) []string {
-	signs := map[Op]string{Same: " ", Changed: "~", Added: "+", Gone: "-", Waits: "?"}
-	marked := func(list []Piece) string {
-		var b strings.Builder
+// outline writes one line for each node that differs, and counts the equal ones.
+func outline(nodes []Node, indent string) (out []string) {
+	equal := 0
+	flush := func() {
+		if equal > 0 {
+			out, equal = append(out, fmt.Sprintf("%s= %d", indent, equal)), 0
+		}
+	}
+	for _, n := range nodes {
+		if n.Op == Same {
+			equal++
+			continue
+		}
+		if n.Item {
+			flush()
+		}
+		line := indent + [...]string{Changed: "~", Added: "+", Gone: "-", Waits: "?"}[n.Op] + " " + n.Name
+		if len(n.Kids) == 0 {
+			line += " " + leaf(n)
+		} else if n.Text {
+			line += " (text)"
+		}
+		out = append(append(out, line), outline(n.Kids, indent+"  ")...)
+	}
+	flush()
+	return out
+}
+
+func leaf(n Node) string {
+	marked := func(list []Piece) (text string) {
 		for _, p := range list {
 			if p.Changed {
-				b.WriteString("<" + p.Text + ">")
-			} else {
-				b.WriteString(p.Text)
+				p.Text = "<" + p.Text + ">"
 			}
+			text += p.Text
 		}
-		return b.String()
+		return text
 	}
-	var out []string
-	for _, r := range rows {
-		line := strings.Repeat("  ", r.Depth) + signs[r.Op] + " " + r.Name
-		switch {
-		case r.Folded > 0:
-			line = fmt.Sprintf("%s= %d", strings.Repeat("  ", r.Depth), r.Folded)
-		case r.Head && r.Text:
-			line += " (text)"
-		case r.Head:
-		case r.Was != nil || r.Is != nil:
-			line += " " + marked(r.Was) + " -> " + marked(r.Is)
-		default:
-			line += " " + r.Old.String() + " -> " + r.New.String()
-		}
-		out = append(out, line)
+	old, _ := n.Old.Str()
+	new, _ := n.New.Str()
+	if was, is := Pieces(old, new); len(was) > 1 || len(is) > 1 {
+		return marked(was) + " -> " + marked(is)
 	}
-	return out
+	return n.Old.String() + " -> " + n.New.String()
 }
 
 func policyOf(statements ...any) map[string]any {
@@ -92,27 +105,17 @@ func TestDeltaSaysWhereTwoValuesPart(t *testing.T) {
 		"a text that only looks like JSON": {"{{name}} a", "{{name}} b", []string{"~ P {{name}} <a> -> {{name}} <b>"}},
 	} {
 		t.Run(why, func(t *testing.T) {
-			if d := cmp.Diff(c.want, told(Rows(Between("P", value.Of(c.old), value.Of(c.new)), false))); d != "" {
+			if d := cmp.Diff(c.want, outline(Between("P", value.Of(c.old), value.Of(c.new)), "")); d != "" {
 				t.Error(d)
 			}
 		})
 	}
 }
 
-func TestAllShowsWhatIsTheSameToo(t *testing.T) {
-	old, new := value.Of(map[string]any{"A": 1, "B": "x"}), value.Of(map[string]any{"A": 1, "B": "y"})
-	want := []string{"~ P", "    A 1 -> 1", `  ~ B "x" -> "y"`}
-	if d := cmp.Diff(want, told(Rows(Between("P", old, new), true))); d != "" {
-		t.Error(d)
-	}
-}
-
-func TestCountIsOfPlaces(t *testing.T) {
-	old := value.Of(map[string]any{"A": 1, "B": []any{"x", "y"}, "C": map[string]any{"D": "gone", "E": "gone"}})
-	new := value.Of(map[string]any{"A": 2, "B": []any{"x", "z"}, "F": "new", "G": value.Wait("X.Arn"), "H": 1, "A2": value.Wait("X.Arn")})
-	added, gone, changed := Count(Between("P", old, new))
-	if added != 3 || gone != 3 || changed != 3 {
-		t.Errorf("got +%d -%d ~%d, want 3 of each", added, gone, changed)
+func TestLinesAreCountedByKind(t *testing.T) {
+	added, gone, changed := Count(Lines(value.Of("gone\na\nsize = 1\nb"), value.Of("a\nsize = 2\nb\nnew")))
+	if added != 1 || gone != 1 || changed != 1 {
+		t.Errorf("got +%d -%d ~%d, want 1 of each", added, gone, changed)
 	}
 }
 
@@ -272,7 +275,7 @@ func TestDocumentsWithNothingInCommonEndSoon(t *testing.T) {
 		a[i], b[i] = fmt.Sprint("a", i), fmt.Sprint("b", i)
 	}
 	began := time.Now()
-	rows := Rows(Between("P", value.Of(a), value.Of(b)), false)
+	rows := outline(Between("P", value.Of(a), value.Of(b)), "")
 	if took := time.Since(began); len(rows) != 40_001 || took > 5*time.Second {
 		t.Errorf("%d rows in %s", len(rows), took)
 	}

@@ -18,7 +18,7 @@ const cdkHelp = `
 
 For a CDK app, name its folder or cdk.out, then stacks such as Api or 'Prod/*'.
 Beside a cdk.json you can leave the folder out. With several stacks, write
-STACK:ID in flags where an ID or a parameter alone is ambiguous.`
+STACK:ID in flags where an ID or a parameter is in more than one.`
 
 func (o *sourceFlags) contextFlag(f *pflag.FlagSet) {
 	f.StringArrayVarP(&o.context, "context", "c", nil, "pass `KEY=VALUE` to the CDK app")

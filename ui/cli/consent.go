@@ -26,13 +26,13 @@ func (c *consent) grants(p *plan.Plan) (app.Grants, error) {
 	if c.yes {
 		g.GiveAll(p, plan.GrantChange)
 	}
-	give := func(flag string, grant plan.Grant, ids []string) error {
+	give := func(grant plan.Grant, ids []string) error {
 		for _, id := range ids {
 			switch {
 			case id == "*" && grant == plan.GrantDelete:
 				g.GiveAll(p, grant)
 			case p.Item(id, 0) == nil:
-				return app.NotInPlan(p, flag, id)
+				return app.NotInPlan(p, grant.Flag(), id)
 			default:
 				g.Give(id, grant)
 			}
@@ -46,9 +46,9 @@ func (c *consent) grants(p *plan.Plan) (app.Grants, error) {
 		}
 		g.Give(id, grant)
 	}
-	return g, cmp.Or(give("--allow-data-loss", plan.GrantDataLoss, c.losses),
-		give("--allow-probably-yours", plan.GrantPresumed, c.probablyYours),
-		give("--allow-delete", plan.GrantDelete, c.deletes), c.giveReplacements(p, g), c.giveReclaims(p, g))
+	return g, cmp.Or(give(plan.GrantDataLoss, c.losses),
+		give(plan.GrantPresumed, c.probablyYours),
+		give(plan.GrantDelete, c.deletes), c.giveReplacements(p, g), c.giveReclaims(p, g))
 }
 
 func (c *consent) giveReplacements(p *plan.Plan, g app.Grants) error {
@@ -97,14 +97,14 @@ func (s *session) noteUnused(p *plan.Plan, given app.Grants) {
 	}
 	for _, id := range slices.Sorted(maps.Keys(given)) {
 		for _, f := range []struct {
-			grant        plan.Grant
-			flag, action string
+			grant  plan.Grant
+			action string
 		}{
-			{plan.GrantAdopt, "--take-over", "take it over"}, {plan.GrantReplace, "--allow-replace", "replace it"},
-			{plan.GrantDelete, "--allow-delete", "delete it"}, {plan.GrantReclaim, "--decide", "ask about it"},
+			{plan.GrantAdopt, "take it over"}, {plan.GrantReplace, "replace it"},
+			{plan.GrantDelete, "delete it"}, {plan.GrantReclaim, "ask about it"},
 		} {
 			if given[id][f.grant] && !used[id][f.grant] {
-				s.note("%s %s has no effect: this plan does not %s", f.flag, id, f.action)
+				s.note("%s %s has no effect: this plan does not %s", f.grant.Flag(), id, f.action)
 			}
 		}
 		if given[id][plan.GrantDeleteFirst] && !used[id][plan.GrantDeleteFirst] && used[id][plan.GrantReplace] {

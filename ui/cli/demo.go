@@ -154,7 +154,7 @@ func (c *crashed) copyByHand(ctx context.Context) error {
 		return err
 	}
 	if len(state.Apis) != 1 {
-		return fmt.Errorf("the simulated cloud holds %d APIs, want 1", len(state.Apis))
+		return fmt.Errorf("the simulated cloud has %d APIs, want 1", len(state.Apis))
 	}
 	err = c.sim.post(ctx, "actions", map[string]any{"op": "CreateApi", "region": "eu-west-1", "tags": state.Apis[0].Tags,
 		"params": map[string]any{"name": "checkout", "protocolType": "HTTP"}})

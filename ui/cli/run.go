@@ -128,7 +128,7 @@ func (s *session) reportResult(r *app.Result) {
 		s.rep.text += "backup " + clean.Clean(r.Backup) + "\n"
 	}
 	pg := s.page()
-	pg.Told = s.Terminal.Together && r.Execution != "" // then the progress lines are already there
+	pg.AfterProgress = s.Terminal.Together && r.Execution != "" // then the progress lines are already there
 	s.rep.text += pg.Outcome(&r.Outcome)
 	s.rep.result, s.rep.codes = r, append(slices.Clone(r.Exits), r.Exit)
 }

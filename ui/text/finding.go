@@ -192,12 +192,10 @@ func sideTone(s recovery.Side) tone {
 }
 
 func (w *page) source(l recovery.Line) string {
-	switch {
-	case !l.At.IsZero():
-		return l.Source + ", " + Age(w.Now, l.At)
-	default:
-		return l.Source
+	if l.At.IsZero() {
+		return describe.Source(l)
 	}
+	return describe.Source(l) + ", " + Age(w.Now, l.At)
 }
 
 func (w *page) candidate(c *recovery.Candidate) {

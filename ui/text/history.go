@@ -66,19 +66,12 @@ func took(e *record.Execution) time.Duration {
 	return e.Ended.Sub(e.Began).Round(100 * time.Millisecond)
 }
 
-// Execution shows one execution: what Run says, the decisions that it carried out, and its steps in order.
+// Execution shows one execution: its summary, the decisions that it carried out, and its steps in order.
 func (pg Page) Execution(e *record.Execution, hold *Hold, steps []record.Step, decisions []record.Decision) string {
 	w := pg.open()
 	w.run(e, hold)
 	w.decisions(decisions)
 	w.steps(steps)
-	return w.String()
-}
-
-// Run shows who ran what and when, and how it ended.
-func (pg Page) Run(e *record.Execution, hold *Hold) string {
-	w := pg.open()
-	w.run(e, hold)
 	return w.String()
 }
 

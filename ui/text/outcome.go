@@ -76,7 +76,7 @@ const screenful = 20
 // problems that may have scrolled away.
 func (w *page) results(items []deploy.ItemResult, r event.Result, total, of int) {
 	calm := r == event.Done || r == event.Kept || r == event.Skipped
-	listed := w.Told && (of <= screenful || calm && of <= liveFold)
+	listed := w.AfterProgress && (of <= screenful || calm && of <= liveFold)
 	if !w.All && (r == event.Unchanged || r == event.Done && total > resultFold || listed) {
 		return
 	}

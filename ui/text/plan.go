@@ -19,9 +19,6 @@ const foldAbove = 200
 // detailedRows is how many harmless rows of a class a plan may have and still show their settings.
 const detailedRows = 50
 
-// Symbol is the sign of an action.
-func Symbol(it *plan.Item) string { return describe.Sign(it) }
-
 func toneOf(a plan.Action) tone {
 	switch a {
 	case plan.Blocked, plan.Delete, plan.Replace:

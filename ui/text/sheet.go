@@ -20,12 +20,12 @@ const DefaultWidth = 80
 
 // Page says how text is laid out. The zero Page is plain, 80 columns wide and folds noise.
 type Page struct {
-	Width int       // columns; 0: DefaultWidth
-	Color bool      // SGR colours; every colour also has its word or symbol
-	Words bool      // for screen readers: words instead of signs, and numbered choices
-	All   bool      // unfold what is unchanged or filled in by the cloud
-	Told  bool      // progress on the same terminal has listed what was done
-	Now   time.Time // for ages; zero leaves ages out
+	Width         int       // columns; 0: DefaultWidth
+	Color         bool      // SGR colours; every colour also has its word or symbol
+	Words         bool      // for screen readers: words instead of signs
+	All           bool      // unfold what is unchanged or filled in by the cloud
+	AfterProgress bool      // progress on the same terminal has listed what was done
+	Now           time.Time // for ages; zero leaves ages out
 }
 
 func (p Page) width() int {

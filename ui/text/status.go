@@ -229,3 +229,13 @@ func (w *page) intent(r *record.Record) {
 		w.labelled(2, 16, "earlier creates", fmt.Sprint(len(r.Former)), plain)
 	}
 }
+
+func answerTo(a record.Attempt) string {
+	switch {
+	case a.Outcome == record.Going:
+		return "no answer is recorded"
+	case a.Code != "":
+		return string(a.Outcome) + " (" + a.Code + ")"
+	}
+	return string(a.Outcome)
+}

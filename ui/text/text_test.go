@@ -173,8 +173,8 @@ func TestTheEndOfARunSaysWhatWantsAttention(t *testing.T) {
 		pg               Page
 		more             int
 		good, later, bad int
-	}{"alone": {Page{}, 0, 3, 1, 1}, "after progress": {Page{Told: true}, 0, 0, 0, 0}, "more than is in sight": {Page{Told: true}, 20, 0, 0, 1},
-		"many": {Page{}, 60, 0, 1, 1}, "many, after progress that only counted": {Page{Told: true}, 60, 0, 1, 1}, "all": {Page{All: true}, 60, 63, 1, 1}} {
+	}{"alone": {Page{}, 0, 3, 1, 1}, "after progress": {Page{AfterProgress: true}, 0, 0, 0, 0}, "more than is in sight": {Page{AfterProgress: true}, 20, 0, 0, 1},
+		"many": {Page{}, 60, 0, 1, 1}, "many, after progress that only counted": {Page{AfterProgress: true}, 60, 0, 1, 1}, "all": {Page{All: true}, 60, 63, 1, 1}} {
 		items := o.Items
 		for range c.more {
 			items = append(items, deploy.ItemResult{ID: "Good", Action: "create", Result: event.Done})
@@ -249,8 +249,6 @@ func TestNothingFromOutsideReachesTheTerminalRaw(t *testing.T) {
 		"flaws":   pg.Flaws([]record.Flaw{{Kind: record.FlawKey, Stack: evil, ID: evil, Where: evil, Text: evil, Remedy: evil, Next: []string{evil}}}, ""),
 		"process": pg.Process(h, record.Owner{Host: evil}), "forgets": pg.Forgets(Forgets{ID: evil, What: evil, Facts: []Fact{{evil, evil}}, Lost: []string{evil}}),
 		"orphans": pg.Orphans([]Orphan{{Orphan: recovery.Orphan{ID: evil, Type: evil, Why: evil, Physical: evil}, Seen: &recovery.Sighting{Summary: evil}, Next: []string{evil}}}, 1, nil),
-		"orphan": pg.Orphan(&Orphan{Orphan: recovery.Orphan{ID: evil, Record: &record.Record{Nonce: evil, DeletionPolicy: evil, Intent: &record.Intent{Attempts: []record.Attempt{{Execution: evil, Code: evil}}}}},
-			Seen: &recovery.Sighting{Looks: []record.Look{{Call: evil, Result: evil}}}}),
 	} {
 		if strings.ContainsAny(got, "\x1b\u202e\u009b") {
 			t.Errorf("%s lets raw text through: %q", page, got)
@@ -273,7 +271,7 @@ func TestAgesAreSaidInOneUnit(t *testing.T) {
 	}
 }
 
-// In words, no line of a plan or of evidence says anything by a mark, and every choice has its number.
+// In words, no line of a plan or of evidence says anything by a mark.
 func TestWordsStandWhereMarksDo(t *testing.T) {
 	p := &plan.Plan{Fingerprint: "ab", MadeAt: noon, Items: []plan.Item{
 		{ID: "A", Type: "T", Action: plan.Create, Desired: value.Map{"X": value.Of("y")}},
@@ -282,7 +280,7 @@ func TestWordsStandWhereMarksDo(t *testing.T) {
 	f := recovery.Finding{ID: "A", Verdict: recovery.VerdictOurs, Default: record.Reclaim, Offered: []recovery.Option{{Choice: record.Reclaim}, {Choice: record.Abandon}}}
 	pg := Page{Words: true}
 	got := pg.Plan(p, nil) + pg.Findings(record.StackID{Name: "s"}, nil, []recovery.Finding{f}, nil)
-	for _, want := range []string{"1 blocked, 1 create, 1 unchanged", "\ncreate   A", "(none) to x", "\n1. reclaim, which is the usual choice", "\n2. let-go", " against  none"} {
+	for _, want := range []string{"1 blocked, 1 create, 1 unchanged", "\ncreate   A", "(none) to x", "\n  reclaim, which is the usual choice", "\n  let-go", " against  none"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("no %q in\n%s", want, got)
 		}

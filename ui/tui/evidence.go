@@ -20,7 +20,7 @@ func evidence(f *recovery.Finding, sources bool, sides ...recovery.Side) widget.
 		for _, l := range f.Lines {
 			if l.Side == side {
 				out.Pair(widget.T(roles[side], string(side)), 10, plain(when(l.Candidate > 0, fmt.Sprintf("%d: ", l.Candidate))+l.Text))
-				out[len(out)-1] = out[len(out)-1].With(dim(when(sources && l.Source != "", "  ("+l.Source+")")))
+				out[len(out)-1] = out[len(out)-1].With(dim(when(sources && l.Source != "", "  ("+describe.Source(l)+")")))
 			}
 		}
 	}

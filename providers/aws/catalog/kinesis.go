@@ -20,7 +20,7 @@ const shardMetrics = "DesiredShardLevelMetrics"
 
 func streamSchema(s *resource.Schema) {
 	s.Doc, s.Data = "A stream of records.", "records"
-	s.Losses = []resource.Loss{{Param: "RetentionPeriodHours", What: "records older than the new retention", When: resource.Shorter}}
+	s.Losses = []resource.Loss{{Param: "RetentionPeriodHours", What: "older records", When: resource.Shorter}}
 	defaults(s, map[string]any{"MaxRecordSizeInKiB": 1024, "StreamModeDetails": map[string]any{"StreamMode": "PROVISIONED"}})
 	s.Param("ShardCount").Stays, s.Param("WarmThroughputMiBps").Stays, s.Param(shardMetrics).Set = true, true, true
 	refuse(s, "it changes by itself while the stream scales; use WarmThroughputMiBps", "WarmThroughputObject")

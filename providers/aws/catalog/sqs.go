@@ -30,7 +30,7 @@ func queueSchema(s *resource.Schema) {
 	s.Identity, s.Natural, s.Parent = resource.Upsert, []string{"QueueName"}, nil
 	s.Name = &resource.NameRule{Param: "QueueName", Max: 80, NoDot: true, Ends: map[string]string{"FifoQueue": ".fifo"}}
 	s.Data = "messages"
-	s.Losses = []resource.Loss{{Param: "MessageRetentionPeriod", What: "messages older than the new retention", When: resource.Shorter}}
+	s.Losses = []resource.Loss{{Param: "MessageRetentionPeriod", What: "older messages", When: resource.Shorter}}
 	s.Serial = perQueue
 	documents(s, "RedrivePolicy", "RedriveAllowPolicy")
 	defaults(s, map[string]any{"DelaySeconds": 0, "MaximumMessageSize": 1048576, "MessageRetentionPeriod": 345600, "ReceiveMessageWaitTimeSeconds": 0,

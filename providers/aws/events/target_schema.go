@@ -20,7 +20,7 @@ func target() prop.Prop {
 		prop.Object("DeadLetterConfig", "Where undelivered events go.", prop.Text("Arn", "ARN of the SQS queue.").Max(1600)),
 		prop.Object("RetryPolicy", "Limits on retries.",
 			prop.Int("MaximumEventAgeInSeconds", "Age at which retries end.").Between(60, 86400),
-			prop.Int("MaximumRetryAttempts", "Most attempts after the first.").Between(0, 185)),
+			prop.Int("MaximumRetryAttempts", "Maximum number of retries.").Between(0, 185)),
 		prop.Object("SqsParameters", "For a FIFO queue.", prop.Text("MessageGroupId", "Message group of the events.")),
 		prop.Object("KinesisParameters", "For a stream.",
 			prop.Text("PartitionKeyPath", "JSONPath of the partition key, instead of the event ID.").Required().Max(256)),

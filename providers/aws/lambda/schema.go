@@ -40,7 +40,7 @@ func functionSchema() *resource.Schema {
 		Tags:      resource.TagList,
 		TagParam:  "Tags",
 		Derived:   map[string][]string{"CodeSha256": {"Code"}},
-		Losses:    []resource.Loss{{Param: "DurableConfig", What: "execution history older than the new retention", When: shorterHistory}},
+		Losses:    []resource.Loss{{Param: "DurableConfig", What: "older execution history", When: shorterHistory}},
 		Serial:    resource.Serial{Of: FunctionType, By: []string{"FunctionName"}},
 		Window:    10 * time.Second,
 		Deadlines: resource.Deadlines{Call: time.Minute, Settle: 10 * time.Minute, Delete: time.Minute},

@@ -38,7 +38,7 @@ func groupSchema() *resource.Schema {
 		TagParam:    "Tags",
 		DataBearing: true,
 		Data:        "log events",
-		Losses:      []resource.Loss{{Param: "RetentionInDays", What: "log events older than the new retention", When: resource.Shorter}},
+		Losses:      []resource.Loss{{Param: "RetentionInDays", What: "older log events", When: resource.Shorter}},
 		Window:      10 * time.Second,
 		Deadlines:   resource.Deadlines{Call: 30 * time.Second, Settle: 30 * time.Second, Delete: time.Minute},
 	}

@@ -141,6 +141,12 @@ func TestDiffsShowChangesWithTheirContext(t *testing.T) {
 	}
 }
 
+func TestAllUnfoldsEqualParts(t *testing.T) {
+	if got := fmt.Sprint(Diff(parse(t, `{"A":1,"B":"x"}`), parse(t, `{"A":1,"B":"y"}`), true)); got != "[  A: 1 - B: x + B: y]" {
+		t.Error(got)
+	}
+}
+
 func TestNoDescriptionShowsASecret(t *testing.T) {
 	secret := value.Of("hunter2\nhunter2").AsSensitive()
 	for _, v := range []value.Value{secret, value.ListOf(secret), parse(t, allow(`"hunter2"`)).AsSensitive(), parse(t, `{"hunter2":1}`).AsSensitive()} {

@@ -38,10 +38,10 @@ func FoundBy(c *recovery.Candidate) string {
 	return strings.Join(out, ", ")
 }
 
-// Side says whether a line of evidence speaks for the resource being yours.
-func Side(s recovery.Side) string {
-	return map[recovery.Side]string{recovery.For: "yes", recovery.Against: "no", recovery.Neutral: "-", recovery.Missing: "?"}[s]
-}
+var sources = map[string]string{"stale holder": "a run that lost its lock"}
+
+// Source says where a line of evidence came from.
+func Source(l recovery.Line) string { return cmp.Or(sources[l.Source], l.Source) }
 
 // Answer is one numbered thing to do about a finding.
 type Answer struct {
