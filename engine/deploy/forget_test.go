@@ -227,7 +227,7 @@ func TestWhatGoesOnWithARunThatWasCutOff(t *testing.T) {
 		"orphans resolve orders Api delete --gen 1": {Verb: "destroy", Only: []string{"Api"}, Gen: 1},
 		"rollback e-1": {Verb: "rollback", Of: "e-1"},
 	} {
-		if got := strings.Join(deploy.GoesOn(run, "orders"), " "); got != want {
+		if got := strings.Join(deploy.ResumeArgs(run, "orders"), " "); got != want {
 			t.Errorf("%+v: got %q, want %q", run, got, want)
 		}
 	}

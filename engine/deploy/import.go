@@ -34,7 +34,7 @@ func Import(ctx context.Context, env Env, im *plan.Import, parallel int) (Outcom
 		return Outcome{}, release(ctx, env, hold, err)
 	}
 	defer s.watchDrain(ctx)()
-	s.resumeArgs = GoesOn(hold.Begun(), "")
+	s.resumeArgs = ResumeArgs(hold.Begun(), "")
 	items := s.tagImport(ctx, im.Records)
 	if err := im.Prove(ctx, s.planEnv()); err != nil {
 		s.out.emit(event.Warning{Text: err.Error()})

@@ -150,12 +150,12 @@ func (s *shared) next(codes []int, counts map[event.Result]int, uncertain []reco
 	switch {
 	case len(codes) == 0:
 	case s.hold.Of != "":
-		out = append(out, s.line(GoesOn(s.hold.Begun(), s.stack.String())...))
+		out = append(out, s.line(ResumeArgs(s.hold.Begun(), s.stack.String())...))
 	case len(out) == login && s.resumeArgs != nil:
 		out = append(out, s.line(s.resumeArgs...))
 	}
 	if was := s.hold.Taken; was != nil {
-		if args := GoesOn(was.Begun(), s.stack.String()); args != nil {
+		if args := ResumeArgs(was.Begun(), s.stack.String()); args != nil {
 			out = append(out, s.line(args...))
 		}
 	}
@@ -165,8 +165,8 @@ func (s *shared) next(codes []int, counts map[event.Result]int, uncertain []reco
 	return out
 }
 
-// GoesOn returns the arguments that resume an interrupted run. It is nil for a deploy, which needs a new plan.
-func GoesOn(cut record.Execution, stack string) []string {
+// ResumeArgs returns the arguments that resume an interrupted run. It is nil for a deploy, which needs a new plan.
+func ResumeArgs(cut record.Execution, stack string) []string {
 	only := command.Each("--only", cut.Only)
 	switch {
 	case cut.Verb == record.VerbImport || cut.Verb == record.VerbLetGo:

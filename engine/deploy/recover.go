@@ -39,7 +39,7 @@ func Recover(ctx context.Context, env Env, r RecoverRequest) (Outcome, error) {
 	if err != nil {
 		return Outcome{}, release(ctx, env, hold, err)
 	}
-	sh.resumeArgs = r.Again
+	sh.resumeArgs = r.NextArgs
 	return (&recoveryRun{shared: sh, req: r}).run(ctx), nil
 }
 

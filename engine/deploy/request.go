@@ -55,7 +55,7 @@ type Request struct {
 	Parallel  int               // calls at once, reads included; 0: 16
 	Strict    bool              // recover nothing automatically (S19)
 	Adopt     map[string]string // ID → physical ID or "", as the plan was made with
-	Again     []string          // arguments of the command to suggest next; may be nil
+	NextArgs  []string          // arguments of the command to suggest next; may be nil
 	OnFailure *OnFailure        // nil: a failed run keeps what it created
 	// NoWait says which types need not be waited for; nil for none.
 	NoWait   func(typ string) bool
@@ -78,7 +78,7 @@ type RecoverRequest struct {
 	// AllowDataLoss are the IDs for which a decision to delete may destroy data (S25).
 	AllowDataLoss []string
 	Parallel      int
-	Again         []string // arguments of the command to suggest next; may be nil
+	NextArgs      []string // arguments of the command to suggest next; may be nil
 }
 
 // ItemResult is the result of one item.

@@ -36,7 +36,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	if err != nil {
 		return Outcome{}, release(ctx, env, hold, err)
 	}
-	sh.resumeArgs = r.Again
+	sh.resumeArgs = r.NextArgs
 	d := &deployment{shared: sh, req: r, results: map[string]event.Result{}, approvals: map[string][]Approval{}, users: users(r.Plan),
 		finished: map[string]chan struct{}{}}
 	for _, a := range r.Approvals {

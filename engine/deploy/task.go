@@ -92,7 +92,7 @@ func (e ending) ended() bool { return e.result != "" }
 var proceed = ending{}
 
 // replan skips an update's remaining calls and starts the next round.
-var replan = ending{reason: "decided anew"}
+var replan = ending{reason: "decided again"}
 
 func done(reason string) ending { return ending{event.Done, reason} }
 

@@ -54,7 +54,7 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 		}
 	}
 	request := deploy.Request{Plan: c.Plan, Graph: w.graph, Approvals: r.Approvals, Only: r.Only, Parallel: a.Parallel,
-		Strict: r.Strict, Adopt: c.takeOver, Again: a.retryArgs(c, r.Only)}
+		Strict: r.Strict, Adopt: c.takeOver, NextArgs: a.retryArgs(c, r.Only)}
 	if request.FullWait = r.FullWait; r.NoWait {
 		request.NoWait = func(typ string) bool { return a.Types.Wait(typ).Skippable }
 	}

@@ -165,7 +165,7 @@ func (a *App) retryArgs(c *Change, only []string) []string {
 
 // refineRetry rewrites the retry command after a run: it drops flags that are done and adds missing approvals.
 func (a *App) refineRetry(o *deploy.Outcome, r *deploy.Request, part *plan.Plan, given Grants) {
-	i := slices.Index(o.Next, a.Line(r.Again...))
+	i := slices.Index(o.Next, a.Line(r.NextArgs...))
 	if i < 0 || o.Rollback != nil || len(part.Only) > 0 {
 		return
 	}

@@ -27,8 +27,8 @@ func (a *App) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, next
 		return d, next, nil
 	}
 	status, err := a.Status(ctx, id)
-	if status.Again != nil {
-		next = append(next, a.Line(status.Again...))
+	if status.PlanArgs != nil {
+		next = append(next, a.Line(status.PlanArgs...))
 	}
 	return d, next, err
 }

@@ -57,7 +57,7 @@ func (a *App) Decision(f *recovery.Finding, o recovery.Option) record.Decision {
 		Choice: o.Choice, Physical: o.Physical, Entered: f.Entered, Who: a.Who(), At: a.Now().UTC(), Looks: f.Looks}
 }
 
-// Recover saves the request's decisions and applies them. It sets r.Again and r.Parallel itself.
+// Recover saves the request's decisions and applies them. It sets r.NextArgs and r.Parallel itself.
 func (a *App) Recover(ctx context.Context, r deploy.RecoverRequest, ctl Control) (Result, error) {
 	w, err := a.connect(ctx, r.Stack)
 	if err != nil {
@@ -68,7 +68,7 @@ func (a *App) Recover(ctx context.Context, r deploy.RecoverRequest, ctl Control)
 	if err != nil {
 		return Result{}, err
 	}
-	r.Again, r.Parallel = status.Again, a.Parallel
+	r.NextArgs, r.Parallel = status.PlanArgs, a.Parallel
 	for _, d := range r.Decide {
 		if err := w.store.SaveDecision(ctx, d); err != nil {
 			return Result{}, fmt.Errorf("save the decision on %s: %w", d.ID, err)

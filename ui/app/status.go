@@ -92,15 +92,15 @@ func (a *App) addLastRun(v record.View, s *text.Stack) error {
 		switch {
 		case r.Plan == "":
 		case r.Ended.IsZero(), r.Verb == string(plan.VerbDestroy) && len(r.Only) == 0 && r.Exit != deploy.ExitDone && len(s.Counts) > 0:
-			s.GoesOn = deploy.GoesOn(r, shortName(v, s.ID))
+			s.ResumeArgs = deploy.ResumeArgs(r, shortName(v, s.ID))
 		default:
-			s.GoesOn = nil
+			s.ResumeArgs = nil
 		}
 	}
 	if s.Hold != nil {
 		use(s.Hold.Template, s.Hold.Plan)
 	}
-	s.Again = a.replanArgs(v, s)
+	s.PlanArgs = a.replanArgs(v, s)
 	return nil
 }
 
@@ -135,10 +135,10 @@ func (a *App) nextAfterStatus(name string, s *text.Stack) []string {
 		return a.nextAfterLock(name, s.Hold)
 	case len(s.Uncertain) > 0:
 		return []string{a.Line("recover", name)}
-	case s.GoesOn != nil:
-		return []string{a.Line(s.GoesOn...)}
-	case s.Again != nil:
-		return []string{a.Line(s.Again...)}
+	case s.ResumeArgs != nil:
+		return []string{a.Line(s.ResumeArgs...)}
+	case s.PlanArgs != nil:
+		return []string{a.Line(s.PlanArgs...)}
 	default:
 		return nil
 	}

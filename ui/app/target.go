@@ -144,8 +144,8 @@ func (a *App) checkIsTemplate(ctx context.Context, arg string) error {
 		return nil
 	}
 	if id, err := a.FindStack(ctx, arg); err == nil {
-		if status, err := a.Status(ctx, id); err == nil && status.Again != nil {
-			return fmt.Errorf("%s is a stack, not a template. Next: %s", arg, a.Line(status.Again...))
+		if status, err := a.Status(ctx, id); err == nil && status.PlanArgs != nil {
+			return fmt.Errorf("%s is a stack, not a template. Next: %s", arg, a.Line(status.PlanArgs...))
 		}
 	}
 	return nil

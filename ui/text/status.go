@@ -25,8 +25,8 @@ type Stack struct {
 	Last        *record.Execution
 	Template    string
 	Made        string    `json:"-"` // fingerprint of the last plan of Template, "" when none is known
-	Again       []string  // words of the command that plans it again; nil when no template is known
-	GoesOn      []string  // the command that resumes an incomplete destroy or rollback, or nil
+	PlanArgs    []string  // words of the command that plans it again; nil when no template is known
+	ResumeArgs  []string  // the command that resumes an incomplete destroy or rollback, or nil
 	Progress    *Progress // of the run that has the lock, or nil
 	Next        []string  // commands
 }

@@ -46,7 +46,7 @@ func (s *stack) state() state {
 		return uncertain
 	case s.Last != nil && (s.Last.Exit == deploy.ExitError || s.Last.Exit == deploy.ExitStore) && !s.plannedLast():
 		return failed
-	case s.planned.Changes+s.planned.Missing+s.planned.Blocked > 0 || s.Last == nil || s.GoesOn != nil || s.Last.Exit != 0 && !s.plannedLast():
+	case s.planned.Changes+s.planned.Missing+s.planned.Blocked > 0 || s.Last == nil || s.ResumeArgs != nil || s.Last.Exit != 0 && !s.plannedLast():
 		return planned
 	case s.resources() == 0:
 		return empty

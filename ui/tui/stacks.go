@@ -178,7 +178,7 @@ func (s *stacksScreen) starters() (rows []widget.Row) {
 	for _, t := range s.templates {
 		path := filepath.Join(s.folder, t.Path)
 		if slices.ContainsFunc(s.stacks, func(st *stack) bool {
-			return st.ID.Name == t.Stack || t.Stack == "" && (st.Template == path || slices.Contains(st.Again, path))
+			return st.ID.Name == t.Stack || t.Stack == "" && (st.Template == path || slices.Contains(st.PlanArgs, path))
 		}) {
 			continue
 		}

@@ -146,7 +146,7 @@ func (p *provider) lostLogs(ctx context.Context, r resource.CustomRequest) (stri
 		created, _ := g.Get("creationTime").Int()
 		mayHaveOlder := created < reply.ServedAt.AddDate(0, 0, -int(kept)).UnixMilli() || r.Type == resource.UpdateRequest
 		if value.Equal(g.Get("logGroupName"), name) && mayHaveOlder && resource.Shorter(g.Get("retentionInDays"), days) {
-			return "log events older than the new retention", nil
+			return "older log events", nil
 		}
 	}
 	return "", err
