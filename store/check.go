@@ -143,13 +143,15 @@ func (c *checker) checkRecord(f record.Flaw, r *record.Record) {
 	case r.Status == record.Creating && r.Intent == nil:
 		say(record.FlawNonce, decide, "recover the stack, or forget the record", "it is %s, but the request was not recorded", r.Status)
 	case r.Status == record.Creating && r.Intent.Nonce == "":
-		say(record.FlawNonce, decide, "recover the stack, or forget the record", "its request has no one-time tag, so no resource can be proven to be yours")
+		say(record.FlawNonce, decide, "recover the stack, or forget the record",
+			"its request has no one-time tag, so no resource can be proven to be yours")
 	case !r.Uncertain() && len(r.Key) == 0:
 		say(record.FlawKeyless, [][]string{forgetWords(f)}, "find the resource yourself, then forget the record",
 			"it is %s but has no key, so its resource cannot be found", r.Status)
 	}
 	if c.known != nil && !c.known(r.Type) {
-		say(record.FlawType, nil, "use the version of reclaim that wrote it; until then the record stays as it is", "this version does not know its type %s", r.Type)
+		say(record.FlawType, nil, "use the version of reclaim that wrote it; until then the record stays as it is",
+			"this version does not know its type %s", r.Type)
 	}
 }
 
@@ -184,7 +186,8 @@ func (c *checker) checkClaims() error {
 		return err
 	}
 	return c.scan(bucketClaims, "", "", func(claim string, stored []byte) error {
-		f := record.Flaw{Kind: record.FlawClaim, Where: bucketClaims + " " + claim, Remedy: "restore a backup; until then no record can claim the resource"}
+		f := record.Flaw{Kind: record.FlawClaim, Where: bucketClaims + " " + claim,
+			Remedy: "restore a backup; until then no record can claim the resource"}
 		var key string
 		value, err := written(bucketClaims, claim, stored)
 		if err == nil {

@@ -75,7 +75,8 @@ func (s *Store) checkSpools(runs map[string]bool) (found []record.Flaw) {
 		run, ok := strings.CutSuffix(e.Name(), ".ndjson")
 		if !ok || !runs[run] {
 			found = append(found, record.Flaw{Kind: record.FlawSpool, Where: filepath.Join(s.dir, spoolDir, e.Name()),
-				Text: "it belongs to no run that the store knows", Remedy: "read it before you remove it: if you restored a backup, this run may have changed resources"})
+				Text:   "it belongs to no run that the store knows",
+				Remedy: "read it before you remove it: if you restored a backup, this run may have changed resources"})
 		}
 	}
 	return found

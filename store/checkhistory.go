@@ -76,7 +76,8 @@ func (c *checker) checkJournal() error {
 		return err
 	}
 	if last := slices.Max(append(slices.Collect(maps.Keys(c.steps)), 0)); last > journal.Sequence() {
-		c.add(record.Flaw{Kind: record.FlawJournal, Where: bucketJournal, Text: fmt.Sprintf("step %d exists, but the counter is at %d", last, journal.Sequence()),
+		c.add(record.Flaw{Kind: record.FlawJournal, Where: bucketJournal,
+			Text:   fmt.Sprintf("step %d exists, but the counter is at %d", last, journal.Sequence()),
 			Remedy: "runs will fail rather than overwrite a step; restore a backup"})
 	}
 	for n := uint64(1); n <= journal.Sequence(); n++ {

@@ -199,7 +199,7 @@ func TestReadingLeavesTheFolderAsItIs(t *testing.T) { // S37
 		s := opened(t, dir, o)
 		err := s.Read(ctx, func(v record.View) error { _, _, err := v.Records(stack); return err })
 		_, checkErr := s.Check(ctx, nil)
-		_, sealErr := s.Sealer()
+		_, sealErr := s.SealerOf(ctx, stack)
 		if err := errors.Join(err, checkErr, sealErr, s.Close()); err != nil {
 			t.Fatal(err)
 		}
@@ -232,7 +232,7 @@ func TestNoFileHoldsTheTextOfASensitiveValue(t *testing.T) { // S32
 	const secret = "hunter2hunter2"
 	s := made(t)
 	f := held(t, s)
-	sealer, err := s.Sealer()
+	sealer, err := s.SealerOf(ctx, stack)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -26,7 +26,7 @@ func lived(t *testing.T) *store.Store {
 	for i := range 3 {
 		create(t, s, f, i)
 	}
-	sealer, err := s.Sealer()
+	sealer, err := s.SealerOf(ctx, stack)
 	if err != nil {
 		t.Fatal(err)
 	}

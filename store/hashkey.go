@@ -152,9 +152,6 @@ func (t *tx) pinKey(stack record.StackID, keys keyring) error {
 	return t.put(bucketMeta, stackKey(stack)+metaKeyID, keyID(keys[0]))
 }
 
-// Sealer returns the Sealer of stacks that are created in this store.
-func (s *Store) Sealer() (value.Sealer, error) { return s.sealer(context.Background(), "") }
-
 // SealerOf returns the Sealer with a stack's key. If that key is missing it warns and returns the zero Sealer:
 // sensitive fields are then unverified, where another key would show them as changed (SAFETY S32).
 func (s *Store) SealerOf(ctx context.Context, stack record.StackID) (value.Sealer, error) {
@@ -162,10 +159,6 @@ func (s *Store) SealerOf(ctx context.Context, stack record.StackID) (value.Seale
 	if err := s.readCopy(ctx, func(v *view) (err error) { id, err = v.keyOf(stack); return err }); err != nil {
 		return value.Sealer{}, err
 	}
-	return s.sealer(ctx, id)
-}
-
-func (s *Store) sealer(ctx context.Context, id string) (value.Sealer, error) {
 	keys, err := s.keys(ctx)
 	if err != nil {
 		return value.Sealer{}, err

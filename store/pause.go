@@ -72,7 +72,8 @@ func (s *session) pause() {
 	if time.Now().Before(s.pace.next) {
 		return
 	}
-	f, err := os.OpenFile(filepath.Join(s.dir, waitName), os.O_RDWR|os.O_CREATE|unix.O_NONBLOCK|unix.O_NOFOLLOW, 0o600) // NFS needs write access for an exclusive lock
+	// NFS needs write access for an exclusive lock.
+	f, err := os.OpenFile(filepath.Join(s.dir, waitName), os.O_RDWR|os.O_CREATE|unix.O_NONBLOCK|unix.O_NOFOLLOW, 0o600)
 	if err != nil {
 		return
 	}

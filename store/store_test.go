@@ -194,12 +194,12 @@ func TestDiscoverFindsTheNearestUpwards(t *testing.T) {
 
 func TestTheSealerOutlivesTheProcessAndIsMissedWhenGone(t *testing.T) { // S32
 	s := made(t)
-	one, err := s.Sealer()
+	one, err := s.SealerOf(ctx, stack)
 	if err != nil || !one.HasKey() {
 		t.Fatalf("key %v, error %v", one.HasKey(), err)
 	}
 	secret := value.Of("hunter2hunter2").AsSensitive()
-	two, err := opened(t, s.Dir(), store.Options{}).Sealer()
+	two, err := opened(t, s.Dir(), store.Options{}).SealerOf(ctx, stack)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -210,14 +210,14 @@ func TestTheSealerOutlivesTheProcessAndIsMissedWhenGone(t *testing.T) { // S32
 	if err := os.WriteFile(key, []byte("short"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := s.Sealer(); err == nil {
+	if _, err := s.SealerOf(ctx, stack); err == nil {
 		t.Error("half a key was taken")
 	}
 	if err := os.Remove(key); err != nil {
 		t.Fatal(err)
 	}
 	said := 0
-	none, err := opened(t, s.Dir(), store.Options{Create: true, Log: func(string, ...any) { said++ }}).Sealer()
+	none, err := opened(t, s.Dir(), store.Options{Create: true, Log: func(string, ...any) { said++ }}).SealerOf(ctx, stack)
 	if err != nil || none.HasKey() || said != 1 {
 		t.Errorf("key %v, error %v, said %d", none.HasKey(), err, said)
 	}

@@ -117,7 +117,7 @@ func must(t tester, err error) {
 }
 
 func (w *world) env() deploy.Env {
-	sealer, err := w.store.Sealer()
+	sealer, err := w.store.SealerOf(w.t.Context(), w.stack)
 	must(w.t, err)
 	return deploy.Env{Store: w.store, Cloud: w.cloud, Clock: w.clock, Sealer: sealer, Owner: store.Owner(), Alive: store.Alive,
 		Sink: event.SinkFunc(func(e event.Envelope) {

@@ -108,7 +108,7 @@ func (w *world) open(c choices) (*run, error) {
 	if x.store, err = store.Open(dir, store.Options{Create: len(w.files) == 0}); err != nil {
 		return nil, err
 	}
-	x.seal, err = x.store.Sealer()
+	x.seal, err = x.store.SealerOf(context.Background(), record.StackID{})
 	return x, err
 }
 
