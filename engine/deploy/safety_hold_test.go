@@ -243,7 +243,7 @@ func TestAPlanIsNamedByItsContent(t *testing.T) {
 	}
 }
 
-// DESIGN §7: the events of a run are numbered from 1 without a gap, begin with began and end with ended; S32: at any
+// The events of a run are numbered from 1 without a gap, begin with began and end with ended; S32: at any
 // parallelism.
 func TestEventsAreNumberedWithoutGaps(t *testing.T) {
 	w := newWorld(t)

@@ -354,7 +354,7 @@ func TestEnteredIDIsJudged(t *testing.T) {
 	}
 }
 
-// S37, DESIGN §9: from the store alone, nothing is asked.
+// S37: from the store alone, nothing is asked.
 func TestWithoutALook(t *testing.T) {
 	r, rec := newRig(t, "Named taggable", candidate(classes["Named taggable"], "X1", ourNonce))
 	r.verify = func() (resource.Scope, error) { t.Error("the cloud was asked"); return scope, nil }

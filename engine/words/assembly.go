@@ -36,7 +36,8 @@ var (
 var (
 	AssetCommand   = define("asset.command", "%1: the asset %2 is built by an external command, which Reclaim does not support")
 	AssetBootstrap = define("asset.no-bootstrap", "the assets go to %1, which does not exist. Create it, or run: cdk bootstrap aws://%2/%3")
-	AssetNoDocker  = define("asset.no-docker", "the image %1 needs %2, which is not installed. Install it, or name another program in CDK_DOCKER")
+	AssetNoDocker  = define("asset.no-docker",
+		"the image %1 needs %2, which is not installed. Install it, or name another program in CDK_DOCKER")
 	AssetChanged   = define("asset.changed", "%1 changed after the plan was made. Plan again")
 	AssetLinkLoop  = define("asset.link-loop", "%1 links to a folder that contains it")
 	AssetNotAFile  = define("asset.not-a-file", "%1 is not a regular file")

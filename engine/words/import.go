@@ -25,8 +25,9 @@ var (
 	ImportRecorded   = define("import.recorded", "taken over from CloudFormation")
 	ImportNotTagged  = define("import.not-tagged", "taken over without Reclaim's tags: %1")
 	ImportUnfinished = define("import.unfinished", "CloudFormation still manages this stack too. Finish the import before you deploy: %1")
-	ImportStackTags  = define("import.stack-tags", "The stack's tags (%1) stay on its resources. Add them to the template, or they show as drift.")
-	ImportUnchecked  = define("import.unchecked", "AWS does not show these values, so the template is trusted: %1.")
+	ImportStackTags  = define("import.stack-tags",
+		"The stack's tags (%1) stay on its resources. Add them to the template, or they show as drift.")
+	ImportUnchecked = define("import.unchecked", "AWS does not show these values, so the template is trusted: %1.")
 )
 
 // Letting go of it.

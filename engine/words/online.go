@@ -2,11 +2,18 @@ package words
 
 // Lookups, exports and imports.
 var (
-	CannotAsk     = define("lookup.cannot-ask", "the template needs the %1, which cannot be read here")
-	ExportSecret  = define("lookup.export-secret", "the export %1 of stack %2 is made of a secret, of which the store keeps only a hash: pass the value as a parameter")
-	ExportTaken   = define("export.taken", "the export %1 exists already, in stack %2: a name is exported once per account and region. Choose another one")
-	ExportInUse   = define("export.in-use", "the export %1 would go, and stack %2 imports it: take the import out of that template and deploy it first")
-	ExportMoves   = define("export.moves", "the export %1 would have another value, and stack %2 imports it: export the new value under another name, deploy the importing stack with that, then take the old one out")
-	AnswerMoved   = define("lookup.moved", "the %1 has changed since the plan was made: the deploy goes by the plan. Make a new plan to take the new value")
-	StackImported = define("export.stack-in-use", "stack %2 imports the export %1: destroy it first, or take the import out of its template and deploy it")
+	CannotAsk    = define("lookup.cannot-ask", "the template needs the %1, which cannot be read here")
+	ExportSecret = define("lookup.export-secret",
+		"the export %1 of stack %2 is made of a secret, of which the store keeps only a hash: pass the value as a parameter")
+	ExportTaken = define("export.taken",
+		"the export %1 exists already, in stack %2: a name is exported once per account and region. Choose another one")
+	ExportInUse = define("export.in-use",
+		"the export %1 would go, and stack %2 imports it: take the import out of that template and deploy it first")
+	ExportMoves = define("export.moves",
+		"the export %1 would have another value, and stack %2 imports it: export the new value under another name, deploy the importing "+
+			"stack with that, then take the old one out")
+	AnswerMoved = define("lookup.moved",
+		"the %1 has changed since the plan was made: the deploy goes by the plan. Make a new plan to take the new value")
+	StackImported = define("export.stack-in-use",
+		"stack %2 imports the export %1: destroy it first, or take the import out of its template and deploy it")
 )

@@ -1,7 +1,8 @@
 package words
 
 // SecondOne warns of creates whose objects may exist already.
-var SecondOne = define("plan.second-one", "%1 may exist already, and this plan creates a second one. To avoid that, use the --take-over shown with the resource")
+var SecondOne = define("plan.second-one",
+	"%1 may exist already, and this plan creates a second one. To avoid that, use the --take-over shown with the resource")
 
 // Notes and errors of a whole plan.
 var (

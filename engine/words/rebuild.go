@@ -2,9 +2,11 @@ package words
 
 // Rebuilding a lost store.
 var (
-	RebuildRecorded = define("rebuild.recorded", "this store already has records of %1. To rebuild it in a new store, name a folder with --store")
-	RebuildUnread   = define("rebuild.unread", "could not search for %1, so nothing was rebuilt: %2")
-	RebuildSeveral  = define("rebuild.several", "several objects have the tags of %1: %2. Choose a store with --from ID, or remove the reclaim:* tags from those you do not want")
+	RebuildRecorded = define("rebuild.recorded",
+		"this store already has records of %1. To rebuild it in a new store, name a folder with --store")
+	RebuildUnread  = define("rebuild.unread", "could not search for %1, so nothing was rebuilt: %2")
+	RebuildSeveral = define("rebuild.several",
+		"several objects have the tags of %1: %2. Choose a store with --from ID, or remove the reclaim:* tags from those you do not want")
 	RebuildNothing  = define("rebuild.nothing", "nothing in AWS has the tags of %1. Check --stack, --region and --profile")
 	RebuildStranger = define("rebuild.stranger", "this store does not come from store %1. Name a new folder with --store: %2")
 )

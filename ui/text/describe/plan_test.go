@@ -2,6 +2,7 @@ package describe
 
 import (
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -156,5 +157,19 @@ func TestNoDescriptionShowsASecret(t *testing.T) {
 				t.Error(all)
 			}
 		}
+	}
+}
+
+func TestAPlanFromBeforeCodesKeepsItsFingerprintAndItsLoss(t *testing.T) {
+	text, err := os.ReadFile("testdata/without-codes.plan")
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := plan.Decode(text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if g := Groups(p.Items)[0]; g.Class != LosesData || !strings.HasSuffix(g.Row, "lost: keep logs 30 → 14 days") {
+		t.Errorf("%q under %s", g.Row, g.Class.Title())
 	}
 }
