@@ -27,6 +27,14 @@ func (a *App) State(ctx context.Context, id record.StackID) (State, error) {
 	})
 }
 
+// Records is State without the notes, so that a damaged note does not hide the records.
+func (a *App) Records(ctx context.Context, id record.StackID) (State, error) {
+	return read(ctx, a, func(v record.View) (State, error) {
+		records, bad, err := v.Records(id)
+		return State{Records: records, Unreadable: bad}, err
+	})
+}
+
 // StoreCheck is the result of CheckStore.
 type StoreCheck struct {
 	Flaws           []record.Flaw

@@ -11,10 +11,10 @@ import (
 
 // A stack is throwaway if every deploy since it was created said so. Its owner has then given up its data in advance (S25).
 
-// throwawayRuns returns a stack's runs since it was last destroyed. ok is false if one of them made it an ordinary stack.
+// throwawayRuns returns a stack's deploys since it was last destroyed. ok is false if it is an ordinary stack.
 func (a *App) throwawayRuns(ctx context.Context, id record.StackID) (runs map[string]bool, ok bool, err error) {
 	h, err := a.History(ctx, id)
-	runs = map[string]bool{}
+	runs, ok = map[string]bool{}, err == nil
 	for _, run := range h.Runs {
 		if run.Verb == string(plan.VerbDestroy) && run.Exit == deploy.ExitDone && !run.Ended.IsZero() && len(run.Only) == 0 {
 			break
@@ -22,9 +22,10 @@ func (a *App) throwawayRuns(ctx context.Context, id record.StackID) (runs map[st
 		if run.Verb == string(plan.VerbDeploy) && !run.Basis.Throwaway {
 			return nil, false, nil
 		}
-		runs[run.ID] = true
+		// The oldest run decides: a stack that began with an import or a rebuild has data from before.
+		runs[run.ID], ok = run.Basis.Throwaway, run.Basis.Throwaway
 	}
-	return runs, err == nil, err
+	return runs, ok, err
 }
 
 func (a *App) checkMayBeThrowaway(ctx context.Context, id record.StackID) error {

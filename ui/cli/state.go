@@ -53,7 +53,7 @@ func (s *session) stateList(ctx context.Context, stack string) error {
 	}
 	all := recordsJSON{[]record.Record{}, []record.BadRecord{}}
 	for _, id := range ids {
-		state, err := s.app.State(ctx, id)
+		state, err := s.app.Records(ctx, id)
 		if err != nil {
 			return err
 		}
@@ -75,7 +75,7 @@ func (s *session) stateShow(ctx context.Context, stack, name string) error {
 	found := recordsJSON{Unreadable: []record.BadRecord{}}
 	var stacks []string
 	for _, id := range ids {
-		state, err := s.app.State(ctx, id)
+		state, err := s.app.Records(ctx, id)
 		if err != nil {
 			return err
 		}
