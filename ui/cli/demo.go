@@ -34,8 +34,8 @@ Everything is in FOLDER (default: reclaim-demo). Delete it when you are done.`,
 // demoStack is the template that the demo deploys.
 const demoStack = "checkout.yaml"
 
-// crashed is what a demo run leaves: a folder, and a simulated cloud that still runs.
-type crashed struct {
+// demoRun is a folder with a killed deploy, and its simulated cloud.
+type demoRun struct {
 	dir, self string
 	cloud     Sim
 	sim       simAdmin
@@ -59,12 +59,12 @@ func (s *session) demo(ctx context.Context, args []string) error {
 		return errors.Join(err, c.cloud.Close())
 	}
 	if s.interactive() {
-		return s.practise(c)
+		return s.openDemoUI(c)
 	}
-	return s.tell(c)
+	return s.printDemo(c)
 }
 
-// freeFolder is the name, or the name with the first number that makes it one that is not there yet.
+// freeFolder adds a number to a name that is taken.
 func freeFolder(name string) string {
 	free := name
 	for n := 2; ; n++ {
@@ -76,7 +76,7 @@ func freeFolder(name string) string {
 }
 
 // prepareDemo makes the folder and starts the simulated cloud.
-func (s *session) prepareDemo(dir string) (*crashed, error) {
+func (s *session) prepareDemo(dir string) (*demoRun, error) {
 	if left, err := os.ReadDir(dir); err == nil && len(left) > 0 {
 		return nil, fmt.Errorf("folder %s is not empty; remove it or name another: %s", dir, s.app.Line("demo", "FOLDER"))
 	}
@@ -108,11 +108,11 @@ func (s *session) prepareDemo(dir string) (*crashed, error) {
 	if err != nil {
 		return nil, errors.Join(err, cloud.Close())
 	}
-	return &crashed{dir: dir, self: self, cloud: cloud, sim: simAdmin{url}, env: simEnv(url, region)}, nil
+	return &demoRun{dir: dir, self: self, cloud: cloud, sim: simAdmin{url}, env: simEnv(url, region)}, nil
 }
 
 // crash deploys in a child process and kills it while the service has executed three creates and answered none.
-func (c *crashed) crash(ctx context.Context) error {
+func (c *demoRun) crash(ctx context.Context) error {
 	stranger := map[string]any{"op": "CreateLogGroup", "region": "eu-west-1", "params": map[string]any{"logGroupName": "/shop/checkout"},
 		"tags": map[string]string{"team": "search"}}
 	for _, f := range []map[string]any{
@@ -138,17 +138,17 @@ func (c *crashed) crash(ctx context.Context) error {
 	child.Process.Kill()
 	child.Wait()
 	if err != nil {
-		return fmt.Errorf("%w; what the deploy said is in %s", err, log.Name())
+		return fmt.Errorf("%w; the deploy's output is in %s", err, log.Name())
 	}
 	c.story = append(c.story, fmt.Sprintf("deployed %s to the simulated cloud, in process %d", demoStack, child.Process.Pid),
 		"the cloud executed CreateRole and CreateApi, and answered neither",
 		"someone else made the log group /shop/checkout just before CreateLogGroup arrived",
 		fmt.Sprintf("killed process %d with SIGKILL: no answer was recorded", child.Process.Pid))
-	return c.copyByHand(ctx)
+	return c.cloneAPI(ctx)
 }
 
-// copyByHand makes a second API with the tags of the first, as someone does who clones one to try something.
-func (c *crashed) copyByHand(ctx context.Context) error {
+// cloneAPI creates a second API with the tags of the first.
+func (c *demoRun) cloneAPI(ctx context.Context) error {
 	state, err := c.sim.state(ctx)
 	if err != nil {
 		return err
@@ -163,7 +163,7 @@ func (c *crashed) copyByHand(ctx context.Context) error {
 }
 
 // awaitCreates waits until the cloud has dealt with all three creates.
-func (c *crashed) awaitCreates(ctx context.Context) error {
+func (c *demoRun) awaitCreates(ctx context.Context) error {
 	deadline := time.Now().Add(time.Minute)
 	for time.Now().Before(deadline) {
 		state, err := c.sim.state(ctx)
@@ -178,11 +178,11 @@ func (c *crashed) awaitCreates(ctx context.Context) error {
 		}
 		time.Sleep(5 * time.Millisecond)
 	}
-	return errors.New("the demo's deploy did not get as far as its creates within a minute")
+	return errors.New("the demo's deploy did not reach its creates within a minute")
 }
 
-// command is this program, in the demo's folder, against its cloud, and with a store of its own: one further up is the user's.
-func (c *crashed) command(args ...string) *exec.Cmd {
+// command runs this program in the demo's folder and cloud. It names the store, since one further up is the user's.
+func (c *demoRun) command(args ...string) *exec.Cmd {
 	cmd := exec.Command(c.self, args...)
 	cmd.Dir, cmd.Stdin = c.dir, strings.NewReader("") // nil would need /dev/null
 	cmd.Env = append(withoutAWS(os.Environ()), c.env...)
@@ -190,8 +190,8 @@ func (c *crashed) command(args ...string) *exec.Cmd {
 	return cmd
 }
 
-// practise opens the interface on what the crash left, in a process of its own, as the user would.
-func (s *session) practise(c *crashed) error {
+// openDemoUI opens the UI in a child process.
+func (s *session) openDemoUI(c *demoRun) error {
 	var args []string
 	if s.plain {
 		args = []string{"--plain"}
@@ -207,12 +207,12 @@ func (s *session) practise(c *crashed) error {
 		s.rep.codes = append(s.rep.codes, exit.ExitCode())
 		err = nil
 	}
-	s.rep.text = c.goOn("To come back:")
+	s.rep.text = c.nextSteps("To come back:")
 	return errors.Join(err, c.cloud.Close())
 }
 
-// tell prints what happened, the status, and the commands that go on.
-func (s *session) tell(c *crashed) error {
+// printDemo prints what happened, the status, and the next commands.
+func (s *session) printDemo(c *demoRun) error {
 	status := c.command("status", "checkout")
 	out, err := status.Output()
 	if err != nil {
@@ -222,13 +222,13 @@ func (s *session) tell(c *crashed) error {
 	for i, line := range c.story {
 		s.rep.text += s.page().Wrap(fmt.Sprintf("  %d. %s", i+1, line)) + "\n"
 	}
-	s.rep.text += "\nWhat the store knows, without asking the cloud:\n\n" + string(out) + "\n" + c.goOn("Go on with:")
+	s.rep.text += "\nWhat the store knows, without asking the cloud:\n\n" + string(out) + "\n" + c.nextSteps("Go on with:")
 	s.rep.codes = append(s.rep.codes, deploy.ExitDone)
 	return c.cloud.Close()
 }
 
-// goOn lists the commands that take it from here. Each brings the simulated cloud back for as long as it runs.
-func (c *crashed) goOn(title string) string {
+// nextSteps lists commands to try. Each one restarts the simulated cloud.
+func (c *demoRun) nextSteps(title string) string {
 	self := c.self
 	if found, err := exec.LookPath("reclaim"); err == nil && found == self {
 		self = "reclaim"
