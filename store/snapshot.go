@@ -117,7 +117,7 @@ func copyStore(ctx context.Context, dir, path string, wait time.Duration, cached
 	var asked, turn *os.File
 	defer func() { asked.Close(); turn.Close() }()
 	deadline := time.Now().Add(readerWaits * wait)
-	for try := 1; ; try++ {
+	for {
 		snap, err := tryCopy(path, cached)
 		if !errors.Is(err, errMoved) {
 			return snap, err
@@ -125,11 +125,11 @@ func copyStore(ctx context.Context, dir, path string, wait time.Duration, cached
 		if time.Now().After(deadline) {
 			return nil, lockedError("read store", path, err)
 		}
-		if try == 1 {
-			turn = awaitTurn(ctx, dir, wait)
-		}
-		if try >= 2 && asked == nil {
+		if asked == nil {
 			asked = ring(dir)
+		}
+		if turn == nil {
+			turn = awaitTurn(ctx, dir, wait)
 		}
 		if err := sleep(ctx, poll); err != nil {
 			return nil, err

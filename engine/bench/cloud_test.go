@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -79,9 +80,19 @@ func (s shape) floor(ordered bool, calls func(kind) (blocking, trailing int)) in
 	return max(longest, (total+workers-1)/workers)
 }
 
+// readFloor is the round trips to read all resources in order. A resource keeps its worker until it is read.
+func (s shape) readFloor() int {
+	busy := make([]int, workers)
+	for i := range s.size {
+		busy[0] += kindOf(i).read
+		slices.Sort(busy)
+	}
+	return busy[workers-1]
+}
+
 // floors returns the fewest round trips of each command. Each begins with GetCallerIdentity.
 func (s shape) floors() map[string]int {
-	plan := 1 + s.floor(false, func(k kind) (int, int) { return k.read, 0 })
+	plan := 1 + s.readFloor()
 	firstPlan := 1 + s.floor(false, func(kind) (int, int) { return 1, 0 })
 	return map[string]int{
 		"deploy":  firstPlan + s.floor(s.chained, func(k kind) (int, int) { return k.create, k.afterCreate }),
