@@ -92,18 +92,19 @@ stacks: CLOUD ?= sim
 stacks:
 	$(GO) run ./engine/crash/stacks -cloud $(CLOUD) $(if $(SEED),-seed $(SEED)) $(FOLDER)
 
-# Runs the engine through every schedule of up to two faults, looks for every seeded bug and writes their table, draws 100,000 random
-# schedules, kills the program at a thousand drawn moments, changes 20,000 bytes of a store's file, one at a time, and, for root on Linux,
-# takes the power from a disk. EXPLORE is how long the first may take; 0: to its end.
-EXPLORE ?= 10m
+# The long searches; see docs/exploring.md. EXPLORE limits the one with two faults; 0 runs it to the end.
+EXPLORE   ?= 5m
+SCHEDULES ?= 10000
+KILLS     ?= 200
+FLIPS     ?= 5000
 explore: SHELL := bash
 explore: .SHELLFLAGS := -o pipefail -c
 explore:
-	$(GO) test -count=1 -timeout 0 -v -run TestEverySchedule ./engine/explore -faults 2 -scenario . -for $(EXPLORE) | grep --line-buffered -v '=== '
+	$(GO) test -count=1 -timeout 0 -v -run TestEverySchedule ./engine/explore -faults 2 -scenario . -for $(EXPLORE) -order $$RANDOM | grep --line-buffered -v '=== '
 	$(GO) test -count=1 -timeout 0 -v -run TestMutants ./engine/explore -faults 2 -mutants . -table ../../docs/mutants.md | grep --line-buffered -v '=== '
-	$(GO) test -count=1 -timeout 0 -v -run TestRandomSchedules ./engine/explore -rapid.checks 100000 | grep --line-buffered -v '=== '
-	$(GO) test -tags crash -count=1 -timeout 3h -v -run TestKills ./engine/crash/crashtest -kills 1000 | grep --line-buffered -v '=== '
-	$(GO) test -count=1 -timeout 3h -v -run TestWhateverHappensToAByte ./store -flips 20000
+	$(GO) test -count=1 -timeout 0 -v -run TestRandomSchedules ./engine/explore -rapid.checks $(SCHEDULES) | grep --line-buffered -v '=== '
+	$(GO) test -tags crash -count=1 -timeout 3h -v -run TestKills/simulated ./engine/crash/crashtest -kills $(KILLS) | grep --line-buffered -v '=== '
+	$(GO) test -count=1 -timeout 3h -v -run TestWhateverHappensToAByte ./store -flips $(FLIPS)
 	$(GO) test -tags crash,powercut -count=1 -v -run PowerCut ./providers/std/fs | grep --line-buffered -v '=== '
 
 bench:

@@ -197,6 +197,7 @@ func TestEverySchedule(t *testing.T) {
 		only = regexp.MustCompile("^two/parent and child")
 	}
 	all, start := explorers(t, only), time.Now()
+	t.Logf("repeat with -order %d", *order)
 	for level := 0; len(all) > 0; level++ {
 		total := queued(all)
 		for queued(all) > 0 && !t.Failed() && (level < 2 || *long == 0 || time.Since(start) < *long) {
