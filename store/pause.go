@@ -4,6 +4,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"syscall"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -38,20 +39,30 @@ func (p pace) after(now time.Time, enough bool) pace {
 	}
 }
 
-// awaitTurn queues the readers whose copy a commit has spoiled. If all retried at once, they would take the writer's CPU.
-// The turn lasts until the file is closed. It returns nil after wait, so that a suspended reader blocks nobody for long.
+// awaitTurn lets one process at a time read a large store that is being written. Many at once would take the writer's CPU.
+// The turn lasts until the file is closed. It returns nil when the writer rests, and after wait, in case a reader is suspended.
 func awaitTurn(ctx context.Context, dir string, wait time.Duration) *os.File {
 	f, err := os.Open(dir)
 	if err != nil {
 		return nil
 	}
 	for end := time.Now().Add(wait); unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB) == unix.EWOULDBLOCK; {
-		if time.Now().After(end) || sleep(ctx, firstPause) != nil {
+		if time.Now().After(end) || !largeAndBusy(dir) || sleep(ctx, firstPause) != nil {
 			f.Close()
 			return nil
 		}
 	}
 	return f
+}
+
+const (
+	largeStore  = 1 << 20 // bytes on disk; the file is sparse
+	writerRests = 3 * time.Second
+)
+
+func largeAndBusy(dir string) bool {
+	info, err := os.Lstat(filepath.Join(dir, fileName))
+	return err == nil && info.Sys().(*syscall.Stat_t).Blocks*512 > largeStore && time.Since(info.ModTime()) < writerRests
 }
 
 // ring asks writers to pause until the returned file is closed. It returns nil if it cannot lock store.wait.

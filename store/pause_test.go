@@ -1,6 +1,10 @@
 package store
 
 import (
+	"crypto/rand"
+	"errors"
+	"os"
+	"path/filepath"
 	"testing"
 	"time"
 )
@@ -17,5 +21,31 @@ func TestPausesGrowForASlowReaderAndLeaveTheWriterMostOfItsTime(t *testing.T) {
 	}
 	if got := p.after(p.next, true).length(); got != firstPause {
 		t.Errorf("after a pause that was enough: %v, want %v", got, firstPause)
+	}
+}
+
+func TestReadersOfALargeBusyStoreTakeTurns(t *testing.T) {
+	dir := t.TempDir()
+	path := filepath.Join(dir, fileName)
+	data := make([]byte, 2*largeStore)
+	rand.Read(data) // so that no file system compresses it
+	written := func(at time.Time) {
+		if err := errors.Join(os.WriteFile(path, data, 0o600), os.Chtimes(path, at, at)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	written(time.Now().Add(time.Hour))
+	first := awaitTurn(t.Context(), dir, time.Hour)
+	if first == nil || awaitTurn(t.Context(), dir, time.Millisecond) != nil {
+		t.Fatal("want exactly one turn")
+	}
+	time.AfterFunc(firstPause, func() { first.Close() })
+	second := awaitTurn(t.Context(), dir, time.Hour)
+	if second == nil {
+		t.Fatal("the turn was not passed on")
+	}
+	defer second.Close()
+	if written(time.Now().Add(-time.Hour)); awaitTurn(t.Context(), dir, time.Hour) != nil {
+		t.Error("a reader of an idle store goes ahead without a turn")
 	}
 }

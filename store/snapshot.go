@@ -27,6 +27,11 @@ type snapshot struct {
 
 // readCopy runs f on a private, up-to-date copy of the file.
 func (s *Store) readCopy(ctx context.Context, f func(*view) error) error {
+	// A writer never queues, and no process queues behind itself.
+	if largeAndBusy(s.dir) && s.live.met() == 0 && s.queued.CompareAndSwap(false, true) {
+		defer s.queued.Store(false)
+		defer awaitTurn(ctx, s.dir, readerWaits*s.opts.LockWait).Close()
+	}
 	snap, err := s.newestCopy(ctx)
 	if err != nil {
 		return err
@@ -114,10 +119,11 @@ var errMoved = errors.New("the store changes too fast to be copied")
 
 // copyStore returns cached if it is current, or else a new copy. It does not lock the file.
 func copyStore(ctx context.Context, dir, path string, wait time.Duration, cached *snapshot) (*snapshot, error) {
-	var asked, turn *os.File
-	defer func() { asked.Close(); turn.Close() }()
+	var asked *os.File
+	defer func() { asked.Close() }()
 	deadline := time.Now().Add(readerWaits * wait)
-	for {
+	for try := time.Duration(0); ; try++ {
+		began := time.Now()
 		snap, err := tryCopy(path, cached)
 		if !errors.Is(err, errMoved) {
 			return snap, err
@@ -128,10 +134,8 @@ func copyStore(ctx context.Context, dir, path string, wait time.Duration, cached
 		if asked == nil {
 			asked = ring(dir)
 		}
-		if turn == nil {
-			turn = awaitTurn(ctx, dir, wait)
-		}
-		if err := sleep(ctx, poll); err != nil {
+		// Copies are slow on a crowded machine, so this backs off most where retries do most harm.
+		if err := sleep(ctx, poll+min(try*time.Since(began), wait)); err != nil {
 			return nil, err
 		}
 	}

@@ -44,6 +44,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"reclaim/engine/record"
@@ -96,10 +97,11 @@ type Store struct {
 	commits *committer
 	live    *session // for writing, and for reading while this process has a stack locked
 
-	copying sync.Mutex // one copy at a time
-	mu      sync.Mutex // guards the fields below
-	snap    *snapshot  // newest private copy, nil when there is none
-	holding bool       // this process has a stack locked
+	copying sync.Mutex  // one copy at a time
+	queued  atomic.Bool // a read is in the queue of awaitTurn, or has the turn
+	mu      sync.Mutex  // guards the fields below
+	snap    *snapshot   // newest private copy, nil when there is none
+	holding bool        // this process has a stack locked
 	closed  bool
 }
 
