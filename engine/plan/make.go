@@ -49,9 +49,8 @@ type Options struct {
 	StoreDir string
 	// Notes are added to Plan.Notes.
 	Notes []string
-	// Selected and Throwaway are copied into the plan.
-	Selected  []string
-	Throwaway bool
+	// Selected is copied into the plan.
+	Selected []string
 	// Expansions become TemplateRef's, and CDK becomes Basis's.
 	Expansions map[string][]byte
 	CDK        record.CDK
@@ -165,7 +164,7 @@ func Make(ctx context.Context, env Env, g *template.Graph, stack record.StackID,
 	p := m.plan(VerbDeploy, items)
 	p.Template = TemplateRef{Path: g.Path, SHA256: g.SHA256, Parameters: env.Sealer.SealMap(g.Parameters), Given: o.Given, Listed: o.Listed, Kept: o.Kept, Reset: o.Reset}
 	p.Basis, p.Notes = basis(env, g), append(p.Notes, o.Notes...)
-	p.Selected, p.Basis.Throwaway = o.Selected, o.Throwaway
+	p.Selected = o.Selected
 	p.Template.Sources, p.Template.Expansions, p.Basis.CDK = g.Sources, o.Expansions, o.CDK
 	if first := p.Awaits(); first != "" {
 		p.Notes = append(p.Notes, words.PlanIsAPreview.With(first).String())

@@ -15,9 +15,7 @@ type Basis struct {
 	Parameters value.Map `json:"parameters,omitzero"`
 	// Template is the template's path from the folder that holds the store's folder. Empty where an older version wrote it.
 	Template string `json:"template,omitempty"`
-	// Throwaway is set if the deploy declared the stack disposable, data included.
-	Throwaway bool `json:"throwaway,omitempty"`
-	CDK       CDK  `json:"cdk,omitzero"`
+	CDK      CDK    `json:"cdk,omitzero"`
 	// Imported is set by an import.
 	Imported []ImportedStack `json:"imported,omitempty"`
 }

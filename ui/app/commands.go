@@ -51,9 +51,6 @@ func (a *App) requestArgs(t *target, params value.Map, takeOver map[string]strin
 
 func optionArgs(p *plan.Plan) []string {
 	args := command.Each("--only", p.Selected)
-	if p.Basis.Throwaway {
-		args = append(args, "--throwaway")
-	}
 	return args
 }
 

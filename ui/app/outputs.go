@@ -61,7 +61,7 @@ func (a *App) OutputsDiffer(ctx context.Context, p *plan.Plan) (bool, error) {
 	}
 	return read(ctx, a, func(v record.View) (bool, error) {
 		runs, err := v.Executions(p.Stack)
-		if last := record.LastDeploy(runs); last != nil && (last.Basis.Throwaway != p.Basis.Throwaway || basisDiffers(last.Basis, p.Basis)) {
+		if last := record.LastDeploy(runs); last != nil && basisDiffers(last.Basis, p.Basis) {
 			return true, err
 		}
 		stored := cmp.Or(lastWithOutputs(runs), &record.Execution{}).Outputs

@@ -19,7 +19,6 @@ type PlanRequest struct {
 	Reset        []string          // parameters that go back to their defaults
 	TakeOver     map[string]string // logical ID → physical ID, or "" for whatever has its name
 	Only         []string          // limit the plan to these resources and their dependencies
-	Throwaway    bool              // see ThrowawayLosses
 	FailIfLocked bool              // return a *LockedError instead of planning
 	CDK          *CDKStack         // in place of Target and Stack
 	Earlier      plan.Earlier      // plans of the stacks that will be deployed first
@@ -56,7 +55,7 @@ func (a *App) Plan(ctx context.Context, r PlanRequest) (*Change, error) {
 	}
 	c, err := a.planTemplate(ctx, w, t, plan.Options{Adopt: r.TakeOver, Given: redact(t.given, params, absolute),
 		Listed: redact(listed, params, absolute), Kept: t.kept, Reset: t.reset, NamedByFile: t.namedByFile,
-		Selected: r.Only, Throwaway: r.Throwaway})
+		Selected: r.Only})
 	if c != nil {
 		c.args = append(a.requestArgs(t, params, r.TakeOver), optionArgs(c.Plan)...)
 	}
@@ -65,9 +64,6 @@ func (a *App) Plan(ctx context.Context, r PlanRequest) (*Change, error) {
 
 func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, o plan.Options) (*Change, error) {
 	outdated, err := w.missingRuns(ctx)
-	if err == nil && o.Throwaway {
-		err = a.checkMayBeThrowaway(ctx, w.stack)
-	}
 	if err != nil {
 		return nil, err
 	}
@@ -137,7 +133,7 @@ func (a *App) ReplanTakingOver(ctx context.Context, c *Change, more map[string]s
 	ref, takeOver := &p.Template, takeOvers(p)
 	maps.Copy(takeOver, more)
 	return a.planTemplate(ctx, w, t, plan.Options{Adopt: takeOver, Given: ref.Given, Listed: ref.Listed, Kept: ref.Kept,
-		Reset: ref.Reset, NamedByFile: ref.Displaces != "", Selected: p.Selected, Throwaway: p.Basis.Throwaway})
+		Reset: ref.Reset, NamedByFile: ref.Displaces != "", Selected: p.Selected})
 }
 
 // PlanStack plans a stack with the template and parameters of its last deploy, or of its last plan if it was never deployed.

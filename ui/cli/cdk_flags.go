@@ -65,8 +65,7 @@ func (s *session) cdkRequests(ctx context.Context, o *sourceFlags, r app.CDKRequ
 	for _, stack := range stacks {
 		takeOver, err := idValues("--take-over", takeOvers[stack.Path])
 		split.err = cmp.Or(split.err, err)
-		requests[stack.Path] = app.PlanRequest{CDK: &stack, Parameters: parameters[stack.Path], Reset: reset[stack.Path], TakeOver: takeOver,
-			Throwaway: o.throwaway}
+		requests[stack.Path] = app.PlanRequest{CDK: &stack, Parameters: parameters[stack.Path], Reset: reset[stack.Path], TakeOver: takeOver}
 	}
 	return stacks, requests, split.err
 }

@@ -107,8 +107,8 @@ func (s *session) reopen(ctx context.Context, o *deployOptions, r app.PlanReques
 	switch {
 	case r.Target != "":
 		return nil, errors.New("deploy takes FILE or --plan, not both: the plan names its template")
-	case len(r.Reset) > 0, r.Throwaway:
-		return nil, errors.New("--reset-parameter and --throwaway cannot change a saved plan: give them to plan")
+	case len(r.Reset) > 0:
+		return nil, errors.New("--reset-parameter cannot change a saved plan: give it to plan")
 	case o.resume || o.takeLock != "":
 		return nil, errors.New("--resume and --take-lock need a template: a saved plan is stale after a recovery")
 	}

@@ -4,13 +4,11 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/plan"
 	"reclaim/ui/app"
 )
 
@@ -28,8 +26,8 @@ func (s *session) destroyCommand() *cobra.Command {
 needs no template. It reads each resource first, and leaves it alone if it is
 not the recorded one. Data is deleted only with --allow-data-loss ID.
 
-If every deploy of a stack had --throwaway, "destroy --throwaway STACK" needs no
-other approval, except for the data of resources that it took over.
+"destroy --throwaway NAME@ACCOUNT/REGION" stands for --yes, --scope and
+--allow-delete '*'.
 
 A stack that was never deployed is removed together with its plans.`,
 		Args: func(c *cobra.Command, args []string) error {
@@ -47,7 +45,7 @@ A stack that was never deployed is removed together with its plans.`,
 	o.deleteFlag(f)
 	o.probablyYoursFlag(f)
 	onlyFlag(f, &o.Only)
-	f.StringVar(&o.throwaway, "throwaway", "", "destroy the throwaway `STACK` and its data without asking")
+	f.StringVar(&o.throwaway, "throwaway", "", "destroy `STACK` without asking; data must still be named")
 	s.destroyTakesCDK(c, &o.runFlags)
 	return c
 }
@@ -74,26 +72,8 @@ func (s *session) destroy(ctx context.Context, o *destroyOptions, stack string) 
 		return err
 	}
 	if o.throwaway != "" {
-		if err := s.allowThrowaway(ctx, o, c.Plan); err != nil {
-			return err
-		}
+		_, scope, _ := strings.Cut(o.throwaway, "@")
+		s.app.Scope, o.yes, o.deletes = cmp.Or(s.app.Scope, scope), true, []string{"*"}
 	}
 	return s.apply(ctx, c, &o.runFlags, false)
-}
-
-// allowThrowaway sets the approvals that --throwaway stands for. NAME@ACCOUNT/REGION also stands for --scope.
-func (s *session) allowThrowaway(ctx context.Context, o *destroyOptions, p *plan.Plan) error {
-	losses, err := s.app.ThrowawayLosses(ctx, p.Stack)
-	if err != nil {
-		return err
-	}
-	part, err := app.Select(p, o.Only)
-	if err != nil {
-		return err
-	}
-	_, scope, _ := strings.Cut(o.throwaway, "@")
-	s.app.Scope = cmp.Or(s.app.Scope, scope)
-	o.yes, o.deletes = true, []string{"*"}
-	o.losses = append(o.losses, slices.DeleteFunc(losses, func(id string) bool { return part.Item(id, 0) == nil })...)
-	return nil
 }

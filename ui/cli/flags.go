@@ -18,7 +18,7 @@ type sourceFlags struct {
 	file, stack                 string
 	parameters, reset, takeOver []string
 	context                     []string
-	throwaway, exclusively      bool
+	exclusively                 bool
 }
 
 func (o *sourceFlags) add(f *pflag.FlagSet) {
@@ -33,7 +33,6 @@ func (o *sourceFlags) addForPlan(f *pflag.FlagSet) {
 	o.add(f)
 	f.StringSliceVar(&o.reset, "reset-parameter", nil, "set parameter `NAME` back to its default")
 	f.StringArrayVar(&o.takeOver, "take-over", nil, "manage the existing resource `ID[=PHYSICAL]` from now on")
-	f.BoolVar(&o.throwaway, "throwaway", false, "mark the stack as disposable, for destroy --throwaway")
 }
 
 func (o *sourceFlags) request(args []string) (app.PlanRequest, error) {
@@ -50,8 +49,7 @@ func (o *sourceFlags) request(args []string) (app.PlanRequest, error) {
 		return app.PlanRequest{}, errors.New("expected a template FILE or STACK, got an empty argument")
 	}
 	takeOver, err := idValues("--take-over", o.takeOver)
-	return app.PlanRequest{Target: arg(files, 0), Stack: o.stack, Parameters: parameters, Reset: o.reset, TakeOver: takeOver,
-		Throwaway: o.throwaway}, err
+	return app.PlanRequest{Target: arg(files, 0), Stack: o.stack, Parameters: parameters, Reset: o.reset, TakeOver: takeOver}, err
 }
 
 // splitParameters lets one --parameters take several values, which the parser leaves among the arguments.
