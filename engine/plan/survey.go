@@ -112,7 +112,7 @@ func (m *maker) endSurvey() error {
 		return words.RebuildUnread.With(m.stack.Name, err)
 	}
 	for _, l := range listed {
-		if !m.wants(l.Resource) {
+		if !m.inTemplate(l.Resource) {
 			m.opts.survey.Unnamed = append(m.opts.survey.Unnamed, l.ARN)
 		}
 	}

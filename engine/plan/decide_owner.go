@@ -1,0 +1,93 @@
+package plan
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"reclaim/engine/resource"
+	"reclaim/engine/words"
+)
+
+// found handles an unrecorded object that is at the key or carries our tags (S5).
+func (s Subject) found(it *Item, obs *resource.Observation) {
+	schema := s.Provider.Schema()
+	it.Key, it.Physical = obs.Key, schema.Physical(obs.Key)
+	//seed:own-tags
+	ours := s.ownTags(obs.Owner)
+	switch {
+	case s.ownCopy(obs):
+		it.act(Reclaim, GrantChange, words.OwnCopy.With())
+	case len(s.AbsentDeps) > 0:
+		it.block(DependencyAbsent, words.ParentMissing.With(it.Physical, strings.Join(s.AbsentDeps, ", ")))
+	case ours:
+		it.act(Reclaim, GrantReclaim, words.YoursByTags.With())
+		if s.Gone != nil {
+			it.also(words.RecordedOneGone.With(s.Gone.Physical))
+		}
+	case s.Adopt != nil && (*s.Adopt == "" || *s.Adopt == it.Physical):
+		it.act(Adopt, GrantAdopt, words.TakenOver.With(), s.owner(obs))
+	default:
+		it.block(Foreign, words.NameTaken.With(it.Physical), s.owner(obs), takeOver(s.ID, it.Physical))
+		it.Fields = s.compare(obs).Fields
+		return
+	}
+	if it.Action != Blocked {
+		s.planSync(it, obs)
+	}
+}
+
+func takeOver(id, physical string) words.Fact {
+	return words.TakeOverWith.With(approvalLine(GrantAdopt, id, physical))
+}
+
+// ownTags reports whether tags name our store, stack and resource. An ancestor store's tags prove nothing: it may still be in use (S4).
+func (s Subject) ownTags(t resource.Tags) bool {
+	store := t[resource.TagStore]
+	return store != "" && (store == s.Stores[0] || s.Stores[0] == anyStore) && t[resource.TagStack] == s.Stack.String() && t[resource.TagResource] == s.ID
+}
+
+func (s Subject) owner(o *resource.Observation) words.Fact {
+	switch {
+	case !s.Provider.Schema().Taggable():
+		return words.OwnerUntaggable.With()
+	case o.Owner == nil:
+		return words.OwnerUnreadable.With()
+	case o.Owner[resource.TagStore] != "":
+		return words.OwnerStore.With(o.Owner[resource.TagStore], o.Owner[resource.TagResource], o.Owner[resource.TagStack])
+	case len(o.Owner.Foreign()) > 0:
+		return words.OwnerTags.With(strings.Join(o.Owner.Foreign(), ", "))
+	default:
+		return words.OwnerNone.With()
+	}
+}
+
+// isStranger reports whether the object at the recorded key is not the recorded one.
+func (s Subject) isStranger(obs *resource.Observation) bool { return !s.stranger(obs).IsZero() }
+
+// stranger gives the reason for isStranger.
+func (s Subject) stranger(obs *resource.Observation) words.Fact {
+	same, known := s.Record.Identity.Same(obs.Identity)
+	if known && !same {
+		return words.AnotherOneNow.With(identityWords(s.Record.Identity), identityWords(obs.Identity))
+	}
+	nonce := s.Record.Nonce
+	proven := known || nonce != "" && obs.Owner[resource.TagNonce] == nonce
+	store := obs.Owner[resource.TagStore]
+	//seed:other-store
+	if store != "" && store != s.Stores[0] && !(proven && slices.Contains(s.Stores, store)) {
+		return words.Retagged.With(store)
+	}
+	if !proven && nonce != "" && s.recorded().Taggable() && obs.Owner != nil {
+		return words.TagGone.With()
+	}
+	return words.Fact{}
+}
+
+// identityWords is hashed into Item.Facts: other words would make stored plans stale.
+func identityWords(i resource.Identity) string {
+	if i.UniqueID != "" {
+		return "ID " + i.UniqueID
+	}
+	return "creation time " + i.CreatedAt.UTC().Format(time.RFC3339Nano)
+}

@@ -1,0 +1,73 @@
+package plan
+
+import (
+	"slices"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+)
+
+// publish makes the item's values available to its dependents.
+func (m *maker) publish(it *Item, s Subject) {
+	desired := s.Desired
+	if it.Name != s.Name && it.Name != "" {
+		desired = desired.With(s.Provider.Schema().Name.Param, value.Of(it.Name))
+	}
+	m.known.Set(it.ID, s.Provider.Schema(), desired, PlannedOutput(it, s))
+	if m.holder[it.Type] {
+		m.mu.Lock()
+		m.desired[it.ID] = desired
+		m.mu.Unlock()
+	}
+	trim(it)
+}
+
+// PlannedOutput is the output that stays valid while the item is carried out; nil where a new object is made.
+func PlannedOutput(it *Item, s Subject) value.Map {
+	var out value.Map
+	switch {
+	case s.isCustom():
+		return s.customOutput()
+	case it.Action == Create || it.Action == Replace:
+		return nil
+	case it.Action == Update && slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Immutable && f.Verdict == diff.Unknown }):
+		return nil // it may be replaced once that field is known
+	case len(s.Look.Ours) == 1 && (it.Action == Adopt || s.ownTags(s.Look.Ours[0].Owner)): // so that its children are looked for in this plan
+		out = s.Look.Ours[0].Output
+	case s.Look.Obs != nil:
+		out = s.Look.Obs.Output
+	case s.Finding != nil:
+		if c := s.Finding.Target(); c != nil && c.Observation != nil {
+			out = c.Observation.Output
+		}
+	case s.Record != nil:
+		out = Readable(s.Record.Output)
+	}
+	for _, o := range s.Provider.Schema().Outputs {
+		if slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return Moves(o, f) }) {
+			out = out.Without(o.Name)
+		}
+	}
+	return out
+}
+
+// Moves reports whether a changed or unknown field may change an output.
+func Moves(o resource.Output, f diff.Field) bool {
+	switch f.Verdict {
+	case diff.Differs, diff.Changed, diff.Removed, diff.Unknown:
+		return slices.ContainsFunc(o.Follows, func(p value.Path) bool { return f.Path.Within(p) || p.Within(f.Path) })
+	}
+	return false
+}
+
+// Readable returns the recorded outputs without those that are stored only as hashes.
+func Readable(recorded value.Map) value.Map {
+	out := recorded
+	for k, v := range recorded {
+		if v.HasHash() {
+			out = out.Without(k)
+		}
+	}
+	return out
+}
