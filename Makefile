@@ -35,20 +35,18 @@ publish-as:
 test:
 	$(GO) test ./...
 
-# What has something to race with: the packages that do things at the same time, without their tests that only drive moto or the aws CLI, only draw,
-# only compare what is printed, or repeat one run for every place at which it can die. The stories in tmux wait for windows of real time,
-# which a racing program overruns.
+# The concurrent packages, without tests that only drive other tools, compare output or repeat one run. The tmux stories would time out.
 RACING  := ./engine/deploy ./engine/plan ./engine/schedule ./store ./providers ./providers/aws/session ./providers/awssim ./providers/std/fs \
 	./ui/cli/... ./ui/text ./ui/tui
 DRAWN   := TestHostile|TestScreens|TestNoLowerCaseKey|TestRandomKeys|TestAPageAsMarkdown
 PRINTED := TestReadingCommands|TestTheCommandsThatGoOn|TestTextFromOutside|TestTextAndJSON|TestEveryCommandNames|TestEveryCommandOfThePages
 # On resume, bubbletea v2.1.1 sets its terminal again (initInput) while its own resize listener reads it. `make test` still runs this one.
 UPSTREAM := TestTheInterfaceIsSuspendedAndGoesOn
-# What is skipped below a test stands last: of the alternatives, -skip takes the first that may lead to something.
+# Subtests come last, because -skip takes the first alternative that may match.
 race:
 	$(GO) test -race -vet=off -timeout 15m -skip 'TestMoto|CommandLine|TestTheWholeAppSurvives|TestExplore|TestStory|TestScripts|TestARecordInAnyStatus|$(DRAWN)|$(PRINTED)|$(UPSTREAM)|/^moto$$' $(RACING)
 
-# Format, vet with and without crash points, staticcheck, and the directions of imports.
+# Checks format, vet with and without crash points, staticcheck and the import rules.
 lint:
 	@unformatted=$$(gofmt -l .); \
 	if [ -n "$$unformatted" ]; then echo "gofmt would change:"; echo "$$unformatted"; exit 1; fi
@@ -57,7 +55,7 @@ lint:
 	$(GO) run $(STATICCHECK) ./...
 	$(GO) test -count=1 ./engine
 
-# The one writer of golden files.
+# Rewrites the golden files.
 golden:
 	RECLAIM_GOLDEN=1 $(GO) test -count=1 ./ui/...
 	RECLAIM_GOLDEN=1 $(GO) test -count=1 -run TableOfCalls ./engine/deploy
@@ -78,9 +76,7 @@ answers:
 screens:
 	RECLAIM_GOLDEN=1 $(GO) test -count=1 ./ui/tui
 
-# Kills a deploy, update, replace, rollback, recover and destroy at every recorded point, the steps of a local write by themselves, and
-# the whole life of a stack at 80 drawn moments, and, where moto is installed, its deploy against that at 20 moments spread over it. Before
-# that: what the points themselves promise, in the store and around a call.
+# Kills each changing command at every crash point and at random moments, also against moto if it is installed.
 crash:
 	$(GO) test -tags crash -vet=off -count=1 -run 'Kills|Points' ./store ./providers/aws/session
 	$(GO) test -tags crash -vet=off -count=1 -timeout 15m ./providers/std/fs ./engine/crash/...

@@ -12,7 +12,6 @@ import (
 	"testing"
 )
 
-// Every failure of docs/failures.md names the tests that show what is done about it, and each of them is in the source.
 func TestEveryFailureNamesTestsThatExist(t *testing.T) {
 	b, err := os.ReadFile("../docs/failures.md")
 	if err != nil {
@@ -46,12 +45,12 @@ func TestEveryFailureNamesTestsThatExist(t *testing.T) {
 
 var testName = regexp.MustCompile("`([a-z0-9/]+): (Test\\w+)(/[^`]+)?`")
 
-// source is what the tests of a folder and the packages that only test are made of.
+// source has the test names and string literals of a package.
 type source struct {
 	tests, texts map[string]bool
 }
 
-// lacks says what of a test is not there; "" for nothing.
+// lacks returns why a test or case is missing, or "".
 func (s *source) lacks(test, of string) string {
 	switch {
 	case !s.tests[test]:
@@ -66,7 +65,7 @@ func (s *source) lacks(test, of string) string {
 	return ""
 }
 
-// parseTests reads the tests of dir, and the texts of them and of the suite that belongs to it.
+// parseTests reads the tests in dir and its conformance suite.
 func parseTests(t *testing.T, dir string) *source {
 	t.Helper()
 	s := &source{map[string]bool{}, map[string]bool{}}

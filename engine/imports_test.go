@@ -1,4 +1,4 @@
-// Package engine holds no code; its test holds the directions of imports for the whole module.
+// Package engine has no code. Its tests check the module's imports and docs.
 package engine
 
 import (
@@ -16,11 +16,10 @@ import (
 
 const module = "reclaim"
 
-// rules says which packages of ours each package may import. "a/..." is a and all below it; the longest rule that fits
-// a package is its rule, and a package that no rule fits fails the test. A package may always import what lies below
-// it. Test files may wire what they like, but for those of engine/value.
+// rules lists each package's allowed imports; "a/..." includes subpackages. The longest match applies, and every package needs one. A
+// package may import its own subpackages. Test files are exempt, except in engine/value.
 var rules = map[string][]string{
-	".": {"..."}, // main alone knows everything
+	".": {"..."}, // main wires everything
 
 	"engine/value":    nil,
 	"engine/words":    nil,
@@ -53,7 +52,7 @@ var rules = map[string][]string{
 		"engine/asset", "engine/assembly", "providers/aws/..."},
 	"providers/std/...":      {"engine/resource", "engine/value", "engine/crash"},
 	"providers/aws/registry": nil,
-	"providers/awssim/...":   {"providers/awssim/...", "providers/aws/registry"}, // a stand-in for the cloud knows nothing of who asks
+	"providers/awssim/...":   {"providers/awssim/...", "providers/aws/registry"}, // the simulator is independent of its clients
 	"providers/providertest": {"engine/resource", "engine/value", "engine/diff", "engine/crash", "providers/..."},
 
 	"store":           {"engine/words", "engine/record", "engine/resource", "engine/value", "engine/crash"},
@@ -83,7 +82,7 @@ var forTests = []string{
 	"engine/explore/...",
 }
 
-// others says who may import what is not ours and is heavy, or belongs to one layer.
+// others restricts third-party packages that are heavy or belong to one layer.
 var others = map[string][]string{
 	"github.com/aws/...":     {"providers/aws/...", "store/s3bucket", "providers/providertest"},
 	"go.etcd.io/bbolt/...":   {"store/..."},
@@ -114,7 +113,6 @@ func TestImportsPointOneWay(t *testing.T) {
 	}
 }
 
-// complaints says what is wrong with one import.
 func complaints(pkg string, allowed []string, f file, imported string) (list []string) {
 	if f.test && pkg != "engine/value" {
 		return nil
@@ -138,7 +136,6 @@ func complaints(pkg string, allowed []string, f file, imported string) (list []s
 	return list
 }
 
-// TestTheRulesRefuse shows that the rules are not empty words.
 func TestTheRulesRefuse(t *testing.T) {
 	for why, c := range map[string]struct {
 		pkg, imported string

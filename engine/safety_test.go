@@ -14,11 +14,10 @@ import (
 	"testing"
 )
 
-// notBuilt says of rules what of them cannot be tested on real types yet, and why. A rule that no test names at all must
-// stand here.
+// notBuilt explains why a rule cannot be tested on real types.
 var notBuilt = map[string]string{}
 
-// Every rule of docs/safety.md is named by a comment of a test, so that a rule nobody tests cannot hide.
+// A test names a rule in a comment or a case name.
 func TestEverySafetyRuleIsNamedByATest(t *testing.T) {
 	rules := safetyRules(t)
 	if len(rules) < 38 {

@@ -115,7 +115,7 @@ func TestSchemasKnowWhatIsEqualToTheirService(t *testing.T) {
 	}
 }
 
-// A value that the service cannot have is an invalid read, no drift.
+// An impossible value is an invalid read, not drift.
 func TestSchemasRefuseWhatTheServiceCannotReturn(t *testing.T) {
 	for why, c := range map[string]struct{ typ, desired, observed string }{
 		"a retention that there is not":      {"AWS::Logs::LogGroup", `{"RetentionInDays":14}`, `{"RetentionInDays":15}`},

@@ -106,7 +106,7 @@ func TestAnUnknownTypeHasNeitherSchemaNorProvider(t *testing.T) {
 	}
 }
 
-// A stack of local types needs no cloud: nothing of AWS is configured here, and nothing of it is read.
+// A local stack reads no AWS configuration.
 func TestLocalTypesNeedNoCloud(t *testing.T) {
 	t.Setenv("AWS_REGION", "")
 	t.Setenv("AWS_DEFAULT_REGION", "")

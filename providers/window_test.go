@@ -13,7 +13,7 @@ import (
 	"reclaim/providers/providertest"
 )
 
-// windowed opens every type with a least window.
+// windowed opens every type with a minimum window.
 func windowed(t *testing.T, least time.Duration) *providers.Cloud {
 	t.Helper()
 	c, err := providers.Open(t.Context(), providers.Config{Machine: "m1", MinWindow: least}, providers.Native())
@@ -68,7 +68,7 @@ func TestAWindowIsRaisedAndNeverLowered(t *testing.T) {
 	}
 }
 
-// S12, row 10: what the judge waits for moves with the window.
+// S12, row 10: a longer window makes recovery wait longer.
 func TestARaisedWindowIsWaitedFor(t *testing.T) {
 	providertest.Sim(t)
 	sent := time.Date(2026, 3, 1, 14, 1, 7, 0, time.UTC)

@@ -7,7 +7,6 @@ import (
 	"reclaim/store"
 )
 
-// recordsOf reads the records of stack.
 func recordsOf(t *testing.T, s record.Store) (list []record.Record) {
 	t.Helper()
 	err := s.Read(ctx, func(v record.View) (err error) {

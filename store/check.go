@@ -31,7 +31,7 @@ func (s *Store) Check(ctx context.Context, known func(typ string) bool) ([]recor
 	return append(c.found, s.checkFiles(c.runs)...), nil
 }
 
-// checker collects flaws, and what later checks compare with.
+// checker collects flaws and the indexes for cross-checks.
 type checker struct {
 	*view
 	known func(string) bool

@@ -26,7 +26,7 @@ const (
 	maxEmergencyFile = 64 << 20 // bytes
 )
 
-// emergencyFile is what Emergency writes: evidence, never records (SAFETY S36).
+// emergencyFile is what Emergency writes: evidence, never records (S36).
 type emergencyFile struct {
 	Format   int               `json:"reclaimEmergency"`
 	Store    string            `json:"store"`

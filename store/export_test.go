@@ -153,7 +153,7 @@ func TestWhatCannotBeExportedIsNamed(t *testing.T) {
 	}
 }
 
-// A backup is the store at one moment; it is private, replaces nothing, and blocks no writer.
+// A backup is a private snapshot that overwrites nothing and blocks no writer.
 func TestABackupIsTheStoreAtOneMoment(t *testing.T) {
 	s := lived(t)
 	f := held(t, s)

@@ -153,7 +153,7 @@ func (t *tx) pinKey(stack record.StackID, keys keyring) error {
 }
 
 // SealerOf returns the Sealer with a stack's key. If that key is missing it warns and returns the zero Sealer:
-// sensitive fields are then unverified, where another key would show them as changed (SAFETY S32).
+// sensitive fields are then unverified, where another key would show them as changed (S32).
 func (s *Store) SealerOf(ctx context.Context, stack record.StackID) (value.Sealer, error) {
 	var id string
 	if err := s.readCopy(ctx, func(v *view) (err error) { id, err = v.keyOf(stack); return err }); err != nil {

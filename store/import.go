@@ -11,8 +11,8 @@ import (
 )
 
 // Import fills an empty store from an export in one transaction. keyFile is the export's hash.key, or nil.
-// The store gets a new ID, so that no two stores share one; the earlier IDs become ancestors (SAFETY S4).
-// Even an epoch makes a store non-empty, so no old lock can become valid again (SAFETY S33). Nothing else may use s meanwhile.
+// The store gets a new ID, so that no two stores share one; the earlier IDs become ancestors (S4).
+// Even an epoch makes a store non-empty, so no old lock can become valid again (S33). Nothing else may use s meanwhile.
 func (s *Store) Import(ctx context.Context, e *record.Export, keyFile []byte) error {
 	if s.team != nil {
 		return errors.New("this needs a local store; reclaim store move can then merge that into the team store")

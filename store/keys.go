@@ -19,11 +19,11 @@ const (
 	bucketPlanIndex  = "planIndex"  // fingerprint → key of its newest plan
 	bucketDecisions  = "decisions"  // stack, ID, generation, revision, time → Decision
 	bucketHolds      = "holds"      // stack → Hold
-	bucketEpochs     = "epochs"     // stack → last epoch given; never removed (SAFETY S33)
+	bucketEpochs     = "epochs"     // stack → last epoch given; never removed (S33)
 	bucketEvidence   = "evidence"   // stack, number → Evidence
 	bucketTombstones = "tombstones" // stack, ID, generation, sequence → Tombstone
 	bucketExecutions = "executions" // stack, ID → Execution
-	bucketClaims     = "claims"     // claim → key in records (SAFETY S3)
+	bucketClaims     = "claims"     // claim → key in records (S3)
 )
 
 var buckets = []string{bucketMeta, bucketRecords, bucketJournal, bucketPlans, bucketPlanIndex, bucketDecisions,

@@ -25,7 +25,7 @@ type manifest struct {
 	seal
 }
 
-// seal keeps runs out of a store that is the source or the unfinished destination of a transfer (SAFETY S57).
+// seal keeps runs out of a store that is the source or the unfinished destination of a transfer (S57).
 type seal struct {
 	Move    move   `json:"move,omitzero"`
 	Filling string `json:"filling,omitempty"` // ID of the transfer that is filling this new store

@@ -12,7 +12,7 @@ import (
 	"reclaim/engine/record"
 )
 
-// upTo opens the store with a table of migrations that this version does not have.
+// upTo opens the store with a future version's migrations.
 func upTo(dir string, o Options, table []migration) error {
 	s, err := Open(dir, o)
 	if err != nil {
@@ -22,7 +22,7 @@ func upTo(dir string, o Options, table []migration) error {
 	return s.identify(table)
 }
 
-// after is the table of a version that has more migrations than this one.
+// after returns this version's migrations plus more.
 func after(more ...migration) []migration {
 	return append(migrations[:len(migrations):len(migrations)], more...)
 }

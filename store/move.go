@@ -23,7 +23,7 @@ const (
 )
 
 // Move moves all stacks to another store and seals the source. Running it again finishes an interrupted move.
-// A new destination takes over the source's ID. One that exists gets it as an ancestor (SAFETY S4, S57).
+// A new destination takes over the source's ID. One that exists gets it as an ancestor (S4, S57).
 func Move(ctx context.Context, from, to Place, log Logf) (record.Transfer, error) {
 	source, err := from.openSealed(log)
 	if err != nil {

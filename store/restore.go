@@ -13,7 +13,7 @@ import (
 )
 
 // Restore creates a new store with what a team store had at a time, by the bucket's clock. The source stays as it is.
-// The new store has its own ID, with the source's as an ancestor (SAFETY S4).
+// The new store has its own ID, with the source's as an ancestor (S4).
 func Restore(ctx context.Context, from, to Place, until time.Time, log Logf) (record.Transfer, error) {
 	if from.Team == nil {
 		return record.Transfer{}, errors.New("only a team store keeps its history. To restore a local store, replace its store.db with a backup")

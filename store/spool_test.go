@@ -17,7 +17,7 @@ import (
 	"reclaim/store"
 )
 
-// spooled leaves a spool of some size, changed so many hours ago.
+// spooled writes a spool of a given size and age in hours.
 func spooled(t *testing.T, s *store.Store, name string, size int64, hours int) {
 	t.Helper()
 	dir := filepath.Join(s.Dir(), "events")

@@ -5,10 +5,10 @@
 // # The folder
 //
 //	store.db     all data; mode 0600
-//	hash.key     the key for hashing sensitive values (SAFETY S32); mode 0600
+//	hash.key     the key for hashing sensitive values (S32); mode 0600
 //	store.wait   an empty file that waiting processes lock
 //	events/      one NDJSON file per run, for watchers; not synced; at most 50 files and 64 MiB
-//	emergency-*  evidence that could not be stored (SAFETY S36)
+//	emergency-*  evidence that could not be stored (S36)
 //
 // # Writing
 //
@@ -67,7 +67,7 @@ var ErrClosed = errors.New("store was closed")
 
 // Options say what Open may do.
 type Options struct {
-	// Create lets Open create the folder and the file (SAFETY S35).
+	// Create lets Open create the folder and the file (S35).
 	Create bool
 	// Import allows that even where a store was lost, because the new one is about to be filled.
 	Import bool
@@ -210,7 +210,7 @@ func Discover(start string) (dir string, found bool) {
 	}
 }
 
-// ID returns the store's ID, which ownership tags carry (SAFETY S4).
+// ID returns the store's ID, which ownership tags carry (S4).
 func (s *Store) ID() string { return s.id }
 
 // Dir returns the store's folder.

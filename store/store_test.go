@@ -39,7 +39,6 @@ func TestLocalStepsAreNumberedOverAllStacks(t *testing.T) {
 	}
 }
 
-// made makes a store in a folder of its own.
 func made(t *testing.T) *store.Store {
 	t.Helper()
 	return opened(t, filepath.Join(t.TempDir(), ".reclaim"), store.Options{Create: true})
@@ -55,7 +54,7 @@ func opened(t *testing.T, dir string, o store.Options) *store.Store {
 	return s
 }
 
-// held acquires stack.
+// held locks stack.
 func held(t *testing.T, s record.Store) record.Fence {
 	t.Helper()
 	h, err := s.Acquire(ctx, record.Hold{Stack: stack, Execution: "x1", Verb: "deploy", Owner: store.Owner()})

@@ -35,7 +35,7 @@ func (c *teamCommit) confirmRefusals(ctx context.Context) (result error) {
 	return result
 }
 
-// claimAll stores the trial's new claims before its entry. Claims cross stacks, so one log's order cannot protect them (SAFETY S55).
+// claimAll stores the trial's new claims before its entry. Claims cross stacks, so one log's order cannot protect them (S55).
 func (c *teamCommit) claimAll(ctx context.Context) error {
 	var mu sync.Mutex
 	var g errgroup.Group

@@ -74,7 +74,7 @@ func (t *team) commit(group []*job) {
 	wg.Wait()
 }
 
-// teamCommit tries jobs on the copy, appends what they wrote to the log, and only then writes it to the copy (SAFETY S54).
+// teamCommit tries jobs on the copy, appends what they wrote to the log, and only then writes it to the copy (S54).
 // The file is not locked while it waits for the bucket.
 type teamCommit struct {
 	*team

@@ -9,7 +9,7 @@ import (
 )
 
 // confirmLock refreshes the whole copy after a lock was written, and starts the heartbeat.
-// A move seals the store first and looks for locks second, so either it sees this lock or this sees its seal (SAFETY S57).
+// A move seals the store first and looks for locks second, so either it sees this lock or this sees its seal (S57).
 func (t *team) confirmLock(ctx context.Context, h record.Hold) error {
 	ctx = context.WithoutCancel(ctx) // the lock is written, and the caller must learn that
 	t.startHeartbeat(h)

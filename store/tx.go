@@ -43,7 +43,7 @@ type tx struct {
 
 var _ record.Tx = (*tx)(nil)
 
-// Write runs f in a durable transaction under the fence (SAFETY S33). f must not call the store. ctx cancels only before f starts.
+// Write runs f in a durable transaction under the fence (S33). f must not call the store. ctx cancels only before f starts.
 func (s *Store) Write(ctx context.Context, fence record.Fence, f func(record.Tx) error) error {
 	err := s.commits.do(&job{ctx: ctx, fence: &fence, points: true, f: func(t *tx) error { return f(t) }})
 	switch {
@@ -278,7 +278,7 @@ func sameRevision(r *record.Record, old record.Head, found bool) error {
 	return nil
 }
 
-// claim replaces a record's old claim with r's, unless another record has that (SAFETY S3).
+// claim replaces a record's old claim with r's, unless another record has that (S3).
 // A record keeps its claim in every status, until it is dropped.
 func (t *tx) claim(r *record.Record, key, old string) error {
 	if r.Claim != "" {

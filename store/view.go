@@ -187,7 +187,7 @@ func (v *view) stacksIn(bucket string) (out []record.StackID, err error) {
 	return out, nil
 }
 
-// agrees compares a record with its key (SAFETY S1).
+// agrees compares a record with its key (S1).
 func agrees(h record.Head, key string) error {
 	if h.Gen > 0 && h.Type != "" && h.Status != "" && key == recordKey(h.Stack, h.ID, h.Gen) { // nearly always
 		return nil

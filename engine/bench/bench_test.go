@@ -1,8 +1,5 @@
-// Package bench times the real binary against what its work cannot do without, in the same run: writing and syncing the
-// same files, parsing the same template, hashing the same bytes. docs/performance.md says how to read the numbers.
-//
-// Its one rule: it reports ratios and asserts none; a machine that is busy must not fail a build. What is compared is
-// whole processes, each as cold as the other: the baselines are this test binary, run again (see TestMain).
+// Package bench times the real binary against baselines that do only the unavoidable work; see docs/performance.md. It reports ratios and
+// asserts none, so a busy machine fails no build. Baselines run as separate processes, to start as cold as the program.
 package bench
 
 import (
@@ -81,15 +78,15 @@ func run(b *testing.B, dir string, args ...string) (time.Duration, int64) {
 	return took, cmd.ProcessState.SysUsage().(*syscall.Rusage).Maxrss * 1024
 }
 
-// Baselines, by the name that the environment gives a process of this binary.
+// Baseline names, passed in the environment.
 const (
 	envBaseline  = "RECLAIM_BENCH_BASELINE"
-	bareFiles    = "write+sync" // create, write, sync, close: a power cut may take the files' names
-	durableFiles = "durable"    // create, write, sync, close, sync the folder: what fsync(2) asks for if the files are to stay
+	bareFiles    = "write+sync" // syncs only the files, so a power cut may lose their names
+	durableFiles = "durable"    // also syncs the folder, as fsync(2) requires
 	parseHash    = "parse+hash"
 )
 
-// TestMain is a baseline where the environment asks for one: NAME FOLDER N.
+// TestMain runs a baseline if the environment names one: NAME FOLDER N.
 func TestMain(m *testing.M) {
 	words := strings.Fields(os.Getenv(envBaseline))
 	if len(words) != 3 {
@@ -105,7 +102,7 @@ func TestMain(m *testing.M) {
 	}
 }
 
-// scratch is the folder of all that is kept.
+// scratch is the parent of the folders that kept returns.
 var scratch string
 
 func runAll(m *testing.M) int {
@@ -118,8 +115,7 @@ func runAll(m *testing.M) int {
 	return m.Run()
 }
 
-// baseline runs one in a process of its own. It has more slots for goroutines than there are CPUs, which makes it faster: a sync keeps its slot
-// until the runtime takes it away.
+// baseline runs in its own process. It gets more scheduler slots than CPUs, because a blocking sync occupies one.
 func baseline(b *testing.B, name, dir string, n int) time.Duration {
 	b.Helper()
 	cmd := exec.Command(os.Args[0])
@@ -156,7 +152,6 @@ func eachFile(n int, write func(i int) error) error {
 
 func name(dir string, i int) string { return filepath.Join(dir, fmt.Sprintf("file-%05d.txt", i)) }
 
-// writeAndSync writes and syncs the same files and nothing else.
 func writeAndSync(dir string, n int) error {
 	return eachFile(n, func(i int) error { return writeOne(dir, i) })
 }
@@ -170,7 +165,7 @@ func writeOne(dir string, i int) error {
 	return errors.Join(err, f.Sync(), f.Close())
 }
 
-// writeDurably is writeAndSync of files whose names are on the disk too.
+// writeDurably also syncs the folder.
 func writeDurably(dir string, n int) error {
 	return eachFile(n, func(i int) error {
 		if err := writeOne(dir, i); err != nil {
@@ -198,8 +193,7 @@ func medianRatio(a, b []time.Duration) float64 {
 	return r[len(r)/2]
 }
 
-// BenchmarkDeployFiles: a deploy of n files, which is durable, against writing the same files as durably, and against a bare write and
-// sync. Target: 2.5 times the bare one at most, and under 200 MB at 10,000.
+// Compares a deploy of n files with plain writes. Target: at most 2.5 times a bare write and sync, and under 200 MB for 10,000.
 func BenchmarkDeployFiles(b *testing.B) {
 	for _, n := range sizes {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {
@@ -226,8 +220,7 @@ func BenchmarkDeployFiles(b *testing.B) {
 	}
 }
 
-// kept is a folder that stays until all benchmarks have run: ext4 without a journal does not give a deleted file's inode to a new one for five
-// minutes, and looks through all of them for each new file.
+// kept returns a folder that outlives the benchmark, because recent deletes slow down creates on ext4 without a journal.
 func kept(b *testing.B) string {
 	b.Helper()
 	dir, err := os.MkdirTemp(scratch, "")
@@ -312,7 +305,7 @@ func BenchmarkTerraform(b *testing.B) {
 	}
 }
 
-// terraformData is as many resources in Terraform's language as filesTemplate has, without the files.
+// terraformData is Terraform's counterpart of filesTemplate. It writes no files.
 func terraformData(n int) []byte {
 	var t bytes.Buffer
 	for i := range n {

@@ -14,7 +14,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// terminal is a pseudo-terminal with the program on it. Nothing answers what the program asks the terminal.
+// terminal is a pseudo-terminal that answers no queries.
 type terminal struct {
 	b    *testing.B
 	cmd  *exec.Cmd
@@ -98,14 +98,13 @@ func (t *terminal) press(key string) {
 	}
 }
 
-// drew is how often something was drawn since the last key.
+// drew counts the draws since the last key.
 func (t *terminal) drew() int {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return t.writes
 }
 
-// end leaves the program and returns its peak memory in bytes.
 func (t *terminal) end() int64 {
 	t.b.Helper()
 	t.press("\x03")
@@ -116,12 +115,10 @@ func (t *terminal) end() int64 {
 	return t.cmd.ProcessState.SysUsage().(*syscall.Rusage).Maxrss * 1024
 }
 
-// idle is how long an interface is watched that nobody touches.
+// idle is how long the UI is watched without input.
 const idle = 21 * time.Second
 
-// BenchmarkOpenInterface: the interface is started on a terminal, and the review of a kept plan of 10,000 creates is opened: from the start
-// of the process to that plan's frame. Beside it, in the same run, `terraform show -json` of a plan of 10,000 terraform_data, where
-// terraform is installed. Targets: less than that, and at most one frame in 10 s while nobody touches it.
+// Times opening a saved plan of 10,000 creates. Targets: faster than `terraform show -json`, and at most one frame in 10 idle seconds.
 func BenchmarkOpenInterface(b *testing.B) {
 	const n = 10_000
 	dir := b.TempDir()
@@ -143,7 +140,7 @@ func BenchmarkOpenInterface(b *testing.B) {
 			t.until(fmt.Sprintf("%d create", n))
 			opened = append(opened, time.Since(began))
 			if i == 0 {
-				time.Sleep(time.Second) // until what was started by opening has been drawn
+				time.Sleep(time.Second) // let the first frames finish
 				t.press("")
 				time.Sleep(idle)
 				idled = t.drew()
@@ -162,7 +159,7 @@ func BenchmarkOpenInterface(b *testing.B) {
 	}
 }
 
-// terraformShow makes a plan of n terraform_data and returns what shows it as JSON; nil where terraform is not installed.
+// terraformShow returns a way to print a plan of n resources as JSON, or nil without terraform.
 func terraformShow(b *testing.B, n int) func() time.Duration {
 	b.Helper()
 	tf, err := exec.LookPath("terraform")

@@ -1,4 +1,4 @@
-// Package cfn describes a CloudFormation stack that Reclaim takes over, and decides whether it is safe to let go of (SAFETY S50).
+// Package cfn describes a CloudFormation stack that Reclaim takes over, and decides whether it is safe to let go of (S50).
 //
 // It only reads. Package deploy makes the calls that change something.
 package cfn

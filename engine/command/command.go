@@ -11,7 +11,7 @@ import (
 	"unicode"
 )
 
-// program is how a line calls this program.
+// program is the name in printed commands.
 const program = "reclaim"
 
 // Flags are the arguments that every suggested command repeats: store, region and profile.
@@ -22,7 +22,7 @@ func (f Flags) Line(words ...string) string {
 	return Shell(slices.Concat([]string{program}, words, f)...)
 }
 
-// Placeholder stands for a value that is never written down.
+// Placeholder stands for a secret value.
 const Placeholder = "…"
 
 // Secret is NAME=VALUE without its value.
@@ -52,7 +52,7 @@ func Shell(words ...string) string {
 	return strings.Join(out, " ")
 }
 
-// Quote is one word as a shell reads it.
+// Quote escapes one word for a shell.
 func Quote(w string) string {
 	safe := func(r rune) bool {
 		return r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || strings.ContainsRune("@%+=:,./_-", r)

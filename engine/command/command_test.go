@@ -19,7 +19,7 @@ import (
 	"reclaim/ui/text/clean"
 )
 
-// A copied command must mean what it says, whatever the names in it are.
+// A printed command must survive pasting into a shell.
 func TestShellWordsComeBackAsTheyWere(t *testing.T) {
 	bash, err := exec.LookPath("bash")
 	if err != nil {
@@ -66,11 +66,10 @@ func TestALineCarriesTheFlagsOfItsCall(t *testing.T) {
 	}
 }
 
-// handwritten is a command of the program inside a text. Where a text is about a command as such, it names its verb alone.
+// handwritten matches a full command inside a string.
 var handwritten = regexp.MustCompile(`\breclaim (validate|plan|show|deploy|recover|rollback|drift|output|history|destroy|status|orphans|hold|state|types|sim|demo|completion|man|version)\b`)
 
-// A command that is written into a text by hand carries no flags and quotes nothing. Help texts, which describe the program
-// and stand in backquotes, may.
+// A hard-coded command would lack flags and quoting. Help texts in backquotes are exempt.
 func TestNoTextHoldsACommandThatWasWrittenByHand(t *testing.T) {
 	root := "../.."
 	read := 0

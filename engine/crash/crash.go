@@ -28,10 +28,10 @@ func Points() []Point {
 
 type key struct{}
 
-// With says which resource the work under ctx belongs to.
+// With labels ctx with a resource's ID.
 func With(ctx context.Context, id string) context.Context { return context.WithValue(ctx, key{}, id) }
 
-// ID returns what With said, "-" for the run as a whole.
+// ID returns the label from With, or "-" if there is none.
 func ID(ctx context.Context) string {
 	if id, ok := ctx.Value(key{}).(string); ok && id != "" {
 		return id

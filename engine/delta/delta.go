@@ -61,10 +61,10 @@ func between(at Node, old, new value.Value) []Node {
 	case hasMembers(a) && hasMembers(b) && a.Kind() == b.Kind():
 		return []Node{inside(at, a, b)}
 	case a.Kind() == value.List && b.Kind() != value.Object:
-		return []Node{inside(at, a, value.ListOf(b))} // one alone is a list of one
+		return []Node{inside(at, a, value.ListOf(b))} // a single value equals a list of one
 	case b.Kind() == value.List && a.Kind() != value.Object:
 		return []Node{inside(at, value.ListOf(a), b)}
-	case hasMembers(a) || hasMembers(b): // one shape takes the place of another
+	case hasMembers(a) || hasMembers(b): // the kind of value changed
 		return []Node{side(at, old, Gone), side(at, new, Added)}
 	case lines(old) && lines(new):
 		at.Text = true

@@ -135,7 +135,7 @@ func anyValue(depth int) *rapid.Generator[value.Value] {
 		}))
 }
 
-// sideOf puts one side together again from its nodes.
+// sideOf rebuilds one side from the nodes.
 func sideOf(n Node, other Op) (value.Value, bool) {
 	if n.Op == other {
 		return value.Value{}, false
@@ -164,7 +164,7 @@ func sideOf(n Node, other Op) (value.Value, bool) {
 	return value.OfMap(m), true
 }
 
-// Nothing is lost and nothing is made up: both sides can be put together again. Items that have a name may have moved.
+// Both sides can be rebuilt from the delta, except for the order of named items.
 func TestBothSidesAreWhole(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		old, new := anyValue(3).Draw(t, "old"), anyValue(3).Draw(t, "new")
@@ -187,7 +187,7 @@ func TestBothSidesAreWhole(t *testing.T) {
 
 func sortedStrings(s []string) []string { slices.Sort(s); return s }
 
-// sorted writes a value with the items of its lists in order; a list of one as that one.
+// sorted formats a value with sorted lists, and unwraps lists of one.
 func sorted(v value.Value) string {
 	if items := v.Items(); len(items) == 1 {
 		return sorted(items[0])

@@ -14,8 +14,7 @@ type Piece struct {
 // longestText limits comparison by words, in bytes. Longer texts are matched only at their ends.
 const longestText = 16 << 10
 
-// Pieces compares two texts word by word. Texts that have little in common are one changed piece each. The pieces of a
-// side put together are that side.
+// Pieces compares two texts word by word. Very different texts are one changed piece each.
 func Pieces(old, new string) (was, is []Piece) {
 	if len(old) > longestText || len(new) > longestText {
 		return ends(old, new)

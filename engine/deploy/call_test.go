@@ -12,7 +12,7 @@ import (
 	"reclaim/engine/record"
 )
 
-// stallingStore lets the process stall after the first commit of a create, before the create is sent: stall is what happens meanwhile.
+// stallingStore calls stall between a create's first commit and its request.
 type stallingStore struct {
 	record.Store
 	once  sync.Once
@@ -50,10 +50,9 @@ func (w *world) stalled(text string, stall func()) deploy.Outcome {
 	return o
 }
 
-// pass moves the clock.
 func (w *world) pass(d time.Duration) { must(w.t, w.clock.Sleep(context.Background(), d)) }
 
-// takeOver has another execution take the hold.
+// takeOver gives the lock to another run.
 func (w *world) takeOver() {
 	w.t.Helper()
 	old := w.state().Hold
@@ -63,8 +62,7 @@ func (w *world) takeOver() {
 	must(w.t, err)
 }
 
-// S33: a new holder waits out the deadline of what was written down. A process that wakes after that sends it no more, whether it
-// still has its hold or not; with it, it writes the create down anew.
+// S33: a process that wakes after a call's deadline does not send it. If it still has the lock, it records the create again.
 func TestACallThatWasWrittenDownTooLongAgoIsNotSent(t *testing.T) {
 	t.Run("the hold is taken", func(t *testing.T) {
 		w := newWorld(t)
@@ -96,7 +94,7 @@ func TestACallThatWasWrittenDownTooLongAgoIsNotSent(t *testing.T) {
 	})
 }
 
-// S33: a local call is sent within its deadline, but where it has waited, the epoch is read again.
+// S33: a local call that has waited checks the lock again.
 func TestALocalCallThatWaitedReadsTheEpochAgain(t *testing.T) {
 	file := stack("  File:\n    Type: Std::FS::File\n    Properties: {Path: ./out/a, Content: a}\n")
 	for name, taken := range map[string]bool{"the hold is taken": true, "nobody took the hold": false} {

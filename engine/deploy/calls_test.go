@@ -29,7 +29,7 @@ holds it. A deploy that finds nothing to do makes no changing call. A plan is pa
 
 `
 
-// bindCalls binds the template of one type with the parameters that make, or change, its subject.
+// bindCalls binds a type's template for a create or an update.
 func (w *world) bindCalls(file string, params map[string]string) *template.Graph {
 	w.t.Helper()
 	t, err := template.ParseFile(file)
@@ -50,7 +50,7 @@ func (w *world) during(do func()) []string {
 	return out
 }
 
-// without takes away, once each, what others called too.
+// without subtracts one list of calls from another.
 func without(calls, others []string) []string {
 	out := slices.Clone(calls)
 	for _, o := range others {
@@ -61,7 +61,7 @@ func without(calls, others []string) []string {
 	return out
 }
 
-// written is a list of calls as a cell of the table: each once, with how often.
+// written formats calls as a table cell, with counts.
 func written(calls []string) string {
 	var names, cells []string
 	for _, c := range calls {
@@ -87,7 +87,7 @@ func written(calls []string) string {
 	return strings.Join(cells, ", ")
 }
 
-// wantPlanned: the changing calls that the cloud was sent are those that the plan names, in its order.
+// wantPlanned checks that the changing calls match the plan, in order.
 func (w *world) wantPlanned(p *plan.Plan, before int) {
 	w.t.Helper()
 	var want []string
@@ -106,9 +106,8 @@ func (w *world) wantPlanned(p *plan.Plan, before int) {
 	}
 }
 
-// callsOf is the row of one type.
 func callsOf(t *testing.T, typ string) string {
-	w := newWorld(t, func(c *awssim.Config) { c.Scale = 0.00001 }) // what takes time is over before anybody looks
+	w := newWorld(t, func(c *awssim.Config) { c.Scale = 0.00001 }) // no polling
 	file, err := filepath.Abs(filepath.Join("../../testdata/calls", strings.ReplaceAll(typ, "::", "-")+".yaml"))
 	must(t, err)
 	run := func(params map[string]string) func() {
@@ -129,7 +128,7 @@ func callsOf(t *testing.T, typ string) string {
 		return func() { w.plan(w.bindCalls(file, params)) }
 	}
 	made, changed := map[string]string{"Made": "yes"}, map[string]string{"Made": "yes", "Value": "two"}
-	run(nil)() // what the subject hangs on
+	run(nil)() // the subject's dependencies
 	w.elapse()
 	planBase, runBase := w.during(planning(nil)), w.during(run(nil))
 	row := []string{"`" + typ + "`",

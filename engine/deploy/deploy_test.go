@@ -49,8 +49,7 @@ func TestDeployThenNoop(t *testing.T) {
 	}
 }
 
-// S10: after an attempt of unknown outcome nothing is sent until a lookup has spoken; S19: what carries our nonce is
-// reclaimed by the run itself. Nothing is made twice.
+// S10, S19: after an unknown outcome the run searches before it resends, and reclaims an object with its nonce.
 func TestAnUnansweredCreateIsFoundAgain(t *testing.T) {
 	for _, c := range []struct{ id, op, why string }{
 		{"Role", "CreateRole", "a role carries the nonce"},
@@ -71,7 +70,7 @@ func TestAnUnansweredCreateIsFoundAgain(t *testing.T) {
 	}
 }
 
-// Row 12: absent after its window, and a second create would be refused: sent again by itself, under the same intent.
+// Row 12: resending is safe, because the window has passed and the service would refuse a duplicate.
 func TestANamedCreateThatNeverArrivedIsSentAgain(t *testing.T) {
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.NotExecutedUnanswered})
@@ -85,8 +84,7 @@ func TestANamedCreateThatNeverArrivedIsSentAgain(t *testing.T) {
 	w.wantNoop(whole)
 }
 
-// Row 14: an Assigned create that may have been executed stays uncertain until an operator speaks. The run sends nothing
-// more for it, exits 3, and leaves alone what depends on it; the rest goes ahead.
+// Row 14: the run exits with 3 and skips the resource and its dependents. The rest continues.
 func TestAnAssignedCreateThatMayHaveArrivedWaitsForAnOperator(t *testing.T) {
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.NotExecutedUnanswered})
@@ -122,7 +120,7 @@ func TestAnAssignedCreateThatMayHaveArrivedWaitsForAnOperator(t *testing.T) {
 	w.wantNoop(whole)
 }
 
-// What a stranger made between our look and our create is never touched by anything but an operator's typed word.
+// An object that a stranger created between our read and our create needs an explicit take-over.
 func TestAStrangersLogGroupIsLeftAlone(t *testing.T) {
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateLogGroup", Then: []awssim.Action{
@@ -183,8 +181,7 @@ func TestAdoptionTagsAndThenSyncs(t *testing.T) {
 	}
 }
 
-// A create that is refused is definitely not executed: the resource fails, what depends on it waits, and the record says
-// that nothing was made (row 8), so that the next deploy sends it again.
+// Row 8: a refused create made nothing, so the next deploy resends it. Its dependents wait.
 func TestARefusedCreateIsSentAgainByTheNextDeploy(t *testing.T) {
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.Denied})
@@ -198,7 +195,7 @@ func TestARefusedCreateIsSentAgainByTheNextDeploy(t *testing.T) {
 	w.wantNoop(whole)
 }
 
-// Throttling is the service's word for "come again": the run does, as further attempts of the same intent.
+// Retries after throttling belong to the same intent.
 func TestAThrottledCreateComesAgain(t *testing.T) {
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.Throttled, Times: 2})
@@ -210,7 +207,7 @@ func TestAThrottledCreateComesAgain(t *testing.T) {
 	}
 }
 
-// crash-009: an acknowledged object is recorded before any further call, so a denied read after it loses nothing.
+// The object is recorded before any further call.
 func TestADeniedReadAfterTheCreateLosesNothing(t *testing.T) {
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "ListRolePolicies", Kind: awssim.Denied, Times: -1})
@@ -289,7 +286,7 @@ func TestReplaceCreateFirst(t *testing.T) {
 	w.wantNoop(moved)
 }
 
-// S22, S25: what must keep its name is deleted first, each with its own approval, and data is asked for apart.
+// S22, S25: deleting first and losing data each need their own approval.
 func TestReplaceDeleteFirstNeedsEveryWord(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(whole)
@@ -317,7 +314,7 @@ func TestReplaceDeleteFirstNeedsEveryWord(t *testing.T) {
 	w.wantNoop(moved)
 }
 
-// Destroy works from records alone, with the stack file gone (S6), and needs a word for deleting and one for data (S25).
+// S6, S25: destroy needs no template, and approves deletes and data loss separately.
 func TestDestroy(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(whole)
@@ -340,7 +337,7 @@ func TestDestroy(t *testing.T) {
 	}
 }
 
-// S20: what took our object's key is never deleted; that it is another one shows that ours is gone.
+// S20: another object at our key proves that ours is gone, and is not deleted.
 func TestDestroyLeavesAnotherObjectUnderOurKeyAlone(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(logs))
@@ -357,7 +354,7 @@ func TestDestroyLeavesAnotherObjectUnderOurKeyAlone(t *testing.T) {
 	}
 }
 
-// The policies: Retain lets the record go and leaves the object.
+// Retain drops the record and keeps the object.
 func TestRetainKeepsTheObject(t *testing.T) {
 	w := newWorld(t)
 	kept := stack(strings.Replace(logs, "    Properties", "    DeletionPolicy: Retain\n    Properties", 1))
@@ -369,7 +366,7 @@ func TestRetainKeepsTheObject(t *testing.T) {
 	}
 }
 
-// crash-020: what was recorded and is gone is made again, once its window has passed; a denied look is not absence (S2).
+// S2: a missing object is recreated after its window. A denied read does not prove it missing.
 func TestGoneSinceIsMadeAgainAndDeniedIsNotGone(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(whole)
@@ -391,7 +388,7 @@ func TestGoneSinceIsMadeAgainAndDeniedIsNotGone(t *testing.T) {
 	w.wantNoop(whole)
 }
 
-// What moved between plan and deploy stops as stale; nothing is sent for it.
+// A resource that changed after the plan stops as stale, without a call.
 func TestWhatMovedSinceThePlanIsStale(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(whole)
@@ -406,7 +403,7 @@ func TestWhatMovedSinceThePlanIsStale(t *testing.T) {
 	}
 }
 
-// S33: a run whose hold was taken sends nothing more; S34: what it learned meanwhile is kept as evidence.
+// S33, S34: a run that lost its lock sends nothing more and saves its results as evidence.
 func TestAStaleHolderStopsAndItsAcknowledgementIsKept(t *testing.T) {
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.AnsweredLate, Delay: 300 * time.Millisecond})
@@ -441,7 +438,7 @@ func TestAStaleHolderStopsAndItsAcknowledgementIsKept(t *testing.T) {
 	must(t, err)
 }
 
-// S17: a decision is void once the facts it was made on have moved.
+// S17: a decision expires when its facts change.
 func TestADecisionIsVoidWhenItsFactsMoved(t *testing.T) {
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.NotExecutedUnanswered})
@@ -456,7 +453,7 @@ func TestADecisionIsVoidWhenItsFactsMoved(t *testing.T) {
 	}
 }
 
-// S32: a NoEcho parameter's text reaches the object and nothing that is stored or said.
+// S32: a NoEcho value reaches the object, but no store or output.
 func TestASecretStaysOutOfStateAndEvents(t *testing.T) {
 	w := newWorld(t)
 	const secret = "s3cr3t-0f-the-0rders"

@@ -14,14 +14,12 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// thing is one object in the cloud.
 type thing struct {
 	name, kind, unique, json string
 	tags                     map[string]string
 	stranger                 bool
 }
 
-// things are all objects in the cloud.
 func (w *world) things() []thing {
 	var out []thing
 	add := func(kind, name, unique string, madeBy int, tags map[string]string, v any) {
@@ -42,7 +40,7 @@ func (w *world) things() []thing {
 	return out
 }
 
-// foreign is what strangers made, as it is, and what they put on ours.
+// foreign returns strangers' objects and their additions to ours.
 func (x *explorer) foreign() map[string]string {
 	out := map[string]string{}
 	for _, o := range x.things() {
@@ -62,7 +60,7 @@ func (x *explorer) foreign() map[string]string {
 	return out
 }
 
-// check holds the promises after a run of ours.
+// check verifies the promises after a run.
 func (x *explorer) check(before map[string]string) {
 	after := x.foreign()
 	for k, was := range before {
@@ -86,7 +84,7 @@ func (x *explorer) check(before map[string]string) {
 	}
 }
 
-// known: every live object that we made is in a record or a tombstone, and none twice under one nonce.
+// known checks that each object we created has a record or tombstone, and a unique nonce.
 func (x *explorer) known() {
 	s := x.state()
 	nonces, keys := map[string]string{}, map[string]string{}
@@ -124,7 +122,7 @@ func (x *explorer) known() {
 	}
 }
 
-// anyPart is the name in a key of a cloud type, each of which has one part.
+// anyPart returns the only part of a key.
 func anyPart(k resource.Key) string {
 	for _, v := range k {
 		return v
@@ -132,7 +130,7 @@ func anyPart(k resource.Key) string {
 	return ""
 }
 
-// converge ends all trouble and brings everything to its end, as an operator with the cloud's truth would.
+// converge clears all faults and finishes the stack, as a user who knows the cloud's state would.
 func (x *explorer) converge() {
 	x.note("converge")
 	x.sim.ClearFaults()
@@ -140,7 +138,7 @@ func (x *explorer) converge() {
 	for _, r := range x.res {
 		r.policy = ""
 	}
-	time.Sleep(5 * time.Millisecond) // what is executed late is executed by then
+	time.Sleep(5 * time.Millisecond) // let delayed requests finish
 	for round := range 12 {
 		x.tidy()
 		x.elapse()
@@ -158,7 +156,7 @@ func (x *explorer) converge() {
 	x.once()
 }
 
-// tidy lets strangers take away what is in our way.
+// tidy removes strangers' objects that block us.
 func (x *explorer) tidy() {
 	do := func(op string, params map[string]any) {
 		must(x.rt, x.sim.Do(awssim.Action{Op: op, Region: "eu-west-1", Params: params}))
@@ -183,7 +181,7 @@ func (x *explorer) tidy() {
 		must(x.rt, os.Remove(path))
 		delete(x.strangers, path)
 	}
-	for path := range x.edited { // the operator is content with a deploy that restores it, or takes it away himself
+	for path := range x.edited { // the user lets a deploy restore it, or removes it
 		must(x.rt, os.Remove(path))
 		delete(x.edited, path)
 	}
@@ -219,8 +217,7 @@ func (x *explorer) settled() bool {
 	return x.state().Hold == nil
 }
 
-// unblock does what an operator has to do himself: rename what a policy keeps under its name, say which of several kept
-// objects is meant, and take away a file that was given up or kept, whose owner nothing tells.
+// unblock does the manual steps: rename around a retained object, choose among several, remove an ownerless file.
 func (x *explorer) unblock(it plan.Item) {
 	switch {
 	case it.Action == plan.Blocked && (strings.Contains(it.Detail, "rename it") || strings.Contains(it.Detail, "choose another name")):
@@ -238,8 +235,7 @@ func (x *explorer) unblock(it plan.Item) {
 	}
 }
 
-// once: the cloud holds what the template names, each once, and nothing else of ours that no tombstone or former intent
-// accounts for.
+// once checks that each resource exists once, and that a tombstone or former intent explains every extra object.
 func (x *explorer) once() {
 	s := x.state()
 	spare := map[string]bool{}

@@ -10,8 +10,7 @@ import (
 	"reclaim/engine/resource"
 )
 
-// mortal is a process that dies at its n-th act: a commit or a changing call, before or after it. A dead process
-// changes nothing any more, neither in the store nor in the cloud.
+// mortal is a process that dies before or after its n-th commit or changing call, and then changes nothing.
 type mortal struct {
 	mu   sync.Mutex
 	left int

@@ -21,8 +21,7 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// The four promises, under random stacks, faults, crashes, strangers and decisions: what no single rule's test thought of.
-// A failure prints its seed; go test -run TestExplore -rapid.seed=N tries it again, -rapid.checks=N tries more.
+// Checks the four promises under random stacks, faults and crashes. Replay a failure with -rapid.seed=N; run more with -rapid.checks=N.
 func TestExplore(t *testing.T) {
 	for name, value := range map[string]string{"rapid.checks": "60", "rapid.nofailfile": "true"} {
 		if was := flag.Lookup(name).Value.String(); !flagGiven(name) {
@@ -48,7 +47,7 @@ func flagGiven(name string) bool {
 	return given
 }
 
-// explorer is a world with a stack whose text changes, and the memory of who made what.
+// explorer is a world with a changing template. It remembers who created each object.
 type explorer struct {
 	*world
 	rt        *rapid.T
@@ -81,7 +80,6 @@ func (x *explorer) begin() {
 	}
 }
 
-// text is the template.
 func (x *explorer) text() string {
 	var parts []string
 	add := func(format string, a ...any) {
@@ -118,7 +116,6 @@ func (x *explorer) text() string {
 	return stack(parts...)
 }
 
-// step does one thing.
 func (x *explorer) step() {
 	present := []string{}
 	for _, id := range allIDs {
@@ -173,7 +170,7 @@ func (x *explorer) step() {
 	}
 }
 
-// trouble is what happens to the next run.
+// trouble picks a fault for the next run.
 func (x *explorer) trouble() {
 	switch rapid.SampledFrom([]string{"crash", "fault", "none", "both"}).Draw(x.rt, "trouble") {
 	case "crash":
@@ -197,7 +194,7 @@ func (x *explorer) note(format string, a ...any) {
 	x.rt.Logf(format, a...)
 }
 
-// ours runs one of our verbs, which may die, and checks what it did.
+// ours runs a command, which may die, and checks the result.
 func (x *explorer) ours(verb func(deploy.Env)) {
 	before := x.foreign()
 	e := x.env()
@@ -213,7 +210,7 @@ func (x *explorer) planning(e deploy.Env) plan.Env {
 	return plan.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: x.clock.Now}
 }
 
-// deployAll plans and deploys what approved lets through; nil: everything.
+// deployAll deploys the approved items; nil approves all.
 func (x *explorer) deployAll(e deploy.Env, approved func(plan.Item) bool) {
 	g := x.graph(x.text())
 	p, err := plan.Make(x.rt.Context(), x.planning(e), g, x.stack, plan.Options{Adopt: x.adopt})
@@ -244,7 +241,7 @@ func (x *explorer) destroyAll(e deploy.Env) {
 	x.outcome(deploy.Run(x.rt.Context(), e, deploy.Request{Plan: p, Approvals: approveAll(p), Parallel: 1}))
 }
 
-// rollbackOne rolls one of the executions back. Nothing goes that the execution did not make.
+// rollbackOne checks that a rollback deletes only what its run created.
 func (x *explorer) rollbackOne(e deploy.Env) {
 	var ids []string
 	for _, ex := range x.executions() {
@@ -269,7 +266,7 @@ func (x *explorer) rollbackOne(e deploy.Env) {
 		}
 		return out
 	}
-	time.Sleep(5 * time.Millisecond) // what an earlier run sent and is executed late is no act of the rollback
+	time.Sleep(5 * time.Millisecond) // do not blame the rollback for an earlier run's delayed request
 	before := there()
 	p, err := plan.MakeRollback(x.rt.Context(), x.planning(e), x.stack, execution)
 	if err != nil {
@@ -294,7 +291,7 @@ func (x *explorer) roundTrip(p *plan.Plan) {
 	}
 }
 
-// recovering takes the hold of a dead run, if there is one.
+// recovering takes over a dead run's lock, if any.
 func (x *explorer) recovering(e deploy.Env, r deploy.RecoverRequest) {
 	s := x.state()
 	if s.Hold != nil {
@@ -347,7 +344,6 @@ func (x *explorer) sorted() []recovery.Finding {
 	return out
 }
 
-// fault breaks some operation.
 func (x *explorer) fault() {
 	var ops []string
 	for id, list := range map[string][]string{
@@ -375,7 +371,7 @@ func (x *explorer) fault() {
 	x.sim.AddFault(f)
 }
 
-// strange lets a stranger act: at our keys, at our objects, at our tags.
+// strange lets a stranger change our names, objects or tags.
 func (x *explorer) strange() {
 	state := x.sim.State()
 	act := func(op string, params map[string]any) {

@@ -15,10 +15,9 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// What the schedule explorer found, each by itself.
+// Regression tests for bugs that the schedule explorer found.
 
-// A plan that removes a resource is carried out after another run has removed it: there is nothing left to do, and the run
-// says so. It was a nil record.
+// Another run has already removed the resource, so its record is nil.
 func TestARemovalThatAnotherRunHasMade(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(logs))
@@ -31,9 +30,7 @@ func TestARemovalThatAnotherRunHasMade(t *testing.T) {
 	}
 }
 
-// Row 11, S18: a put that was acknowledged and whose object is deleted before a read could prove it is gone, which nobody has
-// to decide: recovering leaves it to a plan, and the next deploy makes it again, the next destroy lets its record go. Both said
-// "decide it", and nothing was offered.
+// Row 11, S18: a put whose object is deleted before the first read needs no decision. Deploy recreates it; destroy drops the record.
 func TestAnAcknowledgedPutThatIsGoneIsNotStuck(t *testing.T) {
 	for name, next := range map[string]struct {
 		run  func(*world) deploy.Outcome
@@ -68,8 +65,7 @@ func TestAnAcknowledgedPutThatIsGoneIsNotStuck(t *testing.T) {
 	}
 }
 
-// A field that matched when the plan was made, and that somebody else changes after the run has begun on the resource, is not
-// written: the plan did not show it. Every compared field counted as shown.
+// A field that drifts during the run is not written, because the plan did not show it.
 func TestAnAdoptionWritesOnlyWhatItsPlanShowed(t *testing.T) {
 	w := newWorld(t)
 	w.stranger("CreateLogGroup", map[string]any{"logGroupName": "/orders/app"})
@@ -86,9 +82,7 @@ func TestAnAdoptionWritesOnlyWhatItsPlanShowed(t *testing.T) {
 	}
 }
 
-// S20: an adoption that dies before anything of the object is recorded leaves a record that nothing tells the object by, where
-// the type has no identity. A plan says that it will not be deleted; it used to plan a deletion that the service call refuses,
-// again and again.
+// S20: an interrupted take-over of a type without identity leaves no evidence, so the plan must not delete.
 func TestWhatNothingIsRecordedOfIsNotPlannedToBeDeleted(t *testing.T) {
 	w := newWorld(t)
 	w.stranger("PutRule", map[string]any{"Name": "nightly", "ScheduleExpression": "rate(1 day)"})
@@ -107,7 +101,7 @@ func TestWhatNothingIsRecordedOfIsNotPlannedToBeDeleted(t *testing.T) {
 	}
 }
 
-// An adoption is approved of one object. What somebody else puts into its place while the run is at it is not taken over too.
+// A take-over is approved for one object, not for another that replaces it mid-run.
 func TestAnAdoptionTakesOneObjectOver(t *testing.T) {
 	w := newWorld(t)
 	group := map[string]any{"logGroupName": "/orders/app"}
@@ -126,8 +120,7 @@ func TestAnAdoptionTakesOneObjectOver(t *testing.T) {
 	}
 }
 
-// S22: what a run removes is gone before the replaced generation that it depends on goes, so that one deploy is enough. The old
-// generation stayed, and needed another.
+// S22: removals precede the delete of an old generation that they depend on, so one deploy is enough.
 func TestAReplacedParentGoesAfterAChildThatIsRemoved(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.to(w.env(), stack(api, endpoint, route)))
@@ -137,8 +130,7 @@ func TestAReplacedParentGoesAfterAChildThatIsRemoved(t *testing.T) {
 	}
 }
 
-// S23: what an unanswered update may have made something refer to is not rolled back. Until the update was finished, the record named
-// only what it had referred to before, and the new object was deleted under it. A refused update has changed nothing.
+// S23: a rollback keeps an object that an unanswered update may refer to. A refused update does not count.
 func TestARollbackKeepsWhatAnUnansweredUpdateMayReferTo(t *testing.T) {
 	for executed, want := range map[resource.Tri]plan.Action{resource.Perhaps: plan.Blocked, resource.No: plan.Delete} {
 		w := newWorld(t)
@@ -163,8 +155,7 @@ func TestARollbackKeepsWhatAnUnansweredUpdateMayReferTo(t *testing.T) {
 	}
 }
 
-// Row 2: what carries the nonce is reclaimed, whatever is listed beside it. A run by itself took the first object that no strike
-// ruled out, in the order of their IDs: a stranger's, with our tags copied by hand, and ours was lost.
+// Row 2: the nonce picks the object, even if a copy with our other tags sorts first.
 func TestOfSeveralObjectsTheOneWithTheNonceIsReclaimed(t *testing.T) {
 	w := newWorld(t)
 	h := w.hook()
@@ -173,7 +164,7 @@ func TestOfSeveralObjectsTheOneWithTheNonceIsReclaimed(t *testing.T) {
 			return err
 		}
 		tags := map[string]any{"reclaim:store": w.store.ID(), "reclaim:stack": w.stack.String(), "reclaim:resource": "Api", "reclaim:nonce": "copied"}
-		for range 12 { // their IDs are drawn, and one comes before ours
+		for range 12 { // IDs are random; one must sort before ours
 			w.stranger("CreateApi", map[string]any{"name": "orders", "protocolType": "HTTP", "tags": tags})
 		}
 		return &resource.Error{Kind: resource.Uncertain, Op: call, Executed: resource.Perhaps, Err: errors.New("connection reset")}
@@ -187,7 +178,7 @@ func TestOfSeveralObjectsTheOneWithTheNonceIsReclaimed(t *testing.T) {
 	}
 }
 
-// What came of a planned wait is called by what was done.
+// The result of a planned wait names the action taken.
 func TestAWaitIsToldAsWhatItLedTo(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(logs))
@@ -203,8 +194,7 @@ func TestAWaitIsToldAsWhatItLedTo(t *testing.T) {
 	}
 }
 
-// A plan that waits for what cannot be seen yet shows no field of it. What somebody else has changed by the time it is seen is
-// not written over: it is for the next plan to show.
+// A planned wait shows no fields, so drift found after it is left to the next plan.
 func TestWhatChangedWhileItCouldNotBeSeenIsNotWrittenOver(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(logs))
@@ -226,8 +216,7 @@ func TestWhatChangedWhileItCouldNotBeSeenIsNotWrittenOver(t *testing.T) {
 	}
 }
 
-// S19: what is only presumed ours was taken for ours because it was as we had sent it. What somebody else changes on it from then on
-// is not changed back without being asked about: it may be his. The run that had reclaimed it did that by itself.
+// S19: equal settings were the only evidence of ownership, so reverting drift needs approval.
 func TestWhatIsPresumedOursIsNotChangedBackUnasked(t *testing.T) {
 	w := newWorld(t)
 	text := stack(api, endpoint)
@@ -254,8 +243,7 @@ func TestWhatIsPresumedOursIsNotChangedBackUnasked(t *testing.T) {
 	w.wantNoop(text)
 }
 
-// The service refuses a create, so that nothing was made, and config gives the resource another name: it is made under that one, and the
-// refused one is given up. It was blocked, for a recovery that would only have sent the refused one again.
+// A refused create made nothing, so a new name needs no recovery first.
 func TestARefusedCreateDoesNotHoldUpAnotherName(t *testing.T) {
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.Refused, Code: "MalformedPolicyDocument"})
@@ -269,8 +257,7 @@ func TestARefusedCreateDoesNotHoldUpAnotherName(t *testing.T) {
 	w.wantNoop(stack(named(role, "two")))
 }
 
-// What is recorded is gone, and at the place that config names now is a stranger's: the plan says whose it is and how to take it over. It
-// planned a create, which every deploy refused to send.
+// Our object is gone and a stranger has the new name, so the plan blocks and offers a take-over.
 func TestWhatIsInTheWayOfWhatIsGoneCanBeAdopted(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(logs))

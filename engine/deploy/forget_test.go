@@ -26,7 +26,6 @@ func (w *world) forget(r deploy.ForgetRequest) deploy.Outcome {
 	return o
 }
 
-// lastStep is the newest step of the stack's journal.
 func (w *world) lastStep() record.Step {
 	w.t.Helper()
 	var last record.Step
@@ -40,8 +39,7 @@ func (w *world) lastStep() record.Step {
 	return last
 }
 
-// S18: no record can be stuck for ever. One that no other verb can resolve is forgotten, whatever it has lost; the cloud is not even
-// asked, and history keeps who, why, and what the object was known by.
+// S18: any record can be forgotten without a cloud call. History keeps who, why and the object's IDs.
 func TestAnyRecordCanBeForgotten(t *testing.T) {
 	for name, blank := range blanks {
 		t.Run(name, func(t *testing.T) {
@@ -68,7 +66,7 @@ func TestAnyRecordCanBeForgotten(t *testing.T) {
 	}
 }
 
-// S18, S1: a record that cannot even be used blocks every changing verb, but not this one.
+// S18, S1: forget is the only change that an unusable record allows.
 func TestAnUnusableRecordCanBeForgotten(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(role))
@@ -100,7 +98,7 @@ func TestAnUnusableRecordCanBeForgotten(t *testing.T) {
 	}
 }
 
-// A record or tombstone that moved since it was shown is not forgotten (S17's habit), and nobody forgets under another's hold (S33).
+// S17, S33: forget refuses an entry that changed since it was shown, and a locked stack.
 func TestOnlyWhatWasSeenIsForgotten(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(role))
@@ -118,7 +116,7 @@ func TestOnlyWhatWasSeenIsForgotten(t *testing.T) {
 	}
 }
 
-// abandoned deploys an API, loses its answer, and gives the record up: the API lives on behind a tombstone.
+// abandoned leaves a live API that has only a tombstone.
 func (w *world) abandoned() record.Tombstone {
 	w.t.Helper()
 	w.deploy(stack(api))
@@ -141,7 +139,7 @@ func (w *world) sight(tomb record.Tombstone) recovery.Sighting {
 	return s
 }
 
-// S18: what was abandoned is found by its nonce, becomes a record again, and can then be removed by the rules of any delete.
+// S18: an abandoned object is found by its nonce, recorded again, and deleted as usual.
 func TestATombstoneBecomesARecordAgain(t *testing.T) {
 	w := newWorld(t)
 	tomb := w.abandoned()
@@ -170,7 +168,7 @@ func TestATombstoneBecomesARecordAgain(t *testing.T) {
 	if o := w.run(deploy.Request{Plan: p, Approvals: approveAll(p)}); o.Exit != 0 || len(w.sim.State().Apis) != 0 || len(w.records()) != 0 {
 		t.Errorf("exit %d %+v", o.Exit, o.Items)
 	}
-	var runs []record.Execution // a removal of one is not kept as a destroy of all
+	var runs []record.Execution // removing one resource is not recorded as a destroy
 	must(t, w.store.Read(t.Context(), func(v record.View) (err error) { runs, err = v.Executions(w.stack); return err }))
 	if last := runs[len(runs)-1]; last.Verb != "destroy" || !slices.Equal(last.Only, []string{"Api"}) {
 		t.Errorf("kept as %s limited to %v", last.Verb, last.Only)
@@ -206,7 +204,7 @@ func TestWhatATombstoneLooksFor(t *testing.T) {
 	}
 }
 
-// S22: what something still depends on is not removed as an orphan.
+// S22: an orphan with dependents is not removed.
 func TestAnOrphanThatIsUsedStays(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(role, api, file))
@@ -218,7 +216,7 @@ func TestAnOrphanThatIsUsedStays(t *testing.T) {
 	}
 }
 
-// What was cut off is gone on with as it was begun: the removal of an old generation is no reason to name its resource to destroy.
+// Resuming the removal of an old generation must not destroy the current one.
 func TestWhatGoesOnWithARunThatWasCutOff(t *testing.T) {
 	for want, run := range map[string]record.Execution{
 		"":                          {Verb: "deploy"},

@@ -9,7 +9,7 @@ import (
 	"reclaim/engine/event"
 )
 
-// Several runs have one answer: the worst of their codes, all that was done, and the files that must not be overlooked.
+// A joined result has the worst exit code, all results and all files.
 func TestOutcomesOfSeveralRunsHaveOneAnswer(t *testing.T) {
 	got := deploy.Join(
 		deploy.Outcome{Execution: "e-1", Items: []deploy.ItemResult{{ID: "A", Result: event.Done}}, Summary: "1 done", Emergency: "evidence.json"},

@@ -6,7 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// However they ended, results are listed in the order of the plan, or of the records, each time alike.
+// Results follow the order of the plan or the records, not of completion.
 func TestResultsAreInOneOrder(t *testing.T) {
 	at := map[string]int{"Role": 0, "Fn": 1, "Api": 2}
 	want := []ItemResult{{ID: "Role", Gen: 1}, {ID: "Fn", Gen: 2}, {ID: "Fn", Gen: 1}, {ID: "Api", Gen: 1}}

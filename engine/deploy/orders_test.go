@@ -19,9 +19,7 @@ func (w *world) ordersApp() string {
 	return string(text)
 }
 
-// The example app is wired as it would have to be to answer: a request reaches the route's integration, which is the
-// function, which lets this API call it and nobody else, runs the code of the bundle and knows its table; the rule's target
-// is the function, which lets the rule call it. Right after its deploy there is nothing to do.
+// The example's route, rule, permissions, code and table are connected, and a second plan is empty.
 func TestTheOrdersAppAnswers(t *testing.T) {
 	w := newWorld(t)
 	text := w.ordersApp()
@@ -70,7 +68,7 @@ func TestTheOrdersAppAnswers(t *testing.T) {
 	}
 }
 
-// heldAs is what the cloud holds of an object, as text.
+// heldAs returns the cloud's state of an object as text.
 func heldAs(v any) string {
 	b, _ := json.Marshal(v)
 	return string(b)

@@ -10,8 +10,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// What follows from a change of one resource is changed by the same run: a dependent that was planned as unchanged, with
-// output that the run is about to move, would be found to differ by the next plan.
+// A changed output updates its dependents in the same run. Otherwise the next plan would not be empty.
 func TestDependentsFollowInTheSameRun(t *testing.T) {
 	files := stack(`  A: {Type: "Std::FS::File", Properties: {Path: out/a, Content: one}}
 `, `  B: {Type: "Std::FS::File", Properties: {Path: out/b, Source: !GetAtt A.Path}}
@@ -32,7 +31,7 @@ func TestDependentsFollowInTheSameRun(t *testing.T) {
 	}
 }
 
-// What a change cannot reach is not drawn into it: no role writes the code of a function, and tags do not move a stream.
+// A change leaves unrelated outputs known: a role does not affect code, nor tags a stream.
 func TestOnlyWhatMayFollowIsPlanned(t *testing.T) {
 	for why, c := range map[string]struct{ text, old, new, still string }{
 		"code of a function whose role changes": {stack(role, fn), `Action: "dynamodb:GetItem"`, `Action: "dynamodb:Query"`, "Fn"},
@@ -60,8 +59,7 @@ const streaming = `  Table:
       Tags: [{Key: team, Value: orders}]
 `
 
-// A param that no call of a service takes back is not said to be removed: it is unverified with its reason, before and after a
-// deploy that changes something else.
+// A property that the service cannot unset stays unverified, not removed.
 func TestWhatNoCallTakesAwayStays(t *testing.T) {
 	w := newWorld(t)
 	text := stack(api, endpoint)

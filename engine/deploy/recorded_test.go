@@ -11,8 +11,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// S27, S30: what was blocked, or held back because it travels with what is, was not written and is not recorded as such. What no
-// call takes away is still there, and ours.
+// S27, S30: blocked or withheld fields are not recorded as written. Fields that cannot be unset stay recorded.
 func TestOnlyWhatWasWrittenIsRecorded(t *testing.T) {
 	s := &plan.Subject{
 		Desired: value.Map{"Size": value.Of(4), "Label": value.Of("new"), "Note": value.Of("new"), "Extra": value.Of("new")},

@@ -59,7 +59,7 @@ func TestAReplacementThatIsTheOldObjectDeletesNothing(t *testing.T) {
 	}
 }
 
-// each is a key with every part changed.
+// each changes every part of a key.
 func each(k resource.Key, change func(string) string) resource.Key {
 	out := resource.Key{}
 	for name, v := range k {
@@ -68,8 +68,7 @@ func each(k resource.Key, change func(string) string) resource.Key {
 	return out
 }
 
-// A role whose name is config's cannot have two generations at once: its replacement is planned to delete first, with the
-// words for that, and never meets its own predecessor as "already exists".
+// Two roles cannot share a fixed name, so the replacement deletes first.
 func TestAFixedNameIsDeletedFirst(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(named(role, "worker"))))
@@ -86,8 +85,7 @@ func TestAFixedNameIsDeletedFirst(t *testing.T) {
 	w.wantNoop(next)
 }
 
-// A role that is equal in every way and does not carry our nonce stands where ours was to be: the run says that it is uncertain, neither
-// failed nor created, and nothing of the role is written, or made a second time, before an operator takes it over.
+// An equal role without our nonce leaves the create uncertain. Nothing is written until the user takes it over.
 func TestAnEqualRoleWithoutOurNonceIsNotOurs(t *testing.T) {
 	plain, _, _ := strings.Cut(named(role, "worker"), "      Policies:")
 	theirs := awssim.Action{Op: "CreateRole", Params: map[string]any{"RoleName": "worker", "AssumeRolePolicyDocument": `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":{"Service":"lambda.amazonaws.com"},"Action":"sts:AssumeRole"}]}`}}
@@ -119,8 +117,7 @@ func TestAnEqualRoleWithoutOurNonceIsNotOurs(t *testing.T) {
 	}
 }
 
-// "Too many" that does not pass is a quota: the run comes again a bounded number of times, fails, and knows that nothing was
-// made (row 8).
+// Row 8: lasting throttling is a quota. The run fails after bounded retries, having created nothing.
 func TestAQuotaEndsTheRun(t *testing.T) {
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateTable", Kind: awssim.Refused, Code: "LimitExceededException", Times: -1})
@@ -141,7 +138,7 @@ func TestAQuotaEndsTheRun(t *testing.T) {
 	}
 }
 
-// S8: what was acknowledged and then may not be read is recorded. Once it may, it is gone on with, and nothing is made twice.
+// S8: an acknowledged create stays recorded while reads are denied, and resumes later.
 func TestWhatMayNotBeReadAfterItsCreateIsKept(t *testing.T) {
 	for _, c := range []struct{ id, create, read, text string }{
 		{"Table", "CreateTable", "DescribeTable", stack(table)},
@@ -197,7 +194,7 @@ func TestWhatIsInvisibleForTheWholeRunIsNotMadeAgain(t *testing.T) {
 	}
 }
 
-// A job is killed, somebody clears its hold and destroys the stack: the creates that nobody acknowledged go with it.
+// A destroy after a kill and an unlock also deletes unacknowledged creates.
 func TestADestroyTakesUncertainCreatesAlong(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(logs)))
@@ -223,7 +220,7 @@ func TestADestroyTakesUncertainCreatesAlong(t *testing.T) {
 			t.Errorf("the plan of the destroy does not delete %s", id)
 		}
 	}
-	for range 2 { // reclaimed first, where a look found them
+	for range 2 { // reclaimed first, if found
 		wantDone(t, w.destroy())
 	}
 	if len(w.things()) != 0 || len(w.records()) != 0 || w.executed("CreateApi") != 1 || w.executed("CreateRole") != 1 {
@@ -231,8 +228,7 @@ func TestADestroyTakesUncertainCreatesAlong(t *testing.T) {
 	}
 }
 
-// S3: a resource that was renamed in the template and kept its physical name is one object with two claims. Neither the old
-// name's delete nor the new name's create happens, and the plan says what the matter is.
+// S3: a new logical ID with the same physical name blocks both the delete and the create.
 func TestARenamedLogicalIDDeletesNothing(t *testing.T) {
 	for name, c := range map[string]struct{ first, next string }{
 		"a log group": {logs, strings.Replace(logs, "Logs:", "Journal:", 1)},
@@ -272,7 +268,7 @@ func TestARenamedLogicalIDDeletesNothing(t *testing.T) {
 	})
 }
 
-// What a rollback keeps by its policy is remembered, and the next deploy takes it up instead of meeting it as a stranger's.
+// The next deploy recognizes an object that a rollback retained.
 func TestWhatARollbackKeptIsTakenUpAgain(t *testing.T) {
 	w := newWorld(t)
 	text := stack(withPolicy(logs, "DeletionPolicy", "Retain"))
@@ -291,7 +287,6 @@ func TestWhatARollbackKeptIsTakenUpAgain(t *testing.T) {
 	w.wantNoop(text)
 }
 
-// An update that the service refuses stays an update: nothing is deleted and made anew for it.
 func TestARefusedUpdateIsNoReplacement(t *testing.T) {
 	for _, c := range []struct{ id, op, text, from, to string }{
 		{"Logs", "PutRetentionPolicy", stack(logs), "RetentionInDays: 14", "RetentionInDays: 30"},
@@ -317,7 +312,7 @@ func TestARefusedUpdateIsNoReplacement(t *testing.T) {
 	}
 }
 
-// S25: an approval is about what happens to the old object. What is kept needs no word for its data.
+// S25: a retained object loses no data, so it needs no such approval.
 func TestAKeptObjectNeedsNoWordForItsData(t *testing.T) {
 	renamed := strings.Replace(logs, "/orders/app", "/orders/next", 1)
 	for policy, want := range map[string][]plan.Grant{

@@ -15,15 +15,14 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// Rows 5 and 6: what has neither a name nor tags is presumed ours only when it is the one that is equal, and only once the
-// window has passed. Where there are two, an operator chooses by physical ID, and the other is not touched.
+// Rows 5 and 6: without name or tags, only a single equal object is presumed ours, after the window. With two, the user chooses.
 func TestALostIntegrationIsPresumedOrChosen(t *testing.T) {
 	text := stack(api, endpoint)
 	t.Run("one equal candidate is presumed ours, after the window", func(t *testing.T) {
 		w := newWorld(t)
 		w.deploy(stack(api))
 		w.killed(text, sending("Endpoint"))
-		w.wantRow("Endpoint", "5") // taking the hold has waited longer than the window
+		w.wantRow("Endpoint", "5") // taking over the lock outlasted the window
 		before := len(w.sim.Log())
 		wantDone(t, w.deploy(text))
 		if sent := w.changing(before); len(sent) != 0 || len(w.integrations()) != 1 {
@@ -129,8 +128,7 @@ func TestALostIntegrationIsPresumedOrChosen(t *testing.T) {
 	})
 }
 
-// S5: an object that the service would gladly make a second of, and that no record explains, holds nothing up; it is named with the
-// way to take it over. What a record claims, or somebody has marked, is not.
+// S5: a similar unrecorded object does not block a create. The plan mentions it unless it has an owner.
 func TestWhatMayBeMeantInsteadOfANewObjectIsNamed(t *testing.T) {
 	named := func(t *testing.T, w *world, text, id, physical string) {
 		t.Helper()
@@ -191,8 +189,7 @@ func (w *world) destroyChild(t *testing.T, id, text string) {
 	}
 }
 
-// S13: equal untaggable siblings are made one at a time, with a look between them, so that what the second finds there is
-// the first one's, and neither steals the other's object.
+// S13: equal untaggable siblings are created in turn, so neither claims the other's object.
 func TestEqualSiblingsAreMadeOneAtATime(t *testing.T) {
 	text := stack(api, endpoint, twin)
 	between := func(w *world) (ops []string) {
@@ -202,7 +199,7 @@ func TestEqualSiblingsAreMadeOneAtATime(t *testing.T) {
 			}
 		}
 		first := slices.Index(ops, "CreateIntegration")
-		return slices.Compact(ops[first:]) // the second's own first look may come before or after the first create
+		return slices.Compact(ops[first:]) // the second's first read races with the first create
 	}
 	do := func(w *world, strict bool) deploy.Outcome {
 		g := w.graph(text)
@@ -250,7 +247,7 @@ func TestEqualSiblingsAreMadeOneAtATime(t *testing.T) {
 		if !slices.Contains(it.DependsOn, first) {
 			t.Errorf("%s is planned as %s, after %v", second, it.Action, it.DependsOn)
 		}
-		if strings.Contains(it.Detail, "--take-over") { // what is there is the first one's, most likely
+		if strings.Contains(it.Detail, "--take-over") { // the existing one is probably the first's
 			t.Errorf("%s is offered what %s may have made: %s", second, first, it.Detail)
 		}
 		w.elapse()
@@ -284,7 +281,7 @@ func TestEqualSiblingsAreMadeOneAtATime(t *testing.T) {
 	})
 }
 
-// A route is told by what it is the only one of: its key.
+// A route's key is unique in its API.
 func TestARouteIsToldByItsNaturalKey(t *testing.T) {
 	text := stack(api, route)
 	theirs := func(w *world) {
@@ -366,8 +363,7 @@ func TestARouteIsToldByItsNaturalKey(t *testing.T) {
 	})
 }
 
-// S25: a service deletes an API with everything inside it. What is to stay there by its policy, or was kept before, goes only with a
-// consent that names the API.
+// S25: deleting an API deletes its retained children too, so it needs a data-loss approval.
 func TestAnAPIIsNotDeletedUnderWhatIsToBeKept(t *testing.T) {
 	kept := strings.Replace(endpoint, "Properties", "DeletionPolicy: Retain\n    UpdateReplacePolicy: Retain\n    Properties", 1)
 	without := func(p *plan.Plan) []deploy.Approval {
@@ -406,7 +402,7 @@ func TestAnAPIIsNotDeletedUnderWhatIsToBeKept(t *testing.T) {
 				t.Fatal("the API was deleted with what was kept")
 			}
 			var o deploy.Outcome
-			for range 3 { // that the integration has to be replaced too is not known before there is a new API
+			for range 3 { // the integration's replacement is known only once the new API exists
 				p, g = next(w)
 				o = w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)})
 			}
@@ -417,7 +413,7 @@ func TestAnAPIIsNotDeletedUnderWhatIsToBeKept(t *testing.T) {
 	}
 }
 
-// S3, S25: another stack of this store has a route in the API. Destroying the API took it along, and nobody was asked.
+// S3, S25: deleting an API that contains another stack's route needs approval.
 func TestWhatAnotherStackHasInsideIsAskedAbout(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(api)))

@@ -14,7 +14,7 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// wholeApp is every type of an HTTP API in front of a function, wired as people run it.
+// wholeApp uses every type of an HTTP API in front of a function.
 var wholeApp = stack(role, attachment, logs, table, api, `  Code:
     Type: AWS::Lambda::Function
     Properties:
@@ -45,7 +45,7 @@ var wholeApp = stack(role, attachment, logs, table, api, `  Code:
       Targets: [{Id: code, Arn: !GetAtt Code.Arn}, {Id: again, Arn: !GetAtt Code.Arn}]
 `)
 
-// moves are what one template becomes; each says what it makes the engine do.
+// moves are the template changes under test.
 var moves = map[string]struct {
 	from bool // the whole app is there already
 	to   func(string) string
@@ -67,7 +67,7 @@ var moves = map[string]struct {
 	"destroyed": {true, func(string) string { return "" }},
 }
 
-// settle lets an operator who approves S19's set and every plan bring the stack to an end after a crash.
+// settle finishes the stack after a crash, approving automatic recovery (S19) and every plan.
 func (w *world) settle(text string) deploy.Outcome {
 	var o deploy.Outcome
 	for range 12 {
@@ -77,7 +77,7 @@ func (w *world) settle(text string) deploy.Outcome {
 			r.TakeHold = w.heldBy()
 		}
 		for _, f := range w.findings() {
-			if f.Row == "14" { // the operator of these tests knows that what never answered was not carried out
+			if f.Row == "14" { // here an unanswered call was never executed
 				r.Decide = append(r.Decide, decide(f, record.Retry, ""))
 			}
 		}
@@ -105,7 +105,7 @@ func (w *world) to(e deploy.Env, text string) deploy.Outcome {
 		return deploy.Outcome{Exit: deploy.ExitError, Summary: err.Error()}
 	}
 	r.Approvals = approveAll(r.Plan)
-	for i, a := range r.Approvals { // what may turn out to be a replacement is approved as one
+	for i, a := range r.Approvals { // approve possible replacements too
 		if it := r.Plan.Item(a.ID, a.Gen); len(it.MaybeReplace) > 0 {
 			r.Approvals[i].Grants = append(slices.Clone(a.Grants), plan.GrantReplace, plan.GrantDeleteFirst)
 		}
@@ -117,7 +117,7 @@ func (w *world) to(e deploy.Env, text string) deploy.Outcome {
 	return o
 }
 
-// census counts what is there of us, and shows what strangers made as it is.
+// census counts our objects and snapshots the strangers'.
 func (w *world) census() (ours map[string]int, theirs string) {
 	s := w.sim.State()
 	ours = map[string]int{}
@@ -164,7 +164,7 @@ func (w *world) census() (ours map[string]int, theirs string) {
 	return ours, string(raw)
 }
 
-// strangers makes objects that are equal to ours in all but the name, or, where a name proves nothing, in the name too.
+// strangers creates copies of our objects, with the same name where the service allows it.
 func (w *world) strangers() {
 	w.stranger("CreateApi", map[string]any{"name": "orders", "protocolType": "HTTP"})
 	w.stranger("CreateIntegration", alikeParams(w.sim.State().Apis[0].ID))
@@ -172,9 +172,7 @@ func (w *world) strangers() {
 	w.stranger("CreateLogGroup", map[string]any{"logGroupName": "/orders/app/theirs"})
 }
 
-// Wherever a run over the whole app dies, recovery and the next deploys bring it to exactly what the template says then: what
-// the run was after, what was there before, or nothing. Nothing is lost, nothing is there twice, and nothing of a stranger
-// is touched.
+// After a crash anywhere, the stack can go forward, back or be destroyed. Nothing is lost or duplicated, and strangers are untouched.
 func TestTheWholeAppSurvivesADeathAnywhere(t *testing.T) {
 	for name, m := range moves {
 		t.Run(name, func(t *testing.T) {
@@ -206,7 +204,7 @@ func TestTheWholeAppSurvivesADeathAnywhere(t *testing.T) {
 					w.to(e, text)
 					alive = dying.left >= 0
 					o := w.settle(end)
-					if o.Exit == deploy.ExitBlocked && end == wholeApp { // the name it had is its replaced generation's until that is gone
+					if o.Exit == deploy.ExitBlocked && end == wholeApp { // the old generation keeps the name until it is deleted
 						w.settle(text)
 						o = w.settle(end)
 					}
@@ -230,8 +228,7 @@ func TestTheWholeAppSurvivesADeathAnywhere(t *testing.T) {
 	}
 }
 
-// Each changing call of a run over the whole app goes wrong once, all in the same way. What was carried out is not carried
-// out again, and what was not is.
+// Each changing call fails once. Only calls that were not executed are repeated.
 func TestTheWholeAppWithEveryAnswerLost(t *testing.T) {
 	for name, m := range moves {
 		kinds := []awssim.FaultKind{awssim.ExecutedUnanswered, awssim.NotExecutedUnanswered}
@@ -280,7 +277,7 @@ func TestTheWholeAppWithEveryAnswerLost(t *testing.T) {
 	}
 }
 
-// stride is how many acts lie between the deaths that are tried, and after which of the ends comes first.
+// stride spaces the crashes that are tried.
 var (
 	stride = flag.Int("stride", 17, "acts between the deaths that are tried; 1 tries every one")
 	after  = flag.Int("after", 0, "what the template says after the first death: 0, 1 or 2")

@@ -12,11 +12,10 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// websocket is an API that can only come of a replacement.
+// websocket forces the API's replacement.
 var websocket = strings.Replace(api, "ProtocolType: HTTP", `ProtocolType: WEBSOCKET, RouteSelectionExpression: "$request.body.a"`, 1)
 
-// The API of an uncertain child is replaced: what the child may have made in the old one goes with it, and there is one child
-// in the new one.
+// Replacing the API removes whatever an uncertain child created in it. The new API has one child.
 func TestAnAPIIsReplacedWhileItsChildIsUncertain(t *testing.T) {
 	for name, c := range map[string]struct {
 		child    string
@@ -48,8 +47,7 @@ func TestAnAPIIsReplacedWhileItsChildIsUncertain(t *testing.T) {
 	}
 }
 
-// The API of an uncertain child is deleted by somebody: nobody can find the child any more, and the stack comes to an end
-// all the same.
+// The stack converges even if somebody deletes an uncertain child's API.
 func TestAnAPIIsGoneWhileItsChildIsUncertain(t *testing.T) {
 	text := stack(api, endpoint)
 	w := newWorld(t)
@@ -67,8 +65,7 @@ func TestAnAPIIsGoneWhileItsChildIsUncertain(t *testing.T) {
 	w.wantNoop(text)
 }
 
-// S25: the items of a table go with a consent that names the table, and with no other approval; neither by destroy, nor by a
-// replacement, nor with the word of an operator who deletes what an unfinished create made.
+// S25: destroy, replace and recover all need a data-loss approval that names the table.
 func TestATablesItemsNeedTheirOwnConsent(t *testing.T) {
 	kept := func(t *testing.T, w *world) {
 		t.Helper()
@@ -139,7 +136,7 @@ func TestATablesItemsNeedTheirOwnConsent(t *testing.T) {
 	})
 }
 
-// A destroy goes from what depends to what is depended on, and takes what is ours of a rule off before the rule.
+// A destroy deletes dependents first, and a rule's targets before the rule.
 func TestADestroyGoesFromTheLeaves(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.to(w.env(), wholeApp))
@@ -164,7 +161,7 @@ func TestADestroyGoesFromTheLeaves(t *testing.T) {
 	}
 }
 
-// S3: one key that is written in two ways is one key.
+// S3: two spellings of a key are one claim.
 func TestOneKeyInTwoSpellingsIsOneKey(t *testing.T) {
 	for name, c := range map[string]struct {
 		text   string
@@ -186,7 +183,7 @@ func TestOneKeyInTwoSpellingsIsOneKey(t *testing.T) {
 	}
 }
 
-// S26: a target that somebody else put on our rule keeps the rule: it is not removed with it, and nothing is half deleted.
+// S26: a stranger's target blocks the rule's delete before anything is removed.
 func TestAStrangersTargetKeepsTheRule(t *testing.T) {
 	text := stack(strings.Replace(rule, "Description: ours", `Description: ours, Targets: [{Id: ours, Arn: "arn:aws:sqs:eu-west-1:123456789012:ours"}]`, 1))
 	w := newWorld(t)

@@ -12,7 +12,7 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// Rows 1 and 1b: an adoption that was cut off goes on with the object that was approved, and with no other.
+// Rows 1 and 1b: an interrupted take-over resumes only with the approved object.
 func TestAnAdoptionThatWasCutOff(t *testing.T) {
 	cut := func(t *testing.T) *world {
 		w := newWorld(t)
@@ -46,7 +46,7 @@ func TestAnAdoptionThatWasCutOff(t *testing.T) {
 	})
 }
 
-// Rows 3 and 4: tags that somebody copied, and tags of ours without the nonce, are for an operator to look at.
+// Rows 3 and 4: copied tags, or our tags without the nonce, need the user's decision.
 func TestOurTagsOnWhatThisAttemptMayNotHaveMade(t *testing.T) {
 	tagged := func(w *world, nonce string) string {
 		tags := map[string]any{resource.TagStore: w.store.ID(), resource.TagStack: w.stack.String(), resource.TagResource: "Api"}
@@ -89,7 +89,7 @@ func TestOurTagsOnWhatThisAttemptMayNotHaveMade(t *testing.T) {
 	}
 }
 
-// Row 11: a put that was acknowledged and whose rule is gone before anybody read it is planned as a create.
+// Row 11: a rule that is deleted between its put and the first read is planned as a create.
 func TestWhatWasAcknowledgedAndIsGoneIsMadeAgain(t *testing.T) {
 	w := newWorld(t)
 	w.killed(stack(rule), func(r record.Record) bool { return r.ID == "Rule" && r.Status == record.Acknowledged })

@@ -14,7 +14,7 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// A permission has no tags, but its statement ID holds the nonce: a lost answer is found by it.
+// A permission has no tags, so its statement ID carries the nonce.
 func TestAPermissionIsFoundByItsStatementID(t *testing.T) {
 	base, text := stack(role, code), stack(role, code, permission)
 	statements := func(w *world) []*awssim.Permission { return w.sim.State().Functions[0].Policy }
@@ -63,7 +63,7 @@ func TestAPermissionIsFoundByItsStatementID(t *testing.T) {
 	})
 }
 
-// Rows 2 and 9: a table that the service says is in use, or that it failed on, is ours by its nonce, and is one.
+// Rows 2 and 9: the nonce identifies our table after "in use" or a server error.
 func TestATableThatIsInUseAfterAFailureIsOurs(t *testing.T) {
 	text := stack(table)
 	for name, faults := range map[string][]awssim.Fault{
@@ -97,7 +97,7 @@ func TestATableThatIsInUseAfterAFailureIsOurs(t *testing.T) {
 // emptyZip is an archive without a file.
 var emptyZip = append([]byte("PK\x05\x06"), make([]byte, 18)...)
 
-// A function has one code for "exists" and for "busy". Busy is come back to, and never taken for "exists".
+// Lambda uses one error code for "exists" and "busy".
 func TestABusyFunctionDoesNotExist(t *testing.T) {
 	text := stack(role, code)
 	t.Run("a create that met a conflict and made nothing is sent again", func(t *testing.T) {
@@ -165,8 +165,7 @@ func TestABusyFunctionDoesNotExist(t *testing.T) {
 	})
 }
 
-// A log group that Lambda made by itself between our look and our create carries nothing of ours: it is not proven, and
-// nobody's to take without a word.
+// A log group that Lambda created just before our create needs an explicit take-over.
 func TestALogGroupThatLambdaMadeIsNotOurs(t *testing.T) {
 	may := strings.Replace(role, "dynamodb:GetItem", "logs:*", 1)
 	group := strings.Replace(logs, "/orders/app", "/aws/lambda/orders", 1)
@@ -197,7 +196,7 @@ func TestALogGroupThatLambdaMadeIsNotOurs(t *testing.T) {
 	}
 }
 
-// New code and whatever else changes with it are one plan and one run, in whichever way config says where the code is.
+// A code change and other changes take one run, for each kind of code source.
 func TestNewCodeIsOneRun(t *testing.T) {
 	zip := "  Bundle:\n    Type: Std::FS::Zip\n    Properties: {Path: ./out/PATH.zip, Source: ./code}\n"
 	from := func(where string) string {

@@ -32,12 +32,12 @@ func (w *world) putPolicy(name, statement string) {
 		"PolicyDocument": `{"Version":"2012-10-17","Statement":` + statement + `}`})
 }
 
-// asCDK is a template text with each AWS::IAM::RolePolicy as the other type of the same objects.
+// asCDK rewrites each AWS::IAM::RolePolicy as an AWS::IAM::Policy.
 func asCDK(text string) string {
 	return strings.NewReplacer("AWS::IAM::RolePolicy", "AWS::IAM::Policy", "RoleName: !Ref Role", "Roles: [!Ref Role]").Replace(text)
 }
 
-// S26: a role with Policies of its own, and one that another resource of the stack puts on it. Neither takes the other's away.
+// S26: a role's own Policies and a separate policy resource do not remove each other.
 func TestARoleAndAPolicyOnItLeaveEachOtherAlone(t *testing.T) {
 	w := newWorld(t)
 	text := asCDK(stack(role, policy))
@@ -77,7 +77,7 @@ func TestARoleAndAPolicyOnItLeaveEachOtherAlone(t *testing.T) {
 	}
 }
 
-// S5, S9, S20: a policy has neither tags nor identity. What tells it is that nothing was there before, and its document.
+// S5, S9, S20: a policy has no tags or identity. The evidence is its earlier absence and its document.
 func TestAPolicyIsToldByItsDocument(t *testing.T) {
 	text := stack(role, policy)
 	t.Run("one that was there before is foreign, the role's own too", func(t *testing.T) {
@@ -181,7 +181,7 @@ func TestAPolicyOfTwoTypesIsOneObject(t *testing.T) {
 	})
 }
 
-// S26: a policy that the role names too is nobody's to write by turns, or to delete.
+// S26: a policy that the role also declares is neither overwritten nor deleted.
 func TestAPolicyThatItsRoleNamesTooIsRefused(t *testing.T) {
 	own := strings.Replace(role, "PolicyName: table", "PolicyName: write", 1)
 	for name, c := range map[string]struct{ alone, both, only string }{

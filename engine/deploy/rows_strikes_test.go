@@ -15,7 +15,7 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// strikes are the strikes of a finding's candidates, by physical ID.
+// strikes returns why candidates were ruled out, by physical ID.
 func strikes(f recovery.Finding) map[string]string {
 	out := map[string]string{}
 	for _, c := range f.Candidates {
@@ -34,7 +34,7 @@ func (w *world) entered(id, physical string) recovery.Finding {
 	return recovery.Judge(ev)
 }
 
-// wantNothing checks that no run does anything by itself.
+// wantNothing checks that no run acts automatically.
 func (w *world) wantNothing(text string) {
 	w.t.Helper()
 	before := len(w.sim.Log())
@@ -46,7 +46,7 @@ func (w *world) wantNothing(text string) {
 	}
 }
 
-// S15: an ID that an operator typed is looked up again by the run that carries the decision out. It looked without it, and every such decision was void.
+// S15: the run must read a typed ID again, or the decision's facts would not match.
 func TestAnObjectThatOnlyItsIDLeadsToIsTakenOver(t *testing.T) {
 	w, text := newWorld(t), stack(api)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.ExecutedUnanswered})
@@ -90,7 +90,7 @@ func TestWhatAnotherRecordClaimsIsStruck(t *testing.T) {
 	w.wantNoop(text)
 }
 
-// Strike b: marks of CloudFormation or of another store make it theirs; only a typed adoption takes it.
+// Strike b: an object tagged by CloudFormation or another store needs an explicit take-over.
 func TestAnotherToolsMarksAreStruck(t *testing.T) {
 	for name, c := range map[string]struct {
 		text, id, op, typed string
@@ -129,12 +129,12 @@ func TestAnotherToolsMarksAreStruck(t *testing.T) {
 	}
 }
 
-// Strike c: what is older than the intent is no work of it, though the look before did not see it.
+// Strike c: an object older than the intent is not ours, even if the earlier read missed it.
 func TestWhatIsOlderIsStruck(t *testing.T) {
 	w := newWorld(t)
 	w.stranger("CreateLogGroup", map[string]any{"logGroupName": "/orders/app"})
 	w.elapse()
-	w.sim.AddFault(awssim.Fault{Operation: "DescribeLogGroups", Kind: awssim.Lag, Delay: time.Hour, Times: 2}) // the plan's look, and the run's
+	w.sim.AddFault(awssim.Fault{Operation: "DescribeLogGroups", Kind: awssim.Lag, Delay: time.Hour, Times: 2}) // one read by the plan, one by the run
 	o := w.deploy(stack(logs))
 	if o.Exit != deploy.ExitUncertain || w.executed("CreateLogGroup") != 0 {
 		t.Errorf("exit %d: %s", o.Exit, told(o))
@@ -148,7 +148,7 @@ func TestWhatIsOlderIsStruck(t *testing.T) {
 	}
 }
 
-// Strike d: the generation that is being replaced carries our tags and is not what the next one made.
+// Strike d: the old generation has our tags, but is no candidate for the new one.
 func TestTheReplacedGenerationIsStruck(t *testing.T) {
 	next := stack(strings.Replace(api, "ProtocolType: HTTP", `ProtocolType: WEBSOCKET, RouteSelectionExpression: "$request.body.a"`, 1))
 	for name, executed := range map[string]bool{"the next was made": true, "the next was not made": false} {
@@ -181,7 +181,7 @@ func TestTheReplacedGenerationIsStruck(t *testing.T) {
 	}
 }
 
-// Row 0: a look that was denied, failed or cannot be read says nothing. Nothing is sent, and the next look goes on from there.
+// Row 0: a failed read proves nothing, so nothing is sent.
 func TestALookThatFailedSaysNothing(t *testing.T) {
 	for _, c := range []struct{ id, look, text string }{
 		{"Role", "GetRole", stack(role)},
@@ -215,7 +215,7 @@ func TestALookThatFailedSaysNothing(t *testing.T) {
 	}
 }
 
-// Row 10: inside the window absence is "not visible yet". It is waited for, and what appears is ours.
+// Row 10: inside the window, the run waits for a missing object.
 func TestWhatLagsIsWaitedFor(t *testing.T) {
 	for _, c := range []struct{ id, create, text string }{
 		{"Role", "CreateRole", stack(role)},
@@ -249,8 +249,7 @@ func TestWhatLagsIsWaitedFor(t *testing.T) {
 	}
 }
 
-// Rows 12 and 14: an orphaned create whose object never existed goes with a destroy where a second create would be refused.
-// Where the service gives the ID it stays, until somebody gives it up; what then comes is still found.
+// Rows 12 and 14: destroy drops a named create that never arrived. One with an assigned ID stays until the user lets it go.
 func TestAnOrphanThatNeverExisted(t *testing.T) {
 	for _, c := range []struct{ id, create, text, row string }{
 		{"Logs", "CreateLogGroup", stack(logs), "12"},
@@ -288,8 +287,7 @@ func TestAnOrphanThatNeverExisted(t *testing.T) {
 	}
 }
 
-// Row 9: the service compares names without their case, and our read finds nothing under ours. The list finds it, and
-// nobody takes it without a word.
+// Row 9: a name that differs only in case is found by listing, and needs an explicit take-over.
 func TestARoleOfAnotherCaseIsFoundByTheList(t *testing.T) {
 	text := stack(strings.Replace(role, "Properties:\n", "Properties:\n      RoleName: orders-role\n", 1))
 	w := newWorld(t)
@@ -310,8 +308,7 @@ func TestARoleOfAnotherCaseIsFoundByTheList(t *testing.T) {
 	}
 }
 
-// Row 9: the service says that it exists, and nothing is found under any spelling. Nothing is sent by itself; a retry looks
-// a second time first, and is another intent.
+// Row 9: "exists", but nothing is found. Only the user can retry, which reads again and starts a new intent.
 func TestWhatExistsAndCannotBeRead(t *testing.T) {
 	for _, c := range []struct{ id, create, code, text string }{
 		{"Role", "CreateRole", "EntityAlreadyExists", stack(role)},

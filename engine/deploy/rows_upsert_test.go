@@ -18,8 +18,7 @@ import (
 var theirRule = map[string]any{"name": "nightly", "scheduleExpression": "rate(5 minutes)", "description": "theirs",
 	"tags": []any{map[string]any{"Key": "owner", "Value": "them"}}}
 
-// S9: a put that succeeds proves nothing. Of a rule the nonce does, in the same run; without it the record stays
-// acknowledged, is blocked, and says that something was overwritten.
+// S9: a successful put proves nothing. Without our nonce the rule is blocked and reported as overwritten.
 func TestAPutIsOursOnlyOnceARulesReadShowsIt(t *testing.T) {
 	text := stack(rule)
 	for name, strict := range map[string]bool{"as always": false, "strict": true} {
@@ -120,8 +119,7 @@ func TestAPutIsOursOnlyOnceARulesReadShowsIt(t *testing.T) {
 	})
 }
 
-// S9: an attachment has nothing that could carry a mark. The params that were sent, seen where nothing was at the look
-// before, are the proof, and only within the run that saw both.
+// S9: an attachment has no tags. The proof is one run that saw it absent before and present after.
 func TestAnAttachmentIsOursWhereNothingWasBefore(t *testing.T) {
 	text := stack(role, attachment)
 	attached := func(w *world) []string { return w.sim.State().Roles[0].Attached }

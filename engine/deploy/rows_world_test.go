@@ -15,7 +15,7 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// endpoint is an integration of api: it has neither a name nor tags, and nothing but its params tells it.
+// endpoint is an integration of api. Only its properties identify it.
 const endpoint = `  Endpoint:
     Type: AWS::ApiGatewayV2::Integration
     Properties: {ApiId: !Ref Api, IntegrationType: HTTP_PROXY, IntegrationUri: "https://example.com/orders", IntegrationMethod: POST, PayloadFormatVersion: "1.0"}
@@ -73,7 +73,7 @@ const policy = `  Policy:
       PolicyDocument: {Version: "2012-10-17", Statement: [{Effect: Allow, Action: ["s3:PutObject", "s3:GetObject"], Resource: "*"}]}
 `
 
-// doomed is a store whose process dies: from the first commit after which dead holds of some record, it takes nothing.
+// doomed is a store that refuses all commits once dead is true of a record.
 type doomed struct {
 	record.Store
 	dead func(record.Record) bool
@@ -100,7 +100,7 @@ func (m *doomed) Write(ctx context.Context, f record.Fence, fn func(record.Tx) e
 	return err
 }
 
-// sending is the moment in which a create of id goes out and nothing of its answer is recorded.
+// sending matches a record whose create is sent and not yet answered.
 func sending(id string) func(record.Record) bool {
 	return func(r record.Record) bool {
 		last := r.Intent.Last()
@@ -108,8 +108,7 @@ func sending(id string) func(record.Record) bool {
 	}
 }
 
-// killed deploys text with a process that dies at dead. The call that is under way then reaches the cloud, and its answer
-// nobody. The hold of the dead execution is taken, without deciding anything.
+// killed deploys text until dead matches. The call in flight arrives but its answer is lost. Then it takes over the lock.
 func (w *world) killed(text string, dead func(record.Record) bool) {
 	w.t.Helper()
 	real := w.cloud
@@ -127,7 +126,7 @@ func (w *world) killed(text string, dead func(record.Record) bool) {
 	g := w.graph(text)
 	p := w.plan(g)
 	_, err := deploy.Run(ctx, e, deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Parallel: 1})
-	_ = err // a run that dies ends somehow; what counts is what is left
+	_ = err // only the state that it leaves matters
 	cancel()
 	w.cloud = real
 	if !m.died {
@@ -156,13 +155,12 @@ func (w *world) wantRow(id, row string) {
 	}
 }
 
-// decideAs carries one decision out as an operator who has just looked.
+// decideAs refreshes the evidence and applies one decision.
 func (w *world) decideAs(id string, c record.Choice, physical string) deploy.Outcome {
 	w.t.Helper()
 	return w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(w.findings()[id], c, physical)}})
 }
 
-// wantDone checks that a run ended well.
 func wantDone(t *testing.T, o deploy.Outcome) {
 	t.Helper()
 	if o.Exit != 0 {
@@ -170,7 +168,7 @@ func wantDone(t *testing.T, o deploy.Outcome) {
 	}
 }
 
-// told is what a run said of each resource that it did not finish.
+// told returns the messages of unfinished resources.
 func told(o deploy.Outcome) string {
 	var out []string
 	for _, it := range o.Items {
@@ -181,7 +179,7 @@ func told(o deploy.Outcome) string {
 	return strings.Join(out, "; ")
 }
 
-// adopting plans text with the opt-in to take over what is at the key of id, and runs it with every approval.
+// adopting deploys text with a take-over of id and every approval.
 func (w *world) adopting(text, id string) deploy.Outcome {
 	w.t.Helper()
 	g := w.graph(text)

@@ -18,7 +18,7 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// S1: a record whose key and body disagree on where it is stops every changing verb, and a plan says so.
+// S1: a record whose key and body name different scopes blocks all changes.
 func TestARecordOfAnotherPlaceStopsChangingVerbs(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(logs))
@@ -59,12 +59,12 @@ func (v badView) Records(s record.StackID) ([]record.Record, []record.BadRecord,
 	return list, append(bad, record.BadRecord{Key: "Role/1", Reason: "its key says eu-west-1 and its body us-east-1"}), err
 }
 
-// S2: "not found" from another account or endpoint is no absence. Nothing is made, deleted or given up on it.
+// S2: "not found" from another account or endpoint proves nothing.
 func TestAnotherAccountNeverReadsAsGone(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(apart)
 	w.elapse()
-	for _, g := range w.sim.State().LogGroups { // what the wrong account would show: nothing
+	for _, g := range w.sim.State().LogGroups { // the wrong account is empty
 		w.stranger("DeleteLogGroup", map[string]any{"logGroupName": g.Name})
 	}
 	elsewhere := w.stack.Scope
@@ -99,8 +99,7 @@ func TestAnUnfinishedCreateIsNotJudgedFromAnotherAccount(t *testing.T) {
 	}
 }
 
-// S3: two resources of one template, of two stacks, or an old and a new logical ID with one physical key never both get
-// it. What has it already is not disturbed.
+// S3: two resources never share a physical key, and the first owner keeps it.
 func TestOneKeyHasOneRecord(t *testing.T) {
 	t.Run("two in a template: neither is made", func(t *testing.T) {
 		w := newWorld(t)
@@ -180,7 +179,7 @@ func TestFoundWithoutARecord(t *testing.T) {
 	}
 }
 
-// S5: every new intent looks at the place it will take, also where a record says that the object was elsewhere.
+// S5: every new intent first reads its target, even if the record has another key.
 func TestANewPlaceIsLookedAtFirst(t *testing.T) {
 	moved := strings.Replace(logs, "/orders/app", "/orders/moved", 1)
 	t.Run("recorded, gone since, and renamed to where a stranger is", func(t *testing.T) {
@@ -325,7 +324,7 @@ func TestASuccessWithoutAnIDIsUncertain(t *testing.T) {
 	}
 }
 
-// S10: an error after the service executed it is uncertain: it is looked for, not sent again.
+// S10: an error after execution leads to a search, not a resend.
 func TestAnErrorAfterTheExecutionMakesNoSecond(t *testing.T) {
 	for _, c := range []struct{ op, text string }{{"CreateApi", api}, {"CreateRole", role}, {"CreateLogGroup", logs}} {
 		t.Run(c.op, func(t *testing.T) {
@@ -338,8 +337,7 @@ func TestAnErrorAfterTheExecutionMakesNoSecond(t *testing.T) {
 	}
 }
 
-// S12: what was acknowledged and is not visible yet, by this execution or an earlier one, is waited for, and never made
-// again.
+// S12: an acknowledged object that is not visible yet is awaited, never recreated.
 func TestNotVisibleYetIsNotGone(t *testing.T) {
 	for _, c := range []struct{ create, read, text string }{{"CreateApi", "GetApi", api}, {"CreateRole", "GetRole", role}, {"CreateLogGroup", "DescribeLogGroups", logs}} {
 		t.Run(c.create, func(t *testing.T) {
@@ -386,8 +384,7 @@ func TestNotReadyIsRetriedOnlyForAFreshParent(t *testing.T) {
 	}
 }
 
-// S27: desired, recorded and observed are never merged: what state says is no drift where the read says otherwise, and
-// what the read says is drift though state agrees with config.
+// S27: drift depends on the read, not on the record.
 func TestStateIsNoObservation(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(logs))
@@ -400,13 +397,12 @@ func TestStateIsNoObservation(t *testing.T) {
 	}
 }
 
-// S15: a retry stops for an object with our tags that appeared since the verdict, and for no other: a generation of ours
-// that the look before the intent did not see yet was judged by the verdict. Found by TestExplore.
+// S15: a retry stops only for an object with our tags that appeared after the verdict.
 func TestARetryStopsOnlyForWhatAppeared(t *testing.T) {
 	uncertain := func(t *testing.T) *world {
 		w := newWorld(t)
 		w.deploy(stack(api))
-		w.sim.AddFault(awssim.Fault{Operation: "GetApis", Kind: awssim.Lag, Delay: time.Hour}) // the look before the intent
+		w.sim.AddFault(awssim.Fault{Operation: "GetApis", Kind: awssim.Lag, Delay: time.Hour}) // the read before the intent
 		w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.NotExecutedUnanswered})
 		w.deploy(stack(strings.Replace(api, "ProtocolType: HTTP", `ProtocolType: WEBSOCKET, RouteSelectionExpression: "$request.body.a"`, 1)))
 		return w

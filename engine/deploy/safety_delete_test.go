@@ -24,12 +24,12 @@ func pathed(text string) string {
 	return strings.Replace(text, "    Properties:\n      AssumeRole", "    Properties:\n      Path: /orders/\n      AssumeRole", 1)
 }
 
-// withPolicy gives the resource that text begins with a policy.
+// withPolicy adds a policy to the first resource of text.
 func withPolicy(text, name, policy string) string {
 	return strings.Replace(text, "    Properties", "    "+name+": "+policy+"\n    Properties", 1)
 }
 
-// S20: an object without identity is told by what we recorded. Once somebody edited it, it is not deleted.
+// S20: an object without identity is not deleted once somebody has edited it.
 func TestAnEditedFileIsNotDeleted(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(plainFile))
@@ -47,7 +47,7 @@ func TestAnEditedFileIsNotDeleted(t *testing.T) {
 	}
 }
 
-// S20: a file that is edited between our look and the delete is not deleted either: the provider looks again.
+// S20: the provider checks a file again just before it deletes.
 func TestAFileEditedInTheLastMomentIsNotDeleted(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(plainFile))
@@ -64,8 +64,7 @@ func TestAFileEditedInTheLastMomentIsNotDeleted(t *testing.T) {
 	}
 }
 
-// S20: an object of ours from which somebody took the tags, and which has no recorded identity, is left alone: nothing
-// shows that it is ours, and a tombstone keeps it searchable.
+// S20: an object without our tags or a recorded identity is left alone, with a tombstone.
 func TestAnObjectWhoseTagsWentIsLeftAloneAndRemembered(t *testing.T) {
 	bare := strings.Replace(logs, ", RetentionInDays: 14", "", 1)
 	w := newWorld(t)
@@ -83,7 +82,7 @@ func TestAnObjectWhoseTagsWentIsLeftAloneAndRemembered(t *testing.T) {
 	}
 }
 
-// S21: "not found" right after the last write is not believed; a record goes only outside its window.
+// S21: "not found" drops a record only after the window.
 func TestNotFoundInsideTheWindowEndsNoDelete(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(logs))
@@ -122,7 +121,7 @@ func TestAGivenUpCreateLeavesATombstone(t *testing.T) {
 	}
 }
 
-// S21: of a create that the service refused each time nothing can come late, and whoever sweeps up has nothing to look for.
+// S21: a create that was always refused cannot arrive late, so it leaves no orphan.
 func TestARefusedCreateLeavesNoTombstone(t *testing.T) {
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.Denied})
@@ -157,8 +156,7 @@ func TestTheNonceOfAnUnansweredAttemptOutlivesTheRecord(t *testing.T) {
 	}
 }
 
-// S22: --only replaces a resource without its dependents. They have not moved, so the old object stays; the next whole
-// deploy moves them and removes it, with its own approval.
+// S22: --only skips the dependents, so the old object stays until a full deploy.
 func TestOnlyLeavesTheOldObjectToWhoStillDependsOnIt(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(whole)
@@ -181,7 +179,7 @@ func TestOnlyLeavesTheOldObjectToWhoStillDependsOnIt(t *testing.T) {
 	w.wantNoop(moved)
 }
 
-// S22: what depends on a replaced resource failed to move, so the old object stays.
+// S22: a dependent's update failed, so the old object stays.
 func TestTheOldObjectStaysWhenADependentFailed(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(whole)
@@ -198,8 +196,7 @@ func TestTheOldObjectStaysWhenADependentFailed(t *testing.T) {
 	w.wantNoop(pathed(whole))
 }
 
-// S22, S23: a generation that an earlier run left retired is an item of its own. A further replacement of the
-// current one, whatever was approved for it, does not delete it.
+// S22, S23: approving another replacement does not delete a generation that an earlier run retired.
 func TestALeftoverGenerationNeedsItsOwnApproval(t *testing.T) {
 	two := strings.Replace(logs, "LogGroupName: /orders/app", `LogGroupName: !Sub "/orders/${Role}"`, 1)
 	w := newWorld(t)
@@ -241,8 +238,7 @@ func TestALeftoverGenerationNeedsItsOwnApproval(t *testing.T) {
 	}
 }
 
-// S23: UpdateReplacePolicy Retain keeps the old object, also when the same deploy takes the policy away: the plan that was
-// approved says so.
+// S23: UpdateReplacePolicy Retain applies even if the same deploy removes it.
 func TestTheOldObjectIsKeptWhenEitherPolicySaysSo(t *testing.T) {
 	for name, c := range map[string]struct{ first, next string }{
 		"both":          {"Retain", "Retain"},
@@ -275,7 +271,7 @@ func TestTheOldObjectIsKeptWhenEitherPolicySaysSo(t *testing.T) {
 	}
 }
 
-// S23: a policy that this version cannot carry out blocks what it is about.
+// S23: an unsupported policy blocks the change.
 func TestASnapshotPolicyInARecordBlocks(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(whole)
@@ -319,7 +315,7 @@ func TestRetainHoldsForAnUnfinishedCreate(t *testing.T) {
 	}
 }
 
-// S24: what was adopted is ours to change and, by the stack's own removal with its approval, to delete; --yes never does.
+// S24: an adopted object can be updated and deleted, but --yes alone never deletes it.
 func TestAnAdoptedObjectIsNotDeletedByYes(t *testing.T) {
 	w := newWorld(t)
 	w.stranger("CreateLogGroup", map[string]any{"logGroupName": "/orders/app", "tags": map[string]any{"owner": "them"}})
@@ -335,7 +331,7 @@ func TestAnAdoptedObjectIsNotDeletedByYes(t *testing.T) {
 	}
 }
 
-// S25: an operator's decision to delete what a create made destroys data only with a consent of its own.
+// S25: a delete during recovery needs its own data-loss approval.
 func TestADecisionToDeleteNeedsConsentForData(t *testing.T) {
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.ExecutedUnanswered})
@@ -356,7 +352,7 @@ func TestADecisionToDeleteNeedsConsentForData(t *testing.T) {
 	}
 }
 
-// S26: what somebody else put on a role stays, through updates and a destroy that it blocks.
+// S26: a stranger's policy on our role survives updates and blocks a destroy.
 func TestAStrangersPolicyOnOurRoleStays(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(role))
@@ -370,8 +366,7 @@ func TestAStrangersPolicyOnOurRoleStays(t *testing.T) {
 	}
 }
 
-// S26, S31: members that unfinished writes sent are ours, those of the write before the last too: they are taken away
-// when config no longer names them.
+// S26, S31: members from any unfinished write are ours, and go when the template drops them.
 func TestMembersOfEveryUnfinishedWriteAreOurs(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(role))
@@ -381,13 +376,13 @@ func TestMembersOfEveryUnfinishedWriteAreOurs(t *testing.T) {
 `)
 	}
 	w.sim.AddFault(awssim.Fault{Operation: "PutRolePolicy", Kind: awssim.ExecutedUnanswered, Times: -1})
-	w.deploy(more("first")) // executed, and nobody told us
+	w.deploy(more("first")) // executed, but the answer is lost
 	w.sim.ClearFaults()
 	if inline := w.sim.State().Roles[0].Inline; inline["first"] == "" {
 		t.Fatal("the first write was not executed")
 	}
 	w.sim.AddFault(awssim.Fault{Operation: "DeleteRolePolicy", Kind: awssim.Denied})
-	w.deploy(more("second")) // first is to go, and could not
+	w.deploy(more("second")) // removing first fails
 	w.sim.ClearFaults()
 	if o := w.deploy(more("second")); o.Exit != 0 {
 		t.Fatalf("exit %d %+v", o.Exit, o.Items)
@@ -397,7 +392,7 @@ func TestMembersOfEveryUnfinishedWriteAreOurs(t *testing.T) {
 	}
 }
 
-// Removal from the template: dependents go first, and what is blocked keeps what it depends on.
+// Dependents are removed first, and a blocked resource keeps its dependencies.
 func TestRemovalKeepsWhatIsStillDependedOn(t *testing.T) { // S22
 	w := newWorld(t)
 	w.deploy(whole)
@@ -411,8 +406,7 @@ func TestRemovalKeepsWhatIsStillDependedOn(t *testing.T) { // S22
 	}
 }
 
-// S23: when the replacement of a resource is given up, the generation that it was to replace is current again: nothing of
-// it is made anew, reclaimed or in the way of itself. Found by TestExplore.
+// S23: giving up a replacement makes the old generation current again.
 func TestAfterAnAbandonedReplacementTheOldGenerationIsCurrentAgain(t *testing.T) {
 	for name, c := range map[string]struct{ first, next, op string }{
 		"an API":                 {api, strings.Replace(api, "ProtocolType: HTTP", `ProtocolType: WEBSOCKET, RouteSelectionExpression: "$request.body.a"`, 1), "CreateApi"},
@@ -463,8 +457,7 @@ func named(role, name string) string {
 	return strings.Replace(role, "    Properties:\n", "    Properties:\n      RoleName: "+name+"\n", 1)
 }
 
-// S20: deleting what an unfinished update left takes away the members that were recorded and those that were being sent,
-// since either may be there. Found by TestExplore.
+// S20: after an unfinished update, a delete removes both recorded and pending members.
 func TestDeletingAfterAnUnfinishedUpdateTakesAllMembersOfOursAway(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(role))
@@ -477,7 +470,7 @@ func TestDeletingAfterAnUnfinishedUpdateTakesAllMembersOfOursAway(t *testing.T) 
 	}
 }
 
-// S20: a file that an unanswered create is presumed to have made is told by what was sent. Found by TestExplore.
+// S20: the content sent identifies the file of an unanswered create.
 func TestADecisionToDeleteAPresumedFile(t *testing.T) {
 	w := newWorld(t)
 	w.hook().answered = func(_, call string, err error) error {
@@ -499,8 +492,7 @@ func TestADecisionToDeleteAPresumedFile(t *testing.T) {
 	}
 }
 
-// S22: of two resources that are both replaced, the one may depend on the other the other way round than before. What goes waits for
-// the generations that depended on it, so the old ones go as well: in the same run, in the next after one that broke off, and with all.
+// S22: two replacements may reverse a dependency. Deletes wait by generation, so both old objects still go.
 func TestReplacedResourcesWhoseDependencyIsReversedGo(t *testing.T) {
 	named := func(id, name, description string) string {
 		text := strings.Replace(strings.Replace(role, "  Role:", "  "+id+":", 1), "    Properties:\n", "    Properties:\n      RoleName: "+name+"\n", 1)
@@ -542,7 +534,7 @@ func TestReplacedResourcesWhoseDependencyIsReversedGo(t *testing.T) {
 	}
 }
 
-// S18: what a replacement kept by its policy can be gone back to, in the way that the plan names.
+// S18: the plan's instructions lead back to a retained object.
 func TestTheWayBackToWhatWasKeptIsNamed(t *testing.T) {
 	w := newWorld(t)
 	before := stack(withPolicy(table, "UpdateReplacePolicy", "Retain"))
@@ -563,8 +555,7 @@ func TestTheWayBackToWhatWasKeptIsNamed(t *testing.T) {
 	w.wantNoop(before)
 }
 
-// S12, S21, S33: a run broke off while it deleted what it had replaced. Where that is gone, one deploy of the former stack file ends its
-// record and makes it anew, once nothing that was sent for it can hit the new one; what is still there is not taken for gone.
+// S12, S21, S33: the old template recreates an object whose delete was interrupted, but only once it is gone and no delete can arrive.
 func TestWhatWasReplacedAndDeletedIsMadeAnew(t *testing.T) {
 	second := strings.Replace(stack(logs), "/orders/app", "/orders/second", 1)
 	for _, c := range []struct {

@@ -20,7 +20,7 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// S19: --strict carries nothing of an earlier crash out by itself.
+// S19: --strict turns automatic recovery off.
 func TestStrictCarriesNothingOut(t *testing.T) {
 	for _, kind := range []awssim.FaultKind{awssim.ExecutedUnanswered, awssim.NotExecutedUnanswered} {
 		t.Run(string(kind), func(t *testing.T) {
@@ -57,7 +57,7 @@ func (w *world) dieAfter(text string, n int, faults ...awssim.Fault) {
 	}
 }
 
-// S16: reclaiming decides nothing but whose it is. What config no longer wants is replaced by a plan, with its own word.
+// S16: reclaiming decides only ownership. A replacement needs its own plan and approval.
 func TestReclaimThenReplaceAreTwoApprovals(t *testing.T) {
 	w := newWorld(t)
 	w.dieAfter(stack(role), 4)
@@ -78,8 +78,7 @@ func TestReclaimThenReplaceAreTwoApprovals(t *testing.T) {
 	}
 }
 
-// S33: whoever takes a hold waits out the deadline of a call that the dead holder may still have under way, before it
-// changes that resource; and the epoch is higher.
+// S33: taking over a lock raises the epoch and waits out calls that may be in flight.
 func TestATakenHoldWaitsOutWhatIsUnderWay(t *testing.T) {
 	w := newWorld(t)
 	w.dieAfter(stack(role), 1) // the intent is committed; the create is not sent
@@ -103,7 +102,7 @@ func TestATakenHoldWaitsOutWhatIsUnderWay(t *testing.T) {
 	}
 }
 
-// S33: a stack that is held refuses every changing verb, and names who holds it.
+// S33: a locked stack refuses all changes and names the lock's owner.
 func TestAHeldStackRefuses(t *testing.T) {
 	w := newWorld(t)
 	w.dieAfter(stack(role), 3)
@@ -118,8 +117,7 @@ func TestAHeldStackRefuses(t *testing.T) {
 	}
 }
 
-// S36: once the store cannot be written, no further change is sent, what was acknowledged and could not be recorded is in
-// the emergency file, and the exit code says so.
+// S36: a failed store write stops all changes. Unrecorded answers go to the emergency file.
 func TestAStoreThatFailsMidRunStopsEverything(t *testing.T) {
 	w := newWorld(t)
 	full := errors.New("no space left on device")
@@ -149,7 +147,7 @@ func TestAStoreThatFailsMidRunStopsEverything(t *testing.T) {
 	}
 }
 
-// S8, S36: a table that is made and recorded, and not ready yet, was not skipped because the store or the hold is lost meanwhile.
+// S8, S36: a created table is not reported as skipped if the store or lock is lost while it gets ready.
 func TestWhatWasMadeWasNotSkipped(t *testing.T) {
 	for why, c := range map[string]struct {
 		err  error
@@ -196,8 +194,7 @@ func TestPlanningLeavesTheStoreAsItIs(t *testing.T) {
 	}
 }
 
-// S38: a resource that exists without a record while what it depends on does not is blocked with its dependents, before
-// any change.
+// S38: an unrecorded object whose dependency is missing is blocked, with its dependents.
 func TestFoundWithoutARecordWhileItsDependencyIsAbsent(t *testing.T) {
 	w := newWorld(t)
 	tags := map[string]any{"reclaim:store": w.store.ID(), "reclaim:stack": w.stack.String(), "reclaim:resource": "Logs"}
@@ -219,8 +216,7 @@ func TestFoundWithoutARecordWhileItsDependencyIsAbsent(t *testing.T) {
 	}
 }
 
-// S17: a plan comes back from its file with the same fingerprint, is named by its content, and one byte of it changed is
-// refused.
+// S17: a saved plan keeps its fingerprint, and any changed byte is refused.
 func TestAPlanIsNamedByItsContent(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(whole)
@@ -263,8 +259,7 @@ func TestEventsAreNumberedWithoutGaps(t *testing.T) {
 	}
 }
 
-// S10: "stop now" while a create is under way ends the run, says that it is uncertain, sends nothing more, and gives the
-// hold back. Nothing goes on in the background.
+// S10: a hard stop during a create reports it as uncertain, unlocks and leaves nothing running.
 func TestStopNowSaysWhatIsUncertain(t *testing.T) {
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.AnsweredLate, Delay: time.Minute})
@@ -287,7 +282,7 @@ func TestStopNowSaysWhatIsUncertain(t *testing.T) {
 	if got := w.records()["Role"].Intent.Last().Outcome; got != record.Unsure {
 		t.Errorf("the attempt is recorded as %s", got)
 	}
-	for range 100 { // connections close in their own time
+	for range 100 { // connections close asynchronously
 		if runtime.NumGoroutine() <= before+4 {
 			break
 		}
@@ -302,8 +297,7 @@ func TestStopNowSaysWhatIsUncertain(t *testing.T) {
 	}
 }
 
-// S6, S8: what will not fit into a record is refused before anything is sent, and nothing else of the run suffers: a
-// create whose acknowledgement could not be recorded would be lost.
+// S6, S8: a resource too large to record is refused before its create, since it would be lost.
 func TestAResourceTooLargeToRecordIsRefusedBeforeItIsMade(t *testing.T) {
 	w := newWorld(t)
 	small := strings.Replace(strings.Replace(plainFile, "File:", "Other:", 1), "plain", "other", 1)

@@ -31,8 +31,7 @@ var blanks = map[string]func(*record.Record){
 	},
 }
 
-// S6, S18: a record in any status, with any field empty, loads in every verb. No verb panics on it, none makes a second
-// object, and none drops a record while its object lives, unless a tombstone is left to search for it.
+// S6, S18: no empty field makes a command panic, duplicate an object or lose track of one.
 func TestARecordInAnyStatusWithAnyFieldEmptyLosesNothing(t *testing.T) {
 	for _, status := range []record.Status{record.Creating, record.Adopting, record.Acknowledged, record.Made, record.Updating, record.Deleting, record.Retired} {
 		for name, blank := range blanks {
@@ -54,7 +53,7 @@ func TestARecordInAnyStatusWithAnyFieldEmptyLosesNothing(t *testing.T) {
 	}
 }
 
-// nothingLost asks the cloud what there is, and the store whether it knows.
+// nothingLost checks that the store knows every object in the cloud.
 func (w *world) nothingLost(after string) {
 	w.t.Helper()
 	s := w.state()

@@ -69,7 +69,7 @@ func (w *world) withoutDeletes(text string) deploy.Outcome {
 	return o
 }
 
-// S24: a rollback removes what the execution made, what depends on something before it, and nothing that was there before.
+// S24: a rollback removes only what the run created, dependents first.
 func TestARollbackRemovesWhatTheExecutionMade(t *testing.T) {
 	w := newWorld(t)
 	w.stranger("CreateLogGroup", map[string]any{"logGroupName": "/theirs", "tags": map[string]any{"owner": "them"}})
@@ -112,8 +112,7 @@ func TestARollbackGoesFromTheNewest(t *testing.T) {
 	}
 }
 
-// S24: what a resource that stays refers to is not removed, and the plan says who does; nothing that was changed in place gets
-// its former values back, and the plan says that too.
+// S24: a rollback keeps objects that are still in use and does not revert updates. The plan says both.
 func TestARollbackKeepsWhatSomethingOutsideRefersTo(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(strings.Replace(file, `!Sub "url=${Api.ApiEndpoint} role=${Role.Arn}"`, "none", 1)))
@@ -148,7 +147,7 @@ func TestRollingAReplacementBackMakesTheOldGenerationCurrentFirst(t *testing.T) 
 	next := stack(strings.Replace(api, "ProtocolType: HTTP", `ProtocolType: WEBSOCKET, RouteSelectionExpression: "$request.body.a"`, 1))
 	w.sim.AddFault(awssim.Fault{Operation: "DeleteApi", Kind: awssim.Denied, Times: 9})
 	h := w.hook()
-	h.changing = func(_, call string) error { // before its status would say that its deletion was begun
+	h.changing = func(_, call string) error { // before it is marked as deleting
 		if call == "create" {
 			w.sim.AddFault(awssim.Fault{Operation: "GetApi", Kind: awssim.Denied})
 		}
@@ -184,7 +183,7 @@ func TestRollingAReplacementBackMakesTheOldGenerationCurrentFirst(t *testing.T) 
 	w.wantNoop(stack(api))
 }
 
-// S23: where the old generation is gone, or what stays refers to the new one, a rollback of the replacement refuses.
+// S23: a replacement is not rolled back if the old object is gone or the new one is in use.
 func TestRollingAReplacementBackRefuses(t *testing.T) {
 	t.Run("the old one was deleted", func(t *testing.T) {
 		w := newWorld(t)
@@ -240,7 +239,7 @@ func TestRollingAReplacementBackRefuses(t *testing.T) {
 	})
 }
 
-// S24: what is only presumed ours, and S4: what was adopted, is never removed by a rollback, whatever is approved.
+// S24, S4: a rollback never removes presumed or adopted objects.
 func TestARollbackRemovesNothingPresumedOrAdopted(t *testing.T) {
 	w := newWorld(t)
 	w.stranger("CreateLogGroup", map[string]any{"logGroupName": "/orders/app", "tags": map[string]any{"owner": "them"}})
@@ -272,8 +271,7 @@ func TestARollbackRemovesNothingPresumedOrAdopted(t *testing.T) {
 	w.wantNames("Logs", "plain.env")
 }
 
-// S24: an unfinished create that a lookup finds by its nonce is what the execution made; one that nothing is found of leaves
-// a tombstone.
+// S24: a rollback deletes an unfinished create found by its nonce. Otherwise it leaves a tombstone.
 func TestARollbackOfUnfinishedCreates(t *testing.T) {
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.ExecutedUnanswered})
@@ -291,7 +289,7 @@ func TestARollbackOfUnfinishedCreates(t *testing.T) {
 	}
 }
 
-// S25: the approval of deletes is none of data.
+// S25: approving deletes does not approve data loss.
 func TestARollbackAsksForDataApart(t *testing.T) {
 	w := newWorld(t)
 	o := w.deploy(stack(logs, api))
@@ -313,7 +311,7 @@ func TestARollbackAsksForDataApart(t *testing.T) {
 	}
 }
 
-// S23, S24: RetainExceptOnCreate is for others than the rollback of the create; Retain is for all, and leaves a tombstone.
+// S23, S24: rolling back a create ignores RetainExceptOnCreate. Retain applies and leaves a tombstone.
 func TestPoliciesInARollback(t *testing.T) {
 	w := newWorld(t)
 	o := w.deploy(stack(withPolicy(api, "DeletionPolicy", "RetainExceptOnCreate"), withPolicy(role, "DeletionPolicy", "Retain")))
@@ -338,7 +336,7 @@ func TestWhatCannotBeRolledBack(t *testing.T) {
 	}
 }
 
-// S23, S24: a rollback dies at each of its acts, and goes on from records alone.
+// S23, S24: a rollback resumes from records after a crash at any step.
 func TestARollbackGoesOnFromWhereverItDied(t *testing.T) {
 	for n := 0; ; n++ {
 		w := newWorld(t)
@@ -368,7 +366,7 @@ func TestARollbackGoesOnFromWhereverItDied(t *testing.T) {
 			if n < 10 {
 				t.Errorf("it took only %d acts", n)
 			}
-			return // it outlived them all
+			return // no crash point is left
 		}
 		if h.Of != execution {
 			t.Errorf("the hold does not say what is rolled back: %+v", h)
@@ -395,7 +393,7 @@ func (w *world) executions() []record.Execution {
 	return out
 }
 
-// S24, S25: --on-failure rollback removes what the failed run made, under a hold of its own, and no data without consent.
+// S24, S25: --on-failure rollback takes its own lock and deletes no data without approval.
 func TestAFailedRunIsRolledBackWhenAsked(t *testing.T) {
 	for name, c := range map[string]struct {
 		how  *deploy.OnFailure
@@ -429,7 +427,7 @@ func TestAFailedRunIsRolledBackWhenAsked(t *testing.T) {
 	}
 }
 
-// Nothing is deleted before everything else is done: what was replaced, or left the template, could not be brought back.
+// Deletes come last, because a rollback cannot undo them.
 func TestARunThatMayBeRolledBackDeletesLast(t *testing.T) {
 	w := newWorld(t)
 	before := stack(role, api)
@@ -464,8 +462,7 @@ func TestAnInterruptedRunIsNotRolledBack(t *testing.T) {
 	w.wantNames("Api")
 }
 
-// S23: a replacement whose every create was refused made nothing. The former stack file makes the former generation current again, as it
-// is or with what else the file says, and the refused object is not made.
+// S23: after a refused replacement, the old template makes the old generation current again.
 func TestARefusedReplacementIsGivenUpForTheFormerStackFile(t *testing.T) {
 	second := strings.Replace(table, "TableName: orders", "TableName: second", 1)
 	byKind := strings.Replace(stack(role), "Properties:", "Properties:\n      Path: /second/", 1) // its name is generated
@@ -507,8 +504,7 @@ func TestARefusedReplacementIsGivenUpForTheFormerStackFile(t *testing.T) {
 	}
 }
 
-// S23: a run died while it replaced something. A plan of the former stack file says how to go back, and never offers to delete what that
-// file asks for.
+// S23: after a crash in a replacement, the old template's plan explains the way back and keeps the old object.
 func TestAPlanNeverDeletesTheFormerGenerationThatItWants(t *testing.T) {
 	second := strings.Replace(stack(logs), "/orders/app", "/orders/second", 1)
 	for _, kind := range []awssim.FaultKind{awssim.ExecutedUnanswered, awssim.NotExecutedUnanswered} {

@@ -13,15 +13,15 @@ import (
 	"reclaim/store"
 )
 
-// hookedCloud is the world's cloud with something said or done at its edges.
+// hookedCloud intercepts calls. Every hook may be nil.
 type hookedCloud struct {
 	resource.Cloud
-	verify   func() (resource.Scope, error)            // instead of asking; nil: ask
-	create   func(typ string) (resource.Created, bool) // instead of a create: what the service answers; nil or false: the truth
-	reading  func(resource.Key) resource.Key           // where a look really goes; nil: to the key
-	changing func(typ, call string) (stop error)       // before each changing call, Sync's too; nil: nothing
-	answered func(typ, call string, err error) error   // after each: what the engine gets to see; nil: the truth
-	now      func() time.Time                          // the clock of local types, which otherwise is the machine's; nil: that
+	verify   func() (resource.Scope, error)            // replaces the real check
+	create   func(typ string) (resource.Created, bool) // replaces a create if it returns true
+	reading  func(resource.Key) resource.Key           // redirects a read
+	changing func(typ, call string) (stop error)       // runs before each changing call
+	answered func(typ, call string, err error) error   // replaces the call's result
+	now      func() time.Time                          // the clock of local types
 }
 
 func (c *hookedCloud) Verify(ctx context.Context) (resource.Scope, error) {

@@ -11,13 +11,12 @@ import (
 	"reclaim/engine/words"
 )
 
-// ours are the tags that a run of this store gives, which the store may not know of: an older copy of it was put back.
+// ours returns this store's tags, for objects that a restored backup does not know.
 func (w *world) ours(id string) map[string]any {
 	return map[string]any{"reclaim:store": w.store.ID(), "reclaim:stack": w.stack.String(), "reclaim:resource": id, "reclaim:nonce": "of-a-later-run"}
 }
 
-// S5: the recorded object is gone, and another carries the resource's tags: a run that this copy of the store does not know has made it.
-// It is offered, and no second one is made.
+// S5: if the recorded object is gone and another has its tags, the plan offers that one instead of a create.
 func TestWhatTookTheRecordedPlaceIsNotMadeTwice(t *testing.T) {
 	moved := strings.Replace(logs, "/orders/app", "/orders/moved", 1)
 	for name, c := range map[string]struct {
@@ -70,7 +69,7 @@ func TestWhatTookTheRecordedPlaceIsNotMadeTwice(t *testing.T) {
 	}
 }
 
-// What a tombstone explains took nobody's place: it was kept or given up, and what is gone is made again.
+// An object with a tombstone is no successor, so the missing one is recreated.
 func TestWhatWasKeptTakesNoPlace(t *testing.T) {
 	w := newWorld(t)
 	kept := strings.Replace(api, "    Properties", "    UpdateReplacePolicy: Retain\n    Properties", 1)
@@ -86,7 +85,7 @@ func TestWhatWasKeptTakesNoPlace(t *testing.T) {
 	}
 }
 
-// An adoption without a physical ID takes what the look found by its tags, where there is no key to look at.
+// Without a physical ID or key, a take-over uses the object found by tags.
 func TestAdoptionOfWhatWasFoundByItsTags(t *testing.T) {
 	w := newWorld(t)
 	tags := w.ours("Api")
@@ -101,8 +100,7 @@ func TestAdoptionOfWhatWasFoundByItsTags(t *testing.T) {
 	}
 }
 
-// S5: a replacement is not made a second time after an older copy of the store was put back, while what it replaced is still there.
-// A copy that someone made of the recorded one, tags and all, holds up nothing.
+// S5: restoring an older store does not repeat a replacement. A stranger's tagged copy blocks nothing.
 func TestAReplacementThatTheStoreForgotIsNotMadeAgain(t *testing.T) {
 	next := strings.Replace(api, "HTTP", "WEBSOCKET, RouteSelectionExpression: $request.body.action", 1)
 	for name, copied := range map[string]bool{"made by a later run": false, "copied with its nonce": true} {
@@ -122,7 +120,7 @@ func TestAReplacementThatTheStoreForgotIsNotMadeAgain(t *testing.T) {
 	}
 }
 
-// Two resources whose names are swapped are in each other's way. Neither is called a stranger's, which would be taken away.
+// Swapped names block each other. Calling either a stranger's would invite the user to delete it.
 func TestSwappedNamesAreNoStrangers(t *testing.T) {
 	w := newWorld(t)
 	other := strings.NewReplacer("  Logs:\n", "  Other:\n", "/orders/app", "/orders/other").Replace(logs)

@@ -29,7 +29,7 @@ type office struct {
 	requests map[string]*request // by token
 	sent     []string            // tokens, in the order of creates that arrived
 	next     func(*request) error
-	deaf     error // what who asks for a request gets instead of an answer
+	deaf     error // returned when a request is polled
 	schema   *resource.Schema
 	fixed    bool // no ticket can be changed
 }
@@ -70,7 +70,7 @@ func (o *office) Read(_ context.Context, key resource.Key) (*resource.Observatio
 		Identity: resource.Identity{UniqueID: key["Id"]}, CreatedAt: t.at, ServedAt: o.clock.Now(), Ready: true}, nil
 }
 
-// Create answers the first object for as long as its token is remembered, and refuses other params under it.
+// Create returns the first object for a known token, and refuses other params with it.
 func (o *office) Create(ctx context.Context, c resource.Create) (resource.Created, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -157,7 +157,7 @@ func (o *office) Delete(_ context.Context, d resource.Delete) error {
 	return nil
 }
 
-// lost is what a caller sees of a request that got no answer.
+// lost is the error of an unanswered request.
 var lost = &resource.Error{Kind: resource.Uncertain, Op: "CreateTicket", Executed: resource.Perhaps, Err: errors.New("connection reset")}
 
 // officeCloud serves tickets, in the world's scope.
@@ -226,7 +226,7 @@ func (w *world) crashedTicket(o *office, title string, executed, named bool) {
 	g := w.bindTicket(title)
 	p := w.plan(g)
 	_, err := deploy.Run(w.t.Context(), e, deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)})
-	_ = err // a run that cannot write ends somehow; what counts is what is left
+	_ = err // only the state that it leaves matters
 	if r := w.records()["Ticket"]; r.Status != record.Creating || r.Intent.Last().Outcome != record.Going || (r.Intent.Request() != "") != named {
 		w.t.Errorf("left at %s, %+v", r.Status, r.Intent.Last())
 	}
@@ -255,15 +255,14 @@ func (h *halted) Write(ctx context.Context, f record.Fence, fn func(record.Tx) e
 	return err
 }
 
-// S11: row 13. The identical request under the same token gives the first object, whether or not it was carried out; a
-// changed config waits until that is known, and is an update then.
+// S11, row 13: only the identical request is replayed. A template change follows as an update.
 func TestATokenIsReplayedWithTheIdenticalRequestOnly(t *testing.T) {
 	for why, c := range map[string]struct {
 		executed bool
 		title    string
 		after    time.Duration
 		want     string // row, once the window has passed
-		tokens   int    // different ones that were sent
+		tokens   int    // distinct ones sent
 		tickets  int
 		result   event.Result
 	}{
@@ -379,8 +378,7 @@ func TestARemovalSendsNoCreateAgain(t *testing.T) {
 	}
 }
 
-// S11: while the service cannot be asked what became of a request, nothing is sent, and the token stays. Once it answers, the same
-// token is gone on with.
+// S11: while a request cannot be polled, nothing is sent and its token is kept.
 func TestARequestThatCannotBeAskedForKeepsItsToken(t *testing.T) {
 	for why, err := range map[string]error{
 		"the connection broke": &resource.Error{Kind: resource.Uncertain, Op: "GetRequest", Err: errors.New("connection reset")},
@@ -406,7 +404,7 @@ func TestARequestThatCannotBeAskedForKeepsItsToken(t *testing.T) {
 	}
 }
 
-// heldBy is the execution that a killed run left holding the stack.
+// heldBy returns the run that has the lock.
 func (w *world) heldBy() string {
 	w.t.Helper()
 	var held string

@@ -32,17 +32,17 @@ const socket = `  Socket:
     Properties: {Name: socket, ProtocolType: WEBSOCKET, RouteSelectionExpression: $request.body.a, DisableSchemaValidation: true}
 `
 
-// S27 to S32: every verdict that a field can have is met in a real read of a real type, with the reason that goes with it.
+// S27 to S32: a real read produces each field verdict, with its reason.
 func TestEveryFieldVerdictIsMetInARealRead(t *testing.T) {
 	everything := stack(role, fn, socket, logs)
 	for why, c := range map[string]struct {
 		change  func(string) string // of the template
-		do      func(*world)        // what somebody does, or what goes wrong
-		item    string              // whose field
-		path    value.Path          // which
-		verdict diff.Verdict        // what is to be said
-		reason  string              // and why
-		action  plan.Action         // what follows for the resource
+		do      func(*world)        // an outside change or a fault
+		item    string
+		path    value.Path
+		verdict diff.Verdict
+		reason  string
+		action  plan.Action // expected for the resource
 	}{
 		"match: a list of one is its item": {change: swap(`Action: "dynamodb:GetItem"`, `Action: ["dynamodb:GetItem"]`, "      Policies:\n", "      MaxSessionDuration: 7200\n      Policies:\n"),
 			item: "Role", path: "Policies", verdict: diff.Match, action: plan.Update},
@@ -92,7 +92,7 @@ func TestEveryFieldVerdictIsMetInARealRead(t *testing.T) {
 	}
 }
 
-// A field that could not be told says why, each in its own words, and leads to no call by itself.
+// A field that cannot be compared gives its reason and causes no call.
 func TestEachReasonForUnverifiedIsMetInARealRead(t *testing.T) {
 	them := map[string]any{"RoleName": "them"}
 	trusting := `  Guarded:
@@ -107,7 +107,7 @@ func TestEachReasonForUnverifiedIsMetInARealRead(t *testing.T) {
 		item   string
 		path   value.Path
 		reason string
-		calls  int // what follows for other fields
+		calls  int // expected for other fields
 	}{
 		"write-only": {text: stack("  A: {Type: \"Std::FS::File\", Properties: {Path: out/a, Content: one}}\n  B: {Type: \"Std::FS::File\", Properties: {Path: out/b, Source: !GetAtt A.Path}}\n"),
 			do: func(w *world) { must(w.t, os.WriteFile(filepath.Join(w.dir, "out/b"), []byte("edited"), 0o644)) }, item: "B", path: "Source", reason: "write-only", calls: 1},

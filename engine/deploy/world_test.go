@@ -37,7 +37,7 @@ type world struct {
 	events []event.Envelope
 }
 
-// tester is what a world needs of the test it belongs to: a *testing.T, or a *rapid.T.
+// tester is a *testing.T or a *rapid.T.
 type tester interface {
 	Helper()
 	Fatal(...any)
@@ -73,7 +73,7 @@ func (c *jumpClock) Sleep(ctx context.Context, d time.Duration) error {
 	return ctx.Err()
 }
 
-// awsTypes opens a cloud with an AWS session whatever the template holds.
+// awsTypes forces an AWS session for any template.
 var awsTypes = []string{"AWS::IAM::Role"}
 
 func newWorld(t *testing.T, with ...func(*awssim.Config)) *world { return openWorld(t, t, with...) }
@@ -181,8 +181,7 @@ func (w *world) deploy(text string) deploy.Outcome {
 	return w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)})
 }
 
-// run carries out one resource after another unless the test asks for more at once: the clock jumps while one waits, and the call of another
-// would be past its deadline.
+// run is serial by default, because one resource's sleep moves the clock past another's deadline.
 func (w *world) run(r deploy.Request) deploy.Outcome {
 	w.t.Helper()
 	r.Parallel = cmp.Or(r.Parallel, 1)
@@ -206,7 +205,7 @@ func (w *world) recover(r deploy.RecoverRequest) deploy.Outcome {
 	return o
 }
 
-// findings looks and judges, as the recovery screen does.
+// findings returns what the recovery screen would show.
 func (w *world) findings() map[string]recovery.Finding {
 	w.t.Helper()
 	e := w.env()

@@ -76,8 +76,8 @@ type place struct {
 	sensitive  bool // an outer field is sensitive, or a neighbour that could be this one
 	shared     bool // a member of a shared collection
 	item       bool // a collection member, which differs if it is missing even while parts are unknown
-	writeOnly  bool // an outer field is
-	loose      bool // an outer field is
+	writeOnly  bool // inherited from an outer field
+	loose      bool // inherited from an outer field
 	d, r, s, o value.Value
 }
 

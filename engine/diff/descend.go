@@ -70,7 +70,7 @@ func under(parent, f *resource.Field) *resource.Field {
 	return &c
 }
 
-// memberNames returns the fields of the schema in its order, then what it does not know.
+// memberNames returns the schema's fields in order, then unknown ones.
 func memberNames(p place) []string {
 	var out []string
 	for i := range p.f.Fields {
@@ -153,7 +153,7 @@ func (w *walker) extra(list, p place) {
 	}
 }
 
-// members compares a shared set of scalars: each member for itself.
+// members compares a shared set of scalars member by member.
 func (w *walker) members(p place) bool {
 	if !fits(value.List, p.d, p.o, p.r, p.s) {
 		return false

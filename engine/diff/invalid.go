@@ -121,7 +121,7 @@ func outside(f *resource.Field, n int64, what string) words.Fact {
 	return words.Fact{}
 }
 
-// some lists what is allowed, cut after six.
+// some lists up to six allowed values.
 func some(allowed []string) string {
 	if len(allowed) > 6 {
 		return strings.Join(allowed[:6], ",") + "…"

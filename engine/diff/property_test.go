@@ -15,7 +15,7 @@ import (
 
 const secretText = "hunter2-hunter2"
 
-// anything draws a value that needs not fit any type.
+// anything draws a value of any type.
 func anything(depth int) *rapid.Generator[value.Value] {
 	return rapid.Custom(func(t *rapid.T) value.Value {
 		kinds := []string{"null", "bool", "number", "string", "secret", "unknown", "json"}
@@ -141,7 +141,7 @@ func TestEqualIsSymmetric(t *testing.T) {
 	})
 }
 
-// S32, and never a panic: whatever comes in, the text of a sensitive value is in no Field.
+// S32: no input causes a panic or puts a secret in a Field.
 func TestNothingSensitiveIsShown(t *testing.T) {
 	s := sealer(t)
 	rapid.Check(t, func(t *rapid.T) {
@@ -182,7 +182,7 @@ func TestNothingSensitiveIsShown(t *testing.T) {
 	})
 }
 
-// bare is what a service returns for v: the same, readable and unmarked.
+// bare returns v without sensitive marks, as a service would.
 func bare(v value.Value) value.Value {
 	switch v.Kind() {
 	case value.List:

@@ -218,7 +218,7 @@ func pair(a, b []value.Value, eq func(x, y value.Value) (answer, words.Code)) (a
 	return no, ""
 }
 
-// unpaired returns what is left of both when fitting items are paired off.
+// unpaired returns the items of each side that have no match.
 func unpaired(a, b []value.Value, fits func(x, y value.Value) bool) (restA, restB []value.Value) {
 	restB = slices.Clone(b)
 	for _, x := range a {
@@ -307,7 +307,7 @@ func hollow(v value.Value) bool {
 	return false
 }
 
-// document returns a JSON text as what it says; anything else as it is.
+// document parses a JSON text and returns other values unchanged.
 func document(v value.Value) value.Value {
 	if v.Kind() != value.String {
 		return v
@@ -345,7 +345,7 @@ func itemEqual(e resource.Equivalence) resource.Equivalence {
 	return resource.Exact
 }
 
-// free describes what the schema does not: compared as written.
+// free describes a field outside the schema, which is compared literally.
 var free = &resource.Field{}
 
 // loose describes an undocumented member of a Loose field.

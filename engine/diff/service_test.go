@@ -9,7 +9,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// table has values that a service spells, raises or switches off by itself.
+// table has values that the service normalizes, raises or turns off.
 var table = &resource.Schema{Type: "Test::Table", Identity: resource.Named, Key: []string{"Name"}, Params: []resource.Field{
 	{Name: "Expiry", Type: resource.TObject, Equal: resource.OffIsNil, Fields: []resource.Field{
 		{Name: "Attribute", Type: resource.TString}, {Name: "Enabled", Type: resource.TBool}}},
@@ -20,7 +20,7 @@ var table = &resource.Schema{Type: "Test::Table", Identity: resource.Named, Key:
 	{Name: "Password", Type: resource.TString, Sensitive: true, Unfilled: true},
 }}
 
-// serve has a bound that the service never fills in by itself.
+// serve has a limit with no default.
 var serve = []resource.Field{{Name: "Metrics", Type: resource.TBool, Default: value.Of(false)}, {Name: "Burst", Type: resource.TInt, Unfilled: true}}
 
 func TestWhatAServiceSpellsRaisesOrSwitchesOffByItself(t *testing.T) {
@@ -68,7 +68,7 @@ func TestWhatAServiceSpellsRaisesOrSwitchesOffByItself(t *testing.T) {
 			var got []string
 			for _, f := range res.Fields {
 				if f.By == ByCloud && f.Path == "Expiry" {
-					continue // that it is off by itself is nothing to tell
+					continue // off by default, so not shown
 				}
 				got = append(got, told(f))
 			}

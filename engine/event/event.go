@@ -41,7 +41,7 @@ type Began struct {
 	Plan  string         `json:"plan,omitempty"`
 	Owner record.Owner   `json:"owner"`
 	Epoch uint64         `json:"epoch"`
-	Items []Item         `json:"items"`          // what the run is about, in plan order
+	Items []Item         `json:"items"`          // in plan order
 	Waits time.Time      `json:"waits,omitzero"` // until when calls of the lock's previous owner may still arrive
 }
 
@@ -105,7 +105,7 @@ type Judged struct {
 	Gen     int           `json:"gen"`
 	Row     string        `json:"row"`
 	Verdict string        `json:"verdict"`
-	Choice  record.Choice `json:"choice,omitempty"` // what the run does about it
+	Choice  record.Choice `json:"choice,omitempty"` // the run's response
 	By      string        `json:"by,omitempty"`     // "beyond doubt", "decided by ops"; "" where nothing is decided yet
 }
 
@@ -124,10 +124,10 @@ type Draining struct {
 type Ended struct {
 	Counts   map[Result]int `json:"counts"`
 	Exit     int            `json:"exit"`
-	Exits    []int          `json:"exits,omitempty"` // all that hold
+	Exits    []int          `json:"exits,omitempty"` // all that apply
 	Summary  string         `json:"summary"`
 	Next     []string       `json:"next,omitempty"` // commands to run next
-	Released bool           `json:"released"`       // the hold
+	Released bool           `json:"released"`       // the lock
 }
 
 func (Began) event() string    { return "began" }

@@ -16,7 +16,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// declared lists the types of this package that say they are events.
+// declared lists this package's event types.
 func declared(t *testing.T) []string {
 	t.Helper()
 	files, err := filepath.Glob("*.go")
@@ -50,7 +50,7 @@ func TestEveryEventIsListed(t *testing.T) {
 	}
 }
 
-// fill sets everything that is exported to something that is not empty.
+// fill sets every exported field to a non-zero value.
 func fill(v reflect.Value, n *int) {
 	*n++
 	switch v.Interface().(type) {

@@ -13,7 +13,7 @@ import (
 // cloud is the fake service. It keeps old versions for lagging reads.
 type cloud struct {
 	clock    *clock
-	objects  []*object // in the order in which they were made, gone ones too
+	objects  []*object // in creation order, including deleted ones
 	requests []*request
 	n        int // numbers objects and changes
 }
@@ -128,7 +128,6 @@ func (c *cloud) put(o *object, v version, lag bool) {
 	o.versions = append(o.versions, v)
 }
 
-// make adds an object.
 func (c *cloud) make(typ string, params, tags map[string]string, lag bool) *object {
 	c.n++
 	o := &object{typ: typ, id: fmt.Sprintf("%s-%d", typ[len("Fake::"):], c.n), made: c.clock.now, nonce: tags[resource.TagNonce], forID: tags[resource.TagResource]}

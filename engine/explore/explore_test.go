@@ -49,7 +49,7 @@ func TestMain(m *testing.M) {
 
 // Failures of the explorer itself. They do not count as finding a bug.
 const (
-	endless = "it does not end" // a hunt panics with it when a schedule takes more than a minute
+	endless = "it does not end" // for the panic when a schedule takes over a minute
 	another = "the run is not the same again"
 )
 
@@ -66,7 +66,6 @@ type explorer struct {
 	visited map[[32]byte]int // states between processes, and the faults that were left there
 }
 
-// once runs one schedule.
 func (e *explorer) once(c choices) (*run, error) {
 	x, err := e.from.open(c)
 	if err != nil {

@@ -214,7 +214,7 @@ func (x *run) mayWake(by *process, where string) {
 	}
 }
 
-// wake runs the stalled process to its end, while whoever calls this waits.
+// wake resumes the stalled process and waits for it.
 func (x *run) wake() {
 	p := x.asleep
 	x.asleep = nil

@@ -15,7 +15,7 @@ import (
 // scenario is a change from one template to another.
 type scenario struct {
 	name     string
-	from, to stack // from nil: nothing is there; to nil: everything goes
+	from, to stack // a nil from is a first deploy; a nil to is a destroy
 	// verb is "deploy", "destroy", "rollback", "stale" (another deploy overtakes the plan) or "back" (the template is reverted).
 	verb string
 }
@@ -222,7 +222,7 @@ func (s *scenario) round(x *run, seen func(string) bool, end stack, n int) bool 
 	case len(end) == 0:
 		verb = "destroy"
 	}
-	if x.text = end; n > 0 { // the first recovery comes at once, while what was sent may still be under way
+	if x.text = end; n > 0 { // recover at once, while requests may be in flight
 		x.tidy()
 		x.elapse()
 	}

@@ -109,7 +109,6 @@ func (x *run) atTemplateKey(r *res) *object {
 	return x.cloud.at(r.typ, resource.Key{"Name": r.params["Name"]})
 }
 
-// act lets a stranger act.
 func (x *run) act(typ, what string) {
 	x.note("  %s (%s)", what, typ)
 	c, ours := x.cloud, x.newest(typ)
@@ -265,7 +264,7 @@ func (x *run) unidentified(o *object) bool {
 	})
 }
 
-// another reports whether another store's marks are on the object.
+// another reports whether the object has another store's tags.
 func (x *run) another(v *version) bool { return v.tags[resource.TagStore] == "s-another" }
 
 // user is a living object of ours that refers to o.

@@ -10,15 +10,15 @@ import (
 // The fake types cover each result of a repeated create (refused, overwritten, duplicated),
 // each way to identify an object (tags, natural key, params), and creates with and without tokens.
 const (
-	typeNamed    = "Fake::Named"    // its name is config's, or generated; carries tags; two settings, one of them secret
-	typeUpsert   = "Fake::Upsert"   // a put: what is there is overwritten, and keeps its own tags
+	typeNamed    = "Fake::Named"    // fixed or generated name; tags; two settings, one secret
+	typeUpsert   = "Fake::Upsert"   // a put overwrites an existing object but keeps its tags
 	typeToken    = "Fake::Token"    // the service assigns the ID, remembers tokens, and works on after its answer; no tags
 	typeQueue    = "Fake::Queue"    // as typeNamed, under a token
 	typeKey      = "Fake::Key"      // as typeAssigned, under a token
 	typeGroup    = "Fake::Group"    // named by config, under a token; no tags and no unique ID
 	typeAssigned = "Fake::Assigned" // the service assigns the ID, every create makes one more; carries tags
 	typeNatural  = "Fake::Natural"  // the service assigns the ID and keeps a param unique; no tags
-	typeChild    = "Fake::Child"    // as typeAssigned, on a parent, and without tags: nothing but its params tells it
+	typeChild    = "Fake::Child"    // like typeAssigned, but with a parent and no tags
 )
 
 // Times of the fake cloud.

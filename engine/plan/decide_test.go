@@ -16,7 +16,6 @@ import (
 	"reclaim/engine/words"
 )
 
-// decision is one case: what is known, and what follows from it.
 type decision struct {
 	of     Subject
 	action Action
@@ -45,7 +44,7 @@ func calls(want ...string) func(*testing.T, Item) {
 	}
 }
 
-// noReplacement holds S28: nothing is said of replacing.
+// noReplacement checks S28.
 func noReplacement(t *testing.T, it Item) {
 	if it.Action == Replace || len(it.Cause) > 0 || it.Order != "" || slices.Contains(it.Needs, GrantReplace) {
 		t.Errorf("a replacement: %+v", it)
@@ -465,7 +464,7 @@ func TestDecisions(t *testing.T) {
 	}
 }
 
-// Whatever is decided, these hold.
+// Invariants of every decision.
 func TestEveryDecisionIsWhole(t *testing.T) {
 	for known, list := range decisions() {
 		for why, c := range list {
@@ -515,7 +514,7 @@ func TestEveryActionReasonAndVerdictIsReached(t *testing.T) {
 		}
 	}
 	items := []Item{{ID: "A", Action: Blocked, Reason: Foreign}, {ID: "B", Action: Create, DependsOn: []string{"A"}}}
-	blockDependents(items) // the one reason that no resource has by itself
+	blockDependents(items) // the only reason that depends on another resource
 	note(items[1])
 	for _, a := range constants(t, "item.go", "Action") {
 		if !reached[a] || !slices.Contains(Actions(), Action(a)) {
@@ -534,7 +533,7 @@ func TestEveryActionReasonAndVerdictIsReached(t *testing.T) {
 	}
 }
 
-// S17: facts are existence, identity and what was compared; not what moves by itself.
+// S17: facts cover existence, identity and compared fields, but no volatile values.
 func TestFactsMoveWithWhatWasUsed(t *testing.T) {
 	base := Decide(recorded(named)).Facts
 	for why, c := range map[string]struct {
@@ -557,7 +556,7 @@ func TestFactsMoveWithWhatWasUsed(t *testing.T) {
 	}
 }
 
-// S30, and what is recorded afterwards: what was held back is named.
+// S30: withheld fields are named, so they are not recorded as written.
 func TestCallsWithABlockedParamAreHeldBack(t *testing.T) {
 	change := resource.Change{Write: []string{"Label", "Note", "Shape"}, Desired: params()}
 	fields := []diff.Field{{Path: "Size.Deep", Verdict: diff.Blocked}, {Path: "Label", Verdict: diff.Differs}}
@@ -577,7 +576,7 @@ func TestCallsWithABlockedParamAreHeldBack(t *testing.T) {
 	}
 }
 
-// A clock that was set back does not make a window last as long as it was ahead.
+// Setting the clock back does not extend a window.
 func TestNothingWasWrittenLaterThanNow(t *testing.T) {
 	now := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
 	s := State{Records: []record.Record{{TouchedAt: now.Add(time.Hour), InFlight: &record.InFlight{SentAt: now.Add(time.Hour)}}, {TouchedAt: now.Add(-time.Hour)}}}

@@ -13,9 +13,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// S29 and what drift says of each kind of look. What is not a difference is not called one.
+// S29: only a real difference counts as drift.
 func TestWhatDriftSays(t *testing.T) {
-	reached := map[DriftState]bool{DriftUnfinished: true} // said of records without a look
+	reached := map[DriftState]bool{DriftUnfinished: true} // needs no read
 	withVariables := *named
 	withVariables.Params = append(slices.Clone(named.Params), resource.Field{Name: "Variables", Type: resource.TMap, Mode: resource.Mutable})
 	for why, c := range map[string]struct {
@@ -93,7 +93,7 @@ func TestDriftOfASecretShowsNoSide(t *testing.T) {
 	}
 }
 
-// S12: what is not visible yet says when it can be judged.
+// S12: an object that is not visible yet shows when to check again.
 func TestDriftWindowIsNamed(t *testing.T) {
 	s := removed(named, gone, recently)
 	var it DriftItem

@@ -178,7 +178,7 @@ func TestAPlanThatCannotBeTrustedIsRefused(t *testing.T) {
 	}
 }
 
-// Items are encoded in parts; what comes of it is one document.
+// Items are encoded in chunks that must form one document.
 func TestEncodeIsMarshal(t *testing.T) {
 	for _, n := range []int{-1, 0, 1, perSum - 1, perSum, 2*perSum + 3} {
 		p := &Plan{Fingerprint: "f", Template: TemplateRef{Path: `/srv/"items":null/` + "\n"}, Notes: []string{noItems}}

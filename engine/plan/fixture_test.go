@@ -16,7 +16,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// ProviderFns is a provider of functions. Its Sync sends Size and Label in one call, everything else in one of its own.
+// ProviderFns is a fake provider. Sync sends Size and Label in one call and each other field separately.
 type ProviderFns struct {
 	schema *resource.Schema
 	read   func(resource.Key) (*resource.Observation, error)
@@ -71,7 +71,6 @@ func (p FinderFns) Find(_ context.Context, q resource.Query) ([]resource.Candida
 	return p.find(q)
 }
 
-// CloudFns is a cloud of functions.
 type CloudFns struct {
 	providers map[string]resource.Provider
 	verify    func() (resource.Scope, error)
@@ -101,7 +100,7 @@ const (
 	window   = 30 * time.Second
 )
 
-// The kinds of types that are decided about differently.
+// One type for each kind of decision.
 var (
 	named    = class("Test::Named", resource.Named, resource.TagList, "Name")
 	holding  = class("Test::Holding", resource.Named, resource.NoTags, "Name", func(s *resource.Schema) { s.DataBearing, s.Data = true, "log events" })
@@ -143,7 +142,7 @@ func sealer() value.Sealer {
 	return s
 }
 
-// wanted is a resource of a template that nothing is recorded of, and that is not there.
+// wanted is a new resource, with no record or object.
 func wanted(s *resource.Schema, changes ...func(*Subject)) Subject {
 	sub := Subject{ID: "Orders", Provider: ProviderFns{schema: s}, Stores: []string{store, ancestor}, Sealer: sealer(), Now: now, Stack: stack,
 		Wanted: true, Desired: params(), Look: Look{Machine: "m1", At: now}}
@@ -230,7 +229,7 @@ func identity(id string) func(*resource.Observation) {
 
 func rec(f func(*record.Record)) func(*Subject) { return func(s *Subject) { f(s.Record) } }
 
-// presumed: nothing but its params told it from others.
+// presumed marks a record as identified only by its params.
 var presumed = rec(func(r *record.Record) { r.Origin = record.Presumed })
 
 func status(st record.Status) func(*Subject) { return rec(func(r *record.Record) { r.Status = st }) }

@@ -92,7 +92,7 @@ func TestFactsAreWhatDependentsMayCountOn(t *testing.T) {
 	}
 }
 
-// What an item publishes is what stays valid while it is carried out.
+// An item publishes only outputs that its change cannot affect.
 func TestOutputThatMayChangeIsNotCountedOn(t *testing.T) {
 	for why, c := range map[string]struct {
 		of   Subject
@@ -116,7 +116,7 @@ func TestOutputThatMayChangeIsNotCountedOn(t *testing.T) {
 	}
 }
 
-// ExpanderFns fills in Label from Note, as a file's hash is from its path, and spells Size, as a service does its default.
+// ExpanderFns derives Label from Note and normalizes Size.
 type ExpanderFns struct{ ProviderFns }
 
 func (ExpanderFns) Expand(_ context.Context, m value.Map) (value.Map, error) {

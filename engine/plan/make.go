@@ -60,7 +60,6 @@ type Options struct {
 	assumed   []record.Record // of an import, in place of the recorded ones
 }
 
-// maker makes one plan.
 type maker struct {
 	env   Env
 	stack record.StackID

@@ -123,7 +123,7 @@ func (m *maker) absent(ids []string) []string {
 	return out
 }
 
-// dependOn blocks what would change while something it depends on is blocked.
+// dependOn blocks a change whose dependency is blocked.
 func (m *maker) dependOn(it *Item) {
 	if it.Action == Noop || it.Action == Blocked {
 		return
@@ -165,7 +165,7 @@ func trim(it *Item) {
 	if it.Action != Noop {
 		return
 	}
-	it.Seen = nil // nothing is approved of it
+	it.Seen = nil // needs no approval
 	var worth []diff.Field
 	for _, f := range it.Fields {
 		if f.Verdict != diff.Match && !f.Folded {

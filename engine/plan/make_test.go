@@ -57,7 +57,7 @@ func (v memoryView) Claimant(claim string) (record.Record, bool, error) {
 	return record.Record{}, false, nil
 }
 
-// world is what a plan is made in: what there is, by type and physical ID, and what is recorded.
+// world has the objects, by type and physical ID, and the records.
 type world struct {
 	t      *testing.T
 	there  map[string]*resource.Observation
@@ -154,7 +154,7 @@ func TestAPlanIsInTheOrderOfDependencies(t *testing.T) {
 	}
 }
 
-// S3: two resources of one key are both blocked, and what depends on them is, however it came to be known.
+// S3: two resources with one key are blocked, with their dependents.
 func TestOneNameForTwoIsBlocked(t *testing.T) {
 	for why, c := range map[string]struct {
 		w    world
@@ -186,7 +186,7 @@ func TestOneNameForTwoIsBlocked(t *testing.T) {
 	}
 }
 
-// S38, and what depends on what is blocked.
+// S38: blocks spread to dependents.
 func TestWhatIsFoundWhileItsDependencyIsAbsentIsBlocked(t *testing.T) {
 	text := resources(thing("A", "Test::Named", "Name: a"), thing("B", "Test::Named", "Name: b", "DependsOn: A"), thing("C", "Test::Named", "Name: c", "DependsOn: B"))
 	found := map[string]*resource.Observation{"Test::Named b": object("b")}
@@ -200,7 +200,7 @@ func TestWhatIsFoundWhileItsDependencyIsAbsentIsBlocked(t *testing.T) {
 	}
 }
 
-// S2: nothing is absent where the credentials lead elsewhere.
+// S2: a read from another account proves no absence.
 func TestALookElsewhereSaysNothing(t *testing.T) {
 	elsewhere := stack.Scope
 	elsewhere.Account = "999999999999"
@@ -214,7 +214,7 @@ func TestALookElsewhereSaysNothing(t *testing.T) {
 	if len(w.looks) > 0 {
 		t.Errorf("it looked at %v all the same", w.looks)
 	}
-	moved := 0 // the account changes between the look and its answer
+	moved := 0 // the account changes during the read
 	w.verify = func() (resource.Scope, error) {
 		if moved++; moved > 1 {
 			return elsewhere, nil
@@ -226,7 +226,7 @@ func TestALookElsewhereSaysNothing(t *testing.T) {
 	}
 }
 
-// S5: what carries our tags is ours; what is merely there is written down for the intent.
+// S5: tagged objects are ours. Others are noted in the intent.
 func TestAssignedTypesAreLookedForByTheirTags(t *testing.T) {
 	candidate := func(id string, ours bool) resource.Candidate {
 		o := observation()
@@ -283,7 +283,7 @@ func TestEachRemovalWaitsForItsDependents(t *testing.T) {
 		for i := range items {
 			items[i] = Item{ID: fmt.Sprint(rapid.IntRange(0, n).Draw(t, "id")), Gen: i + 1}
 		}
-		for i := range items { // what it waits for: later ones by ID, so that nothing waits for itself
+		for i := range items { // dependencies: only later IDs, to avoid cycles
 			for _, other := range items {
 				if other.ID > items[i].ID && rapid.Bool().Draw(t, "waits") {
 					items[i].DependsOn = append(items[i].DependsOn, other.ID)

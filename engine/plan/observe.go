@@ -166,7 +166,7 @@ func (s *Subject) Explained(ctx context.Context, env Env, obs *resource.Observat
 		return known, err
 	}
 	if s.Record != nil && slices.Contains(s.Record.Nonces(), nonce) {
-		return true, nil // a copy with all its tags, or what an earlier attempt made late: recovery left it alone
+		return true, nil // a tagged copy, or a late duplicate that recovery left alone
 	}
 	err = env.Store.Read(ctx, func(v record.View) error {
 		tombs, err := v.Tombstones(s.Stack)

@@ -72,7 +72,7 @@ func (s Subject) undo(it *Item) {
 	s.undone(it)
 }
 
-// unmarked blocks what does not carry the nonce of the create that is rolled back.
+// unmarked blocks an object that lacks the nonce of the create being rolled back.
 func (s Subject) unmarked(it *Item, obs *resource.Observation) bool {
 	nonce := s.Record.Made().Nonce
 	switch {
@@ -138,7 +138,7 @@ func (s Subject) undone(it *Item) {
 // rollback is the state of planning one rollback.
 type rollback struct {
 	execution string
-	made      map[record.Ref]bool // what it made
+	made      map[record.Ref]bool
 }
 
 // of returns a record's Undo.

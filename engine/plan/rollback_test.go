@@ -12,7 +12,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// undone is a resource that execution e-1 made as the first of its ID, and that is rolled back.
+// undone is a first generation that run e-1 created, in a rollback.
 func undone(s *resource.Schema, changes ...func(*Subject)) Subject {
 	return removed(s, append([]func(*Subject){func(sub *Subject) {
 		sub.Current, sub.Undo = true, &Undo{Execution: "e-1"}
@@ -37,7 +37,7 @@ func attempts(list ...record.Attempt) func(*Subject) {
 
 func old(f func(u *Undo)) func(*Subject) { return func(s *Subject) { f(s.Undo) } }
 
-// nameless is an object that nothing but its params tells from another.
+// nameless is identified only by its params.
 func nameless(s *Subject) {
 	s.Record.Identity, s.Record.Nonce = resource.Identity{}, ""
 	s.Look.Obs.Identity, s.Look.Obs.Owner = resource.Identity{}, resource.Tags{}
@@ -107,7 +107,7 @@ func fate(want string) func(*testing.T, Item) {
 	}
 }
 
-// S24: what a kept object refers to is kept, and what that needs is blocked with it.
+// S24: a retained object keeps its dependencies, transitively.
 func TestWhatAKeptObjectRefersToIsNotRolledBack(t *testing.T) {
 	items := []Item{{ID: "Kept", Action: Retain}, {ID: "Role", Action: Delete, DependsOn: []string{"Kept"}, Needs: []Grant{GrantDelete}},
 		{ID: "Key", Action: Delete, DependsOn: []string{"Role"}}, {ID: "Free", Action: Delete}}

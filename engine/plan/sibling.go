@@ -41,7 +41,7 @@ func (m *maker) waitsFor(id, on string) bool {
 	return r != nil && slices.ContainsFunc(r.DependsOn, func(d string) bool { return d == on || m.waitsFor(d, on) })
 }
 
-// after lets a create wait for the unresolved ones that it equals, or blocks it where those cannot come first.
+// after orders a create behind equal unresolved ones, or blocks it if that is impossible.
 func (m *maker) after(it *Item, s *resource.Schema) {
 	if it.Action != Create || !Alike(s) || m.index.Current(it.ID) != nil {
 		return

@@ -63,7 +63,7 @@ func fill(t *testing.T, v reflect.Value, at string) {
 	}
 }
 
-// encode holds that Append gives what json.Marshal gives.
+// encode checks that Append matches json.Marshal.
 func encode(t rapid.TB, r Record) string {
 	t.Helper()
 	want, err := json.Marshal(r)
@@ -106,7 +106,7 @@ func TestAppendOfAStepIsMarshal(t *testing.T) {
 	}
 }
 
-// What is printed may be longer for a moment than it is in the end, as a time is: whatever room there is, nothing is lost.
+// Encoding a time needs extra room briefly, so any buffer capacity must work.
 func TestAppendInAnyRoom(t *testing.T) {
 	r := Record{ID: "A", UpdatedAt: time.Date(2031, 2, 3, 4, 5, 6, 40_000_000, time.UTC)}
 	want := encode(t, r)
@@ -117,7 +117,7 @@ func TestAppendInAnyRoom(t *testing.T) {
 	}
 }
 
-// The head is the record's own, whatever was done to the text, as long as it is still a record; and it is read the fast way.
+// The fast read of a head agrees with the full decode for any valid text.
 func TestDecodeHead(t *testing.T) {
 	full, empty := encode(t, filled(t)), encode(t, Record{})
 	for _, text := range []string{full, empty} {
@@ -159,7 +159,7 @@ func TestEveryFieldIsReadTheFastWay(t *testing.T) {
 	}
 }
 
-// same holds that Decode gives what json.Unmarshal gives.
+// same checks that Decode matches json.Unmarshal.
 func same(t rapid.TB, text string) {
 	t.Helper()
 	got, err := Decode(text)
@@ -218,7 +218,7 @@ func TestDecodeIsUnmarshal(t *testing.T) {
 	}
 }
 
-// Whatever damage does to the text of a record: it is refused where json.Unmarshal refuses it, and else read as that does.
+// Decode matches json.Unmarshal on damaged input too.
 func TestDecodeIsUnmarshalOfDamagedText(t *testing.T) {
 	full := encode(t, filled(t))
 	rapid.Check(t, func(t *rapid.T) {

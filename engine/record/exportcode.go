@@ -118,7 +118,6 @@ func (c *exportCheck) stack(at string, s *StackExport) error {
 	return nil
 }
 
-// statuses are all there are.
 var statuses = []Status{Creating, Adopting, Acknowledged, Made, Updating, Deleting, Retired}
 
 func (c *exportCheck) records(at string, s *StackExport) error {

@@ -14,14 +14,14 @@ const (
 	FlawDependency FlawKind = "dependency"     // a dependency that is no longer recorded
 	FlawType       FlawKind = "type"           // a type that this program does not know
 	FlawJournal    FlawKind = "journal"        // steps are missing, repeated, or do not match the records
-	FlawHold       FlawKind = "hold"           // a hold that does not fit its stack or its epochs
+	FlawHold       FlawKind = "hold"           // a lock that does not fit its stack or its epochs
 	FlawPlan       FlawKind = "plan"           // a dangling plan or plan index
-	FlawDecision   FlawKind = "decision"       // a decision about what was never recorded
+	FlawDecision   FlawKind = "decision"       // a decision without a record
 	FlawEmergency  FlawKind = "emergency file" // an emergency file that was not imported (S36)
 	FlawSpool      FlawKind = "spool"          // events of an unknown run
 	FlawLeftover   FlawKind = "leftover"       // a temporary file of a process that died
 	FlawSecret     FlawKind = "hash key"       // the hash key is missing or damaged (S32)
-	FlawMode       FlawKind = "file mode"      // others can read what only its owner should
+	FlawMode       FlawKind = "file mode"      // file permissions are too open
 	FlawNewer      FlawKind = "newer version"  // written by a newer program
 	FlawDamaged    FlawKind = "damaged"        // the file itself cannot be read
 )
@@ -34,7 +34,7 @@ type Flaw struct {
 	Gen    int      `json:"gen,omitempty"`
 	Where  string   `json:"where,omitempty"` // key in the store, or path of a file
 	Text   string   `json:"text"`            // what is wrong, one sentence
-	Remedy string   `json:"remedy"`          // what can be done, in words
+	Remedy string   `json:"remedy"`          // the next step
 	// Ways are commands that fix it, without the program's name and the flags for store and cloud.
 	Ways [][]string `json:"-"`
 	Next []string   `json:"next,omitempty"` // Ways as whole command lines; the caller fills it in

@@ -41,7 +41,7 @@ type Status string
 
 const (
 	Creating     Status = "creating"     // an intent is written; nothing acknowledged
-	Adopting     Status = "adopting"     // an existing object is being made ours; Identity says which
+	Adopting     Status = "adopting"     // a take-over is in progress; Identity names the object
 	Acknowledged Status = "acknowledged" // the service gave key and ID; not yet synced or proven ours
 	Made         Status = "created"
 	Updating     Status = "updating" // Pending is being written
@@ -393,7 +393,7 @@ type Hold struct {
 	Taken *Hold `json:"taken,omitempty"`
 }
 
-// Begun is the summary of the hold's execution before it has ended.
+// Begun is the summary of the lock's run while it is unfinished.
 func (h Hold) Begun() Execution {
 	return Execution{ID: h.Execution, Stack: h.Stack, Verb: h.Verb, Of: h.Of, Plan: h.Plan, Template: h.Template, Only: h.Only, Gen: h.Gen, Owner: h.Owner, Began: h.Since,
 		Basis: h.Basis}
@@ -430,7 +430,7 @@ type Choice string
 
 const (
 	Reclaim   Choice = "reclaim"  // keep the object as this record's
-	Adopt     Choice = "adopt"    // typed: take over an object that nothing proves ours
+	Adopt     Choice = "adopt"    // take over an object without proof; must be typed
 	Replace   Choice = "replace"  // reclaim, then replace; each has its own approval
 	Retry     Choice = "retry"    // send the create again
 	DeleteIt  Choice = "delete"   // delete the object found
@@ -438,7 +438,7 @@ const (
 	Wait      Choice = "wait"     // wait, then judge again
 	GoOn      Choice = "continue" // an adoption that was under way
 	Later     Choice = "later"    // leave it
-	LookAgain Choice = "look"     // look again
+	LookAgain Choice = "look"     // check again
 	EnterID   Choice = "enter-id" // name the object; it is looked up and judged first
 )
 

@@ -2,7 +2,7 @@ package record
 
 import "testing"
 
-// S24: which execution made an object is what attempts say, and where they do not, it is nobody's.
+// S24: only the attempts say which run created an object.
 func TestWhoMadeAnObject(t *testing.T) {
 	by := func(execution string, o Outcome) Attempt { return Attempt{Execution: execution, Outcome: o} }
 	for why, c := range map[string]struct {
@@ -24,7 +24,7 @@ func TestWhoMadeAnObject(t *testing.T) {
 	}
 }
 
-// S4, S15: what was adopted was made by no intent; an object that carries a former intent's nonce was made by that one.
+// S4, S15: an adopted object has no intent. A former nonce points to its own intent.
 func TestWhichIntentMadeAnObject(t *testing.T) {
 	now, before := &Intent{Nonce: "n2"}, Intent{Nonce: "n1"}
 	for why, c := range map[string]struct {

@@ -2,7 +2,7 @@ package record
 
 import "testing"
 
-// Nothing is uncertain about a create that was refused each time; one attempt of another outcome, or of a former intent, leaves it open.
+// A create is certain to have failed only if every attempt was refused and there is no former intent.
 func TestACreateIsRefusedWhenEveryAttemptWas(t *testing.T) {
 	tried := func(list ...Outcome) *Intent {
 		i := &Intent{}

@@ -98,8 +98,7 @@ type Tx interface {
 	PutRecord(r *Record, step Step) error
 	// DropRecord removes a record and, unless t is nil, leaves a tombstone and sets its Seq.
 	DropRecord(r *Record, t *Tombstone, step Step) error
-	// DropUnusable removes what is at the key of a BadRecord of the fence's stack, and every claim that leads to it.
-	// A record that can be used is refused with ErrConflict.
+	// DropUnusable removes a BadRecord and its claims. It refuses a usable record with ErrConflict.
 	DropUnusable(key string, step Step) error
 	// PutTombstone adds the tombstone of an object that has no record.
 	PutTombstone(t Tombstone, step Step) error

@@ -9,8 +9,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// The clock of every test: the intent is written at t0, sent a moment later, and looked at an hour later, when every
-// window has passed.
+// The intent is written at t0, sent a moment later, and checked after an hour, when all windows have passed.
 var (
 	t0        = time.Date(2026, 3, 1, 14, 1, 7, 0, time.UTC)
 	hourLater = t0.Add(time.Hour)
@@ -61,8 +60,7 @@ func params() value.Map {
 	return value.Map{"Name": value.Of("orders"), "Size": value.Of(3), "Shape": value.Of("round")}
 }
 
-// evidence is an unfinished create of the class whose one attempt got no answer, looked at an hour later: nothing is
-// there. Changes make it another.
+// evidence is an unanswered create of which nothing is found an hour later.
 func evidence(t testing.TB, s *resource.Schema, changes ...func(*Evidence)) Evidence {
 	t.Helper()
 	intent := &record.Intent{Nonce: nonce, Execution: "e-1", At: t0, Params: params(),

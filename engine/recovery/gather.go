@@ -275,7 +275,7 @@ func (l *looker) bySearch(ctx context.Context) error {
 	return nil
 }
 
-// by says what a search asks for.
+// by describes a search's criteria.
 func (l *looker) by(q resource.Query) string {
 	var by []string
 	if l.e.Schema.Taggable() && q.Nonce != "" {

@@ -15,7 +15,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// ProviderFns is a provider that only reads; what it is not given it must not be asked.
+// ProviderFns is a read-only fake. Unset functions must not be called.
 type ProviderFns struct {
 	resource.Provider
 	schema *resource.Schema
@@ -176,7 +176,7 @@ func TestGatherReadsAtTheKey(t *testing.T) {
 	}
 }
 
-// crash-021: a name we chose can be read, so nobody has to be asked when nothing is there.
+// A chosen name can be read, so its absence needs no decision.
 func TestAbsentByName(t *testing.T) {
 	r, rec := newRig(t, "Upsert taggable")
 	if f := judged(t, r, rec); f.Row != "12" || !f.Auto || f.Default != record.Retry {
@@ -184,7 +184,7 @@ func TestAbsentByName(t *testing.T) {
 	}
 }
 
-// crash-001: the create's answer was lost; the ownership tag finds the one candidate, a name alone would not.
+// After a lost answer, tags find the object. A name alone would not.
 func TestAssignedIsFoundByNonce(t *testing.T) {
 	s := classes["Assigned taggable"]
 	r, rec := newRig(t, "Assigned taggable", candidate(s, "a1b2c3", ourTags, ourNonce), candidate(s, "d4e5f6"))
@@ -222,7 +222,7 @@ func TestEveryNonceIsSearched(t *testing.T) {
 	}
 }
 
-// crash-010, crash-009: a denied read is no absence.
+// A denied read does not prove absence.
 func TestDeniedLook(t *testing.T) {
 	for class := range classes {
 		r, rec := newRig(t, class)
@@ -271,7 +271,7 @@ func TestAnotherMachine(t *testing.T) {
 	}
 }
 
-// exists-003: another live record's object is never taken.
+// Another record's object is never taken.
 func TestClaimedByAnother(t *testing.T) {
 	s := classes["Named taggable"]
 	r, rec := newRig(t, "Named taggable", candidate(s, "X1"))
@@ -280,7 +280,7 @@ func TestClaimedByAnother(t *testing.T) {
 	if f := judged(t, r, rec); f.Row != "a" {
 		t.Errorf("row %s", f.Row)
 	}
-	r.view.records[1].Stack, r.view.records[1].ID = stack, "Orders" // the record itself is no stranger
+	r.view.records[1].Stack, r.view.records[1].ID = stack, "Orders" // a record does not conflict with itself
 	if f := judged(t, r, rec); f.Row != "7" {
 		t.Errorf("claimed by itself: row %s", f.Row)
 	}
@@ -315,7 +315,7 @@ func TestRetiredGenerationIsKnown(t *testing.T) {
 	}
 }
 
-// S34: an acknowledgement that came in outside a hold leads to the object; what it is, its tags say.
+// S34: an answer saved after the lock was lost locates the object. Its tags prove ownership.
 func TestStrayAcknowledgement(t *testing.T) {
 	s := classes["Assigned taggable"]
 	r, rec := newRig(t, "Assigned taggable", candidate(s, "X7", ourTags, ourNonce))
@@ -372,7 +372,7 @@ func TestWithoutALook(t *testing.T) {
 	}
 }
 
-// crash-023: order is the journal's, not the clock's.
+// The journal gives the order, not the clock.
 func TestSurveyInJournalOrder(t *testing.T) {
 	r, rec := newRig(t, "Upsert taggable")
 	second, done, acked := rec, rec, rec

@@ -20,7 +20,7 @@ import (
 // noEvidence is the clock tolerance: a smaller difference proves nothing (S12).
 const noEvidence = 5 * time.Minute
 
-// object is one candidate with what was found out about it.
+// object is a candidate with its evidence.
 type object struct {
 	resource.Candidate
 	physical   string

@@ -17,7 +17,7 @@ import (
 // all stands for every class; the others are substrings of class names.
 const all = ""
 
-// told writes what a Finding lets anyone do: row, verdict, default, auto, and what is offered (typed ones marked).
+// told formats a Finding: row, verdict, default, auto and options.
 func told(f Finding) string {
 	s := f.Row + " " + string(f.Verdict)
 	if f.Default != "" {
@@ -56,7 +56,7 @@ func change(c ...func(*Evidence)) []func(*Evidence) { return c }
 
 var taggable = []string{" taggable", "natural key", "Token"}
 
-// keyed are the classes with an object at their key; ours to choose or natural.
+// keyed are the classes with a chosen or natural key.
 var keyed = []string{"Named", "Upsert", "natural key"}
 
 const (
@@ -86,7 +86,7 @@ var verdicts = map[string]claim{
 	"1b: another object is there":    {[]string{"Named", "Upsert"}, nil, change(adopting("X0"), one()), "1b changed | - | look abandon later"},
 	"1b: nothing is there":           {[]string{"Named", "Upsert"}, nil, change(adopting("X1")), "1b changed | - | look abandon later"},
 
-	// Strikes, where the key is ours.
+	// Strikes with a chosen key.
 	"a: claimed by another resource, never adopted":     {keyed, nil, change(one(), claimed), "a foreign | - | abandon look later"},
 	"a: wins over other strikes":                        {keyed, nil, change(one(older, cfn), claimed), "a foreign | - | abandon look later"},
 	"b: another store's tags":                           {[]string{"Named taggable", "Upsert taggable", "natural key"}, nil, change(one(otherStore)), "b foreign | - | adopt! abandon look later"},
@@ -98,7 +98,7 @@ var verdicts = map[string]claim{
 	"d: the retired generation, its deletion under way": {keyed, nil, change(one(older), retired("", hourLater.Add(-time.Second))), "d deletion pending | wait auto | wait delete look later"},
 	"d: past its window":                                {keyed, nil, change(one(older), retired("", t0)), "d deletion pending | - | delete abandon look later"},
 	"d: retained":                                       {keyed, nil, change(one(older), retired(record.PolicyRetain, time.Time{})), "d deletion pending | - | abandon look later"},
-	// Strikes, where the cloud assigns the ID: it goes on as absent.
+	// Strikes with an assigned ID count as absent.
 	"a struck API leaves the create uncertain":      {[]string{"Assigned"}, nil, change(one(ourTags), claimed), stays},
 	"an older one too":                              {[]string{"Assigned"}, nil, change(one(ourTags, older)), stays},
 	"one that was there at the preflight too":       {[]string{"Assigned"}, nil, change(one(ourTags), seen("X1")), stays},
@@ -264,7 +264,7 @@ func TestDeletingDataIsTyped(t *testing.T) {
 	}
 }
 
-// S16: what follows from keeping an object is said before it is chosen, from what was sent and what is there.
+// S16: an option shows its consequences before it is chosen.
 func TestKeepingSaysWhatFollows(t *testing.T) {
 	s := *classes["Named taggable"]
 	s.Params = slices.Clone(s.Params)
@@ -286,7 +286,7 @@ func TestKeepingSaysWhatFollows(t *testing.T) {
 	}
 }
 
-// S12: five minutes either way is no evidence; order between the clocks is by the service's.
+// S12: a difference of five minutes is no evidence. The service's clock decides the order.
 func TestCreationTime(t *testing.T) {
 	for name, c := range map[string]struct {
 		created time.Duration
@@ -429,7 +429,7 @@ func TestTheOldestCandidateComesFirst(t *testing.T) {
 	}
 }
 
-// Where no tag of ours says whose it is, those that the create did not send tell.
+// Without ownership tags, tags that the create did not send are evidence.
 func TestTagsThatWereNotSentAreAgainstIt(t *testing.T) {
 	for style, labels := range map[resource.TagStyle]value.Value{
 		resource.TagList: value.Of([]any{map[string]any{"Key": "team", "Value": "search"}, map[string]any{"Key": "env", "Value": "prod"}}),

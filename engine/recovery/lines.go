@@ -283,7 +283,7 @@ func (q *inquiry) requests() []Line {
 	return out
 }
 
-// timeline tells what happened, from the record and, where it is given, the journal.
+// timeline lists events from the record and the journal, if given.
 func (q *inquiry) timeline() []Moment {
 	var out []Moment
 	if i := q.Record.Intent; i != nil {

@@ -12,7 +12,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// orphanView is a stack with a hold and runs.
+// orphanView is a stack with a lock and runs.
 type orphanView struct {
 	memoryView
 	hold *record.Hold
@@ -31,7 +31,7 @@ func of(id string, gen int, s record.Status) record.Record {
 	return record.Record{Stack: stack, ID: id, Gen: gen, Type: "T", Status: s, UpdatedAt: t0}
 }
 
-// An orphan is what nobody looks after: never what a run is about, nor what nothing is known against.
+// Healthy records and those of an active run are not orphans.
 func TestWhatIsAnOrphan(t *testing.T) {
 	dead, alive := &record.Hold{Stack: stack, Execution: "e-1", Owner: record.Owner{Host: "dead"}}, &record.Hold{Stack: stack, Execution: "e-1", Owner: record.Owner{Host: "alive"}}
 	far := &record.Hold{Stack: stack, Execution: "e-1", Owner: record.Owner{Host: "far"}}
@@ -73,7 +73,7 @@ func TestWhatIsAnOrphan(t *testing.T) {
 	}
 }
 
-// While its replacement was not made, or was given up, the earlier generation is the live one, and nobody is offered to delete it.
+// The old generation is no orphan until its replacement exists.
 func TestWhatWasNotReplacedIsNoOrphan(t *testing.T) {
 	whyDropped := []record.Tombstone{{Stack: stack, ID: "Table", Type: "T", Gen: 2, At: t0}}
 	for why, v := range map[string]memoryView{
@@ -102,7 +102,7 @@ func TestATombstoneIsAnOrphan(t *testing.T) {
 	}
 }
 
-// The look for an orphan: proof is a nonce or a unique ID; absence counts in the verified scope, outside the window (S2, S12, S21).
+// S2, S12, S21: a nonce or unique ID proves ownership. Absence counts only in the verified scope, after the window.
 func TestWhatALookForAnOrphanSays(t *testing.T) {
 	elsewhere := func() (resource.Scope, error) { s := scope; s.Account = "999999999999"; return s, nil }
 	tomb := func(changes ...func(*record.Tombstone)) *record.Tombstone {
@@ -161,7 +161,7 @@ func TestWhatALookForAnOrphanSays(t *testing.T) {
 	}
 }
 
-// An unfinished create is judged by the table, whatever the list says of it.
+// The verdict table also judges unfinished creates in the orphan list.
 func TestALookForAnUnfinishedCreateGivesTheVerdict(t *testing.T) {
 	s := classes["Named taggable"]
 	for why, c := range map[string]struct {

@@ -153,7 +153,7 @@ func TestFactsMoveOnlyWithFacts(t *testing.T) {
 	}
 }
 
-// S32: sensitive values sent, and what a read shows of them, are in no finding.
+// S32: no finding contains a secret, whether sent or read.
 func TestFindingsHoldNoSecrets(t *testing.T) {
 	e := evidence(t, classes["Named taggable"], one(ourNonce))
 	e.Record.Intent.Params = e.Sealer.SealMap(params().With("Parent", value.Of("hunter2").AsSensitive()))

@@ -8,7 +8,7 @@ import (
 	"reclaim/engine/record"
 )
 
-// What can be done about an orphan follows from what was seen, and without a look only a removal can be planned.
+// An orphan's options depend on the read. Without one, only a removal can be planned.
 func TestWhatCanBeDoneAboutAnOrphan(t *testing.T) {
 	reclaim, abandon := Option{Choice: record.Reclaim, Physical: "a1"}, Option{Choice: record.Abandon}
 	tomb := Orphan{Kind: OrphanTombstone, Tombstone: &record.Tombstone{}}
@@ -41,7 +41,7 @@ func TestWhatCanBeDoneAboutAnOrphan(t *testing.T) {
 	}
 }
 
-// S17: a decision carries the revision and the facts of the look, and there is none for what the look does not offer.
+// S17: a decision carries the revision and facts, and must be one of the options.
 func TestADecisionAboutAnOrphanIsBoundToItsLook(t *testing.T) {
 	o := Orphan{Kind: OrphanUnfinished, Record: &record.Record{}}
 	seen := &Sighting{Finding: &Finding{ID: "Api", Gen: 2, Rev: 7, Facts: "f00", Verdict: VerdictOurs, Looks: []record.Look{{Call: "GetApis"}},

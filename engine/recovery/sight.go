@@ -20,7 +20,7 @@ const (
 	SightFound   Sight = "found"           // one object, proven by nonce, unique ID or recorded params
 	SightSeveral Sight = "several"         // more than one that carries its nonce
 	SightClaimed Sight = "claimed"         // a live record has the object
-	SightAnother Sight = "another"         // something is at the key, and nothing shows that it is the one
+	SightAnother Sight = "another"         // an object is at the key, without proof of ownership
 	SightEarly   Sight = "not visible yet" // absent, inside the consistency window (S12)
 	SightAbsent  Sight = "absent"          // absent, in the verified scope, outside the window (S2, S21)
 	SightUnknown Sight = "unknown"         // the read failed or went elsewhere, or there is nothing to search by
@@ -74,7 +74,7 @@ func (g *Gatherer) Sight(ctx context.Context, o *Orphan) (Sighting, error) {
 	return s, nil
 }
 
-// sought is the record to look for: the orphan's own, or what its tombstone still knows.
+// sought returns the orphan's record, or one rebuilt from its tombstone.
 func (o *Orphan) sought() record.Record {
 	if o.Record != nil {
 		return *o.Record
@@ -107,7 +107,7 @@ func sightOf(f Finding) Sighting {
 	return s
 }
 
-// sight judges what was found for something that was acknowledged, or given up.
+// sight judges the search result for an acknowledged or abandoned object.
 func sight(e *Evidence) Sighting {
 	r := &e.Record
 	s := Sighting{State: SightUnknown, Looks: append([]record.Look{}, e.Looks...)}

@@ -43,7 +43,6 @@ type Error struct {
 	Err       error     // the cause; never match on its text
 }
 
-// Error says what was done, what came back and its code.
 func (e *Error) Error() string {
 	var b strings.Builder
 	if e.Op != "" {
@@ -69,7 +68,7 @@ func (e *Error) Error() string {
 // Unwrap returns the cause.
 func (e *Error) Unwrap() error { return e.Err }
 
-// KindOf returns the Kind of err. An error that is no *Error, and a cancelled or timed out call, is Uncertain; nil is "".
+// KindOf returns the Kind of err, or "" for nil. Unclassified errors, cancellations and timeouts are Uncertain.
 func KindOf(err error) Kind {
 	if err == nil {
 		return ""

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// An error that nobody classified proves nothing (S10).
+// An unclassified error proves nothing (S10).
 func TestErrorsAreKnownByTheirKind(t *testing.T) {
 	denied := &Error{Kind: AccessDenied, Op: "GetRole", Code: "AccessDenied", Executed: No}
 	for why, c := range map[string]struct {

@@ -78,8 +78,8 @@ const (
 	FoldCase   Equivalence = "case-insensitive" // strings, or a list's items
 	EmptyIsNil Equivalence = "empty-is-absent"  // {} and [] and "" equal absent
 	ARNStar    Equivalence = "arn-star"         // one trailing ":*" does not count
-	AtLeast    Equivalence = "at-least"         // a number that the service raises by itself and never lowers: more is enough
-	KMSKey     Equivalence = "kms-key"          // a key's ID and its ARN are one; an alias cannot be told from the key behind it
+	AtLeast    Equivalence = "at-least"         // the service may raise this number, so a higher one matches
+	KMSKey     Equivalence = "kms-key"          // a key's ID equals its ARN; an alias cannot be compared with either
 	SSHKey     Equivalence = "ssh-key"          // a public key: what follows the key is a comment
 	OffIsNil   Equivalence = "off-is-absent"    // an object equals absent unless its first boolean field is true
 )
@@ -250,7 +250,7 @@ type Member struct{ Type, Param string }
 type Problem struct {
 	Param string // where it is shown; "" for the resource
 	Text  string // what is wrong
-	Hint  string // what to do, where that can be said
+	Hint  string // the next step, if any
 	// Warning is set if the service accepts it, so that the deploy can go on.
 	Warning bool
 }
@@ -334,7 +334,7 @@ func (s *Schema) Conceal(read value.Map, known ...value.Map) value.Map {
 
 func holdsSecret(v value.Value) bool { return v.HasSensitive() || v.HasReference() }
 
-// KeyByParams reports whether the key can be told from params alone, before anything is created.
+// KeyByParams reports whether params alone give the key.
 func (s *Schema) KeyByParams() bool {
 	for _, k := range s.Key {
 		if k != "Machine" && s.Param(k) == nil {

@@ -29,7 +29,7 @@ var (
 	api    = &Schema{Type: "AWS::ApiGatewayV2::Api", Space: PerRegion, Identity: Assigned, Key: []string{"ApiId"}, Outputs: []Output{{Name: "ApiId"}}}
 )
 
-// S3: what is one claim, and what is two.
+// S3
 func TestOnePhysicalObjectIsOneClaim(t *testing.T) {
 	type at struct {
 		s  *Schema
@@ -107,7 +107,7 @@ func TestKeysComeFromParamsOrNotAtAll(t *testing.T) {
 	}
 }
 
-// What is shown as a physical ID can be typed, whatever the name is.
+// Every physical ID that is shown can be parsed back.
 func TestAPhysicalIDIsReadBackAsItsKey(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		for _, s := range []*Schema{role, file, api} {
@@ -181,7 +181,7 @@ func TestIdentitiesAreComparedByWhatBothHave(t *testing.T) {
 	}
 }
 
-// S4: marks never take part in a diff.
+// S4: ownership tags are not compared.
 func TestTagsAreConfigsOrMarks(t *testing.T) {
 	own, marks := SplitTags(map[string]string{
 		"team": "orders", "Reclaim:store": "x", "awsome": "y", "aws": "z", "": "empty",
@@ -202,7 +202,7 @@ func TestTagsAreConfigsOrMarks(t *testing.T) {
 	}
 }
 
-// S32: what is computed from a secret is one.
+// S32: a value derived from a secret is secret.
 func TestDerivedMembersAreAsSecretAsTheirOrigin(t *testing.T) {
 	s := &Schema{Derived: map[string][]string{"Sha256": {"Content", "Source"}, "Size": {"Content"}}}
 	read := value.Map{"Sha256": value.Of("ab12"), "Path": value.Of("/a")}

@@ -11,7 +11,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// Whatever the graph, every node runs once, after all it comes after, and never more at once than allowed.
+// Every node runs once, after its dependencies, within the parallel limit.
 func TestRunKeepsOrderAndBound(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(1, 40).Draw(t, "n")
@@ -58,7 +58,7 @@ func TestRunKeepsOrderAndBound(t *testing.T) {
 	})
 }
 
-// With one at a time the order is the order given, so that a recorded run names the same crash points again.
+// A serial run keeps the given order, so crash points are repeatable.
 func TestRunOneAtATimeIsInOrder(t *testing.T) {
 	nodes := []Node{{Name: "a", After: []string{"c"}}, {Name: "b"}, {Name: "c"}, {Name: "d", After: []string{"nowhere"}}}
 	var got []string

@@ -264,7 +264,7 @@ func (b *binder) conditions() {
 	}
 }
 
-// conditionCycles reports conditions that need themselves.
+// conditionCycles reports circular conditions.
 func (b *binder) conditionCycles() {
 	needs := map[string]map[string]*node{}
 	var names []string

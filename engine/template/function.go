@@ -155,7 +155,7 @@ func shortNames() []string {
 	return names
 }
 
-// plain compiles what is inside plain data.
+// plain compiles the children of plain data.
 func (p *parser) plain(n *node, in context) {
 	switch {
 	case n.op == opLiteral && n.kind == value.Null:
@@ -276,7 +276,7 @@ func (p *parser) literalText(n *node, what string) {
 	}
 }
 
-// wantList refuses what can never be a list.
+// wantList refuses an expression that cannot give a list.
 func (p *parser) wantList(n *node, name string) {
 	switch n.op {
 	case opLiteral, opObject, opJoin, opSub, opBase64, opImport, opLength, opToJSON:
@@ -357,7 +357,7 @@ func (p *parser) conditionRef(n, arg *node, _ context) {
 	p.refs = append(p.refs, n)
 }
 
-// isCondition includes what was refused already, so that it is not reported twice.
+// isCondition also accepts refused nodes, so they are not reported twice.
 func (n *node) isCondition() bool { return n.op >= opAnd }
 
 func (p *parser) wantConditions(items []*node, name string) {

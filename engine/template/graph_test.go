@@ -326,7 +326,7 @@ func TestJoinUndoesSplit(t *testing.T) {
 	})
 }
 
-// FuzzParse holds that no input makes Parse, Bind or Resolve panic, and that refusals have places.
+// FuzzParse checks that no input panics and that every error has a position.
 func FuzzParse(f *testing.F) {
 	for _, file := range []string{"site.yaml", "orders.yaml"} {
 		src, err := os.ReadFile(filepath.Join("..", "..", "testdata", "stacks", file))

@@ -85,7 +85,7 @@ func (r *jsonReader) token() (json.Token, error) {
 	return r.dec.Token()
 }
 
-// blank returns the offset of the first byte from at on that is no white space.
+// blank skips white space and returns the next offset.
 func (r *jsonReader) blank(at int) int {
 	for at < len(r.src) && strings.IndexByte(" \t\r\n", r.src[at]) >= 0 {
 		at++

@@ -104,7 +104,7 @@ func (p *parser) parameterType(n *node, typ string) {
 	}
 }
 
-// text returns the text of an attribute, "" when there is none or it is no text.
+// text returns a text attribute, or "".
 func (p *parser) text(n *node, key string) string {
 	switch m := n.get(key); {
 	case m == nil:

@@ -150,8 +150,7 @@ func did(name string, names []string) string {
 // maxCompared bounds the search for a similar name, which is slow.
 const maxCompared = 2000
 
-// Nearest returns the known name at most three edits, and a third of its length, from what was written, ignoring case;
-// "" when none is.
+// Nearest returns a known name within three edits and a third of its length, ignoring case, or "".
 func Nearest(name string, names []string) string {
 	best, found := min(len(name)/3, 3), ""
 	if len(name) > 255 || len(names) > maxCompared {

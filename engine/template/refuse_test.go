@@ -14,8 +14,7 @@ import (
 
 func format(s string, args ...any) string { return fmt.Sprintf(s, args...) }
 
-// TestRefusals holds that everything unsupported or wrong is refused by name and place. Each want is the start of the
-// one message.
+// Each want is the start of the only error message.
 func TestRefusals(t *testing.T) {
 	inDoc := func(expr string) string { return head + expr + "\n" }
 	prop := func(props string) string {

@@ -41,7 +41,7 @@ var attributes = map[string]string{
 	"Description": "", "CreationPolicy": "", "UpdatePolicy": "",
 }
 
-// refusedTypes are types that are no resources of a service, by name or by prefix with "*".
+// refusedTypes lists unsupported special types, by name or by prefix with "*".
 var refusedTypes = []struct{ name, feature, hint string }{
 	{"AWS::CloudFormation::Macro", "defining a macro is", words.HintDeployMacro},
 }
@@ -168,7 +168,7 @@ func (p *parser) mapped(n *node) {
 	}
 }
 
-// isMap refuses what must be a plain object and is not.
+// isMap reports a problem unless the node is a plain object.
 func (p *parser) isMap(n *node, what string) bool {
 	if n.op == opObject && n.tag == "" {
 		return true

@@ -1,17 +1,14 @@
-// Package template reads stack files: source → positioned tree → graph of one stack.
+// Package template turns a CloudFormation template into the graph of one stack.
 //
-// what it does not fully support is refused by name and place before anything else happens, and a value
-// that is not known yet is an explicit Unknown, never nil or empty.
+// Unsupported features are refused up front, with their position. A value that is not known yet is an explicit Unknown, never nil or empty.
 //
-// Parse reads a file by itself and knows no types; Bind adds parameters, scope and schemas; Resolve gives one
-// resource's params from the facts known at that moment. All three work offline; macros run through Binding.Expand.
+// Parse reads one file and knows no types. Bind adds parameters, scope and schemas, and expands loops and includes. Resolve gives one
+// resource's params from the facts known so far. All three work offline; macros run through Binding.Expand.
 //
-// What only the surroundings know, such as an SSM parameter or a zone, is a resource.Lookup: a graph lists those without an answer,
-// and Bind takes the answers. Loops, includes and logical IDs that are made of parameters are read anew by Bind, which knows their values.
+// A value from the account, such as an SSM parameter, is a resource.Lookup. A graph lists the open lookups, and Bind takes the answers.
 //
-// A Number parameter gives text, as in CloudFormation, and takes its schema's type when it is used. YAML's booleans are those of
-// version 1.1, unquoted yes and off among them; numbers, dates and octal modes stay as written. Aliases are copied within bounds, merge
-// keys are refused.
+// As in CloudFormation, a Number parameter gives text, and unquoted yes and off are booleans. Numbers, dates and octal modes stay as
+// written. YAML aliases are copied up to a limit, and merge keys are refused.
 package template
 
 import (

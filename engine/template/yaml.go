@@ -193,7 +193,7 @@ func (r *yamlReader) tag(n *node, y *yaml.Node, usual string) string {
 // number is JSON's grammar. Other YAML numbers (0644, 0x1f, 1_000, .inf) stay text.
 var number = regexp.MustCompile(`^-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?$`)
 
-// scalar reads one scalar. Only true and false are booleans; dates and versions stay text.
+// scalar reads one scalar. Dates and versions stay text.
 func (r *yamlReader) scalar(n *node, y *yaml.Node) {
 	n.text, n.kind = y.Value, value.String
 	if y.Style&yaml.TaggedStyle != 0 {

@@ -18,7 +18,7 @@ func TestPathsAreWrittenAsTheyAreShown(t *testing.T) {
 		`Variables["a.b"]`:       Path("Variables").Child("a.b"),
 		`["a b"].c`:              Path("").Child("a b").Child("c"),
 		`A["\x1b[2J"]`:           Path("A").Child("\x1b[2J"),
-		`A["\u202e"]`:            Path("A").Child("\u202e"), // turns the direction of writing
+		`A["\u202e"]`:            Path("A").Child("\u202e"), // reverses the text direction
 		`A["\xff"]`:              Path("A").Child("\xff"),
 		"A.é":                    Path("A").Child("é"),
 	} {
@@ -28,7 +28,7 @@ func TestPathsAreWrittenAsTheyAreShown(t *testing.T) {
 	}
 }
 
-// steps makes a path of steps drawn, and what its first step is called.
+// steps draws a path and returns its first step's name too.
 func steps(t *rapid.T) (p Path, top string) {
 	top = texts.Draw(t, "property")
 	p = Path("").Child(top)
@@ -83,7 +83,7 @@ func TestTwoPlacesHaveTwoPaths(t *testing.T) {
 	})
 }
 
-// A path is shown as it is: nothing in it may act on a terminal.
+// Paths are printed unescaped, so they must have no control characters.
 func TestPathsHoldOnlyWhatCanBePrinted(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := string(rapid.SliceOf(rapid.Byte()).Draw(t, "key"))

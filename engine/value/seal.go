@@ -214,9 +214,7 @@ const (
 	markPlain     = "$plain"     // the object itself
 )
 
-// MarshalJSON writes plain JSON, {"$sensitive": "<keyed hash or empty>"} for sensitive parts and {"$unknown": […]}, or
-// both for what is sensitive and not known yet. The text of a sensitive value is never written; seal before storing to
-// keep its hash.
+// MarshalJSON writes {"$sensitive": HASH} and {"$unknown": […]} markers, never a secret's text. Seal first, or the hash is empty.
 func (v Value) MarshalJSON() ([]byte, error) {
 	switch {
 	case v.kind == Hash:

@@ -32,7 +32,7 @@ func secrets() map[string]Value {
 	}
 }
 
-// ways are all ways in which a value may be written down by accident.
+// ways lists how a value could be printed by accident.
 func ways(v Value) map[string]string {
 	out := map[string]string{"String": v.String(), "GoString": v.GoString()}
 	type inside struct {
@@ -72,7 +72,7 @@ func ways(v Value) map[string]string {
 	return out
 }
 
-// S32. Neither before nor after it was sealed.
+// S32: sealed or not.
 func TestASecretIsNeverWrittenDown(t *testing.T) {
 	for what, v := range secrets() {
 		sealed := keyed(t, "k").Seal(v)
@@ -131,7 +131,7 @@ func TestAHashMatchesWhatItWasMadeFromAndNothingElse(t *testing.T) {
 	}
 }
 
-// What cannot be compared is said to be so, never equal and never different.
+// Incomparable values are neither equal nor different.
 func TestAHashWithoutAKeyCannotBeCompared(t *testing.T) {
 	s, v := keyed(t, "k"), Of(secret).AsSensitive()
 	var unsealed Value

@@ -59,9 +59,7 @@ func (v Value) content() (text string, data any) {
 // Map is a JSON object: property name to value. A key that is missing is Absent.
 type Map map[string]Value
 
-// Of makes a Value from plain Go data as encoding/json decodes it (nil, bool, string, float64, json.Number-like
-// strings are not guessed), from ints, []string, []any, map[string]any, map[string]string, Value and Map.
-// Anything else panics: it is a programming error.
+// Of converts decoded JSON, ints, []string, map[string]string, Value and Map. It panics on other types.
 func Of(v any) Value {
 	switch v := v.(type) {
 	case nil:
@@ -146,7 +144,7 @@ func (v Value) IsSet() bool { return v.kind != Absent }
 // Sensitive reports whether the value itself is marked; see HasSensitive for what is inside.
 func (v Value) Sensitive() bool { return v.sensitive }
 
-// AsSensitive returns v marked sensitive, and everything inside it too. What is Absent stays so: there is nothing to hide.
+// AsSensitive marks v and its children as sensitive. Absent stays Absent.
 func (v Value) AsSensitive() Value {
 	text, data := v.content()
 	switch d := data.(type) {

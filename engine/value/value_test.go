@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// texts are what goes wrong: markers, separators, escape sequences, what looks like another kind.
+// texts are tricky strings: markers, separators, escapes and look-alikes of other kinds.
 var texts = rapid.OneOf(rapid.StringN(0, 8, 24), rapid.SampledFrom([]string{
 	"", "true", "null", "0", "1e3", "a.b", "[0]", `"`, "\x1b[2J", "é", "$sensitive", "$unknown", "$plain", "(sensitive)", "no-key",
 }))
@@ -21,7 +21,7 @@ var numbers = rapid.OneOf(
 	rapid.StringMatching(`-?(0|[1-9][0-9]{0,24})(\.[0-9]{1,6})?([eE][+-]?[0-9]{1,3})?`),
 )
 
-// plainValues have nothing in them that JSON cannot say.
+// plainValues are representable in JSON.
 func plainValues() *rapid.Generator[Value] {
 	return tree(rapid.OneOf(
 		rapid.Just(Of(nil)),
@@ -85,7 +85,7 @@ func TestWhatIsSealedComesBackFromJSONAsItWas(t *testing.T) {
 	})
 }
 
-// alike is identity: an Unknown is like one that waits for the same.
+// alike also equates Unknowns that wait for the same resources.
 func alike(a, b Value) bool {
 	if a.Kind() != b.Kind() || a.Sensitive() != b.Sensitive() {
 		return false
@@ -171,7 +171,7 @@ func TestIntegers(t *testing.T) {
 	}
 }
 
-// ParseJSON reads documents of others, in which our markers mean nothing.
+// ParseJSON reads outside documents, so it ignores our markers.
 func TestParsedDocumentsHaveNoMarkers(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		v := plainValues().Draw(t, "document")

@@ -19,7 +19,7 @@ func Plural(n int, one, many string) string {
 	return fmt.Sprintf("%d %s", n, many)
 }
 
-// Span is a duration as people say it: "40s", "3m", "2h5m", "19h". From an hour on seconds do not count.
+// Span formats a duration: "40s", "3m", "2h5m". It drops seconds from one hour on.
 func Span(d time.Duration) string {
 	if d >= time.Hour {
 		d = d.Round(time.Minute)

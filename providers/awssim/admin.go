@@ -24,7 +24,7 @@ type Action struct {
 	Tags    map[string]string `json:"tags,omitempty"`    // in any service's own shape, added to Params
 }
 
-// Do lets a stranger act. The error is the service's refusal, or says that there is no such operation.
+// Do runs an operation as a stranger.
 func (s *Server) Do(a Action) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -7,8 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// servedAPI is a cloud with an API that has these routes, each to an integration whose URI is the route's key, at the stage
-// "live", which deploys by itself.
+// servedAPI has these routes on the auto-deployed stage "live". Each integration's URI is its route key.
 func servedAPI(t *testing.T, cfg Config, keys ...string) (*Server, string) {
 	t.Helper()
 	s, err := New(cfg)

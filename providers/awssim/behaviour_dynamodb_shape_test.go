@@ -5,7 +5,6 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/dynamodb/types"
 )
 
-// tableShapeBehaviours are about what a table can be.
 func tableShapeBehaviours() []behaviour {
 	index := func(edit func(*types.GlobalSecondaryIndex)) func(*tableInput) {
 		return func(in *tableInput) {

@@ -117,7 +117,7 @@ func onFunction(edit func(*lambda.CreateFunctionInput), then func(k clients, nam
 	}
 }
 
-// changing is onFunction for a change that is to be refused.
+// changing is onFunction for a change that must fail.
 func changing(then func(k clients, name *string) error) func(clients) (any, any, error) {
 	return onFunction(nil, func(k clients, name *string) (any, any, error) { return nil, nil, then(k, name) })
 }

@@ -68,7 +68,7 @@ func groupARN(name string) *string {
 	return aws.String("arn:aws:logs:" + region + ":" + account + ":log-group:" + name)
 }
 
-// alone runs a call that needs nothing before it.
+// alone runs a call that needs no setup.
 func alone(do func(k clients) error) func(clients) (any, any, error) {
 	return func(k clients) (any, any, error) { return nil, nil, do(k) }
 }

@@ -248,7 +248,7 @@ func checkIndex(i LocalIndex) *failure {
 	return nil
 }
 
-// checkKeySchema: hash keys first, then range keys, at most so many of each.
+// checkKeySchema checks the order and number of hash and range keys.
 func checkKeySchema(keys []TableKey, hashes, ranges int) *failure {
 	var h, r int
 	seen := map[string]bool{}

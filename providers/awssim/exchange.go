@@ -73,7 +73,7 @@ func fail(code string, status int, format string, args ...any) *failure {
 	return &failure{Code: code, Status: status, Message: fmt.Sprintf(format, args...)}
 }
 
-// wire is a protocol: how a service's requests and answers look.
+// wire encodes and decodes one protocol.
 type wire interface {
 	// decode finds the operation and its params.
 	decode(r *http.Request, body []byte) (operation, map[string]any, *failure)
@@ -191,7 +191,7 @@ func (s *Server) authenticate(r *http.Request, c *call) (key string, f *failure)
 	return key, nil
 }
 
-// guessService tells from a request without a credential scope which service it was meant for.
+// guessService infers the service of a request that has no credential scope.
 func guessService(r *http.Request) string {
 	switch {
 	case strings.HasPrefix(r.Header.Get("X-Amz-Target"), eventsTarget):

@@ -16,7 +16,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// end is how a faulty create ended: what the client saw, and what the cloud's log and state say of it.
+// end is the outcome of a faulty create, for the client and in the cloud.
 type end struct {
 	Seen     refusal
 	Outcome  string

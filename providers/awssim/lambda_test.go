@@ -97,7 +97,7 @@ func TestAFunctionOutlivesItsRole(t *testing.T) {
 	}
 }
 
-// Everything of a function is in the state file.
+// The state file restores a function completely.
 func TestAFunctionOutlivesTheServer(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "state.json")
 	s, url := newCloud(t, Config{Scale: claimScale, StateFile: file})

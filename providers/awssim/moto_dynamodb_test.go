@@ -14,7 +14,7 @@ const (
 
 func init() { maps.Copy(motoDisagrees, motoTables) }
 
-// motoTables are the claims about DynamoDB that moto 5.2.1 does not keep.
+// motoTables lists where moto 5.2.1 differs from DynamoDB.
 var motoTables = map[string]string{
 	"a table is CREATING first, says its ARN and its ID, and is ACTIVE a moment later": motoTableID,
 	"a table made again is another: its ID differs":                                    motoTableID,

@@ -56,7 +56,7 @@ type Server struct {
 	sessions map[string]session   // by access key
 	underWay map[string]time.Time // until when a change holds up others of the same parent
 	settled  int                  // number of leading requests that have started
-	life     int                  // counts resets: what was pending before one never executes
+	life     int                  // counts resets, which cancel pending requests
 	saveErr  error                // the first failure to save, returned by Close
 
 	customHandler atomic.Pointer[func(*CustomRequest)]

@@ -377,7 +377,7 @@ func TestManyCallersAtOnce(t *testing.T) {
 	}
 }
 
-// TestNoParamBringsAnOperationDown sends every operation params of every wrong type, under every name that any of them reads.
+// Sends every operation each known parameter with each wrong type.
 func TestNoParamBringsAnOperationDown(t *testing.T) {
 	names := []string{"RoleName", "PolicyName", "PolicyArn", "PolicyDocument", "AssumeRolePolicyDocument", "Tags", "TagKeys", "MaxItems", "Marker",
 		"Description", "PermissionsBoundary", "InstanceProfileName", "logGroupName", "logGroupIdentifier", "logGroupIdentifiers", "resourceArn",

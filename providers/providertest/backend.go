@@ -87,7 +87,7 @@ func Moto(t *testing.T) *Backend {
 	l.Close()
 	host, port, _ := strings.Cut(addr, ":")
 	cmd := exec.Command(path, "-H", host, "-p", port)
-	env := slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "AWS_") }) // a second one must not see what was set for the first
+	env := slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "AWS_") }) // a second server must not inherit the first's settings
 	cmd.Env = append(env, "MOTO_IAM_LOAD_MANAGED_POLICIES=true")
 	if err := cmd.Start(); err != nil {
 		t.Fatalf("start moto_server: %v", err)

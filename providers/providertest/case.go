@@ -257,7 +257,7 @@ func (c *Case) delete(t *testing.T, key resource.Key, recorded value.Map) error 
 
 // remove cleans up what it can. The rest goes with the backend.
 func (c *Case) remove(key resource.Key) {
-	ctx := context.Background() // the test's own has ended when cleanups run
+	ctx := context.Background() // the test's context has ended when cleanups run
 	o, err := c.Provider.Read(ctx, key)
 	if err != nil {
 		return

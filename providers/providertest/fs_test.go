@@ -38,7 +38,7 @@ func local(t *testing.T, name string, p resource.Provider, params, changed value
 	}
 }
 
-// A local write is one step: what changes a file writes all of it.
+// A local update rewrites the whole file in one step.
 var whole = []string{"Content", "Source", "SourceSha256", "Mode"}
 
 func TestFile(t *testing.T) {

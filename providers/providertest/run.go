@@ -304,7 +304,7 @@ func another(v value.Value) value.Value {
 	return value.Of(v.Reveal() + "x")
 }
 
-// everythingIsSent looks for each text and number of a whole sample in what the service was sent.
+// everythingIsSent checks that each value of a full sample reached the service.
 func everythingIsSent(t *testing.T, c *Case) {
 	if c.Log == nil {
 		return

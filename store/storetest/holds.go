@@ -9,7 +9,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// holds tests the lock of a stack (SAFETY S33).
+// holds tests the lock of a stack (S33).
 var holds = map[string]func(*fixture){
 	"a locked stack refuses a second lock and says who has it": func(f *fixture) {
 		f.acquire(orders, "x1")
@@ -155,7 +155,7 @@ func execution(id string) record.Execution {
 	return record.Execution{ID: id, Stack: orders, Verb: "deploy", Began: now, Ended: now.Add(1), Result: "done"}
 }
 
-// fences tests transactions that have lost their lock (SAFETY S33, S34).
+// fences tests transactions that have lost their lock (S33, S34).
 var fences = map[string]func(*fixture){
 	"nothing is written without a lock": func(f *fixture) {
 		r := role(orders, "A", 1, "")

@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// records tests records and what is committed with them (SAFETY S6, S8).
+// records tests records and what is committed with them (S6, S8).
 var records = map[string]func(*fixture){
 	"a record comes back as it was written, with its step": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
@@ -180,7 +180,7 @@ var records = map[string]func(*fixture){
 	},
 }
 
-// forgotten tests permanent removal (SAFETY S18).
+// forgotten tests permanent removal (S18).
 var forgotten = map[string]func(*fixture){
 	"a tombstone is dropped once, with its step, and no other": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
@@ -236,7 +236,7 @@ func (f *fixture) drop(fence record.Fence, r *record.Record, left *record.Tombst
 	})
 }
 
-// claims tests that a resource has only one record (SAFETY S3).
+// claims tests that a resource has only one record (S3).
 var claims = map[string]func(*fixture){
 	"a key that another record has is refused, and the other named": func(f *fixture) {
 		f.claimed(role(orders, "A", 1, "k"), role(orders, "B", 1, "k"))

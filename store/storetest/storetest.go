@@ -37,7 +37,7 @@ var (
 	ctx    = context.Background()
 	now    = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
 	orders = record.StackID{Name: "orders", Scope: resource.Scope{Partition: "aws", Account: "111111111111", Region: "eu-west-1"}}
-	// abroad has the name of orders and another scope: it is another stack (SAFETY S1).
+	// abroad has the name of orders and another scope: it is another stack (S1).
 	abroad = record.StackID{Name: "orders", Scope: resource.Scope{Partition: "aws", Account: "111111111111", Region: "eu-west-2"}}
 	site   = record.StackID{Name: "site", Scope: resource.Scope{Partition: resource.LocalPartition, Account: "0123456789abcdef"}}
 )

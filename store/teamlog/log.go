@@ -5,7 +5,7 @@
 //	alive/STACK        a running deploy's heartbeat
 //	claims/DIGEST      the stack that last claimed a cloud resource
 //
-// Only one writer can create the next number. That orders all writers of a stack without a clock or a lock (SAFETY S54).
+// Only one writer can create the next number. That orders all writers of a stack without a clock or a lock (S54).
 package teamlog
 
 import (
@@ -127,7 +127,7 @@ func (l *Log) mustGet(ctx context.Context, s record.StackID, n uint64) (Entry, e
 	return e, err
 }
 
-// Verify returns the entry at a position, or ErrDiverged if the log no longer has it (SAFETY S56).
+// Verify returns the entry at a position, or ErrDiverged if the log no longer has it (S56).
 func (l *Log) Verify(ctx context.Context, s record.StackID, at Position) (Entry, error) {
 	e, err := l.mustGet(ctx, s, at.Number)
 	if err == nil && e.At != at {

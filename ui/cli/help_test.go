@@ -51,7 +51,7 @@ func TestEveryExampleOfTheHelpIsACallOfItsCommand(t *testing.T) {
 		for line := range strings.Lines(c.Example) {
 			examples++
 			words := strings.Fields(line)
-			_, again := tree() // whose flags nobody has set
+			_, again := tree() // with default flags
 			of, rest, err := again.Find(words[1:])
 			if err != nil || words[0] != "reclaim" || of.CommandPath() != c.CommandPath() {
 				t.Errorf("%s is an example of %s, and calls %s: %v", line, c.CommandPath(), of.CommandPath(), err)

@@ -13,12 +13,12 @@ import (
 // event after a pause is written at once, so that a killed run leaves its last step.
 type Events struct {
 	mu      sync.Mutex
-	next    []event.Envelope // what is not written yet
+	next    []event.Envelope // buffered output
 	waiting bool             // a write is scheduled
 
 	writing sync.Mutex // keeps lines in order without blocking Emit
 	w       io.Writer
-	lines   []byte // used again for each write
+	lines   []byte // reused for each write
 	err     error
 }
 
@@ -56,7 +56,7 @@ func (s *Events) due() {
 	}
 }
 
-// write writes what is next, and returns the first failure to write.
+// write flushes the buffer and returns the first write error.
 func (s *Events) write() error {
 	s.writing.Lock()
 	defer s.writing.Unlock()
@@ -82,7 +82,7 @@ func (s *Events) write() error {
 	return s.err
 }
 
-// Close writes what is left and returns the first failure to write. The writer itself stays open.
+// Close flushes and returns the first write error. It leaves the writer open.
 func (s *Events) Close() error { return s.write() }
 
 // Sinks gives each event to every sink, in order.

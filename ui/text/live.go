@@ -32,7 +32,7 @@ type Live struct {
 	total   int
 	settled map[event.Result]int
 	printed map[string]int    // lines by what they are about
-	busy    map[string]string // ID to phase, of what is under way
+	busy    map[string]string // phases of active resources, by ID
 	retried map[string]bool   // retry and wait lines that were printed already
 	quiet   bool              // nothing was printed since the last beat
 	stop    chan struct{}

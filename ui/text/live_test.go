@@ -47,7 +47,7 @@ func TestALogOfASmallRunHasALinePerThingThatMatters(t *testing.T) {
 	}
 }
 
-// A service that says "come again" is asked a dozen times: the log has the first, and then the heartbeat.
+// Only the first retry is logged. The heartbeat covers the rest.
 func TestWhatIsTriedAgainIsLoggedOnce(t *testing.T) {
 	var out strings.Builder
 	l := NewLive(&out, Page{})
@@ -70,7 +70,7 @@ func TestWhatIsTriedAgainIsLoggedOnce(t *testing.T) {
 	}
 }
 
-// A rollback that follows a failed run is told on the same lines, and counts its own resources.
+// A rollback after a failed run shares its log but has its own counts.
 func TestARunAfterAnotherCountsForItself(t *testing.T) {
 	var out strings.Builder
 	l := NewLive(&out, Page{})
@@ -108,7 +108,7 @@ func TestALogOfALargeRunCountsWhatSucceedsAndListsTrouble(t *testing.T) {
 		run(l, event.Settled{ID: fmt.Sprint(i), Action: "create", Result: event.Blocked, Reason: "waits for Bad"})
 	}
 	l.mu.Lock()
-	l.pulse() // the first says nothing: lines were printed since the last
+	l.pulse() // the first is silent, because lines were just printed
 	l.pulse()
 	l.mu.Unlock()
 	l.Close()
@@ -148,7 +148,7 @@ func TestEventsAreOneEnvelopeALine(t *testing.T) {
 	}
 }
 
-// A run that is killed within the first moments is known to have begun.
+// The start is printed at once, in case the run is killed.
 func TestTheFirstEventIsWrittenAtOnce(t *testing.T) {
 	var out strings.Builder
 	s := NewEvents(&out)
@@ -169,12 +169,12 @@ func TestALostEventFileIsReported(t *testing.T) {
 	}
 }
 
-// heard is what each write wrote.
+// heard records each write.
 type heard chan string
 
 func (h heard) Write(p []byte) (int, error) { h <- string(p); return len(p), nil }
 
-// A process that is killed leaves what it was at: what comes after a pause is written at once, and what follows it together.
+// The first line after a pause is flushed at once, in case of a kill. Later ones are batched.
 func TestAnEventAfterAPauseIsWrittenAtOnce(t *testing.T) {
 	out := make(heard, 10)
 	s := NewEvents(out)

@@ -16,7 +16,7 @@ type Orphan struct {
 	Next []string           // commands
 }
 
-// sightTone says which answers want attention.
+// sightTone highlights results that need attention.
 var sightTone = map[recovery.Sight]tone{
 	recovery.SightFound: warn, recovery.SightSeveral: bad, recovery.SightAnother: bad, recovery.SightUnknown: bad, recovery.SightAbsent: good, recovery.SightClaimed: good,
 }

@@ -10,7 +10,7 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// resultOrder is the order results are listed in: what wants attention first.
+// resultOrder lists problems first.
 var resultOrder = []event.Result{event.Unsure, event.Stale, event.Blocked, event.Failed, event.Skipped, event.Kept,
 	event.Done, event.Unchanged}
 

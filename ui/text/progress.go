@@ -86,7 +86,7 @@ func (p *Progress) Done() int {
 // Far says how far the run is: "3 of 10 finished (1 failed, 2 done)".
 func (p *Progress) Far() string { return settledWords(p.Settled, p.Total) }
 
-// Doing says what is under way, a few resources by name: "OrdersRole: create (5s)".
+// Doing names a few active resources: "OrdersRole: create (5s)".
 func (p *Progress) Doing(now time.Time) []string {
 	var out []string
 	for _, a := range p.UnderWay[:min(len(p.UnderWay), underWayShown)] {

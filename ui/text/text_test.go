@@ -163,7 +163,7 @@ func TestWhatMattersIsNeverFolded(t *testing.T) {
 	}
 }
 
-// What went as planned is a number where it is much, and is not said twice where progress has said it; trouble is, once it may have scrolled away.
+// Successes are counted when many and not repeated after progress. Failures are repeated, since they may have scrolled away.
 func TestTheEndOfARunSaysWhatWantsAttention(t *testing.T) {
 	o := &deploy.Outcome{Summary: "done", Items: []deploy.ItemResult{{ID: "Bad", Action: "blocked", Result: event.Blocked, Reason: "foreign"}, {ID: "Later", Result: event.Skipped}}}
 	for range 3 {
@@ -210,7 +210,7 @@ func TestASensitiveValueIsNeverShown(t *testing.T) { // S32
 	}
 }
 
-// Text from outside that would drive a terminal comes out as text, on every page.
+// Every page escapes terminal controls in outside text.
 func TestNothingFromOutsideReachesTheTerminalRaw(t *testing.T) {
 	const evil = "a\x1b[2Jb\u202ec\u009b1m"
 	p := samplePlan()

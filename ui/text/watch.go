@@ -3,10 +3,9 @@ package text
 // DiedError says that a watched run died before it ended.
 type DiedError struct {
 	Execution string
-	Held      bool // its hold is still there
+	Held      bool // it left its lock
 }
 
-// Error says who died and what it left.
 func (e *DiedError) Error() string {
 	if e.Held {
 		return "the process of " + e.Execution + " is dead, and left its lock"

@@ -1,11 +1,7 @@
 //go:build crash
 
-// Package crashtest kills the real program, recovers as an operator would, and then asks the cloud, not the program, what
-// became of everything: at every crash point that a recorded run passes, against the simulated cloud, and at moments spread
-// over a measured run, against moto.
-//
-// Its one rule: a kill counts only if it killed a run that had begun. A recorded point that is not reached is a failure, and
-// so is a run that ends before it; a moment that comes too late is drawn again.
+// Package crashtest kills the real program, recovers as a user would, and checks the result in the cloud. It kills at every recorded crash
+// point and at random moments. A point that is not reached fails the test; a moment that comes too late is drawn again.
 package crashtest
 
 import (
@@ -27,14 +23,13 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// worlds is how many worlds of a scenario share its points. Recovering is mostly waiting for deadlines and windows, so more
-// tests run at a time than there are processors, unless -parallel says otherwise.
+// worlds is the number of shards of a scenario. Recovery mostly waits, so more tests run at once than there are CPUs.
 const worlds = 2
 
 func TestMain(m *testing.M) {
 	err := flag.Set("test.parallel", "8")
 	if inMemory("/dev/shm") {
-		os.Setenv("TMPDIR", "/dev/shm") // a kill loses nothing that was written, synced or not: a disk would only be slower
+		os.Setenv("TMPDIR", "/dev/shm") // a kill loses no unsynced writes, so a disk would only be slower
 	}
 	if err == nil {
 		buildDir, err = os.MkdirTemp("", "reclaim-crash")
@@ -54,13 +49,13 @@ func inMemory(dir string) bool {
 	return unix.Statfs(dir, &st) == nil && st.Type == unix.TMPFS_MAGIC && uint64(st.Bsize)*st.Bavail > 1<<30
 }
 
-// scenario is a verb to be killed, what comes before it, and what an operator runs to bring it to an end.
+// scenario is a command to kill, with its setup.
 type scenario struct {
 	name   string
 	before []string // templates deployed first, by name
 	stuck  string   // template deployed after them, whose Settings cannot move because a stranger's file is in the way
 	verb   string   // template to deploy, "destroy", or "rollback" of the last deploy
-	// faults make the killed run meet something that leaves an uncertain create, which a recover is then killed on.
+	// faults leave an uncertain create, for scenarios that kill a recover.
 	faults []awssim.Fault
 	kill   string // "deploy", "destroy", "rollback" or "recover": which command dies
 }
@@ -79,7 +74,7 @@ var scenarios = []scenario{
 	}},
 }
 
-// prepare brings a world to where the killed command begins.
+// prepare runs the setup.
 func (w *simWorld) prepare(sc scenario) {
 	w.t.Helper()
 	for _, name := range sc.before {
@@ -95,7 +90,7 @@ func (w *simWorld) prepare(sc scenario) {
 	}
 }
 
-// strand leaves creates uncertain: each answer is lost, and nothing is looked up again.
+// strand leaves creates uncertain by losing their answers.
 func (w *simWorld) strand(sc scenario) {
 	w.t.Helper()
 	for _, f := range sc.faults {
@@ -106,7 +101,6 @@ func (w *simWorld) strand(sc scenario) {
 	}
 }
 
-// command is the command line that is killed.
 func (w *simWorld) command(sc scenario) []string {
 	if sc.kill == "recover" {
 		w.use(sc.verb)
@@ -128,12 +122,12 @@ func (w *simWorld) record(sc scenario) []string {
 	return strings.Fields(string(b))
 }
 
-// tally is what the harness did, printed at the end and checked for completeness.
+// tally counts the kills, to check that none is missing.
 type tally struct {
 	mu    sync.Mutex
 	kills map[string]int      // by scenario
 	kinds map[crash.Point]int // by kind of point
-	asked int                 // kills after which only an operator could go on
+	asked int                 // kills that needed a user's decision
 }
 
 var total = tally{kills: map[string]int{}, kinds: map[crash.Point]int{}}
@@ -152,7 +146,6 @@ func (c *tally) ask() {
 	c.asked++
 }
 
-// TestEveryPoint kills each scenario's command at every recorded point.
 func TestEveryPoint(t *testing.T) {
 	began := time.Now()
 	t.Run("scenarios", func(t *testing.T) {
@@ -174,7 +167,7 @@ func TestEveryPoint(t *testing.T) {
 	t.Logf("kills by scenario %v, by kind of point %v, left to an operator %d, in %s", total.kills, total.kinds, total.asked, time.Since(began).Round(time.Second))
 }
 
-// killEverywhere records a scenario's points in one world and deals them out to several alike.
+// killEverywhere records a scenario's points and shards them over identical worlds.
 func killEverywhere(t *testing.T, sc scenario) {
 	w := newSimWorld(t)
 	w.prepare(sc)
@@ -206,7 +199,7 @@ func killAtEach(t *testing.T, sc scenario, points []string) {
 				return w.reclaim([]string{"RECLAIM_CRASH_AT=" + p}, w.command(sc)...)
 			}
 			a := kill()
-			if a.ranOut() { // a call did, before that point: the machine is busy
+			if a.ranOut() { // a call timed out first: the machine is busy
 				a = kill()
 			}
 			if !a.killed {
@@ -222,13 +215,12 @@ func killAtEach(t *testing.T, sc scenario, points []string) {
 			}
 		})
 		if !ok {
-			return // the first failing point of a world says enough
+			return // one failure per world is enough
 		}
 	}
 }
 
-// recoverAsking recovers, and holds that where only an operator can know whether a create was executed, the program asks (exit 3) and
-// sends none by itself.
+// recoverAsking checks that an undecidable create exits with 3 and is not resent.
 func (w *simWorld) recoverAsking() {
 	w.t.Helper()
 	unknown := ""
@@ -248,8 +240,7 @@ func (w *simWorld) recoverAsking() {
 	w.decide(a, created)
 }
 
-// wantIntentBeforeCall: whenever the program is killed right before a changing call leaves it, that call is on disk, and a create is the
-// last attempt of the newest generation (S6).
+// wantIntentBeforeCall checks that a call is on disk before it is sent, a create as the newest generation's last attempt (S6).
 func (w *simWorld) wantIntentBeforeCall(point string) {
 	w.t.Helper()
 	kind, rest, _ := strings.Cut(point, "@")
@@ -257,7 +248,7 @@ func (w *simWorld) wantIntentBeforeCall(point string) {
 	if crash.Point(kind) != crash.BeforeSend {
 		return
 	}
-	var calls []record.Step // that the killed run wrote down, one for each that it was about to send
+	var calls []record.Step // recorded by the killed run, one per call
 	w.reads(func(v record.View, of record.StackID) error {
 		hold, _, holdErr := v.Hold(of)
 		steps, err := v.Steps(of, 0, 0)

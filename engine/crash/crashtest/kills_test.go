@@ -27,13 +27,13 @@ var (
 type phase struct {
 	verb string // as world.verb takes it
 	name string
-	// replaces are the kinds of which the verb deletes an object; all is for one that deletes everything.
+	// replaces lists the kinds that the command deletes, or all.
 	replaces []string
 	all      bool
 	fresh    bool // the stack is deployed first, uncrashed
 }
 
-// life is all that happens to a stack, in the order in which it happens.
+// life lists a stack's phases in order.
 var life = []phase{
 	{verb: "first", name: "deploy"},
 	{verb: "updated", name: "update"},
@@ -42,7 +42,7 @@ var life = []phase{
 	{verb: "rollback", name: "roll back", all: true, fresh: true},
 }
 
-// kill is what one kill met.
+// kill is the outcome of one kill.
 type kill struct {
 	phase    string
 	fraction float64 // of the measured run
@@ -51,11 +51,10 @@ type kill struct {
 	uncertain []string
 }
 
-// damage is what the clouds said after all was brought to an end: objects that no record names, more of a kind than the
-// template has, a stranger's that changed, and some that were there, that no verb had a reason to delete, and that are gone.
+// damage lists untracked, duplicated or wrongly deleted objects, and changed objects of strangers.
 type damage struct{ lost, doubled, touched, deleted int }
 
-// slaughter is what a test did and found.
+// slaughter collects a test's kills.
 type slaughter struct {
 	mu     sync.Mutex
 	want   int
@@ -94,14 +93,11 @@ func (s *slaughter) hurt(d damage) {
 	s.found.deleted += d.deleted
 }
 
-// spread is how many moments of a deploy on moto there are.
+// spread is the number of kills of a deploy on moto.
 const spread = 20
 
-// TestKills kills the program at moments that are fractions of a measured run: those of a deploy on moto spread evenly, all others
-// drawn. Unlike at a recorded point, nothing in the
-// program says when: requests are on their way, and the cloud goes on with them. A kill counts only if the process was
-// alive, had its hold, and had not let it go. The same seed draws the same fractions; what a process is at just then is up
-// to the machine.
+// TestKills kills at fractions of a measured run, so requests are in flight. A kill counts only while the process has the lock. The seed
+// fixes the fractions, not the timing.
 func TestKills(t *testing.T) {
 	seed := *killSeed
 	if seed == 0 {
@@ -137,7 +133,7 @@ func slayDeploys(t *testing.T, clouds []func(*testing.T) *world) {
 					t.Run(fmt.Sprintf("moment %d", n+1), func(t *testing.T) {
 						w, fraction := open(t), (float64(n)+0.5)/spread
 						if ended := s.dies(w, life[0], fraction, time.Duration(fraction*float64(took))); ended > 0 {
-							took = ended // the machine is quicker than it was: once more
+							took = ended // faster than measured: retry
 						} else {
 							n += len(clouds)
 						}
@@ -154,7 +150,7 @@ func slayDeploys(t *testing.T, clouds []func(*testing.T) *world) {
 	s.report(t, life[:1], time.Since(began))
 }
 
-// slay kills until there are enough, in as many lives at a time as there are clouds.
+// slay runs one worker per cloud until there are enough kills.
 func slay(t *testing.T, seed uint64, want int, clouds []func(*testing.T) *world) {
 	began := time.Now()
 	s := &slaughter{want: want, missed: map[string]int{}}
@@ -169,7 +165,7 @@ func slay(t *testing.T, seed uint64, want int, clouds []func(*testing.T) *world)
 	s.report(t, life, time.Since(began))
 }
 
-// farSim is a world whose simulated cloud is as far away as a cloud.
+// farSim is a simulated cloud with network latency.
 func farSim(t *testing.T) *world {
 	w := newSimWorld(t)
 	c := w.cloud.(*simCloud)
@@ -178,7 +174,7 @@ func farSim(t *testing.T) *world {
 	return w.world
 }
 
-// work lives one life after another, the first uncrashed and measured.
+// work repeats the stack's life cycle. The first pass only measures.
 func (s *slaughter) work(t *testing.T, seed uint64, open func(*testing.T) *world) {
 	took := map[string]time.Duration{}
 	t.Run("measured", func(t *testing.T) {
@@ -187,7 +183,7 @@ func (s *slaughter) work(t *testing.T, seed uint64, open func(*testing.T) *world
 			took[p.name] = w.measure(p)
 		}
 	})
-	for !t.Failed() { // the first failing life of a worker says enough
+	for !t.Failed() { // one failure per worker is enough
 		n, more := s.next()
 		if !more {
 			return
@@ -197,7 +193,7 @@ func (s *slaughter) work(t *testing.T, seed uint64, open func(*testing.T) *world
 			for i, p := range life {
 				fraction := rand.New(rand.NewPCG(seed, uint64(n*len(life)+i))).Float64()
 				if ended := s.dies(w, p, fraction, time.Duration(fraction*float64(took[p.name]))); ended > 0 {
-					took[p.name] = ended // the machine is quicker than it was
+					took[p.name] = ended // faster than measured
 				}
 				if t.Failed() {
 					return
@@ -207,8 +203,7 @@ func (s *slaughter) work(t *testing.T, seed uint64, open func(*testing.T) *world
 	}
 }
 
-// measure brings a phase to its end and returns how long its run took, from its hold to its last point, where the hold is
-// let go.
+// measure runs a phase and returns how long it had the lock.
 func (w *world) measure(p phase) time.Duration {
 	w.t.Helper()
 	w.prepareFor(p)
@@ -224,7 +219,7 @@ func (w *world) measure(p phase) time.Duration {
 	return took
 }
 
-// lasted is how long a run took from its hold until the last point that it passed.
+// lasted is the time from locking to the last crash point.
 func (w *world) lasted(began time.Time) time.Duration {
 	w.t.Helper()
 	last, err := os.Stat(w.path("points"))
@@ -239,13 +234,13 @@ func (w *world) prepareFor(p phase) {
 	}
 }
 
-// begin starts a verb and waits until it has its hold, or has ended without.
+// begin starts a command and waits until it has the lock or has exited.
 func (w *world) begin(verb string) (*run, time.Time) {
 	w.t.Helper()
 	must(w.t, os.RemoveAll(w.path("points")))
 	r := w.start([]string{"RECLAIM_CRASH_RECORD=" + w.path("points")}, w.verb(verb)...)
 	for deadline := time.Now().Add(time.Minute); time.Now().Before(deadline); time.Sleep(time.Millisecond) {
-		if len(w.passed()) > 0 { // the first point is the hold's
+		if len(w.passed()) > 0 { // the first point is taking the lock
 			return r, time.Now()
 		}
 	}
@@ -260,8 +255,7 @@ func (w *world) passed() []string {
 	return strings.Fields(string(b))
 }
 
-// dies kills a phase's run that long after it took its hold, recovers, goes on to the end, and asks the cloud. Where the run
-// had ended before, it returns how long that took.
+// dies kills a phase after a delay, recovers and checks the cloud. If the run ended first, it returns its duration.
 func (s *slaughter) dies(w *world, p phase, fraction float64, after time.Duration) (ended time.Duration) {
 	w.t.Helper()
 	w.prepareFor(p)
@@ -293,7 +287,7 @@ func (s *slaughter) dies(w *world, p phase, fraction float64, after time.Duratio
 	return ended
 }
 
-// damage asks the cloud what became of what was there, and of the strangers' objects.
+// damage compares the cloud with its earlier state.
 func (w *world) damage(p phase, there []object) (d damage) {
 	w.t.Helper()
 	now := w.cloud.objects(w.t)
@@ -327,7 +321,7 @@ func (w *world) damage(p phase, there []object) (d damage) {
 	return d
 }
 
-// uncertain says of the creates without an acknowledgement whether the cloud has an object of their kind.
+// uncertain reports which unacknowledged creates were executed.
 func uncertain(records []record.Record, held []object) []string {
 	of := map[string]string{"AWS::IAM::Role": "role", "AWS::Logs::LogGroup": "log group", "AWS::ApiGatewayV2::Api": "api", "AWS::Lambda::Function": "function",
 		"AWS::Events::Rule": "rule", "AWS::DynamoDB::Table": "table", "AWS::ApiGatewayV2::Integration": "integration"}
@@ -346,7 +340,7 @@ func uncertain(records []record.Record, held []object) []string {
 	return out
 }
 
-// report says what was done and found, and fails where too little was done: none in one of the phases.
+// report logs the results and fails if a phase had no kill.
 func (s *slaughter) report(t *testing.T, among []phase, took time.Duration) {
 	phases, points, unsure := map[string]int{}, map[string]int{}, map[string]int{}
 	for _, k := range s.kills {

@@ -26,10 +26,10 @@ import (
 	"reclaim/providers/providertest"
 )
 
-// motoCloud is moto, one process for all worlds. The program reaches it through a network, the test past it.
+// motoCloud is one moto process for all worlds. Only the program's calls are delayed.
 type motoCloud struct {
-	moto string // its URL
-	at   string // of the network in front of it, where the program is sent
+	moto string
+	at   string // of the delaying proxy
 	iam  *iam.Client
 	logs *cloudwatchlogs.Client
 	api  *apigatewayv2.Client
@@ -55,8 +55,7 @@ func (m *motoCloud) scope() string {
 	return account + "/" + region + "+" + strings.TrimPrefix(m.at, "http://")
 }
 
-// world empties moto, puts the strangers there, and lays out a folder. Windows and deadlines of half a minute become 1.5 s,
-// which is long beside any answer of moto.
+// world resets moto and adds the strangers' objects. Time is scaled so that 30 s take 1.5 s.
 func (m *motoCloud) world(t *testing.T) *world {
 	t.Helper()
 	resp, err := http.Post(m.moto+"/moto-api/reset", "", nil)
@@ -75,8 +74,7 @@ func (m *motoCloud) world(t *testing.T) *world {
 	return w
 }
 
-// seed makes the strangers' objects. The attached policy also makes moto load its managed policies, which takes it most of
-// a second after each reset and belongs to no measured run.
+// seed creates the strangers' objects. It also triggers moto's slow load of managed policies before anything is measured.
 func (m *motoCloud) seed(t *testing.T) {
 	t.Helper()
 	ctx := t.Context()
@@ -140,7 +138,7 @@ func (m *motoCloud) objects(t *testing.T) []object {
 	return out
 }
 
-// ourAPI is our API and what it is made of.
+// ourAPI lists the stack's API and its children.
 func (m *motoCloud) ourAPI(t *testing.T) []object {
 	t.Helper()
 	var out []object
@@ -219,7 +217,7 @@ func (m *motoCloud) made(t *testing.T, id string) []string {
 	return out
 }
 
-// assigned counts the APIs and integrations there are: no test deletes one before it has asked.
+// assigned counts APIs and integrations. Tests call it before any delete.
 func (m *motoCloud) assigned(t *testing.T) int {
 	t.Helper()
 	n := 0

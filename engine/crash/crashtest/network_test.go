@@ -9,9 +9,7 @@ import (
 	"reclaim/engine/crash/network"
 )
 
-// farAway puts a network in front of a service and returns its URL. A changing call is on its way for so long, and its
-// answer on its way back: a service on the same machine answers in a millisecond or two, and hardly a kill would ever come
-// between a create and its acknowledgement. A request whose sender dies on the way there is lost.
+// farAway returns the URL of a delaying proxy. Without latency, few kills would fall between a create and its answer.
 func farAway(t *testing.T, service string, there, back time.Duration) string {
 	t.Helper()
 	srv, err := network.Start(service, func(c *network.Call) {

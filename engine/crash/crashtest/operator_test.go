@@ -24,30 +24,27 @@ import (
 
 const stack = "orders"
 
-// cloud is the service that a world deploys to, asked past the program. Every question that cannot be answered fails the test.
+// cloud inspects the service directly. Any error fails the test.
 type cloud interface {
 	url() string
 	scope() string // as --scope takes it
-	// objects are those that are not a stranger's, in no order; whole are the kinds of the stack's when all of it is there, sorted.
+	// objects lists the stack's objects, unsorted; whole lists the sorted kinds of a complete stack.
 	objects(t *testing.T) []object
 	whole() []string
-	// made returns what there is of a resource whose ID the service assigns: the APIs that carry its ownership tag, the
-	// integrations of our APIs.
+	// made returns the objects of a resource whose ID the service assigns.
 	made(t *testing.T, id string) []string
-	// assigned counts the objects with an assigned ID that the cloud was made to create so far.
+	// assigned counts the creates of such objects so far.
 	assigned(t *testing.T) int
-	// touched says what of the objects of someone else is not as it was; nothing when all is.
+	// touched describes changes to strangers' objects.
 	touched(t *testing.T) string
 }
 
-// object is one thing that a cloud holds.
 type object struct {
 	kind     string // "role", "api"
 	physical string // as a record names it
-	identity string // another one when it is made again in the same place
+	identity string // changes when it is recreated
 }
 
-// kinds are those of the objects, sorted.
 func kinds(list []object) []string {
 	var out []string
 	for _, o := range list {
@@ -57,8 +54,7 @@ func kinds(list []object) []string {
 	return out
 }
 
-// world is one place to deploy to: a folder, its store, and a cloud with strangers in it. Its methods do what an operator
-// does, with the program and by asking the cloud.
+// world is a folder, its store and a cloud. Its methods act as a user.
 type world struct {
 	t        *testing.T
 	cloud    cloud
@@ -69,7 +65,7 @@ type world struct {
 	team     string // URL of a team store, or ""
 }
 
-// newWorld lays out the folder; the cloud is the caller's to set.
+// newWorld prepares the folder; the caller sets the cloud.
 func newWorld(t *testing.T, scale, parallel string) *world {
 	t.Helper()
 	w := &world{t: t, dir: t.TempDir(), scale: scale, parallel: parallel, texts: templates(t)}
@@ -80,7 +76,7 @@ func newWorld(t *testing.T, scale, parallel string) *world {
 
 func (w *world) path(name string) string { return filepath.Join(w.dir, name) }
 
-// buildDir is where the program is built; TestMain makes it and takes it away.
+// buildDir is created and removed by TestMain.
 var buildDir string
 
 // binary is the program with its crash points, built once.
@@ -93,7 +89,7 @@ var binary = sync.OnceValues(func() (string, error) {
 	return bin, nil
 })
 
-// templates are the orders stack and changes of it, each of which must really change the text.
+// templates are variants of the orders stack. Each edit must match.
 func templates(t *testing.T) map[string]string {
 	t.Helper()
 	b, err := os.ReadFile("../../../testdata/stacks/orders.yaml")
@@ -151,7 +147,6 @@ type answer struct {
 	text     string
 }
 
-// run is one run of the program.
 type run struct {
 	w     *world
 	cmd   *exec.Cmd
@@ -189,7 +184,6 @@ func (r *run) wait() answer {
 	return a
 }
 
-// reclaim runs the program to its end.
 func (w *world) reclaim(env []string, args ...string) answer {
 	w.t.Helper()
 	return w.start(env, args...).wait()
@@ -205,15 +199,14 @@ func (w *world) consent() []string {
 	return []string{"--yes", "--scope", w.cloud.scope(), "--parallel", w.parallel}
 }
 
-// verb is the command line of a verb: a template to deploy, by name, "destroy", or "rollback" of the last deploy, with every
-// approval that it needs.
+// verb returns the fully approved arguments for a template's name, "destroy" or "rollback".
 func (w *world) verb(name string) []string {
 	w.t.Helper()
 	if name == "rollback" {
 		return w.rollbackArgs(w.lastDeploy())
 	}
 	args := append(w.consent(), "--allow-delete", "*")
-	for _, r := range w.records() { // an approval of what a plan does not have is an error
+	for _, r := range w.records() { // an unneeded approval is an error
 		if r.ID == "OrdersLogs" || r.ID == "OrdersTable" {
 			args = append(args, "--allow-data-loss", r.ID)
 		}
@@ -235,7 +228,7 @@ func (w *world) verb(name string) []string {
 	return append([]string{"deploy", "orders.yaml"}, args...)
 }
 
-// reads looks at the stack in the store itself: the program is started only for what it does. f is not called where nothing was committed.
+// reads opens the store directly, to save a process start. It skips f if nothing was committed.
 func (w *world) reads(f func(record.View, record.StackID) error) {
 	w.t.Helper()
 	s, err := store.Open(w.storeDir(), store.Options{ReadOnly: true})
@@ -255,7 +248,7 @@ func (w *world) reads(f func(record.View, record.StackID) error) {
 	}))
 }
 
-// status is what is recorded and who holds the stack: nothing where nothing was committed.
+// status returns the records and the lock, if any.
 func (w *world) status() (records []record.Record, hold *record.Hold) {
 	w.t.Helper()
 	w.reads(func(v record.View, of record.StackID) error {
@@ -295,7 +288,7 @@ func (w *world) findings() []recovery.Finding {
 	return e.Findings
 }
 
-// recoverArgs are the arguments of recover, taking the hold that a crash left.
+// recoverArgs also take over a crashed run's lock.
 func (w *world) recoverArgs(hold *record.Hold) []string {
 	args := append([]string{"recover", stack}, w.consent()...)
 	if hold != nil {
@@ -304,14 +297,12 @@ func (w *world) recoverArgs(hold *record.Hold) []string {
 	return args
 }
 
-// recover does what an operator does after a crash.
 func (w *world) recover() {
 	w.t.Helper()
 	w.decide(w.recoverAlone())
 }
 
-// recoverAlone lets the program do by itself what it may (S19), where there is anything to recover, and counts the objects with an
-// assigned ID that the cloud was made to create by it.
+// recoverAlone runs the automatic recovery (S19) and counts its creates of objects with assigned IDs.
 func (w *world) recoverAlone() (a answer, created int) {
 	w.t.Helper()
 	hold := w.hold()
@@ -323,8 +314,7 @@ func (w *world) recoverAlone() (a answer, created int) {
 	return a, w.cloud.assigned(w.t) - before
 }
 
-// decide says, where the table left it to an operator, what the cloud's own state says is right. Nothing may have been sent for such a
-// resource by itself.
+// decide answers the open questions from the cloud's true state. Nothing may have been sent for them yet.
 func (w *world) decide(a answer, created int) {
 	w.t.Helper()
 	if a.Exit == 0 || a.Exit == 4 && a.wantsSecrets() {
@@ -336,7 +326,7 @@ func (w *world) decide(a answer, created int) {
 	var decide []string
 	for _, f := range w.findings() {
 		if f.Auto && (f.ID == "Secret" || f.ID == "OrdersFn") {
-			continue // as wantsSecrets says
+			continue // see wantsSecrets
 		}
 		if f.Class == resource.Assigned && created != 0 {
 			w.t.Fatalf("a create of %s was sent although its first may have been executed", f.ID)
@@ -351,8 +341,7 @@ func (w *world) decide(a answer, created int) {
 	}
 }
 
-// wantsSecrets reports whether all that a recover left is retries that need a sensitive value, which only the stack file
-// has: the deploy that follows does them.
+// wantsSecrets reports whether only retries that need a secret remain. The next deploy does those.
 func (a answer) wantsSecrets() bool {
 	var res struct {
 		Items []struct{ Result, Reason string } `json:"items"`
@@ -365,7 +354,7 @@ func (a answer) wantsSecrets() bool {
 	})
 }
 
-// right is the decision that the cloud's own state shows to be right: a create that made nothing is sent again.
+// right returns the correct decision, given the cloud's true state.
 func (w *world) right(f recovery.Finding, after answer) string {
 	w.t.Helper()
 	if f.Row != "14" {
@@ -377,8 +366,7 @@ func (w *world) right(f recovery.Finding, after answer) string {
 	return string(record.Retry)
 }
 
-// waited reports whether a run stopped only at what its plan had to wait for: after the wait something is to be done that
-// the plan could not show, and a run does nothing that no plan showed.
+// waited reports whether a run stopped only because it needs a new plan after a wait.
 func (a answer) waited() bool {
 	var res struct {
 		Items []struct{ Action, Result string } `json:"items"`
@@ -401,7 +389,7 @@ func (a answer) waited() bool {
 // ranOut reports whether a run ended because a call ran out of time: deadlines are short here, and the machine may be busy.
 func (a answer) ranOut() bool { return a.Exit != 0 && strings.Contains(a.text, "deadline exceeded") }
 
-// finish runs the verb again to its end, as an operator would, and holds the world against what must be.
+// finish reruns the command and checks the final state.
 func (w *world) finish(name string) {
 	w.t.Helper()
 	w.goOn(name)
@@ -417,7 +405,7 @@ func (w *world) goOn(name string) {
 	a := w.reclaim(nil, w.verb(name)...)
 	for range 3 {
 		switch {
-		case a.Exit == 4 && a.waited(): // what the plan could only wait for is planned now
+		case a.Exit == 4 && a.waited(): // plan again after the wait
 		case a.ranOut():
 			w.t.Logf("a call of %s ran out of time, which is gone on with: exit %d", name, a.Exit)
 			w.recover()
@@ -437,7 +425,7 @@ func (w *world) goOn(name string) {
 	}
 }
 
-// wantEnd holds the world against what must be after a verb: for a rollback that nothing was there before it.
+// wantEnd checks the final state. A rollback is expected to leave nothing.
 func (w *world) wantEnd(name string) {
 	w.t.Helper()
 	if name != "destroy" && name != "rollback" {
@@ -450,11 +438,11 @@ func (w *world) wantEnd(name string) {
 	w.wantDestroyed()
 }
 
-// whole is what a cloud holds of the stack, by kind.
+// whole lists the kinds of a complete stack.
 var whole = []string{"api", "attachment", "authorizer", "function", "integration", "log group", "permission", "permission", "role", "route", "route",
 	"rule", "stage", "table"}
 
-// wantOnce asks the cloud: each resource exactly once, nothing of a stranger's touched.
+// wantOnce checks that each resource exists once and strangers' objects are unchanged.
 func (w *world) wantOnce() {
 	w.t.Helper()
 	if got, want := kinds(w.cloud.objects(w.t)), w.cloud.whole(); !slices.Equal(got, want) {

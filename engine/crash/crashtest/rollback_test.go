@@ -9,7 +9,6 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// lastDeploy is the last execution that was a deploy.
 func (w *world) lastDeploy() (id string) {
 	w.t.Helper()
 	var last time.Time
@@ -40,8 +39,7 @@ func (w *world) rollbackArgs(execution string) []string {
 	return args
 }
 
-// stick deploys a template that replaces the role while the function may not move: the old role and its attachment stay,
-// for the function refers to them.
+// stick replaces the role while the function's update fails, so the old role stays.
 func (w *simWorld) stick(name string) {
 	w.t.Helper()
 	w.sim.AddFault(awssim.Fault{Operation: "UpdateFunctionConfiguration", Kind: awssim.Denied})
@@ -53,7 +51,7 @@ func (w *simWorld) stick(name string) {
 	}
 }
 
-// finishRollback rolls back again, to the end, and holds the world against what was there before the deploy.
+// finishRollback reruns the rollback and checks that the earlier state is back.
 func (w *world) finishRollback(sc scenario) {
 	w.t.Helper()
 	w.goOn("rollback")

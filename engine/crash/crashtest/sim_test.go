@@ -22,12 +22,11 @@ const (
 	simID   = "crash"
 	// stranger is the name of someone else's objects.
 	stranger = "someone-else"
-	// simScale makes what the services take their time for be over before anybody can look: how often a run waits would
-	// else differ from run to run, and with it its points.
+	// simScale makes the services instant. Otherwise the number of polls, and so of crash points, would vary.
 	simScale = 0.00001
 )
 
-// strangers are objects of someone else, beside ours; nothing of them may ever change.
+// strangers are other people's objects, which must never change.
 var strangers = []awssim.Action{
 	{Op: "CreateRole", Params: map[string]any{"RoleName": stranger, "AssumeRolePolicyDocument": `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":{"Service":"ec2.amazonaws.com"},"Action":"sts:AssumeRole"}]}`}},
 	{Op: "CreateLogGroup", Region: region, Params: map[string]any{"logGroupName": "/someone/else"}},
@@ -130,7 +129,7 @@ func (c *simCloud) assigned(*testing.T) int {
 	return n
 }
 
-// touched compares all that the cloud holds of the strangers' objects, and looks for calls that named one.
+// touched checks that strangers' objects are unchanged and that no call named one.
 func (c *simCloud) touched(*testing.T) string {
 	if diff := cmp.Diff(c.before, strangersIn(c.State())); diff != "" {
 		return diff
@@ -143,7 +142,6 @@ func (c *simCloud) touched(*testing.T) string {
 	return ""
 }
 
-// strangersIn is all that the cloud holds of the strangers' objects.
 func strangersIn(s awssim.State) []any {
 	var out []any
 	for _, r := range s.Roles {
@@ -169,7 +167,7 @@ func strangersIn(s awssim.State) []any {
 	return out
 }
 
-// simWorld is a world whose cloud is simulated, and which can be set back to an earlier state.
+// simWorld is a simulated world that can be saved and restored.
 type simWorld struct {
 	*world
 	sim    *awssim.Server
@@ -217,7 +215,7 @@ func (w *simWorld) restore(from string) {
 	w.openCloud()
 }
 
-// copy copies what is in a folder with its modes, which are params of files.
+// copy keeps file modes, because they are properties.
 func (w *simWorld) copy(from, to string) {
 	w.t.Helper()
 	must(w.t, os.MkdirAll(to, 0o755))

@@ -106,7 +106,6 @@ func (c *command) wait() (*answer, error) {
 	return a, nil
 }
 
-// reclaim runs the program to its end.
 func (l *life) reclaim(ctx context.Context, args ...string) (*answer, error) {
 	c, err := l.start(ctx, args...)
 	if err != nil {

@@ -156,7 +156,7 @@ func (s sim) last(t *testing.T, op string) map[string]any {
 	return nil
 }
 
-// The service takes this setting and never gives it back, so only what was sent can show it.
+// The service never returns this setting, so check the request.
 func TestASettingThatIsNeverReturnedIsSentAndReadsAsAGap(t *testing.T) {
 	s := start(t)
 	key := s.create(t, value.Map{"ProtocolType": value.Of("WEBSOCKET"), "RouteSelectionExpression": value.Of("$request.body.a"),

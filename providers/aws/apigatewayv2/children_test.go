@@ -35,7 +35,6 @@ func (s inAPI) params(kv ...any) value.Map {
 	return m
 }
 
-// add creates an object.
 func (s inAPI) add(t *testing.T, params value.Map) (resource.Created, error) {
 	t.Helper()
 	key, _ := s.p.Schema().KeyOf(params, "")
@@ -65,7 +64,7 @@ func (s inAPI) find(t *testing.T, params value.Map) []resource.Candidate {
 	return found
 }
 
-// equal counts the candidates that are what a create with these params makes.
+// equal counts the candidates that match params.
 func (s inAPI) equal(found []resource.Candidate, params value.Map) int {
 	n := 0
 	for _, c := range found {

@@ -127,7 +127,7 @@ func changes(kv ...string) value.Value {
 	return value.OfMap(value.Map{"ResponseParameters": value.ListOf(list...)})
 }
 
-// Claims that moto does not keep.
+// Where moto differs from AWS.
 const (
 	secondCreate = "a second create of the same key is refused and changes nothing, succeeds where the type says Upsert, or makes another object where the service assigns the key"
 	lookUp       = "a lookup finds the one with our nonce over all pages"
@@ -135,7 +135,7 @@ const (
 	noUpdate     = "moto does not implement UpdateStage"
 )
 
-// integrationCases are a private one, one to a function, one to a service's action, and a WebSocket API's.
+// integrationCases cover private, Lambda, service and WebSocket integrations.
 func integrationCases(t *testing.T, b *providertest.Backend) []providertest.Case {
 	http, ws := newParent(t, b, "HTTP"), newParent(t, b, "WEBSOCKET")
 	private := http.conforms(apigatewayv2.IntegrationType, "Integration", "GetIntegrations", 25)
@@ -200,7 +200,7 @@ func TestIntegration(t *testing.T) {
 	})
 }
 
-// routeCases are one that takes tokens, and a WebSocket API's.
+// routeCases cover JWT and WebSocket routes.
 func routeCases(t *testing.T, b *providertest.Backend) []providertest.Case {
 	http, ws := newParent(t, b, "HTTP"), newParent(t, b, "WEBSOCKET")
 	target, other := http.integration(), http.integration()
@@ -250,7 +250,7 @@ func TestRoute(t *testing.T) {
 	})
 }
 
-// authorizerCases are a function's and one by tokens.
+// authorizerCases cover Lambda and JWT authorizers.
 func authorizerCases(t *testing.T, b *providertest.Backend) []providertest.Case {
 	http, second := newParent(t, b, "HTTP"), newParent(t, b, "HTTP")
 	function := http.conforms(apigatewayv2.AuthorizerType, "Authorizer", "GetAuthorizers", 8)
@@ -305,7 +305,7 @@ func served(kv ...any) value.Value {
 	return value.OfMap(m)
 }
 
-// stageCases are one that is deployed by hand, one by itself, and a WebSocket API's.
+// stageCases cover manual, automatic and WebSocket stages.
 func stageCases(t *testing.T, b *providertest.Backend) []providertest.Case {
 	http, ws := newParent(t, b, "HTTP"), newParent(t, b, "WEBSOCKET")
 	ws.route("$connect")

@@ -21,7 +21,6 @@ func cors(origin string, age int) value.Value {
 	})
 }
 
-// httpCase sets what an HTTP API can have.
 func httpCase(b *providertest.Backend) providertest.Case {
 	return providertest.Case{
 		Name:     b.Name + " HTTP",
@@ -54,7 +53,6 @@ func httpCase(b *providertest.Backend) providertest.Case {
 	}
 }
 
-// webSocketCase sets what a WebSocket API can have besides.
 func webSocketCase(b *providertest.Backend) providertest.Case {
 	c := httpCase(b)
 	c.Name = b.Name + " WEBSOCKET"

@@ -96,8 +96,7 @@ func encrypted(n int) value.Value {
 	return value.Of(map[string]any{"SSEEnabled": true, "SSEType": "KMS", "KMSMasterKeyId": key(n)})
 }
 
-// onDemandCase sets what a table that is paid for by request can have. It is not protected: a protected one could not be
-// deleted.
+// onDemandCase leaves deletion protection off, so the suite can delete the table.
 func onDemandCase(b *providertest.Backend) providertest.Case {
 	watch := value.Map{"OnDemandThroughput": most(40, 20), "ContributorInsightsSpecification": insights("THROTTLED_KEYS")}
 	return providertest.Case{
@@ -159,7 +158,6 @@ func onDemandCase(b *providertest.Backend) providertest.Case {
 	}
 }
 
-// provisionedInstead is what takes the place of PAY_PER_REQUEST.
 var provisionedInstead = value.Map{
 	"ProvisionedThroughput": capacity(3, 2), "OnDemandThroughput": {},
 	"GlobalSecondaryIndexes": value.ListOf(index("by-owner", keys("owner", "sk"), "INCLUDE", value.Map{
@@ -168,7 +166,6 @@ var provisionedInstead = value.Map{
 
 var noStream = map[string]string{"StreamArn": "there is no stream without StreamSpecification"}
 
-// provisionedCase sets what a table with provisioned capacity has instead.
 func provisionedCase(b *providertest.Backend) providertest.Case {
 	c := onDemandCase(b)
 	c.Name = b.Name + " provisioned"
@@ -194,7 +191,7 @@ func provisionedCase(b *providertest.Backend) providertest.Case {
 	return c
 }
 
-// plainCase is a table with nothing but what it needs; it changes its billing mode.
+// plainCase is a minimal table that changes its billing mode.
 func plainCase(b *providertest.Backend) providertest.Case {
 	c := onDemandCase(b)
 	c.Name = b.Name + " plain"
@@ -221,8 +218,7 @@ var motoLacks = map[string]string{
 	"TableClass":                       "moto drops it",
 }
 
-// forMoto takes out what moto does not keep of indexes. Their definitions stay when they go, and a hundred tables take moto
-// half a minute.
+// forMoto drops what moto cannot do: it keeps the definitions of deleted indexes, and takes 30 s for 100 tables.
 func forMoto(c providertest.Case) providertest.Case {
 	strip := func(m value.Map) value.Map {
 		out := value.Map{}

@@ -79,7 +79,7 @@ func TestPartsThatSayNothingAreGaps(t *testing.T) {
 	}
 }
 
-// An emulator lacks a part's operation: that part is not returned, and everything else is.
+// An operation that an emulator lacks affects only its own fields.
 func TestAnOperationThatAnEndpointDoesNotServeIsAGap(t *testing.T) {
 	o, err := silent(t, map[string]string{"DescribeTable": `{"Table":{` + tableAnswer + `}}`, "DescribeContributorInsights": "500",
 		"DescribeKinesisStreamingDestination": "500"}).Read(t.Context(), keyOf("orders"))

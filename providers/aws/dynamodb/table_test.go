@@ -30,7 +30,7 @@ func start(t *testing.T) sim {
 
 func keyOf(name string) resource.Key { return resource.Key{"TableName": name} }
 
-// plain is a table on demand, with key pk, and more.
+// plain is an on-demand table with key pk.
 func plain(more value.Map) value.Map {
 	m := value.Map{"KeySchema": keys("pk"), "AttributeDefinitions": attrs("pk"), "BillingMode": value.Of("PAY_PER_REQUEST")}
 	for n, v := range more {
@@ -76,7 +76,7 @@ func (s sim) do(t *testing.T, op string, params map[string]any) {
 	}
 }
 
-// sync plans and runs what brings name to desired, one call right after the other, and returns the calls.
+// sync updates the table to desired and returns the calls.
 func (s sim) sync(t *testing.T, name string, desired value.Map, write ...string) []string {
 	t.Helper()
 	calls, err := s.p.Sync(resource.Change{Key: keyOf(name), Desired: desired, Observed: s.read(t, name), Write: write})
@@ -93,14 +93,13 @@ func (s sim) sync(t *testing.T, name string, desired value.Map, write ...string)
 	return names
 }
 
-// delete deletes the table as it is there now.
 func (s sim) delete(t *testing.T, name string, consent bool) error {
 	t.Helper()
 	o := s.read(t, name)
 	return s.p.Delete(t.Context(), resource.Delete{Key: o.Key, Expect: o.Identity, Consent: consent})
 }
 
-// ResourceInUseException says that the table exists, or that its name is not free: only a read tells.
+// ResourceInUseException has two meanings, so a read must decide.
 func TestInUseMeansExistsOrBusyAndAReadTells(t *testing.T) {
 	for why, c := range map[string]struct {
 		prepare func(*testing.T, sim)
@@ -215,7 +214,7 @@ func TestWhatCannotBeChangedInPlaceIsRefusedWithAWayOut(t *testing.T) {
 	}
 }
 
-// A call that waits sends nothing before the service is done, and says so when its time is over.
+// A call waits while the table is busy, and reports a timeout.
 func TestACallThatWaitsInVainSendsNothing(t *testing.T) {
 	s := start(t)
 	s.make(t, "orders", nil)
@@ -252,7 +251,7 @@ func TestAChangeIsNotSentToAnotherTableOfTheName(t *testing.T) {
 	}
 }
 
-// The service refuses to turn off what is off, and wants the live attribute's name to turn it off.
+// DynamoDB refuses to disable TTL twice, and needs the live attribute's name.
 func TestTimeToLiveIsTurnedOffOnceByItsLiveAttribute(t *testing.T) {
 	off := func(attribute string) value.Map {
 		return value.Map{"TimeToLiveSpecification": value.Of(map[string]any{"AttributeName": attribute, "Enabled": false})}

@@ -31,7 +31,7 @@ func tag(name, text string) value.Value {
 	return value.Of(map[string]string{"Key": name, "Value": text})
 }
 
-// everyTarget has each field of a target, and none of those that exclude each other in one target.
+// everyTarget covers every field, with conflicting ones in separate targets.
 const everyTarget = `[
  {"Id":"input","Arn":"arn:aws:lambda:eu-west-1:111122223333:function:tick","Input":"{\"tick\":1}",
   "DeadLetterConfig":{"Arn":"arn:aws:sqs:eu-west-1:111122223333:dead"},"RetryPolicy":{"MaximumEventAgeInSeconds":600,"MaximumRetryAttempts":0}},
@@ -54,7 +54,6 @@ const everyTarget = `[
    "PlacementConstraints":[{"Type":"memberOf","Expression":"attribute:ecs.os-type == linux"}],"PlacementStrategies":[{"Type":"spread","Field":"host"}],
    "PlatformVersion":"1.4.0","PropagateTags":"TASK_DEFINITION","ReferenceId":"sweep-1","TagList":[{"Key":"team","Value":"orders"}]}}]`
 
-// ruleCase sets what a rule on the default bus can have.
 func ruleCase(t *testing.T, b *providertest.Backend) providertest.Case {
 	return providertest.Case{
 		Name:     b.Name,

@@ -49,7 +49,7 @@ func (s sim) read(t *testing.T, name string) *resource.Observation {
 	return o
 }
 
-// sync plans what brings tick from recorded to desired, runs it, and returns the calls.
+// sync updates the rule and returns the calls.
 func (s sim) sync(t *testing.T, desired, recorded value.Map, write ...string) ([]string, error) {
 	t.Helper()
 	calls, err := s.p.Sync(resource.Change{Key: keyOf("tick"), Desired: desired, Recorded: recorded, Observed: s.read(t, "tick"), Write: write})
@@ -88,7 +88,7 @@ func TestACreateOverARuleThatIsThereDoesNotPretend(t *testing.T) {
 	}
 }
 
-// S27: PutRule resets what it is not given, so what is not to be written is sent as observed.
+// S27: PutRule resets omitted fields, so unchanged ones are sent too.
 func TestAnUpdateKeepsWhatItDoesNotWrite(t *testing.T) {
 	s := start(t)
 	s.put(t, map[string]any{"Name": "tick", "EventPattern": `{"source":["ledger"]}`, "ScheduleExpression": everyDay, "Description": "old",
@@ -167,7 +167,7 @@ func targetList(t *testing.T, ids ...string) value.Map {
 	return value.Map{"Targets": value.ListOf(items...)}
 }
 
-// Only what differs is put; new before old, unless the quota has no room for both.
+// Only changed targets are put, before removals if the quota allows.
 func TestOnlyTargetsThatDifferArePut(t *testing.T) {
 	for why, c := range map[string]struct {
 		there, recorded, desired []string
@@ -197,7 +197,7 @@ func TestOnlyTargetsThatDifferArePut(t *testing.T) {
 	}
 }
 
-// What others added to a target of ours is no reason to write it; what we recorded and dropped is.
+// A field that others added causes no write. A field that we dropped does.
 func TestATargetIsComparedByWhatConfigSets(t *testing.T) {
 	const base = `{"Id":"a","Arn":"arn:aws:lambda:eu-west-1:111122223333:function:a"`
 	for why, c := range map[string]struct {
@@ -389,7 +389,7 @@ func TestAnAdoptedRuleIsDeletedOnlyAsItWasRecorded(t *testing.T) {
 	}
 }
 
-// One rule has one key, however its bus is written. A bus of another account or region is another's.
+// A bus's name and ARN give the same key, but only in this account and region.
 func TestTheBusIsSpelledInOneWay(t *testing.T) {
 	s := start(t)
 	const mine = "arn:aws:events:eu-west-1:" + account + ":event-bus/"

@@ -79,7 +79,7 @@ func (s pair) attach(t *testing.T, policy string) {
 	}
 }
 
-// syncRole brings the role's own list from was to now and returns what it holds then.
+// syncRole updates the role's own list and returns the result.
 func (s pair) syncRole(t *testing.T, was, now []string) []string {
 	t.Helper()
 	list := func(names []string) value.Map {

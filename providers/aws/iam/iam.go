@@ -15,7 +15,6 @@ import (
 	"reclaim/providers/aws/session"
 )
 
-// codes are the service's own error codes.
 var codes = map[string]resource.Kind{
 	"EntityAlreadyExists":           resource.AlreadyExists,
 	"NoSuchEntity":                  resource.NotFound,

@@ -91,7 +91,7 @@ func TestAPolicyOfARoleThatIsNotThereIsNotThere(t *testing.T) {
 	}
 }
 
-// S20: the document is all that tells our policy from another of its name.
+// S20: only the document identifies our policy.
 func TestAPolicyIsDeletedOnlyAsItWasRecorded(t *testing.T) {
 	b := providertest.Sim(t)
 	c := inlineCase(t, b, iam.RolePolicyType)

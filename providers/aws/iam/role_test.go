@@ -199,7 +199,7 @@ func TestMarksAreNeverWrittenAsTags(t *testing.T) {
 	}
 }
 
-// IAM's tag keys have no case: a key in another spelling is the same tag, and is not taken away after it was set.
+// IAM tag keys ignore case, so changing a key's case must not remove the tag.
 func TestATagInAnotherSpellingStays(t *testing.T) {
 	s := start(t)
 	params := value.Map{"AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com"), "Tags": value.ListOf(tag("team", "ledger"))}
@@ -236,7 +236,7 @@ func TestWhatIsNotThereYetIsADependency(t *testing.T) {
 	}
 }
 
-// S32: services repeat what they refuse.
+// S32: error messages echo the refused value.
 func TestASensitiveTextIsNotRepeatedInErrors(t *testing.T) {
 	s := start(t)
 	secret := "hunter-" + strings.Repeat("2", 1000)
@@ -248,7 +248,7 @@ func TestASensitiveTextIsNotRepeatedInErrors(t *testing.T) {
 	}
 }
 
-// S15, S32: a value of which only its hash is left cannot be sent.
+// S15, S32: a hashed value cannot be sent.
 func TestAHashIsNeverSent(t *testing.T) {
 	s := start(t)
 	params := value.Map{"AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com"), "Description": value.HashOf("00ff")}

@@ -17,7 +17,7 @@ import (
 
 const (
 	trust      = `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":{"Service":"lambda.amazonaws.com"},"Action":"sts:AssumeRole"}]}`
-	assumable  = 100 * time.Millisecond // more than the simulated cloud, at a hundredth of real time, takes to know a role
+	assumable  = 100 * time.Millisecond // longer than the scaled delay before a role can be assumed
 	sourceCode = "def handler(event, context):\n    return {'entry': event['id']}\n"
 	queue      = "arn:aws:sqs:eu-west-1:111122223333:ledger-"
 )
@@ -44,7 +44,6 @@ func role(t *testing.T, b *providertest.Backend, name string) value.Value {
 
 const together = "subnets and security groups come together"
 
-// inlineCase sets what a function of inline source can have.
 func inlineCase(b *providertest.Backend, first, second value.Value) providertest.Case {
 	return providertest.Case{
 		Name:     b.Name + " inline",

@@ -14,7 +14,7 @@ import (
 	"reclaim/providers/providertest"
 )
 
-// saying answers 200 to everything, with {} or what is in full by the end of the path.
+// saying answers 200 with {}, or with the entry of full that matches the path's end.
 func saying(t *testing.T, full map[string]string) []resource.Provider {
 	t.Helper()
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -95,7 +95,7 @@ func statement(members string) string {
 	return `{"Policy":"{\"Statement\":[{\"Sid\":\"reclaim-n1\",` + strings.ReplaceAll(members, `"`, `\"`) + `}]}"}`
 }
 
-// S30: what the service says it cannot give is blocked, and never reads as empty.
+// S30: an unreadable field is blocked, never empty.
 func TestWhatCannotBeReadIsAGap(t *testing.T) {
 	for why, c := range map[string]struct {
 		full  map[string]string

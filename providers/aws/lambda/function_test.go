@@ -169,7 +169,7 @@ func TestARoleThatCannotBeAssumedYetIsADependencyThatIsNotReady(t *testing.T) {
 	}
 }
 
-// While Lambda works, an update is busy; that is no conflict of names.
+// A conflict during an update means busy, not a taken name.
 func TestAFunctionThatIsWorkedOnIsBusy(t *testing.T) {
 	s := start(t)
 	s.made(t, nil, nil)
@@ -297,7 +297,7 @@ func TestAChecksumInAnotherEncodingIsNotAnotherArchive(t *testing.T) {
 	}
 }
 
-// The rules of Code that a schema cannot say, and what Expand makes of it.
+// Rules for Code that the schema cannot express.
 func TestExpandComputesTheHashOfCode(t *testing.T) {
 	s := start(t)
 	zip := bundle(t, "one")
@@ -359,7 +359,7 @@ func TestAnUpdateMentionsOnlyWhatIsWritten(t *testing.T) {
 
 func text(v any) string { s, _ := v.(interface{ String() string }); return s.String() }
 
-// An empty environment or VPC is never sent with a create: the service takes neither for none.
+// Lambda does not treat an empty environment or VPC as absent.
 func TestNothingEmptyIsSentWithACreate(t *testing.T) {
 	s := start(t)
 	s.made(t, value.Map{"Environment": object(map[string]any{"Variables": map[string]any{}}), "KmsKeyArn": value.Of(""), "VpcConfig": object(map[string]any{}),
@@ -437,7 +437,7 @@ func TestAFunctionBehindManyIsFoundByItsName(t *testing.T) {
 	}
 }
 
-// Being durable cannot be changed, and an archive has a handler: nothing is sent.
+// Durability is immutable and an archive needs a handler, so nothing is sent.
 func TestWhatCannotBeChangedIsRefusedBeforeItIsSent(t *testing.T) {
 	s := start(t)
 	s.made(t, nil, nil)

@@ -27,7 +27,7 @@ func plainFunction(t *testing.T, b *providertest.Backend, runs value.Value, name
 	return key
 }
 
-// gatewayCase is a service that may call for one API of an account.
+// gatewayCase allows one API to invoke.
 func gatewayCase(b *providertest.Backend) providertest.Case {
 	return providertest.Case{
 		Name:     b.Name + " service",
@@ -48,7 +48,7 @@ func gatewayCase(b *providertest.Backend) providertest.Case {
 	}
 }
 
-// organisationCase is everybody of an organization.
+// organisationCase allows a whole organization.
 func organisationCase(b *providertest.Backend) providertest.Case {
 	c := gatewayCase(b)
 	c.Name, c.ListOp = b.Name+" organization", ""

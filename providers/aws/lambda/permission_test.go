@@ -12,7 +12,7 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// permitted is start with the function "orders" and the provider of permissions.
+// permitted starts a cloud with the function "orders".
 func permitted(t *testing.T) sim {
 	t.Helper()
 	s := start(t)
@@ -109,7 +109,7 @@ func TestALostPermissionIsFoundByItsStatementID(t *testing.T) {
 	}
 }
 
-// A conflict is a statement of that ID, or another change of the function.
+// A conflict means a duplicate statement ID or a concurrent update.
 func TestAConflictOfPermissionsIsLookedInto(t *testing.T) {
 	s := permitted(t)
 	if err := s.permit(t, ticks("orders"), "n1"); err != nil {
@@ -158,7 +158,7 @@ func TestAStrangersStatementIsReadAsItIs(t *testing.T) {
 	}
 }
 
-// The last statement takes the policy with it, and a function its statements: both read as not found.
+// A missing policy and a missing function both read as not found.
 func TestAPolicyThatIsGoneIsNotFound(t *testing.T) {
 	s := permitted(t)
 	if err := s.permit(t, ticks("orders"), "n1"); err != nil {

@@ -26,7 +26,6 @@ func masks(identifier string) value.Value {
 	}})
 }
 
-// groupCase sets what a group of the standard class can have.
 func groupCase(b *providertest.Backend) providertest.Case {
 	return providertest.Case{
 		Name:     b.Name,

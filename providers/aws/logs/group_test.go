@@ -46,7 +46,7 @@ func (s sim) do(t *testing.T, op string, params map[string]any) {
 	}
 }
 
-// sync plans and runs what brings name to desired, and returns the calls.
+// sync updates the group to desired and returns the calls.
 func (s sim) sync(t *testing.T, name string, desired value.Map, write ...string) []string {
 	t.Helper()
 	calls, err := s.p.Sync(resource.Change{Key: keyOf(name), Desired: desired, Observed: s.read(t, name), Write: write})
@@ -63,7 +63,7 @@ func (s sim) sync(t *testing.T, name string, desired value.Map, write ...string)
 	return names
 }
 
-// The service only searches by prefix, page by page: a group whose name merely starts alike is another.
+// The service searches only by prefix, so the name must be matched exactly.
 func TestAGroupIsReadByItsExactNameOverAllPages(t *testing.T) {
 	s := start(t)
 	for n := range 120 {
@@ -76,7 +76,7 @@ func TestAGroupIsReadByItsExactNameOverAllPages(t *testing.T) {
 	if got := s.read(t, "/app").Key["LogGroupName"]; got != "/app" {
 		t.Errorf("read %q, want /app", got)
 	}
-	// A page that fails in the middle is no absence.
+	// A failed page does not prove absence.
 	s.AddFault(awssim.Fault{Operation: "DescribeLogGroups", Skip: 1, Kind: awssim.Denied})
 	if _, err := s.p.Read(t.Context(), keyOf("/app-")); !resource.Is(err, resource.AccessDenied) {
 		t.Errorf("read with a denied second page: %v, want access denied", err)
@@ -100,7 +100,7 @@ func TestAGroupMadeBySomethingElseIsReadWithoutMarks(t *testing.T) {
 	}
 }
 
-// Never expiring is the absence of a retention: the service takes no 0.
+// The service refuses a retention of 0, so it is removed instead.
 func TestARetentionOfZeroRemovesIt(t *testing.T) {
 	for why, c := range map[string]struct {
 		desired value.Map

@@ -20,7 +20,6 @@ import (
 // classDelivery is the class with a fixed retention.
 const classDelivery = "DELIVERY"
 
-// codes are the service's own error codes.
 var codes = map[string]resource.Kind{
 	"ResourceAlreadyExistsException": resource.AlreadyExists,
 	"ResourceNotFoundException":      resource.NotFound,

@@ -32,8 +32,7 @@ func (l *late) Read(p []byte) (int, error) {
 
 func (l *late) Close() error { return nil }
 
-// A call that was carried out is not uncertain because its response came early (seen with moto under load: "use of closed network
-// connection").
+// An early response must not make a call uncertain ("use of closed network connection").
 func TestAnEarlyAnswerIsNotLost(t *testing.T) {
 	api := apigatewayv2.NewFromConfig(aws.Config{
 		Region: "eu-west-1", HTTPClient: &client{next: &late{}}, Retryer: func() aws.Retryer { return aws.NopRetryer{} },

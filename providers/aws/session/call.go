@@ -65,7 +65,7 @@ func (w *watch) throttle(err error) {
 	w.throttled = err
 }
 
-// attempt records one attempt: whether a connection was there to write to, and what came back.
+// attempt records whether a request got a connection, and its response.
 func (w *watch) attempt(connected bool, resp *http.Response) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -77,7 +77,7 @@ func (s *service) read(ctx context.Context) error {
 	return err
 }
 
-// S10: what is known of a changing call, by what came back.
+// S10: the response decides whether the outcome is known.
 func TestAChangingCallSaysWhetherItWasExecuted(t *testing.T) {
 	for why, c := range map[string]struct {
 		handler  http.HandlerFunc
@@ -117,7 +117,7 @@ func TestAChangingCallSaysWhetherItWasExecuted(t *testing.T) {
 	}
 }
 
-// What went wrong is said once, in the service's own words.
+// The service's message appears once.
 func TestAnErrorSaysNothingTwice(t *testing.T) {
 	for want, h := range map[string]http.HandlerFunc{
 		"CreateApi: access denied (AccessDeniedException): ops may not (request req-1)": say(403, "AccessDeniedException", `{"message": "ops may not."}`),
@@ -154,7 +154,7 @@ func TestAReadSaysWhyItFailed(t *testing.T) {
 	}
 }
 
-// S10: what never left this machine was not executed.
+// S10: an unsent request was not executed.
 func TestACallThatWasNeverSentWasNotExecuted(t *testing.T) {
 	dead := httptest.NewServer(nil)
 	dead.Close()

@@ -119,7 +119,7 @@ func TestASignInThatEndsInTheMiddleNamesTheLogin(t *testing.T) {
 	}
 }
 
-// simulated is a cloud with a role that its account may assume, and one that only that role may.
+// simulated is a cloud with a chain of two assumable roles.
 func simulated(t *testing.T) *awssim.Server {
 	t.Helper()
 	cloud, err := awssim.New(awssim.Config{})

@@ -14,8 +14,7 @@ import (
 	"reclaim/engine/crash"
 )
 
-// A changing call passes two crash points, in the name of its resource; a read passes none, nor does the SDK's own
-// work. Instances are recorded from another process, which reads the environment when it starts.
+// Only changing calls pass crash points. A child process records them, because the environment is read at startup.
 func TestChangingCallsPassCrashPoints(t *testing.T) {
 	if os.Getenv("RECLAIM_CRASH_RECORD") != "" {
 		s := serve(t, say(201, "", `{"apiId":"a1"}`))

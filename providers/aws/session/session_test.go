@@ -17,7 +17,7 @@ import (
 	"reclaim/providers/aws/session"
 )
 
-// env makes the environment the test's own: nothing of this machine's AWS configuration is read.
+// env isolates the test from this machine's AWS configuration.
 func env(t *testing.T, more map[string]string) {
 	t.Helper()
 	all := map[string]string{
@@ -93,7 +93,7 @@ func TestVerifyWithoutCredentialsSaysHowToGiveThem(t *testing.T) {
 	}
 }
 
-// A sign-in that ended is told with the command that renews it; nothing was sent.
+// An expired sign-in names the command that renews it.
 func TestVerifyWithEndedSignInNamesTheLogin(t *testing.T) {
 	home := t.TempDir()
 	path := filepath.Join(home, "config")
@@ -236,7 +236,7 @@ func TestVerifyRefusesServicesAtTwoPlaces(t *testing.T) {
 // A stopped or mistyped endpoint gets a one-line error.
 func TestVerifySaysWhichEndpointDoesNotAnswer(t *testing.T) {
 	srv := httptest.NewServer(nil)
-	srv.Close() // nobody listens there any more
+	srv.Close() // a closed port
 	env(t, map[string]string{"AWS_ENDPOINT_URL": srv.URL, "AWS_MAX_ATTEMPTS": "1"})
 	_, err := open(t, session.Config{}).Verify(t.Context())
 	if err == nil || !resource.DefinitelyNotExecuted(err) {

@@ -12,7 +12,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// asNobody gives up, for this test, what lets root read everything.
+// asNobody drops root's right to read everything, for this test.
 func asNobody(t *testing.T) {
 	t.Helper()
 	if os.Geteuid() != 0 {

@@ -88,7 +88,7 @@ func add(ctx context.Context, op string, z *zip.Writer, e entry, left int64) (in
 
 // list returns the files of source, sorted by name.
 func list(ctx context.Context, op, source string) ([]entry, error) {
-	root, err := filepath.EvalSymlinks(source) // the source itself may be a link; what is in it may not
+	root, err := filepath.EvalSymlinks(source) // only the source itself may be a link
 	if err != nil {
 		return nil, sourceFailed(op, source, err)
 	}

@@ -127,7 +127,7 @@ var strangers = map[string]func(path string) error{
 	"long file": func(p string) error { return os.WriteFile(p, make([]byte, MaxContent+1), 0o644) },
 }
 
-// S20, and the rule of the package.
+// S20
 func TestWhatChangedSinceItWasLookedAtIsLeftAlone(t *testing.T) {
 	for what, come := range strangers {
 		for name, write := range map[string][]string{"WriteFile": {"Content"}, "Chmod": {"Mode"}} {
@@ -212,7 +212,7 @@ func TestDeletingNothingSaysSo(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "f")
 	err := files().Delete(t.Context(), resource.Delete{Key: keyOf(path), Recorded: value.Map{"Content": value.Of("")}})
 	wantKind(t, err, resource.NotFound)
-	// S2: from another machine, it says that it cannot see.
+	// S2: another machine cannot report the file as missing.
 	err = files().Delete(t.Context(), resource.Delete{Key: resource.Key{"Machine": "other", "Path": path}})
 	wantKind(t, err, resource.AccessDenied)
 	wantUntouched(t, err)

@@ -10,7 +10,6 @@ import (
 	"reclaim/engine/value"
 )
 
-// fileProvider manages Std::FS::File.
 type fileProvider struct{ disk *disk }
 
 func (p *fileProvider) Schema() *resource.Schema { return fileSchema }

@@ -24,7 +24,6 @@ func files() *fileProvider { return Providers(machine)[0].(*fileProvider) }
 
 func keyOf(path string) resource.Key { return resource.Key{"Machine": machine, "Path": path} }
 
-// make1 creates a file through the provider and fails the test when that fails.
 func make1(t *testing.T, p resource.Provider, params value.Map) resource.Created {
 	t.Helper()
 	params = expand(t, p, params)
@@ -180,7 +179,7 @@ func TestOfManyCreatorsExactlyOneWins(t *testing.T) {
 	errs := make([]error, 16)
 	var wg sync.WaitGroup
 	for i := range errs {
-		wg.Go(func() { // a provider each, as processes have
+		wg.Go(func() { // one provider each, like separate processes
 			_, errs[i] = files().Create(t.Context(), resource.Create{
 				Key: keyOf(path), Params: value.Map{"Path": value.Of(path), "Content": value.Of(strings.Repeat("x", i+1))},
 			})
@@ -302,7 +301,7 @@ func TestWhatIsDerivedFromASecretIsSecret(t *testing.T) {
 	o := read(t, files(), path)
 	for _, m := range []value.Map{done.Output, fileSchema.Conceal(o.Output, params), fileSchema.Conceal(o.Params, nil, params)} {
 		for name, v := range m {
-			want := name != "Path" && name != "Content" && name != "Mode" // Content and Mode are the diff's to mark
+			want := name != "Path" && name != "Content" && name != "Mode" // the diff marks Content and Mode
 			if v.Sensitive() != want {
 				t.Errorf("%s: sensitive is %t, want %t", name, v.Sensitive(), want)
 			}
@@ -398,7 +397,7 @@ func TestExpandSpellsParamsAsAReadDoes(t *testing.T) {
 	}
 }
 
-// same is Equal, and two unknowns that wait for the same are the same.
+// same also equates unknowns that wait for the same resources.
 func same(a, b value.Value) bool {
 	unknown := a.Kind() == value.Unknown && b.Kind() == value.Unknown
 	return a.Equal(b) || unknown && slices.Equal(a.Waits(), b.Waits())

@@ -22,7 +22,7 @@ type folders struct {
 	making sync.RWMutex
 	made   map[string]bool // by this process; under making
 
-	alone atomic.Bool // each file is synced by itself from now on
+	alone atomic.Bool // sync each file separately from now on
 }
 
 // entryChange is a pending change to one directory entry.
@@ -51,7 +51,7 @@ func (s *folders) commit(dir string, file *os.File, change func() error) (change
 	return n.changed, n.err
 }
 
-// serve commits one group after another until nobody waits.
+// serve commits groups until the queue is empty.
 func (s *folders) serve(dir string) {
 	for {
 		s.mu.Lock()

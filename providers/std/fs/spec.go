@@ -110,7 +110,7 @@ func permissions(observed value.Value) os.FileMode {
 	return os.FileMode(n) & 0o777
 }
 
-// normalFile returns params as a read spells them.
+// normalFile normalizes params to the form that a read returns.
 func normalFile(params value.Map) value.Map {
 	if m, err := parseMode("", params[pMode]); err == nil && params[pMode].IsSet() {
 		params = params.With(pMode, value.Of(octal(m)))

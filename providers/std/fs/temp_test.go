@@ -23,7 +23,7 @@ func wishOf(t *testing.T, text string) spec {
 	return w
 }
 
-// A file system without unnamed files takes this way.
+// The fallback for file systems without O_TMPFILE.
 func TestANamedTemporaryFileKeepsTheSamePromises(t *testing.T) {
 	dir := t.TempDir()
 	path := filepath.Join(dir, "f")

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// A file system that is not known to write everything, and a closed file, are left to a sync of each file.
+// Unknown file systems and closed files fall back to one sync per file.
 func TestOnlyAKnownFileSystemIsSyncedAsAWhole(t *testing.T) {
 	unknown, err := os.Open("/proc/self/stat")
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Which way the program takes depends on the kernel and on who runs it; both say the same.
+// The kernel and the user decide which method is used, so both must agree.
 func TestAnUnnamedFileIsLinkedOnlyWhereNothingIs(t *testing.T) {
 	for name, link := range map[string]func(*os.File, string) error{"by its descriptor": linkUnnamed, "by /proc": linkByProc} {
 		t.Run(name, func(t *testing.T) {

@@ -12,7 +12,6 @@ import (
 // opZip is the call that packs an archive again.
 const opZip = "WriteZip"
 
-// zipProvider manages Std::FS::Zip.
 type zipProvider struct{ disk *disk }
 
 func (p *zipProvider) Schema() *resource.Schema { return zipSchema }

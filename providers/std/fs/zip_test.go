@@ -18,7 +18,7 @@ import (
 
 func zips() *zipProvider { return Providers(machine)[1].(*zipProvider) }
 
-// tree makes the folder that goldenSha is of. Order, times and modes of making it must not matter.
+// tree creates the folder that hashes to goldenSha, regardless of order, times and modes.
 func tree(t *testing.T, names []string, at time.Time, mode os.FileMode) string {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "src")
@@ -209,7 +209,7 @@ func TestSourcesThatCannotBePackedAreRefusedByName(t *testing.T) {
 	}
 }
 
-// What a killed writer left in a folder that is packed is no part of it.
+// A killed writer's temporary files are not packed.
 func TestTemporaryFilesAreNotPacked(t *testing.T) {
 	dir := tree(t, []string{"index.js"}, time.Unix(1e9, 0), 0o644)
 	params := value.Map{"Path": value.Of("/out.zip"), "Source": value.Of(dir)}

@@ -50,7 +50,7 @@ type docPage struct {
 	mentions []string
 }
 
-// step is a file that the reader makes (name and text), or a command with the output and exit code that the page shows.
+// step is a file to create, or a command with its expected output and exit code.
 type step struct {
 	line    int // in the page, from 1
 	name    string
@@ -67,7 +67,7 @@ var (
 	mention       = regexp.MustCompile("`(reclaim [^`]+)`")
 )
 
-// parsePage reads a page. A fenced block is a console block, a file or a screen; any other could hold a command that nothing runs.
+// parsePage refuses unknown kinds of fenced block, which could hide an untested command.
 func parsePage(text string) (docPage, error) {
 	var p docPage
 	lines := strings.Split(text, "\n")
@@ -107,7 +107,7 @@ func parsePage(text string) (docPage, error) {
 	return p, nil
 }
 
-// parseConsole reads the commands of a console block whose first line is that line of the page.
+// parseConsole reads the commands of a console block.
 func parseConsole(block []string, line int) ([]step, error) {
 	var steps []step
 	for i := 0; i < len(block); i++ {
@@ -159,7 +159,7 @@ func (p docPage) notRun() []string {
 	return missing
 }
 
-// run takes a new folder through the page.
+// run follows the page in a new folder.
 func (p docPage) run(t *testing.T) {
 	sh := newShell(t)
 	for _, s := range p.steps {
@@ -197,15 +197,14 @@ func printed(want []string, output string) bool {
 // shell is one sh that runs a page's commands one after the other, so that variables and background processes stay.
 type shell struct {
 	t       *testing.T
-	dir     string // where the reader is
+	dir     string // the working directory
 	home    string
-	own     string // the runner's files, where the reader does not see them
+	own     string // the runner's own files
 	stdin   io.Writer
 	answers chan string
 }
 
-// newShell starts a shell in a new folder, with no account, no store and no settings of whoever runs the tests. It ends
-// with the test, and what it started in the background with it.
+// newShell starts a shell in a new folder with a clean environment. It and its children end with the test.
 func newShell(t *testing.T) *shell {
 	t.Helper()
 	s := &shell{t: t, dir: t.TempDir(), home: t.TempDir(), own: t.TempDir(), answers: make(chan string)}

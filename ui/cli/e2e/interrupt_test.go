@@ -6,8 +6,7 @@ import (
 	"testing"
 )
 
-// waiting starts a deploy of the checkout stack, one resource at a time, and returns while it waits for the answer to
-// CreateRole, which comes with release.
+// waiting starts a serial deploy that blocks in CreateRole until release is called.
 func (w *world) waiting(args ...string) (p *process, release func()) {
 	w.t.Helper()
 	w.example("checkout.yaml")
@@ -67,7 +66,7 @@ func TestASecondInterruptStopsNowAndNamesWhatIsUncertain(t *testing.T) {
 	w.until("the signal is answered", func() bool { return strings.Contains(p.stderr.String(), "starting nothing new") })
 	p.signal(syscall.SIGINT)
 	r := p.result()
-	if r.code != 3 { // before 130: what is uncertain counts first
+	if r.code != 3 { // uncertain takes precedence over 130
 		t.Errorf("exit %d, want 3\n%s", r.code, r.stderr)
 	}
 	wants(t, "stdout", r.stdout, "CheckoutRole", "next:", "reclaim recover checkout")

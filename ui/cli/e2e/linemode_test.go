@@ -79,7 +79,7 @@ func TestAKilledDeployIsRecoveredByLines(t *testing.T) {
 	s.restored(0)
 }
 
-// asks waits until the last line on the screen is a question and a text stands above it, and returns the screen.
+// asks waits for a question below the given text and returns the screen.
 func (s *screen) asks(question, above string) string {
 	s.w.t.Helper()
 	var text string

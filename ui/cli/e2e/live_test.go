@@ -107,7 +107,7 @@ func TestASignalDuringALiveRunDrainsItFirst(t *testing.T) {
 	}
 }
 
-// drained wants a run to have ended by itself: nobody holds the stack, and nothing is uncertain.
+// drained checks that the stack is unlocked and nothing is uncertain.
 func (w *world) drained() {
 	w.t.Helper()
 	if after := w.status(); after.Hold != nil || len(after.Uncertain) > 0 || !strings.Contains(after.Last.Result, "interrupted") {
@@ -115,7 +115,7 @@ func (w *world) drained() {
 	}
 }
 
-// A window that is closed takes the terminal away and sends SIGHUP: what is under way is still finished and recorded.
+// Closing the terminal sends SIGHUP. Calls in flight are still finished and recorded.
 func TestAWindowThatIsClosedDrainsALiveRun(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -138,8 +138,7 @@ func (s *screen) signal(name string) {
 	}
 }
 
-// Asleep, the terminal is the shell's as it was; back, the interface is drawn in the size that the terminal has then, and everything is as
-// it was left.
+// Suspending restores the terminal. Resuming redraws the same state at the new size.
 func TestTheInterfaceIsSuspendedAndGoesOn(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

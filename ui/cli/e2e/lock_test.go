@@ -39,7 +39,7 @@ func (w *world) stalled() (p *process, release func()) {
 	p, release = w.waiting("--json")
 	execution := w.status().Hold.Execution
 	p.signal(syscall.SIGSTOP)
-	w.exits(5, "recover", "checkout", "--take-lock", execution, "--yes", "--scope", scope) // it lives, as far as anybody can tell
+	w.exits(5, "recover", "checkout", "--take-lock", execution, "--yes", "--scope", scope) // it still seems alive
 	w.exits(0, "lock", "clear", execution, "--force")
 	return p, release
 }

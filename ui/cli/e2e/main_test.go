@@ -43,7 +43,7 @@ func built(m *testing.M) int {
 		return 1
 	}
 	flag.Parse()
-	flag.Set("test.parallel", "12") // most of them wait: for late answers, and for calls of a dead run to run out
+	flag.Set("test.parallel", "12") // most tests wait for late answers and deadlines
 	os.Setenv("PATH", dir+string(os.PathListSeparator)+os.Getenv("PATH"))
 	// Under nohup the program would inherit an ignored SIGHUP. Handling it here restores the default for children.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP)

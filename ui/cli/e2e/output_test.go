@@ -45,7 +45,7 @@ func TestALongAnswerIsWholeForASlowReader(t *testing.T) {
 	}
 }
 
-// hostile tries to move the cursor, to recolour, to set the title, and to turn the reading direction.
+// hostile has escapes for cursor, colour, title and text direction.
 const hostile = "\x1b[2J\x1b[31mred\x1b]0;title\x07\u202e\u2066back\u009b1A\r\n\x7f"
 
 func TestTextFromOutsideNeverReachesATerminalRaw(t *testing.T) {
@@ -56,7 +56,7 @@ func TestTextFromOutsideNeverReachesATerminalRaw(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// In YAML's own escapes, for a template may not hold the characters themselves.
+	// YAML escapes, because a template cannot contain these characters.
 	quoted := `"\e[2J\e[31mred\e]0;title\a\u202e\u2066back\u009b1A\r\n\x7f"`
 	text := strings.Replace(string(b), "Description: Runs the checkout's code", "Description: "+quoted, 1)
 	text = strings.Replace(text, "CHECKOUT_URL", "HOSTILE=\u202e", 1)

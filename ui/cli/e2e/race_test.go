@@ -2,5 +2,5 @@
 
 package e2e
 
-// The program is built as its tests are.
+// Build the program with -race too.
 func init() { buildFlags = append(buildFlags, "-race") }

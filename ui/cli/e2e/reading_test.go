@@ -19,7 +19,7 @@ var reads = map[string][][]string{
 	"status": {{}, {"checkout"}}, "show": {{}}, "lock show": {{}, {"checkout"}}, "state list": {{}, {"checkout"}}, "state show": {{"CheckoutRole"}},
 	"history": {{"checkout"}}, "output": {{"checkout"}}, "drift": {{"checkout"}},
 	"state check": {{}}, "state export": {{}},
-	"recover": {{"checkout"}}, // with neither a terminal nor decisions it reads
+	"recover": {{"checkout"}}, // read-only without a terminal or decisions
 }
 
 // failAfterCrash exit with an error while resources are uncertain, or no deploy has finished.
@@ -82,7 +82,7 @@ func (w *world) commands(above string) []string {
 	return out
 }
 
-// sums are the hashes of every file in a folder, but for lock files, which are empty.
+// sums hashes every file in a folder except lock files.
 func sums(t *testing.T, dir string) string {
 	t.Helper()
 	var out []string

@@ -23,8 +23,7 @@ func slowCall(ts *testscript.TestScript, _ bool, args []string) {
 	addFault(ts, false, []string{fmt.Sprintf(`{"operation": %q, "kind": "answered-late", "delay": "2s", "times": 1}`, args[0])})
 }
 
-// interrupts CODE SIGNAL OPERATION COMMAND ARGS… runs a command, sends it a signal once the cloud was sent one more such
-// operation, and wants its exit code.
+// interrupts CODE SIGNAL OPERATION COMMAND ARGS… signals the command during the operation and checks its exit code.
 func interrupts(ts *testscript.TestScript, _ bool, args []string) {
 	sig, ok := map[string]syscall.Signal{"INT": syscall.SIGINT, "TERM": syscall.SIGTERM, "KILL": syscall.SIGKILL}[args[1]]
 	if !ok {
@@ -33,8 +32,7 @@ func interrupts(ts *testscript.TestScript, _ bool, args []string) {
 	during(ts, args[0], args[2], args[3:], func(c *exec.Cmd) { ts.Check(c.Process.Signal(sig)) })
 }
 
-// loses-store CODE OPERATION COMMAND ARGS… runs a command and takes the store's file away while such an operation is under
-// way; it is back afterwards.
+// loses-store CODE OPERATION COMMAND ARGS… removes the store's file during the operation and restores it afterwards.
 func losesStore(ts *testscript.TestScript, _ bool, args []string) {
 	db, kept := ts.MkAbs(".reclaim/store.db"), ts.MkAbs(".reclaim/kept.db")
 	during(ts, args[0], args[1], args[2:], func(*exec.Cmd) {

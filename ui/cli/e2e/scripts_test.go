@@ -48,7 +48,7 @@ func TestScripts(t *testing.T) {
 	})
 }
 
-// exits CODE COMMAND ARGS… runs a command and wants its exit code.
+// exits CODE COMMAND ARGS… checks a command's exit code.
 func exits(ts *testscript.TestScript, neg bool, args []string) {
 	want, err := strconv.Atoi(args[0])
 	ts.Check(err)
@@ -64,8 +64,7 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 	}
 }
 
-// json FILE PATH=VALUE … wants exactly one JSON value in the file, and in it a value at each path (a.b.0.c), which are
-// compared as text; PATH=* wants it to be there, PATH@ is the length of a list.
+// json FILE PATH=VALUE … compares values at paths such as a.b.0.c as text. PATH=* checks presence; PATH@ is a list's length.
 func jsonHolds(ts *testscript.TestScript, neg bool, args []string) {
 	dec := json.NewDecoder(strings.NewReader(ts.ReadFile(args[0])))
 	var doc any
@@ -111,7 +110,7 @@ func at(doc any, path string) (string, bool) {
 	return string(b), true
 }
 
-// same DIR COMMAND ARGS… wants the command to leave every byte under DIR as it is, whatever its exit code.
+// same DIR COMMAND ARGS… checks that the command changes nothing in DIR.
 func storeSame(ts *testscript.TestScript, neg bool, args []string) {
 	before := sumOf(ts, args[0])
 	if err := ts.Exec(args[1], args[2:]...); err != nil {
@@ -197,7 +196,7 @@ func strangerActs(ts *testscript.TestScript, _ bool, args []string) {
 	}
 }
 
-// faultless takes the armed faults away.
+// faultless clears all faults.
 func dropFaults(ts *testscript.TestScript, _ bool, _ []string) {
 	req, err := http.NewRequest(http.MethodDelete, ts.Getenv("AWS_ENDPOINT_URL")+"/_sim/faults", nil)
 	ts.Check(err)
@@ -206,7 +205,7 @@ func dropFaults(ts *testscript.TestScript, _ bool, _ []string) {
 	resp.Body.Close()
 }
 
-// sent N OPERATION wants the cloud's own log to hold exactly that many requests of an operation.
+// sent N OPERATION checks how many such requests the cloud got.
 func wasSent(ts *testscript.TestScript, neg bool, args []string) {
 	n := requests(ts, args[1])
 	if want, _ := strconv.Atoi(args[0]); (n == want) == neg {
@@ -229,7 +228,7 @@ func setExecution(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Setenv(args[0], id)
 }
 
-// mode PERM FILE wants a file's permissions.
+// mode PERM FILE checks a file's permissions.
 func hasMode(ts *testscript.TestScript, _ bool, args []string) {
 	info, err := os.Stat(ts.MkAbs(args[1]))
 	ts.Check(err)

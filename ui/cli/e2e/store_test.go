@@ -93,7 +93,7 @@ func (w *world) before(operation, first string) int {
 	return n
 }
 
-// emergency finds the path of the emergency file, which is the last thing said.
+// emergency returns the emergency file's path from the end of the output.
 func (w *world) emergency(r result, form string) string {
 	w.t.Helper()
 	if form == "json" {

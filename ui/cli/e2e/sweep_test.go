@@ -23,8 +23,7 @@ const notes = `Resources:
   C: {Type: Std::FS::File, DeletionPolicy: Retain, Properties: {Path: ./c, Content: x}}
 `
 
-// litter leaves orphans of every sort that a sweep meets: a create that nobody finished, one that was abandoned and is
-// there, three tombstones of which nothing is left, and a file that its template does not name any more.
+// litter leaves an unfinished create, an abandoned object, three stale tombstones and a file that left its template.
 func (w *world) litter() {
 	w.t.Helper()
 	w.file("api.yaml", oneApi)
@@ -70,8 +69,7 @@ func (w *world) wantsOrphans(want ...string) {
 	}
 }
 
-// A platform team sweeps up by keys alone, over all stacks: looks everything up, keeps what is ours, forgets what is gone,
-// deletes what no template names. The cloud and the store are asked afterwards.
+// Cleans up the orphans of all stacks by keyboard, then checks the cloud and the store.
 func TestOrphansAreSweptUpByKeys(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -101,7 +99,7 @@ func TestOrphansAreSweptUpByKeys(t *testing.T) {
 	w.exits(0, "state", "check")
 }
 
-// S2: from the wrong place nothing reads as gone, and nothing is forgotten.
+// S2: in the wrong scope nothing counts as gone.
 func TestASweepFromElsewhereForgetsNothing(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

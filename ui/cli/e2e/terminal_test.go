@@ -14,8 +14,7 @@ import (
 	"reclaim/ui/cli"
 )
 
-// person runs one command line at a terminal, in dir, with a person who types lines. It returns the exit code, stdout,
-// and stderr with the questions.
+// person runs a command at a terminal with typed input. It returns the exit code, stdout and stderr.
 func person(t *testing.T, dir string, lines []string, args ...string) (code int, out, questions string) {
 	t.Helper()
 	a, stdout, stderr := inDir(dir)

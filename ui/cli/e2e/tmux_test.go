@@ -55,7 +55,6 @@ func (s *screen) press(keys ...string) {
 	s.must(append([]string{"send-keys"}, keys...)...)
 }
 
-// types types a text letter by letter.
 func (s *screen) types(text string) {
 	s.w.t.Helper()
 	s.must("send-keys", "-l", text)
@@ -68,7 +67,6 @@ func (s *screen) command(line string) {
 	s.press("Enter")
 }
 
-// text is what is on the screen.
 func (s *screen) text() string {
 	s.w.t.Helper()
 	return s.must("capture-pane", "-p")
@@ -98,7 +96,7 @@ func (s *screen) await(read func() string, parts ...string) string {
 	return ""
 }
 
-// ask runs a command at the shell and returns what it printed, between marks of its own, also what scrolled away.
+// ask runs a shell command and returns its output, including scrollback.
 func (s *screen) ask(line string) string {
 	s.w.t.Helper()
 	s.asked++
@@ -110,7 +108,7 @@ func (s *screen) ask(line string) string {
 	return text
 }
 
-// restored wants the shell's terminal as it was: the prompt is there, keys echo, and the alternate screen is left.
+// restored checks for the prompt, echo and the main screen.
 func (s *screen) restored(exit int) {
 	s.w.t.Helper()
 	s.shows(prompt)
@@ -119,7 +117,7 @@ func (s *screen) restored(exit int) {
 	s.sane()
 }
 
-// sane wants the terminal in the state that a shell leaves it in.
+// sane checks that the terminal's modes are reset.
 func (s *screen) sane() {
 	s.w.t.Helper()
 	if on := strings.TrimSpace(s.must("display-message", "-p", "#{alternate_on}#{mouse_any_flag}#{cursor_flag}")); on != "001" {
@@ -140,7 +138,7 @@ func TestTheTerminalHarnessSeesAnAlternateScreen(t *testing.T) {
 	s.await(func() string { return "alternate " + s.must("display-message", "-p", "#{alternate_on}") }, "alternate 1")
 }
 
-// What is typed while a command goes on belongs to the shell, whatever the command asked before.
+// Type-ahead during a command must reach the shell.
 func TestWhatIsTypedAheadIsForTheShell(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

@@ -17,8 +17,7 @@ const (
 	groups = "/shop/checkout"
 )
 
-// crash deploys the checkout stack and kills it with SIGKILL: the role and the API were executed and never answered, and
-// somebody else made the log group just before ours arrived. Then somebody copies the API, tags and all.
+// crash kills a deploy with the role and API unanswered. A stranger creates the log group first, then copies the API with its tags.
 func (w *world) crash() (made, copied string) {
 	w.t.Helper()
 	w.example("checkout.yaml")
@@ -126,7 +125,7 @@ func (w *world) group(choice string) {
 	}
 }
 
-// Credentials that run out before the plan can be done are told in the last question before the first change.
+// The last question warns if the credentials would expire during the deploy.
 func TestAShortLifetimeIsToldBeforeTheDeployByKeys(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

@@ -36,7 +36,7 @@ type world struct {
 	gate  atomic.Pointer[gate]
 }
 
-// gate holds answers back until it is opened; the cloud has executed the calls then.
+// gate delays the answers of executed calls until it opens.
 type gate struct {
 	operation string
 	open      chan struct{}
@@ -49,7 +49,7 @@ func (w *world) hold(operation string) (release func()) {
 	return sync.OnceFunc(func() { close(g.open) })
 }
 
-// serve is the cloud, behind the gate. The gate knows the operations of IAM, which name themselves in the body.
+// serve puts the gate before the cloud. It recognizes only IAM operations.
 func (w *world) serve(rw http.ResponseWriter, r *http.Request) {
 	body, err := io.ReadAll(r.Body)
 	if err != nil {
@@ -85,7 +85,7 @@ func newWorld(t *testing.T) *world {
 	w := &world{t: t, dir: t.TempDir(), cloud: cloud}
 	front := httptest.NewServer(http.HandlerFunc(w.serve))
 	t.Cleanup(front.Close)
-	t.Cleanup(front.CloseClientConnections) // first: an answer that is held back is given up with its connection
+	t.Cleanup(front.CloseClientConnections) // first, to drop the delayed answers
 	tmp := filepath.Join(w.dir, "tmp")
 	if err := os.Mkdir(tmp, 0o700); err != nil {
 		t.Fatal(err)
@@ -105,7 +105,6 @@ func cleanEnv(home string) []string {
 	return append(env, "HOME="+home, "TERM=xterm-256color", "LC_ALL=C.UTF-8")
 }
 
-// file writes a file into the world's folder.
 func (w *world) file(name, content string) string {
 	w.t.Helper()
 	return write(w.t, w.dir, name, content)
@@ -150,7 +149,6 @@ func (w *world) changes() int {
 	return n
 }
 
-// process is a running program.
 type process struct {
 	w      *world
 	cmd    *exec.Cmd
@@ -196,7 +194,6 @@ func (w *world) startAs(name string, args ...string) *process {
 	return p
 }
 
-// signal sends the process a signal.
 func (p *process) signal(s syscall.Signal) {
 	p.w.t.Helper()
 	if err := p.cmd.Process.Signal(s); err != nil {
@@ -204,7 +201,7 @@ func (p *process) signal(s syscall.Signal) {
 	}
 }
 
-// wait returns the exit code; 128 and the signal's number for a process that a signal ended, as a shell says it.
+// wait returns the exit code, or 128 plus the signal's number.
 func (p *process) wait() int {
 	p.w.t.Helper()
 	select {
@@ -218,7 +215,6 @@ func (p *process) wait() int {
 	return p.cmd.ProcessState.ExitCode()
 }
 
-// result is what a program left that has ended.
 type result struct {
 	code           int
 	stdout, stderr string
@@ -230,7 +226,6 @@ func (p *process) result() result {
 	return result{code, p.stdout.String(), p.stderr.String()}
 }
 
-// run runs the program to its end.
 func (w *world) run(args ...string) result {
 	w.t.Helper()
 	return w.start(args...).result()
@@ -310,7 +305,7 @@ func (w *world) status() status {
 	return list[0]
 }
 
-// until waits for a condition. What it waits for is in the message when it does not come.
+// until waits for a condition and names it on a timeout.
 func (w *world) until(what string, come func() bool) {
 	w.t.Helper()
 	for end := time.Now().Add(patience); time.Now().Before(end); time.Sleep(10 * time.Millisecond) {
@@ -321,7 +316,7 @@ func (w *world) until(what string, come func() bool) {
 	w.t.Fatalf("still not so: %s", what)
 }
 
-// wants fails unless text holds every part.
+// wants fails unless text contains every part.
 func wants(t *testing.T, what, text string, parts ...string) {
 	t.Helper()
 	for _, p := range parts {

@@ -16,7 +16,7 @@ import (
 	"reclaim/ui/text/clean"
 )
 
-// LeastContrast is what a text and what is behind it keep apart: WCAG 2's level AA.
+// LeastContrast is the minimum between text and background: WCAG 2 level AA.
 const LeastContrast = 4.5
 
 // longestFile bounds a theme file, in bytes.
@@ -28,9 +28,8 @@ func (c *colours) keys() map[string]*color.Color {
 		"good": &c.good, "info": &c.info, "selected-text": &c.selectedText, "selected-background": &c.selectedBack}
 }
 
-// Read reads a theme file: one "key: value" on a line, lines that begin with # are remarks. base is dark or light and
-// gives what is not set; background is what the terminal has, black or white unless set; the others are colours,
-// written #rrggbb, and must be told apart from it. An error names the file and the line.
+// Read parses a theme file of "key: value" lines and # comments. base (dark or light) gives the defaults. Colours are #rrggbb and must
+// contrast with background. Errors name the file and line.
 func Read(name string, from io.Reader) (Theme, error) {
 	lines := bufio.NewScanner(io.LimitReader(from, longestFile))
 	base, back, set := dark, rgb(0x000000), map[string]color.Color{}
@@ -90,7 +89,7 @@ func Read(name string, from io.Reader) (Theme, error) {
 			behind, where = p[depthAll].selectedBack, "selected-background"
 		}
 		c := *p[depthAll].keys()[key]
-		line := max(at[key], at[where], at["base"]) // the colour, or what it stands on
+		line := max(at[key], at[where], at["base"]) // foreground or background
 		if at[key] > 0 {
 			line = at[key]
 		}
@@ -119,7 +118,7 @@ func with(c colours, set map[string]color.Color) colours {
 	return c
 }
 
-// in256 puts the nearest of 256 colours for those that were set, where they can still be read; else the base's.
+// in256 maps custom colours to the nearest of 256, or to the base's if that would be unreadable.
 func in256(base, all colours, set map[string]color.Color, back color.Color) colours {
 	near := func(c color.Color) color.Color { return colorprofile.ANSI256.Convert(c) }
 	for key, v := range set {
@@ -133,7 +132,7 @@ func in256(base, all colours, set map[string]color.Color, back color.Color) colo
 	return base
 }
 
-// Contrast is WCAG 2's contrast of two colours, from 1 to 21. What is not set counts as told apart.
+// Contrast is the WCAG 2 ratio, from 1 to 21. An unset colour always passes.
 func Contrast(a, b color.Color) float64 {
 	if a == nil || b == nil {
 		return 21

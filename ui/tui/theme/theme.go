@@ -16,7 +16,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 )
 
-// Role is what a piece of text is, not what it looks like.
+// Role is the meaning of a text, which the theme maps to a style.
 type Role uint8
 
 const (
@@ -60,7 +60,7 @@ const (
 	depths
 )
 
-// errNames is the message about a theme that there is not.
+// errNames is the error for an unknown theme.
 const errNames = "theme %q: want auto, dark, light, none or the name of a file"
 
 // Parse returns the theme of a name; auto starts as one whose colours can be read on black and on white.
@@ -103,7 +103,7 @@ func For(isDark bool) Theme {
 	return coloured(light)
 }
 
-// At returns the theme for a terminal with so many colours.
+// At adapts the theme to a colour depth.
 func (t Theme) At(p colorprofile.Profile) Theme {
 	switch p {
 	case colorprofile.ANSI256:
@@ -116,8 +116,7 @@ func (t Theme) At(p colorprofile.Profile) Theme {
 	return t
 }
 
-// colours are those of a theme on one kind of terminal. A nil colour is the terminal's own; without a colour for its back
-// the selected line is reversed.
+// colours are a theme at one depth. nil is the terminal's default; a selection without a background is reversed.
 type colours struct {
 	text, dim, rule, bad, warn, change, good, info color.Color
 	selectedText, selectedBack                     color.Color
@@ -134,8 +133,8 @@ func of256(i uint8) color.Color { return ansi.IndexedColor(i) }
 
 func of16(i uint8) color.Color { return ansi.BasicColor(i) }
 
-// The 16 colours look different on every terminal: on a dark background only the bright ones and light grey can be
-// relied on, on a light one only red, magenta and blue. The last palette is for any background; of the 16 none is.
+// Terminals vary the 16 colours. Only bright ones and light grey are safe on dark, and red, magenta and blue on light. The last palette is
+// for an unknown background, where none of the 16 is safe.
 var (
 	dark = palette{
 		{dim: rgb(0x949ba6), rule: rgb(0x8a93a0), bad: rgb(0xff7a6e), warn: rgb(0xeab54a),

@@ -12,8 +12,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 )
 
-// xterm are the 16 colours as xterm has them; ansi's own are those of the first PCs. What is relied on must be told
-// apart with both.
+// xterm is xterm's 16-colour palette. Colours must be distinct in it and in ansi's.
 var xterm = [16]uint32{0x000000, 0xcd0000, 0x00cd00, 0xcdcd00, 0x0000ee, 0xcd00cd, 0x00cdcd, 0xe5e5e5,
 	0x7f7f7f, 0xff0000, 0x00ff00, 0xffff00, 0x5c5cff, 0xff00ff, 0x00ffff, 0xffffff}
 
@@ -61,7 +60,7 @@ var (
 	ofAllText = regexp.MustCompile(`[34]8[;:]2`)
 )
 
-// A terminal gets the colours that it has, and no style is left to be guessed from others.
+// Each style is explicit at each colour depth.
 func TestThemesUseTheColoursThatThereAre(t *testing.T) {
 	for _, name := range []string{"auto", "dark", "light", "none"} {
 		th, err := Parse(name)
