@@ -23,9 +23,9 @@ const callsTable = "../../docs/calls.md"
 
 const callsHead = `# The API calls of common types
 
-What one resource of a type costs, asked of the simulated cloud's log: the calls for a resource with a name of its own and few
-properties, without those of what it hangs on; reads while the service is still at work come on top. The templates are in testdata/calls; ` + "`make golden`" + ` writes this page, and a test
-holds it. A deploy that finds nothing to do makes no changing call. A plan is part of each deploy.
+The calls for one named resource with few properties, from the simulated cloud's log. Its dependencies and polling
+are not counted. The templates are in testdata/calls; ` + "`make golden`" + ` writes this page, and a test
+checks it. A deploy that finds nothing to do makes no changing call. A plan is part of each deploy.
 
 `
 

@@ -46,7 +46,7 @@ func TestMutants(t *testing.T) {
 				}
 				schedules, how := search(t, bin)
 				t.Logf("found after %s schedules: %s", schedules, how)
-				rows[i] = fmt.Sprintf("| %s | `%s` | %s | %s |\n", m.name, o.files[m.marker], schedules, how)
+				rows[i] = fmt.Sprintf("| `%s` | `%s` | %s | `%s` |\n", m.name, o.files[m.marker], schedules, how)
 			})
 		}
 	})
@@ -79,7 +79,7 @@ func (m mutant) runTest(t *testing.T, bin string) (schedules, how string) {
 	if failed == nil {
 		t.Fatalf("%s does not find it:\n%s", m.where, out)
 	}
-	return "–", "`" + failed[1] + "`"
+	return "–", failed[1]
 }
 
 // hunt runs the explorer with the bug until a check fails.
