@@ -342,6 +342,9 @@ func (e *evaluation) fitJSON(f *resource.Field, r result) value.Value {
 	}
 	if f.Equal == resource.IAMPolicy {
 		e.distinctSids(f, r, doc)
+		for _, problem := range policyProblems(doc) {
+			e.fail(r.at, words.HintPolicy, problem)
+		}
 	}
 	return doc
 }
@@ -355,19 +358,4 @@ func marked(doc value.Value) (mark string) {
 		return true
 	})
 	return mark
-}
-
-// distinctSids refuses two statements with one Sid: the service keeps one of them.
-func (e *evaluation) distinctSids(f *resource.Field, r result, doc value.Value) {
-	seen := map[string]bool{}
-	for _, st := range doc.Get("Statement").Items() {
-		sid := st.Get("Sid")
-		if sid.Kind() != value.String || sid.Reveal() == "" {
-			continue
-		}
-		if seen[sid.Reveal()] {
-			e.fail(r.at, words.HintRenameOne, words.StatementsAlike.With(f.Name, show(sid)))
-		}
-		seen[sid.Reveal()] = true
-	}
 }

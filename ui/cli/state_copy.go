@@ -62,8 +62,9 @@ func (s *session) stateBackup(ctx context.Context, args []string) error {
 	}
 	j := &copyJSON{Path: path, Bytes: info.Size(), Store: st.ID(), LeftOut: []string{"hash.key", "event files and emergency files"}}
 	s.rep.result = j
-	s.rep.text = fmt.Sprintf("copied the store to %s (%d bytes). hash.key is not in it: keep a copy of that too.\n", clean.Clean(path), info.Size())
+	s.rep.text = fmt.Sprintf("copied the store to %s (%d bytes).\n", clean.Clean(path), info.Size())
 	if len(args) == 0 { // it lies beside hash.key
+		s.printf("hash.key is not in it: keep a copy of that too.")
 		return nil
 	}
 	return s.saveKey(ctx, j)
