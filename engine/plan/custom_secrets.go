@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"reclaim/engine/record"
@@ -66,12 +67,18 @@ func (s *Secrets) Unseal(m value.Map) value.Map {
 
 // Mask hides the secrets in a text that a handler wrote.
 func (s *Secrets) Mask(text string) string {
+	var secrets []string
 	value.OfMap(s.byHash).Walk("", func(_ value.Path, v value.Value) bool {
 		if v.Reveal() != "" {
-			text = strings.ReplaceAll(text, v.Reveal(), "****")
+			secrets = append(secrets, v.Reveal())
 		}
 		return true
 	})
+	// Longest first: masking a part of a longer secret would leave the rest of it readable.
+	slices.SortFunc(secrets, func(a, b string) int { return len(b) - len(a) })
+	for _, secret := range secrets {
+		text = strings.ReplaceAll(text, secret, "****")
+	}
 	return text
 }
 

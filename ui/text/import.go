@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/words"
+	"reclaim/ui/text/clean"
 )
 
 // Import is the review of a take-over. p is the plan of the first deploy after it, or nil if the resources are recorded already.
@@ -28,7 +29,7 @@ func (pg Page) Import(stack record.StackID, p *plan.Plan, files []string, letsGo
 func (w *page) imported(p *plan.Plan) {
 	var rows [][]string
 	for _, it := range p.Items {
-		rows = append(rows, []string{it.ID, words.Noun(it.Type), it.There()})
+		rows = append(rows, []string{clean.Clean(it.ID), clean.Clean(words.Noun(it.Type)), clean.Clean(it.There())})
 	}
 	w.line()
 	w.table(2, rows)
