@@ -2,9 +2,11 @@ package plan
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
+	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/words"
@@ -41,6 +43,7 @@ func (s Subject) fresh(it *Item) {
 		if n := len(schema.Natural); n > 0 && it.Physical == "" && s.Desired.Text(schema.Natural[n-1]) != "" {
 			it.explain(words.AssignedIDOf.With(s.Desired.Text(schema.Natural[n-1]))) // a route is known by its key
 		}
+		s.warnOfRetained(it)
 		s.warnOfTwin(it)
 		if !s.Preflight { // only a plan shows the fields
 			it.Fields = s.compare(nil).Fields
@@ -54,10 +57,24 @@ func (s Subject) warnOfTwin(it *Item) {
 		return
 	}
 	twin := words.TwinByName
-	if Alike(s.Provider.Schema()) {
+	if schema := s.Provider.Schema(); Alike(schema) || schema.Tags == resource.NonceOnly {
 		twin = words.TwinBySettings
 	}
 	it.explain(twin.With(words.Some(s.Beside, 1)), takeOver(s.ID, s.Beside[0]))
+}
+
+// warnOfRetained names the object that an earlier run retained, which a new generated name would hide.
+func (s Subject) warnOfRetained(it *Item) {
+	if !s.Generated || s.State == nil {
+		return
+	}
+	for _, t := range slices.Backward(s.State.Tombs) {
+		if t.ID == s.ID && t.Type == it.Type && t.Why == record.WhyRetained {
+			old := s.Provider.Schema().Physical(t.Key)
+			it.explain(words.TwinRetained.With(old), takeOver(s.ID, old))
+			return
+		}
+	}
 }
 
 // unfinished handles an interrupted create, according to its finding.

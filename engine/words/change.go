@@ -18,6 +18,7 @@ var (
 	AssignedID           = define("change.assigned-id", "AWS chooses its ID.")
 	AssignedIDOf         = defineRow("change.assigned-idof", "%1", "AWS chooses the ID of %1.")
 	TwinByName           = defineRow("change.twin-by-name", "a second one", "%1 has the same name and no record. This creates a second one.")
+	TwinRetained         = defineRow("change.twin-retained", "a second one", "An earlier run retained %1. This creates a new, empty one.")
 	TwinBySettings       = defineRow("change.twin-by-settings", "a second one",
 		"%1 has the same settings and no record. This creates a second one.")
 	YoursByTags = defineRow("change.yours-by-tags", "yours by its tags",

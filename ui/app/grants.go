@@ -58,6 +58,13 @@ func (g Grants) Covers(it *plan.Item) bool {
 // CoversAny reports whether any item would run.
 func (g Grants) CoversAny(p *plan.Plan) bool { return anyItem(p, g.Covers) }
 
+// OnlyLetsGo reports whether a destroy would drop its retained resources although none of its deletes is approved.
+func (g Grants) OnlyLetsGo(p *plan.Plan) bool {
+	deletes := func(it *plan.Item) bool { return it.Action == plan.Delete && len(it.Calls) > 0 }
+	return p.Verb == plan.VerbDestroy && anyItem(p, deletes) && anyItem(p, func(it *plan.Item) bool { return it.Action == plan.Retain }) &&
+		!anyItem(p, func(it *plan.Item) bool { return deletes(it) && g.Covers(it) })
+}
+
 // Usable returns the grants that an item needs, or may turn out to need during the run.
 func Usable(it *plan.Item) []plan.Grant {
 	if !it.MayBeReplaced() {

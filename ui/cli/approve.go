@@ -25,7 +25,7 @@ func (s *session) approve(ctx context.Context, yes bool, p *plan.Plan, g app.Gra
 		}
 	}
 	switch missing := g.MissingFlags(p); {
-	case g.CoversAny(p):
+	case g.CoversAny(p) && !g.OnlyLetsGo(p):
 		if missing != "" {
 			s.flushText()
 			s.note("some changes are left out; to allow them, add %s", missing)
