@@ -11,6 +11,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -18,6 +19,7 @@ import (
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
+	"reclaim/engine/resource"
 	"reclaim/providers/awssim"
 )
 
@@ -48,8 +50,8 @@ type customWorld struct {
 	requests []*awssim.CustomRequest
 }
 
-func newCustomWorld(t *testing.T) *customWorld {
-	w := &customWorld{world: newWorld(t)}
+func newCustomWorld(t *testing.T, with ...func(*awssim.Config)) *customWorld {
+	w := &customWorld{world: newWorld(t, with...)}
 	w.handle((*awssim.CustomRequest).AnswerByDefault)
 	return w
 }
@@ -268,7 +270,8 @@ func TestCustomTimeout(t *testing.T) {
 	}
 	t.Run("shows the log and takes a late answer", func(t *testing.T) {
 		w, r := silent(t)
-		if _, signature, _ := strings.Cut(r.ResponseURL, "X-Amz-Signature="); !strings.Contains(w.shown(), "KeyError") || strings.Contains(w.shown(), signature) {
+		_, signature, _ := strings.Cut(r.ResponseURL, "X-Amz-Signature=")
+		if !strings.Contains(w.shown(), "KeyError") || strings.Contains(w.shown(), signature) {
 			t.Error(w.shown())
 		}
 		r.Answer(nil)
@@ -351,7 +354,9 @@ func TestCustomHandlerBehindATopicOutlivesTheDelete(t *testing.T) {
   May:
     Type: AWS::Lambda::Permission
     Properties: {FunctionName: !Ref Fn, Action: lambda:InvokeFunction, Principal: sns.amazonaws.com, SourceArn: !Ref Topic}
-  Policy: {Type: AWS::IAM::Policy, Properties: {PolicyName: a, Roles: [!Ref FnRole], PolicyDocument: &d {Statement: [{Effect: Allow, Action: "s3:*", Resource: "*"}]}}}
+  Policy:
+    Type: AWS::IAM::Policy
+    Properties: {PolicyName: a, Roles: [!Ref FnRole], PolicyDocument: &d {Statement: [{Effect: Allow, Action: "s3:*", Resource: "*"}]}}
   Later: {Type: AWS::IAM::Policy, DependsOn: Thing, Properties: {PolicyName: b, Roles: [!Ref FnRole], PolicyDocument: *d}}
 `, handlerNamed("Fn"))
 	if got := w.graph(text).Resource("Thing").DependsOn; !slices.Equal(got, []string{"May", "Policy", "Sub", "Topic"}) {
@@ -403,7 +408,7 @@ func TestCustomAutoDeleteEmptiesOnlyABucketThatGoes(t *testing.T) {
 }
 
 func TestCustomDefaultGroupIsRestrictedNatively(t *testing.T) {
-	w := newCustomWorld(t)
+	w := newCustomWorld(t, quickCloud)
 	const fn = "CustomVpcRestrictDefaultSGCustomResourceProviderHandlerDC833E5E"
 	text := stack(handlerNamed(fn), `  Thing:
     Type: Custom::VpcRestrictDefaultSG
@@ -427,7 +432,8 @@ func TestCustomLogRetentionIsNativeOnlyWithTheCDKsFunction(t *testing.T) {
 	w := newCustomWorld(t)
 	const cdk = "LogRetentionaae0aa3c5b4d4f87b02d85b201efdd8aFD4BFC8A"
 	text := func(fn, properties string) string {
-		return stack(handlerNamed(fn), "  Thing: {Type: Custom::LogRetention, Properties: {ServiceToken: !GetAtt "+fn+".Arn, LogGroupName: /a, "+properties+"}}\n")
+		return stack(handlerNamed(fn),
+			"  Thing: {Type: Custom::LogRetention, Properties: {ServiceToken: !GetAtt "+fn+".Arn, LogGroupName: /a, "+properties+"}}\n")
 	}
 	if w.exits(0, w.deploy(text(cdk, "RetentionInDays: 90"))); w.sim.State().LogGroups[0].RetentionInDays != 90 {
 		t.Error("no retention")
@@ -443,4 +449,22 @@ func TestCustomLogRetentionIsNativeOnlyWithTheCDKsFunction(t *testing.T) {
 	w.got()
 	w.exits(0, w.deploy(text("Mine", "RetentionInDays: 7")))
 	w.got("Create")
+}
+
+// likeAWS hides that a cloud is simulated.
+type likeAWS struct{ resource.Cloud }
+
+func (c likeAWS) Verify(ctx context.Context) (resource.Scope, error) {
+	scope, err := c.Cloud.Verify(ctx)
+	scope.Endpoint = ""
+	return scope, err
+}
+
+func TestCustomRequestWaitsForNewPermissions(t *testing.T) {
+	w := newCustomWorld(t)
+	w.cloud, w.stack.Scope.Endpoint = likeAWS{w.cloud}, ""
+	w.exits(0, w.deploy(customStack("Size: 1")))
+	if r := w.records(); r["Thing"].Intent.Last().SentAt.Sub(r["FnRole"].TouchedAt) < 15*time.Second {
+		t.Error("the handler ran before its role had spread")
+	}
 }

@@ -71,7 +71,8 @@ func TestNoWaitLeavesASlowCreateToTheNextDeploy(t *testing.T) {
 func TestFullWaitWaitsForDNSAndConfirmsDeletes(t *testing.T) {
 	w := newCustomWorld(t)
 	zone := "  Zone: {Type: AWS::Route53::HostedZone, Properties: {Name: example.org}}\n"
-	record := "  A: {Type: AWS::Route53::RecordSet, Properties: {HostedZoneId: !Ref Zone, Name: a.example.org, Type: A, TTL: 60, ResourceRecords: [192.0.2.1]}}\n"
+	record := "  A: {Type: AWS::Route53::RecordSet, " +
+		"Properties: {HostedZoneId: !Ref Zone, Name: a.example.org, Type: A, TTL: 60, ResourceRecords: [192.0.2.1]}}\n"
 	w.exits(0, w.deploy(stack(zone, logs)))
 	w.exits(0, w.deployWith(stack(zone, record), deploy.Request{FullWait: true}))
 	state, err := plan.ReadState(t.Context(), w.store, w.stack)

@@ -29,26 +29,31 @@ func (im *importer) locate(ctx context.Context, p resource.Provider, id string, 
 	madeUp := keyed && schema.Name == nil && !schema.Taggable()
 	from := look.From{Cloud: im.env.Cloud, Provider: p, Scope: im.stack.Scope}
 	var failure error
-	pick := func(a look.Answer) *resource.Observation {
-		failure = cmp.Or(failure, a.Err)
-		found := slices.DeleteFunc(a.Found, func(c resource.Candidate) bool { return !madeUp && !hasID(schema, &c.Observation, listed.Physical) })
-		if len(found) != 1 {
-			return nil
+	only := func(keys []resource.Key) (found *resource.Observation) {
+		for _, key := range keys {
+			a := from.Read(ctx, key)
+			if failure = cmp.Or(failure, a.Err); len(a.Found) > 0 && (madeUp || hasID(schema, &a.Found[0].Observation, listed.Physical)) {
+				if found != nil && !found.Key.Equal(a.Found[0].Key) {
+					return nil
+				}
+				found = &a.Found[0].Observation
+			}
 		}
-		return &found[0].Observation
+		return found
 	}
-	for _, key := range guessKeys(schema, params, listed.Physical) {
-		if obs := pick(from.Read(ctx, key)); obs != nil {
-			return obs, nil
+	obs := only(guessKeys(schema, params, listed.Physical))
+	if res.Generated {
+		params = params.With(schema.Name.Param, value.Of(lastPart(listed.Physical)))
+	}
+	for _, part := range []string{listed.Physical, ""} {
+		if obs == nil && !keyed {
+			a := from.Find(ctx, resource.Query{Key: schema.Place(params), Like: params, Part: part})
+			failure = cmp.Or(failure, a.Err)
+			obs = only(keysOf(a.Found)) // a list may lack what Ref gives
 		}
 	}
-	if !keyed {
-		if res.Generated {
-			params = params.With(schema.Name.Param, value.Of(lastPart(listed.Physical)))
-		}
-		if obs := pick(from.Find(ctx, resource.Query{Key: schema.Place(params), Like: params})); obs != nil {
-			return obs, nil
-		}
+	if obs != nil {
+		return obs, nil
 	}
 	if failure != nil {
 		return nil, fmt.Errorf("read %s (%s): %w", id, listed.Physical, failure)
@@ -56,7 +61,7 @@ func (im *importer) locate(ctx context.Context, p resource.Provider, id string, 
 	return nil, words.ImportNotFound.With(id, schema.Type, listed.Physical)
 }
 
-// guessKeys returns the keys that a physical ID may stand for, the likeliest first.
+// guessKeys returns the keys that a physical ID may stand for.
 func guessKeys(schema *resource.Schema, params value.Map, physical string) (keys []resource.Key) {
 	if key, ok := schema.KeyOf(params, ""); ok {
 		return []resource.Key{key}
@@ -79,11 +84,19 @@ func guessKeys(schema *resource.Schema, params value.Map, physical string) (keys
 	return keys
 }
 
+func keysOf(found []resource.Candidate) (keys []resource.Key) {
+	for _, c := range found {
+		keys = append(keys, c.Key)
+	}
+	return keys
+}
+
 func lastPart(id string) string { return id[strings.LastIndexAny(id, "|/:")+1:] }
 
 // hasID reports whether an object goes by a physical ID.
 func hasID(schema *resource.Schema, o *resource.Observation, physical string) bool {
-	return namedIn(value.Of([]any{map[string]string(o.Key), schema.Physical(o.Key), o.Output, o.Params[schema.Ref]}))(physical)
+	return o.Output[schema.Ref].Reveal() == physical || // it may be a secret
+		namedIn(value.Of([]any{map[string]string(o.Key), schema.Physical(o.Key), o.Output, o.Params[schema.Ref]}))(physical)
 }
 
 // checkOwner refuses what another stack or store has (S3, S4).

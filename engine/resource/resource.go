@@ -234,6 +234,8 @@ type Query struct {
 	// Marked asks a NonceOnly type for every child of the parent that has a nonce.
 	Marked bool
 	Like   value.Map // the create's params; a taggable type takes the name from them to list namesakes
+	// Part asks a Cloud Control type for the objects whose key contains this text.
+	Part string
 }
 
 // Candidate is an object that a search found.

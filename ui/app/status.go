@@ -68,6 +68,9 @@ func inProgress(r *record.Record, lock *text.Hold) bool {
 	if lock == nil || lock.Alive != resource.Yes {
 		return false
 	}
+	if q := r.OpenRequest(); q != nil {
+		return q.Execution == lock.Execution
+	}
 	if last := r.Intent.Last(); last != nil && r.Status == record.Creating {
 		return last.Execution == lock.Execution
 	}

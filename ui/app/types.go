@@ -49,6 +49,9 @@ func (t Types) Data(typ string) string {
 // Find searches by parts of a name, ignoring case: "bucket", "s3 bucket", "S3::Bucket".
 // best is "" unless one match stands out. others are the remaining matches, native types first.
 func (t Types) Find(query string) (best string, others []string) {
+	if resource.IsCustom(query) { // no list has these
+		return query, nil
+	}
 	parts := strings.FieldsFunc(strings.ToLower(query), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 	if len(parts) == 0 {
 		return "", nil

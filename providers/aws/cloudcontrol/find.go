@@ -30,6 +30,9 @@ func (p *provider) Find(ctx context.Context, q resource.Query) ([]resource.Candi
 	if err != nil {
 		return nil, err
 	}
+	if q.Part != "" {
+		identifiers = slices.DeleteFunc(identifiers, func(id string) bool { return !strings.Contains(id, q.Part) })
+	}
 	seen := make([]*resource.Observation, len(identifiers))
 	group, reads := errgroup.WithContext(ctx)
 	group.SetLimit(parallelReads)
@@ -50,7 +53,7 @@ func (p *provider) Find(ctx context.Context, q resource.Query) ([]resource.Candi
 		c := resource.Candidate{Observation: *o}
 		c.ByNonce, c.ByTags = session.Match(q, o.Owner)
 		c.ByName = p.namesake(q, o)
-		if c.ByNonce || c.ByTags || c.ByName || !p.schema.Taggable() && p.schema.Identity == resource.Assigned {
+		if c.ByNonce || c.ByTags || c.ByName || q.Part != "" || !p.schema.Taggable() && p.schema.Identity == resource.Assigned {
 			found = append(found, c)
 		}
 	}

@@ -58,7 +58,9 @@ func (p *provider) runHandle(ctx context.Context, r resource.CustomRequest, a *r
 		return err
 	}
 	if r.Type == resource.DeleteRequest {
-		return session.SkipGone(p.s3.Versions(ctx, bucket, a.Physical, func(page []s3.Version) error { return p.s3.DeleteVersions(ctx, bucket, page) }))
+		return session.SkipGone(p.s3.Versions(ctx, bucket, a.Physical, func(page []s3.Version) error {
+			return p.s3.DeleteVersions(ctx, bucket, page)
+		}))
 	}
 	if err := p.s3.EnsureVersionedBucket(ctx, bucket); err != nil {
 		return err

@@ -27,7 +27,8 @@ func (p *provider) awaitSync(ctx context.Context, answer value.Map) (err error) 
 		case <-ctx.Done():
 		case <-time.After(crash.Scale(pause)):
 		}
-		answer, _, err = p.client.Call(ctx, api.Request{Operation: "GetChange", Method: http.MethodGet, Path: "2013-04-01/change/" + url.PathEscape(id)})
+		answer, _, err = p.client.Call(ctx, api.Request{Operation: "GetChange", Method: http.MethodGet,
+			Path: "2013-04-01/change/" + url.PathEscape(id)})
 		if err != nil {
 			return &resource.Error{Kind: resource.Uncertain, Op: change, Executed: resource.Yes, Err: fmt.Errorf("wait until it is in sync: %w", err)}
 		}
