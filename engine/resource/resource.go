@@ -208,7 +208,7 @@ type Change struct {
 // Call is one changing call, run by the engine after it was shown and journaled.
 type Call struct {
 	Name   string   // the operation: "PutRolePolicy"
-	Detail string   // what it is about: "inline policy table"
+	Detail string   // its subject: "inline policy table"
 	Params []string // top-level params that it sends; a blocked one stops the call (S30)
 	Run    func(context.Context) error
 }

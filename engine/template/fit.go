@@ -277,7 +277,7 @@ func (e *evaluation) fitList(f *resource.Field, r result) value.Value {
 	return value.ListOf(out...)
 }
 
-// distinct refuses two items that cannot be told apart.
+// distinct refuses items with the same identity.
 func (e *evaluation) distinct(f *resource.Field, parts []result, items []value.Value) {
 	seen := make(map[string]bool, len(items))
 	for i, item := range items {
