@@ -27,7 +27,7 @@ import (
 	"reclaim/store"
 )
 
-// TestScripts runs testdata/scripts.
+// TestScripts runs testdata/scripts. rebuild.txtar tests S59.
 func TestScripts(t *testing.T) {
 	t.Parallel()
 	testscript.Run(t, testscript.Params{
