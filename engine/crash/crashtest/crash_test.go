@@ -76,6 +76,7 @@ var scenarios = []scenario{
 
 // prepare runs the setup.
 func (w *simWorld) prepare(sc scenario) {
+	const simWindow = 600 * time.Millisecond // 30 s at the world's scale
 	w.t.Helper()
 	for _, name := range sc.before {
 		if a := w.reclaim(nil, w.verb(name)...); a.Exit != 0 {
@@ -87,6 +88,9 @@ func (w *simWorld) prepare(sc scenario) {
 	}
 	if sc.kill == "recover" {
 		w.strand(sc)
+	}
+	if len(sc.before) > 0 { // a delete commits once more after the window, so every run must start after it
+		time.Sleep(simWindow)
 	}
 }
 
