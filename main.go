@@ -31,10 +31,11 @@ import (
 var version, commit, date string
 
 // The first collection runs at smallHeap, and later ones when the heap has tripled. Around largeHeap it may grow only by a fifth,
-// which keeps 10,000 resources under 200 MB. From twice that size it may double, or collecting would cost too much CPU.
+// which keeps 10,000 resources under 200 MB. From hugeHeap on it may double, or collecting would cost too much CPU.
 const (
 	smallHeap = 24 << 20
 	largeHeap = 104 << 20
+	hugeHeap  = 300 << 20
 )
 
 func main() {
@@ -61,7 +62,7 @@ func afterCollection() {
 		inUse := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 		metrics.Read(inUse)
 		if live := inUse[0].Value.Uint64(); live > 0 {
-			next := max(min(max(smallHeap, 3*live), largeHeap), live+live/5, min(2*live, live*live/largeHeap))
+			next := max(min(max(smallHeap, 3*live), largeHeap), live+live/5, min(2*live, live*live/(hugeHeap/2)))
 			debug.SetGCPercent(int(next*100/live) - 100)
 		}
 		afterCollection()
