@@ -56,7 +56,8 @@ func Run(ctx context.Context, a *app.App, o Options) error {
 	if err != nil {
 		return err
 	}
-	options := []tea.ProgramOption{tea.WithInput(o.In), tea.WithOutput(o.Out), tea.WithoutSignalHandler()}
+	options := []tea.ProgramOption{tea.WithInput(o.In), tea.WithOutput(o.Out), tea.WithoutSignalHandler(),
+		tea.WithFPS(120)} // every frame waits for the renderer's next tick, the first one too
 	if o.colourless(a) {
 		options = append(options, tea.WithColorProfile(colorprofile.ASCII))
 	}
