@@ -72,16 +72,20 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 	if !held {
 		f.destroyed = destroyedBy(runs)
 	}
+	versions := map[string][]*record.Record{}
+	for i := range records {
+		versions[records[i].ID] = append(versions[records[i].ID], &records[i])
+	}
 	var out []Orphan
 	for i := range records {
-		if o, ok := f.orphan(&records[i], records); ok {
+		if o, ok := f.orphan(&records[i], versions[records[i].ID]); ok {
 			out = append(out, o)
 		}
 	}
 	tombs, _ = record.SplitTombstones(tombs)
 	for i := range tombs {
 		t := &tombs[i]
-		if t.Why == record.WhyElsewhere && slices.ContainsFunc(records, func(r record.Record) bool { return r.ID == t.ID }) {
+		if t.Why == record.WhyElsewhere && versions[t.ID] != nil {
 			continue // the next deploy from that checkout uses it again
 		}
 		out = append(out, OrphanOf(t))
@@ -115,14 +119,14 @@ func destroyedBy(runs []record.Execution) string {
 	return last.ID
 }
 
-func (f *finder) orphan(r *record.Record, all []record.Record) (Orphan, bool) {
+func (f *finder) orphan(r *record.Record, versions []*record.Record) (Orphan, bool) {
 	o := Orphan{Stack: r.Stack, ID: r.ID, Type: r.Type, Gen: r.Gen, Status: string(r.Status), Physical: r.Physical, Since: r.UpdatedAt, Record: r}
 	if f.runs {
 		return o, false
 	}
 	// The earlier generation stays current until its replacement exists.
-	replaced := slices.ContainsFunc(all, func(other record.Record) bool {
-		return other.ID == r.ID && other.Gen > r.Gen && !other.Uncertain() && !other.RolledBack
+	replaced := slices.ContainsFunc(versions, func(other *record.Record) bool {
+		return other.Gen > r.Gen && !other.Uncertain() && !other.RolledBack
 	})
 	switch {
 	case r.Uncertain():

@@ -35,7 +35,7 @@ func (r *Row) Matches(query string) bool {
 }
 
 // List shows rows under headings, and draws only those in view.
-// bubbles' list and table have no headings, and its list takes 1.4 times as long for a key at 10,000 rows as at 100 (ui/tui/bench).
+// bubbles' list and table have no headings, and its list takes 1.4 to 2.9 times as long at 10,000 rows as at 100 (ui/tui/bench).
 type List struct {
 	all, rows         []Row
 	filter            string
