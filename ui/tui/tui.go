@@ -42,7 +42,6 @@ var ErrNoTerminal = errors.New("the UI needs a terminal on stdin and stdout; use
 // StoppedError means that the user quit without waiting for a run. What was under way is uncertain.
 type StoppedError struct{ Underway []string }
 
-// Error says what was under way and what to do.
 func (e *StoppedError) Error() string {
 	return "stopped without waiting; under way: " + cmp.Or(some(e.Underway), "nothing") + ". Open reclaim again to recover"
 }
