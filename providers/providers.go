@@ -223,11 +223,11 @@ func (c *Cloud) Answer(ctx context.Context, questions []resource.Lookup) (map[re
 var _ resource.Lister = (*Cloud)(nil)
 
 // Inventory implements resource.Lister. It is nil without a cloud.
-func (c *Cloud) Inventory(ctx context.Context, store, stack string) resource.Inventory {
+func (c *Cloud) Inventory(ctx context.Context, stack string) resource.Inventory {
 	if c.aws == nil {
 		return nil
 	}
-	return inventory.New(ctx, c.aws, store, stack)
+	return inventory.New(ctx, c.aws, stack)
 }
 
 var _ resource.Vault = (*Cloud)(nil)

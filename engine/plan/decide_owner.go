@@ -44,7 +44,12 @@ func takeOver(id, physical string) words.Fact {
 // ownTags reports whether tags name our store, stack and resource. An ancestor store's tags prove nothing: it may still be in use (S4).
 func (s Subject) ownTags(t resource.Tags) bool {
 	store := t[resource.TagStore]
-	return store != "" && (store == s.Stores[0] || s.Stores[0] == anyStore) && t[resource.TagStack] == s.Stack.String() && t[resource.TagResource] == s.ID
+	return (store == s.Stores[0] || s.Stores[0] == anyStore) && s.taggedByAStore(t)
+}
+
+// taggedByAStore reports whether tags name this stack and resource, in whichever store.
+func (s Subject) taggedByAStore(t resource.Tags) bool {
+	return t[resource.TagStore] != "" && t[resource.TagStack] == s.Stack.String() && t[resource.TagResource] == s.ID
 }
 
 func (s Subject) owner(o *resource.Observation) words.Fact {

@@ -119,7 +119,7 @@ func Make(ctx context.Context, env Env, g *template.Graph, stack record.StackID,
 		}
 	}
 	if l, ok := env.Cloud.(resource.Lister); ok && len(m.state.Bad) == 0 { // an unusable record may claim what is found, and stops a deploy anyway
-		m.inventory, m.unsearched = l.Inventory(ctx, m.state.Stores[0], stack.String()), map[string]bool{}
+		m.inventory, m.unsearched = l.Inventory(ctx, stack.String()), map[string]bool{}
 	}
 	for id := range o.Adopt {
 		if g.Resource(id) == nil {

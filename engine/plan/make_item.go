@@ -70,16 +70,17 @@ func (m *maker) wanted(ctx context.Context, r *template.Resource) (*Item, error)
 		m.mu.Unlock()
 	}
 	it, err := m.decide(ctx, &s)
-	if err == nil && m.opts.survey != nil {
-		err = m.survey(&s)
-	}
 	if err != nil {
 		return nil, err
 	}
 	m.explain(s.Record, p.Schema(), it.Fields)
 	m.after(&it, p.Schema())
 	m.dependOn(&it)
+	m.hideSecrets(it.Fields)
 	m.publish(&it, s)
+	if m.opts.survey != nil {
+		return &it, m.survey(&s)
+	}
 	if it.Action == Create && len(s.Beside) > 0 {
 		m.mu.Lock()
 		m.twins = append(m.twins, it.ID)

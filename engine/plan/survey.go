@@ -93,8 +93,13 @@ func (m *maker) survey(s *Subject) error {
 			entry.Physical = schema.Physical(obs.Key)
 		} else if len(s.Beside) == 1 {
 			entry.Physical = s.Beside[0]
+			i := slices.IndexFunc(s.Look.Others, func(c resource.Candidate) bool { return schema.Physical(c.Key) == entry.Physical })
+			obs = &s.Look.Others[i].Observation
 		}
 		sv.Untagged = append(sv.Untagged, entry)
+	}
+	if entry.Physical != "" { // so that what refers to it is found too
+		m.known.Set(s.ID, schema, s.Desired, obs.Output)
 	}
 	return nil
 }

@@ -52,7 +52,8 @@ func (m *maker) unrecorded(ctx context.Context, s *Subject) (found Look, err err
 			return at.Look, err
 		}
 		obs := at.Look.one()
-		if obs == nil || !s.ownTags(obs.Owner) {
+		anyOwner := s.Record == nil && m.opts.survey == nil // the other store may be lost, and this one its successor
+		if obs == nil || !s.ownTags(obs.Owner) && !(anyOwner && s.taggedByAStore(obs.Owner)) {
 			continue
 		}
 		known, err := s.Explained(ctx, m.env, obs)

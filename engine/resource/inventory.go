@@ -13,6 +13,6 @@ type Inventory func(typ string) ([]Listed, error)
 
 // Lister is a Cloud that can list a stack's objects without records.
 type Lister interface {
-	// Inventory calls nothing until its result is used. store and stack are the values of TagStore and TagStack; store "" means any.
-	Inventory(ctx context.Context, store, stack string) Inventory
+	// Inventory calls nothing until its result is used. stack is the value of TagStack.
+	Inventory(ctx context.Context, stack string) Inventory
 }

@@ -20,7 +20,7 @@ var (
 	TakeOverWith     = define("blocked.take-over-with", "To take it over: %1")
 	OwnerUntaggable  = define("blocked.owner-untaggable", "This type has no tags.")
 	OwnerUnreadable  = define("blocked.owner-unreadable", "Its tags cannot be read.")
-	OwnerStore       = define("blocked.owner-store", "Store %1 tagged it for %2 of %3. If you have that store, open it with --store.")
+	OwnerStore       = define("blocked.owner-store", "Store %1 tagged it for %2 of %3. If you have that store, open it with --store. If it is lost, run state rebuild.")
 	OwnerTags        = define("blocked.owner-tags", "It is tagged %1.")
 	OwnerNone        = define("blocked.owner-none", "It has no tags of Reclaim.")
 	UncertainRenamed = defineRow("blocked.uncertain-renamed", "uncertain, renamed",

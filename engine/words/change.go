@@ -32,7 +32,7 @@ var (
 	KnownLater           = define("change.known-later", "%1 will be known only during the deploy.")
 	ProbablyYoursChanged = define("change.probably-yours-changed", "It is only probably yours, and somebody else has changed its %1.")
 	AsTemplateSays       = defineRow("change.as-template-says", "does not change", "It is as the template says.")
-	FinishesOnly         = defineRow("change.finishes-only", "nothing is sent", "Finishes an interrupted change. Nothing is left to send.")
+	FinishesOnly         = defineRow("change.finishes-only", "nothing is sent", "Completes its record. Nothing is left to send.")
 	NotedOnly            = defineRow("change.noted-only", "nothing is sent: %1", "Nothing is sent. Only the record changes: %1.")
 	SettingsBlocked      = define("change.settings-blocked", "%1 could not be read.")
 	ReplacedNext         = define("change.replaced-next",

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -245,6 +246,9 @@ func NotInPlan(p *plan.Plan, flag, id string) error {
 	var known []string
 	for i := range p.Items {
 		known = append(known, p.Items[i].ID)
+	}
+	if nested := slices.DeleteFunc(slices.Clone(known), func(k string) bool { return !strings.HasPrefix(k, id+"/") }); len(nested) > 0 {
+		return fmt.Errorf("%s %s: name the resources in this nested stack: %s", flag, id, ShortList(nested))
 	}
 	return fmt.Errorf("%s %s: the plan has no such resource%s", flag, id, DidYouMean(id, known))
 }

@@ -86,7 +86,7 @@ func (a *App) refuseSecondStore(location string) error {
 	case err == nil:
 		st.Close()
 	}
-	return fmt.Errorf("there are two stores: %s names %s, and %s is a local one. Choose one with --store, or merge them: %s",
+	return fmt.Errorf("there are two stores: %s names %s, and %s is a local one. Choose one with --store, remove that store: line, or merge them: %s",
 		configName, location, dir, a.Line("store", "move", location, "--store", dir))
 }
 

@@ -54,6 +54,9 @@ func (s *session) cdkRequest(o *sourceFlags, args []string) (app.CDKRequest, boo
 
 // cdkRequests selects an app's stacks and makes a request for each, by its path.
 func (s *session) cdkRequests(ctx context.Context, o *sourceFlags, r app.CDKRequest) ([]app.CDKStack, map[string]app.PlanRequest, error) {
+	if slices.ContainsFunc(o.parameters, func(p string) bool { return !strings.ContainsAny(p, "=:") }) {
+		return nil, nil, errors.New("--parameters takes NAME=VALUE") // or the value, perhaps a secret, would be shown as a stack's name
+	}
 	stacks, err := s.app.CDKStacks(ctx, r)
 	if err != nil {
 		return nil, nil, err

@@ -37,6 +37,7 @@ depends on what, or what to retain. History cannot be rebuilt.`,
 	}
 	f := c.Flags()
 	o.add(f)
+	s.transformFlag(f)
 	f.StringVar(&o.from, "from", "", "use only the tags of the store with this `ID`")
 	f.StringVar(&o.allow, "allow-rebuild", "", "allow rebuilding `STACK`; required without a terminal")
 	return c

@@ -22,9 +22,9 @@ const pageTimeout = 3 * time.Second
 var tagging = api.Service{ID: "Resource Groups Tagging API", Host: "tagging", Speaks: api.JSON("1.1", "ResourceGroupsTaggingAPI_20170126")}
 
 // New returns the inventory of one stack.
-func New(ctx context.Context, s *session.Session, store, stack string) resource.Inventory {
+func New(ctx context.Context, s *session.Session, stack string) resource.Inventory {
 	roles := sync.OnceValues(func() ([]resource.Listed, error) { return listRoles(ctx, s) })
-	tagged := sync.OnceValues(func() ([]resource.Listed, error) { return listTagged(ctx, s, store, stack) })
+	tagged := sync.OnceValues(func() ([]resource.Listed, error) { return listTagged(ctx, s, stack) })
 	return func(typ string) ([]resource.Listed, error) {
 		if typ == iam.RoleType { // the tagging API does not return roles
 			return roles()
@@ -42,18 +42,12 @@ func listRoles(ctx context.Context, s *session.Session) (out []resource.Listed, 
 	return out, err
 }
 
-func listTagged(ctx context.Context, s *session.Session, store, stack string) (out []resource.Listed, err error) {
+func listTagged(ctx context.Context, s *session.Session, stack string) (out []resource.Listed, err error) {
 	if !s.SharesEndpoint(tagging.ID) {
 		return nil, errors.New("the tagging API has another endpoint than the other services; set AWS_ENDPOINT_URL_RESOURCE_GROUPS_TAGGING_API")
 	}
-	filter := func(key, text string) value.Value {
-		return value.OfMap(value.Map{"Key": value.Of(key), "Values": value.Of([]any{text})})
-	}
-	filters := []value.Value{filter(resource.TagStack, stack)}
-	if store != "" {
-		filters = append(filters, filter(resource.TagStore, store))
-	}
-	in := value.Map{"TagFilters": value.ListOf(filters...), "ResourcesPerPage": value.Of(100)}
+	filter := value.Map{"Key": value.Of(resource.TagStack), "Values": value.Of([]any{stack})}
+	in := value.Map{"TagFilters": value.ListOf(value.OfMap(filter)), "ResourcesPerPage": value.Of(100)}
 	err = pages(ctx, api.Open(s, tagging), "GetResources", "PaginationToken", in, func(page value.Map) {
 		for _, item := range page["ResourceTagMappingList"].Items() {
 			for _, tag := range item.Get("Tags").Items() {

@@ -1,0 +1,26 @@
+package plan
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/diff"
+)
+
+// shortestSecret keeps values such as "1" or "dev" from hiding half a plan.
+const shortestSecret = 6
+
+// hideSecrets hides what was read and has the value of a NoEcho parameter. Without a record, nothing else says that it is secret (S32).
+func (m *maker) hideSecrets(fields []diff.Field) {
+	for _, p := range m.graph.Parameters {
+		if !p.Sensitive() || len(p.Reveal()) < shortestSecret {
+			continue
+		}
+		for i := range fields {
+			f := &fields[i]
+			if slices.ContainsFunc(scalars(f.Observed), func(text string) bool { return strings.Contains(text, p.Reveal()) }) {
+				f.Observed = m.env.Sealer.Seal(f.Observed.AsSensitive())
+			}
+		}
+	}
+}
