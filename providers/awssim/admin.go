@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -56,12 +55,12 @@ func (s *Server) act(a Action, at *call) error {
 }
 
 func findOperation(service, name string) (string, operation, error) {
-	if op, ok := operations["dynamodb"][name]; ok && service == "" && strings.HasSuffix(name, "Table") {
+	if op, ok := services["dynamodb"].operations[name]; ok && service == "" && strings.HasSuffix(name, "Table") {
 		return "dynamodb", op, nil // scripts need not name the service, although Glue has tables too
 	}
 	var found string
-	for candidate, table := range operations {
-		if _, ok := table[name]; !ok || service != "" && service != candidate {
+	for candidate, served := range services {
+		if _, ok := served.operations[name]; !ok || service != "" && service != candidate {
 			continue
 		}
 		if found != "" {
@@ -72,7 +71,7 @@ func findOperation(service, name string) (string, operation, error) {
 	if found == "" {
 		return "", operation{}, fmt.Errorf("act %s: no such operation", name)
 	}
-	return found, operations[found][name], nil
+	return found, services[found].operations[name], nil
 }
 
 // actionParams brings an action's params into the shape that the service's wire gives.
@@ -88,7 +87,7 @@ func actionParams(service string, a Action) (map[string]any, error) {
 		}
 	}
 	first := unicode.ToUpper
-	if slices.Contains([]string{"logs", "apigateway", "codebuild", "codecommit", "appsync", "ecr"}, service) {
+	if services[service].lowerCase {
 		first = unicode.ToLower
 	}
 	out := make(map[string]any, len(in)+1)
@@ -99,7 +98,7 @@ func actionParams(service string, a Action) (map[string]any, error) {
 	if len(a.Tags) == 0 {
 		return out, nil
 	}
-	if service != "iam" && service != "events" && service != "dynamodb" {
+	if !services[service].tagList {
 		tags := map[string]any{}
 		for k, v := range a.Tags {
 			tags[k] = v

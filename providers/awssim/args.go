@@ -1,6 +1,7 @@
 package awssim
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -50,23 +51,7 @@ func (a *args) failure() *failure {
 
 // invalid is the code that a service gives to a value that breaks its constraint.
 func invalid(service, format string, args ...any) *failure {
-	code := "ValidationException"
-	switch service {
-	case "iam", "sts", "cloudformation":
-		code = "ValidationError"
-	case "logs":
-		code = "InvalidParameterException"
-	case "apigateway":
-		code = "BadRequestException"
-	case "sns":
-		code = "InvalidParameter"
-	case "codebuild", "glue":
-		code = "InvalidInputException"
-	case "ec2":
-		code = "InvalidParameterValue"
-	case "s3", "route53":
-		code = "InvalidRequest"
-	}
+	code := cmp.Or(services[service].invalid, "ValidationException")
 	return fail(code, http.StatusBadRequest, format, args...)
 }
 

@@ -103,8 +103,8 @@ func TestEveryOperationIsClaimed(t *testing.T) {
 		}
 	}
 	cannotFail := map[string]bool{"sts.GetCallerIdentity": true}
-	for service, table := range operations {
-		for name := range table {
+	for service, served := range services {
+		for name := range served.operations {
 			if !modelled(service + "." + name + " ") {
 				continue
 			}

@@ -112,7 +112,7 @@ func TestTheAWSCommandLineDrivesEveryService(t *testing.T) {
 			driven[r.Service] = true
 		}
 	}
-	for service := range operations {
+	for service := range services {
 		if !driven[service] && modelled(service+".") {
 			t.Errorf("no step drives %s", service)
 		}

@@ -88,35 +88,6 @@ var (
 	credentialShape = pattern(`^AWS4-HMAC-SHA256 Credential=([^/,\s]+)/\d{8}/([^/,\s]+)/([^/,\s]+)/aws4_request, ?SignedHeaders=[^,\s]+, ?Signature=[0-9a-f]+$`)
 )
 
-// wires by the service's name in the credential scope.
-var wires = map[string]wire{
-	"sts":             queryWire{service: "sts", namespace: "https://sts.amazonaws.com/doc/2011-06-15/", version: "2011-06-15"},
-	"iam":             queryWire{service: "iam", namespace: "https://iam.amazonaws.com/doc/2010-05-08/", version: "2010-05-08"},
-	"events":          jsonWire{service: "events", prefix: eventsTarget},
-	"logs":            jsonWire{service: "logs", prefix: "Logs_20140328."},
-	"sqs":             sqsWire{jsonWire{service: "sqs", prefix: "AmazonSQS.", version: "1.0"}},
-	"sns":             queryWire{service: "sns", namespace: "http://sns.amazonaws.com/doc/2010-03-31/", version: "2010-03-31"},
-	"appsync":         lambdaWire{"appsync", graphRoutes},
-	"codebuild":       jsonWire{service: "codebuild", prefix: "CodeBuild_20161006."},
-	"codecommit":      jsonWire{service: "codecommit", prefix: "CodeCommit_20150413."},
-	"es":              lambdaWire{"es", domainRoutes},
-	"ecr":             jsonWire{service: "ecr", prefix: "AmazonEC2ContainerRegistry_V20150921."},
-	"glue":            jsonWire{service: "glue", prefix: "AWSGlue."},
-	"kinesis":         jsonWire{service: "kinesis", prefix: "Kinesis_20131202."},
-	"route53":         xmlWire{"route53", "https://route53.amazonaws.com/doc/2013-04-01/", zoneRoutes},
-	"ses":             queryWire{service: "ses", namespace: "http://ses.amazonaws.com/doc/2010-12-01/", version: "2010-12-01"},
-	"s3":              s3Wire{},
-	"tagging":         jsonWire{service: "tagging", prefix: "ResourceGroupsTaggingAPI_20170126."},
-	"ssm":             jsonWire{service: "ssm", prefix: "AmazonSSM."},
-	"secretsmanager":  jsonWire{service: "secretsmanager", prefix: "secretsmanager."},
-	"ec2":             ec2Wire{queryWire{service: "ec2", namespace: "http://ec2.amazonaws.com/doc/2016-11-15/", version: "2016-11-15"}},
-	"cloudformation":  queryWire{service: "cloudformation", namespace: "http://cloudformation.amazonaws.com/doc/2010-05-15/", version: "2010-05-15"},
-	"apigateway":      restWire{},
-	"cloudcontrolapi": jsonWire{service: "cloudcontrolapi", prefix: cloudControlTarget, version: "1.0"},
-	"dynamodb":        dynamoWire{},
-	"lambda":          lambdaWire{"lambda", lambdaRoutes},
-}
-
 // readExchange reads, authenticates and decodes a request. Any error is left in refused.
 func (s *Server) readExchange(w http.ResponseWriter, r *http.Request) *exchange {
 	x := &exchange{call: &call{account: s.cfg.Account, region: s.cfg.Region}}
@@ -124,7 +95,7 @@ func (s *Server) readExchange(w http.ResponseWriter, r *http.Request) *exchange 
 	x.call.requestID = x.entry.RequestID
 	body, tooLarge := readBody(w, r)
 	key, auth := s.authenticate(r, x.call)
-	x.wire = wires[x.call.service]
+	x.wire = services[x.call.service].wire
 	op, params, f := x.wire.decode(r, body)
 	x.op, x.call.params, x.call.changes = op, params, op.changing()
 	switch {
@@ -176,7 +147,7 @@ func (s *Server) authenticate(r *http.Request, c *call) (key string, f *failure)
 	if m == nil {
 		return "", common(c.service, "unsigned")
 	}
-	if _, known := wires[m[3]]; !known {
+	if _, known := services[m[3]]; !known {
 		return "", fail("InvalidAction", http.StatusBadRequest, "The simulated cloud does not serve %s.", m[3])
 	}
 	key, c.region, c.service = m[1], m[2], m[3]
@@ -240,45 +211,37 @@ func orAny(s string) string {
 
 func callerARN(account string) string { return "arn:aws:iam::" + account + ":user/simulated" }
 
-// protocols selects the common failures of a service that has none of its own.
-var protocols = map[string]string{
-	"iam": "query", "sts": "query", "sns": "query", "ses": "query", "ec2": "query", "cloudformation": "query", "route53": "query",
-	"cloudcontrolapi": "json", "ssm": "json", "secretsmanager": "json", "sqs": "json", "kinesis": "json", "codebuild": "json", "glue": "json",
-	"appsync": "lambda", "tagging": "json", "ecr": "json", "codecommit": "json", "es": "lambda",
-}
-
-// commonFailures are the errors that any operation of a service can return.
-var commonFailures = map[string]map[string]failure{
-	"query": {
+// The errors that any operation of a service can return.
+var (
+	queryErrors = map[string]failure{
 		"missing":   {Code: "MissingAuthenticationToken", Status: 403, Message: "Request is missing Authentication Token"},
 		"unsigned":  {Code: "IncompleteSignature", Status: 400, Message: "The request signature does not conform to AWS standards."},
 		"expired":   {Code: "ExpiredToken", Status: 403, Message: "The security token included in the request is expired"},
 		"denied":    {Code: "AccessDenied", Status: 403},
 		"throttled": {Code: "Throttling", Status: 400, Message: "Rate exceeded"},
 		"internal":  {Code: "InternalFailure", Status: 500, Message: "The request processing has failed because of an unknown error, exception or failure."},
-	},
-	"json":       jsonFailures(400, "InternalFailure", "Internal failure."),
-	"logs":       jsonFailures(400, "InternalFailure", "Internal failure."),
-	"events":     jsonFailures(400, "InternalException", "This exception occurs due to unexpected causes."),
-	"apigateway": restFailures("Too Many Requests", "InternalServerErrorException", "Internal server error"),
-	"lambda":     restFailures("Rate exceeded", "ServiceException", "Service encountered an internal error."),
-	"dynamodb": {
+	}
+	jsonErrors       = jsonFailures(400, "InternalFailure", "Internal failure.")
+	eventsErrors     = jsonFailures(400, "InternalException", "This exception occurs due to unexpected causes.")
+	apigatewayErrors = restFailures("Too Many Requests", "InternalServerErrorException", "Internal server error")
+	lambdaErrors     = restFailures("Rate exceeded", "ServiceException", "Service encountered an internal error.")
+	dynamodbErrors   = map[string]failure{
 		"missing":   {Code: "MissingAuthenticationTokenException", Status: 400, Message: "Request must contain either a valid (registered) AWS access key ID or X.509 certificate."},
 		"unsigned":  {Code: "IncompleteSignatureException", Status: 400, Message: "The request signature does not conform to AWS standards."},
 		"expired":   {Code: "ExpiredTokenException", Status: 400, Message: "The security token included in the request is expired"},
 		"denied":    {Code: "AccessDeniedException", Status: 400},
 		"throttled": {Code: "ThrottlingException", Status: 400, Message: "Rate of requests exceeds the allowed throughput."},
 		"internal":  {Code: "InternalServerError", Status: 500, Message: "The request processing has failed because of an unknown error, exception or failure."},
-	},
-	"s3": {
+	}
+	s3Errors = map[string]failure{
 		"missing":   {Code: "AccessDenied", Status: 403, Message: "Access Denied"},
 		"unsigned":  {Code: "SignatureDoesNotMatch", Status: 403, Message: "The request signature we calculated does not match the signature you provided."},
 		"expired":   {Code: "ExpiredToken", Status: 400, Message: "The provided token has expired."},
 		"denied":    {Code: "AccessDenied", Status: 403},
 		"throttled": {Code: "SlowDown", Status: 503, Message: "Please reduce your request rate."},
 		"internal":  {Code: "InternalError", Status: 500, Message: "We encountered an internal error. Please try again."},
-	},
-}
+	}
+)
 
 func jsonFailures(status int, internalCode, internalMessage string) map[string]failure {
 	return map[string]failure{
@@ -298,11 +261,7 @@ func restFailures(throttled, internalCode, internalMessage string) map[string]fa
 }
 
 func common(service, kind string) *failure {
-	table, ok := commonFailures[service]
-	if !ok {
-		table = commonFailures[protocols[service]]
-	}
-	f := table[kind]
+	f := services[service].common[kind]
 	return &f
 }
 

@@ -398,8 +398,8 @@ func TestNoParamBringsAnOperationDown(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for service, table := range operations {
-			for op := range table {
+		for service, served := range services {
+			for op := range served.operations {
 				s.Do(Action{Service: service, Op: op, Params: params}) //nolint:errcheck // it must only return
 			}
 		}

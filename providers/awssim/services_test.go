@@ -20,7 +20,7 @@ type step struct {
 func say(t *testing.T, url string, s step) (int, string) {
 	t.Helper()
 	method, path, header := http.MethodPost, "/", map[string]string{}
-	switch w := wires[s.service].(type) {
+	switch w := services[s.service].wire.(type) {
 	case jsonWire:
 		header["X-Amz-Target"] = w.prefix + s.ask
 	case sqsWire:

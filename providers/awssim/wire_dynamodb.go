@@ -33,7 +33,7 @@ func (dynamoWire) encode(_ operation, out any, requestID string) answer {
 
 func (dynamoWire) encodeFailure(f *failure, requestID string) answer {
 	space := dynamoNamespace
-	for _, common := range commonFailures["dynamodb"] {
+	for _, common := range dynamodbErrors {
 		if common.Code == f.Code && f.Status < 500 {
 			space = coralNamespace
 		}

@@ -25,7 +25,7 @@ func (j jsonWire) contentType() string {
 
 func (j jsonWire) decode(r *http.Request, body []byte) (operation, map[string]any, *failure) {
 	name, ok := strings.CutPrefix(r.Header.Get("X-Amz-Target"), j.prefix)
-	op, known := operations[j.service][name]
+	op, known := services[j.service].operations[name]
 	if !ok || !known || r.Method != http.MethodPost {
 		return operation{}, nil, &failure{Code: "UnknownOperationException", Status: http.StatusBadRequest}
 	}
@@ -122,7 +122,7 @@ func (restWire) decode(r *http.Request, body []byte) (operation, map[string]any,
 	if !ok {
 		return operation{}, nil, fail("UnknownOperationException", http.StatusNotFound, "No operation has this method and path.")
 	}
-	op := operations["apigateway"][route.name]
+	op := services["apigateway"].operations[route.name]
 	params, err := decodeObject(body)
 	if err != nil {
 		return op, nil, fail("BadRequestException", http.StatusBadRequest, "Invalid request body")

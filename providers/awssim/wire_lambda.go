@@ -73,7 +73,7 @@ func (w lambdaWire) decode(r *http.Request, body []byte) (operation, map[string]
 		if !ok || route.method != r.Method {
 			continue
 		}
-		op := operations[w.service][route.name]
+		op := services[w.service].operations[route.name]
 		params, f := lambdaParams(r, op, body)
 		for k, v := range members {
 			params[k] = v

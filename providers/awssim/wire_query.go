@@ -27,7 +27,7 @@ func (q queryWire) decode(r *http.Request, body []byte) (operation, map[string]a
 		return operation{}, nil, fail("MalformedQueryString", http.StatusBadRequest, "The query string is malformed.")
 	}
 	action := form.Get("Action")
-	op, ok := operations[q.service][action]
+	op, ok := services[q.service].operations[action]
 	if !ok || form.Get("Version") != q.version {
 		return operation{}, nil, fail("InvalidAction", http.StatusBadRequest, "Could not find operation %s for version %s", action, form.Get("Version"))
 	}

@@ -31,7 +31,7 @@ func (x xmlWire) decode(r *http.Request, body []byte) (operation, map[string]any
 		if !ok || route.method != r.Method {
 			continue
 		}
-		op, params := operations[x.service][route.name], map[string]any{}
+		op, params := services[x.service].operations[route.name], map[string]any{}
 		if len(body) > 0 {
 			sent, err := readXML(body)
 			if err != nil {
@@ -95,7 +95,7 @@ func (s3Wire) decode(r *http.Request, body []byte) (operation, map[string]any, *
 		}
 	}
 	name, known := s3Operation(r.Method, bucket, key, r.URL.Query())
-	op, served := operations["s3"][name]
+	op, served := services["s3"].operations[name]
 	if !known || !served {
 		return op, params, fail("NotImplemented", http.StatusNotImplemented, "A header you provided implies functionality that is not implemented.")
 	}

@@ -1,0 +1,121 @@
+package awssim
+
+import "net/http"
+
+// service is all that the server needs to know to serve one of AWS's services.
+type service struct {
+	wire       wire
+	operations map[string]operation
+	common     map[string]failure // errors that any operation can return
+	invalid    string             // the code for a value that breaks a constraint, if not ValidationException
+	lowerCase  bool               // member names begin in lower case
+	tagList    bool               // an Action's tags go as a list of Key and Value
+}
+
+// services has every service, by its name in signatures.
+var services map[string]service
+
+func init() { // an initializer would be cyclic, because faults look up operations
+	services = map[string]service{
+		"apigateway": {common: apigatewayErrors, invalid: "BadRequestException", lowerCase: true,
+			wire: restWire{},
+			operations: table(apiOperations(), integrationOperations(), routeOperations(), authorizerOperations(), stageOperations(),
+				deploymentOperations())},
+		"appsync": {common: lambdaErrors, lowerCase: true,
+			wire:       lambdaWire{"appsync", graphRoutes},
+			operations: table(graphOperations())},
+		"cloudcontrolapi": {common: jsonErrors,
+			wire:       jsonWire{service: "cloudcontrolapi", prefix: cloudControlTarget, version: "1.0"},
+			operations: table(cloudControlOperations())},
+		"cloudformation": {common: queryErrors, invalid: "ValidationError",
+			wire:       queryWire{service: "cloudformation", namespace: "http://cloudformation.amazonaws.com/doc/2010-05-15/", version: "2010-05-15"},
+			operations: table(stackOperations(), changeSetOperations())},
+		"codebuild": {common: jsonErrors, invalid: "InvalidInputException", lowerCase: true,
+			wire:       jsonWire{service: "codebuild", prefix: "CodeBuild_20161006."},
+			operations: table(buildOperations())},
+		"codecommit": {common: jsonErrors, lowerCase: true,
+			wire:       jsonWire{service: "codecommit", prefix: "CodeCommit_20150413."},
+			operations: table(repositoryOperations())},
+		"dynamodb": {common: dynamodbErrors, tagList: true,
+			wire:       dynamoWire{},
+			operations: table(tableOperations(), tableAspectOperations(), itemOperations())},
+		"ec2": {common: queryErrors, invalid: "InvalidParameterValue",
+			wire:       ec2Wire{queryWire{service: "ec2", namespace: "http://ec2.amazonaws.com/doc/2016-11-15/", version: "2016-11-15"}},
+			operations: table(networkOperations(), defaultGroupOperations())},
+		"ecr": {common: jsonErrors, lowerCase: true,
+			wire:       jsonWire{service: "ecr", prefix: "AmazonEC2ContainerRegistry_V20150921."},
+			operations: table(imageOperations())},
+		"es": {common: lambdaErrors,
+			wire:       lambdaWire{"es", domainRoutes},
+			operations: table(domainOperations())},
+		"events": {common: eventsErrors, tagList: true,
+			wire:       jsonWire{service: "events", prefix: eventsTarget},
+			operations: table(ruleOperations(), eventBusOperations())},
+		"glue": {common: jsonErrors, invalid: "InvalidInputException",
+			wire:       jsonWire{service: "glue", prefix: "AWSGlue."},
+			operations: table(glueOperations())},
+		"iam": {common: queryErrors, invalid: "ValidationError", tagList: true,
+			wire:       queryWire{service: "iam", namespace: "https://iam.amazonaws.com/doc/2010-05-08/", version: "2010-05-08"},
+			operations: table(roleOperations(), policyOperations(), profileOperations(), principalOperations())},
+		"kinesis": {common: jsonErrors,
+			wire:       jsonWire{service: "kinesis", prefix: "Kinesis_20131202."},
+			operations: table(streamOperations())},
+		"lambda": {common: lambdaErrors,
+			wire:       lambdaWire{"lambda", lambdaRoutes},
+			operations: table(functionOperations(), settingOperations(), permissionOperations(), mappingOperations())},
+		"logs": {common: jsonErrors, invalid: "InvalidParameterException", lowerCase: true,
+			wire:       jsonWire{service: "logs", prefix: "Logs_20140328."},
+			operations: table(logGroupOperations(), logDataOperations())},
+		"route53": {common: queryErrors, invalid: "InvalidRequest",
+			wire:       xmlWire{"route53", "https://route53.amazonaws.com/doc/2013-04-01/", zoneRoutes},
+			operations: table(zoneOperations())},
+		"s3": {common: s3Errors, invalid: "InvalidRequest",
+			wire:       s3Wire{},
+			operations: table(bucketOperations(), objectOperations())},
+		"secretsmanager": {common: jsonErrors,
+			wire:       jsonWire{service: "secretsmanager", prefix: "secretsmanager."},
+			operations: table(secretOperations())},
+		"ses": {common: queryErrors,
+			wire:       queryWire{service: "ses", namespace: "http://ses.amazonaws.com/doc/2010-12-01/", version: "2010-12-01"},
+			operations: table(receiptOperations())},
+		"sns": {common: queryErrors, invalid: "InvalidParameter",
+			wire:       queryWire{service: "sns", namespace: "http://sns.amazonaws.com/doc/2010-03-31/", version: "2010-03-31"},
+			operations: table(topicOperations())},
+		"sqs": {common: jsonErrors,
+			wire:       sqsWire{jsonWire{service: "sqs", prefix: "AmazonSQS.", version: "1.0"}},
+			operations: table(queueOperations())},
+		"ssm": {common: jsonErrors,
+			wire:       jsonWire{service: "ssm", prefix: "AmazonSSM."},
+			operations: table(parameterOperations())},
+		"sts": {common: queryErrors, invalid: "ValidationError",
+			wire:       queryWire{service: "sts", namespace: "https://sts.amazonaws.com/doc/2011-06-15/", version: "2011-06-15"},
+			operations: table(identityOperations())},
+		"tagging": {common: jsonErrors,
+			wire:       jsonWire{service: "tagging", prefix: "ResourceGroupsTaggingAPI_20170126."},
+			operations: table(taggingOperations())},
+	}
+}
+
+func table(parts ...[]operation) map[string]operation {
+	out := map[string]operation{}
+	for _, part := range parts {
+		for _, o := range part {
+			out[o.name] = o
+		}
+	}
+	return out
+}
+
+// born returns the Birth of an object that this call creates.
+func (c *call) born() Birth {
+	return Birth{CreatedAt: c.now, VisibleAt: c.now.Add(c.lag), MadeBy: c.n}
+}
+
+// sees reports whether a read sees an object yet.
+func (c *call) sees(b Birth) bool {
+	return !c.now.Before(b.VisibleAt) && !(c.lag > 0 && c.now.Before(b.CreatedAt.Add(c.lag)))
+}
+
+func notFound(code, format string, args ...any) *failure {
+	return fail(code, http.StatusNotFound, format, args...)
+}
