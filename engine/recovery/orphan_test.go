@@ -179,3 +179,25 @@ func TestALookForAnUnfinishedCreateGivesTheVerdict(t *testing.T) {
 		}
 	}
 }
+
+func TestARetainedObjectIsUnprovenOnlyWithoutEvidenceAgainstIt(t *testing.T) {
+	for _, c := range []struct {
+		class, why, was, is string
+		want                bool
+	}{
+		{"Named untaggable", record.WhyRetained, "", "", true},
+		{"Named untaggable", record.WhyRetained, "X1", "X2", false},
+		{"Named untaggable", "abandoned", "", "", false},
+		{"Named taggable", record.WhyRetained, "", "", false},
+	} {
+		schema := classes[c.class]
+		there := candidate(schema, c.is)
+		note := &record.Tombstone{Stack: stack, ID: "Orders", Type: schema.Type, Why: c.why, Key: there.Key}
+		note.Identity.UniqueID = c.was
+		r := &rig{schema: schema, there: []resource.Candidate{there}}
+		s, err := r.gatherer(t).Sight(t.Context(), &Orphan{Stack: stack, ID: "Orders", Type: schema.Type, Tombstone: note})
+		if err != nil || s.State != SightAnother || s.Unproven != c.want {
+			t.Errorf("%+v: %v, got %+v", c, err, s)
+		}
+	}
+}

@@ -34,6 +34,8 @@ type Sighting struct {
 	Verdict  Verdict       `json:"verdict,omitempty"` // of an unfinished create
 	Until    time.Time     `json:"until,omitzero"`    // when absence counts, local clock
 	Looks    []record.Look `json:"looks"`
+	// Unproven qualifies SightAnother: the object was retained, and nothing speaks for or against its being the same one.
+	Unproven bool `json:"unproven,omitempty"`
 
 	// Object is the one that was found; nil otherwise.
 	Object *resource.Candidate `json:"-"`
@@ -55,6 +57,9 @@ func (g *Gatherer) Sight(ctx context.Context, o *Orphan) (Sighting, error) {
 		return Sighting{}, err
 	}
 	s := sight(&e)
+	if s.State == SightAnother && o.Tombstone != nil && o.Tombstone.Why == record.WhyRetained && unprovable(&e) {
+		s.Unproven, s.Summary = true, words.OrphanUnproven.With(s.Physical).String()
+	}
 	if s.Object == nil {
 		return s, nil
 	}
@@ -181,6 +186,14 @@ func isSought(e *Evidence, c *resource.Candidate) bool {
 	}
 	equal, _ := diff.EqualParams(e.Schema, r.Params, c.Params, c.Gaps, e.Sealer)
 	return equal
+}
+
+// unprovable reports that neither tags nor an identity could tell the object at the key from a later one.
+func unprovable(e *Evidence) bool {
+	return !e.Schema.Taggable() && !slices.ContainsFunc(e.Candidates, func(c resource.Candidate) bool {
+		_, known := e.Record.Identity.Same(c.Identity)
+		return known && c.Key.Equal(e.Record.Key)
+	})
 }
 
 // searchable reports whether there is a key or nonce to search by.

@@ -13,6 +13,7 @@ var (
 	OrphanNote          = define("orphan.note", "Note: %1")
 	OrphanUsedAgain     = define("orphan.used-again", "%1 exists, and %2 of stack %3 has it again.")
 	OrphanFound         = define("orphan.found", "%1 exists, and it is yours.")
+	OrphanUnproven      = define("orphan.unproven", "%1 exists. It was retained, and nothing proves whose it is now.")
 	OrphanSeveral       = define("orphan.several", "%1 carry its one-time tag, and nothing tells the copy from the original.")
 	OrphanUnsearchable  = define("orphan.unsearchable", "It has no name and no one-time tag to search for. Check by hand.")
 	OrphanEarly         = define("orphan.early", "Nothing is there yet. It could still appear until %1.")

@@ -19,7 +19,7 @@ type NoteCheck struct {
 	Notes     []text.Orphan
 	Found     *recovery.Orphan // the note whose resource exists, or nil
 	Droppable bool             // no note has a resource that is known to be ours
-	Stranger  bool             // a resource that is probably somebody else's has the name now
+	Stranger  bool             // a resource that is not proven to be ours has the name now
 }
 
 // CheckNotes asks AWS about the notes of one version of a resource.
@@ -62,7 +62,7 @@ func (c *NoteCheck) Drop() *Forgetting {
 	f := forgettingNotes(c.Notes[0].Stack, notes)
 	f.request.Why = "checked: it is gone"
 	if c.Stranger {
-		f.request.Why = "checked: another resource has its name"
+		f.request.Why = "checked: nothing proves that the resource with its name is yours"
 	}
 	return f
 }

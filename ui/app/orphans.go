@@ -174,7 +174,7 @@ func (a *App) checkOrphan(ctx context.Context, w *workspace, o *text.Orphan, q *
 // nextAfterCheck never suggests touching a resource that is not proven to be the orphan's.
 func (a *App) nextAfterCheck(o *text.Orphan, q *OrphanQuery) (next []string) {
 	switch state := o.Seen.State; {
-	case state == recovery.SightUnknown, state == recovery.SightEarly:
+	case state == recovery.SightUnknown, state == recovery.SightEarly, o.Seen.Unproven:
 		return nil
 	case o.Kind == recovery.OrphanUnfinished && state != recovery.SightAbsent:
 		return []string{a.Line("recover", o.Stack.String())}

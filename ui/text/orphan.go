@@ -51,7 +51,11 @@ func (w *page) orphan(o *Orphan) {
 	if o.Seen == nil {
 		return
 	}
-	w.labelled(2, orphanLabel, "now", o.Seen.Summary, sightTone[o.Seen.State])
+	color := sightTone[o.Seen.State]
+	if o.Seen.Unproven {
+		color = warn
+	}
+	w.labelled(2, orphanLabel, "now", o.Seen.Summary, color)
 	for _, c := range o.Next {
 		w.line("  ", fit("next", orphanLabel), clean.Clean(c))
 	}

@@ -83,7 +83,7 @@ func (o *orphan) group() int {
 		return 1
 	case state == recovery.SightFound:
 		return 0
-	case state == recovery.SightAnother:
+	case state == recovery.SightAnother && !o.seen().Unproven:
 		return 2
 	case state == recovery.SightAbsent || state == recovery.SightClaimed:
 		return 4

@@ -123,7 +123,7 @@ func Orphan(o *recovery.Orphan, seen *recovery.Sighting) Text {
 		return t
 	case seen.Finding != nil:
 		t.Row = Finding(seen.Finding).Row
-	default:
+	case !seen.Unproven:
 		t.Row = cmp.Or(sightRows[seen.State], t.Row)
 	}
 	t.Full = joined(" ", seen.Summary, o.Why)
