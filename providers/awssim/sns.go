@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"reclaim/providers/awssim/models"
 )
@@ -132,7 +133,10 @@ func (s *Server) setTopicAttributes(c *call) (any, *failure) {
 	return nil, nil
 }
 
-// deleteTopic succeeds for a missing topic. Its subscriptions linger for a while.
+// subscriptionsLinger is how long the subscriptions of a deleted topic can still be read.
+const subscriptionsLinger = time.Minute
+
+// deleteTopic succeeds for a missing topic.
 func (s *Server) deleteTopic(c *call) (any, *failure) {
 	r, f := s.topic(c, "TopicArn")
 	if f != nil && f.Code == "NotFound" {
@@ -140,6 +144,9 @@ func (s *Server) deleteTopic(c *call) (any, *failure) {
 	}
 	if f != nil {
 		return nil, f
+	}
+	for _, sub := range s.subscriptions(c, r.ID) {
+		sub.GoneAt = c.now.Add(s.scaled(subscriptionsLinger))
 	}
 	return nil, s.dropResource(c, r, c.now)
 }
@@ -191,8 +198,11 @@ func (s *Server) listTopicTags(c *call) (any, *failure) {
 	return tree{"Tags": tagList(tagsOf(r), "Key", "Value")}, nil
 }
 
+// subscriptions returns those of a topic, or all. A new topic does not inherit those of a deleted namesake.
 func (s *Server) subscriptions(c *call, topic string) []*Resource {
-	return filter(s.resources(c, subscriptionType), func(r *Resource) bool { return topic == "" || r.Model["TopicArn"] == any(topic) })
+	return filter(s.resources(c, subscriptionType), func(r *Resource) bool {
+		return topic == "" || r.Model["TopicArn"] == any(topic) && r.GoneAt.IsZero()
+	})
 }
 
 // subscribe returns an existing subscription for the same endpoint. An unconfirmed one shows its ARN only on request.

@@ -30,6 +30,9 @@ func objects(state awssim.State) ([]string, error) {
 			continue // not a list of objects
 		}
 		for _, o := range list {
+			if o.Type == "AWS::SNS::Subscription" && !o.GoneAt.IsZero() {
+				continue // SNS deletes it some time after its topic
+			}
 			if !o.CreatedAt.IsZero() && (o.GoneAt.IsZero() || o.GoneAt.After(time.Now())) {
 				out = append(out, fmt.Sprintf("%s %s%s%s%s", kind, o.Type, o.Name, o.ID, o.ApiID))
 			}
