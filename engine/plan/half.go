@@ -71,14 +71,14 @@ func perhaps(schema *resource.Schema, fields []diff.Field) []value.Path {
 	return out
 }
 
-func maybeMutable(at value.Path, fields []resource.Field) []value.Path {
+func maybeMutable(at value.Path, fields []resource.Field, above ...*resource.Field) []value.Path {
 	var out []value.Path
 	for i := range fields {
 		f := &fields[i]
 		if f.Mode == resource.MaybeMutable {
 			out = append(out, at.Child(f.Name))
-		} else if f.Type == resource.TObject {
-			out = append(out, maybeMutable(at.Child(f.Name), f.Fields)...)
+		} else if f.Type == resource.TObject && !slices.Contains(above, f) { // a type may contain itself
+			out = append(out, maybeMutable(at.Child(f.Name), f.Fields, append(above, f)...)...)
 		}
 	}
 	return out
