@@ -231,6 +231,7 @@ func TestWhatIsNotCarriedOutIsNamed(t *testing.T) {
   A:
     Type: Test::Any
     Description: a group
+    Version: "1.0"
     DependsOn: Handle
     DeletionPolicy: Snapshot
     CreationPolicy: {ResourceSignal: {Count: 1}}

@@ -39,6 +39,7 @@ var sections = map[string]string{
 var attributes = map[string]string{
 	"Type": "", "Properties": "", "DependsOn": "", "Condition": "", "DeletionPolicy": "", "UpdateReplacePolicy": "", "Metadata": "",
 	"Description": "", "CreationPolicy": "", "UpdatePolicy": "",
+	"Version": "", // AWS's early examples of custom resources have it, and it has no effect
 }
 
 // refusedTypes lists unsupported special types, by name or by prefix with "*".
