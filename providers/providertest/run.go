@@ -101,17 +101,20 @@ func movesKey(s *resource.Schema, param string) bool {
 }
 
 // accountForParts descends into what samples hold of one field.
-func accountForParts(t *testing.T, path string, f *resource.Field, samples []value.Value) {
+func accountForParts(t *testing.T, path string, f *resource.Field, samples []value.Value, above ...*resource.Field) {
 	if f.Elem != nil {
 		var items []value.Value
 		for _, v := range samples {
 			items = append(append(items, v.Items()...), slices.Collect(maps.Values(v.Fields()))...)
 		}
-		accountForParts(t, path, f.Elem, items)
+		accountForParts(t, path, f.Elem, items, above...)
 		return
 	}
 	for i := range f.Fields {
 		part := &f.Fields[i]
+		if slices.Contains(above, part) {
+			continue // it contains itself
+		}
 		var set []value.Value
 		for _, v := range samples {
 			if v.Get(part.Name).IsSet() {
@@ -122,7 +125,7 @@ func accountForParts(t *testing.T, path string, f *resource.Field, samples []val
 			t.Errorf("no sample sets %s.%s", path, part.Name)
 			continue
 		}
-		accountForParts(t, path+"."+part.Name, part, set)
+		accountForParts(t, path+"."+part.Name, part, set, append(above, part)...)
 	}
 }
 

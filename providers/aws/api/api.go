@@ -33,6 +33,8 @@ type Service struct {
 	Signing string // its name in signatures; "" for Host
 	Speaks  Protocol
 	Codes   map[string]resource.Kind // error codes specific to this service
+	// Messages classifies refusals by a part of their text, where one code has several meanings.
+	Messages map[string]resource.Kind
 	// Global returns the one endpoint of a service without regions, and the region to sign for.
 	Global func(region string, fips, dualStack bool) (host, signing string)
 	// Region says where a request goes, by its members; nil or "" for the session's region.
@@ -75,9 +77,20 @@ type Request struct {
 func (c *Client) Call(ctx context.Context, r Request) (value.Map, session.Reply, error) {
 	out, reply, err := session.Call(ctx, c.svc, c.do, &r)
 	if err != nil {
-		return nil, reply, err
+		return nil, reply, c.byMessage(err)
 	}
 	return *out, reply, nil
+}
+
+func (c *Client) byMessage(err error) error {
+	if e, ok := errors.AsType[*resource.Error](err); ok && e.Kind == resource.Rejected {
+		for part, kind := range c.Messages {
+			if strings.Contains(e.Error(), part) {
+				e.Kind = kind
+			}
+		}
+	}
+	return err
 }
 
 // EntryError classifies an entry that failed inside a successful response. done says whether other entries took effect.

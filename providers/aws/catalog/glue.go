@@ -28,9 +28,9 @@ func glueTableSchema(s *resource.Schema) {
 }
 
 func glueTable(c *api.Client) native.Type {
-	named := nameInto("Name", "TableInput")
+	named := nameInto("Name", "TableInput.Name")
 	return native.Type{
-		Client: c, SilentCreate: true, Created: "CreateTime", Normalize: nameFrom("TableInput", "Name"),
+		Client: c, SilentCreate: true, Created: "CreateTime", Normalize: nameFrom("TableInput.Name", "Name"),
 		Renames: map[string]string{"IcebergTableInput": "CreateIcebergTableInput"},
 		Create:  native.Op{Name: "CreateTable", Members: named},
 		Read: native.Op{Name: "GetTable", In: "Table", Pick: func(table, _ value.Map) value.Map {

@@ -32,22 +32,22 @@ func resets(all map[string]any) map[string]func(value.Map) value.Value {
 
 var noItems, noFields = value.ListOf(), value.OfMap(nil)
 
-// nameFrom moves the Name inside a param to the top, where a key needs it.
-func nameFrom(param, key string) func(value.Map) value.Map {
+// nameFrom moves the name at a dotted path to the top, where a key needs it.
+func nameFrom(path, key string) func(value.Map) value.Map {
 	return func(params value.Map) value.Map {
-		if name := params[param].Get("Name"); wire.Set(name) {
-			return native.Put(params, param+".Name", value.Value{}).With(key, name)
+		if name := native.Get(params, path); wire.Set(name) {
+			return native.Put(params, path, value.Value{}).With(key, name)
 		}
 		return params
 	}
 }
 
 // nameInto is the reverse of nameFrom, for a request.
-func nameInto(key, param string) func(value.Map) value.Map {
+func nameInto(key, path string) func(value.Map) value.Map {
 	return func(m value.Map) value.Map {
-		if !m[param].IsSet() {
+		if param, _, _ := strings.Cut(path, "."); !m[param].IsSet() {
 			return m
 		}
-		return native.Put(m.Without(key), param+".Name", m[key])
+		return native.Put(m.Without(key), path, m[key])
 	}
 }

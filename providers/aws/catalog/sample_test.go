@@ -3,6 +3,7 @@ package catalog_test
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -15,7 +16,8 @@ import (
 )
 
 // filled returns a value with every part of a field set. Variants 0 and 1 differ wherever the schema allows.
-func filled(f *resource.Field, variant int) value.Value {
+// A field that contains itself is filled once.
+func filled(f *resource.Field, variant int, above ...*resource.Field) value.Value {
 	if f == nil {
 		return value.Of("item")
 	}
@@ -23,14 +25,16 @@ func filled(f *resource.Field, variant int) value.Value {
 	case resource.TObject:
 		m := value.Map{}
 		for i := range f.Fields {
-			m[f.Fields[i].Name] = filled(&f.Fields[i], variant)
+			if part := &f.Fields[i]; !slices.Contains(above, part) {
+				m[part.Name] = filled(part, variant, append(above, part)...)
+			}
 		}
 		return value.OfMap(m)
 	case resource.TList:
-		return list(filled(f.Elem, variant))
+		return list(filled(f.Elem, variant, above...))
 	case resource.TMap, resource.TJSON, resource.TAny:
 		if f.Elem != nil && f.Elem.Type == resource.TObject {
-			return object("key", filled(f.Elem, variant))
+			return object("key", filled(f.Elem, variant, above...))
 		}
 		return object("key", fmt.Sprint("value", variant))
 	case resource.TBool:

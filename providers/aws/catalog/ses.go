@@ -41,9 +41,9 @@ func receiptRuleSchema(s *resource.Schema) {
 }
 
 func receiptRule(c *api.Client) native.Type {
-	named := nameInto("RuleName", "Rule")
+	named := nameInto("RuleName", "Rule.Name")
 	return native.Type{
-		Client: c, SilentCreate: true, Normalize: nameFrom("Rule", "RuleName"), FromAPI: nameFrom("Rule", "RuleName"),
+		Client: c, SilentCreate: true, Normalize: nameFrom("Rule.Name", "RuleName"), FromAPI: nameFrom("Rule.Name", "RuleName"),
 		Create: native.Op{Name: "CreateReceiptRule", Members: named},
 		Read:   native.Op{Name: "DescribeReceiptRule"},
 		Delete: native.Op{Name: "DeleteReceiptRule"},

@@ -78,7 +78,7 @@ func (p *Provider) candidate(ctx context.Context, q resource.Query, o *resource.
 	if !ok {
 		return nil, nil
 	}
-	if len(p.Parts) > 0 {
+	if len(p.Parts) > 0 || p.Summaries {
 		whole, err := p.Read(ctx, o.Key)
 		if err != nil {
 			return nil, err

@@ -47,6 +47,7 @@ type Type struct {
 	// Within names the params that List takes besides Schema.Parent.
 	Within     []string
 	ListsNames bool // List returns names, not objects
+	Summaries  bool // List leaves out some params
 	// Parents lists where to search when a query names no parent; nil searches nowhere.
 	Parents func(context.Context) ([]resource.Key, error)
 

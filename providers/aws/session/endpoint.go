@@ -58,6 +58,9 @@ func (s *Session) OwnEndpoint(ctx context.Context, label, region string) (string
 			rest = strings.TrimPrefix(rest, "-fips")
 		}
 	}
+	if fips && label == "api.sagemaker" {
+		label, rest = "api-fips.sagemaker", strings.TrimPrefix(rest, "-fips")
+	}
 	return "https://" + label + rest, nil
 }
 
