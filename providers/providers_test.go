@@ -14,6 +14,9 @@ import (
 	"reclaim/providers/providertest"
 )
 
+// ownProperties are those that Reclaim adds on purpose. docs/types.md describes them.
+var ownProperties = map[string][]string{"AWS::Config::ConfigurationRecorder": {"Recording", "Tags"}}
+
 func TestEveryPropertyOfATypeIsHandledOrRefusedWithAReason(t *testing.T) {
 	for _, s := range providertest.Native(t) {
 		facts, ok := registry.Lookup(s.Type)
@@ -30,7 +33,7 @@ func TestEveryPropertyOfATypeIsHandledOrRefusedWithAReason(t *testing.T) {
 			}
 		}
 		for _, f := range s.Params {
-			if facts.Root.Field(f.Name) == nil && s.Derived[f.Name] == nil {
+			if facts.Root.Field(f.Name) == nil && s.Derived[f.Name] == nil && !slices.Contains(ownProperties[s.Type], f.Name) {
 				t.Errorf("%s.%s is no property of the type", s.Type, f.Name)
 			}
 		}
@@ -70,7 +73,7 @@ func TestSchemasSayWhatTheEngineNeeds(t *testing.T) {
 	}
 }
 
-func checkField(t *testing.T, at string, f resource.Field, top bool) {
+func checkField(t *testing.T, at string, f resource.Field, top bool, above ...*resource.Field) {
 	t.Helper()
 	if f.Type == "" || f.Doc == "" && !f.Loose || strings.Count(f.Doc, "\n") > 0 {
 		t.Errorf("%s: type %q, doc %q: want both, the doc on one line", at, f.Type, f.Doc)
@@ -78,14 +81,20 @@ func checkField(t *testing.T, at string, f resource.Field, top bool) {
 	if top != (f.Mode != "") && !f.Loose {
 		t.Errorf("%s: mode %q: top-level params have one, nested fields none", at, f.Mode)
 	}
+	if nested := f.Nested(); len(nested) > 0 {
+		if slices.Contains(above, &nested[0]) {
+			return // it contains itself
+		}
+		above = append(above, &nested[0])
+	}
 	for _, n := range f.Fields {
-		checkField(t, at+"."+n.Name, n, false)
+		checkField(t, at+"."+n.Name, n, false, above...)
 	}
 	if f.Elem == nil {
 		return
 	}
 	for _, n := range f.Elem.Fields {
-		checkField(t, at+"[]."+n.Name, n, false)
+		checkField(t, at+"[]."+n.Name, n, false, above...)
 	}
 	if f.ItemKey != "" && f.Elem.Lookup(f.ItemKey) == nil {
 		t.Errorf("%s: items are told apart by %s, which they do not have", at, f.ItemKey)
