@@ -13,8 +13,8 @@ var (
 		"Keeps %1, then replaces it. The replacement needs its own approval.")
 	ThenBlocked  = define("answer.then-blocked", "Nothing is sent while AWS returns an impossible value for %1.")
 	ThenCompared = define("answer.then-compared", "Then it is compared with your template.")
-	ThenUpdated  = define("answer.then-updated", "Then sets its %1 as your deploy asked.")
-	ThenLoses    = define("answer.then-loses", "Your settings would delete %1. That needs its own approval.")
+	ThenUpdated  = define("answer.then-updated", "Then sets what your deploy asked for: %1.")
+	ThenLoses    = define("answer.then-loses", "The next deploy asks before it deletes %1.")
 	ThenNothing  = define("answer.then-nothing", "Nothing is sent.")
 	RiskOfOwner  = define("answer.risk-of-owner", "nothing now, but its owner may change it back, and a rollback does not remove it")
 	TakesOverAs  = defineRow("answer.takes-over-as", "take it over",

@@ -15,7 +15,7 @@ var (
 	SignParentStore   = define("evidence.sign-parent-store", "tagged by store %1, which this one was copied from")
 	SignOtherStore    = define("evidence.sign-other-store", "tagged by another store, %1")
 	SignTaggedFor     = define("evidence.sign-tagged-for", "tagged for %1 of %2")
-	SignNoStackTags   = define("evidence.sign-no-stack-tags", "no stack and resource tags")
+	SignNoStackTags   = define("evidence.sign-no-stack-tags", "it has no stack and resource tags")
 	SignOtherTool     = define("evidence.sign-other-tool", "tagged %1 by another tool")
 	SignExtraTags     = define("evidence.sign-extra-tags", "tagged %1, which your deploy did not send")
 	SignThereBefore   = define("evidence.sign-there-before", "it was there before your deploy")

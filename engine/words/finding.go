@@ -33,17 +33,17 @@ var (
 		"The old %1 should be gone by now. You can delete it again.")
 	YoursByTag     = defineRow("finding.yours-by-tag", "yours", "Yours: it carries the one-time tag of your deploy.")
 	YoursByID      = defineRow("finding.yours-by-id", "yours", "Yours: it has the ID that AWS gave to your deploy.")
-	SeveralWithTag = defineRow("finding.several-with-tag", "%1 fit",
+	SeveralWithTag = defineRow("finding.several-with-tag", "%1 candidates",
 		"%2 carry the one-time tag of your deploy, so somebody copied it. Choose yours; the rest is left alone.")
 	YoursFromBefore = defineRow("finding.yours-from-before", "yours, from before",
 		"It has the tags of your stack, but from another deploy. Read its settings before you reclaim it.")
-	SeveralFromBefore = defineRow("finding.several-from-before", "%1 fit",
+	SeveralFromBefore = defineRow("finding.several-from-before", "%1 candidates",
 		"%1 have the tags of your stack, but from other deploys. Choose yours; the rest is left alone.")
 	ProbablyYours = defineRow("finding.probably-yours", "probably yours",
 		"Probably yours: it was not there before your deploy, and it is exactly what your deploy asked for. "+
 			"There is no proof, because this type has no tags.")
 	TooEarly     = defineRow("finding.too-early", "too early to say", "One that fits is there. AWS may not be showing another one yet.")
-	SeveralEqual = defineRow("finding.several-equal", "%1 fit",
+	SeveralEqual = defineRow("finding.several-equal", "%1 candidates",
 		"%1 are exactly what your deploy asked for, and this type has no tags. Choose yours; the rest is left alone.")
 	OneForSeveral = defineRow("finding.one-for-several", "one for %1",
 		"One exists, and %1 resources fit it. Choose which one gets it.")

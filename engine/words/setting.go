@@ -23,7 +23,7 @@ var labels = map[string]string{
 	"PointInTimeRecoverySpecification": "backups",
 	"Policies":                         "policy",
 	"PolicyDocument":                   "",
-	"RetentionInDays":                  "keep logs",
+	"RetentionInDays":                  "retention",
 	"ScheduleExpression":               "schedule",
 	"Sha256":                           "content",
 	"Tags":                             "tag",

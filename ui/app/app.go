@@ -23,6 +23,8 @@ type App struct {
 	// Notify receives warnings and remarks for the user, from any goroutine. It may be nil.
 	Notify func(message string)
 
+	supplied sync.Map // parameterKey → value
+
 	mu      sync.Mutex
 	store   Store        // nil until first used
 	team    atomic.Value // the store again, if it is a team store

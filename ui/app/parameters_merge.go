@@ -37,6 +37,7 @@ func (a *App) mergeParameters(t *target, declared []template.Parameter) {
 		return overridden
 	})
 	maps.Copy(t.params, t.listed)
+	a.recallParameters(t, declared)
 }
 
 func (t *target) checkReset(declared []template.Parameter) error {

@@ -148,7 +148,7 @@ func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change,
 
 func (a *App) targetOfPlan(p *plan.Plan, params value.Map) (*target, error) {
 	t := &target{file: p.Template.Path, name: p.Stack.Name, region: p.Stack.Scope.Region,
-		params: map[string]string{}, inherited: readableParameters(params)}
+		params: map[string]string{}, inherited: readableParameters(params), planned: p.SetParameters()}
 	config, err := a.stackConfig(t.name)
 	if config != nil && config.template == t.file {
 		t.listed = config.parameters // may have the secrets

@@ -13,6 +13,8 @@ import (
 
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
+	"reclaim/engine/template"
+	"reclaim/engine/value"
 	"reclaim/ui/text"
 )
 
@@ -32,8 +34,10 @@ type target struct {
 	given       []string          // parameters as typed
 	listed      map[string]string // parameters from reclaim.yaml
 	inherited   map[string]string // parameters of an earlier plan; the template may have dropped some
-	keepLast    bool              // omitted parameters keep the last deploy's values
-	kept, reset []string          // names that did keep their value, and names that must not
+	planned     value.Map         // what that plan set, with secrets sealed
+	declared    []template.Parameter
+	keepLast    bool     // omitted parameters keep the last deploy's values
+	kept, reset []string // names that did keep their value, and names that must not
 
 	basis *record.Basis // set when a saved plan is applied
 
@@ -127,7 +131,9 @@ func (a *App) soleTarget(ctx context.Context, config *configFile) (file, stack s
 	switch {
 	case len(paths) == 0:
 		return "", "", errors.New("name a template FILE: this folder has none")
-	case len(paths) > 1 || len(stacks) > 0:
+	case len(paths) == 1 && len(stacks) > 0:
+		return "", "", fmt.Errorf("name a template FILE. Try: %s", a.Line("plan", paths[0]))
+	case len(paths) > 1:
 		return "", "", fmt.Errorf("name a template FILE: %s", ShortList(paths))
 	}
 	a.notify("using %s, the only template here", paths[0])

@@ -45,7 +45,7 @@ func (a *App) Validate(ctx context.Context, r PlanRequest) (file string, g *temp
 
 // openTemplate loads a template and binds it to its stack. It finds the template's problems before it creates a store.
 func (a *App) openTemplate(ctx context.Context, t *target) (w *workspace, err error) {
-	defer func() { err = t.relabel(err) }()
+	defer func() { err = a.askable(t, t.relabel(err)) }()
 	defer a.prefetch(ctx, t.name)()
 	tmpl, err := a.loadTemplate(t)
 	if err != nil {

@@ -35,6 +35,7 @@ var flagAliases = map[string]string{
 
 // flagHints answer flags of other tools that have no exact match.
 var flagHints = map[string]string{
+	"raw":                        "For one bare value, give its NAME after the STACK",
 	"capabilities":               "Leave it out: the plan shows IAM changes",
 	"all":                        "Leave it out: a command on a CDK app takes all stacks unless you name some",
 	"app":                        "Name the folder instead, for example: reclaim plan cdk.out",

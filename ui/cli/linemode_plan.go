@@ -25,7 +25,11 @@ func (s *session) openLastPlan(id record.StackID) action {
 	return func(ctx context.Context) error {
 		p, err := s.app.LastPlan(ctx, id)
 		c := &app.Change{Plan: p}
-		if err == nil && p == nil {
+		var run *record.Execution
+		if p != nil {
+			run, err = s.app.RunOf(ctx, p)
+		}
+		if err == nil && (p == nil || run != nil && run.Ended.IsZero() && p.Verb == plan.VerbDeploy) {
 			c, err = s.app.PlanStack(ctx, id)
 		}
 		if err != nil {

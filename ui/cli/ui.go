@@ -17,7 +17,7 @@ import (
 func (s *session) ui(ctx context.Context, source *sourceFlags, args []string) error {
 	r, err := source.request(args)
 	var first *app.PlanRequest
-	if r.Target+r.Stack != "" {
+	if r.Target+r.Stack != "" || len(r.Parameters) > 0 {
 		first = &r
 	}
 	switch {

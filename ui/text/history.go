@@ -41,7 +41,7 @@ func verbOf(e *record.Execution) string {
 	if e.Of != "" {
 		return e.Verb + " of " + e.Of
 	}
-	return e.Verb
+	return describe.Verb(e)
 }
 
 func whoOf(o record.Owner) string { return o.User + " on " + o.Host }
@@ -50,9 +50,9 @@ func whoOf(o record.Owner) string { return o.User + " on " + o.Host }
 func endOf(e *record.Execution, hold *Hold) (string, tone) {
 	switch {
 	case !e.Ended.IsZero() && e.Exit == 0:
-		return fmt.Sprintf("%s in %s: %s", describe.Ending(e.Verb, e.Exit), took(e), e.Result), good
+		return fmt.Sprintf("%s in %s: %s", describe.Ending(describe.Verb(e), e.Exit), took(e), e.Result), good
 	case !e.Ended.IsZero():
-		return fmt.Sprintf("%s (exit %d) after %s: %s", describe.Ending(e.Verb, e.Exit), e.Exit, took(e), e.Result), bad
+		return fmt.Sprintf("%s (exit %d) after %s: %s", describe.Ending(describe.Verb(e), e.Exit), e.Exit, took(e), e.Result), bad
 	case hold != nil && hold.Execution == e.ID:
 		return "has the lock; its process is " + hold.Liveness(), warn
 	case e.Result != "":

@@ -67,7 +67,8 @@ func (s *orphansScreen) effect(o *orphan, to recovery.Resolution) string {
 		return cost(o.removal)
 	case to == recovery.ToDelete:
 		data := s.app.Types.Data(o.Type)
-		return "Deletes " + o.physical() + when(data != "", " with "+strings.ToUpper(words.All(data))) + ". This cannot be undone."
+		return when(o.copied(), "It may be somebody else's. ") +
+			"Deletes " + o.physical() + when(data != "", " with "+strings.ToUpper(words.All(data))) + ". This cannot be undone."
 	}
 	return describe.Resolution(to).Full
 }

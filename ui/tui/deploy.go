@@ -38,11 +38,15 @@ func (s *planScreen) askDeploy() {
 		s.tell("Nothing is ticked. space ticks a row, B all ordinary ones.")
 		return
 	}
+	if len(items) > 0 && len(items) == len(s.waitsFor) {
+		s.tell("Nothing can be sent yet: %s waits for %s. Tick that too.", items[0].ID, s.waitsFor[items[0]])
+		return
+	}
 	approvals := collect(items, s.approval)
 	change, stale, user := s.change, len(s.stale), ""
 	full, brief, leftOut := s.harmless(false), s.harmless(true), s.leftOut()
 	q := &question{verb: s.verb(), dangers: s.dangers(), yes: func() { s.deploy(items, approvals) },
-		title: fmt.Sprintf("%s %s?   %d of %s", capital(s.verb()), s.stack.Name, len(items), count(s.runnable, "change"))}
+		title: fmt.Sprintf("%s %s?   %d of %s", capital(s.verb()), s.stack.Name, len(items)-len(s.waitsFor), count(s.runnable, "change"))}
 	if s.onlyOutputs {
 		q.title = "Save the outputs and parameters of " + s.stack.Name + "?"
 		q.dangers.Section("OUTPUTS", outputText(s.plan.Outputs))
@@ -102,7 +106,7 @@ func (s *planScreen) harmless(brief bool) (out widget.Text) {
 				continue
 			}
 			if items := slices.DeleteFunc(slices.Clone(g.Items), func(it *plan.Item) bool { return !s.sends(it) }); len(items) > 0 {
-				entry(&part, roleOf(c), g.Sign, pick(len(items) > 1, words.Nouns(len(items), items[0].Type), items[0].ID), g.Row)
+				entry(&part, roleOf(c), g.Sign, pick(len(items) > 1, words.Nouns(len(items), items[0].Type), items[0].ID), s.waitNote(items[0])+g.Row)
 				all = append(all, items...)
 			}
 		}
@@ -138,7 +142,7 @@ func (s *planScreen) circumstances(user string) (out widget.Text) {
 func (s *planScreen) wouldSend() widget.Detail {
 	if s.preview == nil {
 		var calls widget.Text
-		items := s.approved()
+		items, _ := s.readiness()
 		for _, it := range items[:min(len(items), 100)] {
 			entry(&calls, roleOf(s.rowOf[it].Class), s.rowOf[it].Sign, it.ID, strings.Join(it.Calls, ", "))
 		}
@@ -167,24 +171,27 @@ func (s *planScreen) deploy(items []*plan.Item, approvals []deploy.Approval) {
 }
 
 // readiness divides the ticked items into those that can run and those that need something that is left out.
-func (s *planScreen) readiness() (ready, waiting []*plan.Item) {
+func (s *planScreen) readiness() (ready []*plan.Item, waitsFor map[*plan.Item]string) {
+	waitsFor = map[*plan.Item]string{}
 	missing := map[string]bool{}
 	for i := range s.plan.Items {
 		it := &s.plan.Items[i]
-		waits := slices.ContainsFunc(it.DependsOn, func(id string) bool { return missing[id] })
-		missing[it.ID] = missing[it.ID] || waits || s.omits(it)
-		if to := pick(waits, &waiting, &ready); s.sends(it) {
-			*to = append(*to, it)
+		at := slices.IndexFunc(it.DependsOn, func(id string) bool { return missing[id] })
+		missing[it.ID] = missing[it.ID] || at >= 0 || s.omits(it)
+		if s.sends(it) && at >= 0 {
+			waitsFor[it] = it.DependsOn[at]
+		} else if s.sends(it) {
+			ready = append(ready, it)
 		}
 	}
-	return ready, waiting
+	return ready, waitsFor
 }
 
 func (s *planScreen) omits(it *plan.Item) bool { return it.Action != plan.Noop && !s.sends(it) }
 
 func (s *planScreen) leftOut() (out widget.Text) {
 	left := collect(s.itemsWhere(s.omits), itemID)
-	_, waiting := s.readiness()
+	waiting := s.itemsWhere(func(it *plan.Item) bool { return s.waitsFor[it] != "" })
 	out.Fact(fmt.Sprint("LEFT OUT ", len(left)), when(len(left) > 0, some(left)+": listed again next time"))
 	out.Say(theme.Warn, when(len(waiting) > 0, "Ticked, but waits for what is left out: "+some(collect(waiting, itemID))))
 	return out
@@ -194,4 +201,8 @@ func (s *planScreen) leftOut() (out widget.Text) {
 func (s *planScreen) sameAs() string {
 	ready, _ := s.readiness()
 	return s.app.ApplyCommand(s.change, collect(ready, s.approval))
+}
+
+func (s *planScreen) waitNote(it *plan.Item) string {
+	return when(s.waitsFor[it] != "", "waits for "+s.waitsFor[it]+": ")
 }

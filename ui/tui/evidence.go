@@ -46,7 +46,9 @@ func (m *model) why(f *recovery.Finding, sources bool) widget.Text {
 func (m *model) candidates(f *recovery.Finding) widget.Text {
 	var out widget.Text
 	for _, c := range f.Candidates {
-		differs := collect(describe.FieldChanges(c.Fields), func(c describe.Change) string { return c.Label })
+		differs := collect(describe.FieldChanges(c.Fields), func(c describe.Change) string {
+			return c.Label + when(len(c.Old+c.New) < 16, " is "+c.Old+", you asked "+c.New)
+		})
 		facts := when(!c.CreatedAt.IsZero(), "created "+m.clock(c.CreatedAt)+", ")
 		facts += pick(len(differs) > 0, "differs: "+some(differs), pick(len(c.Fields) > 0, "as your deploy asked", "not compared"))
 		if n := len(describe.Unverified(c.Fields)); n > 0 {

@@ -43,7 +43,7 @@ func (s *historyScreen) tick() {
 }
 
 func (m *model) runRow(e *record.Execution, lock *text.Hold) widget.Row {
-	row := widget.Row{Key: e.ID, Mark: "✓", Name: m.ago(e.Began), Type: who(e.Owner), Text: describe.Ending(e.Verb, e.Exit), Data: e,
+	row := widget.Row{Key: e.ID, Mark: "✓", Name: m.ago(e.Began), Type: who(e.Owner), Text: describe.Ending(describe.Verb(e), e.Exit), Data: e,
 		Values: func() string { return e.ID + " " + e.Verb + " " + e.Template + " " + e.Result }}
 	switch {
 	case lock != nil && lock.Execution == e.ID:
@@ -77,7 +77,7 @@ func (s *historyScreen) frame() widget.Frame {
 		d.Lead.Say(theme.Plain, when(s.history.Name != "" && len(s.history.Runs) == 0, "Nothing has run in this stack yet."))
 		return f
 	}
-	d.Title = capital(e.Verb) + " by " + who(e.Owner)
+	d.Title = capital(describe.Verb(e)) + " by " + who(e.Owner)
 	d.Lead.Say(theme.Plain, capital(s.list.Current().Text)+".")
 	d.Facts.Fact("began", s.clock(e.Began))
 	d.Facts.Fact("took", when(!e.Ended.IsZero(), fmt.Sprintf("%s, exit code %d", stopwatch(e.Ended.Sub(e.Began)), e.Exit)))
@@ -98,7 +98,7 @@ func (s *historyScreen) keys() widget.Keys {
 	return widget.Keys{
 		{Names: "enter", Word: "steps", Help: "every step, with its time", Off: off, Do: func() { s.openSteps(e) }},
 		{Names: "p", Word: "play again", Help: "play the run again", Off: off, Do: func() { s.openPast(e, true) }},
-		{Names: "Z B", Word: "roll back…", Help: "roll back what it created", Effect: widget.Acts,
+		{Names: "Z B", Word: "undo creates…", Help: "delete what it created", Effect: widget.Acts,
 			Off: cmp.Or(off, s.home.lookup(s.stack).whyLocked()), Do: func() { s.openRollback(s.stack, e.ID) }},
 		{Names: "r l h", Help: "refresh", Do: s.tick},
 	}

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -172,6 +173,9 @@ func showError(f *widget.Frame, err error) {
 	}
 	f.Detail = widget.Detail{Title: "Error"}
 	f.Detail.Lead.Say(theme.Bad, err.Error())
+	if missing, ok := errors.AsType[app.ParameterError](err); ok {
+		offer(&f.Detail.Choices, "enter", "type it", plain(missing.Name+" is remembered until you quit"))
+	}
 	offer(&f.Detail.Choices, "r", "retry", plain("nothing was changed"))
 }
 

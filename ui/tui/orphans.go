@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"reclaim/engine/plan"
@@ -41,6 +42,8 @@ type orphan struct {
 	text.Orphan
 	siblings []*orphan  // all notes of this version of the resource, which can only be dropped together
 	removal  *plan.Item // what deleting a record would do; nil for a note
+	replaced bool       // the stack has another resource under this ID
+	users    []string   // live resources that still depend on it
 	answer   recovery.Resolution
 }
 
@@ -52,7 +55,6 @@ func (o *orphan) key() string {
 
 func (o *orphan) seen() *recovery.Sighting { return cmp.Or(o.Seen, &recovery.Sighting{}) }
 func (o *orphan) physical() string         { return cmp.Or(o.seen().Physical, o.Physical) }
-func (o *orphan) said() describe.Text      { return describe.Orphan(&o.Orphan.Orphan, o.Seen) }
 func (o *orphan) decided() bool            { return o.answer != "" && o.answer != toLeave && o.answer != toLater }
 
 // grounds are the facts that an answer is bound to (S17).
@@ -67,20 +69,26 @@ func (o *orphan) allows(to recovery.Resolution) bool {
 	case to == toLeave || to == toLater:
 		return true
 	case to == recovery.ToDelete && o.Tombstone == nil:
-		return o.removal != nil && o.removal.CanRun()
+		return o.removal != nil && o.removal.CanRun() && len(o.users) == 0
+	case to == recovery.ToReclaim && o.Tombstone != nil && o.replaced:
+		return false
 	case to == recovery.ToForget:
 		return !slices.ContainsFunc(o.siblings, refuses)
 	}
 	return !refuses(o)
 }
 
-var orphanGroups = []string{"YOURS, USED BY NOTHING", "UNCERTAIN", "PROBABLY NOT YOURS", "CANNOT TELL YET", "NOTHING THERE"}
+var orphanGroups = []string{"YOURS, LEFT OVER", "UNCERTAIN", "PROBABLY NOT YOURS", "CANNOT TELL YET", "NOTHING THERE"}
 
 // group is an index into orphanGroups.
 func (o *orphan) group() int {
 	switch state := o.seen().State; {
 	case o.Kind == recovery.OrphanUnfinished:
 		return 1
+	case o.copied():
+		return 2
+	case o.deleted():
+		return 4
 	case state == recovery.SightFound:
 		return 0
 	case state == recovery.SightAnother && !o.seen().Unproven:
@@ -133,6 +141,13 @@ func (s *orphansScreen) check(ctx context.Context) ([]*orphan, error) {
 		return nil, err
 	}
 	all := newOrphans(list)
+	for _, same := range byStack(all) {
+		state, err := s.app.State(ctx, same[0].Stack)
+		if err != nil {
+			return nil, err
+		}
+		relate(same, state.Records)
+	}
 	for _, records := range byStack(filter(all, func(o *orphan) bool { return o.Record != nil })) {
 		c, err := s.app.PlanRemoval(ctx, records[0].Stack, collect(records, func(o *orphan) record.Ref { return o.Record.Ref() })...)
 		for _, o := range records {
@@ -275,4 +290,48 @@ func (s *orphansScreen) enter() {
 	default:
 		s.zoom(s)
 	}
+}
+
+// relate notes what the live records of a stack have to do with its orphans.
+func relate(orphans []*orphan, records []record.Record) {
+	orphaned, current, users := map[record.Ref]bool{}, map[string]bool{}, map[record.Ref][]string{}
+	for _, o := range orphans {
+		orphaned[record.Ref{ID: o.ID, Gen: o.Gen}] = o.Record != nil
+	}
+	for i := range records {
+		r := &records[i]
+		current[r.ID] = current[r.ID] || r.Current()
+		for _, ref := range r.DependsOn {
+			if orphaned[ref] && !orphaned[r.Ref()] {
+				users[ref] = append(users[ref], r.ID)
+			}
+		}
+	}
+	for _, o := range orphans {
+		o.replaced, o.users = current[o.ID], users[record.Ref{ID: o.ID, Gen: o.Gen}]
+		o.answer = pick(o.deleted(), toLater, "")
+	}
+}
+
+// copied reports a candidate that the user did not choose. Its tags prove nothing, since they were copied.
+func (o *orphan) copied() bool {
+	return o.Tombstone != nil && o.Tombstone.Why == "not chosen" && o.seen().State == recovery.SightFound
+}
+
+// deleted reports a note that only watches for a late create of something that was deleted on purpose.
+func (o *orphan) deleted() bool {
+	state := o.seen().State
+	return o.Tombstone != nil && strings.HasPrefix(o.Tombstone.Why, "deleted") && (state == recovery.SightEarly || state == recovery.SightAbsent)
+}
+
+func (o *orphan) said() describe.Text {
+	switch {
+	case o.copied():
+		return describe.Text{Row: "probably a copy", Full: "Probably somebody's copy: " + o.Tombstone.Who + " chose another one as " + o.ID + "."}
+	case o.deleted():
+		return describe.Text{Row: "deleted", Full: o.Tombstone.Who + " deleted it. Nothing to do: this note only watches for a late create."}
+	case len(o.users) > 0:
+		return describe.Text{Row: "still used by " + some(o.users), Full: "Still used by " + some(o.users) + ". Deploy the stack first."}
+	}
+	return describe.Orphan(&o.Orphan.Orphan, o.Seen)
 }

@@ -51,3 +51,20 @@ func TestUnfinishedCreatesAreReclaimedTogether(t *testing.T) {
 		w.open("").press("o 2 B D Y").sent().sees("cleaned up: 2 of 2").press("o").sees("No orphans")
 	})
 }
+
+func TestARecoveryLeavesNoMisleadingOrphans(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.crash()
+		time.Sleep(time.Hour)
+		u := w.open("").press("enter 1 tab 1").on("Orders").press("3").enters("shop-orders").press("D Y").finish()
+		u.press("o").on("OrdersApi").sees("somebody's copy", "1 of 3 answered").seesNo("YOURS, LEFT OVER", "reclaim it")
+	})
+}
+
+func TestAnOrphanInUseCannotBeDeleted(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", api("Api", origin), role("Pay", "Description: !Ref Api"))
+		w.write("shop.yaml", role("Pay", ""))
+		w.open("shop.yaml").press("o 3").sees("still used by PayRole", "0 of 1 answered")
+	})
+}

@@ -142,6 +142,7 @@ var classHints = map[describe.Class]string{
 
 // arrange rebuilds the rows and everything else that follows from the ticks.
 func (s *planScreen) arrange() {
+	_, s.waitsFor = s.readiness()
 	counts := s.plan.Counts()
 	changes := len(s.plan.Items) - counts[plan.Noop]
 	s.title = pick(s.plan.Verb == plan.VerbDeploy, "Plan", capital(s.verb())) + ": " + count(changes, "change")
@@ -211,12 +212,15 @@ func (s *planScreen) byClass(all bool) []widget.Row {
 	}
 	out := group(theme.Warn, "CHANGED SINCE YOU PLANNED", len(stale), "r plans again", stale)
 	for c := range describe.Unchanged + 1 {
-		out = append(out, group(cmp.Or(roleOf(c), theme.Strong), c.Title(), items[c], classHints[c], rows[c])...)
+		out = append(out, group(cmp.Or(roleOf(c), theme.Strong), c.Title(), items[c],
+			pick(c == describe.Blocked && s.runnable == 0, "nothing can be deployed yet", classHints[c]), rows[c])...)
 	}
 	return out
 }
 
-func (s *planScreen) standsAlone(it *plan.Item) bool { return s.stale[it.ID] != nil || s.was[it] != "" }
+func (s *planScreen) standsAlone(it *plan.Item) bool {
+	return s.stale[it.ID] != nil || s.was[it]+s.waitsFor[it] != ""
+}
 
 func (s *planScreen) row(r *planRow) widget.Row {
 	it, box := r.Items[0], "[x] "
@@ -229,7 +233,7 @@ func (s *planScreen) row(r *planRow) widget.Row {
 		box = pick(slices.ContainsFunc(r.Items, s.sends), "[.] ", "[ ] ")
 	}
 	return widget.Row{Key: r.key, Role: roleOf(r.Class), Mark: box + (r.Sign + " ")[:2], Name: r.Name, Type: r.Noun, Values: r.values, Data: r,
-		Text: r.Row + when(s.was[it] != "", "; was "+s.was[it]), Urgent: box != "[x] " && r.Class != describe.Unchanged}
+		Text: s.waitNote(it) + r.Row + when(s.was[it] != "", "; was "+s.was[it]), Urgent: box != "[x] " && r.Class != describe.Unchanged}
 }
 
 func (s *planScreen) frame() widget.Frame {
@@ -273,6 +277,10 @@ func (s *planScreen) detail() (d widget.Detail) {
 		d.Lead.Say(theme.Plain, "r plans your own template again. Your other ticks stay.")
 		return d
 	}
+	if ordinary(it) && !s.ticked[it] {
+		why := pick(s.was[it] != "", "this is not the change that you ticked", "you left it out, or it changed after you ticked it")
+		d.Lead = append(widget.Text{line(warn("Not ticked: " + why + ". space ticks it."))}, d.Lead...)
+	}
 	d.Choices = choiceText(s.waysOut(it))
 	if it.Reason == plan.Uncertain {
 		offer(&d.Choices, "R", "recover", plain("finds out what became of it"))
@@ -305,6 +313,10 @@ func (s *planScreen) keys() widget.Keys {
 		return widget.Keys{{Names: "D", Word: "allow…", Help: "allow its macros", Effect: widget.Acts, Do: func() { s.askConsent(consent) }},
 			s.refreshKey(s.refresh)}
 	}
+	if missing, ok := errors.AsType[app.ParameterError](s.err); ok {
+		return widget.Keys{{Names: "enter", Word: "type " + missing.Name, Help: "type the parameter", Do: func() { s.askParameter(missing) }},
+			s.refreshKey(s.refresh), s.editKey()}
+	}
 	if s.review == nil {
 		return widget.Keys{s.refreshKey(s.refresh), s.editKey(), {Names: "D space", Off: cmp.Or(s.waiting(), "There is no plan. r retries.")}}
 	}
@@ -318,7 +330,7 @@ func (s *planScreen) keys() widget.Keys {
 		s.refreshKey(s.refresh),
 		{Names: "R", Word: "recover", Help: "recover a dead deploy", Effect: widget.Acts, Off: s.home.lookup(s.stack).whyNoRecovery(),
 			Do: func() { s.openRecovery(s.stack, it.ID) }},
-		{Names: "B", Word: when(s.plan.Verb != plan.VerbDeploy, "tick all"), Help: "tick all of its kind",
+		{Names: "B", Word: when(s.plan.Verb != plan.VerbDeploy, "tick deletes"), Help: "tick all of its kind",
 			Effect: widget.Chooses, Off: wait, Do: s.tickAll},
 		{Names: "U", Help: "untick all", Effect: widget.Chooses, Off: wait,
 			Do: func() { s.setTicks(s.itemsWhere((*plan.Item).CanRun), false) }},
@@ -358,4 +370,12 @@ func (s *planScreen) editKey() widget.Key {
 	}
 	return widget.Key{Names: "e", Word: when(s.err != nil, "edit"), Help: "edit the template",
 		Off: when(path == "", "There is no template to edit."), Do: func() { s.editFile(path) }}
+}
+
+func (s *planScreen) askParameter(missing app.ParameterError) {
+	s.ask(missing.Name+": ", "plan", func(text string) bool {
+		s.app.Supply(missing, text)
+		s.refresh()
+		return true
+	}).Masked = missing.Secret
 }

@@ -181,3 +181,25 @@ func TestAPossibleReplacementNeedsItsOwnConsent(t *testing.T) {
 		})
 	}
 }
+
+func TestAMissingSecretIsAskedForOncePerStack(t *testing.T) {
+	for _, declared := range []string{"", ", Default: none"} {
+		inWorld(t, func(w *world) {
+			const parameter = "\nParameters: {Key: {Type: String, NoEcho: true, MinLength: 4"
+			w.write("shop.yaml", role("Pay", "Description: !Ref Key")+parameter+"}}")
+			w.write("other.yaml", role("Other", "Description: !Ref Key")+parameter+"}}")
+			u := w.open("shop.yaml").press("enter").enters("no").press("enter").types("swordfish").seesNo("swordfish")
+			u.press("enter D Y").sent("CreateRole").press("esc").on("shop").press("enter").sees("Nothing to change")
+			u.press("esc").on("other.yaml").press("enter").sees("type Key")
+			w.write("shop.yaml", role("Pay", "Description: !Ref Key")+parameter+declared+"}}")
+			w.open("").press("enter enter").enters("swordfish").sees("Nothing to change")
+		})
+	}
+}
+
+func TestNoQuestionIsAskedWhenEverythingTickedWaits(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("shop.yaml", role("Pay", ""), function("Pay", 128, "pass"))
+		w.open("shop.yaml").press("space").sees("waits for PayRole").press("D").seesNo("Go back")
+	})
+}

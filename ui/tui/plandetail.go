@@ -116,7 +116,7 @@ func (s *planScreen) relations(it *plan.Item) widget.Text {
 	var out widget.Text
 	out.Fact("calls", strings.Join(it.Calls, ", "))
 	out.Fact(pick(it.Action == plan.Delete, "goes after", "needs"), some(it.DependsOn))
-	out.Fact(pick(it.Action == plan.Delete, "goes before", "needed by"), some(s.users[it.ID]))
+	out.Fact("needed by", when(it.Action != plan.Delete, some(s.users[it.ID])))
 	return out
 }
 
@@ -124,7 +124,8 @@ func settings(fields []diff.Field, wanted func(diff.Field) bool) widget.Text {
 	var out widget.Text
 	for _, f := range fields {
 		if wanted(f) {
-			out.Pair(dim(describe.Label(f.Path)), 22, plain(describe.Value(withoutKey(f.Observed))))
+			unlimited := f.Path == "RetentionInDays" && f.Verdict == diff.Differs && describe.Value(f.Observed) == describe.None
+			out.Pair(dim(describe.Label(f.Path)), 22, plain(pick(unlimited, "forever", describe.Value(withoutKey(f.Observed)))))
 		}
 	}
 	return out

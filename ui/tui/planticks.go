@@ -94,7 +94,8 @@ func (s *planScreen) tickAll() {
 	deletes, harmless := inView(plainDelete), inView(ordinary)
 	switch {
 	case len(deletes) > 0 && (plainDelete(s.item()) || s.plan.Verb != plan.VerbDeploy):
-		s.askName("Tick "+count(len(deletes), "delete"), "Deletes "+some(collect(deletes, itemID))+".", strconv.Itoa(len(deletes)),
+		s.askName("Tick "+count(len(deletes), "delete"), "Deletes "+some(collect(deletes, itemID))+". Losses of data are ticked one by one.",
+			strconv.Itoa(len(deletes)),
 			func() { s.setTicks(deletes, true) })
 	case len(harmless) == 0:
 		s.tell("All ordinary rows are ticked. space ticks the others, one by one.")
@@ -107,7 +108,7 @@ func (s *planScreen) setTicks(items []*plan.Item, on bool) {
 	for _, it := range items {
 		s.ticked[it], s.mayReplace[it] = on, on && s.mayReplace[it]
 	}
-	if r := current[*planRow](&s.view); r != nil && slices.Equal(r.Items, items) && s.list.Filter() == "" {
+	if r := current[*planRow](&s.view); r != nil && slices.Equal(r.Items, items) && s.list.Filter() == "" && len(s.users) == 0 {
 		s.list.Replace(s.row(r))
 		s.ticksCounted()
 	} else {
@@ -179,8 +180,8 @@ func (s *planScreen) waysOut(it *plan.Item) []choice {
 	change := s.change
 	return []choice{
 		{number: 1, name: "leave it", effect: "the rest can be deployed", do: func() { s.tell("%s stays out of this deploy.", it.ID) }},
-		{number: 2, name: "other name", effect: "opens the template; then press r", do: func() { s.editFile(s.plan.Template.Path) }},
-		{number: 3, name: "take it over", effect: "shows what would change; its tick asks for its name", alias: "A", do: func() {
+		{number: 2, name: "other name", effect: "opens the template: rename it under " + it.ID + ", then r", do: func() { s.editFile(s.plan.Template.Path) }},
+		{number: 3, name: "take it over", effect: "shows the changes; you confirm by typing its name", alias: "A", do: func() {
 			s.replan(func(ctx context.Context) (*app.Change, error) {
 				return s.app.ReplanTakingOver(ctx, change, map[string]string{it.ID: it.Physical})
 			})

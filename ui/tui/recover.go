@@ -73,6 +73,9 @@ func (s *recoveryScreen) askRecover() {
 		return
 	}
 	q := &question{title: "Recover " + s.stack.Name + "?   " + count(len(request.Decide), "answer"), verb: "recover", yes: func() { s.recover(request) }}
+	if len(request.Decide) == 0 {
+		q.title, q.verb = "Release the lock of "+s.stack.Name+"?", "release"
+	}
 	q.refusal = func() string {
 		return cmp.Or(s.whyNotNow(), when(s.lockedRun() != request.TakeHold, "The lock changed meanwhile. Go back and press r."))
 	}

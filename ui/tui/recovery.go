@@ -9,6 +9,7 @@ import (
 
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/resource"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
@@ -176,6 +177,9 @@ func (s *recoveryScreen) choices(d *doubt) []choice {
 	}
 	return collect(describe.Answers(&d.Finding), func(a describe.Answer) choice {
 		o := a.Option
+		if o.Choice == record.Abandon && d.Class != resource.Assigned && len(d.Candidates) > 0 {
+			a.Full += " Your template then needs another name."
+		}
 		usual := o.Choice == d.Default && len(d.Candidates) < 2 && !needsTyping(o)
 		return choice{number: a.Key, name: a.Row, effect: a.Full + when(needsTyping(o), " Asks for its name."), risky: needsTyping(o),
 			chosen: d.answer != nil && d.answer.Key == a.Key,
@@ -196,9 +200,10 @@ func (s *recoveryScreen) choose(d *doubt, a describe.Answer) {
 }
 
 func (s *recoveryScreen) setAnswer(d *doubt, a *describe.Answer) {
+	changed := when(d.byHand && d.answer != nil && a != nil && a.Key != d.answer.Key, "You changed your answer for "+d.ID+". ")
 	d.answer, d.byHand = a, true
 	s.arrange()
-	s.tell("%s", pick(s.unanswered() == 0, "All answered. D recovers, and asks first.", "Nothing is sent yet. tab goes to the next open one."))
+	s.tell("%s%s", changed, pick(s.unanswered() == 0, "All answered. D recovers, and asks first.", "Nothing is sent yet. tab goes to the next open one."))
 }
 
 // askID checks a typed ID before it can be chosen (S15).

@@ -30,6 +30,7 @@ type review struct {
 	ticked     map[*plan.Item]bool
 	mayReplace map[*plan.Item]bool   // allowed in case it turns out to be needed
 	was        map[*plan.Item]string // what a row said before r changed it
+	waitsFor   map[*plan.Item]string // ticked, but needs this resource, which is left out
 	since      app.Since
 	stale      map[string]*record.Execution // who changed a resource after the plan
 
@@ -81,8 +82,12 @@ func newReview(c *app.Change, p *plan.Plan, unticked []string, records []record.
 			r.records[records[i].ID] = &records[i]
 		}
 	}
+	find := p.Finder()
 	slices.Sort(unticked)
 	for _, g := range describe.Groups(p.Items) {
+		if it := g.Items[0]; find(it.ID, 0) != it {
+			g.Name += " (old)"
+		}
 		row := newPlanRow(g)
 		r.groups = append(r.groups, row)
 		for _, it := range g.Items {
@@ -95,7 +100,9 @@ func newReview(c *app.Change, p *plan.Plan, unticked []string, records []record.
 			_, leftOut := slices.BinarySearch(unticked, it.ID)
 			r.ticked[it] = ordinary(it) && !leftOut
 			for _, id := range it.DependsOn {
-				r.users[id] = append(r.users[id], it.ID)
+				if id != it.ID {
+					r.users[id] = append(r.users[id], it.ID)
+				}
 			}
 			if it.Finding != nil {
 				r.due = append(r.due, it.Finding.Until)

@@ -252,6 +252,8 @@ func (r *runScreen) endDetail(t *task) widget.Detail {
 		d.Lead.Say(theme.Bad, capital(r.failure.Error()))
 	case t != nil && r.partOf(t) <= queued:
 		d.Lead.Say(partStyles[r.partOf(t)].role, t.ID+": "+cmp.Or(t.reason, describe.Result(t.result).Full))
+	case r.succeeded() && r.verb == verbRecover && len(r.tasks) == 0:
+		d.Lead.Say(theme.Plain, "The lock is released. The run that had it did not finish.")
 	case !r.succeeded() || len(r.tasks) == 0:
 		d.Lead.Say(theme.Plain, capital(r.outcome.Summary))
 	case r.verb == verbRecover:
@@ -296,7 +298,7 @@ func (r *runScreen) nextSteps() (steps []nextStep) {
 		pick(r.again == nil, func() { r.openRest(r.stack) }, func() { r.openPlan(r.stack, r.again) }))
 	created := func(t *task) bool { return t.Action == string(plan.Create) || t.Action == string(plan.Replace) }
 	if r.outcome.Execution != "" && (slices.ContainsFunc(r.parts[done], created) || slices.ContainsFunc(r.parts[broken], created)) {
-		add("Z", "roll back", "plans to delete what this deploy created; other changes stay", func() { r.openRollback(r.stack, r.outcome.Execution) })
+		add("Z", "undo creates", "plans to delete what this deploy created; other changes stay", func() { r.openRollback(r.stack, r.outcome.Execution) })
 	}
 	return steps
 }

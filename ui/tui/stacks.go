@@ -57,7 +57,7 @@ var stateStyles = [...]struct {
 	failed:    {"NEEDS YOU", "x", "enter shows what failed, and how to go on.", theme.Bad},
 	elsewhere: {"LOCKED FROM ANOTHER MACHINE", "*", "enter watches it. If it is dead, R takes its lock.", theme.Warn},
 	running:   {"DEPLOYING NOW", "*", "enter watches it.", theme.Plain},
-	planned:   {"PLANNED, NOT DEPLOYED", "~", "enter shows the plan. It only reads.", theme.Plain},
+	planned:   {"CHANGES PENDING", "~", "enter shows the plan. It only reads.", theme.Plain},
 	deployed:  {"DEPLOYED", "=", "enter compares it with its template. It only reads.", theme.Plain},
 	empty:     {"EMPTY", ".", "enter plans it again. It only reads.", theme.Dim},
 }
@@ -301,7 +301,7 @@ func (s *stacksScreen) enter() {
 		s.openPlan(record.StackID{}, func(ctx context.Context) (*app.Change, error) { return s.app.Plan(ctx, request) })
 	case func() *exec.Cmd:
 		s.do(tea.ExecProcess(row(), func(err error) tea.Msg {
-			return step(func() { s.tell("%s", when(err != nil, "The demo failed. To see why, run: reclaim demo")) })
+			return step(func() { s.tell("%s", when(err != nil, "The demo failed. To see why, run: "+s.app.Line("demo"))) })
 		}))
 	}
 }

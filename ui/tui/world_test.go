@@ -109,7 +109,7 @@ func (e expiring) Expires(context.Context) (time.Time, bool) { return e.at, !e.a
 // as returns the application of one user.
 func (w *world) as(user string) *app.App {
 	names := func() []string { return shownTypes }
-	return &app.App{Env: app.Env{
+	return &app.App{Options: app.Options{StaysOpen: true}, Env: app.Env{
 		Getenv: func(name string) string { return when(name == "AWS_REGION", "eu-west-1") }, Getwd: os.Getwd, Clock: utc{deploy.WallClock()},
 		Discover: func(string) (string, bool) { return filepath.Join(w.dir, ".reclaim"), true }, Spooled: store.Spooled, Follow: store.Follow,
 		OpenStore: w.openStore,

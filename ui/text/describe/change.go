@@ -132,6 +132,9 @@ func drifted(f *diff.Field) bool {
 func ChangeOf(f *diff.Field) Change {
 	old, new := sides(f)
 	c := Change{Field: f, Label: Label(f.Path), Old: Value(old), New: Value(new), Why: f.Reason}
+	if f.Path == "RetentionInDays" && !isSet(old) {
+		c.Old = "forever"
+	}
 	c.Long = !isChecksum(f.Path) && (isLong(old, c.Old) || isLong(new, c.New))
 	if f.Code == words.FieldMissing || f.Code == words.FieldWaits {
 		c.Why = "" // the values say that already

@@ -61,7 +61,8 @@ func row(it *plan.Item, changes []Change) string {
 		}
 		return cmp.Or(why, it.Detail)
 	case plan.Create:
-		return cmp.Or(joined(": ", why, cmp.Or(changesRow(changes), name, it.Desired.Text("Name"))), "new")
+		parts := []string{why, cmp.Or(changesRow(changes), name, it.Desired.Text("Name"))}
+		return cmp.Or(joined(": ", slices.Compact(parts)...), "new")
 	case plan.Delete:
 		return cmp.Or(loss, joined(": ", why, name), "deleted")
 	case plan.Replace:

@@ -42,7 +42,7 @@ func TestARowSaysWhatChangesOldBeforeNew(t *testing.T) {
 		class    Class
 	}{
 		"memory 128 → 512":               {"MemorySize", `128`, `512`, Ordinary},
-		"keep logs 14 → 365 days":        {"RetentionInDays", `14`, `365`, Ordinary},
+		"retention 14 → 365 days":        {"RetentionInDays", `14`, `365`, Ordinary},
 		"+ tag cost=42":                  {"Tags[Key=cost]", ``, `{"Key":"cost","Value":"42"}`, Ordinary},
 		"tag a.b] x → y":                 {value.Path("Tags").Item("Key", "a.b]").Child("Value"), `"x"`, `"y"`, Ordinary},
 		"env LOG_LEVEL a → b":            {"Environment.Variables.LOG_LEVEL", `"a"`, `"b"`, Ordinary},
@@ -169,7 +169,7 @@ func TestAPlanFromBeforeCodesKeepsItsFingerprintAndItsLoss(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if g := Groups(p.Items)[0]; g.Class != LosesData || !strings.HasSuffix(g.Row, "lost: keep logs 30 → 14 days") {
+	if g := Groups(p.Items)[0]; g.Class != LosesData || !strings.HasSuffix(g.Row, "lost: retention 30 → 14 days") {
 		t.Errorf("%q under %s", g.Row, g.Class.Title())
 	}
 }

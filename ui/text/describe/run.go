@@ -75,7 +75,7 @@ func Stopping(d event.Draining) Text {
 	return Text{"finishing", "Nothing new is started: " + words.Stopping(d.Why) + "."}
 }
 
-var statuses = map[record.Status]string{record.Adopting: "taking over", record.Retired: "replaced"}
+var statuses = map[record.Status]string{record.Adopting: "taking over", record.Retired: "replaced", record.Acknowledged: "not ready yet"}
 
 // Status is the word for a record's status.
 func Status(s record.Status) string { return cmp.Or(statuses[s], string(s)) }
@@ -117,4 +117,12 @@ func Lock(h *record.Hold, alive resource.Tri) Text {
 	}
 	return Text{h.Verb + ", maybe dead",
 		fmt.Sprintf("The %s by %s began on %s. This machine cannot see whether it still runs: ask %s first.", h.Verb, who, since, h.Owner.User)}
+}
+
+// Verb says what a run did. A destroy of only some resources is a clean-up.
+func Verb(e *record.Execution) string {
+	if e.Verb == "destroy" && len(e.Only) > 0 {
+		return "clean-up of " + strings.Join(e.Only, ", ")
+	}
+	return e.Verb
 }

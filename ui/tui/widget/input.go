@@ -14,7 +14,10 @@ import (
 const longestInput = 4096
 
 // Input is a text field of one line. Make it with NewInput.
-type Input struct{ model textinput.Model }
+type Input struct {
+	Masked bool // for a secret
+	model  textinput.Model
+}
 
 // NewInput makes a field that starts with text.
 func NewInput(text string) *Input {
@@ -23,7 +26,7 @@ func NewInput(text string) *Input {
 	m.SetVirtualCursor(false)        // a blinking cursor would redraw an idle screen
 	m.Focus()
 	m.SetValue(text)
-	return &Input{m}
+	return &Input{model: m}
 }
 
 // Value returns what was typed.
@@ -39,6 +42,9 @@ func (in *Input) Update(msg tea.Msg) {
 // Line draws the field so that its cursor is within width cells. textinput's own View would emit bidi overrides.
 func (in *Input) Line(prompt string, width int) Line {
 	runes, at := []rune(in.model.Value()), in.model.Position()
+	if in.Masked {
+		runes = []rune(strings.Repeat("*", len(runes)))
+	}
 	rest := clean.Clean(string(runes[at:])) + " "
 	cursor, _ := first(rest)
 	before := CutMiddle(string(runes[:at]), width-Width(prompt)-2)
