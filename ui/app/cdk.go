@@ -266,15 +266,28 @@ func cdkTemplates(wd string) []TemplateFile {
 			return []TemplateFile{{Path: source}}
 		}
 	}
-	var found []TemplateFile
-	if err == nil {
-		for _, s := range all.Stacks {
-			name := s.Name // as the store lists it
-			if namesakes, _ := all.Select([]string{name}); len(namesakes) > 1 {
-				name = s.Path
-			}
-			found = append(found, TemplateFile{Path: source, Stack: name, Resources: len(resourceTypes(s.Template))})
+	if err != nil {
+		return nil
+	}
+	return stacksOf(all, source)
+}
+
+// AssemblyStacks lists the stacks of a synthesized CDK app. It returns nil for any other path.
+func AssemblyStacks(dir string) []TemplateFile {
+	all, err := assembly.Read(dir)
+	if err != nil {
+		return nil
+	}
+	return stacksOf(all, dir)
+}
+
+func stacksOf(all *assembly.Assembly, source string) (found []TemplateFile) {
+	for _, s := range all.Stacks {
+		name := s.Name // as the store lists it
+		if namesakes, _ := all.Select([]string{name}); len(namesakes) > 1 {
+			name = s.Path
 		}
+		found = append(found, TemplateFile{Path: source, Stack: name, Resources: len(resourceTypes(s.Template))})
 	}
 	return found
 }

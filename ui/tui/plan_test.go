@@ -203,3 +203,14 @@ func TestNoQuestionIsAskedWhenEverythingTickedWaits(t *testing.T) {
 		w.open("shop.yaml").press("space").sees("waits for PayRole").press("D").seesNo("Go back")
 	})
 }
+
+func TestACDKAppWithSeveralStacksOffersThem(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("app/out/Base.yaml", role("Base", ""))
+		w.write("app/out/Front.yaml", role("Front", ""))
+		const stack = `{"type": "aws:cloudformation:stack", "environment": "aws://unknown-account/unknown-region", "properties": {"templateFile": `
+		manifest := `{"version": "36.0.0", "artifacts": {"Base": ` + stack + `"Base.yaml"}}, "Front": ` + stack + `"Front.yaml"}}}}`
+		w.must(os.WriteFile("app/out/manifest.json", []byte(manifest), 0o600))
+		w.open("app/out").on("Front").press("enter").sees("FrontRole", "1 of 1 ticked")
+	})
+}

@@ -36,7 +36,8 @@ type stacksScreen struct {
 	extras    map[record.StackID]stackExtra
 	templates []app.TemplateFile
 	snapshot  snapshot
-	extrasOf  string // the revision that extras were read at
+	extrasOf  string             // the revision that extras were read at
+	offered   []app.TemplateFile // the stacks of the CDK app that was named; they replace the templates of the folder
 	byAge     bool
 
 	stackPoll, extraPoll poller
@@ -62,8 +63,8 @@ var stateStyles = [...]struct {
 	empty:     {"EMPTY", ".", "enter plans it again. It only reads.", theme.Dim},
 }
 
-func (m *model) openStacks(o Options) {
-	m.home = &stacksScreen{view: m.newView(record.StackID{}), options: o}
+func (m *model) openStacks(o Options, offered []app.TemplateFile) {
+	m.home = &stacksScreen{view: m.newView(record.StackID{}), options: o, offered: offered}
 	m.open(m.home)
 	m.home.refresh()
 }
@@ -81,7 +82,7 @@ func (s *stacksScreen) refresh() {
 	s.snapshot.revision, s.extrasOf = "", ""
 	s.tick()
 	background(&s.view, s.app.Templates, func(found []app.TemplateFile, err error) {
-		if s.templates = found; err != nil {
+		if s.templates = pick(s.offered != nil, s.offered, found); err != nil {
 			s.tell("%v", err)
 		}
 		s.arrange()
@@ -297,7 +298,8 @@ func (s *stacksScreen) enter() {
 	case *stack:
 		s.enterStack(row)
 	case app.TemplateFile:
-		request := app.PlanRequest{Target: row.Path, Stack: row.Stack}
+		request := *pick(s.offered != nil, s.options.Plan, &app.PlanRequest{})
+		request.Target, request.Stack = row.Path, row.Stack
 		s.openPlan(record.StackID{}, func(ctx context.Context) (*app.Change, error) { return s.app.Plan(ctx, request) })
 	case func() *exec.Cmd:
 		s.do(tea.ExecProcess(row(), func(err error) tea.Msg {

@@ -111,7 +111,14 @@ func newModel(ctx context.Context, a *app.App, o Options) (*model, error) {
 		canvas: widget.Canvas{Theme: &th, Width: 80, Height: 24}, spinner: spinner.New(),
 		unfinished: map[record.StackID]*recoveryScreen{}, saved: make(chan struct{})}
 	close(m.saved)
-	m.openStacks(o)
+	if o.Plan != nil && o.Plan.Stack == "" {
+		if stacks := app.AssemblyStacks(o.Plan.Target); len(stacks) > 1 {
+			m.openStacks(o, stacks)
+			m.tell("%s has %d stacks. Choose one.", o.Plan.Target, len(stacks))
+			return m, nil
+		}
+	}
+	m.openStacks(o, nil)
 	if o.Plan != nil {
 		m.openPlan(record.StackID{}, func(ctx context.Context) (*app.Change, error) { return a.Plan(ctx, *o.Plan) })
 	}
