@@ -26,7 +26,7 @@ type loggedEvidence struct {
 
 // logEvidence prints evidence, because a file would vanish with a CI runner. Evidence has no sensitive values.
 func (s *Store) logEvidence(list []record.Evidence) {
-	s.opts.Log("these results could not be stored. Save this log, and when the store is back run: reclaim state evidence --from LOG")
+	s.opts.Log("these results could not be stored. Save this log, and when the store is back, use the command state evidence --from LOG")
 	for _, e := range list {
 		b, _ := json.Marshal(loggedEvidence{s.id, e}) // Emergency has just encoded the same values
 		s.opts.Log("%q %s%s", e.ID, evidenceMark, base64.RawURLEncoding.EncodeToString(b))

@@ -131,7 +131,7 @@ func checkReadable(v *view, id record.StackID) error {
 	}
 	_, bad, err := v.Records(id)
 	if len(bad) > 0 {
-		return fmt.Errorf("%w: %s has unreadable records. Run reclaim state check", record.ErrDamaged, id)
+		return fmt.Errorf("%w: %s has unreadable records. Run state check", record.ErrDamaged, id)
 	}
 	return err
 }
@@ -147,12 +147,12 @@ func checkMerge(from, into *view, id record.StackID) error {
 	records, _, err := from.Records(id)
 	for _, r := range records {
 		if r.Uncertain() && !r.Refused() { // under another store's ID its tags would prove nothing
-			return fmt.Errorf("%s of %s may or may not exist. Run reclaim recover first", r.ID, id)
+			return fmt.Errorf("%s of %s may or may not exist. Run recover first", r.ID, id)
 		}
 		if by, err := into.claimed(r.Claim); err != nil {
 			return err
 		} else if err := into.claimedBy(r.Claim, by); err != nil {
-			return fmt.Errorf("%s of %s: %w. Remove one of the two records with reclaim state forget", r.ID, id, err)
+			return fmt.Errorf("%s of %s: %w. Remove one of the two records with state forget", r.ID, id, err)
 		}
 	}
 	return err

@@ -184,7 +184,7 @@ func (t *team) explain(err error) error {
 	switch {
 	case errors.Is(err, teamlog.ErrDiverged):
 		return fmt.Errorf("%w. Was %s rolled back or replaced? Restore its newest object versions. "+
-			"To accept it as it is, save this machine's copy with reclaim state export --offline, then delete %s", err, t.URL, t.store.dir)
+			"To accept it as it is, save this machine's copy with state export --offline, then delete %s", err, t.URL, t.store.dir)
 	case errors.Is(err, teamlog.ErrCorrupt):
 		return fmt.Errorf("%w. Restore its previous version in %s", err, t.URL)
 	}

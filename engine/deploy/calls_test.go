@@ -63,13 +63,8 @@ func without(calls, others []string) []string {
 
 // written formats calls as a table cell, with counts.
 func written(calls []string) string {
-	var names, cells []string
-	for _, c := range calls {
-		if !slices.Contains(names, c) {
-			names = append(names, c)
-		}
-	}
-	for _, name := range names {
+	var cells []string
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(calls))) { // parallel reads have no order
 		n := 0
 		for _, c := range calls {
 			if c == name {

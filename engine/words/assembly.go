@@ -22,7 +22,7 @@ var (
 	StackProtected = define("assembly.protected", "%1 has termination protection. "+
 		"Turn it off in the app and deploy, or add --ignore-protection")
 	SeveralStacks   = define("assembly.several", "the app has several stacks. Choose one: %1")
-	AssemblyMoved   = define("assembly.other-stack", "%1 is no longer the template of the CDK stack %2. Run reclaim plan in the app's folder")
+	AssemblyMoved   = define("assembly.other-stack", "%1 is no longer the template of the CDK stack %2. Run plan in the app's folder")
 	AppMissing      = define("app.missing", "%1 has no \"app\". Add the command that runs your CDK app")
 	AppFailed       = define("app.failed", "the command \"%1\" in cdk.json failed: %2")
 	AppWroteNothing = define("app.no-output", "\"%1\" wrote no assembly to %2. Check that the app calls synth")

@@ -221,7 +221,7 @@ func (s *Server) listResources(c *call) (any, *failure) {
 	found := filter(s.resources(c, t.Name), func(r *Resource) bool {
 		return c.sees(r.Birth) && !slices.ContainsFunc(t.Handlers["list"].Parents, func(p string) bool {
 			v := models.Text(r.Model, p)
-			return v != "" && v != models.Text(within, p)
+			return v != "" && v != models.Text(within, p) && !strings.HasSuffix(v, ":"+models.Text(within, p)) // by name or ARN
 		})
 	})
 	found, next, ok := page(found, func(r *Resource) string { return r.ID }, orEmpty(token), limit)

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"reclaim/engine/cfn"
+	"reclaim/engine/command"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -228,8 +229,14 @@ func (a *App) Import(ctx context.Context, im *Import, keepStack bool, ctl Contro
 	switch {
 	case keepStack || o.Exit != deploy.ExitDone:
 		o.Next = []string{a.Line("import", "--from-cloudformation", im.Stack.Name)}
-	case len(im.Files) > 0:
-		o.Next = []string{a.Line("plan", im.Files[0])}
+	case len(im.Files) > 0 && im.Plan != nil:
+		args, params := []string{"plan", im.Files[0]}, im.Plan.Template.Parameters
+		for _, name := range params.Keys() {
+			if params[name].HasSensitive() {
+				args = append(args, "--parameters", command.Secret(name))
+			}
+		}
+		o.Next = []string{a.Line(args...)}
 	}
 	return Result{Outcome: o}, err
 }

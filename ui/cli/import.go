@@ -51,7 +51,8 @@ No resource is deleted. If an import is cut off, run it again.`,
 
 func (s *session) importStack(ctx context.Context, o *importOptions, args []string) (err error) {
 	if args, o.Parameters = splitParameters(args, o.Parameters); o.Stack == "" || len(args) > 0 {
-		return errors.New("import takes --from-cloudformation STACK. To take over one resource: reclaim deploy FILE --take-over ID=PHYSICAL")
+		return errors.New("import takes --from-cloudformation STACK. To take over one resource: " +
+			s.app.Line("deploy", "FILE", "--take-over", "ID=PHYSICAL"))
 	}
 	if o.Attributes, err = idValues("--attribute", o.attributes); err != nil {
 		return err

@@ -51,7 +51,7 @@ func stackLabel(stack *text.Stack) string {
 func (s *session) templatesMenu(ctx context.Context) (entries []entry, _ error) {
 	templates, err := s.app.Templates(ctx)
 	if len(templates) == 0 {
-		s.printf("This folder has no template. To see an example, run: reclaim demo --plain")
+		s.printf("This folder has no template. To see an example, run: %s", s.app.Line("demo", "--plain"))
 	}
 	for _, t := range templates {
 		label := fmt.Sprintf("plan %s, %s", cmp.Or(t.Stack, t.Path), text.Plural(t.Resources, "resource", "resources"))

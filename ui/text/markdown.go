@@ -16,6 +16,7 @@ import (
 const (
 	markdownBytes = 60_000 // of the whole
 	markdownTail  = 2_000  // reserved for the footer
+	commandRunes  = 1500   // of a command, which is useless when cut
 	inertRunes    = 300    // of one text from outside
 )
 
@@ -47,7 +48,7 @@ func Markdown(p *plan.Plan, next []string, all string) string {
 	m.graph(p)
 	m.linef("")
 	for _, c := range next {
-		m.linef("next: %s", code(c))
+		m.linef("next: <code>%s</code>", inertUpTo(c, commandRunes))
 		m.linef("")
 	}
 	m.linef("plan %s, made %s", code(Short(p.Fingerprint)), inert(Stamp(p.MadeAt)))
@@ -199,12 +200,14 @@ func (m *markdown) outside(it *plan.Item) string {
 func code(s string) string { return "<code>" + inert(s) + "</code>" }
 
 // inert escapes everything that Markdown or HTML could interpret. It makes control characters visible and cuts long text.
-func inert(s string) string {
+func inert(s string) string { return inertUpTo(s, inertRunes) }
+
+func inertUpTo(s string, limit int) string {
 	runes := []rune(clean.Clean(s))
 	cut := ""
-	if len(runes) > inertRunes {
+	if len(runes) > limit {
 		cut = fmt.Sprintf("… (%d characters)", len(runes))
-		runes = runes[:inertRunes]
+		runes = runes[:limit]
 	}
 	var b strings.Builder
 	for i, r := range runes {

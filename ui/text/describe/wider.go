@@ -17,6 +17,9 @@ func (c *Change) widen(old, new value.Value) bool {
 	case top == "PermissionsBoundary" && !isSet(new):
 		c.Row, c.Wider = c.Label+" removed", "Removes the permissions boundary."
 		return true
+	case top == "PermissionsBoundary" && isSet(old):
+		c.Row, c.Wider = c.Label+" replaced", "Replaces the permissions boundary, which may allow more."
+		return true
 	}
 	gained := delta.Wider(old, new)
 	if len(gained) == 0 {
@@ -59,6 +62,8 @@ func (c *Change) attach(old, new value.Value) bool {
 	for _, v := range slices.Concat(new.Items(), []value.Value{new}) {
 		if arn, ok := v.Str(); ok && !slices.ContainsFunc(old.Items(), v.Equal) {
 			names = append(names, arn[strings.LastIndex(arn, "/")+1:])
+		} else if v.Kind() == value.Unknown {
+			names = append(names, v.String())
 		}
 	}
 	if len(names) == 0 {
