@@ -1,7 +1,9 @@
 package session
 
 import (
+	"cmp"
 	"context"
+	"time"
 
 	"github.com/aws/aws-sdk-go-v2/credentials/stscreds"
 	"github.com/aws/aws-sdk-go-v2/service/sts"
@@ -11,8 +13,11 @@ import (
 // so they would send credentials to AWS even with AWS_ENDPOINT_URL set.
 type endpoint struct{ base *string }
 
-// assume sends AssumeRole to the same endpoint as every other call.
-func (e *endpoint) assume(o *stscreds.AssumeRoleOptions) { o.Client = &assumer{o.Client, e} }
+// assume sends AssumeRole to the same endpoint as every other call. It asks for an hour, as the AWS CLI does:
+// the SDK's 15 minutes would cut a custom resource's timeout short.
+func (e *endpoint) assume(o *stscreds.AssumeRoleOptions) {
+	o.Client, o.Duration = &assumer{o.Client, e}, cmp.Or(o.Duration, time.Hour)
+}
 
 type assumer struct {
 	stscreds.AssumeRoleAPIClient

@@ -27,7 +27,8 @@ type credentials struct {
 	signIn  string // the root's sign-in command, if any: "aws sso login"
 
 	mu     sync.Mutex
-	source string // provider that gave the last credentials; "" before the first
+	source string          // provider that gave the last credentials; "" before the first
+	spare  aws.Credentials // used until they expire, during an early renewal and after a failed one
 }
 
 func newCredentials(c Config, cfg aws.Config) *credentials {
@@ -67,6 +68,12 @@ func (e *credentialsError) Unwrap() error { return e.err }
 
 // Retrieve implements aws.CredentialsProvider.
 func (c *credentials) Retrieve(ctx context.Context) (aws.Credentials, error) {
+	c.mu.Lock()
+	spare := c.spare
+	c.mu.Unlock()
+	if spare.HasKeys() && !spare.Expired() {
+		return spare, nil
+	}
 	creds, err := c.next.Retrieve(ctx)
 	if err != nil {
 		return creds, &credentialsError{err}

@@ -1,0 +1,57 @@
+package custom_test
+
+import (
+	"context"
+	"fmt"
+	"testing"
+	"time"
+
+	"reclaim/engine/resource"
+	"reclaim/providers/aws/catalog"
+	"reclaim/providers/aws/custom"
+	"reclaim/providers/aws/s3"
+	"reclaim/providers/awssim"
+	"reclaim/providers/providertest"
+)
+
+// hurried is always about to reach its deadline, and never does.
+type hurried struct{ context.Context }
+
+func (hurried) Deadline() (time.Time, bool) { return time.Now(), true }
+
+// S25, S33
+func TestABucketIsEmptiedOverSeveralPages(t *testing.T) {
+	b, ctx := providertest.Sim(t), t.Context()
+	do := func(op, key, body string) {
+		must(t, b.Sim.Do(awssim.Action{Service: "s3", Op: op, Params: map[string]any{"Bucket": "pages", "Key": key, "Body": body}}))
+	}
+	must(t, s3.Open(b.Session).CreateBucket(ctx, "pages"))
+	do("PutBucketTagging", "", "<Tagging><TagSet><Tag><Key>aws-cdk:auto-delete-objects</Key><Value>true</Value></Tag></TagSet></Tagging>")
+	do("PutObject", "from before versioning", "x")
+	do("PutBucketVersioning", "", "<V><Status>Enabled</Status></V>")
+	for i := range 2100 {
+		do("PutObject", fmt.Sprintf("a+b & <%d>\r é", i/7), "x")
+	}
+	do("DeleteObject", "from before versioning", "")
+
+	buckets, _ := catalog.Provider(b.Session, "AWS::S3::Bucket")
+	p, key := custom.AutoDelete(b.Session, buckets), resource.Key{"BucketName": "pages"}
+	empty := func(during context.Context, consent bool, holds string) error {
+		t.Helper()
+		o, err := p.Read(resource.Needing(ctx, resource.Need{Param: resource.NeedOf(ctx).Param, Obstacles: true}), key)
+		if must(t, err); o.Holds != holds {
+			t.Fatalf("the bucket has %q, want %q", o.Holds, holds)
+		}
+		calls, err := p.Unmake(resource.Delete{Key: key, Recorded: o.Params, Consent: consent}, o)
+		must(t, err)
+		return calls[len(calls)-1].Run(during)
+	}
+	if err := empty(ctx, false, "2102 objects"); !resource.Is(err, resource.Rejected) {
+		t.Errorf("without consent: %v", err)
+	}
+	if err := empty(hurried{ctx}, true, "2102 objects"); !resource.Is(err, resource.Cooldown) {
+		t.Errorf("near the deadline: %v", err)
+	}
+	must(t, empty(ctx, true, "1102 objects"))
+	do("DeleteBucket", "", "")
+}
