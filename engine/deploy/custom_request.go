@@ -33,7 +33,7 @@ func (c *customStep) request(ctx context.Context, next resource.CustomRequest) e
 	switch q.Type {
 	case resource.CreateRequest:
 		c.rec = c.newRecord(c.s, c.s.LastGen+1)
-		c.rec.Custom = &record.Custom{StackID: c.hold.Basis.StackID}
+		c.rec.Custom = &record.Custom{StackID: c.wanted.stackID}
 	case resource.UpdateRequest:
 		added := slices.DeleteFunc(slices.Clone(c.s.Refs), func(r record.Ref) bool { return slices.Contains(c.rec.DependsOn, r) })
 		c.rec.Status, c.rec.DependsOn = record.Updating, slices.Concat(c.rec.DependsOn, added)

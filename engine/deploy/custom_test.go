@@ -20,6 +20,8 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/template"
+	"reclaim/providers"
 	"reclaim/providers/awssim"
 )
 
@@ -466,5 +468,25 @@ func TestCustomRequestWaitsForNewPermissions(t *testing.T) {
 	w.exits(0, w.deploy(customStack("Size: 1")))
 	if r := w.records(); r["Thing"].Intent.Last().SentAt.Sub(r["FnRole"].TouchedAt) < 15*time.Second {
 		t.Error("the handler ran before its role had spread")
+	}
+}
+
+// Handlers tell their resources apart by StackId and LogicalResourceId.
+func TestCustomResourcesGetTheirNestedStacksID(t *testing.T) {
+	w := newCustomWorld(t)
+	must(t, os.WriteFile(filepath.Join(w.dir, "inner.yaml"), []byte(customStack("Stack: !Ref AWS::StackId")), 0o644))
+	const nested = ": {Type: AWS::CloudFormation::Stack, Properties: {TemplateURL: inner.yaml}}\n"
+	outer, err := template.Parse(filepath.Join(w.dir, "outer.yaml"), []byte(stack("  A"+nested, "  B"+nested)))
+	must(t, err)
+	in := template.Binding{Stack: w.stack.Name, Scope: w.stack.Scope, Schemas: providers.Lookup}
+	g, err := plan.Bind(t.Context(), w.planEnv(), outer, in, w.stack, nil)
+	must(t, err)
+	p := w.plan(g)
+	w.exits(0, w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)}))
+	w.exits(0, w.destroy())
+	for _, r := range w.got("Create", "Create", "Delete", "Delete") {
+		if r.StackID != r.ResourceProperties["Stack"] {
+			t.Errorf("%s has the StackId %s in stack %s", r.RequestType, r.StackID, r.ResourceProperties["Stack"])
+		}
 	}
 }

@@ -107,22 +107,7 @@ func (d *deployment) only() map[string]bool {
 	if len(d.req.Only) == 0 {
 		return nil
 	}
-	need, item := map[string]bool{}, d.req.Plan.Finder()
-	var add func(string)
-	add = func(id string) {
-		if need[id] {
-			return
-		}
-		need[id] = true
-		if it := item(id, 0); it != nil {
-			for _, dep := range it.DependsOn {
-				add(dep)
-			}
-		}
-	}
-	for _, id := range d.req.Only {
-		add(id)
-	}
+	need, _ := d.req.Plan.WithDependencies(d.req.Only)
 	return need
 }
 

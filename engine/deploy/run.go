@@ -71,10 +71,8 @@ func checkRequest(env Env, r Request) error {
 			return words.RunOtherTemplate.With(short, it.ID)
 		}
 	}
-	for _, id := range r.Only {
-		if gens[id] == nil {
-			return words.RunUnknownOnly.With(id)
-		}
+	if _, unknown := r.Plan.WithDependencies(r.Only); len(unknown) > 0 {
+		return words.RunUnknownOnly.With(unknown[0])
 	}
 	return nil
 }
@@ -285,7 +283,7 @@ func (d *deployment) task(it *plan.Item) (*task, error) {
 // source resolves the item's params from the template when the task asks for them.
 func (d *deployment) source(it *plan.Item) *source {
 	r := d.req.Graph.Resource(it.ID)
-	return &source{dependsOn: r.DependsOn, policies: [2]string{r.DeletionPolicy, r.UpdateReplacePolicy},
+	return &source{dependsOn: r.DependsOn, policies: [2]string{r.DeletionPolicy, r.UpdateReplacePolicy}, stackID: r.StackID(),
 		resolve: func(ctx context.Context, rec *record.Record) (plan.Resolved, error) {
 			name := plan.PinnedName(rec, r.Schema)
 			if name == "" {

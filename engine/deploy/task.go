@@ -45,6 +45,7 @@ type source struct {
 	resolve   func(ctx context.Context, rec *record.Record) (plan.Resolved, error)
 	dependsOn []string
 	policies  [2]string
+	stackID   string // AWS::StackId
 }
 
 // task creates, updates or removes one resource.

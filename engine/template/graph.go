@@ -96,6 +96,9 @@ type Facts func(id, attr string) (v value.Value, ok bool)
 // Resource returns the resource of a logical ID, nil when there is none.
 func (g *Graph) Resource(id string) *Resource { return g.byID[id] }
 
+// StackID returns the AWS::StackId of the stack that declares r, which may be a nested one.
+func (r *Resource) StackID() string { return r.bound.pseudo["AWS::StackId"].Reveal() }
+
 // Resolve returns the resource's params in the schema's types. AWS::NoValue is absent, unresolved references are Unknown, values from
 // NoEcho parameters are sensitive, and local paths are absolute. The error is Problems.
 func (r *Resource) Resolve(f Facts) (value.Map, error) {
