@@ -82,3 +82,23 @@ func TestOnlyAPlanReadsSettingsThatNobodySets(t *testing.T) {
 		t.Errorf("the setting was read %d times, want once", reads)
 	}
 }
+
+// S42
+func TestAHandlerThatDeletesNothingDoesNotClearABucket(t *testing.T) {
+	w := newCustomWorld(t)
+	w.answer(nil)
+	w.exits(0, w.deploy(stack(handlerNamed("Fn"), `  Bucket: {Type: AWS::S3::Bucket, Properties: {BucketName: uploads}}
+  Access:
+    Type: AWS::S3::BucketPolicy
+    Properties:
+      Bucket: !Ref Bucket
+      PolicyDocument: {Statement: [{Effect: Deny, Principal: "*", Action: "s3:GetObject", Resource: "arn:aws:s3:::uploads/*"}]}
+  Events:
+    Type: Custom::S3BucketNotifications
+    Properties: {ServiceToken: !GetAtt Fn.Arn, BucketName: !Ref Bucket, NotificationConfiguration: {EventBridgeConfiguration: {}}}
+`)))
+	w.stranger("PutObject", map[string]any{"Bucket": "uploads", "Key": "a", "Body": "text"})
+	if o := w.destroy(); o.Exit != deploy.ExitBlocked || w.executed("DeleteBucketPolicy") > 0 {
+		t.Errorf("exit %d: %s", o.Exit, told(o))
+	}
+}

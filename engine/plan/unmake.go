@@ -43,7 +43,8 @@ func clears(by, holder *record.Record, o resource.Obstacle) bool {
 	if o.Type != "" {
 		return by.Type == o.Type && by.Physical == o.Name
 	}
-	return by.Custom != nil && !resource.Native(by.Params) && (refersTo(by, holder) || slices.Contains(by.DependsOn, holder.Ref()))
+	return by.Custom != nil && !resource.Native(by.Params) && !resource.KeepsData(by.Type, by.Params) &&
+		(refersTo(by, holder) || slices.Contains(by.DependsOn, holder.Ref()))
 }
 
 // keepParts blocks the deletes that would strip an object which cannot be deleted, such as that of a full bucket's policy (S42).

@@ -31,6 +31,19 @@ func IsCustom(typ string) bool {
 // Native reports whether Reclaim does a custom resource's work itself. The template then leaves its ServiceToken out.
 func Native(properties value.Map) bool { return !properties[ServiceToken].IsSet() }
 
+// KeepsData reports whether a handler is one of the CDK's whose Delete is known to destroy nothing.
+func KeepsData(typ string, properties value.Map) bool {
+	switch typ {
+	case "Custom::S3BucketNotifications":
+		return properties["NotificationConfiguration"].IsSet()
+	case "Custom::CDKBucketDeployment":
+		return !properties["RetainOnDelete"].IsSet() || properties["RetainOnDelete"].IsTrue()
+	case "Custom::AWS":
+		return !properties["Delete"].IsSet()
+	}
+	return false
+}
+
 // RequestType says what a handler is asked to do.
 type RequestType string
 

@@ -122,10 +122,7 @@ func (p *provider) Loss(ctx context.Context, r resource.CustomRequest) (string, 
 	switch typ, native := p.schema.Type, resource.Native(r.Properties); {
 	case native && typ == retentionType:
 		return p.lostLogs(ctx, r)
-	case native, r.Type != resource.DeleteRequest,
-		typ == "Custom::S3BucketNotifications" && r.Properties["NotificationConfiguration"].IsSet(),
-		typ == "Custom::CDKBucketDeployment" && (!r.Properties["RetainOnDelete"].IsSet() || r.Properties["RetainOnDelete"].IsTrue()),
-		typ == "Custom::AWS" && !r.Properties["Delete"].IsSet():
+	case native, r.Type != resource.DeleteRequest, resource.KeepsData(typ, r.Properties):
 		return "", nil
 	}
 	return p.schema.Data, nil
