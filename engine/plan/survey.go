@@ -20,8 +20,8 @@ type Survey struct {
 	Stores   []string       `json:"stores"`   // IDs in the tags of Found
 	Found    []Surveyed     `json:"found"`    // newest first
 	Untagged []Surveyed     `json:"untagged"` // no tags tell whose they are; Physical names an object that fits
-	Missing  []Surveyed     `json:"missing"`  // could have tags, and no object has them
-	Unnamed  []string       `json:"unnamed"`  // ARNs with the stack's tags that the template does not name
+	Missing  []Surveyed     `json:"missing"`  // the next deploy creates them
+	Unnamed  []string       `json:"unnamed"`  // ARNs with the stack's tags that are not in Found
 
 	// Records stand for Found. The next deploy compares their objects with the template.
 	Records []record.Record `json:"-"`
@@ -86,7 +86,7 @@ func (m *maker) survey(s *Subject) error {
 		entry.Physical, entry.CreatedAt = schema.Physical(obs.Key), obs.CreatedAt
 		sv.Found, sv.Records = append(sv.Found, entry), append(sv.Records, s.rebuilt(obs))
 		sv.Stores = append(sv.Stores, obs.Owner[resource.TagStore])
-	case schema.Tags == resource.TagList || schema.Tags == resource.TagMap:
+	case schema.Tags == resource.TagList || schema.Tags == resource.TagMap || s.isCustom(): // it cannot be taken over
 		sv.Missing = append(sv.Missing, entry)
 	default:
 		if obs != nil {
@@ -104,7 +104,7 @@ func (m *maker) survey(s *Subject) error {
 	return nil
 }
 
-// endSurvey adds the stack's objects that the template does not name.
+// endSurvey adds the stack's other objects, so that none goes unmentioned.
 func (m *maker) endSurvey() error {
 	for why := range m.unsearched {
 		return words.RebuildUnread.With(m.stack.Name, why)
@@ -117,7 +117,7 @@ func (m *maker) endSurvey() error {
 		return words.RebuildUnread.With(m.stack.Name, err)
 	}
 	for _, l := range listed {
-		if !m.inTemplate(l.Resource) {
+		if !slices.ContainsFunc(m.opts.survey.Found, func(f Surveyed) bool { return f.ID == l.Resource }) {
 			m.opts.survey.Unnamed = append(m.opts.survey.Unnamed, l.ARN)
 		}
 	}

@@ -14,6 +14,9 @@ import (
 
 // decide is Decide, after a search for what an unknown run created under another generated name (S5).
 func (m *maker) decide(ctx context.Context, s *Subject) (Item, error) {
+	if err := m.findUnderOtherNames(ctx, s); err != nil {
+		return Item{}, err
+	}
 	s.takeFoundName()
 	it := Decide(*s)
 	schema := s.Provider.Schema()

@@ -15,7 +15,7 @@ import (
 // Rebuilding is a lost stack as its tags describe it.
 type Rebuilding struct {
 	*plan.Survey
-	next string // plans the stack, and takes over what has no tags
+	next string // plans the stack, and takes over what tags do not prove
 }
 
 // PrepareRebuild searches AWS for the objects of a template. from is the lost store's ID, or "". It creates no store.
@@ -44,6 +44,11 @@ func (a *App) PrepareRebuild(ctx context.Context, r PlanRequest, from string) (*
 	for _, u := range survey.Untagged {
 		if u.Physical != "" {
 			takeOver[u.ID] = u.Physical
+		}
+	}
+	for _, r := range survey.Records {
+		if _, known := r.Identity.Same(r.Identity); !known && r.Nonce == "" { // the lost store's tags alone prove nothing (S4)
+			takeOver[r.ID] = r.Physical
 		}
 	}
 	return &Rebuilding{survey, a.Line(append([]string{"plan"}, a.requestArgs(t, w.graph.Parameters, takeOver)...)...)}, nil

@@ -20,7 +20,7 @@ func (pg Page) Survey(s *plan.Survey) string {
 	w.surveyed("Not found. The next deploy creates them:", s.Missing)
 	if len(s.Unnamed) > 0 {
 		w.line()
-		w.para(0, warn, "Tagged for this stack, but not in this template. They are left alone:")
+		w.para(0, warn, "Tagged for this stack, but not matched to this template. They are left alone:")
 		for _, arn := range s.Unnamed {
 			w.para(2, plain, arn)
 		}

@@ -1,0 +1,85 @@
+package plan
+
+import (
+	"context"
+	"path"
+	"slices"
+	"strings"
+
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+)
+
+// cfnNameKept is how much of a stack's name and of a logical ID is surely left in a role name that CloudFormation shortened.
+const cfnNameKept = 16
+
+// findUnderOtherNames searches a survey's inventory for a resource whose name the template does not give:
+// CloudFormation generated it, or it came from the lost AWS::StackId or from a custom resource. Only tags prove a find (S59).
+func (m *maker) findUnderOtherNames(ctx context.Context, s *Subject) error {
+	if m.opts.survey == nil || m.inventory == nil || s.Look.Err != nil {
+		return nil
+	}
+	schema := s.Provider.Schema()
+	param := nameParam(schema)
+	if param == "" || len(s.Look.Ours) > 0 || s.Look.Obs != nil && s.ownTags(s.Look.Obs.Owner) {
+		return nil
+	}
+	var found Look
+	listed, failure := m.inventory(schema.Type)
+	for _, name := range s.namesIn(listed) {
+		at := *s
+		at.Desired, at.Prefetched, at.Preflight = s.Desired.With(param, value.Of(name)), nil, true
+		if err := Observe(ctx, m.env, &at); err != nil {
+			return err
+		}
+		if at.Look.Err != nil && !resource.Is(at.Look.Err, resource.Rejected) { // a wrong guess may be no valid name
+			failure = at.Look.Err
+		}
+		obs := at.Look.one()
+		if obs != nil && s.ownTags(obs.Owner) && !slices.ContainsFunc(keysOf(found.Ours), obs.Key.Equal) {
+			at.Look.Ours = append(found.Ours, resource.Candidate{Observation: *obs, ByTags: true})
+			found = at.Look
+		}
+	}
+	if len(found.Ours) > 0 {
+		s.Look = found
+	}
+	if len(found.Ours) == 1 && found.Obs != nil {
+		s.Look.Ours = nil // as if read at its name
+	}
+	s.Look.Err = failure
+	return nil
+}
+
+// nameParam returns the param that names an object with tags, or "".
+func nameParam(schema *resource.Schema) string {
+	switch {
+	case schema.Tags != resource.TagList && schema.Tags != resource.TagMap:
+		return ""
+	case schema.Name != nil:
+		return schema.Name.Param
+	case len(schema.Key) == 1 && schema.Param(schema.Key[0]) != nil:
+		return schema.Key[0]
+	}
+	return ""
+}
+
+// namesIn guesses the subject's name from ARNs. Roles are listed without tags, so only those with a likely name are read.
+func (s *Subject) namesIn(listed []resource.Listed) (names []string) {
+	start := func(text string) string { return strings.ToLower(text[:min(len(text), cfnNameKept)]) }
+	for _, l := range listed {
+		fields := strings.SplitN(strings.TrimSuffix(l.ARN, ":*"), ":", 6)
+		tail := fields[len(fields)-1] // NAME, KIND:NAME, KIND/NAME or KIND/PATH/NAME
+		switch last := strings.ToLower(lastPart(tail)); {
+		case l.Resource == s.ID:
+			name := tail[strings.IndexAny(tail, ":/")+1:]
+			if names = append(names, name, lastPart(tail)); strings.HasPrefix(tail, "parameter/") {
+				names = append(names, "/"+name)
+			}
+		case l.Resource == "" && strings.HasPrefix(last, start(s.Stack.Name)) && strings.Contains(last, start(path.Base(s.ID))):
+			names = append(names, lastPart(tail))
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
