@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -105,7 +106,20 @@ func FindDrift(ctx context.Context, env Env, stack record.StackID) (*Drift, erro
 		defer mu.Unlock()
 		d.Items[i] = it
 	})
+	d.noteCustom()
 	return d, ctx.Err()
+}
+
+func (d *Drift) noteCustom() {
+	var ids []string
+	for _, it := range d.Items {
+		if resource.IsCustom(it.Type) {
+			ids = append(ids, it.ID)
+		}
+	}
+	if len(ids) > 0 {
+		d.Notes = append(d.Notes, words.CustomNoDrift.With(strings.Join(slices.Compact(ids), ", ")).String())
+	}
 }
 
 // drift compares one record with its object.

@@ -120,6 +120,9 @@ func sight(e *Evidence) Sighting {
 	case e.Schema == nil:
 		s.Summary = words.TypeUnknown.With(r.Type).String()
 		return s
+	case resource.IsCustom(r.Type):
+		s.Summary = words.CustomUnreadable.With().String()
+		return s
 	case e.Wrong != "":
 		s.Summary = words.WrongPlace.With(e.Wrong).String()
 		return s

@@ -3,6 +3,7 @@ package words
 // Custom resources in templates and plans.
 var (
 	CustomNoAttribute = define("custom-no-attribute", "the handler of %1 returned no attribute %2")
+	CustomNoDrift     = define("custom-no-drift", "Custom resources cannot be read, so these were not checked: %1.")
 	CustomUnreadable  = define("custom-unreadable", "A custom resource cannot be read; only its handler knows it.")
 	CustomCalls       = define("custom-calls", "Sends %1 to its handler.")
 	CustomNative      = define("custom-native", "Reclaim does this itself and calls no function.")

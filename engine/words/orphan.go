@@ -18,4 +18,6 @@ var (
 	OrphanUnsearchable  = define("orphan.unsearchable", "It has no name and no one-time tag to search for. Check by hand.")
 	OrphanEarly         = define("orphan.early", "Nothing is there yet. It could still appear until %1.")
 	OrphanGone          = define("orphan.gone", "Nothing has its name or its one-time tag.")
+	OrphanPartial       = define("orphan.partial-template",
+		"only a plan can list the resources of %1, which has a macro or a template in S3. Plan it, then leave out --file")
 )

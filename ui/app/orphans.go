@@ -16,6 +16,8 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/resource"
+	"reclaim/engine/words"
 	"reclaim/ui/text"
 )
 
@@ -123,6 +125,9 @@ func (a *App) namedByFile(id record.StackID, q OrphanQuery) (named *recovery.Nam
 	if err != nil {
 		return nil, nil, t.relabel(err)
 	}
+	if len(g.Unread) > 0 { // resources in use would be offered for deletion (S52)
+		return nil, nil, words.OrphanPartial.With(q.File)
+	}
 	named = &recovery.Named{IDs: map[string]bool{}, Source: q.File}
 	for i := range g.Resources {
 		named.IDs[g.Resources[i].ID] = true
@@ -174,6 +179,8 @@ func (a *App) checkOrphan(ctx context.Context, w *workspace, o *text.Orphan, q *
 // nextAfterCheck never suggests touching a resource that is not proven to be the orphan's.
 func (a *App) nextAfterCheck(o *text.Orphan, q *OrphanQuery) (next []string) {
 	switch state := o.Seen.State; {
+	case o.Tombstone != nil && resource.IsCustom(o.Type): // no check will ever clear it
+		return []string{a.Line("state", "forget", o.Stack.String(), o.ID, "--note")}
 	case state == recovery.SightUnknown, state == recovery.SightEarly, o.Seen.Unproven:
 		return nil
 	case o.Kind == recovery.OrphanUnfinished && state != recovery.SightAbsent:

@@ -220,20 +220,9 @@ func withDependencies(p *plan.Plan, ids []string) (*plan.Plan, error) {
 	if len(ids) == 0 {
 		return p, nil
 	}
-	selected, find := map[string]bool{}, p.Finder()
-	var add func(id string)
-	add = func(id string) {
-		if it := find(id, 0); it != nil && !selected[id] {
-			selected[id] = true
-			for _, dep := range it.DependsOn {
-				add(dep)
-			}
-		}
-	}
-	for _, id := range ids {
-		if add(id); !selected[id] {
-			return nil, NotInPlan(p, "--only", id)
-		}
+	selected, unknown := p.WithDependencies(ids)
+	if len(unknown) > 0 {
+		return nil, NotInPlan(p, "--only", unknown[0])
 	}
 	return filterItems(p, func(it *plan.Item) bool { return selected[it.ID] }), nil
 }
