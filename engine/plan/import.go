@@ -98,7 +98,10 @@ func (im *Import) source(id string) (*cfn.Stack, cfn.Resource) {
 func (im *Import) match() error {
 	var odd []string
 	for _, r := range im.Graph.Resources {
-		_, listed := im.source(r.ID)
+		stack, listed := im.source(r.ID)
+		if stack == nil && im.Graph.Resource(path.Dir(r.ID)) != nil { // a part of an API, not of a nested stack
+			return words.ImportOpenAPI.With(path.Dir(r.ID))
+		}
 		if listed.Type != r.Type || listed.Physical == "" || !strings.HasSuffix(listed.Status, "_COMPLETE") || listed.Status == "DELETE_COMPLETE" {
 			odd = append(odd, r.ID)
 		}

@@ -71,6 +71,8 @@ func (m *maker) survey(s *Subject) error {
 	switch {
 	case s.Look.Err != nil:
 		return words.RebuildUnread.With(s.ID, s.Look.Err)
+	case obs != nil && obs.Owner == nil && (schema.Tags == resource.TagList || schema.Tags == resource.TagMap):
+		return words.RebuildUnread.With(s.ID, words.OwnerUnreadable.With())
 	case len(s.Look.Ours) > 1:
 		var all []string
 		for _, c := range s.Look.Ours {

@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // cfnNameKept is how much of a stack's name and of a logical ID is surely left in a role name that CloudFormation shortened.
@@ -36,6 +37,9 @@ func (m *maker) findUnderOtherNames(ctx context.Context, s *Subject) error {
 			failure = at.Look.Err
 		}
 		obs := at.Look.one()
+		if obs != nil && obs.Owner == nil {
+			failure = words.OwnerUnreadable.With()
+		}
 		if obs != nil && s.ownTags(obs.Owner) && !slices.ContainsFunc(keysOf(found.Ours), obs.Key.Equal) {
 			at.Look.Ours = append(found.Ours, resource.Candidate{Observation: *obs, ByTags: true})
 			found = at.Look
