@@ -89,17 +89,17 @@ stacks:
 	$(GO) run ./engine/crash/stacks -cloud $(CLOUD) $(if $(SEED),-seed $(SEED)) $(FOLDER)
 
 # The long searches; see docs/exploring.md. EXPLORE limits the one with two faults; 0 runs it to the end.
-EXPLORE   ?= 5m
-SCHEDULES ?= 10000
-KILLS     ?= 200
-FLIPS     ?= 5000
+EXPLORE   ?= 10m
+SCHEDULES ?= 100000
+KILLS     ?= 1000
+FLIPS     ?= 20000
 explore: SHELL := bash
 explore: .SHELLFLAGS := -o pipefail -c
 explore:
 	$(GO) test -count=1 -timeout 0 -v -run TestEverySchedule ./engine/explore -faults 2 -scenario . -for $(EXPLORE) -order $$RANDOM | grep --line-buffered -v '=== '
 	$(GO) test -count=1 -timeout 0 -v -run TestMutants ./engine/explore -faults 2 -mutants . -table ../../docs/mutants.md | grep --line-buffered -v '=== '
 	$(GO) test -count=1 -timeout 0 -v -run TestRandomSchedules ./engine/explore -rapid.checks $(SCHEDULES) | grep --line-buffered -v '=== '
-	$(GO) test -tags crash -count=1 -timeout 3h -v -run TestKills/simulated ./engine/crash/crashtest -kills $(KILLS) | grep --line-buffered -v '=== '
+	$(GO) test -tags crash -count=1 -timeout 3h -v -run TestKills ./engine/crash/crashtest -kills $(KILLS) | grep --line-buffered -v '=== '
 	$(GO) test -count=1 -timeout 3h -v -run TestWhateverHappensToAByte ./store -flips $(FLIPS)
 	$(GO) test -tags crash,powercut -count=1 -v -run PowerCut ./providers/std/fs | grep --line-buffered -v '=== '
 

@@ -43,7 +43,7 @@ func Confirmable(cloud resource.Cloud, tomb *record.Tombstone, now time.Time) bo
 // confirmDeletes confirms the deletes of earlier runs. What it cannot confirm stays for the next run.
 func (s *shared) confirmDeletes(ctx context.Context) {
 	tombs := s.atStart.Unconfirmed
-	schedule.Each(len(tombs), cap(s.slots), func(i int) {
+	schedule.Each(ctx, len(tombs), cap(s.slots), func(i int) {
 		if p, ok := s.env.Cloud.Provider(tombs[i].Type); ok && s.halt.draining() == "" {
 			s.confirmDelete(ctx, p, &tombs[i])
 		}

@@ -76,7 +76,7 @@ func (s *shared) tagImport(ctx context.Context, records []record.Record) []ItemR
 	}
 	s.out.emit(began)
 	items := make([]ItemResult, len(records))
-	schedule.Each(len(records), s.inFlight(), func(i int) {
+	schedule.Each(ctx, len(records), s.inFlight(), func(i int) {
 		r := &records[i]
 		t := &task{shared: s, planned: &plan.Item{ID: r.ID, Gen: r.Gen, Type: r.Type, Action: plan.Adopt}}
 		t.provider, _ = s.env.Cloud.Provider(r.Type)

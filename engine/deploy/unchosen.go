@@ -42,7 +42,7 @@ func (t *task) keepUnchosen(ctx context.Context) ending {
 			continue
 		}
 		tomb := record.Tombstone{Stack: t.stack, ID: f.ID, Type: f.Type, Nonces: []string{}, Key: c.Observation.Key, Identity: c.Identity,
-			Nonce: nonce, Why: "not chosen", Who: d.Who, At: t.env.Clock.Now().UTC()}
+			Nonce: nonce, Why: record.WhyNotChosen, Who: d.Who, At: t.env.Clock.Now().UTC()}
 		if err := t.journal.addTombstone(ctx, tomb, t.step(record.StepPersist(f.ID)+":unchosen", c.Physical)); err != nil {
 			return t.writeFailed(err)
 		}

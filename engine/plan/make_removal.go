@@ -61,7 +61,7 @@ func (m *maker) unwanted() []*record.Record {
 func (m *maker) removals(ctx context.Context, records []*record.Record) []Item {
 	m.users = m.usersByID()
 	items := make([]*Item, len(records))
-	schedule.Each(len(records), m.parallel(), func(i int) {
+	schedule.Each(ctx, len(records), m.parallel(), func(i int) {
 		it, err := m.remove(ctx, records[i])
 		m.keep(nil, err)
 		items[i] = it

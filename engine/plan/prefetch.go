@@ -24,7 +24,7 @@ func (m *maker) prefetch(ctx context.Context) map[string]*Prefetched {
 		return nil
 	}
 	reads := map[string]*Prefetched{}
-	schedule.Each(len(resources), m.parallel(), func(i int) {
+	schedule.Each(ctx, len(resources), m.parallel(), func(i int) {
 		r := resources[i]
 		p, supported := m.env.Cloud.Provider(r.Type)
 		key := m.knownKey(r)

@@ -166,6 +166,9 @@ type Ref struct {
 // WhyRetained is Tombstone.Why for an object that a policy kept.
 const WhyRetained = "retained"
 
+// WhyNotChosen is what a tombstone says of a candidate that a recovery passed over (S18).
+const WhyNotChosen = "not chosen"
+
 // WhyElsewhere is what a tombstone says of a local file after a deploy from another checkout (S58).
 const WhyElsewhere = "left in another checkout"
 

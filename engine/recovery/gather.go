@@ -68,7 +68,7 @@ func (g *Gatherer) Survey(ctx context.Context, stack record.StackID, look bool) 
 		own[ref] = append(own[ref], s)
 	}
 	out, errs := make([]Finding, len(list)), make([]error, len(list))
-	schedule.Each(len(list), cmp.Or(g.Parallel, schedule.DefaultParallel), func(i int) {
+	schedule.Each(ctx, len(list), cmp.Or(g.Parallel, schedule.DefaultParallel), func(i int) {
 		var e Evidence
 		if e, errs[i] = g.gather(ctx, list[i], look, "", own[list[i].Ref()]); errs[i] == nil {
 			out[i] = Judge(e)

@@ -63,6 +63,9 @@ func (g *Gatherer) Sight(ctx context.Context, o *Orphan) (Sighting, error) {
 	if s.Object == nil {
 		return s, nil
 	}
+	if o.Tombstone != nil && o.Tombstone.Why == record.WhyNotChosen {
+		s.Summary = words.OrphanCopy.With(s.Physical, o.Tombstone.Who).String()
+	}
 	var by record.Record
 	var claimed bool
 	err = g.Store.Read(ctx, func(v record.View) (err error) {

@@ -54,6 +54,7 @@ func Run(ctx context.Context, nodes []Node, parallel int, work func(ctx context.
 			}
 		})
 	}
+	count := begin(ctx, len(nodes))
 	for left, active := len(nodes), 0; left > 0; {
 		for active < parallel && ready.len() > 0 {
 			start <- ready.pop()
@@ -67,6 +68,7 @@ func Run(ctx context.Context, nodes []Node, parallel int, work func(ctx context.
 		i := <-ended
 		active--
 		left--
+		count.done.Add(1)
 		for _, j := range next[i] {
 			if waits[j] == 0 {
 				continue // was started to break a cycle
@@ -118,13 +120,15 @@ func (q *queue) pop() int {
 }
 
 // Each calls work for 0 to n-1, at most parallel at once, and returns when all have ended.
-func Each(n, parallel int, work func(i int)) {
+func Each(ctx context.Context, n, parallel int, work func(i int)) {
+	count := begin(ctx, n)
 	var next atomic.Int64
 	var workers sync.WaitGroup
 	for range min(max(parallel, 1), n) {
 		workers.Go(func() {
 			for i := int(next.Add(1)); i <= n; i = int(next.Add(1)) {
 				work(i - 1)
+				count.done.Add(1)
 			}
 		})
 	}

@@ -12,6 +12,7 @@ var (
 	OrphanDropped       = define("orphan.dropped", "Its record was dropped by %1: %2.")
 	OrphanNote          = define("orphan.note", "Note: %1")
 	OrphanUsedAgain     = define("orphan.used-again", "%1 exists, and %2 of stack %3 has it again.")
+	OrphanCopy          = define("orphan.copy", "%1 exists with your tags. It is probably somebody's copy: %2 chose another one.")
 	OrphanFound         = define("orphan.found", "%1 exists, and it is yours.")
 	OrphanUnproven      = define("orphan.unproven", "%1 exists. It was retained, and nothing proves whose it is now.")
 	OrphanSeveral       = define("orphan.several", "%1 carry its one-time tag, and nothing tells the copy from the original.")

@@ -11,7 +11,7 @@ import (
 	"reclaim/engine/resource"
 )
 
-func stacksOf(t *testing.T, text string) (*configFile, error) {
+func configuredStacks(t *testing.T, text string) (*configFile, error) {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), configName)
 	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
@@ -21,7 +21,7 @@ func stacksOf(t *testing.T, text string) (*configFile, error) {
 }
 
 func TestValuesOfReclaimYAMLAreTakenAsWritten(t *testing.T) {
-	f, err := stacksOf(t, "stacks:\n  a:\n    template: /t.yaml\n    parameters: {Mode: 0644, Big: 1e3, On: yes, List: [a, 2], Empty: ''}\n")
+	f, err := configuredStacks(t, "stacks:\n  a:\n    template: /t.yaml\n    parameters: {Mode: 0644, Big: 1e3, On: yes, List: [a, 2], Empty: ''}\n")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -45,7 +45,7 @@ func TestReclaimYAMLIsRefusedByNameAndPlace(t *testing.T) {
 		"a map as a value":   {"stacks:\n  a: {template: x, parameters: {K: {b: swordfish}}}\n", "2:36: stacks.a.parameters.K:"},
 		"control characters": {"stacks:\n  \"a\\e\": {template: x}\n", `2:3: stacks: invalid stack name "a\x1b"`},
 	} {
-		_, err := stacksOf(t, c.text)
+		_, err := configuredStacks(t, c.text)
 		if err == nil {
 			t.Errorf("%s: taken", why)
 			continue

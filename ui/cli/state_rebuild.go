@@ -3,6 +3,8 @@ package cli
 import (
 	"context"
 	"fmt"
+	"maps"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -37,6 +39,7 @@ depends on what, or what to retain. History cannot be rebuilt.`,
 	}
 	f := c.Flags()
 	o.add(f)
+	o.contextFlag(f)
 	s.transformFlag(f)
 	f.StringVar(&o.from, "from", "", "use only the tags of the store with this `ID`")
 	f.StringVar(&o.allow, "allow-rebuild", "", "allow rebuilding `STACK`; required without a terminal")
@@ -44,7 +47,7 @@ depends on what, or what to retain. History cannot be rebuilt.`,
 }
 
 func (s *session) stateRebuild(ctx context.Context, o *rebuildOptions, args []string) error {
-	request, err := o.request(args)
+	request, err := s.oneStackRequest(ctx, &o.sourceFlags, args)
 	if err != nil {
 		return err
 	}
@@ -67,4 +70,21 @@ func (s *session) stateRebuild(ctx context.Context, o *rebuildOptions, args []st
 	result, err := s.execute("", func(ctl app.Control) (app.Result, error) { return s.app.Rebuild(ctx, r, ctl) })
 	s.rep.result = rebuiltJSON{result.Outcome, r.Survey}
 	return err
+}
+
+// oneStackRequest takes a template, or a CDK app and one of its stacks.
+func (s *session) oneStackRequest(ctx context.Context, o *sourceFlags, args []string) (app.PlanRequest, error) {
+	r, isCDK := s.cdkRequest(o, args)
+	if !isCDK {
+		return o.request(args)
+	}
+	r.Exclusively = true
+	stacks, requests, err := s.cdkRequests(ctx, o, r)
+	if err != nil {
+		return app.PlanRequest{}, err
+	}
+	if len(stacks) != 1 {
+		return app.PlanRequest{}, fmt.Errorf("name one stack: %s", app.ShortList(slices.Sorted(maps.Keys(requests))))
+	}
+	return requests[stacks[0].Path], nil
 }

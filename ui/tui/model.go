@@ -142,7 +142,8 @@ func (m *model) compose() widget.Frame {
 	v, f := s.base(), s.frame()
 	f.List, f.Pager, f.Keys = &v.list, v.pager, m.activeKeys()
 	if v.busy != "" {
-		f.Status = info(m.spinner.View() + " " + v.busy)
+		done, total := v.checked.Count()
+		f.Status = info(m.spinner.View() + " " + v.busy + when(total > 1, fmt.Sprintf(": %d of %d", done, total)))
 	}
 	if len(m.runs) > 0 && f.Status.Role == theme.Dim && !slices.Contains(m.screens, screen(m.runs[0])) {
 		f.Status = info(m.runs[0].name() + " " + m.runs[0].count())

@@ -315,7 +315,7 @@ func relate(orphans []*orphan, records []record.Record) {
 
 // copied reports a candidate that the user did not choose. Its tags prove nothing, since they were copied.
 func (o *orphan) copied() bool {
-	return o.Tombstone != nil && o.Tombstone.Why == "not chosen" && o.seen().State == recovery.SightFound
+	return o.Tombstone != nil && o.Tombstone.Why == record.WhyNotChosen && o.seen().State == recovery.SightFound
 }
 
 // deleted reports a note that only watches for a late create of something that was deleted on purpose.

@@ -8,6 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"reclaim/engine/record"
+	"reclaim/engine/schedule"
 	"reclaim/ui/tui/widget"
 )
 
@@ -38,9 +39,10 @@ type view struct {
 	field   *field        // takes the keyboard where it is set
 	modal   bool          // no key leads to another screen
 	sought  string
-	command string // does the same in a shell
-	busy    string // what the screen waits for
-	err     error  // of the last read
+	command string             // does the same in a shell
+	busy    string             // what the screen waits for
+	checked *schedule.Progress // of that wait
+	err     error              // of the last read
 }
 
 func (m *model) newView(stack record.StackID) view {
@@ -89,9 +91,10 @@ func background[T any](v *view, work func(context.Context) (T, error), then func
 
 // load is background work with a spinner. The screen shows its error.
 func load[T any](v *view, doing string, work func(context.Context) (T, error), then func(T)) {
-	v.busy, v.err = doing, nil
+	checked := new(schedule.Progress)
+	v.busy, v.checked, v.err = doing, checked, nil
 	v.do(v.spinner.Tick)
-	background(v, work, func(result T, err error) {
+	background(v, func(ctx context.Context) (T, error) { return work(checked.Watch(ctx)) }, func(result T, err error) {
 		if v.busy, v.err = "", err; err == nil {
 			then(result)
 		}

@@ -133,8 +133,8 @@ func deed(it *plan.Item) string {
 func subject(it *plan.Item) string { return "the " + words.Noun(it.Type) + " " + it.There() }
 
 func snapshot(it *plan.Item) string {
-	if it.Action == plan.Replace && it.PolicyReplace == record.PolicySnapshot ||
-		slices.Contains(it.Needs, plan.GrantDelete) && it.PolicyDelete == record.PolicySnapshot {
+	deletes := it.Action == plan.Replace && !plan.Keeps(it.PolicyReplace) || slices.Contains(it.Needs, plan.GrantDelete)
+	if deletes && (it.PolicyReplace == record.PolicySnapshot || it.PolicyDelete == record.PolicySnapshot) { // either policy asks for one
 		return "Takes a snapshot first."
 	}
 	return ""
