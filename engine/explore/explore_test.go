@@ -200,7 +200,7 @@ func TestEverySchedule(t *testing.T) {
 	for level := 0; len(all) > 0; level++ {
 		total := queued(all)
 		for queued(all) > 0 && !t.Failed() && (level < 2 || *long == 0 || time.Since(start) < *long) {
-			schedule.Each(ctx, len(all), runtime.GOMAXPROCS(0), func(i int) { all[i].turn(t, batch) })
+			schedule.Each(t.Context(), len(all), runtime.GOMAXPROCS(0), func(i int) { all[i].turn(t, batch) })
 		}
 		t.Logf("level %d: %d of %d schedules, after %v", level, total-queued(all), total, time.Since(start).Round(time.Second))
 		if queued(all) > 0 || t.Failed() {

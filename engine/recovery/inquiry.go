@@ -86,7 +86,9 @@ func inquire(e Evidence) *inquiry {
 	oldest := func(a, b *object) int {
 		return cmp.Or(a.CreatedAt.Compare(b.CreatedAt), strings.Compare(a.physical, b.physical))
 	}
-	slices.SortStableFunc(q.objects, oldest) // so that a copy comes after its original
+	slices.SortStableFunc(q.objects, func(a, b *object) int { // so that a copy comes after its original, also within one second
+		return cmp.Or(a.CreatedAt.Compare(b.CreatedAt), cmp.Compare(len(a.unequal), len(b.unequal)), oldest(a, b))
+	})
 	slices.SortStableFunc(q.found, oldest)
 	slices.SortStableFunc(q.namesakes, oldest)
 	for _, o := range q.objects {

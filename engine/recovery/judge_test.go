@@ -450,3 +450,11 @@ func TestTagsThatWereNotSentAreAgainstIt(t *testing.T) {
 		}
 	}
 }
+
+func TestOfTwoEquallyOldCandidatesTheBetterFitIsFirst(t *testing.T) {
+	differs := func(c *resource.Candidate) { c.Params = nil }
+	f := Judge(evidence(t, classes["Assigned taggable"], one(ourNonce, differs), two(ourNonce)))
+	if len(f.Candidates) != 2 || f.Candidates[0].Physical != "X2" {
+		t.Errorf("candidates %+v", f.Candidates)
+	}
+}
