@@ -74,6 +74,9 @@ func (p *process) step(where string, f func() error) error {
 	}
 	err := f()
 	p.x.known, p.woken = nil, false
+	if p.unacked != "" && p.x.acked(p.unacked) { // a later run may delete that record
+		p.unacked = ""
+	}
 	return p.end(what, err)
 }
 
