@@ -109,7 +109,11 @@ func disagreement(key string, r record.Record) record.FlawKind {
 func (c *checker) checkSums() error {
 	for _, bucket := range []string{bucketMeta, bucketEpochs, bucketPlans} {
 		err := c.scan(bucket, "", "", func(key string, stored []byte) error {
-			if _, err := written(bucket, key, stored); err != nil {
+			content, err := written(bucket, key, stored)
+			if err == nil && bucket == bucketPlans && len(content) == len(stored) { // a damaged length hides the checksum
+				err = errSum
+			}
+			if err != nil {
 				f := of(record.FlawUnusable, bucket, key)
 				f.Text, f.Remedy = err.Error(), "restore a backup"
 				if bucket == bucketPlans {

@@ -9,6 +9,8 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"slices"
+	"strconv"
 	"testing"
 	"time"
 
@@ -68,7 +70,10 @@ func TestWhateverHappensToAByteIsHarmlessOrSaid(t *testing.T) {
 	if len(truth.Records) != 99 || len(truth.Tombstones) != 1 || truth.Hold.Execution == "" {
 		t.Fatalf("the store to be damaged says %.300s", text(t, truth))
 	}
-	seed := uint64(time.Now().UnixNano())
+	seed, err := strconv.ParseUint(os.Getenv("RAPID_SEED"), 10, 64) // as for the other property tests
+	if err != nil {
+		seed = rand.Uint64()
+	}
 	rnd, seen := rand.New(rand.NewPCG(seed, 1)), map[string]int{}
 	for i := range *flips {
 		b := bytes.Clone(whole)
@@ -177,6 +182,19 @@ func judged(t *testing.T, file []byte, f record.Fence, truth said, what string) 
 		t.Errorf("%s: it says something else, and check finds nothing", what)
 	}
 	return "said"
+}
+
+func TestAPlanWithADamagedLengthIsFound(t *testing.T) {
+	dir, _ := filled(t)
+	tamper(t, dir, func(tx *bolt.Tx) error {
+		plans := tx.Bucket([]byte("plans"))
+		key, stored := plans.Cursor().First()
+		return plans.Put(bytes.Clone(key), append(bytes.Clone(stored), make([]byte, 30)...))
+	})
+	found, err := opened(t, dir, store.Options{}).Check(ctx, nil)
+	if must(t, err); !slices.ContainsFunc(found, func(f record.Flaw) bool { return f.Kind == record.FlawUnusable }) {
+		t.Errorf("check found %+v", found)
+	}
 }
 
 // A damaged counter must not overwrite an existing step.
