@@ -80,13 +80,15 @@ func (c *checker) checkJournal() error {
 			Text:   fmt.Sprintf("step %d exists, but the counter is at %d", last, journal.Sequence()),
 			Remedy: "runs will fail rather than overwrite a step; restore a backup"})
 	}
-	for n := uint64(1); n <= journal.Sequence(); n++ {
+	present := slices.Sorted(maps.Keys(c.steps))
+	for n := uint64(1); n != 0 && n <= journal.Sequence(); n++ {
 		if c.steps[n] {
 			continue
 		}
 		from := n
-		for n < journal.Sequence() && !c.steps[n+1] {
-			n++
+		n = journal.Sequence() // jump over the gap: a damaged counter can be huge
+		if next, _ := slices.BinarySearch(present, from); next < len(present) {
+			n = min(n, present[next]-1)
 		}
 		f := record.Flaw{Kind: record.FlawJournal, Where: bucketJournal, Text: fmt.Sprintf("step %d is missing from the journal", from),
 			Remedy: "the records are intact; restore a backup if the history matters"}

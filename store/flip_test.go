@@ -7,6 +7,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"math"
 	"math/rand/v2"
 	"os"
 	"slices"
@@ -193,6 +194,15 @@ func TestAPlanWithADamagedLengthIsFound(t *testing.T) {
 	})
 	found, err := opened(t, dir, store.Options{}).Check(ctx, nil)
 	if must(t, err); !slices.ContainsFunc(found, func(f record.Flaw) bool { return f.Kind == record.FlawUnusable }) {
+		t.Errorf("check found %+v", found)
+	}
+}
+
+func TestAHugeJournalCounterIsFound(t *testing.T) {
+	dir, _ := filled(t)
+	tamper(t, dir, func(tx *bolt.Tx) error { return tx.Bucket([]byte("journal")).SetSequence(math.MaxUint64) })
+	found, err := opened(t, dir, store.Options{}).Check(ctx, nil)
+	if must(t, err); !slices.ContainsFunc(found, func(f record.Flaw) bool { return f.Kind == record.FlawJournal }) {
 		t.Errorf("check found %+v", found)
 	}
 }
