@@ -216,7 +216,7 @@ func (t *task) observe(ctx context.Context) (plan.Subject, error) {
 		s.Wanted, s.Desired, s.Generated, s.Name = true, res.Desired, res.Generated, res.Name
 		s.DependsOn, s.Policies, s.Refs = t.wanted.dependsOn, t.wanted.policies, t.refs(t.wanted.dependsOn)
 	}
-	s.Inside = t.nests.Kept(rec, t.journal.all, t.journal.tombstones, func(string) bool { return false }) // what is replaced is retired by now
+	s.Inside = t.nests.Kept(rec, t.journal.all, t.journal.tombstones, func(string) bool { return false }) // replaced children are already retired
 	if t.decision != nil {
 		s.Entered = t.decision.Entered
 	}

@@ -24,7 +24,7 @@ const root = "../.."
 // Every seeded bug is found. By default all are compiled and some are searched for; make explore searches for all.
 func TestMutants(t *testing.T) {
 	if racing {
-		t.Skip("skipped under the race detector")
+		t.Skip("it builds its own binary, which the race detector would not cover")
 	}
 	only, o, bin := regexp.MustCompile(*which), newOverlay(t), t.TempDir()
 	chosen := slices.DeleteFunc(slices.Clone(mutants), func(m mutant) bool { return !only.MatchString(m.name) })

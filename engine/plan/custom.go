@@ -152,7 +152,7 @@ func (s Subject) planCustomUpdate(it *Item) {
 	}
 }
 
-// changedProperties compares by the letter, as a handler would.
+// changedProperties compares exact values, as a handler would.
 func (s Subject) changedProperties(old value.Map) (out []diff.Field) {
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(append(old.Keys(), s.Desired.Keys()...)))) {
 		was, want := old[name], s.Desired[name]

@@ -95,7 +95,7 @@ func fresh() map[string]decision {
 	}
 	oneOfThem := func(s *Subject) { s.Look.Ours = []resource.Candidate{{Observation: *observation()}} }
 	return map[string]decision{
-		"what is not there is made": {of: wanted(named), action: Create, needs: change, check: calls("create")},
+		"a missing resource is created": {of: wanted(named), action: Create, needs: change, check: calls("create")},
 		"what the service names is made too": {of: wanted(assigned), action: Create, needs: change, says: words.AssignedID.With(),
 			check: calls("create")},
 		"a name that is not known yet is no reason to wait with the plan": {of: wanted(named, func(s *Subject) {
@@ -341,7 +341,7 @@ func unfinished() map[string]decision {
 			action: Reclaim, needs: change, says: words.ReplacedNext.With()},
 		"presumed ours is kept": {of: recorded(named, judged(recovery.VerdictPresumed, observation())), action: Reclaim, needs: change},
 		"an adoption goes on":   {of: recorded(named, judged(recovery.VerdictAdopting, observation())), action: Reclaim, needs: change},
-		"what was not created is sent again": {of: recorded(named, judged(recovery.VerdictNotCreated)), action: Create, needs: change, says: words.NotChecked.With(),
+		"a create that made nothing is retried": {of: recorded(named, judged(recovery.VerdictNotCreated)), action: Create, needs: change, says: words.NotChecked.With(),
 			check: func(t *testing.T, it Item) {
 				if it.Gen != 2 { // S7, S15: another attempt of the same intent
 					t.Errorf("generation %d, want the same, 2", it.Gen)

@@ -216,7 +216,7 @@ type looker struct {
 
 func (l *looker) look(ctx context.Context) {
 	l.e.Looked = true
-	if m := l.key()["Machine"]; m != "" && m != l.Cloud.Machine() {
+	if m := l.key().Machine(); m != "" && m != l.Cloud.Machine() {
 		l.e.Wrong = words.CheckOtherMachine.With(m, l.Cloud.Machine()).String()
 		return
 	}

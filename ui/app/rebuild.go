@@ -47,7 +47,7 @@ func (a *App) PrepareRebuild(ctx context.Context, r PlanRequest, from string) (*
 		}
 	}
 	for _, r := range survey.Records {
-		if _, known := r.Identity.Same(r.Identity); !known && r.Nonce == "" { // the lost store's tags alone prove nothing (S4)
+		if r.Identity.IsZero() && r.Nonce == "" { // the lost store's tags alone prove nothing (S4)
 			takeOver[r.ID] = r.Physical
 		}
 	}
