@@ -19,7 +19,10 @@ func TestTheCommandsThatGoOnChooseNothing(t *testing.T) {
 	w.exits(3, "recover", "checkout", "--json").decode(t, &e)
 	in := take + " --scope " + scope + "+sim-e2e --decide "
 	api := []string{"reclaim:" + made, "reclaim:" + copied}
-	slices.Sort(api)
+	// Candidates are listed oldest first, and by their random IDs if both were created within one second.
+	if all := strings.Join(e.Next, "\n"); strings.Index(all, copied) < strings.Index(all, made) && copied < made {
+		slices.Reverse(api)
+	}
 	want := []string{take, take + " --yes --scope " + scope + "+sim-e2e",
 		in + "CheckoutApi=CHOICE  # CHOICE: " + strings.Join(api, ", ") + ", let-go",
 		in + "CheckoutLogs=CHOICE  # CHOICE: take-over:" + groups + ", let-go"}
