@@ -97,7 +97,7 @@ explore: SHELL := bash
 explore: .SHELLFLAGS := -o pipefail -c
 explore:
 	$(GO) test -count=1 -timeout 0 -v -run TestEverySchedule ./engine/explore -faults 2 -scenario . -for $(EXPLORE) -order $$RANDOM | grep --line-buffered -v '=== '
-	$(GO) test -count=1 -timeout 0 -v -run TestMutants ./engine/explore -faults 2 -mutants . -table ../../docs/mutants.md | grep --line-buffered -v '=== '
+	$(GO) test -count=1 -timeout 0 -v -run TestMutants ./engine/explore -faults 2 -mutants . -table mutants.md | grep --line-buffered -v '=== '
 	$(GO) test -count=1 -timeout 0 -v -run TestRandomSchedules ./engine/explore -rapid.checks $(SCHEDULES) | grep --line-buffered -v '=== '
 	$(GO) test -tags crash -count=1 -timeout 3h -v -run TestKills ./engine/crash/crashtest -kills $(KILLS) | grep --line-buffered -v '=== '
 	$(GO) test -count=1 -timeout 3h -v -run TestWhateverHappensToAByte ./store -flips $(FLIPS)

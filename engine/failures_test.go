@@ -13,7 +13,7 @@ import (
 )
 
 func TestEveryFailureNamesTestsThatExist(t *testing.T) {
-	b, err := os.ReadFile("../docs/failures.md")
+	b, err := os.ReadFile("../testdata/failures.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,9 +10,9 @@ import (
 	"reclaim/providers"
 )
 
-// docs/calls.md has the calls that were seen. API Gateway's actions are those of HTTP, "apigateway:GET".
+// testdata/calls.md has the calls that were seen. API Gateway's actions are those of HTTP, "apigateway:GET".
 func TestEveryCallThatWasSeenIsAmongTheActions(t *testing.T) {
-	page, err := os.ReadFile("../docs/calls.md")
+	page, err := os.ReadFile("../testdata/calls.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -19,7 +19,7 @@ import (
 )
 
 // callsTable is the committed table of API calls; `make golden` writes it.
-const callsTable = "../../docs/calls.md"
+const callsTable = "../../testdata/calls.md"
 
 const callsHead = `# The API calls of common types
 
@@ -165,6 +165,6 @@ func TestTheTableOfCallsIsTrue(t *testing.T) {
 	want, err := os.ReadFile(callsTable)
 	must(t, err)
 	if d := cmp.Diff(string(want), text); d != "" {
-		t.Errorf("docs/calls.md is not what is called; `make golden` writes it (-page +called):\n%s", d)
+		t.Errorf("testdata/calls.md is not what is called; `make golden` writes it (-page +called):\n%s", d)
 	}
 }

@@ -18,7 +18,7 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// Failures that users of other tools reported and no other test shows; docs/failures.md lists them all.
+// Failures that users of other tools reported and no other test shows; testdata/failures.md lists them all.
 
 // S22: a service may answer the create of a replacement with the very object that it was to replace. Nothing is deleted then.
 func TestAReplacementThatIsTheOldObjectDeletesNothing(t *testing.T) {

@@ -55,7 +55,7 @@ func TestMutants(t *testing.T) {
 	}
 }
 
-const tableHead = "# Seeded bugs\n\n`make explore` writes this page; see [exploring.md](exploring.md). " +
+const tableHead = "# Seeded bugs\n\n`make explore` writes this page. " +
 	"\"Schedules\" counts the runs until a check failed; 0 means the setup failed one.\n\n" +
 	"| seeded bug | in | schedules | first failure |\n|---|---|---|---|\n"
 
