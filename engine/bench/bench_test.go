@@ -285,44 +285,6 @@ func parseAndHash(dir string, n int) error {
 	return nil
 }
 
-// BenchmarkTerraform: terraform apply of as many terraform_data, for comparison, where terraform is installed.
-func BenchmarkTerraform(b *testing.B) {
-	tf, err := exec.LookPath("terraform")
-	if err != nil {
-		b.Skip("skipped: needs terraform")
-	}
-	for _, n := range []int{1000, 2000} {
-		b.Run(fmt.Sprint(n), func(b *testing.B) {
-			for b.Loop() {
-				dir := b.TempDir()
-				write(b, filepath.Join(dir, "main.tf"), terraformData(n))
-				terraform(b, tf, dir, "init", "-input=false")
-				began := time.Now()
-				terraform(b, tf, dir, "apply", "-auto-approve", "-input=false", "-no-color")
-				b.ReportMetric(time.Since(began).Seconds(), "s/apply")
-			}
-		})
-	}
-}
-
-// terraformData is Terraform's counterpart of filesTemplate. It writes no files.
-func terraformData(n int) []byte {
-	var t bytes.Buffer
-	for i := range n {
-		fmt.Fprintf(&t, "resource \"terraform_data\" \"file%05d\" {\n  input = %q\n}\n", i, content(i))
-	}
-	return t.Bytes()
-}
-
-func terraform(b *testing.B, tf, dir string, args ...string) {
-	b.Helper()
-	cmd := exec.Command(tf, args...)
-	cmd.Dir = dir
-	if out, err := cmd.CombinedOutput(); err != nil {
-		b.Fatalf("terraform %s: %v\n%s", args[0], err, out)
-	}
-}
-
 func write(b *testing.B, path string, data []byte) {
 	b.Helper()
 	if err := os.WriteFile(path, data, 0o644); err != nil {
