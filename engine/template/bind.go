@@ -111,7 +111,7 @@ func (b *binder) parameters() value.Map {
 	out := value.Map{}
 	for _, name := range slices.Sorted(slices.Values(keys(b.Parameters))) {
 		if b.paramByName[name] == nil {
-			b.fail(b.at("Parameters").atKey(), did(name, keys(b.paramByName)), words.UnknownParameter.With(quote(name)))
+			b.fail(b.at("Parameters").atKey(), didYouMean(name, keys(b.paramByName)), words.UnknownParameter.With(quote(name)))
 		}
 	}
 	var missing []*parameter
@@ -245,7 +245,7 @@ func (b *binder) attributes() {
 		for _, o := range s.Outputs {
 			names = append(names, o.Name)
 		}
-		hint := did(n.attr, names)
+		hint := didYouMean(n.attr, names)
 		if hint == "" && len(names) > 0 {
 			hint = words.HintItHas.With(strings.Join(names, ", ")).String()
 		}

@@ -80,7 +80,7 @@ func (e *evaluation) param(s *resource.Schema, n *node) *resource.Field {
 		e.fail(at, words.HintRemove, words.UnsupportedProperty.With(n.key, s.Type, reason))
 		return nil
 	}
-	hint := did(n.key, slices.Concat(fieldNames(s.Params), slices.Collect(maps.Keys(s.Unsupported))))
+	hint := didYouMean(n.key, slices.Concat(fieldNames(s.Params), slices.Collect(maps.Keys(s.Unsupported))))
 	if hint == "" && s.HasOutput(n.key) {
 		hint = words.HintReadOnly
 	}
@@ -184,7 +184,7 @@ func (e *evaluation) fitString(f *resource.Field, r result) value.Value {
 	case len(f.Enum) > 0 && !f.Loose && !slices.Contains(f.Enum, text):
 		hint := ""
 		if !r.v.Sensitive() {
-			hint = did(text, f.Enum)
+			hint = didYouMean(text, f.Enum)
 		}
 		return e.wrong(f, r, hint, "one of "+strings.Join(f.Enum, ", "))
 	case f.Loose && misspelled(f.Enum, text) != "":
@@ -311,7 +311,7 @@ func (e *evaluation) fitObject(f *resource.Field, r result) value.Value {
 		member := f.Elem
 		if f.Type == resource.TObject && len(f.Fields) > 0 {
 			if member = f.Lookup(part.key); member == nil {
-				e.fail(part.at.atKey(), did(part.key, fieldNames(f.Fields)), words.UnknownProperty.With(f.Name, quote(part.key)))
+				e.fail(part.at.atKey(), didYouMean(part.key, fieldNames(f.Fields)), words.UnknownProperty.With(f.Name, quote(part.key)))
 				continue
 			}
 		}

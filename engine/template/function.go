@@ -82,7 +82,7 @@ func (p *parser) compile(n *node, in context) {
 	switch {
 	case name == "": // refused
 	case !ok:
-		p.fail(n, did(name, keys(functions)), words.UnsupportedFunction.With(quote(name)))
+		p.fail(n, didYouMean(name, keys(functions)), words.UnsupportedFunction.With(quote(name)))
 	case f.rule && in != inRule:
 		p.fail(n, "", words.OnlyInRules.With(name))
 	case f.condition && in != inCondition && in != inRule:
@@ -141,7 +141,7 @@ func (p *parser) short(n *node) (string, *node) {
 	}
 	long := "Fn::" + name
 	if _, known := functions[long]; !known {
-		p.fail(n, did("!"+name, shortNames()), words.UnsupportedTag.With(quote("!"+name)))
+		p.fail(n, didYouMean("!"+name, shortNames()), words.UnsupportedTag.With(quote("!"+name)))
 		return "", &arg
 	}
 	return long, &arg

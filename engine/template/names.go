@@ -40,7 +40,7 @@ func (p *parser) resolveNames(t *Template) {
 
 func (p *parser) checkCondition(t *Template, n *node) {
 	if t.condByName[n.text] == nil && !p.open {
-		p.fail(n, did(n.text, keys(t.condByName)), words.UnknownCondition.With(quote(n.text)))
+		p.fail(n, didYouMean(n.text, keys(t.condByName)), words.UnknownCondition.With(quote(n.text)))
 	}
 }
 
@@ -51,7 +51,7 @@ func (p *parser) checkRef(t *Template, n *node) {
 		p.checkPseudo(n)
 	case t.byID[n.text] == nil && p.open:
 	case t.byID[n.text] == nil:
-		p.fail(n, did(n.text, slices.Concat(keys(t.paramByName), keys(t.byID), pseudoNames())), words.UnknownRef.With(quote(n.text)))
+		p.fail(n, didYouMean(n.text, slices.Concat(keys(t.paramByName), keys(t.byID), pseudoNames())), words.UnknownRef.With(quote(n.text)))
 	case n.cond:
 		p.fail(n, words.HintConstants, words.NotMadeYet.With(n.text))
 	}
@@ -62,7 +62,7 @@ func (p *parser) checkPseudo(n *node) {
 	case n.text == noValue && n.cond:
 		p.fail(n, words.HintNoValue, words.NoValueHere.With())
 	case !slices.Contains(pseudoNames(), n.text):
-		p.fail(n, did(n.text, pseudoNames()), words.UnknownPseudoParameter.With(quote(n.text)))
+		p.fail(n, didYouMean(n.text, pseudoNames()), words.UnknownPseudoParameter.With(quote(n.text)))
 	}
 }
 
@@ -70,7 +70,7 @@ func (p *parser) checkGetAtt(t *Template, n *node) {
 	switch {
 	case t.byID[n.text] == nil && p.open:
 	case t.byID[n.text] == nil:
-		p.fail(n, did(n.text, keys(t.byID)), words.UnknownResource.With(quote(n.text)))
+		p.fail(n, didYouMean(n.text, keys(t.byID)), words.UnknownResource.With(quote(n.text)))
 	case n.cond:
 		p.fail(n, words.HintConstants, words.NotMadeYet.With(n.text))
 	}
@@ -78,6 +78,6 @@ func (p *parser) checkGetAtt(t *Template, n *node) {
 
 func (p *parser) checkMapping(t *Template, n *node) {
 	if name := n.items[0]; name.isText() && t.mappings[name.text] == nil && len(n.items) < 4 && !p.open {
-		p.fail(name, did(name.text, keys(t.mappings)), words.UnknownMapping.With(quote(name.text)))
+		p.fail(name, didYouMean(name.text, keys(t.mappings)), words.UnknownMapping.With(quote(name.text)))
 	}
 }

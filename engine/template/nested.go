@@ -92,7 +92,7 @@ func (b *binder) child(d *declared) *Graph {
 	g := inner.bind(t)
 	for name, arg := range args {
 		if inner.paramByName[name] == nil {
-			b.fail(arg.atKey(), did(name, keys(inner.paramByName)), words.UnknownParameter.With(quote(name)))
+			b.fail(arg.atKey(), didYouMean(name, keys(inner.paramByName)), words.UnknownParameter.With(quote(name)))
 		}
 	}
 	b.problems = append(b.problems, inner.problems...)

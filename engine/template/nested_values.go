@@ -70,7 +70,7 @@ func (e *evaluation) nestedFact(n *node) result {
 	if child.bound.open {
 		return result{v: value.Wait(e.prefix + n.source()), at: n}
 	}
-	return e.bad(n, did(n.attr, names), words.NestedNoOutput.With(n.text, quote(n.attr)))
+	return e.bad(n, didYouMean(n.attr, names), words.NestedNoOutput.With(n.text, quote(n.attr)))
 }
 
 // awaited returns a resource that v waits for, or "".

@@ -100,7 +100,7 @@ func (p *parser) parameterType(n *node, typ string) {
 	case slices.Contains(parameterTypes, typ):
 	case list && strings.HasPrefix(item, "AWS::") && slices.Contains(parameterTypes, item):
 	default:
-		p.fail(t, did(typ, parameterTypes), words.UnsupportedParameterType.With(quote(typ)))
+		p.fail(t, didYouMean(typ, parameterTypes), words.UnsupportedParameterType.With(quote(typ)))
 	}
 }
 

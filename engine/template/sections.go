@@ -102,7 +102,7 @@ func (p *parser) members(n *node, table map[string]string, what string) {
 	for _, m := range n.items {
 		switch hint, ok := table[m.key]; {
 		case !ok:
-			p.failKey(m, did(m.key, keys(table)), words.UnknownKey.With(quote(m.key), what))
+			p.failKey(m, didYouMean(m.key, keys(table)), words.UnknownKey.With(quote(m.key), what))
 		case hint != "":
 			p.failKey(m, hint, words.UnknownKey.With(m.key, what))
 		}
@@ -338,7 +338,7 @@ func (p *parser) resolveResources(t *Template) {
 		}
 		for _, n := range d.dependsOn {
 			if t.byID[n.text] == nil && !p.open {
-				p.fail(n, did(n.text, keys(t.byID)), words.UnknownDependency.With(quote(n.text)))
+				p.fail(n, didYouMean(n.text, keys(t.byID)), words.UnknownDependency.With(quote(n.text)))
 			}
 		}
 	}
