@@ -32,7 +32,7 @@ var rules = map[string][]string{
 	"engine/asset":    {"engine/resource", "engine/words"},
 	"engine/assembly": {"engine/resource", "engine/words", "engine/asset"},
 	"engine/macro":    {"engine/value", "engine/resource", "engine/words", "engine/record", "engine/template"},
-	"engine/template": {"engine/asset", "engine/value", "engine/resource", "engine/command", "engine/words"},
+	"engine/template": {"engine/asset", "engine/schedule", "engine/value", "engine/resource", "engine/command", "engine/words"},
 	"engine/delta":    {"engine/value"},
 	"engine/diff":     {"engine/value", "engine/resource", "engine/words"},
 	"engine/cfn":      {"engine/words"},

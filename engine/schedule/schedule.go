@@ -31,7 +31,7 @@ func Run(ctx context.Context, nodes []Node, parallel int, work func(ctx context.
 	}
 	waits := make([]int, len(nodes))
 	next := make([][]int, len(nodes))
-	var ready queue
+	var ready Queue
 	for i, n := range nodes {
 		for _, a := range n.After {
 			if j, ok := index[a]; ok && j != i {
@@ -40,7 +40,7 @@ func Run(ctx context.Context, nodes []Node, parallel int, work func(ctx context.
 			}
 		}
 		if waits[i] == 0 {
-			ready.push(i)
+			ready.Push(i)
 		}
 	}
 
@@ -56,13 +56,14 @@ func Run(ctx context.Context, nodes []Node, parallel int, work func(ctx context.
 	}
 	count := begin(ctx, len(nodes))
 	for left, active := len(nodes), 0; left > 0; {
-		for active < parallel && ready.len() > 0 {
-			start <- ready.pop()
+		for active < parallel && ready.Len() > 0 {
+			start <- ready.Pop()
 			active++
 		}
 		if active == 0 {
-			ready.push(slices.IndexFunc(waits, func(w int) bool { return w > 0 }))
-			waits[ready.heap[0]] = 0
+			first := slices.IndexFunc(waits, func(w int) bool { return w > 0 })
+			waits[first] = 0
+			ready.Push(first)
 			continue
 		}
 		i := <-ended
@@ -74,49 +75,12 @@ func Run(ctx context.Context, nodes []Node, parallel int, work func(ctx context.
 				continue // was started to break a cycle
 			}
 			if waits[j]--; waits[j] == 0 {
-				ready.push(j)
+				ready.Push(j)
 			}
 		}
 	}
 	close(start)
 	workers.Wait()
-}
-
-// queue is a min-heap of node positions, so that earlier nodes start first.
-type queue struct{ heap []int }
-
-func (q *queue) len() int { return len(q.heap) }
-
-func (q *queue) push(v int) {
-	q.heap = append(q.heap, v)
-	for i := len(q.heap) - 1; i > 0; {
-		parent := (i - 1) / 2
-		if q.heap[parent] <= q.heap[i] {
-			break
-		}
-		q.heap[parent], q.heap[i] = q.heap[i], q.heap[parent]
-		i = parent
-	}
-}
-
-func (q *queue) pop() int {
-	top := q.heap[0]
-	last := len(q.heap) - 1
-	q.heap[0] = q.heap[last]
-	q.heap = q.heap[:last]
-	for i := 0; ; {
-		small := i
-		for c := 2*i + 1; c <= 2*i+2 && c < last; c++ {
-			if q.heap[c] < q.heap[small] {
-				small = c
-			}
-		}
-		if small == i {
-			return top
-		}
-		q.heap[i], q.heap[small] = q.heap[small], q.heap[i]
-		i = small
-	}
 }
 
 // Each calls work for 0 to n-1, at most parallel at once, and returns when all have ended.

@@ -2,26 +2,26 @@ package template
 
 import (
 	"path/filepath"
-	"reclaim/engine/words"
 	"slices"
 	"strings"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // bound is a template with its parameters, scope, conditions and schemas. It is immutable after Bind.
 type bound struct {
 	*Template
 	nesting
-	tags    value.Map // of the top stack
-	base    string
-	params  map[string]value.Value
-	pseudo  map[string]value.Value
-	conds   map[string]value.Value
-	left    map[string]string // resources that do not exist: ID to the condition that is false
-	schemas map[string]*resource.Schema
-	answers map[resource.Lookup]resource.Answer
+	tags     value.Map // of the top stack
+	base     string
+	params   map[string]value.Value
+	pseudo   map[string]value.Value
+	conds    map[string]value.Value
+	excluded map[string]string // resources that do not exist: ID to the condition that is false
+	schemas  map[string]*resource.Schema
+	answers  map[resource.Lookup]resource.Answer
 }
 
 // binder collects the problems of one Bind.
@@ -34,7 +34,7 @@ type binder struct {
 
 func newBinder(in Binding, place nesting, all *gathered) *binder {
 	return &binder{Binding: in, gathered: all, bound: &bound{nesting: place, tags: value.Of(in.Tags).Fields(), answers: in.Answers,
-		params: map[string]value.Value{}, conds: map[string]value.Value{}, left: map[string]string{}, schemas: map[string]*resource.Schema{}}}
+		params: map[string]value.Value{}, conds: map[string]value.Value{}, excluded: map[string]string{}, schemas: map[string]*resource.Schema{}}}
 }
 
 // constants evaluates the values that parsing needs, from parameters and mappings.
@@ -70,7 +70,7 @@ func (t *Template) Bind(in Binding) (*Graph, error) {
 // bind makes the graph of one template, with its nested stacks.
 func (b *binder) bind(t *Template) *Graph {
 	in := b.Binding
-	b.Template = t.settled(newBinder(in, b.nesting, b.gathered))
+	b.Template = t.reparse(newBinder(in, b.nesting, b.gathered))
 	t, b.problems = b.Template, slices.Clone(b.broken)
 	if t.open {
 		b.unread = append(b.unread, t.path)
@@ -85,7 +85,7 @@ func (b *binder) bind(t *Template) *Graph {
 	b.types()
 	b.attributes()
 	b.conditions()
-	b.exist()
+	b.exclude()
 	b.rules(g)
 	b.convertOpenAPI()
 	b.nest(g)
@@ -172,39 +172,6 @@ func (b *binder) at(section string) *node {
 	return b.root
 }
 
-// suffixes are the domains of the partitions other than AWS's main ones.
-var suffixes = map[string]string{
-	"aws-cn": "amazonaws.com.cn", "aws-iso": "c2s.ic.gov", "aws-iso-b": "sc2s.sgov.gov", "aws-iso-e": "cloud.adc-e.uk",
-	"aws-iso-f": "csp.hci.ic.gov", "aws-eusc": "amazonaws.eu",
-}
-
-// pseudoValues returns a scope's pseudo parameters. Empty parts are unknown, and a local stack has no AWS ones.
-func pseudoValues(in Binding) map[string]value.Value {
-	out := map[string]value.Value{noValue: {}}
-	set := func(name, text string) {
-		if text == "" {
-			out[name] = value.Wait(name)
-		} else {
-			out[name] = value.Of(text)
-		}
-	}
-	set("AWS::StackName", in.Stack)
-	if in.Scope.IsLocal() {
-		return out
-	}
-	set("AWS::StackId", in.StackID)
-	out["AWS::NotificationARNs"] = emptyList
-	set("AWS::AccountId", in.Scope.Account)
-	set("AWS::Region", in.Scope.Region)
-	set("AWS::Partition", in.Scope.Partition)
-	suffix := suffixes[in.Scope.Partition]
-	if suffix == "" && in.Scope.Partition != "" {
-		suffix = "amazonaws.com"
-	}
-	set("AWS::URLSuffix", suffix)
-	return out
-}
-
 // types looks every type up, whether its resources exist or not.
 func (b *binder) types() {
 	missing := map[string]int{}
@@ -255,48 +222,6 @@ func (b *binder) attributes() {
 	}
 }
 
-// conditions evaluates all of them, used or not.
-func (b *binder) conditions() {
-	b.conditionCycles()
-	e := b.evaluation()
-	for _, n := range b.Template.conditions {
-		e.condition(n.key)
-	}
-}
-
-// conditionCycles reports circular conditions.
-func (b *binder) conditionCycles() {
-	needs := map[string]map[string]*node{}
-	var names []string
-	for _, n := range b.Template.conditions {
-		names = append(names, n.key)
-		needs[n.key] = map[string]*node{}
-		conditionRefs(n, needs[n.key])
-	}
-	for _, c := range cycles(names, needs) {
-		b.fail(needs[c[0]][c[1]], words.HintBreakCycle, words.ConditionsInCircle.With(draw(c)))
-	}
-}
-
-// conditionRefs notes the conditions that n refers to.
-func conditionRefs(n *node, into map[string]*node) {
-	if n.op == opCondition && into[n.text] == nil {
-		into[n.text] = n
-	}
-	for _, m := range n.items {
-		conditionRefs(m, into)
-	}
-}
-
-// exist notes the resources whose condition is false.
-func (b *binder) exist() {
-	for _, d := range b.Template.resources {
-		if d.condition != nil && isFalse(b.conds[d.condition.text]) {
-			b.left[d.id] = d.condition.text
-		}
-	}
-}
-
 // evaluation returns an evaluation without facts that reports to the binder.
 func (b *binder) evaluation() *evaluation {
 	return &evaluation{bound: b.bound, problems: &b.problems, asked: b.asked}
@@ -307,7 +232,7 @@ func (b *binder) graph(g *Graph) {
 	needs := map[string]map[string]*node{}
 	var ids []string
 	for _, d := range b.Template.resources {
-		if b.left[d.id] != "" || d.makesNothing() {
+		if b.excluded[d.id] != "" || d.makesNothing() {
 			continue
 		}
 		g.notices(d)
@@ -356,7 +281,7 @@ func (b *binder) explicit(d *declared) map[string]*node {
 	for todo := slices.Clone(d.dependsOn); len(todo) > 0; todo = todo[1:] {
 		n := todo[0]
 		switch to := b.Template.byID[n.text]; {
-		case to == nil || b.left[n.text] != "":
+		case to == nil || b.excluded[n.text] != "":
 		case !to.makesNothing():
 			out[n.text] = n
 		case !slices.Contains(passed, to):
@@ -365,5 +290,3 @@ func (b *binder) explicit(d *declared) map[string]*node {
 	}
 	return out
 }
-
-func isFalse(v value.Value) bool { return v.Kind() == value.Bool && v.Reveal() == "false" }

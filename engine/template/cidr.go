@@ -3,10 +3,10 @@ package template
 import (
 	"math/big"
 	"net/netip"
-	"reclaim/engine/words"
 	"strconv"
 
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 func (p *parser) cidr(n, arg *node, in context) {
@@ -22,15 +22,15 @@ func (e *evaluation) cidr(n *node) result {
 		texts[i] = e.scalar(&m, e.eval(item), "Fn::Cidr")
 	}
 	if m.unknown {
-		return result{v: m.give(value.Value{}), at: n}
+		return result{v: m.apply(value.Value{}), at: n}
 	}
 	block, err := netip.ParsePrefix(texts[0])
 	if err != nil {
-		return e.bad(n, words.HintCidr, words.CidrBlock.With(show(m.give(value.Of(texts[0])))))
+		return e.bad(n, words.HintCidr, words.CidrBlock.With(show(m.apply(value.Of(texts[0])))))
 	}
 	count, err := strconv.Atoi(texts[1])
 	if err != nil || count < 1 || count > 256 {
-		return e.bad(n, "", words.CidrCount.With(show(m.give(value.Of(texts[1])))))
+		return e.bad(n, "", words.CidrCount.With(show(m.apply(value.Of(texts[1])))))
 	}
 	width := block.Addr().BitLen()
 	bits := 8
@@ -39,14 +39,14 @@ func (e *evaluation) cidr(n *node) result {
 	}
 	if len(n.items) == 3 {
 		if bits, err = strconv.Atoi(texts[2]); err != nil || bits < 1 || bits > width {
-			return e.bad(n, "", words.CidrSize.With(width, show(m.give(value.Of(texts[2])))))
+			return e.bad(n, "", words.CidrSize.With(width, show(m.apply(value.Of(texts[2])))))
 		}
 	}
 	blocks := subnets(block.Masked(), count, bits)
 	if blocks == nil {
-		return e.bad(n, words.HintFewerBlocks, words.CidrTooSmall.With(count, bits, show(m.give(value.Of(texts[0])))))
+		return e.bad(n, words.HintFewerBlocks, words.CidrTooSmall.With(count, bits, show(m.apply(value.Of(texts[0])))))
 	}
-	return result{v: m.give(value.Of(blocks)), at: n}
+	return result{v: m.apply(value.Of(blocks)), at: n}
 }
 
 // subnets are the first count blocks in a larger one, each with 2 to the power of bits addresses; nil when they do not fit.

@@ -23,7 +23,7 @@ func (e *evaluation) length(n *node) result {
 			m.add(item.v)
 		}
 	}
-	return result{v: m.give(value.Of(len(items))), at: n}
+	return result{v: m.apply(value.Of(len(items))), at: n}
 }
 
 func (p *parser) toJSON(n, arg *node, in context) {
@@ -37,11 +37,11 @@ func (e *evaluation) toJSON(n *node) result {
 	m := mix{sensitive: v.HasSensitive()}
 	if v.HasUnknown() || v.HasHash() {
 		m.unknown, m.waits = true, v.Waits()
-		return result{v: m.give(value.Value{}), at: n}
+		return result{v: m.apply(value.Value{}), at: n}
 	}
 	var b bytes.Buffer
 	r.writeJSON(&b)
-	return result{v: m.give(value.Of(b.String())), at: n}
+	return result{v: m.apply(value.Of(b.String())), at: n}
 }
 
 // writeJSON writes compact JSON with the keys in the order of the template.

@@ -3,7 +3,6 @@ package template
 import (
 	"maps"
 	"path/filepath"
-	"reclaim/engine/words"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +10,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // properties evaluates a resource's properties and fits them to its schema.

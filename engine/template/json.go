@@ -6,12 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"reclaim/engine/words"
 	"strconv"
 	"strings"
 	"unicode/utf8"
 
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // jsonReader reads JSON with the place of every value. Columns count characters.

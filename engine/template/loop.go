@@ -1,11 +1,11 @@
 package template
 
 import (
-	"reclaim/engine/words"
 	"slices"
 	"strings"
 
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 const loopPrefix = "Fn::ForEach::"
@@ -82,7 +82,7 @@ func (p *parser) loop(n, call *node) []*node {
 
 // loopItems returns the items of a loop.
 func (p *parser) loopItems(n *node, name string) ([]string, bool) {
-	v, ok := p.settled(n, name)
+	v, ok := p.constantValue(n, name)
 	if !ok {
 		return nil, false
 	}

@@ -2,9 +2,10 @@ package template
 
 import (
 	"maps"
-	"reclaim/engine/words"
 	"slices"
 	"strings"
+
+	"reclaim/engine/words"
 )
 
 // noValue is the pseudo parameter that removes a property or list item.

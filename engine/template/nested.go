@@ -39,7 +39,7 @@ func (b *binder) nest(g *Graph) {
 	var ids []string
 	needs := map[string]map[string]*node{}
 	for _, d := range b.Template.resources {
-		if d.typ != stackType || d.badProps || b.left[d.id] != "" {
+		if d.typ != stackType || d.badProps || b.excluded[d.id] != "" {
 			continue
 		}
 		e := &evaluation{bound: b.bound, problems: &Problems{}, needs: map[string]*node{}}

@@ -25,7 +25,7 @@ func (e *evaluation) argumentText(p *parameter) result {
 			return outer.bad(arg, hint, words.BadValue.With(wrong))
 		}
 	}
-	return result{v: m.give(value.Of(text)), isID: r.isID}
+	return result{v: m.apply(value.Of(text)), isID: r.isID}
 }
 
 // argument is Ref of a parameter that the parent passes.

@@ -45,7 +45,7 @@ func (e *evaluation) zones(n *node) result {
 	var m mix
 	region := e.scalar(&m, e.eval(n.items[0]), "Fn::GetAZs")
 	if m.unknown {
-		return result{v: m.give(value.Value{}), at: n}
+		return result{v: m.apply(value.Value{}), at: n}
 	}
 	if region == e.pseudo["AWS::Region"].Reveal() {
 		region = ""
@@ -63,7 +63,7 @@ func (e *evaluation) importValue(n *node) result {
 	var m mix
 	name := e.scalar(&m, e.eval(n.items[0]), "Fn::ImportValue")
 	if m.unknown {
-		return result{v: m.give(value.Value{}), at: n}
+		return result{v: m.apply(value.Value{}), at: n}
 	}
 	return e.lookup(n, resource.Lookup{Kind: resource.LookupExport, Name: name})
 }
@@ -100,7 +100,7 @@ func (e *evaluation) stackOutput(n *node) result {
 		texts[i] = e.scalar(&m, e.eval(item), "Fn::GetStackOutput")
 	}
 	if m.unknown {
-		return result{v: m.give(value.Value{}), at: n}
+		return result{v: m.apply(value.Value{}), at: n}
 	}
 	if texts[2] == e.pseudo["AWS::Region"].Reveal() {
 		texts[2] = ""

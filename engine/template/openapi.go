@@ -41,7 +41,7 @@ type openAPI struct {
 func (b *binder) convertOpenAPI() {
 	for _, d := range b.Template.resources {
 		switch {
-		case !d.hasOpenAPI() || b.left[d.id] != "":
+		case !d.hasOpenAPI() || b.excluded[d.id] != "":
 		case d.props.has(opUnread):
 			d.badProps, b.unread = true, append(b.unread, b.prefix+d.id)
 		default:

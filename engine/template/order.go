@@ -1,10 +1,11 @@
 package template
 
 import (
-	"container/heap"
 	"slices"
 	"strconv"
 	"strings"
+
+	"reclaim/engine/schedule"
 )
 
 // maxCycles is how many cycles are reported at once.
@@ -30,8 +31,8 @@ func cycles(ids []string, needs map[string]map[string]*node) [][]string {
 			case state[to] == 0:
 				visit(to)
 			case state[to] == open && len(out) < maxCycles:
-				circle := trail[slices.Index(trail, to):]
-				out = append(out, append(slices.Clone(circle), to))
+				cycle := trail[slices.Index(trail, to):]
+				out = append(out, append(slices.Clone(cycle), to))
 			}
 		}
 		trail = trail[:len(trail)-1]
@@ -46,11 +47,11 @@ func cycles(ids []string, needs map[string]map[string]*node) [][]string {
 }
 
 // draw writes a cycle as A → B → A, leaving out the middle of a long one.
-func draw(circle []string) string {
-	if n := len(circle); n > 12 {
-		circle = append(append(slices.Clone(circle[:6]), "… "+strconv.Itoa(n-9)+" more …"), circle[n-3:]...)
+func draw(cycle []string) string {
+	if n := len(cycle); n > 12 {
+		cycle = append(append(slices.Clone(cycle[:6]), "… "+strconv.Itoa(n-9)+" more …"), cycle[n-3:]...)
 	}
-	return strings.Join(circle, " → ")
+	return strings.Join(cycle, " → ")
 }
 
 func places(ids []string) map[string]int {
@@ -66,38 +67,25 @@ func order(ids []string, needs map[string]map[string]*node) []string {
 	place := places(ids)
 	waiting := make([]int, len(ids))
 	wakes := make([][]int, len(ids))
-	ready := &positions{}
+	var ready schedule.Queue
 	for i, id := range ids {
 		waiting[i] = len(needs[id])
 		for to := range needs[id] {
 			wakes[place[to]] = append(wakes[place[to]], i)
 		}
 		if waiting[i] == 0 {
-			*ready = append(*ready, i) // ascending: already a heap
+			ready.Push(i)
 		}
 	}
 	out := make([]string, 0, len(ids))
 	for ready.Len() > 0 {
-		i := heap.Pop(ready).(int)
+		i := ready.Pop()
 		out = append(out, ids[i])
 		for _, w := range wakes[i] {
 			if waiting[w]--; waiting[w] == 0 {
-				heap.Push(ready, w)
+				ready.Push(w)
 			}
 		}
 	}
 	return out
-}
-
-// positions is a heap of positions, smallest first.
-type positions []int
-
-func (p positions) Len() int           { return len(p) }
-func (p positions) Less(i, j int) bool { return p[i] < p[j] }
-func (p positions) Swap(i, j int)      { p[i], p[j] = p[j], p[i] }
-func (p *positions) Push(x any)        { *p = append(*p, x.(int)) }
-func (p *positions) Pop() any {
-	last := (*p)[len(*p)-1]
-	*p = (*p)[:len(*p)-1]
-	return last
 }

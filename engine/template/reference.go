@@ -65,7 +65,7 @@ func (e *evaluation) parameterIn(at *node, v value.Value) value.Value {
 		got := e.lookup(at, resource.Lookup{Kind: resource.LookupParameter, Name: name})
 		return e.scalar(&m, got, "{{resolve:ssm}}")
 	})
-	return m.give(value.Of(text))
+	return m.apply(value.Of(text))
 }
 
 // lateName refuses a part that a resource gives, if the text before it ends inside an SSM reference.

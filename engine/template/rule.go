@@ -88,11 +88,11 @@ func (e *evaluation) members(n *node) value.Value {
 	}
 	switch n.op {
 	case opContains:
-		return m.give(value.Of(slices.ContainsFunc(list, is)))
+		return m.apply(value.Of(slices.ContainsFunc(list, is)))
 	case opEachIs:
-		return m.give(value.Of(!slices.ContainsFunc(list, func(r result) bool { return !is(r) })))
+		return m.apply(value.Of(!slices.ContainsFunc(list, func(r result) bool { return !is(r) })))
 	default:
-		return m.give(value.Of(!slices.ContainsFunc(list, func(r result) bool { return !in(r) })))
+		return m.apply(value.Of(!slices.ContainsFunc(list, func(r result) bool { return !in(r) })))
 	}
 }
 

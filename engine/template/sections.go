@@ -1,9 +1,10 @@
 package template
 
 import (
-	"reclaim/engine/words"
 	"slices"
 	"strings"
+
+	"reclaim/engine/words"
 )
 
 // declared is a resource as the template declares it.

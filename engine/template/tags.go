@@ -18,7 +18,7 @@ func (e *evaluation) stackTags() value.Map {
 		for _, tag := range outer.resolved(outer.eval(e.tagsNode)).value().Items() {
 			if key, v := tag.Get("Key"), tag.Get("Value"); scalarKind(key) && v.IsSet() {
 				var m mix
-				tags = tags.With(key.Reveal(), m.give(value.Of(outer.scalar(&m, result{v: v, at: e.tagsNode}, "a tag"))))
+				tags = tags.With(key.Reveal(), m.apply(value.Of(outer.scalar(&m, result{v: v, at: e.tagsNode}, "a tag"))))
 			}
 		}
 	}

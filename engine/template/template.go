@@ -88,8 +88,8 @@ func (p *parser) parse(src []byte) *Template {
 	return t
 }
 
-// settled parses the template again with the binding's parameters, if it depends on them.
-func (t *Template) settled(b *binder) *Template {
+// reparse parses the template again with the binding's parameters, if it depends on them.
+func (t *Template) reparse(b *binder) *Template {
 	if t.late == nil {
 		return t
 	}

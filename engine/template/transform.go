@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"reclaim/engine/words"
 	"strings"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // features are what the Transform section turns on.
@@ -151,7 +151,7 @@ func (p *parser) constant(n *node, what string) (text string, ok bool) {
 	if n.isText() {
 		return n.text, true
 	}
-	v, ok := p.settled(n, what)
+	v, ok := p.constantValue(n, what)
 	if !ok {
 		return "", false
 	}
@@ -162,8 +162,8 @@ func (p *parser) constant(n *node, what string) (text string, ok bool) {
 	return v.Reveal(), true
 }
 
-// settled is constant for a value of any shape.
-func (p *parser) settled(n *node, what string) (value.Value, bool) {
+// constantValue is constant for a value of any shape.
+func (p *parser) constantValue(n *node, what string) (value.Value, bool) {
 	if p.known == nil {
 		p.late = true
 		return value.Value{}, false

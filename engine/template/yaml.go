@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
-	"reclaim/engine/words"
 	"regexp"
 	"slices"
 	"strconv"
@@ -14,6 +13,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // read makes the tree of a file, nil when its syntax is broken. A file that starts with "{" and is JSON is read as
