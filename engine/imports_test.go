@@ -26,6 +26,7 @@ var rules = map[string][]string{
 	"engine/command":  nil,
 	"engine/crash":    nil,
 	"engine/schedule": nil,
+	"engine/testtool": nil,
 	"engine/resource": {"engine/value"},
 	"engine/record":   {"engine/value", "engine/resource"},
 	"engine/event":    {"engine/value", "engine/resource", "engine/record"},
@@ -53,14 +54,14 @@ var rules = map[string][]string{
 	"providers/std/...":      {"engine/resource", "engine/value", "engine/crash"},
 	"providers/aws/registry": nil,
 	"providers/awssim/...":   {"providers/awssim/...", "providers/aws/registry"}, // the simulator is independent of its clients
-	"providers/providertest": {"engine/resource", "engine/value", "engine/diff", "engine/crash", "providers/..."},
+	"providers/providertest": {"engine/resource", "engine/value", "engine/diff", "engine/crash", "engine/testtool", "providers/..."},
 
 	"store":           {"engine/words", "engine/record", "engine/resource", "engine/value", "engine/crash"},
 	"store/bucket":    nil,
 	"store/teamlog":   {"engine/record", "engine/resource", "store/bucket"},
 	"store/s3bucket":  {"store/bucket", "providers/aws/session"},
 	"store/locate":    {"engine/record", "store/..."},
-	"store/s3test":    nil,
+	"store/s3test":    {"engine/testtool"},
 	"store/storetest": {"engine/record", "engine/resource", "engine/value"},
 
 	"ui/app":      {"engine/...", "ui/text/..."}, // gets stores and providers from main
@@ -77,7 +78,7 @@ var rules = map[string][]string{
 
 // forTests are packages that only test files and each other may import.
 var forTests = []string{
-	"providers/providertest", "store/storetest", "store/s3test",
+	"providers/providertest", "store/storetest", "store/s3test", "engine/testtool",
 	"engine/bench/...", "engine/crash/crashtest/...", "engine/crash/network", "engine/crash/stacks",
 	"engine/explore/...",
 }
