@@ -96,10 +96,10 @@ func isChecksum(p value.Path) bool { return p == "CodeSha256" || p == "Sha256" |
 // sides takes the recorded value as the old one where a read does not return it.
 func sides(f *diff.Field) (old, new value.Value) {
 	old, new = f.Observed, f.Desired
-	if !isSet(old) && (f.Verdict == diff.Changed || f.Verdict == diff.Removed) {
+	if !IsSet(old) && (f.Verdict == diff.Changed || f.Verdict == diff.Removed) {
 		old = f.Recorded
 	}
-	if f.Path == "Code" && new.Get("ZipFile").IsSet() && (old.Get("ZipFile").IsSet() || !isSet(old)) {
+	if f.Path == "Code" && new.Get("ZipFile").IsSet() && (old.Get("ZipFile").IsSet() || !IsSet(old)) {
 		return old.Get("ZipFile"), new.Get("ZipFile")
 	}
 	if strings.HasSuffix(string(f.Path), "]") {
@@ -132,7 +132,7 @@ func drifted(f *diff.Field) bool {
 func ChangeOf(f *diff.Field) Change {
 	old, new := sides(f)
 	c := Change{Field: f, Label: Label(f.Path), Old: Value(old), New: Value(new), Why: f.Reason}
-	if f.Path == "RetentionInDays" && !isSet(old) {
+	if f.Path == "RetentionInDays" && !IsSet(old) {
 		c.Old = "forever"
 	}
 	c.Long = !isChecksum(f.Path) && (isLong(old, c.Old) || isLong(new, c.New))
@@ -164,13 +164,13 @@ func (c *Change) summary(old, new value.Value) string {
 	switch {
 	case c.Field.Verdict == diff.Unknown:
 		return c.Label + " known during the deploy"
-	case !isSet(new):
+	case !IsSet(new):
 		return c.Label + " removed"
 	case isChecksum(c.Field.Path), c.Field.Path == "Code" && !newScalar, old.Sensitive(), new.Sensitive():
 		return c.Label + " changes"
-	case !isSet(old) && (c.Long || !newScalar || strings.HasSuffix(c.Label, " "+c.New)):
+	case !IsSet(old) && (c.Long || !newScalar || strings.HasSuffix(c.Label, " "+c.New)):
 		return "+ " + c.Label
-	case !isSet(old):
+	case !IsSet(old):
 		return "+ " + c.Label + "=" + c.New + unit
 	case oldScalar && newScalar && !c.Long:
 		return c.Label + " " + c.Old + " → " + c.New + unit

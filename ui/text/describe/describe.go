@@ -25,7 +25,7 @@ const None = "(none)"
 // Value is a value as text. Secrets are masked.
 func Value(v value.Value) string {
 	switch text, scalar := v.Str(); {
-	case !isSet(v):
+	case !IsSet(v):
 		return None
 	case scalar && text != "":
 		return text
@@ -33,8 +33,8 @@ func Value(v value.Value) string {
 	return v.String()
 }
 
-// isSet treats null as not set, because a stored plan writes absent values as null.
-func isSet(v value.Value) bool { return v.IsSet() && v.Kind() != value.Null }
+// IsSet treats null as not set, because a stored plan writes absent values as null.
+func IsSet(v value.Value) bool { return v.IsSet() && v.Kind() != value.Null }
 
 // shortValue is how many characters of a value fit in a row.
 const shortValue = 40

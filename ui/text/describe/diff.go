@@ -117,7 +117,7 @@ func (d *differ) node(n delta.Node, depth int, parent string) {
 		d.nodes(n.Kids, depth+1, n.Name)
 		return
 	}
-	if n.Op == delta.Waits && !isSet(n.Old) {
+	if n.Op == delta.Waits && !IsSet(n.Old) {
 		n.Op = delta.Added
 	}
 	was, is := pieces(n.Op, Value(n.Old), Value(n.New))

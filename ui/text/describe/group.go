@@ -67,6 +67,22 @@ type Group struct {
 	Row   string
 }
 
+// IDs returns the logical IDs of the group.
+func (g Group) IDs() (ids []string) {
+	for _, it := range g.Items {
+		ids = append(ids, it.ID)
+	}
+	return ids
+}
+
+// Members returns one row for each item of the group.
+func (g Group) Members() (rows []Group) {
+	for _, it := range g.Items {
+		rows = append(rows, Group{g.Class, []*plan.Item{it}, g.Sign, it.ID, g.Noun, Row(it)})
+	}
+	return rows
+}
+
 // minGroup is how many equal items of an action make one row. A few creates are easier to read by name.
 var minGroup = map[plan.Action]int{plan.Update: 2, plan.Create: 4}
 

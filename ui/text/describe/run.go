@@ -30,11 +30,20 @@ func Phase(p event.Phase, now time.Time) Text {
 	if p.Phase != "confirm" { // its detail says the same
 		t.Full = joined(" ", t.Full, p.Detail)
 	}
-	if left := p.Until.Sub(now).Round(time.Second); p.Phase == "wait" && left > 0 {
-		t.Row = fmt.Sprintf("waits %d:%02d", int(left.Minutes()), int(left.Seconds())%60)
+	if left := p.Until.Sub(now); p.Phase == "wait" && left > 0 {
+		t.Row = "waits " + Countdown(left)
 	}
 	return t
 }
+
+// Stopwatch is a duration as minutes and seconds.
+func Stopwatch(d time.Duration) string {
+	d = max(d, 0)
+	return fmt.Sprintf("%d:%02d", d/time.Minute, d%time.Minute/time.Second)
+}
+
+// Countdown rounds up, so that it never says 0:00 during a wait.
+func Countdown(left time.Duration) string { return Stopwatch(left + time.Second - 1) }
 
 var results = map[event.Result]Text{
 	event.Done:      {"done", "Done."},
@@ -50,22 +59,41 @@ var results = map[event.Result]Text{
 // Result says how a run ended for one resource.
 func Result(r event.Result) Text { return cmp.Or(results[r], Text{Row: string(r)}) }
 
-var (
-	successes = map[string]string{"deploy": "deployed", "destroy": "destroyed", "rollback": "rolled back", "recover": "recovered", "import": "imported"}
-	endings   = map[int]string{
-		deploy.ExitChanges:     "changes left",
-		deploy.ExitUncertain:   "uncertain",
-		deploy.ExitBlocked:     "partly blocked",
-		deploy.ExitHeld:        "locked out",
-		deploy.ExitStore:       "store not writable",
-		deploy.ExitInterrupted: "stopped",
+// ResultOrder lists problems first.
+var ResultOrder = []event.Result{event.Unsure, event.Stale, event.Blocked, event.Failed, event.Skipped, event.Kept, event.Done, event.Unchanged}
+
+// Counts sums up results: "1 failed, 2 done".
+func Counts[Code ~string](counts map[Code]int) string {
+	var parts []string
+	for _, r := range ResultOrder {
+		if n := counts[Code(r)]; n > 0 {
+			parts = append(parts, fmt.Sprint(n, " ", Result(r).Row))
+		}
 	}
-)
+	return strings.Join(parts, ", ")
+}
+
+var verbs = map[string]struct{ doing, done string }{
+	"deploy": {"deploying", "deployed"}, "destroy": {"destroying", "destroyed"}, "rollback": {"rolling back", "rolled back"},
+	"recover": {"recovering", "recovered"}, "import": {"importing", "imported"}, "clean-up": {"cleaning up", "cleaned up"},
+}
+
+// Doing is the word for a run that is under way.
+func Doing(verb string) string { return cmp.Or(verbs[verb].doing, "changing") }
+
+var endings = map[int]string{
+	deploy.ExitChanges:     "changes left",
+	deploy.ExitUncertain:   "uncertain",
+	deploy.ExitBlocked:     "partly blocked",
+	deploy.ExitHeld:        "locked out",
+	deploy.ExitStore:       "store not writable",
+	deploy.ExitInterrupted: "stopped",
+}
 
 // Ending is the word for how a whole run ended.
 func Ending(verb string, exit int) string {
 	if exit == deploy.ExitDone {
-		return cmp.Or(successes[verb], "done")
+		return cmp.Or(verbs[verb].done, "done")
 	}
 	return cmp.Or(endings[exit], "failed")
 }
@@ -100,17 +128,18 @@ func Step(s record.Step) string {
 
 var steps = map[string]string{"": "recorded", "settle": "waiting until ready", "forget": "forgotten", "restore": "restored"}
 
-var doings = map[string]string{"deploy": "deploying", "destroy": "destroying", "rollback": "rolling back", "recover": "recovering"}
+// Who names the owner of a run.
+func Who(o record.Owner) string { return o.User + " on " + o.Host }
 
 // Lock says who has a stack's lock. It says "died" only where this machine can prove it. h is nil for a stack that is not locked.
 func Lock(h *record.Hold, alive resource.Tri) Text {
 	if h == nil {
 		return Text{Full: "Nobody else is deploying."}
 	}
-	who, since := h.Owner.User+" on "+h.Owner.Host, h.Since.UTC().Format("2 Jan 15:04 UTC")
+	who, since := Who(h.Owner), h.Since.UTC().Format("2 Jan 15:04 UTC")
 	switch alive {
 	case resource.Yes:
-		doing := " is " + cmp.Or(doings[h.Verb], "changing")
+		doing := " is " + Doing(h.Verb)
 		return Text{h.Owner.User + doing, who + doing + " this stack, since " + since + "."}
 	case resource.No:
 		return Text{h.Verb + " died", fmt.Sprintf("The %s by %s died. It began on %s.", h.Verb, who, since)}

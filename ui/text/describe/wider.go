@@ -14,10 +14,10 @@ func (c *Change) widen(old, new value.Value) bool {
 	switch top := c.Field.Path.Top(); {
 	case top == "ManagedPolicyArns":
 		return c.attach(old, new)
-	case top == "PermissionsBoundary" && !isSet(new):
+	case top == "PermissionsBoundary" && !IsSet(new):
 		c.Row, c.Wider = c.Label+" removed", "Removes the permissions boundary."
 		return true
-	case top == "PermissionsBoundary" && isSet(old):
+	case top == "PermissionsBoundary" && IsSet(old):
 		c.Row, c.Wider = c.Label+" replaced", "Replaces the permissions boundary, which may allow more."
 		return true
 	}
