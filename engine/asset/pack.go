@@ -2,6 +2,7 @@ package asset
 
 import (
 	"archive/zip"
+	"bufio"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -10,6 +11,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"time"
 
@@ -58,13 +60,29 @@ func newEntry(at, name string, info os.FileInfo) entry {
 	return e
 }
 
-// isState reports whether a path is a store or git's folder. "CodeUri: ." must not upload them: they have keys and change all the time.
+// isState reports whether a path is a store, a saved plan or git's folder.
+// "CodeUri: ." must not upload them: they have keys and change all the time.
 func isState(at string) bool {
 	_, err := os.Stat(filepath.Join(at, "hash.key"))
 	if err == nil {
 		_, err = os.Stat(filepath.Join(at, "store.db"))
 	}
-	return err == nil || filepath.Base(at) == ".reclaim" || filepath.Base(at) == ".git"
+	return err == nil || filepath.Base(at) == ".reclaim" || filepath.Base(at) == ".git" || IsPlanFile(at)
+}
+
+var planHeader = regexp.MustCompile(`^\s*\{\s*"schema":\s*\d+,\s*"fingerprint":`)
+
+// IsPlanFile reports whether a file starts like a saved plan.
+func IsPlanFile(path string) bool {
+	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() { // reading a pipe would consume it
+		return false
+	}
+	f, err := os.Open(path)
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	return planHeader.MatchReader(bufio.NewReader(f))
 }
 
 // Hash identifies a file or folder by its names, executable bits and bytes.

@@ -92,8 +92,19 @@ func describeLost(key map[string]string, unique string, nonces []string) string 
 	return strings.Join(parts, ", ")
 }
 
-// runStoreChange runs one change of the store under the lock. It ignores unusable records, because it may be dropping one.
-func runStoreChange(ctx context.Context, env Env, stack record.StackID, verb string, item event.Item, do func(context.Context, *shared) (ending, event.Item)) (Outcome, error) {
+// runStoreChange is runStoreChanges for one item, which do may refine.
+func runStoreChange(ctx context.Context, env Env, stack record.StackID, verb string, item event.Item,
+	do func(context.Context, *shared) (ending, event.Item)) (Outcome, error) {
+	items := []event.Item{item}
+	return runStoreChanges(ctx, env, stack, verb, items, func(ctx context.Context, s *shared) (end ending) {
+		end, items[0] = do(ctx, s)
+		return end
+	})
+}
+
+// runStoreChanges changes the store under the lock; all items end alike. It ignores unusable records, because it may be dropping one.
+func runStoreChanges(ctx context.Context, env Env, stack record.StackID, verb string, items []event.Item,
+	do func(context.Context, *shared) ending) (Outcome, error) {
 	hold, err := env.Store.Acquire(ctx, record.Hold{Stack: stack, Execution: NewExecution(), Verb: verb, Owner: env.Owner, Since: env.Clock.Now().UTC()})
 	if err != nil {
 		return Outcome{}, err
@@ -103,17 +114,16 @@ func runStoreChange(ctx context.Context, env Env, stack record.StackID, verb str
 		return Outcome{}, release(ctx, env, hold, err)
 	}
 	s := newShared(env, hold, state, 1)
-	s.out.emit(event.Began{Stack: stack, Verb: verb, Owner: hold.Owner, Epoch: hold.Epoch, Items: []event.Item{item}})
-	end, item := do(ctx, s)
-	s.out.emit(event.Settled{ID: item.ID, Gen: item.Gen, Action: item.Action, Result: end.result, Physical: item.Physical, Reason: end.reason})
-	counts := map[event.Result]int{end.result: 1}
-	o := Outcome{Execution: hold.Execution, Summary: summary(counts, s.halt.draining()), Items: []ItemResult{{ID: item.ID, Gen: item.Gen, Type: item.Type, Action: item.Action,
-		Result: end.result, Physical: item.Physical, Reason: end.reason}}}
-	o.Exits = s.exits(counts, nil)
-	o.Exit = FirstExit(o.Exits)
-	released := s.end(context.WithoutCancel(ctx), &o, counts)
-	s.out.emit(event.Ended{Counts: counts, Exit: o.Exit, Exits: o.Exits, Summary: o.Summary, Released: released})
-	return o, nil
+	s.out.emit(event.Began{Stack: stack, Verb: verb, Owner: hold.Owner, Epoch: hold.Epoch, Items: slices.Clone(items)})
+	end := do(ctx, s)
+	counts := map[event.Result]int{end.result: len(items)}
+	o := Outcome{Execution: hold.Execution, Summary: summary(counts, s.halt.draining()), Exits: s.exits(counts, nil)}
+	for _, it := range items {
+		s.out.emit(event.Settled{ID: it.ID, Gen: it.Gen, Action: it.Action, Result: end.result, Physical: it.Physical, Reason: end.reason})
+		o.Items = append(o.Items, ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action,
+			Result: end.result, Physical: it.Physical, Reason: end.reason})
+	}
+	return s.conclude(ctx, o, counts), nil
 }
 
 // step returns a journal step of this run.

@@ -79,7 +79,6 @@ func Join(list ...Outcome) Outcome {
 
 // finish releases the lock and builds the outcome.
 func (s *shared) finish(ctx context.Context, items []ItemResult, outputs []plan.Output) Outcome {
-	ctx = context.WithoutCancel(ctx)
 	o := Outcome{Execution: s.hold.Execution, Items: items, Outputs: outputs}
 	counts := map[event.Result]int{}
 	for _, it := range items {
@@ -87,10 +86,18 @@ func (s *shared) finish(ctx context.Context, items []ItemResult, outputs []plan.
 	}
 	uncertain := s.journal.uncertain()
 	o.Exits = s.exits(counts, uncertain)
-	o.Exit = FirstExit(o.Exits)
 	o.Summary = summary(counts, s.halt.draining())
 	o.Next = s.next(o.Exits, counts, uncertain)
-	released := s.end(ctx, &o, counts)
+	return s.conclude(ctx, o, counts)
+}
+
+// conclude ends a run and reports it.
+func (s *shared) conclude(ctx context.Context, o Outcome, counts map[event.Result]int) Outcome {
+	o.Exit = FirstExit(o.Exits)
+	released := s.end(context.WithoutCancel(ctx), &o, counts)
+	if o.Exit == ExitStore { // the lock stays, so no other command would work
+		o.Next = append(s.renewal(), s.line("recover", s.stack.String(), "--take-lock", s.hold.Execution))
+	}
 	s.out.emit(event.Ended{Counts: counts, Exit: o.Exit, Exits: o.Exits, Summary: o.Summary, Next: o.Next, Released: released})
 	return o
 }
@@ -135,11 +142,16 @@ func summary(counts map[event.Result]int, why string) string {
 	return text
 }
 
-func (s *shared) next(codes []int, counts map[event.Result]int, uncertain []record.Record) []string {
-	var out []string
+// renewal returns the command that renews expired credentials, or nil.
+func (s *shared) renewal() []string {
 	if cloud, ok := s.env.Cloud.(resource.Expirer); ok && s.halt.draining() == whyExpired {
-		out = append(out, cloud.Renew())
+		return []string{cloud.Renew()}
 	}
+	return nil
+}
+
+func (s *shared) next(codes []int, counts map[event.Result]int, uncertain []record.Record) []string {
+	out := s.renewal()
 	login := len(out)
 	if slices.Contains(codes, ExitUncertain) && len(uncertain) > 0 {
 		out = append(out, s.line("recover", s.stack.String()))

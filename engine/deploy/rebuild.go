@@ -2,6 +2,8 @@ package deploy
 
 import (
 	"context"
+	"slices"
+	"strings"
 
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
@@ -10,8 +12,12 @@ import (
 
 // Rebuild records all objects of a survey in one transaction. It sends nothing to the cloud (S59).
 func Rebuild(ctx context.Context, env Env, sv *plan.Survey) (Outcome, error) {
-	item := event.Item{ID: sv.Stack.Name, Action: record.VerbRebuild}
-	return runStoreChange(ctx, env, sv.Stack, record.VerbRebuild, item, func(ctx context.Context, s *shared) (ending, event.Item) {
+	var items []event.Item
+	for _, r := range sv.Records {
+		items = append(items, event.Item{ID: r.ID, Gen: r.Gen, Type: r.Type, Physical: r.Physical, Action: record.VerbRebuild})
+	}
+	slices.SortFunc(items, func(a, b event.Item) int { return strings.Compare(a.ID, b.ID) })
+	return runStoreChanges(ctx, env, sv.Stack, record.VerbRebuild, items, func(ctx context.Context, s *shared) ending {
 		err := s.env.Store.Write(ctx, s.journal.fence, func(tx record.Tx) error {
 			for _, r := range sv.Records {
 				r.CreatedBy = s.hold.Execution
@@ -22,8 +28,8 @@ func Rebuild(ctx context.Context, env Env, sv *plan.Survey) (Outcome, error) {
 			return nil
 		})
 		if err != nil {
-			return s.writeFailed(err), item
+			return s.writeFailed(err)
 		}
-		return done(""), item
+		return done("")
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/template"
@@ -86,7 +87,7 @@ func (m *maker) survey(s *Subject) error {
 	switch {
 	case obs != nil && s.ownTags(obs.Owner):
 		entry.Physical, entry.CreatedAt = schema.Physical(obs.Key), obs.CreatedAt
-		sv.Found, sv.Records = append(sv.Found, entry), append(sv.Records, s.rebuilt(obs))
+		sv.Found, sv.Records = append(sv.Found, entry), append(sv.Records, s.rebuilt(obs, m.lastParams(s, obs)))
 		sv.Stores = append(sv.Stores, obs.Owner[resource.TagStore])
 	case schema.Tags == resource.TagList || schema.Tags == resource.TagMap || s.isCustom(): // it cannot be taken over
 		sv.Missing = append(sv.Missing, entry)
@@ -126,18 +127,47 @@ func (m *maker) endSurvey() error {
 	return nil
 }
 
-// rebuilt is the record of an object that was found by its tags. What was last written to it is not known.
-func (s Subject) rebuilt(obs *resource.Observation) record.Record {
+// rebuilt is the record of an object that was found by its tags.
+func (s Subject) rebuilt(obs *resource.Observation, last value.Map) record.Record {
 	schema := s.Provider.Schema()
 	r := record.Record{Stack: s.Stack, ID: s.ID, Type: schema.Type, Gen: s.LastGen + 1, Status: record.Updating, Origin: record.ByCreate,
 		Key: obs.Key, Physical: schema.Physical(obs.Key), Claim: schema.Claim(s.Stack.Scope, obs.Key), Identity: obs.Identity,
 		Nonce: obs.Owner[resource.TagNonce], Output: s.Sealer.SealMap(schema.Conceal(obs.Output, s.Desired)), UpdatedAt: s.Now.UTC(),
-		DependsOn: s.Refs, DeletionPolicy: s.Policies[0], UpdateReplacePolicy: s.Policies[1]}
+		Params: last, DependsOn: s.Refs, DeletionPolicy: s.Policies[0], UpdateReplacePolicy: s.Policies[1]}
 	if r.Nonce == "" {
 		r.Origin = record.ByAdopt
 	}
-	if s.Generated {
-		r.Params = value.Map{schema.Name.Param: value.Of(s.Name)}
-	}
 	return r
+}
+
+// lastParams returns the little that is known of what was last written to an object.
+func (m *maker) lastParams(s *Subject, obs *resource.Observation) (last value.Map) {
+	schema := s.Provider.Schema()
+	if s.Generated {
+		last = last.With(schema.Name.Param, value.Of(s.Name))
+	}
+	// A service's spelling, such as the dot after a zone's name, matches only a recorded value. It must not cause a replacement (S28).
+	for _, f := range diff.Compare(diff.Input{Schema: schema, Desired: s.Desired, Recorded: s.Desired, Observed: obs}).Fields {
+		if v := s.Desired[string(f.Path)]; f.Immutable && f.Verdict == diff.Match && v.IsSet() && f.Observed.IsSet() && !v.HasSensitive() {
+			last = last.With(string(f.Path), v)
+		}
+	}
+	// A custom resource's answer may be secret, and only the lost record said so (S32).
+	fromHandler := slices.ContainsFunc(s.DependsOn, func(id string) bool {
+		r := m.graph.Resource(id)
+		return r != nil && resource.IsCustom(r.Type)
+	})
+	for name, v := range s.Desired {
+		if fromHandler && v.HasUnknown() {
+			last = last.With(name, s.Sealer.Seal(v.Rewrite(unknownAsSecret)))
+		}
+	}
+	return last
+}
+
+func unknownAsSecret(v value.Value) value.Value {
+	if v.Kind() == value.Unknown {
+		return value.Of("unknown").AsSensitive()
+	}
+	return v
 }

@@ -1,7 +1,6 @@
 package app
 
 import (
-	"bufio"
 	"cmp"
 	"context"
 	"crypto/sha256"
@@ -12,6 +11,7 @@ import (
 	"regexp"
 	"strings"
 
+	"reclaim/engine/asset"
 	"reclaim/engine/command"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -36,21 +36,6 @@ func (a *App) LoadPlan(ctx context.Context, name string) (*plan.Plan, error) {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
 	return p, nil
-}
-
-var planHeader = regexp.MustCompile(`^\s*\{\s*"schema":\s*\d+,\s*"fingerprint":`)
-
-// IsPlanFile reports whether a file starts like a saved plan.
-func IsPlanFile(path string) bool {
-	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() { // reading a pipe would consume it
-		return false
-	}
-	f, err := os.Open(path)
-	if err != nil {
-		return false
-	}
-	defer f.Close()
-	return planHeader.MatchReader(bufio.NewReader(f))
 }
 
 func planByFingerprint(v record.View, prefix string) (*plan.Plan, error) {
@@ -197,3 +182,6 @@ func (a *App) checkPlanFits(p *plan.Plan, w *workspace) error {
 	}
 	return nil
 }
+
+// IsPlanFile reports whether a file starts like a saved plan.
+var IsPlanFile = asset.IsPlanFile

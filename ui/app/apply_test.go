@@ -1,0 +1,78 @@
+package app
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/providers/awssim"
+)
+
+// S28, S32, S59
+func TestTheFirstDeployAfterARebuildSucceedsAndShowsNoSecret(t *testing.T) {
+	const content = function + `  Thing: {Type: Custom::Thing, Properties: {ServiceToken: !GetAtt Fn.Arn}}
+  User: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !GetAtt Thing.Key}}
+  Zone: {Type: AWS::Route53::HostedZone, Properties: {Name: shop.example}}
+`
+	w := newWorld(t)
+	w.cloud.HandleCustomResources(func(r *awssim.CustomRequest) {
+		r.Answer(map[string]any{"NoEcho": true, "Data": map[string]any{"Key": "swordfish"}})
+	})
+	w.apply(0, w.plan(content))
+	w.check(errors.Join(w.Close(), os.RemoveAll(".reclaim")))
+	found := must(w.PrepareRebuild(w.ctx, PlanRequest{Target: "app.yaml"}, ""))
+	if r := must(w.Rebuild(w.ctx, found, Control{})); len(r.Items) != 4 {
+		t.Errorf("want one result for each record, got %+v", r.Items)
+	}
+	w.apply(0, w.plan(content))
+	if counts := w.plan(content).Plan.Counts(); counts[plan.Noop] != 5 {
+		t.Errorf("the next plan has %v", counts)
+	}
+	if bytes.Contains(must(os.ReadFile(".reclaim/store.db")), []byte("swordfish")) {
+		t.Error("the secret is in the store")
+	}
+}
+
+func TestAPlanFileIsNoPartOfTheCodeAroundIt(t *testing.T) {
+	w := newWorld(t)
+	p := w.plan(strings.Replace(function, "{ZipFile: pass}", ".", 1)).Plan
+	w.write("ci.plan", string(must(plan.Encode(p))))
+	_, err := w.Reopen(w.ctx, p, PlanRequest{})
+	w.check(err)
+	w.write("data.json", `{"schema": 1}`)
+	if _, err := w.Reopen(w.ctx, p, PlanRequest{}); ExitCode(err) != deploy.ExitBlocked {
+		t.Errorf("after a change of the code: %v", err)
+	}
+}
+
+type (
+	noWrites  struct{ Store }
+	noRelease struct{ Store }
+)
+
+func (noWrites) Write(context.Context, record.Fence, func(record.Tx) error) error {
+	return record.ErrWrite
+}
+func (noRelease) Release(context.Context, record.Fence, record.Execution) error {
+	return record.ErrWrite
+}
+
+// S36
+func TestRecoverComesNextAfterAnOutageOfTheStore(t *testing.T) {
+	for _, broken := range []func(Store) Store{func(s Store) Store { return noWrites{s} }, func(s Store) Store { return noRelease{s} }} {
+		w := newWorld(t)
+		c := w.plan(logGroup)
+		c.workspace.store = broken(w.store)
+		r := w.apply(deploy.ExitStore, c)
+		if want := w.Line("recover", c.Plan.Stack.String(), "--take-lock", r.Execution); !slices.Equal(r.Next, []string{want}) {
+			t.Errorf("%T: next is %q", c.workspace.store, r.Next)
+		}
+	}
+}

@@ -1,0 +1,92 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"os"
+	"testing"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/plan"
+	"reclaim/engine/resource"
+	"reclaim/providers"
+	"reclaim/providers/awssim"
+	"reclaim/store"
+)
+
+// A world is an App with a real store and the simulated cloud, in a folder of its own.
+type world struct {
+	*App
+	t     *testing.T
+	ctx   context.Context
+	cloud *awssim.Server
+}
+
+func newWorld(t *testing.T) *world {
+	t.Chdir(t.TempDir())
+	w := &world{t: t, ctx: t.Context(), cloud: must(awssim.New(awssim.Config{}))}
+	for name, v := range map[string]string{"AWS_ENDPOINT_URL": must(w.cloud.Listen("127.0.0.1:0")), "AWS_REGION": "eu-west-1",
+		"AWS_ACCESS_KEY_ID": "simulated", "AWS_SECRET_ACCESS_KEY": "simulated", "AWS_PROFILE": "", "AWS_EC2_METADATA_DISABLED": "true"} {
+		t.Setenv(name, v)
+	}
+	w.App = &App{Options: Options{StorePath: ".reclaim"}, Env: Env{
+		Getenv: os.Getenv, Getwd: os.Getwd, Clock: deploy.WallClock(), MachineID: store.MachineID, Owner: store.Owner, Alive: store.Alive,
+		Types: Types{Lookup: providers.Lookup, Names: providers.Names, Native: providers.Native, Refused: providers.Refused},
+		OpenStore: func(dir string, o StoreOptions) (Store, error) {
+			return store.Open(dir, store.Options{Create: o.Create, Import: o.Import})
+		},
+		OpenCloud: func(ctx context.Context, c CloudConfig, types []string) (resource.Cloud, error) {
+			return providers.Open(ctx, providers.Config{Region: c.Region, Machine: c.Machine}, types)
+		},
+	}}
+	t.Cleanup(func() { w.check(errors.Join(w.Close(), w.cloud.Close())) })
+	return w
+}
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+func (w *world) check(err error) {
+	w.t.Helper()
+	if err != nil {
+		w.t.Fatal(err)
+	}
+}
+
+func (w *world) write(name, content string) { w.check(os.WriteFile(name, []byte(content), 0o600)) }
+
+// plan plans a template as app.yaml.
+func (w *world) plan(content string, parameters ...string) *Change {
+	w.write("app.yaml", content)
+	return must(w.Plan(w.ctx, PlanRequest{Target: "app.yaml", Parameters: parameters}))
+}
+
+// apply runs a change with --yes and more grants, and checks the exit code.
+func (w *world) apply(exit int, c *Change, more ...plan.Grant) Result {
+	w.t.Helper()
+	g := Grants{}
+	for _, grant := range append(more, plan.GrantChange) {
+		g.GiveAll(c.Plan, grant)
+	}
+	r := must(w.Apply(w.ctx, c, ApplyRequest{Approvals: g.Approvals(c.Plan)}, Control{}))
+	if r.Exit != exit {
+		w.t.Fatalf("want exit %d, got %+v", exit, r)
+	}
+	return r
+}
+
+const function = `Resources:
+  Role:
+    Type: AWS::IAM::Role
+    Properties:
+      AssumeRolePolicyDocument: {Statement: [{Effect: Allow, Principal: {Service: lambda.amazonaws.com}, Action: "sts:AssumeRole"}]}
+  Fn:
+    Type: AWS::Lambda::Function
+    Properties: {Role: !GetAtt Role.Arn, Runtime: python3.13, Handler: index.handler, Code: {ZipFile: pass}}
+`
+
+const logGroup = "Resources: {Logs: {Type: AWS::Logs::LogGroup}}"
