@@ -51,33 +51,46 @@ A: 1
 $ this is on a screen
 '''
 '''console
-$ reclaim plan a.yaml \
-    --all  # exit 2
+$ reclaim plan a.yaml  # exit 2
 two changes
 $ true
 '''
+'''sh
+make test
+reclaim deploy  # answer yes
+'''
+| cdk | 'reclaim' |
+| 'synth' | 'validate' |
 `, "'", "`"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := []step{
-		{line: 4, name: "a.yaml", text: "A: 1\n"},
-		{line: 12, command: "reclaim plan a.yaml \\\n    --all  # exit 2", output: []string{"two changes"}, exit: 2},
-		{line: 15, command: "true"},
+	want := docPage{
+		steps: []docStep{
+			{line: 4, file: "a.yaml", text: "A: 1\n"},
+			{line: 12, command: "reclaim plan a.yaml  # exit 2", output: []string{"two changes"}, exit: 2},
+			{line: 14, command: "true"},
+			{line: 18, command: "reclaim deploy  # answer yes", answer: "yes", output: []string{"…"}},
+		},
+		mentions: []docStep{
+			{line: 2, command: "reclaim plan"}, {line: 2, command: "reclaim fly"}, {line: 17, command: "make test"},
+			{line: 20, command: "reclaim"}, {line: 21, command: "validate"},
+		},
 	}
-	if d := cmp.Diff(want, p.steps, cmp.AllowUnexported(step{})); d != "" {
-		t.Errorf("steps (-want +got):\n%s", d)
-	}
-	if d := cmp.Diff([]string{"reclaim fly"}, p.notRun()); d != "" {
-		t.Errorf("named and not run (-want +got):\n%s", d)
+	if d := cmp.Diff(want, p, cmp.AllowUnexported(docPage{}, docStep{})); d != "" {
+		t.Errorf("-want +got:\n%s", d)
 	}
 }
 
 func TestAPageCannotHideACommandFromTheRunner(t *testing.T) {
 	for name, page := range map[string]string{
-		"a block that is neither console nor file": "'''sh\nreclaim plan\n'''\n",
-		"a block that does not end":                "'''console\n$ reclaim plan\n",
-		"output before any command":                "'''console\nreclaim plan\n'''\n",
+		"an indented block":         "Type:\n\n    reclaim plan\n",
+		"a block in a list":         "- Type:\n  '''sh\n  reclaim plan\n  '''\n",
+		"a block with tildes":       "~~~sh\nreclaim plan\n~~~\n",
+		"a command in a diagram":    "<!-- diagram -->\n'''\nreclaim plan\n'''\n",
+		"an unknown language":       "'''zsh\nreclaim plan\n'''\n",
+		"a block that does not end": "'''console\n$ reclaim plan\n",
+		"output before any command": "'''console\nreclaim plan\n'''\n",
 	} {
 		t.Run(name, func(t *testing.T) {
 			if _, err := parsePage(strings.ReplaceAll(page, "'", "`")); err == nil {

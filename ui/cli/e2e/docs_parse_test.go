@@ -1,0 +1,129 @@
+package e2e
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// A page runs from top to bottom in one shell, in a new folder, with the simulated cloud as its AWS. It may have these blocks:
+//
+//	```sh                    one command a line
+//	```console               commands after "$ ", each followed by its output; … stands for any text
+//	<!-- file: NAME -->      before a block that is saved as that file
+//	<!-- setup: NAME -->     before a block that needs testdata/docs/NAME.sh to run first
+//	<!-- screen: NAME -->    before a screen, which the tests of ui/tui compare
+//	<!-- diagram -->         before a drawing
+//
+// A command must exit 0, or end in "# exit N". One that ends in "# answer WORD" runs on a terminal, where that word is typed.
+// make and go test would start these tests again, so they are only checked like the commands in the prose.
+type docPage struct {
+	steps    []docStep
+	mentions []docStep
+}
+
+// docStep is a file to save or a command.
+type docStep struct {
+	line       int
+	file, text string
+	command    string
+	answer     string
+	output     []string
+	exit       int
+}
+
+var (
+	blockComment  = regexp.MustCompile(`^<!-- (file|setup|screen|diagram)(?:: (\S+))? -->$`)
+	exitComment   = regexp.MustCompile(`# exit (\d+)$`)
+	answerComment = regexp.MustCompile(`# answer (\w+)$`)
+	inlineCode    = regexp.MustCompile("`([^`]+)`")
+	otherBlock    = regexp.MustCompile("^[ >]*(```|~~~|<pre)")
+	indented      = regexp.MustCompile(`^(    |\t)`)
+	commandLine   = regexp.MustCompile(`(?m)^[ $]*reclaim `)
+)
+
+// parsePage refuses any other block, because it could hide an untested command.
+func parsePage(text string) (docPage, error) {
+	var p docPage
+	lines := strings.Split("\n"+text, "\n") // so that an index is a line number
+	comparesTools := false
+	for i := 1; i < len(lines); i++ {
+		line := lines[i]
+		if language, fenced := strings.CutPrefix(line, "```"); fenced {
+			length := slices.Index(lines[i+1:], "```")
+			if length < 0 {
+				return p, fmt.Errorf("line %d: the block does not end", i)
+			}
+			if err := p.addBlock(i, lines[i-1], language, lines[i+1:][:length]); err != nil {
+				return p, fmt.Errorf("line %d: %w", i, err)
+			}
+			i += length + 1
+			continue
+		}
+		if otherBlock.MatchString(line) || lines[i-1] == "" && indented.MatchString(line) {
+			return p, fmt.Errorf("line %d: a block must start with ``` in the first column", i)
+		}
+		// In a table whose last column is `reclaim`, the others have the commands of other tools.
+		if comparesTools = strings.HasSuffix(line, "| `reclaim` |") || comparesTools && line != ""; comparesTools {
+			line = line[strings.LastIndex(line, "| ")+1:]
+		}
+		for _, m := range inlineCode.FindAllStringSubmatch(line, -1) {
+			p.mentions = append(p.mentions, docStep{line: i, command: m[1]})
+		}
+	}
+	return p, nil
+}
+
+func (p *docPage) addBlock(line int, comment, language string, block []string) error {
+	if m := blockComment.FindStringSubmatch(comment); m != nil {
+		text := strings.Join(block, "\n") + "\n"
+		switch kind, name := m[1], m[2]; {
+		case kind == "setup":
+			p.steps = append(p.steps, docStep{line: line - 1, command: `set -e; . "$SETUP/` + name + `.sh"; set +e`, output: []string{"…"}})
+		case kind != "screen" && commandLine.MatchString(text):
+			return errors.New("a command in a block that does not run")
+		case kind == "file":
+			p.steps = append(p.steps, docStep{line: line, file: name, text: text})
+			return nil
+		default:
+			return nil
+		}
+	}
+	if language != "sh" && language != "console" {
+		return errors.New("unknown kind of block; see docPage")
+	}
+	return p.addCommands(line+1, block, language == "console")
+}
+
+func (p *docPage) addCommands(line int, block []string, withOutput bool) error {
+	first := len(p.steps)
+	for i, text := range block {
+		command, prompted := strings.CutPrefix(text, "$ ")
+		s := docStep{line: line + i, command: command}
+		if m := exitComment.FindStringSubmatch(command); m != nil {
+			s.exit, _ = strconv.Atoi(m[1])
+		}
+		if m := answerComment.FindStringSubmatch(command); m != nil {
+			s.answer = m[1]
+		}
+		switch {
+		case withOutput && !prompted:
+			if len(p.steps) == first {
+				return errors.New("output before the first command")
+			}
+			last := &p.steps[len(p.steps)-1]
+			last.output = append(last.output, strings.TrimRight(text, " "))
+		case strings.HasPrefix(command, "make "), strings.HasPrefix(command, "go test "):
+			p.mentions = append(p.mentions, s)
+		default:
+			if !withOutput {
+				s.output = []string{"…"}
+			}
+			p.steps = append(p.steps, s)
+		}
+	}
+	return nil
+}
