@@ -13,7 +13,7 @@ build:
 install:
 	$(GO) install -ldflags '-X main.version=$(RELEASE)' .
 
-# Archives, packages, checksums and a Homebrew formula in bin/dist. See docs/install.md.
+# Archives, packages, checksums and a Homebrew formula in bin/dist. See docs/architecture.md.
 dist: build
 	rm -rf bin/share && mkdir -p bin/share/completions
 	bin/reclaim man --dir bin/share/man && gzip -n bin/share/man/*
@@ -88,7 +88,7 @@ stacks: CLOUD ?= sim
 stacks:
 	$(GO) run ./engine/crash/stacks -cloud $(CLOUD) $(if $(SEED),-seed $(SEED)) $(FOLDER)
 
-# The long searches; see docs/exploring.md. EXPLORE limits the one with two faults; 0 runs it to the end.
+# The long searches; see engine/explore/doc.go. EXPLORE limits the one with two faults; 0 runs it to the end.
 EXPLORE   ?= 10m
 SCHEDULES ?= 100000
 KILLS     ?= 1000

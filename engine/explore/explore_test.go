@@ -1,5 +1,3 @@
-// Package explore_test runs the engine through schedules of faults, on a virtual clock, a fake cloud and the real store.
-// See docs/exploring.md.
 package explore_test
 
 import (

@@ -120,6 +120,9 @@ func (s *Server) putObject(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
+	if f := r.checkPutConditions(c); f != nil {
+		return nil, f
+	}
 	body := []byte(c.str("Body"))
 	if want, sum := c.str("X-Amz-Checksum-Sha256"), sha256.Sum256(body); want != "" && want != base64.StdEncoding.EncodeToString(sum[:]) {
 		return nil, fail("BadDigest", http.StatusBadRequest, "The SHA256 you specified did not match the calculated checksum.")
@@ -129,6 +132,18 @@ func (s *Server) putObject(c *call) (any, *failure) {
 		"ContentType": orText(c.params["ContentType"], "binary/octet-stream")}
 	r.addVersion(c, c.str("Key"), v)
 	return reply{header: v.header()}, nil
+}
+
+// checkPutConditions enforces the conditional writes that a team store relies on.
+func (r *Resource) checkPutConditions(c *call) *failure {
+	current, exists := r.object(c.str("Key"), "")
+	switch etag := c.str("If-Match"); {
+	case etag != "" && !exists:
+		return notFound("NoSuchKey", "The specified key does not exist.")
+	case etag != "" && etag != models.Text(current, "ETag"), exists && c.str("If-None-Match") == "*":
+		return fail("PreconditionFailed", http.StatusPreconditionFailed, "At least one of the pre-conditions you specified did not hold")
+	}
+	return nil
 }
 
 func (v objectVersion) header() map[string]string {

@@ -2,11 +2,12 @@ package e2e
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
+
+	"reclaim/engine/testtool"
 )
 
 const checkout = "../../.."
@@ -41,9 +42,7 @@ func TestEveryCommandOfThePagesDoesWhatTheySay(t *testing.T) {
 }
 
 func (p docPage) run(t *testing.T) {
-	if _, err := exec.LookPath("curl"); err != nil {
-		t.Skip("skipped: needs curl")
-	}
+	testtool.Need(t, "curl")
 	sh := newShell(t)
 	for _, s := range p.steps {
 		if s.file != "" {

@@ -1,4 +1,4 @@
-// Package bench measures the terminal UI on a real store. docs/ui.md has the figures.
+// Package bench measures the terminal UI on a real store. docs/performance.md has the figures.
 package bench
 
 import (

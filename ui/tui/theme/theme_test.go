@@ -133,11 +133,11 @@ func TestThemeFileSetsColours(t *testing.T) {
 
 // The documented example is a theme, and every key is documented.
 func TestThemesAreDocumented(t *testing.T) {
-	page, err := os.ReadFile("../../../docs/ui.md")
+	page, err := os.ReadFile("../../../docs/guide.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, example, _ := strings.Cut(string(page), "```yaml\n")
+	_, example, _ := strings.Cut(string(page), "theme.yaml -->\n```yaml\n")
 	example, _, ok := strings.Cut(example, "```")
 	if _, err := Read("example", strings.NewReader(example)); err != nil || !ok {
 		t.Errorf("example: %v", err)
