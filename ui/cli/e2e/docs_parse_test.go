@@ -42,7 +42,7 @@ var (
 	inlineCode    = regexp.MustCompile("`([^`]+)`")
 	otherBlock    = regexp.MustCompile("^[ >]*(```|~~~|<pre)")
 	indented      = regexp.MustCompile(`^(    |\t)`)
-	commandLine   = regexp.MustCompile(`(?m)^[ $]*reclaim `)
+	reclaimLine   = regexp.MustCompile(`(?m)^[ $]*reclaim `)
 )
 
 // parsePage refuses any other block, because it could hide an untested command.
@@ -83,7 +83,7 @@ func (p *docPage) addBlock(line int, comment, language string, block []string) e
 		switch kind, name := m[1], m[2]; {
 		case kind == "setup":
 			p.steps = append(p.steps, docStep{line: line - 1, command: `set -e; . "$SETUP/` + name + `.sh"; set +e`, output: []string{"…"}})
-		case kind != "screen" && commandLine.MatchString(text):
+		case kind != "screen" && reclaimLine.MatchString(text):
 			return errors.New("a command in a block that does not run")
 		case kind == "file":
 			p.steps = append(p.steps, docStep{line: line, file: name, text: text})
