@@ -22,6 +22,8 @@ var rules = map[string][]string{
 	".": {"..."}, // main wires everything
 
 	"engine/value":    nil,
+	"engine/action":   nil,
+	"engine/verdict":  {"engine/resource"},
 	"engine/words":    nil,
 	"engine/command":  nil,
 	"engine/crash":    nil,
@@ -76,6 +78,9 @@ var rules = map[string][]string{
 	"engine/explore/...":         {"..."},
 }
 
+// vocabularies may be imported wherever records may.
+var vocabularies = []string{"engine/action", "engine/verdict"}
+
 // forTests are packages that only test files and each other may import.
 var forTests = []string{
 	"providers/providertest", "store/storetest", "store/s3test", "engine/testtool",
@@ -119,7 +124,8 @@ func complaints(pkg string, allowed []string, f file, imported string) (list []s
 		return nil
 	}
 	if ours, ok := strings.CutPrefix(imported, module+"/"); ok && ours != pkg {
-		if !f.test && !fits(ours, allowed) && !strings.HasPrefix(ours, pkg+"/") {
+		vocabulary := fits(ours, vocabularies) && (pkg == "engine/record" || fits("engine/record", allowed))
+		if !f.test && !vocabulary && !fits(ours, allowed) && !strings.HasPrefix(ours, pkg+"/") {
 			list = append(list, "this direction is not allowed")
 		}
 		if f.test {

@@ -40,42 +40,42 @@ func Between(name string, old, new value.Value) []Node { return between(Node{Nam
 
 func between(at Node, old, new value.Value) []Node {
 	x, y := parsed(old), parsed(new)
-	at.Text = x.text && none(y.Value) || y.text && none(x.Value) || x.text && y.text
+	at.Text = x.text && unset(y.Value) || y.text && unset(x.Value) || x.text && y.text
 	a, b := x.Value, y.Value
-	if policy(a) || policy(b) {
+	if isPolicy(a) || isPolicy(b) {
 		a, b = normalized(a), normalized(b)
 	}
 	switch {
-	case none(old) && none(new):
+	case unset(old) && unset(new):
 		return nil
-	case none(old):
-		return []Node{side(at, b, Added)}
+	case unset(old):
+		return []Node{oneSided(at, b, Added)}
 	case new.Kind() == value.Unknown:
 		at.Op, at.Old, at.New, at.Text = Waits, old, new, false
 		return []Node{at}
-	case none(new):
-		return []Node{side(at, a, Gone)}
+	case unset(new):
+		return []Node{oneSided(at, a, Gone)}
 	case same(a, b):
 		at.Old, at.New = a, b
 		return []Node{at}
 	case hasMembers(a) && hasMembers(b) && a.Kind() == b.Kind():
-		return []Node{inside(at, a, b)}
+		return []Node{compareMembers(at, a, b)}
 	case a.Kind() == value.List && b.Kind() != value.Object:
-		return []Node{inside(at, a, value.ListOf(b))} // a single value equals a list of one
+		return []Node{compareMembers(at, a, value.ListOf(b))} // a single value equals a list of one
 	case b.Kind() == value.List && a.Kind() != value.Object:
-		return []Node{inside(at, value.ListOf(a), b)}
+		return []Node{compareMembers(at, value.ListOf(a), b)}
 	case hasMembers(a) || hasMembers(b): // the kind of value changed
-		return []Node{side(at, old, Gone), side(at, new, Added)}
-	case lines(old) && lines(new):
+		return []Node{oneSided(at, old, Gone), oneSided(at, new, Added)}
+	case isMultiline(old) && isMultiline(new):
 		at.Text = true
-		return []Node{inside(at, split(old), split(new))}
+		return []Node{compareMembers(at, split(old), split(new))}
 	}
 	at.Op, at.Old, at.New, at.Text = Changed, old, new, false
 	return []Node{at}
 }
 
-// inside compares two objects or two lists.
-func inside(at Node, a, b value.Value) Node {
+// compareMembers compares two objects or two lists.
+func compareMembers(at Node, a, b value.Value) Node {
 	at.Op = Changed
 	if a.Kind() == value.Object {
 		at.Kids = members(a.Fields(), b.Fields())
@@ -88,8 +88,8 @@ func inside(at Node, a, b value.Value) Node {
 	return at
 }
 
-// side returns the tree of a value that only one side has.
-func side(at Node, v value.Value, op Op) Node {
+// oneSided returns the tree of a value that only one side has.
+func oneSided(at Node, v value.Value, op Op) Node {
 	at.Op = op
 	if op == Added && v.Kind() == value.Unknown {
 		at.Op = Waits
@@ -104,10 +104,10 @@ func side(at Node, v value.Value, op Op) Node {
 		return at
 	}
 	for _, k := range v.Fields().Keys() {
-		at.Kids = append(at.Kids, side(Node{Name: k}, v.Get(k), op))
+		at.Kids = append(at.Kids, oneSided(Node{Name: k}, v.Get(k), op))
 	}
 	for _, e := range v.Items() {
-		at.Kids = append(at.Kids, side(Node{Item: true}, e, op))
+		at.Kids = append(at.Kids, oneSided(Node{Item: true}, e, op))
 	}
 	return at
 }
@@ -127,13 +127,13 @@ func same(a, b value.Value) bool {
 	if value.Equal(a, b) {
 		return true
 	}
-	x, ok := a.Str()
-	y, also := b.Str()
-	return ok && also && x == y
+	x, okA := a.Str()
+	y, okB := b.Str()
+	return okA && okB && x == y
 }
 
-// none includes Null, because a stored plan writes absent values as null.
-func none(v value.Value) bool { return v.Kind() == value.Absent || v.Kind() == value.Null }
+// unset includes Null, because a stored plan writes absent values as null.
+func unset(v value.Value) bool { return v.Kind() == value.Absent || v.Kind() == value.Null }
 
 // hasMembers reports whether a value has members that may be shown.
 func hasMembers(v value.Value) bool {
@@ -159,7 +159,7 @@ func parsed(v value.Value) document {
 	return document{v, false}
 }
 
-func lines(v value.Value) bool {
+func isMultiline(v value.Value) bool {
 	text, ok := v.Str()
 	return ok && v.Kind() == value.String && strings.Contains(strings.TrimSuffix(text, "\n"), "\n")
 }

@@ -31,13 +31,13 @@ func pairSimilar(a, b []value.Value) []Node {
 			out = append(out, between(Node{Item: true}, a[i], b[i])...)
 			continue
 		}
-		out = append(out, side(Node{Item: true}, a[i], Gone), side(Node{Item: true}, b[i], Added))
+		out = append(out, oneSided(Node{Item: true}, a[i], Gone), oneSided(Node{Item: true}, b[i], Added))
 	}
 	for _, v := range a[n:] {
-		out = append(out, side(Node{Item: true}, v, Gone))
+		out = append(out, oneSided(Node{Item: true}, v, Gone))
 	}
 	for _, v := range b[n:] {
-		out = append(out, side(Node{Item: true}, v, Added))
+		out = append(out, oneSided(Node{Item: true}, v, Added))
 	}
 	return out
 }
@@ -47,9 +47,9 @@ func alike(a, b value.Value) bool {
 	if hasMembers(a) || hasMembers(b) {
 		return hasMembers(a) && hasMembers(b) && a.Kind() == b.Kind()
 	}
-	x, ok := a.Str()
-	y, also := b.Str()
-	if !ok || !also {
+	x, okA := a.Str()
+	y, okB := b.Str()
+	if !okA || !okB {
 		return true
 	}
 	old, _ := Pieces(x, y)
@@ -58,19 +58,19 @@ func alike(a, b value.Value) bool {
 
 // keyed pairs items by identity, in the new order. Removed items come last.
 func keyed(key string, a, b []value.Value) []Node {
-	was := map[string]value.Value{}
+	old := map[string]value.Value{}
 	for _, v := range a {
-		was[id(v, key)] = v
+		old[id(v, key)] = v
 	}
 	var out []Node
 	for _, v := range b {
 		name := id(v, key)
-		out = append(out, between(Node{Name: key + "=" + name, Item: true}, was[name], v)...)
-		delete(was, name)
+		out = append(out, between(Node{Name: key + "=" + name, Item: true}, old[name], v)...)
+		delete(old, name)
 	}
 	for _, v := range a {
-		if _, gone := was[id(v, key)]; gone {
-			out = append(out, side(Node{Name: key + "=" + id(v, key), Item: true}, v, Gone))
+		if _, gone := old[id(v, key)]; gone {
+			out = append(out, oneSided(Node{Name: key + "=" + id(v, key), Item: true}, v, Gone))
 		}
 	}
 	return out

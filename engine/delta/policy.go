@@ -7,8 +7,8 @@ import (
 	"reclaim/engine/value"
 )
 
-// policy reports whether a value is an IAM policy document.
-func policy(v value.Value) bool {
+// isPolicy reports whether a value is an IAM policy document.
+func isPolicy(v value.Value) bool {
 	if v.Sensitive() {
 		return false
 	}
@@ -18,7 +18,7 @@ func policy(v value.Value) bool {
 
 // normalized sorts a policy's sets and makes its statements a list. Other values stay unchanged.
 func normalized(v value.Value) value.Value {
-	if !policy(v) {
+	if !isPolicy(v) {
 		return v
 	}
 	var list []value.Value

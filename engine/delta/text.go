@@ -15,9 +15,9 @@ type Piece struct {
 const longestText = 16 << 10
 
 // Pieces compares two texts word by word. Very different texts are one changed piece each.
-func Pieces(old, new string) (was, is []Piece) {
+func Pieces(old, new string) (before, after []Piece) {
 	if len(old) > longestText || len(new) > longestText {
-		return ends(old, new)
+		return matchEnds(old, new)
 	}
 	a, b := words(old), words(new)
 	pairs := align(a, b)
@@ -45,7 +45,7 @@ func whole(s string) []Piece {
 // joined merges words into pieces. A lone separator between changed words counts as changed.
 func joined(words []string, keep []bool) []Piece {
 	for i := 1; i+1 < len(words); i++ {
-		if keep[i] && !keep[i-1] && !keep[i+1] && !wordy(words[i]) {
+		if keep[i] && !keep[i-1] && !keep[i+1] && !isWord(words[i]) {
 			keep[i] = false
 		}
 	}
@@ -60,7 +60,7 @@ func joined(words []string, keep []bool) []Piece {
 	return out
 }
 
-func wordy(s string) bool {
+func isWord(s string) bool {
 	r, _ := utf8.DecodeRuneInString(s)
 	return letter(r)
 }
@@ -88,20 +88,20 @@ func words(s string) []string {
 	return out
 }
 
-// ends splits both texts into common prefix, middle and common suffix.
-func ends(old, new string) (was, is []Piece) {
+// matchEnds splits both texts into common prefix, middle and common suffix.
+func matchEnds(old, new string) (before, after []Piece) {
 	head := 0
 	for head < len(old) && head < len(new) && old[head] == new[head] {
 		head++
 	}
-	for head > 0 && (!starts(old, head) || !starts(new, head)) {
+	for head > 0 && (!startsRune(old, head) || !startsRune(new, head)) {
 		head--
 	}
 	tail := 0
 	for tail < min(len(old), len(new))-head && old[len(old)-1-tail] == new[len(new)-1-tail] {
 		tail++
 	}
-	for tail > 0 && (!starts(old, len(old)-tail) || !starts(new, len(new)-tail)) {
+	for tail > 0 && (!startsRune(old, len(old)-tail) || !startsRune(new, len(new)-tail)) {
 		tail--
 	}
 	cut := func(s string) []Piece {
@@ -119,5 +119,5 @@ func ends(old, new string) (was, is []Piece) {
 	return cut(old), cut(new)
 }
 
-// starts reports whether a character starts at i, or the text ends there.
-func starts(s string, i int) bool { return i >= len(s) || utf8.RuneStart(s[i]) }
+// startsRune reports whether a character starts at i, or the text ends there.
+func startsRune(s string, i int) bool { return i >= len(s) || utf8.RuneStart(s[i]) }

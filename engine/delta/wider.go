@@ -47,7 +47,7 @@ type statement struct {
 func statementsIn(v value.Value) (out []statement) {
 	parsed(v).Walk("", func(_ value.Path, e value.Value) bool {
 		doc := parsed(e).Value
-		if !policy(doc) {
+		if !isPolicy(doc) {
 			return !e.Sensitive()
 		}
 		for _, s := range normalized(doc).Get("Statement").Items() {
@@ -89,7 +89,7 @@ func uncovered(list, others []statement, effect string) (out []Permission) {
 		condition := s.source.Get("Condition")
 		actions, resources := len(s.actions), len(s.resources)
 		for i := range min(actions*resources*len(s.principals), maxPermissions) {
-			p := Permission{s.actions[i%actions], s.resources[i/actions%resources], s.principals[i/actions/resources], effect == "Deny", !none(condition)}
+			p := Permission{s.actions[i%actions], s.resources[i/actions%resources], s.principals[i/actions/resources], effect == "Deny", !unset(condition)}
 			if !slices.ContainsFunc(others, func(o statement) bool { return o.effect == effect && o.includes(p, condition) }) {
 				out = append(out, p)
 			}
@@ -100,7 +100,7 @@ func uncovered(list, others []statement, effect string) (out []Permission) {
 
 func (s statement) includes(p Permission, condition value.Value) bool {
 	own := s.source.Get("Condition")
-	return (none(own) || value.Equal(own, condition) || condition.HasUnknown()) &&
+	return (unset(own) || value.Equal(own, condition) || condition.HasUnknown()) &&
 		slices.ContainsFunc(s.actions, func(a string) bool { return matches(strings.ToLower(a), strings.ToLower(p.Action)) }) &&
 		slices.ContainsFunc(s.resources, func(r string) bool { return matches(r, p.Resource) }) &&
 		slices.ContainsFunc(s.principals, func(who string) bool { return matches(who, p.Principal) })

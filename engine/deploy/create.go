@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -31,7 +32,7 @@ func (t *task) create(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 	rec := s.Record
 	first, end := t.siblings.lock(t.provider.Schema(), s.Desired)
 	defer end()
-	if plan.NeedsVerdict(rec, t.provider.Schema()) && s.Finding.Verdict != recovery.VerdictGone {
+	if plan.NeedsVerdict(rec, t.provider.Schema()) && s.Finding.Verdict != verdict.Gone {
 		return t.retry(ctx, s)
 	}
 	if other := t.equalCreate(s.Desired); other != "" {
@@ -155,14 +156,14 @@ func (t *task) retry(ctx context.Context, s *plan.Subject) ending {
 	if t.attempts >= maxAttempts {
 		return ends(event.Unsure, words.RunTooManyTries.With(t.attempts, s.Finding.Summary))
 	}
-	if s.Finding.Verdict == recovery.VerdictReplayable {
+	if s.Finding.Verdict == verdict.Replayable {
 		return t.replay(ctx, s)
 	}
 	if value.OfMap(s.Desired).HasHash() {
 		return ends(event.Blocked, words.RunRetryNeedsSecrets.With())
 	}
 	// A used token always returns its first result (S11).
-	same := s.Finding.Verdict == recovery.VerdictNotCreated && !t.provider.Schema().Tokened() &&
+	same := s.Finding.Verdict == verdict.NotCreated && !t.provider.Schema().Tokened() &&
 		value.DigestMap(rec.Intent.Params) == value.DigestMap(t.env.Sealer.SealMap(s.Desired))
 	if !same {
 		rec.Former = append(slices.Clone(rec.Former), *rec.Intent)
@@ -246,7 +247,7 @@ func (t *task) send(ctx context.Context, s *plan.Subject, rec *record.Record, wi
 func (t *task) addAttempt(rec *record.Record) time.Time {
 	now := t.env.Clock.Now().UTC()
 	rec.Intent.Attempts = append(slices.Clone(rec.Intent.Attempts), record.Attempt{
-		N: len(rec.Intent.Attempts) + 1, Execution: t.hold.Execution, SentAt: now, Outcome: record.Going})
+		N: len(rec.Intent.Attempts) + 1, Execution: t.hold.Execution, SentAt: now, Outcome: record.Sent})
 	rec.TouchedAt = now
 	return now
 }
@@ -381,7 +382,7 @@ func (t *task) acknowledge(ctx context.Context, s *plan.Subject, rec *record.Rec
 	applied := trusted && len(created.Unsent) == 0 && rec.Running == ""
 	whole := applied && hasAllOutputs(schema, created.Output)
 	if whole {
-		rec.Status, rec.Pending, rec.Intent = record.Made, nil, rec.Intent.Settled()
+		rec.Status, rec.Pending, rec.Intent = record.Created, nil, rec.Intent.Settled()
 	}
 	if err := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepPersist(rec.ID), words.RunAccepted.With().String()); err != nil {
 		t.keepEvidence(ctx, rec, err)
@@ -434,7 +435,7 @@ func (t *task) sendRest(ctx context.Context, s *plan.Subject, rec *record.Record
 	}
 	rec.Params, rec.Pending = rec.Pending, nil
 	rec.DependsOn, rec.DeletionPolicy, rec.UpdateReplacePolicy = s.Refs, s.Policies[0], s.Policies[1]
-	rec.Status, rec.Intent = record.Made, rec.Intent.Settled()
+	rec.Status, rec.Intent = record.Created, rec.Intent.Settled()
 	if end := t.save(uncancelled(ctx, rec.ID), rec, words.RunInSync.With().String()); end.ended() {
 		return end
 	}
@@ -509,12 +510,12 @@ func (t *task) reclaim(ctx context.Context, s *plan.Subject, it *plan.Item) endi
 	if c == nil {
 		return ending{event.Unsure, s.Finding.Summary}
 	}
-	if s.Finding.Verdict == recovery.VerdictAdopting {
+	if s.Finding.Verdict == verdict.Adopting {
 		return t.adoptObject(ctx, s.Record, c.Observation)
 	}
 	rec, begun := s.Record, t.acted
 	t.own(rec, c.Observation)
-	if s.Finding.Verdict == recovery.VerdictPresumed || s.Finding.Verdict == recovery.VerdictHalfMade || s.Finding.Row == "6" {
+	if s.Finding.Verdict == verdict.Presumed || s.Finding.Verdict == verdict.HalfMade || s.Finding.Row == "6" {
 		rec.Origin = record.Presumed
 	}
 	rec.AckedAt = t.env.Clock.Now().UTC()

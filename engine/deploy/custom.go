@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"reclaim/engine/action"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -28,18 +29,18 @@ func (t *task) custom(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 		return c.resume(ctx)
 	case s.Finding == nil && t.recovers:
 		return done("")
-	case it.Action == plan.Blocked || it.Action == plan.Noop:
+	case it.Action == action.Blocked || it.Action == action.Noop:
 		return steps[it.Action](t, ctx, s, it)
 	}
 	if end := c.approved(it); end.ended() {
 		return end
 	}
 	switch {
-	case it.Action == plan.Retain:
+	case it.Action == action.Retain:
 		return c.drop(ctx, t.tombstone(c.rec, record.WhyRetained, it.Detail), ending{event.Kept, it.Detail})
 	case s.Custom.Next.Type == "":
 		return c.updateRecord(ctx)
-	case it.Action == plan.Delete && c.successor() != "":
+	case it.Action == action.Delete && c.successor() != "":
 		return c.drop(ctx, nil, ends(event.Done, words.CustomStillUsed.With(c.successor())))
 	}
 	return c.request(ctx, s.Custom.Next)
@@ -80,7 +81,7 @@ func (c *customStep) successor() string {
 
 func (c *customStep) updateRecord(ctx context.Context) ending {
 	r := c.rec
-	r.Status, r.Params, r.Pending = record.Made, c.secrets.Seal(c.s.Desired), nil
+	r.Status, r.Params, r.Pending = record.Created, c.secrets.Seal(c.s.Desired), nil
 	r.DependsOn, r.DeletionPolicy, r.UpdateReplacePolicy = c.s.Refs, c.s.Policies[0], c.s.Policies[1]
 	return c.save(ctx, words.CustomRecordOnly.With())
 }
@@ -93,21 +94,21 @@ func (c *customStep) resume(ctx context.Context) ending {
 	}
 	q := *c.rec.OpenRequest()
 	switch d.Choice {
-	case record.Reclaim:
+	case action.Reclaim:
 		return c.apply(ctx, c.s.Finding.Answer)
-	case record.Retry:
+	case action.Retry:
 		return c.deliver(ctx, q)
-	case record.Wait:
+	case action.Wait:
 		if now := c.env.Clock.Now(); !now.Before(q.Deadline) {
 			q.Deadline = now.Add(c.timeout(q.Properties))
 		}
 		return c.awaitAnswer(ctx, q)
-	case record.Adopt:
+	case action.Adopt:
 		c.rec.Origin = record.ByAdopt
 		return c.apply(ctx, &resource.CustomAnswer{Physical: d.Physical, Data: c.rec.Output})
-	case record.DeleteIt:
+	case action.Delete:
 		return c.deleteUnanswered(ctx, q, d.Physical)
-	case record.Abandon:
+	case action.Abandon:
 		return c.giveUp(ctx, q, d)
 	}
 	return ending{event.Unsure, c.s.Finding.Summary}
@@ -215,7 +216,7 @@ func (d *deployment) deletesLast(going record.Ref) bool {
 // moveUnchanged points the unchanged dependents of a replaced custom resource at its new generation. No plan could foresee that one.
 func (d *deployment) moveUnchanged(ctx context.Context, old, next *record.Record) {
 	for _, user := range d.journal.usersOf(old.Ref()) {
-		if it := d.req.Plan.Item(user.ID, user.Gen); it == nil || it.Action != plan.Noop {
+		if it := d.req.Plan.Item(user.ID, user.Gen); it == nil || it.Action != action.Noop {
 			continue
 		}
 		r := d.journal.generation(user.ID, user.Gen)

@@ -118,7 +118,7 @@ func (c *customStep) closeRequest(a *resource.CustomAnswer) {
 	}
 	switch {
 	case a.Failure == "":
-		r.Status, r.Params, r.Pending = record.Made, q.Properties, nil
+		r.Status, r.Params, r.Pending = record.Created, q.Properties, nil
 		setPhysical(r, a.Physical, a.Data)
 	case q.Type == resource.CreateRequest: // it may have made something, so it gets a Delete
 		r.Status, r.Params, r.Incomplete = record.Acknowledged, q.Properties, a.Failure

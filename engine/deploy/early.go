@@ -4,6 +4,7 @@ import (
 	"context"
 	"sync"
 
+	"reclaim/engine/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/schedule"
 	"reclaim/engine/value"
@@ -12,7 +13,7 @@ import (
 // releasesEarly reports whether an item may let its dependents start while only its reads are left (S45).
 func (d *deployment) releasesEarly(it *plan.Item) bool {
 	p, ok := d.env.Cloud.Provider(it.Type)
-	return ok && !p.Schema().Local && d.inFlight() > 1 && (it.Action == plan.Create || it.Action == plan.Delete)
+	return ok && !p.Schema().Local && d.inFlight() > 1 && (it.Action == action.Create || it.Action == action.Delete)
 }
 
 // released names the node that ends when an item releases its dependents.
@@ -41,7 +42,7 @@ func (d *deployment) split(n schedule.Node, it *plan.Item) []node {
 
 // awaitOutputs waits for the reads of a create's dependencies if it needs an output that only they bring.
 func (d *deployment) awaitOutputs(it *plan.Item) {
-	if it.Action != plan.Create || len(it.DependsOn) == 0 {
+	if it.Action != action.Create || len(it.DependsOn) == 0 {
 		return
 	}
 	if params, err := d.req.Graph.Resource(it.ID).Resolve(d.known.Facts); err == nil && !value.OfMap(params).HasUnknown() {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"reclaim/engine/action"
 	"reclaim/engine/crash"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
@@ -72,13 +73,13 @@ func (s *shared) recordImport(ctx context.Context, im *plan.Import) error {
 func (s *shared) tagImport(ctx context.Context, records []record.Record) []ItemResult {
 	began := event.Began{Stack: s.stack, Verb: record.VerbImport, Owner: s.hold.Owner, Epoch: s.hold.Epoch}
 	for _, r := range records {
-		began.Items = append(began.Items, event.Item{ID: r.ID, Gen: r.Gen, Type: r.Type, Action: string(plan.Adopt), Physical: r.Physical})
+		began.Items = append(began.Items, event.Item{ID: r.ID, Gen: r.Gen, Type: r.Type, Action: string(action.Adopt), Physical: r.Physical})
 	}
 	s.out.emit(began)
 	items := make([]ItemResult, len(records))
 	schedule.Each(ctx, len(records), s.inFlight(), func(i int) {
 		r := &records[i]
-		t := &task{shared: s, planned: &plan.Item{ID: r.ID, Gen: r.Gen, Type: r.Type, Action: plan.Adopt}}
+		t := &task{shared: s, planned: &plan.Item{ID: r.ID, Gen: r.Gen, Type: r.Type, Action: action.Adopt}}
 		t.provider, _ = s.env.Cloud.Provider(r.Type)
 		items[i] = t.end(t.tagImported(crash.With(ctx, r.ID)))
 	})
@@ -106,7 +107,7 @@ func (t *task) tagImported(ctx context.Context) ending {
 	if end := t.runCalls(ctx, rec, calls); end != proceed {
 		note = words.ImportNotTagged.With(end.reason).String()
 	}
-	rec.Status = record.Made
+	rec.Status = record.Created
 	if end := t.save(uncancelled(ctx, rec.ID), rec, note); end.ended() {
 		return end
 	}

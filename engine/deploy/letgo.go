@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -186,7 +187,7 @@ func (h *handover) confirmAlive(ctx context.Context) error {
 	}
 	var lost []string
 	for _, it := range drift.Items {
-		if it.State == plan.DriftGone || it.State == plan.DriftWaiting || it.State == plan.DriftAnother || it.State.Unknown() {
+		if it.State == verdict.DriftGone || it.State == verdict.NotVisible || it.State == verdict.DriftAnother || it.Unreadable() {
 			lost = append(lost, it.ID)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"strconv"
 
+	"reclaim/engine/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/schedule"
@@ -63,7 +64,7 @@ func (d *deployment) nodes() []node {
 		} else {
 			out = append(out, node{n, func(ctx context.Context) { d.item(ctx, it, nil) }})
 		}
-		if it.Action == plan.Replace || it.MayBeReplaced() {
+		if it.Action == action.Replace || it.MayBeReplaced() {
 			old := schedule.Node{Name: "old " + n.Name, After: append(pick(o.applied, d.users[it.ID]), n.Name)}
 			if rec := d.journal.current(it.ID); rec != nil {
 				old.After = append(old.After, o.beforeRemoval(rec.Ref())...)
@@ -78,7 +79,7 @@ func (o order) before(it *plan.Item) []string {
 	switch {
 	case it.Removal:
 		return append(pick(o.applied, it.DependsOn), o.beforeRemoval(record.Ref{ID: it.ID, Gen: it.Gen})...)
-	case it.Action == plan.Create:
+	case it.Action == action.Create:
 		return pick(o.usable, it.DependsOn)
 	}
 	return pick(o.applied, it.DependsOn)

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"reclaim/engine/action"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -122,8 +123,8 @@ func (c *recoveryRun) needingVerdict() []record.Record {
 
 // resolve finishes one uncertain record as far as evidence and decisions allow.
 func (c *recoveryRun) resolve(ctx context.Context, rec *record.Record) ItemResult {
-	item := &plan.Item{ID: rec.ID, Type: rec.Type, Gen: rec.Gen, Action: plan.Reclaim, Physical: rec.Physical}
-	t := &task{shared: c.shared, planned: item, recovers: true, follows: []plan.Action{plan.Create, plan.Update, plan.Reclaim, plan.Adopt}, auto: c.req.Auto, decision: c.decision(rec),
+	item := &plan.Item{ID: rec.ID, Type: rec.Type, Gen: rec.Gen, Action: action.Reclaim, Physical: rec.Physical}
+	t := &task{shared: c.shared, planned: item, recovers: true, follows: []action.Kind{action.Create, action.Update, action.Reclaim, action.Adopt}, auto: c.req.Auto, decision: c.decision(rec),
 		dataLoss: slices.Contains(c.req.AllowDataLoss, rec.ID)}
 	p, ok := c.env.Cloud.Provider(rec.Type)
 	if !ok {

@@ -9,8 +9,8 @@ import (
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
-	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -18,7 +18,7 @@ import (
 func (t *task) delete(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
 	rec, with := s.Record, t.restoreChange(s)
 	if f := s.Finding; f != nil {
-		if f.Verdict == recovery.VerdictOurs || f.Verdict == recovery.VerdictPresumed {
+		if f.Verdict == verdict.Ours || f.Verdict == verdict.Presumed {
 			return t.reclaim(ctx, s, it)
 		}
 		if rec.Refused() { // no request can arrive late

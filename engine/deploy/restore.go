@@ -58,7 +58,7 @@ func (s *shared) found(ctx context.Context, tomb *record.Tombstone) (*record.Rec
 	if s.journal.generation(tomb.ID, gen) != nil {
 		gen = s.journal.lastGen(tomb.ID) + 1
 	}
-	rec := &record.Record{Stack: s.stack, ID: tomb.ID, Type: tomb.Type, Gen: gen, Status: record.Made, Origin: record.ByAdopt, TouchedAt: tomb.At, UpdatedAt: s.env.Clock.Now().UTC()}
+	rec := &record.Record{Stack: s.stack, ID: tomb.ID, Type: tomb.Type, Gen: gen, Status: record.Created, Origin: record.ByAdopt, TouchedAt: tomb.At, UpdatedAt: s.env.Clock.Now().UTC()}
 	s.keep(rec, p.Schema(), seen.Object)
 	if now := s.journal.current(tomb.ID); now != nil && now.Status != record.Retired {
 		rec.Status = record.Retired

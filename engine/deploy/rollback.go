@@ -19,7 +19,7 @@ func (t *task) restoreChange(s *plan.Subject) []change {
 		return nil
 	}
 	old := *s.Undo.Old
-	old.Status = record.Made
+	old.Status = record.Created
 	if old.Pending != nil || old.InFlight != nil {
 		old.Status = record.Updating // as it was when it was replaced
 	}

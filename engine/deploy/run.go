@@ -8,10 +8,12 @@ import (
 	"slices"
 	"sync"
 
+	"reclaim/engine/action"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/schedule"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -172,7 +174,7 @@ func (d *deployment) began() {
 	b := event.Began{Stack: d.stack, Verb: string(d.req.Plan.Verb), Plan: d.req.Plan.Fingerprint, Owner: d.hold.Owner, Epoch: d.hold.Epoch}
 	for i := range d.req.Plan.Items {
 		it := &d.req.Plan.Items[i]
-		if it.Action != plan.Noop {
+		if it.Action != action.Noop {
 			b.Items = append(b.Items, event.Item{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: string(it.Action), Physical: it.Physical})
 		}
 	}
@@ -181,7 +183,7 @@ func (d *deployment) began() {
 
 // item runs one item and keeps its result. release may be nil.
 func (d *deployment) item(ctx context.Context, it *plan.Item, release func()) {
-	if it.Action == plan.Noop {
+	if it.Action == action.Noop {
 		d.keepNoop(ctx, it)
 		return
 	}
@@ -195,9 +197,9 @@ func (d *deployment) item(ctx context.Context, it *plan.Item, release func()) {
 		d.keep(it, t.end(ends(event.Skipped, words.RunWaitsFor.With(d.waitsFor(it)))))
 	case it.Removal && d.journal.user(it.ID, it.Gen) != "":
 		d.keep(it, t.end(ends(event.Skipped, words.RunStillUsed.With(d.journal.user(it.ID, it.Gen)))))
-	case it.Action == plan.Blocked && it.Finding != nil && it.Reason == plan.Uncertain:
+	case it.Action == action.Blocked && it.Finding != nil && it.Reason == verdict.Uncertain:
 		d.keep(it, t.end(ending{event.Unsure, it.Detail}))
-	case it.Action == plan.Blocked:
+	case it.Action == action.Blocked:
 		d.keep(it, t.end(ending{event.Blocked, it.Detail}))
 	case len(t.grants) == 0:
 		d.keep(it, t.end(notApproved(it, it.Needs)))
@@ -269,7 +271,7 @@ func (d *deployment) task(it *plan.Item) (*task, error) {
 	if physical, ok := d.req.Adopt[it.ID]; ok {
 		t.adopt = &physical
 	}
-	if it.Action == plan.Replace {
+	if it.Action == action.Replace {
 		t.newName = it.Name
 	}
 	if it.Removal {
@@ -307,8 +309,8 @@ func (d *deployment) old(ctx context.Context, it *plan.Item) {
 	if old.Custom != nil {
 		d.moveUnchanged(ctx, old, next)
 	}
-	item := &plan.Item{ID: old.ID, Type: old.Type, Gen: old.Gen, Action: plan.Delete, Removal: true, Physical: old.Physical, DependsOn: append(slices.Clone(d.users[it.ID]), it.ID)}
-	t := &task{shared: d.shared, planned: item, provider: p, gen: old.Gen, follows: []plan.Action{plan.Delete, plan.Retain}, auto: !d.req.Strict}
+	item := &plan.Item{ID: old.ID, Type: old.Type, Gen: old.Gen, Action: action.Delete, Removal: true, Physical: old.Physical, DependsOn: append(slices.Clone(d.users[it.ID]), it.ID)}
+	t := &task{shared: d.shared, planned: item, provider: p, gen: old.Gen, follows: []action.Kind{action.Delete, action.Retain}, auto: !d.req.Strict}
 	for _, a := range d.approvals[it.ID] {
 		t.grants = append(t.grants, a.Grants...)
 	}
@@ -316,7 +318,7 @@ func (d *deployment) old(ctx context.Context, it *plan.Item) {
 	//seed:dependents-moved
 	case waits != "":
 		d.keep(item, t.end(ends(event.Skipped, words.RunOldStillUsed.With(waits))))
-	case next.Status != record.Made:
+	case next.Status != record.Created:
 		d.keep(item, t.end(ends(event.Skipped, words.RunOldAwaitsNew.With())))
 	default:
 		d.keep(item, t.reconcile(ctx))
@@ -345,7 +347,7 @@ func (d *deployment) outputs() []plan.Output {
 func (d *deployment) publishRecorded() {
 	for _, r := range d.req.Graph.Resources {
 		rec := d.journal.current(r.ID)
-		if rec == nil || rec.Status != record.Made || rec.Type != r.Type || d.known.Has(r.ID) {
+		if rec == nil || rec.Status != record.Created || rec.Type != r.Type || d.known.Has(r.ID) {
 			continue
 		}
 		d.known.Set(r.ID, r.Schema, plan.Readable(rec.Params), plan.Readable(rec.Output))

@@ -75,7 +75,7 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 	if rec.Incomplete != "" { // the update added any missing ownership tags
 		rec.Incomplete, rec.Nonce = "", cmp.Or(s.Change(obs, nil).Own[resource.TagNonce], rec.Nonce)
 	}
-	rec.Status, rec.Intent = record.Made, rec.Intent.Settled()
+	rec.Status, rec.Intent = record.Created, rec.Intent.Settled()
 	if end := t.save(uncancelled(ctx, rec.ID), rec, words.RunInSync.With().String()); end.ended() {
 		return end
 	}
@@ -108,7 +108,7 @@ func (t *task) runCalls(ctx context.Context, rec *record.Record, calls []resourc
 		if err := t.halt.stopped(); err != nil {
 			return ending{event.Skipped, err.Error()}
 		}
-		if rec.Status == record.Made || rec.Status == record.Retired { // a retired one that is current again
+		if rec.Status == record.Created || rec.Status == record.Retired { // a retired one that is current again
 			rec.Status = record.Updating
 		}
 		if end := t.runCall(ctx, rec, c); end != proceed {

@@ -14,7 +14,7 @@ import (
 
 // unanswered returns the record's create attempt if it may still be on its way. One that the service has named has arrived.
 func unanswered(rec *record.Record) *record.Attempt {
-	if a := rec.Intent.Last(); a != nil && a.Outcome == record.Going && a.Request == "" {
+	if a := rec.Intent.Last(); a != nil && a.Outcome == record.Sent && a.Request == "" {
 		return a
 	}
 	return nil

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/command"
 	"reclaim/engine/crash"
 	"reclaim/engine/diff"
@@ -16,6 +17,7 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -64,11 +66,11 @@ type task struct {
 	decision *record.Decision // the user's decision; used once
 	dataLoss bool             // a decision to delete may destroy data
 	recovers bool             // part of a recovery, which has no plan
-	choice   record.Choice    // the latest recovery choice
+	choice   action.Kind      // the latest recovery choice
 	// follows lists the allowed actions of a task that has no plan item: an old generation's removal, or a recovery.
-	follows []plan.Action
+	follows []action.Kind
 
-	afterWait       plan.Action   // the first action after a planned wait
+	afterWait       action.Kind   // the first action after a planned wait
 	asked           []string      // params that the template changed, found after a wait
 	acted           bool          // this run has changed the resource or its record
 	oldDependencies *[]record.Ref // dependencies to restore if no call of the update is executed
@@ -105,17 +107,17 @@ func ends(result event.Result, why words.Fact) ending { return ending{result, wh
 type step func(t *task, ctx context.Context, s *plan.Subject, it *plan.Item) ending
 
 // steps has an entry for every action.
-var steps = map[plan.Action]step{
-	plan.Create:  (*task).create,
-	plan.Update:  (*task).update,
-	plan.Replace: (*task).replace,
-	plan.Delete:  (*task).delete,
-	plan.Noop:    (*task).unchanged,
-	plan.Reclaim: (*task).reclaim,
-	plan.Adopt:   (*task).takeOver,
-	plan.Wait:    (*task).wait,
-	plan.Retain:  (*task).retain,
-	plan.Blocked: (*task).blocked,
+var steps = map[action.Kind]step{
+	action.Create:  (*task).create,
+	action.Update:  (*task).update,
+	action.Replace: (*task).replace,
+	action.Delete:  (*task).delete,
+	action.Noop:    (*task).unchanged,
+	action.Reclaim: (*task).reclaim,
+	action.Adopt:   (*task).takeOver,
+	action.Wait:    (*task).wait,
+	action.Retain:  (*task).retain,
+	action.Blocked: (*task).blocked,
 }
 
 // maxRounds limits the rounds of read, decide and act for one resource.
@@ -149,11 +151,11 @@ func (t *task) reconcile(ctx context.Context) ItemResult {
 		if end := t.permit(&it); end.ended() {
 			return t.end(end)
 		}
-		if t.afterWait == "" && it.Action != plan.Wait && it.Action != plan.Noop {
+		if t.afterWait == "" && it.Action != action.Wait && it.Action != action.Noop {
 			t.afterWait = it.Action
 		}
 		act := steps[it.Action]
-		if s.Void != nil && it.CanRun() && it.Action != plan.Wait {
+		if s.Void != nil && it.CanRun() && it.Action != action.Wait {
 			act = (*task).dropUnwanted
 		}
 		if end := act(t, ctx, &s, &it); end.ended() {
@@ -280,12 +282,12 @@ func (t *task) applyVerdict(ctx context.Context, s *plan.Subject, it *plan.Item)
 		t.decision = nil
 		return t.applyDecision(ctx, s, it, d)
 	}
-	if it.Action == plan.Blocked {
+	if it.Action == action.Blocked {
 		t.emitVerdict(f, "", "")
 		return proceed
 	}
 	//seed:verdict-gone
-	if f.Verdict == recovery.VerdictGone { // the plan creates it again or drops its record
+	if f.Verdict == verdict.Gone { // the plan creates it again or drops its record
 		t.emitVerdict(f, "", "")
 		if t.follows != nil {
 			return ends(event.Done, words.RunNothingToRecover.With(f.Summary))
@@ -297,9 +299,9 @@ func (t *task) applyVerdict(ctx context.Context, s *plan.Subject, it *plan.Item)
 		return ending{event.Unsure, cmp.Or(f.Summary, string(f.Verdict))}
 	}
 	switch {
-	case f.Default == record.Wait:
-		t.emitVerdict(f, record.Wait, "")
-	case f.Default == record.Retry && it.Action != plan.Create:
+	case f.Default == action.Wait:
+		t.emitVerdict(f, action.Wait, "")
+	case f.Default == action.Retry && it.Action != action.Create:
 		t.emitVerdict(f, "", "") // a removal never retries a create
 	default:
 		t.emitVerdict(f, f.Default, "beyond doubt")
@@ -324,19 +326,19 @@ func (t *task) applyDecision(ctx context.Context, s *plan.Subject, it *plan.Item
 	t.emitVerdict(f, d.Choice, "decided by "+d.Who)
 	it.Reason, it.Needs = "", nil
 	switch d.Choice {
-	case record.Reclaim, record.GoOn:
-		it.Action = plan.Reclaim
+	case action.Reclaim, action.Continue:
+		it.Action = action.Reclaim
 		return t.choose(f, d.Physical)
-	case record.Adopt:
-		it.Action = plan.Adopt
+	case action.Adopt:
+		it.Action = action.Adopt
 		return t.choose(f, d.Physical)
-	case record.Retry:
-		it.Action = plan.Create
-	case record.Wait:
-		it.Action = plan.Wait
-	case record.Abandon:
+	case action.Retry:
+		it.Action = action.Create
+	case action.Wait:
+		it.Action = action.Wait
+	case action.Abandon:
 		return t.abandon(ctx, s, d)
-	case record.DeleteIt:
+	case action.Delete:
 		if end := t.choose(f, d.Physical); end.ended() {
 			return end
 		}
@@ -365,7 +367,7 @@ func (t *task) choose(f *recovery.Finding, physical string) ending {
 // permit ends the task if the action goes beyond what was approved.
 func (t *task) permit(it *plan.Item) ending {
 	switch it.Action {
-	case plan.Noop, plan.Blocked, plan.Wait:
+	case action.Noop, action.Blocked, action.Wait:
 		return proceed
 	}
 	if end := fits(it); end.ended() {
@@ -374,10 +376,10 @@ func (t *task) permit(it *plan.Item) ending {
 	if t.follows != nil {
 		return t.permitFollowing(it)
 	}
-	if t.planned.Action == plan.Wait && !t.withinPlan(it) {
+	if t.planned.Action == action.Wait && !t.withinPlan(it) {
 		return ends(event.Stale, words.RunUnplannedAfterWait.With(it.Detail))
 	}
-	if it.Action == plan.Adopt && t.acted { // the approval was for one object only
+	if it.Action == action.Adopt && t.acted { // the approval was for one object only
 		return ends(event.Stale, words.RunOtherTakenOver.With(it.Detail))
 	}
 	var missing []plan.Grant
@@ -404,7 +406,7 @@ const maxParams = 320 << 10
 // fits refuses params that are too large to record, before anything is sent.
 func fits(it *plan.Item) ending {
 	switch it.Action {
-	case plan.Create, plan.Update, plan.Replace:
+	case action.Create, action.Update, action.Replace:
 	default:
 		return proceed
 	}
@@ -420,8 +422,8 @@ func fits(it *plan.Item) ending {
 
 // permitFollowing limits a task without a plan item. A recovery only retries creates, and never makes a doubtful or lossy update.
 func (t *task) permitFollowing(it *plan.Item) ending {
-	doubted := it.Action == plan.Update && (slices.Contains(it.Needs, plan.GrantPresumed) || it.Loss != "")
-	if slices.Contains(t.follows, it.Action) && (it.Action != plan.Create || it.Finding != nil) && !doubted {
+	doubted := it.Action == action.Update && (slices.Contains(it.Needs, plan.GrantPresumed) || it.Loss != "")
+	if slices.Contains(t.follows, it.Action) && (it.Action != action.Create || it.Finding != nil) && !doubted {
 		return proceed
 	}
 	return ends(event.Done, words.RunLeftForPlan.With(it.Detail))
@@ -431,11 +433,11 @@ func (t *task) permitFollowing(it *plan.Item) ending {
 func (t *task) withinPlan(it *plan.Item) bool {
 	p := t.planned
 	switch {
-	case p.Action == plan.Wait:
-		return it.Action == plan.Create || it.Action == plan.Reclaim || it.Action == plan.Update || it.Action == plan.Delete
-	case it.Action == plan.Delete && len(it.Calls) == 0:
-		return p.Action == plan.Delete
-	case it.Action == plan.Replace && p.MayBeReplaced():
+	case p.Action == action.Wait:
+		return it.Action == action.Create || it.Action == action.Reclaim || it.Action == action.Update || it.Action == action.Delete
+	case it.Action == action.Delete && len(it.Calls) == 0:
+		return p.Action == action.Delete
+	case it.Action == action.Replace && p.MayBeReplaced():
 		return it.Facts == p.Facts
 	default:
 		return it.Action == p.Action && it.Facts == p.Facts
@@ -445,12 +447,12 @@ func (t *task) withinPlan(it *plan.Item) bool {
 // permitFields refuses to write fields that the plan did not show, except on an object that this run created.
 func (t *task) permitFields(it *plan.Item) ending {
 	switch t.planned.Action {
-	case plan.Create, plan.Replace:
+	case action.Create, action.Replace:
 		return proceed
-	case plan.Wait:
+	case action.Wait:
 		return t.permitAfterWait(it)
 	}
-	if it.Action == plan.Replace && t.planned.Action != plan.Replace && !t.planned.MayBeReplaced() {
+	if it.Action == action.Replace && t.planned.Action != action.Replace && !t.planned.MayBeReplaced() {
 		return ends(event.Blocked, words.RunUnplannedReplace.With(it.Detail))
 	}
 	shown, was := map[string]bool{}, map[value.Path]value.Value{}
@@ -477,7 +479,7 @@ func (t *task) permitFields(it *plan.Item) ending {
 // permitAfterWait allows only the template's changes after a planned wait. The plan could not show drift, so that needs a new plan.
 func (t *task) permitAfterWait(it *plan.Item) ending {
 	//seed:after-wait
-	if t.planned.Status != record.Made {
+	if t.planned.Status != record.Created {
 		return proceed
 	}
 	for _, f := range it.Fields {
@@ -553,7 +555,7 @@ func (t *task) phase(name, detail string, until time.Time) {
 	t.out.emit(event.Phase{ID: t.planned.ID, Gen: t.planned.Gen, Phase: name, Detail: detail, Until: until})
 }
 
-func (t *task) emitVerdict(f *recovery.Finding, c record.Choice, by string) {
+func (t *task) emitVerdict(f *recovery.Finding, c action.Kind, by string) {
 	if c != "" {
 		t.choice = c
 	}
@@ -570,8 +572,8 @@ func (t *task) end(e ending) ItemResult {
 	switch {
 	case t.recovers:
 		r.Action = cmp.Or(string(t.choice), recoverVerb)
-	case t.planned.Action == plan.Wait:
-		r.Action = string(cmp.Or(t.afterWait, plan.Wait))
+	case t.planned.Action == action.Wait:
+		r.Action = string(cmp.Or(t.afterWait, action.Wait))
 	}
 	if rec := t.record(); rec != nil && rec.Physical != "" {
 		r.Physical, r.Gen = rec.Physical, rec.Gen

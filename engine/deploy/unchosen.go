@@ -4,18 +4,19 @@ import (
 	"context"
 	"slices"
 
+	"reclaim/engine/action"
 	"reclaim/engine/event"
 	"reclaim/engine/record"
-	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 )
 
 // keepUnchosen leaves a tombstone for each object with our marks that the operator passed over, so that orphans lists it.
 // It runs before the reclaim, because no verdict names these objects afterwards.
 func (t *task) keepUnchosen(ctx context.Context) ending {
 	d := t.decision
-	if d == nil || d.Choice != record.Reclaim || d.Physical == "" ||
-		d.Verdict != string(recovery.VerdictAmbiguous) && d.Verdict != string(recovery.VerdictOtherAttempt) || !t.provider.Schema().Taggable() {
+	if d == nil || d.Choice != action.Reclaim || d.Physical == "" ||
+		d.Verdict != string(verdict.Ambiguous) && d.Verdict != string(verdict.OtherAttempt) || !t.provider.Schema().Taggable() {
 		return proceed
 	}
 	if end := t.mayContinue(ctx, 0); end.ended() {
@@ -26,7 +27,7 @@ func (t *task) keepUnchosen(ctx context.Context) ending {
 		return failed(err)
 	}
 	f := s.Finding
-	if f != nil && f.Verdict == recovery.VerdictUnknown {
+	if f != nil && f.Verdict == verdict.Unknown {
 		return ending{event.Unsure, f.Summary}
 	}
 	if f == nil || f.Rev != d.Rev || f.Facts != d.Facts {

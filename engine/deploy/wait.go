@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/crash"
 	"reclaim/engine/diff"
 	"reclaim/engine/event"
@@ -37,7 +38,7 @@ func (d *deployment) patient(ctx context.Context, it *plan.Item) context.Context
 
 // neededReady reports whether anything counts on an item having finished: a dependent, a delete after it (S22), or its own record.
 func (d *deployment) neededReady(it *plan.Item) bool {
-	if it.Action != plan.Create && it.Action != plan.Update || it.MayBeReplaced() || len(d.users[it.ID]) > 0 {
+	if it.Action != action.Create && it.Action != action.Update || it.MayBeReplaced() || len(d.users[it.ID]) > 0 {
 		return true
 	}
 	schema := d.req.Graph.Resource(it.ID).Schema
@@ -49,7 +50,7 @@ func (d *deployment) neededReady(it *plan.Item) bool {
 		}
 	}
 	return slices.ContainsFunc(d.req.Plan.Items, func(other plan.Item) bool {
-		replaced := other.Action == plan.Replace || other.MayBeReplaced()
+		replaced := other.Action == action.Replace || other.MayBeReplaced()
 		return other.Removal && slices.Contains(other.DependsOn, it.ID) || replaced && slices.Contains(it.DependsOn, other.ID)
 	})
 }
@@ -100,7 +101,7 @@ func (t *task) finishRunning(ctx context.Context) ending {
 	if err := t.journal.put(ctx, rec, record.StepPersist(rec.ID), rec.Incomplete); err != nil {
 		return t.commitFailed(err)
 	}
-	if rec.Incomplete != "" && t.planned.Action == plan.Update {
+	if rec.Incomplete != "" && t.planned.Action == action.Update {
 		return t.leaveHalfMade(ctx, rec, rec.Incomplete)
 	}
 	return proceed

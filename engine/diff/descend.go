@@ -12,7 +12,7 @@ import (
 // descend compares a value member by member, and reports whether it did. It skips documents, secrets and unexpected shapes.
 func (w *walker) descend(p place) bool {
 	if p.f.Equal == resource.IAMPolicy || p.f.Equal == resource.JSONDoc || p.sensitive || p.f.Sensitive ||
-		p.d.Sensitive() || p.r.Sensitive() || p.s.Sensitive() || off(p.f, p.d) || off(p.f, p.o) {
+		p.d.Sensitive() || p.r.Sensitive() || p.s.Sensitive() || switchedOff(p.f, p.d) || switchedOff(p.f, p.o) {
 		return false
 	}
 	switch p.f.Type {
@@ -44,7 +44,7 @@ func (w *walker) object(p place) bool {
 	before := len(w.fields)
 	for _, k := range memberNames(p) {
 		c := p.at(p.path.Child(k), member(p.f, k), p.d.Get(k), p.r.Get(k), p.s.Get(k), p.o.Get(k))
-		c.f = under(p.f, c.f)
+		c.f = inheritEmpty(p.f, c.f)
 		if unset(c.d) && (p.f.Type == resource.TMap || p.f.Lookup(k) == nil) {
 			c.shared = p.f.Shared
 			c.sensitive = c.sensitive || p.hidden() && !c.ours()
@@ -56,12 +56,12 @@ func (w *walker) object(p place) bool {
 		}
 		w.visit(c)
 	}
-	w.whole(p, before)
+	w.matchWhole(p, before)
 	return true
 }
 
-// under passes EmptyIsNil on to an object's members.
-func under(parent, f *resource.Field) *resource.Field {
+// inheritEmpty passes EmptyIsNil on to an object's members.
+func inheritEmpty(parent, f *resource.Field) *resource.Field {
 	if parent.Equal != resource.EmptyIsNil || f.Equal != resource.Exact {
 		return f
 	}
@@ -84,8 +84,8 @@ func memberNames(p place) []string {
 	return out
 }
 
-// whole reports a collection as matching if none of its members was reported.
-func (w *walker) whole(p place, before int) {
+// matchWhole reports a collection as matching if none of its members was reported.
+func (w *walker) matchWhole(p place, before int) {
 	if unset(p.d) || slices.ContainsFunc(w.fields[before:], func(f Field) bool { return f.By == ByConfig }) {
 		return
 	}
@@ -118,7 +118,7 @@ func (w *walker) keyed(p place) bool {
 			wanted[id] = true
 		}
 	}
-	w.whole(p, before)
+	w.matchWhole(p, before)
 	return true
 }
 
@@ -138,7 +138,7 @@ func (w *walker) item(p place, key string) {
 			w.visit(p.at(p.path.Child(k), member(p.f, k), p.d.Get(k), p.r.Get(k), p.s.Get(k), p.o.Get(k)))
 		}
 	}
-	w.whole(p, before)
+	w.matchWhole(p, before)
 }
 
 // extra handles an item that the template lacks. It is removed if we added it, ignored in a shared list, and otherwise a difference.
@@ -194,7 +194,7 @@ func (w *walker) members(p place) bool {
 		}
 		w.notSet(c)
 	}
-	w.whole(p, before)
+	w.matchWhole(p, before)
 	return true
 }
 

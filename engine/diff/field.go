@@ -11,7 +11,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// Verdict is the result for one field.
+// Verdict compares one field. It is no verdict.Kind: "unknown" and "changed" allow a write here, and forbid one there.
 type Verdict string
 
 const (
@@ -51,6 +51,11 @@ type Field struct {
 	Outside bool `json:"outside,omitempty"`
 	// ListGrew is set if the field is Outside only because of new list items. Resources that use the object add those too.
 	ListGrew bool `json:"-"`
+}
+
+// Changes reports whether a deploy writes the field, or may once its value is known.
+func (f Field) Changes() bool {
+	return f.Verdict == Differs || f.Verdict == Changed || f.Verdict == Removed || f.Verdict == Unknown
 }
 
 func (f *Field) explain(why words.Fact) { f.Code, f.Reason = why.Code, why.String() }

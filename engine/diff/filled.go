@@ -75,7 +75,7 @@ var subscript = regexp.MustCompile(`\[(?:"(?:[^"\\]|\\.)*"|[^\]"])*\]`)
 // eachScalar visits the scalars in v that a user can set and that are no secret, each as "path=value".
 func eachScalar(f *resource.Field, path value.Path, v value.Value, visit func(path value.Path, text string)) {
 	switch {
-	case f.ReadOnly || f.Sensitive || v.Sensitive() || hollow(v):
+	case f.ReadOnly || f.Sensitive || v.Sensitive() || isEmpty(v):
 	case v.Kind() == value.List:
 		for i, item := range v.Items() {
 			eachScalar(elem(f), path.At(i), item, visit)
@@ -91,10 +91,11 @@ func eachScalar(f *resource.Field, path value.Path, v value.Value, visit func(pa
 	}
 }
 
-// markLater marks the last field as set outside where it holds a value that the new object did not have.
-func (w *walker) markLater(p place) {
+// markAddedLater marks the last field as set outside where it holds a value that the new object did not have.
+func (w *walker) markAddedLater(p place) {
 	last, s := &w.fields[len(w.fields)-1], w.compare.sealer
-	if last.Outside || !p.f.Loose || p.f == loose || p.f.Default.IsSet() || p.hidden() || !w.atCreate.has(s, keyCheck) || w.atCreate.has(s, p.path.Top()) {
+	if last.Outside || !p.f.Loose || p.f == loose || p.f.Default.IsSet() || p.hidden() ||
+		!w.atCreate.has(s, keyCheck) || w.atCreate.has(s, p.path.Top()) {
 		return
 	}
 	later, inList := false, true

@@ -23,7 +23,7 @@ func invalid(f *resource.Field, v value.Value) words.Fact {
 		}
 		return words.Fact{}
 	}
-	if f.Equal == resource.EmptyIsNil && hollow(v) {
+	if f.Equal == resource.EmptyIsNil && isEmpty(v) {
 		return words.Fact{}
 	}
 	switch f.Type {
@@ -55,9 +55,9 @@ func invalidString(f *resource.Field, v value.Value) words.Fact {
 	if len(f.Enum) > 0 && !slices.ContainsFunc(f.Enum, func(e string) bool {
 		return e == text || f.Equal == resource.FoldCase && strings.EqualFold(e, text)
 	}) {
-		return words.FieldNotAllowed.With(some(f.Enum))
+		return words.FieldNotAllowed.With(listAllowed(f.Enum))
 	}
-	if why := outside(f, int64(utf8.RuneCountInString(text)), "length"); !why.IsZero() {
+	if why := outOfRange(f, int64(utf8.RuneCountInString(text)), "length"); !why.IsZero() {
 		return why
 	}
 	if !f.Matches(text) {
@@ -76,16 +76,16 @@ func invalidInt(f *resource.Field, v value.Value) words.Fact {
 		for i, a := range f.Ints {
 			allowed[i] = strconv.FormatInt(a, 10)
 		}
-		return words.FieldNotAllowed.With(some(allowed))
+		return words.FieldNotAllowed.With(listAllowed(allowed))
 	}
-	return outside(f, n, "value")
+	return outOfRange(f, n, "value")
 }
 
 func invalidList(f *resource.Field, v value.Value) words.Fact {
 	if v.Kind() != value.List {
 		return words.FieldWrongKind.With(article(value.List), article(v.Kind()))
 	}
-	if why := outside(f, int64(len(v.Items())), "length"); !why.IsZero() {
+	if why := outOfRange(f, int64(len(v.Items())), "length"); !why.IsZero() {
 		return why
 	}
 	for i, e := range v.Items() {
@@ -111,7 +111,7 @@ func invalidObject(f *resource.Field, v value.Value) words.Fact {
 	return words.Fact{}
 }
 
-func outside(f *resource.Field, n int64, what string) words.Fact {
+func outOfRange(f *resource.Field, n int64, what string) words.Fact {
 	switch {
 	case f.Min != nil && n < *f.Min:
 		return words.FieldBelow.With(what, *f.Min)
@@ -121,8 +121,8 @@ func outside(f *resource.Field, n int64, what string) words.Fact {
 	return words.Fact{}
 }
 
-// some lists up to six allowed values.
-func some(allowed []string) string {
+// listAllowed lists up to six allowed values.
+func listAllowed(allowed []string) string {
 	if len(allowed) > 6 {
 		return strings.Join(allowed[:6], ",") + "…"
 	}

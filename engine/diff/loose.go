@@ -65,18 +65,14 @@ func (c comparer) sameLooseObject(f *resource.Field, a, b value.Value) (answer, 
 
 func (c comparer) sameLooseList(f *resource.Field, a, b []value.Value) (answer, words.Code) {
 	eq := func(x, y value.Value) (answer, words.Code) { return c.same(elem(f), x, y) }
-	all, why := of(len(a) == len(b)), noReason
-	for i := 0; i < len(a) && all != no; i++ {
-		all, why = and(all, why)(eq(a[i], b[i]))
-	}
-	if all != no || !f.Set && !c.written {
+	if all, why := sameInOrder(a, b, eq); all != no || !f.Set && !c.written {
 		return all, why
 	}
 	a, b = unpaired(distinct(a, exactly), distinct(b, exactly), value.Equal) // otherwise an item with few fields would match any other
 	return c.sameSet(a, b, eq)
 }
 
-func exactly(x, y value.Value) (answer, words.Code) { return of(value.Equal(x, y)), "" }
+func exactly(x, y value.Value) (answer, words.Code) { return answerOf(value.Equal(x, y)), "" }
 
 func (c comparer) sameText(f *resource.Field, a, b value.Value) (answer, words.Code) {
 	x, y := strings.TrimSpace(a.Reveal()), strings.TrimSpace(b.Reveal())
@@ -92,7 +88,7 @@ func (c comparer) sameText(f *resource.Field, a, b value.Value) (answer, words.C
 			return c.sameLoose(f, p, q)
 		}
 	}
-	return of(c.written && respelled(x, y)), ""
+	return answerOf(c.written && respelled(x, y)), ""
 }
 
 // firstTwo are the kind and the text of a public key.
@@ -108,7 +104,8 @@ func without(text, word string) []string {
 // sameName reports whether an ARN or address ends in the name.
 func sameName(name, full string) bool {
 	rest, ok := strings.CutSuffix(full, name)
-	return ok && name != "" && (strings.HasPrefix(full, "arn:") || strings.Contains(full, "://")) && (strings.HasSuffix(rest, ":") || strings.HasSuffix(rest, "/"))
+	return ok && name != "" && (strings.HasPrefix(full, "arn:") || strings.Contains(full, "://")) &&
+		(strings.HasSuffix(rest, ":") || strings.HasSuffix(rest, "/"))
 }
 
 // respelled reports whether y is a service's spelling of x: other case, a final dot, a full or latest version, or hours for minutes.
@@ -143,8 +140,8 @@ func identityOf(f *resource.Field, desired, observed value.Value) string {
 			if !strings.HasSuffix(name, ending) || item.Fields[i].ReadOnly {
 				continue
 			}
-			wanted, there := texts(desired, name), texts(observed, name)
-			if wanted != nil && there != nil && !slices.ContainsFunc(wanted, func(id string) bool { return !slices.Contains(there, id) }) {
+			wanted, present := texts(desired, name), texts(observed, name)
+			if wanted != nil && present != nil && !slices.ContainsFunc(wanted, func(id string) bool { return !slices.Contains(present, id) }) {
 				return name
 			}
 		}
@@ -170,8 +167,8 @@ func (w *walker) looseList(p place) bool {
 	if !fits(value.List, p.d, p.o, p.r, p.s) || unset(p.d) && !p.f.Shared {
 		return false
 	}
-	settled := p.f.Set || p.f.Shared || w.written(p)
-	if key := identityOf(p.f, p.d, p.o); key != "" && settled {
+	anyOrder := p.f.Set || p.f.Shared || w.written(p)
+	if key := identityOf(p.f, p.d, p.o); key != "" && anyOrder {
 		f := *p.f
 		f.ItemKey, p.f = key, &f
 		return w.keyed(p)
@@ -179,14 +176,14 @@ func (w *walker) looseList(p place) bool {
 	if p.f.Shared {
 		return w.members(p)
 	}
-	if p.f.Set || settled && w.moved(place{f: p.f, d: p.d, r: p.o}) && w.equal(p) {
+	if p.f.Set || anyOrder && w.changedSinceWrite(place{f: p.f, d: p.d, r: p.o}) && w.equal(p) {
 		return false
 	}
 	return w.indexed(p)
 }
 
 // written reports whether the template has exactly the value that was last written.
-func (w *walker) written(p place) bool { return p.f.Loose && p.ours() && !w.moved(p) }
+func (w *walker) written(p place) bool { return p.f.Loose && p.ours() && !w.changedSinceWrite(p) }
 
 // equal compares one place as a whole.
 func (w *walker) equal(p place) bool {

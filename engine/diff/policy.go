@@ -22,8 +22,6 @@ var (
 	numeric = regexp.MustCompile(`^\d+$`)
 )
 
-type itemsEqual func(x, y value.Value) (answer, words.Code)
-
 func (c comparer) samePolicy(a, b value.Value) (answer, words.Code) {
 	if !both(a, b, value.Object) {
 		return c.sameJSON(a, b)
@@ -81,7 +79,7 @@ func (c comparer) sameElement(name string, a, b value.Value) (answer, words.Code
 // sameAction ignores case, as IAM does.
 func (c comparer) sameAction(a, b value.Value) (answer, words.Code) {
 	if both(a, b, value.String) {
-		return of(strings.EqualFold(a.Reveal(), b.Reveal())), ""
+		return answerOf(strings.EqualFold(a.Reveal(), b.Reveal())), ""
 	}
 	return c.sameJSON(a, b)
 }
@@ -141,7 +139,7 @@ func (c comparer) sameScalars(a, b value.Value, eq itemsEqual) (answer, words.Co
 // sameQuoted compares condition values: false and "false", 10 and "10" are equal.
 func (c comparer) sameQuoted(a, b value.Value) (answer, words.Code) {
 	if isScalar(a) && isScalar(b) {
-		return of(sameScalar(&resource.Field{Type: resource.TString}, a, b)), ""
+		return answerOf(sameScalar(&resource.Field{Type: resource.TString}, a, b)), ""
 	}
 	return c.sameJSON(a, b)
 }

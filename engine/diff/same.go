@@ -28,6 +28,8 @@ type comparer struct {
 	principals *resource.Principals // nil: unique IDs in policies are not known
 }
 
+type itemsEqual func(x, y value.Value) (answer, words.Code)
+
 // Equal reports whether two values certainly mean the same under f.
 func Equal(f *resource.Field, desired, observed value.Value, s value.Sealer) bool {
 	a, _ := comparer{sealer: s}.same(f, desired, observed)
@@ -73,8 +75,8 @@ func (c comparer) same(f *resource.Field, a, b value.Value) (res answer, why wor
 		return c.sameHash(f, a, b)
 	}
 	switch {
-	case off(f, a) || off(f, b):
-		return of(off(f, a) && off(f, b)), ""
+	case switchedOff(f, a) || switchedOff(f, b):
+		return answerOf(switchedOff(f, a) && switchedOff(f, b)), ""
 	case f.Equal == resource.KMSKey && isScalar(a) && isScalar(b):
 		return sameKey(a.Reveal(), b.Reveal())
 	case f.Equal == resource.IAMPolicy:
@@ -90,9 +92,9 @@ func (c comparer) same(f *resource.Field, a, b value.Value) (res answer, why wor
 	case (f.Type == resource.TObject || f.Type == resource.TMap) && both(a, b, value.Object):
 		return c.sameObject(f, a.Fields(), b.Fields())
 	case isScalar(a) && isScalar(b):
-		return of(sameScalar(f, a, b)), ""
+		return answerOf(sameScalar(f, a, b)), ""
 	}
-	return of(c.empty(f, a) && c.empty(f, b)), ""
+	return answerOf(c.empty(f, a) && c.empty(f, b)), ""
 }
 
 // sameUnset compares where at least one side is not set: with the service's default, where it is known.
@@ -147,28 +149,6 @@ func spellings(v value.Value) []value.Value {
 	return out
 }
 
-func (c comparer) sameList(f *resource.Field, a, b []value.Value) (answer, words.Code) {
-	el := elem(f)
-	switch {
-	case f.ItemKey != "":
-		return pair(a, b, func(x, y value.Value) (answer, words.Code) {
-			if x.Get(f.ItemKey).Reveal() != y.Get(f.ItemKey).Reveal() && !hashed(x, y) {
-				return no, ""
-			}
-			return c.same(el, x, y)
-		})
-	case f.Set:
-		return c.sameSet(a, b, func(x, y value.Value) (answer, words.Code) { return c.same(el, x, y) })
-	case len(a) != len(b):
-		return no, ""
-	}
-	all, why := yes, noReason
-	for i := range a {
-		all, why = and(all, why)(c.same(el, a[i], b[i]))
-	}
-	return all, why
-}
-
 func (c comparer) sameObject(f *resource.Field, a, b value.Map) (answer, words.Code) {
 	all, why := yes, noReason
 	for _, k := range keys(a, b) {
@@ -180,85 +160,17 @@ func (c comparer) sameObject(f *resource.Field, a, b value.Map) (answer, words.C
 	return all, why
 }
 
-// sameSet compares without order and without repeats.
-func (c comparer) sameSet(a, b []value.Value, eq func(x, y value.Value) (answer, words.Code)) (answer, words.Code) {
-	return pair(distinct(a, eq), distinct(b, eq), eq)
-}
-
-func distinct(l []value.Value, eq func(x, y value.Value) (answer, words.Code)) []value.Value {
-	var out []value.Value
-	for _, e := range l {
-		if !slices.ContainsFunc(out, func(o value.Value) bool { a, _ := eq(o, e); return a == yes }) {
-			out = append(out, e)
-		}
-	}
-	return out
-}
-
-// pair compares multisets. It pairs certainly equal items first, then unsure ones.
-func pair(a, b []value.Value, eq func(x, y value.Value) (answer, words.Code)) (answer, words.Code) {
-	if len(a) != len(b) {
-		return no, ""
-	}
-	a, b = unpaired(a, b, func(x, y value.Value) bool { got, _ := eq(x, y); return got == yes })
-	if len(a) == 0 {
-		return yes, ""
-	}
-	var why words.Code
-	a, _ = unpaired(a, b, func(x, y value.Value) bool {
-		got, reason := eq(x, y)
-		if got == unsure {
-			why = reason
-		}
-		return got == unsure
-	})
-	if len(a) == 0 {
-		return unsure, why
-	}
-	return no, ""
-}
-
-// unpaired returns the items of each side that have no match.
-func unpaired(a, b []value.Value, fits func(x, y value.Value) bool) (restA, restB []value.Value) {
-	restB = slices.Clone(b)
-	for _, x := range a {
-		i := slices.IndexFunc(restB, func(y value.Value) bool { return fits(x, y) })
-		if i < 0 {
-			restA = append(restA, x)
-			continue
-		}
-		restB = slices.Delete(restB, i, i+1)
-	}
-	return restA, restB
-}
-
 // sameJSON compares documents exactly, but for the order of members, the spelling of numbers, and hashed parts.
 func (c comparer) sameJSON(a, b value.Value) (answer, words.Code) {
 	switch {
 	case a.Kind() == value.Hash || b.Kind() == value.Hash:
 		return c.sameHash(&resource.Field{}, a, b)
 	case both(a, b, value.List):
-		if len(a.Items()) != len(b.Items()) {
-			return no, ""
-		}
-		all, why := yes, noReason
-		for i, e := range a.Items() {
-			all, why = and(all, why)(c.sameJSON(e, b.Items()[i]))
-		}
-		return all, why
+		return sameInOrder(a.Items(), b.Items(), c.sameJSON)
 	case both(a, b, value.Object):
-		all, why := yes, noReason
-		for _, k := range keys(a.Fields(), b.Fields()) {
-			x, inA := a.Fields()[k]
-			y, inB := b.Fields()[k]
-			if inA != inB {
-				return no, ""
-			}
-			all, why = and(all, why)(c.sameJSON(x, y))
-		}
-		return all, why
+		return c.sameMembers(a, b, func(_ string, x, y value.Value) (answer, words.Code) { return c.sameJSON(x, y) })
 	}
-	return of(value.Equal(a, b)), ""
+	return answerOf(value.Equal(a, b)), ""
 }
 
 func sameScalar(f *resource.Field, a, b value.Value) bool {
@@ -282,13 +194,13 @@ func sameScalar(f *resource.Field, a, b value.Value) bool {
 
 // empty reports whether v counts as absent under the field's equivalence.
 func (c comparer) empty(f *resource.Field, v value.Value) bool {
-	if unset(v) || off(f, v) {
+	if unset(v) || switchedOff(f, v) {
 		return true
 	}
-	return (f.Loose || f.Equal == resource.EmptyIsNil) && hollow(v)
+	return (f.Loose || f.Equal == resource.EmptyIsNil) && isEmpty(v)
 }
 
-func hollow(v value.Value) bool {
+func isEmpty(v value.Value) bool {
 	switch v.Kind() {
 	case value.Absent, value.Null:
 		return true
@@ -298,7 +210,7 @@ func hollow(v value.Value) bool {
 		return len(v.Items()) == 0
 	case value.Object:
 		for _, e := range v.Fields() {
-			if !hollow(e) {
+			if !isEmpty(e) {
 				return false
 			}
 		}
@@ -364,8 +276,8 @@ func member(f *resource.Field, key string) *resource.Field {
 	return free
 }
 
-// off reports whether v is switched off (resource.OffIsNil). An unknown or hashed switch does not count.
-func off(f *resource.Field, v value.Value) bool {
+// switchedOff reports whether v is switched off (resource.OffIsNil). An unknown or hashed switch does not count.
+func switchedOff(f *resource.Field, v value.Value) bool {
 	if f.Equal != resource.OffIsNil || v.Kind() != value.Object {
 		return false
 	}
@@ -401,7 +313,7 @@ func both(a, b value.Value, k value.Kind) bool { return a.Kind() == k && b.Kind(
 
 func hashed(a, b value.Value) bool { return a.HasHash() || b.HasHash() }
 
-func of(b bool) answer {
+func answerOf(b bool) answer {
 	if b {
 		return yes
 	}

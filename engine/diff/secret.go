@@ -1,23 +1,76 @@
 package diff
 
-import "reclaim/engine/value"
+import (
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+)
 
-// covered masks referenced secrets in a read. A sent secret compares by its reference, so rotating it is no change. If none was sent, the
+// maskReferences masks referenced secrets in a read. A sent secret compares by its reference, so rotating it is no change. If none was sent, the
 // value differs and stays hidden.
-func covered(read, desired value.Map, sent ...value.Map) value.Map {
+func maskReferences(read, desired value.Map, sent ...value.Map) value.Map {
 	for name, o := range read {
-		was := value.Value{}
+		reference := value.Value{}
 		for _, s := range sent {
-			if !was.IsSet() && s[name].HasReference() {
-				was = s[name]
+			if !reference.IsSet() && s[name].HasReference() {
+				reference = s[name]
 			}
 		}
 		switch {
-		case was.IsSet():
-			read = read.With(name, value.Covered(o, was))
+		case reference.IsSet():
+			read = read.With(name, value.Covered(o, reference))
 		case desired[name].HasReference():
 			read = read.With(name, o.AsSensitive())
 		}
 	}
 	return read
+}
+
+// secretInside reports whether the schema calls a part of the field sensitive.
+func secretInside(f *resource.Field) bool { return secretWithin(f, map[*resource.Field]bool{}) }
+
+// secretWithin looks into each object once: a type may contain itself.
+func secretWithin(f *resource.Field, seen map[*resource.Field]bool) bool {
+	if f.Sensitive || f.Elem != nil && secretWithin(f.Elem, seen) {
+		return true
+	}
+	if len(f.Fields) == 0 || seen[&f.Fields[0]] {
+		return false
+	}
+	seen[&f.Fields[0]] = true
+	for i := range f.Fields {
+		if secretWithin(&f.Fields[i], seen) {
+			return true
+		}
+	}
+	return false
+}
+
+// markParts marks the parts of v that the schema calls sensitive, or all of v if its shape is unexpected.
+func markParts(f *resource.Field, v value.Value) value.Value {
+	switch {
+	case f.Sensitive || unset(v):
+		return markSensitive(v)
+	case !secretInside(f):
+		return v
+	case f.Type == resource.TList && v.Kind() == value.List:
+		items := make([]value.Value, len(v.Items()))
+		for i, e := range v.Items() {
+			items[i] = markParts(elem(f), e)
+		}
+		return value.ListOf(items...)
+	case (f.Type == resource.TObject || f.Type == resource.TMap) && v.Kind() == value.Object:
+		members := make(value.Map, len(v.Fields()))
+		for k, e := range v.Fields() {
+			members[k] = markParts(member(f, k), e)
+		}
+		return value.OfMap(members)
+	}
+	return markSensitive(v)
+}
+
+func markSensitive(v value.Value) value.Value {
+	if v.IsSet() {
+		return v.AsSensitive()
+	}
+	return v
 }

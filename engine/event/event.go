@@ -5,13 +5,10 @@
 package event
 
 import (
-	"encoding/json"
-	"fmt"
-	"strconv"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
-	"reclaim/engine/value"
 )
 
 // Event is one of the types of this file; the set is closed.
@@ -101,12 +98,12 @@ type Settled struct {
 
 // Judged is a verdict reached during a run.
 type Judged struct {
-	ID      string        `json:"id"`
-	Gen     int           `json:"gen"`
-	Row     string        `json:"row"`
-	Verdict string        `json:"verdict"`
-	Choice  record.Choice `json:"choice,omitempty"` // the run's response
-	By      string        `json:"by,omitempty"`     // "beyond doubt", "decided by ops"; "" where nothing is decided yet
+	ID      string      `json:"id"`
+	Gen     int         `json:"gen"`
+	Row     string      `json:"row"`
+	Verdict string      `json:"verdict"`
+	Choice  action.Kind `json:"choice,omitempty"` // the run's response
+	By      string      `json:"by,omitempty"`     // "beyond doubt", "decided by ops"; "" where nothing is decided yet
 }
 
 // Warning is something the user should read.
@@ -139,113 +136,7 @@ func (Warning) event() string  { return "warning" }
 func (Draining) event() string { return "draining" }
 func (Ended) event() string    { return "ended" }
 
-// Kinds returns an empty event of each kind, for decoding and for tests that must not miss one.
+// Kinds returns an empty event of each kind, for tests that must not miss one.
 func Kinds() []Event {
 	return []Event{Began{}, Phase{}, Called{}, Settled{}, Judged{}, Warning{}, Draining{}, Ended{}}
-}
-
-type wire struct {
-	N         uint64          `json:"n"`
-	At        time.Time       `json:"at"`
-	Execution string          `json:"execution"`
-	Kind      string          `json:"kind"`
-	Data      json.RawMessage `json:"data"`
-}
-
-// MarshalJSON writes one NDJSON line's value: n, at, execution, kind, data.
-func (e Envelope) MarshalJSON() ([]byte, error) { return e.AppendJSON(nil) }
-
-// AppendJSON appends what MarshalJSON writes. Calling it directly skips encoding/json's validation pass.
-func (e Envelope) AppendJSON(b []byte) ([]byte, error) {
-	if e.Event == nil {
-		return nil, fmt.Errorf("write event %d: there is none in it", e.N)
-	}
-	b = strconv.AppendUint(append(b, `{"n":`...), e.N, 10)
-	b = e.At.AppendFormat(append(b, `,"at":"`...), time.RFC3339Nano)
-	b = value.AppendText(append(b, `","execution":`...), e.Execution)
-	b = append(append(b, `,"kind":"`...), e.Event.event()...)
-	b, err := appendData(append(b, `","data":`...), e.Event)
-	return append(b, '}'), err
-}
-
-// appendData appends an event as json.Marshal writes it. The three kinds that every resource has are written without it, since
-// reflection is slow.
-func appendData(b []byte, e Event) ([]byte, error) {
-	whole := func(name string, n int64) { b = strconv.AppendInt(append(b, name...), n, 10) }
-	text := func(name, s string) { b = value.AppendText(append(b, name...), s) }
-	optional := func(name, s string) {
-		if s != "" {
-			text(name, s)
-		}
-	}
-	switch e := e.(type) {
-	case Phase:
-		text(`{"id":`, e.ID)
-		whole(`,"gen":`, int64(e.Gen))
-		text(`,"phase":`, e.Phase)
-		optional(`,"detail":`, e.Detail)
-		if !e.Until.IsZero() {
-			b = append(e.Until.AppendFormat(append(b, `,"until":"`...), time.RFC3339Nano), '"')
-		}
-	case Called:
-		text(`{"id":`, e.ID)
-		whole(`,"gen":`, int64(e.Gen))
-		text(`,"call":`, e.Call)
-		optional(`,"detail":`, e.Detail)
-		text(`,"outcome":`, e.Outcome)
-		optional(`,"code":`, e.Code)
-		optional(`,"requestId":`, e.RequestID)
-		whole(`,"took":`, int64(e.Took))
-	case Settled:
-		text(`{"id":`, e.ID)
-		whole(`,"gen":`, int64(e.Gen))
-		text(`,"action":`, e.Action)
-		text(`,"result":`, string(e.Result))
-		optional(`,"physical":`, e.Physical)
-		optional(`,"reason":`, e.Reason)
-	default:
-		data, err := json.Marshal(e)
-		return append(b, data...), err
-	}
-	return append(b, '}'), nil
-}
-
-// UnmarshalJSON reads what MarshalJSON writes. An unknown kind is an error that names it.
-func (e *Envelope) UnmarshalJSON(b []byte) error {
-	var w wire
-	if err := json.Unmarshal(b, &w); err != nil {
-		return err
-	}
-	e.N, e.At, e.Execution = w.N, w.At, w.Execution
-	var err error
-	switch w.Kind {
-	case "began":
-		e.Event, err = decode[Began](w.Data)
-	case "phase":
-		e.Event, err = decode[Phase](w.Data)
-	case "called":
-		e.Event, err = decode[Called](w.Data)
-	case "settled":
-		e.Event, err = decode[Settled](w.Data)
-	case "judged":
-		e.Event, err = decode[Judged](w.Data)
-	case "warning":
-		e.Event, err = decode[Warning](w.Data)
-	case "draining":
-		e.Event, err = decode[Draining](w.Data)
-	case "ended":
-		e.Event, err = decode[Ended](w.Data)
-	default:
-		return fmt.Errorf("event %d: unknown kind %q", w.N, w.Kind)
-	}
-	if err != nil {
-		return fmt.Errorf("read event %d (%s): %w", w.N, w.Kind, err)
-	}
-	return nil
-}
-
-func decode[T Event](b []byte) (Event, error) {
-	var t T
-	err := json.Unmarshal(b, &t)
-	return t, err
 }

@@ -6,6 +6,21 @@ import (
 	"reclaim/engine/command"
 )
 
+// Grant is one kind of approval. An item runs only when it has every grant that it needs.
+// It is a type of its own, so that planning an action can never pass for approving it.
+type Grant string
+
+const (
+	GrantChange      Grant = "change"       // creates, updates, S19's set: what --yes gives
+	GrantReplace     Grant = "replace"      // --allow-replace ID
+	GrantDeleteFirst Grant = "delete-first" // --allow-replace ID=delete-first
+	GrantDelete      Grant = "delete"       // --allow-delete ID
+	GrantDataLoss    Grant = "data-loss"    // --allow-data-loss ID; never implied by anything
+	GrantAdopt       Grant = "adopt"        // --take-over ID
+	GrantReclaim     Grant = "reclaim"      // --decide ID=reclaim, where S19 does not make it automatic
+	GrantPresumed    Grant = "presumed"     // delete, replace or change back an object that is only presumed ours (S19)
+)
+
 // grantFlags is the one table of which flag gives which approval.
 var grantFlags = map[Grant]string{
 	GrantChange:      "--yes",

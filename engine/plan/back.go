@@ -5,9 +5,10 @@ import (
 	"context"
 	"slices"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
-	"reclaim/engine/recovery"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -15,7 +16,7 @@ import (
 // generation that it was to replace becomes the subject again. Without one, a new name or type starts from no record.
 func (s *Subject) goBack(ctx context.Context, env Env) error {
 	r, schema := s.Record, s.Provider.Schema()
-	if !s.Wanted || !r.Refused() || s.Finding.Verdict != recovery.VerdictNotCreated || value.DigestMap(r.Intent.Params) == value.DigestMap(s.Sealer.SealMap(s.Desired)) {
+	if !s.Wanted || !r.Refused() || s.Finding.Verdict != verdict.NotCreated || value.DigestMap(r.Intent.Params) == value.DigestMap(s.Sealer.SealMap(s.Desired)) {
 		return nil
 	}
 	moved := s.movedIntent() != ""
@@ -33,7 +34,7 @@ func (s *Subject) goBack(ctx context.Context, env Env) error {
 	if err := Observe(ctx, env, &back); err != nil {
 		return err
 	}
-	if it := Decide(back); moved || back.Look.Err != nil || it.Action == Update && len(it.MaybeReplace) == 0 {
+	if it := Decide(back); moved || back.Look.Err != nil || it.Action == action.Update && len(it.MaybeReplace) == 0 {
 		*s = back
 	}
 	return nil

@@ -5,9 +5,11 @@ import (
 	"context"
 	"fmt"
 
+	"reclaim/engine/action"
 	"reclaim/engine/command"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -19,7 +21,7 @@ func (m *maker) claimedTwice(ctx context.Context, items []Item) error {
 		for i := range items {
 			it := &items[i]
 			p, ok := m.env.Cloud.Provider(it.Type)
-			if !ok || it.Action == Blocked || it.Action == Delete || it.Action == Retain {
+			if !ok || it.Action == action.Blocked || it.Action == action.Delete || it.Action == action.Retain {
 				continue
 			}
 			claim := m.claim(p.Schema(), it)
@@ -55,7 +57,7 @@ func (m *maker) claimedTwice(ctx context.Context, items []Item) error {
 
 // claimed blocks an item whose object belongs to another record.
 func (it *Item) claimed(by *record.Record, stack record.StackID) {
-	it.block(ClaimedTwice, words.InStack.With(cmp.Or(it.Physical, by.Physical), by.ID, by.Stack.Name))
+	it.block(verdict.ClaimedTwice, words.InStack.With(cmp.Or(it.Physical, by.Physical), by.ID, by.Stack.Name))
 	if by.Stack != stack {
 		it.also(words.MeantThatStack.With(command.Shell("--stack", by.Stack.Name)))
 	}
@@ -73,19 +75,19 @@ func (m *maker) claim(schema *resource.Schema, it *Item) string {
 func (it *Item) collide(other *Item) {
 	mine, theirs := it.claims() || !other.claims(), other.claims() || !it.claims()
 	if mine {
-		it.block(ClaimedTwice, words.NamedTwice.With(it.ID, other.ID))
+		it.block(verdict.ClaimedTwice, words.NamedTwice.With(it.ID, other.ID))
 	}
 	if theirs {
-		other.block(ClaimedTwice, words.NamedTwice.With(other.ID, it.ID))
+		other.block(verdict.ClaimedTwice, words.NamedTwice.With(other.ID, it.ID))
 	}
 }
 
 // leaves reports whether the item is a replaced generation that seems to be gone, so that its key may soon be free.
 func (it *Item) leaves() bool {
-	return it.Removal && it.Action == Wait && it.Finding == nil && (it.Status == record.Retired || it.Status == record.Deleting)
+	return it.Removal && it.Action == action.Wait && it.Finding == nil && (it.Status == record.Retired || it.Status == record.Deleting)
 }
 
 // claims reports whether the item would take a key that it does not have.
 func (it *Item) claims() bool {
-	return it.Action == Create || it.Action == Adopt || it.Action == Replace && it.Order == CreateFirst
+	return it.Action == action.Create || it.Action == action.Adopt || it.Action == action.Replace && it.Order == CreateFirst
 }

@@ -5,11 +5,13 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/diff"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -88,30 +90,30 @@ func (s Subject) decideCustom(it *Item) {
 	it.Key = nil // handlers choose their IDs, and two resources may share one
 	switch r := s.Record; {
 	case r != nil && r.Type != it.Type:
-		it.block(Unsupported, words.CustomFixed.With("Type"))
+		it.block(verdict.Unsupported, words.CustomFixed.With("Type"))
 	case s.Look.Err != nil:
-		it.block(ReadFailed, words.CustomCannotPlan.With(s.Look.Err))
+		it.block(verdict.ReadFailed, words.CustomCannotPlan.With(s.Look.Err))
 	case r == nil && s.Adopt != nil:
-		it.block(Unsupported, words.CustomUnreadable.With())
+		it.block(verdict.Unsupported, words.CustomUnreadable.With())
 	case s.Finding != nil:
 		s.finishRequest(it)
 	case r == nil:
-		s.planRequest(it, Create, GrantChange)
+		s.planRequest(it, action.Create, GrantChange)
 	case r.Incomplete != "":
 		s.planRecreate(it)
 	case s.Custom.Next.Type != "":
 		s.planCustomUpdate(it)
-	case r.Status != record.Made || [2]string{r.DeletionPolicy, r.UpdateReplacePolicy} != s.Policies ||
+	case r.Status != record.Created || [2]string{r.DeletionPolicy, r.UpdateReplacePolicy} != s.Policies ||
 		!slices.Equal(r.DependsOn, s.Refs) || !value.Equal(value.OfMap(s.Sealer.SealMap(r.Params)), value.OfMap(it.Desired)):
-		it.act(Update, GrantChange, words.CustomRecordOnly.With())
+		it.act(action.Update, GrantChange, words.CustomRecordOnly.With())
 	default:
-		it.Action = Noop
+		it.Action = action.Noop
 		it.explain(words.CustomSame.With())
 	}
 }
 
 // planRequest fills in an item that sends the next request.
-func (s Subject) planRequest(it *Item, a Action, needs ...Grant) {
+func (s Subject) planRequest(it *Item, a action.Kind, needs ...Grant) {
 	next := s.Custom.Next
 	it.Action, it.Needs, it.Calls = a, needs, []string{string(next.Type)}
 	it.explain(words.CustomCalls.With(next.Type))
@@ -127,9 +129,9 @@ func (s Subject) planRequest(it *Item, a Action, needs ...Grant) {
 // planRecreate cleans up after a failed Create. The Delete needs approval: the Create may have failed at something that was there.
 func (s Subject) planRecreate(it *Item) {
 	if s.Record.Physical == createFailed || resource.Native(s.Record.Params) {
-		s.planRequest(it, Create, GrantChange)
+		s.planRequest(it, action.Create, GrantChange)
 	} else {
-		s.planRequest(it, Replace, GrantReplace, GrantDeleteFirst)
+		s.planRequest(it, action.Replace, GrantReplace, GrantDeleteFirst)
 		it.Order, it.Old, it.OldFate = DeleteFirst, s.Record.Physical, words.DeletedFirst.With(s.Record.Physical).String()
 	}
 	it.Gen, it.Physical, it.Calls = s.LastGen+1, "", append(it.Calls, string(resource.CreateRequest))
@@ -140,10 +142,10 @@ func (s Subject) planCustomUpdate(it *Item) {
 	next := s.Custom.Next
 	it.Fields = s.changedProperties(next.Old)
 	if token := s.Desired[resource.ServiceToken]; !token.HasUnknown() && !value.Equal(token, next.Old[resource.ServiceToken]) {
-		it.block(Unsupported, words.CustomFixed.With(resource.ServiceToken))
+		it.block(verdict.Unsupported, words.CustomFixed.With(resource.ServiceToken))
 		return
 	}
-	s.planRequest(it, Update, GrantChange)
+	s.planRequest(it, action.Update, GrantChange)
 	for _, f := range it.Fields {
 		it.MaybeReplace = append(it.MaybeReplace, f.Path)
 	}
@@ -178,17 +180,17 @@ func (s Subject) changedProperties(old value.Map) (out []diff.Field) {
 func (s Subject) finishRequest(it *Item) {
 	f := s.Finding
 	if it.Finding = f; !f.Auto {
-		it.block(Uncertain, f.Why...)
+		it.block(verdict.Uncertain, f.Why...)
 		return
 	}
 	if it.Needs = []Grant{GrantChange}; s.Custom.Next.Type == resource.UpdateRequest {
-		if s.planCustomUpdate(it); it.Action == Blocked {
+		if s.planCustomUpdate(it); it.Action == action.Blocked {
 			return
 		}
 	}
 	it.explain(f.Why...)
-	if it.Action = Reclaim; f.Default == record.Wait {
-		it.Action = Wait
+	if it.Action = action.Reclaim; f.Default == action.Wait {
+		it.Action = action.Wait
 	}
 }
 
@@ -197,15 +199,15 @@ func (s Subject) removeCustom(it *Item, policy string) {
 	it.Key, it.Finding = nil, s.Finding
 	switch {
 	case s.Finding != nil && !s.Finding.Auto:
-		it.block(Uncertain, s.Finding.Why...)
+		it.block(verdict.Uncertain, s.Finding.Why...)
 	case Keeps(policy):
-		it.act(Retain, GrantChange, words.CustomRecordOnly.With())
+		it.act(action.Retain, GrantChange, words.CustomRecordOnly.With())
 	case policy == record.PolicySnapshot:
-		it.block(Unsupported, words.CustomNoSnapshot.With())
+		it.block(verdict.Unsupported, words.CustomNoSnapshot.With())
 	case s.Look.Err != nil:
-		it.block(ReadFailed, words.CustomCannotPlan.With(s.Look.Err))
+		it.block(verdict.ReadFailed, words.CustomCannotPlan.With(s.Look.Err))
 	default:
-		s.planRequest(it, Delete, GrantDelete)
+		s.planRequest(it, action.Delete, GrantDelete)
 	}
 }
 

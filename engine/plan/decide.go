@@ -3,12 +3,14 @@ package plan
 import (
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/command"
 	"reclaim/engine/crash"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -104,9 +106,9 @@ func Decide(s Subject) Item {
 	case s.Wanted && s.isCustom():
 		s.decideCustom(&it)
 	case NeedsVerdict(s.Record, s.Provider.Schema()) && s.Finding == nil:
-		it.block(ReadFailed, words.CreateUnchecked.With())
+		it.block(verdict.ReadFailed, words.CreateUnchecked.With())
 	case s.Record != nil && s.Finding == nil && s.Look.Unplaced:
-		it.block(ReadFailed, words.IDMissing.With(s.Flags.Line("state", "forget", s.Stack.String(), s.ID)))
+		it.block(verdict.ReadFailed, words.IDMissing.With(s.Flags.Line("state", "forget", s.Stack.String(), s.ID)))
 	case s.Undo != nil:
 		s.undo(&it)
 	case !s.Wanted:
@@ -118,7 +120,7 @@ func Decide(s Subject) Item {
 	default:
 		s.existing(&it)
 	}
-	if s.Void != nil && it.Action != Blocked {
+	if s.Void != nil && it.Action != action.Blocked {
 		if s.Record == nil {
 			it.also(words.EarlierCreateRefused.With())
 		} else {
@@ -145,7 +147,7 @@ func (s Subject) existing(it *Item) {
 	case obs == nil && s.early(), s.tagsLag(obs):
 		s.wait(it, words.NotVisibleYet.With())
 	case obs == nil:
-		it.Action, it.Needs, it.Calls, it.Gen = Create, []Grant{GrantChange}, s.createCalls(s.Desired), s.LastGen+1
+		it.Action, it.Needs, it.Calls, it.Gen = action.Create, []Grant{GrantChange}, s.createCalls(s.Desired), s.LastGen+1
 		it.explain(words.DeletedOutside.With())
 		if key, ok := schema.KeyOf(s.Desired, s.Look.Machine); ok {
 			it.Key, it.Physical = key, schema.Physical(key)
@@ -154,11 +156,11 @@ func (s Subject) existing(it *Item) {
 		s.taken(it)
 	case s.isStranger(obs):
 		if s.Adopt != nil && (*s.Adopt == "" || *s.Adopt == it.Physical) {
-			it.act(Adopt, GrantAdopt, words.TakenOver.With(), s.stranger(obs))
+			it.act(action.Adopt, GrantAdopt, words.TakenOver.With(), s.stranger(obs))
 			s.planSync(it, obs)
 			return
 		}
-		it.block(Foreign, s.stranger(obs), takeOver(s.ID, it.Physical))
+		it.block(verdict.Foreign, s.stranger(obs), takeOver(s.ID, it.Physical))
 	case r.Status == record.Deleting && s.early():
 		s.wait(it, words.BeingDeleted.With())
 	default:
@@ -178,16 +180,16 @@ func (s Subject) visibleFrom() time.Time {
 }
 
 func (s Subject) wait(it *Item, why words.Fact) {
-	it.act(Wait, GrantChange, why, words.CheckedAgainAt.With(words.Clock(s.visibleFrom())))
+	it.act(action.Wait, GrantChange, why, words.CheckedAgainAt.With(words.Clock(s.visibleFrom())))
+}
+
+var readErrors = map[verdict.Kind]words.Code{
+	verdict.Denied:      words.ReadDenied,
+	verdict.InvalidRead: words.AnswerUnreadable,
+	verdict.ReadFailed:  words.ReadFailed,
 }
 
 func (s Subject) lookFailed(it *Item) {
-	switch resource.KindOf(s.Look.Err) {
-	case resource.AccessDenied:
-		it.block(Denied, words.ReadDenied.With(s.Look.Err))
-	case resource.ReadInvalid:
-		it.block(InvalidRead, words.AnswerUnreadable.With(s.Look.Err))
-	default:
-		it.block(ReadFailed, words.ReadFailed.With(s.Look.Err))
-	}
+	v := verdict.OfError(s.Look.Err)
+	it.block(v, readErrors[v].With(s.Look.Err))
 }

@@ -6,9 +6,10 @@ import (
 	"strconv"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
-	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -27,15 +28,15 @@ func (s Subject) fresh(it *Item) {
 		}
 		it.claimed(s.Claimant, s.Stack)
 	case len(s.Look.Ours) > 1:
-		it.block(Uncertain, words.SeveralTagged.With(strconv.Itoa(len(s.Look.Ours)), physicals(schema, s.Look.Ours), s.ID))
+		it.block(verdict.Uncertain, words.SeveralTagged.With(strconv.Itoa(len(s.Look.Ours)), physicals(schema, s.Look.Ours), s.ID))
 	case len(s.Look.Ours) == 1:
 		s.found(it, &s.Look.Ours[0].Observation)
 	case s.Look.Obs != nil:
 		s.found(it, s.Look.Obs)
 	case s.Adopt != nil && *s.Adopt != "":
-		it.block(ReadFailed, words.NothingToTakeOver.With(*s.Adopt))
+		it.block(verdict.ReadFailed, words.NothingToTakeOver.With(*s.Adopt))
 	default:
-		it.Action, it.Needs, it.Calls = Create, []Grant{GrantChange}, s.createCalls(s.Desired)
+		it.Action, it.Needs, it.Calls = action.Create, []Grant{GrantChange}, s.createCalls(s.Desired)
 		it.Detail = it.Physical
 		if it.Physical == "" {
 			it.explain(words.AssignedID.With())
@@ -81,39 +82,39 @@ func (s Subject) warnOfRetained(it *Item) {
 func (s Subject) unfinished(it *Item) {
 	f := s.Finding
 	it.Finding, it.Physical = f, cmp.Or(f.Physical, it.Physical)
-	if moved := s.movedIntent(); moved != "" && f.Verdict != recovery.VerdictOurs && f.Verdict != recovery.VerdictGone {
-		it.block(Uncertain, words.UncertainRenamed.With(moved, cmp.Or(it.Physical, s.ID), s.Flags.Line("recover", s.Stack.String()),
+	if moved := s.movedIntent(); moved != "" && f.Verdict != verdict.Ours && f.Verdict != verdict.Gone {
+		it.block(verdict.Uncertain, words.UncertainRenamed.With(moved, cmp.Or(it.Physical, s.ID), s.Flags.Line("recover", s.Stack.String()),
 			s.Flags.Line("recover", s.Stack.String(), "--decide", s.ID+"=let-go")))
 		return
 	}
 	if old := s.replacedAtKey(); old != nil {
-		it.block(ClaimedTwice, s.wayBack(old))
+		it.block(verdict.ClaimedTwice, s.wayBack(old))
 		return
 	}
 	switch f.Verdict {
-	case recovery.VerdictOurs, recovery.VerdictPresumed, recovery.VerdictAdopting:
-		it.act(Reclaim, GrantChange, f.Why...)
+	case verdict.Ours, verdict.Presumed, verdict.Adopting:
+		it.act(action.Reclaim, GrantChange, f.Why...)
 		if c := f.Target(); c != nil && c.Observation != nil {
 			s.planSync(it, c.Observation)
 		}
 		s.incomplete(it, f.Incomplete)
-	case recovery.VerdictNotCreated, recovery.VerdictReplayable:
-		it.Action, it.Needs, it.Calls = Create, []Grant{GrantChange}, s.createCalls(s.Desired)
+	case verdict.NotCreated, verdict.Replayable:
+		it.Action, it.Needs, it.Calls = action.Create, []Grant{GrantChange}, s.createCalls(s.Desired)
 		it.explain(f.Why...)
-	case recovery.VerdictGone:
-		it.Action, it.Needs, it.Calls, it.Gen = Create, []Grant{GrantChange}, s.createCalls(s.Desired), s.LastGen+1
+	case verdict.Gone:
+		it.Action, it.Needs, it.Calls, it.Gen = action.Create, []Grant{GrantChange}, s.createCalls(s.Desired), s.LastGen+1
 		it.explain(f.Why...)
 		s.taken(it)
-	case recovery.VerdictNotVisible:
-		it.act(Wait, GrantChange, f.Why...)
-	case recovery.VerdictDeletion:
+	case verdict.NotVisible:
+		it.act(action.Wait, GrantChange, f.Why...)
+	case verdict.Deleting:
 		if !f.Auto {
-			it.block(Uncertain, f.Why...)
+			it.block(verdict.Uncertain, f.Why...)
 			return
 		}
-		it.act(Wait, GrantChange, f.Why...)
+		it.act(action.Wait, GrantChange, f.Why...)
 	default:
-		it.block(Uncertain, f.Why...)
+		it.block(verdict.Uncertain, f.Why...)
 	}
 }
 
@@ -134,27 +135,27 @@ func (s Subject) movedIntent() string {
 func (s Subject) taken(it *Item) bool {
 	switch {
 	case s.Next.Err != nil:
-		it.block(ReadFailed, words.NewNameUnchecked.With(s.Next.Err))
+		it.block(verdict.ReadFailed, words.NewNameUnchecked.With(s.Next.Err))
 	case s.Next.Obs != nil:
 		if old := s.replacedAtNewKey(); old != nil {
-			it.block(ClaimedTwice, s.wayBack(old))
+			it.block(verdict.ClaimedTwice, s.wayBack(old))
 			return true
 		}
 		physical := s.Provider.Schema().Physical(s.Next.Obs.Key)
 		if o := s.Next.Obs.Owner; o[resource.TagStore] == s.Stores[0] && o[resource.TagResource] != s.ID {
 			stack, _, _ := strings.Cut(o[resource.TagStack], "@")
-			it.block(ClaimedTwice, words.InStack.With(physical, o[resource.TagResource], stack))
+			it.block(verdict.ClaimedTwice, words.InStack.With(physical, o[resource.TagResource], stack))
 			return true
 		}
 		switch {
 		case !s.ownTags(s.Next.Obs.Owner):
-			it.block(Foreign, words.NameTaken.With(physical), s.owner(s.Next.Obs), words.ChooseAnotherName.With())
+			it.block(verdict.Foreign, words.NameTaken.With(physical), s.owner(s.Next.Obs), words.ChooseAnotherName.With())
 		case s.Provider.Schema().KeyByParams():
 			forget := s.Flags.Line("state", "forget", s.Stack.String(), s.ID, "--gen", strconv.Itoa(s.Record.Gen))
-			it.block(Foreign, words.LetGoBefore.With(physical),
+			it.block(verdict.Foreign, words.LetGoBefore.With(physical),
 				words.UseOldAgain.With(forget, s.Record.Physical, approvalLine(GrantReclaim, s.ID, physical)))
 		default: // there is no way back: a search by tags would find the present one too
-			it.block(Foreign, words.LetGoBefore.With(physical), words.ChooseAnotherName.With())
+			it.block(verdict.Foreign, words.LetGoBefore.With(physical), words.ChooseAnotherName.With())
 		}
 	default:
 		return false

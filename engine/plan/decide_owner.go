@@ -5,7 +5,9 @@ import (
 	"strings"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -17,22 +19,22 @@ func (s Subject) found(it *Item, obs *resource.Observation) {
 	ours := s.ownTags(obs.Owner)
 	switch {
 	case s.ownCopy(obs):
-		it.act(Reclaim, GrantChange, words.OwnCopy.With())
+		it.act(action.Reclaim, GrantChange, words.OwnCopy.With())
 	case len(s.AbsentDeps) > 0:
-		it.block(DependencyAbsent, words.ParentMissing.With(it.Physical, strings.Join(s.AbsentDeps, ", ")))
+		it.block(verdict.DependencyAbsent, words.ParentMissing.With(it.Physical, strings.Join(s.AbsentDeps, ", ")))
 	case ours:
-		it.act(Reclaim, GrantReclaim, words.YoursByTags.With())
+		it.act(action.Reclaim, GrantReclaim, words.YoursByTags.With())
 		if s.Gone != nil {
 			it.also(words.RecordedOneGone.With(s.Gone.Physical))
 		}
 	case s.Adopt != nil && (*s.Adopt == "" || *s.Adopt == it.Physical):
-		it.act(Adopt, GrantAdopt, words.TakenOver.With(), s.owner(obs))
+		it.act(action.Adopt, GrantAdopt, words.TakenOver.With(), s.owner(obs))
 	default:
-		it.block(Foreign, words.NameTaken.With(it.Physical), s.owner(obs), takeOver(s.ID, it.Physical))
+		it.block(verdict.Foreign, words.NameTaken.With(it.Physical), s.owner(obs), takeOver(s.ID, it.Physical))
 		it.Fields = s.compare(obs).Fields
 		return
 	}
-	if it.Action != Blocked {
+	if it.Action != action.Blocked {
 		s.planSync(it, obs)
 	}
 }

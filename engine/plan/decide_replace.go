@@ -3,28 +3,30 @@ package plan
 import (
 	"cmp"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
 // planReplace fills in a replacement: order, what becomes of the old object, and every approval it needs.
 func (s Subject) planReplace(it *Item, cause []value.Path) {
 	if s.InPlace {
-		it.block(Unsupported, words.KeptInPlace.With(paths(cause)))
+		it.block(verdict.Unsupported, words.KeptInPlace.With(paths(cause)))
 		return
 	}
 	schema, r := s.Provider.Schema(), s.Record
 	if r != nil && !schema.Snapshots && (r.UpdateReplacePolicy == record.PolicySnapshot || it.PolicyReplace == record.PolicySnapshot) {
-		it.block(Unsupported, words.WantsSnapshot.With(it.Type), words.Immutable.With(words.Settings(cause)))
+		it.block(verdict.Unsupported, words.WantsSnapshot.With(it.Type), words.Immutable.With(words.Settings(cause)))
 		return
 	}
-	if r == nil || it.Action == Reclaim || it.Action == Adopt {
+	if r == nil || it.Action == action.Reclaim || it.Action == action.Adopt {
 		it.Cause = cause
 		it.also(words.ReplacedNext.With(words.Settings(cause)))
 		return
 	}
-	it.Action, it.Cause, it.Order, it.Gen = Replace, cause, CreateFirst, s.LastGen+1
+	it.Action, it.Cause, it.Order, it.Gen = action.Replace, cause, CreateFirst, s.LastGen+1
 	it.Needs, it.Calls = []Grant{GrantReplace}, s.createCalls(s.Desired)
 	keep := Keeps(r.UpdateReplacePolicy) || Keeps(it.PolicyReplace)
 	desired := s.Desired
@@ -58,10 +60,10 @@ func (s Subject) planReplace(it *Item, cause []value.Path) {
 	it.OldFate = words.DeletedAfter.With(r.Physical).String()
 	switch {
 	case keep && it.Order == DeleteFirst && !named:
-		it.block(Unsupported, words.KeptAndFirst.With(cmp.Or(paths(cause), it.Detail)))
+		it.block(verdict.Unsupported, words.KeptAndFirst.With(cmp.Or(paths(cause), it.Detail)))
 		return
 	case keep && it.Order == DeleteFirst:
-		it.block(Unsupported, words.OldOneMustStay.With(paths(cause)))
+		it.block(verdict.Unsupported, words.OldOneMustStay.With(paths(cause)))
 		return
 	case keep:
 		it.OldFate = words.OldOneKept.With(r.Physical).String()
@@ -75,7 +77,7 @@ func (s Subject) planReplace(it *Item, cause []value.Path) {
 	if !keep {
 		gone, err := s.deleteCalls(s.Look.Obs)
 		if err != nil {
-			it.block(Unsupported, words.CannotDo.With(err))
+			it.block(verdict.Unsupported, words.CannotDo.With(err))
 			return
 		}
 		if it.Order == DeleteFirst {

@@ -516,17 +516,17 @@ func TestEveryActionReasonAndVerdictIsReached(t *testing.T) {
 	items := []Item{{ID: "A", Action: Blocked, Reason: Foreign}, {ID: "B", Action: Create, DependsOn: []string{"A"}}}
 	blockDependents(items) // the only reason that depends on another resource
 	note(items[1])
-	for _, a := range constants(t, "item.go", "Action") {
+	for _, a := range constants(t, "action", "Create") {
 		if !reached[a] || !slices.Contains(Actions(), Action(a)) {
 			t.Errorf("action %q is not reached, or not in Actions", a)
 		}
 	}
-	for _, r := range constants(t, "item.go", "Reason") {
+	for _, r := range append(constants(t, "verdict", "Denied", "DependencyBlocked"), "foreign", "uncertain") {
 		if !reached[r] {
 			t.Errorf("reason %q is not reached", r)
 		}
 	}
-	for _, v := range constants(t, "../recovery/finding.go", "Verdict") {
+	for _, v := range constants(t, "verdict", "Unknown") {
 		if !verdicts["wanted"][v] || !verdicts["removed"][v] {
 			t.Errorf("nothing follows from the verdict %q, for a wanted or for a removed resource", v)
 		}

@@ -6,10 +6,12 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/diff"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -33,7 +35,7 @@ func (s Subject) planSync(it *Item, obs *resource.Observation) {
 	res := s.compare(obs)
 	it.Fields = res.Fields
 	if res.Invalid {
-		it.block(InvalidRead, words.ImpossibleValue.With())
+		it.block(verdict.InvalidRead, words.ImpossibleValue.With())
 		return
 	}
 	write, cause, maybe := Sort(res.Fields)
@@ -48,11 +50,11 @@ func (s Subject) planSync(it *Item, obs *resource.Observation) {
 	}
 	calls, held, err := SyncCalls(s.Provider, s.Change(obs, write), res.Fields)
 	if err != nil {
-		it.block(Unsupported, words.CannotDo.With(err))
+		it.block(verdict.Unsupported, words.CannotDo.With(err))
 		return
 	}
 	if len(held) > 0 && len(calls) == 0 && it.Action == "" {
-		it.block(Denied, words.PartUnreadable.With(strings.Join(held, ", ")))
+		it.block(verdict.Denied, words.PartUnreadable.With(strings.Join(held, ", ")))
 		return
 	}
 	it.Calls = append(it.Calls, callNames(calls)...)
@@ -71,26 +73,26 @@ func (s Subject) chooseAction(it *Item, calls []resource.Call) {
 	}
 	recordOnly := s.recordOnly(it)
 	switch {
-	case it.Action == Reclaim || it.Action == Adopt:
+	case it.Action == action.Reclaim || it.Action == action.Adopt:
 		if len(calls) > 0 || unknown > 0 {
 			it.also(changes...)
 		}
 	case len(calls) > 0 || unknown > 0:
-		it.act(Update, GrantChange, changes...)
+		it.act(action.Update, GrantChange, changes...)
 		if moved := s.changedByOthers(); len(moved) > 0 {
 			it.Needs = append(it.Needs, GrantPresumed)
 			it.also(words.ProbablyYoursChanged.With(paths(moved)))
 		}
 	case s.Void != nil:
-		it.act(Update, GrantChange, words.AsTemplateSays.With())
+		it.act(action.Update, GrantChange, words.AsTemplateSays.With())
 	case s.Record.Running != "":
-		it.act(Update, GrantChange, words.AwaitsEarlier.With())
-	case s.Record.Status != record.Made:
-		it.act(Update, GrantChange, words.FinishesOnly.With())
+		it.act(action.Update, GrantChange, words.AwaitsEarlier.With())
+	case s.Record.Status != record.Created:
+		it.act(action.Update, GrantChange, words.FinishesOnly.With())
 	case recordOnly != "":
-		it.act(Update, GrantChange, words.NotedOnly.With(recordOnly))
+		it.act(action.Update, GrantChange, words.NotedOnly.With(recordOnly))
 	default:
-		it.Action = Noop
+		it.Action = action.Noop
 		it.explain(words.AsTemplateSays.With())
 		if b := count(it.Fields, diff.Blocked); b > 0 {
 			it.also(words.SettingsBlocked.With(words.Plural(b, "setting", "settings")))

@@ -12,38 +12,14 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/schedule"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
-// DriftState says how an object compares with its record.
-type DriftState string
-
-const (
-	DriftNone       DriftState = "as recorded"
-	DriftDiffers    DriftState = "differs"
-	DriftOutside    DriftState = "set outside" // as recorded, and somebody set what the template does not
-	DriftGone       DriftState = "gone"
-	DriftAnother    DriftState = "another object" // something else is at the recorded key
-	DriftWaiting    DriftState = "not visible yet"
-	DriftDenied     DriftState = "access denied"
-	DriftInvalid    DriftState = "invalid read" // an impossible value is not drift
-	DriftFailed     DriftState = "read failed"
-	DriftUnfinished DriftState = "unfinished" // its create is uncertain and needs recovery
-)
-
 // DriftStates returns all states in display order.
-func DriftStates() []DriftState {
-	return []DriftState{DriftUnfinished, DriftDenied, DriftInvalid, DriftFailed, DriftGone, DriftAnother, DriftDiffers, DriftOutside, DriftWaiting, DriftNone}
-}
-
-// Drifted reports whether the state is a difference from what is recorded.
-func (d DriftState) Drifted() bool {
-	return d == DriftDiffers || d == DriftOutside || d == DriftGone || d == DriftAnother
-}
-
-// Unknown reports whether the comparison failed.
-func (d DriftState) Unknown() bool {
-	return d == DriftDenied || d == DriftInvalid || d == DriftFailed
+func DriftStates() []verdict.Kind {
+	return []verdict.Kind{verdict.DriftUnfinished, verdict.Denied, verdict.InvalidRead, verdict.ReadFailed, verdict.DriftGone,
+		verdict.DriftAnother, verdict.DriftDiffers, verdict.DriftOutside, verdict.NotVisible, verdict.DriftNone}
 }
 
 // DriftItem is one record compared with its object.
@@ -53,13 +29,23 @@ type DriftItem struct {
 	Gen      int           `json:"gen"`
 	Status   record.Status `json:"status"`
 	Physical string        `json:"physical,omitempty"`
-	State    DriftState    `json:"state"`
+	State    verdict.Kind  `json:"state"`
 	Detail   string        `json:"detail,omitempty"`
 	Why      words.Facts   `json:"why,omitempty"` // Detail as codes
 	// Fields lists those that differ or could not be compared.
 	Fields  []diff.Field `json:"fields,omitempty"`
 	Matches int          `json:"matches"` // how many fields do
 	ReadAt  time.Time    `json:"readAt,omitzero"`
+}
+
+// Drifted reports whether the object differs from its record.
+func (it *DriftItem) Drifted() bool {
+	return slices.Contains([]verdict.Kind{verdict.DriftDiffers, verdict.DriftOutside, verdict.DriftGone, verdict.DriftAnother}, it.State)
+}
+
+// Unreadable reports whether the comparison failed.
+func (it *DriftItem) Unreadable() bool {
+	return it.State == verdict.Denied || it.State == verdict.InvalidRead || it.State == verdict.ReadFailed
 }
 
 // Drift compares every record of a stack with its object. Unverified fields are listed, but are not drift (S29).
@@ -72,7 +58,7 @@ type Drift struct {
 // Drifted reports whether any object differs from its record.
 func (d *Drift) Drifted() bool {
 	for i := range d.Items {
-		if d.Items[i].State.Drifted() {
+		if d.Items[i].Drifted() {
 			return true
 		}
 	}
@@ -128,16 +114,16 @@ func (m *maker) drift(ctx context.Context, r *record.Record) DriftItem {
 	p, ok := m.env.Cloud.Provider(r.Type)
 	switch {
 	case !ok:
-		it.set(DriftFailed, words.TypeUnknown.With(r.Type))
+		it.set(verdict.ReadFailed, words.TypeUnknown.With(r.Type))
 		return it
 	case NeedsVerdict(r, p.Schema()):
-		it.set(DriftUnfinished, words.DriftUnfinished.With())
+		it.set(verdict.DriftUnfinished, words.DriftUnfinished.With())
 		return it
 	case r.Custom != nil:
-		it.State, it.Detail = DriftNone, words.CustomUnreadable.With().String()
+		it.State, it.Detail = verdict.DriftNone, words.CustomUnreadable.With().String()
 		return it
 	case recordedKey(r) == nil:
-		it.set(DriftFailed, words.DriftNoID.With())
+		it.set(verdict.ReadFailed, words.DriftNoID.With())
 		return it
 	}
 	s := Subject{ID: r.ID, Provider: p, Stores: m.state.Stores, Sealer: m.env.Sealer, Now: m.env.Now(), Stack: m.stack, Record: r,
@@ -145,8 +131,8 @@ func (m *maker) drift(ctx context.Context, r *record.Record) DriftItem {
 	it.ReadAt = s.Look.At
 	s.drifted(&it)
 	m.explain(r, p.Schema(), it.Fields)
-	if it.State == DriftOutside && len(Outside(it.Fields)) == 0 {
-		it.State = DriftNone
+	if it.State == verdict.DriftOutside && len(Outside(it.Fields)) == 0 {
+		it.State = verdict.DriftNone
 	}
 	return it
 }
@@ -155,31 +141,20 @@ func (m *maker) drift(ctx context.Context, r *record.Record) DriftItem {
 func (s Subject) drifted(it *DriftItem) {
 	switch obs := s.Look.Obs; {
 	case s.Look.Err != nil:
-		it.set(lookState(s.Look.Err), words.DriftUnread.With(s.Look.Err))
+		it.set(verdict.OfError(s.Look.Err), words.DriftUnread.With(s.Look.Err))
 	case obs == nil && s.early():
-		it.set(DriftWaiting, words.DriftEarly.With(words.Clock(s.visibleFrom())))
+		it.set(verdict.NotVisible, words.DriftEarly.With(words.Clock(s.visibleFrom())))
 	case obs == nil:
-		it.set(DriftGone, words.DriftGone.With())
+		it.set(verdict.DriftGone, words.DriftGone.With())
 	case s.tagsLag(obs):
-		it.set(DriftWaiting, words.TagsNotVisible.With())
+		it.set(verdict.NotVisible, words.TagsNotVisible.With())
 	case s.isStranger(obs):
-		it.set(DriftAnother, s.stranger(obs))
+		it.set(verdict.DriftAnother, s.stranger(obs))
 	default:
 		s.differing(it, obs)
 		if obs.Failed {
-			it.set(DriftDiffers, words.DriftBroken.With(obs.NotReady))
+			it.set(verdict.DriftDiffers, words.DriftBroken.With(obs.NotReady))
 		}
-	}
-}
-
-func lookState(err error) DriftState {
-	switch resource.KindOf(err) {
-	case resource.AccessDenied:
-		return DriftDenied
-	case resource.ReadInvalid:
-		return DriftInvalid
-	default:
-		return DriftFailed
 	}
 }
 
@@ -197,13 +172,13 @@ func (s Subject) differing(it *DriftItem, obs *resource.Observation) {
 	n := count(it.Fields, diff.Differs)
 	switch {
 	case res.Invalid:
-		it.set(DriftInvalid, words.DriftImpossible.With())
+		it.set(verdict.InvalidRead, words.DriftImpossible.With())
 	case n > 0:
-		it.set(DriftDiffers, words.DriftChanged.With(words.Plural(n, "setting", "settings")))
+		it.set(verdict.DriftDiffers, words.DriftChanged.With(words.Plural(n, "setting", "settings")))
 	case len(Outside(it.Fields)) > 0:
-		it.State = DriftOutside
+		it.State = verdict.DriftOutside
 	default:
-		it.State = DriftNone
+		it.State = verdict.DriftNone
 	}
 	if r.Pending != nil && (res.Invalid || n > 0) {
 		it.also(words.DriftHalfUpdated.With())
@@ -213,7 +188,7 @@ func (s Subject) differing(it *DriftItem, obs *resource.Observation) {
 	}
 }
 
-func (it *DriftItem) set(state DriftState, why words.Fact) {
+func (it *DriftItem) set(state verdict.Kind, why words.Fact) {
 	it.State, it.Why = state, nil
 	it.also(why)
 }

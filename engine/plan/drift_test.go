@@ -66,7 +66,7 @@ func TestWhatDriftSays(t *testing.T) {
 			t.Errorf("%q is not reached", st)
 		}
 	}
-	for _, st := range constants(t, "drift.go", "DriftState") {
+	for _, st := range constants(t, "verdict", "Denied", "DriftNone") {
 		if !slices.Contains(DriftStates(), DriftState(st)) {
 			t.Errorf("%q is not in DriftStates", st)
 		}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/resource"
 )
 
@@ -66,11 +67,11 @@ func (e estimate) item(it *Item) Span {
 	least := perCall * time.Duration(max(1, len(it.Calls)))
 	most := least
 	switch it.Action {
-	case Wait:
+	case action.Wait:
 		most += s.Window
-	case Delete:
+	case action.Delete:
 		most += s.Deadlines.Delete
-	case Replace:
+	case action.Replace:
 		most += s.Deadlines.Settle + s.Deadlines.Delete
 	default:
 		if s.Settles {

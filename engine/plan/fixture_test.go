@@ -5,7 +5,8 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"strconv"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -265,30 +266,24 @@ func judged(v recovery.Verdict, candidates ...*resource.Observation) func(*Subje
 	}
 }
 
-// constants lists the values of a file's string constants of a type.
-func constants(t *testing.T, file, typ string) []string {
+// constants reads from a package's source the values of the const blocks that begin with the given names.
+func constants(t *testing.T, pkg string, first ...string) (values []string) {
 	t.Helper()
-	f, err := parser.ParseFile(token.NewFileSet(), file, nil, 0)
+	tree, err := parser.ParseFile(token.NewFileSet(), "../"+pkg+"/"+pkg+".go", nil, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
-	var out []string
-	ast.Inspect(f, func(n ast.Node) bool {
-		spec, ok := n.(*ast.ValueSpec)
-		if !ok {
-			return true
+	for _, name := range first {
+		i := slices.IndexFunc(tree.Decls, func(d ast.Decl) bool {
+			block, ok := d.(*ast.GenDecl)
+			return ok && block.Tok == token.CONST && block.Specs[0].(*ast.ValueSpec).Names[0].Name == name
+		})
+		if i < 0 {
+			t.Fatalf("no const block of %s begins with %s", pkg, name)
 		}
-		if id, ok := spec.Type.(*ast.Ident); ok && id.Name == typ {
-			text, err := strconv.Unquote(spec.Values[0].(*ast.BasicLit).Value)
-			if err != nil {
-				t.Fatal(err)
-			}
-			out = append(out, text)
+		for _, spec := range tree.Decls[i].(*ast.GenDecl).Specs {
+			values = append(values, strings.Trim(spec.(*ast.ValueSpec).Values[0].(*ast.BasicLit).Value, `"`))
 		}
-		return true
-	})
-	if len(out) == 0 {
-		t.Fatalf("no constants of type %s in %s", typ, file)
 	}
-	return out
+	return values
 }

@@ -3,6 +3,7 @@ package plan
 import (
 	"slices"
 
+	"reclaim/engine/action"
 	"reclaim/engine/command"
 	"reclaim/engine/diff"
 	"reclaim/engine/record"
@@ -14,14 +15,14 @@ import (
 
 // incomplete offers both ways to finish a half-made object: an update, or an approved replacement.
 func (s Subject) incomplete(it *Item, why string) {
-	if why == "" || it.Action == Blocked {
+	if why == "" || it.Action == action.Blocked {
 		return
 	}
 	it.Incomplete = why
 	if !it.Why.Has(words.HalfMadeKept) {
 		it.explain(slices.Concat(words.Facts{words.HalfMade.With(why)}, it.Why)...)
 	}
-	if it.Action != Update {
+	if it.Action != action.Update {
 		return
 	}
 	flags := it.Approval(GrantDeleteFirst)

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 
+	"reclaim/engine/action"
 	"reclaim/engine/cfn"
 	"reclaim/engine/diff"
 	"reclaim/engine/record"
@@ -145,7 +146,7 @@ func (im *importer) records(ctx context.Context) (out []record.Record, first err
 
 // record takes the template's values for the recorded ones, because CloudFormation has applied them.
 func (im *importer) record(ctx context.Context, r *template.Resource) (record.Record, error) {
-	rec := record.Record{Stack: im.stack, ID: r.ID, Type: r.Type, Gen: 1, Status: record.Made, Origin: record.ByAdopt,
+	rec := record.Record{Stack: im.stack, ID: r.ID, Type: r.Type, Gen: 1, Status: record.Created, Origin: record.ByAdopt,
 		DeletionPolicy: r.DeletionPolicy, UpdateReplacePolicy: r.UpdateReplacePolicy}
 	for _, id := range r.DependsOn {
 		rec.DependsOn = append(rec.DependsOn, record.Ref{ID: id, Gen: 1})
@@ -262,7 +263,7 @@ func (im *Import) addNotes() {
 func (im *Import) Check(p *Plan) error {
 	var changed []string
 	for _, it := range p.Items {
-		if it.Action != Noop && (it.Action != Update || !slices.Contains(im.AllowDrift, it.ID)) {
+		if it.Action != action.Noop && (it.Action != action.Update || !slices.Contains(im.AllowDrift, it.ID)) {
 			changed = append(changed, it.ID)
 		}
 	}

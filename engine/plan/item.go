@@ -14,52 +14,21 @@ import (
 	"strings"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/command"
 	"reclaim/engine/diff"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
-// Action is what an item does.
-type Action string
-
-const (
-	Create  Action = "create"
-	Update  Action = "update"
-	Replace Action = "replace"
-	Delete  Action = "delete"
-	Noop    Action = "noop"
-	Reclaim Action = "reclaim" // keep an object that an uncertain create made, or that has our tags
-	Adopt   Action = "adopt"   // take over somebody else's object, at the user's request
-	Wait    Action = "wait"    // an uncertain create that is not visible yet
-	Retain  Action = "retain"  // drop the record and keep the object
-	Blocked Action = "blocked"
-)
-
-// Actions returns all actions in display order.
-func Actions() []Action {
-	return []Action{Blocked, Reclaim, Adopt, Wait, Replace, Delete, Update, Create, Retain, Noop}
+// Actions returns the actions of a plan in display order.
+func Actions() []action.Kind {
+	return []action.Kind{action.Blocked, action.Reclaim, action.Adopt, action.Wait, action.Replace, action.Delete, action.Update, action.Create, action.Retain, action.Noop}
 }
-
-// Reason of a blocked item.
-type Reason string
-
-const (
-	InvalidRead       Reason = "invalid read"
-	Foreign           Reason = "foreign"
-	Denied            Reason = "access denied"
-	Uncertain         Reason = "uncertain"
-	DependencyBlocked Reason = "dependency blocked"
-	DependencyAbsent  Reason = "dependency absent" // S38
-	ClaimedTwice      Reason = "claimed twice"
-	NotUndone         Reason = "not rolled back" // S23, S24
-	StillUsed         Reason = "still used"      // S24
-	Unsupported       Reason = "unsupported"
-	ReadFailed        Reason = "read failed"
-)
 
 // Order of a replacement.
 type Order string
@@ -69,30 +38,16 @@ const (
 	DeleteFirst Order = "delete-first" // the name must stay; there is a gap
 )
 
-// Grant is one kind of approval. An item runs only when every grant it needs was given.
-type Grant string
-
-const (
-	GrantChange      Grant = "change"       // creates, updates, S19's set: what --yes gives
-	GrantReplace     Grant = "replace"      // --allow-replace ID
-	GrantDeleteFirst Grant = "delete-first" // --allow-replace ID=delete-first
-	GrantDelete      Grant = "delete"       // --allow-delete ID
-	GrantDataLoss    Grant = "data-loss"    // --allow-data-loss ID; never implied by anything
-	GrantAdopt       Grant = "adopt"        // --take-over ID
-	GrantReclaim     Grant = "reclaim"      // --decide ID=reclaim, where S19 does not make it automatic
-	GrantPresumed    Grant = "presumed"     // delete, replace or change back an object that is only presumed ours (S19)
-)
-
 // Item is one resource generation of the plan.
 type Item struct {
-	ID       string      `json:"id"`
-	Type     string      `json:"type"`
-	Gen      int         `json:"gen"` // for a replacement, the new generation
-	Action   Action      `json:"action"`
-	Reason   Reason      `json:"reason,omitempty"` // when blocked
-	Detail   string      `json:"detail"`           // why, in one line, and what to do next
-	Why      words.Facts `json:"why,omitempty"`    // Detail as codes; plans of older versions have none
-	Physical string      `json:"physical,omitempty"`
+	ID       string       `json:"id"`
+	Type     string       `json:"type"`
+	Gen      int          `json:"gen"` // for a replacement, the new generation
+	Action   action.Kind  `json:"action"`
+	Reason   verdict.Kind `json:"reason,omitempty"` // when blocked
+	Detail   string       `json:"detail"`           // why, in one line, and what to do next
+	Why      words.Facts  `json:"why,omitempty"`    // Detail as codes; plans of older versions have none
+	Physical string       `json:"physical,omitempty"`
 	// Removal is set if the template no longer names it, or a later generation replaced it.
 	Removal bool `json:"removal,omitempty"`
 
@@ -133,7 +88,7 @@ func (i *Item) MayBeReplaced() bool { return len(i.MaybeReplace) > 0 || i.Incomp
 
 // Adoptable reports whether taking the object over would unblock the item, and says why it is blocked.
 func (i *Item) Adoptable() (why string, ok bool) {
-	return i.Why.Without(words.TakeOverWith).String(), i.Reason == Foreign && i.Why.Has(words.TakeOverWith)
+	return i.Why.Without(words.TakeOverWith).String(), i.Reason == verdict.Foreign && i.Why.Has(words.TakeOverWith)
 }
 
 // explain replaces the item's explanation.
@@ -143,16 +98,16 @@ func (i *Item) explain(why ...words.Fact) { i.Why, i.Detail = why, words.Facts(w
 func (i *Item) also(why ...words.Fact) { i.explain(slices.Concat(i.Why, why)...) }
 
 // act sets the action, the approval that it needs, and the explanation.
-func (i *Item) act(a Action, needs Grant, why ...words.Fact) {
+func (i *Item) act(a action.Kind, needs Grant, why ...words.Fact) {
 	i.Action, i.Needs = a, []Grant{needs}
 	i.explain(why...)
 }
 
-func (i *Item) block(r Reason, why ...words.Fact) {
-	if i.Action == Create {
+func (i *Item) block(r verdict.Kind, why ...words.Fact) {
+	if i.Action == action.Create {
 		i.Fields = nil // there is nothing to compare them with
 	}
-	i.Action, i.Reason, i.Needs, i.Calls = Blocked, r, nil, nil
+	i.Action, i.Reason, i.Needs, i.Calls = action.Blocked, r, nil, nil
 	i.explain(why...)
 }
 
@@ -160,7 +115,7 @@ func (i *Item) block(r Reason, why ...words.Fact) {
 func (i *Item) lose(lost ...words.Fact) { i.Lost, i.Loss = lost, lossText(lost) }
 
 // CanRun reports whether the item does anything once it is approved.
-func (i *Item) CanRun() bool { return i.Action != Blocked && i.Action != Noop }
+func (i *Item) CanRun() bool { return i.Action != action.Blocked && i.Action != action.Noop }
 
 // Verb of a plan.
 type Verb string
@@ -261,8 +216,8 @@ func (p *Plan) Finder() func(id string, gen int) *Item {
 }
 
 // Counts returns how many items have each action.
-func (p *Plan) Counts() map[Action]int {
-	c := map[Action]int{}
+func (p *Plan) Counts() map[action.Kind]int {
+	c := map[action.Kind]int{}
 	for i := range p.Items {
 		c[p.Items[i].Action]++
 	}

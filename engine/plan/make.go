@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/command"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
@@ -201,7 +202,7 @@ func (m *maker) keep(it *Item, err error) {
 	if it != nil {
 		m.items[it.ID] = it
 		s, _ := m.env.Cloud.Provider(it.Type)
-		m.writes[it.ID] = s != nil && s.Schema().Local && it.Action != Noop ||
+		m.writes[it.ID] = s != nil && s.Schema().Local && it.Action != action.Noop ||
 			slices.ContainsFunc(it.DependsOn, func(id string) bool { return m.writes[id] })
 	}
 }

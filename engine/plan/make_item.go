@@ -5,11 +5,13 @@ import (
 	"fmt"
 	"slices"
 
+	"reclaim/engine/action"
 	"reclaim/engine/diff"
 	"reclaim/engine/record"
 	"reclaim/engine/schedule"
 	"reclaim/engine/template"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -81,7 +83,7 @@ func (m *maker) wanted(ctx context.Context, r *template.Resource) (*Item, error)
 	if m.opts.survey != nil {
 		return &it, m.survey(&s)
 	}
-	if it.Action == Create && len(s.Beside) > 0 {
+	if it.Action == action.Create && len(s.Beside) > 0 {
 		m.mu.Lock()
 		m.twins = append(m.twins, it.ID)
 		m.mu.Unlock()
@@ -117,7 +119,7 @@ func (m *maker) refs(ids []string) []record.Ref {
 func (m *maker) absent(ids []string) []string {
 	var out []string
 	for _, id := range ids {
-		if it := m.item(id); it != nil && it.Action == Create && m.index.Current(id) == nil {
+		if it := m.item(id); it != nil && it.Action == action.Create && m.index.Current(id) == nil {
 			out = append(out, id)
 		}
 	}
@@ -126,12 +128,12 @@ func (m *maker) absent(ids []string) []string {
 
 // dependOn blocks a change whose dependency is blocked.
 func (m *maker) dependOn(it *Item) {
-	if it.Action == Noop || it.Action == Blocked {
+	if it.Action == action.Noop || it.Action == action.Blocked {
 		return
 	}
 	for _, id := range it.DependsOn {
-		if d := m.item(id); d != nil && d.Action == Blocked {
-			it.block(DependencyBlocked, words.WaitsForBlocked.With(id))
+		if d := m.item(id); d != nil && d.Action == action.Blocked {
+			it.block(verdict.DependencyBlocked, words.WaitsForBlocked.With(id))
 			return
 		}
 	}
@@ -144,13 +146,13 @@ func blockDependents(items []Item) {
 	for i := range items {
 		it := &items[i]
 		if it.Removal && replacedNext[it.ID] && it.CanRun() {
-			it.block(DependencyBlocked, words.WaitsForReplacement.With(it.ID))
+			it.block(verdict.DependencyBlocked, words.WaitsForReplacement.With(it.ID))
 		}
-		replacedNext[it.ID] = replacedNext[it.ID] || len(it.Cause) > 0 && (it.Action == Reclaim || it.Action == Adopt)
+		replacedNext[it.ID] = replacedNext[it.ID] || len(it.Cause) > 0 && (it.Action == action.Reclaim || it.Action == action.Adopt)
 		if j := slices.IndexFunc(it.DependsOn, func(id string) bool { return blocked[id] }); j >= 0 && it.CanRun() {
-			it.block(DependencyBlocked, words.WaitsForBlocked.With(it.DependsOn[j]))
+			it.block(verdict.DependencyBlocked, words.WaitsForBlocked.With(it.DependsOn[j]))
 		}
-		if it.Action == Blocked {
+		if it.Action == action.Blocked {
 			blocked[it.ID] = true
 		}
 	}
@@ -158,12 +160,12 @@ func blockDependents(items []Item) {
 
 // trim keeps plans small. A create keeps Desired, other items keep Fields, and unchanged items only the notable ones.
 func trim(it *Item) {
-	if it.Action == Create {
+	if it.Action == action.Create {
 		it.Fields = nil
 		return
 	}
 	it.Desired = nil
-	if it.Action != Noop {
+	if it.Action != action.Noop {
 		return
 	}
 	it.Seen = nil // needs no approval

@@ -3,6 +3,7 @@ package plan
 import (
 	"slices"
 
+	"reclaim/engine/action"
 	"reclaim/engine/diff"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
@@ -29,11 +30,11 @@ func PlannedOutput(it *Item, s Subject) value.Map {
 	switch {
 	case s.isCustom():
 		return s.customOutput()
-	case it.Action == Create || it.Action == Replace:
+	case it.Action == action.Create || it.Action == action.Replace:
 		return nil
-	case it.Action == Update && slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Immutable && f.Verdict == diff.Unknown }):
+	case it.Action == action.Update && slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Immutable && f.Verdict == diff.Unknown }):
 		return nil // it may be replaced once that field is known
-	case len(s.Look.Ours) == 1 && (it.Action == Adopt || s.ownTags(s.Look.Ours[0].Owner)): // so that its children are looked for in this plan
+	case len(s.Look.Ours) == 1 && (it.Action == action.Adopt || s.ownTags(s.Look.Ours[0].Owner)): // so that its children are looked for in this plan
 		out = s.Look.Ours[0].Output
 	case s.Look.Obs != nil:
 		out = s.Look.Obs.Output

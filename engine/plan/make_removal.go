@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/record"
 	"reclaim/engine/schedule"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -80,7 +81,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*Item, error) {
 	it := Item{ID: r.ID, Type: r.Type, Gen: r.Gen, Rev: r.Rev, Status: r.Status, Physical: r.Physical, Removal: true, DependsOn: m.dependents(r)}
 	p, ok := m.env.Cloud.Provider(r.Type)
 	if !ok {
-		it.block(Unsupported, words.TypeUnknown.With(r.Type))
+		it.block(verdict.Unsupported, words.TypeUnknown.With(r.Type))
 		return &it, nil
 	}
 	s := Subject{ID: r.ID, Provider: p, Stores: m.state.Stores, Sealer: m.env.Sealer, Now: m.env.Now(), Stack: m.stack, Flags: m.env.Flags,

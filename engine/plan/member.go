@@ -3,8 +3,10 @@ package plan
 import (
 	"slices"
 
+	"reclaim/engine/action"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -24,14 +26,14 @@ func (m *maker) membersTwice(items []Item) {
 		}
 		owner, param := &items[j], schema.MemberOf.Param
 		if it.Removal {
-			if it.Action == Delete && len(it.Calls) > 0 {
-				it.block(ClaimedTwice, words.NowInList.With(it.Physical, owner.ID, param, m.env.Flags.Line("state", "forget", m.stack.String(), it.ID)))
+			if it.Action == action.Delete && len(it.Calls) > 0 {
+				it.block(verdict.ClaimedTwice, words.NowInList.With(it.Physical, owner.ID, param, m.env.Flags.Line("state", "forget", m.stack.String(), it.ID)))
 			}
 			continue
 		}
 		for _, o := range []*Item{it, owner} {
 			if o.CanRun() {
-				o.block(ClaimedTwice, words.AlsoInList.With(schema.Physical(it.Key), it.ID, param, owner.ID))
+				o.block(verdict.ClaimedTwice, words.AlsoInList.With(schema.Physical(it.Key), it.ID, param, owner.ID))
 			}
 		}
 	}

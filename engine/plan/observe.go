@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 )
 
 // Observe makes the reads that Decide needs, and fills in Look, Finding and Claimant. Cloud errors go into the Subject and are not
@@ -38,7 +39,7 @@ func Observe(ctx context.Context, env Env, s *Subject) error {
 		}
 		f := recovery.Judge(e)
 		s.Finding = &f
-		if f.Verdict == recovery.VerdictGone {
+		if f.Verdict == verdict.Gone {
 			s.lookNext(ctx, env, recordedKey(rec))
 			return s.findSuccessor(ctx, env)
 		}

@@ -4,11 +4,12 @@ import (
 	"cmp"
 	"slices"
 
+	"reclaim/engine/action"
 	"reclaim/engine/diff"
 	"reclaim/engine/record"
-	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -34,29 +35,29 @@ func (s Subject) remove(it *Item, policy string) {
 	obs := s.Look.Obs
 	switch {
 	case Keeps(policy):
-		it.act(Retain, GrantChange, words.Retained.With("DeletionPolicy"))
+		it.act(action.Retain, GrantChange, words.Retained.With("DeletionPolicy"))
 		if s.replaced() {
 			it.explain(words.Retained.With("UpdateReplacePolicy"))
 		}
 	case policy == record.PolicySnapshot && !s.Provider.Schema().Snapshots:
-		it.block(Unsupported, words.WantsSnapshot.With(it.Type))
+		it.block(verdict.Unsupported, words.WantsSnapshot.With(it.Type))
 	case s.Provider.Schema().Undeletable:
-		it.act(Delete, GrantChange, words.GoesWithParent.With())
+		it.act(action.Delete, GrantChange, words.GoesWithParent.With())
 	case onAnotherMachine(s.Record, s.Look.Machine):
-		it.act(Retain, GrantChange, words.OnOtherMachine.With())
+		it.act(action.Retain, GrantChange, words.OnOtherMachine.With())
 	case s.Look.Err != nil:
 		s.lookFailed(it)
 	case obs == nil && s.early(), s.tagsLag(obs):
 		s.wait(it, words.NotVisibleYet.With())
 	case obs == nil:
-		it.act(Delete, GrantChange, words.GoneAlready.With())
+		it.act(action.Delete, GrantChange, words.GoneAlready.With())
 	case s.isStranger(obs):
-		it.act(Delete, GrantChange, s.stranger(obs), words.LeftAlone.With())
+		it.act(action.Delete, GrantChange, s.stranger(obs), words.LeftAlone.With())
 	//seed:nothing-recorded
 	case s.unrecorded(obs):
-		it.block(Foreign, words.NothingToTellBy.With())
+		it.block(verdict.Foreign, words.NothingToTellBy.With())
 	case s.edited(obs) != "":
-		it.block(Foreign, words.EditedSince.With(s.edited(obs)))
+		it.block(verdict.Foreign, words.EditedSince.With(s.edited(obs)))
 	default:
 		s.planDelete(it, obs)
 	}
@@ -88,13 +89,13 @@ func (s Subject) edited(obs *resource.Observation) string {
 }
 
 func (s Subject) planDelete(it *Item, obs *resource.Observation) {
-	it.act(Delete, GrantDelete, words.WillBeDeleted.With())
+	it.act(action.Delete, GrantDelete, words.WillBeDeleted.With())
 	if s.replaced() {
 		it.explain(words.OldOneDeleted.With())
 	}
 	var err error
 	if it.Calls, err = s.deleteCalls(obs); err != nil {
-		it.block(Unsupported, words.CannotDo.With(err))
+		it.block(verdict.Unsupported, words.CannotDo.With(err))
 		return
 	}
 	s.guard(it, true)
@@ -109,36 +110,36 @@ func (s Subject) deleteCalls(obs *resource.Observation) ([]string, error) {
 func (s Subject) removeUnfinished(it *Item, policy string) {
 	f := s.Finding
 	it.Finding, it.Physical = f, cmp.Or(f.Physical, it.Physical)
-	ours := f.Verdict == recovery.VerdictOurs || f.Verdict == recovery.VerdictPresumed
+	ours := f.Verdict == verdict.Ours || f.Verdict == verdict.Presumed
 	switch {
 	case ours && Keeps(policy):
-		it.act(Retain, GrantChange, f.Why...)
+		it.act(action.Retain, GrantChange, f.Why...)
 		it.also(words.Retained.With("DeletionPolicy"))
 		return
 	case ours && policy == record.PolicySnapshot && !s.Provider.Schema().Snapshots:
-		it.block(Unsupported, words.WantsSnapshot.With(it.Type))
+		it.block(verdict.Unsupported, words.WantsSnapshot.With(it.Type))
 		return
 	}
 	switch f.Verdict {
-	case recovery.VerdictOurs, recovery.VerdictPresumed:
-		it.Action, it.Needs, it.Calls = Delete, []Grant{GrantDelete}, []string{s.recorded().DeleteCall()}
+	case verdict.Ours, verdict.Presumed:
+		it.Action, it.Needs, it.Calls = action.Delete, []Grant{GrantDelete}, []string{s.recorded().DeleteCall()}
 		it.explain(f.Why...)
 		it.also(words.ReclaimedThenDeleted.With())
-		if f.Verdict == recovery.VerdictPresumed {
+		if f.Verdict == verdict.Presumed {
 			it.Needs = append(it.Needs, GrantPresumed)
 		}
 		if schema := s.Provider.Schema(); schema.DataBearing {
 			it.Needs = append(it.Needs, GrantDataLoss)
 			it.lose(words.LosesData.With(schema.Data))
 		}
-	case recovery.VerdictNotCreated, recovery.VerdictGone:
-		it.act(Delete, GrantChange, words.NothingToDelete.With())
-	case recovery.VerdictAdopting:
-		it.act(Retain, GrantChange, words.TakeOverDropped.With())
-	case recovery.VerdictNotVisible, recovery.VerdictDeletion:
-		it.act(Wait, GrantChange, f.Why...)
+	case verdict.NotCreated, verdict.Gone:
+		it.act(action.Delete, GrantChange, words.NothingToDelete.With())
+	case verdict.Adopting:
+		it.act(action.Retain, GrantChange, words.TakeOverDropped.With())
+	case verdict.NotVisible, verdict.Deleting:
+		it.act(action.Wait, GrantChange, f.Why...)
 	default:
-		it.block(Uncertain, f.Why...)
+		it.block(verdict.Uncertain, f.Why...)
 	}
 }
 

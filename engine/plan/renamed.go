@@ -3,6 +3,8 @@ package plan
 import (
 	"slices"
 
+	"reclaim/engine/action"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -12,7 +14,7 @@ func (m *maker) wantedElsewhere(items []Item) {
 	for i := range items {
 		it := &items[i]
 		p, ok := m.env.Cloud.Provider(it.Type)
-		if !ok || !it.Removal || it.Action != Delete || len(it.Key) == 0 {
+		if !ok || !it.Removal || it.Action != action.Delete || len(it.Key) == 0 {
 			continue
 		}
 		claim := p.Schema().Claim(m.stack.Scope, it.Key)
@@ -23,6 +25,6 @@ func (m *maker) wantedElsewhere(items []Item) {
 		if j < 0 {
 			continue
 		}
-		it.block(ClaimedTwice, words.Renamed.With(it.Physical, items[j].ID, it.ID, m.env.Flags.Line("state", "forget", m.stack.String(), it.ID)))
+		it.block(verdict.ClaimedTwice, words.Renamed.With(it.Physical, items[j].ID, it.ID, m.env.Flags.Line("state", "forget", m.stack.String(), it.ID)))
 	}
 }

@@ -8,8 +8,10 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -46,16 +48,16 @@ func (s Subject) undo(it *Item) {
 	r, u := s.Record, s.Undo
 	switch in := r.Made(); {
 	case in == nil || in.Maker() != u.Execution:
-		it.block(NotUndone, words.NotFromThatDeploy.With(u.Execution))
+		it.block(verdict.NotRolledBack, words.NotFromThatDeploy.With(u.Execution))
 		return
 	case r.Origin == record.Presumed, !s.Provider.Schema().Taggable() && !r.Uncertain() && !in.Confirmed():
-		it.block(NotUndone, words.RollbackNoProof.With())
+		it.block(verdict.NotRolledBack, words.RollbackNoProof.With())
 		return
 	case u.UsedBy != "":
-		it.block(StillUsed, words.StillUsed.With(u.UsedBy))
+		it.block(verdict.StillUsed, words.StillUsed.With(u.UsedBy))
 		return
 	case u.Later > 0:
-		it.block(NotUndone, words.NewerOneExists.With())
+		it.block(verdict.NotRolledBack, words.NewerOneExists.With())
 		return
 	}
 	if in := r.Made(); in.Replaces > 0 && !s.restores(it) {
@@ -79,9 +81,9 @@ func (s Subject) unmarked(it *Item, obs *resource.Observation) bool {
 	case !s.Provider.Schema().Taggable() || nonce != "" && obs.Owner[resource.TagNonce] == nonce:
 		return false
 	case obs.Owner == nil:
-		it.block(NotUndone, words.OwnerUnreadable.With(), words.NotFromThatDeploy.With(s.Undo.Execution))
+		it.block(verdict.NotRolledBack, words.OwnerUnreadable.With(), words.NotFromThatDeploy.With(s.Undo.Execution))
 	default:
-		it.block(NotUndone, words.TagGone.With(), words.NotFromThatDeploy.With(s.Undo.Execution))
+		it.block(verdict.NotRolledBack, words.TagGone.With(), words.NotFromThatDeploy.With(s.Undo.Execution))
 	}
 	return true
 }
@@ -96,24 +98,24 @@ func (s Subject) otherIdentity(obs *resource.Observation) bool {
 func (s Subject) restores(it *Item) bool {
 	u := s.Undo
 	if u.Old == nil {
-		it.block(NotUndone, words.OldOneGone.With(), words.DeployEarlier.With())
+		it.block(verdict.NotRolledBack, words.OldOneGone.With(), words.DeployEarlier.With())
 		return false
 	}
 	old := Subject{ID: s.ID, Provider: u.OldOf, Stores: s.Stores, Stack: s.Stack, Record: u.Old, Look: u.OldLook, Now: s.Now}
 	switch obs := u.OldLook.Obs; {
 	case u.Old.Status == record.Deleting:
-		it.block(NotUndone, words.OldOneGoing.With(), words.DeployBoth.With())
+		it.block(verdict.NotRolledBack, words.OldOneGoing.With(), words.DeployBoth.With())
 	case u.OldLook.Unplaced:
-		it.block(NotUndone, words.OldIDMissing.With())
+		it.block(verdict.NotRolledBack, words.OldIDMissing.With())
 	case u.OldLook.Err != nil:
 		old.lookFailed(it)
 		it.explain(slices.Concat(words.Facts{words.NeedsOldOne.With(u.Old.Physical)}, it.Why)...)
 	case obs == nil && old.early():
 		old.wait(it, words.OldOneNotVisible.With(u.Old.Physical))
 	case obs == nil:
-		it.block(NotUndone, words.OldOneGone.With(), words.DeployBoth.With())
+		it.block(verdict.NotRolledBack, words.OldOneGone.With(), words.DeployBoth.With())
 	case old.isStranger(obs):
-		it.block(NotUndone, words.OldOneGone.With(), old.stranger(obs), words.DeployBoth.With())
+		it.block(verdict.NotRolledBack, words.OldOneGone.With(), old.stranger(obs), words.DeployBoth.With())
 	default:
 		return true
 	}
@@ -122,15 +124,15 @@ func (s Subject) restores(it *Item) bool {
 
 // undone adapts a removal to a rollback.
 func (s Subject) undone(it *Item) {
-	if f := s.Finding; f != nil && it.Action == Delete && slices.Contains(it.Needs, GrantPresumed) {
+	if f := s.Finding; f != nil && it.Action == action.Delete && slices.Contains(it.Needs, GrantPresumed) {
 		it.lose()
-		it.block(NotUndone, words.RollbackNoProof.With())
+		it.block(verdict.NotRolledBack, words.RollbackNoProof.With())
 		return
 	}
-	if it.Action == Delete && s.Finding == nil && len(it.Calls) > 0 {
+	if it.Action == action.Delete && s.Finding == nil && len(it.Calls) > 0 {
 		it.explain(words.CreatedByRun.With(s.Undo.Execution))
 	}
-	if old := s.Undo.Old; old != nil && (it.Action == Delete || it.Action == Retain) {
+	if old := s.Undo.Old; old != nil && (it.Action == action.Delete || it.Action == action.Retain) {
 		it.OldFate = words.OldOneRestored.With(old.Physical).String()
 	}
 }
@@ -284,14 +286,14 @@ func begun(steps []record.Step, r *record.Record) uint64 {
 func keepUsed(items []Item) {
 	kept := map[string]bool{}
 	for i := range items {
-		if items[i].Action == Retain {
+		if items[i].Action == action.Retain {
 			kept[items[i].ID] = true
 		}
 	}
 	for i := range items {
 		it := &items[i]
 		if j := slices.IndexFunc(it.DependsOn, func(id string) bool { return kept[id] }); j >= 0 && it.CanRun() {
-			it.block(StillUsed, words.StillUsed.With(it.DependsOn[j]))
+			it.block(verdict.StillUsed, words.StillUsed.With(it.DependsOn[j]))
 		}
 	}
 }

@@ -3,9 +3,11 @@ package plan
 import (
 	"slices"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -43,7 +45,7 @@ func (m *maker) waitsFor(id, on string) bool {
 
 // after orders a create behind equal unresolved ones, or blocks it if that is impossible.
 func (m *maker) after(it *Item, s *resource.Schema) {
-	if it.Action != Create || !Alike(s) || m.index.Current(it.ID) != nil {
+	if it.Action != action.Create || !Alike(s) || m.index.Current(it.ID) != nil {
 		return
 	}
 	before := m.siblings(it.ID)
@@ -53,7 +55,7 @@ func (m *maker) after(it *Item, s *resource.Schema) {
 		case slices.Contains(before, r.ID):
 			it.DependsOn = append(slices.Clone(it.DependsOn), r.ID)
 		default:
-			it.block(Uncertain, words.WaitsForTwin.With(r.ID))
+			it.block(verdict.Uncertain, words.WaitsForTwin.With(r.ID))
 			return
 		}
 	}

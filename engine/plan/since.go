@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/command"
 	"reclaim/engine/record"
 	"reclaim/engine/value"
@@ -86,7 +87,7 @@ func (m *maker) sinceLast(ctx context.Context, p *Plan) error {
 		p.Notes = append(p.Notes, words.ImportUnfinished.With(m.env.Flags.Line("import", "--from-cloudformation", m.stack.Name)).String())
 	}
 	p.Basis.Template = besideStore(m.opts.StoreDir, p.Template.Path)
-	changes := slices.ContainsFunc(p.Items, func(it Item) bool { return it.Action != Noop })
+	changes := slices.ContainsFunc(p.Items, func(it Item) bool { return it.Action != action.Noop })
 	if changes && len(m.state.Records) > 0 && last != nil && last.Template != "" && !sameTemplate(last, p.Template.Path, m.opts.StoreDir) {
 		p.Notes = append(p.Notes, words.OtherTemplate.With(m.stack.Name, last.Template).String())
 		if m.opts.NamedByFile {

@@ -4,9 +4,11 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -51,13 +53,13 @@ func clears(by, holder *record.Record, o resource.Obstacle) bool {
 // items[i] is about records[i].
 func keepParts(records []*record.Record, items []*Item) {
 	for i, holder := range records {
-		if items[i] == nil || items[i].Reason != Unsupported {
+		if items[i] == nil || items[i].Reason != verdict.Unsupported {
 			continue
 		}
 		for j, part := range records {
-			if items[j] != nil && items[j].Action == Delete && service(part.Type) == service(holder.Type) &&
+			if items[j] != nil && items[j].Action == action.Delete && service(part.Type) == service(holder.Type) &&
 				slices.Contains(part.DependsOn, holder.Ref()) && refersTo(part, holder) {
-				items[j].block(DependencyBlocked, words.WaitsForBlocked.With(holder.ID))
+				items[j].block(verdict.DependencyBlocked, words.WaitsForBlocked.With(holder.ID))
 			}
 		}
 	}

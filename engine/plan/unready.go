@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"reclaim/engine/action"
 	"reclaim/engine/resource"
 	"reclaim/engine/words"
 )
@@ -19,14 +20,14 @@ func (s Subject) failed(it *Item, obs *resource.Observation) {
 	if !obs.Failed || it.Incomplete != "" {
 		return
 	}
-	if it.Action == Noop {
-		it.Action, it.Needs = Update, []Grant{GrantChange}
+	if it.Action == action.Noop {
+		it.Action, it.Needs = action.Update, []Grant{GrantChange}
 	}
 	switch {
-	case it.Action == Update:
+	case it.Action == action.Update:
 		it.Incomplete = obs.NotReady
 		it.explain(GaveUp(s.ID, obs))
-	case it.Action == Replace && s.Remake:
+	case it.Action == action.Replace && s.Remake:
 		it.explain(words.HalfMade.With(obs.NotReady))
 	}
 }

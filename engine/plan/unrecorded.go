@@ -7,8 +7,10 @@ import (
 	"strconv"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -20,7 +22,7 @@ func (m *maker) decide(ctx context.Context, s *Subject) (Item, error) {
 	s.takeFoundName()
 	it := Decide(*s)
 	schema := s.Provider.Schema()
-	creates := it.Action == Create || it.Action == Replace || it.Action == Wait
+	creates := it.Action == action.Create || it.Action == action.Replace || it.Action == action.Wait
 	if !creates || !s.Generated || m.inventory == nil || schema.Tags != resource.TagList && schema.Tags != resource.TagMap {
 		return it, nil
 	}
@@ -34,7 +36,7 @@ func (m *maker) decide(ctx context.Context, s *Subject) (Item, error) {
 	case len(found.Ours) == 0:
 	case s.Record != nil:
 		forget := s.Flags.Line("state", "forget", s.Stack.String(), s.ID, "--gen", strconv.Itoa(s.Record.Gen))
-		it.block(Foreign, words.NewerTagged.With(physicals(schema, found.Ours), s.Record.Physical, forget))
+		it.block(verdict.Foreign, words.NewerTagged.With(physicals(schema, found.Ours), s.Record.Physical, forget))
 	default:
 		if s.Look = found; len(found.Ours) == 1 && found.Obs != nil {
 			s.Look.Ours = nil // as the deploy will see it, at its name

@@ -41,30 +41,21 @@ func (p *printer) record(r *Record) {
 	p.stack(r.Stack)
 	p.text("id", r.ID)
 	p.text("type", r.Type)
-	p.whole("gen", int64(r.Gen))
-	p.name("rev")
-	p.b = strconv.AppendUint(p.b, r.Rev, 10)
-	p.name("seq")
-	p.b = strconv.AppendUint(p.b, r.Seq, 10)
+	p.integer("gen", int64(r.Gen))
+	p.unsigned("rev", r.Rev)
+	p.unsigned("seq", r.Seq)
 	p.text("status", string(r.Status))
 	p.optional("origin", string(r.Origin))
-	if len(r.Key) > 0 {
-		p.key("key", r.Key)
-	}
+	p.key("key", r.Key)
 	p.optional("physical", r.Physical)
 	p.optional("claim", r.Claim)
 	if !r.Identity.IsZero() {
 		p.identity("identity", r.Identity)
 	}
 	p.optional("nonce", r.Nonce)
-	for _, m := range []struct {
-		name string
-		of   value.Map
-	}{{"output", r.Output}, {"params", r.Params}, {"pending", r.Pending}} {
-		if len(m.of) > 0 {
-			p.values(m.name, m.of)
-		}
-	}
+	p.optionalValues("output", r.Output)
+	p.optionalValues("params", r.Params)
+	p.optionalValues("pending", r.Pending)
 	if len(r.Filled) > 0 {
 		p.name("filled")
 		each(p, r.Filled, p.str)
@@ -82,12 +73,12 @@ func (p *printer) record(r *Record) {
 		p.text("call", r.InFlight.Call)
 		p.text("execution", r.InFlight.Execution)
 		p.time("sentAt", r.InFlight.SentAt)
-		p.whole("deadline", int64(r.InFlight.Deadline))
+		p.integer("deadline", int64(r.InFlight.Deadline))
 		p.end()
 	}
 	if len(r.DependsOn) > 0 {
 		p.name("dependsOn")
-		each(p, r.DependsOn, func(d Ref) { p.text("id", d.ID); p.whole("gen", int64(d.Gen)); p.end() })
+		each(p, r.DependsOn, func(d Ref) { p.text("id", d.ID); p.integer("gen", int64(d.Gen)); p.end() })
 	}
 	p.optional("deletionPolicy", r.DeletionPolicy)
 	p.optional("updateReplacePolicy", r.UpdateReplacePolicy)
@@ -98,7 +89,7 @@ func (p *printer) record(r *Record) {
 	p.optionalTime("deleteSent", r.DeleteSent)
 	p.optional("incomplete", r.Incomplete)
 	if r.RolledBack {
-		p.truth("rolledBack", true)
+		p.boolean("rolledBack", true)
 	}
 	p.optional("note", r.Note)
 	p.optional("running", r.Running)
@@ -111,17 +102,15 @@ func (p *printer) record(r *Record) {
 }
 
 func (p *printer) step(s *Step) {
-	p.name("seq")
-	p.b = strconv.AppendUint(p.b, s.Seq, 10)
+	p.unsigned("seq", s.Seq)
 	p.time("at", s.At)
 	p.text("execution", s.Execution)
-	p.name("epoch")
-	p.b = strconv.AppendUint(p.b, s.Epoch, 10)
+	p.unsigned("epoch", s.Epoch)
 	p.name("stack")
 	p.stack(s.Stack)
 	p.optional("id", s.ID)
 	if s.Gen != 0 {
-		p.whole("gen", int64(s.Gen))
+		p.integer("gen", int64(s.Gen))
 	}
 	p.text("name", s.Name)
 	p.optional("detail", s.Detail)
@@ -154,15 +143,13 @@ func (p *printer) intent(i *Intent) {
 	p.optional("body", i.Body)
 	p.text("execution", i.Execution)
 	p.time("at", i.At)
-	p.whole("offset", int64(i.Offset))
+	p.integer("offset", int64(i.Offset))
 	p.optional("name", i.Name)
-	if len(i.Key) > 0 {
-		p.key("key", i.Key)
-	}
+	p.key("key", i.Key)
 	p.values("params", i.Params)
 	p.name("preflight")
 	p.optionalTime("at", i.Preflight.At)
-	p.truth("absent", i.Preflight.Absent)
+	p.boolean("absent", i.Preflight.Absent)
 	if len(i.Preflight.Existing) > 0 {
 		p.name("existing")
 		each(p, i.Preflight.Existing, p.str)
@@ -175,16 +162,16 @@ func (p *printer) intent(i *Intent) {
 	p.name("attempts")
 	each(p, i.Attempts, p.attempt)
 	if i.DeleteFirst {
-		p.truth("deleteFirst", true)
+		p.boolean("deleteFirst", true)
 	}
 	if i.Replaces != 0 {
-		p.whole("replaces", int64(i.Replaces))
+		p.integer("replaces", int64(i.Replaces))
 	}
 	p.end()
 }
 
 func (p *printer) attempt(a Attempt) {
-	p.whole("n", int64(a.N))
+	p.integer("n", int64(a.N))
 	p.text("execution", a.Execution)
 	p.time("sentAt", a.SentAt)
 	p.text("outcome", string(a.Outcome))
@@ -193,7 +180,7 @@ func (p *printer) attempt(a Attempt) {
 	p.optional("message", a.Message)
 	p.optional("request", a.Request)
 	if a.Spent {
-		p.truth("spent", true)
+		p.boolean("spent", true)
 	}
 	p.end()
 }
@@ -222,12 +209,17 @@ func (p *printer) optional(name, text string) {
 	}
 }
 
-func (p *printer) whole(name string, n int64) {
+func (p *printer) integer(name string, n int64) {
 	p.name(name)
 	p.b = strconv.AppendInt(p.b, n, 10)
 }
 
-func (p *printer) truth(name string, is bool) {
+func (p *printer) unsigned(name string, n uint64) {
+	p.name(name)
+	p.b = strconv.AppendUint(p.b, n, 10)
+}
+
+func (p *printer) boolean(name string, is bool) {
 	p.name(name)
 	p.b = strconv.AppendBool(p.b, is)
 }
@@ -236,7 +228,7 @@ func (p *printer) time(name string, t time.Time) {
 	p.name(name)
 	b, err := t.AppendText(append(p.b, '"'))
 	if err != nil {
-		p.keep(nil, fmt.Errorf("%s: %w", name, err))
+		p.raw(nil, fmt.Errorf("%s: %w", name, err))
 		return
 	}
 	p.b = append(b, '"')
@@ -249,6 +241,9 @@ func (p *printer) optionalTime(name string, t time.Time) {
 }
 
 func (p *printer) key(name string, k resource.Key) {
+	if len(k) == 0 {
+		return
+	}
 	p.name(name)
 	members := p.begin()
 	names := slices.AppendSeq(make([]string, 0, 4), maps.Keys(k))
@@ -272,6 +267,12 @@ func (p *printer) values(name string, m value.Map) {
 	p.object(m)
 }
 
+func (p *printer) optionalValues(name string, m value.Map) {
+	if len(m) > 0 {
+		p.values(name, m)
+	}
+}
+
 func (p *printer) object(m value.Map) {
 	if m == nil {
 		p.b = append(p.b, "null"...)
@@ -283,7 +284,7 @@ func (p *printer) object(m value.Map) {
 		if v := m[name]; v.Kind() == value.String && !v.Sensitive() {
 			p.str(v.Reveal())
 		} else {
-			p.keep(v.MarshalJSON())
+			p.raw(v.MarshalJSON())
 		}
 	}
 	p.end()
@@ -320,7 +321,7 @@ func each[V any](p *printer, all []V, one func(V)) {
 
 func (p *printer) str(s string) { p.b = value.AppendText(p.b, s) }
 
-func (p *printer) keep(b []byte, err error) {
+func (p *printer) raw(b []byte, err error) {
 	p.b = append(p.b, b...)
 	if p.err == nil {
 		p.err = err

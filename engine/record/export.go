@@ -1,5 +1,14 @@
 package record
 
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+)
+
 // ExportFormat is Export.Format of this program.
 const ExportFormat = 1
 
@@ -28,4 +37,62 @@ type StackExport struct {
 	Executions []Execution `json:"executions"`
 	Decisions  []Decision  `json:"decisions"`
 	Evidence   []Evidence  `json:"evidence"`
+}
+
+// Encode writes an export as indented JSON. Equal exports give equal bytes.
+func (e *Export) Encode() ([]byte, error) {
+	b, err := json.MarshalIndent(e, "", "  ")
+	if err != nil {
+		return nil, fmt.Errorf("encode export: %w", err)
+	}
+	return append(b, '\n'), nil
+}
+
+// DecodeExport reads and validates an export. A newer format is ErrNewer. Other errors give the position.
+func DecodeExport(b []byte) (*Export, error) {
+	var head struct {
+		Format *int `json:"reclaimExport"`
+	}
+	if err := json.Unmarshal(b, &head); err != nil {
+		return nil, withPosition(b, err)
+	}
+	switch {
+	case head.Format == nil:
+		return nil, errors.New(`it is no export of reclaim: it does not say "reclaimExport"`)
+	case *head.Format > ExportFormat:
+		return nil, fmt.Errorf("%w: it is an export of format %d, this version knows %d; use a newer reclaim", ErrNewer, *head.Format, ExportFormat)
+	}
+	dec := json.NewDecoder(bytes.NewReader(b))
+	dec.DisallowUnknownFields()
+	var e Export
+	if err := dec.Decode(&e); err != nil {
+		return nil, withPosition(b, err)
+	}
+	if _, err := dec.Token(); !errors.Is(err, io.EOF) {
+		return nil, fmt.Errorf("%s: there is more after its end", lineOf(b, dec.InputOffset()))
+	}
+	if err := e.check(); err != nil {
+		return nil, err
+	}
+	return &e, nil
+}
+
+// withPosition adds line and column to an error of the decoder.
+func withPosition(b []byte, err error) error {
+	if e, ok := errors.AsType[*json.SyntaxError](err); ok {
+		return fmt.Errorf("%s: %w", lineOf(b, e.Offset), err)
+	}
+	if e, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
+		return fmt.Errorf("%s: %w", lineOf(b, e.Offset), err)
+	}
+	if _, name, ok := strings.Cut(err.Error(), "unknown field "); ok {
+		return fmt.Errorf("%s: %w", lineOf(b, int64(bytes.Index(b, []byte(name)))), err)
+	}
+	return err
+}
+
+// lineOf says where a byte offset is.
+func lineOf(b []byte, offset int64) string {
+	before := b[:min(max(offset, 0), int64(len(b)))]
+	return fmt.Sprintf("line %d, column %d", 1+bytes.Count(before, []byte("\n")), 1+len(before)-(1+bytes.LastIndexByte(before, '\n')))
 }

@@ -17,10 +17,10 @@ type ImportedStack struct {
 // Imported returns the stacks of the last import, parents first. It is nil if that import did not end well or was destroyed since.
 func Imported(runs []Execution) []ImportedStack {
 	for _, e := range slices.Backward(runs) {
-		if e.whole(VerbImport) {
+		if e.completed(VerbImport) {
 			return e.Basis.Imported
 		}
-		if e.Verb == VerbImport || e.whole("destroy") {
+		if e.Verb == VerbImport || e.completed("destroy") {
 			break
 		}
 	}
@@ -30,7 +30,7 @@ func Imported(runs []Execution) []ImportedStack {
 // HalfImported reports whether an import has begun and CloudFormation has not let go yet.
 func HalfImported(runs []Execution) bool {
 	for _, e := range slices.Backward(runs) {
-		if e.Verb == VerbImport || e.whole(VerbLetGo) || e.whole("destroy") {
+		if e.Verb == VerbImport || e.completed(VerbLetGo) || e.completed("destroy") {
 			return e.Verb == VerbImport
 		}
 	}

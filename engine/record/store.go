@@ -31,10 +31,13 @@ var (
 	ErrDamaged = errors.New("store is damaged")
 	// ErrLocked means that waiting for another process's file lock timed out.
 	ErrLocked = errors.New("store is locked")
-	// ErrWrite: the store could not be written (S36). In a team store the whole transaction may still have arrived.
+	// ErrWrite means that the store could not be written (S36). In a team store the whole transaction may still have arrived.
 	// That is safe: the caller sends nothing more, so it leaves what a kill would leave.
 	ErrWrite = errors.New("store could not be written")
 )
+
+// ErrLost is the ErrDamaged of a store whose file is gone (S35).
+var ErrLost = fmt.Errorf("%w", ErrDamaged)
 
 // HeldError says who has a stack's lock.
 type HeldError struct{ Hold Hold }
@@ -135,4 +138,16 @@ type Store interface {
 	Emergency(e []Evidence) (string, error)
 	// SaveDecision stores a decision before it is carried out. It needs no lock (S17).
 	SaveDecision(ctx context.Context, d Decision) error
+}
+
+// ClaimantIn returns the live record that has the claim, or nil.
+func ClaimantIn(ctx context.Context, st Store, claim string) (found *Record, err error) {
+	err = st.Read(ctx, func(v View) error {
+		r, ok, err := v.Claimant(claim)
+		if ok && err == nil {
+			found = &r
+		}
+		return err
+	})
+	return found, err
 }

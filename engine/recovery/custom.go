@@ -7,10 +7,12 @@ import (
 	"fmt"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/look"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -76,7 +78,7 @@ func judgeRequest(e Evidence) Finding {
 	f := Finding{Stack: r.Stack, ID: r.ID, Type: r.Type, Gen: r.Gen, Rev: r.Rev, Class: resource.Assigned, Status: r.Status,
 		Physical: r.Physical, Entered: e.Entered, Looks: []record.Look{}, Lines: requestLines(e), Answer: e.Reply.Answer,
 		Timeline: []Moment{{Seq: r.Seq, At: q.SentAt, Text: words.CustomRecorded.With(q.Type, q.ID).String()}}}
-	verdict := func(row string, v Verdict, auto record.Choice, summary words.Fact, offered ...Option) {
+	conclude := func(row string, v verdict.Kind, auto action.Kind, summary words.Fact, offered ...Option) {
 		f.Row, f.Verdict, f.Offered = row, v, append(offered, later())
 		f.explain(summary)
 		if auto != "" && (e.Entered == "" || f.Answer != nil) {
@@ -85,25 +87,25 @@ func judgeRequest(e Evidence) Finding {
 	}
 	switch a, early := f.Answer, e.Now.Before(q.Deadline); {
 	case !e.Looked:
-		verdict("r0", VerdictUnknown, "", words.CustomNotChecked.With(q.Type), lookAgain(), giveUp(q))
+		conclude("r0", verdict.Unknown, "", words.CustomNotChecked.With(q.Type), lookAgain(), giveUp(q))
 	case e.LookErr != nil:
-		verdict("r0", VerdictUnknown, "", words.CustomUnknown.With(q.Type, e.LookErr), lookAgain(), giveUp(q))
+		conclude("r0", verdict.Unknown, "", words.CustomUnknown.With(q.Type, e.LookErr), lookAgain(), giveUp(q))
 	case a != nil && a.Failure == "":
-		verdict("r1", VerdictOurs, record.Reclaim, words.CustomAnswered.With(q.Type, "SUCCESS"), offer(record.Reclaim, words.CustomThenRecord))
+		conclude("r1", verdict.Ours, action.Reclaim, words.CustomAnswered.With(q.Type, "SUCCESS"), offer(action.Reclaim, words.CustomThenRecord))
 	case a != nil:
-		verdict("r2", VerdictOurs, record.Reclaim, words.CustomAnswered.With(q.Type, "FAILED"), offer(record.Reclaim, words.CustomThenRecord))
+		conclude("r2", verdict.Ours, action.Reclaim, words.CustomAnswered.With(q.Type, "FAILED"), offer(action.Reclaim, words.CustomThenRecord))
 	case resource.Native(q.Properties):
-		verdict("r3", VerdictReplayable, record.Retry, words.CustomRepeatable.With(q.Type), resend(q), giveUp(q))
+		conclude("r3", verdict.Replayable, action.Retry, words.CustomRepeatable.With(q.Type), resend(q), giveUp(q))
 	case early && q.Delivery == "":
-		verdict("r4", VerdictNotVisible, record.Wait, words.CustomMaybeSent.With(q.Type, deadlineOf(q)), withoutAnswer(e)...)
+		conclude("r4", verdict.NotVisible, action.Wait, words.CustomMaybeSent.With(q.Type, deadlineOf(q)), withoutAnswer(e)...)
 	case early:
-		verdict("r4", VerdictNotVisible, record.Wait, words.CustomRunning.With(q.Type, deadlineOf(q)), withoutAnswer(e)...)
+		conclude("r4", verdict.NotVisible, action.Wait, words.CustomRunning.With(q.Type, deadlineOf(q)), withoutAnswer(e)...)
 	case q.Delivery == "":
-		verdict("r5", VerdictUncertain, "", words.CustomNeverSent.With(q.Type), withoutAnswer(e)...)
+		conclude("r5", verdict.Uncertain, "", words.CustomNeverSent.With(q.Type), withoutAnswer(e)...)
 	default:
-		verdict("r6", VerdictUncertain, "", TimedOut(q), withoutAnswer(e)...)
+		conclude("r6", verdict.Uncertain, "", TimedOut(q), withoutAnswer(e)...)
 	}
-	if f.Verdict == VerdictNotVisible {
+	if f.Verdict == verdict.NotVisible {
 		f.Until = q.Deadline
 	}
 	f.Facts = fmt.Sprintf("%x", sha256.Sum256(fmt.Appendln(nil, q.ID, f.Row, e.Entered)))
@@ -130,31 +132,31 @@ func withoutAnswer(e Evidence) (out []Option) {
 	q := e.Record.OpenRequest()
 	late := !e.Now.Before(q.Deadline)
 	if !late || q.Delivery != "" && e.Now.Before(q.URLExpires) {
-		out = append(out, offer(record.Wait, words.CustomThenWait))
+		out = append(out, offer(action.Wait, words.CustomThenWait))
 	}
 	out = append(out, resend(q))
 	if q.Type == resource.DeleteRequest {
 		return append(out, giveUp(q))
 	}
 	if physical := cmp.Or(e.Entered, e.Record.Physical); physical != "" {
-		success := offer(record.Adopt, words.CustomThenSuccess)
+		success := offer(action.Adopt, words.CustomThenSuccess)
 		success.Physical, success.Typed = physical, physical
 		out = append(out, success)
 	}
 	if late && q.Type == resource.CreateRequest {
 		physical, data := cmp.Or(e.Entered, q.ID), words.CustomData.With().String() // many handlers use the request ID as physical ID
-		out = append(out, Option{Choice: record.DeleteIt, Physical: physical, Typed: physical, Call: string(resource.DeleteRequest),
+		out = append(out, Option{Choice: action.Delete, Physical: physical, Typed: physical, Call: string(resource.DeleteRequest),
 			Loss: data, Data: data}.then(words.CustomThenDelete.With()))
 	}
-	return append(out, offer(record.EnterID, words.CustomThenEnter), giveUp(q))
+	return append(out, offer(action.EnterID, words.CustomThenEnter), giveUp(q))
 }
 
-func offer(c record.Choice, follows words.Code) Option {
+func offer(c action.Kind, follows words.Code) Option {
 	return Option{Choice: c, Call: NoCall, Loss: NoLoss}.then(follows.With())
 }
 
 func resend(q *record.Request) Option {
-	o := offer(record.Retry, words.CustomThenRetry)
+	o := offer(action.Retry, words.CustomThenRetry)
 	if o.Call = string(q.Type); !resource.Native(q.Properties) {
 		o.Loss = words.CustomRetryRisk.With().String()
 		o = o.then(words.CustomRetryRisk.With())
@@ -164,7 +166,7 @@ func resend(q *record.Request) Option {
 
 func giveUp(q *record.Request) Option {
 	if q.Type == resource.UpdateRequest {
-		return offer(record.Abandon, words.CustomThenFailed)
+		return offer(action.Abandon, words.CustomThenFailed)
 	}
-	return offer(record.Abandon, words.CustomThenForget)
+	return offer(action.Abandon, words.CustomThenForget)
 }

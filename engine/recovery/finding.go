@@ -10,33 +10,12 @@ import (
 	"slices"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/diff"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
-)
-
-// Verdict of the table.
-type Verdict string
-
-const (
-	VerdictUnknown      Verdict = "unknown"               // row 0
-	VerdictAdopting     Verdict = "adopting"              // row 1
-	VerdictChanged      Verdict = "changed"               // row 1b
-	VerdictOurs         Verdict = "ours"                  // row 2
-	VerdictAmbiguous    Verdict = "ambiguous"             // rows 3, 6
-	VerdictOtherAttempt Verdict = "ours, other attempt"   // row 4
-	VerdictHalfMade     Verdict = "half made"             // row 4h
-	VerdictPresumed     Verdict = "presumed ours"         // row 5
-	VerdictUnproven     Verdict = "unproven"              // row 7
-	VerdictNotCreated   Verdict = "not created"           // rows 8, 12
-	VerdictUnreadable   Verdict = "exists but unreadable" // row 9
-	VerdictNotVisible   Verdict = "not visible yet"       // rows 5w, 10, 10r
-	VerdictGone         Verdict = "gone since"            // row 11
-	VerdictReplayable   Verdict = "replayable"            // row 13
-	VerdictUncertain    Verdict = "uncertain"             // row 14
-	VerdictForeign      Verdict = "foreign"               // strikes a, b, c
-	VerdictDeletion     Verdict = "deletion pending"      // strike d
 )
 
 // Side of a line of evidence.
@@ -70,14 +49,14 @@ type Moment struct {
 
 // Option is one thing that can be done.
 type Option struct {
-	Choice   record.Choice `json:"choice"`
-	Physical string        `json:"physical,omitempty"` // of the candidate it is about
-	Call     string        `json:"call"`               // "none", "DeleteRole"
-	Loss     string        `json:"loss"`               // what is lost; "nothing"
-	Follows  string        `json:"follows"`            // what follows
-	Effect   words.Facts   `json:"effect,omitempty"`   // Follows as codes
-	Typed    string        `json:"typed,omitempty"`    // text that must be typed to confirm; "" for none
-	Data     string        `json:"data,omitempty"`     // the data destroyed with the object, which needs its own consent (S25)
+	Choice   action.Kind `json:"choice"`
+	Physical string      `json:"physical,omitempty"` // of the candidate it is about
+	Call     string      `json:"call"`               // "none", "DeleteRole"
+	Loss     string      `json:"loss"`               // what is lost; "nothing"
+	Follows  string      `json:"follows"`            // what follows
+	Effect   words.Facts `json:"effect,omitempty"`   // Follows as codes
+	Typed    string      `json:"typed,omitempty"`    // text that must be typed to confirm; "" for none
+	Data     string      `json:"data,omitempty"`     // the data destroyed with the object, which needs its own consent (S25)
 }
 
 // Candidate is one object that the create may have made.
@@ -106,20 +85,20 @@ type Finding struct {
 	Status   record.Status  `json:"status"`
 	Entered  string         `json:"entered,omitempty"` // an ID that the user typed
 
-	Row     string      `json:"row"` // "2", "1b", "a"
-	Verdict Verdict     `json:"verdict"`
-	Summary string      `json:"summary"`       // one or two sentences for the user
-	Why     words.Facts `json:"why,omitempty"` // Summary as codes
+	Row     string       `json:"row"` // "2", "1b", "a"
+	Verdict verdict.Kind `json:"verdict"`
+	Summary string       `json:"summary"`       // one or two sentences for the user
+	Why     words.Facts  `json:"why,omitempty"` // Summary as codes
 	// Auto is set if deploy and `recover --yes` may apply Default without asking (S19).
 	Auto bool `json:"auto"`
 	// Default is the table's default; "" when it is blocked or must be chosen.
-	Default    record.Choice `json:"default,omitempty"`
-	Offered    []Option      `json:"offered"` // default first
-	Candidates []Candidate   `json:"candidates,omitempty"`
-	Namesakes  []Candidate   `json:"namesakes,omitempty"` // listed, not judged
-	Lines      []Line        `json:"evidence"`
-	Timeline   []Moment      `json:"timeline"`
-	Until      time.Time     `json:"until,omitzero"` // of a wait, local clock
+	Default    action.Kind `json:"default,omitempty"`
+	Offered    []Option    `json:"offered"` // default first
+	Candidates []Candidate `json:"candidates,omitempty"`
+	Namesakes  []Candidate `json:"namesakes,omitempty"` // listed, not judged
+	Lines      []Line      `json:"evidence"`
+	Timeline   []Moment    `json:"timeline"`
+	Until      time.Time   `json:"until,omitzero"` // of a wait, local clock
 	// Request is the service's ID of a create that is still running.
 	Request string `json:"request,omitempty"`
 	// Incomplete is the service's reason, if the object is half made.
@@ -155,7 +134,7 @@ func (f *Finding) Target() *Candidate {
 }
 
 // Option returns the offered option for a choice (and physical ID, where several candidates are offered).
-func (f *Finding) Option(c record.Choice, physical string) (Option, bool) {
+func (f *Finding) Option(c action.Kind, physical string) (Option, bool) {
 	for _, o := range f.Offered {
 		if o.Choice == c && (physical == "" || o.Physical == physical) {
 			return o, true

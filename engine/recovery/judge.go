@@ -5,51 +5,53 @@ import (
 	"slices"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
 // row is one line of the verdict table in docs/safety.md. The first row that fits decides.
 type row struct {
 	name    string
-	verdict Verdict
+	verdict verdict.Kind
 	fits    func(*inquiry) bool
 	say     func(*inquiry, *Finding)
 }
 
 var table = []row{
-	{"10r", VerdictNotVisible, func(q *inquiry) bool { return q.answered() && q.running() != nil }, (*inquiry).sayRunning},
-	{"0", VerdictUnknown, func(q *inquiry) bool { return !q.answered() }, (*inquiry).sayUnknown},
-	{"13", VerdictReplayable, func(q *inquiry) bool { return q.unread() && q.replayable() }, (*inquiry).sayReplayable},
-	{"0", VerdictUnknown, (*inquiry).unread, (*inquiry).sayUnknown},
-	{"1", VerdictAdopting, func(q *inquiry) bool { return q.adopting() && q.there() }, (*inquiry).sayAdopting},
-	{"1b", VerdictChanged, (*inquiry).adopting, (*inquiry).sayChanged},
-	{"a", VerdictForeign, allRuledOut("a"), (*inquiry).sayForeign},
-	{"b", VerdictForeign, allRuledOut("b"), (*inquiry).sayForeign},
-	{"c", VerdictForeign, allRuledOut("c"), (*inquiry).sayForeign},
-	{"d", VerdictDeletion, allRuledOut("d"), (*inquiry).sayDeletion},
+	{"10r", verdict.NotVisible, func(q *inquiry) bool { return q.answered() && q.running() != nil }, (*inquiry).sayRunning},
+	{"0", verdict.Unknown, func(q *inquiry) bool { return !q.answered() }, (*inquiry).sayUnknown},
+	{"13", verdict.Replayable, func(q *inquiry) bool { return q.unread() && q.replayable() }, (*inquiry).sayReplayable},
+	{"0", verdict.Unknown, (*inquiry).unread, (*inquiry).sayUnknown},
+	{"1", verdict.Adopting, func(q *inquiry) bool { return q.adopting() && q.there() }, (*inquiry).sayAdopting},
+	{"1b", verdict.Changed, (*inquiry).adopting, (*inquiry).sayChanged},
+	{"a", verdict.Foreign, allRuledOut("a"), (*inquiry).sayForeign},
+	{"b", verdict.Foreign, allRuledOut("b"), (*inquiry).sayForeign},
+	{"c", verdict.Foreign, allRuledOut("c"), (*inquiry).sayForeign},
+	{"d", verdict.Deleting, allRuledOut("d"), (*inquiry).sayDeletion},
 	//seed:one-proven
-	{"2", VerdictOurs, func(q *inquiry) bool { return len(q.proven) == 1 }, (*inquiry).sayOurs},
-	{"3", VerdictAmbiguous, func(q *inquiry) bool { return len(q.proven) > 1 }, (*inquiry).sayCopied},
-	{"4", VerdictOtherAttempt, func(q *inquiry) bool { return len(q.tagged) > 0 }, (*inquiry).sayOtherAttempt},
-	{"4h", VerdictHalfMade, func(q *inquiry) bool { return len(q.doubted) > 0 }, (*inquiry).sayHalfMade},
-	{"13", VerdictReplayable, (*inquiry).replayable, (*inquiry).sayReplayable},
-	{"5", VerdictPresumed, func(q *inquiry) bool { return q.window() <= 0 && len(q.equal) == 1 && len(q.equal[0].rivals) == 0 },
+	{"2", verdict.Ours, func(q *inquiry) bool { return len(q.proven) == 1 }, (*inquiry).sayOurs},
+	{"3", verdict.Ambiguous, func(q *inquiry) bool { return len(q.proven) > 1 }, (*inquiry).sayCopied},
+	{"4", verdict.OtherAttempt, func(q *inquiry) bool { return len(q.tagged) > 0 }, (*inquiry).sayOtherAttempt},
+	{"4h", verdict.HalfMade, func(q *inquiry) bool { return len(q.doubted) > 0 }, (*inquiry).sayHalfMade},
+	{"13", verdict.Replayable, (*inquiry).replayable, (*inquiry).sayReplayable},
+	{"5", verdict.Presumed, func(q *inquiry) bool { return q.window() <= 0 && len(q.equal) == 1 && len(q.equal[0].rivals) == 0 },
 		(*inquiry).sayPresumed},
-	{"6", VerdictAmbiguous, func(q *inquiry) bool { return q.window() <= 0 && len(q.equal) > 0 }, (*inquiry).sayAlike},
-	{"5w", VerdictNotVisible, func(q *inquiry) bool { return q.window() > 0 && len(q.equal) > 0 && len(q.equal) == len(q.remaining) }, (*inquiry).sayEarly},
-	{"7w", VerdictNotVisible, (*inquiry).tagsLag, (*inquiry).sayTagsLag},
-	{"7", VerdictUnproven, func(q *inquiry) bool { return len(q.remaining) > 0 }, (*inquiry).sayUnproven},
-	{"8", VerdictNotCreated, (*inquiry).allRefused, (*inquiry).sayRefused},
-	{"9", VerdictUnreadable, func(q *inquiry) bool { return q.answeredExists() != nil }, (*inquiry).sayUnreadable},
-	{"10", VerdictNotVisible, func(q *inquiry) bool { return q.window() > 0 }, (*inquiry).sayNotVisible},
-	{"11", VerdictGone, (*inquiry).acknowledged, (*inquiry).sayGone},
-	{"12", VerdictNotCreated, func(q *inquiry) bool {
+	{"6", verdict.Ambiguous, func(q *inquiry) bool { return q.window() <= 0 && len(q.equal) > 0 }, (*inquiry).sayAlike},
+	{"5w", verdict.NotVisible, func(q *inquiry) bool { return q.window() > 0 && len(q.equal) > 0 && len(q.equal) == len(q.remaining) }, (*inquiry).sayEarly},
+	{"7w", verdict.NotVisible, (*inquiry).tagsLag, (*inquiry).sayTagsLag},
+	{"7", verdict.Unproven, func(q *inquiry) bool { return len(q.remaining) > 0 }, (*inquiry).sayUnproven},
+	{"8", verdict.NotCreated, (*inquiry).allRefused, (*inquiry).sayRefused},
+	{"9", verdict.Unreadable, func(q *inquiry) bool { return q.answeredExists() != nil }, (*inquiry).sayUnreadable},
+	{"10", verdict.NotVisible, func(q *inquiry) bool { return q.window() > 0 }, (*inquiry).sayNotVisible},
+	{"11", verdict.Gone, (*inquiry).acknowledged, (*inquiry).sayGone},
+	{"12", verdict.NotCreated, func(q *inquiry) bool {
 		//seed:not-created
 		return q.schema.Identity == resource.Named || q.schema.Identity == resource.Upsert
 	}, (*inquiry).sayNotCreated},
-	{"14", VerdictUncertain, func(*inquiry) bool { return true }, (*inquiry).sayUncertain},
+	{"14", verdict.Uncertain, func(*inquiry) bool { return true }, (*inquiry).sayUncertain},
 }
 
 // Judge says what became of an unfinished create. It is a pure function of the evidence.
@@ -69,7 +71,7 @@ func Judge(e Evidence) Finding {
 			break
 		}
 	}
-	if f.Default == record.Later {
+	if f.Default == action.Later {
 		f.Offered = append([]Option{later()}, f.Offered...)
 	} else {
 		f.Offered = append(f.Offered, later())
@@ -146,11 +148,11 @@ func (q *inquiry) sayUnknown(f *Finding) {
 
 func (q *inquiry) sayAdopting(f *Finding) {
 	f.explain(words.HalfTakenOver.With())
-	f.Auto, f.Default = true, record.GoOn
+	f.Auto, f.Default = true, action.Continue
 	for _, o := range q.objects {
 		if q.sameIdentity(o) {
 			f.Physical = o.physical
-			finish := Option{Choice: record.GoOn, Physical: o.physical, Call: q.tagCall(), Loss: NoLoss}
+			finish := Option{Choice: action.Continue, Physical: o.physical, Call: q.tagCall(), Loss: NoLoss}
 			f.Offered = []Option{finish.then(words.FinishesTakeOver.With())}
 			return
 		}
@@ -190,7 +192,7 @@ func (q *inquiry) sayDeletion(f *Finding) {
 		f.Offered = []Option{q.abandon(), lookAgain()}
 	case left > 0:
 		f.explain(words.OldOneBeingDeleted.With(o.physical))
-		f.Auto, f.Default, f.Until = true, record.Wait, q.Now.Add(left)
+		f.Auto, f.Default, f.Until = true, action.Wait, q.Now.Add(left)
 		f.Offered = []Option{wait(f.Until), q.deleteIt(o, ""), lookAgain()}
 	default:
 		f.explain(words.OldOneOverdue.With(o.physical))
@@ -215,7 +217,7 @@ func (q *inquiry) sayOurs(f *Finding) {
 	case !o.nonce && o.named:
 		f.explain(words.RequestMadeIt.With())
 	}
-	f.Auto, f.Default = true, record.Reclaim
+	f.Auto, f.Default = true, action.Reclaim
 	f.Offered = append(q.keep(o), q.deleteIt(o, ""), q.abandon())
 }
 
@@ -246,7 +248,7 @@ func (q *inquiry) sayPresumed(f *Finding) {
 	o := q.equal[0]
 	f.Physical = o.physical
 	f.explain(words.ProbablyYours.With())
-	f.Auto, f.Default = true, record.Reclaim
+	f.Auto, f.Default = true, action.Reclaim
 	f.Offered = append(q.keep(o), q.abandon(), q.deleteIt(o, o.physical))
 }
 
@@ -256,7 +258,7 @@ func (q *inquiry) sayEarly(f *Finding) {
 	if len(q.equal) == 1 {
 		f.Physical = q.equal[0].physical
 	}
-	f.Auto, f.Default, f.Until = true, record.Wait, q.Now.Add(q.window())
+	f.Auto, f.Default, f.Until = true, action.Wait, q.Now.Add(q.window())
 	f.Offered = []Option{wait(f.Until), lookAgain(), q.abandon()}
 }
 
@@ -315,14 +317,14 @@ func (q *inquiry) sayUnreadable(f *Finding) {
 
 func (q *inquiry) sayNotVisible(f *Finding) {
 	f.explain(words.NothingYet.With(words.Span(q.schema.Window)))
-	f.Auto, f.Default, f.Until = true, record.Wait, q.Now.Add(q.window())
+	f.Auto, f.Default, f.Until = true, action.Wait, q.Now.Add(q.window())
 	f.Offered = []Option{wait(f.Until), lookAgain()}
 }
 
 func (q *inquiry) sayRunning(f *Finding) {
 	f.Request = q.running().Name
 	f.explain(words.RequestRunning.With(f.Request))
-	f.Auto, f.Default, f.Until = true, record.Wait, q.Now.Add(max(q.window(), time.Second))
+	f.Auto, f.Default, f.Until = true, action.Wait, q.Now.Add(max(q.window(), time.Second))
 	f.Offered = []Option{wait(f.Until), lookAgain()}
 }
 
@@ -341,7 +343,7 @@ func (q *inquiry) sayNotCreated(f *Finding) {
 
 func (q *inquiry) sayReplayable(f *Finding) {
 	f.explain(words.SendsAgain.With(q.until()))
-	f.Auto, f.Default = true, record.Retry
+	f.Auto, f.Default = true, action.Retry
 	f.Offered = []Option{q.retry(words.SendsAgainBy), q.abandon()}
 }
 
@@ -352,7 +354,7 @@ func (q *inquiry) until() string {
 
 func (q *inquiry) sayUncertain(f *Finding) {
 	f.explain(words.CannotTell.With())
-	f.Default = record.Later
+	f.Default = action.Later
 	retry := q.retry(words.CreatesAnother)
 	retry.Loss = words.RiskOfTwo.With().String()
 	f.Offered = []Option{retry, q.enterID(), q.abandon()}
@@ -368,6 +370,6 @@ func (q *inquiry) sayUncertain(f *Finding) {
 }
 
 func (q *inquiry) offerRetry(f *Finding) {
-	f.Auto, f.Default = true, record.Retry
+	f.Auto, f.Default = true, action.Retry
 	f.Offered = []Option{q.retry(words.RetriesSafely), q.abandon()}
 }

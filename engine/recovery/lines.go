@@ -290,7 +290,7 @@ func (q *inquiry) timeline() []Moment {
 		out = append(out, Moment{Seq: q.creatingSeq(), At: i.At, Text: prepared(i).String()})
 		for _, a := range i.Attempts {
 			sent := words.TimelineAnswered.With(a.N, a.Outcome, code(a))
-			if a.Outcome == record.Going {
+			if a.Outcome == record.Sent {
 				sent = words.TimelineUnanswered.With(a.N)
 			}
 			out = append(out, Moment{At: a.SentAt, Text: sent.String()})
@@ -333,7 +333,7 @@ func (q *inquiry) creatingSeq() uint64 {
 			return s.Seq
 		}
 	}
-	if last := q.intent.Last(); q.Record.Status == record.Creating && len(q.intent.Attempts) == 1 && last.Outcome == record.Going {
+	if last := q.intent.Last(); q.Record.Status == record.Creating && len(q.intent.Attempts) == 1 && last.Outcome == record.Sent {
 		return q.Record.Seq
 	}
 	return 0

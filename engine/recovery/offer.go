@@ -4,8 +4,8 @@ import (
 	"strings"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/diff"
-	"reclaim/engine/record"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
 )
@@ -18,10 +18,10 @@ const (
 
 // keep offers to reclaim an object, and also to replace it if the diff requires that (S16).
 func (q *inquiry) keep(o *object) []Option {
-	reclaim := Option{Choice: record.Reclaim, Physical: o.physical, Call: keepCall(o.fields), Loss: NoLoss}
+	reclaim := Option{Choice: action.Reclaim, Physical: o.physical, Call: keepCall(o.fields), Loss: NoLoss}
 	out := []Option{reclaim.then(words.KeepsAs.With(o.physical, q.Record.ID), afterKeeping(o))}
 	if len(fixed(o.fields)) > 0 {
-		replace := Option{Choice: record.Replace, Physical: o.physical, Call: q.schema.CreateCall() + ", then " + q.schema.DeleteCall(), Loss: q.loss(o)}
+		replace := Option{Choice: action.Replace, Physical: o.physical, Call: q.schema.CreateCall() + ", then " + q.schema.DeleteCall(), Loss: q.loss(o)}
 		out = append(out, replace.then(words.KeepsThenReplaces.With(o.physical)))
 	}
 	return out
@@ -84,7 +84,7 @@ func (q *inquiry) chooseFrom(objects []*object) []Option {
 
 // adopt always needs a typed confirmation, since nothing proves that the object is ours.
 func (q *inquiry) adopt(o *object, typed string) Option {
-	option := Option{Choice: record.Adopt, Physical: o.physical, Call: q.tagCall(), Typed: typed,
+	option := Option{Choice: action.Adopt, Physical: o.physical, Call: q.tagCall(), Typed: typed,
 		Loss: words.RiskOfOwner.With().String(),
 	}.then(words.TakesOverAs.With(o.physical, q.Record.ID))
 	if lost := q.lostBySettings(o); len(lost) > 0 {
@@ -115,7 +115,7 @@ func (q *inquiry) tagCall() string {
 
 // deleteIt needs a typed confirmation if ownership is only presumed or data is lost.
 func (q *inquiry) deleteIt(o *object, typed string) Option {
-	option := Option{Choice: record.DeleteIt, Physical: o.physical, Call: q.schema.DeleteCall(), Loss: q.loss(o), Typed: typed}
+	option := Option{Choice: action.Delete, Physical: o.physical, Call: q.schema.DeleteCall(), Loss: q.loss(o), Typed: typed}
 	if q.schema.DataBearing {
 		option.Typed, option.Data = o.physical, q.schema.Data
 	}
@@ -130,11 +130,11 @@ func (q *inquiry) loss(o *object) string {
 }
 
 func (q *inquiry) abandon() Option {
-	return Option{Choice: record.Abandon, Call: NoCall, Loss: NoLoss}.then(words.LetsGo.With())
+	return Option{Choice: action.Abandon, Call: NoCall, Loss: NoLoss}.then(words.LetsGo.With())
 }
 
 func (q *inquiry) retry(effect words.Code) Option {
-	option := Option{Choice: record.Retry, Call: q.schema.CreateCall(), Loss: NoLoss}.then(effect.With())
+	option := Option{Choice: action.Retry, Call: q.schema.CreateCall(), Loss: NoLoss}.then(effect.With())
 	if value.OfMap(q.intent.Params).HasHash() {
 		return option.then(words.NeedsSecrets.With())
 	}
@@ -142,18 +142,18 @@ func (q *inquiry) retry(effect words.Code) Option {
 }
 
 func (q *inquiry) enterID() Option {
-	return Option{Choice: record.EnterID, Call: NoCall, Loss: NoLoss}.then(words.TypesID.With())
+	return Option{Choice: action.EnterID, Call: NoCall, Loss: NoLoss}.then(words.TypesID.With())
 }
 
 func lookAgain() Option {
-	return Option{Choice: record.LookAgain, Call: NoCall, Loss: NoLoss}.then(words.ChecksAgain.With())
+	return Option{Choice: action.Recheck, Call: NoCall, Loss: NoLoss}.then(words.ChecksAgain.With())
 }
 
 func wait(until time.Time) Option {
-	return Option{Choice: record.Wait, Call: NoCall, Loss: NoLoss}.then(words.CheckedAgainAt.With(words.Clock(until)))
+	return Option{Choice: action.Wait, Call: NoCall, Loss: NoLoss}.then(words.CheckedAgainAt.With(words.Clock(until)))
 }
 
 // later is always offered.
 func later() Option {
-	return Option{Choice: record.Later, Call: NoCall, Loss: NoLoss}.then(words.StaysUncertain.With())
+	return Option{Choice: action.Later, Call: NoCall, Loss: NoLoss}.then(words.StaysUncertain.With())
 }

@@ -1,54 +1,39 @@
 package recovery
 
-import "reclaim/engine/record"
-
-// Resolution is what can be done about an orphan.
-type Resolution string
-
-const (
-	ToReclaim Resolution = "reclaim" // keep its object as the record's; a tombstone becomes a record again
-	ToAbandon Resolution = "abandon" // let an unfinished create go; a tombstone stays
-	ToDelete  Resolution = "delete"  // delete its object, and the record
-	ToForget  Resolution = "forget"  // drop a tombstone whose object is gone
+import (
+	"reclaim/engine/action"
+	"reclaim/engine/record"
 )
 
 // Resolutions lists what can be done about an orphan. seen is nil before a check. Only deleting a record needs none: its plan checks by
 // itself.
-func (o *Orphan) Resolutions(seen *Sighting) []Resolution {
+func (o *Orphan) Resolutions(seen *Sighting) []action.Kind {
 	if o.Tombstone != nil {
 		return o.afterTombstone(seen)
 	}
-	var out []Resolution
-	for _, to := range []Resolution{ToReclaim, ToAbandon} {
+	var out []action.Kind
+	for _, to := range []action.Kind{action.Reclaim, action.Abandon} {
 		if _, ok := o.Option(to, seen); ok {
 			out = append(out, to)
 		}
 	}
-	return append(out, ToDelete)
+	return append(out, action.Delete)
 }
 
-func (o *Orphan) afterTombstone(seen *Sighting) []Resolution {
+func (o *Orphan) afterTombstone(seen *Sighting) []action.Kind {
 	switch {
 	case seen == nil:
 		return nil
 	case seen.State == SightFound:
-		return []Resolution{ToReclaim, ToDelete}
+		return []action.Kind{action.Reclaim, action.Delete}
 	case seen.State == SightAbsent, seen.State == SightClaimed, seen.State == SightAnother:
-		return []Resolution{ToForget}
+		return []action.Kind{action.Forget}
 	}
 	return nil
 }
 
-// finding is the verdict of an unfinished create, nil without one.
-func (o *Orphan) finding(seen *Sighting) *Finding {
-	if seen == nil || o.Kind != OrphanUnfinished {
-		return nil
-	}
-	return seen.Finding
-}
-
 // only returns the option for a choice if there is exactly one.
-func (f *Finding) only(c record.Choice) (Option, bool) {
+func (f *Finding) only(c action.Kind) (Option, bool) {
 	var out Option
 	n := 0
 	for _, o := range f.Offered {
@@ -59,18 +44,16 @@ func (f *Finding) only(c record.Choice) (Option, bool) {
 	return out, n == 1
 }
 
-// Option returns the finding's option for a resolution, if it offers one.
-func (o *Orphan) Option(to Resolution, seen *Sighting) (Option, bool) {
-	choice, ok := map[Resolution]record.Choice{ToReclaim: record.Reclaim, ToAbandon: record.Abandon}[to]
-	f := o.finding(seen)
-	if !ok || f == nil {
+// Option returns the finding's option to reclaim or abandon an unfinished create. A delete always goes through a plan.
+func (o *Orphan) Option(to action.Kind, seen *Sighting) (Option, bool) {
+	if to != action.Reclaim && to != action.Abandon || o.Kind != OrphanUnfinished || seen == nil || seen.Finding == nil {
 		return Option{}, false
 	}
-	return f.only(choice)
+	return seen.Finding.only(to)
 }
 
 // Decision turns a resolution into a decision bound to the check's revision and facts (S17). The caller fills in Who and At.
-func (o *Orphan) Decision(to Resolution, seen *Sighting) (record.Decision, bool) {
+func (o *Orphan) Decision(to action.Kind, seen *Sighting) (record.Decision, bool) {
 	opt, ok := o.Option(to, seen)
 	if !ok {
 		return record.Decision{}, false

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/diff"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -31,7 +32,7 @@ type Sighting struct {
 	State    Sight         `json:"state"`
 	Physical string        `json:"physical,omitempty"`
 	Summary  string        `json:"summary"`
-	Verdict  Verdict       `json:"verdict,omitempty"` // of an unfinished create
+	Verdict  verdict.Kind  `json:"verdict,omitempty"` // of an unfinished create
 	Until    time.Time     `json:"until,omitzero"`    // when absence counts, local clock
 	Looks    []record.Look `json:"looks"`
 	// Unproven qualifies SightAnother: the object was retained, and nothing speaks for or against its being the same one.
@@ -99,15 +100,15 @@ func (o *Orphan) sought() record.Record {
 func sightOf(f Finding) Sighting {
 	s := Sighting{Physical: f.Physical, Summary: f.Summary, Verdict: f.Verdict, Until: f.Until, Looks: append([]record.Look{}, f.Looks...), Finding: &f}
 	switch f.Verdict {
-	case VerdictOurs, VerdictPresumed, VerdictOtherAttempt, VerdictHalfMade, VerdictAdopting:
+	case verdict.Ours, verdict.Presumed, verdict.OtherAttempt, verdict.HalfMade, verdict.Adopting:
 		s.State = SightFound
-	case VerdictAmbiguous:
+	case verdict.Ambiguous:
 		s.State = SightSeveral
-	case VerdictForeign, VerdictUnproven, VerdictChanged, VerdictDeletion:
+	case verdict.Foreign, verdict.Unproven, verdict.Changed, verdict.Deleting:
 		s.State = SightAnother
-	case VerdictNotVisible:
+	case verdict.NotVisible:
 		s.State = SightEarly
-	case VerdictNotCreated, VerdictGone:
+	case verdict.NotCreated, verdict.Gone:
 		s.State = SightAbsent
 	default:
 		s.State = SightUnknown

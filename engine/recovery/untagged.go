@@ -3,6 +3,7 @@ package recovery
 import (
 	"slices"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
 	"reclaim/engine/words"
 )
@@ -17,6 +18,6 @@ func (q *inquiry) tagsLag() bool {
 
 func (q *inquiry) sayTagsLag(f *Finding) {
 	f.explain(words.TagsNotVisible.With())
-	f.Auto, f.Default, f.Until = true, record.Wait, q.Now.Add(q.window())
+	f.Auto, f.Default, f.Until = true, action.Wait, q.Now.Add(q.window())
 	f.Offered = []Option{wait(f.Until), lookAgain(), q.abandon()}
 }

@@ -92,3 +92,12 @@ func DefinitelyNotExecuted(err error) bool {
 func Interrupted(err error) bool {
 	return errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded)
 }
+
+// Tri is yes, no or unknown.
+type Tri string
+
+const (
+	Yes     Tri = "yes"
+	No      Tri = "no"
+	Perhaps Tri = "unknown"
+)

@@ -45,6 +45,12 @@ func (l Lookup) String() string {
 	}
 }
 
+// Compare gives lookups a stable order.
+func (l Lookup) Compare(o Lookup) int {
+	return cmp.Or(cmp.Compare(l.Kind, o.Kind), cmp.Compare(l.Name, o.Name), cmp.Compare(l.Output, o.Output), cmp.Compare(l.Region, o.Region),
+		cmp.Compare(l.Role, o.Role))
+}
+
 // Answer is what a Lookup found. An Absent value says that there is no such thing.
 type Answer struct {
 	Value   value.Value `json:"value"`
@@ -67,16 +73,4 @@ type Answerer interface {
 type Vault interface {
 	// Secrets returns what each reference stands for: {{resolve:secretsmanager:…}} and {{resolve:ssm-secure:…}}, as a template has them.
 	Secrets(ctx context.Context, references []string) (map[string]string, error)
-}
-
-// Learner is a Cloud that can fetch the current schema of a type.
-type Learner interface {
-	// Learn reports whether it found a better schema. An unknown type is not an error.
-	Learn(ctx context.Context, typ string) (bool, error)
-}
-
-// Compare gives lookups a stable order.
-func (l Lookup) Compare(o Lookup) int {
-	return cmp.Or(cmp.Compare(l.Kind, o.Kind), cmp.Compare(l.Name, o.Name), cmp.Compare(l.Output, o.Output), cmp.Compare(l.Region, o.Region),
-		cmp.Compare(l.Role, o.Role))
 }

@@ -8,6 +8,8 @@ type Need struct {
 	Param func(name string) bool
 	// Obstacles asks for Observation.Obstacles.
 	Obstacles bool
+	// Brief asks only for existence, readiness, outputs, and the identity or else the owner.
+	Brief bool
 }
 
 // Obstacle is something outside an object's params that makes its delete fail (S42).
@@ -22,6 +24,13 @@ type needKey struct{}
 // Needing narrows the reads that are made with the result.
 func Needing(ctx context.Context, n Need) context.Context {
 	return context.WithValue(ctx, needKey{}, n)
+}
+
+// Briefly adds Brief to the context's need.
+func Briefly(ctx context.Context) context.Context {
+	n := NeedOf(ctx)
+	n.Brief = true
+	return Needing(ctx, n)
 }
 
 // NeedOf returns what a read must find out.

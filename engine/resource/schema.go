@@ -2,7 +2,6 @@ package resource
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -28,113 +27,6 @@ const (
 	Global     NameSpace = "global"
 	PerMachine NameSpace = "machine"
 )
-
-// TagStyle says how a type carries tags, if at all.
-type TagStyle string
-
-const (
-	NoTags  TagStyle = ""
-	TagList TagStyle = "list" // [{Key, Value}]
-	TagMap  TagStyle = "map"  // {name: value}
-	// NonceOnly types have no tags but carry the nonce in their ID. Observation.Owner has only the nonce, and an adoption leaves no mark.
-	NonceOnly TagStyle = "nonce"
-)
-
-// Mode says what may be done with a param after creation.
-type Mode string
-
-const (
-	Mutable   Mode = "mutable"
-	Immutable Mode = "immutable" // a change means replacement
-	KeyParam  Mode = "key"       // immutable, and part of the address
-	// MemberParam is a part of the key that lists objects. An update adds and removes them (S43).
-	MemberParam Mode = "members"
-	// MaybeMutable means that only the service knows whether a change needs a replacement.
-	MaybeMutable Mode = "maybe"
-)
-
-// ValueType is the shape of a param.
-type ValueType string
-
-const (
-	TString ValueType = "string"
-	TInt    ValueType = "integer"
-	TNumber ValueType = "number" // also with a fraction
-	TBool   ValueType = "boolean"
-	TList   ValueType = "list"
-	TObject ValueType = "object" // fixed fields: Fields
-	TMap    ValueType = "map"    // free names; Elem is the value's field
-	TJSON   ValueType = "json"   // a free document: object, or the same as a string
-	TAny    ValueType = "any"    // undocumented: any value is passed on as it is
-)
-
-// Equivalence names a normalization that engine/diff applies before it compares.
-type Equivalence string
-
-const (
-	Exact      Equivalence = ""
-	IAMPolicy  Equivalence = "iam-policy"       // see engine/diff/policy.go
-	JSONDoc    Equivalence = "json"             // compared as JSON documents
-	FoldCase   Equivalence = "case-insensitive" // strings, or a list's items
-	EmptyIsNil Equivalence = "empty-is-absent"  // {} and [] and "" equal absent
-	ARNStar    Equivalence = "arn-star"         // one trailing ":*" does not count
-	AtLeast    Equivalence = "at-least"         // the service may raise this number, so a higher one matches
-	KMSKey     Equivalence = "kms-key"          // a key's ID equals its ARN; an alias cannot be compared with either
-	SSHKey     Equivalence = "ssh-key"          // a public key: what follows the key is a comment
-	OffIsNil   Equivalence = "off-is-absent"    // an object equals absent unless its first boolean field is true
-)
-
-// Field describes one param or one nested field of it.
-type Field struct {
-	Name      string
-	Doc       string // one sentence for `reclaim types`
-	Type      ValueType
-	Mode      Mode // "" in a nested field: that of its parent
-	Required  bool
-	Default   value.Value `json:",omitzero"` // the service's default; Absent if there is none or it is unknown
-	Unfilled  bool        // the service never fills it in, so somebody set any value that we did not
-	Sensitive bool
-	WriteOnly bool // never returned by a read
-	ReadOnly  bool // of a nested field: the service fills it in, and no call may carry it
-	Stays     bool // no call can unset it, so it stays when the template drops it
-	LocalPath bool // a path on this machine, made absolute against the template's folder
-	Equal     Equivalence
-	// Loose marks a field from the inexact registry, which the service may respell. It is compared by meaning: see Matches and
-	// engine/diff.
-	Loose bool `json:",omitempty"`
-
-	Enum     []string // allowed strings
-	Ints     []int64  // allowed integers
-	Min, Max *int64   // bounds of an integer, or of a string's or list's length
-	Pattern  string   // that the string must match: see Matches
-
-	Adds    string  `json:",omitempty"` // a word that the service puts into the text by itself
-	Set     bool    // list order does not count
-	ItemKey string  // items are told apart by this field (Tags: Key)
-	Shared  bool    // a collection others may add members to (S26)
-	Elem    *Field  // item of a list, value of a map
-	Fields  []Field // of TObject
-}
-
-// Lookup returns the nested field, nil when there is none.
-func (f *Field) Lookup(name string) *Field {
-	for i := range f.Fields {
-		if f.Fields[i].Name == name {
-			return &f.Fields[i]
-		}
-	}
-	return nil
-}
-
-// Nested returns the fields of the field's own object, or of the objects that are its items, however deep those are.
-func (f *Field) Nested() []Field {
-	for depth := 0; f != nil && depth < 4; f, depth = f.Elem, depth+1 {
-		if len(f.Fields) > 0 {
-			return f.Fields
-		}
-	}
-	return nil
-}
 
 // Output is one attribute only the cloud knows.
 type Output struct {
@@ -224,7 +116,7 @@ type Schema struct {
 	Replaces func(have, want value.Map) []value.Path `json:"-"`
 	// Detaches names the shared lists that must be empty before the object can be deleted (S42).
 	Detaches []string `json:",omitempty"`
-	// Obstacles: a read can name more that would make the delete fail (Need).
+	// Obstacles is set if a read can name more that would make the delete fail (Need).
 	Obstacles bool `json:",omitempty"`
 	// RefOf computes Ref from params where no single one gives it; nil otherwise.
 	RefOf func(params value.Map) (v value.Value, known bool) `json:"-"`
@@ -266,15 +158,6 @@ type Deadlines struct {
 // Tokened reports whether a create has an idempotency token. That is independent of the identity class.
 func (s *Schema) Tokened() bool { return s.TokenLife > 0 }
 
-// Taggable reports whether objects can carry our nonce.
-func (s *Schema) Taggable() bool { return s.Tags != NoTags }
-
-// Untagged reports whether a read showed no tags at all, as it may while an object is new (S12).
-func (s *Schema) Untagged(o *Observation) bool {
-	own := o.Params[s.TagParam]
-	return (s.Tags == TagList || s.Tags == TagMap) && len(o.Owner)+len(own.Items())+len(own.Fields()) == 0
-}
-
 // Param returns the named top-level param, nil when the type has none of that name.
 func (s *Schema) Param(name string) *Field {
 	for i := range s.Params {
@@ -306,7 +189,7 @@ func (s *Schema) Gives(attr string) bool {
 
 // Conceal marks Derived values as sensitive if their source is sensitive in any of the known params. A read alone cannot know that.
 func (s *Schema) Conceal(read value.Map, known ...value.Map) value.Map {
-	if !slices.ContainsFunc(known, func(m value.Map) bool { return holdsSecret(value.OfMap(m)) }) {
+	if !slices.ContainsFunc(known, func(m value.Map) bool { return hasSecret(value.OfMap(m)) }) {
 		return read
 	}
 	for _, o := range s.Outputs { // an output may repeat the param of its name
@@ -315,7 +198,7 @@ func (s *Schema) Conceal(read value.Map, known ...value.Map) value.Map {
 			for step := range strings.SplitSeq(o.Name, ".") {
 				sent = sent.Get(step)
 			}
-			if v := read[o.Name]; v.Kind() == value.String && holdsSecret(sent) && !slices.Contains(s.Key, o.Name) {
+			if v := read[o.Name]; v.Kind() == value.String && hasSecret(sent) && !slices.Contains(s.Key, o.Name) {
 				read = read.With(o.Name, v.AsSensitive())
 			}
 		}
@@ -332,186 +215,7 @@ func (s *Schema) Conceal(read value.Map, known ...value.Map) value.Map {
 	return read
 }
 
-func holdsSecret(v value.Value) bool { return v.HasSensitive() || v.HasReference() }
-
-// KeyByParams reports whether params alone give the key.
-func (s *Schema) KeyByParams() bool {
-	for _, k := range s.Key {
-		if k != "Machine" && s.Param(k) == nil {
-			return false
-		}
-	}
-	return true
-}
-
-// KeyOf returns the key that params address. ok is false while a part is unknown, unset, or assigned by the cloud.
-func (s *Schema) KeyOf(params value.Map, machine string) (key Key, ok bool) {
-	key = Key{}
-	for _, k := range s.Key {
-		if k == "Machine" {
-			key[k] = machine
-			continue
-		}
-		text := s.address(params, k)
-		if text == "" && slices.Contains(s.AnyOf, k) && hollow(params[k]) {
-			continue
-		}
-		if text == "" {
-			return nil, false
-		}
-		key[k] = text
-	}
-	return key, len(s.AnyOf) == 0 || slices.ContainsFunc(s.AnyOf, func(k string) bool { return key[k] != "" })
-}
-
-// Complete reports whether a key has all the parts that address an object.
-func (s *Schema) Complete(key Key) bool {
-	has := func(part string) bool { return key[part] != "" }
-	lacks := func(part string) bool { return !has(part) && !slices.Contains(s.AnyOf, part) }
-	return len(key) > 0 && !slices.ContainsFunc(s.Key, lacks) && (len(s.AnyOf) == 0 || slices.ContainsFunc(s.AnyOf, has))
-}
-
-func hollow(v value.Value) bool {
-	return !v.IsSet() || v.Kind() == value.Null || v.Kind() == value.List && len(v.Items()) == 0
-}
-
-// address returns a param as a key part. A list is sorted and joined.
-func (s *Schema) address(params value.Map, name string) string {
-	v := params[name]
-	if f := s.Param(name); f == nil || f.Type != TList || v.Kind() != value.List {
-		text, _ := v.Str()
-		return text
-	}
-	var all []string
-	for _, e := range v.Items() {
-		text, _ := e.Str()
-		if text == "" {
-			return ""
-		}
-		all = append(all, text)
-	}
-	slices.Sort(all)
-	return strings.Join(all, " ")
-}
-
-// Place returns the set params among Key, Natural and Parent, for Query.Key.
-func (s *Schema) Place(params value.Map) Key {
-	place := Key{}
-	for _, name := range slices.Concat(s.Key, s.Natural, s.Parent) {
-		if text := s.address(params, name); s.Param(name) != nil && text != "" {
-			place[name] = text
-		}
-	}
-	return place
-}
-
-// Physical returns the display form of a key: its parts joined by "|", without the machine.
-func (s *Schema) Physical(k Key) string {
-	var parts []string
-	for _, name := range s.Key {
-		switch {
-		case name == "Machine" || k[name] == "":
-		case slices.Contains(s.AnyOf, name) && name != s.AnyOf[0]:
-			parts = append(parts, name+":"+k[name])
-		default:
-			parts = append(parts, k[name])
-		}
-	}
-	return strings.Join(parts, "|")
-}
-
-// ParsePhysical reverses Physical for an ID that the user typed. A local path may contain "|", which no service allows in a name.
-func (s *Schema) ParsePhysical(text, machine string) (Key, error) {
-	key := Key{}
-	var names []string
-	if len(s.AnyOf) > 0 {
-		return s.parseAnyOf(text)
-	}
-	for _, name := range s.Key {
-		if name == "Machine" {
-			key[name] = machine
-			continue
-		}
-		names = append(names, name)
-	}
-	parts := []string{text}
-	if len(names) > 1 || !s.Local {
-		parts = strings.Split(text, "|")
-	}
-	for i, name := range names {
-		if i >= len(parts) || parts[i] == "" {
-			return nil, fmt.Errorf("physical ID %q: %s is missing; want %s", text, name, strings.Join(names, "|"))
-		}
-		key[name] = parts[i]
-	}
-	if len(parts) > len(names) {
-		return nil, fmt.Errorf("physical ID %q: too many parts; want %s", text, strings.Join(names, "|"))
-	}
-	return key, nil
-}
-
-// parseAnyOf parses a key with optional parts. All but the first of them are prefixed with their name.
-func (s *Schema) parseAnyOf(text string) (Key, error) {
-	key, parts := Key{}, strings.Split(text, "|")
-	parts = slices.DeleteFunc(parts, func(part string) bool {
-		name, rest, named := strings.Cut(part, ":")
-		if named = named && slices.Contains(s.AnyOf, name); named {
-			key[name] = rest
-		}
-		return named
-	})
-	for _, name := range s.Key {
-		if len(parts) > 0 && key[name] == "" && (!slices.Contains(s.AnyOf, name) || name == s.AnyOf[0] && len(parts) > len(s.Key)-len(s.AnyOf)) {
-			key[name], parts = parts[0], parts[1:]
-		}
-	}
-	if missing := slices.IndexFunc(s.Key, func(name string) bool { return key[name] == "" && !slices.Contains(s.AnyOf, name) }); missing >= 0 || len(parts) > 0 {
-		return nil, fmt.Errorf("physical ID %q: want %s", text, strings.Join(s.Key, "|"))
-	}
-	return key, nil
-}
-
-// Claim returns the one text under which a physical key is unique in a store (S3).
-func (s *Schema) Claim(sc Scope, k Key) string {
-	return s.claim(cmp.Or(s.SameAs, s.Type), sc, s.Key, k)
-}
-
-// ClaimNatural is Claim of a natural key, for an object whose ID is not known yet; "" while a part of it is not known.
-func (s *Schema) ClaimNatural(sc Scope, place Key) string {
-	if len(s.Natural) == 0 || slices.ContainsFunc(s.Natural, func(name string) bool { return place[name] == "" }) {
-		return ""
-	}
-	return s.claim(s.Type+" natural key", sc, s.Natural, place)
-}
-
-func (s *Schema) claim(kind string, sc Scope, names []string, k Key) string {
-	var space string
-	switch s.Space {
-	case PerMachine:
-		space = "machine"
-	case Global:
-		space = strings.Join([]string{sc.Partition, sc.Endpoint}, "/")
-	case PerAccount:
-		space = strings.Join([]string{sc.Partition, sc.Account, sc.Endpoint}, "/")
-	default:
-		space = strings.Join([]string{sc.Partition, sc.Account, sc.Region, sc.Endpoint}, "/")
-	}
-	parts := []string{kind, space}
-	for _, name := range names {
-		part := k[name]
-		if slices.Contains(s.AnyOf, name) && name != s.AnyOf[0] {
-			if part == "" {
-				continue
-			}
-			part = name + ":" + part
-		}
-		if s.FoldKey {
-			part = strings.ToLower(part)
-		}
-		parts = append(parts, part)
-	}
-	return strings.Join(parts, "\x1f")
-}
+func hasSecret(v value.Value) bool { return v.HasSensitive() || v.HasReference() }
 
 // CreateCall names the call that makes an object.
 func (s *Schema) CreateCall() string { return cmp.Or(s.Create, "create") }

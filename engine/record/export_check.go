@@ -1,72 +1,10 @@
 package record
 
 import (
-	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
-	"strings"
 )
-
-// Encode writes an export as indented JSON. Equal exports give equal bytes.
-func (e *Export) Encode() ([]byte, error) {
-	b, err := json.MarshalIndent(e, "", "  ")
-	if err != nil {
-		return nil, fmt.Errorf("encode export: %w", err)
-	}
-	return append(b, '\n'), nil
-}
-
-// DecodeExport reads and validates an export. A newer format is ErrNewer. Other errors give the position.
-func DecodeExport(b []byte) (*Export, error) {
-	var head struct {
-		Format *int `json:"reclaimExport"`
-	}
-	if err := json.Unmarshal(b, &head); err != nil {
-		return nil, placed(b, err)
-	}
-	switch {
-	case head.Format == nil:
-		return nil, errors.New(`it is no export of reclaim: it does not say "reclaimExport"`)
-	case *head.Format > ExportFormat:
-		return nil, fmt.Errorf("%w: it is an export of format %d, this version knows %d; use a newer reclaim", ErrNewer, *head.Format, ExportFormat)
-	}
-	dec := json.NewDecoder(bytes.NewReader(b))
-	dec.DisallowUnknownFields()
-	var e Export
-	if err := dec.Decode(&e); err != nil {
-		return nil, placed(b, err)
-	}
-	if _, err := dec.Token(); !errors.Is(err, io.EOF) {
-		return nil, fmt.Errorf("%s: there is more after its end", lineOf(b, dec.InputOffset()))
-	}
-	if err := e.check(); err != nil {
-		return nil, err
-	}
-	return &e, nil
-}
-
-// placed adds line and column to an error of the decoder.
-func placed(b []byte, err error) error {
-	if e, ok := errors.AsType[*json.SyntaxError](err); ok {
-		return fmt.Errorf("%s: %w", lineOf(b, e.Offset), err)
-	}
-	if e, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
-		return fmt.Errorf("%s: %w", lineOf(b, e.Offset), err)
-	}
-	if _, name, ok := strings.Cut(err.Error(), "unknown field "); ok {
-		return fmt.Errorf("%s: %w", lineOf(b, int64(bytes.Index(b, []byte(name)))), err)
-	}
-	return err
-}
-
-// lineOf says where a byte offset is.
-func lineOf(b []byte, offset int64) string {
-	before := b[:min(max(offset, 0), int64(len(b)))]
-	return fmt.Sprintf("line %d, column %d", 1+bytes.Count(before, []byte("\n")), 1+len(before)-(1+bytes.LastIndexByte(before, '\n')))
-}
 
 // check returns the first inconsistency.
 func (e *Export) check() error {
@@ -118,7 +56,7 @@ func (c *exportCheck) stack(at string, s *StackExport) error {
 	return nil
 }
 
-var statuses = []Status{Creating, Adopting, Acknowledged, Made, Updating, Deleting, Retired}
+var statuses = []Status{Creating, Adopting, Acknowledged, Created, Updating, Deleting, Retired}
 
 func (c *exportCheck) records(at string, s *StackExport) error {
 	seen := map[Ref]bool{}
@@ -154,13 +92,15 @@ func (c *exportCheck) history(at string, s *StackExport) error {
 	}
 	for i, x := range s.Journal {
 		if x.Stack != s.Stack || x.Seq < 1 || x.Seq > c.export.JournalSeq || steps[x.Seq] {
-			return fmt.Errorf("%s.journal[%d]: step %d of %s is of another stack, there twice, or beyond the last, %d", at, i, x.Seq, x.Stack, c.export.JournalSeq)
+			return fmt.Errorf("%s.journal[%d]: step %d of %s is of another stack, there twice, or beyond the last, %d",
+				at, i, x.Seq, x.Stack, c.export.JournalSeq)
 		}
 		steps[x.Seq] = true
 	}
 	for i, x := range s.Evidence {
 		if x.Stack != s.Stack || x.Seq < 1 || x.Seq > c.export.EvidenceSeq || evidence[x.Seq] {
-			return fmt.Errorf("%s.evidence[%d]: number %d of %s is of another stack, there twice, or beyond the last, %d", at, i, x.Seq, x.Stack, c.export.EvidenceSeq)
+			return fmt.Errorf("%s.evidence[%d]: number %d of %s is of another stack, there twice, or beyond the last, %d",
+				at, i, x.Seq, x.Stack, c.export.EvidenceSeq)
 		}
 		evidence[x.Seq] = true
 	}

@@ -1,0 +1,30 @@
+// Package action names what is to be done with a resource, whether a plan, a recovery or the user chooses it.
+package action
+
+// Kind is one action. Stores, plans and events keep these values, so they never change.
+type Kind string
+
+// Actions that a plan chooses. A recovery can offer Replace to Wait too.
+const (
+	Create  Kind = "create"
+	Update  Kind = "update"
+	Replace Kind = "replace" // in a recovery: reclaim, then replace; each has its own approval
+	Delete  Kind = "delete"
+	Reclaim Kind = "reclaim" // keep an object that an uncertain create made, or that has our tags
+	Adopt   Kind = "adopt"   // take over an object without proof, at the user's request
+	Wait    Kind = "wait"    // check again once the object can be visible
+	Retain  Kind = "retain"  // drop the record and keep the object
+	Noop    Kind = "noop"
+	Blocked Kind = "blocked"
+)
+
+// Actions that are only offered for an uncertain create or an orphan.
+const (
+	Retry    Kind = "retry"    // send the create again
+	Continue Kind = "continue" // finish an interrupted adoption
+	Abandon  Kind = "abandon"  // drop the record; a tombstone stays
+	Forget   Kind = "forget"   // drop a record or tombstone and leave nothing
+	Recheck  Kind = "look"
+	EnterID  Kind = "enter-id" // name the object; it is read and judged first
+	Later    Kind = "later"
+)

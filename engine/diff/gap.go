@@ -1,0 +1,96 @@
+package diff
+
+import (
+	"slices"
+
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+)
+
+// gapped handles a field that the read did not return, and reports whether it did.
+func (w *walker) gapped(p place) bool {
+	g, ok := gapFor(w.gaps, p.path)
+	switch {
+	case ok:
+		w.gap(p, g)
+	case (p.f.WriteOnly || p.writeOnly || p.f.Loose && p.f.Sensitive) && unset(p.o): // no service returns a secret
+		w.unread(p, words.FieldWriteOnly.With())
+	default:
+		return false
+	}
+	return true
+}
+
+func (w *walker) gap(p place, g resource.Gap) {
+	switch g.Kind {
+	case resource.GapUndecodable:
+		w.emit(p, Invalid, reasonOf(g))
+	case resource.GapDenied:
+		w.emit(p, Blocked, reasonOf(g))
+	default:
+		w.unread(p, reasonOf(g))
+	}
+}
+
+// unread handles a field that cannot be compared. It is unverified, unless the template changed it since the last write (S29).
+func (w *walker) unread(p place, why words.Fact) {
+	switch {
+	case p.d.HasUnknown():
+		w.emit(p, Unknown, waits(p.d))
+	case unset(p.d) && p.f.Stays:
+		w.emit(p, Unverified, why)
+	case unset(p.d):
+		w.emit(p, Removed, words.FieldOnce.With())
+	case why.Code == words.FieldNoKey || !w.changedSinceWrite(p):
+		w.emit(p, Unverified, why)
+	case p.immutable:
+		w.emit(p, Unverified, words.FieldChangedImmutable.With(why))
+	default:
+		w.emit(p, Changed, words.FieldChanged.With(why))
+	}
+}
+
+// changedSinceWrite reports whether the desired value certainly differs from the recorded or pending one.
+func (w *walker) changedSinceWrite(p place) bool {
+	if !p.ours() {
+		return true
+	}
+	strict := comparer{sealer: w.compare.sealer}
+	for _, written := range []value.Value{p.r, p.s} {
+		if unset(written) {
+			continue
+		}
+		if a, _ := strict.same(p.f, p.d, written); a == no {
+			return true
+		}
+	}
+	return false
+}
+
+func reasonOf(g resource.Gap) words.Fact {
+	if g.Reason == "" {
+		return words.FieldGap.With(g.Kind)
+	}
+	return words.FieldGapBecause.With(g.Kind, g.Reason)
+}
+
+// gapFor returns the most serious gap that contains p.
+func gapFor(gaps map[value.Path]resource.Gap, p value.Path) (resource.Gap, bool) {
+	return worstGap(gaps, func(q value.Path) bool { return p.Within(q) })
+}
+
+// gapInside returns the gap that lies in p.
+func gapInside(gaps map[value.Path]resource.Gap, p value.Path) (resource.Gap, bool) {
+	return worstGap(gaps, func(q value.Path) bool { return q.Within(p) })
+}
+
+func worstGap(gaps map[value.Path]resource.Gap, in func(value.Path) bool) (best resource.Gap, ok bool) {
+	severity := []resource.GapKind{resource.GapNotReturned, resource.GapWriteOnly, resource.GapDenied, resource.GapUndecodable}
+	for q, g := range gaps {
+		if in(q) && (!ok || slices.Index(severity, g.Kind) > slices.Index(severity, best.Kind) || g.Kind == best.Kind && g.Reason < best.Reason) {
+			best, ok = g, true
+		}
+	}
+	return best, ok
+}

@@ -1,0 +1,86 @@
+package diff
+
+import (
+	"slices"
+
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+)
+
+func (c comparer) sameList(f *resource.Field, a, b []value.Value) (answer, words.Code) {
+	el := elem(f)
+	eq := func(x, y value.Value) (answer, words.Code) { return c.same(el, x, y) }
+	switch {
+	case f.ItemKey != "":
+		return pair(a, b, func(x, y value.Value) (answer, words.Code) {
+			if x.Get(f.ItemKey).Reveal() != y.Get(f.ItemKey).Reveal() && !hashed(x, y) {
+				return no, ""
+			}
+			return eq(x, y)
+		})
+	case f.Set:
+		return c.sameSet(a, b, eq)
+	}
+	return sameInOrder(a, b, eq)
+}
+
+func sameInOrder(a, b []value.Value, eq itemsEqual) (answer, words.Code) {
+	all, why := answerOf(len(a) == len(b)), noReason
+	for i := 0; i < len(a) && all != no; i++ {
+		all, why = and(all, why)(eq(a[i], b[i]))
+	}
+	return all, why
+}
+
+// sameSet compares without order and without repeats.
+func (c comparer) sameSet(a, b []value.Value, eq itemsEqual) (answer, words.Code) {
+	return pair(distinct(a, eq), distinct(b, eq), eq)
+}
+
+func distinct(l []value.Value, eq itemsEqual) []value.Value {
+	var out []value.Value
+	for _, e := range l {
+		if !slices.ContainsFunc(out, func(o value.Value) bool { a, _ := eq(o, e); return a == yes }) {
+			out = append(out, e)
+		}
+	}
+	return out
+}
+
+// pair compares multisets. It pairs certainly equal items first, then unsure ones.
+func pair(a, b []value.Value, eq itemsEqual) (answer, words.Code) {
+	if len(a) != len(b) {
+		return no, ""
+	}
+	a, b = unpaired(a, b, func(x, y value.Value) bool { got, _ := eq(x, y); return got == yes })
+	if len(a) == 0 {
+		return yes, ""
+	}
+	var why words.Code
+	a, _ = unpaired(a, b, func(x, y value.Value) bool {
+		got, reason := eq(x, y)
+		if got == unsure {
+			why = reason
+		}
+		return got == unsure
+	})
+	if len(a) == 0 {
+		return unsure, why
+	}
+	return no, ""
+}
+
+// unpaired returns the items of each side that have no match.
+func unpaired(a, b []value.Value, fits func(x, y value.Value) bool) (restA, restB []value.Value) {
+	restB = slices.Clone(b)
+	for _, x := range a {
+		i := slices.IndexFunc(restB, func(y value.Value) bool { return fits(x, y) })
+		if i < 0 {
+			restA = append(restA, x)
+			continue
+		}
+		restB = slices.Delete(restB, i, i+1)
+	}
+	return restA, restB
+}

@@ -1,0 +1,71 @@
+package record
+
+import "time"
+
+// Owner says which process runs an execution.
+type Owner struct {
+	User      string `json:"user"`
+	Host      string `json:"host"`
+	PID       int    `json:"pid"`
+	BootID    string `json:"bootId,omitempty"`    // of the running kernel
+	StartTick string `json:"startTick,omitempty"` // start time of the process, as the kernel says
+	Space     string `json:"space,omitempty"`     // PID namespace, since each container has its own PIDs
+	Job       string `json:"job,omitempty"`       // link to the CI job
+}
+
+// Hold is a stack's lock. It survives a crash and never expires.
+type Hold struct {
+	Stack     StackID   `json:"stack"`
+	Execution string    `json:"execution"`
+	Epoch     uint64    `json:"epoch"` // raised by every acquisition, a resume too (S33)
+	Verb      string    `json:"verb"`
+	Owner     Owner     `json:"owner"`
+	Since     time.Time `json:"since"`
+	Template  string    `json:"template,omitempty"` // path, to say what to run next
+	Plan      string    `json:"plan,omitempty"`     // fingerprint
+	Of        string    `json:"of,omitempty"`       // of a rollback: the execution that is rolled back
+	Only      []string  `json:"only,omitempty"`     // IDs that the run was limited to, to say what to run next; nil for all
+	Gen       int       `json:"gen,omitempty"`      // set if the run removes one generation
+	Basis     Basis     `json:"basis,omitzero"`
+	// Taken is the lock that this one replaced. Its owner may still send calls until their deadline.
+	Taken *Hold `json:"taken,omitempty"`
+}
+
+// Begun is the summary of the lock's run while it is unfinished.
+func (h Hold) Begun() Execution {
+	return Execution{ID: h.Execution, Stack: h.Stack, Verb: h.Verb, Of: h.Of, Plan: h.Plan, Template: h.Template,
+		Only: h.Only, Gen: h.Gen, Owner: h.Owner, Began: h.Since, Basis: h.Basis}
+}
+
+// Fence is what the writes under the lock are checked against.
+func (h Hold) Fence() Fence { return Fence{Stack: h.Stack, Execution: h.Execution, Epoch: h.Epoch} }
+
+// Execution is the summary of one run. It is written when the lock is taken and when it is released, so a run that died has no end.
+type Execution struct {
+	ID       string    `json:"id"`
+	Stack    StackID   `json:"stack"`
+	Verb     string    `json:"verb"`
+	Of       string    `json:"of,omitempty"` // of a rollback: the execution that was rolled back
+	Plan     string    `json:"plan,omitempty"`
+	Template string    `json:"template,omitempty"` // absolute path
+	Owner    Owner     `json:"owner"`
+	Began    time.Time `json:"began"`
+	Ended    time.Time `json:"ended,omitzero"`
+	Result   string    `json:"result,omitempty"` // for a person
+	Exit     int       `json:"exit"`             // once it has ended
+	Only     []string  `json:"only,omitempty"`   // IDs that it was limited to; empty: all
+	Gen      int       `json:"gen,omitempty"`    // set if the run removes one generation
+	Basis    Basis     `json:"basis,omitzero"`
+	// Counts says how many items had each result, by the result's word.
+	Counts map[string]int `json:"counts,omitempty"`
+	// Outputs are the stack's outputs after the run, sealed. If nil, those of an earlier run still apply.
+	Outputs []Output `json:"outputs"`
+}
+
+// completed reports whether a run succeeded and covered the whole stack.
+func (e *Execution) completed(verb string) bool {
+	return e.Verb == verb && e.Exit == 0 && !e.Ended.IsZero() && len(e.Only) == 0
+}
+
+// VerbRebuild is the verb of a run that recorded a lost stack from its tags (S59).
+const VerbRebuild = "rebuild"

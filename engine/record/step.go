@@ -1,0 +1,47 @@
+package record
+
+import (
+	"fmt"
+	"time"
+)
+
+// Step is one journal entry. Steps are never changed.
+type Step struct {
+	Seq       uint64    `json:"seq"`
+	At        time.Time `json:"at"`
+	Execution string    `json:"execution"`
+	Epoch     uint64    `json:"epoch"`
+	Stack     StackID   `json:"stack"`
+	ID        string    `json:"id,omitempty"`
+	Gen       int       `json:"gen,omitempty"`
+	Name      string    `json:"name"` // state:persist:<id>:creating:<gen> and the like
+	Detail    string    `json:"detail,omitempty"`
+}
+
+// StepCreating is the step that records a create, and each attempt of it.
+func StepCreating(id string, gen int) string {
+	return fmt.Sprintf("state:persist:%s:creating:%d", id, gen)
+}
+
+// StepPersist is the acknowledgement and every later state of the current generation.
+func StepPersist(id string) string { return "state:persist:" + id }
+
+// StepDropped is the step that drops a record.
+func StepDropped(id string) string { return StepPersist(id) + ":dropped" }
+
+// StepRetired is the step that retires a generation.
+func StepRetired(id string, gen int) string {
+	return fmt.Sprintf("state:persist:%s:retired:%d", id, gen)
+}
+
+// StepForget is the step that forgets a generation, or its tombstones; nothing else is left of them (S18).
+func StepForget(id string, gen int) string { return fmt.Sprintf("state:forget:%s:%d", id, gen) }
+
+// StepRestore is the step that turns a tombstone back into a record.
+func StepRestore(id string, gen int) string { return fmt.Sprintf("state:restore:%s:%d", id, gen) }
+
+// StepSettle is the n-th wait for readiness.
+func StepSettle(id string, n int) string { return fmt.Sprintf("state:persist:%s:settle:%d", id, n) }
+
+// StepCall is a changing call other than a create, before and after.
+func StepCall(id, call, when string) string { return fmt.Sprintf("call:%s:%s:%s", id, call, when) }

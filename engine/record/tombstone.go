@@ -1,0 +1,49 @@
+package record
+
+import (
+	"time"
+
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+)
+
+// Tombstone remains of a dropped record, so that orphan searches can still find its object (S18).
+type Tombstone struct {
+	Stack    StackID           `json:"stack"`
+	ID       string            `json:"id"`
+	Type     string            `json:"type"`
+	Gen      int               `json:"gen"`
+	Nonces   []string          `json:"nonces"`
+	Key      resource.Key      `json:"key,omitempty"`
+	Identity resource.Identity `json:"identity,omitzero"`
+	Nonce    string            `json:"nonce,omitempty"`  // the nonce on the object with that identity
+	Output   value.Map         `json:"output,omitempty"` // of WhyElsewhere: has the hash of the file, sealed
+	Why      string            `json:"why"`              // "abandoned", "not found when given up", WhyRetained
+	Note     string            `json:"note,omitempty"`
+	Who      string            `json:"who"`
+	At       time.Time         `json:"at"`
+	Seq      uint64            `json:"seq"`
+}
+
+// Values of Tombstone.Why that change how a tombstone is treated.
+const (
+	WhyRetained    = "retained"                 // a policy kept the object
+	WhyNotChosen   = "not chosen"               // a recovery chose another candidate (S18)
+	WhyElsewhere   = "left in another checkout" // a local file, after a deploy from another checkout (S58)
+	WhyUnconfirmed = "deleted, to be confirmed" // the service acknowledged the delete, and no read has confirmed it (S21)
+)
+
+// Unconfirmed reports whether the tombstone only waits for a read that confirms its delete. It is no orphan.
+func (t Tombstone) Unconfirmed() bool { return t.Why == WhyUnconfirmed }
+
+// SplitTombstones separates orphans from unconfirmed deletes.
+func SplitTombstones(all []Tombstone) (orphans, unconfirmed []Tombstone) {
+	for _, t := range all {
+		if t.Unconfirmed() {
+			unconfirmed = append(unconfirmed, t)
+		} else {
+			orphans = append(orphans, t)
+		}
+	}
+	return orphans, unconfirmed
+}

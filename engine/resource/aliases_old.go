@@ -1,0 +1,5 @@
+package resource
+
+import "context"
+
+func Brief(ctx context.Context) bool { return NeedOf(ctx).Brief }

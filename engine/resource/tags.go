@@ -1,0 +1,70 @@
+package resource
+
+import (
+	"slices"
+	"strings"
+)
+
+// Ownership tags (S4).
+const (
+	TagStore    = "reclaim:store"
+	TagStack    = "reclaim:stack"
+	TagResource = "reclaim:resource"
+	TagNonce    = "reclaim:nonce"
+)
+
+// Tags are ownership and foreign marks found on an object, apart from its params: every reclaim:* and aws:* tag.
+type Tags map[string]string
+
+// IsMark reports whether a tag name is an ownership or system tag, which never takes part in a diff.
+func IsMark(name string) bool {
+	return strings.HasPrefix(name, "reclaim:") || strings.HasPrefix(name, "aws:")
+}
+
+// SplitTags separates the user's tags from ownership and system tags.
+func SplitTags(all map[string]string) (own map[string]string, marks Tags) {
+	own, marks = map[string]string{}, Tags{}
+	for k, v := range all {
+		if IsMark(k) {
+			marks[k] = v
+		} else {
+			own[k] = v
+		}
+	}
+	return own, marks
+}
+
+// Foreign returns the marks of other tools (aws:cloudformation:* and the like), sorted as name=value.
+func (t Tags) Foreign() []string {
+	var out []string
+	for k, v := range t {
+		if strings.HasPrefix(k, "aws:") {
+			out = append(out, k+"="+v)
+		}
+	}
+	slices.Sort(out)
+	return out
+}
+
+// TagStyle says how a type carries tags, if at all.
+type TagStyle string
+
+const (
+	NoTags  TagStyle = ""
+	TagList TagStyle = "list" // [{Key, Value}]
+	TagMap  TagStyle = "map"  // {name: value}
+	// NonceOnly types have no tags but carry the nonce in their ID. Observation.Owner has only the nonce, and an adoption leaves no mark.
+	NonceOnly TagStyle = "nonce"
+)
+
+// Taggable reports whether objects can carry our nonce.
+func (s *Schema) Taggable() bool { return s.Tags != NoTags }
+
+// HasTags reports whether objects have real tags, and so can name their store, stack and resource too.
+func (s *Schema) HasTags() bool { return s.Tags == TagList || s.Tags == TagMap }
+
+// Untagged reports whether a read showed no tags at all, as it may while an object is new (S12).
+func (s *Schema) Untagged(o *Observation) bool {
+	own := o.Params[s.TagParam]
+	return s.HasTags() && len(o.Owner)+len(own.Items())+len(own.Fields()) == 0
+}

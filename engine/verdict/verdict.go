@@ -1,0 +1,66 @@
+// Package verdict names what a check found out about a resource: in a recovery, in a plan that it blocks, or in a search for drift.
+package verdict
+
+import "reclaim/engine/resource"
+
+// Kind is one verdict. Stores, plans and events keep these values, so they never change.
+type Kind string
+
+// Whose an object is, with the rows of the table in docs/safety.md.
+const (
+	Unknown      Kind = "unknown"               // 0
+	Adopting     Kind = "adopting"              // 1
+	Changed      Kind = "changed"               // 1b
+	Ours         Kind = "ours"                  // 2
+	Ambiguous    Kind = "ambiguous"             // 3, 6
+	OtherAttempt Kind = "ours, other attempt"   // 4
+	HalfMade     Kind = "half made"             // 4h
+	Presumed     Kind = "presumed ours"         // 5
+	Unproven     Kind = "unproven"              // 7
+	NotCreated   Kind = "not created"           // 8, 12
+	Unreadable   Kind = "exists but unreadable" // 9
+	NotVisible   Kind = "not visible yet"       // 5w, 7w, 10, 10r; also in drift
+	Gone         Kind = "gone since"            // 11
+	Replayable   Kind = "replayable"            // 13
+	Uncertain    Kind = "uncertain"             // 14; also blocks a plan
+	Foreign      Kind = "foreign"               // a, b, c; also blocks a plan
+	Deleting     Kind = "deletion pending"      // d
+)
+
+// Why a plan or a search for drift could not read an object. A recovery calls all three Unknown.
+const (
+	Denied      Kind = "access denied"
+	InvalidRead Kind = "invalid read"
+	ReadFailed  Kind = "read failed"
+)
+
+// What else blocks a plan.
+const (
+	DependencyBlocked Kind = "dependency blocked"
+	DependencyAbsent  Kind = "dependency absent" // S38
+	ClaimedTwice      Kind = "claimed twice"
+	NotRolledBack     Kind = "not rolled back" // S23, S24
+	StillUsed         Kind = "still used"      // S24
+	Unsupported       Kind = "unsupported"
+)
+
+// How an object compares with its record.
+const (
+	DriftNone       Kind = "as recorded"
+	DriftDiffers    Kind = "differs"
+	DriftOutside    Kind = "set outside" // as recorded, and somebody set what the template does not
+	DriftGone       Kind = "gone"
+	DriftAnother    Kind = "another object" // something else is at the recorded key
+	DriftUnfinished Kind = "unfinished"     // its create is uncertain and needs recovery
+)
+
+// OfError classifies a failed read.
+func OfError(err error) Kind {
+	switch resource.KindOf(err) {
+	case resource.AccessDenied:
+		return Denied
+	case resource.ReadInvalid:
+		return InvalidRead
+	}
+	return ReadFailed
+}
