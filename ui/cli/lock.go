@@ -100,7 +100,7 @@ func (s *session) lockShow(ctx context.Context, typed string) error {
 	for _, lock := range locks {
 		next := s.app.Locked(ctx, lock).Next
 		list = append(list, lockedJSON{lockToJSON(lock), next})
-		s.rep.text += s.page().Held(*lock, s.Owner(), next)
+		s.rep.text += s.page().Lock(*lock, s.Owner(), next)
 	}
 	s.rep.result = list
 	return nil
@@ -123,7 +123,7 @@ func (s *session) lockClear(ctx context.Context, run string, force bool) error {
 		return fmt.Errorf("no run %s has a lock. Next: %s", run, s.app.Line("lock", "show"))
 	}
 	lock := locks[i]
-	s.rep.stack, s.rep.result, s.rep.text = lock.Stack.String(), clearedJSON{Lock: lockToJSON(lock)}, s.page().Process(*lock, s.Owner())
+	s.rep.stack, s.rep.result, s.rep.text = lock.Stack.String(), clearedJSON{Lock: lockToJSON(lock)}, s.page().Lock(*lock, s.Owner(), nil)
 	risk := fmt.Sprintf("%s may still be changing things: its process (pid %d on %s) is %s",
 		run, lock.Owner.PID, lock.Owner.Host, lock.Liveness())
 	if err := s.confirmClear(ctx, force || lock.Alive == resource.No, risk, run); err != nil {

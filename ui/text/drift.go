@@ -1,80 +1,105 @@
 package text
 
 import (
+	"cmp"
 	"fmt"
-	"strings"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/plan"
-	"reclaim/ui/text/clean"
+	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
 
 // Drift shows the resources that differ from their records, and counts the rest.
 func (pg Page) Drift(d *plan.Drift, next []string) string {
 	w := pg.open()
-	w.line(w.paint(bold, "drift  "+clean.Clean(d.Stack.String())))
-	for _, n := range d.Notes {
-		w.para(0, warn, "note: "+n)
-	}
-	counts := map[plan.DriftState]int{}
-	for _, st := range plan.DriftStates() {
-		for i := range d.Items {
-			if it := &d.Items[i]; it.State == st {
-				counts[st]++
-				w.drifted(it)
-			}
+	w.line(bold, "drift  "+d.Stack.String())
+	w.notes(d.Notes)
+	var counts []string
+	var outside []outsider
+	for _, state := range plan.DriftStates() {
+		items := filter(d.Items, func(it *plan.DriftItem) bool { return it.State == state })
+		for _, it := range items {
+			w.drifted(&it)
+			outside = addOutsider(outside, it.ID, it.Type, it.Fields)
 		}
+		count := fmt.Sprint(len(items), " ", state)
+		if state == plan.DriftNone && len(items) == len(d.Items) {
+			count = "No drift: " + words.Plural(len(items), "resource is", "resources are") + " as recorded"
+		}
+		counts = append(counts, when(len(items) > 0, count))
 	}
-	w.driftOutside(d)
-	w.line()
-	w.line(w.driftCounts(counts, len(d.Items)))
-	w.next("next:", next)
+	w.outside(outside)
+	w.section(plain, cmp.Or(join(", ", counts...), "Nothing is recorded")+".")
+	w.next(next)
 	return w.String()
 }
 
-func (w *page) driftCounts(n map[plan.DriftState]int, total int) string {
-	if total == 0 {
-		return "Nothing is recorded."
-	}
-	if n[plan.DriftNone] == total {
-		return fmt.Sprintf("No drift: %s as recorded.", Plural(total, "resource is", "resources are"))
-	}
-	var parts []string
-	for _, st := range plan.DriftStates() {
-		if n[st] > 0 {
-			parts = append(parts, fmt.Sprintf("%d %s", n[st], st))
-		}
-	}
-	return strings.Join(parts, ", ") + "."
-}
-
-func driftTone(s plan.DriftState) tone {
-	switch {
-	case s == plan.DriftNone:
-		return faint
-	case s == plan.DriftWaiting:
-		return warn
-	default:
-		return bad
-	}
-}
+var driftTones = map[plan.DriftState]tone{plan.DriftNone: faint, plan.DriftWaiting: warn}
 
 func (w *page) drifted(it *plan.DriftItem) {
 	if (it.State == plan.DriftNone || it.State == plan.DriftOutside) && !w.All {
 		return
 	}
-	w.line()
-	w.line(w.paint(driftTone(it.State), fit(string(it.State), 16)), clean.Clean(it.ID), "  ", clean.Clean(it.Type), "  ", clean.Clean(it.Physical))
-	if it.Detail != "" {
-		w.para(3, plain, it.Detail)
+	w.blank()
+	w.line(cmp.Or(driftTones[it.State], bad), fit(string(it.State), 16), join("  ", it.ID, it.Type, it.Physical))
+	w.para(3, plain, it.Detail)
+	// Drift goes from what was deployed to what is there now, the reverse of a plan.
+	reversed := each(describe.FieldChanges(it.Fields), func(c describe.Change) describe.Change {
+		f := *c.Field
+		f.Observed, f.Desired = f.Recorded, f.Observed
+		return describe.ChangeOf(&f)
+	})
+	w.details(append(w.fields(it.Fields, reversed), equalSettings(it.Matches))...)
+}
+
+// outsider is a resource with what was set outside the template.
+type outsider struct {
+	id, typ  string
+	settings []string
+}
+
+// OutsideCount is "2 values set outside the template".
+func OutsideCount(n int) string {
+	return words.Plural(n, "value", "values") + " set outside the template"
+}
+
+func outsideOf(p *plan.Plan) (list []outsider) {
+	for i := range p.Items {
+		list = addOutsider(list, p.Items[i].ID, p.Items[i].Type, p.Items[i].Fields)
 	}
-	changes := describe.FieldChanges(it.Fields)
-	for i, c := range changes {
-		// Drift goes from what was deployed to what is there now, the reverse of a plan.
-		reversed := *c.Field
-		reversed.Observed, reversed.Desired = c.Field.Recorded, c.Field.Observed
-		changes[i] = describe.ChangeOf(&reversed)
+	return list
+}
+
+func addOutsider(list []outsider, id, typ string, fields []diff.Field) []outsider {
+	if settings := each(plan.Outside(fields), setting); len(settings) > 0 {
+		return append(list, outsider{id, typ, settings})
 	}
-	w.fields(it.Fields, changes)
-	w.equalSettings(it.Matches)
+	return list
+}
+
+// setting names a field, with its value only where that is a plain property: a variable that somebody added may hold a secret.
+func setting(f diff.Field) string {
+	if _, scalar := f.Observed.Str(); scalar && f.Path.Top() == string(f.Path) {
+		return string(f.Path) + " = " + limited(describe.Value(f.Observed))
+	}
+	return string(f.Path)
+}
+
+func (w *page) outside(list []outsider) {
+	n := 0
+	for _, o := range list {
+		n += len(o.settings)
+	}
+	if n == 0 {
+		return
+	}
+	w.section(warn, OutsideCount(n))
+	folded(w, list, foldAbove, "   and %d more; --all lists them", func(o *outsider) {
+		w.linef("   %s  %s", o.id, o.typ)
+		for _, setting := range o.settings {
+			w.para(5, plain, setting)
+		}
+	})
+	w.para(3, faint, "No deploy undoes this. Set it in the template, or undo it by hand. drift --all shows every value.")
 }

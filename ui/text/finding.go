@@ -1,259 +1,160 @@
 package text
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
-	"time"
 
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
-	"reclaim/engine/resource"
 	"reclaim/engine/words"
-	"reclaim/ui/text/clean"
 	"reclaim/ui/text/describe"
 )
 
-// Hold is a stack's lock, and whether its process is alive.
-type Hold struct {
-	record.Hold
-	Alive resource.Tri
-	// LastWrite is when its run last wrote to the store; zero if unknown.
-	LastWrite time.Time `json:",omitzero"`
-}
-
-// Liveness says whether the lock's process is alive.
-func (h Hold) Liveness() string {
-	switch h.Alive {
-	case resource.Yes:
-		return "running"
-	case resource.No:
-		return "dead"
-	default:
-		return "maybe dead: this machine cannot see whether it still runs"
-	}
-}
-
-// HoldLine describes the lock in one line.
-func (h Hold) HoldLine() string {
-	o := h.Owner
-	return clean.Clean(fmt.Sprintf("%s, %s on %s, pid %d, %s since %s: %s", h.Execution, o.User, o.Host, o.PID, h.Verb,
-		Stamp(h.Since), h.Liveness()))
-}
-
-// Held shows a lock and its process, as seen from the process here.
-func (pg Page) Held(h Hold, here record.Owner, next []string) string {
+// Findings shows each uncertain create with its evidence and options, and then what --yes would do. lock may be nil.
+func (pg Page) Findings(stack record.StackID, lock *Hold, list []recovery.Finding, next []string) string {
 	w := pg.open()
-	w.line(w.paint(bad, "locked "+clean.Clean(h.Stack.String())))
-	rows := [][]string{
-		{"run", clean.Clean(h.Execution)},
-		{"command", clean.Clean(h.Verb)},
-		{"since", Stamp(h.Since)},
-	}
-	if h.Template != "" {
-		rows = append(rows, []string{"template", clean.Clean(h.Template)})
-	}
-	w.table(2, rows)
-	w.process(h, here)
-	w.next("next:", next)
-	return w.String()
-}
-
-// Findings shows each uncertain create with its evidence and options. hold may be nil.
-func (pg Page) Findings(stack record.StackID, hold *Hold, list []recovery.Finding, next []string) string {
-	w := pg.open()
-	w.line(w.paint(bold, "recover  "+clean.Clean(stack.String())))
-	if hold != nil {
-		w.para(0, warn, "lock: "+hold.HoldLine())
+	w.line(bold, "recover  "+stack.String())
+	if lock != nil {
+		w.para(0, warn, "lock: "+lock.HoldLine())
 	} else {
-		w.line("lock: none")
+		w.linef("lock: none")
 	}
-	if len(list) == 0 {
-		w.line("Nothing is uncertain.")
+	w.para(0, plain, when(len(list) == 0, "Nothing is uncertain."))
+	rule := w.sign(strings.Repeat("-", w.width()), "")
+	summary := [][]string{{"RESOURCE", "FINDING", "WITH --yes"}}
+	for _, group := range foldFindings(list) {
+		f, ids := &list[group[0]], each(group, func(i int) string { return list[i].ID })
+		w.line(plain, rule)
+		w.b.WriteString(pg.Finding(f, group[0]+1, len(list)))
+		if len(ids) > 1 {
+			w.para(0, bold, fmt.Sprintf("%d more have the same type and finding (--json has the evidence of each):", len(ids)-1))
+			w.para(2, faint, strings.Join(ids[1:], ", "))
+		}
+		automatic := cmp.Or(when(f.Auto, describe.Choice(f.Default)), "nothing: needs you")
+		summary = append(summary, []string{words.Some(ids, 1), describe.Finding(f).Row, automatic})
 	}
-	groups := foldFindings(list)
-	for _, group := range groups {
-		w.line(w.mark(strings.Repeat("-", w.width())))
-		w.finding(&list[group[0]], group[0]+1, len(list))
-		w.likeFindings(list, group[1:])
+	if len(list) > 1 {
+		w.line(plain, rule)
+		w.table(0, summary)
 	}
-	w.verdicts(list, groups)
-	w.next("next:", next)
+	w.next(next)
 	return w.String()
 }
 
-// verdicts summarizes what --yes does with each group of findings.
-func (w *page) verdicts(list []recovery.Finding, groups [][]int) {
-	if len(list) < 2 {
-		return
+// foldFrom is how many similar findings it takes to fold them.
+const foldFrom = 4
+
+// foldFindings groups similar findings by index. One that needs a decision stays alone, with its own evidence.
+func foldFindings(list []recovery.Finding) (groups [][]int) {
+	kind := func(i int) [3]string { return [3]string{list[i].Type, list[i].Row, string(list[i].Default)} }
+	folds := func(i int) bool {
+		f := &list[i]
+		return f.Auto && f.Incomplete == "" && len(f.Candidates) <= 1 && len(f.Namesakes) == 0
 	}
-	rows := [][]string{{"RESOURCE", "FINDING", "WITH --yes"}}
-	for _, group := range groups {
-		f := &list[group[0]]
-		name := clean.Clean(f.ID)
-		if len(group) > 1 {
-			name += fmt.Sprintf(" and %d more", len(group)-1)
+	like := map[[3]string][]int{}
+	for i := range list {
+		if folds(i) {
+			like[kind(i)] = append(like[kind(i)], i)
 		}
-		does := "nothing: needs you"
-		if f.Auto {
-			does = describe.Choice(f.Default)
-		}
-		rows = append(rows, []string{name, clean.Clean(describe.Finding(f).Row), does})
 	}
-	w.line(w.mark(strings.Repeat("-", w.width())))
-	w.table(0, rows)
+	for i := range list {
+		switch group := like[kind(i)]; {
+		case !folds(i) || len(group) < foldFrom:
+			groups = append(groups, []int{i})
+		case group[0] == i:
+			groups = append(groups, group)
+		}
+	}
+	return groups
 }
 
-// Finding shows one judged record, as number n of total.
+// Finding shows one uncertain create in full, as number n of total.
 func (pg Page) Finding(f *recovery.Finding, n, total int) string {
 	w := pg.open()
-	w.finding(f, n, total)
+	w.line(bold, f.ID, fmt.Sprintf("  %s  %s  (%d of %d)", words.Noun(f.Type), describe.Finding(f).Row, n, total))
+	w.para(2, bold, f.Summary)
+	w.facts(2, 9).add("name", f.Physical)
+	w.para(2, plain, when(!f.Until.IsZero(), "It is checked again after "+Stamp(f.Until)+"."))
+	w.section(plain, "IS IT YOURS?")
+	w.evidence(f)
+	w.candidates(f)
+	w.section(plain, "WHAT HAPPENED")
+	for _, m := range f.Timeline {
+		w.facts(2, 14).add(clock(m.At), m.Text)
+	}
+	w.section(plain, "WHAT YOU CAN DO")
+	for _, o := range f.Offered {
+		w.option(f, o)
+	}
 	return w.String()
 }
 
-func (w *page) finding(f *recovery.Finding, n, total int) {
-	w.line(w.paint(bold, clean.Clean(f.ID)), "  ", clean.Clean(words.Noun(f.Type)+"  "+describe.Finding(f).Row), fmt.Sprintf("  (%d of %d)", n, total))
-	w.para(2, bold, f.Summary)
-	if f.Physical != "" {
-		w.labelled(2, 9, "name", f.Physical, plain)
+// Question shows a finding with the same numbered answers as the terminal UI. Unless inFull, it leaves the evidence out.
+func (pg Page) Question(f *recovery.Finding, n, total int, inFull bool) string {
+	w := pg.open()
+	if inFull {
+		w.b.WriteString(pg.Finding(f, n, total))
+	} else {
+		w.linef("%d of %d. %s, %s. %s", n, total, f.ID, words.Noun(f.Type), f.Summary)
+		for _, c := range f.Candidates {
+			differences := each(describe.FieldChanges(c.Fields), func(c describe.Change) string { return c.Label + " is different" })
+			against := join(", ", append(differences, strings.TrimSuffix(c.StrikeWhy, "."))...)
+			w.linef("  Number %d, %s: %s.", c.N, c.Physical, join(", ", created(c), cmp.Or(against, "no difference from your template was found")))
+		}
 	}
-	if !f.Until.IsZero() {
-		w.line("  It is checked again after ", Stamp(f.Until), ".")
+	for _, a := range describe.Answers(f) {
+		w.linef("  %d. %s. %s", a.Key, a.Row, when(!inFull, a.Full))
 	}
-	w.line()
-	w.line("IS IT YOURS?")
-	w.sides(f)
-	for i := range f.Candidates {
-		w.candidate(&f.Candidates[i])
-	}
-	for i := range f.Namesakes {
-		c := &f.Namesakes[i]
-		w.para(2, faint, fmt.Sprintf("left alone: %s, because %s", c.Physical, WhyNoCandidate(c)))
-	}
-	w.line()
-	w.line("WHAT HAPPENED")
-	for _, m := range f.Timeline {
-		w.labelled(2, 14, clock(m.At), m.Text, plain)
-	}
-	w.line()
-	w.line("WHAT YOU CAN DO")
-	for i := range f.Offered {
-		w.option(f, i)
-	}
+	w.linef("  e shows the evidence, r checks again.")
+	return w.String()
 }
 
-func secondCreate(c resource.Class) string {
-	switch c {
-	case resource.Named:
-		return "a second create would be refused"
-	case resource.Upsert:
-		return "a second create would overwrite"
-	default:
-		return "a second create would make a duplicate"
-	}
-}
+var sideTones = map[recovery.Side]tone{recovery.For: good, recovery.Against: bad}
 
-func clock(t time.Time) string {
-	if t.IsZero() {
-		return ""
-	}
-	return t.UTC().Format("15:04:05.000")
-}
-
-// sides lists the evidence by side. An empty side is shown too, so that its absence is noticed.
-func (w *page) sides(f *recovery.Finding) {
+// evidence shows an empty side too, so that its absence is noticed.
+func (w *page) evidence(f *recovery.Finding) {
 	for _, side := range []recovery.Side{recovery.For, recovery.Neutral, recovery.Against, recovery.Missing} {
-		found := false
-		for _, l := range f.Lines {
-			if l.Side != side {
-				continue
-			}
-			found = true
-			about := ""
-			if l.Candidate > 0 {
-				about = fmt.Sprintf("number %d: ", l.Candidate)
-			}
-			w.labelled(2, 9, string(side), about+l.Text+"  ["+w.source(l)+"]", sideTone(side))
+		lines := filter(f.Lines, func(l *recovery.Line) bool { return l.Side == side })
+		for _, l := range lines {
+			about := when(l.Candidate > 0, fmt.Sprintf("number %d: ", l.Candidate))
+			source := join(", ", describe.Source(l), when(!l.At.IsZero(), Age(w.Now, l.At)))
+			w.facts(2, 9).toned(sideTones[side], string(side), about+l.Text+"  ["+source+"]")
 		}
-		if !found && side != recovery.Neutral {
-			w.labelled(2, 9, string(side), w.none(), plain)
-		}
+		w.facts(2, 9).add(string(side), when(len(lines) == 0 && side != recovery.Neutral, w.or("")))
 	}
 }
 
-func sideTone(s recovery.Side) tone {
-	switch s {
-	case recovery.For:
-		return good
-	case recovery.Against:
-		return bad
-	default:
-		return plain
+func (w *page) candidates(f *recovery.Finding) {
+	for _, c := range f.Candidates {
+		w.para(2, plain, join(", ", fmt.Sprintf("number %d: %s", c.N, c.Physical), labelled("found by ", describe.FoundBy(&c)), created(c)))
+		w.para(4, bad, when(c.Strike != "", "Not the one: "+c.StrikeWhy))
+		w.details(w.fields(c.Fields, describe.FieldChanges(c.Fields))...)
+	}
+	for _, c := range f.Namesakes {
+		why := cmp.Or(when(len(c.Owner) > 0, "its tags name another owner"), "neither its tags nor its settings fit your deploy")
+		w.para(2, faint, "left alone: "+c.Physical+", because "+why)
 	}
 }
 
-func (w *page) source(l recovery.Line) string {
-	if l.At.IsZero() {
-		return describe.Source(l)
-	}
-	return describe.Source(l) + ", " + Age(w.Now, l.At)
+func created(c recovery.Candidate) string {
+	return when(!c.CreatedAt.IsZero(), "created "+Stamp(c.CreatedAt))
 }
 
-func (w *page) candidate(c *recovery.Candidate) {
-	head := fmt.Sprintf("number %d: %s", c.N, c.Physical)
-	if len(c.How) > 0 {
-		head += ", found by " + describe.FoundBy(c)
-	}
-	if !c.CreatedAt.IsZero() {
-		head += ", created " + Stamp(c.CreatedAt)
-	}
-	w.para(2, plain, head)
-	if c.Strike != "" {
-		w.para(4, bad, "Not the one: "+c.StrikeWhy)
-	}
-	w.fields(c.Fields, describe.FieldChanges(c.Fields))
+// Choice is an answer as the user types it: CHOICE[:PHYSICAL].
+func Choice(choice record.Choice, physical string) string {
+	return join(":", describe.Typed(choice), physical)
 }
 
-// option shows the word to type for option i, and what it does.
-func (w *page) option(f *recovery.Finding, i int) {
-	o := &f.Offered[i]
-	mark, usual := "  ", ""
-	switch {
-	case w.Words:
-		if o.Choice == f.Default {
-			usual = ", which is the usual choice"
-		}
-	case o.Choice == f.Default:
-		mark = "> "
+// option shows what to type for an option, and what it does.
+func (w *page) option(f *recovery.Finding, o recovery.Option) {
+	if typed := Choice(o.Choice, o.Physical); o.Choice == f.Default {
+		w.line(bold, w.sign("> ", "  ")+typed, w.sign("", ", which is the usual choice"))
+	} else {
+		w.line(bold, "  "+typed)
 	}
-	word := describe.Typed(o.Choice)
-	if o.Physical != "" {
-		word += ":" + o.Physical
-	}
-	w.line(mark, w.paint(bold, clean.Clean(word)), usual)
-	detail := describe.Option(f, *o).Full
-	if o.Choice == record.Replace {
-		detail += " Deletes " + o.Loss + "."
-	}
-	if o.Call != recovery.NoCall {
-		detail += " Calls: " + o.Call + "."
-	}
-	if o.Typed != "" {
-		detail += " Asks you to type: " + o.Typed
-	}
-	w.para(4, plain, detail)
-}
-
-func orNone(s string) string {
-	if s == "" {
-		return "none"
-	}
-	return s
-}
-
-// WhyNoCandidate says why a namesake is only listed.
-func WhyNoCandidate(c *recovery.Candidate) string {
-	if len(c.Owner) > 0 {
-		return "its tags name another owner"
-	}
-	return "neither its tags nor its settings fit your deploy"
+	w.para(4, plain, join(" ", describe.Option(f, o).Full,
+		when(o.Choice == record.Replace, "Deletes "+o.Loss+"."),
+		when(o.Call != recovery.NoCall, "Calls: "+o.Call+"."),
+		labelled("Asks you to type: ", o.Typed)))
 }

@@ -2,7 +2,6 @@ package text
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"unicode"
 
@@ -28,15 +27,15 @@ type GraphNode struct {
 // GraphOf draws all resources of a plan, or only those that change and their direct dependencies.
 func GraphOf(p *plan.Plan, changesOnly bool) Graph {
 	needed := map[string]bool{}
-	for _, it := range pick(p, func(it *plan.Item) bool { return it.Action != plan.Noop }) {
+	for _, it := range pick(p, changes) {
 		for _, dep := range it.DependsOn {
 			needed[dep] = true
 		}
 	}
-	items := pick(p, func(it *plan.Item) bool { return !changesOnly || it.Action != plan.Noop || needed[it.ID] })
+	items := pick(p, func(it *plan.Item) bool { return !changesOnly || changes(it) || needed[it.ID] })
 	g, index := Graph{[]GraphNode{}, [][2]int{}}, map[string]int{}
 	for i, it := range items {
-		g.Nodes = append(g.Nodes, GraphNode{it.ID, it.Type, it.Action, slices.Contains(it.Needs, plan.GrantDataLoss)})
+		g.Nodes = append(g.Nodes, GraphNode{it.ID, it.Type, it.Action, losesData(it)})
 		if _, seen := index[it.ID]; !seen { // old versions come after the current one
 			index[it.ID] = i
 		}
@@ -53,27 +52,16 @@ func GraphOf(p *plan.Plan, changesOnly bool) Graph {
 
 // caption says in words what the colour shows.
 func (n GraphNode) caption() string {
-	caption := words.Noun(n.Type)
-	if n.Action != plan.Noop {
-		caption += ", " + describe.Action(n.Action)
-	}
-	if n.LosesData {
-		caption += ", LOSES DATA"
-	}
-	return caption
+	return join(", ", words.Noun(n.Type), when(n.Action != plan.Noop, describe.Action(n.Action)), when(n.LosesData, "LOSES DATA"))
 }
 
+var graphColors = map[tone]string{bad: "#cf222e", warn: "#bf8700", good: "#1a7f37", faint: "#8c959f"}
+
 func (n GraphNode) color() string {
-	switch {
-	case n.LosesData, n.Action == plan.Delete, n.Action == plan.Replace, n.Action == plan.Blocked:
-		return "#cf222e"
-	case n.Action == plan.Create:
-		return "#1a7f37"
-	case n.Action == plan.Noop:
-		return "#8c959f"
-	default:
-		return "#bf8700"
+	if n.LosesData {
+		return graphColors[bad]
 	}
+	return graphColors[actionTones[n.Action]]
 }
 
 // Mermaid formats the graph as a Mermaid flowchart.
@@ -110,18 +98,4 @@ func label(s string) string {
 		}
 		return '?'
 	}, s)
-}
-
-// Larger pictures are unreadable in a pull request, and Mermaid refuses over 500 edges.
-const maxGraphNodes, maxGraphEdges = 60, 300
-
-// graph adds the picture of what changes, if it shows a dependency and fits.
-func (m *markdown) graph(p *plan.Plan) {
-	g := GraphOf(p, true)
-	if len(g.Edges) == 0 || len(g.Nodes) > maxGraphNodes || len(g.Edges) > maxGraphEdges {
-		return
-	}
-	if picture := g.Mermaid(); m.b.Len()+len(picture) < markdownBytes-markdownTail {
-		m.linef("\n```mermaid\n%s```", picture)
-	}
 }

@@ -2,59 +2,40 @@ package text
 
 import (
 	"fmt"
-	"strings"
 	"time"
 
 	"reclaim/engine/record"
-	"reclaim/ui/text/clean"
 	"reclaim/ui/text/describe"
 )
 
-// historyFold is how many executions, or steps of one, are listed before the rest is only counted.
+// historyFold is how many runs, or steps of one, are listed before the rest is only counted.
 const historyFold = 200
 
-// History lists a stack's runs. hold is nil if the stack is not locked.
-func (pg Page) History(stack record.StackID, list []record.Execution, hold *Hold) string {
+// History lists a stack's runs. lock may be nil.
+func (pg Page) History(stack record.StackID, runs []record.Execution, lock *Hold) string {
 	w := pg.open()
-	w.line(w.paint(bold, clean.Clean(stack.String())))
-	if len(list) == 0 {
-		w.line("No runs yet.")
-	}
-	for i := range list {
-		if i == historyFold && !w.All {
-			w.linef("and %d older ones; --all lists them", len(list)-i)
-			break
-		}
-		w.ran(&list[i], hold)
-	}
+	w.line(bold, stack.String())
+	w.para(0, plain, when(len(runs) == 0, "No runs yet."))
+	folded(w, runs, historyFold, "and %d older ones; --all lists them", func(e *record.Execution) {
+		w.linef("%-11s %-9s %s  %s", e.ID, verbOf(e), Stamp(e.Began), describe.Who(e.Owner))
+		end, t := endOf(e, lock)
+		w.para(12, t, end)
+	})
 	return w.String()
 }
 
-// ran shows one run in two lines.
-func (w *page) ran(e *record.Execution, hold *Hold) {
-	w.line(fit(clean.Clean(e.ID), 12), fit(clean.Clean(verbOf(e)), 10), Stamp(e.Began), "  ", clean.Clean(whoOf(e.Owner)))
-	text, t := endOf(e, hold)
-	w.labelled(12, 0, "", text, t)
-}
+func verbOf(e *record.Execution) string { return join(" of ", describe.Verb(e), e.Of) }
 
-func verbOf(e *record.Execution) string {
-	if e.Of != "" {
-		return e.Verb + " of " + e.Of
-	}
-	return describe.Verb(e)
-}
-
-func whoOf(o record.Owner) string { return o.User + " on " + o.Host }
-
-// endOf says how an execution ended, as far as that is known.
-func endOf(e *record.Execution, hold *Hold) (string, tone) {
+// endOf says how a run ended, as far as that is known.
+func endOf(e *record.Execution, lock *Hold) (string, tone) {
+	ending, took := describe.Ending(describe.Verb(e), e.Exit), e.Ended.Sub(e.Began).Round(100*time.Millisecond)
 	switch {
 	case !e.Ended.IsZero() && e.Exit == 0:
-		return fmt.Sprintf("%s in %s: %s", describe.Ending(describe.Verb(e), e.Exit), took(e), e.Result), good
+		return fmt.Sprintf("%s in %s: %s", ending, took, e.Result), good
 	case !e.Ended.IsZero():
-		return fmt.Sprintf("%s (exit %d) after %s: %s", describe.Ending(describe.Verb(e), e.Exit), e.Exit, took(e), e.Result), bad
-	case hold != nil && hold.Execution == e.ID:
-		return "has the lock; its process is " + hold.Liveness(), warn
+		return fmt.Sprintf("%s (exit %d) after %s: %s", ending, e.Exit, took, e.Result), bad
+	case lock != nil && lock.Execution == e.ID:
+		return "has the lock; its process is " + lock.Liveness(), warn
 	case e.Result != "":
 		return "did not finish: " + e.Result, bad
 	default:
@@ -62,66 +43,32 @@ func endOf(e *record.Execution, hold *Hold) (string, tone) {
 	}
 }
 
-func took(e *record.Execution) time.Duration {
-	return e.Ended.Sub(e.Began).Round(100 * time.Millisecond)
-}
-
-// Execution shows one execution: its summary, the decisions that it carried out, and its steps in order.
-func (pg Page) Execution(e *record.Execution, hold *Hold, steps []record.Step, decisions []record.Decision) string {
+// Execution shows one run: its summary, the decisions that it applied, and its steps in order.
+func (pg Page) Execution(e *record.Execution, lock *Hold, steps []record.Step, decisions []record.Decision) string {
 	w := pg.open()
-	w.run(e, hold)
-	w.decisions(decisions)
-	w.steps(steps)
+	w.line(bold, join("  ", e.ID, verbOf(e), e.Stack.String()))
+	f := w.facts(2, 10)
+	f.addf("by", "%s, pid %d", describe.Who(e.Owner), e.Owner.PID)
+	f.add("began", Stamp(e.Began))
+	end, t := endOf(e, lock)
+	f.toned(t, "end", end)
+	f.add("template", e.Template)
+	f.add("plan", Short(e.Plan))
+
+	w.section(plain, "decisions")
+	w.para(2, plain, when(len(decisions) == 0, "none"))
+	for _, d := range decisions {
+		w.para(2, plain, fmt.Sprintf("%s: %s, by %s at %s; the finding was %q",
+			d.ID, Choice(d.Choice, d.Physical), d.Who, Stamp(d.At), describe.Verdict(d.Verdict)))
+		w.facts(4, 9).add("note", d.Note)
+		w.facts(4, 9).add("result", d.Outcome)
+	}
+
+	w.section(plain, "steps")
+	w.para(2, plain, when(len(steps) == 0, "none: nothing was written"))
+	folded(w, steps, historyFold, "  and %d more; --all lists them", func(s *record.Step) {
+		w.linef("  %-5d %-14s%s", s.Seq, clock(s.At), join(": ", s.ID, describe.Step(*s)))
+		w.para(22, faint, s.Detail)
+	})
 	return w.String()
-}
-
-func (w *page) run(e *record.Execution, hold *Hold) {
-	w.line(w.paint(bold, clean.Clean(e.ID+"  "+verbOf(e)+"  "+e.Stack.String())))
-	row := func(label, text string) {
-		if text != "" {
-			w.labelled(2, 10, label, text, plain)
-		}
-	}
-	row("by", fmt.Sprintf("%s, pid %d", whoOf(e.Owner), e.Owner.PID))
-	row("began", Stamp(e.Began))
-	text, t := endOf(e, hold)
-	w.labelled(2, 10, "end", text, t)
-	row("template", e.Template)
-	row("plan", Short(e.Plan))
-}
-
-func (w *page) decisions(list []record.Decision) {
-	w.line()
-	w.line("decisions")
-	if len(list) == 0 {
-		w.line("  none")
-	}
-	for _, d := range list {
-		choice := strings.TrimSuffix(describe.Typed(d.Choice)+":"+d.Physical, ":")
-		w.para(2, plain, fmt.Sprintf("%s: %s, by %s at %s; the finding was %q", d.ID, choice, d.Who, Stamp(d.At), describe.Verdict(d.Verdict)))
-		if d.Note != "" {
-			w.labelled(4, 9, "note", d.Note, plain)
-		}
-		if d.Outcome != "" {
-			w.labelled(4, 9, "result", d.Outcome, plain)
-		}
-	}
-}
-
-func (w *page) steps(list []record.Step) {
-	w.line()
-	w.line("steps")
-	if len(list) == 0 {
-		w.line("  none: nothing was written")
-	}
-	for i, s := range list {
-		if i == historyFold && !w.All {
-			w.linef("  and %d more; --all lists them", len(list)-i)
-			break
-		}
-		w.line(fmt.Sprintf("  %-6d", s.Seq), fit(clock(s.At), 14), clean.Clean(join(s.ID, describe.Step(s))))
-		if s.Detail != "" {
-			w.para(22, faint, s.Detail)
-		}
-	}
 }

@@ -6,7 +6,6 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/words"
-	"reclaim/ui/text/clean"
 )
 
 // Import is the review of a take-over. p is the plan of the first deploy after it, or nil if the resources are recorded already.
@@ -14,33 +13,49 @@ func (pg Page) Import(stack record.StackID, p *plan.Plan, files []string, letsGo
 	w := pg.open()
 	w.para(0, bold, "import "+stack.String()+" from CloudFormation")
 	if p == nil {
-		w.line("Its resources are already recorded.")
+		w.linef("Its resources are already recorded.")
 	} else {
-		w.labelled(0, 10, "template", strings.Join(files, ", "), plain)
+		w.facts(0, 10).add("template", strings.Join(files, ", "))
 		w.imported(p)
 	}
-	if letsGo {
-		w.para(0, plain, "CloudFormation's stack will be deleted. All its resources stay.")
-	}
-	w.line()
+	w.para(0, plain, when(letsGo, "CloudFormation's stack will be deleted. All its resources stay."))
+	w.blank()
 	return w.String()
 }
 
 func (w *page) imported(p *plan.Plan) {
-	var rows [][]string
-	for _, it := range p.Items {
-		rows = append(rows, []string{clean.Clean(it.ID), clean.Clean(words.Noun(it.Type)), clean.Clean(it.There())})
-	}
-	w.line()
-	w.table(2, rows)
-	w.line()
+	w.blank()
+	w.table(2, each(p.Items, func(it plan.Item) []string { return []string{it.ID, words.Noun(it.Type), it.There()} }))
+	w.blank()
 	if p.Counts()[plan.Noop] < len(p.Items) {
-		w.line("The next deploy would do this:")
-		w.line(w.Plan(p, nil))
+		w.write("The next deploy would do this:\n" + w.Plan(p, nil))
 		return
 	}
-	for _, note := range p.Notes {
-		w.para(0, warn, note)
+	w.notes(p.Notes)
+	w.linef("%s to take over. A deploy would change nothing.", words.Plural(len(p.Items), "resource", "resources"))
+}
+
+// Survey shows what a rebuild would record. s has found something.
+func (pg Page) Survey(s *plan.Survey) string {
+	w := pg.open()
+	f, newest := w.facts(0, 12), s.Found[0]
+	f.toned(bold, "stack", s.Stack.String())
+	f.add("lost store", strings.Join(s.Stores, ", "))
+	f.add("newest", when(!newest.CreatedAt.IsZero(), newest.ID+", created "+Stamp(newest.CreatedAt)))
+	w.surveyed("Found by their tags:", s.Found)
+	w.surveyed("No tags to find them by. Take over each one that is yours, or a deploy may create a second:", s.Untagged)
+	w.surveyed("Not found. The next deploy creates them:", s.Missing)
+	if len(s.Unnamed) > 0 {
+		w.section(warn, "Tagged for this stack, but not matched to this template. They are left alone:")
+		w.facts(2, 0).lines(plain, "", s.Unnamed)
 	}
-	w.line(Plural(len(rows), "resource", "resources") + " to take over. A deploy would change nothing.")
+	w.section(warn, "If somebody still uses the old store, stop here: two stores would manage these resources.")
+	return w.String()
+}
+
+func (w *page) surveyed(title string, list []plan.Surveyed) {
+	if len(list) > 0 {
+		w.section(bold, title)
+		w.table(2, each(list, func(s plan.Surveyed) []string { return []string{s.Type, s.ID, s.Physical} }))
+	}
 }

@@ -3,14 +3,12 @@ package text
 import (
 	"fmt"
 	"io"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
 
 	"reclaim/engine/event"
-	"reclaim/engine/plan"
-	"reclaim/ui/text/clean"
+	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
 
@@ -23,69 +21,43 @@ const troubleLimit = 50
 // heartbeat is how often a silent run reports its progress.
 const heartbeat = 10 * time.Second
 
-// Live writes a run's events as lines for a log: one for each thing that matters, and a heartbeat with counts. It is an
-// event.Sink.
+// Live is an event.Sink that writes lines for a log: one for each thing that matters, and a heartbeat with counts.
 type Live struct {
-	mu      sync.Mutex
-	w       io.Writer
-	page    Page
-	total   int
-	settled map[event.Result]int
-	printed map[string]int    // lines by what they are about
-	busy    map[string]string // phases of active resources, by ID
-	retried map[string]bool   // retry and wait lines that were printed already
-	quiet   bool              // nothing was printed since the last beat
-	stop    chan struct{}
-	stopped sync.WaitGroup
+	mu       sync.Mutex
+	w        io.Writer
+	page     Page
+	progress *Progress
+	printed  map[string]int  // lines by their kind
+	seen     map[string]bool // retries and waits that have had their line
+	beat     *time.Timer     // nil after Close
 }
 
-// NewLive starts writing to w; Close ends the heartbeat.
+// NewLive starts writing to w.
 func NewLive(w io.Writer, pg Page) *Live {
-	l := &Live{w: w, page: pg, settled: map[event.Result]int{}, printed: map[string]int{}, busy: map[string]string{}, retried: map[string]bool{},
-		stop: make(chan struct{})}
-	l.stopped.Go(l.beat)
+	l := &Live{w: w, page: pg}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.reset()
+	l.beat = time.AfterFunc(heartbeat, l.pulse)
 	return l
 }
 
-// Close stops the heartbeat.
+func (l *Live) reset() {
+	l.progress, l.printed, l.seen = newProgress(), map[string]int{}, map[string]bool{}
+}
+
+// Close ends the output.
 func (l *Live) Close() {
-	close(l.stop)
-	l.stopped.Wait()
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.beat.Stop()
+	l.beat = nil
 }
 
-func (l *Live) beat() {
-	t := time.NewTicker(heartbeat)
-	defer t.Stop()
-	for {
-		select {
-		case <-l.stop:
-			return
-		case <-t.C:
-			l.mu.Lock()
-			l.pulse()
-			l.mu.Unlock()
-		}
-	}
-}
-
-// pulse prints the progress if nothing was printed since the last beat. The caller locks mu.
 func (l *Live) pulse() {
-	if !l.quiet {
-		l.quiet = true
-		return
-	}
-	text := "  … " + settledWords(l.settled, l.total)
-	if l.page.Words {
-		text = "  still running: " + settledWords(l.settled, l.total)
-	}
-	for id, phase := range l.busy {
-		text += fmt.Sprintf("; %s: %s", clean.Clean(id), clean.Clean(phase))
-		if len(l.busy) > 1 {
-			text += fmt.Sprintf(" and %d more", len(l.busy)-1)
-		}
-		break
-	}
-	fmt.Fprintln(l.w, text)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.print(plain, l.page.sign("  … ", "  still running: ")+join("; ", l.progress.Far(), l.progress.Doing(time.Now())))
 }
 
 // Emit writes the line of an event, if it has one.
@@ -94,111 +66,58 @@ func (l *Live) Emit(e event.Envelope) {
 	defer l.mu.Unlock()
 	switch ev := e.Event.(type) {
 	case event.Began:
-		l.began(e, ev)
+		l.reset() // a rollback after a failed run has its own counts
+		l.print(bold, fmt.Sprintf("%s %s: %s, run %s", ev.Verb, ev.Stack, words.Plural(len(ev.Items), "resource", "resources"), e.Execution))
+		if !ev.Waits.IsZero() {
+			l.print(warn, "  waiting until "+Stamp(ev.Waits)+": a last request of the earlier run could still reach AWS")
+		}
 	case event.Phase:
-		l.busy[ev.ID] = describe.Phase(event.Phase{Phase: ev.Phase}, e.At).Row
 		if ev.Phase == "wait" && l.first("wait", ev.ID, ev.Detail) {
-			l.limited("waits", warn, fmt.Sprintf("  wait       %s until %s: %s", ev.ID, Stamp(ev.Until), ev.Detail))
+			l.entry(warn, "wait", fmt.Sprintf("%s until %s: %s", ev.ID, Stamp(ev.Until), ev.Detail))
 		}
 	case event.Called:
 		if ev.Outcome != "ok" && l.first("call", ev.ID, ev.Call, ev.Outcome, ev.Code) {
-			l.limited("calls that did not succeed", warn, fmt.Sprintf("  call       %s %s: %s %s", ev.ID, ev.Call, ev.Outcome, ev.Code))
+			l.entry(warn, "call", fmt.Sprintf("%s %s: %s %s", ev.ID, ev.Call, ev.Outcome, ev.Code))
 		}
 	case event.Judged:
-		if !l.first("judged", ev.ID, ev.Row, string(ev.Choice)) {
-			break
+		if l.first("checked", ev.ID, ev.Row, string(ev.Choice)) {
+			decision := when(ev.Choice != "", join(", ", describe.Choice(ev.Choice), ev.By))
+			l.entry(plain, "checked", join(": ", ev.ID, describe.Verdict(ev.Verdict), decision))
 		}
-		l.limited("checked creates", plain, fmt.Sprintf("  checked    %s: %s%s", ev.ID, describe.Verdict(ev.Verdict), judgedBy(ev)))
 	case event.Settled:
-		l.settle(ev)
+		if r := ev.Result; r != event.Unchanged && (resultTone(r) == bad || l.progress.Total <= liveFold) {
+			what := join(": ", join("  ", ev.ID, ev.Physical), when(r != event.Done, ev.Reason))
+			l.entry(resultTone(r), describe.Result(r).Row, tried(ev.Action, r)+what)
+		}
 	case event.Warning:
-		l.limited("warnings", warn, "  warning    "+join(ev.ID, ev.Text))
+		l.entry(warn, "warning", join(": ", ev.ID, ev.Text))
 	case event.Draining:
-		l.say(warn, "  stopping   "+describe.Stopping(ev).Full)
+		l.entry(warn, "stopping", describe.Stopping(ev).Full)
 	}
-}
-
-// judgedBy says what the run does about a finding, and who decided it.
-func judgedBy(ev event.Judged) string {
-	switch {
-	case ev.Choice == "":
-		return ""
-	case ev.By == "":
-		return ": " + describe.Choice(ev.Choice)
-	default:
-		return ": " + describe.Choice(ev.Choice) + ", " + ev.By
-	}
+	l.progress.add(e)
 }
 
 // first reports whether a line is new. Repeats show only in the heartbeat.
 func (l *Live) first(about ...string) bool {
 	key := strings.Join(about, "\x00")
-	seen := l.retried[key]
-	l.retried[key] = true
+	seen := l.seen[key]
+	l.seen[key] = true
 	return !seen
 }
 
-func join(id, text string) string {
-	if id == "" {
-		return text
-	}
-	return id + ": " + text
-}
-
-func (l *Live) began(e event.Envelope, b event.Began) {
-	l.total = len(b.Items)
-	clear(l.settled) // a rollback after a failed run has its own counts
-	clear(l.busy)
-	clear(l.printed)
-	clear(l.retried)
-	l.say(bold, fmt.Sprintf("%s %s: %s, run %s", b.Verb, b.Stack, Plural(l.total, "resource", "resources"), e.Execution))
-	if !b.Waits.IsZero() {
-		l.say(warn, "  waiting until "+Stamp(b.Waits)+": a last request of the earlier run could still reach AWS")
+// entry prints up to troubleLimit lines of one kind.
+func (l *Live) entry(t tone, kind, text string) {
+	switch l.printed[kind]++; {
+	case l.printed[kind] <= troubleLimit:
+		l.print(t, "  "+fit(kind, 11)+text)
+	case l.printed[kind] == troubleLimit+1:
+		l.print(warn, fmt.Sprintf("  more       further %q lines are left out", kind))
 	}
 }
 
-func (l *Live) settle(ev event.Settled) {
-	delete(l.busy, ev.ID)
-	l.settled[ev.Result]++
-	switch ev.Result {
-	case event.Unchanged:
-		return
-	case event.Done, event.Kept, event.Skipped:
-		if l.total > liveFold {
-			return
-		}
-	default:
+func (l *Live) print(t tone, text string) {
+	if l.beat != nil {
+		l.beat.Reset(heartbeat)
+		fmt.Fprintln(l.w, l.page.paint(t, strings.TrimRight(text, " ")))
 	}
-	text := fmt.Sprintf("  %s%s%s", fit(describe.Result(ev.Result).Row, 11), tried(ev.Action, ev.Result), ev.ID)
-	if ev.Physical != "" {
-		text += "  " + ev.Physical
-	}
-	if ev.Reason != "" && ev.Result != event.Done {
-		text += ": " + ev.Reason
-	}
-	l.limited("with the result "+strconv.Quote(describe.Result(ev.Result).Row), resultTone(ev.Result), text)
-}
-
-// tried is the column of the action beside its result; empty for what the plan had blocked already.
-func tried(action string, r event.Result) string {
-	if action == string(r) || r == event.Unchanged {
-		action = ""
-	}
-	return fit(describe.Action(plan.Action(action)), 8)
-}
-
-// limited prints up to troubleLimit lines of one kind.
-func (l *Live) limited(kind string, t tone, text string) {
-	l.printed[kind]++
-	switch n := l.printed[kind]; {
-	case n <= troubleLimit:
-		l.say(t, text)
-	case n == troubleLimit+1:
-		l.say(warn, fmt.Sprintf("  more       %s are not listed one by one from here on", kind))
-	}
-}
-
-func (l *Live) say(t tone, text string) {
-	l.quiet = false
-	fmt.Fprintln(l.w, l.page.paint(t, strings.TrimRight(clean.Clean(text), " ")))
 }

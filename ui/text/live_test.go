@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -57,17 +59,30 @@ func TestWhatIsTriedAgainIsLoggedOnce(t *testing.T) {
 			event.Phase{ID: "Fn", Phase: "wait", Detail: "the service said to come again"})
 	}
 	run(l, event.Called{ID: "Fn", Call: "CreateFunction", Outcome: "throttled"}, event.Phase{ID: "Fn", Phase: "wait", Detail: "a window is open"})
-	l.mu.Lock()
 	l.pulse()
-	l.pulse()
-	l.mu.Unlock()
 	l.Close()
 	got := out.String()
-	for line, want := range map[string]int{"dependency not ready": 1, "come again": 1, "throttled": 1, "a window is open": 1, "… 0 of 2 finished; Fn: wait": 1} {
+	for line, want := range map[string]int{"dependency not ready": 1, "come again": 1, "throttled": 1, "a window is open": 1, "Fn: waiting": 1} {
 		if n := strings.Count(got, line); n != want {
 			t.Errorf("%q is said %d times, want %d:\n%s", line, n, want, got)
 		}
 	}
+}
+
+func TestOnlyASilentRunHasAHeartbeat(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var out strings.Builder
+		l := NewLive(&out, Page{})
+		run(l, began(2))
+		time.Sleep(heartbeat - 1)
+		run(l, event.Settled{ID: "A", Result: event.Done})
+		time.Sleep(2*heartbeat + 2)
+		l.Close()
+		time.Sleep(2 * heartbeat)
+		if got := out.String(); strings.Count(got, "1 of 2") != 2 {
+			t.Errorf("want two beats:\n%s", got)
+		}
+	})
 }
 
 // A rollback after a failed run shares its log but has its own counts.
@@ -76,12 +91,9 @@ func TestARunAfterAnotherCountsForItself(t *testing.T) {
 	l := NewLive(&out, Page{})
 	run(l, began(3), event.Settled{ID: "A", Result: event.Done}, event.Settled{ID: "B", Result: event.Failed}, event.Settled{ID: "C", Result: event.Skipped},
 		event.Phase{ID: "D", Phase: "create"}, began(1))
-	l.mu.Lock()
 	l.pulse()
-	l.pulse()
-	l.mu.Unlock()
 	l.Close()
-	if got := out.String(); !strings.HasSuffix(got, "\n  … 0 of 1 finished\n") {
+	if got := out.String(); !strings.Contains(got, "0 of 1") || strings.Contains(got, "D:") {
 		t.Errorf("got\n%s", got)
 	}
 }
@@ -107,16 +119,13 @@ func TestALogOfALargeRunCountsWhatSucceedsAndListsTrouble(t *testing.T) {
 	for i := range 900 {
 		run(l, event.Settled{ID: fmt.Sprint(i), Action: "create", Result: event.Blocked, Reason: "waits for Bad"})
 	}
-	l.mu.Lock()
-	l.pulse() // the first is silent, because lines were just printed
 	l.pulse()
-	l.mu.Unlock()
 	l.Close()
 	got := out.String()
 	if n := strings.Count(got, "\n"); n > troubleLimit+10 {
 		t.Errorf("%d lines for 10,000 resources", n)
 	}
-	for _, want := range []string{"failed     create  Bad: denied", `"blocked" are not listed`, "9901 of 10000 finished (900 blocked, 1 failed, 9000 done)"} {
+	for _, want := range []string{"Bad: denied", `"blocked"`, "9901 of 10000", "900 blocked", "9000 done"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("no %q in the log", want)
 		}

@@ -1,6 +1,7 @@
 package text
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"slices"
@@ -8,6 +9,7 @@ import (
 	"unicode"
 
 	"reclaim/engine/plan"
+	"reclaim/engine/words"
 	"reclaim/ui/text/clean"
 	"reclaim/ui/text/describe"
 )
@@ -23,177 +25,103 @@ const (
 // Markdown is a plan for a pull request: losses first, ordinary changes folded. Text from outside is inert in Markdown and HTML.
 // next are the commands to suggest, and all is the one that lists the whole plan.
 func Markdown(p *plan.Plan, next []string, all string) string {
-	m := &markdown{all: all}
-	m.linef("### reclaim %s: %s", inert(string(p.Verb)), code(p.Stack.String()))
-	m.linef("")
-	m.linef("%s", strings.Join(m.counts(p), " · "))
-	for _, n := range p.Notes {
-		m.linef("")
-		m.linef("> note: %s", code(n))
+	m, classes := &markdown{all: all}, byClass(p, false)
+	unverified := pick(p, func(it *plan.Item) bool { return len(describe.Unverified(it.Fields)) > 0 })
+	m.linef("### reclaim %s: %s\n\n%s", inert(string(p.Verb)), code(p.Stack.String()), markdownCounts(p, len(unverified)))
+	for _, note := range p.Notes {
+		m.linef("\n> note: %s", code(note))
 	}
-	classes := byClass(p)
+	heading := func(title string, n int) string { return fmt.Sprintf("#### %s (%d)", title, n) }
 	for class, groups := range classes[:describe.Ordinary] {
-		if len(groups) > 0 {
-			m.linef("\n#### %s (%d)\n", describe.Class(class).Title(), countItems(groups))
-			m.groups(groups)
-		}
+		list(m, heading(describe.Class(class).Title(), countItems(groups)), groups, m.group)
 	}
-	m.section(p, "SET OUTSIDE THE TEMPLATE", func(it *plan.Item) bool { return len(plan.Outside(it.Fields)) > 0 }, m.outside)
-	m.section(p, "UNVERIFIED", func(it *plan.Item) bool { return len(describe.Unverified(it.Fields)) > 0 }, m.unverified)
+	outside := outsideOf(p)
+	list(m, heading("SET OUTSIDE THE TEMPLATE", len(outside)), outside, func(o outsider) {
+		for _, setting := range o.settings {
+			m.linef("- %s %s", code(o.id), code(setting))
+		}
+	})
+	list(m, heading("UNVERIFIED", len(unverified)), unverified, func(it *plan.Item) {
+		for _, c := range describe.Unverified(it.Fields) {
+			m.linef("- %s %s: %s", code(it.ID), code(string(c.Field.Path)), code(c.Why))
+		}
+	})
 	if groups := classes[describe.Ordinary]; len(groups) > 0 {
-		m.linef("\n<details><summary>%s</summary>\n", Plural(countItems(groups), "ordinary change", "ordinary changes"))
-		m.groups(groups)
+		list(m, "<details><summary>"+words.Plural(countItems(groups), "ordinary change", "ordinary changes")+"</summary>", groups, m.group)
 		m.linef("\n</details>")
 	}
 	m.graph(p)
-	m.linef("")
 	for _, c := range next {
-		m.linef("next: <code>%s</code>", inertUpTo(c, commandRunes))
-		m.linef("")
+		m.linef("\nnext: <code>%s</code>", inertUpTo(c, commandRunes))
 	}
-	m.linef("plan %s, made %s", code(Short(p.Fingerprint)), inert(Stamp(p.MadeAt)))
+	m.linef("\nplan %s, made %s", code(Short(p.Fingerprint)), inert(Stamp(p.MadeAt)))
 	return m.b.String()
 }
 
 type markdown struct {
-	b   strings.Builder
+	b   bytes.Buffer
 	all string // the command that lists the whole plan
 }
 
 func (m *markdown) linef(format string, a ...any) { fmt.Fprintf(&m.b, format+"\n", a...) }
 
-// counts summarizes the plan, losses first.
-func (m *markdown) counts(p *plan.Plan) []string {
-	var out []string
-	n, loss, open := p.Counts(), 0, 0
-	for i := range p.Items {
-		if slices.Contains(p.Items[i].Needs, plan.GrantDataLoss) {
-			loss++
-		}
-		if len(describe.Unverified(p.Items[i].Fields)) > 0 {
-			open++
-		}
-	}
-	for _, a := range plan.Actions() {
-		switch {
-		case n[a] == 0:
-		case a == plan.Noop:
-			out = append(out, fmt.Sprintf("%d unchanged", n[a]))
-		default:
-			out = append(out, fmt.Sprintf("**%d %s**", n[a], describe.Action(a)))
-		}
-	}
-	if loss > 0 {
-		out = slices.Insert(out, 0, "**"+Plural(loss, "loses", "lose")+" data**")
-	}
-	if n := p.CountOutside(); n > 0 {
-		out = append(out, "**"+OutsideCount(n)+"**")
-	}
-	if open > 0 {
-		out = append(out, fmt.Sprintf("%d unverified", open))
-	}
-	if len(out) == 0 {
-		out = []string{"No resources."}
-	}
-	return out
+// markdownCounts summarizes the plan, losses first.
+func markdownCounts(p *plan.Plan, unverified int) string {
+	losses, outside := len(pick(p, losesData)), p.CountOutside()
+	actions := countActions(p, func(a plan.Action, count string) string { return cmp.Or(when(a == plan.Noop, count), "**"+count+"**") })
+	return join(" · ",
+		when(losses > 0, "**"+words.Plural(losses, "loses", "lose")+" data**"),
+		cmp.Or(strings.Join(actions, " · "), "No resources."),
+		when(outside > 0, "**"+OutsideCount(outside)+"**"),
+		when(unverified > 0, fmt.Sprint(unverified, " unverified")))
 }
 
-// section lists the items of a kind under a title, as far as there is room.
-func (m *markdown) section(p *plan.Plan, title string, is func(*plan.Item) bool, show func(*plan.Item) string) {
-	items := pick(p, is)
-	if len(items) == 0 {
-		return
+// list writes items under a heading, as far as there is room.
+func list[T any](m *markdown, heading string, items []T, write func(T)) {
+	if len(items) > 0 {
+		m.linef("\n%s\n", heading)
 	}
-	m.linef("\n#### %s (%d)\n", title, len(items))
-	m.list(len(items), func(i int) string { return show(items[i]) })
-}
-
-func (m *markdown) groups(groups []describe.Group) {
-	m.list(len(groups), func(i int) string { return markdownGroup(groups[i]) })
-}
-
-func pick(p *plan.Plan, is func(*plan.Item) bool) []*plan.Item {
-	var out []*plan.Item
-	for i := range p.Items {
-		if is(&p.Items[i]) {
-			out = append(out, &p.Items[i])
-		}
-	}
-	return out
-}
-
-func (m *markdown) list(n int, show func(i int) string) {
-	for i := range n {
-		text := show(i)
-		if m.b.Len()+len(text) > markdownBytes-markdownTail {
-			m.linef("- and %d more that do not fit here: %s lists them", n-i, code(m.all))
+	for i, item := range items {
+		before := m.b.Len()
+		if write(item); m.b.Len() > markdownBytes-markdownTail {
+			m.b.Truncate(before)
+			m.linef("- and %d more that do not fit here: %s lists them", len(items)-i, code(m.all))
 			return
 		}
-		m.b.WriteString(text)
 	}
 }
 
-// markdownGroup is one row as a list item, with its details below it.
-func markdownGroup(g describe.Group) string {
-	var b strings.Builder
-	it := g.Items[0]
-	fmt.Fprintf(&b, "- %s %s, %s: %s\n", inert(describe.Action(it.Action)), code(g.Name), inert(g.Noun), code(g.Row))
-	row := func(label, text string) {
-		if text != "" {
-			fmt.Fprintf(&b, "  - %s: %s\n", label, code(text))
+// group is one row as a list item, with its details below it.
+func (m *markdown) group(g describe.Group) {
+	m.linef("- %s %s, %s: %s", inert(describe.Action(g.Items[0].Action)), code(g.Name), inert(g.Noun), code(g.Row))
+	for _, d := range append(reasons(g), Page{}.effects(g, plan.VerbDeploy)...) {
+		if d.minor || d.text == "" {
+			continue
+		}
+		if d.level == ofSetting && d.label != "" {
+			d.label = code(d.label)
+		}
+		m.linef("  %s- %s", when(d.level == ofValue, "  "), join(": ", d.label, code(d.text)))
+		if n := len(d.diff); n > 0 {
+			lines := each(d.diff[:min(n, diffLimit)], func(l describe.Line) string { return inert(l.String()) })
+			more := when(n > diffLimit, fmt.Sprintf("and %d more lines", n-diffLimit))
+			m.linef("    <pre>\n    %s\n    </pre>", join("\n    ", append(lines, more)...))
 		}
 	}
-	if len(g.Items) > 1 {
-		row("resources", strings.Join(idsOf(g), ", "))
-	} else if name := cmp.Or(it.Physical, it.Name); name != g.Row {
-		row("name", name)
-	}
-	row("loss", describe.Loss(it).Full)
-	for _, reason := range describe.Reasons(it) {
-		row("note", reason)
-	}
-	for _, c := range describe.BlockedFields(it.Fields) {
-		row(code(string(c.Field.Path))+" "+string(c.Field.Verdict), c.Why)
-	}
-	for _, c := range describe.FieldChanges(it.Fields) {
-		markdownChange(&b, c)
-	}
-	row("calls", strings.Join(it.Calls, ", "))
-	row("needs", strings.Join(NeedFlags(it, nil), " "))
-	return b.String()
 }
 
-func markdownChange(b *strings.Builder, c describe.Change) {
-	path := code(string(c.Field.Path))
-	if !c.Long {
-		fmt.Fprintf(b, "  - %s: %s → %s\n", path, code(c.Old), code(c.New))
+// Larger pictures are unreadable in a pull request, and Mermaid refuses over 500 edges.
+const maxGraphNodes, maxGraphEdges = 60, 300
+
+// graph adds the picture of what changes, if it shows a dependency and fits.
+func (m *markdown) graph(p *plan.Plan) {
+	g := GraphOf(p, true)
+	if len(g.Edges) == 0 || len(g.Nodes) > maxGraphNodes || len(g.Edges) > maxGraphEdges {
 		return
 	}
-	lines := c.Diff(false)
-	fmt.Fprintf(b, "  - %s:\n    <pre>\n", path)
-	for _, l := range lines[:min(len(lines), diffLimit)] {
-		fmt.Fprintf(b, "    %s\n", inert(l.String()))
+	if picture := g.Mermaid(); m.b.Len()+len(picture) < markdownBytes-markdownTail {
+		m.linef("\n```mermaid\n%s```", picture)
 	}
-	if len(lines) > diffLimit {
-		fmt.Fprintf(b, "    and %d more lines\n", len(lines)-diffLimit)
-	}
-	b.WriteString("    </pre>\n")
-}
-
-func (m *markdown) unverified(it *plan.Item) string {
-	var b strings.Builder
-	for _, c := range describe.Unverified(it.Fields) {
-		fmt.Fprintf(&b, "- %s %s: %s\n", code(it.ID), code(string(c.Field.Path)), code(c.Why))
-	}
-	return b.String()
-}
-
-func (m *markdown) outside(it *plan.Item) string {
-	var b strings.Builder
-	for _, f := range plan.Outside(it.Fields) {
-		fmt.Fprintf(&b, "- %s %s\n", code(it.ID), code(setting(&f)))
-	}
-	return b.String()
 }
 
 // code shows outside text as code, so that it triggers no mentions or issue links.

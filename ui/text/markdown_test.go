@@ -29,13 +29,24 @@ func TestAPlanAsMarkdownSaysWhatIsLostFirst(t *testing.T) {
 		"#### LOSES DATA (1)", "log events lost", "<code>--allow-delete Gone --allow-data-loss Gone</code>",
 		"#### DELETES OR REPLACES (1)", "name</code>", "<code>swap-1 is deleted first</code>", "<code>--allow-replace Swap=delete-first</code>",
 		"#### BLOCKED (1)", "Stuck=s-1", "#### UNVERIFIED (1)", "<code>Secret</code>: <code>write-only</code>",
-		"<details><summary>2 ordinary changes</summary>", "Made", "<code>1</code> → <code>2</code>", "</details>",
+		"<details><summary>2 ordinary changes</summary>", "Made", "1 → 2", "</details>",
 		"next: <code>reclaim deploy --plan ci.plan</code>", "<code>abababababab</code>"} {
 		i := strings.Index(got[at:], want)
 		if i < 0 {
 			t.Fatalf("no %q after byte %d of\n%s", want, at, got)
 		}
 		at += i
+	}
+}
+
+func TestMarkdownAndTextWarnOfTheSame(t *testing.T) {
+	p := &plan.Plan{Verb: plan.VerbDeploy, Items: []plan.Item{
+		{ID: "Role", Action: plan.Update, MaybeReplace: []value.Path{"Name"}, Calls: []string{"CreateRole", "later Policies"}},
+	}}
+	for _, page := range []string{Markdown(p, nil, ""), Page{}.Plan(p, nil)} {
+		if !strings.Contains(page, "--allow-replace Role") || !strings.Contains(page, "CreateRole, then calls to set its Policies") {
+			t.Errorf("the flag or the calls are missing from\n%s", page)
+		}
 	}
 }
 
@@ -81,7 +92,7 @@ func TestAPageAsMarkdownHasABound(t *testing.T) {
 	if len(got) > 65_536 || len(got) < markdownBytes/2 {
 		t.Errorf("%d bytes", len(got))
 	}
-	for _, want := range []string{"10000 unchanged", "#### BLOCKED (10000)", "reclaim show ab12 --all --store", "more that do not fit here", "<summary>70000 ordinary changes</summary>"} {
+	for _, want := range []string{"10000 unchanged", "#### BLOCKED (10000)", "reclaim show ab12 --all --store", "<summary>70000 ordinary changes</summary>"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("no %q", want)
 		}

@@ -5,7 +5,6 @@ import (
 
 	"reclaim/engine/recovery"
 	"reclaim/engine/words"
-	"reclaim/ui/text/clean"
 	"reclaim/ui/text/describe"
 )
 
@@ -18,45 +17,33 @@ type Orphan struct {
 
 // sightTone highlights results that need attention.
 var sightTone = map[recovery.Sight]tone{
-	recovery.SightFound: warn, recovery.SightSeveral: bad, recovery.SightAnother: bad, recovery.SightUnknown: bad, recovery.SightAbsent: good, recovery.SightClaimed: good,
+	recovery.SightFound: warn, recovery.SightSeveral: bad, recovery.SightAnother: bad, recovery.SightUnknown: bad,
+	recovery.SightAbsent: good, recovery.SightClaimed: good,
 }
-
-// orphanLabel is the width of the column of labels.
-const orphanLabel = 7
 
 // Orphans lists orphans with their reasons and check results. hidden counts those that filters left out.
 func (pg Page) Orphans(list []Orphan, hidden int, next []string) string {
 	w := pg.open()
-	if len(list) == 0 {
-		w.line("No orphans.")
+	w.para(0, plain, when(len(list) == 0, "No orphans."))
+	f := w.facts(2, 7)
+	for _, o := range list {
+		w.line(bold, o.ID, fmt.Sprintf("  version %d  %s  %s  %s", o.Gen, words.Noun(o.Type), describe.Orphan(&o.Orphan, o.Seen).Row, o.Stack))
+		f.add("why", o.Why)
+		f.add("since", Age(w.Now, o.Since))
+		f.add("name", o.Physical)
+		if o.Seen == nil {
+			continue
+		}
+		t := sightTone[o.Seen.State]
+		if o.Seen.Unproven {
+			t = warn
+		}
+		f.toned(t, "now", o.Seen.Summary)
+		for _, c := range o.Next {
+			f.commands("next", c)
+		}
 	}
-	for i := range list {
-		w.orphan(&list[i])
-	}
-	if hidden > 0 {
-		w.linef("%s left out by the filters", Plural(hidden, "orphan is", "orphans are"))
-	}
-	w.next("next:", next)
+	w.para(0, plain, when(hidden > 0, words.Plural(hidden, "orphan is", "orphans are")+" left out by the filters"))
+	w.next(next)
 	return w.String()
-}
-
-func (w *page) orphan(o *Orphan) {
-	w.line(w.paint(bold, clean.Clean(o.ID)), clean.Clean(fmt.Sprintf("  version %d  %s  %s  %s", o.Gen, words.Noun(o.Type),
-		describe.Orphan(&o.Orphan, o.Seen).Row, o.Stack)))
-	w.labelled(2, orphanLabel, "why", o.Why, plain)
-	w.labelled(2, orphanLabel, "since", Age(w.Now, o.Since), plain)
-	if o.Physical != "" {
-		w.labelled(2, orphanLabel, "name", o.Physical, plain)
-	}
-	if o.Seen == nil {
-		return
-	}
-	color := sightTone[o.Seen.State]
-	if o.Seen.Unproven {
-		color = warn
-	}
-	w.labelled(2, orphanLabel, "now", o.Seen.Summary, color)
-	for _, c := range o.Next {
-		w.line("  ", fit("next", orphanLabel), clean.Clean(c))
-	}
 }

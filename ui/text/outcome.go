@@ -1,69 +1,48 @@
 package text
 
 import (
-	"fmt"
-	"strings"
+	"cmp"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
-	"reclaim/ui/text/clean"
+	"reclaim/engine/plan"
 	"reclaim/ui/text/describe"
 )
-
-// resultOrder lists problems first.
-var resultOrder = []event.Result{event.Unsure, event.Stale, event.Blocked, event.Failed, event.Skipped, event.Kept,
-	event.Done, event.Unchanged}
 
 // Outcome shows how a run ended. An emergency file comes last, so that nothing scrolls it away.
 func (pg Page) Outcome(o *deploy.Outcome) string {
 	w := pg.open()
 	w.outcome(o)
 	if o.Rollback != nil {
-		w.line()
-		w.line(w.paint(bold, "rollback of "+clean.Clean(o.Execution)))
+		w.section(bold, "rollback of "+o.Execution)
 		w.outcome(o.Rollback)
 	}
-	w.next("next:", o.Next)
+	w.next(o.Next)
 	if o.Emergency != "" {
-		w.line(w.paint(bad, "EMERGENCY"), "  the store could not be written; the evidence is in this file, keep it:")
-		w.line(clean.Clean(o.Emergency))
+		w.line(bad, "EMERGENCY", "  the store could not be written; the evidence is in this file, keep it:")
+		w.line(plain, o.Emergency)
 	}
 	return w.String()
 }
 
 func (w *page) outcome(o *deploy.Outcome) {
-	n := map[event.Result]int{}
-	for i := range o.Items {
-		n[o.Items[i].Result]++
+	byResult := map[event.Result][]deploy.ItemResult{}
+	for _, it := range o.Items {
+		byResult[it.Result] = append(byResult[it.Result], it)
 	}
-	for _, r := range resultOrder {
-		w.results(o.Items, r, n[r], len(o.Items)-n[event.Unchanged])
+	for _, r := range describe.ResultOrder {
+		w.results(r, byResult[r], len(o.Items)-len(byResult[event.Unchanged]))
 	}
-	w.outputs(o.Outputs)
 	if len(o.Outputs) > 0 {
-		w.line()
+		w.outputs(o.Outputs)
+		w.blank()
 	}
-	w.para(0, exitTone(o.Exit), o.Summary)
-	if o.Execution != "" {
-		w.line("run ", clean.Clean(o.Execution))
+	t := good
+	if o.Exit != deploy.ExitDone {
+		t = bad
 	}
-}
-
-func exitTone(exit int) tone {
-	if exit == 0 {
-		return good
-	}
-	return bad
-}
-
-func resultCounts(n map[event.Result]int) string {
-	var parts []string
-	for _, r := range resultOrder {
-		if n[r] > 0 {
-			parts = append(parts, fmt.Sprintf("%d %s", n[r], describe.Result(r).Row))
-		}
-	}
-	return strings.Join(parts, ", ")
+	w.para(0, t, o.Summary)
+	w.para(0, plain, labelled("run ", o.Execution))
 }
 
 // resultFold is how many items of one result are listed before the rest is only counted; --json has all.
@@ -74,40 +53,23 @@ const screenful = 20
 
 // results lists the items of one result. It skips unchanged ones, long lists of successes, and what the progress has shown, except for
 // problems that may have scrolled away.
-func (w *page) results(items []deploy.ItemResult, r event.Result, total, of int) {
-	calm := r == event.Done || r == event.Kept || r == event.Skipped
-	listed := w.AfterProgress && (of <= screenful || calm && of <= liveFold)
-	if !w.All && (r == event.Unchanged || r == event.Done && total > resultFold || listed) {
+func (w *page) results(r event.Result, items []deploy.ItemResult, runSize int) {
+	listed := w.AfterProgress && (runSize <= screenful || resultTone(r) != bad && runSize <= liveFold)
+	if !w.All && (r == event.Unchanged || r == event.Done && len(items) > resultFold || listed) {
 		return
 	}
-	shown := 0
-	for i := range items {
-		it := &items[i]
-		if it.Result != r {
-			continue
-		}
-		if shown == resultFold && !w.All {
-			w.linef("  %s and %d more", fit(describe.Result(r).Row, 10), total-shown)
-			return
-		}
-		shown++
-		w.line("  ", w.paint(resultTone(r), fit(describe.Result(r).Row, 10)), tried(clean.Clean(it.Action), r), clean.Clean(it.ID), "  ",
-			clean.Clean(it.Type), "  ", clean.Clean(it.Physical))
-		if it.Reason != "" && r != event.Done {
-			w.para(12, plain, it.Reason)
-		}
-	}
+	head := "  " + fit(describe.Result(r).Row, 10)
+	folded(w, items, resultFold, head+"and %d more", func(it *deploy.ItemResult) {
+		w.line(resultTone(r), head, tried(it.Action, r), join("  ", it.ID, it.Type, it.Physical))
+		w.para(12, plain, when(r != event.Done, it.Reason))
+	})
 }
 
-func resultTone(r event.Result) tone {
-	switch r {
-	case event.Done, event.Kept:
-		return good
-	case event.Unchanged:
-		return faint
-	case event.Skipped:
-		return warn
-	default:
-		return bad
-	}
+var resultTones = map[event.Result]tone{event.Done: good, event.Kept: good, event.Unchanged: faint, event.Skipped: warn}
+
+func resultTone(r event.Result) tone { return cmp.Or(resultTones[r], bad) }
+
+// tried is the column of the action beside its result; empty for what the plan had blocked already.
+func tried(action string, r event.Result) string {
+	return fit(when(action != string(r) && r != event.Unchanged, describe.Action(plan.Action(action))), 8)
 }

@@ -1,11 +1,12 @@
 package text
 
 import (
+	"cmp"
 	"strings"
 
+	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/value"
-	"reclaim/ui/text/clean"
 )
 
 // WhyNotKnown says why an output has no value to show; "" when it has one.
@@ -23,23 +24,22 @@ func WhyNotKnown(v value.Value) string {
 // Outputs shows the outputs that a deploy left.
 func (pg Page) Outputs(e *record.Execution) string {
 	w := pg.open()
-	w.line(w.paint(bold, clean.Clean(e.Stack.String())), "  as of ", clean.Clean(e.ID), ", ", Stamp(e.Ended))
-	if len(e.Outputs) == 0 {
-		w.line("No outputs.")
-	}
+	w.line(bold, e.Stack.String(), "  as of ", e.ID, ", ", Stamp(e.Ended))
+	w.para(0, plain, when(len(e.Outputs) == 0, "No outputs."))
 	for _, o := range e.Outputs {
-		shownAs := pg.shown(o.Value)
 		why := WhyNotKnown(o.Value)
-		if why != "" {
-			shownAs = "(not shown)"
-		}
-		w.labelled(2, 26, o.Name, shownAs, plain)
-		if why != "" {
-			w.labelled(4, 24, "why", why, faint)
-		}
-		if o.Description != "" {
-			w.para(28, faint, o.Description)
-		}
+		w.facts(2, 26).add(o.Name, cmp.Or(when(why != "", "(not shown)"), w.value(o.Value)))
+		w.facts(4, 24).toned(faint, "why", why)
+		w.para(28, faint, o.Description)
 	}
 	return w.String()
+}
+
+func (w *page) outputs(outputs []plan.Output) {
+	if len(outputs) > 0 {
+		w.section(plain, "outputs")
+	}
+	for _, o := range outputs {
+		w.facts(2, 26).add(o.Name, w.value(o.Value))
+	}
 }

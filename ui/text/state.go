@@ -3,101 +3,127 @@ package text
 import (
 	"cmp"
 	"fmt"
-	"strings"
-	"time"
 
 	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/ui/text/clean"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
 )
+
+// recordFold is the number of records above which healthy ones are only counted.
+const recordFold = 50
+
+// RecordsOfNote is Records, but only counts the healthy ones of a large stack. all is the command that lists them.
+func (pg Page) RecordsOfNote(list []record.Record, unusable []record.BadRecord, all string) string {
+	if len(list) <= recordFold {
+		return pg.Records(list, unusable)
+	}
+	some := filter(list, func(r *record.Record) bool { return statusOf(r) != describe.Status(record.Made) })
+	w := pg.open()
+	w.records(some, unusable)
+	w.linef("%d created; %s lists them", len(list)-len(some), all)
+	return w.String()
+}
+
+// Records lists records, one line each, with what is wrong or unfinished about them.
+func (pg Page) Records(list []record.Record, unusable []record.BadRecord) string {
+	w := pg.open()
+	w.para(0, plain, when(len(list) == 0, "No records."))
+	w.records(list, unusable)
+	return w.String()
+}
+
+func (w *page) records(list []record.Record, unusable []record.BadRecord) {
+	rows := [][]string{{"ID", "VERSION", "STATUS", "TYPE", "PHYSICAL"}}
+	for _, r := range list {
+		rows = append(rows, []string{r.ID, fmt.Sprint(r.Gen), statusOf(&r), r.Type, w.or(r.Physical)})
+	}
+	if len(list) > 0 {
+		w.table(0, rows)
+	}
+	for _, b := range unusable {
+		w.para(0, bad, "unusable record "+b.Key+": "+b.Reason)
+	}
+}
+
+func statusOf(r *record.Record) string {
+	return join(", ", describe.Status(r.Status), when(r.Origin == record.Presumed, describe.Origin(r.Origin)), when(r.RolledBack, "rolled back"))
+}
+
+// Record shows all of one version of a resource.
+func (pg Page) Record(r *record.Record) string {
+	w := pg.open()
+	w.line(bold, fmt.Sprintf("%s  version %d", r.ID, r.Gen))
+	f := w.facts(2, 16)
+	f.add("stack", r.Stack.String())
+	f.add("type", r.Type)
+	f.add("status", describe.Status(r.Status))
+	f.add("origin", describe.Origin(r.Origin))
+	f.add("physical", r.Physical)
+	f.add("unique ID", r.Identity.UniqueID)
+	f.add("one-time tag", r.Nonce)
+	f.addf("revision", "%d (step %d)", r.Rev, r.Seq)
+	f.add("updated", when(!r.UpdatedAt.IsZero(), Stamp(r.UpdatedAt)))
+	f.add("made by", r.CreatedBy)
+	f.add("depends on", join(", ", each(r.DependsOn, func(d record.Ref) string { return fmt.Sprintf("%s (version %d)", d.ID, d.Gen) })...))
+	f.add("on delete", r.DeletionPolicy)
+	f.add("on replace", r.UpdateReplacePolicy)
+	f.add("note", r.Note)
+	w.values("settings", r.Params)
+	w.values("being written", r.Pending)
+	w.values("output", r.Output)
+	if c := r.InFlight; c != nil {
+		f.toned(warn, "in flight", fmt.Sprintf("%s, sent %s by %s, no answer recorded", c.Call, Stamp(c.SentAt), c.Execution))
+	}
+	if create := r.Intent; create != nil {
+		f.addf("create", "one-time tag %s, written %s by %s", create.Nonce, Stamp(create.At), create.Execution)
+		for _, a := range create.Attempts {
+			f.addf("request", "%d, sent %s by %s: %s", a.N, Stamp(a.SentAt), a.Execution, answerTo(a))
+		}
+		f.add("earlier creates", when(len(r.Former) > 0, fmt.Sprint(len(r.Former))))
+	}
+	return w.String()
+}
+
+func (w *page) values(title string, values value.Map) {
+	w.para(2, plain, when(len(values) > 0, title))
+	for _, name := range values.Keys() {
+		w.facts(4, 26).add(name, w.value(values[name]))
+	}
+}
+
+func answerTo(a record.Attempt) string {
+	if a.Outcome == record.Going {
+		return "no answer is recorded"
+	}
+	return string(a.Outcome) + when(a.Code != "", " ("+a.Code+")")
+}
 
 var flawWords = map[record.FlawKind]string{record.FlawHold: "lock", record.FlawNonce: "no tag"}
 
 // Flaws lists a store's inconsistencies with their remedies.
 func (pg Page) Flaws(list []record.Flaw, checked string) string {
 	w := pg.open()
-	if len(list) == 0 {
-		w.para(0, good, "Nothing is wrong: "+checked+".")
-		return w.String()
+	w.para(0, good, when(len(list) == 0, "Nothing is wrong: "+checked+"."))
+	f := w.facts(2, 8)
+	for _, flaw := range list {
+		about := join("  ", when(flaw.ID != "", fmt.Sprintf("%s version %d", flaw.ID, flaw.Gen)), flaw.Stack)
+		w.line(bad, fit(cmp.Or(flawWords[flaw.Kind], string(flaw.Kind)), 15), cmp.Or(about, flaw.Where))
+		w.para(2, plain, flaw.Text)
+		f.toned(faint, "where", when(about != "", flaw.Where))
+		f.add("do", flaw.Remedy)
+		f.commands("next", flaw.Next...)
 	}
-	for _, f := range list {
-		about := f.Stack
-		if f.ID != "" {
-			about = strings.TrimSpace(fmt.Sprintf("%s version %d  %s", f.ID, f.Gen, f.Stack))
-		}
-		w.line(w.paint(bad, fit(cmp.Or(flawWords[f.Kind], string(f.Kind)), 15)), clean.Clean(cmp.Or(about, f.Where)))
-		w.para(2, plain, f.Text)
-		if f.Where != "" && about != "" {
-			w.labelled(2, 8, "where", f.Where, faint)
-		}
-		w.labelled(2, 8, "do", f.Remedy, plain)
-		for _, c := range f.Next {
-			w.line("  ", fit("next", 8), clean.Clean(c))
-		}
-	}
-	w.line(Plural(len(list), "finding", "findings"))
+	w.para(0, plain, when(len(list) > 0, words.Plural(len(list), "finding", "findings")))
 	return w.String()
 }
 
-// ticks is how many clock ticks Linux counts in a second, whatever its timer's rate.
-const ticks = 100
-
-// Process describes the lock's process, as seen from the process here.
-func (pg Page) Process(h Hold, here record.Owner) string {
-	w := pg.open()
-	w.process(h, here)
-	return w.String()
-}
-
-func (w *page) process(h Hold, here record.Owner) {
-	o := h.Owner
-	host := o.Host + ", this machine"
-	elsewhere := o.Host != here.Host || o.BootID != "" && here.BootID != "" && o.BootID != here.BootID && h.Alive == resource.Perhaps
-	if elsewhere { // CI runners can share a host name
-		host = fmt.Sprintf("%s; this machine is %s", o.Host, here.Host)
-	}
-	boot := o.BootID + ", the current one"
-	switch {
-	case o.BootID == "":
-		boot = "not recorded"
-	case elsewhere:
-		boot = o.BootID
-	case here.BootID == "":
-		boot = o.BootID + "; this machine does not report its own"
-	case o.BootID != here.BootID:
-		boot = o.BootID + "; the machine has restarted since"
-	}
-	start := "not recorded"
-	if o.StartTick != "" {
-		start = "tick " + o.StartTick
-		var n int64
-		if _, err := fmt.Sscan(o.StartTick, &n); err == nil {
-			start += ", " + (time.Duration(n) * time.Second / ticks).Round(time.Second).String() + " after that boot"
-		}
-	}
-	w.line("process that has the lock")
-	for _, row := range [][2]string{{"user", o.User}, {"host", host}, {"pid", fmt.Sprint(o.PID)}, {"boot", boot}, {"started", start}, {"now", h.Liveness()}} {
-		w.labelled(2, 11, row[0], row[1], plain)
-	}
-	w.signsOfLife(h)
-}
-
-// signsOfLife helps to judge a run on another machine.
-func (w *page) signsOfLife(h Hold) {
-	if !h.LastWrite.IsZero() {
-		w.labelled(2, 11, "last wrote", Age(w.Now, h.LastWrite), plain)
-	}
-	if h.Owner.Job != "" {
-		w.labelled(2, 11, "job", h.Owner.Job, plain)
-	}
-}
-
-// Forgets describes a record or tombstone, and what forgetting it loses.
+// Forgets describes a record or note, and what forgetting it loses.
 type Forgets struct {
 	Stack record.StackID `json:"stack"`
 	ID    string         `json:"id"`
 	Gen   int            `json:"gen"`
-	What  string         `json:"what"` // "record", "unusable record", "2 tombstones"
+	What  string         `json:"what"` // "record", "unusable record", "2 notes"
 	Facts []Fact         `json:"facts"`
 	Lost  []string       `json:"lost"`
 }
@@ -109,15 +135,16 @@ type Fact struct {
 }
 
 // Forgets shows what is about to be forgotten.
-func (pg Page) Forgets(f Forgets) string {
+func (pg Page) Forgets(gone Forgets) string {
 	w := pg.open()
-	w.line(w.paint(bad, "forget"), "  ", clean.Clean(f.What), "  ", clean.Clean(f.ID), fmt.Sprintf("  version %d", f.Gen))
-	w.labelled(2, 11, "stack", f.Stack.String(), plain)
-	for _, fact := range f.Facts {
-		w.labelled(2, 11, fact.Name, fact.Text, plain)
+	w.line(bad, "forget", fmt.Sprintf("  %s  %s  version %d", gone.What, gone.ID, gone.Gen))
+	f := w.facts(2, 11)
+	f.add("stack", gone.Stack.String())
+	for _, fact := range gone.Facts {
+		f.add(fact.Name, fact.Text)
 	}
-	for _, l := range f.Lost {
-		w.labelled(2, 11, "lost", l, warn)
+	for _, loss := range gone.Lost {
+		f.toned(warn, "lost", loss)
 	}
 	return w.String()
 }

@@ -1,12 +1,14 @@
 package text
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 )
 
 // Types lists types. ofAll is the total number if the list is only a sample, and otherwise 0.
@@ -18,128 +20,96 @@ func (pg Page) Types(list []*resource.Schema, ofAll int) string {
 			s.Window.String(), pg.or(s.Data)})
 	}
 	w.table(0, rows)
-	w.line()
+	w.blank()
 	if more := ofAll - len(list); more > 0 {
-		w.line(Plural(more, "more type is", "more types are") + " supported through AWS Cloud Control.")
-		w.line("types WORD finds those with WORD in their name: types bucket")
+		w.linef("%s supported through AWS Cloud Control.", words.Plural(more, "more type is", "more types are"))
+		w.linef("types WORD finds those with WORD in their name: types bucket")
 	}
-	w.line("types TYPE shows the properties of one. types --waits shows the waits.")
+	w.linef("types TYPE shows the properties of one. types --waits shows the waits.")
 	return w.String()
 }
 
 // Actions lists the IAM actions that the calls of a type need; "" for none.
 func (pg Page) Actions(by map[string][]string) string {
-	if len(by) == 0 {
-		return ""
-	}
 	w := pg.open()
-	w.line()
-	w.line("IAM actions")
 	for _, call := range []string{"create", "read", "list", "update", "delete"} {
-		if len(by[call]) > 0 {
-			w.labelled(2, 12, call, strings.Join(by[call], ", "), plain)
-		}
+		w.facts(2, 12).add(call, strings.Join(by[call], ", "))
 	}
-	return w.String()
+	return labelled("\nIAM actions\n", w.String())
 }
 
 // OtherTypes names types that a search found too; "" for none.
 func (pg Page) OtherTypes(names []string) string {
-	if len(names) == 0 {
-		return ""
-	}
 	w := pg.open()
-	w.line()
-	w.line("also found")
-	for _, n := range names {
-		w.line("  " + n)
-	}
-	return w.String()
+	w.facts(2, 0).lines(plain, "", names)
+	return labelled("\nalso found\n", w.String())
 }
+
+var secondCreate = map[resource.Class]string{resource.Named: "be refused", resource.Upsert: "overwrite"}
 
 // Type shows everything the engine knows of one type.
 func (pg Page) Type(s *resource.Schema) string {
 	w := pg.open()
-	w.line(w.paint(bold, s.Type))
+	w.line(bold, s.Type)
 	w.para(0, plain, s.Doc)
-	row := func(label, text string) { w.labelled(2, 12, label, text, plain) }
-	row("identity", string(s.Identity)+": "+secondCreate(s.Identity))
-	row("key", strings.Join(s.Key, " + ")+", unique per "+string(s.Space))
-	row("Ref", pg.or(s.Ref))
+	f := w.facts(2, 12)
+	f.addf("identity", "%s: a second create would %s", s.Identity, cmp.Or(secondCreate[s.Identity], "make a duplicate"))
+	f.addf("key", "%s, unique per %s", strings.Join(s.Key, " + "), s.Space)
+	f.add("Ref", pg.or(s.Ref))
 	if s.Name != nil {
-		row("name", fmt.Sprintf("%s is generated when it is not set, at most %d bytes", s.Name.Param, s.Name.Max))
+		f.addf("name", "%s is generated when it is not set, at most %d bytes", s.Name.Param, s.Name.Max)
 	}
-	row("tags", orNone(tagStyle(s)))
-	row("delay", "a new one can take "+s.Window.String()+" to show")
-	if s.DataBearing {
-		row("data", s.Data+": deleted only with --allow-data-loss")
-	}
-	row("timeouts", fmt.Sprintf("call %s, ready %s, delete %s", s.Deadlines.Call, s.Deadlines.Settle, s.Deadlines.Delete))
-	w.line()
-	w.line("properties")
-	for i := range s.Params {
-		w.typeField(2, &s.Params[i], nil)
-	}
-	w.line()
-	w.line("outputs (GetAtt)")
+	f.add("tags", cmp.Or(tagStyle(s), "none"))
+	f.addf("delay", "a new one can take %s to show", s.Window)
+	f.add("data", when(s.DataBearing, s.Data+": deleted only with --allow-data-loss"))
+	f.addf("timeouts", "call %s, ready %s, delete %s", s.Deadlines.Call, s.Deadlines.Settle, s.Deadlines.Delete)
+	w.section(plain, "properties")
+	w.typeFields(s.Params, nil)
+	w.section(plain, "outputs (GetAtt)")
+	w.para(2, plain, when(len(s.Outputs) == 0, "none"))
 	for _, o := range s.Outputs {
-		w.labelled(2, 26, o.Name, o.Doc, plain)
-	}
-	if len(s.Outputs) == 0 {
-		w.line("  none")
+		w.facts(2, 26).add(o.Name, cmp.Or(o.Doc, " ")) // listed even without a text
 	}
 	if len(s.Unsupported) > 0 {
-		w.line()
-		w.line("not supported")
-		for _, name := range slices.Sorted(maps.Keys(s.Unsupported)) {
-			w.labelled(2, 26, name, s.Unsupported[name], plain)
-		}
+		w.section(plain, "not supported")
+	}
+	for _, name := range slices.Sorted(maps.Keys(s.Unsupported)) {
+		w.facts(2, 26).add(name, pg.or(s.Unsupported[name]))
 	}
 	return w.String()
 }
 
-// typeField shows a field and its members. in has its ancestors, so that a recursive type is shown once.
-func (w *page) typeField(indent int, f *resource.Field, in []*resource.Field) {
-	nested := f.Nested()
-	words := fieldWords(f, len(in) == 0)
-	for _, up := range in {
-		if len(nested) > 0 && &up.Nested()[0] == &nested[0] {
-			words, nested = append(words, "with the fields of "+up.Name), nil
+// typeFields shows fields and their members. It shows a recursive type once.
+func (w *page) typeFields(fields, ancestors []resource.Field) {
+	indent := 2 + 2*len(ancestors)
+	for _, f := range fields {
+		traits, nested := fieldTraits(&f, len(ancestors) == 0), f.Nested()
+		for _, up := range ancestors {
+			if len(nested) > 0 && &up.Nested()[0] == &nested[0] {
+				traits, nested = traits+", with the fields of "+up.Name, nil
+			}
 		}
-	}
-	w.labelled(indent, max(28-indent, 8), f.Name, strings.Join(words, ", "), plain)
-	if f.Doc != "" {
+		w.facts(indent, max(28-indent, 8)).add(f.Name, traits)
 		w.para(indent+4, faint, f.Doc)
-	}
-	for i := range nested {
-		w.typeField(indent+2, &nested[i], append(slices.Clip(in), f))
+		w.typeFields(nested, append(ancestors, f))
 	}
 }
 
-// fieldWords describes a field: its type, what may be done with it, and its limits.
-func fieldWords(f *resource.Field, top bool) []string {
-	words := []string{typeWord(f)}
-	if top {
-		words = append(words, string(f.Mode))
-	}
-	for _, flag := range []struct {
-		on   bool
-		word string
-	}{
-		{f.Required, "required"}, {f.Sensitive, "sensitive"}, {f.WriteOnly, "write-only"}, {f.Stays, "stays once it is set"}, {f.Set, "order does not count"},
-		{f.Shared, "shared with others"}, {f.LocalPath, "local path"}, {f.ItemKey != "", "items by " + f.ItemKey},
-		{f.Equal != resource.Exact, "compared as " + string(f.Equal)},
-	} {
-		if flag.on {
-			words = append(words, flag.word)
-		}
-	}
+// fieldTraits describes a field: its type, what may be done with it, and its limits.
+func fieldTraits(f *resource.Field, top bool) string {
+	byDefault := when(f.Default.IsSet(), "default "+f.Default.String())
 	if text, ok := f.Default.Str(); ok && text == "" {
-		words = append(words, "empty by default")
-	} else if f.Default.IsSet() {
-		words = append(words, "default "+f.Default.String())
+		byDefault = "empty by default"
 	}
-	return append(words, limits(f)...)
+	return join(", ", typeWord(f), when(top, string(f.Mode)),
+		when(f.Required, "required"), when(f.Sensitive, "sensitive"), when(f.WriteOnly, "write-only"),
+		when(f.Stays, "stays once it is set"), when(f.Set, "order does not count"), when(f.Shared, "shared with others"),
+		when(f.LocalPath, "local path"), labelled("items by ", f.ItemKey), when(f.Equal != resource.Exact, "compared as "+string(f.Equal)),
+		byDefault,
+		labelled("one of ", strings.Join(f.Enum, " ")),
+		labelled("one of ", strings.Trim(fmt.Sprint(f.Ints), "[]")),
+		labelled(when(f.Type != resource.TInt, "length "), bounds(f.Min, f.Max)),
+		labelled("matches ", f.Pattern))
 }
 
 func tagStyle(s *resource.Schema) string {
@@ -156,28 +126,38 @@ func typeWord(f *resource.Field) string {
 	return string(f.Type)
 }
 
-func limits(f *resource.Field) []string {
-	var words []string
-	if len(f.Enum) > 0 {
-		words = append(words, "one of "+strings.Join(f.Enum, " "))
-	}
-	if len(f.Ints) > 0 {
-		words = append(words, "one of "+strings.Trim(fmt.Sprint(f.Ints), "[]"))
-	}
-	what := ""
-	if f.Type != resource.TInt {
-		what = "length "
-	}
+func bounds(least, most *int64) string {
 	switch {
-	case f.Min != nil && f.Max != nil:
-		words = append(words, fmt.Sprintf("%s%d to %d", what, *f.Min, *f.Max))
-	case f.Min != nil:
-		words = append(words, fmt.Sprintf("%sat least %d", what, *f.Min))
-	case f.Max != nil:
-		words = append(words, fmt.Sprintf("%sat most %d", what, *f.Max))
+	case least != nil && most != nil:
+		return fmt.Sprint(*least, " to ", *most)
+	case least != nil:
+		return fmt.Sprint("at least ", *least)
+	case most != nil:
+		return fmt.Sprint("at most ", *most)
 	}
-	if f.Pattern != "" {
-		words = append(words, "matches "+f.Pattern)
+	return ""
+}
+
+// Waits is the table of what a deploy waits for.
+func (pg Page) Waits(list []*resource.Schema, waitOf func(typ string) resource.Wait) string {
+	rows := [][]string{{"TYPE", "UNTIL", "DEADLINE", "DELETE", "FLAG"}}
+	for _, s := range list {
+		wait := waitOf(s.Type)
+		flag := cmp.Or(when(wait.Skippable, "no-wait"), when(wait.Full != "", "full-wait"))
+		rows = append(rows, []string{s.Type, wait.Until, words.Span(s.Deadlines.Settle), words.Span(s.Deadlines.Delete), pg.or(flag)})
 	}
-	return words
+	w := pg.open()
+	w.table(0, rows)
+	w.section(plain, "Other types are waited for until AWS reports them as done.")
+	f := w.facts(0, 13)
+	f.add("--no-wait", "skips the marked waits where nothing depends on the resource")
+	f.add("--full-wait", "also waits for DNS to be in sync and every change to be visible")
+	f.add("--timeout", "sets a type's deadlines: --timeout AWS::ECS::Service=20m")
+	return w.String()
+}
+
+// Wait says what a deploy waits for with one type.
+func (pg Page) Wait(wait resource.Wait) string {
+	return pg.Wrap("\nA deploy waits until it is " + wait.Until + "." + when(wait.Skippable, " --no-wait may skip that.") +
+		when(wait.Full != "", " --full-wait waits until it is "+wait.Full+".") + "\n")
 }

@@ -1,0 +1,19 @@
+package describe
+
+import (
+	"strings"
+
+	"reclaim/engine/plan"
+)
+
+// Calls lists an item's calls to AWS. Where they depend on a value that is not known yet, the plan has "later PROPERTY" in their place.
+func Calls(it *plan.Item) string {
+	var calls []string
+	for _, call := range it.Calls {
+		if property, ok := strings.CutPrefix(call, "later "); ok {
+			call = "then calls to set its " + property
+		}
+		calls = append(calls, call)
+	}
+	return strings.Join(calls, ", ")
+}

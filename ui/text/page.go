@@ -1,0 +1,183 @@
+// Package text prints plans, findings, status and outcomes as lines, for commands, logs and screen readers.
+//
+// The methods of [Page] return one page each. [Live] follows a running deploy, and [Markdown] formats a plan for a pull request.
+// The wording comes from package describe. A page escapes every line that it writes, so its callers need not.
+package text
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"reclaim/ui/text/clean"
+)
+
+// Page says how text is laid out. The zero Page is plain, 80 columns wide and folds noise.
+type Page struct {
+	Width         int       // columns; 0 means 80
+	Color         bool      // SGR colours; every colour also has its word or symbol
+	Words         bool      // for screen readers: words instead of signs
+	All           bool      // unfold what is unchanged or filled in by the cloud
+	AfterProgress bool      // progress on the same terminal has listed what was done
+	Now           time.Time // for ages; zero leaves ages out
+}
+
+func (pg Page) width() int { return max(cmp.Or(pg.Width, 80), 40) }
+
+// sign returns a sign, or the words for it that a screen reader can say.
+func (pg Page) sign(sign, spoken string) string {
+	if pg.Words {
+		return spoken
+	}
+	return sign
+}
+
+var signWords = strings.NewReplacer(" → ", " to ", " + ", " add ", " - ", " remove ", " … ", " ")
+
+// spoken replaces the signs of a row with words, for a screen reader.
+func (pg Page) spoken(row string) string { return pg.sign(row, signWords.Replace(" " + row)[1:]) }
+
+// or returns s, or a placeholder if it is empty.
+func (pg Page) or(s string) string { return cmp.Or(s, pg.sign("-", "none")) }
+
+// tone is a colour by meaning.
+type tone string
+
+const (
+	plain tone = ""
+	good  tone = "32"
+	warn  tone = "33"
+	bad   tone = "31"
+	faint tone = "2"
+	bold  tone = "1"
+)
+
+// paint escapes and colours text. All that a page prints goes through it.
+func (pg Page) paint(t tone, s string) string {
+	if s = clean.Clean(s); !pg.Color || t == plain || s == "" {
+		return s
+	}
+	return "\x1b[" + string(t) + "m" + s + "\x1b[0m"
+}
+
+// page is a Page being written.
+type page struct {
+	Page
+	b strings.Builder
+}
+
+func (pg Page) open() *page { return &page{Page: pg} }
+
+func (w *page) String() string { return w.b.String() }
+
+func (w *page) write(painted string) { w.b.WriteString(strings.TrimRight(painted, " ") + "\n") }
+
+func (w *page) blank() { w.write("") }
+
+// line writes a line that is never wrapped. Only its head is coloured.
+func (w *page) line(t tone, head string, rest ...string) {
+	w.write(w.paint(t, head) + w.paint(plain, strings.Join(rest, "")))
+}
+
+func (w *page) linef(format string, args ...any) { w.line(plain, fmt.Sprintf(format, args...)) }
+
+// section starts a part of the page.
+func (w *page) section(t tone, title string) {
+	w.blank()
+	w.para(0, t, title)
+}
+
+// para writes wrapped text, unless it is empty.
+func (w *page) para(indent int, t tone, text string) { w.facts(indent, 0).toned(t, "", text) }
+
+// next suggests commands.
+func (w *page) next(commands []string) { w.facts(0, 9).commands("next:", commands...) }
+
+// facts writes labels in one column and their texts in the next.
+type facts struct {
+	w              *page
+	indent, column int
+}
+
+func (w *page) facts(indent, column int) facts { return facts{w, indent, column} }
+
+// add writes one fact, unless its text is empty.
+func (f facts) add(label, text string) { f.toned(plain, label, text) }
+
+func (f facts) addf(label, format string, args ...any) { f.add(label, fmt.Sprintf(format, args...)) }
+
+func (f facts) toned(t tone, label, text string) {
+	f.lines(t, label, wrap(clean.Clean(text), max(f.w.width()-f.indent-f.column, 20)))
+}
+
+// commands stay on one line each, so that they can be copied.
+func (f facts) commands(label string, commands ...string) { f.lines(plain, label, commands) }
+
+func (f facts) lines(t tone, label string, lines []string) {
+	for i, line := range lines {
+		head := strings.Repeat(" ", f.indent+f.column)
+		if i == 0 && label != "" {
+			head = head[:f.indent] + fit(f.w.paint(plain, label), f.column)
+		}
+		f.w.write(head + f.w.paint(t, strings.TrimRight(line, " ")))
+	}
+}
+
+// fit pads s to width columns, with at least one space after it.
+func fit(s string, width int) string {
+	return s + strings.Repeat(" ", max(width-ansi.StringWidth(s), 1))
+}
+
+// table writes rows in aligned columns. For a screen reader, the cells of a row are a list.
+func (w *page) table(indent int, rows [][]string) {
+	columns := tabwriter.NewWriter(&w.b, 0, 0, 2, ' ', 0)
+	for _, row := range rows {
+		line := strings.Join(each(row, clean.Clean), w.sign("\t", ", "))
+		fmt.Fprintf(columns, "%*s%s\n", indent, "", line)
+	}
+	columns.Flush()
+}
+
+// folded visits up to limit elements, or all if the page is unfolded. more is a format for the number left out.
+func folded[T any](w *page, list []T, limit int, more string, visit func(*T)) {
+	for i := range list {
+		if i == limit && !w.All {
+			w.linef(more, len(list)-i)
+			return
+		}
+		visit(&list[i])
+	}
+}
+
+// Wrap breaks each line of a text at words, and keeps its indent.
+func (pg Page) Wrap(text string) string {
+	w := pg.open()
+	for line := range strings.SplitSeq(text, "\n") {
+		rest := strings.TrimLeft(line, " ")
+		w.para(len(line)-len(rest), plain, cmp.Or(rest, " "))
+	}
+	return strings.TrimSuffix(w.String(), "\n")
+}
+
+// wrap breaks text at spaces, and after commas of compact JSON. Unlike ansi.Wordwrap it never breaks at a hyphen, so that a flag,
+// an ARN or a path can be copied.
+func wrap(text string, width int) (lines []string) {
+	start, word, column := 0, 0, 0
+	for end := 1; end <= len(text); end++ {
+		if end < len(text) && (text[end-1] != ' ' || text[end] == ' ') && text[end-1:end+1] != `,"` {
+			continue
+		}
+		if column > 0 && column+ansi.StringWidth(strings.TrimRight(text[word:end], " ")) > width {
+			lines, start, column = append(lines, text[start:word]), word, 0
+		}
+		word, column = end, column+ansi.StringWidth(text[word:end])
+	}
+	if text != "" {
+		lines = append(lines, text[start:])
+	}
+	return lines
+}
