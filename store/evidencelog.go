@@ -2,6 +2,7 @@ package store
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"encoding/base64"
 	"encoding/json"
@@ -12,12 +13,13 @@ import (
 	"slices"
 
 	"reclaim/engine/record"
+	"reclaim/engine/words"
 )
 
 // A CI system adds prefixes, mixes in other output and masks account IDs. So each piece of evidence is one base64 word.
 const evidenceMark = "RECLAIM-EVIDENCE:"
 
-var evidenceWord = regexp.MustCompile(evidenceMark + `([\w-]*)`)
+var evidenceWord = regexp.MustCompile(evidenceMark + `([\w-]+)`)
 
 type loggedEvidence struct {
 	Store    string          `json:"store"`
@@ -34,11 +36,13 @@ func (s *Store) logEvidence(list []record.Evidence) {
 }
 
 // ImportLog stores the evidence that a run printed into its log, and returns it. Importing a log twice adds nothing.
+// A runner can die while it prints, so a broken line is reported only after the others are stored.
 func (s *Store) ImportLog(ctx context.Context, log io.Reader) (found []record.Evidence, err error) {
 	ours := []string{s.id}
 	if err := s.Read(ctx, func(v record.View) error { ours = append(ours, v.Ancestors()...); return nil }); err != nil {
 		return nil, err
 	}
+	var broken error
 	lines := bufio.NewScanner(log)
 	lines.Buffer(nil, maxEmergencyFile)
 	for n := 1; lines.Scan(); n++ {
@@ -46,7 +50,8 @@ func (s *Store) ImportLog(ctx context.Context, log io.Reader) (found []record.Ev
 			var e loggedEvidence
 			b, err := base64.RawURLEncoding.AppendDecode(nil, word[1])
 			if errors.Join(err, json.Unmarshal(b, &e)) != nil {
-				return nil, fmt.Errorf("line %d: the evidence is cut off or changed. Download the raw log", n)
+				broken = cmp.Or(broken, fmt.Errorf("line %d: the evidence is cut off or changed. Download the raw log", n))
+				continue
 			}
 			if !slices.Contains(ours, e.Store) {
 				return nil, fmt.Errorf("line %d: the evidence belongs to store %q, and this is %s. Name that store with --store", n, e.Store, s.id)
@@ -57,8 +62,11 @@ func (s *Store) ImportLog(ctx context.Context, log io.Reader) (found []record.Ev
 	if err := lines.Err(); err != nil {
 		return nil, err
 	}
-	if len(found) == 0 {
+	if len(found) == 0 && broken == nil {
 		return nil, fmt.Errorf("no line contains %s. A run prints such lines only when it cannot store a result", evidenceMark)
 	}
-	return found, s.importEvidence(ctx, found, "job log")
+	if broken != nil && len(found) > 0 {
+		broken = fmt.Errorf("%w. Stored %s from other lines", broken, words.Plural(len(found), "result", "results"))
+	}
+	return found, cmp.Or(s.importEvidence(ctx, found, "job log"), broken)
 }

@@ -122,7 +122,7 @@ func (s *Store) Release(ctx context.Context, fence record.Fence, e record.Execut
 	if err == nil || errors.Is(err, record.ErrStale) {
 		s.unlocked(fence.Stack)
 	}
-	if err != nil {
+	if err != nil || s.team != nil { // the bucket has confirmed it, and the copy may lag
 		return err
 	}
 	return s.readLive(func(v *view) error {

@@ -97,6 +97,9 @@ func (m *mover) check(ctx context.Context) error {
 	if err := m.source.checkUnlocked(ctx); err != nil {
 		return err
 	}
+	if err := m.source.ImportEmergency(ctx); err != nil { // no later run looks into this folder
+		return fmt.Errorf("%w. Run state check", err)
+	}
 	if err := m.source.eachStack(ctx, checkReadable); err != nil {
 		return err
 	}

@@ -185,3 +185,24 @@ func TestCopiedStoreNeverUsesAnotherKey(t *testing.T) { // S32
 		t.Error("it ignores the appended key")
 	}
 }
+
+func TestMoveTakesEmergencyFilesAlong(t *testing.T) { // S36
+	local, dest := made(t), store.Place{Dir: t.TempDir()}
+	_, err := local.Emergency(evidence("A"))
+	must(t, err, move(t, folder(local), dest))
+	if got := kept(t, at(t, dest)); len(got) != 1 {
+		t.Errorf("the new store has the evidence %q", got)
+	}
+}
+
+// An entry that was put back from a backup has a new time.
+func TestRestoreReadsPastARepairedEntry(t *testing.T) {
+	team, then, to := newShared(t), time.Now().Add(-time.Hour), store.Place{Dir: t.TempDir()}
+	want := stacksOf(t, deployed(t, team.machine(t), "a"))
+	for _, entry := range slices.Delete(team.files(t, "log/*/*"), 1, 2) {
+		must(t, os.Chtimes(entry, then, then))
+	}
+	_, err := store.Restore(ctx, team.place(t), to, then.Add(time.Minute), t.Logf)
+	must(t, err)
+	wantStacks(t, at(t, to), want)
+}

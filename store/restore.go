@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"slices"
 	"time"
 
 	"reclaim/engine/record"
@@ -61,18 +60,23 @@ func (t *team) openAt(ctx context.Context, until time.Time) (entries uint64, err
 	return entries, err
 }
 
+// replayUntil applies a log up to its last entry from before a time. An earlier one that was put back from a backup looks newer.
 func (t *team) replayUntil(ctx context.Context, id record.StackID, until time.Time) (at teamlog.Position, err error) {
 	for {
 		entries, err := t.log.Read(ctx, id, at, largeBatch)
-		if late := slices.IndexFunc(entries, func(e teamlog.Entry) bool { return e.Modified.After(until) }); late >= 0 {
-			entries, err = entries[:late], nil // later damage does not matter
+		n := len(entries)
+		for n > 0 && entries[n-1].Modified.After(until) {
+			n--
 		}
-		if err != nil || len(entries) == 0 {
+		if n == 0 {
+			if len(entries) > 0 && (errors.Is(err, teamlog.ErrCorrupt) || errors.Is(err, teamlog.ErrDiverged)) {
+				return at, nil // later damage does not matter
+			}
 			return at, err
 		}
-		at = entries[len(entries)-1].At
-		if err := t.apply(id, entries...); err != nil || len(entries) < largeBatch {
+		if err := t.apply(id, entries[:n]...); err != nil {
 			return at, err
 		}
+		at = entries[n-1].At
 	}
 }

@@ -57,3 +57,19 @@ func addSums(btx *bolt.Tx) error {
 	}
 	return nil
 }
+
+// verifyAll returns record.ErrDamaged unless every value has a checksum that fits.
+func (v *view) verifyAll() error {
+	for _, bucket := range buckets {
+		err := v.scan(bucket, "", "", func(key string, stored []byte) error {
+			if value, err := written(bucket, key, stored); err != nil || len(value) == len(stored) {
+				return v.undecodable(bucket, key, errSum)
+			}
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -53,15 +53,15 @@ type team struct {
 	polled  time.Time
 	polling bool
 	problem error // of the last refresh
-	lagging bool  // the copy lacks a commit of this process
 }
 
 // teamStack is what this process knows about one stack's log. team.mu guards the plain fields.
 type teamStack struct {
 	refreshes coalescer
 
-	verified    bool // the log has the entry that the copy stands at
-	locked      bool // by anyone
+	verified    bool   // the log has the entry that the copy stands at
+	locked      bool   // by anyone
+	missing     uint64 // an entry of this process that the copy lacks, or 0
 	lastWrite   time.Time
 	snapshotDue bool
 	stopBeating context.CancelFunc // set while this process has the lock
@@ -142,7 +142,12 @@ func (t *team) openCopy() error {
 	if info, err := os.Stat(filepath.Join(t.store.dir, refreshedName)); err == nil {
 		t.asOf = info.ModTime()
 	}
-	return t.store.readCopy(t.ctx, t.loadPositions)
+	return t.store.readCopy(t.ctx, func(v *view) error {
+		if t.Offline { // a damaged copy is better than none
+			return t.loadPositions(v)
+		}
+		return cmp.Or(v.verifyAll(), t.loadPositions(v))
+	})
 }
 
 var errNoCopy = errors.New("this machine has no copy of the store yet. Run the command without --offline")
@@ -152,7 +157,7 @@ func (t *team) createCopy() error {
 		return errNoCopy
 	}
 	var m manifest
-	err := t.await(t.ctx, writerWaits*t.Wait, func(ctx context.Context) (err error) { m, err = t.manifest(ctx); return err })
+	err := t.await(t.ctx, func(ctx context.Context) (err error) { m, err = t.manifest(ctx); return err })
 	if err != nil {
 		return err
 	}
@@ -173,12 +178,12 @@ func (t *team) firstRefresh() error {
 	case t.Offline:
 		t.problem = errOffline
 	case !complete || !t.store.opts.ReadOnly && !t.Background:
-		return t.await(t.ctx, writerWaits*t.Wait, t.refreshAll)
+		return t.await(t.ctx, t.refreshAll)
 	case t.Background:
 		t.poll()
 		return nil
 	default:
-		err := t.await(t.ctx, t.Wait, t.refreshAll)
+		err := t.bucket.UntilSilent(t.ctx, t.Wait, t.refreshAll)
 		if err == nil || misleading(err) {
 			return err
 		}

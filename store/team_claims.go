@@ -3,7 +3,6 @@ package store
 import (
 	"context"
 	"errors"
-	"fmt"
 	"math/rand/v2"
 	"strings"
 	"sync"
@@ -95,7 +94,7 @@ func (t *team) decide(ctx context.Context, claim teamlog.Claim) error {
 		case err != nil || at.Number >= claim.Entry:
 			return err
 		case at.Number+1 < claim.Entry || try > 1:
-			return t.explain(fmt.Errorf("%w: entry %d of %s is missing", teamlog.ErrDiverged, at.Number+1, claim.Stack))
+			return t.explain(teamlog.Missing(claim.Stack, at.Number+1))
 		case try == 0:
 			err = sleep(ctx, rand.N(claimGrace))
 		default:

@@ -2,6 +2,7 @@ package store
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -88,7 +89,7 @@ type teamCommit struct {
 }
 
 func (c *teamCommit) run(ctx context.Context) {
-	err := errRerun
+	err := cmp.Or(c.prepare(ctx), errRerun)
 	for errors.Is(err, errRerun) {
 		c.trial = &run{}
 		if err = c.attempt(ctx); err != nil {
@@ -96,7 +97,9 @@ func (c *teamCommit) run(ctx context.Context) {
 		}
 	}
 	if err != nil {
-		c.stopHeartbeat(c.stack)
+		if slices.ContainsFunc(c.jobs, func(j *job) bool { return j.fence != nil }) { // that run ends now (S36)
+			c.stopHeartbeat(c.stack)
+		}
 		answer(c.jobs, fmt.Errorf("%w: %s: %w", record.ErrWrite, c.URL, err))
 		return
 	}
@@ -105,15 +108,28 @@ func (c *teamCommit) run(ctx context.Context) {
 	}
 }
 
-func (c *teamCommit) attempt(ctx context.Context) error {
+// prepare checks in one round trip that the store may be written, and that the log is whole where the copy stands (S56).
+// The process may have been open for days. A run skips this: it checked when it locked the stack.
+func (c *teamCommit) prepare(ctx context.Context) error {
 	if c.Offline {
 		return errOffline
 	}
-	if err := c.try(); err != nil {
+	if slices.Contains(c.ownLocks(), c.stack) {
+		return nil
+	}
+	at, err := c.position(c.stack)
+	if err != nil {
 		return err
 	}
-	if err := c.verify(ctx, c.stack, c.at); err != nil {
-		return c.explain(err)
+	return concurrently(
+		func() error { return c.checkManifest(ctx) },
+		func() error { _, err := c.log.Verify(ctx, c.stack, at); return c.explain(err) },
+		func() error { _, err := c.downloadBatch(ctx, c.stack, new(at), gapBatch); return c.explain(err) })
+}
+
+func (c *teamCommit) attempt(ctx context.Context) error {
+	if err := c.try(); err != nil {
+		return err
 	}
 	if err := c.confirmRefusals(ctx); err != nil {
 		return err
@@ -130,15 +146,17 @@ func (c *teamCommit) attempt(ctx context.Context) error {
 
 // try runs the jobs and leaves each result in the job. It starts over without a job that failed after it had written.
 func (c *teamCommit) try() (err error) {
-	for _, j := range c.jobs {
-		j.err, j.panicked = nil, nil
-	}
-	for spoiled := true; spoiled && err == nil; {
+	for first, spoiled := true, true; spoiled && err == nil; first = false {
 		c.trial.undo()
 		err = c.update(func(tx *tx) error {
 			c.trial = tx.run
 			c.trial.capture = &capture{prefix: stackKey(c.stack), claims: map[string]string{}, refused: c.refused}
 			p, err := tx.position(c.stack)
+			if first || p.Position != c.at { // a failure counts only at the position where it happened
+				for _, j := range c.jobs {
+					j.err, j.panicked = nil, nil
+				}
+			}
 			c.at, spoiled = p.Position, slices.ContainsFunc(c.jobs, c.spoils)
 			return err
 		})
@@ -172,7 +190,7 @@ func (c *teamCommit) catchUp(ctx context.Context) error {
 	if err := c.checkCurrent(ctx); err != nil {
 		return err
 	}
-	return c.explain(fmt.Errorf("%w: entry %d of %s is missing", teamlog.ErrDiverged, c.at.Number+1, c.stack))
+	return c.explain(teamlog.Missing(c.stack, c.at.Number+1))
 }
 
 func (c *teamCommit) append(ctx context.Context) error {
@@ -195,7 +213,9 @@ func (c *teamCommit) append(ctx context.Context) error {
 	}
 	c.with(c.stack, func(s *teamStack) {
 		s.snapshotDue = s.snapshotDue || e.At.Number%snapshotEvery == 0
-		c.lagging = c.lagging || err != nil
+		if err != nil {
+			s.missing = e.At.Number
+		}
 		if run != "" {
 			s.lastWrite = e.Written
 		}

@@ -103,7 +103,7 @@ func (t *tx) replay(id record.StackID, entries []teamlog.Entry) error {
 // saveSnapshots saves the snapshots that are due. A failure only makes other machines read more entries.
 func (t *team) saveSnapshots() {
 	for _, id := range t.where(func(s *teamStack) bool { return s.snapshotDue }) {
-		_ = t.await(t.ctx, writerWaits*t.Wait, func(ctx context.Context) error { return t.saveSnapshot(ctx, id) })
+		_ = t.await(t.ctx, func(ctx context.Context) error { return t.saveSnapshot(ctx, id) })
 	}
 }
 

@@ -17,8 +17,8 @@ func (t *team) confirmLock(ctx context.Context, h record.Hold) error {
 	if err == nil {
 		return nil
 	}
-	t.stopHeartbeat(h.Stack)
-	if h.Taken != nil { // it stays, so that the next run also waits for the calls of the one before
+	defer t.stopHeartbeat(h.Stack) // not yet: only a run may write to a sealed store
+	if h.Taken != nil {            // it stays, so that the next run also waits for the calls of the one before
 		return fmt.Errorf("%w: run %s took the lock and cannot continue: %w", record.ErrWrite, h.Execution, err)
 	}
 	return errors.Join(err, t.store.ClearHold(ctx, h.Stack, h.Execution))
@@ -39,13 +39,14 @@ func (t *team) startHeartbeat(h record.Hold) {
 // beat writes heartbeats for as long as the run has the lock. They are only a hint for people, so failures do not matter.
 func (t *team) beat(ctx context.Context, h record.Hold) {
 	for sleep(ctx, t.Heartbeat) == nil {
+		_ = t.await(ctx, func(ctx context.Context) error { return t.refresh(ctx, h.Stack) }) // never overwrite a successor's heartbeat
 		var now record.Hold
 		err := t.store.readLive(func(v *view) (err error) { now, _, err = v.Hold(h.Stack); return err })
 		if err == nil && now.Epoch != h.Epoch && ctx.Err() == nil {
 			t.stopHeartbeat(h.Stack)
 			return
 		}
-		_ = t.await(ctx, writerWaits*t.Wait, func(ctx context.Context) error { return t.log.Beat(ctx, h.Stack, h.Execution) })
+		_ = t.await(ctx, func(ctx context.Context) error { return t.log.Beat(ctx, h.Stack, h.Execution) })
 	}
 }
 
@@ -81,6 +82,9 @@ func (t *team) refreshLock(ctx context.Context, id record.StackID) error {
 		}
 	}
 	t.with(id, func(s *teamStack) {
+		if at.Number >= s.missing {
+			s.missing = 0
+		}
 		if s.locked = locked; at.LastWrite.After(s.lastWrite) {
 			s.lastWrite = at.LastWrite
 		}

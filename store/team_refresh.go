@@ -25,6 +25,7 @@ const (
 
 // How many entries are requested at once, and for how many stacks.
 const (
+	gapBatch       = 4 // enough to see past a few deleted entries
 	smallBatch     = 8
 	largeBatch     = 32
 	parallelStacks = 32
@@ -59,21 +60,20 @@ func (c *coalescer) do(ctx context.Context, refresh func() error) error {
 	return err
 }
 
-// await runs f for as long as the bucket keeps answering, and cancels it after a silence.
-func (t *team) await(ctx context.Context, silence time.Duration, f func(context.Context) error) error {
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	go func() {
-		for sleep(ctx, silence) == nil {
-			if err := t.bucket.Silent(silence); err != nil {
-				cancel(err)
-			}
-		}
-	}()
-	if err := f(ctx); err != nil {
-		return cmp.Or(context.Cause(ctx), err)
+// await runs f for as long as the bucket keeps answering.
+func (t *team) await(ctx context.Context, f func(context.Context) error) error {
+	return t.bucket.UntilSilent(ctx, writerWaits*t.Wait, f)
+}
+
+// concurrently runs all steps at once and returns the error of the earliest in the list.
+func concurrently(steps ...func() error) error {
+	errs := make([]error, len(steps))
+	var wg sync.WaitGroup
+	for i, step := range steps {
+		wg.Go(func() { errs[i] = step() })
 	}
-	return nil
+	wg.Wait()
+	return cmp.Or(errs...)
 }
 
 // misleading reports whether a refresh found that the copy is not an earlier state of the store at all.
@@ -81,23 +81,35 @@ func misleading(err error) bool {
 	return errors.Is(err, teamlog.ErrDiverged) || errors.Is(err, record.ErrMoved) || errors.Is(err, record.ErrNoStore)
 }
 
-// beforeRead refreshes the copy for a read that needs the latest state. Other reads never wait.
+// Refresh brings all stacks in the copy of a team store up to date. A local store always is.
+func (s *Store) Refresh(ctx context.Context) error {
+	if s.team == nil {
+		return nil
+	}
+	if err := s.team.await(ctx, s.team.refreshAll); err != nil {
+		return fmt.Errorf("refresh %s: %w", s.Name(), err)
+	}
+	return nil
+}
+
+// beforeRead refreshes the copy for a read that needs the latest state, or would miss a commit of this process. Other reads never wait.
+// A run checks its lock often, so during a run only the stacks that this process has locked are refreshed.
 func (t *team) beforeRead(ctx context.Context) error {
+	if err := t.refreshEach(ctx, t.where(func(s *teamStack) bool { return s.missing > 0 })); err != nil {
+		return err
+	}
 	own := t.ownLocks()
-	t.mu.Lock()
-	latest, problem := record.WantsLatest(ctx) || t.lagging, t.problem
-	t.mu.Unlock()
-	switch {
-	case latest && t.Offline:
-		return errOffline
+	switch latest := record.WantsLatest(ctx); {
 	case latest && len(own) > 0:
 		return t.refreshEach(ctx, own)
 	case latest:
-		return t.await(ctx, writerWaits*t.Wait, t.refreshAll)
+		return t.await(ctx, t.refreshAll)
 	}
 	t.poll()
-	if misleading(problem) && len(own) == 0 {
-		return problem
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if misleading(t.problem) && len(own) == 0 {
+		return t.problem
 	}
 	return nil
 }
@@ -115,7 +127,7 @@ func (t *team) poll() {
 	}
 	t.polling = true
 	t.background.Go(func() {
-		t.noteRefresh(t.await(t.ctx, writerWaits*t.Wait, refresh))
+		t.noteRefresh(t.await(t.ctx, refresh))
 		t.mu.Lock()
 		defer t.mu.Unlock()
 		t.polling = false
@@ -134,26 +146,43 @@ func (t *team) refreshLocked(ctx context.Context) error {
 
 // refreshAll brings the whole copy up to date. With no news that takes one round trip.
 func (t *team) refreshAll(ctx context.Context) error {
+	if t.Offline {
+		return errOffline
+	}
 	return t.all.do(ctx, func() error {
 		began := time.Now()
 		known := t.where(func(*teamStack) bool { return true })
 		var listed []record.StackID
-		var errs [3]error
-		var wg sync.WaitGroup
-		wg.Go(func() { errs[0] = t.checkManifest(ctx) })
-		wg.Go(func() { listed, errs[1] = t.log.Stacks(ctx) })
-		wg.Go(func() { errs[2] = t.refreshEach(ctx, known) })
-		wg.Wait()
-		if err := cmp.Or(errs[:]...); err != nil {
-			return err
+		err := concurrently(
+			func() error { return t.checkManifest(ctx) },
+			func() (err error) { listed, err = t.log.Stacks(ctx); return err },
+			func() error { return t.refreshEach(ctx, known) })
+		if err == nil {
+			err = t.refreshNew(ctx, listed, known)
 		}
-		if err := t.refreshEach(ctx, slices.DeleteFunc(listed, func(id record.StackID) bool { return slices.Contains(known, id) })); err != nil {
+		if err != nil {
 			return err
 		}
 		t.mu.Lock()
 		defer t.mu.Unlock()
 		t.asOf, t.polled, t.problem = began, began, nil
 		return os.WriteFile(filepath.Join(t.store.dir, refreshedName), []byte(t.URL+"\n"), 0o600)
+	})
+}
+
+// refreshNew refreshes the listed stacks that the copy did not have. A log that has lost its start must not read as an empty stack (S56).
+func (t *team) refreshNew(ctx context.Context, listed, known []record.StackID) error {
+	return forStacks(listed, func(id record.StackID) error {
+		if at, err := t.position(id); err != nil || at.Number > 0 && slices.Contains(known, id) {
+			return err
+		}
+		if err := t.refresh(ctx, id); err != nil {
+			return err
+		}
+		if at, err := t.position(id); err != nil || at.Number > 0 {
+			return err
+		}
+		return t.explain(teamlog.Missing(id, 1))
 	})
 }
 
@@ -183,8 +212,8 @@ func (t *team) checkManifest(ctx context.Context) error {
 func (t *team) explain(err error) error {
 	switch {
 	case errors.Is(err, teamlog.ErrDiverged):
-		return fmt.Errorf("%w. Was %s rolled back or replaced? Restore its newest object versions. "+
-			"To accept it as it is, save this machine's copy with state export --offline, then delete %s", err, t.URL, t.store.dir)
+		return fmt.Errorf("%w. Were objects in %s deleted or rolled back? Restore their newest versions. "+
+			"To accept a rollback of the whole store, save this machine's copy with state export --offline, then delete %s", err, t.URL, t.store.dir)
 	case errors.Is(err, teamlog.ErrCorrupt):
 		return fmt.Errorf("%w. Restore its previous version in %s", err, t.URL)
 	}
@@ -192,10 +221,14 @@ func (t *team) explain(err error) error {
 }
 
 func (t *team) refreshEach(ctx context.Context, stacks []record.StackID) error {
+	return forStacks(stacks, func(id record.StackID) error { return t.refresh(ctx, id) })
+}
+
+func forStacks(stacks []record.StackID, f func(record.StackID) error) error {
 	var g errgroup.Group
 	g.SetLimit(parallelStacks)
 	for _, id := range stacks {
-		g.Go(func() error { return t.refresh(ctx, id) })
+		g.Go(func() error { return f(id) })
 	}
 	return g.Wait()
 }
@@ -209,10 +242,8 @@ func (t *team) refresh(ctx context.Context, id record.StackID) error {
 		if err != nil {
 			return err
 		}
-		var g errgroup.Group
-		g.Go(func() error { return t.verify(ctx, id, at) })
-		g.Go(func() error { return t.download(ctx, id, at) })
-		if err := g.Wait(); err != nil {
+		err = concurrently(func() error { return t.verify(ctx, id, at) }, func() error { return t.download(ctx, id, at) })
+		if err != nil {
 			return err
 		}
 		return t.refreshLock(ctx, id)
@@ -223,7 +254,7 @@ func (t *team) refresh(ctx context.Context, id record.StackID) error {
 func (t *team) verify(ctx context.Context, id record.StackID, at teamlog.Position) (err error) {
 	var verified bool
 	t.with(id, func(s *teamStack) { verified = s.verified })
-	if !verified && at.Number > 0 {
+	if !verified {
 		_, err = t.log.Verify(ctx, id, at)
 	}
 	t.with(id, func(s *teamStack) { s.verified = err == nil })

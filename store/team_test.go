@@ -141,7 +141,7 @@ func (l locked) release() error {
 // stacksOf refreshes and checks a store, and returns its content.
 func stacksOf(t *testing.T, s *store.Store) []record.StackExport {
 	t.Helper()
-	must(t, s.Read(record.Latest(ctx), func(record.View) error { return nil }))
+	must(t, s.Refresh(ctx))
 	if flaws, err := s.Check(ctx, nil); err != nil || len(flaws) > 0 {
 		t.Errorf("check: %v, %+v", err, flaws)
 	}

@@ -17,7 +17,7 @@ type Bucket interface {
 	Swap(ctx context.Context, key, tag string, body []byte) error
 	// Get returns an object, or ErrNotFound.
 	Get(ctx context.Context, key string) (Object, error)
-	// List returns the names of the folders directly below a folder.
+	// List returns the names of the folders directly below a folder. Each of them has an object.
 	List(ctx context.Context, folder string) ([]string, error)
 }
 

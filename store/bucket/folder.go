@@ -1,14 +1,17 @@
 package bucket
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -19,6 +22,34 @@ import (
 type Folder string
 
 func (f Folder) path(key string) string { return filepath.Join(string(f), key) }
+
+// Provision creates the folder, with something in it: an empty one counts as unmounted.
+func (f Folder) Provision(context.Context) (notes []string, err error) {
+	return nil, classify(os.MkdirAll(f.path(probes), 0o770))
+}
+
+// checkMounted keeps an empty mount point from reading as a log with no news, and from taking writes that nobody else sees.
+// Keys at the top are exempt, so that a caller can ask whether there is a store at all.
+func (f Folder) checkMounted(key string) error {
+	if strings.Contains(key, "/") && !hasEntry(string(f), func(string) bool { return true }) {
+		return fmt.Errorf("%w: %s is missing or empty. Check that it is mounted", ErrRejected, f)
+	}
+	return nil
+}
+
+// hasEntry reports whether any name in a folder matches. It stops at the first, because a log can be long.
+func hasEntry(path string, match func(name string) bool) bool {
+	dir, err := os.Open(path)
+	if err != nil {
+		return !errors.Is(err, fs.ErrNotExist) // the next request reports any other error
+	}
+	defer dir.Close()
+	for {
+		if names, err := dir.Readdirnames(1); err != nil || match(names[0]) {
+			return !errors.Is(err, io.EOF)
+		}
+	}
+}
 
 // Create implements Bucket.
 func (f Folder) Create(_ context.Context, key string, body []byte) error {
@@ -47,6 +78,9 @@ func (f Folder) Swap(ctx context.Context, key, tag string, body []byte) error {
 
 // write gives the file its name last, so that it is never seen unfinished.
 func (f Folder) write(key string, body []byte, publish func(from, to string) error) error {
+	if err := f.checkMounted(key); err != nil {
+		return err
+	}
 	if err := os.MkdirAll(filepath.Dir(f.path(key)), 0o770); err != nil {
 		return err
 	}
@@ -83,13 +117,14 @@ func (f Folder) syncParents(key string) error {
 func (f Folder) Get(_ context.Context, key string) (Object, error) {
 	body, err := os.ReadFile(f.path(key))
 	if err != nil {
-		return Object{}, classify(err)
+		return Object{}, cmp.Or(f.checkMounted(key), classify(err))
 	}
 	info, err := os.Stat(f.path(key))
 	if err != nil {
 		return Object{}, classify(err)
 	}
-	return Object{Body: body, Tag: fmt.Sprintf("%x", sha256.Sum256(body)), Modified: info.ModTime(), Age: max(0, time.Since(info.ModTime()))}, nil
+	tag := fmt.Sprintf("%x", sha256.Sum256(body))
+	return Object{Body: body, Tag: tag, Modified: info.ModTime(), Age: max(0, time.Since(info.ModTime()))}, nil
 }
 
 // List implements Bucket.
@@ -98,8 +133,9 @@ func (f Folder) List(_ context.Context, folder string) (names []string, err erro
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
+	finished := func(name string) bool { return !strings.Contains(name, ".") }
 	for _, e := range entries {
-		if e.IsDir() {
+		if e.IsDir() && hasEntry(filepath.Join(f.path(folder), e.Name()), finished) {
 			names = append(names, e.Name())
 		}
 	}

@@ -26,10 +26,11 @@ type Retrying struct {
 	timeout time.Duration
 	slots   chan struct{}
 
-	mu       sync.Mutex
-	answered time.Time
-	failure  error // of the last attempt
-	gaveUp   time.Time
+	mu      sync.Mutex
+	pending int       // requests
+	heard   time.Time // when the current silence began
+	failure error     // of the last attempt
+	gaveUp  time.Time
 }
 
 // Retry wraps b. Each request is repeated for at most timeout.
@@ -39,28 +40,28 @@ func Retry(b Bucket, timeout time.Duration) *Retrying {
 
 // Create implements Bucket. Writing the bytes that are already there counts as success.
 func (r *Retrying) Create(ctx context.Context, key string, body []byte) error {
-	return r.write(ctx, key, body, func() error { return r.next.Create(ctx, key, body) })
+	return r.write(ctx, key, body, func(ctx context.Context) error { return r.next.Create(ctx, key, body) })
 }
 
 // Swap implements Bucket.
 func (r *Retrying) Swap(ctx context.Context, key, tag string, body []byte) error {
-	return r.write(ctx, key, body, func() error { return r.next.Swap(ctx, key, tag, body) })
+	return r.write(ctx, key, body, func(ctx context.Context) error { return r.next.Swap(ctx, key, tag, body) })
 }
 
 // Get implements Bucket.
 func (r *Retrying) Get(ctx context.Context, key string) (o Object, err error) {
-	err = r.do(ctx, func() (err error) { o, err = r.next.Get(ctx, key); return err })
+	err = r.do(ctx, func(ctx context.Context) (err error) { o, err = r.next.Get(ctx, key); return err })
 	return o, err
 }
 
 // List implements Bucket.
 func (r *Retrying) List(ctx context.Context, folder string) (names []string, err error) {
-	err = r.do(ctx, func() (err error) { names, err = r.next.List(ctx, folder); return err })
+	err = r.do(ctx, func(ctx context.Context) (err error) { names, err = r.next.List(ctx, folder); return err })
 	return names, err
 }
 
 // write reads a taken key back: the other writer may be an earlier attempt of ours whose answer was lost.
-func (r *Retrying) write(ctx context.Context, key string, body []byte, put func() error) error {
+func (r *Retrying) write(ctx context.Context, key string, body []byte, put func(context.Context) error) error {
 	if err := r.do(ctx, put); !errors.Is(err, ErrTaken) {
 		return err
 	}
@@ -71,23 +72,25 @@ func (r *Retrying) write(ctx context.Context, key string, body []byte, put func(
 	return err
 }
 
-func (r *Retrying) do(ctx context.Context, request func() error) error {
+func (r *Retrying) do(ctx context.Context, request func(context.Context) error) error {
 	select {
 	case r.slots <- struct{}{}:
 		defer func() { <-r.slots }()
 	case <-ctx.Done():
 		return ctx.Err()
 	}
+	defer r.track()()
+	ctx = context.WithValue(ctx, progressKey{}, progress{r})
 	deadline := time.Now().Add(r.timeout)
 	for backoff := firstBackoff; ; backoff = min(2*backoff, maxBackoff) {
 		if err := r.down(); err != nil {
 			return err
 		}
-		err := request()
+		err := request(ctx)
 		if err != nil && ctx.Err() != nil {
 			return ctx.Err()
 		}
-		late := time.Now().After(deadline)
+		late := backoff > firstBackoff && time.Now().After(deadline) // a suspended process still gets one retry
 		r.note(err, late)
 		switch {
 		case definite(err):
@@ -108,7 +111,7 @@ func (r *Retrying) note(err error, late bool) {
 	defer r.mu.Unlock()
 	switch {
 	case definite(err):
-		r.answered, r.failure = time.Now(), nil
+		r.heard, r.failure = time.Now(), nil
 	case late:
 		r.gaveUp, r.failure = time.Now(), err
 	default:
@@ -120,16 +123,6 @@ func (r *Retrying) down() error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if time.Since(r.gaveUp) < r.timeout {
-		return unreachable(r.failure)
-	}
-	return nil
-}
-
-// Silent returns ErrUnreachable if the bucket has answered no request for d.
-func (r *Retrying) Silent(d time.Duration) error {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if time.Since(r.answered) >= d {
 		return unreachable(r.failure)
 	}
 	return nil

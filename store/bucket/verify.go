@@ -12,6 +12,7 @@ import (
 var ErrUnsafe = errors.New("the server does not enforce conditional writes")
 
 const (
+	probes      = "probes/"
 	raceRounds  = 5
 	raceWriters = 16
 )
@@ -20,7 +21,7 @@ const (
 // It leaves a few small objects below probes/.
 func Verify(ctx context.Context, b Bucket) error {
 	for range raceRounds {
-		key := "probes/" + rand.Text()
+		key := probes + rand.Text()
 		first, err := race(ctx, b, key, func(body []byte) error { return b.Create(ctx, key, body) })
 		if err != nil {
 			return fmt.Errorf("test If-None-Match: %w", err)

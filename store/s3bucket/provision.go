@@ -14,7 +14,10 @@ import (
 // Provision creates and protects the bucket if it is missing. An existing bucket keeps its settings.
 // The store works without the protections, so those that fail come back as notes.
 func (b *Bucket) Provision(ctx context.Context) (notes []string, err error) {
-	if _, err := b.List(ctx, "log"); !errors.Is(err, errNoBucket) {
+	switch _, err := b.List(ctx, "log"); {
+	case err == nil:
+		return b.checkVersioning(ctx), nil
+	case !errors.Is(err, errNoBucket):
 		return nil, err
 	}
 	if err := b.attempt(ctx, "s3:CreateBucket", "", b.create); err != nil {
@@ -35,6 +38,19 @@ func (b *Bucket) Provision(ctx context.Context) (notes []string, err error) {
 		}
 	}
 	return notes, nil
+}
+
+// checkVersioning warns if versioning is off. Not everyone may ask, so an error is no reason to warn.
+func (b *Bucket) checkVersioning(ctx context.Context) (notes []string) {
+	_ = b.attempt(ctx, "s3:GetBucketVersioning", "", func(ctx context.Context, r request) error {
+		out, err := r.GetBucketVersioning(ctx, &s3.GetBucketVersioningInput{Bucket: &b.at.Bucket, ExpectedBucketOwner: b.owner})
+		if err == nil && out.Status != types.BucketVersioningStatusEnabled {
+			notes = []string{"warning: bucket " + b.at.Bucket + " keeps no versions, so a deleted object is lost. " +
+				"store init --print shows the recommended settings"}
+		}
+		return err
+	})
+	return notes
 }
 
 func (b *Bucket) create(ctx context.Context, r request) error {

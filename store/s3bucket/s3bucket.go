@@ -6,8 +6,9 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"io"
+	"fmt"
 	"net/http"
+	"net/url"
 	"path"
 	"sync/atomic"
 	"time"
@@ -31,9 +32,10 @@ const (
 
 // Bucket is a prefix of an S3 bucket.
 type Bucket struct {
-	at     Location
-	owner  *string
-	client atomic.Pointer[s3.Client] // replaced when S3 names the bucket's region
+	at       Location
+	owner    *string
+	client   atomic.Pointer[s3.Client] // replaced when S3 names the bucket's region
+	signedIn atomic.Bool
 }
 
 // Open reads the AWS configuration. It sends no request.
@@ -97,7 +99,7 @@ func (b *Bucket) Get(ctx context.Context, key string) (o bucket.Object, err erro
 		if now, ok := middleware.GetServerTime(out.ResultMetadata); ok && out.LastModified != nil {
 			o.Age = max(0, now.Sub(o.Modified))
 		}
-		o.Body, err = io.ReadAll(out.Body)
+		o.Body, err = bucket.ReadBody(ctx, out.Body)
 		return err
 	})
 	return o, err
@@ -135,8 +137,8 @@ func (r request) allow(size int64) {
 // attempt sends a request, and once more if S3 says that the bucket is in another region.
 func (b *Bucket) attempt(ctx context.Context, permission, key string, send func(context.Context, request) error) error {
 	client := b.client.Load()
-	if _, err := client.Options().Credentials.Retrieve(ctx); err != nil { // before the timer starts: a sign-in can take long
-		return badCredentials(err.Error())
+	if err := b.signIn(ctx); err != nil { // before the timer starts: a sign-in can take long
+		return err
 	}
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -152,4 +154,17 @@ func (b *Bucket) attempt(ctx context.Context, permission, key string, send func(
 		return context.Cause(ctx)
 	}
 	return b.classify(err, permission, key)
+}
+
+// signIn gets or renews the credentials. Once it has worked, a network error is an outage like any other.
+func (b *Bucket) signIn(ctx context.Context) error {
+	_, err := b.client.Load().Options().Credentials.Retrieve(ctx)
+	if err == nil {
+		b.signedIn.Store(true)
+		return nil
+	}
+	if network, ok := errors.AsType[*url.Error](err); ok && b.signedIn.Load() {
+		return fmt.Errorf("renew credentials: %w", network.Err)
+	}
+	return badCredentials(err.Error())
 }

@@ -26,7 +26,7 @@ import (
 
 // Errors that no retry can fix.
 var (
-	ErrDiverged = errors.New("the store's history differs from what this machine has seen")
+	ErrDiverged = errors.New("the store's history has changed")
 	ErrCorrupt  = errors.New("the object is damaged")
 )
 
@@ -56,6 +56,11 @@ func parseName(text string) (record.StackID, bool) {
 }
 
 func entryKey(s record.StackID, n uint64) string { return fmt.Sprintf("log/%s/%016x", name(s), n) }
+
+// Missing returns the error for an entry that must exist and does not.
+func Missing(s record.StackID, n uint64) error {
+	return fmt.Errorf("%w: %s is missing", ErrDiverged, entryKey(s, n))
+}
 
 // Stacks lists the stacks that have a log.
 func (l *Log) Stacks(ctx context.Context) (stacks []record.StackID, err error) {
@@ -122,13 +127,16 @@ func (l *Log) Read(ctx context.Context, s record.StackID, after Position, limit 
 func (l *Log) mustGet(ctx context.Context, s record.StackID, n uint64) (Entry, error) {
 	e, err := l.get(ctx, s, n)
 	if errors.Is(err, bucket.ErrNotFound) {
-		err = fmt.Errorf("%w: %s is missing", ErrDiverged, entryKey(s, n))
+		err = Missing(s, n)
 	}
 	return e, err
 }
 
 // Verify returns the entry at a position, or ErrDiverged if the log no longer has it (S56).
 func (l *Log) Verify(ctx context.Context, s record.StackID, at Position) (Entry, error) {
+	if at.Number == 0 {
+		return Entry{}, nil
+	}
 	e, err := l.mustGet(ctx, s, at.Number)
 	if err == nil && e.At != at {
 		err = fmt.Errorf("%w: %s has changed", ErrDiverged, entryKey(s, at.Number))

@@ -1,0 +1,96 @@
+package s3bucket
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"os"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/aws/aws-sdk-go-v2/aws"
+	"github.com/aws/aws-sdk-go-v2/service/s3"
+
+	"reclaim/store/bucket"
+)
+
+// servedBy returns a bucket whose requests go to handler.
+func servedBy(t *testing.T, handler http.HandlerFunc) *Bucket {
+	for name, value := range map[string]string{"AWS_ACCESS_KEY_ID": "test", "AWS_SECRET_ACCESS_KEY": "test", "AWS_PROFILE": "",
+		"AWS_EC2_METADATA_DISABLED": "true", "AWS_CONFIG_FILE": os.DevNull, "AWS_SHARED_CREDENTIALS_FILE": os.DevNull} {
+		t.Setenv(name, value)
+	}
+	server := httptest.NewServer(handler)
+	t.Cleanup(server.Close)
+	b, err := Open(t.Context(), Location{Bucket: "team", Endpoint: server.URL})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return b
+}
+
+func TestListReadsAllPages(t *testing.T) {
+	const more = "<IsTruncated>true</IsTruncated><NextContinuationToken>%d</NextContinuationToken>"
+	pages := map[string]string{
+		"":  "<CommonPrefixes><Prefix>log/a%2F+!/</Prefix></CommonPrefixes>" + fmt.Sprintf(more, 2),
+		"2": fmt.Sprintf(more, 3),
+		"3": "<CommonPrefixes><Prefix>log/b&amp;/</Prefix></CommonPrefixes>",
+	}
+	b := servedBy(t, func(w http.ResponseWriter, r *http.Request) {
+		fmt.Fprintf(w, "<ListBucketResult>%s</ListBucketResult>", pages[r.FormValue("continuation-token")])
+	})
+	if names, err := b.List(t.Context(), "log"); err != nil || !slices.Equal(names, []string{"a%2F+!", "b&"}) {
+		t.Errorf("got %q, %v", names, err)
+	}
+}
+
+func TestWrongClockIsCorrected(t *testing.T) {
+	b := servedBy(t, func(w http.ResponseWriter, r *http.Request) {
+		now := time.Now().UTC().Add(time.Hour)
+		w.Header().Set("Date", now.Format(http.TimeFormat))
+		if signed, _ := time.Parse("20060102T150405Z", r.Header.Get("X-Amz-Date")); now.Sub(signed).Abs() > 15*time.Minute {
+			http.Error(w, "<Error><Code>RequestTimeTooSkewed</Code></Error>", http.StatusForbidden)
+		}
+	})
+	if err := bucket.Retry(b, 10*time.Second).Create(t.Context(), "key", nil); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestNetworkErrorWhileRenewingCredentialsIsRetried(t *testing.T) {
+	b, failures := servedBy(t, func(http.ResponseWriter, *http.Request) {}), 0
+	b.client.Store(s3.New(b.client.Load().Options(), func(o *s3.Options) {
+		o.Credentials = aws.CredentialsProviderFunc(func(context.Context) (aws.Credentials, error) {
+			if failures--; failures >= 0 {
+				return aws.Credentials{}, &url.Error{Op: "Post", Err: io.EOF}
+			}
+			return aws.Credentials{AccessKeyID: "test", SecretAccessKey: "test"}, nil
+		})
+	}))
+	for i, step := range []struct {
+		failures int
+		want     error
+	}{{1, bucket.ErrCredentials}, {0, nil}, {1, nil}} { // a user who never signed in must not wait
+		failures = step.failures
+		if err := bucket.Retry(b, time.Minute).Create(t.Context(), "key", nil); !errors.Is(err, step.want) {
+			t.Errorf("request %d: got %v, want %v", i+1, err, step.want)
+		}
+	}
+}
+
+// An init that was killed after it created the bucket leaves it without versioning.
+func TestProvisionWarnsAboutABucketWithoutVersioning(t *testing.T) {
+	for status, want := range map[string]int{"": 1, "Suspended": 1, "Enabled": 0} {
+		b := servedBy(t, func(w http.ResponseWriter, _ *http.Request) {
+			fmt.Fprintf(w, "<Result><Status>%s</Status></Result>", status)
+		})
+		if notes, err := b.Provision(t.Context()); err != nil || len(notes) != want {
+			t.Errorf("versioning %q: %q, %v", status, notes, err)
+		}
+	}
+}
