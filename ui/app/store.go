@@ -26,6 +26,8 @@ type Store interface {
 	ExportKeys(ctx context.Context) ([]byte, error)
 	// Copy describes this machine's copy of a team store.
 	Copy() *record.Copy
+	// Refresh brings all stacks in that copy up to date.
+	Refresh(ctx context.Context) error
 	// LastWrite returns when the run that has a stack's lock last wrote to a team store.
 	LastWrite(stack record.StackID) time.Time
 	// ImportLog stores the evidence that a run printed into its log.

@@ -48,7 +48,7 @@ func (a *App) refreshCopy(ctx context.Context) error {
 	if c := a.StoreCopy(); c == nil || c.Problem == "" && !a.StaysOpen {
 		return nil
 	}
-	return a.teamStore().Read(record.Latest(ctx), func(record.View) error { return nil })
+	return a.teamStore().Refresh(ctx)
 }
 
 // alive reports whether a run's process still exists. CI runners share host names, so in a team another boot proves nothing.
