@@ -5,7 +5,7 @@ STATICCHECK := honnef.co/go/tools/cmd/staticcheck@v0.8.2
 GORELEASER  := github.com/goreleaser/goreleaser/v2@v2.17.0
 RELEASE     := v0.1.0
 
-.PHONY: install dist test-dist publish-as build test race lint facts answers golden screens crash stacks explore bench demo check
+.PHONY: install dist test-dist publish-as build test emulators race lint facts answers golden screens crash stacks explore bench demo check
 
 build:
 	$(GO) build -ldflags '-X main.version=$(RELEASE)' -o bin/reclaim .
@@ -32,8 +32,17 @@ endif
 publish-as:
 	@.ci/publish-as "$$ADDRESS"
 
+# Tests against other people's emulators and the aws CLI, all in Python, are too slow for every run.
+EMULATED := Moto|Ministack|AWSCommandLine
+# lint runs vet. Many tests wait, so more of them run at once than there are cores.
+TEST := $(GO) test -vet=off -p 4 -parallel 8
+
+# The package that waits longest goes first. It builds the program with the flags of `make build`, so the two share what they compile.
 test:
-	$(GO) test ./...
+	$(TEST) -skip '$(EMULATED)' ./ui/cli/e2e ./...
+
+emulators:
+	$(TEST) -timeout 20m -run '$(EMULATED)' ./providers/... ./store/...
 
 # The concurrent packages, without tests that only drive other tools, compare output or repeat one run. The tmux stories would time out.
 RACING  := ./engine/deploy ./engine/plan ./engine/schedule ./store ./providers ./providers/aws/session ./providers/awssim ./providers/std/fs \
@@ -44,7 +53,7 @@ PRINTED := TestReadingCommands|TestTheCommandsThatGoOn|TestTextFromOutside|TestT
 UPSTREAM := TestTheInterfaceIsSuspendedAndGoesOn
 # Subtests come last, because -skip takes the first alternative that may match.
 race:
-	$(GO) test -race -vet=off -timeout 15m -skip 'TestMoto|CommandLine|TestTheWholeAppSurvives|TestExplore|TestStory|TestScripts|TestARecordInAnyStatus|$(DRAWN)|$(PRINTED)|$(UPSTREAM)|/^moto$$' $(RACING)
+	$(GO) test -race -vet=off -timeout 15m -skip '$(EMULATED)|TestTheWholeAppSurvives|TestExplore|TestStory|TestScripts|TestARecordInAnyStatus|$(DRAWN)|$(PRINTED)|$(UPSTREAM)|/^moto$$' $(RACING)
 
 # Checks format, vet with and without crash points, staticcheck and the import rules.
 lint:
@@ -109,4 +118,4 @@ bench:
 demo: build
 	./bin/reclaim demo
 
-check: test race lint crash
+check: test emulators race lint crash

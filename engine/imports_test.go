@@ -28,7 +28,7 @@ var rules = map[string][]string{
 	"engine/command":  nil,
 	"engine/crash":    nil,
 	"engine/schedule": nil,
-	"engine/testtool": nil,
+	"engine/testtool": {"engine/words"},
 	"engine/resource": {"engine/value"},
 	"engine/record":   {"engine/value", "engine/resource"},
 	"engine/event":    {"engine/value", "engine/resource", "engine/record"},

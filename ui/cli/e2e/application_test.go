@@ -42,18 +42,14 @@ func deployedPage(t *testing.T, flags ...string) (*world, *app.App, record.Stack
 	w.exits(0, append([]string{"deploy", "page.yaml", "--yes"}, flags...)...)
 	a := appIn(t, w.dir)
 	id, err := a.FindStack(t.Context(), "page")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return w, a, id
 }
 
 func planPage(w *world, a *app.App, parameters ...string) *app.Change {
 	w.t.Helper()
 	c, err := a.Plan(w.t.Context(), app.PlanRequest{Target: w.path("page.yaml"), Parameters: parameters})
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	must(w.t, err)
 	return c
 }
 
@@ -129,9 +125,7 @@ func TestADecisionThatCameTooLateIsStale(t *testing.T) {
 func TestTicksOutliveTheProcessAndBelongToOneUser(t *testing.T) {
 	w, a, _ := deployedPage(t)
 	p := planPage(w, a, "Text=new").Plan
-	if err := a.SaveTicks(p, []string{"Page"}); err != nil {
-		t.Fatal(err)
-	}
+	must(t, a.SaveTicks(p, []string{"Page"}))
 	later := appIn(t, w.dir)
 	if got, err := later.Ticks(p); err != nil || !slices.Equal(got, []string{"Page"}) {
 		t.Errorf("got %v, %v", got, err)
@@ -181,25 +175,22 @@ func TestAFolderWithoutAStoreOffersItsTemplates(t *testing.T) {
 	if want := []app.TemplateFile{{Path: "page.yaml", Resources: 2, Local: true}}; err != nil || !slices.Equal(got, want) {
 		t.Errorf("got %+v, %v", got, err)
 	}
-	if code, said := byLines(t, dir, "q"); code != 0 || exists(".reclaim") {
-		t.Errorf("exit %d, or a store was created\n%s", code, said)
+	if code, out := byLines(t, dir, "q"); code != 0 || exists(".reclaim") {
+		t.Errorf("exit %d, or a store was created\n%s", code, out)
 	}
-	if _, said := byLines(t, dir, "1", "3", "Page", "q"); !exists("page") || exists("other") {
-		t.Errorf("Page alone was not deployed\n%s", said)
+	if _, out := byLines(t, dir, "1", "3", "Page", "q"); !exists("page") || exists("other") {
+		t.Errorf("Page alone was not deployed\n%s", out)
 	}
-	if _, said, _ := person(t, dir, []string{"3", "yes", "q"}, "page.yaml", "--plain"); !exists("other") {
-		t.Errorf("reclaim FILE did not open its plan\n%s", said)
+	if _, out, _ := person(t, dir, []string{"3", "yes", "q"}, "page.yaml", "--plain"); !exists("other") {
+		t.Errorf("reclaim FILE did not open its plan\n%s", out)
 	}
 }
 
 func TestIdentityNamesTheCaller(t *testing.T) {
-	dir := t.TempDir()
-	uncertain(t, dir)
+	dir := uncertain(t).dir
 	a := appIn(t, dir)
 	ids, err := a.StackIDs(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	wants(t, "the identity", a.Identity(t.Context(), ids[0]), "arn:aws:", "123456789012")
 }
 
@@ -211,9 +202,7 @@ func TestDeployAsksBeforeItTakesADeadRunsLock(t *testing.T) {
 	if err == nil {
 		_, err = st.Acquire(t.Context(), record.Hold{Stack: id, Execution: "e-dead", Verb: "deploy", Owner: dead, Since: a.Now()})
 	}
-	if err := errors.Join(err, a.Close()); err != nil {
-		t.Fatal(err)
-	}
+	must(t, errors.Join(err, a.Close()))
 	if code, _, asked := person(t, w.dir, []string{"no"}, "deploy", w.path("page.yaml")); code != 5 || w.status().Hold == nil {
 		t.Errorf("after no: exit %d\n%s", code, asked)
 	}

@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"strings"
 	"testing"
 
 	"reclaim/providers/awssim"
@@ -9,12 +8,8 @@ import (
 )
 
 func TestTheUIFindsRunsAndRerunsACDKAppWithAMacro(t *testing.T) {
-	w := newWorld(t)
+	w := newWorld(t).enter()
 	t.Chdir(w.dir)
-	for _, variable := range w.env {
-		name, v, _ := strings.Cut(variable, "=")
-		t.Setenv(name, v)
-	}
 	w.file("cdk.json", `{"app": "cp made cdk.out/manifest.json; cp source cdk.out/t.json"}`)
 	w.file("made", `{"artifacts": {"Shop": {"type": "aws:cloudformation:stack", "properties": {"templateFile": "t.json"}}}}`)
 	w.file("source", `{"Transform": "Logs"}`)
@@ -31,9 +26,7 @@ func TestTheUIFindsRunsAndRerunsACDKAppWithAMacro(t *testing.T) {
 		t.Fatalf("before the consent: %v", err)
 	}
 	c, err := a.Plan(ctx, request)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	saved := &app.Change{Plan: c.Plan}
 	if r, err := a.Apply(ctx, saved, app.ApplyRequest{Approvals: approveOrdinary(c)}, app.Control{}); err != nil || r.Exit != 0 {
 		t.Fatal(r, err)

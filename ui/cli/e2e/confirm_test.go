@@ -11,7 +11,7 @@ import (
 func TestOrphansAndTheNextRunConfirmDeletes(t *testing.T) {
 	t.Parallel()
 	const scope = "123456789012/eu-west-1+sim-e2e"
-	w := newWorld(t)
+	w := newSlowWorld(t)
 	w.file("logs.yaml", `Resources:
   Gone: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: gone}}
   Back: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: back}}
@@ -32,9 +32,7 @@ func TestOrphansAndTheNextRunConfirmDeletes(t *testing.T) {
 	want(0, 0, 2)
 	want(0, 0, 2, "--check", "--visibility-delay", "10m")
 
-	if err := w.cloud.Do(awssim.Action{Op: "CreateLogGroup", Region: "eu-west-1", Params: map[string]any{"logGroupName": "back"}}); err != nil {
-		t.Fatal(err)
-	}
+	must(t, w.cloud.Do(awssim.Action{Op: "CreateLogGroup", Region: "eu-west-1", Params: map[string]any{"logGroupName": "back"}}))
 	time.Sleep(10 * time.Second) // a log group's visibility delay
 	want(1, 1, 0, "--check")
 	w.exits(0, "destroy", "logs", "--yes", "--scope", scope)

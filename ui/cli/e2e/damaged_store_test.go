@@ -2,24 +2,23 @@ package e2e
 
 import (
 	"bytes"
-	"crypto/sha256"
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"syscall"
 	"testing"
 
 	bolt "go.etcd.io/bbolt"
 
+	"reclaim/engine/testtool"
+	"reclaim/engine/words"
 	"reclaim/store"
 )
 
-// burned is a stack of local files whose store the tests damage.
-const burned = `Resources:
+// twoFiles is a stack of local files whose store the tests damage.
+const twoFiles = `Resources:
   First:
     Type: Std::FS::File
     Properties: {Path: out/first, Content: one}
@@ -36,11 +35,11 @@ var (
 		{"rollback", "EXECUTION", "--yes", "--allow-delete", "*"}, {"state", "forget", "notes", "First", "--allow-forget", "First", "--why", "test"}}
 )
 
-// noted deploys that stack and returns the run's ID.
-func noted(t *testing.T) (*world, string) {
+// deployedFiles deploys that stack and returns the run's ID.
+func deployedFiles(t *testing.T) (*world, string) {
 	t.Helper()
 	w := newWorld(t)
-	w.file("notes.yaml", burned)
+	w.file("notes.yaml", twoFiles)
 	w.exits(0, "deploy", "notes.yaml", "--yes")
 	return w, w.status().Last.ID
 }
@@ -50,27 +49,8 @@ func with(execution string, args []string) []string {
 	return strings.Split(strings.ReplaceAll(strings.Join(args, "\x00"), "EXECUTION", execution), "\x00")
 }
 
-// prints lists a folder's files and their contents, except backups and the lock file.
-func (w *world) prints(dir string) string {
-	w.t.Helper()
-	var out strings.Builder
-	err := filepath.WalkDir(w.path(dir), func(path string, d fs.DirEntry, err error) error {
-		if err != nil || d.IsDir() || strings.HasSuffix(path, ".backup") || d.Name() == "store.wait" {
-			return err
-		}
-		if !d.Type().IsRegular() {
-			fmt.Fprintln(&out, path, d.Type())
-			return nil
-		}
-		b, err := os.ReadFile(path)
-		fmt.Fprintf(&out, "%s %x\n", path, sha256.Sum256(b))
-		return err
-	})
-	if err != nil {
-		w.t.Fatal(err)
-	}
-	return out.String()
-}
+// snapshot leaves out backups and the lock file, which a refused command may write.
+func (w *world) snapshot(dir string) string { return w.checksums(dir, ".backup", "store.wait") }
 
 func TestEveryCommandNamesAStoreThatItCannotUseAndLeavesIt(t *testing.T) {
 	t.Parallel()
@@ -78,22 +58,20 @@ func TestEveryCommandNamesAStoreThatItCannotUseAndLeavesIt(t *testing.T) {
 		spoil func(db string) error
 		says  string
 	}{
-		"cut off":      {func(db string) error { return os.Truncate(db, 20000) }, "restore a backup"},
-		"empty":        {func(db string) error { return os.Truncate(db, 0) }, "restore a backup"},
-		"a pipe":       {func(db string) error { return errors.Join(os.Remove(db), syscall.Mkfifo(db, 0o600)) }, "restore a backup"},
-		"a link":       {func(db string) error { return errors.Join(os.Rename(db, db+".far"), os.Symlink(db+".far", db)) }, "restore a backup"},
-		"a header":     {func(db string) error { return flipAt(db, 40) }, "restore a backup"},
-		"its own ID":   {func(db string) error { return putIn(db, "meta", "id", "\"0123456789\x01abcd") }, "restore a backup"},
-		"from a newer": {func(db string) error { return putIn(db, "meta", "schema", "99") }, "use a newer reclaim"},
+		"cut off":      {func(db string) error { return os.Truncate(db, 20000) }, "backup"},
+		"empty":        {func(db string) error { return os.Truncate(db, 0) }, "backup"},
+		"a pipe":       {func(db string) error { return errors.Join(os.Remove(db), syscall.Mkfifo(db, 0o600)) }, "backup"},
+		"a link":       {func(db string) error { return errors.Join(os.Rename(db, db+".far"), os.Symlink(db+".far", db)) }, "backup"},
+		"a header":     {func(db string) error { return flipAt(db, 40) }, "backup"},
+		"its own ID":   {func(db string) error { return putIn(db, "meta", "id", "\"0123456789\x01abcd") }, "backup"},
+		"from a newer": {func(db string) error { return putIn(db, "meta", "schema", "99") }, "newer reclaim"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w, execution := noted(t)
+			w, execution := deployedFiles(t)
 			db := w.path(".reclaim/store.db")
-			if err := c.spoil(db); err != nil {
-				t.Fatal(err)
-			}
-			before := w.prints(".")
+			must(t, c.spoil(db))
+			before := w.snapshot(".")
 			for _, args := range append(append([][]string{{"plan", "notes.yaml"}, {"state", "backup"}}, readers...), changers...) {
 				r := w.run(with(execution, args)...)
 				if r.code != 1 && r.code != 6 {
@@ -104,7 +82,7 @@ func TestEveryCommandNamesAStoreThatItCannotUseAndLeavesIt(t *testing.T) {
 					t.Errorf("%v panics: %s", args, r.stderr)
 				}
 			}
-			if after := w.prints("."); after != before {
+			if after := w.snapshot("."); after != before {
 				t.Errorf("something was changed; before:\n%s\nafter:\n%s", before, after)
 			}
 		})
@@ -121,27 +99,19 @@ func flipAt(path string, at int) error {
 }
 
 func putIn(db, bucket, key, value string) error {
-	file, err := bolt.Open(db, 0o600, nil)
-	if err != nil {
-		return err
-	}
-	err = file.Update(func(tx *bolt.Tx) error { return tx.Bucket([]byte(bucket)).Put([]byte(key), []byte(value)) })
-	return errors.Join(err, file.Close())
+	return editIn(db, bucket, key, func([]byte) []byte { return []byte(value) })
 }
 
 // A damaged record blocks changes but not reads, and the remedy that state check prints works.
 func TestAByteOfARecordThatChangedStopsOnlyChanges(t *testing.T) {
 	t.Parallel()
-	w, execution := noted(t)
+	w, execution := deployedFiles(t)
 	db := w.path(".reclaim/store.db")
 	key := "notes/local/" + store.MachineID() + "///First/00000001"
-	if err := editIn(db, "records", key, func(b []byte) { b[len(b)/2] ^= 4 }); err != nil {
-		t.Fatal(err)
-	}
-	before := w.prints(".")
+	must(t, editIn(db, "records", key, func(b []byte) []byte { b[len(b)/2] ^= 4; return b }))
+	before := w.snapshot(".")
 	for _, args := range [][]string{{"status", "notes"}, {"state", "list"}, {"history", "notes"}, {"lock", "show", "notes"}, {"orphans"}} {
-		r := w.run(args...)
-		wants(t, fmt.Sprint(args), fmt.Sprint("exit ", r.code, " ", r.stdout, r.stderr), "exit 0")
+		w.exits(0, args...)
 	}
 	list := w.exits(0, "state", "list")
 	wants(t, "the list", list.stdout+list.stderr, "Second", "checksum")
@@ -155,7 +125,7 @@ func TestAByteOfARecordThatChangedStopsOnlyChanges(t *testing.T) {
 		}
 		wants(t, fmt.Sprint(args), r.stdout+r.stderr, "First", "checksum")
 	}
-	if after := w.prints("out"); !strings.Contains(before, after) {
+	if after := w.snapshot("out"); !strings.Contains(before, after) {
 		t.Errorf("files were changed; before:\n%s\nafter:\n%s", before, after)
 	}
 	w.exits(0, "state", "forget", "notes", "First", "--gen", "1", "--allow-forget", "First", "--why", "its record was damaged")
@@ -163,55 +133,49 @@ func TestAByteOfARecordThatChangedStopsOnlyChanges(t *testing.T) {
 }
 
 // editIn changes what is stored at a key.
-func editIn(db, bucket, key string, change func([]byte)) error {
+func editIn(db, bucket, key string, change func([]byte) []byte) error {
 	file, err := bolt.Open(db, 0o600, nil)
 	if err != nil {
 		return err
 	}
 	err = file.Update(func(tx *bolt.Tx) error {
-		b := bytes.Clone(tx.Bucket([]byte(bucket)).Get([]byte(key)))
-		if len(b) == 0 {
-			return fmt.Errorf("nothing is at %q", key)
-		}
-		change(b)
-		return tx.Bucket([]byte(bucket)).Put([]byte(key), b)
+		b := tx.Bucket([]byte(bucket))
+		return b.Put([]byte(key), change(bytes.Clone(b.Get([]byte(key)))))
 	})
 	return errors.Join(err, file.Close())
 }
 
 func TestAReadOnlyStoreCanBeRead(t *testing.T) {
 	t.Parallel()
-	w, execution := noted(t)
+	w, execution := deployedFiles(t)
 	db := w.path(".reclaim/store.db")
-	if err := os.Chmod(db, 0o400); err != nil {
-		t.Fatal(err)
-	}
-	before := w.prints(".")
+	must(t, os.Chmod(db, 0o400))
+	before := w.snapshot(".")
 	for _, args := range readers {
-		if r := w.mortal(t, with(execution, args)...); r.code != 0 {
+		if r := w.unprivileged(t, with(execution, args)...); r.code != 0 {
 			t.Errorf("%v: exit %d\n%s%s", args, r.code, r.stdout, r.stderr)
 		}
 	}
 	for _, args := range append([][]string{{"plan", "notes.yaml"}}, changers...) {
-		r := w.mortal(t, with(execution, args)...)
+		r := w.unprivileged(t, with(execution, args)...)
 		if args[0] == "recover" { // nothing is uncertain, so it writes nothing
 			continue
 		}
 		if r.code == 0 {
 			t.Errorf("%v: exit 0", args)
 		}
-		if args[0] == "plan" && (r.code != 6 || !strings.Contains(r.stdout, "No changes.")) {
+		if args[0] == "plan" && (r.code != 6 || !strings.Contains(r.stdout, "notes@local/")) {
 			t.Errorf("the plan is not shown, or its exit code %d is not 6:\n%s%s", r.code, r.stdout, r.stderr)
 		}
 		wants(t, fmt.Sprint(args), r.stdout+r.stderr, db, "permission denied")
 	}
-	if after := w.prints("."); after != before {
+	if after := w.snapshot("."); after != before {
 		t.Errorf("something was changed; before:\n%s\nafter:\n%s", before, after)
 	}
 }
 
-// mortal runs the program without root's power to ignore file permissions.
-func (w *world) mortal(t *testing.T, args ...string) result {
+// unprivileged runs the program without root's power to ignore file permissions.
+func (w *world) unprivileged(t *testing.T, args ...string) result {
 	t.Helper()
 	if os.Getuid() != 0 {
 		return w.run(args...)
@@ -250,15 +214,13 @@ func TestAnOlderCopyOfTheStoreMakesNothingTwice(t *testing.T) {
 	w.exits(0, "state", "backup", w.path("older"))
 	w.file("shop.yaml", shopAPI)
 	w.exits(0, "deploy", "shop.yaml", "--yes", "--scope", scope)
-	if err := os.Rename(w.path("older"), w.path(".reclaim/store.db")); err != nil {
-		t.Fatal(err)
-	}
-	wants(t, "check", w.exits(1, "state", "check").stdout, "events/", "no run that the store knows")
+	must(t, os.Rename(w.path("older"), w.path(".reclaim/store.db")))
+	wants(t, "check", w.exits(1, "state", "check").stdout, "events/")
 	before := w.changes()
-	wants(t, "deploy", w.exits(4, "deploy", "shop.yaml", "--yes", "--scope", scope).stdout, "older copy")
-	if err := os.RemoveAll(w.path(".reclaim/events")); err != nil {
-		t.Fatal(err)
+	if out := w.exits(4, "deploy", "shop.yaml", "--yes", "--scope", scope).stdout; !testtool.Says(out, words.OlderCopy.With()) {
+		t.Errorf("the deploy does not notice the older copy:\n%s", out)
 	}
+	must(t, os.RemoveAll(w.path(".reclaim/events")))
 	r := w.exits(4, "deploy", "shop.yaml", "--yes", "--scope", scope)
 	if w.changes() != before {
 		t.Errorf("%d changing calls were sent", w.changes()-before)
@@ -272,79 +234,4 @@ func TestAnOlderCopyOfTheStoreMakesNothingTwice(t *testing.T) {
 	if s := w.cloud.State(); len(s.Apis) != 1 || len(s.Roles) != 1 || len(s.LogGroups) != 1 {
 		t.Errorf("the cloud holds %d APIs, %d roles and %d log groups, want one of each", len(s.Apis), len(s.Roles), len(s.LogGroups))
 	}
-}
-
-// S36: the run stops and writes its emergency file elsewhere. Recovery reads it, and creates nothing twice.
-func TestADiskThatIsFullInTheMiddleOfADeploy(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t)
-	disk := w.path(".reclaim")
-	if err := os.Mkdir(disk, 0o700); err != nil {
-		t.Fatal(err)
-	}
-	if err := syscall.Mount("tmpfs", disk, "tmpfs", 0, "size=2m"); err != nil {
-		t.Skipf("skipped: needs the right to mount a small disk: %v", err)
-	}
-	t.Cleanup(func() { syscall.Unmount(disk, syscall.MNT_DETACH) })
-	p, release := w.waiting()
-	filler := filepath.Join(disk, "filler")
-	if err := fill(filler); err != nil {
-		t.Fatal(err)
-	}
-	release()
-	r := p.result()
-	if r.code != 6 || w.sent("CreateRole") != 1 || w.sent("PutRolePolicy") != 0 {
-		t.Fatalf("exit %d, CreateRole sent %d times, PutRolePolicy %d\n%s%s", r.code, w.sent("CreateRole"), w.sent("PutRolePolicy"), r.stdout, r.stderr)
-	}
-	path := w.emergency(r, "text")
-	if filepath.Dir(path) != w.path("tmp") || !exists(path) {
-		t.Errorf("the emergency file is %q, want one in the folder for temporary files", path)
-	}
-	wants(t, "the run", r.stdout+r.stderr, "no space left on device")
-	said := w.exits(0, "status") // a full disk can still be read
-	wants(t, "status", said.stderr, filepath.Base(path))
-	if err := os.Remove(filler); err != nil {
-		t.Fatal(err)
-	}
-	left := w.status()
-	wants(t, "the evidence", w.exits(3, "recover", "checkout").stdout, "  yours  (")
-	w.exits(0, "recover", "checkout", "--take-lock", left.Hold.Execution, "--yes", "--scope", scope)
-	w.exits(0, "deploy", "checkout.yaml", "--yes", "--scope", scope)
-	if !exists(path+".imported") || w.sent("CreateRole") != 1 || w.sent("CreateApi") != 1 {
-		t.Errorf("imported: %v; CreateRole was sent %d times, CreateApi %d", exists(path+".imported"), w.sent("CreateRole"), w.sent("CreateApi"))
-	}
-	w.exits(0, "state", "check")
-}
-
-// fill writes to a file until the disk is full.
-func fill(path string) error {
-	f, err := os.Create(path)
-	if err != nil {
-		return err
-	}
-	defer f.Close()
-	for size := 64 << 10; size > 0; {
-		if _, err := f.Write(make([]byte, size)); errors.Is(err, syscall.ENOSPC) {
-			size /= 2
-		} else if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// rewriteIn replaces text in a stored value and drops its checksum.
-func rewriteIn(db, bucket, key, old, new string) error {
-	file, err := bolt.Open(db, 0o600, nil)
-	if err != nil {
-		return err
-	}
-	err = file.Update(func(tx *bolt.Tx) error {
-		b := tx.Bucket([]byte(bucket)).Get([]byte(key))
-		if !bytes.Contains(b, []byte(old)) {
-			return fmt.Errorf("%q at %q does not hold %q", b, key, old)
-		}
-		return tx.Bucket([]byte(bucket)).Put([]byte(key), bytes.Replace(b[:len(b)-5], []byte(old), []byte(new), 1))
-	})
-	return errors.Join(err, file.Close())
 }

@@ -22,15 +22,11 @@ func TestEveryExitCodeIsReached(t *testing.T) {
 	var all strings.Builder
 	for _, f := range scripts {
 		b, err := os.ReadFile(f)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		all.Write(b)
 	}
 	help, err := exec.Command(program, "--help").Output()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	_, list, found := strings.Cut(string(help), "Exit codes:")
 	list, _, end := strings.Cut(list, "If several apply")
 	if !found || !end {
@@ -59,7 +55,7 @@ func TestTextAndJSONEndWithTheSameCode(t *testing.T) {
 	for _, args := range [][]string{
 		{"status"}, {"state", "list"}, {"lock", "show"}, {"plan", "checkout.yaml"}, {"plan", "checkout.yaml", "--detailed-exitcode"},
 		{"show"}, {"recover", "checkout"}, {"deploy", "checkout.yaml", "--yes", "--scope", scope}, {"destroy", "checkout", "--yes", "--scope", scope},
-		{"recover", "checkout", "--take-lock", hold, "--decide", "CheckoutApi=retry", "--scope", scope}, {"status", "nonsense"}, {"version"}, {"types"},
+		{"recover", "checkout", "--take-lock", hold, "--decide", "CheckoutApi=retry", "--scope", scope}, {"status", "nonsense"}, {"version"}, {"types", "LogGroup"},
 		{"drift", "checkout"}, {"drift", "checkout", "--detailed-exitcode"}, {"history", "checkout"}, {"history", "checkout", hold}, {"history", "nonsense"},
 		{"output", "checkout"}, {"rollback", hold}, {"rollback", "e-none"},
 		{"validate", "checkout.yaml"}, {"validate", "absent.yaml"}, {"lock", "clear", "e-none"},

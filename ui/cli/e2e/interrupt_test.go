@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"strings"
 	"syscall"
 	"testing"
 )
@@ -25,7 +24,7 @@ func TestAnInterruptDrainsARun(t *testing.T) {
 			p, release := w.waiting("--json")
 			begun := map[string]int{"CreateApi": w.sent("CreateApi"), "CreateLogGroup": w.sent("CreateLogGroup")}
 			p.signal(sig)
-			w.until("the signal is answered", func() bool { return strings.Contains(p.stderr.String(), "starting nothing new") })
+			w.untilDraining()
 			release()
 			r := p.result()
 			if r.code != want {
@@ -63,7 +62,7 @@ func TestASecondInterruptStopsNowAndNamesWhatIsUncertain(t *testing.T) {
 	w := newWorld(t)
 	p, _ := w.waiting()
 	p.signal(syscall.SIGINT)
-	w.until("the signal is answered", func() bool { return strings.Contains(p.stderr.String(), "starting nothing new") })
+	w.untilDraining()
 	p.signal(syscall.SIGINT)
 	r := p.result()
 	if r.code != 3 { // uncertain takes precedence over 130
@@ -85,4 +84,14 @@ func TestASecondInterruptStopsNowAndNamesWhatIsUncertain(t *testing.T) {
 	if after := w.status(); after.Hold != nil || len(after.Uncertain) > 0 {
 		t.Errorf("after recover: %+v", after)
 	}
+}
+
+// wantsOurs checks that the one uncertain create is proven ours, and returns what recover prints.
+func (w *world) wantsOurs() string {
+	w.t.Helper()
+	var r struct{ Findings []struct{ Verdict string } }
+	if w.exits(3, "recover", "checkout", "--json").decode(w.t, &r); len(r.Findings) != 1 || r.Findings[0].Verdict != "ours" {
+		w.t.Errorf("findings are %+v, want one that is ours", r.Findings)
+	}
+	return w.exits(3, "recover", "checkout").stdout
 }

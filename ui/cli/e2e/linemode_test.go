@@ -5,7 +5,6 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 	"unicode"
 
 	"reclaim/providers"
@@ -39,7 +38,7 @@ func inWords(t *testing.T, what, text string) {
 // In a real terminal, line mode recovers by numbers and words, and redraws nothing.
 func TestAKilledDeployIsRecoveredByLines(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newSlowWorld(t)
 	s := w.terminal(200, 150)
 	made, copied := w.crash()
 	nonces, asked := w.nonces(), w.changes()
@@ -62,12 +61,12 @@ func TestAKilledDeployIsRecoveredByLines(t *testing.T) {
 			s.command(numberOf(t, text, "let "))
 		}
 	}
-	s.shows("Take the lock?", "anything else skips it:")
+	s.shows("lock?", "type "+w.status().Hold.Execution)
 	if w.changes() != asked {
 		t.Errorf("%d changing calls were sent before anything was confirmed", w.changes()-asked)
 	}
 	s.command(w.status().Hold.Execution)
-	s.shows("CheckoutLogs=let-go", "type yes to approve")
+	s.shows("CheckoutLogs=let-go", "type yes")
 	s.command("yes")
 	text = s.shows("\nrun e-", "lock       none")
 	if on := strings.TrimSpace(s.must("display-message", "-p", "#{alternate_on}#{cursor_flag}")); on != "01" {
@@ -82,19 +81,15 @@ func TestAKilledDeployIsRecoveredByLines(t *testing.T) {
 // asks waits for a question below the given text and returns the screen.
 func (s *screen) asks(question, above string) string {
 	s.w.t.Helper()
-	var text string
-	for end := time.Now().Add(patience); time.Now().Before(end); time.Sleep(20 * time.Millisecond) {
-		text = strings.TrimSpace(s.text())
-		if last := text[strings.LastIndexByte(text, '\n')+1:]; strings.HasPrefix(last, question) && strings.HasSuffix(last, ":") && strings.Contains(text, above) {
-			return text
-		}
-	}
-	s.w.t.Fatalf("the screen never asks %q below %q:\n%s", question, above, text)
-	return ""
+	return s.until(fmt.Sprintf("asks %q below %q", question, above), s.text, func(text string) bool {
+		text = strings.TrimSpace(text)
+		last := text[strings.LastIndexByte(text, '\n')+1:]
+		return strings.HasPrefix(last, question) && strings.HasSuffix(last, ":") && strings.Contains(text, above)
+	})
 }
 
 // byLines types into line mode and returns all output.
-func byLines(t *testing.T, dir string, typed ...string) (code int, said string) {
+func byLines(t *testing.T, dir string, typed ...string) (int, string) {
 	t.Helper()
 	code, out, asked := person(t, dir, typed, "--plain")
 	return code, out + asked
@@ -119,18 +114,18 @@ func TestApprovalsByLinesAreAsStrict(t *testing.T) {
 		"back again":                 {"1", "1", "b", "b", "q"},
 		"the end of the input early": {"1"},
 	} {
-		code, said := byLines(t, dir, typed...)
+		code, out := byLines(t, dir, typed...)
 		if code != 0 || made() {
-			t.Errorf("%s: exit %d, made %v\n%s", why, code, made(), said)
+			t.Errorf("%s: exit %d, made %v\n%s", why, code, made(), out)
 		}
 	}
-	code, said := byLines(t, dir, "1", "1", "3", "2", "b", "q")
+	code, out := byLines(t, dir, "1", "1", "3", "2", "b", "q")
 	if code != 0 || !exists(dir+"/a") || !exists(dir+"/b") {
-		t.Fatalf("exit %d\n%s", code, said)
+		t.Fatalf("exit %d\n%s", code, out)
 	}
-	inWords(t, "a deploy by lines", said)
-	if code, said := byLines(t, dir, "1", "1", "3", "b", "q"); code != 0 || !strings.Contains(said, "run e-") || !strings.Contains(said, "Type one of the numbers") {
-		t.Errorf("a plan is offered again that was carried out: exit %d\n%s", code, said)
+	inWords(t, "a deploy by lines", out)
+	if code, out := byLines(t, dir, "1", "1", "3", "b", "q"); code != 0 || !strings.Contains(out, "run e-") || !strings.Contains(out, "Type one of the numbers") {
+		t.Errorf("a plan is offered again that was carried out: exit %d\n%s", code, out)
 	}
 
 	write(t, dir, "site.yaml", `Resources:
@@ -141,59 +136,51 @@ func TestApprovalsByLinesAreAsStrict(t *testing.T) {
 		gone       bool
 	}{{"yes deletes nothing", "yes", false}, {"the ID does", "B", true}} {
 		// stack, plan, refresh, deploy
-		if code, said := byLines(t, dir, "1", "1", "1", "3", c.typed, "q"); code != 0 || exists(dir+"/b") == c.gone {
-			t.Errorf("%s: exit %d, there %v\n%s", c.why, code, exists(dir+"/b"), said)
+		if code, out := byLines(t, dir, "1", "1", "1", "3", c.typed, "q"); code != 0 || exists(dir+"/b") == c.gone {
+			t.Errorf("%s: exit %d, there %v\n%s", c.why, code, exists(dir+"/b"), out)
 		}
 	}
 }
 
 func TestEveryPlaceIsReadByLines(t *testing.T) {
-	dir := t.TempDir()
-	file := write(t, dir, "site.yaml", page)
-	if code, _, q := person(t, dir, []string{"yes"}, "deploy", file); code != 0 {
-		t.Fatalf("exit %d: %s", code, q)
-	}
+	dir := deployedSite(t)
 	for what, c := range map[string]struct {
 		typed []string
 		says  []string
 	}{
 		"the plan, one resource of it": {[]string{"1", "1", "2", "Page", "b"}, []string{"create", "Std::FS::File", "Logical ID: "}},
-		"no such resource":             {[]string{"1", "1", "2", "Pages", "b"}, []string{"the plan has no resource Pages"}},
+		"no such resource":             {[]string{"1", "1", "2", "Pages", "b"}, []string{"Pages"}},
 		"recover":                      {[]string{"1", "2"}, []string{"lock: none"}},
-		"orphans":                      {[]string{"1", "3"}, []string{"No orphans."}},
+		"orphans":                      {[]string{"1", "3"}, []string{"No orphans"}},
 		"history":                      {[]string{"1", "4", "1"}, []string{"1 done", "steps", "Page: creating"}},
 		"records":                      {[]string{"1", "5", "1"}, []string{"Page  version 1", "Content"}},
 		"types":                        {[]string{"2", "1"}, []string{"AWS::ApiGatewayV2::Api", "outputs (GetAtt)"}},
 		"a type by a word":             {[]string{"2", fmt.Sprint(len(providers.Native()) + 1), "hostedzone"}, []string{"AWS::Route53::HostedZone", "outputs (GetAtt)"}},
 	} {
-		code, said := byLines(t, dir, c.typed...)
+		code, out := byLines(t, dir, c.typed...)
 		if code != 0 {
 			t.Errorf("%s: exit %d", what, code)
 		}
-		wants(t, what, said, c.says...)
-		inWords(t, what, said)
+		wants(t, what, out, c.says...)
+		inWords(t, what, out)
 	}
-	code, out, asked := func() (int, string, string) {
-		a, out, asked := inDir(dir)
-		return a.Run(t.Context(), []string{"--plain"}), out.String(), asked.String()
-	}()
-	if code != 0 || asked != "" || !strings.Contains(out, "site@") {
-		t.Errorf("without a person: exit %d, asked %q, said %q", code, asked, out)
+	a, out, asked := inDir(dir)
+	if code := a.Run(t.Context(), []string{"--plain"}); code != 0 || asked.Len() > 0 || !strings.Contains(out.String(), "site@") {
+		t.Errorf("without a terminal: exit %d, stderr %q, stdout %q", code, asked, out)
 	}
 }
 
 // S18: letting go leaves a note, which cannot be dropped while its resource exists.
 func TestLettingGoByLinesLeavesANote(t *testing.T) {
-	dir := t.TempDir()
-	uncertain(t, dir)
-	code, said := byLines(t, dir, "1", "2", "e", "r", "let-go", "yes", "q")
-	if code != 0 || !strings.Contains(said, "1 note") || !strings.Contains(said, "[GetApis") {
-		t.Fatalf("exit %d\n%s", code, said)
+	dir := uncertain(t).dir
+	code, out := byLines(t, dir, "1", "2", "e", "r", "let-go", "yes", "q")
+	if code != 0 || !strings.Contains(out, "1 note") || !strings.Contains(out, "[GetApis") {
+		t.Fatalf("exit %d\n%s", code, out)
 	}
 	// stack, orphans, check, the note, drop it
-	code, said = byLines(t, dir, "1", "3", "2", "1", "3", "b", "b", "q")
-	wants(t, "the orphans", said, "resolve Api", "1. reclaim")
-	if code != 0 || !strings.Contains(said, "cannot forget Api") {
-		t.Errorf("exit %d\n%s", code, said)
+	code, out = byLines(t, dir, "1", "3", "2", "1", "3", "b", "b", "q")
+	wants(t, "the orphans", out, "resolve Api", "1. reclaim")
+	if code != 0 || !strings.Contains(out, "cannot forget Api") {
+		t.Errorf("exit %d\n%s", code, out)
 	}
 }

@@ -3,8 +3,11 @@ package e2e
 import (
 	"fmt"
 	"strings"
+	"syscall"
 	"testing"
-	"time"
+
+	"reclaim/engine/resource"
+	"reclaim/store"
 )
 
 // running opens the interface on a deploy that waits for the answer to CreateRole.
@@ -46,11 +49,10 @@ func TestCtrlCDuringALiveRunDrainsIt(t *testing.T) {
 	s.shows("CheckoutRole")
 	s.press("C-c")
 	s.shows("stopping")
+	w.untilDraining()
 	release()
 	s.shows("stopped: ")
-	if after := w.status(); after.Hold != nil || len(after.Uncertain) > 0 || !strings.Contains(after.Last.Result, "interrupted") {
-		t.Errorf("after the drain: %+v", after)
-	}
+	w.drained()
 	s.press("C-c")
 	s.restored(0)
 }
@@ -71,8 +73,8 @@ func TestCtrlCTwiceStopsNow(t *testing.T) {
 
 func TestASignalEndsTheInterfaceAndRestoresTheTerminal(t *testing.T) {
 	t.Parallel()
-	for _, sig := range []string{"TERM", "HUP"} {
-		t.Run(sig, func(t *testing.T) {
+	for _, sig := range []syscall.Signal{syscall.SIGTERM, syscall.SIGHUP} {
+		t.Run(sig.String(), func(t *testing.T) {
 			t.Parallel()
 			w := newWorld(t)
 			w.crash()
@@ -91,16 +93,16 @@ func TestASignalEndsTheInterfaceAndRestoresTheTerminal(t *testing.T) {
 
 func TestASignalDuringALiveRunDrainsItFirst(t *testing.T) {
 	t.Parallel()
-	for _, sig := range []string{"TERM", "HUP"} {
-		t.Run(sig, func(t *testing.T) {
+	for _, sig := range []syscall.Signal{syscall.SIGTERM, syscall.SIGHUP} {
+		t.Run(sig.String(), func(t *testing.T) {
 			t.Parallel()
 			w := newWorld(t)
 			s, release := w.running()
 			s.shows("CheckoutRole")
 			s.signal(sig)
 			s.shows("stopping")
+			w.untilDraining()
 			release()
-			s.shows(prompt)
 			s.restored(143)
 			w.drained()
 		})
@@ -121,21 +123,12 @@ func TestAWindowThatIsClosedDrainsALiveRun(t *testing.T) {
 	w := newWorld(t)
 	s, release := w.running()
 	s.shows("CheckoutRole")
+	owner := w.status().Hold.Owner
 	s.must("kill-pane")
-	time.Sleep(time.Second) // so that it is gone before the answer comes
+	w.untilDraining()
 	release()
-	w.until("the run has ended", func() bool { return w.status().Hold == nil })
+	w.until("the process has ended", func() bool { return store.Alive(owner) == resource.No })
 	w.drained()
-}
-
-// signal sends a signal to the interface, whose process runs in the terminal's foreground.
-func (s *screen) signal(name string) {
-	s.w.t.Helper()
-	pid := strings.TrimSpace(s.must("display-message", "-p", "#{pane_pid}"))
-	r := s.w.startAs("sh", "-c", "for p in $(ps -o pid= --ppid "+pid+"); do kill -"+name+" $p; done").result()
-	if r.code != 0 {
-		s.w.t.Fatalf("exit %d: %s", r.code, r.stderr)
-	}
 }
 
 // Suspending restores the terminal. Resuming redraws the same state at the new size.

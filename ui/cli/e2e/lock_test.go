@@ -20,10 +20,10 @@ func TestASecondRunIsRefusedWhileTheFirstLives(t *testing.T) {
 		{"recover", "checkout", "--yes", "--scope", scope}, {"recover", "checkout", "--yes", "--scope", scope, "--take-lock", held.Execution},
 	} {
 		r := w.exits(5, args...)
-		wants(t, fmt.Sprint(args), r.stdout+r.stderr, "running", fmt.Sprint("pid ", held.Owner.PID), "Next: reclaim status checkout --follow")
+		wants(t, fmt.Sprint(args), r.stdout+r.stderr, "running", fmt.Sprint("pid ", held.Owner.PID), "reclaim status checkout --follow")
 	}
 	r := w.exits(5, "lock", "clear", held.Execution)
-	wants(t, "lock clear", r.stderr, "is running", "--force")
+	wants(t, "lock clear", r.stderr, "running", "--force")
 	release()
 	if code := p.wait(); code != 0 {
 		t.Errorf("the first run exits %d, want 0\n%s", code, p.stderr.String())
@@ -44,8 +44,8 @@ func (w *world) stalled() (p *process, release func()) {
 	return p, release
 }
 
-// goesOn resumes the process. It must change nothing, and report its lost lock.
-func (p *process) goesOn(code int) {
+// resume resumes the process. It must change nothing, and report its lost lock.
+func (p *process) resume(code int) {
 	p.w.t.Helper()
 	changes := p.w.changes()
 	p.signal(syscall.SIGCONT)
@@ -66,24 +66,23 @@ func TestAStalledProcessHandsItsAnswerOverAsEvidence(t *testing.T) {
 	w := newWorld(t)
 	p, release := w.stalled()
 	release()
-	p.goesOn(3) // the role is uncertain by its record, and 3 comes before 5
+	p.resume(3) // the role is uncertain by its record, and 3 comes before 5
 	if left := w.status(); len(left.Uncertain) != 1 || left.Hold != nil {
 		t.Fatalf("it left %+v, want the role uncertain, as its record says, and no hold", left)
 	}
-	r := w.exits(3, "recover", "checkout")
-	wants(t, "the evidence", r.stdout, "  yours  (", "created "+w.cloud.State().Roles[0].ID)
+	wants(t, "the evidence", w.wantsOurs(), "created "+w.cloud.State().Roles[0].ID)
 }
 
 func TestAStalledProcessChangesNothingAfterAnotherTookOver(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newSlowWorld(t)
 	p, _ := w.stalled()
 	w.exits(0, "recover", "checkout", "--yes", "--scope", scope)
 	taken := w.status()
 	if len(taken.Uncertain) > 0 || taken.Hold != nil {
 		t.Fatalf("recover left %+v", taken)
 	}
-	p.goesOn(3) // it slept past the deadline of its call and never learns the answer
+	p.resume(3) // it slept past the deadline of its call and never learns the answer
 	if after := w.status(); after.Hold != nil || len(after.Uncertain) > 0 || after.Counts["created"] != taken.Counts["created"] {
 		t.Errorf("it changed the store: %+v, before %+v", after, taken)
 	}

@@ -6,14 +6,15 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"os/exec"
 	"os/signal"
 	"path/filepath"
+	"runtime"
 	"syscall"
 	"testing"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/resource"
+	"reclaim/engine/testtool"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 	"reclaim/store"
@@ -24,30 +25,26 @@ import (
 // program is the built binary; its folder is first on PATH.
 var program string
 
-var buildFlags = []string{"build"}
+var buildFlags []string
 
-func TestMain(m *testing.M) { os.Exit(built(m)) }
-
-// built builds the program, runs the tests, and removes it.
-func built(m *testing.M) int {
-	dir, err := os.MkdirTemp("", "reclaim-e2e-")
-	if err != nil {
-		fmt.Fprintln(os.Stderr, "make a folder for the program:", err)
-		return 1
-	}
-	defer os.RemoveAll(dir)
-	program = filepath.Join(dir, "reclaim")
-	build := exec.Command("go", append(buildFlags, "-o", program, "reclaim")...)
-	if out, err := build.CombinedOutput(); err != nil {
-		fmt.Fprintf(os.Stderr, "build the program: %v\n%s", err, out)
-		return 1
-	}
+func TestMain(m *testing.M) {
 	flag.Parse()
-	flag.Set("test.parallel", "12") // most tests wait for late answers and deadlines
-	os.Setenv("PATH", dir+string(os.PathListSeparator)+os.Getenv("PATH"))
+	flag.Set("test.parallel", "256") // takeTurn limits the load instead
 	// Under nohup the program would inherit an ignored SIGHUP. Handling it here restores the default for children.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP)
-	return m.Run()
+	testtool.Run(m, func() (err error) {
+		program, err = testtool.Build(buildFlags...)
+		os.Setenv("PATH", filepath.Dir(program)+string(os.PathListSeparator)+os.Getenv("PATH"))
+		return err
+	})
+}
+
+var turns = make(chan struct{}, 3*runtime.GOMAXPROCS(0))
+
+// takeTurn waits until few enough tests are running, so that none of them misses a deadline of the program.
+func takeTurn() (done func()) {
+	turns <- struct{}{}
+	return func() { <-turns }
 }
 
 // wired returns the program as main wires it, without streams.

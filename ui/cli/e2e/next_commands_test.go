@@ -9,7 +9,7 @@ import (
 // Printed commands run as they are, and none chooses an answer for the user.
 func TestTheCommandsThatGoOnChooseNothing(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newSlowWorld(t)
 	made, copied := w.crash()
 	hold := w.status().Hold.Execution
 	take := "reclaim recover checkout --take-lock " + hold
@@ -34,7 +34,7 @@ func TestTheCommandsThatGoOnChooseNothing(t *testing.T) {
 	}
 
 	r := w.exits(3, "plan", "checkout.yaml")
-	_, next, _ := strings.Cut(r.stdout, "next:    ")
+	_, next, _ := strings.Cut(r.stdout, "next:")
 	if strings.TrimSpace(next) != take {
 		t.Errorf("a plan of a held stack goes on with %q, want %q and nothing that would be refused", next, take)
 	}
@@ -70,12 +70,14 @@ func TestTheCommandsThatGoOnChooseNothing(t *testing.T) {
 func TestWhatIsDoneIsSaidOnceWhereBothStreamsGo(t *testing.T) {
 	t.Parallel()
 	for why, redirect := range map[string]string{"both in one log": ">log 2>&1", "stdout alone, which must be whole": ">log 2>notes"} {
-		w := newWorld(t)
-		w.file("site.yaml", page)
-		log := w.startAs("sh", "-c", "reclaim deploy site.yaml --yes "+redirect+"; cat log").result().stdout
-		if n := strings.Count(log, "done "); n != 1 {
-			t.Errorf("%s: %d lines say that the page is done, want one:\n%s", why, n, log)
-		}
-		wants(t, why, log, "1 done", "run e-")
+		t.Run(why, func(t *testing.T) {
+			w := newWorld(t)
+			w.file("site.yaml", page)
+			log := w.startAs("sh", "-c", "reclaim deploy site.yaml --yes "+redirect+"; cat log").result().stdout
+			if n := strings.Count(log, "done "); n != 1 {
+				t.Errorf("%s: %d lines say that the page is done, want one:\n%s", why, n, log)
+			}
+			wants(t, why, log, "1 done", "run e-")
+		})
 	}
 }

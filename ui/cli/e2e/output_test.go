@@ -20,7 +20,7 @@ func TestAClosedPipeEndsWithoutPanicAndWithoutHanging(t *testing.T) {
 		if strings.Contains(r.stderr, "panic") || !strings.Contains(r.stderr, "code=") {
 			t.Errorf("%s: %s", args, r.stderr)
 		}
-		r = w.startAs("sh", "-c", `{ sleep 0.3; reclaim `+args+`; echo code=$? >&2; } | true`).result()
+		r = w.startAs("sh", "-c", `{ yes; reclaim `+args+`; echo code=$? >&2; } | true`).result() // yes ends when the pipe closes
 		if strings.Contains(r.stderr, "panic") || !strings.Contains(r.stderr, "code=1") && !strings.Contains(r.stderr, "code=3") {
 			t.Errorf("%s into a pipe that nobody reads: %s", args, r.stderr)
 		}
@@ -53,9 +53,7 @@ func TestTextFromOutsideNeverReachesATerminalRaw(t *testing.T) {
 	w := newWorld(t)
 	w.example("checkout.yaml")
 	b, err := os.ReadFile(w.path("checkout.yaml"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	// YAML escapes, because a template cannot contain these characters.
 	quoted := `"\e[2J\e[31mred\e]0;title\a\u202e\u2066back\u009b1A\r\n\x7f"`
 	text := strings.Replace(string(b), "Description: Runs the checkout's code", "Description: "+quoted, 1)

@@ -1,11 +1,6 @@
 package e2e
 
 import (
-	"crypto/sha256"
-	"fmt"
-	"io/fs"
-	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -42,20 +37,20 @@ func TestReadingCommandsLeaveTheStoreAsItIs(t *testing.T) {
 		}
 		for _, args := range calls {
 			for _, form := range [][]string{nil, {"--json"}, {"--plain", "--no-color"}} {
-				before := sums(t, w.path(".reclaim"))
+				before := w.checksums(".reclaim")
 				all := slices.Concat(strings.Fields(command), args, form)
 				if r := w.run(all...); r.code != 0 && !slices.Contains(failAfterCrash, command) {
 					t.Errorf("%v: exit %d\n%s", all, r.code, r.stderr)
 				}
-				if after := sums(t, w.path(".reclaim")); after != before {
+				if after := w.checksums(".reclaim"); after != before {
 					t.Errorf("%v changed the store:\n%s\nwas\n%s", all, after, before)
 				}
 			}
 		}
 	}
-	if before := sums(t, w.path(".reclaim")); before != "" {
+	if before := w.checksums(".reclaim"); before != "" {
 		w.exits(3, "plan", "checkout.yaml", "--parameters", "OutDir=elsewhere")
-		if sums(t, w.path(".reclaim")) == before {
+		if w.checksums(".reclaim") == before {
 			t.Error("a plan was made and the sums are the same: they see nothing")
 		}
 	}
@@ -80,22 +75,4 @@ func (w *world) commands(above string) []string {
 		w.t.Fatalf("no commands in the help of %q:\n%s", above, help)
 	}
 	return out
-}
-
-// sums hashes every file in a folder except lock files.
-func sums(t *testing.T, dir string) string {
-	t.Helper()
-	var out []string
-	err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
-		if err != nil || d.IsDir() {
-			return err
-		}
-		b, err := os.ReadFile(path)
-		out = append(out, fmt.Sprintf("%x %s", sha256.Sum256(b), filepath.Base(path)))
-		return err
-	})
-	if err != nil || len(out) < 2 {
-		t.Fatalf("%s: %v, %q", dir, err, out)
-	}
-	return strings.Join(out, "\n")
 }

@@ -67,7 +67,9 @@ func TestTheEditorGetsTheTemplateAndBothVersions(t *testing.T) {
 	s.key("r", "1 of 1 ticked")
 	s.key("Enter", "e editor")
 	s.key("e", "exit status 7")
-	if left, _ := filepath.Glob(w.path("tmp/reclaim-diff-*")); !exists(w.path("compared")) || len(left) > 0 {
-		t.Errorf("the editor did not get the new version, or %q is left", left)
-	}
+	w.until("the editor got the new version, and its files are removed", func() bool {
+		compared := exists(w.path("compared"))
+		left, _ := filepath.Glob(w.path("tmp/reclaim-diff-*"))
+		return compared && len(left) == 0
+	})
 }

@@ -2,11 +2,10 @@ package e2e
 
 import (
 	"context"
-	"errors"
 	"slices"
+	"time"
 
 	"github.com/rogpeppe/go-internal/testscript"
-	bolt "go.etcd.io/bbolt"
 
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
@@ -37,19 +36,35 @@ func makeKeyless(ts *testscript.TestScript, _ bool, args []string) {
 
 // unusable NAME ID adds a record that cannot be decoded.
 func makeUnusable(ts *testscript.TestScript, _ bool, args []string) {
-	db, err := bolt.Open(ts.MkAbs(".reclaim/store.db"), 0o600, nil)
-	ts.Check(err)
 	key := args[0] + "/local/" + store.MachineID() + "///" + args[1] + "/00000001"
-	err = db.Update(func(tx *bolt.Tx) error { return tx.Bucket([]byte("records")).Put([]byte(key), []byte(`{"stack":{`)) })
-	ts.Check(errors.Join(err, db.Close()))
+	ts.Check(putIn(ts.MkAbs(".reclaim/store.db"), "records", key, `{"stack":{`))
 }
 
 // torn NAME [VALUE] truncates the lock of the local stack NAME, or replaces it with VALUE.
 func makeTornLock(ts *testscript.TestScript, _ bool, args []string) {
-	db, err := bolt.Open(ts.MkAbs(".reclaim/store.db"), 0o600, nil)
-	ts.Check(err)
 	key := args[0] + "/local/" + store.MachineID() + "///"
 	value := slices.Concat(args[1:], []string{`{"execution":`})[0]
-	err = db.Update(func(tx *bolt.Tx) error { return tx.Bucket([]byte("holds")).Put([]byte(key), []byte(value)) })
-	ts.Check(errors.Join(err, db.Close()))
+	ts.Check(putIn(ts.MkAbs(".reclaim/store.db"), "holds", key, value))
+}
+
+// lock NAME dead|running|elsewhere [STORE [VERB [ID]...]] locks the local stack NAME for run e-NAME.
+func makeLock(ts *testscript.TestScript, _ bool, args []string) {
+	s, err := store.Open(ts.MkAbs(slices.Concat(args[2:], []string{".reclaim"})[0]), store.Options{})
+	ts.Check(err)
+	defer s.Close()
+	o := store.Owner()
+	switch args[1] {
+	case "dead":
+		o.StartTick = "1"
+	case "elsewhere":
+		o.Host = "ci-7"
+	}
+	o.User = "ops"
+	id := localStack(args[0])
+	h := record.Hold{Stack: id, Execution: "e-" + args[0], Verb: "deploy", Owner: o, Since: time.Now()}
+	if len(args) > 3 {
+		h.Verb, h.Only, h.Plan = args[3], args[4:], "made"
+	}
+	_, err = s.Acquire(context.Background(), h)
+	ts.Check(err)
 }

@@ -1,29 +1,22 @@
 package e2e
 
 import (
-	"bytes"
-	"context"
-	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
-	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
+	"regexp"
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/providers/awssim"
+	"reclaim/engine/testtool"
+	"reclaim/engine/words"
 	"reclaim/store"
 )
 
@@ -38,11 +31,17 @@ func TestScripts(t *testing.T) {
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("HOME", filepath.Join(env.WorkDir, "home"))
 			env.Setenv("MACHINE", store.MachineID())
-			return nil
+			env.Defer(takeTurn())
+			cloud, err := startCloud("sim-script")
+			if err == nil {
+				env.Values[cloudKey{}] = cloud
+				env.Defer(cloud.stop)
+			}
+			return err
 		},
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
-			"exits": exits, "json": jsonHolds, "same": storeSame, "lock": makeLock, "sim": startSim, "fault": addFault, "sent": wasSent,
-			"mode": hasMode, "execution": setExecution, "slow": slowCall, "interrupts": interrupts, "loses-store": losesStore,
+			"exits": exits, "json": jsonHolds, "same": storeSame, "lock": makeLock, "sim": useCloud, "fault": addFault, "sent": wasSent,
+			"mode": hasMode, "execution": setExecution, "says": says, "interrupts": interrupts, "loses-store": losesStore,
 			"keyless": makeKeyless, "follows": followsNext, "faultless": dropFaults, "action": strangerActs, "unusable": makeUnusable, "torn": makeTornLock,
 		},
 	})
@@ -61,6 +60,17 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 	}
 	if neg == (got == want) {
 		ts.Fatalf("exit code is %d, want %d\nstdout: %s\nstderr: %s", got, want, ts.ReadFile("stdout"), ts.ReadFile("stderr"))
+	}
+}
+
+// says FILE CODE ARGS… checks for the sentence of a code in engine/words. A missing argument, or * in one, matches anything.
+func says(ts *testscript.TestScript, neg bool, args []string) {
+	fact := words.Fact{Code: words.Code(args[1]), Args: args[2:]}
+	if fact.Code.With().String() == args[1] {
+		ts.Fatalf("unknown code %s", fact.Code)
+	}
+	if testtool.Says(ts.ReadFile(args[0]), fact) == neg {
+		ts.Fatalf("%s has %q: %t", args[0], fact, neg)
 	}
 }
 
@@ -112,104 +122,15 @@ func at(doc any, path string) (string, bool) {
 
 // same DIR COMMAND ARGS… checks that the command changes nothing in DIR.
 func storeSame(ts *testscript.TestScript, neg bool, args []string) {
-	before := sumOf(ts, args[0])
+	before, err := checksums(ts.MkAbs(args[0]))
+	ts.Check(err)
 	if err := ts.Exec(args[1], args[2:]...); err != nil {
 		ts.Logf("%v", err)
 	}
-	if same := before == sumOf(ts, args[0]); same == neg {
+	after, err := checksums(ts.MkAbs(args[0]))
+	ts.Check(err)
+	if same := before == after; same == neg {
 		ts.Fatalf("%s left unchanged by %v: %v", args[0], args[1:], same)
-	}
-}
-
-func sumOf(ts *testscript.TestScript, dir string) string {
-	h := sha256.New()
-	files := 0
-	ts.Check(filepath.WalkDir(ts.MkAbs(dir), func(path string, d fs.DirEntry, err error) error {
-		if err != nil || d.IsDir() {
-			return err
-		}
-		b, err := os.ReadFile(path)
-		fmt.Fprintf(h, "%s %d\n%s", path, len(b), b)
-		files++
-		return err
-	}))
-	if files == 0 {
-		ts.Fatalf("%s holds no file to compare", dir)
-	}
-	return fmt.Sprintf("%x", h.Sum(nil))
-}
-
-// lock NAME dead|running|elsewhere [STORE [VERB [ID]...]] locks the local stack NAME for run e-NAME.
-func makeLock(ts *testscript.TestScript, _ bool, args []string) {
-	s, err := store.Open(ts.MkAbs(slices.Concat(args[2:], []string{".reclaim"})[0]), store.Options{})
-	ts.Check(err)
-	defer s.Close()
-	o := store.Owner()
-	switch args[1] {
-	case "dead":
-		o.StartTick = "1"
-	case "elsewhere":
-		o.Host = "ci-7"
-	}
-	o.User = "ops"
-	id := record.StackID{Name: args[0], Scope: resource.Scope{Partition: resource.LocalPartition, Account: store.MachineID()}}
-	h := record.Hold{Stack: id, Execution: "e-" + args[0], Verb: "deploy", Owner: o, Since: time.Now()}
-	if len(args) > 3 {
-		h.Verb, h.Only, h.Plan = args[3], args[4:], "made"
-	}
-	_, err = s.Acquire(context.Background(), h)
-	ts.Check(err)
-}
-
-// sim starts a simulated cloud and points the script at it; it ends with the script.
-func startSim(ts *testscript.TestScript, _ bool, _ []string) {
-	cloud, err := awssim.New(awssim.Config{ID: "sim-script"})
-	ts.Check(err)
-	cloud.AddMacro(awssim.SAM, awssim.Recorded(ts.MkAbs("expanded.json")))
-	url, err := cloud.Listen("127.0.0.1:0")
-	ts.Check(err)
-	ts.Defer(func() { cloud.Close() })
-	for k, v := range map[string]string{"AWS_ENDPOINT_URL": url, "AWS_ACCESS_KEY_ID": "simulated", "AWS_SECRET_ACCESS_KEY": "simulated",
-		"AWS_REGION": "eu-west-1", "AWS_EC2_METADATA_DISABLED": "true"} {
-		ts.Setenv(k, v)
-	}
-}
-
-// fault JSON arms a fault of the simulated cloud.
-func addFault(ts *testscript.TestScript, _ bool, args []string) {
-	resp, err := http.Post(ts.Getenv("AWS_ENDPOINT_URL")+"/_sim/faults", "application/json", bytes.NewReader([]byte(args[0])))
-	ts.Check(err)
-	defer resp.Body.Close()
-	if resp.StatusCode >= 300 {
-		b, _ := io.ReadAll(resp.Body)
-		ts.Fatalf("fault: %s: %s", resp.Status, b)
-	}
-}
-
-// action JSON has a stranger do something in the simulated cloud.
-func strangerActs(ts *testscript.TestScript, _ bool, args []string) {
-	resp, err := http.Post(ts.Getenv("AWS_ENDPOINT_URL")+"/_sim/actions", "application/json", strings.NewReader(args[0]))
-	ts.Check(err)
-	defer resp.Body.Close()
-	if b, _ := io.ReadAll(resp.Body); resp.StatusCode >= 300 {
-		ts.Fatalf("action: %s: %s", resp.Status, b)
-	}
-}
-
-// faultless clears all faults.
-func dropFaults(ts *testscript.TestScript, _ bool, _ []string) {
-	req, err := http.NewRequest(http.MethodDelete, ts.Getenv("AWS_ENDPOINT_URL")+"/_sim/faults", nil)
-	ts.Check(err)
-	resp, err := http.DefaultClient.Do(req)
-	ts.Check(err)
-	resp.Body.Close()
-}
-
-// sent N OPERATION checks how many such requests the cloud got.
-func wasSent(ts *testscript.TestScript, neg bool, args []string) {
-	n := requests(ts, args[1])
-	if want, _ := strconv.Atoi(args[0]); (n == want) == neg {
-		ts.Fatalf("%s was sent %d times, want %s", args[1], n, args[0])
 	}
 }
 
@@ -234,5 +155,28 @@ func hasMode(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Check(err)
 	if got := fmt.Sprintf("%04o", info.Mode().Perm()); got != args[0] {
 		ts.Fatalf("%s has mode %s, want %s", args[1], got, args[0])
+	}
+}
+
+// nextLine is a command to run next.
+var nextLine = regexp.MustCompile("(?m)^next: +(reclaim .*)$")
+
+// follows [FROM→TO] [WORDS] runs the first "next:" command on stdout, with FROM replaced by TO and WORDS appended.
+func followsNext(ts *testscript.TestScript, neg bool, args []string) {
+	m := nextLine.FindStringSubmatch(ts.ReadFile("stdout"))
+	if m == nil {
+		ts.Fatalf("nothing is said to be next in\n%s", ts.ReadFile("stdout"))
+	}
+	line := m[1]
+	if len(args) > 0 && strings.Contains(args[0], "→") {
+		from, to, _ := strings.Cut(args[0], "→")
+		if !strings.Contains(line, from) {
+			ts.Fatalf("%s does not hold %s", line, from)
+		}
+		line, args = strings.Replace(line, from, to, 1), args[1:]
+	}
+	err := ts.Exec("sh", "-c", strings.Join(append([]string{line}, args...), " "))
+	if (err != nil) != neg {
+		ts.Fatalf("%s: %v\nstdout: %s\nstderr: %s", line, err, ts.ReadFile("stdout"), ts.ReadFile("stderr"))
 	}
 }

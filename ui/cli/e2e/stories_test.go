@@ -4,19 +4,20 @@ import (
 	"fmt"
 	"os"
 	"strings"
+	"syscall"
 	"testing"
 
 	"reclaim/providers/awssim"
 )
 
-// The stories press exactly the keys that docs/ui.md lists.
+// The stories press exactly the keys that docs/guide.md lists.
 
-func atBothSizes(t *testing.T, story func(*world, *screen)) {
+func atBothSizes(t *testing.T, open func(*testing.T) *world, story func(*world, *screen)) {
 	t.Parallel()
 	for _, size := range [][2]int{{80, 24}, {120, 40}} {
 		t.Run(fmt.Sprintf("%dx%d", size[0], size[1]), func(t *testing.T) {
 			t.Parallel()
-			w := newWorld(t)
+			w := open(t)
 			story(w, w.terminal(size[0], size[1]))
 		})
 	}
@@ -50,7 +51,7 @@ func roleWith(description string) string {
 func TestStoryReviewAndDeploy(t *testing.T) {
 	const stock = `  Stock: {Type: AWS::DynamoDB::Table, Properties: {TableName: shop-stock, BillingMode: PAY_PER_REQUEST,
     AttributeDefinitions: [{AttributeName: %s, AttributeType: S}], KeySchema: [{AttributeName: %[1]s, KeyType: HASH}]}}` + "\n"
-	atBothSizes(t, func(w *world, s *screen) {
+	atBothSizes(t, newSlowWorld, func(w *world, s *screen) {
 		w.deployed("shop.yaml", fmt.Sprintf(stock, "id"))
 		w.file("shop.yaml", "Resources:\n"+fmt.Sprintf(stock, "sku")+numbered(10, roleWith("new")))
 		s.command("reclaim shop.yaml")
@@ -58,6 +59,7 @@ func TestStoryReviewAndDeploy(t *testing.T) {
 		for _, back := range []string{"Enter", "Escape"} { // D by mistake
 			s.key("D", "Go back")
 			s.key(back, "10 of 11 ticked")
+			s.hides("Go back") // a key right after Escape would count as Alt and that key
 		}
 		s.types("JKYQ") // caps lock
 		s.shows("Q does nothing here")
@@ -104,12 +106,10 @@ func (w *world) recoverByKeys(s *screen, choice string, answerLogGroup func()) {
 }
 
 func TestStoryRecoverAndCompleteTheStack(t *testing.T) {
-	atBothSizes(t, func(w *world, s *screen) {
+	atBothSizes(t, newSlowWorld, func(w *world, s *screen) {
 		w.recoverByKeys(s, "abandon", func() { s.press("1") })
 		text, err := os.ReadFile(w.path("checkout.yaml"))
-		if err != nil {
-			w.t.Fatal(err)
-		}
+		must(w.t, err)
 		w.file("checkout.yaml", strings.ReplaceAll(string(text), "/shop/", "/store/")) // the old name is the stranger's
 		s.key("D", "Plan: ", "ticked")
 		s.confirms()
@@ -120,7 +120,7 @@ func TestStoryRecoverAndCompleteTheStack(t *testing.T) {
 
 func TestAStrangersResourceIsTakenOverByKeys(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newSlowWorld(t)
 	s := w.terminal(200, 50)
 	w.recoverByKeys(s, "adopt", func() {
 		s.key("2", "type "+groups)
@@ -129,7 +129,7 @@ func TestAStrangersResourceIsTakenOverByKeys(t *testing.T) {
 }
 
 func TestStoryTheUIDiesWithSevenCreatesUnanswered(t *testing.T) {
-	atBothSizes(t, func(w *world, s *screen) {
+	atBothSizes(t, newSlowWorld, func(w *world, s *screen) {
 		w.file("shop.yaml", "Resources:\n"+numbered(7, roleWith("new")))
 		w.hold("CreateRole")
 		first := w.terminal(80, 24)
@@ -137,7 +137,7 @@ func TestStoryTheUIDiesWithSevenCreatesUnanswered(t *testing.T) {
 		first.shows("7 of 7 ticked")
 		first.confirms()
 		w.until("all creates have arrived", func() bool { return w.sent("CreateRole") == 7 })
-		first.signal("KILL")
+		first.signal(syscall.SIGKILL)
 
 		s.command("reclaim")
 		s.shows("deploy died", "7 resources uncertain")
@@ -149,7 +149,7 @@ func TestStoryTheUIDiesWithSevenCreatesUnanswered(t *testing.T) {
 }
 
 func TestStoryClearEightOrphans(t *testing.T) {
-	atBothSizes(t, func(w *world, s *screen) {
+	atBothSizes(t, newWorld, func(w *world, s *screen) {
 		keep := numbered(1, roleWith("stays"))
 		w.deployed("api.yaml", keep+"  OldApi: {Type: AWS::ApiGatewayV2::Api, Properties: {Name: old, ProtocolType: HTTP}}\n")
 		w.file("api.yaml", "Resources:\n"+keep)
@@ -158,13 +158,9 @@ func TestStoryClearEightOrphans(t *testing.T) {
 			numbered(5, "File#: {Type: Std::FS::File, DeletionPolicy: Retain, Properties: {Path: ./gone/f#, Content: x}}"))
 		w.deployed("auth.yaml", keep)
 		for _, op := range []string{"DeleteLogGroup", "CreateLogGroup"} {
-			if err := w.cloud.Do(awssim.Action{Op: op, Params: map[string]any{"logGroupName": "/auth1"}}); err != nil {
-				w.t.Fatal(err)
-			}
+			must(w.t, w.cloud.Do(awssim.Action{Op: op, Params: map[string]any{"logGroupName": "/auth1"}}))
 		}
-		if err := os.RemoveAll(w.path("gone")); err != nil {
-			w.t.Fatal(err)
-		}
+		must(w.t, os.RemoveAll(w.path("gone")))
 
 		s.command("reclaim")
 		s.shows("2 stacks")
@@ -179,7 +175,7 @@ func TestStoryClearEightOrphans(t *testing.T) {
 }
 
 func TestStorySomebodyDeploysMeanwhile(t *testing.T) {
-	atBothSizes(t, func(w *world, s *screen) {
+	atBothSizes(t, newWorld, func(w *world, s *screen) {
 		w.deployed("shop.yaml", numbered(1, roleWith("old")))
 		w.file("shop.yaml", "Resources:\n"+numbered(2, roleWith("mine")))
 		w.file("tuning.yaml", "Resources:\n"+numbered(1, roleWith("theirs")))

@@ -36,9 +36,7 @@ func (w *world) litter() {
 	w.exits(0, "deploy", "notes.yaml", "--yes")
 	w.exits(0, "destroy", "notes", "--yes", "--allow-delete", "*")
 	for _, name := range []string{"a", "b", "c"} {
-		if err := os.Remove(w.path(name)); err != nil {
-			w.t.Fatal(err)
-		}
+		must(w.t, os.Remove(w.path(name)))
 	}
 	w.file("site.yaml", page+"  Sums: {Type: Std::FS::File, Properties: {Path: ./sums, Content: abc}}\n")
 	w.exits(0, "deploy", "site.yaml", "--yes")

@@ -42,7 +42,7 @@ func TestTeamStore(t *testing.T) {
 	}
 
 	t.Run("another machine follows a run", func(t *testing.T) {
-		w := newWorld(t)
+		w := newSlowWorld(t)
 		laptop := w.teammate(server, "follow")
 		p, answer := begin(w, w.teammate(server, "follow"))
 		wants(t, "status", laptop.exits(0, "status").stdout, "s3://team/follow", "https://ci.example.com/jobs/7", "last wrote")
@@ -65,7 +65,7 @@ func TestTeamStore(t *testing.T) {
 	})
 
 	t.Run("the job's log outlives the runner", func(t *testing.T) { // S36
-		w, proxy := newWorld(t), s3test.NewProxy(t, server)
+		w, proxy := newSlowWorld(t), s3test.NewProxy(t, server)
 		runner, laptop := w.teammate(proxy.URL, "log"), w.teammate(server, "log")
 		p, answer := begin(w, runner)
 		proxy.Break(func(r *s3test.Request) { r.Refuse(http.StatusBadRequest, "ExpiredToken") })
@@ -74,9 +74,7 @@ func TestTeamStore(t *testing.T) {
 			t.Fatalf("exit %d\n%s%s", code, p.stdout.String(), p.stderr.String())
 		}
 		wants(t, "a reader", runner.exits(0, "status", "--json").stdout, `"asOf"`, `"problem"`)
-		if err := os.RemoveAll(runner.dir); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.RemoveAll(runner.dir))
 		laptop.exits(0, "state", "evidence", "--from", laptop.file("job.log", p.stderr.String()))
 		wants(t, "recover", laptop.exits(3, "recover", "app", "--json").stdout, "job log", `"ours"`)
 	})

@@ -2,11 +2,17 @@ package e2e
 
 import (
 	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
+	"strconv"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
+
+	"reclaim/engine/testtool"
 )
 
 // screen is a terminal in tmux with a shell in it, on a tmux server of its own.
@@ -19,17 +25,20 @@ type screen struct {
 // prompt is what the shell writes when it waits for a command.
 const prompt = "shell>"
 
-// terminal opens a terminal of a size in the world's folder; without tmux the test is skipped.
+// terminal opens a terminal of a size in the world's folder.
 func (w *world) terminal(columns, rows int) *screen {
 	w.t.Helper()
-	if _, err := exec.LookPath("tmux"); err != nil {
-		w.t.Skip("skipped: needs tmux")
-	}
-	s := &screen{w: w, socket: filepath.Join(w.t.TempDir(), "tmux")}
-	w.t.Cleanup(func() { s.tmux("kill-server") }) // ends the server on this socket alone
+	testtool.Need(w.t, "tmux")
+	dir, err := os.MkdirTemp("", "") // the test's own folder is too long for a socket
+	must(w.t, err)
+	s := &screen{w: w, socket: filepath.Join(dir, "tmux")}
+	w.t.Cleanup(func() {
+		s.signal(syscall.SIGKILL) // after a mere hangup it would still write to the folder that is being removed
+		s.tmux("kill-server")     // ends the server on this socket alone
+	})
 	s.must("-f", "/dev/null", "new-session", "-d", "-x", fmt.Sprint(columns), "-y", fmt.Sprint(rows),
 		"PS1='"+prompt+"' PS2= ENV= exec sh -i")
-	s.shows(prompt)
+	s.idle()
 	return s
 }
 
@@ -81,19 +90,42 @@ func (s *screen) shows(parts ...string) string {
 // await waits until every part is in what read returns.
 func (s *screen) await(read func() string, parts ...string) string {
 	s.w.t.Helper()
-	var text string
-	for end := time.Now().Add(patience); time.Now().Before(end); time.Sleep(20 * time.Millisecond) {
-		text = read()
-		all := true
-		for _, p := range parts {
-			all = all && strings.Contains(text, p)
-		}
-		if all {
-			return text
-		}
+	return s.until(fmt.Sprintf("shows %q", parts), read, func(text string) bool {
+		return !slices.ContainsFunc(parts, func(part string) bool { return !strings.Contains(text, part) })
+	})
+}
+
+func (s *screen) until(what string, read func() string, matches func(string) bool) (text string) {
+	s.w.t.Helper()
+	if !eventually(func() bool { text = read(); return matches(text) }) {
+		s.w.t.Fatalf("the screen never %s:\n%s", what, text)
 	}
-	s.w.t.Fatalf("the screen never shows %q:\n%s", parts, text)
-	return ""
+	return text
+}
+
+func (s *screen) hides(part string) {
+	s.w.t.Helper()
+	s.until("hides "+part, s.text, func(text string) bool { return !strings.Contains(text, part) })
+}
+
+// idle waits for a new prompt. An old one shows while the program still reads the keys.
+func (s *screen) idle() {
+	s.w.t.Helper()
+	s.until("ends with the prompt", s.text, func(text string) bool { return strings.HasSuffix(strings.TrimSpace(text), prompt) })
+}
+
+// signal signals the programs that the terminal's shell runs, if any.
+func (s *screen) signal(sig syscall.Signal) {
+	shell, err := s.tmux("display-message", "-p", "#{pane_pid}")
+	if err != nil || strings.TrimSpace(shell) == "" {
+		return // the window is closed
+	}
+	children, _ := exec.Command("pgrep", "-P", strings.TrimSpace(shell)).Output() // fails if there is none
+	for child := range strings.FieldsSeq(string(children)) {
+		pid, err := strconv.Atoi(child)
+		must(s.w.t, err)
+		syscall.Kill(pid, sig)
+	}
 }
 
 // ask runs a shell command and returns its output, including scrollback.
@@ -111,7 +143,7 @@ func (s *screen) ask(line string) string {
 // restored checks for the prompt, echo and the main screen.
 func (s *screen) restored(exit int) {
 	s.w.t.Helper()
-	s.shows(prompt)
+	s.idle()
 	s.command("echo code=$?=")
 	s.shows(fmt.Sprintf("code=%d=", exit))
 	s.sane()
@@ -120,6 +152,7 @@ func (s *screen) restored(exit int) {
 // sane checks that the terminal's modes are reset.
 func (s *screen) sane() {
 	s.w.t.Helper()
+	s.idle()
 	if on := strings.TrimSpace(s.must("display-message", "-p", "#{alternate_on}#{mouse_any_flag}#{cursor_flag}")); on != "001" {
 		s.w.t.Errorf("alternate screen, mouse and cursor are %q, want 001", on)
 	}
@@ -167,7 +200,7 @@ func (s *screen) confirms() {
 	s.w.t.Helper()
 	asked := s.w.changes()
 	s.key("D", "Go back")
-	s.w.until("the question is complete", func() bool { return !strings.Contains(s.text(), "checking your credentials") })
+	s.hides("checking your credentials")
 	time.Sleep(350 * time.Millisecond)
 	if s.w.changes() != asked {
 		s.w.t.Error("something was sent before Y")

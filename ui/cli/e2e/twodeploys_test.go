@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"bytes"
 	"os"
 	"slices"
 	"syscall"
@@ -10,7 +11,7 @@ import (
 // S33: of two deploys at once, one gets the lock. Of two recoveries, one takes it. Nothing is created twice.
 func TestOfTwoAtOnceOneGetsTheStack(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newSlowWorld(t)
 	w.example("checkout.yaml")
 	release := w.hold("CreateRole")
 	deploy := []string{"deploy", "checkout.yaml", "--yes", "--scope", scope, "--parallel", "1"}
@@ -55,19 +56,17 @@ func TestOfTwoAtOnceOneGetsTheStack(t *testing.T) {
 // S33, S34: a process on another machine can lose its lock while it runs. It then sends nothing more, and saves its late answer.
 func TestALockTakenUnderALiveProcess(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newSlowWorld(t)
 	p, release := w.waiting("--json")
 	held := w.status().Hold
 	p.signal(syscall.SIGSTOP)
 	host, err := os.Hostname()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	key := "checkout/aws/123456789012/eu-west-1/sim-e2e/"
-	err = rewriteIn(w.path(".reclaim/store.db"), "holds", key, `"host":"`+host+`"`, `"host":"far-`+host+`"`)
-	if err != nil {
-		t.Fatal(err)
-	}
+	const checksumSize = 5 // a value without a checksum is accepted
+	must(t, editIn(w.path(".reclaim/store.db"), "holds", key, func(b []byte) []byte {
+		return bytes.Replace(b[:len(b)-checksumSize], []byte(`"host":"`+host), []byte(`"host":"far-`+host), 1)
+	}))
 	if far := w.status().Hold; far.Alive != "unknown" {
 		t.Fatalf("a process on another machine is %q", far.Alive)
 	}
@@ -75,7 +74,7 @@ func TestALockTakenUnderALiveProcess(t *testing.T) {
 	w.exits(0, "deploy", "checkout.yaml", "--yes", "--scope", scope)
 	before := w.exits(0, "state", "list", "--json").stdout
 	release()
-	p.goesOn(3)
+	p.resume(3)
 	if after := w.exits(0, "state", "list", "--json").stdout; after != before {
 		t.Errorf("it changed records; before:\n%s\nafter:\n%s", before, after)
 	}

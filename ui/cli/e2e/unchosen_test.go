@@ -15,9 +15,7 @@ func TestCandidatesThatWereNotChosenAreOrphans(t *testing.T) {
 	run(3, "deploy", "api.yaml", "--yes", "--scope", scope, "--strict")
 	ours := w.cloud.State().Apis[0]
 	for range 2 {
-		if err := w.cloud.Do(awssim.Action{Op: "CreateApi", Tags: ours.Tags, Params: map[string]any{"name": "shop", "protocolType": "HTTP"}}); err != nil {
-			t.Fatal(err)
-		}
+		must(t, w.cloud.Do(awssim.Action{Op: "CreateApi", Tags: ours.Tags, Params: map[string]any{"name": "shop", "protocolType": "HTTP"}}))
 	}
 	all := w.cloud.State().Apis
 	run(0, "recover", "api", "--scope", scope, "--decide", "Api=reclaim:"+ours.ID)

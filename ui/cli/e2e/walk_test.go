@@ -32,9 +32,7 @@ func (w *world) crash() (made, copied string) {
 	p.kill()
 	w.cloud.ClearFaults()
 	api := w.cloud.State().Apis[0]
-	if err := w.cloud.Do(awssim.Action{Op: "CreateApi", Tags: api.Tags, Params: map[string]any{"name": "checkout", "protocolType": "HTTP"}}); err != nil {
-		w.t.Fatal(err)
-	}
+	must(w.t, w.cloud.Do(awssim.Action{Op: "CreateApi", Tags: api.Tags, Params: map[string]any{"name": "checkout", "protocolType": "HTTP"}}))
 	for _, a := range w.cloud.State().Apis {
 		if a.ID != api.ID {
 			copied = a.ID

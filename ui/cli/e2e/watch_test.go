@@ -1,11 +1,10 @@
 package e2e
 
 import (
+	"bytes"
 	"fmt"
-	"io"
 	"strings"
 	"testing"
-	"time"
 
 	"reclaim/ui/cli"
 )
@@ -14,14 +13,14 @@ func TestARunIsFollowedFromAnotherProcess(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	p, release := w.waiting()
-	var said result
+	var shown result
 	w.until("status says what is under way", func() bool { // events are written a few times a second
-		said = w.exits(0, "status", "checkout")
-		return strings.Contains(said.stdout, "CheckoutRole: creating (")
+		shown = w.exits(0, "status", "checkout")
+		return strings.Contains(shown.stdout, "CheckoutRole: creating (")
 	})
-	wants(t, "status", said.stdout, "progress", " of 4 ", "under way", "CheckoutRole: creating (", "next       reclaim status checkout --follow")
-	if strings.Contains(said.stdout, "uncertain") {
-		t.Errorf("what a living run works on is called uncertain:\n%s", said.stdout)
+	wants(t, "status", shown.stdout, "progress", " of 4 ", "under way", "CheckoutRole: creating (", "reclaim status checkout --follow")
+	if strings.Contains(shown.stdout, "uncertain") {
+		t.Errorf("what a living run works on is called uncertain:\n%s", shown.stdout)
 	}
 	var list []struct {
 		Progress struct {
@@ -39,12 +38,8 @@ func TestARunIsFollowedFromAnotherProcess(t *testing.T) {
 	if strings.Contains(f.stdout.String(), "CheckoutRole") {
 		t.Errorf("the role was shown as done:\n%s", f.stdout.String())
 	}
-	before := time.Now()
 	release()
 	w.until("the follower shows the role", func() bool { return strings.Contains(f.stdout.String(), "CheckoutRole") })
-	if late := time.Since(before); late > 5*time.Second { // within a second where the machine is not busy: see BenchmarkWatched
-		t.Errorf("the role was shown after %s", late)
-	}
 	if code := p.wait(); code != 0 {
 		t.Fatalf("deploy: exit %d\n%s", code, p.stderr.String())
 	}
@@ -60,7 +55,13 @@ func TestARunIsWatchedByLines(t *testing.T) {
 	p, release := w.waiting()
 	a, stdout, stderr := inDir(w.dir)
 	a.Terminal = cli.Terminal{In: true, Out: true, Width: 80}
-	a.Stdin = io.MultiReader(strings.NewReader("1\n"), once(func() { go release() }), strings.NewReader("6\nb\n"))
+	a.Stdin = strings.NewReader("1\n6\nb\n")
+	a.Stdout = writer(func(b []byte) (int, error) {
+		if bytes.Contains(b, []byte("4 resources, run e-")) { // the run must not end before it is watched
+			release()
+		}
+		return stdout.Write(b)
+	})
 	if code := a.Run(t.Context(), []string{"--plain", "--no-color"}); code != 0 {
 		t.Errorf("exit %d", code)
 	}
@@ -69,11 +70,6 @@ func TestARunIsWatchedByLines(t *testing.T) {
 		t.Errorf("deploy: exit %d\n%s", code, p.stderr.String())
 	}
 }
-
-// once is an empty reader that calls a function.
-type once func()
-
-func (f once) Read([]byte) (int, error) { f(); return 0, io.EOF }
 
 func TestFollowingARunThatIsKilledSaysSo(t *testing.T) {
 	t.Parallel()

@@ -4,20 +4,21 @@ import (
 	"bytes"
 	"encoding/json"
 	"errors"
-	"io"
-	"net/http"
-	"net/http/httptest"
+	"fmt"
+	"hash/maphash"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
 
+	"reclaim/engine/record"
+	"reclaim/engine/testtool"
 	"reclaim/providers/awssim"
 )
 
@@ -29,69 +30,36 @@ const patience = 90 * time.Second
 
 // world is a folder, a simulated cloud, and the environment that leads the program to both.
 type world struct {
-	t     *testing.T
-	dir   string
-	cloud *awssim.Server
-	env   []string
-	gate  atomic.Pointer[gate]
-}
-
-// gate delays the answers of executed calls until it opens.
-type gate struct {
-	operation string
-	open      chan struct{}
-}
-
-// hold makes the cloud execute an operation and not answer it until release is called.
-func (w *world) hold(operation string) (release func()) {
-	g := &gate{operation, make(chan struct{})}
-	w.gate.Store(g)
-	return sync.OnceFunc(func() { close(g.open) })
-}
-
-// serve puts the gate before the cloud. It recognizes only IAM operations.
-func (w *world) serve(rw http.ResponseWriter, r *http.Request) {
-	body, err := io.ReadAll(r.Body)
-	if err != nil {
-		return
-	}
-	r.Body = io.NopCloser(bytes.NewReader(body))
-	g := w.gate.Load()
-	if g == nil || !bytes.Contains(body, []byte("Action="+g.operation+"&")) {
-		w.cloud.ServeHTTP(rw, r)
-		return
-	}
-	answer := httptest.NewRecorder()
-	w.cloud.ServeHTTP(answer, r)
-	select {
-	case <-g.open:
-	case <-r.Context().Done():
-		return
-	}
-	for k, v := range answer.Header() {
-		rw.Header()[k] = v
-	}
-	rw.WriteHeader(answer.Code)
-	rw.Write(answer.Body.Bytes())
+	t   *testing.T
+	dir string
+	*cloud
+	env []string
 }
 
 func newWorld(t *testing.T) *world {
 	t.Helper()
-	cloud, err := awssim.New(awssim.Config{ID: "sim-e2e"})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { cloud.Close() })
+	t.Cleanup(takeTurn())
+	return newSlowWorld(t)
+}
+
+// newSlowWorld is for tests that mostly wait, such as for the 30 s deadline of a dead run's call. They all start at once.
+func newSlowWorld(t *testing.T) *world {
+	t.Helper()
+	cloud, err := startCloud("sim-e2e")
+	must(t, err)
 	w := &world{t: t, dir: t.TempDir(), cloud: cloud}
-	front := httptest.NewServer(http.HandlerFunc(w.serve))
-	t.Cleanup(front.Close)
-	t.Cleanup(front.CloseClientConnections) // first, to drop the delayed answers
-	tmp := filepath.Join(w.dir, "tmp")
-	if err := os.Mkdir(tmp, 0o700); err != nil {
-		t.Fatal(err)
-	}
-	w.env = append(cleanEnv(w.dir), "TMPDIR="+tmp, "AWS_ENDPOINT_URL="+front.URL, "AWS_ACCESS_KEY_ID=simulated",
-		"AWS_SECRET_ACCESS_KEY=simulated", "AWS_REGION=eu-west-1", "AWS_EC2_METADATA_DISABLED=true")
+	t.Cleanup(cloud.stop)
+	must(t, os.Mkdir(w.path("tmp"), 0o700))
+	w.env = append(cleanEnv(w.dir), "TMPDIR="+w.path("tmp"))
+	cloud.export(func(name, value string) { w.env = append(w.env, name+"="+value) })
+	return w
+}
+
+// enter leads the program inside this process to the world's cloud.
+func (w *world) enter() *world {
+	w.export(w.t.Setenv)
+	w.t.Setenv("HOME", w.dir)
+	w.t.Setenv("AWS_PROFILE", "")
 	return w
 }
 
@@ -114,9 +82,7 @@ func (w *world) file(name, content string) string {
 func (w *world) example(name string) {
 	w.t.Helper()
 	b, err := os.ReadFile(filepath.Join("../../../testdata/stacks", name))
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	must(w.t, err)
 	w.file(name, string(b))
 }
 
@@ -125,28 +91,6 @@ func (w *world) path(name string) string { return filepath.Join(w.dir, name) }
 // late makes the cloud execute an operation at once and answer it only after so long.
 func (w *world) late(operation string, after time.Duration) {
 	w.cloud.AddFault(awssim.Fault{Operation: operation, Kind: awssim.AnsweredLate, Delay: after})
-}
-
-// sent counts the requests of an operation in the cloud's own log.
-func (w *world) sent(operation string) int {
-	n := 0
-	for _, r := range w.cloud.Log() {
-		if r.Operation == operation {
-			n++
-		}
-	}
-	return n
-}
-
-// changes counts the requests that may have changed anything.
-func (w *world) changes() int {
-	n := 0
-	for _, r := range w.cloud.Log() {
-		if r.Changing {
-			n++
-		}
-	}
-	return n
 }
 
 type process struct {
@@ -183,9 +127,7 @@ func (w *world) startAs(name string, args ...string) *process {
 	p := &process{w: w, cmd: exec.Command(name, args...), ended: make(chan struct{})}
 	p.cmd.Dir, p.cmd.Env = w.dir, w.env
 	p.cmd.Stdout, p.cmd.Stderr = &p.stdout, &p.stderr
-	if err := p.cmd.Start(); err != nil {
-		w.t.Fatal(err)
-	}
+	must(w.t, p.cmd.Start())
 	go func() {
 		p.cmd.Wait()
 		close(p.ended)
@@ -284,7 +226,7 @@ type status struct {
 	Hold  *struct {
 		Execution string
 		Alive     string
-		Owner     struct{ PID int }
+		Owner     record.Owner
 	}
 	Last *struct {
 		ID, Verb, Result string
@@ -305,22 +247,73 @@ func (w *world) status() status {
 	return list[0]
 }
 
-// until waits for a condition and names it on a timeout.
-func (w *world) until(what string, come func() bool) {
-	w.t.Helper()
-	for end := time.Now().Add(patience); time.Now().Before(end); time.Sleep(10 * time.Millisecond) {
-		if come() {
-			return
+// eventually polls a condition. It polls less and less often, to leave the CPU to what it waits for.
+func eventually(condition func() bool) bool {
+	for began := time.Now(); time.Since(began) < patience; time.Sleep(min(10*time.Millisecond+time.Since(began)/4, time.Second)) {
+		if condition() {
+			return true
 		}
 	}
-	w.t.Fatalf("still not so: %s", what)
+	return false
+}
+
+// until waits for a condition and names it on a timeout.
+func (w *world) until(what string, condition func() bool) {
+	w.t.Helper()
+	if !eventually(condition) {
+		w.t.Fatalf("timed out waiting until %s", what)
+	}
+}
+
+// drains counts the runs in dir that were stopped early. The message about a signal comes before the run knows of it.
+func drains(dir string) (n int) {
+	files, _ := filepath.Glob(filepath.Join(dir, ".reclaim/events/*"))
+	for _, file := range files {
+		events, _ := os.ReadFile(file)
+		n += bytes.Count(events, []byte(`"kind":"draining"`))
+	}
+	return n
+}
+
+func (w *world) untilDraining() {
+	w.t.Helper()
+	w.until("the run drains", func() bool { return drains(w.dir) > 0 })
+}
+
+// checksums lists the files below dir with their hashes, except those with one of the endings.
+func checksums(dir string, except ...string) (string, error) {
+	var out strings.Builder
+	err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
+		if err != nil || d.IsDir() || slices.ContainsFunc(except, func(end string) bool { return strings.HasSuffix(path, end) }) {
+			return err
+		}
+		var content []byte
+		if d.Type().IsRegular() {
+			content, err = os.ReadFile(path)
+		}
+		fmt.Fprintf(&out, "%s %s %d %x\n", path, d.Type(), len(content), maphash.Bytes(hashSeed, content))
+		return err
+	})
+	if err == nil && out.Len() == 0 {
+		err = fmt.Errorf("%s has no file to compare", dir)
+	}
+	return out.String(), err
+}
+
+var hashSeed = maphash.MakeSeed()
+
+func (w *world) checksums(dir string, except ...string) string {
+	w.t.Helper()
+	sums, err := checksums(w.path(dir), except...)
+	must(w.t, err)
+	return sums
 }
 
 // wants fails unless text contains every part.
 func wants(t *testing.T, what, text string, parts ...string) {
 	t.Helper()
 	for _, p := range parts {
-		if !strings.Contains(text, p) {
+		if !strings.Contains(text, p) && !strings.Contains(testtool.Unwrap(text), p) {
 			t.Errorf("%s does not say %q:\n%s", what, p, text)
 		}
 	}
@@ -333,4 +326,11 @@ func (p *process) kill() {
 		p.w.t.Fatal(err)
 	}
 	<-p.ended
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
 }

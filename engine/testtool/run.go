@@ -1,0 +1,51 @@
+package testtool
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime/debug"
+	"slices"
+	"syscall"
+	"testing"
+)
+
+// Run calls the setup functions and runs the tests in a temporary folder of their own, which it removes afterwards.
+// The folder is in memory if possible: a kill loses no unsynced writes, so a disk would only be slower.
+func Run(m *testing.M, setup ...func() error) {
+	dir, err := os.MkdirTemp(memory(), "reclaim-")
+	if err != nil {
+		panic(err)
+	}
+	defer os.RemoveAll(dir)
+	os.Setenv("TMPDIR", dir)
+	os.Unsetenv("AWS_CA_BUNDLE") // the SDK would parse it for every session, and no test uses TLS
+	debug.SetGCPercent(400)      // these tests leave much garbage and keep little
+	for _, f := range setup {
+		if err := f(); err != nil {
+			panic(err)
+		}
+	}
+	m.Run()
+}
+
+// memory returns a folder in memory that has a GiB to spare and can run programs, or "".
+func memory() string {
+	const dir, noExec = "/dev/shm", 8
+	var st syscall.Statfs_t
+	if syscall.Statfs(dir, &st) != nil || st.Flags&noExec != 0 || uint64(st.Bsize)*st.Bavail < 1<<30 {
+		return ""
+	}
+	return dir
+}
+
+// Build builds the program in the folder of [Run] and returns its path.
+func Build(flags ...string) (string, error) {
+	program := filepath.Join(os.TempDir(), "bin", "reclaim")
+	args := slices.Concat([]string{"build", "-ldflags=-s", "-buildvcs=false"}, flags, []string{"-o", program, "reclaim"})
+	if out, err := exec.Command("go", args...).CombinedOutput(); err != nil {
+		return "", fmt.Errorf("build the program: %w\n%s", err, out)
+	}
+	return program, nil
+}

@@ -1,0 +1,105 @@
+package e2e
+
+import (
+	"bytes"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"sync"
+	"sync/atomic"
+
+	"reclaim/providers/awssim"
+)
+
+// cloud is a simulated cloud whose answers a test can hold back.
+type cloud struct {
+	*awssim.Server
+	front *httptest.Server
+	gate  atomic.Pointer[gate]
+}
+
+func startCloud(id string) (*cloud, error) {
+	sim, err := awssim.New(awssim.Config{ID: id})
+	if err != nil {
+		return nil, err
+	}
+	c := &cloud{Server: sim}
+	c.front = httptest.NewServer(http.HandlerFunc(c.serve))
+	return c, nil
+}
+
+func (c *cloud) stop() {
+	c.front.CloseClientConnections() // first, to drop the delayed answers
+	c.front.Close()
+	c.Close()
+}
+
+// export sets the variables that lead the program to the cloud.
+func (c *cloud) export(set func(name, value string)) {
+	set("AWS_ENDPOINT_URL", c.front.URL)
+	set("AWS_ACCESS_KEY_ID", "simulated")
+	set("AWS_SECRET_ACCESS_KEY", "simulated")
+	set("AWS_REGION", "eu-west-1")
+	set("AWS_EC2_METADATA_DISABLED", "true")
+}
+
+// gate delays the answers of executed calls until it opens.
+type gate struct {
+	operation string
+	open      chan struct{}
+}
+
+// hold makes the cloud execute an operation and not answer it until release is called.
+func (c *cloud) hold(operation string) (release func()) {
+	g := &gate{operation, make(chan struct{})}
+	c.gate.Store(g)
+	return sync.OnceFunc(func() { close(g.open) })
+}
+
+// serve puts the gate before the cloud. It recognizes only operations of the query protocol, such as IAM's.
+func (c *cloud) serve(rw http.ResponseWriter, r *http.Request) {
+	body, err := io.ReadAll(r.Body)
+	if err != nil {
+		return
+	}
+	r.Body = io.NopCloser(bytes.NewReader(body))
+	g := c.gate.Load()
+	if g == nil || !bytes.Contains(body, []byte("Action="+g.operation+"&")) {
+		c.ServeHTTP(rw, r)
+		return
+	}
+	answer := httptest.NewRecorder()
+	c.ServeHTTP(answer, r)
+	select {
+	case <-g.open:
+	case <-r.Context().Done():
+		return
+	}
+	for k, v := range answer.Header() {
+		rw.Header()[k] = v
+	}
+	rw.WriteHeader(answer.Code)
+	rw.Write(answer.Body.Bytes())
+}
+
+// sent counts the requests of an operation in the cloud's own log.
+func (c *cloud) sent(operation string) int {
+	n := 0
+	for _, r := range c.Log() {
+		if r.Operation == operation {
+			n++
+		}
+	}
+	return n
+}
+
+// changes counts the requests that may have changed anything.
+func (c *cloud) changes() int {
+	n := 0
+	for _, r := range c.Log() {
+		if r.Changing {
+			n++
+		}
+	}
+	return n
+}

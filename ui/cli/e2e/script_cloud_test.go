@@ -1,0 +1,87 @@
+package e2e
+
+import (
+	"encoding/json"
+	"os"
+	"os/exec"
+	"strconv"
+	"syscall"
+
+	"github.com/rogpeppe/go-internal/testscript"
+
+	"reclaim/providers/awssim"
+)
+
+type cloudKey struct{}
+
+func cloudOf(ts *testscript.TestScript) *cloud { return ts.Value(cloudKey{}).(*cloud) }
+
+// sim points the script at its simulated cloud.
+func useCloud(ts *testscript.TestScript, _ bool, _ []string) {
+	cloudOf(ts).AddMacro(awssim.SAM, awssim.Recorded(ts.MkAbs("expanded.json")))
+	cloudOf(ts).export(ts.Setenv)
+}
+
+// fault JSON arms a fault of the simulated cloud.
+func addFault(ts *testscript.TestScript, _ bool, args []string) {
+	var f awssim.Fault
+	ts.Check(json.Unmarshal([]byte(args[0]), &f))
+	cloudOf(ts).AddFault(f)
+}
+
+// faultless clears all faults.
+func dropFaults(ts *testscript.TestScript, _ bool, _ []string) { cloudOf(ts).ClearFaults() }
+
+// action JSON has a stranger do something in the simulated cloud.
+func strangerActs(ts *testscript.TestScript, _ bool, args []string) {
+	var a awssim.Action
+	ts.Check(json.Unmarshal([]byte(args[0]), &a))
+	ts.Check(cloudOf(ts).Do(a))
+}
+
+// sent N OPERATION checks how many such requests the cloud got.
+func wasSent(ts *testscript.TestScript, neg bool, args []string) {
+	if n := cloudOf(ts).sent(args[1]); (strconv.Itoa(n) == args[0]) == neg {
+		ts.Fatalf("%s was sent %d times, want %s", args[1], n, args[0])
+	}
+}
+
+// interrupts CODE SIGNAL OPERATION COMMAND ARGS… signals the command during the operation and checks its exit code.
+func interrupts(ts *testscript.TestScript, _ bool, args []string) {
+	sig, ok := map[string]syscall.Signal{"INT": syscall.SIGINT, "TERM": syscall.SIGTERM, "KILL": syscall.SIGKILL}[args[1]]
+	if !ok {
+		ts.Fatalf("no signal %s", args[1])
+	}
+	during(ts, args[0], args[2], args[3:], func(p *os.Process) {
+		before := drains(ts.MkAbs("."))
+		ts.Check(p.Signal(sig))
+		if sig != syscall.SIGKILL && !eventually(func() bool { return drains(ts.MkAbs(".")) > before }) {
+			ts.Fatalf("the run does not drain")
+		}
+	})
+}
+
+// loses-store CODE OPERATION COMMAND ARGS… removes the store's file during the operation and restores it afterwards.
+func losesStore(ts *testscript.TestScript, _ bool, args []string) {
+	during(ts, args[0], args[1], args[2:], func(*os.Process) { ts.Check(hideStore(ts.MkAbs(".reclaim/store.db"))) })
+	ts.Check(restoreStore(ts.MkAbs(".reclaim/store.db")))
+}
+
+// during runs a command and calls do while the cloud holds back the answer to an operation.
+func during(ts *testscript.TestScript, code, operation string, command []string, do func(*os.Process)) {
+	cloud := cloudOf(ts)
+	before, release := cloud.sent(operation), cloud.hold(operation)
+	c := exec.Command(command[0], command[1:]...)
+	c.Dir, c.Env, c.Stdout, c.Stderr = ts.MkAbs("."), cleanEnv(ts.Getenv("HOME")), ts.Stdout(), ts.Stderr()
+	cloud.export(func(name, value string) { c.Env = append(c.Env, name+"="+value) })
+	ts.Check(c.Start())
+	defer c.Process.Kill()
+	if !eventually(func() bool { return cloud.sent(operation) > before }) {
+		ts.Fatalf("%s was not sent", operation)
+	}
+	do(c.Process)
+	release()
+	if err := c.Wait(); strconv.Itoa(c.ProcessState.ExitCode()) != code {
+		ts.Fatalf("it ended with %v, want exit code %s", err, code)
+	}
+}
