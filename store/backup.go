@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -31,48 +32,45 @@ func (s *Store) Backup(ctx context.Context, path, why string) (string, error) {
 	if path == "" {
 		path = s.backupPath(why)
 	}
-	snap, err := s.newestCopy(ctx)
+	snap, err := s.acquireSnapshot(ctx)
 	if err != nil {
 		return "", fmt.Errorf("back up store: %w", err)
 	}
-	defer s.letGo(snap)
+	defer s.releaseSnapshot(snap)
 	err = viewOf(snap.db, s.path, func(v *view) error { return writeBackup(v.tx, path) })
 	if err != nil {
 		return "", fmt.Errorf("back up store: %w", err)
 	}
 	if automatic {
-		if err := s.prune(why, path); err != nil {
+		if err := s.pruneBackups(why, path); err != nil {
 			s.opts.Log("older backups could not be removed: %v", err)
 		}
 	}
 	return path, nil
 }
 
-// prune removes all but the newest automatic backups of one kind. made is the new one.
-func (s *Store) prune(why, made string) error {
-	entries, err := os.ReadDir(s.dir)
-	if err != nil {
-		return err
-	}
-	var old []string // the names sort by time
+// backups returns the backups in a store's folder, ordered by name.
+func backups(dir string) (found []fs.FileInfo) {
+	entries, _ := os.ReadDir(dir) // a missing folder has none
 	for _, e := range entries {
-		stamp, ok := strings.CutPrefix(e.Name(), fileName+"."+why+"-")
-		if !ok || e.Name() == filepath.Base(made) || !e.Type().IsRegular() {
-			continue
-		}
-		if stamp, ok = strings.CutSuffix(stamp, backupSuffix); !ok {
-			continue
-		}
-		if _, err := time.Parse(backupStamp, stamp); err == nil {
-			old = append(old, e.Name())
+		info, err := e.Info()
+		if err == nil && strings.HasPrefix(e.Name(), fileName+".") && strings.HasSuffix(e.Name(), backupSuffix) {
+			found = append(found, info)
 		}
 	}
-	slices.Sort(old)
-	var failed error
-	for _, name := range old[:max(0, len(old)-(keptBackups-1))] {
-		failed = errors.Join(failed, os.Remove(filepath.Join(s.dir, name)))
+	return found
+}
+
+// pruneBackups removes all but the newest automatic backups of one kind. Their names sort by time.
+func (s *Store) pruneBackups(why, newest string) (err error) {
+	old := slices.DeleteFunc(backups(s.dir), func(b fs.FileInfo) bool {
+		_, err := time.Parse(backupStamp+backupSuffix, strings.TrimPrefix(b.Name(), fileName+"."+why+"-"))
+		return err != nil || b.Name() == filepath.Base(newest) || !b.Mode().IsRegular()
+	})
+	for _, b := range old[:max(0, len(old)-(keptBackups-1))] {
+		err = errors.Join(err, os.Remove(filepath.Join(s.dir, b.Name())))
 	}
-	return failed
+	return err
 }
 
 // backupPath returns an unused name for a backup in the store's folder.
@@ -86,31 +84,19 @@ func (s *Store) backupPath(why string) string {
 	}
 }
 
-// newestBackup returns a clause that names the newest backup, or "".
+// newestBackup returns a clause that names the newest backup of the file at path, or "".
 func newestBackup(path string) string {
-	list, err := os.ReadDir(filepath.Dir(path))
-	if err != nil {
+	all := slices.DeleteFunc(backups(filepath.Dir(path)), func(b fs.FileInfo) bool { return !b.Mode().IsRegular() })
+	if len(all) == 0 {
 		return ""
 	}
-	var name string
-	var made time.Time
-	for _, e := range list {
-		if !strings.HasPrefix(e.Name(), filepath.Base(path)+".") || !strings.HasSuffix(e.Name(), backupSuffix) || !e.Type().IsRegular() {
-			continue
-		}
-		if info, err := e.Info(); err == nil && info.ModTime().After(made) {
-			name, made = e.Name(), info.ModTime()
-		}
-	}
-	if name == "" {
-		return ""
-	}
-	return fmt.Sprintf("; the newest is %s from %s", name, made.UTC().Format(time.RFC3339))
+	newest := slices.MaxFunc(all, func(a, b fs.FileInfo) int { return a.ModTime().Compare(b.ModTime()) })
+	return fmt.Sprintf("; the newest is %s from %s", newest.Name(), newest.ModTime().UTC().Format(time.RFC3339))
 }
 
 // writeBackup writes the file as tx sees it. The backup gets its name only after it is synced and checked.
 func writeBackup(tx *bolt.Tx, path string) error {
-	made, err := place(path, func(tmp string) error {
+	created, err := createAtomically(path, func(tmp string) error {
 		f, err := os.OpenFile(tmp, os.O_RDWR|os.O_CREATE|os.O_EXCL, 0o600)
 		if err != nil {
 			return err
@@ -124,7 +110,7 @@ func writeBackup(tx *bolt.Tx, path string) error {
 	switch {
 	case err != nil:
 		return err
-	case !made:
+	case !created:
 		return fmt.Errorf("%s already exists; choose another file", path)
 	}
 	return syncDir(filepath.Dir(path))

@@ -1,10 +1,12 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"runtime"
+	"slices"
 	"sync"
 	"sync/atomic"
 
@@ -16,12 +18,12 @@ import (
 
 // job is one caller's transaction.
 type job struct {
-	ctx    context.Context
-	stack  record.StackID // the one it changes
-	run    string         // that has or takes the lock
-	fence  *record.Fence  // nil: only the store's ID is checked
-	points bool           // passes crash.BeforeCommit and crash.AfterCommit
-	f      func(*tx) error
+	ctx         context.Context
+	stack       record.StackID // the one it changes
+	run         string         // that has or takes the lock
+	fence       *record.Fence  // nil: only the store's ID is checked
+	crashPoints bool           // passes crash.BeforeCommit and crash.AfterCommit
+	f           func(*tx) error
 
 	taken    atomic.Bool // by the committer, or by the caller who gives up
 	done     chan struct{}
@@ -29,11 +31,7 @@ type job struct {
 	panicked any
 }
 
-// finish gives the caller its answer.
-func (j *job) finish(err error) {
-	j.err = err
-	close(j.done)
-}
+func (j *job) ok() bool { return j.err == nil }
 
 // committer runs queued jobs in shared commits.
 type committer struct {
@@ -42,7 +40,7 @@ type committer struct {
 	wake  chan struct{} // signalled by a new job and by stop
 	ended chan struct{}
 
-	room []byte // encoding buffer, reused by the next run
+	buffer []byte // encoding buffer, reused by the next batch
 
 	mu      sync.Mutex
 	queue   []*job
@@ -137,7 +135,7 @@ func (c *committer) loop() {
 			team.commit(group)
 		} else {
 			for len(group) > 0 {
-				group = c.session(group)
+				group = c.commitLocked(group)
 			}
 		}
 		if stopped {
@@ -146,20 +144,19 @@ func (c *committer) loop() {
 	}
 }
 
-// session keeps the file locked and commits group after group, for up to maxLocked. It returns the jobs that are left.
-func (c *committer) session(group []*job) (rest []*job) {
+// commitLocked keeps the file locked and commits group after group, for up to maxLocked. It returns the jobs that are left.
+func (c *committer) commitLocked(group []*job) (rest []*job) {
 	live := c.store.live
 	db, err := live.enter()
 	if err != nil {
-		for _, j := range group {
-			j.finish(fmt.Errorf("write store: %w", err))
-		}
+		answer(group, fmt.Errorf("write store: %w", err))
 		return nil
 	}
 	defer live.leave()
 	for len(group) > 0 {
-		if err := c.commit(db, group); err != nil {
-			live.breakOff(errors.Is(err, record.ErrDamaged))
+		err := c.commit(db, group)
+		if answer(group, err); err != nil {
+			live.markBroken(errors.Is(err, record.ErrDamaged))
 			return nil
 		}
 		group, _ = c.take()
@@ -170,106 +167,74 @@ func (c *committer) session(group []*job) (rest []*job) {
 	return group
 }
 
-// commit runs group in one durable transaction. If a job fails after it has written, the others run again without it.
-// An error means that db is unusable.
+// commit runs group in one durable transaction, and leaves each result in its job. An error means that db is unusable.
 func (c *committer) commit(db *bolt.DB, group []*job) error {
-	for len(group) > 0 {
+	for slices.ContainsFunc(group, (*job).ok) {
 		btx, err := begin(db, true, c.store.path)
 		if err != nil {
-			return answer(group, err)
+			return err
 		}
-		run := &run{btx: btx, room: c.room[:0]}
-		kept, spoiler := c.apply(run, group)
-		if spoiler != nil || len(kept) == 0 {
-			run.undo()
+		b := &batch{btx: btx, buffer: c.buffer[:0]}
+		usable := c.apply(b, group) && slices.ContainsFunc(group, (*job).ok)
+		if c.buffer = b.buffer; !usable {
+			b.undo()
 			btx.Rollback()
-			c.room = run.room
-			if spoiler != nil {
-				spoiler.finish(spoiler.err) // only after the undo, which restores its caller's record
-			}
-			group = kept
 			continue
 		}
-		for _, j := range kept {
-			if j.points {
-				crash.At(j.ctx, crash.BeforeCommit)
-			}
+		passCrashPoint(group, crash.BeforeCommit)
+		if err := commitTx(btx, c.store.path); err != nil {
+			b.undo()
+			return err
 		}
-		if err := finish(btx, c.store.path); err != nil {
-			run.undo()
-			return answer(kept, err)
-		}
-		c.room = run.room
-		c.store.live.fill()
-		for _, j := range kept {
-			if j.points {
-				crash.At(j.ctx, crash.AfterCommit)
-			}
-		}
-		return answer(kept, nil)
+		c.store.live.preallocate()
+		passCrashPoint(group, crash.AfterCommit)
+		break
 	}
 	return nil
 }
 
-// apply runs the jobs in order, answers those that fail without writing, and returns the rest.
-// It stops at a job that fails after writing, the spoiler. The transaction must then be rolled back.
-func (c *committer) apply(r *run, group []*job) (kept []*job, spoiler *job) {
-	for i, j := range group {
-		r.dirty = false
-		err := c.call(r, j)
-		switch {
-		case err == nil:
-			kept = append(kept, j)
-		case r.dirty:
-			j.err = err
-			return append(kept, group[i+1:]...), j
-		default:
-			j.finish(err)
+// apply runs the jobs that have not failed yet, in order. It returns false if one fails after it has written.
+// The caller must then roll back and apply the others again.
+func (c *committer) apply(b *batch, group []*job) (clean bool) {
+	for _, j := range group {
+		if !j.ok() {
+			continue
+		}
+		b.dirty = false
+		if j.err = c.call(b, j); !j.ok() && b.dirty {
+			return false
 		}
 	}
-	return kept, nil
+	return true
 }
 
 // call runs one job, and saves a panic for the job's caller.
-func (c *committer) call(r *run, j *job) (err error) {
+func (c *committer) call(b *batch, j *job) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			j.panicked, err = p, errors.New("panicked")
-			r.dirty = true
+			b.dirty = true
 		}
 	}()
-	t := &tx{view: view{tx: r.btx, path: c.store.path}, run: r, fence: j.fence}
+	t := &tx{view: view{tx: b.btx, path: c.store.path}, batch: b, fence: j.fence}
 	if err := t.check(c.store); err != nil {
 		return err
 	}
 	return j.f(t)
 }
 
-func answer(group []*job, err error) error {
+// answer gives each caller its job's result, or err if the whole commit failed.
+func answer(group []*job, err error) {
 	for _, j := range group {
-		j.finish(err)
-	}
-	return err
-}
-
-func begin(db *bolt.DB, writable bool, path string) (t *bolt.Tx, err error) {
-	defer guard(path, &err)
-	t, err = db.Begin(writable)
-	switch {
-	case err == nil:
-		return t, nil
-	case writable:
-		return nil, fmt.Errorf("%w: %s: %w", record.ErrWrite, path, err)
-	default:
-		return nil, fmt.Errorf("read store: %s: %w", path, err)
+		j.err = cmp.Or(err, j.err)
+		close(j.done)
 	}
 }
 
-// finish commits. After an error the caller must treat the transaction as not written, although a failed last sync leaves that open.
-func finish(t *bolt.Tx, path string) (err error) {
-	defer guard(path, &err)
-	if err := t.Commit(); err != nil {
-		return fmt.Errorf("%w: %s: %w", record.ErrWrite, path, err)
+func passCrashPoint(group []*job, point crash.Point) {
+	for _, j := range group {
+		if j.ok() && j.crashPoints {
+			crash.At(j.ctx, point)
+		}
 	}
-	return nil
 }

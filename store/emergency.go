@@ -1,14 +1,14 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
+	"io"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -74,28 +74,26 @@ func (s *Store) emergencyPlaces() []string {
 	return places
 }
 
-// pending returns this store's emergency files that await import, by path. notes name the unreadable ones.
-func (s *Store) pending() (files map[string]emergencyFile, notes []error) {
+// pendingEmergencies returns this store's emergency files that await import, by path. notes name the unreadable ones.
+func (s *Store) pendingEmergencies() (files map[string]emergencyFile, notes []error) {
 	files = map[string]emergencyFile{}
 	for i, at := range s.emergencyPlaces() {
 		dir, prefix := filepath.Split(at)
-		entries, err := os.ReadDir(dir)
-		if err != nil {
-			continue // a missing folder has no files
-		}
+		entries, _ := os.ReadDir(dir) // a missing folder has no files
 		for _, entry := range entries {
 			name := entry.Name()
 			if !strings.HasPrefix(name, prefix) || !strings.HasSuffix(name, ".json") {
 				continue
 			}
-			file, err := readEmergency(filepath.Join(dir, name))
+			path := filepath.Join(dir, name)
+			file, err := readEmergency(path)
 			switch {
 			case err == nil && file.Store == s.id:
-				files[filepath.Join(dir, name)] = file
+				files[path] = file
 			case i == 0 && err != nil:
-				notes = append(notes, err)
+				notes = append(notes, fmt.Errorf("read emergency file %s: %w", path, err))
 			case i == 0:
-				notes = append(notes, fmt.Errorf("emergency file %s belongs to another store (%s)", filepath.Join(dir, name), file.Store))
+				notes = append(notes, fmt.Errorf("emergency file %s belongs to another store (%s)", path, file.Store))
 			}
 		}
 	}
@@ -106,31 +104,25 @@ func (s *Store) pending() (files map[string]emergencyFile, notes []error) {
 func readEmergency(path string) (file emergencyFile, err error) {
 	f, info, err := openRegular(path, os.O_RDONLY)
 	if err != nil {
-		return file, fmt.Errorf("read emergency file %s: it is unreadable or not a regular file", path)
+		return file, errors.New("it is unreadable or not a regular file")
 	}
 	defer f.Close()
 	if st, ok := info.Sys().(*syscall.Stat_t); ok && int(st.Uid) != os.Getuid() {
-		return file, fmt.Errorf("read emergency file %s: it belongs to another user", path)
+		return file, errors.New("it belongs to another user")
 	}
 	if info.Size() > maxEmergencyFile {
-		return file, fmt.Errorf("read emergency file %s: it is larger than %d bytes", path, maxEmergencyFile)
+		return file, fmt.Errorf("it is larger than %d bytes", maxEmergencyFile)
 	}
-	b := make([]byte, info.Size())
-	if _, err := f.ReadAt(b, 0); err != nil {
-		return file, fmt.Errorf("read emergency file %s: %w", path, err)
+	b, err := io.ReadAll(f)
+	if err = cmp.Or(err, json.Unmarshal(b, &file)); err == nil && file.Format != emergencyFormat {
+		err = fmt.Errorf("unknown format %d", file.Format)
 	}
-	if err := json.Unmarshal(b, &file); err != nil {
-		return file, fmt.Errorf("read emergency file %s: %w", path, err)
-	}
-	if file.Format != emergencyFormat {
-		return file, fmt.Errorf("read emergency file %s: unknown format %d", path, file.Format)
-	}
-	return file, nil
+	return file, err
 }
 
-// announce tells the user about pending emergency files.
-func (s *Store) announce() {
-	files, notes := s.pending()
+// announceEmergencies tells the user about pending emergency files.
+func (s *Store) announceEmergencies() {
+	files, notes := s.pendingEmergencies()
 	for path, file := range files {
 		s.opts.Log("emergency file %s has the results of %s; the next run that changes the stack imports it", path,
 			words.Plural(len(file.Evidence), "call", "calls"))
@@ -143,7 +135,7 @@ func (s *Store) announce() {
 // ImportEmergency adds pending emergency files to the evidence and renames them to *.imported. Acquire and Take call it.
 // Unreadable files stay, and the error names them.
 func (s *Store) ImportEmergency(ctx context.Context) error {
-	files, notes := s.pending()
+	files, notes := s.pendingEmergencies()
 	for path, file := range files {
 		if err := s.importEvidence(ctx, file.Evidence, sourceEmergency); err != nil {
 			notes = append(notes, fmt.Errorf("import %s: %w", path, err))
@@ -154,35 +146,4 @@ func (s *Store) ImportEmergency(ctx context.Context) error {
 		}
 	}
 	return errors.Join(notes...)
-}
-
-// importEvidence adds the evidence that the store lacks, so an import can be repeated after a crash or from another source.
-func (s *Store) importEvidence(ctx context.Context, list []record.Evidence, source string) error {
-	byStack := map[record.StackID][]record.Evidence{}
-	for _, e := range list {
-		if e.Stack.IsZero() {
-			return errors.New("the evidence names no stack")
-		}
-		e.Source = source
-		byStack[e.Stack] = append(byStack[e.Stack], e)
-	}
-	for id, list := range byStack {
-		if err := s.commits.do(&job{ctx: ctx, stack: id, f: func(t *tx) error { return t.addNewEvidence(id, list) }}); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (t *tx) addNewEvidence(id record.StackID, list []record.Evidence) error {
-	known, err := t.Evidence(id)
-	for _, e := range list {
-		same := func(k record.Evidence) bool {
-			return k.ID == e.ID && k.Gen == e.Gen && k.Nonce == e.Nonce && k.Execution == e.Execution && k.At.Equal(e.At) && maps.Equal(k.Key, e.Key)
-		}
-		if err == nil && !slices.ContainsFunc(known, same) {
-			known, err = append(known, e), t.addEvidence(e)
-		}
-	}
-	return err
 }

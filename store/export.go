@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -18,7 +19,7 @@ var leftOut = []string{
 func (s *Store) Export(ctx context.Context) (e record.Export, bad int, err error) {
 	e = record.Export{Format: record.ExportFormat, Store: s.id, LeftOut: slices.Clone(leftOut), Stacks: []record.StackExport{}}
 	keys, _ := s.keyFile() // an export must work without them
-	err = s.readCopy(ctx, func(v *view) error {
+	err = s.readSnapshot(ctx, func(v *view) error {
 		e.Ancestors = emptyNotNil(v.Ancestors())
 		for bucket, into := range map[string]*uint64{bucketJournal: &e.JournalSeq, bucketEvidence: &e.EvidenceSeq} {
 			b, err := v.bucket(bucket)
@@ -27,7 +28,7 @@ func (s *Store) Export(ctx context.Context) (e record.Export, bad int, err error
 			}
 			*into = b.Sequence()
 		}
-		stacks, err := v.exported()
+		stacks, err := v.stacksIn(usedBuckets...)
 		if err != nil {
 			return err
 		}
@@ -53,59 +54,25 @@ func (s *Store) Export(ctx context.Context) (e record.Export, bad int, err error
 	return e, bad, nil
 }
 
-// exported returns the stacks that have more than plans. An epoch alone counts, because it must never be reused.
-func (v *view) exported() ([]record.StackID, error) {
-	var out []record.StackID
-	for _, bucket := range []string{bucketRecords, bucketHolds, bucketExecutions, bucketTombstones, bucketEvidence, bucketJournal,
-		bucketDecisions, bucketEpochs} {
-		some, err := v.stacksIn(bucket)
-		if err != nil {
-			return nil, err
-		}
-		out = append(out, some...)
-	}
-	slices.SortFunc(out, byStackKey)
-	return slices.Compact(out), nil
-}
-
 // exportStack returns one stack and its unreadable records.
-func (v *view) exportStack(id record.StackID) (out record.StackExport, bad []record.BadRecord, err error) {
-	out.Stack = id
-	if _, err = v.read(bucketEpochs, stackKey(id), &out.Epoch); err != nil {
-		return out, nil, err
+func (v *view) exportStack(id record.StackID) (record.StackExport, []record.BadRecord, error) {
+	var epoch uint64
+	_, epochErr := v.read(bucketEpochs, stackKey(id), &epoch)
+	key, keyErr := v.keyOf(id)
+	lock, locked, lockErr := v.Hold(id)
+	records, bad, recordErr := v.Records(id)
+	tombstones, tombstoneErr := v.Tombstones(id)
+	steps, stepErr := v.Steps(id, 0, 0)
+	runs, runErr := v.Executions(id)
+	decisions, decisionErr := v.Decisions(id)
+	evidence, evidenceErr := v.Evidence(id)
+	out := record.StackExport{Stack: id, Epoch: epoch, KeyID: key, Records: emptyNotNil(records), Tombstones: emptyNotNil(tombstones),
+		Journal: emptyNotNil(steps), Executions: emptyNotNil(runs), Decisions: emptyNotNil(decisions), Evidence: emptyNotNil(evidence)}
+	if locked {
+		out.Hold = &lock
 	}
-	if out.KeyID, err = v.keyOf(id); err != nil {
-		return out, nil, err
-	}
-	hold, held, err := v.Hold(id)
-	if err != nil {
-		return out, nil, err
-	}
-	if held {
-		out.Hold = &hold
-	}
-	records, bad, err := v.Records(id)
-	if err != nil {
-		return out, bad, err
-	}
-	out.Records = emptyNotNil(records)
-	if out.Tombstones, err = listed(v.Tombstones(id)); err != nil {
-		return out, bad, err
-	}
-	if out.Journal, err = listed(v.Steps(id, 0, 0)); err != nil {
-		return out, bad, err
-	}
-	if out.Executions, err = listed(v.Executions(id)); err != nil {
-		return out, bad, err
-	}
-	if out.Decisions, err = listed(v.Decisions(id)); err != nil {
-		return out, bad, err
-	}
-	out.Evidence, err = listed(v.Evidence(id))
-	return out, bad, err
+	return out, bad, cmp.Or(epochErr, keyErr, lockErr, recordErr, tombstoneErr, stepErr, runErr, decisionErr, evidenceErr)
 }
-
-func listed[T any](list []T, err error) ([]T, error) { return emptyNotNil(list), err }
 
 // emptyNotNil makes JSON show [] instead of null.
 func emptyNotNil[T any](list []T) []T {

@@ -122,7 +122,7 @@ func (s *Store) addKeys(ctx context.Context, keys keyring) error {
 
 func (s *Store) writeKeyFile(keys keyring) error {
 	path := filepath.Join(s.dir, keyName)
-	tmp := path + makingInfix + randomID()
+	tmp := path + tempInfix + randomID()
 	if err := writeSynced(tmp, keys.encode()); err != nil {
 		return err
 	}
@@ -156,7 +156,7 @@ func (t *tx) pinKey(stack record.StackID, keys keyring) error {
 // sensitive fields are then unverified, where another key would show them as changed (S32).
 func (s *Store) SealerOf(ctx context.Context, stack record.StackID) (value.Sealer, error) {
 	var id string
-	if err := s.readCopy(ctx, func(v *view) (err error) { id, err = v.keyOf(stack); return err }); err != nil {
+	if err := s.readSnapshot(ctx, func(v *view) (err error) { id, err = v.keyOf(stack); return err }); err != nil {
 		return value.Sealer{}, err
 	}
 	keys, err := s.keys(ctx)

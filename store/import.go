@@ -23,10 +23,10 @@ func (s *Store) Import(ctx context.Context, e *record.Export, keyFile []byte) er
 	}
 	next := randomID()
 	err = s.commits.do(&job{ctx: ctx, f: func(t *tx) error {
-		if err := t.empty(); err != nil {
+		if err := t.checkEmpty(); err != nil {
 			return err
 		}
-		if err := t.importMeta(e, next, s.made); err != nil {
+		if err := t.importMeta(e, next, s.created); err != nil {
 			return err
 		}
 		for i := range e.Stacks {
@@ -42,7 +42,7 @@ func (s *Store) Import(ctx context.Context, e *record.Export, keyFile []byte) er
 	if err != nil {
 		return fmt.Errorf("import into store %s: %w; nothing was imported", s.path, err)
 	}
-	s.id, s.made = next, false
+	s.id, s.created = next, false
 	return nil
 }
 
@@ -56,7 +56,7 @@ func (s *Store) keysAfter(keyFile []byte) (keyring, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the export's key file: %w", err)
 	}
-	if s.made {
+	if s.created {
 		return keys, nil
 	}
 	return union(keys, own), nil
@@ -65,8 +65,8 @@ func (s *Store) keysAfter(keyFile []byte) (keyring, error) {
 // ErrNotEmpty refuses an import into a store that has stacks.
 var ErrNotEmpty = errors.New("it already has stacks")
 
-func (v *view) empty() error {
-	stacks, err := v.exported()
+func (v *view) checkEmpty() error {
+	stacks, err := v.stacksIn(usedBuckets...)
 	if err != nil || len(stacks) == 0 {
 		return err
 	}
@@ -125,10 +125,10 @@ func (t *tx) importStack(e *record.StackExport, keys keyring) error {
 	}
 	return errors.Join(
 		putAll(t, bucketTombstones, e.Tombstones, tombstoneKey),
-		putAll(t, bucketJournal, e.Journal, func(s record.Step) string { return stackKey(s.Stack) + number(s.Seq) }),
-		putAll(t, bucketExecutions, e.Executions, func(x record.Execution) string { return stackKey(x.Stack) + x.ID }),
+		putAll(t, bucketJournal, e.Journal, func(s record.Step) string { return numberedKey(s.Stack, s.Seq) }),
+		putAll(t, bucketExecutions, e.Executions, func(x record.Execution) string { return executionKey(x.Stack, x.ID) }),
 		putAll(t, bucketDecisions, e.Decisions, decisionKey),
-		putAll(t, bucketEvidence, e.Evidence, func(x record.Evidence) string { return stackKey(x.Stack) + number(x.Seq) }))
+		putAll(t, bucketEvidence, e.Evidence, func(x record.Evidence) string { return numberedKey(x.Stack, x.Seq) }))
 }
 
 // putAll writes a list and refuses duplicate keys.

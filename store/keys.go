@@ -29,6 +29,24 @@ const (
 var buckets = []string{bucketMeta, bucketRecords, bucketJournal, bucketPlans, bucketPlanIndex, bucketDecisions,
 	bucketHolds, bucketEpochs, bucketEvidence, bucketTombstones, bucketExecutions, bucketClaims}
 
+// Keys of the meta bucket.
+const (
+	metaSchema    = "schema"    // number
+	metaID        = "id"        // text
+	metaAncestors = "ancestors" // list of text
+	metaCreated   = "created"   // time
+	metaSeal      = "seal"      // seal
+	metaCopyOf    = "copyOf"    // URL of the team store
+
+	// Prefixes in the copy of a team store. No stack's key begins with '#'.
+	metaPosition = "#position/" // + stack: position
+	metaWaiting  = "#waiting/"  // see waitingPrefix
+
+	// These follow a stack's key, and move with the stack.
+	metaKeyID    = "keyId"    // see keyOf
+	metaTransfer = "transfer" // ID of the transfer that brought the stack
+)
+
 // stackKey is the prefix of a stack's keys. Each part is escaped and ends in a slash, so no stack's prefix starts with another's.
 func stackKey(s record.StackID) string {
 	var b strings.Builder
@@ -41,21 +59,23 @@ func stackKey(s record.StackID) string {
 	return b.String()
 }
 
+var errNoStack = errors.New("the key names no stack")
+
 // splitKey returns the stack that a key names, and the rest of the key.
 func splitKey(key string) (s record.StackID, rest string, err error) {
 	parts := strings.SplitN(key, "/", 6)
 	if len(parts) != 6 {
-		return s, "", errors.New("the key names no stack")
+		return s, "", errNoStack
 	}
 	for i := range parts[:5] {
 		if parts[i], err = url.PathUnescape(parts[i]); err != nil {
-			return s, "", errors.New("the key names no stack")
+			return s, "", errNoStack
 		}
 	}
 	s = record.StackID{Name: parts[0], Scope: resource.Scope{Partition: parts[1], Account: parts[2], Region: parts[3],
 		Endpoint: parts[4]}}
 	if !strings.HasPrefix(key, stackKey(s)) {
-		return s, "", errors.New("the key names no stack")
+		return s, "", errNoStack
 	}
 	return s, parts[5], nil
 }
@@ -63,6 +83,8 @@ func splitKey(key string) (s record.StackID, rest string, err error) {
 func recordKey(s record.StackID, id string, gen int) string {
 	return stackKey(s) + resourceKey(id, gen)
 }
+
+func numberedKey(s record.StackID, n uint64) string { return stackKey(s) + number(n) }
 
 func tombstoneKey(t record.Tombstone) string {
 	return recordKey(t.Stack, t.ID, t.Gen) + "/" + number(t.Seq)
@@ -103,3 +125,15 @@ func number(n uint64) string {
 	}
 	return string(b[:])
 }
+
+// splitPlanKey returns the stack and fingerprint in a key of the plans bucket.
+func splitPlanKey(key string) (record.StackID, string, error) {
+	s, rest, err := splitKey(key)
+	if err != nil {
+		return s, "", err
+	}
+	_, fingerprint, _ := strings.Cut(rest, "/")
+	return s, fingerprint, nil
+}
+
+func byStackKey(a, b record.StackID) int { return strings.Compare(stackKey(a), stackKey(b)) }

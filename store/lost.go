@@ -14,12 +14,9 @@ import (
 	"reclaim/engine/record"
 )
 
-// lostFile returns an error if the folder once had a store. A key alone does not show that: users copy it in before an import.
-func lostFile(dir string) error {
-	entries, _ := os.ReadDir(dir) // no folder, no traces
-	used := slices.ContainsFunc(entries, func(e fs.DirEntry) bool {
-		return strings.HasPrefix(e.Name(), fileName+".") && strings.HasSuffix(e.Name(), backupSuffix)
-	}) || len(spools(dir)) > 0
+// checkNotLost returns an error if the folder once had a store. A key alone does not show that: users copy it in before an import.
+func checkNotLost(dir string) error {
+	used := len(backups(dir)) > 0 || len(spools(dir)) > 0
 	path := filepath.Join(dir, fileName)
 	if _, err := os.Lstat(path); !used || !errors.Is(err, fs.ErrNotExist) { // another process may just have made it
 		return nil

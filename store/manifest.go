@@ -73,7 +73,7 @@ func (s *Store) manifest(ctx context.Context) (m manifest, err error) {
 	if s.team != nil {
 		return s.team.manifest(ctx)
 	}
-	err = s.readLive(func(v *view) (err error) { m, err = v.manifest(); return err })
+	err = s.live.read(func(v *view) (err error) { m, err = v.manifest(); return err })
 	return m, err
 }
 

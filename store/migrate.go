@@ -27,7 +27,7 @@ func (s *Store) migrate(table []migration) error {
 	var version int // read again under the lock: another process may have been first
 	err = viewOf(db, s.path, func(v *view) (err error) {
 		if version, err = v.schema(); err == nil && version < schemaOf(table) {
-			err = s.backup(v.tx, version)
+			err = s.backupSchema(v.tx, version)
 		}
 		return err
 	})
@@ -35,13 +35,12 @@ func (s *Store) migrate(table []migration) error {
 		return fmt.Errorf("migrate store: %w", err)
 	}
 	err = db.Update(func(btx *bolt.Tx) error {
-		t := &tx{view: view{tx: btx, path: s.path}, run: &run{btx: btx}}
 		for ; version < schemaOf(table); version++ {
 			if err := table[version-1](btx); err != nil {
 				return fmt.Errorf("from schema %d: %w", version, err)
 			}
 		}
-		return t.put(bucketMeta, metaSchema, version)
+		return newTx(btx, s.path).put(bucketMeta, metaSchema, version)
 	})
 	if err != nil {
 		return fmt.Errorf("migrate store %s: %w: %w; the file is unchanged", s.path, record.ErrWrite, err)
@@ -49,8 +48,8 @@ func (s *Store) migrate(table []migration) error {
 	return nil
 }
 
-// backup copies the file as tx sees it into the store's folder.
-func (s *Store) backup(tx *bolt.Tx, version int) error {
+// backupSchema copies the file as tx sees it into the store's folder.
+func (s *Store) backupSchema(tx *bolt.Tx, version int) error {
 	path := s.backupPath(fmt.Sprintf("schema-%d", version))
 	if err := writeBackup(tx, path); err != nil {
 		return fmt.Errorf("%w: make a backup first: %w", record.ErrWrite, err)

@@ -88,7 +88,7 @@ func TestAStoreWithoutSumsGetsThem(t *testing.T) {
 	path := filepath.Join(dir, fileName)
 	before := map[string]string{}
 	eachValue(t, path, func(b *bolt.Bucket, bucket, key string, stored []byte) error {
-		value, err := written(bucket, key, stored)
+		value, err := stripSum(bucket, key, stored)
 		if err != nil || len(value) == len(stored) {
 			t.Errorf("%s %s: %q has no sum: %v", bucket, key, stored, err)
 		}
@@ -107,7 +107,7 @@ func TestAStoreWithoutSumsGetsThem(t *testing.T) {
 	}
 	seen := 0
 	eachValue(t, path, func(_ *bolt.Bucket, bucket, key string, stored []byte) error {
-		value, err := written(bucket, key, stored)
+		value, err := stripSum(bucket, key, stored)
 		was, there := before[bucket+"/"+key]
 		if err != nil || len(value) == len(stored) || there && was != string(value) {
 			t.Errorf("%s %s: %q, %v; was %q", bucket, key, stored, err, was)
@@ -157,7 +157,7 @@ func TestThisVersionsSchemaIsTheTables(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer s.Close()
-	err = s.readCopy(context.Background(), func(v *view) error {
+	err = s.readSnapshot(context.Background(), func(v *view) error {
 		n, err := v.schema()
 		if n != schemaOf(migrations) {
 			t.Errorf("made with schema %d, want %d", n, schemaOf(migrations))
@@ -179,7 +179,7 @@ func look(t *testing.T, path string) (version string, marks int) {
 	defer db.Close()
 	db.View(func(tx *bolt.Tx) error {
 		b := tx.Bucket([]byte(bucketMeta))
-		number, err := written(bucketMeta, metaSchema, b.Get([]byte(metaSchema)))
+		number, err := stripSum(bucketMeta, metaSchema, b.Get([]byte(metaSchema)))
 		if version = string(number); err != nil {
 			t.Error(err)
 		}

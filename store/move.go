@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -37,6 +38,10 @@ func Move(ctx context.Context, from, to Place, log Logf) (record.Transfer, error
 	result, err := m.copy(ctx, m.origin)
 	if err == nil {
 		err = m.advance(ctx, moveDone)
+	}
+	if errors.Is(err, ErrStackExists) { // no retry helps, and stacks that have arrived must not be in use here too
+		return result, fmt.Errorf("%w. Someone deployed it to %s during the move. Nothing is lost: run state export on %s, "+
+			"import that into a new folder, and deploy from there only the stacks that did not arrive", err, to, from)
 	}
 	if err != nil {
 		return result, fmt.Errorf("%w. The move is unfinished and nothing is lost: run the same command again", err)
@@ -123,7 +128,7 @@ func (m *mover) check(ctx context.Context) error {
 	case there.Schema < schemaOf(migrations):
 		return fmt.Errorf("%s: %w. Run reclaim store upgrade on it first", m.to, record.ErrOlder)
 	}
-	return dest.readCopy(ctx, func(into *view) error {
+	return dest.readSnapshot(ctx, func(into *view) error {
 		return m.source.eachStack(ctx, func(from *view, id record.StackID) error { return checkMerge(from, into, id) })
 	})
 }
@@ -145,7 +150,7 @@ func checkMerge(from, into *view, id record.StackID) error {
 		return err
 	}
 	if used, err := into.inUse(id); err != nil || used {
-		return errors.Join(err, stackExists(id))
+		return cmp.Or(err, fmt.Errorf("%w. Choose a new prefix or folder", stackExists(id)))
 	}
 	records, _, err := from.Records(id)
 	for _, r := range records {

@@ -2,14 +2,13 @@ package store
 
 import (
 	"bytes"
-	"crypto/sha256"
-	"encoding/hex"
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
+	"net/url"
 	"os"
 	"os/user"
-	"path/filepath"
 	"strings"
 
 	"reclaim/engine/record"
@@ -84,37 +83,24 @@ func startTick(pid int) (string, error) {
 	return fields[19], nil
 }
 
-// MachineID returns a stable ID of 16 hexadecimal digits. It hashes the system's machine ID, which is confidential.
-// The fallbacks are a random ID in the user's config folder, then the host name.
-func MachineID() string {
-	if b, err := os.ReadFile("/etc/machine-id"); err == nil && len(bytes.TrimSpace(b)) >= 32 {
-		return hashID("machine-id", string(bytes.TrimSpace(b)))
+// jobURL returns the link to the CI job that runs this process, or "".
+func jobURL() string {
+	var github string
+	if run := os.Getenv("GITHUB_RUN_ID"); run != "" {
+		github = os.Getenv("GITHUB_SERVER_URL") + "/" + os.Getenv("GITHUB_REPOSITORY") + "/actions/runs/" + run
 	}
-	if config, err := os.UserConfigDir(); err == nil {
-		if id, err := keptID(filepath.Join(config, "reclaim", "machine-id")); err == nil {
-			return id
-		}
+	link, err := url.Parse(cmp.Or(
+		os.Getenv("RECLAIM_JOB_URL"),
+		github,
+		os.Getenv("CI_JOB_URL"), // GitLab
+		os.Getenv("BUILDKITE_BUILD_URL"),
+		os.Getenv("CIRCLE_BUILD_URL"),
+		os.Getenv("CODEBUILD_BUILD_URL"),
+		os.Getenv("BUILD_URL"), // Jenkins
+	))
+	if err != nil || link.Host == "" || link.Scheme != "https" && link.Scheme != "http" {
+		return ""
 	}
-	host, _ := os.Hostname()
-	return hashID("host", host)
-}
-
-// keptID returns the ID in a file, and creates the file if needed.
-func keptID(path string) (string, error) {
-	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
-		return "", err
-	}
-	if _, err := place(path, func(tmp string) error { return writeSynced(tmp, []byte(randomID()+"\n")) }); err != nil {
-		return "", err
-	}
-	b, err := os.ReadFile(path)
-	if err != nil || len(bytes.TrimSpace(b)) == 0 {
-		return "", errors.Join(err, errors.New("read machine ID: the file is empty"))
-	}
-	return hashID("kept", string(bytes.TrimSpace(b))), nil
-}
-
-func hashID(kind, text string) string {
-	sum := sha256.Sum256([]byte("reclaim " + kind + "\x00" + text))
-	return hex.EncodeToString(sum[:8])
+	link.User = nil // the whole team reads it
+	return link.String()
 }

@@ -7,6 +7,9 @@ import (
 	"fmt"
 	"hash/fnv"
 	"io"
+	"os"
+
+	"golang.org/x/sys/unix"
 )
 
 // The parts of bbolt's file format (version 2) that a lock-free copy and a check before use need. Numbers are in the
@@ -238,4 +241,28 @@ func (w *walker) freelist(id uint64) error {
 		w.seen[free] = true
 	}
 	return nil
+}
+
+// checkFile runs checkPages on a locked file.
+func checkFile(f *os.File) (err error) {
+	m, err := newestMeta(f)
+	if err != nil {
+		return err
+	}
+	info, err := f.Stat()
+	if err != nil {
+		return err
+	}
+	defer panicOnFault()()
+	defer func() {
+		if p := recover(); p != nil {
+			err = fmt.Errorf("it is truncated: %v", p)
+		}
+	}()
+	data, err := unix.Mmap(int(f.Fd()), 0, int(info.Size()), unix.PROT_READ, unix.MAP_SHARED)
+	if err != nil {
+		return err
+	}
+	defer unix.Munmap(data)
+	return checkPages(data, m)
 }

@@ -40,7 +40,7 @@ func (p pace) after(now time.Time, enough bool) pace {
 }
 
 // awaitTurn lets one process at a time read a large store that is being written. Many at once would take the writer's CPU.
-// The turn lasts until the file is closed. It returns nil when the writer rests, and after wait, in case a reader is suspended.
+// The turn lasts until the file is closed. It returns nil when the writer is idle, and after wait, in case a reader is suspended.
 func awaitTurn(ctx context.Context, dir string, wait time.Duration) *os.File {
 	f, err := os.Open(dir)
 	if err != nil {
@@ -56,17 +56,17 @@ func awaitTurn(ctx context.Context, dir string, wait time.Duration) *os.File {
 }
 
 const (
-	largeStore  = 1 << 20 // bytes on disk; the file is sparse
-	writerRests = 3 * time.Second
+	largeStore = 1 << 20 // bytes on disk; the file is sparse
+	writerIdle = 3 * time.Second
 )
 
 func largeAndBusy(dir string) bool {
 	info, err := os.Lstat(filepath.Join(dir, fileName))
-	return err == nil && info.Sys().(*syscall.Stat_t).Blocks*512 > largeStore && time.Since(info.ModTime()) < writerRests
+	return err == nil && info.Sys().(*syscall.Stat_t).Blocks*512 > largeStore && time.Since(info.ModTime()) < writerIdle
 }
 
-// ring asks writers to pause until the returned file is closed. It returns nil if it cannot lock store.wait.
-func ring(dir string) *os.File {
+// requestPause asks writers to pause until the returned file is closed. It returns nil if it cannot lock store.wait.
+func requestPause(dir string) *os.File {
 	f, err := os.OpenFile(filepath.Join(dir, waitName), os.O_RDONLY|unix.O_NONBLOCK|unix.O_NOFOLLOW, 0)
 	if err != nil {
 		return nil

@@ -16,9 +16,6 @@ type Place struct {
 	Team *Team  // nil for a local store
 }
 
-// Logf takes notes for the user.
-type Logf = func(format string, a ...any)
-
 // provisioner is a bucket that must be created before its first use.
 type provisioner interface {
 	Provision(ctx context.Context) (notes []string, err error)
@@ -95,42 +92,4 @@ func Init(ctx context.Context, p Place, log Logf) (created bool, err error) {
 		return false, err
 	}
 	return p.create(ctx, newManifest(), nil)
-}
-
-// Upgrade raises a store to this version's schema. A team store is never upgraded by itself: one laptop would lock out the team.
-func Upgrade(ctx context.Context, p Place, log Logf) (upgraded bool, err error) {
-	s, err := Open(p.Dir, Options{Team: p.Team, Log: log, AsItIs: true})
-	if err == nil {
-		return false, s.Close()
-	}
-	if !errors.Is(err, record.ErrOlder) {
-		return false, err
-	}
-	if s, err = p.openSealed(log); err != nil { // opening migrates the file
-		return false, err
-	}
-	defer s.Close()
-	if p.Team == nil {
-		return true, nil
-	}
-	if err := s.checkUnlocked(ctx); err != nil {
-		return false, err
-	}
-	err = s.editManifest(ctx, func(m *manifest) error { m.Schema = schemaOf(migrations); return nil })
-	return err == nil, err
-}
-
-// checkUnlocked returns a *record.HeldError if any stack is locked.
-func (s *Store) checkUnlocked(ctx context.Context) error {
-	return s.Read(record.Latest(ctx), func(v record.View) error {
-		stacks, err := v.Stacks()
-		for _, id := range stacks {
-			if h, locked, err := v.Hold(id); err != nil {
-				return err
-			} else if locked {
-				return fmt.Errorf("%w. Wait for that run, or recover it first", &record.HeldError{Hold: h})
-			}
-		}
-		return err
-	})
 }

@@ -19,7 +19,7 @@ func (v *view) rows(stack record.StackID) (rows []teamlog.Change, err error) {
 	prefix := stackKey(stack)
 	for _, bucket := range rowBuckets {
 		err := v.scan(bucket, prefix, "", func(key string, stored []byte) error {
-			value, err := written(bucket, key, stored)
+			value, err := stripSum(bucket, key, stored)
 			if err != nil {
 				return v.undecodable(bucket, key, err)
 			}
@@ -68,15 +68,4 @@ func (t *tx) setRow(stack record.StackID, c teamlog.Change) error {
 		}
 	}
 	return t.putRaw(c.Table, key, c.Value)
-}
-
-// raiseSequence makes a bucket's counter at least n.
-func (t *tx) raiseSequence(bucket string, n uint64) (err error) {
-	defer guard(t.path, &err)
-	b, err := t.bucket(bucket)
-	if err != nil {
-		return err
-	}
-	t.run.dirty = true
-	return b.SetSequence(max(n, b.Sequence()))
 }

@@ -1,13 +1,11 @@
 package store
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
-	"runtime/debug"
 	"sync"
 	"time"
 
@@ -35,8 +33,8 @@ type session struct {
 	wait      time.Duration
 
 	mu     sync.Mutex
-	left   sync.Cond // signalled when the last user leaves
-	in     int       // number of users
+	idle   sync.Cond // signalled when the last user leaves
+	users  int
 	since  time.Time // when the first one entered
 	db     *bolt.DB
 	file   *os.File // db's; the lock is on it
@@ -51,7 +49,7 @@ type session struct {
 
 func newSession(dir string, wait time.Duration) *session {
 	s := &session{dir: dir, path: filepath.Join(dir, fileName), wait: wait}
-	s.left.L = &s.mu
+	s.idle.L = &s.mu
 	return s
 }
 
@@ -59,16 +57,16 @@ func newSession(dir string, wait time.Duration) *session {
 func (s *session) enter() (*bolt.DB, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for s.in > 0 && s.over() {
-		s.left.Wait()
+	for s.users > 0 && s.expired() {
+		s.idle.Wait()
 	}
-	if s.in == 0 {
+	if s.users == 0 {
 		if err := s.lock(); err != nil {
 			return nil, err
 		}
 		s.since = time.Now()
 	}
-	s.in++
+	s.users++
 	return s.db, nil
 }
 
@@ -76,7 +74,7 @@ func (s *session) enter() (*bolt.DB, error) {
 func (s *session) leave() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.in--; s.in > 0 {
+	if s.users--; s.users > 0 {
 		return
 	}
 	if m, err := newestMeta(s.file); err != nil || s.broken {
@@ -85,11 +83,11 @@ func (s *session) leave() {
 		s.txid, s.newest = m.txid, max(m.txid, s.newest)
 		unix.Flock(int(s.file.Fd()), unix.LOCK_UN)
 	}
-	s.left.Broadcast()
+	s.idle.Broadcast()
 }
 
-// breakOff makes leave close the handle, because bbolt's memory is unreliable after a failed commit. stuck means that it panicked.
-func (s *session) breakOff(stuck bool) {
+// markBroken makes leave close the handle, because bbolt's memory is unreliable after a failed commit. stuck means that it panicked.
+func (s *session) markBroken(stuck bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.broken, s.stuck = true, stuck
@@ -99,13 +97,13 @@ func (s *session) breakOff(stuck bool) {
 func (s *session) mustLeave() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.over()
+	return s.expired()
 }
 
-func (s *session) over() bool { return time.Since(s.since) > maxLocked || !s.inPlace(s.file) }
+func (s *session) expired() bool { return time.Since(s.since) > maxLocked || !s.inPlace(s.file) }
 
-// fill writes zeros to the unused end of the locked file, because syncing allocated blocks is faster. A failure only costs time.
-func (s *session) fill() {
+// preallocate writes zeros to the unused end of the locked file, because syncing allocated blocks is faster. A failure only costs time.
+func (s *session) preallocate() {
 	info, err := s.file.Stat()
 	if err != nil || info.Size() <= max(s.filled, 2*growBy) {
 		return
@@ -123,24 +121,44 @@ func (s *session) fill() {
 	s.filled = info.Size()
 }
 
-// read runs f on the open handle.
-func (s *session) read(ctx context.Context, f func(*view) error) error {
-	if err := ctx.Err(); err != nil {
-		return err
-	}
+// read runs f on the locked file itself. Use it for small reads that are not worth a snapshot.
+func (s *session) read(f func(*view) error) error {
 	db, err := s.enter()
 	if err != nil {
-		return err
+		return fmt.Errorf("read store: %w", err)
 	}
 	defer s.leave()
 	return viewOf(db, s.path, f)
 }
 
+// update runs f in a write transaction of its own. It commits if f wrote something, unless the writes were only captured.
+func (s *session) update(f func(*tx) error) error {
+	db, err := s.enter()
+	if err != nil {
+		return err
+	}
+	defer s.leave()
+	defer panicOnFault()()
+	btx, err := begin(db, true, s.path)
+	if err != nil {
+		return err
+	}
+	t := newTx(btx, s.path)
+	if err := f(t); err != nil || !t.batch.dirty || t.batch.capture != nil {
+		btx.Rollback()
+		return err
+	}
+	if err = commitTx(btx, s.path); err != nil {
+		s.markBroken(errors.Is(err, record.ErrDamaged))
+	}
+	return err
+}
+
 func (s *session) close() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for s.in > 0 {
-		s.left.Wait()
+	for s.users > 0 {
+		s.idle.Wait()
 	}
 	return s.discard()
 }
@@ -181,8 +199,8 @@ func (s *session) lock() error {
 	}
 }
 
-// met returns the highest txid that this process has seen.
-func (s *session) met() uint64 {
+// highestTxID returns the highest txid that this process has seen.
+func (s *session) highestTxID() uint64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.newest
@@ -236,64 +254,4 @@ func (s *session) bolt(f *os.File) (err error) {
 	db.AllocSize = growBy
 	s.db, s.file = db, f
 	return nil
-}
-
-// checkFile runs checkPages on a locked file.
-func checkFile(f *os.File) (err error) {
-	m, err := newestMeta(f)
-	if err != nil {
-		return err
-	}
-	info, err := f.Stat()
-	if err != nil {
-		return err
-	}
-	defer panicOnFault()()
-	defer func() {
-		if p := recover(); p != nil {
-			err = fmt.Errorf("it is truncated: %v", p)
-		}
-	}()
-	data, err := unix.Mmap(int(f.Fd()), 0, int(info.Size()), unix.PROT_READ, unix.MAP_SHARED)
-	if err != nil {
-		return err
-	}
-	defer unix.Munmap(data)
-	return checkPages(data, m)
-}
-
-// flock locks f exclusively, asking the others to pause when it does not get it at once.
-func (s *session) flock(f *os.File, deadline time.Time) error {
-	var asked *os.File
-	defer func() { asked.Close() }()
-	for {
-		err := unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB)
-		switch {
-		case err == nil:
-			return nil
-		case errors.Is(err, unix.EINTR):
-		case !errors.Is(err, unix.EWOULDBLOCK):
-			return fmt.Errorf("%w: lock %s: %w", record.ErrWrite, s.path, err)
-		case time.Now().After(deadline):
-			return lockedError("lock store", s.path, nil)
-		default:
-			if asked == nil {
-				asked = ring(s.dir)
-			}
-			time.Sleep(poll)
-		}
-	}
-}
-
-// panicOnFault turns memory faults from a truncated file into panics for guard, until the returned function is called.
-func panicOnFault() func() {
-	before := debug.SetPanicOnFault(true)
-	return func() { debug.SetPanicOnFault(before) }
-}
-
-// guard turns a panic of bbolt into an error.
-func guard(path string, err *error) {
-	if p := recover(); p != nil {
-		*err = damaged(path, fmt.Errorf("%v", p))
-	}
 }

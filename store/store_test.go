@@ -83,9 +83,10 @@ func TestOnlyCreateMakesAStore(t *testing.T) { // S35
 		}
 	}
 	var said []string
-	s := opened(t, dir, store.Options{Create: true, Log: func(format string, _ ...any) { said = append(said, format) }})
-	if !s.Made() || len(said) != 1 || said[0] != "made store %s" || s.ID() == "" {
-		t.Errorf("made %v, said %q, ID %q", s.Made(), said, s.ID())
+	o := store.Options{Create: true, Log: func(format string, _ ...any) { said = append(said, format) }}
+	s := opened(t, dir, o)
+	if len(said) != 1 || s.ID() == "" {
+		t.Errorf("notes %q, ID %q", said, s.ID())
 	}
 	for name, want := range map[string]os.FileMode{"": 0o700, "store.db": 0o600, "hash.key": 0o600} {
 		info, err := os.Stat(filepath.Join(dir, name))
@@ -96,9 +97,9 @@ func TestOnlyCreateMakesAStore(t *testing.T) { // S35
 			t.Errorf("%q has mode %o, want %o", name, got, want)
 		}
 	}
-	again := opened(t, dir, store.Options{Create: true})
-	if again.Made() || again.ID() != s.ID() {
-		t.Errorf("the second Open made %v, ID %s", again.Made(), again.ID())
+	again := opened(t, dir, o)
+	if len(said) != 1 || again.ID() != s.ID() {
+		t.Errorf("the second Open: notes %q, ID %s", said, again.ID())
 	}
 }
 

@@ -142,7 +142,7 @@ func (t *team) openCopy() error {
 	if info, err := os.Stat(filepath.Join(t.store.dir, refreshedName)); err == nil {
 		t.asOf = info.ModTime()
 	}
-	return t.store.readCopy(t.ctx, func(v *view) error {
+	return t.store.readSnapshot(t.ctx, func(v *view) error {
 		if t.Offline { // a damaged copy is better than none
 			return t.loadPositions(v)
 		}

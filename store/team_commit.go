@@ -1,17 +1,12 @@
 package store
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 	"sync"
-
-	bolt "go.etcd.io/bbolt"
 
 	"reclaim/engine/crash"
 	"reclaim/engine/record"
@@ -21,45 +16,6 @@ import (
 
 // errRerun means that a trial ran on an outdated copy.
 var errRerun = errors.New("the copy was outdated")
-
-// capture collects what a trial run of some jobs writes.
-type capture struct {
-	prefix  string // of the stack's keys
-	changes []teamlog.Change
-	claims  map[string]string // new claim → key of its record
-	refused map[string]error  // claims that the bucket has shown to be another stack's
-}
-
-func (c *capture) add(change teamlog.Change) error {
-	if !slices.Contains(rowBuckets, change.Table) {
-		return nil
-	}
-	key, ok := strings.CutPrefix(change.Key, c.prefix)
-	if !ok {
-		return fmt.Errorf("write %q: a transaction on a team store can change only one stack", change.Key)
-	}
-	change.Key, change.Value = key, bytes.Clone(change.Value)
-	c.changes = append(c.changes, change)
-	return nil
-}
-
-// next numbers rows per stack, because the stacks of a team share no counter.
-func (c *capture) next(b *bolt.Bucket) (uint64, error) {
-	cursor := b.Cursor()
-	key, _ := cursor.Seek([]byte(c.prefix + "\xff"))
-	if key == nil {
-		key, _ = cursor.Last()
-	} else {
-		key, _ = cursor.Prev()
-	}
-	rest, found := strings.CutPrefix(string(key), c.prefix)
-	if !found {
-		return 1, nil
-	}
-	digits, _, _ := strings.Cut(rest, "/")
-	last, err := strconv.ParseUint(digits, 16, 64)
-	return last + 1, err
-}
 
 // commit answers every job. The jobs of one stack share an entry.
 func (t *team) commit(group []*job) {
@@ -84,14 +40,14 @@ type teamCommit struct {
 	refused   map[string]error
 	confirmed map[record.StackID]bool // stacks that were refreshed because they caused a refusal
 
-	trial *run
+	trial *batch
 	at    teamlog.Position // that the trial ran at
 }
 
 func (c *teamCommit) run(ctx context.Context) {
 	err := cmp.Or(c.prepare(ctx), errRerun)
 	for errors.Is(err, errRerun) {
-		c.trial = &run{}
+		c.trial = &batch{}
 		if err = c.attempt(ctx); err != nil {
 			c.trial.undo()
 		}
@@ -100,12 +56,9 @@ func (c *teamCommit) run(ctx context.Context) {
 		if slices.ContainsFunc(c.jobs, func(j *job) bool { return j.fence != nil }) { // that run ends now (S36)
 			c.stopHeartbeat(c.stack)
 		}
-		answer(c.jobs, fmt.Errorf("%w: %s: %w", record.ErrWrite, c.URL, err))
-		return
+		err = fmt.Errorf("%w: %s: %w", record.ErrWrite, c.URL, err)
 	}
-	for _, j := range c.jobs {
-		j.finish(j.err)
-	}
+	answer(c.jobs, err)
 }
 
 // prepare checks in one round trip that the store may be written, and that the log is whole where the copy stands (S56).
@@ -137,7 +90,7 @@ func (c *teamCommit) attempt(ctx context.Context) error {
 	if len(c.trial.capture.changes) == 0 { // no entry will prove that the copy was current, so ask
 		return c.checkCurrent(ctx)
 	}
-	c.pass(crash.BeforeCommit)
+	passCrashPoint(c.jobs, crash.BeforeCommit)
 	if err := c.claimAll(ctx); err != nil {
 		return err
 	}
@@ -146,10 +99,10 @@ func (c *teamCommit) attempt(ctx context.Context) error {
 
 // try runs the jobs and leaves each result in the job. It starts over without a job that failed after it had written.
 func (c *teamCommit) try() (err error) {
-	for first, spoiled := true, true; spoiled && err == nil; first = false {
+	for first, clean := true, false; !clean && err == nil; first = false {
 		c.trial.undo()
-		err = c.update(func(tx *tx) error {
-			c.trial = tx.run
+		err = c.store.live.update(func(tx *tx) error {
+			c.trial = tx.batch
 			c.trial.capture = &capture{prefix: stackKey(c.stack), claims: map[string]string{}, refused: c.refused}
 			p, err := tx.position(c.stack)
 			if first || p.Position != c.at { // a failure counts only at the position where it happened
@@ -157,20 +110,11 @@ func (c *teamCommit) try() (err error) {
 					j.err, j.panicked = nil, nil
 				}
 			}
-			c.at, spoiled = p.Position, slices.ContainsFunc(c.jobs, c.spoils)
+			c.at, clean = p.Position, c.store.commits.apply(c.trial, c.jobs)
 			return err
 		})
 	}
 	return err
-}
-
-func (c *teamCommit) spoils(j *job) bool {
-	if j.err != nil {
-		return false
-	}
-	c.trial.dirty = false
-	j.err = c.store.commits.call(c.trial, j)
-	return j.err != nil && c.trial.dirty
 }
 
 // checkCurrent returns errRerun if the log has moved on since the trial.
@@ -196,7 +140,7 @@ func (c *teamCommit) catchUp(ctx context.Context) error {
 func (c *teamCommit) append(ctx context.Context) error {
 	var run string
 	for _, j := range c.jobs {
-		if j.err == nil && j.run != "" {
+		if j.ok() && j.run != "" {
 			run = j.run
 		}
 	}
@@ -207,7 +151,7 @@ func (c *teamCommit) append(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	c.pass(crash.AfterCommit)
+	passCrashPoint(c.jobs, crash.AfterCommit)
 	if err = c.apply(c.stack, e); err != nil {
 		c.store.opts.Log("saved to %s, but not to this machine's copy: %v", c.URL, err)
 	}
@@ -221,12 +165,4 @@ func (c *teamCommit) append(ctx context.Context) error {
 		}
 	})
 	return nil
-}
-
-func (c *teamCommit) pass(point crash.Point) {
-	for _, j := range c.jobs {
-		if j.err == nil && j.points {
-			crash.At(j.ctx, point)
-		}
-	}
 }

@@ -27,7 +27,7 @@ func (v *view) position(id record.StackID) (p position, err error) {
 
 func (t *team) position(id record.StackID) (teamlog.Position, error) {
 	var p position
-	err := t.store.readLive(func(v *view) (err error) { p, err = v.position(id); return err })
+	err := t.store.live.read(func(v *view) (err error) { p, err = v.position(id); return err })
 	return p.Position, err
 }
 
@@ -43,32 +43,8 @@ func (t *team) loadPositions(v *view) error {
 	})
 }
 
-// update runs f in a write transaction of the copy. It commits if f wrote something, unless the writes were only captured.
-func (t *team) update(f func(*tx) error) error {
-	s := t.store
-	db, err := s.live.enter()
-	if err != nil {
-		return err
-	}
-	defer s.live.leave()
-	defer panicOnFault()()
-	btx, err := begin(db, true, s.path)
-	if err != nil {
-		return err
-	}
-	r := &run{btx: btx}
-	if err := f(&tx{view: view{tx: btx, path: s.path}, run: r}); err != nil || !r.dirty || r.capture != nil {
-		btx.Rollback()
-		return err
-	}
-	if err = finish(btx, s.path); err != nil {
-		s.live.breakOff(errors.Is(err, record.ErrDamaged))
-	}
-	return err
-}
-
 func (t *team) apply(id record.StackID, entries ...teamlog.Entry) error {
-	return t.update(func(tx *tx) error { return tx.replay(id, entries) })
+	return t.store.live.update(func(tx *tx) error { return tx.replay(id, entries) })
 }
 
 // replay writes entries to the copy. It skips those that another goroutine or process has applied already.
@@ -110,7 +86,7 @@ func (t *team) saveSnapshots() {
 func (t *team) saveSnapshot(ctx context.Context, id record.StackID) error {
 	var at position
 	var rows []teamlog.Change
-	err := t.store.readLive(func(v *view) (err error) {
+	err := t.store.live.read(func(v *view) (err error) {
 		if at, err = v.position(id); err == nil {
 			rows, err = v.rows(id)
 		}

@@ -41,7 +41,7 @@ func (t *team) beat(ctx context.Context, h record.Hold) {
 	for sleep(ctx, t.Heartbeat) == nil {
 		_ = t.await(ctx, func(ctx context.Context) error { return t.refresh(ctx, h.Stack) }) // never overwrite a successor's heartbeat
 		var now record.Hold
-		err := t.store.readLive(func(v *view) (err error) { now, _, err = v.Hold(h.Stack); return err })
+		err := t.store.live.read(func(v *view) (err error) { now, _, err = v.Hold(h.Stack); return err })
 		if err == nil && now.Epoch != h.Epoch && ctx.Err() == nil {
 			t.stopHeartbeat(h.Stack)
 			return
@@ -63,7 +63,7 @@ func (t *team) stopHeartbeat(id record.StackID) {
 func (t *team) refreshLock(ctx context.Context, id record.StackID) error {
 	var lock record.Hold
 	var at position
-	err := t.store.readLive(func(v *view) (err error) {
+	err := t.store.live.read(func(v *view) (err error) {
 		lock, _, _ = v.Hold(id) // an unreadable lock is reported where it is used
 		at, err = v.position(id)
 		return err

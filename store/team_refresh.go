@@ -1,17 +1,13 @@
 package store
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
-	"sync"
 	"time"
-
-	"golang.org/x/sync/errgroup"
 
 	"reclaim/engine/record"
 	"reclaim/store/teamlog"
@@ -33,47 +29,9 @@ const (
 
 var errOffline = errors.New("--offline is set")
 
-// coalescer runs one refresh at a time. Callers who waited share the first one that began after they asked.
-type coalescer struct {
-	once  sync.Once
-	turn  chan struct{}
-	began time.Time // of the last one that succeeded
-}
-
-func (c *coalescer) do(ctx context.Context, refresh func() error) error {
-	asked := time.Now()
-	c.once.Do(func() { c.turn = make(chan struct{}, 1) })
-	select {
-	case c.turn <- struct{}{}:
-		defer func() { <-c.turn }()
-	case <-ctx.Done():
-		return ctx.Err()
-	}
-	if c.began.After(asked) {
-		return nil
-	}
-	began := time.Now()
-	err := refresh()
-	if err == nil {
-		c.began = began
-	}
-	return err
-}
-
 // await runs f for as long as the bucket keeps answering.
 func (t *team) await(ctx context.Context, f func(context.Context) error) error {
 	return t.bucket.UntilSilent(ctx, writerWaits*t.Wait, f)
-}
-
-// concurrently runs all steps at once and returns the error of the earliest in the list.
-func concurrently(steps ...func() error) error {
-	errs := make([]error, len(steps))
-	var wg sync.WaitGroup
-	for i, step := range steps {
-		wg.Go(func() { errs[i] = step() })
-	}
-	wg.Wait()
-	return cmp.Or(errs...)
 }
 
 // misleading reports whether a refresh found that the copy is not an earlier state of the store at all.
@@ -200,7 +158,7 @@ func (t *team) checkManifest(ctx context.Context) error {
 	if err := m.admits(t.store.opts); err != nil {
 		return err
 	}
-	return t.update(func(tx *tx) error {
+	return t.store.live.update(func(tx *tx) error {
 		if slices.Equal(tx.Ancestors(), m.Ancestors) {
 			return nil
 		}
@@ -222,72 +180,4 @@ func (t *team) explain(err error) error {
 
 func (t *team) refreshEach(ctx context.Context, stacks []record.StackID) error {
 	return forStacks(stacks, func(id record.StackID) error { return t.refresh(ctx, id) })
-}
-
-func forStacks(stacks []record.StackID, f func(record.StackID) error) error {
-	var g errgroup.Group
-	g.SetLimit(parallelStacks)
-	for _, id := range stacks {
-		g.Go(func() error { return f(id) })
-	}
-	return g.Wait()
-}
-
-// refresh brings one stack up to at least what its log had when refresh was called.
-func (t *team) refresh(ctx context.Context, id record.StackID) error {
-	var refreshes *coalescer
-	t.with(id, func(s *teamStack) { refreshes = &s.refreshes })
-	return t.explain(refreshes.do(ctx, func() error {
-		at, err := t.position(id)
-		if err != nil {
-			return err
-		}
-		err = concurrently(func() error { return t.verify(ctx, id, at) }, func() error { return t.download(ctx, id, at) })
-		if err != nil {
-			return err
-		}
-		return t.refreshLock(ctx, id)
-	}))
-}
-
-// verify checks once per process that the log still has the entry that the copy stands at.
-func (t *team) verify(ctx context.Context, id record.StackID, at teamlog.Position) (err error) {
-	var verified bool
-	t.with(id, func(s *teamStack) { verified = s.verified })
-	if !verified {
-		_, err = t.log.Verify(ctx, id, at)
-	}
-	t.with(id, func(s *teamStack) { s.verified = err == nil })
-	return err
-}
-
-// download applies the entries after a position. A copy that is empty or far behind starts from the snapshot.
-func (t *team) download(ctx context.Context, id record.StackID, at teamlog.Position) (err error) {
-	more := true
-	for _, batch := range []int{1, smallBatch} {
-		if more && at.Number > 0 {
-			if more, err = t.downloadBatch(ctx, id, &at, batch); err != nil {
-				return err
-			}
-		}
-	}
-	if !more {
-		return nil
-	}
-	snapshot, found, err := t.log.Snapshot(ctx, id, at)
-	if found {
-		at, err = snapshot.At, t.apply(id, snapshot)
-	}
-	for batch := smallBatch; more && err == nil; batch = largeBatch {
-		more, err = t.downloadBatch(ctx, id, &at, batch)
-	}
-	return err
-}
-
-func (t *team) downloadBatch(ctx context.Context, id record.StackID, at *teamlog.Position, size int) (more bool, err error) {
-	entries, err := t.log.Read(ctx, id, *at, size)
-	if len(entries) > 0 {
-		*at, err = entries[len(entries)-1].At, cmp.Or(t.apply(id, entries...), err)
-	}
-	return len(entries) == size, err
 }

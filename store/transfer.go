@@ -11,7 +11,7 @@ import (
 )
 
 // ErrStackExists refuses to move a stack into a store that has one of the same name and scope.
-var ErrStackExists = errors.New("both stores have this stack, and two histories cannot be merged. Choose a new prefix or folder")
+var ErrStackExists = errors.New("both stores have this stack, and two histories cannot be merged")
 
 func stackExists(id record.StackID) error { return fmt.Errorf("%s: %w", id, ErrStackExists) }
 
@@ -117,23 +117,19 @@ func (t *tx) load(id record.StackID, rows []teamlog.Change) error {
 
 // inUse reports whether the store has more of a stack than plans.
 func (v *view) inUse(id record.StackID) (bool, error) {
-	stacks, err := v.exported()
+	stacks, err := v.stacksIn(usedBuckets...)
 	return slices.Contains(stacks, id), err
 }
 
 // eachStack calls visit for every stack, on one consistent view.
 func (s *Store) eachStack(ctx context.Context, visit func(*view, record.StackID) error) error {
-	return s.readCopy(ctx, func(v *view) error {
-		used, usedErr := v.exported()
-		planned, plannedErr := v.stacksIn(bucketPlans)
-		if err := errors.Join(usedErr, plannedErr); err != nil {
-			return err
-		}
-		for _, id := range slices.Compact(slices.SortedFunc(slices.Values(append(used, planned...)), byStackKey)) {
+	return s.readSnapshot(ctx, func(v *view) error {
+		stacks, err := v.stacksIn(append([]string{bucketPlans}, usedBuckets...)...)
+		for _, id := range stacks {
 			if err := visit(v, id); err != nil {
 				return err
 			}
 		}
-		return nil
+		return err
 	})
 }

@@ -1,10 +1,12 @@
 package store
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"strconv"
 	"strings"
+	"time"
 
 	"golang.org/x/sys/unix"
 
@@ -14,7 +16,7 @@ import (
 // lockedError names the process that has the file locked, if it can be found.
 func lockedError(verb, path string, why error) error {
 	who := "another process"
-	if pid, ok := locker(path); ok {
+	if pid, ok := lockingProcess(path); ok {
 		who = fmt.Sprintf("process %d (%s)", pid, commandOf(pid))
 	}
 	if why != nil {
@@ -23,9 +25,9 @@ func lockedError(verb, path string, why error) error {
 	return fmt.Errorf("%s: %w: %s is in use by %s; try again, or stop that process", verb, record.ErrLocked, path, who)
 }
 
-// locker finds the process that holds the exclusive lock in /proc/locks, whose lines read
+// lockingProcess finds the process that holds the exclusive lock in /proc/locks, whose lines read
 // "1: FLOCK  ADVISORY  WRITE 4711 fd:01:123456 0 EOF" (major and minor number in hexadecimal, inode in decimal).
-func locker(path string) (pid int, ok bool) {
+func lockingProcess(path string) (pid int, ok bool) {
 	var st unix.Stat_t
 	if unix.Stat(path, &st) != nil {
 		return 0, false
@@ -53,4 +55,27 @@ func commandOf(pid int) string {
 		return "unknown"
 	}
 	return strconv.Quote(strings.TrimSpace(string(name)))
+}
+
+// flock locks f exclusively, asking the others to pause when it does not get it at once.
+func (s *session) flock(f *os.File, deadline time.Time) error {
+	var asked *os.File
+	defer func() { asked.Close() }()
+	for {
+		err := unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB)
+		switch {
+		case err == nil:
+			return nil
+		case errors.Is(err, unix.EINTR):
+		case !errors.Is(err, unix.EWOULDBLOCK):
+			return fmt.Errorf("%w: lock %s: %w", record.ErrWrite, s.path, err)
+		case time.Now().After(deadline):
+			return lockedError("lock store", s.path, nil)
+		default:
+			if asked == nil {
+				asked = requestPause(s.dir)
+			}
+			time.Sleep(poll)
+		}
+	}
 }

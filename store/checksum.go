@@ -28,8 +28,8 @@ func appendSum(b []byte, from int, bucket, key string) []byte {
 	return binary.BigEndian.AppendUint32(append(b, sumMark), sumOf(bucket, key, b[from:]))
 }
 
-// written verifies and strips a stored value's checksum.
-func written(bucket, key string, stored []byte) ([]byte, error) {
+// stripSum verifies and strips a stored value's checksum.
+func stripSum(bucket, key string, stored []byte) ([]byte, error) {
 	at := len(stored) - sumSize
 	if at < 0 || stored[at] != sumMark {
 		return stored, nil
@@ -62,7 +62,7 @@ func addSums(btx *bolt.Tx) error {
 func (v *view) verifyAll() error {
 	for _, bucket := range buckets {
 		err := v.scan(bucket, "", "", func(key string, stored []byte) error {
-			if value, err := written(bucket, key, stored); err != nil || len(value) == len(stored) {
+			if value, err := stripSum(bucket, key, stored); err != nil || len(value) == len(stored) {
 				return v.undecodable(bucket, key, errSum)
 			}
 			return nil

@@ -1,7 +1,6 @@
 package store
 
 import (
-	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -10,19 +9,16 @@ import (
 	"reclaim/engine/record"
 )
 
-// each calls visit for every value of a bucket. A value that is unreadable, or under another stack's key, becomes a flaw instead.
-func each[T any](c *checker, bucket string, stack func(*T) record.StackID, visit func(f record.Flaw, s record.StackID, rest string, one *T)) error {
+// checkEach calls visit for every value of a bucket. A value that is unreadable, or under another stack's key, becomes a flaw instead.
+func checkEach[T any](c *checker, bucket string, stack func(*T) record.StackID,
+	visit func(f record.Flaw, s record.StackID, rest string, one *T)) error {
 	return c.scan(bucket, "", "", func(key string, stored []byte) error {
-		f := of(record.FlawUnusable, bucket, key)
+		f := flawAt(record.FlawUnusable, bucket, key)
 		f.Remedy = "commands that need it fail; restore a backup"
 		s, rest, err := splitKey(key)
 		var one T
-		var value []byte
 		if err == nil {
-			value, err = written(bucket, key, stored)
-		}
-		if err == nil {
-			err = json.Unmarshal(value, &one)
+			err = unmarshal(bucket, key, stored, &one)
 		}
 		if bucket == bucketHolds {
 			f.Remedy, f.Ways = "it blocks every change; make sure that nothing is running, then clear it", [][]string{{"lock", "clear", f.Stack}}
@@ -46,9 +42,9 @@ func each[T any](c *checker, bucket string, stack func(*T) record.StackID, visit
 }
 
 func (c *checker) checkTombstones() error {
-	return each(c, bucketTombstones, func(t *record.Tombstone) record.StackID { return t.Stack },
+	return checkEach(c, bucketTombstones, func(t *record.Tombstone) record.StackID { return t.Stack },
 		func(f record.Flaw, s record.StackID, _ string, t *record.Tombstone) {
-			c.ids[name(s, t.ID)] = true
+			c.ids[resourceName(s, t.ID)] = true
 			if t.ID != f.ID || t.Gen != f.Gen || tombstoneKey(*t) != strings.TrimPrefix(f.Where, bucketTombstones+" ") {
 				f.Kind, f.Text = record.FlawKey, fmt.Sprintf("its content says %s version %d, step %d", t.ID, t.Gen, t.Seq)
 				c.add(f)
@@ -56,11 +52,11 @@ func (c *checker) checkTombstones() error {
 		})
 }
 
-// checkJournal finds unreadable, misnumbered and missing steps.
+// checkJournal finds unreadable and misnumbered steps.
 func (c *checker) checkJournal() error {
-	err := each(c, bucketJournal, func(s *record.Step) record.StackID { return s.Stack },
+	return checkEach(c, bucketJournal, func(s *record.Step) record.StackID { return s.Stack },
 		func(f record.Flaw, s record.StackID, rest string, step *record.Step) {
-			c.runs[step.Execution], c.ids[name(s, step.ID)] = true, true
+			c.runs[step.Execution], c.ids[resourceName(s, step.ID)] = true, true
 			f.Kind, f.ID, f.Gen = record.FlawJournal, step.ID, step.Gen
 			if number(step.Seq) != rest {
 				f.Text = fmt.Sprintf("its content says number %d", step.Seq)
@@ -68,9 +64,10 @@ func (c *checker) checkJournal() error {
 			}
 			c.steps[step.Seq] = true
 		})
-	if err != nil {
-		return err
-	}
+}
+
+// checkStepNumbers compares the steps with the journal's counter.
+func (c *checker) checkStepNumbers() error {
 	journal, err := c.bucket(bucketJournal)
 	if err != nil {
 		return err
@@ -101,7 +98,7 @@ func (c *checker) checkJournal() error {
 }
 
 func (c *checker) checkHolds() error {
-	return each(c, bucketHolds, func(h *record.Hold) record.StackID { return h.Stack },
+	return checkEach(c, bucketHolds, func(h *record.Hold) record.StackID { return h.Stack },
 		func(f record.Flaw, s record.StackID, _ string, h *record.Hold) {
 			for from := h; from != nil; from = from.Taken {
 				c.runs[from.Execution] = true
@@ -123,7 +120,7 @@ func (c *checker) checkHolds() error {
 }
 
 func (c *checker) checkExecutions() error {
-	return each(c, bucketExecutions, func(e *record.Execution) record.StackID { return e.Stack },
+	return checkEach(c, bucketExecutions, func(e *record.Execution) record.StackID { return e.Stack },
 		func(f record.Flaw, _ record.StackID, rest string, e *record.Execution) {
 			c.runs[rest], c.runs[e.ID] = true, true
 			if e.ID != rest {
@@ -133,31 +130,28 @@ func (c *checker) checkExecutions() error {
 		})
 }
 
-// checkPlans compares the plans with their index.
-func (c *checker) checkPlans() error {
-	remedy := "plan again; nothing else is lost"
-	err := c.scan(bucketPlanIndex, "", "", func(fingerprint string, stored []byte) error {
+const planRemedy = "plan again; nothing else is lost"
+
+func (c *checker) checkPlanIndex() error {
+	return c.scan(bucketPlanIndex, "", "", func(fingerprint string, stored []byte) error {
 		var key string
 		var plan []byte
-		value, err := written(bucketPlanIndex, fingerprint, stored)
-		if err == nil {
-			err = json.Unmarshal(value, &key)
-		}
+		err := unmarshal(bucketPlanIndex, fingerprint, stored, &key)
 		if err == nil {
 			plan, err = c.value(bucketPlans, key)
 		}
 		if err != nil || plan == nil {
-			c.add(record.Flaw{Kind: record.FlawPlan, Where: bucketPlanIndex + " " + fingerprint, Remedy: remedy,
+			c.add(record.Flaw{Kind: record.FlawPlan, Where: bucketPlanIndex + " " + fingerprint, Remedy: planRemedy,
 				Text: fmt.Sprintf("the index names plan %q, which is missing", key)})
 		}
 		return nil
 	})
-	if err != nil {
-		return err
-	}
+}
+
+func (c *checker) checkPlans() error {
 	return c.scan(bucketPlans, "", "", func(key string, _ []byte) error {
-		f := of(record.FlawPlan, bucketPlans, key)
-		f.Remedy = remedy
+		f := flawAt(record.FlawPlan, bucketPlans, key)
+		f.Remedy = planRemedy
 		_, fingerprint, err := splitPlanKey(key)
 		if err != nil {
 			f.Text = err.Error()
@@ -175,9 +169,9 @@ func (c *checker) checkPlans() error {
 
 // checkDecisions finds decisions about resources that never had a record. A record that was removed later is fine.
 func (c *checker) checkDecisions() error {
-	return each(c, bucketDecisions, func(d *record.Decision) record.StackID { return d.Stack },
+	return checkEach(c, bucketDecisions, func(d *record.Decision) record.StackID { return d.Stack },
 		func(f record.Flaw, s record.StackID, _ string, d *record.Decision) {
-			if c.ids[name(s, d.ID)] {
+			if c.ids[resourceName(s, d.ID)] {
 				return
 			}
 			f.Kind, f.Text = record.FlawDecision, fmt.Sprintf("%s decided %q about %s version %d, which never had a record", d.Who, d.Choice, d.ID, d.Gen)
@@ -187,7 +181,7 @@ func (c *checker) checkDecisions() error {
 }
 
 func (c *checker) checkEvidence() error {
-	return each(c, bucketEvidence, func(e *record.Evidence) record.StackID { return e.Stack },
+	return checkEach(c, bucketEvidence, func(e *record.Evidence) record.StackID { return e.Stack },
 		func(f record.Flaw, _ record.StackID, rest string, e *record.Evidence) {
 			if number(e.Seq) != rest {
 				f.Kind, f.Text = record.FlawKey, fmt.Sprintf("its content says number %d", e.Seq)

@@ -11,7 +11,7 @@ import (
 
 // Acquire locks a stack and imports pending emergency files.
 func (s *Store) Acquire(ctx context.Context, h record.Hold) (record.Hold, error) {
-	return s.holdFor(ctx, h, func(t *tx) (*record.Hold, error) {
+	return s.lockStack(ctx, h, func(t *tx) (*record.Hold, error) {
 		now, found, err := t.Hold(h.Stack)
 		if err == nil && found {
 			err = fmt.Errorf("lock %s: %w", h.Stack, &record.HeldError{Hold: now})
@@ -22,8 +22,8 @@ func (s *Store) Acquire(ctx context.Context, h record.Hold) (record.Hold, error)
 
 // Take replaces the lock of the run from. Taken keeps that lock, but not the one before it.
 func (s *Store) Take(ctx context.Context, from string, h record.Hold) (record.Hold, error) {
-	return s.holdFor(ctx, h, func(t *tx) (*record.Hold, error) {
-		now, err := t.heldBy(h.Stack, from)
+	return s.lockStack(ctx, h, func(t *tx) (*record.Hold, error) {
+		now, err := t.lockOf(h.Stack, from)
 		if err != nil {
 			return nil, fmt.Errorf("take the lock of %s: %w", h.Stack, err)
 		}
@@ -32,8 +32,8 @@ func (s *Store) Take(ctx context.Context, from string, h record.Hold) (record.Ho
 	})
 }
 
-// heldBy returns a stack's lock if it belongs to the run.
-func (t *tx) heldBy(s record.StackID, execution string) (*record.Hold, error) {
+// lockOf returns a stack's lock if it belongs to the run.
+func (t *tx) lockOf(s record.StackID, execution string) (*record.Hold, error) {
 	now, found, err := t.Hold(s)
 	switch {
 	case err != nil:
@@ -46,8 +46,8 @@ func (t *tx) heldBy(s record.StackID, execution string) (*record.Hold, error) {
 	return &now, nil
 }
 
-// holdFor writes h with the next epoch. allow may refuse, and returns the lock that h replaces.
-func (s *Store) holdFor(ctx context.Context, h record.Hold, allow func(*tx) (*record.Hold, error)) (record.Hold, error) {
+// lockStack writes h with the next epoch. allow may refuse, and returns the lock that h replaces.
+func (s *Store) lockStack(ctx context.Context, h record.Hold, allow func(*tx) (*record.Hold, error)) (record.Hold, error) {
 	if h.Stack.IsZero() || h.Execution == "" {
 		return record.Hold{}, errors.New("a lock needs a stack and a run")
 	}
@@ -60,7 +60,7 @@ func (s *Store) holdFor(ctx context.Context, h record.Hold, allow func(*tx) (*re
 		if err != nil {
 			return err
 		}
-		if err := errors.Join(t.begins(h), t.pinKey(h.Stack, keys)); err != nil {
+		if err := errors.Join(t.recordStart(h), t.pinKey(h.Stack, keys)); err != nil {
 			return err
 		}
 		return t.put(bucketHolds, stackKey(h.Stack), h)
@@ -72,25 +72,25 @@ func (s *Store) holdFor(ctx context.Context, h record.Hold, allow func(*tx) (*re
 		return record.Hold{}, err
 	}
 	crash.At(ctx, crash.HoldTaken)
-	s.hold(true)
+	s.setRunning(true)
 	if err := s.ImportEmergency(ctx); err != nil {
 		s.opts.Log("%v", err) // the lock is valid anyway, and the next run tries again
 	}
 	return h, nil
 }
 
-// begins records the start of h's run, and the fate of the run that it took the lock from.
-func (t *tx) begins(h record.Hold) error {
+// recordStart records the start of h's run, and the fate of the run that it took the lock from.
+func (t *tx) recordStart(h record.Hold) error {
 	if h.Taken != nil {
-		if err := t.cutOff(*h.Taken, "its lock was taken by "+h.Execution+" ("+h.Verb+")"); err != nil {
+		if err := t.recordInterruption(*h.Taken, "its lock was taken by "+h.Execution+" ("+h.Verb+")"); err != nil {
 			return err
 		}
 	}
 	return t.putExecution(h.Begun())
 }
 
-// cutOff records why a run has no end.
-func (t *tx) cutOff(h record.Hold, why string) error {
+// recordInterruption records why a run has no end.
+func (t *tx) recordInterruption(h record.Hold, why string) error {
 	e := h.Begun()
 	if _, err := t.read(bucketExecutions, executionKey(h.Stack, h.Execution), &e); err != nil {
 		return err
@@ -125,7 +125,7 @@ func (s *Store) Release(ctx context.Context, fence record.Fence, e record.Execut
 	if err != nil || s.team != nil { // the bucket has confirmed it, and the copy may lag
 		return err
 	}
-	return s.readLive(func(v *view) error {
+	return s.live.read(func(v *view) error {
 		h, found, err := v.Hold(fence.Stack)
 		if err == nil && found && h.Execution == fence.Execution && h.Epoch == fence.Epoch {
 			err = fmt.Errorf("%w: %s: %s is still locked after its release", record.ErrWrite, s.path, fence.Stack)
@@ -136,7 +136,7 @@ func (s *Store) Release(ctx context.Context, fence record.Fence, e record.Execut
 
 // unlocked notes that this process no longer has a stack's lock.
 func (s *Store) unlocked(stack record.StackID) {
-	s.hold(false)
+	s.setRunning(false)
 	if s.team != nil {
 		s.team.stopHeartbeat(stack)
 	}
@@ -146,16 +146,51 @@ func (s *Store) unlocked(stack record.StackID) {
 // An empty execution removes only an unreadable lock.
 func (s *Store) ClearHold(ctx context.Context, stack record.StackID, execution string) error {
 	return s.commits.do(&job{ctx: ctx, stack: stack, f: func(t *tx) error {
-		h, err := t.heldBy(stack, execution)
+		h, err := t.lockOf(stack, execution)
 		switch {
 		case execution == "" && errors.Is(err, record.ErrDamaged): // its run is unknown, so no summary can be updated
 			return t.remove(bucketHolds, stackKey(stack))
 		case err != nil:
 			return fmt.Errorf("clear the lock of %s: %w", stack, err)
 		}
-		if err := t.cutOff(*h, "its lock was cleared"); err != nil {
+		if err := t.recordInterruption(*h, "its lock was cleared"); err != nil {
 			return err
 		}
 		return t.remove(bucketHolds, stackKey(stack))
 	}})
+}
+
+// checkUnlocked returns a *record.HeldError if any stack is locked.
+func (s *Store) checkUnlocked(ctx context.Context) error {
+	if err := s.Refresh(ctx); err != nil {
+		return err
+	}
+	return s.eachStack(ctx, func(v *view, id record.StackID) error {
+		h, locked, err := v.Hold(id)
+		if locked {
+			return fmt.Errorf("%w. Wait for that run, or recover it first", &record.HeldError{Hold: h})
+		}
+		return err
+	})
+}
+
+// Hold returns the stack's lock, if it has one.
+func (v *view) Hold(s record.StackID) (h record.Hold, found bool, err error) {
+	key := stackKey(s)
+	found, err = v.read(bucketHolds, key, &h)
+	if !found && err == nil {
+		err = v.scan(bucketHolds, "", "", func(other string, stored []byte) error {
+			if in, stray := misplaced(bucketHolds, other, stored); stray && in == s {
+				return v.undecodable(bucketHolds, other, fmt.Errorf("it is the lock of %s under a damaged key", s))
+			}
+			return nil
+		})
+	}
+	switch {
+	case found && h.Stack != s:
+		return record.Hold{}, false, v.undecodable(bucketHolds, key, fmt.Errorf("it belongs to stack %s", h.Stack))
+	case found && h.Execution == "":
+		return record.Hold{}, false, v.undecodable(bucketHolds, key, errors.New("it names no run"))
+	}
+	return h, found, err
 }

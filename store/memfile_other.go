@@ -4,8 +4,8 @@ package store
 
 import "os"
 
-// nameless returns a file without a name that goes away when it is closed.
-func nameless() (*os.File, error) {
+// memFile returns a file without a name that goes away when it is closed.
+func memFile() (*os.File, error) {
 	f, err := os.CreateTemp("", "reclaim-copy-")
 	if err != nil {
 		return nil, err

@@ -19,7 +19,7 @@ func (s *Store) checkFiles(runs map[string]bool) []record.Flaw {
 	found = append(found, s.checkSpools(runs)...)
 	entries, _ := os.ReadDir(s.dir)
 	for _, e := range entries {
-		if strings.Contains(e.Name(), makingInfix) {
+		if strings.Contains(e.Name(), tempInfix) {
 			found = append(found, record.Flaw{Kind: record.FlawLeftover, Where: filepath.Join(s.dir, e.Name()),
 				Text: "a process ended before it finished this file", Remedy: "remove it once no reclaim runs here"})
 		}
@@ -28,7 +28,7 @@ func (s *Store) checkFiles(runs map[string]bool) []record.Flaw {
 }
 
 func (s *Store) checkEmergencies() (found []record.Flaw) {
-	files, notes := s.pending()
+	files, notes := s.pendingEmergencies()
 	for path, file := range files {
 		found = append(found, record.Flaw{Kind: record.FlawEmergency, Where: path,
 			Text:   fmt.Sprintf("it has the results of %s that could not be stored", words.Plural(len(file.Evidence), "call", "calls")),
@@ -72,7 +72,7 @@ func (s *Store) checkSpools(runs map[string]bool) (found []record.Flaw) {
 		return nil // no run has written events yet
 	}
 	for _, e := range entries {
-		run, ok := strings.CutSuffix(e.Name(), ".ndjson")
+		run, ok := strings.CutSuffix(e.Name(), spoolExt)
 		if !ok || !runs[run] {
 			found = append(found, record.Flaw{Kind: record.FlawSpool, Where: filepath.Join(s.dir, spoolDir, e.Name()),
 				Text:   "it belongs to no run that the store knows",

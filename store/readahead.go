@@ -39,7 +39,7 @@ func (a *ahead) keep(s record.StackID, d decoded) {
 
 // ReadAhead decodes the stacks of this name for the next Read, and leaves one CPU to the caller. Any write discards the result.
 func (s *Store) ReadAhead(ctx context.Context, name string) error {
-	err := s.readCopy(ctx, func(v *view) error {
+	err := s.readSnapshot(ctx, func(v *view) error {
 		stacks, err := v.Stacks()
 		if err != nil {
 			return err
@@ -49,7 +49,7 @@ func (s *Store) ReadAhead(ctx context.Context, name string) error {
 				continue
 			}
 			var d decoded
-			if d.list, d.bad, err = v.decode(id, max(1, runtime.NumCPU()-1)); err != nil {
+			if d.list, d.bad, err = v.decodeRecords(id, max(1, runtime.NumCPU()-1)); err != nil {
 				return err
 			}
 			v.ahead.keep(id, d)

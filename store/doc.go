@@ -1,0 +1,44 @@
+// Package store implements record.Store in one bbolt file. For a team, that file is a copy of logs in a bucket.
+//
+// A write that succeeded is durable. A write that was refused left nothing.
+//
+// # The folder
+//
+//	store.db     all data; mode 0600
+//	hash.key     the key for hashing sensitive values (S32); mode 0600
+//	store.wait   an empty file that waiting processes lock
+//	events/      one NDJSON file per run, for watchers; not synced; at most 50 files and 64 MiB
+//	emergency-*  evidence that could not be stored (S36)
+//
+// # Names
+//
+// A job is one caller's transaction, and a batch is the bbolt transaction that several jobs share. The session is this process's
+// handle on the file, and a snapshot is a reader's private image of it. The copy is a team store's file on this machine.
+// A lock on a stack is a record.Hold; it has nothing to do with the lock on the file.
+//
+// # Writing
+//
+// One goroutine commits all queued transactions together. It locks the file for at most maxLocked at a time, so a suspended process
+// blocks others only if it stopped inside a commit. Their wait is bounded, and the error names that process.
+// The bbolt handle stays open, and is reused if no other process has written since.
+//
+// # Reading
+//
+// A reader takes no lock, so a suspended one blocks nobody. It notes the transaction number, copies the pages, and checks the number
+// again: bbolt does not overwrite a page of state N before it commits N+1. After two failed copies the reader locks store.wait,
+// which makes the writer pause. A pause that was too short doubles, up to longestPause and a fifth of the writer's time.
+//
+// A process that has locked a stack reads too often for copies. It uses the open handle instead.
+//
+// # Damage
+//
+// Every value has a checksum over its bucket, key and content, so a changed byte affects one record and Check names it.
+// A record or lock under a damaged key is reported in its own stack. All pages are checked before bbolt reads them,
+// so a damaged file gives record.ErrDamaged instead of a crash or a hang. Nothing is repaired silently;
+// only the copy of a team store is downloaded again.
+//
+// # Team stores
+//
+// With Options.Team a commit is tried on the copy, appended to the stack's log (package teamlog), and then replayed into the copy
+// like any other machine's entry. If another writer took the entry's number, the copy catches up and the commit is tried again.
+package store

@@ -1,0 +1,87 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"reclaim/engine/record"
+)
+
+// PutStep appends a step of the fence's execution and returns its sequence number.
+func (t *tx) PutStep(step record.Step) (uint64, error) {
+	if step.Stack.IsZero() {
+		step.Stack = t.fence.Stack
+	}
+	if err := t.checkStack("step "+step.Name, step.Stack); err != nil {
+		return 0, err
+	}
+	if step.Name == "" {
+		return 0, errors.New("write step: it has no name")
+	}
+	step.Execution, step.Epoch = t.fence.Execution, t.fence.Epoch
+	var err error
+	//seed:journal-number
+	if step.Seq, err = t.next(bucketJournal); err != nil {
+		return 0, err
+	}
+	key := numberedKey(step.Stack, step.Seq)
+	if err := t.checkUnused(bucketJournal, key); err != nil {
+		return 0, err
+	}
+	return step.Seq, t.append(bucketJournal, key, &step)
+}
+
+// Steps returns the stack's journal.
+func (v *view) Steps(s record.StackID, from uint64, limit int) ([]record.Step, error) {
+	return list(v, bucketJournal, s, number(from), limit, func(t *record.Step) record.StackID { return t.Stack })
+}
+
+// PutExecution writes the summary of an execution of the fence's stack.
+func (t *tx) PutExecution(e record.Execution) error {
+	if err := t.checkStack("run "+e.ID, e.Stack); err != nil {
+		return err
+	}
+	if e.ID == "" {
+		return errors.New("write run: it has no ID")
+	}
+	return t.putExecution(e)
+}
+
+func (t *tx) putExecution(e record.Execution) error {
+	return t.put(bucketExecutions, executionKey(e.Stack, e.ID), e)
+}
+
+// Executions returns the stack's executions, oldest first.
+func (v *view) Executions(s record.StackID) ([]record.Execution, error) {
+	out, err := list(v, bucketExecutions, s, "", 0, func(e *record.Execution) record.StackID { return e.Stack })
+	slices.SortStableFunc(out, func(a, b record.Execution) int { return a.Began.Compare(b.Began) })
+	return out, err
+}
+
+// SaveDecision keeps a decision before it is carried out.
+func (s *Store) SaveDecision(ctx context.Context, d record.Decision) error {
+	if d.Stack.IsZero() || d.ID == "" {
+		return errors.New("save decision: it needs a stack and a resource")
+	}
+	return s.writeUnlocked(&job{ctx: ctx, stack: d.Stack, f: func(t *tx) error { return t.putDecision(d) }})
+}
+
+// PutDecision writes a decision of the fence's stack; one with the same record, revision and time is replaced.
+func (t *tx) PutDecision(d record.Decision) error {
+	if err := t.checkStack("decision on "+d.ID, d.Stack); err != nil {
+		return err
+	}
+	return t.putDecision(d)
+}
+
+func (t *tx) putDecision(d record.Decision) error {
+	return t.put(bucketDecisions, decisionKey(d), d)
+}
+
+// Decisions returns the stack's decisions, oldest first.
+func (v *view) Decisions(s record.StackID) ([]record.Decision, error) {
+	out, err := list(v, bucketDecisions, s, "", 0, func(d *record.Decision) record.StackID { return d.Stack })
+	slices.SortStableFunc(out, func(a, b record.Decision) int { return a.At.Compare(b.At) })
+	return out, err
+}

@@ -1,0 +1,131 @@
+package store
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/record"
+)
+
+// Limits for a stack's plans. The newest always stays.
+const (
+	maxPlans     = 20
+	maxPlanBytes = 8 << 20
+)
+
+// SavePlan stores a plan unchanged and prunes the stack's oldest.
+func (s *Store) SavePlan(ctx context.Context, stack record.StackID, fingerprint string, plan []byte) error {
+	if stack.IsZero() || fingerprint == "" || strings.Contains(fingerprint, "/") {
+		return errors.New("save plan: it needs a stack and a fingerprint")
+	}
+	return s.writeUnlocked(&job{ctx: ctx, stack: stack, f: func(t *tx) error {
+		n, err := t.next(bucketPlans)
+		if err != nil {
+			return err
+		}
+		key := numberedKey(stack, n) + "/" + fingerprint
+		if err := t.putRaw(bucketPlans, key, plan); err != nil {
+			return err
+		}
+		if err := t.put(bucketPlanIndex, fingerprint, key); err != nil {
+			return err
+		}
+		return t.prunePlans(stack, fingerprint, key)
+	}})
+}
+
+// prunePlans removes plans beyond the limits, and older copies of the one just saved at key.
+func (t *tx) prunePlans(stack record.StackID, fingerprint, key string) error {
+	type saved struct {
+		key, fingerprint string
+		size             int
+	}
+	var all []saved
+	err := t.scan(bucketPlans, stackKey(stack), "", func(k string, value []byte) error {
+		_, f, err := splitPlanKey(k)
+		all = append(all, saved{k, f, len(value)})
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	count, size := 0, 0
+	for _, p := range slices.Backward(all) {
+		duplicate := p.fingerprint == fingerprint && p.key != key
+		if !duplicate {
+			count, size = count+1, size+p.size
+		}
+		if !duplicate && (count == 1 || count <= maxPlans && size <= maxPlanBytes) {
+			continue
+		}
+		if err := t.removePlan(p.key, p.fingerprint); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// ForgetPlans removes a stack that has only plans. It refuses any other.
+func (s *Store) ForgetPlans(ctx context.Context, stack record.StackID) error {
+	return s.writeUnlocked(&job{ctx: ctx, stack: stack, f: func(t *tx) error {
+		var plans []string
+		for _, bucket := range stackBuckets {
+			err := t.scan(bucket, stackKey(stack), "", func(key string, _ []byte) error {
+				if bucket != bucketPlans {
+					return fmt.Errorf("forget the plans of %s: %w: it has more than plans", stack, record.ErrConflict)
+				}
+				plans = append(plans, key)
+				return nil
+			})
+			if err != nil {
+				return err
+			}
+		}
+		for _, key := range plans {
+			_, fingerprint, err := splitPlanKey(key)
+			if err == nil {
+				err = t.removePlan(key, fingerprint)
+			}
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	}})
+}
+
+func (t *tx) removePlan(key, fingerprint string) error {
+	if err := t.remove(bucketPlans, key); err != nil {
+		return err
+	}
+	var indexed string
+	if _, err := t.read(bucketPlanIndex, fingerprint, &indexed); err != nil || indexed != key {
+		return err
+	}
+	return t.remove(bucketPlanIndex, fingerprint)
+}
+
+// Plan returns a plan as it was saved.
+func (v *view) Plan(fingerprint string) (plan []byte, found bool, err error) {
+	var key string
+	if found, err = v.read(bucketPlanIndex, fingerprint, &key); err != nil || !found {
+		return nil, false, err
+	}
+	if plan, err = v.value(bucketPlans, key); err != nil || plan == nil {
+		return nil, false, err
+	}
+	return bytes.Clone(plan), true, nil
+}
+
+// LastPlan returns the fingerprint of the stack's newest plan.
+func (v *view) LastPlan(s record.StackID) (fingerprint string, err error) {
+	err = v.scan(bucketPlans, stackKey(s), "", func(key string, _ []byte) (err error) {
+		_, fingerprint, err = splitPlanKey(key)
+		return err
+	})
+	return fingerprint, err
+}

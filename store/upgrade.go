@@ -1,0 +1,31 @@
+package store
+
+import (
+	"context"
+	"errors"
+
+	"reclaim/engine/record"
+)
+
+// Upgrade raises a store to this version's schema. A team store is never upgraded by itself: one laptop would lock out the team.
+func Upgrade(ctx context.Context, p Place, log Logf) (upgraded bool, err error) {
+	s, err := Open(p.Dir, Options{Team: p.Team, Log: log, AsItIs: true})
+	if err == nil {
+		return false, s.Close()
+	}
+	if !errors.Is(err, record.ErrOlder) {
+		return false, err
+	}
+	if s, err = p.openSealed(log); err != nil { // opening migrates the file
+		return false, err
+	}
+	defer s.Close()
+	if p.Team == nil {
+		return true, nil
+	}
+	if err := s.checkUnlocked(ctx); err != nil {
+		return false, err
+	}
+	err = s.editManifest(ctx, func(m *manifest) error { m.Schema = schemaOf(migrations); return nil })
+	return err == nil, err
+}

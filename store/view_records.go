@@ -1,0 +1,178 @@
+package store
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+
+	"reclaim/engine/record"
+)
+
+// Records returns the stack's readable and unreadable records.
+func (v *view) Records(s record.StackID) (list []record.Record, bad []record.BadRecord, err error) {
+	if d, ok := v.ahead.take(s); ok {
+		return d.list, d.bad, nil
+	}
+	return v.decodeRecords(s, runtime.GOMAXPROCS(0))
+}
+
+// decodeRecords is Records with a given number of workers.
+func (v *view) decodeRecords(s record.StackID, workers int) (list []record.Record, bad []record.BadRecord, err error) {
+	var found []encoded
+	err = v.scan(bucketRecords, stackKey(s), "", func(key string, stored []byte) error {
+		value, err := stripSum(bucketRecords, key, stored)
+		found = append(found, encoded{key, string(value), err})
+		return nil
+	})
+	if err == nil {
+		bad, err = v.misplacedRecords(s)
+	}
+	if err != nil || len(found) == 0 {
+		return nil, bad, err
+	}
+	all, errs := decodeAll(found, workers)
+	list = all[:0]
+	for i, err := range errs {
+		if err != nil {
+			_, id, gen, _ := splitRecordKey(found[i].key)
+			bad = append(bad, record.BadRecord{Key: found[i].key, Reason: err.Error(), ID: id, Gen: gen})
+		} else {
+			list = append(list, all[i])
+		}
+	}
+	slices.SortFunc(list, func(a, b record.Record) int {
+		return cmp.Or(strings.Compare(a.ID, b.ID), cmp.Compare(a.Gen, b.Gen))
+	})
+	return list, bad, nil
+}
+
+// encoded is a record's key and value, or why there is no value.
+type encoded struct {
+	key, value string
+	err        error
+}
+
+// decodeAll works in parallel, because decoding is nearly all the time of a large read. The results line up with all.
+func decodeAll(all []encoded, workers int) ([]record.Record, []error) {
+	records, errs := make([]record.Record, len(all)), make([]error, len(all))
+	share := max(len(all)/workers+1, 128)
+	var wg sync.WaitGroup
+	for from := 0; from < len(all); from += share {
+		wg.Go(func() {
+			for i := from; i < min(from+share, len(all)); i++ {
+				if errs[i] = all[i].err; errs[i] == nil {
+					records[i], errs[i] = decodeRecord(all[i].key, all[i].value)
+				}
+			}
+		})
+	}
+	wg.Wait()
+	return records, errs
+}
+
+// misplacedRecords returns a stack's records whose key is damaged. They would otherwise seem to be missing.
+func (v *view) misplacedRecords(s record.StackID) (bad []record.BadRecord, err error) {
+	own := stackKey(s)
+	err = v.scan(bucketRecords, "", "", func(key string, stored []byte) error {
+		if strings.HasPrefix(key, own) {
+			return nil
+		}
+		if in, stray := misplaced(bucketRecords, key, stored); stray && in == s {
+			_, id, gen, _ := splitRecordKey(key)
+			bad = append(bad, record.BadRecord{Key: key, Reason: fmt.Sprintf("it is a record of %s under a damaged key", s), ID: id, Gen: gen})
+		}
+		return nil
+	})
+	return bad, err
+}
+
+// misplaced reports whether a value fails its checksum, and which stack its content names.
+func misplaced(bucket, key string, stored []byte) (record.StackID, bool) {
+	if _, err := stripSum(bucket, key, stored); err == nil {
+		return record.StackID{}, false
+	}
+	var body struct {
+		Stack record.StackID `json:"stack"`
+	}
+	err := json.Unmarshal(stored[:len(stored)-sumSize], &body)
+	return body.Stack, err == nil
+}
+
+// Record returns one generation of one resource; false when there is none.
+func (v *view) Record(s record.StackID, id string, gen int) (record.Record, bool, error) {
+	return v.recordAt(recordKey(s, id, gen))
+}
+
+func (v *view) recordAt(key string) (r record.Record, found bool, err error) {
+	value, err := v.value(bucketRecords, key)
+	if err != nil || value == nil {
+		return r, false, err
+	}
+	if r, err = decodeRecord(key, string(value)); err != nil {
+		return record.Record{}, false, v.undecodable(bucketRecords, key, err)
+	}
+	return r, true, nil
+}
+
+// headAt is a cheaper recordAt that decodes only what identifies the record.
+func (v *view) headAt(key string) (h record.Head, found bool, err error) {
+	value, err := v.value(bucketRecords, key)
+	if err != nil || value == nil {
+		return h, false, err
+	}
+	h, err = record.DecodeHead(string(value))
+	if err == nil {
+		err = checkHead(h, key)
+	}
+	if err != nil {
+		return record.Head{}, false, v.undecodable(bucketRecords, key, err)
+	}
+	return h, true, nil
+}
+
+// decodeRecord decodes a record and compares it with its key.
+func decodeRecord(key, value string) (record.Record, error) {
+	r, err := record.Decode(value)
+	if err != nil {
+		return r, fmt.Errorf("it cannot be decoded: %w", err)
+	}
+	return r, checkHead(r.Head(), key)
+}
+
+// checkHead compares a record with its key (S1).
+func checkHead(h record.Head, key string) error {
+	if h.Gen > 0 && h.Type != "" && h.Status != "" && key == recordKey(h.Stack, h.ID, h.Gen) { // nearly always
+		return nil
+	}
+	s, id, gen, err := splitRecordKey(key)
+	switch {
+	case err != nil:
+		return err
+	case h.Stack != s:
+		return fmt.Errorf("its key says stack %s, its content %s", s, h.Stack)
+	case h.ID != id || h.Gen != gen:
+		return fmt.Errorf("its key says %s version %d, its content %s version %d", id, gen, h.ID, h.Gen)
+	case h.Type == "" || h.Status == "":
+		return errors.New("it has no type or no status")
+	}
+	return nil
+}
+
+// decodeStored is decodeRecord for a value that still has its checksum.
+func decodeStored(key string, stored []byte) (record.Record, error) {
+	value, err := stripSum(bucketRecords, key, stored)
+	if err != nil {
+		return record.Record{}, err
+	}
+	return decodeRecord(key, string(value))
+}
+
+// Tombstones returns what is left of a stack's dropped records.
+func (v *view) Tombstones(s record.StackID) ([]record.Tombstone, error) {
+	return list(v, bucketTombstones, s, "", 0, func(t *record.Tombstone) record.StackID { return t.Stack })
+}
