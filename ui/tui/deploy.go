@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -31,95 +32,92 @@ func (s *planScreen) whyNoDeploy() string {
 		when(s.runnable == 0 && !s.onlyOutputs, "Nothing in this plan can run. r plans again."))
 }
 
-// askDeploy lists all that is ticked, whatever the filter shows.
+// askDeploy lists all that would be sent, whatever the filter shows.
 func (s *planScreen) askDeploy() {
-	items := s.approved()
-	if len(items) == 0 && !s.onlyOutputs {
+	if waiting := s.itemsWhere(s.waits); len(s.ready) == 0 && len(waiting) > 0 {
+		s.tell("Nothing can be sent yet: " + waiting[0].ID + " waits for " + s.waitsFor[waiting[0]] + ". Tick that too.")
+		return
+	}
+	if len(s.ready) == 0 && !s.onlyOutputs {
 		s.tell("Nothing is ticked. space ticks a row, B all ordinary ones.")
 		return
 	}
-	if len(items) > 0 && len(items) == len(s.waitsFor) {
-		s.tell("Nothing can be sent yet: %s waits for %s. Tick that too.", items[0].ID, s.waitsFor[items[0]])
-		return
+	change, approvals, stale := s.change, collect(s.ready, s.approval), len(s.stale)
+	q := s.question()
+	q.yes = func() { s.deploy(change, approvals) }
+	q.refusal = func() string {
+		return cmp.Or(s.whyNoDeploy(), when(len(s.stale) != stale, "Somebody deployed meanwhile. enter shows what changed."))
 	}
-	approvals := collect(items, s.approval)
-	change, stale, user := s.change, len(s.stale), ""
-	full, brief, leftOut := s.harmless(false), s.harmless(true), s.leftOut()
-	q := &question{verb: s.verb(), dangers: s.dangers(), yes: func() { s.deploy(items, approvals) },
-		title: fmt.Sprintf("%s %s?   %d of %s", capital(s.verb()), s.stack.Name, len(items)-len(s.waitsFor), count(s.runnable, "change"))}
+	s.spellCommand()
+	s.confirm(q)
+	background(&q.view, func(ctx context.Context) (string, error) { return s.app.Identity(ctx, change.Plan.Stack), nil },
+		func(arn string, _ error) { q.facts = s.circumstances(arn[strings.LastIndex(arn, ":")+1:]) })
+	check := func(ctx context.Context) (string, error) {
+		return s.app.CredentialsWarning(ctx, change, approvals), nil
+	}
+	load(&q.view, "checking your credentials", check, func(warning string) { q.dangers.Say(theme.Warn, capital(warning)) })
+}
+
+func (s *planScreen) question() *question {
+	q := &question{verb: s.verb(), facts: s.circumstances(""),
+		title: fmt.Sprintf("%s %s?   %d of %s", capital(s.verb()), s.stack.Name, len(s.ready), count(s.runnable, "change"))}
+	lines, items := s.entries()
+	harmless := len(lines[describe.LosesData])+len(lines[describe.Deletes]) == 0 &&
+		!slices.ContainsFunc(s.ready, func(it *plan.Item) bool { return it.Action == action.Delete })
+	q.dangers.Say(theme.Plain, when(harmless, "Deletes and replaces no resource."))
+	for c := range describe.Unchanged {
+		if brief := append(byType(items[c]), line(dim("    x lists them"))); c == describe.Ordinary && len(brief) < len(lines[c]) {
+			q.brief = slices.Clone(q.rest)
+			titled(&q.brief, roleOf(c), c.Title(), len(items[c]), brief)
+		}
+		titled(pick(c < describe.UndoesDrift, &q.dangers, &q.rest), roleOf(c), c.Title(), len(items[c]), lines[c])
+	}
 	if s.onlyOutputs {
 		q.title = "Save the outputs and parameters of " + s.stack.Name + "?"
 		q.dangers.Section("OUTPUTS", outputText(s.plan.Outputs))
 	}
-	q.refusal = func() string {
-		return cmp.Or(s.whyNoDeploy(), when(len(s.stale) != stale, "Somebody deployed meanwhile. enter shows what changed."))
-	}
-	q.rest = func(room int) widget.Text {
-		facts := slices.Concat(widget.Text{{}}, leftOut, s.circumstances(user))
-		if all := slices.Concat(full, facts); q.unfolded || len(full) <= len(brief) || len(all) <= room && len(all.Wrap(s.canvas.Width-2)) <= room {
-			return all
-		}
-		return slices.Concat(brief, facts)
-	}
-	if len(s.itemsWhere(func(it *plan.Item) bool { return !s.sends(it) || it.Action != plan.Delete && it.Action != plan.Retain })) == 0 {
-		q.typed = when(s.plan.Verb != plan.VerbRollback, s.stack.Name)
-	}
-	s.command = s.sameAs()
-	s.confirm(q)
-	background(&q.view, func(ctx context.Context) (string, error) { return s.app.Identity(ctx, change.Plan.Stack), nil },
-		func(arn string, _ error) { user = arn[strings.LastIndex(arn, ":")+1:] })
-	load(&q.view, "checking your credentials",
-		func(ctx context.Context) (string, error) {
-			return s.app.CredentialsWarning(ctx, change, approvals), nil
-		},
-		func(warning string) { q.dangers.Say(theme.Warn, capital(warning)) })
+	removed := filter(s.ready, func(it *plan.Item) bool { return it.Action == action.Delete || it.Action == action.Retain })
+	q.typed = when(len(removed) == len(s.plan.Items) && s.plan.Verb != plan.VerbRollback, s.stack.Name)
+	return q
 }
 
-// dangers lists what needed a tick of its own, one by one.
-func (s *planScreen) dangers() (out widget.Text) {
-	var parts [describe.UndoesDrift]widget.Text
-	harmless := true
-	for _, it := range s.approved() {
-		r := s.rowOf[it]
-		if s.mayReplace[it] {
-			entry(&parts[describe.Deletes], theme.Bad, "-+", it.ID, s.replacementCost(it))
-		}
-		if r.Class < describe.UndoesDrift {
-			entry(&parts[r.Class], roleOf(r.Class), r.Sign, it.ID, r.Noun+" "+it.There()+when(r.Row != it.There(), ": "+r.Row))
-		}
-		harmless = harmless && !s.mayReplace[it] && r.Class > describe.Deletes && it.Action != plan.Delete
+// entries lists what would be sent, by class. What needed a tick of its own also has its name in AWS.
+func (s *planScreen) entries() (lines [describe.Unchanged]widget.Text, items [describe.Unchanged][]*plan.Item) {
+	add := func(c describe.Class, same []*plan.Item, sign, what string) {
+		entry(&lines[c], roleOf(c), sign, rowName(len(same), same[0].ID, same[0].Type), what)
+		items[c] = append(items[c], same...)
 	}
-	out.Say(theme.Plain, when(harmless, "Deletes and replaces no resource."))
-	for c, part := range parts {
-		titled(&out, roleOf(describe.Class(c)), describe.Class(c).Title(), len(part), part)
+	for _, g := range s.groups {
+		same := filter(g.Items, s.sends)
+		if len(same) == 0 {
+			continue
+		}
+		it, what := same[0], pick(len(same) > 1, g, s.rowOf[same[0]]).Row
+		if g.Class < describe.UndoesDrift {
+			what = g.Noun + " " + it.There() + when(what != it.There(), ": "+what)
+		}
+		add(g.Class, same, g.Sign, what)
+		if s.mayReplace[it] { // such an item never shares a row
+			add(pick(s.app.Types.Data(it.Type) != "", describe.LosesData, describe.Deletes), same, "-+", s.replacementCost(it))
+		}
 	}
-	return out
+	return lines, items
 }
 
-// harmless lists the other ticked changes. brief counts the ordinary ones by type.
-func (s *planScreen) harmless(brief bool) (out widget.Text) {
-	for c := describe.UndoesDrift; c <= describe.Ordinary; c++ {
-		var part widget.Text
-		var all []*plan.Item
-		for _, g := range s.groups {
-			if g.Class != c {
-				continue
-			}
-			if items := slices.DeleteFunc(slices.Clone(g.Items), func(it *plan.Item) bool { return !s.sends(it) }); len(items) > 0 {
-				entry(&part, roleOf(c), g.Sign, pick(len(items) > 1, words.Nouns(len(items), items[0].Type), items[0].ID), s.waitNote(items[0])+g.Row)
-				all = append(all, items...)
-			}
-		}
-		if brief && c == describe.Ordinary {
-			part = append(byType(all), line(dim("    x lists them")))
-		}
-		titled(&out, cmp.Or(roleOf(c), theme.Strong), c.Title(), len(all), part)
+func (s *planScreen) circumstances(user string) widget.Text {
+	out, set := s.leftOut(), s.plan.SetParameters()
+	out.Fact("where", whereExactly(s.stack)+when(user != "", ", as "+user))
+	out.Fact("template", s.shortPath(s.plan.Template.Path))
+	out.Fact("parameters", plan.Assignments(set, set.Keys()))
+	for _, note := range s.notes() {
+		out.Fact("note", note)
 	}
+	out.Fact("if killed", "everything sent is written down; the next start shows it")
 	return out
 }
 
 func byType(items []*plan.Item) (out widget.Text) {
-	for _, same := range partition(items, func(it *plan.Item) plan.Action { return it.Action }) {
+	for _, same := range partition(items, func(it *plan.Item) action.Kind { return it.Action }) {
 		nouns := collect(partition(same, func(it *plan.Item) string { return it.Type }),
 			func(of []*plan.Item) string { return words.Nouns(len(of), of[0].Type) })
 		entry(&out, theme.Plain, describe.Sign(same[0]), describe.Action(same[0].Action), strings.Join(nouns, ", "))
@@ -127,82 +125,43 @@ func byType(items []*plan.Item) (out widget.Text) {
 	return out
 }
 
-func (s *planScreen) circumstances(user string) (out widget.Text) {
-	set := s.plan.SetParameters()
-	out.Fact("where", whereExactly(s.stack)+when(user != "", ", as "+user))
-	out.Fact("template", s.shortPath(s.plan.Template.Path))
-	out.Fact("parameters", plan.Assignments(set, set.Keys()))
-	for _, note := range s.plan.Notes {
-		out.Fact("note", note)
-	}
-	out.Fact("if killed", "everything sent is written down; the next start shows it")
-	return out
-}
-
 func (s *planScreen) wouldSend() widget.Detail {
 	if s.preview == nil {
 		var calls widget.Text
-		items, _ := s.readiness()
-		for _, it := range items[:min(len(items), 100)] {
-			entry(&calls, roleOf(s.rowOf[it].Class), s.rowOf[it].Sign, it.ID, strings.Join(it.Calls, ", "))
+		for _, it := range s.ready[:min(len(s.ready), 100)] {
+			entry(&calls, roleOf(s.rowOf[it].Class), s.rowOf[it].Sign, it.ID, describe.Calls(it))
 		}
-		s.preview.Say(theme.Plain, count(len(items), "change"))
+		s.preview.Say(theme.Plain, count(len(s.ready), "change"))
 		s.preview.Section("", calls)
 		s.preview.Section("", s.leftOut())
 	}
 	return widget.Detail{Title: "D would send now", Facts: s.preview}
 }
 
-// deploy puts the run in the place of the plan, which is used up.
-func (s *planScreen) deploy(items []*plan.Item, approvals []deploy.Approval) {
-	r := s.newRun(s.stack, string(s.plan.Verb), s.command)
-	r.again = s.planner
-	for _, it := range items {
-		r.asked[refKey(s.stack, it.ID, it.Gen)] = intention{s.rowOf[it].Sign, s.rowOf[it].Row}
-	}
-	for _, it := range s.itemsWhere(s.omits) {
-		r.leftOut[refKey(s.stack, it.ID, it.Gen)] = true
-	}
-	change := s.change
-	s.close(s)
-	r.start(func(ctx context.Context, ctl app.Control) (app.Result, error) {
-		return s.app.Apply(ctx, change, app.ApplyRequest{Approvals: approvals}, ctl)
-	})
-}
-
-// readiness divides the ticked items into those that can run and those that need something that is left out.
-func (s *planScreen) readiness() (ready []*plan.Item, waitsFor map[*plan.Item]string) {
-	waitsFor = map[*plan.Item]string{}
-	missing := map[string]bool{}
-	for i := range s.plan.Items {
-		it := &s.plan.Items[i]
-		at := slices.IndexFunc(it.DependsOn, func(id string) bool { return missing[id] })
-		missing[it.ID] = missing[it.ID] || at >= 0 || s.omits(it)
-		if s.sends(it) && at >= 0 {
-			waitsFor[it] = it.DependsOn[at]
-		} else if s.sends(it) {
-			ready = append(ready, it)
-		}
-	}
-	return ready, waitsFor
-}
-
-func (s *planScreen) omits(it *plan.Item) bool { return it.Action != plan.Noop && !s.sends(it) }
-
 func (s *planScreen) leftOut() (out widget.Text) {
 	left := collect(s.itemsWhere(s.omits), itemID)
-	waiting := s.itemsWhere(func(it *plan.Item) bool { return s.waitsFor[it] != "" })
+	waiting := s.itemsWhere(s.waits)
 	out.Fact(fmt.Sprint("LEFT OUT ", len(left)), when(len(left) > 0, some(left)+": listed again next time"))
 	out.Say(theme.Warn, when(len(waiting) > 0, "Ticked, but waits for what is left out: "+some(collect(waiting, itemID))))
 	return out
 }
 
-// sameAs leaves out what waits, since --only would bring in what it waits for.
-func (s *planScreen) sameAs() string {
-	ready, _ := s.readiness()
-	return s.app.ApplyCommand(s.change, collect(ready, s.approval))
+func (s *planScreen) spellCommand() {
+	if s.command == "" {
+		s.command = s.app.ApplyCommand(s.change, collect(s.ready, s.approval))
+	}
 }
 
-func (s *planScreen) waitNote(it *plan.Item) string {
-	return when(s.waitsFor[it] != "", "waits for "+s.waitsFor[it]+": ")
+func (s *planScreen) deploy(change *app.Change, approvals []deploy.Approval) {
+	r := s.newRun(s.stack, string(s.plan.Verb), s.command)
+	r.replan = s.planner
+	for _, it := range s.ready {
+		r.asked[refKey(s.stack, it.ID, it.Gen)] = intention{s.rowOf[it].Sign, s.rowOf[it].Row}
+	}
+	for _, it := range s.itemsWhere(s.omits) {
+		r.leftOut[refKey(s.stack, it.ID, it.Gen)] = true
+	}
+	r.start(func(ctx context.Context, ctl app.Control) (app.Result, error) {
+		return s.app.Apply(ctx, change, app.ApplyRequest{Approvals: approvals}, ctl)
+	})
 }

@@ -3,46 +3,74 @@ package tui
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 
 	tea "charm.land/bubbletea/v2"
+
+	"reclaim/engine/template"
 )
 
-// edit gives the terminal to the user's editor. The setting goes through a shell, as git's does; the paths never do.
-func (m *model) edit(cleanUp func() error, paths ...string) {
-	if why := m.whyNoPause(); why != "" {
-		m.tell("%s", why)
-		return
+func (m *model) editor() string { return cmp.Or(m.app.Getenv("VISUAL"), m.app.Getenv("EDITOR"), "vi") }
+
+// atLine returns the arguments that open a file at a line. An unknown editor might take the line for another file, so it gets none.
+func atLine(editor, path string, line int) []string {
+	program, _, _ := strings.Cut(editor, " ")
+	switch when(line > 0, filepath.Base(program)) {
+	case "vi", "vim", "nvim", "gvim", "nano", "pico", "emacs", "emacsclient", "micro", "kak", "joe", "mg", "gedit", "editor":
+		return []string{fmt.Sprint("+", line), path}
+	case "code", "code-insiders", "codium", "cursor":
+		return []string{"--goto", fmt.Sprint(path, ":", line)}
+	case "hx", "subl", "zed":
+		return []string{fmt.Sprint(path, ":", line)}
 	}
-	editor := cmp.Or(os.Getenv("VISUAL"), os.Getenv("EDITOR"), "vi")
-	cmd := exec.Command("sh", append([]string{"-c", editor + ` "$@"`, "sh"}, paths...)...)
-	m.do(tea.ExecProcess(cmd, func(err error) tea.Msg {
-		err = errors.Join(err, cleanUp())
-		return step(func() {
-			if err != nil {
-				m.tell("%s failed: %v. Set EDITOR to your editor.", editor, err)
-			}
-		})
-	}))
+	return []string{path}
 }
 
-func (m *model) editFile(path string) { m.edit(func() error { return nil }, path) }
+// edit gives the terminal to the user's editor. The setting goes through a shell, as git's does; the arguments never do.
+// prepare runs in the background. The temporary folder that it may return is removed afterwards.
+func (m *model) edit(prepare func() (args []string, temporary string, err error)) {
+	if why := m.whyNoPause(); why != "" {
+		m.tell(why)
+		return
+	}
+	m.do(func() tea.Msg {
+		args, temporary, err := prepare()
+		done := func(err error) tea.Msg {
+			if err = errors.Join(err, os.RemoveAll(temporary)); err == nil {
+				return nil
+			}
+			return step(func() { m.tell(fmt.Sprintf("Cannot edit with %s: %v. EDITOR names your editor.", m.editor(), err)) })
+		}
+		if err != nil {
+			return done(err)
+		}
+		return m.exec(exec.Command("sh", append([]string{"-c", m.editor() + ` "$@"`, "sh"}, args...)...), done)()
+	})
+}
+
+// editTemplate opens a template at a line, or if that is 0 where it declares a resource now.
+func (m *model) editTemplate(path string, line int, id string) {
+	path = pick(filepath.IsAbs(path), path, filepath.Join(m.folder, path))
+	m.edit(func() ([]string, string, error) {
+		if t, _ := template.ParseFile(path); t != nil && line == 0 { // a broken template must open too
+			line = t.Line(id)
+		}
+		return atLine(m.editor(), path, line), "", nil
+	})
+}
 
 // editVersions opens two texts as temporary files.
 func (m *model) editVersions(now, next string) {
-	m.do(func() tea.Msg {
+	m.edit(func() ([]string, string, error) {
 		dir, err := os.MkdirTemp("", "reclaim-diff-")
-		left, right := filepath.Join(dir, "now"), filepath.Join(dir, "new")
-		remove := func() error { return os.RemoveAll(dir) }
-		if err == nil {
-			err = errors.Join(os.WriteFile(left, []byte(now), 0o400), os.WriteFile(right, []byte(next), 0o400))
-		}
 		if err != nil {
-			err = errors.Join(err, remove())
-			return step(func() { m.tell("Cannot write the two versions: %v", err) })
+			return nil, "", err
 		}
-		return step(func() { m.edit(remove, left, right) })
+		left, right := filepath.Join(dir, "now"), filepath.Join(dir, "new")
+		return []string{left, right}, dir, errors.Join(os.WriteFile(left, []byte(now), 0o400), os.WriteFile(right, []byte(next), 0o400))
 	})
 }

@@ -2,7 +2,6 @@ package tui
 
 import (
 	"fmt"
-	"slices"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/recovery"
@@ -47,16 +46,11 @@ func (m *model) candidates(f *recovery.Finding) widget.Text {
 	var out widget.Text
 	for _, c := range f.Candidates {
 		differs := collect(describe.FieldChanges(c.Fields), func(c describe.Change) string {
-			return c.Label + when(len(c.Old+c.New) < 16, " is "+c.Old+", you asked "+c.New)
+			return c.Label + when(len(c.Old+c.New) < 16, " is "+c.Old+" instead of "+c.New)
 		})
 		facts := when(!c.CreatedAt.IsZero(), "created "+m.clock(c.CreatedAt)+", ")
 		facts += pick(len(differs) > 0, "differs: "+some(differs), pick(len(c.Fields) > 0, "as your deploy asked", "not compared"))
-		if n := len(describe.Unverified(c.Fields)); n > 0 {
-			facts += fmt.Sprintf("; unverified %d", n)
-		}
-		if n := len(describe.BlockedFields(c.Fields)); n > 0 {
-			facts += fmt.Sprintf("; blocked %d", n)
-		}
+		facts += counted("; unverified %d", len(describe.Unverified(c.Fields))) + counted("; blocked %d", len(describe.BlockedFields(c.Fields)))
 		out.Pair(dim(pick(len(f.Candidates) > 1, fmt.Sprintf("number %d", c.N), "found")), 10, plain(c.Physical+": "+facts))
 	}
 	return out
@@ -82,7 +76,7 @@ func comparison(f *recovery.Finding, width int, all bool) widget.Text {
 	if len(paths) == 0 {
 		return nil
 	}
-	shown := slices.DeleteFunc(slices.Clone(paths), func(p value.Path) bool { return !all && !differs[p] })
+	shown := filter(paths, func(p value.Path) bool { return all || differs[p] })
 	out := tableRow(head, width)
 	for _, path := range shown {
 		out = append(out, tableRow(cells[path], width)...)
@@ -107,26 +101,21 @@ func tableRow(cells []widget.Span, width int) widget.Text {
 	column := min(max((width-2)/len(cells), 9), 36)
 	var out widget.Text
 	for i, cell := range cells {
-		out = beside(out, widget.Text{line(cell)}.Wrap(column-1), i*column)
+		out = widget.Beside(out, widget.Text{line(cell)}.Wrap(column-1), i*column)
 	}
 	return out
 }
 
-// openEvidence shows why a resource counts as yours or not.
-func (m *model) openEvidence(f *recovery.Finding, choices func() []choice) {
-	p := m.openPage(func(p *page) (string, widget.Text) {
-		said := describe.Finding(f)
-		var out widget.Text
-		out.Say(theme.Plain, said.Full)
-		out.Section("", m.candidates(f))
-		parts := []widget.Text{m.why(f, true), comparison(f, m.canvas.Width, p.unfolded), choiceText(choices())}
-		if len(f.Candidates) > 1 {
-			parts = append(parts[1:], parts[0])
-		}
-		for _, part := range parts {
-			out.Section("", part)
-		}
-		return title(f.ID, f.Type, f.Physical) + "   " + pick(len(f.Candidates) > 1, "which one is yours?", said.Row+": why"), out
+// openEvidence shows why a resource counts as yours or not. Among several, their comparison matters most.
+func (s *recoveryScreen) openEvidence() {
+	_, t := s.selected()
+	f, several := t.finding, len(t.finding.Candidates) > 1
+	p := s.openPage(func(p *page) widget.Detail {
+		d := widget.Detail{Title: t.title() + "   " + pick(several, "which one is yours?", t.Row+": why"), Lead: paragraphs(t.Full),
+			Facts: comparison(f, s.canvas.Width, p.unfolded), Choices: choiceText(s.choices())}
+		d.Lead.Section("", s.candidates(f))
+		pick(several, &d.Choices, &d.Lead).Section("", s.why(f, true))
+		return d
 	})
-	p.toggle("x", "equal parts", &p.unfolded)
+	p.own = widget.Keys{p.foldKey("equal parts")}
 }

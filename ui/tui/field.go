@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"strings"
+
 	tea "charm.land/bubbletea/v2"
 
 	"reclaim/ui/text/clean"
@@ -23,14 +25,6 @@ func (f *field) edit(msg tea.Msg) {
 	if f.changed != nil {
 		f.changed(f.Value())
 	}
-}
-
-func (m *model) paste(f *field, msg tea.PasteMsg) {
-	if f.mustType {
-		m.tell("Type it: pasting does not count here.")
-		return
-	}
-	f.edit(msg)
 }
 
 func (f *field) show(frame *widget.Frame, width int) {
@@ -78,7 +72,7 @@ func (v *view) askFilter() {
 func (v *view) askTyped(prompt, word, name string, then func()) *field {
 	f := v.ask(prompt, word, func(text string) bool {
 		if text != clean.Clean(name) {
-			v.tell("Not the same yet. Type %s, or esc.", name)
+			v.tell("Not the same yet. Type " + name + ", or esc.")
 			return false
 		}
 		then()
@@ -96,7 +90,8 @@ func (m *model) askName(title, cost, name string, then func()) {
 	f.about.Facts.Say(theme.Dim, "Nothing is sent now. D lists everything once more, and asks.")
 }
 
-// nameToType is the name in AWS, or the one in the template where that is a long path, URL or ARN.
+// nameToType is the name in AWS, or the one in the template where that is a long path, URL or ARN, or hard to type.
 func nameToType(physical, id string) string {
-	return pick(physical != "" && len(physical) <= 32, physical, id)
+	hard := strings.ContainsFunc(physical, func(r rune) bool { return r <= ' ' || r > '~' })
+	return pick(physical != "" && len(physical) <= 32 && !hard, physical, id)
 }

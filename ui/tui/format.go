@@ -1,14 +1,15 @@
 package tui
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
-	"strings"
 	"time"
 	"unicode"
 	"unicode/utf8"
 
 	"reclaim/engine/record"
+	"reclaim/engine/words"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
@@ -26,6 +27,11 @@ func good(s string) widget.Span   { return widget.T(theme.Good, s) }
 func info(s string) widget.Span   { return widget.T(theme.Info, s) }
 func key(s string) widget.Span    { return widget.T(theme.Key, s) }
 
+func paragraphs(s string) (out widget.Text) {
+	out.Say(theme.Plain, s)
+	return out
+}
+
 // pick and when keep key tables and rows to one expression each.
 func pick[T any](condition bool, yes, no T) T {
 	if condition {
@@ -36,7 +42,10 @@ func pick[T any](condition bool, yes, no T) T {
 
 func when(condition bool, s string) string { return pick(condition, s, "") }
 
-func count(n int, noun string) string { return text.Plural(n, noun, noun+"s") }
+func count(n int, noun string) string { return words.Plural(n, noun, noun+"s") }
+
+// counted formats a number, unless it is zero.
+func counted(format string, n int) string { return when(n > 0, fmt.Sprintf(format, n)) }
 
 func capital(s string) string {
 	r, n := utf8.DecodeRuneInString(s)
@@ -44,26 +53,17 @@ func capital(s string) string {
 }
 
 // some lists the first few names and counts the rest.
-func some(names []string) string {
-	const most = 6
-	if len(names) > most {
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
-	}
-	return strings.Join(names, ", ")
-}
+func some(names []string) string { return words.Some(names, 6) }
+
+// rowName names one resource, or counts those that share a row.
+func rowName(n int, id, typ string) string { return pick(n > 1, words.Nouns(n, typ), id) }
+
+// flag is a flag with its value, or nothing without one.
+func flag(name, value string) []string { return pick(value == "", nil, []string{name, value}) }
 
 // ago counts in minutes at the finest, so that an idle screen stays still.
 func (m *model) ago(at time.Time) string {
-	switch d := m.now().Sub(at); {
-	case d < time.Minute:
-		return "just now"
-	case d < time.Hour:
-		return fmt.Sprintf("%dm ago", d/time.Minute)
-	case d < 48*time.Hour:
-		return fmt.Sprintf("%dh ago", d/time.Hour)
-	default:
-		return fmt.Sprintf("%dd ago", d/(24*time.Hour))
-	}
+	return pick(m.now().Sub(at) < time.Minute, "just now", text.Age(m.now(), at))
 }
 
 // clock is a local time, with its day unless that is today.
@@ -72,14 +72,6 @@ func (m *model) clock(at time.Time) string {
 	at = at.In(now.Location())
 	return when(!at.IsZero(), at.Format(pick(at.Format(time.DateOnly) == now.Format(time.DateOnly), time.TimeOnly, "2 Jan 15:04:05")))
 }
-
-// stopwatch is a duration as minutes and seconds.
-func stopwatch(d time.Duration) string {
-	d = max(d, 0)
-	return fmt.Sprintf("%d:%02d", d/time.Minute, d%time.Minute/time.Second)
-}
-
-func who(o record.Owner) string { return o.User + " on " + o.Host }
 
 func where(id record.StackID) string {
 	return pick(id.Scope.IsLocal(), "this machine", id.Scope.Account+" "+id.Scope.Region)
@@ -119,7 +111,7 @@ func group(role theme.Role, title string, n int, hint string, rows []widget.Row)
 	if n == 0 {
 		return nil
 	}
-	return append([]widget.Row{widget.Heading(role, fmt.Sprintf("%s %d", title, n), hint)}, rows...)
+	return append([]widget.Row{widget.Heading(cmp.Or(role, theme.Strong), fmt.Sprintf("%s %d", title, n), hint)}, rows...)
 }
 
 // entry adds a line to the list of a question.
@@ -142,7 +134,7 @@ func outputClips(outputs []record.Output) []clip {
 // titled adds a counted heading and its lines, unless the count is zero.
 func titled(to *widget.Text, role theme.Role, title string, n int, lines widget.Text) {
 	if n > 0 {
-		to.Say(role, fmt.Sprint(title, " ", n))
+		to.Say(cmp.Or(role, theme.Strong), fmt.Sprint(title, " ", n))
 		*to = append(*to, lines...)
 	}
 }

@@ -33,7 +33,7 @@ func (u *user) picture(name string, moreSizes ...[2]int) *user {
 			u.golden(file, strings.Replace(string(page), m[0], m[1]+compact+"```\n", 1))
 		}
 		if strings.Contains(string(page), "screens/"+name+".svg") {
-			u.golden("docs/screens/"+name+".svg", svg(u.steady(u.size(120, 25).m.View().Content), 120, 25))
+			u.golden("docs/screens/"+name+".svg", svg(u.steady(u.size(120, 28).m.View().Content), 120, 28))
 		}
 	}
 	return u.fitsEverySize()
@@ -99,7 +99,7 @@ func (u *user) steady(text string) string {
 
 // svg draws what a terminal emulator makes of a frame.
 func svg(frame string, columns, rows int) string {
-	const w, h = 8.4, 18
+	const w, h = 8.43, 18
 	term := vt.NewEmulator(columns, rows)
 	defer term.Close()
 	term.WriteString(strings.ReplaceAll(frame, "\n", "\r\n"))
@@ -107,6 +107,7 @@ func svg(frame string, columns, rows int) string {
 	out := fmt.Appendf(nil, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="-12 -12 %.0f %d" fill="#e6edf3" font-size="14" `+
 		`font-family="ui-monospace,Menlo,Consolas,'DejaVu Sans Mono',monospace">`+"\n"+
 		`<style>text{white-space:pre}</style><rect x="-12" y="-12" width="100%%" height="100%%" rx="8" fill="#0d1117"/>`+"\n", float64(columns)*w+24, rows*h+24)
+	strokes, rules := map[rune]string{'─': "m0 9h8.5", '│': "m4.2 0v18", '┬': "m0 9h8.5m-4.3 0v9"}, ""
 	for y := range rows {
 		for x, end := 0, 0; x < columns; x = end {
 			style, text := term.CellAt(x, y).Style, ""
@@ -120,11 +121,16 @@ func svg(frame string, columns, rows int) string {
 			if style.Fg != nil {
 				attributes += ` fill="` + hex(style.Fg.RGBA()) + `"`
 			}
-			if strings.TrimSpace(text) != "" {
+			for i, r := range []rune(text) { // fonts leave gaps between the pieces of a line
+				if strokes[r] != "" {
+					rules += fmt.Sprintf("M%.2f %d%s", left+float64(i)*w, y*h, strokes[r])
+				}
+			}
+			if strings.Trim(text, " ─│┬") != "" {
 				out = fmt.Appendf(out, `<text x="%.1f" y="%d" textLength="%.1f" xml:space="preserve"%s>%s</text>`+"\n",
 					left, y*h+14, width, attributes, html.EscapeString(text))
 			}
 		}
 	}
-	return string(out) + "</svg>\n"
+	return string(out) + `<path stroke="#59636e" d="` + rules + `"/>` + "</svg>\n"
 }

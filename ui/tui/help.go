@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )
 
@@ -15,15 +14,14 @@ var signs = [][2]string{
 
 // helpScreen lists the keys of the screen below it. Typing searches them.
 type helpScreen struct {
-	view
-	over   screen
+	overlay
 	listed widget.Keys
 }
 
 func (m *model) openHelp() {
-	s := &helpScreen{view: m.newView(m.top().subject()), over: m.top(), listed: m.activeKeys().Listed()}
-	s.pager = widget.NewPager()
-	s.field = &field{Input: widget.NewInput(""), prompt: "type to search: ", keys: s.keys()}
+	s := &helpScreen{overlay: m.newOverlay(widget.NewPager()), listed: m.activeKeys().Listed()}
+	s.field = &field{Input: widget.NewInput(""), prompt: "type to search: "}
+	s.field.keys = s.keys()
 	s.field.changed = func(text string) {
 		if text == "q" { // closes every other screen too
 			s.back()
@@ -33,18 +31,7 @@ func (m *model) openHelp() {
 }
 
 func (s *helpScreen) keys() widget.Keys {
-	return append(arrowKeys(&s.view), widget.Key{Names: "esc enter ?", Word: "close", Help: "close", Do: s.back})
-}
-
-// arrowKeys move while letters go to a field.
-func arrowKeys(v *view) widget.Keys {
-	s := v.scroller()
-	return widget.Keys{
-		{Names: "down", Show: "↑↓", Word: "move", Help: "move", Do: func() { s.Move(1) }},
-		{Names: "up", Do: func() { s.Move(-1) }},
-		{Names: "pgdown", Do: func() { s.Move(s.Height()) }},
-		{Names: "pgup", Do: func() { s.Move(-s.Height()) }},
-	}
+	return append(moveKeys(&s.view), widget.Key{Names: "esc enter ?", Word: "close", Help: "close", Do: s.back})
 }
 
 func (s *helpScreen) frame() widget.Frame {
@@ -65,22 +52,11 @@ func (s *helpScreen) frame() widget.Frame {
 	right.Section("CHOOSE (sends nothing)", groups[widget.Chooses])
 	right.Section("ACT (asks first)", groups[widget.Acts])
 	right.Section("SIGNS", legend)
-	f := frameOver(s.over, "Keys: only capitals can lead to a change")
+	f := s.titled("Keys: only capitals can lead to a change")
 	if f.Text = left; s.canvas.Width < 2*helpColumn+2 {
 		f.Text.Section("", right)
 	} else {
-		f.Text = beside(left.Wrap(helpColumn-1), right.Wrap(helpColumn), helpColumn)
+		f.Text = widget.Beside(left.Wrap(helpColumn-1), right.Wrap(helpColumn), helpColumn)
 	}
 	return f
-}
-
-// beside puts two texts next to each other. They keep their roles, which a pager needs and lipgloss's joins would lose.
-func beside(left, right widget.Text, width int) widget.Text {
-	out := make(widget.Text, max(len(left), len(right)))
-	copy(out, left)
-	for i, l := range right {
-		out[i] = out[i].With(widget.Cell(theme.Plain, "", width-out[i].Width())).With(l.Spans...)
-		out[i].Stop = out[i].Stop || l.Stop
-	}
-	return out
 }

@@ -4,12 +4,8 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
-	"slices"
-	"strings"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/ui/app"
@@ -43,7 +39,7 @@ func (s *historyScreen) tick() {
 }
 
 func (m *model) runRow(e *record.Execution, lock *text.Hold) widget.Row {
-	row := widget.Row{Key: e.ID, Mark: "✓", Name: m.ago(e.Began), Type: who(e.Owner), Text: describe.Ending(describe.Verb(e), e.Exit), Data: e,
+	row := widget.Row{Key: e.ID, Mark: "✓", Name: m.ago(e.Began), Type: describe.Who(e.Owner), Text: describe.Ending(describe.Verb(e), e.Exit), Data: e,
 		Values: func() string { return e.ID + " " + e.Verb + " " + e.Template + " " + e.Result }}
 	switch {
 	case lock != nil && lock.Execution == e.ID:
@@ -55,10 +51,7 @@ func (m *model) runRow(e *record.Execution, lock *text.Hold) widget.Row {
 	case e.Exit != deploy.ExitDone:
 		row.Mark = "!"
 	}
-	results := collect(slices.Sorted(maps.Keys(e.Counts)), func(result string) string {
-		return fmt.Sprint(e.Counts[result], " ", describe.Result(event.Result(result)).Row)
-	})
-	row.Text, row.Urgent = row.Text+when(len(results) > 0, ": "+strings.Join(results, ", ")), row.Mark != "✓"
+	row.Text, row.Urgent = row.Text+when(total(e.Counts) > 0, ": "+describe.Counts(e.Counts)), row.Mark != "✓"
 	return row
 }
 
@@ -77,10 +70,10 @@ func (s *historyScreen) frame() widget.Frame {
 		d.Lead.Say(theme.Plain, when(s.history.Name != "" && len(s.history.Runs) == 0, "Nothing has run in this stack yet."))
 		return f
 	}
-	d.Title = capital(describe.Verb(e)) + " by " + who(e.Owner)
+	d.Title = capital(describe.Verb(e)) + " by " + describe.Who(e.Owner)
 	d.Lead.Say(theme.Plain, capital(s.list.Current().Text)+".")
 	d.Facts.Fact("began", s.clock(e.Began))
-	d.Facts.Fact("took", when(!e.Ended.IsZero(), fmt.Sprintf("%s, exit code %d", stopwatch(e.Ended.Sub(e.Began)), e.Exit)))
+	d.Facts.Fact("took", when(!e.Ended.IsZero(), fmt.Sprintf("%s, exit code %d", describe.Stopwatch(e.Ended.Sub(e.Began)), e.Exit)))
 	d.Facts.Fact("template", s.shortPath(e.Template))
 	d.Facts.Fact("only", some(e.Only))
 	d.Facts.Fact("job", e.Owner.Job)
@@ -105,7 +98,7 @@ func (s *historyScreen) keys() widget.Keys {
 }
 
 func (s *historyScreen) openSteps(e *record.Execution) {
-	load(&s.view, "reading the store", func(ctx context.Context) (app.Journal, error) { return s.app.Journal(ctx, s.stack, e.ID) }, func(j app.Journal) {
+	loadOver(&s.view, func(ctx context.Context) (app.Journal, error) { return s.app.Journal(ctx, s.stack, e.ID) }, func(j app.Journal) {
 		s.openPrinted("Steps", func(p text.Page) string { return p.Execution(e, s.history.Lock, j.Steps, j.Decisions) })
 	})
 }

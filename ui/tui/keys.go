@@ -20,26 +20,18 @@ func (m *model) press(msg tea.KeyPressMsg) {
 	}
 	k, found := m.activeKeys().Find(name)
 	switch {
+	case k.Off != "":
+		m.tell(k.Off)
 	case found:
-		m.perform(k)
+		if k.Effect == widget.Chooses {
+			v.list.Pin()
+		}
+		k.Do()
 	case v.field != nil:
 		v.field.edit(msg)
-	case v.modal:
-		m.tell("%s does nothing here. esc goes back.", name)
 	default:
-		m.tell("%s does nothing here. ? shows the keys.", name)
+		m.tell(name + " does nothing here. " + pick(v.modal, "esc goes back.", "? shows the keys."))
 	}
-}
-
-func (m *model) perform(k widget.Key) {
-	if k.Off != "" {
-		m.tell("%s", k.Off)
-		return
-	}
-	if k.Effect == widget.Chooses {
-		m.top().base().list.Pin()
-	}
-	k.Do()
 }
 
 // activeKeys is the whole key table of the moment.
@@ -54,23 +46,25 @@ func (m *model) activeKeys() widget.Keys {
 	}
 	var short widget.Keys
 	if m.canvas.Short() && v.pager == nil { // the detail, with the choices, is not in view
-		short = widget.Keys{{Names: "z", Word: "detail", Help: "the detail alone", Do: func() { m.zoom(s) }}}
+		short = widget.Keys{{Names: "z", Word: "detail", Help: "the detail alone", Do: v.zoom}}
 	}
-	return slices.Concat(matchKeys(v), short, s.keys(), moveKeys(v), m.readKeys(s), m.placeKeys(s), m.processKeys())
+	return slices.Concat(matchKeys(v), short, s.keys(), moveKeys(v), readKeys(v), m.placeKeys(s), m.processKeys())
 }
 
+// moveKeys leave to a text field the keys that type or edit.
 func moveKeys(v *view) widget.Keys {
 	s := v.scroller()
 	by := func(n int) func() { return func() { s.Move(n) } }
+	free := func(names string) string { return when(v.field == nil, names) }
 	return widget.Keys{
-		{Names: "down j", Show: "↑↓", Word: when(v.pager != nil, "read"), Help: "one row (or j k)", Do: by(1)},
-		{Names: "up k", Do: by(-1)},
+		{Names: "down" + free(" j"), Show: "↑↓", Word: pick(v.field != nil, "move", when(v.pager != nil, "read")), Help: "one row (or j k)", Do: by(1)},
+		{Names: "up" + free(" k"), Do: by(-1)},
 		{Names: "pgdown", Show: "pgdn pgup", Help: "one page", Do: by(s.Height())},
 		{Names: "pgup", Do: by(-s.Height())},
-		{Names: "ctrl+d", Do: by(s.Height() / 2)},
-		{Names: "ctrl+u", Do: by(-s.Height() / 2)},
-		{Names: "g home", Show: "g G", Help: "first, last row", Do: by(-math.MaxInt32 / 2)},
-		{Names: "G end", Do: by(math.MaxInt32 / 2)},
+		{Names: free("ctrl+d"), Do: by(s.Height() / 2)},
+		{Names: free("ctrl+u"), Do: by(-s.Height() / 2)},
+		{Names: free("g home"), Show: "g G", Help: "first, last row", Do: by(-math.MaxInt32 / 2)},
+		{Names: free("G end"), Do: by(math.MaxInt32 / 2)},
 	}
 }
 
@@ -89,8 +83,7 @@ func matchKeys(v *view) widget.Keys {
 	return nil
 }
 
-func (m *model) readKeys(s screen) widget.Keys {
-	v := s.base()
+func readKeys(v *view) widget.Keys {
 	keys := widget.Keys{
 		{Names: "tab n", Help: "next one that needs you", Do: v.next},
 		{Names: "/", Word: "find", Help: "find, also in values", Do: v.askFind},
@@ -98,9 +91,9 @@ func (m *model) readKeys(s screen) widget.Keys {
 	if v.pager == nil {
 		keys = append(keys,
 			widget.Key{Names: "f", Word: when(len(v.list.Rows()) > 12, "filter"), Help: "show only some rows", Do: v.askFilter},
-			widget.Key{Names: "z enter", Help: "the detail alone", Do: func() { m.zoom(s) }})
+			widget.Key{Names: "z enter", Help: "the detail alone", Do: v.zoom})
 	}
-	return append(keys, widget.Key{Names: "y", Word: "copy", Help: "copy command, name or ID", Do: func() { m.openCopy(s) }})
+	return append(keys, widget.Key{Names: "y", Word: "copy", Help: "copy command, name or ID", Do: v.openCopy})
 }
 
 // placeKeys lead to other screens.
@@ -140,11 +133,23 @@ func (m *model) whyNoPause() string {
 
 func (m *model) toggleMouse() {
 	m.mouse = !m.mouse
-	m.tell("%s", pick(m.mouse, "Mouse on: the wheel scrolls.", "Mouse off: the terminal selects text."))
+	m.tell(pick(m.mouse, "Mouse on: the wheel scrolls.", "Mouse off: the terminal selects text."))
 }
 
 func (v *view) refreshKey(do func()) widget.Key {
 	return widget.Key{Names: "r l", Word: "refresh", Help: "refresh", Off: v.waiting(), Do: do}
+}
+
+// switchKey turns a way of showing the screen on and off.
+func (v *view) switchKey(name, word, help string, on *bool) widget.Key {
+	return widget.Key{Names: name, Word: word, Help: help, Do: func() {
+		*on = !*on
+		v.top().arrange()
+	}}
+}
+
+func (v *view) foldKey(word string) widget.Key {
+	return v.switchKey("x", word, "show what is folded", &v.unfolded)
 }
 
 func (v *view) next() {
@@ -155,7 +160,7 @@ func (v *view) next() {
 
 func (v *view) find(dir int) {
 	if v.sought != "" && !v.scroller().Find(v.sought, dir) {
-		v.tell("Nothing matches %s.", v.sought)
+		v.tell("Nothing matches " + v.sought + ".")
 		v.search("", v.list.Filter())
 	}
 }

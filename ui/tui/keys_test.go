@@ -22,7 +22,6 @@ func (w *world) busyDay() (u *user, unchanged func()) {
 	w.crash()
 	w.small()
 	w.plan(w.as("ops"), "shop.yaml")
-	w.Setenv("TMPDIR", w.dir) // for the editor's files
 	state := func() string {
 		export, _, err := w.store.Export(w.Context())
 		w.must(err)
@@ -134,7 +133,7 @@ func TestThePaletteDoesWhatTheKeyDoes(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.small()
 		u := w.open("shop.yaml").press(":").enters("deploy what").sees("Go back").sent()
-		u.press("esc :").enters("paylogs").sees(">[x] ~ PayLogs").press("?").types("untick").sees("untick all").seesNo("refresh")
+		u.press("esc :").enters("pylgs").sees(">[x] ~ PayLogs").press("?").types("untick").sees("untick all").seesNo("refresh")
 	})
 }
 
@@ -150,5 +149,25 @@ func TestPlainTerminals(t *testing.T) {
 		if err := Run(w.Context(), a, Options{}); !errors.Is(err, ErrNoTerminal) {
 			t.Errorf("without a terminal: %v", err)
 		}
+	})
+}
+
+func TestAPrintedPageFollowsAResize(t *testing.T) {
+	inWorld(t, func(w *world) {
+		u := w.open("").size(50, 24).press("t enter").size(160, 45)
+		if resized := u.screen(); resized != u.press("esc enter").screen() {
+			t.Errorf("it keeps its old width:\n%s", resized)
+		}
+	})
+}
+
+// An editor or ctrl+z stops the UI in the middle of a read.
+func TestTheStacksStayCurrentAfterAPause(t *testing.T) {
+	inWorld(t, func(w *world) {
+		u := w.open("").types("r")
+		time.Sleep(time.Hour)
+		u.settle()
+		w.deploy("shop.yaml", role("Pay", ""))
+		u.wait(3 * time.Second).sees("DEPLOYED")
 	})
 }

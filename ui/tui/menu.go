@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
+	"github.com/sahilm/fuzzy"
 
 	"reclaim/ui/text/clean"
 	"reclaim/ui/tui/theme"
@@ -14,14 +15,13 @@ import (
 
 // menu is a list of things to do: the command palette, or what to copy.
 type menu struct {
-	view
-	over        screen
+	overlay
 	title, verb string
 	rows        []widget.Row
 }
 
 func (m *model) newMenu(title, verb string) *menu {
-	s := &menu{view: m.newView(m.top().subject()), over: m.top(), title: title, verb: verb}
+	s := &menu{overlay: m.newOverlay(nil), title: title, verb: verb}
 	s.modal = true
 	return s
 }
@@ -31,7 +31,7 @@ func (s *menu) add(name, text string, do func()) {
 }
 
 func (s *menu) frame() widget.Frame {
-	f, row := frameOver(s.over, s.title), s.list.Current()
+	f, row := s.titled(s.title), s.list.Current()
 	f.Detail.Title = row.Name
 	f.Detail.Lead.Say(theme.Plain, pick(row.Key == "", "Nothing matches.", row.Text))
 	return f
@@ -53,7 +53,7 @@ func (s *menu) keys() widget.Keys {
 func (m *model) openPalette() {
 	s := m.newMenu("Commands", "go")
 	for _, k := range m.activeKeys().Listed() {
-		s.add(k.Help, "key "+k.Label()+when(k.Effect == widget.Acts, ", asks first"), func() { m.perform(k) })
+		s.add(k.Help, "key "+k.Label()+when(k.Effect == widget.Acts, ", asks first"), func() { m.press(tea.KeyPressMsg{Text: k.Name()}) })
 	}
 	s.add("stacks", "the first screen", m.goHome)
 	for _, st := range m.home.stacks {
@@ -63,7 +63,7 @@ func (m *model) openPalette() {
 			m.home.goTo(st.ID.String())
 		})
 	}
-	if below := s.over.base(); below != m.home.base() {
+	if below := s.below.base(); below != m.home.base() {
 		for _, row := range below.list.Rows() {
 			if row.Key != "" {
 				s.add(row.Name, "go to this row", func() { below.goTo(row.Key) })
@@ -71,7 +71,7 @@ func (m *model) openPalette() {
 		}
 	}
 	s.field = &field{Input: widget.NewInput(""), prompt: ": ", changed: s.narrow}
-	s.field.keys = slices.Concat(s.keys(), arrowKeys(&s.view), widget.Keys{{Names: "tab", Word: "complete", Help: "complete", Do: func() {
+	s.field.keys = slices.Concat(s.keys(), moveKeys(&s.view), widget.Keys{{Names: "tab", Word: "complete", Help: "complete", Do: func() {
 		s.field.Input = widget.NewInput(s.list.Current().Name)
 		s.narrow(s.field.Value())
 	}}})
@@ -79,21 +79,16 @@ func (m *model) openPalette() {
 	m.open(s)
 }
 
-// narrow keeps the rows whose name contains text. An exact name comes first, then those that start with it.
+// narrow keeps the rows whose name has the letters of text in order. Those that start with it come first, then those that contain it.
 func (s *menu) narrow(text string) {
-	var exact, starts, contains []widget.Row
-	for _, row := range s.rows {
-		switch name, text := strings.ToLower(row.Name), strings.ToLower(text); {
-		case name == text:
-			exact = append(exact, row)
-		case strings.HasPrefix(name, text):
-			starts = append(starts, row)
-		case strings.Contains(name, text):
-			contains = append(contains, row)
-		}
+	matches := fuzzy.Find(text, collect(s.rows, func(r widget.Row) string { return clean.Clean(r.Name) }))
+	rank := func(m fuzzy.Match) int {
+		at := strings.Index(strings.ToLower(m.Str), strings.ToLower(text))
+		return pick(at < 0, 2, min(at, 1))
 	}
+	slices.SortStableFunc(matches, func(a, b fuzzy.Match) int { return rank(a) - rank(b) })
 	s.list = widget.List{}
-	s.list.Set(slices.Concat(exact, starts, contains))
+	s.list.Set(pick(text == "", s.rows, collect(matches, func(m fuzzy.Match) widget.Row { return s.rows[m.Index] })))
 }
 
 func (v *view) goTo(key string) {
@@ -104,13 +99,13 @@ func (v *view) goTo(key string) {
 type clip struct{ name, text string }
 
 // openCopy shows each text in full too, since many terminals refuse OSC 52.
-func (m *model) openCopy(from screen) {
+func (m *model) openCopy() {
 	s := m.newMenu("Copy", "copy")
-	for _, c := range append([]clip{{"command", from.base().command}}, from.copies()...) {
+	for _, c := range append([]clip{{"command", s.below.base().command}}, s.below.copies()...) {
 		if c.text != "" {
 			s.add(c.name, c.text, func() {
 				m.do(tea.SetClipboard(clean.Clean(c.text)))
-				m.tell("Copied: %s", c.text)
+				m.tell("Copied: " + c.text)
 			})
 		}
 	}

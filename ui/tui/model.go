@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os/exec"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -34,9 +36,9 @@ type model struct {
 	working sync.WaitGroup // the goroutines of runs
 	saved   chan struct{}  // closed once the latest ticks are saved
 
-	// Answers outlive their screens, so that esc loses nothing.
-	unfinished     map[record.StackID]*recoveryScreen
-	checkedOrphans []*orphan
+	answers   map[record.StackID][]*topic // outlive their sheets, so that esc loses nothing; those of orphans have no stack
+	runsEnded int
+	exec      func(*exec.Cmd, tea.ExecCallback) tea.Cmd // lends the terminal to a program
 
 	canvas      widget.Canvas
 	colours     colorprofile.Profile
@@ -63,9 +65,7 @@ func (m *model) after(d time.Duration, then step) {
 }
 
 // tell answers the last key in the line above the keys.
-func (m *model) tell(format string, args ...any) {
-	m.notice, m.noticeUntil = fmt.Sprintf(format, args...), m.now().Add(noticeTime)
-}
+func (m *model) tell(notice string) { m.notice, m.noticeUntil = notice, m.now().Add(noticeTime) }
 
 // Init starts the clock and the first reads.
 func (m *model) Init() tea.Cmd {
@@ -97,8 +97,10 @@ func (m *model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case tea.KeyPressMsg:
 		m.press(msg)
 	case tea.PasteMsg:
-		if f := m.top().base().field; f != nil {
-			m.paste(f, msg)
+		if f := m.top().base().field; f != nil && f.mustType {
+			m.tell("Type it: pasting does not count here.")
+		} else if f != nil {
+			f.edit(msg)
 		}
 	case tea.MouseWheelMsg:
 		m.top().base().scroller().Move(map[tea.MouseButton]int{tea.MouseWheelUp: -3, tea.MouseWheelDown: 3}[msg.Button])
@@ -142,7 +144,7 @@ func (m *model) compose() widget.Frame {
 	v, f := s.base(), s.frame()
 	f.List, f.Pager, f.Keys = &v.list, v.pager, m.activeKeys()
 	if v.busy != "" {
-		done, total := v.checked.Count()
+		done, total := v.progress.Count()
 		f.Status = info(m.spinner.View() + " " + v.busy + when(total > 1, fmt.Sprintf(": %d of %d", done, total)))
 	}
 	if len(m.runs) > 0 && f.Status.Role == theme.Dim && !slices.Contains(m.screens, screen(m.runs[0])) {
@@ -154,8 +156,11 @@ func (m *model) compose() widget.Frame {
 	if c := m.home.snapshot.teamCopy; c != nil && c.Problem != "" {
 		f.Message, f.Urgent = line(warn("The team store cannot be reached. This is as of "+m.clock(c.AsOf)+": "+c.Problem)), true
 	}
-	if v.err != nil {
-		showError(&f, v.err)
+	if v.err != nil && len(v.list.Rows()) == 0 {
+		f.Detail = errorDetail(v.err)
+	} else if v.err != nil { // what was known stays on the screen
+		first, more, _ := strings.Cut(v.err.Error(), "\n")
+		f.Message, f.Urgent = line(bad("Refresh failed, r retries: "+first+when(more != "", " … z shows the rest"))), true
 	}
 	if v.field != nil {
 		v.field.show(&f, m.canvas.Width)
@@ -166,18 +171,14 @@ func (m *model) compose() widget.Frame {
 	return f
 }
 
-// showError reports a failed read, and leaves what was known on the screen.
-func showError(f *widget.Frame, err error) {
-	if len(f.List.Rows()) > 0 {
-		f.Message, f.Urgent = line(bad("Refresh failed, r retries: "+err.Error())), true
-		return
-	}
-	f.Detail = widget.Detail{Title: "Error"}
-	f.Detail.Lead.Say(theme.Bad, err.Error())
+func errorDetail(err error) widget.Detail {
+	d := widget.Detail{Title: "Error"}
+	d.Lead.Say(theme.Bad, err.Error())
 	if missing, ok := errors.AsType[app.ParameterError](err); ok {
-		offer(&f.Detail.Choices, "enter", "type it", plain(missing.Name+" is remembered until you quit"))
+		offer(&d.Choices, "enter", "type it", plain(missing.Name+" is remembered until you quit"))
 	}
-	offer(&f.Detail.Choices, "r", "retry", plain("nothing was changed"))
+	offer(&d.Choices, "r", "retry", plain("nothing was changed"))
+	return d
 }
 
 func (m *model) open(s screen) { m.screens = append(m.screens, s) }
@@ -205,7 +206,7 @@ func (m *model) quit() {
 	case len(m.screens) > 1:
 		m.back()
 	case len(m.runs) > 0:
-		m.tell("Your %s of %s is running. S stops it.", m.runs[0].verb, m.runs[0].name())
+		m.tell("Your " + m.runs[0].verb + " of " + m.runs[0].name() + " is running. S stops it.")
 	default:
 		m.do(tea.Quit)
 	}

@@ -4,6 +4,8 @@ import (
 	"testing"
 	"time"
 
+	tea "charm.land/bubbletea/v2"
+
 	"reclaim/providers/awssim"
 )
 
@@ -66,5 +68,30 @@ func TestAnOrphanInUseCannotBeDeleted(t *testing.T) {
 		w.deploy("shop.yaml", api("Api", origin), role("Pay", "Description: !Ref Api"))
 		w.write("shop.yaml", role("Pay", ""))
 		w.open("shop.yaml").press("o 3").sees("still used by PayRole", "0 of 1 answered")
+	})
+}
+
+func TestOrphansFollowARunThatEndsBehindThem(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.crash()
+		w.open("").press("enter 1 tab 1 D Y esc o").sees("No orphans").finish().wait(time.Second).settle().sees("TrailLogs")
+	})
+}
+
+func TestEveryNoteOfOneResourceCanBeAnswered(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.crash()
+		w.copyAPI("OrdersApi")
+		time.Sleep(time.Hour)
+		w.open("").press("enter 1 tab 1 D Y").finish().press("o 1 tab 1 tab 1").sees("3 of 3 answered")
+	})
+}
+
+func TestATypedNameCountsOnlyForTheRowThatAsked(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.orphans()
+		u := w.open("").press("o").on("Sessions").press("3")
+		u.send(tea.MouseWheelMsg{Button: tea.MouseWheelUp})
+		u.enters("shop-sessions").press("D Y").sent("DeleteTable")
 	})
 }

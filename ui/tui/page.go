@@ -3,87 +3,98 @@ package tui
 import (
 	"slices"
 
+	tea "charm.land/bubbletea/v2"
+
 	"reclaim/ui/text"
-	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )
 
-// page shows one row of the screen below it in full.
-type page struct {
+// overlay is a screen over another one, whose first line it keeps.
+type overlay struct {
 	view
-	over     screen
-	content  func(*page) (title string, text widget.Text)
-	own      widget.Keys
-	unfolded bool // x: equal parts too
-	raw      bool // v: as JSON
-
-	title string
-	width int
-	text  widget.Text // kept until a key or the clock may have changed it, since diffs are costly
+	below screen
 }
 
-func (m *model) openPage(content func(*page) (string, widget.Text)) *page {
-	p := &page{view: m.newView(m.top().subject()), over: m.top(), content: content}
-	p.pager = widget.NewPager()
-	p.over.base().list.Pin()
+// newOverlay pins the cursor below, so that what it shows and what its keys act on stay the same row.
+func (m *model) newOverlay(pager *widget.Pager) overlay {
+	o := overlay{view: m.newView(m.top().subject()), below: m.top()}
+	o.pager = pager
+	o.below.base().list.Pin()
+	return o
+}
+
+func (o *overlay) titled(title string) widget.Frame {
+	below := o.below.frame()
+	return widget.Frame{Place: below.Place, Status: below.Status, Title: title}
+}
+
+// forward goes back and presses a key there, so that the key is judged by the state of this moment.
+func (o *overlay) forward(name string) func() {
+	return func() {
+		o.back()
+		o.press(tea.KeyPressMsg{Text: name})
+	}
+}
+
+// page shows one row of the screen below it in full.
+type page struct {
+	overlay
+	content func(*page) widget.Detail
+	own     widget.Keys
+	live    bool // the content changes with time
+	raw     bool // v: as JSON
+
+	title string
+	text  widget.Text // kept, since diffs are costly
+	width int         // that text was made for; 0 if it is out of date
+}
+
+func (m *model) openPage(content func(*page) widget.Detail) *page {
+	p := &page{overlay: m.newOverlay(widget.NewPager()), content: content}
 	m.open(p)
 	return p
 }
 
 // zoom shows a screen's detail alone.
-func (m *model) zoom(s screen) {
-	m.openPage(func(*page) (string, widget.Text) {
-		f := s.frame()
-		if v := s.base(); v.err != nil {
-			f.List = &widget.List{}
-			showError(&f, v.err)
+func (m *model) zoom() {
+	m.openPage(func(p *page) widget.Detail {
+		d := p.below.frame().Detail
+		if err := p.below.base().err; err != nil {
+			d = errorDetail(err)
 		}
-		if d := &f.Detail; m.canvas.Short() { // the choices must not be a page away
+		if m.canvas.Short() { // the choices must not be a page away
 			d.Facts, d.Choices = d.Choices, d.Facts
 		}
-		return f.Detail.Title, f.Detail.All()
+		return d
+	}).live = true
+}
+
+// openPrinted shows what a command would print.
+func (m *model) openPrinted(title string, print func(text.Page) string) {
+	m.openPage(func(*page) widget.Detail {
+		return widget.Detail{Title: title, Lead: paragraphs(print(text.Page{Width: m.canvas.Width - 2, Now: m.now(), All: true}))}
 	})
 }
 
-// frameOver starts the frame of a screen that lies over another, with the same first line.
-func frameOver(s screen, title string) widget.Frame {
-	below := s.frame()
-	return widget.Frame{Place: below.Place, Status: below.Status, Title: title}
-}
-
-func (p *page) tick()          { p.text = nil }
-func (p *page) copies() []clip { return p.over.copies() }
+func (p *page) arrange()       { p.width = 0 }
+func (p *page) tick()          { p.width = pick(p.live, 0, p.width) }
+func (p *page) copies() []clip { return p.below.copies() }
 
 func (p *page) frame() widget.Frame {
-	if p.text == nil || p.width != p.canvas.Width {
-		p.width = p.canvas.Width
-		p.title, p.text = p.content(p)
+	if p.width != p.canvas.Width {
+		d := p.content(p)
+		p.title, p.text, p.width = d.Title, d.All(), p.canvas.Width
 	}
-	f := frameOver(p.over, p.title)
-	f.Text, p.command = p.text, p.over.base().command
+	f := p.titled(p.title)
+	f.Text, p.command = p.text, p.below.base().command
 	return f
 }
 
 // keys include those of the list that choose or act. They go back to the list, where their effect shows.
 func (p *page) keys() widget.Keys {
-	keys := slices.DeleteFunc(p.over.keys(), func(k widget.Key) bool { return k.Effect == widget.Reads })
+	keys := slices.DeleteFunc(p.below.keys(), func(k widget.Key) bool { return k.Effect == widget.Reads })
 	for i, k := range keys {
-		keys[i].Word = when(k.Effect == widget.Chooses && k.Names != "B", k.Word)
-		keys[i].Do = func() {
-			p.back()
-			k.Do()
-		}
+		keys[i].Word, keys[i].Do = when(k.Effect == widget.Chooses && k.Names != "B", k.Word), p.forward(k.Name())
 	}
 	return slices.Concat(keys, p.own, widget.Keys{{Names: "esc z enter", Word: "list", Help: "back to the list", Do: p.back}})
-}
-
-func (p *page) toggle(name, word string, flag *bool) {
-	p.own = append(p.own, widget.Key{Names: name, Word: word, Help: word, Do: func() { *flag, p.text = !*flag, nil }})
-}
-
-// openPrinted shows what a command would print.
-func (m *model) openPrinted(title string, print func(text.Page) string) {
-	var out widget.Text
-	out.Say(theme.Plain, print(text.Page{Width: m.canvas.Width - 2, Now: m.now(), All: true}))
-	m.openPage(func(*page) (string, widget.Text) { return title, out })
 }

@@ -214,3 +214,58 @@ func TestACDKAppWithSeveralStacksOffersThem(t *testing.T) {
 		w.open("app/out").on("Front").press("enter").sees("FrontRole", "1 of 1 ticked")
 	})
 }
+
+func TestTheQuestionListsExactlyWhatIsSent(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", logs("PayLogs", 7), with("DependsOn: PayLogs", role("Pay", "")), role("Cart", ""))
+		w.write("shop.yaml", logs("PayLogs", 14), with("DependsOn: PayLogs", role("Pay", costTag)), role("Cart", costTag))
+		u := w.open("shop.yaml").on("PayLogs").press("space D").sees("1 of 3", "ORDINARY 1 ~ CartRole + tag", "left out: PayRole")
+		u.press("Y").sent("TagRole").sees("deployed: 1 of 1")
+	})
+}
+
+func TestATypedParameterKeepsItsSpaces(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("shop.yaml", file("Page", "!Ref Key")+"\nParameters: {Key: {Type: String, NoEcho: true}}")
+		w.open("shop.yaml").press("enter").enters(" open sesame ").press("D Y").finish()
+		if got, err := os.ReadFile("out/Page"); string(got) != " open sesame " {
+			t.Errorf("deployed %q, %v", got, err)
+		}
+	})
+}
+
+// Pasting does not count, so every keyboard must have the letters.
+func TestTheNameToTypeCanBeTyped(t *testing.T) {
+	for physical, want := range map[string]string{"/shop/mail": "/shop/mail", "": "ID", "mail ": "ID", "漢字": "ID", "a\x1b": "ID"} {
+		if got := nameToType(physical, "ID"); got != want {
+			t.Errorf("%q: type %q, want %q", physical, got, want)
+		}
+	}
+}
+
+func TestAVariableSetByOthersIsShownOnlyOnRequest(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", role("Pay", ""), function("Pay", 128, "pass"))
+		variables := map[string]any{"Variables": map[string]any{"TOKEN": "swordfish"}}
+		w.byHand("UpdateFunctionConfiguration", map[string]any{"FunctionName": "shop-pay", "Environment": variables}, nil)
+		time.Sleep(time.Minute)
+		u := w.open("shop.yaml").size(300, 100).on("PayFn").sees("SET BY OTHERS").seesNo("swordfish")
+		u.press("y").seesNo("swordfish").press("esc enter").sees("swordfish")
+	})
+}
+
+func TestAFailedRefreshShowsNoEscapedLineEnds(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.small()
+		u := w.open("shop.yaml")
+		w.write("shop.yaml", role("Pay", "First: 1"), role("Cart", "Second: 1"))
+		u.press("r").sees("First").seesNo(`\n`).press("z").sees("Second")
+	})
+}
+
+func TestAQuestionThatDidNotFitWasNotRead(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.small()
+		w.open("shop.yaml").types("D").size(30, 8).settle().size(80, 24).sees("Go back").types("Y").sent()
+	})
+}

@@ -9,11 +9,13 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/delta"
 	"reclaim/engine/diff"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
@@ -46,20 +48,20 @@ func (s *planScreen) groupDetail(g *describe.Group) widget.Detail {
 	if len(g.Items) > 1 {
 		d := widget.Detail{Title: g.Name}
 		d.Lead.Say(theme.Plain, fmt.Sprintf("All %d: %s", len(g.Items), g.Row))
-		d.Facts.Say(theme.Plain, some(collect(g.Items, itemID)))
+		d.Facts.Say(theme.Plain, some(g.IDs()))
 		d.Facts.Say(theme.Dim, "enter opens the group, to read or untick single ones.")
 		return d
 	}
 	d := widget.Detail{Title: itemTitle(it), Lead: lead(it), Facts: changeTable(it)}
-	d.Facts.Section("SET BY OTHERS", settings(it.Fields, setByOthers))
-	if it.Reason == plan.Foreign { // its tags may say whom to ask
-		d.Facts = settings(it.Fields, func(f diff.Field) bool { return !matches(f) && !f.Folded })
+	d.Facts.Section("SET BY OTHERS", settings(it.Fields, setByOthers, false))
+	if it.Reason == verdict.Foreign { // its tags may say whom to ask
+		d.Facts = settings(it.Fields, func(f diff.Field) bool { return !matches(f) && !f.Folded }, false)
 	} else if hidden := describe.Unverified(it.Fields); len(hidden) > 0 {
 		names := collect(hidden, func(c describe.Change) string { return c.Label + " (" + strings.TrimSuffix(c.Why, ".") + ")" })
 		d.Facts.Say(theme.Dim, fmt.Sprintf("unverified %d: %s", len(hidden), some(names)))
 	}
 	d.Facts.Section("", s.relations(it))
-	if it.Action == plan.Noop {
+	if it.Action == action.Noop {
 		d.Facts.Section("", valueText(s.recordOf(it).Output))
 		d.Facts.Section("OUTPUTS OF THE STACK", outputText(s.plan.Outputs))
 		d.Facts.Section("SETTINGS", valueText(s.recordOf(it).Params))
@@ -97,7 +99,7 @@ func changeTable(it *plan.Item) widget.Text {
 	var out, long widget.Text
 	for _, c := range changes {
 		switch {
-		case it.Action == plan.Create:
+		case it.Action == action.Create:
 			out.Pair(dim(c.Label), label+2, pick(c.Long, dim("… enter shows it"), plain(c.New)))
 		case c.Long:
 			long.Say(theme.Plain, c.Row)
@@ -114,49 +116,39 @@ func changeTable(it *plan.Item) widget.Text {
 
 func (s *planScreen) relations(it *plan.Item) widget.Text {
 	var out widget.Text
-	out.Fact("calls", strings.Join(it.Calls, ", "))
-	out.Fact(pick(it.Action == plan.Delete, "goes after", "needs"), some(it.DependsOn))
-	out.Fact("needed by", when(it.Action != plan.Delete, some(s.users[it.ID])))
+	out.Fact("calls", describe.Calls(it))
+	out.Fact(pick(it.Action == action.Delete, "goes after", "needs"), some(it.DependsOn))
+	out.Fact("needed by", when(it.Action != action.Delete, some(s.users[it.ID])))
 	return out
 }
 
-func settings(fields []diff.Field, wanted func(diff.Field) bool) widget.Text {
-	var out widget.Text
-	for _, f := range fields {
-		if wanted(f) {
-			unlimited := f.Path == "RetentionInDays" && f.Verdict == diff.Differs && describe.Value(f.Observed) == describe.None
-			out.Pair(dim(describe.Label(f.Path)), 22, plain(pick(unlimited, "forever", describe.Value(withoutKey(f.Observed)))))
-		}
+// settings lists the values that some fields have now.
+func settings(fields []diff.Field, wanted func(diff.Field) bool, reveal bool) (out widget.Text) {
+	for _, f := range filter(fields, wanted) {
+		out.Pair(dim(describe.Label(f.Path)), 22, pick(reveal || !describe.MayBeSecret(&f), plain(describe.Observed(&f)), dim("… enter shows it")))
 	}
 	return out
 }
 
-// withoutKey reduces a tag to its value, since its label has the key.
-func withoutKey(v value.Value) value.Value {
-	return pick(len(v.Fields()) == 2 && v.Get("Key").IsSet() && v.Get("Value").IsSet(), v.Get("Value"), v)
-}
-
 // openItem shows everything about one resource.
 func (s *planScreen) openItem(it *plan.Item) {
-	p := s.openPage(func(p *page) (string, widget.Text) {
-		heading := itemTitle(it) + when(s.ticked[it], "   [x] ticked")
+	p := s.openPage(func(p *page) widget.Detail {
+		d := widget.Detail{Title: itemTitle(it) + when(s.ticked[it], "   [x] ticked")}
 		if p.raw {
-			var out widget.Text
 			now, next := versions(it)
-			out.Say(theme.Strong, "NOW")
-			out.Say(theme.Plain, now+"\n")
-			out.Say(theme.Strong, "NEW")
-			out.Say(theme.Plain, next)
-			return heading, out
+			d.Facts.Section("NOW", paragraphs(cmp.Or(now, "No setting changes.")))
+			d.Facts.Section("NEW", paragraphs(next))
+		} else {
+			d.Facts = s.itemText(it, p.unfolded || it.Action == action.Noop)
 		}
-		return heading, s.itemText(it, p.unfolded || it.Action == plan.Noop)
+		return d
 	})
-	p.own = widget.Keys{{Names: "tab", Word: "next change", Help: "next change", Do: p.next}}
-	p.toggle("x", "equal parts", &p.unfolded)
-	p.toggle("v", "as JSON", &p.raw)
-	p.own = append(p.own, widget.Key{Names: "e", Word: "editor", Help: "old and new in your editor", Off: s.whyNoPause(), Do: func() {
-		s.editVersions(versions(it))
-	}})
+	p.own = widget.Keys{
+		{Names: "tab", Word: "next change", Help: "next change", Do: p.next},
+		p.foldKey("equal parts"),
+		p.switchKey("v", "as JSON", "as JSON", &p.raw),
+		{Names: "e", Word: "editor", Help: "old and new in your editor", Do: func() { s.editVersions(versions(it)) }},
+	}
 }
 
 func (s *planScreen) itemText(it *plan.Item, all bool) widget.Text {
@@ -168,11 +160,11 @@ func (s *planScreen) itemText(it *plan.Item, all bool) widget.Text {
 	}
 	out.Section("BLOCKED", reasons(describe.BlockedFields(it.Fields)))
 	out.Section("UNVERIFIED", reasons(describe.Unverified(it.Fields)))
-	out.Section("SET BY OTHERS", settings(it.Fields, setByOthers))
-	if equal := settings(it.Fields, matches); all {
-		out.Section("AS THE TEMPLATE SAYS", pick(it.Action == plan.Noop, valueText(s.recordOf(it).Params), equal))
+	out.Section("SET BY OTHERS", settings(it.Fields, setByOthers, true))
+	if equal := settings(it.Fields, matches, true); all {
+		out.Section("AS THE TEMPLATE SAYS", pick(it.Action == action.Noop, valueText(s.recordOf(it).Params), equal))
 		out.Section("GIVEN BY AWS", valueText(s.recordOf(it).Output))
-		out.Section("DEFAULTS", settings(it.Fields, func(f diff.Field) bool { return f.By == diff.ByCloud && !f.Outside && !matches(f) }))
+		out.Section("DEFAULTS", settings(it.Fields, func(f diff.Field) bool { return f.By == diff.ByCloud && !f.Outside && !matches(f) }, true))
 	} else if len(equal) > 0 {
 		out.Section("", widget.Text{line(dim("… " + count(len(equal), "equal setting") + ": x shows them"))})
 	}
@@ -205,7 +197,7 @@ func diffText(lines []describe.Line, width int) widget.Text {
 			right = append(right, diffLine(l))
 		}
 		if i+1 == len(lines) || l.Op == delta.Same || lines[i+1].Op == delta.Same {
-			out, left, right = append(out, beside(left.Wrap(half-2), right.Wrap(half), half)...), nil, nil
+			out, left, right = append(out, widget.Beside(left.Wrap(half-2), right.Wrap(half), half)...), nil, nil
 		}
 	}
 	return out

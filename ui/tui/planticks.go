@@ -3,11 +3,13 @@ package tui
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 
 	tea "charm.land/bubbletea/v2"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/value"
@@ -33,29 +35,11 @@ func needsName(it *plan.Item) bool {
 	return !needsOnly(it, plan.GrantChange, plan.GrantDelete, plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantReclaim)
 }
 
-// sends reports whether D would send an item.
-func (s *planScreen) sends(it *plan.Item) bool { return s.ticked[it] && s.stale[it.ID] == nil }
-
-func (s *planScreen) allTicked(items []*plan.Item) bool {
-	return !slices.ContainsFunc(items, func(it *plan.Item) bool { return !s.ticked[it] })
-}
-
-func (s *planScreen) itemsWhere(match func(*plan.Item) bool) (items []*plan.Item) {
-	for i := range s.plan.Items {
-		if it := &s.plan.Items[i]; match(it) {
-			items = append(items, it)
-		}
-	}
-	return items
-}
-
-func (s *planScreen) approved() []*plan.Item { return s.itemsWhere(s.sends) }
-
 func (s *planScreen) whyNoTick(it *plan.Item) string {
 	switch {
 	case s.stale[it.ID] != nil:
 		return "It changed after you planned. r plans again."
-	case it.Action == plan.Blocked:
+	case it.Action == action.Blocked:
 		return "Blocked: " + describe.Row(it) + ". enter shows why."
 	}
 	return when(!it.CanRun(), "Nothing to tick: this one does not change.")
@@ -108,9 +92,10 @@ func (s *planScreen) setTicks(items []*plan.Item, on bool) {
 	for _, it := range items {
 		s.ticked[it], s.mayReplace[it] = on, on && s.mayReplace[it]
 	}
-	if r := current[*planRow](&s.view); r != nil && slices.Equal(r.Items, items) && s.list.Filter() == "" && len(s.users) == 0 {
-		s.list.Replace(s.row(r))
-		s.ticksCounted()
+	waited := s.waitsFor
+	s.ticksChanged()
+	if r := current[*planRow](&s.view); r != nil && slices.Equal(r.Items, items) && s.list.Filter() == "" && maps.Equal(waited, s.waitsFor) {
+		s.list.Replace(s.row(r)) // rebuilding 10,000 rows would miss a frame
 	} else {
 		s.arrange()
 	}
@@ -132,7 +117,7 @@ func (s *planScreen) saveTicks() {
 		if <-done; err == nil {
 			return nil
 		}
-		return step(func() { s.tell("Your ticks count, but could not be saved: %v", err) })
+		return step(func() { s.tell("Your ticks count, but could not be saved: " + err.Error()) })
 	})
 }
 
@@ -143,7 +128,7 @@ func (s *planScreen) carryTicks(old *review) {
 	for _, it := range s.itemsWhere((*plan.Item).CanRun) {
 		before := find(it.ID, it.Gen)
 		switch {
-		case before == nil, before.Action == plan.Blocked, before.Action == plan.Noop && edited:
+		case before == nil, before.Action == action.Blocked, before.Action == action.Noop && edited:
 		case !sameChange(before, it):
 			s.ticked[it], lost = false, append(lost, it)
 			s.was[it] = pick(before.CanRun(), describe.Row(before), "unchanged")
@@ -157,12 +142,12 @@ func (s *planScreen) carryTicks(old *review) {
 	s.saveTicks()
 	if len(lost) > 0 {
 		s.list.Seek(1, func(r *widget.Row) bool { return r.Data == s.rowOf[lost[0]] })
-		s.tell("Planned again. Needs a new tick: %s.", some(collect(lost, itemID)))
+		s.tell("Planned again. Needs a new tick: " + some(collect(lost, itemID)) + ".")
 	}
 }
 
 func sameChange(a, b *plan.Item) bool {
-	return a.Action == b.Action && slices.Equal(a.Needs, b.Needs) && (a.Action == plan.Create || a.There() == b.There()) &&
+	return a.Action == b.Action && slices.Equal(a.Needs, b.Needs) && (a.Action == action.Create || a.There() == b.There()) &&
 		slices.EqualFunc(describe.Changes(a), describe.Changes(b), func(x, y describe.Change) bool {
 			generated := a.Name != "" && x.New == a.Name && y.New == b.Name
 			return x.Label == y.Label && x.Old == y.Old && (generated || value.Digest(x.Field.Desired) == value.Digest(y.Field.Desired))
@@ -171,7 +156,7 @@ func sameChange(a, b *plan.Item) bool {
 
 // waysOut are the numbered choices for a name that is taken, or for a change that may need a replacement.
 func (s *planScreen) waysOut(it *plan.Item) []choice {
-	if it.CanRun() && it.MayBeReplaced() && it.Action != plan.Replace {
+	if it.CanRun() && it.MayBeReplaced() && it.Action != action.Replace {
 		return s.replacementChoices(it)
 	}
 	if _, ok := it.Adoptable(); !ok {
@@ -179,8 +164,8 @@ func (s *planScreen) waysOut(it *plan.Item) []choice {
 	}
 	change := s.change
 	return []choice{
-		{number: 1, name: "leave it", effect: "the rest can be deployed", do: func() { s.tell("%s stays out of this deploy.", it.ID) }},
-		{number: 2, name: "other name", effect: "opens the template: rename it under " + it.ID + ", then r", do: func() { s.editFile(s.plan.Template.Path) }},
+		{number: 1, name: "leave it", effect: "the rest can be deployed", do: func() { s.tell(it.ID + " stays out of this deploy.") }},
+		{number: 2, name: "other name", effect: "opens the template: rename it under " + it.ID + ", then r", do: s.editKey().Do},
 		{number: 3, name: "take it over", effect: "shows the changes; you confirm by typing its name", alias: "A", do: func() {
 			s.replan(func(ctx context.Context) (*app.Change, error) {
 				return s.app.ReplanTakingOver(ctx, change, map[string]string{it.ID: it.Physical})

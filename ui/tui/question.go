@@ -2,9 +2,8 @@ package tui
 
 import (
 	"cmp"
+	"slices"
 	"time"
-
-	tea "charm.land/bubbletea/v2"
 
 	"reclaim/ui/tui/widget"
 )
@@ -14,40 +13,47 @@ const readingTime = 300 * time.Millisecond
 
 // question stands before everything that changes AWS or the store.
 type question struct {
-	view
+	overlay
 	title, verb string
-	dangers     widget.Text                // come first, and must all have been on the screen
-	rest        func(room int) widget.Text // room is the number of lines that fit without scrolling
-	typed       string                     // must be typed after Y; "" for nothing
-	refusal     func() string              // why the answer cannot be yes at the moment
+	dangers     widget.Text // come first, and must all have been on the screen
+	rest, facts widget.Text
+	brief       widget.Text   // replaces rest where that does not fit; may be nil
+	typed       string        // must be typed after Y; "" for nothing
+	refusal     func() string // why the answer cannot be yes at the moment
 	yes         func()
 	other       widget.Keys // further answers
-
-	unfolded bool // x: rest leaves nothing out
-	over     screen
-	shown    time.Time
+	update      func()      // called before each frame; may be nil
+	shown       time.Time
 }
 
 // confirm opens a question over the current screen.
 func (m *model) confirm(q *question) {
-	q.view, q.over = m.newView(m.top().subject()), m.top()
-	q.pager, q.modal, q.command = widget.NewPager(), true, q.over.base().command
+	q.overlay = m.newOverlay(widget.NewPager())
+	q.modal, q.command = true, q.below.base().command
 	m.open(q)
 }
 
 func (q *question) frame() widget.Frame {
-	if q.shown.IsZero() && q.busy == "" {
+	if q.shown.IsZero() && q.busy == "" && !q.canvas.TooSmall() {
 		q.shown = q.now()
 	}
-	f := frameOver(q.over, q.title)
-	f.Text.Section("", q.dangers)
-	f.Text = append(f.Text, q.rest(q.canvas.Height-6-len(q.dangers))...)
+	if q.update != nil {
+		q.update()
+	}
+	f := q.titled(q.title)
+	f.Text = slices.Concat(q.dangers, pick(q.brief == nil || q.unfolded || q.fits(), q.rest, q.brief))
+	f.Text.Section("", q.facts)
 	buttons := line(plain("[ "), key("enter"), plain(" Go back ]   [ "), key("Y"), plain(" "+capital(q.verb)+" ]"))
 	if why := q.refusal(); why != "" {
 		buttons = line(warn(why))
 	}
 	f.Pinned = widget.Text{{}, buttons}
 	return f
+}
+
+func (q *question) fits() bool {
+	room := q.canvas.Height - 7 // the frame, the buttons and the gaps
+	return len(q.rest) <= room && len(slices.Concat(q.dangers, q.rest, q.facts).Wrap(q.canvas.Width-2)) <= room
 }
 
 func (q *question) keys() widget.Keys {
@@ -57,12 +63,12 @@ func (q *question) keys() widget.Keys {
 	}
 	for _, name := range []string{"w", "r", "R"} { // refusals name these keys of the screen below
 		if q.refusal() != "" {
-			keys = append(keys, widget.Key{Names: name, Do: func() { q.back(); q.press(tea.KeyPressMsg{Text: name}) }})
+			keys = append(keys, widget.Key{Names: name, Do: q.forward(name)})
 		}
 	}
 	return append(keys,
 		widget.Key{Names: "enter esc q n N", Word: "go back", Help: "no, go back", Do: q.back},
-		widget.Key{Names: "x", Do: func() { q.unfolded = !q.unfolded }},
+		q.foldKey(""),
 		widget.Key{Names: "y", Off: "Press capital Y to " + q.verb + "."},
 		widget.Key{Names: "?", Word: "help", Help: "help", Do: q.openHelp})
 }
@@ -70,13 +76,13 @@ func (q *question) keys() widget.Keys {
 func (q *question) whyNot() string {
 	return cmp.Or(q.refusal(), q.waiting(),
 		when(q.shown.IsZero() || q.now().Sub(q.shown) < readingTime, "Too quick to count. Read it, then press the key again."),
-		when(!q.pager.Shown(len(q.dangers)), "Read all of the warnings first: ↓ or pgdn."))
+		when(!q.pager.Shown(len(q.dangers)), "Read all of the warnings first, from the top: g, then ↓ or pgdn."))
 }
 
 func (q *question) answer(do func()) {
 	accept := func() {
 		if why := q.whyNot(); why != "" {
-			q.tell("%s", why)
+			q.tell(why)
 			return
 		}
 		q.close(q)

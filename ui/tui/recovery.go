@@ -7,10 +7,14 @@ import (
 	"slices"
 	"time"
 
+	"reclaim/engine/action"
+	"reclaim/engine/command"
+	"reclaim/engine/deploy"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
-	"reclaim/engine/words"
+	"reclaim/ui/app"
+	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -18,57 +22,27 @@ import (
 
 // recoveryScreen collects an answer for each uncertain resource of a stack.
 type recoveryScreen struct {
-	view
-	doubts  []*doubt
-	first   string // the resource to start on
-	checked time.Time
-	waited  time.Time // when a countdown last caused a refresh
+	sheet
+	first string // the resource to start on
 }
 
-// doubt is one uncertain resource. Its answer belongs to exactly this finding (S17).
-type doubt struct {
-	recovery.Finding
-	answer *describe.Answer // nil while it is open
-	byHand bool
+var recoveryHeadings = []widget.Row{
+	widget.Heading(theme.Warn, "NEEDS YOU", "choose with a number"), widget.Heading(theme.Strong, "CLEAR", "answered from the start"),
 }
 
-func (d *doubt) key() string { return refKey(d.Stack, d.ID, d.Gen) }
-
-// decided reports whether D would do something about it.
-func (d *doubt) decided() bool { return d.answer != nil && d.answer.Option.Choice != record.Later }
-
-// usual is the answer that recover --yes would give (S19), or nil.
-func (d *doubt) usual() *describe.Answer {
-	for _, a := range describe.Answers(&d.Finding) {
-		if d.Auto && a.Option.Choice == d.Default && !needsTyping(a.Option) {
-			return &a
-		}
-	}
-	return nil
-}
-
-func destroys(o recovery.Option) bool {
-	return o.Choice == record.DeleteIt || o.Choice == record.Replace
-}
-
-func needsTyping(o recovery.Option) bool {
-	return o.Typed != "" || o.Data != "" || destroys(o) || o.Choice == record.Adopt
-}
+var answerSigns = map[action.Kind]string{action.Retry: "+", action.Delete: "-", action.Replace: "+-", action.Abandon: ".", action.Wait: "?"}
 
 func (m *model) openRecovery(id record.StackID, first string) {
-	s := &recoveryScreen{view: m.newView(id), first: first, waited: m.now()}
-	if left := m.unfinished[id]; left != nil { // esc loses no answer
-		s.doubts = left.doubts
-	}
-	m.unfinished[id] = s
+	s := &recoveryScreen{first: first}
+	s.sheet = sheet{view: m.newView(id), verb: verbRecover, headings: recoveryHeadings, sameAs: s.commandLine}
 	m.open(s)
 	s.refresh()
 }
 
 func (s *recoveryScreen) refresh() {
 	entered := map[string]string{}
-	for _, d := range s.doubts {
-		entered[d.key()] = d.Entered
+	for _, t := range s.answers[s.stack] {
+		entered[t.key] = t.finding.Entered
 	}
 	load(&s.view, "checking AWS", func(ctx context.Context) ([]recovery.Finding, error) {
 		found, err := s.app.Findings(ctx, s.stack, true)
@@ -78,179 +52,173 @@ func (s *recoveryScreen) refresh() {
 			}
 		}
 		return found, err
-	}, s.take)
-}
-
-// take keeps an answer only if the record and the facts are still those that it was given for.
-func (s *recoveryScreen) take(found []recovery.Finding) {
-	s.uncover()
-	slices.SortStableFunc(found, func(a, b recovery.Finding) int { return cmp.Compare(a.ID, b.ID) })
-	before := map[string]*doubt{}
-	for _, d := range s.doubts {
-		before[d.key()] = d
-	}
-	var dropped []string
-	s.checked, s.doubts = s.now(), collect(found, func(f recovery.Finding) *doubt {
-		d := &doubt{Finding: f}
-		switch old := before[d.key()]; {
-		case old == nil || !old.byHand:
-			d.answer = d.usual()
-		case old.Rev == d.Rev && old.Facts == d.Facts && old.Verdict == d.Verdict:
-			d.answer, d.byHand = old.answer, true
-		default:
-			d.byHand, dropped = true, append(dropped, d.ID)
-		}
-		return d
+	}, func(found []recovery.Finding) {
+		slices.SortStableFunc(found, func(a, b recovery.Finding) int { return cmp.Compare(a.ID, b.ID) })
+		s.take(collect(found, s.topicOf))
+		s.list.Seek(1, func(r *widget.Row) bool { return r.Name == s.first })
+		s.first = ""
 	})
-	s.arrange()
-	s.list.Seek(1, func(r *widget.Row) bool { return r.Name == s.first })
-	if s.first = ""; len(dropped) > 0 {
-		s.tell("Changed since you answered, so answer again: %s.", some(dropped))
-	}
 }
 
 func (s *recoveryScreen) tick() {
-	if s.countdownEnded(&s.waited, collect(s.doubts, func(d *doubt) time.Time { return d.Until })) {
+	if s.refreshDue(collect(s.topics, func(t *topic) time.Time { return t.finding.Until })) {
 		s.refresh()
 	}
 }
 
-func (s *recoveryScreen) arrange() {
-	var open, obvious []widget.Row
-	for _, d := range s.doubts {
-		row := widget.Row{Key: d.key(), Role: theme.Warn, Mark: "?", Name: d.ID, Type: words.Noun(d.Type), Text: describe.Finding(&d.Finding).Row,
-			Note: pick(len(d.Candidates) > 1, "which is yours?", "what to do?"), Urgent: d.answer == nil, Data: d,
-			Values: func() string { return d.Physical + " " + d.Summary }}
-		if d.answer != nil {
-			row.Role, row.Mark, row.Note = pick(destroys(d.answer.Option), theme.Bad, theme.Plain), pick(d.decided(), "✓", "."), d.answer.Row
-		}
-		if d.usual() == nil {
-			open = append(open, row)
-		} else {
-			obvious = append(obvious, row)
+// topicOf starts with the answer that recover --yes would give (S19).
+func (s *recoveryScreen) topicOf(f recovery.Finding) *topic {
+	key := refKey(f.Stack, f.ID, f.Gen)
+	t := &topic{finding: &f, Text: describe.Finding(&f), key: key, task: key, id: f.ID, typ: f.Type, physical: f.Physical,
+		facts: fmt.Sprintln(f.Rev, f.Facts, f.Verdict), kind: f.Row}
+	for _, offered := range describe.Answers(&f) {
+		a := s.answerOf(&f, offered)
+		t.answers = append(t.answers, a)
+		if f.Auto && a.Option.Choice == f.Default && a.typed == "" && t.chosen == nil {
+			t.chosen, t.group = a, 1
 		}
 	}
-	s.list.Set(append(group(theme.Warn, "NEEDS YOU", len(open), "choose with a number", open),
-		group(theme.Strong, "CLEAR", len(obvious), "answered from the start", obvious)...))
-	s.command = s.sameAs(s.request())
+	return t
 }
 
-func (s *recoveryScreen) frame() widget.Frame {
-	f := widget.Frame{Title: "Recover", Place: place(s.stack.Name, plain("recover"), s.scope())}
-	if s.checked.IsZero() {
-		f.Detail.Lead.Say(theme.Plain, "Checking what became of each request. This only reads.")
-		return f
+func (s *recoveryScreen) answerOf(f *recovery.Finding, offered describe.Answer) *answer {
+	o := offered.Option
+	a := &answer{Answer: offered, section: pick(cmp.Or(o.Call, recovery.NoCall) == recovery.NoCall, sendsNothing, sendsCalls)}
+	switch o.Choice {
+	case action.Delete, action.Replace:
+		a.section = deletes
+	case action.Wait, action.Adopt, action.Continue: // waiting may end in a retry, and taking over in an update
+		a.section = sendsCalls
+	case action.Later:
+		a.section = ""
+	case action.EnterID:
+		a.alias, a.instead = "E", s.askID
+		return a
+	case action.Abandon:
+		a.Full += when(f.Class != resource.Assigned && len(f.Candidates) > 0, " Your template then needs another name.")
 	}
-	f.Status = dim("checked " + s.ago(s.checked))
-	if len(s.doubts) == 0 {
-		f.Detail.Lead.Say(theme.Plain, "No resource is uncertain."+when(s.home.lookup(s.stack).Hold != nil, " D releases the lock, and asks first."))
-		return f
-	}
-	f.Title = count(len(s.doubts), "uncertain resource")
-	f.Count = fmt.Sprintf("%d of %d answered", len(s.doubts)-s.unanswered(), len(s.doubts))
-	if d := current[*doubt](&s.view); d != nil {
-		f.Detail = s.detail(d)
-		f.Side = func() widget.Detail { return widget.Detail{Title: "Why", Facts: s.why(&d.Finding, false)} }
-	}
-	return f
-}
-
-func (s *recoveryScreen) unanswered() int {
-	return len(filter(s.doubts, func(d *doubt) bool { return d.answer == nil }))
-}
-
-func (s *recoveryScreen) detail(d *doubt) widget.Detail {
-	out := widget.Detail{Title: title(d.ID, d.Type, d.Physical), Facts: s.candidates(&d.Finding), Choices: choiceText(s.choices(d))}
-	out.Lead.Say(theme.Plain, describe.Finding(&d.Finding).Full)
-	if left := d.Until.Sub(s.now()); left > 0 {
-		out.Lead.Say(theme.Info, "Checks again by itself in "+stopwatch(left)+".")
-	}
-	if s.canvas.Width < widget.ThreePanes {
-		out.Facts = append(out.Facts, evidence(&d.Finding, false, recovery.Against, recovery.Missing)...)
-	}
-	return out
-}
-
-func (s *recoveryScreen) choices(d *doubt) []choice {
-	if d == nil {
-		return nil
-	}
-	return collect(describe.Answers(&d.Finding), func(a describe.Answer) choice {
-		o := a.Option
-		if o.Choice == record.Abandon && d.Class != resource.Assigned && len(d.Candidates) > 0 {
-			a.Full += " Your template then needs another name."
-		}
-		usual := o.Choice == d.Default && len(d.Candidates) < 2 && !needsTyping(o)
-		return choice{number: a.Key, name: a.Row, effect: a.Full + when(needsTyping(o), " Asks for its name."), risky: needsTyping(o),
-			chosen: d.answer != nil && d.answer.Key == a.Key,
-			alias:  pick(o.Choice == record.EnterID, "E", when(usual, "C")), do: func() { s.choose(d, a) }}
-	})
-}
-
-// choose leaves the cursor where it is, so that a second key cannot answer a row that was not read.
-func (s *recoveryScreen) choose(d *doubt, a describe.Answer) {
-	switch o := a.Option; {
-	case o.Choice == record.EnterID:
-		s.askID(d)
-	case needsTyping(o):
-		s.askName(title(d.ID, d.Type, o.Physical), a.Full, nameToType(cmp.Or(o.Typed, o.Physical), d.ID), func() { s.setAnswer(d, &a) })
-	default:
-		s.setAnswer(d, &a)
-	}
-}
-
-func (s *recoveryScreen) setAnswer(d *doubt, a *describe.Answer) {
-	changed := when(d.byHand && d.answer != nil && a != nil && a.Key != d.answer.Key, "You changed your answer for "+d.ID+". ")
-	d.answer, d.byHand = a, true
-	s.arrange()
-	s.tell("%s%s", changed, pick(s.unanswered() == 0, "All answered. D recovers, and asks first.", "Nothing is sent yet. tab goes to the next open one."))
+	a.sign = cmp.Or(answerSigns[o.Choice], pick(a.section == sendsCalls, "~", "="))
+	a.typed = when(o.Typed+o.Data != "" || a.section == deletes || o.Choice == action.Adopt, nameToType(cmp.Or(o.Typed, o.Physical), f.ID))
+	a.alias = when(o.Choice == f.Default && len(f.Candidates) < 2 && a.typed == "", "C")
+	return a
 }
 
 // askID checks a typed ID before it can be chosen (S15).
-func (s *recoveryScreen) askID(d *doubt) {
-	s.ask("ID of "+d.ID+": ", "check it", func(id string) bool {
+func (s *recoveryScreen) askID() {
+	_, t := s.selected()
+	asked := t.finding
+	s.ask("ID of "+t.id+": ", "check it", func(id string) bool {
 		if id == "" {
 			return false
 		}
-		load(&s.view, "checking AWS", func(ctx context.Context) (recovery.Finding, error) { return s.app.Identify(ctx, &d.Finding, id) },
-			func(f recovery.Finding) {
-				s.uncover()
-				*d = doubt{Finding: f}
-				s.arrange()
-			})
+		identify := func(ctx context.Context) (recovery.Finding, error) { return s.app.Identify(ctx, asked, id) }
+		load(&s.view, "checking AWS", identify, func(f recovery.Finding) {
+			s.uncover()
+			*t = *s.topicOf(f)
+			t.chosen = nil
+			s.arrange()
+		})
 		return true
 	})
 }
 
-// answerAlike gives the row's answer to the open rows with the same finding, where it can mean only one resource.
-func (s *recoveryScreen) answerAlike(like *doubt) {
-	for _, row := range s.list.Rows() {
-		if d, ok := row.Data.(*doubt); ok && d.answer == nil && d.Row == like.Row {
-			same := filter(describe.Answers(&d.Finding), func(a describe.Answer) bool { return a.Option.Choice == like.answer.Option.Choice })
-			if len(same) == 1 && !needsTyping(same[0].Option) {
-				d.answer, d.byHand = &same[0], true
-			}
+func (s *recoveryScreen) frame() widget.Frame {
+	f := s.sheet.frame()
+	f.Title = pick(len(s.topics) == 0, "Recover", count(len(s.topics), "uncertain resource"))
+	f.Place = place(s.stack.Name, plain("recover"), s.scope())
+	d := &f.Detail
+	switch _, t := s.selected(); {
+	case s.checkedAt.IsZero():
+		d.Lead.Say(theme.Plain, "Checking what became of each request. This only reads.")
+	case len(s.topics) == 0:
+		d.Lead.Say(theme.Plain, "No resource is uncertain."+when(s.lockedRun() != "", " D releases the lock, and asks first."))
+	case t.finding != nil:
+		left := t.finding.Until.Sub(s.now())
+		d.Lead.Say(theme.Info, when(left > 0, "Checks again by itself in "+describe.Countdown(left)+"."))
+		d.Facts = s.candidates(t.finding)
+		if s.canvas.Width < widget.ThreePanes {
+			d.Facts = append(d.Facts, evidence(t.finding, false, recovery.Against, recovery.Missing)...)
 		}
+		f.Side = func() widget.Detail { return widget.Detail{Title: "Why", Facts: s.why(t.finding, false)} }
 	}
-	s.setAnswer(like, like.answer)
+	return f
 }
 
 func (s *recoveryScreen) copies() []clip {
-	d := cmp.Or(current[*doubt](&s.view), &doubt{})
-	return append(collect(d.Candidates, func(c recovery.Candidate) clip { return clip{fmt.Sprint("ID ", c.N), c.Physical} }), clip{"name", d.ID})
+	_, t := s.selected()
+	candidates := cmp.Or(t.finding, &recovery.Finding{}).Candidates
+	return append(collect(candidates, func(c recovery.Candidate) clip { return clip{fmt.Sprint("ID ", c.N), c.Physical} }), clip{"name", t.id})
 }
 
 func (s *recoveryScreen) keys() widget.Keys {
-	d := current[*doubt](&s.view)
-	unanswered := cmp.Or(s.waiting(), when(d == nil || d.answer == nil, "This row has no answer yet."))
-	return slices.Concat(choiceKeys(s.choices(d), s.waiting()), widget.Keys{
-		{Names: "tab n", Word: when(s.unanswered() > 0, "next"), Help: "next open one", Do: s.next},
-		{Names: "D s R", Word: "recover…", Help: "recover as answered", Effect: widget.Acts, Off: s.whyNotNow(), Do: s.askRecover},
-		{Names: "enter d", Word: "reasons", Help: "reasons and comparison", Off: when(d == nil, "No row is chosen."),
-			Do: func() { s.openEvidence(&d.Finding, func() []choice { return s.choices(d) }) }},
-		s.refreshKey(s.refresh),
-		{Names: "p", Do: func() { s.list.Move(-1) }},
-		{Names: "B", Help: "same for all like it", Effect: widget.Chooses, Off: unanswered, Do: func() { s.answerAlike(d) }},
-		{Names: "U", Help: "take the answer back", Effect: widget.Chooses, Off: unanswered, Do: func() { s.setAnswer(d, nil) }},
-	})
+	row, _ := s.selected()
+	return s.keysAround(
+		widget.Key{Names: "D s R", Word: "recover…", Help: "recover as answered", Effect: widget.Acts, Off: s.whyNotNow(), Do: s.askRecover},
+		widget.Key{Names: "enter d", Word: "reasons", Help: "reasons and comparison", Off: when(row == nil, "No row is chosen."), Do: s.openEvidence},
+		widget.Key{Names: "p", Do: func() { s.list.Move(-1) }},
+		s.refreshKey(s.refresh))
+}
+
+// whyNotNow never lets the lock be taken from a run that is alive (S33).
+func (s *recoveryScreen) whyNotNow() string {
+	st := s.home.lookup(s.stack)
+	return cmp.Or(s.waiting(), when(s.checkedAt.IsZero(), "AWS was not checked. r retries."), when(st.lockedBy(resource.Yes), st.whyLocked()))
+}
+
+func (s *recoveryScreen) lockedRun() string {
+	return cmp.Or(s.home.lookup(s.stack).Hold, &text.Hold{}).Execution
+}
+
+func (s *recoveryScreen) request() deploy.RecoverRequest {
+	r := deploy.RecoverRequest{Stack: s.stack, TakeHold: s.lockedRun()}
+	for _, t := range s.decided() {
+		r.Decide = append(r.Decide, s.app.Decision(t.finding, t.chosen.Option))
+		if t.chosen.Option.Data != "" {
+			r.AllowDataLoss = append(r.AllowDataLoss, t.id)
+		}
+	}
+	return r
+}
+
+// decision spells a decision as --decide takes it.
+func decision(d record.Decision) string {
+	return d.ID + "=" + describe.Typed(d.Choice) + when(d.Physical != "", ":"+d.Physical)
+}
+
+func (s *recoveryScreen) commandLine() string {
+	r := s.request()
+	return s.app.Line(slices.Concat([]string{"recover", s.home.lookup(s.stack).word}, flag("--take-lock", r.TakeHold),
+		command.Each("--decide", collect(r.Decide, decision)), command.Each("--allow-data-loss", r.AllowDataLoss))...)
+}
+
+func (s *recoveryScreen) askRecover() {
+	request, st := s.request(), s.home.lookup(s.stack)
+	if len(request.Decide) == 0 && st.Hold == nil {
+		s.tell(pick(len(s.topics) == 0, "Nothing to recover in "+s.stack.Name+".", "Nothing is answered. Choose with a number."))
+		return
+	}
+	q := s.question("Recover "+s.stack.Name+"?   "+count(len(request.Decide), "answer"), func(t *topic) string { return t.chosen.Row },
+		func(ctx context.Context, ctl app.Control) (app.Result, error) {
+			return s.app.Recover(ctx, request, ctl)
+		})
+	if len(request.Decide) == 0 {
+		q.title, q.verb = "Release the lock of "+s.stack.Name+"?", "release"
+	}
+	q.refusal = func() string {
+		return cmp.Or(s.whyNotNow(), when(s.lockedRun() != request.TakeHold, "The lock changed meanwhile. Go back and press r."))
+	}
+	var later widget.Text
+	for _, t := range filter(s.topics, func(t *topic) bool { return !t.decided() }) {
+		entry(&later, theme.Plain, "?", t.id, "stays uncertain")
+	}
+	titled(&q.rest, theme.Strong, "LATER", len(later), later)
+	if st.Hold != nil {
+		q.facts.Fact("first", "takes the lock from "+describe.Who(st.Hold.Owner)+", and waits until no request of that run can still arrive")
+	}
+	if st.Hold != nil && !st.lockedBy(resource.No) {
+		q.dangers = slices.Insert(q.dangers, 0, line(bad(st.lock().Full+" If it still runs, two runs change one stack.")))
+		q.typed = cmp.Or(st.Hold.Owner.Host, st.Hold.Execution)
+	}
+	q.facts.Fact("then", "checks each one again; what has changed by then is left alone")
+	s.confirm(q)
 }

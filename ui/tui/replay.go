@@ -28,7 +28,7 @@ func (m *model) openPast(e *record.Execution, play bool) {
 	r := m.newRun(e.Stack, e.Verb, m.app.Line("history", m.home.lookup(e.Stack).word, e.ID))
 	r.outcome.Outcome = deploy.Outcome{Execution: e.ID, Exit: e.Exit, Summary: e.Result, Outputs: e.Outputs}
 	read := func(context.Context) ([]event.Envelope, error) { return m.app.Events(e.ID) }
-	load(m.top().base(), "reading the store", read, func(events []event.Envelope) {
+	loadOver(m.top().base(), read, func(events []event.Envelope) {
 		if play && len(events) == 0 {
 			m.tell("This run can no longer be played. enter lists its steps.")
 			return
@@ -59,7 +59,7 @@ func (r *runScreen) play() {
 func (r *runScreen) seek(to int) {
 	f := r.film
 	if to = min(max(to, 1), len(f.events)); to < f.at {
-		r.progress, f.at = progress{}, 0
+		r.tally, f.at = tally{}, 0
 	}
 	for ; f.at < to; f.at++ {
 		r.apply(f.events[f.at])

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/ui/app"
@@ -31,13 +32,14 @@ type review struct {
 	mayReplace map[*plan.Item]bool   // allowed in case it turns out to be needed
 	was        map[*plan.Item]string // what a row said before r changed it
 	waitsFor   map[*plan.Item]string // ticked, but needs this resource, which is left out
+	ready      []*plan.Item          // what D would send
 	since      app.Since
 	stale      map[string]*record.Execution // who changed a resource after the plan
 
-	onlyOutputs    bool // no resource changes, but a deploy would save new outputs or parameters
-	runnable       int
-	title, counted string
-	preview        widget.Text // of what D would send
+	onlyOutputs bool // no resource changes, but a deploy would save new outputs or parameters
+	runnable    int
+	changes     int
+	preview     widget.Text // of what D would send
 }
 
 // planRow is one resource, or several with the same change.
@@ -52,9 +54,15 @@ type planRow struct {
 
 func itemID(it *plan.Item) string { return it.ID }
 
-func newPlanRow(g describe.Group) *planRow {
-	return &planRow{Group: g, key: fmt.Sprint(g.Items[0].ID, "/", g.Items[0].Gen, len(g.Items) > 1),
+func (r *review) newRow(g describe.Group) *planRow {
+	row := &planRow{Group: g, key: fmt.Sprint(g.Items[0].ID, "/", g.Items[0].Gen, len(g.Items) > 1),
 		values: sync.OnceValue(func() string { return strings.Join(collect(g.Items, searchText), "\n") })}
+	if len(g.Items) > 1 {
+		row.members = collect(g.Members(), r.newRow)
+	} else {
+		r.rowOf[g.Items[0]] = row
+	}
+	return row
 }
 
 // readReview adds what the store knows to a change.
@@ -82,31 +90,27 @@ func newReview(c *app.Change, p *plan.Plan, unticked []string, records []record.
 			r.records[records[i].ID] = &records[i]
 		}
 	}
-	find := p.Finder()
+	counts, find := p.Counts(), p.Finder()
+	r.changes = len(p.Items) - counts[action.Noop]
+	r.runnable = r.changes - counts[action.Blocked]
 	slices.Sort(unticked)
 	for _, g := range describe.Groups(p.Items) {
 		if it := g.Items[0]; find(it.ID, 0) != it {
 			g.Name += " (old)"
 		}
-		row := newPlanRow(g)
-		r.groups = append(r.groups, row)
-		for _, it := range g.Items {
-			if r.rowOf[it] = row; len(g.Items) > 1 {
-				one := g
-				one.Items, one.Name, one.Row = []*plan.Item{it}, it.ID, describe.Row(it)
-				r.rowOf[it] = newPlanRow(one)
-				row.members = append(row.members, r.rowOf[it])
+		r.groups = append(r.groups, r.newRow(g))
+	}
+	for i := range p.Items {
+		it := &p.Items[i]
+		_, leftOut := slices.BinarySearch(unticked, it.ID)
+		r.ticked[it] = ordinary(it) && !leftOut
+		for _, id := range it.DependsOn {
+			if id != it.ID {
+				r.users[id] = append(r.users[id], it.ID)
 			}
-			_, leftOut := slices.BinarySearch(unticked, it.ID)
-			r.ticked[it] = ordinary(it) && !leftOut
-			for _, id := range it.DependsOn {
-				if id != it.ID {
-					r.users[id] = append(r.users[id], it.ID)
-				}
-			}
-			if it.Finding != nil {
-				r.due = append(r.due, it.Finding.Until)
-			}
+		}
+		if it.Finding != nil {
+			r.due = append(r.due, it.Finding.Until)
 		}
 	}
 	return r
@@ -118,3 +122,41 @@ func (r *review) setSince(since app.Since) {
 		r.stale[c.ID] = c.Run
 	}
 }
+
+func (r *review) allTicked(items []*plan.Item) bool {
+	return !slices.ContainsFunc(items, func(it *plan.Item) bool { return !r.ticked[it] })
+}
+
+func (r *review) itemsWhere(match func(*plan.Item) bool) (items []*plan.Item) {
+	for i := range r.plan.Items {
+		if it := &r.plan.Items[i]; match(it) {
+			items = append(items, it)
+		}
+	}
+	return items
+}
+
+// sortOut divides the ticked items into those that are ready and those that need something that is left out.
+// The list, the question, the command and the run all take what is sent from here.
+func (r *review) sortOut() {
+	r.ready, r.waitsFor = nil, map[*plan.Item]string{}
+	missing := map[string]bool{}
+	for i := range r.plan.Items {
+		it := &r.plan.Items[i]
+		needs := slices.IndexFunc(it.DependsOn, func(id string) bool { return missing[id] })
+		switch wanted := r.ticked[it] && r.stale[it.ID] == nil; {
+		case wanted && needs < 0:
+			r.ready = append(r.ready, it)
+		case wanted:
+			r.waitsFor[it], missing[it.ID] = it.DependsOn[needs], true
+		case needs >= 0 || it.Action != action.Noop:
+			missing[it.ID] = true
+		}
+	}
+}
+
+func (r *review) waits(it *plan.Item) bool { return r.waitsFor[it] != "" }
+func (r *review) sends(it *plan.Item) bool {
+	return r.ticked[it] && r.stale[it.ID] == nil && !r.waits(it)
+}
+func (r *review) omits(it *plan.Item) bool { return it.Action != action.Noop && !r.sends(it) }

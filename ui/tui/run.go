@@ -15,18 +15,17 @@ import (
 	"reclaim/engine/record"
 	"reclaim/ui/app"
 	"reclaim/ui/text"
-	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )
 
 // runScreen shows a run: one of ours, one of another process, or a past one. One of ours goes on when its screen is left.
 type runScreen struct {
 	view
-	progress
+	tally
 	verb    string
 	asked   map[string]intention // by task
 	leftOut map[string]bool
-	again   planner // makes the run's plan again; nil if we do not have it
+	replan  planner // makes the run's plan again; nil if we do not have it
 
 	live      bool
 	outcome   app.Result
@@ -37,9 +36,8 @@ type runScreen struct {
 	abort     context.CancelFunc // nil unless the run is ours
 	film      *film              // nil unless it is played again
 
-	unfolded bool
-	parts    [partCount][]*task
-	silence  time.Time // see progress.silentSince
+	parts   [partCount][]*task
+	silence time.Time // see tally.silentSince
 }
 
 // intention is what the user chose for a resource.
@@ -59,8 +57,13 @@ func (m *model) runOf(id record.StackID) *runScreen {
 	return nil
 }
 
-// start is the only place where the UI changes resources. A signal does not cancel the run; model.leave lets it finish.
-func (r *runScreen) start(work func(context.Context, app.Control) (app.Result, error)) {
+// work is what a run does.
+type work func(context.Context, app.Control) (app.Result, error)
+
+// start is the only place where the UI changes resources. The run replaces the screen on top, whose choices are used up.
+// A signal does not cancel the run; model.leave lets it finish.
+func (r *runScreen) start(work work) {
+	r.back()
 	ctx, abort := context.WithCancel(context.WithoutCancel(r.ctx))
 	r.drain, r.abort, r.cancel, r.since = make(chan struct{}), abort, func() {}, r.now()
 	r.runs = append(r.runs, r)
@@ -150,9 +153,10 @@ func (r *runScreen) end(result app.Result, err error) {
 	if r.drain == nil {
 		return
 	}
+	r.runsEnded++
 	r.runs = slices.DeleteFunc(r.runs, func(other *runScreen) bool { return other == r })
 	if !slices.Contains(r.screens, screen(r)) {
-		r.tell("%s: %s", r.name(), r.ending().Text)
+		r.tell(r.name() + ": " + r.ending().Text)
 	}
 	if r.leaving {
 		r.leave()
@@ -167,8 +171,6 @@ func (r *runScreen) tick() {
 		r.arrange()
 	}
 }
-
-func (r *runScreen) searchChanged() { r.arrange() }
 
 func (r *runScreen) died() bool {
 	_, ok := errors.AsType[*text.DiedError](r.failure)
@@ -186,36 +188,32 @@ func (r *runScreen) askStop() {
 	q := &question{title: "Stop the " + r.verb + " of " + r.name() + "?", verb: "finish, then stop", yes: r.stop,
 		refusal: func() string { return when(!r.live, "It has ended. enter goes back.") },
 		other:   widget.Keys{{Names: "X", Word: "stop now", Help: "stop now", Effect: widget.Acts, Do: func() { r.stop(); r.abort() }}}}
-	q.rest = func(int) (out widget.Text) {
-		out.Say(theme.Plain, fmt.Sprintf("%d under way, %d not started. It keeps running while you read this.", len(r.parts[active]), len(r.parts[queued])))
-		out.Gap()
-		offer(&out, "Y", "finish, stop", plain("what is under way ends normally. Nothing new is started."))
-		offer(&out, "X", "stop now", warn("what is under way may stay uncertain until you recover it."))
-		return out
+	q.update = func() {
+		q.rest = paragraphs(fmt.Sprintf("%d under way, %d not started. It keeps running while you read this.", len(r.parts[active]), len(r.parts[queued])))
 	}
+	offer(&q.facts, "Y", "finish, stop", plain("what is under way ends normally. Nothing new is started."))
+	offer(&q.facts, "X", "stop now", warn("what is under way may stay uncertain until you recover it."))
 	r.confirm(q)
 	q.command = ""
 }
 
 func (r *runScreen) keys() widget.Keys {
-	return slices.Concat(r.filmKeys(), collect(r.nextSteps(), func(s nextStep) widget.Key { return s.Key }), widget.Keys{
+	next, _ := r.nextSteps()
+	return slices.Concat(r.filmKeys(), next, widget.Keys{
 		{Names: "enter", Word: "open", Help: "calls and answers of the row", Do: r.enter},
 		{Names: "S", Word: "stop…", Help: "stop this run", Effect: widget.Acts, Do: r.askStop,
 			Off: cmp.Or(when(!r.live, "It has ended."), when(r.drain == nil, "You are only watching."))},
-		{Names: "x", Word: when(r.live, "show all"), Help: "show what is folded", Do: func() { r.unfolded = !r.unfolded; r.arrange() }},
+		r.foldKey(when(r.live, "show all")),
 	})
 }
 
 func (r *runScreen) enter() {
 	t := current[*task](&r.view)
 	if t == nil {
-		r.zoom(r)
+		r.zoom()
 		return
 	}
-	r.openPage(func(*page) (string, widget.Text) {
-		d := r.taskDetail(t, true)
-		return d.Title, d.All()
-	})
+	r.openPage(func(*page) widget.Detail { return r.taskDetail(t, true) }).live = true
 }
 
 func (r *runScreen) copies() []clip {

@@ -51,3 +51,21 @@ func TestARollbackFromTheHistoryIsReviewedFirst(t *testing.T) {
 		w.open("").press("h Z D").sees("0 of 1 ticked").sent().press("space D Y").sent("DeleteRole")
 	})
 }
+
+func TestThePaletteDoesNotStopARunThatHasEnded(t *testing.T) {
+	inWorld(t, func(w *world) { w.deploying().press("esc :").finish().enters("stop your deploy").seesNo("Go back") })
+}
+
+func TestASlowReadOpensNoScreenOverAnother(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", role("Pay", ""))
+		w.open("").press("h").types("pt").settle().sees("BUILT IN")
+	})
+}
+
+func TestADestroyedStackHasNoOutputs(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", role("Pay", "")+"\nOutputs: {Payer: {Value: !Ref PayRole}}")
+		w.open("").sees("Payer").press("X space D Y").enters("shop").finish().press("esc").sees("EMPTY").seesNo("Payer")
+	})
+}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
@@ -45,10 +46,6 @@ const (
 	verbCleanUp = "clean-up"
 )
 
-var doing = map[string]string{
-	"deploy": "deploying", "destroy": "destroying", "rollback": "rolling back", verbRecover: "recovering", verbCleanUp: "cleaning up",
-}
-
 func (r *runScreen) partOf(t *task) part {
 	switch {
 	case t.result == event.Failed:
@@ -61,7 +58,7 @@ func (r *runScreen) partOf(t *task) part {
 		return omitted
 	case t.result == event.Blocked || t.result == event.Stale:
 		return refused
-	case t.Action == string(plan.Noop):
+	case t.Action == string(action.Noop):
 		return untouched
 	case t.result == event.Unchanged:
 		return done
@@ -108,13 +105,13 @@ func (r *runScreen) arrange() {
 	for p := range partCount {
 		style, tasks := partStyles[p], r.parts[p]
 		folded := p > done || p == done && r.size(queued) > 0 || p == queued && r.live && len(tasks) > 20
-		folded = folded && !r.unfolded && r.sought+r.list.Filter() == ""
+		folded = folded && !r.showsAll()
 		if p == active && r.silent() {
 			style.title, style.sign = "SENT, NO ANSWER YET", "?"
 		}
-		rows = append(rows, group(cmp.Or(style.role, theme.Strong), style.title, len(tasks), when(folded, "x shows them"),
+		rows = append(rows, group(style.role, style.title, len(tasks), when(folded, "x shows them"),
 			collect(pick(folded, nil, tasks), func(t *task) widget.Row {
-				sign := cmp.Or(r.asked[t.key].sign, describe.Sign(&plan.Item{Action: plan.Action(t.Action)}))
+				sign := cmp.Or(r.asked[t.key].sign, describe.Sign(&plan.Item{Action: action.Kind(t.Action)}))
 				return widget.Row{Key: t.key, Role: style.role, Mark: fmt.Sprintf("%s %-2s", style.sign, sign), Name: t.ID, Type: words.Noun(t.Type),
 					Text: r.taskText(t, p), Urgent: p < active, Data: t}
 			}))...)
@@ -129,7 +126,7 @@ func (r *runScreen) taskText(t *task, p part) string {
 	case p == active && t.phase.Phase == "wait":
 		return describe.Phase(t.phase, r.time()).Row + ": " + t.phase.Detail
 	case p == active:
-		return describe.Phase(t.phase, r.time()).Row + ", " + stopwatch(r.time().Sub(t.since))
+		return describe.Phase(t.phase, r.time()).Row + ", " + describe.Stopwatch(r.time().Sub(t.since))
 	case p == unsure && t.result == "":
 		return "was under way"
 	case p == broken && t.refusal != "":
@@ -143,7 +140,7 @@ func (r *runScreen) taskText(t *task, p part) string {
 }
 
 func (r *runScreen) frame() widget.Frame {
-	f := widget.Frame{Title: capital(r.verb), Detail: r.detail(), Status: dim(when(!r.live, "took ") + stopwatch(r.time().Sub(r.since)))}
+	f := widget.Frame{Title: capital(r.verb), Detail: r.detail(), Status: dim(when(!r.live, "took ") + describe.Stopwatch(r.time().Sub(r.since)))}
 	f.Side = func() widget.Detail {
 		return widget.Detail{Title: "Last calls", Facts: r.logText(r.calls[max(len(r.calls)-r.canvas.Height/2, 0):], true, false)}
 	}
@@ -155,11 +152,12 @@ func (r *runScreen) frame() widget.Frame {
 	f.Place = place(r.name(), r.activity(), bar, plain(r.count()), r.scope())
 	switch {
 	case r.film != nil:
-		f.Message = line(dim(fmt.Sprintf("replay: step %d of %d", r.film.at, len(r.film.events))))
+		at, steps := r.film.at, len(r.film.events)
+		f.Message = line(dim(fmt.Sprintf("replay: step %d of %d", at, steps) + when(at == steps, "; the run recorded no end")))
 	case r.stopping != nil:
 		f.Message = line(warn(describe.Stopping(*r.stopping).Full))
 	case r.drain == nil:
-		f.Message = line(dim("you are watching " + who(r.began.Owner) + ": no key here changes anything"))
+		f.Message = line(dim("you are watching " + describe.Who(r.began.Owner) + ": no key here changes anything"))
 	default:
 		f.Message = line(dim("you can leave with esc: it keeps running"))
 	}
@@ -167,33 +165,33 @@ func (r *runScreen) frame() widget.Frame {
 }
 
 func (r *runScreen) activity() widget.Span {
-	verb := cmp.Or(doing[r.verb], "running")
+	verb := describe.Doing(r.verb)
 	switch {
 	case len(r.parts[broken]) > 0:
 		return bad(fmt.Sprintf("%s: %d failed", pick(r.stopping != nil, "stopping", verb), len(r.parts[broken])))
 	case r.stopping != nil || r.stopAsked:
 		return warn("stopping")
 	case r.waits() > 0:
-		return plain("waiting " + stopwatch(r.waits()))
+		return plain("waiting " + describe.Countdown(r.waits()))
 	case r.silent():
-		return warn("AWS does not answer, " + stopwatch(r.time().Sub(r.silence)))
+		return warn("AWS does not answer, " + describe.Stopwatch(r.time().Sub(r.silence)))
 	}
 	return plain(when(r.drain == nil, r.began.Owner.User+" is ") + verb)
 }
 
 func (r *runScreen) ending() widget.Span {
-	counted := when(r.size(done) > 0, ": "+r.count()+" done")
+	soFar := when(r.size(done) > 0, ": "+r.count()+" done")
 	switch {
 	case r.died():
-		return warn("died" + counted)
+		return warn("died" + soFar)
 	case r.failure != nil:
-		return bad(pick(len(r.tasks) == 0, "not started", "failed") + counted)
+		return bad(pick(len(r.tasks) == 0, "not started", "failed") + soFar)
 	case r.succeeded():
-		return good(pick(r.verb == verbCleanUp, "cleaned up", describe.Ending(r.verb, deploy.ExitDone)) + counted)
+		return good(describe.Ending(r.verb, deploy.ExitDone) + soFar)
 	case len(r.parts[broken]) > 0:
 		return bad(fmt.Sprintf("%d failed, %s done", len(r.parts[broken]), r.count()))
 	}
-	return warn(describe.Ending(r.verb, r.outcome.Exit) + counted)
+	return warn(describe.Ending(r.verb, r.outcome.Exit) + soFar)
 }
 
 func (r *runScreen) detail() (d widget.Detail) {
@@ -208,7 +206,7 @@ func (r *runScreen) detail() (d widget.Detail) {
 		return r.taskDetail(t, false)
 	case r.waits() > 0:
 		d.Title = "Why it waits"
-		d.Lead.Say(theme.Plain, "A last request of the dead deploy could still reach AWS. In "+stopwatch(r.waits())+" that is over.\n"+
+		d.Lead.Say(theme.Plain, "A last request of the dead deploy could still reach AWS. In "+describe.Countdown(r.waits())+" that is over.\n"+
 			"Then it checks each resource again, and goes on by itself.")
 	case r.silent():
 		d.Title = "AWS does not answer"
@@ -265,40 +263,34 @@ func (r *runScreen) endDetail(t *task) widget.Detail {
 	d.Lead.Say(theme.Plain, when(r.missing > 0, "The stack is not complete yet: it lacks "+count(r.missing, "resource")+"."))
 	d.Facts.Fact("saved in", r.outcome.Emergency)
 	d.Facts.Section("OUTPUTS (y copies)", outputText(r.outcome.Outputs))
-	for _, s := range r.nextSteps() {
-		offer(&d.Choices, s.Names, s.Word, plain(s.effect))
-	}
+	_, d.Choices = r.nextSteps()
 	offer(&d.Choices, "esc", "go back", plain(when(!r.succeeded(), "what is done stays done")))
 	return d
 }
 
-// nextStep is a way to go on after a run.
-type nextStep struct {
-	widget.Key
-	effect string
-}
-
-func (r *runScreen) nextSteps() (steps []nextStep) {
+// nextSteps are the ways to go on after a run.
+func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 	if r.live || r.film != nil || r.stack.IsZero() || r.succeeded() && r.verb != verbRecover {
-		return nil
+		return nil, nil
 	}
 	add := func(name, word, effect string, open func()) {
-		steps = append(steps, nextStep{widget.Key{Names: name, Word: word + "…", Help: word, Effect: widget.Acts, Do: func() {
+		offer(&offers, name, word+"…", plain(effect))
+		keys = append(keys, widget.Key{Names: name, Word: word + "…", Help: word, Effect: widget.Acts, Do: func() {
 			r.close(r)
 			open()
-		}}, effect})
+		}})
 	}
 	if r.died() || len(r.parts[unsure]) > 0 || slices.Contains(r.outcome.Exits, deploy.ExitUncertain) {
 		add("R", "recover", "finds out what became of the uncertain ones", func() { r.openRecovery(r.stack, "") })
 	}
 	if r.died() {
-		return steps
+		return keys, offers
 	}
 	add("D", pick(r.verb == verbRecover, "plan the rest", "try again"), "shows what is left, and asks before it sends anything",
-		pick(r.again == nil, func() { r.openRest(r.stack) }, func() { r.openPlan(r.stack, r.again) }))
-	created := func(t *task) bool { return t.Action == string(plan.Create) || t.Action == string(plan.Replace) }
+		pick(r.replan == nil, func() { r.openRest(r.stack) }, func() { r.openPlan(r.stack, r.replan) }))
+	created := func(t *task) bool { return t.Action == string(action.Create) || t.Action == string(action.Replace) }
 	if r.outcome.Execution != "" && (slices.ContainsFunc(r.parts[done], created) || slices.ContainsFunc(r.parts[broken], created)) {
 		add("Z", "undo creates", "plans to delete what this deploy created; other changes stay", func() { r.openRollback(r.stack, r.outcome.Execution) })
 	}
-	return steps
+	return keys, offers
 }

@@ -23,8 +23,8 @@ type screen interface {
 	subject() record.StackID
 	// copies are what y offers beside the command.
 	copies() []clip
-	// searchChanged is called when a search or filter begins or ends.
-	searchChanged()
+	// arrange rebuilds the rows, after they were folded or unfolded.
+	arrange()
 }
 
 // view is the state that all screens have.
@@ -34,30 +34,37 @@ type view struct {
 	cancel context.CancelFunc
 	stack  record.StackID
 
-	list    widget.List
-	pager   *widget.Pager // replaces the list where it is set
-	field   *field        // takes the keyboard where it is set
-	modal   bool          // no key leads to another screen
-	sought  string
-	command string             // does the same in a shell
-	busy    string             // what the screen waits for
-	checked *schedule.Progress // of that wait
-	err     error              // of the last read
+	list     widget.List
+	pager    *widget.Pager // replaces the list where it is set
+	field    *field        // takes the keyboard where it is set
+	modal    bool          // no key leads to another screen
+	sought   string
+	unfolded bool               // x
+	waited   time.Time          // when a countdown last caused a refresh
+	command  string             // does the same in a shell
+	busy     string             // what the screen waits for
+	progress *schedule.Progress // of that wait
+	err      error              // of the last read
 }
 
 func (m *model) newView(stack record.StackID) view {
 	ctx, cancel := context.WithCancel(m.ctx)
-	return view{model: m, ctx: ctx, cancel: cancel, stack: stack}
+	return view{model: m, ctx: ctx, cancel: cancel, stack: stack, waited: m.now()}
 }
 
 func (v *view) base() *view             { return v }
-func (v *view) searchChanged()          {}
+func (v *view) arrange()                {}
 func (v *view) tick()                   {}
 func (v *view) subject() record.StackID { return v.stack }
 func (v *view) copies() []clip          { return nil }
 
-// attended reports whether the user is typing or reading something over this screen, so that it must not change by itself.
-func (v *view) attended() bool { return v.field != nil || v.top().base() != v }
+// idle reports whether the screen may change by itself: it reads nothing, and the user neither types nor has another one open.
+func (v *view) idle() bool { return v.busy == "" && v.field == nil && v.top().base() == v }
+
+func (v *view) searching() bool { return v.sought+v.list.Filter() != "" }
+
+// showsAll reports whether nothing is folded. A search must see every row.
+func (v *view) showsAll() bool { return v.unfolded || v.searching() }
 
 // waiting is the refusal for keys that need the current read to end.
 func (v *view) waiting() string { return when(v.busy != "", "One moment: "+v.busy+".") }
@@ -91,15 +98,27 @@ func background[T any](v *view, work func(context.Context) (T, error), then func
 
 // load is background work with a spinner. The screen shows its error.
 func load[T any](v *view, doing string, work func(context.Context) (T, error), then func(T)) {
-	checked := new(schedule.Progress)
-	v.busy, v.checked, v.err = doing, checked, nil
+	progress := new(schedule.Progress)
+	v.busy, v.progress, v.err = doing, progress, nil
 	v.do(v.spinner.Tick)
-	background(v, func(ctx context.Context) (T, error) { return work(checked.Watch(ctx)) }, func(result T, err error) {
+	background(v, func(ctx context.Context) (T, error) { return work(progress.Watch(ctx)) }, func(result T, err error) {
 		if v.busy, v.err = "", err; err == nil {
 			then(result)
 		}
 	})
 }
+
+// loadOver is load for a screen that opens over v. It does not open if the user has moved on.
+func loadOver[T any](v *view, work func(context.Context) (T, error), open func(T)) {
+	load(v, "reading the store", work, func(result T) {
+		if v.idle() {
+			open(result)
+		}
+	})
+}
+
+// longestPause is between two polls. A read seems to take hours if an editor or ctrl+z stops the UI meanwhile.
+const longestPause = 10 * time.Second
 
 // poller paces a read that repeats.
 type poller struct {
@@ -107,7 +126,7 @@ type poller struct {
 	due    time.Time
 }
 
-// poll repeats a read of the store, at most a tenth of the time however large the store is.
+// poll repeats a read of the store. A large store is read less often, about a tenth of the time.
 func poll[T any](v *view, p *poller, work func(context.Context) (T, error), then func(T, error)) {
 	began := v.now()
 	if p.active || began.Before(p.due) {
@@ -115,7 +134,7 @@ func poll[T any](v *view, p *poller, work func(context.Context) (T, error), then
 	}
 	p.active = true
 	background(v, work, func(result T, err error) {
-		*p = poller{due: began.Add(10 * v.now().Sub(began))}
+		*p = poller{due: v.now().Add(min(9*v.now().Sub(began), longestPause))}
 		then(result, err)
 	})
 }
@@ -126,35 +145,30 @@ func current[T any](v *view) T {
 	return data
 }
 
-// countdownEnded reports once that one of the waits is over, as soon as the screen is free to refresh.
-func (v *view) countdownEnded(last *time.Time, due []time.Time) bool {
+// refreshDue reports once that one of the waits is over, as soon as the screen is idle.
+func (v *view) refreshDue(waits []time.Time) bool {
 	now := v.now()
-	if v.busy != "" || v.attended() || !slices.ContainsFunc(due, func(t time.Time) bool { return t.After(*last) && !t.After(now) }) {
-		return false
-	}
-	*last = now
-	return true
+	due := v.idle() && slices.ContainsFunc(waits, func(t time.Time) bool { return t.After(v.waited) && !t.After(now) })
+	v.waited = pick(due, now, v.waited)
+	return due
 }
 
-// uncover closes a page or menu over the screen when its rows are replaced, since their keys would act on the old ones.
+// uncover closes a page or menu over the screen when its rows are replaced, since it shows the old ones.
 func (v *view) uncover() {
-	for i, s := range v.screens[:len(v.screens)-1] {
-		if s.base() != v {
-			continue
-		}
+	if i := slices.IndexFunc(v.screens, func(s screen) bool { return s.base() == v }); i+1 < len(v.screens) {
 		switch over := v.screens[i+1]; over.(type) {
 		case *page, *menu:
 			v.close(over)
 		}
-		return
 	}
 }
 
 // search sets what is sought and the filter.
 func (v *view) search(sought, filter string) {
-	toggled := (v.sought+v.list.Filter() == "") != (sought+filter == "")
+	was := v.searching()
 	v.sought = sought
-	if v.list.SetFilter(filter); toggled {
-		v.top().searchChanged()
+	v.list.SetFilter(filter)
+	if v.searching() != was {
+		v.top().arrange()
 	}
 }

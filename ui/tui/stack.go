@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/event"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 	"reclaim/ui/app"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
@@ -98,7 +99,7 @@ func (s *stack) whyLocked() string {
 	case s.lockedBy(resource.No):
 		return "Not now: a " + s.Hold.Verb + " died here. R recovers it."
 	}
-	return "Not now: " + who(s.Hold.Owner) + " has the lock. If that run is dead, R takes it."
+	return "Not now: " + describe.Who(s.Hold.Owner) + " has the lock. If that run is dead, R takes it."
 }
 
 func (s *stack) whyNoRecovery() string {
@@ -120,9 +121,9 @@ func (m *model) summary(s *stack) string {
 	case failed:
 		return fmt.Sprintf("%s failed %s on %d of %d", s.Last.Verb, m.ago(s.Last.Ended), s.Last.Counts[string(event.Failed)], total(s.Last.Counts))
 	case elsewhere:
-		return "locked by " + who(s.Hold.Owner) + ", last heard of " + m.lastSign(s)
+		return "locked by " + describe.Who(s.Hold.Owner) + ", last heard of " + m.lastSign(s)
 	case running:
-		return s.lock().Row + s.howFar() + ", " + stopwatch(m.now().Sub(s.Hold.Since))
+		return s.lock().Row + s.howFar() + ", " + describe.Stopwatch(m.now().Sub(s.Hold.Since))
 	case planned:
 		return m.pendingWork(s)
 	}
@@ -132,7 +133,7 @@ func (m *model) summary(s *stack) string {
 func (m *model) pendingWork(s *stack) string {
 	switch c := s.planned; {
 	case s.plannedLast():
-		return count(c.Changes+c.Blocked, "change") + when(c.Losses > 0, ", "+text.Plural(c.Losses, "loses data", "lose data")) +
+		return count(c.Changes+c.Blocked, "change") + when(c.Losses > 0, ", "+words.Plural(c.Losses, "loses data", "lose data")) +
 			", planned " + m.ago(c.PlannedAt)
 	case c.Missing > 0:
 		return count(s.resources(), "resource") + fmt.Sprintf(", %d not created yet", c.Missing)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -12,9 +11,13 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
 	"reclaim/engine/record"
+	"reclaim/engine/words"
 	"reclaim/ui/app"
 	"reclaim/ui/text"
+	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )
@@ -83,7 +86,7 @@ func (s *stacksScreen) refresh() {
 	s.tick()
 	background(&s.view, s.app.Templates, func(found []app.TemplateFile, err error) {
 		if s.templates = pick(s.offered != nil, s.offered, found); err != nil {
-			s.tell("%v", err)
+			s.tell(err.Error())
 		}
 		s.arrange()
 	})
@@ -206,7 +209,7 @@ func (s *stacksScreen) frame() widget.Frame {
 	}
 	needy := states[damaged] + states[uncertain] + states[failed]
 	f := widget.Frame{Title: "Stacks", Status: dim("updates by itself"), Place: place("reclaim", plain(count(len(s.stacks), "stack")),
-		warn(when(needy > 0, text.Plural(needy, "needs you", "need you"))), plain(when(states[running] > 0, fmt.Sprint(states[running], " deploying"))))}
+		warn(when(needy > 0, words.Plural(needy, "needs you", "need you"))), plain(counted("%d deploying", states[running])))}
 	switch {
 	case s.byID == nil:
 		return widget.Frame{Title: f.Title, Place: place("reclaim")}
@@ -232,7 +235,7 @@ func (s *stacksScreen) detail() (d widget.Detail, command string) {
 			" and shows what a deploy would do. It only reads.")
 		d.Facts.Fact("profile", when(!row.Local, cmp.Or(s.app.Profile, s.app.Getenv("AWS_PROFILE"))))
 		d.Choices.Say(theme.Plain, "Nothing is ever changed before you have seen a list of it and pressed Y.")
-		return d, s.app.Line(append([]string{"plan", row.Path}, pick(row.Stack == "", nil, []string{"--stack", row.Stack})...)...)
+		return d, s.app.Line(append([]string{"plan", row.Path}, flag("--stack", row.Stack)...)...)
 	case func() *exec.Cmd:
 		d.Facts.Say(theme.Plain, "enter kills a real deploy half way, and lets you recover it. "+
 			"It needs no AWS account, and creates the folder reclaim-demo.")
@@ -259,16 +262,17 @@ func (s *stacksScreen) stackDetail(st *stack) widget.Detail {
 	d.Lead.Say(theme.Plain, stateStyles[st.state()].enter)
 	d.Facts.Fact("template", s.shortPath(st.Template))
 	d.Facts.Fact("where", whereExactly(st.ID))
-	d.Facts.Fact("orphans", when(st.planned.Orphans > 0, fmt.Sprint(st.planned.Orphans, ": o lists them")))
+	d.Facts.Fact("orphans", counted("%d: o lists them", st.planned.Orphans))
 	d.Facts.Section("LAST DEPLOYS", s.recentRuns(history))
-	d.Facts.Section("OUTPUTS", outputText(lastOutputs(history.Runs)))
+	d.Facts.Section("OUTPUTS", outputText(s.outputs(st.ID)))
 	return d
 }
 
-func lastOutputs(runs []record.Execution) []record.Output {
-	for i := range runs {
-		if runs[i].Outputs != nil {
-			return runs[i].Outputs
+// outputs are those of the last run that left any, unless the stack was destroyed since.
+func (s *stacksScreen) outputs(id record.StackID) []record.Output {
+	for _, e := range s.extras[id].history.Runs {
+		if e.Outputs != nil || describe.Verb(&e) == string(plan.VerbDestroy) && e.Counts[string(event.Done)] > 0 {
+			return e.Outputs
 		}
 	}
 	return nil
@@ -276,7 +280,7 @@ func lastOutputs(runs []record.Execution) []record.Output {
 
 func (s *stacksScreen) copies() []clip {
 	st := s.lookup(s.subject())
-	return append([]clip{{"stack", st.ID.Name}, {"template", st.Template}}, outputClips(lastOutputs(s.extras[st.ID].history.Runs))...)
+	return append([]clip{{"stack", st.ID.Name}, {"template", st.Template}}, outputClips(s.outputs(st.ID))...)
 }
 
 func (s *stacksScreen) keys() widget.Keys {
@@ -285,7 +289,7 @@ func (s *stacksScreen) keys() widget.Keys {
 	return widget.Keys{
 		{Names: "enter", Word: "open", Help: "open what the row needs", Do: s.enter},
 		{Names: "p", Help: "the last saved plan", Off: none, Do: func() { s.openSavedPlan(id) }},
-		{Names: "v", Help: "sort by name or age", Do: func() { s.byAge = !s.byAge; s.arrange() }},
+		s.switchKey("v", "", "sort by name or age", &s.byAge),
 		{Names: "r l", Help: "refresh", Do: s.refresh},
 		{Names: "X", Help: "destroy: shows the plan", Effect: widget.Acts, Off: none, Do: func() { s.openDestroy(id) }},
 		{Names: "D", Off: "enter opens the plan first."},
@@ -300,10 +304,10 @@ func (s *stacksScreen) enter() {
 	case app.TemplateFile:
 		request := *pick(s.offered != nil, s.options.Plan, &app.PlanRequest{})
 		request.Target, request.Stack = row.Path, row.Stack
-		s.openPlan(record.StackID{}, func(ctx context.Context) (*app.Change, error) { return s.app.Plan(ctx, request) })
+		s.openTemplate(request)
 	case func() *exec.Cmd:
-		s.do(tea.ExecProcess(row(), func(err error) tea.Msg {
-			return step(func() { s.tell("%s", when(err != nil, "The demo failed. To see why, run: "+s.app.Line("demo"))) })
+		s.do(s.exec(row(), func(err error) tea.Msg {
+			return step(func() { s.tell(when(err != nil, "The demo failed. To see why, run: "+s.app.Line("demo"))) })
 		}))
 	}
 }
@@ -313,7 +317,7 @@ func (s *stacksScreen) enterStack(st *stack) {
 	case state == running || state == elsewhere || s.runOf(st.ID) != nil:
 		s.watch(st)
 	case state == damaged:
-		s.zoom(s)
+		s.zoom()
 	case state == uncertain:
 		s.openRecovery(st.ID, "")
 	case state == failed:

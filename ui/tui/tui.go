@@ -1,7 +1,8 @@
 // Package tui is the terminal UI. It asks package app for facts and package describe for words, and draws with package widget.
 //
 // A screen fills a list, describes the row under the cursor, and has a key table. The model keeps the open screens and adds the
-// keys that they share. Reads run in the background (load, poll). Changes start only from a question, and run as a runScreen.
+// keys that they share. Recovery and orphans are sheets of answers; pages, menus, help and questions are overlays.
+// Reads run in the background (load, poll). Changes start only from a question, and run as a runScreen.
 package tui
 
 import (
@@ -61,7 +62,7 @@ func Run(ctx context.Context, a *app.App, o Options) error {
 		options = append(options, tea.WithColorProfile(colorprofile.ASCII))
 	}
 	p := tea.NewProgram(m, options...)
-	defer showNotes(a, func(note string) { go p.Send(step(func() { m.tell("%s", capital(note)) })) })()
+	defer showNotes(a, func(note string) { go p.Send(step(func() { m.tell(capital(note)) })) })()
 	defer context.AfterFunc(ctx, func() { p.Send(step(m.leave)) })()
 	_, err = p.Run()
 	m.finish()
@@ -97,30 +98,30 @@ func showNotes(a *app.App, show func(string)) (passOn func()) {
 func New(ctx context.Context, a *app.App, o Options) (tea.Model, error) { return newModel(ctx, a, o) }
 
 func (o Options) colourless(a *app.App) bool {
-	return o.NoColor || a.Getenv("NO_COLOR") != "" || o.Theme == string(theme.None)
+	return o.NoColor || a.Getenv("NO_COLOR") != "" || o.Theme == theme.None
 }
 
 func newModel(ctx context.Context, a *app.App, o Options) (*model, error) {
-	name := pick(o.colourless(a), string(theme.None), cmp.Or(o.Theme, string(theme.Auto)))
+	name := pick(o.colourless(a), theme.None, cmp.Or(o.Theme, theme.Auto))
 	th, themeErr := theme.Load(name)
 	folder, folderErr := a.Getwd()
 	if err := cmp.Or(themeErr, folderErr); err != nil {
 		return nil, err
 	}
-	m := &model{ctx: ctx, app: a, folder: folder, autoTheme: name == string(theme.Auto), ascii: needsASCII(a.Getenv),
+	m := &model{ctx: ctx, app: a, folder: folder, autoTheme: name == theme.Auto, ascii: needsASCII(a.Getenv),
 		canvas: widget.Canvas{Theme: &th, Width: 80, Height: 24}, spinner: spinner.New(),
-		unfinished: map[record.StackID]*recoveryScreen{}, saved: make(chan struct{})}
+		answers: map[record.StackID][]*topic{}, exec: tea.ExecProcess, saved: make(chan struct{})}
 	close(m.saved)
 	if o.Plan != nil && o.Plan.Stack == "" {
 		if stacks := app.AssemblyStacks(o.Plan.Target); len(stacks) > 1 {
 			m.openStacks(o, stacks)
-			m.tell("%s has %d stacks. Choose one.", o.Plan.Target, len(stacks))
+			m.tell(o.Plan.Target + " has " + count(len(stacks), "stack") + ". Choose one.")
 			return m, nil
 		}
 	}
 	m.openStacks(o, nil)
 	if o.Plan != nil {
-		m.openPlan(record.StackID{}, func(ctx context.Context) (*app.Change, error) { return a.Plan(ctx, *o.Plan) })
+		m.openTemplate(*o.Plan)
 	}
 	return m, nil
 }

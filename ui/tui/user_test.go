@@ -21,6 +21,7 @@ type user struct {
 	messages chan tea.Msg
 	before   int // requests in the cloud's log that are not this user's
 	quit     bool
+	program  *exec.Cmd // the last one that was given the terminal
 }
 
 // open starts the UI, on the plan of a file unless that is "".
@@ -33,6 +34,10 @@ func (w *world) open(file string) *user {
 	w.must(err)
 	u := &user{world: w, m: m, messages: make(chan tea.Msg), before: len(w.cloud.Log())}
 	w.Cleanup(func() { m.result = nil; m.finish() })
+	m.exec = func(program *exec.Cmd, done tea.ExecCallback) tea.Cmd {
+		u.program = program
+		return func() tea.Msg { return done(nil) }
+	}
 	u.run(m.Init())
 	return u.settle()
 }
@@ -70,14 +75,26 @@ func (u *user) wait(d time.Duration) *user {
 		case msg := <-u.messages:
 			u.send(msg)
 		case <-over:
-			synctest.Wait()
+			return u.catchUp()
+		}
+	}
+}
+
+// catchUp handles all that is due at this instant, so that the order of equal timers does not matter.
+func (u *user) catchUp() *user {
+	for {
+		synctest.Wait()
+		select {
+		case msg := <-u.messages:
+			u.send(msg)
+		default:
 			u.m.View()
 			return u
 		}
 	}
 }
 
-// settle waits until the screen has read what it needs. Its odd pace never ties with a timer of the UI.
+// settle waits until the screen has read what it needs.
 func (u *user) settle() *user {
 	for u.wait(131 * time.Millisecond).wait(301 * time.Millisecond); u.m.top().base().busy != ""; {
 		u.wait(time.Second)

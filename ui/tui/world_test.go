@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/testtool"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 	"reclaim/store"
@@ -41,7 +42,10 @@ var shownTypes = []string{"AWS::ApiGatewayV2::Api", "AWS::DynamoDB::Table", "AWS
 var root, _ = filepath.Abs("../..")
 
 func inWorld(t *testing.T, story func(*world)) {
-	dir := t.TempDir()
+	dir, err := filepath.EvalSymlinks(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
 	t.Chdir(dir)
 	for name, v := range map[string]string{"AWS_ENDPOINT_URL": "http://127.0.0.1:9", "AWS_ACCESS_KEY_ID": "simulated", "AWS_PROFILE": "",
 		"AWS_SECRET_ACCESS_KEY": "simulated", "AWS_REGION": "eu-west-1", "AWS_EC2_METADATA_DISABLED": "true", "HOME": dir} {
@@ -50,7 +54,6 @@ func inWorld(t *testing.T, story func(*world)) {
 	synctest.Test(t, func(t *testing.T) {
 		time.Sleep(time.Until(time.Date(2026, 3, 2, 18, 58, 0, 0, time.UTC)))
 		w := &world{T: t, dir: dir}
-		var err error
 		w.cloud, err = awssim.New(awssim.Config{ID: "sim-test"})
 		w.must(err)
 		listener := &pipes{conns: make(chan net.Conn), closed: make(chan struct{})}
@@ -225,3 +228,5 @@ func (w *world) byHand(operation string, params map[string]any, tags map[string]
 	w.Helper()
 	w.must(w.cloud.Do(awssim.Action{Op: operation, Params: params, Tags: tags}))
 }
+
+func TestMain(m *testing.M) { testtool.Run(m) }

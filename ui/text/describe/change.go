@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/delta"
 	"reclaim/engine/diff"
 	"reclaim/engine/plan"
@@ -30,7 +31,7 @@ type Change struct {
 
 // Changes lists what an item changes. For a create, these are all its settings.
 func Changes(it *plan.Item) []Change {
-	if it.Action == plan.Create {
+	if it.Action == action.Create {
 		var out []Change
 		for _, name := range it.Desired.Keys() {
 			out = append(out, ChangeOf(&diff.Field{Path: value.Path("").Child(name), Verdict: diff.Differs, Desired: it.Desired[name]}))
@@ -40,7 +41,7 @@ func Changes(it *plan.Item) []Change {
 	out := FieldChanges(it.Fields)
 	for i := range out {
 		// After an interrupted write, a difference from the record may be our own.
-		if c := &out[i]; it.Status == record.Made && it.Action != plan.Adopt && drifted(c.Field) {
+		if c := &out[i]; it.Status == record.Created && it.Action != action.Adopt && drifted(c.Field) {
 			c.Drift, c.Why = true, "somebody changed it since the last deploy"
 			if was := Value(c.Field.Recorded); isShort(was) && was != c.New {
 				c.Why += ", which set " + was
@@ -79,6 +80,20 @@ func (c Change) Diff(all bool) []Line {
 
 // Label is what people call a setting.
 func Label(path value.Path) string { return words.Setting(string(path)) }
+
+// Observed is a field's value as it was read. A tag is reduced to its value, since its label has the key.
+func Observed(f *diff.Field) string {
+	if f.Path == "RetentionInDays" && f.Verdict == diff.Differs && !IsSet(f.Observed) {
+		return "forever"
+	}
+	return Value(tagValue(f.Observed))
+}
+
+// MayBeSecret reports a value to show only on request: a variable that somebody else added may contain a secret.
+func MayBeSecret(f *diff.Field) bool {
+	_, scalar := f.Observed.Str()
+	return f.Outside && f.Path.Top() != "Tags" && (!scalar || f.Path.Top() != string(f.Path))
+}
 
 var units = map[value.Path]string{"RetentionInDays": " days"}
 

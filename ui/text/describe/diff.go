@@ -28,7 +28,7 @@ func (l Line) String() string {
 	if l.Number > 0 {
 		fmt.Fprintf(&b, "%3d  ", l.Number)
 	}
-	b.WriteString(strings.Repeat("  ", min(l.Depth, maxDepth)))
+	b.WriteString(strings.Repeat("  ", l.Depth))
 	for _, p := range l.Pieces {
 		if p.Changed {
 			p.Text = "‹" + p.Text + "›"
@@ -114,7 +114,7 @@ func (d *differ) node(n delta.Node, depth int, parent string) {
 			head.Op = n.Op
 		}
 		d.lines = append(d.lines, head)
-		d.nodes(n.Kids, depth+1, n.Name)
+		d.nodes(n.Kids, min(depth+1, maxDepth), n.Name)
 		return
 	}
 	if n.Op == delta.Waits && !IsSet(n.Old) {

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"reclaim/engine/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
@@ -39,13 +40,13 @@ func ClassOf(it *plan.Item) Class { return classOf(it, rowChanges(it)) }
 
 func classOf(it *plan.Item, changes []Change) Class {
 	switch {
-	case it.Action == plan.Noop:
+	case it.Action == action.Noop:
 		return Unchanged
-	case it.Action == plan.Blocked:
+	case it.Action == action.Blocked:
 		return Blocked
 	case slices.Contains(it.Needs, plan.GrantDataLoss):
 		return LosesData
-	case it.Action == plan.Replace || slices.Contains(it.Needs, plan.GrantDelete):
+	case it.Action == action.Replace || slices.Contains(it.Needs, plan.GrantDelete):
 		return Deletes
 	case slices.ContainsFunc(it.Needs, func(g plan.Grant) bool { return g != plan.GrantChange }):
 		return TakesOver
@@ -84,7 +85,7 @@ func (g Group) Members() (rows []Group) {
 }
 
 // minGroup is how many equal items of an action make one row. A few creates are easier to read by name.
-var minGroup = map[plan.Action]int{plan.Update: 2, plan.Create: 4}
+var minGroup = map[action.Kind]int{action.Update: 2, action.Create: 4}
 
 // Groups returns a plan's rows by class, each class in plan order. An item that needs its own approval always has its own row.
 func Groups(items []plan.Item) []Group {
@@ -106,7 +107,7 @@ func Groups(items []plan.Item) []Group {
 				continue
 			}
 			g.Items, g.Name = same, words.Nouns(len(same), it.Type)
-			if it.Action == plan.Create {
+			if it.Action == action.Create {
 				g.Row = cmp.Or(joined(": ", it.Why.Row(), changesRow(rowChanges(it))), "new, equal but for the name")
 			}
 		}
@@ -118,7 +119,7 @@ func Groups(items []plan.Item) []Group {
 // groupKey hashes whole values, since two rows can read the same and hide different changes.
 func groupKey(it *plan.Item, changes []Change) string {
 	key := fmt.Appendf(nil, "%s %s %q", it.Type, it.Action, it.Why.String())
-	if it.Action == plan.Create {
+	if it.Action == action.Create {
 		settings := maps.Clone(it.Desired)
 		maps.DeleteFunc(settings, func(name string, _ value.Value) bool {
 			text := it.Desired.Text(name)

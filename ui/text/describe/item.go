@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/diff"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -12,23 +13,23 @@ import (
 	"reclaim/engine/words"
 )
 
-var signs = map[plan.Action]string{
-	plan.Create: "+", plan.Update: "~", plan.Delete: "-", plan.Replace: "+-", plan.Blocked: "!",
-	plan.Reclaim: "~", plan.Adopt: "~", plan.Wait: "?", plan.Retain: ".", plan.Noop: "=",
+var signs = map[action.Kind]string{
+	action.Create: "+", action.Update: "~", action.Delete: "-", action.Replace: "+-", action.Blocked: "!",
+	action.Reclaim: "~", action.Adopt: "~", action.Wait: "?", action.Retain: ".", action.Noop: "=",
 }
 
 // Sign is the sign of an item's action.
 func Sign(it *plan.Item) string {
-	if it.Action == plan.Replace && it.Order == plan.DeleteFirst {
+	if it.Action == action.Replace && it.Order == plan.DeleteFirst {
 		return "-+"
 	}
 	return signs[it.Action]
 }
 
-var actions = map[plan.Action]string{plan.Noop: "unchanged", plan.Adopt: "take over"}
+var actions = map[action.Kind]string{action.Noop: "unchanged", action.Adopt: "take over"}
 
 // Action is the word for an action.
-func Action(a plan.Action) string { return cmp.Or(actions[a], string(a)) }
+func Action(a action.Kind) string { return cmp.Or(actions[a], string(a)) }
 
 // Row says in a few words what an item changes. A loss comes first.
 func Row(it *plan.Item) string { return row(it, rowChanges(it)) }
@@ -36,9 +37,9 @@ func Row(it *plan.Item) string { return row(it, rowChanges(it)) }
 // rowChanges are the changes that decide an item's row and class. Of a create, only broad permissions do.
 func rowChanges(it *plan.Item) []Change {
 	switch it.Action {
-	case plan.Noop, plan.Blocked:
+	case action.Noop, action.Blocked:
 		return nil
-	case plan.Create:
+	case action.Create:
 		var out []Change
 		for _, name := range it.Desired.Keys() {
 			if strings.Contains(name, "Polic") {
@@ -53,19 +54,19 @@ func rowChanges(it *plan.Item) []Change {
 func row(it *plan.Item, changes []Change) string {
 	name, why, loss := cmp.Or(it.Physical, it.Name), it.Why.Row(), Loss(it).Row
 	switch it.Action {
-	case plan.Noop:
+	case action.Noop:
 		return cmp.Or(name, "does not change")
-	case plan.Blocked:
+	case action.Blocked:
 		if it.Why.Has(words.NameTaken) {
 			return joined(": ", why, name)
 		}
 		return cmp.Or(why, it.Detail)
-	case plan.Create:
+	case action.Create:
 		parts := []string{why, cmp.Or(changesRow(changes), name, it.Desired.Text("Name"))}
 		return cmp.Or(joined(": ", slices.Compact(parts)...), "new")
-	case plan.Delete:
+	case action.Delete:
 		return cmp.Or(loss, joined(": ", why, name), "deleted")
-	case plan.Replace:
+	case action.Replace:
 		causes := slices.DeleteFunc(slices.Clone(changes), func(c Change) bool { return !slices.ContainsFunc(it.Cause, c.Field.Path.Within) })
 		return joined(": ", cmp.Or(loss, "new one"), cmp.Or(changesRow(causes), why, words.Settings(it.Cause)))
 	}
@@ -118,13 +119,13 @@ func Reasons(it *plan.Item, omit ...words.Code) []string {
 
 func deed(it *plan.Item) string {
 	switch {
-	case it.Action == plan.Create:
+	case it.Action == action.Create:
 		return "Creates " + subject(it) + "."
-	case it.Action == plan.Replace:
+	case it.Action == action.Replace:
 		return "Replaces " + subject(it) + "."
-	case it.Action == plan.Update && it.Why.Has(words.ChangesSettings):
+	case it.Action == action.Update && it.Why.Has(words.ChangesSettings):
 		return "Changes " + subject(it) + "."
-	case it.Action == plan.Delete && slices.Contains(it.Needs, plan.GrantDelete):
+	case it.Action == action.Delete && slices.Contains(it.Needs, plan.GrantDelete):
 		return "Deletes " + subject(it) + "."
 	}
 	return ""
@@ -133,7 +134,7 @@ func deed(it *plan.Item) string {
 func subject(it *plan.Item) string { return "the " + words.Noun(it.Type) + " " + it.There() }
 
 func snapshot(it *plan.Item) string {
-	deletes := it.Action == plan.Replace && !plan.Keeps(it.PolicyReplace) || slices.Contains(it.Needs, plan.GrantDelete)
+	deletes := it.Action == action.Replace && !plan.Keeps(it.PolicyReplace) || slices.Contains(it.Needs, plan.GrantDelete)
 	if deletes && (it.PolicyReplace == record.PolicySnapshot || it.PolicyDelete == record.PolicySnapshot) { // either policy asks for one
 		return "Takes a snapshot first."
 	}

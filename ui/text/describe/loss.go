@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
@@ -17,11 +18,11 @@ func Loss(it *plan.Item) Text {
 	switch {
 	case !slices.Contains(it.Needs, plan.GrantDataLoss):
 		return Text{row, deed(it) + " It loses " + what + ". Whoever still uses that gets an error."}
-	case it.Action == plan.Delete:
+	case it.Action == action.Delete:
 		return Text{row, "Deletes " + subject(it) + " with " + what + ". This cannot be undone."}
-	case it.Action == plan.Replace && it.Order == plan.DeleteFirst:
+	case it.Action == action.Replace && it.Order == plan.DeleteFirst:
 		return Text{row, "Deletes " + subject(it) + " with " + what + ", then creates an empty one."}
-	case it.Action == plan.Replace:
+	case it.Action == action.Replace:
 		return Text{row, "Creates an empty one, then deletes " + subject(it) + " with " + what + "."}
 	}
 	return Text{row, "Changing " + subject(it) + " deletes " + what + ". This cannot be undone."}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/action"
 	"reclaim/engine/diff"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -27,7 +28,7 @@ func parse(t *testing.T, text string) value.Value {
 }
 
 func update(path value.Path, old, new value.Value) plan.Item {
-	return plan.Item{ID: "A", Type: "AWS::IAM::Role", Action: plan.Update, Status: record.Made, Needs: []plan.Grant{plan.GrantChange},
+	return plan.Item{ID: "A", Type: "AWS::IAM::Role", Action: action.Update, Status: record.Created, Needs: []plan.Grant{plan.GrantChange},
 		Fields: []diff.Field{{Path: path, Verdict: diff.Differs, Recorded: old, Observed: old, Desired: new}}}
 }
 
@@ -67,9 +68,9 @@ func TestDriftIsNamedOnlyWhereItIsCertain(t *testing.T) {
 		status                  record.Status
 		want                    Class
 	}{
-		"the template is unchanged": {128, 192, 128, record.Made, UndoesDrift},
-		"both changed":              {128, 192, 512, record.Made, UndoesDrift},
-		"AWS respells it":           {"key", "arn:aws:kms:key", "other", record.Made, Ordinary},
+		"the template is unchanged": {128, 192, 128, record.Created, UndoesDrift},
+		"both changed":              {128, 192, 512, record.Created, UndoesDrift},
+		"AWS respells it":           {"key", "arn:aws:kms:key", "other", record.Created, Ordinary},
 		"our own write was cut off": {512, 128, 512, record.Updating, Ordinary},
 	} {
 		it := update("P", value.Of(c.now), value.Of(c.template))
@@ -82,7 +83,7 @@ func TestDriftIsNamedOnlyWhereItIsCertain(t *testing.T) {
 
 func TestALossComesFirst(t *testing.T) {
 	it := update("KeySchema[0].AttributeName", value.Of("id"), value.Of("sku"))
-	it.Type, it.Old, it.Action, it.Order, it.Cause = "AWS::DynamoDB::Table", "stock", plan.Replace, plan.DeleteFirst, []value.Path{"KeySchema"}
+	it.Type, it.Old, it.Action, it.Order, it.Cause = "AWS::DynamoDB::Table", "stock", action.Replace, plan.DeleteFirst, []value.Path{"KeySchema"}
 	it.Needs, it.Loss, it.Lost = []plan.Grant{plan.GrantDataLoss}, "items", words.Facts{words.LosesCountedData.With("items", 12)}
 	if got := Row(&it); got != "all items lost: key id → sku" {
 		t.Error(got)
@@ -102,7 +103,7 @@ func TestOnlyEqualHarmlessChangesShareARow(t *testing.T) {
 	items := []plan.Item{code("c"), code("d"), loss, code("c"), loss}
 	for i, size := range []int{1, 1, 1, 1, 2} {
 		name := fmt.Sprint("n", i)
-		items = append(items, plan.Item{ID: name, Type: "AWS::IAM::Policy", Action: plan.Create, Physical: name,
+		items = append(items, plan.Item{ID: name, Type: "AWS::IAM::Policy", Action: action.Create, Physical: name,
 			Desired: value.Map{"Name": value.Of(name), "Size": value.Of(size)}})
 	}
 	var got []string

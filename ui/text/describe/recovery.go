@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/words"
@@ -20,12 +21,12 @@ func Finding(f *recovery.Finding) Text {
 func Verdict(code string) string { return words.Verdict(code) }
 
 // Choice is the word for a choice.
-func Choice(c record.Choice) string { return words.Choice(string(c)) }
+func Choice(c action.Kind) string { return words.Choice(string(c)) }
 
-var typedChoices = map[record.Choice]string{record.Adopt: "take-over", record.Abandon: "let-go", record.LookAgain: "check"}
+var typedChoices = map[action.Kind]string{action.Adopt: "take-over", action.Abandon: "let-go", action.Recheck: "check"}
 
 // Typed is the word that a user types for a choice.
-func Typed(c record.Choice) string { return cmp.Or(typedChoices[c], string(c)) }
+func Typed(c action.Kind) string { return cmp.Or(typedChoices[c], string(c)) }
 
 var searches = map[string]string{"nonce": "one-time tag", "key": "name or ID", "natural key": "key"}
 
@@ -52,15 +53,15 @@ type Answer struct {
 
 // Answers numbers a finding's options, harmless ones first. Number 1 never deletes, and 0 is "later". Checking again is not an answer.
 func Answers(f *recovery.Finding) []Answer {
-	options := slices.DeleteFunc(slices.Clone(f.Offered), func(o recovery.Option) bool { return o.Choice == record.LookAgain })
+	options := slices.DeleteFunc(slices.Clone(f.Offered), func(o recovery.Option) bool { return o.Choice == action.Recheck })
 	slices.SortStableFunc(options, func(a, b recovery.Option) int { return cmp.Compare(risk(f, a), risk(f, b)) })
 	var out []Answer
 	key := 0
 	for _, o := range options {
 		switch key++; o.Choice {
-		case record.Later:
+		case action.Later:
 			key = 0
-		case record.DeleteIt, record.Replace:
+		case action.Delete, action.Replace:
 			key = max(key, 2)
 		}
 		out = append(out, Answer{Option(f, o), key, o})
@@ -72,7 +73,7 @@ func risk(f *recovery.Finding, o recovery.Option) int {
 	if f.Auto && o.Choice == f.Default {
 		return -2
 	}
-	return slices.Index([]record.Choice{record.Abandon, record.Retry, record.Adopt, record.Replace, record.DeleteIt, record.Later}, o.Choice)
+	return slices.Index([]action.Kind{action.Abandon, action.Retry, action.Adopt, action.Replace, action.Delete, action.Later}, o.Choice)
 }
 
 // Option says what one option does. Among several candidates it names its own by number.
@@ -88,7 +89,7 @@ func Option(f *recovery.Finding, o recovery.Option) Text {
 		} else {
 			t.Full += " The others are left alone."
 		}
-	} else if o.Choice == record.Abandon {
+	} else if o.Choice == action.Abandon {
 		t.Row = "let all go"
 	}
 	return t
@@ -131,11 +132,13 @@ func Orphan(o *recovery.Orphan, seen *recovery.Sighting) Text {
 }
 
 // Resolution says what an answer does to an orphan.
-func Resolution(r recovery.Resolution) Text {
-	return map[recovery.Resolution]Text{
-		recovery.ToReclaim: {"reclaim it", "Keeps it, and its stack manages it again."},
-		recovery.ToAbandon: {words.LetsGo.With().Row(), words.LetsGo.With().String()},
-		recovery.ToDelete:  {"delete it", "Deletes it. This cannot be undone."},
-		recovery.ToForget:  {"drop the note", "Deletes nothing. If a late request still creates it, Reclaim no longer searches for it."},
+func Resolution(r action.Kind) Text {
+	return map[action.Kind]Text{
+		action.Reclaim: {"reclaim it", "Keeps it, and its stack manages it again."},
+		action.Abandon: {words.LetsGo.With().Row(), words.LetsGo.With().String()},
+		action.Delete:  {"delete it", "Deletes it. This cannot be undone."},
+		action.Noop:    {"leave it", "Nothing happens to it."},
+		action.Later:   {"later", "Stays on this list."},
+		action.Forget:  {"drop the note", "Deletes nothing. If a late request still creates it, Reclaim no longer searches for it."},
 	}[r]
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
@@ -20,7 +21,7 @@ func TestTheFirstAnswerIsHarmless(t *testing.T) {
 	} {
 		var f recovery.Finding
 		for choice := range strings.FieldsSeq(offered) {
-			f.Offered = append(f.Offered, recovery.Option{Choice: record.Choice(choice)})
+			f.Offered = append(f.Offered, recovery.Option{Choice: action.Kind(choice)})
 		}
 		var got []string
 		for _, a := range Answers(&f) {

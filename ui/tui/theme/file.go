@@ -1,155 +1,118 @@
 package theme
 
 import (
-	"bufio"
+	"cmp"
 	"fmt"
 	"image/color"
 	"io"
 	"maps"
-	"math"
 	"slices"
 	"strconv"
 	"strings"
 
-	"github.com/charmbracelet/colorprofile"
+	"charm.land/lipgloss/v2"
+	"github.com/charmbracelet/x/ansi"
+	"github.com/lucasb-eyer/go-colorful"
 
 	"reclaim/ui/text/clean"
 )
 
-// LeastContrast is the minimum between text and background: WCAG 2 level AA.
-const LeastContrast = 4.5
+const (
+	leastContrast = 4.5 // between text and background: WCAG 2 level AA
+	longestFile   = 64 << 10
+)
 
-// longestFile bounds a theme file, in bytes.
-const longestFile = 64 << 10
-
-// keys are what a theme file may set, apart from base and background.
-func (c *colours) keys() map[string]*color.Color {
-	return map[string]*color.Color{"text": &c.text, "dim": &c.dim, "rule": &c.rule, "bad": &c.bad, "warn": &c.warn, "change": &c.change,
-		"good": &c.good, "info": &c.info, "selected-text": &c.selectedText, "selected-background": &c.selectedBack}
+// file is a theme file of "key: value" lines. It is not YAML, where a colour's # would start a comment.
+type file struct {
+	values map[string]string
+	lines  map[string]int
 }
 
-// Read parses a theme file of "key: value" lines and # comments. base (dark or light) gives the defaults. Colours are #rrggbb and must
-// contrast with background. Errors name the file and line.
-func Read(name string, from io.Reader) (Theme, error) {
-	lines := bufio.NewScanner(io.LimitReader(from, longestFile))
-	base, back, set := dark, rgb(0x000000), map[string]color.Color{}
-	at := map[string]int{}
-	fail := func(line int, format string, args ...any) (Theme, error) {
-		return Theme{}, fmt.Errorf("theme %s:%d: %s", clean.Clean(name), line, clean.Clean(fmt.Sprintf(format, args...)))
-	}
-	for n := 1; lines.Scan(); n++ {
-		text := strings.TrimSpace(strings.TrimPrefix(lines.Text(), "\ufeff"))
-		if text == "" || strings.HasPrefix(text, "#") {
-			continue
-		}
-		key, v, ok := strings.Cut(text, ":")
-		key, v = strings.TrimSpace(key), strings.TrimSpace(v)
-		if !ok {
-			return fail(n, "%q: want a key, a colon and a value", text)
-		}
-		if at[key] > 0 {
-			return fail(n, "%s was set on line %d already", key, at[key])
-		}
-		at[key] = n
-		_, known := base[depthAll].keys()[key]
-		switch {
-		case key == "base" && v == string(Light):
-			base = light
-			if at["background"] == 0 {
-				back = rgb(0xffffff)
-			}
-		case key == "base" && v == string(Dark):
-		case key == "base":
-			return fail(n, "base %q: want dark or light", v)
-		case key != "background" && !known:
-			return fail(n, "no key %q: want base, background, %s", key, strings.Join(slices.Sorted(maps.Keys(base[depthAll].keys())), ", "))
-		default:
-			c, err := hex(v)
-			if err != nil {
-				return fail(n, "%s: %v", key, err)
-			}
-			if key == "background" {
-				back = c
-				continue
-			}
-			set[key] = c
-		}
-	}
-	if err := lines.Err(); err != nil {
+func colourKeys() []string { return slices.Sorted(maps.Keys(palettes[Dark])) }
+
+// read parses a theme file. Errors name the file and line.
+func read(name string, from io.Reader) (Theme, error) {
+	content, err := io.ReadAll(io.LimitReader(from, longestFile))
+	if err != nil {
 		return Theme{}, fmt.Errorf("read theme %s: %w", clean.Clean(name), err)
 	}
-	p := base
-	p[depthAll] = with(base[depthAll], set)
-	for _, key := range slices.Sorted(maps.Keys(p[depthAll].keys())) {
-		behind, where := back, "background"
-		switch key {
-		case "selected-background":
-			continue
-		case "selected-text":
-			behind, where = p[depthAll].selectedBack, "selected-background"
-		}
-		c := *p[depthAll].keys()[key]
-		line := max(at[key], at[where], at["base"]) // foreground or background
-		if at[key] > 0 {
-			line = at[key]
-		}
-		if got := Contrast(c, behind); c != nil && got < LeastContrast {
-			return fail(max(line, 1), "%s on %s has contrast %.1f; it cannot be read below %.1f", key, where, got, LeastContrast)
+	f := file{map[string]string{}, map[string]int{}}
+	for i, line := range strings.Split(strings.TrimPrefix(string(content), "\ufeff"), "\n") {
+		if err := f.add(strings.TrimSpace(line), i+1); err != nil {
+			return Theme{}, fmt.Errorf("theme %s:%d: %w", clean.Clean(name), i+1, err)
 		}
 	}
-	p[depth256] = in256(base[depth256], p[depthAll], set, back)
-	return coloured(p), nil
-}
-
-// hex reads #rrggbb.
-func hex(s string) (color.Color, error) {
-	digits, ok := strings.CutPrefix(s, "#")
-	n, err := strconv.ParseUint(digits, 16, 32)
-	if !ok || len(digits) != 6 || err != nil {
-		return nil, fmt.Errorf("colour %q: want #rrggbb", s)
+	p, line, err := f.palette()
+	if err != nil {
+		return Theme{}, fmt.Errorf("theme %s:%d: %w", clean.Clean(name), line, err)
 	}
-	return rgb(uint32(n)), nil
+	return p.at(depthAll), nil
 }
 
-func with(c colours, set map[string]color.Color) colours {
-	for key, v := range set {
-		*c.keys()[key] = v
+func (f file) add(line string, number int) error {
+	key, value, ok := strings.Cut(line, ":")
+	key, value = strings.TrimSpace(key), strings.TrimSpace(value)
+	known := append([]string{"base", "background"}, colourKeys()...)
+	switch {
+	case line == "" || line[0] == '#':
+		return nil
+	case !ok:
+		return fmt.Errorf("%q: want a key, a colon and a value", line)
+	case !slices.Contains(known, key):
+		return fmt.Errorf("no key %q: want %s", key, strings.Join(known, ", "))
+	case f.lines[key] > 0:
+		return fmt.Errorf("%s was set on line %d already", key, f.lines[key])
+	case key == "base" && value != Dark && value != Light:
+		return fmt.Errorf("base %q: want dark or light", value)
+	case key != "base" && (len(value) != 7 || strings.TrimRight(value, "0123456789abcdefABCDEF") != "#"):
+		return fmt.Errorf("%s: colour %q: want #rrggbb", key, value)
 	}
-	return c
+	f.values[key], f.lines[key] = value, number
+	return nil
 }
 
-// in256 maps custom colours to the nearest of 256, or to the base's if that would be unreadable.
-func in256(base, all colours, set map[string]color.Color, back color.Color) colours {
-	near := func(c color.Color) color.Color { return colorprofile.ANSI256.Convert(c) }
-	for key, v := range set {
-		if !strings.HasPrefix(key, "selected") && Contrast(near(v), back) >= LeastContrast {
-			*base.keys()[key] = near(v)
+// palette lays the file's colours over its base. Of 256 colours it takes the nearest, or the base's if that would be unreadable.
+func (f file) palette() (p palette, line int, _ error) {
+	name := cmp.Or(f.values["base"], Dark)
+	base := palettes[name]
+	p = maps.Clone(base)
+	for _, key := range colourKeys() {
+		if c := f.values[key]; c != "" {
+			p[key] = [depths]string{c, strconv.Itoa(int(ansi.Convert256(lipgloss.Color(c)))), base[key][depth16]}
 		}
 	}
-	if text, behind := near(all.selectedText), near(all.selectedBack); Contrast(text, behind) >= LeastContrast {
-		base.selectedText, base.selectedBack = text, behind
-	}
-	return base
-}
-
-// Contrast is the WCAG 2 ratio, from 1 to 21. An unset colour always passes.
-func Contrast(a, b color.Color) float64 {
-	if a == nil || b == nil {
-		return 21
-	}
-	x, y := luminance(a), luminance(b)
-	return (max(x, y) + 0.05) / (min(x, y) + 0.05)
-}
-
-// luminance is WCAG 2's relative luminance.
-func luminance(c color.Color) float64 {
-	r, g, b, _ := c.RGBA()
-	part := func(v uint32) float64 {
-		s := float64(v) / 0xffff
-		if s <= 0.04045 {
-			return s / 12.92
+	back := cmp.Or(f.values["background"], map[string]string{Dark: "#000000", Light: "#ffffff"}[name])
+	p["background"] = [depths]string{back, back}
+	fallBack := func(key string) { p[key] = [depths]string{p[key][depthAll], base[key][depth256], base[key][depth16]} }
+	for _, key := range colourKeys() {
+		behind := "background"
+		if key == selectedText {
+			behind = selectedBack
 		}
-		return math.Pow((s+0.055)/1.055, 2.4)
+		at := func(depth int) float64 {
+			return contrast(lipgloss.Color(p[key][depth]), lipgloss.Color(p[behind][depth]))
+		}
+		switch {
+		case key == selectedBack || p[key][depthAll] == "":
+		case at(depthAll) < leastContrast:
+			return nil, cmp.Or(f.lines[key], f.lines[behind]),
+				fmt.Errorf("%s on %s has contrast %.1f; it cannot be read below %.1f", key, behind, at(depthAll), leastContrast)
+		case at(depth256) < leastContrast:
+			fallBack(key)
+			if key == selectedText {
+				fallBack(behind)
+			}
+		}
 	}
-	return 0.2126*part(r) + 0.7152*part(g) + 0.0722*part(b)
+	return p, 0, nil
+}
+
+// contrast is the WCAG 2 ratio, from 1 to 21.
+func contrast(a, b color.Color) float64 {
+	luminance := func(c color.Color) float64 {
+		rgb, _ := colorful.MakeColor(c)
+		_, y, _ := rgb.Xyz()
+		return y + 0.05
+	}
+	return max(luminance(a)/luminance(b), luminance(b)/luminance(a))
 }

@@ -7,13 +7,11 @@ package theme
 import (
 	"errors"
 	"fmt"
-	"image/color"
 	"io/fs"
 	"os"
 
 	"charm.land/lipgloss/v2"
 	"github.com/charmbracelet/colorprofile"
-	"github.com/charmbracelet/x/ansi"
 )
 
 // Role is the meaning of a text, which the theme maps to a style.
@@ -34,145 +32,106 @@ const (
 	roles
 )
 
-// Name is one of the names that --theme takes.
-type Name string
-
+// The names that --theme takes.
 const (
-	Auto  Name = "auto" // asks the terminal for its background; legible on any until it answers
-	Dark  Name = "dark"
-	Light Name = "light"
-	None  Name = "none" // no colour: bold, underline and reverse only
+	Auto  = "auto" // asks the terminal for its background; legible on any until it answers
+	Dark  = "dark"
+	Light = "light"
+	None  = "none" // no colour: bold, underline and reverse only
 )
 
-// Theme is a set of styles, for each number of colours that a terminal may have.
-type Theme struct {
-	styles [depths]*[roles]lipgloss.Style
-	depth  depth
-}
-
-// depth is how many colours a terminal has.
-type depth uint8
-
+// How many colours a terminal has.
 const (
-	depthAll depth = iota
+	depthAll = iota
 	depth256
 	depth16
 	depths
 )
 
-// errNames is the error for an unknown theme.
-const errNames = "theme %q: want auto, dark, light, none or the name of a file"
+// palette has a colour at each depth, under the keys of a theme file. "" is the terminal's default.
+type palette map[string][depths]string
 
-// Parse returns the theme of a name; auto starts as one whose colours can be read on black and on white.
-func Parse(name string) (Theme, error) {
-	switch Name(name) {
-	case Auto, "":
-		return coloured(either), nil
-	case Dark:
-		return coloured(dark), nil
-	case Light:
-		return coloured(light), nil
-	case None:
-		return coloured(palette{}), nil
-	}
-	return Theme{}, fmt.Errorf(errNames, name)
+const selectedText, selectedBack = "selected-text", "selected-background"
+
+// Terminals vary the 16 colours. Only bright ones and light grey are safe on dark, and red, magenta and blue on light.
+// On an unknown background none of them is.
+var palettes = map[string]palette{
+	Dark: {
+		"text": {}, "dim": {"#949ba6", "248", "7"}, "rule": {"#8a93a0", "246", "7"},
+		"bad": {"#ff7a6e", "210", "9"}, "warn": {"#eab54a", "215", "11"}, "good": {"#6fd08c", "114", "10"},
+		"change": {"#e6cc66", "185", "11"}, "info": {"#74b9ff", "117", "14"},
+		selectedText: {"#ffffff", "231", "15"}, selectedBack: {"#1c324d", "24", "4"},
+	},
+	Light: {
+		"dim": {"#5f6672", "241"}, "rule": {"#636c76", "241"},
+		"bad": {"#b3261e", "124", "1"}, "warn": {"#8a5a00", "94", "5"}, "good": {"#1b7a3d", "22", "4"},
+		"change": {"#6f5600", "58", "5"}, "info": {"#0b5cad", "25", "4"},
+		selectedText: {"#ffffff", "231", "15"}, selectedBack: {"#0b5cad", "25", "4"},
+	},
+	Auto: {
+		"dim": {"#757575", "243"}, "rule": {"#757575", "243"},
+		"bad": {"#e0322d", "131"}, "warn": {"#b45f06", "163"}, "good": {"#28862e", "29"},
+		"change": {"#8b7200", "98"}, "info": {"#1077cb", "63"},
+		selectedText: {"#ffffff", "231"}, selectedBack: {"#0a58a6", "25"},
+	},
+	None: {},
+}
+
+// Theme has a style for each role.
+type Theme struct {
+	palette palette
+	styles  *[roles]lipgloss.Style
 }
 
 // Load returns the theme of a name, or the one in a file.
 func Load(name string) (Theme, error) {
-	th, unknown := Parse(name)
-	if unknown == nil {
-		return th, nil
+	if p, ok := palettes[name]; ok {
+		return p.at(depthAll), nil
 	}
 	f, err := os.Open(name)
 	if errors.Is(err, fs.ErrNotExist) {
-		return Theme{}, unknown
-	}
-	if err != nil {
+		return Theme{}, fmt.Errorf("theme %q: want auto, dark, light, none or the name of a file", name)
+	} else if err != nil {
 		return Theme{}, fmt.Errorf("open theme: %w", err)
 	}
 	defer f.Close()
-	return Read(name, f)
+	return read(name, f)
 }
 
 // For returns the theme for a background that turned out to be dark or light.
 func For(isDark bool) Theme {
 	if isDark {
-		return coloured(dark)
+		return palettes[Dark].at(depthAll)
 	}
-	return coloured(light)
+	return palettes[Light].at(depthAll)
 }
 
-// At adapts the theme to a colour depth.
+// At adapts the theme to the colours that a terminal has.
 func (t Theme) At(p colorprofile.Profile) Theme {
-	switch p {
-	case colorprofile.ANSI256:
-		t.depth = depth256
-	case colorprofile.ANSI:
-		t.depth = depth16
-	default:
-		t.depth = depthAll
-	}
-	return t
+	return t.palette.at(map[colorprofile.Profile]int{colorprofile.ANSI256: depth256, colorprofile.ANSI: depth16}[p])
 }
 
-// colours are a theme at one depth. nil is the terminal's default; a selection without a background is reversed.
-type colours struct {
-	text, dim, rule, bad, warn, change, good, info color.Color
-	selectedText, selectedBack                     color.Color
-}
-
-// palette is the colours of a theme on each kind of terminal.
-type palette [depths]colours
-
-func rgb(hex uint32) color.Color {
-	return color.RGBA{R: uint8(hex >> 16), G: uint8(hex >> 8), B: uint8(hex), A: 0xff}
-}
-
-func of256(i uint8) color.Color { return ansi.IndexedColor(i) }
-
-func of16(i uint8) color.Color { return ansi.BasicColor(i) }
-
-// Terminals vary the 16 colours. Only bright ones and light grey are safe on dark, and red, magenta and blue on light. The last palette is
-// for an unknown background, where none of the 16 is safe.
-var (
-	dark = palette{
-		{dim: rgb(0x949ba6), rule: rgb(0x8a93a0), bad: rgb(0xff7a6e), warn: rgb(0xeab54a),
-			change: rgb(0xe6cc66), good: rgb(0x6fd08c), info: rgb(0x74b9ff),
-			selectedText: rgb(0xffffff), selectedBack: rgb(0x1c324d)},
-		{dim: of256(248), rule: of256(246), bad: of256(210), warn: of256(215), change: of256(185), good: of256(114), info: of256(117),
-			selectedText: of256(231), selectedBack: of256(24)},
-		{dim: of16(7), rule: of16(7), bad: of16(9), warn: of16(11), change: of16(11), good: of16(10), info: of16(14),
-			selectedText: of16(15), selectedBack: of16(4)},
+func (p palette) at(depth int) Theme {
+	lacks := func(key string) bool { return p[key][depth] == "" }
+	fg := func(key string) lipgloss.Style {
+		if lacks(key) {
+			return lipgloss.NewStyle()
+		}
+		return lipgloss.NewStyle().Foreground(lipgloss.Color(p[key][depth]))
 	}
-	light = palette{
-		{dim: rgb(0x5f6672), rule: rgb(0x636c76), bad: rgb(0xb3261e), warn: rgb(0x8a5a00),
-			change: rgb(0x6f5600), good: rgb(0x1b7a3d), info: rgb(0x0b5cad),
-			selectedText: rgb(0xffffff), selectedBack: rgb(0x0b5cad)},
-		{dim: of256(241), rule: of256(241), bad: of256(124), warn: of256(94), change: of256(58), good: of256(22), info: of256(25),
-			selectedText: of256(231), selectedBack: of256(25)},
-		{bad: of16(1), warn: of16(5), change: of16(5), good: of16(4), info: of16(4), selectedText: of16(15), selectedBack: of16(4)},
+	selected := lipgloss.NewStyle().Reverse(true)
+	if !lacks(selectedBack) {
+		selected = fg(selectedText).Background(lipgloss.Color(p[selectedBack][depth])).Bold(true)
 	}
-	either = palette{
-		{dim: rgb(0x757575), rule: rgb(0x757575), bad: rgb(0xe0322d), warn: rgb(0xb45f06),
-			change: rgb(0x8b7200), good: rgb(0x28862e), info: rgb(0x1077cb),
-			selectedText: rgb(0xffffff), selectedBack: rgb(0x0a58a6)},
-		{dim: of256(243), rule: of256(243), bad: of256(131), warn: of256(163), change: of256(98), good: of256(29), info: of256(63),
-			selectedText: of256(231), selectedBack: of256(25)},
-		{},
-	}
-)
-
-func coloured(p palette) Theme {
-	var t Theme
-	for d, c := range p {
-		t.styles[d] = c.styles()
-	}
-	return t
+	return Theme{p, &[roles]lipgloss.Style{
+		Plain: fg("text"), Dim: fg("dim"), Strong: fg("text").Bold(true), Rule: fg("rule"), Bad: fg("bad").Bold(true),
+		Warn: fg("warn").Bold(lacks("warn")), Change: fg("change").Bold(true), Good: fg("good"), Info: fg("info"),
+		Key: fg("info").Bold(true).Underline(lacks("info")), Selected: selected,
+	}}
 }
 
 // Of returns the style of a role.
-func (t Theme) Of(r Role) lipgloss.Style { return t.styles[t.depth][r] }
+func (t Theme) Of(r Role) lipgloss.Style { return t.styles[r] }
 
 // Style returns text in the style of a role.
 func (t Theme) Style(r Role, text string) string {
@@ -180,22 +139,4 @@ func (t Theme) Style(r Role, text string) string {
 		return ""
 	}
 	return t.Of(r).Render(text)
-}
-
-func (c colours) styles() *[roles]lipgloss.Style {
-	fg := func(c color.Color) lipgloss.Style {
-		if c == nil {
-			return lipgloss.NewStyle()
-		}
-		return lipgloss.NewStyle().Foreground(c)
-	}
-	selected := lipgloss.NewStyle().Reverse(true)
-	if c.selectedBack != nil {
-		selected = fg(c.selectedText).Background(c.selectedBack).Bold(true)
-	}
-	return &[roles]lipgloss.Style{
-		Plain: fg(c.text), Dim: fg(c.dim), Strong: fg(c.text).Bold(true), Rule: fg(c.rule), Bad: fg(c.bad).Bold(true),
-		Warn: fg(c.warn).Bold(c.warn == nil), Change: fg(c.change).Bold(true), Good: fg(c.good), Info: fg(c.info),
-		Key: fg(c.info).Bold(true).Underline(c.info == nil), Selected: selected,
-	}
 }

@@ -1,6 +1,7 @@
 package theme
 
 import (
+	"fmt"
 	"image/color"
 	"os"
 	"path/filepath"
@@ -8,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"charm.land/lipgloss/v2"
 	"github.com/charmbracelet/colorprofile"
 	"github.com/charmbracelet/x/ansi"
 )
@@ -16,7 +18,11 @@ import (
 var xterm = [16]uint32{0x000000, 0xcd0000, 0x00cd00, 0xcdcd00, 0x0000ee, 0xcd00cd, 0x00cdcd, 0xe5e5e5,
 	0x7f7f7f, 0xff0000, 0x00ff00, 0xffff00, 0x5c5cff, 0xff00ff, 0x00ffff, 0xffffff}
 
-func looks(c color.Color) []color.Color {
+func rgb(hex uint32) color.Color { return lipgloss.Color(fmt.Sprintf("#%06x", hex)) }
+
+// looks are the ways in which terminals draw a colour.
+func looks(name string) []color.Color {
+	c := lipgloss.Color(name)
 	if b, ok := c.(ansi.BasicColor); ok {
 		return []color.Color{c, rgb(xterm[b])}
 	}
@@ -25,28 +31,28 @@ func looks(c color.Color) []color.Color {
 
 func TestEveryTextColourKeepsAAContrast(t *testing.T) {
 	backs := map[string][]color.Color{
-		"dark":   {rgb(0x000000), rgb(0x1e1e1e), rgb(0x282c34)},
-		"light":  {rgb(0xffffff), rgb(0xfdf6e3)},
-		"either": {rgb(0x000000), rgb(0xffffff)},
+		"dark":  {rgb(0x000000), rgb(0x1e1e1e), rgb(0x282c34)},
+		"light": {rgb(0xffffff), rgb(0xfdf6e3)},
+		"auto":  {rgb(0x000000), rgb(0xffffff)},
 	}
-	for name, p := range map[string]palette{"dark": dark, "light": light, "either": either} {
-		for d, c := range p {
+	for name, p := range palettes {
+		for d := range depths {
 			against := backs[name]
-			if depth(d) == depth16 {
+			if d == depth16 && name != None {
 				against = against[:1] // a terminal of 16 colours has black or white
 			}
-			for key, v := range c.keys() {
-				if *v == nil || key == "selected-background" {
+			for key, v := range p {
+				if v[d] == "" || key == "selected-background" {
 					continue
 				}
 				behind := against
 				if key == "selected-text" {
-					behind = looks(c.selectedBack)
+					behind = looks(p[selectedBack][d])
 				}
-				for _, text := range looks(*v) {
+				for _, text := range looks(v[d]) {
 					for _, back := range behind {
-						if got := Contrast(text, back); got < LeastContrast {
-							t.Errorf("%s %s at depth %d on %v: contrast %.2f, want %.1f", name, key, d, back, got, LeastContrast)
+						if got := contrast(text, back); got < leastContrast {
+							t.Errorf("%s %s at depth %d on %v: contrast %.2f, want %.1f", name, key, d, back, got, leastContrast)
 						}
 					}
 				}
@@ -63,7 +69,7 @@ var (
 // Each style is explicit at each colour depth.
 func TestThemesUseTheColoursThatThereAre(t *testing.T) {
 	for _, name := range []string{"auto", "dark", "light", "none"} {
-		th, err := Parse(name)
+		th, err := Load(name)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -84,7 +90,7 @@ func TestThemesUseTheColoursThatThereAre(t *testing.T) {
 }
 
 func TestThemeNoneHasNoColour(t *testing.T) {
-	none, err := Parse("none")
+	none, err := Load("none")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -99,11 +105,9 @@ func TestThemeNoneHasNoColour(t *testing.T) {
 	}
 }
 
-func TestParseNamesWhatItTakes(t *testing.T) {
-	for _, load := range []func(string) (Theme, error){Parse, Load} {
-		if _, err := load("solarized"); err == nil || !strings.Contains(err.Error(), "auto, dark, light, none or the name of a file") {
-			t.Errorf("got %v", err)
-		}
+func TestLoadNamesWhatItTakes(t *testing.T) {
+	if _, err := Load("solarized"); err == nil || !strings.Contains(err.Error(), "auto, dark, light, none or the name of a file") {
+		t.Errorf("got %v", err)
 	}
 }
 
@@ -117,7 +121,7 @@ func TestThemeFileSetsColours(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	plain, _ := Parse("light")
+	plain, _ := Load("light")
 	for r, want := range map[Role]string{Bad: "38;2;136;0;0", Info: "38;2;0;68;136", Key: "38;2;0;68;136", Selected: "48;2;0;68;0"} {
 		if got := th.Style(r, "x"); !strings.Contains(got, want) {
 			t.Errorf("role %d: %q, want %s in it", r, got, want)
@@ -139,10 +143,10 @@ func TestThemesAreDocumented(t *testing.T) {
 	}
 	_, example, _ := strings.Cut(string(page), "theme.yaml -->\n```yaml\n")
 	example, _, ok := strings.Cut(example, "```")
-	if _, err := Read("example", strings.NewReader(example)); err != nil || !ok {
+	if _, err := read("example", strings.NewReader(example)); err != nil || !ok {
 		t.Errorf("example: %v", err)
 	}
-	for key := range (&colours{}).keys() {
+	for key := range palettes[Dark] {
 		if !strings.Contains(string(page), "`"+key+"`") {
 			t.Errorf("%s is not documented", key)
 		}
@@ -163,7 +167,7 @@ func TestBadThemeFileNamesTheLine(t *testing.T) {
 		"an escape sequence is shown":       {"\x1b[31m: x", `f:1: no key "\x1b[31m"`},
 		"light colours for a dark terminal": {"base: light\nbackground: #000000", "f:2: "},
 	} {
-		if _, err := Read("f", strings.NewReader(c.text)); err == nil || !strings.Contains(err.Error(), c.want) {
+		if _, err := read("f", strings.NewReader(c.text)); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s: got %v, want %q", why, err, c.want)
 		}
 	}

@@ -16,6 +16,7 @@ const longestInput = 4096
 // Input is a text field of one line. Make it with NewInput.
 type Input struct {
 	Masked bool // for a secret
+	Exact  bool // spaces at the ends count
 	model  textinput.Model
 }
 
@@ -30,7 +31,12 @@ func NewInput(text string) *Input {
 }
 
 // Value returns what was typed.
-func (in *Input) Value() string { return strings.TrimSpace(in.model.Value()) }
+func (in *Input) Value() string {
+	if in.Exact {
+		return in.model.Value()
+	}
+	return strings.TrimSpace(in.model.Value())
+}
 
 // Update takes a key or pasted text. Text that is too long is refused whole, since the start of an ID is another ID.
 func (in *Input) Update(msg tea.Msg) {

@@ -32,11 +32,14 @@ type Key struct {
 	Do     func()
 }
 
-// Label is the key as the screen names it.
-func (k Key) Label() string {
+// Name is the first of its names.
+func (k Key) Name() string {
 	name, _, _ := strings.Cut(k.Names, " ")
-	return cmp.Or(k.Show, name)
+	return name
 }
+
+// Label is the key as the screen names it.
+func (k Key) Label() string { return cmp.Or(k.Show, k.Name()) }
 
 // Keys is a key table. The first row with a name wins.
 type Keys []Key
@@ -61,11 +64,10 @@ func (keys Keys) distinct() Keys {
 	var out Keys
 	taken := map[string]bool{}
 	for _, k := range keys {
-		name, _, _ := strings.Cut(k.Names, " ")
-		if !taken[name] {
+		if !taken[k.Name()] {
 			out = append(out, k)
 		}
-		taken[name] = true
+		taken[k.Name()] = true
 	}
 	return out
 }

@@ -146,8 +146,8 @@ func (l Line) wrap(width int) Text {
 		return Text{l}
 	}
 	hang := l.Hang
-	if hang > width*2/5 {
-		hang = 2
+	if width-hang < 24 { // too narrow for a column of its own
+		hang = min(hang, 2)
 	}
 	out, used := Text{{Stop: l.Stop}}, 0
 	next := func() { out, used = append(out, L(T(theme.Plain, spaces(hang)))), hang }
@@ -258,4 +258,15 @@ func next(count, at, dir int, match func(int) bool) (int, bool) {
 		}
 	}
 	return at, false
+}
+
+// Beside puts two texts next to each other. They keep their roles, which a pager needs and lipgloss's joins would lose.
+func Beside(left, right Text, width int) Text {
+	out := make(Text, max(len(left), len(right)))
+	copy(out, left)
+	for i, l := range right {
+		out[i] = out[i].With(Cell(theme.Plain, "", width-out[i].Width())).With(l.Spans...)
+		out[i].Stop = out[i].Stop || l.Stop
+	}
+	return out
 }

@@ -78,3 +78,13 @@ func TestAnInputTakesAPasteWholeOrNotAtAll(t *testing.T) {
 		t.Errorf("got %.20q", in.Value())
 	}
 }
+
+func TestAChoiceKeepsItsColumnInTheNarrowestOfThreePanes(t *testing.T) {
+	var text Text
+	text.Pair(T(theme.Key, "2 other name"), 18, T(theme.Plain, strings.Repeat("word ", 9)))
+	for _, l := range text.Wrap(42) {
+		if strings.Index(l.String(), "word") != 18 {
+			t.Errorf("got %q", l)
+		}
+	}
+}

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/event"
-	"reclaim/engine/plan"
 	"reclaim/engine/record"
 )
 
@@ -16,8 +16,8 @@ const (
 	longestLog = 100             // events kept for one resource; the store has all
 )
 
-// progress is what the events so far say about a run. A clean-up is several runs, one after another.
-type progress struct {
+// tally is what the events so far say about a run. A clean-up is several runs, one after another.
+type tally struct {
 	began    event.Began
 	since    time.Time
 	latest   time.Time
@@ -49,7 +49,7 @@ func refKey(stack record.StackID, id string, gen int) string {
 	return fmt.Sprintf("%s/%s/%d", stack, id, gen)
 }
 
-func (p *progress) task(id string, gen int) *task {
+func (p *tally) task(id string, gen int) *task {
 	key := refKey(p.began.Stack, id, gen)
 	if p.byKey == nil {
 		p.byKey = map[string]*task{}
@@ -61,7 +61,7 @@ func (p *progress) task(id string, gen int) *task {
 	return p.byKey[key]
 }
 
-func (p *progress) apply(env event.Envelope) {
+func (p *tally) apply(env event.Envelope) {
 	p.since, p.latest = cmp.Or(p.since, env.At), env.At
 	switch e := env.Event.(type) {
 	case event.Began:
@@ -94,10 +94,10 @@ func (p *progress) apply(env event.Envelope) {
 	}
 }
 
-func (p *progress) settle(e event.Settled) *task {
+func (p *tally) settle(e event.Settled) *task {
 	// A replacement that never started ends under the version of the old resource.
 	t := p.byKey[refKey(p.began.Stack, e.ID, e.Gen+1)]
-	if t == nil || t.Action != string(plan.Replace) || e.Action != t.Action {
+	if t == nil || t.Action != string(action.Replace) || e.Action != t.Action {
 		t = p.task(e.ID, e.Gen)
 	}
 	t.result, t.reason = e.Result, cmp.Or(e.Reason, t.reason)
@@ -123,7 +123,7 @@ func logged(log []event.Envelope, env event.Envelope) []event.Envelope {
 }
 
 // silentSince returns since when everything under way has waited for an answer; zero if something got one.
-func (p *progress) silentSince() (since time.Time) {
+func (p *tally) silentSince() (since time.Time) {
 	for _, t := range p.tasks {
 		if t.busy() && t.asked.IsZero() {
 			return time.Time{}
@@ -135,12 +135,6 @@ func (p *progress) silentSince() (since time.Time) {
 	return since
 }
 
-func (p *progress) underWay() []string {
-	var out []string
-	for _, t := range p.tasks {
-		if t.busy() {
-			out = append(out, t.ID)
-		}
-	}
-	return out
+func (p *tally) underWay() []string {
+	return collect(filter(p.tasks, (*task).busy), func(t *task) string { return t.ID })
 }

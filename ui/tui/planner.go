@@ -1,0 +1,115 @@
+package tui
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/ui/app"
+)
+
+// planner makes or reads a plan.
+type planner func(context.Context) (*app.Change, error)
+
+func (m *model) openPlan(id record.StackID, first planner) {
+	s := &planScreen{view: m.newView(id), planner: first}
+	m.open(s)
+	s.refresh()
+}
+
+func (m *model) openTemplate(r app.PlanRequest) {
+	m.openPlan(record.StackID{}, func(ctx context.Context) (*app.Change, error) { return m.app.Plan(ctx, r) })
+}
+
+func (m *model) openSavedPlan(id record.StackID) {
+	m.openPlan(id, func(ctx context.Context) (*app.Change, error) {
+		p, err := m.app.LastPlan(ctx, id)
+		if p == nil && err == nil {
+			return m.app.PlanStack(ctx, id)
+		}
+		return &app.Change{Plan: p}, err
+	})
+}
+
+func (m *model) openDestroy(id record.StackID) {
+	m.openPlan(id, func(ctx context.Context) (*app.Change, error) { return m.app.PlanDestroy(ctx, id) })
+}
+
+func (m *model) openRollback(id record.StackID, run string) {
+	m.openPlan(id, func(ctx context.Context) (*app.Change, error) { return m.app.PlanRollback(ctx, id, run) })
+}
+
+// openRest plans what is left to do: an unfinished destroy or rollback, or else the stack's template.
+func (m *model) openRest(id record.StackID) {
+	m.openPlan(id, func(ctx context.Context) (*app.Change, error) {
+		h, err := m.app.History(ctx, id)
+		if err != nil {
+			return nil, err
+		}
+		if i := slices.IndexFunc(h.Runs, func(e record.Execution) bool { return e.Plan != "" }); i >= 0 {
+			e := h.Runs[i]
+			if cutShort := e.Ended.IsZero() || e.Counts[string(event.Failed)] > 0; cutShort && e.Verb != string(plan.VerbDeploy) && len(e.Only) == 0 {
+				return m.app.Replan(ctx, &app.Change{Plan: &plan.Plan{Stack: id, Verb: plan.Verb(e.Verb), Of: e.Of}})
+			}
+		}
+		return m.app.PlanStack(ctx, id)
+	})
+}
+
+func (s *planScreen) refresh() { s.replan(s.planner) }
+
+func (s *planScreen) replan(makePlan planner) {
+	saved := s.saved
+	load(&s.view, "planning", func(ctx context.Context) (*review, error) {
+		c, err := makePlan(ctx)
+		if text, ok := app.TransformQuestion(err); ok {
+			return nil, consentError{text}
+		} else if err != nil {
+			return nil, err
+		}
+		<-saved
+		return readReview(ctx, s.app, c)
+	}, func(r *review) {
+		s.uncover()
+		old := s.review
+		s.review, s.stack = r, r.plan.Stack
+		s.planner = func(ctx context.Context) (*app.Change, error) { return s.app.Replan(ctx, r.change) }
+		s.arrange()
+		if old != nil {
+			s.carryTicks(old)
+		}
+		s.home.refresh()
+	})
+}
+
+func (s *planScreen) askParameter(missing app.ParameterError) {
+	f := s.ask(missing.Name+": ", "plan", func(text string) bool {
+		s.app.Supply(missing, text)
+		s.refresh()
+		return true
+	})
+	f.Masked, f.Exact = missing.Secret, true
+}
+
+// consentError means that a template cannot be planned until the user lets CloudFormation expand its macros.
+type consentError struct{ question string }
+
+func (consentError) Error() string {
+	return "This template has macros that only CloudFormation can expand. D says what that takes, and asks."
+}
+
+func (s *planScreen) askConsent(consent consentError) {
+	makePlan := s.planner
+	q := &question{title: "Expand the macros?", verb: "allow", refusal: s.waiting, dangers: paragraphs(consent.question)}
+	q.yes = func() {
+		s.replan(func(ctx context.Context) (*app.Change, error) {
+			if err := s.app.AllowTransform(); err != nil {
+				return nil, err
+			}
+			return makePlan(ctx)
+		})
+	}
+	s.confirm(q)
+}

@@ -1,0 +1,263 @@
+package tui
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"reclaim/engine/action"
+	"reclaim/engine/recovery"
+	"reclaim/engine/words"
+	"reclaim/ui/app"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// sheet is a screen that collects one numbered answer for each resource. Recovery and orphans are sheets.
+type sheet struct {
+	view
+	verb      string       // what D does
+	headings  []widget.Row // topic.group is an index into them
+	sameAs    func() string
+	topics    []*topic
+	answered  int
+	checkedAt time.Time
+}
+
+// topic is one resource on a sheet. It has either a finding or an orphan.
+type topic struct {
+	finding *recovery.Finding
+	orphan  *app.CheckedOrphan
+
+	describe.Text
+	key, task         string // identify its row, and its task in a run
+	id, typ, physical string
+	terms             string // for find and filter
+	group             int
+	facts             string   // an answer is void once these change (S17)
+	kind              string   // B answers all of one kind
+	fold              string   // equal ones share a row; "" for a row of its own
+	siblings          []*topic // notes that can only be dropped together
+
+	answers []*answer
+	chosen  *answer // nil while it is open
+	byHand  bool
+}
+
+// answer is one thing that can be done about a topic.
+type answer struct {
+	describe.Answer
+	alias         string // a hidden key that chooses it
+	typed         string // must be typed to choose it; "" for nothing
+	sign, section string // in the question
+	instead       func() // asks for more instead of being chosen; may be nil
+}
+
+// Sections of a sheet's question.
+const (
+	deletes      = "DELETES"
+	sendsCalls   = "SENDS SOMETHING TO AWS"
+	sendsNothing = "CHANGES NOTHING IN AWS"
+	changesOwner = "RECLAIMS OR LETS GO"
+	dropsNotes   = "DROPS NOTES"
+)
+
+// decided reports whether D would do something about it.
+func (t *topic) decided() bool { return t.chosen != nil && t.chosen.section != "" }
+
+func (t *topic) title() string { return title(t.id, t.typ, t.physical) }
+
+func topicID(t *topic) string { return t.id }
+
+// answerTo returns the only answer with an action, or nil. physical may be "" for any resource.
+func (t *topic) answerTo(to action.Kind, physical string) *answer {
+	same := filter(t.answers, func(a *answer) bool {
+		return a.Option.Choice == to && (physical == "" || a.Option.Physical == physical)
+	})
+	if len(same) != 1 {
+		return nil
+	}
+	return same[0]
+}
+
+func (t *topic) choose(a *answer) {
+	t.chosen, t.byHand = a, true
+	for _, other := range t.siblings {
+		switch {
+		case other == t:
+		case a != nil && a.section == dropsNotes:
+			other.chosen, other.byHand = other.answerTo(action.Forget, ""), true
+		case other.decided() && (t.decided() || other.chosen.section == dropsNotes): // a run handles one of them, or drops all
+			other.chosen = nil
+		}
+	}
+}
+
+// take shows the result of a check. It keeps the answers whose facts are still the same, also those from before an esc.
+func (s *sheet) take(topics []*topic) {
+	s.uncover()
+	before := map[string]*topic{}
+	for _, t := range s.answers[s.stack] {
+		before[t.key] = t
+	}
+	var void []string
+	for _, t := range topics {
+		old := before[t.key]
+		if old == nil || !old.byHand {
+			continue
+		}
+		t.chosen, t.byHand = nil, true
+		if old.chosen != nil && old.facts == t.facts {
+			t.chosen = t.answerTo(old.chosen.Option.Choice, old.chosen.Option.Physical)
+		}
+		if old.chosen != nil && t.chosen == nil {
+			void = append(void, t.id)
+		}
+	}
+	s.topics, s.answers[s.stack], s.checkedAt = topics, topics, s.now()
+	s.arrange()
+	if len(void) > 0 {
+		s.tell("Changed since you answered, so answer again: " + some(void) + ".")
+	}
+}
+
+func (s *sheet) arrange() {
+	var rows []widget.Row
+	for i, h := range s.headings {
+		members := filter(s.topics, func(t *topic) bool { return t.group == i })
+		folded := partition(members, func(t *topic) string {
+			return pick(t.fold == "" || s.showsAll(), t.key, t.fold+cmp.Or(t.chosen, &answer{}).Row)
+		})
+		rows = append(rows, group(h.Role, h.Name, len(members), h.Note, collect(folded, s.row))...)
+	}
+	s.list.Set(rows)
+	s.command, s.answered = s.sameAs(), len(filter(s.topics, func(t *topic) bool { return t.chosen != nil }))
+}
+
+func (s *sheet) row(same []*topic) widget.Row {
+	t := same[0]
+	row := widget.Row{Key: t.key, Mark: "?", Name: rowName(len(same), t.id, t.typ), Type: words.Noun(t.typ), Text: t.Row, Note: "what to do?",
+		Urgent: t.chosen == nil, Data: same, Values: func() string { return strings.Join([]string{t.physical, t.Full, t.terms, typeTerms(t.typ)}, " ") }}
+	if t.chosen != nil {
+		row.Role, row.Mark, row.Note = pick(t.chosen.section == deletes, theme.Bad, theme.Plain), pick(t.decided(), "✓", "."), t.chosen.Row
+	} else if t.finding != nil {
+		row.Role, row.Note = theme.Warn, pick(len(t.finding.Candidates) > 1, "which is yours?", row.Note)
+	}
+	return row
+}
+
+// selected returns the topics of the row under the cursor, and the first of them or an empty one.
+func (s *sheet) selected() (row []*topic, first *topic) {
+	if row = current[[]*topic](&s.view); row == nil {
+		return nil, &topic{}
+	}
+	return row, row[0]
+}
+
+func (s *sheet) decided() []*topic { return filter(s.topics, (*topic).decided) }
+
+// whyLocked refuses answers for the orphans of a locked stack. A recovery takes the lock instead.
+func (s *sheet) whyLocked(t *topic) string {
+	if t.orphan == nil {
+		return ""
+	}
+	return s.home.lookup(t.orphan.Stack).whyLocked()
+}
+
+func (s *sheet) frame() widget.Frame {
+	row, t := s.selected()
+	f := widget.Frame{Count: fmt.Sprintf("%d of %d answered", s.answered, len(s.topics)),
+		Status: dim(when(!s.checkedAt.IsZero(), "checked "+s.ago(s.checkedAt)))}
+	f.Detail = widget.Detail{Title: pick(len(row) == 1, t.title(), s.list.Current().Name), Choices: choiceText(s.choices())}
+	f.Detail.Lead.Say(theme.Plain, t.Full)
+	f.Detail.Lead.Say(theme.Warn, s.whyLocked(t))
+	f.Detail.Facts.Fact("names", when(len(row) > 1, some(collect(row, topicID))))
+	return f
+}
+
+func (s *sheet) choices() []choice {
+	row, t := s.selected()
+	if s.whyLocked(t) != "" {
+		return nil
+	}
+	return collect(t.answers, func(a *answer) choice {
+		c := choice{number: a.Key, name: a.Row, effect: a.Full, risky: a.typed != "" || a.section == deletes, chosen: a == t.chosen,
+			alias: a.alias, do: pick(a.instead != nil, a.instead, func() { s.choose(row, a) })}
+		if a.typed != "" {
+			c.effect += " Asks for its name."
+			c.do = func() { s.askName(title(t.id, t.typ, a.Option.Physical), a.Full, a.typed, func() { s.choose(row, a) }) }
+		}
+		return c
+	})
+}
+
+// choose leaves the cursor where it is, so that a second key cannot answer a row that was not read. nil takes the answer back.
+func (s *sheet) choose(row []*topic, a *answer) {
+	first := row[0]
+	changed := first.byHand && first.chosen != nil && a != nil && a != first.chosen
+	for _, t := range row {
+		if a == nil || t == first {
+			t.choose(a)
+		} else {
+			t.choose(t.answerTo(a.Option.Choice, ""))
+		}
+	}
+	s.arrange()
+	s.tell(when(changed, "You changed your answer for "+first.id+". ") +
+		pick(s.answered == len(s.topics), "All answered. D lists the answers, and asks.", "Nothing is sent yet. tab goes to the next open one."))
+}
+
+// chooseAlike gives the row's answer to the open rows of its kind that pass the filter, where it can mean only one resource.
+func (s *sheet) chooseAlike() {
+	_, like := s.selected()
+	to, before := like.chosen.Option.Choice, s.answered
+	for _, row := range s.list.Rows() {
+		same, _ := row.Data.([]*topic)
+		for _, t := range same {
+			if a := t.answerTo(to, ""); a != nil && a.typed == "" && t.chosen == nil && t.kind == like.kind && s.whyLocked(t) == "" {
+				t.choose(a)
+			}
+		}
+	}
+	s.arrange()
+	s.tell(fmt.Sprint(s.answered-before, " more answered. What asks for its name is answered one by one."))
+}
+
+// keysAround adds the keys of all sheets to a screen's own.
+func (s *sheet) keysAround(own ...widget.Key) widget.Keys {
+	row, t := s.selected()
+	more, unanswered := s.answered < len(s.topics), cmp.Or(s.waiting(), when(t.chosen == nil, "This row has no answer yet."))
+	keys := append(choiceKeys(s.choices(), s.waiting()), widget.Key{Names: "tab n", Word: when(more, "next"), Help: "next open one", Do: s.next})
+	return slices.Concat(keys, own, widget.Keys{
+		{Names: "B", Word: when(more, "all like it"), Help: "same for all like it", Effect: widget.Chooses, Off: unanswered, Do: s.chooseAlike},
+		{Names: "U", Help: "take the answer back", Effect: widget.Chooses, Off: unanswered, Do: func() { s.choose(row, nil) }},
+	})
+}
+
+// question lists the answers, deletes first. On yes, a run of work takes the place of the sheet.
+func (s *sheet) question(title string, explain func(*topic) string, work work) *question {
+	s.command = s.sameAs()
+	q, run := &question{title: title, verb: strings.ReplaceAll(s.verb, "-", " ")}, s.newRun(s.stack, s.verb, s.command)
+	for _, section := range []string{deletes, sendsCalls, sendsNothing, changesOwner, dropsNotes} {
+		topics := filter(s.decided(), func(t *topic) bool { return t.chosen.section == section })
+		role := pick(section == deletes, theme.Bad, theme.Plain)
+		var lines widget.Text
+		for _, t := range topics {
+			entry(&lines, role, t.chosen.sign, t.id, explain(t)+": "+t.chosen.Full)
+			run.asked[t.task] = intention{t.chosen.sign, t.chosen.Row}
+		}
+		if section == dropsNotes {
+			lines = widget.Text{line(plain(" .  " + some(collect(topics, topicID))))}
+		}
+		q.rest.Say(theme.Plain, when(section == deletes && len(topics) == 0, "No resource is deleted."))
+		titled(pick(section == deletes, &q.dangers, &q.rest), role, section, len(topics), lines)
+	}
+	q.yes = func() {
+		delete(s.answers, s.stack)
+		run.start(work)
+	}
+	return q
+}
