@@ -91,8 +91,6 @@ func environment() app.Env {
 		OpenStore:     openStore,
 		NewStoreAdmin: func(o app.StoreOptions) app.StoreAdmin { return storeAdmin(o) },
 		Discover:      store.Discover,
-		Spooled:       store.Spooled,
-		Follow:        store.Follow,
 		Types: app.Types{Lookup: providers.Lookup, Names: providers.Names, Native: providers.Native, Slow: providers.Slow, Wait: providers.Wait,
 			Refused: providers.Refused, Actions: providers.Actions},
 		OpenCloud: openCloud,

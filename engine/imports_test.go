@@ -33,9 +33,12 @@ var rules = map[string][]string{
 	"engine/record":   {"engine/value", "engine/resource"},
 	"engine/event":    {"engine/value", "engine/resource", "engine/record"},
 	"engine/asset":    {"engine/resource", "engine/words"},
-	"engine/assembly": {"engine/resource", "engine/words", "engine/asset"},
+	"engine/assembly": {"engine/resource", "engine/words", "engine/asset", "engine/params"},
 	"engine/macro":    {"engine/value", "engine/resource", "engine/words", "engine/record", "engine/template"},
 	"engine/template": {"engine/asset", "engine/schedule", "engine/value", "engine/resource", "engine/command", "engine/words"},
+	"engine/params":   {"engine/value", "engine/template", "engine/command", "engine/words"},
+	"engine/project":  {"engine/resource", "engine/template", "engine/assembly", "engine/words"},
+	"engine/watch":    {"engine/record", "engine/event", "engine/plan", "engine/action"},
 	"engine/delta":    {"engine/value"},
 	"engine/diff":     {"engine/value", "engine/resource", "engine/words"},
 	"engine/cfn":      {"engine/words"},
@@ -94,7 +97,7 @@ var others = map[string][]string{
 	"go.etcd.io/bbolt/...":   {"store/..."},
 	"github.com/spf13/...":   {"ui/cli/..."},
 	"charm.land/...":         {"ui/..."},
-	"go.yaml.in/yaml/v3/...": {"engine/cfn", "engine/template", "ui/app"},
+	"go.yaml.in/yaml/v3/...": {"engine/cfn", "engine/template", "engine/project"},
 	"charm.land/bubbles/...": {"ui/tui/..."},
 }
 

@@ -136,7 +136,7 @@ func TestFollowGivesWholeLinesFromTheBeginning(t *testing.T) {
 	defer stop()
 	lines := make(chan string, 10)
 	ended := make(chan error)
-	go func() { ended <- store.Follow(running, s.Dir(), "x1", func(b []byte) { lines <- string(b) }) }()
+	go func() { ended <- follow(running, s.Dir(), "x1", func(b []byte) { lines <- string(b) }) }()
 	w, err := s.SpoolWriter("x1") // it does not matter whether Follow has started yet
 	if err != nil {
 		t.Fatal(err)
@@ -173,7 +173,7 @@ func TestASpoolStaysInItsFolder(t *testing.T) {
 			w.Close()
 			t.Errorf("%q was opened", name)
 		}
-		if err := store.Follow(ctx, s.Dir(), name, func([]byte) {}); err == nil {
+		if err := follow(ctx, s.Dir(), name, func([]byte) {}); err == nil {
 			t.Errorf("%q was followed", name)
 		}
 	}

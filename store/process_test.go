@@ -93,7 +93,7 @@ var childVerbs = map[string]func(dir string) error{
 	},
 	// follow follows the spool of x1 until it is killed, and prints how late each line came, in microseconds.
 	"follow": func(dir string) error {
-		return store.Follow(ctx, dir, "x1", func(line []byte) {
+		return follow(ctx, dir, "x1", func(line []byte) {
 			if sent, err := strconv.ParseInt(string(line), 10, 64); err == nil {
 				fmt.Println(time.Since(time.Unix(0, sent)).Microseconds())
 			}

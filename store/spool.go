@@ -1,7 +1,7 @@
 package store
 
 import (
-	"bytes"
+	"bufio"
 	"context"
 	"errors"
 	"fmt"
@@ -11,7 +11,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"reclaim/engine/record"
 )
@@ -21,8 +20,6 @@ const (
 	maxSpools     = 50
 	maxSpoolBytes = 64 << 20
 )
-
-const followEvery = 100 * time.Millisecond
 
 const spoolExt = ".ndjson"
 
@@ -99,75 +96,26 @@ func (s *Store) SpoolWriter(execution string) (io.WriteCloser, error) {
 	return f, nil
 }
 
-// Spooled calls line for each complete line that a run has written to the store in dir. line must not keep the slice.
-func Spooled(dir, execution string, line func([]byte)) error {
-	path, err := spoolPath(dir, execution)
+// ReadSpool calls line for each complete line that a run has written from an offset on. It returns the offset of the next line.
+func (s *Store) ReadSpool(execution string, offset int64, line func([]byte)) (int64, error) {
+	path, err := spoolPath(s.dir, execution)
 	if err != nil {
-		return err
+		return offset, err
 	}
 	f, err := os.Open(path)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
+	if err == nil {
+		defer f.Close()
+		_, err = f.Seek(offset, io.SeekStart)
 	}
-	if err != nil {
-		return fmt.Errorf("read event file: %w", err)
-	}
-	defer f.Close()
-	if _, err := spoolLines(f, nil, line); err != nil {
-		return fmt.Errorf("read event file: %w", err)
-	}
-	return nil
-}
-
-// spoolLines appends f to rest, calls line for each complete line, and returns the remainder.
-func spoolLines(f io.Reader, rest []byte, line func([]byte)) ([]byte, error) {
-	buf := make([]byte, 64<<10)
-	for {
-		n, err := f.Read(buf)
-		rest = eachLine(append(rest, buf[:n]...), line)
-		if errors.Is(err, io.EOF) {
-			return rest, nil
-		}
-		if err != nil {
-			return rest, err
+	for r := bufio.NewReader(f); err == nil; {
+		var b []byte
+		if b, err = r.ReadBytes('\n'); err == nil {
+			line(b[:len(b)-1])
+			offset += int64(len(b))
 		}
 	}
-}
-
-// Follow is like Spooled, but waits for the file and for new lines until ctx ends. It then returns ctx's error.
-func Follow(ctx context.Context, dir, execution string, line func([]byte)) error {
-	path, err := spoolPath(dir, execution)
-	if err != nil {
-		return err
+	if err == io.EOF || errors.Is(err, fs.ErrNotExist) {
+		return offset, nil
 	}
-	var f *os.File
-	defer func() { f.Close() }()
-	var rest []byte
-	for {
-		if f == nil {
-			if f, err = os.Open(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
-				return fmt.Errorf("follow event file: %w", err)
-			}
-		}
-		if f != nil {
-			if rest, err = spoolLines(f, rest, line); err != nil {
-				return fmt.Errorf("follow event file: %w", err)
-			}
-		}
-		if err := sleep(ctx, followEvery); err != nil {
-			return err
-		}
-	}
-}
-
-// eachLine calls line for every whole line in b and returns what is left.
-func eachLine(b []byte, line func([]byte)) []byte {
-	for {
-		at := bytes.IndexByte(b, '\n')
-		if at < 0 {
-			return b
-		}
-		line(b[:at])
-		b = b[at+1:]
-	}
+	return offset, fmt.Errorf("read event file: %w", err)
 }

@@ -2,6 +2,7 @@ package store_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -98,7 +99,8 @@ func TestASpoolIsReadAsFarAsItGoes(t *testing.T) {
 	var got []string
 	read := func(name string) error {
 		got = nil
-		return store.Spooled(s.Dir(), name, func(b []byte) { got = append(got, string(b)) })
+		_, err := s.ReadSpool(name, 0, func(b []byte) { got = append(got, string(b)) })
+		return err
 	}
 	if err := read("x1"); err != nil || got != nil {
 		t.Errorf("a spool that is not there: %v, %q", err, got)
@@ -195,4 +197,17 @@ func slowest(c *child, n int) int {
 		most = max(most, us)
 	}
 	return most
+}
+
+// follow reads a spool piece by piece through a handle of its own, until ctx ends.
+func follow(ctx context.Context, dir, run string, line func([]byte)) error {
+	s, err := store.Open(dir, store.Options{ReadOnly: true})
+	if err != nil {
+		return err
+	}
+	defer s.Close()
+	for offset := int64(0); err == nil && ctx.Err() == nil; time.Sleep(100 * time.Millisecond) {
+		offset, err = s.ReadSpool(run, offset, line)
+	}
+	return errors.Join(err, ctx.Err())
 }

@@ -24,6 +24,8 @@ type Assembly struct {
 	Stacks  []*Stack // each after those that it depends on
 	Missing []Lookup
 	Notes   []words.Fact
+	// Repeatable is set by a caller who knows that running the app with no flags gives this assembly again.
+	Repeatable bool
 }
 
 // Read reads the assembly in a folder.
@@ -100,6 +102,7 @@ func (a *Assembly) add(dir string, m *manifest, id string, added map[string]*Sta
 			s.Needs = append(s.Needs, before)
 		}
 	}
+	s.Assembly = a
 	added[id], a.Stacks = s, append(a.Stacks, s)
 	return s, err
 }

@@ -24,8 +24,10 @@ type Stack struct {
 	Needs           []*Stack
 	Assets          []asset.Asset // without the stack's own template
 	Notes           []words.Fact
+	Assembly        *Assembly
 
-	errors []error
+	errors    []error
+	postponed bool // it has let an importer go first
 }
 
 func newStack(dir, id string, art artifact) (*Stack, error) {

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 )
 
 // App serves one invocation of the program. Set its fields before the first call; after that it is safe for concurrent use.
@@ -41,9 +42,6 @@ type Env struct {
 	NewStoreAdmin func(StoreOptions) StoreAdmin
 	// Discover finds the nearest store in a folder or above it.
 	Discover func(start string) (dir string, ok bool)
-	// Spooled calls line for each event that a run has written so far. Follow also waits for more, until ctx ends.
-	Spooled func(dir, run string, line func([]byte)) error
-	Follow  func(ctx context.Context, dir, run string, line func([]byte)) error
 
 	Types     Types
 	OpenCloud func(ctx context.Context, c CloudConfig, types []string) (resource.Cloud, error)
@@ -84,3 +82,5 @@ func (a *App) notify(format string, args ...any) {
 		a.Notify(fmt.Sprintf(format, args...))
 	}
 }
+
+func (a *App) notifyFact(f words.Fact) { a.notify("%s", f) }

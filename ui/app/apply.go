@@ -2,14 +2,15 @@ package app
 
 import (
 	"context"
-	"fmt"
+	"path/filepath"
 	"slices"
-	"strings"
 
+	"reclaim/engine/action"
+	"reclaim/engine/command"
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
 	"reclaim/engine/plan"
-	"reclaim/ui/text"
+	"reclaim/engine/record"
+	"reclaim/engine/words"
 )
 
 // ApplyRequest says which part of a change may run.
@@ -32,53 +33,50 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 	if len(r.Only) == 0 {
 		r.Only = c.Plan.Selected
 	}
-	part, err := Select(c.Plan, r.Only)
+	part, err := c.Plan.Select(r.Only)
 	if err != nil {
 		return Result{}, err
 	}
-	if !HasChanges(part) && !a.confirmsDeletes(ctx, c) {
-		if differs, err := a.OutputsDiffer(ctx, c.Plan); !differs || err != nil {
-			o := noChanges(part)
+	w, grants := c.workspace, deploy.GrantsOf(r.Approvals)
+	if !part.HasChanges() {
+		needed, err := read(ctx, a, func(v record.View) (bool, error) { return deploy.NeedsRun(v, w.cloud, c.Plan, a.Now()) })
+		if !needed || err != nil {
+			o := deploy.NoChanges(part)
 			o.Next = a.NextAfterPlan(ctx, &Change{Plan: part}, "")
 			return Result{Outcome: o}, err
 		}
 	}
-	w, grants := c.workspace, grantsOf(r.Approvals)
-	copied := &backup{store: w.store}
-	if err := a.beforeFirstChange(ctx, c, part, grants, copied); err != nil {
+	if err := a.beforeFirstChange(ctx, c, part, grants, ctl); err != nil {
 		return Result{}, err
 	}
-	if grants.CoversAny(part) {
-		if err := a.publishAssets(ctx, w, ctl); err != nil {
-			return Result{}, err
-		}
-	}
 	request := deploy.Request{Plan: c.Plan, Graph: w.graph, Approvals: r.Approvals, Only: r.Only, Parallel: a.Parallel,
-		Strict: r.Strict, Adopt: c.takeOver, NextArgs: a.retryArgs(c, r.Only)}
-	if request.FullWait = r.FullWait; r.NoWait {
+		Strict: r.Strict, Adopt: c.takeOver, NextArgs: a.retryArgs(c, r.Only), FullWait: r.FullWait}
+	if r.NoWait {
 		request.NoWait = func(typ string) bool { return a.Types.Wait(typ).Skippable }
 	}
 	if r.RollbackOnFailure {
 		request.OnFailure = &deploy.OnFailure{AllowDataLoss: r.AllowDataLoss,
-			Before: func(ctx context.Context) error { return copied.take(ctx, "rollback") }}
+			Before: func(ctx context.Context) error { return w.backUp(ctx, "rollback") }}
 	}
-	o, err := a.execute(ctx, w, ctl, func(env deploy.Env) (deploy.Outcome, error) { return deploy.Run(ctx, env, request) })
-	a.refineRetry(&o, &request, part, grants)
-	return Result{o, copied.path}, err
+	result, err := execute(ctx, a, w, ctl, deploy.Run, request)
+	a.refineRetry(&result.Outcome, &request, part, grants)
+	return result, err
 }
 
 // beforeFirstChange runs after approval and before the engine starts. An error leaves the stack untouched.
-func (a *App) beforeFirstChange(ctx context.Context, c *Change, part *plan.Plan, grants Grants, copied *backup) error {
-	if err := c.CheckStoreCurrent(ctx); err != nil {
-		return err
-	}
+func (a *App) beforeFirstChange(ctx context.Context, c *Change, part *plan.Plan, grants deploy.Grants, ctl Control) error {
 	dropsRecord := func(it *plan.Item) bool {
-		return grants.Covers(it) && (it.Removal || it.Action == plan.Delete || it.Action == plan.Replace || it.Action == plan.Retain)
+		return grants.Covers(it) && (it.Removal || it.Action == action.Delete || it.Action == action.Replace || it.Action == action.Retain)
 	}
-	if anyItem(part, dropsRecord) {
-		return copied.take(ctx, string(part.Verb))
+	c.workspace.backup = "" // of an earlier try
+	err := c.CheckStoreCurrent(ctx)
+	if err == nil && part.Any(dropsRecord) {
+		err = c.workspace.backUp(ctx, string(part.Verb))
 	}
-	return nil
+	if err == nil && grants.CoversAny(part) {
+		err = a.publishAssets(ctx, c.workspace, ctl)
+	}
+	return err
 }
 
 // bind gives a workspace to a change that has only a saved plan.
@@ -87,45 +85,35 @@ func (a *App) bind(ctx context.Context, c *Change) (*Change, error) {
 	case c.workspace != nil:
 		return c, nil
 	case c.Plan.Verb == plan.VerbDeploy:
-		return a.Reopen(ctx, c.Plan, PlanRequest{TakeOver: takeOvers(c.Plan)})
+		return a.Reopen(ctx, c.Plan, PlanRequest{TakeOver: c.Plan.TakeOvers()})
 	}
 	w, err := a.connect(ctx, c.Plan.Stack)
 	return &Change{Plan: c.Plan, workspace: w}, err
 }
 
-// BlockedExit returns the exit code for a blocked item.
-func BlockedExit(it *plan.Item) int {
-	if it.Reason == plan.Uncertain {
-		return deploy.ExitUncertain
+// missingRuns detects a store that was restored from an old backup. It returns nil if no run is missing.
+func (w *workspace) missingRuns(ctx context.Context) (*words.Fact, error) {
+	files, err := w.store.UnknownRuns(ctx, w.stack)
+	if err != nil || len(files) == 0 {
+		return nil, err
 	}
-	return deploy.ExitBlocked
+	move := command.Shell(slices.Concat([]string{"mv"}, files, []string{w.store.Dir() + string(filepath.Separator)})...)
+	fact := words.OlderCopy.With(words.Plural(len(files), "run", "runs"), w.stack, move)
+	return &fact, nil
 }
 
-// BlockedReason returns "REASON: DETAIL" for a blocked item.
-func BlockedReason(it *plan.Item) string {
-	return strings.TrimSuffix(string(it.Reason)+": "+it.Detail, ": ")
-}
-
-// noChanges returns the outcome of a plan in which nothing can run.
-func noChanges(p *plan.Plan) deploy.Outcome {
-	o := deploy.Outcome{Items: []deploy.ItemResult{}, Outputs: p.Outputs, Summary: "No changes."}
-	if p.Verb == plan.VerbRollback && len(p.Items) == 0 {
-		o.Exits, o.Summary = []int{}, "Nothing to roll back: the stack has nothing that "+p.Of+" created."
+// CheckStoreCurrent lets a deploy from an old backup only take resources back: no search finds all that the missing runs created.
+// Apply checks this too. Call it earlier to fail before asking the user.
+func (c *Change) CheckStoreCurrent(ctx context.Context) error {
+	changes := func(it *plan.Item) bool {
+		return it.CanRun() && it.Action != action.Reclaim && it.Action != action.Adopt
 	}
-	for i := range p.Items {
-		it := &p.Items[i]
-		r := deploy.ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: string(it.Action), Result: event.Unchanged, Physical: it.Physical}
-		if it.Action == plan.Blocked {
-			r.Result, r.Reason = event.Blocked, BlockedReason(it)
-			o.Exits = append(o.Exits, BlockedExit(it))
-		}
-		o.Items = append(o.Items, r)
+	if c.workspace == nil || c.Plan.Verb != plan.VerbDeploy || !c.Plan.Any(changes) {
+		return nil
 	}
-	if blocked := len(o.Exits); blocked > 0 {
-		o.Summary = fmt.Sprintf("Nothing was changed: %s blocked.", text.Plural(blocked, "resource is", "resources are"))
+	outdated, err := c.workspace.missingRuns(ctx)
+	if outdated == nil {
+		return err
 	}
-	slices.Sort(o.Exits)
-	o.Exits = slices.Compact(o.Exits)
-	o.Exit = deploy.FirstExit(o.Exits)
-	return o
+	return WithExit(deploy.ExitBlocked, *outdated)
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -32,7 +33,7 @@ func TestTheFirstDeployAfterARebuildSucceedsAndShowsNoSecret(t *testing.T) {
 		t.Errorf("want one result for each record, got %+v", r.Items)
 	}
 	w.apply(0, w.plan(content))
-	if counts := w.plan(content).Plan.Counts(); counts[plan.Noop] != 5 {
+	if counts := w.plan(content).Plan.Counts(); counts[action.Noop] != 5 {
 		t.Errorf("the next plan has %v", counts)
 	}
 	if bytes.Contains(must(os.ReadFile(".reclaim/store.db")), []byte("swordfish")) {

@@ -6,10 +6,7 @@ import (
 	"strings"
 
 	"reclaim/engine/asset"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
 	"reclaim/engine/words"
-	"reclaim/ui/text"
 )
 
 // publisher returns nil if the stack has no assets.
@@ -39,7 +36,7 @@ func (w *workspace) assetNotes(ctx context.Context) []string {
 	if stores == nil {
 		return nil
 	}
-	return []string{words.AssetsToUpload.With(text.Plural(len(missing), "asset", "assets"), strings.Join(stores, ", ")).String()}
+	return []string{words.AssetsToUpload.With(words.Plural(len(missing), "asset", "assets"), strings.Join(stores, ", ")).String()}
 }
 
 // publishAssets runs before the stack is locked, so a kill leaves nothing to recover (S51).
@@ -60,28 +57,6 @@ func (a *App) publishAssets(ctx context.Context, w *workspace, ctl Control) erro
 	return asset.Publish(ctx, p, w.assets(), a.notifyFact)
 }
 
-// Preflight finds what would stop the deploy of a CDK stack before any stack is changed: problems of its template, the wrong account,
-// a missing bootstrap or docker. It returns the stack's scope.
-func (a *App) Preflight(ctx context.Context, r PlanRequest) (resource.Scope, error) {
-	t, err := a.resolveTarget(ctx, r)
-	if err != nil {
-		return resource.Scope{}, err
-	}
-	tmpl, err := a.loadTemplate(t)
-	w := &workspace{stack: record.StackID{Name: t.name}}
-	if err == nil {
-		w.graph, err = a.checkTemplate(ctx, tmpl, t)
-	}
-	if err == nil {
-		err = a.locateCDK(ctx, w, *t.cdk)
-	}
-	if err != nil || w.publisher() == nil {
-		return w.stack.Scope, t.relabel(err)
-	}
-	_, err = asset.Missing(ctx, w.publisher(), w.assets())
-	return w.stack.Scope, err
-}
-
 func (w *workspace) assets() []asset.Asset {
 	var out []asset.Asset
 	for _, a := range w.graph.Assets {
@@ -89,5 +64,3 @@ func (w *workspace) assets() []asset.Asset {
 	}
 	return out
 }
-
-func (a *App) notifyFact(f words.Fact) { a.notify("%s", f) }

@@ -5,13 +5,15 @@ import (
 	"context"
 	"errors"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"reclaim/engine/assembly"
+	"reclaim/engine/asset"
+	"reclaim/engine/project"
 	"reclaim/engine/record"
+	"reclaim/engine/resource"
 	"reclaim/engine/words"
 )
 
@@ -24,55 +26,25 @@ type CDKRequest struct {
 	Offline     bool     // run the app without an account
 }
 
-// CDKStack is one selected stack.
-type CDKStack struct {
-	*assembly.Stack
-	assembly  *assembly.Assembly
-	rerun     bool // running the app with no flags gives this stack again
-	postponed bool // it has let an importer go first
-}
-
-// FindCDK splits command line arguments into a CDK folder and stack patterns. ok is false if they mean a plain template.
-func (a *App) FindCDK(args []string) (dir string, stacks []string, ok bool) {
-	configured, _ := a.ConfiguredStacks() // whoever reads the file next reports its problems
-	if len(args) == 0 {
-		return ".", nil, len(configured) == 0 && assembly.IsApp(".")
-	}
-	first := args[0]
-	switch {
-	case configured[first] != "":
-		return "", nil, false
-	case filepath.Base(first) == "cdk.json":
-		return filepath.Dir(first), args[1:], true
-	case assembly.IsApp(first) || isFile(filepath.Join(first, "manifest.json")):
-		return first, args[1:], true
-	}
-	info, err := os.Stat(first)
-	return ".", args, (err != nil || info.IsDir()) && filepath.Ext(first) == "" && assembly.IsApp(".")
-}
-
 // CDKStacks runs an app or reads an assembly, and returns the selected stacks in the order of their deploys.
-func (a *App) CDKStacks(ctx context.Context, r CDKRequest) ([]CDKStack, error) {
+func (a *App) CDKStacks(ctx context.Context, r CDKRequest) (stacks []assembly.Stack, _ error) {
 	all, err := a.synthesize(ctx, r)
 	if err != nil {
 		return nil, err
 	}
-	for _, note := range all.Notes {
-		a.notifyFact(note)
-	}
+	all.Repeatable = len(r.Context) == 0 && assembly.IsApp(r.Dir) && isInside(absolute(r.Dir), all.Dir)
 	selected, err := all.Select(r.Stacks)
 	if !r.Exclusively {
 		selected = all.WithDependencies(selected)
 	}
-	var out []CDKStack
+	notes := all.Notes
 	for _, s := range selected {
-		for _, note := range s.Notes {
-			a.notifyFact(note)
-		}
-		rerun := len(r.Context) == 0 && assembly.IsApp(r.Dir) && isInside(absolute(r.Dir), all.Dir)
-		out = append(out, CDKStack{Stack: s, assembly: all, rerun: rerun})
+		stacks, notes = append(stacks, *s), append(notes, s.Notes...)
 	}
-	return out, err
+	for _, note := range notes {
+		a.notifyFact(note)
+	}
+	return stacks, err
 }
 
 func (a *App) synthesize(ctx context.Context, r CDKRequest) (*assembly.Assembly, error) {
@@ -87,15 +59,11 @@ func (a *App) synthesize(ctx context.Context, r CDKRequest) (*assembly.Assembly,
 	cdk := assembly.App{Dir: absolute(r.Dir), Home: a.Getenv("HOME"), Context: r.Context, Profile: a.Profile, Output: output,
 		Region: cmp.Or(a.Region, a.Getenv("AWS_REGION"))}
 	if !r.Offline {
-		cloud, err := a.openCloud(ctx, nil, "", a.Types.anyCloudType())
+		cloud, caller, err := a.locate(ctx, "", "", a.Types.anyCloudType())
 		if err != nil {
 			return nil, err
 		}
-		scope, err := verify(ctx, cloud)
-		if err != nil {
-			return nil, err
-		}
-		cdk.Account, cdk.Region = scope.Account, scope.Region
+		cdk.Account, cdk.Region = caller.Scope.Account, caller.Scope.Region
 		if resolver, ok := cloud.(assembly.Resolver); ok {
 			cdk.Lookup = resolver.ContextValue
 		}
@@ -125,40 +93,45 @@ func (w *noteWriter) flush() {
 	}
 }
 
-// CheckCDK returns every reason why the assembly of these stacks must not be deployed.
-func CheckCDK(stacks []CDKStack) error {
-	var selected []*assembly.Stack
-	for _, s := range stacks {
-		selected = append(selected, s.Stack)
-	}
-	return stacks[0].assembly.Check(selected...)
-}
-
 // Recorded returns the stack's ID in the store. ok is false if it has none in the caller's account.
-func (a *App) Recorded(ctx context.Context, s CDKStack) (id record.StackID, ok bool, err error) {
-	w := &workspace{stack: record.StackID{Name: s.Name}}
-	if err := a.locateCDK(ctx, w, s); err != nil {
-		return id, false, err
-	}
-	ids, err := a.StackIDs(ctx)
-	return w.stack, slices.Contains(ids, w.stack), err
+func (a *App) Recorded(ctx context.Context, s assembly.Stack) (id record.StackID, ok bool, err error) {
+	_, id, err = a.locate(ctx, s.Name, s.Region, a.Types.anyCloudType())
+	ids, storeErr := a.StackIDs(ctx)
+	return id, slices.Contains(ids, id), cmp.Or(err, s.CheckScope(id.Scope), storeErr)
 }
 
-func (a *App) locateCDK(ctx context.Context, w *workspace, s CDKStack) error {
-	config, err := a.stackConfig(s.Name)
-	if err == nil {
-		w.cloud, err = a.openCloud(ctx, config, s.Region, a.Types.anyCloudType())
+// HasResource reports whether a logical ID is in the stack's template or in its records.
+func (a *App) HasResource(ctx context.Context, s assembly.Stack, id string) bool {
+	return s.Declares(id) || slices.ContainsFunc(a.named(ctx, s.Name), func(stack record.StackID) bool {
+		state, _ := a.Records(ctx, stack) // the plan reports an unreadable stack
+		return s.CheckScope(stack.Scope) == nil && slices.ContainsFunc(state.Records, func(r record.Record) bool { return r.ID == id })
+	})
+}
+
+// Preflight finds what would stop the deploy of a CDK stack before any stack is changed: problems of its template, the wrong account,
+// a missing bootstrap or docker. It returns the stack's scope.
+func (a *App) Preflight(ctx context.Context, r PlanRequest) (resource.Scope, error) {
+	t, err := a.resolveTarget(ctx, r)
+	if err != nil {
+		return resource.Scope{}, err
+	}
+	w := &workspace{}
+	if err = a.loadTemplate(t); err == nil {
+		w.graph, err = a.checkTemplate(ctx, t)
 	}
 	if err == nil {
-		w.stack.Scope, err = verify(ctx, w.cloud)
+		w.cloud, w.stack, err = a.locate(ctx, t.name, t.region, a.Types.anyCloudType())
 	}
-	return cmp.Or(err, s.CheckScope(w.stack.Scope))
+	if err = cmp.Or(err, t.cdk.CheckScope(w.stack.Scope)); err == nil && w.publisher() != nil {
+		_, err = asset.Missing(ctx, w.publisher(), w.assets())
+	}
+	return w.stack.Scope, t.relabel(err)
 }
 
 // resolveCDK points t at one stack of a CDK app, if the request means one.
-func (a *App) resolveCDK(ctx context.Context, t *target, r PlanRequest) error {
+func (a *App) resolveCDK(ctx context.Context, t *target, r PlanRequest, file project.File) error {
 	if t.cdk = r.CDK; t.cdk == nil {
-		dir, patterns, ok := a.FindCDK(slices.DeleteFunc([]string{r.Target, r.Stack}, func(s string) bool { return s == "" }))
+		dir, patterns, ok := file.FindCDK(slices.DeleteFunc([]string{r.Target, r.Stack}, func(s string) bool { return s == "" }))
 		if !ok {
 			return nil
 		}
@@ -167,43 +140,32 @@ func (a *App) resolveCDK(ctx context.Context, t *target, r PlanRequest) error {
 			return err
 		}
 		if len(stacks) > 1 {
-			return words.SeveralStacks.With(ShortList(assembly.Paths(stacks[0].assembly.Stacks)))
+			return words.SeveralStacks.With(ShortList(assembly.Paths(stacks[0].Assembly.Stacks)))
 		}
 		t.cdk = &stacks[0]
 	}
-	t.file, t.name, t.args = relative(t.cdk.Template), t.cdk.Name, []string{relative(t.cdk.assembly.Dir), t.cdk.Path}
+	t.file, t.name, t.args = relative(t.cdk.Template), t.cdk.Name, []string{relative(t.cdk.Assembly.Dir), t.cdk.Path}
 	if len(t.cdk.Needs) > 0 && len(r.Parameters)+len(r.Reset)+len(r.TakeOver) > 0 { // these are for this stack alone
 		t.args = append(t.args, "--exclusively")
 	}
-	if !validStackName(t.name) {
+	if !project.ValidStackName(t.name) {
 		return words.AssemblyName.With(t.name)
 	}
 	return nil
 }
 
-// relative shortens a path below the current folder.
-func relative(path string) string {
-	if rel, err := filepath.Rel(absolute("."), path); err == nil && filepath.IsLocal(rel) {
-		return rel
-	}
-	return path
-}
-
 // joinAssembly checks the assembly that a template belongs to, if any. Saved plans and the store know only the template's path.
-func (a *App) joinAssembly(t *target) error {
+func (t *target) joinAssembly() (err error) {
 	if t.cdk == nil {
-		all, s, err := assembly.Owning(absolute(t.file))
-		if s == nil {
+		if _, t.cdk, err = assembly.Owning(absolute(t.file)); t.cdk == nil {
 			return err
 		}
-		t.cdk = &CDKStack{Stack: s, assembly: all, rerun: t.rerun}
 	}
-	t.region = cmp.Or(t.cdk.Region, t.region)
 	listed := map[string]string{}
 	maps.Copy(listed, t.cdk.Parameters)
-	maps.Copy(listed, t.listed)
-	t.listed = listed
-	return t.cdk.assembly.Check(t.cdk.Stack)
+	maps.Copy(listed, t.params.Listed)
+	t.region, t.params.Listed = cmp.Or(t.cdk.Region, t.region), listed
+	return t.cdk.Assembly.Check(t.cdk)
 }
 
 // rerunApp runs the app that wrote a template again.
@@ -224,7 +186,7 @@ func (a *App) checkCDKStack(ctx context.Context, w *workspace, t *target) error 
 		return nil
 	}
 	last, err := a.lastDeploy(ctx, w.stack)
-	if was := last.Basis.CDK.Stack; was != "" && last.Template == absolute(t.file) && was != t.cdk.basis().Stack {
+	if was := last.Basis.CDK.Stack; was != "" && last.Template == absolute(t.file) && was != t.cdkBasis().Stack {
 		return words.AssemblyMoved.With(t.file, was)
 	}
 	if err != nil || t.cdk == nil {
@@ -233,11 +195,11 @@ func (a *App) checkCDKStack(ctx context.Context, w *workspace, t *target) error 
 	return t.cdk.CheckScope(w.stack.Scope)
 }
 
-func (s *CDKStack) basis() record.CDK {
-	if s == nil {
+func (t *target) cdkBasis() record.CDK {
+	if t.cdk == nil {
 		return record.CDK{}
 	}
-	return record.CDK{Stack: s.Name, Rerun: s.rerun, Protected: s.Protected}
+	return record.CDK{Stack: t.cdk.Name, Rerun: t.rerun || t.cdk.Assembly.Repeatable, Protected: t.cdk.Protected}
 }
 
 // lastDeploy returns an empty run for a stack that has none.
@@ -255,39 +217,4 @@ func (a *App) CheckUnprotected(ctx context.Context, id record.StackID) error {
 		return words.StackProtected.With(id.Name)
 	}
 	return err
-}
-
-// cdkTemplates lists the stacks of the current folder's app as of its last run, or else the app itself.
-func cdkTemplates(wd string) []TemplateFile {
-	source := "cdk.out"
-	all, err := assembly.Read(filepath.Join(wd, source))
-	if assembly.IsApp(wd) {
-		if source = "cdk.json"; err != nil {
-			return []TemplateFile{{Path: source}}
-		}
-	}
-	if err != nil {
-		return nil
-	}
-	return stacksOf(all, source)
-}
-
-// AssemblyStacks lists the stacks of a synthesized CDK app. It returns nil for any other path.
-func AssemblyStacks(dir string) []TemplateFile {
-	all, err := assembly.Read(dir)
-	if err != nil {
-		return nil
-	}
-	return stacksOf(all, dir)
-}
-
-func stacksOf(all *assembly.Assembly, source string) (found []TemplateFile) {
-	for _, s := range all.Stacks {
-		name := s.Name // as the store lists it
-		if namesakes, _ := all.Select([]string{name}); len(namesakes) > 1 {
-			name = s.Path
-		}
-		found = append(found, TemplateFile{Path: source, Stack: name, Resources: len(resourceTypes(s.Template))})
-	}
-	return found
 }

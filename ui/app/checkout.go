@@ -8,24 +8,14 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/params"
 	"reclaim/engine/plan"
+	"reclaim/engine/project"
 	"reclaim/engine/record"
 )
 
 // A team store knows a template by its path within the project, because every machine has its own checkout.
 // Two projects can have the same path, so the template must also fit the stack.
-
-// projectRoot returns the nearest folder with a reclaim.yaml or a repository, or else the current one.
-func projectRoot(dir string) string {
-	for ; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
-		for _, marker := range []string{configName, ".git"} {
-			if _, err := os.Lstat(filepath.Join(dir, marker)); err == nil {
-				return dir
-			}
-		}
-	}
-	return absolute(".")
-}
 
 // most reports whether more than half of a list matches.
 func most[T any](list []T, match func(T) bool) bool {
@@ -47,7 +37,7 @@ func (a *App) storeAnchor(ctx context.Context, w *workspace) string {
 	if len(state.Records) > 0 && !most(state.Records, func(r record.Record) bool { return w.graph.Resource(r.ID) != nil }) {
 		return w.store.Dir()
 	}
-	return filepath.Join(projectRoot(filepath.Dir(w.graph.Path)), storeFolder)
+	return filepath.Join(project.Root(filepath.Dir(w.graph.Path)), storeFolder)
 }
 
 // inThisCheckout returns a teammate's plan with this checkout's paths, for planning again. If there are none, it returns p.
@@ -56,22 +46,22 @@ func (a *App) inThisCheckout(p *plan.Plan) *plan.Plan {
 	if a.teamStore() == nil || !inProject {
 		return p
 	}
-	here, root := *p, projectRoot(absolute("."))
+	here, root := *p, project.Root(absolute("."))
 	if here.Template.Path = filepath.Join(root, p.Basis.Template); root == theirs || !a.templateFits(&here) {
 		return p
 	}
 	here.Template.Given = slices.Clone(p.Template.Given)
 	for i, arg := range p.Template.Given {
-		if file, ok := strings.CutPrefix(arg, filePrefix+theirs+"/"); ok {
-			here.Template.Given[i] = filePrefix + filepath.Join(root, file)
+		if file, ok := strings.CutPrefix(arg, params.FilePrefix+theirs+"/"); ok {
+			here.Template.Given[i] = params.FilePrefix + filepath.Join(root, file)
 		}
 	}
 	return &here
 }
 
 func (a *App) templateFits(p *plan.Plan) bool {
-	if config, _ := a.stackConfig(p.Stack.Name); config != nil {
-		return config.template == p.Template.Path
+	if listed, _ := a.listed(p.Stack.Name); listed.Name != "" {
+		return listed.Template == p.Template.Path
 	}
 	text, err := os.ReadFile(p.Template.Path)
 	declared := func(it plan.Item) bool {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"reclaim/engine/plan"
+	"reclaim/engine/project"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
@@ -31,9 +32,10 @@ type workspace struct {
 	stack   record.StackID
 	graph   *template.Graph // nil without a template
 	earlier plan.Earlier
+	backup  string // path of the first copy that backUp made
 }
 
-// newWorkspace leaves the sealer to locate if the stack has no scope yet.
+// newWorkspace leaves the sealer to openNamed if the stack has no scope yet.
 func (a *App) newWorkspace(ctx context.Context, id record.StackID) (*workspace, error) {
 	st, err := a.Store()
 	if err != nil {
@@ -61,33 +63,26 @@ type UnreachableError struct{ error }
 // Unwrap returns the cause.
 func (e UnreachableError) Unwrap() error { return e.error }
 
-// chooseScope ends errors about the wrong account or region.
-const chooseScope = "Check --profile, --region and AWS_ENDPOINT_URL"
-
 // connect opens a recorded stack and checks that calls go to its account and region.
 func (a *App) connect(ctx context.Context, id record.StackID) (*workspace, error) {
 	w, err := a.openOffline(ctx, id)
-	if err != nil {
-		return nil, err
+	scope := a.localScope()
+	if err == nil && !id.Scope.IsLocal() {
+		scope, err = verify(ctx, w.cloud)
 	}
-	if id.Scope.IsLocal() {
-		if machine := a.MachineID(); id.Scope.Account != machine {
-			return nil, UnreachableError{fmt.Errorf("stack %s belongs to another machine; this one is %s", id, machine)}
-		}
+	switch {
+	case err != nil:
+		return nil, err
+	case scope == id.Scope:
 		return w, nil
+	case id.Scope.IsLocal():
+		return nil, UnreachableError{fmt.Errorf("stack %s belongs to another machine; this one is %s", id, scope.Account)}
 	}
-	scope, err := verify(ctx, w.cloud)
-	if err != nil {
-		return nil, err
-	}
-	if scope != id.Scope {
-		return nil, wrongScope(id, scope)
-	}
-	return w, nil
+	return nil, wrongScope(id, scope)
 }
 
 func wrongScope(id record.StackID, actual resource.Scope) error {
-	return UnreachableError{fmt.Errorf("the stack is %s, but calls go to %s. %s", id, actual, chooseScope)}
+	return UnreachableError{fmt.Errorf("the stack is %s, but calls go to %s. %s", id, actual, project.ScopeHint)}
 }
 
 func verify(ctx context.Context, cloud resource.Cloud) (resource.Scope, error) {
@@ -105,71 +100,63 @@ func (a *App) openOffline(ctx context.Context, id record.StackID) (*workspace, e
 		return nil, err
 	}
 	if id.Scope.IsLocal() {
-		w.cloud, err = a.openCloud(ctx, nil, "", nil)
+		w.cloud, err = a.openCloud(ctx, project.Stack{}, "", nil)
 		return w, err
 	}
-	config, err := a.stackConfig(id.Name)
-	if err != nil {
+	listed, err := a.listed(id.Name)
+	switch {
+	case err != nil:
 		return nil, err
-	}
-	if config.check(id.Scope) != nil {
-		config = nil // it describes another stack of this name
-	}
-	if a.Region != "" && id.Scope.Region != "" && a.Region != id.Scope.Region {
+	case a.Region != "" && id.Scope.Region != "" && a.Region != id.Scope.Region:
 		return nil, fmt.Errorf("%s is in %s, but --region says %s. Leave --region out", id, id.Scope.Region, a.Region)
+	case listed.CheckScope(id.Scope) != nil: // it describes another stack of this name
+		listed = project.Stack{}
 	}
-	w.cloud, err = a.openCloud(ctx, config, id.Scope.Region, a.Types.anyCloudType())
+	w.cloud, err = a.openCloud(ctx, listed, id.Scope.Region, a.Types.anyCloudType())
 	return w, err
 }
 
 // openCloud takes profile and region from the flags, then from reclaim.yaml. region is the fallback.
-func (a *App) openCloud(ctx context.Context, config *stackConfig, region string, types []string) (resource.Cloud, error) {
-	c := CloudConfig{Region: cmp.Or(a.Region, config.region(), region), Profile: a.Profile,
-		Machine: a.MachineID(), MinWindow: a.VisibilityDelay,
-		Timeouts: a.Timeouts}
-	if c.Profile == "" && config != nil {
-		c.Profile = config.profile
-	}
-	cloud, err := a.OpenCloud(ctx, c, types)
+func (a *App) openCloud(ctx context.Context, listed project.Stack, region string, types []string) (resource.Cloud, error) {
+	cloud, err := a.OpenCloud(ctx, CloudConfig{Region: cmp.Or(a.Region, listed.Region, region), Profile: cmp.Or(a.Profile, listed.Profile),
+		Machine: a.MachineID(), MinWindow: a.VisibilityDelay, Timeouts: a.Timeouts}, types)
 	if err != nil {
 		return nil, fmt.Errorf("connect to AWS: %w", err)
 	}
 	return cloud, nil
 }
 
-// locate opens the cloud for a template's types and sets the stack's scope.
-func (a *App) locate(ctx context.Context, w *workspace, region string, types []string) error {
+// locate opens the cloud for a template's types, and finds the scope that its stack would have. It needs no store.
+func (a *App) locate(ctx context.Context, name, region string, types []string) (cloud resource.Cloud, id record.StackID, _ error) {
+	id = record.StackID{Name: name, Scope: a.localScope()}
+	listed, err := a.listed(name)
+	if err == nil {
+		cloud, err = a.openCloud(ctx, listed, region, types)
+	}
+	if err == nil && !a.Types.allLocal(types) {
+		id.Scope, err = verify(ctx, cloud)
+	}
+	return cloud, id, cmp.Or(err, listed.CheckScope(id.Scope))
+}
+
+// openNamed opens a stack that may be new, wherever calls go to.
+func (a *App) openNamed(ctx context.Context, name, region string, types []string) (*workspace, error) {
+	w, openErr := a.newWorkspace(ctx, record.StackID{})
 	ids, err := a.StackIDs(ctx)
-	if err != nil {
-		return err
+	if err := cmp.Or(openErr, err); err != nil {
+		return nil, err
 	}
 	// A stack stays in AWS even if its template now has only local types: its old resources must be deleted there.
-	if slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Name == w.stack.Name && !id.Scope.IsLocal() }) {
+	if slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Name == name && !id.Scope.IsLocal() }) {
 		types = slices.Concat(types, a.Types.anyCloudType())
 	}
-	config, err := a.stackConfig(w.stack.Name)
-	if err != nil {
-		return err
+	w.cloud, w.stack, err = a.locate(ctx, name, region, types)
+	if err == nil {
+		w.sealer, err = w.store.SealerOf(ctx, w.stack)
 	}
-	if w.cloud, err = a.openCloud(ctx, config, region, types); err != nil {
-		return err
-	}
-	if a.Types.allLocal(types) {
-		w.stack.Scope = a.localScope()
-	} else if w.stack.Scope, err = verify(ctx, w.cloud); err != nil {
-		return err
-	}
-	if w.sealer, err = w.store.SealerOf(ctx, w.stack); err != nil {
-		return err
-	}
-	return config.check(w.stack.Scope)
+	return w, err
 }
 
 func (a *App) localScope() resource.Scope {
 	return resource.Scope{Partition: resource.LocalPartition, Account: a.MachineID()}
-}
-
-// ScopeMatches reports whether typed names the scope, with or without its endpoint.
-func ScopeMatches(typed string, scope resource.Scope) bool {
-	return typed == scope.String() || !scope.IsLocal() && typed == scope.Account+"/"+scope.Region
 }

@@ -9,14 +9,15 @@ import (
 	"strconv"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/command"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
-	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/ui/text"
 )
 
@@ -39,18 +40,12 @@ func optional(flag, v string) []string {
 }
 
 // requestArgs repeat a request in the same folder, after "plan" or "deploy".
-func (a *App) requestArgs(t *target, params value.Map, takeOver map[string]string) []string {
-	args := slices.Concat(t.args, command.Each("--parameters", redact(t.given, params, filepath.Clean)),
-		command.Each("--reset-parameter", t.reset), takeOverArgs(takeOver))
-	args = append(args, a.transformArgs(t.expansions)...)
+func (a *App) requestArgs(t *target, bound value.Map, takeOver map[string]string) []string {
+	args := slices.Concat(t.args, command.Each("--parameters", t.params.GivenArgs(bound, filepath.Clean)),
+		command.Each("--reset-parameter", t.params.Reset), takeOverArgs(takeOver), a.transformArgs(t.expansions))
 	if a.Parallel != 0 && a.Parallel != plan.DefaultParallel {
 		args = append(args, "--parallel", strconv.Itoa(a.Parallel))
 	}
-	return args
-}
-
-func optionArgs(p *plan.Plan) []string {
-	args := command.Each("--only", p.Selected)
 	return args
 }
 
@@ -80,7 +75,7 @@ func (a *App) regionArgs(scope resource.Scope) []string {
 // sourceArgs name a plan's template and parameters. They leave out what reclaim.yaml provides.
 func (a *App) sourceArgs(p *plan.Plan) (source, params []string) {
 	p = a.inThisCheckout(p)
-	if config, _ := a.stackConfig(p.Stack.Name); config != nil && config.template == p.Template.Path {
+	if listed, _ := a.listed(p.Stack.Name); listed.Template == p.Template.Path {
 		return []string{p.Stack.Name}, p.Template.Given
 	}
 	return fileArgs(p.Template.Path, p.Stack.Name), slices.Concat(p.Template.Listed, p.Template.Given)
@@ -90,8 +85,8 @@ func (a *App) sourceArgs(p *plan.Plan) (source, params []string) {
 func (a *App) planArgs(p *plan.Plan) []string {
 	source, params := a.sourceArgs(p)
 	return slices.Concat([]string{"plan"}, source, command.Each("--parameters", params),
-		command.Each("--reset-parameter", p.Template.Reset), takeOverArgs(takeOvers(p)), optionArgs(p), a.regionArgs(p.Stack.Scope),
-		a.transformArgs(p.Template.Expansions))
+		command.Each("--reset-parameter", p.Template.Reset), takeOverArgs(p.TakeOvers()), command.Each("--only", p.Selected),
+		a.regionArgs(p.Stack.Scope), a.transformArgs(p.Template.Expansions))
 }
 
 // verbArgs run a plan that has no template.
@@ -113,32 +108,27 @@ func (a *App) applyArgs(c *Change, file string) []string {
 	}
 	_, params := a.sourceArgs(p)
 	return slices.Concat([]string{"deploy", "--plan", cmp.Or(file, text.Short(p.Fingerprint))},
-		command.Each("--parameters", p.Secrets(params)), takeOverArgs(takeOvers(p)))
+		command.Each("--parameters", p.Secrets(params)), takeOverArgs(p.TakeOvers()))
 }
 
 // lineAllowing formats a command with the flags that the items of p need. args must already have --take-over.
 func (a *App) lineAllowing(args []string, p *plan.Plan) string {
-	var flags []string
-	given := map[plan.Grant]bool{plan.GrantAdopt: true}
-	for i := range p.Items {
-		if it := &p.Items[i]; it.CanRun() {
-			flags = append(flags, text.NeedFlags(it, given)...)
-		}
-	}
-	return strings.TrimSpace(a.Line(args...) + " " + joinFlags(flags))
+	given := deploy.Grants{}
+	given.GiveAll(p, plan.GrantAdopt)
+	return strings.TrimSpace(a.Line(args...) + " " + given.MissingFlags(p))
 }
 
 // NextAfterPlan returns the commands to run after reading a plan. file is where the plan was written, or "".
 func (a *App) NextAfterPlan(ctx context.Context, c *Change, file string) []string {
-	part, err := Select(c.Plan, nil)
+	part, err := c.Plan.Select(nil)
 	if err != nil {
 		part = c.Plan // it is already a part
 	}
 	var next []string
-	if anyItem(part, func(it *plan.Item) bool { return it.Action == plan.Blocked && it.Reason == plan.Uncertain }) {
+	if part.Any(func(it *plan.Item) bool { return it.Action == action.Blocked && it.Reason == verdict.Uncertain }) {
 		next = append(next, a.Line("recover", a.ShortName(ctx, c.Plan.Stack)))
 	}
-	if HasChanges(part) {
+	if part.HasChanges() {
 		next = append(next, a.lineAllowing(a.applyArgs(c, file), part))
 	}
 	return next
@@ -161,7 +151,7 @@ func (a *App) retryArgs(c *Change, only []string) []string {
 }
 
 // refineRetry rewrites the retry command after a run: it drops flags that are done and adds missing approvals.
-func (a *App) refineRetry(o *deploy.Outcome, r *deploy.Request, part *plan.Plan, given Grants) {
+func (a *App) refineRetry(o *deploy.Outcome, r *deploy.Request, part *plan.Plan, given deploy.Grants) {
 	i := slices.Index(o.Next, a.Line(r.NextArgs...))
 	if i < 0 || o.Rollback != nil || len(part.Only) > 0 {
 		return
@@ -183,7 +173,7 @@ func remaining(p *plan.Plan, o *deploy.Outcome) *plan.Plan {
 	for _, it := range o.Items {
 		done[record.Ref{ID: it.ID, Gen: it.Gen}] = it.Result == event.Done || it.Result == event.Kept
 	}
-	left := filterItems(p, func(it *plan.Item) bool { return !done[record.Ref{ID: it.ID, Gen: it.Gen}] })
+	left := p.Filter(func(it *plan.Item) bool { return !done[record.Ref{ID: it.ID, Gen: it.Gen}] })
 	left.Template.Reset, left.Selected = nil, nil // these were for that run only
 	return left
 }
@@ -192,7 +182,7 @@ func remaining(p *plan.Plan, o *deploy.Outcome) *plan.Plan {
 func (a *App) forgetCommands(stack record.StackID, items []deploy.ItemResult) []string {
 	var lines []string
 	for _, it := range items {
-		if it.Action == string(plan.Delete) && it.Result == event.Failed && len(lines) < maxListed {
+		if it.Action == string(action.Delete) && it.Result == event.Failed && len(lines) < maxListed {
 			lines = append(lines, a.Line("state", "forget", stack.String(), it.ID, "--gen", strconv.Itoa(it.Gen))+
 				"  # only if it can never be deleted: the resource stays")
 		}
@@ -206,16 +196,19 @@ func (a *App) ApplyCommand(c *Change, approvals []deploy.Approval) string {
 	if len(approvals) == 0 {
 		return a.Line("show", text.Short(p.Fingerprint))
 	}
-	yes := append([]string{"--yes"}, ScopeArgs(p.Stack.Scope)...)
-	var only, flags, removals []string
+	line := func(args []string, items ...plan.Item) string {
+		args = slices.Concat(args, []string{"--yes"}, ScopeArgs(p.Stack.Scope))
+		return strings.TrimSpace(a.Line(args...) + " " + deploy.Grants{}.MissingFlags(&plan.Plan{Items: items}))
+	}
+	var only, removals []string
+	var risky []plan.Item
 	for _, approval := range approvals {
 		it := *find(approval.ID, approval.Gen)
-		it.Needs = approval.Grants
-		needs := text.NeedFlags(&it, nil)
-		only, flags = append(only, it.ID), append(flags, needs...)
+		it.Needs, only = approval.Grants, append(only, it.ID)
 		if len(p.Only) > 0 {
-			args := new(OrphanQuery).resolveArgs(p.Stack, record.Ref{ID: it.ID, Gen: it.Gen}, recovery.ToDelete)
-			removals = append(removals, strings.TrimSpace(a.Line(append(args, yes...)...)+" "+joinFlags(needs)))
+			removals = append(removals, line(new(OrphanQuery).resolveArgs(p.Stack, record.Ref{ID: it.ID, Gen: it.Gen}, action.Delete), it))
+		} else if it.Approvals(nil) != nil {
+			risky = append(risky, it)
 		}
 	}
 	if len(removals) > 0 {
@@ -226,12 +219,11 @@ func (a *App) ApplyCommand(c *Change, approvals []deploy.Approval) string {
 		secrets := p.Secrets(slices.Concat(p.Template.Listed, p.Template.Given))
 		args = append([]string{"deploy", "--plan", text.Short(p.Fingerprint)}, command.Each("--parameters", secrets)...)
 	}
-	approved, byYes := grantsOf(approvals), Grants{}
-	byYes.GiveAll(p, plan.GrantChange)
-	if anyItem(p, func(it *plan.Item) bool { return byYes.Covers(it) && approved[it.ID] == nil }) {
+	approved := deploy.GrantsOf(approvals)
+	if p.Any(func(it *plan.Item) bool { return it.CanRun() && approved[it.ID] == nil && it.Approvals(nil) == nil }) { // --yes would run it
 		args = append(args, "--only", strings.Join(only, ","))
 	}
-	return strings.TrimSpace(a.Line(append(args, yes...)...) + " " + joinFlags(flags))
+	return line(args, risky...)
 }
 
 // ScopeArgs returns the --scope flag that a change needs when there is no terminal.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -27,7 +28,7 @@ type Counts struct {
 // Counts reads only the store.
 func (a *App) Counts(ctx context.Context, id record.StackID) (Counts, error) {
 	return read(ctx, a, func(v record.View) (c Counts, _ error) {
-		last, _ := lastPlan(v, id) // "state check" reports an unreadable plan
+		last, _ := plan.Last(v, id) // "state check" reports an unreadable plan
 		named := a.namedByPlan(last)
 		runs, runErr := runsOf(v, id)
 		records, _, recordErr := v.Records(id)
@@ -58,7 +59,7 @@ func (c *Counts) countPlan(p *plan.Plan, pending bool) {
 	}
 	for i := range p.Items {
 		switch it := &p.Items[i]; {
-		case it.Action == plan.Blocked:
+		case it.Action == action.Blocked:
 			c.Blocked++
 		case pending && it.CanRun():
 			c.Changes++

@@ -44,8 +44,8 @@ func (a *App) CredentialsWarning(ctx context.Context, c *Change, approvals []dep
 	if !known {
 		return ""
 	}
-	approved := grantsOf(approvals)
-	part := filterItems(c.Plan, func(it *plan.Item) bool { return approved[it.ID] != nil })
+	approved := deploy.GrantsOf(approvals)
+	part := c.Plan.Filter(func(it *plan.Item) bool { return approved[it.ID] != nil })
 	left, span := max(0, at.Sub(a.Now())), plan.Estimate(part, a.Types.Lookup, cmp.Or(a.Parallel, plan.DefaultParallel))
 	message := fmt.Sprintf("the credentials expire at %s, in %s", text.Stamp(at), words.Span(left))
 	switch {

@@ -3,9 +3,11 @@ package app
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
+	"reclaim/engine/verdict"
 )
 
 // Drift compares a stack's resources with what was last deployed. It also returns the commands to run next.
@@ -17,11 +19,8 @@ func (a *App) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, next
 	if d, err = plan.FindDrift(ctx, a.planEnv(w), id); err != nil {
 		return nil, nil, fmt.Errorf("check %s: %w", id, err)
 	}
-	for i := range d.Items {
-		if d.Items[i].State == plan.DriftUnfinished {
-			next = append(next, a.Line("recover", a.ShortName(ctx, id)))
-			break
-		}
+	if slices.ContainsFunc(d.Items, func(it plan.DriftItem) bool { return it.State == verdict.DriftUnfinished }) {
+		next = append(next, a.Line("recover", a.ShortName(ctx, id)))
 	}
 	if !d.Drifted() {
 		return d, next, nil

@@ -4,12 +4,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
-	"reclaim/engine/template"
 	"reclaim/engine/words"
 )
 
@@ -50,21 +48,8 @@ func ExitCode(err error) int {
 	}
 }
 
-// DidYouMean returns the end of an error message that suggests a similar name, or "" if none is similar.
-func DidYouMean(typed string, known []string) string {
-	if near := template.Nearest(typed, known); near != "" {
-		return ". Did you mean " + near + "?"
-	}
-	return ""
-}
-
 // maxListed is how many names a message lists.
 const maxListed = 10
 
 // ShortList joins the first few names and counts the rest.
-func ShortList(names []string) string {
-	if n := len(names) - maxListed; n > 0 {
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:maxListed], ", "), n)
-	}
-	return strings.Join(names, ", ")
-}
+func ShortList(names []string) string { return words.Some(names, maxListed) }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"strings"
 )
 
 // ReplaceFile writes a file atomically, with mode 0600.
@@ -34,4 +35,26 @@ func CreateFile(path string, b []byte) error {
 func writeAndClose(f *os.File, b []byte) error {
 	_, err := f.Write(b)
 	return errors.Join(err, f.Sync(), f.Close())
+}
+
+func stem(file string) string { return strings.TrimSuffix(filepath.Base(file), filepath.Ext(file)) }
+
+func absolute(file string) string {
+	if abs, err := filepath.Abs(file); err == nil {
+		return abs
+	}
+	return file
+}
+
+// relative shortens a path below the current folder.
+func relative(path string) string {
+	if rel, err := filepath.Rel(absolute("."), path); err == nil && filepath.IsLocal(rel) {
+		return rel
+	}
+	return path
+}
+
+func isInside(dir, path string) bool {
+	rel, err := filepath.Rel(dir, path)
+	return err == nil && filepath.IsLocal(rel)
 }

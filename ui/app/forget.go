@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -62,14 +61,9 @@ func (r *ForgetRequest) matches(id string, gen int) bool {
 
 func (r *ForgetRequest) candidates(state State) (found []*Forgetting) {
 	if r.Note {
-		byGen := map[int][]record.Tombstone{}
-		for _, t := range state.Notes {
-			if r.matches(t.ID, t.Gen) {
-				byGen[t.Gen] = append(byGen[t.Gen], t)
-			}
-		}
-		for _, gen := range slices.Sorted(maps.Keys(byGen)) {
-			found = append(found, forgettingNotes(r.Stack, byGen[gen]))
+		notes := slices.DeleteFunc(state.Notes, func(t record.Tombstone) bool { return !r.matches(t.ID, t.Gen) })
+		for _, version := range groupBy(notes, func(t record.Tombstone) int { return t.Gen }) {
+			found = append(found, forgettingNotes(r.Stack, version))
 		}
 		return found
 	}
@@ -120,7 +114,7 @@ func forgettingRecord(r *record.Record, all []record.Record) *Forgetting {
 }
 
 func forgettingNotes(stack record.StackID, notes []record.Tombstone) *Forgetting {
-	f := newForgetting(text.Plural(len(notes), "note", "notes"),
+	f := newForgetting(words.Plural(len(notes), "note", "notes"),
 		deploy.ForgetRequest{Stack: stack, ID: notes[0].ID, Gen: notes[0].Gen, Tombstones: notes})
 	for _, t := range notes {
 		f.addFact("type", t.Type)
@@ -143,23 +137,21 @@ func (a *App) Forget(ctx context.Context, f *Forgetting, ctl Control) (Result, e
 	if err != nil {
 		return Result{}, err
 	}
-	return a.forget(ctx, f, &backup{store: st}, ctl)
+	return a.forget(ctx, &workspace{store: st, stack: f.Stack}, f, ctl)
 }
 
-func (a *App) forget(ctx context.Context, f *Forgetting, copied *backup, ctl Control) (Result, error) {
-	if copied.path == "" { // one backup serves a whole batch
-		if err := copied.take(ctx, "forget"); err != nil {
+func (a *App) forget(ctx context.Context, w *workspace, f *Forgetting, ctl Control) (Result, error) {
+	if w.backup == "" { // one serves a whole batch
+		if err := w.backUp(ctx, "forget"); err != nil {
 			return Result{}, err
 		}
 	}
 	f.request.Who = a.Who()
-	o, err := a.execute(ctx, &workspace{store: copied.store, stack: f.Stack}, ctl, func(env deploy.Env) (deploy.Outcome, error) {
-		return deploy.Forget(ctx, env, f.request)
-	})
-	if err == nil && o.Exit == deploy.ExitDone {
+	result, err := execute(ctx, a, w, ctl, deploy.Forget, f.request)
+	if err == nil && result.Exit == deploy.ExitDone {
 		err = a.checkForgotten(ctx, &f.request)
 	}
-	return Result{o, copied.path}, err
+	return result, err
 }
 
 func (a *App) checkForgotten(ctx context.Context, r *deploy.ForgetRequest) error {

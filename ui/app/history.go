@@ -5,9 +5,12 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
+	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/ui/text"
+	"reclaim/ui/text/describe"
 )
 
 // History lists the runs of a stack.
@@ -89,4 +92,39 @@ func (a *App) FindRun(ctx context.Context, run string) (record.StackID, error) {
 		}
 		return none, fmt.Errorf("no run %s in this store. Next: %s", run, a.Line("history", "STACK"))
 	})
+}
+
+// Outputs are a stack's outputs as of its last deploy.
+type Outputs struct {
+	Run   *record.Execution // has the values
+	Since []string          // later runs, as "VERB ID"; they may have changed the stack
+}
+
+// Outputs reads only the store.
+func (a *App) Outputs(ctx context.Context, id record.StackID) (Outputs, error) {
+	return read(ctx, a, func(v record.View) (Outputs, error) {
+		runs, runErr := v.Executions(id)
+		records, bad, recordErr := v.Records(id)
+		out := Outputs{Run: plan.LastWithOutputs(runs)}
+		switch err := cmp.Or(runErr, recordErr); {
+		case err != nil:
+			return out, err
+		case out.Run == nil:
+			return out, fmt.Errorf("%s has no outputs: no deploy has finished yet. Next: %s", id, a.Line("status", shortName(v, id)))
+		case len(records)+len(bad) == 0:
+			return out, fmt.Errorf("%s has no outputs: it has no resources left. Next: %s", id, a.Line("history", shortName(v, id)))
+		}
+		for _, run := range runs {
+			if run.Began.After(out.Run.Began) {
+				verb, _, _ := strings.Cut(describe.Verb(&run), " ")
+				out.Since = append(out.Since, verb+" "+run.ID)
+			}
+		}
+		return out, nil
+	})
+}
+
+// OutputsDiffer reports whether a deploy without changes must still run, to store new outputs or parameters.
+func (a *App) OutputsDiffer(ctx context.Context, p *plan.Plan) (bool, error) {
+	return read(ctx, a, p.OutputsDiffer)
 }

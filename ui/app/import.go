@@ -1,22 +1,18 @@
 package app
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"maps"
-	"os"
-	"path"
-	"path/filepath"
 	"slices"
-	"strings"
 
 	"reclaim/engine/cfn"
 	"reclaim/engine/command"
 	"reclaim/engine/deploy"
+	"reclaim/engine/params"
 	"reclaim/engine/plan"
+	"reclaim/engine/project"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/template"
@@ -59,7 +55,7 @@ func (a *App) PlanImport(ctx context.Context, r ImportRequest) (*Import, error) 
 	if err != nil {
 		return nil, err
 	}
-	if im.Files, err = saveTemplates(r.Folder, stacks); err != nil {
+	if im.Files, err = cfn.SaveTemplates(r.Folder, stacks); err != nil {
 		return nil, err
 	}
 	im.survey = &plan.Import{Stacks: stacks, Attributes: r.Attributes, AllowDrift: r.AllowDrift}
@@ -72,24 +68,20 @@ func (a *App) PlanImport(ctx context.Context, r ImportRequest) (*Import, error) 
 	im.Plan, im.Refusal = im.survey.Plan, im.survey.Check(im.survey.Plan)
 	for _, id := range r.AllowDrift {
 		if im.Plan.Item(id, 0) == nil {
-			return nil, NotInPlan(im.Plan, "--allow-drift", id)
+			return nil, im.Plan.NoSuchItem("--allow-drift", id)
 		}
 	}
 	return im, nil
 }
 
 func (a *App) openImport(ctx context.Context, name string) (*Import, error) {
-	if !validStackName(name) {
+	if !project.ValidStackName(name) {
 		return nil, fmt.Errorf("%q is not the name or ID of a CloudFormation stack", name)
 	}
-	a.warnInCI()
-	if _, err := a.openStore(StoreOptions{Create: true}); err != nil {
+	if _, err := a.createStore(false); err != nil {
 		return nil, err
 	}
-	w, err := a.newWorkspace(ctx, record.StackID{Name: name})
-	if err == nil {
-		err = a.locate(ctx, w, "", a.Types.anyCloudType())
-	}
+	w, err := a.openNamed(ctx, name, "", a.Types.anyCloudType())
 	if err != nil {
 		return nil, err
 	}
@@ -121,42 +113,21 @@ func (a *App) bindImport(ctx context.Context, im *Import, given []string) (err e
 		t.basis.Answers = append(t.basis.Answers, resource.Answered{Lookup: resource.Lookup{Kind: resource.LookupNestedID, Name: s.Path},
 			Answer: resource.Answer{Value: value.Of(s.ID)}})
 	}
-	tmpl, err := template.ParseFile(absolute(t.file))
-	if tmpl == nil {
+	if t.template, err = template.ParseFile(absolute(t.file)); t.template == nil {
 		return err
 	}
-	if t.params, err = a.importParameters(tmpl.Parameters(), stacks[0].Parameters, given); err != nil {
+	if t.params.Values, err = params.Parse(given); err != nil {
 		return err
 	}
-	if _, err := a.checkTemplate(ctx, tmpl, t); err != nil {
+	if err := t.params.Import(t.template.Parameters(), stacks[0].Parameters, a.Getenv); err != nil {
 		return err
 	}
-	im.survey.Options = plan.Options{StoreDir: w.store.Dir(), Set: slices.Collect(maps.Keys(t.params))}
-	im.survey.Graph, err = plan.Bind(ctx, a.planEnv(w), tmpl, a.binding(t, w.stack.Scope), w.stack, t.basis)
+	if _, err := a.checkTemplate(ctx, t); err != nil {
+		return err
+	}
+	im.survey.Options = plan.Options{StoreDir: w.store.Dir(), Set: slices.Collect(maps.Keys(t.params.Values))}
+	im.survey.Graph, err = plan.Bind(ctx, a.planEnv(w), t.template, a.binding(t, w.stack.Scope), w.stack, t.basis)
 	return err
-}
-
-// importParameters takes the stack's values. Only NoEcho ones come from the user, and their defaults prove nothing.
-func (a *App) importParameters(declared []template.Parameter, deployed map[string]string, given []string) (map[string]string, error) {
-	params, err := readParameters(given)
-	if err != nil {
-		return nil, err
-	}
-	for _, p := range declared {
-		_, typed := params[p.Name]
-		switch text, listed := deployed[p.Name]; {
-		case typed && !p.NoEcho:
-			return nil, words.ImportParameter.With(p.Name)
-		case typed:
-		case p.NoEcho:
-			if params[p.Name] = a.Getenv(envPrefix + p.Name); params[p.Name] == "" {
-				return nil, words.ImportNoEcho.With(p.Name)
-			}
-		case listed:
-			params[p.Name] = text
-		}
-	}
-	return params, nil
 }
 
 func askForAttributes(err error) error {
@@ -169,52 +140,9 @@ func askForAttributes(err error) error {
 	return err
 }
 
-// saveTemplates writes one file for each stack, and points parents at the files of their nested stacks.
-func saveTemplates(folder string, stacks []*cfn.Stack) (files []string, err error) {
-	name := func(s *cfn.Stack) string {
-		stem := stacks[0].Name + "." + strings.ReplaceAll(s.Path, "/", ".")
-		if s.IsJSON() {
-			return filepath.Base(stem + "json")
-		}
-		return filepath.Base(stem + "yaml")
-	}
-	for _, s := range stacks {
-		nested := map[string]string{}
-		for _, child := range stacks[1:] {
-			if parent, id := path.Split(path.Clean(child.Path)); parent == s.Path {
-				nested[id] = name(child)
-			}
-		}
-		text, err := s.WithTemplateURLs(nested)
-		if files = append(files, filepath.Join(folder, name(s))); err == nil {
-			err = saveTemplate(files[len(files)-1], text)
-		}
-		if err != nil {
-			return nil, err
-		}
-	}
-	return files, nil
-}
-
-// saveTemplate overwrites only what a killed import left: the beginning of the same text.
-func saveTemplate(file string, text []byte) error {
-	switch old, err := os.ReadFile(file); {
-	case err != nil && !errors.Is(err, fs.ErrNotExist):
-		return err
-	case !bytes.HasPrefix(text, old):
-		return words.ImportFileExists.With(file)
-	case len(old) == len(text):
-		return nil
-	}
-	if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
-		return err
-	}
-	return os.WriteFile(file, text, 0o666)
-}
-
 // Import records the resources, then deletes CloudFormation's stack without them, unless keepStack is set.
 func (a *App) Import(ctx context.Context, im *Import, keepStack bool, ctl Control) (Result, error) {
-	o, err := a.execute(ctx, im.workspace, ctl, func(env deploy.Env) (o deploy.Outcome, err error) {
+	run := func(ctx context.Context, env deploy.Env, im *Import) (o deploy.Outcome, err error) {
 		if im.survey != nil {
 			if o, err = deploy.Import(ctx, env, im.survey, a.Parallel); err != nil || o.Exit != deploy.ExitDone {
 				return o, err
@@ -225,18 +153,19 @@ func (a *App) Import(ctx context.Context, im *Import, keepStack bool, ctl Contro
 		}
 		second, err := deploy.LetGo(ctx, env, im.Stack, im.service)
 		return deploy.Join(o, second), err
-	})
+	}
+	o, err := execute(ctx, a, im.workspace, ctl, run, im)
 	switch {
 	case keepStack || o.Exit != deploy.ExitDone:
 		o.Next = []string{a.Line("import", "--from-cloudformation", im.Stack.Name)}
 	case len(im.Files) > 0 && im.Plan != nil:
-		args, params := []string{"plan", im.Files[0]}, im.Plan.Template.Parameters
-		for _, name := range params.Keys() {
-			if params[name].HasSensitive() {
+		args, bound := []string{"plan", im.Files[0]}, im.Plan.Template.Parameters
+		for _, name := range bound.Keys() {
+			if bound[name].HasSensitive() {
 				args = append(args, "--parameters", command.Secret(name))
 			}
 		}
 		o.Next = []string{a.Line(args...)}
 	}
-	return Result{Outcome: o}, err
+	return o, err
 }

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"reclaim/engine/project"
 	"reclaim/engine/record"
 	"reclaim/engine/value"
 )
@@ -47,7 +48,7 @@ func (a *App) keyOfExport(file string, export *record.Export) ([]byte, error) {
 		return keys, err
 	}
 	dir, _, err := a.StoreLocation()
-	if _, missing := os.Stat(filepath.Join(dir, "hash.key")); missing != nil && !isURL(dir) && slices.ContainsFunc(export.Stacks, hasSecrets) {
+	if _, missing := os.Stat(filepath.Join(dir, "hash.key")); missing != nil && !project.IsURL(dir) && slices.ContainsFunc(export.Stacks, hasSecrets) {
 		a.notify("warning: %s%s is missing, so the next plan will update every secret once. "+
 			"To avoid that, copy the old store's hash.key into %s before you deploy", file, keySuffix, dir)
 	}

@@ -1,21 +1,17 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"io/fs"
 	"maps"
-	"os"
 	"path/filepath"
-	"strings"
 
 	"reclaim/engine/macro"
+	"reclaim/engine/project"
 	"reclaim/engine/template"
 	"reclaim/engine/words"
 )
-
-// transformValue is the only value of "transform" in reclaim.yaml.
-const transformValue = "cloudformation"
 
 // expander returns nil for a stack outside AWS.
 func (a *App) expander(w *workspace) *macro.Expander {
@@ -44,8 +40,8 @@ func (a *App) expand(ctx context.Context, w *workspace, t *target) func(template
 	maps.Copy(e.Results, t.expansions)
 	t.expansions, e.Frozen = e.Results, t.basis != nil
 	e.Consent = func(macros string) error {
-		config, err := a.findConfig()
-		if err != nil || a.Transform || config != nil && config.transform {
+		file, err := a.Project()
+		if err != nil || a.Transform || file.Transform {
 			return err
 		}
 		return words.MacroConsent.With(macros, w.stack.Scope)
@@ -61,31 +57,12 @@ func TransformQuestion(err error) (question string, ok bool) {
 
 // AllowTransform saves the user's consent in reclaim.yaml.
 func (a *App) AllowTransform() error {
-	config, err := a.findConfig()
-	if err != nil || config != nil && config.transform {
+	file, err := a.Project()
+	if err != nil || file.Transform {
 		return err
 	}
-	path := absolute(configName)
-	if config != nil {
-		path = config.path
-	}
-	old, err := os.ReadFile(path)
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	line := "transform: " + transformValue + "\n"
-	if len(old) > 0 && !strings.HasSuffix(string(old), "\n") {
-		line = "\n" + line
-	}
-	if added, _ := (&configReader{path: path}).read(append(old, line...)); added == nil || !added.transform {
-		return errors.New("cannot extend " + path + ". Add this yourself: " + strings.TrimSpace(line))
-	}
-	f, err := os.OpenFile(path, os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o644)
-	if err != nil {
-		return err
-	}
-	a.notify("adding %q to %s", strings.TrimSpace(line), relative(path))
-	return writeAndClose(f, []byte(line))
+	a.notify("saving your consent in %s", cmp.Or(relative(file.Path), project.FileName))
+	return file.AllowTransform()
 }
 
 // transformArgs repeat --transform in a suggested command.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -35,17 +36,17 @@ func (a *App) CheckNotes(ctx context.Context, notes []text.Orphan) (*NoteCheck, 
 			return nil, err
 		}
 		offered := note.Resolutions(note.Seen)
-		if slices.Contains(offered, recovery.ToReclaim) {
+		if slices.Contains(offered, action.Reclaim) {
 			c.Found = &note.Orphan
 		}
-		c.Droppable = c.Droppable && slices.Contains(offered, recovery.ToForget)
+		c.Droppable = c.Droppable && slices.Contains(offered, action.Forget)
 		c.Stranger = c.Stranger || note.Seen.State == recovery.SightAnother
 	}
 	return c, nil
 }
 
 // Refuse returns the error for a choice that the check does not allow.
-func (c *NoteCheck) Refuse(to recovery.Resolution) error {
+func (c *NoteCheck) Refuse(to action.Kind) error {
 	note, next := c.Notes[0], ""
 	if len(note.Next) > 0 {
 		next = ". Next: " + note.Next[0]
@@ -69,18 +70,11 @@ func (c *NoteCheck) Drop() *Forgetting {
 
 // CheckKeepable fails if the stack has a newer resource with the note's logical ID.
 func (a *App) CheckKeepable(ctx context.Context, note *recovery.Orphan) error {
-	st, err := a.Store()
-	if err != nil {
-		return err
-	}
-	state, err := plan.ReadState(ctx, st, note.Stack)
-	if err != nil {
-		return err
-	}
-	if r := state.Index().Current(note.ID); r != nil {
+	state, err := a.Records(ctx, note.Stack)
+	if r := (&plan.State{Records: state.Records}).Index().Current(note.ID); r != nil {
 		return Blocked("the stack has a newer %s (version %d), so this one can only be deleted. Nothing was changed", note.ID, r.Gen)
 	}
-	return nil
+	return err
 }
 
 // Restore turns a note back into a record.
@@ -89,8 +83,5 @@ func (a *App) Restore(ctx context.Context, note *recovery.Orphan, ctl Control) (
 	if err != nil {
 		return Result{}, err
 	}
-	o, err := a.execute(ctx, w, ctl, func(env deploy.Env) (deploy.Outcome, error) {
-		return deploy.Restore(ctx, env, deploy.RestoreRequest{Tombstone: *note.Tombstone, Who: a.Who()})
-	})
-	return Result{Outcome: o}, err
+	return execute(ctx, a, w, ctl, deploy.Restore, deploy.RestoreRequest{Tombstone: *note.Tombstone, Who: a.Who()})
 }

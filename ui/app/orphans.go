@@ -12,7 +12,10 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"reclaim/engine/action"
 	"reclaim/engine/command"
+	"reclaim/engine/deploy"
+	"reclaim/engine/params"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
@@ -55,37 +58,40 @@ func (a *App) Orphans(ctx context.Context, q OrphanQuery) (*OrphanList, error) {
 	}
 	var wanted *recovery.Named
 	if err == nil && q.File != "" {
-		wanted, list.query.Parameters, err = a.namedByFile(list.Stack, q)
+		wanted, list.query.Parameters, err = a.namedByFile(ctx, list.Stack, q)
 	}
 	if err != nil {
 		return nil, err
 	}
 	found, err := a.orphansOf(ctx, wanted, ids...)
 	for _, o := range found {
-		if q.matches(&o, a.Now()) {
-			list.Orphans = append(list.Orphans, text.Orphan{Orphan: o})
+		switch unconfirmed, matches := o.Tombstone != nil && o.Tombstone.Unconfirmed(), q.matches(&o.Orphan, a.Now()); {
+		case matches && unconfirmed:
+			list.Unconfirmed = append(list.Unconfirmed, o)
+		case matches:
+			list.Orphans = append(list.Orphans, o)
+		case !unconfirmed:
+			list.Hidden++
 		}
-	}
-	list.Hidden = len(found) - len(list.Orphans)
-	if err == nil {
-		list.Unconfirmed, err = a.unconfirmed(ctx, &q, ids)
 	}
 	return list, err
 }
 
-func (a *App) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...record.StackID) ([]recovery.Orphan, error) {
-	return read(ctx, a, func(v record.View) (all []recovery.Orphan, _ error) {
+// orphansOf includes unconfirmed deletes.
+func (a *App) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...record.StackID) ([]text.Orphan, error) {
+	return read(ctx, a, func(v record.View) (all []text.Orphan, _ error) {
 		for _, id := range ids {
-			last, _ := lastPlan(v, id) // "state check" reports an unreadable plan
+			last, _ := plan.Last(v, id) // "state check" reports an unreadable plan
 			found, err := recovery.Orphans(v, id, cmp.Or(wanted, a.namedByPlan(last)), a.alive)
-			if err != nil {
+			deleted, noteErr := recovery.UnconfirmedDeletes(v, id, a.Types.Lookup)
+			if err := cmp.Or(err, noteErr); err != nil {
 				return nil, err
 			}
-			for _, o := range found {
+			for _, o := range append(found, deleted...) {
 				if schema, ok := a.Types.Lookup(o.Type); ok && o.Tombstone != nil && len(o.Tombstone.Key) > 0 {
 					o.Physical = schema.Physical(o.Tombstone.Key)
 				}
-				all = append(all, o)
+				all = append(all, text.Orphan{Orphan: o})
 			}
 		}
 		return all, nil
@@ -112,17 +118,23 @@ func (a *App) namedByPlan(p *plan.Plan) *recovery.Named {
 	return named
 }
 
-func (a *App) namedByFile(id record.StackID, q OrphanQuery) (named *recovery.Named, redacted []string, err error) {
-	t := &target{file: q.File, name: id.Name}
-	if t.params, err = readParameters(q.Parameters); err != nil {
-		return nil, nil, err
+// namedByFile takes parameters as a plan does: with their defaults, a condition could turn a resource in use into an orphan.
+func (a *App) namedByFile(ctx context.Context, id record.StackID, q OrphanQuery) (named *recovery.Named, redacted []string, _ error) {
+	values, parseErr := params.Parse(q.Parameters)
+	listed, err := a.listed(id.Name)
+	t := &target{file: q.File, name: id.Name, params: params.Set{Values: values, Given: q.Parameters, KeepLast: true}}
+	if listed.Template == absolute(q.File) {
+		t.params.Listed = listed.Parameters
 	}
-	tmpl, err := a.loadTemplate(t)
+	if err = cmp.Or(parseErr, err); err == nil {
+		err = a.loadTemplate(t)
+	}
 	if err != nil {
 		return nil, nil, t.relabel(err)
 	}
-	g, err := tmpl.Bind(a.binding(t, id.Scope))
-	if err != nil {
+	_, lastErr := a.keepParameters(ctx, id, t)
+	g, err := t.template.Bind(a.binding(t, id.Scope))
+	if err := cmp.Or(lastErr, err); err != nil {
 		return nil, nil, t.relabel(err)
 	}
 	if len(g.Unread) > 0 { // resources in use would be offered for deletion (S52)
@@ -132,7 +144,7 @@ func (a *App) namedByFile(id record.StackID, q OrphanQuery) (named *recovery.Nam
 	for i := range g.Resources {
 		named.IDs[g.Resources[i].ID] = true
 	}
-	return named, redact(q.Parameters, g.Parameters, filepath.Clean), nil
+	return named, t.params.GivenArgs(g.Parameters, filepath.Clean), nil
 }
 
 // CheckOrphans asks AWS about each orphan and fills in Seen and Next. progress may be nil; its calls never overlap.
@@ -166,6 +178,37 @@ func (a *App) CheckOrphans(ctx context.Context, list *OrphanList, progress func(
 	return checks.Wait()
 }
 
+// ConfirmDeletes reads the list's unconfirmed deletes. What still exists joins the orphans.
+// It does not write the store: the stack's next run drops the notes.
+func (a *App) ConfirmDeletes(ctx context.Context, list *OrphanList) error {
+	due, open := &OrphanList{query: list.query}, []text.Orphan(nil)
+	for _, notes := range groupBy(list.Unconfirmed, func(o text.Orphan) record.StackID { return o.Stack }) {
+		w, err := a.openOffline(ctx, notes[0].Stack) // deletes in an unreachable stack stay unconfirmed
+		for _, o := range notes {
+			if err == nil && deploy.Confirmable(w.cloud, o.Tombstone, a.Now()) {
+				due.Orphans = append(due.Orphans, o)
+			} else {
+				open = append(open, o)
+			}
+		}
+	}
+	if err := a.CheckOrphans(ctx, due, nil); err != nil {
+		return err
+	}
+	for _, o := range due.Orphans {
+		switch o.Seen.State {
+		case recovery.SightAbsent, recovery.SightClaimed:
+			list.Confirmed++
+		case recovery.SightUnknown, recovery.SightEarly:
+			open = append(open, o)
+		default:
+			list.Orphans = append(list.Orphans, o)
+		}
+	}
+	list.Unconfirmed = open
+	return nil
+}
+
 func (a *App) checkOrphan(ctx context.Context, w *workspace, o *text.Orphan, q *OrphanQuery) error {
 	seen, err := a.gatherer(w).Sight(ctx, &o.Orphan)
 	if err != nil {
@@ -189,7 +232,7 @@ func (a *App) nextAfterCheck(o *text.Orphan, q *OrphanQuery) (next []string) {
 		return nil
 	}
 	for _, to := range o.Resolutions(o.Seen) {
-		if to != recovery.ToAbandon {
+		if to != action.Abandon {
 			next = append(next, a.Line(q.resolveArgs(o.Stack, record.Ref{ID: o.ID, Gen: o.Gen}, to)...))
 		}
 	}
@@ -207,7 +250,7 @@ func (l *OrphanList) CheckArgs() []string {
 	return append(args, command.Each("--parameters", q.Parameters)...)
 }
 
-func (q *OrphanQuery) resolveArgs(stack record.StackID, ref record.Ref, to recovery.Resolution) []string {
+func (q *OrphanQuery) resolveArgs(stack record.StackID, ref record.Ref, to action.Kind) []string {
 	return slices.Concat([]string{"orphans", "resolve", stack.String(), ref.ID, string(to), "--gen", strconv.Itoa(ref.Gen)},
 		optional("--file", q.File), command.Each("--parameters", q.Parameters))
 }
@@ -216,7 +259,7 @@ func (q *OrphanQuery) resolveArgs(stack record.StackID, ref record.Ref, to recov
 func (a *App) PlanOrphanRemoval(ctx context.Context, list *OrphanList, ref record.Ref) (*Change, error) {
 	c, err := a.PlanRemoval(ctx, list.Stack, ref)
 	if err == nil {
-		c.args = list.query.resolveArgs(list.Stack, ref, recovery.ToDelete)
+		c.args = list.query.resolveArgs(list.Stack, ref, action.Delete)
 	}
 	return c, err
 }

@@ -1,17 +1,29 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
+	"reclaim/ui/text"
 )
+
+// Resolution is the user's answer for one orphan.
+type Resolution struct {
+	Orphan recovery.Orphan
+	Seen   recovery.Sighting
+	To     action.Kind
+	At     time.Time
+}
 
 // CleanUp is an answer for an orphan that may also delete it.
 type CleanUp struct {
@@ -20,91 +32,199 @@ type CleanUp struct {
 	Consent *plan.Item
 }
 
-// CleanUp applies answers for orphans, one stack after another. A stack that fails does not stop the others.
-// Logical IDs repeat across stacks, so the result of each orphan goes to ctl.Sink, which must be set.
-func (a *App) CleanUp(ctx context.Context, answers []CleanUp, ctl Control) (Result, error) {
-	var outcomes []deploy.Outcome
-	var failures []error
-	for len(answers) > 0 {
-		id := answers[0].Orphan.Stack
-		own := slices.DeleteFunc(slices.Clone(answers), func(c CleanUp) bool { return c.Orphan.Stack != id })
-		answers = slices.DeleteFunc(slices.Clone(answers), func(c CleanUp) bool { return c.Orphan.Stack == id })
-		began := event.Began{Stack: id}
+// CleanUp applies answers for orphans, one stack after another. It checks each orphan again first. A stack that fails does not stop
+// the others. Logical IDs repeat across stacks, so the result of each orphan goes to ctl.Sink, which must be set.
+func (a *App) CleanUp(ctx context.Context, answers []CleanUp, ctl Control) (all Result, failures error) {
+	for _, own := range groupBy(answers, func(c CleanUp) record.StackID { return c.Orphan.Stack }) {
+		began := event.Began{Stack: own[0].Orphan.Stack}
 		for _, c := range own {
-			if c.To != recovery.ToDelete || c.Orphan.Tombstone == nil { // a deleted note is reported under its new version
+			if c.To != action.Delete || c.Orphan.Tombstone == nil { // a deleted note is reported under its new version
 				began.Items = append(began.Items, event.Item{ID: c.Orphan.ID, Gen: c.Orphan.Gen, Type: c.Orphan.Type})
 			}
 		}
 		ctl.Sink.Emit(event.Envelope{At: a.Now(), Event: began})
-		o, err := a.cleanUpStack(ctx, id, own, ctl)
-		if err != nil {
-			failures = append(failures, fmt.Errorf("%s: %w", id.Name, err))
+		cl := &cleaner{App: a, ctl: ctl, consents: map[record.Ref]*plan.Item{}}
+		if err := cl.run(ctx, began.Stack, own); err != nil {
+			failures = errors.Join(failures, fmt.Errorf("%s: %w", began.Stack.Name, err))
 		}
+		o := deploy.Join(cl.outcomes...)
 		for _, it := range o.Items {
 			ctl.Sink.Emit(event.Envelope{At: a.Now(), Event: event.Settled{ID: it.ID, Gen: it.Gen, Result: it.Result, Reason: it.Reason}})
 		}
-		outcomes = append(outcomes, o)
+		all.Outcome = deploy.Join(all.Outcome, o)
 	}
-	all := deploy.Join(outcomes...)
 	all.Items = nil
-	return Result{Outcome: all}, errors.Join(failures...)
+	return all, failures
 }
 
-func (a *App) cleanUpStack(ctx context.Context, id record.StackID, answers []CleanUp, ctl Control) (deploy.Outcome, error) {
-	var others []Resolution
-	var refs []record.Ref
-	var outcomes []deploy.Outcome
-	consents := map[record.Ref]*plan.Item{}
-	still, err := a.orphansOf(ctx, nil, id)
-	if err != nil {
-		return deploy.Outcome{}, err
+// A cleaner applies the answers for one stack: first unfinished creates, then notes, then all deletes in one plan.
+type cleaner struct {
+	*App
+	ctl      Control
+	outcomes []deploy.Outcome
+	deletes  []record.Ref
+	consents map[record.Ref]*plan.Item
+}
+
+func (cl *cleaner) run(ctx context.Context, id record.StackID, answers []CleanUp) error {
+	w, err := cl.connect(ctx, id)
+	if err := cmp.Or(err, cl.CheckUnlocked(ctx, id)); err != nil {
+		return err
 	}
-	for _, c := range answers {
-		ref := record.Ref{ID: c.Orphan.ID, Gen: c.Orphan.Gen}
-		switch {
-		case ctl.stopped():
-			outcomes = append(outcomes, notStarted(&c.Orphan, event.Skipped, deploy.ExitInterrupted, "stopped before its turn"))
-			continue
-		case c.To != recovery.ToDelete:
-			others = append(others, c.Resolution)
-			continue
-		case c.Orphan.Tombstone != nil: // a note becomes a record first, perhaps under a new version
-			r, err := a.ResolveOrphans(ctx, id, []Resolution{c.Resolution}, Control{Stop: ctl.Stop})
-			if err != nil {
-				return deploy.Join(outcomes...), err
-			}
-			if r.Exit != deploy.ExitDone || len(r.Items) != 1 {
-				outcomes = append(outcomes, r.Outcome)
-				continue
-			}
-			ref.Gen = r.Items[0].Gen
-		case !slices.ContainsFunc(still, func(o recovery.Orphan) bool { return o.Record != nil && o.Record.Ref() == ref }):
-			outcomes = append(outcomes, notStarted(&c.Orphan, event.Stale, deploy.ExitBlocked, "it is no longer an orphan"))
+	if err := cl.resolveRecords(ctx, id, answers); err != nil {
+		return err
+	}
+	notes := slices.DeleteFunc(answers, func(c CleanUp) bool { return c.Orphan.Tombstone == nil })
+	for _, group := range groupBy(notes, func(c CleanUp) [3]any { return [3]any{c.Orphan.ID, c.Orphan.Gen, c.To} }) {
+		first := &group[0]
+		if cl.skips(ctx, first) {
 			continue
 		}
-		refs, consents[ref] = append(refs, ref), c.Consent
+		switch r, err := cl.resolveNotes(ctx, w, group); {
+		case err != nil:
+			cl.outcomes = append(cl.outcomes, notStarted(&first.Orphan, resultOf(err), ExitCode(err), err.Error()))
+		case first.To == action.Delete && r.Exit == deploy.ExitDone: // it is a record again, perhaps under a new version
+			cl.deleteLater(first, r.Items[0].Gen)
+		default:
+			cl.outcomes = append(cl.outcomes, r.Outcome)
+		}
 	}
-	resolved, err := a.ResolveOrphans(ctx, id, others, ctl)
-	outcomes = append(outcomes, resolved.Outcome)
-	if err != nil || len(refs) == 0 {
-		return deploy.Join(outcomes...), err
-	}
-	removed, err := a.removeAsConsented(ctx, id, refs, consents, ctl)
-	return deploy.Join(append(outcomes, removed.Outcome)...), err
+	return cl.deleteAsConsented(ctx, id)
 }
 
-func (a *App) removeAsConsented(ctx context.Context, id record.StackID, refs []record.Ref, consents map[record.Ref]*plan.Item,
-	ctl Control) (Result, error) {
-	c, err := a.PlanRemoval(ctx, id, refs...)
+// skips reports an orphan as skipped if the user has stopped the clean-up.
+func (cl *cleaner) skips(ctx context.Context, c *CleanUp) bool {
+	select {
+	case <-ctx.Done():
+	case <-cl.ctl.Stop:
+	default:
+		return false
+	}
+	cl.outcomes = append(cl.outcomes, notStarted(&c.Orphan, event.Skipped, deploy.ExitInterrupted, "stopped before its turn"))
+	return true
+}
+
+func (cl *cleaner) deleteLater(c *CleanUp, gen int) {
+	ref := record.Ref{ID: c.Orphan.ID, Gen: gen}
+	cl.deletes, cl.consents[ref] = append(cl.deletes, ref), c.Consent
+}
+
+// resolveRecords handles all unfinished creates in one recovery.
+func (cl *cleaner) resolveRecords(ctx context.Context, id record.StackID, answers []CleanUp) error {
+	current, err := cl.orphansOf(ctx, nil, id)
+	if err != nil {
+		return err
+	}
+	request := deploy.RecoverRequest{Stack: id}
+	for _, c := range answers {
+		switch option, offered := c.Orphan.Option(c.To, &c.Seen); {
+		case c.Orphan.Tombstone != nil, cl.skips(ctx, &c):
+		case offered:
+			request.Decide = append(request.Decide, cl.Decision(c.Seen.Finding, option))
+		case c.To != action.Delete:
+			return fmt.Errorf("that answer is not offered for %s. Nothing was changed", c.Orphan.ID)
+		case slices.ContainsFunc(current, func(o text.Orphan) bool { return o.Record != nil && o.Record.Ref() == c.Orphan.Record.Ref() }):
+			cl.deleteLater(&c, c.Orphan.Gen)
+		default:
+			cl.outcomes = append(cl.outcomes, notStarted(&c.Orphan, event.Stale, deploy.ExitBlocked, "it is no longer an orphan"))
+		}
+	}
+	if len(request.Decide) == 0 {
+		return nil
+	}
+	return cl.add(cl.Recover(ctx, request, cl.ctl))
+}
+
+func (cl *cleaner) add(r Result, err error) error {
+	cl.outcomes = append(cl.outcomes, r.Outcome)
+	return err
+}
+
+func (cl *cleaner) resolveNotes(ctx context.Context, w *workspace, group []CleanUp) (Result, error) {
+	notes, err := cl.currentNotes(ctx, group)
 	if err != nil {
 		return Result{}, err
+	}
+	c, err := cl.CheckNotes(ctx, notes)
+	sawStranger := slices.ContainsFunc(group, func(r CleanUp) bool { return r.Seen.State == recovery.SightAnother })
+	switch to := group[0].To; {
+	case err != nil:
+		return Result{}, err
+	case to == action.Forget && c.Droppable && (sawStranger || !c.Stranger):
+		return cl.forget(ctx, w, c.Drop(), cl.ctl)
+	case to == action.Forget || c.Found == nil || c.Found.Tombstone.Seq != group[0].Orphan.Tombstone.Seq:
+		return Result{}, c.Refuse(to)
+	case to == action.Delete: // only the delete is reported
+		return cl.Restore(ctx, c.Found, Control{Stop: cl.ctl.Stop})
+	}
+	if err := cl.CheckKeepable(ctx, c.Found); err != nil {
+		return Result{}, err
+	}
+	return cl.Restore(ctx, c.Found, cl.ctl)
+}
+
+// currentNotes reads a group's notes again, and fails if they are not the ones that the user answered for (S17).
+func (cl *cleaner) currentNotes(ctx context.Context, group []CleanUp) (notes []text.Orphan, _ error) {
+	first := &group[0].Orphan
+	all, err := cl.orphansOf(ctx, nil, first.Stack)
+	if err != nil {
+		return nil, err
+	}
+	answered := 0
+	for _, o := range all {
+		if o.Tombstone == nil || o.Tombstone.Unconfirmed() || o.ID != first.ID || o.Gen != first.Gen {
+			continue
+		}
+		notes = append(notes, o)
+		if slices.ContainsFunc(group, func(r CleanUp) bool { return r.Orphan.Tombstone.Seq == o.Tombstone.Seq }) {
+			answered++
+		}
+	}
+	if answered == 0 || group[0].To == action.Forget && (answered != len(notes) || answered != len(group)) {
+		return nil, fmt.Errorf("the notes of %s changed after you answered: %w. Nothing was changed", first.ID, record.ErrConflict)
+	}
+	return notes, nil
+}
+
+func resultOf(err error) event.Result {
+	switch code := ExitCode(err); {
+	case code == deploy.ExitError, code == deploy.ExitStore:
+		return event.Failed
+	case errors.Is(err, record.ErrConflict):
+		return event.Stale
+	default:
+		return event.Blocked
+	}
+}
+
+func (cl *cleaner) deleteAsConsented(ctx context.Context, id record.StackID) error {
+	if len(cl.deletes) == 0 {
+		return nil
+	}
+	c, err := cl.PlanRemoval(ctx, id, cl.deletes...)
+	if err != nil {
+		return err
 	}
 	var r ApplyRequest
 	for _, it := range c.Plan.Items {
 		// A newer revision means that a deploy has used the record since (S17). A note had none.
-		if saw := consents[record.Ref{ID: it.ID, Gen: it.Gen}]; saw != nil && saw.Physical == it.Physical && (saw.Rev == 0 || saw.Rev == it.Rev) {
+		saw := cl.consents[record.Ref{ID: it.ID, Gen: it.Gen}]
+		if saw != nil && saw.Physical == it.Physical && (saw.Rev == 0 || saw.Rev == it.Rev) {
 			r.Approvals = append(r.Approvals, deploy.Approval{ID: it.ID, Gen: it.Gen, Grants: saw.Needs})
 		}
 	}
-	return a.Apply(ctx, c, r, ctl)
+	return cl.add(cl.Apply(ctx, c, r, cl.ctl))
+}
+
+// groupBy keeps the order in which keys first appear.
+func groupBy[T any, K comparable](list []T, key func(T) K) (groups [][]T) {
+	index := map[K]int{}
+	for _, item := range list {
+		i, seen := index[key(item)]
+		if !seen {
+			i, groups = len(groups), append(groups, nil)
+		}
+		index[key(item)], groups[i] = i, append(groups[i], item)
+	}
+	return groups
 }

@@ -1,161 +1,77 @@
 package app
 
 import (
-	"bytes"
 	"cmp"
+	"context"
 	"errors"
-	"fmt"
-	"os"
-	"regexp"
+	"slices"
 	"strings"
 
-	"reclaim/engine/command"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/template"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
-var assignment = regexp.MustCompile(`^[A-Za-z0-9]+=`)
-
-const filePrefix = "file://"
-
-// IsParameter reports whether an argument has the form NAME=VALUE or file://FILE.
-func IsParameter(arg string) bool {
-	return assignment.MatchString(arg) || strings.HasPrefix(arg, filePrefix)
-}
-
-var errPreviousValue = errors.New("leave the parameter out instead of setting UsePreviousValue: it then keeps its last value")
-
-// plainAssignment turns the aws CLI's ParameterKey=NAME,ParameterValue=VALUE into NAME=VALUE.
-func plainAssignment(arg string) string {
-	rest, ok := strings.CutPrefix(arg, "ParameterKey=")
-	name, v, both := strings.Cut(rest, ",ParameterValue=")
-	if !ok || !both || !assignment.MatchString(name+"=") {
-		return arg
+// keepParameters gives omitted parameters the values of a stack's last deploy, and returns that deploy's parameters.
+func (a *App) keepParameters(ctx context.Context, id record.StackID, t *target) (last value.Map, err error) {
+	if declared := t.template.Parameters(); slices.ContainsFunc(declared, t.params.MayKeep) {
+		last, err = read(ctx, a, func(v record.View) (value.Map, error) { return plan.LastParameters(v, id) })
+		t.params.Keep(declared, last)
 	}
-	return name + "=" + strings.ReplaceAll(v, `\,`, ",")
+	return last, err
 }
 
-// parameterSet collects parameters. Its errors never quote a value, which may be a secret.
-type parameterSet map[string]string
+// parameterKey limits a remembered value to one stack, so that no other gets its secret.
+type parameterKey struct{ stack, region, file, name string }
 
-func readParameters(args []string) (map[string]string, error) {
-	set := parameterSet{}
-	for i, arg := range args {
-		if path, ok := strings.CutPrefix(arg, filePrefix); ok {
-			if err := set.addFile(path); err != nil {
-				return nil, fmt.Errorf("read parameters from %s: %w", path, err)
-			}
-			continue
-		}
-		name, v, _ := strings.Cut(plainAssignment(arg), "=")
-		switch {
-		case !assignment.MatchString(arg):
-			return nil, fmt.Errorf("--parameters: argument %d is neither NAME=VALUE nor file://FILE", i+1)
-		case name == "ParameterKey" && strings.HasSuffix(v, ",UsePreviousValue=true"):
-			return nil, fmt.Errorf("--parameters: argument %d: %w", i+1, errPreviousValue)
-		case v == command.Placeholder:
-			return nil, fmt.Errorf("parameter %s is still the placeholder %s. Type its value, or leave it out if %s sets it", name, v, configName)
-		}
-		if err := set.add(name, value.Of(v)); err != nil {
-			return nil, err
+func (a *App) parameterKey(t *target, name string) parameterKey {
+	return parameterKey{t.name, cmp.Or(t.region, a.Region, a.Getenv("AWS_REGION")), absolute(t.file), name}
+}
+
+// ParameterError means that a plan needs a value that a UI can ask for.
+type ParameterError struct {
+	error
+	Name   string
+	Secret bool
+	key    parameterKey
+}
+
+// Unwrap returns the cause.
+func (e ParameterError) Unwrap() error { return e.error }
+
+// Supply answers a ParameterError. The value stays in memory until the program ends.
+func (a *App) Supply(e ParameterError, value string) { a.supplied.Store(e.key, value) }
+
+// recallParameters remembers a UI's secrets, and fills in what it was given earlier.
+func (a *App) recallParameters(t *target) {
+	for _, p := range t.template.Parameters() {
+		v, given := t.params.Values[p.Name]
+		switch earlier, known := a.supplied.Load(a.parameterKey(t, p.Name)); {
+		case given && p.NoEcho && a.StaysOpen:
+			a.supplied.Store(a.parameterKey(t, p.Name), v)
+		case known && t.params.Omits(p.Name):
+			t.params.Values[p.Name] = earlier.(string)
 		}
 	}
-	return set, nil
 }
 
-func (s parameterSet) add(name string, v value.Value) (err error) {
-	if _, twice := s[name]; twice {
-		return fmt.Errorf("parameter %s is given twice", name)
-	}
-	if s[name], err = parameterText(v); err != nil {
-		return fmt.Errorf("%s: %w", name, err)
-	}
-	return nil
-}
-
-// addFile reads a JSON object of names and values, or one of the forms that the aws CLI takes.
-func (s parameterSet) addFile(path string) error {
-	b, err := os.ReadFile(path)
-	if err != nil {
+// askable turns the lack of a parameter, or a supplied value that is refused, into a ParameterError.
+func (a *App) askable(t *target, err error) error {
+	if !a.StaysOpen || t.template == nil {
 		return err
 	}
-	v, err := value.ParseJSON(bytes.TrimPrefix(b, []byte("\xef\xbb\xbf"))) // Windows editors write a byte order mark
-	if err != nil {
-		return err
-	}
-	switch v.Kind() {
-	case value.Object:
-		if inner := v.Get("Parameters"); inner.Kind() == value.Object && len(v.Fields()) == 1 {
-			v = inner
+	problems, _ := errors.AsType[template.Problems](err)
+	fact, _ := errors.AsType[words.Fact](err)
+	for _, p := range t.template.Parameters() {
+		_, given := t.params.Values[p.Name]
+		_, supplied := a.supplied.Load(a.parameterKey(t, p.Name))
+		refused := slices.ContainsFunc(problems, func(x template.Problem) bool { return strings.TrimPrefix(x.Where, "Parameters.") == p.Name })
+		if refused && (supplied || !given && !p.Default.IsSet()) || fact.Code == words.SecretNeeded && slices.Contains(fact.Args, p.Name) ||
+			err == nil && !given && t.planned[p.Name].HasSensitive() {
+			return ParameterError{cmp.Or[error](err, words.SecretNeeded.With(p.Name)), p.Name, p.NoEcho, a.parameterKey(t, p.Name)}
 		}
-		for _, name := range v.Fields().Keys() {
-			err = cmp.Or(err, s.add(name, v.Get(name)))
-		}
-	case value.List:
-		for i, item := range v.Items() {
-			err = cmp.Or(err, s.addItem(i+1, item))
-		}
-	default:
-		err = errors.New("expected an object of names and values, or a list of ParameterKey and ParameterValue")
 	}
 	return err
-}
-
-func (s parameterSet) addItem(n int, item value.Value) error {
-	if pair, ok := item.Str(); ok && assignment.MatchString(pair) {
-		name, v, _ := strings.Cut(pair, "=")
-		return s.add(name, value.Of(v))
-	}
-	name, ok := item.Get("ParameterKey").Str()
-	switch {
-	case !ok:
-		return fmt.Errorf("item %d has no ParameterKey", n)
-	case item.Get("UsePreviousValue").IsSet() && !item.Get("ParameterValue").IsSet():
-		return fmt.Errorf("%s: %w", name, errPreviousValue)
-	}
-	return s.add(name, item.Get("ParameterValue"))
-}
-
-// parameterText formats a value. It joins a list with commas, as CommaDelimitedList expects.
-func parameterText(v value.Value) (string, error) {
-	if t, ok := v.Str(); ok {
-		return t, nil
-	}
-	if v.Kind() != value.List {
-		return "", fmt.Errorf("expected text, a number, a boolean or a list of them, found %s", v.Kind())
-	}
-	var parts []string
-	for _, item := range v.Items() {
-		t, ok := item.Str()
-		if !ok {
-			return "", fmt.Errorf("expected a list of text, found %s in it", item.Kind())
-		}
-		parts = append(parts, t)
-	}
-	return strings.Join(parts, ","), nil
-}
-
-// readableParameters formats stored parameters. It skips secrets, which are stored only as hashes.
-func readableParameters(stored value.Map) map[string]string {
-	out := map[string]string{}
-	for name, v := range stored {
-		if t, err := parameterText(v); err == nil && !v.HasSensitive() {
-			out[name] = t
-		}
-	}
-	return out
-}
-
-// redact makes typed parameters safe to print or store. path rewrites the names of files.
-func redact(args []string, params value.Map, path func(string) string) []string {
-	var out []string
-	for _, arg := range args {
-		arg = plainAssignment(arg)
-		if file, ok := strings.CutPrefix(arg, filePrefix); ok {
-			arg = filePrefix + path(file)
-		} else if name, _, _ := strings.Cut(arg, "="); params[name].HasSensitive() {
-			arg = command.Secret(name)
-		}
-		out = append(out, arg)
-	}
-	return out
 }

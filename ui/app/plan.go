@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/assembly"
+	"reclaim/engine/command"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/value"
@@ -21,7 +23,7 @@ type PlanRequest struct {
 	TakeOver     map[string]string // logical ID → physical ID, or "" for whatever has its name
 	Only         []string          // limit the plan to these resources and their dependencies
 	FailIfLocked bool              // return a *LockedError instead of planning
-	CDK          *CDKStack         // in place of Target and Stack
+	CDK          *assembly.Stack   // in place of Target and Stack
 	Earlier      plan.Earlier      // plans of the stacks that will be deployed first
 }
 
@@ -49,16 +51,10 @@ func (a *App) Plan(ctx context.Context, r PlanRequest) (*Change, error) {
 	if err != nil {
 		return nil, err
 	}
-	params := w.graph.Parameters
-	var listed []string
-	for _, name := range slices.Sorted(maps.Keys(t.listed)) {
-		listed = append(listed, name+"="+t.listed[name])
-	}
-	c, err := a.planTemplate(ctx, w, t, plan.Options{Adopt: r.TakeOver, Given: redact(t.given, params, absolute),
-		Listed: redact(listed, params, absolute), Kept: t.kept, Reset: t.reset, NamedByFile: t.namedByFile,
-		Selected: r.Only})
+	c, err := a.planTemplate(ctx, w, t, plan.Options{Adopt: r.TakeOver, Given: t.params.GivenArgs(w.graph.Parameters, absolute),
+		Kept: t.params.Kept, Reset: r.Reset, NamedByFile: t.namedByFile, Selected: r.Only})
 	if c != nil {
-		c.args = append(a.requestArgs(t, params, r.TakeOver), optionArgs(c.Plan)...)
+		c.args = append(a.requestArgs(t, w.graph.Parameters, r.TakeOver), command.Each("--only", c.Plan.Selected)...)
 	}
 	return c, err
 }
@@ -74,16 +70,17 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, o plan.
 	if len(o.Selected) > 0 {
 		o.Notes = append(o.Notes, "This plan changes only "+ShortList(o.Selected)+", and what must change first.")
 	}
-	o.StoreDir, o.Set = a.storeAnchor(ctx, w), slices.Collect(maps.Keys(t.params))
-	o.Notes, o.Expansions, o.CDK = append(o.Notes, w.assetNotes(ctx)...), t.expansions, t.cdk.basis()
+	o.StoreDir, o.Set = a.storeAnchor(ctx, w), slices.Collect(maps.Keys(t.params.Values))
+	o.Listed = append(o.Listed, t.params.ListedArgs(w.graph.Parameters)...)
+	o.Notes, o.Expansions, o.CDK = append(o.Notes, w.assetNotes(ctx)...), t.expansions, t.cdkBasis()
 	p, err := plan.Make(ctx, a.planEnv(w), w.graph, w.stack, o)
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.stack, err)
 	}
-	if _, err := Select(p, nil); err != nil {
+	if _, err := p.Select(nil); err != nil {
 		return nil, err
 	}
-	c := &Change{Plan: p, workspace: w, params: t.params, takeOver: o.Adopt}
+	c := &Change{Plan: p, workspace: w, params: t.params.Values, takeOver: o.Adopt}
 	return c, c.save(ctx)
 }
 
@@ -118,7 +115,16 @@ func (a *App) ReplanTakingOver(ctx context.Context, c *Change, more map[string]s
 	if err != nil {
 		return nil, err
 	}
-	maps.Copy(t.inherited, c.params)
+	ref := p.Template
+	maps.Copy(t.params.Inherited, c.params)
+	if len(t.params.Listed) > 0 { // reclaim.yaml may have been edited since, like the template
+		for _, arg := range ref.Listed {
+			name, _, _ := strings.Cut(arg, "=")
+			delete(t.params.Inherited, name)
+			t.planned = t.planned.Without(name)
+		}
+		ref.Listed = nil
+	}
 	w, err := a.openTemplate(ctx, t)
 	if err != nil {
 		return nil, err
@@ -126,12 +132,12 @@ func (a *App) ReplanTakingOver(ctx context.Context, c *Change, more map[string]s
 	if w.stack != p.Stack {
 		return nil, wrongScope(p.Stack, w.stack.Scope)
 	}
-	for _, name := range set.Keys() {
+	for _, name := range t.planned.Keys() {
 		if now := w.graph.Parameters[name]; set[name].HasSensitive() && now.IsSet() && !value.Equal(set[name], w.sealer.Seal(now)) {
 			return nil, fmt.Errorf("parameter %s is NoEcho and must be given again. Next: %s", name, a.Line(a.planArgs(p)...))
 		}
 	}
-	ref, takeOver := &p.Template, takeOvers(p)
+	takeOver := p.TakeOvers()
 	maps.Copy(takeOver, more)
 	return a.planTemplate(ctx, w, t, plan.Options{Adopt: takeOver, Given: ref.Given, Listed: ref.Listed, Kept: ref.Kept,
 		Reset: ref.Reset, NamedByFile: ref.Displaces != "", Selected: p.Selected})
@@ -145,9 +151,9 @@ func (a *App) PlanStack(ctx context.Context, id record.StackID) (*Change, error)
 	}
 	last, err := read(ctx, a, func(v record.View) (*plan.Plan, error) {
 		if status.Template == "" {
-			return lastPlan(v, id)
+			return plan.Last(v, id)
 		}
-		if p, err := savedPlan(v, status.Made); p != nil || err != nil {
+		if p, err := plan.Load(v, status.Made); p != nil || err != nil {
 			return p, err
 		}
 		set, err := plan.LastParameters(v, id)
@@ -204,73 +210,4 @@ func (a *App) planRecords(ctx context.Context, id record.StackID, build func(pla
 		return nil, fmt.Errorf("plan %s: %w", id, err)
 	}
 	return &Change{Plan: p, workspace: w}, nil
-}
-
-// Select returns the part of a plan with the given resources and their dependencies.
-// No IDs select all that the plan was made for.
-func Select(p *plan.Plan, ids []string) (*plan.Plan, error) {
-	p, err := withDependencies(p, p.Selected)
-	if err != nil {
-		return nil, err
-	}
-	return withDependencies(p, ids)
-}
-
-func withDependencies(p *plan.Plan, ids []string) (*plan.Plan, error) {
-	if len(ids) == 0 {
-		return p, nil
-	}
-	selected, unknown := p.WithDependencies(ids)
-	if len(unknown) > 0 {
-		return nil, NotInPlan(p, "--only", unknown[0])
-	}
-	return filterItems(p, func(it *plan.Item) bool { return selected[it.ID] }), nil
-}
-
-// NotInPlan returns the error for a flag that names a resource the plan does not have.
-func NotInPlan(p *plan.Plan, flag, id string) error {
-	if id == "*" {
-		return fmt.Errorf("%s does not take '*': name each resource", flag)
-	}
-	var known []string
-	for i := range p.Items {
-		known = append(known, p.Items[i].ID)
-	}
-	if nested := slices.DeleteFunc(slices.Clone(known), func(k string) bool { return !strings.HasPrefix(k, id+"/") }); len(nested) > 0 {
-		return fmt.Errorf("%s %s: name the resources in this nested stack: %s", flag, id, ShortList(nested))
-	}
-	return fmt.Errorf("%s %s: the plan has no such resource%s", flag, id, DidYouMean(id, known))
-}
-
-// HasChanges reports whether any item of a plan can run.
-func HasChanges(p *plan.Plan) bool { return anyItem(p, (*plan.Item).CanRun) }
-
-func anyItem(p *plan.Plan, match func(*plan.Item) bool) bool {
-	for i := range p.Items {
-		if match(&p.Items[i]) {
-			return true
-		}
-	}
-	return false
-}
-
-func filterItems(p *plan.Plan, keep func(*plan.Item) bool) *plan.Plan {
-	part := *p
-	part.Items = nil
-	for i := range p.Items {
-		if keep(&p.Items[i]) {
-			part.Items = append(part.Items, p.Items[i])
-		}
-	}
-	return &part
-}
-
-func takeOvers(p *plan.Plan) map[string]string {
-	out := map[string]string{}
-	for i := range p.Items {
-		if it := &p.Items[i]; it.Action == plan.Adopt {
-			out[it.ID] = it.Physical
-		}
-	}
-	return out
 }

@@ -9,11 +9,11 @@ import (
 	"io/fs"
 	"os"
 	"regexp"
-	"strings"
 
-	"reclaim/engine/asset"
 	"reclaim/engine/command"
+	"reclaim/engine/params"
 	"reclaim/engine/plan"
+	"reclaim/engine/project"
 	"reclaim/engine/record"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
@@ -26,7 +26,7 @@ var fingerprintPrefix = regexp.MustCompile(`^[0-9a-f]{4,}$`)
 func (a *App) LoadPlan(ctx context.Context, name string) (*plan.Plan, error) {
 	b, err := os.ReadFile(name)
 	if errors.Is(err, fs.ErrNotExist) && fingerprintPrefix.MatchString(name) {
-		return read(ctx, a, func(v record.View) (*plan.Plan, error) { return planByFingerprint(v, name) })
+		return read(ctx, a, func(v record.View) (*plan.Plan, error) { return plan.Find(v, name) })
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read plan: %w", err)
@@ -38,33 +38,11 @@ func (a *App) LoadPlan(ctx context.Context, name string) (*plan.Plan, error) {
 	return p, nil
 }
 
-func planByFingerprint(v record.View, prefix string) (*plan.Plan, error) {
-	ids, err := v.Stacks()
-	if err != nil {
-		return nil, err
-	}
-	fingerprint := prefix
-	for _, id := range ids {
-		last, err := v.LastPlan(id)
-		if err != nil {
-			return nil, err
-		}
-		if strings.HasPrefix(last, prefix) {
-			fingerprint = last
-		}
-	}
-	p, err := savedPlan(v, fingerprint)
-	if err == nil && p == nil {
-		err = fmt.Errorf("no plan %s in this store. For an older plan, give all 64 digits of its fingerprint", prefix)
-	}
-	return p, err
-}
-
 // LastPlan returns the newest saved plan of the given stacks, or nil.
 func (a *App) LastPlan(ctx context.Context, ids ...record.StackID) (*plan.Plan, error) {
 	return read(ctx, a, func(v record.View) (newest *plan.Plan, _ error) {
 		for _, id := range ids {
-			p, err := lastPlan(v, id)
+			p, err := plan.Last(v, id)
 			if err != nil {
 				return nil, err
 			}
@@ -74,26 +52,6 @@ func (a *App) LastPlan(ctx context.Context, ids ...record.StackID) (*plan.Plan, 
 		}
 		return newest, nil
 	})
-}
-
-func lastPlan(v record.View, id record.StackID) (*plan.Plan, error) {
-	fingerprint, err := v.LastPlan(id)
-	if err != nil {
-		return nil, err
-	}
-	return savedPlan(v, fingerprint)
-}
-
-// savedPlan returns nil if the store does not have the plan.
-func savedPlan(v record.View, fingerprint string) (*plan.Plan, error) {
-	if fingerprint == "" {
-		return nil, nil
-	}
-	b, ok, err := v.Plan(fingerprint)
-	if err != nil || !ok {
-		return nil, err
-	}
-	return plan.Decode(b)
 }
 
 // Reopen binds a saved deploy plan. It checks that template, parameters, store, account and region are still the plan's.
@@ -108,17 +66,15 @@ func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change,
 	}
 	t.basis, t.region = &p.Basis, "" // a plan file must not choose where calls go
 	t.expansions = p.Template.Expansions
-	if t.params, err = readParameters(r.Parameters); err != nil {
-		return nil, err
-	}
-	if err := a.checkTemplateUnchanged(p); err != nil {
+	t.params.Values, err = params.Parse(r.Parameters)
+	if err := cmp.Or(err, a.checkTemplateUnchanged(p)); err != nil {
 		return nil, err
 	}
 	w, err := a.openTemplate(ctx, t)
 	if err != nil {
 		return nil, err
 	}
-	if was := p.Basis.CDK.Stack; was != "" && was != t.cdk.basis().Stack {
+	if was := p.Basis.CDK.Stack; was != "" && was != t.cdkBasis().Stack {
 		return nil, Blocked("%w", words.AssemblyMoved.With(t.file, was))
 	}
 	if err := cmp.Or(a.checkPlanFits(p, w), a.CheckUnlocked(ctx, w.stack)); err != nil {
@@ -128,15 +84,15 @@ func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change,
 	for _, fact := range changed {
 		a.notify("%s", fact)
 	}
-	return &Change{Plan: p, workspace: w, params: t.params, takeOver: r.TakeOver}, err
+	return &Change{Plan: p, workspace: w, params: t.params.Values, takeOver: r.TakeOver}, err
 }
 
-func (a *App) targetOfPlan(p *plan.Plan, params value.Map) (*target, error) {
-	t := &target{file: p.Template.Path, name: p.Stack.Name, region: p.Stack.Scope.Region,
-		params: map[string]string{}, inherited: readableParameters(params), planned: p.SetParameters()}
-	config, err := a.stackConfig(t.name)
-	if config != nil && config.template == t.file {
-		t.listed = config.parameters // may have the secrets
+func (a *App) targetOfPlan(p *plan.Plan, inherited value.Map) (*target, error) {
+	t := &target{file: p.Template.Path, name: p.Stack.Name, region: p.Stack.Scope.Region, planned: p.SetParameters(),
+		params: params.Set{Values: map[string]string{}, Inherited: params.Readable(inherited)}}
+	listed, err := a.listed(t.name)
+	if listed.Template == t.file {
+		t.params.Listed = listed.Parameters // may have the secrets
 	}
 	return t, err
 }
@@ -164,7 +120,7 @@ func (a *App) checkPlanFits(p *plan.Plan, w *workspace) error {
 			p.StoreID, w.store.Dir(), w.store.ID())
 	}
 	if p.Stack != w.stack {
-		return Blocked("the plan is for %s, but calls go to %s. %s", p.Stack, w.stack.Scope, chooseScope)
+		return Blocked("the plan is for %s, but calls go to %s. %s", p.Stack, w.stack.Scope, project.ScopeHint)
 	}
 	now := w.sealer.SealMap(w.graph.Parameters)
 	for _, name := range now.Keys() {
@@ -182,6 +138,3 @@ func (a *App) checkPlanFits(p *plan.Plan, w *workspace) error {
 	}
 	return nil
 }
-
-// IsPlanFile reports whether a file starts like a saved plan.
-var IsPlanFile = asset.IsPlanFile

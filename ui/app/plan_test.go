@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/command"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
+	"reclaim/engine/project"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 )
@@ -27,11 +28,11 @@ func TestAnErrorEndsWithTheCodeOfWhatItSays(t *testing.T) {
 
 func TestASectionOfAPlanTakesWhatItNeeds(t *testing.T) {
 	p := &plan.Plan{Items: []plan.Item{{ID: "A"}, {ID: "B", DependsOn: []string{"A", "Elsewhere"}}, {ID: "C"}}}
-	part, err := Select(p, []string{"B"})
+	part, err := p.Select([]string{"B"})
 	if err != nil || len(part.Items) != 2 || part.Items[0].ID != "A" || part.Items[1].ID != "B" || len(p.Items) != 3 {
 		t.Errorf("got %v, %v", part, err)
 	}
-	if _, err := Select(p, []string{"D"}); err == nil {
+	if _, err := p.Select([]string{"D"}); err == nil {
 		t.Error("an ID that is not there was taken")
 	}
 }
@@ -83,7 +84,7 @@ func TestTheVisibilityDelayReachesTheCloudAndPrintedCommands(t *testing.T) {
 	var got CloudConfig
 	a := &App{Options: Options{VisibilityDelay: 2 * time.Minute}, Env: Env{MachineID: func() string { return "m1" },
 		OpenCloud: func(_ context.Context, c CloudConfig, _ []string) (resource.Cloud, error) { got = c; return nil, nil }}}
-	if _, err := a.openCloud(t.Context(), nil, "eu-west-1", nil); err != nil || got.MinWindow != 2*time.Minute {
+	if _, err := a.openCloud(t.Context(), project.Stack{}, "eu-west-1", nil); err != nil || got.MinWindow != 2*time.Minute {
 		t.Errorf("got %+v, %v", got, err)
 	}
 	if line := a.Line("status"); line != "reclaim status --visibility-delay 2m0s" {

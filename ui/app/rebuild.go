@@ -76,14 +76,14 @@ func (a *App) Rebuild(ctx context.Context, r *Rebuilding, ctl Control) (Result, 
 	if err != nil {
 		return Result{}, err
 	}
-	o, err := a.execute(ctx, w, ctl, func(env deploy.Env) (deploy.Outcome, error) { return deploy.Rebuild(ctx, env, r.Survey) })
-	o.Next = append(o.Next, r.next)
-	return Result{Outcome: o}, err
+	result, err := execute(ctx, a, w, ctl, deploy.Rebuild, r.Survey)
+	result.Next = append(result.Next, r.next)
+	return result, err
 }
 
 // descendFrom makes the lost stores ancestors of this one, unless an earlier rebuild has.
 func (a *App) descendFrom(ctx context.Context, lost []string) error {
-	st, err := a.openStore(StoreOptions{Create: true, Import: true})
+	st, err := a.createStore(true)
 	if err != nil {
 		return err
 	}

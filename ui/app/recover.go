@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/record"
@@ -74,17 +75,16 @@ func (a *App) Recover(ctx context.Context, r deploy.RecoverRequest, ctl Control)
 			return Result{}, fmt.Errorf("save the decision on %s: %w", d.ID, err)
 		}
 	}
-	copied := &backup{store: w.store}
-	if slices.ContainsFunc(r.Decide, func(d record.Decision) bool { return d.Choice == record.DeleteIt || d.Choice == record.Replace }) {
-		if err := copied.take(ctx, "recover"); err != nil {
+	if slices.ContainsFunc(r.Decide, func(d record.Decision) bool { return d.Choice == action.Delete || d.Choice == action.Replace }) {
+		if err := w.backUp(ctx, "recover"); err != nil {
 			return Result{}, err
 		}
 	}
-	o, err := a.execute(ctx, w, ctl, func(env deploy.Env) (deploy.Outcome, error) { return deploy.Recover(ctx, env, r) })
+	result, err := execute(ctx, a, w, ctl, deploy.Recover, r)
 	if err == nil && ctx.Err() == nil {
-		o = a.reportOvertaken(o, r)
+		result.Outcome = a.reportOvertaken(result.Outcome, r)
 	}
-	return Result{o, copied.path}, err
+	return result, err
 }
 
 // reportOvertaken marks a decision as stale if another run resolved its resource first.

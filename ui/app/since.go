@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 
+	"reclaim/engine/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 )
@@ -59,7 +60,7 @@ func changedRecords(v record.View, p *plan.Plan, runs []record.Execution) ([]Rec
 	for _, id := range slices.Sorted(maps.Keys(writers)) {
 		it := cmp.Or(find(id, 0), &plan.Item{})
 		plannedGen := it.Gen
-		if it.Action == plan.Replace {
+		if it.Action == action.Replace {
 			plannedGen-- // the item has the number of the new one
 		}
 		if now := newest[id]; now.Rev != it.Rev || now.Gen > plannedGen {

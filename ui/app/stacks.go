@@ -8,12 +8,20 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/plan"
 	"reclaim/engine/record"
+	"reclaim/engine/template"
 )
 
 // StackIDs lists the stacks in the store.
 func (a *App) StackIDs(ctx context.Context) ([]record.StackID, error) {
 	return read(ctx, a, record.View.Stacks)
+}
+
+// named lists the stacks of one name. It returns nil if the store cannot be read.
+func (a *App) named(ctx context.Context, name string) []record.StackID {
+	ids, _ := a.StackIDs(ctx)
+	return slices.DeleteFunc(ids, func(id record.StackID) bool { return id.Name != name })
 }
 
 // FindStack resolves NAME or NAME@SCOPE.
@@ -45,7 +53,7 @@ func (a *App) unknownStack(typed string, all []record.StackID) error {
 	for _, id := range all {
 		names = append(names, id.Name)
 	}
-	return fmt.Errorf("no stack %s in this store%s", typed, cmp.Or(DidYouMean(typed, names), "; it has "+ShortList(fullNames(all))))
+	return fmt.Errorf("no stack %s in this store%s", typed, cmp.Or(template.DidYouMean(typed, names), "; it has "+ShortList(fullNames(all))))
 }
 
 func fullNames(ids []record.StackID) []string {
@@ -90,6 +98,23 @@ func onlyPlanned(v record.View, id record.StackID) (bool, error) {
 	records, bad, recordErr := v.Records(id)
 	notes, noteErr := v.Tombstones(id)
 	return len(runs)+len(records)+len(bad)+len(notes) == 0, errors.Join(err, recordErr, noteErr)
+}
+
+// plannedByMistake reports whether a stack has only plans, and its deployed namesake in another region was planned since.
+// The plans stay, since a pipeline may still apply one.
+func plannedByMistake(v record.View, id record.StackID, all []record.StackID) bool {
+	return slices.ContainsFunc(all, func(other record.StackID) bool {
+		if other == id || other.Name != id.Name || other.Scope.Account != id.Scope.Account {
+			return false
+		}
+		unused, err := onlyPlanned(v, id)
+		if runs, _ := v.Executions(other); !unused || err != nil || len(runs) == 0 {
+			return false
+		}
+		mine, _ := plan.Last(v, id) // "state check" reports an unreadable plan
+		theirs, _ := plan.Last(v, other)
+		return mine != nil && theirs != nil && theirs.MadeAt.After(mine.MadeAt)
+	})
 }
 
 // RemoveIfOnlyPlanned removes a stack that was never deployed, and reports whether it did.

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 
+	"reclaim/engine/plan"
 	"reclaim/engine/record"
 )
 
@@ -77,7 +78,7 @@ func (a *App) CheckStore(ctx context.Context) (StoreCheck, error) {
 
 func planFlaws(v record.View, id record.StackID) []record.Flaw {
 	f := record.Flaw{Kind: record.FlawPlan, Stack: id.String(), Remedy: "plan again; nothing else is lost"}
-	switch p, err := lastPlan(v, id); {
+	switch p, err := plan.Last(v, id); {
 	case err != nil:
 		f.Text = fmt.Sprintf("its last plan cannot be read: %v", err)
 	case p == nil || p.Stack == id:
@@ -114,8 +115,7 @@ func (a *App) ImportStore(ctx context.Context, file string) (*ImportedStore, err
 	if err != nil {
 		return nil, err
 	}
-	a.warnInCI()
-	st, err := a.openStore(StoreOptions{Create: true, Import: true})
+	st, err := a.createStore(true)
 	if err != nil {
 		return nil, err
 	}

@@ -3,8 +3,10 @@ package app
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -12,10 +14,11 @@ import (
 	"reclaim/ui/text"
 )
 
-// Stacks returns the status of every stack, sorted by name. It reads only the store.
+// Stacks returns the status of every stack, sorted by name, except those that were planned by mistake. It reads only the store.
 func (a *App) Stacks(ctx context.Context) ([]text.Stack, error) {
 	stacks, err := read(ctx, a, func(v record.View) ([]text.Stack, error) {
-		ids, err := v.Stacks()
+		all, err := v.Stacks()
+		ids := slices.DeleteFunc(slices.Clone(all), func(id record.StackID) bool { return plannedByMistake(v, id, all) })
 		slices.SortFunc(ids, func(x, y record.StackID) int { return cmp.Compare(x.String(), y.String()) })
 		stacks := make([]text.Stack, len(ids))
 		for i := 0; i < len(ids) && err == nil; i++ {
@@ -88,7 +91,6 @@ func (a *App) addLastRun(v record.View, s *text.Stack) error {
 			s.Template, s.Made = file, fingerprint
 		}
 	}
-	slices.SortStableFunc(runs, func(x, y record.Execution) int { return x.Began.Compare(y.Began) })
 	for i, r := range runs {
 		s.Last = &runs[i]
 		use(r.Template, r.Plan)
@@ -111,18 +113,18 @@ func (a *App) addLastRun(v record.View, s *text.Stack) error {
 // Unreadable plans are left for "state check" to report.
 func (a *App) replanArgs(v record.View, s *text.Stack) []string {
 	if s.Template == "" {
-		if p, err := lastPlan(v, s.ID); err == nil && p != nil && p.Verb == plan.VerbDeploy {
+		if p, err := plan.Last(v, s.ID); err == nil && p != nil && p.Verb == plan.VerbDeploy {
 			return a.planArgs(p)
 		}
 		return nil
 	}
-	p, err := savedPlan(v, s.Made)
+	p, err := plan.Load(v, s.Made)
 	if err != nil || p == nil || p.Template.Path != s.Template {
 		return slices.Concat([]string{"plan"}, fileArgs(s.Template, s.ID.Name), a.regionArgs(s.ID.Scope))
 	}
 	s.Template = a.inThisCheckout(p).Template.Path
 	p.Template.Reset, p.Selected = nil, nil // these were for that run only
-	return a.planArgs(filterItems(p, func(it *plan.Item) bool { return it.Action == plan.Adopt && !takenOver(v, s.ID, it) }))
+	return a.planArgs(p.Filter(func(it *plan.Item) bool { return it.Action == action.Adopt && !takenOver(v, s.ID, it) }))
 }
 
 func takenOver(v record.View, id record.StackID, it *plan.Item) bool {
@@ -145,4 +147,26 @@ func (a *App) nextAfterStatus(name string, s *text.Stack) []string {
 	default:
 		return nil
 	}
+}
+
+// Revision changes when a stack gets a new plan, run or lock. It reads no record, so a UI can poll it however large the stacks are.
+// It is "" while a run may be changing records.
+func (a *App) Revision(ctx context.Context) (string, error) {
+	return read(ctx, a, func(v record.View) (string, error) {
+		var facts []byte
+		ids, err := v.Stacks()
+		for _, id := range ids {
+			last, planErr := v.LastPlan(id)
+			runs, runErr := v.Executions(id)
+			lock, lockErr := a.lockOf(v, id)
+			if err := cmp.Or(planErr, runErr, lockErr); err != nil || lock != nil && lock.Alive != resource.No {
+				return "", err
+			}
+			facts = fmt.Appendln(facts, id, last, lock != nil)
+			for i := range runs {
+				facts = fmt.Appendln(facts, runs[i].ID, runs[i].Ended)
+			}
+		}
+		return digest(facts), err
+	})
 }

@@ -5,17 +5,19 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"path/filepath"
 	"sync"
 	"time"
 
+	"reclaim/engine/project"
 	"reclaim/engine/record"
 	"reclaim/engine/value"
+	"reclaim/engine/watch"
 )
 
 // Store is the engine's store plus maintenance.
 type Store interface {
 	record.Store
+	watch.Files
 	// Dir returns the store's folder on this machine.
 	Dir() string
 	// ReadAhead loads the records of the stacks with this name, so that a later Read is fast.
@@ -32,8 +34,6 @@ type Store interface {
 	LastWrite(stack record.StackID) time.Time
 	// ImportLog stores the evidence that a run printed into its log.
 	ImportLog(ctx context.Context, log io.Reader) ([]record.Evidence, error)
-	// SpoolWriter takes a run's events, one per line, for watchers in other processes.
-	SpoolWriter(run string) (io.WriteCloser, error)
 	// Check finds inconsistencies. known reports whether a type is supported.
 	Check(ctx context.Context, known func(typ string) bool) ([]record.Flaw, error)
 	// UnknownRuns returns the event files of runs that the store has no record of.
@@ -83,7 +83,7 @@ func (a *App) openStore(o StoreOptions) (Store, error) {
 	if err := a.refuseSecondStore(location); err != nil {
 		return nil, err
 	}
-	if o = a.storeOptions(o); isURL(location) {
+	if o = a.storeOptions(o); project.IsURL(location) {
 		return a.openTeamStore(location, o)
 	}
 	st, err := a.OpenStore(location, o)
@@ -159,20 +159,15 @@ func (a *App) prefetch(ctx context.Context, stack string) (wait func()) {
 	return wg.Wait
 }
 
-// warnInCI warns about a store that would vanish with the CI runner.
-func (a *App) warnInCI() {
+// createStore opens the store or creates it (S35). It warns about one that would vanish with the CI runner.
+func (a *App) createStore(evenIfLost bool) (Store, error) {
 	location, _, err := a.StoreLocation()
 	wd, wdErr := a.Getwd()
-	if a.Getenv("CI") == "" || err != nil || wdErr != nil || isURL(location) || a.namedStore() != "" && !isInside(wd, location) {
-		return
+	if a.Getenv("CI") != "" && err == nil && wdErr == nil && !project.IsURL(location) && (a.namedStore() == "" || isInside(wd, location)) {
+		a.notify("warning: CI is set and the store %s is inside the workspace. If the runner dies, you lose the only record of "+
+			"what it was creating. Move the store with --store or RECLAIM_STORE, or to S3 with reclaim store move", location)
 	}
-	a.notify("warning: CI is set and the store %s is inside the workspace. If the runner dies, you lose the only record of "+
-		"what it was creating. Move the store with --store or RECLAIM_STORE, or to S3 with reclaim store move", location)
-}
-
-func isInside(dir, path string) bool {
-	rel, err := filepath.Rel(dir, path)
-	return err == nil && filepath.IsLocal(rel)
+	return a.openStore(StoreOptions{Create: true, Import: evenIfLost})
 }
 
 // read runs f on a consistent view of the store. f must not call the store.

@@ -7,21 +7,41 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
-	"strings"
 
+	"reclaim/engine/assembly"
+	"reclaim/engine/params"
 	"reclaim/engine/plan"
+	"reclaim/engine/project"
 	"reclaim/engine/record"
 	"reclaim/engine/template"
 	"reclaim/engine/value"
 	"reclaim/ui/text"
 )
 
-var stackNamePattern = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]*$`)
+// Project returns the nearest reclaim.yaml. It reads the file each time, since the user may edit it while a UI is open.
+func (a *App) Project() (project.File, error) {
+	wd, err := a.Getwd()
+	if err != nil {
+		return project.File{}, err
+	}
+	return project.Find(wd)
+}
 
-// validStackName is strict because the name becomes part of resource names and tags.
-func validStackName(name string) bool { return len(name) <= 128 && stackNamePattern.MatchString(name) }
+func (a *App) listed(stack string) (project.Stack, error) {
+	file, err := a.Project()
+	return file.Stacks[stack], err
+}
+
+// Templates lists what can be planned in the current folder. It needs no store.
+func (a *App) Templates(ctx context.Context) ([]project.Template, error) {
+	file, err := a.Project()
+	wd, wdErr := a.Getwd()
+	if err := cmp.Or(err, wdErr); err != nil {
+		return nil, err
+	}
+	return file.Templates(ctx, wd, a.Types.allLocal)
+}
 
 // A target is a resolved request: one template, one stack name, and parameters.
 type target struct {
@@ -30,85 +50,69 @@ type target struct {
 	namedByFile bool     // the name comes from the file's name alone
 	args        []string // name this file and stack on a command line
 
-	params      map[string]string
-	given       []string          // parameters as typed
-	listed      map[string]string // parameters from reclaim.yaml
-	inherited   map[string]string // parameters of an earlier plan; the template may have dropped some
-	planned     value.Map         // what that plan set, with secrets sealed
-	declared    []template.Parameter
-	keepLast    bool     // omitted parameters keep the last deploy's values
-	kept, reset []string // names that did keep their value, and names that must not
+	template *template.Template // nil until it is loaded
+	params   params.Set
+	planned  value.Map     // the parameters that an earlier plan set, with secrets sealed
+	basis    *record.Basis // set when a saved plan is applied
 
-	basis *record.Basis // set when a saved plan is applied
-
-	cdk        *CDKStack // nil for a plain template
-	rerun      bool      // its app was just run again
+	cdk        *assembly.Stack // nil for a plain template
+	rerun      bool            // its app was just run again
 	earlier    plan.Earlier
 	expansions map[string][]byte
 }
 
-// resolveTarget decides whether a request means a template file or a stack in reclaim.yaml.
+// resolveTarget decides whether a request means a template file, a stack in reclaim.yaml or a stack of a CDK app.
 func (a *App) resolveTarget(ctx context.Context, r PlanRequest) (*target, error) {
-	params, err := readParameters(r.Parameters)
-	if err != nil {
+	values, parseErr := params.Parse(r.Parameters)
+	file, err := a.Project()
+	if err := cmp.Or(parseErr, err); err != nil {
 		return nil, err
 	}
-	file, err := a.config()
-	if err != nil {
-		return nil, err
-	}
-	t := &target{params: params, given: r.Parameters, reset: r.Reset, keepLast: true, earlier: r.Earlier}
-	if err := a.resolveCDK(ctx, t, r); err != nil || t.cdk != nil {
+	t := &target{params: params.Set{Values: values, Given: r.Parameters, Reset: r.Reset, KeepLast: true}, earlier: r.Earlier}
+	if err := a.resolveCDK(ctx, t, r, file); err != nil || t.cdk != nil {
 		return t, err
 	}
 	if r.Target == "" && r.Stack == "" {
-		if r.Target, r.Stack, err = a.soleTarget(ctx, file); err != nil {
+		if r.Target, r.Stack, err = a.soleTarget(ctx, file.Names()); err != nil {
 			return nil, err
 		}
 	}
-	config, err := file.pick(r.Target, r.Stack)
-	if err == nil && config == nil {
-		config, err = a.resolveFile(ctx, t, r, file)
+	listed, err := file.Pick(r.Target, r.Stack)
+	if err == nil && listed.Name == "" {
+		err = a.resolveFile(ctx, t, r, file)
+		listed = file.Stacks[t.name]
 	}
-	if err != nil || config == nil {
+	if err != nil || listed.Name == "" {
 		return t, err
 	}
-	a.notify("using stack %s from %s", config.name, config.file)
-	t.file, t.name, t.args, t.namedByFile = config.template, config.name, []string{config.name}, false
-	t.listed, t.keepLast = config.parameters, len(config.parameters) == 0
+	a.notify("using stack %s from %s", listed.Name, file.Path)
+	t.file, t.name, t.args, t.namedByFile = listed.Template, listed.Name, []string{listed.Name}, false
+	t.params.Listed, t.params.KeepLast = listed.Parameters, len(listed.Parameters) == 0
 	return t, nil
 }
 
-// resolveFile points t at a template file. It returns the stack's entry in reclaim.yaml, if there is one.
-func (a *App) resolveFile(ctx context.Context, t *target, r PlanRequest, file *configFile) (*stackConfig, error) {
-	if err := a.checkIsTemplate(ctx, r.Target); err != nil {
-		return nil, err
+// resolveFile points t at a template file.
+func (a *App) resolveFile(ctx context.Context, t *target, r PlanRequest, file project.File) error {
+	t.file, t.name, t.namedByFile = r.Target, cmp.Or(r.Stack, stem(r.Target)), r.Stack == ""
+	t.args = append([]string{r.Target}, optional("--stack", r.Stack)...)
+	switch listed, err := file.Stacks[t.name].Template, a.checkIsTemplate(ctx, t.file); {
+	case err != nil:
+		return err
+	case !project.ValidStackName(t.name):
+		return fmt.Errorf("invalid stack name %q: use letters, digits, '.', '_' and '-'. Set the name with --stack", t.name)
+	case listed != "" && listed != absolute(t.file):
+		return fmt.Errorf("%s gives stack %s the template %s, not %s. Choose another name with --stack", file.Path, t.name, listed, t.file)
 	}
-	t.file, t.name, t.namedByFile, t.args = r.Target, cmp.Or(r.Stack, stem(r.Target)), r.Stack == "", []string{r.Target}
-	if !t.namedByFile {
-		t.args = append(t.args, "--stack", t.name)
-	}
-	if !validStackName(t.name) {
-		return nil, fmt.Errorf("invalid stack name %q: use letters, digits, '.', '_' and '-'. Set the name with --stack", t.name)
-	}
-	if file == nil || file.stack[t.name] == nil {
-		return nil, nil
-	}
-	config := file.stack[t.name]
-	if filepath.Clean(config.template) != absolute(t.file) {
-		return nil, fmt.Errorf("%s gives stack %s the template %s, not %s. Choose another name with --stack",
-			file.path, t.name, config.template, t.file)
-	}
-	return config, nil
+	return nil
 }
 
 // soleTarget finds the stack for a request that names none: the only one in reclaim.yaml, the store or the current folder.
-func (a *App) soleTarget(ctx context.Context, config *configFile) (file, stack string, err error) {
-	if config != nil {
-		if names := config.names(); len(names) > 1 {
-			return "", "", fmt.Errorf("name a template FILE or a STACK from %s: %s", configName, ShortList(names))
-		}
-		return "", config.names()[0], nil
+func (a *App) soleTarget(ctx context.Context, listed []string) (file, stack string, err error) {
+	if len(listed) > 1 {
+		return "", "", fmt.Errorf("name a template FILE or a STACK from %s: %s", project.FileName, ShortList(listed))
+	}
+	if len(listed) == 1 {
+		return "", listed[0], nil
 	}
 	stacks, err := a.Stacks(ctx)
 	if err != nil && !errors.Is(err, record.ErrNoStore) {
@@ -116,19 +120,18 @@ func (a *App) soleTarget(ctx context.Context, config *configFile) (file, stack s
 	}
 	stacks = slices.DeleteFunc(stacks, func(s text.Stack) bool { return s.Template == "" })
 	if len(stacks) == 1 && isInside(absolute("."), stacks[0].Template) { // never a colleague's checkout
-		file, _ = filepath.Rel(absolute("."), stacks[0].Template)
+		file = relative(stacks[0].Template)
 		a.notify("using %s, the template of stack %s", file, stacks[0].ID.Name)
 		return file, stacks[0].ID.Name, nil
 	}
 	templates, err := a.Templates(ctx)
-	if err != nil {
-		return "", "", err
-	}
 	var paths []string
 	for _, t := range templates {
 		paths = append(paths, t.Path)
 	}
 	switch {
+	case err != nil:
+		return "", "", err
 	case len(paths) == 0:
 		return "", "", errors.New("name a template FILE: this folder has none")
 	case len(paths) == 1 && len(stacks) > 0:
@@ -146,7 +149,7 @@ func (a *App) checkIsTemplate(ctx context.Context, arg string) error {
 	switch {
 	case err == nil && info.IsDir():
 		return fmt.Errorf("%s is a folder with no cdk.json or manifest.json: name a template FILE in it", arg)
-	case err == nil || !validStackName(arg) || filepath.Ext(arg) != "":
+	case err == nil || !project.ValidStackName(arg) || filepath.Ext(arg) != "":
 		return nil
 	}
 	if id, err := a.FindStack(ctx, arg); err == nil {
@@ -155,46 +158,4 @@ func (a *App) checkIsTemplate(ctx context.Context, arg string) error {
 		}
 	}
 	return nil
-}
-
-// pick returns the stack that arg, or --stack alone, names. It returns nil if arg is a file.
-func (f *configFile) pick(arg, stack string) (*stackConfig, error) {
-	switch {
-	case arg == "" && f == nil:
-		return nil, fmt.Errorf("--stack %s needs a template FILE, because there is no %s here or in a folder above", stack, configName)
-	case arg == "" && f.stack[stack] == nil:
-		return nil, f.unknown(stack)
-	case arg == "":
-		return f.stack[stack], nil
-	case f == nil || strings.ContainsRune(arg, '/'):
-		return nil, nil
-	case f.stack[arg] == nil && !isFile(arg) && filepath.Ext(arg) == "":
-		return nil, f.unknown(arg)
-	case f.stack[arg] == nil:
-		return nil, nil
-	case isFile(arg):
-		return nil, fmt.Errorf("%s is both a file and a stack in %s. Write ./%s for the file", arg, f.path, arg)
-	case stack != "" && stack != arg:
-		return nil, fmt.Errorf("%s is a stack in %s; --stack cannot rename it", arg, f.path)
-	default:
-		return f.stack[arg], nil
-	}
-}
-
-func (f *configFile) unknown(name string) error {
-	return fmt.Errorf("%s has no stack %s%s", f.path, name, cmp.Or(DidYouMean(name, f.names()), "; it has "+ShortList(f.names())))
-}
-
-func isFile(path string) bool {
-	info, err := os.Stat(path)
-	return err == nil && !info.IsDir()
-}
-
-func stem(file string) string { return strings.TrimSuffix(filepath.Base(file), filepath.Ext(file)) }
-
-func absolute(file string) string {
-	if abs, err := filepath.Abs(file); err == nil {
-		return abs
-	}
-	return file
 }

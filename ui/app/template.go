@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -13,16 +14,19 @@ import (
 )
 
 // loadTemplate is the only place that loads a template for use. Binding it reports all problems except broken syntax.
-func (a *App) loadTemplate(t *target) (*template.Template, error) {
-	if err := a.joinAssembly(t); err != nil {
-		return nil, err
+func (a *App) loadTemplate(t *target) (err error) {
+	if err := t.joinAssembly(); err != nil {
+		return err
 	}
-	tmpl, err := template.ParseFile(absolute(t.file))
-	if tmpl == nil {
-		return nil, err
+	if t.template, err = template.ParseFile(absolute(t.file)); t.template == nil {
+		return err
 	}
-	a.mergeParameters(t, tmpl.Parameters())
-	return tmpl, nil
+	variables, err := t.params.Merge(t.template.Parameters(), a.Getenv)
+	if len(variables) > 0 {
+		a.notify("using %s from the environment", ShortList(variables))
+	}
+	a.recallParameters(t)
+	return err
 }
 
 // Validate checks a template offline. It returns the file's name and its resources.
@@ -31,9 +35,8 @@ func (a *App) Validate(ctx context.Context, r PlanRequest) (file string, g *temp
 	if err != nil {
 		return "", nil, err
 	}
-	tmpl, err := a.loadTemplate(t)
-	if err == nil {
-		g, err = a.bindOffline(tmpl, t)
+	if err = a.loadTemplate(t); err == nil {
+		g, err = a.bindOffline(t)
 	}
 	for _, typ := range a.Types.outdated(err) {
 		if _, known := a.Types.Lookup(typ); !known {
@@ -47,36 +50,29 @@ func (a *App) Validate(ctx context.Context, r PlanRequest) (file string, g *temp
 func (a *App) openTemplate(ctx context.Context, t *target) (w *workspace, err error) {
 	defer func() { err = a.askable(t, t.relabel(err)) }()
 	defer a.prefetch(ctx, t.name)()
-	tmpl, err := a.loadTemplate(t)
+	if err := a.loadTemplate(t); err != nil {
+		return nil, err
+	}
+	graph, err := a.checkTemplate(ctx, t)
+	if err == nil && t.basis == nil {
+		_, err = a.createStore(false)
+	}
 	if err != nil {
 		return nil, err
 	}
-	graph, err := a.checkTemplate(ctx, tmpl, t)
-	if err != nil {
-		return nil, err
-	}
-	if t.basis == nil {
-		a.warnInCI()
-		if _, err := a.openStore(StoreOptions{Create: true}); err != nil {
-			return nil, err
-		}
-	}
-	if w, err = a.newWorkspace(ctx, record.StackID{Name: t.name}); err != nil {
+	if w, err = a.openNamed(ctx, t.name, t.region, a.typesOf(t)); err != nil {
 		return nil, err
 	}
 	w.graph, w.earlier = graph, t.earlier
-	return w, a.bindToStack(ctx, w, tmpl, t)
+	return w, a.bindToStack(ctx, w, t)
 }
 
 // checkTemplate binds a template before its scope is known. The graph is nil if it needs the last deploy's parameters.
-func (a *App) checkTemplate(ctx context.Context, tmpl *template.Template, t *target) (*template.Graph, error) {
-	if err := t.checkReset(tmpl.Parameters()); err != nil {
-		return nil, err
-	}
+func (a *App) checkTemplate(ctx context.Context, t *target) (*template.Graph, error) {
 	bind := func(t *target) (*template.Graph, error) {
-		graph, err := a.bindOffline(tmpl, t)
+		graph, err := a.bindOffline(t)
 		if a.fetchSchemas(ctx, t, a.Types.outdated(err)) {
-			return a.bindOffline(tmpl, t)
+			return a.bindOffline(t)
 		}
 		return graph, err
 	}
@@ -84,25 +80,30 @@ func (a *App) checkTemplate(ctx context.Context, tmpl *template.Template, t *tar
 	if err == nil {
 		return graph, nil
 	}
-	for _, candidate := range a.withLastParameters(ctx, t, tmpl) {
-		if _, err = bind(&candidate); err == nil {
-			break
+	if _, storeErr := a.openStore(StoreOptions{AsItIs: true}); storeErr != nil {
+		return nil, err
+	}
+	for _, id := range a.named(ctx, t.name) { // only AWS can tell which one is meant
+		if candidate := *t; err != nil {
+			if _, lastErr := a.keepParameters(ctx, id, &candidate); lastErr == nil && len(candidate.params.Kept) > 0 {
+				_, err = bind(&candidate)
+			}
 		}
 	}
 	return nil, err
 }
 
 // bindOffline leaves account and region unknown.
-func (a *App) bindOffline(tmpl *template.Template, t *target) (*template.Graph, error) {
+func (a *App) bindOffline(t *target) (*template.Graph, error) {
 	var scope resource.Scope
-	if a.Types.allLocal(a.typesOf(tmpl, t)) {
+	if a.Types.allLocal(a.typesOf(t)) {
 		scope = a.localScope()
 	}
-	return tmpl.Bind(a.binding(t, scope))
+	return t.template.Bind(a.binding(t, scope))
 }
 
 func (a *App) binding(t *target, scope resource.Scope) template.Binding {
-	in := template.Binding{Stack: t.name, Scope: scope, Parameters: t.params,
+	in := template.Binding{Stack: t.name, Scope: scope, Parameters: t.params.Values,
 		Schemas: a.Types.Lookup, Known: a.Types.Names, Refused: a.Types.Refused}
 	if t.cdk != nil {
 		in.Tags, in.Assets, in.MayBeEmpty = t.cdk.Tags, t.cdk.Assets, true
@@ -111,60 +112,47 @@ func (a *App) binding(t *target, scope resource.Scope) template.Binding {
 }
 
 // typesOf decides whether a stack needs AWS. One of a CDK app does, even if it is empty.
-func (a *App) typesOf(tmpl *template.Template, t *target) []string {
+func (a *App) typesOf(t *target) []string {
 	if t.cdk != nil {
-		return append(tmpl.Types(), a.Types.anyCloudType()...)
+		return append(t.template.Types(), a.Types.anyCloudType()...)
 	}
-	return tmpl.Types()
+	return t.template.Types()
 }
 
-// bindToStack finds the stack's scope. It binds again if the scope, lookups or kept parameters change the graph.
-func (a *App) bindToStack(ctx context.Context, w *workspace, tmpl *template.Template, t *target) (err error) {
-	if err := a.locate(ctx, w, t.region, a.typesOf(tmpl, t)); err != nil {
-		return err
-	}
+// bindToStack binds again if the stack's scope, lookups or kept parameters change the graph.
+func (a *App) bindToStack(ctx context.Context, w *workspace, t *target) error {
 	if err := a.checkCDKStack(ctx, w, t); err != nil {
 		return err
 	}
-	if err := a.warnOfNamesake(ctx, w.stack); err != nil {
+	a.warnOfNamesake(ctx, w.stack)
+	last, err := a.keepParameters(ctx, w.stack, t)
+	if err := cmp.Or(err, t.params.CheckSecrets(t.template.Parameters(), last, w.sealer)); err != nil {
 		return err
 	}
-	if err := a.keepParameters(ctx, w, t, tmpl); err != nil {
-		return err
-	}
-	if w.graph != nil && w.graph.Scope == w.stack.Scope && len(w.graph.Lookups)+len(t.kept) == 0 {
+	if w.graph != nil && w.graph.Scope == w.stack.Scope && len(w.graph.Lookups)+len(t.params.Kept) == 0 {
 		return nil
 	}
 	in := a.binding(t, w.stack.Scope)
 	in.Expand = a.expand(ctx, w, t)
-	w.graph, err = plan.Bind(ctx, a.planEnv(w), tmpl, in, w.stack, t.basis)
-	if err != nil && len(t.kept) > 0 {
-		a.notify("%s", words.ParametersKept.With(ShortList(t.kept)))
+	w.graph, err = plan.Bind(ctx, a.planEnv(w), t.template, in, w.stack, t.basis)
+	if err != nil && len(t.params.Kept) > 0 {
+		a.notifyFact(words.ParametersKept.With(ShortList(t.params.Kept)))
 	}
 	return err
 }
 
 // warnOfNamesake warns if a new stack has the name of one deployed elsewhere: the region or profile may be a mistake.
-func (a *App) warnOfNamesake(ctx context.Context, stack record.StackID) error {
-	namesake, err := read(ctx, a, func(v record.View) (string, error) {
-		if runs, err := v.Executions(stack); err != nil || len(runs) > 0 {
-			return "", err
+func (a *App) warnOfNamesake(ctx context.Context, stack record.StackID) {
+	for _, id := range a.named(ctx, stack.Name) {
+		if id == stack {
+			continue
 		}
-		ids, err := v.Stacks()
-		for _, id := range ids {
-			if id.Name != stack.Name || id == stack {
-				continue
-			}
-			if records, bad, err := v.Records(id); err != nil || len(records)+len(bad) > 0 {
-				return id.String(), err
-			}
+		history, _ := a.History(ctx, stack) // the plan reports an unreadable store
+		if state, _ := a.Records(ctx, id); len(history.Runs) == 0 && len(state.Records)+len(state.Unreadable) > 0 {
+			a.notify("%s is a new stack; if you mean %s, choose it with --region or --profile", stack, id)
+			return
 		}
-		return "", err
-	})
-	if err == nil && namesake != "" {
-		a.notify("%s is a new stack; if you mean %s, choose it with --region or --profile", stack, namesake)
 	}
-	return err
 }
 
 // relabel makes a template's problems name the file as the user typed it.

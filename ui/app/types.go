@@ -136,11 +136,11 @@ func (a *App) fetchSchemas(ctx context.Context, t *target, types []string) (upda
 	}
 	ctx, cancel := context.WithTimeout(ctx, schemaTimeout)
 	defer cancel()
-	config, err := a.stackConfig(t.name)
+	listed, err := a.listed(t.name)
 	if err != nil {
 		return false // locate reports it
 	}
-	cloud, err := a.openCloud(ctx, config, t.region, types)
+	cloud, err := a.openCloud(ctx, listed, t.region, types)
 	learner, ok := cloud.(resource.Learner)
 	for i := 0; ok && err == nil && i < len(types); i++ {
 		var learned bool

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -13,16 +14,23 @@ import (
 	"reclaim/engine/event"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
-	"reclaim/ui/text"
+	"reclaim/engine/watch"
 )
 
 // lockedStore has one stack, with or without a lock.
 type lockedStore struct {
 	Store
-	hold *record.Hold
+	lines *[]string // of the event file
+	hold  *record.Hold
 }
 
-func (s lockedStore) Dir() string { return "/srv/.reclaim" }
+func (s lockedStore) ReadSpool(_ string, offset int64, line func([]byte)) (int64, error) {
+	for _, l := range (*s.lines)[offset:] {
+		line([]byte(l))
+	}
+	return int64(len(*s.lines)), nil
+}
+
 func (s lockedStore) Read(_ context.Context, f func(record.View) error) error {
 	return f(lockedView{hold: s.hold})
 }
@@ -62,7 +70,7 @@ func TestHowAWatchIsOver(t *testing.T) {
 		alive      resource.Tri
 		hold       *record.Hold
 		want       deploy.Outcome
-		died       *text.DiedError
+		died       *watch.DiedError
 		events     int
 	}{
 		"it ends while it is followed": {[]string{began, ended}, []string{began, ended}, resource.Yes, &hold,
@@ -70,31 +78,26 @@ func TestHowAWatchIsOver(t *testing.T) {
 		"its end was written just before it was gone": {[]string{began}, []string{began, ended}, resource.No, nil,
 			deploy.Outcome{Exit: 3, Exits: []int{3}, Summary: "1 uncertain", Next: []string{"reclaim recover orders"}}, nil, 2},
 		"it dies": {[]string{began}, []string{began, foreign}, resource.No, &hold,
-			deploy.Outcome{Exit: 5, Exits: []int{5}, Next: []string{take}}, &text.DiedError{Execution: "e-1", Held: true}, 1},
-		"it dies before its first event": {nil, nil, resource.No, &hold, deploy.Outcome{Exit: 5, Exits: []int{5}, Next: []string{take}}, &text.DiedError{Execution: "e-1", Held: true}, 0},
+			deploy.Outcome{Exit: 5, Exits: []int{5}, Next: []string{take}}, &watch.DiedError{Execution: "e-1", Held: true}, 1},
+		"it dies before its first event": {nil, nil, resource.No, &hold, deploy.Outcome{Exit: 5, Exits: []int{5}, Next: []string{take}}, &watch.DiedError{Execution: "e-1", Held: true}, 0},
 		"it dies, and its lock was taken": {[]string{began}, []string{began}, resource.No, &next,
-			deploy.Outcome{Next: []string{"reclaim status orders"}}, &text.DiedError{Execution: "e-1"}, 1},
+			deploy.Outcome{Next: []string{"reclaim status orders"}}, &watch.DiedError{Execution: "e-1"}, 1},
 		"it dies, and its lock was cleared": {[]string{began}, []string{began}, resource.No, nil,
-			deploy.Outcome{Next: []string{"reclaim status orders"}}, &text.DiedError{Execution: "e-1"}, 1},
+			deploy.Outcome{Next: []string{"reclaim status orders"}}, &watch.DiedError{Execution: "e-1"}, 1},
 	} {
-		t.Run(why, func(t *testing.T) {
-			say := func(list []string, line func([]byte)) {
-				for _, l := range list {
-					line([]byte(l))
+		synctest.Test(t, func(t *testing.T) {
+			t.Log(why)
+			written, checks := c.seen, 0
+			a := &App{store: lockedStore{hold: c.hold, lines: &written}, Env: Env{Alive: func(record.Owner) resource.Tri {
+				if checks++; checks == 1 {
+					return resource.Yes
 				}
-			}
-			a := &App{store: lockedStore{hold: c.hold}, Env: Env{
-				Alive: func(record.Owner) resource.Tri { return c.alive },
-				Follow: func(ctx context.Context, _, _ string, line func([]byte)) error {
-					say(c.seen, line)
-					<-ctx.Done()
-					return ctx.Err()
-				},
-				Spooled: func(_, _ string, line func([]byte)) error { say(c.left, line); return nil },
-			}}
+				written = c.left
+				return c.alive
+			}}}
 			events := 0
 			got, err := a.Watch(t.Context(), hold, event.SinkFunc(func(event.Envelope) { events++ }))
-			died, _ := errors.AsType[*text.DiedError](err)
+			died, _ := errors.AsType[*watch.DiedError](err)
 			if d := cmp.Diff(c.died, died); d != "" || (err == nil) != (c.died == nil) {
 				t.Errorf("error %v: %s", err, d)
 			}
@@ -110,9 +113,8 @@ func TestHowAWatchIsOver(t *testing.T) {
 }
 
 func TestAWatchEndsWithItsContext(t *testing.T) {
-	a := &App{store: lockedStore{}, Env: Env{
-		Alive:  func(record.Owner) resource.Tri { return resource.Yes },
-		Follow: func(ctx context.Context, _, _ string, _ func([]byte)) error { <-ctx.Done(); return ctx.Err() },
+	a := &App{store: lockedStore{lines: new([]string)}, Env: Env{
+		Alive: func(record.Owner) resource.Tri { return resource.Yes },
 	}}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()

@@ -1,8 +1,6 @@
 package text
 
 import (
-	"encoding/json"
-	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -11,8 +9,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/action"
 	"reclaim/engine/event"
-	"reclaim/engine/record"
 )
 
 func run(l *Live, events ...event.Event) {
@@ -101,7 +99,7 @@ func TestARunAfterAnotherCountsForItself(t *testing.T) {
 func TestWhatARunDoesAboutAVerdictIsSaidInWords(t *testing.T) {
 	var out strings.Builder
 	l := NewLive(&out, Page{})
-	run(l, event.Judged{ID: "A", Verdict: "ours", Row: "2", Choice: record.Reclaim, By: "beyond doubt"}, event.Judged{ID: "B", Verdict: "unproven", Row: "7"})
+	run(l, event.Judged{ID: "A", Verdict: "ours", Row: "2", Choice: action.Reclaim, By: "beyond doubt"}, event.Judged{ID: "B", Verdict: "unproven", Row: "7"})
 	l.Close()
 	if d := cmp.Diff("  checked    A: yours: reclaim, beyond doubt\n  checked    B: no proof that it is yours\n", out.String()); d != "" {
 		t.Error(d)
@@ -129,80 +127,5 @@ func TestALogOfALargeRunCountsWhatSucceedsAndListsTrouble(t *testing.T) {
 		if !strings.Contains(got, want) {
 			t.Errorf("no %q in the log", want)
 		}
-	}
-}
-
-type broken struct{}
-
-func (broken) Write([]byte) (int, error) { return 0, errors.New("disk full") }
-
-func TestEventsAreOneEnvelopeALine(t *testing.T) {
-	var out strings.Builder
-	s := NewEvents(&out)
-	for i, e := range event.Kinds() {
-		s.Emit(event.Envelope{N: uint64(i + 1), Event: e})
-	}
-	if err := s.Close(); err != nil {
-		t.Fatal(err)
-	}
-	lines := strings.Split(strings.TrimSuffix(out.String(), "\n"), "\n")
-	if len(lines) != len(event.Kinds()) {
-		t.Fatalf("%d lines for %d events", len(lines), len(event.Kinds()))
-	}
-	for i, line := range lines {
-		var e event.Envelope
-		if err := json.Unmarshal([]byte(line), &e); err != nil || e.N != uint64(i+1) {
-			t.Errorf("line %d: event %d, %v", i+1, e.N, err)
-		}
-	}
-}
-
-// The start is printed at once, in case the run is killed.
-func TestTheFirstEventIsWrittenAtOnce(t *testing.T) {
-	var out strings.Builder
-	s := NewEvents(&out)
-	s.Emit(event.Envelope{N: 1, Event: event.Began{Verb: "deploy"}})
-	if !strings.Contains(out.String(), `"deploy"`) {
-		t.Errorf("written so far: %q", out.String())
-	}
-	if err := s.Close(); err != nil {
-		t.Fatal(err)
-	}
-}
-
-func TestALostEventFileIsReported(t *testing.T) {
-	s := NewEvents(broken{})
-	s.Emit(event.Envelope{Event: event.Warning{}})
-	if err := s.Close(); err == nil || !strings.Contains(err.Error(), "disk full") {
-		t.Errorf("got %v", err)
-	}
-}
-
-// heard records each write.
-type heard chan string
-
-func (h heard) Write(p []byte) (int, error) { h <- string(p); return len(p), nil }
-
-// The first line after a pause is flushed at once, in case of a kill. Later ones are batched.
-func TestAnEventAfterAPauseIsWrittenAtOnce(t *testing.T) {
-	out := make(heard, 10)
-	s := NewEvents(out)
-	emit := func(n uint64) { s.Emit(event.Envelope{N: n, Event: event.Warning{Text: "x"}}) }
-	emit(1)
-	select {
-	case got := <-out:
-		if strings.Count(got, "\n") != 1 {
-			t.Errorf("the first write is %q, want one line", got)
-		}
-	default:
-		t.Fatal("the first event waits for a flush that a killed process never makes")
-	}
-	emit(2)
-	emit(3)
-	if got := <-out; strings.Count(got, "\n") != 2 {
-		t.Errorf("the second write is %q, want the two lines that came together", got)
-	}
-	if err := s.Close(); err != nil {
-		t.Fatal(err)
 	}
 }

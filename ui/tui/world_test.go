@@ -114,7 +114,7 @@ func (w *world) as(user string) *app.App {
 	names := func() []string { return shownTypes }
 	return &app.App{Options: app.Options{StaysOpen: true}, Env: app.Env{
 		Getenv: func(name string) string { return when(name == "AWS_REGION", "eu-west-1") }, Getwd: os.Getwd, Clock: utc{deploy.WallClock()},
-		Discover: func(string) (string, bool) { return filepath.Join(w.dir, ".reclaim"), true }, Spooled: store.Spooled, Follow: store.Follow,
+		Discover:  func(string) (string, bool) { return filepath.Join(w.dir, ".reclaim"), true },
 		OpenStore: w.openStore,
 		Types:     app.Types{Lookup: providers.Lookup, Names: names, Native: names, Refused: providers.Refused, Actions: providers.Actions},
 		OpenCloud: func(ctx context.Context, c app.CloudConfig, types []string) (resource.Cloud, error) {

@@ -62,8 +62,6 @@ func wired() *cli.App {
 					Log: func(format string, a ...any) { o.Note(fmt.Sprintf(format, a...)) }})
 			},
 			Discover: store.Discover,
-			Spooled:  store.Spooled,
-			Follow:   store.Follow,
 			Types: app.Types{Lookup: providers.Lookup, Slow: providers.Slow, Wait: providers.Wait,
 				Names: providers.Names, Native: providers.Native, Refused: providers.Refused, Actions: providers.Actions},
 			OpenCloud: func(ctx context.Context, c app.CloudConfig, types []string) (resource.Cloud, error) {

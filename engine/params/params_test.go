@@ -1,12 +1,16 @@
-package app
+package params
 
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"reclaim/engine/template"
+	"reclaim/engine/value"
 )
 
 func TestParameterFiles(t *testing.T) {
@@ -30,7 +34,7 @@ func TestParameterFiles(t *testing.T) {
 		if err := os.WriteFile(path, []byte(c.file), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		got, err := readParameters([]string{"file://" + path})
+		got, err := Parse([]string{"file://" + path})
 		switch {
 		case c.err != "" && (err == nil || !strings.Contains(err.Error(), c.err)):
 			t.Errorf("%s: error %v, want %q", why, err, c.err)
@@ -45,8 +49,32 @@ func TestParameterFiles(t *testing.T) {
 }
 
 func TestAnErrorNeverRepeatsAParametersValue(t *testing.T) { // S32
-	_, err := readParameters([]string{"swordfish"})
+	_, err := Parse([]string{"swordfish"})
 	if err == nil || strings.Contains(err.Error(), "swordfish") {
 		t.Errorf("got %v", err)
+	}
+}
+
+func TestTheFirstSourceWithAValueWins(t *testing.T) {
+	from := func(source, names string) map[string]string {
+		values := map[string]string{}
+		for _, name := range names {
+			values[string(name)] = source
+		}
+		return values
+	}
+	var declared []template.Parameter
+	last := value.Map{}
+	for name := range from("", "ABCDER") {
+		declared, last[name] = append(declared, template.Parameter{Name: name, Default: value.Of("default")}), value.Of("last")
+	}
+	s := Set{Values: from("typed", "A"), Inherited: from("plan", "ABRX"), Listed: from("file", "ABCD"), Reset: []string{"R"}, KeepLast: true}
+	used, err := s.Merge(declared, func(name string) string { return from("env", "ABCR")[strings.TrimPrefix(name, envPrefix)] })
+	s.Keep(declared, last)
+	if d := cmp.Diff(map[string]string{"A": "typed", "B": "plan", "C": "env", "D": "file", "E": "last"}, s.Values); d != "" || err != nil {
+		t.Error(d, err)
+	}
+	if d := cmp.Diff([]string{envPrefix + "C", "D=file", "E"}, slices.Concat(used, s.ListedArgs(nil), s.Kept)); d != "" {
+		t.Error(d)
 	}
 }

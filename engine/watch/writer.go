@@ -1,4 +1,4 @@
-package text
+package watch
 
 import (
 	"fmt"
@@ -9,9 +9,9 @@ import (
 	"reclaim/engine/event"
 )
 
-// Events is an event.Sink that writes NDJSON. It batches writes for flushEvery, since large runs have too many events for a write each. An
+// Writer is an event.Sink that writes NDJSON. It batches writes for flushEvery, since large runs have too many events for a write each. An
 // event after a pause is written at once, so that a killed run leaves its last step.
-type Events struct {
+type Writer struct {
 	mu      sync.Mutex
 	next    []event.Envelope // buffered output
 	waiting bool             // a write is scheduled
@@ -24,12 +24,12 @@ type Events struct {
 
 const flushEvery = 100 * time.Millisecond
 
-// NewEvents writes to w.
-func NewEvents(w io.Writer) *Events { return &Events{w: w} }
+// NewWriter writes to w.
+func NewWriter(w io.Writer) *Writer { return &Writer{w: w} }
 
 // Emit queues an event. A run's first and last events are written at once, so that even an early kill leaves a trace. After a failed write
 // nothing more is written.
-func (s *Events) Emit(e event.Envelope) {
+func (s *Writer) Emit(e event.Envelope) {
 	s.mu.Lock()
 	s.next = append(s.next, e)
 	pause := !s.waiting
@@ -45,7 +45,7 @@ func (s *Events) Emit(e event.Envelope) {
 }
 
 // due writes the queue, and schedules itself again unless the queue was empty.
-func (s *Events) due() {
+func (s *Writer) due() {
 	s.mu.Lock()
 	s.waiting = len(s.next) > 0
 	more := s.waiting
@@ -57,7 +57,7 @@ func (s *Events) due() {
 }
 
 // write flushes the buffer and returns the first write error.
-func (s *Events) write() error {
+func (s *Writer) write() error {
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	s.mu.Lock()
@@ -83,13 +83,15 @@ func (s *Events) write() error {
 }
 
 // Close flushes and returns the first write error. It leaves the writer open.
-func (s *Events) Close() error { return s.write() }
+func (s *Writer) Close() error { return s.write() }
 
-// Sinks gives each event to every sink, in order.
-func Sinks(sinks ...event.Sink) event.Sink {
+// Tee gives each event to every sink that is not nil, in order.
+func Tee(sinks ...event.Sink) event.Sink {
 	return event.SinkFunc(func(e event.Envelope) {
 		for _, s := range sinks {
-			s.Emit(e)
+			if s != nil {
+				s.Emit(e)
+			}
 		}
 	})
 }

@@ -1,4 +1,4 @@
-package app
+package project
 
 import (
 	"os"
@@ -11,23 +11,23 @@ import (
 	"reclaim/engine/resource"
 )
 
-func configuredStacks(t *testing.T, text string) (*configFile, error) {
+func configuredStacks(t *testing.T, text string) (File, error) {
 	t.Helper()
-	path := filepath.Join(t.TempDir(), configName)
+	path := filepath.Join(t.TempDir(), FileName)
 	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	return readConfig(path)
+	return Find(filepath.Dir(path))
 }
 
 func TestValuesOfReclaimYAMLAreTakenAsWritten(t *testing.T) {
-	f, err := configuredStacks(t, "stacks:\n  a:\n    template: /t.yaml\n    parameters: {Mode: 0644, Big: 1e3, On: yes, List: [a, 2], Empty: ''}\n")
+	f, err := configuredStacks(t, "stacks:\n  a:\n    template: /a/../t.yaml\n    parameters: {Mode: 0644, Big: 1e3, On: yes, List: [a, 2], Empty: ''}\n")
 	if err != nil {
 		t.Fatal(err)
 	}
 	want := map[string]string{"Mode": "0644", "Big": "1e3", "On": "yes", "List": "a,2", "Empty": ""}
-	if d := cmp.Diff(want, f.stack["a"].parameters); d != "" || f.stack["a"].template != "/t.yaml" {
-		t.Errorf("template %s, parameters (-want +got): %s", f.stack["a"].template, d)
+	if d := cmp.Diff(want, f.Stacks["a"].Parameters); d != "" || f.Stacks["a"].Template != "/t.yaml" {
+		t.Errorf("template %s, parameters (-want +got): %s", f.Stacks["a"].Template, d)
 	}
 }
 
@@ -50,7 +50,7 @@ func TestReclaimYAMLIsRefusedByNameAndPlace(t *testing.T) {
 			t.Errorf("%s: taken", why)
 			continue
 		}
-		_, at, _ := strings.Cut(err.Error(), configName+":")
+		_, at, _ := strings.Cut(err.Error(), FileName+":")
 		if !strings.HasPrefix(at, c.want) || strings.Contains(at, "swordfish") {
 			t.Errorf("%s: got %q, want %q", why, at, c.want)
 		}
@@ -63,18 +63,17 @@ func TestTheNearestReclaimYAMLCounts(t *testing.T) {
 	if err := os.MkdirAll(deep, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	s := &App{Env: Env{Getwd: func() (string, error) { return deep, nil }}}
 	for _, at := range []string{dir, filepath.Join(dir, "a")} {
-		if err := os.WriteFile(filepath.Join(at, configName), []byte("stacks: {x: {template: t.yaml}}\n"), 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(at, FileName), []byte("stacks: {x: {template: t.yaml}}\n"), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		n, err := s.stackConfig("x")
-		if err != nil || n == nil || n.template != filepath.Join(at, "t.yaml") {
+		f, err := Find(deep)
+		if n := f.Stacks["x"]; err != nil || n.Template != filepath.Join(at, "t.yaml") {
 			t.Errorf("got %+v, %v; want the template beside %s", n, err, at)
 		}
 	}
-	if n, err := s.stackConfig("y"); n != nil || err != nil {
-		t.Errorf("a name that is not there: %v, %v", n, err)
+	if n, err := Find(t.TempDir()); n.Path != "" || err != nil {
+		t.Errorf("a folder without one: %v, %v", n, err)
 	}
 }
 
@@ -91,17 +90,33 @@ func TestTheScopeOfReclaimYAMLIsChecked(t *testing.T) {
 		"local": {"local", local, true}, "this machine": {"local/m1", local, true}, "another machine": {"local/m2", local, false},
 		"local, and it is a cloud": {"local", sim, false}, "a cloud, and it is local": {"123456789012/eu-west-1", local, false},
 	} {
-		if err := (&stackConfig{name: "x", scope: c.scope}).check(c.sc); (err == nil) != c.ok {
+		if err := (Stack{scope: c.scope}).CheckScope(c.sc); (err == nil) != c.ok {
 			t.Errorf("%s: %v", why, err)
 		}
 	}
-	if err := (*stackConfig)(nil).check(sim); err != nil || (*stackConfig)(nil).region() != "" {
-		t.Errorf("a stack that no file names: %v", err)
+	f, err := configuredStacks(t, "stacks: {a: {template: t, scope: 123456789012/eu-west-1+sim-1}, b: {template: t, scope: local/m1}}")
+	if err != nil || f.Stacks["a"].Region != "eu-west-1" || f.Stacks["b"].Region != "" {
+		t.Errorf("got %+v, %v", f.Stacks, err)
 	}
-	if r := (&stackConfig{scope: "123456789012/eu-west-1+sim-1"}).region(); r != "eu-west-1" {
-		t.Errorf("region %q", r)
+}
+
+// S57
+func TestABrokenFileHidesNoStore(t *testing.T) {
+	for text, refused := range map[string]bool{"stacks: [": false, "": false, "store: x\nstacks: [": true, "stor: s3://b/p": true} {
+		f, _ := configuredStacks(t, text)
+		if store, err := FindStore(filepath.Dir(f.Path)); store != "" || (err != nil) != refused {
+			t.Errorf("%q: got %q, %v", text, store, err)
+		}
 	}
-	if r := (&stackConfig{scope: "local/m1"}).region(); r != "" {
-		t.Errorf("region %q of a local stack", r)
+}
+
+func TestConsentIsAddedOnlyWhereTheFileStaysValid(t *testing.T) {
+	for text, added := range map[string]bool{"store: x # ours": true, "{store: x}\n": false} {
+		f, _ := configuredStacks(t, text)
+		addErr := f.AllowTransform()
+		f, err := Find(filepath.Dir(f.Path))
+		if err != nil || f.Transform != added || (addErr == nil) != added || !strings.HasPrefix(string(f.source), text) {
+			t.Errorf("%q became %q: %v, %v", text, f.source, addErr, err)
+		}
 	}
 }

@@ -1,20 +1,20 @@
-package app
+package deploy
 
 import (
 	"maps"
 	"slices"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/command"
-	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
-	"reclaim/ui/text"
 )
 
 // Grants holds what the user has allowed, by logical ID.
 type Grants map[string]map[plan.Grant]bool
 
-func grantsOf(approvals []deploy.Approval) Grants {
+// GrantsOf is the reverse of Grants.Approvals.
+func GrantsOf(approvals []Approval) Grants {
 	g := Grants{}
 	for _, a := range approvals {
 		g.Give(a.ID, a.Grants...)
@@ -56,13 +56,13 @@ func (g Grants) Covers(it *plan.Item) bool {
 }
 
 // CoversAny reports whether any item would run.
-func (g Grants) CoversAny(p *plan.Plan) bool { return anyItem(p, g.Covers) }
+func (g Grants) CoversAny(p *plan.Plan) bool { return p.Any(g.Covers) }
 
 // OnlyLetsGo reports whether a destroy would drop its retained resources although none of its deletes is approved.
 func (g Grants) OnlyLetsGo(p *plan.Plan) bool {
-	deletes := func(it *plan.Item) bool { return it.Action == plan.Delete && len(it.Calls) > 0 }
-	return p.Verb == plan.VerbDestroy && anyItem(p, deletes) && anyItem(p, func(it *plan.Item) bool { return it.Action == plan.Retain }) &&
-		!anyItem(p, func(it *plan.Item) bool { return deletes(it) && g.Covers(it) })
+	deletes := func(it *plan.Item) bool { return it.Action == action.Delete && len(it.Calls) > 0 }
+	return p.Verb == plan.VerbDestroy && p.Any(deletes) && p.Any(func(it *plan.Item) bool { return it.Action == action.Retain }) &&
+		!p.Any(func(it *plan.Item) bool { return deletes(it) && g.Covers(it) })
 }
 
 // Usable returns the grants that an item needs, or may turn out to need during the run.
@@ -73,13 +73,13 @@ func Usable(it *plan.Item) []plan.Grant {
 	return append(slices.Clone(it.Needs), plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantDataLoss, plan.GrantPresumed)
 }
 
-// Approvals converts the grants for Apply.
-func (g Grants) Approvals(p *plan.Plan) []deploy.Approval {
-	var out []deploy.Approval
+// Approvals converts the grants for a Request.
+func (g Grants) Approvals(p *plan.Plan) []Approval {
+	var out []Approval
 	for i := range p.Items {
 		if it := &p.Items[i]; it.CanRun() {
 			given := slices.DeleteFunc(slices.Clone(Usable(it)), func(need plan.Grant) bool { return !g[it.ID][need] })
-			out = append(out, deploy.Approval{ID: it.ID, Gen: it.Gen, Grants: given})
+			out = append(out, Approval{ID: it.ID, Gen: it.Gen, Grants: given})
 		}
 	}
 	return out
@@ -87,33 +87,26 @@ func (g Grants) Approvals(p *plan.Plan) []deploy.Approval {
 
 // MissingFlags returns the flags, ready to paste, that would let the rest of a plan run. It leaves out --yes.
 func (g Grants) MissingFlags(p *plan.Plan) string {
-	var flags []string
+	values := map[string][]string{}
 	for i := range p.Items {
 		if it := &p.Items[i]; it.CanRun() {
-			flags = append(flags, text.NeedFlags(it, g[it.ID])...)
+			for pair := range slices.Chunk(it.Approvals(g[it.ID]), 2) {
+				values[pair[0]] = append(values[pair[0]], command.Quote(pair[1]))
+			}
 		}
 	}
-	return joinFlags(flags)
+	var repeated, lists []string
+	for _, flag := range slices.Sorted(maps.Keys(values)) {
+		switch ids := slices.Compact(slices.Sorted(slices.Values(values[flag]))); {
+		case flag == plan.GrantDelete.Flag() && len(ids) > maxNamedDeletes:
+			lists = append(lists, flag, command.Quote("*"))
+		case strings.HasPrefix(flag, "--allow-"):
+			lists = append(lists, flag, strings.Join(ids, ","))
+		default:
+			repeated = append(repeated, command.Each(flag, ids)...)
+		}
+	}
+	return strings.Join(append(repeated, lists...), " ")
 }
 
-// joinFlags merges the IDs of each --allow-* flag. A long list of deletions becomes '*'.
-func joinFlags(flags []string) string {
-	slices.Sort(flags)
-	var out []string
-	ids := map[string][]string{}
-	for _, f := range slices.Compact(flags) {
-		if name, id, _ := strings.Cut(f, " "); strings.HasPrefix(name, "--allow-") {
-			ids[name] = append(ids[name], id)
-		} else {
-			out = append(out, f)
-		}
-	}
-	for _, name := range slices.Sorted(maps.Keys(ids)) {
-		list := strings.Join(ids[name], ",") // each ID is already quoted
-		if name == "--allow-delete" && len(ids[name]) > maxListed {
-			list = command.Quote("*")
-		}
-		out = append(out, name+" "+list)
-	}
-	return strings.Join(out, " ")
-}
+const maxNamedDeletes = 10

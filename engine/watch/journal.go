@@ -1,27 +1,16 @@
-package app
+package watch
 
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"time"
 
-	"reclaim/engine/deploy"
+	"reclaim/engine/action"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
-	"reclaim/engine/resource"
 )
-
-// runsElsewhere reports whether a run writes its events on another machine.
-func (a *App) runsElsewhere(run string) bool {
-	if a.teamStore() == nil {
-		return false
-	}
-	events, _ := a.Events(run) // unreadable events are as good as none
-	return len(events) == 0
-}
 
 // journalWatch turns the journal of a run on another machine into events.
 type journalWatch struct {
@@ -31,39 +20,19 @@ type journalWatch struct {
 	actions map[string]string // planned, by ID
 	done    map[record.Ref]bool
 	locked  bool
-	run     record.Execution
 }
 
-func (a *App) watchJournal(ctx context.Context, lock record.Hold, sink event.Sink) (deploy.Outcome, error) {
-	o := deploy.Outcome{Execution: lock.Execution}
-	if a.Offline {
-		return o, errors.New("a run on another machine cannot be followed with --offline")
-	}
+// Journal derives events from the journal of the run that has a lock.
+func Journal(st record.Store, lock record.Hold) Source {
 	w := &journalWatch{lock: lock, actions: map[string]string{}, done: map[record.Ref]bool{}}
-	for sent := 0; ; {
-		dead, readCtx := a.alive(lock.Owner) == resource.No, ctx
-		if dead { // it may have finished just before it exited
-			readCtx = record.Latest(ctx)
+	sent := 0
+	return Source{500 * time.Millisecond, func(ctx context.Context, emit func(event.Envelope)) (bool, error) {
+		err := st.Read(ctx, w.read)
+		for ; sent < len(w.events); sent++ { // outside the read, because a sink may block
+			emit(w.events[sent])
 		}
-		if err := a.teamStore().Read(readCtx, w.read); err != nil {
-			return o, err
-		}
-		for ; sent < len(w.events); sent++ {
-			sink.Emit(w.events[sent])
-		}
-		switch {
-		case !w.run.Ended.IsZero():
-			o.Summary, o.Exit = w.run.Result, w.run.Exit
-			return o, nil
-		case dead || !w.locked:
-			return a.afterDeath(ctx, lock)
-		}
-		select {
-		case <-ctx.Done():
-			return o, ctx.Err()
-		case <-time.After(500 * time.Millisecond):
-		}
-	}
+		return w.locked, err
+	}}
 }
 
 func (w *journalWatch) add(at time.Time, e event.Event) {
@@ -91,7 +60,7 @@ func (w *journalWatch) read(v record.View) error {
 
 func (w *journalWatch) begin(v record.View) {
 	began := event.Began{Stack: w.lock.Stack, Verb: w.lock.Verb, Plan: w.lock.Plan, Owner: w.lock.Owner, Epoch: w.lock.Epoch}
-	if p, _ := savedPlan(v, w.lock.Plan); p != nil { // a recovery has no plan
+	if p, _ := plan.Load(v, w.lock.Plan); p != nil { // a recovery has no plan
 		for _, it := range p.Items {
 			if it.CanRun() {
 				began.Items = append(began.Items, event.Item{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: string(it.Action)})
@@ -109,8 +78,8 @@ func (w *journalWatch) step(v record.View, s record.Step) {
 	ref := record.Ref{ID: s.ID, Gen: s.Gen}
 	switch r, found, err := v.Record(s.Stack, s.ID, s.Gen); {
 	case err != nil, w.done[ref], found && r.Seq != s.Seq, r.Status == record.Retired:
-	case !found && w.actions[s.ID] != string(plan.Delete): // an old version, or a create that was undone
-	case !found, r.Status == record.Made:
+	case !found && w.actions[s.ID] != string(action.Delete): // an old version, or a create that was undone
+	case !found, r.Status == record.Created:
 		w.done[ref] = true
 		w.add(s.At, event.Settled{ID: s.ID, Gen: s.Gen, Action: w.actions[s.ID], Result: event.Done, Physical: r.Physical})
 	default:
@@ -123,6 +92,5 @@ func (w *journalWatch) end(run record.Execution) {
 	for result, n := range run.Counts {
 		ended.Counts[event.Result(result)] = n
 	}
-	w.run = run
 	w.add(run.Ended, ended)
 }

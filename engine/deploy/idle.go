@@ -1,0 +1,65 @@
+package deploy
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"reclaim/engine/action"
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
+	"reclaim/engine/words"
+)
+
+// NeedsRun reports whether a plan without changes must run all the same: to store outputs, or to confirm earlier deletes (S21).
+func NeedsRun(v record.View, cloud resource.Cloud, p *plan.Plan, now time.Time) (bool, error) {
+	if p.Verb == plan.VerbRollback || !p.Unchanged() {
+		return false, nil
+	}
+	notes, err := v.Tombstones(p.Stack)
+	if err != nil || slices.ContainsFunc(notes, func(t record.Tombstone) bool { return Confirmable(cloud, &t, now) }) {
+		return true, err
+	}
+	return p.OutputsDiffer(v)
+}
+
+// NoChanges returns the outcome of a plan in which nothing can run.
+func NoChanges(p *plan.Plan) Outcome {
+	o := Outcome{Items: []ItemResult{}, Outputs: p.Outputs, Summary: "No changes."}
+	if p.Verb == plan.VerbRollback && len(p.Items) == 0 {
+		o.Exits, o.Summary = []int{}, "Nothing to roll back: the stack has nothing that "+p.Of+" created."
+	}
+	for i := range p.Items {
+		it := &p.Items[i]
+		r := ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: string(it.Action), Result: event.Unchanged, Physical: it.Physical}
+		if it.Action == action.Blocked {
+			r.Result, r.Reason = event.Blocked, BlockedReason(it)
+			o.Exits = append(o.Exits, BlockedExit(it))
+		}
+		o.Items = append(o.Items, r)
+	}
+	if blocked := len(o.Exits); blocked > 0 {
+		o.Summary = fmt.Sprintf("Nothing was changed: %s blocked.", words.Plural(blocked, "resource is", "resources are"))
+	}
+	slices.Sort(o.Exits)
+	o.Exits = slices.Compact(o.Exits)
+	o.Exit = FirstExit(o.Exits)
+	return o
+}
+
+// BlockedExit returns the exit code for a blocked item.
+func BlockedExit(it *plan.Item) int {
+	if it.Reason == verdict.Uncertain {
+		return ExitUncertain
+	}
+	return ExitBlocked
+}
+
+// BlockedReason returns "REASON: DETAIL" for a blocked item.
+func BlockedReason(it *plan.Item) string {
+	return strings.TrimSuffix(string(it.Reason)+": "+it.Detail, ": ")
+}

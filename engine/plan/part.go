@@ -1,0 +1,80 @@
+package plan
+
+import (
+	"fmt"
+
+	"reclaim/engine/action"
+	"reclaim/engine/template"
+	"reclaim/engine/words"
+)
+
+// Select returns the part of a plan with the given resources and their dependencies. No IDs select all that it was made for.
+func (p *Plan) Select(ids []string) (*Plan, error) {
+	for _, names := range [][]string{p.Selected, ids} {
+		if len(names) == 0 {
+			continue
+		}
+		selected, unknown := p.WithDependencies(names)
+		if len(unknown) > 0 {
+			return nil, p.NoSuchItem("--only", unknown[0])
+		}
+		p = p.Filter(func(it *Item) bool { return selected[it.ID] })
+	}
+	return p, nil
+}
+
+// HasChanges reports whether any item can run.
+func (p *Plan) HasChanges() bool { return p.Any((*Item).CanRun) }
+
+// Unchanged reports whether no item can run and none is blocked.
+func (p *Plan) Unchanged() bool {
+	return !p.Any(func(it *Item) bool { return it.Action != action.Noop })
+}
+
+// Any reports whether an item matches.
+func (p *Plan) Any(match func(*Item) bool) bool {
+	for i := range p.Items {
+		if match(&p.Items[i]) {
+			return true
+		}
+	}
+	return false
+}
+
+// Filter returns a copy of the plan with only some items.
+func (p *Plan) Filter(keep func(*Item) bool) *Plan {
+	part := *p
+	part.Items = nil
+	for i := range p.Items {
+		if keep(&p.Items[i]) {
+			part.Items = append(part.Items, p.Items[i])
+		}
+	}
+	return &part
+}
+
+// TakeOvers maps the resources that the plan takes over to their physical IDs.
+func (p *Plan) TakeOvers() map[string]string {
+	out := map[string]string{}
+	for i := range p.Items {
+		if it := &p.Items[i]; it.Action == action.Adopt {
+			out[it.ID] = it.Physical
+		}
+	}
+	return out
+}
+
+// NoSuchItem returns the error for a flag that names a resource the plan does not have.
+func (p *Plan) NoSuchItem(flag, id string) error {
+	if id == "*" {
+		return fmt.Errorf("%s does not take '*': name each resource", flag)
+	}
+	var known []string
+	for i := range p.Items {
+		known = append(known, p.Items[i].ID)
+	}
+	if nested := p.idsUnder(id + "/"); len(nested) > 0 {
+		return fmt.Errorf("%s %s: name the resources in this nested stack: %s", flag, id, words.Some(nested, 10))
+	}
+	return fmt.Errorf("%s %s: the plan has no such resource%s", flag, id, template.DidYouMean(id, known))
+}

@@ -1,0 +1,60 @@
+package plan
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"maps"
+	"slices"
+
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+)
+
+// OutputsDiffer reports whether a deploy without changes must still run, to store new outputs or parameters.
+func (p *Plan) OutputsDiffer(v record.View) (bool, error) {
+	if p.Verb != VerbDeploy || !p.Unchanged() || slices.ContainsFunc(p.Outputs, func(o Output) bool { return o.Value.HasUnknown() }) {
+		return false, nil
+	}
+	runs, err := v.Executions(p.Stack)
+	if last := record.LastDeploy(runs); last != nil && basisDiffers(last.Basis, p.Basis) {
+		return true, err
+	}
+	stored := cmp.Or(LastWithOutputs(runs), &record.Execution{}).Outputs
+	if differ := !slices.EqualFunc(stored, p.Outputs, sameOutput); differ || err != nil || len(p.Template.Parameters) == 0 {
+		return differ, err
+	}
+	last, err := LastParameters(v, p.Stack)
+	same := func(x, y value.Value) bool { return x.HasSensitive() && y.HasSensitive() || value.Equal(x, y) }
+	return !maps.EqualFunc(last, p.SetParameters(), same), err
+}
+
+// LastWithOutputs returns the newest run that stored outputs, or nil.
+func LastWithOutputs(runs []record.Execution) *record.Execution {
+	for i := range slices.Backward(runs) {
+		if runs[i].Outputs != nil {
+			return &runs[i]
+		}
+	}
+	return nil
+}
+
+func sameOutput(x, y record.Output) bool {
+	xJSON, xErr := json.Marshal(x)
+	yJSON, yErr := json.Marshal(y)
+	return xErr == nil && yErr == nil && bytes.Equal(xJSON, yJSON) && value.Equal(x.Value, y.Value)
+}
+
+// basisDiffers reports a change that other commands go by: termination protection, or which exports the stack imports.
+func basisDiffers(x, y record.Basis) bool {
+	imports := func(b record.Basis) (names []string) {
+		for _, a := range b.Answers {
+			if a.Kind == resource.LookupExport {
+				names = append(names, a.Name)
+			}
+		}
+		return names
+	}
+	return x.CDK.Protected != y.CDK.Protected || !slices.Equal(imports(x), imports(y))
+}

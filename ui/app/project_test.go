@@ -1,0 +1,88 @@
+package app
+
+import (
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"reclaim/engine/plan"
+	"reclaim/engine/project"
+	"reclaim/engine/record"
+)
+
+const optionalFile = `Parameters: {Stage: {Type: String, Default: dev}, Key: {Type: String, NoEcho: true, Default: none}}
+Conditions: {Prod: !Equals [!Ref Stage, prod]}
+Resources:
+  Page: {Type: Std::FS::File, Properties: {Path: ./page, Content: !Sub "${Stage} ${Key}"}}
+  Extra: {Type: Std::FS::File, Condition: Prod, Properties: {Path: ./extra, Content: extra}}
+Outputs: {Stage: {Value: !Ref Stage}}
+`
+
+// S52
+func TestOrphansOfAFileUseTheDeployedParameters(t *testing.T) {
+	w := newWorld(t)
+	w.apply(0, w.plan(optionalFile, "Stage=prod"))
+	for want, parameters := range [][]string{nil, {"Stage=dev"}} {
+		if list := must(w.Orphans(w.ctx, OrphanQuery{File: "app.yaml", Parameters: parameters})); len(list.Orphans) != want {
+			t.Errorf("with %q: %+v", parameters, list.Orphans)
+		}
+	}
+}
+
+func TestPlanningAgainSeesAnEditOfReclaimYAML(t *testing.T) {
+	w := newWorld(t)
+	w.write(project.FileName, "stacks: {app: {template: app.yaml, parameters: {Stage: test, Key: old}}}")
+	c := w.plan(optionalFile)
+	w.apply(0, c)
+	w.write(project.FileName, "stacks: {app: {template: app.yaml, parameters: {Stage: prod, Key: new}}}")
+	if listed := must(w.PlanStack(w.ctx, c.Plan.Stack)).Plan.Template.Listed; !slices.Equal(listed, []string{"Key=…", "Stage=prod"}) {
+		t.Errorf("the plan lists %q", listed)
+	}
+	w.apply(0, must(w.Replan(w.ctx, c)))
+	if got := string(must(os.ReadFile("page"))); got != "prod new" {
+		t.Errorf("deployed %q", got)
+	}
+	w.write(project.FileName, "stacks: {app: {template: app.yaml}}")
+	if _, err := w.PlanStack(w.ctx, c.Plan.Stack); err == nil {
+		t.Error("a secret fell back to its default")
+	}
+}
+
+func TestOutputsTellACleanUpFromADestroy(t *testing.T) {
+	w := newWorld(t)
+	c := w.plan(optionalFile, "Stage=prod")
+	w.apply(0, c)
+	r := w.apply(0, must(w.PlanRemoval(w.ctx, c.Plan.Stack, record.Ref{ID: "Extra", Gen: 1})), plan.GrantDelete)
+	if since := must(w.Outputs(w.ctx, c.Plan.Stack)).Since; !slices.Equal(since, []string{"clean-up " + r.Execution}) {
+		t.Errorf("later runs: %q", since)
+	}
+}
+
+func TestAPlanInTheWrongRegionLeavesTheListOnceCorrected(t *testing.T) {
+	w := newWorld(t)
+	w.Region = "eu-west-2"
+	wrong := w.plan(logGroup)
+	w.Region = ""
+	right := w.plan(logGroup)
+	w.apply(0, right)
+	if stacks := must(w.Stacks(w.ctx)); len(stacks) != 1 || stacks[0].ID != right.Plan.Stack {
+		t.Errorf("listed %+v", stacks)
+	}
+	must(w.LoadPlan(w.ctx, wrong.Plan.Fingerprint))
+	w.apply(0, wrong)
+	if stacks := must(w.Stacks(w.ctx)); len(stacks) != 2 {
+		t.Errorf("after a deploy to both, listed %+v", stacks)
+	}
+}
+
+func TestAPrefixOfTwoPlansChoosesNeither(t *testing.T) {
+	w := newWorld(t)
+	p := w.plan(optionalFile).Plan
+	twin := record.StackID{Name: "aaa", Scope: p.Stack.Scope}
+	w.check(w.store.SavePlan(w.ctx, twin, p.Fingerprint[:4]+strings.Repeat("0", 60), []byte("{}")))
+	if _, err := w.LoadPlan(w.ctx, p.Fingerprint[:4]); err == nil {
+		t.Error("one was chosen")
+	}
+	must(w.LoadPlan(w.ctx, p.Fingerprint[:20]))
+}
