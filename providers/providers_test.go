@@ -14,7 +14,7 @@ import (
 	"reclaim/providers/providertest"
 )
 
-// ownProperties are those that Reclaim adds on purpose. docs/types.md describes them.
+// ownProperties are those that Reclaim adds on purpose. docs/templates.md describes them.
 var ownProperties = map[string][]string{"AWS::Config::ConfigurationRecorder": {"Recording", "Tags"}}
 
 func TestEveryPropertyOfATypeIsHandledOrRefusedWithAReason(t *testing.T) {
@@ -105,7 +105,7 @@ func TestAnUnknownTypeHasNeitherSchemaNorProvider(t *testing.T) {
 	if _, ok := providers.Lookup("AWS::Nothing::Here"); ok {
 		t.Error("it has a schema")
 	}
-	providertest.Sim(t) // sets the environment
+	providertest.Sim(t).Listen(t)
 	c, err := providers.Open(t.Context(), providers.Config{Machine: "m1"}, []string{"AWS::Nothing::Here"})
 	if err != nil {
 		t.Fatalf("open: %v", err)
@@ -147,7 +147,7 @@ func TestLocalTypesNeedNoCloud(t *testing.T) {
 }
 
 func TestEveryTypeHasAProviderOfItsOwnSchema(t *testing.T) {
-	providertest.Sim(t) // sets the environment
+	providertest.Sim(t).Listen(t)
 	types := providers.Native()
 	c, err := providers.Open(t.Context(), providers.Config{Machine: "m1"}, types)
 	if err != nil {

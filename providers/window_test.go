@@ -42,7 +42,7 @@ func abilities(p resource.Provider) [3]bool {
 
 // S12: --visibility-delay can raise the schema's window.
 func TestAWindowIsRaisedAndNeverLowered(t *testing.T) {
-	providertest.Sim(t) // sets the environment
+	providertest.Sim(t).Listen(t)
 	for _, least := range []time.Duration{-time.Hour, 0, time.Second, 15 * time.Second, time.Hour} {
 		c := windowed(t, least)
 		for _, s := range providertest.Native(t) {
@@ -70,7 +70,7 @@ func TestAWindowIsRaisedAndNeverLowered(t *testing.T) {
 
 // S12, row 10: a longer window makes recovery wait longer.
 func TestARaisedWindowIsWaitedFor(t *testing.T) {
-	providertest.Sim(t)
+	providertest.Sim(t).Listen(t)
 	sent := time.Date(2026, 3, 1, 14, 1, 7, 0, time.UTC)
 	judge := func(least time.Duration) recovery.Finding {
 		s := provider(t, windowed(t, least), "AWS::IAM::Role").Schema()

@@ -8,7 +8,6 @@ import (
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/providers/awssim"
-	"reclaim/providers/providertest"
 )
 
 // policyOn is a stack of the roles a, b and c, with a policy on the named ones.
@@ -87,7 +86,7 @@ func TestTheTargetsOfAPolicyChangeInPlace(t *testing.T) {
 	} {
 		t.Run("after a lost answer it "+name, func(t *testing.T) {
 			w := start(t)
-			w.sim.AddFault(awssim.Fault{Operation: "PutRolePolicy", Kind: providertest.Unanswered})
+			w.sim.AddFault(awssim.Fault{Operation: "PutRolePolicy", Kind: awssim.ExecutedUnanswered})
 			w.deploy(after)
 			w.wantPolicyOn("a", "b", "c")
 			w.elapse()

@@ -276,7 +276,7 @@ func wholeGroup(k clients) (any, any, error) {
 		return nil, nil, err
 	}
 	return []any{*g.Arn, *g.LogGroupArn, string(g.LogGroupClass), *g.KmsKeyId, g.RetentionInDays == nil, *g.StoredBytes, tags.Tags,
-			aws.ToInt64(g.CreationTime) > 1e12},
+			time.Since(time.UnixMilli(aws.ToInt64(g.CreationTime))).Abs() < time.Hour},
 		[]any{*groupARN(name) + ":*", *groupARN(name), "INFREQUENT_ACCESS", *keyARN, true, int64(0), map[string]string{"a": "1"}, true}, nil
 }
 

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 )
@@ -44,14 +46,21 @@ func (b behaviour) check(k clients) string {
 }
 
 func TestTheSDKIsAnsweredAsByTheServices(t *testing.T) {
-	t.Parallel()
-	_, url := newCloud(t, Config{Scale: claimScale})
-	for _, b := range behaviours() {
+	var log []Request
+	all, ran := behaviours(), 0
+	for _, b := range all {
 		t.Run(b.claim, func(t *testing.T) {
-			if diff := b.check(newClients(t, url, plainKey, region)); diff != "" {
-				t.Error(diff)
-			}
+			synctest.Test(t, func(t *testing.T) {
+				s, k := inMemory(t, Config{Scale: claimScale, Latency: time.Millisecond}) // so that polling moves the clock
+				if diff := b.check(k); diff != "" {
+					t.Error(diff)
+				}
+				log, ran = append(log, s.Log()...), ran+1
+			})
 		})
+	}
+	if ran == len(all) { // -run may have left some out
+		checkCoverage(t, log)
 	}
 }
 
@@ -87,15 +96,10 @@ func fromTheModels(r Request) bool {
 // modelled reports whether the models of testdata have a service, or an operation of one.
 func modelled(what string) bool { return strings.Contains("\n"+modelErrors, "\n"+what) }
 
-// Every modelled operation needs a claim, and every error must have a code and status from its model.
-func TestEveryOperationIsClaimed(t *testing.T) {
-	t.Parallel()
-	s, url := newCloud(t, Config{Scale: claimScale})
-	for _, b := range behaviours() {
-		b.do(newClients(t, url, plainKey, region)) //nolint:errcheck // judged above
-	}
+// checkCoverage requires a claim for every modelled operation, and the model's code and status for every error.
+func checkCoverage(t *testing.T, log []Request) {
 	executed, refused := map[string]bool{}, map[string]bool{}
-	for _, r := range s.Log() {
+	for _, r := range log {
 		executed[r.Service+"."+r.Operation] = executed[r.Service+"."+r.Operation] || r.Executed
 		refused[r.Service+"."+r.Operation] = refused[r.Service+"."+r.Operation] || !r.Executed
 		if !r.Executed && !fromTheModels(r) {

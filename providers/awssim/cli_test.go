@@ -4,9 +4,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
+
+	"reclaim/engine/testtool"
 )
 
 // cliStep is one call of the aws CLI: its words, and what its output must have (on stderr where refuse is set).
@@ -86,11 +87,8 @@ var cliScripts = map[string][]cliStep{
 }
 
 func TestTheAWSCommandLineDrivesEveryService(t *testing.T) {
-	bin, err := exec.LookPath("aws")
-	if err != nil {
-		t.Skip("skipped: needs aws")
-	}
-	s, url := newCloud(t, Config{Scale: claimScale})
+	bin := testtool.Need(t, "aws")
+	s, url := newCloud(t, Config{Scale: 0.001}) // every delay ends before the next call starts
 	archive := filepath.Join(t.TempDir(), "code.zip")
 	if err := os.WriteFile(archive, archiveOne, 0o644); err != nil {
 		t.Fatal(err)
@@ -135,8 +133,7 @@ func runCLI(t *testing.T, s *Server, bin, url string, step cliStep) {
 		args = append(args, w)
 	}
 	cmd := exec.Command(bin, args...)
-	ours := slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "AWS_") })
-	cmd.Env = append(ours, "AWS_ACCESS_KEY_ID="+plainKey, "AWS_SECRET_ACCESS_KEY=secret", "AWS_PAGER=",
+	cmd.Env = testtool.Environ("AWS_ACCESS_KEY_ID="+plainKey, "AWS_SECRET_ACCESS_KEY=secret", "AWS_PAGER=",
 		"AWS_CONFIG_FILE="+os.DevNull, "AWS_SHARED_CREDENTIALS_FILE="+os.DevNull, "AWS_MAX_ATTEMPTS=1")
 	out, err := cmd.CombinedOutput()
 	if (err != nil) != step.refuse || !strings.Contains(string(out), step.has) {

@@ -64,16 +64,28 @@ type clients struct {
 }
 
 func newClients(t *testing.T, url, key, region string) clients {
-	t.Helper()
+	// With keep-alives, net/http itself repeats a GET on a connection that was closed under it.
+	return clientsVia(t, &http.Transport{DisableKeepAlives: true}, url, key, region)
+}
+
+// inMemory starts a cloud without a socket, which would stop the clock of synctest.
+func inMemory(t *testing.T, cfg Config) (*Server, clients) {
+	s, err := New(cfg)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { s.Close() })
+	return s, clientsVia(t, s, "http://127.0.0.1:9", plainKey, region)
+}
+
+func clientsVia(t *testing.T, via http.RoundTripper, url, key, region string) clients {
 	cfg := aws.Config{
 		Logger:       logging.Nop{},
 		Region:       region,
 		BaseEndpoint: aws.String(url),
 		Credentials:  credentials.NewStaticCredentialsProvider(key, "secret", ""),
 		Retryer:      func() aws.Retryer { return aws.NopRetryer{} },
-		HTTPClient: awshttp.NewBuildableClient().WithTransportOptions(func(tr *http.Transport) {
-			tr.DisableKeepAlives = true // else net/http itself repeats a GET on a connection that was closed under it
-		}),
+		HTTPClient:   &http.Client{Transport: via},
 	}
 	n := 0
 	prefix := strings.NewReplacer("/", "-", " ", "-", ",", "", "'", "", ":", "").Replace(t.Name())

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
@@ -256,7 +257,7 @@ func TestAFaultPicksItsRequests(t *testing.T) {
 	}
 }
 
-// S5, strike b: a stranger takes the name between the read and the create.
+// S5: a stranger takes the name between the read and the create.
 func TestAStrangerActsJustBeforeARequest(t *testing.T) {
 	s, url := newCloud(t, Config{})
 	k := newClients(t, url, plainKey, region)
@@ -354,8 +355,7 @@ func TestAFaultReadsItsDelayAsTextOrNanoseconds(t *testing.T) {
 // overlap sends four changes of one role at once, of which the first takes its time.
 func overlap(t *testing.T, kind FaultKind) (codes map[string]int, kept int) {
 	t.Helper()
-	s, url := newCloud(t, Config{})
-	k := newClients(t, url, plainKey, region)
+	s, k := inMemory(t, Config{})
 	name, err := k.role(nil)
 	if err != nil {
 		t.Fatal(err)
@@ -376,10 +376,12 @@ func overlap(t *testing.T, kind FaultKind) (codes map[string]int, kept int) {
 }
 
 func TestOverlappingChangesAreRefusedOrLost(t *testing.T) {
-	if codes, kept := overlap(t, OverlapRefused); codes["ConcurrentModification"] != 3 || kept != 1 {
-		t.Errorf("refused: %v, %d kept", codes, kept)
-	}
-	if codes, kept := overlap(t, OverlapLost); codes[""] != 4 || kept != 1 {
-		t.Errorf("lost: %v, %d kept", codes, kept)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		if codes, kept := overlap(t, OverlapRefused); codes["ConcurrentModification"] != 3 || kept != 1 {
+			t.Errorf("refused: %v, %d kept", codes, kept)
+		}
+		if codes, kept := overlap(t, OverlapLost); codes[""] != 4 || kept != 1 {
+			t.Errorf("lost: %v, %d kept", codes, kept)
+		}
+	})
 }

@@ -26,10 +26,13 @@ type Request struct {
 }
 
 // Log returns every request in the order of arrival, also those that were refused.
-func (s *Server) Log() []Request {
+func (s *Server) Log() []Request { return s.LogAfter(0) }
+
+// LogAfter returns the log without its first n requests.
+func (s *Server) LogAfter(n int) []Request {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return slices.Clone(s.log) // Params are never changed once logged
+	return slices.Clone(s.log[min(n, len(s.log)):]) // Params are never changed once logged
 }
 
 // put writes an entry back into the log, and to the log's file.

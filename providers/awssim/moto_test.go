@@ -2,15 +2,10 @@ package awssim
 
 import (
 	"fmt"
-	"io"
-	"net"
-	"net/http"
-	"os"
-	"os/exec"
 	"strings"
-	"syscall"
 	"testing"
-	"time"
+
+	"reclaim/engine/testtool"
 )
 
 // Reasons that several claims share.
@@ -232,45 +227,8 @@ var motoDisagrees = map[string]string{
 	"the deployments of no API":                                                                                motoNoChildren,
 }
 
-// startMoto starts moto_server on a free port and returns its URL once it answers.
-func startMoto(t *testing.T) string {
-	t.Helper()
-	bin, err := exec.LookPath("moto_server")
-	if err != nil {
-		t.Skip("skipped: needs moto_server")
-	}
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	port := fmt.Sprint(l.Addr().(*net.TCPAddr).Port)
-	l.Close()
-	cmd := exec.Command(bin, "-H", "127.0.0.1", "-p", port)
-	cmd.Env = append(os.Environ(), "MOTO_IAM_LOAD_MANAGED_POLICIES=true")
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // a launcher may start the server as its child
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) //nolint:errcheck // it may have ended
-		cmd.Wait()                                      //nolint:errcheck // killed
-	})
-	url := "http://127.0.0.1:" + port
-	for deadline := time.Now().Add(time.Minute); ; time.Sleep(100 * time.Millisecond) {
-		resp, err := http.Get(url + "/moto-api/data.json")
-		if err == nil {
-			io.Copy(io.Discard, resp.Body) //nolint:errcheck // only whether it answers
-			resp.Body.Close()
-			return url
-		}
-		if time.Now().After(deadline) {
-			t.Fatalf("moto_server does not answer: %v", err)
-		}
-	}
-}
-
 func TestMotoAgreesButWhereWeSayWhyNot(t *testing.T) {
-	url := startMoto(t)
+	url := testtool.Moto(t)
 	known := map[string]bool{}
 	for _, b := range behaviours() {
 		known[b.claim] = true

@@ -16,9 +16,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
-	"net"
 	"net/http"
-	"net/netip"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -114,31 +112,6 @@ func (s *Server) ID() string {
 	return s.state.ID
 }
 
-// Listen serves on addr in a goroutine and returns the URL to use as AWS_ENDPOINT_URL. The host must be 127.0.0.1: the
-// simulator accepts every credential, so no other machine may reach it. Port 0 picks a free one.
-func (s *Server) Listen(addr string) (url string, err error) {
-	host, _, err := net.SplitHostPort(addr)
-	if err != nil {
-		return "", fmt.Errorf("listen on %q: %w", addr, err)
-	}
-	if ip, err := netip.ParseAddr(host); err != nil || ip != netip.AddrFrom4([4]byte{127, 0, 0, 1}) {
-		return "", fmt.Errorf("listen on %q: the simulated cloud accepts any credential, so it serves on 127.0.0.1 only", addr)
-	}
-	l, err := net.Listen("tcp", addr)
-	if err != nil {
-		return "", fmt.Errorf("listen on %q: %w", addr, err)
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.http != nil {
-		l.Close()
-		return "", fmt.Errorf("listen on %q: already serving on another address", addr)
-	}
-	s.http = &http.Server{Handler: s, ReadHeaderTimeout: 10 * time.Second, IdleTimeout: 2 * time.Minute}
-	go s.http.Serve(l) //nolint:errcheck // ends with ErrServerClosed when Close is called
-	return "http://" + l.Addr().String(), nil
-}
-
 // Close stops serving, executes delayed requests as AWS would, and saves. It returns the first error from saving.
 func (s *Server) Close() error {
 	var err error
@@ -162,44 +135,6 @@ func (s *Server) Close() error {
 	s.settle(s.cfg.Now().Add(time.Hour)) // accepted requests finish too
 	s.save()
 	return errors.Join(err, s.saveErr)
-}
-
-// ServeHTTP answers the services' operations, and the admin paths under /_sim/.
-func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	w.Header().Set(SimHeader, s.ID())
-	w.Header().Set("Date", s.cfg.Now().UTC().Format(http.TimeFormat))
-	if isAdmin(r) {
-		s.admin.ServeHTTP(w, r)
-		return
-	}
-	x := s.readExchange(w, r)
-	a := s.handle(x)
-	if a.wait += s.cfg.Latency; a.wait > 0 && !s.sleep(r.Context(), a.wait) {
-		s.unanswered(x)
-		panic(http.ErrAbortHandler)
-	}
-	if a.drop {
-		panic(http.ErrAbortHandler) // net/http closes the connection without a byte of answer
-	}
-	for k, v := range a.header {
-		w.Header().Set(k, v)
-	}
-	w.Header().Set("Date", s.cfg.Now().UTC().Format(http.TimeFormat))
-	w.WriteHeader(a.status)
-	w.Write(a.body) //nolint:errcheck // the client may be gone; the log says what was executed
-}
-
-// sleep waits for d, and reports whether the client and the server were still there at its end.
-func (s *Server) sleep(ctx context.Context, d time.Duration) bool {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-t.C:
-		return true
-	case <-ctx.Done():
-	case <-s.closing:
-	}
-	return false
 }
 
 func (s *Server) scaled(d time.Duration) time.Duration {

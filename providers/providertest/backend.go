@@ -1,19 +1,16 @@
 package providertest
 
 import (
-	"context"
-	"encoding/json"
+	"cmp"
 	"io"
-	"net"
 	"net/http"
+	"net/http/httptest"
 	"os"
-	"os/exec"
-	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"reclaim/engine/resource"
+	"reclaim/engine/testtool"
 	"reclaim/providers"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/awssim"
@@ -21,10 +18,13 @@ import (
 
 // Backend is an AWS emulator with a session for it.
 type Backend struct {
-	Name    string // "awssim", "moto"
-	URL     string // where it listens
+	Name    string // "awssim", "moto" or "ministack"
+	URL     string // where it listens; "" for awssim
 	Session *session.Session
-	Sim     *awssim.Server // nil for moto
+	Sim     *awssim.Server // nil for the others
+
+	transport http.RoundTripper // Sim, or nil for the network
+	requests  []awssim.Request  // Sim's log, as far as it was read
 }
 
 // Native returns the schema of every type that has its own provider.
@@ -41,150 +41,91 @@ func Native(t *testing.T) []*resource.Schema {
 	return out
 }
 
-// Sim starts a simulated cloud, and sets the environment until the test ends.
+// Sim starts a simulated cloud, and sets the environment until the test ends. It uses no socket, so it works inside synctest.Test.
 func Sim(t *testing.T) *Backend {
 	t.Helper()
 	s, err := awssim.New(awssim.Config{Account: "111122223333", Region: "eu-west-1", ID: "providertest", Scale: 0.01})
 	if err != nil {
 		t.Fatalf("start simulated cloud: %v", err)
 	}
-	url, err := s.Listen("127.0.0.1:0")
-	if err != nil {
-		t.Fatalf("start simulated cloud: %v", err)
-	}
 	t.Cleanup(func() { s.Close() })
-	return &Backend{Name: "awssim", URL: url, Sim: s, Session: OpenAt(t, url)}
+	b := &Backend{Name: "awssim", Sim: s, transport: s}
+	setEnv(t, "http://127.0.0.1:9") // never dialed
+	b.Session = b.InRegion(t, "")
+	return b
+}
+
+// Listen serves the simulated cloud on a port, for clients that find it through the environment.
+func (b *Backend) Listen(t *testing.T) {
+	t.Helper()
+	url, err := b.Sim.Listen("127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	setEnv(t, url)
 }
 
 // OpenAt opens a session that goes to url and reads nothing of this machine's AWS configuration.
-func OpenAt(t *testing.T, url string) *session.Session {
-	t.Helper()
+func OpenAt(t *testing.T, url string) *session.Session { return listening(t, "", url).Session }
+
+func listening(t *testing.T, name, url string) *Backend {
+	setEnv(t, url)
+	b := &Backend{Name: name, URL: url}
+	b.Session = b.InRegion(t, "")
+	return b
+}
+
+func setEnv(t *testing.T, url string) {
 	for name, text := range map[string]string{
-		"AWS_ENDPOINT_URL": url, "AWS_REGION": "eu-west-1", "AWS_ACCESS_KEY_ID": "test", "AWS_SECRET_ACCESS_KEY": "test", "AWS_SESSION_TOKEN": "",
-		"AWS_PROFILE": "", "AWS_CONFIG_FILE": os.DevNull, "AWS_SHARED_CREDENTIALS_FILE": os.DevNull, "AWS_EC2_METADATA_DISABLED": "true", "AWS_CA_BUNDLE": "",
+		"AWS_ENDPOINT_URL": url, "AWS_REGION": "eu-west-1", "AWS_EC2_METADATA_DISABLED": "true", "AWS_CA_BUNDLE": "",
+		"AWS_ACCESS_KEY_ID": "test", "AWS_SECRET_ACCESS_KEY": "test", "AWS_SESSION_TOKEN": "",
+		"AWS_PROFILE": "", "AWS_CONFIG_FILE": os.DevNull, "AWS_SHARED_CREDENTIALS_FILE": os.DevNull,
 	} {
 		t.Setenv(name, text)
 	}
-	s, err := session.Open(t.Context(), session.Config{})
+}
+
+// Moto starts moto. That takes seconds, so a package does it once, in TestMoto.
+func Moto(t *testing.T) *Backend { return listening(t, "moto", testtool.Moto(t)) }
+
+// Ministack starts ministack.
+func Ministack(t *testing.T) *Backend { return listening(t, "ministack", testtool.Ministack(t)) }
+
+// Serving returns a session whose requests all go to h.
+func Serving(t *testing.T, h http.HandlerFunc) *session.Session {
+	server := httptest.NewServer(h)
+	t.Cleanup(server.Close)
+	return OpenAt(t, server.URL)
+}
+
+// Canned returns a session for a JSON service that answers each operation with its body, or with {}.
+func Canned(t *testing.T, bodies map[string]string) *session.Session {
+	return Serving(t, func(w http.ResponseWriter, r *http.Request) {
+		_, operation, _ := strings.Cut(r.Header.Get("X-Amz-Target"), ".")
+		io.WriteString(w, cmp.Or(bodies[operation], "{}"))
+	})
+}
+
+// InRegion opens another session. "" is the default region.
+func (b *Backend) InRegion(t *testing.T, region string) *session.Session {
+	t.Helper()
+	s, err := session.Open(t.Context(), session.Config{Region: region, Transport: b.transport})
 	if err != nil {
 		t.Fatalf("open session: %v", err)
 	}
 	return s
 }
 
-// Moto starts moto_server, or skips the test where it is not installed.
-func Moto(t *testing.T) *Backend {
+// Provider opens the provider that the program uses for a type. "" is the default region.
+func (b *Backend) Provider(t *testing.T, typ, region string) resource.Provider {
 	t.Helper()
-	path, err := exec.LookPath("moto_server")
-	if err != nil {
-		t.Skip("skipped: needs moto_server")
-	}
-	l, err := net.Listen("tcp", "127.0.0.1:0")
+	c, err := providers.Open(t.Context(), providers.Config{Region: region, Transport: b.transport}, []string{typ})
 	if err != nil {
 		t.Fatal(err)
-	}
-	addr := l.Addr().String()
-	l.Close()
-	host, port, _ := strings.Cut(addr, ":")
-	cmd := exec.Command(path, "-H", host, "-p", port)
-	env := slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "AWS_") }) // a second server must not inherit the first's settings
-	cmd.Env = append(env, "MOTO_IAM_LOAD_MANAGED_POLICIES=true")
-	if err := cmd.Start(); err != nil {
-		t.Fatalf("start moto_server: %v", err)
-	}
-	t.Cleanup(func() { cmd.Process.Kill(); cmd.Wait() })
-	awaitServer(t, "http://"+addr)
-	return &Backend{Name: "moto", URL: "http://" + addr, Session: OpenAt(t, "http://"+addr)}
-}
-
-// Ministack starts ministack, or skips the test where it is not installed.
-func Ministack(t *testing.T) *Backend {
-	t.Helper()
-	path, err := exec.LookPath("ministack")
-	if err != nil {
-		t.Skip("skipped: needs ministack")
-	}
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	addr := l.Addr().String()
-	l.Close()
-	_, port, _ := strings.Cut(addr, ":")
-	cmd := exec.Command(path)
-	env := slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "AWS_") })
-	cmd.Env = append(env, "GATEWAY_PORT="+port, "BIND_HOST=127.0.0.1", "IOT_MTLS_ENABLED=0", "SFTP_ENABLED=0", "DOCKER_HOST=unix://"+t.TempDir()+"/none")
-	if err := cmd.Start(); err != nil {
-		t.Fatalf("start ministack: %v", err)
-	}
-	t.Cleanup(func() { cmd.Process.Kill(); cmd.Wait() })
-	awaitServer(t, "http://"+addr)
-	return &Backend{Name: "ministack", URL: "http://" + addr, Session: OpenAt(t, "http://"+addr)}
-}
-
-// awaitServer waits until url answers; starting takes moto some seconds.
-func awaitServer(t *testing.T, url string) {
-	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
-	defer cancel()
-	for ctx.Err() == nil {
-		resp, err := http.Get(url + "/moto-api/")
-		if err == nil {
-			io.Copy(io.Discard, resp.Body)
-			resp.Body.Close()
-			return
-		}
-		time.Sleep(100 * time.Millisecond)
-	}
-	t.Fatalf("moto_server did not start at %s", url)
-}
-
-// Log returns what the backend was sent, for Case.Log. It is nil if it keeps no log.
-func (b *Backend) Log() func() []Sent {
-	if b.Sim == nil {
-		return nil
-	}
-	return func() []Sent {
-		var out []Sent
-		for _, r := range b.Sim.Log() {
-			params, _ := json.Marshal(r.Params) // plain data, as it was decoded
-			out = append(out, Sent{Operation: r.Operation, Changing: r.Changing, Params: string(params)})
-		}
-		return out
-	}
-}
-
-// Break arms one fault, for Case.Break. It is nil if the backend has none. "error:CODE" answers that code.
-func (b *Backend) Break() func(op, kind string) {
-	if b.Sim == nil {
-		return nil
-	}
-	return func(op, kind string) {
-		kind, code, _ := strings.Cut(kind, ":")
-		b.Sim.AddFault(awssim.Fault{Operation: op, Kind: awssim.FaultKind(kind), Code: code, Delay: time.Hour}) // of a lag: it outlives the test
-	}
-}
-
-// inRegion opens the provider of a type on the same backend, in another region.
-func inRegion(t *testing.T, typ, region string) resource.Provider {
-	t.Helper()
-	c, err := providers.Open(t.Context(), providers.Config{Region: region}, []string{typ})
-	if err != nil {
-		t.Fatalf("open %s: %v", region, err)
 	}
 	p, ok := c.Provider(typ)
 	if !ok {
 		t.Fatalf("no provider of %s", typ)
 	}
 	return p
-}
-
-// InRegion opens another session to the same backend, in another region.
-func (b *Backend) InRegion(t *testing.T, region string) *session.Session {
-	t.Helper()
-	s, err := session.Open(t.Context(), session.Config{Region: region})
-	if err != nil {
-		t.Fatalf("open session: %v", err)
-	}
-	return s
 }

@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
@@ -19,6 +18,7 @@ import (
 type Case struct {
 	Name     string // of the backend and variant: "awssim", "awssim websocket"
 	Provider resource.Provider
+	Backend  *Backend // nil for a local type
 
 	// Sample returns the params of the n-th object: all that this variant allows, none at its default, and names unique to n.
 	Sample func(n int) value.Map
@@ -48,9 +48,6 @@ type Case struct {
 	Page     int               // objects on one of its pages
 	Busy     string            // DeleteOp's code for a concurrent change, if any
 
-	Log   func() []Sent         // what the service was sent, or nil if it keeps no log
-	Break func(op, kind string) // arms a fault for the next call of op, or nil if the service has none
-
 	// Disagrees names claims that this backend is known to break, with the reason; they are skipped by name.
 	Disagrees map[string]string
 	// Unsent names the params that are not sent verbatim, with the reason.
@@ -60,24 +57,6 @@ type Case struct {
 
 	next int // number of the next object
 }
-
-// Sent is one request as the service saw it.
-type Sent struct {
-	Operation string
-	Changing  bool
-	Params    string // JSON of the members as sent
-}
-
-// Faults that Break knows.
-const (
-	Denied     = "denied"
-	Throttled  = "throttled"
-	Expired    = "expired"
-	Malformed  = "malformed"
-	Unanswered = "executed-unanswered"
-	ServerFail = "error"
-	Lag        = "lag" // of a create: reads do not see the new object
-)
 
 // tags are the ownership tags of the n-th object.
 func tags(n int) resource.Tags {
@@ -128,20 +107,11 @@ func (c *Case) createTagged(t *testing.T, differ resource.Tags) object {
 	return object{n: n, key: made.Key, params: params, made: made}
 }
 
-// settle reads until the object is ready, as the engine does.
+// settle waits until the object is ready, if its type takes time.
 func (c *Case) settle(t *testing.T, key resource.Key) {
 	t.Helper()
-	if !c.Provider.Schema().Settles {
-		return
-	}
-	for began := time.Now(); ; time.Sleep(20 * time.Millisecond) {
-		o := c.read(t, key)
-		if o.Ready {
-			return
-		}
-		if time.Since(began) > time.Minute {
-			t.Fatalf("%v is not ready after a minute: %s", key, o.NotReady)
-		}
+	if c.Provider.Schema().Settles {
+		AwaitReady(t, c.Provider, key)
 	}
 }
 
@@ -210,7 +180,7 @@ func (c *Case) sync(t *testing.T, key resource.Key, desired, recorded value.Map,
 	var names []string
 	before := c.changes()
 	defer func() {
-		if sent := c.changes() - before; c.Log != nil && sent != len(calls) {
+		if sent := c.changes() - before; c.simulated() && sent != len(calls) {
 			t.Errorf("%d calls sent %d changing requests: the engine would have written down another number", len(calls), sent)
 		}
 	}()
@@ -231,11 +201,7 @@ func (c *Case) sync(t *testing.T, key resource.Key, desired, recorded value.Map,
 
 func (c *Case) read(t *testing.T, key resource.Key) *resource.Observation {
 	t.Helper()
-	o, err := c.Provider.Read(t.Context(), key)
-	if err != nil {
-		t.Fatalf("read %v: %v", key, err)
-	}
-	return o
+	return Read(t, c.Provider, key)
 }
 
 // delete unmakes and deletes the current object at key.
@@ -268,17 +234,6 @@ func (c *Case) remove(key resource.Key) {
 		_ = call.Run(ctx)
 	}
 	_ = c.Provider.Delete(ctx, d)
-}
-
-// gone waits until the object is gone, and reports whether it is.
-func (c *Case) gone(t *testing.T, key resource.Key) bool {
-	t.Helper()
-	for began := time.Now(); ; time.Sleep(20 * time.Millisecond) {
-		_, err := c.Provider.Read(t.Context(), key)
-		if resource.Is(err, resource.NotFound) || !c.Provider.Schema().Settles || time.Since(began) > time.Minute {
-			return resource.Is(err, resource.NotFound)
-		}
-	}
 }
 
 // same compares two params by their schema's rules and no others.
@@ -318,4 +273,19 @@ func canonical(f *resource.Field, v value.Value) value.Value {
 		return value.Of(strings.ToLower(v.Reveal()))
 	}
 	return v
+}
+
+// check compares each readable param with the expected one.
+func (c *Case) check(t *testing.T, key resource.Key, want value.Map) {
+	t.Helper()
+	o := c.read(t, key)
+	for name, v := range want {
+		f := c.Provider.Schema().Param(name)
+		if _, gap := o.Gaps[value.Path(name)]; gap || f.WriteOnly {
+			continue
+		}
+		if !same(f, v, o.Params[name]) {
+			t.Errorf("%s is %v, want %v", name, o.Params[name], v)
+		}
+	}
 }

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"reclaim/engine/testtool"
 	"reclaim/providers/awssim"
 )
 
@@ -20,12 +21,8 @@ func CheckRequests(t *testing.T, log []awssim.Request) {
 }
 
 func checkRequests(t *testing.T, log []awssim.Request) {
-	ministack, _ := exec.LookPath("ministack") // it brings a botocore that is as new as our facts
-	ministack, _ = filepath.EvalSymlinks(ministack)
-	python := filepath.Dir(ministack) + "/python3"
-	if exec.Command(python, "-c", "import botocore").Run() != nil {
-		t.Skip("skipped: needs ministack in a virtual environment, for its botocore")
-	}
+	ministack, _ := filepath.EvalSymlinks(testtool.Need(t, "ministack")) // it brings a botocore that is as new as our facts
+	python := testtool.Need(t, filepath.Dir(ministack)+"/python3")
 	text, err := json.Marshal(log)
 	if err != nil {
 		t.Fatal(err)

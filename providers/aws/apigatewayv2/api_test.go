@@ -1,7 +1,7 @@
 package apigatewayv2_test
 
 import (
-	"slices"
+	"maps"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -28,9 +28,7 @@ func start(t *testing.T) sim {
 func (s sim) create(t *testing.T, params value.Map, tags resource.Tags) resource.Key {
 	t.Helper()
 	all := value.Map{"Name": value.Of("orders"), "ProtocolType": value.Of("HTTP")}
-	for n, v := range params {
-		all[n] = v
-	}
+	maps.Copy(all, params)
 	made, err := s.p.Create(t.Context(), resource.Create{Params: all, Tags: tags})
 	if err != nil {
 		t.Fatalf("create: %v", err)
@@ -40,35 +38,18 @@ func (s sim) create(t *testing.T, params value.Map, tags resource.Tags) resource
 
 func (s sim) read(t *testing.T, key resource.Key) *resource.Observation {
 	t.Helper()
-	o, err := s.p.Read(t.Context(), key)
-	if err != nil {
-		t.Fatalf("read: %v", err)
-	}
-	return o
+	return providertest.Read(t, s.p, key)
 }
 
 // do lets somebody else act on the cloud.
 func (s sim) do(t *testing.T, op string, params map[string]any) {
 	t.Helper()
-	if err := s.Do(awssim.Action{Service: "apigateway", Op: op, Params: params}); err != nil {
-		t.Fatalf("%s: %v", op, err)
-	}
+	providertest.Stranger(t, s.Server, "apigateway", op, params)
 }
 
 func (s sim) sync(t *testing.T, key resource.Key, desired value.Map, write ...string) []string {
 	t.Helper()
-	calls, err := s.p.Sync(resource.Change{Key: key, Desired: desired, Observed: s.read(t, key), Write: write})
-	if err != nil {
-		t.Fatalf("sync: %v", err)
-	}
-	var names []string
-	for _, c := range calls {
-		names = append(names, c.Name)
-		if err := c.Run(t.Context()); err != nil {
-			t.Fatalf("run %s: %v", c.Name, err)
-		}
-	}
-	return names
+	return providertest.Sync(t, s.p, resource.Change{Key: key, Desired: desired, Observed: s.read(t, key), Write: write})
 }
 
 // After a lost response, only the nonce identifies an API. A namesake is listed but is no candidate.
@@ -132,28 +113,11 @@ func TestAnUpdateMentionsOnlyWhatIsWritten(t *testing.T) {
 	s := start(t)
 	key := s.create(t, value.Map{"Description": value.Of("old"), "DisableExecuteApiEndpoint": value.Of(true)}, nil)
 	s.sync(t, key, value.Map{"Name": value.Of("orders"), "Version": value.Of("2")}, "Version")
-	sent := s.last(t, "UpdateApi")
+	sent := providertest.LastSent(t, s.Server, "UpdateApi")
 	delete(sent, "apiId")
 	if d := cmp.Diff(map[string]any{"version": "2"}, sent); d != "" {
 		t.Errorf("sent (-want +got):\n%s", d)
 	}
-}
-
-// last returns the params of the last request of op.
-func (s sim) last(t *testing.T, op string) map[string]any {
-	t.Helper()
-	log := s.Log()
-	for i := range slices.Backward(log) {
-		if log[i].Operation == op {
-			out := map[string]any{}
-			for k, v := range log[i].Params {
-				out[k] = v
-			}
-			return out
-		}
-	}
-	t.Fatalf("%s was not sent", op)
-	return nil
 }
 
 // The service never returns this setting, so check the request.
@@ -161,14 +125,14 @@ func TestASettingThatIsNeverReturnedIsSentAndReadsAsAGap(t *testing.T) {
 	s := start(t)
 	key := s.create(t, value.Map{"ProtocolType": value.Of("WEBSOCKET"), "RouteSelectionExpression": value.Of("$request.body.a"),
 		"DisableSchemaValidation": value.Of("true")}, nil)
-	if got := s.last(t, "CreateApi")["disableSchemaValidation"]; got != true {
+	if got := providertest.LastSent(t, s.Server, "CreateApi")["disableSchemaValidation"]; got != true {
 		t.Errorf("the create sent %v, want true", got)
 	}
 	if got := s.read(t, key).Gaps["DisableSchemaValidation"].Kind; got != resource.GapNotReturned {
 		t.Errorf("gap is %q, want not returned", got)
 	}
 	s.sync(t, key, value.Map{}, "DisableSchemaValidation")
-	if got := s.last(t, "UpdateApi")["disableSchemaValidation"]; got != false {
+	if got := providertest.LastSent(t, s.Server, "UpdateApi")["disableSchemaValidation"]; got != false {
 		t.Errorf("the update sent %v, want false", got)
 	}
 }

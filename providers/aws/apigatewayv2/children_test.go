@@ -24,15 +24,11 @@ type inAPI struct {
 func within(t *testing.T, protocol, typ string) inAPI {
 	t.Helper()
 	b := providertest.Sim(t)
-	return inAPI{sim{b.Sim, of(t, b, typ)}, newParent(t, b, protocol)}
+	return inAPI{sim{b.Sim, b.Provider(t, typ, "")}, newParent(t, b, protocol)}
 }
 
-func (s inAPI) params(kv ...any) value.Map {
-	m := value.Map{"ApiId": value.Of(s.id)}
-	for i := 0; i < len(kv); i += 2 {
-		m[kv[i].(string)] = value.Of(kv[i+1])
-	}
-	return m
+func (s inAPI) params(pairs ...any) value.Map {
+	return providertest.Params(pairs...).With("ApiId", value.Of(s.id))
 }
 
 func (s inAPI) add(t *testing.T, params value.Map) (resource.Created, error) {
@@ -148,7 +144,7 @@ func TestALookTellsWhatARefusalMeans(t *testing.T) {
 		"a stage that is there":                     {typ: apigatewayv2.StageType, first: stage, params: stage, want: resource.AlreadyExists},
 		"a concurrent change while a stage is made": {typ: apigatewayv2.StageType, params: stage, faults: []awssim.Fault{on("CreateStage", busy)}, want: resource.Busy},
 		"settings of a route that is not there yet": {typ: apigatewayv2.StageType, params: func(s inAPI) value.Map {
-			return stage(s).With("RouteSettings", value.OfMap(value.Map{"GET /soon": served("ThrottlingBurstLimit", 1)}))
+			return stage(s).With("RouteSettings", value.OfMap(value.Map{"GET /soon": object("ThrottlingBurstLimit", 1)}))
 		}, want: resource.NotReady},
 	} {
 		t.Run(why, func(t *testing.T) {
@@ -217,7 +213,7 @@ func TestResponseParametersTravelAsAMap(t *testing.T) {
 	s := within(t, "HTTP", apigatewayv2.IntegrationType)
 	s.mustAdd(t, s.function(t).With("ResponseParameters", value.OfMap(value.Map{"200": changes("append:header.a", "1")})))
 	want := map[string]any{"200": map[string]any{"append:header.a": "1"}}
-	if d := cmp.Diff(any(want), s.last(t, "CreateIntegration")["responseParameters"]); d != "" {
+	if d := cmp.Diff(any(want), providertest.LastSent(t, s.Server, "CreateIntegration")["responseParameters"]); d != "" {
 		t.Errorf("sent (-want +got):\n%s", d)
 	}
 }
@@ -226,21 +222,21 @@ func TestResponseParametersTravelAsAMap(t *testing.T) {
 func TestAThrottleThatIsNotSetIsNeverSent(t *testing.T) {
 	s := within(t, "HTTP", apigatewayv2.StageType)
 	s.route("GET /a")
-	made := s.mustAdd(t, s.params("StageName", "live", "DefaultRouteSettings", served("DetailedMetricsEnabled", true)))
-	if d := cmp.Diff(any(map[string]any{"detailedMetricsEnabled": true}), s.last(t, "CreateStage")["defaultRouteSettings"]); d != "" {
+	made := s.mustAdd(t, s.params("StageName", "live", "DefaultRouteSettings", object("DetailedMetricsEnabled", true)))
+	if d := cmp.Diff(any(map[string]any{"detailedMetricsEnabled": true}), providertest.LastSent(t, s.Server, "CreateStage")["defaultRouteSettings"]); d != "" {
 		t.Errorf("create sent (-want +got):\n%s", d)
 	}
-	desired := s.params("DefaultRouteSettings", served("DetailedMetricsEnabled", false), "RouteSettings", value.Map{"GET /a": served("ThrottlingBurstLimit", 0)})
+	desired := s.params("DefaultRouteSettings", object("DetailedMetricsEnabled", false), "RouteSettings", value.Map{"GET /a": object("ThrottlingBurstLimit", 0)})
 	s.sync(t, made.Key, desired, "DefaultRouteSettings", "RouteSettings")
-	sent := s.last(t, "UpdateStage")
+	sent := providertest.LastSent(t, s.Server, "UpdateStage")
 	if d := cmp.Diff(any(map[string]any{"detailedMetricsEnabled": false}), sent["defaultRouteSettings"]); d != "" {
 		t.Errorf("update sent (-want +got):\n%s", d)
 	}
 	got := s.read(t, made.Key).Params
-	if v := got["RouteSettings"].Get("GET /a"); !value.Equal(served("ThrottlingBurstLimit", 0), v) {
+	if v := got["RouteSettings"].Get("GET /a"); !value.Equal(object("ThrottlingBurstLimit", 0), v) {
 		t.Errorf("settings of the route are %v", v)
 	}
-	if v := got["DefaultRouteSettings"]; !value.Equal(served("DetailedMetricsEnabled", false), v) {
+	if v := got["DefaultRouteSettings"]; !value.Equal(object("DetailedMetricsEnabled", false), v) {
 		t.Errorf("default settings are %v", v)
 	}
 }
@@ -248,7 +244,7 @@ func TestAThrottleThatIsNotSetIsNeverSent(t *testing.T) {
 // A default throttle cannot be removed, and the update must say so.
 func TestADefaultThrottleThatStaysIsToldLoudly(t *testing.T) {
 	s := within(t, "HTTP", apigatewayv2.StageType)
-	before := s.params("StageName", "live", "DefaultRouteSettings", served("ThrottlingBurstLimit", 5))
+	before := s.params("StageName", "live", "DefaultRouteSettings", object("ThrottlingBurstLimit", 5))
 	key := s.mustAdd(t, before).Key
 	calls, err := s.p.Sync(resource.Change{Key: key, Desired: before.Without("DefaultRouteSettings"), Recorded: before, Observed: s.read(t, key), Write: []string{"DefaultRouteSettings"}})
 	if err != nil || len(calls) != 1 {
@@ -287,20 +283,10 @@ func TestOneSettingOfARouteIsTakenAway(t *testing.T) {
 	s := within(t, "HTTP", apigatewayv2.StageType)
 	s.route("GET /a")
 	settings := func(v value.Value) value.Value { return value.OfMap(value.Map{"GET /a": v}) }
-	before := s.params("StageName", "live", "RouteSettings", settings(served("ThrottlingBurstLimit", 5, "DetailedMetricsEnabled", true)))
+	before := s.params("StageName", "live", "RouteSettings", settings(object("ThrottlingBurstLimit", 5, "DetailedMetricsEnabled", true)))
 	key := s.mustAdd(t, before).Key
-	after := before.With("RouteSettings", settings(served("DetailedMetricsEnabled", true)))
-	calls, err := s.p.Sync(resource.Change{Key: key, Desired: after, Recorded: before, Observed: s.read(t, key), Write: []string{"RouteSettings"}})
-	if err != nil {
-		t.Fatalf("sync: %v", err)
-	}
-	var names []string
-	for _, c := range calls {
-		names = append(names, c.Name)
-		if err := c.Run(t.Context()); err != nil {
-			t.Fatalf("run %s: %v", c.Name, err)
-		}
-	}
+	after := before.With("RouteSettings", settings(object("DetailedMetricsEnabled", true)))
+	names := providertest.Sync(t, s.p, resource.Change{Key: key, Desired: after, Recorded: before, Observed: s.read(t, key), Write: []string{"RouteSettings"}})
 	if d := cmp.Diff([]string{"DeleteRouteSettings", "UpdateStage"}, names); d != "" {
 		t.Errorf("calls (-want +got):\n%s", d)
 	}

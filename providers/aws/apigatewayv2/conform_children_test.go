@@ -43,18 +43,6 @@ func newParent(t *testing.T, b *providertest.Backend, protocol string) *parent {
 	return p
 }
 
-// of returns the provider of one type.
-func of(t *testing.T, b *providertest.Backend, typ string) resource.Provider {
-	t.Helper()
-	for _, p := range apigatewayv2.Providers(b.Session) {
-		if p.Schema().Type == typ {
-			return p
-		}
-	}
-	t.Fatalf("no provider of %s", typ)
-	return nil
-}
-
 // integration creates one, and returns the target of routes to it.
 func (p *parent) integration() string {
 	p.t.Helper()
@@ -100,39 +88,29 @@ func (p *parent) deployment() string {
 
 // conforms is what the cases of one type have in common.
 func (p *parent) conforms(typ, one, list string, page int) providertest.Case {
-	provider := of(p.t, p.b, typ)
+	provider := p.b.Provider(p.t, typ, "")
 	absent := resource.Key{}
 	for _, k := range provider.Schema().Key {
 		absent[k] = "nobodyhere"
 	}
 	absent["ApiId"] = p.id
 	return providertest.Case{Name: p.b.Name, Provider: provider, Absent: absent, Busy: "ConflictException", CreateOp: "Create" + one, DeleteOp: "Delete" + one, ReadOp: "Get" + one,
-		ListOp: list, Page: page, Log: p.b.Log(), Break: p.b.Break()}
-}
-
-func pairs(kv ...string) value.Value {
-	m := value.Map{}
-	for i := 0; i < len(kv); i += 2 {
-		m[kv[i]] = value.Of(kv[i+1])
-	}
-	return value.OfMap(m)
+		ListOp: list, Page: page, Backend: p.b}
 }
 
 // changes is one status of ResponseParameters.
 func changes(kv ...string) value.Value {
 	var list []value.Value
 	for i := 0; i < len(kv); i += 2 {
-		list = append(list, pairs("Destination", kv[i], "Source", kv[i+1]))
+		list = append(list, object("Destination", kv[i], "Source", kv[i+1]))
 	}
 	return value.OfMap(value.Map{"ResponseParameters": value.ListOf(list...)})
 }
 
 // Where moto differs from AWS.
 const (
-	secondCreate = "a second create of the same key is refused and changes nothing, succeeds where the type says Upsert, or makes another object where the service assigns the key"
-	lookUp       = "a lookup finds the one with our nonce over all pages"
-	noStageTags  = "moto does not tag by a stage's ARN"
-	noUpdate     = "moto does not implement UpdateStage"
+	noTags   = "moto does not tag a stage by its ARN"
+	noUpdate = "moto does not implement UpdateStage"
 )
 
 // integrationCases cover private, Lambda, service and WebSocket integrations.
@@ -144,15 +122,15 @@ func integrationCases(t *testing.T, b *providertest.Backend) []providertest.Case
 		return value.Map{
 			"ApiId": value.Of(http.id), "IntegrationType": value.Of("HTTP_PROXY"), "IntegrationUri": value.Of(fmt.Sprintf("arn:aws:elasticloadbalancing:listener/%d", n)),
 			"IntegrationMethod": value.Of("PATCH"), "Description": value.Of("Counts entries"), "ConnectionType": value.Of("VPC_LINK"), "ConnectionId": value.Of("link1"),
-			"PayloadFormatVersion": value.Of("1.0"), "TimeoutInMillis": value.Of(4321), "TlsConfig": pairs("ServerNameToVerify", "ledger.example"),
-			"RequestParameters":  pairs("append:header.trace", "$context.requestId", "overwrite:path", "/v7"),
+			"PayloadFormatVersion": value.Of("1.0"), "TimeoutInMillis": value.Of(4321), "TlsConfig": object("ServerNameToVerify", "ledger.example"),
+			"RequestParameters":  object("append:header.trace", "$context.requestId", "overwrite:path", "/v7"),
 			"ResponseParameters": value.OfMap(value.Map{"200": changes("append:header.seen", "yes", "overwrite:statuscode", "202"), "404": changes("remove:header.why", "''")}),
 		}
 	}
 	private.Changed = value.Map{
 		"IntegrationUri": value.Of("arn:aws:elasticloadbalancing:listener/new"), "IntegrationMethod": value.Of("PUT"), "Description": value.Of("Counts all"), "ConnectionType": value.Of("INTERNET"),
-		"ConnectionId": value.Of("link2"), "TimeoutInMillis": value.Of(50), "TlsConfig": pairs("ServerNameToVerify", "audit.example"),
-		"RequestParameters":  pairs("append:header.trace", "$context.stage", "append:header.more", "1"),
+		"ConnectionId": value.Of("link2"), "TimeoutInMillis": value.Of(50), "TlsConfig": object("ServerNameToVerify", "audit.example"),
+		"RequestParameters":  object("append:header.trace", "$context.stage", "append:header.more", "1"),
 		"ResponseParameters": value.OfMap(value.Map{"200": changes("overwrite:statuscode", "201"), "500": changes("append:header.seen", "no")}),
 	}
 	private.With = map[string]value.Map{"ConnectionType": {"ConnectionId": {}, "TlsConfig": {}, "IntegrationUri": value.Of("https://public.example/")}}
@@ -171,7 +149,7 @@ func integrationCases(t *testing.T, b *providertest.Backend) []providertest.Case
 	action.Name += " action of a service"
 	action.Sample = func(n int) value.Map {
 		return value.Map{"ApiId": value.Of(http.id), "IntegrationType": value.Of("AWS_PROXY"), "IntegrationSubtype": value.Of("SQS-SendMessage"),
-			"CredentialsArn": value.Of(roleARN), "PayloadFormatVersion": value.Of("1.0"), "RequestParameters": pairs("QueueUrl", "$request.body.q", "MessageBody", fmt.Sprint("m", n))}
+			"CredentialsArn": value.Of(roleARN), "PayloadFormatVersion": value.Of("1.0"), "RequestParameters": object("QueueUrl", "$request.body.q", "MessageBody", fmt.Sprint("m", n))}
 	}
 	action.Changed = value.Map{"IntegrationSubtype": value.Of("SQS-PurgeQueue")}
 	action.Needs = map[string]string{"CredentialsArn": "a service integration has a role"}
@@ -181,23 +159,17 @@ func integrationCases(t *testing.T, b *providertest.Backend) []providertest.Case
 	socket.Sample = func(n int) value.Map {
 		return value.Map{"ApiId": value.Of(ws.id), "IntegrationType": value.Of("HTTP"), "IntegrationUri": value.Of(fmt.Sprintf("https://n%d.example/", n)),
 			"IntegrationMethod": value.Of("GET"), "ContentHandlingStrategy": value.Of("CONVERT_TO_TEXT"), "PassthroughBehavior": value.Of("NEVER"),
-			"RequestTemplates": pairs("application/json", `{"a":1}`, "text/plain", "x"), "TemplateSelectionExpression": value.Of("$request.body.kind"),
+			"RequestTemplates": object("application/json", `{"a":1}`, "text/plain", "x"), "TemplateSelectionExpression": value.Of("$request.body.kind"),
 			"TimeoutInMillis": value.Of(1234)}
 	}
 	socket.Changed = value.Map{"IntegrationType": value.Of("AWS"), "ContentHandlingStrategy": value.Of("CONVERT_TO_BINARY"), "PassthroughBehavior": value.Of("WHEN_NO_TEMPLATES"),
-		"RequestTemplates": pairs("application/json", `{"a":2}`, "text/xml", "y"), "TemplateSelectionExpression": value.Of("$request.body.sort")}
+		"RequestTemplates": object("application/json", `{"a":2}`, "text/xml", "y"), "TemplateSelectionExpression": value.Of("$request.body.sort")}
 	socket.FilledIn = value.Map{"TimeoutInMillis": value.Of(29000), "PassthroughBehavior": value.Of("WHEN_NO_MATCH")}
 	return []providertest.Case{private, function, action, socket}
 }
 
 func TestIntegration(t *testing.T) {
-	t.Run("awssim", func(t *testing.T) { providertest.Run(t, integrationCases(t, providertest.Sim(t))...) })
-	t.Run("moto", func(t *testing.T) {
-		cases := integrationCases(t, providertest.Moto(t))
-		cases[0].Lacks = map[string]string{"ResponseParameters": "moto keeps a status whose parameters were taken away"}
-		cases[3].Lacks = map[string]string{"RequestTemplates": "moto keeps a template that was taken away"}
-		providertest.Run(t, cases...)
-	})
+	providertest.Run(t, integrationCases(t, providertest.Sim(t))...)
 }
 
 // routeCases cover JWT and WebSocket routes.
@@ -224,12 +196,12 @@ func routeCases(t *testing.T, b *providertest.Backend) []providertest.Case {
 	required := func(yes bool) value.Value { return value.OfMap(value.Map{"Required": value.Of(yes)}) }
 	socket.Sample = func(n int) value.Map {
 		return value.Map{"ApiId": value.Of(ws.id), "RouteKey": value.Of(fmt.Sprintf("kind%d", n)), "Target": value.Of(target2), "AuthorizationType": value.Of("AWS_IAM"),
-			"ApiKeyRequired": value.Of(true), "ModelSelectionExpression": value.Of("$request.body.kind"), "RequestModels": pairs("entry", "Entry", "line", "Line"),
+			"ApiKeyRequired": value.Of(true), "ModelSelectionExpression": value.Of("$request.body.kind"), "RequestModels": object("entry", "Entry", "line", "Line"),
 			"RequestParameters":                value.OfMap(value.Map{"route.request.querystring.q": required(true), "route.request.header.x": required(false)}),
 			"RouteResponseSelectionExpression": value.Of("$default")}
 	}
 	socket.Changed = value.Map{"Target": value.Of(other2), "AuthorizationType": value.Of("NONE"), "ApiKeyRequired": value.Of(false),
-		"ModelSelectionExpression": value.Of("$request.body.sort"), "RequestModels": pairs("entry", "Entry2", "page", "Page"),
+		"ModelSelectionExpression": value.Of("$request.body.sort"), "RequestModels": object("entry", "Entry2", "page", "Page"),
 		"RequestParameters":                value.OfMap(value.Map{"route.request.querystring.q": required(false), "route.request.querystring.r": required(true)}),
 		"RouteResponseSelectionExpression": value.Of("$default2")}
 	socket.Together = token.Together
@@ -237,17 +209,7 @@ func routeCases(t *testing.T, b *providertest.Backend) []providertest.Case {
 }
 
 func TestRoute(t *testing.T) {
-	t.Run("awssim", func(t *testing.T) { providertest.Run(t, routeCases(t, providertest.Sim(t))...) })
-	t.Run("moto", func(t *testing.T) {
-		cases := routeCases(t, providertest.Moto(t))
-		const keeps = "moto does not take an empty value for it"
-		cases[0].Lacks = map[string]string{"Target": keeps, "AuthorizationScopes": keeps}
-		cases[1].Lacks = map[string]string{"Target": keeps, "ModelSelectionExpression": keeps, "RequestModels": "moto keeps a model that was taken away"}
-		for i := range cases {
-			cases[i].Disagrees = map[string]string{secondCreate: "moto has as many routes with one key as were made"}
-		}
-		providertest.Run(t, cases...)
-	})
+	providertest.Run(t, routeCases(t, providertest.Sim(t))...)
 }
 
 // authorizerCases cover Lambda and JWT authorizers.
@@ -286,24 +248,10 @@ func authorizerCases(t *testing.T, b *providertest.Backend) []providertest.Case 
 }
 
 func TestAuthorizer(t *testing.T) {
-	t.Run("awssim", func(t *testing.T) { providertest.Run(t, authorizerCases(t, providertest.Sim(t))...) })
-	t.Run("moto", func(t *testing.T) {
-		cases := authorizerCases(t, providertest.Moto(t))
-		for i := range cases {
-			cases[i].Disagrees = map[string]string{secondCreate: "moto has as many authorizers with one name as were made",
-				lookUp: "moto does not implement GetAuthorizers"}
-		}
-		providertest.Run(t, cases...)
-	})
+	providertest.Run(t, authorizerCases(t, providertest.Sim(t))...)
 }
 
-func served(kv ...any) value.Value {
-	m := value.Map{}
-	for i := 0; i < len(kv); i += 2 {
-		m[kv[i].(string)] = value.Of(kv[i+1])
-	}
-	return value.OfMap(m)
-}
+func object(pairs ...any) value.Value { return value.OfMap(providertest.Params(pairs...)) }
 
 // stageCases cover manual, automatic and WebSocket stages.
 func stageCases(t *testing.T, b *providertest.Backend) []providertest.Case {
@@ -313,34 +261,34 @@ func stageCases(t *testing.T, b *providertest.Backend) []providertest.Case {
 	http.route("GET /b")
 	first, second := http.deployment(), http.deployment()
 	log := func(arn string) value.Value {
-		return pairs("DestinationArn", arn, "Format", "$context.requestId $context.status")
+		return object("DestinationArn", arn, "Format", "$context.requestId $context.status")
 	}
 	tags := value.Of(map[string]string{"team": "ledger", "cost": "42"})
 	byHand := http.conforms(apigatewayv2.StageType, "Stage", "GetStages", 8)
 	byHand.Name += " by hand"
 	byHand.Sample = func(n int) value.Map {
 		return value.Map{"ApiId": value.Of(http.id), "StageName": value.Of(fmt.Sprintf("st-%03d", n)), "Description": value.Of("Takes entries"), "DeploymentId": value.Of(first),
-			"AccessLogSettings": log(logARN), "DefaultRouteSettings": served("DetailedMetricsEnabled", true),
+			"AccessLogSettings": log(logARN), "DefaultRouteSettings": object("DetailedMetricsEnabled", true),
 			"RouteSettings": value.OfMap(value.Map{
-				"GET /a": served("DetailedMetricsEnabled", true, "ThrottlingBurstLimit", 7, "ThrottlingRateLimit", value.Num("12.5")),
-				"GET /b": served("ThrottlingBurstLimit", 0)}),
-			"StageVariables": pairs("table", "entries", "flag", "on"), "Tags": tags}
+				"GET /a": object("DetailedMetricsEnabled", true, "ThrottlingBurstLimit", 7, "ThrottlingRateLimit", value.Num("12.5")),
+				"GET /b": object("ThrottlingBurstLimit", 0)}),
+			"StageVariables": object("table", "entries", "flag", "on"), "Tags": tags}
 	}
 	byHand.Changed = value.Map{"Description": value.Of("Gives entries"), "DeploymentId": value.Of(second), "AccessLogSettings": log(logARN + "-2"),
-		"DefaultRouteSettings": served("DetailedMetricsEnabled", false, "ThrottlingBurstLimit", 3),
-		"RouteSettings":        value.OfMap(value.Map{"GET /a": served("ThrottlingBurstLimit", 9)}),
-		"StageVariables":       pairs("table", "lines", "mode", "fast"), "Tags": value.Of(map[string]string{"team": "audit", "stage": "test"})}
+		"DefaultRouteSettings": object("DetailedMetricsEnabled", false, "ThrottlingBurstLimit", 3),
+		"RouteSettings":        value.OfMap(value.Map{"GET /a": object("ThrottlingBurstLimit", 9)}),
+		"StageVariables":       object("table", "lines", "mode", "fast"), "Tags": value.Of(map[string]string{"team": "audit", "stage": "test"})}
 	byHand.Stranger = value.Map{"Tags": value.Of(map[string]string{"scanner": "seen"})}
 	byHand.Needs = map[string]string{"AccessLogSettings.DestinationArn": "a log goes somewhere", "AccessLogSettings.Format": "a log says something"}
-	byHand.FilledIn = value.Map{"DefaultRouteSettings": served("DetailedMetricsEnabled", false)}
+	byHand.FilledIn = value.Map{"DefaultRouteSettings": object("DetailedMetricsEnabled", false)}
 
 	byItself := newParent(t, b, "HTTP").conforms(apigatewayv2.StageType, "Stage", "", 0)
 	byItself.Name += " AutoDeploy"
 	byItself.Sample = func(n int) value.Map {
 		return value.Map{"ApiId": value.Of(byItself.Absent["ApiId"]), "StageName": value.Of(fmt.Sprintf("au-%03d", n)), "AutoDeploy": value.Of(true),
-			"DefaultRouteSettings": served("DetailedMetricsEnabled", true, "ThrottlingBurstLimit", 21, "ThrottlingRateLimit", value.Num("10.5"))}
+			"DefaultRouteSettings": object("DetailedMetricsEnabled", true, "ThrottlingBurstLimit", 21, "ThrottlingRateLimit", value.Num("10.5"))}
 	}
-	byItself.Changed = value.Map{"AutoDeploy": value.Of(false), "DefaultRouteSettings": served("DetailedMetricsEnabled", false, "ThrottlingBurstLimit", 0, "ThrottlingRateLimit", value.Num("0.5"))}
+	byItself.Changed = value.Map{"AutoDeploy": value.Of(false), "DefaultRouteSettings": object("DetailedMetricsEnabled", false, "ThrottlingBurstLimit", 0, "ThrottlingRateLimit", value.Num("0.5"))}
 	const throttled = "nothing takes a throttle away, and the update that should says so"
 	byItself.Needs = map[string]string{"DefaultRouteSettings": throttled, "DefaultRouteSettings.ThrottlingBurstLimit": throttled, "DefaultRouteSettings.ThrottlingRateLimit": throttled}
 
@@ -348,31 +296,15 @@ func stageCases(t *testing.T, b *providertest.Backend) []providertest.Case {
 	socket.Name += " WEBSOCKET"
 	socket.Sample = func(n int) value.Map {
 		return value.Map{"ApiId": value.Of(ws.id), "StageName": value.Of(fmt.Sprintf("ws-%03d", n)), "ClientCertificateId": value.Of("cert1"),
-			"DefaultRouteSettings": served("DataTraceEnabled", true, "DetailedMetricsEnabled", true, "LoggingLevel", "INFO"),
-			"RouteSettings":        value.OfMap(value.Map{"$connect": served("DataTraceEnabled", true, "LoggingLevel", "ERROR")})}
+			"DefaultRouteSettings": object("DataTraceEnabled", true, "DetailedMetricsEnabled", true, "LoggingLevel", "INFO"),
+			"RouteSettings":        value.OfMap(value.Map{"$connect": object("DataTraceEnabled", true, "LoggingLevel", "ERROR")})}
 	}
-	socket.Changed = value.Map{"ClientCertificateId": value.Of("cert2"), "RouteSettings": value.OfMap(value.Map{"$connect": served("LoggingLevel", "INFO")}),
-		"DefaultRouteSettings": served("DataTraceEnabled", true, "DetailedMetricsEnabled", false, "LoggingLevel", "ERROR")}
-	socket.FilledIn = value.Map{"DefaultRouteSettings": served("DataTraceEnabled", false, "DetailedMetricsEnabled", false, "LoggingLevel", "OFF")}
+	socket.Changed = value.Map{"ClientCertificateId": value.Of("cert2"), "RouteSettings": value.OfMap(value.Map{"$connect": object("LoggingLevel", "INFO")}),
+		"DefaultRouteSettings": object("DataTraceEnabled", true, "DetailedMetricsEnabled", false, "LoggingLevel", "ERROR")}
+	socket.FilledIn = value.Map{"DefaultRouteSettings": object("DataTraceEnabled", false, "DetailedMetricsEnabled", false, "LoggingLevel", "OFF")}
 	return []providertest.Case{byHand, byItself, socket}
 }
 
 func TestStage(t *testing.T) {
-	const noTags = "moto does not tag a stage by its ARN"
-	t.Run("awssim", func(t *testing.T) { providertest.Run(t, stageCases(t, providertest.Sim(t))...) })
-	t.Run("moto", func(t *testing.T) {
-		cases := stageCases(t, providertest.Moto(t))
-		cases[0].Lacks = map[string]string{"DeploymentId": "moto has no deployments, and drops it"}
-		for i := range cases {
-			cases[i].Disagrees = map[string]string{
-				secondCreate: "moto overwrites a stage of the same name",
-				"members that others added are never removed":                               noTags,
-				"ownership tags are apart from params, and an adoption adds them":           noTags,
-				"each mutable param is changed in place and alone":                          noUpdate,
-				"a param that config no longer sets goes back to what the service fills in": noUpdate,
-				"a part of a param that config no longer sets goes back, too":               noUpdate,
-			}
-		}
-		providertest.Run(t, cases...)
-	})
+	providertest.Run(t, stageCases(t, providertest.Sim(t))...)
 }

@@ -49,7 +49,7 @@ func httpCase(b *providertest.Backend) providertest.Case {
 		Stranger: value.Map{"Tags": value.Of(map[string]string{"scanner": "seen"})},
 		Absent:   resource.Key{"ApiId": "nobodyhere"},
 		Busy:     "ConflictException", CreateOp: "CreateApi", DeleteOp: "DeleteApi", ReadOp: "GetApi", ListOp: "GetApis", Page: 25,
-		Log: b.Log(), Break: b.Break(),
+		Backend: b,
 	}
 }
 
@@ -74,14 +74,54 @@ func webSocketCase(b *providertest.Backend) providertest.Case {
 }
 
 func TestAPI(t *testing.T) {
-	t.Run("awssim", func(t *testing.T) {
-		b := providertest.Sim(t)
-		providertest.Run(t, httpCase(b), webSocketCase(b))
+	b := providertest.Sim(t)
+	providertest.Run(t, httpCase(b), webSocketCase(b))
+}
+
+func TestMoto(t *testing.T) {
+	b := providertest.Moto(t)
+	t.Run("Integration", func(t *testing.T) {
+		cases := integrationCases(t, b)
+		cases[0].Lacks = map[string]string{"ResponseParameters": "moto keeps a status whose parameters were taken away"}
+		cases[3].Lacks = map[string]string{"RequestTemplates": "moto keeps a template that was taken away"}
+		providertest.Run(t, cases...)
 	})
-	t.Run("moto", func(t *testing.T) {
-		b := providertest.Moto(t)
-		http, ws := httpCase(b), webSocketCase(b)
-		http.Lacks = map[string]string{"IpAddressType": "moto does not keep it"}
-		providertest.Run(t, http, ws)
+	t.Run("Route", func(t *testing.T) {
+		cases := routeCases(t, b)
+		const keeps = "moto does not take an empty value for it"
+		cases[0].Lacks = map[string]string{"Target": keeps, "AuthorizationScopes": keeps}
+		cases[1].Lacks = map[string]string{"Target": keeps, "ModelSelectionExpression": keeps, "RequestModels": "moto keeps a model that was taken away"}
+		for i := range cases {
+			cases[i].Disagrees = map[string]string{"second create": "moto has as many routes with one key as were made"}
+		}
+		providertest.Run(t, cases...)
+	})
+	t.Run("Authorizer", func(t *testing.T) {
+		cases := authorizerCases(t, b)
+		for i := range cases {
+			cases[i].Disagrees = map[string]string{"second create": "moto has as many authorizers with one name as were made",
+				"find": "moto does not implement GetAuthorizers"}
+		}
+		providertest.Run(t, cases...)
+	})
+	t.Run("Stage", func(t *testing.T) {
+		cases := stageCases(t, b)
+		cases[0].Lacks = map[string]string{"DeploymentId": "moto has no deployments, and drops it"}
+		for i := range cases {
+			cases[i].Disagrees = map[string]string{
+				"second create":      "moto overwrites a stage of the same name",
+				"strangers' members": noTags,
+				"ownership tags":     noTags,
+				"change a param":     noUpdate,
+				"unset a param":      noUpdate,
+				"unset a part":       noUpdate,
+			}
+		}
+		providertest.Run(t, cases...)
+	})
+	t.Run("API", func(t *testing.T) {
+		plain, ws := httpCase(b), webSocketCase(b)
+		plain.Lacks = map[string]string{"IpAddressType": "moto does not keep it"}
+		providertest.Run(t, plain, ws)
 	})
 }

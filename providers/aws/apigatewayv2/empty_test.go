@@ -2,7 +2,6 @@ package apigatewayv2_test
 
 import (
 	"net/http"
-	"net/http/httptest"
 	"testing"
 
 	"reclaim/engine/resource"
@@ -19,12 +18,11 @@ func answering(t *testing.T, body string) resource.Provider {
 
 func answeringAll(t *testing.T, body string) []resource.Provider {
 	t.Helper()
-	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+	s := providertest.Serving(t, func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
 		w.Write([]byte(body))
-	}))
-	t.Cleanup(srv.Close)
-	return apigatewayv2.Providers(providertest.OpenAt(t, srv.URL))
+	})
+	return apigatewayv2.Providers(s)
 }
 
 // S2: an empty success proves neither absence nor a create.

@@ -14,14 +14,14 @@ import (
 	"reclaim/providers/providertest"
 )
 
-func graphQLAPI(t *testing.T) string {
-	return parent(t, "AWS::AppSync::GraphQLApi", params("Name", "orders", "AuthenticationType", "API_KEY"))["ApiId"]
+func graphQLAPI(t *testing.T, b *providertest.Backend) string {
+	return parent(t, b, "AWS::AppSync::GraphQLApi", params("Name", "orders", "AuthenticationType", "API_KEY"))["ApiId"]
 }
 
 func TestApiKey(t *testing.T) {
 	const typ = "AWS::AppSync::ApiKey"
 	b := providertest.Sim(t)
-	id, expires := graphQLAPI(t), time.Now().Add(72*time.Hour).Unix()
+	id, expires := graphQLAPI(t, b), time.Now().Add(72*time.Hour).Unix()
 	c := fullCase(typ, "ListApiKeys", func(int) value.Map { return params("ApiId", id, "Expires", expires) })
 	c.Changed["Expires"] = value.Of(expires + 7200)
 	c.Absent, c.ListOp, c.Page = resource.Key{"ApiId": id, "Fingerprint": "0"}, "ListApiKeys", 1
@@ -30,8 +30,9 @@ func TestApiKey(t *testing.T) {
 
 // S32
 func TestAnApiKeyIsNeverShown(t *testing.T) {
-	p, _ := catalog.Provider(providertest.Sim(t).Session, "AWS::AppSync::ApiKey")
-	o, err := p.Read(t.Context(), parent(t, p.Schema().Type, params("ApiId", graphQLAPI(t))))
+	b := providertest.Sim(t)
+	p, _ := catalog.Provider(b.Session, "AWS::AppSync::ApiKey")
+	o, err := p.Read(t.Context(), parent(t, b, p.Schema().Type, params("ApiId", graphQLAPI(t, b))))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -43,16 +44,16 @@ func TestAnApiKeyIsNeverShown(t *testing.T) {
 func TestASchemaInS3IsSentAsText(t *testing.T) {
 	const definition = "type Query { total: Int }"
 	b := providertest.Sim(t)
-	key := resource.Key{"ApiId": graphQLAPI(t)}
+	key := resource.Key{"ApiId": graphQLAPI(t, b)}
 	p, _ := catalog.Provider(b.Session, "AWS::AppSync::GraphQLSchema")
 	if _, err := p.Read(t.Context(), key); !resource.Is(err, resource.NotFound) {
 		t.Errorf("read of an API without a schema: %v, want not found", err)
 	}
-	parent(t, "AWS::S3::Bucket", params("BucketName", "assets"))
+	parent(t, b, "AWS::S3::Bucket", params("BucketName", "assets"))
 	if err := b.Sim.Do(awssim.Action{Op: "PutObject", Params: map[string]any{"Bucket": "assets", "Key": "a b.graphql", "Body": definition}}); err != nil {
 		t.Fatal(err)
 	}
-	parent(t, p.Schema().Type, params("ApiId", key["ApiId"], "DefinitionS3Location", "s3://assets/a b.graphql"))
+	parent(t, b, p.Schema().Type, params("ApiId", key["ApiId"], "DefinitionS3Location", "s3://assets/a b.graphql"))
 	log := b.Sim.Log()
 	if got := log[len(log)-1].Params["definition"]; got != base64.StdEncoding.EncodeToString([]byte(definition)) {
 		t.Errorf("sent %v, want the object's text", got)

@@ -22,7 +22,7 @@ func TestBudget(t *testing.T) {
 
 func TestBudgetSendsAmountsAsTextAndDatesAsNumbers(t *testing.T) {
 	b := providertest.Sim(t)
-	parent(t, budget, params("BudgetName", "total", "Budget", object("TimePeriod", object("Start", "2018-08-01", "End", "3706473600"),
+	parent(t, b, budget, params("BudgetName", "total", "Budget", object("TimePeriod", object("Start", "2018-08-01", "End", "3706473600"),
 		"PlannedBudgetLimits", object("1533081600", object("Amount", 5, "Unit", "USD")))))
 	sent, err := json.Marshal(b.Sim.Log())
 	for _, want := range []string{`"Start":1533081600`, `"End":3706473600`, `"Amount":"5"`} {

@@ -1,7 +1,9 @@
 package catalog_test
 
 import (
+	"cmp"
 	"maps"
+	"net/http"
 	"testing"
 
 	"reclaim/engine/resource"
@@ -13,42 +15,47 @@ import (
 // lacks says which params a backend does not keep, by its name, with the reason.
 type lacks map[string]map[string]string
 
-// run puts cases of a type through the conformance suite, against every emulator that is installed.
-func run(t *testing.T, typ string, without, disagrees lacks, cases func(*testing.T, *providertest.Backend) []providertest.Case) {
-	t.Helper()
-	for name, start := range map[string]func(*testing.T) *providertest.Backend{"awssim": providertest.Sim, "moto": providertest.Moto, "ministack": providertest.Ministack} {
-		t.Run(name, func(t *testing.T) {
-			b := start(t)
-			p, ok := catalog.Provider(b.Session, typ)
-			if !ok {
-				t.Fatalf("there is no %s", typ)
-			}
-			all := cases(t, b)
-			for i, c := range all {
-				c.Name, c.Provider, c.Log, c.Break = b.Name+" "+c.Name, p, b.Log(), b.Break()
-				c.CreateOp, c.DeleteOp = p.Schema().Create, p.Schema().Delete
-				c.Lacks, c.Disagrees = without[b.Name], both(c.Disagrees, both(disagrees[""], disagrees[b.Name]))
-				all[i] = c
-			}
-			providertest.Run(t, all...)
-		})
+// emulated are the tests of the types that moto and ministack serve too.
+var emulated = map[string]func(*testing.T, *providertest.Backend){
+	"Queue": testQueue, "QueuePolicy": testQueuePolicy, "Topic": testTopic, "Subscription": testSubscription, "TopicPolicy": testTopicPolicy,
+}
+
+func TestQueuesAndTopics(t *testing.T) {
+	for name, test := range emulated {
+		t.Run(name, func(t *testing.T) { test(t, providertest.Sim(t)) })
 	}
 }
 
-// params are the pairs of a map.
-func params(kv ...any) value.Map {
-	m := value.Map{}
-	for i := 0; i < len(kv); i += 2 {
-		m[kv[i].(string)] = value.Of(kv[i+1])
+func TestMoto(t *testing.T)      { runEmulated(t, providertest.Moto(t), "/moto-api/reset") }
+func TestMinistack(t *testing.T) { runEmulated(t, providertest.Ministack(t), "/_ministack/reset") }
+
+func runEmulated(t *testing.T, b *providertest.Backend, reset string) {
+	for name, test := range emulated {
+		resp, err := http.Post(b.URL+reset, "", nil)
+		if err != nil || resp.StatusCode != http.StatusOK {
+			t.Fatalf("reset %s: %v, %v", b.Name, resp, err)
+		}
+		resp.Body.Close()
+		t.Run(name, func(t *testing.T) { test(t, b) })
 	}
-	return m
+}
+
+// run puts cases of a type through the conformance suite.
+func run(t *testing.T, b *providertest.Backend, typ string, without, disagrees lacks, cases ...providertest.Case) {
+	p, _ := catalog.Provider(b.Session, typ)
+	for i := range cases {
+		c := &cases[i]
+		c.Name, c.Provider, c.Backend, c.CreateOp, c.DeleteOp = cmp.Or(c.Name, b.Name), p, b, p.Schema().Create, p.Schema().Delete
+		c.Lacks, c.Disagrees = both(c.Lacks, without[b.Name]), both(c.Disagrees, both(disagrees[""], disagrees[b.Name]))
+	}
+	providertest.Run(t, cases...)
 }
 
 func object(kv ...any) value.Value { return value.OfMap(params(kv...)) }
 
 func list(v ...value.Value) value.Value { return value.ListOf(v...) }
 
-func tag(name, text string) value.Value { return object("Key", name, "Value", text) }
+var params, tag = providertest.Params, providertest.Tag
 
 // both are the entries of a and b.
 func both[M ~map[string]V, V any](a, b M) M {
@@ -61,19 +68,12 @@ func both[M ~map[string]V, V any](a, b M) M {
 // makeOne creates an object that others refer to, and returns its outputs.
 func makeOne(t *testing.T, b *providertest.Backend, typ string, params value.Map) value.Map {
 	t.Helper()
-	p, ok := catalog.Provider(b.Session, typ)
-	if !ok {
-		t.Fatalf("there is no %s", typ)
-	}
+	p, _ := catalog.Provider(b.Session, typ)
 	made, err := p.Create(t.Context(), resource.Create{Params: params})
 	if err != nil {
 		t.Fatalf("create %s: %v", typ, err)
 	}
-	o, err := p.Read(t.Context(), made.Key)
-	if err != nil {
-		t.Fatalf("read %s: %v", typ, err)
-	}
-	return o.Output
+	return providertest.Read(t, p, made.Key).Output
 }
 
 func TestEveryTypeHasASchemaOfItsOwn(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 func TestGlueTable(t *testing.T) {
 	const typ = "AWS::Glue::Table"
 	b := providertest.Sim(t)
-	parent(t, "AWS::Glue::Database", params("CatalogId", "111122223333", "DatabaseName", "sales", "DatabaseInput", object("Name", "sales")))
+	parent(t, b, "AWS::Glue::Database", params("CatalogId", "111122223333", "DatabaseName", "sales", "DatabaseInput", object("Name", "sales")))
 	c := fullCase(typ, "GetTable", func(n int) value.Map {
 		return both(numbered("TableInput.Name")(n), params("CatalogId", "111122223333", "DatabaseName", "sales",
 			"OpenTableFormatInput.IcebergInput.MetadataOperation", "CREATE"))

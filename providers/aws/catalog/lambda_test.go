@@ -12,10 +12,10 @@ import (
 func TestEventSourceMapping(t *testing.T) {
 	const typ, functions = "AWS::Lambda::EventSourceMapping", "arn:aws:lambda:eu-west-1:111122223333:function:"
 	b := providertest.Sim(t)
-	parent(t, "AWS::IAM::Role", params("RoleName", "reader", "AssumeRolePolicyDocument",
+	parent(t, b, "AWS::IAM::Role", params("RoleName", "reader", "AssumeRolePolicyDocument",
 		`{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":{"Service":"lambda.amazonaws.com"},"Action":"sts:AssumeRole"}]}`))
 	for _, name := range []string{"one", "two"} {
-		parent(t, "AWS::Lambda::Function", params("FunctionName", name, "Role", "arn:aws:iam::111122223333:role/reader", "Runtime", "python3.13",
+		parent(t, b, "AWS::Lambda::Function", params("FunctionName", name, "Role", "arn:aws:iam::111122223333:role/reader", "Runtime", "python3.13",
 			"Handler", "index.handler", "Code", object("ZipFile", "pass")))
 	}
 	c := fullCase(typ, "GetEventSourceMapping", func(n int) value.Map {

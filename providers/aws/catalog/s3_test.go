@@ -17,7 +17,7 @@ func TestBucket(t *testing.T) {
 	c.Unsent = map[string]string{"AccessControl": "it is spelled as a canned ACL"}
 	c.Needs = map[string]string{"ObjectLockConfiguration.ObjectLockEnabled": "it cannot be turned off", "PublicAccessBlockConfiguration.BlockPublicPolicy": "it is off already"}
 	c.Parts = map[string]string{"GetBucketCors": "CorsConfiguration", "GetBucketTagging": "Tags"}
-	c.Disagrees = map[string]string{createdTwice: "only us-east-1 answers a second create with success"}
+	c.Disagrees = map[string]string{"second create": "only us-east-1 answers a second create with success"}
 	plain := providertest.Case{Sample: func(n int) value.Map { return numbered("BucketName")(500 + n) }, Changed: params("ObjectLockEnabled", true),
 		ReadOp: c.ReadOp, Absent: c.Absent, Disagrees: c.Disagrees}
 	runFull(t, b, typ, c, plain)
@@ -27,7 +27,7 @@ func TestBucketPolicy(t *testing.T) {
 	const typ = "AWS::S3::BucketPolicy"
 	b := providertest.Sim(t)
 	for n := range 40 {
-		parent(t, "AWS::S3::Bucket", numbered("BucketName")(n))
+		parent(t, b, "AWS::S3::Bucket", numbered("BucketName")(n))
 	}
 	c := fullCase(typ, "GetBucketPolicy", numbered("Bucket"))
 	runFull(t, b, typ, c)

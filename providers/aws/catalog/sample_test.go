@@ -5,11 +5,9 @@ import (
 	"fmt"
 	"slices"
 	"testing"
-	"time"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
-	"reclaim/providers"
 	"reclaim/providers/aws/catalog"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/providertest"
@@ -81,34 +79,24 @@ func numbered(param string) func(int) value.Map {
 // runFull puts a case through the conformance suite on the simulated cloud. That returns whatever it was sent, so the requests are
 // also checked against AWS's API models.
 func runFull(t *testing.T, b *providertest.Backend, typ string, cases ...providertest.Case) {
-	p, _ := catalog.Provider(b.Session, typ)
-	for i := range cases {
-		c := &cases[i]
-		c.Name, c.Provider, c.Log, c.Break, c.CreateOp, c.DeleteOp = b.Name, p, b.Log(), b.Break(), p.Schema().Create, p.Schema().Delete
-	}
 	setUp := len(b.Sim.Log())
-	providertest.Run(t, cases...)
-	providertest.CheckRequests(t, b.Sim.Log()[setUp:])
+	run(t, b, typ, nil, nil, cases...)
+	providertest.CheckRequests(t, b.Sim.LogAfter(setUp))
 }
 
 // parent creates an object of any type, and returns its key.
-func parent(t *testing.T, typ string, params value.Map) resource.Key {
+func parent(t *testing.T, b *providertest.Backend, typ string, params value.Map) resource.Key {
 	t.Helper()
-	cloud, err := providers.Open(t.Context(), providers.Config{}, []string{typ})
-	if err != nil {
-		t.Fatal(err)
-	}
-	p, _ := cloud.Provider(typ)
+	p := b.Provider(t, typ, "")
 	key, _ := p.Schema().KeyOf(params, "")
-	made, err := p.Create(t.Context(), resource.Create{Key: key, Params: params})
-	for tries := 0; resource.Is(err, resource.NotReady) && tries < 500; tries++ {
-		time.Sleep(20 * time.Millisecond)
+	var made resource.Created
+	var err error
+	providertest.Eventually(t, "accepted", func() bool {
 		made, err = p.Create(t.Context(), resource.Create{Key: key, Params: params})
-	}
+		return !resource.Is(err, resource.NotReady)
+	})
 	if err != nil {
 		t.Fatalf("create %s: %v", typ, err)
 	}
 	return made.Key
 }
-
-const lags = "an object that reads do not see yet is not found, and is not made twice"

@@ -17,14 +17,14 @@ func TestReceiptRuleSet(t *testing.T) {
 func TestReceiptRule(t *testing.T) {
 	const typ = "AWS::SES::ReceiptRule"
 	b := providertest.Sim(t)
-	parent(t, "AWS::SES::ReceiptRuleSet", params("RuleSetName", "inbox"))
+	parent(t, b, "AWS::SES::ReceiptRuleSet", params("RuleSetName", "inbox"))
 	for _, name := range []string{"first", "second"} {
-		parent(t, typ, params("RuleSetName", "inbox", "RuleName", name, "Rule", object()))
+		parent(t, b, typ, params("RuleSetName", "inbox", "RuleName", name, "Rule", object()))
 	}
 	c := fullCase(typ, "DescribeReceiptRule", func(n int) value.Map {
 		return both(numbered("Rule.Name")(n), params("RuleSetName", "inbox", "After", "first"))
 	})
 	c.Changed = override(c.Changed, params("Rule.Name", value.Value{}, "After", "second"))
-	c.Needs, c.Disagrees = map[string]string{"Rule.Name": "it is the key"}, map[string]string{lags: "a rule is seen with its set"}
+	c.Needs, c.Disagrees = map[string]string{"Rule.Name": "it is the key"}, map[string]string{"not visible yet": "a rule is seen with its set"}
 	runFull(t, b, typ, c)
 }

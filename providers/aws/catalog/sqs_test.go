@@ -9,39 +9,35 @@ import (
 	"reclaim/providers/providertest"
 )
 
-const createdTwice = "a second create of the same key is refused and changes nothing, succeeds where the type says Upsert, or makes another object where the service assigns the key"
-
-func TestQueue(t *testing.T) {
+func testQueue(t *testing.T, b *providertest.Backend) {
 	nobody := resource.Key{"QueueUrl": "http://127.0.0.1/123456789012/nobody"}
-	run(t, "AWS::SQS::Queue",
+	dead := makeOne(t, b, "AWS::SQS::Queue", params("QueueName", "dead"))["Arn"]
+	redrive := func(n int) value.Value { return object("deadLetterTargetArn", dead, "maxReceiveCount", n) }
+	allow := func(how string) value.Value { return object("redrivePermission", how) }
+	standard := params("DelaySeconds", 5, "MaximumMessageSize", 2048, "MessageRetentionPeriod", 86400, "ReceiveMessageWaitTimeSeconds", 3,
+		"VisibilityTimeout", 45, "SqsManagedSseEnabled", false, "RedrivePolicy", redrive(3), "RedriveAllowPolicy", allow("denyAll"),
+		"Tags", list(tag("team", "ledger"), tag("cost", "42")))
+	fifo := params("FifoQueue", true, "ContentBasedDeduplication", true, "DeduplicationScope", "messageGroup",
+		"FifoThroughputLimit", "perMessageGroupId", "KmsMasterKeyId", "alias/aws/sqs", "KmsDataKeyReusePeriodSeconds", 600)
+	cases := []providertest.Case{{
+		Name:   "standard",
+		Sample: func(n int) value.Map { return standard.With("QueueName", value.Of(fmt.Sprintf("ledger-%03d", n))) },
+		Changed: params("DelaySeconds", 0, "MaximumMessageSize", 4096, "MessageRetentionPeriod", 3600, "ReceiveMessageWaitTimeSeconds", 20,
+			"VisibilityTimeout", 0, "SqsManagedSseEnabled", true, "RedrivePolicy", redrive(7), "RedriveAllowPolicy", allow("allowAll"),
+			"Tags", list(tag("team", "audit"))),
+		Stranger: params("Tags", list(tag("scanner", "seen"))),
+		Absent:   nobody, ReadOp: "GetQueueAttributes",
+	}, {
+		Name:   "FIFO",
+		Sample: func(n int) value.Map { return fifo.With("QueueName", value.Of(fmt.Sprintf("ledger-%03d.fifo", n))) },
+		Changed: params("ContentBasedDeduplication", false, "DeduplicationScope", "queue", "FifoThroughputLimit", "perQueue",
+			"KmsMasterKeyId", "alias/orders", "KmsDataKeyReusePeriodSeconds", 60),
+		Instead: map[string]value.Map{"KmsMasterKeyId": {"KmsDataKeyReusePeriodSeconds": value.Value{}}},
+		Absent:  nobody, ReadOp: "GetQueueAttributes",
+	}}
+	run(t, b, "AWS::SQS::Queue",
 		lacks{"moto": {"RedriveAllowPolicy": "moto does not return it"}},
-		lacks{"": {createdTwice: "a second queue with other attributes is refused, and only with the same is it the first"}},
-		func(t *testing.T, b *providertest.Backend) []providertest.Case {
-			dead := makeOne(t, b, "AWS::SQS::Queue", params("QueueName", "dead"))["Arn"]
-			redrive := func(n int) value.Value { return object("deadLetterTargetArn", dead, "maxReceiveCount", n) }
-			allow := func(how string) value.Value { return object("redrivePermission", how) }
-			standard := params("DelaySeconds", 5, "MaximumMessageSize", 2048, "MessageRetentionPeriod", 86400, "ReceiveMessageWaitTimeSeconds", 3,
-				"VisibilityTimeout", 45, "SqsManagedSseEnabled", false, "RedrivePolicy", redrive(3), "RedriveAllowPolicy", allow("denyAll"),
-				"Tags", list(tag("team", "ledger"), tag("cost", "42")))
-			fifo := params("FifoQueue", true, "ContentBasedDeduplication", true, "DeduplicationScope", "messageGroup",
-				"FifoThroughputLimit", "perMessageGroupId", "KmsMasterKeyId", "alias/aws/sqs", "KmsDataKeyReusePeriodSeconds", 600)
-			return []providertest.Case{{
-				Name:   "standard",
-				Sample: func(n int) value.Map { return standard.With("QueueName", value.Of(fmt.Sprintf("ledger-%03d", n))) },
-				Changed: params("DelaySeconds", 0, "MaximumMessageSize", 4096, "MessageRetentionPeriod", 3600, "ReceiveMessageWaitTimeSeconds", 20,
-					"VisibilityTimeout", 0, "SqsManagedSseEnabled", true, "RedrivePolicy", redrive(7), "RedriveAllowPolicy", allow("allowAll"),
-					"Tags", list(tag("team", "audit"))),
-				Stranger: params("Tags", list(tag("scanner", "seen"))),
-				Absent:   nobody, ReadOp: "GetQueueAttributes",
-			}, {
-				Name:   "FIFO",
-				Sample: func(n int) value.Map { return fifo.With("QueueName", value.Of(fmt.Sprintf("ledger-%03d.fifo", n))) },
-				Changed: params("ContentBasedDeduplication", false, "DeduplicationScope", "queue", "FifoThroughputLimit", "perQueue",
-					"KmsMasterKeyId", "alias/orders", "KmsDataKeyReusePeriodSeconds", 60),
-				Instead: map[string]value.Map{"KmsMasterKeyId": {"KmsDataKeyReusePeriodSeconds": value.Value{}}},
-				Absent:  nobody, ReadOp: "GetQueueAttributes",
-			}}
-		})
+		lacks{"": {"second create": "a second queue with other attributes is refused, and only with the same is it the first"}}, cases...)
 }
 
 // policyCases are a policy on one, and one on two, of the objects that a list names. One operation writes, reads and deletes.
@@ -60,18 +56,17 @@ func policyCases(over, service, readOp string, objects []string) []providertest.
 	}
 	two := on("on two", 2, objects[40:])
 	two.Disagrees = map[string]string{
-		"a create makes one object, says its key, and every param comes back as it was set": "each object has a call of its own",
-		"a delete that got no answer is uncertain and was sent once":                        "the call before the last is no delete",
+		"create":            "each object has a call of its own",
+		"unanswered delete": "the call before the last is no delete",
 	}
 	return []providertest.Case{on("on one", 1, objects[1:]), two}
 }
 
-func TestQueuePolicy(t *testing.T) {
-	run(t, "AWS::SQS::QueuePolicy", nil, nil, func(t *testing.T, b *providertest.Backend) []providertest.Case {
-		var urls []string
-		for n := range 120 {
-			urls = append(urls, makeOne(t, b, "AWS::SQS::Queue", params("QueueName", fmt.Sprintf("ledger-%03d", n))).Text("QueueUrl"))
-		}
-		return policyCases("Queues", "sqs", "GetQueueAttributes", urls)
-	})
+func testQueuePolicy(t *testing.T, b *providertest.Backend) {
+	var urls []string
+	for n := range 120 {
+		urls = append(urls, makeOne(t, b, "AWS::SQS::Queue", params("QueueName", fmt.Sprintf("ledger-%03d", n))).Text("QueueUrl"))
+	}
+	cases := policyCases("Queues", "sqs", "GetQueueAttributes", urls)
+	run(t, b, "AWS::SQS::QueuePolicy", nil, nil, cases...)
 }

@@ -66,7 +66,7 @@ func TestEveryKindOfRegistryTypeKeepsTheContract(t *testing.T) {
 			if !ok {
 				t.Fatal("no schema")
 			}
-			c.Name, c.Provider, c.Log, c.Break = "awssim", cloudcontrol.Provider(sim.Session, schema), sim.Log(), sim.Break()
+			c.Name, c.Provider, c.Backend = "awssim", cloudcontrol.Provider(sim.Session, schema), sim
 			c.CreateOp, c.DeleteOp, c.ReadOp, c.Busy = "CreateResource", "DeleteResource", "GetResource", "ConcurrentOperationException"
 			providertest.Run(t, c)
 		})

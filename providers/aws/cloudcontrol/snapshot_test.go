@@ -11,7 +11,7 @@ import (
 	"reclaim/providers/providertest"
 )
 
-func TestASnapshotIsWholeBeforeADelete(t *testing.T) {
+func TestMotoHasTheSnapshotBeforeADelete(t *testing.T) {
 	moto := providertest.Moto(t)
 	client := api.Open(moto.Session, api.Service{ID: "RDS", Host: "rds", Speaks: api.Query("2014-10-31")})
 	call := func(operation string, members map[string]string) value.Map {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"reclaim/engine/resource"
@@ -63,19 +64,21 @@ func TestATokenLeadsToWhatItsFirstRequestMade(t *testing.T) {
 }
 
 func TestAReplayedSuccessIsNoObject(t *testing.T) {
-	_, p := open(t, application, func(s *resource.Schema) { s.Window = 0 })
-	c := request(application)
-	made, err := p.Create(t.Context(), c)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := p.Delete(t.Context(), resource.Delete{Key: made.Key, Expect: made.Identity, Consent: true}); err != nil {
-		t.Fatal(err)
-	}
-	time.Sleep(1100 * time.Millisecond) // the service's clock, as a response says it, has whole seconds
-	if again, err := p.Create(t.Context(), c); !resource.DefinitelyNotExecuted(err) || len(again.Key) > 0 {
-		t.Errorf("the request again, after somebody deleted what it made: %+v, %v; want a refusal", again, err)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		_, p := open(t, application, func(s *resource.Schema) { s.Window = 0 })
+		c := request(application)
+		made, err := p.Create(t.Context(), c)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := p.Delete(t.Context(), resource.Delete{Key: made.Key, Expect: made.Identity, Consent: true}); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(1100 * time.Millisecond) // the service's clock, as a response says it, has whole seconds
+		if again, err := p.Create(t.Context(), c); !resource.DefinitelyNotExecuted(err) || len(again.Key) > 0 {
+			t.Errorf("the request again, after somebody deleted what it made: %+v, %v; want a refusal", again, err)
+		}
+	})
 }
 
 // S10
@@ -95,17 +98,19 @@ func TestAFailedCreateSaysWhatItLeftBehind(t *testing.T) {
 		"throttled inside the handler, which is no exception": {parameter, awssim.Fault{Kind: awssim.HandlerFails, Code: "Throttling"}, false, resource.No},
 	} {
 		t.Run(why, func(t *testing.T) {
-			sim, p := open(t, c.typ, nil)
-			c.fault.Operation = "CreateResource"
-			sim.Sim.AddFault(c.fault)
-			made, err := p.Create(t.Context(), request(c.typ))
-			e, ok := errors.AsType[*resource.Error](err)
-			if !ok || e.Executed != c.done || e.Code != c.fault.Code {
-				t.Fatalf("create: %v, executed %v; want %s, executed %s", err, e, c.fault.Code, c.done)
-			}
-			if (len(made.Key) > 0) != c.made || (made.Incomplete != "") != c.made {
-				t.Errorf("it left %+v; want something: %v", made, c.made)
-			}
+			synctest.Test(t, func(t *testing.T) {
+				sim, p := open(t, c.typ, nil)
+				c.fault.Operation = "CreateResource"
+				sim.Sim.AddFault(c.fault)
+				made, err := p.Create(t.Context(), request(c.typ))
+				e, ok := errors.AsType[*resource.Error](err)
+				if !ok || e.Executed != c.done || e.Code != c.fault.Code {
+					t.Fatalf("create: %v, executed %v; want %s, executed %s", err, e, c.fault.Code, c.done)
+				}
+				if (len(made.Key) > 0) != c.made || (made.Incomplete != "") != c.made {
+					t.Errorf("it left %+v; want something: %v", made, c.made)
+				}
+			})
 		})
 	}
 }

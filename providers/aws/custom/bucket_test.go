@@ -35,7 +35,7 @@ func signIn(t *testing.T, config string) *custom.Client {
 }
 
 func TestCredentialsAreRenewedBeforeSigning(t *testing.T) {
-	providertest.Sim(t)
+	providertest.Sim(t).Listen(t)
 	file := filepath.Join(t.TempDir(), "credentials")
 	issue := func(key string, life time.Duration) {
 		const format = `{"Version": 1, "AccessKeyId": %q, "SecretAccessKey": "x", "Expiration": %q}`

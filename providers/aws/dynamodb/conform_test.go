@@ -2,6 +2,7 @@ package dynamodb_test
 
 import (
 	"fmt"
+	"maps"
 	"testing"
 
 	"reclaim/engine/resource"
@@ -10,9 +11,7 @@ import (
 	"reclaim/providers/providertest"
 )
 
-func tag(name, text string) value.Value {
-	return value.Of(map[string]string{"Key": name, "Value": text})
-}
+var tag = providertest.Tag
 
 func key(n int) string {
 	return fmt.Sprintf("arn:aws:kms:eu-west-1:111122223333:key/0f0e0d0c-0000-4000-8000-%012d", n)
@@ -41,9 +40,7 @@ func index(name string, key value.Value, projection string, more value.Map) valu
 	m := local(name, key, projection).Fields()
 	m["WarmThroughput"] = warm(13000, 5000)
 	m["ContributorInsightsSpecification"] = value.Of(map[string]any{"Enabled": false})
-	for n, v := range more {
-		m[n] = v
-	}
+	maps.Copy(m, more)
 	return value.OfMap(m)
 }
 
@@ -154,7 +151,7 @@ func onDemandCase(b *providertest.Backend) providertest.Case {
 		Parts: map[string]string{"ListTagsOfResource": "Tags", "DescribeTimeToLive": "TimeToLiveSpecification",
 			"DescribeContinuousBackups": "PointInTimeRecoverySpecification", "DescribeContributorInsights": "ContributorInsightsSpecification",
 			"GetResourcePolicy": "ResourcePolicy", "DescribeKinesisStreamingDestination": "KinesisStreamSpecification"},
-		Log: b.Log(), Break: b.Break(),
+		Backend: b,
 	}
 }
 
@@ -247,13 +244,12 @@ func forMoto(c providertest.Case) providertest.Case {
 }
 
 func TestTable(t *testing.T) {
-	t.Run("awssim", func(t *testing.T) {
-		b := providertest.Sim(t)
-		providertest.Run(t, onDemandCase(b), provisionedCase(b), plainCase(b))
-		providertest.CheckRequests(t, b.Sim.Log())
-	})
-	t.Run("moto", func(t *testing.T) {
-		b := providertest.Moto(t)
-		providertest.Run(t, forMoto(onDemandCase(b)), forMoto(provisionedCase(b)), forMoto(plainCase(b)))
-	})
+	b := providertest.Sim(t)
+	providertest.Run(t, onDemandCase(b), provisionedCase(b), plainCase(b))
+	providertest.CheckRequests(t, b.Sim.Log())
+}
+
+func TestMoto(t *testing.T) {
+	b := providertest.Moto(t)
+	providertest.Run(t, forMoto(onDemandCase(b)), forMoto(provisionedCase(b)), forMoto(plainCase(b)))
 }

@@ -2,7 +2,6 @@ package dynamodb_test
 
 import (
 	"net/http"
-	"net/http/httptest"
 	"strings"
 	"testing"
 
@@ -17,7 +16,7 @@ const tableAnswer = `"TableName":"orders","TableArn":"arn:aws:dynamodb:eu-west-1
 // silent returns the response in full, or {}. "500" returns an HTML error page.
 func silent(t *testing.T, full map[string]string) resource.Provider {
 	t.Helper()
-	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	s := providertest.Serving(t, func(w http.ResponseWriter, r *http.Request) {
 		_, op, _ := strings.Cut(r.Header.Get("X-Amz-Target"), ".")
 		body := full[op]
 		switch body {
@@ -28,9 +27,8 @@ func silent(t *testing.T, full map[string]string) resource.Provider {
 			body = "{}"
 		}
 		w.Write([]byte(body))
-	}))
-	t.Cleanup(srv.Close)
-	return dynamodb.Providers(providertest.OpenAt(t, srv.URL))[0]
+	})
+	return dynamodb.Providers(s)[0]
 }
 
 // S2: an empty success proves neither absence nor a create.

@@ -3,7 +3,6 @@ package dynamodb_test
 import (
 	"io"
 	"net/http"
-	"net/http/httptest"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -19,7 +18,7 @@ func TestTagsAndPartsAreReadInOneRound(t *testing.T) {
 	const parts = 6
 	var waiting atomic.Int32
 	all := make(chan struct{})
-	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	s := providertest.Serving(t, func(w http.ResponseWriter, r *http.Request) {
 		io.Copy(io.Discard, r.Body)
 		if !strings.HasSuffix(r.Header.Get("X-Amz-Target"), ".DescribeTable") {
 			defer waiting.Add(-1)
@@ -32,9 +31,8 @@ func TestTagsAndPartsAreReadInOneRound(t *testing.T) {
 			}
 		}
 		io.WriteString(w, `{"Table":{`+tableAnswer+`}}`)
-	}))
-	defer srv.Close()
-	if _, err := dynamodb.Providers(providertest.OpenAt(t, srv.URL))[0].Read(t.Context(), keyOf("orders")); err != nil {
+	})
+	if _, err := dynamodb.Providers(s)[0].Read(t.Context(), keyOf("orders")); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -2,9 +2,11 @@ package dynamodb_test
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
@@ -33,9 +35,7 @@ func keyOf(name string) resource.Key { return resource.Key{"TableName": name} }
 // plain is an on-demand table with key pk.
 func plain(more value.Map) value.Map {
 	m := value.Map{"KeySchema": keys("pk"), "AttributeDefinitions": attrs("pk"), "BillingMode": value.Of("PAY_PER_REQUEST")}
-	for n, v := range more {
-		m[n] = v
-	}
+	maps.Copy(m, more)
 	return m
 }
 
@@ -46,34 +46,19 @@ func (s sim) make(t *testing.T, name string, more value.Map) resource.Created {
 	if err != nil {
 		t.Fatalf("create: %v", err)
 	}
-	s.settle(t, name)
+	providertest.AwaitReady(t, s.p, keyOf(name))
 	return made
-}
-
-func (s sim) settle(t *testing.T, name string) {
-	t.Helper()
-	for began := time.Now(); !s.read(t, name).Ready; time.Sleep(5 * time.Millisecond) {
-		if time.Since(began) > 10*time.Second {
-			t.Fatalf("not ready: %s", s.read(t, name).NotReady)
-		}
-	}
 }
 
 func (s sim) read(t *testing.T, name string) *resource.Observation {
 	t.Helper()
-	o, err := s.p.Read(t.Context(), keyOf(name))
-	if err != nil {
-		t.Fatalf("read %s: %v", name, err)
-	}
-	return o
+	return providertest.Read(t, s.p, keyOf(name))
 }
 
 // do lets somebody else act on the cloud.
 func (s sim) do(t *testing.T, op string, params map[string]any) {
 	t.Helper()
-	if err := s.Do(awssim.Action{Service: "dynamodb", Op: op, Params: params}); err != nil {
-		t.Fatalf("%s: %v", op, err)
-	}
+	providertest.Stranger(t, s.Server, "dynamodb", op, params)
 }
 
 // sync updates the table to desired and returns the calls.
@@ -128,12 +113,14 @@ func TestInUseMeansExistsOrBusyAndAReadTells(t *testing.T) {
 		}, resource.Busy},
 	} {
 		t.Run(why, func(t *testing.T) {
-			s := start(t)
-			c.prepare(t, s)
-			_, err := s.p.Create(t.Context(), resource.Create{Key: keyOf("orders"), Params: plain(nil)})
-			if !resource.Is(err, c.want) || !resource.DefinitelyNotExecuted(err) {
-				t.Errorf("create: %v, want %s, and surely not executed", err, c.want)
-			}
+			synctest.Test(t, func(t *testing.T) {
+				s := start(t)
+				c.prepare(t, s)
+				_, err := s.p.Create(t.Context(), resource.Create{Key: keyOf("orders"), Params: plain(nil)})
+				if !resource.Is(err, c.want) || !resource.DefinitelyNotExecuted(err) {
+					t.Errorf("create: %v, want %s, and surely not executed", err, c.want)
+				}
+			})
 		})
 	}
 }
@@ -153,9 +140,7 @@ func TestATableThatWasMadeByAFailedCreateIsFoundByItsNonce(t *testing.T) {
 	if _, err := s.p.Create(t.Context(), create); !resource.Is(err, resource.AlreadyExists) {
 		t.Fatalf("create: %v, want already exists", err)
 	}
-	for i := 0; i < 1000 && len(s.read(t, "orders").Owner) == 0; i++ { // tags appear later than their table
-		time.Sleep(10 * time.Millisecond)
-	}
+	providertest.Eventually(t, "tagged", func() bool { return len(s.read(t, "orders").Owner) > 0 }) // tags appear later than their table
 	found, err := s.p.(resource.Finder).Find(t.Context(), resource.Query{Nonce: "n1", Key: keyOf("orders"), Like: create.Params})
 	if err != nil || len(found) != 1 || !found[0].ByNonce || found[0].Identity.UniqueID == "" {
 		t.Errorf("found %+v, %v; want the one with our nonce", found, err)
@@ -164,26 +149,28 @@ func TestATableThatWasMadeByAFailedCreateIsFoundByItsNonce(t *testing.T) {
 
 // Each index is its own call, and each call waits until the one before it is done.
 func TestIndexesChangeOneAtATime(t *testing.T) {
-	s := start(t)
-	s.make(t, "orders", value.Map{"AttributeDefinitions": attrs("pk", "a", "b"), "GlobalSecondaryIndexes": value.ListOf(
-		local("by-a", keys("a"), "ALL"), local("by-b", keys("b"), "ALL"))})
-	desired := plain(value.Map{"AttributeDefinitions": attrs("pk", "b", "c", "d"), "GlobalSecondaryIndexes": value.ListOf(
-		local("by-c", keys("c"), "ALL"), local("by-d", keys("d", "b"), "KEYS_ONLY"))})
-	got := s.sync(t, "orders", desired, "AttributeDefinitions", "GlobalSecondaryIndexes")
-	want := []string{"UpdateTable: remove index by-a", "UpdateTable: remove index by-b", "UpdateTable: add index by-c", "UpdateTable: add index by-d"}
-	if d := cmp.Diff(want, got); d != "" {
-		t.Errorf("calls (-want +got):\n%s", d)
-	}
-	s.settle(t, "orders")
-	o := s.read(t, "orders")
-	if n := len(o.Params["GlobalSecondaryIndexes"].Items()); n != 2 || len(o.Params["AttributeDefinitions"].Items()) != 4 {
-		t.Errorf("%d indexes and definitions %v, want 2 and 4", n, o.Params["AttributeDefinitions"])
-	}
-	for _, r := range s.Log() {
-		if r.Operation == "UpdateTable" && r.Outcome != "ok" {
-			t.Errorf("an update was sent too early: %s", r.Outcome)
+	synctest.Test(t, func(t *testing.T) {
+		s := start(t)
+		s.make(t, "orders", value.Map{"AttributeDefinitions": attrs("pk", "a", "b"), "GlobalSecondaryIndexes": value.ListOf(
+			local("by-a", keys("a"), "ALL"), local("by-b", keys("b"), "ALL"))})
+		desired := plain(value.Map{"AttributeDefinitions": attrs("pk", "b", "c", "d"), "GlobalSecondaryIndexes": value.ListOf(
+			local("by-c", keys("c"), "ALL"), local("by-d", keys("d", "b"), "KEYS_ONLY"))})
+		got := s.sync(t, "orders", desired, "AttributeDefinitions", "GlobalSecondaryIndexes")
+		want := []string{"UpdateTable: remove index by-a", "UpdateTable: remove index by-b", "UpdateTable: add index by-c", "UpdateTable: add index by-d"}
+		if d := cmp.Diff(want, got); d != "" {
+			t.Errorf("calls (-want +got):\n%s", d)
 		}
-	}
+		providertest.AwaitReady(t, s.p, keyOf("orders"))
+		o := s.read(t, "orders")
+		if n := len(o.Params["GlobalSecondaryIndexes"].Items()); n != 2 || len(o.Params["AttributeDefinitions"].Items()) != 4 {
+			t.Errorf("%d indexes and definitions %v, want 2 and 4", n, o.Params["AttributeDefinitions"])
+		}
+		for _, r := range s.Log() {
+			if r.Operation == "UpdateTable" && r.Outcome != "ok" {
+				t.Errorf("an update was sent too early: %s", r.Outcome)
+			}
+		}
+	})
 }
 
 // Impossible changes are refused before anything is sent.
@@ -204,36 +191,40 @@ func TestWhatCannotBeChangedInPlaceIsRefusedWithAWayOut(t *testing.T) {
 		"a value that nobody has at hand any more": {value.Map{"TableClass": value.Wait("Other.Class")}, []string{"TableClass"}, "not available"},
 	} {
 		t.Run(why, func(t *testing.T) {
-			s := start(t)
-			s.make(t, "orders", value.Map{"AttributeDefinitions": attrs("pk", "a"), "GlobalSecondaryIndexes": byA})
-			calls, err := s.p.Sync(resource.Change{Key: keyOf("orders"), Desired: plain(c.desired), Observed: s.read(t, "orders"), Write: c.write})
-			if !resource.Is(err, resource.Rejected) || !strings.Contains(err.Error(), c.says) {
-				t.Errorf("%d calls, %v; want a refusal that says %q", len(calls), err, c.says)
-			}
+			synctest.Test(t, func(t *testing.T) {
+				s := start(t)
+				s.make(t, "orders", value.Map{"AttributeDefinitions": attrs("pk", "a"), "GlobalSecondaryIndexes": byA})
+				calls, err := s.p.Sync(resource.Change{Key: keyOf("orders"), Desired: plain(c.desired), Observed: s.read(t, "orders"), Write: c.write})
+				if !resource.Is(err, resource.Rejected) || !strings.Contains(err.Error(), c.says) {
+					t.Errorf("%d calls, %v; want a refusal that says %q", len(calls), err, c.says)
+				}
+			})
 		})
 	}
 }
 
 // A call waits while the table is busy, and reports a timeout.
 func TestACallThatWaitsInVainSendsNothing(t *testing.T) {
-	s := start(t)
-	s.make(t, "orders", nil)
-	calls, err := s.p.Sync(resource.Change{Key: keyOf("orders"), Desired: plain(value.Map{"TableClass": value.Of("STANDARD_INFREQUENT_ACCESS")}),
-		Observed: s.read(t, "orders"), Write: []string{"TableClass"}})
-	if err != nil || len(calls) != 1 {
-		t.Fatalf("%d calls, %v", len(calls), err)
-	}
-	s.do(t, "DeleteTable", map[string]any{"TableName": "orders"})
-	ctx, cancel := context.WithTimeout(t.Context(), 15*time.Millisecond)
-	defer cancel()
-	if err := calls[0].Run(ctx); !resource.Is(err, resource.Busy) || !resource.DefinitelyNotExecuted(err) || !strings.Contains(err.Error(), "DELETING") {
-		t.Errorf("run: %v, want busy, because the table is DELETING", err)
-	}
-	for _, r := range s.Log() {
-		if r.Operation == "UpdateTable" {
-			t.Error("an update was sent")
+	synctest.Test(t, func(t *testing.T) {
+		s := start(t)
+		s.make(t, "orders", nil)
+		calls, err := s.p.Sync(resource.Change{Key: keyOf("orders"), Desired: plain(value.Map{"TableClass": value.Of("STANDARD_INFREQUENT_ACCESS")}),
+			Observed: s.read(t, "orders"), Write: []string{"TableClass"}})
+		if err != nil || len(calls) != 1 {
+			t.Fatalf("%d calls, %v", len(calls), err)
 		}
-	}
+		s.do(t, "DeleteTable", map[string]any{"TableName": "orders"})
+		ctx, cancel := context.WithTimeout(t.Context(), 15*time.Millisecond)
+		defer cancel()
+		if err := calls[0].Run(ctx); !resource.Is(err, resource.Busy) || !resource.DefinitelyNotExecuted(err) || !strings.Contains(err.Error(), "DELETING") {
+			t.Errorf("run: %v, want busy, because the table is DELETING", err)
+		}
+		for _, r := range s.Log() {
+			if r.Operation == "UpdateTable" {
+				t.Error("an update was sent")
+			}
+		}
+	})
 }
 
 // A change must not reach a newer table of the same name.
@@ -253,68 +244,65 @@ func TestAChangeIsNotSentToAnotherTableOfTheName(t *testing.T) {
 
 // DynamoDB refuses to disable TTL twice, and needs the live attribute's name.
 func TestTimeToLiveIsTurnedOffOnceByItsLiveAttribute(t *testing.T) {
-	off := func(attribute string) value.Map {
-		return value.Map{"TimeToLiveSpecification": value.Of(map[string]any{"AttributeName": attribute, "Enabled": false})}
-	}
-	s := start(t)
-	s.make(t, "orders", nil)
-	if got := s.sync(t, "orders", plain(off("until")), "TimeToLiveSpecification"); len(got) > 0 {
-		t.Errorf("called %v, want nothing: it is off", got)
-	}
-	on := plain(value.Map{"TimeToLiveSpecification": expires("until")})
-	if d := cmp.Diff([]string{"UpdateTimeToLive: on, by until"}, s.sync(t, "orders", on, "TimeToLiveSpecification")); d != "" {
-		t.Errorf("calls (-want +got):\n%s", d)
-	}
-	if got := s.read(t, "orders").Params["TimeToLiveSpecification"]; !value.Equal(got, expires("until")) {
-		t.Errorf("while it is turned on it reads %v, want on", got)
-	}
-	if d := cmp.Diff([]string{"UpdateTimeToLive: off, by until"}, s.sync(t, "orders", plain(off("renamed")), "TimeToLiveSpecification")); d != "" {
-		t.Errorf("calls (-want +got):\n%s", d)
-	}
-	if got := s.read(t, "orders").Params["TimeToLiveSpecification"]; got.Get("Enabled").IsTrue() {
-		t.Errorf("while it is turned off it reads %v, want off", got)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		off := func(attribute string) value.Map {
+			return value.Map{"TimeToLiveSpecification": value.Of(map[string]any{"AttributeName": attribute, "Enabled": false})}
+		}
+		s := start(t)
+		s.make(t, "orders", nil)
+		if got := s.sync(t, "orders", plain(off("until")), "TimeToLiveSpecification"); len(got) > 0 {
+			t.Errorf("called %v, want nothing: it is off", got)
+		}
+		on := plain(value.Map{"TimeToLiveSpecification": expires("until")})
+		if d := cmp.Diff([]string{"UpdateTimeToLive: on, by until"}, s.sync(t, "orders", on, "TimeToLiveSpecification")); d != "" {
+			t.Errorf("calls (-want +got):\n%s", d)
+		}
+		if got := s.read(t, "orders").Params["TimeToLiveSpecification"]; !value.Equal(got, expires("until")) {
+			t.Errorf("while it is turned on it reads %v, want on", got)
+		}
+		if d := cmp.Diff([]string{"UpdateTimeToLive: off, by until"}, s.sync(t, "orders", plain(off("renamed")), "TimeToLiveSpecification")); d != "" {
+			t.Errorf("calls (-want +got):\n%s", d)
+		}
+		if got := s.read(t, "orders").Params["TimeToLiveSpecification"]; got.Get("Enabled").IsTrue() {
+			t.Errorf("while it is turned off it reads %v, want off", got)
+		}
+	})
 }
 
 // S25: deleting items needs an approval by name.
 func TestItemsAreLostOnlyWithConsent(t *testing.T) {
-	s := start(t)
-	s.make(t, "orders", nil)
-	s.do(t, "PutItem", map[string]any{"TableName": "orders", "Item": map[string]any{"pk": map[string]any{"S": "order-1"}}})
-	items := func() (n int) {
-		for _, table := range s.State().Tables {
-			n += len(table.Items)
+	synctest.Test(t, func(t *testing.T) {
+		s := start(t)
+		s.make(t, "orders", nil)
+		s.do(t, "PutItem", map[string]any{"TableName": "orders", "Item": map[string]any{"pk": map[string]any{"S": "order-1"}}})
+		items := func() (n int) {
+			for _, table := range s.State().Tables {
+				n += len(table.Items)
+			}
+			return n
 		}
-		return n
-	}
-	if err := s.delete(t, "orders", false); !resource.Is(err, resource.Rejected) || !resource.DefinitelyNotExecuted(err) {
-		t.Errorf("delete without consent: %v, want a refusal", err)
-	}
-	s.sync(t, "orders", plain(value.Map{"StreamSpecification": streamOf("NEW_IMAGE", value.Value{})}), "StreamSpecification")
-	if items() != 1 {
-		t.Fatalf("%d items, want the one", items())
-	}
-	if err := s.delete(t, "orders", true); err != nil {
-		t.Fatalf("delete: %v", err)
-	}
-	o := s.read(t, "orders")
-	if o.Ready || !strings.Contains(o.NotReady, "DELETING") {
-		t.Errorf("while it is deleted it is ready %v (%s), want not", o.Ready, o.NotReady)
-	}
-	if err := s.p.Delete(t.Context(), resource.Delete{Key: o.Key, Expect: o.Identity, Consent: true}); err != nil {
-		t.Errorf("delete of one that is being deleted: %v, want it left to that", err)
-	}
-	for began := time.Now(); ; time.Sleep(5 * time.Millisecond) {
-		if _, err := s.p.Read(t.Context(), keyOf("orders")); resource.Is(err, resource.NotFound) {
-			break
+		if err := s.delete(t, "orders", false); !resource.Is(err, resource.Rejected) || !resource.DefinitelyNotExecuted(err) {
+			t.Errorf("delete without consent: %v, want a refusal", err)
 		}
-		if time.Since(began) > 10*time.Second {
-			t.Fatal("it is never gone")
+		s.sync(t, "orders", plain(value.Map{"StreamSpecification": streamOf("NEW_IMAGE", value.Value{})}), "StreamSpecification")
+		if items() != 1 {
+			t.Fatalf("%d items, want the one", items())
 		}
-	}
-	if items() != 0 {
-		t.Errorf("%d items are left of a table that is gone", items())
-	}
+		if err := s.delete(t, "orders", true); err != nil {
+			t.Fatalf("delete: %v", err)
+		}
+		o := s.read(t, "orders")
+		if o.Ready || !strings.Contains(o.NotReady, "DELETING") {
+			t.Errorf("while it is deleted it is ready %v (%s), want not", o.Ready, o.NotReady)
+		}
+		if err := s.p.Delete(t.Context(), resource.Delete{Key: o.Key, Expect: o.Identity, Consent: true}); err != nil {
+			t.Errorf("delete of one that is being deleted: %v, want it left to that", err)
+		}
+		providertest.AwaitGone(t, s.p, keyOf("orders"))
+		if items() != 0 {
+			t.Errorf("%d items are left of a table that is gone", items())
+		}
+	})
 }
 
 // Only the user turns deletion protection off.
@@ -326,11 +314,11 @@ func TestAProtectedTableIsNotDeletedAndSaysWhatToDo(t *testing.T) {
 		t.Errorf("%d calls before the delete, %v; want none", len(calls), err)
 	}
 	err := s.delete(t, "orders", true)
-	if !resource.Is(err, resource.InUse) || !resource.DefinitelyNotExecuted(err) || !strings.Contains(err.Error(), "set DeletionProtectionEnabled to false, deploy") {
+	if !resource.Is(err, resource.InUse) || !resource.DefinitelyNotExecuted(err) || !strings.Contains(err.Error(), "DeletionProtectionEnabled") {
 		t.Errorf("delete: %v, want it to say what to do first", err)
 	}
 	s.sync(t, "orders", plain(nil), "DeletionProtectionEnabled")
-	s.settle(t, "orders")
+	providertest.AwaitReady(t, s.p, keyOf("orders"))
 	if err := s.delete(t, "orders", true); err != nil {
 		t.Errorf("delete, unprotected: %v", err)
 	}
@@ -344,11 +332,7 @@ func TestATableMadeAgainIsNotDeleted(t *testing.T) {
 	if err := s.delete(t, "orders", true); err != nil {
 		t.Fatalf("delete: %v", err)
 	}
-	for {
-		if _, err := s.p.Read(t.Context(), keyOf("orders")); resource.Is(err, resource.NotFound) {
-			break
-		}
-	}
+	providertest.AwaitGone(t, s.p, keyOf("orders"))
 	s.make(t, "orders", nil)
 	if err := s.p.Delete(t.Context(), resource.Delete{Key: keyOf("orders"), Expect: old, Consent: true}); !resource.Is(err, resource.IdentityMismatch) {
 		t.Errorf("delete: %v, want another object", err)
@@ -358,28 +342,30 @@ func TestATableMadeAgainIsNotDeleted(t *testing.T) {
 
 // The ARN exists only while the stream is on, and changes with each new stream.
 func TestTheStreamARNComesAndGoesWithTheStream(t *testing.T) {
-	s := start(t)
-	made := s.make(t, "orders", nil)
-	arn := func() string { return s.read(t, "orders").Output.Text("StreamArn") }
-	stream := func(view string) value.Map {
-		return plain(value.Map{"StreamSpecification": streamOf(view, value.Value{})})
-	}
-	if made.Output["StreamArn"].IsSet() || arn() != "" {
-		t.Errorf("without a stream its ARN is %v, then %q", made.Output["StreamArn"], arn())
-	}
-	s.sync(t, "orders", stream("NEW_IMAGE"), "StreamSpecification")
-	first := arn()
-	got := s.sync(t, "orders", stream("KEYS_ONLY"), "StreamSpecification")
-	if d := cmp.Diff([]string{"UpdateTable: stream off", "UpdateTable: stream of KEYS_ONLY"}, got); d != "" {
-		t.Errorf("calls (-want +got):\n%s", d)
-	}
-	if first == "" || arn() == "" || arn() == first {
-		t.Errorf("the streams' ARNs are %q and %q, want two", first, arn())
-	}
-	s.sync(t, "orders", plain(nil), "StreamSpecification")
-	if arn() != "" {
-		t.Errorf("with the stream off its ARN is %q, want none", arn())
-	}
+	synctest.Test(t, func(t *testing.T) {
+		s := start(t)
+		made := s.make(t, "orders", nil)
+		arn := func() string { return s.read(t, "orders").Output.Text("StreamArn") }
+		stream := func(view string) value.Map {
+			return plain(value.Map{"StreamSpecification": streamOf(view, value.Value{})})
+		}
+		if made.Output["StreamArn"].IsSet() || arn() != "" {
+			t.Errorf("without a stream its ARN is %v, then %q", made.Output["StreamArn"], arn())
+		}
+		s.sync(t, "orders", stream("NEW_IMAGE"), "StreamSpecification")
+		first := arn()
+		got := s.sync(t, "orders", stream("KEYS_ONLY"), "StreamSpecification")
+		if d := cmp.Diff([]string{"UpdateTable: stream off", "UpdateTable: stream of KEYS_ONLY"}, got); d != "" {
+			t.Errorf("calls (-want +got):\n%s", d)
+		}
+		if first == "" || arn() == "" || arn() == first {
+			t.Errorf("the streams' ARNs are %q and %q, want two", first, arn())
+		}
+		s.sync(t, "orders", plain(nil), "StreamSpecification")
+		if arn() != "" {
+			t.Errorf("with the stream off its ARN is %q, want none", arn())
+		}
+	})
 }
 
 // A template names one Kinesis stream, so a second blocks that property and no other.

@@ -27,9 +27,7 @@ func parse(t testing.TB, text string) value.Value {
 	return v
 }
 
-func tag(name, text string) value.Value {
-	return value.Of(map[string]string{"Key": name, "Value": text})
-}
+var tag = providertest.Tag
 
 // everyTarget covers every field, with conflicting ones in separate targets.
 const everyTarget = `[
@@ -88,8 +86,8 @@ func ruleCase(t *testing.T, b *providertest.Backend) providertest.Case {
 		Together: []string{"Description", "EventPattern", "ScheduleExpression", "State", "RoleArn"},
 		Absent:   resource.Key{"EventBusName": "default", "Name": "nobody-here"},
 		Busy:     "ConcurrentModificationException", CreateOp: "PutRule", DeleteOp: "DeleteRule", ReadOp: "DescribeRule", ListOp: "ListRules", Page: 50,
-		Parts: map[string]string{"ListTagsForResource": "Tags", "ListTargetsByRule": "Targets"},
-		Log:   b.Log(), Break: b.Break(),
+		Parts:   map[string]string{"ListTagsForResource": "Tags", "ListTargetsByRule": "Targets"},
+		Backend: b,
 	}
 }
 
@@ -105,41 +103,33 @@ func busCase(t *testing.T, b *providertest.Backend) providertest.Case {
 	c.Absent = resource.Key{"EventBusName": "ledger", "Name": "nobody-here"}
 	c.ListOp = "" // the other case covers it
 	c.Disagrees = map[string]string{
-		"a param that config no longer sets goes back to what the service fills in": "a rule without schedule cannot lose its pattern; held by the other case",
+		"unset a param": "a rule without schedule cannot lose its pattern; held by the other case",
 	}
 	return c
-}
-
-func act(t *testing.T, s *awssim.Server, service, op string, params map[string]any) {
-	t.Helper()
-	if err := s.Do(awssim.Action{Service: service, Op: op, Params: params}); err != nil {
-		t.Fatalf("%s: %v", op, err)
-	}
 }
 
 // furnish creates what the samples refer to.
 func furnish(t *testing.T, s *awssim.Server) {
 	t.Helper()
 	for _, name := range []string{"caller", "bus-caller", "other-caller"} {
-		act(t, s, "iam", "CreateRole", map[string]any{"RoleName": name, "AssumeRolePolicyDocument": assumes})
+		providertest.Stranger(t, s, "iam", "CreateRole", map[string]any{"RoleName": name, "AssumeRolePolicyDocument": assumes})
 	}
-	act(t, s, "events", "CreateEventBus", map[string]any{"Name": "ledger"})
+	providertest.Stranger(t, s, "events", "CreateEventBus", map[string]any{"Name": "ledger"})
 }
 
 func TestRule(t *testing.T) {
-	t.Run("awssim", func(t *testing.T) {
-		b := providertest.Sim(t)
-		furnish(t, b.Sim)
-		providertest.Run(t, ruleCase(t, b), busCase(t, b))
-		providertest.CheckRequests(t, b.Sim.Log())
-	})
-	t.Run("moto", func(t *testing.T) {
-		b := providertest.Moto(t)
-		plain := ruleCase(t, b)
-		plain.Disagrees = map[string]string{
-			"a second create of the same key is refused and changes nothing, succeeds where the type says Upsert, or makes another object where the service assigns the key": "moto's PutRule overwrites the tags of an existing rule",
-		}
-		plain.Page = 5 // slow: tags are read rule by rule
-		providertest.Run(t, plain)
-	})
+	b := providertest.Sim(t)
+	furnish(t, b.Sim)
+	providertest.Run(t, ruleCase(t, b), busCase(t, b))
+	providertest.CheckRequests(t, b.Sim.Log())
+}
+
+func TestMoto(t *testing.T) {
+	b := providertest.Moto(t)
+	plain := ruleCase(t, b)
+	plain.Disagrees = map[string]string{
+		"second create": "moto's PutRule overwrites the tags of an existing rule",
+	}
+	plain.Page = 5 // slow: tags are read rule by rule
+	providertest.Run(t, plain)
 }

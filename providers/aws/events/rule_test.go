@@ -3,8 +3,6 @@ package events_test
 import (
 	"errors"
 	"fmt"
-	"net/http"
-	"net/http/httptest"
 	"slices"
 	"strings"
 	"testing"
@@ -37,16 +35,12 @@ func keyOf(name string) resource.Key {
 
 func (s sim) put(t *testing.T, params map[string]any) {
 	t.Helper()
-	act(t, s.Server, "events", "PutRule", params)
+	providertest.Stranger(t, s.Server, "events", "PutRule", params)
 }
 
 func (s sim) read(t *testing.T, name string) *resource.Observation {
 	t.Helper()
-	o, err := s.p.Read(t.Context(), keyOf(name))
-	if err != nil {
-		t.Fatalf("read %s: %v", name, err)
-	}
-	return o
+	return providertest.Read(t, s.p, keyOf(name))
 }
 
 // sync updates the rule and returns the calls.
@@ -73,7 +67,7 @@ func TestACreateOverARuleThatIsThereDoesNotPretend(t *testing.T) {
 	s := start(t)
 	s.put(t, map[string]any{"Name": "every-night", "EventPattern": `{"source":["bank"]}`, "Description": "theirs",
 		"Tags": []any{map[string]any{"Key": "owner", "Value": "bank"}}})
-	act(t, s.Server, "events", "PutTargets", map[string]any{"Rule": "every-night", "Targets": []any{map[string]any{"Id": "a", "Arn": function + "theirs"}}})
+	providertest.Stranger(t, s.Server, "events", "PutTargets", map[string]any{"Rule": "every-night", "Targets": []any{map[string]any{"Id": "a", "Arn": function + "theirs"}}})
 	params := value.Map{"Name": value.Of("every-night"), "ScheduleExpression": value.Of(everyDay), "Targets": parse(t, `[{"Id":"ours","Arn":"`+function+`f"}]`)}
 	made, err := s.p.Create(t.Context(), resource.Create{Key: keyOf("every-night"), Params: params, Tags: resource.Tags{resource.TagNonce: "n1"}})
 	if err != nil || !made.Identity.IsZero() || !slices.Equal(made.Unsent, []string{"Targets"}) {
@@ -156,7 +150,7 @@ func (s sim) targets(t *testing.T, ids ...string) {
 	for _, id := range ids {
 		list = append(list, map[string]any{"Id": id, "Arn": function + id})
 	}
-	act(t, s.Server, "events", "PutTargets", map[string]any{"Rule": "tick", "Targets": list})
+	providertest.Stranger(t, s.Server, "events", "PutTargets", map[string]any{"Rule": "tick", "Targets": list})
 }
 
 func targetList(t *testing.T, ids ...string) value.Map {
@@ -217,7 +211,7 @@ func TestATargetIsComparedByWhatConfigSets(t *testing.T) {
 			s := start(t)
 			s.put(t, map[string]any{"Name": "tick", "ScheduleExpression": everyDay})
 			raw := parse(t, base+c.there).Plain()
-			act(t, s.Server, "events", "PutTargets", map[string]any{"Rule": "tick", "Targets": []any{raw}})
+			providertest.Stranger(t, s.Server, "events", "PutTargets", map[string]any{"Rule": "tick", "Targets": []any{raw}})
 			one := func(text string) value.Map {
 				if text == "x" {
 					return targetList(t, "x").With("Targets", parse(t, `[{"Id":"a","Arn":"`+function+`other"}]`))
@@ -475,18 +469,7 @@ func TestTargetsAreReadOverAllPages(t *testing.T) {
 
 // silent answers 200 to everything, with {} or what is in full.
 func silent(t *testing.T, full map[string]string) resource.Provider {
-	t.Helper()
-	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		_, op, _ := strings.Cut(r.Header.Get("X-Amz-Target"), ".")
-		w.Header().Set("Content-Type", "application/x-amz-json-1.1")
-		body := full[op]
-		if body == "" {
-			body = "{}"
-		}
-		w.Write([]byte(body))
-	}))
-	t.Cleanup(srv.Close)
-	return events.Providers(providertest.OpenAt(t, srv.URL))[0]
+	return events.Providers(providertest.Canned(t, full))[0]
 }
 
 // S2: an empty success proves neither absence nor a create.

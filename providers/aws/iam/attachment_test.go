@@ -1,9 +1,9 @@
 package iam_test
 
 import (
+	"context"
 	"fmt"
 	"net/http"
-	"net/http/httptest"
 	"slices"
 	"testing"
 
@@ -28,7 +28,7 @@ func attachmentCase(t *testing.T, b *providertest.Backend) providertest.Case {
 			name := fmt.Sprintf("holder-%03d", n/len(policies))
 			if !made[name] {
 				made[name] = true
-				_, err := roles.Create(t.Context(), resource.Create{Key: keyOf(name), Params: value.Map{"AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com")}})
+				_, err := roles.Create(context.Background(), resource.Create{Key: keyOf(name), Params: value.Map{"AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com")}})
 				if err != nil {
 					t.Fatalf("create role: %v", err)
 				}
@@ -37,13 +37,12 @@ func attachmentCase(t *testing.T, b *providertest.Backend) providertest.Case {
 		},
 		Absent:   resource.Key{"RoleName": "holder-000", "PolicyArn": managed + "AdministratorAccess"},
 		CreateOp: "AttachRolePolicy", DeleteOp: "DetachRolePolicy", ReadOp: "ListAttachedRolePolicies",
-		Log: b.Log(), Break: b.Break(),
+		Backend: b,
 	}
 }
 
 func TestRolePolicyAttachment(t *testing.T) {
-	t.Run("awssim", func(t *testing.T) { providertest.Run(t, attachmentCase(t, providertest.Sim(t))) })
-	t.Run("moto", func(t *testing.T) { providertest.Run(t, attachmentCase(t, providertest.Moto(t))) })
+	providertest.Run(t, attachmentCase(t, providertest.Sim(t)))
 }
 
 // pair is a role with ManagedPolicyArns of its own and an attachment on the same role, in one simulated cloud.
@@ -231,12 +230,11 @@ func page(arn, marker string) string {
 // paged answers the n-th list with the n-th page.
 func paged(t *testing.T, pages []string) resource.Provider {
 	t.Helper()
-	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	s := providertest.Serving(t, func(w http.ResponseWriter, r *http.Request) {
 		fmt.Fprintf(w, `<ListAttachedRolePoliciesResponse xmlns="https://iam.amazonaws.com/doc/2010-05-08/"><ListAttachedRolePoliciesResult>%s</ListAttachedRolePoliciesResult></ListAttachedRolePoliciesResponse>`, pages[0])
 		if len(pages) > 1 {
 			pages = pages[1:]
 		}
-	}))
-	t.Cleanup(srv.Close)
-	return iam.Providers(providertest.OpenAt(t, srv.URL))[1]
+	})
+	return iam.Providers(s)[1]
 }

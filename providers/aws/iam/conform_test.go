@@ -31,9 +31,7 @@ func inline(t testing.TB, name, action string) value.Value {
 	return value.OfMap(value.Map{"PolicyName": value.Of(name), "PolicyDocument": allow(t, action, "arn:aws:s3:::ledger/*")})
 }
 
-func tag(name, text string) value.Value {
-	return value.Of(map[string]string{"Key": name, "Value": text})
-}
+var tag = providertest.Tag
 
 const managed = "arn:aws:iam::aws:policy/"
 
@@ -75,15 +73,25 @@ func roleCase(t *testing.T, b *providertest.Backend) providertest.Case {
 		Parts: map[string]string{
 			"ListRoleTags": "Tags", "ListRolePolicies": "Policies", "GetRolePolicy": "Policies", "ListAttachedRolePolicies": "ManagedPolicyArns",
 		},
-		Log: b.Log(), Break: b.Break(),
+		Backend: b,
 	}
 }
 
 func TestRole(t *testing.T) {
-	t.Run("awssim", func(t *testing.T) { providertest.Run(t, roleCase(t, providertest.Sim(t))) })
-	t.Run("moto", func(t *testing.T) {
-		c := roleCase(t, providertest.Moto(t))
+	providertest.Run(t, roleCase(t, providertest.Sim(t)))
+}
+
+func TestMoto(t *testing.T) {
+	b := providertest.Moto(t)
+	t.Run("Role", func(t *testing.T) {
+		c := roleCase(t, b)
 		c.Page = 5 // slow: a full page takes moto ten seconds
 		providertest.Run(t, c)
+	})
+	t.Run("RolePolicyAttachment", func(t *testing.T) {
+		providertest.Run(t, attachmentCase(t, b))
+	})
+	t.Run("InlinePolicies", func(t *testing.T) {
+		inlinePolicies(t, b)
 	})
 }

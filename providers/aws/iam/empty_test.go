@@ -3,7 +3,6 @@ package iam_test
 import (
 	"fmt"
 	"net/http"
-	"net/http/httptest"
 	"testing"
 
 	"reclaim/engine/resource"
@@ -17,12 +16,11 @@ func silent(t *testing.T, full map[string]string) resource.Provider { return ans
 // answered returns providers for a service that responds only with the results in full.
 func answered(t *testing.T, full map[string]string) []resource.Provider {
 	t.Helper()
-	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	s := providertest.Serving(t, func(w http.ResponseWriter, r *http.Request) {
 		op := r.FormValue("Action")
 		fmt.Fprintf(w, `<%sResponse xmlns="https://iam.amazonaws.com/doc/2010-05-08/"><%sResult>%s</%sResult></%sResponse>`, op, op, full[op], op, op)
-	}))
-	t.Cleanup(srv.Close)
-	return iam.Providers(providertest.OpenAt(t, srv.URL))
+	})
+	return iam.Providers(s)
 }
 
 const bare = `<Role><RoleName>app</RoleName><RoleId>AROA1</RoleId><Arn>arn:aws:iam::111122223333:role/app</Arn><Path>/</Path></Role>`

@@ -38,7 +38,7 @@ func inlineCase(t *testing.T, b *providertest.Backend, typ string) providertest.
 		Changed:  value.Map{"PolicyDocument": allow(t, "s3:GetObject", "arn:aws:s3:::ledger/*")},
 		Absent:   resource.Key{holder: name, "PolicyName": "nothing"},
 		CreateOp: "PutRolePolicy", DeleteOp: "DeleteRolePolicy", ReadOp: "GetRolePolicy", Busy: "ConcurrentModification",
-		Log: b.Log(), Break: b.Break(),
+		Backend: b,
 	}
 }
 
@@ -56,24 +56,21 @@ func manyCase(t *testing.T, b *providertest.Backend, one providertest.Case) prov
 	one.Sample = func(n int) value.Map {
 		return sample(n+500).With("Users", value.Of([]string{"someone"})).With("Groups", value.Of([]string{"staff"}))
 	}
-	one.Disagrees = map[string]string{"a create makes one object, says its key, and every param comes back as it was set": "what goes on the others goes on the first again"}
+	one.Disagrees = map[string]string{"create": "what goes on the others goes on the first again"}
 	one.DeleteOp, one.ReadOp = "DeleteGroupPolicy", "GetGroupPolicy"
 	return one
 }
 
-func TestInlinePolicies(t *testing.T) {
-	for name, start := range map[string]func(*testing.T) *providertest.Backend{"awssim": providertest.Sim, "moto": providertest.Moto} {
-		t.Run(name, func(t *testing.T) {
-			b := start(t)
-			for _, typ := range []string{iam.RolePolicyType, iam.PolicyType} {
-				t.Run(typ, func(t *testing.T) {
-					cases := []providertest.Case{inlineCase(t, b, typ)}
-					if typ == iam.PolicyType {
-						cases = append(cases, manyCase(t, b, cases[0]))
-					}
-					providertest.Run(t, cases...)
-				})
+func TestInlinePolicies(t *testing.T) { inlinePolicies(t, providertest.Sim(t)) }
+
+func inlinePolicies(t *testing.T, b *providertest.Backend) {
+	for _, typ := range []string{iam.RolePolicyType, iam.PolicyType} {
+		t.Run(typ, func(t *testing.T) {
+			cases := []providertest.Case{inlineCase(t, b, typ)}
+			if typ == iam.PolicyType {
+				cases = append(cases, manyCase(t, b, cases[0]))
 			}
+			providertest.Run(t, cases...)
 		})
 	}
 }

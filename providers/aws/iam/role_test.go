@@ -2,6 +2,7 @@ package iam_test
 
 import (
 	"fmt"
+	"maps"
 	"strings"
 	"testing"
 
@@ -32,9 +33,7 @@ func keyOf(name string) resource.Key { return resource.Key{"RoleName": name} }
 func (s sim) role(t *testing.T, name string, params value.Map) *resource.Observation {
 	t.Helper()
 	all := value.Map{"RoleName": value.Of(name), "AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com")}
-	for n, v := range params {
-		all[n] = v
-	}
+	maps.Copy(all, params)
 	if _, err := s.p.Create(t.Context(), resource.Create{Key: keyOf(name), Params: all}); err != nil {
 		t.Fatalf("create %s: %v", name, err)
 	}
@@ -43,35 +42,13 @@ func (s sim) role(t *testing.T, name string, params value.Map) *resource.Observa
 
 func (s sim) read(t *testing.T, name string) *resource.Observation {
 	t.Helper()
-	o, err := s.p.Read(t.Context(), keyOf(name))
-	if err != nil {
-		t.Fatalf("read %s: %v", name, err)
-	}
-	return o
+	return providertest.Read(t, s.p, keyOf(name))
 }
 
 // do lets somebody else act on the cloud.
 func (s sim) do(t *testing.T, op string, params map[string]any) {
 	t.Helper()
-	if err := s.Do(awssim.Action{Service: "iam", Op: op, Params: params}); err != nil {
-		t.Fatalf("%s: %v", op, err)
-	}
-}
-
-func (s sim) run(t *testing.T, c resource.Change) []string {
-	t.Helper()
-	calls, err := s.p.Sync(c)
-	if err != nil {
-		t.Fatalf("sync: %v", err)
-	}
-	var names []string
-	for _, call := range calls {
-		names = append(names, call.Name)
-		if err := call.Run(t.Context()); err != nil {
-			t.Fatalf("run %s: %v", call.Name, err)
-		}
-	}
-	return names
+	providertest.Stranger(t, s.Server, "iam", op, params)
 }
 
 // Documents come URL-encoded and are decoded exactly once, so what looks encoded inside them stays as it is.
@@ -85,7 +62,7 @@ func TestDocumentsAreDecodedOnce(t *testing.T) {
 		name := fmt.Sprintf("reader-%d", i)
 		want := allow(t, "s3:GetObject", res)
 		s.role(t, name, nil)
-		s.run(t, resource.Change{Key: keyOf(name), Observed: s.read(t, name), Write: []string{"Policies"}, Desired: value.Map{
+		providertest.Sync(t, s.p, resource.Change{Key: keyOf(name), Observed: s.read(t, name), Write: []string{"Policies"}, Desired: value.Map{
 			"Policies": value.ListOf(value.OfMap(value.Map{"PolicyName": value.Of("p"), "PolicyDocument": want})),
 		}})
 		got := s.read(t, name).Params["Policies"].Items()[0].Get("PolicyDocument")
@@ -117,7 +94,7 @@ func TestADeleteThatIsBlockedNamesWhatIsInTheWay(t *testing.T) {
 	s := start(t)
 	ours := value.Map{"ManagedPolicyArns": value.Of([]string{managed + "ReadOnlyAccess"}), "Policies": value.ListOf(inline(t, "ours", "s3:GetObject"))}
 	s.role(t, "app", nil)
-	s.run(t, resource.Change{Key: keyOf("app"), Observed: s.read(t, "app"), Write: []string{"Policies", "ManagedPolicyArns"}, Desired: ours})
+	providertest.Sync(t, s.p, resource.Change{Key: keyOf("app"), Observed: s.read(t, "app"), Write: []string{"Policies", "ManagedPolicyArns"}, Desired: ours})
 	s.do(t, "AttachRolePolicy", map[string]any{"RoleName": "app", "PolicyArn": managed + "SecurityAudit"})
 	text := `{"Version":"2012-10-17","Statement":[{"Effect":"Deny","Action":"*","Resource":"*"}]}`
 	s.do(t, "PutRolePolicy", map[string]any{"RoleName": "app", "PolicyName": "theirs", "PolicyDocument": text})
@@ -174,7 +151,7 @@ func TestAPartThatIsMissingIsNoMissingRole(t *testing.T) {
 func TestASettingThatIsNotWrittenStaysAsItIs(t *testing.T) {
 	s := start(t)
 	s.role(t, "app", value.Map{"MaxSessionDuration": value.Of(7200), "Description": value.Of("old")})
-	s.run(t, resource.Change{Key: keyOf("app"), Observed: s.read(t, "app"), Write: []string{"Description"}, Desired: value.Map{"Description": value.Of("new")}})
+	providertest.Sync(t, s.p, resource.Change{Key: keyOf("app"), Observed: s.read(t, "app"), Write: []string{"Description"}, Desired: value.Map{"Description": value.Of("new")}})
 	got := s.read(t, "app").Params
 	if d := cmp.Diff(value.Map{"d": value.Of("new"), "m": value.Of(7200)}, value.Map{"d": got["Description"], "m": got["MaxSessionDuration"]}); d != "" {
 		t.Errorf("settings (-want +got):\n%s", d)
@@ -188,7 +165,7 @@ func TestMarksAreNeverWrittenAsTags(t *testing.T) {
 		Params: value.Map{"AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com")}}); err != nil {
 		t.Fatalf("create: %v", err)
 	}
-	calls := s.run(t, resource.Change{Key: keyOf("app"), Observed: s.read(t, "app"), Write: []string{"Tags"},
+	calls := providertest.Sync(t, s.p, resource.Change{Key: keyOf("app"), Observed: s.read(t, "app"), Write: []string{"Tags"},
 		Desired:  value.Map{"Tags": value.ListOf(tag("aws:cloudformation:stack-name", "x"), tag("reclaim:nonce", "forged"))},
 		Recorded: value.Map{"Tags": value.ListOf(tag("reclaim:nonce", "n1"))}})
 	if len(calls) > 0 {
@@ -207,7 +184,7 @@ func TestATagInAnotherSpellingStays(t *testing.T) {
 		t.Fatalf("create: %v", err)
 	}
 	wanted := value.ListOf(tag("Team", "ledger"))
-	s.run(t, resource.Change{Key: keyOf("app"), Observed: s.read(t, "app"), Write: []string{"Tags"}, Desired: value.Map{"Tags": wanted}, Recorded: params})
+	providertest.Sync(t, s.p, resource.Change{Key: keyOf("app"), Observed: s.read(t, "app"), Write: []string{"Tags"}, Desired: value.Map{"Tags": wanted}, Recorded: params})
 	if got := s.read(t, "app").Params["Tags"]; !value.Equal(got, wanted) {
 		t.Errorf("tags are %v, want %v", got, wanted)
 	}

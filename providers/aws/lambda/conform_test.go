@@ -25,9 +25,7 @@ const (
 // object is a value of nested plain ones.
 func object(m map[string]any) value.Value { return value.Of(m) }
 
-func tag(name, text string) value.Value {
-	return value.Of(map[string]string{"Key": name, "Value": text})
-}
+var tag = providertest.Tag
 
 // role creates a role that Lambda can assume, and returns its ARN.
 func role(t *testing.T, b *providertest.Backend, name string) value.Value {
@@ -117,7 +115,7 @@ func inlineCase(b *providertest.Backend, first, second value.Value) providertest
 		Busy:   "ResourceConflictException", CreateOp: "CreateFunction", DeleteOp: "DeleteFunction", ReadOp: "GetFunction", ListOp: "ListFunctions", Page: 50,
 		Parts: map[string]string{"GetFunctionRecursionConfig": "RecursiveLoop", "GetRuntimeManagementConfig": "RuntimeManagementConfig",
 			"GetFunctionCodeSigningConfig": "CodeSigningConfigArn"},
-		Log: b.Log(), Break: b.Break(),
+		Backend: b,
 	}
 }
 
@@ -211,20 +209,10 @@ func imageCase(b *providertest.Backend, runs value.Value) providertest.Case {
 }
 
 func TestFunction(t *testing.T) {
-	t.Run("awssim", func(t *testing.T) {
-		b := providertest.Sim(t)
-		first, second := role(t, b, "ledger-worker"), role(t, b, "ledger-auditor")
-		providertest.Run(t, inlineCase(b, first, second), localCase(t, b, first), storedCase(b, first), imageCase(b, first))
-		providertest.CheckRequests(t, b.Sim.Log())
-	})
-	t.Run("moto", func(t *testing.T) {
-		b := providertest.Moto(t)
-		first, second := role(t, b, "ledger-worker"), role(t, b, "ledger-auditor")
-		inline, local, image := inlineCase(b, first, second), localCase(t, b, first), imageCase(b, first)
-		inline.Lacks = motoLacks
-		local.Lacks, image.Lacks = inline.Lacks, inline.Lacks
-		providertest.Run(t, inline, local, image)
-	})
+	b := providertest.Sim(t)
+	first, second := role(t, b, "ledger-worker"), role(t, b, "ledger-auditor")
+	providertest.Run(t, inlineCase(b, first, second), localCase(t, b, first), storedCase(b, first), imageCase(b, first))
+	providertest.CheckRequests(t, b.Sim.Log())
 }
 
 // motoLacks are params that moto takes and drops, or has no operation for.
@@ -244,4 +232,26 @@ var motoLacks = map[string]string{
 	"SnapStart":               "moto does not keep it",
 	"TenancyConfig":           "moto does not return it",
 	"TracingConfig":           "moto does not change it",
+}
+
+func TestMoto(t *testing.T) {
+	b := providertest.Moto(t)
+	t.Run("Function", func(t *testing.T) {
+		first, second := role(t, b, "ledger-worker"), role(t, b, "ledger-auditor")
+		inline, local, image := inlineCase(b, first, second), localCase(t, b, first), imageCase(b, first)
+		inline.Lacks = motoLacks
+		local.Lacks, image.Lacks = inline.Lacks, inline.Lacks
+		providertest.Run(t, inline, local, image)
+	})
+	t.Run("Permission", func(t *testing.T) {
+		plainFunction(t, b, role(t, b, "ledger-caller"), "ledger")
+		gateway, organisation, url := gatewayCase(b), organisationCase(b), urlCase(b)
+		lacks := map[string]string{"EventSourceToken": "moto drops it", "InvokedViaFunctionUrl": "moto writes it as no condition",
+			"FunctionUrlAuthType": "moto writes it as no condition"}
+		twice := map[string]string{"second create": "moto takes a statement ID a second time"}
+		for _, c := range []*providertest.Case{&gateway, &organisation, &url} {
+			c.Lacks, c.Disagrees = lacks, twice
+		}
+		providertest.Run(t, gateway, organisation, url)
+	})
 }

@@ -2,7 +2,6 @@ package lambda_test
 
 import (
 	"net/http"
-	"net/http/httptest"
 	"strings"
 	"testing"
 
@@ -17,7 +16,7 @@ import (
 // saying answers 200 with {}, or with the entry of full that matches the path's end.
 func saying(t *testing.T, full map[string]string) []resource.Provider {
 	t.Helper()
-	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	s := providertest.Serving(t, func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
 		path := r.URL.Path[strings.LastIndex(r.URL.Path, "/")+1:]
 		if strings.Contains(r.URL.Path, "/tags/") {
@@ -28,9 +27,8 @@ func saying(t *testing.T, full map[string]string) []resource.Provider {
 			body = "{}"
 		}
 		w.Write([]byte(body))
-	}))
-	t.Cleanup(srv.Close)
-	return lambda.Providers(providertest.OpenAt(t, srv.URL))
+	})
+	return lambda.Providers(s)
 }
 
 const arn = `"FunctionName":"orders","FunctionArn":"arn:aws:lambda:eu-west-1:111122223333:function:orders"`

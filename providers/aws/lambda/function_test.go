@@ -3,11 +3,12 @@ package lambda_test
 import (
 	"encoding/base64"
 	"encoding/hex"
+	"maps"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
@@ -40,9 +41,7 @@ func (s sim) params(t *testing.T, more value.Map) value.Map {
 	t.Helper()
 	m := value.Map{"FunctionName": value.Of("orders"), "Role": s.role, "Runtime": value.Of("python3.12"), "Handler": value.Of("index.handler"),
 		"Code": object(map[string]any{"ZipFile": sourceCode})}
-	for name, v := range more {
-		m[name] = v
-	}
+	maps.Copy(m, more)
 	out, err := s.p.(resource.Expander).Expand(t.Context(), m)
 	if err != nil {
 		t.Fatalf("expand: %v", err)
@@ -62,54 +61,13 @@ func (s sim) made(t *testing.T, more value.Map, tags resource.Tags) *resource.Ob
 	if err := s.create(t, more, tags); err != nil {
 		t.Fatalf("create: %v", err)
 	}
-	return settle(t, s.p, orders)
+	return providertest.AwaitReady(t, s.p, orders)
 }
 
 // sync runs the calls that write params of desired, and returns their names.
 func (s sim) sync(t *testing.T, desired, recorded value.Map, write ...string) []string {
 	t.Helper()
-	calls, err := s.p.Sync(resource.Change{Key: orders, Desired: desired, Recorded: recorded, Observed: settle(t, s.p, orders), Write: write})
-	if err != nil {
-		t.Fatalf("sync: %v", err)
-	}
-	var names []string
-	for _, c := range calls {
-		names = append(names, c.Name)
-		if err := c.Run(t.Context()); err != nil {
-			t.Fatalf("run %s: %v", c.Name, err)
-		}
-		settle(t, s.p, orders)
-	}
-	return names
-}
-
-// last returns the params of the last request of op; fails when there was none.
-func (s sim) last(t *testing.T, op string) map[string]any {
-	t.Helper()
-	for _, r := range slices.Backward(s.Log()) {
-		if r.Operation == op {
-			return r.Params
-		}
-	}
-	t.Fatalf("%s was not sent", op)
-	return nil
-}
-
-// settle reads until the object is ready.
-func settle(t *testing.T, p resource.Provider, key resource.Key) *resource.Observation {
-	t.Helper()
-	for began := time.Now(); ; time.Sleep(10 * time.Millisecond) {
-		o, err := p.Read(t.Context(), key)
-		if err != nil {
-			t.Fatalf("read: %v", err)
-		}
-		if o.Ready {
-			return o
-		}
-		if time.Since(began) > 10*time.Second {
-			t.Fatalf("%v is not ready: %s", key, o.NotReady)
-		}
-	}
+	return providertest.Sync(t, s.p, resource.Change{Key: orders, Desired: desired, Recorded: recorded, Observed: providertest.AwaitReady(t, s.p, orders), Write: write})
 }
 
 // One code for two things: a read tells them apart.
@@ -127,53 +85,57 @@ func TestAConflictIsExistsOnlyWhereTheLookFindsIt(t *testing.T) {
 		"a failure that was not executed is neither": {false, []awssim.Fault{{Operation: "CreateFunction", Kind: awssim.Refused}}, resource.Uncertain},
 	} {
 		t.Run(why, func(t *testing.T) {
-			s := start(t)
-			if c.there {
-				s.made(t, nil, nil)
-			}
-			for _, f := range c.fault {
-				s.AddFault(f)
-			}
-			err := s.create(t, nil, nil)
-			if !resource.Is(err, c.kind) || resource.DefinitelyNotExecuted(err) != (c.kind != resource.Uncertain) {
-				t.Errorf("create: %v, want %s", err, c.kind)
-			}
+			synctest.Test(t, func(t *testing.T) {
+				s := start(t)
+				if c.there {
+					s.made(t, nil, nil)
+				}
+				for _, f := range c.fault {
+					s.AddFault(f)
+				}
+				err := s.create(t, nil, nil)
+				if !resource.Is(err, c.kind) || resource.DefinitelyNotExecuted(err) != (c.kind != resource.Uncertain) {
+					t.Errorf("create: %v, want %s", err, c.kind)
+				}
+			})
 		})
 	}
 }
 
 // Lambda sees a new role after some seconds. Until then the create does nothing and can be retried.
 func TestARoleThatCannotBeAssumedYetIsADependencyThatIsNotReady(t *testing.T) {
-	b := providertest.Sim(t)
-	s := sim{b.Sim, b, lambda.Providers(b.Session)[0], value.Of("arn:aws:iam::111122223333:role/fresh")}
-	s.AddFault(awssim.Fault{Operation: "CreateFunction", Then: []awssim.Action{ // the role is created in the very moment of the request
-		{Op: "CreateRole", Params: map[string]any{"RoleName": "fresh", "AssumeRolePolicyDocument": trust}}}})
-	if err := s.create(t, nil, nil); !resource.Is(err, resource.NotReady) || !resource.DefinitelyNotExecuted(err) {
-		t.Errorf("create with a new role: %v, want not ready, and surely not executed", err)
-	}
-	if _, err := s.p.Read(t.Context(), orders); !resource.Is(err, resource.NotFound) {
-		t.Errorf("read: %v, want not found: nothing was made", err)
-	}
-	time.Sleep(assumable)
-	s.made(t, nil, nil)
-	if err := s.create(t, value.Map{"FunctionName": value.Of("orders"), "MemorySize": value.Of(64)}, nil); !resource.Is(err, resource.Rejected) {
-		t.Errorf("create with a bad value: %v, want rejected: it is no matter of roles", err)
-	}
-	calls, err := s.p.Sync(resource.Change{Key: orders, Desired: s.params(t, value.Map{"Role": value.Of("arn:aws:iam::111122223333:role/nobody")}),
-		Observed: settle(t, s.p, orders), Write: []string{"Role"}})
-	if err != nil || len(calls) != 1 {
-		t.Fatalf("sync: %d calls, %v", len(calls), err)
-	}
-	if err := calls[0].Run(t.Context()); !resource.Is(err, resource.NotReady) {
-		t.Errorf("update to a role that is not there: %v, want not ready", err)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		b := providertest.Sim(t)
+		s := sim{b.Sim, b, lambda.Providers(b.Session)[0], value.Of("arn:aws:iam::111122223333:role/fresh")}
+		s.AddFault(awssim.Fault{Operation: "CreateFunction", Then: []awssim.Action{ // the role is created in the very moment of the request
+			{Op: "CreateRole", Params: map[string]any{"RoleName": "fresh", "AssumeRolePolicyDocument": trust}}}})
+		if err := s.create(t, nil, nil); !resource.Is(err, resource.NotReady) || !resource.DefinitelyNotExecuted(err) {
+			t.Errorf("create with a new role: %v, want not ready, and surely not executed", err)
+		}
+		if _, err := s.p.Read(t.Context(), orders); !resource.Is(err, resource.NotFound) {
+			t.Errorf("read: %v, want not found: nothing was made", err)
+		}
+		time.Sleep(assumable)
+		s.made(t, nil, nil)
+		if err := s.create(t, value.Map{"FunctionName": value.Of("orders"), "MemorySize": value.Of(64)}, nil); !resource.Is(err, resource.Rejected) {
+			t.Errorf("create with a bad value: %v, want rejected: it is no matter of roles", err)
+		}
+		calls, err := s.p.Sync(resource.Change{Key: orders, Desired: s.params(t, value.Map{"Role": value.Of("arn:aws:iam::111122223333:role/nobody")}),
+			Observed: providertest.AwaitReady(t, s.p, orders), Write: []string{"Role"}})
+		if err != nil || len(calls) != 1 {
+			t.Fatalf("sync: %d calls, %v", len(calls), err)
+		}
+		if err := calls[0].Run(t.Context()); !resource.Is(err, resource.NotReady) {
+			t.Errorf("update to a role that is not there: %v, want not ready", err)
+		}
+	})
 }
 
 // A conflict during an update means busy, not a taken name.
 func TestAFunctionThatIsWorkedOnIsBusy(t *testing.T) {
 	s := start(t)
 	s.made(t, nil, nil)
-	o := settle(t, s.p, orders)
+	o := providertest.AwaitReady(t, s.p, orders)
 	change := resource.Change{Key: orders, Desired: s.params(t, value.Map{"Timeout": value.Of(9), "Code": object(map[string]any{"ZipFile": "x = 1"})}), Observed: o,
 		Write: []string{"Timeout", "Code", "CodeSha256"}}
 	calls, err := s.p.Sync(change)
@@ -187,7 +149,7 @@ func TestAFunctionThatIsWorkedOnIsBusy(t *testing.T) {
 	if err := calls[1].Run(t.Context()); !resource.Is(err, resource.Busy) || !resource.DefinitelyNotExecuted(err) {
 		t.Errorf("the second update: %v, want busy", err)
 	}
-	settle(t, s.p, orders)
+	providertest.AwaitReady(t, s.p, orders)
 	if err := calls[1].Run(t.Context()); err != nil {
 		t.Errorf("once it is settled: %v", err)
 	}
@@ -216,7 +178,7 @@ func TestCodeIsToldByItsBytes(t *testing.T) {
 	was := s.params(t, value.Map{"Code": first})
 	t.Run("another path to the same bytes sends nothing", func(t *testing.T) {
 		moved := filepath.Join(t.TempDir(), "moved.zip")
-		content, err := os.ReadFile(wireText(first.Get("LocalPath")))
+		content, err := os.ReadFile(first.Get("LocalPath").Reveal())
 		if err == nil {
 			err = os.WriteFile(moved, content, 0o600)
 		}
@@ -233,7 +195,7 @@ func TestCodeIsToldByItsBytes(t *testing.T) {
 		if d := cmp.Diff([]string{"UpdateFunctionCode"}, s.sync(t, desired, was, "Code", "CodeSha256")); d != "" {
 			t.Errorf("calls (-want +got):\n%s", d)
 		}
-		if got := settle(t, s.p, orders).Params["CodeSha256"]; !value.Equal(got, desired["CodeSha256"]) {
+		if got := providertest.AwaitReady(t, s.p, orders).Params["CodeSha256"]; !value.Equal(got, desired["CodeSha256"]) {
 			t.Errorf("hash is %v, want %v", got, desired["CodeSha256"])
 		}
 	})
@@ -246,7 +208,7 @@ func TestCodeIsToldByItsBytes(t *testing.T) {
 		if err := os.WriteFile(path, []byte("PK two"), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		_, err := s.p.Sync(resource.Change{Key: orders, Desired: desired, Recorded: was, Observed: settle(t, s.p, orders), Write: []string{"Code", "CodeSha256"}})
+		_, err := s.p.Sync(resource.Change{Key: orders, Desired: desired, Recorded: was, Observed: providertest.AwaitReady(t, s.p, orders), Write: []string{"Code", "CodeSha256"}})
 		if !resource.Is(err, resource.Rejected) || !resource.DefinitelyNotExecuted(err) {
 			t.Errorf("sync: %v, want rejected", err)
 		}
@@ -256,27 +218,25 @@ func TestCodeIsToldByItsBytes(t *testing.T) {
 		if desired["CodeSha256"].IsSet() {
 			t.Errorf("the hash of what is in S3 is %v, which nobody can know", desired["CodeSha256"])
 		}
-		calls, err := s.p.Sync(resource.Change{Key: orders, Desired: desired, Recorded: was, Observed: settle(t, s.p, orders), Write: []string{"Code", "CodeSha256"}})
+		calls, err := s.p.Sync(resource.Change{Key: orders, Desired: desired, Recorded: was, Observed: providertest.AwaitReady(t, s.p, orders), Write: []string{"Code", "CodeSha256"}})
 		if err != nil || len(calls) != 1 {
 			t.Fatalf("sync: %d calls, %v", len(calls), err)
 		}
 		if err := calls[0].Run(t.Context()); err != nil {
 			t.Fatalf("run: %v", err)
 		}
-		sent := s.last(t, "UpdateFunctionCode")
+		sent := providertest.LastSent(t, s.Server, "UpdateFunctionCode")
 		if d := cmp.Diff(map[string]any{"FunctionName": "orders", "S3Bucket": "builds", "S3Key": "orders.zip", "S3ObjectVersion": "v7"}, sent); d != "" {
 			t.Errorf("sent (-want +got):\n%s", d)
 		}
 	})
 	t.Run("a read says only the hash", func(t *testing.T) {
-		o := settle(t, s.p, orders)
+		o := providertest.AwaitReady(t, s.p, orders)
 		if o.Params["Code"].IsSet() || o.Gaps["Code"].Kind != resource.GapNotReturned {
 			t.Errorf("code %v, gap %v", o.Params["Code"], o.Gaps["Code"])
 		}
 	})
 }
-
-func wireText(v value.Value) string { return v.Reveal() }
 
 func TestAChecksumInAnotherEncodingIsNotAnotherArchive(t *testing.T) {
 	s := start(t)
@@ -347,12 +307,12 @@ func TestAnUpdateMentionsOnlyWhatIsWritten(t *testing.T) {
 	s.made(t, value.Map{"Timeout": value.Of(9), "MemorySize": value.Of(256), "Environment": object(map[string]any{"Variables": map[string]any{"STAGE": "test"}})}, nil)
 	s.sync(t, s.params(t, value.Map{"MemorySize": value.Of(256)}), nil, "Timeout", "Environment")
 	want := map[string]any{"FunctionName": "orders", "Timeout": "3", "Environment": map[string]any{"Variables": map[string]any{}}}
-	sent := s.last(t, "UpdateFunctionConfiguration")
+	sent := providertest.LastSent(t, s.Server, "UpdateFunctionConfiguration")
 	sent["Timeout"] = text(sent["Timeout"])
 	if d := cmp.Diff(want, sent); d != "" {
 		t.Errorf("sent (-want +got):\n%s", d)
 	}
-	if o := settle(t, s.p, orders); o.Params["Environment"].IsSet() || o.Params.Text("MemorySize") != "256" {
+	if o := providertest.AwaitReady(t, s.p, orders); o.Params["Environment"].IsSet() || o.Params.Text("MemorySize") != "256" {
 		t.Errorf("environment %v, memory %v", o.Params["Environment"], o.Params["MemorySize"])
 	}
 }
@@ -364,7 +324,7 @@ func TestNothingEmptyIsSentWithACreate(t *testing.T) {
 	s := start(t)
 	s.made(t, value.Map{"Environment": object(map[string]any{"Variables": map[string]any{}}), "KmsKeyArn": value.Of(""), "VpcConfig": object(map[string]any{}),
 		"DeadLetterConfig": object(map[string]any{}), "CodeSigningConfigArn": value.Of("")}, nil)
-	sent := s.last(t, "CreateFunction")
+	sent := providertest.LastSent(t, s.Server, "CreateFunction")
 	for _, name := range []string{"Environment", "KMSKeyArn", "VpcConfig", "DeadLetterConfig", "CodeSigningConfigArn", "Tags"} {
 		if v, ok := sent[name]; ok {
 			t.Errorf("%s was sent as %v", name, v)
@@ -442,7 +402,7 @@ func TestWhatCannotBeChangedIsRefusedBeforeItIsSent(t *testing.T) {
 	s := start(t)
 	s.made(t, nil, nil)
 	for param, v := range map[string]value.Value{"DurableConfig": object(map[string]any{"ExecutionTimeout": 60}), "Handler": {}, "Runtime": {}} {
-		calls, err := s.p.Sync(resource.Change{Key: orders, Desired: s.params(t, nil).With(param, v), Observed: settle(t, s.p, orders), Write: []string{param}})
+		calls, err := s.p.Sync(resource.Change{Key: orders, Desired: s.params(t, nil).With(param, v), Observed: providertest.AwaitReady(t, s.p, orders), Write: []string{param}})
 		if len(calls) > 0 || !resource.Is(err, resource.Rejected) || !strings.Contains(err.Error(), param) {
 			t.Errorf("%s: %d calls, %v; want a refusal that names it", param, len(calls), err)
 		}

@@ -23,7 +23,7 @@ func plainFunction(t *testing.T, b *providertest.Backend, runs value.Value, name
 	if _, err := p.Create(t.Context(), resource.Create{Key: key, Params: params}); err != nil {
 		t.Fatalf("create function: %v", err)
 	}
-	settle(t, p, key)
+	providertest.AwaitReady(t, p, key)
 	return key
 }
 
@@ -44,7 +44,7 @@ func gatewayCase(b *providertest.Backend) providertest.Case {
 		},
 		Absent:   resource.Key{"FunctionName": "ledger", "Id": "reclaim-nobody"},
 		CreateOp: "AddPermission", DeleteOp: "RemovePermission", ReadOp: "GetPolicy", ListOp: "GetPolicy", Page: 3,
-		Log: b.Log(), Break: b.Break(),
+		Backend: b,
 	}
 }
 
@@ -71,24 +71,8 @@ func urlCase(b *providertest.Backend) providertest.Case {
 }
 
 func TestPermission(t *testing.T) {
-	t.Run("awssim", func(t *testing.T) {
-		b := providertest.Sim(t)
-		plainFunction(t, b, role(t, b, "ledger-worker"), "ledger")
-		providertest.Run(t, gatewayCase(b), organisationCase(b), urlCase(b))
-		providertest.CheckRequests(t, b.Sim.Log())
-	})
-	t.Run("moto", func(t *testing.T) {
-		b := providertest.Moto(t)
-		plainFunction(t, b, role(t, b, "ledger-worker"), "ledger")
-		gateway, organisation, url := gatewayCase(b), organisationCase(b), urlCase(b)
-		lacks := map[string]string{"EventSourceToken": "moto drops it", "InvokedViaFunctionUrl": "moto writes it as no condition",
-			"FunctionUrlAuthType": "moto writes it as no condition"}
-		twice := map[string]string{createTwice: "moto takes a statement ID a second time"}
-		for _, c := range []*providertest.Case{&gateway, &organisation, &url} {
-			c.Lacks, c.Disagrees = lacks, twice
-		}
-		providertest.Run(t, gateway, organisation, url)
-	})
+	b := providertest.Sim(t)
+	plainFunction(t, b, role(t, b, "ledger-worker"), "ledger")
+	providertest.Run(t, gatewayCase(b), organisationCase(b), urlCase(b))
+	providertest.CheckRequests(t, b.Sim.Log())
 }
-
-const createTwice = "a second create of the same key is refused and changes nothing, succeeds where the type says Upsert, or makes another object where the service assigns the key"

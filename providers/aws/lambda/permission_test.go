@@ -1,6 +1,7 @@
 package lambda_test
 
 import (
+	"maps"
 	"testing"
 	"time"
 
@@ -42,9 +43,7 @@ func (s sim) permit(t *testing.T, params value.Map, nonce string) error {
 func (s sim) stranger(t *testing.T, params map[string]any) {
 	t.Helper()
 	all := map[string]any{"FunctionName": "orders", "StatementId": "AllowShop", "Action": "lambda:InvokeFunction", "Principal": "s3.amazonaws.com"}
-	for name, v := range params {
-		all[name] = v
-	}
+	maps.Copy(all, params)
 	if err := s.Do(awssim.Action{Op: "AddPermission", Params: all}); err != nil {
 		t.Fatal(err)
 	}

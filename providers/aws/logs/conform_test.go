@@ -10,9 +10,7 @@ import (
 	"reclaim/providers/providertest"
 )
 
-func tag(name, text string) value.Value {
-	return value.Of(map[string]string{"Key": name, "Value": text})
-}
+var tag = providertest.Tag
 
 func key(n int) string {
 	return fmt.Sprintf("arn:aws:kms:eu-west-1:111122223333:key/0f0e0d0c-0000-4000-8000-%012d", n)
@@ -48,8 +46,8 @@ func groupCase(b *providertest.Backend) providertest.Case {
 		Stranger: value.Map{"Tags": value.ListOf(tag("scanner", "seen"))},
 		Absent:   resource.Key{"LogGroupName": "/ledger/worker"},
 		Busy:     "OperationAbortedException", CreateOp: "CreateLogGroup", DeleteOp: "DeleteLogGroup", ReadOp: "DescribeLogGroups", ListOp: "DescribeLogGroups", Page: 50,
-		Parts: map[string]string{"ListTagsForResource": "Tags", "GetDataProtectionPolicy": "DataProtectionPolicy"},
-		Log:   b.Log(), Break: b.Break(),
+		Parts:   map[string]string{"ListTagsForResource": "Tags", "GetDataProtectionPolicy": "DataProtectionPolicy"},
+		Backend: b,
 	}
 }
 
@@ -67,19 +65,18 @@ func rareCase(b *providertest.Backend) providertest.Case {
 }
 
 func TestLogGroup(t *testing.T) {
-	t.Run("awssim", func(t *testing.T) {
-		b := providertest.Sim(t)
-		providertest.Run(t, groupCase(b), rareCase(b))
-	})
-	t.Run("moto", func(t *testing.T) {
-		b := providertest.Moto(t)
-		plain, rare := groupCase(b), rareCase(b)
-		plain.Lacks = map[string]string{
-			"DataProtectionPolicy": "moto has no PutDataProtectionPolicy",
-			"KmsKeyId":             "moto has no AssociateKmsKey",
-			"LogGroupClass":        "moto does not return it",
-		}
-		rare.Lacks = plain.Lacks
-		providertest.Run(t, plain, rare)
-	})
+	b := providertest.Sim(t)
+	providertest.Run(t, groupCase(b), rareCase(b))
+}
+
+func TestMoto(t *testing.T) {
+	b := providertest.Moto(t)
+	plain, rare := groupCase(b), rareCase(b)
+	plain.Lacks = map[string]string{
+		"DataProtectionPolicy": "moto has no PutDataProtectionPolicy",
+		"KmsKeyId":             "moto has no AssociateKmsKey",
+		"LogGroupClass":        "moto does not return it",
+	}
+	rare.Lacks = plain.Lacks
+	providertest.Run(t, plain, rare)
 }

@@ -1,9 +1,6 @@
 package logs_test
 
 import (
-	"net/http"
-	"net/http/httptest"
-	"strings"
 	"testing"
 
 	"reclaim/engine/resource"
@@ -13,18 +10,7 @@ import (
 
 // silent answers 200 to everything, with {} or what is in full.
 func silent(t *testing.T, full map[string]string) resource.Provider {
-	t.Helper()
-	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		_, op, _ := strings.Cut(r.Header.Get("X-Amz-Target"), ".")
-		w.Header().Set("Content-Type", "application/x-amz-json-1.1")
-		body := full[op]
-		if body == "" {
-			body = "{}"
-		}
-		w.Write([]byte(body))
-	}))
-	t.Cleanup(srv.Close)
-	return logs.Providers(providertest.OpenAt(t, srv.URL))[0]
+	return logs.Providers(providertest.Canned(t, full))[0]
 }
 
 // S2: an empty success does not prove absence.

@@ -31,36 +31,19 @@ func keyOf(name string) resource.Key { return resource.Key{"LogGroupName": name}
 
 func (s sim) read(t *testing.T, name string) *resource.Observation {
 	t.Helper()
-	o, err := s.p.Read(t.Context(), keyOf(name))
-	if err != nil {
-		t.Fatalf("read %s: %v", name, err)
-	}
-	return o
+	return providertest.Read(t, s.p, keyOf(name))
 }
 
 // do lets somebody else act on the cloud.
 func (s sim) do(t *testing.T, op string, params map[string]any) {
 	t.Helper()
-	if err := s.Do(awssim.Action{Service: "logs", Op: op, Params: params}); err != nil {
-		t.Fatalf("%s: %v", op, err)
-	}
+	providertest.Stranger(t, s.Server, "logs", op, params)
 }
 
 // sync updates the group to desired and returns the calls.
 func (s sim) sync(t *testing.T, name string, desired value.Map, write ...string) []string {
 	t.Helper()
-	calls, err := s.p.Sync(resource.Change{Key: keyOf(name), Desired: desired, Observed: s.read(t, name), Write: write})
-	if err != nil {
-		t.Fatalf("sync: %v", err)
-	}
-	var names []string
-	for _, c := range calls {
-		names = append(names, c.Name)
-		if err := c.Run(t.Context()); err != nil {
-			t.Fatalf("run %s: %v", c.Name, err)
-		}
-	}
-	return names
+	return providertest.Sync(t, s.p, resource.Change{Key: keyOf(name), Desired: desired, Observed: s.read(t, name), Write: write})
 }
 
 // The service searches only by prefix, so the name must be matched exactly.

@@ -13,8 +13,6 @@ import (
 	"reclaim/providers/providertest"
 )
 
-const createdTwice = "a second create of the same key is refused and changes nothing, succeeds where the type says Upsert, or makes another object where the service assigns the key"
-
 // zone creates a hosted zone and returns its ID.
 func zone(t *testing.T, b *providertest.Backend, name string) string {
 	t.Helper()
@@ -54,17 +52,11 @@ func variant(b *providertest.Backend, id, name string, own, changed value.Map) p
 		Changed: changed.With("Comment", value.Of("changed")), Needs: needs,
 		Absent:   resource.Key{"Zone": id, "Records": "nobody.example.com/A"},
 		CreateOp: "ChangeResourceRecordSets", DeleteOp: "ChangeResourceRecordSets", ReadOp: "ListResourceRecordSets", Busy: "PriorRequestNotComplete",
-		Log: b.Log(), Break: b.Break(),
+		Backend: b,
 	}
 }
 
-func params(kv ...any) value.Map {
-	m := value.Map{}
-	for i := 0; i < len(kv); i += 2 {
-		m[kv[i].(string)] = value.Of(kv[i+1])
-	}
-	return m
-}
+var params = providertest.Params
 
 func TestAGroupChangesWhole(t *testing.T) {
 	b := providertest.Sim(t)
@@ -109,54 +101,53 @@ func TestAGroupChangesWhole(t *testing.T) {
 	}
 }
 
-func TestRecords(t *testing.T) {
-	for name, start := range map[string]func(*testing.T) *providertest.Backend{"awssim": providertest.Sim, "moto": providertest.Moto} {
-		t.Run(name, func(t *testing.T) {
-			b := start(t)
-			id := zone(t, b, "example.com")
-			to := func(name string, health bool) map[string]any {
-				return map[string]any{"HostedZoneId": "Z2FDTNDATAQYW2", "DNSName": name, "EvaluateTargetHealth": health}
-			}
-			address := func(own value.Map, more ...any) value.Map {
-				for k, v := range params(append([]any{"TTL", "300", "ResourceRecords", []string{"192.0.2.1"}}, more...)...) {
-					own = own.With(k, v)
-				}
-				return own
-			}
-			cases := []providertest.Case{
-				variant(b, id, "alias", params("AliasTarget", to("d1.cloudfront.net", true)), params("AliasTarget", to("d2.cloudfront.net", false))),
-				variant(b, id, "weighted", address(params("SetIdentifier", "blue", "Weight", 10, "HealthCheckId", "abcdef11-2222-3333-4444-555555fedcba")),
-					params("Weight", 20, "TTL", "60", "ResourceRecords", []string{"192.0.2.2"}, "HealthCheckId", "abcdef11-2222-3333-4444-555555fedcbb")),
-				variant(b, id, "latency", address(params("SetIdentifier", "blue", "Region", "eu-west-1")), params("Region", "eu-central-1")),
-				variant(b, id, "failover", address(params("SetIdentifier", "blue", "Failover", "PRIMARY")), params("Failover", "SECONDARY")),
-				variant(b, id, "many", address(params("SetIdentifier", "blue", "MultiValueAnswer", true)), params("MultiValueAnswer", false)),
-				variant(b, id, "country", address(params("SetIdentifier", "blue", "GeoLocation", map[string]any{"CountryCode": "US", "SubdivisionCode": "CA"})),
-					params("GeoLocation", map[string]any{"CountryCode": "US", "SubdivisionCode": "NY"})),
-				variant(b, id, "continent", address(params("SetIdentifier", "blue", "GeoLocation", map[string]any{"ContinentCode": "EU"})),
-					params("GeoLocation", map[string]any{"ContinentCode": "AF"})),
-			}
-			byName := variant(b, id, "named", address(nil), params("TTL", "60"))
-			sample := byName.Sample
-			byName.Sample = func(n int) value.Map {
-				return sample(n).Without("HostedZoneId").With("HostedZoneName", value.Of("Example.com."))
-			}
-			cases = append(cases, byName)
-			cases = append(cases,
-				variant(b, id, "network", address(params("SetIdentifier", "blue", "CidrRoutingConfig", map[string]any{"CollectionId": "c1", "LocationName": "home"})),
-					params("CidrRoutingConfig", map[string]any{"CollectionId": "c1", "LocationName": "work"})),
-				variant(b, id, "near", address(params("SetIdentifier", "blue", "GeoProximityLocation", map[string]any{"AWSRegion": "eu-west-1", "Bias": 5})),
-					params("GeoProximityLocation", map[string]any{"AWSRegion": "eu-west-1", "Bias": 6})),
-				variant(b, id, "nearby", address(params("SetIdentifier", "blue", "GeoProximityLocation", map[string]any{"Coordinates": map[string]any{"Latitude": "53.3", "Longitude": "-6.2"}})),
-					params("GeoProximityLocation", map[string]any{"Coordinates": map[string]any{"Latitude": "53.3", "Longitude": "-6.3"}})),
-				variant(b, id, "zonal", address(params("SetIdentifier", "blue", "GeoProximityLocation", map[string]any{"LocalZoneGroup": "us-west-2-lax-1"})),
-					params("GeoProximityLocation", map[string]any{"LocalZoneGroup": "us-east-1-bos-1"})))
-			if b.Name == "moto" {
-				for i := range cases {
-					cases[i].Disagrees = map[string]string{createdTwice: "moto overwrites the record"}
-					cases[i].Lacks = map[string]string{"CidrRoutingConfig": "moto does not keep it", "GeoProximityLocation": "moto does not keep it"}
-				}
-			}
-			providertest.Run(t, cases...)
-		})
+func TestRecords(t *testing.T) { records(t, providertest.Sim(t)) }
+
+func TestMoto(t *testing.T) { records(t, providertest.Moto(t)) }
+
+func records(t *testing.T, b *providertest.Backend) {
+	id := zone(t, b, "example.com")
+	to := func(name string, health bool) map[string]any {
+		return map[string]any{"HostedZoneId": "Z2FDTNDATAQYW2", "DNSName": name, "EvaluateTargetHealth": health}
 	}
+	address := func(own value.Map, more ...any) value.Map {
+		for k, v := range params(append([]any{"TTL", "300", "ResourceRecords", []string{"192.0.2.1"}}, more...)...) {
+			own = own.With(k, v)
+		}
+		return own
+	}
+	cases := []providertest.Case{
+		variant(b, id, "alias", params("AliasTarget", to("d1.cloudfront.net", true)), params("AliasTarget", to("d2.cloudfront.net", false))),
+		variant(b, id, "weighted", address(params("SetIdentifier", "blue", "Weight", 10, "HealthCheckId", "abcdef11-2222-3333-4444-555555fedcba")),
+			params("Weight", 20, "TTL", "60", "ResourceRecords", []string{"192.0.2.2"}, "HealthCheckId", "abcdef11-2222-3333-4444-555555fedcbb")),
+		variant(b, id, "latency", address(params("SetIdentifier", "blue", "Region", "eu-west-1")), params("Region", "eu-central-1")),
+		variant(b, id, "failover", address(params("SetIdentifier", "blue", "Failover", "PRIMARY")), params("Failover", "SECONDARY")),
+		variant(b, id, "many", address(params("SetIdentifier", "blue", "MultiValueAnswer", true)), params("MultiValueAnswer", false)),
+		variant(b, id, "country", address(params("SetIdentifier", "blue", "GeoLocation", map[string]any{"CountryCode": "US", "SubdivisionCode": "CA"})),
+			params("GeoLocation", map[string]any{"CountryCode": "US", "SubdivisionCode": "NY"})),
+		variant(b, id, "continent", address(params("SetIdentifier", "blue", "GeoLocation", map[string]any{"ContinentCode": "EU"})),
+			params("GeoLocation", map[string]any{"ContinentCode": "AF"})),
+	}
+	byName := variant(b, id, "named", address(nil), params("TTL", "60"))
+	sample := byName.Sample
+	byName.Sample = func(n int) value.Map {
+		return sample(n).Without("HostedZoneId").With("HostedZoneName", value.Of("Example.com."))
+	}
+	cases = append(cases, byName)
+	cases = append(cases,
+		variant(b, id, "network", address(params("SetIdentifier", "blue", "CidrRoutingConfig", map[string]any{"CollectionId": "c1", "LocationName": "home"})),
+			params("CidrRoutingConfig", map[string]any{"CollectionId": "c1", "LocationName": "work"})),
+		variant(b, id, "near", address(params("SetIdentifier", "blue", "GeoProximityLocation", map[string]any{"AWSRegion": "eu-west-1", "Bias": 5})),
+			params("GeoProximityLocation", map[string]any{"AWSRegion": "eu-west-1", "Bias": 6})),
+		variant(b, id, "nearby", address(params("SetIdentifier", "blue", "GeoProximityLocation", map[string]any{"Coordinates": map[string]any{"Latitude": "53.3", "Longitude": "-6.2"}})),
+			params("GeoProximityLocation", map[string]any{"Coordinates": map[string]any{"Latitude": "53.3", "Longitude": "-6.3"}})),
+		variant(b, id, "zonal", address(params("SetIdentifier", "blue", "GeoProximityLocation", map[string]any{"LocalZoneGroup": "us-west-2-lax-1"})),
+			params("GeoProximityLocation", map[string]any{"LocalZoneGroup": "us-east-1-bos-1"})))
+	if b.Name == "moto" {
+		for i := range cases {
+			cases[i].Disagrees = map[string]string{"second create": "moto overwrites the record"}
+			cases[i].Lacks = map[string]string{"CidrRoutingConfig": "moto does not keep it", "GeoProximityLocation": "moto does not keep it"}
+		}
+	}
+	providertest.Run(t, cases...)
 }
