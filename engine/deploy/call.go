@@ -3,37 +3,40 @@ package deploy
 import (
 	"context"
 	"fmt"
+	"strings"
 	"sync"
 	"time"
 
 	"reclaim/engine/crash"
+	"reclaim/engine/event"
+	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/words"
 )
 
-// inFlight is how many tasks may run. It exceeds --parallel, so that waiting tasks free their slots and share commits.
-func (s *shared) inFlight() int {
+// taskLimit is how many tasks may run. It exceeds --parallel, so that waiting tasks free their slots and share commits.
+func (s *shared) taskLimit() int {
 	if n := cap(s.slots); n > 1 {
-		return max(n, min(32*n, maxInFlight))
+		return max(n, min(32*n, maxTasks))
 	}
 	return 1
 }
 
-// maxInFlight stays below the usual limit on open files.
-const maxInFlight = 512
+// maxTasks stays below the usual limit on open files.
+const maxTasks = 512
 
-// call runs f in one of the --parallel slots.
-func (s *shared) call(f func()) {
+// withSlot runs f in one of the --parallel slots.
+func (s *shared) withSlot(f func()) {
 	s.slots <- struct{}{}
 	defer func() { <-s.slots }()
 	f()
 }
 
-// journaledCall journals a call with note and, if that succeeds, sends it. It returns only the error of send.
+// journalAndSend journals a call with note and, if that succeeds, sends it. It returns only the error of send.
 //
 // A cloud call takes its slot before the commit, so that no wait uses up its deadline (S33).
 // A local call takes it afterwards, so that many files share one commit.
-func (t *task) journaledCall(ctx context.Context, op string, note func() (at time.Time, ok bool), send func(context.Context) error) error {
+func (t *task) journalAndSend(ctx context.Context, op string, note func() (at time.Time, ok bool), send func(context.Context) error) error {
 	leave := sync.OnceFunc(func() { <-t.slots })
 	if !t.provider.Schema().Local {
 		t.slots <- struct{}{}
@@ -50,24 +53,103 @@ func (t *task) journaledCall(ctx context.Context, op string, note func() (at tim
 	return t.sendInTime(resource.WithPlace(ctx, leave), op, at, send)
 }
 
-// fresh is how long a journaled local call may wait before the lock is checked again.
-const fresh = 100 * time.Millisecond
+// lockRecheck is how long a journaled local call may wait before the lock is checked again.
+const lockRecheck = 100 * time.Millisecond
 
 // sendInTime sends a call unless its deadline has passed, so that a stalled process sends nothing (S33).
 func (t *task) sendInTime(ctx context.Context, op string, at time.Time, send func(context.Context) error) error {
 	schema := t.provider.Schema()
-	since := t.env.Clock.Now().Sub(at)
-	left := crash.Scale(schema.Deadlines.Call) - since
-	if left <= 0 {
+	since := t.now().Sub(at)
+	remaining := crash.Scale(schema.Deadlines.Call) - since
+	if remaining <= 0 {
 		return &resource.Error{Kind: resource.Busy, Op: op, Executed: resource.No,
 			Err: words.RunSendTooLate.With(since.Round(time.Millisecond))}
 	}
-	if schema.Local && since > fresh {
+	if schema.Local && since > lockRecheck {
 		if err := t.journal.checkLock(ctx); err != nil {
 			return &resource.Error{Kind: resource.Rejected, Op: op, Executed: resource.No, Err: fmt.Errorf("not sent: %w", err)}
 		}
 	}
-	call, cancel := context.WithTimeout(ctx, left)
+	call, cancel := context.WithTimeout(ctx, remaining)
 	defer cancel()
 	return send(resource.WithRun(call, ctx))
+}
+
+// runCalls journals and sends the calls in order. The caller's next commit records the last answer.
+func (t *task) runCalls(ctx context.Context, rec *record.Record, calls []resource.Call) ending {
+	for _, c := range calls {
+		if err := t.halt.stopped(); err != nil {
+			return ending{event.Skipped, err.Error()}
+		}
+		if rec.Status == record.Created || rec.Status == record.Retired { // a retired one that is current again
+			rec.Status = record.Updating
+		}
+		if end := t.runCall(ctx, rec, c); end != proceed {
+			return end
+		}
+	}
+	return proceed
+}
+
+func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call) ending {
+	retries := &retrier{t: t, rec: rec, changed: rec.TouchedAt}
+	for {
+		release, end := t.awaitTurn(rec)
+		if end.ended() {
+			return end
+		}
+		err := t.journalAndSend(ctx, c.Name, func() (time.Time, bool) {
+			end = t.journalCall(ctx, rec, c.Name)
+			return rec.TouchedAt, !end.ended()
+		}, func(ctx context.Context) error { return t.sendCall(ctx, c) })
+		release()
+		if end.ended() {
+			return end
+		}
+		if err == nil {
+			rec.InFlight, t.oldDependencies = nil, nil
+			for _, d := range rec.DependsOn {
+				t.used.Store(d, t.now())
+			}
+			return proceed
+		}
+		if resource.Is(err, resource.NeedsReplacement) && len(t.fixed) == 0 {
+			return t.replaceInstead(ctx, rec, c)
+		}
+		if !resource.DefinitelyNotExecuted(err) {
+			//seed:unanswered-call
+			return failed(words.RunUnanswered.With(err))
+		}
+		rec.InFlight = nil
+		if end := retries.await(ctx, err); end.ended() {
+			if t.oldDependencies != nil {
+				rec.DependsOn = *t.oldDependencies
+			}
+			if werr := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCall(rec.ID, c.Name, "rejected"), err.Error()); werr != nil {
+				return t.commitFailed(werr)
+			}
+			return end
+		}
+	}
+}
+
+// sendCall makes one journaled call.
+func (t *task) sendCall(ctx context.Context, c resource.Call) error {
+	t.phase("sync", strings.TrimSpace(c.Name+" "+c.Detail), time.Time{})
+	began := t.now()
+	err := c.Run(ctx)
+	t.emitCall(c.Name, c.Detail, began, err)
+	return err
+}
+
+// journalCall journals a call. The same transaction checks the lock (S33).
+func (t *task) journalCall(ctx context.Context, rec *record.Record, call string) ending {
+	now := t.now().UTC()
+	rec.TouchedAt = now
+	rec.InFlight = &record.InFlight{Call: call, Execution: t.hold.Execution, SentAt: now, Deadline: crash.Scale(t.provider.Schema().Deadlines.Call)}
+	if err := t.journal.put(ctx, rec, record.StepCall(rec.ID, call, "before"), ""); err != nil {
+		return t.commitFailed(err)
+	}
+	t.acted = true
+	return proceed
 }

@@ -23,7 +23,7 @@ func (t *task) endAtAcknowledgement(ctx context.Context, rec *record.Record, vis
 		return end
 	}
 	t.releaseDependents()
-	conclusive := !t.env.Clock.Now().Before(visible)
+	conclusive := !t.now().Before(visible)
 	switch l := t.read(resource.Briefly(ctx), rec.Key); {
 	case l.Obs != nil && !plan.MayBeDeleted(tomb, l.Obs):
 		t.keepAsOrphan(ctx, tomb, words.NameTakenAgain.With(), words.CameBack.With())
@@ -51,16 +51,12 @@ func (s *shared) confirmDeletes(ctx context.Context) {
 }
 
 func (s *shared) confirmDelete(ctx context.Context, p resource.Provider, tomb *record.Tombstone) {
-	var successor record.Record
-	var claimed bool
-	err := s.env.Store.Read(ctx, func(v record.View) (err error) {
-		successor, claimed, err = v.Claimant(p.Schema().Claim(s.stack.Scope, tomb.Key))
-		return err
-	})
-	if err == nil && claimed && !plan.NeedsVerdict(&successor, p.Schema()) {
+	successor, err := record.ClaimantIn(ctx, s.env.Store, p.Schema().Claim(s.stack.Scope, tomb.Key))
+	claimed := successor != nil
+	if err == nil && claimed && !plan.NeedsVerdict(successor, p.Schema()) {
 		s.replaceTombstone(ctx, tomb, nil, words.DeleteSuperseded.With())
 	}
-	if err != nil || claimed || !Confirmable(s.env.Cloud, tomb, s.env.Clock.Now()) {
+	if err != nil || claimed || !Confirmable(s.env.Cloud, tomb, s.now()) {
 		return
 	}
 	switch l := plan.At(resource.Briefly(ctx), s.env.Cloud, p, s.stack.Scope, tomb.Key); {

@@ -48,7 +48,7 @@ func (t *task) custom(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 
 // approved ends the task unless the plan showed the item and its grants were given.
 func (c *customStep) approved(it *plan.Item) ending {
-	replaced := c.follows != nil // by an Update of this run
+	replaced := c.allowed != nil // by an Update of this run
 	missing := slices.DeleteFunc(slices.Clone(it.Needs), func(g plan.Grant) bool {
 		if replaced && g == plan.GrantDelete {
 			g = plan.GrantReplace
@@ -63,7 +63,7 @@ func (c *customStep) approved(it *plan.Item) ending {
 	case !c.acted && !replaced && it.Rev != c.planned.Rev:
 		return ends(event.Stale, words.CustomPlanAgain.With())
 	}
-	return fits(it)
+	return checkSize(it)
 }
 
 // successor names another native resource for the same log group or security group, as after a rename. A Delete would undo its work.
@@ -82,7 +82,7 @@ func (c *customStep) successor() string {
 func (c *customStep) updateRecord(ctx context.Context) ending {
 	r := c.rec
 	r.Status, r.Params, r.Pending = record.Created, c.secrets.Seal(c.s.Desired), nil
-	r.DependsOn, r.DeletionPolicy, r.UpdateReplacePolicy = c.s.Refs, c.s.Policies[0], c.s.Policies[1]
+	c.s.Annotate(r)
 	return c.save(ctx, words.CustomRecordOnly.With())
 }
 
@@ -99,7 +99,7 @@ func (c *customStep) resume(ctx context.Context) ending {
 	case action.Retry:
 		return c.deliver(ctx, q)
 	case action.Wait:
-		if now := c.env.Clock.Now(); !now.Before(q.Deadline) {
+		if now := c.now(); !now.Before(q.Deadline) {
 			q.Deadline = now.Add(c.timeout(q.Properties))
 		}
 		return c.awaitAnswer(ctx, q)
@@ -208,8 +208,8 @@ func (c *customStep) warn(facts ...words.Fact) {
 }
 
 // deletesLast reports whether a generation is a custom resource's. Handlers count on a Delete coming after all creates and updates.
-func (d *deployment) deletesLast(going record.Ref) bool {
-	r := d.journal.generation(going.ID, going.Gen)
+func (d *deployment) deletesLast(ref record.Ref) bool {
+	r := d.journal.generation(ref.ID, ref.Gen)
 	return r != nil && r.Custom != nil
 }
 

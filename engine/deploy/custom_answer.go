@@ -5,7 +5,6 @@ import (
 	"context"
 
 	"reclaim/engine/event"
-	"reclaim/engine/look"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
@@ -15,7 +14,6 @@ import (
 
 // awaitAnswer polls until the deadline. Without an answer the request stays open, so a late one still counts.
 func (c *customStep) awaitAnswer(ctx context.Context, q record.Request) ending {
-	from := look.From{Cloud: c.env.Cloud, Provider: c.provider, Scope: c.stack.Scope}
 	waiting := words.CustomWaiting.With(q.Type)
 	if q.Delivery == "" {
 		waiting = words.CustomUnconfirmed.With(q.Type, c.line("recover", c.stack.String()))
@@ -24,8 +22,8 @@ func (c *customStep) awaitAnswer(ctx context.Context, q record.Request) ending {
 	for n := 0; c.poll(ctx, n/4); n++ { // most handlers answer within seconds
 		var reply recovery.Reply
 		var err error
-		late := !c.env.Clock.Now().Before(q.Deadline)
-		c.call(func() { reply, err = recovery.ReadReply(ctx, from, c.rec) })
+		late := !c.now().Before(q.Deadline)
+		c.withSlot(func() { reply, err = recovery.ReadReply(ctx, c.reader(), c.rec) })
 		switch {
 		case reply.Answer != nil:
 			return c.apply(ctx, reply.Answer)
@@ -111,7 +109,7 @@ func (c *customStep) retire() []change {
 func (c *customStep) closeRequest(a *resource.CustomAnswer) {
 	r, q := c.rec, *c.rec.OpenRequest()
 	r.SetRequest(record.Request{})
-	r.InFlight, r.TouchedAt = nil, c.env.Clock.Now().UTC()
+	r.InFlight, r.TouchedAt = nil, c.now().UTC()
 	if q.Type == resource.CreateRequest {
 		r.Intent, r.AckedAt = r.Intent.Settled(), r.TouchedAt
 		r.Intent.Last().Outcome = record.Confirmed

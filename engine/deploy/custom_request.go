@@ -35,10 +35,9 @@ func (c *customStep) request(ctx context.Context, next resource.CustomRequest) e
 		c.rec = c.newRecord(c.s, c.s.LastGen+1)
 		c.rec.Custom = &record.Custom{StackID: c.wanted.stackID}
 	case resource.UpdateRequest:
-		added := slices.DeleteFunc(slices.Clone(c.s.Refs), func(r record.Ref) bool { return slices.Contains(c.rec.DependsOn, r) })
-		c.rec.Status, c.rec.DependsOn = record.Updating, slices.Concat(c.rec.DependsOn, added)
+		c.rec.Status, c.rec.DependsOn = record.Updating, union(c.rec.DependsOn, c.s.Refs)
 		if !plan.Keeps(c.rec.UpdateReplacePolicy) { // either policy keeps what the answer may replace
-			c.rec.UpdateReplacePolicy = c.s.Policies[1]
+			c.rec.UpdateReplacePolicy = c.s.Policies.UpdateReplace
 		}
 	case resource.DeleteRequest:
 		c.rec.Status = record.Deleting
@@ -49,7 +48,7 @@ func (c *customStep) request(ctx context.Context, next resource.CustomRequest) e
 	return c.deliver(ctx, q)
 }
 
-// awaitPolicies returns false when the run was stopped.
+// awaitPolicies waits until the IAM changes that the handler depends on have spread. It returns false when the run was stopped.
 func (c *customStep) awaitPolicies(ctx context.Context) bool {
 	var until time.Time
 	seen := map[record.Ref]bool{}
@@ -63,12 +62,7 @@ func (c *customStep) awaitPolicies(ctx context.Context) bool {
 			until = later(until, r.TouchedAt.Add(crash.Scale(policyDelay)))
 		}
 	}
-	left := until.Sub(c.env.Clock.Now())
-	if left <= 0 {
-		return true
-	}
-	c.phase("wait", words.CustomPolicyDelay.With().String(), until)
-	return c.env.Clock.Sleep(ctx, left) == nil
+	return !c.sleepUntil(ctx, until, words.CustomPolicyDelay.With()).ended()
 }
 
 // deliver sends a request, new or open, and repeats it only while AWS certainly refuses it (S47).
@@ -84,7 +78,7 @@ func (c *customStep) deliver(ctx context.Context, q record.Request) ending {
 			return c.apply(ctx, answer)
 		case (refused || resource.Native(q.Properties)) && retries.shouldRetry(err) && retries.pause(ctx, err):
 		case refused:
-			return c.refused(ctx, before, err)
+			return c.undoRefused(ctx, before, err)
 		case resource.Native(q.Properties):
 			return failed(err)
 		default:
@@ -97,10 +91,10 @@ func (c *customStep) deliver(ctx context.Context, q record.Request) ending {
 func (c *customStep) sendOnce(ctx context.Context, q *record.Request) (answer *resource.CustomAnswer, end ending, err error) {
 	r := resource.CustomRequest{Type: q.Type, ID: q.ID, StackID: c.rec.Custom.StackID, LogicalID: c.rec.ID, Physical: c.rec.Physical,
 		Properties: c.secrets.Unseal(q.Properties), Old: c.secrets.Unseal(q.Old)}
-	if r.ResponseURL, err = c.address(ctx, q); err != nil {
+	if r.ResponseURL, err = c.openMailbox(ctx, q); err != nil {
 		return nil, proceed, &resource.Error{Kind: resource.KindOf(err), Executed: resource.No, Err: err}
 	}
-	err = c.journaledCall(ctx, string(q.Type), func() (time.Time, bool) {
+	err = c.journalAndSend(ctx, string(q.Type), func() (time.Time, bool) {
 		end = c.open(ctx, *q)
 		return c.rec.TouchedAt, !end.ended()
 	}, func(ctx context.Context) error {
@@ -120,9 +114,9 @@ func (c *customStep) sendOnce(ctx context.Context, q *record.Request) (answer *r
 	return answer, end, err
 }
 
-// address sets the request's times and returns the URL for its answer. The wait never outlasts the URL.
-func (c *customStep) address(ctx context.Context, q *record.Request) (string, error) {
-	q.Execution, q.SentAt = c.hold.Execution, c.env.Clock.Now().UTC()
+// openMailbox sets the request's times and returns the URL for its answer. The wait never outlasts the URL.
+func (c *customStep) openMailbox(ctx context.Context, q *record.Request) (string, error) {
+	q.Execution, q.SentAt = c.hold.Execution, c.now().UTC()
 	if q.Deadline = q.SentAt; resource.Native(q.Properties) {
 		return "", nil
 	}
@@ -145,7 +139,7 @@ func (c *customStep) open(ctx context.Context, q record.Request) ending {
 	}
 	r := c.rec
 	r.SetRequest(q)
-	if r.TouchedAt = c.env.Clock.Now().UTC(); q.Type == resource.CreateRequest && r.Intent.Last() == nil {
+	if r.TouchedAt = c.now().UTC(); q.Type == resource.CreateRequest && r.Intent.Last() == nil {
 		c.addAttempt(r)
 		r.Intent.Last().Request = q.ID
 	}
@@ -156,8 +150,8 @@ func (c *customStep) open(ctx context.Context, q record.Request) ending {
 	return c.save(ctx, words.CustomRecorded.With(q.Type, q.ID))
 }
 
-// refused puts the record back as it was before a request that never arrived.
-func (c *customStep) refused(ctx context.Context, before *record.Record, err error) ending {
+// undoRefused puts the record back as it was before a request that never arrived.
+func (c *customStep) undoRefused(ctx context.Context, before *record.Record, err error) ending {
 	end := failed(err)
 	switch {
 	case c.rec.OpenRequest() == nil:

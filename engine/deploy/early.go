@@ -13,7 +13,7 @@ import (
 // releasesEarly reports whether an item may let its dependents start while only its reads are left (S45).
 func (d *deployment) releasesEarly(it *plan.Item) bool {
 	p, ok := d.env.Cloud.Provider(it.Type)
-	return ok && !p.Schema().Local && d.inFlight() > 1 && (it.Action == action.Create || it.Action == action.Delete)
+	return ok && !p.Schema().Local && d.taskLimit() > 1 && (it.Action == action.Create || it.Action == action.Delete)
 }
 
 // released names the node that ends when an item releases its dependents.
@@ -30,7 +30,7 @@ func (d *deployment) split(n schedule.Node, it *plan.Item) []node {
 		go func() {
 			defer close(finished)
 			defer release()
-			d.item(ctx, it, release)
+			d.runItem(ctx, it, release)
 		}()
 		<-free
 	}

@@ -12,14 +12,14 @@ import (
 
 // leaveUnfinished ends an uncertain create of a file that can be neither checked nor written from here. Its tombstone keeps the path.
 func (t *task) leaveUnfinished(ctx context.Context, rec *record.Record) ending {
-	if err := t.journal.commit(ctx, t.leaving(rec)); err != nil {
-		return ending{event.Failed, err.Error()}
+	if err := t.journal.commit(ctx, t.dropElsewhere(rec)); err != nil {
+		return failed(err)
 	}
-	return ending{event.Done, words.OutOfReach.With().String()}
+	return ends(event.Done, words.OutOfReach.With())
 }
 
-// leaving ends the record of another checkout's file. Its tombstone lets that checkout recognize the file later (S58).
-func (t *task) leaving(rec *record.Record) change {
+// dropElsewhere ends the record of another checkout's file. Its tombstone lets that checkout recognize the file later (S58).
+func (t *task) dropElsewhere(rec *record.Record) change {
 	c := t.dropChange(rec, record.WhyElsewhere)
 	noted := slices.ContainsFunc(t.atStart.Tombs, func(tomb record.Tombstone) bool {
 		return tomb.ID == rec.ID && tomb.Key.Equal(rec.Key) && value.Equal(value.OfMap(tomb.Output), value.OfMap(rec.Output))

@@ -1,11 +1,15 @@
 package deploy
 
 import (
-	"context"
+	"cmp"
+	"errors"
 	"sync"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/event"
+	"reclaim/engine/recovery"
+	"reclaim/engine/resource"
 )
 
 // emitter numbers events and hands them to the sink in order.
@@ -26,20 +30,27 @@ func (e *emitter) emit(ev event.Event) {
 	}
 }
 
-// WallClock is the real clock.
-func WallClock() Clock { return wall{} }
-
-type wall struct{}
-
-func (wall) Now() time.Time { return time.Now() }
-
-func (wall) Sleep(ctx context.Context, d time.Duration) error {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-t.C:
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
+// emitCall emits the result of a changing call.
+func (t *task) emitCall(call, detail string, began time.Time, err error) {
+	t.drainExpired(err)
+	c := event.Called{ID: t.planned.ID, Gen: t.planned.Gen, Call: call, Detail: detail, Outcome: "ok", Took: t.now().Sub(began)}
+	if err != nil {
+		c.Outcome = string(resource.KindOf(err))
+		if e, ok := errors.AsType[*resource.Error](err); ok {
+			c.Code, c.RequestID = e.Code, e.RequestID
+			c.Call = cmp.Or(e.Op, call)
+		}
 	}
+	t.out.emit(c)
+}
+
+func (t *task) phase(name, detail string, until time.Time) {
+	t.out.emit(event.Phase{ID: t.planned.ID, Gen: t.planned.Gen, Phase: name, Detail: detail, Until: until})
+}
+
+func (t *task) emitVerdict(f *recovery.Finding, c action.Kind, by string) {
+	if c != "" {
+		t.choice = c
+	}
+	t.out.emit(event.Judged{ID: f.ID, Gen: f.Gen, Row: f.Row, Verdict: string(f.Verdict), Choice: c, By: by})
 }

@@ -11,13 +11,15 @@ import (
 	"reclaim/engine/words"
 )
 
-// filled returns the record's new baseline. read is the object after the last call, or nil.
-func (t *task) filled(rec *record.Record, params value.Map, written []string, read *resource.Observation) diff.Filled {
+// newBaseline returns the record's new baseline. read is the object after the last call, or nil.
+func (t *task) newBaseline(rec *record.Record, params value.Map, written []string, read *resource.Observation) diff.Filled {
 	if creating(rec) && read != nil {
 		return diff.FilledIn(t.provider.Schema(), params, read, t.env.Sealer).Except(t.env.Sealer, written)
 	}
 	// An interrupted update has written some params already.
-	changed := slices.DeleteFunc(append(params.Keys(), rec.Params.Keys()...), func(name string) bool { return value.Equal(params[name], rec.Params[name]) })
+	changed := slices.DeleteFunc(append(params.Keys(), rec.Params.Keys()...), func(name string) bool {
+		return value.Equal(params[name], rec.Params[name])
+	})
 	return diff.Filled(rec.Filled).Except(t.env.Sealer, append(changed, written...))
 }
 
@@ -38,7 +40,7 @@ func (t *task) recordFilled(ctx context.Context, rec *record.Record, written []s
 	for n := 0; l.Obs == nil && l.Err == nil && n < baselinePolls && t.poll(ctx, n); n++ {
 		l = t.read(ctx, rec.Key)
 	}
-	if l.Obs == nil || isAnother(rec.Identity, l.Obs.Identity) {
+	if l.Obs == nil || rec.Identity.Differs(l.Obs.Identity) {
 		return
 	}
 	rec.Filled = diff.FilledIn(schema, rec.Params, l.Obs, sealer).Except(sealer, written)

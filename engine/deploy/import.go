@@ -22,8 +22,9 @@ func Import(ctx context.Context, env Env, im *plan.Import, parallel int) (Outcom
 	if err := errors.Join(im.Check(p), plan.CanImport(ctx, env.Store, p.Stack, p.Basis.StackID)); err != nil {
 		return Outcome{}, err
 	}
-	hold, err := env.Store.Acquire(ctx, record.Hold{Stack: p.Stack, Execution: NewExecution(), Verb: record.VerbImport, Owner: env.Owner,
-		Since: env.Clock.Now().UTC(), Template: p.Template.Path, Basis: p.Basis})
+	hold := env.newHold(p.Stack, record.VerbImport)
+	hold.Template, hold.Basis = p.Template.Path, p.Basis
+	hold, err := env.Store.Acquire(ctx, hold)
 	if err != nil {
 		return Outcome{}, err
 	}
@@ -32,12 +33,12 @@ func Import(ctx context.Context, env Env, im *plan.Import, parallel int) (Outcom
 		err = s.recordImport(ctx, im)
 	}
 	if err != nil {
-		return Outcome{}, release(ctx, env, hold, err)
+		return Outcome{}, abort(ctx, env, hold, err)
 	}
 	defer s.watchDrain(ctx)()
 	s.resumeArgs = ResumeArgs(hold.Begun(), "")
 	items := s.tagImport(ctx, im.Records)
-	if err := im.Prove(ctx, s.planEnv()); err != nil {
+	if err := im.Prove(ctx, s.env.forPlan()); err != nil {
 		s.out.emit(event.Warning{Text: err.Error()})
 		items = append(items, ItemResult{ID: p.Stack.Name, Action: record.VerbImport, Result: event.Stale, Reason: err.Error()})
 	}
@@ -51,7 +52,7 @@ func (s *shared) recordImport(ctx context.Context, im *plan.Import) error {
 	}
 	var changes []change
 	for _, old := range s.journal.all() {
-		changes = append(changes, change{rec: &old, step: record.StepPersist(old.ID) + ":dropped", drop: true})
+		changes = append(changes, change{rec: &old, step: record.StepDropped(old.ID), drop: true})
 	}
 	for _, r := range im.Records {
 		if r.CreatedBy = s.hold.Execution; r.Custom != nil {
@@ -77,7 +78,7 @@ func (s *shared) tagImport(ctx context.Context, records []record.Record) []ItemR
 	}
 	s.out.emit(began)
 	items := make([]ItemResult, len(records))
-	schedule.Each(ctx, len(records), s.inFlight(), func(i int) {
+	schedule.Each(ctx, len(records), s.taskLimit(), func(i int) {
 		r := &records[i]
 		t := &task{shared: s, planned: &plan.Item{ID: r.ID, Gen: r.Gen, Type: r.Type, Action: action.Adopt}}
 		t.provider, _ = s.env.Cloud.Provider(r.Type)
@@ -91,17 +92,17 @@ func (t *task) tagImported(ctx context.Context) ending {
 	if end := t.mayContinue(ctx, 0); end.ended() {
 		return end
 	}
-	if style := t.provider.Schema().Tags; style != resource.TagList && style != resource.TagMap {
+	if !t.provider.Schema().HasTags() {
 		return done("")
 	}
 	rec := t.record()
 	l := t.read(ctx, rec.Key)
-	if l.Obs == nil || isAnother(rec.Identity, l.Obs.Identity) || l.Obs.Owner[resource.TagStore] != "" {
+	if l.Obs == nil || rec.Identity.Differs(l.Obs.Identity) || l.Obs.Owner[resource.TagStore] != "" {
 		return done("") // the proof judges it
 	}
 	calls, err := t.provider.Sync(resource.Change{Key: rec.Key, Desired: l.Obs.Params, Observed: l.Obs, Own: t.tags("")})
 	if err != nil {
-		return done(words.ImportNotTagged.With(err).String())
+		return ends(event.Done, words.ImportNotTagged.With(err))
 	}
 	note := ""
 	if end := t.runCalls(ctx, rec, calls); end != proceed {

@@ -3,12 +3,10 @@ package deploy
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"sync"
 
-	"reclaim/engine/crash"
 	"reclaim/engine/record"
 )
 
@@ -28,12 +26,13 @@ type journal struct {
 }
 
 func newJournal(st record.Store, clock Clock, h *halt) *journal {
-	return &journal{st: st, clock: clock, halt: h, records: map[record.Ref]*record.Record{}, last: map[string]int{}, users: map[string]map[record.Ref]bool{}, retired: map[string]int{}}
+	return &journal{st: st, clock: clock, halt: h, records: map[record.Ref]*record.Record{}, last: map[string]int{},
+		users: map[string]map[record.Ref]bool{}, retired: map[string]int{}}
 }
 
 func (j *journal) load(records []record.Record, tombs []record.Tombstone) {
 	for i := range records {
-		j.keep(&records[i])
+		j.index(&records[i])
 	}
 	j.tombs = slices.Clone(tombs)
 	for _, t := range tombs {
@@ -48,15 +47,12 @@ func (j *journal) tombstones() []record.Tombstone {
 	return slices.Clone(j.tombs)
 }
 
-func (j *journal) keep(r *record.Record) {
-	j.mu.Lock()
-	defer j.mu.Unlock()
+// index adds a record to the maps. The caller has locked mu, or the run has not begun.
+func (j *journal) index(r *record.Record) {
 	ref := r.Ref()
 	j.unlink(j.records[ref])
 	j.records[ref] = r
-	if r.Gen > j.last[r.ID] {
-		j.last[r.ID] = r.Gen
-	}
+	j.last[r.ID] = max(j.last[r.ID], r.Gen)
 	for _, d := range r.DependsOn {
 		if j.users[d.ID] == nil {
 			j.users[d.ID] = map[record.Ref]bool{}
@@ -201,7 +197,7 @@ func (j *journal) put(ctx context.Context, r *record.Record, step, why string) e
 
 // drop drops a record and commits the other changes in one transaction.
 func (j *journal) drop(ctx context.Context, r *record.Record, tomb *record.Tombstone, why string, with ...change) error {
-	return j.commit(ctx, append(with, change{rec: r, step: record.StepPersist(r.ID) + ":dropped", why: why, drop: true, tomb: tomb})...)
+	return j.commit(ctx, append(with, change{rec: r, step: record.StepDropped(r.ID), why: why, drop: true, tomb: tomb})...)
 }
 
 // commit writes all changes in one transaction. On success the records carry their new revisions.
@@ -232,25 +228,27 @@ func (j *journal) commit(ctx context.Context, changes ...change) error {
 	}
 	for i, c := range changes {
 		*c.rec = written[i]
-		if c.drop {
-			j.mu.Lock()
-			j.unlink(j.records[c.rec.Ref()])
-			delete(j.records, c.rec.Ref())
-			if c.tomb != nil && !c.tomb.Unconfirmed() {
-				j.tombs = append(j.tombs, *c.tomb)
-			}
-			j.mu.Unlock()
-			continue
-		}
-		kept := &written[i]
-		j.keep(kept)
-		if kept.Status == record.Retired {
-			j.mu.Lock()
-			j.retired[kept.ID] = kept.Gen
-			j.mu.Unlock()
-		}
+		j.cache(c, &written[i])
 	}
 	return nil
+}
+
+// cache applies a committed change to the run's copy of the records.
+func (j *journal) cache(c change, written *record.Record) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	if c.drop {
+		j.unlink(j.records[written.Ref()])
+		delete(j.records, written.Ref())
+		if c.tomb != nil && !c.tomb.Unconfirmed() {
+			j.tombs = append(j.tombs, *c.tomb)
+		}
+		return
+	}
+	j.index(written)
+	if written.Status == record.Retired {
+		j.retired[written.ID] = written.Gen
+	}
 }
 
 // checkLock checks that this run still has the lock.
@@ -268,71 +266,25 @@ func (j *journal) checkLock(ctx context.Context) error {
 	return err
 }
 
-// uncancelled returns a context that survives cancellation, so that an answer is always recorded.
-func uncancelled(ctx context.Context, id string) context.Context {
-	return crash.With(context.WithoutCancel(ctx), id)
-}
-
-// halt tracks why a run starts nothing new, or stops altogether.
-type halt struct {
-	mu      sync.Mutex
-	why     string // "" while all is well
-	fatal   error  // the lock is lost or the store failed: send nothing more
-	lost    []record.Evidence
-	onDrain func(why string)
-}
-
-// onWrite halts the run on a store error, unless the error concerns only one resource.
-func (h *halt) onWrite(err error) {
-	if _, ok := errors.AsType[*record.ClaimedError](err); ok || errors.Is(err, record.ErrConflict) || errors.Is(err, context.Canceled) {
-		return
+// addTombstone writes a tombstone unless its object has one. It gets its own generation, so that --gen can name it.
+func (j *journal) addTombstone(ctx context.Context, tomb record.Tombstone, step record.Step) error {
+	if slices.ContainsFunc(j.tombstones(), func(t record.Tombstone) bool { return t.ID == tomb.ID && t.Key.Equal(tomb.Key) }) {
+		return nil
 	}
-	why := whyStoreFailed
-	if errors.Is(err, record.ErrStale) {
-		why = whyLockLost
+	tomb.Gen = j.lastGen(tomb.ID) + 1
+	if err := j.st.Write(ctx, j.fence, func(tx record.Tx) error { return tx.PutTombstone(tomb, step) }); err != nil {
+		return err
 	}
-	h.mu.Lock()
-	if h.fatal == nil {
-		h.fatal = err
-	}
-	h.mu.Unlock()
-	h.drain(why)
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	j.tombs, j.last[tomb.ID] = append(j.tombs, tomb), tomb.Gen
+	return nil
 }
 
-// drain stops new changes from starting. The first reason wins.
-func (h *halt) drain(why string) {
-	h.mu.Lock()
-	first := h.why == ""
-	if first {
-		h.why = why
-	}
-	h.mu.Unlock()
-	if first && h.onDrain != nil {
-		h.onDrain(why)
-	}
-}
-
-func (h *halt) draining() string {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	return h.why
-}
-
-func (h *halt) stopped() error {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	return h.fatal
-}
-
-// keepLost keeps an acknowledgement that could not be committed.
-func (h *halt) keepLost(e record.Evidence) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	h.lost = append(h.lost, e)
-}
-
-func (h *halt) lostEvidence() []record.Evidence {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	return h.lost
+// createdAny reports whether this run created something that is still recorded.
+func (j *journal) createdAny() bool {
+	return len(j.find(func(r *record.Record) bool {
+		in := r.Made()
+		return in != nil && in.Maker() == j.fence.Execution
+	})) > 0
 }

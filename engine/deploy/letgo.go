@@ -31,7 +31,7 @@ func LetGo(ctx context.Context, env Env, stack record.StackID, service cfn.Servi
 		err := (&handover{&task{shared: s, planned: &plan.Item{ID: stack.Name}}, service}).run(ctx)
 		switch refusal, refused := errors.AsType[words.Fact](err); {
 		case err == nil:
-			return done(words.LetGoDone.With().String()), item
+			return ends(event.Done, words.LetGoDone.With()), item
 		case refusal.Code == words.LetGoStopped:
 			return ending{event.Skipped, err.Error()}, item
 		case refused:
@@ -69,10 +69,10 @@ func (h *handover) run(ctx context.Context) error {
 }
 
 func (h *handover) letGo(ctx context.Context, imported record.ImportedStack) error {
-	s, err := h.idle(ctx, imported, func(*cfn.Stack) bool { return true })
+	s, err := h.awaitIdle(ctx, imported, func(*cfn.Stack) bool { return true })
 	if err == nil && s != nil && !s.Retained() {
 		if err = h.setRetain(ctx, s); err == nil {
-			s, err = h.idle(ctx, imported, (*cfn.Stack).Retained)
+			s, err = h.awaitIdle(ctx, imported, (*cfn.Stack).Retained)
 		}
 	}
 	if err != nil || s == nil {
@@ -85,16 +85,16 @@ func (h *handover) letGo(ctx context.Context, imported record.ImportedStack) err
 	if err := h.change(ctx, "DeleteStack", s, func(ctx context.Context) error { return h.service.DeleteStack(ctx, s.ID) }); err != nil {
 		return err
 	}
-	if s, err = h.idle(ctx, imported, func(*cfn.Stack) bool { return false }); err != nil || s == nil {
+	if s, err = h.awaitIdle(ctx, imported, func(*cfn.Stack) bool { return false }); err != nil || s == nil {
 		return err
 	}
 	return words.LetGoNotDeleted.With(s.Name, cmp.Or(s.Reason, s.Status))
 }
 
-// idle waits until CloudFormation does nothing to the stack, and a little longer until it is as expected. It is nil once it is gone.
-func (h *handover) idle(ctx context.Context, imported record.ImportedStack, expected func(*cfn.Stack) bool) (s *cfn.Stack, err error) {
-	shown := h.env.Clock.Now().Add(crash.Scale(stackLag))
-	err = h.until(ctx, func() (ok bool, err error) {
+// awaitIdle waits until CloudFormation does nothing to the stack, and a little longer until it is as expected. It is nil once it is gone.
+func (h *handover) awaitIdle(ctx context.Context, imported record.ImportedStack, expected func(*cfn.Stack) bool) (s *cfn.Stack, err error) {
+	shown := h.now().Add(crash.Scale(stackLag))
+	err = h.pollUntil(ctx, func() (ok bool, err error) {
 		if s, err = h.service.Describe(ctx, imported.ID); err != nil || s == nil || s.Busy() {
 			return s == nil, err
 		}
@@ -105,7 +105,7 @@ func (h *handover) idle(ctx context.Context, imported record.ImportedStack, expe
 		if now, err := h.service.Describe(ctx, s.ID); err != nil || now == nil || now.Status != s.Status {
 			return false, err
 		}
-		return expected(s) || h.env.Clock.Now().After(shown), nil
+		return expected(s) || h.now().After(shown), nil
 	})
 	switch {
 	case err != nil || s == nil:
@@ -133,7 +133,7 @@ func (h *handover) setRetain(ctx context.Context, s *cfn.Stack) error {
 		return err
 	}
 	var set cfn.ChangeSet
-	err = h.until(ctx, func() (ok bool, err error) {
+	err = h.pollUntil(ctx, func() (ok bool, err error) {
 		set, err = h.service.DescribeChangeSet(ctx, id)
 		return !set.Pending(), err
 	})
@@ -161,27 +161,27 @@ func (h *handover) change(ctx context.Context, name string, s *cfn.Stack, send f
 		h.halt.onWrite(err)
 		return err
 	}
-	began := h.env.Clock.Now()
+	began := h.now()
 	err = send(ctx)
 	h.emitCall(name, s.Name, began, err)
 	return err
 }
 
-func (h *handover) until(ctx context.Context, check func() (bool, error)) error {
-	deadline := h.env.Clock.Now().Add(crash.Scale(stackDeadline))
+func (h *handover) pollUntil(ctx context.Context, check func() (bool, error)) error {
+	deadline := h.now().Add(crash.Scale(stackDeadline))
 	for n := 0; ; n++ {
 		if ok, err := check(); ok || err != nil {
 			return err
 		}
 		h.phase("wait", words.LetGoWaiting.With().String(), deadline)
-		if !h.poll(ctx, n) || h.halt.draining() != "" || h.env.Clock.Now().After(deadline) {
+		if !h.poll(ctx, n) || h.halt.draining() != "" || h.now().After(deadline) {
 			return words.LetGoStopped.With()
 		}
 	}
 }
 
 func (h *handover) confirmAlive(ctx context.Context) error {
-	drift, err := plan.FindDrift(ctx, h.planEnv(), h.stack)
+	drift, err := plan.FindDrift(ctx, h.env.forPlan(), h.stack)
 	if err != nil {
 		return err
 	}

@@ -5,7 +5,6 @@ import (
 
 	"reclaim/engine/event"
 	"reclaim/engine/record"
-	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
 )
@@ -30,7 +29,7 @@ func (t *task) addMembers(ctx context.Context, rec *record.Record, desired value
 		return ends(event.Blocked, words.MemberExists.With(schema.Physical(added)))
 	}
 	//seed:grow-key
-	t.rekey(rec, schema.Joined(rec.Key, added))
+	rec.SetKey(schema, schema.Joined(rec.Key, added))
 	return proceed
 }
 
@@ -38,11 +37,6 @@ func (t *task) addMembers(ctx context.Context, rec *record.Record, desired value
 func (t *task) dropMembers(rec *record.Record, desired value.Map) {
 	if schema := t.provider.Schema(); schema.Shrinks(rec.Key, desired) {
 		want, _ := schema.KeyOf(desired, t.env.Cloud.Machine())
-		t.rekey(rec, want)
+		rec.SetKey(schema, want)
 	}
-}
-
-func (t *task) rekey(rec *record.Record, key resource.Key) {
-	schema := t.provider.Schema()
-	rec.Key, rec.Physical, rec.Claim = key, schema.Physical(key), schema.Claim(t.stack.Scope, key)
 }

@@ -62,14 +62,14 @@ func (d *deployment) nodes() []node {
 		if d.releasesEarly(it) {
 			out = append(out, d.split(n, it)...)
 		} else {
-			out = append(out, node{n, func(ctx context.Context) { d.item(ctx, it, nil) }})
+			out = append(out, node{n, func(ctx context.Context) { d.runItem(ctx, it, nil) }})
 		}
 		if it.Action == action.Replace || it.MayBeReplaced() {
 			old := schedule.Node{Name: "old " + n.Name, After: append(pick(o.applied, d.users[it.ID]), n.Name)}
 			if rec := d.journal.current(it.ID); rec != nil {
 				old.After = append(old.After, o.beforeRemoval(rec.Ref())...)
 			}
-			out = append(out, node{old, func(ctx context.Context) { d.old(ctx, it) }})
+			out = append(out, node{old, func(ctx context.Context) { d.removeReplaced(ctx, it) }})
 		}
 	}
 	return out

@@ -7,25 +7,13 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
-	"reclaim/engine/command"
 	"reclaim/engine/crash"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
-	"reclaim/engine/resource"
 	"reclaim/engine/words"
-)
-
-// Codes for why a run starts nothing new.
-const (
-	whyExpired     = "credentials expired"
-	whyInterrupted = "interrupted"
-	whyFailed      = "a resource failed"
-	whyLockLost    = "hold lost"
-	whyStoreFailed = "store failed"
 )
 
 // Exit codes.
@@ -87,14 +75,14 @@ func (s *shared) finish(ctx context.Context, items []ItemResult, outputs []plan.
 	uncertain := s.journal.uncertain()
 	o.Exits = s.exits(counts, uncertain)
 	o.Summary = summary(counts, s.halt.draining())
-	o.Next = s.next(o.Exits, counts, uncertain)
+	o.Next = s.nextCommands(o.Exits, counts, uncertain)
 	return s.conclude(ctx, o, counts)
 }
 
 // conclude ends a run and reports it.
 func (s *shared) conclude(ctx context.Context, o Outcome, counts map[event.Result]int) Outcome {
 	o.Exit = FirstExit(o.Exits)
-	released := s.end(context.WithoutCancel(ctx), &o, counts)
+	released := s.unlock(context.WithoutCancel(ctx), &o, counts)
 	if o.Exit == ExitStore { // the lock stays, so no other command would work
 		o.Next = append(s.renewal(), s.line("recover", s.stack.String(), "--take-lock", s.hold.Execution))
 	}
@@ -104,8 +92,8 @@ func (s *shared) conclude(ctx context.Context, o Outcome, counts map[event.Resul
 
 func (s *shared) exits(counts map[event.Result]int, uncertain []record.Record) []int {
 	var codes []int
-	add := func(hold bool, code int) {
-		if hold && !slices.Contains(codes, code) {
+	add := func(applies bool, code int) {
+		if applies && !slices.Contains(codes, code) {
 			codes = append(codes, code)
 		}
 	}
@@ -113,7 +101,7 @@ func (s *shared) exits(counts map[event.Result]int, uncertain []record.Record) [
 	stale := errors.Is(fatal, record.ErrStale)
 	add(fatal != nil && !stale, ExitStore)
 	maybe := slices.ContainsFunc(uncertain, func(r record.Record) bool {
-		return r.Intent == nil || slices.ContainsFunc(r.Intent.Attempts, record.Attempt.MaybeExecuted)
+		return r.Intent == nil || r.Intent.MaybeExecuted()
 	})
 	add(maybe || counts[event.Unsure] > 0, ExitUncertain)
 	add(stale, ExitHeld)
@@ -142,65 +130,8 @@ func summary(counts map[event.Result]int, why string) string {
 	return text
 }
 
-// renewal returns the command that renews expired credentials, or nil.
-func (s *shared) renewal() []string {
-	if cloud, ok := s.env.Cloud.(resource.Expirer); ok && s.halt.draining() == whyExpired {
-		return []string{cloud.Renew()}
-	}
-	return nil
-}
-
-func (s *shared) next(codes []int, counts map[event.Result]int, uncertain []record.Record) []string {
-	out := s.renewal()
-	login := len(out)
-	if slices.Contains(codes, ExitUncertain) && len(uncertain) > 0 {
-		out = append(out, s.line("recover", s.stack.String()))
-	}
-	if slices.Contains(codes, ExitHeld) {
-		out = append(out, s.line("status", s.stack.String()))
-	}
-	switch {
-	case len(codes) == 0:
-	case s.hold.Of != "":
-		out = append(out, s.line(ResumeArgs(s.hold.Begun(), s.stack.String())...))
-	case len(out) == login && s.resumeArgs != nil:
-		out = append(out, s.line(s.resumeArgs...))
-	}
-	if was := s.hold.Taken; was != nil {
-		if args := ResumeArgs(was.Begun(), s.stack.String()); args != nil {
-			out = append(out, s.line(args...))
-		}
-	}
-	if s.hold.Of == "" && counts[event.Failed] > 0 && s.halt.stopped() == nil && s.journal.createdAny() {
-		out = append(out, s.rollbackLine())
-	}
-	return out
-}
-
-// ResumeArgs returns the arguments that resume an interrupted run. It is nil for a deploy, which needs a new plan.
-func ResumeArgs(cut record.Execution, stack string) []string {
-	only := command.Each("--only", cut.Only)
-	switch {
-	case cut.Verb == record.VerbImport || cut.Verb == record.VerbLetGo:
-		return []string{"import", "--from-cloudformation", cut.Stack.Name}
-	case cut.Of != "":
-		return append([]string{"rollback", cut.Of}, only...)
-	case cut.Gen > 0: // another generation may be the live one
-		return []string{"orphans", "resolve", stack, cut.Only[0], "delete", "--gen", strconv.Itoa(cut.Gen)}
-	case cut.Verb == string(plan.VerbDestroy):
-		return append([]string{"destroy", stack}, only...)
-	default:
-		return nil
-	}
-}
-
-// line formats a command to suggest.
-func (s *shared) line(args ...string) string { return s.env.Flags.Line(args...) }
-
-func (s *shared) rollbackLine() string { return s.line("rollback", s.hold.Execution) }
-
-// end writes the emergency file if needed, and reports whether it released the lock.
-func (s *shared) end(ctx context.Context, o *Outcome, counts map[event.Result]int) bool {
+// unlock writes the emergency file if needed, and reports whether it released the lock.
+func (s *shared) unlock(ctx context.Context, o *Outcome, counts map[event.Result]int) bool {
 	if lost := s.halt.lostEvidence(); len(lost) > 0 {
 		path, err := s.env.Store.Emergency(lost)
 		if err != nil {
@@ -212,7 +143,7 @@ func (s *shared) end(ctx context.Context, o *Outcome, counts map[event.Result]in
 		return false
 	}
 	e := s.hold.Begun()
-	e.Ended, e.Result, e.Exit, e.Outputs = s.env.Clock.Now().UTC(), o.Summary, o.Exit, s.keptOutputs(o.Outputs)
+	e.Ended, e.Result, e.Exit, e.Outputs = s.now().UTC(), o.Summary, o.Exit, s.keptOutputs(o.Outputs)
 	e.Counts = map[string]int{}
 	for r, n := range counts {
 		e.Counts[string(r)] = n

@@ -23,7 +23,7 @@ const recoverVerb = "recover"
 // Recover resolves a stack's uncertain records without a template, by the user's decisions and the automatic choices of S19.
 // It returns an error only if the run did not start.
 func Recover(ctx context.Context, env Env, r RecoverRequest) (Outcome, error) {
-	hold := record.Hold{Stack: r.Stack, Execution: NewExecution(), Verb: recoverVerb, Owner: env.Owner, Since: env.Clock.Now().UTC()}
+	hold := env.newHold(r.Stack, recoverVerb)
 	var err error
 	if r.TakeHold != "" {
 		hold, err = env.Store.Take(ctx, r.TakeHold, hold)
@@ -38,7 +38,7 @@ func Recover(ctx context.Context, env Env, r RecoverRequest) (Outcome, error) {
 	}
 	sh, err := begin(ctx, env, hold, r.Parallel)
 	if err != nil {
-		return Outcome{}, release(ctx, env, hold, err)
+		return Outcome{}, abort(ctx, env, hold, err)
 	}
 	sh.resumeArgs = r.NextArgs
 	return (&recoveryRun{shared: sh, req: r}).run(ctx), nil
@@ -57,7 +57,7 @@ func (c *recoveryRun) run(ctx context.Context) Outcome {
 	defer c.watchDrain(ctx)()
 	records := c.needingVerdict()
 	slices.SortFunc(records, func(a, b record.Record) int { return cmp.Or(cmp.Compare(a.Seq, b.Seq), cmp.Compare(a.ID, b.ID)) })
-	began := event.Began{Stack: c.stack, Verb: recoverVerb, Owner: c.hold.Owner, Epoch: c.hold.Epoch, Waits: c.waits(records)}
+	began := event.Began{Stack: c.stack, Verb: recoverVerb, Owner: c.hold.Owner, Epoch: c.hold.Epoch, Waits: c.earlierCallsEnd(records)}
 	var nodes []schedule.Node
 	byName := map[string]*record.Record{}
 	for i := range records {
@@ -71,7 +71,7 @@ func (c *recoveryRun) run(ctx context.Context) Outcome {
 		began.Items = append(began.Items, event.Item{ID: rec.ID, Gen: rec.Gen, Type: rec.Type, Action: recoverVerb, Physical: rec.Physical})
 	}
 	c.out.emit(began)
-	schedule.Run(ctx, nodes, c.inFlight(), func(ctx context.Context, name string) {
+	schedule.Run(ctx, nodes, c.taskLimit(), func(ctx context.Context, name string) {
 		res := c.resolve(ctx, byName[name])
 		c.mu.Lock()
 		c.items = append(c.items, res)
@@ -124,7 +124,8 @@ func (c *recoveryRun) needingVerdict() []record.Record {
 // resolve finishes one uncertain record as far as evidence and decisions allow.
 func (c *recoveryRun) resolve(ctx context.Context, rec *record.Record) ItemResult {
 	item := &plan.Item{ID: rec.ID, Type: rec.Type, Gen: rec.Gen, Action: action.Reclaim, Physical: rec.Physical}
-	t := &task{shared: c.shared, planned: item, recovers: true, follows: []action.Kind{action.Create, action.Update, action.Reclaim, action.Adopt}, auto: c.req.Auto, decision: c.decision(rec),
+	t := &task{shared: c.shared, planned: item, recovers: true, auto: c.req.Auto, decision: c.decision(rec),
+		allowed:  []action.Kind{action.Create, action.Update, action.Reclaim, action.Adopt},
 		dataLoss: slices.Contains(c.req.AllowDataLoss, rec.ID)}
 	p, ok := c.env.Cloud.Provider(rec.Type)
 	if !ok {
@@ -156,7 +157,7 @@ func fromIntent(rec *record.Record) *source {
 	for _, d := range rec.DependsOn {
 		deps = append(deps, d.ID)
 	}
-	return &source{dependsOn: deps, policies: [2]string{rec.DeletionPolicy, rec.UpdateReplacePolicy},
+	return &source{dependsOn: deps, policies: plan.Policies{Deletion: rec.DeletionPolicy, UpdateReplace: rec.UpdateReplacePolicy},
 		resolve: func(_ context.Context, now *record.Record) (plan.Resolved, error) {
 			if now == nil {
 				now = rec

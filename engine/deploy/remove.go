@@ -54,7 +54,7 @@ func (t *task) deleteAndDrop(ctx context.Context, s *plan.Subject, tomb *record.
 	case tomb == nil && !schema.Settles:
 		return t.endAtAcknowledgement(ctx, rec, visible)
 	default: // wait while the service works on it, but not for the window: a tombstone keeps it in sight
-		conclusive := !t.env.Clock.Now().Before(visible)
+		conclusive := !t.now().Before(visible)
 		if end = t.confirmGone(ctx, rec, time.Time{}); tomb == nil && !conclusive {
 			tomb = t.tombstone(rec, record.WhyUnconfirmed, "")
 		}
@@ -67,7 +67,7 @@ func (t *task) deleteAndDrop(ctx context.Context, s *plan.Subject, tomb *record.
 
 // dropDeleted drops a deleted object's record. If another object has its name, that becomes an orphan (S21).
 func (t *task) dropDeleted(ctx context.Context, rec *record.Record, tomb *record.Tombstone, why string) ending {
-	if t.cameBack {
+	if t.keyReused {
 		tomb = t.tombstone(rec, why, words.NameTakenAgain.With().String())
 		why = words.CameBack.With().String()
 		t.out.emit(event.Warning{ID: rec.ID, Text: why})
@@ -76,7 +76,7 @@ func (t *task) dropDeleted(ctx context.Context, rec *record.Record, tomb *record
 }
 
 // dropUnwanted drops an unwanted generation that created nothing.
-func (t *task) dropUnwanted(ctx context.Context, s *plan.Subject, _ *plan.Item) ending {
+func (t *task) dropUnwanted(ctx context.Context, s *plan.Subject) ending {
 	why := words.RunNothingCreated.With().String()
 	if s.Record != nil {
 		why = words.RunBackTo.With(s.Record.Gen).String()
@@ -84,37 +84,9 @@ func (t *task) dropUnwanted(ctx context.Context, s *plan.Subject, _ *plan.Item) 
 	return t.dropRecord(ctx, s.Void, nil, why, "")
 }
 
-// lateCreateTombstone returns a tombstone if an unanswered create may still produce an object, else nil (S18, S21).
-func (t *shared) lateCreateTombstone(rec *record.Record) *record.Tombstone {
-	maybe := func(i record.Intent) bool {
-		return slices.ContainsFunc(i.Attempts, func(a record.Attempt) bool {
-			return a.MaybeExecuted() && a.Outcome != record.Confirmed
-		})
-	}
-	if !slices.ContainsFunc(rec.Former, maybe) && (rec.Intent == nil || !maybe(*rec.Intent)) {
-		return nil
-	}
-	return t.tombstone(rec, "deleted", words.RunEarlierUnanswered.With().String())
-}
-
-// dropRecord drops a record and commits the other changes in one transaction.
-func (t *task) dropRecord(ctx context.Context, rec *record.Record, tomb *record.Tombstone, why string, r event.Result, with ...change) ending {
-	if err := t.journal.drop(uncancelled(ctx, rec.ID), rec, tomb, why, with...); err != nil {
-		return t.commitFailed(err)
-	}
-	t.acted = true
-	return ending{r, why}
-}
-
 // retain keeps the object and replaces its record by a tombstone.
 func (t *task) retain(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
 	return t.dropRecord(ctx, s.Record, t.tombstone(s.Record, record.WhyRetained, it.Detail), it.Detail, event.Kept, t.restoreChange(s)...)
-}
-
-func (t *shared) tombstone(rec *record.Record, why, note string) *record.Tombstone {
-	tomb := &record.Tombstone{Stack: t.stack, ID: rec.ID, Type: rec.Type, Gen: rec.Gen, Key: rec.Key, Identity: rec.Identity, Nonce: rec.Nonce,
-		Nonces: rec.Nonces(), Why: why, Note: note, Who: t.env.Owner.User, At: t.env.Clock.Now().UTC()}
-	return tomb
 }
 
 // sendDelete deletes exactly the object that was read (S20). An answer of "not found" is no acknowledgement.
@@ -158,35 +130,19 @@ func sameObject(a, b *record.Record) bool {
 	return a.Claim != "" && a.Claim == b.Claim
 }
 
-func (t *task) consented() bool {
-	return t.dataLoss || slices.Contains(t.grants, plan.GrantDataLoss)
-}
-
-// guardData blocks a delete that destroys data without consent (S25).
-func (t *task) guardData(s *plan.Subject) ending {
-	if loss := s.Loss(); loss != "" && !t.consented() {
-		return ends(event.Blocked, words.RunLosesData.With(loss, t.planned.ID))
-	}
-	return proceed
-}
-
-func windowEnd(rec *record.Record, s *resource.Schema) time.Time {
-	return rec.TouchedAt.Add(crash.Scale(s.Window))
-}
-
 // confirmGone polls until the object is gone. Absence counts from visible on.
 func (t *task) confirmGone(ctx context.Context, rec *record.Record, visible time.Time) ending {
-	deadline := later(visible, t.env.Clock.Now()).Add(crash.Scale(t.provider.Schema().Deadlines.Delete))
+	deadline := later(visible, t.now()).Add(crash.Scale(t.provider.Schema().Deadlines.Delete))
 	for n := 0; ; n++ {
 		l := t.read(resource.Briefly(ctx), rec.Key)
-		now := t.env.Clock.Now()
+		now := t.now()
 		switch {
 		case l.Err != nil && !now.Before(deadline):
 			return failed(words.RunDeleteUnconfirmed.With(l.Err))
 		case l.Err == nil && l.Obs == nil && !now.Before(visible):
 			return proceed
-		case l.Obs != nil && isAnother(rec.Identity, l.Obs.Identity):
-			t.cameBack = true
+		case l.Obs != nil && rec.Identity.Differs(l.Obs.Identity):
+			t.keyReused = true
 			return proceed
 		case l.Obs != nil && !now.Before(deadline):
 			return failed(words.RunDeleteSlow.With())
@@ -196,11 +152,6 @@ func (t *task) confirmGone(ctx context.Context, rec *record.Record, visible time
 			return ends(event.Skipped, words.RunStoppedDeleting.With())
 		}
 	}
-}
-
-func isAnother(ours, theirs resource.Identity) bool {
-	same, known := ours.Same(theirs)
-	return known && !same
 }
 
 // abandon replaces a record by a tombstone (S18).
@@ -221,7 +172,7 @@ func (t *task) deleteFound(ctx context.Context, s *plan.Subject) ending {
 		return end // nothing is written yet, so the decision stays valid
 	}
 	rec := s.Record
-	t.own(rec, c.Observation)
+	t.attach(rec, c.Observation)
 	rec.Pending = sentParams(rec)
 	if end := t.save(ctx, rec, words.RunReclaimedToDelete.With().String()); end.ended() {
 		return end

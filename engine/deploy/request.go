@@ -5,7 +5,6 @@ package deploy
 
 import (
 	"context"
-	"time"
 
 	"reclaim/engine/command"
 	"reclaim/engine/event"
@@ -15,13 +14,6 @@ import (
 	"reclaim/engine/template"
 	"reclaim/engine/value"
 )
-
-// Clock is the engine's time.
-type Clock interface {
-	Now() time.Time
-	// Sleep returns early with the context's error.
-	Sleep(ctx context.Context, d time.Duration) error
-}
 
 // Env is what a run needs from outside.
 type Env struct {
@@ -37,6 +29,15 @@ type Env struct {
 	Alive func(record.Owner) resource.Tri
 	// Flags are added to suggested commands.
 	Flags command.Flags
+}
+
+func (e Env) forPlan() plan.Env {
+	return plan.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: e.Clock.Now, Flags: e.Flags}
+}
+
+// newHold returns the lock that a new run asks for.
+func (e Env) newHold(stack record.StackID, verb string) record.Hold {
+	return record.Hold{Stack: stack, Execution: NewExecution(), Verb: verb, Owner: e.Owner, Since: e.Clock.Now().UTC()}
 }
 
 // Approval gives one item of one plan its grants. IDs and generation must exist in the plan.

@@ -23,7 +23,7 @@ func Restore(ctx context.Context, env Env, r RestoreRequest) (Outcome, error) {
 	tomb := r.Tombstone
 	item := event.Item{ID: tomb.ID, Gen: tomb.Gen, Type: tomb.Type, Action: "restore"}
 	return runStoreChange(ctx, env, tomb.Stack, "restore", item, func(ctx context.Context, s *shared) (ending, event.Item) {
-		rec, end := s.found(ctx, &tomb)
+		rec, end := s.findTombstoned(ctx, &tomb)
 		if end.ended() {
 			return end, item
 		}
@@ -40,8 +40,8 @@ func Restore(ctx context.Context, env Env, r RestoreRequest) (Outcome, error) {
 	})
 }
 
-// found finds the tombstone's object and returns its record. That is retired if the resource has a newer one.
-func (s *shared) found(ctx context.Context, tomb *record.Tombstone) (*record.Record, ending) {
+// findTombstoned finds the tombstone's object and returns its record. That is retired if the resource has a newer one.
+func (s *shared) findTombstoned(ctx context.Context, tomb *record.Tombstone) (*record.Record, ending) {
 	p, ok := s.env.Cloud.Provider(tomb.Type)
 	if !ok {
 		return nil, ends(event.Blocked, words.RunUnknownType.With(tomb.Type))
@@ -58,8 +58,9 @@ func (s *shared) found(ctx context.Context, tomb *record.Tombstone) (*record.Rec
 	if s.journal.generation(tomb.ID, gen) != nil {
 		gen = s.journal.lastGen(tomb.ID) + 1
 	}
-	rec := &record.Record{Stack: s.stack, ID: tomb.ID, Type: tomb.Type, Gen: gen, Status: record.Created, Origin: record.ByAdopt, TouchedAt: tomb.At, UpdatedAt: s.env.Clock.Now().UTC()}
-	s.keep(rec, p.Schema(), seen.Object)
+	rec := &record.Record{Stack: s.stack, ID: tomb.ID, Type: tomb.Type, Gen: gen, Status: record.Created, Origin: record.ByAdopt,
+		TouchedAt: tomb.At, UpdatedAt: s.now().UTC()}
+	s.attachProven(rec, p.Schema(), seen.Object)
 	if now := s.journal.current(tomb.ID); now != nil && now.Status != record.Retired {
 		rec.Status = record.Retired
 		rec.RolledBack = gen > now.Gen // or it would be the current one while it is being deleted
@@ -67,10 +68,10 @@ func (s *shared) found(ctx context.Context, tomb *record.Tombstone) (*record.Rec
 	return rec, proceed
 }
 
-// keep points a record at a proven object. It counts as created by us only if it has our nonce.
-func (s *shared) keep(rec *record.Record, schema *resource.Schema, c *resource.Candidate) {
-	rec.Key, rec.Identity, rec.Nonce = c.Key, c.Identity, c.Owner[resource.TagNonce]
-	rec.Physical, rec.Claim = schema.Physical(c.Key), schema.Claim(s.stack.Scope, c.Key)
+// attachProven points a record at a proven object. It counts as created by us only if it has our nonce.
+func (s *shared) attachProven(rec *record.Record, schema *resource.Schema, c *resource.Candidate) {
+	rec.SetKey(schema, c.Key)
+	rec.Identity, rec.Nonce = c.Identity, c.Owner[resource.TagNonce]
 	rec.Output = s.env.Sealer.SealMap(schema.Conceal(c.Output))
 	rec.CreatedBy = s.hold.Execution
 	if rec.Nonce != "" {

@@ -57,7 +57,7 @@ func (r *retrier) shouldRetry(err error) bool {
 
 // recent reports whether the object's window after a change is still open.
 func (r *retrier) recent(change time.Time) bool {
-	return r.t.env.Clock.Now().Before(change.Add(crash.Scale(r.t.provider.Schema().Window)))
+	return r.t.now().Before(change.Add(crash.Scale(r.t.provider.Schema().Window)))
 }
 
 // freshDependency reports whether the last change to a dependency, by any execution, may still be spreading (S14).
@@ -72,7 +72,7 @@ func (r *retrier) freshDependency() bool {
 			return false
 		}
 		p, ok := t.env.Cloud.Provider(parent.Type)
-		return ok && t.env.Clock.Now().Before(parent.TouchedAt.Add(crash.Scale(spread*p.Schema().Window)))
+		return ok && t.now().Before(parent.TouchedAt.Add(crash.Scale(spread*p.Schema().Window)))
 	})
 }
 
@@ -84,7 +84,7 @@ func (r *retrier) pause(ctx context.Context, refusal error) bool {
 	if e, ok := errors.AsType[*resource.Error](refusal); ok && (r.shown == nil || e.Code != r.shown.Code) {
 		r.shown = e // a repeat differs only in its request ID, and would fill the log
 	}
-	r.t.phase("wait", words.Retrying.With(r.shown).String(), r.t.env.Clock.Now().Add(crash.Scale(d)))
+	r.t.phase("wait", words.Retrying.With(r.shown).String(), r.t.now().Add(crash.Scale(d)))
 	return r.t.env.Clock.Sleep(ctx, crash.Scale(d)) == nil
 }
 
@@ -108,7 +108,7 @@ func (r *retrier) await(ctx context.Context, refusal error) ending {
 		switch kind := resource.KindOf(refusal); {
 		case kind == resource.Busy && schema.Settles: // the earlier change may take longer than the budget
 			var end ending
-			if obs, end = t.ready(ctx, r.rec); end.ended() && (obs == nil || r.rec.Status != record.Deleting) { // a failed object can still be deleted
+			if obs, end = t.awaitReady(ctx, r.rec); end.ended() && (obs == nil || r.rec.Status != record.Deleting) { // a failed object can still be deleted
 				return end
 			}
 		case kind == resource.NotFound || kind == resource.NotReady: // it may really be gone, and its name taken

@@ -3,7 +3,6 @@ package deploy
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"slices"
 
@@ -33,20 +32,7 @@ func (t *task) restore(ctx context.Context, rec *record.Record, with []change) e
 		return proceed
 	}
 	rec.RolledBack = true
-	why := words.RunRolledBack.With(with[0].rec.Gen).String()
-	if err := t.journal.commit(ctx, append(with, change{rec: rec, step: record.StepPersist(rec.ID), why: why})...); err != nil {
-		return t.commitFailed(err)
-	}
-	t.acted = true
-	return proceed
-}
-
-// createdAny reports whether this run created something that is still recorded.
-func (j *journal) createdAny() bool {
-	return len(j.find(func(r *record.Record) bool {
-		in := r.Made()
-		return in != nil && in.Maker() == j.fence.Execution
-	})) > 0
+	return t.save(ctx, rec, words.RunRolledBack.With(with[0].rec.Gen).String(), with...)
 }
 
 // needsRollback reports whether a failed resource, and nothing else, ended a run that created something.
@@ -63,7 +49,8 @@ func (d *deployment) needsRollback(ctx context.Context, o *Outcome) bool {
 
 // rollBack rolls a run back under a new lock. The run's approval covers the deletes, but not a loss of data (S25).
 func rollBack(ctx context.Context, env Env, r Request, execution string) Outcome {
-	penv := plan.Env{Store: env.Store, Cloud: env.Cloud, Sealer: env.Sealer, Now: env.Clock.Now, Parallel: r.Parallel, Flags: env.Flags}
+	penv := env.forPlan()
+	penv.Parallel = r.Parallel
 	p, err := plan.MakeRollback(ctx, penv, r.Plan.Stack, execution)
 	if err == nil {
 		err = plan.Save(ctx, env.Store, p)
@@ -97,7 +84,8 @@ func (f *OnFailure) covers(it *plan.Item) bool {
 }
 
 func rollbackFailed(env Env, execution string, why error) Outcome {
-	o := Outcome{Items: []ItemResult{}, Exit: ExitError, Summary: words.RunRollbackFailed.With(execution, why).String(), Next: []string{env.Flags.Line("rollback", execution)}}
+	o := Outcome{Items: []ItemResult{}, Exit: ExitError, Summary: words.RunRollbackFailed.With(execution, why).String(),
+		Next: []string{env.Flags.Line("rollback", execution)}}
 	if _, held := errors.AsType[*record.HeldError](why); held {
 		o.Exit = ExitHeld
 	}
@@ -108,30 +96,9 @@ func rollbackFailed(env Env, execution string, why error) Outcome {
 // addRollback adds a rollback's outcome, and removes line, the suggestion to roll back.
 func (o *Outcome) addRollback(r Outcome, line string) {
 	o.Rollback = &r
-	for _, c := range r.Exits {
-		if !slices.Contains(o.Exits, c) {
-			o.Exits = append(o.Exits, c)
-		}
-	}
+	o.Exits = union(o.Exits, r.Exits)
 	o.Exit = FirstExit(o.Exits)
 	o.Emergency = cmp.Or(r.Emergency, o.Emergency)
 	o.Next = slices.DeleteFunc(o.Next, func(n string) bool { return n == line })
-	for _, n := range r.Next {
-		if !slices.Contains(o.Next, n) {
-			o.Next = append(o.Next, n)
-		}
-	}
-}
-
-// maxOutputs limits the stored outputs, in bytes of JSON. A run's summary must fit into 1 MiB.
-const maxOutputs = 768 << 10
-
-// keptOutputs returns the outputs to store, or nil if they are too large.
-func (s *shared) keptOutputs(outputs []plan.Output) []plan.Output {
-	b, err := json.Marshal(outputs)
-	if err == nil && len(b) <= maxOutputs {
-		return outputs
-	}
-	s.out.emit(event.Warning{Text: words.RunOutputsTooLarge.With(len(b), maxOutputs).String()})
-	return nil
+	o.Next = union(o.Next, r.Next)
 }

@@ -8,9 +8,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// turn waits until no other call of this run changes the same parent (S39).
+// awaitTurn waits until no other call of this run changes the same parent (S39).
 // The caller has no slot and has journaled nothing yet, so the wait costs neither parallelism nor deadline.
-func (t *task) turn(rec *record.Record) (release func(), end ending) {
+func (t *task) awaitTurn(rec *record.Record) (release func(), end ending) {
 	//seed:serial
 	var held []*sync.Mutex
 	for _, name := range t.provider.Schema().Serial.Objects(rec.Key, rec.Params, rec.Pending, sentParams(rec)) {

@@ -22,8 +22,8 @@ type parent struct {
 	sent bool // this run has created a child
 }
 
-// lock waits for a create's turn, and reports whether it is this run's first under that parent. Call end afterwards.
-func (s *siblings) lock(schema *resource.Schema, params value.Map) (first bool, end func()) {
+// lock waits for a create's turn, and reports whether it is this run's first under that parent.
+func (s *siblings) lock(schema *resource.Schema, params value.Map) (first bool, unlock func()) {
 	if !plan.Alike(schema) {
 		return true, func() {}
 	}

@@ -1,16 +1,12 @@
 package deploy
 
 import (
-	"cmp"
 	"context"
 	"slices"
-	"strings"
+	"time"
 
-	"reclaim/engine/action"
 	"reclaim/engine/crash"
-	"reclaim/engine/diff"
 	"reclaim/engine/event"
-	"reclaim/engine/look"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
@@ -18,117 +14,105 @@ import (
 	"reclaim/engine/words"
 )
 
-// patient returns the context for an item's task, with what the request says about waiting.
-func (d *deployment) patient(ctx context.Context, it *plan.Item) context.Context {
-	if d.req.FullWait {
-		return resource.WithPatience(ctx, resource.Patience{Full: true})
-	}
-	if d.req.NoWait == nil || !d.req.NoWait(it.Type) || d.neededReady(it) {
-		return ctx
-	}
-	attributes, exported := d.outputsUse(it.ID)
-	if exported {
-		return ctx
-	}
-	schema := d.req.Graph.Resource(it.ID).Schema
-	return resource.WithPatience(ctx, resource.Patience{Enough: func(output value.Map) bool {
-		return !slices.ContainsFunc(attributes, func(a string) bool { return schema.HasOutput(a) && !output[a].IsSet() })
-	}})
-}
+// minWait is a second, the resolution of a service's Date. In crash tests, maxRounds waits still add up to more than that.
+func minWait() time.Duration { return max(crash.Scale(time.Second), 100*time.Millisecond) }
 
-// neededReady reports whether anything counts on an item having finished: a dependent, a delete after it (S22), or its own record.
-func (d *deployment) neededReady(it *plan.Item) bool {
-	if it.Action != action.Create && it.Action != action.Update || it.MayBeReplaced() || len(d.users[it.ID]) > 0 {
-		return true
+// wait sleeps until the resource can be judged again.
+func (t *task) wait(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
+	if f := s.Finding; f != nil && f.Request != "" {
+		return t.awaitRequest(ctx, f.Request)
 	}
-	schema := d.req.Graph.Resource(it.ID).Schema
-	for _, f := range it.Fields {
-		// Of a value that no read returns, only the end of the request shows that it was applied.
-		if !schema.Settles && (f.Verdict == diff.Changed || f.Verdict == diff.Removed || f.Verdict == diff.Unknown) ||
-			slices.ContainsFunc(schema.Outputs, func(o resource.Output) bool { return plan.Moves(o, f) }) {
-			return true
-		}
+	until := t.now().Add(minWait())
+	if f := s.Finding; f != nil {
+		until = later(until, f.Until)
+	} else if r := s.Record; r != nil {
+		until = later(until, windowEnd(r, t.provider.Schema()))
 	}
-	return slices.ContainsFunc(d.req.Plan.Items, func(other plan.Item) bool {
-		replaced := other.Action == action.Replace || other.MayBeReplaced()
-		return other.Removal && slices.Contains(other.DependsOn, it.ID) || replaced && slices.Contains(it.DependsOn, other.ID)
-	})
-}
-
-// outputsUse returns the attributes of a resource that the stack's outputs need, and whether an export has one.
-func (d *deployment) outputsUse(id string) (attributes []string, exported bool) {
-	outputs, err := d.req.Graph.ResolveOutputs(nil)
-	for _, o := range outputs {
-		for _, source := range o.Value.Waits() {
-			if of, attribute, _ := strings.Cut(source, "."); of == id {
-				attributes, exported = append(attributes, cmp.Or(attribute, d.req.Graph.Resource(id).Schema.Ref)), exported || o.Export != ""
-			}
-		}
+	t.phase("wait", it.Detail, until)
+	if t.acted && s.Finding == nil { // a new object mostly shows long before its window ends
+		until = earlier(until, t.now().Add(crash.Scale(firstPause<<t.polls)))
+		t.polls++
 	}
-	return attributes, exported || err != nil
-}
-
-// impatient reports whether the task ends without waiting until the object is ready.
-func impatient(ctx context.Context, obs *resource.Observation) bool {
-	enough := resource.PatienceOf(ctx).Enough
-	return enough != nil && !obs.Failed && enough(obs.Output)
-}
-
-// finishRunning waits for a create that an earlier run left running, and records how it ended.
-func (t *task) finishRunning(ctx context.Context) ending {
-	rec := t.record()
-	if rec == nil || rec.Running == "" {
-		return proceed
-	}
-	from := look.From{Cloud: t.env.Cloud, Provider: t.provider, Scope: t.stack.Scope}
-	r, err := from.Request(ctx, rec.Running)
-	if r.State == resource.RequestRunning {
-		if len(t.planned.Calls) == 0 && impatient(ctx, &resource.Observation{Output: rec.Output}) {
-			t.publish(plan.Readable(rec.Params), plan.Readable(rec.Output))
-			return done(words.NotAwaited.With().String())
-		}
-		if end := t.await(ctx, rec.Running); end.ended() {
-			return end
-		}
-		r, err = from.Request(ctx, rec.Running)
-	}
-	if err != nil {
-		return failed(err)
-	}
-	if rec.Running = ""; r.State == resource.RequestFailed {
-		rec.Incomplete = r.Err.Error()
-	}
-	if err := t.journal.put(ctx, rec, record.StepPersist(rec.ID), rec.Incomplete); err != nil {
-		return t.commitFailed(err)
-	}
-	if rec.Incomplete != "" && t.planned.Action == action.Update {
-		return t.leaveHalfMade(ctx, rec, rec.Incomplete)
+	if err := t.env.Clock.Sleep(ctx, until.Sub(t.now())); err != nil {
+		return ends(event.Unsure, words.RunStoppedWaiting.With(it.Detail))
 	}
 	return proceed
 }
 
-// awaitVisible ends a full wait: it waits out the visibility delay of all that changed, so that this run confirms its own deletes too.
-func (d *deployment) awaitVisible(ctx context.Context) {
-	state, err := plan.ReadState(ctx, d.env.Store, d.stack)
-	if err != nil {
-		d.out.emit(event.Warning{Text: err.Error()})
-		return
-	}
-	state.ClampTimes(d.env.Clock.Now())
-	for _, tomb := range state.Unconfirmed {
-		state.Records = append(state.Records, record.Record{Type: tomb.Type, TouchedAt: tomb.At})
-	}
-	until := d.env.Clock.Now()
-	for _, r := range state.Records {
-		if p, ok := d.env.Cloud.Provider(r.Type); ok {
-			until = later(until, r.TouchedAt.Add(crash.Scale(p.Schema().Window)))
+// awaitRequest polls a running request until it ends. A failed poll says nothing about the request.
+func (t *task) awaitRequest(ctx context.Context, name string) ending {
+	until := t.now().Add(crash.Scale(t.provider.Schema().Deadlines.Settle))
+	status := words.RequestRunning.With(name).String()
+	t.phase("wait", status, until)
+	for pause := time.Second; ; pause = min(pause*3/2, 10*time.Second) {
+		if t.env.Clock.Sleep(ctx, crash.Scale(pause)) != nil {
+			return ends(event.Unsure, words.RunStoppedWaiting.With(status))
+		}
+		var r resource.Request
+		var err error
+		t.withSlot(func() { r, err = t.reader().Request(ctx, name) })
+		if err == nil && r.State != resource.RequestRunning {
+			return proceed
+		}
+		if !t.now().Before(until) {
+			return ends(event.Unsure, words.RunStillRunning.With(status))
 		}
 	}
-	if left := until.Sub(d.env.Clock.Now()); left > 0 && d.halt.draining() == "" {
-		d.out.emit(event.Warning{Text: words.AwaitsVisible.With(words.Span(left)).String()})
+}
+
+// awaitResult waits until the object is ready. It returns the outputs, and the read after the last call if there was one.
+func (t *task) awaitResult(ctx context.Context, s *plan.Subject, changed bool) (value.Map, *resource.Observation, ending) {
+	schema, rec := t.provider.Schema(), s.Record
+	switch {
+	case !changed && (!schema.Settles || s.Look.Obs.Ready):
+		return s.Look.Obs.Output, s.Look.Obs, proceed
+	case !schema.Settles && !outputsMove(schema), impatient(ctx, s.Look.Obs):
+		return s.Look.Obs.Output, nil, proceed
 	}
-	for d.env.Clock.Now().Before(until) && d.halt.draining() == "" && ctx.Err() == nil {
-		_ = d.env.Clock.Sleep(ctx, min(firstPause, until.Sub(d.env.Clock.Now()))) // in steps, so that Ctrl-C ends it
+	obs, end := t.awaitReady(ctx, rec)
+	if end.ended() {
+		return nil, nil, end
 	}
-	d.atStart.Unconfirmed = state.Unconfirmed
+	return schema.Conceal(obs.Output, s.Desired, rec.Params), obs, proceed
+}
+
+// outputsMove reports whether an update can change an output of the type.
+func outputsMove(schema *resource.Schema) bool {
+	return slices.ContainsFunc(schema.Outputs, func(o resource.Output) bool { return len(o.Follows) > 0 })
+}
+
+// awaitReady reads until the object is Ready or has failed, and returns that read.
+func (t *task) awaitReady(ctx context.Context, rec *record.Record) (*resource.Observation, ending) {
+	deadline := t.now().Add(crash.Scale(t.provider.Schema().Deadlines.Settle))
+	for n := 1; ; n++ {
+		l := t.read(resource.Briefly(ctx), rec.Key)
+		if l.Err == nil && l.Obs != nil && l.Obs.Ready {
+			return l.Obs, proceed
+		}
+		//seed:final-state
+		if l.Obs != nil && l.Obs.Failed {
+			return l.Obs, failed(plan.GaveUp(rec.ID, l.Obs))
+		}
+		if !t.now().Before(deadline) {
+			return nil, failed(words.RunNeverReady.With(notReady(l)))
+		}
+		t.phase("settle", notReady(l), deadline)
+		if err := t.journal.put(ctx, rec, record.StepSettle(rec.ID, n), notReady(l)); err != nil {
+			return nil, t.commitFailed(err)
+		}
+		if !t.poll(ctx, n) {
+			return nil, ends(event.Skipped, words.RunStoppedUnready.With())
+		}
+	}
+}
+
+func notReady(l plan.Look) string {
+	switch {
+	case l.Err != nil:
+		return l.Err.Error()
+	case l.Obs == nil:
+		return words.RunNotVisible.With().String()
+	default:
+		return l.Obs.NotReady
+	}
 }

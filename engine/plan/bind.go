@@ -51,15 +51,15 @@ func Overtaken(ctx context.Context, env Env, p *Plan) ([]words.Fact, error) {
 	if first := p.Awaits(); first != "" {
 		return nil, words.PlanIsAPreview.With(first)
 	}
-	if err := exportsHold(ctx, env, p); err != nil {
+	if err := recheckExports(ctx, env, p); err != nil {
 		return nil, err
 	}
 	var questions []resource.Lookup
-	was := map[resource.Lookup]resource.Answer{}
+	planned := map[resource.Lookup]resource.Answer{}
 	for _, a := range p.Basis.Answers {
 		if a.Kind == resource.LookupParameter || a.Kind == resource.LookupObject {
 			questions = append(questions, a.Lookup)
-			was[a.Lookup] = a.Answer
+			planned[a.Lookup] = a.Answer
 		}
 	}
 	cloud, ok := env.Cloud.(resource.Answerer)
@@ -69,7 +69,7 @@ func Overtaken(ctx context.Context, env Env, p *Plan) ([]words.Fact, error) {
 	now, err := cloud.Answer(ctx, questions)
 	var out []words.Fact
 	for _, q := range questions {
-		if a := now[q]; err == nil && (a.Version != was[q].Version || a.Value.IsSet() != was[q].Value.IsSet()) {
+		if a := now[q]; err == nil && (a.Version != planned[q].Version || a.Value.IsSet() != planned[q].Value.IsSet()) {
 			out = append(out, words.AnswerMoved.With(q))
 		}
 	}
@@ -171,9 +171,9 @@ func ownAnswers(ctx context.Context, env Env, sc resource.Scope, questions []res
 				if q.Role != "" {
 					continue
 				}
-				there := sc
-				there.Region = cmp.Or(q.Region, sc.Region)
-				o, ok, err := record.OutputOf(v, record.StackID{Name: q.Name, Scope: there}, q.Output)
+				scope := sc
+				scope.Region = cmp.Or(q.Region, sc.Region)
+				o, ok, err := record.OutputOf(v, record.StackID{Name: q.Name, Scope: scope}, q.Output)
 				if err != nil {
 					return err
 				}

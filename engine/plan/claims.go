@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"reclaim/engine/action"
 	"reclaim/engine/command"
@@ -13,8 +14,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// claimedTwice blocks creates of a physical key that another live record, or another item of this plan, has.
-func (m *maker) claimedTwice(ctx context.Context, items []Item) error {
+// blockClaimed blocks creates of a physical key that another live record, or another item of this plan, has.
+func (m *maker) blockClaimed(ctx context.Context, items []Item) error {
 	first := map[string]int{}
 	err := m.env.Store.Read(ctx, func(v record.View) error {
 		clear(first)
@@ -25,10 +26,7 @@ func (m *maker) claimedTwice(ctx context.Context, items []Item) error {
 				continue
 			}
 			claim := m.claim(p.Schema(), it)
-			if claim == "" {
-				continue
-			}
-			if it.leaves() {
+			if claim == "" || it.freesKey() {
 				continue
 			}
 			if j, twice := first[claim]; twice {
@@ -36,7 +34,7 @@ func (m *maker) claimedTwice(ctx context.Context, items []Item) error {
 				continue
 			}
 			first[claim] = i
-			if !it.claims() {
+			if !it.takesKey() {
 				continue
 			}
 			r, claimed, err := v.Claimant(claim)
@@ -44,7 +42,7 @@ func (m *maker) claimedTwice(ctx context.Context, items []Item) error {
 				return err
 			}
 			if claimed && !(r.Stack == m.stack && r.ID == it.ID) {
-				it.claimed(&r, m.stack)
+				it.blockClaimedBy(&r, m.stack)
 			}
 		}
 		return nil
@@ -55,8 +53,8 @@ func (m *maker) claimedTwice(ctx context.Context, items []Item) error {
 	return nil
 }
 
-// claimed blocks an item whose object belongs to another record.
-func (it *Item) claimed(by *record.Record, stack record.StackID) {
+// blockClaimedBy blocks an item whose object belongs to another record.
+func (it *Item) blockClaimedBy(by *record.Record, stack record.StackID) {
 	it.block(verdict.ClaimedTwice, words.InStack.With(cmp.Or(it.Physical, by.Physical), by.ID, by.Stack.Name))
 	if by.Stack != stack {
 		it.also(words.MeantThatStack.With(command.Shell("--stack", by.Stack.Name)))
@@ -73,7 +71,7 @@ func (m *maker) claim(schema *resource.Schema, it *Item) string {
 
 // collide resolves two items with one key: it blocks the newcomer, or both if neither has priority.
 func (it *Item) collide(other *Item) {
-	mine, theirs := it.claims() || !other.claims(), other.claims() || !it.claims()
+	mine, theirs := it.takesKey() || !other.takesKey(), other.takesKey() || !it.takesKey()
 	if mine {
 		it.block(verdict.ClaimedTwice, words.NamedTwice.With(it.ID, other.ID))
 	}
@@ -82,12 +80,33 @@ func (it *Item) collide(other *Item) {
 	}
 }
 
-// leaves reports whether the item is a replaced generation that seems to be gone, so that its key may soon be free.
-func (it *Item) leaves() bool {
+// freesKey reports whether the item is a replaced generation that seems to be gone, so that its key may soon be free.
+func (it *Item) freesKey() bool {
 	return it.Removal && it.Action == action.Wait && it.Finding == nil && (it.Status == record.Retired || it.Status == record.Deleting)
 }
 
-// claims reports whether the item would take a key that it does not have.
-func (it *Item) claims() bool {
+// takesKey reports whether the item would take a key that it does not have.
+func (it *Item) takesKey() bool {
 	return it.Action == action.Create || it.Action == action.Adopt || it.Action == action.Replace && it.Order == CreateFirst
+}
+
+// blockRenamed blocks the delete of an object that the template now has under another logical ID. That would destroy the renamed
+// resource.
+func (m *maker) blockRenamed(items []Item) {
+	for i := range items {
+		it := &items[i]
+		p, ok := m.env.Cloud.Provider(it.Type)
+		if !ok || !it.Removal || it.Action != action.Delete || len(it.Key) == 0 {
+			continue
+		}
+		claim := p.Schema().Claim(m.stack.Scope, it.Key)
+		j := slices.IndexFunc(items, func(o Item) bool {
+			other, ok := m.env.Cloud.Provider(o.Type)
+			return ok && !o.Removal && o.ID != it.ID && len(o.Key) > 0 && other.Schema().Claim(m.stack.Scope, o.Key) == claim
+		})
+		if j < 0 {
+			continue
+		}
+		it.block(verdict.ClaimedTwice, words.Renamed.With(it.Physical, items[j].ID, it.ID, m.env.Flags.Line("state", "forget", m.stack.String(), it.ID)))
+	}
 }

@@ -103,7 +103,7 @@ func (s Subject) decideCustom(it *Item) {
 		s.planRecreate(it)
 	case s.Custom.Next.Type != "":
 		s.planCustomUpdate(it)
-	case r.Status != record.Created || [2]string{r.DeletionPolicy, r.UpdateReplacePolicy} != s.Policies ||
+	case r.Status != record.Created || Policies{r.DeletionPolicy, r.UpdateReplacePolicy} != s.Policies ||
 		!slices.Equal(r.DependsOn, s.Refs) || !value.Equal(value.OfMap(s.Sealer.SealMap(r.Params)), value.OfMap(it.Desired)):
 		it.act(action.Update, GrantChange, words.CustomRecordOnly.With())
 	default:
@@ -157,14 +157,14 @@ func (s Subject) planCustomUpdate(it *Item) {
 // changedProperties compares exact values, as a handler would.
 func (s Subject) changedProperties(old value.Map) (out []diff.Field) {
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(append(old.Keys(), s.Desired.Keys()...)))) {
-		was, want := old[name], s.Desired[name]
-		if value.Equal(was, want) {
+		have, want := old[name], s.Desired[name]
+		if value.Equal(have, want) {
 			continue
 		}
-		if was.HasSensitive() || want.HasSensitive() {
-			was, want = s.Sealer.Seal(was.AsSensitive()), s.Sealer.Seal(want.AsSensitive())
+		if have.HasSensitive() || want.HasSensitive() {
+			have, want = s.Sealer.Seal(have.AsSensitive()), s.Sealer.Seal(want.AsSensitive())
 		}
-		f := diff.Field{Path: value.Path("").Child(name), Verdict: diff.Differs, Desired: want, Observed: was, Recorded: was, By: diff.ByConfig}
+		f := diff.Field{Path: value.Path("").Child(name), Verdict: diff.Differs, Desired: want, Observed: have, Recorded: have, By: diff.ByConfig}
 		switch {
 		case want.HasUnknown():
 			f.Verdict, f.Reason = diff.Unknown, strings.Join(want.Waits(), ", ")

@@ -9,34 +9,33 @@ import (
 	"reclaim/engine/action"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/value"
 	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
-// fresh handles a resource without a record.
-func (s Subject) fresh(it *Item) {
+// decideNew handles a resource without a record.
+func (s Subject) decideNew(it *Item) {
 	schema := s.Provider.Schema()
-	if key, ok := schema.KeyOf(s.Desired, s.Look.Machine); ok {
-		it.Key, it.Physical = key, schema.Physical(key)
-	}
+	s.setKey(it, s.Desired)
 	switch {
 	case s.Look.Err != nil:
-		s.lookFailed(it)
+		s.blockUnread(it)
 	case s.Claimant != nil:
 		if len(it.Key) == 0 {
 			it.Key = s.Claimant.Key // found by its natural key
 		}
-		it.claimed(s.Claimant, s.Stack)
+		it.blockClaimedBy(s.Claimant, s.Stack)
 	case len(s.Look.Ours) > 1:
 		it.block(verdict.Uncertain, words.SeveralTagged.With(strconv.Itoa(len(s.Look.Ours)), physicals(schema, s.Look.Ours), s.ID))
 	case len(s.Look.Ours) == 1:
-		s.found(it, &s.Look.Ours[0].Observation)
+		s.decideFound(it, &s.Look.Ours[0].Observation)
 	case s.Look.Obs != nil:
-		s.found(it, s.Look.Obs)
+		s.decideFound(it, s.Look.Obs)
 	case s.Adopt != nil && *s.Adopt != "":
 		it.block(verdict.ReadFailed, words.NothingToTakeOver.With(*s.Adopt))
 	default:
-		it.Action, it.Needs, it.Calls = action.Create, []Grant{GrantChange}, s.createCalls(s.Desired)
+		s.planCreate(it)
 		it.Detail = it.Physical
 		if it.Physical == "" {
 			it.explain(words.AssignedID.With())
@@ -52,16 +51,31 @@ func (s Subject) fresh(it *Item) {
 	}
 }
 
+func (s Subject) planCreate(it *Item, why ...words.Fact) {
+	it.act(action.Create, GrantChange, why...)
+	it.Calls = s.createCalls(s.Desired)
+}
+
+// setKey gives the item the key that params address, if that is known.
+func (s Subject) setKey(it *Item, params value.Map) (known bool) {
+	schema := s.Provider.Schema()
+	key, known := schema.KeyOf(params, s.Look.Machine)
+	if known {
+		it.Key, it.Physical = key, schema.Physical(key)
+	}
+	return known
+}
+
 // warnOfTwin names existing objects that the user may mean. It does not block, since the create touches none of them.
 func (s Subject) warnOfTwin(it *Item) {
-	if len(s.Beside) == 0 {
+	if len(s.Twins) == 0 {
 		return
 	}
 	twin := words.TwinByName
 	if schema := s.Provider.Schema(); Alike(schema) || schema.Tags == resource.NonceOnly {
 		twin = words.TwinBySettings
 	}
-	it.explain(twin.With(words.Some(s.Beside, 1)), takeOver(s.ID, s.Beside[0]))
+	it.explain(twin.With(words.Some(s.Twins, 1)), takeOver(s.ID, s.Twins[0]))
 }
 
 // warnOfRetained names the object that an earlier run retained, which a new generated name would hide.
@@ -78,17 +92,17 @@ func (s Subject) warnOfRetained(it *Item) {
 	}
 }
 
-// unfinished handles an interrupted create, according to its finding.
-func (s Subject) unfinished(it *Item) {
+// decideUncertain handles an interrupted create, according to its finding.
+func (s Subject) decideUncertain(it *Item) {
 	f := s.Finding
 	it.Finding, it.Physical = f, cmp.Or(f.Physical, it.Physical)
-	if moved := s.movedIntent(); moved != "" && f.Verdict != verdict.Ours && f.Verdict != verdict.Gone {
+	if moved := s.changedSinceIntent(); moved != "" && f.Verdict != verdict.Ours && f.Verdict != verdict.Gone {
 		it.block(verdict.Uncertain, words.UncertainRenamed.With(moved, cmp.Or(it.Physical, s.ID), s.Flags.Line("recover", s.Stack.String()),
 			s.Flags.Line("recover", s.Stack.String(), "--decide", s.ID+"=let-go")))
 		return
 	}
 	if old := s.replacedAtKey(); old != nil {
-		it.block(verdict.ClaimedTwice, s.wayBack(old))
+		it.block(verdict.ClaimedTwice, s.rollbackAdvice(old))
 		return
 	}
 	switch f.Verdict {
@@ -97,14 +111,13 @@ func (s Subject) unfinished(it *Item) {
 		if c := f.Target(); c != nil && c.Observation != nil {
 			s.planSync(it, c.Observation)
 		}
-		s.incomplete(it, f.Incomplete)
+		s.noteIncomplete(it, f.Incomplete)
 	case verdict.NotCreated, verdict.Replayable:
-		it.Action, it.Needs, it.Calls = action.Create, []Grant{GrantChange}, s.createCalls(s.Desired)
-		it.explain(f.Why...)
+		s.planCreate(it, f.Why...)
 	case verdict.Gone:
-		it.Action, it.Needs, it.Calls, it.Gen = action.Create, []Grant{GrantChange}, s.createCalls(s.Desired), s.LastGen+1
-		it.explain(f.Why...)
-		s.taken(it)
+		s.planCreate(it, f.Why...)
+		it.Gen = s.LastGen + 1
+		s.blockIfKeyTaken(it)
 	case verdict.NotVisible:
 		it.act(action.Wait, GrantChange, f.Why...)
 	case verdict.Deleting:
@@ -118,8 +131,8 @@ func (s Subject) unfinished(it *Item) {
 	}
 }
 
-// movedIntent names what the template changed since an unresolved create: "type", "key" or "" (S7).
-func (s Subject) movedIntent() string {
+// changedSinceIntent names what the template changed since an unresolved create: "type", "key" or "" (S7).
+func (s Subject) changedSinceIntent() string {
 	r := s.Record
 	schema := s.Provider.Schema()
 	if r.Type != schema.Type {
@@ -131,14 +144,14 @@ func (s Subject) movedIntent() string {
 	return ""
 }
 
-// taken blocks a create whose key is in use or could not be checked.
-func (s Subject) taken(it *Item) bool {
+// blockIfKeyTaken blocks a create whose key is in use or could not be checked.
+func (s Subject) blockIfKeyTaken(it *Item) bool {
 	switch {
 	case s.Next.Err != nil:
 		it.block(verdict.ReadFailed, words.NewNameUnchecked.With(s.Next.Err))
 	case s.Next.Obs != nil:
 		if old := s.replacedAtNewKey(); old != nil {
-			it.block(verdict.ClaimedTwice, s.wayBack(old))
+			it.block(verdict.ClaimedTwice, s.rollbackAdvice(old))
 			return true
 		}
 		physical := s.Provider.Schema().Physical(s.Next.Obs.Key)
@@ -151,9 +164,8 @@ func (s Subject) taken(it *Item) bool {
 		case !s.ownTags(s.Next.Obs.Owner):
 			it.block(verdict.Foreign, words.NameTaken.With(physical), s.owner(s.Next.Obs), words.ChooseAnotherName.With())
 		case s.Provider.Schema().KeyByParams():
-			forget := s.Flags.Line("state", "forget", s.Stack.String(), s.ID, "--gen", strconv.Itoa(s.Record.Gen))
 			it.block(verdict.Foreign, words.LetGoBefore.With(physical),
-				words.UseOldAgain.With(forget, s.Record.Physical, approvalLine(GrantReclaim, s.ID, physical)))
+				words.UseOldAgain.With(s.forgetCommand(), s.Record.Physical, approvalLine(GrantReclaim, s.ID, physical)))
 		default: // there is no way back: a search by tags would find the present one too
 			it.block(verdict.Foreign, words.LetGoBefore.With(physical), words.ChooseAnotherName.With())
 		}

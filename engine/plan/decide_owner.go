@@ -3,7 +3,6 @@ package plan
 import (
 	"slices"
 	"strings"
-	"time"
 
 	"reclaim/engine/action"
 	"reclaim/engine/resource"
@@ -11,8 +10,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// found handles an unrecorded object that is at the key or carries our tags (S5).
-func (s Subject) found(it *Item, obs *resource.Observation) {
+// decideFound handles an unrecorded object that is at the key or carries our tags (S5).
+func (s Subject) decideFound(it *Item, obs *resource.Observation) {
 	schema := s.Provider.Schema()
 	it.Key, it.Physical = obs.Key, schema.Physical(obs.Key)
 	//seed:own-tags
@@ -27,7 +26,7 @@ func (s Subject) found(it *Item, obs *resource.Observation) {
 		if s.Gone != nil {
 			it.also(words.RecordedOneGone.With(s.Gone.Physical))
 		}
-	case s.Adopt != nil && (*s.Adopt == "" || *s.Adopt == it.Physical):
+	case s.adopts(it.Physical):
 		it.act(action.Adopt, GrantAdopt, words.TakenOver.With(), s.owner(obs))
 	default:
 		it.block(verdict.Foreign, words.NameTaken.With(it.Physical), s.owner(obs), takeOver(s.ID, it.Physical))
@@ -41,6 +40,11 @@ func (s Subject) found(it *Item, obs *resource.Observation) {
 
 func takeOver(id, physical string) words.Fact {
 	return words.TakeOverWith.With(approvalLine(GrantAdopt, id, physical))
+}
+
+// adopts reports whether the user asked to take this object over.
+func (s Subject) adopts(physical string) bool {
+	return s.Adopt != nil && (*s.Adopt == "" || *s.Adopt == physical)
 }
 
 // ownTags reports whether tags name our store, stack and resource. An ancestor store's tags prove nothing: it may still be in use (S4).
@@ -70,10 +74,10 @@ func (s Subject) owner(o *resource.Observation) words.Fact {
 }
 
 // isStranger reports whether the object at the recorded key is not the recorded one.
-func (s Subject) isStranger(obs *resource.Observation) bool { return !s.stranger(obs).IsZero() }
+func (s Subject) isStranger(obs *resource.Observation) bool { return !s.whyStranger(obs).IsZero() }
 
-// stranger gives the reason for isStranger.
-func (s Subject) stranger(obs *resource.Observation) words.Fact {
+// whyStranger gives the reason for isStranger.
+func (s Subject) whyStranger(obs *resource.Observation) words.Fact {
 	same, known := s.Record.Identity.Same(obs.Identity)
 	if known && !same {
 		return words.AnotherOneNow.With(identityWords(s.Record.Identity), identityWords(obs.Identity))
@@ -85,16 +89,17 @@ func (s Subject) stranger(obs *resource.Observation) words.Fact {
 	if store != "" && store != s.Stores[0] && !(proven && slices.Contains(s.Stores, store)) {
 		return words.Retagged.With(store)
 	}
-	if !proven && nonce != "" && s.recorded().Taggable() && obs.Owner != nil {
+	if !proven && nonce != "" && s.recordedSchema().Taggable() && obs.Owner != nil {
 		return words.TagGone.With()
 	}
 	return words.Fact{}
 }
 
-// identityWords is hashed into Item.Facts: other words would make stored plans stale.
-func identityWords(i resource.Identity) string {
-	if i.UniqueID != "" {
-		return "ID " + i.UniqueID
+// tagsLag reports whether only missing tags make the object look like a stranger's, while they may still appear (S12).
+func (s Subject) tagsLag(obs *resource.Observation) bool {
+	if obs == nil || !s.inWindow() || !s.recordedSchema().Untagged(obs) {
+		return false
 	}
-	return "creation time " + i.CreatedAt.UTC().Format(time.RFC3339Nano)
+	_, known := s.Record.Identity.Same(obs.Identity)
+	return !known && s.isStranger(obs)
 }

@@ -2,9 +2,12 @@ package plan
 
 import (
 	"cmp"
+	"slices"
 
 	"reclaim/engine/action"
+	"reclaim/engine/diff"
 	"reclaim/engine/record"
+	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/engine/verdict"
 	"reclaim/engine/words"
@@ -28,25 +31,11 @@ func (s Subject) planReplace(it *Item, cause []value.Path) {
 	}
 	it.Action, it.Cause, it.Order, it.Gen = action.Replace, cause, CreateFirst, s.LastGen+1
 	it.Needs, it.Calls = []Grant{GrantReplace}, s.createCalls(s.Desired)
-	keep := Keeps(r.UpdateReplacePolicy) || Keeps(it.PolicyReplace)
-	desired := s.Desired
-	if s.Generated && s.NewName != "" {
-		it.Name = s.NewName
-		desired = desired.With(schema.Name.Param, value.Of(s.NewName))
-		it.Desired = s.Sealer.SealMap(desired)
-	}
-	it.Key, it.Physical = nil, ""
-	if key, ok := schema.KeyOf(desired, s.Look.Machine); ok {
-		it.Key, it.Physical = key, schema.Physical(key)
-		if r.Claim != "" && schema.Claim(s.Stack.Scope, key) == r.Claim {
-			it.Order = DeleteFirst
-		}
-	}
-	named := it.Order == DeleteFirst
-	if schema.DeleteFirst || s.Remake {
+	sameKey := s.nameSuccessor(it)
+	if sameKey || schema.DeleteFirst || s.Remake {
 		it.Order = DeleteFirst
 	}
-	if s.taken(it) {
+	if s.blockIfKeyTaken(it) {
 		return
 	}
 	it.explain(words.Immutable.With(words.Settings(cause)))
@@ -56,48 +45,109 @@ func (s Subject) planReplace(it *Item, cause []value.Path) {
 	case len(s.Fixed) > 0:
 		it.explain(words.NeedsReplacement.With(paths(cause)))
 	}
-	it.Old = r.Physical
-	it.OldFate = words.DeletedAfter.With(r.Physical).String()
-	switch {
-	case keep && it.Order == DeleteFirst && !named:
-		it.block(verdict.Unsupported, words.KeptAndFirst.With(cmp.Or(paths(cause), it.Detail)))
-		return
-	case keep && it.Order == DeleteFirst:
-		it.block(verdict.Unsupported, words.OldOneMustStay.With(paths(cause)))
-		return
-	case keep:
-		it.OldFate = words.OldOneKept.With(r.Physical).String()
-	case it.Order == DeleteFirst:
-		it.Needs = append(it.Needs, GrantDeleteFirst)
-		it.OldFate = words.DeletedForName.With(r.Physical).String()
-		if !named {
-			it.OldFate = words.DeletedFirst.With(r.Physical).String()
-		}
+	it.Old, it.OldFate = r.Physical, words.DeletedAfter.With(r.Physical).String()
+	if Keeps(r.UpdateReplacePolicy) || Keeps(it.PolicyReplace) {
+		s.keepOld(it, sameKey)
+	} else {
+		s.deleteOld(it, sameKey)
 	}
-	if !keep {
-		gone, err := s.deleteCalls(s.Look.Obs)
-		if err != nil {
-			it.block(verdict.Unsupported, words.CannotDo.With(err))
-			return
-		}
-		if it.Order == DeleteFirst {
-			it.Calls = append(gone, it.Calls...)
-		} else {
-			it.Calls = append(it.Calls, gone...)
-		}
-	}
-	s.guard(it, !keep)
 }
 
-// guard adds the approvals for destroying data (S25) and for giving up a presumed object (S19).
-func (s Subject) guard(it *Item, destroyed bool) {
-	if lost := s.lost(); destroyed && len(lost) > 0 {
-		it.Needs = append(it.Needs, GrantDataLoss)
-		it.lose(lost...)
-	} else if address := s.recorded().Address; destroyed && address != "" {
-		it.lose(words.LosesAddress.With(address))
+// nameSuccessor gives the item the new object's name and key, and reports whether the old object has that key.
+func (s Subject) nameSuccessor(it *Item) (sameKey bool) {
+	schema, desired := s.Provider.Schema(), s.Desired
+	if s.Generated && s.NewName != "" {
+		desired = desired.With(schema.Name.Param, value.Of(s.NewName))
+		it.Name, it.Desired = s.NewName, s.Sealer.SealMap(desired)
 	}
-	if s.Record.Origin == record.Presumed {
-		it.Needs = append(it.Needs, GrantPresumed)
+	it.Key, it.Physical = nil, ""
+	return s.setKey(it, desired) && s.Record.Claim != "" && schema.Claim(s.Stack.Scope, it.Key) == s.Record.Claim
+}
+
+// keepOld retains the replaced object, or blocks if it is in the way.
+func (s Subject) keepOld(it *Item, sameKey bool) {
+	switch {
+	case sameKey:
+		it.block(verdict.Unsupported, words.OldOneMustStay.With(paths(it.Cause)))
+	case it.Order == DeleteFirst:
+		it.block(verdict.Unsupported, words.KeptAndFirst.With(cmp.Or(paths(it.Cause), it.Detail)))
+	default:
+		it.OldFate = words.OldOneKept.With(it.Old).String()
+		s.guardDelete(it, false)
 	}
+}
+
+// deleteOld adds the calls and approvals that delete the replaced object.
+func (s Subject) deleteOld(it *Item, sameKey bool) {
+	deletes, err := s.deleteCalls(s.Look.Obs)
+	if it.Order == DeleteFirst {
+		it.Needs, it.Calls = append(it.Needs, GrantDeleteFirst), append(deletes, it.Calls...)
+		it.OldFate = words.DeletedFirst.With(it.Old).String()
+	} else {
+		it.Calls = append(it.Calls, deletes...)
+	}
+	if sameKey {
+		it.OldFate = words.DeletedForName.With(it.Old).String()
+	}
+	if err != nil {
+		it.block(verdict.Unsupported, words.CannotDo.With(err))
+		return
+	}
+	s.guardDelete(it, true)
+}
+
+// replacementCauses lists the fields that cannot be changed in place.
+func (s Subject) replacementCauses(fields []diff.Field, obs *resource.Observation) []value.Path {
+	_, cause, _ := Sort(fields)
+	cause = append(cause, s.Fixed...)
+	if replaces := s.Provider.Schema().Replaces; replaces != nil {
+		cause = append(cause, replaces(obs.Params, s.Desired)...)
+	}
+	return cause
+}
+
+// willReplace reports whether the object that was read is to be replaced. Most have no cause for that, and need no full decision.
+func (s Subject) willReplace() bool {
+	obs := s.Look.Obs
+	hasCause := s.oldProvider != nil || s.Remake || len(s.replacementCauses(s.compare(obs).Fields, obs)) > 0
+	return hasCause && Decide(s).Action == action.Replace
+}
+
+// maybeReplacing lists the changed fields for which only the service knows whether they need a replacement.
+func maybeReplacing(schema *resource.Schema, fields []diff.Field) []value.Path {
+	maybe := maybeMutable("", schema.Params)
+	var out []value.Path
+	for _, f := range fields {
+		if f.Changes() && !f.Immutable && overlaps(f.Path, maybe) {
+			out = append(out, f.Path)
+		}
+	}
+	return out
+}
+
+func maybeMutable(at value.Path, fields []resource.Field, above ...*resource.Field) []value.Path {
+	var out []value.Path
+	for i := range fields {
+		f := &fields[i]
+		if f.Mode == resource.MaybeMutable {
+			out = append(out, at.Child(f.Name))
+		} else if f.Type == resource.TObject && !slices.Contains(above, f) { // a type may contain itself
+			out = append(out, maybeMutable(at.Child(f.Name), f.Fields, append(above, f)...)...)
+		}
+	}
+	return out
+}
+
+// Perhaps says why the item may turn out to be a replacement. It is zero otherwise.
+func (i *Item) Perhaps() words.Fact {
+	if len(i.MaybeReplace) == 0 {
+		return words.Fact{}
+	}
+	if resource.IsCustom(i.Type) {
+		return words.CustomMaybeNew.With()
+	}
+	if slices.ContainsFunc(i.Fields, func(f diff.Field) bool { return f.Verdict == diff.Unknown && slices.Contains(i.MaybeReplace, f.Path) }) {
+		return words.MaybeUnknown.With(paths(i.MaybeReplace))
+	}
+	return words.MaybeRefused.With(paths(i.MaybeReplace))
 }

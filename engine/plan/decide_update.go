@@ -1,8 +1,6 @@
 package plan
 
 import (
-	"cmp"
-	"maps"
 	"slices"
 	"strings"
 
@@ -38,12 +36,9 @@ func (s Subject) planSync(it *Item, obs *resource.Observation) {
 		it.block(verdict.InvalidRead, words.ImpossibleValue.With())
 		return
 	}
-	write, cause, maybe := Sort(res.Fields)
-	cause = append(cause, s.Fixed...)
-	if replaces := s.Provider.Schema().Replaces; replaces != nil {
-		cause = append(cause, replaces(obs.Params, s.Desired)...)
-	}
-	it.MaybeReplace = append(maybe, perhaps(s.Provider.Schema(), res.Fields)...)
+	write, _, maybe := Sort(res.Fields)
+	cause := s.replacementCauses(res.Fields, obs)
+	it.MaybeReplace = append(maybe, maybeReplacing(s.Provider.Schema(), res.Fields)...)
 	if len(cause) > 0 || s.Remake {
 		s.planReplace(it, cause)
 		return
@@ -117,72 +112,8 @@ func (s Subject) changedByOthers() []value.Path {
 	return slices.DeleteFunc(moved, func(p value.Path) bool { return !slices.Contains(before, p) })
 }
 
-// recordOnly names a change that needs no call. It must still be recorded, because destroy works from records alone (S6).
-func (s Subject) recordOnly(it *Item) string {
-	r := s.Record
-	switch {
-	case r == nil:
-		return ""
-	case r.DeletionPolicy != s.Policies[0]:
-		return "DeletionPolicy"
-	case r.UpdateReplacePolicy != s.Policies[1]:
-		return "UpdateReplacePolicy"
-	case !slices.Equal(r.DependsOn, s.Refs):
-		return "DependsOn"
-	case s.Look.Obs != nil && s.outputsDiffer():
-		return "outputs"
-	}
-	return cmp.Or(s.joined(it.Fields), s.declared())
-}
-
-// outputsDiffer compares the recorded outputs with those read. Without the hash key, sensitive ones cannot be compared (S32).
-func (s Subject) outputsDiffer() bool {
-	return !maps.EqualFunc(s.Record.Output, s.Sealer.SealMap(s.Look.Obs.Output), func(recorded, read value.Value) bool {
-		return value.Equal(recorded, read) || !s.Sealer.HasKey() && recorded.HasHash() && read.HasHash()
-	})
-}
-
-// joined names a readable collection in which the template now lists members that already exist. The resource owns them from now on (S26).
-func (s Subject) joined(fields []diff.Field) string {
-	for _, f := range s.Provider.Schema().Params {
-		if !f.Shared || slices.ContainsFunc(fields, func(d diff.Field) bool { return d.Path.Top() == f.Name && d.Verdict == diff.Blocked }) {
-			continue
-		}
-		name := func(member value.Value) value.Value {
-			if f.ItemKey != "" {
-				return member.Get(f.ItemKey)
-			}
-			return member
-		}
-		want, have := s.Sealer.Seal(s.Desired[f.Name]), s.Record.Params[f.Name]
-		for _, member := range want.Items() {
-			if !slices.ContainsFunc(have.Items(), func(h value.Value) bool { return name(h).Equal(name(member)) }) {
-				return f.Name
-			}
-		}
-		for key := range want.Fields() {
-			if _, ok := have.Fields()[key]; !ok {
-				return f.Name
-			}
-		}
-	}
-	return ""
-}
-
 // differingFrom lists the fields of obs that differ from params.
 func (s Subject) differingFrom(params value.Map, obs *resource.Observation) []value.Path {
 	_, because := diff.EqualParams(s.Provider.Schema(), params, obs.Params, obs.Gaps, s.Sealer)
 	return because
-}
-
-// Change builds the request for Provider.Sync.
-func (s Subject) Change(obs *resource.Observation, write []string) resource.Change {
-	c := resource.Change{Key: obs.Key, Desired: s.Desired, Observed: obs, Write: write, Own: s.marks(obs)}
-	if r := s.Record; r != nil {
-		c.Recorded = r.Params
-		if r.Pending != nil {
-			c.Recorded = JoinMembers(r.Params, r.Pending)
-		}
-	}
-	return c
 }

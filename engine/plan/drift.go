@@ -3,9 +3,7 @@ package plan
 import (
 	"context"
 	"slices"
-	"strconv"
 	"strings"
-	"sync"
 	"time"
 
 	"reclaim/engine/diff"
@@ -57,12 +55,7 @@ type Drift struct {
 
 // Drifted reports whether any object differs from its record.
 func (d *Drift) Drifted() bool {
-	for i := range d.Items {
-		if d.Items[i].Drifted() {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(d.Items, func(it DriftItem) bool { return it.Drifted() })
 }
 
 // FindDrift reads the object of every record. It needs no template and writes nothing.
@@ -71,7 +64,7 @@ func FindDrift(ctx context.Context, env Env, stack record.StackID) (*Drift, erro
 	if err != nil {
 		return nil, err
 	}
-	d := &Drift{Stack: stack, Notes: m.plan("", nil).Notes}
+	d := &Drift{Stack: stack, Notes: m.newPlan("", nil).Notes}
 	m.state.Records = slices.DeleteFunc(m.state.Records, func(r record.Record) bool {
 		away := onAnotherMachine(&r, env.Cloud.Machine())
 		if away {
@@ -80,18 +73,7 @@ func FindDrift(ctx context.Context, env Env, stack record.StackID) (*Drift, erro
 		return away
 	})
 	d.Items = make([]DriftItem, len(m.state.Records))
-	nodes := make([]schedule.Node, len(m.state.Records))
-	for i := range nodes {
-		nodes[i].Name = strconv.Itoa(i)
-	}
-	var mu sync.Mutex
-	schedule.Run(ctx, nodes, m.parallel(), func(ctx context.Context, name string) {
-		i, _ := strconv.Atoi(name)
-		it := m.drift(ctx, &m.state.Records[i])
-		mu.Lock()
-		defer mu.Unlock()
-		d.Items[i] = it
-	})
+	schedule.Each(ctx, len(d.Items), m.parallel(), func(i int) { d.Items[i] = m.drift(ctx, &m.state.Records[i]) })
 	d.noteCustom()
 	return d, ctx.Err()
 }
@@ -126,42 +108,43 @@ func (m *maker) drift(ctx context.Context, r *record.Record) DriftItem {
 		it.set(verdict.ReadFailed, words.DriftNoID.With())
 		return it
 	}
-	s := Subject{ID: r.ID, Provider: p, Stores: m.state.Stores, Sealer: m.env.Sealer, Now: m.env.Now(), Stack: m.stack, Record: r,
-		Desired: r.Params, Look: At(ctx, m.env.Cloud, p, m.stack.Scope, recordedKey(r))}
+	s := NewSubject(m.env, m.stack, &m.state, r.ID, p)
+	s.Record, s.Desired, s.Look = r, r.Params, At(ctx, m.env.Cloud, p, m.stack.Scope, recordedKey(r))
 	it.ReadAt = s.Look.At
-	s.drifted(&it)
-	m.explain(r, p.Schema(), it.Fields)
+	s.judgeDrift(&it)
+	m.attributeOutside(r, p.Schema(), it.Fields)
 	if it.State == verdict.DriftOutside && len(Outside(it.Fields)) == 0 {
 		it.State = verdict.DriftNone
 	}
 	return it
 }
 
-// drifted sets the item's state from the read.
-func (s Subject) drifted(it *DriftItem) {
+// judgeDrift sets the item's state from the read.
+func (s Subject) judgeDrift(it *DriftItem) {
 	switch obs := s.Look.Obs; {
 	case s.Look.Err != nil:
 		it.set(verdict.OfError(s.Look.Err), words.DriftUnread.With(s.Look.Err))
-	case obs == nil && s.early():
+	case obs == nil && s.inWindow():
 		it.set(verdict.NotVisible, words.DriftEarly.With(words.Clock(s.visibleFrom())))
 	case obs == nil:
 		it.set(verdict.DriftGone, words.DriftGone.With())
 	case s.tagsLag(obs):
 		it.set(verdict.NotVisible, words.TagsNotVisible.With())
 	case s.isStranger(obs):
-		it.set(verdict.DriftAnother, s.stranger(obs))
+		it.set(verdict.DriftAnother, s.whyStranger(obs))
 	default:
-		s.differing(it, obs)
+		s.compareWithRecord(it, obs)
 		if obs.Failed {
 			it.set(verdict.DriftDiffers, words.DriftBroken.With(obs.NotReady))
 		}
 	}
 }
 
-// differing compares field by field with the params of the last acknowledged write.
-func (s Subject) differing(it *DriftItem, obs *resource.Observation) {
+// compareWithRecord compares field by field with the params of the last acknowledged write.
+func (s Subject) compareWithRecord(it *DriftItem, obs *resource.Observation) {
 	r := s.Record
-	res := diff.Compare(diff.Input{Schema: s.Provider.Schema(), Desired: r.Params, Recorded: r.Params, Filled: r.Filled, Observed: obs, Sealer: s.Sealer})
+	res := diff.Compare(diff.Input{Schema: s.Provider.Schema(), Desired: r.Params, Recorded: r.Params, Filled: r.Filled,
+		Observed: obs, Sealer: s.Sealer})
 	for _, f := range res.Fields {
 		if f.Verdict == diff.Match {
 			it.Matches++

@@ -10,42 +10,43 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
 // S29: only a real difference counts as drift.
 func TestWhatDriftSays(t *testing.T) {
-	reached := map[DriftState]bool{DriftUnfinished: true} // needs no read
+	reached := map[verdict.Kind]bool{verdict.DriftUnfinished: true} // needs no read
 	withVariables := *named
 	withVariables.Params = append(slices.Clone(named.Params), resource.Field{Name: "Variables", Type: resource.TMap, Mode: resource.Mutable})
 	for why, c := range map[string]struct {
 		of      Subject
-		state   DriftState
+		state   verdict.Kind
 		says    words.Fact // one of Why, with at least these arguments
 		differs []string
 	}{
-		"as recorded":              {of: removed(named), state: DriftNone},
-		"somebody changed a field": {of: removed(named, there(read("Size", 9))), state: DriftDiffers, says: words.DriftChanged.With("1 setting"), differs: []string{"Size"}},
-		"S29: what is not returned is unverified, and no drift": {of: removed(named, there(unread("Size", resource.GapNotReturned))), state: DriftNone},
-		"S29: nor is what is never returned":                    {of: removed(named, rec(func(r *record.Record) { r.Params = r.Params.With("Seed", value.Of("s")) })), state: DriftNone},
-		"nor what the service filled in":                        {of: removed(named, there(read("Note", "theirs"))), state: DriftNone},
-		"S30: a field that was denied is said":                  {of: removed(named, there(unread("Size", resource.GapDenied))), state: DriftNone, says: words.SettingsBlocked.With("1 setting")},
-		"an undecodable field is no evidence":                   {of: removed(named, there(unread("Size", resource.GapUndecodable))), state: DriftInvalid},
-		"a value that cannot be right is none either":           {of: removed(named, there(read("Shape", "blue"))), state: DriftInvalid},
-		"somebody added a variable":                             {of: removed(&withVariables, there(read("Variables", map[string]string{"A": "1"}))), state: DriftOutside},
-		"nothing is there":                                      {of: removed(named, gone), state: DriftGone},
-		"S12: absence inside the window is not gone":            {of: removed(named, gone, recently), state: DriftWaiting},
-		"another object is in its place":                        {of: removed(named, there(identity("U9"))), state: DriftAnother, says: words.AnotherOneNow.With()},
-		"S2: a denied look is not gone":                         {of: removed(named, failing(resource.AccessDenied)), state: DriftDenied},
-		"an answer nobody understands":                          {of: removed(named, failing(resource.ReadInvalid)), state: DriftInvalid},
-		"a look that failed":                                    {of: removed(named, failing(resource.Throttled)), state: DriftFailed},
-		"an unfinished update may be why": {of: removed(named, there(read("Size", 9)), rec(func(r *record.Record) { r.Pending = params() })), state: DriftDiffers,
+		"as recorded":              {of: removed(named), state: verdict.DriftNone},
+		"somebody changed a field": {of: removed(named, there(read("Size", 9))), state: verdict.DriftDiffers, says: words.DriftChanged.With("1 setting"), differs: []string{"Size"}},
+		"S29: what is not returned is unverified, and no drift": {of: removed(named, there(unread("Size", resource.GapNotReturned))), state: verdict.DriftNone},
+		"S29: nor is what is never returned":                    {of: removed(named, rec(func(r *record.Record) { r.Params = r.Params.With("Seed", value.Of("s")) })), state: verdict.DriftNone},
+		"nor what the service filled in":                        {of: removed(named, there(read("Note", "theirs"))), state: verdict.DriftNone},
+		"S30: a field that was denied is said":                  {of: removed(named, there(unread("Size", resource.GapDenied))), state: verdict.DriftNone, says: words.SettingsBlocked.With("1 setting")},
+		"an undecodable field is no evidence":                   {of: removed(named, there(unread("Size", resource.GapUndecodable))), state: verdict.InvalidRead},
+		"a value that cannot be right is none either":           {of: removed(named, there(read("Shape", "blue"))), state: verdict.InvalidRead},
+		"somebody added a variable":                             {of: removed(&withVariables, there(read("Variables", map[string]string{"A": "1"}))), state: verdict.DriftOutside},
+		"nothing is there":                                      {of: removed(named, gone), state: verdict.DriftGone},
+		"S12: absence inside the window is not gone":            {of: removed(named, gone, recently), state: verdict.NotVisible},
+		"another object is in its place":                        {of: removed(named, there(identity("U9"))), state: verdict.DriftAnother, says: words.AnotherOneNow.With()},
+		"S2: a denied look is not gone":                         {of: removed(named, failing(resource.AccessDenied)), state: verdict.Denied},
+		"an answer nobody understands":                          {of: removed(named, failing(resource.ReadInvalid)), state: verdict.InvalidRead},
+		"a look that failed":                                    {of: removed(named, failing(resource.Throttled)), state: verdict.ReadFailed},
+		"an unfinished update may be why": {of: removed(named, there(read("Size", 9)), rec(func(r *record.Record) { r.Pending = params() })), state: verdict.DriftDiffers,
 			says: words.DriftHalfUpdated.With(), differs: []string{"Size"}},
 	} {
 		t.Run(why, func(t *testing.T) {
 			s, it := c.of, DriftItem{}
 			s.Desired = s.Record.Params
-			s.drifted(&it)
+			s.judgeDrift(&it)
 			reached[it.State] = true
 			if it.State != c.state || !explains(it.Why, c.says) {
 				t.Fatalf("%s: %s; want %s: …%s…", it.State, it.Detail, c.state, c.says)
@@ -67,7 +68,7 @@ func TestWhatDriftSays(t *testing.T) {
 		}
 	}
 	for _, st := range constants(t, "verdict", "Denied", "DriftNone") {
-		if !slices.Contains(DriftStates(), DriftState(st)) {
+		if !slices.Contains(DriftStates(), verdict.Kind(st)) {
 			t.Errorf("%q is not in DriftStates", st)
 		}
 	}
@@ -75,13 +76,13 @@ func TestWhatDriftSays(t *testing.T) {
 
 // S32: a secret is compared by its hash, and neither side of it is shown.
 func TestDriftOfASecretShowsNoSide(t *testing.T) {
-	for found, want := range map[string]DriftState{"hunter2": DriftNone, "changed": DriftDiffers} {
+	for found, want := range map[string]verdict.Kind{"hunter2": verdict.DriftNone, "changed": verdict.DriftDiffers} {
 		s := removed(named, there(read("Note", found)), rec(func(r *record.Record) {
 			r.Params = r.Params.With("Note", sealer().Seal(value.Of("hunter2").AsSensitive()))
 		}))
 		s.Desired = s.Record.Params
 		var it DriftItem
-		s.drifted(&it)
+		s.judgeDrift(&it)
 		if it.State != want {
 			t.Errorf("%q: %s, want %s", found, it.State, want)
 		}
@@ -97,7 +98,7 @@ func TestDriftOfASecretShowsNoSide(t *testing.T) {
 func TestDriftWindowIsNamed(t *testing.T) {
 	s := removed(named, gone, recently)
 	var it DriftItem
-	s.drifted(&it)
+	s.judgeDrift(&it)
 	if until := now.Add(window - time.Second).Format(time.TimeOnly); !strings.Contains(it.Detail, until) {
 		t.Errorf("%q does not name %s", it.Detail, until)
 	}

@@ -66,7 +66,7 @@ func (s *Subject) observeCopy(ctx context.Context, env Env, key resource.Key) (e
 	s.Look = At(ctx, env.Cloud, s.Provider, s.Stack.Scope, key)
 	s.conceal()
 	s.Elsewhere, s.Record = s.Record, nil
-	s.Claimant, err = claimant(ctx, env.Store, s.Provider.Schema().Claim(s.Stack.Scope, key))
+	s.Claimant, err = record.ClaimantIn(ctx, env.Store, s.Provider.Schema().Claim(s.Stack.Scope, key))
 	return err
 }
 

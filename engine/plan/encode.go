@@ -2,17 +2,18 @@ package plan
 
 import (
 	"bytes"
+	"cmp"
+	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"runtime"
 	"slices"
-	"sync"
-	"sync/atomic"
 	"time"
 
+	"reclaim/engine/record"
+	"reclaim/engine/schedule"
 	"reclaim/engine/words"
 )
 
@@ -25,18 +26,18 @@ func Encode(p *Plan) ([]byte, error) {
 		return nil, fmt.Errorf("encode plan: %w", err)
 	}
 	// A string value would have escaped quotes, so this can only match the member.
-	before, behind, found := bytes.Cut(text, []byte(noItems))
+	before, after, found := bytes.Cut(text, []byte(noItems))
 	if !found || p.Items == nil {
 		return append(text, '\n'), nil
 	}
-	parts, err := eachPart(p.Items, func(items []Item) ([]byte, error) {
+	parts, err := eachChunk(p.Items, func(items []Item) ([]byte, error) {
 		b, err := json.Marshal(items)
 		return b[min(1, len(b)):max(len(b)-1, 0)], err
 	})
 	if err != nil {
 		return nil, fmt.Errorf("encode plan: %w", err)
 	}
-	out := slices.Concat(before, []byte(`"items":[`), bytes.Join(parts, []byte(",")), []byte("]"), behind, []byte("\n"))
+	out := slices.Concat(before, []byte(`"items":[`), bytes.Join(parts, []byte(",")), []byte("]"), after, []byte("\n"))
 	return out, nil
 }
 
@@ -69,8 +70,8 @@ func Decode(b []byte) (*Plan, error) {
 	return &p, nil
 }
 
-// perSum is how many items are hashed as one: part of the format.
-const perSum = 256
+// chunkSize is how many items are hashed as one: part of the format.
+const chunkSize = 256
 
 // fingerprint is a SHA-256 of the whole plan, except the fingerprint and read times. Items are hashed in chunks so that all CPUs can help.
 func fingerprint(p *Plan) (string, error) {
@@ -80,7 +81,7 @@ func fingerprint(p *Plan) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("fingerprint plan: %w", err)
 	}
-	sums, err := eachPart(p.Items, hashItems)
+	sums, err := eachChunk(p.Items, hashItems)
 	if err != nil {
 		return "", fmt.Errorf("fingerprint plan: %w", err)
 	}
@@ -91,20 +92,12 @@ func fingerprint(p *Plan) (string, error) {
 	return hex.EncodeToString(sum[:]), nil
 }
 
-// eachPart calls do for each chunk of perSum items in parallel, and returns the results in order.
-func eachPart[V any](items []Item, do func([]Item) (V, error)) ([]V, error) {
-	out, errs := make([]V, (len(items)+perSum-1)/perSum), make([]error, runtime.NumCPU())
-	var next atomic.Int64
-	var wg sync.WaitGroup
-	for w := range errs {
-		wg.Go(func() {
-			for i := int(next.Add(1)) - 1; i < len(out) && errs[w] == nil; i = int(next.Add(1)) - 1 {
-				out[i], errs[w] = do(items[i*perSum : min((i+1)*perSum, len(items))])
-			}
-		})
-	}
-	wg.Wait()
-	return out, errors.Join(errs...)
+// eachChunk calls do for each chunk of chunkSize items in parallel, and returns the results in order.
+func eachChunk[V any](items []Item, do func([]Item) (V, error)) ([]V, error) {
+	chunks := slices.Collect(slices.Chunk(items, chunkSize))
+	out, errs := make([]V, len(chunks)), make([]error, len(chunks))
+	schedule.Each(context.Background(), len(chunks), runtime.NumCPU(), func(i int) { out[i], errs[i] = do(chunks[i]) })
+	return out, cmp.Or(errs...)
 }
 
 func hashItems(items []Item) (sum [sha256.Size]byte, err error) {
@@ -119,4 +112,13 @@ func hashItems(items []Item) (sum [sha256.Size]byte, err error) {
 		}
 	}
 	return [sha256.Size]byte(h.Sum(nil)), nil
+}
+
+// Save keeps a plan in the store.
+func Save(ctx context.Context, st record.Store, p *Plan) error {
+	b, err := Encode(p)
+	if err != nil {
+		return err
+	}
+	return st.SavePlan(ctx, p.Stack, p.Fingerprint, b)
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/words"
@@ -95,7 +96,7 @@ func TestTheFingerprintIsOfWhatWasApproved(t *testing.T) {
 		"the verb":                 {func(p *Plan) { p.Verb = VerbDestroy }, false},
 		"the template":             {func(p *Plan) { p.Template.SHA256 = "00" }, false},
 		"a parameter":              {func(p *Plan) { p.Template.Parameters = nil }, false},
-		"an action":                {func(p *Plan) { p.Items[0].Action = Delete }, false},
+		"an action":                {func(p *Plan) { p.Items[0].Action = action.Delete }, false},
 		"what an item needs":       {func(p *Plan) { p.Items[0].Needs = nil }, false},
 		"facts of an observation":  {func(p *Plan) { p.Items[1].Facts = "00" }, false},
 		"the revision of a record": {func(p *Plan) { p.Items[1].Rev++ }, false},
@@ -124,7 +125,7 @@ func TestTheFingerprintIsOfEveryItemOfALongPlan(t *testing.T) {
 	p := secretPlan(t)
 	one := p.Items[0]
 	p.Items = nil
-	for i := range 2*perSum + 1 {
+	for i := range 2*chunkSize + 1 {
 		it := one
 		it.Gen = i + 1
 		p.Items = append(p.Items, it)
@@ -133,11 +134,11 @@ func TestTheFingerprintIsOfEveryItemOfALongPlan(t *testing.T) {
 	for why, change := range map[string]func(){
 		"as it is":                 func() {},
 		"the first item":           func() { p.Items[0].Rev++ },
-		"one in the middle":        func() { p.Items[perSum].Rev++ },
-		"the last one":             func() { p.Items[2*perSum].Rev++ },
-		"the last one is missing":  func() { p.Items = p.Items[:2*perSum] },
-		"two parts change places":  func() { p.Items = append(p.Items[perSum:2*perSum:2*perSum], p.Items[:perSum]...) },
-		"the last part is missing": func() { p.Items = p.Items[:perSum] },
+		"one in the middle":        func() { p.Items[chunkSize].Rev++ },
+		"the last one":             func() { p.Items[2*chunkSize].Rev++ },
+		"the last one is missing":  func() { p.Items = p.Items[:2*chunkSize] },
+		"two parts change places":  func() { p.Items = append(p.Items[chunkSize:2*chunkSize:2*chunkSize], p.Items[:chunkSize]...) },
+		"the last part is missing": func() { p.Items = p.Items[:chunkSize] },
 	} {
 		all := slices.Clone(p.Items)
 		change()
@@ -180,7 +181,7 @@ func TestAPlanThatCannotBeTrustedIsRefused(t *testing.T) {
 
 // Items are encoded in chunks that must form one document.
 func TestEncodeIsMarshal(t *testing.T) {
-	for _, n := range []int{-1, 0, 1, perSum - 1, perSum, 2*perSum + 3} {
+	for _, n := range []int{-1, 0, 1, chunkSize - 1, chunkSize, 2*chunkSize + 3} {
 		p := &Plan{Fingerprint: "f", Template: TemplateRef{Path: `/srv/"items":null/` + "\n"}, Notes: []string{noItems}}
 		if n >= 0 {
 			p.Items = make([]Item, n)

@@ -28,19 +28,19 @@ var Refusals = []words.Code{words.ExportTaken, words.ExportInUse, words.ExportMo
 	words.ImportDiffers, words.ImportExportUsed, words.ImportNameTaken, words.ImportNotFound, words.ImportOutput, words.ImportOwned,
 	words.ImportProtected, words.ImportUnmatched, words.ImportUnstable}
 
-// exports refuses a plan that would take an export from the stacks that import it, or make one that another stack has.
-func (m *maker) exports(ctx context.Context, p *Plan) error {
+// checkExports refuses a plan that would take an export from the stacks that import it, or make one that another stack has.
+func (m *maker) checkExports(ctx context.Context, p *Plan) error {
 	if m.stack.Scope.IsLocal() {
 		return nil
 	}
-	var was map[string]record.Exported
+	var current map[string]record.Exported
 	var users map[string][]record.StackID
 	err := m.env.Store.Read(ctx, func(v record.View) error {
 		had, err := record.HasExports(v, m.stack)
 		if err != nil || !had && !slices.ContainsFunc(p.Outputs, func(o Output) bool { return o.Export != "" }) {
 			return err
 		}
-		if was, err = record.Exports(v, m.stack.Scope); err == nil && had {
+		if current, err = record.Exports(v, m.stack.Scope); err == nil && had {
 			users, err = record.Importers(v, m.stack.Scope)
 		}
 		return err
@@ -48,43 +48,51 @@ func (m *maker) exports(ctx context.Context, p *Plan) error {
 	if err != nil {
 		return fmt.Errorf("read the exports of other stacks: %w", err)
 	}
-	next := map[string]value.Value{}
-	var fresh []resource.Lookup
+	planned := map[string]value.Value{}
+	var added []resource.Lookup
 	for _, o := range p.Outputs {
 		if o.Export == "" {
 			continue
 		}
-		next[o.Export] = o.Value
-		had, ok := was[o.Export]
+		planned[o.Export] = o.Value
+		had, ok := current[o.Export]
 		if ok && had.Stack != m.stack {
 			return words.ExportTaken.With(o.Export, had.Stack.Name)
 		}
 		if !ok {
-			fresh = append(fresh, resource.Lookup{Kind: resource.LookupExport, Name: o.Export})
+			added = append(added, resource.Lookup{Kind: resource.LookupExport, Name: o.Export})
 		}
 	}
-	for name, had := range was {
-		if had.Stack != m.stack {
+	if err := m.checkImporters(p.Verb, current, planned, users); err != nil {
+		return err
+	}
+	return m.checkCloudFormationExports(ctx, added)
+}
+
+// checkImporters refuses to remove or change an export that another stack imports.
+func (m *maker) checkImporters(verb Verb, current map[string]record.Exported, planned value.Map, users map[string][]record.StackID) error {
+	for name, export := range current {
+		if export.Stack != m.stack {
 			continue
 		}
 		for _, user := range users[name] {
-			now, stays := next[name]
+			now, stays := planned[name]
 			switch {
 			case user == m.stack || m.env.Earlier.releases(user, name):
-			case p.Verb == VerbDestroy:
+			case verb == VerbDestroy:
 				return words.StackImported.With(name, user.Name)
 			case !stays:
 				return words.ExportInUse.With(name, user.Name)
-			case !value.Equal(now, had.Value):
+			case !value.Equal(now, export.Value):
 				return words.ExportMoves.With(name, user.Name)
 			}
 		}
 	}
-	return m.exportedElsewhere(ctx, fresh)
+	return nil
 }
 
-// exportsUndone refuses a rollback if another stack imports an export that this run or a later one added or changed.
-func (m *maker) exportsUndone(ctx context.Context, execution string) error {
+// checkRollbackExports refuses a rollback if another stack imports an export that this run or a later one added or changed.
+func (m *maker) checkRollbackExports(ctx context.Context, execution string) error {
 	return m.env.Store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(m.stack)
 		if err != nil {
@@ -110,8 +118,8 @@ func (m *maker) exportsUndone(ctx context.Context, execution string) error {
 	})
 }
 
-// exportsHold checks a saved plan again: other stacks may have imported or changed exports since it was made.
-func exportsHold(ctx context.Context, env Env, p *Plan) error {
+// recheckExports checks a saved plan again: other stacks may have imported or changed exports since it was made.
+func recheckExports(ctx context.Context, env Env, p *Plan) error {
 	var imports []resource.Lookup
 	for _, a := range p.Basis.Answers {
 		if a.Kind == resource.LookupExport {
@@ -127,13 +135,13 @@ func exportsHold(ctx context.Context, env Env, p *Plan) error {
 			return words.ImportStale.With(a.Lookup)
 		}
 	}
-	return (&maker{env: env, stack: p.Stack}).exports(ctx, p)
+	return (&maker{env: env, stack: p.Stack}).checkExports(ctx, p)
 }
 
-// exportedElsewhere refuses names that a CloudFormation stack exports.
-func (m *maker) exportedElsewhere(ctx context.Context, names []resource.Lookup) error {
+// checkCloudFormationExports refuses names that a CloudFormation stack exports.
+func (m *maker) checkCloudFormationExports(ctx context.Context, names []resource.Lookup) error {
 	cloud, ok := m.env.Cloud.(resource.Answerer)
-	if !ok || len(names) == 0 || m.opts.importing {
+	if !ok || len(names) == 0 || m.importing {
 		return nil
 	}
 	found, err := cloud.Answer(ctx, names)

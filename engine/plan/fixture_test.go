@@ -10,10 +10,12 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -146,7 +148,7 @@ func sealer() value.Sealer {
 // wanted is a new resource, with no record or object.
 func wanted(s *resource.Schema, changes ...func(*Subject)) Subject {
 	sub := Subject{ID: "Orders", Provider: ProviderFns{schema: s}, Stores: []string{store, ancestor}, Sealer: sealer(), Now: now, Stack: stack,
-		Wanted: true, Desired: params(), Look: Look{Machine: "m1", At: now}}
+		Goal: Goal{Wanted: true, Resolved: Resolved{Desired: params()}}, Observed: Observed{Look: Look{Machine: "m1", At: now}}}
 	for _, f := range changes {
 		f(&sub)
 	}
@@ -159,7 +161,7 @@ func recorded(s *resource.Schema, changes ...func(*Subject)) Subject {
 	if s == assigned {
 		key = resource.Key{"Id": "U1"}
 	}
-	r := &record.Record{Stack: stack, ID: "Orders", Type: s.Type, Gen: 2, Rev: 7, Status: record.Made, Origin: record.ByCreate,
+	r := &record.Record{Stack: stack, ID: "Orders", Type: s.Type, Gen: 2, Rev: 7, Status: record.Created, Origin: record.ByCreate,
 		Key: key, Physical: s.Physical(key), Claim: s.Claim(stack.Scope, key), Identity: resource.Identity{UniqueID: "U1"}, Nonce: nonce,
 		Params: params(), Output: observation().Output, TouchedAt: now.Add(-time.Hour)}
 	return wanted(s, append([]func(*Subject){func(sub *Subject) {
@@ -238,7 +240,7 @@ func status(st record.Status) func(*Subject) { return rec(func(r *record.Record)
 // policies of the template and of the record.
 func policies(del, replace string) func(*Subject) {
 	return func(s *Subject) {
-		s.Policies = [2]string{del, replace}
+		s.Policies = Policies{del, replace}
 		if s.Record != nil {
 			s.Record.DeletionPolicy, s.Record.UpdateReplacePolicy = del, replace
 		}
@@ -252,7 +254,7 @@ func failing(k resource.Kind) func(*Subject) {
 }
 
 // judged is a create that was never acknowledged, with the verdict on it. Candidates are what was found.
-func judged(v recovery.Verdict, candidates ...*resource.Observation) func(*Subject) {
+func judged(v verdict.Kind, candidates ...*resource.Observation) func(*Subject) {
 	return func(s *Subject) {
 		s.Look.Obs = nil
 		s.Record.Status, s.Record.Identity, s.Record.Nonce = record.Creating, resource.Identity{}, ""
@@ -260,7 +262,7 @@ func judged(v recovery.Verdict, candidates ...*resource.Observation) func(*Subje
 		f := &recovery.Finding{Verdict: v, Why: words.Facts{words.NotChecked.With()}, Facts: "facts", Auto: true}
 		for i, o := range candidates {
 			f.Candidates = append(f.Candidates, recovery.Candidate{N: i + 1, Physical: "orders", Observation: o})
-			f.Default, f.Offered = record.Reclaim, []recovery.Option{{Choice: record.Reclaim, Physical: "orders"}}
+			f.Default, f.Offered = action.Reclaim, []recovery.Option{{Choice: action.Reclaim, Physical: "orders"}}
 		}
 		s.Finding = f
 	}

@@ -20,7 +20,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// Import is the take-over of a CloudFormation stack (S50). Make fills in what follows the first group.
+// Import is the take-over of a CloudFormation stack (S50). Make fills in Records and Plan.
 type Import struct {
 	Stacks     []*cfn.Stack
 	Graph      *template.Graph
@@ -50,9 +50,7 @@ func (im *Import) Make(ctx context.Context, env Env, stack record.StackID) (err 
 	if im.Records, err = (&importer{im, env, stack, NewKnown()}).records(ctx); err != nil {
 		return err
 	}
-	o := im.Options
-	o.importing, o.assumed = true, im.Records
-	if im.Plan, err = Make(ctx, env, im.Graph, stack, o); err != nil {
+	if im.Plan, err = im.planWith(ctx, env, stack, im.Records); err != nil {
 		return err
 	}
 	for _, s := range im.Stacks {
@@ -60,6 +58,20 @@ func (im *Import) Make(ctx context.Context, env Env, stack record.StackID) (err 
 	}
 	im.addNotes()
 	return nil
+}
+
+// planWith plans a deploy as if the store had these records. With nil, it takes the store's own.
+func (im *Import) planWith(ctx context.Context, env Env, stack record.StackID, records []record.Record) (*Plan, error) {
+	m, err := newTemplateMaker(ctx, env, im.Graph, stack, im.Options)
+	if err != nil {
+		return nil, err
+	}
+	m.importing = true
+	if records != nil {
+		m.state.Records = records
+		m.index = m.state.Index()
+	}
+	return m.planDeploy(ctx)
 }
 
 // CanImport refuses a stack with records, unless an import of the same CloudFormation stack wrote them and no deploy has run since.
@@ -97,25 +109,25 @@ func (im *Import) source(id string) (*cfn.Stack, cfn.Resource) {
 
 // match refuses unless the template and the stack have the same resources. Any other would be let go of and recorded nowhere.
 func (im *Import) match() error {
-	var odd []string
+	var unmatched []string
 	for _, r := range im.Graph.Resources {
 		stack, listed := im.source(r.ID)
 		if stack == nil && im.Graph.Resource(path.Dir(r.ID)) != nil { // a part of an API, not of a nested stack
 			return words.ImportOpenAPI.With(path.Dir(r.ID))
 		}
 		if listed.Type != r.Type || listed.Physical == "" || !strings.HasSuffix(listed.Status, "_COMPLETE") || listed.Status == "DELETE_COMPLETE" {
-			odd = append(odd, r.ID)
+			unmatched = append(unmatched, r.ID)
 		}
 	}
 	for _, s := range im.Stacks {
 		for id, r := range s.Resources {
 			if im.Graph.Resource(s.Path+id) == nil && r.Type != cfn.NestedType && !template.MakesNothing(r.Type) {
-				odd = append(odd, s.Path+id)
+				unmatched = append(unmatched, s.Path+id)
 			}
 		}
 	}
-	if slices.Sort(odd); len(odd) > 0 {
-		return words.ImportUnmatched.With(strings.Join(odd, ", "))
+	if slices.Sort(unmatched); len(unmatched) > 0 {
+		return words.ImportUnmatched.With(strings.Join(unmatched, ", "))
 	}
 	for name := range im.Attributes {
 		id, _, dotted := strings.Cut(name, ".")
@@ -168,7 +180,8 @@ func (im *importer) record(ctx context.Context, r *template.Resource) (record.Re
 	params := asDeployed(r.Schema, res, obs)
 	output := r.Schema.Conceal(obs.Output, params)
 	im.known.Set(r.ID, r.Schema, params, output)
-	rec.Key, rec.Identity, rec.Physical, rec.Claim = obs.Key, obs.Identity, r.Schema.Physical(obs.Key), r.Schema.Claim(im.stack.Scope, obs.Key)
+	rec.SetKey(r.Schema, obs.Key)
+	rec.Identity = obs.Identity
 	rec.Params, rec.Output = im.env.Sealer.SealMap(params), im.env.Sealer.SealMap(output)
 	return rec, im.checkOwner(ctx, &rec, obs)
 }
@@ -217,7 +230,7 @@ func (im *importer) recordCustom(rec *record.Record, properties value.Map) {
 	})
 	for _, o := range outputs {
 		attr := strings.Trim(o.Value.Reveal(), mark)
-		if text := im.Stacks[0].Outputs[o.Name]; o.Value.Reveal() == mark+attr+mark && !strings.Contains(attr, mark) && !hidden(text) {
+		if text := im.Stacks[0].Outputs[o.Name]; o.Value.Reveal() == mark+attr+mark && !strings.Contains(attr, mark) && !isMasked(text) {
 			rec.Output[attr] = value.Of(text)
 		}
 	}
@@ -236,7 +249,7 @@ func attribute(text string) value.Value {
 	return value.Of(text)
 }
 
-func hidden(text string) bool { return strings.Contains(text, "****") }
+func isMasked(text string) bool { return strings.Contains(text, "****") }
 
 func (im *Import) addNotes() {
 	p := im.Plan
@@ -252,10 +265,10 @@ func (im *Import) addNotes() {
 		}
 	}
 	if len(unchecked) > 0 {
-		p.Notes = append(p.Notes, words.ImportUnchecked.With(strings.Join(slices.Compact(unchecked), ", ")).String())
+		p.note(words.ImportUnchecked.With(strings.Join(slices.Compact(unchecked), ", ")))
 	}
 	if tags := im.Stacks[0].Tags; len(tags) > 0 {
-		p.Notes = append(p.Notes, words.ImportStackTags.With(strings.Join(slices.Sorted(maps.Keys(tags)), ", ")).String())
+		p.note(words.ImportStackTags.With(strings.Join(slices.Sorted(maps.Keys(tags)), ", ")))
 	}
 }
 
@@ -271,8 +284,8 @@ func (im *Import) Check(p *Plan) error {
 		return words.ImportDiffers.With(strings.Join(changed, ", "))
 	}
 	for _, o := range p.Outputs { // other stacks may import these; a plain output may just be outdated
-		was := im.Stacks[0].Outputs[o.Name]
-		if text, plain := o.Value.Str(); o.Export != "" && plain && text != was && !hidden(was) {
+		deployed := im.Stacks[0].Outputs[o.Name]
+		if text, plain := o.Value.Str(); o.Export != "" && plain && text != deployed && !isMasked(deployed) {
 			return words.ImportOutput.With(o.Name)
 		}
 	}
@@ -281,9 +294,7 @@ func (im *Import) Check(p *Plan) error {
 
 // Prove plans again from the records that the store has now, and checks that plan.
 func (im *Import) Prove(ctx context.Context, env Env) error {
-	o := im.Options
-	o.importing = true
-	p, err := Make(ctx, env, im.Graph, im.Plan.Stack, o)
+	p, err := im.planWith(ctx, env, im.Plan.Stack, nil)
 	if err != nil {
 		return err
 	}

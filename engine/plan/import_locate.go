@@ -84,13 +84,6 @@ func guessKeys(schema *resource.Schema, params value.Map, physical string) (keys
 	return keys
 }
 
-func keysOf(found []resource.Candidate) (keys []resource.Key) {
-	for _, c := range found {
-		keys = append(keys, c.Key)
-	}
-	return keys
-}
-
 func lastPart(id string) string { return id[strings.LastIndexAny(id, "|/:")+1:] }
 
 // hasID reports whether an object goes by a physical ID.
@@ -102,7 +95,7 @@ func hasID(schema *resource.Schema, o *resource.Observation, physical string) bo
 // checkOwner refuses what another stack or store has (S3, S4).
 func (im *importer) checkOwner(ctx context.Context, rec *record.Record, obs *resource.Observation) error {
 	stack, _ := im.source(rec.ID)
-	by, err := claimant(ctx, im.env.Store, rec.Claim)
+	by, err := record.ClaimantIn(ctx, im.env.Store, rec.Claim)
 	switch tagged, store := obs.Owner[cfnStackTag], obs.Owner[resource.TagStore]; {
 	case by != nil && by.Stack != rec.Stack:
 		return words.ImportOwned.With(rec.ID, rec.Physical, by.Stack)

@@ -102,7 +102,7 @@ func TestOutputThatMayChangeIsNotCountedOn(t *testing.T) {
 		"an update changes what follows from it": {recorded(named, desired("Size", 4)), "Arn Id"},
 		"another update does not":                {recorded(named, desired("Label", "new")), "Arn Hash Id"},
 		"what waits for others may change it":    {recorded(named, func(s *Subject) { s.Desired = s.Desired.With("Size", value.Wait("Api")) }), "Arn Id"},
-		"a change of the record changes none":    {recorded(named, func(s *Subject) { s.Policies[0] = record.PolicyRetain }), "Arn Hash Id"},
+		"a change of the record changes none":    {recorded(named, func(s *Subject) { s.Policies.Deletion = record.PolicyRetain }), "Arn Hash Id"},
 		"a replacement changes all":              {recorded(named, desired("Name", "other")), ""},
 		"what is made anew has none":             {recorded(named, gone), ""},
 		"what was not looked at has the record":  {recorded(named, failing(resource.Busy), rec(func(r *record.Record) { r.Output = value.Map{"Id": value.Of("U1"), "Arn": value.HashOf("aa")} })), "Id"},

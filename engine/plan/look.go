@@ -2,17 +2,11 @@ package plan
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
-	"maps"
-	"slices"
-	"strconv"
+	"strings"
 	"time"
 
-	"reclaim/engine/diff"
 	"reclaim/engine/look"
 	"reclaim/engine/resource"
-	"reclaim/engine/value"
 )
 
 // Look is the result of reading one resource. It is never merged with the template or the record.
@@ -58,47 +52,28 @@ func Search(ctx context.Context, cloud resource.Cloud, p resource.Provider, scop
 	return l
 }
 
-// facts hashes what a decision depends on: existence, identity and compared fields, but no times or counters (S17).
-func facts(it *Item, l Look) string {
-	if it.Finding != nil {
-		return it.Finding.Facts
+// Object returns the object that was found by its tags or at its key, or nil if there are none or several.
+func (l Look) Object() *resource.Observation {
+	switch len(l.Ours) {
+	case 0:
+		return l.Obs
+	case 1:
+		return &l.Ours[0].Observation
 	}
-	b := appendTexts(make([]byte, 0, 1024), strconv.FormatBool(l.Err != nil), strconv.FormatBool(l.Obs != nil))
-	if l.Obs != nil {
-		b = appendObject(b, l.Obs, it.Fields)
-	}
-	for _, c := range l.Ours {
-		b = appendTexts(b, c.Identity.UniqueID)
-	}
-	sum := sha256.Sum256(b)
-	return hex.EncodeToString(sum[:])
+	return nil
 }
 
-// appendTexts prefixes each text with its length, so that different lists never give the same bytes.
-func appendTexts(b []byte, texts ...string) []byte {
-	for _, t := range texts {
-		b = append(append(strconv.AppendInt(b, int64(len(t)), 10), ':'), t...)
+func physicals(schema *resource.Schema, list []resource.Candidate) string {
+	var out []string
+	for _, c := range list {
+		out = append(out, schema.Physical(c.Key))
 	}
-	return b
+	return strings.Join(out, ", ")
 }
 
-// appendObject appends an object's identity, owner and template-set fields, in a fixed order.
-func appendObject(b []byte, o *resource.Observation, fields []diff.Field) []byte {
-	identity := ""
-	if !o.Identity.IsZero() {
-		identity = identityWords(o.Identity)
+func keysOf(found []resource.Candidate) (keys []resource.Key) {
+	for _, c := range found {
+		keys = append(keys, c.Key)
 	}
-	b = appendTexts(b, identity, strconv.FormatBool(o.Owner != nil), strconv.Itoa(len(o.Owner)))
-	for _, name := range slices.Sorted(maps.Keys(o.Owner)) {
-		b = appendTexts(b, name, o.Owner[name])
-	}
-	seen := make([]string, 0, len(fields))
-	for i := range fields {
-		if f := &fields[i]; f.By == diff.ByConfig {
-			digest := value.Digest(f.Observed)
-			seen = append(seen, string(f.Path)+"="+string(digest[:]))
-		}
-	}
-	slices.Sort(seen)
-	return appendTexts(appendTexts(b, strconv.Itoa(len(seen))), seen...)
+	return keys
 }

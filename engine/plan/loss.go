@@ -2,6 +2,7 @@ package plan
 
 import (
 	"slices"
+	"strings"
 
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
@@ -45,4 +46,42 @@ func orDefault(v value.Value, f *resource.Field) value.Value {
 		return v
 	}
 	return f.Default
+}
+
+// Loss names the user data and kept children that are destroyed with the object, or "".
+func (s Subject) Loss() string { return lossText(s.lost()) }
+
+func (s Subject) lost() (out words.Facts) {
+	switch schema, obs := s.recordedSchema(), s.Look.Obs; {
+	case !schema.DataBearing:
+	case obs != nil && obs.Holds != "":
+		out = append(out, words.LosesCountedData.With(schema.Data, obs.Holds))
+	default:
+		out = append(out, words.LosesData.With(schema.Data))
+	}
+	if len(s.Inside) > 0 {
+		out = append(out, words.LosesInside.With(strings.Join(s.Inside, "; "), len(s.Inside)))
+	}
+	return out
+}
+
+func lossText(lost words.Facts) string {
+	var out []string
+	for _, f := range lost {
+		out = append(out, f.String())
+	}
+	return strings.Join(out, "; ")
+}
+
+// guardDelete adds the approvals for destroying data (S25) and for giving up a presumed object (S19).
+func (s Subject) guardDelete(it *Item, destroyed bool) {
+	if lost := s.lost(); destroyed && len(lost) > 0 {
+		it.Needs = append(it.Needs, GrantDataLoss)
+		it.lose(lost...)
+	} else if address := s.recordedSchema().Address; destroyed && address != "" {
+		it.lose(words.LosesAddress.With(address))
+	}
+	if s.Record.Origin == record.Presumed {
+		it.Needs = append(it.Needs, GrantPresumed)
+	}
 }

@@ -3,7 +3,6 @@ package plan
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -54,13 +53,9 @@ type Options struct {
 	// Expansions become TemplateRef's, and CDK becomes Basis's.
 	Expansions map[string][]byte
 	CDK        record.CDK
-
-	survey *Survey // filled in instead of a plan
-
-	importing bool            // CloudFormation still has the stack and its exports
-	assumed   []record.Record // of an import, in place of the recorded ones
 }
 
+// maker is the state of making one plan.
 type maker struct {
 	env   Env
 	stack record.StackID
@@ -72,20 +67,23 @@ type maker struct {
 	graph *template.Graph
 	undo  *rollback // of a rollback; nil otherwise
 
+	importing    bool // CloudFormation still has the stack and its exports
+	ownStoreOnly bool // searches by tags ignore the objects of other stores
+
 	inventory  resource.Inventory // nil where the cloud has none
 	unsearched map[string]bool    // errors of inventory searches; guarded by mu
 
 	prefetched map[string]*Prefetched // by ID
 
-	mu      sync.Mutex
-	items   map[string]*Item
-	back    map[record.Ref]bool  // replaced generations that are current again; see Subject.goBack
-	writes  map[string]bool      // see writers
-	holder  map[string]bool      // see holders
-	desired map[string]value.Map // by ID: the params of resources of these types, since items drop them
-	users   map[string][]string  // see usersByID
-	twins   []string             // IDs whose create may duplicate an existing object
-	err     error
+	mu       sync.Mutex
+	items    map[string]*Item
+	restored map[record.Ref]bool  // replaced generations that are current again; see Subject.dropRefusedCreate
+	writes   map[string]bool      // see writers
+	holder   map[string]bool      // see holders
+	desired  map[string]value.Map // by ID: the params of resources of these types, since items drop them
+	users    map[string][]string  // see usersByID
+	twins    []string             // IDs whose create may duplicate an existing object
+	err      error
 }
 
 // nearest suggests a similar ID, for the end of an error.
@@ -102,6 +100,14 @@ func nearest(id string, g *template.Graph) string {
 
 // Make plans a deploy. It reads every resource that the template or the stack's records name.
 func Make(ctx context.Context, env Env, g *template.Graph, stack record.StackID, o Options) (*Plan, error) {
+	m, err := newTemplateMaker(ctx, env, g, stack, o)
+	if err != nil {
+		return nil, err
+	}
+	return m.planDeploy(ctx)
+}
+
+func newTemplateMaker(ctx context.Context, env Env, g *template.Graph, stack record.StackID, o Options) (*maker, error) {
 	if len(g.Unread) > 0 { // their resources would be planned as deletes (S52)
 		return nil, words.TemplatePartial.With(strings.Join(g.Unread, ", "))
 	}
@@ -110,16 +116,8 @@ func Make(ctx context.Context, env Env, g *template.Graph, stack record.StackID,
 		return nil, err
 	}
 	m.graph, m.opts = g, o
-	if o.assumed != nil {
-		m.state.Records = o.assumed
-		m.index = m.state.Index()
-	}
-	if o.survey != nil {
-		if err := m.beginSurvey(); err != nil {
-			return nil, err
-		}
-	}
-	if l, ok := env.Cloud.(resource.Lister); ok && len(m.state.Bad) == 0 { // an unusable record may claim what is found, and stops a deploy anyway
+	// An unusable record may claim what a search finds, and stops a deploy anyway.
+	if l, ok := env.Cloud.(resource.Lister); ok && len(m.state.Bad) == 0 {
 		m.inventory, m.unsearched = l.Inventory(ctx, stack.String()), map[string]bool{}
 	}
 	for id := range o.Adopt {
@@ -127,58 +125,62 @@ func Make(ctx context.Context, env Env, g *template.Graph, stack record.StackID,
 			return nil, fmt.Errorf("--take-over %s: the template has no such resource%s", id, nearest(id, g))
 		}
 	}
-	items := m.templateItems(ctx)
+	return m, nil
+}
+
+func (m *maker) planDeploy(ctx context.Context) (*Plan, error) {
+	items := m.templateItems(ctx, m.planResource)
 	items = append(items, m.removals(ctx, m.unwanted())...)
 	if m.err != nil {
 		return nil, m.err
 	}
-	if o.survey != nil {
-		return nil, cmp.Or(ctx.Err(), m.endSurvey())
-	}
-	if err := m.claimedTwice(ctx, items); err != nil {
+	if err := m.blockClaimed(ctx, items); err != nil {
 		return nil, err
 	}
-	m.wantedElsewhere(items)
-	m.membersTwice(items)
+	m.blockRenamed(items)
+	m.blockDoubleMembers(items)
 	blockDependents(items)
-	return m.deployPlan(ctx, items)
+	return m.assemble(ctx, items)
 }
 
-// deployPlan adds the template's inputs, outputs and notes to the items.
-func (m *maker) deployPlan(ctx context.Context, items []Item) (*Plan, error) {
+// assemble adds the template's inputs, outputs and notes to the items.
+func (m *maker) assemble(ctx context.Context, items []Item) (*Plan, error) {
 	env, g, o := m.env, m.graph, m.opts
 	outputs, err := g.ResolveOutputs(m.known.Facts)
 	if err != nil {
 		return nil, err
 	}
-	p := m.plan(VerbDeploy, items)
+	p := m.newPlan(VerbDeploy, items)
 	p.Template = TemplateRef{Path: g.Path, SHA256: g.SHA256, Parameters: env.Sealer.SealMap(g.Parameters),
 		Given: o.Given, Listed: o.Listed, Kept: o.Kept, Reset: o.Reset}
 	p.Basis, p.Notes = basis(env, g), append(p.Notes, o.Notes...)
 	p.Selected = o.Selected
 	p.Template.Sources, p.Template.Expansions, p.Basis.CDK = g.Sources, o.Expansions, o.CDK
 	if first := p.Awaits(); first != "" {
-		p.Notes = append(p.Notes, words.PlanIsAPreview.With(first).String())
+		p.note(words.PlanIsAPreview.With(first))
 	}
-	if err := m.sinceLast(ctx, p); err != nil {
+	if err := m.compareWithLastDeploy(ctx, p); err != nil {
 		return nil, err
 	}
-	for _, o := range outputs {
-		p.Outputs = append(p.Outputs, Output{Name: o.Name, Value: env.Sealer.Seal(o.Value), Description: o.Description, Export: o.Export})
-	}
-	if slices.Sort(m.twins); len(m.twins) > 0 {
-		p.Notes = append(p.Notes, words.SecondOne.With(strings.Join(m.twins, ", ")).String())
-	}
-	if len(m.unsearched) > 0 {
-		p.Notes = append(p.Notes, words.SearchFailed.With(strings.Join(slices.Sorted(maps.Keys(m.unsearched)), "; ")).String())
-	}
+	p.Outputs = AppendOutputs(nil, outputs, env.Sealer)
+	m.noteSearches(p)
 	for _, n := range g.Notices {
 		p.Notes = append(p.Notes, n.String())
 	}
-	if err := m.exports(ctx, p); err != nil {
+	if err := m.checkExports(ctx, p); err != nil {
 		return nil, err
 	}
 	return finish(p)
+}
+
+// noteSearches warns of creates that may duplicate an existing object.
+func (m *maker) noteSearches(p *Plan) {
+	if slices.Sort(m.twins); len(m.twins) > 0 {
+		p.note(words.SecondOne.With(strings.Join(m.twins, ", ")))
+	}
+	if len(m.unsearched) > 0 {
+		p.note(words.SearchFailed.With(strings.Join(slices.Sorted(maps.Keys(m.unsearched)), "; ")))
+	}
 }
 
 func newMaker(ctx context.Context, env Env, stack record.StackID) (*maker, error) {
@@ -188,12 +190,12 @@ func newMaker(ctx context.Context, env Env, stack record.StackID) (*maker, error
 	}
 	state.ClampTimes(env.Now().UTC())
 	return &maker{env: env, stack: stack, state: state, index: state.Index(), nests: NewNests(env.Cloud.Provider, &state),
-		known: NewKnown(), items: map[string]*Item{}, back: map[record.Ref]bool{}}, nil
+		known: NewKnown(), items: map[string]*Item{}, restored: map[record.Ref]bool{}}, nil
 }
 
 func (m *maker) parallel() int { return cmp.Or(m.env.Parallel, DefaultParallel) }
 
-func (m *maker) keep(it *Item, err error) {
+func (m *maker) addItem(it *Item, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if err != nil && m.err == nil {
@@ -213,21 +215,21 @@ func (m *maker) item(id string) *Item {
 	return m.items[id]
 }
 
-// kept names the children of a record's object that should stay.
-func (m *maker) kept(r *record.Record) []string {
+// keptChildren names the children of a record's object that should stay.
+func (m *maker) keptChildren(r *record.Record) []string {
 	return m.nests.Kept(r, func() []record.Record { return m.state.Records }, func() []record.Tombstone { return m.state.Tombs }, m.inTemplate)
 }
 
 // inTemplate reports whether the template names a resource.
 func (m *maker) inTemplate(id string) bool { return m.graph != nil && m.graph.Resource(id) != nil }
 
-func (m *maker) plan(v Verb, items []Item) *Plan {
+func (m *maker) newPlan(v Verb, items []Item) *Plan {
 	p := &Plan{Schema: FormatVersion, Stack: m.stack, StoreID: m.state.Stores[0], Verb: v, MadeAt: m.env.Now().UTC(), Items: items}
 	for _, b := range m.state.Bad {
-		p.Notes = append(p.Notes, words.BadRecord.With(b.Key, b.Reason).String())
+		p.note(words.BadRecord.With(b.Key, b.Reason))
 	}
 	if h := m.state.Hold; h != nil {
-		p.Notes = append(p.Notes, words.PlanLocked.With(h.Execution, h.Verb, h.Owner.User, h.Owner.Host, h.Owner.PID).String())
+		p.note(words.PlanLocked.With(h.Execution, h.Verb, h.Owner.User, h.Owner.Host, h.Owner.PID))
 	}
 	return p
 }
@@ -236,16 +238,4 @@ func finish(p *Plan) (*Plan, error) {
 	var err error
 	p.Fingerprint, err = fingerprint(p)
 	return p, err
-}
-
-// ErrBadRecords refuses a changing verb while records cannot be used (S1).
-var ErrBadRecords = errors.New("records that cannot be used")
-
-// Save keeps a plan in the store.
-func Save(ctx context.Context, st record.Store, p *Plan) error {
-	b, err := Encode(p)
-	if err != nil {
-		return err
-	}
-	return st.SavePlan(ctx, p.Stack, p.Fingerprint, b)
 }

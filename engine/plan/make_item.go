@@ -16,7 +16,7 @@ import (
 )
 
 // templateItems decides about the template's resources in dependency order.
-func (m *maker) templateItems(ctx context.Context) []Item {
+func (m *maker) templateItems(ctx context.Context, decide func(context.Context, *template.Resource) (*Item, error)) []Item {
 	g := m.graph
 	nodes := make([]schedule.Node, 0, len(g.Resources))
 	m.items, m.writes = make(map[string]*Item, len(g.Resources)), make(map[string]bool, len(g.Resources))
@@ -26,7 +26,7 @@ func (m *maker) templateItems(ctx context.Context) []Item {
 	m.holder, m.desired = m.holders(), map[string]value.Map{}
 	m.prefetched = m.prefetch(ctx)
 	schedule.Run(ctx, nodes, m.parallel(), func(ctx context.Context, id string) {
-		m.keep(m.wanted(ctx, g.Resource(id)))
+		m.addItem(decide(ctx, g.Resource(id)))
 	})
 	items := make([]Item, 0, len(g.Resources))
 	for _, r := range g.Resources {
@@ -37,53 +37,65 @@ func (m *maker) templateItems(ctx context.Context) []Item {
 	return items
 }
 
-// wanted decides about one resource of the template.
-func (m *maker) wanted(ctx context.Context, r *template.Resource) (*Item, error) {
+// planResource reads one resource of the template and decides about it.
+func (m *maker) planResource(ctx context.Context, r *template.Resource) (*Item, error) {
+	s, err := m.observe(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	return m.makeItem(ctx, &s)
+}
+
+// observe resolves a resource's params and reads its object.
+func (m *maker) observe(ctx context.Context, r *template.Resource) (s Subject, err error) {
 	p, ok := m.env.Cloud.Provider(r.Type)
 	if !ok {
-		return nil, fmt.Errorf("%s (line %d): type %s is not supported", r.ID, r.Line, r.Type)
+		return s, fmt.Errorf("%s (line %d): type %s is not supported", r.ID, r.Line, r.Type)
 	}
 	rec := m.index.Current(r.ID)
 	res, err := Resolve(ctx, p, r, m.known.Facts, m.stack.Name, PinnedName(rec, r.Schema), m.writers(r.DependsOn))
 	if err != nil {
-		return nil, err
+		return s, err
 	}
-	s := Subject{
-		ID: r.ID, Provider: p, Stores: m.state.Stores, Sealer: m.env.Sealer, Now: m.env.Now(), Stack: m.stack, Flags: m.env.Flags,
-		Wanted: true, Desired: res.Desired, Generated: res.Generated, Name: res.Name, DependsOn: r.DependsOn,
-		Policies: [2]string{r.DeletionPolicy, r.UpdateReplacePolicy}, InPlace: r.KeptInPlace(),
-		Record: rec, LastGen: m.index.Last(r.ID), Retired: m.index.retired[r.ID],
-		Refs: m.refs(r.DependsOn), AbsentDeps: m.absent(r.DependsOn), Prefetched: m.prefetched[r.ID], Template: m.graph.Path,
-	}
-	if res.Generated {
-		s.NewName = NewName(m.stack.Name, r.ID, r.Schema.Name.For(res.Desired))
-	}
-	if physical, ok := m.opts.Adopt[r.ID]; ok {
-		s.Adopt = &physical
-	}
-	s.Inside, s.State = m.kept(s.Record), &m.state
+	s = NewSubject(m.env, m.stack, &m.state, r.ID, p)
+	s.Goal, s.AbsentDeps, s.Prefetched = m.goal(r, res), m.absent(r.DependsOn), m.prefetched[r.ID]
+	s.Record, s.LastGen, s.Retired, s.Inside = rec, m.index.Last(r.ID), m.index.retired[r.ID], m.keptChildren(rec)
 	if err := Observe(ctx, m.env, &s); err != nil {
-		return nil, err
+		return s, err
 	}
 	if s.Void != nil && s.Record != nil {
-		s.Inside = m.kept(s.Record)
+		s.Inside = m.keptChildren(s.Record)
 		m.mu.Lock()
-		m.back[s.Record.Ref()] = true
+		m.restored[s.Record.Ref()] = true
 		m.mu.Unlock()
 	}
-	it, err := m.decide(ctx, &s)
+	return s, nil
+}
+
+func (m *maker) goal(r *template.Resource, res Resolved) Goal {
+	g := Goal{Wanted: true, Resolved: res, DependsOn: r.DependsOn, Refs: m.refs(r.DependsOn), Template: m.graph.Path,
+		Policies: Policies{r.DeletionPolicy, r.UpdateReplacePolicy}, InPlace: r.KeptInPlace()}
+	if res.Generated {
+		g.NewName = NewName(m.stack.Name, r.ID, r.Schema.Name.For(res.Desired))
+	}
+	if physical, ok := m.opts.Adopt[r.ID]; ok {
+		g.Adopt = &physical
+	}
+	return g
+}
+
+// makeItem decides about a subject, and fits the item to the rest of the plan.
+func (m *maker) makeItem(ctx context.Context, s *Subject) (*Item, error) {
+	it, err := m.decide(ctx, s)
 	if err != nil {
 		return nil, err
 	}
-	m.explain(s.Record, p.Schema(), it.Fields)
-	m.after(&it, p.Schema())
-	m.dependOn(&it)
+	m.attributeOutside(s.Record, s.Provider.Schema(), it.Fields)
+	m.orderAfterSiblings(&it, s.Provider.Schema())
+	m.inheritBlock(&it)
 	m.hideSecrets(it.Fields)
-	m.publish(&it, s)
-	if m.opts.survey != nil {
-		return &it, m.survey(&s)
-	}
-	if it.Action == action.Create && len(s.Beside) > 0 {
+	m.publish(&it, *s)
+	if it.Action == action.Create && len(s.Twins) > 0 {
 		m.mu.Lock()
 		m.twins = append(m.twins, it.ID)
 		m.mu.Unlock()
@@ -126,8 +138,8 @@ func (m *maker) absent(ids []string) []string {
 	return out
 }
 
-// dependOn blocks a change whose dependency is blocked.
-func (m *maker) dependOn(it *Item) {
+// inheritBlock blocks a change whose dependency is blocked.
+func (m *maker) inheritBlock(it *Item) {
 	if it.Action == action.Noop || it.Action == action.Blocked {
 		return
 	}
@@ -169,11 +181,11 @@ func trim(it *Item) {
 		return
 	}
 	it.Seen = nil // needs no approval
-	var worth []diff.Field
+	var notable []diff.Field
 	for _, f := range it.Fields {
 		if f.Verdict != diff.Match && !f.Folded {
-			worth = append(worth, f)
+			notable = append(notable, f)
 		}
 	}
-	it.Fields = worth
+	it.Fields = notable
 }

@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/action"
 	"reclaim/engine/diff"
 	"reclaim/engine/resource"
+	"reclaim/engine/template"
 	"reclaim/engine/value"
 )
 
@@ -54,12 +55,11 @@ func PlannedOutput(it *Item, s Subject) value.Map {
 }
 
 // Moves reports whether a changed or unknown field may change an output.
-func Moves(o resource.Output, f diff.Field) bool {
-	switch f.Verdict {
-	case diff.Differs, diff.Changed, diff.Removed, diff.Unknown:
-		return slices.ContainsFunc(o.Follows, func(p value.Path) bool { return f.Path.Within(p) || p.Within(f.Path) })
-	}
-	return false
+func Moves(o resource.Output, f diff.Field) bool { return f.Changes() && overlaps(f.Path, o.Follows) }
+
+// overlaps reports whether a path contains one of the others, or lies within it.
+func overlaps(path value.Path, others []value.Path) bool {
+	return slices.ContainsFunc(others, func(p value.Path) bool { return path.Within(p) || p.Within(path) })
 }
 
 // Readable returns the recorded outputs without those that are stored only as hashes.
@@ -69,6 +69,14 @@ func Readable(recorded value.Map) value.Map {
 		if v.HasHash() {
 			out = out.Without(k)
 		}
+	}
+	return out
+}
+
+// AppendOutputs appends a template's outputs, sealed.
+func AppendOutputs(out []Output, outputs []template.ResolvedOutput, sealer value.Sealer) []Output {
+	for _, o := range outputs {
+		out = append(out, Output{Name: o.Name, Value: sealer.Seal(o.Value), Description: o.Description, Export: o.Export})
 	}
 	return out
 }

@@ -26,20 +26,20 @@ func makeRemovals(ctx context.Context, env Env, stack record.StackID, only []rec
 	if err != nil {
 		return nil, err
 	}
-	var some []*record.Record
+	var records []*record.Record
 	for i := range m.state.Records {
 		if r := &m.state.Records[i]; len(only) == 0 || slices.Contains(only, r.Ref()) {
-			some = append(some, r)
+			records = append(records, r)
 		}
 	}
-	items := m.removals(ctx, some)
+	items := m.removals(ctx, records)
 	if m.err != nil {
 		return nil, m.err
 	}
 	blockDependents(items)
-	p := m.plan(VerbDestroy, items)
+	p := m.newPlan(VerbDestroy, items)
 	if p.Only = only; len(only) == 0 {
-		if err := m.exports(ctx, p); err != nil {
+		if err := m.checkExports(ctx, p); err != nil {
 			return nil, err
 		}
 	}
@@ -51,7 +51,7 @@ func (m *maker) unwanted() []*record.Record {
 	var out []*record.Record
 	for i := range m.state.Records {
 		r := &m.state.Records[i]
-		if m.graph.Resource(r.ID) == nil || m.index.Current(r.ID) != r && !m.back[r.Ref()] {
+		if m.graph.Resource(r.ID) == nil || m.index.Current(r.ID) != r && !m.restored[r.Ref()] {
 			out = append(out, r)
 		}
 	}
@@ -64,7 +64,7 @@ func (m *maker) removals(ctx context.Context, records []*record.Record) []Item {
 	items := make([]*Item, len(records))
 	schedule.Each(ctx, len(records), m.parallel(), func(i int) {
 		it, err := m.remove(ctx, records[i])
-		m.keep(nil, err)
+		m.addItem(nil, err)
 		items[i] = it
 	})
 	keepParts(records, items)
@@ -84,12 +84,12 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*Item, error) {
 		it.block(verdict.Unsupported, words.TypeUnknown.With(r.Type))
 		return &it, nil
 	}
-	s := Subject{ID: r.ID, Provider: p, Stores: m.state.Stores, Sealer: m.env.Sealer, Now: m.env.Now(), Stack: m.stack, Flags: m.env.Flags,
-		Record: r, Current: m.index.Current(r.ID) == r, LastGen: m.index.Last(r.ID), DependsOn: it.DependsOn}
-	s.Inside, s.State = m.kept(s.Record), &m.state
+	s := NewSubject(m.env, m.stack, &m.state, r.ID, p)
+	s.Record, s.Current, s.LastGen = r, m.index.Current(r.ID) == r, m.index.Last(r.ID)
+	s.DependsOn, s.Inside = it.DependsOn, m.keptChildren(r)
 	if m.undo != nil {
-		s.Undo = m.undo.of(&m.state, r)
-		s.DependsOn = m.undo.inside(&m.state, r)
+		s.Undo = m.undo.undoOf(&m.state, r)
+		s.DependsOn = m.undo.dependents(&m.state, r)
 	}
 	if err := Observe(ctx, m.env, &s); err != nil {
 		return nil, err

@@ -12,10 +12,12 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/template"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 )
 
 // memory is a store of records, for reading.
@@ -133,7 +135,7 @@ func thing(id, typ, properties string, more ...string) string {
 
 func made(id string, s *resource.Schema, name string, dependsOn ...record.Ref) record.Record {
 	key := resource.Key{"Name": name}
-	return record.Record{Stack: stack, ID: id, Type: s.Type, Gen: 1, Rev: 1, Status: record.Made, Key: key, Physical: name, Claim: s.Claim(stack.Scope, key),
+	return record.Record{Stack: stack, ID: id, Type: s.Type, Gen: 1, Rev: 1, Status: record.Created, Key: key, Physical: name, Claim: s.Claim(stack.Scope, key),
 		Identity: resource.Identity{UniqueID: "U1"}, Nonce: nonce, Params: value.Map{"Name": value.Of(name)}, Output: observation().Output, DependsOn: dependsOn, TouchedAt: now.Add(-time.Hour)}
 }
 
@@ -207,7 +209,7 @@ func TestALookElsewhereSaysNothing(t *testing.T) {
 	w := &world{t: t, verify: func() (resource.Scope, error) { return elsewhere, nil }}
 	p := w.plan(resources(thing("A", "Test::Named", "Name: a"), thing("B", "Test::Assigned", "Name: b")))
 	for _, it := range p.Items {
-		if it.Reason != Denied || !strings.Contains(it.Detail, "999999999999/eu-west-1, not to 123456789012/eu-west-1") {
+		if it.Reason != verdict.Denied || !strings.Contains(it.Detail, "999999999999/eu-west-1, not to 123456789012/eu-west-1") {
 			t.Errorf("%s is %s %s: %s", it.ID, it.Action, it.Reason, it.Detail)
 		}
 	}
@@ -221,7 +223,7 @@ func TestALookElsewhereSaysNothing(t *testing.T) {
 		}
 		return stack.Scope, nil
 	}
-	if it := w.plan(resources(thing("A", "Test::Named", "Name: a"))).Item("A", 0); it.Reason != Denied {
+	if it := w.plan(resources(thing("A", "Test::Named", "Name: a"))).Item("A", 0); it.Reason != verdict.Denied {
 		t.Errorf("absence counted after the account changed: %+v", it)
 	}
 }
@@ -240,7 +242,7 @@ func TestAssignedTypesAreLookedForByTheirTags(t *testing.T) {
 	if len(l.Ours) != 1 || l.Ours[0].Identity.UniqueID != "U2" || !slices.Equal(l.Existing, []string{"U1", "U2"}) || l.Obs != nil || !l.At.Equal(now) {
 		t.Errorf("%+v", l)
 	}
-	if it := w.plan(resources(thing("Orders", "Test::Assigned", "Name: orders, Shape: round, Size: 3"))).Item("Orders", 0); it.Action != Reclaim || it.Physical != "U2" {
+	if it := w.plan(resources(thing("Orders", "Test::Assigned", "Name: orders, Shape: round, Size: 3"))).Item("Orders", 0); it.Action != action.Reclaim || it.Physical != "U2" {
 		t.Errorf("%+v", it)
 	}
 	cannot := ProviderFns{schema: named}
@@ -317,7 +319,7 @@ func TestEachRemovalWaitsForItsDependents(t *testing.T) {
 
 func TestTheIndexKnowsTheCurrentGenerationAndTheHighest(t *testing.T) {
 	s := State{Records: []record.Record{
-		{ID: "A", Gen: 1, Status: record.Retired}, {ID: "A", Gen: 2, Status: record.Made}, {ID: "A", Gen: 3, Status: record.Creating},
+		{ID: "A", Gen: 1, Status: record.Retired}, {ID: "A", Gen: 2, Status: record.Created}, {ID: "A", Gen: 3, Status: record.Creating},
 		{ID: "B", Gen: 3, Status: record.Retired}, {ID: "B", Gen: 4, Status: record.Retired},
 	}, Tombs: []record.Tombstone{{ID: "B", Gen: 6}, {ID: "C", Gen: 2}}}
 	ix := s.Index()
@@ -335,11 +337,11 @@ func TestTheIndexKnowsTheCurrentGenerationAndTheHighest(t *testing.T) {
 }
 
 func TestCountsAndItems(t *testing.T) {
-	p := &Plan{Items: []Item{{ID: "A", Gen: 2, Action: Replace}, {ID: "A", Gen: 1, Action: Delete}, {ID: "B", Gen: 1, Action: Noop}}}
-	if d := cmp.Diff(map[Action]int{Replace: 1, Delete: 1, Noop: 1}, p.Counts()); d != "" {
+	p := &Plan{Items: []Item{{ID: "A", Gen: 2, Action: action.Replace}, {ID: "A", Gen: 1, Action: action.Delete}, {ID: "B", Gen: 1, Action: action.Noop}}}
+	if d := cmp.Diff(map[action.Kind]int{action.Replace: 1, action.Delete: 1, action.Noop: 1}, p.Counts()); d != "" {
 		t.Errorf("(-want +got):\n%s", d)
 	}
-	if p.Item("A", 0).Gen != 2 || p.Item("A", 1).Action != Delete || p.Item("A", 3) != nil || p.Item("C", 0) != nil {
+	if p.Item("A", 0).Gen != 2 || p.Item("A", 1).Action != action.Delete || p.Item("A", 3) != nil || p.Item("C", 0) != nil {
 		t.Error("items are found by ID and generation, 0 meaning the highest")
 	}
 	if n := len(slices.Sorted(maps.Keys(p.Counts()))); n != 3 {

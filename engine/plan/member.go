@@ -10,9 +10,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// membersTwice blocks an object that the template names both as a resource and as a member of another, such as a role's policy. The two
+// blockDoubleMembers blocks an object that the template names both as a resource and as a member of another, such as a role's policy. The two
 // would overwrite each other, and deleting one would take it from the other (S26).
-func (m *maker) membersTwice(items []Item) {
+func (m *maker) blockDoubleMembers(items []Item) {
 	for i := range items {
 		it := &items[i]
 		p, ok := m.env.Cloud.Provider(it.Type)
@@ -20,7 +20,7 @@ func (m *maker) membersTwice(items []Item) {
 			continue
 		}
 		schema := p.Schema()
-		j := slices.IndexFunc(items, func(o Item) bool { return !o.Removal && m.holds(&o, schema, it.Key) })
+		j := slices.IndexFunc(items, func(o Item) bool { return !o.Removal && m.hasMember(&o, schema, it.Key) })
 		if j < 0 {
 			continue
 		}
@@ -42,24 +42,24 @@ func (m *maker) membersTwice(items []Item) {
 // holders returns the types that can list one of this stack's resources as a member.
 func (m *maker) holders() map[string]bool {
 	out := map[string]bool{}
-	see := func(s *resource.Schema) {
+	add := func(s *resource.Schema) {
 		if s.MemberOf != nil {
 			out[s.MemberOf.Type] = true
 		}
 	}
 	for _, r := range m.graph.Resources {
-		see(r.Schema)
+		add(r.Schema)
 	}
 	for i := range m.state.Records {
 		if p, ok := m.env.Cloud.Provider(m.state.Records[i].Type); ok {
-			see(p.Schema())
+			add(p.Schema())
 		}
 	}
 	return out
 }
 
-// holds reports whether o lists the object at key as a member. s is that object's schema.
-func (m *maker) holds(o *Item, s *resource.Schema, key resource.Key) bool {
+// hasMember reports whether o lists the object at key as a member. s is that object's schema.
+func (m *maker) hasMember(o *Item, s *resource.Schema, key resource.Key) bool {
 	p, ok := m.env.Cloud.Provider(o.Type)
 	if !ok || o.Type != s.MemberOf.Type || len(o.Key) == 0 {
 		return false

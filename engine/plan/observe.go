@@ -12,11 +12,9 @@ import (
 	"reclaim/engine/verdict"
 )
 
-// Observe makes the reads that Decide needs, and fills in Look, Finding and Claimant. Cloud errors go into the Subject and are not
-// returned.
+// Observe makes the reads that Decide needs, and fills in s.Observed. Cloud errors go there too, and are not returned.
 func Observe(ctx context.Context, env Env, s *Subject) error {
-	schema, rec := s.Provider.Schema(), s.Record
-	s.Look, s.Was, s.Gone = Look{Machine: env.Cloud.Machine()}, nil, nil
+	s.Look, s.oldProvider, s.Gone = Look{Machine: env.Cloud.Machine()}, nil, nil
 	s.skipImportedHashes()
 	if s.isCustom() {
 		return s.observeCustom(ctx, env)
@@ -24,36 +22,42 @@ func Observe(ctx context.Context, env Env, s *Subject) error {
 	if key := s.relocated(); key != nil {
 		return s.observeCopy(ctx, env, key)
 	}
-	if err := s.Undo.look(ctx, env, s.Stack.Scope); err != nil {
+	if err := s.Undo.readOld(ctx, env, s.Stack.Scope); err != nil {
 		return err
 	}
-	if NeedsVerdict(rec, schema) {
-		g := recovery.Gatherer{Store: env.Store, Cloud: env.Cloud, Sealer: env.Sealer, Now: env.Now, Config: s.Desired, Removes: !s.Wanted}
-		look := func() (recovery.Evidence, error) { return g.Gather(ctx, *rec, true) }
-		if s.Entered != "" {
-			look = func() (recovery.Evidence, error) { return g.Enter(ctx, *rec, s.Entered) }
-		}
-		e, err := look()
-		if err != nil {
-			return fmt.Errorf("gather evidence on %s: %w", s.ID, err)
-		}
-		f := recovery.Judge(e)
-		s.Finding = &f
-		if f.Verdict == verdict.Gone {
-			s.lookNext(ctx, env, recordedKey(rec))
-			return s.findSuccessor(ctx, env)
-		}
-		return s.goBack(ctx, env)
+	if NeedsVerdict(s.Record, s.Provider.Schema()) {
+		return s.observeUncertain(ctx, env)
 	}
+	return s.observeObject(ctx, env)
+}
+
+// observeUncertain judges an unfinished create.
+func (s *Subject) observeUncertain(ctx context.Context, env Env) error {
+	g := recovery.Gatherer{Store: env.Store, Cloud: env.Cloud, Sealer: env.Sealer, Now: env.Now, Config: s.Desired, Removes: !s.Wanted}
+	e, err := g.Enter(ctx, *s.Record, s.Entered)
+	if err != nil {
+		return fmt.Errorf("gather evidence on %s: %w", s.ID, err)
+	}
+	s.Finding = new(recovery.Judge(e))
+	if s.Finding.Verdict == verdict.Gone {
+		s.readNextKey(ctx, env, recordedKey(s.Record))
+		return s.findSuccessor(ctx, env)
+	}
+	return s.dropRefusedCreate(ctx, env)
+}
+
+// observeObject reads the object at its key, or searches for it.
+func (s *Subject) observeObject(ctx context.Context, env Env) error {
+	schema, rec := s.Provider.Schema(), s.Record
 	p := s.Provider
 	if rec != nil && rec.Type != schema.Type {
 		var ok bool
 		if p, ok = env.Cloud.Provider(rec.Type); !ok {
 			return fmt.Errorf("%s: its record is of type %s, which is not supported", s.ID, rec.Type)
 		}
-		s.Was = p
+		s.oldProvider = p
 	}
-	key, err := lookKey(*s)
+	key, err := keyToRead(*s)
 	if err != nil {
 		return err
 	}
@@ -64,7 +68,7 @@ func Observe(ctx context.Context, env Env, s *Subject) error {
 		s.Look = s.read(s.narrowed(ctx), env, p, key)
 		s.conceal()
 		s.findObstacles(ctx, env, p)
-		s.lookNext(ctx, env, key)
+		s.readNextKey(ctx, env, key)
 		if err := s.findSuccessor(ctx, env); err != nil {
 			return err
 		}
@@ -75,17 +79,18 @@ func Observe(ctx context.Context, env Env, s *Subject) error {
 		s.hideDeleted(&s.Look)
 	}
 	if s.Look.Obs != nil && rec == nil {
-		s.Claimant, err = claimant(ctx, env.Store, schema.Claim(s.Stack.Scope, s.Look.Obs.Key))
+		s.Claimant, err = record.ClaimantIn(ctx, env.Store, schema.Claim(s.Stack.Scope, s.Look.Obs.Key))
 		return err
 	}
-	return s.lookBeside(ctx, env)
+	return s.findTwins(ctx, env)
 }
 
-// lookBeside finds objects that a create would duplicate: unclaimed and unmarked, with the same name or, without tags, the same params.
-func (s *Subject) lookBeside(ctx context.Context, env Env) error {
+// findTwins finds objects that a create would duplicate: unclaimed and unmarked, with the same name or, without tags, the same params.
+func (s *Subject) findTwins(ctx context.Context, env Env) error {
 	schema := s.Provider.Schema()
-	s.Beside = nil
-	marked := schema.Tags == resource.NonceOnly                                            // its mark names no store, so it proves nothing without a record
+	s.Twins = nil
+	// A nonce alone names no store, so it proves nothing without a record.
+	marked := schema.Tags == resource.NonceOnly
 	if s.Record != nil || s.Preflight || schema.Identity != resource.Assigned && !marked { // a deploy does what its plan has shown
 		return nil
 	}
@@ -94,99 +99,23 @@ func (s *Subject) lookBeside(ctx context.Context, env Env) error {
 		if len(c.Owner) > 0 && !marked || (marked || Alike(schema)) && len(s.differingFrom(sent, &c.Observation)) > 0 {
 			continue
 		}
-		switch r, err := claimant(ctx, env.Store, schema.Claim(s.Stack.Scope, c.Key)); {
+		switch r, err := record.ClaimantIn(ctx, env.Store, schema.Claim(s.Stack.Scope, c.Key)); {
 		case err != nil:
 			return err
 		case r == nil:
-			s.Beside = append(s.Beside, schema.Physical(c.Key))
+			s.Twins = append(s.Twins, schema.Physical(c.Key))
 		}
 	}
-	if len(s.Beside) == 0 || !Alike(schema) {
+	if len(s.Twins) == 0 || !Alike(schema) {
 		return nil
 	}
 	return env.Store.Read(ctx, func(v record.View) error { // an unresolved create of an equal sibling may explain it
 		records, _, err := v.Records(s.Stack)
 		if slices.ContainsFunc(records, func(r record.Record) bool { return EqualCreate(&r, schema, sent) }) {
-			s.Beside = nil
+			s.Twins = nil
 		}
 		return err
 	})
-}
-
-// lookNext reads the key that a new generation would have, if it differs from the recorded one.
-func (s *Subject) lookNext(ctx context.Context, env Env, key resource.Key) {
-	schema, rec := s.Provider.Schema(), s.Record
-	if rec == nil || !s.Wanted || s.Generated {
-		return
-	}
-	if next, ok := schema.KeyOf(s.Desired, s.Look.Machine); ok && (rec.Type != schema.Type || !next.Equal(key)) {
-		s.Next = At(ctx, env.Cloud, s.Provider, s.Stack.Scope, next)
-	}
-	gone := s.Look.Err == nil && s.Look.Obs == nil
-	if len(schema.Natural) > 0 && s.Look.Err == nil && (gone || rec.Type != schema.Type || !schema.Place(s.Desired).Equal(schema.Place(rec.Params))) ||
-		gone && schema.Taggable() && !schema.KeyByParams() {
-		s.Next = s.search(ctx, env)
-	}
-	s.hideDeleted(&s.Next)
-}
-
-// findSuccessor handles a record whose object is gone while an unexplained one has its name or tags. It proceeds as if nothing were recorded.
-// The store may be an older copy, in which case another create would make a second object (S5). A stranger's object can be adopted.
-func (s *Subject) findSuccessor(ctx context.Context, env Env) error {
-	if s.Record == nil || !s.Wanted || s.Look.Err != nil || s.Look.Obs != nil || s.Next.Err != nil || s.early() {
-		return nil
-	}
-	next := s.Next
-	next.Ours = nil
-	for _, c := range s.Next.Ours {
-		if known, err := s.Explained(ctx, env, &c.Observation); err != nil {
-			return err
-		} else if !known {
-			next.Ours = append(next.Ours, c)
-		}
-	}
-	if o := next.Obs; o != nil {
-		explained := s.claimed // only a record can explain a stranger's object
-		if s.ownTags(o.Owner) {
-			explained = s.Explained
-		}
-		if known, err := explained(ctx, env, o); known || err != nil {
-			return err
-		}
-	}
-	if next.Obs != nil || len(next.Ours) > 0 {
-		s.Look, s.Next, s.Gone, s.Record, s.Was, s.Finding = next, Look{}, s.Record, nil, nil, nil
-	}
-	return nil
-}
-
-// Explained reports whether a record or a tombstone says why an object carries this resource's tags.
-func (s *Subject) Explained(ctx context.Context, env Env, obs *resource.Observation) (known bool, err error) {
-	nonce := obs.Owner[resource.TagNonce]
-	if known, err := s.claimed(ctx, env, obs); known || err != nil {
-		return known, err
-	}
-	if s.Record != nil && slices.Contains(s.Record.Nonces(), nonce) {
-		return true, nil // a tagged copy, or a late duplicate that recovery left alone
-	}
-	err = env.Store.Read(ctx, func(v record.View) error {
-		tombs, err := v.Tombstones(s.Stack)
-		known = slices.ContainsFunc(tombs, func(t record.Tombstone) bool {
-			return t.ID == s.ID && (t.Key.Equal(obs.Key) || slices.Contains(t.Nonces, nonce))
-		})
-		return err
-	})
-	return known, err
-}
-
-// claimed reports whether a record has the object.
-func (s *Subject) claimed(ctx context.Context, env Env, obs *resource.Observation) (bool, error) {
-	schema := s.Provider.Schema()
-	if slices.ContainsFunc(s.Retired, func(r record.Record) bool { return r.Physical == schema.Physical(obs.Key) }) {
-		return true, nil
-	}
-	r, err := claimant(ctx, env.Store, schema.Claim(s.Stack.Scope, obs.Key))
-	return r != nil, err
 }
 
 func (s *Subject) search(ctx context.Context, env Env) Look {
@@ -208,9 +137,9 @@ func (s *Subject) conceal() {
 	s.Look.Obs = &obs
 }
 
-// lookKey returns the key to read: the record's, the one typed for an adoption, or the template's. It is nil if unknown or newly
+// keyToRead returns the key to read: the record's, the one typed for an adoption, or the template's. It is nil if unknown or newly
 // generated.
-func lookKey(s Subject) (resource.Key, error) {
+func keyToRead(s Subject) (resource.Key, error) {
 	schema := s.Provider.Schema()
 	if s.Record != nil {
 		return recordedKey(s.Record), nil
@@ -239,14 +168,15 @@ func recordedKey(r *record.Record) resource.Key {
 	return r.Key
 }
 
-// claimant returns the record that has the claim, nil when none does.
-func claimant(ctx context.Context, st record.Store, claim string) (found *record.Record, err error) {
-	err = st.Read(ctx, func(v record.View) error {
-		r, ok, err := v.Claimant(claim)
-		if ok && err == nil {
-			found = &r
-		}
-		return err
-	})
-	return found, err
+// narrowed limits the read of a recorded object. Only a plan shows what was set outside, so a deploy and a removal skip unset params.
+func (s *Subject) narrowed(ctx context.Context) context.Context {
+	r, schema, desired, wanted := s.Record, s.recordedSchema(), s.Desired, s.Wanted
+	if r == nil || wanted && !s.Preflight {
+		return ctx
+	}
+	return resource.Needing(ctx, resource.Need{Obstacles: !wanted, Param: func(name string) bool {
+		f := schema.Param(name)
+		baseline := wanted && r.Status != record.Created && f != nil && f.Loose // the record keeps what the service filled in (S29)
+		return baseline || desired[name].IsSet() || r.Params[name].IsSet() || r.Pending[name].IsSet() || slices.Contains(schema.Detaches, name)
+	}})
 }

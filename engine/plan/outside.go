@@ -30,8 +30,8 @@ func (p *Plan) CountOutside() int {
 	return n
 }
 
-// explain clears Outside where we set the field after all, or the object is not ours yet.
-func (m *maker) explain(r *record.Record, schema *resource.Schema, fields []diff.Field) {
+// attributeOutside clears Outside where we set the field after all, or the object is not ours yet.
+func (m *maker) attributeOutside(r *record.Record, schema *resource.Schema, fields []diff.Field) {
 	for i := range fields {
 		switch f := &fields[i]; {
 		case !f.Outside:
@@ -48,11 +48,6 @@ func (m *maker) explain(r *record.Record, schema *resource.Schema, fields []diff
 			f.Outside = !m.state.has(adds)
 		}
 	}
-}
-
-// has reports whether a record of this stack, or of another in its cloud, matches.
-func (s *State) has(match func(record.Record) bool) bool {
-	return slices.ContainsFunc(s.Records, match) || slices.ContainsFunc(s.Others, match)
 }
 
 // values returns everything that a record sent and received.
@@ -113,20 +108,4 @@ func scalars(v value.Value) []string {
 		out = append(out, scalars(member)...)
 	}
 	return out
-}
-
-// declared names a value that was set outside and that the template sets now. It needs no call, but drift goes by the record.
-func (s Subject) declared() string {
-	r := s.Record
-	if s.Look.Obs == nil || value.Equal(value.OfMap(r.Params), value.OfMap(s.Sealer.SealMap(s.Desired))) {
-		return ""
-	}
-	still := Outside(s.compare(s.Look.Obs).Fields)
-	s.Desired = r.Params
-	for _, was := range Outside(s.compare(s.Look.Obs).Fields) {
-		if !slices.ContainsFunc(still, func(f diff.Field) bool { return f.Path == was.Path }) {
-			return string(was.Path)
-		}
-	}
-	return ""
 }

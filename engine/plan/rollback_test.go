@@ -6,9 +6,10 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
-	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -27,7 +28,7 @@ func replacing(changes ...func(*Subject)) Subject {
 	return undone(named, append([]func(*Subject){func(s *Subject) {
 		s.Record.Intent.Replaces = 1
 		s.Record.Identity, s.Look.Obs.Identity = resource.Identity{UniqueID: "U2"}, resource.Identity{UniqueID: "U2"}
-		s.Undo.Old, s.Undo.OldOf, s.Undo.OldLook = old, s.Provider, Look{Obs: observation(), At: now}
+		s.Undo.Old, s.Undo.OldProvider, s.Undo.OldLook = old, s.Provider, Look{Obs: observation(), At: now}
 	}}, changes...)...)
 }
 
@@ -47,55 +48,55 @@ func undos() map[string]decision {
 	deletes := []Grant{GrantDelete}
 	unsure, sure := record.Attempt{Execution: "e-1", Outcome: record.Unsure}, record.Attempt{Execution: "e-2", Outcome: record.Confirmed}
 	out := map[string]decision{
-		"S24: what the execution made is deleted": {of: undone(named), action: Delete, needs: deletes, says: words.CreatedByRun.With("e-1"), check: calls("delete")},
-		"S25: its data has its own consent": {of: undone(holding, nameless), action: Delete, needs: []Grant{GrantDelete, GrantDataLoss}, says: words.CreatedByRun.With("e-1"),
+		"S24: what the execution made is deleted": {of: undone(named), action: action.Delete, needs: deletes, says: words.CreatedByRun.With("e-1"), check: calls("delete")},
+		"S25: its data has its own consent": {of: undone(holding, nameless), action: action.Delete, needs: []Grant{GrantDelete, GrantDataLoss}, says: words.CreatedByRun.With("e-1"),
 			check: loses("log events")},
-		"S24: what another execution made is not": {of: undone(named, attempts(sure)), action: Blocked, reason: NotUndone, says: words.NotFromThatDeploy.With("e-1")},
-		"S24: nor what one of two may have made":  {of: undone(named, attempts(unsure, record.Attempt{Execution: "e-2", Outcome: record.Unsure})), action: Blocked, reason: NotUndone},
-		"S24: what another execution sent again is its": {of: undone(named, attempts(record.Attempt{Execution: "e-1", Outcome: record.Refused}, sure)), action: Blocked,
-			reason: NotUndone},
-		"S4: what was adopted is never removed":              {of: undone(named, rec(func(r *record.Record) { r.Origin = record.ByAdopt })), action: Blocked, reason: NotUndone},
-		"what was found by its tags was not made":            {of: undone(named, rec(func(r *record.Record) { r.Intent = nil })), action: Blocked, reason: NotUndone},
-		"S24: what is only presumed ours is never removed":   {of: undone(holding, nameless, rec(func(r *record.Record) { r.Origin = record.Presumed })), action: Blocked, reason: NotUndone, says: words.RollbackNoProof.With()},
-		"S24: without tags it takes an acknowledged key":     {of: undone(holding, nameless, attempts(unsure)), action: Blocked, reason: NotUndone, says: words.RollbackNoProof.With()},
-		"S24: with tags it takes the nonce":                  {of: undone(named, there(owner(resource.TagStore, store))), action: Blocked, reason: NotUndone, says: words.TagGone.With()},
-		"and to see whether it has it":                       {of: undone(named, there(func(o *resource.Observation) { o.Owner = nil })), action: Blocked, reason: NotUndone, says: words.OwnerUnreadable.With()},
-		"S24: what something outside refers to stays":        {of: undone(named, old(func(u *Undo) { u.UsedBy = "Site" })), action: Blocked, reason: StillUsed, says: words.StillUsed.With("Site")},
-		"what was replaced since is left to a deploy":        {of: undone(named, old(func(u *Undo) { u.Later = 3 })), action: Blocked, reason: NotUndone, says: words.NewerOneExists.With()},
-		"S20: another object at the key is left alone":       {of: undone(named, there(identity("U9"))), action: Delete, needs: change, says: words.LeftAlone.With(), check: calls()},
-		"what is gone already goes from the records":         {of: undone(named, gone), action: Delete, needs: change, check: calls()},
-		"S21: but not inside the window":                     {of: undone(named, gone, recently), action: Wait, needs: change},
-		"an edited object without identity is not deleted":   {of: undone(holding, nameless, there(identity(""), read("Size", 9))), action: Blocked, reason: Foreign},
-		"a denied look deletes nothing":                      {of: undone(named, failing(resource.AccessDenied)), action: Blocked, reason: Denied},
-		"Retain keeps it":                                    {of: undone(named, policies(record.PolicyRetain, "")), action: Retain, needs: change},
-		"RetainExceptOnCreate does not":                      {of: undone(named, policies(record.PolicyRetainOnCreate, "")), action: Delete, needs: deletes},
-		"Snapshot is refused":                                {of: undone(named, policies(record.PolicySnapshot, "")), action: Blocked, reason: Unsupported},
-		"S23: after a replacement the old one is current":    {of: replacing(), action: Delete, needs: deletes, check: fate(words.OldOneRestored.With("orders-old").String())},
-		"S23: also when the new one is kept":                 {of: replacing(policies(record.PolicyRetain, "")), action: Retain, needs: change, check: fate(words.OldOneRestored.With("orders-old").String())},
-		"S23: its UpdateReplacePolicy is not asked":          {of: replacing(policies("", record.PolicyRetain)), action: Delete, needs: deletes},
-		"S23: with the old record gone it refuses":           {of: replacing(old(func(u *Undo) { u.Old = nil })), action: Blocked, reason: NotUndone, says: words.DeployEarlier.With()},
-		"S23: with the old object gone too":                  {of: replacing(old(func(u *Undo) { u.OldLook.Obs = nil })), action: Blocked, reason: NotUndone, says: words.OldOneGone.With()},
-		"S23: or with another object in its place":           {of: replacing(old(func(u *Undo) { identity("U9")(u.OldLook.Obs) })), action: Blocked, reason: NotUndone, says: words.AnotherOneNow.With()},
-		"S23: or while its deletion may still be executed":   {of: replacing(old(func(u *Undo) { u.Old.Status = record.Deleting })), action: Blocked, reason: NotUndone, says: words.OldOneGoing.With()},
-		"S23: absence inside the window is waited for":       {of: replacing(old(func(u *Undo) { u.OldLook.Obs, u.Old.TouchedAt = nil, now.Add(-time.Second) })), action: Wait, needs: change},
-		"S23: a denied look at the old one deletes nothing":  {of: replacing(old(func(u *Undo) { u.OldLook = Look{Err: &resource.Error{Kind: resource.AccessDenied}} })), action: Blocked, reason: Denied, says: words.NeedsOldOne.With("orders-old")},
-		"S23: nor a record that does not say where it is":    {of: replacing(old(func(u *Undo) { u.OldLook = Look{Unplaced: true} })), action: Blocked, reason: NotUndone, says: words.OldIDMissing.With()},
-		"S23: what was restored already goes on":             {of: replacing(old(func(u *Undo) { u.Old.Status = record.Made }), status(record.Deleting)), action: Delete, needs: deletes},
-		"an unfinished create with its nonce is deleted":     {of: undone(named, asked(recovery.VerdictOurs, observation())), action: Delete, needs: deletes},
-		"S24: an unfinished one that is presumed ours stays": {of: undone(holding, asked(recovery.VerdictPresumed, observation())), action: Blocked, reason: NotUndone, says: words.RollbackNoProof.With()},
-		"of what was not created the record goes":            {of: undone(named, asked(recovery.VerdictNotCreated)), action: Delete, needs: change, check: calls()},
-		"what is not visible yet is waited for":              {of: undone(named, asked(recovery.VerdictNotVisible)), action: Wait, needs: change},
-		"what nobody can judge is for a person":              {of: undone(named, asked(recovery.VerdictUncertain)), action: Blocked, reason: Uncertain},
+		"S24: what another execution made is not": {of: undone(named, attempts(sure)), action: action.Blocked, reason: verdict.NotRolledBack, says: words.NotFromThatDeploy.With("e-1")},
+		"S24: nor what one of two may have made":  {of: undone(named, attempts(unsure, record.Attempt{Execution: "e-2", Outcome: record.Unsure})), action: action.Blocked, reason: verdict.NotRolledBack},
+		"S24: what another execution sent again is its": {of: undone(named, attempts(record.Attempt{Execution: "e-1", Outcome: record.Refused}, sure)), action: action.Blocked,
+			reason: verdict.NotRolledBack},
+		"S4: what was adopted is never removed":              {of: undone(named, rec(func(r *record.Record) { r.Origin = record.ByAdopt })), action: action.Blocked, reason: verdict.NotRolledBack},
+		"what was found by its tags was not made":            {of: undone(named, rec(func(r *record.Record) { r.Intent = nil })), action: action.Blocked, reason: verdict.NotRolledBack},
+		"S24: what is only presumed ours is never removed":   {of: undone(holding, nameless, rec(func(r *record.Record) { r.Origin = record.Presumed })), action: action.Blocked, reason: verdict.NotRolledBack, says: words.RollbackNoProof.With()},
+		"S24: without tags it takes an acknowledged key":     {of: undone(holding, nameless, attempts(unsure)), action: action.Blocked, reason: verdict.NotRolledBack, says: words.RollbackNoProof.With()},
+		"S24: with tags it takes the nonce":                  {of: undone(named, there(owner(resource.TagStore, store))), action: action.Blocked, reason: verdict.NotRolledBack, says: words.TagGone.With()},
+		"and to see whether it has it":                       {of: undone(named, there(func(o *resource.Observation) { o.Owner = nil })), action: action.Blocked, reason: verdict.NotRolledBack, says: words.OwnerUnreadable.With()},
+		"S24: what something outside refers to stays":        {of: undone(named, old(func(u *Undo) { u.UsedBy = "Site" })), action: action.Blocked, reason: verdict.StillUsed, says: words.StillUsed.With("Site")},
+		"what was replaced since is left to a deploy":        {of: undone(named, old(func(u *Undo) { u.Later = 3 })), action: action.Blocked, reason: verdict.NotRolledBack, says: words.NewerOneExists.With()},
+		"S20: another object at the key is left alone":       {of: undone(named, there(identity("U9"))), action: action.Delete, needs: change, says: words.LeftAlone.With(), check: calls()},
+		"what is gone already goes from the records":         {of: undone(named, gone), action: action.Delete, needs: change, check: calls()},
+		"S21: but not inside the window":                     {of: undone(named, gone, recently), action: action.Wait, needs: change},
+		"an edited object without identity is not deleted":   {of: undone(holding, nameless, there(identity(""), read("Size", 9))), action: action.Blocked, reason: verdict.Foreign},
+		"a denied look deletes nothing":                      {of: undone(named, failing(resource.AccessDenied)), action: action.Blocked, reason: verdict.Denied},
+		"Retain keeps it":                                    {of: undone(named, policies(record.PolicyRetain, "")), action: action.Retain, needs: change},
+		"RetainExceptOnCreate does not":                      {of: undone(named, policies(record.PolicyRetainOnCreate, "")), action: action.Delete, needs: deletes},
+		"Snapshot is refused":                                {of: undone(named, policies(record.PolicySnapshot, "")), action: action.Blocked, reason: verdict.Unsupported},
+		"S23: after a replacement the old one is current":    {of: replacing(), action: action.Delete, needs: deletes, check: fate(words.OldOneRestored.With("orders-old").String())},
+		"S23: also when the new one is kept":                 {of: replacing(policies(record.PolicyRetain, "")), action: action.Retain, needs: change, check: fate(words.OldOneRestored.With("orders-old").String())},
+		"S23: its UpdateReplacePolicy is not asked":          {of: replacing(policies("", record.PolicyRetain)), action: action.Delete, needs: deletes},
+		"S23: with the old record gone it refuses":           {of: replacing(old(func(u *Undo) { u.Old = nil })), action: action.Blocked, reason: verdict.NotRolledBack, says: words.DeployEarlier.With()},
+		"S23: with the old object gone too":                  {of: replacing(old(func(u *Undo) { u.OldLook.Obs = nil })), action: action.Blocked, reason: verdict.NotRolledBack, says: words.OldOneGone.With()},
+		"S23: or with another object in its place":           {of: replacing(old(func(u *Undo) { identity("U9")(u.OldLook.Obs) })), action: action.Blocked, reason: verdict.NotRolledBack, says: words.AnotherOneNow.With()},
+		"S23: or while its deletion may still be executed":   {of: replacing(old(func(u *Undo) { u.Old.Status = record.Deleting })), action: action.Blocked, reason: verdict.NotRolledBack, says: words.OldOneGoing.With()},
+		"S23: absence inside the window is waited for":       {of: replacing(old(func(u *Undo) { u.OldLook.Obs, u.Old.TouchedAt = nil, now.Add(-time.Second) })), action: action.Wait, needs: change},
+		"S23: a denied look at the old one deletes nothing":  {of: replacing(old(func(u *Undo) { u.OldLook = Look{Err: &resource.Error{Kind: resource.AccessDenied}} })), action: action.Blocked, reason: verdict.Denied, says: words.NeedsOldOne.With("orders-old")},
+		"S23: nor a record that does not say where it is":    {of: replacing(old(func(u *Undo) { u.OldLook = Look{Unplaced: true} })), action: action.Blocked, reason: verdict.NotRolledBack, says: words.OldIDMissing.With()},
+		"S23: what was restored already goes on":             {of: replacing(old(func(u *Undo) { u.Old.Status = record.Created }), status(record.Deleting)), action: action.Delete, needs: deletes},
+		"an unfinished create with its nonce is deleted":     {of: undone(named, asked(verdict.Ours, observation())), action: action.Delete, needs: deletes},
+		"S24: an unfinished one that is presumed ours stays": {of: undone(holding, asked(verdict.Presumed, observation())), action: action.Blocked, reason: verdict.NotRolledBack, says: words.RollbackNoProof.With()},
+		"of what was not created the record goes":            {of: undone(named, asked(verdict.NotCreated)), action: action.Delete, needs: change, check: calls()},
+		"what is not visible yet is waited for":              {of: undone(named, asked(verdict.NotVisible)), action: action.Wait, needs: change},
+		"what nobody can judge is for a person":              {of: undone(named, asked(verdict.Uncertain)), action: action.Blocked, reason: verdict.Uncertain},
 	}
 	return out
 }
 
 // asked is judged, for an intent of e-1.
-func asked(v recovery.Verdict, candidates ...*resource.Observation) func(*Subject) {
+func asked(v verdict.Kind, candidates ...*resource.Observation) func(*Subject) {
 	return func(s *Subject) {
 		judged(v, candidates...)(s)
 		s.Record.Intent.Execution = "e-1"
-		s.Record.Intent.Attempts = []record.Attempt{{N: 1, Execution: "e-1", Outcome: record.Going}}
+		s.Record.Intent.Attempts = []record.Attempt{{N: 1, Execution: "e-1", Outcome: record.Sent}}
 	}
 }
 
@@ -109,8 +110,8 @@ func fate(want string) func(*testing.T, Item) {
 
 // S24: a retained object keeps its dependencies, transitively.
 func TestWhatAKeptObjectRefersToIsNotRolledBack(t *testing.T) {
-	items := []Item{{ID: "Kept", Action: Retain}, {ID: "Role", Action: Delete, DependsOn: []string{"Kept"}, Needs: []Grant{GrantDelete}},
-		{ID: "Key", Action: Delete, DependsOn: []string{"Role"}}, {ID: "Free", Action: Delete}}
+	items := []Item{{ID: "Kept", Action: action.Retain}, {ID: "Role", Action: action.Delete, DependsOn: []string{"Kept"}, Needs: []Grant{GrantDelete}},
+		{ID: "Key", Action: action.Delete, DependsOn: []string{"Role"}}, {ID: "Free", Action: action.Delete}}
 	keepUsed(items)
 	blockDependents(items)
 	var got []string

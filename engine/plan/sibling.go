@@ -18,7 +18,7 @@ func Alike(s *resource.Schema) bool { return s.Identity == resource.Assigned && 
 // apart (S13).
 func EqualCreate(r *record.Record, s *resource.Schema, params value.Map) bool {
 	return r.Type == s.Type && r.Status == record.Creating && r.Intent != nil &&
-		slices.ContainsFunc(r.Intent.Attempts, record.Attempt.MaybeExecuted) && value.DigestMap(r.Intent.Params) == value.DigestMap(params)
+		r.Intent.MaybeExecuted() && value.DigestMap(r.Intent.Params) == value.DigestMap(params)
 }
 
 // siblings returns the unresolved creates that may equal that of id and so must come first. It leaves out dependents of id.
@@ -43,8 +43,8 @@ func (m *maker) waitsFor(id, on string) bool {
 	return r != nil && slices.ContainsFunc(r.DependsOn, func(d string) bool { return d == on || m.waitsFor(d, on) })
 }
 
-// after orders a create behind equal unresolved ones, or blocks it if that is impossible.
-func (m *maker) after(it *Item, s *resource.Schema) {
+// orderAfterSiblings orders a create behind equal unresolved ones, or blocks it if that is impossible.
+func (m *maker) orderAfterSiblings(it *Item, s *resource.Schema) {
 	if it.Action != action.Create || !Alike(s) || m.index.Current(it.ID) != nil {
 		return
 	}

@@ -2,7 +2,9 @@ package plan
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"reclaim/engine/record"
@@ -45,7 +47,7 @@ func ReadState(ctx context.Context, st record.Store, stack record.StackID) (Stat
 		if s.Tombs, s.Unconfirmed = record.SplitTombstones(tombs); err != nil || stack.Scope.IsLocal() {
 			return err
 		}
-		s.Others, err = others(v, stack)
+		s.Others, err = otherStacksRecords(v, stack)
 		return err
 	})
 	if err != nil {
@@ -54,7 +56,7 @@ func ReadState(ctx context.Context, st record.Store, stack record.StackID) (Stat
 	return s, nil
 }
 
-func others(v record.View, stack record.StackID) (out []record.Record, err error) {
+func otherStacksRecords(v record.View, stack record.StackID) (out []record.Record, err error) {
 	all, err := v.Stacks()
 	if err != nil {
 		return nil, err
@@ -126,3 +128,18 @@ func (x Index) Current(id string) *record.Record { return x.current[id] }
 
 // Last returns the highest generation of an ID ever recorded, 0 when there was none.
 func (x Index) Last(id string) int { return x.last[id] }
+
+// Uses reports whether o depends on a generation. A reference to a generation that is no longer recorded may mean it.
+func (s *State) Uses(o *record.Record, gen record.Ref) bool {
+	return slices.ContainsFunc(o.DependsOn, func(d record.Ref) bool {
+		return d.ID == gen.ID && (d == gen || !slices.ContainsFunc(s.Records, func(r record.Record) bool { return r.Ref() == d }))
+	})
+}
+
+// has reports whether a record of this stack, or of another in its cloud, matches.
+func (s *State) has(match func(record.Record) bool) bool {
+	return slices.ContainsFunc(s.Records, match) || slices.ContainsFunc(s.Others, match)
+}
+
+// ErrBadRecords refuses a changing verb while records cannot be used (S1).
+var ErrBadRecords = errors.New("records that cannot be used")

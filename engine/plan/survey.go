@@ -26,8 +26,6 @@ type Survey struct {
 
 	// Records stand for Found. The next deploy compares their objects with the template.
 	Records []record.Record `json:"-"`
-
-	from string
 }
 
 // Surveyed is one resource of a Survey.
@@ -43,8 +41,20 @@ const anyStore = ""
 
 // MakeSurvey finds the objects of a stack that has no records. from is the ID of the lost store, or "" for any. It only reads.
 func MakeSurvey(ctx context.Context, env Env, g *template.Graph, stack record.StackID, from string) (*Survey, error) {
-	sv := &Survey{Stack: stack, from: from}
-	if _, err := Make(ctx, env, g, stack, Options{survey: sv}); err != nil {
+	m, err := newTemplateMaker(ctx, env, g, stack, Options{})
+	if err != nil {
+		return nil, err
+	}
+	if len(m.state.Records)+len(m.state.Bad) > 0 {
+		return nil, words.RebuildRecorded.With(stack.Name)
+	}
+	m.state.Stores, m.ownStoreOnly = []string{from}, true // the lost store's tags count as ours
+	sv := &Survey{Stack: stack}
+	m.templateItems(ctx, func(ctx context.Context, r *template.Resource) (*Item, error) { return m.surveyResource(ctx, sv, r) })
+	if m.err != nil {
+		return nil, m.err
+	}
+	if err := cmp.Or(ctx.Err(), m.addUnnamed(sv)); err != nil {
 		return nil, err
 	}
 	slices.Sort(sv.Stores)
@@ -57,22 +67,29 @@ func MakeSurvey(ctx context.Context, env Env, g *template.Graph, stack record.St
 	return sv, nil
 }
 
-// beginSurvey makes the plan see the lost store's tags as its own.
-func (m *maker) beginSurvey() error {
-	if len(m.state.Records)+len(m.state.Bad) > 0 {
-		return words.RebuildRecorded.With(m.stack.Name)
+// surveyResource is planResource with a wider search. It adds the result to sv.
+func (m *maker) surveyResource(ctx context.Context, sv *Survey, r *template.Resource) (*Item, error) {
+	s, err := m.observe(ctx, r)
+	if err != nil {
+		return nil, err
 	}
-	m.state.Stores = []string{m.opts.survey.from}
-	return nil
+	if err := m.findUnderOtherNames(ctx, &s); err != nil {
+		return nil, err
+	}
+	it, err := m.makeItem(ctx, &s)
+	if err != nil {
+		return nil, err
+	}
+	return it, m.addToSurvey(sv, &s)
 }
 
-// survey notes one resource. It fails rather than call something missing that it could not search for.
-func (m *maker) survey(s *Subject) error {
-	schema, obs := s.Provider.Schema(), s.Look.one()
+// addToSurvey notes one resource. It fails rather than call something missing that it could not search for.
+func (m *maker) addToSurvey(sv *Survey, s *Subject) error {
+	schema, obs := s.Provider.Schema(), s.Look.Object()
 	switch {
 	case s.Look.Err != nil:
 		return words.RebuildUnread.With(s.ID, s.Look.Err)
-	case obs != nil && obs.Owner == nil && (schema.Tags == resource.TagList || schema.Tags == resource.TagMap):
+	case obs != nil && obs.Owner == nil && schema.HasTags():
 		return words.RebuildUnread.With(s.ID, words.OwnerUnreadable.With())
 	case len(s.Look.Ours) > 1:
 		var all []string
@@ -83,19 +100,19 @@ func (m *maker) survey(s *Subject) error {
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	sv, entry := m.opts.survey, Surveyed{ID: s.ID, Type: schema.Type}
+	entry := Surveyed{ID: s.ID, Type: schema.Type}
 	switch {
 	case obs != nil && s.ownTags(obs.Owner):
 		entry.Physical, entry.CreatedAt = schema.Physical(obs.Key), obs.CreatedAt
 		sv.Found, sv.Records = append(sv.Found, entry), append(sv.Records, s.rebuilt(obs, m.lastParams(s, obs)))
 		sv.Stores = append(sv.Stores, obs.Owner[resource.TagStore])
-	case schema.Tags == resource.TagList || schema.Tags == resource.TagMap || s.isCustom(): // it cannot be taken over
+	case schema.HasTags() || s.isCustom(): // it cannot be taken over
 		sv.Missing = append(sv.Missing, entry)
 	default:
 		if obs != nil {
 			entry.Physical = schema.Physical(obs.Key)
-		} else if len(s.Beside) == 1 {
-			entry.Physical = s.Beside[0]
+		} else if len(s.Twins) == 1 {
+			entry.Physical = s.Twins[0]
 			i := slices.IndexFunc(s.Look.Others, func(c resource.Candidate) bool { return schema.Physical(c.Key) == entry.Physical })
 			obs = &s.Look.Others[i].Observation
 		}
@@ -107,8 +124,8 @@ func (m *maker) survey(s *Subject) error {
 	return nil
 }
 
-// endSurvey adds the stack's other objects, so that none goes unmentioned.
-func (m *maker) endSurvey() error {
+// addUnnamed adds the stack's other objects, so that none goes unmentioned.
+func (m *maker) addUnnamed(sv *Survey) error {
 	for why := range m.unsearched {
 		return words.RebuildUnread.With(m.stack.Name, why)
 	}
@@ -120,8 +137,8 @@ func (m *maker) endSurvey() error {
 		return words.RebuildUnread.With(m.stack.Name, err)
 	}
 	for _, l := range listed {
-		if !slices.ContainsFunc(m.opts.survey.Found, func(f Surveyed) bool { return f.ID == l.Resource }) {
-			m.opts.survey.Unnamed = append(m.opts.survey.Unnamed, l.ARN)
+		if !slices.ContainsFunc(sv.Found, func(f Surveyed) bool { return f.ID == l.Resource }) {
+			sv.Unnamed = append(sv.Unnamed, l.ARN)
 		}
 	}
 	return nil
@@ -133,7 +150,7 @@ func (s Subject) rebuilt(obs *resource.Observation, last value.Map) record.Recor
 	r := record.Record{Stack: s.Stack, ID: s.ID, Type: schema.Type, Gen: s.LastGen + 1, Status: record.Updating, Origin: record.ByCreate,
 		Key: obs.Key, Physical: schema.Physical(obs.Key), Claim: schema.Claim(s.Stack.Scope, obs.Key), Identity: obs.Identity,
 		Nonce: obs.Owner[resource.TagNonce], Output: s.Sealer.SealMap(schema.Conceal(obs.Output, s.Desired)), UpdatedAt: s.Now.UTC(),
-		Params: last, DependsOn: s.Refs, DeletionPolicy: s.Policies[0], UpdateReplacePolicy: s.Policies[1]}
+		Params: last, DependsOn: s.Refs, DeletionPolicy: s.Policies.Deletion, UpdateReplacePolicy: s.Policies.UpdateReplace}
 	if r.Nonce == "" {
 		r.Origin = record.ByAdopt
 	}

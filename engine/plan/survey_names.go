@@ -17,7 +17,7 @@ const cfnNameKept = 16
 // findUnderOtherNames searches a survey's inventory for a resource whose name the template does not give:
 // CloudFormation generated it, or it came from the lost AWS::StackId or from a custom resource. Only tags prove a find (S59).
 func (m *maker) findUnderOtherNames(ctx context.Context, s *Subject) error {
-	if m.opts.survey == nil || m.inventory == nil || s.Look.Err != nil {
+	if m.inventory == nil || s.Look.Err != nil {
 		return nil
 	}
 	schema := s.Provider.Schema()
@@ -36,7 +36,7 @@ func (m *maker) findUnderOtherNames(ctx context.Context, s *Subject) error {
 		if at.Look.Err != nil && !resource.Is(at.Look.Err, resource.Rejected) { // a wrong guess may be no valid name
 			failure = at.Look.Err
 		}
-		obs := at.Look.one()
+		obs := at.Look.Object()
 		if obs != nil && obs.Owner == nil {
 			failure = words.OwnerUnreadable.With()
 		}
@@ -58,7 +58,7 @@ func (m *maker) findUnderOtherNames(ctx context.Context, s *Subject) error {
 // nameParam returns the param that names an object with tags, or "".
 func nameParam(schema *resource.Schema) string {
 	switch {
-	case schema.Tags != resource.TagList && schema.Tags != resource.TagMap:
+	case !schema.HasTags():
 		return ""
 	case schema.Name != nil:
 		return schema.Name.Param

@@ -4,39 +4,33 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strconv"
 	"strings"
 
 	"reclaim/engine/action"
 	"reclaim/engine/resource"
-	"reclaim/engine/value"
 	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
 // decide is Decide, after a search for what an unknown run created under another generated name (S5).
 func (m *maker) decide(ctx context.Context, s *Subject) (Item, error) {
-	if err := m.findUnderOtherNames(ctx, s); err != nil {
-		return Item{}, err
-	}
 	s.takeFoundName()
 	it := Decide(*s)
 	schema := s.Provider.Schema()
 	creates := it.Action == action.Create || it.Action == action.Replace || it.Action == action.Wait
-	if !creates || !s.Generated || m.inventory == nil || schema.Tags != resource.TagList && schema.Tags != resource.TagMap {
+	if !creates || !s.Generated || m.inventory == nil || !schema.HasTags() {
 		return it, nil
 	}
-	found, err := m.unrecorded(ctx, s)
+	found, err := m.findUnrecorded(ctx, s)
 	switch {
 	case err != nil:
 		return it, err
 	case found.Err != nil:
 		s.Look.Err = found.Err
-		s.lookFailed(&it)
+		s.blockUnread(&it)
 	case len(found.Ours) == 0:
 	case s.Record != nil:
-		forget := s.Flags.Line("state", "forget", s.Stack.String(), s.ID, "--gen", strconv.Itoa(s.Record.Gen))
-		it.block(verdict.Foreign, words.NewerTagged.With(physicals(schema, found.Ours), s.Record.Physical, forget))
+		it.block(verdict.Foreign, words.NewerTagged.With(physicals(schema, found.Ours), s.Record.Physical, s.forgetCommand()))
 	default:
 		if s.Look = found; len(found.Ours) == 1 && found.Obs != nil {
 			s.Look.Ours = nil // as the deploy will see it, at its name
@@ -47,8 +41,8 @@ func (m *maker) decide(ctx context.Context, s *Subject) (Item, error) {
 	return it, nil
 }
 
-// unrecorded reads the listed names. Ours of the result has this resource's objects that no record or tombstone explains.
-func (m *maker) unrecorded(ctx context.Context, s *Subject) (found Look, err error) {
+// findUnrecorded reads the listed names. Ours of the result has this resource's objects that no record or tombstone explains.
+func (m *maker) findUnrecorded(ctx context.Context, s *Subject) (found Look, err error) {
 	for _, name := range m.listedNames(s) {
 		at := *s
 		at.Record, at.Adopt, at.Preflight = nil, nil, true
@@ -56,8 +50,8 @@ func (m *maker) unrecorded(ctx context.Context, s *Subject) (found Look, err err
 		if err := Observe(ctx, m.env, &at); err != nil || at.Look.Err != nil {
 			return at.Look, err
 		}
-		obs := at.Look.one()
-		anyOwner := s.Record == nil && m.opts.survey == nil // the other store may be lost, and this one its successor
+		obs := at.Look.Object()
+		anyOwner := s.Record == nil && !m.ownStoreOnly // the other store may be lost, and this one its successor
 		if obs == nil || !s.ownTags(obs.Owner) && !(anyOwner && s.taggedByAStore(obs.Owner)) {
 			continue
 		}
@@ -99,31 +93,8 @@ func (m *maker) listedNames(s *Subject) (names []string) {
 
 // takeFoundName gives s the name of the object that was found for it. A new name would call for a replacement.
 func (s *Subject) takeFoundName() {
-	if obs := s.Look.one(); obs != nil && s.Generated && s.Record == nil {
+	if obs := s.Look.Object(); obs != nil && s.Generated && s.Record == nil {
 		param := s.Provider.Schema().Name.Param
 		s.rename(cmp.Or(obs.Key[param], obs.Params.Text(param), s.Name))
 	}
-}
-
-func (s *Subject) rename(name string) {
-	s.Name, s.Desired = name, s.Desired.With(s.Provider.Schema().Name.Param, value.Of(name))
-}
-
-// one is the object that the look found by its tags or at its key; nil where it found none or several.
-func (l Look) one() *resource.Observation {
-	switch len(l.Ours) {
-	case 0:
-		return l.Obs
-	case 1:
-		return &l.Ours[0].Observation
-	}
-	return nil
-}
-
-func physicals(schema *resource.Schema, list []resource.Candidate) string {
-	var out []string
-	for _, c := range list {
-		out = append(out, schema.Physical(c.Key))
-	}
-	return strings.Join(out, ", ")
 }

@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -12,9 +13,7 @@ import (
 // JoinMembers merges recorded and pending params. After an interrupted write, the members of both are ours (S26).
 func JoinMembers(recorded, pending value.Map) value.Map {
 	out := value.Map{}
-	for k, v := range recorded {
-		out[k] = v
-	}
+	maps.Copy(out, recorded)
 	for k, v := range pending {
 		old, ok := out[k]
 		switch {
@@ -98,7 +97,8 @@ func (s Subject) createCalls(desired value.Map) []string {
 	}
 	key, _ := schema.KeyOf(desired, s.Look.Machine)
 	for _, param := range schema.Unsent(desired) {
-		calls, err := s.Provider.Sync(resource.Change{Key: key, Desired: desired, Observed: &resource.Observation{Key: key, Params: value.Map{}}, Write: []string{param}})
+		empty := &resource.Observation{Key: key, Params: value.Map{}}
+		calls, err := s.Provider.Sync(resource.Change{Key: key, Desired: desired, Observed: empty, Write: []string{param}})
 		if err != nil || len(desired[param].Waits()) > 0 {
 			out = append(out, "later "+param)
 			continue
@@ -136,4 +136,16 @@ func paths(ps []value.Path) string {
 		out = append(out, string(p))
 	}
 	return strings.Join(out, ", ")
+}
+
+// Change builds the request for Provider.Sync.
+func (s Subject) Change(obs *resource.Observation, write []string) resource.Change {
+	c := resource.Change{Key: obs.Key, Desired: s.Desired, Observed: obs, Write: write, Own: s.missingTags(obs)}
+	if r := s.Record; r != nil {
+		c.Recorded = r.Params
+		if r.Pending != nil {
+			c.Recorded = JoinMembers(r.Params, r.Pending)
+		}
+	}
+	return c
 }

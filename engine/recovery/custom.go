@@ -87,9 +87,9 @@ func judgeRequest(e Evidence) Finding {
 	}
 	switch a, early := f.Answer, e.Now.Before(q.Deadline); {
 	case !e.Looked:
-		conclude("r0", verdict.Unknown, "", words.CustomNotChecked.With(q.Type), lookAgain(), giveUp(q))
+		conclude("r0", verdict.Unknown, "", words.CustomNotChecked.With(q.Type), recheck(), giveUp(q))
 	case e.LookErr != nil:
-		conclude("r0", verdict.Unknown, "", words.CustomUnknown.With(q.Type, e.LookErr), lookAgain(), giveUp(q))
+		conclude("r0", verdict.Unknown, "", words.CustomUnknown.With(q.Type, e.LookErr), recheck(), giveUp(q))
 	case a != nil && a.Failure == "":
 		conclude("r1", verdict.Ours, action.Reclaim, words.CustomAnswered.With(q.Type, "SUCCESS"), offer(action.Reclaim, words.CustomThenRecord))
 	case a != nil:
@@ -149,10 +149,6 @@ func withoutAnswer(e Evidence) (out []Option) {
 			Loss: data, Data: data}.then(words.CustomThenDelete.With()))
 	}
 	return append(out, offer(action.EnterID, words.CustomThenEnter), giveUp(q))
-}
-
-func offer(c action.Kind, follows words.Code) Option {
-	return Option{Choice: c, Call: NoCall, Loss: NoLoss}.then(follows.With())
 }
 
 func resend(q *record.Request) Option {

@@ -1,12 +1,12 @@
 package recovery
 
 import (
+	"slices"
 	"time"
 
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
-	"reclaim/engine/words"
 )
 
 // Evidence is all that Judge may use. Gatherer collects it; tests write it by hand.
@@ -38,23 +38,17 @@ type Evidence struct {
 	Steps      []record.Step            // journal of this resource, for the timeline; may be empty
 }
 
-// Request is the service's status of one intent's create.
-type Request struct {
-	Nonce, Name string
-	resource.Request
+// has reports whether a read found an object at key.
+func (e *Evidence) has(key resource.Key) bool {
+	return slices.ContainsFunc(e.Candidates, func(c resource.Candidate) bool { return c.Key.Equal(key) })
 }
 
-// made reports whether the request may have created the object at key. One that existed already is somebody else's.
-func (r *Request) made(key resource.Key) bool {
-	return (r.State == resource.RequestDone || r.State == resource.RequestFailed) && len(r.Key) > 0 && r.Key.Equal(key) && !resource.Is(r.Err, resource.AlreadyExists)
-}
-
-func (r *Request) failed() bool { return r != nil && r.State == resource.RequestFailed }
-
-// why is the reason of a failure in the service's words.
-func (r *Request) why() string {
-	if r.Err == nil {
-		return words.NoReason.With().String()
+// running returns the last intent's request if it is still running, or nil.
+func (e *Evidence) running() *Request {
+	for i := range e.Requests {
+		if r := &e.Requests[i]; r.State == resource.RequestRunning && e.Record.Intent != nil && r.Nonce == e.Record.Intent.Nonce {
+			return r
+		}
 	}
-	return r.Err.Error()
+	return nil
 }

@@ -142,3 +142,38 @@ func (f *Finding) Option(c action.Kind, physical string) (Option, bool) {
 	}
 	return Option{}, false
 }
+
+// only returns the option for a choice if there is exactly one.
+func (f *Finding) only(c action.Kind) (Option, bool) {
+	var out Option
+	n := 0
+	for _, o := range f.Offered {
+		if o.Choice == c {
+			out, n = o, n+1
+		}
+	}
+	return out, n == 1
+}
+
+// candidatesOf returns objects as a Finding shows them, numbered from 1.
+func candidatesOf(objects []*object) []Candidate {
+	var out []Candidate
+	for i, o := range objects {
+		var how []string
+		for _, h := range []struct {
+			word string
+			ok   bool
+		}{{"nonce", o.nonce || o.ByNonce}, {"tags", o.tagged || o.ByTags}, {"natural key", o.ByKey}, {"name", o.ByName}} {
+			if h.ok {
+				how = append(how, h.word)
+			}
+		}
+		if len(how) == 0 {
+			how = []string{"key"}
+		}
+		obs := o.Observation
+		out = append(out, Candidate{N: i + 1, Physical: o.physical, Identity: o.Identity, CreatedAt: o.CreatedAt, Owner: o.Owner,
+			Strike: o.ruledOutBy, StrikeWhy: o.why.String(), How: how, Fields: o.fields, Observation: &obs})
+	}
+	return out
+}

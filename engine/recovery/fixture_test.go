@@ -65,7 +65,7 @@ func evidence(t testing.TB, s *resource.Schema, changes ...func(*Evidence)) Evid
 	t.Helper()
 	intent := &record.Intent{Nonce: nonce, Execution: "e-1", At: t0, Params: params(),
 		Preflight: record.Preflight{At: t0.Add(-time.Second), Absent: true, Source: "GetThing"},
-		Attempts:  []record.Attempt{{N: 1, SentAt: t0, Outcome: record.Going}}}
+		Attempts:  []record.Attempt{{N: 1, SentAt: t0, Outcome: record.Sent}}}
 	if s.KeyByParams() {
 		intent.Key = resource.Key{"Name": "orders"}
 	}
@@ -149,7 +149,7 @@ func claimed(e *Evidence) {
 		if e.Claims == nil {
 			e.Claims = map[string]record.Record{}
 		}
-		e.Claims[e.Schema.Physical(c.Key)] = record.Record{Stack: stack, ID: "Other", Gen: 1, Status: record.Made, Claim: "claim"}
+		e.Claims[e.Schema.Physical(c.Key)] = record.Record{Stack: stack, ID: "Other", Gen: 1, Status: record.Created, Claim: "claim"}
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
@@ -179,7 +180,7 @@ func TestGatherReadsAtTheKey(t *testing.T) {
 // A chosen name can be read, so its absence needs no decision.
 func TestAbsentByName(t *testing.T) {
 	r, rec := newRig(t, "Upsert taggable")
-	if f := judged(t, r, rec); f.Row != "12" || !f.Auto || f.Default != record.Retry {
+	if f := judged(t, r, rec); f.Row != "12" || !f.Auto || f.Default != action.Retry {
 		t.Errorf("row %s, default %s", f.Row, f.Default)
 	}
 }
@@ -192,7 +193,7 @@ func TestAssignedIsFoundByNonce(t *testing.T) {
 	if f.Row != "2" || len(f.Candidates) != 1 || f.Candidates[0].Physical != "a1b2c3" || len(f.Namesakes) != 1 {
 		t.Errorf("row %s, candidates %+v, namesakes %+v", f.Row, f.Candidates, f.Namesakes)
 	}
-	if _, retry := f.Option(record.Retry, ""); retry {
+	if _, retry := f.Option(action.Retry, ""); retry {
 		t.Error("a second create is offered")
 	}
 }
@@ -275,7 +276,7 @@ func TestAnotherMachine(t *testing.T) {
 func TestClaimedByAnother(t *testing.T) {
 	s := classes["Named taggable"]
 	r, rec := newRig(t, "Named taggable", candidate(s, "X1"))
-	r.view.records = append(r.view.records, record.Record{Stack: record.StackID{Name: "y", Scope: scope}, ID: "Theirs", Gen: 1, Status: record.Made,
+	r.view.records = append(r.view.records, record.Record{Stack: record.StackID{Name: "y", Scope: scope}, ID: "Theirs", Gen: 1, Status: record.Created,
 		Claim: s.Claim(scope, resource.Key{"Name": "orders"})})
 	if f := judged(t, r, rec); f.Row != "a" {
 		t.Errorf("row %s", f.Row)
@@ -323,9 +324,9 @@ func TestStrayAcknowledgement(t *testing.T) {
 		Execution: "e-1", Source: "stale holder"}}
 	find := r.gatherer(t)
 	cloud := find.Cloud.(CloudFns)
-	finder := cloud.provider.(FinderFns)
-	finder.find = func(resource.Query) ([]resource.Candidate, error) { return nil, nil } // the index lags
-	find.Cloud = CloudFns{provider: finder}
+	orphanFinder := cloud.provider.(FinderFns)
+	orphanFinder.find = func(resource.Query) ([]resource.Candidate, error) { return nil, nil } // the index lags
+	find.Cloud = CloudFns{provider: orphanFinder}
 	e, err := find.Gather(t.Context(), rec, true)
 	if err != nil {
 		t.Fatal(err)
@@ -377,7 +378,7 @@ func TestSurveyInJournalOrder(t *testing.T) {
 	r, rec := newRig(t, "Upsert taggable")
 	second, done, acked := rec, rec, rec
 	second.ID, second.Seq = "Second", 90
-	done.ID, done.Status = "Done", record.Made
+	done.ID, done.Status = "Done", record.Created
 	acked.ID, acked.Status, acked.Seq = "Acked", record.Acknowledged, 200
 	r.view.records = []record.Record{rec, second, done, acked}
 	r.view.steps = []record.Step{{Seq: 12, ID: "Second", Gen: 2, Name: record.StepCreating("Second", 2)}}

@@ -2,23 +2,15 @@ package recovery
 
 import (
 	"cmp"
-	"crypto/sha256"
-	"encoding/hex"
-	"encoding/json"
 	"slices"
 	"strings"
-	"time"
 
-	"reclaim/engine/crash"
 	"reclaim/engine/diff"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
 )
-
-// noEvidence is the clock tolerance: a smaller difference proves nothing (S12).
-const noEvidence = 5 * time.Minute
 
 // object is a candidate with its evidence.
 type object struct {
@@ -67,7 +59,7 @@ func inquire(e Evidence) *inquiry {
 	}
 	if e.Record.Intent != nil {
 		q.intent = *e.Record.Intent
-		q.settle()
+		q.applyRequestStatus()
 	}
 	for _, c := range e.Candidates {
 		o := q.examine(c)
@@ -83,6 +75,20 @@ func inquire(e Evidence) *inquiry {
 			q.namesakes = append(q.namesakes, o)
 		}
 	}
+	q.sortOldestFirst()
+	q.remaining = filter(q.objects, func(o *object) bool { return o.ruledOutBy == "" })
+	q.proven = filter(q.remaining, (*object).proven)
+	q.tagged = filter(q.remaining, func(o *object) bool { return o.tagged || o.former })
+	q.doubted = filter(q.remaining, func(o *object) bool { return o.doubted })
+	q.equal = filter(q.remaining, q.presumable)
+	return q
+}
+
+func filter(objects []*object, keep func(*object) bool) []*object {
+	return slices.DeleteFunc(slices.Clone(objects), func(o *object) bool { return !keep(o) })
+}
+
+func (q *inquiry) sortOldestFirst() {
 	oldest := func(a, b *object) int {
 		return cmp.Or(a.CreatedAt.Compare(b.CreatedAt), strings.Compare(a.physical, b.physical))
 	}
@@ -91,25 +97,6 @@ func inquire(e Evidence) *inquiry {
 	})
 	slices.SortStableFunc(q.found, oldest)
 	slices.SortStableFunc(q.namesakes, oldest)
-	for _, o := range q.objects {
-		if o.ruledOutBy != "" {
-			continue
-		}
-		q.remaining = append(q.remaining, o)
-		if o.proven() {
-			q.proven = append(q.proven, o)
-		}
-		if o.tagged || o.former {
-			q.tagged = append(q.tagged, o)
-		}
-		if o.doubted {
-			q.doubted = append(q.doubted, o)
-		}
-		if q.presumable(o) {
-			q.equal = append(q.equal, o)
-		}
-	}
-	return q
 }
 
 func (q *inquiry) examine(c resource.Candidate) *object {
@@ -121,92 +108,14 @@ func (q *inquiry) examine(c resource.Candidate) *object {
 	//seed:nonce-match
 	o.nonce = nonce != "" && nonce == q.intent.Nonce
 	o.former = nonce != "" && slices.ContainsFunc(q.Record.Former, func(i record.Intent) bool { return i.Nonce == nonce })
-	same, known := q.Record.Identity.Same(c.Identity)
-	o.known = known && same && q.acknowledged() && q.schema.Identity != resource.Upsert
+	o.known = q.Record.Identity.Matches(c.Identity) && q.acknowledged() && q.schema.Identity != resource.Upsert
 	o.tagged = c.Owner[resource.TagStack] == q.Record.Stack.String() && c.Owner[resource.TagResource] == q.Record.ID
 	if claim, ok := q.Claims[o.physical]; ok {
 		o.claim = &claim
 	}
 	q.compare(o)
-	q.ask(o)
+	q.matchRequests(o)
 	return o
-}
-
-// settle applies the request's status to all attempts, since under one token they are one request.
-func (q *inquiry) settle() {
-	for i := range q.Requests {
-		if r := &q.Requests[i]; r.Nonce == q.intent.Nonce {
-			q.answer = r
-		}
-	}
-	if q.answer == nil || q.answer.State != resource.RequestDone && q.answer.State != resource.RequestFailed {
-		return
-	}
-	outcome := record.Unsure
-	switch err := q.answer.Err; {
-	case q.answer.State == resource.RequestDone:
-		outcome = record.Confirmed
-	case resource.Is(err, resource.AlreadyExists):
-		outcome = record.Exists
-	//seed:failed-request
-	case len(q.answer.Key) == 0 && resource.DefinitelyNotExecuted(err):
-		outcome = record.Refused
-	case len(q.answer.Key) > 0 && !q.sees(q.answer.Key) && !q.fresh():
-		outcome = record.Refused // whatever the error says, only a read after the window shows that the named object is not there
-	}
-	q.intent.Attempts = slices.Clone(q.intent.Attempts)
-	for i := range q.intent.Attempts {
-		if a := &q.intent.Attempts[i]; a.MaybeExecuted() {
-			a.Outcome, a.Spent = outcome, outcome != record.Confirmed || len(q.answer.Key) > 0 // otherwise a repeat can still return the ID
-		}
-	}
-}
-
-// sees reports whether the look found an object at key.
-func (q *inquiry) sees(key resource.Key) bool {
-	return slices.ContainsFunc(q.Candidates, func(c resource.Candidate) bool { return c.Key.Equal(key) })
-}
-
-// fresh reports whether the request ended so recently that its object may not be visible.
-func (q *inquiry) fresh() bool {
-	ended := q.answer.EndedAt
-	if last := q.intent.Last(); ended.IsZero() && last != nil {
-		ended = last.SentAt.Add(q.intent.Offset)
-	}
-	return q.serviceNow().Before(ended.Add(crash.Scale(q.schema.Window)))
-}
-
-// ask matches the service's request results with an object. An assigned ID or generated name is proof. A name from the template is not,
-// because somebody else may have used it before or since.
-func (q *inquiry) ask(o *object) {
-	for i := range q.Requests {
-		r := &q.Requests[i]
-		if !r.made(o.Key) || q.atPreflight(o) {
-			continue
-		}
-		ownerUnknown := !q.schema.Taggable() || o.Owner == nil
-		switch {
-		case r != q.answer:
-			o.former = o.former || !q.schema.KeyByParams()
-		//seed:unique-name
-		case !q.schema.KeyByParams() || q.intent.Name != "":
-			o.named = q.schema.Identity != resource.Upsert || ownerUnknown
-		case q.absentBefore() && ownerUnknown && r.State == resource.RequestDone:
-			o.named = q.schema.Identity != resource.Upsert || o.equal
-		default:
-			o.doubted = q.absentBefore() && r.State == resource.RequestFailed && !o.nonce
-		}
-	}
-}
-
-// running returns the last intent's request if it is still running, or nil.
-func (e *Evidence) running() *Request {
-	for i := range e.Requests {
-		if r := &e.Requests[i]; r.State == resource.RequestRunning && e.Record.Intent != nil && r.Nonce == e.Record.Intent.Nonce {
-			return r
-		}
-	}
-	return nil
 }
 
 // compare compares the object with what the intent sent.
@@ -240,95 +149,9 @@ func (q *inquiry) isCandidate(o *object) bool {
 	return o.equal
 }
 
-// awaited reports whether the service named an ID that reads may not show yet. Until they do, an object with our tags may be a copy.
-func (q *inquiry) awaited() bool {
-	return !q.atKey() && q.answer != nil && q.answer.made(q.answer.Key) && !q.sees(q.answer.Key) && q.fresh()
-}
-
 // atKey reports whether the template addresses the object: by its key, or by a natural key.
 func (q *inquiry) atKey() bool {
 	return q.schema.Identity == resource.Named || q.schema.Identity == resource.Upsert
-}
-
-// ruleOut excludes an object that cannot be ours. It spares objects with our nonce, and adoptions, which are judged by identity.
-func (q *inquiry) ruleOut(o *object) {
-	if o.proven() || o.former || q.Record.Status == record.Adopting || q.ownershipUnread(o) {
-		return
-	}
-	set := func(row string, why words.Fact) { o.ruledOutBy, o.why = row, why }
-	switch older, by := q.older(o); {
-	case o.claim != nil:
-		set("a", words.OfOtherResource.With(o.physical, o.claim.ID, o.claim.Stack.Name))
-	case q.foreignOwner(o) != "":
-		o.owner = q.foreignOwner(o)
-		set("b", words.OfOtherTool.With(o.physical, o.owner))
-		if !slices.Contains(o.Owner.Foreign(), o.owner) {
-			o.why = words.OfOtherStore.With(o.physical, o.owner)
-		}
-	case q.retiredWith(o) != nil:
-		o.retired = q.retiredWith(o)
-		set("d", words.IsOldOne.With(o.physical))
-	//seed:preflight
-	case q.atPreflight(o):
-		set("c", words.ExistedBefore.With(o.physical))
-	case older:
-		set("c", words.OlderThanDeploy.With(o.physical, words.Span(by)))
-	}
-}
-
-func (q *inquiry) ownershipUnread(o *object) bool {
-	return q.schema.Taggable() && o.Owner == nil && !o.named
-}
-
-// foreignOwner names another store or tool whose marks the object carries. An ancestor's tags are ours only together
-// with the recorded unique ID (S4).
-func (q *inquiry) foreignOwner(o *object) string {
-	switch store := o.Owner[resource.TagStore]; {
-	case store == "" || store == q.StoreID:
-	case slices.Contains(q.Ancestors, store) && q.recordedID(o):
-	default:
-		return "store " + store
-	}
-	if marks := o.Owner.Foreign(); len(marks) > 0 {
-		return marks[0]
-	}
-	return ""
-}
-
-func (q *inquiry) recordedID(o *object) bool {
-	same, known := q.Record.Identity.Same(o.Identity)
-	return known && same
-}
-
-func (q *inquiry) atPreflight(o *object) bool {
-	p := q.intent.Preflight
-	if o.Identity.UniqueID != "" && slices.Contains(p.Existing, o.Identity.UniqueID) {
-		return true
-	}
-	if p.Identity == nil {
-		return false
-	}
-	same, known := p.Identity.Same(o.Identity)
-	return known && same || !known && q.atKey() // without an identity, assume that it is the same object
-}
-
-// older reports whether the object is older than the intent beyond doubt, by the service's clock.
-func (q *inquiry) older(o *object) (bool, time.Duration) {
-	if o.CreatedAt.IsZero() || q.intent.At.IsZero() {
-		return false, 0
-	}
-	by := q.intent.At.Add(q.intent.Offset).Sub(o.CreatedAt)
-	return by > noEvidence, by
-}
-
-func (q *inquiry) retiredWith(o *object) *record.Record {
-	for i := range q.Retired {
-		r := &q.Retired[i]
-		if same, known := r.Identity.Same(o.Identity); known && same && o.Identity.UniqueID != "" {
-			return r
-		}
-	}
-	return nil
 }
 
 // presumable reports whether an object fits row 5, apart from uniqueness and the window.
@@ -369,142 +192,8 @@ func (q *inquiry) allRefused() bool {
 	return !slices.ContainsFunc(q.attempts(), func(a record.Attempt) bool { return a.Outcome != record.Refused })
 }
 
-func (q *inquiry) answeredExists() *record.Attempt {
-	for i := range q.intent.Attempts {
-		if q.intent.Attempts[i].Outcome == record.Exists {
-			return &q.intent.Attempts[i]
-		}
-	}
-	return nil
-}
-
-// serviceNow is the service's Date of the last look; without one, the local clock corrected by the preflight's offset.
-func (q *inquiry) serviceNow() time.Time {
-	var last time.Time
-	for _, l := range q.Looks {
-		if l.At.After(last) {
-			last = l.At
-		}
-	}
-	if last.IsZero() {
-		return q.Now.Add(q.intent.Offset)
-	}
-	return last
-}
-
-// lastSend is the last send or acknowledgement by the service's clock; zero when nothing can have been executed.
-func (q *inquiry) lastSend() time.Time {
-	last := q.Record.AckedAt
-	if q.answer != nil && q.answer.EndedAt.After(last.Add(q.intent.Offset)) {
-		last = q.answer.EndedAt.Add(-q.intent.Offset)
-	}
-	for _, a := range q.attempts() {
-		if a.MaybeExecuted() && a.SentAt.After(last) {
-			last = a.SentAt
-		}
-	}
-	if last.IsZero() {
-		return last
-	}
-	return last.Add(q.intent.Offset)
-}
-
-// window returns how much longer absence may be "not visible yet" (S12); zero or less: it has passed.
-func (q *inquiry) window() time.Duration {
-	sent := q.lastSend()
-	if sent.IsZero() {
-		return 0
-	}
-	//seed:recovery-window
-	return sent.Add(crash.Scale(q.schema.Window)).Sub(q.serviceNow())
-}
-
-// deletionWindow is window for the deletion of a retired generation.
-func (q *inquiry) deletionWindow(r *record.Record) time.Duration {
-	if r.DeleteSent.IsZero() {
-		return 0
-	}
-	return r.DeleteSent.Add(q.intent.Offset + crash.Scale(q.schema.Window)).Sub(q.serviceNow())
-}
-
-// tokenEnds returns when the token stops being safe, by the service's clock and with a margin. It is zero if the request has ended or
-// cannot have been executed.
-func (q *inquiry) tokenEnds() time.Time {
-	tried := q.intent.Attempts
-	if !q.schema.Tokened() || q.intent.Token == "" || !slices.ContainsFunc(tried, record.Attempt.MaybeExecuted) ||
-		slices.ContainsFunc(tried, func(a record.Attempt) bool { return a.Spent || a.Outcome == record.Exists }) {
-		return time.Time{}
-	}
-	return tried[0].SentAt.Add(q.intent.Offset + crash.Scale(q.schema.TokenLife-q.schema.TokenLife/36))
-}
-
-//seed:token-life
-func (q *inquiry) tokenAlive() bool { return q.serviceNow().Before(q.tokenEnds()) }
-
-// replayable reports whether repeating the request reveals its result without making a second object. It is false if an upsert would
-// overwrite an existing object, or if one exists that should have our nonce and does not.
-func (q *inquiry) replayable() bool {
-	//seed:replay
-	return q.Repeatable && q.tokenAlive() && !q.acknowledged() && (len(q.remaining) == 0 || q.schema.Identity != resource.Upsert && !slices.ContainsFunc(q.remaining, func(o *object) bool {
-		return q.schema.Taggable() && !q.ownershipUnread(o)
-	}))
-}
-
 // sameIdentity reports whether o is the object being adopted. Without an identity, the key decides.
 func (q *inquiry) sameIdentity(o *object) bool {
 	same, known := q.Record.Identity.Same(o.Identity)
 	return same || !known && q.Record.Identity.IsZero() && o.Identity.IsZero()
-}
-
-// facts hashes existence, identity, ownership and the compared fields; nothing that moves with time alone (S17).
-func (q *inquiry) facts() string {
-	type fact struct {
-		Physical, UniqueID, Strike, Claim string
-		CreatedAt                         time.Time
-		Owner                             resource.Tags
-		Equal                             bool
-		Rivals                            []string
-		Fields                            map[value.Path]string
-	}
-	all := struct {
-		Answered bool
-		Kind     resource.Kind
-		Wrong    string
-		Nonce    string
-		Request  string
-		Outcomes []record.Outcome
-		Objects  []fact
-	}{Answered: q.Looked && q.LookErr == nil, Kind: resource.KindOf(q.LookErr), Wrong: q.Wrong, Nonce: q.intent.Nonce}
-	for _, r := range q.Requests {
-		all.Request += r.Name + " " + string(r.State) + "\n"
-	}
-	recorded := q.Record.Former
-	if q.Record.Intent != nil { // as stored: the derived outcomes change with time
-		recorded = append(slices.Clone(recorded), *q.Record.Intent)
-	}
-	for _, i := range recorded {
-		for _, a := range i.Attempts {
-			all.Outcomes = append(all.Outcomes, a.Outcome)
-		}
-	}
-	for _, o := range q.found {
-		f := fact{Physical: o.physical, UniqueID: o.Identity.UniqueID, CreatedAt: o.Identity.CreatedAt.UTC(), Owner: o.Owner, Strike: o.ruledOutBy,
-			Equal: o.equal, Fields: map[value.Path]string{}}
-		if o.claim != nil {
-			f.Claim = o.claim.Claim
-		}
-		for _, r := range o.rivals {
-			f.Rivals = append(f.Rivals, r.Stack.String()+"/"+r.ID)
-		}
-		for _, d := range o.fields {
-			if d.By == diff.ByConfig {
-				seen, _ := json.Marshal(d.Observed)
-				f.Fields[d.Path] = string(d.Verdict) + " " + string(seen)
-			}
-		}
-		all.Objects = append(all.Objects, f)
-	}
-	text, _ := json.Marshal(all)
-	sum := sha256.Sum256(text)
-	return hex.EncodeToString(sum[:])
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
@@ -249,7 +250,7 @@ func TestAncestorsTagsWithTheRecordedIDAreOurs(t *testing.T) {
 
 func TestAdoptionNamesTheOwner(t *testing.T) {
 	f := Judge(evidence(t, classes["Named taggable"], one(otherStore)))
-	o, _ := f.Option(record.Adopt, "orders")
+	o, _ := f.Option(action.Adopt, "orders")
 	if o.Typed != "store store-9" {
 		t.Errorf("typed %q", o.Typed)
 	}
@@ -258,7 +259,7 @@ func TestAdoptionNamesTheOwner(t *testing.T) {
 func TestDeletingDataIsTyped(t *testing.T) {
 	s := *classes["Named taggable"]
 	s.DataBearing, s.Data = true, "log events"
-	o, _ := (func() *Finding { f := Judge(evidence(t, &s, one(ourNonce))); return &f }()).Option(record.DeleteIt, "")
+	o, _ := (func() *Finding { f := Judge(evidence(t, &s, one(ourNonce))); return &f }()).Option(action.Delete, "")
 	if o.Typed != "orders" || o.Data != "log events" || !strings.Contains(o.Loss, "log events") {
 		t.Errorf("delete: %+v", o)
 	}
@@ -277,10 +278,10 @@ func TestKeepingSaysWhatFollows(t *testing.T) {
 		words.ThenBlocked:  {impossible},
 	} {
 		f := Judge(evidence(t, &s, one(append(moved, ourNonce)...)))
-		if o, ok := f.Option(record.Reclaim, "orders"); !ok || !o.Effect.Has(words.KeepsAs) || !o.Effect.Has(follows) {
+		if o, ok := f.Option(action.Reclaim, "orders"); !ok || !o.Effect.Has(words.KeepsAs) || !o.Effect.Has(follows) {
 			t.Errorf("offered %v, follows %q, want %q", ok, o.Follows, follows)
 		}
-		if _, replace := f.Option(record.Replace, "orders"); replace != (len(moved) == 2) {
+		if _, replace := f.Option(action.Replace, "orders"); replace != (len(moved) == 2) {
 			t.Errorf("%s: replace is offered: %v", follows, replace)
 		}
 	}
@@ -340,7 +341,7 @@ func TestRetrySaysWhatItNeeds(t *testing.T) {
 	e := evidence(t, classes["Named taggable"])
 	e.Record.Intent.Params = e.Sealer.SealMap(value.Map{"Name": value.Of("orders"), "Size": value.Of(1).AsSensitive()})
 	f := Judge(e)
-	o, _ := f.Option(record.Retry, "")
+	o, _ := f.Option(action.Retry, "")
 	if !o.Effect.Has(words.NeedsSecrets) {
 		t.Errorf("follows: %s", o.Follows)
 	}

@@ -2,7 +2,6 @@ package recovery
 
 import (
 	"strings"
-	"time"
 
 	"reclaim/engine/action"
 	"reclaim/engine/diff"
@@ -16,12 +15,23 @@ const (
 	NoLoss = "nothing"
 )
 
-// keep offers to reclaim an object, and also to replace it if the diff requires that (S16).
-func (q *inquiry) keep(o *object) []Option {
+// offer returns an option that sends nothing and loses nothing.
+func offer(a action.Kind, effect words.Code, args ...any) Option {
+	return Option{Choice: a, Call: NoCall, Loss: NoLoss}.then(effect.With(args...))
+}
+
+func abandon() Option { return offer(action.Abandon, words.LetsGo) }
+func enterID() Option { return offer(action.EnterID, words.TypesID) }
+func recheck() Option { return offer(action.Recheck, words.ChecksAgain) }
+func later() Option   { return offer(action.Later, words.StaysUncertain) }
+
+// keepOptions offers to reclaim an object, and also to replace it if the diff requires that (S16).
+func (q *inquiry) keepOptions(o *object) []Option {
 	reclaim := Option{Choice: action.Reclaim, Physical: o.physical, Call: keepCall(o.fields), Loss: NoLoss}
 	out := []Option{reclaim.then(words.KeepsAs.With(o.physical, q.Record.ID), afterKeeping(o))}
-	if len(fixed(o.fields)) > 0 {
-		replace := Option{Choice: action.Replace, Physical: o.physical, Call: q.schema.CreateCall() + ", then " + q.schema.DeleteCall(), Loss: q.loss(o)}
+	if len(immutableChanges(o.fields)) > 0 {
+		replace := Option{Choice: action.Replace, Physical: o.physical, Call: q.schema.CreateCall() + ", then " + q.schema.DeleteCall(),
+			Loss: q.loss(o)}
 		out = append(out, replace.then(words.KeepsThenReplaces.With(o.physical)))
 	}
 	return out
@@ -45,26 +55,26 @@ func keepCall(fields []diff.Field) string {
 func afterKeeping(o *object) words.Fact {
 	var update []value.Path
 	for _, f := range o.fields {
-		switch f.Verdict {
-		case diff.Invalid:
+		switch {
+		case f.Verdict == diff.Invalid:
 			return words.ThenBlocked.With(f.Path)
-		case diff.Differs, diff.Changed, diff.Removed, diff.Unknown:
+		case f.Changes():
 			update = append(update, f.Path)
 		}
 	}
-	switch still := fixed(o.fields); {
+	switch immutable := immutableChanges(o.fields); {
 	case len(o.fields) == 0:
 		return words.ThenCompared.With()
-	case len(still) > 0:
-		return words.ReplacedNext.With(words.Settings(still))
+	case len(immutable) > 0:
+		return words.ReplacedNext.With(words.Settings(immutable))
 	case len(update) > 0:
 		return words.ThenUpdated.With(words.Settings(update))
 	}
 	return words.ThenNothing.With()
 }
 
-// fixed are the fields that differ and cannot be changed in place.
-func fixed(fields []diff.Field) []value.Path {
+// immutableChanges are the fields that differ and cannot be changed in place.
+func immutableChanges(fields []diff.Field) []value.Path {
 	var out []value.Path
 	for _, f := range fields {
 		if f.Immutable && f.Verdict == diff.Differs {
@@ -77,9 +87,9 @@ func fixed(fields []diff.Field) []value.Path {
 func (q *inquiry) chooseFrom(objects []*object) []Option {
 	var out []Option
 	for _, o := range objects {
-		out = append(out, q.keep(o)...)
+		out = append(out, q.keepOptions(o)...)
 	}
-	return append(out, q.abandon())
+	return append(out, abandon())
 }
 
 // adopt always needs a typed confirmation, since nothing proves that the object is ours.
@@ -113,8 +123,8 @@ func (q *inquiry) tagCall() string {
 	return NoCall
 }
 
-// deleteIt needs a typed confirmation if ownership is only presumed or data is lost.
-func (q *inquiry) deleteIt(o *object, typed string) Option {
+// deleteOption needs a typed confirmation if ownership is only presumed or data is lost.
+func (q *inquiry) deleteOption(o *object, typed string) Option {
 	option := Option{Choice: action.Delete, Physical: o.physical, Call: q.schema.DeleteCall(), Loss: q.loss(o), Typed: typed}
 	if q.schema.DataBearing {
 		option.Typed, option.Data = o.physical, q.schema.Data
@@ -129,31 +139,10 @@ func (q *inquiry) loss(o *object) string {
 	return o.physical
 }
 
-func (q *inquiry) abandon() Option {
-	return Option{Choice: action.Abandon, Call: NoCall, Loss: NoLoss}.then(words.LetsGo.With())
-}
-
 func (q *inquiry) retry(effect words.Code) Option {
 	option := Option{Choice: action.Retry, Call: q.schema.CreateCall(), Loss: NoLoss}.then(effect.With())
 	if value.OfMap(q.intent.Params).HasHash() {
 		return option.then(words.NeedsSecrets.With())
 	}
 	return option
-}
-
-func (q *inquiry) enterID() Option {
-	return Option{Choice: action.EnterID, Call: NoCall, Loss: NoLoss}.then(words.TypesID.With())
-}
-
-func lookAgain() Option {
-	return Option{Choice: action.Recheck, Call: NoCall, Loss: NoLoss}.then(words.ChecksAgain.With())
-}
-
-func wait(until time.Time) Option {
-	return Option{Choice: action.Wait, Call: NoCall, Loss: NoLoss}.then(words.CheckedAgainAt.With(words.Clock(until)))
-}
-
-// later is always offered.
-func later() Option {
-	return Option{Choice: action.Later, Call: NoCall, Loss: NoLoss}.then(words.StaysUncertain.With())
 }

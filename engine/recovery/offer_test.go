@@ -12,7 +12,7 @@ import (
 func TestAReclaimNamesTheUpdateThatFollowsIt(t *testing.T) {
 	q := &inquiry{schema: &resource.Schema{}}
 	for verdict, want := range map[diff.Verdict]string{diff.Match: "none", diff.Invalid: "none", diff.Differs: "an update", diff.Changed: "an update"} {
-		if got := q.keep(&object{fields: []diff.Field{{Verdict: verdict}}})[0].Call; got != want {
+		if got := q.keepOptions(&object{fields: []diff.Field{{Verdict: verdict}}})[0].Call; got != want {
 			t.Errorf("a field that is %s: call %q, want %q", verdict, got, want)
 		}
 	}

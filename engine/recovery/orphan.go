@@ -68,7 +68,7 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 	if err != nil {
 		return nil, err
 	}
-	f := finder{named: named, runs: held && alive(hold.Owner) == resource.Yes}
+	f := orphanFinder{named: named, runs: held && alive(hold.Owner) == resource.Yes}
 	if !held {
 		f.destroyed = destroyedBy(runs)
 	}
@@ -100,8 +100,8 @@ var unfinished = map[record.Status]words.Code{
 	record.Adopting: words.OrphanHalfTakenOver,
 }
 
-// finder classifies the records of one stack.
-type finder struct {
+// orphanFinder classifies the records of one stack.
+type orphanFinder struct {
 	named     *Named
 	runs      bool   // a run is under way
 	destroyed string // the last run, if it was a destroy
@@ -119,7 +119,7 @@ func destroyedBy(runs []record.Execution) string {
 	return last.ID
 }
 
-func (f *finder) orphan(r *record.Record, versions []*record.Record) (Orphan, bool) {
+func (f *orphanFinder) orphan(r *record.Record, versions []*record.Record) (Orphan, bool) {
 	o := Orphan{Stack: r.Stack, ID: r.ID, Type: r.Type, Gen: r.Gen, Status: string(r.Status), Physical: r.Physical, Since: r.UpdatedAt, Record: r}
 	if f.runs {
 		return o, false

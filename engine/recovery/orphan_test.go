@@ -35,7 +35,7 @@ func of(id string, gen int, s record.Status) record.Record {
 func TestWhatIsAnOrphan(t *testing.T) {
 	dead, alive := &record.Hold{Stack: stack, Execution: "e-1", Owner: record.Owner{Host: "dead"}}, &record.Hold{Stack: stack, Execution: "e-1", Owner: record.Owner{Host: "alive"}}
 	far := &record.Hold{Stack: stack, Execution: "e-1", Owner: record.Owner{Host: "far"}}
-	all := []record.Record{of("Api", 1, record.Creating), of("Fn", 1, record.Retired), of("Fn", 2, record.Made), of("Logs", 1, record.Made),
+	all := []record.Record{of("Api", 1, record.Creating), of("Fn", 1, record.Retired), of("Fn", 2, record.Created), of("Logs", 1, record.Created),
 		of("Role", 1, record.Adopting), of("Table", 1, record.Deleting), of("Tick", 1, record.Updating)}
 	unfinished := []string{"Api 1 unfinished", "Fn 1 replaced", "Role 1 unfinished", "Table 1 deleting"}
 	names := &Named{IDs: map[string]bool{"Api": true, "Fn": true, "Tick": true}, Source: "site.yaml"}

@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
@@ -34,7 +35,7 @@ func drawn(t *rapid.T, tb testing.TB) Evidence {
 			e.Candidates = append(e.Candidates, c)
 		}},
 		{"outcomes", func(e *Evidence) {
-			outcomes(rapid.SliceOfN(rapid.SampledFrom([]record.Outcome{record.Going, record.Refused, record.Exists, record.Unsure, record.Confirmed}), 0, 3).Draw(t, "of")...)(e)
+			outcomes(rapid.SliceOfN(rapid.SampledFrom([]record.Outcome{record.Sent, record.Refused, record.Exists, record.Unsure, record.Confirmed}), 0, 3).Draw(t, "of")...)(e)
 		}},
 		{"acknowledged", acknowledged}, {"recorded ID", recordedID}, {"former", former}, {"rival", rival}, {"denied", denied},
 		{"claimed", claimed}, {"seen", seen("X1")}, {"retired", retired(record.PolicyDelete, hourLater)},
@@ -74,8 +75,8 @@ func TestWhateverTheEvidence(t *testing.T) {
 		if d := cmp.Diff(f, Judge(e)); d != "" {
 			rt.Fatalf("not deterministic: %s", d)
 		}
-		auto := map[string]record.Choice{"1": record.GoOn, "2": record.Reclaim, "5": record.Reclaim, "8": record.Retry, "5w": record.Wait, "7w": record.Wait, "10": record.Wait, "10r": record.Wait,
-			"12": record.Retry, "13": record.Retry, "d": record.Wait}
+		auto := map[string]action.Kind{"1": action.Continue, "2": action.Reclaim, "5": action.Reclaim, "8": action.Retry, "5w": action.Wait, "7w": action.Wait, "10": action.Wait, "10r": action.Wait,
+			"12": action.Retry, "13": action.Retry, "d": action.Wait}
 		if f.Auto && auto[f.Row] != f.Default { // S19
 			rt.Fatalf("row %s carries out %q by itself", f.Row, f.Default)
 		}
@@ -89,19 +90,19 @@ func TestWhateverTheEvidence(t *testing.T) {
 		for _, o := range f.Offered {
 			ruledOutBy := decidingObject[o.Physical]
 			switch o.Choice {
-			case record.Adopt:
+			case action.Adopt:
 				if ruledOutBy == "a" || o.Typed == "" {
 					rt.Fatalf("adopt of %s: strike %q, typed %q", o.Physical, ruledOutBy, o.Typed)
 				}
-			case record.Reclaim, record.Replace:
+			case action.Reclaim, action.Replace:
 				if ruledOutBy != "" {
 					rt.Fatalf("%s of %s, struck %s", o.Choice, o.Physical, ruledOutBy)
 				}
-			case record.DeleteIt:
+			case action.Delete:
 				if ruledOutBy != "" && ruledOutBy != "d" {
 					rt.Fatalf("delete of %s, struck %s", o.Physical, ruledOutBy)
 				}
-			case record.Retry:
+			case action.Retry:
 				if slices.ContainsFunc(f.Candidates, func(c Candidate) bool {
 					return c.Strike == "" && (c.Owner[resource.TagNonce] == nonce || c.Owner[resource.TagStack] == stack.String())
 				}) {
@@ -109,7 +110,7 @@ func TestWhateverTheEvidence(t *testing.T) {
 				}
 			}
 		}
-		if f.Auto && (f.Default == record.Reclaim || f.Default == record.GoOn) && (f.Offered[0].Choice != f.Default || f.Offered[0].Physical == "") {
+		if f.Auto && (f.Default == action.Reclaim || f.Default == action.Continue) && (f.Offered[0].Choice != f.Default || f.Offered[0].Physical == "") {
 			rt.Fatalf("row %s does not say which object: %+v", f.Row, f.Offered[0])
 		}
 		if f.Auto && (e.LookErr != nil || !e.Looked || e.Wrong != "") {

@@ -1,6 +1,10 @@
 package recovery
 
 import (
+	"slices"
+	"time"
+
+	"reclaim/engine/crash"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
@@ -47,10 +51,38 @@ func Identical(p resource.Provider, s value.Sealer, store string, r *record.Reco
 		}
 		params = now
 	}
-	if _, tells := p.(resource.Bodied); tells {
+	if _, hasBody := p.(resource.Bodied); hasBody {
 		body := BodyOf(p, s, CreateOf(in, Marks(store, r.Stack, r.ID, in.Nonce), params))
 		//seed:same-body
 		return params, body != "" && body == in.Body
 	}
 	return params, true
+}
+
+// tokenEnds returns when the token stops being safe, by the service's clock and with a margin. It is zero if the request has ended or
+// cannot have been executed.
+func (q *inquiry) tokenEnds() time.Time {
+	tried := q.intent.Attempts
+	if !q.schema.Tokened() || q.intent.Token == "" || !q.intent.MaybeExecuted() ||
+		slices.ContainsFunc(tried, func(a record.Attempt) bool { return a.Spent || a.Outcome == record.Exists }) {
+		return time.Time{}
+	}
+	return tried[0].SentAt.Add(q.intent.Offset + crash.Scale(q.schema.TokenLife-q.schema.TokenLife/36))
+}
+
+//seed:token-life
+func (q *inquiry) tokenAlive() bool { return q.serviceNow().Before(q.tokenEnds()) }
+
+// replayable reports whether repeating the request reveals its result without making a second object. It is false if an upsert would
+// overwrite an existing object, or if one exists that should have our nonce and does not.
+func (q *inquiry) replayable() bool {
+	lacksNonce := func(o *object) bool { return q.schema.Taggable() && !q.ownershipUnread(o) }
+	harmless := len(q.remaining) == 0 || q.schema.Identity != resource.Upsert && !slices.ContainsFunc(q.remaining, lacksNonce)
+	//seed:replay
+	return q.Repeatable && q.tokenAlive() && !q.acknowledged() && harmless
+}
+
+// tokenEndText is when the token ends, by our clock.
+func (q *inquiry) tokenEndText() string {
+	return q.tokenEnds().Add(-q.intent.Offset).UTC().Format("2006-01-02 15:04 UTC")
 }

@@ -32,18 +32,6 @@ func (o *Orphan) afterTombstone(seen *Sighting) []action.Kind {
 	return nil
 }
 
-// only returns the option for a choice if there is exactly one.
-func (f *Finding) only(c action.Kind) (Option, bool) {
-	var out Option
-	n := 0
-	for _, o := range f.Offered {
-		if o.Choice == c {
-			out, n = o, n+1
-		}
-	}
-	return out, n == 1
-}
-
 // Option returns the finding's option to reclaim or abandon an unfinished create. A delete always goes through a plan.
 func (o *Orphan) Option(to action.Kind, seen *Sighting) (Option, bool) {
 	if to != action.Reclaim && to != action.Abandon || o.Kind != OrphanUnfinished || seen == nil || seen.Finding == nil {

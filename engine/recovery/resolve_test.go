@@ -5,35 +5,37 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
+	"reclaim/engine/verdict"
 )
 
 // An orphan's options depend on the read. Without one, only a removal can be planned.
 func TestWhatCanBeDoneAboutAnOrphan(t *testing.T) {
-	reclaim, abandon := Option{Choice: record.Reclaim, Physical: "a1"}, Option{Choice: record.Abandon}
+	reclaim, abandon := Option{Choice: action.Reclaim, Physical: "a1"}, Option{Choice: action.Abandon}
 	tomb := Orphan{Kind: OrphanTombstone, Tombstone: &record.Tombstone{}}
 	half, old := Orphan{Kind: OrphanUnfinished, Record: &record.Record{}}, Orphan{Kind: OrphanReplaced, Record: &record.Record{}}
 	offers := func(list ...Option) *Sighting { return &Sighting{State: SightFound, Finding: &Finding{Offered: list}} }
 	for why, c := range map[string]struct {
 		orphan Orphan
 		seen   *Sighting
-		want   []Resolution
+		want   []action.Kind
 	}{
 		"a tombstone that was not looked at":             {tomb, nil, nil},
-		"a tombstone whose object is there":              {tomb, &Sighting{State: SightFound}, []Resolution{ToReclaim, ToDelete}},
-		"a tombstone whose object is gone":               {tomb, &Sighting{State: SightAbsent}, []Resolution{ToForget}},
-		"a tombstone whose object another record has":    {tomb, &Sighting{State: SightClaimed}, []Resolution{ToForget}},
+		"a tombstone whose object is there":              {tomb, &Sighting{State: SightFound}, []action.Kind{action.Reclaim, action.Delete}},
+		"a tombstone whose object is gone":               {tomb, &Sighting{State: SightAbsent}, []action.Kind{action.Forget}},
+		"a tombstone whose object another record has":    {tomb, &Sighting{State: SightClaimed}, []action.Kind{action.Forget}},
 		"a tombstone whose object may be hidden yet":     {tomb, &Sighting{State: SightEarly}, nil},
 		"a tombstone with two objects":                   {tomb, &Sighting{State: SightSeveral}, nil},
-		"a tombstone with something else in its place":   {tomb, &Sighting{State: SightAnother}, []Resolution{ToForget}},
+		"a tombstone with something else in its place":   {tomb, &Sighting{State: SightAnother}, []action.Kind{action.Forget}},
 		"a tombstone of which the look gave no answer":   {tomb, &Sighting{State: SightUnknown}, nil},
-		"a create that was not looked at":                {half, nil, []Resolution{ToDelete}},
-		"a create that is ours":                          {half, offers(reclaim, abandon), []Resolution{ToReclaim, ToAbandon, ToDelete}},
-		"a create with two objects to choose from":       {half, offers(reclaim, Option{Choice: record.Reclaim, Physical: "b2"}, abandon), []Resolution{ToAbandon, ToDelete}},
-		"a create that must be waited for":               {half, offers(Option{Choice: record.Wait}), []Resolution{ToDelete}},
-		"a create that somebody else's object stands in": {half, offers(Option{Choice: record.Adopt}, abandon), []Resolution{ToAbandon, ToDelete}},
-		"a record that was replaced":                     {old, &Sighting{State: SightFound}, []Resolution{ToDelete}},
-		"a record whose verdict offers to keep it":       {old, offers(reclaim), []Resolution{ToDelete}},
+		"a create that was not looked at":                {half, nil, []action.Kind{action.Delete}},
+		"a create that is ours":                          {half, offers(reclaim, abandon), []action.Kind{action.Reclaim, action.Abandon, action.Delete}},
+		"a create with two objects to choose from":       {half, offers(reclaim, Option{Choice: action.Reclaim, Physical: "b2"}, abandon), []action.Kind{action.Abandon, action.Delete}},
+		"a create that must be waited for":               {half, offers(Option{Choice: action.Wait}), []action.Kind{action.Delete}},
+		"a create that somebody else's object stands in": {half, offers(Option{Choice: action.Adopt}, abandon), []action.Kind{action.Abandon, action.Delete}},
+		"a record that was replaced":                     {old, &Sighting{State: SightFound}, []action.Kind{action.Delete}},
+		"a record whose verdict offers to keep it":       {old, offers(reclaim), []action.Kind{action.Delete}},
 	} {
 		if d := cmp.Diff(c.want, c.orphan.Resolutions(c.seen)); d != "" {
 			t.Errorf("%s: %s", why, d)
@@ -44,19 +46,19 @@ func TestWhatCanBeDoneAboutAnOrphan(t *testing.T) {
 // S17: a decision carries the revision and facts, and must be one of the options.
 func TestADecisionAboutAnOrphanIsBoundToItsLook(t *testing.T) {
 	o := Orphan{Kind: OrphanUnfinished, Record: &record.Record{}}
-	seen := &Sighting{Finding: &Finding{ID: "Api", Gen: 2, Rev: 7, Facts: "f00", Verdict: VerdictOurs, Looks: []record.Look{{Call: "GetApis"}},
-		Offered: []Option{{Choice: record.Reclaim, Physical: "a1"}}}}
-	got, ok := o.Decision(ToReclaim, seen)
-	want := record.Decision{ID: "Api", Gen: 2, Rev: 7, Facts: "f00", Verdict: string(VerdictOurs), Choice: record.Reclaim, Physical: "a1", Looks: []record.Look{{Call: "GetApis"}}}
+	seen := &Sighting{Finding: &Finding{ID: "Api", Gen: 2, Rev: 7, Facts: "f00", Verdict: verdict.Ours, Looks: []record.Look{{Call: "GetApis"}},
+		Offered: []Option{{Choice: action.Reclaim, Physical: "a1"}}}}
+	got, ok := o.Decision(action.Reclaim, seen)
+	want := record.Decision{ID: "Api", Gen: 2, Rev: 7, Facts: "f00", Verdict: string(verdict.Ours), Choice: action.Reclaim, Physical: "a1", Looks: []record.Look{{Call: "GetApis"}}}
 	if d := cmp.Diff(want, got); d != "" || !ok {
 		t.Errorf("%v %s", ok, d)
 	}
-	for _, to := range []Resolution{ToAbandon, ToDelete, ToForget} {
+	for _, to := range []action.Kind{action.Abandon, action.Delete, action.Forget} {
 		if d, ok := o.Decision(to, seen); ok {
 			t.Errorf("%s: %+v", to, d)
 		}
 	}
-	if d, ok := o.Decision(ToReclaim, nil); ok {
+	if d, ok := o.Decision(action.Reclaim, nil); ok {
 		t.Errorf("without a look: %+v", d)
 	}
 }

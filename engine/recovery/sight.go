@@ -67,16 +67,11 @@ func (g *Gatherer) Sight(ctx context.Context, o *Orphan) (Sighting, error) {
 	if o.Tombstone != nil && o.Tombstone.Why == record.WhyNotChosen {
 		s.Summary = words.OrphanCopy.With(s.Physical, o.Tombstone.Who).String()
 	}
-	var by record.Record
-	var claimed bool
-	err = g.Store.Read(ctx, func(v record.View) (err error) {
-		by, claimed, err = v.Claimant(e.Schema.Claim(o.Stack.Scope, s.Object.Key))
-		return err
-	})
+	by, err := record.ClaimantIn(ctx, g.Store, e.Schema.Claim(o.Stack.Scope, s.Object.Key))
 	if err != nil {
 		return Sighting{}, fmt.Errorf("read who claims what was found for %s: %w", o.ID, err)
 	}
-	if claimed && (o.Record == nil || by.Stack != o.Stack || by.ID != o.ID || by.Gen != o.Gen) {
+	if by != nil && (o.Record == nil || by.Stack != o.Stack || by.ID != o.ID || by.Gen != o.Gen) {
 		s.State, s.Object = SightClaimed, nil
 		s.Summary = words.OrphanUsedAgain.With(s.Physical, by.ID, by.Stack.Name).String()
 	}
@@ -89,7 +84,8 @@ func (o *Orphan) sought() record.Record {
 		return *o.Record
 	}
 	t := o.Tombstone
-	r := record.Record{Stack: t.Stack, ID: t.ID, Type: t.Type, Gen: t.Gen, Status: record.Retired, Key: t.Key, Identity: t.Identity, Nonce: t.Nonce, TouchedAt: t.At}
+	r := record.Record{Stack: t.Stack, ID: t.ID, Type: t.Type, Gen: t.Gen, Status: record.Retired,
+		Key: t.Key, Identity: t.Identity, Nonce: t.Nonce, TouchedAt: t.At}
 	for _, n := range t.Nonces {
 		r.Former = append(r.Former, record.Intent{Nonce: n})
 	}
@@ -98,7 +94,8 @@ func (o *Orphan) sought() record.Record {
 
 // sightOf converts a finding to a sighting.
 func sightOf(f Finding) Sighting {
-	s := Sighting{Physical: f.Physical, Summary: f.Summary, Verdict: f.Verdict, Until: f.Until, Looks: append([]record.Look{}, f.Looks...), Finding: &f}
+	s := Sighting{Physical: f.Physical, Summary: f.Summary, Verdict: f.Verdict, Until: f.Until,
+		Looks: append([]record.Look{}, f.Looks...), Finding: &f}
 	switch f.Verdict {
 	case verdict.Ours, verdict.Presumed, verdict.OtherAttempt, verdict.HalfMade, verdict.Adopting:
 		s.State = SightFound
@@ -144,11 +141,11 @@ func sight(e *Evidence) Sighting {
 			others = append(others, c)
 		}
 	}
-	return s.settle(e, proven, others)
+	return s.conclude(e, proven, others)
 }
 
-func (s Sighting) settle(e *Evidence, proven, others []*resource.Candidate) Sighting {
-	visible := latest(e.Record.TouchedAt, e.Record.AckedAt).Add(crash.Scale(e.Schema.Window))
+func (s Sighting) conclude(e *Evidence, proven, others []*resource.Candidate) Sighting {
+	visible := slices.MaxFunc([]time.Time{e.Record.TouchedAt, e.Record.AckedAt}, time.Time.Compare).Add(crash.Scale(e.Schema.Window))
 	switch {
 	case len(proven) == 1:
 		s.State, s.Object, s.Physical = SightFound, proven[0], e.Schema.Physical(proven[0].Key)
@@ -167,13 +164,6 @@ func (s Sighting) settle(e *Evidence, proven, others []*resource.Candidate) Sigh
 		s.State, s.Summary = SightAbsent, words.OrphanGone.With().String()
 	}
 	return s
-}
-
-func latest(a, b time.Time) time.Time {
-	if a.After(b) {
-		return a
-	}
-	return b
 }
 
 // isSought reports whether a nonce or identity proves the object to be the orphan's. A type with neither must match its recorded params.

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"reclaim/engine/crash"
-	"reclaim/engine/event"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/words"
@@ -46,7 +45,7 @@ func (s *shared) sentBy(run string, recorded time.Time) time.Time {
 	if known && (owner.Host != s.hold.Owner.Host || owner.BootID != s.hold.Owner.BootID) { // CI runners often share a host name
 		return s.hold.Since
 	}
-	return earlier(recorded, s.env.Clock.Now()) // the clock may have been set back
+	return earlier(recorded, s.now()) // the clock may have been set back
 }
 
 // inFlightUntil is when another run's last call on the record is certainly over.
@@ -68,45 +67,23 @@ func (s *shared) inFlightUntil(rec *record.Record) (until time.Time) {
 	return until
 }
 
-func earlier(a, b time.Time) time.Time {
-	if a.Before(b) {
-		return a
-	}
-	return b
-}
-
-func later(a, b time.Time) time.Time {
-	if a.After(b) {
-		return a
-	}
-	return b
-}
-
 // awaitEarlierCall waits for the deadline of an earlier run's unanswered call (S33).
 func (t *task) awaitEarlierCall(ctx context.Context) ending {
 	rec := t.record()
+	//seed:takeover-wait
 	if rec == nil {
 		return proceed
 	}
-	until := t.inFlightUntil(rec)
-	//seed:takeover-wait
-	if !until.After(t.env.Clock.Now()) {
-		return proceed
-	}
-	t.phase("wait", words.RunDeadRunsCall.With().String(), until)
-	if err := t.env.Clock.Sleep(ctx, until.Sub(t.env.Clock.Now())); err != nil {
-		return ends(event.Skipped, words.RunStopped.With())
-	}
-	return proceed
+	return t.sleepUntil(ctx, t.inFlightUntil(rec), words.RunDeadRunsCall.With())
 }
 
-// waits returns when earlier runs' calls on the records are over, or zero if they already are.
-func (s *shared) waits(records []record.Record) time.Time {
+// earlierCallsEnd returns when earlier runs' calls on the records are over, or zero if they already are.
+func (s *shared) earlierCallsEnd(records []record.Record) time.Time {
 	var until time.Time
 	for i := range records {
 		until = later(until, s.inFlightUntil(&records[i]))
 	}
-	if until.After(s.env.Clock.Now()) {
+	if until.After(s.now()) {
 		return until
 	}
 	return time.Time{}

@@ -12,21 +12,22 @@ import (
 	"reclaim/engine/words"
 )
 
-// goBack drops a create that the service always refused and that the template no longer asks for. The dropped record becomes Void. The
+// dropRefusedCreate drops a create that the service always refused and that the template no longer asks for. The dropped record becomes Void. The
 // generation that it was to replace becomes the subject again. Without one, a new name or type starts from no record.
-func (s *Subject) goBack(ctx context.Context, env Env) error {
+func (s *Subject) dropRefusedCreate(ctx context.Context, env Env) error {
 	r, schema := s.Record, s.Provider.Schema()
-	if !s.Wanted || !r.Refused() || s.Finding.Verdict != verdict.NotCreated || value.DigestMap(r.Intent.Params) == value.DigestMap(s.Sealer.SealMap(s.Desired)) {
+	if !s.Wanted || !r.Refused() || s.Finding.Verdict != verdict.NotCreated ||
+		value.DigestMap(r.Intent.Params) == value.DigestMap(s.Sealer.SealMap(s.Desired)) {
 		return nil
 	}
-	moved := s.movedIntent() != ""
+	moved := s.changedSinceIntent() != ""
 	back := *s
 	back.Void, back.Record, back.Finding = r, nil, nil
 	if i := slices.IndexFunc(s.Retired, func(o record.Record) bool { return o.Gen == r.Intent.Replaces && o.Status == record.Retired }); i >= 0 {
 		old := s.Retired[i]
 		back.Record, back.Retired = &old, slices.Delete(slices.Clone(s.Retired), i, i+1)
 		if name := PinnedName(&old, schema); s.Generated && name != "" {
-			back.Name, back.Desired = name, s.Desired.With(schema.Name.Param, value.Of(name))
+			back.rename(name)
 		}
 	} else if !moved {
 		return nil
@@ -57,8 +58,7 @@ func (s Subject) replacedAtKey() *record.Record {
 func (s Subject) replacedAtNewKey() *record.Record {
 	obs, schema := s.Next.Obs, s.Provider.Schema()
 	i := slices.IndexFunc(s.Retired, func(r record.Record) bool {
-		same, known := r.Identity.Same(obs.Identity)
-		return r.Type == schema.Type && r.Physical == schema.Physical(obs.Key) && (same || !known)
+		return r.Type == schema.Type && r.Physical == schema.Physical(obs.Key) && !r.Identity.Differs(obs.Identity)
 	})
 	if i < 0 {
 		return nil
@@ -66,8 +66,8 @@ func (s Subject) replacedAtNewKey() *record.Record {
 	return &s.Retired[i]
 }
 
-// wayBack explains how to return to a replaced generation. That takes a rollback, since a create would collide with it (S23).
-func (s Subject) wayBack(old *record.Record) words.Fact {
+// rollbackAdvice explains how to return to a replaced generation. That takes a rollback, since a create would collide with it (S23).
+func (s Subject) rollbackAdvice(old *record.Record) words.Fact {
 	if old.Status == record.Deleting {
 		return words.OldOneHalfDeleted.With(old.Physical)
 	}

@@ -1,10 +1,12 @@
 package plan
 
 import (
+	"context"
 	"slices"
 	"strings"
 
 	"reclaim/engine/action"
+	"reclaim/engine/diff"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
@@ -15,8 +17,8 @@ import (
 // Unmake returns the calls that come before a delete, or an error where a stranger's member would make the delete fail (S42).
 func (s Subject) Unmake(d resource.Delete, obs *resource.Observation) ([]resource.Call, error) {
 	var inTheWay []string
-	for _, param := range s.recorded().Detaches {
-		if names := s.strangers(s.recorded().Param(param), d.Recorded[param], obs); len(names) > 0 {
+	for _, param := range s.recordedSchema().Detaches {
+		if names := s.strangers(s.recordedSchema().Param(param), d.Recorded[param], obs); len(names) > 0 {
 			inTheWay = append(inTheWay, param+": "+strings.Join(names, ", "))
 		}
 	}
@@ -90,4 +92,54 @@ func (s Subject) strangers(list *resource.Field, recorded value.Value, obs *reso
 		}
 	}
 	return names
+}
+
+// DeleteOf builds the request to delete the record's object as it was read.
+func (s Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Delete {
+	r := s.Record
+	d := resource.Delete{Key: r.Key, Expect: r.Identity, Nonce: r.Nonce, Recorded: r.Params, Consent: consent,
+		Snapshot: r.DeletionPolicy == record.PolicySnapshot || r.UpdateReplacePolicy == record.PolicySnapshot} // one too many loses nothing
+	//seed:delete-identity
+	if d.Expect.IsZero() && obs != nil {
+		d.Expect = obs.Identity
+	}
+	switch {
+	case r.Pending == nil || r.Incomplete != "": // Params has what was found of a half-made object
+	case d.Expect.IsZero() && !s.Provider.Schema().Taggable(): // only params identify it: either the old or the pending ones
+		if len(r.Params) == 0 || obs == nil || len(s.differingFrom(r.Params, obs)) > 0 {
+			d.Recorded = r.Pending
+		}
+	default: // the members of both are ours and must be removed first
+		d.Recorded = JoinMembers(r.Params, r.Pending)
+	}
+	if d.Expect.IsZero() && obs != nil {
+		d.Recorded = s.asRead(d.Recorded, obs)
+	}
+	return d
+}
+
+// asRead respells equivalent params as the read had them, because the provider compares literally. Secrets compare by reference.
+func (s Subject) asRead(params value.Map, obs *resource.Observation) value.Map {
+	moved := s.differingFrom(params, obs)
+	for _, f := range s.recordedSchema().Params {
+		// A loose field may be the same although the service fills parts in and hides others.
+		same := f.Loose && params[f.Name].IsSet() && obs.Params[f.Name].IsSet() &&
+			!slices.ContainsFunc(moved, func(p value.Path) bool { return p.Top() == f.Name })
+		if same || params[f.Name].HasReference() ||
+			(f.Type == resource.TJSON || f.Loose) && diff.Equal(&f, params[f.Name], obs.Params[f.Name], s.Sealer) {
+			params = params.With(f.Name, obs.Params[f.Name])
+		}
+	}
+	return params
+}
+
+// findObstacles reads what would stop the delete of an object that must be replaced. If that read fails, the delete will tell.
+func (s *Subject) findObstacles(ctx context.Context, env Env, p resource.Provider) {
+	if !s.Wanted || s.Record == nil || s.Look.Obs == nil || !p.Schema().Obstacles || !s.willReplace() {
+		return
+	}
+	ctx = resource.Needing(ctx, resource.Need{Obstacles: true, Param: func(string) bool { return false }})
+	if l := At(ctx, env.Cloud, p, s.Stack.Scope, s.Look.Obs.Key); l.Obs != nil {
+		s.Look.Obs.Obstacles = l.Obs.Obstacles
+	}
 }

@@ -7,10 +7,12 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/action"
 	"reclaim/engine/diff"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 )
 
 func TestAStaleApprovalIsToldWhatMoved(t *testing.T) { // S17
@@ -21,7 +23,7 @@ func TestAStaleApprovalIsToldWhatMoved(t *testing.T) { // S17
 	there := func(id string) Look {
 		return Look{Obs: &resource.Observation{Identity: resource.Identity{UniqueID: id}, Owner: resource.Tags{resource.TagNonce: "n-" + id}}}
 	}
-	found := func(v recovery.Verdict, physical ...string) *recovery.Finding {
+	found := func(v verdict.Kind, physical ...string) *recovery.Finding {
 		f := &recovery.Finding{Verdict: v}
 		for _, p := range physical {
 			f.Candidates = append(f.Candidates, recovery.Candidate{Physical: p})
@@ -42,13 +44,13 @@ func TestAStaleApprovalIsToldWhatMoved(t *testing.T) { // S17
 			Item{Fields: []diff.Field{field("Key", secret("marlin"))}}, []string{"Key (sensitive) has another value now"}},
 		"another object": {Item{Seen: seen(there("a"))}, Item{Seen: seen(there("b"))},
 			[]string{"its identity was ID a, is ID b", "its marking was reclaim:nonce=n-a, is reclaim:nonce=n-b"}},
-		"an object came": {Item{Action: Create}, Item{Seen: seen(there("a"))},
+		"an object came": {Item{Action: action.Create}, Item{Seen: seen(there("a"))},
 			[]string{"the object was absent, is there", "its identity was none, is ID a", "its marking was none, is reclaim:nonce=n-a"}},
 		"nobody could look": {Item{Seen: seen(there("a"))}, Item{Seen: seen(Look{Err: &resource.Error{Kind: resource.AccessDenied}})},
 			[]string{"the object was there, is not readable"}},
 		"the object went": {Item{Seen: seen(there("a"))}, Item{}, []string{"the object was there, is absent"}},
-		"the verdict": {Item{Finding: found(recovery.VerdictOurs, "a")}, Item{Finding: found(recovery.VerdictAmbiguous, "a", "b")},
-			[]string{`the finding was "yours", is "several fit"`, "what was found was a, is a, b"}},
+		"the verdict": {Item{Finding: found(verdict.Ours, "a")}, Item{Finding: found(verdict.Ambiguous, "a", "b")},
+			[]string{`the finding was "yours", is "several fit"`, "the list of candidates was [a], is [a, b]"}},
 	} {
 		b, err := json.Marshal(c.was) // as it comes back from a plan's file
 		if err != nil {

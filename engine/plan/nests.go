@@ -2,7 +2,6 @@ package plan
 
 import (
 	"slices"
-	"strings"
 
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
@@ -22,16 +21,16 @@ func NewNests(provider func(typ string) (resource.Provider, bool), s *State) *Ne
 	n := &Nests{provider, map[string][]string{}, map[string]bool{}, s.Others}
 	for _, list := range [][]record.Record{s.Records, s.Others} {
 		for i := range list {
-			n.know(list[i].Type)
+			n.addType(list[i].Type)
 		}
 	}
 	for _, t := range s.Tombs {
-		n.know(t.Type)
+		n.addType(t.Type)
 	}
 	return n
 }
 
-func (n *Nests) know(typ string) {
+func (n *Nests) addType(typ string) {
 	if _, known := n.inside[typ]; known {
 		return
 	}
@@ -46,7 +45,7 @@ func (n *Nests) know(typ string) {
 
 // Kept names the children of r that a policy keeps or another stack owns. wanted reports whether the template still has a resource.
 func (n *Nests) Kept(r *record.Record, records func() []record.Record, tombs func() []record.Tombstone, wanted func(id string) bool) []string {
-	if n == nil || r == nil || len(r.Key) != 1 || !n.holds(r.Key) {
+	if n == nil || r == nil || len(r.Key) != 1 || !n.mayBeParent(r.Key) {
 		return nil
 	}
 	within := func(typ string, key resource.Key) bool {
@@ -76,37 +75,12 @@ func (n *Nests) Kept(r *record.Record, records func() []record.Record, tombs fun
 	return slices.Compact(out)
 }
 
-// holds reports whether the key may be a parent's.
-func (n *Nests) holds(key resource.Key) bool {
+// mayBeParent reports whether the key may be a parent's.
+func (n *Nests) mayBeParent(key resource.Key) bool {
 	for param := range key {
 		if n.parents[param] {
 			return true
 		}
 	}
 	return false
-}
-
-// Loss names the user data and kept children that are destroyed with the object, or "".
-func (s Subject) Loss() string { return lossText(s.lost()) }
-
-func (s Subject) lost() (out words.Facts) {
-	switch schema, obs := s.recorded(), s.Look.Obs; {
-	case !schema.DataBearing:
-	case obs != nil && obs.Holds != "":
-		out = append(out, words.LosesCountedData.With(schema.Data, obs.Holds))
-	default:
-		out = append(out, words.LosesData.With(schema.Data))
-	}
-	if len(s.Inside) > 0 {
-		out = append(out, words.LosesInside.With(strings.Join(s.Inside, "; "), len(s.Inside)))
-	}
-	return out
-}
-
-func lossText(lost words.Facts) string {
-	var out []string
-	for _, f := range lost {
-		out = append(out, f.String())
-	}
-	return strings.Join(out, "; ")
 }

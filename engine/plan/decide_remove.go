@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"reclaim/engine/action"
-	"reclaim/engine/diff"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
@@ -13,8 +12,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// removal handles a resource that left the template, was replaced, or is being destroyed.
-func (s Subject) removal(it *Item) {
+// decideRemoval handles a resource that left the template, was replaced, or is being destroyed.
+func (s Subject) decideRemoval(it *Item) {
 	policy := s.Record.DeletionPolicy
 	if s.replaced() && (s.isCustom() || !NeedsVerdict(s.Record, s.Provider.Schema())) {
 		policy = s.Record.UpdateReplacePolicy
@@ -46,15 +45,15 @@ func (s Subject) remove(it *Item, policy string) {
 	case onAnotherMachine(s.Record, s.Look.Machine):
 		it.act(action.Retain, GrantChange, words.OnOtherMachine.With())
 	case s.Look.Err != nil:
-		s.lookFailed(it)
-	case obs == nil && s.early(), s.tagsLag(obs):
+		s.blockUnread(it)
+	case obs == nil && s.inWindow(), s.tagsLag(obs):
 		s.wait(it, words.NotVisibleYet.With())
 	case obs == nil:
 		it.act(action.Delete, GrantChange, words.GoneAlready.With())
 	case s.isStranger(obs):
-		it.act(action.Delete, GrantChange, s.stranger(obs), words.LeftAlone.With())
+		it.act(action.Delete, GrantChange, s.whyStranger(obs), words.LeftAlone.With())
 	//seed:nothing-recorded
-	case s.unrecorded(obs):
+	case s.unidentifiable(obs):
 		it.block(verdict.Foreign, words.NothingToTellBy.With())
 	case s.edited(obs) != "":
 		it.block(verdict.Foreign, words.EditedSince.With(s.edited(obs)))
@@ -68,8 +67,8 @@ func (s Subject) replaced() bool {
 	return !s.Current && (s.Record.Status == record.Retired || s.LastGen > s.Record.Gen)
 }
 
-// unrecorded reports whether nothing identifies the object. An interrupted adoption, for example, has no nonce and no params (S20).
-func (s Subject) unrecorded(obs *resource.Observation) bool {
+// unidentifiable reports whether nothing identifies the object. An interrupted adoption, for example, has no nonce and no params (S20).
+func (s Subject) unidentifiable(obs *resource.Observation) bool {
 	r := s.Record
 	return r.Identity.IsZero() && obs.Identity.IsZero() && r.Nonce == "" && len(r.Params) == 0 && len(r.Pending) == 0
 }
@@ -98,13 +97,13 @@ func (s Subject) planDelete(it *Item, obs *resource.Observation) {
 		it.block(verdict.Unsupported, words.CannotDo.With(err))
 		return
 	}
-	s.guard(it, true)
+	s.guardDelete(it, true)
 }
 
 // deleteCalls names the calls that delete the record's object.
 func (s Subject) deleteCalls(obs *resource.Observation) ([]string, error) {
 	calls, err := s.Unmake(s.DeleteOf(obs, false), obs)
-	return append(callNames(calls), s.recorded().DeleteCall()), err
+	return append(callNames(calls), s.recordedSchema().DeleteCall()), err
 }
 
 func (s Subject) removeUnfinished(it *Item, policy string) {
@@ -122,7 +121,7 @@ func (s Subject) removeUnfinished(it *Item, policy string) {
 	}
 	switch f.Verdict {
 	case verdict.Ours, verdict.Presumed:
-		it.Action, it.Needs, it.Calls = action.Delete, []Grant{GrantDelete}, []string{s.recorded().DeleteCall()}
+		it.Action, it.Needs, it.Calls = action.Delete, []Grant{GrantDelete}, []string{s.recordedSchema().DeleteCall()}
 		it.explain(f.Why...)
 		it.also(words.ReclaimedThenDeleted.With())
 		if f.Verdict == verdict.Presumed {
@@ -146,41 +145,4 @@ func (s Subject) removeUnfinished(it *Item, policy string) {
 // Keeps reports whether a policy keeps the object. RetainExceptOnCreate deletes only when a create is rolled back.
 func Keeps(policy string) bool {
 	return policy == record.PolicyRetain || policy == record.PolicyRetainOnCreate
-}
-
-// DeleteOf builds the request to delete the record's object as it was read.
-func (s Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Delete {
-	r := s.Record
-	d := resource.Delete{Key: r.Key, Expect: r.Identity, Nonce: r.Nonce, Recorded: r.Params, Consent: consent,
-		Snapshot: r.DeletionPolicy == record.PolicySnapshot || r.UpdateReplacePolicy == record.PolicySnapshot} // one too many loses nothing
-	//seed:delete-identity
-	if d.Expect.IsZero() && obs != nil {
-		d.Expect = obs.Identity
-	}
-	switch {
-	case r.Pending == nil || r.Incomplete != "": // Params has what was found of a half-made object
-	case d.Expect.IsZero() && !s.Provider.Schema().Taggable(): // only params identify it: either the old or the pending ones
-		if len(r.Params) == 0 || obs == nil || len(s.differingFrom(r.Params, obs)) > 0 {
-			d.Recorded = r.Pending
-		}
-	default: // the members of both are ours and must be removed first
-		d.Recorded = JoinMembers(r.Params, r.Pending)
-	}
-	if d.Expect.IsZero() && obs != nil {
-		d.Recorded = s.asRead(d.Recorded, obs)
-	}
-	return d
-}
-
-// asRead respells equivalent params as the read had them, because the provider compares literally. Secrets compare by reference.
-func (s Subject) asRead(params value.Map, obs *resource.Observation) value.Map {
-	moved := s.differingFrom(params, obs)
-	for _, f := range s.recorded().Params {
-		// A loose field may be the same although the service fills parts in and hides others.
-		same := f.Loose && params[f.Name].IsSet() && obs.Params[f.Name].IsSet() && !slices.ContainsFunc(moved, func(p value.Path) bool { return p.Top() == f.Name })
-		if same || params[f.Name].HasReference() || (f.Type == resource.TJSON || f.Loose) && diff.Equal(&f, params[f.Name], obs.Params[f.Name], s.Sealer) {
-			params = params.With(f.Name, obs.Params[f.Name])
-		}
-	}
-	return params
 }

@@ -57,31 +57,31 @@ func tagWords(t resource.Tags) string {
 }
 
 // Moved lists what changed between a plan and a later read: identity, owner, verdict and compared fields.
-func Moved(was, now *Item) []string {
+func Moved(planned, now *Item) []string {
 	var out []string
-	say := func(what, before, after string) {
+	compare := func(what, before, after string) {
 		if before != after {
 			out = append(out, words.Moved.With(what, cmp.Or(before, "none"), cmp.Or(after, "none")).String())
 		}
 	}
-	say("the finding", verdictOf(was.Finding), verdictOf(now.Finding))
-	if was.Finding != nil && now.Finding != nil {
-		say("what was found", candidates(was.Finding), candidates(now.Finding))
+	compare("the finding", verdictOf(planned.Finding), verdictOf(now.Finding))
+	if planned.Finding != nil && now.Finding != nil {
+		compare("the list of candidates", candidates(planned.Finding), candidates(now.Finding))
 	}
-	if was.Finding == nil && now.Finding == nil {
-		before, after := cmp.Or(was.Seen[seenObject], "absent"), cmp.Or(now.Seen[seenObject], "absent")
-		say(seenObject, before, after)
+	if planned.Finding == nil && now.Finding == nil {
+		before, after := cmp.Or(planned.Seen[seenObject], "absent"), cmp.Or(now.Seen[seenObject], "absent")
+		compare(seenObject, before, after)
 		facts := maps.Clone(now.Seen)
 		if before == after && facts != nil {
-			maps.Copy(facts, was.Seen)
+			maps.Copy(facts, planned.Seen)
 		}
 		delete(facts, seenObject)
 		for _, f := range slices.Sorted(maps.Keys(facts)) {
-			say(f, was.Seen[f], now.Seen[f])
+			compare(f, planned.Seen[f], now.Seen[f])
 		}
 	}
-	if len(was.Fields) > 0 && len(now.Fields) > 0 {
-		out = append(out, movedFields(was.Fields, now.Fields)...)
+	if len(planned.Fields) > 0 && len(now.Fields) > 0 {
+		out = append(out, movedFields(planned.Fields, now.Fields)...)
 	}
 	return out
 }
@@ -98,13 +98,13 @@ func candidates(f *recovery.Finding) string {
 	for _, c := range f.Candidates {
 		out = append(out, c.Physical)
 	}
-	return strings.Join(out, ", ")
+	return "[" + strings.Join(out, ", ") + "]"
 }
 
 // movedFields compares what was observed of the fields that the template sets.
-func movedFields(was, now []diff.Field) []string {
+func movedFields(planned, now []diff.Field) []string {
 	before := map[value.Path]value.Value{}
-	for _, f := range was {
+	for _, f := range planned {
 		if f.By == diff.ByConfig {
 			before[f.Path] = f.Observed
 		}

@@ -1,0 +1,142 @@
+package deploy
+
+import (
+	"context"
+
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/recovery"
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/engine/verdict"
+	"reclaim/engine/words"
+)
+
+// reclaim records an object that the evidence shows to be ours (S16).
+func (t *task) reclaim(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
+	if s.Finding == nil {
+		return t.reclaimByTags(ctx, s, it)
+	}
+	c := chosen(s.Finding)
+	if c == nil {
+		return ending{event.Unsure, s.Finding.Summary}
+	}
+	if s.Finding.Verdict == verdict.Adopting {
+		return t.adoptObject(ctx, s.Record, c.Observation)
+	}
+	rec, begun := s.Record, t.acted
+	t.attach(rec, c.Observation)
+	if s.Finding.Verdict == verdict.Presumed || s.Finding.Verdict == verdict.HalfMade || s.Finding.Row == "6" {
+		rec.Origin = record.Presumed
+	}
+	rec.AckedAt = t.now().UTC()
+	rec.Pending = sentParams(rec)
+	why := words.RunReclaimed.With(words.Verdict(string(s.Finding.Verdict))).String()
+	if rec.Incomplete = s.Finding.Incomplete; rec.Incomplete == "" {
+		if t.recovers && t.provider.Schema().KeyByParams() { // a search may show less than a read
+			t.reuseRead(c.Observation)
+		}
+		return t.save(ctx, rec, why)
+	}
+	rec.Params = t.env.Sealer.SealMap(plan.AsFound(rec.Intent, c.Observation))
+	switch end := t.save(ctx, rec, why); {
+	case end.ended():
+		return end
+	case begun: // no plan has shown how to finish it
+		return failed(words.HalfMadeKept.With(rec.Incomplete, rec.ID))
+	case t.allowed != nil:
+		return ends(event.Done, words.HalfMadeKept.With(rec.Incomplete, rec.ID))
+	}
+	return proceed
+}
+
+// reclaimByTags records an object that carries our tags and has no record (S5).
+func (t *task) reclaimByTags(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
+	rec := t.recordFor(s, it, s.Look.Object())
+	rec.Origin, rec.Status = record.ByCreate, record.Updating
+	return t.save(ctx, rec, words.RunReclaimedByTags.With().String(), t.dropGone(s)...)
+}
+
+// takeOver adopts an object that the user named. It gets ownership tags but no nonce (S4).
+func (t *task) takeOver(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
+	if s.Finding != nil {
+		c := chosen(s.Finding)
+		if c == nil {
+			return ending{event.Unsure, s.Finding.Summary}
+		}
+		return t.adoptObject(ctx, s.Record, c.Observation)
+	}
+	if s.Record == nil {
+		obs := s.Look.Object()
+		return t.adoptObject(ctx, t.recordFor(s, it, obs), obs, t.dropGone(s)...)
+	}
+	return t.adoptObject(ctx, s.Record, s.Look.Obs)
+}
+
+// recordFor returns a new record for an existing object.
+func (t *task) recordFor(s *plan.Subject, it *plan.Item, obs *resource.Observation) *record.Record {
+	rec := &record.Record{Stack: t.stack, ID: it.ID, Type: it.Type, Gen: it.Gen, CreatedBy: t.hold.Execution}
+	s.Annotate(rec)
+	t.attach(rec, obs)
+	return rec
+}
+
+// attach points a record at an object.
+func (t *task) attach(rec *record.Record, obs *resource.Observation) {
+	schema := t.provider.Schema()
+	if p, ok := t.env.Cloud.Provider(rec.Type); ok {
+		schema = p.Schema() // the template may name another type by now
+	}
+	rec.SetKey(schema, obs.Key)
+	rec.Identity, rec.Filled = obs.Identity, nil
+	known := []value.Map{rec.Params, rec.Pending}
+	if rec.Intent != nil {
+		known = append(known, rec.Intent.Params)
+	}
+	rec.Output = t.env.Sealer.SealMap(schema.Conceal(obs.Output, known...))
+	rec.Nonce = obs.Owner[resource.TagNonce]
+	rec.Status = record.Acknowledged
+	if schema.Identity == resource.Upsert {
+		rec.Status = record.Updating // so that it is not judged again
+	}
+}
+
+// sentParams returns the params of a record's unfinished create, or nil.
+func sentParams(rec *record.Record) value.Map {
+	if rec.Intent == nil {
+		return nil
+	}
+	return rec.Intent.Params
+}
+
+// adoptObject writes the adopting record, then the tags, then hands over to the ordinary diff.
+func (t *task) adoptObject(ctx context.Context, rec *record.Record, obs *resource.Observation, with ...change) ending {
+	t.attach(rec, obs)
+	rec.Status, rec.Origin, rec.Nonce, rec.InFlight = record.Adopting, record.ByAdopt, "", nil
+	rec.Params = nil // none of the adopted object's members is ours (S26)
+	if end := t.save(ctx, rec, words.RunTakingOver.With().String(), with...); end.ended() {
+		return end
+	}
+	mark := resource.Change{Key: obs.Key, Desired: obs.Params, Observed: obs}
+	if t.provider.Schema().HasTags() {
+		mark.Own = t.tags("")
+	}
+	calls, err := t.provider.Sync(mark)
+	if err != nil {
+		return failed(words.RunNotTagged.With(err))
+	}
+	if end := t.runCalls(ctx, rec, calls); end.ended() {
+		return end
+	}
+	rec.Status, rec.Pending = record.Updating, nil
+	return t.save(ctx, rec, words.RunTakenOver.With().String())
+}
+
+// chosen returns the finding's only remaining candidate, or nil.
+func chosen(f *recovery.Finding) *recovery.Candidate {
+	if len(f.Candidates) != 1 || f.Candidates[0].Observation == nil {
+		return nil
+	}
+	return &f.Candidates[0]
+}

@@ -1,0 +1,69 @@
+package deploy
+
+import (
+	"context"
+	"time"
+
+	"reclaim/engine/crash"
+	"reclaim/engine/event"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/engine/words"
+)
+
+// Clock is the engine's time.
+type Clock interface {
+	Now() time.Time
+	// Sleep returns early with the context's error.
+	Sleep(ctx context.Context, d time.Duration) error
+}
+
+// WallClock is the real clock.
+func WallClock() Clock { return wall{} }
+
+type wall struct{}
+
+func (wall) Now() time.Time { return time.Now() }
+
+func (wall) Sleep(ctx context.Context, d time.Duration) error {
+	t := time.NewTimer(d)
+	defer t.Stop()
+	select {
+	case <-t.C:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+func earlier(a, b time.Time) time.Time {
+	if a.Before(b) {
+		return a
+	}
+	return b
+}
+
+func later(a, b time.Time) time.Time {
+	if a.After(b) {
+		return a
+	}
+	return b
+}
+
+func windowEnd(rec *record.Record, s *resource.Schema) time.Time {
+	return rec.TouchedAt.Add(crash.Scale(s.Window))
+}
+
+func (s *shared) now() time.Time { return s.env.Clock.Now() }
+
+// sleepUntil shows why the task waits, unless the time has passed. It ends the task if the run is stopped meanwhile.
+func (t *task) sleepUntil(ctx context.Context, until time.Time, why words.Fact) ending {
+	if !until.After(t.now()) {
+		return proceed
+	}
+	t.phase("wait", why.String(), until)
+	if t.env.Clock.Sleep(ctx, until.Sub(t.now())) != nil {
+		return ends(event.Skipped, words.RunStopped.With())
+	}
+	return proceed
+}

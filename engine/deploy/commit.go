@@ -1,0 +1,97 @@
+package deploy
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"reclaim/engine/crash"
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/words"
+)
+
+// save writes a record and the other changes in one transaction.
+func (t *task) save(ctx context.Context, rec *record.Record, why string, with ...change) ending {
+	if err := t.journal.commit(ctx, append(with, change{rec: rec, step: record.StepPersist(rec.ID), why: why})...); err != nil {
+		return t.commitFailed(err)
+	}
+	t.acted = true
+	return proceed
+}
+
+// dropRecord drops a record and commits the other changes in one transaction.
+func (t *task) dropRecord(ctx context.Context, rec *record.Record, tomb *record.Tombstone, why string, r event.Result, with ...change) ending {
+	if err := t.journal.drop(uncancelled(ctx, rec.ID), rec, tomb, why, with...); err != nil {
+		return t.commitFailed(err)
+	}
+	t.acted = true
+	return ending{r, why}
+}
+
+// dropChange is the change that drops a record together with the start of its successor.
+func (t *task) dropChange(rec *record.Record, why string) change {
+	return change{rec: rec, drop: true, tomb: t.lateCreateTombstone(rec), step: record.StepDropped(rec.ID), why: why}
+}
+
+// dropGone drops the record whose object is gone, if another object replaces it.
+func (t *task) dropGone(s *plan.Subject) []change {
+	if s.Elsewhere != nil {
+		return []change{t.dropElsewhere(s.Elsewhere)}
+	}
+	if s.Gone == nil {
+		return nil
+	}
+	return []change{t.dropChange(s.Gone, words.RunGoneSince.With().String())}
+}
+
+func (t *task) commitFailed(err error) ending {
+	if c, ok := errors.AsType[*record.ClaimedError](err); ok {
+		return ends(event.Blocked, words.RunNameShared.With(c))
+	}
+	if errors.Is(err, record.ErrConflict) {
+		return ends(event.Stale, words.RunRecordChanged.With())
+	}
+	return ending{event.Skipped, err.Error()}
+}
+
+// writeFailed turns a failed transaction into an ending.
+func (s *shared) writeFailed(err error) ending {
+	s.halt.onWrite(err)
+	if errors.Is(err, record.ErrConflict) {
+		return ends(event.Stale, words.RunChangedMeanwhile.With(err))
+	}
+	if c, ok := errors.AsType[*record.ClaimedError](err); ok {
+		return ending{event.Blocked, c.Error()}
+	}
+	return failed(err)
+}
+
+// step returns a journal step of this run.
+func (s *shared) step(name, detail string) record.Step {
+	return record.Step{At: s.now().UTC(), Stack: s.stack, Name: name, Detail: detail}
+}
+
+func (s *shared) tombstone(rec *record.Record, why, note string) *record.Tombstone {
+	return &record.Tombstone{Stack: s.stack, ID: rec.ID, Type: rec.Type, Gen: rec.Gen, Key: rec.Key, Identity: rec.Identity, Nonce: rec.Nonce,
+		Nonces: rec.Nonces(), Why: why, Note: note, Who: s.env.Owner.User, At: s.now().UTC()}
+}
+
+// lateCreateTombstone returns a tombstone if an unanswered create may still produce an object, else nil (S18, S21).
+func (s *shared) lateCreateTombstone(rec *record.Record) *record.Tombstone {
+	maybe := func(i record.Intent) bool {
+		return slices.ContainsFunc(i.Attempts, func(a record.Attempt) bool {
+			return a.MaybeExecuted() && a.Outcome != record.Confirmed
+		})
+	}
+	if !slices.ContainsFunc(rec.Intents(), maybe) {
+		return nil
+	}
+	return s.tombstone(rec, "deleted", words.RunEarlierUnanswered.With().String())
+}
+
+// uncancelled returns a context that survives cancellation, so that an answer is always recorded.
+func uncancelled(ctx context.Context, id string) context.Context {
+	return crash.With(context.WithoutCancel(ctx), id)
+}

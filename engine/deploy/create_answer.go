@@ -1,0 +1,225 @@
+package deploy
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+)
+
+// recordAnswer commits an attempt's outcome, and reports whether to retry it.
+func (t *task) recordAnswer(ctx context.Context, s *plan.Subject, rec *record.Record, created resource.Created, err error,
+	retries *retrier) (end ending, retry bool) {
+	if err == nil || created.Incomplete != "" && len(created.Key) > 0 {
+		if len(created.Key) == 0 {
+			created.Key = rec.Intent.Key
+		}
+		if len(created.Key) > 0 {
+			return t.acknowledge(ctx, s, rec, created), false
+		}
+		err = &resource.Error{Kind: resource.Uncertain, Op: t.provider.Schema().CreateCall(), Executed: resource.Perhaps,
+			Err: words.RunNoID.With()} // S8
+	}
+	last := rec.Intent.Last()
+	last.Outcome, last.Message = outcomeOf(err), err.Error()
+	if e, ok := errors.AsType[*resource.Error](err); ok {
+		last.Code, last.RequestID = e.Code, e.RequestID
+	}
+	last.Spent = last.Request != "" && last.Outcome != record.Unsure || last.Outcome == record.Refused && resource.Is(err, resource.Rejected)
+	detail := words.RunTry.With(last.N, last.Outcome, last.Code).String()
+	if werr := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCreating(rec.ID, rec.Gen), detail); werr != nil {
+		return ending{event.Unsure, werr.Error()}, false
+	}
+	switch {
+	case ctx.Err() != nil && last.Outcome == record.Unsure:
+		return ends(event.Unsure, words.RunStoppedCreating.With()), false
+	case last.Outcome != record.Refused:
+		//seed:read-before-retry
+		return proceed, false
+	}
+	end, retry = failed(err), retries.shouldRetry(err)
+	if retry && last.Spent { // the same token would return the same error
+		t.renewIntent(rec, s.Desired)
+	}
+	return end, retry
+}
+
+// outcomeOf classifies a create's error (S10).
+func outcomeOf(err error) record.Outcome {
+	switch {
+	case resource.Is(err, resource.AlreadyExists):
+		return record.Exists
+	case resource.DefinitelyNotExecuted(err):
+		return record.Refused
+	default:
+		//seed:unanswered-create
+		return record.Unsure
+	}
+}
+
+// acknowledge commits key, identity and output before any further call (S8).
+func (t *task) acknowledge(ctx context.Context, s *plan.Subject, rec *record.Record, created resource.Created) ending {
+	schema := t.provider.Schema()
+	now := t.now().UTC()
+	rec.SetKey(schema, created.Key)
+	rec.Identity, rec.Output = created.Identity, t.env.Sealer.SealMap(created.Output)
+	rec.AckedAt, rec.TouchedAt, rec.Nonce = now, now, rec.Intent.Nonce
+	rec.Intent.Last().Outcome = record.Confirmed
+	rec.Params = rec.Intent.Params.Without(created.Unsent...)
+	rec.Status, rec.Pending = record.Acknowledged, rec.Intent.Params
+	rec.Incomplete, rec.Running = created.Incomplete, created.Running
+	//seed:acknowledge
+	trusted := conclusive(schema, rec)
+	applied := trusted && len(created.Unsent) == 0 && rec.Running == ""
+	complete := applied && hasAllOutputs(schema, created.Output)
+	if complete {
+		rec.Status, rec.Pending, rec.Intent = record.Created, nil, rec.Intent.Settled()
+	}
+	if err := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepPersist(rec.ID), words.RunAccepted.With().String()); err != nil {
+		t.keepEvidence(ctx, rec, err)
+		return ends(event.Unsure, words.RunCreateNotRecorded.With(err))
+	}
+	switch {
+	case rec.Running != "":
+		t.publish(s.Desired, created.Output)
+		return ends(event.Done, words.NotAwaited.With())
+	case complete:
+		t.publish(s.Desired, created.Output)
+		t.recordFilled(ctx, rec, nil)
+		return done("")
+	case applied: // only a read for the other outputs is left
+		t.publish(s.Desired, created.Output)
+		t.releaseDependents()
+	case trusted && !schema.Tokened() && created.Identity.UniqueID != "" && hasAllOutputs(schema, created.Output) && !outputsMove(schema):
+		return t.sendRest(ctx, s, rec, created)
+	case rec.Incomplete != "":
+		return t.leaveHalfMade(ctx, rec, rec.Incomplete)
+	case schema.Identity == resource.Upsert:
+		return t.verifyUpsert(ctx, rec)
+	}
+	return proceed
+}
+
+// conclusive reports whether the acknowledgement alone shows that the object is there, ours and ready.
+func conclusive(schema *resource.Schema, rec *record.Record) bool {
+	//seed:read-back
+	if schema.Serial.ReadBack {
+		return false
+	}
+	replayed := rec.Intent.Token != "" && len(rec.Intent.Attempts) > 1 // the object may be gone since
+	return rec.Incomplete == "" && !replayed && schema.Identity != resource.Upsert && !schema.Settles
+}
+
+// sendRest writes the params that the create could not carry. The acknowledgement said all that a read would (S45).
+func (t *task) sendRest(ctx context.Context, s *plan.Subject, rec *record.Record, created resource.Created) ending {
+	params, err := t.withSecrets(ctx, s.Desired)
+	if err != nil {
+		return failed(err)
+	}
+	fresh := &resource.Observation{Key: rec.Key, Identity: rec.Identity, Params: params.Without(created.Unsent...), Output: created.Output}
+	calls, err := t.provider.Sync(resource.Change{Key: rec.Key, Desired: params, Recorded: rec.Params, Observed: fresh, Write: created.Unsent})
+	if err != nil {
+		return failed(err)
+	}
+	if end := t.runCalls(ctx, rec, calls); end != proceed {
+		return end
+	}
+	rec.Params, rec.Pending = rec.Pending, nil
+	s.Annotate(rec)
+	rec.Status, rec.Intent = record.Created, rec.Intent.Settled()
+	if end := t.save(uncancelled(ctx, rec.ID), rec, words.RunInSync.With().String()); end.ended() {
+		return end
+	}
+	t.publish(s.Desired, created.Output)
+	t.recordFilled(ctx, rec, created.Unsent)
+	return done("")
+}
+
+// verifyUpsert polls after an upsert until a read shows our nonce or, without tags, our params (S9). Otherwise recovery judges it.
+func (t *task) verifyUpsert(ctx context.Context, rec *record.Record) ending {
+	schema := t.provider.Schema()
+	for n := 0; ; n++ {
+		l := t.read(ctx, rec.Key)
+		if l.Err != nil && !resource.Is(l.Err, resource.NotReady) {
+			return proceed
+		}
+		if l.Obs != nil && !schema.Untagged(l.Obs) {
+			if !t.showsOurWrite(schema, rec, l.Obs) {
+				return proceed
+			}
+			rec.Identity, rec.Status = l.Obs.Identity, record.Updating
+			t.reuseRead(l.Obs)
+			return t.save(ctx, rec, words.RunVerified.With().String())
+		}
+		until := windowEnd(rec, schema)
+		if !t.now().Before(until) {
+			return proceed
+		}
+		t.phase("wait", words.RunNotVisible.With().String(), until)
+		if !t.poll(ctx, n) {
+			return ends(event.Unsure, words.RunStoppedUnverified.With())
+		}
+	}
+}
+
+func (t *task) showsOurWrite(schema *resource.Schema, rec *record.Record, obs *resource.Observation) bool {
+	if schema.Taggable() {
+		return obs.Owner[resource.TagNonce] == rec.Intent.Nonce
+	}
+	equal, _ := diff.EqualParams(schema, rec.Intent.Params, obs.Params, obs.Gaps, t.env.Sealer)
+	return equal && rec.Intent.Preflight.Absent
+}
+
+// hasAllOutputs reports whether a create returned every output.
+func hasAllOutputs(s *resource.Schema, output value.Map) bool {
+	return !slices.ContainsFunc(s.Outputs, func(o resource.Output) bool { return !output[o.Name].IsSet() })
+}
+
+// keepEvidence saves an acknowledgement that could not be committed: as evidence (S34), or for the emergency file (S36).
+func (t *task) keepEvidence(ctx context.Context, rec *record.Record, why error) {
+	e := record.Evidence{At: t.now().UTC(), Stack: t.stack, ID: rec.ID, Type: rec.Type, Gen: rec.Gen, Nonce: rec.Intent.Nonce,
+		Key: rec.Key, Identity: rec.Identity, Execution: t.hold.Execution, Epoch: t.hold.Epoch, Source: "stale holder"}
+	//seed:late-evidence
+	if errors.Is(why, record.ErrStale) && t.env.Store.AddEvidence(uncancelled(ctx, rec.ID), e) == nil {
+		return
+	}
+	//seed:emergency
+	t.halt.keepLost(e)
+}
+
+// onAccepted records the request's ID as soon as the service gives it, so that a recovery can ask for its status.
+func (t *task) onAccepted(ctx context.Context, rec *record.Record) func(string) {
+	return func(name string) {
+		//seed:request-name
+		rec.Intent.Last().Request = name
+		_ = t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCreating(rec.ID, rec.Gen), "request "+name) // the journal halts the run
+	}
+}
+
+// leaveHalfMade records a failed create that left an object. The next plan decides what to do with it.
+func (t *task) leaveHalfMade(ctx context.Context, rec *record.Record, why string) ending {
+	//seed:half-made-owner
+	if l := t.read(ctx, rec.Key); l.Obs != nil && stillOurs(rec, l.Obs) {
+		t.attach(rec, l.Obs)
+		rec.Params = t.env.Sealer.SealMap(plan.AsFound(rec.Intent, l.Obs))
+		if end := t.save(uncancelled(ctx, rec.ID), rec, words.HalfMade.With(why).String()); end.ended() {
+			return end
+		}
+	}
+	return failed(words.HalfMadeKept.With(why, rec.ID))
+}
+
+// stillOurs reports whether a read shows the object that the create left, and not another one under its name.
+func stillOurs(rec *record.Record, obs *resource.Observation) bool {
+	if same, known := rec.Identity.Same(obs.Identity); known {
+		return same
+	}
+	return obs.Owner[resource.TagNonce] == rec.Nonce
+}

@@ -1,0 +1,88 @@
+package deploy
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/recovery"
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/engine/verdict"
+	"reclaim/engine/words"
+)
+
+// maxAttempts limits unanswered creates in one run. Refusals count against retryBudget instead.
+const maxAttempts = 6
+
+// retry repeats a create. It reuses the intent only if that created nothing and the params are the same (S15).
+func (t *task) retry(ctx context.Context, s *plan.Subject) ending {
+	rec := s.Record
+	if rec.Intent == nil {
+		return ends(event.Blocked, words.RunNoRequest.With(t.line("recover", t.stack.String(), "--decide", rec.ID+"=let-go")))
+	}
+	if t.attempts >= maxAttempts {
+		return ends(event.Unsure, words.RunTooManyTries.With(t.attempts, s.Finding.Summary))
+	}
+	if s.Finding.Verdict == verdict.Replayable {
+		return t.replay(ctx, s)
+	}
+	if value.OfMap(s.Desired).HasHash() {
+		return ends(event.Blocked, words.RunRetryNeedsSecrets.With())
+	}
+	// A used token always returns its first result (S11).
+	same := s.Finding.Verdict == verdict.NotCreated && !t.provider.Schema().Tokened() &&
+		value.DigestMap(rec.Intent.Params) == value.DigestMap(t.env.Sealer.SealMap(s.Desired))
+	if !same {
+		rec.Former = rec.Intents()
+		if end := t.preflight(ctx, s); end.ended() {
+			return end
+		}
+		if c := t.newCandidate(s.Finding, s.Look.Ours); c != "" {
+			return ends(event.Unsure, words.RunAppeared.With(c, t.line("recover", t.stack.String())))
+		}
+		former := rec.Intent
+		rec.Intent = t.newIntent(s)
+		rec.Intent.DeleteFirst, rec.Intent.Replaces = former.DeleteFirst, former.Replaces
+		if len(rec.Intent.Key) > 0 {
+			rec.SetKey(t.provider.Schema(), rec.Intent.Key)
+		}
+	}
+	return t.send(ctx, s, rec)
+}
+
+// replay repeats the identical request, even if the template has changed: a new token could create a second object (S11).
+func (t *task) replay(ctx context.Context, s *plan.Subject) ending {
+	params, same := recovery.Identical(t.provider, t.env.Sealer, t.stores[0], s.Record, s.Desired)
+	if !same {
+		return ends(event.Unsure, words.TokenConflict.With())
+	}
+	first := *s
+	first.Desired = params
+	if end := t.send(ctx, &first, s.Record); end.result != event.Done {
+		return end
+	}
+	return proceed
+}
+
+// newCandidate returns an object with our tags that the finding missed. The earlier request may have created it.
+func (t *task) newCandidate(f *recovery.Finding, ours []resource.Candidate) string {
+	for _, c := range ours {
+		physical := t.provider.Schema().Physical(c.Key)
+		if !slices.ContainsFunc(f.Candidates, func(judged recovery.Candidate) bool { return judged.Physical == physical }) {
+			return physical
+		}
+	}
+	return ""
+}
+
+// renewIntent replaces an intent that is known to have created nothing.
+func (t *task) renewIntent(rec *record.Record, params value.Map) {
+	rec.Former = rec.Intents()
+	next := *rec.Intent
+	next.Nonce, next.Attempts, next.At = random(16), nil, t.now().UTC()
+	t.setToken(&next, params)
+	rec.Intent = &next
+}

@@ -1,0 +1,186 @@
+package deploy
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"reclaim/engine/action"
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/recovery"
+	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
+	"reclaim/engine/words"
+)
+
+// applyVerdict applies the user's decision or the automatic choice (S19) to an uncertain record.
+func (t *task) applyVerdict(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
+	f := s.Finding
+	if f == nil {
+		return proceed
+	}
+	if d := t.decision; d != nil {
+		t.decision = nil
+		return t.applyDecision(ctx, s, it, d)
+	}
+	if it.Action == action.Blocked {
+		t.emitVerdict(f, "", "")
+		return proceed
+	}
+	//seed:verdict-gone
+	if f.Verdict == verdict.Gone { // the plan creates it again or drops its record
+		t.emitVerdict(f, "", "")
+		if t.allowed != nil {
+			return ends(event.Done, words.RunNothingToRecover.With(f.Summary))
+		}
+		return proceed
+	}
+	if !f.Auto || !t.auto {
+		t.emitVerdict(f, "", "")
+		return ending{event.Unsure, cmp.Or(f.Summary, string(f.Verdict))}
+	}
+	switch {
+	case f.Default == action.Wait:
+		t.emitVerdict(f, action.Wait, "")
+	case f.Default == action.Retry && it.Action != action.Create:
+		t.emitVerdict(f, "", "") // a removal never retries a create
+	default:
+		t.emitVerdict(f, f.Default, "beyond doubt")
+	}
+	if c := f.Target(); c != nil {
+		//seed:target
+		return t.choose(f, c.Physical)
+	}
+	return proceed
+}
+
+// applyDecision applies the user's decision, unless its facts have changed (S17).
+func (t *task) applyDecision(ctx context.Context, s *plan.Subject, it *plan.Item, d *record.Decision) ending {
+	f := s.Finding
+	//seed:decision-facts
+	if d.Rev != f.Rev || d.Facts != f.Facts || d.Verdict != string(f.Verdict) {
+		return ends(event.Stale, words.RunDecisionVoid.With(words.Choice(string(d.Choice)), listChanges(changesSince(d, f)), f.Summary))
+	}
+	if _, ok := f.Option(d.Choice, d.Physical); !ok {
+		return ends(event.Blocked, words.RunNotOffered.With(words.Choice(string(d.Choice)), words.Verdict(string(f.Verdict))))
+	}
+	t.emitVerdict(f, d.Choice, "decided by "+d.Who)
+	it.Reason, it.Needs = "", nil
+	switch d.Choice {
+	case action.Reclaim, action.Continue:
+		it.Action = action.Reclaim
+		return t.choose(f, d.Physical)
+	case action.Adopt:
+		it.Action = action.Adopt
+		return t.choose(f, d.Physical)
+	case action.Retry:
+		it.Action = action.Create
+	case action.Wait:
+		it.Action = action.Wait
+	case action.Abandon:
+		return t.abandon(ctx, s, d)
+	case action.Delete:
+		if end := t.choose(f, d.Physical); end.ended() {
+			return end
+		}
+		return t.deleteFound(ctx, s)
+	default:
+		return ends(event.Unsure, words.RunLeftAlone.With(f.Summary))
+	}
+	return proceed
+}
+
+// choose removes all other candidates from the finding.
+func (t *task) choose(f *recovery.Finding, physical string) ending {
+	var kept []recovery.Candidate
+	for _, c := range f.Candidates {
+		if physical == "" || c.Physical == physical {
+			kept = append(kept, c)
+		}
+	}
+	if len(kept) != 1 || kept[0].Observation == nil {
+		return ends(event.Blocked, words.RunChooseOne.With(t.planned.ID))
+	}
+	f.Candidates = kept
+	return proceed
+}
+
+// maxListed limits the changes that one message lists.
+const maxListed = 5
+
+func listChanges(moved []string) string {
+	if n := len(moved); n > maxListed {
+		moved = append(moved[:maxListed:maxListed], words.RunMore.With(n-maxListed).String())
+	}
+	if len(moved) == 0 {
+		return ""
+	}
+	return ": " + strings.Join(moved, "; ")
+}
+
+// changesSince lists what changed since a decision (S17).
+func changesSince(d *record.Decision, f *recovery.Finding) []string {
+	var out []string
+	if d.Verdict != string(f.Verdict) {
+		out = append(out, words.RunFindingMoved.With(words.Verdict(d.Verdict), words.Verdict(string(f.Verdict))).String())
+	}
+	if d.Rev != f.Rev {
+		out = append(out, words.RunRevisionMoved.With(d.Rev, f.Rev).String())
+	}
+	now := map[string]string{}
+	for _, l := range f.Looks {
+		now[l.Call] = l.Result
+	}
+	for _, l := range d.Looks {
+		if r, looked := now[l.Call]; looked && r != l.Result {
+			out = append(out, words.RunReadMoved.With(l.Call, l.Result, r).String())
+		}
+	}
+	if len(out) == 0 {
+		out = append(out, words.RunObjectMoved.With().String())
+	}
+	return out
+}
+
+// keepUnchosen leaves a tombstone for each object with our marks that the operator passed over, so that orphans lists it.
+// It runs before the reclaim, because no verdict names these objects afterwards.
+func (t *task) keepUnchosen(ctx context.Context) ending {
+	d := t.decision
+	if d == nil || d.Choice != action.Reclaim || d.Physical == "" ||
+		d.Verdict != string(verdict.Ambiguous) && d.Verdict != string(verdict.OtherAttempt) || !t.provider.Schema().Taggable() {
+		return proceed
+	}
+	if end := t.mayContinue(ctx, 0); end.ended() {
+		return end
+	}
+	s, err := t.observe(ctx)
+	if err != nil {
+		return failed(err)
+	}
+	f := s.Finding
+	if f != nil && f.Verdict == verdict.Unknown {
+		return ending{event.Unsure, f.Summary}
+	}
+	if f == nil || f.Rev != d.Rev || f.Facts != d.Facts {
+		return proceed // reconcile reports the void decision
+	}
+	if _, offered := f.Option(d.Choice, d.Physical); !offered {
+		return proceed
+	}
+	for _, c := range f.Candidates {
+		nonce := c.Owner[resource.TagNonce]
+		marked := c.Owner[resource.TagStore] == t.stores[0] || nonce != "" && slices.Contains(s.Record.Nonces(), nonce)
+		if !marked || c.Physical == d.Physical || c.Strike != "" || c.Observation == nil {
+			continue
+		}
+		tomb := record.Tombstone{Stack: t.stack, ID: f.ID, Type: f.Type, Nonces: []string{}, Key: c.Observation.Key, Identity: c.Identity,
+			Nonce: nonce, Why: record.WhyNotChosen, Who: d.Who, At: t.now().UTC()}
+		if err := t.journal.addTombstone(ctx, tomb, t.step(record.StepPersist(f.ID)+":unchosen", c.Physical)); err != nil {
+			return t.writeFailed(err)
+		}
+	}
+	return proceed
+}

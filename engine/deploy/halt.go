@@ -1,0 +1,106 @@
+package deploy
+
+import (
+	"context"
+	"errors"
+	"sync"
+
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+)
+
+// Codes for why a run starts nothing new.
+const (
+	whyExpired     = "credentials expired"
+	whyInterrupted = "interrupted"
+	whyFailed      = "a resource failed"
+	whyLockLost    = "hold lost"
+	whyStoreFailed = "store failed"
+)
+
+// halt tracks why a run starts nothing new, or stops altogether.
+type halt struct {
+	mu      sync.Mutex
+	why     string // "" while all is well
+	fatal   error  // the lock is lost or the store failed: send nothing more
+	lost    []record.Evidence
+	onDrain func(why string)
+}
+
+// onWrite halts the run on a store error, unless the error concerns only one resource.
+func (h *halt) onWrite(err error) {
+	if _, ok := errors.AsType[*record.ClaimedError](err); ok || errors.Is(err, record.ErrConflict) || errors.Is(err, context.Canceled) {
+		return
+	}
+	why := whyStoreFailed
+	if errors.Is(err, record.ErrStale) {
+		why = whyLockLost
+	}
+	h.mu.Lock()
+	if h.fatal == nil {
+		h.fatal = err
+	}
+	h.mu.Unlock()
+	h.drain(why)
+}
+
+// drain stops new changes from starting. The first reason wins.
+func (h *halt) drain(why string) {
+	h.mu.Lock()
+	first := h.why == ""
+	if first {
+		h.why = why
+	}
+	h.mu.Unlock()
+	if first && h.onDrain != nil {
+		h.onDrain(why)
+	}
+}
+
+func (h *halt) draining() string {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.why
+}
+
+func (h *halt) stopped() error {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.fatal
+}
+
+// keepLost keeps an acknowledgement that could not be committed.
+func (h *halt) keepLost(e record.Evidence) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.lost = append(h.lost, e)
+}
+
+func (h *halt) lostEvidence() []record.Evidence {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.lost
+}
+
+// drainExpired drains the run when its credentials ran out: every further call would be refused.
+func (s *shared) drainExpired(err error) {
+	if resource.Is(err, resource.Expired) {
+		s.halt.drain(whyExpired)
+	}
+}
+
+// watchDrain drains the run on an interrupt, until stop is called.
+func (s *shared) watchDrain(ctx context.Context) (stop func()) {
+	over := make(chan struct{})
+	var watcher sync.WaitGroup
+	watcher.Go(func() {
+		select {
+		case <-s.env.Drain:
+			s.halt.drain(whyInterrupted)
+		case <-ctx.Done():
+			s.halt.drain(whyInterrupted)
+		case <-over:
+		}
+	})
+	return func() { close(over); watcher.Wait() }
+}

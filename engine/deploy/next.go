@@ -1,0 +1,69 @@
+package deploy
+
+import (
+	"slices"
+	"strconv"
+
+	"reclaim/engine/command"
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+)
+
+// renewal returns the command that renews expired credentials, or nil.
+func (s *shared) renewal() []string {
+	if cloud, ok := s.env.Cloud.(resource.Expirer); ok && s.halt.draining() == whyExpired {
+		return []string{cloud.Renew()}
+	}
+	return nil
+}
+
+func (s *shared) nextCommands(codes []int, counts map[event.Result]int, uncertain []record.Record) []string {
+	out := s.renewal()
+	login := len(out)
+	if slices.Contains(codes, ExitUncertain) && len(uncertain) > 0 {
+		out = append(out, s.line("recover", s.stack.String()))
+	}
+	if slices.Contains(codes, ExitHeld) {
+		out = append(out, s.line("status", s.stack.String()))
+	}
+	switch {
+	case len(codes) == 0:
+	case s.hold.Of != "":
+		out = append(out, s.line(ResumeArgs(s.hold.Begun(), s.stack.String())...))
+	case len(out) == login && s.resumeArgs != nil:
+		out = append(out, s.line(s.resumeArgs...))
+	}
+	if previous := s.hold.Taken; previous != nil {
+		if args := ResumeArgs(previous.Begun(), s.stack.String()); args != nil {
+			out = append(out, s.line(args...))
+		}
+	}
+	if s.hold.Of == "" && counts[event.Failed] > 0 && s.halt.stopped() == nil && s.journal.createdAny() {
+		out = append(out, s.rollbackLine())
+	}
+	return out
+}
+
+// ResumeArgs returns the arguments that resume an interrupted run. It is nil for a deploy, which needs a new plan.
+func ResumeArgs(run record.Execution, stack string) []string {
+	only := command.Each("--only", run.Only)
+	switch {
+	case run.Verb == record.VerbImport || run.Verb == record.VerbLetGo:
+		return []string{"import", "--from-cloudformation", run.Stack.Name}
+	case run.Of != "":
+		return append([]string{"rollback", run.Of}, only...)
+	case run.Gen > 0: // another generation may be the live one
+		return []string{"orphans", "resolve", stack, run.Only[0], "delete", "--gen", strconv.Itoa(run.Gen)}
+	case run.Verb == string(plan.VerbDestroy):
+		return append([]string{"destroy", stack}, only...)
+	default:
+		return nil
+	}
+}
+
+// line formats a command to suggest.
+func (s *shared) line(args ...string) string { return s.env.Flags.Line(args...) }
+
+func (s *shared) rollbackLine() string { return s.line("rollback", s.hold.Execution) }

@@ -1,0 +1,48 @@
+package deploy
+
+import (
+	"encoding/json"
+
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/words"
+)
+
+// outputs resolves the template's outputs. It returns nil without a template, or on an error.
+func (d *deployment) outputs() []plan.Output {
+	if d.req.Graph == nil {
+		return nil
+	}
+	d.publishRecorded()
+	resolved, err := d.req.Graph.ResolveOutputs(d.known.Facts)
+	if err != nil {
+		d.out.emit(event.Warning{Text: words.RunOutputsFailed.With(err).String()})
+		return nil
+	}
+	return plan.AppendOutputs([]plan.Output{}, resolved, d.env.Sealer)
+}
+
+// publishRecorded publishes the recorded outputs of resources that the run did not reach.
+func (d *deployment) publishRecorded() {
+	for _, r := range d.req.Graph.Resources {
+		rec := d.journal.current(r.ID)
+		if rec == nil || rec.Status != record.Created || rec.Type != r.Type || d.known.Has(r.ID) {
+			continue
+		}
+		d.known.Set(r.ID, r.Schema, plan.Readable(rec.Params), plan.Readable(rec.Output))
+	}
+}
+
+// maxOutputs limits the stored outputs, in bytes of JSON. A run's summary must fit into 1 MiB.
+const maxOutputs = 768 << 10
+
+// keptOutputs returns the outputs to store, or nil if they are too large.
+func (s *shared) keptOutputs(outputs []plan.Output) []plan.Output {
+	b, err := json.Marshal(outputs)
+	if err == nil && len(b) <= maxOutputs {
+		return outputs
+	}
+	s.out.emit(event.Warning{Text: words.RunOutputsTooLarge.With(len(b), maxOutputs).String()})
+	return nil
+}

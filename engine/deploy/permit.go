@@ -1,0 +1,161 @@
+package deploy
+
+import (
+	"slices"
+
+	"reclaim/engine/action"
+	"reclaim/engine/command"
+	"reclaim/engine/diff"
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+)
+
+// permit ends the task if the action goes beyond what was approved.
+func (t *task) permit(it *plan.Item) ending {
+	switch it.Action {
+	case action.Noop, action.Blocked, action.Wait:
+		return proceed
+	}
+	if end := checkSize(it); end.ended() {
+		return end
+	}
+	if t.allowed != nil {
+		return t.permitUnplanned(it)
+	}
+	if t.planned.Action == action.Wait && !t.withinPlan(it) {
+		return ends(event.Stale, words.RunUnplannedAfterWait.With(it.Detail))
+	}
+	if it.Action == action.Adopt && t.acted { // the approval was for one object only
+		return ends(event.Stale, words.RunOtherTakenOver.With(it.Detail))
+	}
+	missing := slices.DeleteFunc(slices.Clone(it.Needs), func(g plan.Grant) bool {
+		return slices.Contains(t.grants, g) || g == plan.GrantChange && t.acted // that finishes an approved change
+	})
+	if len(missing) > 0 {
+		return notApproved(it, missing)
+	}
+	if t.acted || t.withinPlan(it) {
+		return t.permitFields(it)
+	}
+	return ends(event.Stale, words.RunPlanOutdated.With(listChanges(plan.Moved(t.planned, it))))
+}
+
+// maxParams limits a resource's params, in bytes of JSON. A record has up to three copies and must fit into 1 MiB (S8).
+const maxParams = 320 << 10
+
+// checkSize refuses params that are too large to record, before anything is sent.
+func checkSize(it *plan.Item) ending {
+	switch it.Action {
+	case action.Create, action.Update, action.Replace:
+	default:
+		return proceed
+	}
+	size, err := record.Size(it.Desired)
+	if err != nil {
+		return failed(words.RunNotEncoded.With(err))
+	}
+	if size > maxParams {
+		return failed(words.RunTooLarge.With(size, maxParams))
+	}
+	return proceed
+}
+
+// permitUnplanned limits a task without a plan item. A recovery only retries creates, and never makes a doubtful or lossy update.
+func (t *task) permitUnplanned(it *plan.Item) ending {
+	doubted := it.Action == action.Update && (slices.Contains(it.Needs, plan.GrantPresumed) || it.Loss != "")
+	if slices.Contains(t.allowed, it.Action) && (it.Action != action.Create || it.Finding != nil) && !doubted {
+		return proceed
+	}
+	return ends(event.Done, words.RunLeftForPlan.With(it.Detail))
+}
+
+// withinPlan reports whether the run's first decision stays within the plan.
+func (t *task) withinPlan(it *plan.Item) bool {
+	p := t.planned
+	switch {
+	case p.Action == action.Wait:
+		return it.Action == action.Create || it.Action == action.Reclaim || it.Action == action.Update || it.Action == action.Delete
+	case it.Action == action.Delete && len(it.Calls) == 0:
+		return p.Action == action.Delete
+	case it.Action == action.Replace && p.MayBeReplaced():
+		return it.Facts == p.Facts
+	default:
+		return it.Action == p.Action && it.Facts == p.Facts
+	}
+}
+
+// permitFields refuses to write fields that the plan did not show, except on an object that this run created.
+func (t *task) permitFields(it *plan.Item) ending {
+	switch t.planned.Action {
+	case action.Create, action.Replace:
+		return proceed
+	case action.Wait:
+		return t.permitAfterWait(it)
+	}
+	if it.Action == action.Replace && !t.planned.MayBeReplaced() {
+		return ends(event.Blocked, words.RunUnplannedReplace.With(it.Detail))
+	}
+	shown, planned := map[string]bool{}, map[value.Path]value.Value{}
+	for _, f := range t.planned.Fields {
+		//seed:shown-fields
+		if planned[f.Path] = f.Observed; f.Verdict != diff.Match { // nobody approved writing a field that matched
+			shown[f.Path.Top()] = true
+		}
+	}
+	for _, f := range it.Fields {
+		if old, compared := planned[f.Path]; compared && f.Verdict == diff.Differs && value.Equal(old, f.Observed) {
+			shown[f.Path.Top()] = true // the object is unchanged; a dependency gave the field a new value
+		}
+	}
+	write, _, _ := plan.Sort(it.Fields)
+	for _, w := range write {
+		if !shown[w] {
+			return ends(event.Stale, words.RunFieldChanged.With(w))
+		}
+	}
+	return proceed
+}
+
+// permitAfterWait allows only the template's changes after a planned wait. The plan could not show drift, so that needs a new plan.
+func (t *task) permitAfterWait(it *plan.Item) ending {
+	//seed:after-wait
+	if t.planned.Status != record.Created {
+		return proceed
+	}
+	for _, f := range it.Fields {
+		if f.Immutable || f.Verdict != diff.Differs || slices.Contains(t.editedParams, f.Path.Top()) {
+			continue
+		}
+		if f.Observed.IsSet() && value.Equal(f.Desired, f.Recorded) {
+			return ends(event.Stale, words.RunFieldChangedUnseen.With(f.Path))
+		}
+		t.editedParams = append(t.editedParams, f.Path.Top())
+	}
+	return proceed
+}
+
+// notApproved ends a task that lacks approvals, and names the flags that give them.
+func notApproved(it *plan.Item, missing []plan.Grant) ending {
+	lacking := *it
+	lacking.Needs = missing
+	flags := lacking.Approvals(nil)
+	if len(flags) == 0 {
+		flags = []string{plan.GrantChange.Flag()}
+	}
+	return ends(event.Blocked, words.RunNotApproved.With(command.Shell(flags...)))
+}
+
+func (t *task) consented() bool {
+	return t.dataLoss || slices.Contains(t.grants, plan.GrantDataLoss)
+}
+
+// guardData blocks a delete that destroys data without consent (S25).
+func (t *task) guardData(s *plan.Subject) ending {
+	if loss := s.Loss(); loss != "" && !t.consented() {
+		return ends(event.Blocked, words.RunLosesData.With(loss, t.planned.ID))
+	}
+	return proceed
+}

@@ -1,0 +1,53 @@
+package plan
+
+import (
+	"crypto/rand"
+	"encoding/hex"
+	"strings"
+
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+)
+
+// nameDigits is how many random hex digits a generated name has.
+const nameDigits = 8
+
+// NewName makes a name: stack, logical ID and random digits, cut to the type's limit.
+func NewName(stack, id string, rule *resource.NameRule) string {
+	var b [nameDigits / 2]byte
+	rand.Read(b[:])
+	head, end := nameParts(stack, id, rule)
+	return head + hex.EncodeToString(b[:]) + end
+}
+
+// nameParts returns what comes before and after the digits of a generated name.
+func nameParts(stack, id string, rule *resource.NameRule) (head, end string) {
+	if rule.NoDot {
+		stack = strings.ReplaceAll(stack, ".", "-")
+	}
+	head = rule.Fixed + stack + "-" + id[strings.LastIndex(id, "/")+1:] // without the nested stacks around it
+	if room := rule.Max - len("-") - nameDigits - len(rule.End); rule.Max > 0 && len(head) > room {
+		head = head[:room]
+	}
+	if rule.Lower {
+		head = strings.ToLower(head)
+	}
+	if rule.Under {
+		return strings.ReplaceAll(head, "-", "_") + "_", strings.ReplaceAll(rule.End, "-", "_")
+	}
+	return head + "-", rule.End
+}
+
+// PinnedName returns the generated name that a record already has.
+func PinnedName(r *record.Record, s *resource.Schema) string {
+	if r == nil || s.Name == nil {
+		return ""
+	}
+	if r.Intent != nil && r.Intent.Name != "" {
+		return r.Intent.Name
+	}
+	if name := r.Key[s.Name.Param]; name != "" {
+		return name
+	}
+	return r.Params.Text(s.Name.Param) // the service addresses the object by an ID of its own
+}

@@ -1,0 +1,90 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/command"
+	"reclaim/engine/record"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+)
+
+// SetParameters are the parameters that were not left to their defaults, sealed.
+func (p *Plan) SetParameters() value.Map {
+	if p.Basis.Parameters != nil {
+		return p.Basis.Parameters
+	}
+	out := value.Map{} // an older version's plan has only the words of the command line
+	for _, word := range slices.Concat(p.Template.Given, p.Template.Listed) {
+		if strings.HasPrefix(word, "file://") {
+			return p.Template.Parameters
+		}
+		name, _, _ := strings.Cut(word, "=")
+		out[name] = p.Template.Parameters[name]
+	}
+	return out
+}
+
+// LastParameters are the SetParameters of a stack's last deploy.
+func LastParameters(v record.View, stack record.StackID) (value.Map, error) {
+	runs, err := v.Executions(stack)
+	last := record.LastDeploy(runs)
+	if err != nil || last == nil {
+		return nil, err
+	}
+	if last.Basis.Parameters != nil {
+		return last.Basis.Parameters, nil
+	}
+	text, found, err := v.Plan(last.Plan)
+	if err != nil || !found {
+		return nil, err
+	}
+	p, err := Decode(text)
+	if err != nil {
+		return nil, fmt.Errorf("read the parameters of the last deploy of %s: %w", stack, err)
+	}
+	return p.SetParameters(), nil
+}
+
+// Assignments lists parameters as NAME=VALUE, without the values of secrets.
+func Assignments(params value.Map, names []string) string {
+	var out []string
+	for _, name := range names {
+		text, scalar := params[name].Str()
+		if params[name].HasSensitive() {
+			text = command.Placeholder
+		} else if !scalar {
+			text = params[name].String()
+		}
+		out = append(out, name+"="+text)
+	}
+	return strings.Join(out, ", ")
+}
+
+// noteParameters records which are set, and notes those that are kept and those that go back to their defaults.
+func (m *maker) noteParameters(p *Plan, previous value.Map) {
+	now := p.Template.Parameters
+	if len(now) == 0 {
+		return
+	}
+	p.Basis.Parameters = value.Map{}
+	var reset []string
+	for _, name := range now.Keys() {
+		if slices.Contains(m.opts.Set, name) {
+			p.Basis.Parameters[name] = now[name]
+		} else if previous[name].IsSet() && !value.Equal(previous[name], now[name]) {
+			if now[name].HasSensitive() { // it may have become NoEcho since
+				previous = previous.With(name, now[name])
+			}
+			reset = append(reset, name)
+		}
+	}
+	if len(p.Template.Kept) > 0 {
+		p.note(words.ParametersKept.With(Assignments(now, p.Template.Kept)))
+	}
+	if len(reset) > 0 {
+		p.note(words.ParametersLeft.With(Assignments(previous, reset)))
+	}
+}

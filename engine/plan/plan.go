@@ -1,0 +1,141 @@
+// Package plan decides what a deploy, destroy or rollback would do, and why.
+//
+// [Bind] resolves a template's lookups, and [Make] turns the result into a [Plan] with one [Item] for each resource. [MakeDestroy] and
+// [MakeRollback] work from records alone. For each resource, [Observe] reads the cloud and [Decide] chooses the action. A deploy calls the
+// same two functions again before it changes anything, so a plan may be more careful than the deploy, but never less.
+//
+// A plan is immutable and named by its fingerprint. It lists the approvals that each item needs, and collects none.
+package plan
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"reclaim/engine/action"
+	"reclaim/engine/command"
+	"reclaim/engine/record"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+)
+
+// Verb of a plan.
+type Verb string
+
+const (
+	VerbDeploy  Verb = "deploy"
+	VerbDestroy Verb = "destroy"
+	// VerbRollback removes what one execution made (S24).
+	VerbRollback Verb = "rollback"
+)
+
+// Plan is immutable. Fingerprint is its name.
+type Plan struct {
+	Schema      int            `json:"schema"` // of this format
+	Fingerprint string         `json:"fingerprint"`
+	Stack       record.StackID `json:"stack"`
+	StoreID     string         `json:"storeId"`
+	Verb        Verb           `json:"verb"`
+	Of          string         `json:"of,omitempty"` // of a rollback: the execution
+	// Only limits a removal to these generations. Empty means the whole stack.
+	Only     []record.Ref `json:"only,omitempty"`
+	MadeAt   time.Time    `json:"madeAt"`
+	Template TemplateRef  `json:"template,omitzero"`
+	Items    []Item       `json:"items"` // in dependency order: what others wait for comes first (destroy: last)
+	Outputs  []Output     `json:"outputs,omitempty"`
+	// Notes are warnings that belong to no item, such as a lock or unusable records.
+	Notes []string `json:"notes,omitempty"`
+	// Basis has the lookup answers that the deploy will use, even if they have changed since.
+	Basis record.Basis `json:"basis,omitzero"`
+	// Selected limits a deploy to these resources and their dependencies. Items still has all.
+	Selected []string `json:"selected,omitempty"`
+}
+
+// FormatVersion is Plan.Schema of this program.
+const FormatVersion = 2
+
+// TemplateRef names the template a plan was made from.
+type TemplateRef struct {
+	Path       string    `json:"path"` // absolute
+	SHA256     string    `json:"sha256"`
+	Parameters value.Map `json:"parameters,omitempty"` // sealed
+	// Given are the parameters as the command line gave them, Listed those of reclaim.yaml that it did not override:
+	// NAME=VALUE, file://PATH with an absolute path, or NAME=… for a secret.
+	Given  []string `json:"given,omitempty"`
+	Listed []string `json:"listed,omitempty"`
+	// Kept names the parameters that have the last deploy's value, and Reset those that go back to their defaults.
+	Kept  []string `json:"kept,omitempty"`
+	Reset []string `json:"reset,omitempty"`
+	// Displaces is the stack's previous template, if only an equal file name ties this one to the stack.
+	Displaces string `json:"displaces,omitempty"`
+	// Sources is the digest of nested templates, local code and stack tags.
+	Sources string `json:"sources,omitempty"`
+	// Expansions are the encrypted results of macros.
+	Expansions map[string][]byte `json:"expansions,omitempty"`
+}
+
+// Output is one stack output.
+type Output = record.Output
+
+// Limits returns the IDs that the plan is limited to, or nil for the whole stack.
+func (p *Plan) Limits() []string {
+	var out []string
+	for _, r := range p.Only {
+		if !slices.Contains(out, r.ID) {
+			out = append(out, r.ID)
+		}
+	}
+	return out
+}
+
+// Item returns the item of an ID and generation (0: the current one, i.e. the highest).
+func (p *Plan) Item(id string, gen int) *Item {
+	var found *Item
+	for i := range p.Items {
+		it := &p.Items[i]
+		if it.ID == id && (it.Gen == gen || gen == 0 && (found == nil || it.Gen > found.Gen)) {
+			found = it
+		}
+	}
+	return found
+}
+
+// Finder returns an indexed version of Item, for many lookups.
+func (p *Plan) Finder() func(id string, gen int) *Item {
+	type key struct {
+		id  string
+		gen int
+	}
+	at := make(map[key]*Item, 2*len(p.Items))
+	for i := range p.Items {
+		it := &p.Items[i]
+		at[key{it.ID, it.Gen}] = it
+		if top := at[key{it.ID, 0}]; top == nil || it.Gen > top.Gen {
+			at[key{it.ID, 0}] = it
+		}
+	}
+	return func(id string, gen int) *Item { return at[key{id, gen}] }
+}
+
+// Counts returns how many items have each action.
+func (p *Plan) Counts() map[action.Kind]int {
+	c := map[action.Kind]int{}
+	for i := range p.Items {
+		c[p.Items[i].Action]++
+	}
+	return c
+}
+
+func (p *Plan) note(f words.Fact) { p.Notes = append(p.Notes, f.String()) }
+
+// Secrets returns the entries of Given or Listed that a deploy needs again, since plans store no secrets: secrets, and files that may have
+// them.
+func (p *Plan) Secrets(entries []string) []string {
+	if !slices.ContainsFunc(slices.Collect(maps.Values(p.Template.Parameters)), value.Value.HasSensitive) {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(entries), func(w string) bool {
+		return !command.IsSecret(w) && !strings.HasPrefix(w, "file://")
+	})
+}

@@ -1,0 +1,68 @@
+package recovery
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"time"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+)
+
+// facts hashes existence, identity, ownership and the compared fields; nothing that moves with time alone (S17).
+func (q *inquiry) facts() string {
+	all := struct {
+		Answered bool
+		Kind     resource.Kind
+		Wrong    string
+		Nonce    string
+		Request  string
+		Outcomes []record.Outcome
+		Objects  []objectFacts
+	}{Answered: q.Looked && q.LookErr == nil, Kind: resource.KindOf(q.LookErr), Wrong: q.Wrong, Nonce: q.intent.Nonce}
+	for _, r := range q.Requests {
+		all.Request += r.Name + " " + string(r.State) + "\n"
+	}
+	for _, i := range q.Record.Intents() { // as stored: the derived outcomes change with time
+		for _, a := range i.Attempts {
+			all.Outcomes = append(all.Outcomes, a.Outcome)
+		}
+	}
+	for _, o := range q.found {
+		all.Objects = append(all.Objects, o.facts())
+	}
+	text, _ := json.Marshal(all)
+	sum := sha256.Sum256(text)
+	return hex.EncodeToString(sum[:])
+}
+
+// objectFacts is hashed as JSON, so a change to its members voids stored decisions.
+type objectFacts struct {
+	Physical, UniqueID, Strike, Claim string
+	CreatedAt                         time.Time
+	Owner                             resource.Tags
+	Equal                             bool
+	Rivals                            []string
+	Fields                            map[value.Path]string
+}
+
+func (o *object) facts() objectFacts {
+	f := objectFacts{Physical: o.physical, UniqueID: o.Identity.UniqueID, CreatedAt: o.Identity.CreatedAt.UTC(), Owner: o.Owner,
+		Strike: o.ruledOutBy, Equal: o.equal, Fields: map[value.Path]string{}}
+	if o.claim != nil {
+		f.Claim = o.claim.Claim
+	}
+	for _, r := range o.rivals {
+		f.Rivals = append(f.Rivals, r.Stack.String()+"/"+r.ID)
+	}
+	for _, d := range o.fields {
+		if d.By == diff.ByConfig {
+			seen, _ := json.Marshal(d.Observed)
+			f.Fields[d.Path] = string(d.Verdict) + " " + string(seen)
+		}
+	}
+	return f
+}

@@ -1,0 +1,99 @@
+package recovery
+
+import (
+	"slices"
+
+	"reclaim/engine/crash"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/engine/words"
+)
+
+// Request is the service's status of one intent's create.
+type Request struct {
+	Nonce, Name string
+	resource.Request
+}
+
+// made reports whether the request may have created the object at key. One that existed already is somebody else's.
+func (r *Request) made(key resource.Key) bool {
+	return (r.State == resource.RequestDone || r.State == resource.RequestFailed) && len(r.Key) > 0 && r.Key.Equal(key) &&
+		!resource.Is(r.Err, resource.AlreadyExists)
+}
+
+func (r *Request) failed() bool { return r != nil && r.State == resource.RequestFailed }
+
+// why is the reason of a failure in the service's words.
+func (r *Request) why() string {
+	if r.Err == nil {
+		return words.NoReason.With().String()
+	}
+	return r.Err.Error()
+}
+
+// applyRequestStatus applies the request's status to all attempts, since under one token they are one request.
+func (q *inquiry) applyRequestStatus() {
+	for i := range q.Requests {
+		if r := &q.Requests[i]; r.Nonce == q.intent.Nonce {
+			q.answer = r
+		}
+	}
+	if q.answer == nil || q.answer.State != resource.RequestDone && q.answer.State != resource.RequestFailed {
+		return
+	}
+	outcome := record.Unsure
+	switch err := q.answer.Err; {
+	case q.answer.State == resource.RequestDone:
+		outcome = record.Confirmed
+	case resource.Is(err, resource.AlreadyExists):
+		outcome = record.Exists
+	//seed:failed-request
+	case len(q.answer.Key) == 0 && resource.DefinitelyNotExecuted(err):
+		outcome = record.Refused
+	case len(q.answer.Key) > 0 && !q.has(q.answer.Key) && !q.endedRecently():
+		outcome = record.Refused // whatever the error says, only a read after the window shows that the named object is not there
+	}
+	q.intent.Attempts = slices.Clone(q.intent.Attempts)
+	for i := range q.intent.Attempts {
+		if a := &q.intent.Attempts[i]; a.MaybeExecuted() {
+			a.Outcome, a.Spent = outcome, outcome != record.Confirmed || len(q.answer.Key) > 0 // otherwise a repeat can still return the ID
+		}
+	}
+}
+
+// endedRecently reports whether the request ended so recently that its object may not be visible.
+func (q *inquiry) endedRecently() bool {
+	ended := q.answer.EndedAt
+	if last := q.intent.Last(); ended.IsZero() && last != nil {
+		ended = last.SentAt.Add(q.intent.Offset)
+	}
+	return q.serviceNow().Before(ended.Add(crash.Scale(q.schema.Window)))
+}
+
+// matchRequests matches the service's request results with an object. An assigned ID or generated name is proof. A name from the template is not,
+// because somebody else may have used it before or since.
+func (q *inquiry) matchRequests(o *object) {
+	for i := range q.Requests {
+		r := &q.Requests[i]
+		if !r.made(o.Key) || q.atPreflight(o) {
+			continue
+		}
+		ownerUnknown := !q.schema.Taggable() || o.Owner == nil
+		switch {
+		case r != q.answer:
+			o.former = o.former || !q.schema.KeyByParams()
+		//seed:unique-name
+		case !q.schema.KeyByParams() || q.intent.Name != "":
+			o.named = q.schema.Identity != resource.Upsert || ownerUnknown
+		case q.absentBefore() && ownerUnknown && r.State == resource.RequestDone:
+			o.named = q.schema.Identity != resource.Upsert || o.equal
+		default:
+			o.doubted = q.absentBefore() && r.State == resource.RequestFailed && !o.nonce
+		}
+	}
+}
+
+// awaited reports whether the service named an ID that reads may not show yet. Until they do, an object with our tags may be a copy.
+func (q *inquiry) awaited() bool {
+	return !q.atKey() && q.answer != nil && q.answer.made(q.answer.Key) && !q.has(q.answer.Key) && q.endedRecently()
+}

@@ -1,0 +1,230 @@
+package recovery
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"reclaim/engine/look"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/engine/words"
+)
+
+// searcher makes the reads for one record and logs their results.
+type searcher struct {
+	look.From
+	e     *Evidence
+	extra []resource.Key // more keys to read: typed IDs and stray acknowledgements
+	known bool           // the service named the created object, and it exists
+}
+
+func (s *searcher) run(ctx context.Context) {
+	s.e.Looked = true
+	if m := s.key().Machine(); m != "" && m != s.Cloud.Machine() {
+		s.e.Wrong = words.CheckOtherMachine.With(m, s.Cloud.Machine()).String()
+		return
+	}
+	for _, step := range []func(context.Context) error{s.byRequest, s.byKey, s.bySearch, s.byExtraKeys, s.Verify} {
+		err := step(ctx)
+		if place, elsewhere := errors.AsType[*look.Elsewhere](err); elsewhere {
+			s.e.Wrong = place.Error()
+			return
+		}
+		if s.e.LookErr = err; err != nil || s.e.running() != nil {
+			return
+		}
+	}
+}
+
+// key returns the object's key from the record or its intent, or nil if only the cloud knows it.
+func (s *searcher) key() resource.Key {
+	r := &s.e.Record
+	if len(r.Key) > 0 {
+		return r.Key
+	}
+	if r.Intent == nil {
+		return nil
+	}
+	if len(r.Intent.Key) > 0 {
+		return r.Intent.Key
+	}
+	key, _ := s.e.Schema.KeyOf(r.Intent.Params, s.Cloud.Machine())
+	return key
+}
+
+func (s *searcher) byKey(ctx context.Context) error {
+	if key := s.key(); s.e.Schema.Complete(key) && !s.e.has(key) {
+		return s.read(ctx, key)
+	}
+	return nil
+}
+
+// bySearch searches if the service assigns the ID, or if it answered "exists" and nothing is at our spelling of the key.
+func (s *searcher) bySearch(ctx context.Context) error {
+	respelled := len(s.e.Candidates) == 0 && answeredExists(s.e.Record.Intent) != nil
+	if _, ok := s.Provider.(resource.Finder); !ok || s.known || s.e.Schema.KeyByParams() && !respelled {
+		return nil
+	}
+	for _, q := range s.queries() {
+		a := s.Find(ctx, q)
+		what := "nothing found"
+		if len(a.Found) > 0 {
+			what = words.Plural(len(a.Found), "object", "objects")
+		} else if a.Err == nil {
+			a.At = s.e.Now
+		}
+		if err := s.record(a, what+s.criteria(q)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// criteria describes a search's criteria.
+func (s *searcher) criteria(q resource.Query) string {
+	var by []string
+	if s.e.Schema.Taggable() && q.Nonce != "" {
+		by = append(by, "one-time tag "+shortNonce(q.Nonce))
+	}
+	if s.e.Schema.Taggable() && q.Resource != "" {
+		by = append(by, "tags")
+	}
+	if len(q.Like) > 0 {
+		by = append(by, "settings")
+	}
+	return strings.TrimSuffix(" by "+strings.Join(by, ", "), " by ")
+}
+
+// answeredExists returns the first attempt that was answered "already exists", or nil.
+func answeredExists(in *record.Intent) *record.Attempt {
+	for i := 0; in != nil && i < len(in.Attempts); i++ {
+		if in.Attempts[i].Outcome == record.Exists {
+			return &in.Attempts[i]
+		}
+	}
+	return nil
+}
+
+// place returns the known parts of the object's address.
+func (s *searcher) place() resource.Key {
+	r := &s.e.Record
+	params := r.Params
+	if r.Intent != nil && r.Intent.Params != nil {
+		params = r.Intent.Params
+	}
+	place := s.e.Schema.Place(params)
+	for name, text := range s.key() {
+		if s.e.Schema.Param(name) != nil {
+			place[name] = text
+		}
+	}
+	return place
+}
+
+// queries returns one query for each nonce that the resource ever sent. The first also matches tags and params.
+func (s *searcher) queries() []resource.Query {
+	r := &s.e.Record
+	first := resource.Query{Stack: r.Stack.String(), Resource: r.ID, Key: s.place()}
+	var nonces []string
+	if r.Intent != nil {
+		first.Nonce, first.Like = r.Intent.Nonce, r.Intent.Params
+	}
+	for _, f := range r.Former {
+		nonces = append(nonces, f.Nonce)
+	}
+	for _, t := range s.e.Tombstones {
+		nonces = append(nonces, t.Nonces...)
+	}
+	out := []resource.Query{first}
+	for _, n := range nonces {
+		asked := slices.ContainsFunc(out, func(q resource.Query) bool { return q.Nonce == n })
+		if n != "" && !asked && s.e.Schema.Taggable() {
+			out = append(out, resource.Query{Nonce: n, Key: first.Key})
+		}
+	}
+	return out
+}
+
+// byExtraKeys reads the keys that the user typed or that stray acknowledgements name.
+func (s *searcher) byExtraKeys(ctx context.Context) error {
+	for _, stray := range s.e.Stray {
+		if s.e.Schema.Complete(stray.Key) {
+			s.extra = append(s.extra, stray.Key)
+		}
+	}
+	for _, key := range s.extra {
+		if s.e.has(key) {
+			continue
+		}
+		if err := s.read(ctx, key); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// byRequest asks for the status of asynchronous creates, and reads the objects that they name.
+func (s *searcher) byRequest(ctx context.Context) error {
+	r := &s.e.Record
+	for _, in := range r.Intents() {
+		name := in.Request()
+		if name == "" || !in.MaybeExecuted() {
+			continue
+		}
+		//seed:request-status
+		status, err := s.Request(ctx, name)
+		look := record.Look{Call: "request status", At: status.ServedAt, Result: cmp.Or(string(status.State), "not known")}
+		if err != nil {
+			look.Result = string(resource.KindOf(err))
+		}
+		if s.e.Looks = append(s.e.Looks, look); err != nil {
+			return err
+		}
+		s.e.Requests = append(s.e.Requests, Request{in.Nonce, name, status})
+		if key := status.Key; s.e.Schema.Complete(key) && !s.e.has(key) {
+			if err := s.read(ctx, key); err != nil {
+				return err
+			}
+			s.known = s.known || status.State == resource.RequestDone && r.Intent != nil && in.Nonce == r.Intent.Nonce && s.e.has(key)
+		}
+	}
+	return nil
+}
+
+// read looks at one key.
+func (s *searcher) read(ctx context.Context, key resource.Key) error {
+	a := s.Read(ctx, key)
+	what := words.CheckAbsent
+	if len(a.Found) > 0 {
+		what = words.CheckPresent
+	}
+	return s.record(a, what.With(s.e.Schema.Physical(key)).String())
+}
+
+// record keeps a read's candidates and logs its result.
+func (s *searcher) record(a look.Answer, result string) error {
+	if a.Err != nil {
+		result = string(resource.KindOf(a.Err))
+	}
+	s.e.Looks = append(s.e.Looks, record.Look{Call: a.Call, At: a.At, Result: result})
+	for _, c := range a.Found {
+		s.add(c)
+	}
+	return a.Err
+}
+
+// add keeps a candidate, merging duplicates.
+func (s *searcher) add(c resource.Candidate) {
+	for i := range s.e.Candidates {
+		have := &s.e.Candidates[i]
+		if have.Key.Equal(c.Key) {
+			have.ByNonce, have.ByTags = have.ByNonce || c.ByNonce, have.ByTags || c.ByTags
+			have.ByKey, have.ByName = have.ByKey || c.ByKey, have.ByName || c.ByName
+			return
+		}
+	}
+	s.e.Candidates = append(s.e.Candidates, c)
+}

@@ -1,0 +1,65 @@
+package recovery
+
+import (
+	"cmp"
+	"slices"
+
+	"reclaim/engine/record"
+	"reclaim/engine/words"
+)
+
+// timeline lists events from the record and the journal, if given.
+func (q *inquiry) timeline() []Moment {
+	var out []Moment
+	if i := q.Record.Intent; i != nil {
+		out = append(out, Moment{Seq: q.creatingSeq(), At: i.At, Text: prepared(i).String()})
+		for _, a := range i.Attempts {
+			sent := words.TimelineAnswered.With(a.N, a.Outcome, codeSuffix(a))
+			if a.Outcome == record.Sent {
+				sent = words.TimelineUnanswered.With(a.N)
+			}
+			out = append(out, Moment{At: a.SentAt, Text: sent.String()})
+		}
+	}
+	for _, f := range q.Record.Former {
+		earlier := words.TimelineEarlier.With(shortNonce(f.Nonce), words.Plural(len(f.Attempts), "request", "requests"))
+		out = append(out, Moment{At: f.At, Text: earlier.String()})
+	}
+	if !q.Record.AckedAt.IsZero() {
+		out = append(out, Moment{At: q.Record.AckedAt, Text: words.TimelineConfirmed.With(cmp.Or(q.Record.Physical, "created")).String()})
+	}
+	for _, s := range q.Steps {
+		if s.Gen == q.Record.Gen && s.Detail != "" && s.Name != record.StepCreating(q.Record.ID, q.Record.Gen) {
+			out = append(out, Moment{Seq: s.Seq, At: s.At, Text: s.Detail})
+		}
+	}
+	slices.SortStableFunc(out, func(a, b Moment) int { return a.At.Compare(b.At) })
+	return out
+}
+
+// prepared says what the check before a create found.
+func prepared(i *record.Intent) words.Fact {
+	code := words.TimelinePrepared
+	switch p := i.Preflight; {
+	case p.Absent:
+		code = words.TimelineFree
+	case p.Identity != nil:
+		code = words.TimelineOccupied
+	case len(p.Existing) > 0:
+		code = words.TimelineOthers
+	}
+	return code.With(cmp.Or(i.Name, "a new one"), shortNonce(i.Nonce), len(i.Preflight.Existing))
+}
+
+// creatingSeq returns the intent's journal number. Without the journal, a record that is unchanged since then has it.
+func (q *inquiry) creatingSeq() uint64 {
+	for _, s := range q.Steps {
+		if s.Name == record.StepCreating(q.Record.ID, q.Record.Gen) {
+			return s.Seq
+		}
+	}
+	if last := q.intent.Last(); q.Record.Status == record.Creating && len(q.intent.Attempts) == 1 && last.Outcome == record.Sent {
+		return q.Record.Seq
+	}
+	return 0
+}

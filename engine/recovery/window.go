@@ -1,0 +1,68 @@
+package recovery
+
+import (
+	"slices"
+	"time"
+
+	"reclaim/engine/crash"
+	"reclaim/engine/record"
+)
+
+// clockTolerance is the clock tolerance: a smaller difference proves nothing (S12).
+const clockTolerance = 5 * time.Minute
+
+// serviceNow is the service's Date of the last read; without one, the local clock corrected by the preflight's offset.
+func (q *inquiry) serviceNow() time.Time {
+	var last time.Time
+	for _, l := range q.Looks {
+		if l.At.After(last) {
+			last = l.At
+		}
+	}
+	if last.IsZero() {
+		return q.Now.Add(q.intent.Offset)
+	}
+	return last
+}
+
+// lastSend is the last send or acknowledgement by the service's clock; zero when nothing can have been executed.
+func (q *inquiry) lastSend() time.Time {
+	last := q.Record.AckedAt
+	if q.answer != nil && q.answer.EndedAt.After(last.Add(q.intent.Offset)) {
+		last = q.answer.EndedAt.Add(-q.intent.Offset)
+	}
+	for _, a := range q.attempts() {
+		if a.MaybeExecuted() && a.SentAt.After(last) {
+			last = a.SentAt
+		}
+	}
+	if last.IsZero() {
+		return last
+	}
+	return last.Add(q.intent.Offset)
+}
+
+// window returns how much longer absence may be "not visible yet" (S12); zero or less: it has passed.
+func (q *inquiry) window() time.Duration {
+	sent := q.lastSend()
+	if sent.IsZero() {
+		return 0
+	}
+	//seed:recovery-window
+	return sent.Add(crash.Scale(q.schema.Window)).Sub(q.serviceNow())
+}
+
+// deletionWindow is window for the deletion of a retired generation.
+func (q *inquiry) deletionWindow(r *record.Record) time.Duration {
+	if r.DeleteSent.IsZero() {
+		return 0
+	}
+	return r.DeleteSent.Add(q.intent.Offset + crash.Scale(q.schema.Window)).Sub(q.serviceNow())
+}
+
+// tagsLag reports whether our create may have made what is there, and its tags may still appear.
+func (q *inquiry) tagsLag() bool {
+	tagged := func(o *object) bool { return !q.schema.Untagged(&o.Observation) }
+	//seed:late-tags
+	return q.window() > 0 && len(q.remaining) > 0 && !slices.ContainsFunc(q.remaining, tagged) && q.intent.MaybeExecuted()
+}
