@@ -9,6 +9,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
 )
 
 // Types lists types. ofAll is the total number if the list is only a sample, and otherwise 0.
@@ -45,15 +46,13 @@ func (pg Page) OtherTypes(names []string) string {
 	return labelled("\nalso found\n", w.String())
 }
 
-var secondCreate = map[resource.Class]string{resource.Named: "be refused", resource.Upsert: "overwrite"}
-
 // Type shows everything the engine knows of one type.
 func (pg Page) Type(s *resource.Schema) string {
 	w := pg.open()
 	w.line(bold, s.Type)
 	w.para(0, plain, s.Doc)
 	f := w.facts(2, 12)
-	f.addf("identity", "%s: a second create would %s", s.Identity, cmp.Or(secondCreate[s.Identity], "make a duplicate"))
+	f.addf("identity", "%s: %s", s.Identity, describe.SecondCreate(s.Identity))
 	f.addf("key", "%s, unique per %s", strings.Join(s.Key, " + "), s.Space)
 	f.add("Ref", pg.or(s.Ref))
 	if s.Name != nil {

@@ -90,9 +90,6 @@ func (u *user) steady(text string) string {
 	for _, a := range u.cloud.State().Apis {
 		id := pick(strings.Contains(asJSON(a), "a.example"), "e3f6b30598", "6a778224ed") // an original or a copy
 		text = strings.ReplaceAll(text, a.ID, id)
-		for n := 1; n < len(id); n++ {
-			text = strings.ReplaceAll(text, ":"+a.ID[:n]+"…", ":"+id[:n]+"…")
-		}
 	}
 	return regexp.MustCompile(`\b[0-9a-f]{4}…[0-9a-f]{2}\b`).ReplaceAllString(text, "7d42…90")
 }
@@ -106,7 +103,8 @@ func svg(frame string, columns, rows int) string {
 	hex := func(r, g, b, _ uint32) string { return fmt.Sprintf("#%02x%02x%02x", r>>8, g>>8, b>>8) }
 	out := fmt.Appendf(nil, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="-12 -12 %.0f %d" fill="#e6edf3" font-size="14" `+
 		`font-family="ui-monospace,Menlo,Consolas,'DejaVu Sans Mono',monospace">`+"\n"+
-		`<style>text{white-space:pre}</style><rect x="-12" y="-12" width="100%%" height="100%%" rx="8" fill="#0d1117"/>`+"\n", float64(columns)*w+24, rows*h+24)
+		`<style>text{white-space:pre}</style><rect x="-12" y="-12" width="100%%" height="100%%" rx="8" fill="#0d1117"/>`+"\n",
+		float64(columns)*w+24, rows*h+24)
 	strokes, rules := map[rune]string{'─': "m0 9h8.5", '│': "m4.2 0v18", '┬': "m0 9h8.5m-4.3 0v9"}, ""
 	for y := range rows {
 		for x, end := 0, 0; x < columns; x = end {

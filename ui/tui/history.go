@@ -39,8 +39,8 @@ func (s *historyScreen) tick() {
 }
 
 func (m *model) runRow(e *record.Execution, lock *text.Hold) widget.Row {
-	row := widget.Row{Key: e.ID, Mark: "✓", Name: m.ago(e.Began), Type: describe.Who(e.Owner), Text: describe.Ending(describe.Verb(e), e.Exit), Data: e,
-		Values: func() string { return e.ID + " " + e.Verb + " " + e.Template + " " + e.Result }}
+	row := widget.Row{Key: e.ID, Mark: "✓", Name: m.ago(e.Began), Type: describe.Who(e.Owner), Text: describe.Ending(describe.Verb(e), e.Exit),
+		Data: e, Values: func() string { return e.ID + " " + e.Verb + " " + e.Template + " " + e.Result }}
 	switch {
 	case lock != nil && lock.Execution == e.ID:
 		row.Mark, row.Role, row.Text = pick(lock.Alive == resource.Yes, "*", "?"), theme.Warn, describe.Lock(&lock.Hold, lock.Alive).Row

@@ -67,7 +67,7 @@ func (r *review) newRow(g describe.Group) *planRow {
 
 // readReview adds what the store knows to a change.
 func readReview(ctx context.Context, a *app.App, c *app.Change) (*review, error) {
-	selected, err := app.Select(c.Plan, nil)
+	selected, err := c.Plan.Select(nil)
 	unticked, ticksErr := a.Ticks(c.Plan)
 	since, sinceErr := a.ChangedSince(ctx, c.Plan)
 	state, stateErr := a.State(ctx, c.Plan.Stack)

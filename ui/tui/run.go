@@ -13,8 +13,8 @@ import (
 
 	"reclaim/engine/event"
 	"reclaim/engine/record"
+	"reclaim/engine/watch"
 	"reclaim/ui/app"
-	"reclaim/ui/text"
 	"reclaim/ui/tui/widget"
 )
 
@@ -156,7 +156,7 @@ func (r *runScreen) end(result app.Result, err error) {
 	r.runsEnded++
 	r.runs = slices.DeleteFunc(r.runs, func(other *runScreen) bool { return other == r })
 	if !slices.Contains(r.screens, screen(r)) {
-		r.tell(r.name() + ": " + r.ending().Text)
+		r.tell(r.name() + ": " + r.ending().Text + when(err != nil, fmt.Sprint(": ", err))) // the history lacks a run that never began
 	}
 	if r.leaving {
 		r.leave()
@@ -173,7 +173,7 @@ func (r *runScreen) tick() {
 }
 
 func (r *runScreen) died() bool {
-	_, ok := errors.AsType[*text.DiedError](r.failure)
+	_, ok := errors.AsType[*watch.DiedError](r.failure)
 	return ok
 }
 

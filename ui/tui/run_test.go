@@ -5,6 +5,8 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"reclaim/providers/awssim"
 )
 
 // deploying waits for the answer to CreateRole, with a function still to come.
@@ -67,5 +69,15 @@ func TestADestroyedStackHasNoOutputs(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", role("Pay", "")+"\nOutputs: {Payer: {Value: !Ref PayRole}}")
 		w.open("").sees("Payer").press("X space D Y").enters("shop").finish().press("esc").sees("EMPTY").seesNo("Payer")
+	})
+}
+
+func TestARunThatWasLeftSaysWhyItDidNotStart(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("shop.yaml", role("Pay", ""))
+		w.plan(w.as("dev"), "shop.yaml")
+		u := w.open("").press("p D")
+		w.fault(awssim.Denied, "GetCallerIdentity", -1)
+		u.types("Yq").settle().sees("shop: not started:").sent()
 	})
 }

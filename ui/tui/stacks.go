@@ -13,6 +13,7 @@ import (
 
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
+	"reclaim/engine/project"
 	"reclaim/engine/record"
 	"reclaim/engine/words"
 	"reclaim/ui/app"
@@ -37,10 +38,10 @@ type stacksScreen struct {
 	stacks    []*stack
 	byID      map[record.StackID]*stack // nil until the store was read
 	extras    map[record.StackID]stackExtra
-	templates []app.TemplateFile
+	templates []project.Template
 	snapshot  snapshot
 	extrasOf  string             // the revision that extras were read at
-	offered   []app.TemplateFile // the stacks of the CDK app that was named; they replace the templates of the folder
+	offered   []project.Template // the stacks of the CDK app that was named; they replace the templates of the folder
 	byAge     bool
 
 	stackPoll, extraPoll poller
@@ -66,7 +67,7 @@ var stateStyles = [...]struct {
 	empty:     {"EMPTY", ".", "enter plans it again. It only reads.", theme.Dim},
 }
 
-func (m *model) openStacks(o Options, offered []app.TemplateFile) {
+func (m *model) openStacks(o Options, offered []project.Template) {
 	m.home = &stacksScreen{view: m.newView(record.StackID{}), options: o, offered: offered}
 	m.open(m.home)
 	m.home.refresh()
@@ -84,7 +85,7 @@ func (s *stacksScreen) refresh() {
 	s.stackPoll.due, s.extraPoll.due = time.Time{}, time.Time{}
 	s.snapshot.revision, s.extrasOf = "", ""
 	s.tick()
-	background(&s.view, s.app.Templates, func(found []app.TemplateFile, err error) {
+	background(&s.view, s.app.Templates, func(found []project.Template, err error) {
 		if s.templates = pick(s.offered != nil, s.offered, found); err != nil {
 			s.tell(err.Error())
 		}
@@ -230,7 +231,7 @@ func (s *stacksScreen) detail() (d widget.Detail, command string) {
 	switch row := s.list.Current().Data.(type) {
 	case *stack:
 		return s.stackDetail(row), s.app.Line("status")
-	case app.TemplateFile:
+	case project.Template:
 		d.Facts.Say(theme.Plain, "enter compares "+row.Path+" with "+pick(row.Local, "this machine", "AWS")+
 			" and shows what a deploy would do. It only reads.")
 		d.Facts.Fact("profile", when(!row.Local, cmp.Or(s.app.Profile, s.app.Getenv("AWS_PROFILE"))))
@@ -301,7 +302,7 @@ func (s *stacksScreen) enter() {
 	switch row := s.list.Current().Data.(type) {
 	case *stack:
 		s.enterStack(row)
-	case app.TemplateFile:
+	case project.Template:
 		request := *pick(s.offered != nil, s.options.Plan, &app.PlanRequest{})
 		request.Target, request.Stack = row.Path, row.Stack
 		s.openTemplate(request)

@@ -21,6 +21,7 @@ import (
 	"github.com/charmbracelet/colorprofile"
 	"golang.org/x/term"
 
+	"reclaim/engine/project"
 	"reclaim/engine/record"
 	"reclaim/ui/app"
 	"reclaim/ui/tui/theme"
@@ -113,7 +114,7 @@ func newModel(ctx context.Context, a *app.App, o Options) (*model, error) {
 		answers: map[record.StackID][]*topic{}, exec: tea.ExecProcess, saved: make(chan struct{})}
 	close(m.saved)
 	if o.Plan != nil && o.Plan.Stack == "" {
-		if stacks := app.AssemblyStacks(o.Plan.Target); len(stacks) > 1 {
+		if stacks := project.AssemblyStacks(o.Plan.Target); len(stacks) > 1 {
 			m.openStacks(o, stacks)
 			m.tell(o.Plan.Target + " has " + count(len(stacks), "stack") + ". Choose one.")
 			return m, nil

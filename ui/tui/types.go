@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/words"
 	"reclaim/ui/text"
+	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )
@@ -16,12 +17,6 @@ import (
 type typesScreen struct {
 	view
 	total int
-}
-
-var afterNoAnswer = map[resource.Class]string{
-	resource.Named:    "It is safe to ask again: a second one of the same name is refused.",
-	resource.Upsert:   "Asking again writes over the same one.",
-	resource.Assigned: "Asking again could create a second one, so Reclaim never does that on a guess.",
 }
 
 func (m *model) openTypes() {
@@ -52,7 +47,7 @@ func (s *typesScreen) frame() widget.Frame {
 	d := &f.Detail
 	d.Title, s.command = schema.Type, s.app.Line("types", schema.Type)
 	d.Lead.Say(theme.Plain, schema.Doc)
-	d.Facts.Fact("no answer?", afterNoAnswer[schema.Identity])
+	d.Facts.Fact("no answer?", "Reclaim checks what exists first; "+describe.SecondCreate(schema.Identity))
 	d.Facts.Fact("replaced", when(len(fixed) > 0, "when you change "+some(fixed)))
 	d.Facts.Fact("its data", when(schema.DataBearing, schema.Data))
 	d.Facts.Fact("appears", when(schema.Window > 0, "within "+words.Span(schema.Window)))

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/action"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/resource"
 	"reclaim/engine/words"
 )
 
@@ -43,6 +44,13 @@ var sources = map[string]string{"stale holder": "a run that lost its lock"}
 
 // Source says where a line of evidence came from.
 func Source(l recovery.Line) string { return cmp.Or(sources[l.Source], l.Source) }
+
+var secondCreates = map[resource.Class]string{resource.Named: "be refused", resource.Upsert: "overwrite"}
+
+// SecondCreate says what repeating an unanswered create would do.
+func SecondCreate(c resource.Class) string {
+	return "a second create would " + cmp.Or(secondCreates[c], "make a duplicate")
+}
 
 // Answer is one numbered thing to do about a finding.
 type Answer struct {
