@@ -20,7 +20,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/resource"
 	"reclaim/providers"
-	"reclaim/providers/awssim"
+	"reclaim/providers/awssim/sandbox"
 	"reclaim/store"
 	"reclaim/store/locate"
 	"reclaim/ui/app"
@@ -184,6 +184,6 @@ func exampleStacks() fs.FS {
 	return sub
 }
 
-func newSim(c cli.SimConfig) (cli.Sim, error) {
-	return awssim.New(awssim.Config{Region: c.Region, StateFile: c.State})
+func newSim(address, region, stateFile string) (cli.Sim, error) {
+	return sandbox.Start(address, region, stateFile)
 }

@@ -3,12 +3,10 @@ package cli
 import (
 	"cmp"
 	"regexp"
-	"strings"
 
-	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"reclaim/engine/record"
+	"reclaim/engine/action"
 )
 
 // flagAliases are accepted but not shown in the help.
@@ -43,6 +41,9 @@ var flagHints = map[string]string{
 	"destroy":                    "Use the destroy command",
 	"disable-rollback":           "Leave it out: only --on-failure rollback rolls back",
 	"dry-run":                    "Use the plan command",
+	"force":                      "Use --yes, and --allow-* for deletes and replacements",
+	"guided":                     "Leave it out: deploy shows the plan and asks",
+	"s3-bucket":                  "Leave it out: Reclaim keeps a bucket for local code",
 	"input":                      "Leave it out: Reclaim asks only on a terminal",
 	"no-execute-changeset":       "Use the plan command",
 	"no-fail-on-empty-changeset": "Leave it out: a deploy without changes exits 0",
@@ -75,8 +76,8 @@ var commandHints = map[string]string{
 }
 
 // choiceAliases let --decide and "orphans resolve" take the words that the screens use.
-var choiceAliases = map[string]record.Choice{
-	"keep": record.Reclaim, "take-over": record.Adopt, "let-go": record.Abandon, "check": record.LookAgain,
+var choiceAliases = map[string]action.Kind{
+	"keep": action.Reclaim, "take-over": action.Adopt, "let-go": action.Abandon, "check": action.Recheck,
 }
 
 func resolveFlagAlias(_ *pflag.FlagSet, name string) pflag.NormalizedName {
@@ -84,9 +85,9 @@ func resolveFlagAlias(_ *pflag.FlagSet, name string) pflag.NormalizedName {
 }
 
 // hiddenAs renames a command. Unlike a cobra alias it stays out of the help, and --json reports the name that was typed.
-func hiddenAs(use string, c *cobra.Command) *cobra.Command {
-	c.Use, c.Hidden = use, true
-	return c
+func hiddenAs(use string, sp spec) spec {
+	sp.use, sp.hidden = use, true
+	return sp
 }
 
 var singleDashFlag = regexp.MustCompile(`^-[a-z][a-z-]{2,}(=|$)`)
@@ -98,22 +99,6 @@ func doubleDashes(args []string) []string {
 		if singleDashFlag.MatchString(args[i]) {
 			args[i] = "-" + args[i]
 		}
-	}
-	return args
-}
-
-// addStackFlag lets a command that takes STACK first also take it as --stack-name, like the aws CLI.
-func addStackFlag(c *cobra.Command) {
-	if strings.Trim(arg(strings.Fields(c.Use), 1), "[]") == "STACK" && c.Flags().Lookup("stack") == nil {
-		c.Flags().String("stack", "", "")
-		c.Flags().Lookup("stack").Hidden = true
-	}
-}
-
-// withStackFlag turns the flag of addStackFlag into the first argument.
-func withStackFlag(c *cobra.Command, args []string) []string {
-	if f := c.Flags().Lookup("stack"); f != nil && f.Hidden && f.Changed {
-		return append([]string{f.Value.String()}, args...)
 	}
 	return args
 }

@@ -2,36 +2,31 @@ package cli
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
 
+	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/ui/app"
-	"reclaim/ui/text"
 )
 
-var errNotApproved = errors.New("nothing was approved, and nothing was changed")
-
 // approve asks for the grants that the flags do not give. It fails if nothing would run.
-func (s *session) approve(ctx context.Context, yes bool, p *plan.Plan, g app.Grants) error {
-	if err := s.checkUnattended(yes, p.Stack.Scope, g.MissingFlags(p)); err != nil {
-		return err
-	}
-	if !yes {
-		if err := s.askGrants(ctx, p, g); err != nil {
-			return err
-		}
+func (s *session) approve(ctx context.Context, p *plan.Plan, g deploy.Grants) error {
+	err := s.checkUnattended(s.opt.yes, p.Stack.Scope, g.MissingFlags(p))
+	if err == nil && !s.opt.yes {
+		err = s.askGrants(ctx, p, g)
 	}
 	switch missing := g.MissingFlags(p); {
+	case err != nil:
+		return err
 	case g.CoversAny(p) && !g.OnlyLetsGo(p):
 		if missing != "" {
 			s.flushText()
 			s.note("some changes are left out; to allow them, add %s", missing)
 		}
 		return nil
-	case !yes:
+	case !s.opt.yes:
 		return errNotApproved
 	case s.interactive():
 		return fmt.Errorf("%w; to allow it, add %s", errNotApproved, missing)
@@ -41,7 +36,7 @@ func (s *session) approve(ctx context.Context, yes bool, p *plan.Plan, g app.Gra
 }
 
 // askGrants asks once for ordinary changes, once for deletions, and then for each other risk by itself.
-func (s *session) askGrants(ctx context.Context, p *plan.Plan, g app.Grants) error {
+func (s *session) askGrants(ctx context.Context, p *plan.Plan, g deploy.Grants) error {
 	asked := []plan.Grant{plan.GrantChange, plan.GrantDelete}
 	for _, grant := range asked {
 		if err := s.askForAll(ctx, p, g, grant); err != nil {
@@ -67,23 +62,20 @@ func (s *session) askGrants(ctx context.Context, p *plan.Plan, g app.Grants) err
 	return nil
 }
 
-func (s *session) askForAll(ctx context.Context, p *plan.Plan, g app.Grants, grant plan.Grant) error {
-	var ids []string
-	for _, it := range g.Lacking(p, grant) {
-		ids = append(ids, it.ID)
-	}
+func (s *session) askForAll(ctx context.Context, p *plan.Plan, g deploy.Grants, grant plan.Grant) error {
+	ids := each(g.Lacking(p, grant), func(it *plan.Item) string { return it.ID })
 	n := len(ids)
 	if n == 0 {
 		return nil
 	}
 	slices.Sort(ids)
 	ids = slices.Compact(ids)
-	question, all := fmt.Sprintf("Apply %s?", text.Plural(n, "change", "changes")), "yes"
+	question, all := fmt.Sprintf("Apply %s?", count(n, "change")), "yes"
 	switch {
 	case grant == plan.GrantDelete:
-		question, all = fmt.Sprintf("Delete %s (%s)? This cannot be undone.", text.Plural(n, "resource", "resources"), app.ShortList(ids)), ids[0]
+		question, all = fmt.Sprintf("Delete %s (%s)? This cannot be undone.", count(n, "resource"), app.ShortList(ids)), ids[0]
 	case g.MissingFlags(p) != "":
-		question = fmt.Sprintf("Apply %s (%s)? Questions about the risky ones follow.", text.Plural(n, "change", "changes"), app.ShortList(ids))
+		question = fmt.Sprintf("Apply %s (%s)? Questions about the risky ones follow.", count(n, "change"), app.ShortList(ids))
 	}
 	if n > 1 && (s.plain || grant == plan.GrantDelete) { // typing the number shows that the user knows how many
 		all = strconv.Itoa(n)

@@ -1,57 +1,47 @@
 package cli
 
 import (
-	"strings"
+	"regexp"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/action"
+	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
-	"reclaim/ui/app"
 )
 
 // S25: the question about data comes only after the delete is approved.
 func TestWhoRefusesAResourceIsNotAskedAboutItAgain(t *testing.T) {
 	p := &plan.Plan{Items: []plan.Item{
-		{ID: "Integ", Action: plan.Update, Needs: []plan.Grant{plan.GrantChange}},
-		{ID: "Old", Action: plan.Delete, Needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}, Loss: "items"},
-		{ID: "Table", Action: plan.Replace, Needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantDataLoss}, Loss: "items", Physical: "rows"},
-		{ID: "Queue", Action: plan.Replace, Needs: []plan.Grant{plan.GrantReplace}, Physical: "jobs"},
+		{ID: "Integ", Action: action.Update, Needs: []plan.Grant{plan.GrantChange}},
+		{ID: "Old", Action: action.Delete, Needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}, Loss: "items"},
+		{ID: "Table", Action: action.Replace, Needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantDataLoss}, Loss: "items", Physical: "rows"},
+		{ID: "Queue", Action: action.Replace, Needs: []plan.Grant{plan.GrantReplace}, Physical: "jobs"},
 	}}
-	first := "Apply 1 change (Integ)?"
-	for why, c := range map[string]struct {
-		typed, asked []string
-	}{
-		"all refused":                  {nil, []string{first, "Delete 1 resource (Old)?", "Replace Table rows?", "Replace Queue jobs?"}},
-		"the replacement, not the gap": {[]string{"yes", "", "Table"}, []string{first, "Delete 1 resource (Old)?", "Replace Table rows?", "Replace Queue jobs?", "Delete Table rows before"}},
-		"the deletion":                 {[]string{"", "Old"}, []string{first, "Delete 1 resource (Old)?", "Replace Table rows?", "Replace Queue jobs?", "Destroy the data of Old"}},
-	} {
-		s, said := testSession(strings.Join(c.typed, "\n"), 200)
-		if err := s.askGrants(t.Context(), p, app.Grants{}); err != nil {
+	always := []string{"Integ", "Old", "Table", "Queue"}
+	for typed, more := range map[string][]string{"": nil, "yes\n\nTable": {"Table"}, "\nOld": {"Old"}} {
+		s, out := testSession(typed, 200)
+		if err := s.askGrants(t.Context(), p, deploy.Grants{}); err != nil {
 			t.Fatal(err)
 		}
 		var asked []string
-		for _, l := range strings.Split(said.String(), "skips it: ") {
-			for _, want := range c.asked {
-				if strings.HasPrefix(l, want) {
-					l = want
-				}
-			}
-			asked = append(asked, l)
+		for _, question := range regexp.MustCompile(`(Integ|Old|Table|Queue)[^:]*(: items)?\?`).FindAllStringSubmatch(out.String(), -1) {
+			asked = append(asked, question[1])
 		}
-		if d := cmp.Diff(append(c.asked, ""), asked); d != "" {
-			t.Errorf("%s (-want +got): %s", why, d)
+		if d := cmp.Diff(append(always, more...), asked); d != "" {
+			t.Errorf("after %q (-want +got): %s", typed, d)
 		}
 	}
 }
 
 func TestAQuestionBreaksAtWords(t *testing.T) {
-	s, said := testSession("", 40)
+	s, out := testSession("", 40)
 	if _, err := s.confirm(t.Context(), "Replace Table? It is deleted once its dependents have moved.", "Table"); err != nil {
 		t.Fatal(err)
 	}
 	want := "Replace Table? It is deleted once its\ndependents have moved.\n  type Table to approve; anything else\n  skips it: "
-	if d := cmp.Diff(want, said.String()); d != "" {
+	if d := cmp.Diff(want, out.String()); d != "" {
 		t.Error(d)
 	}
 }

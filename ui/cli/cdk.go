@@ -4,194 +4,182 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
+	"maps"
 	"slices"
 	"strings"
 
-	"github.com/spf13/cobra"
-
+	"reclaim/engine/assembly"
 	"reclaim/engine/deploy"
-	"reclaim/engine/plan"
-	"reclaim/engine/record"
+	"reclaim/engine/project"
 	"reclaim/engine/resource"
 	"reclaim/ui/app"
 )
+
+// cdkHelp ends the help of the commands that take a CDK app.
+const cdkHelp = `
+
+For a CDK app, name its folder or cdk.out, then stacks such as Api or 'Prod/*'.
+Beside a cdk.json you can leave the folder out. With several stacks, write
+STACK:ID in flags where an ID or a parameter is in more than one.`
 
 // stacksJSON is the result of a command on a CDK app: one reply for each stack that it reached.
 type stacksJSON struct {
 	Stacks []replyJSON `json:"stacks"`
 }
 
-// eachStack runs a command for each stack in turn and merges the replies. Unless keepGoing, a stack that fails ends the command.
-func (s *session) eachStack(stacks []app.CDKStack, keepGoing bool, run func(*app.CDKStack) error) {
+// A cdkApp is the selected stacks of a CDK app. The maps are by their paths.
+type cdkApp struct {
+	stacks  []assembly.Stack
+	options map[string]*options
+	scopes  map[string]resource.Scope // only of stacks that will be changed
+}
+
+// cdkUse says how much of an app a command needs.
+type cdkUse struct {
+	offline, exclusively bool
+	namesOnly            bool // the assembly's errors do not matter
+}
+
+// findCDK selects the stacks that the arguments name. It returns nil if they mean no CDK app.
+func (s *session) findCDK(ctx context.Context, use cdkUse) (*cdkApp, error) {
+	o, assigns := s.opt, func(arg string) bool { return strings.ContainsAny(arg, "=:") }
+	var names []string
+	if names, o.parameters = splitParameters(s.args, o.parameters, assigns); o.stack != "" {
+		names = append(names, o.stack)
+	}
+	dir, patterns, ok := s.app.FindCDK(names)
+	if !ok || o.file != "" || o.plan != "" || slices.Contains(names, "") {
+		return nil, nil
+	}
+	if slices.Contains(each(o.parameters, assigns), false) {
+		return nil, errors.New("--parameters takes NAME=VALUE") // or the value, perhaps a secret, would be shown as a stack's name
+	}
+	stacks, err := s.app.CDKStacks(ctx,
+		app.CDKRequest{Dir: dir, Stacks: patterns, Exclusively: o.exclusively || use.exclusively, Context: o.context, Offline: use.offline})
+	if err == nil && !use.namesOnly {
+		err = app.CheckCDK(stacks)
+	}
+	if err != nil {
+		return nil, err
+	}
+	a := &cdkApp{stacks, map[string]*options{}, map[string]resource.Scope{}}
+	return a, a.split(o, func(stack assembly.Stack, v string) bool { return v == "*" || s.app.HasResource(ctx, stack, nameOf(v)) })
+}
+
+// perStack returns the flags whose values have the form [STACK:]NAME[=VALUE].
+func (o *options) perStack() map[string]*[]string {
+	return map[string]*[]string{
+		"--parameters": &o.parameters, "--reset-parameter": &o.reset, "--only": &o.Only, "--take-over": &o.takeOver, "--decide": &o.decide,
+		"--allow-replace": &o.replaces, "--allow-delete": &o.deletes, "--allow-data-loss": &o.losses, "--allow-probably-yours": &o.probablyYours,
+	}
+}
+
+// split gives each stack the flag values that are meant for it, and drops the stacks that --only excludes.
+func (a *cdkApp) split(o options, hasResource func(assembly.Stack, string) bool) error {
+	for _, stack := range a.stacks {
+		own := o
+		own.cdk, a.options[stack.Path] = &stack, &own
+		for _, values := range own.perStack() {
+			*values = nil
+		}
+	}
+	given := o.perStack()
+	for _, flag := range slices.Sorted(maps.Keys(given)) {
+		for _, v := range *given[flag] {
+			owners, v, err := a.owners(flag, v, hasResource)
+			if err != nil {
+				return err
+			}
+			for _, stack := range owners {
+				values := a.options[stack.Path].perStack()[flag]
+				*values = append(*values, v)
+			}
+		}
+	}
+	a.stacks = slices.DeleteFunc(a.stacks, func(stack assembly.Stack) bool { return len(o.Only) > 0 && a.options[stack.Path].Only == nil })
+	return nil
+}
+
+// owners returns the stacks that a value is for, and the value without its STACK. A parameter goes to every stack that declares it.
+// An ID goes to exactly one: stages share their logical IDs, and an approval for Dev must not count for Prod (S25).
+func (a *cdkApp) owners(flag, v string, has func(assembly.Stack, string) bool) ([]assembly.Stack, string, error) {
+	for _, stack := range a.stacks {
+		if rest, named := strings.CutPrefix(v, stack.Path+":"); named || len(a.stacks) == 1 {
+			return []assembly.Stack{stack}, rest, nil
+		}
+	}
+	parameter := flag == "--parameters" || flag == "--reset-parameter"
+	if parameter {
+		has = assembly.Stack.Takes
+	}
+	owners := slices.DeleteFunc(slices.Clone(a.stacks), func(stack assembly.Stack) bool { return !has(stack, v) })
+	switch {
+	case len(owners) == 0: // its VALUE may be a secret
+		return nil, "", fmt.Errorf("%s %s fits none of the stacks: %s", flag, nameOf(v), stackList(a.stacks))
+	case len(owners) > 1 && !parameter && v != "*":
+		return nil, "", fmt.Errorf("%s %s fits several stacks: %s. Write STACK:%[2]s", flag, v, stackList(owners))
+	}
+	return owners, v, nil
+}
+
+func nameOf(assignment string) string {
+	name, _, _ := strings.Cut(assignment, "=")
+	return name
+}
+
+func stackList(stacks []assembly.Stack) string {
+	return app.ShortList(each(stacks, func(stack assembly.Stack) string { return stack.Path }))
+}
+
+// eachStack runs a command for each stack with its own options, and merges the replies. Without an app it just runs the command.
+// If the stacks are being changed, one that fails ends it.
+func (s *session) eachStack(ctx context.Context, a *cdkApp, run step) error {
+	if a == nil {
+		return run(ctx)
+	}
+	if err := s.checkScopes(a); err != nil {
+		return err
+	}
 	var all reply
 	result := stacksJSON{[]replyJSON{}}
-	for todo := stacks; len(todo) > 0; {
-		s.rep = reply{}
-		err := run(&todo[0])
-		if reordered, ok := app.ImporterFirst(todo, err); ok {
+	for todo := a.stacks; len(todo) > 0; {
+		scope, changing := a.scopes[todo[0].Path]
+		if s.rep, s.opt = (reply{}), *a.options[todo[0].Path]; s.app.Scope != "" {
+			s.app.Scope = scope.String()
+		}
+		err := run(ctx)
+		if reordered, ok := assembly.ImporterFirst(todo, err); ok {
 			s.note("%s goes before %s, because it stops using one of its exports", reordered[0].Path, todo[0].Path)
 			todo = reordered
 			continue
 		}
-		if err != nil {
-			s.fail(err)
-		}
+		s.fail(err)
 		exit := deploy.FirstExit([]int{s.rep.exitCode(), s.interrupt.Code()})
-		result.Stacks = append(result.Stacks, s.rep.toJSON(s.command))
+		result.Stacks = append(result.Stacks, s.rep.toJSON(commandName(s.cmd)))
 		all.codes, all.problems = append(all.codes, exit), append(all.problems, s.rep.problems...)
 		if todo = todo[1:]; len(todo) > 0 && strings.Count(s.rep.text, "\n") > 1 {
 			s.rep.text += "\n"
 		}
 		s.flushText()
-		if len(todo) > 0 && exit != 0 && (!keepGoing || s.interrupt.Code() != 0) {
+		if len(todo) > 0 && exit != 0 && (changing || s.interrupt.Code() != 0) {
 			all.problem(Problem{Exit: exit, Message: "not started: " + stackList(todo)})
 			break
 		}
 	}
-	if all.result = result; len(stacks) == 1 {
+	if all.result = result; len(a.stacks) == 1 {
 		all.stack = s.rep.stack
 	}
 	s.rep = all
-}
-
-func stackList(stacks []app.CDKStack) string {
-	var paths []string
-	for _, stack := range stacks {
-		paths = append(paths, stack.Path)
-	}
-	return app.ShortList(paths)
-}
-
-func (s *session) validateCDK(ctx context.Context, o *sourceFlags, r app.CDKRequest) error {
-	r.Offline = true
-	stacks, requests, err := s.cdkRequests(ctx, o, r)
-	if err == nil {
-		s.eachStack(stacks, true, func(stack *app.CDKStack) error { return s.validateStack(ctx, requests[stack.Path]) })
-	}
-	return err
-}
-
-// planCDK plans each stack with the exports that the plans before it will leave.
-func (s *session) planCDK(ctx context.Context, o *planOptions, r app.CDKRequest) error {
-	stacks, requests, err := s.cdkRequests(ctx, &o.sourceFlags, r)
-	if err != nil {
-		return err
-	}
-	flags, err := s.splitRunFlags(ctx, &runFlags{ApplyRequest: app.ApplyRequest{Only: o.only}}, stacks)
-	if err != nil {
-		return err
-	}
-	stacks = slices.DeleteFunc(stacks, func(stack app.CDKStack) bool { return flags[stack.Path] == nil })
-	var earlier plan.Earlier
-	s.eachStack(stacks, true, func(stack *app.CDKStack) error {
-		request, own := requests[stack.Path], *o
-		if ext := filepath.Ext(o.out); o.out != "" && len(stacks) > 1 {
-			own.out = strings.TrimSuffix(o.out, ext) + "." + strings.ReplaceAll(stack.Path, "/", ".") + ext
-		}
-		request.Earlier, request.Only = earlier, flags[stack.Path].Only
-		err := s.planStack(ctx, &own, request)
-		if made, ok := s.rep.result.(planJSON); ok {
-			earlier = append(earlier, made.Plan)
-		}
-		return err
-	})
 	return nil
 }
 
-// deployCDK checks all stacks, then plans and deploys one after the other.
-func (s *session) deployCDK(ctx context.Context, o *deployOptions, r app.CDKRequest) error {
-	stacks, requests, err := s.cdkRequests(ctx, &o.sourceFlags, r)
-	if err != nil {
-		return err
-	}
-	flags, err := s.splitRunFlags(ctx, &o.runFlags, stacks)
-	if err != nil {
-		return err
-	}
-	stacks = slices.DeleteFunc(stacks, func(stack app.CDKStack) bool { return flags[stack.Path] == nil })
-	scopes := map[string]resource.Scope{}
-	for _, stack := range stacks {
-		if scopes[stack.Path], err = s.app.Preflight(ctx, requests[stack.Path]); err != nil {
-			return err
-		}
-	}
-	return s.changeStacks(stacks, scopes, o.yes, func(stack *app.CDKStack) error {
-		own := *o
-		own.runFlags = *flags[stack.Path]
-		return s.deployStack(ctx, &own, requests[stack.Path])
-	})
-}
-
-// destroyTakesCDK extends the destroy command to the stacks of a CDK app. One recorded stack still needs no app.
-func (s *session) destroyTakesCDK(c *cobra.Command, o *runFlags) {
-	var source sourceFlags
-	source.contextFlag(c.Flags())
-	c.Flags().BoolVar(&s.app.IgnoreProtection, "ignore-protection", false, "also destroy CDK stacks that have termination protection")
-	checkOne, destroyOne := c.Args, c.RunE
-	c.Long, c.Args = c.Long+cdkHelp, cobra.ArbitraryArgs
-	c.RunE = s.writes(func(ctx context.Context, args []string) error {
-		r, ok := s.cdkRequest(&source, args)
-		if ok && len(args) == 1 {
-			ids, _ := s.app.StackIDs(ctx) // either path reports a missing store
-			name, _, _ := strings.Cut(args[0], "@")
-			ok = !slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Name == name })
-		}
-		if ok && len(args) > 0 {
-			return s.destroyCDK(ctx, o, r, func(own *runFlags, id record.StackID) error {
-				*o = *own
-				return destroyOne(c, []string{id.String()})
-			})
-		}
-		if err := checkOne(c, c.Flags().Args()); err != nil {
-			return err
-		}
-		return destroyOne(c, c.Flags().Args())
-	})
-}
-
-// destroyCDK takes only names and order from the assembly, so its errors do not matter. It never adds stacks to the selection.
-func (s *session) destroyCDK(ctx context.Context, o *runFlags, r app.CDKRequest, destroy func(*runFlags, record.StackID) error) error {
-	r.Exclusively = true
-	selected, err := s.app.CDKStacks(ctx, r)
-	if err != nil {
-		return err
-	}
-	flags, err := s.splitRunFlags(ctx, o, selected)
-	if err != nil {
-		return err
-	}
-	var stacks []app.CDKStack
-	scopes := map[string]resource.Scope{}
-	for _, stack := range slices.Backward(selected) {
-		id, recorded, err := s.app.Recorded(ctx, stack)
-		if err != nil {
-			return err
-		}
-		if !recorded {
-			s.note("%s is not in the store", id)
-		} else if flags[stack.Path] != nil {
-			stacks, scopes[stack.Path] = append(stacks, stack), id.Scope
-			if err := s.app.CheckUnprotected(ctx, id); err != nil {
-				return err
-			}
-		}
-	}
-	if len(stacks) == 0 {
-		return fmt.Errorf("there is nothing to destroy in this account and region. Next: %s", s.app.Line("status"))
-	}
-	return s.changeStacks(stacks, scopes, o.yes, func(stack *app.CDKStack) error {
-		return destroy(flags[stack.Path], record.StackID{Name: stack.Name, Scope: scopes[stack.Path]})
-	})
-}
-
-// changeStacks checks --scope for all stacks before it changes the first. For an app, the flag may list several scopes.
-func (s *session) changeStacks(stacks []app.CDKStack, scopes map[string]resource.Scope, yes bool, run func(*app.CDKStack) error) error {
+// checkScopes checks --scope for all stacks before the first is changed. For an app, the flag may list several scopes.
+func (s *session) checkScopes(a *cdkApp) error {
 	var needed []string
 	typed, covered := s.app.Scope, true
-	for _, stack := range stacks {
-		scope := scopes[stack.Path]
-		covered = covered && slices.ContainsFunc(strings.Split(typed, ","), func(one string) bool { return app.ScopeMatches(one, scope) })
+	for _, stack := range a.stacks {
+		scope := a.scopes[stack.Path]
+		covered = covered && slices.ContainsFunc(strings.Split(typed, ","), func(one string) bool { return project.ScopeMatches(one, scope) })
 		if !slices.Contains(needed, scope.String()) {
 			needed = append(needed, scope.String())
 		}
@@ -199,16 +187,8 @@ func (s *session) changeStacks(stacks []app.CDKStack, scopes map[string]resource
 	switch list := strings.Join(needed, ","); {
 	case typed != "" && !covered:
 		return fmt.Errorf("--scope says %s, but the stacks go to %s. Nothing was changed", typed, list)
-	case typed == "" && yes && !s.interactive() && len(needed) > 1:
+	case typed == "" && s.opt.yes && !s.interactive() && len(needed) > 1:
 		return noTerminal("--scope " + list)
 	}
-	s.eachStack(stacks, false, func(stack *app.CDKStack) error {
-		if typed != "" {
-			s.app.Scope = scopes[stack.Path].String()
-		}
-		return run(stack)
-	})
 	return nil
 }
-
-var errNoCDK = errors.New("--context and --exclusively are for CDK apps")

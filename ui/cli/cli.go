@@ -1,6 +1,7 @@
 // Package cli implements Reclaim's commands and line mode. It parses flags, calls package app, and prints the result.
 //
-// A command's text, JSON and exit code all come from one value, its reply. It asks questions only on a terminal.
+// Each command is a spec and a method of session. Its text, JSON and exit code all come from one value, its reply.
+// It asks questions only on a terminal.
 package cli
 
 import (
@@ -15,7 +16,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"reclaim/engine/record"
+	"reclaim/engine/words"
 	"reclaim/ui/app"
 	"reclaim/ui/text"
 	"reclaim/ui/text/clean"
@@ -30,8 +31,18 @@ type App struct {
 	Terminal       Terminal
 	// Signals starts delivering interrupts, until the returned function is called.
 	Signals func() (<-chan os.Signal, func())
-	Sim     func(SimConfig) (Sim, error)
+	Sim     func(address, region, stateFile string) (Sim, error)
 	Stacks  fs.FS // example templates for the demo
+}
+
+// Build identifies this program.
+type Build struct {
+	Version string `json:"version"`
+	Commit  string `json:"commit,omitempty"`
+	Date    string `json:"date,omitempty"`
+	Go      string `json:"go"`
+	OS      string `json:"os"`
+	Arch    string `json:"arch"`
 }
 
 // Terminal describes the standard streams.
@@ -44,24 +55,24 @@ type Terminal struct {
 // A session is one invocation of the program.
 type session struct {
 	*App
-	app *app.App
-
+	app                  *app.App
 	json, plain, noColor bool
-	theme                string
 
-	out         *bufio.Writer   // keeps its first error, so a closed pipe neither ends a run nor passes for success
-	help        strings.Builder // what cobra prints itself
-	command     string          // as --json names it, such as "state list"
-	ran         bool            // the command's body was reached
-	rep         reply
-	exit        *int // set by a command that has already printed its reply
-	wroteEvents bool // the --events file has a run of this command
+	cmd  *cobra.Command // nil until its body runs
+	args []string
+	opt  options
+	rep  reply
+
+	in          *bufio.Scanner
+	out         *bufio.Writer // keeps its first error, so a closed pipe neither ends a run nor passes for success
 	interrupt   *interrupts
-	prompter    *prompter // nil before the first question
+	inputEnded  bool
+	wroteEvents bool // the --events file has a run of this command
+	exit        *int // set by a command that has already printed its reply
 }
 
 func (a *App) newSession() *session {
-	s := &session{App: a, out: bufio.NewWriter(a.Stdout), interrupt: &interrupts{stderr: a.Stderr}}
+	s := &session{App: a, in: bufio.NewScanner(a.Stdin), out: bufio.NewWriter(a.Stdout), interrupt: &interrupts{stderr: a.Stderr}}
 	s.app = &app.App{Env: a.Env, Options: app.Options{ReadOnly: true}, Notify: func(m string) { s.note("%s", m) }}
 	return s
 }
@@ -76,85 +87,27 @@ func (a *App) Run(ctx context.Context, args []string) int {
 	defer cancel()
 	go s.interrupt.listen(ctx, signals, cancel)
 
-	root := s.root()
-	args = doubleDashes(args)
+	var help strings.Builder
+	root, args := s.root(), doubleDashes(args)
 	root.SetArgs(args)
+	root.SetOut(&help)
 	root.PersistentPreRunE = func(c *cobra.Command, _ []string) error { return missingValue(c, args) }
 	cmd, err := root.ExecuteContextC(ctx)
-	if !s.ran {
-		s.command = commandName(cmd)
+	if s.cmd == nil {
+		s.cmd = cmd
 		// Parsing may have stopped before --json. Words that a shell is completing are not flags.
-		s.json = (s.json || slices.Contains(args, "--json")) && !strings.HasPrefix(s.command, cobra.ShellCompRequestCmd)
-		if s.rep.text = s.help.String(); s.rep.text != "" {
+		s.json = (s.json || slices.Contains(args, "--json")) && cmd.Name() != cobra.ShellCompRequestCmd
+		if s.rep.text = help.String(); s.rep.text != "" {
 			s.rep.result = s.rep.text
 		}
 	}
 	return s.finish(err)
 }
 
-func commandName(cmd *cobra.Command) string {
-	_, name, _ := strings.Cut(cmd.CommandPath(), " ")
-	return name
-}
-
-type (
-	body    = func(ctx context.Context, args []string) error
-	runFunc = func(*cobra.Command, []string) error
-)
-
-// reads wraps the body of a command that never writes to the store.
-func (s *session) reads(run body) runFunc {
-	return func(cmd *cobra.Command, args []string) error {
-		s.command, s.ran = commandName(cmd), true
-		return run(cmd.Context(), withStackFlag(cmd, args))
-	}
-}
-
-// writes wraps the body of a command that may write to the store.
-func (s *session) writes(run body) runFunc {
-	return s.reads(func(ctx context.Context, args []string) error {
-		s.app.ReadOnly = false
-		return run(ctx, args)
-	})
-}
-
-// stack resolves a stack's name and makes it the subject of the reply.
-func (s *session) stack(ctx context.Context, typed string) (record.StackID, error) {
-	id, err := s.app.FindStack(ctx, typed)
-	if err == nil {
-		s.rep.stack = id.String()
-	}
-	return id, err
-}
-
-// stackOrAll is like stack, but returns all stacks for "".
-func (s *session) stackOrAll(ctx context.Context, typed string) ([]record.StackID, error) {
-	if typed == "" {
-		return s.app.StackIDs(ctx)
-	}
-	id, err := s.stack(ctx, typed)
-	return []record.StackID{id}, err
-}
-
-// arg returns an optional argument.
-func arg(args []string, i int) string {
-	if i < len(args) {
-		return args[i]
-	}
-	return ""
-}
-
 // page returns the layout for stdout.
 func (s *session) page() text.Page {
 	color := s.Terminal.Out && !s.json && !s.plain && !s.noColor && s.Getenv("NO_COLOR") == "" && s.Getenv("TERM") != "dumb"
-	return text.Page{Width: s.Terminal.Width, Words: s.plain, Color: color, Now: s.Clock.Now()}
-}
-
-// unfolded returns the layout for a command with --all.
-func (s *session) unfolded(all bool) text.Page {
-	pg := s.page()
-	pg.All = all
-	return pg
+	return text.Page{Width: s.Terminal.Width, Words: s.plain, Color: color, All: s.opt.all, Now: s.Clock.Now()}
 }
 
 // interactive reports whether there is somebody to ask.
@@ -163,4 +116,16 @@ func (s *session) interactive() bool { return s.Terminal.In && s.Terminal.Out &&
 // note writes a message to stderr.
 func (s *session) note(format string, args ...any) {
 	fmt.Fprintln(s.Stderr, "reclaim: "+strings.Join(clean.Lines(fmt.Sprintf(format, args...)), "\n"))
+}
+
+// count is "1 stack", "2 stacks".
+func count(n int, noun string) string { return words.Plural(n, noun, noun+"s") }
+
+// each never returns nil, so that JSON has [] instead of null.
+func each[T, R any](list []T, f func(T) R) []R {
+	out := make([]R, len(list))
+	for i := range list {
+		out[i] = f(list[i])
+	}
+	return out
 }

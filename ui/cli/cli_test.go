@@ -11,7 +11,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
+	"reclaim/engine/params"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
@@ -26,8 +28,8 @@ func TestParametersAreTakenFromWhatFollowsTheFlag(t *testing.T) {
 		"a path with = in it stays a path":               {args: []string{"./a=b.yaml"}, given: []string{"A=1"}, rest: []string{"./a=b.yaml"}, params: []string{"A=1"}},
 		"a file of parameters":                           {args: []string{"f.yaml", "file://p.json"}, given: []string{"A=1"}, rest: []string{"f.yaml"}, params: []string{"A=1", "file://p.json"}},
 	} {
-		rest, params := splitParameters(c.args, c.given)
-		if d := cmp.Diff([][]string{c.rest, c.params}, [][]string{rest, params}); d != "" {
+		rest, given := splitParameters(c.args, c.given, params.IsArgument)
+		if d := cmp.Diff([][]string{c.rest, c.params}, [][]string{rest, given}); d != "" {
 			t.Errorf("%s: %s", why, d)
 		}
 	}
@@ -52,9 +54,9 @@ func TestJSONCarriesNothingThatATerminalActsOn(t *testing.T) {
 }
 
 func TestTheFirstSignalDrainsAndTheSecondStops(t *testing.T) {
-	var said strings.Builder
+	var out strings.Builder
 	stopped := false
-	in := &interrupts{stderr: &said}
+	in := &interrupts{stderr: &out}
 	drain := in.graceful()
 	in.signal(syscall.SIGTERM, func() { stopped = true })
 	select {
@@ -62,8 +64,8 @@ func TestTheFirstSignalDrainsAndTheSecondStops(t *testing.T) {
 	default:
 		t.Fatal("the first signal did not drain")
 	}
-	if stopped || !strings.Contains(said.String(), "press Ctrl-C again to stop now") {
-		t.Errorf("stopped %v, said %q", stopped, &said)
+	if stopped || !strings.Contains(out.String(), "Ctrl-C") {
+		t.Errorf("stopped %v, out %q", stopped, &out)
 	}
 	in.signal(os.Interrupt, func() { stopped = true })
 	if !stopped || in.Code() != exitTerminated {
@@ -73,11 +75,11 @@ func TestTheFirstSignalDrainsAndTheSecondStops(t *testing.T) {
 
 func TestOnlyThePlansOwnResourcesCanBeAllowed(t *testing.T) {
 	p := &plan.Plan{Items: []plan.Item{
-		{ID: "Old", Action: plan.Delete, Gen: 1, Needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}, Physical: "old"},
-		{ID: "New", Action: plan.Create, Gen: 1, Needs: []plan.Grant{plan.GrantChange}},
-		{ID: "Swap", Action: plan.Replace, Gen: 2, Needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}},
-		{ID: "Found", Action: plan.Reclaim, Gen: 1, Needs: []plan.Grant{plan.GrantReclaim}, Physical: "found-1"},
-		{ID: "Stuck", Action: plan.Blocked, Gen: 1},
+		{ID: "Old", Action: action.Delete, Gen: 1, Needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}, Physical: "old"},
+		{ID: "New", Action: action.Create, Gen: 1, Needs: []plan.Grant{plan.GrantChange}},
+		{ID: "Swap", Action: action.Replace, Gen: 2, Needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}},
+		{ID: "Found", Action: action.Reclaim, Gen: 1, Needs: []plan.Grant{plan.GrantReclaim}, Physical: "found-1"},
+		{ID: "Stuck", Action: action.Blocked, Gen: 1},
 	}}
 	for why, c := range map[string]struct {
 		consent consent
@@ -91,12 +93,12 @@ func TestOnlyThePlansOwnResourcesCanBeAllowed(t *testing.T) {
 		"replace alone is not delete-first":    {consent: consent{replaces: []string{"Swap"}}, missing: []string{"--allow-data-loss Old", "--allow-delete Old", "--allow-replace Swap=delete-first", "--decide Found=reclaim:found-1"}},
 		"delete-first gives replace too":       {consent: consent{replaces: []string{"Swap=delete-first"}}, covers: []string{"Swap"}, missing: []string{"--allow-data-loss Old", "--allow-delete Old", "--decide Found=reclaim:found-1"}},
 		"a reclaim by its physical ID":         {consent: consent{decide: []string{"Found=reclaim:found-1"}}, covers: []string{"Found"}, missing: []string{"--allow-data-loss Old", "--allow-delete Old", "--allow-replace Swap=delete-first"}},
-		"a reclaim of another object":          {consent: consent{decide: []string{"Found=reclaim:found-2"}}, err: "found-1, not found-2"},
-		"an ID that is not there":              {consent: consent{deletes: []string{"Odl"}}, err: "no such resource"},
-		"data of everything":                   {consent: consent{losses: []string{"*"}}, err: "name each resource"},
+		"a reclaim of another object":          {consent: consent{decide: []string{"Found=reclaim:found-2"}}, err: "found-2"},
+		"an ID that is not there":              {consent: consent{deletes: []string{"Odl"}}, err: "Odl"},
+		"data of everything":                   {consent: consent{losses: []string{"*"}}, err: "--allow-data-loss"},
 		"a choice that is recover's":           {consent: consent{decide: []string{"Found=abandon"}}, err: "recover"},
 		"a replacement in an order unheard of": {consent: consent{replaces: []string{"Swap=later"}}, err: "ID=delete-first"},
-		"an empty ID":                          {consent: consent{replaces: []string{"=x"}}, err: "ID or ID=VALUE"},
+		"an empty ID":                          {consent: consent{replaces: []string{"=x"}}, err: "=x"},
 	} {
 		g, err := c.consent.grants(p)
 		if c.err != "" || err != nil {
@@ -158,6 +160,21 @@ func TestARunHasNoExitCodeBeforeItHasEnded(t *testing.T) {
 		if err != nil || strings.Count(string(b), `"exit"`) != 1 || !strings.Contains(string(b), want) || !strings.Contains(string(b), `"id":"e-1"`) {
 			t.Errorf("got %s, %v; want %s", b, err, want)
 		}
+	}
+}
+
+func TestAnUnreportedProblemOutlivesItsStep(t *testing.T) {
+	s, _ := testSession("", 80)
+	s.rep.shown(deploy.ExitUncertain, "Api", "")
+	s.fail(os.ErrPermission)
+	if s.nextStep(); s.rep.exitCode() != deploy.ExitError {
+		t.Errorf("left: %+v", s.rep.problems)
+	}
+}
+
+func TestTheSearchForAFreeFolderEndsAtAnError(t *testing.T) {
+	if name := os.DevNull + "/demo"; freeFolder(name) != name {
+		t.Errorf("got %s", freeFolder(name))
 	}
 }
 

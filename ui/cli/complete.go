@@ -1,9 +1,8 @@
 package cli
 
 import (
+	"cmp"
 	"context"
-	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -18,199 +17,148 @@ import (
 	"reclaim/ui/text/clean"
 )
 
-// A completer returns shell completions, given the earlier arguments. It changes nothing and ignores errors.
-type completer func(ctx context.Context, args []string) []string
-
-func (s *session) complete(with completer, directive cobra.ShellCompDirective) cobra.CompletionFunc {
-	return func(c *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
-		s.app.Notify = nil // the shell would show it in the middle of the line
-		s.app.Offline = true
-		found := slices.DeleteFunc(with(c.Context(), args), func(w string) bool { return !strings.HasPrefix(w, typed) })
-		slices.Sort(found)
-		return slices.Compact(found), directive
-	}
+// A completion collects the words for a shell. It changes nothing and ignores errors.
+type completion struct {
+	*session
+	ctx       context.Context
+	root      *cobra.Command
+	typed     string
+	words     []string
+	directive cobra.ShellCompDirective
 }
 
-// completeArgs takes one completer per argument.
-func (s *session) completeArgs(each ...completer) cobra.CompletionFunc {
-	return s.complete(func(ctx context.Context, args []string) []string {
-		if len(args) >= len(each) {
-			return nil
-		}
-		return each[len(args)](ctx, args)
-	}, cobra.ShellCompDirectiveNoFileComp)
+// flagPlaceholders say what completes each flag.
+var flagPlaceholders = map[string]string{
+	"stack": "STACK", "throwaway": "STACK", "take-lock": "LOCK", "decide": "ID", "plan": "DEPLOY|FILE", "type": "TYPE",
+	"only": "CHANGE", "take-over": "CHANGE",
+	"allow-delete": "CHANGE", "allow-replace": "CHANGE", "allow-data-loss": "CHANGE", "allow-probably-yours": "CHANGE",
+	"on-failure": "stop|rollback", "format": "mermaid|dot", "theme": "auto|dark|light|none|FILE",
+	"status": strings.Join(orphanStatuses(), "|"),
 }
 
 func (s *session) completeFlags(c *cobra.Command) {
 	c.Flags().VisitAll(func(f *pflag.Flag) {
-		if complete := s.flagCompletion(f.Name); complete != nil {
-			_ = c.RegisterFlagCompletionFunc(f.Name, complete) // fails only if it already has one
+		if placeholder := flagPlaceholders[f.Name]; placeholder != "" {
+			_ = c.RegisterFlagCompletionFunc(f.Name, s.complete(placeholder)) // fails only if it already has one
 		}
 	})
 }
 
-func (s *session) flagCompletion(flag string) cobra.CompletionFunc {
-	var with completer
-	directive := cobra.ShellCompDirectiveNoFileComp
-	switch flag {
-	case "stack", "throwaway":
-		with = s.stackNames
-	case "take-lock":
-		with = s.lockOwners
-	case "only", "take-over", "allow-delete", "allow-replace", "allow-data-loss", "allow-probably-yours":
-		with = s.plannedIDs
-	case "decide":
-		with = s.resourceIDs
-	case "on-failure":
-		with = fixed("stop", "rollback")
-	case "format":
-		with = fixed("mermaid", "dot")
-	case "status":
-		with = fixed(orphanStatuses()...)
-	case "theme":
-		with, directive = fixed("auto", "dark", "light", "none"), cobra.ShellCompDirectiveDefault
-	case "plan":
-		with, directive = s.plans(plan.VerbDeploy), cobra.ShellCompDirectiveDefault
-	case "type":
-		return s.completeType
-	default:
-		return nil
-	}
-	return s.complete(with, directive)
-}
-
-func fixed(choices ...string) completer {
-	return func(context.Context, []string) []string { return slices.Clone(choices) }
-}
-
-func both(a, b completer) completer {
-	return func(ctx context.Context, args []string) []string { return append(a(ctx, args), b(ctx, args)...) }
-}
-
-// suggest appends a completion. It skips words that need quoting, since a shell could run them.
-func suggest(list []string, word, description string) []string {
-	if command.Quote(word) != word {
-		return list
-	}
-	return append(list, word+"\t"+clean.Clean(description))
-}
-
-// knownStacks returns the stack that the first argument names, or else all stacks.
-func (s *session) knownStacks(ctx context.Context, args []string) []record.StackID {
-	if id, err := s.app.FindStack(ctx, arg(args, 0)); err == nil {
-		return []record.StackID{id}
-	}
-	ids, _ := s.app.StackIDs(ctx)
-	return ids
-}
-
-func (s *session) stackNames(ctx context.Context, _ []string) (out []string) {
-	for _, id := range s.knownStacks(ctx, nil) {
-		out = suggest(out, s.app.ShortName(ctx, id), id.Scope.String())
-	}
-	return out
-}
-
-func (s *session) lockOwners(ctx context.Context, _ []string) (out []string) {
-	locks, _ := s.app.Locks(ctx, "")
-	for _, lock := range locks {
-		out = suggest(out, lock.Execution, lock.Verb+" of "+lock.Stack.String())
-	}
-	return out
-}
-
-func (s *session) runs(ctx context.Context, args []string) (out []string) {
-	for _, id := range s.knownStacks(ctx, args) {
-		h, _ := s.app.History(ctx, id)
-		for _, run := range h.Runs {
-			out = suggest(out, run.ID, run.Verb+" of "+id.String())
+func (s *session) completeArgs(sp spec) cobra.CompletionFunc {
+	return func(c *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
+		_, usage, _ := strings.Cut(sp.use, " ")
+		placeholders, i := strings.Fields(cmp.Or(sp.completes, usage)), len(args)
+		if sp.anyArgs {
+			i = min(i, len(placeholders)-1)
 		}
+		return s.complete(strings.Trim(at(placeholders, i), "[]"))(c, args, typed)
 	}
-	return out
 }
 
-func (s *session) outputNames(ctx context.Context, args []string) (out []string) {
-	for _, id := range s.knownStacks(ctx, args) {
-		if outputs, err := s.app.Outputs(ctx, id); err == nil {
-			for _, o := range outputs.Run.Outputs {
-				out = suggest(out, o.Name, "")
+// complete takes a placeholder of a usage line, with | between its alternatives.
+func (s *session) complete(placeholder string) cobra.CompletionFunc {
+	return func(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
+		s.app.Notify = nil // the shell would show it in the middle of the line
+		s.app.Offline, s.args = true, args
+		c := &completion{session: s, ctx: cmd.Context(), root: cmd.Root(), typed: typed, directive: cobra.ShellCompDirectiveNoFileComp}
+		for kind := range strings.SplitSeq(strings.Replace(placeholder, "FILE|STACK", "FILE|CONFIGURED", 1), "|") {
+			c.addAll(kind)
+		}
+		slices.Sort(c.words)
+		return slices.Compact(c.words), c.directive
+	}
+}
+
+// add skips words that need quoting, since a shell could run them.
+func (c *completion) add(word, description string) {
+	if command.Quote(word) == word && strings.HasPrefix(word, c.typed) {
+		c.words = append(c.words, strings.TrimSuffix(word+"\t"+clean.Clean(description), "\t"))
+	}
+}
+
+func (c *completion) addAll(kind string) {
+	switch kind {
+	case strings.ToLower(kind):
+		c.add(kind, "")
+	case "FILE", "FOLDER", "URL", "DESTINATION":
+		c.directive = cobra.ShellCompDirectiveDefault
+	case "TYPE":
+		c.addTypes()
+	case "COMMAND...":
+		parent, _, _ := c.root.Find(c.args)
+		c.words = subcommands(parent)
+	case "CONFIGURED":
+		if templates, _ := c.app.ConfiguredStacks(); len(c.args) == 0 {
+			for name, file := range templates {
+				c.add(name, file)
 			}
 		}
+	default:
+		ids, _ := c.app.StackIDs(c.ctx)
+		if id, err := c.app.FindStack(c.ctx, c.arg(0)); err == nil {
+			ids = []record.StackID{id}
+		}
+		for _, id := range ids {
+			c.addFromStack(kind, id)
+		}
 	}
-	return out
 }
 
-func (s *session) resourceIDs(ctx context.Context, args []string) (out []string) {
-	for _, id := range s.knownStacks(ctx, args) {
-		state, _ := s.app.State(ctx, id)
+func (c *completion) addFromStack(kind string, id record.StackID) {
+	switch of := " of " + id.String(); kind {
+	case "STACK":
+		c.add(c.app.ShortName(c.ctx, id), id.Scope.String())
+	case "LOCK":
+		if lock, _ := c.app.Lock(c.ctx, id); lock != nil {
+			c.add(lock.Execution, lock.Verb+of)
+		}
+	case "RUN":
+		h, _ := c.app.History(c.ctx, id)
+		for _, run := range h.Runs {
+			c.add(run.ID, run.Verb+of)
+		}
+	case "OUTPUT":
+		if outputs, err := c.app.Outputs(c.ctx, id); err == nil {
+			for _, o := range outputs.Run.Outputs {
+				c.add(o.Name, "")
+			}
+		}
+	case "ID":
+		state, _ := c.app.State(c.ctx, id)
 		for _, r := range state.Records {
-			out = suggest(out, r.ID, r.Type+" of "+id.String())
+			c.add(r.ID, r.Type+of)
 		}
 		for _, bad := range state.Unreadable {
-			out = suggest(out, bad.ID, "cannot be read")
+			c.add(bad.ID, "cannot be read")
 		}
 		for _, note := range state.Notes {
-			out = suggest(out, note.ID, "note: "+words.WhyDropped(note.Why))
+			c.add(note.ID, "note: "+words.WhyDropped(note.Why))
 		}
-	}
-	return out
-}
-
-func (s *session) lastPlans(ctx context.Context, args []string) (plans []*plan.Plan) {
-	for _, id := range s.knownStacks(ctx, args) {
-		if p, _ := s.app.LastPlan(ctx, id); p != nil {
-			plans = append(plans, p)
+	case "FINGERPRINT", "DEPLOY":
+		if p, _ := c.app.LastPlan(c.ctx, id); p != nil && (kind != "DEPLOY" || p.Verb == plan.VerbDeploy) {
+			c.add(text.Short(p.Fingerprint), string(p.Verb)+of+", "+text.Stamp(p.MadeAt))
 		}
-	}
-	return plans
-}
-
-// plans completes the fingerprints of plans with a verb, or of all plans for "".
-func (s *session) plans(verb plan.Verb) completer {
-	return func(ctx context.Context, args []string) (out []string) {
-		for _, p := range s.lastPlans(ctx, args) {
-			if verb == "" || p.Verb == verb {
-				out = suggest(out, text.Short(p.Fingerprint), fmt.Sprintf("%s of %s, %s", p.Verb, p.Stack, text.Stamp(p.MadeAt)))
-			}
-		}
-		return out
-	}
-}
-
-func (s *session) plannedIDs(ctx context.Context, args []string) (out []string) {
-	for _, p := range s.lastPlans(ctx, args) {
-		for _, it := range p.Items {
+	case "CHANGE":
+		p, _ := c.app.LastPlan(c.ctx, id)
+		for _, it := range cmp.Or(p, &plan.Plan{}).Items {
 			if it.CanRun() {
-				out = suggest(out, it.ID, string(it.Action)+" "+it.Type)
+				c.add(it.ID, string(it.Action)+" "+it.Type)
 			}
 		}
 	}
-	return out
-}
-
-// completeTarget offers the stacks in reclaim.yaml, and files.
-func (s *session) completeTarget(_ *cobra.Command, args []string, typed string) (out []string, _ cobra.ShellCompDirective) {
-	templates, _ := s.app.ConfiguredStacks()
-	for _, name := range slices.Sorted(maps.Keys(templates)) {
-		if len(args) == 0 && strings.HasPrefix(name, typed) {
-			out = suggest(out, name, templates[name])
-		}
-	}
-	return out, cobra.ShellCompDirectiveDefault
 }
 
 // maxTypeCompletions is the most types to offer. Above that, the services are offered first.
 const maxTypeCompletions = 60
 
-func (s *session) completeType(_ *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
-	var names, services []string
-	for _, name := range s.Types.Names() {
-		if len(args) == 0 && strings.HasPrefix(strings.ToLower(name), strings.ToLower(typed)) {
-			names, services = append(names, name), append(services, name[:strings.LastIndex(name, "::")+2])
+func (c *completion) addTypes() {
+	var services []string
+	for _, name := range c.Types.Names() {
+		if strings.HasPrefix(strings.ToLower(name), strings.ToLower(c.typed)) {
+			c.words, services = append(c.words, name), append(services, name[:strings.LastIndex(name, "::")+2])
 		}
 	}
-	if services = slices.Compact(services); len(names) > maxTypeCompletions && len(services) > 1 {
-		return services, cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
+	if services = slices.Compact(services); len(c.words) > maxTypeCompletions && len(services) > 1 {
+		c.words, c.directive = services, c.directive|cobra.ShellCompDirectiveNoSpace
 	}
-	return names, cobra.ShellCompDirectiveNoFileComp
 }

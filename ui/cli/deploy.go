@@ -6,27 +6,17 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/spf13/cobra"
-
+	"reclaim/engine/asset"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 	"reclaim/ui/app"
 )
 
-type deployOptions struct {
-	sourceFlags
-	runFlags
-	plan, onFailure, takeLock string
-	resume                    bool
-}
-
-func (s *session) deployCommand() *cobra.Command {
-	var o deployOptions
-	c := &cobra.Command{
-		Use:     "deploy [FILE|STACK]",
-		Aliases: []string{"apply", "up"},
-		Short:   "Deploy a template or a saved plan",
-		Long: `Shows the plan, asks, and applies it. Without a terminal it needs --yes and
+var deployCommand = spec{
+	use:     "deploy [FILE|STACK]",
+	aliases: []string{"apply", "up"},
+	short:   "Deploy a template or a saved plan",
+	long: `Shows the plan, asks, and applies it. Without a terminal it needs --yes and
 --scope. Ctrl-C lets running calls finish; a second Ctrl-C stops at once.
 
 --yes allows creates, updates and safe recovery. Each delete, replacement,
@@ -37,95 +27,113 @@ reclaim.yaml. If reclaim.yaml lists none for the stack, an omitted parameter
 keeps its last value. NoEcho parameters must be given each time.
 
 If the stack was last deployed from another file, --yes needs --stack too.` + cdkHelp,
-		Example: `  reclaim deploy orders.yaml
+	example: `  reclaim deploy orders.yaml
   reclaim deploy orders.yaml --stack orders-prod --parameters Stage=prod Size=2
   reclaim deploy ci.plan --yes --scope 123456789012/eu-west-1
   reclaim deploy orders.yaml --allow-replace Table --allow-data-loss Table
   reclaim deploy orders.yaml --take-over Logs=/aws/lambda/orders
   reclaim deploy orders.yaml --resume`,
-		ValidArgsFunction: s.completeTarget,
-		RunE:              s.writes(func(ctx context.Context, args []string) error { return s.deploy(ctx, &o, args) }),
-	}
-	f := c.Flags()
-	o.addForPlan(f)
-	s.addTemplateFlags(f, &o.sourceFlags)
-	s.addRunFlags(f, &o.runFlags)
-	s.waitFlags(f, &o.runFlags)
-	f.BoolVar(&o.NoWait, "no-wait", false, "do not wait for slow resources that nothing depends on")
-	o.deleteFlag(f)
-	o.probablyYoursFlag(f)
-	onlyFlag(f, &o.Only)
-	f.StringVar(&o.plan, "plan", "", "apply the saved `PLAN`: a file or a fingerprint")
-	f.StringSliceVar(&o.replaces, "allow-replace", nil, "allow replacing `ID`; ID=delete-first also allows downtime")
-	f.StringArrayVar(&o.decide, "decide", nil, "confirm a resource that the plan found: `ID=reclaim`[:PHYSICAL]")
-	f.BoolVar(&o.Strict, "strict", false, "recover nothing automatically")
-	f.StringVar(&o.onFailure, "on-failure", "stop", "`ACTION` if a resource fails: stop, or rollback")
-	f.BoolVar(&o.resume, "resume", false, "take a dead run's lock, recover what is certain, then deploy")
-	f.StringVar(&o.takeLock, "take-lock", "", "like --resume, for a `RUN` elsewhere that you know has ended")
-	return c
+	flags: planFlags + deleteFlags + "allow-replace allow-probably-yours decide plan strict on-failure resume take-lock " +
+		"no-wait full-wait timeout",
+	flagHelp: flagHelp{
+		"decide":    "confirm a resource that the plan found: `ID=reclaim`[:PHYSICAL]",
+		"take-lock": "like --resume, for a `RUN` elsewhere that you know has ended",
+	},
+	anyArgs: true,
+	writes:  true,
+	run:     (*session).deploy,
 }
 
-func (s *session) deploy(ctx context.Context, o *deployOptions, args []string) error {
-	if o.onFailure != "stop" && o.onFailure != "rollback" {
-		return fmt.Errorf("--on-failure %s: expected stop or rollback", o.onFailure)
+func (s *session) deploy(ctx context.Context) error {
+	o := &s.opt
+	if err := oneOf("--on-failure", o.onFailure, "stop", "rollback"); err != nil {
+		return err
 	}
-	if o.plan == "" {
-		if r, ok := s.cdkRequest(&o.sourceFlags, args); ok {
-			return s.deployCDK(ctx, o, r)
-		}
-	}
-	if o.NoWait && (o.FullWait || o.onFailure == "rollback") {
+	if o.RollbackOnFailure = o.onFailure == "rollback"; o.NoWait && (o.FullWait || o.RollbackOnFailure) {
 		return errors.New("--no-wait cannot be combined with --full-wait or --on-failure rollback")
 	}
-	r, err := o.request(args)
+	cdk, err := s.findCDK(ctx, cdkUse{})
+	if err == nil && cdk != nil {
+		err = s.preflight(ctx, cdk)
+	}
 	if err != nil {
 		return err
 	}
-	if o.plan == "" && app.IsPlanFile(r.Target) {
-		o.plan, r.Target = r.Target, ""
-	}
-	return s.deployStack(ctx, o, r)
+	return s.eachStack(ctx, cdk, s.deployStack)
 }
 
-func (s *session) deployStack(ctx context.Context, o *deployOptions, r app.PlanRequest) error {
-	o.RollbackOnFailure, o.takeOvers, r.FailIfLocked = o.onFailure == "rollback", r.TakeOver, true
-	prepare := s.planOrResume
-	if o.plan != "" {
-		prepare = s.reopen
+// preflight checks all stacks of an app before the first is deployed.
+func (s *session) preflight(ctx context.Context, cdk *cdkApp) error {
+	for _, stack := range cdk.stacks {
+		r, err := cdk.options[stack.Path].request(nil)
+		if err == nil {
+			cdk.scopes[stack.Path], err = s.app.Preflight(ctx, r)
+		}
+		if err != nil {
+			return err
+		}
 	}
-	c, err := prepare(ctx, o, r)
+	return nil
+}
+
+func (s *session) deployStack(ctx context.Context) error {
+	c, err := s.planDeploy(ctx)
+	if err == nil {
+		err = cmp.Or(c.CheckStoreCurrent(ctx), s.checkSameFile(c.Plan))
+	}
 	if err != nil {
 		return err
 	}
-	if err := cmp.Or(c.CheckStoreCurrent(ctx), s.checkSameFile(o, c.Plan)); err != nil {
-		return err
-	}
-	return s.apply(ctx, c, &o.runFlags, o.plan != "" && o.yes)
+	return s.apply(ctx, c, s.opt.plan != "" && s.opt.yes)
 }
 
-func (s *session) reopen(ctx context.Context, o *deployOptions, r app.PlanRequest) (*app.Change, error) {
+func (s *session) planDeploy(ctx context.Context) (*app.Change, error) {
+	r, err := s.opt.request(s.args)
+	if err != nil {
+		return nil, err
+	}
+	if s.opt.plan == "" && asset.IsPlanFile(r.Target) {
+		s.opt.plan, r.Target = r.Target, ""
+	}
+	if r.FailIfLocked = true; s.opt.plan != "" {
+		return s.reopen(ctx, r)
+	}
+	c, err := s.planAsking(ctx, r)
+	if err == nil {
+		return c, nil
+	}
+	if err := s.resume(ctx, err, !s.opt.Strict); err != nil {
+		return nil, err
+	}
+	return s.planAsking(ctx, r)
+}
+
+func (s *session) reopen(ctx context.Context, r app.PlanRequest) (*app.Change, error) {
 	switch {
 	case r.Target != "":
 		return nil, errors.New("deploy takes FILE or --plan, not both: the plan names its template")
 	case len(r.Reset) > 0:
 		return nil, errors.New("--reset-parameter cannot change a saved plan: give it to plan")
-	case o.resume || o.takeLock != "":
+	case s.opt.resume || s.opt.takeLock != "":
 		return nil, errors.New("--resume and --take-lock need a template: a saved plan is stale after a recovery")
 	}
-	p, err := s.app.LoadPlan(ctx, o.plan)
+	p, err := s.app.LoadPlan(ctx, s.opt.plan)
 	if err != nil {
 		return nil, err
+	}
+	if r.Stack != "" && !p.Stack.Matches(r.Stack) {
+		return nil, fmt.Errorf("--stack says %s, but the plan is for %s. Nothing was changed", r.Stack, p.Stack)
 	}
 	return s.app.Reopen(ctx, p, r)
 }
 
 // checkSameFile stops an unattended deploy if two templates share a stack only because their files have one name.
-func (s *session) checkSameFile(o *deployOptions, p *plan.Plan) error {
-	if p.Template.Displaces == "" || !o.yes && s.interactive() {
+func (s *session) checkSameFile(p *plan.Plan) error {
+	if p.Template.Displaces == "" || !s.opt.yes && s.interactive() {
 		return nil
 	}
 	err := words.NameNeeded.With(p.Stack.Name, p.Template.Displaces, p.Template.Path)
-	if o.plan != "" {
+	if s.opt.plan != "" {
 		return app.Blocked("%w. Plan again with that flag", err)
 	}
 	return app.Blocked("%w", err)

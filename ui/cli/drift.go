@@ -2,60 +2,46 @@ package cli
 
 import (
 	"context"
-	"fmt"
-
-	"github.com/spf13/cobra"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/verdict"
 )
+
+var driftCommand = spec{
+	use:     "drift STACK",
+	aliases: []string{"refresh"},
+	short:   "Find changes made outside Reclaim",
+	long: `Compares each resource with what was last deployed. It needs no template and
+changes nothing. Fields that AWS does not return count as unverified, not drift.
+
+Exits 3 if resources are uncertain, and 4 if one could not be read.`,
+	flags:    "detailed-exitcode all parallel",
+	flagHelp: flagHelp{"detailed-exitcode": "exit 2 if there is drift"},
+	run:      onStack((*session).drift),
+}
 
 type driftJSON struct {
 	*plan.Drift
 	Next []string `json:"next"`
 }
 
-func (s *session) driftCommand() *cobra.Command {
-	var detailed, all bool
-	c := &cobra.Command{
-		Use:     "drift STACK",
-		Aliases: []string{"refresh"},
-		Short:   "Find changes made outside Reclaim",
-		Long: `Compares each resource with what was last deployed. It needs no template and
-changes nothing. Fields that AWS does not return count as unverified, not drift.
-
-Exits 3 if resources are uncertain, and 4 if one could not be read.`,
-		Args:              s.checkArgs,
-		ValidArgsFunction: s.completeArgs(s.stackNames),
-		RunE:              s.reads(func(ctx context.Context, args []string) error { return s.drift(ctx, args[0], detailed, all) }),
-	}
-	c.Flags().BoolVar(&detailed, "detailed-exitcode", false, "exit 2 if there is drift")
-	allFlag(c.Flags(), &all)
-	s.parallelFlag(c.Flags())
-	return c
-}
-
-func (s *session) drift(ctx context.Context, stack string, detailed, all bool) error {
-	id, err := s.stack(ctx, stack)
-	if err != nil {
-		return err
-	}
+func (s *session) drift(ctx context.Context, id record.StackID) error {
 	d, next, err := s.app.Drift(ctx, id)
 	if err != nil {
 		return err
 	}
 	for _, it := range d.Items {
-		code := deploy.ExitBlocked
-		if it.State == plan.DriftUnfinished {
-			code = deploy.ExitUncertain
-		} else if !it.State.Unknown() {
-			continue
+		if message := string(it.State) + ": " + it.Detail; it.State == verdict.DriftUnfinished {
+			s.rep.shown(deploy.ExitUncertain, it.ID, message)
+		} else if it.Unreadable() {
+			s.rep.shown(deploy.ExitBlocked, it.ID, message)
 		}
-		s.rep.problem(Problem{Exit: code, ID: it.ID, Message: fmt.Sprintf("%s: %s", it.State, it.Detail), shown: true})
 	}
-	if detailed && d.Drifted() {
+	if s.opt.detailedExit && d.Drifted() {
 		s.rep.codes = []int{deploy.ExitChanges}
 	}
-	s.rep.result, s.rep.text = driftJSON{d, orEmpty(next)}, s.unfolded(all).Drift(d, next)
+	s.rep.result, s.rep.text = driftJSON{d, orEmpty(next)}, s.page().Drift(d, next)
 	return nil
 }

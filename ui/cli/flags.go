@@ -6,63 +6,166 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/spf13/pflag"
 
+	"reclaim/engine/assembly"
 	"reclaim/engine/plan"
+	"reclaim/engine/template"
 	"reclaim/ui/app"
 )
 
-// sourceFlags name a template, its stack and its parameters.
-type sourceFlags struct {
-	file, stack                 string
-	parameters, reset, takeOver []string
-	context                     []string
-	exclusively                 bool
+// options are the values of the flags. Those that a command does not take keep their defaults.
+type options struct {
+	consent
+	app.ApplyRequest
+	orphans app.OrphanQuery
+	cdk     *assembly.Stack // the stack of a CDK app that these options are for
+
+	file, stack, plan, cloudFormation                  string
+	parameters, reset, context, attributes, allowDrift []string
+	exclusively, resume, dryRun, keepStack             bool
+	onFailure, takeLock, throwaway, events             string
+
+	all, detailedExit, markdown, changes, follow, check, waits bool
+	out, format, theme                                         string
+
+	gen                             int
+	note, printOnly                 bool
+	from, why, until, listen, state string
 }
 
-func (o *sourceFlags) add(f *pflag.FlagSet) {
+// Flags that several commands share.
+const (
+	templateFlags = "stack parameters template-file "
+	planFlags     = templateFlags + "context exclusively transform reset-parameter take-over only "
+	runFlags      = "yes scope events parallel "
+	deleteFlags   = runFlags + "allow-delete allow-data-loss "
+)
+
+func (s *session) globalFlags(f *pflag.FlagSet) {
+	f.StringVar(&s.app.StorePath, "store", "", "`PATH` or s3:// URL (default: $RECLAIM_STORE, reclaim.yaml, .reclaim)")
+	f.BoolVar(&s.app.Offline, "offline", false, "read a team store from this machine's copy")
+	f.StringVar(&s.app.Region, "region", "", "AWS `REGION`")
+	f.StringVar(&s.app.Profile, "profile", "", "AWS `PROFILE`")
+	f.DurationVar(&s.app.VisibilityDelay, "visibility-delay", 0, "give AWS at least this `TIME` to show a new resource, such as 2m")
+	f.BoolVar(&s.json, "json", false, "print one JSON value")
+	f.BoolVar(&s.plain, "plain", false, "for screen readers: words instead of signs, numbered questions")
+	f.BoolVar(&s.noColor, "no-color", false, "no colours (or set $NO_COLOR)")
+}
+
+// flagSet defines each of the other flags once. A spec names those that it takes, and gives the help of those that have none here.
+func (s *session) flagSet() *pflag.FlagSet {
+	f, o := pflag.NewFlagSet("", pflag.ContinueOnError), &s.opt
+
+	// What to plan.
 	f.StringVar(&o.stack, "stack", "", "`NAME` of the stack (default: the file's name)")
-	f.StringArrayVar(&o.parameters, "parameters", nil, "one or more `NAME=VALUE`, or file://FILE with JSON")
 	f.StringVarP(&o.file, "template-file", "t", "", "")
 	f.Lookup("template-file").Hidden = true
-}
-
-// addForPlan adds the flags that only make sense with a store and a cloud.
-func (o *sourceFlags) addForPlan(f *pflag.FlagSet) {
-	o.add(f)
+	f.StringArrayVar(&o.parameters, "parameters", nil, "one or more `NAME=VALUE`, or file://FILE with JSON")
 	f.StringSliceVar(&o.reset, "reset-parameter", nil, "set parameter `NAME` back to its default")
+	f.StringArrayVarP(&o.context, "context", "c", nil, "pass `KEY=VALUE` to the CDK app")
+	f.BoolVarP(&o.exclusively, "exclusively", "e", false, "leave out the CDK stacks that the named ones depend on")
+	f.BoolVar(&s.app.Transform, "transform", false, "expand SAM and macros through a temporary CloudFormation stack")
+	f.StringSliceVar(&o.Only, "only", nil, "only resource `ID` and what must change before it")
+	f.StringVar(&o.plan, "plan", "", "apply the saved `PLAN`: a file or a fingerprint")
+
+	// What is allowed.
+	f.BoolVarP(&o.yes, "yes", "y", false, "do not ask; deletes, replacements and data loss need their own flags")
+	f.StringVar(&s.app.Scope, "scope", "", "fail unless calls go to `ACCOUNT/REGION`; required without a terminal")
+	f.StringSliceVar(&o.deletes, "allow-delete", nil, "allow deleting `ID`, or '*' for all; does not cover data")
+	f.StringSliceVar(&o.replaces, "allow-replace", nil, "allow replacing `ID`; ID=delete-first also allows downtime")
+	f.StringSliceVar(&o.losses, "allow-data-loss", nil, "allow losing the data of `ID`")
+	f.StringSliceVar(&o.probablyYours, "allow-probably-yours", nil, "allow deleting or reverting `ID`, which is only probably yours")
+	f.StringVar(&o.allow, "allow-forget", "", "allow forgetting `ID`; required without a terminal")
+	f.StringVar(&o.allow, "allow-rebuild", "", "allow rebuilding `STACK`; required without a terminal")
 	f.StringArrayVar(&o.takeOver, "take-over", nil, "manage the existing resource `ID[=PHYSICAL]` from now on")
+	f.StringArrayVar(&o.decide, "decide", nil, "answer for one resource: `ID=CHOICE`[:PHYSICAL]")
+	f.StringVar(&o.throwaway, "throwaway", "", "destroy `STACK` without asking; data must still be named")
+	f.BoolVar(&s.app.IgnoreProtection, "ignore-protection", false, "also destroy CDK stacks that have termination protection")
+	f.BoolVar(&o.resume, "resume", false, "take a dead run's lock, recover what is certain, then deploy")
+	f.StringVar(&o.takeLock, "take-lock", "", "take the lock of `RUN`; make sure that its process has ended")
+	f.BoolVar(&o.force, "force", false, "remove it even if the process may be running")
+
+	// How to run.
+	s.app.Parallel = plan.DefaultParallel
+	f.Var((*positiveInt)(&s.app.Parallel), "parallel", "make at most `N` calls at once")
+	f.BoolVar(&o.Strict, "strict", false, "recover nothing automatically")
+	f.StringVar(&o.onFailure, "on-failure", "stop", "`ACTION` if a resource fails: stop, or rollback")
+	f.BoolVar(&o.NoWait, "no-wait", false, "do not wait for slow resources that nothing depends on")
+	f.BoolVar(&o.FullWait, "full-wait", false, "also wait until every change is visible")
+	f.Func("timeout", "how long to wait for a type: `TYPE=DURATION`", s.setTimeout)
+	f.StringVar(&o.events, "events", "", "write events to `FILE` as NDJSON")
+
+	// What to print.
+	f.BoolVar(&o.all, "all", false, "show everything, also what is folded")
+	f.StringVar(&o.out, "out", "", "")
+	f.StringVar(&o.out, "dir", "", "write all pages into `FOLDER`")
+	f.BoolVar(&o.detailedExit, "detailed-exitcode", false, "exit 2 if there are changes")
+	f.BoolVar(&o.markdown, "markdown", false, "print a summary for a pull request")
+	f.StringVar(&o.format, "format", "mermaid", "`FORMAT`: mermaid or dot")
+	f.BoolVar(&o.changes, "changes", false, "only what changes, and what that depends on")
+	f.BoolVar(&o.follow, "follow", false, "print the events of the current run until it ends")
+	f.BoolVar(&o.waits, "waits", false, "show what a deploy waits for, and how long")
+	f.StringVar(&o.theme, "theme", "auto", "colours of the UI: auto, dark, light, none or a theme's `NAME`")
+
+	// import
+	f.StringVar(&o.cloudFormation, "from-cloudformation", "", "name or ID of the `STACK`")
+	f.StringArrayVar(&o.attributes, "attribute", nil, "a custom resource's attribute: `ID.NAME=VALUE`")
+	f.StringSliceVar(&o.allowDrift, "allow-drift", nil, "take `ID` over although the next deploy updates it")
+	f.BoolVar(&o.dryRun, "dry-run", false, "only save the template and show the review")
+	f.BoolVar(&o.keepStack, "keep-stack", false, "leave CloudFormation's stack until the next import")
+
+	// orphans
+	f.StringVar(&o.orphans.File, "file", "", "compare with the template `FILE` instead of the last plan")
+	f.StringVar(&o.orphans.Type, "type", "", "only those of `TYPE`")
+	f.StringVar(&o.orphans.Status, "status", "", "only those with `STATUS`: creating, retired, note, unnamed, ...")
+	f.DurationVar(&o.orphans.Age, "age", 0, "only those unchanged for this `TIME`, such as 72h")
+	f.BoolVar(&o.check, "check", false, "ask AWS whether each one still exists")
+
+	// state, store and sim
+	f.IntVar(&o.gen, "gen", 0, "version `N` of the resource, if there are several")
+	f.BoolVar(&o.note, "note", false, "forget the resource's notes instead of its record")
+	f.StringVar(&o.why, "why", "", "`REASON` for the journal")
+	f.StringVar(&o.from, "from", "", "")
+	f.BoolVar(&o.printOnly, "print", false, "only print a template of the bucket and its access policies")
+	f.StringVar(&o.until, "until", "", "`TIME` such as 2026-03-01T14:00:00Z, or 2h for two hours ago")
+	f.StringVar(&o.listen, "listen", anyPort, "loopback `ADDRESS` to serve on; port 0 picks a free one")
+	f.StringVar(&o.state, "state", "", "keep the simulated resources in `FILE`")
+	return f
 }
 
-func (o *sourceFlags) request(args []string) (app.PlanRequest, error) {
-	files, parameters := splitParameters(args, o.parameters)
-	if o.file != "" {
-		files = append(files, strings.TrimPrefix(o.file, "file://"))
+func (s *session) setTimeout(typed string) error {
+	typ, duration, _ := strings.Cut(typed, "=")
+	d, err := time.ParseDuration(duration)
+	if err != nil || d <= 0 {
+		return errors.New("expected TYPE=DURATION, such as AWS::ECS::Service=20m")
 	}
-	switch {
-	case len(o.context) > 0 || o.exclusively:
-		return app.PlanRequest{}, errNoCDK
-	case len(files) > 1:
-		return app.PlanRequest{}, fmt.Errorf("expected one template FILE or STACK, got %d arguments", len(files))
-	case slices.Contains(files, ""): // an unset shell variable must not mean "the only stack"
-		return app.PlanRequest{}, errors.New("expected a template FILE or STACK, got an empty argument")
+	if _, ok := s.Types.Lookup(typ); !ok {
+		return s.Types.NotFound(typ)
 	}
-	takeOver, err := idValues("--take-over", o.takeOver)
-	return app.PlanRequest{Target: arg(files, 0), Stack: o.stack, Parameters: parameters, Reset: o.reset, TakeOver: takeOver}, err
+	if s.app.Timeouts == nil {
+		s.app.Timeouts = map[string]time.Duration{}
+	}
+	s.app.Timeouts[typ] = d
+	return nil
 }
 
-// splitParameters lets one --parameters take several values, which the parser leaves among the arguments.
-func splitParameters(args, given []string) (rest, parameters []string) {
-	parameters = slices.Clone(given)
-	for _, a := range args {
-		if len(given) > 0 && app.IsParameter(a) {
-			parameters = append(parameters, a)
-		} else {
-			rest = append(rest, a)
-		}
+// positiveInt is a flag value of at least 1.
+type positiveInt int
+
+func (p *positiveInt) String() string { return strconv.Itoa(int(*p)) }
+
+func (p *positiveInt) Type() string { return "int" }
+
+func (p *positiveInt) Set(s string) error {
+	n, err := strconv.Atoi(s)
+	if err != nil || n < 1 {
+		return errors.New("expected a number of at least 1")
 	}
-	return rest, parameters
+	*p = positiveInt(n)
+	return nil
 }
 
 // idValues parses flag values of the form ID or ID=VALUE.
@@ -78,57 +181,22 @@ func idValues(flag string, given []string) (map[string]string, error) {
 	return out, nil
 }
 
-// positiveInt is a flag value of at least 1.
-type positiveInt int
-
-func (p *positiveInt) String() string { return strconv.Itoa(int(*p)) }
-func (p *positiveInt) Type() string   { return "int" }
-
-func (p *positiveInt) Set(s string) error {
-	n, err := strconv.Atoi(s)
-	if err != nil || n < 1 {
-		return errors.New("expected a number of at least 1")
+// splitParameters finds the further values of a --parameters, which the parser leaves among the arguments.
+func splitParameters(args, given []string, isParameter func(string) bool) (rest, parameters []string) {
+	parameters = slices.Clone(given)
+	for _, a := range args {
+		if len(given) > 0 && isParameter(a) {
+			parameters = append(parameters, a)
+		} else {
+			rest = append(rest, a)
+		}
 	}
-	*p = positiveInt(n)
-	return nil
+	return rest, parameters
 }
 
-func (s *session) parallelFlag(f *pflag.FlagSet) {
-	s.app.Parallel = plan.DefaultParallel
-	f.Var((*positiveInt)(&s.app.Parallel), "parallel", "make at most `N` calls at once")
-}
-
-func allFlag(f *pflag.FlagSet, all *bool) {
-	f.BoolVar(all, "all", false, "show everything, also what is folded")
-}
-
-func onlyFlag(f *pflag.FlagSet, only *[]string) {
-	f.StringSliceVar(only, "only", nil, "only resource `ID` and what must change before it")
-}
-
-func genFlag(f *pflag.FlagSet, gen *int) {
-	f.IntVar(gen, "gen", 0, "version `N` of the resource, if there are several")
-}
-
-// runFlags are the flags of commands that change resources.
-type runFlags struct {
-	consent
-	app.ApplyRequest
-	events string
-}
-
-func (s *session) addRunFlags(f *pflag.FlagSet, o *runFlags) {
-	f.BoolVarP(&o.yes, "yes", "y", false, "do not ask; deletes, replacements and data loss need their own flags")
-	f.StringVar(&s.app.Scope, "scope", "", "fail unless calls go to `ACCOUNT/REGION`; required without a terminal")
-	f.StringSliceVar(&o.losses, "allow-data-loss", nil, "allow losing the data of `ID`")
-	f.StringVar(&o.events, "events", "", "write events to `FILE` as NDJSON")
-	s.parallelFlag(f)
-}
-
-func (c *consent) deleteFlag(f *pflag.FlagSet) {
-	f.StringSliceVar(&c.deletes, "allow-delete", nil, "allow deleting `ID`, or '*' for all; does not cover data")
-}
-
-func (c *consent) probablyYoursFlag(f *pflag.FlagSet) {
-	f.StringSliceVar(&c.probablyYours, "allow-probably-yours", nil, "allow deleting or reverting `ID`, which is only probably yours")
+func oneOf(what, typed string, choices ...string) error {
+	if slices.Contains(choices, typed) {
+		return nil
+	}
+	return fmt.Errorf("%s %s: expected one of %s%s", what, typed, strings.Join(choices, ", "), template.DidYouMean(typed, choices))
 }

@@ -51,8 +51,8 @@ func TestEveryExampleOfTheHelpIsACallOfItsCommand(t *testing.T) {
 		for line := range strings.Lines(c.Example) {
 			examples++
 			words := strings.Fields(line)
-			_, again := tree() // with default flags
-			of, rest, err := again.Find(words[1:])
+			_, fresh := tree() // with default flags
+			of, rest, err := fresh.Find(words[1:])
 			if err != nil || words[0] != "reclaim" || of.CommandPath() != c.CommandPath() {
 				t.Errorf("%s is an example of %s, and calls %s: %v", line, c.CommandPath(), of.CommandPath(), err)
 				continue
@@ -79,11 +79,10 @@ func TestNoHelpHasABannedWord(t *testing.T) {
 
 func TestOnlyHarmlessWordsAreOfferedToAShell(t *testing.T) {
 	for w, want := range map[string]bool{"orders-prod": true, "a@123456789012/eu-west-1+x": true, "": false, "$(rm)": false, "a b": false, "`x`": false, "a\x1b": false} {
-		if got := len(suggest(nil, w, "what\x1b\n")) > 0; got != want {
-			t.Errorf("%q is offered: %v", w, got)
+		var c completion
+		c.add(w, "\x1b[2J\n")
+		if got := strings.Join(c.words, ""); (got != "") != want || strings.ContainsAny(got, "\x1b\n") {
+			t.Errorf("%q is offered as %q", w, got)
 		}
-	}
-	if got := suggest(nil, "a", "\x1b[2J\n"); strings.ContainsAny(got[0], "\x1b\n") {
-		t.Errorf("raw text in %q", got)
 	}
 }

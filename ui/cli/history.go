@@ -5,10 +5,18 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/spf13/cobra"
-
 	"reclaim/engine/record"
 )
+
+var historyCommand = spec{
+	use:     "history STACK [RUN]",
+	aliases: []string{"events"},
+	short:   "List a stack's runs, or the steps of one run",
+	long: `Lists who ran what and how it ended, newest first. With RUN it lists that run's
+steps and decisions. It reads only the store.`,
+	flags: "all",
+	run:   onStack((*session).history),
+}
 
 // runJSON has a null exit code until the run has ended.
 type runJSON struct {
@@ -38,37 +46,17 @@ func runToJSON(e *record.Execution) *runJSON {
 	}
 }
 
-func (s *session) historyCommand() *cobra.Command {
-	var all bool
-	c := &cobra.Command{
-		Use:     "history STACK [RUN]",
-		Aliases: []string{"events"},
-		Short:   "List a stack's runs, or the steps of one run",
-		Long: `Lists who ran what and how it ended, newest first. With RUN it lists that run's
-steps and decisions. It reads only the store.`,
-		Args:              s.checkArgs,
-		ValidArgsFunction: s.completeArgs(s.stackNames, s.runs),
-		RunE:              s.reads(func(ctx context.Context, args []string) error { return s.history(ctx, args[0], arg(args, 1), all) }),
-	}
-	allFlag(c.Flags(), &all)
-	return c
-}
-
-func (s *session) history(ctx context.Context, stack, run string, all bool) error {
-	id, err := s.stack(ctx, stack)
-	if err != nil {
-		return err
-	}
+func (s *session) history(ctx context.Context, id record.StackID) error {
 	h, err := s.app.History(ctx, id)
 	if err != nil {
 		return err
 	}
-	entries := []historyEntryJSON{}
+	run, entries := s.arg(1), []historyEntryJSON{}
 	for _, e := range h.Runs {
 		entries = append(entries, historyEntryJSON{runToJSON(&e), h.Lock != nil && h.Lock.Execution == e.ID})
 	}
 	if run == "" {
-		s.rep.result, s.rep.text = entries, s.unfolded(all).History(id, h.Runs, h.Lock)
+		s.rep.result, s.rep.text = entries, s.page().History(id, h.Runs, h.Lock)
 		return nil
 	}
 	i := slices.IndexFunc(h.Runs, func(e record.Execution) bool { return e.ID == run })
@@ -80,6 +68,6 @@ func (s *session) history(ctx context.Context, stack, run string, all bool) erro
 		return err
 	}
 	s.rep.result = journalJSON{entries[i], orEmpty(j.Steps), orEmpty(j.Decisions)}
-	s.rep.text = s.unfolded(all).Execution(&h.Runs[i], h.Lock, j.Steps, j.Decisions)
+	s.rep.text = s.page().Execution(&h.Runs[i], h.Lock, j.Steps, j.Decisions)
 	return nil
 }

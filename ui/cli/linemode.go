@@ -9,27 +9,26 @@ import (
 	"reclaim/ui/app"
 )
 
-// Line mode is the UI for screen readers. Each screen prints some text and a numbered menu. Nothing is redrawn.
-
+// Line mode is the UI for screen readers. Each screen prints what a command prints, and a numbered menu. Nothing is redrawn.
 type (
-	action = func(context.Context) error
+	step = func(context.Context) error
 	// A menu writes its text into the reply and returns its entries.
-	menu = func(context.Context) ([]entry, error)
+	menu  = func(context.Context) ([]entry, error)
+	entry struct {
+		label string
+		run   step
+	}
 )
 
-type entry struct {
-	label string
-	run   action
-}
-
-var errQuit = errors.New("quit")
+// These end one menu, and all menus.
+var errBack, errQuit = errors.New("back"), errors.New("quit")
 
 // lineMode starts with the plan of r, if there is one. Without a terminal it prints the status.
 func (s *session) lineMode(ctx context.Context, r *app.PlanRequest) (err error) {
 	if !s.interactive() {
 		return s.status(ctx)
 	}
-	if r != nil {
+	if s.opt = (options{}); r != nil {
 		err = s.openTemplate(*r)(ctx)
 	}
 	if err == nil {
@@ -41,7 +40,30 @@ func (s *session) lineMode(ctx context.Context, r *app.PlanRequest) (err error) 
 	return err
 }
 
-func (s *session) submenu(m menu) action {
+// call runs a command as if the user had typed it.
+func (s *session) call(sp spec, o options, args ...string) step {
+	return func(ctx context.Context) error {
+		s.opt, s.args = o, args
+		defer func() { s.opt = options{} }() // an approval must not outlive its command
+		return sp.run(s, ctx)
+	}
+}
+
+// entry offers a command without flags.
+func (s *session) entry(label string, sp spec, args ...string) entry {
+	return entry{label, s.call(sp, options{}, args...)}
+}
+
+// listing is a menu with the text of a command, and entries made from its result.
+func listing[T any](s *session, run step, entries func(T) []entry) step {
+	return s.submenu(func(ctx context.Context) ([]entry, error) {
+		err := run(ctx)
+		result, _ := s.rep.result.(T)
+		return entries(result), err
+	})
+}
+
+func (s *session) submenu(m menu) step {
 	return func(ctx context.Context) error { return s.runMenu(ctx, "b goes back, q quits", m) }
 }
 
@@ -56,11 +78,12 @@ func (s *session) runMenu(ctx context.Context, keys string, m menu) error {
 		if err != nil || run == nil {
 			return err
 		}
-		if err := run(ctx); errors.Is(err, errQuit) || ctx.Err() != nil {
+		if err = run(ctx); errors.Is(err, errQuit) || ctx.Err() != nil {
 			return err
-		} else if err != nil {
-			s.fail(err)
+		} else if errors.Is(err, errBack) {
+			return nil
 		}
+		s.fail(err)
 		if err := s.endScreen(); err != nil {
 			return err
 		}
@@ -79,7 +102,7 @@ func (s *session) endScreen() error {
 }
 
 // choose returns nil for "back".
-func (s *session) choose(ctx context.Context, keys string, entries []entry) (action, error) {
+func (s *session) choose(ctx context.Context, keys string, entries []entry) (step, error) {
 	for {
 		for i, e := range entries {
 			s.printf("%d. %s", i+1, e.label)
@@ -91,7 +114,7 @@ func (s *session) choose(ctx context.Context, keys string, entries []entry) (act
 		switch n, _ := strconv.Atoi(line); {
 		case err != nil, line == "b":
 			return nil, err
-		case s.prompter.eof, line == "q":
+		case s.inputEnded, line == "q":
 			return nil, errQuit
 		case n >= 1 && n <= len(entries):
 			return entries[n-1].run, nil

@@ -5,9 +5,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
+	"reclaim/engine/action"
+	"reclaim/engine/plan"
 	"reclaim/engine/record"
-	"reclaim/engine/recovery"
 	"reclaim/ui/app"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
@@ -18,9 +20,9 @@ func (s *session) stacksMenu(ctx context.Context) (entries []entry, _ error) {
 	if err != nil && !errors.Is(err, record.ErrNoStore) {
 		return nil, err
 	}
-	s.printf("Reclaim. %s.", text.Plural(len(stacks), "stack", "stacks"))
+	s.printf("Reclaim. %s.", count(len(stacks), "stack"))
 	for _, stack := range stacks {
-		entries = append(entries, entry{stackLabel(&stack), s.submenu(s.stackMenu(stack.ID))})
+		entries = append(entries, entry{stackLabel(&stack), s.stackMenu(stack.ID)})
 	}
 	if len(stacks) == 0 {
 		if entries, err = s.templatesMenu(ctx); err != nil {
@@ -54,104 +56,83 @@ func (s *session) templatesMenu(ctx context.Context) (entries []entry, _ error) 
 		s.printf("This folder has no template. To see an example, run: %s", s.app.Line("demo", "--plain"))
 	}
 	for _, t := range templates {
-		label := fmt.Sprintf("plan %s, %s", cmp.Or(t.Stack, t.Path), text.Plural(t.Resources, "resource", "resources"))
+		label := fmt.Sprintf("plan %s, %s", cmp.Or(t.Stack, t.Path), count(t.Resources, "resource"))
 		entries = append(entries, entry{label, s.openTemplate(app.PlanRequest{Target: t.Path, Stack: t.Stack})})
 	}
 	return entries, err
 }
 
-func (s *session) stackMenu(id record.StackID) menu {
+func (s *session) stackMenu(id record.StackID) step {
 	name := id.String()
-	return func(ctx context.Context) ([]entry, error) {
+	return listing(s, s.call(statusCommand, options{}, name), func(status []stackJSON) []entry {
 		entries := []entry{
-			{"plan and deploy", s.openLastPlan(id)},
-			{"recover uncertain resources", func(ctx context.Context) error { return s.recover(ctx, &recoverOptions{}, name) }},
-			{"orphans", s.submenu(s.orphansMenu(name))},
-			{"history", s.submenu(s.historyMenu(id))},
-			{"resources", s.submenu(s.resourcesMenu(id))},
+			{"plan and deploy", s.openPlan(func(ctx context.Context) (*app.Change, error) { return s.lastDeployPlan(ctx, id) })},
+			s.entry("recover uncertain resources", recoverCommand, name),
+			{"orphans", s.orphansMenu(name)},
+			{"history", s.historyMenu(name)},
+			{"resources", s.resourcesMenu(name)},
+			s.entry("outputs", outputCommand, name),
+			s.entry("check for drift", driftCommand, name),
+			{"destroy: shows the plan and asks", func(ctx context.Context) error { return cmp.Or(s.destroyStack(ctx, name), errBack) }},
 		}
-		lock, err := s.app.Lock(ctx, id)
-		if lock != nil {
-			entries = append(entries, entry{"watch the current run", func(ctx context.Context) error { return s.follow(ctx, name) }})
+		if len(status) > 0 && status[0].Lock != nil {
+			entries = append(entries, entry{"watch the current run", s.call(statusCommand, options{follow: true}, name)})
 		}
-		return entries, cmp.Or(err, s.stackStatus(ctx, name))
-	}
+		return entries
+	})
 }
 
-func (s *session) orphansMenu(stack string) menu {
+func (s *session) orphansMenu(stack string) step {
 	check := false
-	return func(ctx context.Context) (entries []entry, _ error) {
-		orphans, err := s.orphans(ctx, app.OrphanQuery{Stack: stack}, check)
-		check = false
-		for _, o := range orphans {
-			entries = append(entries, entry{fmt.Sprintf("resolve %s, version %d", o.ID, o.Gen), s.submenu(s.orphanMenu(o))})
-		}
-		if len(entries) > 0 {
-			entries = append(entries, entry{"check each one in AWS", func(context.Context) error { check = true; return nil }})
-		}
-		return entries, err
+	list := func(ctx context.Context) error {
+		return s.call(orphansCommand, options{stack: stack, check: check})(ctx)
 	}
+	return listing(s, list, func(j orphansJSON) []entry {
+		if check = false; len(j.Orphans) == 0 {
+			return nil
+		}
+		return append(each(j.Orphans, s.orphanEntry), entry{"check each one in AWS", func(context.Context) error { check = true; return nil }})
+	})
 }
 
-func (s *session) orphanMenu(o text.Orphan) menu {
-	resolved := false
-	answer := func(to recovery.Resolution) entry {
-		return entry{describe.Resolution(to).Row, func(ctx context.Context) error {
-			err := s.resolveOrphan(ctx, &resolveOptions{gen: o.Gen}, o.Stack.String(), o.ID, to)
-			resolved = err == nil
-			return err
-		}}
-	}
-	return func(context.Context) ([]entry, error) {
-		if resolved {
-			return nil, nil
-		}
-		s.rep.text = s.page().Orphans([]text.Orphan{o}, 0, nil)
-		return []entry{answer(recovery.ToReclaim), answer(recovery.ToDelete), answer(recovery.ToForget)}, nil
-	}
+func (s *session) orphanEntry(o orphanJSON) entry {
+	answers := each(resolutions, func(to string) entry {
+		resolve := s.call(resolveCommand, options{gen: o.Gen}, o.Stack, o.ID, to)
+		return entry{describe.Resolution(action.Kind(to)).Row, func(ctx context.Context) error { return cmp.Or(resolve(ctx), errBack) }}
+	})
+	return entry{fmt.Sprintf("resolve %s, version %d", o.ID, o.Gen), s.submenu(func(context.Context) ([]entry, error) {
+		s.rep.text = s.page().Orphans([]text.Orphan{{Orphan: o.Orphan, Seen: o.Seen, Next: o.Next}}, 0, nil)
+		return answers, nil
+	})}
 }
 
-func (s *session) historyMenu(id record.StackID) menu {
-	return func(ctx context.Context) (entries []entry, _ error) {
-		h, err := s.app.History(ctx, id)
-		if err != nil {
-			return nil, err
-		}
-		s.rep.text = s.page().History(id, h.Runs, h.Lock)
-		for _, run := range h.Runs {
-			show := func(ctx context.Context) error { return s.history(ctx, id.String(), run.ID, false) }
-			entries = append(entries, entry{"steps of " + run.Verb + " " + run.ID, show})
-		}
-		return entries, nil
-	}
-}
-
-func (s *session) resourcesMenu(id record.StackID) menu {
-	return func(ctx context.Context) (entries []entry, _ error) {
-		state, err := s.app.State(ctx, id)
-		if err != nil {
-			return nil, err
-		}
-		s.rep.text = s.page().Records(state.Records, state.Unreadable)
-		for i, r := range state.Records {
-			if i == 0 || state.Records[i-1].ID != r.ID { // one entry shows all versions
-				entries = append(entries, entry{r.ID + ", " + r.Type, func(ctx context.Context) error { return s.stateShow(ctx, id.String(), r.ID) }})
+func (s *session) historyMenu(stack string) step {
+	return listing(s, s.call(historyCommand, options{}, stack), func(runs []historyEntryJSON) (entries []entry) {
+		for _, run := range runs {
+			entries = append(entries, s.entry("steps of "+run.Verb+" "+run.ID, historyCommand, stack, run.ID))
+			if run.Verb == string(plan.VerbDeploy) {
+				entries = append(entries, s.entry("roll back "+run.ID+": shows the plan and asks", rollbackCommand, run.ID))
 			}
 		}
-		return entries, nil
-	}
+		return entries
+	})
 }
 
-func (s *session) typesMenu(ctx context.Context) (entries []entry, _ error) {
-	for _, name := range s.Types.Native() {
-		entries = append(entries, entry{name, func(ctx context.Context) error { return s.types(ctx, []string{name}) }})
-	}
+func (s *session) resourcesMenu(stack string) step {
+	return listing(s, s.call(stateListCommand, options{}, stack), func(j recordsJSON) []entry {
+		records := slices.CompactFunc(j.Records, func(a, b record.Record) bool { return a.ID == b.ID }) // one entry shows all versions
+		return each(records, func(r record.Record) entry { return s.entry(r.ID+", "+r.Type, stateShowCommand, stack, r.ID) })
+	})
+}
+
+func (s *session) typesMenu(ctx context.Context) ([]entry, error) {
+	entries := each(s.Types.Native(), func(name string) entry { return s.entry(name, typesCommand, name) })
 	search := func(ctx context.Context) error {
 		query, err := s.ask(ctx, "Type: ")
 		if err != nil {
 			return err
 		}
-		return s.types(ctx, []string{query})
+		return s.call(typesCommand, options{}, query)(ctx)
 	}
-	return append(entries, entry{"search for another type", search}), s.types(ctx, nil)
+	return append(entries, entry{"search for another type", search}), s.call(typesCommand, options{})(ctx)
 }

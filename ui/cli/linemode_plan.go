@@ -11,9 +11,13 @@ import (
 	"reclaim/ui/app"
 )
 
-func (s *session) openTemplate(r app.PlanRequest) action {
+func (s *session) openTemplate(r app.PlanRequest) step {
+	return s.openPlan(func(ctx context.Context) (*app.Change, error) { return s.planAsking(ctx, r) })
+}
+
+func (s *session) openPlan(prepare func(context.Context) (*app.Change, error)) step {
 	return func(ctx context.Context) error {
-		c, err := s.planAsking(ctx, r)
+		c, err := prepare(ctx)
 		if err != nil {
 			return err
 		}
@@ -21,22 +25,18 @@ func (s *session) openTemplate(r app.PlanRequest) action {
 	}
 }
 
-func (s *session) openLastPlan(id record.StackID) action {
-	return func(ctx context.Context) error {
-		p, err := s.app.LastPlan(ctx, id)
-		c := &app.Change{Plan: p}
-		var run *record.Execution
-		if p != nil {
-			run, err = s.app.RunOf(ctx, p)
-		}
-		if err == nil && (p == nil || run != nil && run.Ended.IsZero() && p.Verb == plan.VerbDeploy) {
-			c, err = s.app.PlanStack(ctx, id)
-		}
-		if err != nil {
-			return err
-		}
-		return s.submenu(s.planMenu(c))(ctx)
+// lastDeployPlan plans again unless the stack's last plan is of a deploy that was not cut off.
+func (s *session) lastDeployPlan(ctx context.Context, id record.StackID) (*app.Change, error) {
+	p, err := s.app.LastPlan(ctx, id)
+	if err != nil {
+		return nil, err
 	}
+	if p != nil && p.Verb == plan.VerbDeploy {
+		if run, err := s.app.RunOf(ctx, p); run == nil || !run.Ended.IsZero() {
+			return &app.Change{Plan: p}, err
+		}
+	}
+	return s.app.PlanStack(ctx, id)
 }
 
 // planMenu stays with its own change, whatever others plan meanwhile.
@@ -47,13 +47,17 @@ func (s *session) planMenu(c *app.Change) menu {
 		return err
 	}
 	apply := func(ctx context.Context) error {
-		if err := s.app.CheckUnlocked(ctx, c.Plan.Stack); err != nil {
+		locked := s.app.CheckUnlocked(ctx, c.Plan.Stack)
+		if locked == nil {
+			return s.apply(ctx, c, true)
+		}
+		if err := s.resume(ctx, locked, true); err != nil {
 			return err
 		}
-		return s.apply(ctx, c, &runFlags{}, true)
+		return refresh(ctx)
 	}
 	return func(ctx context.Context) ([]entry, error) {
-		part, err := app.Select(c.Plan, nil)
+		part, err := c.Plan.Select(nil)
 		if err != nil {
 			return nil, err
 		}
@@ -67,7 +71,7 @@ func (s *session) planMenu(c *app.Change) menu {
 			s.printf("This plan was applied by run %s. Refresh to plan again.", run.ID)
 			return entries, nil
 		}
-		return append(entries, entry{string(c.Plan.Verb) + ": asks first", apply}), cmp.Or(err, s.reportSince(ctx, c.Plan))
+		return append(entries, entry{"deploy: asks first", apply}), cmp.Or(err, s.reportSince(ctx, c.Plan))
 	}
 }
 
@@ -93,6 +97,8 @@ func (s *session) showItem(ctx context.Context, p *plan.Plan) error {
 	if len(part.Items) == 0 {
 		return fmt.Errorf("the plan has no resource %s", id)
 	}
-	s.rep.text = s.unfolded(true).Plan(&part, nil)
+	pg := s.page()
+	pg.All = true
+	s.rep.text = pg.Plan(&part, nil)
 	return nil
 }

@@ -7,14 +7,14 @@ import (
 	"slices"
 	"time"
 
-	"github.com/spf13/cobra"
-
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/ui/app"
 	"reclaim/ui/text"
 )
+
+var lockCommand = spec{use: "lock", short: "Show or clear a stack's lock", subcommands: []spec{lockShowCommand, lockClearCommand}}
 
 type lockJSON struct {
 	record.Hold
@@ -39,46 +39,15 @@ func lockToJSON(lock *text.Hold) *lockJSON {
 	return &lockJSON{lock.Hold, lock.Alive, lock.LastWrite}
 }
 
-func (s *session) unlockedStack(ctx context.Context, typed string) (record.StackID, error) {
-	id, err := s.stack(ctx, typed)
-	if err != nil {
-		return id, err
-	}
-	return id, s.app.CheckUnlocked(ctx, id)
+var lockShowCommand = spec{
+	use:       "show [RUN|STACK]",
+	short:     "Show who has the lock, and whether that process is running",
+	completes: "LOCK|STACK",
+	run:       (*session).lockShow,
 }
 
-func (s *session) lockCommand() *cobra.Command {
-	c := &cobra.Command{Use: "lock", Short: "Show or clear a stack's lock", Args: unknownCommand, RunE: needsSubcommand}
-	c.AddCommand(s.lockClearCommand(), &cobra.Command{
-		Use:               "show [RUN|STACK]",
-		Short:             "Show who has the lock, and whether that process is running",
-		Args:              s.checkArgs,
-		ValidArgsFunction: s.completeArgs(both(s.lockOwners, s.stackNames)),
-		RunE:              s.reads(func(ctx context.Context, args []string) error { return s.lockShow(ctx, arg(args, 0)) }),
-	})
-	return c
-}
-
-func (s *session) lockClearCommand() *cobra.Command {
-	var force bool
-	c := &cobra.Command{
-		Use:   "clear RUN",
-		Short: "Remove a dead run's lock without recovering",
-		Long: `Removes the lock and nothing else: uncertain resources stay uncertain. After a
-crash you usually want "reclaim recover STACK" instead.
-
-If the process is running or on another machine, it may still change things.
-Then you must type the run's ID, or use --force. If a lock cannot be read, give
-its STACK instead of RUN.`,
-		Args:              s.checkArgs,
-		ValidArgsFunction: s.completeArgs(s.lockOwners),
-		RunE:              s.writes(func(ctx context.Context, args []string) error { return s.lockClear(ctx, args[0], force) }),
-	}
-	c.Flags().BoolVar(&force, "force", false, "remove it even if the process may be running")
-	return c
-}
-
-func (s *session) lockShow(ctx context.Context, typed string) error {
+func (s *session) lockShow(ctx context.Context) error {
+	typed := s.arg(0)
 	locks, err := s.app.Locks(ctx, typed)
 	if bad, ok := errors.AsType[*app.UnreadableLockError](err); ok {
 		return app.WithExit(deploy.ExitHeld, fmt.Errorf("%w. Next: %s", bad, s.app.Line("lock", "clear", bad.Stack.String())))
@@ -94,7 +63,7 @@ func (s *session) lockShow(ctx context.Context, typed string) error {
 		if err != nil {
 			return fmt.Errorf("%s has no lock: the run has ended, or the name is wrong. Next: %s", typed, s.app.Line("status"))
 		}
-		s.rep.text = id.String() + " is not locked.\n"
+		s.printf("%s is not locked.", id)
 	}
 	list := []lockedJSON{}
 	for _, lock := range locks {
@@ -106,7 +75,23 @@ func (s *session) lockShow(ctx context.Context, typed string) error {
 	return nil
 }
 
-func (s *session) lockClear(ctx context.Context, run string, force bool) error {
+var lockClearCommand = spec{
+	use:   "clear RUN",
+	short: "Remove a dead run's lock without recovering",
+	long: `Removes the lock and nothing else: uncertain resources stay uncertain. After a
+crash you usually want "reclaim recover STACK" instead.
+
+If the process is running or on another machine, it may still change things.
+Then you must type the run's ID, or use --force. If a lock cannot be read, give
+its STACK instead of RUN.`,
+	flags:     "force",
+	completes: "LOCK",
+	writes:    true,
+	run:       (*session).lockClear,
+}
+
+func (s *session) lockClear(ctx context.Context) error {
+	run, force := s.arg(0), s.opt.force
 	locks, err := s.app.Locks(ctx, run)
 	if bad, ok := errors.AsType[*app.UnreadableLockError](err); ok {
 		s.rep.stack = bad.Stack.String()
@@ -145,7 +130,8 @@ func (s *session) removeLock(ctx context.Context, id record.StackID, run string,
 	j := clearedJSON{Lock: lockToJSON(left)}
 	if err == nil && (left == nil || left.Execution != run) {
 		j.Removed = lockToJSON(lock)
-		s.rep.text += fmt.Sprintf("Removed the lock of %s. Its records are unchanged.\nnext: %s\n", id, s.app.Line("recover", id.String()))
+		s.printf("Removed the lock of %s. Its records are unchanged.", id)
+		s.printf("next: %s", s.app.Line("recover", id.String()))
 	}
 	if left != nil {
 		s.rep.problem(Problem{Exit: deploy.ExitHeld, Message: fmt.Sprintf("%s is still locked, by run %s", id, left.Execution)})

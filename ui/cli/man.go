@@ -14,38 +14,26 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/cobra/doc"
-
-	"reclaim/ui/text"
 )
 
-func (s *session) manCommand() *cobra.Command {
-	var dir string
-	c := &cobra.Command{
-		Use:   "man [COMMAND...]",
-		Short: "Write manual pages",
-		Long:  "Prints the manual page of reclaim or of one command, in the format of man(1).",
-		ValidArgsFunction: func(c *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
-			parent, _, _ := c.Root().Find(args)
-			return subcommands(parent), cobra.ShellCompDirectiveNoFileComp
-		},
-	}
-	c.RunE = s.reads(func(_ context.Context, args []string) error {
-		if dir == "" {
-			return s.printManPage(c.Root(), args)
-		}
-		if len(args) > 0 {
-			return errors.New("--dir writes all pages: leave the command out")
-		}
-		return s.writeManPages(c.Root(), dir)
-	})
-	c.Flags().StringVar(&dir, "dir", "", "write all pages into `FOLDER`")
-	return c
+var manCommand = spec{
+	use:     "man [COMMAND...]",
+	short:   "Write manual pages",
+	long:    `Prints the manual page of reclaim or of one command, in the format of man(1).`,
+	flags:   "dir",
+	anyArgs: true,
+	run:     (*session).man,
 }
 
-func (s *session) printManPage(root *cobra.Command, args []string) error {
-	c, rest, err := root.Find(args)
-	if err != nil || len(rest) > 0 {
-		return fmt.Errorf("no command %s", strings.Join(args, " "))
+func (s *session) man(context.Context) error {
+	c, rest, err := s.cmd.Root().Find(s.args)
+	switch {
+	case s.opt.out != "" && len(s.args) > 0:
+		return errors.New("--dir writes all pages: leave the command out")
+	case s.opt.out != "":
+		return s.writeManPages(c, s.opt.out)
+	case err != nil || len(rest) > 0:
+		return fmt.Errorf("no command %s", strings.Join(s.args, " "))
 	}
 	page, err := s.manPage(c)
 	s.rep.result, s.rep.text = manName(c), string(page)
@@ -69,7 +57,7 @@ func (s *session) writeManPages(root *cobra.Command, dir string) error {
 		names = append(names, name)
 	}
 	s.rep.result = names
-	s.printf("wrote %s to %s", text.Plural(len(names), "page", "pages"), dir)
+	s.printf("wrote %s to %s", count(len(names), "page"), dir)
 	return nil
 }
 

@@ -3,20 +3,28 @@ package cli
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"slices"
-	"strings"
 	"time"
-
-	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/words"
 	"reclaim/ui/app"
-	"reclaim/ui/text"
 )
+
+var orphansCommand = spec{
+	use:   "orphans",
+	short: "List resources that no template manages any more",
+	long: `Lists, for all stacks: unfinished creates and deletes, old resources left by a
+replacement or a destroy, resources that the template no longer names, and notes
+of resources that you let go. Without --check it reads only the store.`,
+	flags:       "stack type status age check file parameters parallel",
+	flagHelp:    orphanFlagHelp,
+	run:         (*session).orphans,
+	subcommands: []spec{resolveCommand},
+}
+
+var orphanFlagHelp = flagHelp{"stack": "only those of `STACK`", "parameters": "`NAME=VALUE` or file://FILE, for --file"}
 
 type orphanJSON struct {
 	recovery.Orphan
@@ -34,57 +42,27 @@ type orphansJSON struct {
 	Next        []string     `json:"next"`
 }
 
-func (s *session) orphansCommand() *cobra.Command {
-	var q app.OrphanQuery
-	var check bool
-	c := &cobra.Command{
-		Use:   "orphans",
-		Short: "List resources that no template manages any more",
-		Long: `Lists, for all stacks: unfinished creates and deletes, old resources left by a
-replacement or a destroy, resources that the template no longer names, and notes
-of resources that you let go. Without --check it reads only the store.`,
-		Args: unknownCommand,
-		RunE: s.reads(func(ctx context.Context, _ []string) error {
-			_, err := s.orphans(ctx, q, check)
-			return err
-		}),
-	}
-	f := c.Flags()
-	orphanFileFlags(f, &q)
-	s.parallelFlag(f)
-	f.StringVar(&q.Stack, "stack", "", "only those of `STACK`")
-	f.StringVar(&q.Type, "type", "", "only those of `TYPE`")
-	f.StringVar(&q.Status, "status", "", "only those with `STATUS`: creating, retired, note, unnamed, ...")
-	f.DurationVar(&q.Age, "age", 0, "only those unchanged for this `TIME`, such as 72h")
-	f.BoolVar(&check, "check", false, "ask AWS whether each one still exists")
-	c.AddCommand(s.resolveCommand())
-	return c
-}
-
-func orphanFileFlags(f *pflag.FlagSet, q *app.OrphanQuery) {
-	f.StringVar(&q.File, "file", "", "compare with the template `FILE` instead of the last plan")
-	f.StringArrayVar(&q.Parameters, "parameters", nil, "`NAME=VALUE` or file://FILE, for --file")
-}
-
-func (s *session) orphans(ctx context.Context, q app.OrphanQuery, check bool) ([]text.Orphan, error) {
-	if typ, _ := s.Types.Find(q.Type); typ != "" {
-		q.Type = typ
-	}
-	switch known := orphanStatuses(); {
-	case q.Status == statusNote, q.Status == string(recovery.OrphanTombstone):
-		q.Status = string(recovery.OrphanTombstone)
-	case q.Status != "" && !slices.Contains(known, q.Status):
-		return nil, fmt.Errorf("--status %s: expected one of %s%s", q.Status, strings.Join(known, ", "), app.DidYouMean(q.Status, known))
-	}
-	list, err := s.app.Orphans(ctx, q)
-	if err == nil && check {
+func (s *session) orphans(ctx context.Context) error {
+	list, err := s.findOrphans(ctx, s.opt.stack)
+	if err == nil && s.opt.check {
 		err = cmp.Or(s.checkOrphans(ctx, list), s.app.ConfirmDeletes(ctx, list))
 	}
-	if err != nil {
+	if err == nil {
+		s.reportOrphans(list, s.opt.check)
+	}
+	return err
+}
+
+func (s *session) findOrphans(ctx context.Context, stack string) (*app.OrphanList, error) {
+	q := s.opt.orphans
+	typ, _ := s.Types.Find(q.Type)
+	q.Stack, q.Parameters, q.Type = stack, s.opt.parameters, cmp.Or(typ, q.Type)
+	if note := string(recovery.OrphanTombstone); q.Status == statusNote || q.Status == note {
+		q.Status = note
+	} else if err := oneOf("--status", q.Status, orphanStatuses()...); q.Status != "" && err != nil {
 		return nil, err
 	}
-	s.reportOrphans(list, check)
-	return list.Orphans, nil
+	return s.app.Orphans(ctx, q)
 }
 
 func (s *session) reportOrphans(list *app.OrphanList, checked bool) {
@@ -93,7 +71,7 @@ func (s *session) reportOrphans(list *app.OrphanList, checked bool) {
 	for _, o := range list.Orphans {
 		j.Orphans = append(j.Orphans, orphanJSON{o.Orphan, o.Stack.String(), o.Seen, orEmpty(o.Next)})
 		if o.Seen != nil && o.Seen.State == recovery.SightUnknown {
-			s.rep.problem(Problem{Exit: deploy.ExitError, ID: o.ID, Message: o.ID + ": " + o.Seen.Summary, shown: true})
+			s.rep.shown(deploy.ExitError, o.ID, o.ID+": "+o.Seen.Summary)
 		}
 	}
 	if !checked && len(list.Orphans) > 0 {
@@ -104,11 +82,11 @@ func (s *session) reportOrphans(list *app.OrphanList, checked bool) {
 	}
 	s.rep.result, s.rep.text = j, s.page().Orphans(list.Orphans, list.Hidden, j.Next)
 	if j.Confirmed > 0 {
-		s.printf("Confirmed: %s gone.", text.Plural(j.Confirmed, "deleted resource is", "deleted resources are"))
+		s.printf("Confirmed: %s gone.", words.Plural(j.Confirmed, "deleted resource is", "deleted resources are"))
 	}
 	if j.Unconfirmed > 0 {
 		s.printf("%s deleted, to be confirmed by the next run or, once AWS has caught up, by: %s",
-			text.Plural(j.Unconfirmed, "resource is", "resources are"), s.app.Line(list.CheckArgs()...))
+			words.Plural(j.Unconfirmed, "resource is", "resources are"), s.app.Line(list.CheckArgs()...))
 	}
 }
 
@@ -122,7 +100,7 @@ func orphanStatuses() (out []string) {
 		}
 		out = append(out, string(kind))
 	}
-	for _, status := range []record.Status{record.Creating, record.Adopting, record.Acknowledged, record.Made,
+	for _, status := range []record.Status{record.Creating, record.Adopting, record.Acknowledged, record.Created,
 		record.Updating, record.Retired} {
 		out = append(out, string(status))
 	}
@@ -132,7 +110,7 @@ func orphanStatuses() (out []string) {
 const progressInterval = 5 * time.Second
 
 func (s *session) checkOrphans(ctx context.Context, list *app.OrphanList) error {
-	s.note("checking %s", text.Plural(len(list.Orphans), "orphan", "orphans"))
+	s.note("checking %s", count(len(list.Orphans), "orphan"))
 	last := time.Now()
 	return s.app.CheckOrphans(ctx, list, func(done int) {
 		if time.Since(last) >= progressInterval {

@@ -7,13 +7,21 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/spf13/cobra"
-
 	"reclaim/engine/record"
+	"reclaim/engine/template"
 	"reclaim/ui/app"
 	"reclaim/ui/text"
 	"reclaim/ui/text/clean"
 )
+
+var outputCommand = spec{
+	use:   "output STACK [NAME]",
+	short: "Show a stack's outputs",
+	long: `Shows the outputs of the last deploy. With NAME it prints only that value, for
+scripts. It reads only the store, which never has values derived from secrets.`,
+	completes: "STACK OUTPUT",
+	run:       onStack((*session).output),
+}
 
 type outputsJSON struct {
 	Run     string            `json:"execution"`
@@ -27,23 +35,7 @@ type outputValueJSON struct {
 	Why   string `json:"why,omitempty"` // why there is no value
 }
 
-func (s *session) outputCommand() *cobra.Command {
-	return &cobra.Command{
-		Use:   "output STACK [NAME]",
-		Short: "Show a stack's outputs",
-		Long: `Shows the outputs of the last deploy. With NAME it prints only that value, for
-scripts. It reads only the store, which never has values derived from secrets.`,
-		Args:              s.checkArgs,
-		ValidArgsFunction: s.completeArgs(s.stackNames, s.outputNames),
-		RunE:              s.reads(s.output),
-	}
-}
-
-func (s *session) output(ctx context.Context, args []string) error {
-	id, err := s.stack(ctx, args[0])
-	if err != nil {
-		return err
-	}
+func (s *session) output(ctx context.Context, id record.StackID) error {
 	outputs, err := s.app.Outputs(ctx, id)
 	if err != nil {
 		return err
@@ -56,8 +48,8 @@ func (s *session) output(ctx context.Context, args []string) error {
 	if len(j.Since) > 0 {
 		s.note("these are the outputs of %s; later runs: %s", j.Run, strings.Join(j.Since, ", "))
 	}
-	if len(args) == 2 {
-		return s.oneOutput(j.Outputs, args[1])
+	if len(s.args) == 2 {
+		return s.oneOutput(j.Outputs, s.args[1])
 	}
 	s.rep.result, s.rep.text = j, s.page().Outputs(outputs.Run)
 	return nil
@@ -65,13 +57,10 @@ func (s *session) output(ctx context.Context, args []string) error {
 
 // oneOutput escapes control characters for a terminal. A script gets the exact value.
 func (s *session) oneOutput(outputs []outputValueJSON, name string) error {
-	var names []string
-	for _, o := range outputs {
-		names = append(names, o.Name)
-	}
+	names := each(outputs, func(o outputValueJSON) string { return o.Name })
 	i := slices.Index(names, name)
 	if i < 0 {
-		return fmt.Errorf("no output %s; the stack has %s%s", name, cmp.Or(app.ShortList(names), "none"), app.DidYouMean(name, names))
+		return fmt.Errorf("no output %s; the stack has %s%s", name, cmp.Or(app.ShortList(names), "none"), template.DidYouMean(name, names))
 	}
 	o := &outputs[i]
 	s.rep.result = o

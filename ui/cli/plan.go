@@ -5,20 +5,36 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
+	"strings"
 
-	"github.com/spf13/cobra"
-
+	"reclaim/engine/action"
+	"reclaim/engine/asset"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/ui/app"
 	"reclaim/ui/text"
 )
 
-type planOptions struct {
-	sourceFlags
-	only                    []string
-	out                     string
-	detailed, all, markdown bool
+var planCommand = spec{
+	use:     "plan [FILE|STACK]",
+	aliases: []string{"diff", "preview"},
+	short:   "Show what a deploy would change, and why",
+	long: `Compares a template with the store and AWS. It changes no resource. The plan is
+saved in the store, which is created if needed.
+
+STACK is a stack in reclaim.yaml. With only one stack, you can leave it out.
+
+Exits 3 if resources are uncertain, and 4 if a change is blocked.` + cdkHelp,
+	example: `  reclaim plan orders.yaml
+  reclaim plan orders-prod --parameters file://prod.json
+  reclaim plan cdk.out 'Prod/*'
+  reclaim plan orders.yaml --out ci.plan --markdown --detailed-exitcode`,
+	flags:    planFlags + "parallel all out detailed-exitcode markdown",
+	flagHelp: flagHelp{"out": "also write the plan to `FILE`"},
+	anyArgs:  true,
+	writes:   true,
+	run:      (*session).plan,
 }
 
 type planJSON struct {
@@ -26,94 +42,70 @@ type planJSON struct {
 	Next []string `json:"next"`
 }
 
-func (s *session) planCommand() *cobra.Command {
-	var o planOptions
-	c := &cobra.Command{
-		Use:     "plan [FILE|STACK]",
-		Aliases: []string{"diff", "preview"},
-		Short:   "Show what a deploy would change, and why",
-		Long: `Compares a template with the store and AWS. It changes no resource. The plan is
-saved in the store, which is created if needed.
-
-STACK is a stack in reclaim.yaml. With only one stack, you can leave it out.
-
-Exits 3 if resources are uncertain, and 4 if a change is blocked.` + cdkHelp,
-		Example: `  reclaim plan orders.yaml
-  reclaim plan orders-prod --parameters file://prod.json
-  reclaim plan cdk.out 'Prod/*'
-  reclaim plan orders.yaml --out ci.plan --markdown --detailed-exitcode`,
-		ValidArgsFunction: s.completeTarget,
-		RunE:              s.writes(func(ctx context.Context, args []string) error { return s.plan(ctx, &o, args) }),
-	}
-	f := c.Flags()
-	o.addForPlan(f)
-	s.addTemplateFlags(f, &o.sourceFlags)
-	s.parallelFlag(f)
-	onlyFlag(f, &o.only)
-	allFlag(f, &o.all)
-	f.StringVar(&o.out, "out", "", "also write the plan to `FILE`")
-	f.BoolVar(&o.detailed, "detailed-exitcode", false, "exit 2 if there are changes")
-	f.BoolVar(&o.markdown, "markdown", false, "print a summary for a pull request")
-	return c
-}
-
-func (s *session) plan(ctx context.Context, o *planOptions, args []string) error {
-	if o.markdown && s.json {
+// plan plans each stack of a CDK app with the exports that the plans before it will leave.
+func (s *session) plan(ctx context.Context) error {
+	if s.opt.markdown && s.json {
 		return errors.New("use --markdown or --json, not both")
 	}
-	if r, ok := s.cdkRequest(&o.sourceFlags, args); ok {
-		return s.planCDK(ctx, o, r)
-	}
-	r, err := o.request(args)
-	switch {
-	case err != nil:
+	cdk, err := s.findCDK(ctx, cdkUse{})
+	if err != nil {
 		return err
-	case app.IsPlanFile(r.Target):
-		return fmt.Errorf("%s is a saved plan, not a template. Next: %s", r.Target, s.app.Line("show", r.Target))
 	}
-	r.Only = o.only
-	return s.planStack(ctx, o, r)
+	var earlier plan.Earlier
+	return s.eachStack(ctx, cdk, func(ctx context.Context) error {
+		if out, ext := s.opt.out, filepath.Ext(s.opt.out); out != "" && cdk != nil && len(cdk.stacks) > 1 {
+			s.opt.out = strings.TrimSuffix(out, ext) + "." + strings.ReplaceAll(s.opt.cdk.Path, "/", ".") + ext
+		}
+		err := s.planStack(ctx, earlier)
+		if made, ok := s.rep.result.(planJSON); ok {
+			earlier = append(earlier, made.Plan)
+		}
+		return err
+	})
 }
 
-func (s *session) planStack(ctx context.Context, o *planOptions, r app.PlanRequest) error {
+func (s *session) planStack(ctx context.Context, earlier plan.Earlier) error {
+	r, err := s.request()
+	if err != nil {
+		return err
+	}
+	r.Only, r.Earlier = s.opt.Only, earlier
 	c, saveErr := s.planAsking(ctx, r)
 	if c == nil {
 		return saveErr
 	}
-	given, err := (&consent{takeOvers: r.TakeOver}).grants(c.Plan)
-	if err != nil {
+	if _, err := s.grants(c.Plan); err != nil {
 		return err
 	}
-	s.noteUnused(c.Plan, given)
-	if err := s.writePlan(o.out, c.Plan); err != nil {
+	if err := s.writePlan(s.opt.out, c.Plan); err != nil {
 		return err
 	}
-	next := s.app.NextAfterPlan(ctx, c, o.out)
+	next := s.app.NextAfterPlan(ctx, c, s.opt.out)
 	if lock, err := s.app.Lock(ctx, c.Plan.Stack); err != nil {
 		return err
 	} else if lock != nil {
 		next = s.app.Locked(ctx, lock).Next
 	}
-	return cmp.Or(s.reportPlan(c.Plan, o, next), saveErr) // reading a plan needs no write access, so it is shown anyway
+	return cmp.Or(s.reportPlan(c.Plan, next), saveErr) // reading a plan needs no write access, so it is shown anyway
 }
 
-func (s *session) reportPlan(p *plan.Plan, o *planOptions, next []string) error {
-	p, err := app.Select(p, nil)
+func (s *session) reportPlan(p *plan.Plan, next []string) error {
+	p, err := p.Select(nil)
 	if err != nil {
 		return err
 	}
 	s.rep.stack, s.rep.result = p.Stack.String(), planJSON{p, orEmpty(next)}
-	if o.markdown {
+	if s.opt.markdown {
 		s.rep.text += text.Markdown(p, next, s.app.Line("show", text.Short(p.Fingerprint), "--all"))
 	} else if !s.json {
-		s.rep.text += s.unfolded(o.all).Plan(p, next)
+		s.rep.text += s.page().Plan(p, next)
 	}
 	for i := range p.Items {
-		if it := &p.Items[i]; it.Action == plan.Blocked {
-			s.rep.problem(Problem{Exit: app.BlockedExit(it), ID: it.ID, Message: app.BlockedReason(it), shown: true})
+		if it := &p.Items[i]; it.Action == action.Blocked {
+			s.rep.shown(deploy.BlockedExit(it), it.ID, deploy.BlockedReason(it))
 		}
 	}
-	if o.detailed && app.HasChanges(p) {
+	if s.opt.detailedExit && p.HasChanges() {
 		s.rep.codes = append(s.rep.codes, deploy.ExitChanges)
 	}
 	return nil
@@ -131,5 +123,75 @@ func (s *session) writePlan(path string, p *plan.Plan) error {
 		return fmt.Errorf("write plan %s: %w", path, err)
 	}
 	s.note("wrote the plan to %s", path)
+	return nil
+}
+
+var showCommand = spec{
+	use:      "show [FINGERPRINT|FILE]",
+	short:    "Show a saved plan, by default the last one",
+	flags:    "stack all",
+	flagHelp: flagHelp{"stack": "show the last plan of `STACK`"},
+	run:      (*session).show,
+}
+
+func (s *session) show(ctx context.Context) error {
+	p, err := s.findPlan(ctx, s.arg(0), s.opt.stack)
+	if err != nil {
+		return err
+	}
+	err = s.reportPlan(p, s.app.NextAfterPlan(ctx, &app.Change{Plan: p}, s.arg(0)))
+	for i := range s.rep.problems { // showing a blocked plan is no failure
+		s.rep.problems[i].Exit = deploy.ExitDone
+	}
+	return err
+}
+
+func (s *session) findPlan(ctx context.Context, name, stack string) (*plan.Plan, error) {
+	if name != "" {
+		return s.app.LoadPlan(ctx, name)
+	}
+	ids, err := s.stackOrAll(ctx, stack)
+	if err != nil {
+		return nil, err
+	}
+	p, err := s.app.LastPlan(ctx, ids...)
+	if err == nil && p == nil {
+		err = fmt.Errorf("there is no plan yet. Next: %s", s.app.Line("plan", "FILE"))
+	}
+	return p, err
+}
+
+var graphCommand = spec{
+	use:   "graph [FILE|STACK]",
+	short: "Draw resources, dependencies and changes",
+	long: `Plans a template, or reads a plan file, and prints it as a diagram. An arrow
+points from a resource to one that waits for it.`,
+	example: `  reclaim graph orders.yaml --changes
+  reclaim graph ci.plan --format dot`,
+	flags:   templateFlags + "transform format changes",
+	anyArgs: true,
+	writes:  true,
+	run:     (*session).graph,
+}
+
+func (s *session) graph(ctx context.Context) error {
+	r, err := s.opt.request(s.args)
+	c := &app.Change{}
+	switch err = cmp.Or(err, oneOf("--format", s.opt.format, "mermaid", "dot")); {
+	case err != nil:
+	case asset.IsPlanFile(r.Target):
+		c.Plan, err = s.app.LoadPlan(ctx, r.Target)
+	default:
+		c, err = s.planAsking(ctx, r)
+	}
+	if err == nil {
+		c.Plan, err = c.Plan.Select(nil)
+	}
+	if err != nil {
+		return err
+	}
+	g := text.GraphOf(c.Plan, s.opt.changes)
+	draw := map[string]func() string{"mermaid": g.Mermaid, "dot": g.DOT}[s.opt.format]
+	s.rep.stack, s.rep.result, s.rep.text = c.Plan.Stack.String(), g, draw()
 	return nil
 }

@@ -1,54 +1,36 @@
 package cli
 
 import (
-	"bufio"
 	"context"
+	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
+	"reclaim/engine/command"
+	"reclaim/engine/project"
+	"reclaim/engine/resource"
+	"reclaim/ui/app"
 	"reclaim/ui/text/clean"
 )
 
-// A prompter reads lines in the background, so that a signal can end a question.
-// It reads only on request: what the user types during a run is meant for the shell.
-type prompter struct {
-	request chan struct{}
-	lines   chan string
-	eof     bool
-}
+var errNotApproved = errors.New("nothing was approved, and nothing was changed")
 
-func newPrompter(in io.Reader) *prompter {
-	p := &prompter{request: make(chan struct{}, 1), lines: make(chan string)}
-	go func() {
-		defer close(p.lines)
-		scanner := bufio.NewScanner(in)
-		for range p.request {
-			if !scanner.Scan() {
-				return
-			}
-			p.lines <- scanner.Text()
-		}
-	}()
-	return p
-}
-
-// ask reads one line. The end of input counts as an empty line.
+// ask reads one line, in the background so that a signal can end the question. The end of input counts as an empty line.
 func (s *session) ask(ctx context.Context, prompt string) (string, error) {
-	if s.prompter == nil {
-		s.prompter = newPrompter(s.Stdin)
+	if err := ctx.Err(); err != nil { // the last question may still be reading
+		return "", err
 	}
 	s.flushText()
 	fmt.Fprint(s.Stderr, s.page().Wrap(prompt)+" ")
+	ended := make(chan bool, 1)
+	go func() { ended <- !s.in.Scan() }()
 	select {
-	case s.prompter.request <- struct{}{}:
-	default: // a cancelled question is still waiting, or the input has ended
-	}
-	select {
-	case line, more := <-s.prompter.lines:
-		s.prompter.eof = !more
-		return strings.TrimSpace(line), nil
+	case s.inputEnded = <-ended:
+		if s.inputEnded {
+			return "", nil
+		}
+		return strings.TrimSpace(s.in.Text()), nil
 	case <-ctx.Done():
 		fmt.Fprintln(s.Stderr)
 		return "", ctx.Err()
@@ -59,17 +41,6 @@ func (s *session) ask(ctx context.Context, prompt string) (string, error) {
 func (s *session) confirm(ctx context.Context, question, want string) (bool, error) {
 	line, err := s.ask(ctx, fmt.Sprintf("%s\n  type %s to approve; anything else skips it: ", clean.Clean(question), clean.Clean(want)))
 	return err == nil && line == want, err
-}
-
-// require is like confirm, but returns refused unless the user approves.
-func (s *session) require(ctx context.Context, question, want string, refused error) error {
-	if !s.interactive() {
-		return refused
-	}
-	if yes, err := s.confirm(ctx, question, want); yes || err != nil {
-		return err
-	}
-	return refused
 }
 
 // confirmSome returns the IDs that the user approves. One unknown ID approves nothing, since it may be a typo for another.
@@ -92,4 +63,69 @@ func (s *session) confirmSome(ctx context.Context, question, all string, ids []s
 		}
 	}
 	return picked, err
+}
+
+// require is like confirm, but returns refused unless the user approves.
+func (s *session) require(ctx context.Context, question, want string, refused error) error {
+	if !s.interactive() {
+		return refused
+	}
+	if yes, err := s.confirm(ctx, question, want); yes || err != nil {
+		return err
+	}
+	return refused
+}
+
+// requireYes needs --yes and --scope, or the answer to a question.
+func (s *session) requireYes(ctx context.Context, scope resource.Scope, question, want string) error {
+	if err := s.checkUnattended(s.opt.yes, scope, ""); err != nil || s.opt.yes {
+		return err
+	}
+	return s.require(ctx, question, want, errNotApproved)
+}
+
+// requireName needs a name, as the value of flag or as the answer to a question.
+func (s *session) requireName(ctx context.Context, flag, question, name string) error {
+	switch allow := s.opt.allow; {
+	case allow == "" && !s.interactive():
+		return noTerminal(command.Shell(flag, name))
+	case allow == "":
+		return s.require(ctx, question, name, errNotApproved)
+	case allow != name:
+		return fmt.Errorf("%s names %s, not %s. Nothing was changed", flag, allow, name)
+	}
+	return nil
+}
+
+// checkScope fails if --scope names another account or region than calls go to.
+func (s *session) checkScope(scope resource.Scope) error {
+	if s.app.Scope == "" || project.ScopeMatches(s.app.Scope, scope) {
+		return nil
+	}
+	return fmt.Errorf("--scope says %s, but calls go to %s. Nothing was changed", s.app.Scope, scope)
+}
+
+// checkUnattended checks --scope. Without a terminal it also names all missing flags at once; more are optional ones.
+func (s *session) checkUnattended(yes bool, scope resource.Scope, more string) error {
+	if err := s.checkScope(scope); err != nil || s.interactive() {
+		return err
+	}
+	var missing []string
+	if !yes {
+		missing = append(missing, "--yes")
+	}
+	if s.app.Scope == "" {
+		missing = append(missing, app.ScopeArgs(scope)...)
+	}
+	if len(missing) == 0 {
+		return nil
+	}
+	if more != "" {
+		more = "; to allow the rest, also add " + more
+	}
+	return noTerminal(command.Shell(missing...) + more)
+}
+
+func noTerminal(flags string) error {
+	return fmt.Errorf("there is no terminal to ask on: add %s", flags)
 }

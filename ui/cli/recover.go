@@ -7,8 +7,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/spf13/cobra"
-
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
@@ -17,9 +15,22 @@ import (
 	"reclaim/ui/text"
 )
 
-type recoverOptions struct {
-	runFlags
-	takeLock string
+var recoverCommand = spec{
+	use:   "recover STACK",
+	short: "Find out what a killed deploy created, and decide what to keep",
+	long: `Checks each uncertain resource in AWS and shows whether it is yours, why, and
+what you can do. On a terminal it asks about each one. Without a terminal it
+prints the evidence and exits 3, unless --yes or --decide say what to do.
+
+--yes does only what is certain. It reclaims resources with your one-time tag,
+finishes take-overs, repeats requests that AWS surely did not run, and waits
+for resources that may not be visible yet.`,
+	example: `  reclaim recover orders
+  reclaim recover orders --take-lock e-9c41a0b2 --yes --scope 123456789012/eu-west-1
+  reclaim recover orders --decide Api=reclaim:a1b2c3 --decide Logs=let-go`,
+	flags:  runFlags + "allow-data-loss take-lock decide",
+	writes: true,
+	run:    onStack((*session).recover),
 }
 
 // evidence is what recover knows before anything is decided.
@@ -37,47 +48,22 @@ type evidenceJSON struct {
 	Next     []string           `json:"next"`
 }
 
-func (s *session) recoverCommand() *cobra.Command {
-	var o recoverOptions
-	c := &cobra.Command{
-		Use:   "recover STACK",
-		Short: "Find out what a killed deploy created, and decide what to keep",
-		Long: `Checks each uncertain resource in AWS and shows whether it is yours, why, and
-what you can do. On a terminal it asks about each one. Without a terminal it
-prints the evidence and exits 3, unless --yes or --decide say what to do.
-
---yes does only what is certain. It reclaims resources with your one-time tag,
-finishes take-overs, repeats requests that AWS surely did not run, and waits
-for resources that may not be visible yet.`,
-		Example: `  reclaim recover orders
-  reclaim recover orders --take-lock e-9c41a0b2 --yes --scope 123456789012/eu-west-1
-  reclaim recover orders --decide Api=reclaim:a1b2c3 --decide Logs=let-go`,
-		Args:              s.checkArgs,
-		ValidArgsFunction: s.completeArgs(s.stackNames),
-		RunE:              s.writes(func(ctx context.Context, args []string) error { return s.recover(ctx, &o, args[0]) }),
-	}
-	s.addRunFlags(c.Flags(), &o.runFlags)
-	c.Flags().StringVar(&o.takeLock, "take-lock", "", "take the lock of `RUN`; make sure that its process has ended")
-	c.Flags().StringArrayVar(&o.decide, "decide", nil, "answer for one resource: `ID=CHOICE`[:PHYSICAL]")
-	return c
-}
-
-func (s *session) recover(ctx context.Context, o *recoverOptions, stack string) error {
-	automatic := o.yes && len(o.decide) == 0 // then the run itself asks AWS, under the lock
-	e, err := s.gatherEvidence(ctx, stack, !automatic)
+func (s *session) recover(ctx context.Context, id record.StackID) error {
+	automatic := s.opt.yes && len(s.opt.decide) == 0 // then the run itself asks AWS, under the lock
+	e, err := s.gatherEvidence(ctx, id, !automatic)
 	switch {
 	case err != nil:
 		return err
 	case len(e.findings) == 0 && e.lock == nil:
 		e.unreachable = nil // there was nothing to ask
 		s.reportEvidence(ctx, e)
-		_, err := s.decisionsFromFlags(ctx, o.decide, e)
+		_, err := s.decisionsFromFlags(ctx, s.opt.decide, e)
 		return err
-	case e.unreachable != nil, !o.yes && len(o.decide) == 0 && !s.interactive():
+	case e.unreachable != nil, !s.opt.yes && len(s.opt.decide) == 0 && !s.interactive():
 		s.reportEvidence(ctx, e)
 		return nil
 	}
-	err = s.decideAndRecover(ctx, o, e)
+	err = s.decideAndRecover(ctx, e)
 	if _, ok := errors.AsType[app.UnreachableError](err); ok {
 		e.unreachable = err
 		s.reportEvidence(ctx, e)
@@ -86,11 +72,7 @@ func (s *session) recover(ctx context.Context, o *recoverOptions, stack string) 
 	return err
 }
 
-func (s *session) gatherEvidence(ctx context.Context, stack string, check bool) (*evidence, error) {
-	id, err := s.stack(ctx, stack)
-	if err != nil {
-		return nil, err
-	}
+func (s *session) gatherEvidence(ctx context.Context, id record.StackID, check bool) (*evidence, error) {
 	status, err := s.app.Status(ctx, id)
 	if err != nil {
 		return nil, err
@@ -111,10 +93,10 @@ func (s *session) gatherEvidence(ctx context.Context, stack string, check bool) 
 func (s *session) reportEvidence(ctx context.Context, e *evidence) {
 	next := s.nextAfterEvidence(ctx, e)
 	if e.lock != nil {
-		s.rep.problem(Problem{Exit: deploy.ExitHeld, Message: s.app.Locked(ctx, e.lock).Error(), shown: true})
+		s.rep.shown(deploy.ExitHeld, "", s.app.Locked(ctx, e.lock).Error())
 	}
 	for _, f := range e.findings {
-		s.rep.problem(Problem{Exit: deploy.ExitUncertain, ID: f.ID, Message: f.Summary, shown: true})
+		s.rep.shown(deploy.ExitUncertain, f.ID, f.Summary)
 	}
 	if e.unreachable != nil {
 		s.fail(fmt.Errorf("AWS was not checked: %w", e.unreachable))
@@ -146,33 +128,33 @@ func (s *session) nextAfterEvidence(ctx context.Context, e *evidence) []string {
 	return next
 }
 
-func (s *session) decideAndRecover(ctx context.Context, o *recoverOptions, e *evidence) (err error) {
-	if err := cmp.Or(s.checkTakeLock(ctx, o, e.lock), s.checkUnattended(true, e.stack.Scope, "")); err != nil {
+func (s *session) decideAndRecover(ctx context.Context, e *evidence) (err error) {
+	if err := cmp.Or(s.checkTakeLock(ctx, e.lock), s.checkUnattended(true, e.stack.Scope, "")); err != nil {
 		return err
 	}
-	r := deploy.RecoverRequest{Stack: e.stack, TakeHold: o.takeLock, Auto: o.yes, AllowDataLoss: o.losses}
-	if o.yes || len(o.decide) > 0 {
-		r.Decide, err = s.decisionsFromFlags(ctx, o.decide, e)
+	r := deploy.RecoverRequest{Stack: e.stack, TakeHold: s.opt.takeLock, Auto: s.opt.yes, AllowDataLoss: s.opt.losses}
+	if s.opt.yes || len(s.opt.decide) > 0 {
+		r.Decide, err = s.decisionsFromFlags(ctx, s.opt.decide, e)
 	} else {
 		err = s.askRecovery(ctx, e, &r)
 	}
 	if err != nil {
 		return err
 	}
-	_, err = s.execute(o.events, func(ctl app.Control) (app.Result, error) { return s.app.Recover(ctx, r, ctl) })
+	_, err = s.execute(func(ctl app.Control) (app.Result, error) { return s.app.Recover(ctx, r, ctl) })
 	return err
 }
 
 // checkTakeLock never lets recover take the lock of a running process, or one that nobody named.
-func (s *session) checkTakeLock(ctx context.Context, o *recoverOptions, lock *text.Hold) error {
+func (s *session) checkTakeLock(ctx context.Context, lock *text.Hold) error {
 	switch {
-	case lock == nil && o.takeLock != "":
-		s.note("the lock of %s is already gone; continuing", o.takeLock)
-		o.takeLock = ""
+	case lock == nil && s.opt.takeLock != "":
+		s.note("the lock of %s is already gone; continuing", s.opt.takeLock)
+		s.opt.takeLock = ""
 	case lock == nil:
-	case o.takeLock != "" && o.takeLock != lock.Execution:
-		return fmt.Errorf("--take-lock names %s, but %w", o.takeLock, s.app.Locked(ctx, lock))
-	case lock.Alive == resource.Yes, o.takeLock == "" && !s.interactive():
+	case s.opt.takeLock != "" && s.opt.takeLock != lock.Execution:
+		return fmt.Errorf("--take-lock names %s, but %w", s.opt.takeLock, s.app.Locked(ctx, lock))
+	case lock.Alive == resource.Yes, s.opt.takeLock == "" && !s.interactive():
 		return s.app.Locked(ctx, lock)
 	}
 	return nil

@@ -9,10 +9,9 @@ import (
 	"strconv"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
-	"reclaim/engine/record"
 	"reclaim/engine/recovery"
-	"reclaim/engine/words"
 	"reclaim/ui/app"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
@@ -25,7 +24,7 @@ func (s *session) askRecovery(ctx context.Context, e *evidence, r *deploy.Recove
 	if len(e.findings) == 0 {
 		s.rep.text = s.page().Findings(e.stack, e.lock, nil, nil)
 	} else {
-		s.printf("Recover %s. AWS gave no answer for %s.", e.stack, text.Plural(len(e.findings), "resource", "resources"))
+		s.printf("Recover %s. AWS gave no answer for %s.", e.stack, count(len(e.findings), "resource"))
 	}
 	var answers []string
 	for i := range e.findings {
@@ -38,7 +37,7 @@ func (s *session) askRecovery(ctx context.Context, e *evidence, r *deploy.Recove
 			continue
 		}
 		r.Decide = append(r.Decide, s.app.Decision(f, *option))
-		answers = append(answers, f.ID+"="+formatChoice(option.Choice, option.Physical))
+		answers = append(answers, f.ID+"="+text.Choice(option.Choice, option.Physical))
 		if err := s.askDataLoss(ctx, f.ID, option, r); err != nil {
 			return err
 		}
@@ -67,18 +66,18 @@ func (s *session) confirmRecovery(ctx context.Context, e *evidence, r *deploy.Re
 // askFinding repeats its question until it gets a valid answer. It returns nil for "later".
 func (s *session) askFinding(ctx context.Context, f *recovery.Finding, n, total int) (*recovery.Option, error) {
 	for inFull := !s.plain; ; {
-		s.showFinding(f, n, total, inFull)
+		s.rep.text += s.page().Question(f, n, total, inFull)
 		choice, physical, err := s.askChoice(ctx, f)
-		if err != nil || choice == "" || choice == record.Later {
+		if err != nil || choice == "" || choice == action.Later {
 			return nil, err
 		}
 		var option *recovery.Option
 		switch choice {
 		case "e":
 			inFull = true
-		case record.LookAgain, "r":
+		case action.Recheck, "r":
 			err = s.refreshFinding(ctx, f)
-		case record.EnterID: // the user sees the result before choosing
+		case action.EnterID: // the user sees the result before choosing
 			err = s.identify(ctx, f, physical)
 		default:
 			option, err = s.confirmChoice(ctx, f, choice, physical)
@@ -92,46 +91,8 @@ func (s *session) askFinding(ctx context.Context, f *recovery.Finding, n, total 
 	}
 }
 
-// showFinding ends with the same numbered answers as the terminal UI.
-func (s *session) showFinding(f *recovery.Finding, n, total int, inFull bool) {
-	if inFull {
-		s.rep.text += s.page().Finding(f, n, total)
-	} else {
-		s.printf("%d of %d. %s, %s. %s", n, total, f.ID, words.Noun(f.Type), f.Summary)
-		for _, c := range f.Candidates {
-			s.printf("  Number %d, %s: %s.", c.N, c.Physical, candidateSummary(&c))
-		}
-	}
-	for _, a := range describe.Answers(f) {
-		if inFull {
-			s.printf("  %d. %s.", a.Key, a.Row)
-		} else {
-			s.printf("  %d. %s. %s", a.Key, a.Row, a.Full)
-		}
-	}
-	s.printf("  e shows the evidence, r checks again.")
-}
-
-func candidateSummary(c *recovery.Candidate) string {
-	var parts []string
-	if !c.CreatedAt.IsZero() {
-		parts = append(parts, "created "+text.Stamp(c.CreatedAt))
-	}
-	changes := describe.FieldChanges(c.Fields)
-	for _, change := range changes {
-		parts = append(parts, change.Label+" is different")
-	}
-	switch {
-	case c.Strike != "":
-		parts = append(parts, strings.TrimSuffix(c.StrikeWhy, "."))
-	case len(changes) == 0:
-		parts = append(parts, "no difference from your template was found")
-	}
-	return strings.Join(parts, ", ")
-}
-
 // askChoice takes an answer's number, or CHOICE[:PHYSICAL].
-func (s *session) askChoice(ctx context.Context, f *recovery.Finding) (choice record.Choice, physical string, err error) {
+func (s *session) askChoice(ctx context.Context, f *recovery.Finding) (choice action.Kind, physical string, err error) {
 	line, err := s.ask(ctx, "Your answer: ")
 	choice, physical = parseChoice(line)
 	for _, a := range describe.Answers(f) {
@@ -139,25 +100,25 @@ func (s *session) askChoice(ctx context.Context, f *recovery.Finding) (choice re
 			choice, physical = a.Option.Choice, a.Option.Physical
 		}
 	}
-	if choice == record.EnterID && physical == "" {
+	if choice == action.EnterID && physical == "" {
 		physical, err = s.ask(ctx, "Its ID in AWS: ")
 	}
 	return choice, physical, err
 }
 
 // confirmChoice has the user type a name for a risky answer. It returns nil if they do not.
-func (s *session) confirmChoice(ctx context.Context, f *recovery.Finding, choice record.Choice, physical string) (*recovery.Option, error) {
+func (s *session) confirmChoice(ctx context.Context, f *recovery.Finding, choice action.Kind, physical string) (*recovery.Option, error) {
 	o, err := findOption(f, choice, physical)
 	if err != nil {
 		return nil, err
 	}
-	if choice == record.Replace { // keeping and replacing are approved separately (S16)
+	if choice == action.Replace { // keeping and replacing are approved separately (S16)
 		if yes, err := s.confirm(ctx, fmt.Sprintf("1 of 2: keep %s as %s first?", o.Physical, f.ID), "yes"); !yes {
 			return nil, err
 		}
 	}
-	if o.Typed != "" || choice == record.Replace || choice == record.DeleteIt || choice == record.Adopt {
-		question := fmt.Sprintf("%s: %s. %s", f.ID, formatChoice(choice, o.Physical), describe.Option(f, o).Full)
+	if o.Typed != "" || choice == action.Replace || choice == action.Delete || choice == action.Adopt {
+		question := fmt.Sprintf("%s: %s. %s", f.ID, text.Choice(choice, o.Physical), describe.Option(f, o).Full)
 		if yes, err := s.confirm(ctx, question, cmp.Or(o.Typed, f.ID)); !yes {
 			return nil, err
 		}

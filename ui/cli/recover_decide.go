@@ -7,15 +7,16 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/command"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/ui/app"
-	"reclaim/ui/text/describe"
+	"reclaim/ui/text"
 )
 
 // parseDecision parses ID=CHOICE[:PHYSICAL].
-func parseDecision(s string) (id string, choice record.Choice, physical string, err error) {
+func parseDecision(s string) (id string, choice action.Kind, physical string, err error) {
 	id, rest, _ := strings.Cut(s, "=")
 	if id == "" || rest == "" {
 		return "", "", "", fmt.Errorf("--decide %q: expected ID=CHOICE or ID=CHOICE:PHYSICAL", s)
@@ -24,14 +25,9 @@ func parseDecision(s string) (id string, choice record.Choice, physical string, 
 	return id, choice, physical, nil
 }
 
-func parseChoice(s string) (choice record.Choice, physical string) {
+func parseChoice(s string) (choice action.Kind, physical string) {
 	name, physical, _ := strings.Cut(s, ":")
-	return cmp.Or(choiceAliases[name], record.Choice(name)), physical
-}
-
-// formatChoice is the reverse of parseChoice.
-func formatChoice(choice record.Choice, physical string) string {
-	return strings.TrimSuffix(describe.Typed(choice)+":"+physical, ":")
+	return cmp.Or(choiceAliases[name], action.Kind(name)), physical
 }
 
 // offeredChoices lists what --decide takes for a finding.
@@ -39,11 +35,11 @@ func offeredChoices(f *recovery.Finding) string {
 	var out []string
 	for _, o := range f.Offered {
 		switch o.Choice {
-		case record.LookAgain, record.Later:
-		case record.EnterID:
-			out = append(out, formatChoice(o.Choice, "ID"))
+		case action.Recheck, action.Later:
+		case action.EnterID:
+			out = append(out, text.Choice(o.Choice, "ID"))
 		default:
-			out = append(out, command.Quote(formatChoice(o.Choice, o.Physical)))
+			out = append(out, command.Quote(text.Choice(o.Choice, o.Physical)))
 		}
 	}
 	return strings.Join(out, ", ")
@@ -61,9 +57,9 @@ func (s *session) decisionsFromFlags(ctx context.Context, flags []string, e *evi
 		}
 		f := e.findings[i]
 		switch choice {
-		case record.Later, record.LookAgain:
+		case action.Later, action.Recheck:
 			continue
-		case record.EnterID:
+		case action.EnterID:
 			if err := s.identify(ctx, &f, physical); err != nil {
 				return nil, err
 			}
@@ -84,7 +80,7 @@ func (s *session) decisionsFromFlags(ctx context.Context, flags []string, e *evi
 // identify updates a finding with the resource that the user named.
 func (s *session) identify(ctx context.Context, f *recovery.Finding, physical string) error {
 	if physical == "" {
-		return fmt.Errorf("%s: name the resource: %s:PHYSICAL", f.ID, record.EnterID)
+		return fmt.Errorf("%s: name the resource: %s:PHYSICAL", f.ID, action.EnterID)
 	}
 	updated, err := s.app.Identify(ctx, f, physical)
 	if err == nil {
@@ -93,23 +89,23 @@ func (s *session) identify(ctx context.Context, f *recovery.Finding, physical st
 	return err
 }
 
-func choiceAfterIdentify(f *recovery.Finding) record.Choice {
+func choiceAfterIdentify(f *recovery.Finding) action.Kind {
 	for _, o := range f.Offered {
-		if o.Choice == record.Reclaim || o.Choice == record.Adopt {
+		if o.Choice == action.Reclaim || o.Choice == action.Adopt {
 			return cmp.Or(f.Default, o.Choice)
 		}
 	}
-	return cmp.Or(f.Default, record.EnterID)
+	return cmp.Or(f.Default, action.EnterID)
 }
 
 // findOption fails unless exactly one offered option matches.
-func findOption(f *recovery.Finding, choice record.Choice, physical string) (recovery.Option, error) {
+func findOption(f *recovery.Finding, choice action.Kind, physical string) (recovery.Option, error) {
 	option, offered := f.Option(choice, physical)
 	another := func(o recovery.Option) bool { return o.Choice == choice && o.Physical != option.Physical }
 	switch {
 	case !offered:
 		return option, app.Blocked("%s: %s is not offered. Choose from: %s",
-			f.ID, formatChoice(choice, physical), cmp.Or(offeredChoices(f), "later"))
+			f.ID, text.Choice(choice, physical), cmp.Or(offeredChoices(f), "later"))
 	case physical == "" && slices.ContainsFunc(f.Offered, another):
 		return option, app.Blocked("%s: several resources fit. Name one: %s", f.ID, offeredChoices(f))
 	}

@@ -59,16 +59,20 @@ const replySchema = 1
 
 func (r *reply) problem(p Problem) { r.problems = append(r.problems, p) }
 
-func (r *reply) exitCode() int {
-	codes := slices.Clone(r.codes)
-	for _, p := range r.problems {
-		codes = append(codes, p.Exit)
-	}
-	return deploy.FirstExit(codes)
+// shown adds a problem that the reply's text already reports.
+func (r *reply) shown(exit int, id, message string) {
+	r.problem(Problem{Exit: exit, ID: id, Message: message, shown: true})
 }
 
-// fail adds an error to the reply.
+func (r *reply) exitCode() int {
+	return deploy.FirstExit(append(each(r.problems, func(p Problem) int { return p.Exit }), r.codes...))
+}
+
+// fail adds an error, if any, to the reply.
 func (s *session) fail(err error) {
+	if err == nil {
+		return
+	}
 	if refused, ok := errors.AsType[*assembly.RefusedError](err); ok {
 		for _, reason := range refused.Reasons {
 			s.fail(reason)
@@ -103,9 +107,8 @@ func (s *session) finish(err error) int {
 		return deploy.ExitError
 	case s.exit != nil:
 		return *s.exit
-	case err != nil:
-		s.fail(err)
 	}
+	s.fail(err)
 	if err := s.print(); err != nil {
 		s.rep.codes = append(s.rep.codes, deploy.ExitError)
 		s.note("write the output: %v", err)
@@ -116,7 +119,7 @@ func (s *session) finish(err error) int {
 func (s *session) print() error {
 	if s.json {
 		s.rep.copy = s.app.StoreCopy()
-		return cmp.Or(s.rep.printJSON(s.out, s.command), s.out.Flush())
+		return cmp.Or(s.rep.printJSON(s.out, commandName(s.cmd)), s.out.Flush())
 	}
 	s.flushText()
 	for _, p := range s.rep.problems {
@@ -143,6 +146,14 @@ func (s *session) flushText() {
 		s.out.Flush()
 	}
 	s.rep.text = ""
+}
+
+// nextStep prints the text of a finished step and starts a new reply, so that the last step decides the exit code.
+// Only the problems that the user has not seen yet stay.
+func (s *session) nextStep() {
+	s.rep.text += "\n"
+	s.flushText()
+	s.rep = reply{stack: s.rep.stack, problems: slices.DeleteFunc(s.rep.problems, func(p Problem) bool { return p.shown })}
 }
 
 func (r *reply) toJSON(name string) replyJSON {

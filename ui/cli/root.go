@@ -1,10 +1,18 @@
 package cli
 
 import (
+	"cmp"
 	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
+
+	"reclaim/engine/deploy"
+	"reclaim/ui/app"
+	"reclaim/ui/tui"
 )
 
 const exitHelp = `Exit codes:
@@ -18,12 +26,10 @@ const exitHelp = `Exit codes:
   130/143  interrupted
 If several apply, the first of 6, 3, 5, 4, 1, 130/143, 2 wins.`
 
-func (s *session) root() *cobra.Command {
-	var source sourceFlags
-	root := &cobra.Command{
-		Use:   "reclaim [FILE]",
-		Short: "Deploy CloudFormation templates, and recover deploys that were killed",
-		Long: `Reclaim deploys CloudFormation templates without the CloudFormation service.
+var rootCommand = spec{
+	use:   "reclaim [FILE]",
+	short: "Deploy CloudFormation templates, and recover deploys that were killed",
+	long: `Reclaim deploys CloudFormation templates without the CloudFormation service.
 It records each request before it sends it, so a killed deploy can be recovered.
 
 "reclaim" alone opens the terminal UI. "reclaim FILE" opens that template's plan.
@@ -32,60 +38,80 @@ STACK is NAME or NAME@ACCOUNT/REGION. If several stacks have one name, --region
 and --scope choose; without them, the one that has resources is meant.
 
 ` + exitHelp,
-		SilenceUsage:      true,
-		SilenceErrors:     true,
-		DisableAutoGenTag: true,
-		Args:              commandOrFile,
-		Version:           s.Build.Version,
-		RunE: s.writes(func(ctx context.Context, args []string) error {
-			s.app.StaysOpen = true
-			return s.ui(ctx, &source, args)
-		}),
-	}
-	root.SetIn(s.Stdin)
-	root.SetOut(&s.help)
+	flags:       templateFlags + "theme",
+	writes:      true,
+	run:         (*session).ui,
+	subcommands: []spec{hiddenAs("hold", lockCommand), hiddenAs("force-unlock RUN", lockClearCommand)},
+}
+
+func (s *session) root() *cobra.Command {
+	flags := s.flagSet()
+	root := s.build(rootCommand, flags)
+	root.Version, root.SilenceUsage, root.SilenceErrors, root.DisableAutoGenTag = s.Build.Version, true, true, true
 	root.SetErr(s.Stderr)
 	root.SetFlagErrorFunc(unknownFlag)
 	root.SetGlobalNormalizationFunc(resolveFlagAlias)
 	s.globalFlags(root.PersistentFlags())
-	source.add(root.Flags())
-	root.Flags().StringVar(&s.theme, "theme", "auto", "colours of the UI: auto, dark, light, none or a theme's `NAME`")
-
-	addGroup(root, "Every day:", s.validateCommand(), s.planCommand(), s.showCommand(), s.deployCommand(), s.statusCommand(),
-		s.outputCommand(), s.driftCommand(), s.historyCommand(), s.destroyCommand())
-	addGroup(root, "When a run went wrong:", s.recoverCommand(), s.rollbackCommand(), s.lockCommand(), s.orphansCommand())
-	addGroup(root, "More:", s.importCommand(), s.graphCommand(), s.stateCommand(), s.storeCommand(), s.typesCommand(), s.simCommand(),
-		s.demoCommand(), s.manCommand(), s.versionCommand())
+	group := func(title string, specs ...spec) {
+		root.AddGroup(&cobra.Group{ID: title, Title: title})
+		for _, sp := range specs {
+			c := s.build(sp, flags)
+			c.GroupID = title
+			root.AddCommand(c)
+		}
+	}
+	group("Every day:", validateCommand, planCommand, showCommand, deployCommand, statusCommand, outputCommand, driftCommand,
+		historyCommand, destroyCommand)
+	group("When a run went wrong:", recoverCommand, rollbackCommand, lockCommand, orphansCommand)
+	group("More:", importCommand, graphCommand, stateCommand, storeCommand, typesCommand, simCommand, demoCommand, manCommand, versionCommand)
 	root.SetHelpCommandGroupID("More:")
 	root.SetCompletionCommandGroupID("More:")
-	root.AddCommand(hiddenAs("hold", s.lockCommand()), hiddenAs("force-unlock RUN", s.lockClearCommand()))
-	eachCommand(root, addStackFlag)
-	eachCommand(root, s.completeFlags)
 	return root
 }
 
-func (s *session) globalFlags(f *pflag.FlagSet) {
-	f.StringVar(&s.app.StorePath, "store", "", "`PATH` or s3:// URL (default: $RECLAIM_STORE, reclaim.yaml, .reclaim)")
-	f.BoolVar(&s.app.Offline, "offline", false, "read a team store from this machine's copy")
-	f.StringVar(&s.app.Region, "region", "", "AWS `REGION`")
-	f.StringVar(&s.app.Profile, "profile", "", "AWS `PROFILE`")
-	f.DurationVar(&s.app.VisibilityDelay, "visibility-delay", 0, "give AWS at least this `TIME` to show a new resource, such as 2m")
-	f.BoolVar(&s.json, "json", false, "print one JSON value")
-	f.BoolVar(&s.plain, "plain", false, "for screen readers: words instead of signs, numbered questions")
-	f.BoolVar(&s.noColor, "no-color", false, "no colours (or set $NO_COLOR)")
+// ui opens the terminal UI, or line mode with --plain. A FILE or --stack opens that plan first.
+func (s *session) ui(ctx context.Context) error {
+	s.app.StaysOpen = true
+	r, err := s.request()
+	var first *app.PlanRequest
+	if r.Target+r.Stack != "" || len(r.Parameters) > 0 {
+		first = &r
+	}
+	switch {
+	case err != nil:
+		return err
+	case s.json:
+		return fmt.Errorf("--json needs a command, for example: %s", s.app.Line("status", "--json"))
+	case first != nil && !s.interactive():
+		return fmt.Errorf("the UI needs a terminal. Next: %s", s.app.Line("plan", cmp.Or(r.Target, r.Stack, "FILE")))
+	case s.plain:
+		return s.lineMode(ctx, first)
+	}
+	in, _ := s.Stdin.(*os.File)
+	out, _ := s.Stdout.(*os.File)
+	if !s.interactive() || in == nil || out == nil {
+		return tui.ErrNoTerminal
+	}
+	o := tui.Options{Plan: first, AfterDemo: s.app.Getenv("RECLAIM_DEMO") != "", Theme: s.opt.theme, NoColor: s.noColor, In: in, Out: out}
+	if self, err := os.Executable(); err == nil {
+		o.Demo = func() *exec.Cmd { return exec.Command(self, "demo") }
+	}
+	err = tui.Run(ctx, s.app, o)
+	s.rep.codes = append(s.rep.codes, s.interrupt.Code())
+	if _, ok := errors.AsType[*tui.StoppedError](err); ok {
+		return app.WithExit(deploy.ExitInterrupted, err)
+	}
+	return err
 }
 
-func addGroup(root *cobra.Command, title string, commands ...*cobra.Command) {
-	root.AddGroup(&cobra.Group{ID: title, Title: title})
-	for _, c := range commands {
-		c.GroupID = title
-	}
-	root.AddCommand(commands...)
-}
+var versionCommand = spec{use: "version", short: "Show the version", run: (*session).version}
 
-func eachCommand(c *cobra.Command, visit func(*cobra.Command)) {
-	visit(c)
-	for _, sub := range c.Commands() {
-		eachCommand(sub, visit)
+func (s *session) version(context.Context) error {
+	b := s.Build
+	s.rep.result = b
+	s.printf("reclaim %s (%s/%s, %s)", b.Version, b.OS, b.Arch, b.Go)
+	if b.Commit != "" {
+		s.printf("commit %s %s", b.Commit, b.Date)
 	}
+	return nil
 }

@@ -7,105 +7,101 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
+	"reclaim/engine/watch"
 	"reclaim/ui/app"
 	"reclaim/ui/text"
-	"reclaim/ui/text/clean"
 )
 
 // apply shows a plan, has it approved, and runs it. A plan that was already reviewed gets only its heading.
-func (s *session) apply(ctx context.Context, c *app.Change, o *runFlags, reviewed bool) error {
-	part, err := app.Select(c.Plan, o.Only)
+func (s *session) apply(ctx context.Context, c *app.Change, reviewed bool) error {
+	part, err := c.Plan.Select(s.opt.Only)
 	if err != nil {
 		return err
 	}
-	grants, err := o.grants(part)
+	grants, err := s.grants(part)
 	if err != nil {
 		return err
 	}
-	s.noteUnused(part, grants)
 	s.rep.stack = part.Stack.String()
-	if app.HasChanges(part) {
-		s.rep.text += s.preview(*part, o, reviewed)
+	if part.HasChanges() {
+		s.preview(*part, reviewed)
 		if warning := s.app.CredentialsWarning(ctx, c, grants.Approvals(part)); warning != "" {
 			s.note("%s", warning)
 		}
-		err = s.approve(ctx, o.yes, part, grants)
+		err = s.approve(ctx, part, grants)
 	} else if err = s.checkScope(part.Stack.Scope); err == nil {
 		s.rep.text += s.page().NotBegun(part)
 	}
 	if err != nil {
-		s.rep.result = c.Plan
+		if s.rep.result = c.Plan; s.opt.throwaway != "" && s.checkScope(part.Stack.Scope) == nil {
+			return fmt.Errorf("%w. Next: %s", err, s.throwawayLine(*part, nil))
+		}
 		return err
 	}
-	o.Approvals, o.AllowDataLoss = grants.Approvals(part), o.losses
-	_, err = s.execute(o.events, func(ctl app.Control) (app.Result, error) { return s.app.Apply(ctx, c, o.ApplyRequest, ctl) })
+	request := s.opt.ApplyRequest
+	request.Approvals, request.AllowDataLoss = grants.Approvals(part), s.opt.losses
+	_, err = s.execute(func(ctl app.Control) (app.Result, error) {
+		r, err := s.app.Apply(ctx, c, request, ctl)
+		for i, line := range r.Next {
+			if s.opt.throwaway != "" && strings.HasPrefix(line, "reclaim destroy ") {
+				r.Next[i] = s.throwawayLine(*part, r.Items)
+			}
+		}
+		return r, err
+	})
 	return err
 }
 
-func (s *session) preview(p plan.Plan, o *runFlags, reviewed bool) (out string) {
+func (s *session) preview(p plan.Plan, reviewed bool) {
 	p.Outputs = nil // the run ends with them
 	if reviewed {
-		out = s.page().PlanHead(&p)
+		s.rep.text += s.page().PlanHead(&p)
 	} else {
-		out = s.page().Plan(&p, nil)
+		s.rep.text += s.page().Plan(&p, nil)
 	}
-	if o.RollbackOnFailure {
-		out += s.page().OnFailure(&p, s.Types.Data, o.losses)
+	if s.opt.RollbackOnFailure {
+		s.rep.text += s.page().OnFailure(&p, s.Types.Data, s.opt.losses)
 	}
-	return out + "\n"
+	s.rep.text += "\n"
 }
 
 // execute runs a change with progress on stderr and a graceful Ctrl-C. Its result becomes the reply.
-func (s *session) execute(eventsFile string, run func(app.Control) (app.Result, error)) (app.Result, error) {
+func (s *session) execute(run func(app.Control) (app.Result, error)) (app.Result, error) {
 	s.flushText()
-	var sinks []event.Sink
-	if eventsFile != "" {
-		events, err := s.openEvents(eventsFile)
-		if err != nil {
-			return app.Result{}, err
-		}
-		defer events.close(s)
-		sinks = append(sinks, events)
-	}
 	pg := s.page()
 	pg.Color = pg.Color && s.Terminal.Err
 	live := text.NewLive(s.Stderr, pg)
-	r, err := run(app.Control{Sink: text.Sinks(append(sinks, live)...), Stop: s.interrupt.graceful()})
+	defer live.Close()
+	var sink event.Sink = live
+	if s.opt.events != "" {
+		file, err := s.openEvents()
+		if err != nil {
+			return app.Result{}, fmt.Errorf("open events file: %w", err)
+		}
+		events := watch.NewWriter(file)
+		defer func() { s.fail(errors.Join(events.Close(), file.Close())) }()
+		sink = watch.Tee(events, live)
+	}
+	r, err := run(app.Control{Sink: sink, Stop: s.interrupt.graceful()})
 	s.interrupt.reset()
-	live.Close()
 	if err == nil {
 		s.reportResult(&r)
 	}
 	return r, err
 }
 
-type eventLog struct {
-	*text.Events
-	file *os.File
-}
-
 // openEvents truncates the file for a command's first run, and appends for later ones.
-func (s *session) openEvents(path string) (*eventLog, error) {
-	mode := os.O_TRUNC
-	if s.wroteEvents {
-		mode = os.O_APPEND
+func (s *session) openEvents() (*os.File, error) {
+	mode := os.O_APPEND
+	if !s.wroteEvents {
+		mode, s.wroteEvents = os.O_TRUNC, true
 	}
-	f, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY|mode, 0o600)
-	if err != nil {
-		return nil, fmt.Errorf("open events file: %w", err)
-	}
-	s.wroteEvents = true
-	return &eventLog{text.NewEvents(f), f}, nil
-}
-
-func (l *eventLog) close(s *session) {
-	if err := errors.Join(l.Close(), l.file.Close()); err != nil {
-		s.fail(err)
-	}
+	return os.OpenFile(s.opt.events, os.O_CREATE|os.O_WRONLY|mode, 0o600)
 }
 
 var exitOfResult = map[event.Result]int{
@@ -117,15 +113,15 @@ func (s *session) reportResult(r *app.Result) {
 		s.useSignalCode(o)
 		for _, it := range o.Items {
 			if code, bad := exitOfResult[it.Result]; bad && it.Reason != "" {
-				s.rep.problem(Problem{Exit: code, ID: it.ID, Message: it.Reason, shown: true})
+				s.rep.shown(code, it.ID, it.Reason)
 			}
 		}
 	}
 	if r.Emergency != "" {
-		s.rep.problem(Problem{Exit: deploy.ExitStore, Message: "the store could not be written; the evidence is in " + r.Emergency, shown: true})
+		s.rep.shown(deploy.ExitStore, "", "the store could not be written; the evidence is in "+r.Emergency)
 	}
 	if r.Backup != "" {
-		s.rep.text += "backup " + clean.Clean(r.Backup) + "\n"
+		s.printf("backup %s", r.Backup)
 	}
 	pg := s.page()
 	pg.AfterProgress = s.Terminal.Together && r.Execution != "" // then the progress lines are already there
@@ -142,10 +138,4 @@ func (s *session) useSignalCode(o *deploy.Outcome) {
 	if o.Exit == deploy.ExitInterrupted {
 		o.Exit = code
 	}
-}
-
-// nextStep prints the text of a finished step and starts a new reply, so that the last step decides the exit code.
-func (s *session) nextStep() {
-	s.flushText()
-	s.rep = reply{stack: s.rep.stack}
 }

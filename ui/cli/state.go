@@ -1,100 +1,89 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"strings"
 
-	"github.com/spf13/cobra"
-
+	"reclaim/engine/deploy"
 	"reclaim/engine/record"
+	"reclaim/ui/app"
 	"reclaim/ui/text/clean"
 )
+
+var stateCommand = spec{
+	use:   "state",
+	short: "Inspect, check, back up and move the store",
+	subcommands: []spec{stateListCommand, stateShowCommand, stateCheckCommand, stateBackupCommand, stateExportCommand, stateImportCommand,
+		stateRebuildCommand, stateEvidenceCommand, stateForgetCommand},
+}
+
+var stateListCommand = spec{use: "list [STACK]", short: "List the recorded resources", run: (*session).stateList}
 
 type recordsJSON struct {
 	Records    []record.Record    `json:"records"`
 	Unreadable []record.BadRecord `json:"unusable"`
 }
 
-func (s *session) stateCommand() *cobra.Command {
-	c := &cobra.Command{Use: "state", Short: "Inspect, check, back up and move the store", Args: unknownCommand, RunE: needsSubcommand}
-	list := &cobra.Command{
-		Use:               "list [STACK]",
-		Short:             "List the recorded resources",
-		Args:              s.checkArgs,
-		ValidArgsFunction: s.completeArgs(s.stackNames),
-		RunE:              s.reads(func(ctx context.Context, args []string) error { return s.stateList(ctx, arg(args, 0)) }),
-	}
-	var stack string
-	show := &cobra.Command{
-		Use:               "show [STACK] ID",
-		Short:             "Show everything recorded about one resource",
-		Args:              s.checkArgs,
-		ValidArgsFunction: s.completeArgs(both(s.resourceIDs, s.stackNames), s.resourceIDs),
-		RunE: s.reads(func(ctx context.Context, args []string) error {
-			if len(args) == 2 {
-				stack = args[0]
-			}
-			return s.stateShow(ctx, stack, args[len(args)-1])
-		}),
-	}
-	show.Flags().StringVar(&stack, "stack", "", "the resource's `STACK`")
-	c.AddCommand(list, show, s.stateCheckCommand(), s.stateBackupCommand(), s.stateExportCommand(),
-		s.stateImportCommand(), s.stateRebuildCommand(),
-		s.stateEvidenceCommand(), s.stateForgetCommand())
-	return c
-}
-
-func (s *session) stateList(ctx context.Context, stack string) error {
+// records reads the records of one stack, or of all for "". It also passes those of each stack to visit.
+func (s *session) records(ctx context.Context, stack string, visit func(record.StackID, app.State)) (recordsJSON, error) {
+	all := recordsJSON{[]record.Record{}, []record.BadRecord{}}
 	ids, err := s.stackOrAll(ctx, stack)
 	if err != nil {
-		return err
+		return all, err
 	}
-	all := recordsJSON{[]record.Record{}, []record.BadRecord{}}
 	for _, id := range ids {
 		state, err := s.app.Records(ctx, id)
 		if err != nil {
-			return err
+			return all, err
 		}
 		all.Records, all.Unreadable = append(all.Records, state.Records...), append(all.Unreadable, state.Unreadable...)
-		s.rep.text += clean.Clean(id.String()) + "\n" + s.page().Records(state.Records, state.Unreadable)
+		visit(id, state)
 	}
-	if len(ids) == 0 {
-		s.rep.text = "No stacks yet. Next: " + s.app.Line("plan", "FILE") + "\n"
-	}
-	s.rep.result = all
-	return nil
+	return all, nil
 }
 
-func (s *session) stateShow(ctx context.Context, stack, name string) error {
-	ids, err := s.stackOrAll(ctx, stack)
-	if err != nil {
+func (s *session) stateList(ctx context.Context) error {
+	all, err := s.records(ctx, s.arg(0), func(id record.StackID, state app.State) {
+		s.printf("%s", id)
+		s.rep.text += s.page().Records(state.Records, state.Unreadable)
+	})
+	if err == nil {
+		s.rep.result, s.rep.text = all, cmp.Or(s.rep.text, "No stacks yet. Next: "+s.app.Line("plan", "FILE")+"\n")
+	}
+	return err
+}
+
+var stateShowCommand = spec{
+	use:       "show [STACK] ID",
+	short:     "Show everything recorded about one resource",
+	flags:     "stack",
+	flagHelp:  flagHelp{"stack": "the resource's `STACK`"},
+	completes: "ID|STACK ID",
+	run:       (*session).stateShow,
+}
+
+func (s *session) stateShow(ctx context.Context) error {
+	stack, name := s.opt.stack, s.arg(0)
+	if len(s.args) == 2 {
+		stack, name = s.arg(0), s.arg(1)
+	}
+	found, err := s.records(ctx, stack, func(record.StackID, app.State) {})
+	found.Records = slices.DeleteFunc(found.Records, func(r record.Record) bool { return r.ID != name })
+	stacks := slices.Compact(each(found.Records, func(r record.Record) string { return r.Stack.String() }))
+	switch {
+	case err != nil:
 		return err
-	}
-	found := recordsJSON{Unreadable: []record.BadRecord{}}
-	var stacks []string
-	for _, id := range ids {
-		state, err := s.app.Records(ctx, id)
-		if err != nil {
-			return err
-		}
-		found.Unreadable = append(found.Unreadable, state.Unreadable...)
-		for _, r := range state.Records {
-			if r.ID == name {
-				found.Records, stacks = append(found.Records, r), append(stacks, id.String())
-			}
-		}
-	}
-	switch stacks = slices.Compact(stacks); {
 	case len(stacks) == 0:
 		return s.noRecord(ctx, name, found.Unreadable)
 	case len(stacks) > 1:
 		return fmt.Errorf("%s is in several stacks. Name one with --stack: %s", name, strings.Join(stacks, ", "))
 	}
 	s.rep.stack, s.rep.result = stacks[0], found
-	for i := range found.Records {
-		s.rep.text += s.page().Record(&found.Records[i])
+	for _, r := range found.Records {
+		s.rep.text += s.page().Record(&r)
 	}
 	return nil
 }
@@ -108,4 +97,31 @@ func (s *session) noRecord(ctx context.Context, name string, bad []record.BadRec
 			name, len(bad), bad[0].Key, bad[0].Reason, s.app.Line("state", "list"))
 	}
 	return fmt.Errorf("no record %s. Next: %s", name, s.app.Line("state", "list"))
+}
+
+var stateCheckCommand = spec{
+	use:   "check",
+	short: "Find damage and inconsistencies in the store",
+	long: `Reads the whole store and explains each problem and how to fix it. It changes
+nothing. Exits 1 if it finds a problem.`,
+	run: (*session).stateCheck,
+}
+
+type checkJSON struct {
+	Store    string        `json:"store"`
+	Findings []record.Flaw `json:"findings"`
+}
+
+func (s *session) stateCheck(ctx context.Context) error {
+	c, err := s.app.CheckStore(ctx)
+	if err != nil {
+		return err
+	}
+	for _, f := range c.Flaws {
+		s.rep.shown(deploy.ExitError, f.ID, string(f.Kind)+": "+f.Text)
+	}
+	checked := fmt.Sprintf("%s, %s, with their journal, locks, plans and decisions", count(c.Stacks, "stack"), count(c.Records, "record"))
+	location, _, err := s.app.StoreLocation()
+	s.rep.result, s.rep.text = checkJSON{location, orEmpty(c.Flaws)}, "store "+clean.Clean(location)+"\n"+s.page().Flaws(c.Flaws, checked)
+	return err
 }

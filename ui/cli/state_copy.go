@@ -6,11 +6,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/spf13/cobra"
-
 	"reclaim/ui/app"
-	"reclaim/ui/text"
-	"reclaim/ui/text/clean"
 )
 
 type copyJSON struct {
@@ -26,28 +22,25 @@ type importedJSON struct {
 	Next []string `json:"next"`
 }
 
-func (s *session) stateBackupCommand() *cobra.Command {
-	return &cobra.Command{
-		Use:   "backup [FILE]",
-		Short: "Copy the store",
-		Long: `Writes a consistent copy of store.db to FILE or into the store's folder, even
+var stateBackupCommand = spec{
+	use:   "backup [FILE]",
+	short: "Copy the store",
+	long: `Writes a consistent copy of store.db to FILE or into the store's folder, even
 during a deploy. It never overwrites a file. The key that compares secrets goes
 to FILE.key; in another folder, restore that as hash.key.
 
 To restore it, stop everything that uses the store and copy it over store.db.
 If a stack was deployed after the backup, plan warns, and deploy only takes
 existing resources back.`,
-		Args: s.checkArgs,
-		RunE: s.reads(s.stateBackup),
-	}
+	run: (*session).stateBackup,
 }
 
-func (s *session) stateBackup(ctx context.Context, args []string) error {
+func (s *session) stateBackup(ctx context.Context) error {
 	st, err := s.app.Store()
 	if err != nil {
 		return err
 	}
-	path := arg(args, 0)
+	path := s.arg(0)
 	if path != "" {
 		if path, err = filepath.Abs(path); err != nil {
 			return err
@@ -62,8 +55,8 @@ func (s *session) stateBackup(ctx context.Context, args []string) error {
 	}
 	j := &copyJSON{Path: path, Bytes: info.Size(), Store: st.ID(), LeftOut: []string{"hash.key", "event files and emergency files"}}
 	s.rep.result = j
-	s.rep.text = fmt.Sprintf("copied the store to %s (%d bytes).\n", clean.Clean(path), info.Size())
-	if len(args) == 0 { // it lies beside hash.key
+	s.printf("copied the store to %s (%d bytes).", path, info.Size())
+	if len(s.args) == 0 { // it lies beside hash.key
 		s.printf("hash.key is not in it: keep a copy of that too.")
 		return nil
 	}
@@ -77,22 +70,18 @@ func (s *session) saveKey(ctx context.Context, j *copyJSON) (err error) {
 	return err
 }
 
-func (s *session) stateExportCommand() *cobra.Command {
-	var out string
-	c := &cobra.Command{
-		Use:   "export",
-		Short: "Write the store as JSON",
-		Long: `Prints all records, notes, journals and locks as one JSON document. The same
+var stateExportCommand = spec{
+	use:   "export",
+	short: "Write the store as JSON",
+	long: `Prints all records, notes, journals and locks as one JSON document. The same
 state always gives the same bytes. Secrets appear only as keyed hashes. Plans
 and events are left out. With --out, the key of those hashes goes to FILE.key.`,
-		Args: s.checkArgs,
-		RunE: s.reads(func(ctx context.Context, _ []string) error { return s.stateExport(ctx, out) }),
-	}
-	c.Flags().StringVar(&out, "out", "", "write to the new `FILE`, readable only by you")
-	return c
+	flags:    "out",
+	flagHelp: flagHelp{"out": "write to the new `FILE`, readable only by you"},
+	run:      (*session).stateExport,
 }
 
-func (s *session) stateExport(ctx context.Context, out string) error {
+func (s *session) stateExport(ctx context.Context) error {
 	st, err := s.app.Store()
 	if err != nil {
 		return err
@@ -106,9 +95,9 @@ func (s *session) stateExport(ctx context.Context, out string) error {
 		return err
 	}
 	if bad > 0 {
-		s.fail(fmt.Errorf("%s could not be exported; see leftOut. Next: %s", text.Plural(bad, "record", "records"), s.app.Line("state", "check")))
+		s.fail(fmt.Errorf("%s could not be exported; see leftOut. Next: %s", count(bad, "record"), s.app.Line("state", "check")))
 	}
-	content := escapeJSON(string(b))
+	out, content := s.opt.out, escapeJSON(string(b))
 	if out == "" {
 		s.rep.result, s.rep.text = export, content
 		return nil
@@ -121,34 +110,32 @@ func (s *session) stateExport(ctx context.Context, out string) error {
 	}
 	j := &copyJSON{Path: out, Bytes: int64(len(content)), Store: export.Store, LeftOut: export.LeftOut}
 	s.rep.result = j
-	s.printf("exported %s to %s (%d bytes). Left out:", text.Plural(len(export.Stacks), "stack", "stacks"), out, len(content))
+	s.printf("exported %s to %s (%d bytes). Left out:", count(len(export.Stacks), "stack"), out, len(content))
 	for _, what := range export.LeftOut {
 		s.printf("  %s", what)
 	}
 	return s.saveKey(ctx, j)
 }
 
-func (s *session) stateImportCommand() *cobra.Command {
-	return &cobra.Command{
-		Use:   "import FILE",
-		Short: "Fill a new or empty store from an export",
-		Long: `Checks the whole export, then imports it in one transaction. The store gets a new
+var stateImportCommand = spec{
+	use:   "import FILE",
+	short: "Fill a new or empty store from an export",
+	long: `Checks the whole export, then imports it in one transaction. The store gets a new
 ID and remembers the old one. It takes the hash key from FILE.key. Without that
 key, every secret counts as changed once.`,
-		Args: s.checkArgs,
-		RunE: s.writes(s.stateImport),
-	}
+	writes: true,
+	run:    (*session).stateImport,
 }
 
-func (s *session) stateImport(ctx context.Context, args []string) error {
-	imported, err := s.app.ImportStore(ctx, args[0])
+func (s *session) stateImport(ctx context.Context) error {
+	imported, err := s.app.ImportStore(ctx, s.arg(0))
 	if err != nil {
 		return err
 	}
 	j := importedJSON{imported, []string{s.app.Line("state", "check"), s.app.Line("status")}}
 	s.rep.result = j
 	location, _, err := s.app.StoreLocation()
-	s.printf("imported %s with %s into %s", text.Plural(len(j.Stacks), "stack", "stacks"), text.Plural(j.Records, "record", "records"), location)
+	s.printf("imported %s with %s into %s", count(len(j.Stacks), "stack"), count(j.Records, "record"), location)
 	s.printf("store ID %s; ancestor %s", j.Store, j.Ancestors[0])
 	for _, stack := range j.Locked {
 		s.printf("%s is still locked, as it was in the export. See: %s", stack, s.app.Line("lock", "show"))

@@ -4,15 +4,21 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"strings"
 
-	"github.com/spf13/cobra"
-
 	"reclaim/engine/record"
+	"reclaim/engine/watch"
 	"reclaim/ui/text"
-	"reclaim/ui/text/clean"
 )
+
+var statusCommand = spec{
+	use:   "status [STACK]",
+	short: "Show each stack's lock, last run and next step",
+	long: `Reads only the store. It exits 0 even if a stack needs attention; use "reclaim
+recover STACK" for an exit code. With --json the result is always a list.`,
+	flags: "follow",
+	run:   (*session).status,
+}
 
 type stackJSON struct {
 	Stack       string                `json:"stack"`
@@ -36,49 +42,32 @@ func stackToJSON(s *text.Stack, records []record.Record) stackJSON {
 		Template: s.Template, Progress: s.Progress, Next: orEmpty(s.Next), Records: records}
 }
 
-func (s *session) statusCommand() *cobra.Command {
-	var follow bool
-	c := &cobra.Command{
-		Use:   "status [STACK]",
-		Short: "Show each stack's lock, last run and next step",
-		Long: `Reads only the store. It exits 0 even if a stack needs attention; use "reclaim
-recover STACK" for an exit code. With --json the result is always a list.`,
-		Args:              s.checkArgs,
-		ValidArgsFunction: s.completeArgs(s.stackNames),
-		RunE: s.reads(func(ctx context.Context, args []string) error {
-			switch {
-			case follow:
-				return s.follow(ctx, arg(args, 0))
-			case len(args) == 1:
-				return s.stackStatus(ctx, args[0])
-			default:
-				return s.status(ctx)
-			}
-		}),
-	}
-	c.Flags().BoolVar(&follow, "follow", false, "print the events of the current run until it ends")
-	return c
-}
-
 func (s *session) status(ctx context.Context) error {
+	switch {
+	case s.opt.follow && s.arg(0) == "":
+		return errors.New("--follow needs a STACK")
+	case s.opt.follow && s.json:
+		return errors.New("--follow has no JSON form. Use deploy --events FILE, or poll status --json")
+	case s.opt.follow:
+		return onStack((*session).follow)(s, ctx)
+	case len(s.args) > 0:
+		return onStack((*session).stackStatus)(s, ctx)
+	}
 	stacks, err := s.app.Stacks(ctx)
 	if err != nil {
 		return err
 	}
-	list := []stackJSON{}
-	for i := range stacks {
-		list = append(list, stackToJSON(&stacks[i], nil))
+	location, _, err := s.app.StoreLocation()
+	if c := s.app.StoreCopy(); c != nil {
+		location = c.URL + ", refreshed " + text.Age(s.app.Now(), c.AsOf)
 	}
-	heading, err := s.storeHeading()
-	s.rep.result, s.rep.text = list, heading+"\n"+s.page().Status(stacks)
+	s.printf("store %s", location)
+	s.rep.text += "\n" + s.page().Status(stacks)
+	s.rep.result = each(stacks, func(stack text.Stack) stackJSON { return stackToJSON(&stack, nil) })
 	return err
 }
 
-func (s *session) stackStatus(ctx context.Context, stack string) error {
-	id, err := s.stack(ctx, stack)
-	if err != nil {
-		return err
-	}
+func (s *session) stackStatus(ctx context.Context, id record.StackID) error {
 	status, statusErr := s.app.Status(ctx, id)
 	state, stateErr := s.app.State(ctx, id)
 	if err := cmp.Or(statusErr, stateErr); err != nil {
@@ -90,34 +79,24 @@ func (s *session) stackStatus(ctx context.Context, stack string) error {
 	return nil
 }
 
-func (s *session) follow(ctx context.Context, stack string) error {
-	switch {
-	case stack == "":
-		return errors.New("--follow needs a STACK")
-	case s.json:
-		return errors.New("--follow has no JSON form. Use deploy --events FILE, or poll status --json")
-	}
-	id, err := s.stack(ctx, stack)
-	if err != nil {
-		return err
-	}
+func (s *session) follow(ctx context.Context, id record.StackID) error {
 	lock, err := s.app.Lock(ctx, id)
 	if err != nil {
 		return err
 	}
 	if lock == nil {
-		s.rep.text = id.String() + " is not locked: nothing is running.\n"
+		s.printf("%s is not locked: nothing is running.", id)
 		return nil
 	}
 	live := text.NewLive(s.Stdout, s.page())
 	defer live.Close()
 	o, err := s.app.Watch(ctx, lock.Hold, live)
-	if died, ok := errors.AsType[*text.DiedError](err); ok {
-		s.rep.text = fmt.Sprintf("%s. Next: %s\n", died, strings.Join(o.Next, "; "))
+	if died, ok := errors.AsType[*watch.DiedError](err); ok {
+		s.printf("%s. Next: %s", died, strings.Join(o.Next, "; "))
 		return nil
 	}
 	if err == nil {
-		s.rep.text = clean.Clean(fmt.Sprintf("%s: %s (exit %d)", o.Execution, o.Summary, o.Exit)) + "\n"
+		s.printf("%s: %s (exit %d)", o.Execution, o.Summary, o.Exit)
 	}
 	return err
 }

@@ -6,207 +6,164 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
-
-	"github.com/spf13/cobra"
 
 	"reclaim/engine/command"
 	"reclaim/engine/record"
 	"reclaim/ui/app"
-	"reclaim/ui/text"
-	"reclaim/ui/text/clean"
 )
+
+var storeCommand = spec{
+	use:         "store",
+	short:       "Create, move and restore a team store in S3",
+	subcommands: []spec{storeInitCommand, storeMoveCommand, storeRestoreCommand, storeUpgradeCommand},
+}
 
 type storeJSON struct {
 	Store   string `json:"store"`
 	Changed bool   `json:"changed"`
 }
 
-// storeCall is one call of a store command.
-type storeCall struct {
-	*session
-	admin    app.StoreAdmin
-	location string // of the current store
-	target   string // the argument
-	yes      bool
-}
-
-func (s *session) storeCommand() *cobra.Command {
-	c := &cobra.Command{Use: "store", Short: "Create, move and restore a team store in S3", Args: unknownCommand, RunE: needsSubcommand}
-	c.AddCommand(s.storeInitCommand(), s.storeMoveCommand(), s.storeRestoreCommand(), s.storeUpgradeCommand())
-	return c
-}
-
-func (s *session) storeSubcommand(c *cobra.Command, run func(*storeCall, context.Context) error) *cobra.Command {
-	call := &storeCall{session: s}
-	c.Flags().BoolVar(&call.yes, "yes", false, "do not ask")
-	c.Args = s.checkArgs
-	c.RunE = s.writes(func(ctx context.Context, args []string) (err error) {
-		if call.target = arg(args, 0); len(args) > 0 && call.target == "" {
+// onStore completes the spec of a store command. run gets the location of the current store.
+func onStore(run func(s *session, ctx context.Context, admin app.StoreAdmin, location string) error, sp spec) spec {
+	sp.flags, sp.flagHelp, sp.writes = sp.flags+" yes", flagHelp{"yes": "do not ask"}, true
+	sp.run = func(s *session, ctx context.Context) error {
+		if slices.Contains(s.args, "") {
 			return errors.New("the argument is empty. Name a folder or s3://BUCKET/PREFIX")
 		}
-		if call.admin, err = s.app.Admin(); err != nil {
+		admin, adminErr := s.app.Admin()
+		location, _, err := s.app.StoreLocation()
+		if err := cmp.Or(adminErr, err); err != nil {
 			return err
 		}
-		if call.location, _, err = s.app.StoreLocation(); err != nil {
-			return err
-		}
-		return run(call, ctx)
-	})
-	return c
+		return run(s, ctx, admin, location)
+	}
+	return sp
 }
 
-func (c *storeCall) approve(ctx context.Context, format string, args ...any) error {
-	if c.yes {
+func (s *session) approveStore(ctx context.Context, format string, args ...any) error {
+	if s.opt.yes {
 		return nil
 	}
 	what := fmt.Sprintf(format, args...)
-	return c.require(ctx, "This will "+what+".", "yes", fmt.Errorf("nothing was changed. To %s, add --yes", what))
+	return s.require(ctx, "This will "+what+".", "yes", fmt.Errorf("nothing was changed. To %s, add --yes", what))
 }
 
-func (s *session) storeInitCommand() *cobra.Command {
-	var template bool
-	c := s.storeSubcommand(&cobra.Command{
-		Use:   "init [URL]",
-		Short: "Create a team store",
-		Long: `Creates a store at s3://BUCKET/PREFIX, and the bucket if it is missing. It first
+func (s *session) reportStore(location string, changed bool, ifChanged, otherwise string) {
+	name := app.StoreName(location)
+	if s.rep.result = (storeJSON{name, changed}); changed {
+		s.printf(ifChanged, name)
+	} else {
+		s.printf(otherwise, name)
+	}
+}
+
+func (s *session) reportTransfer(verb string, t record.Transfer) {
+	s.rep.result = t
+	s.printf("%s %s from %s to %s.", verb, count(len(t.Stacks), "stack"), t.From, t.To)
+	s.suggestStore()
+}
+
+func (s *session) suggestStore() {
+	if location := s.arg(0); location != "" {
+		s.printf("To use it, pass --store %s, or put this line in reclaim.yaml:", command.Quote(location))
+		s.printf("  store: %q", location)
+	}
+}
+
+var storeInitCommand = onStore((*session).storeInit, spec{
+	use:   "init [URL]",
+	short: "Create a team store",
+	long: `Creates a store at s3://BUCKET/PREFIX, and the bucket if it is missing. It first
 tests that the server lets only one of many writers win. An existing store or
 bucket stays as it is.`,
-	}, func(c *storeCall, ctx context.Context) error {
-		if c.location = cmp.Or(c.target, c.location); template {
-			return c.printTemplate()
-		}
-		return c.init(ctx)
-	})
-	c.Flags().BoolVar(&template, "print", false, "only print a template of the bucket and its access policies")
-	return c
-}
+	flags: "print",
+})
 
-func (c *storeCall) printTemplate() error {
-	template, err := c.admin.Template(c.location)
+func (s *session) storeInit(ctx context.Context, admin app.StoreAdmin, location string) error {
+	if location = cmp.Or(s.arg(0), location); s.opt.printOnly {
+		source, err := admin.Template(location)
+		if err == nil {
+			s.rep.result, s.rep.text = json.RawMessage(source), string(source)+"\n"
+		}
+		return err
+	}
+	if err := s.approveStore(ctx, "create a team store at %s, and its bucket if that is missing", app.StoreName(location)); err != nil {
+		return err
+	}
+	created, err := admin.Init(ctx, location)
 	if err == nil {
-		c.rep.result, c.rep.text = json.RawMessage(template), string(template)+"\n"
+		s.reportStore(location, created, "Created the team store %s.", "%s is already a team store.")
+		s.printf("The server passed the test of conditional writes.")
+		s.suggestStore()
 	}
 	return err
 }
 
-func (c *storeCall) init(ctx context.Context) error {
-	if err := c.approve(ctx, "create a team store at %s, and its bucket if that is missing", app.StoreName(c.location)); err != nil {
-		return err
-	}
-	created, err := c.admin.Init(ctx, c.location)
-	if err != nil {
-		return err
-	}
-	c.report(created, "Created the team store %s.", "%s is already a team store.")
-	c.printf("The server passed the test of conditional writes.")
-	if c.target != "" {
-		c.suggestConfig(c.target)
-	}
-	return nil
-}
-
-func (c *storeCall) report(changed bool, ifChanged, otherwise string) {
-	name := app.StoreName(c.location)
-	c.rep.result = storeJSON{name, changed}
-	if changed {
-		c.printf(ifChanged, name)
-	} else {
-		c.printf(otherwise, name)
-	}
-}
-
-func (c *storeCall) suggestConfig(location string) {
-	c.printf("To use it, pass --store %s, or put this line in reclaim.yaml:", command.Quote(location))
-	c.printf("  store: %q", location)
-}
-
-func (s *session) storeMoveCommand() *cobra.Command {
-	return s.storeSubcommand(&cobra.Command{
-		Use:   "move DESTINATION",
-		Short: "Move all stacks to another store",
-		Long: `Moves every stack of the current store to s3://BUCKET/PREFIX or to a folder. The
+var storeMoveCommand = onStore((*session).storeMove, spec{
+	use:   "move DESTINATION",
+	short: "Move all stacks to another store",
+	long: `Moves every stack of the current store to s3://BUCKET/PREFIX or to a folder. The
 destination is created if needed, and may be in use. No stack of the current
 store may be locked. Afterwards the old store only names the new one.
 
 If the move is interrupted, run it again.`,
-	}, (*storeCall).move)
-}
+})
 
-func (c *storeCall) move(ctx context.Context) error {
-	if err := c.approve(ctx, "move all stacks from %s to %s", app.StoreName(c.location), app.StoreName(c.target)); err != nil {
+func (s *session) storeMove(ctx context.Context, admin app.StoreAdmin, location string) error {
+	if err := s.approveStore(ctx, "move all stacks from %s to %s", app.StoreName(location), app.StoreName(s.arg(0))); err != nil {
 		return err
 	}
-	moved, err := c.admin.Move(ctx, c.location, c.target)
+	moved, err := admin.Move(ctx, location, s.arg(0))
 	if err == nil {
-		c.reportTransfer("Moved", moved)
+		s.reportTransfer("Moved", moved)
 	}
 	return err
 }
 
-func (c *storeCall) reportTransfer(verb string, t record.Transfer) {
-	c.rep.result = t
-	c.printf("%s %s from %s to %s.", verb, text.Plural(len(t.Stacks), "stack", "stacks"), t.From, t.To)
-	c.suggestConfig(c.target)
-}
-
-func (s *session) storeRestoreCommand() *cobra.Command {
-	var until string
-	c := s.storeSubcommand(&cobra.Command{
-		Use:   "restore DESTINATION",
-		Short: "Copy a team store as it was at an earlier time",
-		Long: `Replays the current team store up to --until into a new prefix or folder. It
+var storeRestoreCommand = onStore((*session).storeRestore, spec{
+	use:   "restore DESTINATION",
+	short: "Copy a team store as it was at an earlier time",
+	long: `Replays the current team store up to --until into a new prefix or folder. It
 changes neither the current store nor your resources. The new store does not
 know what was deployed after that time.`,
-	}, func(c *storeCall, ctx context.Context) error { return c.restore(ctx, until) })
-	c.Flags().StringVar(&until, "until", "", "`TIME` such as 2026-03-01T14:00:00Z, or 2h for two hours ago")
-	return c
-}
+	flags: "until",
+})
 
-func (c *storeCall) restore(ctx context.Context, typed string) error {
-	until, err := time.Parse(time.RFC3339, typed)
-	if ago, agoErr := time.ParseDuration(typed); agoErr == nil && ago >= 0 {
-		until = c.app.Now().Add(-ago).UTC()
+func (s *session) storeRestore(ctx context.Context, admin app.StoreAdmin, location string) error {
+	until, err := time.Parse(time.RFC3339, s.opt.until)
+	if ago, agoErr := time.ParseDuration(s.opt.until); agoErr == nil && ago >= 0 {
+		until = s.app.Now().Add(-ago).UTC()
 	} else if err != nil {
 		return errors.New("--until needs a time such as 2026-03-01T14:00:00Z, or 2h for two hours ago")
 	}
-	err = c.approve(ctx, "copy %s as of %s to %s", app.StoreName(c.location), until.Format(time.RFC3339), app.StoreName(c.target))
+	err = s.approveStore(ctx, "copy %s as of %s to %s", app.StoreName(location), until.Format(time.RFC3339), app.StoreName(s.arg(0)))
 	if err != nil {
 		return err
 	}
-	restored, err := c.admin.Restore(ctx, c.location, c.target, until)
+	restored, err := admin.Restore(ctx, location, s.arg(0), until)
 	if err == nil {
-		c.reportTransfer("Restored", restored)
-		c.printf("It does not know later runs, so check each plan for resources that already exist. Deploy from only one of the two stores.")
+		s.reportTransfer("Restored", restored)
+		s.printf("It does not know later runs, so check each plan for resources that already exist. Deploy from only one of the two stores.")
 	}
 	return err
 }
 
-func (s *session) storeUpgradeCommand() *cobra.Command {
-	return s.storeSubcommand(&cobra.Command{
-		Use:   "upgrade",
-		Short: "Raise the store to this version's format",
-		Long: `A team store never changes its format by itself, because older versions of
+var storeUpgradeCommand = onStore((*session).storeUpgrade, spec{
+	use:   "upgrade",
+	short: "Raise the store to this version's format",
+	long: `A team store never changes its format by itself, because older versions of
 reclaim could no longer use it. Update everyone first. No stack may be locked.`,
-	}, (*storeCall).upgrade)
-}
+})
 
-func (c *storeCall) upgrade(ctx context.Context) error {
-	if err := c.approve(ctx, "upgrade %s, which can lock out older versions", app.StoreName(c.location)); err != nil {
+func (s *session) storeUpgrade(ctx context.Context, admin app.StoreAdmin, location string) error {
+	if err := s.approveStore(ctx, "upgrade %s, which can lock out older versions", app.StoreName(location)); err != nil {
 		return err
 	}
-	upgraded, err := c.admin.Upgrade(ctx, c.location)
+	upgraded, err := admin.Upgrade(ctx, location)
 	if err == nil {
-		c.report(upgraded, "Upgraded %s.", "%s already has the newest format.")
+		s.reportStore(location, upgraded, "Upgraded %s.", "%s already has the newest format.")
 	}
 	return err
-}
-
-// storeHeading names the store, and says how old the copy of a team store is.
-func (s *session) storeHeading() (string, error) {
-	location, _, err := s.app.StoreLocation()
-	if c := s.app.StoreCopy(); c != nil {
-		location = fmt.Sprintf("%s, refreshed %s", c.URL, text.Age(s.app.Now(), c.AsOf))
-	}
-	return "store " + clean.Clean(location) + "\n", err
 }

@@ -2,64 +2,77 @@ package cli
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
-
-	"github.com/spf13/cobra"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 )
 
-func (s *session) typesCommand() *cobra.Command {
-	var waits bool
-	c := &cobra.Command{
-		Use:               "types [WORD]",
-		Short:             "List resource types, search them, or describe one",
-		Args:              s.checkArgs,
-		ValidArgsFunction: s.completeType,
-		RunE: s.reads(func(ctx context.Context, args []string) error {
-			if waits {
-				return s.listWaits(arg(args, 0))
-			}
-			return s.types(ctx, args)
-		}),
-	}
-	c.Flags().BoolVar(&waits, "waits", false, "show what a deploy waits for, and how long")
-	return c
+var typesCommand = spec{
+	use:       "types [WORD]",
+	short:     "List resource types, search them, or describe one",
+	flags:     "waits",
+	completes: "TYPE",
+	run:       (*session).types,
 }
 
-func (s *session) types(_ context.Context, args []string) error {
-	if len(args) == 0 {
-		return s.listTypes(s.Types.Names(), s.Types.Native())
+func (s *session) types(context.Context) error {
+	switch {
+	case s.opt.waits:
+		return s.listWaits(s.arg(0))
+	case len(s.args) == 0:
+		s.listTypes(s.Types.Names(), s.Types.Native())
+		return nil
 	}
-	one, others := s.Types.Find(args[0])
-	sc, ok := s.Types.Lookup(one)
-	if !ok && len(others) == 0 {
-		return s.Types.NotFound(args[0])
+	one, others := s.Types.Find(s.arg(0))
+	if sc, ok := s.Types.Lookup(one); ok {
+		j, pg := s.typeToJSON(sc), s.page()
+		j.Others = others
+		s.rep.result, s.rep.text = j, pg.Type(sc)+pg.Wait(s.Types.Wait(one))+pg.Actions(j.Actions)+pg.OtherTypes(others)
+		return nil
 	}
-	if !ok {
-		return s.listTypes(others, others)
+	if len(others) == 0 {
+		return s.Types.NotFound(s.arg(0))
 	}
-	j := typeOf(sc)
-	j.Others, j.Actions = others, s.Types.Actions(one)
-	s.rep.result, s.rep.text = j, s.page().Type(sc)+s.page().Wait(s.Types.Wait(one))+s.page().Actions(j.Actions)+s.page().OtherTypes(others)
+	s.listTypes(others, others)
 	return nil
 }
 
 // listTypes prints all types with --json, and only the shown ones without.
-func (s *session) listTypes(all, shown []string) error {
-	if !s.json {
+func (s *session) listTypes(all, shown []string) {
+	if s.json {
+		s.rep.result = each(s.Types.Schemas(all), s.typeToJSON)
+	} else {
 		s.rep.text = s.page().Types(s.Types.Schemas(shown), len(all))
-		return nil
 	}
-	list := []typeJSON{}
-	for _, sc := range s.Types.Schemas(all) {
-		j := typeOf(sc)
-		j.Actions = s.Types.Actions(sc.Type)
-		list = append(list, j)
+}
+
+// waitJSON is a row of `types --waits --json`.
+type waitJSON struct {
+	Type string `json:"type"`
+	resource.Wait
+	Deadline       string `json:"deadline"` // a Go duration
+	DeleteDeadline string `json:"deleteDeadline"`
+}
+
+// listWaits shows the slow types, or those that a word finds.
+func (s *session) listWaits(word string) error {
+	names := s.Types.Slow()
+	if word != "" {
+		one, others := s.Types.Find(word)
+		names = append([]string{one}, others...)
 	}
-	s.rep.result = list
+	var rows []waitJSON
+	list := s.Types.Schemas(names)
+	for _, sc := range list {
+		rows = append(rows, waitJSON{sc.Type, s.Types.Wait(sc.Type), sc.Deadlines.Settle.String(), sc.Deadlines.Delete.String()})
+	}
+	if len(rows) == 0 {
+		return s.Types.NotFound(word)
+	}
+	s.rep.result, s.rep.text = rows, s.page().Waits(list, s.Types.Wait)
 	return nil
 }
 
@@ -111,16 +124,11 @@ type fieldJSON struct {
 	Like      string               `json:"like,omitempty"` // for a recursive field: the enclosing field that it repeats
 }
 
-func typeOf(sc *resource.Schema) typeJSON {
+func (s *session) typeToJSON(sc *resource.Schema) typeJSON {
 	t := typeJSON{Type: sc.Type, Doc: sc.Doc, Local: sc.Local, Identity: sc.Identity, Key: sc.Key, Space: sc.Space, Ref: sc.Ref,
-		Tags: sc.Tags, Window: sc.Window.String(), Data: sc.Data, Properties: fieldsOf(sc.Params, nil), Outputs: []outputJSON{},
-		Unsupported: sc.Unsupported}
-	for _, o := range sc.Outputs {
-		t.Outputs = append(t.Outputs, outputJSON{o.Name, o.Doc})
-	}
-	if t.Unsupported == nil {
-		t.Unsupported = map[string]string{}
-	}
+		Tags: sc.Tags, Window: sc.Window.String(), Data: sc.Data, Properties: fieldsOf(sc.Params, nil), Actions: s.Types.Actions(sc.Type),
+		Outputs: each(sc.Outputs, func(o resource.Output) outputJSON { return outputJSON{o.Name, o.Doc} }), Unsupported: map[string]string{}}
+	maps.Copy(t.Unsupported, sc.Unsupported)
 	return t
 }
 
@@ -158,8 +166,7 @@ func fieldOf(f *resource.Field, in ancestors) fieldJSON {
 		j.Default = &f.Default
 	}
 	if f.Elem != nil && !slices.Contains(in, f.Elem) {
-		e := fieldOf(f.Elem, append(slices.Clip(in), f))
-		j.Items = &e
+		j.Items = new(fieldOf(f.Elem, append(slices.Clip(in), f)))
 	}
 	return j
 }

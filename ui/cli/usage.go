@@ -2,7 +2,6 @@ package cli
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -12,71 +11,48 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"reclaim/engine/record"
 	"reclaim/engine/template"
 	"reclaim/ui/app"
 )
 
-// checkArgs checks the number of arguments against the command's Use, where [NAME] is optional.
-func (s *session) checkArgs(c *cobra.Command, args []string) error {
-	args = withStackFlag(c, args)
+// checkArgs checks the number of arguments against the command's usage line.
+func (s *session) checkArgs(c *cobra.Command) error {
 	names := strings.Fields(c.Use)[1:]
 	usage := strings.Join(append([]string{c.CommandPath()}, names...), " ")
-	if len(args) > len(names) {
-		return fmt.Errorf("unexpected argument %q. Usage: %s", args[len(names)], usage)
-	}
-	required := slices.DeleteFunc(names, func(n string) bool { return strings.HasPrefix(n, "[") })
-	if len(args) >= len(required) {
+	required := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return name[0] == '[' })
+	switch n := len(s.args); {
+	case c.HasSubCommands():
+		return unknownCommand(c, s.args)
+	case n > len(names):
+		return fmt.Errorf("unexpected argument %q. Usage: %s", s.args[len(names)], usage)
+	case n >= len(required):
 		return nil
-	}
-	missing, hint := required[len(args)], ""
-	if missing == "STACK" {
-		hint = s.stackHint(c.Context())
-	}
-	return fmt.Errorf("%s is missing%s. Usage: %s", missing, hint, usage)
-}
-
-func (s *session) stackHint(ctx context.Context) string {
-	var names []string
-	for _, id := range s.knownStacks(ctx, nil) {
-		names = append(names, s.app.ShortName(ctx, id))
-	}
-	if len(names) == 0 {
-		return ""
-	}
-	return "; the store has " + app.ShortList(names)
-}
-
-func needsSubcommand(c *cobra.Command, _ []string) error {
-	return fmt.Errorf("%s needs a subcommand: %s", c.CommandPath(), strings.Join(subcommands(c), ", "))
-}
-
-func subcommands(c *cobra.Command) (names []string) {
-	for _, sub := range c.Commands() {
-		if sub.IsAvailableCommand() {
-			names = append(names, sub.Name())
+	case required[n] == "STACK":
+		if ids, _ := s.app.StackIDs(c.Context()); len(ids) > 0 {
+			known := each(ids, func(id record.StackID) string { return s.app.ShortName(c.Context(), id) })
+			return fmt.Errorf("STACK is missing; the store has %s. Usage: %s", app.ShortList(known), usage)
 		}
 	}
-	return names
+	return fmt.Errorf("%s is missing. Usage: %s", required[len(s.args)], usage)
 }
 
-// commandOrFile tells "reclaim FILE" from a mistyped command.
-func commandOrFile(c *cobra.Command, args []string) error {
-	if info, err := os.Stat(arg(args, 0)); err == nil && !info.IsDir() || strings.ContainsAny(arg(args, 0), "./") {
-		return nil
-	}
-	return unknownCommand(c, args)
+// meansFile tells "reclaim FILE" from a mistyped command.
+func meansFile(arg string) bool {
+	info, err := os.Stat(arg)
+	return err == nil && !info.IsDir() || strings.ContainsAny(arg, "./")
 }
 
 // unknownCommand refuses any argument, since cobra has already matched the subcommands.
 func unknownCommand(c *cobra.Command, args []string) error {
-	if len(args) == 0 {
+	if len(args) == 0 || !c.HasParent() && meansFile(args[0]) {
 		return nil
 	}
 	typed := strings.TrimSpace(commandName(c) + " " + args[0])
 	if hint := commandHints[typed]; hint != "" {
 		return fmt.Errorf("unknown command %q. %s", typed, hint)
 	}
-	return fmt.Errorf("unknown command %q%s", typed, cmp.Or(app.DidYouMean(args[0], subcommands(c)), ". See: "+c.CommandPath()+" --help"))
+	return fmt.Errorf("unknown command %q%s", typed, cmp.Or(template.DidYouMean(args[0], subcommands(c)), ". See: "+c.CommandPath()+" --help"))
 }
 
 // unknownFlag adds a suggestion to the parser's error.

@@ -4,27 +4,18 @@ import (
 	"context"
 	"path/filepath"
 
-	"github.com/spf13/cobra"
-
 	"reclaim/engine/resource"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
-	"reclaim/ui/text"
 )
 
-func (s *session) validateCommand() *cobra.Command {
-	var source sourceFlags
-	c := &cobra.Command{
-		Use:   "validate [FILE|STACK]",
-		Short: "Check a template, offline",
-		Long: `Checks a template against the schemas of its types and lists all problems at
+var validateCommand = spec{
+	use:   "validate [FILE|STACK]",
+	short: "Check a template, offline",
+	long: `Checks a template against the schemas of its types and lists all problems at
 once. It needs no store, network or credentials.` + cdkHelp,
-		RunE:              s.reads(func(ctx context.Context, args []string) error { return s.validate(ctx, &source, args) }),
-		ValidArgsFunction: s.completeTarget,
-	}
-	source.add(c.Flags())
-	source.contextFlag(c.Flags())
-	return c
+	flags:   templateFlags + "context",
+	anyArgs: true,
+	run:     (*session).validate,
 }
 
 type validJSON struct {
@@ -53,37 +44,37 @@ type resourceJSON struct {
 	DependsOn []string `json:"dependsOn"`
 }
 
-func (s *session) validate(ctx context.Context, source *sourceFlags, args []string) error {
-	if r, ok := s.cdkRequest(source, args); ok {
-		return s.validateCDK(ctx, source, r)
-	}
-	r, err := source.request(args)
+func (s *session) validate(ctx context.Context) error {
+	cdk, err := s.findCDK(ctx, cdkUse{offline: true})
 	if err != nil {
 		return err
 	}
-	return s.validateStack(ctx, r)
+	return s.eachStack(ctx, cdk, s.validateStack)
 }
 
-func (s *session) validateStack(ctx context.Context, r app.PlanRequest) error {
+func (s *session) validateStack(ctx context.Context) error {
+	r, err := s.request()
+	if err != nil {
+		return err
+	}
 	file, g, err := s.app.Validate(ctx, r)
 	if err != nil {
 		return err
 	}
-	v := validJSON{File: file, SHA256: g.SHA256, Resources: []resourceJSON{}, Outputs: []string{}}
+	v := validJSON{File: file, SHA256: g.SHA256, Resources: []resourceJSON{}, Outputs: []string{},
+		Notices: []noticeJSON{}, Lookups: orEmpty(g.Lookups)}
 	for _, r := range g.Resources {
 		v.Resources = append(v.Resources, resourceJSON{r.ID, r.Type, r.Line, r.Col, orEmpty(r.DependsOn)})
 	}
 	for _, o := range g.Outputs {
 		v.Outputs = append(v.Outputs, o.Name)
 	}
-	v.Lookups = orEmpty(g.Lookups)
-	v.Notices = []noticeJSON{}
 	for _, n := range g.Notices {
 		v.Notices = append(v.Notices, noticeJSON{n.Fact, n.String(), n.ID, n.Line, n.Col})
 		s.note("%s:%d:%d: %s", file, n.Line, n.Col, n)
 	}
 	s.rep.result = v
-	s.printf("valid: %s, %s, %s, sha256 %s", filepath.Base(file), text.Plural(len(v.Resources), "resource", "resources"),
-		text.Plural(len(v.Outputs), "output", "outputs"), g.SHA256[:12])
+	s.printf("valid: %s, %s, %s, sha256 %s", filepath.Base(file), count(len(v.Resources), "resource"),
+		count(len(v.Outputs), "output"), g.SHA256[:12])
 	return nil
 }

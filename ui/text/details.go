@@ -5,10 +5,12 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/command"
 	"reclaim/engine/delta"
 	"reclaim/engine/diff"
 	"reclaim/engine/plan"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
@@ -51,17 +53,17 @@ func reasons(g describe.Group) []detail {
 // effects say what a row changes, by which calls, and with which approvals.
 func (pg Page) effects(g describe.Group, verb plan.Verb) (out []detail) {
 	it := g.Items[0]
-	if name := cmp.Or(it.Physical, it.Name); len(g.Items) == 1 && it.CanRun() && it.Action != plan.Delete && g.Row != name {
+	if name := cmp.Or(it.Physical, it.Name); len(g.Items) == 1 && it.CanRun() && it.Action != action.Delete && g.Row != name {
 		out = append(out, detail{label: "name", text: name})
 	}
 	switch {
-	case it.Action == plan.Create:
+	case it.Action == action.Create:
 		for _, name := range it.Desired.Keys() {
 			if text := pg.value(it.Desired[name]); text == pg.value(g.Items[len(g.Items)-1].Desired[name]) { // the whole group has it
 				out = append(out, detail{level: ofSetting, label: name, text: text, minor: true})
 			}
 		}
-	case it.Reason != plan.DependencyBlocked || pg.All: // its changes depend on the blocked resource
+	case it.Reason != verdict.DependencyBlocked || pg.All: // its changes depend on the blocked resource
 		out = append(out, pg.fields(it.Fields, describe.Changes(it))...)
 	}
 	if calls := describe.Calls(it); calls != "create" && calls != "delete" { // those of local types say nothing new

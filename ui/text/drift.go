@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/diff"
 	"reclaim/engine/plan"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
@@ -24,7 +25,7 @@ func (pg Page) Drift(d *plan.Drift, next []string) string {
 			outside = addOutsider(outside, it.ID, it.Type, it.Fields)
 		}
 		count := fmt.Sprint(len(items), " ", state)
-		if state == plan.DriftNone && len(items) == len(d.Items) {
+		if state == verdict.DriftNone && len(items) == len(d.Items) {
 			count = "No drift: " + words.Plural(len(items), "resource is", "resources are") + " as recorded"
 		}
 		counts = append(counts, when(len(items) > 0, count))
@@ -35,10 +36,10 @@ func (pg Page) Drift(d *plan.Drift, next []string) string {
 	return w.String()
 }
 
-var driftTones = map[plan.DriftState]tone{plan.DriftNone: faint, plan.DriftWaiting: warn}
+var driftTones = map[verdict.Kind]tone{verdict.DriftNone: faint, verdict.NotVisible: warn}
 
 func (w *page) drifted(it *plan.DriftItem) {
-	if (it.State == plan.DriftNone || it.State == plan.DriftOutside) && !w.All {
+	if (it.State == verdict.DriftNone || it.State == verdict.DriftOutside) && !w.All {
 		return
 	}
 	w.blank()

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/words"
@@ -142,7 +143,7 @@ func created(c recovery.Candidate) string {
 }
 
 // Choice is an answer as the user types it: CHOICE[:PHYSICAL].
-func Choice(choice record.Choice, physical string) string {
+func Choice(choice action.Kind, physical string) string {
 	return join(":", describe.Typed(choice), physical)
 }
 
@@ -154,7 +155,7 @@ func (w *page) option(f *recovery.Finding, o recovery.Option) {
 		w.line(bold, "  "+typed)
 	}
 	w.para(4, plain, join(" ", describe.Option(f, o).Full,
-		when(o.Choice == record.Replace, "Deletes "+o.Loss+"."),
+		when(o.Choice == action.Replace, "Deletes "+o.Loss+"."),
 		when(o.Call != recovery.NoCall, "Calls: "+o.Call+"."),
 		labelled("Asks you to type: ", o.Typed)))
 }

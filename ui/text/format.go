@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"reclaim/engine/value"
-	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
 
@@ -97,6 +96,3 @@ func filter[T any](list []T, keep func(*T) bool) (out []T) {
 	}
 	return out
 }
-
-// Plural is "1 resource", "2 resources".
-func Plural(n int, one, many string) string { return words.Plural(n, one, many) }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode"
 
+	"reclaim/engine/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -20,7 +21,7 @@ type Graph struct {
 type GraphNode struct {
 	ID        string      `json:"id"`
 	Type      string      `json:"type"`
-	Action    plan.Action `json:"action"`
+	Action    action.Kind `json:"action"`
 	LosesData bool        `json:"losesData"`
 }
 
@@ -52,7 +53,7 @@ func GraphOf(p *plan.Plan, changesOnly bool) Graph {
 
 // caption says in words what the colour shows.
 func (n GraphNode) caption() string {
-	return join(", ", words.Noun(n.Type), when(n.Action != plan.Noop, describe.Action(n.Action)), when(n.LosesData, "LOSES DATA"))
+	return join(", ", words.Noun(n.Type), when(n.Action != action.Noop, describe.Action(n.Action)), when(n.LosesData, "LOSES DATA"))
 }
 
 var graphColors = map[tone]string{bad: "#cf222e", warn: "#bf8700", good: "#1a7f37", faint: "#8c959f"}

@@ -6,16 +6,17 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/action"
 	"reclaim/engine/plan"
 )
 
 func TestAGraphOfChangesKeepsTheirDependencies(t *testing.T) {
 	p := &plan.Plan{Items: []plan.Item{
-		{ID: "Alone", Action: plan.Noop},
-		{ID: "Role", Action: plan.Noop},
-		{ID: "Table", Action: plan.Replace, DependsOn: []string{"Role"}, Needs: []plan.Grant{plan.GrantDataLoss}},
+		{ID: "Alone", Action: action.Noop},
+		{ID: "Role", Action: action.Noop},
+		{ID: "Table", Action: action.Replace, DependsOn: []string{"Role"}, Needs: []plan.Grant{plan.GrantDataLoss}},
 	}}
-	want := Graph{[]GraphNode{{ID: "Role", Action: plan.Noop}, {ID: "Table", Action: plan.Replace, LosesData: true}}, [][2]int{{0, 1}}}
+	want := Graph{[]GraphNode{{ID: "Role", Action: action.Noop}, {ID: "Table", Action: action.Replace, LosesData: true}}, [][2]int{{0, 1}}}
 	if d := cmp.Diff(want, GraphOf(p, true)); d != "" {
 		t.Error(d)
 	}

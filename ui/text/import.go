@@ -3,6 +3,7 @@ package text
 import (
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/words"
@@ -27,7 +28,7 @@ func (w *page) imported(p *plan.Plan) {
 	w.blank()
 	w.table(2, each(p.Items, func(it plan.Item) []string { return []string{it.ID, words.Noun(it.Type), it.There()} }))
 	w.blank()
-	if p.Counts()[plan.Noop] < len(p.Items) {
+	if p.Counts()[action.Noop] < len(p.Items) {
 		w.write("The next deploy would do this:\n" + w.Plan(p, nil))
 		return
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode"
 
+	"reclaim/engine/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 	"reclaim/ui/text/clean"
@@ -68,7 +69,9 @@ func (m *markdown) linef(format string, a ...any) { fmt.Fprintf(&m.b, format+"\n
 // markdownCounts summarizes the plan, losses first.
 func markdownCounts(p *plan.Plan, unverified int) string {
 	losses, outside := len(pick(p, losesData)), p.CountOutside()
-	actions := countActions(p, func(a plan.Action, count string) string { return cmp.Or(when(a == plan.Noop, count), "**"+count+"**") })
+	actions := countActions(p, func(a action.Kind, count string) string {
+		return cmp.Or(when(a == action.Noop, count), "**"+count+"**")
+	})
 	return join(" · ",
 		when(losses > 0, "**"+words.Plural(losses, "loses", "lose")+" data**"),
 		cmp.Or(strings.Join(actions, " · "), "No resources."),

@@ -7,21 +7,23 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/diff"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 )
 
 func TestAPlanAsMarkdownSaysWhatIsLostFirst(t *testing.T) {
 	p := &plan.Plan{Fingerprint: strings.Repeat("ab", 32), Stack: stack, Verb: plan.VerbDeploy, MadeAt: time.Unix(0, 0).UTC(), Items: []plan.Item{
-		{ID: "Made", Type: "T::A", Action: plan.Create, Desired: value.Map{"Name": value.Of("x")}, Needs: []plan.Grant{plan.GrantChange}},
-		{ID: "Stuck", Type: "T::A", Action: plan.Blocked, Reason: plan.Foreign, Detail: "exists; to take it over: --take-over Stuck=s-1"},
-		{ID: "Gone", Type: "T::Log", Action: plan.Delete, Physical: "gone-1", Loss: "log events", Needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}},
-		{ID: "Swap", Type: "T::B", Action: plan.Replace, Physical: "swap-1", Order: plan.DeleteFirst, Cause: []value.Path{"Name"}, OldFate: "swap-1 is deleted first",
+		{ID: "Made", Type: "T::A", Action: action.Create, Desired: value.Map{"Name": value.Of("x")}, Needs: []plan.Grant{plan.GrantChange}},
+		{ID: "Stuck", Type: "T::A", Action: action.Blocked, Reason: verdict.Foreign, Detail: "exists; to take it over: --take-over Stuck=s-1"},
+		{ID: "Gone", Type: "T::Log", Action: action.Delete, Physical: "gone-1", Loss: "log events", Needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}},
+		{ID: "Swap", Type: "T::B", Action: action.Replace, Physical: "swap-1", Order: plan.DeleteFirst, Cause: []value.Path{"Name"}, OldFate: "swap-1 is deleted first",
 			Needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}},
-		{ID: "Same", Type: "T::A", Action: plan.Noop, Fields: []diff.Field{{Path: "Secret", Verdict: diff.Unverified, Reason: "write-only"}}},
-		{ID: "Edit", Type: "T::A", Action: plan.Update, Fields: []diff.Field{{Path: "Size", Verdict: diff.Differs, Desired: value.Of(2), Observed: value.Of(1)}}},
+		{ID: "Same", Type: "T::A", Action: action.Noop, Fields: []diff.Field{{Path: "Secret", Verdict: diff.Unverified, Reason: "write-only"}}},
+		{ID: "Edit", Type: "T::A", Action: action.Update, Fields: []diff.Field{{Path: "Size", Verdict: diff.Differs, Desired: value.Of(2), Observed: value.Of(1)}}},
 	}}
 	got := Markdown(p, []string{"reclaim deploy --plan ci.plan"}, "")
 	at := 0
@@ -41,7 +43,7 @@ func TestAPlanAsMarkdownSaysWhatIsLostFirst(t *testing.T) {
 
 func TestMarkdownAndTextWarnOfTheSame(t *testing.T) {
 	p := &plan.Plan{Verb: plan.VerbDeploy, Items: []plan.Item{
-		{ID: "Role", Action: plan.Update, MaybeReplace: []value.Path{"Name"}, Calls: []string{"CreateRole", "later Policies"}},
+		{ID: "Role", Action: action.Update, MaybeReplace: []value.Path{"Name"}, Calls: []string{"CreateRole", "later Policies"}},
 	}}
 	for _, page := range []string{Markdown(p, nil, ""), Page{}.Plan(p, nil)} {
 		if !strings.Contains(page, "--allow-replace Role") || !strings.Contains(page, "CreateRole, then calls to set its Policies") {
@@ -54,7 +56,7 @@ func TestTextFromOutsideCannotBreakOutOfThePage(t *testing.T) {
 	evil := "|`` ` </details></code> <img src=x onerror=y> @team #12 **b** [l](http://x) ![i](y) ~~s~~ :tada: www.x.org a@b.c &lt; \\| <!-- \x1b[2J\r\n# h\n\n- x\n---\u202e $$"
 	p := &plan.Plan{Fingerprint: evil, Verb: plan.Verb(evil), Stack: record.StackID{Name: evil}, Notes: []string{evil}}
 	for _, a := range plan.Actions() {
-		p.Items = append(p.Items, plan.Item{ID: evil, Type: evil, Action: a, Physical: evil, Detail: evil + " why", Reason: plan.Reason(evil), Loss: evil, OldFate: evil,
+		p.Items = append(p.Items, plan.Item{ID: evil, Type: evil, Action: a, Physical: evil, Detail: evil + " why", Reason: verdict.Kind(evil), Loss: evil, OldFate: evil,
 			Order: plan.Order(evil), Cause: []value.Path{value.Path(evil)}, Calls: []string{evil}, Needs: []plan.Grant{plan.GrantDelete},
 			Fields: []diff.Field{{Path: value.Path(evil), Verdict: diff.Verdict(evil), Desired: value.Of(evil), Observed: value.Of(evil)},
 				{Path: value.Path(evil), Verdict: diff.Unverified, Reason: evil},

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/command"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
@@ -18,10 +19,10 @@ const foldAbove = 200
 // detailedRows is how many harmless rows of a class a plan may have and still show their settings.
 const detailedRows = 50
 
-var actionTones = map[plan.Action]tone{
-	plan.Blocked: bad, plan.Delete: bad, plan.Replace: bad,
-	plan.Update: warn, plan.Wait: warn, plan.Adopt: warn, plan.Retain: warn,
-	plan.Create: good, plan.Reclaim: good, plan.Noop: faint,
+var actionTones = map[action.Kind]tone{
+	action.Blocked: bad, action.Delete: bad, action.Replace: bad,
+	action.Update: warn, action.Wait: warn, action.Adopt: warn, action.Retain: warn,
+	action.Create: good, action.Reclaim: good, action.Noop: faint,
 }
 
 // Plan shows a plan: losses first, equal changes as one row, unchanged resources as a count. next are the commands to suggest.
@@ -46,8 +47,8 @@ func (pg Page) PlanHead(p *plan.Plan) string {
 	if p.Template.Path != "" {
 		w.linef("template %s  sha256 %s", p.Template.Path, Short(p.Template.SHA256))
 	}
-	counts := countActions(p, func(a plan.Action, count string) string {
-		hint := when(a == plan.Noop && !w.All, " (show --all lists them)")
+	counts := countActions(p, func(a action.Kind, count string) string {
+		hint := when(a == action.Noop && !w.All, " (show --all lists them)")
 		return w.paint(actionTones[a], w.sign(describe.Sign(&plan.Item{Action: a})+" ", "")+count+hint)
 	})
 	if len(counts) > 0 {
@@ -57,7 +58,7 @@ func (pg Page) PlanHead(p *plan.Plan) string {
 }
 
 // countActions passes counts such as "3 blocked" through format.
-func countActions(p *plan.Plan, format func(a plan.Action, count string) string) (out []string) {
+func countActions(p *plan.Plan, format func(a action.Kind, count string) string) (out []string) {
 	n := p.Counts()
 	for _, a := range plan.Actions() {
 		if n[a] > 0 {
@@ -85,7 +86,7 @@ func (w *page) notes(notes []string) {
 // byClass returns a plan's rows, one list for each class.
 func byClass(p *plan.Plan, withUnchanged bool) (out [describe.Unchanged + 1][]describe.Group) {
 	items := p.Items
-	if !withUnchanged && p.Counts()[plan.Noop] > len(items)/2 { // then copying the rest takes less memory than describing all
+	if !withUnchanged && p.Counts()[action.Noop] > len(items)/2 { // then copying the rest takes less memory than describing all
 		items = filter(items, changes)
 	}
 	for _, g := range describe.Groups(items) {
@@ -96,7 +97,7 @@ func byClass(p *plan.Plan, withUnchanged bool) (out [describe.Unchanged + 1][]de
 	return out
 }
 
-func changes(it *plan.Item) bool { return it.Action != plan.Noop }
+func changes(it *plan.Item) bool { return it.Action != action.Noop }
 
 func losesData(it *plan.Item) bool { return slices.Contains(it.Needs, plan.GrantDataLoss) }
 
@@ -147,7 +148,7 @@ func (w *page) class(groups []describe.Group, verb plan.Verb) {
 func (w *page) group(g describe.Group, verb plan.Verb, detailed bool) {
 	it := g.Items[0]
 	w.line(actionTones[it.Action], w.sign(fit(g.Sign, 3), "")+fit(describe.Action(it.Action), 9), join("  ", g.Name, g.Noun, w.spoken(g.Row)))
-	if it.Action == plan.Noop {
+	if it.Action == action.Noop {
 		w.details(w.fields(it.Fields, nil)...)
 		return
 	}
@@ -158,7 +159,7 @@ func (w *page) group(g describe.Group, verb plan.Verb, detailed bool) {
 }
 
 func total(p *plan.Plan) string {
-	switch run, blocked := len(pick(p, (*plan.Item).CanRun)), p.Counts()[plan.Blocked]; {
+	switch run, blocked := len(pick(p, (*plan.Item).CanRun)), p.Counts()[action.Blocked]; {
 	case run == 0 && blocked == 0:
 		outside := p.CountOutside()
 		return "No changes." + when(outside > 0, " "+OutsideCount(outside)+".")
@@ -173,7 +174,7 @@ func total(p *plan.Plan) string {
 func (pg Page) OnFailure(p *plan.Plan, dataOf func(typ string) string, losses []string) string {
 	var deleted, kept []string
 	creates := func(it *plan.Item) bool {
-		return it.Action == plan.Create || it.Action == plan.Replace || it.Action == plan.Wait
+		return it.Action == action.Create || it.Action == action.Replace || it.Action == action.Wait
 	}
 	for _, it := range pick(p, creates) {
 		if data := dataOf(it.Type); data != "" && !slices.Contains(losses, it.ID) {

@@ -18,7 +18,7 @@ func (pg Page) RecordsOfNote(list []record.Record, unusable []record.BadRecord, 
 	if len(list) <= recordFold {
 		return pg.Records(list, unusable)
 	}
-	some := filter(list, func(r *record.Record) bool { return statusOf(r) != describe.Status(record.Made) })
+	some := filter(list, func(r *record.Record) bool { return statusOf(r) != describe.Status(record.Created) })
 	w := pg.open()
 	w.records(some, unusable)
 	w.linef("%d created; %s lists them", len(list)-len(some), all)
@@ -93,7 +93,7 @@ func (w *page) values(title string, values value.Map) {
 }
 
 func answerTo(a record.Attempt) string {
-	if a.Outcome == record.Going {
+	if a.Outcome == record.Sent {
 		return "no answer is recorded"
 	}
 	return string(a.Outcome) + when(a.Code != "", " ("+a.Code+")")

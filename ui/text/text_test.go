@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/diff"
 	"reclaim/engine/event"
@@ -19,6 +20,7 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -50,11 +52,11 @@ func samplePlan() *plan.Plan {
 		MadeAt: noon.Add(-38 * time.Second), Template: plan.TemplateRef{Path: "/srv/orders.yaml", SHA256: strings.Repeat("ab12", 16)},
 		Notes: []string{"record OrdersOld cannot be used: its key and body disagree on scope"},
 		Items: []plan.Item{
-			{ID: "OrdersTick", Type: "AWS::Events::Rule", Action: plan.Create, Gen: 1, Name: "orders-prod-OrdersTick-51c0aa01",
+			{ID: "OrdersTick", Type: "AWS::Events::Rule", Action: action.Create, Gen: 1, Name: "orders-prod-OrdersTick-51c0aa01",
 				Needs: []plan.Grant{plan.GrantChange},
 				Desired: value.Map{"ScheduleExpression": value.Of("rate(5 minutes)"), "Password": value.Of("hunter2").AsSensitive(),
 					"RoleArn": value.Wait("OrdersRole.Arn")}},
-			{ID: "OrdersFn", Type: "AWS::Lambda::Function", Action: plan.Update, Gen: 1, Physical: "orders-prod-OrdersFn-1d77ab02",
+			{ID: "OrdersFn", Type: "AWS::Lambda::Function", Action: action.Update, Gen: 1, Physical: "orders-prod-OrdersFn-1d77ab02",
 				Why: words.Facts{words.ChangesSettings.With("2 settings")}, Needs: []plan.Grant{plan.GrantChange}, Calls: []string{"UpdateFunctionConfiguration"},
 				Fields: []diff.Field{
 					{Path: "Timeout", Verdict: diff.Differs, Desired: value.Of(30), Observed: value.Of(10)},
@@ -63,14 +65,14 @@ func samplePlan() *plan.Plan {
 					{Path: "Runtime", Verdict: diff.Match, Desired: value.Of("go"), Observed: value.Of("go")},
 					{Path: "Layers", Verdict: diff.Unverified, By: diff.ByCloud, Folded: true},
 				}},
-			{ID: "OrdersLogs", Type: "AWS::Logs::LogGroup", Action: plan.Blocked, Reason: plan.InvalidRead, Gen: 1, Physical: "/aws/lambda/orders",
+			{ID: "OrdersLogs", Type: "AWS::Logs::LogGroup", Action: action.Blocked, Reason: verdict.InvalidRead, Gen: 1, Physical: "/aws/lambda/orders",
 				Why:    words.Facts{words.ImpossibleValue.With()},
 				Fields: []diff.Field{{Path: "RetentionInDays", Verdict: diff.Invalid, Desired: value.Of(14), Observed: value.Of(15), Reason: "not one of 1 3 5 7 14 30"}}},
-			{ID: "OrdersTable", Type: "AWS::DynamoDB::Table", Action: plan.Replace, Order: plan.DeleteFirst, Gen: 2, Physical: "orders",
+			{ID: "OrdersTable", Type: "AWS::DynamoDB::Table", Action: action.Replace, Order: plan.DeleteFirst, Gen: 2, Physical: "orders",
 				Why: words.Facts{words.Immutable.With("key")}, Cause: []value.Path{"KeySchema"}, OldFate: words.DeletedFirst.With("orders").String(),
 				Loss: "items", Lost: words.Facts{words.LosesCountedData.With("items", 1204)},
 				Needs: []plan.Grant{plan.GrantChange, plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantDataLoss}},
-			{ID: "OrdersRole", Type: "AWS::IAM::Role", Action: plan.Noop, Gen: 1, Physical: "orders-prod-OrdersRole-7f3a9c21"},
+			{ID: "OrdersRole", Type: "AWS::IAM::Role", Action: action.Noop, Gen: 1, Physical: "orders-prod-OrdersRole-7f3a9c21"},
 		},
 		Outputs: []plan.Output{{Name: "Url", Value: value.Wait("OrdersApi.ApiEndpoint")}},
 	}
@@ -79,11 +81,11 @@ func samplePlan() *plan.Plan {
 
 func sampleFinding() recovery.Finding {
 	return recovery.Finding{Stack: stack, ID: "OrdersRole", Type: "AWS::IAM::Role", Gen: 1, Physical: "orders-prod-OrdersRole-7f3a9c21",
-		Class: resource.Named, Status: record.Creating, Row: "2", Verdict: recovery.VerdictOurs, Summary: words.YoursByTag.With().String(),
-		Auto: true, Default: record.Reclaim,
+		Class: resource.Named, Status: record.Creating, Row: "2", Verdict: verdict.Ours, Summary: words.YoursByTag.With().String(),
+		Auto: true, Default: action.Reclaim,
 		Offered: []recovery.Option{
-			{Choice: record.Reclaim, Physical: "orders-prod-OrdersRole-7f3a9c21", Call: "none", Loss: "nothing", Follows: "Keeps it."},
-			{Choice: record.DeleteIt, Physical: "orders-prod-OrdersRole-7f3a9c21", Call: "DeleteRole", Loss: "the role", Follows: "Deletes it.", Typed: "orders-prod-OrdersRole-7f3a9c21"},
+			{Choice: action.Reclaim, Physical: "orders-prod-OrdersRole-7f3a9c21", Call: "none", Loss: "nothing", Follows: "Keeps it."},
+			{Choice: action.Delete, Physical: "orders-prod-OrdersRole-7f3a9c21", Call: "DeleteRole", Loss: "the role", Follows: "Deletes it.", Typed: "orders-prod-OrdersRole-7f3a9c21"},
 		},
 		Timeline: []recovery.Moment{{Seq: 118, At: noon.Add(-time.Hour), Text: "wrote down the create"}, {At: noon.Add(-59 * time.Minute), Text: "process killed; no answer recorded"}},
 		Lines: []recovery.Line{{Side: recovery.For, Text: "tag reclaim:nonce is 5f0e…a1", Source: "ListRoleTags", At: noon.Add(-4 * time.Second)},
@@ -107,7 +109,7 @@ func TestPagesLookAsTheyDid(t *testing.T) {
 		"plan-color.golden": Page{Now: noon, Color: true}.Plan(samplePlan(), nil),
 		"findings.golden":   pg.Findings(stack, &hold, []recovery.Finding{sampleFinding()}, []string{"reclaim recover orders-prod --take-lock e-9c41"}),
 		"lock.golden":       pg.Lock(hold, record.Owner{Host: "ci-7"}, []string{"reclaim recover orders-prod --take-lock e-9c41"}),
-		"status.golden": pg.Status([]Stack{{ID: stack, Hold: &hold, Counts: map[record.Status]int{record.Creating: 1, record.Made: 4},
+		"status.golden": pg.Status([]Stack{{ID: stack, Hold: &hold, Counts: map[record.Status]int{record.Creating: 1, record.Created: 4},
 			Uncertain: []string{"OrdersRole"}, Tombs: 1, Bad: []record.BadRecord{{Key: "OrdersOld/1", Reason: "scope"}},
 			Last: &record.Execution{ID: "e-9c41", Verb: "deploy", Began: noon.Add(-time.Hour)}, Next: []string{"reclaim recover orders-prod --take-lock e-9c41"}},
 			{ID: record.StackID{Name: "site", Scope: resource.Scope{Partition: "local", Account: "m1"}}}}),
@@ -117,7 +119,7 @@ func TestPagesLookAsTheyDid(t *testing.T) {
 				{ID: "C", Type: "Std::FS::File", Action: "noop", Result: event.Unchanged}},
 			Next: []string{"reclaim recover orders-prod"}, Emergency: "/srv/.reclaim/emergency-e-77.json"}),
 		"record.golden": pg.Record(&record.Record{Stack: stack, ID: "OrdersRole", Type: "AWS::IAM::Role", Gen: 1, Rev: 4, Seq: 119, Status: record.Creating,
-			Intent: &record.Intent{Nonce: "5f0ea1", Execution: "e-9c41", At: noon, Attempts: []record.Attempt{{N: 1, Execution: "e-9c41", SentAt: noon, Outcome: record.Going}}},
+			Intent: &record.Intent{Nonce: "5f0ea1", Execution: "e-9c41", At: noon, Attempts: []record.Attempt{{N: 1, Execution: "e-9c41", SentAt: noon, Outcome: record.Sent}}},
 			Params: value.Map{"Path": value.Of("/"), "Secret": value.HashOf("ff")}, DependsOn: []record.Ref{{ID: "Bundle", Gen: 2}}}),
 		"types.golden": pg.Types([]*resource.Schema{sampleSchema()}, 8),
 		"type.golden":  pg.Type(sampleSchema()),
@@ -148,8 +150,8 @@ func sampleSchema() *resource.Schema {
 func TestWhatMattersIsNeverFolded(t *testing.T) {
 	p := samplePlan()
 	for i := range foldAbove + 30 {
-		p.Items = append(p.Items, plan.Item{ID: "F", Type: "Std::FS::File", Action: plan.Create, Desired: value.Map{"Content": value.Of(i)}},
-			plan.Item{ID: "D", Type: "Std::FS::File", Action: plan.Delete, Needs: []plan.Grant{plan.GrantDelete}})
+		p.Items = append(p.Items, plan.Item{ID: "F", Type: "Std::FS::File", Action: action.Create, Desired: value.Map{"Content": value.Of(i)}},
+			plan.Item{ID: "D", Type: "Std::FS::File", Action: action.Delete, Needs: []plan.Grant{plan.GrantDelete}})
 	}
 	got := Page{}.Plan(p, nil)
 	if n := strings.Count(got, "-  delete   D"); n != foldAbove+30 {
@@ -189,9 +191,9 @@ func TestTheEndOfARunSaysWhatWantsAttention(t *testing.T) {
 }
 
 func TestTheStatusOfALargeStackListsWhatIsOfNote(t *testing.T) {
-	list := []record.Record{{ID: "Half", Status: record.Creating}, {ID: "Guess", Status: record.Made, Origin: record.Presumed}}
+	list := []record.Record{{ID: "Half", Status: record.Creating}, {ID: "Guess", Status: record.Created, Origin: record.Presumed}}
 	for range recordFold {
-		list = append(list, record.Record{ID: "Good", Status: record.Made})
+		list = append(list, record.Record{ID: "Good", Status: record.Created})
 	}
 	got := Page{}.RecordsOfNote(list, []record.BadRecord{{Key: "Torn"}}, "reclaim state list big")
 	for line, want := range map[string]int{"Half": 1, "Guess": 1, "Torn": 1, "Good": 0, "50 ": 1, "reclaim state list big": 1} {
@@ -277,10 +279,10 @@ func TestAgesAreSaidInOneUnit(t *testing.T) {
 // In words, no line of a plan or of evidence says anything by a mark.
 func TestWordsStandWhereMarksDo(t *testing.T) {
 	p := &plan.Plan{Fingerprint: "ab", MadeAt: noon, Items: []plan.Item{
-		{ID: "A", Type: "T", Action: plan.Create, Desired: value.Map{"X": value.Of("y")}},
-		{ID: "B", Type: "T", Action: plan.Blocked, Reason: plan.InvalidRead, Fields: []diff.Field{{Path: "P", Verdict: diff.Differs, Desired: value.Of("x")}}},
-		{ID: "C", Type: "T", Action: plan.Noop}}}
-	f := recovery.Finding{ID: "A", Verdict: recovery.VerdictOurs, Default: record.Reclaim, Offered: []recovery.Option{{Choice: record.Reclaim}, {Choice: record.Abandon}}}
+		{ID: "A", Type: "T", Action: action.Create, Desired: value.Map{"X": value.Of("y")}},
+		{ID: "B", Type: "T", Action: action.Blocked, Reason: verdict.InvalidRead, Fields: []diff.Field{{Path: "P", Verdict: diff.Differs, Desired: value.Of("x")}}},
+		{ID: "C", Type: "T", Action: action.Noop}}}
+	f := recovery.Finding{ID: "A", Verdict: verdict.Ours, Default: action.Reclaim, Offered: []recovery.Option{{Choice: action.Reclaim}, {Choice: action.Abandon}}}
 	pg := Page{Words: true}
 	got := pg.Plan(p, nil) + pg.Findings(record.StackID{Name: "s"}, nil, []recovery.Finding{f}, nil)
 	for _, want := range []string{"1 blocked, 1 create, 1 unchanged", "\ncreate   A", "(none) to x", "\n  reclaim, which is the usual choice", "\n  let-go", " against  none"} {

@@ -2,12 +2,16 @@ package e2e
 
 import (
 	"fmt"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 	"unicode"
 
+	"reclaim/engine/record"
 	"reclaim/providers"
+	"reclaim/store"
 )
 
 // numberOf is the number of the line that begins with what, in the last numbered list of a text.
@@ -139,6 +143,56 @@ func TestApprovalsByLinesAreAsStrict(t *testing.T) {
 		if code, out := byLines(t, dir, "1", "1", "1", "3", c.typed, "q"); code != 0 || exists(dir+"/b") == c.gone {
 			t.Errorf("%s: exit %d, there %v\n%s", c.why, code, exists(dir+"/b"), out)
 		}
+	}
+}
+
+func TestACrashedStackIsDestroyedByLines(t *testing.T) {
+	w := uncertain(t)
+	lockForADeadRun(t, w.dir)
+	changes := w.changes()
+	// stack, destroy, take the lock, delete
+	if _, out := byLines(t, w.dir, "1", "8", "no"); w.status().Hold == nil {
+		t.Fatalf("the lock was taken without consent:\n%s", out)
+	}
+	if _, out := byLines(t, w.dir, "1", "8", "yes", "no"); w.changes() != changes {
+		t.Fatalf("something was sent without consent:\n%s", out)
+	}
+	lockForADeadRun(t, w.dir)
+	if _, out := byLines(t, w.dir, "1", "8", "yes", "Api"); len(w.cloud.State().Apis) != 0 || w.status().Hold != nil {
+		t.Errorf("the API or the lock is left:\n%s", out)
+	}
+}
+
+// lockForADeadRun locks the only stack of a folder.
+func lockForADeadRun(t *testing.T, dir string) {
+	t.Helper()
+	s, err := store.Open(filepath.Join(dir, ".reclaim"), store.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	h := record.Hold{Execution: fmt.Sprintf("e-%x", time.Now().Nanosecond()), Verb: "deploy", Owner: store.Owner(), Since: time.Now()}
+	h.Owner.StartTick = "1"
+	err = s.Read(t.Context(), func(v record.View) error {
+		ids, err := v.Stacks()
+		h.Stack = ids[0]
+		return err
+	})
+	if _, lockErr := s.Acquire(t.Context(), h); err != nil || lockErr != nil {
+		t.Fatal(err, lockErr)
+	}
+}
+
+func TestARolledBackStackIsDeployedAgainByLines(t *testing.T) {
+	dir := deployedSite(t)
+	// stack, history, roll back
+	if _, out := byLines(t, dir, "1", "4", "2", "Page"); exists(dir + "/out/page.html") {
+		t.Fatalf("not rolled back:\n%s", out)
+	}
+	lockForADeadRun(t, dir)
+	// stack, plan, deploy, take the lock, deploy
+	if _, out := byLines(t, dir, "1", "1", "3", "yes", "3", "yes"); !exists(dir + "/out/page.html") {
+		t.Errorf("not deployed:\n%s", out)
 	}
 }
 

@@ -16,7 +16,6 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/testtool"
 	"reclaim/providers"
-	"reclaim/providers/awssim"
 	"reclaim/store"
 	"reclaim/ui/app"
 	"reclaim/ui/cli"
@@ -51,9 +50,6 @@ func takeTurn() (done func()) {
 func wired() *cli.App {
 	return &cli.App{
 		Signals: func() (<-chan os.Signal, func()) { return nil, func() {} },
-		Sim: func(c cli.SimConfig) (cli.Sim, error) {
-			return awssim.New(awssim.Config{Region: c.Region, StateFile: c.State})
-		},
 		Env: app.Env{
 			Getenv: os.Getenv,
 			Clock:  deploy.WallClock(),

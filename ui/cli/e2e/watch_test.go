@@ -55,7 +55,7 @@ func TestARunIsWatchedByLines(t *testing.T) {
 	p, release := w.waiting()
 	a, stdout, stderr := inDir(w.dir)
 	a.Terminal = cli.Terminal{In: true, Out: true, Width: 80}
-	a.Stdin = strings.NewReader("1\n6\nb\n")
+	a.Stdin = strings.NewReader("1\n9\nb\n")
 	a.Stdout = writer(func(b []byte) (int, error) {
 		if bytes.Contains(b, []byte("4 resources, run e-")) { // the run must not end before it is watched
 			release()
@@ -65,7 +65,7 @@ func TestARunIsWatchedByLines(t *testing.T) {
 	if code := a.Run(t.Context(), []string{"--plain", "--no-color"}); code != 0 {
 		t.Errorf("exit %d", code)
 	}
-	wants(t, "the lines", stdout.String()+stderr.String(), "6. watch", "4 resources, run e-", "CheckoutRole", "4 done (exit 0)")
+	wants(t, "the lines", stdout.String()+stderr.String(), "9. watch", "4 resources, run e-", "CheckoutRole", "4 done (exit 0)")
 	if code := p.wait(); code != 0 {
 		t.Errorf("deploy: exit %d\n%s", code, p.stderr.String())
 	}

@@ -1,0 +1,20 @@
+package sandbox
+
+import (
+	"context"
+	"testing"
+	"time"
+)
+
+func TestADeployThatEndsEarlyIsAnError(t *testing.T) {
+	s, err := Start("127.0.0.1:0", "eu-west-1", "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Second)
+	defer cancel()
+	if _, err := s.Crash(ctx, s.Command("false")); err == nil || ctx.Err() != nil {
+		t.Errorf("got %v; waited until the deadline: %v", err, ctx.Err())
+	}
+}

@@ -1,0 +1,47 @@
+// Package sandbox runs other programs against a simulated cloud, for the sim and demo commands.
+package sandbox
+
+import (
+	"errors"
+	"os"
+	"os/exec"
+	"slices"
+	"strings"
+
+	"reclaim/providers/awssim"
+)
+
+// A Sandbox is a simulated cloud that serves until Close.
+type Sandbox struct {
+	*awssim.Server
+	url, region string
+}
+
+// Start serves on a loopback address. With stateFile "", the cloud lives in memory only.
+func Start(address, region, stateFile string) (*Sandbox, error) {
+	server, err := awssim.New(awssim.Config{Region: region, StateFile: stateFile})
+	if err != nil {
+		return nil, err
+	}
+	url, err := server.Listen(address)
+	if err != nil {
+		return nil, errors.Join(err, server.Close())
+	}
+	return &Sandbox{server, url, region}, nil
+}
+
+// URL is where the cloud serves.
+func (s *Sandbox) URL() string { return s.url }
+
+// Env points the AWS SDKs and CLI at the cloud.
+func (s *Sandbox) Env() []string {
+	return []string{"AWS_ENDPOINT_URL=" + s.url, "AWS_ACCESS_KEY_ID=simulated", "AWS_SECRET_ACCESS_KEY=simulated",
+		"AWS_REGION=" + s.region, "AWS_DEFAULT_REGION=" + s.region, "AWS_EC2_METADATA_DISABLED=true"}
+}
+
+// Command drops the user's AWS settings, since a profile or endpoint could lead to the real cloud.
+func (s *Sandbox) Command(name string, args ...string) *exec.Cmd {
+	cmd := exec.Command(name, args...)
+	cmd.Env = append(slices.DeleteFunc(os.Environ(), func(kv string) bool { return strings.HasPrefix(kv, "AWS_") }), s.Env()...)
+	return cmd
+}

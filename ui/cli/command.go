@@ -1,0 +1,128 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"reclaim/engine/params"
+	"reclaim/engine/record"
+)
+
+// A spec declares a command.
+type spec struct {
+	use                  string // its name and arguments; [NAME] is optional
+	aliases              []string
+	short, long, example string
+	flags                string // names from flagSet
+	flagHelp             flagHelp
+	completes            string // placeholders for completion, where those of use do not fit
+	anyArgs              bool   // run checks the arguments itself
+	writes               bool   // it may write to the store
+	hidden               bool
+	run                  body
+	subcommands          []spec
+}
+
+type (
+	body = func(*session, context.Context) error
+	// flagHelp says what a shared flag means for one command.
+	flagHelp map[string]string
+)
+
+// build makes the cobra command of a spec.
+func (s *session) build(sp spec, flags *pflag.FlagSet) *cobra.Command {
+	c := &cobra.Command{Use: sp.use, Aliases: sp.aliases, Short: sp.short, Long: sp.long, Example: sp.example, Hidden: sp.hidden,
+		ValidArgsFunction: s.completeArgs(sp)}
+	for name := range strings.FieldsSeq(sp.flags) {
+		flag := *flags.Lookup(name)
+		flag.Usage = cmp.Or(sp.flagHelp[name], flag.Usage)
+		c.Flags().AddFlag(&flag)
+	}
+	if strings.Trim(at(strings.Fields(sp.use), 1), "[]") == "STACK" && c.Flags().Lookup("stack") == nil {
+		c.Flags().String("stack", "", "") // the aws CLI's --stack-name
+		c.Flags().Lookup("stack").Hidden = true
+	}
+	s.completeFlags(c)
+	c.Args = func(c *cobra.Command, args []string) error {
+		if s.setArgs(c, args); sp.anyArgs {
+			return nil
+		}
+		return s.checkArgs(c)
+	}
+	c.RunE = func(c *cobra.Command, _ []string) error {
+		if s.cmd, s.app.ReadOnly = c, !sp.writes; sp.run == nil {
+			return fmt.Errorf("%s needs a subcommand: %s", c.CommandPath(), strings.Join(subcommands(c), ", "))
+		}
+		return sp.run(s, c.Context())
+	}
+	for _, sub := range sp.subcommands {
+		c.AddCommand(s.build(sub, flags))
+	}
+	return c
+}
+
+// setArgs turns a hidden --stack into the first argument, and lets one --parameters take several values.
+func (s *session) setArgs(c *cobra.Command, args []string) {
+	if f := c.Flags().Lookup("stack"); f != nil && f.Hidden && f.Changed {
+		args = append([]string{f.Value.String()}, args...)
+	}
+	s.args, s.opt.parameters = splitParameters(args, s.opt.parameters, params.IsArgument)
+}
+
+// arg returns an optional argument.
+func (s *session) arg(i int) string { return at(s.args, i) }
+
+func at(list []string, i int) string {
+	if i < len(list) {
+		return list[i]
+	}
+	return ""
+}
+
+// onStack makes the body of a command whose first argument is a recorded stack.
+func onStack(run func(*session, context.Context, record.StackID) error) body {
+	return func(s *session, ctx context.Context) error {
+		id, err := s.stack(ctx, s.arg(0))
+		if err != nil {
+			return err
+		}
+		return run(s, ctx, id)
+	}
+}
+
+// stack resolves a stack's name and makes it the subject of the reply.
+func (s *session) stack(ctx context.Context, typed string) (record.StackID, error) {
+	id, err := s.app.FindStack(ctx, typed)
+	if err == nil {
+		s.rep.stack = id.String()
+	}
+	return id, err
+}
+
+// stackOrAll is like stack, but returns all stacks for "".
+func (s *session) stackOrAll(ctx context.Context, typed string) ([]record.StackID, error) {
+	if typed == "" {
+		return s.app.StackIDs(ctx)
+	}
+	id, err := s.stack(ctx, typed)
+	return []record.StackID{id}, err
+}
+
+func commandName(cmd *cobra.Command) string {
+	_, name, _ := strings.Cut(cmd.CommandPath(), " ")
+	return name
+}
+
+func subcommands(c *cobra.Command) (names []string) {
+	for _, sub := range c.Commands() {
+		if sub.IsAvailableCommand() {
+			names = append(names, sub.Name())
+		}
+	}
+	return names
+}

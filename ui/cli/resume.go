@@ -1,0 +1,70 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/resource"
+	"reclaim/ui/app"
+	"reclaim/ui/text/describe"
+)
+
+// resume takes the lock of a dead run, if err is about one and the user agrees. Otherwise it returns err.
+// With finish it also does what is certain. Resources may stay uncertain: the next plan blocks those, and the rest can run.
+func (s *session) resume(ctx context.Context, err error, finish bool) error {
+	locked, ok := errors.AsType[*app.LockedError](err)
+	if !ok {
+		return err
+	}
+	if err := s.approveResume(ctx, locked, finish); err != nil {
+		return err
+	}
+	s.rep.stack = locked.Lock.Stack.String()
+	stopped := func(r app.Result) bool {
+		return s.interrupt.Code() != 0 || r.Exit == deploy.ExitStore || r.Exit == deploy.ExitHeld
+	}
+	r, err := s.execute(func(ctl app.Control) (app.Result, error) {
+		r, err := s.app.Recover(ctx, deploy.RecoverRequest{Stack: locked.Lock.Stack, TakeHold: locked.Lock.Execution, Auto: finish}, ctl)
+		if !stopped(r) {
+			r.Next = nil
+		}
+		return r, err
+	})
+	if err == nil && stopped(r) {
+		err = app.WithExit(cmp.Or(r.Exit, s.interrupt.Code()), errors.New("the recovery stopped, so nothing else was started"))
+	}
+	if err == nil {
+		s.nextStep()
+	}
+	return err
+}
+
+// approveResume never takes the lock of a running process. One that this machine cannot see must be named (S33).
+func (s *session) approveResume(ctx context.Context, locked *app.LockedError, finish bool) error {
+	o, lock := &s.opt, locked.Lock
+	switch {
+	case lock.Alive == resource.Yes, o.takeLock != "" && o.takeLock != lock.Execution:
+		return locked
+	case o.takeLock != "", o.resume && lock.Alive == resource.No:
+		return s.checkUnattended(o.yes, lock.Stack.Scope, "")
+	case lock.Alive != resource.No:
+		return locked
+	case o.yes || !s.interactive():
+		if s.cmd.Flag("resume") != nil {
+			s.note("add --resume to take the dead run's lock, recover and deploy in one step")
+		}
+		return locked
+	}
+	if err := s.checkScope(lock.Stack.Scope); err != nil {
+		return err
+	}
+	offer := "Take its lock and show the plan?"
+	if finish {
+		offer = "Take its lock, finish what is certain, and plan again?"
+	}
+	question := fmt.Sprintf("The %s of %s by %s died. %s", lock.Verb, lock.Stack, describe.Who(lock.Owner), offer)
+	return s.require(ctx, question, "yes", locked)
+}

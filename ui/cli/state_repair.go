@@ -1,0 +1,152 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/ui/app"
+	"reclaim/ui/text"
+)
+
+var stateForgetCommand = spec{
+	use:   "forget STACK ID",
+	short: "Remove a resource from the store, as a last resort",
+	long: `Removes a record or note, even a damaged one. The resource stays in AWS, and
+Reclaim no longer tracks it. The store is backed up first, and the journal
+records who did it and why.
+
+Try "reclaim recover" or "reclaim orphans resolve" first: they check AWS.`,
+	flags:  "gen note allow-forget why",
+	writes: true,
+	run:    onStack((*session).stateForget),
+}
+
+type forgottenJSON struct {
+	deploy.Outcome
+	Forgotten text.Forgets `json:"forgotten"`
+	Backup    string       `json:"backup"`
+}
+
+func (s *session) stateForget(ctx context.Context, id record.StackID) error {
+	f, err := s.app.PrepareForget(ctx, app.ForgetRequest{Stack: id, ID: s.arg(1), Gen: s.opt.gen, Note: s.opt.note, Why: s.opt.why})
+	if err != nil {
+		return err
+	}
+	s.rep.result, s.rep.text = forgottenJSON{Forgotten: f.Forgets}, s.page().Forgets(f.Forgets)
+	if err := s.requireName(ctx, "--allow-forget", fmt.Sprintf("Forget %s %s for good?", f.What, f.ID), f.ID); err != nil {
+		return err
+	}
+	return s.forget(ctx, f)
+}
+
+func (s *session) forget(ctx context.Context, f *app.Forgetting) error {
+	r, err := s.execute(func(ctl app.Control) (app.Result, error) { return s.app.Forget(ctx, f, ctl) })
+	if r.Execution != "" {
+		s.rep.result = forgottenJSON{r.Outcome, f.Forgets, r.Backup}
+	}
+	return err
+}
+
+var stateRebuildCommand = spec{
+	use:   "rebuild [FILE|STACK]",
+	short: "Rebuild a lost store from the tags in AWS",
+	long: `Finds the template's resources by their tags, lists them, asks for the stack's
+name and records them. It changes nothing in AWS. Run it once for each stack.
+
+Give the template and parameters of the last deploy: tags do not say what
+depends on what, or what to retain. History cannot be rebuilt.`,
+	flags:    templateFlags + "context transform from allow-rebuild",
+	flagHelp: flagHelp{"from": "use only the tags of the store with this `ID`"},
+	anyArgs:  true,
+	writes:   true,
+	run:      (*session).stateRebuild,
+}
+
+type rebuiltJSON struct {
+	deploy.Outcome
+	Survey *plan.Survey `json:"survey"`
+}
+
+func (s *session) stateRebuild(ctx context.Context) error {
+	request, err := s.oneStackRequest(ctx)
+	if err != nil {
+		return err
+	}
+	r, err := s.app.PrepareRebuild(ctx, request, s.opt.from)
+	if err != nil {
+		return err
+	}
+	s.rep.stack, s.rep.result, s.rep.text = r.Stack.String(), rebuiltJSON{Survey: r.Survey}, s.page().Survey(r.Survey)
+	if err := s.requireName(ctx, "--allow-rebuild", "Record these resources?", r.Stack.Name); err != nil {
+		return err
+	}
+	result, err := s.execute(func(ctl app.Control) (app.Result, error) { return s.app.Rebuild(ctx, r, ctl) })
+	s.rep.result = rebuiltJSON{result.Outcome, r.Survey}
+	return err
+}
+
+// oneStackRequest takes a template, or a CDK app and one of its stacks.
+func (s *session) oneStackRequest(ctx context.Context) (app.PlanRequest, error) {
+	switch cdk, err := s.findCDK(ctx, cdkUse{exclusively: true}); {
+	case err != nil:
+		return app.PlanRequest{}, err
+	case cdk == nil:
+		return s.request()
+	case len(cdk.stacks) != 1:
+		return app.PlanRequest{}, fmt.Errorf("name one stack: %s", stackList(cdk.stacks))
+	default:
+		return cdk.options[cdk.stacks[0].Path].request(nil)
+	}
+}
+
+var stateEvidenceCommand = spec{
+	use:   "evidence",
+	short: "Read results that could not be stored from a job's log",
+	long: `A run that loses its team store prints what AWS had just created. This reads
+those lines back, so that recover can use them. Other lines are ignored, and
+reading a log twice adds nothing.`,
+	flags:    "from",
+	flagHelp: flagHelp{"from": "the job's log `FILE`"},
+	writes:   true,
+	run:      (*session).stateEvidence,
+}
+
+type loggedEvidenceJSON struct {
+	Evidence []record.Evidence `json:"evidence"`
+	Next     []string          `json:"next"`
+}
+
+func (s *session) stateEvidence(ctx context.Context) error {
+	from := s.opt.from
+	if from == "" {
+		return errors.New("name the job's log with --from FILE")
+	}
+	log, err := os.Open(from)
+	if err != nil {
+		return err
+	}
+	defer log.Close()
+	st, err := s.app.Store()
+	if err != nil {
+		return err
+	}
+	var j loggedEvidenceJSON
+	if j.Evidence, err = st.ImportLog(ctx, log); err != nil {
+		return fmt.Errorf("%s: %w", from, err)
+	}
+	s.printf("The store now has the evidence for %s.", count(len(j.Evidence), "resource"))
+	for _, e := range j.Evidence {
+		if next := s.app.Line("recover", s.app.ShortName(ctx, e.Stack)); !slices.Contains(j.Next, next) {
+			j.Next = append(j.Next, next)
+			s.printf("next: %s", next)
+		}
+	}
+	s.rep.result = j
+	return nil
+}

@@ -1,0 +1,58 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/asset"
+	"reclaim/ui/app"
+)
+
+// request returns the template, stack and parameters that the command line names. Its Target may be a saved plan.
+func (o *options) request(args []string) (app.PlanRequest, error) {
+	takeOver, err := idValues("--take-over", o.takeOver)
+	r := app.PlanRequest{CDK: o.cdk, Parameters: o.parameters, Reset: o.reset, TakeOver: takeOver}
+	if o.file != "" {
+		args = append(slices.Clip(args), strings.TrimPrefix(o.file, "file://"))
+	}
+	switch {
+	case o.cdk != nil:
+	case len(o.context) > 0 || o.exclusively:
+		err = errors.New("--context and --exclusively are for CDK apps")
+	case len(args) > 1:
+		err = fmt.Errorf("expected one template FILE or STACK, got %d arguments", len(args))
+	case slices.Contains(args, ""): // an unset shell variable must not mean "the only stack"
+		err = errors.New("expected a template FILE or STACK, got an empty argument")
+	default:
+		r.Target, r.Stack = at(args, 0), o.stack
+	}
+	return r, err
+}
+
+// request is for commands that need a template.
+func (s *session) request() (app.PlanRequest, error) {
+	r, err := s.opt.request(s.args)
+	if err == nil && asset.IsPlanFile(r.Target) {
+		err = fmt.Errorf("%s is a saved plan, not a template. Next: %s", r.Target, s.app.Line("show", r.Target))
+	}
+	return r, err
+}
+
+// planAsking plans, and asks for the project's consent if the template has macros.
+func (s *session) planAsking(ctx context.Context, r app.PlanRequest) (*app.Change, error) {
+	c, err := s.app.Plan(ctx, r)
+	question, needed := app.TransformQuestion(err)
+	if !needed {
+		return c, err
+	}
+	if err := s.require(ctx, question, "yes", err); err != nil {
+		return nil, err
+	}
+	if err := s.app.AllowTransform(); err != nil {
+		return nil, err
+	}
+	return s.app.Plan(ctx, r)
+}
