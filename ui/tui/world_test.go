@@ -3,8 +3,6 @@ package tui
 import (
 	"cmp"
 	"context"
-	"net"
-	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
@@ -30,7 +28,6 @@ type world struct {
 	cloud   *awssim.Server
 	store   *store.Store // nil until it is used
 	opening sync.Mutex
-	network *http.Transport
 	alive   sync.Map  // user → resource.Tri; the default is Yes
 	expires time.Time // of the credentials; zero for never
 }
@@ -56,46 +53,13 @@ func inWorld(t *testing.T, story func(*world)) {
 		w := &world{T: t, dir: dir}
 		w.cloud, err = awssim.New(awssim.Config{ID: "sim-test"})
 		w.must(err)
-		listener := &pipes{conns: make(chan net.Conn), closed: make(chan struct{})}
-		server := &http.Server{Handler: w.cloud}
-		go server.Serve(listener)
-		w.network = &http.Transport{DialContext: listener.dial, DisableKeepAlives: true}
 		t.Cleanup(func() {
-			server.Close()
 			w.cloud.Close()
 			w.closeStore()
 			time.Sleep(2 * time.Hour) // every timer runs out
 		})
 		story(w)
 	})
-}
-
-// pipes is a network in memory: synctest's clock stands still while a goroutine waits on a socket.
-type pipes struct {
-	conns  chan net.Conn
-	closed chan struct{}
-}
-
-func (p *pipes) Addr() net.Addr { return &net.TCPAddr{} }
-func (p *pipes) Close() error   { close(p.closed); return nil }
-
-func (p *pipes) Accept() (net.Conn, error) {
-	select {
-	case c := <-p.conns:
-		return c, nil
-	case <-p.closed:
-		return nil, net.ErrClosed
-	}
-}
-
-func (p *pipes) dial(context.Context, string, string) (net.Conn, error) {
-	client, server := net.Pipe()
-	select {
-	case p.conns <- server:
-		return client, nil
-	case <-p.closed:
-		return nil, net.ErrClosed
-	}
 }
 
 type utc struct{ deploy.Clock }
@@ -118,7 +82,7 @@ func (w *world) as(user string) *app.App {
 		OpenStore: w.openStore,
 		Types:     app.Types{Lookup: providers.Lookup, Names: names, Native: names, Refused: providers.Refused, Actions: providers.Actions},
 		OpenCloud: func(ctx context.Context, c app.CloudConfig, types []string) (resource.Cloud, error) {
-			cloud, err := providers.Open(ctx, providers.Config{Region: c.Region, Machine: c.Machine, Transport: w.network}, types)
+			cloud, err := providers.Open(ctx, providers.Config{Region: c.Region, Machine: c.Machine, Transport: w.cloud}, types)
 			return expiring{cloud, w.expires}, err
 		},
 		MachineID: func() string { return "51ab70c2d9e84f16" },
