@@ -81,7 +81,7 @@ func addOutsider(list []outsider, id, typ string, fields []diff.Field) []outside
 
 // setting names a field, with its value only where that is a plain property: a variable that somebody added may hold a secret.
 func setting(f diff.Field) string {
-	if _, scalar := f.Observed.Str(); scalar && f.Path.Top() == string(f.Path) {
+	if describe.PlainProperty(&f) {
 		return string(f.Path) + " = " + limited(describe.Value(f.Observed))
 	}
 	return string(f.Path)

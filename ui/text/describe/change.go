@@ -91,8 +91,13 @@ func Observed(f *diff.Field) string {
 
 // MayBeSecret reports a value to show only on request: a variable that somebody else added may contain a secret.
 func MayBeSecret(f *diff.Field) bool {
+	return f.Outside && f.Path.Top() != "Tags" && !PlainProperty(f)
+}
+
+// PlainProperty reports a field that is a whole property with a single value.
+func PlainProperty(f *diff.Field) bool {
 	_, scalar := f.Observed.Str()
-	return f.Outside && f.Path.Top() != "Tags" && (!scalar || f.Path.Top() != string(f.Path))
+	return scalar && f.Path.Top() == string(f.Path)
 }
 
 var units = map[value.Path]string{"RetentionInDays": " days"}
