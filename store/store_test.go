@@ -25,8 +25,9 @@ var (
 )
 
 func TestConformance(t *testing.T) {
-	storetest.Run(t, func(t *testing.T) record.Store { return made(t) }, func(t *testing.T, s record.Store) record.Store {
-		return opened(t, s.(*store.Store).Dir(), store.Options{})
+	storetest.Run(t, func(t *testing.T) func() record.Store {
+		dir := t.TempDir()
+		return func() record.Store { return opened(t, dir, store.Options{Create: true}) }
 	})
 }
 

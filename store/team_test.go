@@ -160,9 +160,10 @@ func wantStacks(t *testing.T, s *store.Store, want []record.StackExport) {
 }
 
 func TestTeamConformance(t *testing.T) { // S54
-	var team shared
-	storetest.Run(t, func(t *testing.T) record.Store { team = newShared(t); return team.machine(t) },
-		func(t *testing.T, _ record.Store) record.Store { return team.machine(t) })
+	storetest.Run(t, func(t *testing.T) func() record.Store {
+		team := newShared(t)
+		return func() record.Store { return team.machine(t) }
+	})
 }
 
 func TestTeamDoesNotRefuseFromAnOldCopy(t *testing.T) { // S54

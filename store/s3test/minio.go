@@ -3,11 +3,10 @@ package s3test
 
 import (
 	"fmt"
-	"net"
-	"net/http"
 	"os/exec"
 	"testing"
-	"time"
+
+	"reclaim/engine/testtool"
 )
 
 // The server's only credentials.
@@ -16,45 +15,17 @@ const (
 	SecretKey = "not-a-secret"
 )
 
-// MinIO starts a server on the loopback for the length of a test and returns its URL. Without minio it skips the test.
+// MinIO starts a server on the loopback for the length of a test and returns its URL.
 func MinIO(t testing.TB) string {
 	t.Helper()
-	program, err := exec.LookPath("minio")
-	if err != nil {
-		t.Skip("minio is not installed; .ci/run installs it")
-	}
-	address, dir := freeAddress(t), t.TempDir()
-	server := exec.Command(program, "server", "--quiet", "--address", address, dir+"/data")
-	server.Env = []string{"HOME=" + dir, "MINIO_ROOT_USER=" + AccessKey, "MINIO_ROOT_PASSWORD=" + SecretKey,
-		"MINIO_UPDATE=off", "MINIO_CALLHOME_ENABLE=off", "MINIO_BROWSER=off", "MINIO_CI_CD=1", "MINIO_API_REQUESTS_MAX=1000"}
-	if err := server.Start(); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { server.Process.Kill(); server.Wait() })
-	for deadline := time.Now().Add(2 * time.Minute); !ready(address); time.Sleep(50 * time.Millisecond) {
-		if time.Now().After(deadline) {
-			t.Fatal("minio did not start")
-		}
-	}
-	return "http://" + address
-}
-
-func freeAddress(t testing.TB) string {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().String()
-}
-
-func ready(address string) bool {
-	resp, err := http.Get("http://" + address + "/minio/health/cluster")
-	if err != nil {
-		return false
-	}
-	resp.Body.Close()
-	return resp.StatusCode == http.StatusOK
+	program, dir := testtool.Need(t, "minio"), t.TempDir()
+	return testtool.Serve(t, "/minio/health/cluster", func(port string) *exec.Cmd {
+		server := exec.Command(program, "server", "--quiet", "--address", "127.0.0.1:"+port, dir+"/data")
+		server.Env = []string{"HOME=" + dir, "MINIO_ROOT_USER=" + AccessKey, "MINIO_ROOT_PASSWORD=" + SecretKey,
+			"MINIO_UPDATE=off", "MINIO_CALLHOME_ENABLE=off", "MINIO_BROWSER=off", "MINIO_CI_CD=1", "MINIO_API_REQUESTS_MAX=1000",
+			"MINIO_API_ODIRECT=off", "MINIO_SCANNER_SPEED=slowest", "GOGC=400"} // these only save CPU time
+		return server
+	})
 }
 
 // URL returns the location of a store on a server.

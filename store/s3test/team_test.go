@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -94,7 +95,7 @@ func (t *team) want(err error, targets ...error) {
 func (t *team) place(url string) store.Place {
 	p, err := locate.Defaults{}.Place(ctx, url)
 	t.must(err)
-	p.Dir = t.TempDir()
+	p.Dir, p.Team.Wait = t.TempDir(), time.Minute // a loaded machine is no outage
 	return p
 }
 

@@ -13,14 +13,15 @@ import (
 	"reclaim/engine/value"
 )
 
-// Run runs the suite. open makes an empty store; again opens the same store once more, as another process would. Both
-// close what they open when the test ends.
-func Run(t *testing.T, open func(t *testing.T) record.Store, again func(t *testing.T, s record.Store) record.Store) {
-	for _, group := range []map[string]func(*fixture){holds, fences, records, forgotten, claims, journal, kept, together} {
-		for name, claim := range group {
+// Run runs the suite in parallel. create makes an empty store, and returns a function that opens it as a new process would.
+// That function closes what it opens when the test ends.
+func Run(t *testing.T, create func(*testing.T) (open func() record.Store)) {
+	for _, group := range []map[string]func(*fixture){locks, fences, records, drops, claims, journal, unlocked, concurrent} {
+		for name, test := range group {
 			t.Run(name, func(t *testing.T) {
-				s := open(t)
-				claim(&fixture{T: t, s: s, other: func() record.Store { return again(t, s) }})
+				t.Parallel()
+				open := create(t)
+				test(&fixture{T: t, s: open(), other: open})
 			})
 		}
 	}
@@ -86,10 +87,10 @@ func (f *fixture) put(fence record.Fence, r *record.Record) error {
 	})
 }
 
-// view runs look on the store as another process sees it.
-func (f *fixture) view(look func(record.View) error) {
+// view runs read on the store as another process sees it.
+func (f *fixture) view(read func(record.View) error) {
 	f.Helper()
-	f.must(f.other().Read(ctx, look))
+	f.must(f.other().Read(ctx, read))
 }
 
 // records returns the stack's records, and fails if one is unreadable.

@@ -9,8 +9,8 @@ import (
 	"reclaim/engine/value"
 )
 
-// holds tests the lock of a stack (S33).
-var holds = map[string]func(*fixture){
+// locks tests the lock of a stack (S33).
+var locks = map[string]func(*fixture){
 	"a locked stack refuses a second lock and says who has it": func(f *fixture) {
 		f.acquire(orders, "x1")
 		_, err := f.other().Acquire(ctx, hold(orders, "x2"))
@@ -57,7 +57,7 @@ var holds = map[string]func(*fixture){
 			f.Fatalf("got %v, want a HeldError that names x1", err)
 		}
 		if h, _ := f.holder(orders); h.Execution != "x1" {
-			f.Errorf("the hold is now %q's", h.Execution)
+			f.Errorf("the lock is now %q's", h.Execution)
 		}
 	},
 	"a taken lock keeps the former one, and not the one before": func(f *fixture) {
@@ -83,14 +83,14 @@ var holds = map[string]func(*fixture){
 			f.Errorf("got %v, want a HeldError that names x2", err)
 		}
 		if _, found := f.holder(orders); !found {
-			f.Error("the hold is gone")
+			f.Error("the lock is gone")
 		}
 	},
 	"a release ends the lock and leaves the summary": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
 		f.must(f.s.Release(ctx, fence, execution("x1")))
 		if _, found := f.holder(orders); found {
-			f.Error("the hold is still there")
+			f.Error("the lock is still there")
 		}
 		f.view(func(v record.View) error {
 			got, err := v.Executions(orders)
@@ -122,7 +122,7 @@ var holds = map[string]func(*fixture){
 		_, err = f.s.Take(ctx, fence.Execution, later)
 		f.must(err)
 		begun.Result = "its lock was taken by x2 (deploy)"
-		want("after its hold was taken", begun, later.Begun())
+		want("after its lock was taken", begun, later.Begun())
 		f.must(f.s.ClearHold(ctx, orders, "x2"))
 		cleared := later.Begun()
 		cleared.Result = "its lock was cleared"
@@ -208,7 +208,7 @@ var fences = map[string]func(*fixture){
 		f.must(err)
 		f.refused(f.s.Release(ctx, old, execution("x1")), record.ErrStale)
 		if h, _ := f.holder(orders); h.Execution != "x2" {
-			f.Errorf("the hold is %q's", h.Execution)
+			f.Errorf("the lock is %q's", h.Execution)
 		}
 	},
 	"what a stale run learned is kept as evidence": func(f *fixture) { // S34
