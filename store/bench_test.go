@@ -5,63 +5,15 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"sync"
+	"slices"
+	"strconv"
+	"strings"
 	"testing"
 	"time"
 
 	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
 	"reclaim/store"
 )
-
-// benchRecord is a creating record of about 1 KB in JSON.
-func benchRecord(s record.StackID, i int) record.Record {
-	id := fmt.Sprintf("File%05d", i)
-	path := fmt.Sprintf("/srv/site/content/section-%02d/page-%05d.html", i%40, i)
-	params := value.Map{"Path": value.Of(path), "Mode": value.Of("0644"), "Content": value.Of(fmt.Sprintf("%0300d", i))}
-	return record.Record{Stack: s, ID: id, Type: "Std::FS::File", Gen: 1, Status: record.Creating, Origin: record.ByCreate,
-		Key: resource.Key{"Machine": "0123456789abcdef", "Path": path}, Physical: path, Claim: "local/0123456789abcdef/" + path,
-		Pending: params, DeletionPolicy: record.PolicyDelete, UpdateReplacePolicy: record.PolicyDelete,
-		Intent: &record.Intent{Nonce: "0011223344556677", Execution: "x1", At: time.Now(), Name: path,
-			Params: params, Preflight: record.Preflight{Absent: true, Source: "lstat", At: time.Now()},
-			Attempts: []record.Attempt{{N: 1, Execution: "x1", SentAt: time.Now(), Outcome: record.Going}}},
-		UpdatedAt: time.Now()}
-}
-
-// create is the store's part of one create: intent, then acknowledgement, each durable.
-func create(tb testing.TB, s *store.Store, f record.Fence, i int) {
-	r := benchRecord(f.Stack, i)
-	step := record.Step{Name: record.StepCreating(r.ID, r.Gen), At: r.UpdatedAt}
-	put := func(t record.Tx) error { return t.PutRecord(&r, step) }
-	if err := s.Write(context.Background(), f, put); err != nil {
-		tb.Error(err)
-	}
-	r.Status, r.Params, r.Pending = record.Acknowledged, r.Pending, nil
-	r.Intent.Attempts[0].Outcome = record.Confirmed
-	step.Name = record.StepPersist(r.ID)
-	if err := s.Write(context.Background(), f, put); err != nil {
-		tb.Error(err)
-	}
-}
-
-// parallel runs do(0) … do(n-1) on 16 workers, as a deploy does.
-func parallel(n int, do func(i int)) {
-	next := make(chan int)
-	var wg sync.WaitGroup
-	for range 16 {
-		wg.Go(func() {
-			for i := range next {
-				do(i)
-			}
-		})
-	}
-	for i := range n {
-		next <- i
-	}
-	close(next)
-	wg.Wait()
-}
 
 // BenchmarkCreates measures a deploy of n files: the store's writes alone, the files alone, and both.
 func BenchmarkCreates(b *testing.B) {
@@ -90,13 +42,9 @@ func BenchmarkCreates(b *testing.B) {
 
 func syncedFile(b *testing.B, dir string, i int) {
 	f, err := os.Create(filepath.Join(dir, fmt.Sprint(i)))
-	if err != nil {
-		b.Fatal(err)
-	}
+	must(b, err)
 	fmt.Fprintf(f, "%01000d", i)
-	if err := f.Sync(); err != nil {
-		b.Fatal(err)
-	}
+	must(b, f.Sync())
 	f.Close()
 }
 
@@ -105,14 +53,10 @@ func BenchmarkReads(b *testing.B) {
 	s, f := benchStore(b)
 	parallel(10000, func(i int) { create(b, s, f, i) })
 	other, err := store.Open(s.Dir(), store.Options{ReadOnly: true})
-	if err != nil {
-		b.Fatal(err)
-	}
+	must(b, err)
 	hold := func(v record.View) error { _, _, err := v.Hold(f.Stack); return err }
 	read := func(b *testing.B, s *store.Store, f func(record.View) error) {
-		if err := s.Read(context.Background(), f); err != nil {
-			b.Fatal(err)
-		}
+		must(b, s.Read(context.Background(), f))
 	}
 	b.Run("holder", func(b *testing.B) {
 		for b.Loop() {
@@ -138,16 +82,64 @@ func BenchmarkReads(b *testing.B) {
 }
 
 func benchStore(b *testing.B) (*store.Store, record.Fence) {
-	b.Helper()
-	s, err := store.Open(filepath.Join(b.TempDir(), ".reclaim"), store.Options{Create: true})
-	if err != nil {
-		b.Fatal(err)
+	s := newStore(b)
+	return s, lockStack(b, s)
+}
+
+// BenchmarkWatched times the commits of 10,000 creates: alone, with a follower, and with a status every second.
+// late is the longest time that a line took to reach the follower.
+func BenchmarkWatched(b *testing.B) {
+	for _, watcher := range []string{"nobody", "follow", "status"} {
+		b.Run(watcher, func(b *testing.B) {
+			for b.Loop() {
+				s, f := benchStore(b)
+				late := make(chan int, 1)
+				if watcher != "nobody" {
+					c := start(b, watcher, s.Dir())
+					go func() { late <- slowest(c, 20_000) }()
+				}
+				took := timedCreates(b, s, f, 10_000)
+				slices.Sort(took)
+				b.ReportMetric(float64(took[len(took)-1].Microseconds())/1000, "ms-slowest")
+				b.ReportMetric(float64(took[len(took)*99/100].Microseconds())/1000, "ms-p99")
+				if watcher == "follow" {
+					b.ReportMetric(float64(<-late)/1000, "ms-late")
+				}
+			}
+		})
 	}
-	b.Cleanup(func() { s.Close() })
-	stack := record.StackID{Name: "bench", Scope: resource.Scope{Partition: resource.LocalPartition, Account: "m"}}
-	h, err := s.Acquire(context.Background(), record.Hold{Stack: stack, Execution: "x1", Verb: "deploy"})
-	if err != nil {
-		b.Fatal(err)
+}
+
+// timedCreates makes n creates as a run does, a line in the spool for each commit, and returns how long each commit took.
+func timedCreates(b *testing.B, s *store.Store, f record.Fence, n int) []time.Duration {
+	w, err := s.SpoolWriter(f.Execution)
+	must(b, err)
+	defer w.Close()
+	took := make([]time.Duration, 2*n)
+	parallel(n, func(i int) {
+		r := fileRecord(f.Stack, i)
+		for k, name := range []string{record.StepCreating(r.ID, r.Gen), record.StepPersist(r.ID)} {
+			began := time.Now()
+			step := record.Step{Name: name, At: began}
+			if err := s.Write(context.Background(), f, func(t record.Tx) error { return t.PutRecord(&r, step) }); err != nil {
+				b.Error(err)
+			}
+			took[2*i+k] = time.Since(began)
+			fmt.Fprint(w, time.Now().UnixNano(), "\n"+strings.Repeat("x", 300)+"\n")
+		}
+	})
+	return took
+}
+
+// slowest reads n numbers of a child, or all of them, and returns the highest.
+func slowest(c *child, n int) int {
+	most := 0
+	for range n {
+		if !c.out.Scan() {
+			break
+		}
+		us, _ := strconv.Atoi(c.out.Text())
+		most = max(most, us)
 	}
-	return s, record.Fence{Stack: stack, Execution: "x1", Epoch: h.Epoch}
+	return most
 }

@@ -174,7 +174,8 @@ func (c *checker) checkDecisions() error {
 			if c.ids[resourceName(s, d.ID)] {
 				return
 			}
-			f.Kind, f.Text = record.FlawDecision, fmt.Sprintf("%s decided %q about %s version %d, which never had a record", d.Who, d.Choice, d.ID, d.Gen)
+			f.Kind = record.FlawDecision
+			f.Text = fmt.Sprintf("%s decided %q about %s version %d, which never had a record", d.Who, d.Choice, d.ID, d.Gen)
 			f.Remedy = "nothing: it has no effect"
 			c.add(f)
 		})

@@ -19,12 +19,12 @@ import (
 func init() {
 	// whole locks the stack, writes one record and unlocks it.
 	childVerbs["whole"] = func(dir string) error {
-		s, f, err := childHold(dir, "child")
+		s, f, err := openAndLock(dir, "child")
 		if err != nil {
 			return err
 		}
 		defer s.Close()
-		r := benchRecord(f.Stack, 1)
+		r := fileRecord(f.Stack, 1)
 		at := crash.With(ctx, r.ID)
 		err = s.Write(at, f, func(t record.Tx) error { return t.PutRecord(&r, record.Step{Name: "s"}) })
 		return errors.Join(err, s.Release(ctx, f, record.Execution{ID: "x1", Stack: f.Stack}))
@@ -33,7 +33,8 @@ func init() {
 
 // A kill before a commit leaves none of it. A kill after it leaves all.
 func TestKillsAroundCommits(t *testing.T) {
-	of := record.StackID{Name: "child", Scope: stack.Scope}
+	t.Parallel()
+	of := named("child")
 	for at, want := range map[string]struct{ held, written bool }{
 		"hold-taken@-#1":            {held: true},
 		"before-commit@File00001#1": {held: true},
@@ -42,13 +43,14 @@ func TestKillsAroundCommits(t *testing.T) {
 		"nowhere":                   {written: true},
 	} {
 		t.Run(at, func(t *testing.T) {
-			s := made(t)
+			t.Parallel()
+			s := newStore(t)
 			c := start(t, "whole", s.Dir(), "RECLAIM_CRASH_AT="+at)
 			if err := c.cmd.Wait(); (err == nil) != (at == "nowhere") {
 				t.Errorf("the child ended with %v", err)
 			}
-			after := opened(t, s.Dir(), store.Options{})
-			if got := countRecords(t, after, of) == 1; got != want.written {
+			after := openStore(t, s.Dir(), store.Options{})
+			if got := len(recordsOf(t, after, of)) == 1; got != want.written {
 				t.Errorf("written: %v", got)
 			}
 			err := after.Read(ctx, func(v record.View) error {
@@ -61,21 +63,18 @@ func TestKillsAroundCommits(t *testing.T) {
 			if err != nil {
 				t.Error(err)
 			}
-			fits(t, after)
+			wantNoFlaws(t, after)
 		})
 	}
 }
 
 func TestPointsAreRecordedInOrder(t *testing.T) {
-	s := made(t)
+	t.Parallel()
+	s := newStore(t)
 	list := filepath.Join(t.TempDir(), "points")
-	if err := start(t, "whole", s.Dir(), "RECLAIM_CRASH_RECORD="+list).cmd.Wait(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, start(t, "whole", s.Dir(), "RECLAIM_CRASH_RECORD="+list).cmd.Wait())
 	b, err := os.ReadFile(list)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	want := []string{"hold-taken@-#1", "before-commit@File00001#1", "after-commit@File00001#1", "before-release@-#1"}
 	if d := cmp.Diff(want, strings.Fields(string(b))); d != "" {
 		t.Error(d)

@@ -23,7 +23,7 @@ func create(dir string, keys keyring, identify func(*tx) error) (created bool, e
 		return false, err
 	}
 	if keys != nil {
-		if _, err := createAtomically(filepath.Join(dir, keyName), func(tmp string) error { return writeSynced(tmp, keys.encode()) }); err != nil {
+		if err := writeIfMissing(filepath.Join(dir, keyName), keys.encode()); err != nil {
 			return false, err
 		}
 	}

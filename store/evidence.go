@@ -54,7 +54,8 @@ func (t *tx) addNewEvidence(id record.StackID, list []record.Evidence) error {
 	known, err := t.Evidence(id)
 	for _, e := range list {
 		same := func(k record.Evidence) bool {
-			return k.ID == e.ID && k.Gen == e.Gen && k.Nonce == e.Nonce && k.Execution == e.Execution && k.At.Equal(e.At) && maps.Equal(k.Key, e.Key)
+			return k.ID == e.ID && k.Gen == e.Gen && k.Nonce == e.Nonce && k.Execution == e.Execution &&
+				k.At.Equal(e.At) && maps.Equal(k.Key, e.Key)
 		}
 		if err == nil && !slices.ContainsFunc(known, same) {
 			known, err = append(known, e), t.addEvidence(e)

@@ -2,10 +2,7 @@ package store_test
 
 import (
 	"bytes"
-	"context"
 	"errors"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -18,26 +15,22 @@ import (
 	"reclaim/store"
 )
 
-// lived returns a store with two stacks, a tombstone, a dead run's lock, evidence, a decision, an ancestor and a sensitive value.
-func lived(t *testing.T) *store.Store {
+// storeWithHistory returns a store with two stacks, a tombstone, a dead run's lock, evidence, a decision, an ancestor and a sensitive value.
+func storeWithHistory(t *testing.T) *store.Store {
 	t.Helper()
-	s := made(t)
-	f := held(t, s)
+	s := newStore(t)
+	f := lockStack(t, s)
 	for i := range 3 {
 		create(t, s, f, i)
 	}
 	sealer, err := s.SealerOf(ctx, stack)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	other := record.StackID{Name: "orders", Scope: resource.Scope{Partition: "aws", Account: "123456789012", Region: "eu-west-1"}}
 	h, err := s.Acquire(ctx, record.Hold{Stack: other, Execution: "e-9c41", Verb: "deploy", Owner: store.Owner(), Since: time.Now().UTC()})
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	r := record.Record{Stack: other, ID: "Role", Type: "AWS::IAM::Role", Gen: 2, Status: record.Creating, Intent: &record.Intent{Nonce: "5f0e"},
 		Pending: sealer.SealMap(value.Map{"Secret": value.Of("hunter2").AsSensitive()})}
-	gone := benchRecord(stack, 9)
+	gone := fileRecord(stack, 9)
 	must(t,
 		s.Write(ctx, record.Fence{Stack: other, Execution: "e-9c41", Epoch: h.Epoch}, func(tx record.Tx) error {
 			return tx.PutRecord(&r, record.Step{Name: record.StepCreating("Role", 2)})
@@ -45,7 +38,8 @@ func lived(t *testing.T) *store.Store {
 		putFile(s, f, 9),
 		s.Write(ctx, f, func(tx record.Tx) error {
 			gone.Rev = 1
-			return tx.DropRecord(&gone, &record.Tombstone{Stack: stack, ID: gone.ID, Type: gone.Type, Gen: 1, Nonces: []string{"n"}, Why: "abandoned"}, record.Step{Name: "drop"})
+			return tx.DropRecord(&gone, &record.Tombstone{Stack: stack, ID: gone.ID, Type: gone.Type, Gen: 1,
+				Nonces: []string{"n"}, Why: "abandoned"}, record.Step{Name: "drop"})
 		}),
 		s.AddEvidence(ctx, record.Evidence{Stack: other, ID: "Role", Gen: 2, Nonce: "5f0e"}),
 		s.SaveDecision(ctx, record.Decision{Stack: other, ID: "Role", Gen: 2, Choice: record.Reclaim, Who: "ops", At: time.Now().UTC()}),
@@ -54,34 +48,10 @@ func lived(t *testing.T) *store.Store {
 	return s
 }
 
-func must(t *testing.T, errs ...error) {
-	t.Helper()
-	if err := errors.Join(errs...); err != nil {
-		t.Fatal(err)
-	}
-}
-
-func exported(t *testing.T, s *store.Store) []byte {
-	t.Helper()
-	e, bad, err := s.Export(ctx)
-	if err != nil || bad > 0 {
-		t.Fatal(bad, err)
-	}
-	b, err := e.Encode()
-	must(t, err)
-	return b
-}
-
-func decoded(t *testing.T, b []byte) *record.Export {
-	t.Helper()
-	e, err := record.DecodeExport(b)
-	must(t, err)
-	return e
-}
-
 // S4, S35: an import equals its export, except that the old ID becomes an ancestor. The export contains no secret.
 func TestAnImportedStoreHoldsWhatWasExported(t *testing.T) {
-	from := lived(t)
+	t.Parallel()
+	from := storeWithHistory(t)
 	doc := exported(t, from)
 	if !bytes.Equal(doc, exported(t, from)) {
 		t.Error("two exports of one state differ")
@@ -89,14 +59,14 @@ func TestAnImportedStoreHoldsWhatWasExported(t *testing.T) {
 	if bytes.Contains(doc, []byte("hunter2")) || !bytes.Contains(doc, []byte("hash.key")) {
 		t.Error("the document holds a secret, or does not say what it leaves out")
 	}
-	to := made(t)
+	to := newStore(t)
 	before := to.ID()
 	must(t, to.Import(ctx, decoded(t, doc), nil))
 	if to.ID() == from.ID() || to.ID() == before {
 		t.Errorf("the store's ID is %s; the exported one is %s, its own was %s", to.ID(), from.ID(), before)
 	}
 	must(t, to.Close())
-	to = opened(t, to.Dir(), store.Options{})
+	to = openStore(t, to.Dir(), store.Options{})
 	if found := flaws(t, to.Dir()); len(found) != 1 || found[0].Kind != record.FlawType { // the role's, which flaws does not know
 		t.Errorf("check finds %+v", found)
 	}
@@ -119,9 +89,10 @@ func TestAnImportedStoreHoldsWhatWasExported(t *testing.T) {
 }
 
 // S35: an import never changes a store that has stacks, and a failed one leaves nothing.
-func TestAnImportThatCannotBeIsNotBegun(t *testing.T) {
-	doc := exported(t, lived(t))
-	full := lived(t)
+func TestAFailedImportChangesNothing(t *testing.T) {
+	t.Parallel()
+	doc := exported(t, storeWithHistory(t))
+	full := storeWithHistory(t)
 	before := exported(t, full)
 	if err := full.Import(ctx, decoded(t, doc), nil); !errors.Is(err, store.ErrNotEmpty) || !strings.Contains(err.Error(), "site@local") {
 		t.Errorf("got %v, want ErrNotEmpty that names a stack", err)
@@ -133,9 +104,9 @@ func TestAnImportThatCannotBeIsNotBegun(t *testing.T) {
 	stacks := twice.Stacks[1]
 	stacks.Tombstones = append(stacks.Tombstones, stacks.Tombstones...)
 	twice.Stacks[1] = stacks
-	empty := made(t)
+	empty := newStore(t)
 	id := empty.ID()
-	if err := empty.Import(ctx, twice, nil); err == nil || !strings.Contains(err.Error(), "appears twice") || empty.ID() != id {
+	if err := empty.Import(ctx, twice, nil); err == nil || !strings.Contains(err.Error(), "File00009") || empty.ID() != id {
 		t.Errorf("got %v, ID %s", err, empty.ID())
 	}
 	if e := decoded(t, exported(t, empty)); len(e.Stacks) > 0 || len(e.Ancestors) > 0 {
@@ -145,107 +116,11 @@ func TestAnImportThatCannotBeIsNotBegun(t *testing.T) {
 }
 
 func TestWhatCannotBeExportedIsNamed(t *testing.T) {
-	dir, _ := filled(t)
+	t.Parallel()
+	dir, _ := sampleStore(t)
 	tamper(t, dir, put("records", prefix+"Bad/00000001", "{"))
-	e, bad, err := opened(t, dir, store.Options{ReadOnly: true}).Export(ctx)
+	e, bad, err := openStore(t, dir, store.Options{ReadOnly: true}).Export(ctx)
 	if err != nil || bad != 1 || !strings.Contains(strings.Join(e.LeftOut, "\n"), "Bad/00000001") {
 		t.Errorf("%d, %v, %q", bad, err, e.LeftOut)
-	}
-}
-
-// A backup is a private snapshot that overwrites nothing and blocks no writer.
-func TestABackupIsTheStoreAtOneMoment(t *testing.T) {
-	s := lived(t)
-	f := held(t, s)
-	want := exported(t, s)
-	path, err := s.Backup(ctx, filepath.Join(t.TempDir(), "copy.db"), "")
-	must(t, err)
-	if info, err := os.Stat(path); err != nil || info.Mode().Perm() != 0o600 {
-		t.Errorf("mode %v, %v", info.Mode(), err)
-	}
-	if _, err := s.Backup(ctx, path, ""); err == nil || !strings.Contains(err.Error(), "already exists") {
-		t.Errorf("a backup was written over: %v", err)
-	}
-	beside, err := s.Backup(ctx, "", "before-forget")
-	must(t, err)
-	if filepath.Dir(beside) != s.Dir() || !strings.Contains(filepath.Base(beside), "before-forget-") {
-		t.Errorf("it is at %s", beside)
-	}
-	must(t, putFile(s, f, 77), s.Close()) // after the backup: not in it
-	must(t, os.Rename(path, dbFile(s.Dir())))
-	back := opened(t, s.Dir(), store.Options{})
-	if d := cmp.Diff(string(want), string(exported(t, back))); d != "" || back.ID() != s.ID() {
-		t.Error(d)
-	}
-	if err := putFile(back, f, 78); err != nil {
-		t.Errorf("the backup cannot be written to: %v", err)
-	}
-	if found := flaws(t, s.Dir()); slicesOf(found, record.FlawLeftover) > 0 {
-		t.Errorf("it left %+v", found)
-	}
-}
-
-// Only the newest automatic backups of each kind stay. Manual ones all stay.
-func TestOnlyAutomaticBackupsAreRemovedAgain(t *testing.T) {
-	s := lived(t)
-	manual, err := s.Backup(ctx, "", "manual")
-	must(t, err)
-	mine, err := s.Backup(ctx, filepath.Join(s.Dir(), "store.db.before-destroy-mine.backup"), "")
-	must(t, err)
-	forget, err := s.Backup(ctx, "", "before-forget")
-	must(t, err)
-	var made []string
-	for range 8 {
-		path, err := s.Backup(ctx, "", "before-destroy")
-		must(t, err)
-		made = append(made, path)
-		time.Sleep(2 * time.Millisecond) // the name contains the time
-	}
-	for i, path := range append([]string{manual, mine, forget}, made...) {
-		_, err := os.Stat(path)
-		if kept, want := err == nil, i < 3 || i >= 3+8-5; kept != want {
-			t.Errorf("%s is kept: %v, want %v", filepath.Base(path), kept, want)
-		}
-	}
-}
-
-func slicesOf(found []record.Flaw, kind record.FlawKind) (n int) {
-	for _, f := range found {
-		if f.Kind == kind {
-			n++
-		}
-	}
-	return n
-}
-
-// A backup during constant writes is consistent and delays no commit for long.
-func TestABackupDuringARunIsWhole(t *testing.T) {
-	s := made(t)
-	f := held(t, s)
-	ctx, stop := context.WithCancel(ctx)
-	done := make(chan time.Duration)
-	go func() {
-		var longest time.Duration
-		for i := 0; ctx.Err() == nil; i++ {
-			began := time.Now()
-			if err := putFile(s, f, i); err != nil {
-				t.Error(err)
-			}
-			longest = max(longest, time.Since(began))
-		}
-		done <- longest
-	}()
-	reader := opened(t, s.Dir(), store.Options{ReadOnly: true})
-	for range 5 {
-		path, err := reader.Backup(t.Context(), filepath.Join(t.TempDir(), "store.db"), "")
-		must(t, err)
-		found, err := opened(t, filepath.Dir(path), store.Options{ReadOnly: true}).Check(t.Context(), nil)
-		if err != nil || slicesOf(found, record.FlawJournal)+slicesOf(found, record.FlawClaim) > 0 {
-			t.Errorf("%v, %+v", err, found)
-		}
-	}
-	stop()
-	if longest := <-done; longest > 2*time.Second {
-		t.Errorf("a commit took %s", longest)
 	}
 }

@@ -61,7 +61,8 @@ func (t *tx) checkStore(s *Store) error {
 	var url string
 	isCopy, err := t.read(bucketMeta, metaCopyOf, &url)
 	if isCopy && s.team == nil { // two stores with one ID would both manage the same resources
-		return fmt.Errorf("%w: %s is a copy of %s. Use that store, or export this copy and import it into a new one", record.ErrWrite, t.path, url)
+		return fmt.Errorf("%w: %s is a copy of %s. Use that store, or export this copy and import it into a new one",
+			record.ErrWrite, t.path, url)
 	}
 	return err
 }

@@ -32,17 +32,16 @@ func lockingProcess(path string) (pid int, ok bool) {
 	if unix.Stat(path, &st) != nil {
 		return 0, false
 	}
-	text, err := os.ReadFile("/proc/locks")
-	if err != nil {
-		return 0, false
-	}
 	dev := uint64(st.Dev)
 	file := fmt.Sprintf("%02x:%02x:%d", unix.Major(dev), unix.Minor(dev), st.Ino)
-	for line := range strings.Lines(string(text)) {
-		f := strings.Fields(line)
-		if len(f) >= 6 && f[1] == "FLOCK" && f[3] == "WRITE" && f[5] == file {
-			pid, err = strconv.Atoi(f[4])
-			return pid, err == nil && pid > 0
+	for range 10 { // the kernel skips lines if other locks change while the list is read
+		text, _ := os.ReadFile("/proc/locks")
+		for line := range strings.Lines(string(text)) {
+			f := strings.Fields(line)
+			if len(f) >= 6 && f[1] == "FLOCK" && f[3] == "WRITE" && f[5] == file {
+				pid, err := strconv.Atoi(f[4])
+				return pid, err == nil && pid > 0
+			}
 		}
 	}
 	return 0, false

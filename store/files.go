@@ -29,6 +29,11 @@ func createAtomically(path string, write func(tmp string) error) (bool, error) {
 	return err == nil, err
 }
 
+func writeIfMissing(path string, b []byte) error {
+	_, err := createAtomically(path, func(tmp string) error { return writeSynced(tmp, b) })
+	return err
+}
+
 // writeSynced creates and syncs a private file. It removes the file on failure.
 func writeSynced(path string, b []byte) error {
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)

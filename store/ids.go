@@ -42,7 +42,7 @@ func storedID(path string) (string, error) {
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return "", err
 	}
-	if _, err := createAtomically(path, func(tmp string) error { return writeSynced(tmp, []byte(randomID()+"\n")) }); err != nil {
+	if err := writeIfMissing(path, []byte(randomID()+"\n")); err != nil {
 		return "", err
 	}
 	b, err := os.ReadFile(path)

@@ -180,7 +180,7 @@ func (v *view) Hold(s record.StackID) (h record.Hold, found bool, err error) {
 	found, err = v.read(bucketHolds, key, &h)
 	if !found && err == nil {
 		err = v.scan(bucketHolds, "", "", func(other string, stored []byte) error {
-			if in, stray := misplaced(bucketHolds, other, stored); stray && in == s {
+			if misplaced(key, bucketHolds, other, stored) {
 				return v.undecodable(bucketHolds, other, fmt.Errorf("it is the lock of %s under a damaged key", s))
 			}
 			return nil

@@ -22,7 +22,8 @@ func checkNotLost(dir string) error {
 		return nil
 	}
 	return fmt.Errorf("%w: %s is missing, but its backups or events remain. A new store would create everything again. "+
-		"Import an export, run state rebuild, or restore a backup%s. To start over, move the folder away", record.ErrLost, path, newestBackup(path))
+		"Import an export, run state rebuild, or restore a backup%s. To start over, move the folder away",
+		record.ErrLost, path, newestBackup(path))
 }
 
 // spools returns the runs that have an event file.

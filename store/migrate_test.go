@@ -12,8 +12,8 @@ import (
 	"reclaim/engine/record"
 )
 
-// upTo opens the store with a future version's migrations.
-func upTo(dir string, o Options, table []migration) error {
+// openWith opens the store with a future version's migrations.
+func openWith(dir string, o Options, table []migration) error {
 	s, err := Open(dir, o)
 	if err != nil {
 		return err
@@ -37,27 +37,27 @@ func TestMigrationsRunInOrderOnceAndLeaveABackup(t *testing.T) {
 		}
 	}
 	full := errors.New("full")
-	if err := upTo(dir, Options{Create: true}, after(step("one", nil), step("two", full))); !errors.Is(err, full) ||
+	if err := openWith(dir, Options{Create: true}, after(step("one", nil), step("two", full))); !errors.Is(err, full) ||
 		!errors.Is(err, record.ErrWrite) {
 		t.Fatalf("got %v, want an error that says why", err)
 	}
-	if version, marks := look(t, filepath.Join(dir, fileName)); version != "2" || marks != 0 {
+	if version, marks := schemaAndMarks(t, filepath.Join(dir, fileName)); version != "2" || marks != 0 {
 		t.Errorf("a migration that failed left schema %s and %d marks", version, marks)
 	}
 	ran = nil
-	if err := upTo(dir, Options{ReadOnly: true}, after(step("one", nil))); err == nil || ran != nil {
+	if err := openWith(dir, Options{ReadOnly: true}, after(step("one", nil))); err == nil || ran != nil {
 		t.Errorf("opened for reading, it ran %v: %v", ran, err)
 	}
-	if err := upTo(dir, Options{AsItIs: true}, after(step("one", nil))); !errors.Is(err, record.ErrOlder) || ran != nil {
+	if err := openWith(dir, Options{AsItIs: true}, after(step("one", nil))); !errors.Is(err, record.ErrOlder) || ran != nil {
 		t.Errorf("to be taken as it is, it ran %v: %v", ran, err)
 	}
-	if err := upTo(dir, Options{}, after(step("one", nil), step("two", nil))); err != nil {
+	if err := openWith(dir, Options{}, after(step("one", nil), step("two", nil))); err != nil {
 		t.Fatal(err)
 	}
 	if strings.Join(ran, " ") != "one two" {
 		t.Errorf("ran %v", ran)
 	}
-	if version, marks := look(t, filepath.Join(dir, fileName)); version != "4" || marks != 2 {
+	if version, marks := schemaAndMarks(t, filepath.Join(dir, fileName)); version != "4" || marks != 2 {
 		t.Errorf("schema %s, %d marks", version, marks)
 	}
 	backups, err := filepath.Glob(filepath.Join(dir, "store.db.schema-2-*.backup"))
@@ -65,7 +65,7 @@ func TestMigrationsRunInOrderOnceAndLeaveABackup(t *testing.T) {
 		t.Fatalf("backups %v, %v", backups, err)
 	}
 	for _, b := range backups {
-		if version, marks := look(t, b); version != "2" || marks != 0 {
+		if version, marks := schemaAndMarks(t, b); version != "2" || marks != 0 {
 			t.Errorf("the backup has schema %s and %d marks", version, marks)
 		}
 	}
@@ -151,7 +151,7 @@ func eachValue(t *testing.T, path string, visit func(b *bolt.Bucket, bucket, key
 	}
 }
 
-func TestThisVersionsSchemaIsTheTables(t *testing.T) {
+func TestANewStoreHasTheNewestSchema(t *testing.T) {
 	s, err := Open(filepath.Join(t.TempDir(), folder), Options{Create: true})
 	if err != nil {
 		t.Fatal(err)
@@ -169,8 +169,8 @@ func TestThisVersionsSchemaIsTheTables(t *testing.T) {
 	}
 }
 
-// look returns the schema of a file and how many migrations left their mark.
-func look(t *testing.T, path string) (version string, marks int) {
+// schemaAndMarks returns the schema of a file and how many migrations left their mark.
+func schemaAndMarks(t *testing.T, path string) (version string, marks int) {
 	t.Helper()
 	db, err := bolt.Open(path, 0o600, &bolt.Options{ReadOnly: true})
 	if err != nil {

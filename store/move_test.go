@@ -2,46 +2,22 @@ package store_test
 
 import (
 	"errors"
+	"fmt"
+	"math"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"reclaim/engine/record"
 	"reclaim/store"
 	"reclaim/store/bucket"
 )
 
-// deployed gives each named stack a plan and a record of the same name.
-func deployed(t *testing.T, s *store.Store, names ...string) *store.Store {
-	t.Helper()
-	for _, name := range names {
-		run := lock(t, s, name)
-		must(t, s.SavePlan(ctx, run.Stack, "plan-"+name, []byte("{}")), run.put(name), run.release())
-	}
-	return s
-}
-
-func folder(s *store.Store) store.Place { return store.Place{Dir: s.Dir()} }
-
-func move(t *testing.T, from, to store.Place) error {
-	_, err := store.Move(ctx, from, to, t.Logf)
-	return err
-}
-
-// hashIn returns the hash of one secret under a stack's key, or "" without the key.
-func hashIn(t *testing.T, s *store.Store, name string) string {
-	t.Helper()
-	sealer, err := s.SealerOf(ctx, named(name))
-	must(t, err)
-	return sealer.Sum([]byte("hunter2"))
-}
-
 func TestMoveThereAndBack(t *testing.T) { // S57
-	local, team := deployed(t, made(t), "a", "b"), emptyShared(t)
+	t.Parallel()
+	local, team := deployed(t, newStore(t), "a", "b"), emptyShared(t)
 	want, hash := stacksOf(t, local), hashIn(t, local, "a")
 	must(t, move(t, folder(local), team.place(t)))
 	there := team.machine(t)
@@ -51,7 +27,7 @@ func TestMoveThereAndBack(t *testing.T) { // S57
 
 	want = stacksOf(t, deployed(t, there, "c"))
 	must(t, move(t, team.place(t), folder(local)))
-	back := at(t, folder(local))
+	back := openPlace(t, folder(local))
 	wantStacks(t, back, want)
 	wantError(t, openError(team.place(t)), record.ErrMoved)
 	_, err := there.Acquire(ctx, record.Hold{Stack: named("new"), Execution: "x2"})
@@ -68,7 +44,8 @@ func TestMoveThereAndBack(t *testing.T) { // S57
 }
 
 func TestMoveIntoAStoreInUse(t *testing.T) { // S4, S32
-	local, team := deployed(t, made(t), "a"), newShared(t)
+	t.Parallel()
+	local, team := deployed(t, newStore(t), "a"), newShared(t)
 	running := lock(t, team.machine(t), "b")
 	must(t, running.SavePlan(ctx, named("a"), "only-planned", []byte("{}")))
 	want := append(stacksOf(t, local), stacksOf(t, running.Store)...)
@@ -81,7 +58,7 @@ func TestMoveIntoAStoreInUse(t *testing.T) { // S4, S32
 	if export.Store != "team" || !slices.Equal(export.Ancestors, []string{local.ID()}) {
 		t.Errorf("ID %s, ancestors %v", export.Store, export.Ancestors)
 	}
-	imported := made(t)
+	imported := newStore(t)
 	keys, err := merged.ExportKeys(ctx)
 	must(t, err, imported.Import(ctx, export, keys))
 	for _, s := range []*store.Store{merged, imported} {
@@ -92,7 +69,8 @@ func TestMoveIntoAStoreInUse(t *testing.T) { // S4, S32
 }
 
 func TestMoveThatIsRefusedChangesNothing(t *testing.T) { // S57
-	dest := deployed(t, made(t), "taken")
+	t.Parallel()
+	dest := deployed(t, newStore(t), "taken")
 	before := stacksOf(t, dest)
 	for name, spoil := range map[string]func(locked) error{
 		"a lock":         func(locked) error { return nil },
@@ -103,106 +81,73 @@ func TestMoveThatIsRefusedChangesNothing(t *testing.T) { // S57
 			return errors.Join(l.Write(ctx, l.Fence, func(tx record.Tx) error { return tx.PutRecord(&r, record.Step{Name: "s"}) }), l.release())
 		},
 	} {
-		for _, source := range []store.Place{folder(made(t)), newShared(t).place(t)} {
-			must(t, spoil(lock(t, at(t, source), "a")))
+		for _, source := range []store.Place{folder(newStore(t)), newShared(t).place(t)} {
+			must(t, spoil(lock(t, openPlace(t, source), "a")))
 			if move(t, source, folder(dest)) == nil {
 				t.Fatalf("moved in spite of %s", name)
 			}
-			deployed(t, at(t, source), "later")
+			deployed(t, openPlace(t, source), "later")
 		}
 	}
 	if move(t, folder(dest), folder(dest)) == nil {
 		t.Error("moved a store onto itself")
 	}
-	wantStacks(t, at(t, folder(dest)), before)
+	wantStacks(t, openPlace(t, folder(dest)), before)
 }
 
 func TestMoveContinuesAfterAnyFailedWrite(t *testing.T) { // S57
-	for failAt := int32(1); ; failAt++ {
-		from, to := newShared(t), emptyShared(t)
-		want := stacksOf(t, deployed(t, from.machine(t), "a", "b"))
+	t.Parallel()
+	original := newShared(t)
+	want := stacksOf(t, deployed(t, original.machine(t), "a", "b"))
+	// moveUntil lets a number of writes through, and returns how many were tried.
+	moveUntil := func(t *testing.T, allowed int32) (from, to shared, tried int32, err error) {
+		from, to = emptyShared(t), emptyShared(t)
+		must(t, os.CopyFS(string(from.Folder), os.DirFS(string(original.Folder))))
 		var writes atomic.Int32
 		fail := func(write bool, key string) error {
-			if write && !strings.HasPrefix(key, "probes/") && writes.Add(1) >= failAt {
+			if write && !strings.HasPrefix(key, "probes/") && writes.Add(1) > allowed {
 				return bucket.ErrRejected
 			}
 			return nil
 		}
-		if move(t, shared{from.Folder, fail}.place(t), shared{to.Folder, fail}.place(t)) == nil {
-			return
-		}
-		if openError(to.place(t)) == nil { // then it must be complete, and the only one
-			wantStacks(t, to.machine(t), want)
-			wantError(t, openError(from.place(t)), record.ErrMoved)
-		}
-		must(t, move(t, from.place(t), to.place(t)))
-		wantStacks(t, to.machine(t), want)
+		err = move(t, shared{from.Folder, fail}.place(t), shared{to.Folder, fail}.place(t))
+		return from, to, writes.Load(), err
 	}
-}
-
-func TestRestoreReplaysUpToATime(t *testing.T) { // S4
-	team, then := newShared(t), time.Now().Add(-time.Hour)
-	s := deployed(t, team.machine(t), "a")
-	want := stacksOf(t, s)
-	for _, entry := range team.files(t, "log/*/*") {
-		must(t, os.Chtimes(entry, then, then))
-	}
-	must(t, lock(t, deployed(t, s, "b"), "a").drop("a"))
-	for _, to := range []store.Place{emptyShared(t).place(t), {Dir: t.TempDir()}} {
-		restore := func(until time.Time) error {
-			_, err := store.Restore(ctx, team.place(t), to, until, t.Logf)
-			return err
-		}
-		if restore(then.Add(-time.Minute)) == nil {
-			t.Fatal("restored an empty store")
-		}
-		must(t, restore(then.Add(time.Minute)))
-		if restore(time.Now()) == nil {
-			t.Error("restored over a store")
-		}
-		restored := at(t, to)
-		wantStacks(t, restored, want)
-		e := decoded(t, exported(t, restored))
-		if e.Store == s.ID() || !slices.Equal(e.Ancestors, []string{s.ID()}) || hashIn(t, restored, "a") != hashIn(t, s, "a") {
-			t.Errorf("ID %s, ancestors %v, or another key", e.Store, e.Ancestors)
-		}
-	}
-}
-
-func TestCopiedStoreNeverUsesAnotherKey(t *testing.T) { // S32
-	original, other := deployed(t, made(t), "a"), made(t)
-	must(t, other.Close(), os.Remove(dbFile(other.Dir())))
-	_, err := original.Backup(ctx, dbFile(other.Dir()), "")
+	_, _, all, err := moveUntil(t, math.MaxInt32)
 	must(t, err)
-	copied := at(t, folder(other))
-	if hashIn(t, copied, "a") != "" {
-		t.Error("it compares secrets with the folder's key")
+	for allowed := range all {
+		t.Run(fmt.Sprint(allowed), func(t *testing.T) {
+			t.Parallel()
+			from, to, _, err := moveUntil(t, allowed)
+			wantError(t, err, bucket.ErrRejected)
+			if openError(to.place(t)) == nil { // then it must be complete, and the only one
+				wantStacks(t, to.machine(t), want)
+				wantError(t, openError(from.place(t)), record.ErrMoved)
+			}
+			must(t, move(t, from.place(t), to.place(t)))
+			wantStacks(t, to.machine(t), want)
+		})
 	}
-	own, ownErr := copied.ExportKeys(ctx)
-	right, rightErr := original.ExportKeys(ctx)
-	must(t, ownErr, rightErr, os.WriteFile(filepath.Join(other.Dir(), "hash.key"), append(own, right...), 0o600))
-	if hashIn(t, copied, "a") != hashIn(t, original, "a") {
-		t.Error("it ignores the appended key")
+}
+
+func TestMoveThatLosesARaceForAStackKeepsBoth(t *testing.T) { // S57
+	t.Parallel()
+	local, team := deployed(t, newStore(t), "a"), newShared(t)
+	want, other := stacksOf(t, local), team.machine(t)
+	var lockErr error
+	wantError(t, move(t, folder(local), team.beforeAppend(1, func() { lockErr = tryLock(other, "a") }).place(t)), store.ErrStackExists)
+	if must(t, lockErr); stacksOf(t, other)[0].Hold == nil {
+		t.Error("the move replaced the other stack")
 	}
+	wantStacks(t, openStore(t, local.Dir(), store.Options{ReadOnly: true}), want)
 }
 
 func TestMoveTakesEmergencyFilesAlong(t *testing.T) { // S36
-	local, dest := made(t), store.Place{Dir: t.TempDir()}
+	t.Parallel()
+	local, dest := newStore(t), store.Place{Dir: t.TempDir()}
 	_, err := local.Emergency(evidence("A"))
 	must(t, err, move(t, folder(local), dest))
-	if got := kept(t, at(t, dest)); len(got) != 1 {
+	if got := importedEvidence(t, openPlace(t, dest)); len(got) != 1 {
 		t.Errorf("the new store has the evidence %q", got)
 	}
-}
-
-// An entry that was put back from a backup has a new time.
-func TestRestoreReadsPastARepairedEntry(t *testing.T) {
-	team, then, to := newShared(t), time.Now().Add(-time.Hour), store.Place{Dir: t.TempDir()}
-	want := stacksOf(t, deployed(t, team.machine(t), "a"))
-	for _, entry := range slices.Delete(team.files(t, "log/*/*"), 1, 2) {
-		must(t, os.Chtimes(entry, then, then))
-	}
-	_, err := store.Restore(ctx, team.place(t), to, then.Add(time.Minute), t.Logf)
-	must(t, err)
-	wantStacks(t, at(t, to), want)
 }

@@ -11,7 +11,7 @@ import (
 // NFS refuses an exclusive lock on a read-only file, so a writer would never notice a waiting reader there.
 func TestTheWaitFileIsOpenedForWriting(t *testing.T) {
 	dir := t.TempDir()
-	watcher, err := unix.InotifyInit1(unix.IN_CLOEXEC)
+	watcher, err := unix.InotifyInit1(unix.IN_CLOEXEC | unix.IN_NONBLOCK)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -20,9 +20,6 @@ func TestTheWaitFileIsOpenedForWriting(t *testing.T) {
 		t.Fatal(err)
 	}
 	newSession(dir, time.Second).pause()
-	if n, err := unix.Poll([]unix.PollFd{{Fd: int32(watcher), Events: unix.POLLIN}}, 60_000); n != 1 {
-		t.Fatalf("%s was not opened: %v", waitName, err)
-	}
 	event := make([]byte, 4096)
 	if _, err := unix.Read(watcher, event); err != nil {
 		t.Fatal(err)

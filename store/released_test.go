@@ -26,11 +26,13 @@ func readReleased(t *testing.T, name string) []byte {
 
 // A store of the first release exports the same data, byte for byte, and its plans can be read.
 func TestAReleasedStoreOpensWhole(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	z, err := gzip.NewReader(bytes.NewReader(readReleased(t, "store.db.gz")))
 	must(t, err)
 	db, err := io.ReadAll(z)
-	must(t, err, os.WriteFile(filepath.Join(dir, "store.db"), db, 0o600), os.WriteFile(filepath.Join(dir, "hash.key"), readReleased(t, "hash.key"), 0o600))
+	must(t, err, os.WriteFile(filepath.Join(dir, "store.db"), db, 0o600),
+		os.WriteFile(filepath.Join(dir, "hash.key"), readReleased(t, "hash.key"), 0o600))
 	s, err := store.Open(dir, store.Options{})
 	must(t, err)
 	defer s.Close()
@@ -67,6 +69,7 @@ func TestAReleasedStoreOpensWhole(t *testing.T) {
 
 // A plan file of the first release is read, with its verdicts.
 func TestAReleasedPlanIsRead(t *testing.T) {
+	t.Parallel()
 	p, err := plan.Decode(readReleased(t, "plan.json"))
 	must(t, err)
 	if it := p.Item("CheckoutRole", 0); it == nil || it.Action != plan.Reclaim || it.Finding == nil || it.Finding.Verdict != "ours" {

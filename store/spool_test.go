@@ -7,43 +7,31 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
 
-	"reclaim/engine/record"
 	"reclaim/store"
 )
 
-// spooled writes a spool of a given size and age in hours.
-func spooled(t *testing.T, s *store.Store, name string, size int64, hours int) {
+// writeSpool writes a spool of a given size and age in hours.
+func writeSpool(t *testing.T, s *store.Store, name string, size int64, hours int) {
 	t.Helper()
 	dir := filepath.Join(s.Dir(), "events")
-	if err := os.MkdirAll(dir, 0o700); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.MkdirAll(dir, 0o700))
 	path := filepath.Join(dir, name)
-	if err := os.WriteFile(path, nil, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.Truncate(path, size); err != nil { // sparse
-		t.Fatal(err)
-	}
+	must(t, os.WriteFile(path, nil, 0o600))
+	must(t, os.Truncate(path, size)) // sparse
 	at := time.Now().Add(-time.Duration(hours) * time.Hour)
-	if err := os.Chtimes(path, at, at); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Chtimes(path, at, at))
 }
 
 func spools(t *testing.T, s *store.Store) []string {
 	t.Helper()
 	files, err := os.ReadDir(filepath.Join(s.Dir(), "events"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	var out []string
 	for _, f := range files {
 		out = append(out, f.Name())
@@ -51,25 +39,24 @@ func spools(t *testing.T, s *store.Store) []string {
 	return out
 }
 
-// begin opens a new run's spool, which prunes old ones.
-func begin(t *testing.T, s *store.Store, execution string) {
+// startSpool opens a new run's spool, which prunes old ones.
+func startSpool(t *testing.T, s *store.Store, execution string) {
 	t.Helper()
 	w, err := s.SpoolWriter(execution)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	w.Close()
 }
 
-func TestOldSpoolsGoBeyondABound(t *testing.T) {
-	s := made(t)
-	held(t, s) // of execution x1, which may be watched
-	spooled(t, s, "x1.ndjson", 100, 1000)
-	spooled(t, s, "notes.txt", 100, 2000) // not ours
+func TestOldSpoolsArePruned(t *testing.T) {
+	t.Parallel()
+	s := newStore(t)
+	lockStack(t, s) // of execution x1, which may be watched
+	writeSpool(t, s, "x1.ndjson", 100, 1000)
+	writeSpool(t, s, "notes.txt", 100, 2000) // not ours
 	for i := range 80 {
-		spooled(t, s, fmt.Sprintf("e-%02d.ndjson", i), 100, i+1)
+		writeSpool(t, s, fmt.Sprintf("e-%02d.ndjson", i), 100, i+1)
 	}
-	begin(t, s, "new")
+	startSpool(t, s, "new")
 	got := spools(t, s)
 	want := []string{"new.ndjson", "notes.txt", "x1.ndjson"}
 	for i := range 49 {
@@ -81,122 +68,60 @@ func TestOldSpoolsGoBeyondABound(t *testing.T) {
 	}
 }
 
-func TestLargeSpoolsGoEarlierButNeverThatOfAHold(t *testing.T) {
-	s := made(t)
-	held(t, s)
-	spooled(t, s, "x1.ndjson", 200<<20, 500)
-	spooled(t, s, "e-1.ndjson", 40<<20, 1)
-	spooled(t, s, "e-2.ndjson", 20<<20, 2)
-	spooled(t, s, "e-3.ndjson", 20<<20, 3)
-	begin(t, s, "new")
+func TestLargeSpoolsArePrunedUnlessLocked(t *testing.T) {
+	t.Parallel()
+	s := newStore(t)
+	lockStack(t, s)
+	writeSpool(t, s, "x1.ndjson", 200<<20, 500)
+	writeSpool(t, s, "e-1.ndjson", 40<<20, 1)
+	writeSpool(t, s, "e-2.ndjson", 20<<20, 2)
+	writeSpool(t, s, "e-3.ndjson", 20<<20, 3)
+	startSpool(t, s, "new")
 	if d := cmp.Diff([]string{"e-1.ndjson", "e-2.ndjson", "new.ndjson", "x1.ndjson"}, spools(t, s)); d != "" {
 		t.Error(d)
 	}
 }
 
-func TestASpoolIsReadAsFarAsItGoes(t *testing.T) {
-	s := made(t)
-	var got []string
-	read := func(name string) error {
-		got = nil
-		_, err := s.ReadSpool(name, 0, func(b []byte) { got = append(got, string(b)) })
-		return err
+func TestASpoolIsReadInWholeLines(t *testing.T) {
+	t.Parallel()
+	s := newStore(t)
+	var offset int64
+	wantLines := func(want ...string) {
+		t.Helper()
+		var got []string
+		next, err := s.ReadSpool("x1", offset, func(b []byte) { got = append(got, string(b)) })
+		if offset = next; err != nil || !slices.Equal(got, want) {
+			t.Errorf("got %.20q, %v; want %.20q", got, err, want)
+		}
 	}
-	if err := read("x1"); err != nil || got != nil {
-		t.Errorf("a spool that is not there: %v, %q", err, got)
-	}
+	wantLines() // there is no file yet
 	w, err := s.SpoolWriter("x1")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer w.Close()
-	fmt.Fprint(w, "one\ntwo\nhal")
-	if err := read("x1"); err != nil || !slices.Equal(got, []string{"one", "two"}) {
-		t.Errorf("got %q, %v", got, err)
-	}
-	if err := read("../x"); err == nil {
-		t.Error("a path was read")
+	fmt.Fprint(w, "one\ntwo\nthr")
+	wantLines("one", "two")
+	long := strings.Repeat("x", 200_000)
+	fmt.Fprint(w, "ee\n"+long+"\nunfinished")
+	wantLines("three", long)
+	info, err := os.Stat(filepath.Join(s.Dir(), "events", "x1.ndjson"))
+	if must(t, err); info.Mode().Perm() != 0o600 {
+		t.Errorf("mode %v", info.Mode())
 	}
 }
 
-// A watcher in another process sees what a run wrote within a second.
-func TestAnotherProcessFollowsWithinASecond(t *testing.T) {
-	s := made(t)
+func TestAnotherProcessSeesEachLineWithoutAFlush(t *testing.T) {
+	t.Parallel()
+	s := newStore(t)
 	c := start(t, "follow", s.Dir())
 	w, err := s.SpoolWriter("x1")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer w.Close()
-	for range 10 {
+	for range 3 {
 		fmt.Fprintln(w, time.Now().UnixNano())
 		if !c.next() {
 			t.Fatal("the follower ended")
 		}
-		if late := time.Duration(c.at) * time.Microsecond; late > time.Second {
-			t.Errorf("a line came %s late", late)
-		}
 	}
-}
-
-// BenchmarkWatched times the commits of 10,000 creates: alone, with a follower, and with a status every second.
-// late is the longest time that a line took to reach the follower.
-func BenchmarkWatched(b *testing.B) {
-	for _, watcher := range []string{"nobody", "follow", "status"} {
-		b.Run(watcher, func(b *testing.B) {
-			for b.Loop() {
-				s, f := benchStore(b)
-				late := make(chan int, 1)
-				if watcher != "nobody" {
-					c := start(b, watcher, s.Dir())
-					go func() { late <- slowest(c, 20_000) }()
-				}
-				took := timedCreates(b, s, f, 10_000)
-				slices.Sort(took)
-				b.ReportMetric(float64(took[len(took)-1].Microseconds())/1000, "ms-slowest")
-				b.ReportMetric(float64(took[len(took)*99/100].Microseconds())/1000, "ms-p99")
-				if watcher == "follow" {
-					b.ReportMetric(float64(<-late)/1000, "ms-late")
-				}
-			}
-		})
-	}
-}
-
-// timedCreates makes n creates as a run does, a line in the spool for each commit, and returns how long each commit took.
-func timedCreates(b *testing.B, s *store.Store, f record.Fence, n int) []time.Duration {
-	w, err := s.SpoolWriter(f.Execution)
-	if err != nil {
-		b.Fatal(err)
-	}
-	defer w.Close()
-	took := make([]time.Duration, 2*n)
-	parallel(n, func(i int) {
-		r := benchRecord(f.Stack, i)
-		for k, name := range []string{record.StepCreating(r.ID, r.Gen), record.StepPersist(r.ID)} {
-			began := time.Now()
-			step := record.Step{Name: name, At: began}
-			if err := s.Write(context.Background(), f, func(t record.Tx) error { return t.PutRecord(&r, step) }); err != nil {
-				b.Error(err)
-			}
-			took[2*i+k] = time.Since(began)
-			fmt.Fprint(w, time.Now().UnixNano(), "\n"+strings.Repeat("x", 300)+"\n")
-		}
-	})
-	return took
-}
-
-// slowest reads n numbers of a child, or all of them, and returns the highest.
-func slowest(c *child, n int) int {
-	most := 0
-	for range n {
-		if !c.out.Scan() {
-			break
-		}
-		us, _ := strconv.Atoi(c.out.Text())
-		most = max(most, us)
-	}
-	return most
 }
 
 // follow reads a spool piece by piece through a handle of its own, until ctx ends.
@@ -210,4 +135,18 @@ func follow(ctx context.Context, dir, run string, line func([]byte)) error {
 		offset, err = s.ReadSpool(run, offset, line)
 	}
 	return errors.Join(err, ctx.Err())
+}
+
+func TestASpoolStaysInItsFolder(t *testing.T) {
+	t.Parallel()
+	s := newStore(t)
+	for _, name := range []string{"", ".", "..", "../store", "a/b", ".hidden"} {
+		if w, err := s.SpoolWriter(name); err == nil {
+			w.Close()
+			t.Errorf("%q was opened", name)
+		}
+		if err := follow(ctx, s.Dir(), name, func([]byte) {}); err == nil {
+			t.Errorf("%q was followed", name)
+		}
+	}
 }

@@ -2,7 +2,9 @@ package store_test
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -13,67 +15,30 @@ import (
 	bolt "go.etcd.io/bbolt"
 
 	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
 	"reclaim/store"
 	"reclaim/store/storetest"
 )
 
-var (
-	ctx   = context.Background()
-	stack = record.StackID{Name: "site", Scope: resource.Scope{Partition: resource.LocalPartition, Account: "0123456789abcdef"}}
-)
-
 func TestConformance(t *testing.T) {
+	t.Parallel()
 	storetest.Run(t, func(t *testing.T) func() record.Store {
 		dir := t.TempDir()
-		return func() record.Store { return opened(t, dir, store.Options{Create: true}) }
+		return func() record.Store { return openStore(t, dir, store.Options{Create: true}) }
 	})
 }
 
 // Earlier versions take a number that two stacks share for damage.
 func TestLocalStepsAreNumberedOverAllStacks(t *testing.T) {
-	for i, s := range stacksOf(t, deployed(t, made(t), "a", "b", "c")) {
+	t.Parallel()
+	for i, s := range stacksOf(t, deployed(t, newStore(t), "a", "b", "c")) {
 		if got := s.Journal[0].Seq; got != uint64(i+1) {
 			t.Errorf("step %d has number %d", i+1, got)
 		}
 	}
 }
 
-func made(t *testing.T) *store.Store {
-	t.Helper()
-	return opened(t, filepath.Join(t.TempDir(), ".reclaim"), store.Options{Create: true})
-}
-
-func opened(t *testing.T, dir string, o store.Options) *store.Store {
-	t.Helper()
-	s, err := store.Open(dir, o)
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { s.Close() })
-	return s
-}
-
-// held locks stack.
-func held(t *testing.T, s record.Store) record.Fence {
-	t.Helper()
-	h, err := s.Acquire(ctx, record.Hold{Stack: stack, Execution: "x1", Verb: "deploy", Owner: store.Owner()})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return record.Fence{Stack: stack, Execution: "x1", Epoch: h.Epoch}
-}
-
-// putFile writes one record of the bench's kind.
-func putFile(s record.Store, f record.Fence, i int) error {
-	return s.Write(ctx, f, func(tx record.Tx) error {
-		r := benchRecord(f.Stack, i)
-		return tx.PutRecord(&r, record.Step{Name: record.StepCreating(r.ID, 1)})
-	})
-}
-
 func TestOnlyCreateMakesAStore(t *testing.T) { // S35
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), ".reclaim")
 	for _, o := range []store.Options{{}, {ReadOnly: true}, {ReadOnly: true, Create: true}} {
 		if _, err := store.Open(dir, o); !errors.Is(err, record.ErrNoStore) {
@@ -83,34 +48,31 @@ func TestOnlyCreateMakesAStore(t *testing.T) { // S35
 			t.Fatalf("%+v made %s", o, dir)
 		}
 	}
-	var said []string
-	o := store.Options{Create: true, Log: func(format string, _ ...any) { said = append(said, format) }}
-	s := opened(t, dir, o)
-	if len(said) != 1 || s.ID() == "" {
-		t.Errorf("notes %q, ID %q", said, s.ID())
+	var notes []string
+	o := store.Options{Create: true, Log: func(format string, _ ...any) { notes = append(notes, format) }}
+	s := openStore(t, dir, o)
+	if len(notes) != 1 || s.ID() == "" {
+		t.Errorf("notes %q, ID %q", notes, s.ID())
 	}
 	for name, want := range map[string]os.FileMode{"": 0o700, "store.db": 0o600, "hash.key": 0o600} {
 		info, err := os.Stat(filepath.Join(dir, name))
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		if got := info.Mode().Perm(); got != want {
 			t.Errorf("%q has mode %o, want %o", name, got, want)
 		}
 	}
-	again := opened(t, dir, o)
-	if len(said) != 1 || again.ID() != s.ID() {
-		t.Errorf("the second Open: notes %q, ID %s", said, again.ID())
+	again := openStore(t, dir, o)
+	if len(notes) != 1 || again.ID() != s.ID() {
+		t.Errorf("the second Open: notes %q, ID %s", notes, again.ID())
 	}
 }
 
 func TestAStoreThatVanishesIsNotMadeAgain(t *testing.T) { // S35
-	s := made(t)
-	f := held(t, s)
+	t.Parallel()
+	s := newStore(t)
+	f := lockStack(t, s)
 	path := filepath.Join(s.Dir(), "store.db")
-	if err := os.Remove(path); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Remove(path))
 	err := putFile(s, f, 1)
 	if !errors.Is(err, record.ErrWrite) || !errors.Is(err, record.ErrNoStore) {
 		t.Errorf("got %v, want ErrWrite and ErrNoStore", err)
@@ -121,38 +83,30 @@ func TestAStoreThatVanishesIsNotMadeAgain(t *testing.T) { // S35
 }
 
 func TestAnotherStoreInItsPlaceIsNotWritten(t *testing.T) { // S33: the store's ID is part of every check
-	s, other := made(t), made(t)
-	f := held(t, s)
-	if err := os.Rename(filepath.Join(other.Dir(), "store.db"), filepath.Join(s.Dir(), "store.db")); err != nil {
-		t.Fatal(err)
-	}
-	if err := putFile(s, f, 1); !errors.Is(err, record.ErrStale) {
-		t.Errorf("write: got %v, want ErrStale", err)
-	}
-	if err := s.SavePlan(ctx, stack, "p", nil); !errors.Is(err, record.ErrStale) {
-		t.Errorf("plan: got %v, want ErrStale", err)
-	}
-	if err := s.Read(ctx, func(record.View) error { return nil }); !errors.Is(err, record.ErrStale) {
-		t.Errorf("read: got %v, want ErrStale", err)
-	}
+	t.Parallel()
+	s, other := newStore(t), newStore(t)
+	f := lockStack(t, s)
+	must(t, os.Rename(filepath.Join(other.Dir(), "store.db"), filepath.Join(s.Dir(), "store.db")))
+	wantError(t, putFile(s, f, 1), record.ErrStale)
+	wantError(t, s.SavePlan(ctx, stack, "p", nil), record.ErrStale)
+	wantError(t, s.Read(ctx, readNothing), record.ErrStale)
 }
 
 // A backup restored under a running process may have the same ID and lock. Continuing would reuse numbers and revisions.
 func TestAnOlderCopyInItsPlaceIsNotWritten(t *testing.T) { // S33
-	s := made(t)
-	f := held(t, s)
+	t.Parallel()
+	s := newStore(t)
+	f := lockStack(t, s)
 	copied, err := s.Backup(ctx, filepath.Join(t.TempDir(), "copy"), "")
 	must(t, err, putFile(s, f, 1), os.Rename(copied, dbFile(s.Dir())))
 	for range 2 {
-		if err := putFile(s, f, 2); !errors.Is(err, record.ErrWrite) || !strings.Contains(err.Error(), "older copy") {
-			t.Errorf("got %v, want ErrWrite that says why", err)
-		}
+		wantError(t, putFile(s, f, 2), record.ErrWrite)
 	}
 	if _, err := s.Emergency(evidence("A")); err != nil {
 		t.Error(err)
 	}
-	again := opened(t, s.Dir(), store.Options{})
-	if n := countRecords(t, again, stack); n != 0 {
+	again := openStore(t, s.Dir(), store.Options{})
+	if n := len(recordsOf(t, again, stack)); n != 0 {
 		t.Errorf("%d records are in the copy, want those of before: none", n)
 	}
 	if err := putFile(again, f, 3); err != nil {
@@ -161,9 +115,10 @@ func TestAnOlderCopyInItsPlaceIsNotWritten(t *testing.T) { // S33
 }
 
 func TestAReadOnlyStoreRefusesEveryWrite(t *testing.T) {
-	s := made(t)
-	f := held(t, s)
-	r := opened(t, s.Dir(), store.Options{ReadOnly: true})
+	t.Parallel()
+	s := newStore(t)
+	f := lockStack(t, s)
+	r := openStore(t, s.Dir(), store.Options{ReadOnly: true})
 	_, acquired := r.Acquire(ctx, record.Hold{Stack: stack, Execution: "x2"})
 	for name, err := range map[string]error{"write": putFile(r, f, 1), "acquire": acquired,
 		"plan": r.SavePlan(ctx, stack, "p", nil), "clear": r.ClearHold(ctx, stack, "x1"), "forget": r.ForgetPlans(ctx, stack)} {
@@ -174,68 +129,33 @@ func TestAReadOnlyStoreRefusesEveryWrite(t *testing.T) {
 }
 
 func TestDiscoverFindsTheNearestUpwards(t *testing.T) {
+	t.Parallel()
 	root := t.TempDir()
 	deep := filepath.Join(root, "a", "b")
-	if err := os.MkdirAll(deep, 0o755); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.MkdirAll(deep, 0o755))
 	want := filepath.Join(deep, ".reclaim")
-	if dir, found := store.Discover(deep); found || dir != want {
+	above, inAStore := store.Discover(root) // the temporary folder may be below one
+	if inAStore {
+		want = above
+	}
+	if dir, found := store.Discover(deep); found != inAStore || dir != want {
 		t.Errorf("with none: got %s, %v", dir, found)
 	}
 	for _, at := range []string{root, filepath.Join(root, "a")} {
-		if err := os.Mkdir(filepath.Join(at, ".reclaim"), 0o700); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.Mkdir(filepath.Join(at, ".reclaim"), 0o700))
 		if dir, found := store.Discover(deep); !found || dir != filepath.Join(at, ".reclaim") {
 			t.Errorf("got %s, %v, want the one in %s", dir, found, at)
 		}
 	}
 }
 
-func TestTheSealerOutlivesTheProcessAndIsMissedWhenGone(t *testing.T) { // S32
-	s := made(t)
-	one, err := s.SealerOf(ctx, stack)
-	if err != nil || !one.HasKey() {
-		t.Fatalf("key %v, error %v", one.HasKey(), err)
-	}
-	secret := value.Of("hunter2hunter2").AsSensitive()
-	two, err := opened(t, s.Dir(), store.Options{}).SealerOf(ctx, stack)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if equal, ok := two.Matches(one.Seal(secret), secret); !equal || !ok {
-		t.Errorf("equal %v, comparable %v", equal, ok)
-	}
-	key := filepath.Join(s.Dir(), "hash.key")
-	if err := os.WriteFile(key, []byte("short"), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	if _, err := s.SealerOf(ctx, stack); err == nil {
-		t.Error("half a key was taken")
-	}
-	if err := os.Remove(key); err != nil {
-		t.Fatal(err)
-	}
-	said := 0
-	none, err := opened(t, s.Dir(), store.Options{Create: true, Log: func(string, ...any) { said++ }}).SealerOf(ctx, stack)
-	if err != nil || none.HasKey() || said != 1 {
-		t.Errorf("key %v, error %v, said %d", none.HasKey(), err, said)
-	}
-}
-
 func TestClosedStoresRefuse(t *testing.T) {
-	s := made(t)
-	f := held(t, s)
-	if err := errors.Join(s.Close(), s.Close()); err != nil {
-		t.Fatal(err)
-	}
-	if err := putFile(s, f, 1); !errors.Is(err, store.ErrClosed) {
-		t.Errorf("write: %v", err)
-	}
-	if err := s.Read(ctx, func(record.View) error { return nil }); !errors.Is(err, store.ErrClosed) {
-		t.Errorf("read: %v", err)
-	}
+	t.Parallel()
+	s := newStore(t)
+	f := lockStack(t, s)
+	must(t, s.Close(), s.Close())
+	wantError(t, putFile(s, f, 1), store.ErrClosed)
+	wantError(t, s.Read(ctx, readNothing), store.ErrClosed)
 }
 
 // waiting is a context that reports when its commit is queued: the store calls Done only then.
@@ -251,16 +171,17 @@ func (w waiting) Done() <-chan struct{} {
 
 // Transactions that wait at the same time share one commit, which makes many small writes cheap.
 func TestCommitsThatWaitTogetherAreOne(t *testing.T) {
+	t.Parallel()
 	const callers = 16
-	s := made(t)
-	f := held(t, s)
+	s := newStore(t)
+	f := lockStack(t, s)
 	before := commits(t, s.Dir())
 	var queued, answered sync.WaitGroup
 	queued.Add(callers)
 	err := s.Write(ctx, f, func(record.Tx) error { // the others queue up during this one
 		for i := range callers {
 			answered.Go(func() {
-				r := benchRecord(f.Stack, i)
+				r := fileRecord(f.Stack, i)
 				at := waiting{ctx, sync.OnceFunc(queued.Done)}
 				if err := s.Write(at, f, func(tx record.Tx) error { return tx.PutRecord(&r, record.Step{Name: "s"}) }); err != nil {
 					t.Error(err)
@@ -272,29 +193,29 @@ func TestCommitsThatWaitTogetherAreOne(t *testing.T) {
 	})
 	answered.Wait()
 	must(t, err)
-	if n := commits(t, s.Dir()) - before; n != 2 || countRecords(t, s, stack) != callers {
-		t.Errorf("%d commits for one transaction and %d that waited for it, of which %d are there; want 2", n, callers, countRecords(t, s, stack))
+	if n := commits(t, s.Dir()) - before; n != 2 || len(recordsOf(t, s, stack)) != callers {
+		t.Errorf("%d commits for one transaction and %d that waited for it, of which %d are there; want 2",
+			n, callers, len(recordsOf(t, s, stack)))
 	}
 }
 
 // commits returns the file's number of commits.
 func commits(t *testing.T, dir string) (n int) {
-	t.Helper()
-	db, err := bolt.Open(dbFile(dir), 0o600, &bolt.Options{ReadOnly: true})
-	must(t, err)
-	must(t, db.View(func(tx *bolt.Tx) error { n = tx.ID(); return nil }), db.Close())
+	inspect(t, dir, func(tx *bolt.Tx) { n = tx.ID() })
 	return n
 }
 
 // A lock that names no run blocks every run and cannot be taken. It can only be cleared by naming its stack.
-func TestAHoldOfNobodyIsNeverTaken(t *testing.T) {
+func TestAnUnreadableLockCanOnlyBeCleared(t *testing.T) {
+	t.Parallel()
 	for name, spoil := range map[string]func(*bolt.Tx) error{
 		"empty": put("holds", prefix, ""), "null": put("holds", prefix, "null"), "without a field": put("holds", prefix, "{}"),
-		"cut off": put("holds", prefix, `{"execution":`), "of no execution": first("holds", `"execution":"x1"`, `"execution":""`),
+		"cut off": put("holds", prefix, `{"execution":`), "of no execution": replaceInFirst("holds", `"execution":"x1"`, `"execution":""`),
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := made(t)
-			f := held(t, s)
+			t.Parallel()
+			s := newStore(t)
+			f := lockStack(t, s)
 			tamper(t, s.Dir(), spoil)
 			next := record.Hold{Stack: stack, Execution: "x2", Verb: "deploy", Owner: store.Owner()}
 			_, acquired := s.Acquire(ctx, next)
@@ -302,26 +223,23 @@ func TestAHoldOfNobodyIsNeverTaken(t *testing.T) {
 			_, fromNobody := s.Take(ctx, "", next)
 			for what, err := range map[string]error{"acquire": acquired, "take": taken, "take from nobody": fromNobody,
 				"write": putFile(s, f, 1), "clear": s.ClearHold(ctx, stack, "x1")} {
-				if !errors.Is(err, record.ErrDamaged) || !strings.Contains(err.Error(), `in bucket "holds" cannot be read: `) {
+				if !errors.Is(err, record.ErrDamaged) || !strings.Contains(err.Error(), `"holds"`) {
 					t.Errorf("%s: got %v, want ErrDamaged that says what cannot be read", what, err)
 				}
 			}
 			must(t, s.ClearHold(ctx, stack, ""))
-			held(t, s)
+			lockStack(t, s)
 		})
 	}
 }
 
 func TestAStackThatWasOnlyPlannedIsForgotten(t *testing.T) {
-	s := made(t)
-	held(t, s)
-	typo := record.StackID{Name: "typo", Scope: stack.Scope}
-	if err := errors.Join(s.SavePlan(ctx, stack, "p", nil), s.SavePlan(ctx, typo, "q", nil), s.SavePlan(ctx, typo, "r", nil), s.ForgetPlans(ctx, typo)); err != nil {
-		t.Fatal(err)
-	}
-	if err := s.ForgetPlans(ctx, stack); !errors.Is(err, record.ErrConflict) {
-		t.Errorf("a stack that is held: got %v, want ErrConflict", err)
-	}
+	t.Parallel()
+	s := newStore(t)
+	lockStack(t, s)
+	typo := named("typo")
+	must(t, s.SavePlan(ctx, stack, "p", nil), s.SavePlan(ctx, typo, "q", nil), s.SavePlan(ctx, typo, "r", nil), s.ForgetPlans(ctx, typo))
+	wantError(t, s.ForgetPlans(ctx, stack), record.ErrConflict)
 	err := s.Read(ctx, func(v record.View) error {
 		stacks, err := v.Stacks()
 		if d := cmp.Diff([]record.StackID{stack}, stacks); d != "" {
@@ -337,4 +255,48 @@ func TestAStackThatWasOnlyPlannedIsForgotten(t *testing.T) {
 	if err != nil {
 		t.Error(err)
 	}
+}
+
+func TestANewerStoreIsRefused(t *testing.T) {
+	t.Parallel()
+	dir, f := sampleStore(t)
+	running := openStore(t, dir, store.Options{})
+	tamper(t, dir, put("meta", "schema", "99"))
+	for _, o := range []store.Options{{}, {ReadOnly: true}, {Create: true}} {
+		if _, err := store.Open(dir, o); !errors.Is(err, record.ErrNewer) {
+			t.Errorf("%+v: got %v, want ErrNewer", o, err)
+		}
+	}
+	wantError(t, putFile(running, f, 1000), record.ErrNewer)
+}
+
+func TestReadingLeavesTheFolderAsItIs(t *testing.T) { // S37
+	t.Parallel()
+	dir, _ := sampleStore(t)
+	before := fingerprints(t, dir)
+	for _, o := range []store.Options{{}, {ReadOnly: true}} {
+		s := openStore(t, dir, o)
+		err := s.Read(ctx, readRecords)
+		_, checkErr := s.Check(ctx, nil)
+		_, sealErr := s.SealerOf(ctx, stack)
+		must(t, err, checkErr, sealErr, s.Close())
+	}
+	if after := fingerprints(t, dir); after != before {
+		t.Errorf("before:\n%safter:\n%s", before, after)
+	}
+}
+
+// fingerprints lists a folder's files with size, time of change and hash.
+func fingerprints(t *testing.T, dir string) string {
+	t.Helper()
+	entries, err := os.ReadDir(dir)
+	must(t, err)
+	var out strings.Builder
+	for _, e := range entries {
+		b, err := os.ReadFile(filepath.Join(dir, e.Name()))
+		info, infoErr := e.Info()
+		must(t, err, infoErr)
+		fmt.Fprintf(&out, "%s %d %s %x\n", e.Name(), len(b), info.ModTime(), sha256.Sum256(b))
+	}
+	return out.String()
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"syscall"
 	"testing"
@@ -17,33 +16,9 @@ import (
 	"reclaim/store/teamlog"
 )
 
-func tryLock(s *store.Store, name string) error {
-	_, err := s.Acquire(ctx, record.Hold{Stack: named(name), Execution: "x2"})
-	return err
-}
-
-func readNothing(record.View) error { return nil }
-
-func (s shared) wantEntries(t *testing.T, want int) {
-	t.Helper()
-	if got := len(s.files(t, "log/*/*")); got != want {
-		t.Errorf("the logs have %d entries, want %d", got, want)
-	}
-}
-
-// beforeAppend returns the store with a hook that runs once, before entry n of a log is written.
-func (s shared) beforeAppend(n int, hook func()) shared {
-	hook = sync.OnceFunc(hook)
-	return shared{s.Folder, func(write bool, key string) error {
-		if write && strings.HasSuffix(key, fmt.Sprintf("/%016x", n)) {
-			hook()
-		}
-		return nil
-	}}
-}
-
 // A lifecycle rule deletes the oldest entries first.
 func TestTeamExpiredLogIsNotAnEmptyStack(t *testing.T) { // S56
+	t.Parallel()
 	team := newShared(t)
 	run := lock(t, team.machine(t), "a")
 	for i := range 10 {
@@ -59,6 +34,7 @@ func TestTeamExpiredLogIsNotAnEmptyStack(t *testing.T) { // S56
 }
 
 func TestTeamDoesNotWriteIntoAGap(t *testing.T) { // S56
+	t.Parallel()
 	team := newShared(t)
 	laptop := deployed(t, team.machine(t), "a")
 	must(t, lock(t, team.machine(t), "a").put("Role"), os.Remove(team.files(t, "log/*/*")[4]))
@@ -67,6 +43,7 @@ func TestTeamDoesNotWriteIntoAGap(t *testing.T) { // S56
 }
 
 func TestTeamOpenProcessNoticesARollback(t *testing.T) { // S56
+	t.Parallel()
 	team := newShared(t)
 	ui := deployed(t, team.machine(t), "a")
 	must(t, os.Remove(team.files(t, "log/*/*")[3]))
@@ -76,6 +53,7 @@ func TestTeamOpenProcessNoticesARollback(t *testing.T) { // S56
 
 // One entry in a newer format would lock out everyone who has not updated.
 func TestTeamOpenProcessWritesOnlyTheStoresFormat(t *testing.T) {
+	t.Parallel()
 	team := newShared(t)
 	ui := team.machine(t)
 	for schema, want := range map[int]error{1: record.ErrOlder, 99: record.ErrNewer} {
@@ -87,6 +65,7 @@ func TestTeamOpenProcessWritesOnlyTheStoresFormat(t *testing.T) {
 }
 
 func TestTeamWriteThatRacesAMoveIsRefused(t *testing.T) { // S57
+	t.Parallel()
 	for _, write := range []func(*store.Store) error{
 		func(s *store.Store) error { return tryLock(s, "a") },
 		func(s *store.Store) error { return s.AddEvidence(ctx, record.Evidence{Stack: stack}) },
@@ -102,6 +81,7 @@ func TestTeamWriteThatRacesAMoveIsRefused(t *testing.T) { // S57
 }
 
 func TestTeamUnmountedFolderTakesNoWrites(t *testing.T) { // S54
+	t.Parallel()
 	team := newShared(t)
 	run, root := lock(t, team.machine(t), "a"), string(team.Folder)
 	must(t, os.Rename(root, root+".away"), os.Mkdir(root, 0o700))
@@ -112,22 +92,24 @@ func TestTeamUnmountedFolderTakesNoWrites(t *testing.T) { // S54
 
 // Otherwise the user is advised to forget a record that the team still has.
 func TestTeamCopyWithADamagedRecordIsDownloadedAgain(t *testing.T) {
+	t.Parallel()
 	laptop := newShared(t).place(t)
-	s := deployed(t, at(t, laptop), "a")
+	s := deployed(t, openPlace(t, laptop), "a")
 	want := stacksOf(t, s)
 	must(t, s.Close())
 	tamper(t, laptop.Dir, flip("records", 40))
-	wantStacks(t, at(t, laptop), want)
+	wantStacks(t, openPlace(t, laptop), want)
 }
 
 func TestTeamCommitCountsWhenTheCopyCannotBeWritten(t *testing.T) { // S54
+	t.Parallel()
 	team, dir := newShared(t), t.TempDir()
 	var blocker *os.File
 	place := team.beforeAppend(2, func() {
 		blocker, _ = os.Open(dbFile(dir))
 		syscall.Flock(int(blocker.Fd()), syscall.LOCK_EX)
 	}).place(t)
-	run := lock(t, opened(t, dir, store.Options{Team: place.Team, LockWait: time.Millisecond}), "a")
+	run := lock(t, openStore(t, dir, store.Options{Team: place.Team, LockWait: time.Millisecond}), "a")
 	must(t, run.release(), syscall.Flock(int(blocker.Fd()), syscall.LOCK_UN), blocker.Close())
 	unlocked := func(v record.View) error {
 		if _, found, err := v.Hold(run.Stack); !found {
@@ -142,6 +124,7 @@ func TestTeamCommitCountsWhenTheCopyCannotBeWritten(t *testing.T) { // S54
 
 // Its heartbeats would overwrite those of the new run, which would then look dead.
 func TestTeamRunStopsItsHeartbeatAfterATakeover(t *testing.T) {
+	t.Parallel()
 	team := newShared(t)
 	var beats atomic.Int32
 	place := shared{team.Folder, func(write bool, key string) error {
@@ -151,7 +134,7 @@ func TestTeamRunStopsItsHeartbeatAfterATakeover(t *testing.T) {
 		return nil
 	}}.place(t)
 	place.Team.Heartbeat = time.Millisecond
-	old := lock(t, at(t, place), "a")
+	old := lock(t, openPlace(t, place), "a")
 	must(t, team.machine(t).ClearHold(ctx, old.Stack, old.Execution))
 	for beats.Store(0); decoded(t, exported(t, old.Store)).Stacks[0].Hold != nil; time.Sleep(time.Millisecond) {
 		if beats.Load() > 5 {
@@ -161,24 +144,8 @@ func TestTeamRunStopsItsHeartbeatAfterATakeover(t *testing.T) {
 }
 
 func TestTeamRefreshDuringARunSeesOtherStacks(t *testing.T) {
+	t.Parallel()
 	team := newShared(t)
 	ui := lock(t, team.machine(t), "a")
 	wantStacks(t, ui.Store, stacksOf(t, deployed(t, team.machine(t), "b")))
-}
-
-func TestJobLogThatIsCutOffYieldsItsWholeEvidence(t *testing.T) { // S36
-	team := newShared(t)
-	log := "+ reclaim deploy 2>&1 | tee >(grep RECLAIM-EVIDENCE: >saved)\n"
-	runner := opened(t, t.TempDir(), store.Options{Team: team.place(t).Team, Log: func(f string, a ...any) { log += fmt.Sprintf(f+"\n", a...) }})
-	_, err := runner.Emergency(evidence("A", "B"))
-	must(t, err)
-	s := team.machine(t)
-	if _, err := s.ImportLog(ctx, strings.NewReader(log[:len(log)-20])); err == nil {
-		t.Error("the line that is cut off is not reported")
-	}
-	if got := stacksOf(t, s); len(got) != 1 || len(got[0].Evidence) != 1 {
-		t.Errorf("stored %+v, want the evidence of A", got)
-	}
-	_, err = s.ImportLog(ctx, strings.NewReader(log))
-	must(t, err)
 }

@@ -171,7 +171,8 @@ func (t *team) explain(err error) error {
 	switch {
 	case errors.Is(err, teamlog.ErrDiverged):
 		return fmt.Errorf("%w. Were objects in %s deleted or rolled back? Restore their newest versions. "+
-			"To accept a rollback of the whole store, save this machine's copy with state export --offline, then delete %s", err, t.URL, t.store.dir)
+			"To accept a rollback of the whole store, save this machine's copy with state export --offline, then delete %s",
+			err, t.URL, t.store.dir)
 	case errors.Is(err, teamlog.ErrCorrupt):
 		return fmt.Errorf("%w. Restore its previous version in %s", err, t.URL)
 	}

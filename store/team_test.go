@@ -2,164 +2,23 @@ package store_test
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
 
-	"github.com/google/go-cmp/cmp"
-
 	"reclaim/engine/record"
-	"reclaim/engine/resource"
 	"reclaim/store"
 	"reclaim/store/bucket"
 	"reclaim/store/storetest"
 	"reclaim/store/teamlog"
 )
 
-// shared is a team store in a folder. before sees every request and may fail it.
-type shared struct {
-	bucket.Folder
-	before func(write bool, key string) error
-}
-
-func (s shared) hook(write bool, key string) error {
-	if s.before == nil {
-		return nil
-	}
-	return s.before(write, key)
-}
-
-func (s shared) Create(ctx context.Context, key string, body []byte) error {
-	if err := s.hook(true, key); err != nil {
-		return err
-	}
-	return s.Folder.Create(ctx, key, body)
-}
-
-func (s shared) Swap(ctx context.Context, key, tag string, body []byte) error {
-	if err := s.hook(true, key); err != nil {
-		return err
-	}
-	return s.Folder.Swap(ctx, key, tag, body)
-}
-
-func (s shared) Get(ctx context.Context, key string) (bucket.Object, error) {
-	if err := s.hook(false, key); err != nil {
-		return bucket.Object{}, err
-	}
-	return s.Folder.Get(ctx, key)
-}
-
-func emptyShared(t *testing.T) shared { return shared{Folder: bucket.Folder(t.TempDir())} }
-
-func newShared(t *testing.T) shared {
-	s := emptyShared(t)
-	must(t, s.Create(ctx, "hash.key", []byte(strings.Repeat("ab", 32))))
-	s.setManifest(t, "team", 2)
-	return s
-}
-
-func (s shared) setManifest(t *testing.T, id string, schema int) {
-	must(t, os.WriteFile(string(s.Folder)+"/store.json", fmt.Appendf(nil, `{"reclaimStore": 1, "schema": %d, "id": %q}`, schema, id), 0o600))
-}
-
-// place is the store as a new machine sees it.
-func (s shared) place(t *testing.T) store.Place {
-	return store.Place{Dir: t.TempDir(), Team: &store.Team{URL: "file://" + string(s.Folder), Bucket: s, Wait: time.Minute}}
-}
-
-func (s shared) machine(t *testing.T) *store.Store { t.Helper(); return at(t, s.place(t)) }
-
-func (s shared) files(t *testing.T, pattern string) []string {
-	files, err := filepath.Glob(filepath.Join(string(s.Folder), pattern))
-	must(t, err)
-	return files
-}
-
-func at(t *testing.T, p store.Place) *store.Store {
-	t.Helper()
-	return opened(t, p.Dir, store.Options{Team: p.Team})
-}
-
-func openError(p store.Place) error {
-	s, err := store.Open(p.Dir, store.Options{Team: p.Team})
-	if err == nil {
-		s.Close()
-	}
-	return err
-}
-
-func wantError(t *testing.T, err, want error) {
-	t.Helper()
-	if !errors.Is(err, want) {
-		t.Fatalf("got %v, want %v", err, want)
-	}
-}
-
-func wantClaimed(t *testing.T, err error, by string) {
-	t.Helper()
-	if claimed, ok := errors.AsType[*record.ClaimedError](err); !ok || claimed.By.Name != by {
-		t.Fatalf("got %v, want a claim of %s", err, by)
-	}
-}
-
-func named(name string) record.StackID { return record.StackID{Name: name, Scope: stack.Scope} }
-
-// locked is a run that has locked a stack.
-type locked struct {
-	*store.Store
-	record.Fence
-}
-
-func lock(t *testing.T, s *store.Store, name string) locked {
-	t.Helper()
-	h, err := s.Acquire(ctx, record.Hold{Stack: named(name), Execution: "x1", Owner: store.Owner()})
-	must(t, err)
-	return locked{s, record.Fence{Stack: h.Stack, Execution: h.Execution, Epoch: h.Epoch}}
-}
-
-func (l locked) put(id string) error {
-	r := record.Record{Stack: l.Stack, ID: id, Gen: 1, Type: "T", Status: record.Made, Key: resource.Key{"Name": id}, Claim: id}
-	return l.Write(ctx, l.Fence, func(tx record.Tx) error { return tx.PutRecord(&r, record.Step{Name: "put"}) })
-}
-
-func (l locked) drop(id string) error {
-	r := record.Record{Stack: l.Stack, ID: id, Gen: 1, Rev: 1}
-	return l.Write(ctx, l.Fence, func(tx record.Tx) error { return tx.DropRecord(&r, nil, record.Step{Name: "drop"}) })
-}
-
-func (l locked) release() error {
-	return l.Release(ctx, l.Fence, record.Execution{Stack: l.Stack, ID: l.Execution})
-}
-
-// stacksOf refreshes and checks a store, and returns its content.
-func stacksOf(t *testing.T, s *store.Store) []record.StackExport {
-	t.Helper()
-	must(t, s.Refresh(ctx))
-	if flaws, err := s.Check(ctx, nil); err != nil || len(flaws) > 0 {
-		t.Errorf("check: %v, %+v", err, flaws)
-	}
-	stacks := decoded(t, exported(t, s)).Stacks
-	for i := range stacks {
-		stacks[i].KeyID = ""
-	}
-	return stacks
-}
-
-func wantStacks(t *testing.T, s *store.Store, want []record.StackExport) {
-	t.Helper()
-	if d := cmp.Diff(want, stacksOf(t, s)); d != "" {
-		t.Error(d)
-	}
-}
-
 func TestTeamConformance(t *testing.T) { // S54
+	t.Parallel()
 	storetest.Run(t, func(t *testing.T) func() record.Store {
 		team := newShared(t)
 		return func() record.Store { return team.machine(t) }
@@ -167,6 +26,7 @@ func TestTeamConformance(t *testing.T) { // S54
 }
 
 func TestTeamDoesNotRefuseFromAnOldCopy(t *testing.T) { // S54
+	t.Parallel()
 	team := newShared(t)
 	first := lock(t, team.machine(t), "a")
 	must(t, first.put("Role"))
@@ -177,6 +37,7 @@ func TestTeamDoesNotRefuseFromAnOldCopy(t *testing.T) { // S54
 }
 
 func TestTeamLockCheckSeesATakeover(t *testing.T) { // S33
+	t.Parallel()
 	team := newShared(t)
 	old := lock(t, team.machine(t), "a")
 	must(t, team.machine(t).ClearHold(ctx, old.Stack, old.Execution))
@@ -190,6 +51,7 @@ func TestTeamLockCheckSeesATakeover(t *testing.T) { // S33
 }
 
 func TestTeamClaimsSurviveAnyOrderOfLogs(t *testing.T) { // S55
+	t.Parallel()
 	team := newShared(t)
 	late, s := team.machine(t), team.machine(t)
 	a, b := lock(t, s, "a"), lock(t, s, "b")
@@ -203,6 +65,7 @@ func TestTeamClaimsSurviveAnyOrderOfLogs(t *testing.T) { // S55
 }
 
 func TestTeamStaleRunLeavesANewerClaimAlone(t *testing.T) { // S55
+	t.Parallel()
 	team := newShared(t)
 	old, other := lock(t, team.machine(t), "a"), team.machine(t)
 	must(t, other.ClearHold(ctx, old.Stack, old.Execution), lock(t, other, "a").put("Role"))
@@ -215,6 +78,7 @@ func TestTeamStaleRunLeavesANewerClaimAlone(t *testing.T) { // S55
 }
 
 func TestTeamRoleLimitedToItsStackCannotCancelAClaim(t *testing.T) { // S55
+	t.Parallel()
 	team := newShared(t)
 	var deny atomic.Bool
 	limited := shared{team.Folder, func(write bool, key string) error {
@@ -231,6 +95,7 @@ func TestTeamRoleLimitedToItsStackCannotCancelAClaim(t *testing.T) { // S55
 }
 
 func TestTeamSnapshotsSaveRequests(t *testing.T) {
+	t.Parallel()
 	team := newShared(t)
 	run := lock(t, team.machine(t), "a")
 	must(t, run.put("Gone"))
@@ -253,9 +118,10 @@ func TestTeamSnapshotsSaveRequests(t *testing.T) {
 }
 
 func TestTeamRefusesAnotherHistory(t *testing.T) { // S56
+	t.Parallel()
 	team := newShared(t)
 	laptop := team.place(t)
-	run := lock(t, at(t, laptop), "a")
+	run := lock(t, openPlace(t, laptop), "a")
 	must(t, run.put("A"), run.put("B"))
 	entries := team.files(t, "log/*/*")
 
@@ -270,19 +136,20 @@ func TestTeamRefusesAnotherHistory(t *testing.T) { // S56
 	wantError(t, openError(team.place(t)), teamlog.ErrDiverged)
 
 	laptop.Team.Offline = true
-	if saved := decoded(t, exported(t, at(t, laptop))); len(saved.Stacks[0].Records) != 2 {
+	if saved := decoded(t, exported(t, openPlace(t, laptop))); len(saved.Stacks[0].Records) != 2 {
 		t.Errorf("the copy lost records: %+v", saved)
 	}
 }
 
 func TestTeamCopyIsOnlyACopy(t *testing.T) {
+	t.Parallel()
 	laptop := newShared(t).place(t)
-	run := lock(t, at(t, laptop), "a")
+	run := lock(t, openPlace(t, laptop), "a")
 	must(t, run.put("A"))
 	want := stacksOf(t, run.Store)
-	wantError(t, locked{opened(t, laptop.Dir, store.Options{}), run.Fence}.put("B"), record.ErrWrite)
+	wantError(t, locked{openStore(t, laptop.Dir, store.Options{}), run.Fence}.put("B"), record.ErrWrite)
 	must(t, run.Close(), os.Truncate(dbFile(laptop.Dir), 100))
-	wantStacks(t, at(t, laptop), want)
+	wantStacks(t, openPlace(t, laptop), want)
 }
 
 func TestTeamLockShowsJobAndLastWrite(t *testing.T) {
@@ -290,7 +157,7 @@ func TestTeamLockShowsJobAndLastWrite(t *testing.T) {
 	team, long := newShared(t), time.Now().Add(-time.Hour)
 	waiting := team.place(t)
 	waiting.Team.Heartbeat = 20 * time.Millisecond
-	dead, alive := lock(t, team.machine(t), "dead"), lock(t, at(t, waiting), "alive")
+	dead, alive := lock(t, team.machine(t), "dead"), lock(t, openPlace(t, waiting), "alive")
 	for _, entry := range team.files(t, "log/*/*") {
 		must(t, os.Chtimes(entry, long, long))
 	}
@@ -299,7 +166,8 @@ func TestTeamLockShowsJobAndLastWrite(t *testing.T) {
 		time.Sleep(time.Millisecond)
 	}
 	s := team.machine(t)
-	if d, a := time.Since(s.LastWrite(dead.Stack)), time.Since(s.LastWrite(alive.Stack)); d.Round(time.Hour) != time.Hour || a.Round(time.Hour) != 0 {
+	d, a := time.Since(s.LastWrite(dead.Stack)), time.Since(s.LastWrite(alive.Stack))
+	if d.Round(time.Hour) != time.Hour || a.Round(time.Hour) != 0 {
 		t.Errorf("the dead run wrote %s ago, the waiting one %s ago", d, a)
 	}
 	if job := stacksOf(t, s)[0].Hold.Owner.Job; job != "https://ci.example.com/jobs/7" {
@@ -308,9 +176,10 @@ func TestTeamLockShowsJobAndLastWrite(t *testing.T) {
 }
 
 func TestTeamIsUpgradedOnlyOnRequest(t *testing.T) {
+	t.Parallel()
 	team := newShared(t)
 	laptop := team.place(t)
-	run := lock(t, at(t, laptop), "a")
+	run := lock(t, openPlace(t, laptop), "a")
 	team.setManifest(t, "team", 1)
 	wantError(t, openError(laptop), record.ErrOlder)
 	if _, err := store.Upgrade(ctx, laptop, t.Logf); !errors.As(err, new(*record.HeldError)) {
@@ -324,7 +193,7 @@ func TestTeamIsUpgradedOnlyOnRequest(t *testing.T) {
 	}
 	team.setManifest(t, "team", 99)
 	wantError(t, openError(laptop), record.ErrNewer)
-	if opened(t, laptop.Dir, store.Options{Team: laptop.Team, ReadOnly: true}).Copy().Problem == "" {
+	if openStore(t, laptop.Dir, store.Options{Team: laptop.Team, ReadOnly: true}).Copy().Problem == "" {
 		t.Error("a reader is not told that its copy is old")
 	}
 }

@@ -79,10 +79,7 @@ func decodeAll(all []encoded, workers int) ([]record.Record, []error) {
 func (v *view) misplacedRecords(s record.StackID) (bad []record.BadRecord, err error) {
 	own := stackKey(s)
 	err = v.scan(bucketRecords, "", "", func(key string, stored []byte) error {
-		if strings.HasPrefix(key, own) {
-			return nil
-		}
-		if in, stray := misplaced(bucketRecords, key, stored); stray && in == s {
+		if !strings.HasPrefix(key, own) && misplaced(own, bucketRecords, key, stored) {
 			_, id, gen, _ := splitRecordKey(key)
 			bad = append(bad, record.BadRecord{Key: key, Reason: fmt.Sprintf("it is a record of %s under a damaged key", s), ID: id, Gen: gen})
 		}
@@ -91,16 +88,18 @@ func (v *view) misplacedRecords(s record.StackID) (bad []record.BadRecord, err e
 	return bad, err
 }
 
-// misplaced reports whether a value fails its checksum, and which stack its content names.
-func misplaced(bucket, key string, stored []byte) (record.StackID, bool) {
+// misplaced reports whether a value belongs to the stack with this prefix, although a look-up does not find its key.
+func misplaced(prefix, bucket, key string, stored []byte) bool {
+	if strings.HasPrefix(prefix, key) || strings.HasPrefix(key, prefix) { // a damaged key length, which also hides the checksum
+		return true
+	}
 	if _, err := stripSum(bucket, key, stored); err == nil {
-		return record.StackID{}, false
+		return false
 	}
 	var body struct {
 		Stack record.StackID `json:"stack"`
 	}
-	err := json.Unmarshal(stored[:len(stored)-sumSize], &body)
-	return body.Stack, err == nil
+	return json.Unmarshal(stored[:len(stored)-sumSize], &body) == nil && stackKey(body.Stack) == prefix
 }
 
 // Record returns one generation of one resource; false when there is none.

@@ -57,7 +57,8 @@ func (l Location) check() error {
 		return fmt.Errorf("the store's owner %q is not an account ID of 12 digits", l.Owner)
 	case !regionName.MatchString(l.Region):
 		return fmt.Errorf("the store's region %q is not a name such as eu-west-1", l.Region)
-	case l.Endpoint != "" && (err != nil || endpoint.Host == "" || endpoint.User != nil || endpoint.Scheme != "http" && endpoint.Scheme != "https"):
+	case l.Endpoint != "" && (err != nil || endpoint.Host == "" || endpoint.User != nil ||
+		endpoint.Scheme != "http" && endpoint.Scheme != "https"):
 		return errors.New("write the store's endpoint as https://HOST:PORT")
 	}
 	return nil

@@ -22,7 +22,7 @@ import (
 
 // S54, S55, S56
 func TestMinIO(t *testing.T) {
-	server, setup := s3test.MinIO(t), &team{T: t}
+	server, setup := s3test.MinIO(t), &team{T: t, places: map[string]store.Team{}}
 	if created, err := store.Init(ctx, setup.place(s3test.URL(server, "first")), t.Logf); err != nil || !created {
 		t.Fatalf("init: created %v, %v", created, err)
 	}

@@ -22,8 +22,7 @@ func MinIO(t testing.TB) string {
 	return testtool.Serve(t, "/minio/health/cluster", func(port string) *exec.Cmd {
 		server := exec.Command(program, "server", "--quiet", "--address", "127.0.0.1:"+port, dir+"/data")
 		server.Env = []string{"HOME=" + dir, "MINIO_ROOT_USER=" + AccessKey, "MINIO_ROOT_PASSWORD=" + SecretKey,
-			"MINIO_UPDATE=off", "MINIO_CALLHOME_ENABLE=off", "MINIO_BROWSER=off", "MINIO_CI_CD=1", "MINIO_API_REQUESTS_MAX=1000",
-			"MINIO_API_ODIRECT=off", "MINIO_SCANNER_SPEED=slowest", "GOGC=400"} // these only save CPU time
+			"MINIO_UPDATE=off", "MINIO_CALLHOME_ENABLE=off", "MINIO_BROWSER=off", "MINIO_CI_CD=1", "MINIO_API_REQUESTS_MAX=1000"}
 		return server
 	})
 }

@@ -28,7 +28,7 @@ const writerEnv = "RECLAIM_TEST_WRITER"
 func TestMain(m *testing.M) {
 	for name, value := range map[string]string{"AWS_ACCESS_KEY_ID": s3test.AccessKey, "AWS_SECRET_ACCESS_KEY": s3test.SecretKey,
 		"AWS_SESSION_TOKEN": "", "AWS_PROFILE": "", "AWS_REGION": "us-east-1", "AWS_EC2_METADATA_DISABLED": "true",
-		"AWS_CONFIG_FILE": os.DevNull, "AWS_SHARED_CREDENTIALS_FILE": os.DevNull} {
+		"AWS_CA_BUNDLE": "", "AWS_CONFIG_FILE": os.DevNull, "AWS_SHARED_CREDENTIALS_FILE": os.DevNull} {
 		os.Setenv(name, value)
 	}
 	if url, dir, ok := strings.Cut(os.Getenv(writerEnv), " "); ok {
@@ -64,11 +64,13 @@ type team struct {
 	*s3test.Proxy
 	direct, proxied string
 	copies          []string
+	places          map[string]store.Team // by URL, so that machines share connections
 }
 
 func newTeam(t *testing.T, server string) *team {
 	prefix, proxy := rand.Text(), s3test.NewProxy(t, server)
-	m := &team{T: t, Proxy: proxy, direct: s3test.URL(server, prefix), proxied: s3test.URL(proxy.URL, prefix)}
+	m := &team{T: t, Proxy: proxy, direct: s3test.URL(server, prefix), proxied: s3test.URL(proxy.URL, prefix),
+		places: map[string]store.Team{}}
 	b := m.place(m.direct).Team.Bucket // not by Init: its races take longer than most tests
 	m.must(b.Create(ctx, "hash.key", []byte(strings.Repeat("ab", 32))))
 	m.must(b.Create(ctx, "store.json", fmt.Appendf(nil, `{"reclaimStore": 1, "schema": 2, "id": %q}`, prefix)))
@@ -93,10 +95,13 @@ func (t *team) want(err error, targets ...error) {
 
 // place is the store as a new machine sees it.
 func (t *team) place(url string) store.Place {
-	p, err := locate.Defaults{}.Place(ctx, url)
-	t.must(err)
-	p.Dir, p.Team.Wait = t.TempDir(), time.Minute // a loaded machine is no outage
-	return p
+	if _, found := t.places[url]; !found {
+		p, err := locate.Defaults{}.Place(ctx, url)
+		t.must(err)
+		p.Team.Wait = time.Minute // a loaded machine is no outage
+		t.places[url] = *p.Team
+	}
+	return store.Place{Dir: t.TempDir(), Team: new(t.places[url])}
 }
 
 func (t *team) open(p store.Place, o store.Options) *store.Store {
@@ -119,7 +124,8 @@ func (t *team) lock(s *store.Store, name string) record.Fence {
 }
 
 func takeLock(s *store.Store, name string) (record.Fence, error) {
-	id := record.StackID{Name: name, Scope: resource.Scope{Partition: "aws", Account: "111111111111", Region: "eu-west-1", Endpoint: "[::1]:80"}}
+	id := record.StackID{Name: name,
+		Scope: resource.Scope{Partition: "aws", Account: "111111111111", Region: "eu-west-1", Endpoint: "[::1]:80"}}
 	want := record.Hold{Stack: id, Execution: rand.Text(), Owner: store.Owner()}
 	got, err := s.Acquire(ctx, want)
 	if held, ok := errors.AsType[*record.HeldError](err); ok {
@@ -130,7 +136,8 @@ func takeLock(s *store.Store, name string) (record.Fence, error) {
 
 // put writes a record that claims the resource of the same name.
 func put(s *store.Store, fence record.Fence, id string) error {
-	r := record.Record{Stack: fence.Stack, ID: id, Gen: 1, Type: "AWS::IAM::Role", Status: record.Made, Key: resource.Key{"Name": id}, Claim: id}
+	r := record.Record{Stack: fence.Stack, ID: id, Gen: 1, Type: "AWS::IAM::Role", Status: record.Made,
+		Key: resource.Key{"Name": id}, Claim: id}
 	return s.Write(ctx, fence, func(tx record.Tx) error { return tx.PutRecord(&r, record.Step{Name: "put"}) })
 }
 
