@@ -76,6 +76,10 @@ func (a *App) resolveTarget(ctx context.Context, r PlanRequest) (*target, error)
 		if r.Target, r.Stack, err = a.soleTarget(ctx, file.Names()); err != nil {
 			return nil, err
 		}
+	} else if r.Target == "" && len(file.Stacks) == 0 {
+		if sole, stack, err := a.soleTarget(ctx, nil); err == nil && cmp.Or(stack, r.Stack) == r.Stack { // a typo must not make a second stack
+			r.Target = sole
+		}
 	}
 	listed, err := file.Pick(r.Target, r.Stack)
 	if err == nil && listed.Name == "" {

@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"regexp"
+	"strings"
 
 	"github.com/spf13/pflag"
 
@@ -42,6 +43,10 @@ var flagHints = map[string]string{
 	"disable-rollback":           "Leave it out: only --on-failure rollback rolls back",
 	"dry-run":                    "Use the plan command",
 	"force":                      "Use --yes, and --allow-* for deletes and replacements",
+	"skip-preview":               "Leave it out: --yes deploys without asking",
+	"tags":                       "Set Tags on the resources in the template",
+	"f":                          "Use --yes, or --template-file for a file",
+	"s":                          "Use --stack",
 	"guided":                     "Leave it out: deploy shows the plan and asks",
 	"s3-bucket":                  "Leave it out: Reclaim keeps a bucket for local code",
 	"input":                      "Leave it out: Reclaim asks only on a terminal",
@@ -101,4 +106,14 @@ func doubleDashes(args []string) []string {
 		}
 	}
 	return args
+}
+
+var nextSAMPair = regexp.MustCompile(`\s+(ParameterKey=\w+,)`)
+
+// splitSAMPairs accepts several of ParameterKey=NAME,ParameterValue=VALUE in one argument, as sam does.
+func splitSAMPairs(arg string) []string {
+	if !strings.HasPrefix(arg, "ParameterKey=") {
+		return []string{arg}
+	}
+	return strings.Split(nextSAMPair.ReplaceAllString(arg, "\x00$1"), "\x00") // no argument has a NUL
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -72,6 +73,7 @@ func (s *session) setArgs(c *cobra.Command, args []string) {
 		args = append([]string{f.Value.String()}, args...)
 	}
 	s.args, s.opt.parameters = splitParameters(args, s.opt.parameters, params.IsArgument)
+	s.opt.parameters = slices.Concat(each(s.opt.parameters, splitSAMPairs)...)
 }
 
 // arg returns an optional argument.

@@ -73,6 +73,8 @@ func (s *session) askFinding(ctx context.Context, f *recovery.Finding, n, total 
 		}
 		var option *recovery.Option
 		switch choice {
+		case "q":
+			return nil, app.WithExit(deploy.ExitUncertain, errUndecided)
 		case "e":
 			inFull = true
 		case action.Recheck, "r":

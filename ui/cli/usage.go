@@ -57,6 +57,10 @@ func unknownCommand(c *cobra.Command, args []string) error {
 
 // unknownFlag adds a suggestion to the parser's error.
 func unknownFlag(c *cobra.Command, err error) error {
+	if missing, ok := errors.AsType[*pflag.ValueRequiredError](err); ok {
+		placeholder, _ := pflag.UnquoteUsage(missing.GetFlag())
+		return fmt.Errorf("%w %s", err, placeholder)
+	}
 	unknown, ok := errors.AsType[*pflag.NotExistError](err)
 	if !ok {
 		return err

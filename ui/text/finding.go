@@ -107,7 +107,7 @@ func (pg Page) Question(f *recovery.Finding, n, total int, inFull bool) string {
 	for _, a := range describe.Answers(f) {
 		w.linef("  %d. %s. %s", a.Key, a.Row, when(!inFull, a.Full))
 	}
-	w.linef("  e shows the evidence, r checks again.")
+	w.linef("  e shows the evidence, r checks again, q stops.")
 	return w.String()
 }
 

@@ -62,7 +62,7 @@ func TestWhatIsTriedAgainIsLoggedOnce(t *testing.T) {
 	got := out.String()
 	for line, want := range map[string]int{"dependency not ready": 1, "come again": 1, "throttled": 1, "a window is open": 1, "Fn: waiting": 1} {
 		if n := strings.Count(got, line); n != want {
-			t.Errorf("%q is said %d times, want %d:\n%s", line, n, want, got)
+			t.Errorf("%q appears %d times, want %d:\n%s", line, n, want, got)
 		}
 	}
 }
@@ -96,7 +96,7 @@ func TestARunAfterAnotherCountsForItself(t *testing.T) {
 	}
 }
 
-func TestWhatARunDoesAboutAVerdictIsSaidInWords(t *testing.T) {
+func TestWhatARunDoesAboutAVerdictIsLoggedInWords(t *testing.T) {
 	var out strings.Builder
 	l := NewLive(&out, Page{})
 	run(l, event.Judged{ID: "A", Verdict: "ours", Row: "2", Choice: action.Reclaim, By: "beyond doubt"}, event.Judged{ID: "B", Verdict: "unproven", Row: "7"})

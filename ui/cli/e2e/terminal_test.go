@@ -124,6 +124,7 @@ func TestRecoverAtATerminalStepsThroughAndSendsNothingBeforeTheSummary(t *testin
 	for why, typed := range map[string][]string{
 		"nothing typed leaves it for later":     {""},
 		"later":                                 {"later"},
+		"stopped":                               {"q", "reclaim", "yes"},
 		"the summary not confirmed":             {"reclaim", "no"},
 		"a choice that is not offered, then on": {"retry", ""},
 		"looked at again, then left":            {"look", ""},
