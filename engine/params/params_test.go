@@ -28,7 +28,9 @@ func TestParameterFiles(t *testing.T) {
 		"a nested object":                    {file: `{"A": {"b": "swordfish"}}`, err: "found object"},
 		"UsePreviousValue":                   {file: `[{"ParameterKey": "A", "UsePreviousValue": true}]`, err: "leave the parameter out"},
 		"no object and no list":              {file: `"A"`, err: "expected an object"},
-		"broken":                             {file: `{`, err: "read JSON"},
+		"broken":                             {file: `{`, err: "line 1, column 1"},
+		"empty":                              {err: "line 1, column 1"},
+		"a trailing comma":                   {file: "{\"A\": \"swordfish\",\n }", err: "line 2, column 2"},
 	} {
 		path := filepath.Join(t.TempDir(), "p.json")
 		if err := os.WriteFile(path, []byte(c.file), 0o600); err != nil {

@@ -3,6 +3,7 @@ package params
 import (
 	"bytes"
 	"cmp"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -80,9 +81,10 @@ func (s parsed) addFile(path string) error {
 	if err != nil {
 		return err
 	}
-	v, err := value.ParseJSON(bytes.TrimPrefix(b, []byte("\xef\xbb\xbf"))) // Windows editors write a byte order mark
+	b = bytes.TrimPrefix(b, []byte("\xef\xbb\xbf")) // Windows editors write a byte order mark
+	v, err := value.ParseJSON(b)
 	if err != nil {
-		return err
+		return notJSON(b)
 	}
 	switch v.Kind() {
 	case value.Object:
@@ -97,9 +99,20 @@ func (s parsed) addFile(path string) error {
 			err = cmp.Or(err, s.addItem(i+1, item))
 		}
 	default:
-		err = errors.New("expected an object of names and values, or a list of ParameterKey and ParameterValue")
+		err = errors.New("expected an object or a list. " + fileForms)
 	}
 	return err
+}
+
+const fileForms = `Write {"Name": "value"} or [{"ParameterKey": "Name", "ParameterValue": "value"}]`
+
+// notJSON gives the place of a syntax error. The parser's own message would quote a character of a value.
+func notJSON(b []byte) error {
+	if syntax, ok := errors.AsType[*json.SyntaxError](json.Unmarshal(b, new(any))); ok {
+		b = b[:max(syntax.Offset-1, 0)]
+	}
+	return fmt.Errorf("line %d, column %d: this is not JSON, which has no comments or trailing commas. %s",
+		1+bytes.Count(b, []byte("\n")), len(b)-bytes.LastIndexByte(b, '\n'), fileForms)
 }
 
 func (s parsed) addItem(n int, item value.Value) error {

@@ -4,13 +4,17 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"maps"
 	"os"
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"reclaim/engine/action"
 	"reclaim/engine/deploy"
+	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/providers/awssim"
@@ -18,6 +22,10 @@ import (
 
 // S28, S32, S59
 func TestTheFirstDeployAfterARebuildSucceedsAndShowsNoSecret(t *testing.T) {
+	synctest.Test(t, deployAfterRebuild)
+}
+
+func deployAfterRebuild(t *testing.T) {
 	const content = function + `  Thing: {Type: Custom::Thing, Properties: {ServiceToken: !GetAtt Fn.Arn}}
   User: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !GetAtt Thing.Key}}
   Zone: {Type: AWS::Route53::HostedZone, Properties: {Name: shop.example}}
@@ -75,5 +83,50 @@ func TestRecoverComesNextAfterAnOutageOfTheStore(t *testing.T) {
 		if want := w.Line("recover", c.Plan.Stack.String(), "--take-lock", r.Execution); !slices.Equal(r.Next, []string{want}) {
 			t.Errorf("%T: next is %q", c.workspace.store, r.Next)
 		}
+	}
+}
+
+func TestTheRestOfAStoppedDestroyIsADestroy(t *testing.T) {
+	w := newWorld(t)
+	c := w.plan(optionalFile)
+	w.apply(0, c)
+	id := c.Plan.Stack
+	for exit, want := range map[int]plan.Verb{deploy.ExitInterrupted: plan.VerbDestroy, deploy.ExitDone: plan.VerbDeploy} {
+		lock := must(w.store.Acquire(w.ctx, record.Hold{Stack: id, Execution: deploy.NewExecution(), Verb: "destroy", Plan: "p", Since: w.Now()}))
+		run := lock.Begun()
+		run.Ended, run.Exit = w.Now(), exit
+		w.check(w.store.Release(w.ctx, record.Fence{Stack: id, Execution: lock.Execution, Epoch: lock.Epoch}, run))
+		if got := must(w.PlanRest(w.ctx, id)).Plan.Verb; got != want {
+			t.Errorf("after exit %d: %s", exit, got)
+		}
+	}
+}
+
+func TestOneCleanUpAppliesEachKindOfAnswer(t *testing.T) { synctest.Test(t, cleanUp) }
+
+func cleanUp(t *testing.T) {
+	w, content := newWorld(t), "Resources:\n  Unused: {Type: AWS::Logs::LogGroup}\n"
+	rest := content
+	for _, id := range []string{"Back", "Away", "Alive"} {
+		content += "  " + id + ": {Type: AWS::Logs::LogGroup, DeletionPolicy: Retain}\n"
+	}
+	w.apply(0, w.plan(content))
+	w.apply(0, w.plan(rest), plan.GrantDelete)
+	id := w.plan(logGroup).Plan.Stack
+	time.Sleep(time.Hour)
+	var answers []Answer
+	chosen := map[string]action.Kind{"Unused": action.Delete, "Back": action.Reclaim, "Away": action.Delete, "Alive": action.Forget}
+	for _, o := range must(w.AllOrphans(w.ctx, true)) {
+		answers = append(answers, Answer{o, chosen[o.ID]})
+	}
+	got := map[string]event.Result{}
+	r := must(w.CleanUp(w.ctx, answers, Control{Sink: event.SinkFunc(func(e event.Envelope) {
+		if s, ok := e.Event.(event.Settled); ok {
+			got[s.ID] = s.Result
+		}
+	})}))
+	want := map[string]event.Result{"Unused": event.Done, "Back": event.Done, "Away": event.Done, "Alive": event.Blocked}
+	if left := must(w.Records(w.ctx, id)).Records; !maps.Equal(got, want) || r.Exit != deploy.ExitBlocked || len(left) != 1 || left[0].ID != "Back" {
+		t.Errorf("results %v, exit %d, %d records", got, r.Exit, len(left))
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"path/filepath"
 	"slices"
@@ -24,6 +25,7 @@ type CDKRequest struct {
 	Exclusively bool     // leave out the stacks that these depend on
 	Context     []string // KEY=VALUE
 	Offline     bool     // run the app without an account
+	NamesOnly   bool     // accept an assembly that must not be deployed
 }
 
 // CDKStacks runs an app or reads an assembly, and returns the selected stacks in the order of their deploys.
@@ -44,6 +46,9 @@ func (a *App) CDKStacks(ctx context.Context, r CDKRequest) (stacks []assembly.St
 	for _, note := range notes {
 		a.notifyFact(note)
 	}
+	if err == nil && !r.NamesOnly {
+		err = all.Check(selected...)
+	}
 	return stacks, err
 }
 
@@ -55,7 +60,7 @@ func (a *App) synthesize(ctx context.Context, r CDKRequest) (*assembly.Assembly,
 		return assembly.Read(absolute(r.Dir))
 	}
 	output := &noteWriter{app: a}
-	defer output.flush()
+	defer fmt.Fprintln(output) // ends an unfinished line
 	cdk := assembly.App{Dir: absolute(r.Dir), Home: a.Getenv("HOME"), Context: r.Context, Profile: a.Profile, Output: output,
 		Region: cmp.Or(a.Region, a.Getenv("AWS_REGION"))}
 	if !r.Offline {
@@ -80,17 +85,13 @@ type noteWriter struct {
 
 func (w *noteWriter) Write(b []byte) (int, error) {
 	lines := strings.Split(w.rest+string(b), "\n")
-	for _, w.rest = range lines[:len(lines)-1] {
-		w.flush()
+	for _, line := range lines[:len(lines)-1] {
+		if strings.TrimSpace(line) != "" {
+			w.app.notify("%s", line)
+		}
 	}
 	w.rest = lines[len(lines)-1]
 	return len(b), nil
-}
-
-func (w *noteWriter) flush() {
-	if strings.TrimSpace(w.rest) != "" {
-		w.app.notify("%s", w.rest)
-	}
 }
 
 // Recorded returns the stack's ID in the store. ok is false if it has none in the caller's account.
@@ -135,7 +136,7 @@ func (a *App) resolveCDK(ctx context.Context, t *target, r PlanRequest, file pro
 		if !ok {
 			return nil
 		}
-		stacks, err := a.CDKStacks(ctx, CDKRequest{Dir: dir, Stacks: patterns, Exclusively: true})
+		stacks, err := a.CDKStacks(ctx, CDKRequest{Dir: dir, Stacks: patterns, Exclusively: true, NamesOnly: true})
 		if err != nil {
 			return err
 		}

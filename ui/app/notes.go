@@ -7,7 +7,6 @@ import (
 
 	"reclaim/engine/action"
 	"reclaim/engine/deploy"
-	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/ui/text"
@@ -15,64 +14,59 @@ import (
 
 // A note (record.Tombstone) is what the store keeps of a resource that the user let go.
 
-// NoteCheck says what AWS has for the notes of one version of a resource.
+// NoteCheck says how to apply an answer for notes. Exactly one of Drop and Found is set.
 type NoteCheck struct {
-	Notes     []text.Orphan
-	Found     *recovery.Orphan // the note whose resource exists, or nil
-	Droppable bool             // no note has a resource that is known to be ours
-	Stranger  bool             // a resource that is not proven to be ours has the name now
+	Drop     *Forgetting      // for Forget: no note has a resource that is known to be ours
+	Found    *recovery.Orphan // for Restore: the note whose resource exists
+	stranger bool             // a resource that is not proven to be ours has the name now
 }
 
-// CheckNotes asks AWS about the notes of one version of a resource.
-func (a *App) CheckNotes(ctx context.Context, notes []text.Orphan) (*NoteCheck, error) {
+// CheckNotes asks AWS about the notes of one version of a resource, and fills in their Seen. It fails if they do not allow the answer.
+func (a *App) CheckNotes(ctx context.Context, notes []text.Orphan, to action.Kind) (c NoteCheck, _ error) {
 	w, err := a.connect(ctx, notes[0].Stack)
 	if err != nil {
-		return nil, err
+		return c, err
 	}
-	c := &NoteCheck{Notes: notes, Droppable: true}
+	var gone []record.Tombstone
+	why := "checked: it is gone"
 	for i := range notes {
 		note := &notes[i]
 		if err := a.checkOrphan(ctx, w, note, &OrphanQuery{}); err != nil {
-			return nil, err
+			return c, err
 		}
-		offered := note.Resolutions(note.Seen)
-		if slices.Contains(offered, action.Reclaim) {
+		if offered := note.Resolutions(note.Seen); slices.Contains(offered, action.Reclaim) {
 			c.Found = &note.Orphan
+		} else if slices.Contains(offered, action.Forget) {
+			gone = append(gone, *note.Tombstone)
 		}
-		c.Droppable = c.Droppable && slices.Contains(offered, action.Forget)
-		c.Stranger = c.Stranger || note.Seen.State == recovery.SightAnother
+		if note.Seen.State == recovery.SightAnother {
+			c.stranger, why = true, "checked: nothing proves that the resource with its name is yours"
+		}
 	}
-	return c, nil
+	switch {
+	case len(gone) == len(notes) && (to == action.Forget || to == action.Delete && !c.stranger):
+		c.Drop = forgettingNotes(w.stack, gone)
+		c.Drop.request.Why = why
+	case c.Found == nil || to == action.Forget:
+		err = refuseAnswer(&notes[0], to)
+	case to == action.Reclaim:
+		err = a.checkKeepable(ctx, c.Found)
+	}
+	return c, err
 }
 
-// Refuse returns the error for a choice that the check does not allow.
-func (c *NoteCheck) Refuse(to action.Kind) error {
-	note, next := c.Notes[0], ""
+func refuseAnswer(note *text.Orphan, to action.Kind) error {
+	next := ""
 	if len(note.Next) > 0 {
 		next = ". Next: " + note.Next[0]
 	}
 	return Blocked("cannot %s %s: %s. Nothing was changed%s", to, note.ID, strings.TrimSuffix(note.Seen.Summary, "."), next)
 }
 
-// Drop prepares the notes for Forget.
-func (c *NoteCheck) Drop() *Forgetting {
-	var notes []record.Tombstone
-	for _, note := range c.Notes {
-		notes = append(notes, *note.Tombstone)
-	}
-	f := forgettingNotes(c.Notes[0].Stack, notes)
-	f.request.Why = "checked: it is gone"
-	if c.Stranger {
-		f.request.Why = "checked: nothing proves that the resource with its name is yours"
-	}
-	return f
-}
-
-// CheckKeepable fails if the stack has a newer resource with the note's logical ID.
-func (a *App) CheckKeepable(ctx context.Context, note *recovery.Orphan) error {
+func (a *App) checkKeepable(ctx context.Context, note *recovery.Orphan) error {
 	state, err := a.Records(ctx, note.Stack)
-	if r := (&plan.State{Records: state.Records}).Index().Current(note.ID); r != nil {
-		return Blocked("the stack has a newer %s (version %d), so this one can only be deleted. Nothing was changed", note.ID, r.Gen)
+	if slices.ContainsFunc(state.Records, func(r record.Record) bool { return r.ID == note.ID }) {
+		return Blocked("the stack has a newer %s, so this one can only be deleted. Nothing was changed", note.ID)
 	}
 	return err
 }

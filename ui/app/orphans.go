@@ -7,19 +7,14 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
-	"sync"
 	"time"
-
-	"golang.org/x/sync/errgroup"
 
 	"reclaim/engine/action"
 	"reclaim/engine/command"
-	"reclaim/engine/deploy"
 	"reclaim/engine/params"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
-	"reclaim/engine/resource"
 	"reclaim/engine/words"
 	"reclaim/ui/text"
 )
@@ -145,98 +140,6 @@ func (a *App) namedByFile(ctx context.Context, id record.StackID, q OrphanQuery)
 		named.IDs[g.Resources[i].ID] = true
 	}
 	return named, t.params.GivenArgs(g.Parameters, filepath.Clean), nil
-}
-
-// CheckOrphans asks AWS about each orphan and fills in Seen and Next. progress may be nil; its calls never overlap.
-// An orphan in a stack that cannot be reached is unknown, never gone (S2).
-func (a *App) CheckOrphans(ctx context.Context, list *OrphanList, progress func(done int)) error {
-	workspaces, unreachable := map[record.StackID]*workspace{}, map[record.StackID]error{}
-	var checks errgroup.Group
-	checks.SetLimit(cmp.Or(a.Parallel, plan.DefaultParallel))
-	var mu sync.Mutex
-	done := 0
-	for i := range list.Orphans {
-		o := &list.Orphans[i]
-		if _, tried := workspaces[o.Stack]; !tried {
-			workspaces[o.Stack], unreachable[o.Stack] = a.connect(ctx, o.Stack)
-		}
-		w, err := workspaces[o.Stack], unreachable[o.Stack]
-		if err != nil {
-			o.Seen = &recovery.Sighting{State: recovery.SightUnknown, Summary: err.Error(), Looks: []record.Look{}}
-			continue
-		}
-		checks.Go(func() error {
-			err := a.checkOrphan(ctx, w, o, &list.query)
-			mu.Lock()
-			defer mu.Unlock()
-			if done++; progress != nil {
-				progress(done)
-			}
-			return err
-		})
-	}
-	return checks.Wait()
-}
-
-// ConfirmDeletes reads the list's unconfirmed deletes. What still exists joins the orphans.
-// It does not write the store: the stack's next run drops the notes.
-func (a *App) ConfirmDeletes(ctx context.Context, list *OrphanList) error {
-	due, open := &OrphanList{query: list.query}, []text.Orphan(nil)
-	for _, notes := range groupBy(list.Unconfirmed, func(o text.Orphan) record.StackID { return o.Stack }) {
-		w, err := a.openOffline(ctx, notes[0].Stack) // deletes in an unreachable stack stay unconfirmed
-		for _, o := range notes {
-			if err == nil && deploy.Confirmable(w.cloud, o.Tombstone, a.Now()) {
-				due.Orphans = append(due.Orphans, o)
-			} else {
-				open = append(open, o)
-			}
-		}
-	}
-	if err := a.CheckOrphans(ctx, due, nil); err != nil {
-		return err
-	}
-	for _, o := range due.Orphans {
-		switch o.Seen.State {
-		case recovery.SightAbsent, recovery.SightClaimed:
-			list.Confirmed++
-		case recovery.SightUnknown, recovery.SightEarly:
-			open = append(open, o)
-		default:
-			list.Orphans = append(list.Orphans, o)
-		}
-	}
-	list.Unconfirmed = open
-	return nil
-}
-
-func (a *App) checkOrphan(ctx context.Context, w *workspace, o *text.Orphan, q *OrphanQuery) error {
-	seen, err := a.gatherer(w).Sight(ctx, &o.Orphan)
-	if err != nil {
-		return fmt.Errorf("check %s of %s: %w", o.ID, o.Stack, err)
-	}
-	o.Seen = &seen
-	o.Next = a.nextAfterCheck(o, q)
-	return nil
-}
-
-// nextAfterCheck never suggests touching a resource that is not proven to be the orphan's.
-func (a *App) nextAfterCheck(o *text.Orphan, q *OrphanQuery) (next []string) {
-	switch state := o.Seen.State; {
-	case o.Tombstone != nil && resource.IsCustom(o.Type): // no check will ever clear it
-		return []string{a.Line("state", "forget", o.Stack.String(), o.ID, "--note")}
-	case state == recovery.SightUnknown, state == recovery.SightEarly, o.Seen.Unproven:
-		return nil
-	case o.Kind == recovery.OrphanUnfinished && state != recovery.SightAbsent:
-		return []string{a.Line("recover", o.Stack.String())}
-	case state == recovery.SightSeveral, state == recovery.SightAnother && o.Tombstone == nil:
-		return nil
-	}
-	for _, to := range o.Resolutions(o.Seen) {
-		if to != action.Abandon {
-			next = append(next, a.Line(q.resolveArgs(o.Stack, record.Ref{ID: o.ID, Gen: o.Gen}, to)...))
-		}
-	}
-	return next
 }
 
 // CheckArgs are the arguments of the command that lists the same orphans and asks AWS about them.

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"reclaim/engine/action"
 	"reclaim/engine/deploy"
@@ -17,29 +16,20 @@ import (
 	"reclaim/ui/text"
 )
 
-// Resolution is the user's answer for one orphan.
-type Resolution struct {
-	Orphan recovery.Orphan
-	Seen   recovery.Sighting
-	To     action.Kind
-	At     time.Time
-}
-
-// CleanUp is an answer for an orphan that may also delete it.
-type CleanUp struct {
-	Resolution
-	// Consent is the removal that the user saw. A delete runs only on that resource, and with no more than those grants.
-	Consent *plan.Item
+// Answer is what the user chose for an orphan. A delete runs only on the resource of its Removal, and with no more than those grants.
+type Answer struct {
+	*plan.CheckedOrphan
+	To action.Kind
 }
 
 // CleanUp applies answers for orphans, one stack after another. It checks each orphan again first. A stack that fails does not stop
 // the others. Logical IDs repeat across stacks, so the result of each orphan goes to ctl.Sink, which must be set.
-func (a *App) CleanUp(ctx context.Context, answers []CleanUp, ctl Control) (all Result, failures error) {
-	for _, own := range groupBy(answers, func(c CleanUp) record.StackID { return c.Orphan.Stack }) {
-		began := event.Began{Stack: own[0].Orphan.Stack}
+func (a *App) CleanUp(ctx context.Context, answers []Answer, ctl Control) (all Result, failures error) {
+	for _, own := range groupBy(answers, func(c Answer) record.StackID { return c.Stack }) {
+		began := event.Began{Stack: own[0].Stack}
 		for _, c := range own {
-			if c.To != action.Delete || c.Orphan.Tombstone == nil { // a deleted note is reported under its new version
-				began.Items = append(began.Items, event.Item{ID: c.Orphan.ID, Gen: c.Orphan.Gen, Type: c.Orphan.Type})
+			if c.To != action.Delete || c.Tombstone == nil { // a deleted note is reported under its new version
+				began.Items = append(began.Items, event.Item{ID: c.ID, Gen: c.Gen, Type: c.Type})
 			}
 		}
 		ctl.Sink.Emit(event.Envelope{At: a.Now(), Event: began})
@@ -66,7 +56,7 @@ type cleaner struct {
 	consents map[record.Ref]*plan.Item
 }
 
-func (cl *cleaner) run(ctx context.Context, id record.StackID, answers []CleanUp) error {
+func (cl *cleaner) run(ctx context.Context, id record.StackID, answers []Answer) error {
 	w, err := cl.connect(ctx, id)
 	if err := cmp.Or(err, cl.CheckUnlocked(ctx, id)); err != nil {
 		return err
@@ -74,9 +64,9 @@ func (cl *cleaner) run(ctx context.Context, id record.StackID, answers []CleanUp
 	if err := cl.resolveRecords(ctx, id, answers); err != nil {
 		return err
 	}
-	notes := slices.DeleteFunc(answers, func(c CleanUp) bool { return c.Orphan.Tombstone == nil })
-	for _, group := range groupBy(notes, func(c CleanUp) [3]any { return [3]any{c.Orphan.ID, c.Orphan.Gen, c.To} }) {
-		first := &group[0]
+	notes := slices.DeleteFunc(answers, func(c Answer) bool { return c.Tombstone == nil })
+	for _, group := range groupBy(notes, func(c Answer) [3]any { return [3]any{c.ID, c.Gen, c.To} }) {
+		first := group[0]
 		if cl.skips(ctx, first) {
 			continue
 		}
@@ -93,7 +83,7 @@ func (cl *cleaner) run(ctx context.Context, id record.StackID, answers []CleanUp
 }
 
 // skips reports an orphan as skipped if the user has stopped the clean-up.
-func (cl *cleaner) skips(ctx context.Context, c *CleanUp) bool {
+func (cl *cleaner) skips(ctx context.Context, c Answer) bool {
 	select {
 	case <-ctx.Done():
 	case <-cl.ctl.Stop:
@@ -104,27 +94,27 @@ func (cl *cleaner) skips(ctx context.Context, c *CleanUp) bool {
 	return true
 }
 
-func (cl *cleaner) deleteLater(c *CleanUp, gen int) {
-	ref := record.Ref{ID: c.Orphan.ID, Gen: gen}
-	cl.deletes, cl.consents[ref] = append(cl.deletes, ref), c.Consent
+func (cl *cleaner) deleteLater(c Answer, gen int) {
+	ref := record.Ref{ID: c.ID, Gen: gen}
+	cl.deletes, cl.consents[ref] = append(cl.deletes, ref), c.Removal
 }
 
 // resolveRecords handles all unfinished creates in one recovery.
-func (cl *cleaner) resolveRecords(ctx context.Context, id record.StackID, answers []CleanUp) error {
+func (cl *cleaner) resolveRecords(ctx context.Context, id record.StackID, answers []Answer) error {
 	current, err := cl.orphansOf(ctx, nil, id)
 	if err != nil {
 		return err
 	}
 	request := deploy.RecoverRequest{Stack: id}
 	for _, c := range answers {
-		switch option, offered := c.Orphan.Option(c.To, &c.Seen); {
-		case c.Orphan.Tombstone != nil, cl.skips(ctx, &c):
+		switch option, offered := c.Option(c.To, &c.Seen); {
+		case c.Tombstone != nil, cl.skips(ctx, c):
 		case offered:
 			request.Decide = append(request.Decide, cl.Decision(c.Seen.Finding, option))
 		case c.To != action.Delete:
-			return fmt.Errorf("that answer is not offered for %s. Nothing was changed", c.Orphan.ID)
-		case slices.ContainsFunc(current, func(o text.Orphan) bool { return o.Record != nil && o.Record.Ref() == c.Orphan.Record.Ref() }):
-			cl.deleteLater(&c, c.Orphan.Gen)
+			return fmt.Errorf("that answer is not offered for %s. Nothing was changed", c.ID)
+		case slices.ContainsFunc(current, func(o text.Orphan) bool { return o.Record != nil && o.Record.Ref() == c.Record.Ref() }):
+			cl.deleteLater(c, c.Gen)
 		default:
 			cl.outcomes = append(cl.outcomes, notStarted(&c.Orphan, event.Stale, deploy.ExitBlocked, "it is no longer an orphan"))
 		}
@@ -140,32 +130,30 @@ func (cl *cleaner) add(r Result, err error) error {
 	return err
 }
 
-func (cl *cleaner) resolveNotes(ctx context.Context, w *workspace, group []CleanUp) (Result, error) {
+// resolveNotes acts only if AWS still shows what the user saw.
+func (cl *cleaner) resolveNotes(ctx context.Context, w *workspace, group []Answer) (Result, error) {
 	notes, err := cl.currentNotes(ctx, group)
 	if err != nil {
 		return Result{}, err
 	}
-	c, err := cl.CheckNotes(ctx, notes)
-	sawStranger := slices.ContainsFunc(group, func(r CleanUp) bool { return r.Seen.State == recovery.SightAnother })
-	switch to := group[0].To; {
+	to, sawStranger := group[0].To, slices.ContainsFunc(group, func(r Answer) bool { return r.Seen.State == recovery.SightAnother })
+	switch c, err := cl.CheckNotes(ctx, notes, to); {
 	case err != nil:
 		return Result{}, err
-	case to == action.Forget && c.Droppable && (sawStranger || !c.Stranger):
-		return cl.forget(ctx, w, c.Drop(), cl.ctl)
-	case to == action.Forget || c.Found == nil || c.Found.Tombstone.Seq != group[0].Orphan.Tombstone.Seq:
-		return Result{}, c.Refuse(to)
+	case to == action.Forget && (sawStranger || !c.stranger):
+		return cl.forget(ctx, w, c.Drop, cl.ctl)
+	case c.Found == nil || c.Found.Tombstone.Seq != group[0].Tombstone.Seq:
+		return Result{}, refuseAnswer(&notes[0], to)
 	case to == action.Delete: // only the delete is reported
 		return cl.Restore(ctx, c.Found, Control{Stop: cl.ctl.Stop})
+	default:
+		return cl.Restore(ctx, c.Found, cl.ctl)
 	}
-	if err := cl.CheckKeepable(ctx, c.Found); err != nil {
-		return Result{}, err
-	}
-	return cl.Restore(ctx, c.Found, cl.ctl)
 }
 
 // currentNotes reads a group's notes again, and fails if they are not the ones that the user answered for (S17).
-func (cl *cleaner) currentNotes(ctx context.Context, group []CleanUp) (notes []text.Orphan, _ error) {
-	first := &group[0].Orphan
+func (cl *cleaner) currentNotes(ctx context.Context, group []Answer) (notes []text.Orphan, _ error) {
+	first := group[0]
 	all, err := cl.orphansOf(ctx, nil, first.Stack)
 	if err != nil {
 		return nil, err
@@ -176,7 +164,7 @@ func (cl *cleaner) currentNotes(ctx context.Context, group []CleanUp) (notes []t
 			continue
 		}
 		notes = append(notes, o)
-		if slices.ContainsFunc(group, func(r CleanUp) bool { return r.Orphan.Tombstone.Seq == o.Tombstone.Seq }) {
+		if slices.ContainsFunc(group, func(r Answer) bool { return r.Tombstone.Seq == o.Tombstone.Seq }) {
 			answered++
 		}
 	}

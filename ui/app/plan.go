@@ -9,6 +9,8 @@ import (
 
 	"reclaim/engine/assembly"
 	"reclaim/engine/command"
+	"reclaim/engine/deploy"
+	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/value"
@@ -115,16 +117,8 @@ func (a *App) ReplanTakingOver(ctx context.Context, c *Change, more map[string]s
 	if err != nil {
 		return nil, err
 	}
-	ref := p.Template
 	maps.Copy(t.params.Inherited, c.params)
-	if len(t.params.Listed) > 0 { // reclaim.yaml may have been edited since, like the template
-		for _, arg := range ref.Listed {
-			name, _, _ := strings.Cut(arg, "=")
-			delete(t.params.Inherited, name)
-			t.planned = t.planned.Without(name)
-		}
-		ref.Listed = nil
-	}
+	ref := t.relist(p.Template)
 	w, err := a.openTemplate(ctx, t)
 	if err != nil {
 		return nil, err
@@ -141,6 +135,20 @@ func (a *App) ReplanTakingOver(ctx context.Context, c *Change, more map[string]s
 	maps.Copy(takeOver, more)
 	return a.planTemplate(ctx, w, t, plan.Options{Adopt: takeOver, Given: ref.Given, Listed: ref.Listed, Kept: ref.Kept,
 		Reset: ref.Reset, NamedByFile: ref.Displaces != "", Selected: p.Selected})
+}
+
+// relist drops the parameters that an earlier plan took from reclaim.yaml, which may have been edited since.
+func (t *target) relist(ref plan.TemplateRef) plan.TemplateRef {
+	if len(t.params.Listed) == 0 { // then omitted parameters keep their values
+		return ref
+	}
+	for _, arg := range ref.Listed {
+		name, _, _ := strings.Cut(arg, "=")
+		delete(t.params.Inherited, name)
+		t.planned = t.planned.Without(name)
+	}
+	ref.Listed = nil
+	return ref
 }
 
 // PlanStack plans a stack with the template and parameters of its last deploy, or of its last plan if it was never deployed.
@@ -168,6 +176,22 @@ func (a *App) PlanStack(ctx context.Context, id record.StackID) (*Change, error)
 	}
 	last.Selected = nil
 	return a.Replan(ctx, &Change{Plan: a.inThisCheckout(last)})
+}
+
+// PlanRest plans what is left to do: an unfinished destroy or rollback, or else the stack's template.
+func (a *App) PlanRest(ctx context.Context, id record.StackID) (*Change, error) {
+	h, err := a.History(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	if i := slices.IndexFunc(h.Runs, func(e record.Execution) bool { return e.Plan != "" }); i >= 0 {
+		e := h.Runs[i]
+		cutShort := e.Ended.IsZero() || e.Exit == deploy.ExitInterrupted || e.Counts[string(event.Failed)] > 0
+		if verb := plan.Verb(e.Verb); cutShort && len(e.Only) == 0 && (verb == plan.VerbDestroy || verb == plan.VerbRollback) {
+			return a.Replan(ctx, &Change{Plan: &plan.Plan{Stack: id, Verb: verb, Of: e.Of}})
+		}
+	}
+	return a.PlanStack(ctx, id)
 }
 
 // PlanDestroy plans to delete a stack's resources, and saves the plan.

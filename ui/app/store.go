@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"sync"
 	"time"
 
 	"reclaim/engine/project"
@@ -70,60 +69,51 @@ func (a *App) Store() (Store, error) { return a.openStore(StoreOptions{}) }
 func (a *App) openStore(o StoreOptions) (Store, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if a.store != nil {
-		return a.store, nil
+	if a.store != nil || a.teamErr != nil {
+		return a.store, a.teamErr
 	}
 	location, found, err := a.StoreLocation()
-	if err != nil {
+	team := project.IsURL(location)
+	switch {
+	case err != nil:
 		return nil, err
-	}
-	if !o.Create && !found {
+	case !o.Create && !found:
 		return nil, a.noStore(location)
+	case team && a.Offline && !a.ReadOnly && !a.StaysOpen:
+		return nil, errOfflineWrite
 	}
 	if err := a.refuseSecondStore(location); err != nil {
 		return nil, err
 	}
-	if o = a.storeOptions(o); project.IsURL(location) {
-		return a.openTeamStore(location, o)
+	st, err := a.OpenStore(location, a.storeOptions(o))
+	if err != nil {
+		if err = a.explainOpen(location, err); team && !a.StaysOpen { // a command waits for the bucket only once
+			a.teamErr = err
+		}
+		return nil, err
 	}
-	st, err := a.OpenStore(location, o)
-	switch {
-	case errors.Is(err, record.ErrNoStore):
-		return nil, a.noStore(location)
-	case errors.Is(err, record.ErrDamaged), errors.Is(err, record.ErrNewer):
-		return nil, err // these name the file
-	case err != nil:
-		return nil, fmt.Errorf("open store %s: %w", location, err)
+	if a.store = st; team {
+		a.team.Store(st)
 	}
-	a.store = st
 	return st, nil
+}
+
+func (a *App) explainOpen(location string, err error) error {
+	switch team, missing := project.IsURL(location), errors.Is(err, record.ErrNoStore); {
+	case missing && team: // a plain error, because no plan creates a team store
+		return errors.New(err.Error())
+	case missing:
+		return a.noStore(location)
+	case !team && (errors.Is(err, record.ErrDamaged) || errors.Is(err, record.ErrNewer)): // these name the file
+		return err
+	}
+	return fmt.Errorf("open store %s: %w", StoreName(location), err)
 }
 
 func (a *App) storeOptions(o StoreOptions) StoreOptions {
 	o.ReadOnly, o.Offline, o.Background, o.Region, o.Profile = a.ReadOnly, a.Offline, a.StaysOpen, a.Region, a.Profile
 	o.Note = func(m string) { a.notify("%s", m) }
 	return o
-}
-
-// openTeamStore reports a missing store as a plain error, because no plan creates one.
-func (a *App) openTeamStore(url string, o StoreOptions) (Store, error) {
-	switch {
-	case a.Offline && !a.ReadOnly && !a.StaysOpen:
-		return nil, errOfflineWrite
-	case a.teamErr != nil && !a.StaysOpen: // a command waits for the bucket only once
-		return nil, a.teamErr
-	}
-	st, err := a.OpenStore(url, o)
-	switch {
-	case errors.Is(err, record.ErrNoStore):
-		a.teamErr = errors.New(err.Error())
-	case err != nil:
-		a.teamErr = fmt.Errorf("open store %s: %w", StoreName(url), err)
-	default:
-		a.store, a.teamErr = st, nil
-		a.team.Store(st)
-	}
-	return a.store, a.teamErr
 }
 
 // Close closes the store if it is open.
@@ -145,18 +135,6 @@ func (noStoreError) Unwrap() error { return record.ErrNoStore }
 func (a *App) noStore(location string) error {
 	return noStoreError{fmt.Errorf("no store at %s or in a folder above. Name one with --store or RECLAIM_STORE, or create one: %s",
 		location, a.Line("plan", "FILE"))}
-}
-
-// prefetch reads a stack in the background, and returns a function that waits for it.
-// It does not migrate, because the template may still turn out to be invalid. Errors come up again on first use.
-func (a *App) prefetch(ctx context.Context, stack string) (wait func()) {
-	var wg sync.WaitGroup
-	wg.Go(func() {
-		if st, err := a.openStore(StoreOptions{AsItIs: true}); err == nil {
-			_ = st.ReadAhead(ctx, stack)
-		}
-	})
-	return wg.Wait
 }
 
 // createStore opens the store or creates it (S35). It warns about one that would vanish with the CI runner.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"sync"
 
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -49,7 +50,13 @@ func (a *App) Validate(ctx context.Context, r PlanRequest) (file string, g *temp
 // openTemplate loads a template and binds it to its stack. It finds the template's problems before it creates a store.
 func (a *App) openTemplate(ctx context.Context, t *target) (w *workspace, err error) {
 	defer func() { err = a.askable(t, t.relabel(err)) }()
-	defer a.prefetch(ctx, t.name)()
+	var ahead sync.WaitGroup
+	defer ahead.Wait()
+	ahead.Go(func() { // no migration, because the template may still turn out to be invalid
+		if st, err := a.openStore(StoreOptions{AsItIs: true}); err == nil {
+			_ = st.ReadAhead(ctx, t.name) // errors come up again on first use
+		}
+	})
 	if err := a.loadTemplate(t); err != nil {
 		return nil, err
 	}

@@ -25,7 +25,7 @@ type world struct {
 func newWorld(t *testing.T) *world {
 	t.Chdir(t.TempDir())
 	w := &world{t: t, ctx: t.Context(), cloud: must(awssim.New(awssim.Config{}))}
-	for name, v := range map[string]string{"AWS_ENDPOINT_URL": must(w.cloud.Listen("127.0.0.1:0")), "AWS_REGION": "eu-west-1",
+	for name, v := range map[string]string{"AWS_ENDPOINT_URL": "http://127.0.0.1:9", "AWS_REGION": "eu-west-1",
 		"AWS_ACCESS_KEY_ID": "simulated", "AWS_SECRET_ACCESS_KEY": "simulated", "AWS_PROFILE": "", "AWS_EC2_METADATA_DISABLED": "true"} {
 		t.Setenv(name, v)
 	}
@@ -36,7 +36,7 @@ func newWorld(t *testing.T) *world {
 			return store.Open(dir, store.Options{Create: o.Create, Import: o.Import})
 		},
 		OpenCloud: func(ctx context.Context, c CloudConfig, types []string) (resource.Cloud, error) {
-			return providers.Open(ctx, providers.Config{Region: c.Region, Machine: c.Machine}, types)
+			return providers.Open(ctx, providers.Config{Region: c.Region, Machine: c.Machine, Transport: w.cloud}, types)
 		},
 	}}
 	t.Cleanup(func() { w.check(errors.Join(w.Close(), w.cloud.Close())) })

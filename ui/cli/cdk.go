@@ -47,18 +47,16 @@ func (s *session) findCDK(ctx context.Context, use cdkUse) (*cdkApp, error) {
 	if names, o.parameters = splitParameters(s.args, o.parameters, assigns); o.stack != "" {
 		names = append(names, o.stack)
 	}
-	dir, patterns, ok := s.app.FindCDK(names)
+	file, _ := s.app.Project() // planning reports its problems
+	dir, patterns, ok := file.FindCDK(names)
 	if !ok || o.file != "" || o.plan != "" || slices.Contains(names, "") {
 		return nil, nil
 	}
 	if slices.Contains(each(o.parameters, assigns), false) {
 		return nil, errors.New("--parameters takes NAME=VALUE") // or the value, perhaps a secret, would be shown as a stack's name
 	}
-	stacks, err := s.app.CDKStacks(ctx,
-		app.CDKRequest{Dir: dir, Stacks: patterns, Exclusively: o.exclusively || use.exclusively, Context: o.context, Offline: use.offline})
-	if err == nil && !use.namesOnly {
-		err = app.CheckCDK(stacks)
-	}
+	stacks, err := s.app.CDKStacks(ctx, app.CDKRequest{Dir: dir, Stacks: patterns, Exclusively: o.exclusively || use.exclusively,
+		Context: o.context, Offline: use.offline, NamesOnly: use.namesOnly})
 	if err != nil {
 		return nil, err
 	}

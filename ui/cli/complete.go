@@ -88,9 +88,9 @@ func (c *completion) addAll(kind string) {
 		parent, _, _ := c.root.Find(c.args)
 		c.words = subcommands(parent)
 	case "CONFIGURED":
-		if templates, _ := c.app.ConfiguredStacks(); len(c.args) == 0 {
-			for name, file := range templates {
-				c.add(name, file)
+		if file, _ := c.app.Project(); len(c.args) == 0 {
+			for name, listed := range file.Stacks {
+				c.add(name, listed.Template)
 			}
 		}
 	default:

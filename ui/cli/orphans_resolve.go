@@ -94,26 +94,20 @@ func (s *session) deleteOrphan(ctx context.Context, list *app.OrphanList, ref re
 }
 
 func (s *session) resolveNotes(ctx context.Context, list *app.OrphanList, to action.Kind) error {
-	check, err := s.app.CheckNotes(ctx, list.Orphans)
-	if err != nil {
-		return err
-	}
-	s.rep.text = s.page().Orphans(check.Notes, 0, nil)
-	id := check.Notes[0].ID
+	check, err := s.app.CheckNotes(ctx, list.Orphans, to)
+	s.rep.text = s.page().Orphans(list.Orphans, 0, nil)
+	id := list.Orphans[0].ID
 	approve := func(question string) error { return s.requireYes(ctx, list.Stack.Scope, question, id) }
 	switch {
-	case check.Droppable && (to == action.Forget || to == action.Delete && !check.Stranger):
+	case err != nil:
+		return err
+	case check.Drop != nil:
 		if err := approve("Drop the note of " + id + "? Nothing changes in AWS."); err != nil {
 			return err
 		}
-		return s.forget(ctx, check.Drop())
-	case check.Found == nil || to == action.Forget:
-		return check.Refuse(to)
+		return s.forget(ctx, check.Drop)
 	case to == action.Delete:
 		return s.deleteNoted(ctx, list, check.Found)
-	}
-	if err := s.app.CheckKeepable(ctx, check.Found); err != nil {
-		return err
 	}
 	if err := approve("Reclaim it as " + id + "?"); err != nil {
 		return err

@@ -89,7 +89,7 @@ func (s *orphansScreen) read(check bool) func(context.Context) ([]*topic, error)
 	}
 }
 
-func (s *orphansScreen) topicOf(o *app.CheckedOrphan) *topic {
+func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 	note, state, task := cmp.Or(o.Tombstone, &record.Tombstone{}), o.Seen.State, refKey(o.Stack, o.ID, o.Gen)
 	t := &topic{orphan: o, Text: describe.Orphan(&o.Orphan, &o.Seen), key: fmt.Sprint(task, "/", note.Seq), task: task,
 		id: o.ID, typ: o.Type, physical: o.Name(), group: unclear, facts: o.Facts(), answers: s.answersOf(o),
@@ -118,11 +118,11 @@ func (s *orphansScreen) topicOf(o *app.CheckedOrphan) *topic {
 }
 
 // copied reports a candidate that the user did not choose. Its tags prove nothing, since they were copied.
-func copied(o *app.CheckedOrphan) bool {
+func copied(o *plan.CheckedOrphan) bool {
 	return o.Tombstone != nil && o.Tombstone.Why == record.WhyNotChosen && o.Seen.State == recovery.SightFound
 }
 
-func (s *orphansScreen) answersOf(o *app.CheckedOrphan) (out []*answer) {
+func (s *orphansScreen) answersOf(o *plan.CheckedOrphan) (out []*answer) {
 	for _, row := range orphanAnswers {
 		if !slices.Contains(o.Allowed, row.to) || row.number == 1 && len(out) > 0 {
 			continue
@@ -136,7 +136,7 @@ func (s *orphansScreen) answersOf(o *app.CheckedOrphan) (out []*answer) {
 	return out
 }
 
-func (s *orphansScreen) effect(o *app.CheckedOrphan, to action.Kind) describe.Text {
+func (s *orphansScreen) effect(o *plan.CheckedOrphan, to action.Kind) describe.Text {
 	t := describe.Resolution(to)
 	switch option, offered := o.Option(to, &o.Seen); {
 	case to == action.Delete && o.Tombstone == nil:
@@ -154,9 +154,9 @@ func (s *orphansScreen) effect(o *app.CheckedOrphan, to action.Kind) describe.Te
 }
 
 // orphan is the first one of the row under the cursor, or an empty one.
-func (s *orphansScreen) orphan() *app.CheckedOrphan {
+func (s *orphansScreen) orphan() *plan.CheckedOrphan {
 	_, t := s.selected()
-	return cmp.Or(t.orphan, &app.CheckedOrphan{})
+	return cmp.Or(t.orphan, &plan.CheckedOrphan{})
 }
 
 func (s *orphansScreen) subject() record.StackID { return s.orphan().Stack }
@@ -208,9 +208,7 @@ func (s *orphansScreen) askCleanUp() {
 		s.tell("No answer changes anything yet. Choose with a number.")
 		return
 	}
-	answers := collect(decided, func(t *topic) app.CleanUp {
-		return app.CleanUp{Resolution: app.Resolution{Orphan: t.orphan.Orphan, Seen: t.orphan.Seen, To: t.chosen.Option.Choice, At: s.now()}, Consent: t.orphan.Removal}
-	})
+	answers := collect(decided, func(t *topic) app.Answer { return app.Answer{CheckedOrphan: t.orphan, To: t.chosen.Option.Choice} })
 	q := s.question("Clean up "+count(len(decided), "orphan")+"?", func(t *topic) string { return "stack " + s.home.lookup(t.orphan.Stack).word },
 		func(ctx context.Context, ctl app.Control) (app.Result, error) {
 			return s.app.CleanUp(ctx, answers, ctl)

@@ -2,10 +2,7 @@ package tui
 
 import (
 	"context"
-	"slices"
 
-	"reclaim/engine/event"
-	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/ui/app"
 )
@@ -43,19 +40,7 @@ func (m *model) openRollback(id record.StackID, run string) {
 
 // openRest plans what is left to do: an unfinished destroy or rollback, or else the stack's template.
 func (m *model) openRest(id record.StackID) {
-	m.openPlan(id, func(ctx context.Context) (*app.Change, error) {
-		h, err := m.app.History(ctx, id)
-		if err != nil {
-			return nil, err
-		}
-		if i := slices.IndexFunc(h.Runs, func(e record.Execution) bool { return e.Plan != "" }); i >= 0 {
-			e := h.Runs[i]
-			if cutShort := e.Ended.IsZero() || e.Counts[string(event.Failed)] > 0; cutShort && e.Verb != string(plan.VerbDeploy) && len(e.Only) == 0 {
-				return m.app.Replan(ctx, &app.Change{Plan: &plan.Plan{Stack: id, Verb: plan.Verb(e.Verb), Of: e.Of}})
-			}
-		}
-		return m.app.PlanStack(ctx, id)
-	})
+	m.openPlan(id, func(ctx context.Context) (*app.Change, error) { return m.app.PlanRest(ctx, id) })
 }
 
 func (s *planScreen) refresh() { s.replan(s.planner) }

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"reclaim/engine/action"
+	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -30,7 +30,7 @@ type sheet struct {
 // topic is one resource on a sheet. It has either a finding or an orphan.
 type topic struct {
 	finding *recovery.Finding
-	orphan  *app.CheckedOrphan
+	orphan  *plan.CheckedOrphan
 
 	describe.Text
 	key, task         string // identify its row, and its task in a run

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
+	"reclaim/engine/project"
 	"reclaim/engine/record"
 	"reclaim/ui/app"
 )
@@ -54,7 +55,7 @@ func planPage(w *world, a *app.App, parameters ...string) *app.Change {
 }
 
 func approveOrdinary(c *app.Change) []deploy.Approval {
-	g := app.Grants{}
+	g := deploy.Grants{}
 	g.GiveAll(c.Plan, plan.GrantChange)
 	return g.Approvals(c.Plan)
 }
@@ -172,7 +173,7 @@ func TestAFolderWithoutAStoreOffersItsTemplates(t *testing.T) {
 	write(t, dir, "page.yaml", pageTemplate)
 	write(t, dir, "notes.json", `{"Resources": "none"}`)
 	got, err := appIn(t, dir).Templates(t.Context())
-	if want := []app.TemplateFile{{Path: "page.yaml", Resources: 2, Local: true}}; err != nil || !slices.Equal(got, want) {
+	if want := []project.Template{{Path: "page.yaml", Resources: 2, Local: true}}; err != nil || !slices.Equal(got, want) {
 		t.Errorf("got %+v, %v", got, err)
 	}
 	if code, out := byLines(t, dir, "q"); code != 0 || exists(".reclaim") {

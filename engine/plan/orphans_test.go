@@ -1,0 +1,28 @@
+package plan
+
+import (
+	"slices"
+	"testing"
+
+	"reclaim/engine/action"
+	"reclaim/engine/record"
+	"reclaim/engine/recovery"
+)
+
+func TestOrphansAllowOnlyWhatTheirStackCanBear(t *testing.T) {
+	records := []record.Record{{ID: "Old", Gen: 1, Status: record.Retired}, {ID: "Free", Gen: 1},
+		{ID: "User", Gen: 1, DependsOn: []record.Ref{{ID: "Old", Gen: 1}}}}
+	orphan := func(id string, r *record.Record, note *record.Tombstone) *CheckedOrphan {
+		return &CheckedOrphan{Orphan: recovery.Orphan{ID: id, Gen: 1, Record: r, Tombstone: note},
+			Seen: recovery.Sighting{State: recovery.SightFound}, Removal: &Item{Action: action.Delete}}
+	}
+	used, free := orphan("Old", &records[0], nil), orphan("Free", &records[1], nil)
+	taken, alone := orphan("Old", nil, &record.Tombstone{}), orphan("Alone", nil, &record.Tombstone{})
+	AllowAnswers([]*CheckedOrphan{used, free, taken, alone}, records)
+	if slices.Contains(used.Allowed, action.Delete) || !slices.Contains(free.Allowed, action.Delete) {
+		t.Errorf("one in use allows %v, an unused one %v", used.Allowed, free.Allowed)
+	}
+	if slices.Contains(taken.Allowed, action.Reclaim) || !slices.Contains(alone.Allowed, action.Reclaim) {
+		t.Errorf("a note beside a record allows %v, one alone %v", taken.Allowed, alone.Allowed)
+	}
+}
