@@ -34,14 +34,14 @@ func apiOperations() []operation {
 	id, arn := []string{"apiId"}, []string{"resourceArn"}
 	return []operation{
 		{"CreateApi", []string{"name"}, (*Server).createApi},
-		{"GetApi", id, (*Server).getApi},
+		{"GetApi", id, on((*Server).api, (*Server).getApi)},
 		{"GetApis", nil, (*Server).getApis},
-		{"UpdateApi", id, (*Server).updateApi},
-		{"DeleteApi", id, (*Server).deleteApi},
-		{"DeleteCorsConfiguration", id, (*Server).deleteCors},
+		{"UpdateApi", id, on((*Server).api, (*Server).updateApi)},
+		{"DeleteApi", id, on((*Server).api, (*Server).deleteApi)},
+		{"DeleteCorsConfiguration", id, on((*Server).api, (*Server).deleteCors)},
 		{"TagResource", arn, (*Server).tagGateway},
 		{"UntagResource", arn, (*Server).untagGateway},
-		{"GetTags", arn, (*Server).getGatewayTags},
+		{"GetTags", arn, on((*Server).gatewayTags, (*Server).getGatewayTags)},
 	}
 }
 
@@ -84,7 +84,7 @@ func showApi(p *Api) apiJSON {
 }
 
 func badRequest(format string, args ...any) *failure {
-	return fail("BadRequestException", http.StatusBadRequest, format, args...)
+	return reject("BadRequestException", format, args...)
 }
 
 func (s *Server) findApi(account, region, id string) *Api {
@@ -92,26 +92,24 @@ func (s *Server) findApi(account, region, id string) *Api {
 }
 
 // api finds the API that a call names.
-func (s *Server) api(c *call, id string, read bool) (*Api, *failure) {
+func (s *Server) api(c *call) (*Api, *failure) { return s.apiByID(c, c.str("apiId")) }
+
+func (s *Server) apiByID(c *call, id string) (*Api, *failure) {
 	p := s.findApi(c.account, c.region, id)
-	if p == nil || read && !c.sees(p.Birth) {
-		f := notFound("NotFoundException", "Invalid API identifier specified %s:%s", c.account, id)
-		return nil, f
+	if p == nil || !c.finds(p.Birth) {
+		return nil, notFound("NotFoundException", "Invalid API identifier specified %s:%s", c.account, id)
 	}
 	return p, nil
 }
 
 func (s *Server) createApi(c *call) (any, *failure) {
-	a := c.args()
 	p := &Api{Birth: c.born(), Account: c.account, Region: c.region, IPAddressType: "ipv4", KeySelection: defaultKeySource}
-	p.Name = a.need("name", apiNameShape)
-	if !a.has("protocolType") {
-		a.missing("protocolType")
-	}
-	p.Protocol = a.enum("protocolType", "", "HTTP", "WEBSOCKET")
-	a.setApi(p)
-	p.Tags = a.apiTags()
-	if f := a.failure(); f != nil {
+	p.Name = c.need("name", apiNameShape)
+	c.require("protocolType")
+	p.Protocol = c.enum("protocolType", "", "HTTP", "WEBSOCKET")
+	c.setApi(p)
+	p.Tags = c.apiTags()
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	if f := c.checkApiTags(p.Tags, p.Tags); f != nil {
@@ -132,9 +130,9 @@ func (s *Server) createApi(c *call) (any, *failure) {
 }
 
 // setApi applies the members that were sent. An empty description or version removes it, and CORS is replaced as a whole.
-func (a *args) setApi(p *Api) {
+func (c *call) setApi(p *Api) {
 	set := func(name string, sh shape, to *string) {
-		if v := a.opt(name, sh); v != nil {
+		if v := c.opt(name, sh); v != nil {
 			*to = *v
 		}
 	}
@@ -142,24 +140,24 @@ func (a *args) setApi(p *Api) {
 	set("version", apiVersionShape, &p.Version)
 	set("apiKeySelectionExpression", shape{min: 1}, &p.KeySelection)
 	set("routeSelectionExpression", shape{min: 1}, &p.RouteSelection)
-	p.IPAddressType = a.enum("ipAddressType", p.IPAddressType, "ipv4", "dualstack")
-	a.boolean("disableSchemaValidation")
-	if b := a.boolean("disableExecuteApiEndpoint"); b != nil {
+	p.IPAddressType = c.enum("ipAddressType", p.IPAddressType, "ipv4", "dualstack")
+	c.boolean("disableSchemaValidation")
+	if b := c.boolean("disableExecuteApiEndpoint"); b != nil {
 		p.DisableEndpoint = *b
 	}
-	if a.has("corsConfiguration") {
-		p.Cors = a.cors()
+	if c.has("corsConfiguration") {
+		p.Cors = c.cors()
 	}
 }
 
-func (a *args) cors() *Cors {
+func (c *call) cors() *Cors {
 	out := &Cors{}
-	if json.Unmarshal(mustJSON(a.c.params["corsConfiguration"]), out) != nil {
-		a.broken = append(a.broken, "Value at 'corsConfiguration' failed to satisfy constraint: it is not a CORS configuration")
+	if json.Unmarshal(mustJSON(c.params["corsConfiguration"]), out) != nil {
+		c.broken = append(c.broken, "Value at 'corsConfiguration' failed to satisfy constraint: it is not a CORS configuration")
 		return nil
 	}
 	if out.MaxAge != nil && (*out.MaxAge < -1 || *out.MaxAge > maxCorsAgeSeconds) {
-		a.breaks("corsConfiguration.maxAge", *out.MaxAge, "Member must be between -1 and 86400")
+		c.breaks("corsConfiguration.maxAge", *out.MaxAge, "Member must be between -1 and 86400")
 	}
 	lower := func(names []string) {
 		for i, n := range names {
@@ -208,11 +206,7 @@ func checkCors(cors *Cors) *failure {
 	return nil
 }
 
-func (s *Server) getApi(c *call) (any, *failure) {
-	p, f := s.api(c, c.str("apiId"), true)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) getApi(c *call, p *Api) (any, *failure) {
 	return showApi(p), nil
 }
 
@@ -226,14 +220,7 @@ func (s *Server) getApis(c *call) (any, *failure) {
 	if !ok {
 		return nil, badRequest("Invalid nextToken")
 	}
-	out := struct {
-		Items     []apiJSON `json:"items"`
-		NextToken string    `json:"nextToken,omitempty"`
-	}{[]apiJSON{}, next}
-	for _, p := range apis {
-		out.Items = append(out.Items, showApi(p))
-	}
-	return out, nil
+	return listing("items", mapped(apis, showApi), "nextToken", next), nil
 }
 
 // pageSize reads maxResults.
@@ -249,18 +236,11 @@ func (c *call) pageSize(absent int) (int, *failure) {
 	return n, nil
 }
 
-func (s *Server) updateApi(c *call) (any, *failure) {
-	a := c.args()
-	p, f := s.api(c, c.str("apiId"), false)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) updateApi(c *call, p *Api) (any, *failure) {
 	changed := *p
-	if name := a.opt("name", apiNameShape); name != nil {
-		changed.Name = *name
-	}
-	a.setApi(&changed)
-	if f := a.failure(); f != nil {
+	put(&changed.Name, c.opt("name", apiNameShape))
+	c.setApi(&changed)
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	if f := c.checkApi(&changed); f != nil {
@@ -270,20 +250,52 @@ func (s *Server) updateApi(c *call) (any, *failure) {
 	return showApi(p), nil
 }
 
-func (s *Server) deleteApi(c *call) (any, *failure) {
-	p, f := s.api(c, c.str("apiId"), false)
-	if f != nil {
-		return nil, f
-	}
-	s.state.Apis = filter(s.state.Apis, func(o *Api) bool { return o != p })
+func (s *Server) deleteApi(c *call, p *Api) (any, *failure) {
+	s.state.Apis = without(s.state.Apis, p)
 	return nil, nil
 }
 
-func (s *Server) deleteCors(c *call) (any, *failure) {
-	p, f := s.api(c, c.str("apiId"), false)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) deleteCors(c *call, p *Api) (any, *failure) {
 	p.Cors = nil
 	return nil, nil
+}
+
+var gatewayRoutes = []restRoute{
+	{"POST", "v2/apis", "CreateApi", http.StatusCreated},
+	{"GET", "v2/apis", "GetApis", http.StatusOK},
+	{"GET", "v2/apis/{apiId}", "GetApi", http.StatusOK},
+	{"PATCH", "v2/apis/{apiId}", "UpdateApi", http.StatusOK},
+	{"DELETE", "v2/apis/{apiId}", "DeleteApi", http.StatusNoContent},
+	{"DELETE", "v2/apis/{apiId}/cors", "DeleteCorsConfiguration", http.StatusNoContent},
+	{"POST", "v2/tags/{resourceArn}", "TagResource", http.StatusCreated},
+	{"GET", "v2/tags/{resourceArn}", "GetTags", http.StatusOK},
+	{"DELETE", "v2/tags/{resourceArn}", "UntagResource", http.StatusNoContent},
+	{"POST", "v2/apis/{apiId}/authorizers", "CreateAuthorizer", http.StatusCreated},
+	{"GET", "v2/apis/{apiId}/authorizers", "GetAuthorizers", http.StatusOK},
+	{"GET", "v2/apis/{apiId}/authorizers/{authorizerId}", "GetAuthorizer", http.StatusOK},
+	{"PATCH", "v2/apis/{apiId}/authorizers/{authorizerId}", "UpdateAuthorizer", http.StatusOK},
+	{"DELETE", "v2/apis/{apiId}/authorizers/{authorizerId}", "DeleteAuthorizer", http.StatusNoContent},
+	{"POST", "v2/apis/{apiId}/deployments", "CreateDeployment", http.StatusCreated},
+	{"GET", "v2/apis/{apiId}/deployments", "GetDeployments", http.StatusOK},
+	{"GET", "v2/apis/{apiId}/deployments/{deploymentId}", "GetDeployment", http.StatusOK},
+	{"PATCH", "v2/apis/{apiId}/deployments/{deploymentId}", "UpdateDeployment", http.StatusOK},
+	{"DELETE", "v2/apis/{apiId}/deployments/{deploymentId}", "DeleteDeployment", http.StatusNoContent},
+	{"POST", "v2/apis/{apiId}/integrations", "CreateIntegration", http.StatusCreated},
+	{"GET", "v2/apis/{apiId}/integrations", "GetIntegrations", http.StatusOK},
+	{"GET", "v2/apis/{apiId}/integrations/{integrationId}", "GetIntegration", http.StatusOK},
+	{"PATCH", "v2/apis/{apiId}/integrations/{integrationId}", "UpdateIntegration", http.StatusOK},
+	{"DELETE", "v2/apis/{apiId}/integrations/{integrationId}", "DeleteIntegration", http.StatusNoContent},
+	{"POST", "v2/apis/{apiId}/routes", "CreateRoute", http.StatusCreated},
+	{"GET", "v2/apis/{apiId}/routes", "GetRoutes", http.StatusOK},
+	{"GET", "v2/apis/{apiId}/routes/{routeId}", "GetRoute", http.StatusOK},
+	{"PATCH", "v2/apis/{apiId}/routes/{routeId}", "UpdateRoute", http.StatusOK},
+	{"DELETE", "v2/apis/{apiId}/routes/{routeId}", "DeleteRoute", http.StatusNoContent},
+	{"DELETE", "v2/apis/{apiId}/routes/{routeId}/requestparameters/{requestParameterKey}", "DeleteRouteRequestParameter", http.StatusNoContent},
+	{"POST", "v2/apis/{apiId}/stages", "CreateStage", http.StatusCreated},
+	{"GET", "v2/apis/{apiId}/stages", "GetStages", http.StatusOK},
+	{"GET", "v2/apis/{apiId}/stages/{stageName}", "GetStage", http.StatusOK},
+	{"PATCH", "v2/apis/{apiId}/stages/{stageName}", "UpdateStage", http.StatusOK},
+	{"DELETE", "v2/apis/{apiId}/stages/{stageName}", "DeleteStage", http.StatusNoContent},
+	{"DELETE", "v2/apis/{apiId}/stages/{stageName}/accesslogsettings", "DeleteAccessLogSettings", http.StatusNoContent},
+	{"DELETE", "v2/apis/{apiId}/stages/{stageName}/routesettings/{routeKey}", "DeleteRouteSettings", http.StatusNoContent},
 }

@@ -32,8 +32,7 @@ type Authorizer struct {
 	AuthorizerSpec
 }
 
-func (z *Authorizer) key() string  { return z.ID }
-func (z *Authorizer) birth() Birth { return z.Birth }
+func (z *Authorizer) key() string { return z.ID }
 
 var authorizers = collection[*Authorizer]{
 	what: "Authorizer", member: "authorizerId", page: fewPage, most: maxApiFew,
@@ -68,17 +67,12 @@ func authorizerOperations() []operation {
 }
 
 func (s *Server) createAuthorizer(c *call) (any, *failure) {
-	p, f := s.api(c, c.str("apiId"), false)
+	p, f := s.api(c)
 	if f != nil {
 		return nil, f
 	}
-	a := c.args()
-	for _, name := range []string{"authorizerType", "identitySource", "name"} {
-		if !a.has(name) {
-			a.missing(name)
-		}
-	}
-	if f := a.failure(); f != nil {
+	c.require("authorizerType", "identitySource", "name")
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	z := &Authorizer{Birth: c.born(), ID: randomID(childIDAlphabet, authorizerIDLen)}
@@ -96,7 +90,7 @@ func (s *Server) createAuthorizer(c *call) (any, *failure) {
 }
 
 func (s *Server) updateAuthorizer(c *call) (any, *failure) {
-	p, z, f := authorizers.get(s, c, false)
+	p, z, f := authorizers.get(s, c)
 	if f != nil {
 		return nil, f
 	}
@@ -122,7 +116,7 @@ func otherAuthorizer(p *Api, z *Authorizer) *failure {
 
 // deleteAuthorizer refuses while a route uses it.
 func (s *Server) deleteAuthorizer(c *call) (any, *failure) {
-	p, z, f := authorizers.get(s, c, false)
+	p, z, f := authorizers.get(s, c)
 	if f != nil {
 		return nil, f
 	}
@@ -138,17 +132,16 @@ func (s *Server) deleteAuthorizer(c *call) (any, *failure) {
 
 // authorizer applies the sent members to spec, adds defaults and validates it.
 func (c *call) authorizer(p *Api, spec AuthorizerSpec) (AuthorizerSpec, *failure) {
-	a := c.args()
-	a.opt("authorizerCredentialsArn", text2048)
-	a.enum("authorizerPayloadFormatVersion", "", "1.0", "2.0")
-	a.integer("authorizerResultTtlInSeconds", 0, 0, maxAuthorizerTTL)
-	a.enum("authorizerType", "", "REQUEST", "JWT")
-	a.opt("authorizerUri", text2048)
-	a.boolean("enableSimpleResponses")
-	a.list("identitySource", shape{min: 1})
-	a.opt("identityValidationExpression", text1024)
-	a.opt("name", nameShape)
-	if f := a.failure(); f != nil {
+	c.opt("authorizerCredentialsArn", text2048)
+	c.enum("authorizerPayloadFormatVersion", "", "1.0", "2.0")
+	c.integer("authorizerResultTtlInSeconds", 0, 0, maxAuthorizerTTL)
+	c.enum("authorizerType", "", "REQUEST", "JWT")
+	c.opt("authorizerUri", text2048)
+	c.boolean("enableSimpleResponses")
+	c.list("identitySource", shape{min: 1})
+	c.opt("identityValidationExpression", text1024)
+	c.opt("name", nameShape)
+	if f := c.violations(); f != nil {
 		return spec, f
 	}
 	out, f := patched(c, spec)

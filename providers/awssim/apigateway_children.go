@@ -55,14 +55,14 @@ type collection[T child] struct {
 }
 
 // get finds the child that a call names. Reads miss a new one during a lag.
-func (k collection[T]) get(s *Server, c *call, read bool) (*Api, T, *failure) {
+func (k collection[T]) get(s *Server, c *call) (*Api, T, *failure) {
 	var none T
-	p, f := s.api(c, c.str("apiId"), read)
+	p, f := s.api(c)
 	if f != nil {
 		return nil, none, f
 	}
 	found := findChild(*k.in(p), c.str(k.member))
-	if found == none || read && !c.sees(found.birth()) {
+	if found == none || !c.finds(found.birth()) {
 		return nil, none, notFound("NotFoundException", "Invalid %s identifier specified", k.what)
 	}
 	return p, found, nil
@@ -70,7 +70,7 @@ func (k collection[T]) get(s *Server, c *call, read bool) (*Api, T, *failure) {
 
 // readOne is the operation that reads one child.
 func (k collection[T]) readOne(s *Server, c *call) (any, *failure) {
-	_, found, f := k.get(s, c, true)
+	_, found, f := k.get(s, c)
 	if f != nil {
 		return nil, f
 	}
@@ -79,7 +79,7 @@ func (k collection[T]) readOne(s *Server, c *call) (any, *failure) {
 
 // list is the operation that reads all children, page by page.
 func (k collection[T]) list(s *Server, c *call) (any, *failure) {
-	p, f := s.api(c, c.str("apiId"), true)
+	p, f := s.api(c)
 	if f != nil {
 		return nil, f
 	}
@@ -92,14 +92,7 @@ func (k collection[T]) list(s *Server, c *call) (any, *failure) {
 	if !ok {
 		return nil, badRequest("Invalid nextToken")
 	}
-	out := struct {
-		Items     []any  `json:"items"`
-		NextToken string `json:"nextToken,omitempty"`
-	}{[]any{}, next}
-	for _, e := range items {
-		out.Items = append(out.Items, k.show(e))
-	}
-	return out, nil
+	return listing("items", mapped(items, k.show), "nextToken", next), nil
 }
 
 // add puts a new child into its API. Over the quota the service answers 429 with the code of a conflict.
@@ -112,7 +105,7 @@ func (k collection[T]) add(p *Api, e T) *failure {
 }
 
 func (k collection[T]) remove(p *Api, e T) {
-	*k.in(p) = filter(*k.in(p), func(o T) bool { return o != e })
+	*k.in(p) = without(*k.in(p), e)
 }
 
 // patched returns a copy of spec with the sent members applied. Maps are merged.
@@ -124,16 +117,7 @@ func patched[S any](c *call, spec S) (S, *failure) {
 	return out, nil
 }
 
-// dropEmpty removes members that were set to an empty value.
-func dropEmpty[V any](m map[string]V, empty func(V) bool) {
-	for k, v := range m {
-		if empty(v) {
-			delete(m, k)
-		}
-	}
-}
-
-func isBlank(s string) bool { return s == "" }
+func isBlank(_, s string) bool { return s == "" }
 
 // notFor refuses the first non-empty member that the protocol does not support.
 func (c *call) notFor(protocol string, members ...string) *failure {

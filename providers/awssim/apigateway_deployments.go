@@ -1,8 +1,6 @@
 package awssim
 
-import (
-	"time"
-)
+import "time"
 
 // Deployment is a snapshot of an API. A stage serves its deployment, not the current API.
 type Deployment struct {
@@ -19,8 +17,7 @@ type DeployedRoute struct {
 	Integration *Integration `json:"integration,omitempty"`
 }
 
-func (d *Deployment) key() string  { return d.ID }
-func (d *Deployment) birth() Birth { return d.Birth }
+func (d *Deployment) key() string { return d.ID }
 
 const maxDeployments = 1000 // not published; it only stops a looping test from filling memory
 
@@ -41,7 +38,7 @@ var deployments = collection[*Deployment]{
 func deploymentOperations() []operation {
 	one := []string{"deploymentId"}
 	return []operation{
-		{"CreateDeployment", []string{"apiId"}, (*Server).createDeployment},
+		{"CreateDeployment", []string{"apiId"}, on((*Server).api, (*Server).createDeployment)},
 		{"GetDeployment", one, deployments.readOne},
 		{"GetDeployments", []string{"apiId"}, deployments.list},
 		{"UpdateDeployment", one, (*Server).updateDeployment},
@@ -51,14 +48,9 @@ func deploymentOperations() []operation {
 
 const noRoutes = "Unable to deploy API because no routes exist in this API"
 
-func (s *Server) createDeployment(c *call) (any, *failure) {
-	p, f := s.api(c, c.str("apiId"), false)
-	if f != nil {
-		return nil, f
-	}
-	a := c.args()
-	description := a.opt("description", text1024)
-	if f := a.failure(); f != nil {
+func (s *Server) createDeployment(c *call, p *Api) (any, *failure) {
+	description := c.opt("description", text1024)
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	var st *Stage
@@ -101,13 +93,12 @@ func (c *call) deployment(p *Api) *Deployment {
 }
 
 func (s *Server) updateDeployment(c *call) (any, *failure) {
-	_, d, f := deployments.get(s, c, false)
+	_, d, f := deployments.get(s, c)
 	if f != nil {
 		return nil, f
 	}
-	a := c.args()
-	description := a.opt("description", text1024)
-	if f := a.failure(); f != nil {
+	description := c.opt("description", text1024)
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	if description != nil {
@@ -118,7 +109,7 @@ func (s *Server) updateDeployment(c *call) (any, *failure) {
 
 // deleteDeployment refuses while a stage serves it.
 func (s *Server) deleteDeployment(c *call) (any, *failure) {
-	p, d, f := deployments.get(s, c, false)
+	p, d, f := deployments.get(s, c)
 	if f != nil {
 		return nil, f
 	}

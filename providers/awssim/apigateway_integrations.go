@@ -1,6 +1,8 @@
 package awssim
 
 import (
+	"cmp"
+	"maps"
 	"net/http"
 	"strconv"
 	"strings"
@@ -39,8 +41,7 @@ type Integration struct {
 	IntegrationSpec
 }
 
-func (i *Integration) key() string  { return i.ID }
-func (i *Integration) birth() Birth { return i.Birth }
+func (i *Integration) key() string { return i.ID }
 
 var integrations = collection[*Integration]{
 	what: "Integration", member: "integrationId", page: childPage, most: maxApiChildren,
@@ -74,7 +75,7 @@ func integrationOperations() []operation {
 }
 
 func (s *Server) createIntegration(c *call) (any, *failure) {
-	p, f := s.api(c, c.str("apiId"), false)
+	p, f := s.api(c)
 	if f != nil {
 		return nil, f
 	}
@@ -93,7 +94,7 @@ func (s *Server) createIntegration(c *call) (any, *failure) {
 }
 
 func (s *Server) updateIntegration(c *call) (any, *failure) {
-	p, i, f := integrations.get(s, c, false)
+	p, i, f := integrations.get(s, c)
 	if f != nil {
 		return nil, f
 	}
@@ -108,7 +109,7 @@ func (s *Server) updateIntegration(c *call) (any, *failure) {
 
 // deleteIntegration refuses while a route points at it.
 func (s *Server) deleteIntegration(c *call) (any, *failure) {
-	p, i, f := integrations.get(s, c, false)
+	p, i, f := integrations.get(s, c)
 	if f != nil {
 		return nil, f
 	}
@@ -128,29 +129,28 @@ func (s *Server) deleteIntegration(c *call) (any, *failure) {
 
 // integration applies the sent members to spec, adds defaults and validates it.
 func (c *call) integration(p *Api, spec IntegrationSpec) (IntegrationSpec, *failure) {
-	a := c.args()
-	a.opt("connectionId", text1024)
-	a.enum("connectionType", "", "INTERNET", "VPC_LINK")
-	a.enum("contentHandlingStrategy", "", "CONVERT_TO_BINARY", "CONVERT_TO_TEXT")
-	a.opt("credentialsArn", text2048)
-	a.opt("description", text1024)
-	a.opt("integrationMethod", text64)
-	a.opt("integrationSubtype", text128)
-	a.enum("integrationType", "", "AWS", "AWS_PROXY", "HTTP", "HTTP_PROXY", "MOCK")
-	a.opt("integrationUri", text2048)
-	a.enum("passthroughBehavior", "", "WHEN_NO_MATCH", "NEVER", "WHEN_NO_TEMPLATES")
-	a.enum("payloadFormatVersion", "", "1.0", "2.0")
-	a.integer("timeoutInMillis", 0, 50, longestTimeout(p))
-	if f := a.failure(); f != nil {
+	c.opt("connectionId", text1024)
+	c.enum("connectionType", "", "INTERNET", "VPC_LINK")
+	c.enum("contentHandlingStrategy", "", "CONVERT_TO_BINARY", "CONVERT_TO_TEXT")
+	c.opt("credentialsArn", text2048)
+	c.opt("description", text1024)
+	c.opt("integrationMethod", text64)
+	c.opt("integrationSubtype", text128)
+	c.enum("integrationType", "", "AWS", "AWS_PROXY", "HTTP", "HTTP_PROXY", "MOCK")
+	c.opt("integrationUri", text2048)
+	c.enum("passthroughBehavior", "", "WHEN_NO_MATCH", "NEVER", "WHEN_NO_TEMPLATES")
+	c.enum("payloadFormatVersion", "", "1.0", "2.0")
+	c.integer("timeoutInMillis", 0, 50, longestTimeout(p))
+	if f := c.violations(); f != nil {
 		return spec, f
 	}
 	out, f := patched(c, spec)
 	if f != nil {
 		return spec, f
 	}
-	dropEmpty(out.RequestParameters, isBlank)
-	dropEmpty(out.RequestTemplates, isBlank)
-	dropEmpty(out.ResponseParameters, func(m map[string]string) bool { return len(m) == 0 }) // one status is replaced as a whole
+	maps.DeleteFunc(out.RequestParameters, isBlank)
+	maps.DeleteFunc(out.RequestTemplates, isBlank)
+	maps.DeleteFunc(out.ResponseParameters, func(_ string, m map[string]string) bool { return len(m) == 0 }) // one status is replaced as a whole
 	if sent, ok := c.params["tlsConfig"].(map[string]any); ok && len(sent) == 0 {
 		out.TLSConfig = nil
 	}
@@ -179,9 +179,7 @@ func fillIntegration(p *Api, i *IntegrationSpec) {
 	if p.Protocol != "WEBSOCKET" {
 		return
 	}
-	if i.PayloadFormatVersion == "" {
-		i.PayloadFormatVersion = "1.0"
-	}
+	i.PayloadFormatVersion = cmp.Or(i.PayloadFormatVersion, "1.0")
 	if i.PassthroughBehavior == "" && responseSelection[i.IntegrationType] != "" {
 		i.PassthroughBehavior = "WHEN_NO_MATCH"
 	}

@@ -34,8 +34,7 @@ type Route struct {
 	RouteSpec
 }
 
-func (r *Route) key() string  { return r.ID }
-func (r *Route) birth() Birth { return r.Birth }
+func (r *Route) key() string { return r.ID }
 
 var routes = collection[*Route]{
 	what: "Route", member: "routeId", page: childPage, most: maxApiChildren,
@@ -66,7 +65,7 @@ func routeOperations() []operation {
 }
 
 func (s *Server) createRoute(c *call) (any, *failure) {
-	p, f := s.api(c, c.str("apiId"), false)
+	p, f := s.api(c)
 	if f != nil {
 		return nil, f
 	}
@@ -85,7 +84,7 @@ func (s *Server) createRoute(c *call) (any, *failure) {
 }
 
 func (s *Server) updateRoute(c *call) (any, *failure) {
-	p, r, f := routes.get(s, c, false)
+	p, r, f := routes.get(s, c)
 	if f != nil {
 		return nil, f
 	}
@@ -114,7 +113,7 @@ func otherRoute(p *Api, r *Route) *failure {
 
 // deleteRoute also removes the route's settings from the stages.
 func (s *Server) deleteRoute(c *call) (any, *failure) {
-	p, r, f := routes.get(s, c, false)
+	p, r, f := routes.get(s, c)
 	if f != nil {
 		return nil, f
 	}
@@ -127,7 +126,7 @@ func (s *Server) deleteRoute(c *call) (any, *failure) {
 }
 
 func (s *Server) deleteRouteRequestParameter(c *call) (any, *failure) {
-	p, r, f := routes.get(s, c, false)
+	p, r, f := routes.get(s, c)
 	if f != nil {
 		return nil, f
 	}
@@ -144,24 +143,23 @@ func (s *Server) deleteRouteRequestParameter(c *call) (any, *failure) {
 
 // route applies the sent members to spec and validates it.
 func (c *call) route(p *Api, spec RouteSpec) (RouteSpec, *failure) {
-	a := c.args()
-	a.boolean("apiKeyRequired")
-	a.list("authorizationScopes", text64)
-	a.enum("authorizationType", "", "NONE", "AWS_IAM", "CUSTOM", "JWT")
-	a.opt("authorizerId", text1024)
-	a.opt("modelSelectionExpression", text128)
-	a.opt("operationName", text64)
-	a.opt("routeKey", shape{min: 1, max: 1024})
-	a.opt("routeResponseSelectionExpression", text128)
-	a.opt("target", text128)
-	if f := a.failure(); f != nil {
+	c.boolean("apiKeyRequired")
+	c.list("authorizationScopes", text64)
+	c.enum("authorizationType", "", "NONE", "AWS_IAM", "CUSTOM", "JWT")
+	c.opt("authorizerId", text1024)
+	c.opt("modelSelectionExpression", text128)
+	c.opt("operationName", text64)
+	c.opt("routeKey", shape{min: 1, max: 1024})
+	c.opt("routeResponseSelectionExpression", text128)
+	c.opt("target", text128)
+	if f := c.violations(); f != nil {
 		return spec, f
 	}
 	out, f := patched(c, spec)
 	if f != nil {
 		return spec, f
 	}
-	dropEmpty(out.RequestModels, isBlank)
+	maps.DeleteFunc(out.RequestModels, isBlank)
 	if out.AuthorizationType == "NONE" || out.AuthorizationType == "AWS_IAM" {
 		if v := c.params["authorizerId"]; v != nil && v != "" {
 			return spec, badRequest("AuthorizerId is not supported for authorization type %s", out.AuthorizationType)

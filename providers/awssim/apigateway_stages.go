@@ -1,6 +1,7 @@
 package awssim
 
 import (
+	"cmp"
 	"maps"
 	"net/http"
 	"strings"
@@ -44,8 +45,7 @@ type Stage struct {
 	Tags map[string]string `json:"tags"`
 }
 
-func (st *Stage) key() string  { return st.Name }
-func (st *Stage) birth() Birth { return st.Birth }
+func (st *Stage) key() string { return st.Name }
 
 var stages = collection[*Stage]{
 	what: "stage", member: "stageName", page: fewPage, most: maxApiFew,
@@ -83,14 +83,13 @@ func stageOperations() []operation {
 }
 
 func (s *Server) createStage(c *call) (any, *failure) {
-	p, f := s.api(c, c.str("apiId"), false)
+	p, f := s.api(c)
 	if f != nil {
 		return nil, f
 	}
-	a := c.args()
-	name := a.need("stageName", stageNameShape)
-	tags := a.apiTags()
-	if f := a.failure(); f != nil {
+	name := c.need("stageName", stageNameShape)
+	tags := c.apiTags()
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	if f := c.checkApiTags(tags, tags); f != nil {
@@ -121,7 +120,7 @@ func noSettings(p *Api) RouteSettings {
 }
 
 func (s *Server) updateStage(c *call) (any, *failure) {
-	p, st, f := stages.get(s, c, false)
+	p, st, f := stages.get(s, c)
 	if f != nil {
 		return nil, f
 	}
@@ -138,7 +137,7 @@ func (s *Server) updateStage(c *call) (any, *failure) {
 }
 
 func (s *Server) deleteStage(c *call) (any, *failure) {
-	p, st, f := stages.get(s, c, false)
+	p, st, f := stages.get(s, c)
 	if f != nil {
 		return nil, f
 	}
@@ -147,7 +146,7 @@ func (s *Server) deleteStage(c *call) (any, *failure) {
 }
 
 func (s *Server) deleteAccessLogSettings(c *call) (any, *failure) {
-	_, st, f := stages.get(s, c, false)
+	_, st, f := stages.get(s, c)
 	if f != nil {
 		return nil, f
 	}
@@ -156,7 +155,7 @@ func (s *Server) deleteAccessLogSettings(c *call) (any, *failure) {
 }
 
 func (s *Server) deleteRouteSettings(c *call) (any, *failure) {
-	_, st, f := stages.get(s, c, false)
+	_, st, f := stages.get(s, c)
 	if f != nil {
 		return nil, f
 	}
@@ -172,12 +171,11 @@ func (s *Server) deleteRouteSettings(c *call) (any, *failure) {
 
 // stage applies and checks the sent members. Settings are merged, so only a dedicated call can remove one.
 func (s *Server) stage(c *call, p *Api, spec StageSpec) (StageSpec, *failure) {
-	a := c.args()
-	a.boolean("autoDeploy")
-	a.opt("clientCertificateId", text1024)
-	a.opt("deploymentId", text1024)
-	a.opt("description", text1024)
-	if f := a.failure(); f != nil {
+	c.boolean("autoDeploy")
+	c.opt("clientCertificateId", text1024)
+	c.opt("deploymentId", text1024)
+	c.opt("description", text1024)
+	if f := c.violations(); f != nil {
 		return spec, f
 	}
 	old := spec.RouteSettings
@@ -195,7 +193,7 @@ func (s *Server) stage(c *call, p *Api, spec StageSpec) (StageSpec, *failure) {
 			return spec, badRequest("Invalid stage variable %s", name)
 		}
 	}
-	dropEmpty(out.StageVariables, isBlank)
+	maps.DeleteFunc(out.StageVariables, isBlank)
 	if l := out.AccessLogSettings; l != nil {
 		l.DestinationArn = strings.TrimSuffix(l.DestinationArn, ":*")
 	}
@@ -204,21 +202,11 @@ func (s *Server) stage(c *call, p *Api, spec StageSpec) (StageSpec, *failure) {
 
 // merge returns the settings with the members that were sent.
 func merge(had, sent RouteSettings) RouteSettings {
-	if sent.DataTraceEnabled != nil {
-		had.DataTraceEnabled = sent.DataTraceEnabled
-	}
-	if sent.DetailedMetricsEnabled != nil {
-		had.DetailedMetricsEnabled = sent.DetailedMetricsEnabled
-	}
-	if sent.LoggingLevel != "" {
-		had.LoggingLevel = sent.LoggingLevel
-	}
-	if sent.ThrottlingBurstLimit != nil {
-		had.ThrottlingBurstLimit = sent.ThrottlingBurstLimit
-	}
-	if sent.ThrottlingRateLimit != nil {
-		had.ThrottlingRateLimit = sent.ThrottlingRateLimit
-	}
+	had.DataTraceEnabled = cmp.Or(sent.DataTraceEnabled, had.DataTraceEnabled)
+	had.DetailedMetricsEnabled = cmp.Or(sent.DetailedMetricsEnabled, had.DetailedMetricsEnabled)
+	had.LoggingLevel = cmp.Or(sent.LoggingLevel, had.LoggingLevel)
+	had.ThrottlingBurstLimit = cmp.Or(sent.ThrottlingBurstLimit, had.ThrottlingBurstLimit)
+	had.ThrottlingRateLimit = cmp.Or(sent.ThrottlingRateLimit, had.ThrottlingRateLimit)
 	return had
 }
 

@@ -1,14 +1,13 @@
 package awssim
 
 import (
-	"maps"
 	"strings"
 	"unicode/utf8"
 )
 
 // apiTags reads tags; at least an empty map.
-func (a *args) apiTags() map[string]string {
-	tags := a.tagMap("tags", shape{min: 1, max: maxApiTagKey}, shape{max: maxApiTagValue})
+func (c *call) apiTags() map[string]string {
+	tags := c.tagMap("tags", shape{min: 1, max: maxApiTagKey}, shape{max: maxApiTagValue})
 	if tags == nil {
 		return map[string]string{}
 	}
@@ -31,7 +30,7 @@ func (c *call) checkApiTags(add, all map[string]string) *failure {
 }
 
 // gatewayTags finds the tags of the API or the stage that a resourceArn names.
-func (s *Server) gatewayTags(c *call, read bool) (*map[string]string, *failure) {
+func (s *Server) gatewayTags(c *call) (*map[string]string, *failure) {
 	arn := c.str("resourceArn")
 	if !strings.HasPrefix(arn, "arn:aws:apigateway:") {
 		return nil, badRequest("Invalid resource ARN specified %s", arn)
@@ -41,7 +40,7 @@ func (s *Server) gatewayTags(c *call, read bool) (*map[string]string, *failure) 
 		return nil, notFound("NotFoundException", "Invalid resource ARN specified %s", arn)
 	}
 	id, name, isStage := strings.Cut(id, "/stages/")
-	p, f := s.api(c, id, read)
+	p, f := s.apiByID(c, id)
 	if f != nil {
 		return nil, f
 	}
@@ -49,59 +48,42 @@ func (s *Server) gatewayTags(c *call, read bool) (*map[string]string, *failure) 
 		return &p.Tags, nil
 	}
 	st := findChild(p.Stages, name)
-	if st == nil || read && !c.sees(st.Birth) {
+	if st == nil || !c.finds(st.Birth) {
 		return nil, notFound("NotFoundException", "Invalid stage identifier specified")
 	}
 	return &st.Tags, nil
 }
 
 func (s *Server) tagGateway(c *call) (any, *failure) {
-	a := c.args()
-	tags := a.apiTags()
-	if f := a.failure(); f != nil {
+	tags := c.apiTags()
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
-	have, f := s.gatewayTags(c, false)
+	have, f := s.gatewayTags(c)
 	if f != nil {
 		return nil, f
 	}
-	merged := maps.Clone(*have)
-	maps.Copy(merged, tags)
-	if f := c.checkApiTags(tags, merged); f != nil {
+	all := merged(*have, tags)
+	if f := c.checkApiTags(tags, all); f != nil {
 		return nil, f
 	}
-	*have = merged
+	*have = all
 	return struct{}{}, nil
 }
 
 func (s *Server) untagGateway(c *call) (any, *failure) {
-	a := c.args()
-	if !a.has("tagKeys") {
-		a.missing("tagKeys")
-	}
-	keys := a.list("tagKeys", shape{min: 1, max: maxApiTagKey})
-	if f := a.failure(); f != nil {
+	c.require("tagKeys")
+	keys := c.list("tagKeys", shape{min: 1, max: maxApiTagKey})
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
-	have, f := s.gatewayTags(c, false)
+	have, f := s.gatewayTags(c)
 	if f != nil {
 		return nil, f
 	}
-	for _, k := range keys {
-		if reserved(k) && !c.stranger {
-			return nil, badRequest("Invalid tag key %s: aws: is reserved", k)
-		}
-	}
-	for _, k := range keys {
-		delete(*have, k)
-	}
-	return nil, nil
+	return nil, c.untag(*have, keys, badRequest)
 }
 
-func (s *Server) getGatewayTags(c *call) (any, *failure) {
-	have, f := s.gatewayTags(c, true)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) getGatewayTags(c *call, have *map[string]string) (any, *failure) {
 	return map[string]any{"tags": *have}, nil
 }

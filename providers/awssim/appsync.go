@@ -15,7 +15,7 @@ const (
 	schemaTime = 100 * time.Millisecond // until a schema is read
 )
 
-var graphRoutes = []lambdaRoute{
+var graphRoutes = []restRoute{
 	{"GET", "v1/apis/{apiId}", "GetGraphqlApi", http.StatusOK},
 	{"POST", "v1/apis/{apiId}/apikeys", "CreateApiKey", http.StatusOK},
 	{"GET", "v1/apis/{apiId}/apikeys", "ListApiKeys", http.StatusOK},
@@ -29,30 +29,26 @@ var graphRoutes = []lambdaRoute{
 func graphOperations() []operation {
 	api := []string{"apiId"}
 	return []operation{
-		{"GetGraphqlApi", api, (*Server).getGraph},
-		{"CreateApiKey", api, (*Server).createAPIKey},
-		{"ListApiKeys", api, (*Server).listAPIKeys},
-		{"UpdateApiKey", api, (*Server).updateAPIKey},
-		{"DeleteApiKey", api, (*Server).deleteAPIKey},
-		{"StartSchemaCreation", api, (*Server).startSchema},
-		{"GetSchemaCreationStatus", api, (*Server).getSchemaStatus},
-		{"GetIntrospectionSchema", api, (*Server).getSchema},
+		{"GetGraphqlApi", api, on((*Server).graph, (*Server).getGraph)},
+		{"CreateApiKey", api, on((*Server).graph, (*Server).createAPIKey)},
+		{"ListApiKeys", api, on((*Server).graph, (*Server).listAPIKeys)},
+		{"UpdateApiKey", api, on((*Server).apiKey, (*Server).updateAPIKey)},
+		{"DeleteApiKey", api, on((*Server).apiKey, (*Server).deleteAPIKey)},
+		{"StartSchemaCreation", api, on((*Server).graph, (*Server).startSchema)},
+		{"GetSchemaCreationStatus", api, on((*Server).graph, (*Server).getSchemaStatus)},
+		{"GetIntrospectionSchema", api, on((*Server).graph, (*Server).getSchema)},
 	}
 }
 
 func (s *Server) graph(c *call) (*Resource, *failure) {
 	r := s.resource(c, graphType, c.str("apiId"))
-	if r == nil || !c.changes && !c.sees(r.Birth) {
+	if r == nil || !c.finds(r.Birth) {
 		return nil, notFound("NotFoundException", "GraphQL API %s not found.", c.str("apiId"))
 	}
 	return r, nil
 }
 
-func (s *Server) getGraph(c *call) (any, *failure) {
-	r, f := s.graph(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) getGraph(c *call, r *Resource) (any, *failure) {
 	return map[string]any{"graphqlApi": map[string]any{"apiId": r.ID, "name": r.Model["Name"], "arn": r.Model["Arn"], "authenticationType": r.Model["AuthenticationType"],
 		"uris": map[string]any{"GRAPHQL": r.Model["GraphQLUrl"], "REALTIME": r.Model["RealtimeUrl"]}}}, nil
 }
@@ -73,13 +69,9 @@ func showAPIKey(r *Resource) map[string]any {
 	return out
 }
 
-func (s *Server) createAPIKey(c *call) (any, *failure) {
-	api, f := s.graph(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) createAPIKey(c *call, api *Resource) (any, *failure) {
 	if expires := number(c.params["expires"]); expires != 0 && int64(expires) < c.now.Add(24*time.Hour).Unix() {
-		return nil, fail("ApiKeyValidityOutOfBoundsException", http.StatusBadRequest, "API key must be valid for a minimum of 1 days.")
+		return nil, reject("ApiKeyValidityOutOfBoundsException", "API key must be valid for a minimum of 1 days.")
 	}
 	id := "da2-" + randomID("abcdefghijklmnopqrstuvwxyz234567", 26)
 	r, _ := s.store(c, apiKeyType, api.ID+"|"+id, c.params)
@@ -87,11 +79,7 @@ func (s *Server) createAPIKey(c *call) (any, *failure) {
 	return map[string]any{"apiKey": showAPIKey(r)}, nil
 }
 
-func (s *Server) listAPIKeys(c *call) (any, *failure) {
-	api, f := s.graph(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) listAPIKeys(c *call, api *Resource) (any, *failure) {
 	keys := []any{}
 	for _, r := range s.resources(c, apiKeyType) {
 		if r.Model["ApiId"] == any(api.ID) && c.sees(r.Birth) {
@@ -108,40 +96,24 @@ func (s *Server) apiKey(c *call) (*Resource, *failure) {
 	return nil, notFound("NotFoundException", "API key not found")
 }
 
-func (s *Server) updateAPIKey(c *call) (any, *failure) {
-	r, f := s.apiKey(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) updateAPIKey(c *call, r *Resource) (any, *failure) {
 	r.Parts = merged(r.Parts, c.params)
 	return map[string]any{"apiKey": showAPIKey(r)}, nil
 }
 
-func (s *Server) deleteAPIKey(c *call) (any, *failure) {
-	r, f := s.apiKey(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) deleteAPIKey(c *call, r *Resource) (any, *failure) {
 	return map[string]any{}, s.dropResource(c, r, c.now)
 }
 
-func (s *Server) startSchema(c *call) (any, *failure) {
-	api, f := s.graph(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) startSchema(c *call, api *Resource) (any, *failure) {
 	if c.str("definition") == "" {
-		return nil, fail("BadRequestException", http.StatusBadRequest, "Schema definition is missing.")
+		return nil, reject("BadRequestException", "Schema definition is missing.")
 	}
 	api.Parts = properties{"definition": c.params["definition"], "Until": c.now.Add(s.scaled(schemaTime)).Format(time.RFC3339Nano)}
 	return map[string]any{"status": "PROCESSING"}, nil
 }
 
-func (s *Server) getSchemaStatus(c *call) (any, *failure) {
-	api, f := s.graph(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) getSchemaStatus(c *call, api *Resource) (any, *failure) {
 	until, err := time.Parse(time.RFC3339Nano, models.Text(api.Parts, "Until"))
 	switch {
 	case err != nil:
@@ -152,14 +124,10 @@ func (s *Server) getSchemaStatus(c *call) (any, *failure) {
 	return map[string]any{"status": "SUCCESS", "details": "Successfully created schema."}, nil
 }
 
-func (s *Server) getSchema(c *call) (any, *failure) {
-	api, f := s.graph(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) getSchema(c *call, api *Resource) (any, *failure) {
 	definition, err := base64.StdEncoding.DecodeString(models.Text(api.Parts, "definition"))
 	if err != nil {
-		return nil, fail("GraphQLSchemaException", http.StatusBadRequest, "The GraphQL schema is not valid.")
+		return nil, reject("GraphQLSchemaException", "The GraphQL schema is not valid.")
 	}
 	return raw(definition), nil
 }

@@ -2,7 +2,6 @@ package awssim
 
 import (
 	"cmp"
-	"net/http"
 	"strings"
 
 	"reclaim/providers/awssim/models"
@@ -12,21 +11,21 @@ const budgetType = "AWS::Budgets::Budget"
 
 func budgetOperations() []operation {
 	name := []string{"BudgetName", "ResourceARN"}
-	tag := onBudget(func(_ *Server, c *call, r *Resource) (any, *failure) {
+	tag := on((*Server).budget, func(_ *Server, c *call, r *Resource) (any, *failure) {
 		retag(r, tagPairs(c.params["ResourceTags"]), texts(c.params["ResourceTagKeys"]))
 		return map[string]any{}, nil
 	})
 	return []operation{
 		{"CreateBudget", nil, (*Server).createBudget},
-		{"DescribeBudget", name, onBudget(showBudget)},
-		{"UpdateBudget", nil, onBudget(func(_ *Server, c *call, r *Resource) (any, *failure) {
+		{"DescribeBudget", name, on((*Server).budget, showBudget)},
+		{"UpdateBudget", nil, on((*Server).budget, func(_ *Server, c *call, r *Resource) (any, *failure) {
 			r.Parts, _ = c.params["NewBudget"].(map[string]any)
 			return map[string]any{}, nil
 		})},
-		{"DeleteBudget", name, onBudget(func(s *Server, c *call, r *Resource) (any, *failure) {
+		{"DeleteBudget", name, on((*Server).budget, func(s *Server, c *call, r *Resource) (any, *failure) {
 			return map[string]any{}, s.dropResource(c, r, c.now)
 		})},
-		{"ListTagsForResource", name, onBudget(func(_ *Server, _ *call, r *Resource) (any, *failure) {
+		{"ListTagsForResource", name, on((*Server).budget, func(_ *Server, _ *call, r *Resource) (any, *failure) {
 			return map[string]any{"ResourceTags": tagList(tagsOf(r), "Key", "Value")}, nil
 		})},
 		{"TagResource", name, tag},
@@ -34,16 +33,14 @@ func budgetOperations() []operation {
 	}
 }
 
-func onBudget(serve func(*Server, *call, *Resource) (any, *failure)) func(*Server, *call) (any, *failure) {
-	return func(s *Server, c *call) (any, *failure) {
-		name := cmp.Or(c.str("BudgetName"), models.Text(c.params, "NewBudget/BudgetName"),
-			strings.TrimPrefix(c.str("ResourceARN"), "arn:aws:budgets::"+c.account+":budget/"))
-		r := s.seen(c, budgetType, name)
-		if r == nil {
-			return nil, fail("NotFoundException", http.StatusBadRequest, "Unable to get budget: %s - the budget doesn't exist.", name)
-		}
-		return serve(s, c, r)
+func (s *Server) budget(c *call) (*Resource, *failure) {
+	name := cmp.Or(c.str("BudgetName"), models.Text(c.params, "NewBudget/BudgetName"),
+		strings.TrimPrefix(c.str("ResourceARN"), "arn:aws:budgets::"+c.account+":budget/"))
+	r := s.seen(c, budgetType, name)
+	if r == nil {
+		return nil, reject("NotFoundException", "Unable to get budget: %s - the budget doesn't exist.", name)
 	}
+	return r, nil
 }
 
 // showBudget writes a whole amount with a fraction, as AWS does.
@@ -63,7 +60,7 @@ func (s *Server) createBudget(c *call) (any, *failure) {
 	}
 	r, made := s.store(c, budgetType, name, sent)
 	if !made {
-		return nil, fail("DuplicateRecordException", http.StatusBadRequest, "Error creating budget: %s - the budget already exists.", name)
+		return nil, reject("DuplicateRecordException", "Error creating budget: %s - the budget already exists.", name)
 	}
 	retag(r, tagPairs(c.params["ResourceTags"]), nil)
 	return map[string]any{}, nil

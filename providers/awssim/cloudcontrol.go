@@ -1,7 +1,6 @@
 package awssim
 
 import (
-	"net/http"
 	"slices"
 	"strings"
 
@@ -27,40 +26,35 @@ func cloudControlOperations() []operation {
 		{"UpdateResource", object, (*Server).updateResource},
 		{"DeleteResource", object, (*Server).deleteResource},
 		{"ListResources", object, (*Server).listResources},
-		{"GetResourceRequestStatus", []string{"RequestToken"}, (*Server).getResourceRequestStatus},
+		{"GetResourceRequestStatus", []string{"RequestToken"}, on((*Server).request, (*Server).getResourceRequestStatus)},
 		{"ListResourceRequests", nil, (*Server).listResourceRequests},
-		{"CancelResourceRequest", []string{"RequestToken"}, (*Server).cancelResourceRequest},
+		{"CancelResourceRequest", []string{"RequestToken"}, on((*Server).request, (*Server).cancelResourceRequest)},
 	}
 }
 
-func validation(format string, args ...any) *failure {
-	return fail("ValidationException", http.StatusBadRequest, format, args...)
-}
-
-// handled reads TypeName, and refuses a type without the handler that the operation needs.
-func (s *Server) handled(a *args, handler string) (*registry.Type, *failure) {
-	name := a.need("TypeName", typeNameShape)
-	if f := a.failure(); f != nil {
+// typeWithHandler reads TypeName, and refuses a type without the handler that the operation needs.
+func (s *Server) typeWithHandler(c *call, handler string) (*registry.Type, *failure) {
+	name := c.need("TypeName", typeNameShape)
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	t := typeOf(name)
 	if t == nil {
-		return nil, fail("TypeNotFoundException", http.StatusBadRequest, "The type '%s' cannot be found.", name)
+		return nil, reject("TypeNotFoundException", "The type '%s' cannot be found.", name)
 	}
 	if _, ok := t.Handlers[handler]; !ok {
-		return nil, fail("UnsupportedActionException", http.StatusBadRequest, "Resource type %s does not support %s action", name, strings.ToUpper(handler))
+		return nil, reject("UnsupportedActionException", "Resource type %s does not support %s action", name, strings.ToUpper(handler))
 	}
 	return t, nil
 }
 
 func (s *Server) createResource(c *call) (any, *failure) {
-	a := c.args()
-	state := a.need("DesiredState", jsonShape)
-	t, f := s.handled(a, "create")
+	state := c.need("DesiredState", jsonShape)
+	t, f := s.typeWithHandler(c, "create")
 	if f != nil {
 		return nil, f
 	}
-	if known, f := s.replay(c, a, "CREATE"); known != nil || f != nil {
+	if known, f := s.replay(c, "CREATE"); known != nil || f != nil {
 		return known, f
 	}
 	model, err := models.Decode(state)
@@ -81,12 +75,12 @@ func invalidModel(wrong []string) *failure {
 }
 
 // addressed finds the object that a request names. Reads miss a new one during a lag.
-func (s *Server) addressed(c *call, t *registry.Type, id string, read bool) (*Resource, *failure) {
+func (s *Server) addressed(c *call, t *registry.Type, id string) (*Resource, *failure) {
 	var r *Resource
 	if strings.HasPrefix(id, "{") { // an identifier may be written as JSON, by its properties
 		want, err := models.Decode(id)
 		if err != nil {
-			return nil, fail("InvalidRequestException", http.StatusBadRequest, "Identifier %s is not valid JSON", id)
+			return nil, reject("InvalidRequestException", "Identifier %s is not valid JSON", id)
 		}
 		r = find(s.resources(c, t.Name), func(r *Resource) bool {
 			return !slices.ContainsFunc(models.Keys(want), func(key string) bool { return models.Text(r.Model, key) != models.Text(want, key) })
@@ -97,8 +91,8 @@ func (s *Server) addressed(c *call, t *registry.Type, id string, read bool) (*Re
 		}
 		r = s.resource(c, t.Name, id)
 	}
-	if r == nil || read && !c.sees(r.Birth) {
-		return nil, fail("ResourceNotFoundException", http.StatusBadRequest, "Resource of type '%s' with identifier '%s' was not found.", t.Name, id)
+	if r == nil || !c.finds(r.Birth) {
+		return nil, noResource("Resource of type '%s' with identifier '%s' was not found.", t.Name, id)
 	}
 	return r, nil
 }
@@ -106,13 +100,12 @@ func (s *Server) addressed(c *call, t *registry.Type, id string, read bool) (*Re
 type resourceDescription struct{ Identifier, Properties string }
 
 func (s *Server) getResource(c *call) (any, *failure) {
-	a := c.args()
-	id := a.need("Identifier", identifierShape)
-	t, f := s.handled(a, "read")
+	id := c.need("Identifier", identifierShape)
+	t, f := s.typeWithHandler(c, "read")
 	if f != nil {
 		return nil, f
 	}
-	r, f := s.addressed(c, t, id, true)
+	r, f := s.addressed(c, t, id)
 	if f != nil {
 		return nil, f
 	}
@@ -124,16 +117,15 @@ func (s *Server) getResource(c *call) (any, *failure) {
 
 // updateResource patches the result of a read and validates the whole. Write-only values are lost unless the patch repeats them.
 func (s *Server) updateResource(c *call) (any, *failure) {
-	a := c.args()
-	id, document := a.need("Identifier", identifierShape), a.need("PatchDocument", jsonShape)
-	t, f := s.handled(a, "update")
+	id, document := c.need("Identifier", identifierShape), c.need("PatchDocument", jsonShape)
+	t, f := s.typeWithHandler(c, "update")
 	if f != nil {
 		return nil, f
 	}
-	if known, f := s.replay(c, a, "UPDATE"); known != nil || f != nil {
+	if known, f := s.replay(c, "UPDATE"); known != nil || f != nil {
 		return known, f
 	}
-	r, f := s.addressed(c, t, id, false)
+	r, f := s.addressed(c, t, id)
 	if f != nil {
 		return nil, f
 	}
@@ -146,7 +138,7 @@ func (s *Server) updateResource(c *call) (any, *failure) {
 		return nil, validation("Invalid patch update: readOnlyProperties [%s] cannot be updated", strings.Join(changed, ", "))
 	}
 	if changed := models.Changed(t.CreateOnly, before, after); len(changed) > 0 {
-		return nil, fail("NotUpdatableException", http.StatusBadRequest, "Invalid patch update: createOnlyProperties [%s] cannot be updated",
+		return nil, reject("NotUpdatableException", "Invalid patch update: createOnlyProperties [%s] cannot be updated",
 			strings.Join(changed, ", "))
 	}
 	if wrong := models.Check(t, after); len(wrong) > 0 {
@@ -177,16 +169,15 @@ func applyPatch(model map[string]any, document string) (map[string]any, *failure
 
 // deleteResource accepts a request for a missing object, which then fails with NotFound.
 func (s *Server) deleteResource(c *call) (any, *failure) {
-	a := c.args()
-	id := a.need("Identifier", identifierShape)
-	t, f := s.handled(a, "delete")
+	id := c.need("Identifier", identifierShape)
+	t, f := s.typeWithHandler(c, "delete")
 	if f != nil {
 		return nil, f
 	}
-	if known, f := s.replay(c, a, "DELETE"); known != nil || f != nil {
+	if known, f := s.replay(c, "DELETE"); known != nil || f != nil {
 		return known, f
 	}
-	if r, f := s.addressed(c, t, id, false); f == nil {
+	if r, f := s.addressed(c, t, id); f == nil {
 		id = r.ID
 	} else if f.Code != "ResourceNotFoundException" {
 		return nil, f
@@ -199,9 +190,8 @@ func (s *Server) deleteResource(c *call) (any, *failure) {
 
 // listResources returns little more than identifiers, in its own order.
 func (s *Server) listResources(c *call) (any, *failure) {
-	a := c.args()
-	token, limit, state := a.opt("NextToken", shape{}), a.integer("MaxResults", 100, 1, 100), a.opt("ResourceModel", jsonShape)
-	t, f := s.handled(a, "list")
+	token, limit, state := c.opt("NextToken", shape{}), c.integer("MaxResults", 100, 1, 100), c.opt("ResourceModel", jsonShape)
+	t, f := s.typeWithHandler(c, "list")
 	if f != nil {
 		return nil, f
 	}
@@ -214,7 +204,7 @@ func (s *Server) listResources(c *call) (any, *failure) {
 	}
 	for _, parent := range t.Handlers["list"].Parents {
 		if models.Text(within, parent) == "" {
-			return nil, fail("InvalidRequestException", http.StatusBadRequest,
+			return nil, reject("InvalidRequestException",
 				"Missing or invalid ResourceModel property in %s list handler request input. Required property: [#: required key [%s] not found]", t.Name, parent)
 		}
 	}
@@ -226,7 +216,7 @@ func (s *Server) listResources(c *call) (any, *failure) {
 	})
 	found, next, ok := page(found, func(r *Resource) string { return r.ID }, orEmpty(token), limit)
 	if !ok {
-		return nil, fail("InvalidRequestException", http.StatusBadRequest, "NextToken is not valid")
+		return nil, reject("InvalidRequestException", "NextToken is not valid")
 	}
 	out := struct {
 		TypeName             string
@@ -247,11 +237,4 @@ func identifying(t *registry.Type, r *Resource) map[string]any {
 		out[name] = r.Model[name]
 	}
 	return out
-}
-
-func orEmpty(s *string) string {
-	if s == nil {
-		return ""
-	}
-	return *s
 }

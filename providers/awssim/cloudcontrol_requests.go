@@ -71,8 +71,6 @@ type progressEvent struct {
 	RetryAfter                                          float64 `json:",omitempty"`
 }
 
-func seconds(t time.Time) float64 { return float64(t.UnixMilli()) / 1000 }
-
 // event returns a request's progress. It has the identifier as soon as the handler does.
 func (r *ResourceRequest) event(now time.Time) progressEvent {
 	e := progressEvent{TypeName: r.Type, RequestToken: r.Token, Operation: r.Operation, OperationStatus: r.status(now), EventTime: seconds(r.At)}
@@ -102,9 +100,9 @@ func digest(c *call, operation string) string {
 
 // replay handles a token used in the last 36 hours, and returns nil for others.
 // The same request gets its first event. A different one gets a conflict that names the first RequestToken.
-func (s *Server) replay(c *call, a *args, operation string) (any, *failure) {
-	token := a.opt("ClientToken", clientTokenShape)
-	if f := a.failure(); f != nil || token == nil {
+func (s *Server) replay(c *call, operation string) (any, *failure) {
+	token := c.opt("ClientToken", clientTokenShape)
+	if f := c.violations(); f != nil || token == nil {
 		return nil, f
 	}
 	first := find(s.state.Requests, func(r *ResourceRequest) bool {
@@ -235,34 +233,25 @@ func (s *Server) runDelete(c *call, r *ResourceRequest) *failure {
 }
 
 func (s *Server) request(c *call) (*ResourceRequest, *failure) {
-	a := c.args()
-	token := a.need("RequestToken", clientTokenShape)
-	if f := a.failure(); f != nil {
+	token := c.need("RequestToken", clientTokenShape)
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	r := find(s.state.Requests, func(r *ResourceRequest) bool {
 		return r.Token == token && r.Account == c.account && r.Region == c.region && c.now.Before(r.At.Add(requestLife))
 	})
 	if r == nil {
-		return nil, fail("RequestTokenNotFoundException", http.StatusBadRequest, "Request with token %s was not found", token)
+		return nil, reject("RequestTokenNotFoundException", "Request with token %s was not found", token)
 	}
 	return r, nil
 }
 
-func (s *Server) getResourceRequestStatus(c *call) (any, *failure) {
-	r, f := s.request(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) getResourceRequestStatus(c *call, r *ResourceRequest) (any, *failure) {
 	return progress{r.event(c.now)}, nil
 }
 
 // cancelResourceRequest cancels only a request that has not started, and undoes nothing.
-func (s *Server) cancelResourceRequest(c *call) (any, *failure) {
-	r, f := s.request(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) cancelResourceRequest(c *call, r *ResourceRequest) (any, *failure) {
 	if r.over(c.now) {
 		return nil, fail("ConcurrentModificationException", http.StatusInternalServerError, "Request %s is %s and cannot be cancelled", r.Token, r.status(c.now))
 	}
@@ -273,9 +262,8 @@ func (s *Server) cancelResourceRequest(c *call) (any, *failure) {
 }
 
 func (s *Server) listResourceRequests(c *call) (any, *failure) {
-	a := c.args()
-	token, limit := a.opt("NextToken", shape{}), a.integer("MaxResults", 20, 1, 100)
-	if f := a.failure(); f != nil {
+	token, limit := c.opt("NextToken", shape{}), c.integer("MaxResults", 20, 1, 100)
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	wanted, _ := c.params["ResourceRequestStatusFilter"].(map[string]any)

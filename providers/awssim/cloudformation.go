@@ -19,10 +19,10 @@ func stackOperations() []operation {
 	stack := []string{"StackName"}
 	return []operation{
 		{"CreateStack", stack, (*Server).createStack},
-		{"DescribeStacks", stack, (*Server).describeStacks},
-		{"ListStackResources", stack, (*Server).listStackResources},
+		{"DescribeStacks", stack, on((*Server).stack, (*Server).describeStacks)},
+		{"ListStackResources", stack, on((*Server).stack, (*Server).listStackResources)},
 		{"GetTemplate", stack, (*Server).getTemplate},
-		{"UpdateTerminationProtection", stack, (*Server).protectStack},
+		{"UpdateTerminationProtection", stack, on((*Server).stack, (*Server).protectStack)},
 		{"DeleteStack", stack, (*Server).deleteStack},
 		{"ListExports", nil, (*Server).listExports},
 		{"ListImports", []string{"ExportName"}, (*Server).listImports},
@@ -32,13 +32,12 @@ func stackOperations() []operation {
 
 // createStack creates the resources at once. It refuses a template that it cannot carry out, and leaves the stack as CREATE_FAILED.
 func (s *Server) createStack(c *call) (any, *failure) {
-	a := c.args()
-	name := a.need("StackName", stackNameShape)
-	if f := a.failure(); f != nil {
+	name := c.need("StackName", stackNameShape)
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	if r, _ := s.stack(c); r != nil {
-		return nil, fail("AlreadyExistsException", http.StatusBadRequest, "Stack [%s] already exists", name)
+		return nil, reject("AlreadyExistsException", "Stack [%s] already exists", name)
 	}
 	body, f := s.templateOf(c)
 	if f != nil {
@@ -64,17 +63,12 @@ func stackParameters(c *call, previous map[string]any) map[string]any {
 	return out
 }
 
-func asObject(v any) map[string]any {
-	m, _ := v.(map[string]any)
-	return m
-}
-
 // stack finds the stack that a call names. A deleted one is found only by its ID.
 func (s *Server) stack(c *call) (*Resource, *failure) {
 	name := c.str("StackName")
 	for _, r := range s.state.Resources {
 		here := r.Type == stackType && r.Account == c.account && r.Region == c.region
-		if here && (r.ID == name || r.Model["StackName"] == any(name) && r.there(c.now)) {
+		if here && (r.ID == name || r.Model["StackName"] == any(name) && r.exists(c.now)) {
 			return r, nil
 		}
 	}
@@ -84,7 +78,7 @@ func (s *Server) stack(c *call) (*Resource, *failure) {
 func stackStatus(r *Resource, now time.Time) string {
 	updated, _ := time.Parse(time.RFC3339Nano, models.Text(r.Parts, "UpdatedAt")) // zero if it never was
 	switch {
-	case !r.there(now):
+	case !r.exists(now):
 		return "DELETE_COMPLETE"
 	case !r.GoneAt.IsZero():
 		return "DELETE_IN_PROGRESS"
@@ -99,11 +93,7 @@ func stackTemplate(r *Resource) map[string]any {
 	return template
 }
 
-func (s *Server) describeStacks(c *call) (any, *failure) {
-	r, f := s.stack(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) describeStacks(c *call, r *Resource) (any, *failure) {
 	var parameters, outputs []any
 	values, declared := asObject(r.Parts["Parameters"]), asObject(stackTemplate(r)["Parameters"])
 	for _, key := range sortedKeys(values) {
@@ -121,11 +111,7 @@ func (s *Server) describeStacks(c *call) (any, *failure) {
 		"EnableTerminationProtection": orText(r.Parts["Protected"], "false")}}}, nil
 }
 
-func (s *Server) listStackResources(c *call) (any, *failure) {
-	r, f := s.stack(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) listStackResources(c *call, r *Resource) (any, *failure) {
 	all := asObject(r.Parts["Resources"])
 	ids, next, ok := page(sortedKeys(all), itself, c.str("NextToken"), stackPage)
 	if !ok {
@@ -161,11 +147,7 @@ func (s *Server) getTemplate(c *call) (any, *failure) {
 	return tree{"TemplateBody": r.Model["TemplateBody"]}, nil
 }
 
-func (s *Server) protectStack(c *call) (any, *failure) {
-	r, f := s.stack(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) protectStack(c *call, r *Resource) (any, *failure) {
 	r.Parts = merged(r.Parts, map[string]any{"Protected": models.Text(c.params, "EnableTerminationProtection")})
 	return tree{"StackId": r.ID}, nil
 }
@@ -221,9 +203,8 @@ func (s *Server) listImports(c *call) (any, *failure) {
 }
 
 func (s *Server) describeType(c *call) (any, *failure) {
-	a := c.args()
-	name := a.need("TypeName", shape{min: 1})
-	if f := a.failure(); f != nil {
+	name := c.need("TypeName", shape{min: 1})
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	schema := registry.Schema(name)

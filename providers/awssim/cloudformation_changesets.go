@@ -2,7 +2,6 @@ package awssim
 
 import (
 	"fmt"
-	"net/http"
 	"net/url"
 	"strings"
 
@@ -53,9 +52,8 @@ func (s *Server) changeSet(c *call) (*Resource, map[string]any, *failure) {
 // templateOf returns the template that a call sends, or points to in S3.
 func (s *Server) templateOf(c *call) (string, *failure) {
 	if c.str("TemplateURL") == "" {
-		a := c.args()
-		body := a.need("TemplateBody", shape{min: 1, max: maxTemplateBody})
-		return body, a.failure()
+		body := c.need("TemplateBody", shape{min: 1, max: maxTemplateBody})
+		return body, c.violations()
 	}
 	if at, err := url.Parse(c.str("TemplateURL")); err == nil {
 		name, key, _ := strings.Cut(strings.TrimPrefix(at.Path, "/"), "/")
@@ -70,12 +68,11 @@ func (s *Server) templateOf(c *call) (string, *failure) {
 
 // createChangeSet of type CREATE also makes an empty stack, which stays until it is deleted.
 func (s *Server) createChangeSet(c *call) (any, *failure) {
-	a := c.args()
-	name, kind := a.need("ChangeSetName", stackNameShape), a.enum("ChangeSetType", "UPDATE", "CREATE", "UPDATE")
+	name, kind := c.need("ChangeSetName", stackNameShape), c.enum("ChangeSetType", "UPDATE", "CREATE", "UPDATE")
 	if kind == "CREATE" {
-		a.need("StackName", stackNameShape)
+		c.need("StackName", stackNameShape)
 	}
-	if f := a.failure(); f != nil {
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	body, f := s.templateOf(c)
@@ -85,7 +82,7 @@ func (s *Server) createChangeSet(c *call) (any, *failure) {
 	r, f := s.stack(c)
 	switch {
 	case kind == "CREATE" && r == nil:
-		r, f = s.hold(c, stackType, map[string]any{"StackName": c.str("StackName")}, nil)
+		r, f = s.createModel(c, stackType, map[string]any{"StackName": c.str("StackName")}, nil)
 		if f == nil {
 			r.Model["StackStatus"] = "REVIEW_IN_PROGRESS"
 		}
@@ -94,7 +91,7 @@ func (s *Server) createChangeSet(c *call) (any, *failure) {
 	case kind == "UPDATE" && r != nil && stackStatus(r, c.now) != "CREATE_COMPLETE" && stackStatus(r, c.now) != "UPDATE_COMPLETE":
 		f = invalid(c.service, "Stack:%s is in %s state and can not be updated.", r.ID, stackStatus(r, c.now))
 	case r != nil && r.Parts[changeSetPrefix+name] != nil:
-		f = fail("AlreadyExistsException", http.StatusBadRequest, "ChangeSet %s already exists", name)
+		f = reject("AlreadyExistsException", "ChangeSet %s already exists", name)
 	}
 	if f != nil {
 		return nil, f

@@ -186,7 +186,7 @@ func (r *stackRun) delete(made map[string]any) {
 		if f := r.s.dropResource(r.c, generic, r.c.now); f != nil {
 			r.fail("%s", f.Message)
 		}
-	case t.noun != "" && r.s.structured(r.c, typ, ref):
+	case t.noun != "" && r.s.hasDedicated(r.c, typ, ref):
 		r.do(t.service, "Delete"+t.noun, map[string]any{t.name: ref}, nil)
 	}
 }

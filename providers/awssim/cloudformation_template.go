@@ -27,7 +27,7 @@ func (s *Server) buildStack(c *call, name, original string, parameters map[strin
 	if err != nil {
 		return nil, err
 	}
-	r, f := s.hold(c, stackType, map[string]any{"StackName": name, "TemplateBody": body}, nil)
+	r, f := s.createModel(c, stackType, map[string]any{"StackName": name, "TemplateBody": body}, nil)
 	if f != nil {
 		return nil, fmt.Errorf("%s", f.Message)
 	}

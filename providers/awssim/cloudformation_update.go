@@ -3,7 +3,6 @@ package awssim
 import (
 	"bytes"
 	"maps"
-	"net/http"
 	"strings"
 	"time"
 
@@ -104,7 +103,7 @@ func (s *Server) executeChangeSet(c *call) (any, *failure) {
 	case f != nil:
 		return nil, f
 	case set["Status"] != any("CREATE_COMPLETE") || set["Polled"] == nil || set["Processed"] == nil:
-		return nil, fail("InvalidChangeSetStatus", http.StatusBadRequest, "ChangeSet [%s] cannot be executed", set["ChangeSetId"])
+		return nil, reject("InvalidChangeSetStatus", "ChangeSet [%s] cannot be executed", set["ChangeSetId"])
 	case set["Changes"] == nil || set["ChangesResources"] != nil:
 		return nil, invalid(c.service, "The simulated cloud executes only change sets that leave the resources as they are.")
 	}

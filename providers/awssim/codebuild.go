@@ -1,9 +1,6 @@
 package awssim
 
-import (
-	"net/http"
-	"strings"
-)
+import "strings"
 
 func buildOperations() []operation {
 	name := []string{"name", "projectName"}
@@ -35,19 +32,16 @@ func showProject(c *call, r *Resource) map[string]any {
 }
 
 func (s *Server) createProject(c *call) (any, *failure) {
-	a := c.args()
-	name := a.need("name", newShape(2, 150, `[A-Za-z0-9][A-Za-z0-9\-_]{1,149}`))
+	name := c.need("name", newShape(2, 150, `[A-Za-z0-9][A-Za-z0-9\-_]{1,149}`))
 	for _, needed := range []string{"source", "artifacts", "environment", "serviceRole"} {
-		if !a.has(needed) {
-			a.missing(needed)
-		}
+		c.require(needed)
 	}
-	if f := a.failure(); f != nil {
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	r, made := s.store(c, projectType, name, c.params)
 	if !made {
-		return nil, fail("ResourceAlreadyExistsException", http.StatusBadRequest, "Project already exists: %s", projectARN(c, name))
+		return nil, reject("ResourceAlreadyExistsException", "Project already exists: %s", projectARN(c, name))
 	}
 	return map[string]any{"project": showProject(c, r)}, nil
 }
@@ -70,10 +64,8 @@ func (s *Server) getProjects(c *call) (any, *failure) {
 
 func (s *Server) listProjects(c *call) (any, *failure) {
 	names := []string{}
-	for _, r := range s.resources(c, projectType) {
-		if c.sees(r.Birth) {
-			names = append(names, r.ID)
-		}
+	for _, r := range s.visible(c, projectType) {
+		names = append(names, r.ID)
 	}
 	return map[string]any{"projects": names}, nil
 }
@@ -82,7 +74,7 @@ func (s *Server) project(c *call, param string) (*Resource, *failure) {
 	if r := s.resource(c, projectType, strings.TrimPrefix(c.str(param), projectARN(c, ""))); r != nil {
 		return r, nil
 	}
-	return nil, fail("ResourceNotFoundException", http.StatusBadRequest, "Project cannot be found: %s", projectARN(c, c.str(param)))
+	return nil, noResource("Project cannot be found: %s", projectARN(c, c.str(param)))
 }
 
 func (s *Server) updateProject(c *call) (any, *failure) {

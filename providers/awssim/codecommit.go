@@ -2,7 +2,6 @@ package awssim
 
 import (
 	"cmp"
-	"net/http"
 	"strings"
 )
 
@@ -15,8 +14,7 @@ func repositoryOperations() []operation {
 		return map[string]any{}
 	}
 	tag := func(c *call, r *Resource) map[string]any {
-		tags, _ := c.params["tags"].(map[string]any)
-		retag(r, tags, texts(c.params["tagKeys"]))
+		retag(r, asObject(c.params["tags"]), texts(c.params["tagKeys"]))
 		return map[string]any{}
 	}
 	return []operation{
@@ -37,12 +35,12 @@ func repositoryARN(c *call, name string) string {
 	return "arn:aws:codecommit:" + c.region + ":" + c.account + ":" + name
 }
 
-func onRepository(serve func(*call, *Resource) map[string]any) func(*Server, *call) (any, *failure) {
+func onRepository(serve func(*call, *Resource) map[string]any) handler {
 	return func(s *Server, c *call) (any, *failure) {
 		name := cmp.Or(c.str("repositoryName"), strings.TrimPrefix(c.str("resourceArn"), repositoryARN(c, "")))
 		r := s.seen(c, gitRepositoryType, name)
 		if r == nil {
-			return nil, fail("RepositoryDoesNotExistException", http.StatusBadRequest, "%s does not exist", name)
+			return nil, reject("RepositoryDoesNotExistException", "%s does not exist", name)
 		}
 		return serve(c, r), nil
 	}
@@ -58,17 +56,15 @@ func showRepository(c *call, r *Resource) map[string]any {
 }
 
 func (s *Server) createGitRepository(c *call) (any, *failure) {
-	a := c.args()
-	name := a.need("repositoryName", newShape(1, 100, `[\w.-]+`))
-	if f := a.failure(); f != nil {
+	name := c.need("repositoryName", newShape(1, 100, `[\w.-]+`))
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	r, made := s.store(c, gitRepositoryType, name, merged(c.params, map[string]any{"repositoryId": randomHex(16), "triggers": []any{}}))
 	if !made {
-		return nil, fail("RepositoryNameExistsException", http.StatusBadRequest, "Repository named %s already exists", name)
+		return nil, reject("RepositoryNameExistsException", "Repository named %s already exists", name)
 	}
-	tags, _ := c.params["tags"].(map[string]any)
-	retag(r, tags, nil)
+	retag(r, asObject(c.params["tags"]), nil)
 	return showRepository(c, r), nil
 }
 

@@ -2,7 +2,6 @@ package awssim
 
 import (
 	"cmp"
-	"net/http"
 	"slices"
 
 	"reclaim/providers/awssim/models"
@@ -42,17 +41,17 @@ func (k configKind) find(s *Server, c *call, name string) (*Resource, *failure) 
 	if r := s.seen(c, k.typeName(), name); r != nil {
 		return r, nil
 	}
-	return nil, fail("NoSuch"+string(k)+"Exception", http.StatusBadRequest, "Cannot find %s with the specified name '%s'.", k, name)
+	return nil, reject("NoSuch"+string(k)+"Exception", "Cannot find %s with the specified name '%s'.", k, name)
 }
 
 func (k configKind) put(s *Server, c *call) (any, *failure) {
 	sent, _ := c.params[string(k)].(map[string]any)
 	name := cmp.Or(models.Text(sent, "name"), "default")
 	if k == configChannel && len(s.resources(c, configRecorder.typeName())) == 0 {
-		return nil, fail("NoAvailableConfigurationRecorderException", http.StatusBadRequest, "Configuration recorder is not available.")
+		return nil, reject("NoAvailableConfigurationRecorderException", "Configuration recorder is not available.")
 	}
 	if all := s.resources(c, k.typeName()); len(all) > 0 && all[0].ID != name {
-		return nil, fail("MaxNumberOf"+string(k)+"sExceededException", http.StatusBadRequest, "The maximum number, 1, is reached.")
+		return nil, reject("MaxNumberOf"+string(k)+"sExceededException", "The maximum number, 1, is reached.")
 	}
 	r, made := s.store(c, k.typeName(), name, nil)
 	if made && k == configRecorder {
@@ -63,7 +62,7 @@ func (k configKind) put(s *Server, c *call) (any, *failure) {
 	return nil, nil
 }
 
-func (k configKind) describe(member string, show func(*Resource) any) func(*Server, *call) (any, *failure) {
+func (k configKind) describe(member string, show func(*Resource) any) handler {
 	return func(s *Server, c *call) (any, *failure) {
 		for _, name := range texts(c.params[string(k)+"Names"]) {
 			if _, f := k.find(s, c, name); f != nil {
@@ -71,10 +70,8 @@ func (k configKind) describe(member string, show func(*Resource) any) func(*Serv
 			}
 		}
 		all := []any{}
-		for _, r := range s.resources(c, k.typeName()) {
-			if c.sees(r.Birth) {
-				all = append(all, show(r))
-			}
+		for _, r := range s.visible(c, k.typeName()) {
+			all = append(all, show(r))
 		}
 		return map[string]any{member: all}, nil
 	}
@@ -86,7 +83,7 @@ func (k configKind) delete(s *Server, c *call) (any, *failure) {
 		return nil, f
 	}
 	if k == configChannel && slices.ContainsFunc(s.resources(c, configRecorder.typeName()), isRecording) {
-		return nil, fail("LastDeliveryChannelDeleteFailedException", http.StatusBadRequest, "There is a running configuration recorder.")
+		return nil, reject("LastDeliveryChannelDeleteFailedException", "There is a running configuration recorder.")
 	}
 	return nil, s.dropResource(c, r, c.now)
 }
@@ -94,7 +91,7 @@ func (k configKind) delete(s *Server, c *call) (any, *failure) {
 func (s *Server) recorderTags(c *call) (any, *failure) {
 	r := find(s.resources(c, configRecorder.typeName()), func(r *Resource) bool { return r.Model["Arn"] == any(c.str("ResourceArn")) })
 	if r == nil {
-		return nil, fail("ResourceNotFoundException", http.StatusBadRequest, "The resource does not exist.")
+		return nil, noResource("The resource does not exist.")
 	}
 	if c.changes {
 		retag(r, tagPairs(c.params["Tags"]), texts(c.params["TagKeys"]))
@@ -105,14 +102,14 @@ func (s *Server) recorderTags(c *call) (any, *failure) {
 
 func isRecording(r *Resource) bool { return r.Model["Recording"] == true }
 
-func setRecording(on bool) func(*Server, *call) (any, *failure) {
+func setRecording(on bool) handler {
 	return func(s *Server, c *call) (any, *failure) {
 		r, f := configRecorder.find(s, c, c.str("ConfigurationRecorderName"))
 		if f != nil {
 			return nil, f
 		}
 		if on && len(s.resources(c, configChannel.typeName())) == 0 {
-			return nil, fail("NoAvailableDeliveryChannelException", http.StatusBadRequest, "Delivery channel is not available.")
+			return nil, reject("NoAvailableDeliveryChannelException", "Delivery channel is not available.")
 		}
 		r.Model["Recording"] = on
 		return nil, nil

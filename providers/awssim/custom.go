@@ -85,8 +85,7 @@ func (r *CustomRequest) Log(message string) {
 
 // filterLogEvents returns what handlers logged.
 func (s *Server) filterLogEvents(c *call) (any, *failure) {
-	a := c.args()
-	g, f := s.group(c, a, a.need("logGroupName", groupNameShape), true)
+	g, f := s.group(c, c.need("logGroupName", groupNameShape))
 	if f != nil {
 		return nil, f
 	}

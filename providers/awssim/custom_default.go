@@ -86,7 +86,7 @@ func (r *CustomRequest) unpack(c *call, archive []byte, markers map[string]any) 
 		}
 		c.params = map[string]any{"Bucket": r.ResourceProperties["DestinationBucketName"], "Body": text,
 			"Key": path.Join(models.Text(r.ResourceProperties, "DestinationBucketKeyPrefix"), name)}
-		if _, f := r.server.putObject(c); f != nil {
+		if _, f := on((*Server).bucket, (*Server).putObject)(r.server, c); f != nil {
 			return fmt.Errorf("%s: %s", f.Code, f.Message)
 		}
 		return nil

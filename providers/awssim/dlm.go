@@ -8,7 +8,7 @@ import (
 
 const lifecycleType = "AWS::DLM::LifecyclePolicy"
 
-var lifecycleRoutes = []lambdaRoute{
+var lifecycleRoutes = []restRoute{
 	{http.MethodPost, "policies", "CreateLifecyclePolicy", http.StatusOK},
 	{http.MethodGet, "policies", "GetLifecyclePolicies", http.StatusOK},
 	{http.MethodGet, "policies/{PolicyId}", "GetLifecyclePolicy", http.StatusOK},
@@ -20,22 +20,21 @@ var lifecycleRoutes = []lambdaRoute{
 
 func lifecycleOperations() []operation {
 	id := []string{"PolicyId", "ResourceArn"}
-	tag := onLifecycle(func(_ *Server, c *call, r *Resource) (any, *failure) {
-		tags, _ := c.params["Tags"].(map[string]any)
-		retag(r, tags, texts(c.params["TagKeys"]))
+	tag := on((*Server).lifecycle, func(_ *Server, c *call, r *Resource) (any, *failure) {
+		retag(r, asObject(c.params["Tags"]), texts(c.params["TagKeys"]))
 		return map[string]any{}, nil
 	})
 	return []operation{
 		{"CreateLifecyclePolicy", nil, (*Server).createLifecycle},
 		{"GetLifecyclePolicies", nil, (*Server).listLifecycles},
-		{"GetLifecyclePolicy", id, onLifecycle(func(_ *Server, _ *call, r *Resource) (any, *failure) {
+		{"GetLifecyclePolicy", id, on((*Server).lifecycle, func(_ *Server, _ *call, r *Resource) (any, *failure) {
 			return map[string]any{"Policy": merged(r.Parts, map[string]any{"Tags": tagsOf(r)})}, nil
 		})},
-		{"UpdateLifecyclePolicy", id, onLifecycle(func(_ *Server, c *call, r *Resource) (any, *failure) {
+		{"UpdateLifecyclePolicy", id, on((*Server).lifecycle, func(_ *Server, c *call, r *Resource) (any, *failure) {
 			r.Parts = merged(r.Parts, c.params)
 			return map[string]any{}, nil
 		})},
-		{"DeleteLifecyclePolicy", id, onLifecycle(func(s *Server, c *call, r *Resource) (any, *failure) {
+		{"DeleteLifecyclePolicy", id, on((*Server).lifecycle, func(s *Server, c *call, r *Resource) (any, *failure) {
 			return map[string]any{}, s.dropResource(c, r, c.now)
 		})},
 		{"TagResource", id, tag},
@@ -43,40 +42,34 @@ func lifecycleOperations() []operation {
 	}
 }
 
-func onLifecycle(serve func(*Server, *call, *Resource) (any, *failure)) func(*Server, *call) (any, *failure) {
-	return func(s *Server, c *call) (any, *failure) {
-		id := cmp.Or(c.str("PolicyId"), path.Base(c.str("ResourceArn")))
-		r := s.seen(c, lifecycleType, id)
-		if r == nil {
-			return nil, notFound("ResourceNotFoundException", "Policy %s was not found.", id)
-		}
-		return serve(s, c, r)
+func (s *Server) lifecycle(c *call) (*Resource, *failure) {
+	id := cmp.Or(c.str("PolicyId"), path.Base(c.str("ResourceArn")))
+	r := s.seen(c, lifecycleType, id)
+	if r == nil {
+		return nil, notFound("ResourceNotFoundException", "Policy %s was not found.", id)
 	}
+	return r, nil
 }
 
 // createLifecycle takes no name or token, so a repeated request makes a second policy.
 func (s *Server) createLifecycle(c *call) (any, *failure) {
-	a := c.args()
-	a.need("ExecutionRoleArn", shape{min: 1})
-	a.need("Description", newShape(1, 500, `[\w -]+`))
-	a.need("State", newShape(1, 0, `ENABLED|DISABLED`))
-	if f := a.failure(); f != nil {
+	c.need("ExecutionRoleArn", shape{min: 1})
+	c.need("Description", newShape(1, 500, `[\w -]+`))
+	c.need("State", newShape(1, 0, `ENABLED|DISABLED`))
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	id := "policy-0" + randomHex(8)
 	r, _ := s.store(c, lifecycleType, id, merged(c.params, map[string]any{"PolicyId": id, "DateCreated": c.now.UTC(),
 		"PolicyArn": "arn:aws:dlm:" + c.region + ":" + c.account + ":policy/" + id}))
-	tags, _ := c.params["Tags"].(map[string]any)
-	retag(r, tags, nil)
+	retag(r, asObject(c.params["Tags"]), nil)
 	return map[string]any{"PolicyId": id}, nil
 }
 
 func (s *Server) listLifecycles(c *call) (any, *failure) {
 	all := []any{}
-	for _, r := range s.resources(c, lifecycleType) {
-		if c.sees(r.Birth) {
-			all = append(all, map[string]any{"PolicyId": r.ID, "Description": r.Parts["Description"], "State": r.Parts["State"], "Tags": tagsOf(r)})
-		}
+	for _, r := range s.visible(c, lifecycleType) {
+		all = append(all, map[string]any{"PolicyId": r.ID, "Description": r.Parts["Description"], "State": r.Parts["State"], "Tags": tagsOf(r)})
 	}
 	return map[string]any{"Policies": all}, nil
 }

@@ -1,17 +1,49 @@
 package awssim
 
 import (
-	"net/http"
 	"slices"
+	"time"
+)
+
+func tableAspectOperations() []operation {
+	name, arn := []string{"TableName"}, []string{"ResourceArn"}
+	return []operation{
+		{"TagResource", arn, (*Server).tagTable},
+		{"UntagResource", arn, (*Server).untagTable},
+		{"ListTagsOfResource", arn, (*Server).listTableTags},
+		{"DescribeTimeToLive", name, on((*Server).table, (*Server).describeTimeToLive)},
+		{"UpdateTimeToLive", name, (*Server).updateTimeToLive},
+		{"DescribeContinuousBackups", name, (*Server).describeBackups},
+		{"UpdateContinuousBackups", name, (*Server).updateBackups},
+		{"DescribeContributorInsights", name, (*Server).describeInsights},
+		{"UpdateContributorInsights", name, (*Server).updateInsights},
+		{"GetResourcePolicy", arn, (*Server).getTablePolicy},
+		{"PutResourcePolicy", arn, (*Server).putTablePolicy},
+		{"DeleteResourcePolicy", arn, (*Server).deleteTablePolicy},
+		{"DescribeKinesisStreamingDestination", name, on((*Server).table, (*Server).describeStreaming)},
+		{"EnableKinesisStreamingDestination", name, (*Server).enableStreaming},
+		{"DisableKinesisStreamingDestination", name, (*Server).disableStreaming},
+		{"UpdateKinesisStreamingDestination", name, (*Server).updateStreaming},
+	}
+}
+
+// toggleStatus returns the status of a feature that takes time to turn on or off.
+func toggleStatus(on bool, till, now time.Time, doing, done map[bool]string) string {
+	if now.Before(till) {
+		return doing[on]
+	}
+	return done[on]
+}
+
+var (
+	switching = map[bool]string{true: "ENABLING", false: "DISABLING"}
+	switched  = map[bool]string{true: "ENABLED", false: "DISABLED"}
+	streaming = map[bool]string{true: "ACTIVE", false: "DISABLED"}
 )
 
 // These table features have their own calls, and most take time.
 
-func (s *Server) describeTimeToLive(c *call) (any, *failure) {
-	t, f := s.table(c, true)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) describeTimeToLive(c *call, t *Table) (any, *failure) {
 	x := map[string]any{"TimeToLiveStatus": toggleStatus(t.TTL.On, t.TTL.Till, c.now, switching, switched)}
 	if t.TTL.On || c.now.Before(t.TTL.Till) {
 		x["AttributeName"] = t.TTL.Attribute
@@ -36,24 +68,24 @@ func (s *Server) updateTimeToLive(c *call) (any, *failure) {
 	spec := in.TimeToLiveSpecification
 	switch {
 	case spec == nil || spec.Enabled == nil || spec.AttributeName == "" || len(spec.AttributeName) > 255:
-		return nil, badTable("1 validation error detected: Value at 'timeToLiveSpecification' failed to satisfy constraint: AttributeName and Enabled must be given")
+		return nil, validation("1 validation error detected: Value at 'timeToLiveSpecification' failed to satisfy constraint: AttributeName and Enabled must be given")
 	case c.now.Before(t.TTL.Till):
-		return nil, badTable("Time to live has been modified multiple times within a fixed interval")
+		return nil, validation("Time to live has been modified multiple times within a fixed interval")
 	case *spec.Enabled && t.TTL.On && spec.AttributeName != t.TTL.Attribute:
-		return nil, badTable("TimeToLive is active on a different AttributeName: current AttributeName is %s", t.TTL.Attribute)
+		return nil, validation("TimeToLive is active on a different AttributeName: current AttributeName is %s", t.TTL.Attribute)
 	case *spec.Enabled && t.TTL.On:
-		return nil, badTable("TimeToLive is already enabled")
+		return nil, validation("TimeToLive is already enabled")
 	case !*spec.Enabled && !t.TTL.On:
-		return nil, badTable("TimeToLive is already disabled")
+		return nil, validation("TimeToLive is already disabled")
 	case !*spec.Enabled && spec.AttributeName != t.TTL.Attribute:
-		return nil, badTable("TimeToLive is active on a different AttributeName: current AttributeName is %s", t.TTL.Attribute)
+		return nil, validation("TimeToLive is active on a different AttributeName: current AttributeName is %s", t.TTL.Attribute)
 	}
 	t.TTL = TableTTL{Attribute: spec.AttributeName, On: *spec.Enabled, Till: c.now.Add(s.scaled(aspectTurns))}
 	return map[string]any{"TimeToLiveSpecification": spec}, nil
 }
 
 func (s *Server) describeBackups(c *call) (any, *failure) {
-	t, f := s.table(c, true)
+	t, f := s.table(c)
 	if f != nil {
 		return nil, backupsCode(f)
 	}
@@ -87,20 +119,20 @@ func (s *Server) updateBackups(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
-	t, f := s.table(c, false)
+	t, f := s.table(c)
 	if f != nil {
 		return nil, backupsCode(f)
 	}
 	spec := in.PointInTimeRecoverySpecification
 	switch {
 	case spec == nil || spec.PointInTimeRecoveryEnabled == nil:
-		return nil, badTable("1 validation error detected: Value null at 'pointInTimeRecoverySpecification.pointInTimeRecoveryEnabled' failed to satisfy constraint: Member must not be null")
+		return nil, validation("1 validation error detected: Value null at 'pointInTimeRecoverySpecification.pointInTimeRecoveryEnabled' failed to satisfy constraint: Member must not be null")
 	case spec.RecoveryPeriodInDays != nil && (*spec.RecoveryPeriodInDays < 1 || *spec.RecoveryPeriodInDays > 35):
-		return nil, badTable("1 validation error detected: Value at 'recoveryPeriodInDays' failed to satisfy constraint: Member must be between 1 and 35")
+		return nil, validation("1 validation error detected: Value at 'recoveryPeriodInDays' failed to satisfy constraint: Member must be between 1 and 35")
 	case spec.RecoveryPeriodInDays != nil && !*spec.PointInTimeRecoveryEnabled:
-		return nil, badTable("RecoveryPeriodInDays cannot be given when point in time recovery is disabled")
+		return nil, validation("RecoveryPeriodInDays cannot be given when point in time recovery is disabled")
 	case t.status(c.now) == "CREATING" || t.status(c.now) == "DELETING":
-		return nil, fail("ContinuousBackupsUnavailableException", http.StatusBadRequest, "Backups are being enabled for the table: %s. Please retry later", t.Name)
+		return nil, reject("ContinuousBackupsUnavailableException", "Backups are being enabled for the table: %s. Please retry later", t.Name)
 	}
 	t.PITRDays = 0
 	if *spec.PointInTimeRecoveryEnabled {
@@ -113,8 +145,8 @@ func (s *Server) updateBackups(c *call) (any, *failure) {
 }
 
 // insights finds the table or index that a call on contributor insights is about.
-func (s *Server) insights(c *call, read bool) (*Table, *TableInsights, *failure) {
-	t, f := s.table(c, read)
+func (s *Server) insights(c *call) (*Table, *TableInsights, *failure) {
+	t, f := s.table(c)
 	if f != nil {
 		return nil, nil, f
 	}
@@ -124,7 +156,7 @@ func (s *Server) insights(c *call, read bool) (*Table, *TableInsights, *failure)
 	}
 	g := t.global(name)
 	if g == nil || !g.DeletedTill.IsZero() {
-		return nil, nil, fail("ResourceNotFoundException", http.StatusBadRequest, "Requested resource not found: Index: %s not found", name)
+		return nil, nil, noResource("Requested resource not found: Index: %s not found", name)
 	}
 	return t, &g.Insights, nil
 }
@@ -142,7 +174,7 @@ func (c *call) showInsights(t *Table, i *TableInsights) map[string]any {
 }
 
 func (s *Server) describeInsights(c *call) (any, *failure) {
-	t, i, f := s.insights(c, true)
+	t, i, f := s.insights(c)
 	if f != nil {
 		return nil, f
 	}
@@ -150,16 +182,15 @@ func (s *Server) describeInsights(c *call) (any, *failure) {
 }
 
 func (s *Server) updateInsights(c *call) (any, *failure) {
-	a := c.args()
-	action := a.need("ContributorInsightsAction", shape{})
-	mode := a.enum("ContributorInsightsMode", "ACCESSED_AND_THROTTLED_KEYS", "ACCESSED_AND_THROTTLED_KEYS", "THROTTLED_KEYS")
-	if a.has("ContributorInsightsAction") && action != "ENABLE" && action != "DISABLE" {
-		a.breaks("contributorInsightsAction", action, "Member must satisfy enum value set: [ENABLE, DISABLE]")
+	action := c.need("ContributorInsightsAction", shape{})
+	mode := c.enum("ContributorInsightsMode", "ACCESSED_AND_THROTTLED_KEYS", "ACCESSED_AND_THROTTLED_KEYS", "THROTTLED_KEYS")
+	if c.has("ContributorInsightsAction") && action != "ENABLE" && action != "DISABLE" {
+		c.breaks("contributorInsightsAction", action, "Member must satisfy enum value set: [ENABLE, DISABLE]")
 	}
-	if f := a.failure(); f != nil {
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
-	t, i, f := s.insights(c, false)
+	t, i, f := s.insights(c)
 	switch {
 	case f != nil:
 		return nil, f
@@ -176,11 +207,11 @@ func (s *Server) updateInsights(c *call) (any, *failure) {
 }
 
 func noPolicy(arn string) *failure {
-	return fail("PolicyNotFoundException", http.StatusBadRequest, "Resource-based policy not found for the provided ResourceArn: %s", arn)
+	return reject("PolicyNotFoundException", "Resource-based policy not found for the provided ResourceArn: %s", arn)
 }
 
 func (s *Server) getTablePolicy(c *call) (any, *failure) {
-	t, arn, f := s.arnTable(c, c.args(), true)
+	t, arn, f := s.arnTable(c)
 	if f != nil {
 		return nil, f
 	}
@@ -191,9 +222,8 @@ func (s *Server) getTablePolicy(c *call) (any, *failure) {
 }
 
 func (s *Server) putTablePolicy(c *call) (any, *failure) {
-	a := c.args()
-	text := a.need("Policy", shape{})
-	t, arn, f := s.arnTable(c, a, false)
+	text := c.need("Policy", shape{})
+	t, arn, f := s.arnTable(c)
 	if f != nil {
 		return nil, f
 	}
@@ -208,7 +238,7 @@ func (s *Server) putTablePolicy(c *call) (any, *failure) {
 
 // deleteTablePolicy succeeds without a policy, and then returns no revision.
 func (s *Server) deleteTablePolicy(c *call) (any, *failure) {
-	t, arn, f := s.arnTable(c, c.args(), false)
+	t, arn, f := s.arnTable(c)
 	if f != nil {
 		return nil, f
 	}
@@ -233,11 +263,7 @@ func (k *TableStreaming) show(c *call) map[string]any {
 	return x
 }
 
-func (s *Server) describeStreaming(c *call) (any, *failure) {
-	t, f := s.table(c, true)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) describeStreaming(c *call, t *Table) (any, *failure) {
 	out := []any{}
 	for _, k := range t.Streaming {
 		out = append(out, k.show(c))
@@ -259,9 +285,8 @@ func (s *Server) destination(c *call) (*Table, *TableStreaming, streamingIn, *fa
 	if f != nil {
 		return nil, nil, in, f
 	}
-	a := c.args()
-	a.need("StreamArn", shape{min: 37, max: 1024})
-	if f := a.failure(); f != nil {
+	c.need("StreamArn", shape{min: 37, max: 1024})
+	if f := c.violations(); f != nil {
 		return nil, nil, in, f
 	}
 	t, f := s.idleTable(c)
@@ -281,14 +306,14 @@ func (s *Server) enableStreaming(c *call) (any, *failure) {
 	case f != nil:
 		return nil, f
 	case k != nil:
-		return nil, badTable("Table already has this Kinesis streaming destination enabled: %s", in.StreamArn)
+		return nil, validation("Table already has this Kinesis streaming destination enabled: %s", in.StreamArn)
 	case len(t.Streaming) == 2:
 		return nil, tooMany("A table can have at most 2 Kinesis streaming destinations.")
 	}
 	k = &TableStreaming{StreamARN: in.StreamArn, On: true, Till: c.now.Add(s.scaled(aspectTurns))}
 	if cfg := in.EnableKinesisStreamingConfiguration; cfg != nil {
 		if !slices.Contains(precisions, cfg.ApproximateCreationDateTimePrecision) {
-			return nil, badTable("ApproximateCreationDateTimePrecision must be one of %v", precisions)
+			return nil, validation("ApproximateCreationDateTimePrecision must be one of %v", precisions)
 		}
 		k.Precision = cfg.ApproximateCreationDateTimePrecision
 	}
@@ -302,7 +327,7 @@ func (s *Server) disableStreaming(c *call) (any, *failure) {
 	case f != nil:
 		return nil, f
 	case k == nil:
-		return nil, badTable("Table does not have this Kinesis streaming destination enabled: %s", in.StreamArn)
+		return nil, validation("Table does not have this Kinesis streaming destination enabled: %s", in.StreamArn)
 	}
 	k.On, k.Updating, k.Till = false, false, c.now.Add(s.scaled(aspectTurns))
 	return map[string]any{"TableName": t.Name, "StreamArn": k.StreamARN, "DestinationStatus": "DISABLING"}, nil
@@ -315,11 +340,11 @@ func (s *Server) updateStreaming(c *call) (any, *failure) {
 	case f != nil:
 		return nil, f
 	case k == nil:
-		return nil, badTable("Table does not have this Kinesis streaming destination enabled: %s", in.StreamArn)
+		return nil, validation("Table does not have this Kinesis streaming destination enabled: %s", in.StreamArn)
 	case cfg == nil || !slices.Contains(precisions, cfg.ApproximateCreationDateTimePrecision):
-		return nil, badTable("ApproximateCreationDateTimePrecision must be one of %v", precisions)
+		return nil, validation("ApproximateCreationDateTimePrecision must be one of %v", precisions)
 	case cfg.ApproximateCreationDateTimePrecision == k.Precision:
-		return nil, badTable("The precision is %s already", k.Precision)
+		return nil, validation("The precision is %s already", k.Precision)
 	}
 	k.Precision, k.Updating, k.Till = cfg.ApproximateCreationDateTimePrecision, true, c.now.Add(s.scaled(aspectTurns))
 	return map[string]any{"TableName": t.Name, "StreamArn": k.StreamARN, "DestinationStatus": "UPDATING"}, nil

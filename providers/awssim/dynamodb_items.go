@@ -19,7 +19,7 @@ const maxScan = 100 // items on a page; AWS's is a megabyte
 
 // itemTable finds the table for an item call. One that is being created or deleted counts as missing.
 func (s *Server) itemTable(c *call) (*Table, *failure) {
-	t, f := s.table(c, false)
+	t, f := s.table(c)
 	if f != nil {
 		return nil, f
 	}
@@ -30,9 +30,9 @@ func (s *Server) itemTable(c *call) (*Table, *failure) {
 }
 
 // primary returns an item's primary key as a string and as attributes. Each part must be present with its defined type.
-func (t *Table) primary(item ItemOfTable, only bool) (string, ItemOfTable, *failure) {
+func (t *Table) primary(item TableItem, only bool) (string, TableItem, *failure) {
 	var parts []string
-	key := ItemOfTable{}
+	key := TableItem{}
 	for _, k := range t.Keys {
 		var typed map[string]string
 		raw, ok := item[k.AttributeName]
@@ -48,13 +48,13 @@ func (t *Table) primary(item ItemOfTable, only bool) (string, ItemOfTable, *fail
 		parts = append(parts, string(raw))
 	}
 	if only && len(item) != len(key) {
-		return "", nil, badTable("The provided key element does not match the schema")
+		return "", nil, validation("The provided key element does not match the schema")
 	}
 	return strings.Join(parts, "\x1f"), key, nil
 }
 
 func (s *Server) putItem(c *call) (any, *failure) {
-	in, f := decodeInput[struct{ Item ItemOfTable }](c)
+	in, f := decodeInput[struct{ Item TableItem }](c)
 	if f != nil {
 		return nil, f
 	}
@@ -72,7 +72,7 @@ func (s *Server) putItem(c *call) (any, *failure) {
 
 // keyed finds the item that Key names, or nil if there is none.
 func (s *Server) keyed(c *call) (*Table, string, *failure) {
-	in, f := decodeInput[struct{ Key ItemOfTable }](c)
+	in, f := decodeInput[struct{ Key TableItem }](c)
 	if f != nil {
 		return nil, "", f
 	}
@@ -106,13 +106,12 @@ func (s *Server) deleteItem(c *call) (any, *failure) {
 }
 
 func (s *Server) scanItems(c *call) (any, *failure) {
-	in, f := decodeInput[struct{ ExclusiveStartKey ItemOfTable }](c)
+	in, f := decodeInput[struct{ ExclusiveStartKey TableItem }](c)
 	if f != nil {
 		return nil, f
 	}
-	a := c.args()
-	limit := a.integer("Limit", maxScan, 1, maxScan)
-	if f := a.failure(); f != nil {
+	limit := c.integer("Limit", maxScan, 1, maxScan)
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	t, f := s.itemTable(c)
@@ -125,7 +124,7 @@ func (s *Server) scanItems(c *call) (any, *failure) {
 			return nil, f
 		}
 	}
-	items, last := []ItemOfTable{}, ItemOfTable(nil)
+	items, last := []TableItem{}, TableItem(nil)
 	for _, key := range sortedKeys(t.Items) {
 		if key <= after {
 			continue

@@ -1,12 +1,12 @@
 package awssim
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 )
 
 // Default warm throughput of an on-demand table and its indexes.
@@ -27,7 +27,7 @@ func (t *Table) applyCapacity(in tableIn) *failure {
 	case "PAY_PER_REQUEST":
 		t.Billing = in.BillingMode
 	default:
-		return badTable("1 validation error detected: Value '%s' at 'billingMode' failed to satisfy constraint: Member must satisfy enum value set: [PROVISIONED, PAY_PER_REQUEST]", in.BillingMode)
+		return validation("1 validation error detected: Value '%s' at 'billingMode' failed to satisfy constraint: Member must satisfy enum value set: [PROVISIONED, PAY_PER_REQUEST]", in.BillingMode)
 	}
 	t.Capacity = Capacity{in.ProvisionedThroughput, in.OnDemandThroughput, in.WarmThroughput}
 	return t.checkCapacity()
@@ -55,7 +55,7 @@ func (x Capacity) check(of string, onDemand bool) *failure {
 	case !onDemand && x.OnDemand != nil:
 		return badParams("OnDemandThroughput can only be specified when BillingMode is PAY_PER_REQUEST (%s)", of)
 	case x.Provisioned != nil && (x.Provisioned.ReadCapacityUnits < 1 || x.Provisioned.WriteCapacityUnits < 1):
-		return badTable("1 validation error detected: Value at 'provisionedThroughput' failed to satisfy constraint: Member must have value greater than or equal to 1 (%s)", of)
+		return validation("1 validation error detected: Value at 'provisionedThroughput' failed to satisfy constraint: Member must have value greater than or equal to 1 (%s)", of)
 	case x.OnDemand != nil && x.OnDemand.MaxReadRequestUnits == nil && x.OnDemand.MaxWriteRequestUnits == nil:
 		return badParams("OnDemandThroughput needs MaxReadRequestUnits or MaxWriteRequestUnits (%s)", of)
 	}
@@ -89,7 +89,7 @@ func (x Capacity) warm(onDemand bool) (reads, writes int64) {
 // applySettings applies a create's members other than keys and capacity.
 func (t *Table) applySettings(c *call, in tableIn) *failure {
 	if in.TableClass != "" {
-		if f := t.takeClass(in.TableClass); f != nil {
+		if f := t.applyClass(in.TableClass); f != nil {
 			return f
 		}
 	}
@@ -109,9 +109,9 @@ func (t *Table) applySettings(c *call, in tableIn) *failure {
 	return nil
 }
 
-func (t *Table) takeClass(class string) *failure {
+func (t *Table) applyClass(class string) *failure {
 	if !slices.Contains(tableClasses, class) {
-		return badTable("1 validation error detected: Value '%s' at 'tableClass' failed to satisfy constraint: Member must satisfy enum value set: %v", class, tableClasses)
+		return validation("1 validation error detected: Value '%s' at 'tableClass' failed to satisfy constraint: Member must satisfy enum value set: %v", class, tableClasses)
 	}
 	t.Class = class
 	return nil
@@ -133,9 +133,7 @@ func (t *Table) applySSE(in sseIn) *failure {
 	}
 	id := in.KMSMasterKeyID[strings.LastIndex(in.KMSMasterKeyID, ":")+1:]
 	id = strings.TrimPrefix(id, "key/")
-	if id == "" {
-		id = "alias/aws/dynamodb"
-	}
+	id = cmp.Or(id, "alias/aws/dynamodb")
 	if strings.HasPrefix(id, "alias/") {
 		sum := sha256.Sum256([]byte(t.Account + t.Region + id))
 		id = fmt.Sprintf("%x-%x-4000-8000-%x", sum[:4], sum[4:6], sum[6:12])
@@ -148,16 +146,16 @@ func (t *Table) applySSE(in sseIn) *failure {
 func (t *Table) applyStream(c *call, in streamIn) *failure {
 	switch {
 	case in.StreamEnabled == nil:
-		return badTable("1 validation error detected: Value null at 'streamSpecification.streamEnabled' failed to satisfy constraint: Member must not be null")
+		return validation("1 validation error detected: Value null at 'streamSpecification.streamEnabled' failed to satisfy constraint: Member must not be null")
 	case !*in.StreamEnabled && in.StreamViewType != "":
 		return badParams("StreamViewType cannot be given when StreamEnabled is false")
 	case !*in.StreamEnabled && t.StreamView == "":
-		return badTable("Table is already without a stream: %s", t.Name)
+		return validation("Table is already without a stream: %s", t.Name)
 	case !*in.StreamEnabled:
 		t.StreamView = ""
 		return nil
 	case t.StreamView != "":
-		return badTable("Table already has an enabled stream: %s", t.Name)
+		return validation("Table already has an enabled stream: %s", t.Name)
 	case !slices.Contains(streamViews, in.StreamViewType):
 		return badParams("StreamViewType must be one of %v", streamViews)
 	}
@@ -169,120 +167,11 @@ func (t *Table) applyStream(c *call, in streamIn) *failure {
 func (t *Table) applyPolicy(arn, text string) *failure {
 	var doc struct{ Statement any }
 	if json.Unmarshal([]byte(text), &doc) != nil || doc.Statement == nil || !strings.Contains(text, `"Principal"`) {
-		return badTable("Invalid policy document: it needs a Statement with a Principal")
+		return validation("Invalid policy document: it needs a Statement with a Principal")
 	}
 	if len(text) > 20<<10 {
 		return tooMany("A resource-based policy can have at most 20 KB.")
 	}
 	t.Policies[arn] = text
 	return nil
-}
-
-func (t *Table) applyTags(c *call, tags []tagXML) *failure {
-	seen := map[string]bool{}
-	a := c.args()
-	for _, tag := range tags {
-		a.check("tags.member.key", tag.Key, tagKeyShape)
-		a.check("tags.member.value", tag.Value, tagValueShape)
-		if f := a.failure(); f != nil {
-			return f
-		}
-		if reserved(tag.Key) && !c.stranger {
-			return badParams("Tag keys that start with aws: are reserved: %s", tag.Key)
-		}
-		if seen[tag.Key] {
-			return badParams("Duplicate tag key: %s", tag.Key)
-		}
-		seen[tag.Key] = true
-		t.Tags[tag.Key] = tag.Value
-	}
-	if countTags(t.Tags) > maxTableTags {
-		return badParams("Too many tags: a table can have at most %d", maxTableTags)
-	}
-	return nil
-}
-
-// tableJSON is TableDescription. It omits what was never set.
-type tableJSON struct {
-	TableName, TableArn, TableId, TableStatus string
-	CreationDateTime                          json.Number
-	AttributeDefinitions                      []TableAttr
-	KeySchema                                 []TableKey
-	ProvisionedThroughput                     unitsJSON
-	BillingModeSummary                        map[string]any   `json:",omitempty"`
-	OnDemandThroughput                        *MaxUnits        `json:",omitempty"`
-	WarmThroughput                            map[string]any   `json:",omitempty"`
-	TableClassSummary                         map[string]any   `json:",omitempty"`
-	DeletionProtectionEnabled                 bool             `json:"DeletionProtectionEnabled"`
-	SSEDescription                            map[string]any   `json:",omitempty"`
-	StreamSpecification                       map[string]any   `json:",omitempty"`
-	LatestStreamArn, LatestStreamLabel        string           `json:",omitempty"`
-	GlobalSecondaryIndexes                    []map[string]any `json:",omitempty"`
-	LocalSecondaryIndexes                     []map[string]any `json:",omitempty"`
-	ItemCount, TableSizeBytes                 int
-}
-
-type unitsJSON struct {
-	NumberOfDecreasesToday, ReadCapacityUnits, WriteCapacityUnits int64
-}
-
-func showUnits(u *Units) unitsJSON {
-	if u == nil {
-		return unitsJSON{}
-	}
-	return unitsJSON{0, u.ReadCapacityUnits, u.WriteCapacityUnits}
-}
-
-func (x Capacity) showWarm(onDemand bool, status string) map[string]any {
-	reads, writes := x.warm(onDemand)
-	return map[string]any{"ReadUnitsPerSecond": reads, "WriteUnitsPerSecond": writes, "Status": status}
-}
-
-func (s *Server) showTable(t *Table, now time.Time) tableJSON {
-	x := tableJSON{TableName: t.Name, TableArn: t.arn(), TableId: t.ID, TableStatus: t.status(now), CreationDateTime: epoch(t.CreatedAt),
-		AttributeDefinitions: t.Attributes, KeySchema: t.Keys, ProvisionedThroughput: showUnits(t.Provisioned), OnDemandThroughput: t.OnDemand,
-		WarmThroughput: t.showWarm(t.onDemand(), "ACTIVE"), DeletionProtectionEnabled: t.Protected}
-	if t.Billing != "" {
-		x.BillingModeSummary = map[string]any{"BillingMode": t.Billing, "LastUpdateToPayPerRequestDateTime": epoch(t.CreatedAt)}
-	}
-	if t.Class != "" {
-		x.TableClassSummary = map[string]any{"TableClass": t.Class}
-	}
-	if t.KMSKey != "" {
-		x.SSEDescription = map[string]any{"Status": "ENABLED", "SSEType": "KMS", "KMSMasterKeyArn": t.KMSKey}
-	}
-	if t.StreamView != "" {
-		x.StreamSpecification = map[string]any{"StreamEnabled": true, "StreamViewType": t.StreamView}
-	}
-	if t.StreamLabel != "" {
-		x.LatestStreamArn, x.LatestStreamLabel = t.streamARN(), t.StreamLabel
-	}
-	for _, g := range t.Globals {
-		x.GlobalSecondaryIndexes = append(x.GlobalSecondaryIndexes, t.showGlobal(g, now))
-	}
-	for _, l := range t.Locals {
-		x.LocalSecondaryIndexes = append(x.LocalSecondaryIndexes, t.showIndex(l))
-	}
-	if now.Sub(t.CreatedAt) >= itemsTrail {
-		x.ItemCount = len(t.Items)
-	}
-	return x
-}
-
-func (t *Table) showIndex(i LocalIndex) map[string]any {
-	return map[string]any{"IndexName": i.IndexName, "KeySchema": i.KeySchema, "Projection": i.Projection, "IndexArn": t.arn() + "/index/" + i.IndexName,
-		"ItemCount": 0, "IndexSizeBytes": 0}
-}
-
-func (t *Table) showGlobal(g *GlobalIndex, now time.Time) map[string]any {
-	x := t.showIndex(g.LocalIndex)
-	x["IndexStatus"], x["ProvisionedThroughput"] = g.status(now), showUnits(g.Provisioned)
-	x["WarmThroughput"] = g.showWarm(t.onDemand(), "ACTIVE")
-	if g.OnDemand != nil {
-		x["OnDemandThroughput"] = g.OnDemand
-	}
-	if g.status(now) == "CREATING" {
-		x["Backfilling"] = t.status(now) == "ACTIVE"
-	}
-	return x
 }

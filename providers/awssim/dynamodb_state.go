@@ -30,22 +30,20 @@ type Table struct {
 	Globals    []*GlobalIndex `json:"globalSecondaryIndexes"`
 	Locals     []LocalIndex   `json:"localSecondaryIndexes"`
 	Capacity
-	Billing     string                 `json:"billingMode,omitempty"` // "" for one that was never on demand: its summary is not returned
-	Class       string                 `json:"tableClass,omitempty"`  // "" if never set
-	Protected   bool                   `json:"deletionProtection"`
-	KMSKey      string                 `json:"kmsKeyArn,omitempty"` // "" for a key that DynamoDB owns
-	StreamView  string                 `json:"streamViewType,omitempty"`
-	StreamLabel string                 `json:"latestStreamLabel,omitempty"` // stays when the stream is disabled
-	Tags        map[string]string      `json:"tags"`
-	Policies    map[string]string      `json:"resourcePolicies"` // by ARN, of the table and of its streams
-	TTL         TableTTL               `json:"timeToLive"`
-	PITRDays    int                    `json:"pointInTimeRecoveryDays,omitempty"` // 0: off
-	Insights    TableInsights          `json:"contributorInsights"`
-	Streaming   []*TableStreaming      `json:"kinesisDestinations"`
-	Items       map[string]ItemOfTable `json:"items"` // by primary key
-	CreatedTill time.Time              `json:"createdTill"`
-	UpdatedTill time.Time              `json:"updatedTill"`
-	DeletedTill time.Time              `json:"deletedTill,omitzero"` // zero until a delete
+	Billing     string               `json:"billingMode,omitempty"` // "" for one that was never on demand: its summary is not returned
+	Class       string               `json:"tableClass,omitempty"`  // "" if never set
+	Protected   bool                 `json:"deletionProtection"`
+	KMSKey      string               `json:"kmsKeyArn,omitempty"` // "" for a key that DynamoDB owns
+	StreamView  string               `json:"streamViewType,omitempty"`
+	StreamLabel string               `json:"latestStreamLabel,omitempty"` // stays when the stream is disabled
+	Tags        map[string]string    `json:"tags"`
+	Policies    map[string]string    `json:"resourcePolicies"` // by ARN, of the table and of its streams
+	TTL         TableTTL             `json:"timeToLive"`
+	PITRDays    int                  `json:"pointInTimeRecoveryDays,omitempty"` // 0: off
+	Insights    TableInsights        `json:"contributorInsights"`
+	Streaming   []*TableStreaming    `json:"kinesisDestinations"`
+	Items       map[string]TableItem `json:"items"` // by primary key
+	Phases
 }
 
 // TableAttr is one attribute definition.
@@ -99,10 +97,8 @@ type LocalIndex struct {
 type GlobalIndex struct {
 	LocalIndex
 	Capacity
-	Insights    TableInsights `json:"contributorInsights"`
-	CreatedTill time.Time     `json:"createdTill"`
-	UpdatedTill time.Time     `json:"updatedTill"`
-	DeletedTill time.Time     `json:"deletedTill,omitzero"`
+	Insights TableInsights `json:"contributorInsights"`
+	Phases
 }
 
 // TableTTL is a table's time to live.
@@ -127,8 +123,8 @@ type TableStreaming struct {
 	Till      time.Time `json:"till"`
 }
 
-// ItemOfTable is one item, attribute by attribute, as it was put.
-type ItemOfTable map[string]json.RawMessage
+// TableItem is one item, attribute by attribute, as it was put.
+type TableItem map[string]json.RawMessage
 
 func (t *Table) arn() string {
 	return "arn:aws:dynamodb:" + t.Region + ":" + t.Account + ":table/" + t.Name
@@ -137,31 +133,6 @@ func (t *Table) arn() string {
 func (t *Table) streamARN() string { return t.arn() + "/stream/" + t.StreamLabel }
 
 func (t *Table) onDemand() bool { return t.Billing == "PAY_PER_REQUEST" }
-
-// status returns the table's status by the cloud's clock.
-func (t *Table) status(now time.Time) string {
-	switch {
-	case !t.DeletedTill.IsZero():
-		return "DELETING"
-	case now.Before(t.CreatedTill):
-		return "CREATING"
-	case now.Before(t.UpdatedTill):
-		return "UPDATING"
-	}
-	return "ACTIVE"
-}
-
-func (g *GlobalIndex) status(now time.Time) string {
-	switch {
-	case !g.DeletedTill.IsZero():
-		return "DELETING"
-	case now.Before(g.CreatedTill):
-		return "CREATING"
-	case now.Before(g.UpdatedTill):
-		return "UPDATING"
-	}
-	return "ACTIVE"
-}
 
 // expireTables removes what has finished deleting.
 func (s *Server) expireTables(now time.Time) {
@@ -200,4 +171,24 @@ func (t *Table) keyNames() map[string]bool {
 // sortAttributes brings definitions into the order in which the service returns them.
 func sortAttributes(attrs []TableAttr) {
 	slices.SortFunc(attrs, func(a, b TableAttr) int { return strings.Compare(a.AttributeName, b.AttributeName) })
+}
+
+// Phases says when the pending changes of a table or an index end.
+type Phases struct {
+	CreatedTill time.Time `json:"createdTill"`
+	UpdatedTill time.Time `json:"updatedTill"`
+	DeletedTill time.Time `json:"deletedTill,omitzero"` // zero until a delete
+}
+
+// status returns the status by the cloud's clock.
+func (p Phases) status(now time.Time) string {
+	switch {
+	case !p.DeletedTill.IsZero():
+		return "DELETING"
+	case now.Before(p.CreatedTill):
+		return "CREATING"
+	case now.Before(p.UpdatedTill):
+		return "UPDATING"
+	}
+	return "ACTIVE"
 }

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"net/http"
 	"slices"
 	"time"
 )
@@ -28,10 +27,10 @@ func tableOperations() []operation {
 	name := []string{"TableName"}
 	return []operation{
 		{"CreateTable", name, (*Server).createTable},
-		{"DescribeTable", name, (*Server).describeTable},
+		{"DescribeTable", name, on((*Server).table, (*Server).describeTable)},
 		{"ListTables", nil, (*Server).listTables},
 		{"UpdateTable", name, (*Server).updateTable},
-		{"DeleteTable", name, (*Server).deleteTable},
+		{"DeleteTable", name, on((*Server).table, (*Server).deleteTable)},
 	}
 }
 
@@ -42,21 +41,21 @@ func decodeInput[T any](c *call) (in T, f *failure) {
 		err = json.Unmarshal(raw, &in)
 	}
 	if err != nil {
-		return in, fail("SerializationException", http.StatusBadRequest, "a member has another type than the model says")
+		return in, reject("SerializationException", "a member has another type than the model says")
 	}
 	return in, nil
 }
 
 func noTable(name string) *failure {
-	return fail("ResourceNotFoundException", http.StatusBadRequest, "Requested resource not found: Table: %s not found", name)
+	return noResource("Requested resource not found: Table: %s not found", name)
 }
 
 func inUse(format string, args ...any) *failure {
-	return fail("ResourceInUseException", http.StatusBadRequest, format, args...)
+	return reject("ResourceInUseException", format, args...)
 }
 
 func tooMany(format string, args ...any) *failure {
-	return fail("LimitExceededException", http.StatusBadRequest, format, args...)
+	return reject("LimitExceededException", format, args...)
 }
 
 func (s *Server) findTable(c *call, name string) *Table {
@@ -65,15 +64,14 @@ func (s *Server) findTable(c *call, name string) *Table {
 }
 
 // table finds the table that TableName names. Reads miss a new one during a lag.
-func (s *Server) table(c *call, read bool) (*Table, *failure) {
-	a := c.args()
-	ref := a.need("TableName", tableRefShape)
-	if f := a.failure(); f != nil {
+func (s *Server) table(c *call) (*Table, *failure) {
+	ref := c.need("TableName", tableRefShape)
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	name := nameOf(ref)
 	t := s.findTable(c, name)
-	if t == nil || read && !c.sees(t.Birth) {
+	if t == nil || !c.finds(t.Birth) {
 		return nil, noTable(name)
 	}
 	return t, nil
@@ -81,7 +79,7 @@ func (s *Server) table(c *call, read bool) (*Table, *failure) {
 
 // idleTable is table, but refuses while a change is pending.
 func (s *Server) idleTable(c *call) (*Table, *failure) {
-	t, f := s.table(c, false)
+	t, f := s.table(c)
 	if f != nil {
 		return nil, f
 	}
@@ -96,11 +94,8 @@ func (t *Table) busy(now time.Time) *failure {
 	return inUse("Attempt to change a resource which is still in use: Table is being %s: %s", doing, t.Name)
 }
 
-type tableIn struct {
-	AttributeDefinitions      []TableAttr
-	KeySchema                 []TableKey
-	GlobalSecondaryIndexes    []indexIn
-	LocalSecondaryIndexes     []LocalIndex
+// settingsIn is what both CreateTable and UpdateTable take.
+type settingsIn struct {
 	BillingMode               string
 	ProvisionedThroughput     *Units
 	OnDemandThroughput        *MaxUnits
@@ -109,8 +104,16 @@ type tableIn struct {
 	DeletionProtectionEnabled *bool
 	SSESpecification          *sseIn
 	StreamSpecification       *streamIn
-	ResourcePolicy            *string
-	Tags                      []tagXML
+}
+
+type tableIn struct {
+	AttributeDefinitions   []TableAttr
+	KeySchema              []TableKey
+	GlobalSecondaryIndexes []indexIn
+	LocalSecondaryIndexes  []LocalIndex
+	settingsIn
+	ResourcePolicy *string
+	Tags           []tagXML
 }
 
 type indexIn struct {
@@ -132,21 +135,20 @@ type streamIn struct {
 
 func (s *Server) createTable(c *call) (any, *failure) {
 	in, f := decodeInput[tableIn](c)
-	a := c.args()
-	ref := a.need("TableName", tableRefShape)
+	ref := c.need("TableName", tableRefShape)
 	if f == nil {
-		f = a.failure()
+		f = c.violations()
 	}
 	if f != nil {
 		return nil, f
 	}
 	t := &Table{Birth: c.born(), Account: c.account, Region: c.region, Name: nameOf(ref), ID: requestID(), Attributes: in.AttributeDefinitions,
 		Keys: in.KeySchema, Globals: []*GlobalIndex{}, Locals: in.LocalSecondaryIndexes, Tags: map[string]string{}, Policies: map[string]string{},
-		Streaming: []*TableStreaming{}, Items: map[string]ItemOfTable{}, Protected: isTrue(in.DeletionProtectionEnabled)}
+		Streaming: []*TableStreaming{}, Items: map[string]TableItem{}, Protected: isTrue(in.DeletionProtectionEnabled)}
 	t.CreatedAt = t.CreatedAt.Truncate(time.Millisecond)
 	t.CreatedTill = c.now.Add(s.scaled(tableCreates))
 	for _, check := range []func() *failure{
-		func() *failure { a.check("tableName", t.Name, tableNameShape); return a.failure() },
+		func() *failure { c.check("tableName", t.Name, tableNameShape); return c.violations() },
 		func() *failure { return t.applyIndexes(c, in) },
 		func() *failure { return t.checkKeys() },
 		func() *failure { return t.applyCapacity(in) },
@@ -178,7 +180,7 @@ func (t *Table) applyIndexes(c *call, in tableIn) *failure {
 	}
 	for _, g := range in.GlobalSecondaryIndexes {
 		sortProjection(&g.LocalIndex)
-		t.Globals = append(t.Globals, &GlobalIndex{LocalIndex: g.LocalIndex, CreatedTill: t.CreatedTill,
+		t.Globals = append(t.Globals, &GlobalIndex{LocalIndex: g.LocalIndex, Phases: Phases{CreatedTill: t.CreatedTill},
 			Capacity: Capacity{g.ProvisionedThroughput, g.OnDemandThroughput, g.WarmThroughput}})
 	}
 	for i := range t.Locals {
@@ -224,9 +226,9 @@ func (t *Table) checkKeys() *failure {
 }
 
 func checkIndex(i LocalIndex) *failure {
-	a := (&call{service: "dynamodb"}).args()
-	a.check("indexName", i.IndexName, tableNameShape)
-	if f := a.failure(); f != nil {
+	c := &call{service: "dynamodb"}
+	c.check("indexName", i.IndexName, tableNameShape)
+	if f := c.violations(); f != nil {
 		return f
 	}
 	if f := checkKeySchema(i.KeySchema, 4, 4); f != nil {
@@ -259,9 +261,9 @@ func checkKeySchema(keys []TableKey, hashes, ranges int) *failure {
 		case k.KeyType == "RANGE" && h > 0:
 			r++
 		case k.KeyType != "HASH" && k.KeyType != "RANGE":
-			return badTable("1 validation error detected: Value '%s' at 'keySchema.member.keyType' failed to satisfy constraint: Member must satisfy enum value set: [HASH, RANGE]", k.KeyType)
+			return validation("1 validation error detected: Value '%s' at 'keySchema.member.keyType' failed to satisfy constraint: Member must satisfy enum value set: [HASH, RANGE]", k.KeyType)
 		default:
-			return badTable("Invalid KeySchema: The first KeySchemaElement is not a HASH key type, or a HASH follows a RANGE")
+			return validation("Invalid KeySchema: The first KeySchemaElement is not a HASH key type, or a HASH follows a RANGE")
 		}
 		if seen[k.AttributeName] {
 			return badParams("Both the Hash Key and the Range Key element in the KeySchema have the same name")
@@ -269,7 +271,7 @@ func checkKeySchema(keys []TableKey, hashes, ranges int) *failure {
 		seen[k.AttributeName] = true
 	}
 	if h == 0 || h > hashes || r > ranges {
-		return badTable("1 validation error detected: Value at 'keySchema' failed to satisfy constraint: Member must have length between 1 and %d", hashes+ranges)
+		return validation("1 validation error detected: Value at 'keySchema' failed to satisfy constraint: Member must have length between 1 and %d", hashes+ranges)
 	}
 	return nil
 }
@@ -279,7 +281,7 @@ func (t *Table) checkAttributes() *failure {
 	used, defined := t.keyNames(), map[string]bool{}
 	for _, d := range t.Attributes {
 		if !slices.Contains([]string{"S", "N", "B"}, d.AttributeType) {
-			return badTable("1 validation error detected: Value '%s' at 'attributeDefinitions.member.attributeType' failed to satisfy constraint: Member must satisfy enum value set: [B, N, S]", d.AttributeType)
+			return validation("1 validation error detected: Value '%s' at 'attributeDefinitions.member.attributeType' failed to satisfy constraint: Member must satisfy enum value set: [B, N, S]", d.AttributeType)
 		}
 		if defined[d.AttributeName] {
 			return badParams("Cannot redefine attribute '%s'", d.AttributeName)
@@ -294,19 +296,14 @@ func (t *Table) checkAttributes() *failure {
 	return nil
 }
 
-func (s *Server) describeTable(c *call) (any, *failure) {
-	t, f := s.table(c, true)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) describeTable(c *call, t *Table) (any, *failure) {
 	return map[string]any{"Table": s.showTable(t, c.now)}, nil
 }
 
 func (s *Server) listTables(c *call) (any, *failure) {
-	a := c.args()
-	after := a.opt("ExclusiveStartTableName", shape{min: 3, max: 255})
-	limit := a.integer("Limit", maxListTables, 1, maxListTables)
-	if f := a.failure(); f != nil {
+	after := c.opt("ExclusiveStartTableName", shape{min: 3, max: 255})
+	limit := c.integer("Limit", maxListTables, 1, maxListTables)
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	s.expireTables(c.now)
@@ -324,16 +321,12 @@ func (s *Server) listTables(c *call) (any, *failure) {
 	return out, nil
 }
 
-func (s *Server) deleteTable(c *call) (any, *failure) {
-	t, f := s.table(c, false)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) deleteTable(c *call, t *Table) (any, *failure) {
 	switch status := t.status(c.now); {
 	case status == "CREATING" || status == "UPDATING":
 		return nil, t.busy(c.now)
 	case t.Protected:
-		return nil, badTable("Resource cannot be deleted as it is currently protected against deletion. Disable deletion protection first.")
+		return nil, validation("Resource cannot be deleted as it is currently protected against deletion. Disable deletion protection first.")
 	case status == "ACTIVE":
 		t.DeletedTill = c.now.Add(s.scaled(tableDeletes))
 	}

@@ -1,11 +1,8 @@
 package awssim
 
 import (
-	"encoding/json"
-	"maps"
-	"net/http"
 	"slices"
-	"time"
+	"strings"
 )
 
 type updateIn struct {
@@ -13,14 +10,7 @@ type updateIn struct {
 	GlobalSecondaryIndexUpdates []struct {
 		Create, Update, Delete *indexIn
 	}
-	BillingMode               string
-	ProvisionedThroughput     *Units
-	OnDemandThroughput        *MaxUnits
-	WarmThroughput            *WarmUnits
-	TableClass                string
-	DeletionProtectionEnabled *bool
-	SSESpecification          *sseIn
-	StreamSpecification       *streamIn
+	settingsIn
 }
 
 // updateTable allows one kind of change per call. AWS allows some combinations, but clients cannot rely on which.
@@ -33,23 +23,23 @@ func (s *Server) updateTable(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
-	next := t.copy()
+	next := clone(t)
 	changes := map[string]func() *failure{}
 	add := func(kind string, asked bool, change func() *failure) {
 		if asked {
 			changes[kind] = change
 		}
 	}
-	units, come, gone := in.kinds()
+	units, added, removed := in.kinds()
 	add("throughput", units, func() *failure { return next.updateCapacity(in) })
-	add("index", come+gone > 0, func() *failure { return s.updateIndex(c, next, in, come+gone) })
-	add("class", in.TableClass != "", func() *failure { return next.takeClass(in.TableClass) })
+	add("index", added+removed > 0, func() *failure { return s.updateIndex(c, next, in, added+removed) })
+	add("class", in.TableClass != "", func() *failure { return next.applyClass(in.TableClass) })
 	add("protection", in.DeletionProtectionEnabled != nil, func() *failure { next.Protected = *in.DeletionProtectionEnabled; return nil })
 	add("encryption", in.SSESpecification != nil, func() *failure { return next.applySSE(*in.SSESpecification) })
 	add("stream", in.StreamSpecification != nil, func() *failure { return next.applyStream(c, *in.StreamSpecification) })
 	switch len(changes) {
 	case 0:
-		return nil, badTable("At least one of ProvisionedThroughput, BillingMode, StreamSpecification, GlobalSecondaryIndexUpdates, SSESpecification, TableClass, DeletionProtectionEnabled, OnDemandThroughput or WarmThroughput is required")
+		return nil, validation("At least one of ProvisionedThroughput, BillingMode, StreamSpecification, GlobalSecondaryIndexUpdates, SSESpecification, TableClass, DeletionProtectionEnabled, OnDemandThroughput or WarmThroughput is required")
 	case 1:
 	default:
 		return nil, badParams("Only one kind of change can be made at once, not %v", sortedKeys(changes))
@@ -64,35 +54,25 @@ func (s *Server) updateTable(c *call) (any, *failure) {
 	return map[string]any{"TableDescription": s.showTable(t, c.now)}, nil
 }
 
-// copy lets an update be tried before it is accepted.
-func (t *Table) copy() *Table {
-	raw := mustJSON(t)
-	var out Table
-	if err := json.Unmarshal(raw, &out); err != nil {
-		panic("awssim: copy table: " + err.Error()) // it is plain data; this cannot happen
-	}
-	return &out
-}
-
 // kinds reports whether an update changes throughput, and how many indexes it adds and removes.
-func (in updateIn) kinds() (units bool, come, gone int) {
+func (in updateIn) kinds() (units bool, added, removed int) {
 	units = in.BillingMode != "" || in.ProvisionedThroughput != nil || in.OnDemandThroughput != nil || in.WarmThroughput != nil
 	for _, u := range in.GlobalSecondaryIndexUpdates {
 		switch {
 		case u.Create != nil:
-			come++
+			added++
 		case u.Delete != nil:
-			gone++
+			removed++
 		case u.Update != nil:
 			units = true
 		}
 	}
-	return units, come, gone
+	return units, added, removed
 }
 
 // updateCapacity changes billing mode and units, of the table and its indexes.
 func (t *Table) updateCapacity(in updateIn) *failure {
-	was := t.copy()
+	was := clone(t)
 	switch in.BillingMode {
 	case "":
 	case "PAY_PER_REQUEST":
@@ -109,7 +89,7 @@ func (t *Table) updateCapacity(in updateIn) *failure {
 			}
 		}
 	default:
-		return badTable("1 validation error detected: Value '%s' at 'billingMode' failed to satisfy constraint: Member must satisfy enum value set: [PROVISIONED, PAY_PER_REQUEST]", in.BillingMode)
+		return validation("1 validation error detected: Value '%s' at 'billingMode' failed to satisfy constraint: Member must satisfy enum value set: [PROVISIONED, PAY_PER_REQUEST]", in.BillingMode)
 	}
 	if f := t.Capacity.update("table "+t.Name, was.onDemand(), in.ProvisionedThroughput, in.OnDemandThroughput, in.WarmThroughput); f != nil {
 		return f
@@ -117,7 +97,7 @@ func (t *Table) updateCapacity(in updateIn) *failure {
 	for _, u := range in.GlobalSecondaryIndexUpdates {
 		g := t.global(u.Update.IndexName)
 		if g == nil {
-			return fail("ResourceNotFoundException", http.StatusBadRequest, "Requested resource not found: Index: %s not found", u.Update.IndexName)
+			return noResource("Requested resource not found: Index: %s not found", u.Update.IndexName)
 		}
 		if f := g.Capacity.update("index "+g.IndexName, was.onDemand(), u.Update.ProvisionedThroughput, u.Update.OnDemandThroughput, u.Update.WarmThroughput); f != nil {
 			return f
@@ -130,7 +110,7 @@ func (t *Table) updateCapacity(in updateIn) *failure {
 func (x *Capacity) update(of string, wasOnDemand bool, units *Units, most *MaxUnits, warm *WarmUnits) *failure {
 	if units != nil {
 		if x.Provisioned != nil && *x.Provisioned == *units {
-			return badTable("The provisioned throughput for the %s will not change. The requested value equals the current value.", of)
+			return validation("The provisioned throughput for the %s will not change. The requested value equals the current value.", of)
 		}
 		x.Provisioned = units
 	}
@@ -178,7 +158,7 @@ func (s *Server) makeIndex(c *call, t *Table, in indexIn, attrs []TableAttr) *fa
 	}
 	sortProjection(&in.LocalIndex)
 	g := &GlobalIndex{LocalIndex: in.LocalIndex, Capacity: Capacity{in.ProvisionedThroughput, in.OnDemandThroughput, in.WarmThroughput},
-		CreatedTill: c.now.Add(s.scaled(indexBuilds))}
+		Phases: Phases{CreatedTill: c.now.Add(s.scaled(indexBuilds))}}
 	for _, d := range attrs {
 		i := slices.IndexFunc(t.Attributes, func(o TableAttr) bool { return o.AttributeName == d.AttributeName })
 		switch {
@@ -189,7 +169,7 @@ func (s *Server) makeIndex(c *call, t *Table, in indexIn, attrs []TableAttr) *fa
 		}
 	}
 	t.Globals = append(t.Globals, g)
-	slices.SortFunc(t.Globals, func(a, b *GlobalIndex) int { return -compareText(a.IndexName, b.IndexName) })
+	slices.SortFunc(t.Globals, func(a, b *GlobalIndex) int { return strings.Compare(b.IndexName, a.IndexName) })
 	if f := t.checkKeys(); f != nil {
 		return f
 	}
@@ -200,134 +180,10 @@ func (s *Server) makeIndex(c *call, t *Table, in indexIn, attrs []TableAttr) *fa
 func (s *Server) dropIndex(c *call, t *Table, name string) *failure {
 	g := t.global(name)
 	if g == nil || !g.DeletedTill.IsZero() {
-		return fail("ResourceNotFoundException", http.StatusBadRequest, "Requested resource not found: Index: %s not found", name)
+		return noResource("Requested resource not found: Index: %s not found", name)
 	}
 	g.DeletedTill = c.now.Add(s.scaled(indexDeletes))
 	used := t.keyNames()
 	t.Attributes = slices.DeleteFunc(t.Attributes, func(d TableAttr) bool { return !used[d.AttributeName] })
 	return nil
-}
-
-func compareText(a, b string) int {
-	if a < b {
-		return -1
-	}
-	return 1
-}
-
-func tableAspectOperations() []operation {
-	name, arn := []string{"TableName"}, []string{"ResourceArn"}
-	return []operation{
-		{"TagResource", arn, (*Server).tagTable},
-		{"UntagResource", arn, (*Server).untagTable},
-		{"ListTagsOfResource", arn, (*Server).listTableTags},
-		{"DescribeTimeToLive", name, (*Server).describeTimeToLive},
-		{"UpdateTimeToLive", name, (*Server).updateTimeToLive},
-		{"DescribeContinuousBackups", name, (*Server).describeBackups},
-		{"UpdateContinuousBackups", name, (*Server).updateBackups},
-		{"DescribeContributorInsights", name, (*Server).describeInsights},
-		{"UpdateContributorInsights", name, (*Server).updateInsights},
-		{"GetResourcePolicy", arn, (*Server).getTablePolicy},
-		{"PutResourcePolicy", arn, (*Server).putTablePolicy},
-		{"DeleteResourcePolicy", arn, (*Server).deleteTablePolicy},
-		{"DescribeKinesisStreamingDestination", name, (*Server).describeStreaming},
-		{"EnableKinesisStreamingDestination", name, (*Server).enableStreaming},
-		{"DisableKinesisStreamingDestination", name, (*Server).disableStreaming},
-		{"UpdateKinesisStreamingDestination", name, (*Server).updateStreaming},
-	}
-}
-
-// toggleStatus returns the status of a feature that takes time to turn on or off.
-func toggleStatus(on bool, till, now time.Time, doing, done map[bool]string) string {
-	if now.Before(till) {
-		return doing[on]
-	}
-	return done[on]
-}
-
-var (
-	switching = map[bool]string{true: "ENABLING", false: "DISABLING"}
-	switched  = map[bool]string{true: "ENABLED", false: "DISABLED"}
-	streaming = map[bool]string{true: "ACTIVE", false: "DISABLED"}
-)
-
-// arnTable finds a table by its ARN or, if streams count, by that of its latest stream.
-func (s *Server) arnTable(c *call, a *args, read bool) (*Table, string, *failure) {
-	arn := a.need("ResourceArn", shape{min: 1, max: 1283})
-	if f := a.failure(); f != nil {
-		return nil, "", f
-	}
-	name := nameOf(arn)
-	t := s.findTable(c, name)
-	if t == nil || read && !c.sees(t.Birth) || arn != t.arn() && (t.StreamLabel == "" || arn != t.streamARN()) {
-		return nil, "", fail("ResourceNotFoundException", http.StatusBadRequest, "Requested resource not found: ResourcArn: %s not found", arn)
-	}
-	return t, arn, nil
-}
-
-func (s *Server) tagTable(c *call) (any, *failure) {
-	in, f := decodeInput[struct{ Tags []tagXML }](c)
-	if f != nil {
-		return nil, f
-	}
-	a := c.args()
-	if !a.has("Tags") {
-		a.missing("Tags")
-	}
-	t, _, f := s.arnTable(c, a, false)
-	if f != nil {
-		return nil, f
-	}
-	next := &Table{Tags: maps.Clone(t.Tags)}
-	if f := next.applyTags(c, in.Tags); f != nil {
-		return nil, f
-	}
-	t.Tags = next.Tags
-	return nil, nil
-}
-
-func (s *Server) untagTable(c *call) (any, *failure) {
-	a := c.args()
-	if !a.has("TagKeys") {
-		a.missing("TagKeys")
-	}
-	keys := a.list("TagKeys", tagKeyShape)
-	t, _, f := s.arnTable(c, a, false)
-	if f != nil {
-		return nil, f
-	}
-	for _, k := range keys {
-		if reserved(k) && !c.stranger {
-			return nil, badParams("Tag keys that start with aws: are reserved: %s", k)
-		}
-	}
-	for _, k := range keys {
-		delete(t.Tags, k)
-	}
-	return nil, nil
-}
-
-func (s *Server) listTableTags(c *call) (any, *failure) {
-	a := c.args()
-	token := a.opt("NextToken", tokenShape)
-	t, _, f := s.arnTable(c, a, true)
-	if f != nil {
-		return nil, f
-	}
-	after := ""
-	if token != nil {
-		after = *token
-	}
-	keys, next, ok := page(sortedKeys(t.Tags), itself, after, tagsOfTablePage)
-	if !ok {
-		return nil, badTable("The specified NextToken is invalid.")
-	}
-	out := struct {
-		Tags      []tagXML
-		NextToken string `json:",omitempty"`
-	}{[]tagXML{}, next}
-	for _, k := range keys {
-		out.Tags = append(out.Tags, tagXML{k, t.Tags[k]})
-	}
-	return out, nil
 }

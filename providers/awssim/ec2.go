@@ -4,7 +4,6 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
-	"net/http"
 	"slices"
 	"strings"
 
@@ -18,7 +17,7 @@ func networkOperations() []operation {
 		{"DescribeVpcs", nil, (*Server).describeVpcs},
 		{"DescribeSubnets", nil, (*Server).describeSubnets},
 		{"DescribeNetworkAcls", acl, (*Server).describeNetworkAcls},
-		{"CreateNetworkAclEntry", acl, (*Server).createAclEntry},
+		{"CreateNetworkAclEntry", acl, on((*Server).entryOf, (*Server).createAclEntry)},
 		{"ReplaceNetworkAclEntry", acl, (*Server).replaceAclEntry},
 		{"DeleteNetworkAclEntry", acl, (*Server).deleteAclEntry},
 	}
@@ -43,7 +42,7 @@ func selected(c *call, idParam, idField, missing string, fields map[string]strin
 			f, _ := e.(map[string]any)
 			field, known := fields[models.Text(f, "Name")]
 			if !known {
-				return nil, fail("InvalidParameterValue", http.StatusBadRequest, "The filter '%s' is invalid", models.Text(f, "Name"))
+				return nil, reject("InvalidParameterValue", "The filter '%s' is invalid", models.Text(f, "Name"))
 			}
 			fits = fits && slices.Contains(texts(f["Value"]), fmt.Sprint(item[field]))
 		}
@@ -52,7 +51,7 @@ func selected(c *call, idParam, idField, missing string, fields map[string]strin
 		}
 	}
 	if len(out) == 0 && len(ids) > 0 {
-		return nil, fail(missing, http.StatusBadRequest, "The ID '%s' does not exist", ids[0])
+		return nil, reject(missing, "The ID '%s' does not exist", ids[0])
 	}
 	return out, nil
 }
@@ -70,10 +69,8 @@ func (s *Server) describeZones(c *call) (any, *failure) {
 
 func (s *Server) describeVpcs(c *call) (any, *failure) {
 	all := []tree{{"vpcId": stableID(c, "vpc", ""), "cidrBlock": "172.31.0.0/16", "isDefault": "true", "state": "available", "ownerId": c.account}}
-	for _, r := range s.resources(c, "AWS::EC2::VPC") {
-		if c.sees(r.Birth) {
-			all = append(all, tree{"vpcId": r.ID, "cidrBlock": r.Model["CidrBlock"], "isDefault": "false", "state": "available", "ownerId": c.account})
-		}
+	for _, r := range s.visible(c, "AWS::EC2::VPC") {
+		all = append(all, tree{"vpcId": r.ID, "cidrBlock": r.Model["CidrBlock"], "isDefault": "false", "state": "available", "ownerId": c.account})
 	}
 	found, f := selected(c, "VpcId", "vpcId", "InvalidVpcID.NotFound", map[string]string{"vpc-id": "vpcId", "is-default": "isDefault", "isDefault": "isDefault", "cidr": "cidrBlock"}, all)
 	return tree{"vpcSet": list{"item", found}}, f
@@ -86,11 +83,9 @@ func (s *Server) describeSubnets(c *call) (any, *failure) {
 		all = append(all, tree{"subnetId": stableID(c, "subnet", zone), "vpcId": stableID(c, "vpc", ""), "availabilityZone": zone, "defaultForAz": "true",
 			"cidrBlock": fmt.Sprintf("172.31.%d.0/20", i*16), "state": "available", "mapPublicIpOnLaunch": "true", "ownerId": c.account})
 	}
-	for _, r := range s.resources(c, "AWS::EC2::Subnet") {
-		if c.sees(r.Birth) {
-			all = append(all, tree{"subnetId": r.ID, "vpcId": r.Model["VpcId"], "availabilityZone": r.Model["AvailabilityZone"], "defaultForAz": "false",
-				"cidrBlock": r.Model["CidrBlock"], "state": "available", "mapPublicIpOnLaunch": r.Model["MapPublicIpOnLaunch"], "ownerId": c.account})
-		}
+	for _, r := range s.visible(c, "AWS::EC2::Subnet") {
+		all = append(all, tree{"subnetId": r.ID, "vpcId": r.Model["VpcId"], "availabilityZone": r.Model["AvailabilityZone"], "defaultForAz": "false",
+			"cidrBlock": r.Model["CidrBlock"], "state": "available", "mapPublicIpOnLaunch": r.Model["MapPublicIpOnLaunch"], "ownerId": c.account})
 	}
 	found, f := selected(c, "SubnetId", "subnetId", "InvalidSubnetID.NotFound", map[string]string{"default-for-az": "defaultForAz", "defaultForAz": "defaultForAz", "vpc-id": "vpcId",
 		"availability-zone": "availabilityZone", "availabilityZone": "availabilityZone", "subnet-id": "subnetId", "state": "state"}, all)
@@ -110,15 +105,14 @@ func entryKey(c *call) string {
 }
 
 func (s *Server) entryOf(c *call) (*Resource, *failure) {
-	a := c.args()
-	id := a.need("NetworkAclId", shape{min: 1})
-	a.need("RuleNumber", newShape(1, 5, `\d+`))
-	if f := a.failure(); f != nil {
+	id := c.need("NetworkAclId", shape{min: 1})
+	c.need("RuleNumber", newShape(1, 5, `\d+`))
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	r := s.networkAcl(c, id)
 	if r == nil {
-		return nil, fail("InvalidNetworkAclID.NotFound", http.StatusBadRequest, "The network ACL '%s' does not exist", id)
+		return nil, reject("InvalidNetworkAclID.NotFound", "The network ACL '%s' does not exist", id)
 	}
 	if r.Parts == nil {
 		r.Parts = properties{}
@@ -126,13 +120,9 @@ func (s *Server) entryOf(c *call) (*Resource, *failure) {
 	return r, nil
 }
 
-func (s *Server) createAclEntry(c *call) (any, *failure) {
-	r, f := s.entryOf(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) createAclEntry(c *call, r *Resource) (any, *failure) {
 	if r.Parts[entryKey(c)] != nil {
-		return nil, fail("NetworkAclEntryAlreadyExists", http.StatusBadRequest, "The network acl entry identified by %s already exists.", c.str("RuleNumber"))
+		return nil, reject("NetworkAclEntryAlreadyExists", "The network acl entry identified by %s already exists.", c.str("RuleNumber"))
 	}
 	r.Parts[entryKey(c)] = c.params
 	return tree{"return": "true"}, nil
@@ -158,7 +148,7 @@ func (s *Server) deleteAclEntry(c *call) (any, *failure) {
 func (s *Server) aclWithEntry(c *call) (*Resource, *failure) {
 	r, f := s.entryOf(c)
 	if f == nil && r.Parts[entryKey(c)] == nil {
-		f = fail("InvalidNetworkAclEntry.NotFound", http.StatusBadRequest, "The network acl entry identified by %s does not exist.", c.str("RuleNumber"))
+		f = reject("InvalidNetworkAclEntry.NotFound", "The network acl entry identified by %s does not exist.", c.str("RuleNumber"))
 	}
 	return r, f
 }

@@ -2,7 +2,6 @@ package awssim
 
 import (
 	"encoding/base64"
-	"net/http"
 
 	"reclaim/providers/awssim/models"
 )
@@ -14,19 +13,18 @@ func imageOperations() []operation {
 	return []operation{
 		{"CreateRepository", name, (*Server).createRepository},
 		{"GetAuthorizationToken", nil, (*Server).getAuthorizationToken},
-		{"PutImage", name, (*Server).putImage},
-		{"DescribeImages", name, (*Server).describeImages},
+		{"PutImage", name, on((*Server).repository, (*Server).putImage)},
+		{"DescribeImages", name, on((*Server).repository, (*Server).describeImages)},
 	}
 }
 
 func (s *Server) createRepository(c *call) (any, *failure) {
-	a := c.args()
-	name := a.need("repositoryName", shape{min: 2, max: 256})
-	if f := a.failure(); f != nil {
+	name := c.need("repositoryName", shape{min: 2, max: 256})
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
-	exists := fail("RepositoryAlreadyExistsException", http.StatusBadRequest, "The repository with name '%s' already exists", name)
-	_, f := s.hold(c, repositoryType, map[string]any{"RepositoryName": name}, exists)
+	exists := reject("RepositoryAlreadyExistsException", "The repository with name '%s' already exists", name)
+	_, f := s.createModel(c, repositoryType, map[string]any{"RepositoryName": name}, exists)
 	return map[string]any{"repository": map[string]any{"repositoryName": name}}, f
 }
 
@@ -43,30 +41,22 @@ func (s *Server) repository(c *call) (*Resource, *failure) {
 	if r := s.resource(c, repositoryType, name); r != nil {
 		return r, nil
 	}
-	return nil, fail("RepositoryNotFoundException", http.StatusBadRequest, "The repository with name '%s' does not exist", name)
+	return nil, reject("RepositoryNotFoundException", "The repository with name '%s' does not exist", name)
 }
 
 // putImage keeps only the tag.
-func (s *Server) putImage(c *call) (any, *failure) {
-	r, f := s.repository(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) putImage(c *call, r *Resource) (any, *failure) {
 	r.Parts = merged(r.Parts, map[string]any{"image " + c.str("imageTag"): true})
 	return map[string]any{}, nil
 }
 
-func (s *Server) describeImages(c *call) (any, *failure) {
-	r, f := s.repository(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) describeImages(c *call, r *Resource) (any, *failure) {
 	var details []any
 	for _, item := range several(c.params, "imageIds") {
 		id, _ := item.(map[string]any)
 		tag := models.Text(id, "imageTag")
 		if r.Parts["image "+tag] == nil {
-			return nil, fail("ImageNotFoundException", http.StatusBadRequest, "The image with imageTag '%s' does not exist", tag)
+			return nil, reject("ImageNotFoundException", "The image with imageTag '%s' does not exist", tag)
 		}
 		details = append(details, map[string]any{"repositoryName": r.ID, "imageTags": []string{tag}})
 	}

@@ -8,7 +8,7 @@ import (
 
 const domainType = "AWS::Elasticsearch::Domain"
 
-var domainRoutes = []lambdaRoute{
+var domainRoutes = []restRoute{
 	{http.MethodPost, "2015-01-01/es/domain", "CreateElasticsearchDomain", http.StatusOK},
 	{http.MethodGet, "2015-01-01/es/domain/{DomainName}", "DescribeElasticsearchDomain", http.StatusOK},
 	{http.MethodDelete, "2015-01-01/es/domain/{DomainName}", "DeleteElasticsearchDomain", http.StatusOK},
@@ -20,21 +20,21 @@ var domainRoutes = []lambdaRoute{
 
 func domainOperations() []operation {
 	name := []string{"DomainName", "ARN", "arn"}
-	tag := onDomain(func(_ *Server, c *call, r *Resource) (any, *failure) {
+	tag := on((*Server).domain, func(_ *Server, c *call, r *Resource) (any, *failure) {
 		retag(r, tagPairs(c.params["TagList"]), texts(c.params["TagKeys"]))
 		return map[string]any{}, nil
 	})
 	return []operation{
 		{"CreateElasticsearchDomain", name, (*Server).createDomain},
-		{"DescribeElasticsearchDomain", name, onDomain(func(_ *Server, c *call, r *Resource) (any, *failure) { return showDomain(c, r, false), nil })},
-		{"DeleteElasticsearchDomain", name, onDomain(func(s *Server, c *call, r *Resource) (any, *failure) {
+		{"DescribeElasticsearchDomain", name, on((*Server).domain, func(_ *Server, c *call, r *Resource) (any, *failure) { return showDomain(c, r, false), nil })},
+		{"DeleteElasticsearchDomain", name, on((*Server).domain, func(s *Server, c *call, r *Resource) (any, *failure) {
 			return showDomain(c, r, true), s.dropResource(c, r, c.now)
 		})},
-		{"UpdateElasticsearchDomainConfig", name, onDomain(func(_ *Server, c *call, r *Resource) (any, *failure) {
+		{"UpdateElasticsearchDomainConfig", name, on((*Server).domain, func(_ *Server, c *call, r *Resource) (any, *failure) {
 			r.Parts = merged(r.Parts, c.params)
 			return map[string]any{"DomainConfig": map[string]any{}}, nil
 		})},
-		{"ListTags", name, onDomain(func(_ *Server, _ *call, r *Resource) (any, *failure) {
+		{"ListTags", name, on((*Server).domain, func(_ *Server, _ *call, r *Resource) (any, *failure) {
 			return map[string]any{"TagList": tagList(tagsOf(r), "Key", "Value")}, nil
 		})},
 		{"AddTags", name, tag},
@@ -42,15 +42,13 @@ func domainOperations() []operation {
 	}
 }
 
-func onDomain(serve func(*Server, *call, *Resource) (any, *failure)) func(*Server, *call) (any, *failure) {
-	return func(s *Server, c *call) (any, *failure) {
-		name := path.Base(cmp.Or(c.str("DomainName"), c.str("ARN"), c.str("arn")))
-		r := s.seen(c, domainType, name)
-		if r == nil {
-			return nil, fail("ResourceNotFoundException", http.StatusConflict, "Domain not found: %s", name)
-		}
-		return serve(s, c, r)
+func (s *Server) domain(c *call) (*Resource, *failure) {
+	name := path.Base(cmp.Or(c.str("DomainName"), c.str("ARN"), c.str("arn")))
+	r := s.seen(c, domainType, name)
+	if r == nil {
+		return nil, fail("ResourceNotFoundException", http.StatusConflict, "Domain not found: %s", name)
 	}
+	return r, nil
 }
 
 // showDomain has no endpoint while the domain is processing, and never the master user.
@@ -73,9 +71,8 @@ func showDomain(c *call, r *Resource, processing bool) map[string]any {
 
 // createDomain answers a used name with the domain that has it.
 func (s *Server) createDomain(c *call) (any, *failure) {
-	a := c.args()
-	name := a.need("DomainName", newShape(3, 28, `[a-z][a-z0-9\-]+`))
-	if f := a.failure(); f != nil {
+	name := c.need("DomainName", newShape(3, 28, `[a-z][a-z0-9\-]+`))
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	r, made := s.store(c, domainType, name, c.params)

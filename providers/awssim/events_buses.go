@@ -1,7 +1,6 @@
 package awssim
 
 import (
-	"net/http"
 	"strings"
 	"time"
 )
@@ -40,16 +39,8 @@ func eventBusOperations() []operation {
 		{"DeleteEventBus", name, (*Server).deleteEventBus},
 		{"TagResource", arn, (*Server).tagEvents},
 		{"UntagResource", arn, (*Server).untagEvents},
-		{"ListTagsForResource", arn, (*Server).listEventTags},
+		{"ListTagsForResource", arn, on((*Server).eventTags, (*Server).listEventTags)},
 	}
-}
-
-func eventInvalid(format string, args ...any) *failure {
-	return fail("ValidationException", http.StatusBadRequest, format, args...)
-}
-
-func noEventThing(format string, args ...any) *failure {
-	return fail("ResourceNotFoundException", http.StatusBadRequest, format, args...)
 }
 
 func (c *call) eventARN(kind string) string {
@@ -65,43 +56,40 @@ func (s *Server) findBus(c *call, name string) *EventBus {
 }
 
 // busOf reads a bus name or ARN. Without one it returns the default bus.
-func (a *args) busOf(param string) string {
-	ref := a.opt(param, busRefShape)
+func (c *call) busOf(param string) string {
+	ref := c.opt(param, busRefShape)
 	if ref == nil {
 		return defaultBus
 	}
-	return strings.TrimPrefix(*ref, a.c.eventARN("event-bus/"))
+	return strings.TrimPrefix(*ref, c.eventARN("event-bus/"))
 }
 
 // bus finds a request's bus. It denies access to another account's or region's.
-func (s *Server) bus(c *call, name string, read bool) *failure {
+func (s *Server) bus(c *call, name string) *failure {
 	if name == defaultBus {
 		return nil
 	}
 	if strings.HasPrefix(name, "arn:") {
-		return fail("AccessDeniedException", http.StatusBadRequest, "User: %s is not authorized to use the event bus %s", callerARN(c.account), name)
+		return reject("AccessDeniedException", "User: %s is not authorized to use the event bus %s", callerARN(c.account), name)
 	}
-	if b := s.findBus(c, name); b == nil || read && !c.sees(b.Birth) {
-		return noEventThing("Event bus %s does not exist.", name)
+	if b := s.findBus(c, name); b == nil || !c.finds(b.Birth) {
+		return noResource("Event bus %s does not exist.", name)
 	}
 	return nil
 }
 
 func (s *Server) createEventBus(c *call) (any, *failure) {
-	a := c.args()
-	b := &EventBus{Birth: c.born(), Account: c.account, Region: c.region, Name: a.need("Name", busNameShape)}
-	if d := a.opt("Description", shape{max: 512}); d != nil {
-		b.Description = *d
-	}
-	tags := a.tagList("Tags")
-	if f := a.failure(); f != nil {
+	b := &EventBus{Birth: c.born(), Account: c.account, Region: c.region, Name: c.need("Name", busNameShape)}
+	put(&b.Description, c.opt("Description", shape{max: 512}))
+	tags := c.tagList("Tags")
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	if strings.Contains(b.Name, "/") {
-		return nil, eventInvalid("Event bus name must not contain '/'.")
+		return nil, validation("Event bus name must not contain '/'.")
 	}
 	if b.Name == defaultBus || s.findBus(c, b.Name) != nil || s.resource(c, "AWS::Events::EventBus", b.Name) != nil {
-		return nil, fail("ResourceAlreadyExistsException", http.StatusBadRequest, "Event bus %s already exists.", b.Name)
+		return nil, reject("ResourceAlreadyExistsException", "Event bus %s already exists.", b.Name)
 	}
 	var f *failure
 	if b.Tags, f = c.withEventTags(nil, tags); f != nil {
@@ -129,12 +117,11 @@ func (c *call) showDefaultBus() busJSON {
 }
 
 func (s *Server) describeEventBus(c *call) (any, *failure) {
-	a := c.args()
-	name := a.busOf("Name")
-	if f := a.failure(); f != nil {
+	name := c.busOf("Name")
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
-	if f := s.bus(c, name, true); f != nil {
+	if f := s.bus(c, name); f != nil {
 		return nil, f
 	}
 	if name == defaultBus {
@@ -144,10 +131,9 @@ func (s *Server) describeEventBus(c *call) (any, *failure) {
 }
 
 func (s *Server) listEventBuses(c *call) (any, *failure) {
-	a := c.args()
-	prefix := a.opt("NamePrefix", busNameShape)
-	token, limit := a.eventPage()
-	if f := a.failure(); f != nil {
+	prefix := c.opt("NamePrefix", busNameShape)
+	token, limit := c.eventPage()
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	all := []busJSON{c.showDefaultBus()}
@@ -161,138 +147,31 @@ func (s *Server) listEventBuses(c *call) (any, *failure) {
 	if !ok {
 		return nil, badEventToken()
 	}
-	return struct {
-		EventBuses []busJSON
-		NextToken  string `json:",omitempty"`
-	}{all, next}, nil
+	return listing("EventBuses", all, "NextToken", next), nil
 }
 
-func (a *args) eventPage() (token string, limit int) {
-	if t := a.opt("NextToken", eventToken); t != nil {
-		token = *t
-	}
-	return token, a.integer("Limit", eventPage, 1, eventPageMost)
+func (c *call) eventPage() (token string, limit int) {
+	put(&token, c.opt("NextToken", eventToken))
+	return token, c.integer("Limit", eventPage, 1, eventPageMost)
 }
 
-func badEventToken() *failure { return eventInvalid("Parameter NextToken is not valid.") }
+func badEventToken() *failure { return validation("Parameter NextToken is not valid.") }
 
 // deleteEventBus succeeds for a missing bus, and refuses one with rules.
 func (s *Server) deleteEventBus(c *call) (any, *failure) {
-	a := c.args()
-	name := a.need("Name", busNameShape)
-	if f := a.failure(); f != nil {
+	name := c.need("Name", busNameShape)
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	if name == defaultBus {
-		return nil, eventInvalid("Cannot delete event bus default.")
+		return nil, validation("Cannot delete event bus default.")
 	}
 	for _, r := range s.state.Rules {
 		if r.Account == c.account && r.Region == c.region && r.Bus == name {
-			return nil, eventInvalid("Event bus %s can't be deleted since it has rules.", name)
+			return nil, validation("Event bus %s can't be deleted since it has rules.", name)
 		}
 	}
 	b := s.findBus(c, name)
-	s.state.EventBuses = filter(s.state.EventBuses, func(o *EventBus) bool { return o != b })
+	s.state.EventBuses = without(s.state.EventBuses, b)
 	return nil, nil
-}
-
-// eventTags finds the tags of the rule or bus that a ResourceARN names. The default bus has none here.
-func (s *Server) eventTags(c *call, read bool) (*map[string]string, *failure) {
-	a := c.args()
-	arn := a.need("ResourceARN", eventARNShape)
-	if f := a.failure(); f != nil {
-		return nil, f
-	}
-	if path, ok := strings.CutPrefix(arn, c.eventARN("rule/")); ok {
-		bus, name := defaultBus, path
-		if i := strings.LastIndex(path, "/"); i >= 0 {
-			bus, name = path[:i], path[i+1:]
-		}
-		if r := s.findRule(c, bus, name); r != nil && (!read || c.sees(r.Birth)) {
-			return &r.Tags, nil
-		}
-		return nil, noEventThing("Rule %s does not exist on EventBus %s.", name, bus)
-	}
-	if name, ok := strings.CutPrefix(arn, c.eventARN("event-bus/")); ok {
-		if b := s.findBus(c, name); b != nil && (!read || c.sees(b.Birth)) {
-			return &b.Tags, nil
-		}
-		return nil, noEventThing("Event bus %s does not exist.", name)
-	}
-	return nil, eventInvalid("Parameter ResourceARN is not valid: %s", arn)
-}
-
-// withEventTags returns tags with more; callers cannot set reserved ones.
-func (c *call) withEventTags(tags map[string]string, more []tagXML) (map[string]string, *failure) {
-	out := map[string]string{}
-	for k, v := range tags {
-		out[k] = v
-	}
-	for _, t := range more {
-		if reserved(t.Key) && !c.stranger {
-			return nil, eventInvalid("Tag keys that start with aws: are reserved: %s", t.Key)
-		}
-		out[t.Key] = t.Value
-	}
-	if countTags(out) > maxEventTags {
-		return nil, fail("LimitExceededException", http.StatusBadRequest, "A resource can have at most %d tags.", maxEventTags)
-	}
-	return out, nil
-}
-
-func (s *Server) tagEvents(c *call) (any, *failure) {
-	a := c.args()
-	if !a.has("Tags") {
-		a.missing("Tags")
-	}
-	more := a.tagList("Tags")
-	if f := a.failure(); f != nil {
-		return nil, f
-	}
-	tags, f := s.eventTags(c, false)
-	if f != nil {
-		return nil, f
-	}
-	merged, f := c.withEventTags(*tags, more)
-	if f != nil {
-		return nil, f
-	}
-	*tags = merged
-	return nil, nil
-}
-
-func (s *Server) untagEvents(c *call) (any, *failure) {
-	a := c.args()
-	if !a.has("TagKeys") {
-		a.missing("TagKeys")
-	}
-	keys := a.list("TagKeys", tagKeyShape)
-	if f := a.failure(); f != nil {
-		return nil, f
-	}
-	tags, f := s.eventTags(c, false)
-	if f != nil {
-		return nil, f
-	}
-	for _, k := range keys {
-		if reserved(k) && !c.stranger {
-			return nil, eventInvalid("Tag keys that start with aws: are reserved: %s", k)
-		}
-	}
-	for _, k := range keys {
-		delete(*tags, k)
-	}
-	return nil, nil
-}
-
-func (s *Server) listEventTags(c *call) (any, *failure) {
-	tags, f := s.eventTags(c, true)
-	if f != nil {
-		return nil, f
-	}
-	list := []tagXML{}
-	for _, k := range sortedKeys(*tags) {
-		list = append(list, tagXML{k, (*tags)[k]})
-	}
-	return map[string]any{"Tags": list}, nil
 }

@@ -2,7 +2,6 @@ package awssim
 
 import (
 	"encoding/json"
-	"net/http"
 	"slices"
 	"strconv"
 	"strings"
@@ -71,17 +70,17 @@ func (r *Rule) arn() string {
 }
 
 // rule finds the rule that param and EventBusName name, after validating the other params.
-func (s *Server) rule(c *call, a *args, param string, read bool) (*Rule, *failure) {
-	name, bus := a.need(param, ruleNameShape), a.busOf("EventBusName")
-	if f := a.failure(); f != nil {
+func (s *Server) rule(c *call, param string) (*Rule, *failure) {
+	name, bus := c.need(param, ruleNameShape), c.busOf("EventBusName")
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
-	if f := s.bus(c, bus, read); f != nil {
+	if f := s.bus(c, bus); f != nil {
 		return nil, f
 	}
 	r := s.findRule(c, bus, name)
-	if r == nil || read && !c.sees(r.Birth) {
-		return nil, noEventThing("Rule %s does not exist on EventBus %s.", name, bus)
+	if r == nil || !c.finds(r.Birth) {
+		return nil, noResource("Rule %s does not exist on EventBus %s.", name, bus)
 	}
 	return r, nil
 }
@@ -91,29 +90,28 @@ func (c *call) managed(r *Rule, force *bool) *failure {
 	if r.ManagedBy == "" || c.stranger || isTrue(force) {
 		return nil
 	}
-	return fail("ManagedRuleException", http.StatusBadRequest, "The rule %s is managed by %s.", r.Name, r.ManagedBy)
+	return reject("ManagedRuleException", "The rule %s is managed by %s.", r.Name, r.ManagedBy)
 }
 
 // putRule creates or overwrites a rule. Overwriting resets omitted settings, keeps targets and ignores the request's tags.
 func (s *Server) putRule(c *call) (any, *failure) {
-	a := c.args()
-	next := Rule{Birth: c.born(), Account: c.account, Region: c.region, Name: a.need("Name", ruleNameShape), Bus: a.busOf("EventBusName"),
+	next := Rule{Birth: c.born(), Account: c.account, Region: c.region, Name: c.need("Name", ruleNameShape), Bus: c.busOf("EventBusName"),
 		Targets: []EventTarget{}}
 	for param, to := range map[string]*string{"Description": &next.Description, "EventPattern": &next.Pattern,
 		"ScheduleExpression": &next.Schedule, "RoleArn": &next.RoleARN} {
-		if v := a.opt(param, shape{max: map[string]int{"Description": 512, "EventPattern": 4096, "ScheduleExpression": 256, "RoleArn": 1600}[param]}); v != nil {
+		if v := c.opt(param, shape{max: map[string]int{"Description": 512, "EventPattern": 4096, "ScheduleExpression": 256, "RoleArn": 1600}[param]}); v != nil {
 			*to = *v
 		}
 	}
-	next.State = a.enum("State", "ENABLED", ruleStates...)
-	if by := a.opt("ManagedBy", shape{}); by != nil && c.stranger {
+	next.State = c.enum("State", "ENABLED", ruleStates...)
+	if by := c.opt("ManagedBy", shape{}); by != nil && c.stranger {
 		next.ManagedBy = *by
 	}
-	tags := a.tagList("Tags")
-	if f := a.failure(); f != nil {
+	tags := c.tagList("Tags")
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
-	if f := s.bus(c, next.Bus, false); f != nil {
+	if f := s.bus(c, next.Bus); f != nil {
 		return nil, f
 	}
 	if f := s.checkRule(c, &next); f != nil {
@@ -132,7 +130,7 @@ func (s *Server) putRule(c *call) (any, *failure) {
 
 func (s *Server) newRule(c *call, r *Rule, tags []tagXML) (any, *failure) {
 	if len(filter(s.state.Rules, func(o *Rule) bool { return o.Account == c.account && o.Region == c.region && o.Bus == r.Bus })) >= maxRules {
-		return nil, fail("LimitExceededException", http.StatusBadRequest, "The requested resource exceeds the maximum number allowed.")
+		return nil, reject("LimitExceededException", "The requested resource exceeds the maximum number allowed.")
 	}
 	var f *failure
 	if r.Tags, f = c.withEventTags(nil, tags); f != nil {
@@ -145,18 +143,18 @@ func (s *Server) newRule(c *call, r *Rule, tags []tagXML) (any, *failure) {
 // checkRule makes the checks that go beyond the model's shapes.
 func (s *Server) checkRule(c *call, r *Rule) *failure {
 	if r.Pattern == "" && r.Schedule == "" {
-		return eventInvalid("Parameter(s) EventPattern or ScheduleExpression must be specified.")
+		return validation("Parameter(s) EventPattern or ScheduleExpression must be specified.")
 	}
 	if r.Pattern != "" {
 		if why := wrongPattern(r.Pattern); why != "" {
-			return fail("InvalidEventPatternException", http.StatusBadRequest, "Event pattern is not valid. Reason: %s", why)
+			return reject("InvalidEventPatternException", "Event pattern is not valid. Reason: %s", why)
 		}
 	}
 	if r.Schedule != "" && r.Bus != defaultBus {
-		return eventInvalid("ScheduleExpression is supported only on the default event bus.")
+		return validation("ScheduleExpression is supported only on the default event bus.")
 	}
 	if r.Schedule != "" && !goodSchedule(r.Schedule) {
-		return eventInvalid("Parameter ScheduleExpression is not valid.")
+		return validation("Parameter ScheduleExpression is not valid.")
 	}
 	if r.RoleARN != "" {
 		return s.checkEventRole(c, r.RoleARN)
@@ -172,23 +170,7 @@ func (s *Server) checkEventRole(c *call, arn string) *failure {
 			return nil
 		}
 	}
-	return eventInvalid("Provided role '%s' cannot be assumed by principal '%s'.", arn, eventPrincipal)
-}
-
-// assumable reports whether a trust policy allows a service to assume its role.
-func assumable(policy, service string) bool {
-	_, statements, f := parsePolicy(policy)
-	return f == nil && slices.ContainsFunc(statements, func(st statement) bool {
-		var effect string
-		var who struct{ Service any }
-		if json.Unmarshal(st["Effect"], &effect) != nil || effect != "Allow" || json.Unmarshal(st["Principal"], &who) != nil {
-			return false
-		}
-		if list, ok := who.Service.([]any); ok {
-			return slices.Contains(list, any(service))
-		}
-		return who.Service == service
-	})
+	return validation("Provided role '%s' cannot be assumed by principal '%s'.", arn, eventPrincipal)
 }
 
 // wrongPattern says what is wrong with an event pattern; "" for nothing. Leaves are lists of values and filters.
@@ -259,7 +241,7 @@ func (r *Rule) show() ruleJSON {
 }
 
 func (s *Server) describeRule(c *call) (any, *failure) {
-	r, f := s.rule(c, c.args(), "Name", true)
+	r, f := s.rule(c, "Name")
 	if f != nil {
 		return nil, f
 	}
@@ -269,13 +251,12 @@ func (s *Server) describeRule(c *call) (any, *failure) {
 }
 
 func (s *Server) listRules(c *call) (any, *failure) {
-	a := c.args()
-	prefix, bus := a.opt("NamePrefix", ruleNameShape), a.busOf("EventBusName")
-	token, limit := a.eventPage()
-	if f := a.failure(); f != nil {
+	prefix, bus := c.opt("NamePrefix", ruleNameShape), c.busOf("EventBusName")
+	token, limit := c.eventPage()
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
-	if f := s.bus(c, bus, true); f != nil {
+	if f := s.bus(c, bus); f != nil {
 		return nil, f
 	}
 	rules, next, ok := page(s.rulesOn(c, bus, func(r *Rule) bool { return prefix == nil || strings.HasPrefix(r.Name, *prefix) }),
@@ -283,14 +264,7 @@ func (s *Server) listRules(c *call) (any, *failure) {
 	if !ok {
 		return nil, badEventToken()
 	}
-	out := struct {
-		Rules     []ruleJSON
-		NextToken string `json:",omitempty"`
-	}{[]ruleJSON{}, next}
-	for _, r := range rules {
-		out.Rules = append(out.Rules, r.show())
-	}
-	return out, nil
+	return listing("Rules", mapped(rules, (*Rule).show), "NextToken", next), nil
 }
 
 // rulesOn returns the rules of a bus that the caller sees and keep accepts.
@@ -302,9 +276,8 @@ func (s *Server) rulesOn(c *call, bus string, keep func(*Rule) bool) []*Rule {
 
 // deleteRule succeeds for a missing rule.
 func (s *Server) deleteRule(c *call) (any, *failure) {
-	a := c.args()
-	force := a.boolean("Force")
-	r, f := s.rule(c, a, "Name", false)
+	force := c.boolean("Force")
+	r, f := s.rule(c, "Name")
 	if f != nil && f.Code == "ResourceNotFoundException" {
 		return nil, nil
 	}
@@ -315,9 +288,9 @@ func (s *Server) deleteRule(c *call) (any, *failure) {
 		return nil, f
 	}
 	if len(r.Targets) > 0 {
-		return nil, eventInvalid("Rule can't be deleted since it has targets.")
+		return nil, validation("Rule can't be deleted since it has targets.")
 	}
-	s.state.Rules = filter(s.state.Rules, func(o *Rule) bool { return o != r })
+	s.state.Rules = without(s.state.Rules, r)
 	return nil, nil
 }
 
@@ -326,7 +299,7 @@ func (s *Server) enableRule(c *call) (any, *failure) { return s.setRuleState(c, 
 func (s *Server) disableRule(c *call) (any, *failure) { return s.setRuleState(c, "DISABLED") }
 
 func (s *Server) setRuleState(c *call, state string) (any, *failure) {
-	r, f := s.rule(c, c.args(), "Name", false)
+	r, f := s.rule(c, "Name")
 	if f != nil {
 		return nil, f
 	}

@@ -12,7 +12,7 @@ type node struct {
 	text     *shape
 	enum     []string
 	whole    *[2]int // bounds of a whole number
-	truth    bool
+	boolean  bool
 	items    *node // of a list
 	values   *node // of a map with free names
 	members  map[string]node
@@ -69,7 +69,7 @@ var targetNode = structNode("Id Arn", map[string]node{
 	}),
 	"RedshiftDataParameters": structNode("Database", map[string]node{
 		"SecretManagerArn": textNode(1, 1600, ""), "Database": textNode(1, 64, ""), "DbUser": textNode(1, 128, ""), "Sql": textNode(1, 100000, ""),
-		"StatementName": textNode(1, 500, ""), "WithEvent": {truth: true}, "Sqls": listNode(textNode(1, 100000, ""), 40),
+		"StatementName": textNode(1, 500, ""), "WithEvent": {boolean: true}, "Sqls": listNode(textNode(1, 100000, ""), 40),
 	}),
 	"SageMakerPipelineParameters": structNode("", map[string]node{
 		"PipelineParameterList": listNode(structNode("Name Value", map[string]node{
@@ -93,7 +93,7 @@ var ecsNode = structNode("TaskDefinitionArn", map[string]node{
 	"CapacityProviderStrategy": listNode(structNode("capacityProvider", map[string]node{
 		"capacityProvider": textNode(1, 255, ""), "weight": wholeNode(0, 1000), "base": wholeNode(0, 100000),
 	}), 6),
-	"EnableECSManagedTags": {truth: true}, "EnableExecuteCommand": {truth: true},
+	"EnableECSManagedTags": {boolean: true}, "EnableExecuteCommand": {boolean: true},
 	"PlacementConstraints": listNode(structNode("", map[string]node{
 		"type": {enum: []string{"distinctInstance", "memberOf"}}, "expression": textNode(0, 2000, ""),
 	}), 10),
@@ -105,78 +105,78 @@ var ecsNode = structNode("TaskDefinitionArn", map[string]node{
 })
 
 // checked drops the members that the model lacks, and records violations.
-func (a *args) checked(at string, v any, n node) any {
+func (c *call) checked(at string, v any, n node) any {
 	switch {
 	case n.members != nil:
-		return a.checkedStruct(at, v, n)
+		return c.checkedStruct(at, v, n)
 	case n.items != nil:
-		return a.checkedList(at, v, n)
+		return c.checkedList(at, v, n)
 	case n.values != nil:
-		return a.checkedMap(at, v, n)
+		return c.checkedMap(at, v, n)
 	case n.whole != nil:
 		number, _ := v.(json.Number)
 		i, err := number.Int64()
 		if err != nil || i < int64(n.whole[0]) || i > int64(n.whole[1]) {
-			a.breaks(at, v, fmt.Sprintf("Member must be a whole number from %d to %d", n.whole[0], n.whole[1]))
+			c.breaks(at, v, fmt.Sprintf("Member must be a whole number from %d to %d", n.whole[0], n.whole[1]))
 		}
 		return v
-	case n.truth:
+	case n.boolean:
 		if _, ok := v.(bool); !ok {
-			a.breaks(at, v, "Member must be a boolean")
+			c.breaks(at, v, "Member must be a boolean")
 		}
 		return v
 	}
 	text, ok := v.(string)
 	switch {
 	case !ok:
-		a.breaks(at, v, "Member must be a string")
+		c.breaks(at, v, "Member must be a string")
 	case n.enum != nil && !slices.Contains(n.enum, text):
-		a.breaks(at, v, "Member must satisfy enum value set: ["+strings.Join(n.enum, ", ")+"]")
+		c.breaks(at, v, "Member must satisfy enum value set: ["+strings.Join(n.enum, ", ")+"]")
 	case n.text != nil:
-		a.check(at, text, *n.text)
+		c.check(at, text, *n.text)
 	}
 	return v
 }
 
-func (a *args) checkedStruct(at string, v any, n node) any {
+func (c *call) checkedStruct(at string, v any, n node) any {
 	in, ok := v.(map[string]any)
 	if !ok {
-		a.breaks(at, v, "Member must be a structure")
+		c.breaks(at, v, "Member must be a structure")
 	}
 	for _, k := range n.required {
 		if in[k] == nil {
-			a.missing(at + "." + lowerFirst(k))
+			c.missing(at + "." + lowerFirst(k))
 		}
 	}
 	out := map[string]any{}
 	for _, k := range sortedKeys(in) {
 		if m, known := n.members[k]; known && in[k] != nil {
-			out[k] = a.checked(at+"."+lowerFirst(k), in[k], m)
+			out[k] = c.checked(at+"."+lowerFirst(k), in[k], m)
 		}
 	}
 	return out
 }
 
-func (a *args) checkedList(at string, v any, n node) any {
+func (c *call) checkedList(at string, v any, n node) any {
 	in, ok := v.([]any)
 	if !ok || n.most > 0 && len(in) > n.most {
-		a.breaks(at, fmt.Sprintf("%d items", len(in)), fmt.Sprintf("Member must be a list of at most %d items", n.most))
+		c.breaks(at, fmt.Sprintf("%d items", len(in)), fmt.Sprintf("Member must be a list of at most %d items", n.most))
 	}
 	out := make([]any, 0, len(in))
 	for i, e := range in {
-		out = append(out, a.checked(fmt.Sprintf("%s.%d.member", at, i+1), e, *n.items))
+		out = append(out, c.checked(fmt.Sprintf("%s.%d.member", at, i+1), e, *n.items))
 	}
 	return out
 }
 
-func (a *args) checkedMap(at string, v any, n node) any {
+func (c *call) checkedMap(at string, v any, n node) any {
 	in, ok := v.(map[string]any)
 	if !ok || n.most > 0 && len(in) > n.most {
-		a.breaks(at, fmt.Sprintf("%d entries", len(in)), fmt.Sprintf("Member must be a map of at most %d entries", n.most))
+		c.breaks(at, fmt.Sprintf("%d entries", len(in)), fmt.Sprintf("Member must be a map of at most %d entries", n.most))
 	}
 	out := map[string]any{}
 	for _, k := range sortedKeys(in) {
-		out[k] = a.checked(at+"."+k, in[k], *n.values)
+		out[k] = c.checked(at+"."+k, in[k], *n.values)
 	}
 	return out
 }

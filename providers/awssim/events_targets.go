@@ -3,7 +3,6 @@ package awssim
 import (
 	"encoding/json"
 	"fmt"
-	"net/http"
 	"slices"
 	"strings"
 )
@@ -54,9 +53,8 @@ type entriesJSON struct {
 
 // putTargets adds or replaces whole targets. One that names a missing object becomes a failed entry in a successful response.
 func (s *Server) putTargets(c *call) (any, *failure) {
-	a := c.args()
-	targets := a.targets()
-	r, f := s.rule(c, a, "Rule", false)
+	targets := c.targets()
+	r, f := s.rule(c, "Rule")
 	if f != nil {
 		return nil, f
 	}
@@ -82,25 +80,25 @@ func (s *Server) putTargets(c *call) (any, *failure) {
 		}
 	}
 	if len(next) > maxTargets && !c.stranger {
-		return nil, fail("LimitExceededException", http.StatusBadRequest, "The requested resource exceeds the maximum number allowed.")
+		return nil, reject("LimitExceededException", "The requested resource exceeds the maximum number allowed.")
 	}
 	r.Targets, out.FailedEntryCount = next, len(out.FailedEntries)
 	return out, nil
 }
 
-func (a *args) targets() []EventTarget {
-	items, _ := a.c.params["Targets"].([]any)
+func (c *call) targets() []EventTarget {
+	items, _ := c.params["Targets"].([]any)
 	if len(items) == 0 || len(items) > maxTargetsCall {
-		a.broken = append(a.broken, "Value at 'targets' failed to satisfy constraint: Member must have 1 to 100 items")
+		c.broken = append(c.broken, "Value at 'targets' failed to satisfy constraint: Member must have 1 to 100 items")
 	}
 	var out []EventTarget
 	for i, item := range items {
-		body, _ := a.checked(fmt.Sprintf("targets.%d.member", i+1), item, targetNode).(map[string]any)
+		body, _ := c.checked(fmt.Sprintf("targets.%d.member", i+1), item, targetNode).(map[string]any)
 		t := EventTarget{Body: body}
 		t.ID, _ = body["Id"].(string)
 		t.ARN, _ = body["Arn"].(string)
 		if slices.ContainsFunc(out, func(o EventTarget) bool { return o.ID == t.ID }) {
-			a.broken = append(a.broken, "Value at 'targets' failed to satisfy constraint: Target IDs must be unique: "+t.ID)
+			c.broken = append(c.broken, "Value at 'targets' failed to satisfy constraint: Target IDs must be unique: "+t.ID)
 		}
 		out = append(out, t)
 	}
@@ -111,7 +109,7 @@ func (a *args) targets() []EventTarget {
 func (s *Server) checkTarget(c *call, t EventTarget) *failure {
 	parts := strings.SplitN(t.ARN, ":", 6)
 	if len(parts) < 6 || parts[0] != "arn" || parts[5] == "" {
-		return eventInvalid("Parameter %s is not valid. Reason: Provided Arn is not in correct format.", t.ARN)
+		return validation("Parameter %s is not valid. Reason: Provided Arn is not in correct format.", t.ARN)
 	}
 	needsRole, known := targetServices[parts[2]]
 	role, _ := t.Body["RoleArn"].(string)
@@ -124,17 +122,17 @@ func (s *Server) checkTarget(c *call, t EventTarget) *failure {
 	input, hasInput := t.Body["Input"].(string)
 	switch {
 	case !known:
-		return eventInvalid("Parameter %s is not valid. Reason: The service of the ARN cannot be a target.", t.ARN)
+		return validation("Parameter %s is not valid. Reason: The service of the ARN cannot be a target.", t.ARN)
 	case inputs > 1:
-		return eventInvalid("Only one of Input, InputPath, or InputTransformer must be provided for target %s.", t.ID)
+		return validation("Only one of Input, InputPath, or InputTransformer must be provided for target %s.", t.ID)
 	case hasInput && !json.Valid([]byte(input)):
-		return eventInvalid("JSON syntax error in input for target %s", t.ID)
+		return validation("JSON syntax error in input for target %s", t.ID)
 	case parts[2] == "sqs" && strings.HasSuffix(t.ARN, ".fifo") && t.Body["SqsParameters"] == nil:
-		return eventInvalid("Parameter(s) SqsParameters must be specified for target: %s.", t.ID)
+		return validation("Parameter(s) SqsParameters must be specified for target: %s.", t.ID)
 	case parts[2] == "ecs" && t.Body["EcsParameters"] == nil:
-		return eventInvalid("Parameter(s) EcsParameters must be specified for target: %s.", t.ID)
+		return validation("Parameter(s) EcsParameters must be specified for target: %s.", t.ID)
 	case needsRole && role == "":
-		return eventInvalid("RoleArn is required for target %s.", t.ARN)
+		return validation("RoleArn is required for target %s.", t.ARN)
 	case role != "":
 		return s.checkEventRole(c, role)
 	}
@@ -152,12 +150,11 @@ func (s *Server) unreachable(c *call, t EventTarget) string {
 
 // removeTargets ignores IDs that do not exist.
 func (s *Server) removeTargets(c *call) (any, *failure) {
-	a := c.args()
-	ids, force := a.list("Ids", newShape(1, 64, `[\.\-_A-Za-z0-9]+`)), a.boolean("Force")
+	ids, force := c.list("Ids", newShape(1, 64, `[\.\-_A-Za-z0-9]+`)), c.boolean("Force")
 	if len(ids) == 0 || len(ids) > maxTargetsCall {
-		a.broken = append(a.broken, "Value at 'ids' failed to satisfy constraint: Member must have 1 to 100 items")
+		c.broken = append(c.broken, "Value at 'ids' failed to satisfy constraint: Member must have 1 to 100 items")
 	}
-	r, f := s.rule(c, a, "Rule", false)
+	r, f := s.rule(c, "Rule")
 	if f != nil {
 		return nil, f
 	}
@@ -169,9 +166,8 @@ func (s *Server) removeTargets(c *call) (any, *failure) {
 }
 
 func (s *Server) listTargets(c *call) (any, *failure) {
-	a := c.args()
-	token, limit := a.eventPage()
-	r, f := s.rule(c, a, "Rule", true)
+	token, limit := c.eventPage()
+	r, f := s.rule(c, "Rule")
 	if f != nil {
 		return nil, f
 	}
@@ -179,24 +175,16 @@ func (s *Server) listTargets(c *call) (any, *failure) {
 	if !ok {
 		return nil, badEventToken()
 	}
-	out := struct {
-		Targets   []map[string]any
-		NextToken string `json:",omitempty"`
-	}{[]map[string]any{}, next}
-	for _, t := range targets {
-		out.Targets = append(out.Targets, t.Body)
-	}
-	return out, nil
+	return listing("Targets", mapped(targets, func(t EventTarget) map[string]any { return t.Body }), "NextToken", next), nil
 }
 
 func (s *Server) listRuleNames(c *call) (any, *failure) {
-	a := c.args()
-	arn, bus := a.need("TargetArn", eventARNShape), a.busOf("EventBusName")
-	token, limit := a.eventPage()
-	if f := a.failure(); f != nil {
+	arn, bus := c.need("TargetArn", eventARNShape), c.busOf("EventBusName")
+	token, limit := c.eventPage()
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
-	if f := s.bus(c, bus, true); f != nil {
+	if f := s.bus(c, bus); f != nil {
 		return nil, f
 	}
 	rules, next, ok := page(s.rulesOn(c, bus, func(r *Rule) bool {
@@ -205,12 +193,5 @@ func (s *Server) listRuleNames(c *call) (any, *failure) {
 	if !ok {
 		return nil, badEventToken()
 	}
-	out := struct {
-		RuleNames []string
-		NextToken string `json:",omitempty"`
-	}{[]string{}, next}
-	for _, r := range rules {
-		out.RuleNames = append(out.RuleNames, r.Name)
-	}
-	return out, nil
+	return listing("RuleNames", mapped(rules, func(r *Rule) string { return r.Name }), "NextToken", next), nil
 }

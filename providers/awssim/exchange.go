@@ -3,7 +3,6 @@ package awssim
 import (
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
 	"net/http"
 	"net/url"
@@ -28,49 +27,6 @@ type answer struct {
 	body   []byte
 	wait   time.Duration // before it is sent
 	drop   bool          // close the connection instead
-}
-
-// call is an operation's input.
-type call struct {
-	service, account, region string
-	session                  *session // of a caller that assumed a role
-	params                   map[string]any
-	now                      time.Time
-	lag                      time.Duration // how long new objects stay invisible
-	n                        int           // Request.N; 0 for a stranger
-	requestID                string        // empty for a stranger
-	fate                     *Fault        // how a request that is carried out later ends
-	changes                  bool          // the operation may change something, so it sees what reads do not see yet
-	stranger                 bool          // may do what callers may not: aws: tags, service-linked roles
-}
-
-// operation is one entry of a service's table.
-type operation struct {
-	name   string
-	target []string // params that name its object; the first one present counts
-	run    func(*Server, *call) (any, *failure)
-}
-
-// changing reports whether the operation may change anything.
-func (o operation) changing() bool {
-	for _, verb := range []string{"Get", "List", "Describe", "Filter", "Head", "BatchGet", "Scan", "AssumeRole"} {
-		if strings.HasPrefix(o.name, verb) {
-			return false
-		}
-	}
-	return o.name != ""
-}
-
-// failure is a service's refusal.
-type failure struct {
-	Code    string
-	Status  int
-	Message string
-	Fields  map[string]string // further members of the error's shape
-}
-
-func fail(code string, status int, format string, args ...any) *failure {
-	return &failure{Code: code, Status: status, Message: fmt.Sprintf(format, args...)}
 }
 
 // wire encodes and decodes one protocol.
@@ -128,7 +84,7 @@ func readBody(w http.ResponseWriter, r *http.Request) ([]byte, *failure) {
 	case errors.As(err, &tooLarge):
 		return nil, fail("RequestEntityTooLarge", http.StatusRequestEntityTooLarge, "Request body exceeds %d bytes.", limit)
 	case err != nil:
-		return nil, fail("RequestTimeout", http.StatusBadRequest, "The request body ended early.")
+		return nil, reject("RequestTimeout", "The request body ended early.")
 	}
 	return body, nil
 }
@@ -148,7 +104,7 @@ func (s *Server) authenticate(r *http.Request, c *call) (key string, f *failure)
 		return "", common(c.service, "unsigned")
 	}
 	if _, known := services[m[3]]; !known {
-		return "", fail("InvalidAction", http.StatusBadRequest, "The simulated cloud does not serve %s.", m[3])
+		return "", reject("InvalidAction", "The simulated cloud does not serve %s.", m[3])
 	}
 	key, c.region, c.service = m[1], m[2], m[3]
 	if a := keyWithAccount().FindStringSubmatch(key); a != nil {
@@ -194,76 +150,7 @@ func (s *Server) refuseKey(key string, c *call, o operation) *failure {
 	return nil
 }
 
-func denied(c *call, o operation) *failure {
-	f := common(c.service, "denied")
-	who, _ := c.who()
-	f.Message = fmt.Sprintf("User: %s is not authorized to perform: %s:%s on resource: %s", who, c.service, o.name,
-		orAny(targetOf(o, c.params)))
-	return f
-}
-
-func orAny(s string) string {
-	if s == "" {
-		return "*"
-	}
-	return s
-}
-
 func callerARN(account string) string { return "arn:aws:iam::" + account + ":user/simulated" }
-
-// The errors that any operation of a service can return.
-var (
-	queryErrors = map[string]failure{
-		"missing":   {Code: "MissingAuthenticationToken", Status: 403, Message: "Request is missing Authentication Token"},
-		"unsigned":  {Code: "IncompleteSignature", Status: 400, Message: "The request signature does not conform to AWS standards."},
-		"expired":   {Code: "ExpiredToken", Status: 403, Message: "The security token included in the request is expired"},
-		"denied":    {Code: "AccessDenied", Status: 403},
-		"throttled": {Code: "Throttling", Status: 400, Message: "Rate exceeded"},
-		"internal":  {Code: "InternalFailure", Status: 500, Message: "The request processing has failed because of an unknown error, exception or failure."},
-	}
-	jsonErrors       = jsonFailures(400, "InternalFailure", "Internal failure.")
-	eventsErrors     = jsonFailures(400, "InternalException", "This exception occurs due to unexpected causes.")
-	apigatewayErrors = restFailures("Too Many Requests", "InternalServerErrorException", "Internal server error")
-	lambdaErrors     = restFailures("Rate exceeded", "ServiceException", "Service encountered an internal error.")
-	dynamodbErrors   = map[string]failure{
-		"missing":   {Code: "MissingAuthenticationTokenException", Status: 400, Message: "Request must contain either a valid (registered) AWS access key ID or X.509 certificate."},
-		"unsigned":  {Code: "IncompleteSignatureException", Status: 400, Message: "The request signature does not conform to AWS standards."},
-		"expired":   {Code: "ExpiredTokenException", Status: 400, Message: "The security token included in the request is expired"},
-		"denied":    {Code: "AccessDeniedException", Status: 400},
-		"throttled": {Code: "ThrottlingException", Status: 400, Message: "Rate of requests exceeds the allowed throughput."},
-		"internal":  {Code: "InternalServerError", Status: 500, Message: "The request processing has failed because of an unknown error, exception or failure."},
-	}
-	s3Errors = map[string]failure{
-		"missing":   {Code: "AccessDenied", Status: 403, Message: "Access Denied"},
-		"unsigned":  {Code: "SignatureDoesNotMatch", Status: 403, Message: "The request signature we calculated does not match the signature you provided."},
-		"expired":   {Code: "ExpiredToken", Status: 400, Message: "The provided token has expired."},
-		"denied":    {Code: "AccessDenied", Status: 403},
-		"throttled": {Code: "SlowDown", Status: 503, Message: "Please reduce your request rate."},
-		"internal":  {Code: "InternalError", Status: 500, Message: "We encountered an internal error. Please try again."},
-	}
-)
-
-func jsonFailures(status int, internalCode, internalMessage string) map[string]failure {
-	return map[string]failure{
-		"missing":   {Code: "MissingAuthenticationTokenException", Status: status, Message: "Missing Authentication Token"},
-		"unsigned":  {Code: "IncompleteSignatureException", Status: status, Message: "The request signature does not conform to AWS standards."},
-		"expired":   {Code: "ExpiredTokenException", Status: status, Message: "The security token included in the request is expired"},
-		"denied":    {Code: "AccessDeniedException", Status: status},
-		"throttled": {Code: "ThrottlingException", Status: 400, Message: "Rate exceeded"},
-		"internal":  {Code: internalCode, Status: 500, Message: internalMessage},
-	}
-}
-
-func restFailures(throttled, internalCode, internalMessage string) map[string]failure {
-	all := jsonFailures(403, internalCode, internalMessage)
-	all["throttled"] = failure{Code: "TooManyRequestsException", Status: 429, Message: throttled}
-	return all
-}
-
-func common(service, kind string) *failure {
-	f := services[service].common[kind]
-	return &f
-}
 
 // targetOf names what an operation is about, for the log and the faults.
 func targetOf(o operation, params map[string]any) string {

@@ -1,6 +1,7 @@
 package awssim
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -94,9 +95,7 @@ func (s *Server) AddFault(f Fault) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	times := f.Times
-	if times == 0 {
-		times = 1
-	}
+	times = cmp.Or(times, 1)
 	s.faults = append(s.faults, &armed{Fault: f, skip: f.Skip, times: times})
 }
 
@@ -234,7 +233,7 @@ func (s *Server) executeLate(x *exchange, d time.Duration) {
 		}
 		x.call.now = s.cfg.Now()
 		s.execute(x) //nolint:errcheck // the client gets no answer
-		s.put(x.entry)
+		s.record(x.entry)
 	}()
 }
 
@@ -244,12 +243,8 @@ func (f *Fault) handlerFailure() *failure {
 		return nil
 	}
 	out := fail("GeneralServiceException", 0, "The handler failed.")
-	if f.Code != "" {
-		out.Code = f.Code
-	}
-	if f.Message != "" {
-		out.Message = f.Message
-	}
+	out.Code = cmp.Or(f.Code, out.Code)
+	out.Message = cmp.Or(f.Message, out.Message)
 	return out
 }
 
@@ -269,40 +264,7 @@ func (f Fault) failure(x *exchange) *failure {
 	if f.Code != "" {
 		out.Code, out.Status = f.Code, statusOf(x.call.service, f.Code)
 	}
-	if f.Status != 0 {
-		out.Status = f.Status
-	}
-	if f.Message != "" {
-		out.Message = f.Message
-	}
+	out.Status = cmp.Or(f.Status, out.Status)
+	out.Message = cmp.Or(f.Message, out.Message)
 	return out
-}
-
-// statuses are those of the service models; what is not listed is a 400.
-var statuses = map[string]map[string]int{
-	"iam": {
-		"ConcurrentModification": 409, "DeleteConflict": 409, "EntityAlreadyExists": 409, "LimitExceeded": 409, "NoSuchEntity": 404,
-		"ServiceFailure": 500, "InternalFailure": 500, "ServiceUnavailable": 503, "AccessDenied": 403, "ExpiredToken": 403,
-	},
-	"events": {"InternalException": 500},
-	"logs":   {"ServiceUnavailableException": 503, "InternalFailure": 500},
-	"apigateway": {
-		"ConflictException": 409, "NotFoundException": 404, "TooManyRequestsException": 429, "AccessDeniedException": 403,
-		"ExpiredTokenException": 403, "InternalServerErrorException": 500, "ServiceUnavailableException": 503,
-	},
-	"dynamodb": {"InternalServerError": 500, "ServiceUnavailable": 503},
-	"lambda": {
-		"ResourceConflictException": 409, "ResourceNotFoundException": 404, "PreconditionFailedException": 412, "TooManyRequestsException": 429,
-		"AccessDeniedException": 403, "ExpiredTokenException": 403, "ServiceException": 500, "ResourceNotReadyException": 502,
-	},
-}
-
-func statusOf(service, code string) int {
-	if service == "sts" {
-		service = "iam"
-	}
-	if status, ok := statuses[service][code]; ok {
-		return status
-	}
-	return http.StatusBadRequest
 }

@@ -1,8 +1,6 @@
 package awssim
 
 import (
-	"encoding/json"
-	"fmt"
 	"net/http"
 	"time"
 )
@@ -55,13 +53,9 @@ func (s *Server) overlapping(x *exchange, f Fault) answer {
 		}
 		return s.answer(x)
 	}
-	before := s.encodeState()
+	before := clone(s.state)
 	a := s.answer(x)
-	var state State
-	if err := json.Unmarshal(before, &state); err != nil {
-		panic(fmt.Sprintf("awssim: copy state: %v", err)) // State is plain data; this cannot happen
-	}
-	s.state, x.entry.Executed = state, false
+	s.state, x.entry.Executed = before, false
 	s.save()
 	return a
 }
@@ -75,7 +69,7 @@ func overlapFailure(service string) *failure {
 	case "iam":
 		return fail("ConcurrentModification", http.StatusConflict, "The request was rejected because multiple requests to change this object were submitted simultaneously.")
 	}
-	return fail("ConcurrentModificationException", http.StatusBadRequest, "Another change is in progress.")
+	return reject("ConcurrentModificationException", "Another change is in progress.")
 }
 
 // untagged answers a request as if whatever is younger than the delay had no tags yet.

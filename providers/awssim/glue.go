@@ -1,10 +1,6 @@
 package awssim
 
-import (
-	"net/http"
-
-	"reclaim/providers/awssim/models"
-)
+import "reclaim/providers/awssim/models"
 
 func glueOperations() []operation {
 	table := []string{"Name"}
@@ -19,7 +15,7 @@ func glueOperations() []operation {
 const glueTableType = "AWS::Glue::Table"
 
 func missingEntity(format string, args ...any) *failure {
-	return fail("EntityNotFoundException", http.StatusBadRequest, format, args...)
+	return reject("EntityNotFoundException", format, args...)
 }
 
 func (s *Server) glueTable(c *call, name string) (*Resource, *failure) {
@@ -27,7 +23,7 @@ func (s *Server) glueTable(c *call, name string) (*Resource, *failure) {
 		return nil, missingEntity("Database %s not found.", c.str("DatabaseName"))
 	}
 	r := s.resource(c, glueTableType, c.str("DatabaseName")+"|"+name)
-	if r == nil || !c.changes && !c.sees(r.Birth) {
+	if r == nil || !c.finds(r.Birth) {
 		return nil, missingEntity("Table %s not found.", name)
 	}
 	return r, nil
@@ -40,7 +36,7 @@ func (s *Server) createGlueTable(c *call) (any, *failure) {
 		return nil, invalid(c.service, "Table name cannot be null")
 	}
 	if _, f := s.glueTable(c, name); f == nil {
-		return nil, fail("AlreadyExistsException", http.StatusBadRequest, "Table already exists.")
+		return nil, reject("AlreadyExistsException", "Table already exists.")
 	} else if s.resource(c, "AWS::Glue::Database", c.str("DatabaseName")) == nil {
 		return nil, f
 	}

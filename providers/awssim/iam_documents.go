@@ -3,7 +3,6 @@ package awssim
 import (
 	"encoding/json"
 	"fmt"
-	"net/http"
 	"slices"
 	"strings"
 )
@@ -16,7 +15,7 @@ var (
 )
 
 func malformed(format string, args ...any) *failure {
-	return fail("MalformedPolicyDocument", http.StatusBadRequest, format, args...)
+	return reject("MalformedPolicyDocument", format, args...)
 }
 
 // statement is one statement of a policy, its members undecoded.

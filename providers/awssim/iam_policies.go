@@ -1,6 +1,7 @@
 package awssim
 
 import (
+	"cmp"
 	_ "embed"
 	"fmt"
 	"net/http"
@@ -29,16 +30,15 @@ func policyOperations() []operation {
 		{"DetachRolePolicy", role, (*Server).detachRolePolicy},
 		{"ListAttachedRolePolicies", role, (*Server).listAttachedRolePolicies},
 		{"CreatePolicy", policy, (*Server).createPolicy},
-		{"GetPolicy", policy, (*Server).getPolicy},
-		{"DeletePolicy", policy, (*Server).deletePolicy},
+		{"GetPolicy", policy, on((*Server).existingPolicy, (*Server).getPolicy)},
+		{"DeletePolicy", policy, on((*Server).existingPolicy, (*Server).deletePolicy)},
 	}
 }
 
 func (s *Server) putRolePolicy(c *call) (any, *failure) {
-	a := c.args()
-	name := a.need("PolicyName", policyNameShape)
-	document := a.need("PolicyDocument", documentShape)
-	r, f := s.changeRole(c, a)
+	name := c.need("PolicyName", policyNameShape)
+	document := c.need("PolicyDocument", documentShape)
+	r, f := s.changeRole(c)
 	if f != nil {
 		return nil, f
 	}
@@ -70,9 +70,8 @@ func policySize(document string) int {
 }
 
 func (s *Server) getRolePolicy(c *call) (any, *failure) {
-	a := c.args()
-	name := a.need("PolicyName", policyNameShape)
-	r, f := s.readRole(c, a)
+	name := c.need("PolicyName", policyNameShape)
+	r, f := s.role(c)
 	if f != nil {
 		return nil, f
 	}
@@ -88,9 +87,8 @@ func noInlinePolicy(name string) *failure {
 }
 
 func (s *Server) deleteRolePolicy(c *call) (any, *failure) {
-	a := c.args()
-	name := a.need("PolicyName", policyNameShape)
-	r, f := s.changeRole(c, a)
+	name := c.need("PolicyName", policyNameShape)
+	r, f := s.changeRole(c)
 	if f != nil {
 		return nil, f
 	}
@@ -102,9 +100,8 @@ func (s *Server) deleteRolePolicy(c *call) (any, *failure) {
 }
 
 func (s *Server) listRolePolicies(c *call) (any, *failure) {
-	a := c.args()
-	marker, limit := a.pageArgs()
-	r, f := s.readRole(c, a)
+	marker, limit := c.pageArgs()
+	r, f := s.role(c)
 	if f != nil {
 		return nil, f
 	}
@@ -123,7 +120,7 @@ func (s *Server) acceptPolicyARN(account, arn, missing string) *failure {
 	m := policyARN().FindStringSubmatch(arn)
 	switch {
 	case m == nil:
-		return fail("InvalidInput", http.StatusBadRequest, "ARN %s is not valid.", arn)
+		return reject("InvalidInput", "ARN %s is not valid.", arn)
 	case m[1] == "aws" && slices.Contains(managedPolicies, m[2]):
 		return nil
 	case m[1] == account && s.findPolicy(arn) != nil:
@@ -143,9 +140,8 @@ func (s *Server) findPolicy(arn string) *Policy {
 }
 
 func (s *Server) attachRolePolicy(c *call) (any, *failure) {
-	a := c.args()
-	arn := a.need("PolicyArn", arnShape)
-	r, f := s.changeRole(c, a)
+	arn := c.need("PolicyArn", arnShape)
+	r, f := s.changeRole(c)
 	if f != nil {
 		return nil, f
 	}
@@ -163,14 +159,13 @@ func (s *Server) attachRolePolicy(c *call) (any, *failure) {
 }
 
 func (s *Server) detachRolePolicy(c *call) (any, *failure) {
-	a := c.args()
-	arn := a.need("PolicyArn", arnShape)
-	r, f := s.changeRole(c, a)
+	arn := c.need("PolicyArn", arnShape)
+	r, f := s.changeRole(c)
 	if f != nil {
 		return nil, f
 	}
 	if !policyARN().MatchString(arn) {
-		return nil, fail("InvalidInput", http.StatusBadRequest, "ARN %s is not valid.", arn)
+		return nil, reject("InvalidInput", "ARN %s is not valid.", arn)
 	}
 	at := slices.Index(r.Attached, arn)
 	if at < 0 {
@@ -183,10 +178,9 @@ func (s *Server) detachRolePolicy(c *call) (any, *failure) {
 type attachedXML struct{ PolicyName, PolicyArn string }
 
 func (s *Server) listAttachedRolePolicies(c *call) (any, *failure) {
-	a := c.args()
-	prefix := a.opt("PathPrefix", policyPathShape)
-	marker, limit := a.pageArgs()
-	r, f := s.readRole(c, a)
+	prefix := c.opt("PathPrefix", policyPathShape)
+	marker, limit := c.pageArgs()
+	r, f := s.role(c)
 	if f != nil {
 		return nil, f
 	}
@@ -251,18 +245,13 @@ func (s *Server) policyUses(arn, account string) (attached, boundary int) {
 }
 
 func (s *Server) createPolicy(c *call) (any, *failure) {
-	a := c.args()
 	p := &Policy{Birth: c.born(), Account: c.account, Path: "/"}
-	p.Name = a.need("PolicyName", policyNameShape)
-	if path := a.opt("Path", policyPathShape); path != nil {
-		p.Path = *path
-	}
-	p.Document = a.need("PolicyDocument", documentShape)
-	if d := a.opt("Description", shape{max: 1000}); d != nil {
-		p.Description = *d
-	}
-	tags := a.tagList("Tags")
-	if f := a.failure(); f != nil {
+	p.Name = c.need("PolicyName", policyNameShape)
+	put(&p.Path, c.opt("Path", policyPathShape))
+	p.Document = c.need("PolicyDocument", documentShape)
+	put(&p.Description, c.opt("Description", shape{max: 1000}))
+	tags := c.tagList("Tags")
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	var f *failure
@@ -289,15 +278,7 @@ func (s *Server) createPolicy(c *call) (any, *failure) {
 	return policyResult{s.showPolicy(p)}, nil
 }
 
-func (s *Server) getPolicy(c *call) (any, *failure) {
-	a := c.args()
-	arn := a.need("PolicyArn", arnShape)
-	if f := a.failure(); f != nil {
-		return nil, f
-	}
-	if f := s.acceptPolicyARN(c.account, arn, "Policy %s was not found."); f != nil {
-		return nil, f
-	}
+func (s *Server) getPolicy(c *call, arn string) (any, *failure) {
 	p := s.findPolicy(arn)
 	if p == nil {
 		p = builtIn(c.account, arn)
@@ -319,15 +300,7 @@ func builtIn(account, arn string) *Policy {
 		Birth: Birth{CreatedAt: time.Date(2015, 2, 6, 18, 39, 46, 0, time.UTC)}}
 }
 
-func (s *Server) deletePolicy(c *call) (any, *failure) {
-	a := c.args()
-	arn := a.need("PolicyArn", arnShape)
-	if f := a.failure(); f != nil {
-		return nil, f
-	}
-	if f := s.acceptPolicyARN(c.account, arn, "Policy %s was not found."); f != nil {
-		return nil, f
-	}
+func (s *Server) deletePolicy(c *call, arn string) (any, *failure) {
 	p := s.findPolicy(arn)
 	if p == nil {
 		return nil, &failure{Code: "AccessDenied", Status: http.StatusForbidden, Message: "An AWS managed policy cannot be deleted."}
@@ -335,6 +308,12 @@ func (s *Server) deletePolicy(c *call) (any, *failure) {
 	if attached, boundary := s.policyUses(arn, c.account); attached+boundary > 0 {
 		return nil, fail("DeleteConflict", http.StatusConflict, "Cannot delete a policy attached to entities.")
 	}
-	s.state.Policies = filter(s.state.Policies, func(o *Policy) bool { return o != p })
+	s.state.Policies = without(s.state.Policies, p)
 	return nil, nil
+}
+
+// existingPolicy returns the ARN that a call names.
+func (s *Server) existingPolicy(c *call) (string, *failure) {
+	arn := c.need("PolicyArn", arnShape)
+	return arn, cmp.Or(c.violations(), s.acceptPolicyARN(c.account, arn, "Policy %s was not found."))
 }

@@ -18,23 +18,23 @@ func principalOperations() []operation {
 	var out []operation
 	for _, p := range principals {
 		target := []string{p.param}
-		on := func(name string, run func(*Server, *call, principal) (any, *failure)) operation {
+		op := func(name string, run func(*Server, *call, principal) (any, *failure)) operation {
 			return operation{name, target, func(s *Server, c *call) (any, *failure) { return run(s, c, p) }}
 		}
-		out = append(out, on("Create"+p.kind, (*Server).createPrincipal), on("Get"+p.kind, (*Server).getPrincipal), on("Delete"+p.kind, (*Server).deletePrincipal),
-			on("Put"+p.kind+"Policy", (*Server).putPrincipalPolicy), on("Get"+p.kind+"Policy", (*Server).getPrincipalPolicy),
-			on("Delete"+p.kind+"Policy", (*Server).deletePrincipalPolicy), on("List"+p.kind+"Policies", (*Server).listPrincipalPolicies))
+		out = append(out, op("Create"+p.kind, (*Server).createPrincipal), op("Get"+p.kind, (*Server).getPrincipal), op("Delete"+p.kind, (*Server).deletePrincipal),
+			op("Put"+p.kind+"Policy", (*Server).putPrincipalPolicy), op("Get"+p.kind+"Policy", (*Server).getPrincipalPolicy),
+			op("Delete"+p.kind+"Policy", (*Server).deletePrincipalPolicy), op("List"+p.kind+"Policies", (*Server).listPrincipalPolicies))
 	}
 	return out
 }
 
-func (s *Server) principal(c *call, a *args, p principal) (*Resource, *failure) {
-	name := a.need(p.param, roleNameShape)
-	if f := a.failure(); f != nil {
+func (s *Server) principal(c *call, p principal) (*Resource, *failure) {
+	name := c.need(p.param, roleNameShape)
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	r := s.resource(c, p.typeName, name)
-	if r == nil || !c.changes && !c.sees(r.Birth) {
+	if r == nil || !c.finds(r.Birth) {
 		return nil, notFound("NoSuchEntity", "The %s with name %s cannot be found.", strings.ToLower(p.kind), name)
 	}
 	return r, nil
@@ -46,12 +46,11 @@ func showPrincipal(r *Resource, p principal) tree {
 }
 
 func (s *Server) createPrincipal(c *call, p principal) (any, *failure) {
-	a := c.args()
-	name := a.need(p.param, roleNameShape)
-	if f := a.failure(); f != nil {
+	name := c.need(p.param, roleNameShape)
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
-	r, f := s.hold(c, p.typeName, map[string]any{p.param: name, "Path": orText(c.params["Path"], "/")},
+	r, f := s.createModel(c, p.typeName, map[string]any{p.param: name, "Path": orText(c.params["Path"], "/")},
 		fail("EntityAlreadyExists", http.StatusConflict, "%s with name %s already exists.", p.kind, name))
 	if f != nil {
 		return nil, f
@@ -60,7 +59,7 @@ func (s *Server) createPrincipal(c *call, p principal) (any, *failure) {
 }
 
 func (s *Server) getPrincipal(c *call, p principal) (any, *failure) {
-	r, f := s.principal(c, c.args(), p)
+	r, f := s.principal(c, p)
 	if f != nil {
 		return nil, f
 	}
@@ -72,7 +71,7 @@ func (s *Server) getPrincipal(c *call, p principal) (any, *failure) {
 }
 
 func (s *Server) deletePrincipal(c *call, p principal) (any, *failure) {
-	r, f := s.principal(c, c.args(), p)
+	r, f := s.principal(c, p)
 	if f != nil {
 		return nil, f
 	}
@@ -96,9 +95,8 @@ func inlineNamed(name string) func(any) bool {
 }
 
 func (s *Server) putPrincipalPolicy(c *call, p principal) (any, *failure) {
-	a := c.args()
-	name, document := a.need("PolicyName", policyNameShape), a.need("PolicyDocument", documentShape)
-	r, f := s.principal(c, a, p)
+	name, document := c.need("PolicyName", policyNameShape), c.need("PolicyDocument", documentShape)
+	r, f := s.principal(c, p)
 	if f != nil {
 		return nil, f
 	}
@@ -115,9 +113,8 @@ func (s *Server) putPrincipalPolicy(c *call, p principal) (any, *failure) {
 }
 
 func (s *Server) inlinePolicy(c *call, p principal) (*Resource, int, *failure) {
-	a := c.args()
-	name := a.need("PolicyName", policyNameShape)
-	r, f := s.principal(c, a, p)
+	name := c.need("PolicyName", policyNameShape)
+	r, f := s.principal(c, p)
 	if f != nil {
 		return nil, 0, f
 	}
@@ -147,7 +144,7 @@ func (s *Server) deletePrincipalPolicy(c *call, p principal) (any, *failure) {
 }
 
 func (s *Server) listPrincipalPolicies(c *call, p principal) (any, *failure) {
-	r, f := s.principal(c, c.args(), p)
+	r, f := s.principal(c, p)
 	if f != nil {
 		return nil, f
 	}

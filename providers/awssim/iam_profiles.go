@@ -11,9 +11,9 @@ func profileOperations() []operation {
 	profile := []string{"InstanceProfileName"}
 	return []operation{
 		{"CreateInstanceProfile", profile, (*Server).createInstanceProfile},
-		{"AddRoleToInstanceProfile", profile, (*Server).addRoleToInstanceProfile},
+		{"AddRoleToInstanceProfile", profile, on((*Server).namedProfile, (*Server).addRoleToInstanceProfile)},
 		{"RemoveRoleFromInstanceProfile", profile, (*Server).removeRoleFromInstanceProfile},
-		{"DeleteInstanceProfile", profile, (*Server).deleteInstanceProfile},
+		{"DeleteInstanceProfile", profile, on((*Server).namedProfile, (*Server).deleteInstanceProfile)},
 		{"ListInstanceProfilesForRole", []string{"RoleName"}, (*Server).listInstanceProfilesForRole},
 	}
 }
@@ -26,18 +26,15 @@ type profileXML struct {
 func (s *Server) showProfile(p *InstanceProfile) profileXML {
 	x := profileXML{Path: p.Path, InstanceProfileName: p.Name, InstanceProfileId: p.ID, Arn: p.ARN, CreateDate: xmlTime(p.CreatedAt)}
 	if r := s.findRole(p.Account, p.Role); r != nil {
-		x.Roles.Member = []roleXML{s.brief(r)}
+		x.Roles.Member = []roleXML{s.showBriefRole(r)}
 	}
 	return x
 }
 
 func (s *Server) createInstanceProfile(c *call) (any, *failure) {
-	a := c.args()
-	p := &InstanceProfile{Birth: c.born(), Account: c.account, Path: "/", Name: a.need("InstanceProfileName", profileNameShape)}
-	if path := a.opt("Path", pathShape); path != nil {
-		p.Path = *path
-	}
-	if f := a.failure(); f != nil {
+	p := &InstanceProfile{Birth: c.born(), Account: c.account, Path: "/", Name: c.need("InstanceProfileName", profileNameShape)}
+	put(&p.Path, c.opt("Path", pathShape))
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	if find(s.state.Profiles, func(o *InstanceProfile) bool { return o.Account == c.account && strings.EqualFold(o.Name, p.Name) }) != nil {
@@ -49,9 +46,9 @@ func (s *Server) createInstanceProfile(c *call) (any, *failure) {
 	return struct{ InstanceProfile profileXML }{s.showProfile(p)}, nil
 }
 
-func (s *Server) namedProfile(c *call, a *args) (*InstanceProfile, *failure) {
-	name := a.need("InstanceProfileName", profileNameShape)
-	if f := a.failure(); f != nil {
+func (s *Server) namedProfile(c *call) (*InstanceProfile, *failure) {
+	name := c.need("InstanceProfileName", profileNameShape)
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	p := find(s.state.Profiles, func(p *InstanceProfile) bool { return p.Account == c.account && p.Name == name })
@@ -61,13 +58,8 @@ func (s *Server) namedProfile(c *call, a *args) (*InstanceProfile, *failure) {
 	return p, nil
 }
 
-func (s *Server) addRoleToInstanceProfile(c *call) (any, *failure) {
-	a := c.args()
-	p, f := s.namedProfile(c, a)
-	if f != nil {
-		return nil, f
-	}
-	r, f := s.changeRole(c, a)
+func (s *Server) addRoleToInstanceProfile(c *call, p *InstanceProfile) (any, *failure) {
+	r, f := s.changeRole(c)
 	if f != nil {
 		return nil, f
 	}
@@ -79,9 +71,8 @@ func (s *Server) addRoleToInstanceProfile(c *call) (any, *failure) {
 }
 
 func (s *Server) removeRoleFromInstanceProfile(c *call) (any, *failure) {
-	a := c.args()
-	name := a.need("RoleName", roleNameShape)
-	p, f := s.namedProfile(c, a)
+	name := c.need("RoleName", roleNameShape)
+	p, f := s.namedProfile(c)
 	if f != nil {
 		return nil, f
 	}
@@ -92,22 +83,17 @@ func (s *Server) removeRoleFromInstanceProfile(c *call) (any, *failure) {
 	return nil, nil
 }
 
-func (s *Server) deleteInstanceProfile(c *call) (any, *failure) {
-	p, f := s.namedProfile(c, c.args())
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) deleteInstanceProfile(c *call, p *InstanceProfile) (any, *failure) {
 	if p.Role != "" {
 		return nil, fail("DeleteConflict", http.StatusConflict, "Cannot delete entity, must remove roles from instance profile first.")
 	}
-	s.state.Profiles = filter(s.state.Profiles, func(o *InstanceProfile) bool { return o != p })
+	s.state.Profiles = without(s.state.Profiles, p)
 	return nil, nil
 }
 
 func (s *Server) listInstanceProfilesForRole(c *call) (any, *failure) {
-	a := c.args()
-	marker, limit := a.pageArgs()
-	r, f := s.readRole(c, a)
+	marker, limit := c.pageArgs()
+	r, f := s.role(c)
 	if f != nil {
 		return nil, f
 	}

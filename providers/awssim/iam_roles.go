@@ -1,8 +1,6 @@
 package awssim
 
 import (
-	"fmt"
-	"maps"
 	"net/http"
 	"strings"
 )
@@ -44,17 +42,17 @@ func roleOperations() []operation {
 	role := []string{"RoleName"}
 	return []operation{
 		{"CreateRole", role, (*Server).createRole},
-		{"GetRole", role, (*Server).getRole},
+		{"GetRole", role, on((*Server).role, (*Server).getRole)},
 		{"UpdateRole", role, (*Server).updateRole},
 		{"UpdateRoleDescription", role, (*Server).updateRoleDescription},
 		{"UpdateAssumeRolePolicy", role, (*Server).updateAssumeRolePolicy},
-		{"DeleteRole", role, (*Server).deleteRole},
+		{"DeleteRole", role, on((*Server).changeRole, (*Server).deleteRole)},
 		{"ListRoles", []string{"PathPrefix"}, (*Server).listRoles},
 		{"TagRole", role, (*Server).tagRole},
 		{"UntagRole", role, (*Server).untagRole},
 		{"ListRoleTags", role, (*Server).listRoleTags},
 		{"PutRolePermissionsBoundary", role, (*Server).putRoleBoundary},
-		{"DeleteRolePermissionsBoundary", role, (*Server).deleteRoleBoundary},
+		{"DeleteRolePermissionsBoundary", role, on((*Server).changeRole, (*Server).deleteRoleBoundary)},
 	}
 }
 
@@ -76,22 +74,22 @@ type boundaryXML struct{ PermissionsBoundaryType, PermissionsBoundaryArn string 
 
 type roleResult struct{ Role roleXML }
 
-// listed is a role as ListRoles shows it: without boundary, tags and last use.
-func (s *Server) listed(r *Role) roleXML {
-	x := s.brief(r)
+// showListedRole is a role as ListRoles shows it: without boundary, tags and last use.
+func (s *Server) showListedRole(r *Role) roleXML {
+	x := s.showBriefRole(r)
 	x.Description, x.MaxSessionDuration = r.Description, r.MaxSession
 	return x
 }
 
-// brief is a role as CreateRole shows it.
-func (s *Server) brief(r *Role) roleXML {
+// showBriefRole is a role as CreateRole shows it.
+func (s *Server) showBriefRole(r *Role) roleXML {
 	return roleXML{Path: r.Path, RoleName: r.Name, RoleId: r.ID, Arn: r.ARN, CreateDate: xmlTime(r.CreatedAt),
 		AssumeRolePolicyDocument: percentEncode(s.trustAsRead(r))}
 }
 
-// whole is a role as GetRole shows it.
-func (s *Server) whole(r *Role) roleXML {
-	x := s.listed(r)
+// showRole is a role as GetRole shows it.
+func (s *Server) showRole(r *Role) roleXML {
+	x := s.showListedRole(r)
 	x.RoleLastUsed = &struct{}{}
 	if r.Boundary != "" {
 		x.PermissionsBoundary = &boundaryXML{"PermissionsBoundaryPolicy", r.Boundary}
@@ -102,31 +100,20 @@ func (s *Server) whole(r *Role) roleXML {
 	return x
 }
 
-func tagsXML(tags map[string]string) *members[tagXML] {
-	out := &members[tagXML]{}
-	for _, k := range sortedKeys(tags) {
-		out.Member = append(out.Member, tagXML{k, tags[k]})
-	}
-	return out
-}
-
 func (s *Server) createRole(c *call) (any, *failure) {
-	a := c.args()
 	r := &Role{Birth: c.born(), Account: c.account, Path: "/", Inline: map[string]string{}, Attached: []string{}}
-	r.Name = a.need("RoleName", roleNameShape)
-	if p := a.opt("Path", pathShape); p != nil {
-		r.Path = *p
-	}
-	trust := a.need("AssumeRolePolicyDocument", documentShape)
-	r.Description = a.opt("Description", descriptionShape)
-	r.MaxSession = a.integer("MaxSessionDuration", defaultSession, defaultSession, maxSession)
-	boundary := a.opt("PermissionsBoundary", arnShape)
-	tags := a.tagList("Tags")
-	if f := a.failure(); f != nil {
+	r.Name = c.need("RoleName", roleNameShape)
+	put(&r.Path, c.opt("Path", pathShape))
+	trust := c.need("AssumeRolePolicyDocument", documentShape)
+	r.Description = c.opt("Description", descriptionShape)
+	r.MaxSession = c.integer("MaxSessionDuration", defaultSession, defaultSession, maxSession)
+	boundary := c.opt("PermissionsBoundary", arnShape)
+	tags := c.tagList("Tags")
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	if strings.HasPrefix(r.Path, serviceRolePath) && !c.stranger {
-		return nil, fail("InvalidInput", http.StatusBadRequest, "The path %s is reserved for service-linked roles.", serviceRolePath)
+		return nil, reject("InvalidInput", "The path %s is reserved for service-linked roles.", serviceRolePath)
 	}
 	if s.roleTaken(c.account, r.Name) {
 		return nil, fail("EntityAlreadyExists", http.StatusConflict, "Role with name %s already exists.", r.Name)
@@ -150,13 +137,8 @@ func (s *Server) createRole(c *call) (any, *failure) {
 	r.ID = "AROA" + randomID(roleIDAlphabet, uniqueIDRandoms)
 	r.ARN = "arn:aws:iam::" + c.account + ":role" + r.Path + r.Name
 	s.state.Roles = append(s.state.Roles, r)
-	x := s.brief(r)
-	if len(r.Tags) > 0 {
-		x.Tags = tagsXML(r.Tags)
-	}
-	if r.Boundary != "" {
-		x.PermissionsBoundary = &boundaryXML{"PermissionsBoundaryPolicy", r.Boundary}
-	}
+	x := s.showRole(r)
+	x.Description, x.MaxSessionDuration, x.RoleLastUsed = nil, 0, nil // only a read has these
 	return roleResult{x}, nil
 }
 
@@ -170,31 +152,27 @@ func (s *Server) roleTaken(account, name string) bool {
 		s.resource(&call{account: account, now: s.cfg.Now()}, "AWS::IAM::Role", name) != nil
 }
 
-// readRole finds a visible role by its exact spelling.
-func (s *Server) readRole(c *call, a *args) (*Role, *failure) {
-	name := a.need("RoleName", roleNameShape)
-	if f := a.failure(); f != nil {
+// role finds a role by its exact spelling.
+func (s *Server) role(c *call) (*Role, *failure) {
+	name := c.need("RoleName", roleNameShape)
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	r := s.findRole(c.account, name)
-	if r == nil || !c.sees(r.Birth) {
+	if r == nil || !c.finds(r.Birth) {
 		return nil, notFound("NoSuchEntity", "The role with name %s cannot be found.", name)
 	}
 	return r, nil
 }
 
 // changeRole finds a role even if reads cannot see it yet. Callers cannot change a service-linked role.
-func (s *Server) changeRole(c *call, a *args) (*Role, *failure) {
-	name := a.need("RoleName", roleNameShape)
-	if f := a.failure(); f != nil {
+func (s *Server) changeRole(c *call) (*Role, *failure) {
+	r, f := s.role(c)
+	if f != nil {
 		return nil, f
 	}
-	r := s.findRole(c.account, name)
-	if r == nil {
-		return nil, notFound("NoSuchEntity", "The role with name %s cannot be found.", name)
-	}
 	if strings.HasPrefix(r.Path, serviceRolePath) && !c.stranger {
-		return nil, fail("UnmodifiableEntity", http.StatusBadRequest,
+		return nil, reject("UnmodifiableEntity",
 			"Cannot perform the operation on the protected role '%s' - this role is only modifiable by AWS", r.Name)
 	}
 	return r, nil
@@ -204,20 +182,15 @@ func (s *Server) findRole(account, name string) *Role {
 	return find(s.state.Roles, func(r *Role) bool { return r.Account == account && r.Name == name })
 }
 
-func (s *Server) getRole(c *call) (any, *failure) {
-	r, f := s.readRole(c, c.args())
-	if f != nil {
-		return nil, f
-	}
-	return roleResult{s.whole(r)}, nil
+func (s *Server) getRole(c *call, r *Role) (any, *failure) {
+	return roleResult{s.showRole(r)}, nil
 }
 
 // updateRole resets an omitted session duration and keeps an omitted description, as IAM's reference says.
 func (s *Server) updateRole(c *call) (any, *failure) {
-	a := c.args()
-	description := a.opt("Description", descriptionShape)
-	session := a.integer("MaxSessionDuration", defaultSession, defaultSession, maxSession)
-	r, f := s.changeRole(c, a)
+	description := c.opt("Description", descriptionShape)
+	session := c.integer("MaxSessionDuration", defaultSession, defaultSession, maxSession)
+	r, f := s.changeRole(c)
 	if f != nil {
 		return nil, f
 	}
@@ -229,20 +202,18 @@ func (s *Server) updateRole(c *call) (any, *failure) {
 }
 
 func (s *Server) updateRoleDescription(c *call) (any, *failure) {
-	a := c.args()
-	description := a.need("Description", descriptionShape)
-	r, f := s.changeRole(c, a)
+	description := c.need("Description", descriptionShape)
+	r, f := s.changeRole(c)
 	if f != nil {
 		return nil, f
 	}
 	r.Description = &description
-	return roleResult{s.listed(r)}, nil
+	return roleResult{s.showListedRole(r)}, nil
 }
 
 func (s *Server) updateAssumeRolePolicy(c *call) (any, *failure) {
-	a := c.args()
-	document := a.need("PolicyDocument", documentShape)
-	r, f := s.changeRole(c, a)
+	document := c.need("PolicyDocument", documentShape)
+	r, f := s.changeRole(c)
 	if f != nil {
 		return nil, f
 	}
@@ -254,11 +225,7 @@ func (s *Server) updateAssumeRolePolicy(c *call) (any, *failure) {
 	return nil, nil
 }
 
-func (s *Server) deleteRole(c *call) (any, *failure) {
-	r, f := s.changeRole(c, c.args())
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) deleteRole(c *call, r *Role) (any, *failure) {
 	blocked := ""
 	switch {
 	case find(s.state.Profiles, func(p *InstanceProfile) bool { return p.Account == c.account && p.Role == r.Name }) != nil:
@@ -271,16 +238,14 @@ func (s *Server) deleteRole(c *call) (any, *failure) {
 	if blocked != "" {
 		return nil, fail("DeleteConflict", http.StatusConflict, "Cannot delete entity, %s", blocked)
 	}
-	s.state.Roles = filter(s.state.Roles, func(o *Role) bool { return o != r })
+	s.state.Roles = without(s.state.Roles, r)
 	return nil, nil
 }
 
 // pageArgs reads Marker and MaxItems.
-func (a *args) pageArgs() (marker string, limit int) {
-	if m := a.opt("Marker", markerShape); m != nil {
-		marker = *m
-	}
-	return marker, a.integer("MaxItems", defaultPageItems, 1, maxPageItems)
+func (c *call) pageArgs() (marker string, limit int) {
+	put(&marker, c.opt("Marker", markerShape))
+	return marker, c.integer("MaxItems", defaultPageItems, 1, maxPageItems)
 }
 
 // paging is the end of every list's result.
@@ -292,16 +257,15 @@ type paging struct {
 func pageIAM[T any](items []T, key func(T) string, marker string, limit int) ([]T, paging, *failure) {
 	out, next, ok := page(items, key, marker, limit)
 	if !ok {
-		return nil, paging{}, fail("ValidationError", http.StatusBadRequest, "Invalid Marker.")
+		return nil, paging{}, reject("ValidationError", "Invalid Marker.")
 	}
 	return out, paging{IsTruncated: next != "", Marker: next}, nil
 }
 
 func (s *Server) listRoles(c *call) (any, *failure) {
-	a := c.args()
-	prefix := a.opt("PathPrefix", pathPrefixShape)
-	marker, limit := a.pageArgs()
-	if f := a.failure(); f != nil {
+	prefix := c.opt("PathPrefix", pathPrefixShape)
+	marker, limit := c.pageArgs()
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	roles := filter(s.state.Roles, func(r *Role) bool {
@@ -316,149 +280,14 @@ func (s *Server) listRoles(c *call) (any, *failure) {
 		paging
 	}{paging: end}
 	for _, r := range roles {
-		out.Roles.Member = append(out.Roles.Member, s.listed(r))
-	}
-	return out, nil
-}
-
-// tagList reads IAM's list of tags, in the order sent.
-func (a *args) tagList(name string) []tagXML {
-	if !a.has(name) {
-		return nil
-	}
-	items, ok := a.c.params[name].([]any)
-	if !ok && a.c.params[name] != "" {
-		a.breaks(name, a.c.params[name], "Member must be a list")
-	}
-	if len(items) > maxRoleTags {
-		a.breaks(name, fmt.Sprintf("%d tags", len(items)), fmt.Sprintf("Member must have length less than or equal to %d", maxRoleTags))
-	}
-	var out []tagXML
-	for i, item := range items {
-		m, _ := item.(map[string]any)
-		k, hasKey := m["Key"].(string)
-		v, hasValue := m["Value"].(string)
-		at := fmt.Sprintf("%s.%d.member", name, i+1)
-		if !hasKey {
-			a.missing(at + ".key")
-		} else {
-			a.check(at+".key", k, tagKeyShape)
-		}
-		if !hasValue {
-			a.missing(at + ".value")
-		} else {
-			a.check(at+".value", v, tagValueShape)
-		}
-		out = append(out, tagXML{k, v})
-	}
-	return out
-}
-
-// mergeTags adds tags. IAM ignores case in tag keys.
-func (c *call) mergeTags(has map[string]string, add []tagXML, limit int) (map[string]string, *failure) {
-	out := maps.Clone(has)
-	if out == nil {
-		out = map[string]string{}
-	}
-	added := map[string]bool{}
-	for _, t := range add {
-		lower := strings.ToLower(t.Key)
-		if added[lower] {
-			return nil, fail("InvalidInput", http.StatusBadRequest, "Duplicate tag keys found. Please note that Tag keys are case insensitive.")
-		}
-		added[lower] = true
-		if reserved(t.Key) && !c.stranger {
-			return nil, fail("InvalidInput", http.StatusBadRequest, "Tag keys that start with aws: are reserved.")
-		}
-		maps.DeleteFunc(out, func(k, _ string) bool { return strings.EqualFold(k, t.Key) })
-		out[t.Key] = t.Value
-	}
-	if countTags(out) > limit {
-		return nil, quota("TagsPerRole", limit)
-	}
-	return out, nil
-}
-
-func reserved(tagKey string) bool { return strings.HasPrefix(strings.ToLower(tagKey), "aws:") }
-
-// countTags excludes aws: tags, as quotas do.
-func countTags(tags map[string]string) int {
-	n := 0
-	for k := range tags {
-		if !reserved(k) {
-			n++
-		}
-	}
-	return n
-}
-
-func (s *Server) tagRole(c *call) (any, *failure) {
-	a := c.args()
-	if !a.has("Tags") {
-		a.missing("Tags")
-	}
-	tags := a.tagList("Tags")
-	r, f := s.changeRole(c, a)
-	if f != nil {
-		return nil, f
-	}
-	merged, f := c.mergeTags(r.Tags, tags, maxRoleTags)
-	if f != nil {
-		return nil, f
-	}
-	r.Tags = merged
-	return nil, nil
-}
-
-func (s *Server) untagRole(c *call) (any, *failure) {
-	a := c.args()
-	if !a.has("TagKeys") {
-		a.missing("TagKeys")
-	}
-	keys := a.list("TagKeys", tagKeyShape)
-	if len(keys) > maxRoleTags {
-		a.breaks("TagKeys", fmt.Sprintf("%d keys", len(keys)), fmt.Sprintf("Member must have length less than or equal to %d", maxRoleTags))
-	}
-	r, f := s.changeRole(c, a)
-	if f != nil {
-		return nil, f
-	}
-	for _, key := range keys {
-		if reserved(key) && !c.stranger {
-			return nil, fail("InvalidInput", http.StatusBadRequest, "Tag keys that start with aws: are reserved.")
-		}
-	}
-	for _, key := range keys {
-		maps.DeleteFunc(r.Tags, func(k, _ string) bool { return strings.EqualFold(k, key) })
-	}
-	return nil, nil
-}
-
-func (s *Server) listRoleTags(c *call) (any, *failure) {
-	a := c.args()
-	marker, limit := a.pageArgs()
-	r, f := s.readRole(c, a)
-	if f != nil {
-		return nil, f
-	}
-	keys, end, f := pageIAM(sortedKeys(r.Tags), itself, marker, limit)
-	if f != nil {
-		return nil, f
-	}
-	out := struct {
-		Tags members[tagXML]
-		paging
-	}{paging: end}
-	for _, k := range keys {
-		out.Tags.Member = append(out.Tags.Member, tagXML{k, r.Tags[k]})
+		out.Roles.Member = append(out.Roles.Member, s.showListedRole(r))
 	}
 	return out, nil
 }
 
 func (s *Server) putRoleBoundary(c *call) (any, *failure) {
-	a := c.args()
-	boundary := a.need("PermissionsBoundary", arnShape)
-	r, f := s.changeRole(c, a)
+	boundary := c.need("PermissionsBoundary", arnShape)
+	r, f := s.changeRole(c)
 	if f != nil {
 		return nil, f
 	}
@@ -470,11 +299,7 @@ func (s *Server) putRoleBoundary(c *call) (any, *failure) {
 }
 
 // deleteRoleBoundary returns NoSuchEntity for a role without a boundary.
-func (s *Server) deleteRoleBoundary(c *call) (any, *failure) {
-	r, f := s.changeRole(c, c.args())
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) deleteRoleBoundary(c *call, r *Role) (any, *failure) {
 	if r.Boundary == "" {
 		return nil, notFound("NoSuchEntity", "Role %s has no permissions boundary.", r.Name)
 	}

@@ -1,12 +1,10 @@
 package awssim
 
 import (
-	"net/http"
+	"cmp"
 	"slices"
 	"strings"
 	"time"
-
-	"reclaim/providers/awssim/models"
 )
 
 const streamType = "AWS::Kinesis::Stream"
@@ -24,10 +22,10 @@ func streamOperations() []operation {
 	}
 	return []operation{
 		{"CreateStream", stream, (*Server).createStream},
-		{"DescribeStreamSummary", stream, (*Server).describeStream},
-		{"DescribeStream", stream, (*Server).describeStream},
+		{"DescribeStreamSummary", stream, on((*Server).stream, (*Server).describeStream)},
+		{"DescribeStream", stream, on((*Server).stream, (*Server).describeStream)},
 		{"ListStreams", nil, (*Server).listStreams},
-		{"DeleteStream", stream, (*Server).deleteStream},
+		{"DeleteStream", stream, on((*Server).idleStream, (*Server).deleteStream)},
 		set("IncreaseStreamRetentionPeriod", "RetentionPeriodHours", "RetentionPeriodHours"),
 		set("DecreaseStreamRetentionPeriod", "RetentionPeriodHours", "RetentionPeriodHours"),
 		set("UpdateShardCount", "ShardCount", "TargetShardCount"),
@@ -40,9 +38,9 @@ func streamOperations() []operation {
 		change("StopStreamEncryption", func(model, _ map[string]any) { delete(model, "StreamEncryption") }),
 		change("EnableEnhancedMonitoring", func(model, sent map[string]any) { monitor(model, sent, true) }),
 		change("DisableEnhancedMonitoring", func(model, sent map[string]any) { monitor(model, sent, false) }),
-		{"AddTagsToStream", stream, (*Server).tagStream},
-		{"RemoveTagsFromStream", stream, (*Server).tagStream},
-		{"ListTagsForStream", stream, (*Server).listStreamTags},
+		{"AddTagsToStream", stream, on((*Server).stream, (*Server).tagStream)},
+		{"RemoveTagsFromStream", stream, on((*Server).stream, (*Server).tagStream)},
+		{"ListTagsForStream", stream, on((*Server).stream, (*Server).listStreamTags)},
 	}
 }
 
@@ -52,32 +50,21 @@ func (s *Server) stream(c *call) (*Resource, *failure) {
 		name = c.str("StreamARN")[strings.LastIndex(c.str("StreamARN"), "/")+1:]
 	}
 	if name == "" {
-		return nil, fail("InvalidArgumentException", http.StatusBadRequest, "Either StreamName or StreamARN must be provided.")
+		return nil, reject("InvalidArgumentException", "Either StreamName or StreamARN must be provided.")
 	}
 	r := s.resource(c, streamType, name)
-	if r == nil || !c.changes && !c.sees(r.Birth) {
-		return nil, fail("ResourceNotFoundException", http.StatusBadRequest, "Stream %s under account %s not found.", name, c.account)
+	if r == nil || !c.finds(r.Birth) {
+		return nil, noResource("Stream %s under account %s not found.", name, c.account)
 	}
 	return r, nil
 }
 
 // streamStatus is ACTIVE, or what Kinesis is doing with the stream.
-func streamStatus(c *call, r *Resource) string {
-	until, err := time.Parse(time.RFC3339Nano, models.Text(r.Parts, "Until"))
-	if err != nil || !c.now.Before(until) {
-		return "ACTIVE"
-	}
-	return models.Text(r.Parts, "Doing")
-}
-
-func (s *Server) streamWork(c *call, r *Resource, doing string) {
-	r.Parts = properties{"Doing": doing, "Until": c.now.Add(s.scaled(streamTime)).Format(time.RFC3339Nano)}
-}
+func streamStatus(c *call, r *Resource) string { return cmp.Or(r.pendingWork(c.now), "ACTIVE") }
 
 func (s *Server) createStream(c *call) (any, *failure) {
-	a := c.args()
-	name := a.need("StreamName", newShape(1, 128, `[a-zA-Z0-9_.-]+`))
-	if f := a.failure(); f != nil {
+	name := c.need("StreamName", newShape(1, 128, `[a-zA-Z0-9_.-]+`))
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	model := map[string]any{"Name": name}
@@ -86,22 +73,16 @@ func (s *Server) createStream(c *call) (any, *failure) {
 			model[key] = v
 		}
 	}
-	r, f := s.hold(c, streamType, model, fail("ResourceInUseException", http.StatusBadRequest, "Stream %s under account %s already exists.", name, c.account))
+	r, f := s.createModel(c, streamType, model, reject("ResourceInUseException", "Stream %s under account %s already exists.", name, c.account))
 	if f != nil {
 		return nil, f
 	}
-	if tags, _ := c.params["Tags"].(map[string]any); len(tags) > 0 {
-		retag(r, tags, nil)
-	}
-	s.streamWork(c, r, "CREATING")
+	retag(r, asObject(c.params["Tags"]), nil)
+	s.startWork(c, r, "CREATING", streamTime)
 	return nil, nil
 }
 
-func (s *Server) describeStream(c *call) (any, *failure) {
-	r, f := s.stream(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) describeStream(c *call, r *Resource) (any, *failure) {
 	out := map[string]any{"StreamName": r.ID, "StreamARN": r.Model["Arn"], "StreamStatus": streamStatus(c, r), "StreamCreationTimestamp": seconds(r.CreatedAt),
 		"RetentionPeriodHours": r.Model["RetentionPeriodHours"], "StreamModeDetails": r.Model["StreamModeDetails"], "OpenShardCount": max(number(r.Model["ShardCount"]), 1),
 		"ConsumerCount": 0, "EnhancedMonitoring": []any{map[string]any{"ShardLevelMetrics": r.Model["DesiredShardLevelMetrics"]}},
@@ -114,10 +95,8 @@ func (s *Server) describeStream(c *call) (any, *failure) {
 
 func (s *Server) listStreams(c *call) (any, *failure) {
 	names := []string{}
-	for _, r := range s.resources(c, streamType) {
-		if c.sees(r.Birth) {
-			names = append(names, r.ID)
-		}
+	for _, r := range s.visible(c, streamType) {
+		names = append(names, r.ID)
 	}
 	return map[string]any{"StreamNames": names, "HasMoreStreams": false}, nil
 }
@@ -126,7 +105,7 @@ func (s *Server) listStreams(c *call) (any, *failure) {
 func (s *Server) idleStream(c *call) (*Resource, *failure) {
 	r, f := s.stream(c)
 	if f == nil && streamStatus(c, r) != "ACTIVE" {
-		return nil, fail("ResourceInUseException", http.StatusBadRequest, "Stream %s under account %s not ACTIVE, instead in state %s", r.ID, c.account, streamStatus(c, r))
+		return nil, reject("ResourceInUseException", "Stream %s under account %s not ACTIVE, instead in state %s", r.ID, c.account, streamStatus(c, r))
 	}
 	return r, f
 }
@@ -148,34 +127,21 @@ func (s *Server) changeStream(c *call, apply func(model, sent map[string]any)) (
 		return nil, f
 	}
 	apply(r.Model, c.params)
-	s.streamWork(c, r, "UPDATING")
+	s.startWork(c, r, "UPDATING", streamTime)
 	return nil, nil
 }
 
 // deleteStream leaves the stream DELETING, with its name taken, for a while.
-func (s *Server) deleteStream(c *call) (any, *failure) {
-	r, f := s.idleStream(c)
-	if f != nil {
-		return nil, f
-	}
-	s.streamWork(c, r, "DELETING")
+func (s *Server) deleteStream(c *call, r *Resource) (any, *failure) {
+	s.startWork(c, r, "DELETING", streamTime)
 	return nil, s.dropResource(c, r, c.now.Add(s.scaled(streamTime)))
 }
 
-func (s *Server) tagStream(c *call) (any, *failure) {
-	r, f := s.stream(c)
-	if f != nil {
-		return nil, f
-	}
-	tags, _ := c.params["Tags"].(map[string]any)
-	retag(r, tags, texts(c.params["TagKeys"]))
+func (s *Server) tagStream(c *call, r *Resource) (any, *failure) {
+	retag(r, asObject(c.params["Tags"]), texts(c.params["TagKeys"]))
 	return nil, nil
 }
 
-func (s *Server) listStreamTags(c *call) (any, *failure) {
-	r, f := s.stream(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) listStreamTags(c *call, r *Resource) (any, *failure) {
 	return map[string]any{"Tags": tagList(tagsOf(r), "Key", "Value"), "HasMoreTags": false}, nil
 }

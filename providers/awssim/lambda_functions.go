@@ -1,6 +1,7 @@
 package awssim
 
 import (
+	"cmp"
 	"net/http"
 	"strings"
 	"time"
@@ -55,14 +56,14 @@ func functionOperations() []operation {
 	name, resource := []string{"FunctionName"}, []string{"Resource"}
 	return []operation{
 		{"CreateFunction", name, (*Server).createFunction},
-		{"GetFunction", name, (*Server).getFunction},
-		{"GetFunctionConfiguration", name, (*Server).getFunctionConfiguration},
+		{"GetFunction", name, on((*Server).function, (*Server).getFunction)},
+		{"GetFunctionConfiguration", name, on((*Server).function, (*Server).getFunctionConfiguration)},
 		{"ListFunctions", nil, (*Server).listFunctions},
-		{"UpdateFunctionCode", name, (*Server).updateFunctionCode},
-		{"UpdateFunctionConfiguration", name, (*Server).updateFunctionConfiguration},
-		{"DeleteFunction", name, (*Server).deleteFunction},
+		{"UpdateFunctionCode", name, on((*Server).changeFunction, (*Server).updateFunctionCode)},
+		{"UpdateFunctionConfiguration", name, on((*Server).changeFunction, (*Server).updateFunctionConfiguration)},
+		{"DeleteFunction", name, on((*Server).function, (*Server).deleteFunction)},
 		{"Invoke", name, (*Server).invoke},
-		{"ListTags", resource, orMapping((*Server).listFunctionTags)},
+		{"ListTags", resource, orMapping(on((*Server).taggedFunction, (*Server).listFunctionTags))},
 		{"TagResource", resource, orMapping((*Server).tagFunction)},
 		{"UntagResource", resource, orMapping((*Server).untagFunction)},
 	}
@@ -88,7 +89,7 @@ func (f *Function) status(now time.Time) (state, update string) {
 }
 
 func badFunction(format string, args ...any) *failure {
-	return fail("InvalidParameterValueException", http.StatusBadRequest, format, args...)
+	return reject("InvalidParameterValueException", format, args...)
 }
 
 func conflict(format string, args ...any) *failure {
@@ -100,15 +101,15 @@ func (s *Server) findFunction(account, region, name string) *Function {
 }
 
 // reference splits a function reference into name and qualifier. Another account's or region's function is not found.
-func (c *call) reference(a *args, member string) (name, qualifier string, f *failure) {
-	text := a.need(member, shape{min: 1, max: 170})
-	if f := a.failure(); f != nil {
+func (c *call) reference(member string) (name, qualifier string, f *failure) {
+	text := c.need(member, shape{min: 1, max: 170})
+	if f := c.violations(); f != nil {
 		return "", "", f
 	}
 	m := functionReference().FindStringSubmatch(text)
 	if m == nil {
-		a.breaks(member, text, "Member must satisfy regular expression pattern: "+functionReference().String())
-		return "", "", a.failure()
+		c.breaks(member, text, "Member must satisfy regular expression pattern: "+functionReference().String())
+		return "", "", c.violations()
 	}
 	account := m[2] + m[3]
 	if m[1] != "" && m[1] != c.region || account != "" && account != c.account {
@@ -118,8 +119,8 @@ func (c *call) reference(a *args, member string) (name, qualifier string, f *fai
 }
 
 // function finds the function that a call names. There are no versions and no aliases here.
-func (s *Server) function(c *call, a *args, read bool) (*Function, *failure) {
-	name, qualifier, f := c.reference(a, "FunctionName")
+func (s *Server) function(c *call) (*Function, *failure) {
+	name, qualifier, f := c.reference("FunctionName")
 	if f != nil {
 		return nil, f
 	}
@@ -127,7 +128,7 @@ func (s *Server) function(c *call, a *args, read bool) (*Function, *failure) {
 		qualifier = q
 	}
 	fn := s.findFunction(c.account, c.region, name)
-	if fn == nil || read && !c.sees(fn.Birth) || qualifier != "" && qualifier != "$LATEST" && !s.published(c, fn, qualifier) {
+	if fn == nil || !c.finds(fn.Birth) || qualifier != "" && qualifier != "$LATEST" && !s.published(c, fn, qualifier) {
 		arn := (&Function{Account: c.account, Region: c.region, Name: name}).arn()
 		if qualifier != "" {
 			arn += ":" + qualifier
@@ -153,8 +154,8 @@ func (c *call) qualified() string {
 }
 
 // changeFunction finds a function, and refuses while another change is pending.
-func (s *Server) changeFunction(c *call, a *args) (*Function, *failure) {
-	fn, f := s.function(c, a, false)
+func (s *Server) changeFunction(c *call) (*Function, *failure) {
+	fn, f := s.function(c)
 	if f != nil {
 		return nil, f
 	}
@@ -175,18 +176,17 @@ func checkRevision(c *call, fn *Function) *failure {
 	return nil
 }
 
-// touched starts an asynchronous update.
-func (s *Server) touched(c *call, fn *Function) {
+// startUpdate starts an asynchronous update.
+func (s *Server) startUpdate(c *call, fn *Function) {
 	fn.Revision, fn.ModifiedAt, fn.UpdatedAt, fn.Broken = requestID(), c.now, c.now.Add(s.scaled(functionUpdate)), ""
 }
 
 func (s *Server) createFunction(c *call) (any, *failure) {
-	a := c.args()
-	name, qualifier, f := c.reference(a, "FunctionName")
+	name, qualifier, f := c.reference("FunctionName")
 	if f != nil {
 		return nil, f
 	}
-	in, f := a.functionInput()
+	in, f := c.functionInput()
 	if f != nil {
 		return nil, f
 	}
@@ -194,9 +194,7 @@ func (s *Server) createFunction(c *call) (any, *failure) {
 		ActiveAt: c.now.Add(s.scaled(functionPending)), Tags: in.Tags, Recursion: "Terminate", RuntimeOn: "Auto", SigningARN: in.CodeSigningConfigArn,
 		Policy: []*Permission{}, FunctionConfig: newFunctionConfig(name)}
 	fn.UpdatedAt = fn.ActiveAt
-	if in.PackageType != "" {
-		fn.PackageType = in.PackageType
-	}
+	fn.PackageType = cmp.Or(in.PackageType, fn.PackageType)
 	if fn.Tags == nil {
 		fn.Tags = map[string]string{}
 	}
@@ -204,11 +202,11 @@ func (s *Server) createFunction(c *call) (any, *failure) {
 	case qualifier != "":
 		return nil, badFunction("A function is created without a version: %s", qualifier)
 	case in.Role == nil:
-		a.missing("Role")
+		c.missing("Role")
 	case in.Code == nil:
-		a.missing("Code")
+		c.missing("Code")
 	}
-	if f := a.failure(); f != nil {
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	if f := fn.set(in); f != nil {
@@ -226,15 +224,15 @@ func (s *Server) createFunction(c *call) (any, *failure) {
 	if s.findFunction(c.account, c.region, name) != nil || s.resource(c, "AWS::Lambda::Function", name) != nil {
 		return nil, conflict("Function already exist: %s", name)
 	}
-	if f := s.assumes(c, fn.Role); f != nil {
+	if f := s.checkFunctionRole(c, fn.Role); f != nil {
 		return nil, f
 	}
 	s.state.Functions = append(s.state.Functions, fn)
 	return fn.show(c.now), nil
 }
 
-// assumes refuses a role that is missing, too new, or does not trust Lambda. All three get the same error.
-func (s *Server) assumes(c *call, arn string) *failure {
+// checkFunctionRole refuses a role that is missing, too new, or does not trust Lambda. All three get the same error.
+func (s *Server) checkFunctionRole(c *call, arn string) *failure {
 	cannot := badFunction("The role defined for the function cannot be assumed by Lambda.")
 	if !strings.HasPrefix(arn, "arn:aws:iam::"+c.account+":") {
 		return fail("AccessDeniedException", http.StatusForbidden, "Cross-account pass role is not allowed.")
@@ -246,11 +244,7 @@ func (s *Server) assumes(c *call, arn string) *failure {
 	return nil
 }
 
-func (s *Server) getFunction(c *call) (any, *failure) {
-	fn, f := s.function(c, c.args(), true)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) getFunction(c *call, fn *Function) (any, *failure) {
 	out := map[string]any{"Configuration": fn.show(c.now), "Code": fn.showCode()}
 	if len(fn.Tags) > 0 {
 		out["Tags"] = fn.Tags
@@ -261,11 +255,7 @@ func (s *Server) getFunction(c *call) (any, *failure) {
 	return out, nil
 }
 
-func (s *Server) getFunctionConfiguration(c *call) (any, *failure) {
-	fn, f := s.function(c, c.args(), true)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) getFunctionConfiguration(c *call, fn *Function) (any, *failure) {
 	return fn.show(c.now), nil
 }
 
@@ -273,9 +263,8 @@ func (s *Server) getFunctionConfiguration(c *call) (any, *failure) {
 var notListed = []string{"State", "StateReason", "StateReasonCode", "LastUpdateStatus", "RuntimeVersionConfig"}
 
 func (s *Server) listFunctions(c *call) (any, *failure) {
-	a := c.args()
-	limit := min(a.integer("MaxItems", maxFunctionPage, 1, 10000), maxFunctionPage)
-	if f := a.failure(); f != nil {
+	limit := min(c.integer("MaxItems", maxFunctionPage, 1, 10000), maxFunctionPage)
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	functions := filter(s.state.Functions, func(f *Function) bool { return f.Account == c.account && f.Region == c.region && c.sees(f.Birth) })
@@ -291,20 +280,11 @@ func (s *Server) listFunctions(c *call) (any, *failure) {
 		}
 		list = append(list, x)
 	}
-	out := map[string]any{"Functions": list}
-	if next != "" {
-		out["NextMarker"] = next
-	}
-	return out, nil
+	return listing("Functions", list, "NextMarker", next), nil
 }
 
-func (s *Server) updateFunctionConfiguration(c *call) (any, *failure) {
-	a := c.args()
-	fn, f := s.changeFunction(c, a)
-	if f != nil {
-		return nil, f
-	}
-	in, f := a.functionInput()
+func (s *Server) updateFunctionConfiguration(c *call, fn *Function) (any, *failure) {
+	in, f := c.functionInput()
 	if f != nil {
 		return nil, f
 	}
@@ -313,22 +293,17 @@ func (s *Server) updateFunctionConfiguration(c *call) (any, *failure) {
 		return nil, f
 	}
 	if in.Role != nil {
-		if f := s.assumes(c, changed.Role); f != nil {
+		if f := s.checkFunctionRole(c, changed.Role); f != nil {
 			return nil, f
 		}
 	}
 	*fn = changed
-	s.touched(c, fn)
+	s.startUpdate(c, fn)
 	return fn.show(c.now), nil
 }
 
-func (s *Server) updateFunctionCode(c *call) (any, *failure) {
-	a := c.args()
-	fn, f := s.changeFunction(c, a)
-	if f != nil {
-		return nil, f
-	}
-	in, f := a.functionInput()
+func (s *Server) updateFunctionCode(c *call, fn *Function) (any, *failure) {
+	in, f := c.functionInput()
 	if f != nil {
 		return nil, f
 	}
@@ -343,99 +318,41 @@ func (s *Server) updateFunctionCode(c *call) (any, *failure) {
 		return nil, f
 	}
 	*fn = changed
-	s.touched(c, fn)
+	s.startUpdate(c, fn)
 	return fn.show(c.now), nil
 }
 
-func (s *Server) deleteFunction(c *call) (any, *failure) {
-	fn, f := s.function(c, c.args(), false)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) deleteFunction(c *call, fn *Function) (any, *failure) {
 	if state, _ := fn.status(c.now); state == "Pending" {
 		return nil, conflict("The operation cannot be performed at this time. The function is currently in the following state: %s", state)
 	}
-	s.state.Functions = filter(s.state.Functions, func(o *Function) bool { return o != fn })
+	s.state.Functions = without(s.state.Functions, fn)
 	return nil, nil
 }
 
-// taggedFunction finds the function whose ARN a tagging operation names.
-func (s *Server) taggedFunction(c *call, a *args, read bool) (*Function, *failure) {
-	arn := a.need("Resource", shape{min: 1, max: 256})
-	if f := a.failure(); f != nil {
-		return nil, f
-	}
-	if !strings.HasPrefix(arn, "arn:aws:lambda:") {
-		a.breaks("Resource", arn, "Member must satisfy regular expression pattern: arn:(aws[a-zA-Z-]*):lambda:.*")
-		return nil, a.failure()
-	}
-	fn := find(s.state.Functions, func(f *Function) bool { return f.arn() == arn && f.Account == c.account && f.Region == c.region })
-	if fn == nil || read && !c.sees(fn.Birth) {
-		return nil, notFound("ResourceNotFoundException", "Function not found: %s", arn)
-	}
-	return fn, nil
-}
-
-func (s *Server) listFunctionTags(c *call) (any, *failure) {
-	fn, f := s.taggedFunction(c, c.args(), true)
-	if f != nil {
-		return nil, f
-	}
-	return map[string]any{"Tags": fn.Tags}, nil
-}
-
-func (s *Server) tagFunction(c *call) (any, *failure) {
-	a := c.args()
-	if !a.has("Tags") {
-		a.missing("Tags")
-	}
-	tags := a.tagMap("Tags", tagKeyShape, tagValueShape)
-	fn, f := s.taggedFunction(c, a, false)
-	if f != nil {
-		return nil, f
-	}
-	merged := map[string]string{}
-	for _, from := range []map[string]string{fn.Tags, tags} {
-		for k, v := range from {
-			merged[k] = v
-		}
-	}
-	if f := c.checkFunctionTags(tags, merged); f != nil {
-		return nil, f
-	}
-	fn.Tags = merged
-	return nil, nil
-}
-
-func (s *Server) untagFunction(c *call) (any, *failure) {
-	a := c.args()
-	if !a.has("TagKeys") {
-		a.missing("TagKeys")
-	}
-	keys := a.list("TagKeys", tagKeyShape)
-	fn, f := s.taggedFunction(c, a, false)
-	if f != nil {
-		return nil, f
-	}
-	for _, k := range keys {
-		if reserved(k) && !c.stranger {
-			return nil, badFunction("Tag keys that start with aws: are reserved.")
-		}
-	}
-	for _, k := range keys {
-		delete(fn.Tags, k)
-	}
-	return nil, nil
-}
-
-func (c *call) checkFunctionTags(add, all map[string]string) *failure {
-	for _, k := range sortedKeys(add) {
-		if reserved(k) && !c.stranger {
-			return badFunction("Tag keys that start with aws: are reserved.")
-		}
-	}
-	if countTags(all) > maxFunctionTags {
-		return badFunction("The number of tags exceeds the limit of %d", maxFunctionTags)
-	}
-	return nil
-}
+var lambdaRoutes = append(mappingRoutes, []restRoute{
+	{"POST", "2015-03-31/functions", "CreateFunction", http.StatusCreated},
+	{"GET", "2015-03-31/functions", "ListFunctions", http.StatusOK},
+	{"GET", "2015-03-31/functions/{FunctionName}", "GetFunction", http.StatusOK},
+	{"DELETE", "2015-03-31/functions/{FunctionName}", "DeleteFunction", http.StatusNoContent},
+	{"GET", "2015-03-31/functions/{FunctionName}/configuration", "GetFunctionConfiguration", http.StatusOK},
+	{"PUT", "2015-03-31/functions/{FunctionName}/configuration", "UpdateFunctionConfiguration", http.StatusOK},
+	{"PUT", "2015-03-31/functions/{FunctionName}/code", "UpdateFunctionCode", http.StatusOK},
+	{"POST", "2015-03-31/functions/{FunctionName}/invocations", "Invoke", http.StatusOK},
+	{"POST", "2015-03-31/functions/{FunctionName}/policy", "AddPermission", http.StatusCreated},
+	{"GET", "2015-03-31/functions/{FunctionName}/policy", "GetPolicy", http.StatusOK},
+	{"DELETE", "2015-03-31/functions/{FunctionName}/policy/{StatementId}", "RemovePermission", http.StatusNoContent},
+	{"PUT", "2017-10-31/functions/{FunctionName}/concurrency", "PutFunctionConcurrency", http.StatusOK},
+	{"DELETE", "2017-10-31/functions/{FunctionName}/concurrency", "DeleteFunctionConcurrency", http.StatusNoContent},
+	{"GET", "2019-09-30/functions/{FunctionName}/concurrency", "GetFunctionConcurrency", http.StatusOK},
+	{"GET", "2020-06-30/functions/{FunctionName}/code-signing-config", "GetFunctionCodeSigningConfig", http.StatusOK},
+	{"PUT", "2020-06-30/functions/{FunctionName}/code-signing-config", "PutFunctionCodeSigningConfig", http.StatusOK},
+	{"DELETE", "2020-06-30/functions/{FunctionName}/code-signing-config", "DeleteFunctionCodeSigningConfig", http.StatusNoContent},
+	{"GET", "2021-07-20/functions/{FunctionName}/runtime-management-config", "GetRuntimeManagementConfig", http.StatusOK},
+	{"PUT", "2021-07-20/functions/{FunctionName}/runtime-management-config", "PutRuntimeManagementConfig", http.StatusOK},
+	{"GET", "2024-08-31/functions/{FunctionName}/recursion-config", "GetFunctionRecursionConfig", http.StatusOK},
+	{"PUT", "2024-08-31/functions/{FunctionName}/recursion-config", "PutFunctionRecursionConfig", http.StatusOK},
+	{"GET", "2017-03-31/tags/{Resource}", "ListTags", http.StatusOK},
+	{"POST", "2017-03-31/tags/{Resource}", "TagResource", http.StatusNoContent},
+	{"DELETE", "2017-03-31/tags/{Resource}", "UntagResource", http.StatusNoContent},
+}...)

@@ -16,9 +16,8 @@ type invocation struct {
 
 // invoke runs only the handlers of custom resources: a function answers null. Its first run makes its log group, if its role may do that.
 func (s *Server) invoke(c *call) (any, *failure) {
-	a := c.args()
-	kind := a.enum("InvocationType", "RequestResponse", "RequestResponse", "Event", "DryRun")
-	fn, f := s.function(c, a, false)
+	kind := c.enum("InvocationType", "RequestResponse", "RequestResponse", "Event", "DryRun")
+	fn, f := s.function(c)
 	if f != nil {
 		return nil, f
 	}
@@ -29,7 +28,7 @@ func (s *Server) invoke(c *call) (any, *failure) {
 		return invocation{status: http.StatusNoContent}, nil
 	}
 	if p := c.str("Payload"); p != "" && !json.Valid([]byte(p)) {
-		return nil, fail("InvalidRequestContentException", http.StatusBadRequest, "Could not parse request body into json")
+		return nil, reject("InvalidRequestContentException", "Could not parse request body into json")
 	}
 	if fn.Reserved != nil && *fn.Reserved == 0 {
 		return nil, fail("TooManyRequestsException", http.StatusTooManyRequests, "Rate Exceeded.")
@@ -99,27 +98,4 @@ func (s *Server) roleMay(fn *Function, action, group string) bool {
 		allowed = allowed || grants
 	}
 	return allowed
-}
-
-// grantsOf evaluates an identity policy. Conditional statements grant nothing, and NotAction and NotResource are ignored.
-func grantsOf(document, action, resource string) (grants, denies bool) {
-	_, statements, f := parsePolicy(document)
-	if f != nil {
-		return false, false
-	}
-	for _, st := range statements {
-		var effect string
-		json.Unmarshal(st["Effect"], &effect) //nolint:errcheck // it was checked when the policy was accepted
-		actions, _ := oneOrMore(st["Action"])
-		resources, _ := oneOrMore(st["Resource"])
-		about := slices.ContainsFunc(resources, func(p string) bool {
-			return wild(p, resource) || wild(p, strings.TrimSuffix(resource, ":log-stream:x"))
-		})
-		if !anyWild(actions, action) || !about {
-			continue
-		}
-		grants = grants || effect == "Allow" && st["Condition"] == nil
-		denies = denies || effect == "Deny"
-	}
-	return grants, denies
 }

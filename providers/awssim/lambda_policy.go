@@ -1,9 +1,7 @@
 package awssim
 
 import (
-	"encoding/json"
-	"net/http"
-	"regexp"
+	"cmp"
 	"strings"
 )
 
@@ -39,7 +37,7 @@ func permissionOperations() []operation {
 	name := []string{"FunctionName"}
 	return []operation{
 		{"AddPermission", name, (*Server).addPermission},
-		{"GetPolicy", name, (*Server).getFunctionPolicy},
+		{"GetPolicy", name, on((*Server).policyHolder, (*Server).getFunctionPolicy)},
 		{"RemovePermission", name, (*Server).removePermission},
 	}
 }
@@ -103,19 +101,18 @@ func (f *Function) policy(c *call) (text string, statements int) {
 }
 
 func (s *Server) addPermission(c *call) (any, *failure) {
-	a := c.args()
-	p := &Permission{Birth: c.born(), On: c.qualified(), Sid: a.need("StatementId", statementShape), Action: a.need("Action", grantShape), Principal: a.need("Principal", principalShape)}
-	put(&p.SourceARN, a.opt("SourceArn", sourceARNShape))
-	put(&p.SourceOwner, a.opt("SourceAccount", accountIDShape))
-	put(&p.EventToken, a.opt("EventSourceToken", eventTokenShape))
-	put(&p.OrgID, a.opt("PrincipalOrgID", organisationForm))
-	p.URLAuth = a.enum("FunctionUrlAuthType", "", "AWS_IAM", "NONE")
-	p.ViaURL = a.boolean("InvokedViaFunctionUrl")
-	fn, f := s.policyHolder(c, a, false)
+	p := &Permission{Birth: c.born(), On: c.qualified(), Sid: c.need("StatementId", statementShape), Action: c.need("Action", grantShape), Principal: c.need("Principal", principalShape)}
+	put(&p.SourceARN, c.opt("SourceArn", sourceARNShape))
+	put(&p.SourceOwner, c.opt("SourceAccount", accountIDShape))
+	put(&p.EventToken, c.opt("EventSourceToken", eventTokenShape))
+	put(&p.OrgID, c.opt("PrincipalOrgID", organisationForm))
+	p.URLAuth = c.enum("FunctionUrlAuthType", "", "AWS_IAM", "NONE")
+	p.ViaURL = c.boolean("InvokedViaFunctionUrl")
+	fn, f := s.policyHolder(c)
 	if f != nil {
 		return nil, f
 	}
-	if f := firstFailure(checkRevision(c, fn), s.checkPermission(c, p)); f != nil {
+	if f := cmp.Or(checkRevision(c, fn), s.checkPermission(c, p)); f != nil {
 		return nil, f
 	}
 	if state, _ := fn.status(c.now); state != "Active" {
@@ -127,7 +124,7 @@ func (s *Server) addPermission(c *call) (any, *failure) {
 	changed := *fn
 	changed.Policy = append(changed.Policy[:len(changed.Policy):len(changed.Policy)], p)
 	if text, _ := changed.policy(&call{now: p.VisibleAt, params: c.params}); len(text) > maxFunctionPolicy {
-		return nil, fail("PolicyLengthExceededException", http.StatusBadRequest, "The final policy size (%d) is bigger than the limit (%d).", len(text), maxFunctionPolicy)
+		return nil, reject("PolicyLengthExceededException", "The final policy size (%d) is bigger than the limit (%d).", len(text), maxFunctionPolicy)
 	}
 	*fn = changed
 	fn.Revision = requestID()
@@ -135,11 +132,11 @@ func (s *Server) addPermission(c *call) (any, *failure) {
 }
 
 // policyHolder finds the function whose policy a call is about. $LATEST has none of its own.
-func (s *Server) policyHolder(c *call, a *args, read bool) (*Function, *failure) {
+func (s *Server) policyHolder(c *call) (*Function, *failure) {
 	if c.str("Qualifier") == "$LATEST" || strings.HasSuffix(c.str("FunctionName"), ":$LATEST") {
 		return nil, badFunction("We currently do not support adding policies for $LATEST.")
 	}
-	return s.function(c, a, read)
+	return s.function(c)
 }
 
 func (s *Server) checkPermission(c *call, p *Permission) *failure {
@@ -159,11 +156,7 @@ func (s *Server) checkPermission(c *call, p *Permission) *failure {
 	return nil
 }
 
-func (s *Server) getFunctionPolicy(c *call) (any, *failure) {
-	fn, f := s.policyHolder(c, c.args(), true)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) getFunctionPolicy(c *call, fn *Function) (any, *failure) {
 	text, n := fn.policy(c)
 	if n == 0 {
 		return nil, notFound("ResourceNotFoundException", "The resource you requested does not exist.")
@@ -172,9 +165,8 @@ func (s *Server) getFunctionPolicy(c *call) (any, *failure) {
 }
 
 func (s *Server) removePermission(c *call) (any, *failure) {
-	a := c.args()
-	sid := a.need("StatementId", statementShape)
-	fn, f := s.policyHolder(c, a, false)
+	sid := c.need("StatementId", statementShape)
+	fn, f := s.policyHolder(c)
 	if f == nil {
 		f = checkRevision(c, fn)
 	}
@@ -204,9 +196,7 @@ func (s *Server) mayInvoke(function, principal, sourceARN string) bool {
 		return false
 	}
 	account, region := s.cfg.Account, s.cfg.Region
-	if m[1] != "" {
-		region = m[1]
-	}
+	region = cmp.Or(m[1], region)
 	if m[2]+m[3] != "" {
 		account = m[2] + m[3]
 	}
@@ -225,69 +215,4 @@ func (p *Permission) allows(principal, sourceARN string) bool {
 	}
 	parts := strings.SplitN(sourceARN, ":", 6)
 	return p.SourceOwner == "" || len(parts) == 6 && parts[4] == p.SourceOwner
-}
-
-// arnLike implements the ArnLike operator, which matches wildcards within each of the six parts.
-func arnLike(pattern, arn string) bool {
-	want, have := strings.SplitN(pattern, ":", 6), strings.SplitN(arn, ":", 6)
-	if len(want) != 6 || len(have) != 6 {
-		return false
-	}
-	for i := range want {
-		if !wild(want[i], have[i]) {
-			return false
-		}
-	}
-	return true
-}
-
-// wild matches a text with a pattern of * and ?.
-func wild(pattern, text string) bool {
-	quoted := regexp.QuoteMeta(pattern)
-	quoted = strings.NewReplacer(`\*`, `.*`, `\?`, `.`).Replace(quoted)
-	return regexp.MustCompile(`^(?s:` + quoted + `)$`).MatchString(text)
-}
-
-// trustsService reports whether a trust policy lets a service assume the role unconditionally.
-func trustsService(document, service string) bool {
-	_, statements, f := parsePolicy(document)
-	if f != nil {
-		return false
-	}
-	allowed := false
-	for _, st := range statements {
-		var effect string
-		var kinds map[string]json.RawMessage
-		json.Unmarshal(st["Effect"], &effect)   //nolint:errcheck // it was checked when the policy was accepted
-		json.Unmarshal(st["Principal"], &kinds) //nolint:errcheck // a bare * names no service
-		services, _ := oneOrMore(kinds["Service"])
-		actions, _ := oneOrMore(st["Action"])
-		if !anyOf(services, service) || !anyWild(actions, "sts:AssumeRole") {
-			continue
-		}
-		if effect == "Deny" {
-			return false
-		}
-		allowed = allowed || st["Condition"] == nil
-	}
-	return allowed
-}
-
-func anyOf(list []string, v string) bool {
-	for _, e := range list {
-		if e == v {
-			return true
-		}
-	}
-	return false
-}
-
-// anyWild reports whether one of the patterns matches, regardless of case, as actions are compared.
-func anyWild(patterns []string, v string) bool {
-	for _, p := range patterns {
-		if wild(strings.ToLower(p), strings.ToLower(v)) {
-			return true
-		}
-	}
-	return false
 }

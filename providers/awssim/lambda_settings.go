@@ -4,24 +4,20 @@ package awssim
 func settingOperations() []operation {
 	name := []string{"FunctionName"}
 	return []operation{
-		{"GetFunctionConcurrency", name, (*Server).getFunctionConcurrency},
+		{"GetFunctionConcurrency", name, on((*Server).function, (*Server).getFunctionConcurrency)},
 		{"PutFunctionConcurrency", name, (*Server).putFunctionConcurrency},
-		{"DeleteFunctionConcurrency", name, (*Server).deleteFunctionConcurrency},
-		{"GetFunctionRecursionConfig", name, (*Server).getRecursion},
+		{"DeleteFunctionConcurrency", name, on((*Server).changeFunction, (*Server).deleteFunctionConcurrency)},
+		{"GetFunctionRecursionConfig", name, on((*Server).function, (*Server).getRecursion)},
 		{"PutFunctionRecursionConfig", name, (*Server).putRecursion},
 		{"GetRuntimeManagementConfig", name, (*Server).getRuntimeManagement},
 		{"PutRuntimeManagementConfig", name, (*Server).putRuntimeManagement},
 		{"GetFunctionCodeSigningConfig", name, (*Server).getSigning},
 		{"PutFunctionCodeSigningConfig", name, (*Server).putSigning},
-		{"DeleteFunctionCodeSigningConfig", name, (*Server).deleteSigning},
+		{"DeleteFunctionCodeSigningConfig", name, on((*Server).changeFunction, (*Server).deleteSigning)},
 	}
 }
 
-func (s *Server) getFunctionConcurrency(c *call) (any, *failure) {
-	fn, f := s.function(c, c.args(), true)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) getFunctionConcurrency(c *call, fn *Function) (any, *failure) {
 	out := map[string]any{}
 	if fn.Reserved != nil {
 		out["ReservedConcurrentExecutions"] = *fn.Reserved
@@ -31,12 +27,9 @@ func (s *Server) getFunctionConcurrency(c *call) (any, *failure) {
 
 // putFunctionConcurrency leaves at least 100 of the account's executions to the functions that reserve none.
 func (s *Server) putFunctionConcurrency(c *call) (any, *failure) {
-	a := c.args()
-	if !a.has("ReservedConcurrentExecutions") {
-		a.missing("ReservedConcurrentExecutions")
-	}
-	n := a.integer("ReservedConcurrentExecutions", 0, 0, maxConcurrency)
-	fn, f := s.changeFunction(c, a)
+	c.require("ReservedConcurrentExecutions")
+	n := c.integer("ReservedConcurrentExecutions", 0, 0, maxConcurrency)
+	fn, f := s.changeFunction(c)
 	if f != nil {
 		return nil, f
 	}
@@ -53,30 +46,19 @@ func (s *Server) putFunctionConcurrency(c *call) (any, *failure) {
 	return map[string]any{"ReservedConcurrentExecutions": n}, nil
 }
 
-func (s *Server) deleteFunctionConcurrency(c *call) (any, *failure) {
-	fn, f := s.changeFunction(c, c.args())
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) deleteFunctionConcurrency(c *call, fn *Function) (any, *failure) {
 	fn.Reserved = nil
 	return nil, nil
 }
 
-func (s *Server) getRecursion(c *call) (any, *failure) {
-	fn, f := s.function(c, c.args(), true)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) getRecursion(c *call, fn *Function) (any, *failure) {
 	return map[string]any{"RecursiveLoop": fn.Recursion}, nil
 }
 
 func (s *Server) putRecursion(c *call) (any, *failure) {
-	a := c.args()
-	if !a.has("RecursiveLoop") {
-		a.missing("RecursiveLoop")
-	}
-	mode := a.enum("RecursiveLoop", "", "Allow", "Terminate")
-	fn, f := s.changeFunction(c, a)
+	c.require("RecursiveLoop")
+	mode := c.enum("RecursiveLoop", "", "Allow", "Terminate")
+	fn, f := s.changeFunction(c)
 	if f != nil {
 		return nil, f
 	}
@@ -101,7 +83,7 @@ func noArchive(fn *Function, what string) *failure {
 }
 
 func (s *Server) getRuntimeManagement(c *call) (any, *failure) {
-	fn, f := s.function(c, c.args(), true)
+	fn, f := s.function(c)
 	if f == nil {
 		f = noArchive(fn, "Runtime management")
 	}
@@ -112,13 +94,10 @@ func (s *Server) getRuntimeManagement(c *call) (any, *failure) {
 }
 
 func (s *Server) putRuntimeManagement(c *call) (any, *failure) {
-	a := c.args()
-	if !a.has("UpdateRuntimeOn") {
-		a.missing("UpdateRuntimeOn")
-	}
-	on := a.enum("UpdateRuntimeOn", "", "Auto", "Manual", "FunctionUpdate")
-	version := a.opt("RuntimeVersionArn", newShape(26, 2048, `arn:(aws[a-zA-Z-]*):lambda:[a-z0-9-]+::runtime:.+`))
-	fn, f := s.changeFunction(c, a)
+	c.require("UpdateRuntimeOn")
+	on := c.enum("UpdateRuntimeOn", "", "Auto", "Manual", "FunctionUpdate")
+	version := c.opt("RuntimeVersionArn", newShape(26, 2048, `arn:(aws[a-zA-Z-]*):lambda:[a-z0-9-]+::runtime:.+`))
+	fn, f := s.changeFunction(c)
 	if f == nil {
 		f = noArchive(fn, "Runtime management")
 	}
@@ -134,7 +113,7 @@ func (s *Server) putRuntimeManagement(c *call) (any, *failure) {
 }
 
 func (s *Server) getSigning(c *call) (any, *failure) {
-	fn, f := s.function(c, c.args(), true)
+	fn, f := s.function(c)
 	if f == nil {
 		f = noArchive(fn, "Code signing")
 	}
@@ -149,9 +128,8 @@ func (s *Server) getSigning(c *call) (any, *failure) {
 }
 
 func (s *Server) putSigning(c *call) (any, *failure) {
-	a := c.args()
-	arn := a.need("CodeSigningConfigArn", signingShape)
-	fn, f := s.changeFunction(c, a)
+	arn := c.need("CodeSigningConfigArn", signingShape)
+	fn, f := s.changeFunction(c)
 	if f == nil {
 		f = noArchive(fn, "Code signing")
 	}
@@ -162,11 +140,7 @@ func (s *Server) putSigning(c *call) (any, *failure) {
 	return map[string]any{"FunctionName": fn.Name, "CodeSigningConfigArn": arn}, nil
 }
 
-func (s *Server) deleteSigning(c *call) (any, *failure) {
-	fn, f := s.changeFunction(c, c.args())
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) deleteSigning(c *call, fn *Function) (any, *failure) {
 	fn.SigningARN = ""
 	return nil, nil
 }

@@ -4,8 +4,6 @@ import (
 	"net/http"
 	"strings"
 	"time"
-
-	"reclaim/providers/awssim/models"
 )
 
 const mappingType = "AWS::Lambda::EventSourceMapping"
@@ -13,7 +11,7 @@ const mappingType = "AWS::Lambda::EventSourceMapping"
 // mappingTime is how long a change takes. The mapping refuses other changes meanwhile.
 const mappingTime = 100 * time.Millisecond
 
-var mappingRoutes = []lambdaRoute{
+var mappingRoutes = []restRoute{
 	{"POST", "2015-03-31/event-source-mappings", "CreateEventSourceMapping", http.StatusAccepted},
 	{"GET", "2015-03-31/event-source-mappings", "ListEventSourceMappings", http.StatusOK},
 	{"GET", "2015-03-31/event-source-mappings/{UUID}", "GetEventSourceMapping", http.StatusOK},
@@ -24,11 +22,11 @@ var mappingRoutes = []lambdaRoute{
 func mappingOperations() []operation {
 	id := []string{"UUID"}
 	return []operation{
-		{"CreateEventSourceMapping", []string{"FunctionName"}, (*Server).createMapping},
+		{"CreateEventSourceMapping", []string{"FunctionName"}, on((*Server).function, (*Server).createMapping)},
 		{"ListEventSourceMappings", []string{"FunctionName"}, (*Server).listMappings},
-		{"GetEventSourceMapping", id, (*Server).getMapping},
-		{"UpdateEventSourceMapping", id, (*Server).updateMapping},
-		{"DeleteEventSourceMapping", id, (*Server).deleteMapping},
+		{"GetEventSourceMapping", id, on((*Server).mapping, (*Server).getMapping)},
+		{"UpdateEventSourceMapping", id, on((*Server).mapping, (*Server).updateMapping)},
+		{"DeleteEventSourceMapping", id, on((*Server).mapping, (*Server).deleteMapping)},
 	}
 }
 
@@ -45,7 +43,7 @@ func (s *Server) showMapping(c *call, r *Resource, doing string) map[string]any 
 	switch {
 	case doing != "":
 		out["State"] = doing
-	case s.busyMapping(c, r):
+	case r.pendingWork(c.now) != "":
 		out["State"] = r.Parts["Doing"]
 	case r.Model["Enabled"] == false:
 		out["State"] = "Disabled"
@@ -53,32 +51,18 @@ func (s *Server) showMapping(c *call, r *Resource, doing string) map[string]any 
 	return out
 }
 
-func (s *Server) busyMapping(c *call, r *Resource) bool {
-	until, err := time.Parse(time.RFC3339Nano, models.Text(r.Parts, "Until"))
-	return err == nil && c.now.Before(until)
-}
-
-// work is what a mapping shows while Lambda works on it.
-func (s *Server) work(c *call, doing string) properties {
-	return properties{"Doing": doing, "Until": c.now.Add(s.scaled(mappingTime)).Format(time.RFC3339Nano)}
-}
-
 func (s *Server) mapping(c *call) (*Resource, *failure) {
 	r := s.resource(c, mappingType, c.str("UUID"))
 	switch {
-	case r == nil || !c.changes && !c.sees(r.Birth):
+	case r == nil || !c.finds(r.Birth):
 		return nil, notFound("ResourceNotFoundException", "The resource you requested does not exist.")
-	case c.changes && s.busyMapping(c, r):
-		return nil, fail("ResourceInUseException", http.StatusBadRequest, "Cannot update the event source mapping because it is in use.")
+	case c.changes && r.pendingWork(c.now) != "":
+		return nil, reject("ResourceInUseException", "Cannot update the event source mapping because it is in use.")
 	}
 	return r, nil
 }
 
-func (s *Server) createMapping(c *call) (any, *failure) {
-	fn, f := s.function(c, c.args(), false)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) createMapping(c *call, fn *Function) (any, *failure) {
 	source := c.str("EventSourceArn")
 	if source == "" && c.params["SelfManagedEventSource"] == nil {
 		return nil, badFunction("Unrecognized event source.")
@@ -89,35 +73,26 @@ func (s *Server) createMapping(c *call) (any, *failure) {
 				source, fn.Name, r.ID)
 		}
 	}
-	model := map[string]any{}
-	for name, v := range c.params {
-		model[name] = v
-	}
+	model := merged(c.params, nil)
 	model["FunctionName"] = fn.arn() + c.qualified()
 	delete(model, "Tags")
-	r, f := s.hold(c, mappingType, model, nil)
+	r, f := s.createModel(c, mappingType, model, nil)
 	if f != nil {
 		return nil, f
 	}
-	if tags, _ := c.params["Tags"].(map[string]any); len(tags) > 0 {
-		retag(r, tags, nil)
-	}
-	r.Parts = s.work(c, "Creating")
+	retag(r, asObject(c.params["Tags"]), nil)
+	s.startWork(c, r, "Creating", mappingTime)
 	return s.showMapping(c, r, ""), nil
 }
 
-func (s *Server) getMapping(c *call) (any, *failure) {
-	r, f := s.mapping(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) getMapping(c *call, r *Resource) (any, *failure) {
 	return s.showMapping(c, r, ""), nil
 }
 
 func (s *Server) listMappings(c *call) (any, *failure) {
 	found := []any{}
 	for _, r := range s.resources(c, mappingType) {
-		if c.sees(r.Birth) && (c.str("FunctionName") == "" || names(r.Model["FunctionName"], c.str("FunctionName"))) &&
+		if c.sees(r.Birth) && (c.str("FunctionName") == "" || refersTo(r.Model["FunctionName"], c.str("FunctionName"))) &&
 			(c.str("EventSourceArn") == "" || r.Model["EventSourceArn"] == c.params["EventSourceArn"]) {
 			found = append(found, s.showMapping(c, r, ""))
 		}
@@ -125,13 +100,9 @@ func (s *Server) listMappings(c *call) (any, *failure) {
 	return map[string]any{"EventSourceMappings": found}, nil
 }
 
-func (s *Server) updateMapping(c *call) (any, *failure) {
-	r, f := s.mapping(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) updateMapping(c *call, r *Resource) (any, *failure) {
 	if c.str("FunctionName") != "" {
-		fn, f := s.function(c, c.args(), false)
+		fn, f := s.function(c)
 		if f != nil {
 			return nil, f
 		}
@@ -142,22 +113,18 @@ func (s *Server) updateMapping(c *call) (any, *failure) {
 			r.Model[name] = v
 		}
 	}
-	r.Parts = s.work(c, "Updating")
+	s.startWork(c, r, "Updating", mappingTime)
 	return s.showMapping(c, r, ""), nil
 }
 
 // deleteMapping leaves the mapping in state Deleting for a while.
-func (s *Server) deleteMapping(c *call) (any, *failure) {
-	r, f := s.mapping(c)
-	if f != nil {
-		return nil, f
-	}
-	r.Parts = s.work(c, "Deleting")
+func (s *Server) deleteMapping(c *call, r *Resource) (any, *failure) {
+	s.startWork(c, r, "Deleting", mappingTime)
 	return s.showMapping(c, r, "Deleting"), s.dropResource(c, r, c.now.Add(s.scaled(mappingTime)))
 }
 
 // orMapping lets a tagging operation of functions serve mappings too.
-func orMapping(ofFunction func(*Server, *call) (any, *failure)) func(*Server, *call) (any, *failure) {
+func orMapping(ofFunction handler) handler {
 	return func(s *Server, c *call) (any, *failure) {
 		_, id, isMapping := strings.Cut(c.str("Resource"), ":event-source-mapping:")
 		if !isMapping {
@@ -170,8 +137,7 @@ func orMapping(ofFunction func(*Server, *call) (any, *failure)) func(*Server, *c
 		if !c.changes {
 			return map[string]any{"Tags": tagsOf(r)}, nil
 		}
-		tags, _ := c.params["Tags"].(map[string]any)
-		retag(r, tags, texts(c.params["TagKeys"]))
+		retag(r, asObject(c.params["Tags"]), texts(c.params["TagKeys"]))
 		return nil, nil
 	}
 }

@@ -35,10 +35,10 @@ func (s *Server) LogAfter(n int) []Request {
 	return slices.Clone(s.log[min(n, len(s.log)):]) // Params are never changed once logged
 }
 
-// put writes an entry back into the log, and to the log's file.
-func (s *Server) put(e Request) {
+// record writes an entry back into the log, and to the log's file.
+func (s *Server) record(e Request) {
 	s.log[e.N-1] = e
-	s.keep(s.states.appendLog(e))
+	s.noteSaveError(s.states.appendLog(e))
 }
 
 // unanswered records that the client left before the response.
@@ -50,5 +50,5 @@ func (s *Server) unanswered(x *exchange) {
 	}
 	e := s.log[x.entry.N-1]
 	e.Answered, e.Status = false, 0
-	s.put(e)
+	s.record(e)
 }

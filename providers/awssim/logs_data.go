@@ -1,7 +1,7 @@
 package awssim
 
 import (
-	"net/http"
+	"fmt"
 	"strings"
 	"time"
 )
@@ -31,14 +31,13 @@ func (g *LogGroup) stream(name string) *LogStream {
 }
 
 func (s *Server) createLogStream(c *call) (any, *failure) {
-	a := c.args()
-	name := a.need("logStreamName", streamNameShape)
-	g, f := s.group(c, a, a.need("logGroupName", groupNameShape), false)
+	name := c.need("logStreamName", streamNameShape)
+	g, f := s.group(c, c.need("logGroupName", groupNameShape))
 	if f != nil {
 		return nil, f
 	}
 	if g.stream(name) != nil {
-		return nil, fail("ResourceAlreadyExistsException", http.StatusBadRequest, "The specified log stream already exists")
+		return nil, reject("ResourceAlreadyExistsException", "The specified log stream already exists")
 	}
 	g.Streams = append(g.Streams, &LogStream{Name: name, CreatedAt: c.now})
 	return nil, nil
@@ -48,10 +47,10 @@ func (s *Server) createLogStream(c *call) (any, *failure) {
 type event struct{ at, bytes int64 }
 
 // events reads logEvents: in the order of time, each with a message.
-func (a *args) events() []event {
-	items, _ := a.c.params["logEvents"].([]any)
+func (c *call) events() []event {
+	items, _ := c.params["logEvents"].([]any)
 	if len(items) == 0 || len(items) > maxEvents {
-		a.broken = append(a.broken, "Value at 'logEvents' failed to satisfy constraint: Member must have 1 to 10000 items")
+		c.broken = append(c.broken, "Value at 'logEvents' failed to satisfy constraint: Member must have 1 to 10000 items")
 	}
 	var out []event
 	for _, item := range items {
@@ -59,11 +58,11 @@ func (a *args) events() []event {
 		at, ok := milliseconds(m["timestamp"])
 		message, _ := m["message"].(string)
 		if !ok || at < 0 || message == "" {
-			a.broken = append(a.broken, "Value at 'logEvents' failed to satisfy constraint: each event needs timestamp and message")
+			c.broken = append(c.broken, "Value at 'logEvents' failed to satisfy constraint: each event needs timestamp and message")
 			return nil
 		}
 		if len(out) > 0 && at < out[len(out)-1].at {
-			a.broken = append(a.broken, "Log events in a single PutLogEvents request must be in chronological order.")
+			c.broken = append(c.broken, "Log events in a single PutLogEvents request must be in chronological order.")
 			return nil
 		}
 		out = append(out, event{at, int64(len(message)) + eventOverhead})
@@ -78,16 +77,15 @@ type rejectedJSON struct {
 
 // putLogEvents succeeds even if it rejects events outside the time range, and lists those.
 func (s *Server) putLogEvents(c *call) (any, *failure) {
-	a := c.args()
-	name := a.need("logStreamName", streamNameShape)
-	events := a.events()
-	g, f := s.group(c, a, a.need("logGroupName", groupNameShape), false)
+	name := c.need("logStreamName", streamNameShape)
+	events := c.events()
+	g, f := s.group(c, c.need("logGroupName", groupNameShape))
 	if f != nil {
 		return nil, f
 	}
 	st := g.stream(name)
 	if st == nil {
-		return nil, fail("ResourceNotFoundException", http.StatusBadRequest, "The specified log stream does not exist.")
+		return nil, noResource("The specified log stream does not exist.")
 	}
 	var rejected rejectedJSON
 	for i, e := range events {
@@ -140,22 +138,21 @@ func (g *LogGroup) showStream(st *LogStream) streamJSON {
 }
 
 func (s *Server) describeLogStreams(c *call) (any, *failure) {
-	a := c.args()
 	var name string
-	if a.has("logGroupIdentifier") {
-		name = a.identified()
+	if c.has("logGroupIdentifier") {
+		name = c.identified()
 	} else {
-		name = a.need("logGroupName", groupNameShape)
+		name = c.need("logGroupName", groupNameShape)
 	}
-	prefix := a.opt("logStreamNamePrefix", streamNameShape)
-	order := a.enum("orderBy", "LogStreamName", "LogStreamName", "LastEventTime")
-	descending := isTrue(a.boolean("descending"))
-	token, limit := a.tokenArgs()
-	g, f := s.group(c, a, name, true)
+	prefix := c.opt("logStreamNamePrefix", streamNameShape)
+	order := c.enum("orderBy", "LogStreamName", "LogStreamName", "LastEventTime")
+	descending := isTrue(c.boolean("descending"))
+	token, limit := c.tokenArgs()
+	g, f := s.group(c, name)
 	if f != nil {
 		return nil, f
 	}
-	if a.has("logGroupIdentifier") && a.has("logGroupName") {
+	if c.has("logGroupIdentifier") && c.has("logGroupName") {
 		return nil, badParameter("LogGroup name and LogGroup ARN are mutually exclusive parameters.")
 	}
 	if order == "LastEventTime" && prefix != nil {
@@ -166,12 +163,23 @@ func (s *Server) describeLogStreams(c *call) (any, *failure) {
 	if !ok {
 		return nil, badParameter("The specified nextToken is invalid.")
 	}
-	out := struct {
-		LogStreams []streamJSON `json:"logStreams"`
-		NextToken  string       `json:"nextToken,omitempty"`
-	}{[]streamJSON{}, next}
-	for _, st := range streams {
-		out.LogStreams = append(out.LogStreams, g.showStream(st))
+	return listing("logStreams", mapped(streams, g.showStream), "nextToken", next), nil
+}
+
+// streamKey orders log streams. For descending order it inverts each byte.
+func streamKey(order string, descending bool) func(*LogStream) string {
+	return func(st *LogStream) string {
+		key := st.Name + "\x00"
+		if order == "LastEventTime" {
+			key = fmt.Sprintf("%020d %s", st.LastEvent, key)
+		}
+		if !descending {
+			return key
+		}
+		b := []byte(key)
+		for i := range b {
+			b[i] = 255 - b[i]
+		}
+		return string(b)
 	}
-	return out, nil
 }

@@ -2,9 +2,6 @@ package awssim
 
 import (
 	"encoding/json"
-	"fmt"
-	"maps"
-	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -45,9 +42,9 @@ func logGroupOperations() []operation {
 		{"DeleteRetentionPolicy", name, (*Server).deleteRetentionPolicy},
 		{"TagResource", arn, (*Server).tagLogGroup},
 		{"UntagResource", arn, (*Server).untagLogGroup},
-		{"ListTagsForResource", arn, (*Server).listLogGroupTags},
+		{"ListTagsForResource", arn, on((*Server).taggedGroup, (*Server).listLogGroupTags)},
 		{"AssociateKmsKey", kms, (*Server).associateKmsKey},
-		{"DisassociateKmsKey", kms, (*Server).disassociateKmsKey},
+		{"DisassociateKmsKey", kms, on((*Server).kmsGroup, (*Server).disassociateKmsKey)},
 		{"PutDataProtectionPolicy", identifier, (*Server).putDataProtection},
 		{"GetDataProtectionPolicy", identifier, (*Server).getDataProtection},
 		{"DeleteDataProtectionPolicy", identifier, (*Server).deleteDataProtection},
@@ -60,20 +57,20 @@ func (s *Server) findGroup(c *call, name string) *LogGroup {
 }
 
 func noGroup() *failure {
-	return fail("ResourceNotFoundException", http.StatusBadRequest, "The specified log group does not exist.")
+	return noResource("The specified log group does not exist.")
 }
 
 func badParameter(format string, args ...any) *failure {
-	return fail("InvalidParameterException", http.StatusBadRequest, format, args...)
+	return reject("InvalidParameterException", format, args...)
 }
 
 // group finds a log group after validating the other params.
-func (s *Server) group(c *call, a *args, name string, read bool) (*LogGroup, *failure) {
-	if f := a.failure(); f != nil {
+func (s *Server) group(c *call, name string) (*LogGroup, *failure) {
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	g := s.findGroup(c, name)
-	if g == nil || read && !c.sees(g.Birth) {
+	if g == nil || !c.finds(g.Birth) {
 		return nil, noGroup()
 	}
 	return g, nil
@@ -94,29 +91,26 @@ func (c *call) nameFromARN(arn string) string {
 }
 
 // identified reads a logGroupIdentifier: a name or an ARN, without :*.
-func (a *args) identified() string {
-	id := a.need("logGroupIdentifier", groupIdentifierShape)
+func (c *call) identified() string {
+	id := c.need("logGroupIdentifier", groupIdentifierShape)
 	if strings.HasPrefix(id, "arn:") {
-		return a.c.nameFromARN(id)
+		return c.nameFromARN(id)
 	}
 	return id
 }
 
 func (s *Server) createLogGroup(c *call) (any, *failure) {
-	a := c.args()
 	g := &LogGroup{Birth: c.born(), Account: c.account, Region: c.region, Streams: []*LogStream{}}
 	g.CreatedAt = g.CreatedAt.Truncate(time.Millisecond)
-	g.Name = a.need("logGroupName", groupNameShape)
-	if key := a.opt("kmsKeyId", kmsKeyShape); key != nil {
-		g.KmsKeyID = *key
+	g.Name = c.need("logGroupName", groupNameShape)
+	put(&g.KmsKeyID, c.opt("kmsKeyId", kmsKeyShape))
+	g.Class = c.enum("logGroupClass", "STANDARD", groupClasses...)
+	g.DeletionProtection = isTrue(c.boolean("deletionProtectionEnabled"))
+	g.Tags = c.tagMap("tags", tagKeyShape, tagValueShape)
+	if c.has("tags") && len(g.Tags) == 0 {
+		c.breaks("tags", "{}", "Member must have length greater than or equal to 1")
 	}
-	g.Class = a.enum("logGroupClass", "STANDARD", groupClasses...)
-	g.DeletionProtection = isTrue(a.boolean("deletionProtectionEnabled"))
-	g.Tags = a.tagMap("tags", tagKeyShape, tagValueShape)
-	if a.has("tags") && len(g.Tags) == 0 {
-		a.breaks("tags", "{}", "Member must have length greater than or equal to 1")
-	}
-	if f := a.failure(); f != nil {
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	if strings.HasPrefix(g.Name, "aws/") {
@@ -129,7 +123,7 @@ func (s *Server) createLogGroup(c *call) (any, *failure) {
 		return nil, f
 	}
 	if s.findGroup(c, g.Name) != nil || s.resource(c, "AWS::Logs::LogGroup", g.Name) != nil {
-		return nil, fail("ResourceAlreadyExistsException", http.StatusBadRequest, "The specified log group already exists")
+		return nil, reject("ResourceAlreadyExistsException", "The specified log group already exists")
 	}
 	if g.Tags == nil {
 		g.Tags = map[string]string{}
@@ -139,23 +133,6 @@ func (s *Server) createLogGroup(c *call) (any, *failure) {
 	}
 	s.state.LogGroups = append(s.state.LogGroups, g)
 	return nil, nil
-}
-
-func isTrue(b *bool) bool { return b != nil && *b }
-
-// checkGroupTags refuses reserved keys from callers, and more tags in all than a group may have.
-func (c *call) checkGroupTags(add map[string]string, arn string, total int) *failure {
-	for _, k := range sortedKeys(add) {
-		if reserved(k) && !c.stranger {
-			return badParameter("Tag keys that start with aws: are reserved: %s", k)
-		}
-	}
-	if total > maxGroupTags {
-		f := fail("TooManyTagsException", http.StatusBadRequest, "A resource can have at most %d tags.", maxGroupTags)
-		f.Fields = map[string]string{"resourceName": arn}
-		return f
-	}
-	return nil
 }
 
 type groupJSON struct {
@@ -185,13 +162,12 @@ func (c *call) showGroup(g *LogGroup) groupJSON {
 }
 
 func (s *Server) describeLogGroups(c *call) (any, *failure) {
-	a := c.args()
-	prefix := a.opt("logGroupNamePrefix", groupNameShape)
-	pattern := a.opt("logGroupNamePattern", groupPatternShape)
-	class := a.enum("logGroupClass", "", groupClasses...)
-	only := a.list("logGroupIdentifiers", groupIdentifierShape)
-	token, limit := a.tokenArgs()
-	if f := a.failure(); f != nil {
+	prefix := c.opt("logGroupNamePrefix", groupNameShape)
+	pattern := c.opt("logGroupNamePattern", groupPatternShape)
+	class := c.enum("logGroupClass", "", groupClasses...)
+	only := c.list("logGroupIdentifiers", groupIdentifierShape)
+	token, limit := c.tokenArgs()
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	if prefix != nil && pattern != nil {
@@ -212,44 +188,31 @@ func (s *Server) describeLogGroups(c *call) (any, *failure) {
 	if !ok {
 		return nil, badParameter("The specified nextToken is invalid.")
 	}
-	out := struct {
-		LogGroups []groupJSON `json:"logGroups"`
-		NextToken string      `json:"nextToken,omitempty"`
-	}{[]groupJSON{}, next}
-	for _, g := range groups {
-		out.LogGroups = append(out.LogGroups, c.showGroup(g))
-	}
-	return out, nil
+	return listing("logGroups", mapped(groups, c.showGroup), "nextToken", next), nil
 }
 
 // tokenArgs reads nextToken and limit.
-func (a *args) tokenArgs() (token string, limit int) {
-	if t := a.opt("nextToken", tokenShape); t != nil {
-		token = *t
-	}
-	return token, a.integer("limit", maxDescribe, 1, maxDescribe)
+func (c *call) tokenArgs() (token string, limit int) {
+	put(&token, c.opt("nextToken", tokenShape))
+	return token, c.integer("limit", maxDescribe, 1, maxDescribe)
 }
 
 func (s *Server) deleteLogGroup(c *call) (any, *failure) {
-	a := c.args()
-	g, f := s.group(c, a, a.need("logGroupName", groupNameShape), false)
+	g, f := s.group(c, c.need("logGroupName", groupNameShape))
 	if f != nil {
 		return nil, f
 	}
 	if g.DeletionProtection {
-		return nil, fail("ValidationException", http.StatusBadRequest, "Deletion protection is enabled on the log group. Disable it first.")
+		return nil, validation("Deletion protection is enabled on the log group. Disable it first.")
 	}
-	s.state.LogGroups = filter(s.state.LogGroups, func(o *LogGroup) bool { return o != g })
+	s.state.LogGroups = without(s.state.LogGroups, g)
 	return nil, nil
 }
 
 func (s *Server) putRetentionPolicy(c *call) (any, *failure) {
-	a := c.args()
-	if !a.has("retentionInDays") {
-		a.missing("retentionInDays")
-	}
-	days := a.integer("retentionInDays", 0, 0, 1<<31-1)
-	g, f := s.group(c, a, a.need("logGroupName", groupNameShape), false)
+	c.require("retentionInDays")
+	days := c.integer("retentionInDays", 0, 0, 1<<31-1)
+	g, f := s.group(c, c.need("logGroupName", groupNameShape))
 	if f != nil {
 		return nil, f
 	}
@@ -264,8 +227,7 @@ func (s *Server) putRetentionPolicy(c *call) (any, *failure) {
 }
 
 func (s *Server) deleteRetentionPolicy(c *call) (any, *failure) {
-	a := c.args()
-	g, f := s.group(c, a, a.need("logGroupName", groupNameShape), false)
+	g, f := s.group(c, c.need("logGroupName", groupNameShape))
 	if f != nil {
 		return nil, f
 	}
@@ -276,92 +238,25 @@ func (s *Server) deleteRetentionPolicy(c *call) (any, *failure) {
 	return nil, nil
 }
 
-// tagged finds the group that a resourceArn names. The ARN has no :* here; the model's pattern does not allow one.
-func (s *Server) tagged(c *call, a *args, read bool) (*LogGroup, *failure) {
-	arn := a.need("resourceArn", tagARNShape)
-	if f := a.failure(); f != nil {
-		return nil, f
-	}
-	if !strings.HasPrefix(arn, "arn:aws:logs:") {
-		return nil, badParameter("The resource ARN %s is not valid.", arn)
-	}
-	return s.group(c, a, c.nameFromARN(arn), read)
-}
-
-func (s *Server) tagLogGroup(c *call) (any, *failure) {
-	a := c.args()
-	if !a.has("tags") {
-		a.missing("tags")
-	}
-	tags := a.tagMap("tags", tagKeyShape, tagValueShape)
-	if a.has("tags") && len(tags) == 0 {
-		a.breaks("tags", "{}", "Member must have length greater than or equal to 1")
-	}
-	g, f := s.tagged(c, a, false)
-	if f != nil {
-		return nil, f
-	}
-	merged := maps.Clone(g.Tags)
-	maps.Copy(merged, tags)
-	if f := c.checkGroupTags(tags, g.arn(), countTags(merged)); f != nil {
-		return nil, f
-	}
-	g.Tags = merged
-	return nil, nil
-}
-
-func (s *Server) untagLogGroup(c *call) (any, *failure) {
-	a := c.args()
-	if !a.has("tagKeys") {
-		a.missing("tagKeys")
-	}
-	keys := a.list("tagKeys", tagKeyShape)
-	if len(keys) > maxGroupTags {
-		a.breaks("tagKeys", fmt.Sprintf("%d keys", len(keys)), fmt.Sprintf("Member must have length less than or equal to %d", maxGroupTags))
-	}
-	g, f := s.tagged(c, a, false)
-	if f != nil {
-		return nil, f
-	}
-	for _, k := range keys {
-		if reserved(k) && !c.stranger {
-			return nil, badParameter("Tag keys that start with aws: are reserved: %s", k)
-		}
-	}
-	for _, k := range keys {
-		delete(g.Tags, k)
-	}
-	return nil, nil
-}
-
-func (s *Server) listLogGroupTags(c *call) (any, *failure) {
-	g, f := s.tagged(c, c.args(), true)
-	if f != nil {
-		return nil, f
-	}
-	return map[string]any{"tags": g.Tags}, nil
-}
-
 // kmsGroup finds the group of AssociateKmsKey and DisassociateKmsKey: exactly one of name and ARN.
-func (s *Server) kmsGroup(c *call, a *args) (*LogGroup, *failure) {
-	name := a.opt("logGroupName", groupNameShape)
-	resource := a.opt("resourceIdentifier", kmsResourceShape)
-	if f := a.failure(); f != nil {
+func (s *Server) kmsGroup(c *call) (*LogGroup, *failure) {
+	name := c.opt("logGroupName", groupNameShape)
+	resource := c.opt("resourceIdentifier", kmsResourceShape)
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	switch {
 	case (name == nil) == (resource == nil):
 		return nil, badParameter("Exactly one of logGroupName and resourceIdentifier must be given.")
 	case name != nil:
-		return s.group(c, a, *name, false)
+		return s.group(c, *name)
 	}
-	return s.group(c, a, c.nameFromARN(strings.TrimSuffix(*resource, ":*")), false)
+	return s.group(c, c.nameFromARN(strings.TrimSuffix(*resource, ":*")))
 }
 
 func (s *Server) associateKmsKey(c *call) (any, *failure) {
-	a := c.args()
-	key := a.need("kmsKeyId", kmsKeyShape)
-	g, f := s.kmsGroup(c, a)
+	key := c.need("kmsKeyId", kmsKeyShape)
+	g, f := s.kmsGroup(c)
 	if f != nil {
 		return nil, f
 	}
@@ -372,11 +267,7 @@ func (s *Server) associateKmsKey(c *call) (any, *failure) {
 	return nil, nil
 }
 
-func (s *Server) disassociateKmsKey(c *call) (any, *failure) {
-	g, f := s.kmsGroup(c, c.args())
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) disassociateKmsKey(c *call, g *LogGroup) (any, *failure) {
 	g.KmsKeyID = ""
 	return nil, nil
 }
@@ -387,8 +278,8 @@ type dataProtectionJSON struct {
 	LastUpdatedTime    int64  `json:"lastUpdatedTime,omitempty"`
 }
 
-func (a *args) showDataProtection(g *LogGroup) dataProtectionJSON {
-	x := dataProtectionJSON{LogGroupIdentifier: a.c.params["logGroupIdentifier"].(string), PolicyDocument: g.DataProtection}
+func (c *call) showDataProtection(g *LogGroup) dataProtectionJSON {
+	x := dataProtectionJSON{LogGroupIdentifier: c.params["logGroupIdentifier"].(string), PolicyDocument: g.DataProtection}
 	if g.DataProtection != "" {
 		x.LastUpdatedTime = g.DataProtectionAt.UnixMilli()
 	}
@@ -396,9 +287,8 @@ func (a *args) showDataProtection(g *LogGroup) dataProtectionJSON {
 }
 
 func (s *Server) putDataProtection(c *call) (any, *failure) {
-	a := c.args()
-	document := a.need("policyDocument", shape{})
-	g, f := s.group(c, a, a.identified(), false)
+	document := c.need("policyDocument", shape{})
+	g, f := s.group(c, c.identified())
 	if f != nil {
 		return nil, f
 	}
@@ -413,22 +303,20 @@ func (s *Server) putDataProtection(c *call) (any, *failure) {
 		return nil, badParameter("Data protection is not available for a log group of class %s.", g.Class)
 	}
 	g.DataProtection, g.DataProtectionStatus, g.DataProtectionAt = document, "ACTIVATED", c.now
-	return a.showDataProtection(g), nil
+	return c.showDataProtection(g), nil
 }
 
 // getDataProtection succeeds for a group without a policy.
 func (s *Server) getDataProtection(c *call) (any, *failure) {
-	a := c.args()
-	g, f := s.group(c, a, a.identified(), true)
+	g, f := s.group(c, c.identified())
 	if f != nil {
 		return nil, f
 	}
-	return a.showDataProtection(g), nil
+	return c.showDataProtection(g), nil
 }
 
 func (s *Server) deleteDataProtection(c *call) (any, *failure) {
-	a := c.args()
-	g, f := s.group(c, a, a.identified(), false)
+	g, f := s.group(c, c.identified())
 	if f != nil {
 		return nil, f
 	}
@@ -439,12 +327,9 @@ func (s *Server) deleteDataProtection(c *call) (any, *failure) {
 }
 
 func (s *Server) putDeletionProtection(c *call) (any, *failure) {
-	a := c.args()
-	if !a.has("deletionProtectionEnabled") {
-		a.missing("deletionProtectionEnabled")
-	}
-	on := a.boolean("deletionProtectionEnabled")
-	g, f := s.group(c, a, a.identified(), false)
+	c.require("deletionProtectionEnabled")
+	on := c.boolean("deletionProtectionEnabled")
+	g, f := s.group(c, c.identified())
 	if f != nil {
 		return nil, f
 	}

@@ -2,8 +2,6 @@ package awssim
 
 import (
 	"encoding/base64"
-	"fmt"
-	"maps"
 	"slices"
 	"strings"
 )
@@ -28,42 +26,11 @@ func page[T any](items []T, key func(T) string, token string, limit int) (out []
 	return items, base64.RawURLEncoding.EncodeToString([]byte("after:" + key(items[limit-1]))), true
 }
 
-func itself(s string) string { return s }
-
-func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
-
-// filter returns the items that keep accepts.
-func filter[T any](items []T, keep func(T) bool) []T {
-	out := []T{}
-	for _, i := range items {
-		if keep(i) {
-			out = append(out, i)
-		}
+// listing is one page of a JSON list. The last page has no token.
+func listing(member string, items any, tokenMember, token string) map[string]any {
+	out := map[string]any{member: items}
+	if token != "" {
+		out[tokenMember] = token
 	}
 	return out
-}
-
-func find[T any](items []*T, is func(*T) bool) *T {
-	if i := slices.IndexFunc(items, is); i >= 0 {
-		return items[i]
-	}
-	return nil
-}
-
-// streamKey orders log streams. For descending order it inverts each byte.
-func streamKey(order string, descending bool) func(*LogStream) string {
-	return func(st *LogStream) string {
-		key := st.Name + "\x00"
-		if order == "LastEventTime" {
-			key = fmt.Sprintf("%020d %s", st.LastEvent, key)
-		}
-		if !descending {
-			return key
-		}
-		b := []byte(key)
-		for i := range b {
-			b[i] = 255 - b[i]
-		}
-		return string(b)
-	}
 }

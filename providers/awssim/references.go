@@ -15,16 +15,16 @@ const remembered = time.Hour
 // refuseReferences refuses a create with a role that cannot be assumed yet, or a deleted parent.
 func (s *Server) refuseReferences(c *call, t *registry.Type, model map[string]any) *failure {
 	for _, path := range models.Of(t.Name).Roles {
-		if arn := models.Text(model, path); strings.HasPrefix(arn, "arn:aws:iam::"+c.account+":role/") && !s.known(c, arn) {
+		if arn := models.Text(model, path); strings.HasPrefix(arn, "arn:aws:iam::"+c.account+":role/") && !s.rolePropagated(c, arn) {
 			return fail("InvalidRequest", 0, "The service is not authorized to assume the provided role: %s", arn)
 		}
 	}
 	for _, gone := range s.state.Resources {
-		if gone.there(c.now) || gone.Account != c.account {
+		if gone.exists(c.now) || gone.Account != c.account {
 			continue
 		}
 		for _, holder := range models.Of(gone.Type).HeldBy {
-			if holder.Name == t.Name && names(model[holder.Value], gone.ID) && s.resource(c, gone.Type, gone.ID) == nil {
+			if holder.Name == t.Name && refersTo(model[holder.Value], gone.ID) && s.resource(c, gone.Type, gone.ID) == nil {
 				return fail("InvalidRequest", 0, "%s %s does not exist", gone.Type, gone.ID)
 			}
 		}
@@ -32,12 +32,12 @@ func (s *Server) refuseReferences(c *call, t *registry.Type, model map[string]an
 	return nil
 }
 
-// known reports whether a role has been there long enough for every service to know it.
-func (s *Server) known(c *call, arn string) bool {
+// rolePropagated reports whether a role has been there long enough for every service to know it.
+func (s *Server) rolePropagated(c *call, arn string) bool {
 	since := c.now.Add(-s.scaled(roleAssumable))
 	return slices.ContainsFunc(s.state.Roles, func(r *Role) bool { return r.ARN == arn && !r.CreatedAt.After(since) }) ||
 		slices.ContainsFunc(s.state.Resources, func(r *Resource) bool {
-			return r.Type == "AWS::IAM::Role" && r.Model["Arn"] == any(arn) && r.there(c.now) && !r.CreatedAt.After(since)
+			return r.Type == "AWS::IAM::Role" && r.Model["Arn"] == any(arn) && r.exists(c.now) && !r.CreatedAt.After(since)
 		})
 }
 

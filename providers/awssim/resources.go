@@ -40,14 +40,14 @@ func (c *call) regionOf(typeName string) string {
 	return c.region
 }
 
-// there reports whether an object is not deleted yet.
-func (r *Resource) there(now time.Time) bool { return r.GoneAt.IsZero() || now.Before(r.GoneAt) }
+// exists reports whether an object is not deleted yet.
+func (r *Resource) exists(now time.Time) bool { return r.GoneAt.IsZero() || now.Before(r.GoneAt) }
 
 // resources returns the caller's objects of a type.
 func (s *Server) resources(c *call, typeName string) []*Resource {
 	region := c.regionOf(typeName)
 	return filter(s.state.Resources, func(r *Resource) bool {
-		return r.Type == typeName && r.Account == c.account && r.Region == region && r.there(c.now)
+		return r.Type == typeName && r.Account == c.account && r.Region == region && r.exists(c.now)
 	})
 }
 
@@ -55,7 +55,7 @@ func (s *Server) resources(c *call, typeName string) []*Resource {
 func (s *Server) resource(c *call, typeName, id string) *Resource {
 	region, folds := c.regionOf(typeName), len(models.Of(typeName).Lower) > 0
 	return find(s.state.Resources, func(r *Resource) bool {
-		return (r.ID == id || folds && strings.EqualFold(r.ID, id)) && r.Type == typeName && r.Account == c.account && r.Region == region && r.there(c.now)
+		return (r.ID == id || folds && strings.EqualFold(r.ID, id)) && r.Type == typeName && r.Account == c.account && r.Region == region && r.exists(c.now)
 	})
 }
 
@@ -64,7 +64,7 @@ func (s *Server) makeResource(c *call, t *registry.Type, model map[string]any) (
 	models.Complete(t, model, c.place())
 	r := &Resource{Birth: c.born(), Account: c.account, Region: c.regionOf(t.Name), Type: t.Name, Model: model}
 	r.ID = models.Identifier(t, models.Shown(t, model))
-	if s.structured(c, t.Name, r.ID) {
+	if s.hasDedicated(c, t.Name, r.ID) {
 		return r, fail("AlreadyExists", 0, "Resource of type '%s' with identifier '%s' already exists.", t.Name, r.ID)
 	}
 	unique := models.Of(t.Name).Unique
@@ -77,7 +77,7 @@ func (s *Server) makeResource(c *call, t *registry.Type, model map[string]any) (
 		})
 		switch {
 		case !same:
-		case other.there(c.now):
+		case other.exists(c.now):
 			return other, fail("AlreadyExists", 0, "Resource of type '%s' with identifier '%s' already exists.", t.Name, other.ID)
 		case c.now.Before(other.GoneAt.Add(s.scaled(nameCooldown[t.Name]))):
 			return nil, fail("InvalidRequest", 0, "The name of '%s' was deleted recently, or is scheduled for deletion, and cannot be used again yet.", other.ID)
@@ -92,8 +92,8 @@ func (c *call) place() models.Place {
 	return models.Place{Account: c.account, Region: c.region, Now: c.now}
 }
 
-// structured reports whether an object with a dedicated struct has that name.
-func (s *Server) structured(c *call, typeName, id string) bool {
+// hasDedicated reports whether an object with a dedicated struct has that name.
+func (s *Server) hasDedicated(c *call, typeName, id string) bool {
 	switch typeName {
 	case "AWS::IAM::Role":
 		return s.findRole(c.account, id) != nil
@@ -113,8 +113,8 @@ func (s *Server) structured(c *call, typeName, id string) bool {
 	return false
 }
 
-// hold creates an object through the service's own API. exists is the error for a duplicate.
-func (s *Server) hold(c *call, typeName string, model map[string]any, exists *failure) (*Resource, *failure) {
+// createModel creates an object through the service's own API. exists is the error for a duplicate.
+func (s *Server) createModel(c *call, typeName string, model map[string]any, exists *failure) (*Resource, *failure) {
 	r, f := s.makeResource(c, typeOf(typeName), model)
 	if f != nil && f.Code == "AlreadyExists" {
 		return r, exists
@@ -134,7 +134,7 @@ func (s *Server) seen(c *call, typeName, id string) *Resource {
 func (s *Server) dropResource(c *call, r *Resource, at time.Time) *failure {
 	for _, holder := range models.Of(r.Type).HeldBy {
 		for _, other := range s.state.Resources {
-			if other != r && other.Type == holder.Name && other.Account == r.Account && other.there(c.now) && names(other.Model[holder.Value], r.ID) {
+			if other != r && other.Type == holder.Name && other.Account == r.Account && other.exists(c.now) && refersTo(other.Model[holder.Value], r.ID) {
 				return fail("InvalidRequest", 0, "resource %s has a dependent object: %s %s", r.ID, other.Type, other.ID)
 			}
 		}
@@ -144,7 +144,7 @@ func (s *Server) dropResource(c *call, r *Resource, at time.Time) *failure {
 	}
 	r.GoneAt = at
 	for _, other := range s.state.Resources {
-		if s.livesIn(other, r) && other.there(at) {
+		if s.livesIn(other, r) && other.exists(at) {
 			other.GoneAt = at
 		}
 	}
@@ -164,16 +164,16 @@ func (s *Server) livesIn(child, parent *Resource) bool {
 	return models.Text(child.Model, t.Identifier[0]) == parent.ID && slices.Contains(strings.Split(child.ID, "|"), parent.ID)
 }
 
-// names reports whether a property's value names an object, by its ID or as the last part of an ARN.
-func names(value any, id string) bool {
+// refersTo reports whether a property's value names an object, by its ID or as the last part of an ARN.
+func refersTo(value any, id string) bool {
 	switch v := value.(type) {
 	case string:
 		return v == id || strings.HasSuffix(v, "/"+id) || strings.HasSuffix(v, ":"+id) || strings.HasSuffix(id, "/"+v)
 	case []any:
-		return slices.ContainsFunc(v, func(e any) bool { return names(e, id) })
+		return slices.ContainsFunc(v, func(e any) bool { return refersTo(e, id) })
 	case map[string]any:
 		for _, e := range v {
-			if names(e, id) {
+			if refersTo(e, id) {
 				return true
 			}
 		}
@@ -184,6 +184,40 @@ func names(value any, id string) bool {
 // pruneDeleted forgets deleted objects once neither their names nor references to them matter.
 func (s *Server) pruneDeleted(now time.Time) {
 	s.state.Resources = slices.DeleteFunc(s.state.Resources, func(r *Resource) bool {
-		return !r.there(now) && !now.Before(r.GoneAt.Add(max(s.scaled(nameCooldown[r.Type]), remembered)))
+		return !r.exists(now) && !now.Before(r.GoneAt.Add(max(s.scaled(nameCooldown[r.Type]), remembered)))
 	})
+}
+
+// visible returns the caller's objects of a type that reads see already.
+func (s *Server) visible(c *call, typeName string) []*Resource {
+	return filter(s.resources(c, typeName), func(r *Resource) bool { return c.sees(r.Birth) })
+}
+
+// startWork puts an object into a passing state, such as "Creating".
+func (s *Server) startWork(c *call, r *Resource, state string, d time.Duration) {
+	r.Parts = properties{"Doing": state, "Until": c.now.Add(s.scaled(d)).Format(time.RFC3339Nano)}
+}
+
+// pendingWork returns the state of startWork while it lasts, else "".
+func (r *Resource) pendingWork(now time.Time) string {
+	if until, err := time.Parse(time.RFC3339Nano, models.Text(r.Parts, "Until")); err != nil || !now.Before(until) {
+		return ""
+	}
+	return models.Text(r.Parts, "Doing")
+}
+
+// store creates an object that keeps what was sent in Parts. It reports false if the ID exists.
+func (s *Server) store(c *call, typeName, id string, sent map[string]any) (*Resource, bool) {
+	if known := s.resource(c, typeName, id); known != nil {
+		return known, false
+	}
+	r := &Resource{Birth: c.born(), Account: c.account, Region: c.regionOf(typeName), Type: typeName, ID: id, Model: properties{}, Parts: sent}
+	s.state.Resources = append(s.state.Resources, r)
+	return r, true
+}
+
+// typeOf returns the facts of a registry type, nil for a type that does not exist.
+func typeOf(name string) *registry.Type {
+	t, _ := registry.Lookup(name)
+	return t
 }

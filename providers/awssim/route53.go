@@ -16,7 +16,7 @@ const (
 	dnsDelay = 200 * time.Millisecond // until all name servers have a change; at AWS it is up to a minute
 )
 
-var zoneRoutes = []lambdaRoute{
+var zoneRoutes = []restRoute{
 	{"POST", "2013-04-01/hostedzone", "CreateHostedZone", 0},
 	{"GET", "2013-04-01/hostedzone/{Id}", "GetHostedZone", 0},
 	{"DELETE", "2013-04-01/hostedzone/{Id}", "DeleteHostedZone", 0},
@@ -30,18 +30,18 @@ func zoneOperations() []operation {
 	id := []string{"Id"}
 	return []operation{
 		{"CreateHostedZone", []string{"Name"}, (*Server).createZone},
-		{"GetHostedZone", id, (*Server).getZone},
-		{"DeleteHostedZone", id, (*Server).deleteZone},
+		{"GetHostedZone", id, on((*Server).zone, (*Server).getZone)},
+		{"DeleteHostedZone", id, on((*Server).zone, (*Server).deleteZone)},
 		{"ListHostedZonesByName", nil, (*Server).listZones},
-		{"ListResourceRecordSets", id, (*Server).listRecords},
-		{"ChangeResourceRecordSets", id, (*Server).changeRecords},
+		{"ListResourceRecordSets", id, on((*Server).zone, (*Server).listRecords)},
+		{"ChangeResourceRecordSets", id, on((*Server).zone, (*Server).changeRecords)},
 		{"GetChange", id, (*Server).getChange},
 	}
 }
 
 func (s *Server) zone(c *call) (*Resource, *failure) {
 	id := strings.TrimPrefix(c.str("Id"), "/hostedzone/")
-	if r := s.resource(c, zoneType, id); r != nil && (c.changes || c.sees(r.Birth)) {
+	if r := s.resource(c, zoneType, id); r != nil && c.finds(r.Birth) {
 		return r, nil
 	}
 	return nil, notFound("NoSuchHostedZone", "No hosted zone found with ID: %s", id)
@@ -52,13 +52,12 @@ func showZone(r *Resource) tree {
 }
 
 func (s *Server) createZone(c *call) (any, *failure) {
-	a := c.args()
-	name := a.need("Name", shape{min: 1, max: 1024})
-	a.need("CallerReference", shape{min: 1, max: 128})
-	if f := a.failure(); f != nil {
+	name := c.need("Name", shape{min: 1, max: 1024})
+	c.need("CallerReference", shape{min: 1, max: 128})
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
-	r, f := s.hold(c, zoneType, map[string]any{"Name": name}, nil)
+	r, f := s.createModel(c, zoneType, map[string]any{"Name": name}, nil)
 	if f != nil {
 		return nil, f
 	}
@@ -66,21 +65,13 @@ func (s *Server) createZone(c *call) (any, *failure) {
 		body: tree{"HostedZone": showZone(r), "ChangeInfo": changeInfo(c, "C"+randomID(roleIDAlphabet, 20), c.now, "PENDING"), "DelegationSet": tree{"NameServers": list{"NameServer", anyList(texts(r.Model["NameServers"]))}}}}, nil
 }
 
-func (s *Server) getZone(c *call) (any, *failure) {
-	r, f := s.zone(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) getZone(c *call, r *Resource) (any, *failure) {
 	return reply{root: "GetHostedZoneResponse", body: tree{"HostedZone": showZone(r), "DelegationSet": tree{"NameServers": list{"NameServer", anyList(texts(r.Model["NameServers"]))}}}}, nil
 }
 
-func (s *Server) deleteZone(c *call) (any, *failure) {
-	r, f := s.zone(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) deleteZone(c *call, r *Resource) (any, *failure) {
 	if s.dropResource(c, r, c.now) != nil {
-		return nil, fail("HostedZoneNotEmpty", http.StatusBadRequest, "The specified hosted zone contains non-required resource record sets and so cannot be deleted.")
+		return nil, reject("HostedZoneNotEmpty", "The specified hosted zone contains non-required resource record sets and so cannot be deleted.")
 	}
 	return reply{root: "DeleteHostedZoneResponse", body: tree{"ChangeInfo": changeInfo(c, "C"+randomID(roleIDAlphabet, 20), c.now, "PENDING")}}, nil
 }
@@ -117,19 +108,15 @@ func recordID(zone string, record map[string]any) string {
 }
 
 func badBatch(format string, args ...any) *failure {
-	return fail("InvalidChangeBatch", http.StatusBadRequest, "["+format+"]", args...)
+	return reject("InvalidChangeBatch", "["+format+"]", args...)
 }
 
 // changeRecords carries out a batch atomically.
-func (s *Server) changeRecords(c *call) (any, *failure) {
-	zone, f := s.zone(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) changeRecords(c *call, zone *Resource) (any, *failure) {
 	batch, _ := c.params["ChangeBatch"].(map[string]any)
 	changes := several(batch["Changes"], "Change")
 	if len(changes) == 0 {
-		return nil, fail("InvalidInput", http.StatusBadRequest, "1 validation error detected: Value null at 'changeBatch.changes' failed to satisfy constraint")
+		return nil, reject("InvalidInput", "1 validation error detected: Value null at 'changeBatch.changes' failed to satisfy constraint")
 	}
 	records := map[string]*Resource{}
 	for _, r := range s.resources(c, recordType) {
@@ -163,7 +150,7 @@ func (s *Server) changeRecord(c *call, zone *Resource, records map[string]*Resou
 		return badBatch("RRSet with DNS name %s is not permitted in zone %s", name, suffix)
 	}
 	if wanted["AliasTarget"] == nil && (wanted["TTL"] == nil || wanted["ResourceRecords"] == nil) {
-		return fail("InvalidInput", http.StatusBadRequest, "Invalid request: Expected exactly one of [AliasTarget, all of [TTL, and ResourceRecords], or TrafficPolicyInstanceId], but found none in Change with [Action=%s, Name=%s, Type=%s, SetIdentifier=null]",
+		return reject("InvalidInput", "Invalid request: Expected exactly one of [AliasTarget, all of [TTL, and ResourceRecords], or TrafficPolicyInstanceId], but found none in Change with [Action=%s, Name=%s, Type=%s, SetIdentifier=null]",
 			models.Text(change, "Action"), name, kind)
 	}
 	id := recordID(zone.ID, wanted)
@@ -211,11 +198,7 @@ func (s *Server) getChange(c *call) (any, *failure) {
 }
 
 // listRecords starts at a name and type and continues past them. Every zone has NS and SOA records.
-func (s *Server) listRecords(c *call) (any, *failure) {
-	zone, f := s.zone(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) listRecords(c *call, zone *Resource) (any, *failure) {
 	name := models.Text(zone.Model, "Name")
 	shown := []tree{{"Name": name, "Type": "NS", "TTL": 172800, "ResourceRecords": list{"ResourceRecord", valuesXML(texts(zone.Model["NameServers"]))}},
 		{"Name": name, "Type": "SOA", "TTL": 900, "ResourceRecords": list{"ResourceRecord", valuesXML([]string{"ns-1.awsdns-1.com. awsdns-hostmaster.amazon.com. 1 7200 900 1209600 86400"})}}}

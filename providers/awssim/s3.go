@@ -48,9 +48,9 @@ func bucketOperations() []operation {
 	out := []operation{
 		{"ListBuckets", nil, (*Server).listBuckets},
 		{"CreateBucket", bucket, (*Server).createBucket},
-		{"HeadBucket", bucket, (*Server).headBucket},
-		{"GetBucketLocation", bucket, (*Server).getBucketLocation},
-		{"DeleteBucket", bucket, (*Server).deleteBucket},
+		{"HeadBucket", bucket, on((*Server).bucket, (*Server).headBucket)},
+		{"GetBucketLocation", bucket, on((*Server).bucket, (*Server).getBucketLocation)},
+		{"DeleteBucket", bucket, on((*Server).bucket, (*Server).deleteBucket)},
 	}
 	for word, part := range bucketParts {
 		out = append(out,
@@ -63,7 +63,7 @@ func bucketOperations() []operation {
 
 // anyBucket finds a bucket of any account: their names are global.
 func (s *Server) anyBucket(c *call, name string) *Resource {
-	return find(s.state.Resources, func(r *Resource) bool { return r.Type == bucketType && r.ID == name && r.there(c.now) })
+	return find(s.state.Resources, func(r *Resource) bool { return r.Type == bucketType && r.ID == name && r.exists(c.now) })
 }
 
 func (s *Server) bucket(c *call) (*Resource, *failure) {
@@ -72,7 +72,7 @@ func (s *Server) bucket(c *call) (*Resource, *failure) {
 	}
 	r := s.anyBucket(c, c.str("Bucket"))
 	switch {
-	case r == nil || !c.sees(r.Birth) && !c.changes:
+	case r == nil || !c.finds(r.Birth):
 		return nil, notFound("NoSuchBucket", "The specified bucket does not exist")
 	case r.Account != c.account:
 		return nil, fail("AccessDenied", http.StatusForbidden, "Access Denied")
@@ -93,7 +93,7 @@ var bucketNameShape = newShape(3, 63, `[a-z0-9][a-z0-9.-]*[a-z0-9]`)
 func (s *Server) createBucket(c *call) (any, *failure) {
 	name := c.str("Bucket")
 	if len(name) < bucketNameShape.min || len(name) > bucketNameShape.max || !bucketNameShape.re().MatchString(name) {
-		return nil, fail("InvalidBucketName", http.StatusBadRequest, "The specified bucket is not valid.")
+		return nil, reject("InvalidBucketName", "The specified bucket is not valid.")
 	}
 	sent := map[string]any{}
 	if c.str("Body") != "" {
@@ -103,7 +103,7 @@ func (s *Server) createBucket(c *call) (any, *failure) {
 		}
 	}
 	if at := orText(sent["LocationConstraint"], "us-east-1"); at != c.region {
-		return nil, fail("IllegalLocationConstraintException", http.StatusBadRequest,
+		return nil, reject("IllegalLocationConstraintException",
 			"The %s location constraint is incompatible for the region specific endpoint this request was sent to.", at)
 	}
 	if r := s.anyBucket(c, name); r != nil {
@@ -115,7 +115,7 @@ func (s *Server) createBucket(c *call) (any, *failure) {
 		}
 		return reply{header: map[string]string{"Location": "/" + name}}, nil
 	}
-	r, f := s.hold(c, bucketType, map[string]any{"BucketName": name}, nil)
+	r, f := s.createModel(c, bucketType, map[string]any{"BucketName": name}, nil)
 	if f != nil {
 		return nil, f
 	}
@@ -129,22 +129,14 @@ func (s *Server) createBucket(c *call) (any, *failure) {
 }
 
 func malformedXML() *failure {
-	return fail("MalformedXML", http.StatusBadRequest, "The XML you provided was not well-formed or did not validate against our published schema")
+	return reject("MalformedXML", "The XML you provided was not well-formed or did not validate against our published schema")
 }
 
-func (s *Server) headBucket(c *call) (any, *failure) {
-	r, f := s.bucket(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) headBucket(c *call, r *Resource) (any, *failure) {
 	return reply{header: map[string]string{"X-Amz-Bucket-Region": r.Region}}, nil
 }
 
-func (s *Server) getBucketLocation(c *call) (any, *failure) {
-	r, f := s.bucket(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) getBucketLocation(c *call, r *Resource) (any, *failure) {
 	at := strings.TrimPrefix(r.Region, "us-east-1") // which has no name here
 	return reply{raw: []byte(`<LocationConstraint xmlns="` + s3Namespace + `">` + at + `</LocationConstraint>`)}, nil
 }
@@ -152,18 +144,14 @@ func (s *Server) getBucketLocation(c *call) (any, *failure) {
 func (s *Server) listBuckets(c *call) (any, *failure) {
 	var buckets []any
 	for _, r := range s.state.Resources {
-		if r.Type == bucketType && r.Account == c.account && r.there(c.now) && c.sees(r.Birth) {
+		if r.Type == bucketType && r.Account == c.account && r.exists(c.now) && c.sees(r.Birth) {
 			buckets = append(buckets, tree{"Name": r.ID, "BucketRegion": r.Region, "CreationDate": r.CreatedAt.UTC().Format(time.RFC3339)})
 		}
 	}
 	return reply{root: "ListAllMyBucketsResult", body: tree{"Owner": tree{"ID": c.account}, "Buckets": list{"Bucket", buckets}}}, nil
 }
 
-func (s *Server) deleteBucket(c *call) (any, *failure) {
-	r, f := s.bucket(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) deleteBucket(c *call, r *Resource) (any, *failure) {
 	if len(objectKeys(r)) > 0 {
 		return nil, fail("BucketNotEmpty", http.StatusConflict, "The bucket you tried to delete is not empty")
 	}
@@ -183,9 +171,9 @@ func (s *Server) putPart(c *call, word string) (any, *failure) {
 	body := c.str("Body")
 	if word == "policy" {
 		if _, err := models.Decode(body); err != nil {
-			return nil, fail("MalformedPolicy", http.StatusBadRequest, "Policies must be valid JSON and the first byte must be '{'")
+			return nil, reject("MalformedPolicy", "Policies must be valid JSON and the first byte must be '{'")
 		}
-		if blocked, _ := r.part("publicAccessBlock"); open(body) && strings.Contains(blocked, "<BlockPublicPolicy>true<") {
+		if blocked, _ := r.part("publicAccessBlock"); isPublic(body) && strings.Contains(blocked, "<BlockPublicPolicy>true<") {
 			return nil, fail("AccessDenied", http.StatusForbidden,
 				"Access Denied because public policies are prevented by the BlockPublicPolicy setting in S3 Block Public Access.")
 		}
@@ -193,7 +181,7 @@ func (s *Server) putPart(c *call, word string) (any, *failure) {
 		return reply{status: http.StatusNoContent}, nil
 	}
 	if owner, _ := r.part("ownershipControls"); word == "acl" && strings.Contains(owner, "BucketOwnerEnforced") {
-		return nil, fail("AccessControlListNotSupported", http.StatusBadRequest, "The bucket does not allow ACLs")
+		return nil, reject("AccessControlListNotSupported", "The bucket does not allow ACLs")
 	}
 	sent, err := readXML([]byte(body))
 	if err != nil && word != "acl" { // it may be in a header
@@ -248,8 +236,8 @@ func (r *Resource) part(word string) (string, bool) {
 	return first, ok && r.Parts["no "+word] == nil
 }
 
-// open reports whether a policy lets everyone in, without a condition.
-func open(policy string) bool {
+// isPublic reports whether a policy lets everyone in, without a condition.
+func isPublic(policy string) bool {
 	_, statements, f := parsePolicy(policy)
 	return f == nil && slices.ContainsFunc(statements, func(st statement) bool {
 		return string(st["Effect"]) == `"Allow"` && st["Condition"] == nil && slices.Contains([]string{`"*"`, `{"AWS":"*"}`}, string(st["Principal"]))

@@ -17,13 +17,13 @@ import (
 func objectOperations() []operation {
 	key := []string{"Key", "Bucket"}
 	return []operation{
-		{"PutObject", key, (*Server).putObject},
-		{"GetObject", key, (*Server).getObject},
-		{"HeadObject", key, (*Server).getObject},
-		{"DeleteObject", key, (*Server).deleteObject},
-		{"DeleteObjects", key, (*Server).deleteObjects},
-		{"ListObjectsV2", key, (*Server).listObjects},
-		{"ListObjectVersions", key, (*Server).listVersions},
+		{"PutObject", key, on((*Server).bucket, (*Server).putObject)},
+		{"GetObject", key, on((*Server).bucket, (*Server).getObject)},
+		{"HeadObject", key, on((*Server).bucket, (*Server).getObject)},
+		{"DeleteObject", key, on((*Server).bucket, (*Server).deleteObject)},
+		{"DeleteObjects", key, on((*Server).bucket, (*Server).deleteObjects)},
+		{"ListObjectsV2", key, on((*Server).bucket, (*Server).listObjects)},
+		{"ListObjectVersions", key, on((*Server).bucket, (*Server).listVersions)},
 	}
 }
 
@@ -115,17 +115,13 @@ func expiredURL(c *call) *failure {
 	return nil
 }
 
-func (s *Server) putObject(c *call) (any, *failure) {
-	r, f := s.bucket(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) putObject(c *call, r *Resource) (any, *failure) {
 	if f := r.checkPutConditions(c); f != nil {
 		return nil, f
 	}
 	body := []byte(c.str("Body"))
 	if want, sum := c.str("X-Amz-Checksum-Sha256"), sha256.Sum256(body); want != "" && want != base64.StdEncoding.EncodeToString(sum[:]) {
-		return nil, fail("BadDigest", http.StatusBadRequest, "The SHA256 you specified did not match the calculated checksum.")
+		return nil, reject("BadDigest", "The SHA256 you specified did not match the calculated checksum.")
 	}
 	sum := md5.Sum(body)
 	v := objectVersion{"Body": base64.StdEncoding.EncodeToString(body), "ETag": `"` + hex.EncodeToString(sum[:]) + `"`, "Size": len(body),
@@ -154,11 +150,7 @@ func (v objectVersion) header() map[string]string {
 	return header
 }
 
-func (s *Server) getObject(c *call) (any, *failure) {
-	r, f := s.bucket(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) getObject(c *call, r *Resource) (any, *failure) {
 	v, ok := r.object(c.str("Key"), c.str("Versionid"))
 	if !ok && c.str("Versionid") != "" {
 		return nil, notFound("NoSuchVersion", "The specified version does not exist.")
@@ -173,20 +165,12 @@ func (s *Server) getObject(c *call) (any, *failure) {
 	return reply{raw: body, header: header}, nil
 }
 
-func (s *Server) deleteObject(c *call) (any, *failure) {
-	r, f := s.bucket(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) deleteObject(c *call, r *Resource) (any, *failure) {
 	r.removeObject(c, c.str("Key"), c.str("Versionid"))
 	return reply{status: http.StatusNoContent}, nil
 }
 
-func (s *Server) deleteObjects(c *call) (any, *failure) {
-	r, f := s.bucket(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) deleteObjects(c *call, r *Resource) (any, *failure) {
 	sent, err := readXML([]byte(c.str("Body")))
 	objects := several(sent, "Object")
 	if err != nil || len(objects) == 0 || len(objects) > maxKeys {
@@ -212,18 +196,14 @@ func (v objectVersion) listed(key string) tree {
 	return tree{"Key": key, "Size": v["Size"], "ETag": v["ETag"], "LastModified": v["At"], "StorageClass": "STANDARD"}
 }
 
-func (s *Server) listObjects(c *call) (any, *failure) {
-	r, f := s.bucket(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) listObjects(c *call, r *Resource) (any, *failure) {
 	keys := filter(objectKeys(r), func(key string) bool {
 		_, exists := r.object(key, "")
 		return exists && strings.HasPrefix(key, c.str("Prefix"))
 	})
 	keys, next, ok := page(keys, itself, c.str("Continuation-Token"), pageSize(c))
 	if !ok {
-		return nil, fail("InvalidArgument", http.StatusBadRequest, "The continuation token provided is incorrect")
+		return nil, reject("InvalidArgument", "The continuation token provided is incorrect")
 	}
 	var found flat
 	for _, key := range keys {
@@ -237,11 +217,7 @@ func (s *Server) listObjects(c *call) (any, *failure) {
 	return reply{root: "ListBucketResult", body: body}, nil
 }
 
-func (s *Server) listVersions(c *call) (any, *failure) {
-	r, f := s.bucket(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) listVersions(c *call, r *Resource) (any, *failure) {
 	all, size := versionsAfter(r, c.str("Prefix"), c.str("Key-Marker"), c.str("Version-Id-Marker")), pageSize(c)
 	body := tree{"Name": r.ID, "IsTruncated": len(all) > size}
 	if len(all) > size {

@@ -2,7 +2,6 @@ package awssim
 
 import (
 	"encoding/json"
-	"net/http"
 
 	"reclaim/providers/awssim/models"
 )
@@ -17,9 +16,8 @@ func secretOperations() []operation {
 }
 
 func (s *Server) createSecret(c *call) (any, *failure) {
-	a := c.args()
-	name := a.need("Name", newShape(1, 512, `[A-Za-z0-9/_+=.@-]+`))
-	if f := a.failure(); f != nil {
+	name := c.need("Name", newShape(1, 512, `[A-Za-z0-9/_+=.@-]+`))
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	model := map[string]any{"Name": name}
@@ -29,7 +27,7 @@ func (s *Server) createSecret(c *call) (any, *failure) {
 	if tags, ok := c.params["Tags"]; ok {
 		model["Tags"] = tags
 	}
-	r, f := s.hold(c, secretType, model, fail("ResourceExistsException", http.StatusBadRequest, "The operation failed because the secret %s already exists.", name))
+	r, f := s.createModel(c, secretType, model, reject("ResourceExistsException", "The operation failed because the secret %s already exists.", name))
 	if f != nil {
 		return nil, f
 	}
@@ -38,23 +36,22 @@ func (s *Server) createSecret(c *call) (any, *failure) {
 
 // getSecretValue finds a secret by its name, its ARN, or its ARN without the random end.
 func (s *Server) getSecretValue(c *call) (any, *failure) {
-	a := c.args()
-	id := a.need("SecretId", newShape(1, 2048, `.+`))
-	if f := a.failure(); f != nil {
+	id := c.need("SecretId", newShape(1, 2048, `.+`))
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	r := find(s.resources(c, secretType), func(r *Resource) bool {
 		return c.sees(r.Birth) && (r.ID == id || models.Text(r.Model, "Name") == id || len(r.ID) > 7 && r.ID[:len(r.ID)-7] == id)
 	})
 	if r == nil {
-		return nil, fail("ResourceNotFoundException", http.StatusBadRequest, "Secrets Manager can't find the specified secret.")
+		return nil, noResource("Secrets Manager can't find the specified secret.")
 	}
 	if r.Model["SecretString"] == nil && r.Model["GenerateSecretString"] != nil {
 		r.Model["SecretString"] = generated(r.Model["GenerateSecretString"])
 	}
 	value, ok := r.Model["SecretString"].(string)
 	if !ok {
-		return nil, fail("ResourceNotFoundException", http.StatusBadRequest, "Secrets Manager can't find the specified secret value for staging label: AWSCURRENT")
+		return nil, noResource("Secrets Manager can't find the specified secret value for staging label: AWSCURRENT")
 	}
 	return map[string]any{"ARN": r.ID, "Name": r.Model["Name"], "SecretString": value, "VersionStages": []string{"AWSCURRENT"},
 		"VersionId": requestID(), "CreatedDate": seconds(r.CreatedAt)}, nil

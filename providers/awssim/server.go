@@ -11,6 +11,7 @@
 package awssim
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/hex"
@@ -67,18 +68,12 @@ type Server struct {
 
 // New creates a simulated cloud and loads its state file, if there is one. A state file of another version is an error.
 func New(cfg Config) (*Server, error) {
-	if cfg.Account == "" {
-		cfg.Account = "123456789012"
-	}
+	cfg.Account = cmp.Or(cfg.Account, "123456789012")
 	if !accountShape().MatchString(cfg.Account) {
 		return nil, fmt.Errorf("start simulated cloud: account %q is not 12 digits", cfg.Account)
 	}
-	if cfg.Region == "" {
-		cfg.Region = "eu-west-1"
-	}
-	if cfg.Scale == 0 {
-		cfg.Scale = 1
-	}
+	cfg.Region = cmp.Or(cfg.Region, "eu-west-1")
+	cfg.Scale = cmp.Or(cfg.Scale, 1)
 	if cfg.Now == nil {
 		cfg.Now = time.Now
 	}
@@ -154,7 +149,7 @@ func (s *Server) handle(x *exchange) answer {
 	a := s.outcome(x)
 	x.entry.Answered = !a.drop
 	x.entry.Status = a.status
-	s.put(x.entry)
+	s.record(x.entry)
 	return a
 }
 

@@ -113,10 +113,10 @@ func TestWhatReachesNoOperationIsRefusedInTheServicesOwnWords(t *testing.T) {
 		"an unknown Logs operation":    {testRequest(t, "POST", url+"/", "logs", "{}", target("Explode")), 400, `"__type":"UnknownOperationException"`},
 		"an unknown path":              {testRequest(t, "GET", url+"/v2/apis/x/explode", "apigateway", "", nil), 404, "No operation"},
 		"Logs with a body of no JSON":  {testRequest(t, "POST", url+"/", "logs", "<x>", target("CreateLogGroup")), 400, `"__type":"SerializationException"`},
-		"an API with a body of a list": {testRequest(t, "POST", url+"/v2/apis", "apigateway", "[]", nil), 400, "Invalid request body"},
+		"an API with a body of a list": {testRequest(t, "POST", url+"/v2/apis", "apigateway", "[]", nil), 400, "BadRequestException"},
 		"a body over 10 MiB":           {testRequest(t, "POST", url+"/", "logs", strings.Repeat("x", maxBody+1), target("CreateLogGroup")), 413, "RequestEntityTooLarge"},
 		"a form nested without end":    {testRequest(t, "POST", url+"/", "iam", "Action=GetRole&Version=2010-05-08&"+strings.Repeat("a.", 9)+"b=c", form), 400, "ValidationError"},
-		"a required member missing":    {testRequest(t, "POST", url+"/", "logs", "{}", target("CreateLogGroup")), 400, "Member must not be null"},
+		"a required member missing":    {testRequest(t, "POST", url+"/", "logs", "{}", target("CreateLogGroup")), 400, "ValidationException"},
 		"a member of another type":     {testRequest(t, "POST", url+"/", "logs", `{"logGroupName":7}`, target("CreateLogGroup")), 400, "InvalidParameterException"},
 	}
 	for claim, c := range cases {

@@ -1,6 +1,9 @@
 package awssim
 
-import "net/http"
+import (
+	"unicode"
+	"unicode/utf8"
+)
 
 // service is all that the server needs to know to serve one of AWS's services.
 type service struct {
@@ -18,11 +21,11 @@ var services map[string]service
 func init() { // an initializer would be cyclic, because faults look up operations
 	services = map[string]service{
 		"apigateway": {common: apigatewayErrors, invalid: "BadRequestException", lowerCase: true,
-			wire: restWire{},
+			wire: restWire{"apigateway", gatewayRoutes},
 			operations: table(apiOperations(), integrationOperations(), routeOperations(), authorizerOperations(), stageOperations(),
 				deploymentOperations())},
 		"appsync": {common: lambdaErrors, lowerCase: true,
-			wire:       lambdaWire{"appsync", graphRoutes},
+			wire:       restWire{"appsync", graphRoutes},
 			operations: table(graphOperations())},
 		"budgets": {common: jsonErrors, invalid: "InvalidParameterException",
 			wire:       jsonWire{service: "budgets", prefix: "AWSBudgetServiceGateway."},
@@ -43,7 +46,7 @@ func init() { // an initializer would be cyclic, because faults look up operatio
 			wire:       jsonWire{service: "config", prefix: "StarlingDoveService."},
 			operations: table(recorderOperations())},
 		"dlm": {common: lambdaErrors, invalid: "InvalidRequestException",
-			wire:       lambdaWire{"dlm", lifecycleRoutes},
+			wire:       restWire{"dlm", lifecycleRoutes},
 			operations: table(lifecycleOperations())},
 		"dynamodb": {common: dynamodbErrors, tagList: true,
 			wire:       dynamoWire{},
@@ -55,7 +58,7 @@ func init() { // an initializer would be cyclic, because faults look up operatio
 			wire:       jsonWire{service: "ecr", prefix: "AmazonEC2ContainerRegistry_V20150921."},
 			operations: table(imageOperations())},
 		"es": {common: lambdaErrors,
-			wire:       lambdaWire{"es", domainRoutes},
+			wire:       restWire{"es", domainRoutes},
 			operations: table(domainOperations())},
 		"events": {common: eventsErrors, tagList: true,
 			wire:       jsonWire{service: "events", prefix: eventsTarget},
@@ -70,7 +73,7 @@ func init() { // an initializer would be cyclic, because faults look up operatio
 			wire:       jsonWire{service: "kinesis", prefix: "Kinesis_20131202."},
 			operations: table(streamOperations())},
 		"lambda": {common: lambdaErrors,
-			wire:       lambdaWire{"lambda", lambdaRoutes},
+			wire:       restWire{"lambda", lambdaRoutes},
 			operations: table(functionOperations(), settingOperations(), permissionOperations(), mappingOperations())},
 		"logs": {common: jsonErrors, invalid: "InvalidParameterException", lowerCase: true,
 			wire:       jsonWire{service: "logs", prefix: "Logs_20140328."},
@@ -118,16 +121,11 @@ func table(parts ...[]operation) map[string]operation {
 	return out
 }
 
-// born returns the Birth of an object that this call creates.
-func (c *call) born() Birth {
-	return Birth{CreatedAt: c.now, VisibleAt: c.now.Add(c.lag), MadeBy: c.n}
-}
-
-// sees reports whether a read sees an object yet.
-func (c *call) sees(b Birth) bool {
-	return !c.now.Before(b.VisibleAt) && !(c.lag > 0 && c.now.Before(b.CreatedAt.Add(c.lag)))
-}
-
-func notFound(code, format string, args ...any) *failure {
-	return fail(code, http.StatusNotFound, format, args...)
+// member spells the first letter of a name as the service does.
+func (s service) member(name string) string {
+	first, size := utf8.DecodeRuneInString(name)
+	if s.lowerCase {
+		return string(unicode.ToLower(first)) + name[size:]
+	}
+	return string(unicode.ToUpper(first)) + name[size:]
 }

@@ -1,22 +1,20 @@
 package awssim
 
 import (
-	"net/http"
 	"slices"
 
 	"reclaim/providers/awssim/models"
 )
 
 const (
-	ruleSetType     = "AWS::SES::ReceiptRuleSet"
-	receiptRuleType = "AWS::SES::ReceiptRule"
+	ruleSetType = "AWS::SES::ReceiptRuleSet"
 )
 
 func receiptOperations() []operation {
 	set := []string{"RuleSetName"}
 	return []operation{
 		{"CreateReceiptRuleSet", set, (*Server).createRuleSet},
-		{"DescribeReceiptRuleSet", set, (*Server).describeRuleSet},
+		{"DescribeReceiptRuleSet", set, on((*Server).ruleSet, (*Server).describeRuleSet)},
 		{"DeleteReceiptRuleSet", set, (*Server).deleteRuleSet},
 		{"CreateReceiptRule", set, (*Server).createReceiptRule},
 		{"DescribeReceiptRule", set, (*Server).describeReceiptRule},
@@ -27,20 +25,19 @@ func receiptOperations() []operation {
 }
 
 func (s *Server) ruleSet(c *call) (*Resource, *failure) {
-	a := c.args()
-	name := a.need("RuleSetName", shape{min: 1, max: 64})
-	if f := a.failure(); f != nil {
+	name := c.need("RuleSetName", shape{min: 1, max: 64})
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
-	if r := s.resource(c, ruleSetType, name); r != nil && (c.changes || c.sees(r.Birth)) {
+	if r := s.resource(c, ruleSetType, name); r != nil && c.finds(r.Birth) {
 		return r, nil
 	}
-	return nil, fail("RuleSetDoesNotExist", http.StatusBadRequest, "Rule set does not exist: %s", name)
+	return nil, reject("RuleSetDoesNotExist", "Rule set does not exist: %s", name)
 }
 
 func (s *Server) createRuleSet(c *call) (any, *failure) {
 	if _, f := s.ruleSet(c); f == nil {
-		return nil, fail("AlreadyExists", http.StatusBadRequest, "Rule set already exists: %s", c.str("RuleSetName"))
+		return nil, reject("AlreadyExists", "Rule set already exists: %s", c.str("RuleSetName"))
 	} else if f.Code != "RuleSetDoesNotExist" {
 		return nil, f
 	}
@@ -54,11 +51,7 @@ func rulesOf(set *Resource) []any {
 	return rules
 }
 
-func (s *Server) describeRuleSet(c *call) (any, *failure) {
-	set, f := s.ruleSet(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) describeRuleSet(c *call, set *Resource) (any, *failure) {
 	return tree{"Metadata": tree{"Name": set.ID, "CreatedTimestamp": xmlTime(set.CreatedAt)}, "Rules": rulesOf(set)}, nil
 }
 
@@ -90,7 +83,7 @@ func (s *Server) receiptRule(c *call) (*Resource, int, *failure) {
 	name := c.str("RuleName") + models.Text(rule, "Name")
 	at := ruleAt(set, name)
 	if at < 0 {
-		return set, at, fail("RuleDoesNotExist", http.StatusBadRequest, "Rule does not exist: %s", name)
+		return set, at, reject("RuleDoesNotExist", "Rule does not exist: %s", name)
 	}
 	return set, at, nil
 }
@@ -100,7 +93,7 @@ func (s *Server) createReceiptRule(c *call) (any, *failure) {
 	set, _, f := s.receiptRule(c)
 	switch {
 	case f == nil:
-		return nil, fail("AlreadyExists", http.StatusBadRequest, "Rule already exists")
+		return nil, reject("AlreadyExists", "Rule already exists")
 	case f.Code != "RuleDoesNotExist":
 		return nil, f
 	}
@@ -127,7 +120,7 @@ func (s *Server) moveReceiptRule(c *call) (any, *failure) {
 func placeRule(c *call, set *Resource, rule any) (any, *failure) {
 	after := ruleAt(set, c.str("After"))
 	if c.str("After") != "" && after < 0 {
-		return nil, fail("RuleDoesNotExist", http.StatusBadRequest, "Rule does not exist: %s", c.str("After"))
+		return nil, reject("RuleDoesNotExist", "Rule does not exist: %s", c.str("After"))
 	}
 	set.Parts = properties{"rules": slices.Insert(slices.Clone(rulesOf(set)), after+1, rule)}
 	return tree{}, nil

@@ -30,8 +30,8 @@ func topicOperations() []operation {
 		{"Publish", topic, (*Server).publish},
 		{"Subscribe", topic, (*Server).subscribe},
 		{"Unsubscribe", subscription, (*Server).unsubscribe},
-		{"GetSubscriptionAttributes", subscription, (*Server).getSubscriptionAttributes},
-		{"SetSubscriptionAttributes", subscription, (*Server).setSubscriptionAttributes},
+		{"GetSubscriptionAttributes", subscription, on((*Server).subscription, (*Server).getSubscriptionAttributes)},
+		{"SetSubscriptionAttributes", subscription, on((*Server).subscription, (*Server).setSubscriptionAttributes)},
 		{"ListSubscriptionsByTopic", topic, (*Server).listSubscriptions},
 		{"ListSubscriptions", nil, (*Server).listSubscriptions},
 	}
@@ -54,12 +54,11 @@ func attributesXML(attributes map[string]any) tree {
 }
 
 func (s *Server) topic(c *call, param string) (*Resource, *failure) {
-	a := c.args()
-	arn := a.need(param, shape{min: 1})
-	if f := a.failure(); f != nil {
+	arn := c.need(param, shape{min: 1})
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
-	if r := s.resource(c, topicType, arn); r != nil && (c.changes || c.sees(r.Birth)) {
+	if r := s.resource(c, topicType, arn); r != nil && c.finds(r.Birth) {
 		return r, nil
 	}
 	return nil, notFound("NotFound", "Topic does not exist")
@@ -67,29 +66,28 @@ func (s *Server) topic(c *call, param string) (*Resource, *failure) {
 
 // createTopic returns an existing topic if the attributes match.
 func (s *Server) createTopic(c *call) (any, *failure) {
-	a := c.args()
-	name := a.need("Name", newShape(1, 256, `[\w-]+(\.fifo)?`))
-	if f := a.failure(); f != nil {
+	name := c.need("Name", newShape(1, 256, `[\w-]+(\.fifo)?`))
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	wanted := &Resource{Type: topicType, Model: properties{"TopicName": name}}
 	if f := setAttributes(wanted, entries(c.params["Attributes"]), topicAttributes); f != nil {
-		return nil, fail("InvalidParameter", http.StatusBadRequest, "Invalid parameter: Attributes Reason: %s", f.Message)
+		return nil, reject("InvalidParameter", "Invalid parameter: Attributes Reason: %s", f.Message)
 	}
 	tags := tagPairs(c.params["Tags"])
 	arn := "arn:aws:sns:" + c.region + ":" + c.account + ":" + name
 	if known := s.resource(c, topicType, arn); known != nil {
 		for key := range wanted.Model {
 			if models.Text(known.Model, key) != models.Text(wanted.Model, key) {
-				return nil, fail("InvalidParameter", http.StatusBadRequest, "Invalid parameter: Attributes Reason: Topic already exists with different attributes")
+				return nil, reject("InvalidParameter", "Invalid parameter: Attributes Reason: Topic already exists with different attributes")
 			}
 		}
 		if len(tags) > 0 && string(mustJSON(tags)) != string(mustJSON(tagsOf(known))) {
-			return nil, fail("InvalidParameter", http.StatusBadRequest, "Invalid parameter: Tags Reason: Topic already exists with different tags")
+			return nil, reject("InvalidParameter", "Invalid parameter: Tags Reason: Topic already exists with different tags")
 		}
 		return tree{"TopicArn": arn}, nil
 	}
-	r, f := s.hold(c, topicType, wanted.Model, nil)
+	r, f := s.createModel(c, topicType, wanted.Model, nil)
 	if f != nil {
 		return nil, f
 	}
@@ -128,7 +126,7 @@ func (s *Server) setTopicAttributes(c *call) (any, *failure) {
 		return nil, f
 	}
 	if f := setAttributes(r, map[string]any{c.str("AttributeName"): c.str("AttributeValue")}, append([]string{"DeliveryPolicy"}, topicAttributes...)); f != nil {
-		return nil, fail("InvalidParameter", http.StatusBadRequest, "Invalid parameter: AttributeName Reason: %s", f.Message)
+		return nil, reject("InvalidParameter", "Invalid parameter: AttributeName Reason: %s", f.Message)
 	}
 	return nil, nil
 }
@@ -153,10 +151,8 @@ func (s *Server) deleteTopic(c *call) (any, *failure) {
 
 func (s *Server) listTopics(c *call) (any, *failure) {
 	topics := []any{}
-	for _, r := range s.resources(c, topicType) {
-		if c.sees(r.Birth) {
-			topics = append(topics, tree{"TopicArn": r.ID})
-		}
+	for _, r := range s.visible(c, topicType) {
+		topics = append(topics, tree{"TopicArn": r.ID})
 	}
 	return tree{"Topics": topics}, nil
 }
@@ -211,25 +207,24 @@ func (s *Server) subscribe(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
-	a := c.args()
-	protocol := a.need("Protocol", newShape(1, 0, `http|https|email|email-json|sms|sqs|application|lambda|firehose`))
-	if f := a.failure(); f != nil {
-		return nil, fail("InvalidParameter", http.StatusBadRequest, "Invalid parameter: Does not support this protocol string: %s", protocol)
+	protocol := c.need("Protocol", newShape(1, 0, `http|https|email|email-json|sms|sqs|application|lambda|firehose`))
+	if f := c.violations(); f != nil {
+		return nil, reject("InvalidParameter", "Invalid parameter: Does not support this protocol string: %s", protocol)
 	}
 	wanted := &Resource{Type: subscriptionType, Model: properties{"TopicArn": topic.ID, "Protocol": protocol, "Endpoint": c.str("Endpoint")}}
 	if f := setAttributes(wanted, entries(c.params["Attributes"]), subscriptionAttributes); f != nil {
-		return nil, fail("InvalidParameter", http.StatusBadRequest, "Invalid parameter: Attributes Reason: %s", f.Message)
+		return nil, reject("InvalidParameter", "Invalid parameter: Attributes Reason: %s", f.Message)
 	}
 	r := find(s.subscriptions(c, topic.ID), func(r *Resource) bool {
 		return r.Model["Protocol"] == wanted.Model["Protocol"] && r.Model["Endpoint"] == wanted.Model["Endpoint"]
 	})
 	switch {
 	case r == nil:
-		if r, f = s.hold(c, subscriptionType, wanted.Model, nil); f != nil {
+		if r, f = s.createModel(c, subscriptionType, wanted.Model, nil); f != nil {
 			return nil, f
 		}
 	case slices.ContainsFunc(sortedKeys(wanted.Model), func(key string) bool { return models.Text(r.Model, key) != models.Text(wanted.Model, key) }):
-		return nil, fail("InvalidParameter", http.StatusBadRequest, "Invalid parameter: Attributes Reason: Subscription already exists with different attributes")
+		return nil, reject("InvalidParameter", "Invalid parameter: Attributes Reason: Subscription already exists with different attributes")
 	}
 	if pending(r) && c.str("ReturnSubscriptionArn") != "true" {
 		return tree{"SubscriptionArn": "pending confirmation"}, nil
@@ -244,9 +239,9 @@ func pending(r *Resource) bool {
 func (s *Server) subscription(c *call) (*Resource, *failure) {
 	arn := c.str("SubscriptionArn")
 	if len(strings.Split(arn, ":")) != 7 {
-		return nil, fail("InvalidParameter", http.StatusBadRequest, "Invalid parameter: SubscriptionArn Reason: An ARN must have at least 6 elements, not %d", len(strings.Split(arn, ":")))
+		return nil, reject("InvalidParameter", "Invalid parameter: SubscriptionArn Reason: An ARN must have at least 6 elements, not %d", len(strings.Split(arn, ":")))
 	}
-	if r := s.resource(c, subscriptionType, arn); r != nil && (c.changes || c.sees(r.Birth)) {
+	if r := s.resource(c, subscriptionType, arn); r != nil && c.finds(r.Birth) {
 		return r, nil
 	}
 	return nil, notFound("NotFound", "Subscription does not exist")
@@ -263,11 +258,7 @@ func (s *Server) unsubscribe(c *call) (any, *failure) {
 	return nil, s.dropResource(c, r, c.now)
 }
 
-func (s *Server) getSubscriptionAttributes(c *call) (any, *failure) {
-	r, f := s.subscription(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) getSubscriptionAttributes(c *call, r *Resource) (any, *failure) {
 	all := map[string]any{"SubscriptionArn": r.ID, "Owner": c.account, "PendingConfirmation": pending(r), "ConfirmationWasAuthenticated": !pending(r), "RawMessageDelivery": "false"}
 	for _, name := range append([]string{"TopicArn", "Protocol", "Endpoint"}, subscriptionAttributes...) {
 		if v := models.Text(r.Model, name); v != "" {
@@ -280,13 +271,9 @@ func (s *Server) getSubscriptionAttributes(c *call) (any, *failure) {
 	return attributesXML(all), nil
 }
 
-func (s *Server) setSubscriptionAttributes(c *call) (any, *failure) {
-	r, f := s.subscription(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) setSubscriptionAttributes(c *call, r *Resource) (any, *failure) {
 	if f := setAttributes(r, map[string]any{c.str("AttributeName"): c.str("AttributeValue")}, subscriptionAttributes); f != nil {
-		return nil, fail("InvalidParameter", http.StatusBadRequest, "Invalid parameter: AttributeName Reason: %s", f.Message)
+		return nil, reject("InvalidParameter", "Invalid parameter: AttributeName Reason: %s", f.Message)
 	}
 	return nil, nil
 }

@@ -1,7 +1,6 @@
 package awssim
 
 import (
-	"net/http"
 	"slices"
 	"strings"
 
@@ -15,13 +14,13 @@ func queueOperations() []operation {
 	return []operation{
 		{"CreateQueue", []string{"QueueName"}, (*Server).createQueue},
 		{"GetQueueUrl", []string{"QueueName"}, (*Server).getQueueURL},
-		{"GetQueueAttributes", url, (*Server).getQueueAttributes},
-		{"SetQueueAttributes", url, (*Server).setQueueAttributes},
-		{"DeleteQueue", url, (*Server).deleteQueue},
+		{"GetQueueAttributes", url, on((*Server).queue, (*Server).getQueueAttributes)},
+		{"SetQueueAttributes", url, on((*Server).queue, (*Server).setQueueAttributes)},
+		{"DeleteQueue", url, on((*Server).queue, (*Server).deleteQueue)},
 		{"ListQueues", nil, (*Server).listQueues},
-		{"TagQueue", url, (*Server).tagQueue},
-		{"UntagQueue", url, (*Server).tagQueue},
-		{"ListQueueTags", url, (*Server).listQueueTags},
+		{"TagQueue", url, on((*Server).queue, (*Server).tagQueue)},
+		{"UntagQueue", url, on((*Server).queue, (*Server).tagQueue)},
+		{"ListQueueTags", url, on((*Server).queue, (*Server).listQueueTags)},
 	}
 }
 
@@ -47,9 +46,8 @@ func (w sqsWire) encodeFailure(f *failure, requestID string) answer {
 }
 
 func (s *Server) queue(c *call) (*Resource, *failure) {
-	a := c.args()
-	url := a.need("QueueUrl", shape{min: 1})
-	if f := a.failure(); f != nil {
+	url := c.need("QueueUrl", shape{min: 1})
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	return s.queueNamed(c, strings.TrimPrefix(url[max(strings.Index(url, "/"+c.account+"/"), 0):], "/"+c.account+"/")) // the host may be this server's own
@@ -57,10 +55,10 @@ func (s *Server) queue(c *call) (*Resource, *failure) {
 
 func (s *Server) queueNamed(c *call, name string) (*Resource, *failure) {
 	r := find(s.resources(c, queueType), func(r *Resource) bool {
-		return models.Text(r.Model, "QueueName") == name && (c.changes || c.sees(r.Birth))
+		return models.Text(r.Model, "QueueName") == name && c.finds(r.Birth)
 	})
 	if r == nil {
-		return nil, fail("QueueDoesNotExist", http.StatusBadRequest, "The specified queue does not exist.")
+		return nil, reject("QueueDoesNotExist", "The specified queue does not exist.")
 	}
 	return r, nil
 }
@@ -79,13 +77,13 @@ func setAttributes(r *Resource, attributes map[string]any, known []string) *fail
 		case name == "Policy":
 			r.Parts = properties{"Policy": text}
 		case !slices.Contains(known, name):
-			return fail("InvalidAttributeName", http.StatusBadRequest, "Unknown Attribute %s.", name)
+			return reject("InvalidAttributeName", "Unknown Attribute %s.", name)
 		case text == "":
 			delete(r.Model, name)
 		default:
 			value := models.Value(t, name, text)
 			if wrong := models.Check(t, map[string]any{name: value}); len(wrong) > 0 && !strings.Contains(wrong[0], "required") {
-				return fail("InvalidAttributeValue", http.StatusBadRequest, "Invalid value for the parameter %s.", name)
+				return reject("InvalidAttributeValue", "Invalid value for the parameter %s.", name)
 			}
 			r.Model[name] = value
 		}
@@ -94,14 +92,13 @@ func setAttributes(r *Resource, attributes map[string]any, known []string) *fail
 }
 
 func (s *Server) createQueue(c *call) (any, *failure) {
-	a := c.args()
-	name := a.need("QueueName", newShape(1, 80, `[\w-]+(\.fifo)?`))
-	if f := a.failure(); f != nil {
+	name := c.need("QueueName", newShape(1, 80, `[\w-]+(\.fifo)?`))
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	attributes, _ := c.params["Attributes"].(map[string]any)
 	if fifo := attributes["FifoQueue"] == "true"; fifo != strings.HasSuffix(name, ".fifo") {
-		return nil, fail("InvalidParameterValue", http.StatusBadRequest, "The name of a FIFO queue can only include alphanumeric characters, hyphens, or underscores, must end with .fifo suffix and be 1 to 80 in length.")
+		return nil, reject("InvalidParameterValue", "The name of a FIFO queue can only include alphanumeric characters, hyphens, or underscores, must end with .fifo suffix and be 1 to 80 in length.")
 	}
 	wanted := &Resource{Type: queueType, Model: properties{"QueueName": name}}
 	if f := setAttributes(wanted, attributes, queueAttributes); f != nil {
@@ -110,26 +107,23 @@ func (s *Server) createQueue(c *call) (any, *failure) {
 	if known := find(s.resources(c, queueType), func(r *Resource) bool { return models.Text(r.Model, "QueueName") == name }); known != nil {
 		for key := range wanted.Model {
 			if models.Text(known.Model, key) != models.Text(wanted.Model, key) {
-				return nil, fail("QueueNameExists", http.StatusBadRequest, "A queue already exists with the same name and a different value for attribute %s", key)
+				return nil, reject("QueueNameExists", "A queue already exists with the same name and a different value for attribute %s", key)
 			}
 		}
 		return map[string]any{"QueueUrl": known.ID}, nil
 	}
-	r, f := s.hold(c, queueType, wanted.Model, nil)
+	r, f := s.createModel(c, queueType, wanted.Model, nil)
 	if f != nil {
-		return nil, fail("QueueDeletedRecently", http.StatusBadRequest, "You must wait 60 seconds after deleting a queue before you can create another with the same name.")
+		return nil, reject("QueueDeletedRecently", "You must wait 60 seconds after deleting a queue before you can create another with the same name.")
 	}
 	r.Parts = wanted.Parts
-	if tags, _ := c.params["tags"].(map[string]any); len(tags) > 0 {
-		retag(r, tags, nil)
-	}
+	retag(r, asObject(c.params["tags"]), nil)
 	return map[string]any{"QueueUrl": r.ID}, nil
 }
 
 func (s *Server) getQueueURL(c *call) (any, *failure) {
-	a := c.args()
-	name := a.need("QueueName", shape{min: 1})
-	if f := a.failure(); f != nil {
+	name := c.need("QueueName", shape{min: 1})
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	r, f := s.queueNamed(c, name)
@@ -139,11 +133,7 @@ func (s *Server) getQueueURL(c *call) (any, *failure) {
 	return map[string]any{"QueueUrl": r.ID}, nil
 }
 
-func (s *Server) getQueueAttributes(c *call) (any, *failure) {
-	r, f := s.queue(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) getQueueAttributes(c *call, r *Resource) (any, *failure) {
 	all := map[string]any{"QueueArn": r.Model["Arn"], "CreatedTimestamp": unixText(r.CreatedAt), "LastModifiedTimestamp": unixText(r.CreatedAt),
 		"ApproximateNumberOfMessages": "0", "ApproximateNumberOfMessagesDelayed": "0", "ApproximateNumberOfMessagesNotVisible": "0"}
 	for _, name := range queueAttributes {
@@ -163,14 +153,10 @@ func (s *Server) getQueueAttributes(c *call) (any, *failure) {
 	return map[string]any{"Attributes": shown}, nil
 }
 
-func (s *Server) setQueueAttributes(c *call) (any, *failure) {
-	r, f := s.queue(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) setQueueAttributes(c *call, r *Resource) (any, *failure) {
 	attributes, _ := c.params["Attributes"].(map[string]any)
 	if attributes["FifoQueue"] != nil {
-		return nil, fail("InvalidAttributeName", http.StatusBadRequest, "You can specify the FifoQueue only when the queue is created.")
+		return nil, reject("InvalidAttributeName", "You can specify the FifoQueue only when the queue is created.")
 	}
 	if f := setAttributes(r, attributes, queueAttributes); f != nil {
 		return nil, f
@@ -179,11 +165,7 @@ func (s *Server) setQueueAttributes(c *call) (any, *failure) {
 	return nil, nil
 }
 
-func (s *Server) deleteQueue(c *call) (any, *failure) {
-	r, f := s.queue(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) deleteQueue(c *call, r *Resource) (any, *failure) {
 	return nil, s.dropResource(c, r, c.now)
 }
 
@@ -200,21 +182,12 @@ func (s *Server) listQueues(c *call) (any, *failure) {
 	return map[string]any{"QueueUrls": urls}, nil
 }
 
-func (s *Server) tagQueue(c *call) (any, *failure) {
-	r, f := s.queue(c)
-	if f != nil {
-		return nil, f
-	}
-	tags, _ := c.params["Tags"].(map[string]any)
-	retag(r, tags, texts(c.params["TagKeys"]))
+func (s *Server) tagQueue(c *call, r *Resource) (any, *failure) {
+	retag(r, asObject(c.params["Tags"]), texts(c.params["TagKeys"]))
 	return nil, nil
 }
 
-func (s *Server) listQueueTags(c *call) (any, *failure) {
-	r, f := s.queue(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) listQueueTags(c *call, r *Resource) (any, *failure) {
 	if len(tagsOf(r)) == 0 {
 		return map[string]any{}, nil
 	}

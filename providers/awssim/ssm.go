@@ -3,7 +3,7 @@ package awssim
 import (
 	"encoding/hex"
 	"fmt"
-	"net/http"
+	"maps"
 	"slices"
 	"strings"
 
@@ -20,28 +20,27 @@ func parameterOperations() []operation {
 		{"GetParameters", nil, (*Server).getParameters},
 		{"DescribeParameters", nil, (*Server).describeParameters},
 		{"DeleteParameter", name, (*Server).deleteParameter},
-		{"AddTagsToResource", id, (*Server).tagParameter},
-		{"RemoveTagsFromResource", id, (*Server).tagParameter},
-		{"ListTagsForResource", id, (*Server).listParameterTags},
+		{"AddTagsToResource", id, on((*Server).taggedParameter, (*Server).tagParameter)},
+		{"RemoveTagsFromResource", id, on((*Server).taggedParameter, (*Server).tagParameter)},
+		{"ListTagsForResource", id, on((*Server).taggedParameter, (*Server).listParameterTags)},
 	}
 }
 
 func noParameter(name string) *failure {
-	return fail("ParameterNotFound", http.StatusBadRequest, "Parameter %s not found.", name)
+	return reject("ParameterNotFound", "Parameter %s not found.", name)
 }
 
 var parameterNameShape = newShape(1, 2048, `[a-zA-Z0-9_./:-]+`)
 
 func (s *Server) putParameter(c *call) (any, *failure) {
-	a := c.args()
-	name, value := a.need("Name", parameterNameShape), a.need("Value", shape{min: 1})
-	kind := a.enum("Type", "", "String", "StringList", "SecureString")
-	overwrite := isTrue(a.boolean("Overwrite"))
-	if f := a.failure(); f != nil {
+	name, value := c.need("Name", parameterNameShape), c.need("Value", shape{min: 1})
+	kind := c.enum("Type", "", "String", "StringList", "SecureString")
+	overwrite := isTrue(c.boolean("Overwrite"))
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	if strings.HasPrefix(strings.Trim(strings.ToLower(name), "/"), "aws") || strings.HasPrefix(strings.ToLower(name), "ssm") {
-		return nil, fail("ValidationException", http.StatusBadRequest, "Parameter name: can't be prefixed with \"aws\" or \"ssm\" (case-insensitive).")
+		return nil, validation("Parameter name: can't be prefixed with \"aws\" or \"ssm\" (case-insensitive).")
 	}
 	model := map[string]any{"Name": name, "Value": value, "Type": kind}
 	for _, key := range []string{"Description", "AllowedPattern", "Tier", "DataType", "Policies"} {
@@ -52,24 +51,22 @@ func (s *Server) putParameter(c *call) (any, *failure) {
 	r := s.resource(c, parameterType, name)
 	switch {
 	case r != nil && !overwrite:
-		return nil, fail("ParameterAlreadyExists", http.StatusBadRequest, "The parameter already exists. To overwrite this value, set the overwrite option in the request to true.")
+		return nil, reject("ParameterAlreadyExists", "The parameter already exists. To overwrite this value, set the overwrite option in the request to true.")
 	case r != nil && c.params["Tags"] != nil:
-		return nil, fail("ValidationException", http.StatusBadRequest, "Invalid request: tags and overwrite can't be used together.")
+		return nil, validation("Invalid request: tags and overwrite can't be used together.")
 	case r != nil:
 		if kind == "" {
 			delete(model, "Type")
 		}
-		for key, v := range model {
-			r.Model[key] = v
-		}
+		maps.Copy(r.Model, model)
 	case kind == "":
-		return nil, fail("ValidationException", http.StatusBadRequest, "A parameter type is required when you create a parameter.")
+		return nil, validation("A parameter type is required when you create a parameter.")
 	default:
 		if tags := tagPairs(c.params["Tags"]); len(tags) > 0 {
 			model["Tags"] = tags
 		}
 		var f *failure
-		if r, f = s.hold(c, parameterType, model, nil); f != nil {
+		if r, f = s.createModel(c, parameterType, model, nil); f != nil {
 			return nil, f
 		}
 		r.Parts = properties{"Version": 0}
@@ -81,13 +78,6 @@ func (s *Server) putParameter(c *call) (any, *failure) {
 
 // versionOf is 0 for one that Cloud Control made.
 func versionOf(r *Resource) int { return number(r.Parts["Version"]) }
-
-func orText(v any, absent string) string {
-	if s, ok := v.(string); ok && s != "" {
-		return s
-	}
-	return absent
-}
 
 // publicParameters is the prefix of AWS's public parameters. Here each is a stable image ID.
 var publicParameters = []string{"/aws/service/ami-", "/aws/service/bottlerocket/", "/aws/service/canonical/ubuntu/", "/aws/service/debian/release/",
@@ -132,9 +122,8 @@ func parameterARN(c *call, name string) string {
 }
 
 func (s *Server) getParameter(c *call) (any, *failure) {
-	a := c.args()
-	name := a.need("Name", shape{min: 1})
-	if f := a.failure(); f != nil {
+	name := c.need("Name", shape{min: 1})
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	p := s.shownParameter(c, name)
@@ -146,12 +135,11 @@ func (s *Server) getParameter(c *call) (any, *failure) {
 
 // getParameters takes at most ten names, and lists the missing ones separately.
 func (s *Server) getParameters(c *call) (any, *failure) {
-	a := c.args()
-	names := a.list("Names", shape{min: 1})
+	names := c.list("Names", shape{min: 1})
 	if len(names) == 0 || len(names) > 10 {
-		a.breaks("Names", names, "Member must have length between 1 and 10")
+		c.breaks("Names", names, "Member must have length between 1 and 10")
 	}
-	if f := a.failure(); f != nil {
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	found, missing := []any{}, []string{}
@@ -167,9 +155,8 @@ func (s *Server) getParameters(c *call) (any, *failure) {
 
 // describeParameters returns everything but the value.
 func (s *Server) describeParameters(c *call) (any, *failure) {
-	a := c.args()
-	token, limit := a.opt("NextToken", shape{}), a.integer("MaxResults", 10, 1, 50)
-	if f := a.failure(); f != nil {
+	token, limit := c.opt("NextToken", shape{}), c.integer("MaxResults", 10, 1, 50)
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	wanted := map[string][]string{}
@@ -192,7 +179,7 @@ func (s *Server) describeParameters(c *call) (any, *failure) {
 	})
 	all, next, ok := page(all, func(r *Resource) string { return r.ID }, orEmpty(token), limit)
 	if !ok {
-		return nil, fail("InvalidNextToken", http.StatusBadRequest, "The specified token isn't valid.")
+		return nil, reject("InvalidNextToken", "The specified token isn't valid.")
 	}
 	out := []any{}
 	for _, r := range all {
@@ -204,17 +191,12 @@ func (s *Server) describeParameters(c *call) (any, *failure) {
 		}
 		out = append(out, p)
 	}
-	answer := map[string]any{"Parameters": out}
-	if next != "" {
-		answer["NextToken"] = next
-	}
-	return answer, nil
+	return listing("Parameters", out, "NextToken", next), nil
 }
 
 func (s *Server) deleteParameter(c *call) (any, *failure) {
-	a := c.args()
-	name := a.need("Name", parameterNameShape)
-	if f := a.failure(); f != nil {
+	name := c.need("Name", parameterNameShape)
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	r := s.resource(c, parameterType, name)
@@ -225,31 +207,22 @@ func (s *Server) deleteParameter(c *call) (any, *failure) {
 }
 
 func (s *Server) taggedParameter(c *call) (*Resource, *failure) {
-	a := c.args()
-	kind, id := a.need("ResourceType", shape{min: 1}), a.need("ResourceId", shape{min: 1})
-	if f := a.failure(); f != nil {
+	kind, id := c.need("ResourceType", shape{min: 1}), c.need("ResourceId", shape{min: 1})
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	r := s.resource(c, parameterType, id)
 	if kind != "Parameter" || r == nil {
-		return nil, fail("InvalidResourceId", http.StatusBadRequest, "The resource ID isn't valid. Verify that you entered the correct ID and try again.")
+		return nil, reject("InvalidResourceId", "The resource ID isn't valid. Verify that you entered the correct ID and try again.")
 	}
 	return r, nil
 }
 
-func (s *Server) tagParameter(c *call) (any, *failure) {
-	r, f := s.taggedParameter(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) tagParameter(c *call, r *Resource) (any, *failure) {
 	retag(r, tagPairs(c.params["Tags"]), texts(c.params["TagKeys"]))
 	return map[string]any{}, nil
 }
 
-func (s *Server) listParameterTags(c *call) (any, *failure) {
-	r, f := s.taggedParameter(c)
-	if f != nil {
-		return nil, f
-	}
+func (s *Server) listParameterTags(c *call, r *Resource) (any, *failure) {
 	return map[string]any{"TagList": tagList(tagsOf(r), "Key", "Value")}, nil
 }

@@ -1,10 +1,7 @@
 package awssim
 
 import (
-	"encoding/json"
 	"net/http"
-	"slices"
-	"strings"
 	"time"
 )
 
@@ -52,10 +49,9 @@ type (
 
 // assumeRole requires a role that exists and trusts the caller. Both failures get the same error.
 func (s *Server) assumeRole(c *call) (any, *failure) {
-	a := c.args()
-	arn, name := a.need("RoleArn", anyARNShape), a.need("RoleSessionName", sessionNameShape)
-	seconds := a.integer("DurationSeconds", defaultSession, minSession, maxSession)
-	if f := a.failure(); f != nil {
+	arn, name := c.need("RoleArn", anyARNShape), c.need("RoleSessionName", sessionNameShape)
+	seconds := c.integer("DurationSeconds", defaultSession, minSession, maxSession)
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	caller, _ := c.who()
@@ -68,7 +64,7 @@ func (s *Server) assumeRole(c *call) (any, *failure) {
 		longest = chainedSession
 	}
 	if seconds > longest {
-		return nil, fail("ValidationError", http.StatusBadRequest, "The requested DurationSeconds exceeds the MaxSessionDuration set for this role.")
+		return nil, reject("ValidationError", "The requested DurationSeconds exceeds the MaxSessionDuration set for this role.")
 	}
 	key := "ASIA" + randomID(roleIDAlphabet, uniqueIDRandoms)
 	made := session{account: r.Account, arn: "arn:aws:sts::" + r.Account + ":assumed-role/" + r.Name + "/" + name, id: r.ID + ":" + name,
@@ -81,33 +77,4 @@ func (s *Server) assumeRole(c *call) (any, *failure) {
 		Credentials     credentialsXML
 		AssumedRoleUser assumedXML
 	}{credentialsXML{key, randomHex(20), randomHex(32), xmlTime(made.expires)}, assumedXML{made.id, made.arn}}, nil
-}
-
-// trustsCaller matches the caller by account, ARN or *. It assumes that conditions are met.
-func (s *Server) trustsCaller(policy string, c *call) bool {
-	arn, _ := c.who()
-	if c.session != nil { // a role is trusted by its own ARN
-		rest := strings.Replace(strings.Replace(arn, ":sts:", ":iam:", 1), ":assumed-role/", ":role/", 1)
-		arn = rest[:strings.LastIndex(rest, "/")]
-	}
-	root := "arn:aws:iam::" + c.account + ":root"
-	_, statements, f := parsePolicy(policy)
-	return f == nil && slices.ContainsFunc(statements, func(st statement) bool {
-		var effect, everyone string
-		if json.Unmarshal(st["Effect"], &effect) != nil || effect != "Allow" {
-			return false
-		}
-		if actions, _ := oneOrMore(st["Action"]); !slices.ContainsFunc(actions, func(a string) bool { return a == "*" || a == "sts:*" || a == "sts:AssumeRole" }) {
-			return false
-		}
-		if json.Unmarshal(st["Principal"], &everyone) == nil {
-			return everyone == "*"
-		}
-		var who map[string]json.RawMessage
-		if json.Unmarshal(st["Principal"], &who) != nil {
-			return false
-		}
-		trusted, _ := oneOrMore(who["AWS"])
-		return slices.ContainsFunc(trusted, func(p string) bool { return p == "*" || p == c.account || p == root || p == arn })
-	})
 }

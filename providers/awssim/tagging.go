@@ -2,7 +2,6 @@ package awssim
 
 import (
 	"cmp"
-	"net/http"
 	"slices"
 	"strings"
 
@@ -40,7 +39,7 @@ func (s *Server) taggedObjects(c *call) map[string]map[string]any {
 		add(g.Birth, g.Account, g.Region, g.arn(), g.Tags)
 	}
 	for _, r := range s.state.Resources {
-		if !r.there(c.now) || !visible(r.Birth, r.Account, cmp.Or(r.Region, c.region)) {
+		if !r.exists(c.now) || !visible(r.Birth, r.Account, cmp.Or(r.Region, c.region)) {
 			continue
 		}
 		arn := cmp.Or(models.Text(r.Model, "Arn"), r.ID)
@@ -54,9 +53,8 @@ func (s *Server) taggedObjects(c *call) map[string]map[string]any {
 }
 
 func (s *Server) getResources(c *call) (any, *failure) {
-	a := c.args()
-	limit := a.integer("ResourcesPerPage", 50, 1, 100)
-	if f := a.failure(); f != nil {
+	limit := c.integer("ResourcesPerPage", 50, 1, 100)
+	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	filters, _ := c.params["TagFilters"].([]any)
@@ -71,7 +69,7 @@ func (s *Server) getResources(c *call) (any, *failure) {
 	})
 	arns, next, ok := page(arns, itself, c.str("PaginationToken"), limit)
 	if !ok {
-		return nil, fail("InvalidParameterException", http.StatusBadRequest, "Invalid pagination token.")
+		return nil, reject("InvalidParameterException", "Invalid pagination token.")
 	}
 	list := []any{}
 	for _, arn := range arns {

@@ -1,10 +1,9 @@
 package awssim
 
 import (
-	"fmt"
+	"maps"
 	"slices"
-	"strconv"
-	"time"
+	"strings"
 
 	"reclaim/providers/awssim/models"
 )
@@ -46,13 +45,7 @@ func tagList(tags map[string]any, key, value string) []any {
 
 // retag adds tags and removes others.
 func retag(r *Resource, add map[string]any, remove []string) {
-	tags := map[string]any{}
-	for k, v := range tagsOf(r) {
-		tags[k] = v
-	}
-	for k, v := range add {
-		tags[k] = v
-	}
+	tags := merged(tagsOf(r), add)
 	for _, k := range remove {
 		delete(tags, k)
 	}
@@ -60,29 +53,31 @@ func retag(r *Resource, add map[string]any, remove []string) {
 	switch {
 	case len(tags) == 0:
 		delete(r.Model, "Tags")
-	case asMap || slices.Contains([]string{"AWS::SSM::Parameter"}, r.Type):
+	case asMap || r.Type == parameterType:
 		r.Model["Tags"] = tags
 	default:
 		r.Model["Tags"] = tagList(tags, "Key", "Value")
 	}
 }
 
-func unixText(t time.Time) string { return strconv.FormatInt(t.Unix(), 10) }
+func reserved(tagKey string) bool { return strings.HasPrefix(strings.ToLower(tagKey), "aws:") }
 
-// number is a whole number of a model, 0 for anything else.
-func number(v any) int {
-	n, _ := strconv.Atoi(fmt.Sprint(v)) //nolint:errcheck // anything else
+// countTags excludes aws: tags, as quotas do.
+func countTags(tags map[string]string) int {
+	n := 0
+	for k := range tags {
+		if !reserved(k) {
+			n++
+		}
+	}
 	return n
 }
 
-// texts are the strings of a list.
-func texts(v any) []string {
-	list, _ := v.([]any)
-	out := []string{}
-	for _, e := range list {
-		if s, ok := e.(string); ok {
-			out = append(out, s)
-		}
+// untag removes all of the keys or none. Only a stranger may remove a reserved one.
+func (c *call) untag(tags map[string]string, keys []string, refuse func(string, ...any) *failure) *failure {
+	if i := slices.IndexFunc(keys, reserved); i >= 0 && !c.stranger {
+		return refuse("Tag keys that start with aws: are reserved: %s", keys[i])
 	}
-	return out
+	maps.DeleteFunc(tags, func(k, _ string) bool { return slices.Contains(keys, k) })
+	return nil
 }

@@ -52,12 +52,7 @@ func dynamoAnswer(status int, body []byte, requestID string) answer {
 	return a
 }
 
-// badTable is DynamoDB's error for any invalid request.
-func badTable(format string, args ...any) *failure {
-	return fail("ValidationException", http.StatusBadRequest, format, args...)
-}
-
-// badParams is badTable with DynamoDB's prefix for an invalid combination of params.
+// badParams is validation with DynamoDB's prefix for an invalid combination of params.
 func badParams(format string, args ...any) *failure {
-	return badTable("One or more parameter values were invalid: %s", fmt.Sprintf(format, args...))
+	return validation("One or more parameter values were invalid: %s", fmt.Sprintf(format, args...))
 }

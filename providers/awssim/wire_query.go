@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/xml"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/url"
 	"sort"
@@ -24,12 +25,12 @@ func (q queryWire) decode(r *http.Request, body []byte) (operation, map[string]a
 		form, err = url.ParseQuery(r.URL.RawQuery)
 	}
 	if err != nil {
-		return operation{}, nil, fail("MalformedQueryString", http.StatusBadRequest, "The query string is malformed.")
+		return operation{}, nil, reject("MalformedQueryString", "The query string is malformed.")
 	}
 	action := form.Get("Action")
 	op, ok := services[q.service].operations[action]
 	if !ok || form.Get("Version") != q.version {
-		return operation{}, nil, fail("InvalidAction", http.StatusBadRequest, "Could not find operation %s for version %s", action, form.Get("Version"))
+		return operation{}, nil, reject("InvalidAction", "Could not find operation %s for version %s", action, form.Get("Version"))
 	}
 	return op, unflatten(form), nil
 }
@@ -145,3 +146,18 @@ func xmlTime(t time.Time) string { return t.UTC().Format("2006-01-02T15:04:05Z")
 
 // percentEncode encodes all but RFC 3986's unreserved characters, as IAM does with documents on read.
 func percentEncode(s string) string { return strings.ReplaceAll(url.QueryEscape(s), "+", "%20") }
+
+// ec2Wire is EC2's kind of the Query protocol: lists without "member", and a response without a result around it.
+type ec2Wire struct{ queryWire }
+
+func (w ec2Wire) encode(o operation, out any, requestID string) answer {
+	t, _ := out.(tree)
+	answered := tree{"requestId": requestID}
+	maps.Copy(answered, t)
+	return answer{status: http.StatusOK, header: queryHeader(requestID), body: document(o.name+"Response", w.namespace, answered)}
+}
+
+func (w ec2Wire) encodeFailure(f *failure, requestID string) answer {
+	body := document("Response", "", tree{"Errors": tree{"Error": tree{"Code": f.Code, "Message": f.Message}}, "RequestID": requestID})
+	return answer{status: f.Status, header: queryHeader(requestID), body: body}
+}

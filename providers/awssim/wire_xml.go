@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/xml"
 	"fmt"
-	"net/http"
 	"strings"
 )
 
@@ -143,21 +142,4 @@ func several(v any, name string) []any {
 	default:
 		return []any{v}
 	}
-}
-
-// ec2Wire is EC2's kind of the Query protocol: lists without "member", and a response without a result around it.
-type ec2Wire struct{ queryWire }
-
-func (w ec2Wire) encode(o operation, out any, requestID string) answer {
-	t, _ := out.(tree)
-	answered := tree{"requestId": requestID}
-	for k, v := range t {
-		answered[k] = v
-	}
-	return answer{status: http.StatusOK, header: queryHeader(requestID), body: document(o.name+"Response", w.namespace, answered)}
-}
-
-func (w ec2Wire) encodeFailure(f *failure, requestID string) answer {
-	body := document("Response", "", tree{"Errors": tree{"Error": tree{"Code": f.Code, "Message": f.Message}}, "RequestID": requestID})
-	return answer{status: f.Status, header: queryHeader(requestID), body: body}
 }

@@ -9,71 +9,6 @@ import (
 	"strings"
 )
 
-// reply is a response in REST-XML: a document, or a body as it is.
-type reply struct {
-	status int // 0: 200
-	header map[string]string
-	root   string // of the document
-	body   tree
-	raw    []byte
-}
-
-// xmlWire is Route 53's REST XML. It merges the members of path, query and body.
-type xmlWire struct {
-	service, namespace string
-	routes             []lambdaRoute
-}
-
-func (x xmlWire) decode(r *http.Request, body []byte) (operation, map[string]any, *failure) {
-	segments := strings.Split(strings.Trim(r.URL.EscapedPath(), "/"), "/")
-	for _, route := range x.routes {
-		members, ok := route.match(segments)
-		if !ok || route.method != r.Method {
-			continue
-		}
-		op, params := services[x.service].operations[route.name], map[string]any{}
-		if len(body) > 0 {
-			sent, err := readXML(body)
-			if err != nil {
-				return op, nil, fail("InvalidInput", http.StatusBadRequest, "The XML you provided is not well-formed or did not validate against our published schema")
-			}
-			params = sent
-		}
-		for k, v := range r.URL.Query() {
-			params[k] = v[0]
-		}
-		for k, v := range members {
-			params[k] = v
-		}
-		return op, params, nil
-	}
-	return operation{}, nil, fail("UnknownOperationException", http.StatusNotFound, "No operation has this method and path.")
-}
-
-func (x xmlWire) encode(o operation, out any, requestID string) answer {
-	return encodeReply(out, x.namespace, requestID)
-}
-
-func encodeReply(out any, namespace, requestID string) answer {
-	r, _ := out.(reply)
-	a := answer{status: http.StatusOK, header: queryHeader(requestID), body: r.raw}
-	if r.status != 0 {
-		a.status = r.status
-	}
-	if r.root != "" {
-		a.body = document(r.root, namespace, r.body)
-	}
-	for k, v := range r.header {
-		a.header[k] = v
-	}
-	return a
-}
-
-func (x xmlWire) encodeFailure(f *failure, requestID string) answer {
-	body := document("ErrorResponse", x.namespace, tree{"Error": tree{"Type": "Sender", "Code": f.Code, "Message": f.Message}, "RequestId": requestID})
-	return answer{status: f.Status, header: queryHeader(requestID), body: body}
-}
-
 // s3Wire is S3's REST XML, with bucket and key in the path and the subresource in the query.
 type s3Wire struct{}
 
@@ -110,10 +45,16 @@ func s3Operation(method, bucket, key string, query map[string][]string) (string,
 			return verbs[method] + part.name, true
 		}
 	}
+	target := ""
+	if key != "" {
+		target = "key"
+	} else if bucket != "" {
+		target = "bucket"
+	}
 	name, ok := map[string]string{
 		"GET ": "ListBuckets", "PUT bucket": "CreateBucket", "HEAD bucket": "HeadBucket", "DELETE bucket": "DeleteBucket", "GET bucket": "ListObjectsV2",
 		"POST bucket": "DeleteObjects", "PUT key": "PutObject", "GET key": "GetObject", "HEAD key": "HeadObject", "DELETE key": "DeleteObject",
-	}[method+" "+map[bool]string{true: "key", false: map[bool]string{true: "bucket"}[bucket != ""]}[key != ""]]
+	}[method+" "+target]
 	if _, asked := query["versions"]; asked {
 		name = "ListObjectVersions"
 	}

@@ -1,0 +1,100 @@
+package awssim
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"strings"
+)
+
+// Action is an operation by a stranger. It shows in the state (MadeBy 0) but not in the log, and may set aws: tags.
+type Action struct {
+	Service string            `json:"service,omitempty"` // needed only where several services have the operation (TagResource, UntagResource)
+	Op      string            `json:"op"`
+	Account string            `json:"account,omitempty"` // default: Config.Account, or that of the request that set it off
+	Region  string            `json:"region,omitempty"`  // likewise
+	Params  map[string]any    `json:"params,omitempty"`  // the service's member names; their first letter in either case
+	Tags    map[string]string `json:"tags,omitempty"`    // in any service's own shape, added to Params
+}
+
+// Do runs an operation as a stranger.
+func (s *Server) Do(a Action) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.act(a, &call{account: s.cfg.Account, region: s.cfg.Region})
+}
+
+// act carries an action out. The caller holds the lock.
+func (s *Server) act(a Action, at *call) error {
+	service, op, err := findOperation(a.Service, a.Op)
+	if err != nil {
+		return err
+	}
+	params, err := actionParams(service, a)
+	if err != nil {
+		return fmt.Errorf("act %s: %w", a.Op, err)
+	}
+	c := &call{service: service, account: at.account, region: at.region, params: params, now: s.cfg.Now(), stranger: true, changes: op.changing()}
+	c.account = cmp.Or(a.Account, c.account)
+	c.region = cmp.Or(a.Region, c.region)
+	if _, f := op.run(s, c); f != nil {
+		return fmt.Errorf("act %s: %s: %s", a.Op, f.Code, f.Message)
+	}
+	s.save()
+	return nil
+}
+
+func findOperation(service, name string) (string, operation, error) {
+	if op, ok := services["dynamodb"].operations[name]; ok && service == "" && strings.HasSuffix(name, "Table") {
+		return "dynamodb", op, nil // scripts need not name the service, although Glue has tables too
+	}
+	var found string
+	for candidate, served := range services {
+		if _, ok := served.operations[name]; !ok || service != "" && service != candidate {
+			continue
+		}
+		if found != "" {
+			return "", operation{}, fmt.Errorf("act %s: several services have it; set service", name)
+		}
+		found = candidate
+	}
+	if found == "" {
+		return "", operation{}, fmt.Errorf("act %s: no such operation", name)
+	}
+	return found, services[found].operations[name], nil
+}
+
+// actionParams brings an action's params into the shape that the service's wire gives.
+func actionParams(service string, a Action) (map[string]any, error) {
+	raw, err := json.Marshal(a.Params)
+	if err != nil {
+		return nil, err
+	}
+	in := map[string]any{}
+	if a.Params != nil {
+		if in, err = decodeObject(raw); err != nil {
+			return nil, err
+		}
+	}
+	out := make(map[string]any, len(in)+1)
+	for k, v := range in {
+		out[services[service].member(k)] = v
+	}
+	if len(a.Tags) == 0 {
+		return out, nil
+	}
+	if !services[service].tagList {
+		tags := map[string]any{}
+		for k, v := range a.Tags {
+			tags[k] = v
+		}
+		out[services[service].member("tags")] = tags
+		return out, nil
+	}
+	var tags []any
+	for _, k := range sortedKeys(a.Tags) {
+		tags = append(tags, map[string]any{"Key": k, "Value": a.Tags[k]})
+	}
+	out["Tags"] = tags
+	return out, nil
+}

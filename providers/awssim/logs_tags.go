@@ -1,0 +1,68 @@
+package awssim
+
+import (
+	"fmt"
+	"strings"
+)
+
+// checkGroupTags refuses reserved keys from callers, and more tags in all than a group may have.
+func (c *call) checkGroupTags(add map[string]string, arn string, total int) *failure {
+	for _, k := range sortedKeys(add) {
+		if reserved(k) && !c.stranger {
+			return badParameter("Tag keys that start with aws: are reserved: %s", k)
+		}
+	}
+	if total > maxGroupTags {
+		f := reject("TooManyTagsException", "A resource can have at most %d tags.", maxGroupTags)
+		f.Fields = map[string]string{"resourceName": arn}
+		return f
+	}
+	return nil
+}
+
+// taggedGroup finds the group that a resourceArn names. The ARN has no :* here; the model's pattern does not allow one.
+func (s *Server) taggedGroup(c *call) (*LogGroup, *failure) {
+	arn := c.need("resourceArn", tagARNShape)
+	if f := c.violations(); f != nil {
+		return nil, f
+	}
+	if !strings.HasPrefix(arn, "arn:aws:logs:") {
+		return nil, badParameter("The resource ARN %s is not valid.", arn)
+	}
+	return s.group(c, c.nameFromARN(arn))
+}
+
+func (s *Server) tagLogGroup(c *call) (any, *failure) {
+	c.require("tags")
+	tags := c.tagMap("tags", tagKeyShape, tagValueShape)
+	if c.has("tags") && len(tags) == 0 {
+		c.breaks("tags", "{}", "Member must have length greater than or equal to 1")
+	}
+	g, f := s.taggedGroup(c)
+	if f != nil {
+		return nil, f
+	}
+	all := merged(g.Tags, tags)
+	if f := c.checkGroupTags(tags, g.arn(), countTags(all)); f != nil {
+		return nil, f
+	}
+	g.Tags = all
+	return nil, nil
+}
+
+func (s *Server) untagLogGroup(c *call) (any, *failure) {
+	c.require("tagKeys")
+	keys := c.list("tagKeys", tagKeyShape)
+	if len(keys) > maxGroupTags {
+		c.breaks("tagKeys", fmt.Sprintf("%d keys", len(keys)), fmt.Sprintf("Member must have length less than or equal to %d", maxGroupTags))
+	}
+	g, f := s.taggedGroup(c)
+	if f != nil {
+		return nil, f
+	}
+	return nil, c.untag(g.Tags, keys, badParameter)
+}
+
+func (s *Server) listLogGroupTags(c *call, g *LogGroup) (any, *failure) {
+	return map[string]any{"tags": g.Tags}, nil
+}
