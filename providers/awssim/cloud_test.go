@@ -75,7 +75,7 @@ func inMemory(t *testing.T, cfg Config) (*Server, clients) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { s.Close() })
-	return s, clientsVia(t, s, "http://127.0.0.1:9", plainKey, region)
+	return s, clientsVia(t, s, "http://127.0.0.1:0", plainKey, region)
 }
 
 func clientsVia(t *testing.T, via http.RoundTripper, url, key, region string) clients {

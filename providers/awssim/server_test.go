@@ -116,7 +116,7 @@ func TestWhatReachesNoOperationIsRefusedInTheServicesOwnWords(t *testing.T) {
 		"an API with a body of a list": {testRequest(t, "POST", url+"/v2/apis", "apigateway", "[]", nil), 400, "BadRequestException"},
 		"a body over 10 MiB":           {testRequest(t, "POST", url+"/", "logs", strings.Repeat("x", maxBody+1), target("CreateLogGroup")), 413, "RequestEntityTooLarge"},
 		"a form nested without end":    {testRequest(t, "POST", url+"/", "iam", "Action=GetRole&Version=2010-05-08&"+strings.Repeat("a.", 9)+"b=c", form), 400, "ValidationError"},
-		"a required member missing":    {testRequest(t, "POST", url+"/", "logs", "{}", target("CreateLogGroup")), 400, "ValidationException"},
+		"a required member missing":    {testRequest(t, "POST", url+"/", "logs", "{}", target("CreateLogGroup")), 400, "InvalidParameterException"},
 		"a member of another type":     {testRequest(t, "POST", url+"/", "logs", `{"logGroupName":7}`, target("CreateLogGroup")), 400, "InvalidParameterException"},
 	}
 	for claim, c := range cases {

@@ -6,9 +6,7 @@ import (
 	"reclaim/providers/awssim/models"
 )
 
-const (
-	ruleSetType = "AWS::SES::ReceiptRuleSet"
-)
+const ruleSetType = "AWS::SES::ReceiptRuleSet"
 
 func receiptOperations() []operation {
 	set := []string{"RuleSetName"}

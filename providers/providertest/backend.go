@@ -50,7 +50,7 @@ func Sim(t *testing.T) *Backend {
 	}
 	t.Cleanup(func() { s.Close() })
 	b := &Backend{Name: "awssim", Sim: s, transport: s}
-	setEnv(t, "http://127.0.0.1:9") // never dialed
+	setEnv(t, "http://127.0.0.1:0") // nothing can listen there, should a client bypass the transport
 	b.Session = b.InRegion(t, "")
 	return b
 }

@@ -116,7 +116,7 @@ func TestAServiceIsCalledInItsOwnPartition(t *testing.T) {
 	for region, want := range map[string]string{
 		"eu-west-1": "shelf.eu-west-1.amazonaws.com", "cn-north-1": "shelf.cn-north-1.amazonaws.com.cn", "us-east-1": "shelf.us-east-1.amazonaws.com",
 	} {
-		providertest.OpenAt(t, "http://127.0.0.1:9") // sets the environment
+		providertest.OpenAt(t, "http://127.0.0.1:0") // sets the environment
 		s, err := session.Open(t.Context(), session.Config{Region: region})
 		if err != nil {
 			t.Fatal(err)

@@ -45,13 +45,13 @@ func TestAnObjectIsWrittenFoundAndDeleted(t *testing.T) {
 }
 
 func TestAPresignedURLExpires(t *testing.T) {
-	c, _ := open(t)
+	c, sim := open(t)
 	for life, want := range map[time.Duration]int{time.Hour: http.StatusOK, 0: http.StatusForbidden} {
 		url, _, err := c.PresignPut(t.Context(), "files", "answer", life)
 		must(t, err)
 		req, err := http.NewRequest(http.MethodPut, url, strings.NewReader(life.String()))
 		must(t, err)
-		resp, err := http.DefaultClient.Do(req)
+		resp, err := sim.RoundTrip(req)
 		must(t, err)
 		resp.Body.Close()
 		if resp.StatusCode != want {
