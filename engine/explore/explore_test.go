@@ -11,7 +11,6 @@ import (
 	"os"
 	"regexp"
 	"runtime"
-	"runtime/debug"
 	"slices"
 	"strconv"
 	"strings"
@@ -19,6 +18,7 @@ import (
 	"time"
 
 	"reclaim/engine/schedule"
+	"reclaim/engine/testtool"
 )
 
 var (
@@ -29,20 +29,13 @@ var (
 	names  = flag.String("scenario", quick, "regular expression of the scenarios to run")
 )
 
-// TestMain sets TMPDIR, because a store writes emergency files there.
 func TestMain(m *testing.M) {
-	dir, err := os.MkdirTemp("", "explore-")
-	if err == nil {
-		err = os.Setenv("TMPDIR", dir)
+	flag.Set("rapid.nofailfile", "true")
+	flag.Set("rapid.checks", "150")
+	if racing {
+		flag.Set("rapid.checks", "15")
 	}
-	if err != nil {
-		fmt.Fprintln(os.Stderr, err)
-		os.Exit(1)
-	}
-	debug.SetGCPercent(400) // a schedule leaves only garbage
-	code := m.Run()
-	os.RemoveAll(dir)
-	os.Exit(code)
+	testtool.Run(m)
 }
 
 // Failures of the explorer itself. They do not count as finding a bug.
@@ -189,6 +182,7 @@ const quick = "^(Named/replace|Generated/create|Upsert/(create|replace)|(Token|Q
 
 // Runs every schedule with at most -faults faults, simplest first. With -for, deeper levels are sampled evenly from all scenarios.
 func TestEverySchedule(t *testing.T) {
+	t.Parallel()
 	only := regexp.MustCompile(*names)
 	if racing && *names == quick {
 		only = regexp.MustCompile("^two/parent and child")

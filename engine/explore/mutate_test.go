@@ -26,9 +26,10 @@ func TestMutants(t *testing.T) {
 	if racing {
 		t.Skip("it builds its own binary, which the race detector would not cover")
 	}
+	t.Parallel()
 	only, o, bin := regexp.MustCompile(*which), newOverlay(t), t.TempDir()
 	chosen := slices.DeleteFunc(slices.Clone(mutants), func(m mutant) bool { return !only.MatchString(m.name) })
-	build := []string{"test", "-c", "-vet=off", "-overlay", o.write(t), "-o", bin + "/", "."}
+	build := []string{"test", "-c", "-vet=off", "-ldflags=-s", "-overlay", o.write(t), "-o", bin + "/", "."}
 	if slices.ContainsFunc(chosen, mutant.byTest) {
 		build = append(build, "../deploy")
 	}

@@ -14,22 +14,12 @@ import (
 
 // Draws stacks of up to six resources and up to six faults. Repeat a failure with -rapid.seed=N.
 func TestRandomSchedules(t *testing.T) {
-	checks := 150
-	if racing {
-		checks = 15
-	}
-	if given("rapid.checks") {
-		checks = flag.Lookup("rapid.checks").Value.(flag.Getter).Get().(int)
-	}
+	checks := flag.Lookup("rapid.checks").Value.(flag.Getter).Get().(int)
 	workers := min(runtime.GOMAXPROCS(0), checks)
-	if given("rapid.seed") {
+	if flag.Lookup("rapid.seed").Value.String() != "0" { // all workers would draw the same cases
 		workers = 1
 	}
-	for name, value := range map[string]string{"rapid.checks": strconv.Itoa(checks / workers), "rapid.nofailfile": "true"} {
-		if err := flag.Set(name, value); err != nil {
-			t.Fatal(err)
-		}
-	}
+	must(t, flag.Set("rapid.checks", strconv.Itoa(checks/workers)))
 	for i := range workers {
 		t.Run(fmt.Sprintf("%d", i+1), func(t *testing.T) {
 			t.Parallel()
@@ -63,12 +53,6 @@ func randomSchedule(rt *rapid.T) {
 	if len(x.failures) > 0 {
 		rt.Fatalf("%v\n\nfrom\n%v\nto (%s)\n%v\nthe schedule:\n%v", broken(x), e.scenario.from, e.verb, e.to, &x.choices)
 	}
-}
-
-// given reports whether the command line sets a flag.
-func given(name string) (yes bool) {
-	flag.Visit(func(f *flag.Flag) { yes = yes || f.Name == name })
-	return yes
 }
 
 // drawScenario draws a stack and a change to it.

@@ -81,18 +81,9 @@ type world struct {
 
 var began = time.Date(2026, 3, 1, 9, 0, 0, 0, time.UTC)
 
-// scratch creates a folder for a store, in memory if possible.
-func scratch() (string, error) {
-	dir, err := os.MkdirTemp("/dev/shm", "explore-")
-	if err != nil {
-		dir, err = os.MkdirTemp("", "explore-")
-	}
-	return dir, err
-}
-
 // open makes a run from a world.
 func (w *world) open(c choices) (*run, error) {
-	dir, err := scratch()
+	dir, err := os.MkdirTemp("", "store-")
 	if err != nil {
 		return nil, err
 	}

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/action"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/testtool"
 	"reclaim/engine/words"
 )
 
@@ -156,23 +157,27 @@ func TestTheFingerprintIsOfEveryItemOfALongPlan(t *testing.T) {
 func TestAPlanThatCannotBeTrustedIsRefused(t *testing.T) {
 	p := secretPlan(t)
 	whole := string(encode(t, p))
-	for why, c := range map[string]struct{ text, says string }{
-		"an action was edited":          {strings.Replace(whole, `"action":"update"`, `"action":"noop"`, 1), "it was changed or damaged"},
-		"a name was edited":             {strings.Replace(whole, `"physical":"a"`, `"physical":"z"`, 1), "read plan " + p.Fingerprint[:12]},
-		"its fingerprint was":           {strings.Replace(whole, p.Fingerprint, strings.Repeat("0", 64), 1), "changed or damaged"},
-		"it is from another version":    {strings.Replace(whole, `{"schema":2,`, `{"schema":3,`, 1), "format version 3, this program reads 2; make the plan again"},
-		"another version's other shape": {`{"schema":3,"fingerprint":"ab","items":{"A":1}}`, "format version 3, this program reads 2"},
-		"it has no fingerprint":         {`{"schema":2}`, words.NotAPlan.With().String()},
-		"it is cut off":                 {whole[:len(whole)/2], words.NotAPlan.With().String()},
-		"it is something else":          {"Resources:\n", words.NotAPlan.With().String()},
-		"it is nothing":                 {"", words.NotAPlan.With().String()},
+	damaged := words.PlanDamaged.With(p.Fingerprint[:12])
+	for why, c := range map[string]struct {
+		text string
+		says words.Fact
+	}{
+		"an action was edited":          {strings.Replace(whole, `"action":"update"`, `"action":"noop"`, 1), damaged},
+		"a name was edited":             {strings.Replace(whole, `"physical":"a"`, `"physical":"z"`, 1), damaged},
+		"its fingerprint was":           {strings.Replace(whole, p.Fingerprint, strings.Repeat("0", 64), 1), words.PlanDamaged.With()},
+		"it is from another version":    {strings.Replace(whole, `{"schema":2,`, `{"schema":3,`, 1), words.PlanVersion.With(3, 2)},
+		"another version's other shape": {`{"schema":3,"fingerprint":"ab","items":{"A":1}}`, words.PlanVersion.With(3, 2)},
+		"it has no fingerprint":         {`{"schema":2}`, words.NotAPlan.With()},
+		"it is cut off":                 {whole[:len(whole)/2], words.NotAPlan.With()},
+		"it is something else":          {"Resources:\n", words.NotAPlan.With()},
+		"it is nothing":                 {"", words.NotAPlan.With()},
 	} {
 		t.Run(why, func(t *testing.T) {
 			if c.text == whole {
 				t.Fatal("nothing was changed")
 			}
 			got, err := Decode([]byte(c.text))
-			if err == nil || !strings.Contains(err.Error(), c.says) || got != nil {
+			if err == nil || !testtool.Says(err.Error(), c.says) || got != nil {
 				t.Errorf("got %v, want an error with %q", err, c.says)
 			}
 		})

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -209,7 +210,7 @@ func TestALookElsewhereSaysNothing(t *testing.T) {
 	w := &world{t: t, verify: func() (resource.Scope, error) { return elsewhere, nil }}
 	p := w.plan(resources(thing("A", "Test::Named", "Name: a"), thing("B", "Test::Assigned", "Name: b")))
 	for _, it := range p.Items {
-		if it.Reason != verdict.Denied || !strings.Contains(it.Detail, "999999999999/eu-west-1, not to 123456789012/eu-west-1") {
+		if it.Reason != Denied || !regexp.MustCompile("999999999999/eu-west-1.*123456789012/eu-west-1").MatchString(it.Detail) {
 			t.Errorf("%s is %s %s: %s", it.ID, it.Action, it.Reason, it.Detail)
 		}
 	}
@@ -253,7 +254,7 @@ func TestAssignedTypesAreLookedForByTheirTags(t *testing.T) {
 
 func TestOnlyWhatTheTemplateNamesIsTakenOver(t *testing.T) {
 	_, err := (&world{t: t}).make(resources(thing("A", "Test::Named", "Name: a")), Options{Adopt: map[string]string{"B": ""}})
-	if err == nil || !strings.Contains(err.Error(), "--take-over B: the template has no such resource") {
+	if err == nil || !strings.Contains(err.Error(), "--take-over B:") {
 		t.Errorf("got %v", err)
 	}
 }

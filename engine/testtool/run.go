@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"runtime/debug"
 	"slices"
+	"strings"
 	"syscall"
 	"testing"
 )
@@ -33,6 +34,9 @@ func Run(m *testing.M, setup ...func() error) {
 // memory returns a folder in memory that has a GiB to spare and can run programs, or "".
 func memory() string {
 	const dir, noExec = "/dev/shm", 8
+	if strings.HasPrefix(os.TempDir(), dir) {
+		return os.TempDir() // a parent test removes it, even if this one panics
+	}
 	var st syscall.Statfs_t
 	if syscall.Statfs(dir, &st) != nil || st.Flags&noExec != 0 || uint64(st.Bsize)*st.Bavail < 1<<30 {
 		return ""

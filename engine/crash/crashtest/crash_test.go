@@ -5,9 +5,11 @@
 package crashtest
 
 import (
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"slices"
 	"strconv"
@@ -16,37 +18,25 @@ import (
 	"testing"
 	"time"
 
-	"golang.org/x/sys/unix"
-
 	"reclaim/engine/crash"
 	"reclaim/engine/record"
+	"reclaim/engine/testtool"
 	"reclaim/providers/awssim"
 )
 
 // worlds is the number of shards of a scenario. Recovery mostly waits, so more tests run at once than there are CPUs.
 const worlds = 2
 
-func TestMain(m *testing.M) {
-	err := flag.Set("test.parallel", "8")
-	if inMemory("/dev/shm") {
-		os.Setenv("TMPDIR", "/dev/shm") // a kill loses no unsynced writes, so a disk would only be slower
-	}
-	if err == nil {
-		buildDir, err = os.MkdirTemp("", "reclaim-crash")
-	}
-	if err != nil {
-		fmt.Fprintln(os.Stderr, err)
-		os.Exit(1)
-	}
-	code := m.Run()
-	os.RemoveAll(buildDir)
-	os.Exit(code)
-}
+// program is built with its crash points.
+var program string
 
-// inMemory reports whether a folder is in memory and has a GiB to spare.
-func inMemory(dir string) bool {
-	var st unix.Statfs_t
-	return unix.Statfs(dir, &st) == nil && st.Type == unix.TMPFS_MAGIC && uint64(st.Bsize)*st.Bavail > 1<<30
+func TestMain(m *testing.M) {
+	flag.Set("test.parallel", "8")
+	flag.Set("seed", cmp.Or(os.Getenv("RAPID_SEED"), fmt.Sprint(rand.Uint64())))
+	testtool.Run(m, func() (err error) {
+		program, err = testtool.Build("-tags", "crash")
+		return err
+	})
 }
 
 // scenario is a command to kill, with its setup.
@@ -57,7 +47,7 @@ type scenario struct {
 	verb   string   // template to deploy, "destroy", or "rollback" of the last deploy
 	// faults leave an uncertain create, for scenarios that kill a recover.
 	faults []awssim.Fault
-	kill   string // "deploy", "destroy", "rollback" or "recover": which command dies
+	kill   string // "deploy", "destroy", "rollback" or "recover": which command killPhase
 }
 
 var scenarios = []scenario{
@@ -79,9 +69,7 @@ func (w *simWorld) prepare(sc scenario) {
 	const simWindow = 600 * time.Millisecond // 30 s at the world's scale
 	w.t.Helper()
 	for _, name := range sc.before {
-		if a := w.reclaim(nil, w.verb(name)...); a.Exit != 0 {
-			w.t.Fatalf("deploy of %q ended with %d:\n%s", name, a.Exit, a.text)
-		}
+		w.exits(0, w.verb(name)...)
 	}
 	if sc.stuck != "" {
 		w.stick(sc.stuck)
@@ -100,9 +88,7 @@ func (w *simWorld) strand(sc scenario) {
 	for _, f := range sc.faults {
 		w.sim.AddFault(f)
 	}
-	if a := w.reclaim(nil, append(w.verb(sc.verb), "--strict")...); a.Exit != 3 {
-		w.t.Fatalf("a strict deploy with lost answers ended with %d, want 3:\n%s", a.Exit, a.text)
-	}
+	w.exits(3, append(w.verb(sc.verb), "--strict")...)
 }
 
 func (w *simWorld) command(sc scenario) []string {
@@ -113,17 +99,21 @@ func (w *simWorld) command(sc scenario) []string {
 	return w.verb(sc.verb)
 }
 
-// record runs the command uncrashed and returns the points that it passed.
-func (w *simWorld) record(sc scenario) []string {
+// record runs a command to its end and returns the points that it passed.
+func (w *world) record(command []string) []string {
 	w.t.Helper()
-	file := w.path("points")
-	a := w.reclaim([]string{"RECLAIM_CRASH_RECORD=" + file}, w.command(sc)...)
-	if a.Exit != 0 && !(sc.kill == "recover" && a.Exit == 3) {
+	a := w.reclaim([]string{"RECLAIM_CRASH_RECORD=" + w.path("points")}, command...)
+	if a.Exit != 0 && !(command[0] == "recover" && a.Exit == 3) {
 		w.t.Fatalf("the uncrashed run ended with %d:\n%s", a.Exit, a.text)
 	}
-	b, err := os.ReadFile(file)
-	must(w.t, err)
-	return strings.Fields(string(b))
+	return w.passed()
+}
+
+func (w *world) killAt(point string, command []string) {
+	w.t.Helper()
+	if a := w.reclaim([]string{"RECLAIM_CRASH_AT=" + point}, command...); !a.killed {
+		w.t.Fatalf("the run was not killed at %s:\n%s", point, a.text)
+	}
 }
 
 // tally counts the kills, to check that none is missing.
@@ -151,6 +141,7 @@ func (c *tally) ask() {
 }
 
 func TestEveryPoint(t *testing.T) {
+	t.Parallel()
 	began := time.Now()
 	t.Run("scenarios", func(t *testing.T) {
 		for _, sc := range scenarios {
@@ -175,7 +166,7 @@ func TestEveryPoint(t *testing.T) {
 func killEverywhere(t *testing.T, sc scenario) {
 	w := newSimWorld(t)
 	w.prepare(sc)
-	points := w.record(sc)
+	points := w.record(w.command(sc))
 	if len(points) < 10 {
 		t.Fatalf("only %d points were recorded: %v", len(points), points)
 	}
@@ -198,17 +189,8 @@ func killAtEach(t *testing.T, sc scenario, points []string) {
 		ok := t.Run(p, func(t *testing.T) {
 			w.t = t
 			defer func() { w.t = nil }()
-			kill := func() answer {
-				w.restore(start)
-				return w.reclaim([]string{"RECLAIM_CRASH_AT=" + p}, w.command(sc)...)
-			}
-			a := kill()
-			if a.ranOut() { // a call timed out first: the machine is busy
-				a = kill()
-			}
-			if !a.killed {
-				t.Fatalf("the run was not killed at %s:\n%s", p, a.text)
-			}
+			w.restore(start)
+			w.killAt(p, w.command(sc))
 			total.add(sc.name, p)
 			w.wantIntentBeforeCall(p)
 			w.recoverAsking()
@@ -279,5 +261,21 @@ func (w *simWorld) wantIntentBeforeCall(point string) {
 	}
 	if newest.Gen != last.Gen || newest.Status != record.Creating || newest.Intent.Last() == nil || newest.Intent.Last().Outcome != record.Going {
 		w.t.Fatalf("killed at %s, and the newest record of %s does not say that its create is under way: %+v", point, id, newest)
+	}
+}
+
+// killAtPoints kills a command at each of its points whose name has a text in it, each time in the world as it is now.
+func (w *simWorld) killAtPoints(text string, command []string, then func(point string)) {
+	w.t.Helper()
+	start := w.t.TempDir()
+	w.save(start)
+	points := slices.DeleteFunc(w.record(command), func(p string) bool { return !strings.Contains(p, text) })
+	if w.t.Log(points); len(points) < 4 {
+		w.t.Fatal("too few points")
+	}
+	for _, point := range points {
+		w.restore(start)
+		w.killAt(point, command)
+		then(point)
 	}
 }

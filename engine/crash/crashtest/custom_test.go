@@ -33,6 +33,7 @@ func (w *simWorld) deployThing(size string) []string {
 }
 
 func eachRequest(t *testing.T, test func(w *simWorld, command []string, finish func(when string))) {
+	t.Parallel()
 	for request, size := range map[string][2]string{"Create": {"none", "small"}, "Update": {"small", "large"}, "Delete": {"small", "none"}} {
 		t.Run(request, func(t *testing.T) {
 			t.Parallel()

@@ -13,48 +13,6 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// exits runs the program and wants an exit code.
-func (w *world) exits(code int, args ...string) answer {
-	w.t.Helper()
-	a := w.reclaim(nil, args...)
-	if a.Exit != code {
-		w.t.Fatalf("%v ended with %d, want %d:\n%s", args, a.Exit, code, a.text)
-	}
-	return a
-}
-
-// killAtPoints kills a command at each of its points whose name has a text in it, each time in the world as it is now.
-func (w *simWorld) killAtPoints(text string, command []string, then func(point string)) {
-	w.t.Helper()
-	start := w.t.TempDir()
-	w.save(start)
-	if a := w.reclaim([]string{"RECLAIM_CRASH_RECORD=" + w.path("points")}, command...); a.Exit != 0 {
-		w.t.Fatal(a.text)
-	}
-	passed, err := os.ReadFile(w.path("points"))
-	must(w.t, err)
-	points := slices.DeleteFunc(strings.Fields(string(passed)), func(p string) bool { return !strings.Contains(p, text) })
-	if w.t.Log(points); len(points) < 4 {
-		w.t.Fatal("too few points")
-	}
-	for _, point := range points {
-		w.restore(start)
-		if a := w.reclaim([]string{"RECLAIM_CRASH_AT=" + point}, command...); !a.killed {
-			w.t.Fatalf("%s was not reached:\n%s", point, a.text)
-		}
-		then(point)
-	}
-}
-
-func (w *simWorld) do(op string, params map[string]any) {
-	w.t.Helper()
-	must(w.t, w.sim.Do(awssim.Action{Op: op, Params: params}))
-}
-
-func (w *simWorld) sent(op string) []awssim.Request {
-	return slices.DeleteFunc(w.sim.Log(), func(r awssim.Request) bool { return r.Operation != op })
-}
-
 func (w *simWorld) createStack(name, template string) {
 	w.t.Helper()
 	w.do("CreateStack", map[string]any{"StackName": name, "TemplateBody": template,
@@ -138,6 +96,7 @@ func TestImportIsNeededToKeepResources(t *testing.T) {
 
 // S50
 func TestImportKilledAtEveryPoint(t *testing.T) {
+	t.Parallel()
 	for _, of := range []string{"@-", "@Function"} {
 		t.Run(of, func(t *testing.T) {
 			w := newShop(t)

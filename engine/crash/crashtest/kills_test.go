@@ -20,7 +20,7 @@ import (
 
 var (
 	killsWanted = flag.Int("kills", 100, "kills: a fifth of them against moto, of which the first twenty at moments spread over a deploy; the others at drawn moments")
-	killSeed    = flag.Uint64("seed", 0, "of the moments; 0: another with each run")
+	killSeed    = flag.Uint64("seed", 0, "of the moments; the default is RAPID_SEED, or else random")
 )
 
 // phase is one run in the life of a stack, killed at a drawn moment.
@@ -54,8 +54,8 @@ type kill struct {
 // damage lists untracked, duplicated or wrongly deleted objects, and changed objects of strangers.
 type damage struct{ lost, doubled, touched, deleted int }
 
-// slaughter collects a test's kills.
-type slaughter struct {
+// killLog collects a test's kills.
+type killLog struct {
 	mu     sync.Mutex
 	want   int
 	lives  int // begun
@@ -65,26 +65,26 @@ type slaughter struct {
 }
 
 // next gives a life's number, until there are enough kills.
-func (s *slaughter) next() (n int, more bool) {
+func (s *killLog) next() (n int, more bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.lives++
 	return s.lives, len(s.kills) < s.want
 }
 
-func (s *slaughter) add(k kill) {
+func (s *killLog) add(k kill) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.kills = append(s.kills, k)
 }
 
-func (s *slaughter) miss(phase string) {
+func (s *killLog) miss(phase string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.missed[phase]++
 }
 
-func (s *slaughter) hurt(d damage) {
+func (s *killLog) addDamage(d damage) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.found.lost += d.lost
@@ -100,30 +100,27 @@ const spread = 20
 // fixes the fractions, not the timing.
 func TestKills(t *testing.T) {
 	seed := *killSeed
-	if seed == 0 {
-		seed = rand.Uint64()
-	}
-	t.Logf("again with: -seed %d -kills %d", seed, *killsWanted)
+	t.Logf("repeat with: -seed %d -kills %d", seed, *killsWanted)
 	onMoto := max(*killsWanted/5, spread)
 	t.Run("moto", func(t *testing.T) {
 		var clouds []func(*testing.T) *world
 		for range 2 {
 			clouds = append(clouds, startMotoCloud(t).world)
 		}
-		t.Run("spread", func(t *testing.T) { slayDeploys(t, clouds) })
+		t.Run("spread", func(t *testing.T) { killDeploys(t, clouds) })
 		if onMoto > spread {
-			t.Run("drawn", func(t *testing.T) { slay(t, seed, onMoto-spread, clouds) })
+			t.Run("drawn", func(t *testing.T) { killLives(t, seed, onMoto-spread, clouds) })
 		}
 	})
 	t.Run("simulated", func(t *testing.T) {
-		slay(t, seed, *killsWanted-onMoto, slices.Repeat([]func(*testing.T) *world{farSim}, 5))
+		killLives(t, seed, *killsWanted-onMoto, slices.Repeat([]func(*testing.T) *world{slowSim}, 5))
 	})
 }
 
-// slayDeploys kills a deploy at each of the spread moments, recovers it, and destroys it to nothing.
-func slayDeploys(t *testing.T, clouds []func(*testing.T) *world) {
+// killDeploys kills a deploy at each of the spread moments, recovers it, and destroys it to nothing.
+func killDeploys(t *testing.T, clouds []func(*testing.T) *world) {
 	began := time.Now()
-	s := &slaughter{want: spread, missed: map[string]int{}}
+	s := &killLog{want: spread, missed: map[string]int{}}
 	t.Run("lives", func(t *testing.T) {
 		for i, open := range clouds {
 			t.Run(fmt.Sprintf("worker %d", i+1), func(t *testing.T) {
@@ -132,12 +129,12 @@ func slayDeploys(t *testing.T, clouds []func(*testing.T) *world) {
 				for n := i; n < spread; {
 					t.Run(fmt.Sprintf("moment %d", n+1), func(t *testing.T) {
 						w, fraction := open(t), (float64(n)+0.5)/spread
-						if ended := s.dies(w, life[0], fraction, time.Duration(fraction*float64(took))); ended > 0 {
+						if ended := s.killPhase(w, life[0], fraction, time.Duration(fraction*float64(took))); ended > 0 {
 							took = ended // faster than measured: retry
 						} else {
 							n += len(clouds)
 						}
-						w.goOn("destroy")
+						w.rerun("destroy")
 						w.wantEnd("destroy")
 					})
 					if t.Failed() {
@@ -150,10 +147,10 @@ func slayDeploys(t *testing.T, clouds []func(*testing.T) *world) {
 	s.report(t, life[:1], time.Since(began))
 }
 
-// slay runs one worker per cloud until there are enough kills.
-func slay(t *testing.T, seed uint64, want int, clouds []func(*testing.T) *world) {
+// killLives runs one worker per cloud until there are enough kills.
+func killLives(t *testing.T, seed uint64, want int, clouds []func(*testing.T) *world) {
 	began := time.Now()
-	s := &slaughter{want: want, missed: map[string]int{}}
+	s := &killLog{want: want, missed: map[string]int{}}
 	t.Run("lives", func(t *testing.T) {
 		for i, open := range clouds {
 			t.Run(fmt.Sprintf("worker %d", i+1), func(t *testing.T) {
@@ -165,17 +162,17 @@ func slay(t *testing.T, seed uint64, want int, clouds []func(*testing.T) *world)
 	s.report(t, life, time.Since(began))
 }
 
-// farSim is a simulated cloud with network latency.
-func farSim(t *testing.T) *world {
+// slowSim is a simulated cloud with network latency.
+func slowSim(t *testing.T) *world {
 	w := newSimWorld(t)
 	c := w.cloud.(*simCloud)
-	c.at = farAway(t, c.at, time.Millisecond, 4*time.Millisecond)
+	c.at = withLatency(t, c.at, time.Millisecond, 4*time.Millisecond)
 	w.scale, w.parallel = "0.03", "4"
 	return w.world
 }
 
 // work repeats the stack's life cycle. The first pass only measures.
-func (s *slaughter) work(t *testing.T, seed uint64, open func(*testing.T) *world) {
+func (s *killLog) work(t *testing.T, seed uint64, open func(*testing.T) *world) {
 	took := map[string]time.Duration{}
 	t.Run("measured", func(t *testing.T) {
 		w := open(t)
@@ -192,7 +189,7 @@ func (s *slaughter) work(t *testing.T, seed uint64, open func(*testing.T) *world
 			w := open(t)
 			for i, p := range life {
 				fraction := rand.New(rand.NewPCG(seed, uint64(n*len(life)+i))).Float64()
-				if ended := s.dies(w, p, fraction, time.Duration(fraction*float64(took[p.name]))); ended > 0 {
+				if ended := s.killPhase(w, p, fraction, time.Duration(fraction*float64(took[p.name]))); ended > 0 {
 					took[p.name] = ended // faster than measured
 				}
 				if t.Failed() {
@@ -210,10 +207,7 @@ func (w *world) measure(p phase) time.Duration {
 	r, began := w.begin(p.verb)
 	a := r.wait()
 	took := w.lasted(began)
-	if a.ranOut() {
-		w.recover()
-		w.goOn(p.verb)
-	} else if a.Exit != 0 {
+	if a.Exit != 0 {
 		w.t.Fatalf("the uncrashed run ended with %d:\n%s", a.Exit, a.text)
 	}
 	return took
@@ -230,7 +224,7 @@ func (w *world) lasted(began time.Time) time.Duration {
 func (w *world) prepareFor(p phase) {
 	w.t.Helper()
 	if p.fresh {
-		w.goOn("first")
+		w.rerun("first")
 	}
 }
 
@@ -255,8 +249,8 @@ func (w *world) passed() []string {
 	return strings.Fields(string(b))
 }
 
-// dies kills a phase after a delay, recovers and checks the cloud. If the run ended first, it returns its duration.
-func (s *slaughter) dies(w *world, p phase, fraction float64, after time.Duration) (ended time.Duration) {
+// killPhase kills a phase after a delay, recovers and checks the cloud. If the run ended first, it returns its duration.
+func (s *killLog) killPhase(w *world, p phase, fraction float64, after time.Duration) (ended time.Duration) {
 	w.t.Helper()
 	w.prepareFor(p)
 	there := w.cloud.objects(w.t)
@@ -273,12 +267,12 @@ func (s *slaughter) dies(w *world, p phase, fraction float64, after time.Duratio
 		s.add(k)
 	} else {
 		s.miss(p.name)
-		ended = w.lasted(began)
+		ended = max(w.lasted(began), after/2, time.Millisecond) // on a busy machine, the test may see the start after the end
 	}
 	w.recover()
-	w.goOn(p.verb)
+	w.rerun(p.verb)
 	d := w.damage(p, there)
-	s.hurt(d)
+	s.addDamage(d)
 	if d != (damage{}) {
 		w.t.Errorf("%s killed at %.2f: %+v\nthe cloud held %v\nand holds      %v", p.name, fraction, d, there, w.cloud.objects(w.t))
 		return ended
@@ -341,7 +335,7 @@ func uncertain(records []record.Record, held []object) []string {
 }
 
 // report logs the results and fails if a phase had no kill.
-func (s *slaughter) report(t *testing.T, among []phase, took time.Duration) {
+func (s *killLog) report(t *testing.T, among []phase, took time.Duration) {
 	phases, points, unsure := map[string]int{}, map[string]int{}, map[string]int{}
 	for _, k := range s.kills {
 		phases[fmt.Sprintf("%s, tenth %d", k.phase, int(k.fraction*10)+1)]++

@@ -45,7 +45,7 @@ func startMotoCloud(t *testing.T) *motoCloud {
 	t.Helper()
 	b := providertest.Moto(t)
 	cfg := b.Session.AWS()
-	return &motoCloud{moto: b.URL, at: farAway(t, b.URL, 10*time.Millisecond, 40*time.Millisecond), iam: iam.NewFromConfig(cfg), logs: cloudwatchlogs.NewFromConfig(cfg), api: apigatewayv2.NewFromConfig(cfg),
+	return &motoCloud{moto: b.URL, at: withLatency(t, b.URL, 10*time.Millisecond, 40*time.Millisecond), iam: iam.NewFromConfig(cfg), logs: cloudwatchlogs.NewFromConfig(cfg), api: apigatewayv2.NewFromConfig(cfg),
 		fn: lambda.NewFromConfig(cfg), rule: eventbridge.NewFromConfig(cfg), data: dynamodb.NewFromConfig(cfg)}
 }
 

@@ -9,8 +9,8 @@ import (
 	"reclaim/engine/crash/network"
 )
 
-// farAway returns the URL of a delaying proxy. Without latency, few kills would fall between a create and its answer.
-func farAway(t *testing.T, service string, there, back time.Duration) string {
+// withLatency returns the URL of a delaying proxy. Without latency, few kills would fall between a create and its answer.
+func withLatency(t *testing.T, service string, there, back time.Duration) string {
 	t.Helper()
 	srv, err := network.Start(service, func(c *network.Call) {
 		time.Sleep(there)

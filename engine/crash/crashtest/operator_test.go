@@ -12,13 +12,14 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"syscall"
 	"testing"
 
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
+	"reclaim/engine/testtool"
+	"reclaim/engine/words"
 	"reclaim/store"
 )
 
@@ -75,19 +76,6 @@ func newWorld(t *testing.T, scale, parallel string) *world {
 }
 
 func (w *world) path(name string) string { return filepath.Join(w.dir, name) }
-
-// buildDir is created and removed by TestMain.
-var buildDir string
-
-// binary is the program with its crash points, built once.
-var binary = sync.OnceValues(func() (string, error) {
-	bin := filepath.Join(buildDir, "reclaim")
-	out, err := exec.Command("go", "build", "-tags", "crash", "-o", bin, "reclaim").CombinedOutput()
-	if err != nil {
-		return "", fmt.Errorf("build: %w: %s", err, out)
-	}
-	return bin, nil
-})
 
 // templates are variants of the orders stack. Each edit must match.
 func templates(t *testing.T) map[string]string {
@@ -157,9 +145,7 @@ type run struct {
 // start starts the program. env adds to its environment.
 func (w *world) start(env []string, args ...string) *run {
 	w.t.Helper()
-	bin, err := binary()
-	must(w.t, err)
-	r := &run{w: w, cmd: exec.Command(bin, append(args, "--json")...)}
+	r := &run{w: w, cmd: exec.Command(program, append(args, "--json")...)}
 	r.cmd.Dir = w.path("stack")
 	r.cmd.Env = append([]string{"PATH=" + os.Getenv("PATH"), "HOME=" + w.dir, "RECLAIM_STORE=" + w.path("store"), "RECLAIM_TIME_SCALE=" + w.scale,
 		"AWS_ENDPOINT_URL=" + w.cloud.url(), "AWS_REGION=" + region, "AWS_ACCESS_KEY_ID=test", "AWS_SECRET_ACCESS_KEY=test",
@@ -331,7 +317,7 @@ func (w *world) decide(a answer, created int) {
 		if f.Class == resource.Assigned && created != 0 {
 			w.t.Fatalf("a create of %s was sent although its first may have been executed", f.ID)
 		}
-		decide = append(decide, "--decide", f.ID+"="+w.right(f, a))
+		decide = append(decide, "--decide", f.ID+"="+w.rightChoice(f, a))
 	}
 	if len(decide) == 0 {
 		return
@@ -350,12 +336,13 @@ func (a answer) wantsSecrets() bool {
 		return false
 	}
 	return !slices.ContainsFunc(res.Items, func(it struct{ Result, Reason string }) bool {
-		return it.Result != "done" && !(it.Result == "blocked" && strings.Contains(it.Reason, "sensitive values"))
+		secrets := testtool.Says(it.Reason, words.RunRetryNeedsSecrets.With()) || testtool.Says(it.Reason, words.RunFinishNeedsSecrets.With())
+		return it.Result != "done" && !(it.Result == "blocked" && secrets)
 	})
 }
 
-// right returns the correct decision, given the cloud's true state.
-func (w *world) right(f recovery.Finding, after answer) string {
+// rightChoice returns the correct decision, given the cloud's true state.
+func (w *world) rightChoice(f recovery.Finding, after answer) string {
 	w.t.Helper()
 	if f.Row != "14" {
 		w.t.Fatalf("%s is left to an operator by row %s (%s): %s\n%s", f.ID, f.Row, f.Verdict, f.Summary, after.text)
@@ -386,42 +373,28 @@ func (a answer) waited() bool {
 	return waited
 }
 
-// ranOut reports whether a run ended because a call ran out of time: deadlines are short here, and the machine may be busy.
-func (a answer) ranOut() bool { return a.Exit != 0 && strings.Contains(a.text, "deadline exceeded") }
-
 // finish reruns the command and checks the final state.
 func (w *world) finish(name string) {
 	w.t.Helper()
-	w.goOn(name)
+	w.rerun(name)
 	w.wantEnd(name)
 }
 
-// goOn runs the verb again until nothing is left to do.
-func (w *world) goOn(name string) {
+// rerun runs the verb again until nothing is left to do.
+func (w *world) rerun(name string) {
 	w.t.Helper()
 	if name == "destroy" && len(w.cloud.objects(w.t)) == 0 && len(w.records()) == 0 {
 		return
 	}
 	a := w.reclaim(nil, w.verb(name)...)
-	for range 3 {
-		switch {
-		case a.Exit == 4 && a.waited(): // plan again after the wait
-		case a.ranOut():
-			w.t.Logf("a call of %s ran out of time, which is gone on with: exit %d", name, a.Exit)
-			w.recover()
-		default:
-			continue
-		}
+	for try := 0; try < 3 && a.Exit == 4 && a.waited(); try++ { // plan again after the wait
 		a = w.reclaim(nil, w.verb(name)...)
 	}
 	if a.Exit != 0 {
-		w.t.Fatalf("going on ended with %d:\n%s", a.Exit, a.text)
+		w.t.Fatalf("the rerun ended with %d:\n%s", a.Exit, a.text)
 	}
-	if name == "destroy" || name == "rollback" {
-		return
-	}
-	if a := w.reclaim(nil, "plan", "orders.yaml", "--detailed-exitcode"); a.Exit != 0 {
-		w.t.Fatalf("the next plan is no noop: exit %d\n%s", a.Exit, a.text)
+	if name != "destroy" && name != "rollback" {
+		w.exits(0, "plan", "orders.yaml", "--detailed-exitcode")
 	}
 }
 
@@ -480,4 +453,14 @@ func must(t *testing.T, err error) {
 	if err != nil {
 		t.Fatal(err)
 	}
+}
+
+// exits runs the program and wants an exit code.
+func (w *world) exits(code int, args ...string) answer {
+	w.t.Helper()
+	a := w.reclaim(nil, args...)
+	if a.Exit != code {
+		w.t.Fatalf("%v ended with %d, want %d:\n%s", args, a.Exit, code, a.text)
+	}
+	return a
 }

@@ -43,9 +43,7 @@ func (w *world) rollbackArgs(execution string) []string {
 func (w *simWorld) stick(name string) {
 	w.t.Helper()
 	w.sim.AddFault(awssim.Fault{Operation: "UpdateFunctionConfiguration", Kind: awssim.Denied})
-	if a := w.reclaim(nil, w.verb(name)...); a.Exit != 1 {
-		w.t.Fatalf("deploy of %q ended with %d, want 1:\n%s", name, a.Exit, a.text)
-	}
+	w.exits(1, w.verb(name)...)
 	if got := w.cloud.objects(w.t); len(got) != len(w.cloud.whole())+2 {
 		w.t.Fatalf("the cloud holds %v, want two roles and two attachments", got)
 	}
@@ -54,7 +52,7 @@ func (w *simWorld) stick(name string) {
 // finishRollback reruns the rollback and checks that the earlier state is back.
 func (w *world) finishRollback(sc scenario) {
 	w.t.Helper()
-	w.goOn("rollback")
+	w.rerun("rollback")
 	if sc.stuck == "" {
 		w.wantEnd("rollback")
 		return

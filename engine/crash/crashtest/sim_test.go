@@ -223,3 +223,12 @@ func (w *simWorld) copy(from, to string) {
 		w.t.Fatalf("cp: %v: %s", err, out)
 	}
 }
+
+func (w *simWorld) do(op string, params map[string]any) {
+	w.t.Helper()
+	must(w.t, w.sim.Do(awssim.Action{Op: op, Params: params}))
+}
+
+func (w *simWorld) sent(op string) []awssim.Request {
+	return slices.DeleteFunc(w.sim.Log(), func(r awssim.Request) bool { return r.Operation != op })
+}

@@ -3,7 +3,6 @@
 package crashtest
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
@@ -24,8 +23,8 @@ const (
 // A runner is killed at a random moment of a deploy, and its folder is deleted. A machine that shares only the bucket
 // sees who has the lock, takes it, recovers and finishes (S54).
 func TestAnotherMachineFinishesADeadRunnersDeploy(t *testing.T) {
-	server, seed := s3test.MinIO(t), cmp.Or(*killSeed, rand.Uint64())
-	t.Logf("again with: -seed %d", seed)
+	server, seed := s3test.MinIO(t), *killSeed
+	t.Logf("repeat with: -seed %d", seed)
 	first := newRunner(t, s3test.URL(server, "measured"))
 	first.measure(life[0])
 	length := len(first.passed()) // progress, unlike time, does not depend on the machine's load
@@ -47,11 +46,9 @@ func TestAnotherMachineFinishesADeadRunnersDeploy(t *testing.T) {
 }
 
 func newRunner(t *testing.T, url string) *world {
-	w := newWorld(t, "0.1", "4") // a call's deadline must outlast the commit before it
-	w.cloud, w.team = farSim(t).cloud, url
-	if a := w.reclaim(nil, "store", "init", "--yes"); a.Exit != 0 {
-		t.Fatal(a.text)
-	}
+	w := newWorld(t, "0.03", "4")
+	w.cloud, w.team = slowSim(t).cloud, url
+	w.exits(0, "store", "init", "--yes")
 	return w
 }
 

@@ -6,11 +6,15 @@ import (
 	"errors"
 	"strings"
 	"testing"
+
+	"reclaim/engine/testtool"
 )
+
+func TestMain(m *testing.M) { testtool.Run(m) }
 
 func TestOurTemplatesSurviveAKill(t *testing.T) {
 	const stacks = "../../../testdata/stacks/"
-	program, err := build(t.Context(), t.TempDir())
+	program, err := testtool.Build("-tags", "crash")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -31,7 +35,7 @@ func TestOurTemplatesSurviveAKill(t *testing.T) {
 			}
 			results, err := options{program: program, cloud: c.cloud, kill: c.kill, seed: 1, parallel: 3}.live(t.Context(), t.TempDir(), files)
 			if errors.Is(err, errNoMinistack) {
-				t.Skip("skipped: needs ministack")
+				testtool.Missing(t, "ministack")
 			}
 			if err != nil {
 				t.Fatal(err)
