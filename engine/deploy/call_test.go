@@ -10,6 +10,8 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
+	"reclaim/engine/testtool"
+	"reclaim/engine/words"
 )
 
 // stallingStore calls stall between a create's first commit and its request.
@@ -45,7 +47,7 @@ func (w *world) stalled(text string, stall func()) deploy.Outcome {
 	p := w.plan(g)
 	e := w.env()
 	e.Store = &stallingStore{Store: e.Store, stall: stall}
-	o, err := deploy.Run(w.t.Context(), e, deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Parallel: 1})
+	o, err := deploy.Run(w.t.Context(), e, approved(p, g))
 	must(w.t, err)
 	return o
 }
@@ -77,16 +79,16 @@ func TestACallThatWasWrittenDownTooLongAgoIsNotSent(t *testing.T) {
 		if o.Exit != 0 {
 			t.Fatalf("exit %d: %+v", o.Exit, o.Items)
 		}
-		var words []string
+		var lines []string
 		must(t, w.store.Read(t.Context(), func(v record.View) error {
 			steps, err := v.Steps(w.stack, 0, 0)
 			for _, s := range steps {
-				words = append(words, s.Name+" "+s.Detail)
+				lines = append(lines, s.Name+" "+s.Detail)
 			}
 			return err
 		}))
-		if said := strings.Join(words, "\n"); !strings.Contains(said, "try 1: rejected") {
-			t.Errorf("the journal does not say that the first attempt was not sent:\n%s", said)
+		if text := strings.Join(lines, "\n"); !testtool.Says(text, words.RunTry.With(1, "rejected")) {
+			t.Errorf("the journal does not say that the first attempt was not sent:\n%s", text)
 		}
 		if n := strings.Count(strings.Join(w.changing(0), "\n"), "CreateRole"); n != 1 {
 			t.Errorf("%d creates were sent, want 1", n)

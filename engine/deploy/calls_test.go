@@ -10,7 +10,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/template"
@@ -111,7 +110,7 @@ func callsOf(t *testing.T, typ string) string {
 			p := w.plan(g)
 			before := len(w.sim.Log())
 			defer func() { w.wantPlanned(p, before) }()
-			o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Parallel: 1})
+			o := w.run(approved(p, g))
 			for _, it := range o.Items {
 				if it.Result != event.Done && it.Result != event.Unchanged {
 					t.Fatalf("%s %s: %s", it.ID, it.Result, it.Reason)
@@ -139,7 +138,7 @@ func callsOf(t *testing.T, typ string) string {
 	row = append(row, written(without(noop, runBase)))
 	defer func() {
 		p, before := w.planDestroy(), len(w.sim.Log())
-		wantDone(t, w.run(deploy.Request{Plan: p, Approvals: approveAll(p), Parallel: 1}))
+		wantDone(t, w.run(approved(p, nil)))
 		w.wantPlanned(p, before)
 	}()
 	if text, err := os.ReadFile(file); err != nil || !strings.Contains(string(text), "!Ref Value") {

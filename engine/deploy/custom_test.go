@@ -85,22 +85,13 @@ func (w *customWorld) got(types ...string) []*awssim.CustomRequest {
 	return all
 }
 
-func (w *customWorld) exits(code int, o deploy.Outcome) {
-	w.t.Helper()
-	if o.Exit != code {
-		w.t.Fatal(fmt.Sprintf("exit %d, want %d: %+v", o.Exit, code, o.Items))
-	}
-}
-
 // interrupt stops a deploy as soon as the handler has its request.
 func (w *customWorld) interrupt(text, requestType string) *awssim.CustomRequest {
 	w.t.Helper()
 	ctx, stop := context.WithCancel(w.t.Context())
 	defer stop()
 	w.handle(func(*awssim.CustomRequest) { stop() })
-	g := w.graph(text)
-	p := w.plan(g)
-	o, err := deploy.Run(ctx, w.env(), deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Parallel: 1})
+	o, err := deploy.Run(ctx, w.env(), w.request(text))
 	must(w.t, err)
 	w.exits(deploy.ExitUncertain, o)
 	w.handle((*awssim.CustomRequest).AnswerByDefault)
@@ -400,7 +391,7 @@ func TestCustomAutoDeleteEmptiesOnlyABucketThatGoes(t *testing.T) {
 	must(t, err)
 	it := p.Item("Bucket", 0)
 	it.Needs = []plan.Grant{plan.GrantDelete}
-	if w.exits(4, w.run(deploy.Request{Plan: p, Approvals: approveAll(p)})); len(w.objects()) != 1 || !strings.Contains(it.Loss, "3") {
+	if w.exits(4, w.run(approved(p, nil))); len(w.objects()) != 1 || !strings.Contains(it.Loss, "3") {
 		t.Fatalf("objects %v, loss %q", w.objects(), it.Loss)
 	}
 	if w.exits(0, w.destroy()); len(w.objects()) > 0 || w.executed("DeleteBucket") != 1 {
@@ -410,6 +401,7 @@ func TestCustomAutoDeleteEmptiesOnlyABucketThatGoes(t *testing.T) {
 }
 
 func TestCustomDefaultGroupIsRestrictedNatively(t *testing.T) {
+	t.Parallel()
 	w := newCustomWorld(t, quickCloud)
 	const fn = "CustomVpcRestrictDefaultSGCustomResourceProviderHandlerDC833E5E"
 	text := stack(handlerNamed(fn), `  Thing:
@@ -482,7 +474,7 @@ func TestCustomResourcesGetTheirNestedStacksID(t *testing.T) {
 	g, err := plan.Bind(t.Context(), w.planEnv(), outer, in, w.stack, nil)
 	must(t, err)
 	p := w.plan(g)
-	w.exits(0, w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)}))
+	w.exits(0, w.run(approved(p, g)))
 	w.exits(0, w.destroy())
 	for _, r := range w.got("Create", "Create", "Delete", "Delete") {
 		if r.StackID != r.ResourceProperties["Stack"] {

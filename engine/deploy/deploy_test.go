@@ -1,7 +1,6 @@
 package deploy_test
 
 import (
-	"context"
 	"errors"
 	"os"
 	"path/filepath"
@@ -16,7 +15,6 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/providers/awssim"
-	"reclaim/store"
 )
 
 var whole = stack(role, api, logs, file)
@@ -107,9 +105,7 @@ func TestAnAssignedCreateThatMayHaveArrivedWaitsForAnOperator(t *testing.T) {
 		t.Fatalf("row %s, auto %v", f.Row, f.Auto)
 	}
 	old := w.records()["Api"].Intent.Nonce
-	if o := w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, record.Retry, "")}}); o.Exit != 0 {
-		t.Fatalf("retry as decided: exit %d %+v", o.Exit, o.Items)
-	}
+	w.exits(0, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, record.Retry, "")}}))
 	rec := w.records()["Api"]
 	if rec.Intent.Nonce == old || len(rec.Former) != 1 || rec.Former[0].Nonce != old { // S15
 		t.Errorf("a retry in row 14 is a new intent with a new nonce, the old one stays searchable: %q, former %+v", rec.Intent.Nonce, rec.Former)
@@ -138,9 +134,7 @@ func TestAStrangersLogGroupIsLeftAlone(t *testing.T) {
 	if f.Auto || f.Verdict != recovery.VerdictUnproven && f.Verdict != recovery.VerdictForeign {
 		t.Fatalf("verdict %q, row %s, auto %v", f.Verdict, f.Row, f.Auto)
 	}
-	if o := w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, record.Abandon, "")}}); o.Exit != 0 {
-		t.Fatalf("abandon: exit %d %+v", o.Exit, o.Items)
-	}
+	w.exits(0, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, record.Abandon, "")}}))
 	if _, still := w.records()["Logs"]; still {
 		t.Error("the abandoned record is still there")
 	}
@@ -169,9 +163,7 @@ func TestAdoptionTagsAndThenSyncs(t *testing.T) {
 	if it := p.Item("Logs", 0); it.Action != plan.Adopt || !slices.Contains(it.Needs, plan.GrantAdopt) {
 		t.Fatalf("planned %s %v: %s", it.Action, it.Needs, it.Detail)
 	}
-	if o := w.run(deploy.Request{Plan: p, Graph: g, Adopt: adopt, Approvals: approveAll(p)}); o.Exit != 0 {
-		t.Fatalf("exit %d %+v", o.Exit, o.Items)
-	}
+	w.exits(0, w.run(deploy.Request{Plan: p, Graph: g, Adopt: adopt, Approvals: approveAll(p)}))
 	group := w.sim.State().LogGroups[0]
 	if group.Tags["reclaim:store"] != w.store.ID() || group.Tags["reclaim:nonce"] != "" || group.Tags["owner"] != "them" {
 		t.Errorf("tags %v; want ours without a nonce, and the stranger's kept", group.Tags)
@@ -228,9 +220,7 @@ func TestADependentGetsWhatTheCreateDidNotAnswer(t *testing.T) {
 	w := newWorld(t)
 	text := stack("  Logs:\n    Type: AWS::Logs::LogGroup\n    Properties: {LogGroupName: /bare}\n",
 		"  File:\n    Type: Std::FS::File\n    Properties: {Path: ./out/arn, Content: !GetAtt Logs.Arn}\n")
-	if o := w.deploy(text); o.Exit != 0 {
-		t.Fatalf("exit %d %+v", o.Exit, o.Items)
-	}
+	w.exits(0, w.deploy(text))
 	got, err := os.ReadFile(filepath.Join(w.dir, "out", "arn"))
 	must(t, err)
 	if want := "arn:aws:logs:eu-west-1:123456789012:log-group:/bare:*"; string(got) != want {
@@ -245,9 +235,7 @@ func TestAnUpdateSendsOnlyWhatDiffers(t *testing.T) {
 	w.deploy(whole)
 	changed := strings.Replace(whole, "RetentionInDays: 14", "RetentionInDays: 30", 1)
 	before := len(w.sim.Log())
-	if o := w.deploy(changed); o.Exit != 0 {
-		t.Fatalf("exit %d %+v", o.Exit, o.Items)
-	}
+	w.exits(0, w.deploy(changed))
 	if sent := w.changing(before); len(sent) != 1 || !strings.HasPrefix(sent[0], "PutRetentionPolicy") {
 		t.Errorf("sent %v, want one PutRetentionPolicy", sent)
 	}
@@ -271,7 +259,7 @@ func TestReplaceCreateFirst(t *testing.T) {
 		t.Fatalf("--yes alone: exit %d, sent %v; a replacement needs its own word", o.Exit, w.changing(before))
 	}
 	p = w.plan(g)
-	o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)})
+	o := w.run(approved(p, g))
 	if o.Exit != 0 {
 		t.Fatalf("exit %d %+v", o.Exit, o.Items)
 	}
@@ -305,9 +293,7 @@ func TestReplaceDeleteFirstNeedsEveryWord(t *testing.T) {
 			t.Errorf("without %s: exit %d, sent %v", needs[i], o.Exit, w.changing(before))
 		}
 	}
-	if o := w.deploy(moved); o.Exit != 0 {
-		t.Fatalf("exit %d %+v", o.Exit, o.Items)
-	}
+	w.exits(0, w.deploy(moved))
 	if groups := w.sim.State().LogGroups; len(groups) != 1 || groups[0].Class != "INFREQUENT_ACCESS" {
 		t.Errorf("groups %+v", groups)
 	}
@@ -325,9 +311,7 @@ func TestDestroy(t *testing.T) {
 	if o := w.run(deploy.Request{Plan: p, Approvals: yes(p)}); o.Exit != deploy.ExitBlocked || len(w.changing(before)) > 0 {
 		t.Fatalf("--yes alone: exit %d, sent %v", o.Exit, w.changing(before))
 	}
-	if o := w.destroy(); o.Exit != 0 {
-		t.Fatalf("exit %d %+v", o.Exit, o.Items)
-	}
+	w.exits(0, w.destroy())
 	s := w.sim.State()
 	if len(s.Roles)+len(s.LogGroups)+len(s.Apis) != 0 || len(w.records()) != 0 {
 		t.Errorf("left: %+v, records %v", s, w.records())
@@ -397,7 +381,7 @@ func TestWhatMovedSinceThePlanIsStale(t *testing.T) {
 	p := w.plan(g)
 	must(t, w.sim.Do(awssim.Action{Op: "PutRetentionPolicy", Region: "eu-west-1", Params: map[string]any{"logGroupName": "/orders/app", "retentionInDays": 7}}))
 	before := len(w.sim.Log())
-	o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)})
+	o := w.run(approved(p, g))
 	if o.Exit != deploy.ExitBlocked || result(o, "Logs") != event.Stale || len(w.changing(before)) != 0 {
 		t.Errorf("exit %d %+v, sent %v", o.Exit, o.Items, w.changing(before))
 	}
@@ -406,25 +390,8 @@ func TestWhatMovedSinceThePlanIsStale(t *testing.T) {
 // S33, S34: a run that lost its lock sends nothing more and saves its results as evidence.
 func TestAStaleHolderStopsAndItsAcknowledgementIsKept(t *testing.T) {
 	w := newWorld(t)
-	w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.AnsweredLate, Delay: 300 * time.Millisecond})
-	taken := make(chan error, 1)
-	go func() {
-		for w.executed("CreateRole") == 0 {
-			time.Sleep(time.Millisecond)
-		}
-		var held record.Hold
-		err := w.store.Read(context.Background(), func(v record.View) error {
-			var err error
-			held, _, err = v.Hold(w.stack)
-			return err
-		})
-		if err == nil {
-			_, err = w.store.Take(context.Background(), held.Execution, record.Hold{Stack: w.stack, Execution: "e-new", Verb: "recover", Owner: store.Owner()})
-		}
-		taken <- err
-	}()
+	w.hook().answered = func(_, _ string, err error) error { w.takeOver(); return err }
 	o := w.deploy(stack(role, strings.Replace(logs, "  Logs:", "  Logs:\n    DependsOn: Role", 1)))
-	must(t, <-taken)
 	if !slices.Contains(o.Exits, deploy.ExitHeld) || w.executed("CreateLogGroup") != 0 {
 		t.Fatalf("exits %v, CreateLogGroup executed %d times", o.Exits, w.executed("CreateLogGroup"))
 	}
@@ -458,9 +425,7 @@ func TestASecretStaysOutOfStateAndEvents(t *testing.T) {
 	w := newWorld(t)
 	const secret = "s3cr3t-0f-the-0rders"
 	text := "Parameters: {Key: {Type: String, NoEcho: true, Default: " + secret + "}}\n" + stack("  File:\n    Type: Std::FS::File\n    Properties: {Path: ./out/key, Content: !Ref Key}\n")
-	if o := w.deploy(text); o.Exit != 0 {
-		t.Fatalf("exit %d %+v", o.Exit, o.Items)
-	}
+	w.exits(0, w.deploy(text))
 	got, err := os.ReadFile(filepath.Join(w.dir, "out", "key"))
 	must(t, err)
 	if string(got) != secret {

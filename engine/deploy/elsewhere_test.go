@@ -18,8 +18,7 @@ func note(text string) string {
 
 // switchTo continues with the same store in a checkout on a machine.
 func (w *world) switchTo(machine, dir string) {
-	cloud, err := providers.Open(w.t.Context(), providers.Config{Region: "eu-west-1", Machine: machine}, awsTypes)
-	must(w.t, err)
+	cloud := w.connect(providers.Config{Machine: machine})
 	w.cloud, w.dir = cloud, dir
 }
 
@@ -88,7 +87,7 @@ func TestAnotherMachinesFileStopsNeitherDriftNorDestroy(t *testing.T) {
 		t.Errorf("drift: %+v", d)
 	}
 	if o := w.destroy(); result(o, "Note") != event.Kept {
-		t.Errorf("destroy: %s", told(o))
+		t.Errorf("destroy: %s", problems(o))
 	}
 	wantNote(t, w.dir, "one")
 }

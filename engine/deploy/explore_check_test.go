@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
 
@@ -217,12 +219,14 @@ func (x *explorer) settled() bool {
 	return x.state().Hold == nil
 }
 
+var needAnotherName = []words.Code{words.ChooseAnotherName, words.UseOldAgain, words.OldOneHasName}
+
 // unblock does the manual steps: rename around a retained object, choose among several, remove an ownerless file.
 func (x *explorer) unblock(it plan.Item) {
 	switch {
-	case it.Action == plan.Blocked && (strings.Contains(it.Detail, "rename it") || strings.Contains(it.Detail, "choose another name")):
+	case it.Action == plan.Blocked && slices.ContainsFunc(needAnotherName, it.Why.Has):
 		x.res[it.ID].place += 2
-	case it.Action == plan.Blocked && it.Reason == plan.Uncertain && strings.Contains(it.Detail, "carry this resource's tags"):
+	case it.Action == plan.Blocked && it.Reason == plan.Uncertain && it.Why.Has(words.SeveralTagged):
 		for _, a := range x.sim.State().Apis {
 			if a.Tags[resource.TagResource] == it.ID {
 				x.adopt = map[string]string{it.ID: a.ID}

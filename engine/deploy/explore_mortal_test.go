@@ -6,8 +6,8 @@ import (
 	"errors"
 	"sync"
 
+	"reclaim/engine/deploy"
 	"reclaim/engine/record"
-	"reclaim/engine/resource"
 )
 
 // mortal is a process that dies before or after its n-th commit or changing call, and then changes nothing.
@@ -28,8 +28,10 @@ func (m *mortal) act() error {
 	return nil
 }
 
-func (m *mortal) cloud(c resource.Cloud) resource.Cloud {
-	return &hookedCloud{Cloud: c,
+// wrap makes the runs of e die.
+func (m *mortal) wrap(e *deploy.Env) {
+	e.Store = mortalStore{e.Store, m}
+	e.Cloud = &hookedCloud{Cloud: e.Cloud,
 		changing: func(string, string) error { return m.act() },
 		answered: func(_, _ string, err error) error { return cmp.Or(m.act(), err) }}
 }

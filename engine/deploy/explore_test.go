@@ -2,7 +2,6 @@ package deploy_test
 
 import (
 	"errors"
-	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -23,28 +22,19 @@ import (
 
 // Checks the four promises under random stacks, faults and crashes. Replay a failure with -rapid.seed=N; run more with -rapid.checks=N.
 func TestExplore(t *testing.T) {
-	for name, value := range map[string]string{"rapid.checks": "60", "rapid.nofailfile": "true"} {
-		if was := flag.Lookup(name).Value.String(); !flagGiven(name) {
-			must(t, flag.Set(name, value))
-			defer flag.Set(name, was)
-		}
-	}
-	rapid.Check(t, func(rt *rapid.T) {
-		x := &explorer{world: openWorld(rt, t), rt: rt, strangers: map[string]string{}, edited: map[string]bool{}}
-		x.hook().now = x.clock.Now
-		x.begin()
-		for range rapid.IntRange(4, 16).Draw(rt, "steps") {
-			x.step()
-		}
-		x.converge()
-	})
+	t.Parallel()
+	rapid.Check(t, func(rt *rapid.T) { rapid.SyncTest(rt, explore) })
 }
 
-// flagGiven reports whether the command line sets a flag.
-func flagGiven(name string) bool {
-	given := false
-	flag.Visit(func(f *flag.Flag) { given = given || f.Name == name })
-	return given
+// explore runs on synctest's clock, so that a delayed request always arrives between the same two others.
+func explore(rt *rapid.T) {
+	w := newWorld(rt, func(c *awssim.Config) { c.Latency = time.Millisecond })
+	x := &explorer{world: w, rt: rt, strangers: map[string]string{}, edited: map[string]bool{}}
+	x.begin()
+	for range rapid.IntRange(4, 16).Draw(rt, "steps") {
+		x.step()
+	}
+	x.converge()
 }
 
 // explorer is a world with a changing template. It remembers who created each object.
@@ -200,7 +190,7 @@ func (x *explorer) ours(verb func(deploy.Env)) {
 	e := x.env()
 	if m := x.dying; m != nil {
 		x.dying = nil
-		e.Store, e.Cloud = mortalStore{e.Store, m}, m.cloud(e.Cloud)
+		m.wrap(&e)
 	}
 	verb(e)
 	x.check(before)
@@ -238,7 +228,7 @@ func (x *explorer) destroyAll(e deploy.Env) {
 		x.mayFail(err)
 		return
 	}
-	x.outcome(deploy.Run(x.rt.Context(), e, deploy.Request{Plan: p, Approvals: approveAll(p), Parallel: 1}))
+	x.outcome(deploy.Run(x.rt.Context(), e, approved(p, nil)))
 }
 
 // rollbackOne checks that a rollback deletes only what its run created.
@@ -274,7 +264,7 @@ func (x *explorer) rollbackOne(e deploy.Env) {
 		return
 	}
 	x.roundTrip(p)
-	x.outcome(deploy.Run(x.rt.Context(), e, deploy.Request{Plan: p, Approvals: approveAll(p), Parallel: 1}))
+	x.outcome(deploy.Run(x.rt.Context(), e, approved(p, nil)))
 	after := there()
 	for nonce, id := range others {
 		if before[nonce] && !after[nonce] {
@@ -363,7 +353,7 @@ func (x *explorer) fault() {
 	f := awssim.Fault{Operation: rapid.SampledFrom(ops).Draw(x.rt, "operation"), Kind: rapid.SampledFrom(kinds).Draw(x.rt, "kind"), Times: rapid.IntRange(1, 2).Draw(x.rt, "times"), Skip: rapid.IntRange(0, 2).Draw(x.rt, "skip") / 2}
 	switch f.Kind {
 	case awssim.ExecutedLate:
-		f.Delay = 3 * time.Millisecond
+		f.Delay = 3500 * time.Microsecond
 	case awssim.Lag:
 		f.Delay = 4 * time.Second
 	}

@@ -24,7 +24,7 @@ func TestARemovalThatAnotherRunHasMade(t *testing.T) {
 	p := w.planDestroy()
 	wantDone(t, w.destroy())
 	before := len(w.sim.Log())
-	o := w.run(deploy.Request{Plan: p, Approvals: approveAll(p)})
+	o := w.run(approved(p, nil))
 	if o.Exit != 0 || result(o, "Logs") != event.Unchanged || len(w.changing(before)) > 0 {
 		t.Errorf("exit %d %+v, sent %v", o.Exit, o.Items, w.changing(before))
 	}
@@ -52,7 +52,7 @@ func TestAnAcknowledgedPutThatIsGoneIsNotStuck(t *testing.T) {
 			p := w.plan(g)
 			e := w.env()
 			e.Store = &doomed{Store: w.store, die: func() {}, dead: func(r record.Record) bool { return r.Status == record.Acknowledged }}
-			_, err := deploy.Run(t.Context(), e, deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Parallel: 1})
+			_, err := deploy.Run(t.Context(), e, approved(p, g))
 			must(t, err)
 			w.cloud = h.Cloud
 			w.elapse()
@@ -78,7 +78,7 @@ func TestAnAdoptionWritesOnlyWhatItsPlanShowed(t *testing.T) {
 	}
 	o := w.adopting(stack(logs), "Logs")
 	if result(o, "Logs") != event.Stale || w.sim.State().LogGroups[0].RetentionInDays != 7 {
-		t.Errorf("%s, the retention is %d; want it stale and 7 left", told(o), w.sim.State().LogGroups[0].RetentionInDays)
+		t.Errorf("%s, the retention is %d; want it stale and 7 left", problems(o), w.sim.State().LogGroups[0].RetentionInDays)
 	}
 }
 
@@ -109,14 +109,14 @@ func TestAnAdoptionTakesOneObjectOver(t *testing.T) {
 	w.hook().answered = func(_, call string, err error) error {
 		if call == "TagResource" {
 			w.stranger("DeleteLogGroup", group)
-			must(t, w.clock.Sleep(t.Context(), time.Second))
+			w.pass(time.Second)
 			w.stranger("CreateLogGroup", group)
 		}
 		return err
 	}
 	o := w.adopting(stack(logs), "Logs")
 	if result(o, "Logs") != event.Stale || len(w.sim.State().LogGroups[0].Tags) > 0 {
-		t.Errorf("%s; tags %v: want it stale and the other one left alone", told(o), w.sim.State().LogGroups[0].Tags)
+		t.Errorf("%s; tags %v: want it stale and the other one left alone", problems(o), w.sim.State().LogGroups[0].Tags)
 	}
 }
 
@@ -145,7 +145,7 @@ func TestARollbackKeepsWhatAnUnansweredUpdateMayReferTo(t *testing.T) {
 		o := w.deploy(stack(role, api, logs, file))
 		h.changing = nil
 		if result(o, "File") != event.Failed {
-			t.Fatalf("%s, want the update of the file to fail", told(o))
+			t.Fatalf("%s, want the update of the file to fail", problems(o))
 		}
 		for _, id := range []string{"Role", "Api"} {
 			if it := w.planRollback(o.Execution).Item(id, 0); it.Action != want {
@@ -188,9 +188,9 @@ func TestAWaitIsToldAsWhatItLedTo(t *testing.T) {
 	if it := p.Item("Logs", 0); it.Action != plan.Wait {
 		t.Fatalf("planned %s (%s)", it.Action, it.Detail)
 	}
-	o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)})
+	o := w.run(approved(p, g))
 	if len(o.Items) != 1 || o.Items[0].Action != string(plan.Create) || o.Items[0].Result != event.Done {
-		t.Errorf("%s, want one create that is done", told(o))
+		t.Errorf("%s, want one create that is done", problems(o))
 	}
 }
 
@@ -206,9 +206,9 @@ func TestWhatChangedWhileItCouldNotBeSeenIsNotWrittenOver(t *testing.T) {
 	}
 	w.sim.ClearFaults()
 	w.stranger("PutRetentionPolicy", map[string]any{"logGroupName": "/orders/app", "retentionInDays": 7})
-	o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)})
+	o := w.run(approved(p, g))
 	if result(o, "Logs") != event.Stale || w.sim.State().LogGroups[0].RetentionInDays != 7 {
-		t.Errorf("%s, the retention is %d; want it stale and 7 left", told(o), w.sim.State().LogGroups[0].RetentionInDays)
+		t.Errorf("%s, the retention is %d; want it stale and 7 left", problems(o), w.sim.State().LogGroups[0].RetentionInDays)
 	}
 	wantDone(t, w.deploy(stack(logs)))
 	if got := w.sim.State().LogGroups[0].RetentionInDays; got != 14 {
@@ -231,10 +231,10 @@ func TestWhatIsPresumedOursIsNotChangedBackUnasked(t *testing.T) {
 			w.stranger("UpdateIntegration", map[string]any{"apiId": w.sim.State().Apis[0].ID, "integrationId": at.ID, "integrationMethod": "PUT"})
 		}
 	})
-	o, err := deploy.Run(t.Context(), e, deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Parallel: 1})
+	o, err := deploy.Run(t.Context(), e, approved(p, g))
 	must(t, err)
 	if result(o, "Endpoint") != event.Blocked || w.executed("UpdateIntegration") != 0 {
-		t.Errorf("%s, %d updates of ours: want it blocked, and none", told(o), w.executed("UpdateIntegration"))
+		t.Errorf("%s, %d updates of ours: want it blocked, and none", problems(o), w.executed("UpdateIntegration"))
 	}
 	if it := w.plan(g).Item("Endpoint", 0); !slices.Contains(it.Needs, plan.GrantPresumed) {
 		t.Errorf("changing it back asks for %v", it.Needs)
@@ -248,7 +248,7 @@ func TestARefusedCreateDoesNotHoldUpAnotherName(t *testing.T) {
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.Refused, Code: "MalformedPolicyDocument"})
 	if o := w.deploy(stack(named(role, "one"))); result(o, "Role") != event.Failed {
-		t.Fatalf("the refused create: %s", told(o))
+		t.Fatalf("the refused create: %s", problems(o))
 	}
 	wantDone(t, w.deploy(stack(named(role, "two"))))
 	if roles, r := w.sim.State().Roles, w.records()["Role"]; len(roles) != 1 || roles[0].Name != "two" || r.Gen != 2 {

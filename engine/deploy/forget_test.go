@@ -165,7 +165,7 @@ func TestATombstoneBecomesARecordAgain(t *testing.T) {
 	if it := p.Item("Api", 1); len(p.Items) != 1 || it.Action != plan.Delete || it.Needs[0] != plan.GrantDelete {
 		t.Fatalf("planned %+v", p.Items)
 	}
-	if o := w.run(deploy.Request{Plan: p, Approvals: approveAll(p)}); o.Exit != 0 || len(w.sim.State().Apis) != 0 || len(w.records()) != 0 {
+	if o := w.run(approved(p, nil)); o.Exit != 0 || len(w.sim.State().Apis) != 0 || len(w.records()) != 0 {
 		t.Errorf("exit %d %+v", o.Exit, o.Items)
 	}
 	var runs []record.Execution // removing one resource is not recorded as a destroy
@@ -211,7 +211,7 @@ func TestAnOrphanThatIsUsedStays(t *testing.T) {
 	w.elapse()
 	p, err := plan.MakeRemoval(t.Context(), w.planEnv(), w.stack, record.Ref{ID: "Api", Gen: 1})
 	must(t, err)
-	if o := w.run(deploy.Request{Plan: p, Approvals: approveAll(p)}); o.Exit == 0 || len(w.sim.State().Apis) != 1 {
+	if o := w.run(approved(p, nil)); o.Exit == 0 || len(w.sim.State().Apis) != 1 {
 		t.Errorf("exit %d %+v", o.Exit, o.Items)
 	}
 }
@@ -234,7 +234,7 @@ func TestWhatGoesOnWithARunThatWasCutOff(t *testing.T) {
 	r := w.records()["Api"]
 	p, err := plan.MakeRemoval(t.Context(), w.planEnv(), w.stack, r.Ref())
 	must(t, err)
-	w.run(deploy.Request{Plan: p, Approvals: approveAll(p)})
+	w.run(approved(p, nil))
 	if all := w.executions(); all[len(all)-1].Gen != r.Gen {
 		t.Errorf("the run does not say which generation it was about: %+v", all[len(all)-1])
 	}

@@ -15,10 +15,12 @@ import (
 
 // CloudFormation lists what Ref gives. That must lead back to each resource, whatever its type's key is.
 func TestAnImportFindsResourcesByTheirRef(t *testing.T) {
+	t.Parallel()
 	for _, file := range []string{"native/clicks.yaml", "native/uploads.yaml", "typical/help-desk.yaml", "typical/invoice-run.yaml",
 		"typical/members.yaml", "typical/network.yaml", "typical/parcel-events.json", "typical/sensor-pipeline.yaml",
 		"typical/static-site.json", "typical/weather-api.json"} {
 		t.Run(path.Base(file), func(t *testing.T) {
+			t.Parallel()
 			w := newCustomWorld(t, quickCloud)
 			text, err := os.ReadFile("../../testdata/stacks/" + file)
 			must(t, err)
@@ -28,7 +30,7 @@ func TestAnImportFindsResourcesByTheirRef(t *testing.T) {
 				template.Binding{Stack: w.stack.Name, Scope: w.stack.Scope, Schemas: providers.Lookup}, w.stack, nil)
 			must(t, err)
 			p := w.plan(g)
-			w.exits(0, w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)}))
+			w.exits(0, w.run(approved(p, g)))
 
 			deployed, known, listed := w.records(), plan.NewKnown(), map[string]cfn.Resource{}
 			for id, r := range deployed {

@@ -51,9 +51,9 @@ func TestAnUpdateThatLosesDataNeedsConsent(t *testing.T) {
 			p := w.plan(g)
 			it := p.Items[len(p.Items)-1]
 			o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: []deploy.Approval{{ID: it.ID, Grants: []plan.Grant{plan.GrantChange}}}})
-			asks, held := strings.Contains(told(o), "--allow-data-loss "+it.ID), len(w.changing(before)) == 0
+			asks, held := strings.Contains(problems(o), "--allow-data-loss "+it.ID), len(w.changing(before)) == 0
 			if asks != c.loses || held != c.loses || (it.Loss != "") != c.loses {
-				t.Errorf("loss %q, sent %v: %s", it.Loss, w.changing(before), told(o))
+				t.Errorf("loss %q, sent %v: %s", it.Loss, w.changing(before), problems(o))
 			}
 			wantDone(t, w.deploy(stack(c.to)))
 			w.wantNoop(stack(c.to))
@@ -78,7 +78,7 @@ func TestARuleWithAStrangersTargetIsNotStripped(t *testing.T) {
 	wantDone(t, w.deploy(stack(ruleWithTarget)))
 	w.stranger("PutTargets", map[string]any{"Rule": "nightly", "Targets": []any{map[string]any{"Id": "theirs", "Arn": "arn:aws:sqs:eu-west-1:123456789012:other"}}})
 	before := len(w.sim.Log())
-	if o := w.destroy(); o.Exit != deploy.ExitBlocked || !strings.Contains(told(o), "target theirs") || len(w.changing(before)) > 0 {
-		t.Errorf("exit %d, sent %v: %s", o.Exit, w.changing(before), told(o))
+	if o := w.destroy(); o.Exit != deploy.ExitBlocked || !strings.Contains(problems(o), "target theirs") || len(w.changing(before)) > 0 {
+		t.Errorf("exit %d, sent %v: %s", o.Exit, w.changing(before), problems(o))
 	}
 }

@@ -54,7 +54,7 @@ func TestTheTargetsOfAPolicyChangeInPlace(t *testing.T) {
 	t.Run("a mistyped role takes nothing away", func(t *testing.T) {
 		w := start(t)
 		if o := w.deploy(policyOn("!Ref A, typo")); result(o, "Policy") != event.Failed {
-			t.Error(told(o))
+			t.Error(problems(o))
 		}
 		w.wantPolicyOn("a", "b")
 		wantDone(t, w.deploy(after))
@@ -67,7 +67,7 @@ func TestTheTargetsOfAPolicyChangeInPlace(t *testing.T) {
 		n := len(w.sim.Log())
 		for range 2 {
 			if o := w.deploy(after); result(o, "Policy") != event.Blocked || len(w.changing(n)) > 0 {
-				t.Errorf("sent %v: %s", w.changing(n), told(o))
+				t.Errorf("sent %v: %s", w.changing(n), problems(o))
 			}
 		}
 	})

@@ -11,7 +11,7 @@ func wantDestroySendsNothing(t *testing.T, w *world) {
 	t.Helper()
 	before := len(w.sim.Log())
 	if o := w.destroy(); o.Exit != deploy.ExitBlocked || len(w.changing(before)) > 0 {
-		t.Errorf("exit %d, sent %v: %s", o.Exit, w.changing(before), told(o))
+		t.Errorf("exit %d, sent %v: %s", o.Exit, w.changing(before), problems(o))
 	}
 }
 
@@ -99,6 +99,6 @@ func TestAHandlerThatDeletesNothingDoesNotClearABucket(t *testing.T) {
 `)))
 	w.stranger("PutObject", map[string]any{"Bucket": "uploads", "Key": "a", "Body": "text"})
 	if o := w.destroy(); o.Exit != deploy.ExitBlocked || w.executed("DeleteBucketPolicy") > 0 {
-		t.Errorf("exit %d: %s", o.Exit, told(o))
+		t.Errorf("exit %d: %s", o.Exit, problems(o))
 	}
 }

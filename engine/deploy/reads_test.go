@@ -42,18 +42,12 @@ func (h *hookedType) wantParallelReads(t *testing.T, n int32) {
 	}
 }
 
-func (w *world) deployInParallel(text string) deploy.Outcome {
-	g := w.graph(text)
-	p := w.plan(g)
-	return w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Parallel: 16})
-}
-
 // S45
 func TestTheReadsOfAChainDoNotWaitForEachOther(t *testing.T) {
 	w, text := newWorld(t), logChain(3, "!Ref L%d")
 	h := w.hookLogGroups()
 	h.wantParallelReads(t, 3)
-	wantDone(t, w.deployInParallel(text))
+	wantDone(t, w.deployWith(text, deploy.Request{Parallel: 16}))
 	h.wantParallelReads(t, 3)
 	w.wantNoop(text)
 
@@ -67,7 +61,7 @@ func TestTheReadsOfAChainDoNotWaitForEachOther(t *testing.T) {
 // S45
 func TestADependentWaitsForTheOutputItNeeds(t *testing.T) {
 	w, text := newWorld(t), logChain(3, `!Select [6, !Split [":", !GetAtt L%d.Arn]]`)
-	wantDone(t, w.deployInParallel(text))
+	wantDone(t, w.deployWith(text, deploy.Request{Parallel: 16}))
 	w.wantNoop(text)
 	p := w.planDestroy()
 	wantDone(t, w.run(deploy.Request{Plan: p, Approvals: approveAll(p), Parallel: 16}))
@@ -120,8 +114,7 @@ func TestAnInterruptedTakeoverWaitIsNotSkipped(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
 	w.clock.wake = interrupt
-	p := w.planDestroy()
-	_, err = deploy.Run(ctx, w.env(), deploy.Request{Plan: p, Approvals: approveAll(p)})
+	_, err = deploy.Run(ctx, w.env(), approved(w.planDestroy(), nil))
 	if must(t, err); w.executed("DeleteLogGroup") != 0 {
 		t.Fatal("it deleted without waiting")
 	}

@@ -18,8 +18,8 @@ func TestAProtectedObjectIsDeletedOnlyOnceTheTemplateAllowsIt(t *testing.T) {
 	w := newWorld(t, quickCloud)
 	wantDone(t, w.deploy(userPool("DeletionProtection: ACTIVE")))
 	before := len(w.sim.Log())
-	if o := w.destroy(); result(o, "Pool") != event.Blocked || !strings.Contains(told(o), "DeletionProtection") || len(w.changing(before)) > 0 {
-		t.Errorf("sent %v: %s", w.changing(before), told(o))
+	if o := w.destroy(); result(o, "Pool") != event.Blocked || !strings.Contains(problems(o), "DeletionProtection") || len(w.changing(before)) > 0 {
+		t.Errorf("sent %v: %s", w.changing(before), problems(o))
 	}
 	wantDone(t, w.deploy(userPool("")))
 	wantDone(t, w.destroy())

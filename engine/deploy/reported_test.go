@@ -99,7 +99,7 @@ func TestAnEqualRoleWithoutOurNonceIsNotOurs(t *testing.T) {
 			before := len(w.sim.Log())
 			o := w.deploy(stack(plain))
 			if o.Exit != deploy.ExitUncertain || result(o, "Role") != event.Unsure {
-				t.Errorf("exit %d: %s", o.Exit, told(o))
+				t.Errorf("exit %d: %s", o.Exit, problems(o))
 			}
 			w.wantRow("Role", "7")
 			w.elapse()
@@ -124,7 +124,7 @@ func TestAQuotaEndsTheRun(t *testing.T) {
 	began := w.clock.Now()
 	o := w.deploy(stack(table))
 	if o.Exit != deploy.ExitError || result(o, "Table") != event.Failed || w.clock.Now().Sub(began) > 2*time.Minute {
-		t.Errorf("exit %d after %s: %s", o.Exit, w.clock.Now().Sub(began), told(o))
+		t.Errorf("exit %d after %s: %s", o.Exit, w.clock.Now().Sub(began), problems(o))
 	}
 	attempts := w.records()["Table"].Intent.Attempts
 	if len(attempts) < 2 || slices.ContainsFunc(attempts, func(a record.Attempt) bool { return a.Outcome != record.Refused }) {
@@ -301,7 +301,7 @@ func TestARefusedUpdateIsNoReplacement(t *testing.T) {
 			before := len(w.sim.Log())
 			o := w.deploy(strings.Replace(c.text, c.from, c.to, 1))
 			if o.Exit != deploy.ExitError || result(o, c.id) != event.Failed {
-				t.Errorf("exit %d: %s", o.Exit, told(o))
+				t.Errorf("exit %d: %s", o.Exit, problems(o))
 			}
 			for _, sent := range w.changing(before) {
 				if !strings.HasPrefix(sent, c.op) {

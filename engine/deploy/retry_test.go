@@ -8,6 +8,8 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
+	"reclaim/engine/testtool"
+	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
 
@@ -88,7 +90,7 @@ func TestRetriesEndWithTheServicesLastAnswer(t *testing.T) {
 			w := newWorld(t)
 			w.sim.AddFault(c.fault)
 			o := w.deploy(stack(c.text))
-			if why := reason(o, c.id); o.Exit != deploy.ExitError || !strings.Contains(why, c.fault.Message) || strings.Contains(why, "may have been") {
+			if why := reason(o, c.id); o.Exit != deploy.ExitError || !strings.Contains(why, c.fault.Message) || testtool.Says(why, words.RunUnanswered.With()) {
 				t.Errorf("exit %d: %s", o.Exit, why)
 			}
 			if n := w.requests(c.fault.Operation); n > c.most {
@@ -130,7 +132,7 @@ func TestARetryNeverReachesAStrangersObject(t *testing.T) {
 	w.sim.AddFault(awssim.Fault{Operation: "PutRetentionPolicy", Then: []awssim.Action{{Op: "DeleteLogGroup", Params: group}}})
 	w.clock.wake = func() { w.stranger("CreateLogGroup", group) }
 	if o := w.deploy(stack(logs)); o.Exit == 0 || w.requests("PutRetentionPolicy") != 1 {
-		t.Errorf("exit %d after %d requests: %s", o.Exit, w.requests("PutRetentionPolicy"), told(o))
+		t.Errorf("exit %d after %d requests: %s", o.Exit, w.requests("PutRetentionPolicy"), problems(o))
 	}
 }
 
@@ -169,7 +171,7 @@ func TestAFailedFunctionEndsAtOnceAndCanBeReplaced(t *testing.T) {
 			w.sim.AddFault(awssim.Fault{Operation: op, Kind: awssim.NeverReady})
 			for range 2 {
 				if o := w.deploy(text); result(o, "Code") != event.Failed || !strings.Contains(reason(o, "Code"), "has failed: ") {
-					t.Fatal(told(o))
+					t.Fatal(problems(o))
 				}
 			}
 			if n := w.requests("GetFunction"); n > 30 {

@@ -12,6 +12,8 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/template"
+	"reclaim/engine/testtool"
+	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
 
@@ -43,7 +45,7 @@ func TestALostIntegrationIsPresumedOrChosen(t *testing.T) {
 		g := w.graph(text)
 		p := w.plan(g)
 		if o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Strict: true}); o.Exit != deploy.ExitUncertain {
-			t.Errorf("exit %d: %s", o.Exit, told(o))
+			t.Errorf("exit %d: %s", o.Exit, problems(o))
 		}
 		w.wantRow("Endpoint", "5w")
 		w.elapse()
@@ -76,7 +78,7 @@ func TestALostIntegrationIsPresumedOrChosen(t *testing.T) {
 		w.wantRow("Endpoint", "6")
 		before := len(w.sim.Log())
 		if o := w.deploy(text); o.Exit != deploy.ExitUncertain {
-			t.Errorf("exit %d: %s", o.Exit, told(o))
+			t.Errorf("exit %d: %s", o.Exit, problems(o))
 		}
 		chosen := w.findings()["Endpoint"].Candidates[1].Physical
 		wantDone(t, w.decideAs("Endpoint", record.Reclaim, chosen))
@@ -185,7 +187,7 @@ func (w *world) destroyChild(t *testing.T, id, text string) {
 	t.Helper()
 	o := w.deploy(text)
 	if result(o, id) != event.Done {
-		t.Errorf("%s: %s", id, told(o))
+		t.Errorf("%s: %s", id, problems(o))
 	}
 }
 
@@ -241,7 +243,7 @@ func TestEqualSiblingsAreMadeOneAtATime(t *testing.T) {
 			first, second = second, first
 		}
 		if result(o, first) != event.Unsure || result(o, second) != event.Blocked || w.executed("CreateIntegration") != 1 || len(w.records()) != 2 {
-			t.Fatalf("%s; %d were made", told(o), w.executed("CreateIntegration"))
+			t.Fatalf("%s; %d were made", problems(o), w.executed("CreateIntegration"))
 		}
 		it := w.plan(w.graph(text)).Item(second, 0)
 		if !slices.Contains(it.DependsOn, first) {
@@ -321,14 +323,14 @@ func TestARouteIsToldByItsNaturalKey(t *testing.T) {
 		w.deploy(stack(api))
 		both := stack(api, route, strings.Replace(route, "Route:", "Again:", 1))
 		if o := w.deploy(both); o.Exit != deploy.ExitBlocked || len(w.routes()) != 0 {
-			t.Errorf("exit %d: %s; %d routes", o.Exit, told(o), len(w.routes()))
+			t.Errorf("exit %d: %s; %d routes", o.Exit, problems(o), len(w.routes()))
 		}
 		wantDone(t, w.deploy(text))
 		if it := w.plan(w.graph(both)).Item("Again", 0); it.Reason != plan.ClaimedTwice || !strings.Contains(it.Detail, w.records()["Route"].Physical) {
 			t.Errorf("planned %s %s: %s", it.Action, it.Reason, it.Detail)
 		}
 		if o := w.deploy(both); result(o, "Again") != event.Blocked || result(o, "Route") != event.Unchanged || len(w.routes()) != 1 {
-			t.Errorf("%s; %d routes", told(o), len(w.routes()))
+			t.Errorf("%s; %d routes", problems(o), len(w.routes()))
 		}
 	})
 	t.Run("S3: two of them in an API that is made in the same run: one is made, and the other refused", func(t *testing.T) {
@@ -358,7 +360,7 @@ func TestARouteIsToldByItsNaturalKey(t *testing.T) {
 		if o.Exit == 0 || len(w.routes()) != 1 || w.routes()[0].OperationName != "theirs" {
 			t.Errorf("exit %d, the route is %+v", o.Exit, w.routes()[0])
 		}
-		must(t, w.clock.Sleep(t.Context(), time.Hour))
+		w.pass(time.Hour)
 		w.wantRow("Route", "7")
 	})
 }
@@ -404,10 +406,10 @@ func TestAnAPIIsNotDeletedUnderWhatIsToBeKept(t *testing.T) {
 			var o deploy.Outcome
 			for range 3 { // the integration's replacement is known only once the new API exists
 				p, g = next(w)
-				o = w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)})
+				o = w.run(approved(p, g))
 			}
 			if there() {
-				t.Errorf("it stays, though its loss was agreed to: %s", told(o))
+				t.Errorf("it stays, though its loss was agreed to: %s", problems(o))
 			}
 		})
 	}
@@ -421,7 +423,7 @@ func TestWhatAnotherStackHasInsideIsAskedAbout(t *testing.T) {
 	wantDone(t, w.deploy("Resources:\n  Route: {Type: AWS::ApiGatewayV2::Route, Properties: {ApiId: "+w.sim.State().Apis[0].ID+", RouteKey: GET /partner}}\n"))
 	w.stack.Name = "orders"
 	it := w.planDestroy().Item("Api", 0)
-	if !slices.Contains(it.Needs, plan.GrantDataLoss) || !strings.Contains(it.Loss, "of stack partner") {
+	if !slices.Contains(it.Needs, plan.GrantDataLoss) || !testtool.Says(it.Loss, words.InsideOfStack.With("*", "*", "partner")) {
 		t.Errorf("it needs %v and loses %q", it.Needs, it.Loss)
 	}
 	o := w.run(deploy.Request{Plan: w.planDestroy(), Approvals: []deploy.Approval{{ID: "Api", Gen: 1, Grants: []plan.Grant{plan.GrantDelete}}}})

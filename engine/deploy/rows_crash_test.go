@@ -172,23 +172,26 @@ func (w *world) strangers() {
 	w.stranger("CreateLogGroup", map[string]any{"logGroupName": "/orders/app/theirs"})
 }
 
+func worldBeforeMove(t *testing.T, deployed bool) *world {
+	w := newWorld(t)
+	w.strangers()
+	if deployed {
+		wantDone(t, w.deploy(wholeApp))
+		w.elapse()
+	}
+	return w
+}
+
 // After a crash anywhere, the stack can go forward, back or be destroyed. Nothing is lost or duplicated, and strangers are untouched.
 func TestTheWholeAppSurvivesADeathAnywhere(t *testing.T) {
+	t.Parallel()
 	for name, m := range moves {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			text := m.to(wholeApp)
-			prepare := func(t *testing.T) *world {
-				w := newWorld(t)
-				w.strangers()
-				if m.from {
-					wantDone(t, w.to(w.env(), wholeApp))
-					w.elapse()
-				}
-				return w
-			}
 			want := map[string]string{}
 			for _, end := range []string{text, wholeApp, ""} {
-				w := prepare(t)
+				w := worldBeforeMove(t, m.from)
 				wantDone(t, w.to(w.env(), end))
 				ours, _ := w.census()
 				want[end] = fmt.Sprint(ours)
@@ -196,11 +199,11 @@ func TestTheWholeAppSurvivesADeathAnywhere(t *testing.T) {
 			for n, alive := 1, false; !alive; n += *stride {
 				end := []string{text, wholeApp, ""}[(*after + n / *stride)%3]
 				t.Run(fmt.Sprint(n), func(t *testing.T) {
-					w := prepare(t)
+					w := worldBeforeMove(t, m.from)
 					_, theirs := w.census()
 					e := w.env()
 					dying := &mortal{left: n}
-					e.Store, e.Cloud = mortalStore{e.Store, dying}, dying.cloud(e.Cloud)
+					dying.wrap(&e)
 					w.to(e, text)
 					alive = dying.left >= 0
 					o := w.settle(end)
@@ -209,7 +212,7 @@ func TestTheWholeAppSurvivesADeathAnywhere(t *testing.T) {
 						o = w.settle(end)
 					}
 					if o.Exit != 0 {
-						t.Fatalf("exit %d: %s %s", o.Exit, o.Summary, told(o))
+						t.Fatalf("exit %d: %s %s", o.Exit, o.Summary, problems(o))
 					}
 					w.elapse()
 					ours, foreign := w.census()
@@ -230,6 +233,7 @@ func TestTheWholeAppSurvivesADeathAnywhere(t *testing.T) {
 
 // Each changing call fails once. Only calls that were not executed are repeated.
 func TestTheWholeAppWithEveryAnswerLost(t *testing.T) {
+	t.Parallel()
 	for name, m := range moves {
 		kinds := []awssim.FaultKind{awssim.ExecutedUnanswered, awssim.NotExecutedUnanswered}
 		if !m.from {
@@ -237,24 +241,17 @@ func TestTheWholeAppWithEveryAnswerLost(t *testing.T) {
 		}
 		for _, kind := range kinds {
 			t.Run(name+", "+string(kind), func(t *testing.T) {
+				t.Parallel()
 				text := m.to(wholeApp)
-				prepare := func() (*world, int) {
-					w := newWorld(t)
-					w.strangers()
-					if m.from {
-						wantDone(t, w.to(w.env(), wholeApp))
-						w.elapse()
-					}
-					return w, len(w.sim.Log())
-				}
-				w, began := prepare()
+				w := worldBeforeMove(t, m.from)
+				began := len(w.sim.Log())
 				wantDone(t, w.to(w.env(), text))
 				want, _ := w.census()
 				ops := map[string]bool{}
 				for _, r := range w.sim.Log()[began:] {
 					ops[r.Operation] = ops[r.Operation] || r.Changing
 				}
-				w, _ = prepare()
+				w = worldBeforeMove(t, m.from)
 				_, theirs := w.census()
 				for op, changing := range ops {
 					if changing {
@@ -263,7 +260,7 @@ func TestTheWholeAppWithEveryAnswerLost(t *testing.T) {
 				}
 				w.to(w.env(), text)
 				if o := w.settle(text); o.Exit != 0 {
-					t.Fatalf("exit %d: %s %s", o.Exit, o.Summary, told(o))
+					t.Fatalf("exit %d: %s %s", o.Exit, o.Summary, problems(o))
 				}
 				w.elapse()
 				if got, foreign := w.census(); fmt.Sprint(got) != fmt.Sprint(want) || foreign != theirs {

@@ -36,9 +36,7 @@ func TestAnAPIIsReplacedWhileItsChildIsUncertain(t *testing.T) {
 			}
 			w.killed(stack(api, c.child), sending(id))
 			w.sim.ClearFaults()
-			if o := w.settle(stack(websocket, c.child)); o.Exit != 0 {
-				t.Fatalf("exit %d: %s", o.Exit, told(o))
-			}
+			w.exits(0, w.settle(stack(websocket, c.child)))
 			if apis := w.sim.State().Apis; len(apis) != 1 || apis[0].Protocol != "WEBSOCKET" || len(apis[0].Integrations)+len(apis[0].Routes) != 1 {
 				t.Errorf("%d APIs are there, the first %s with %d integrations and %d routes", len(apis), apis[0].Protocol, len(apis[0].Integrations), len(apis[0].Routes))
 			}
@@ -85,7 +83,7 @@ func TestATablesItemsNeedTheirOwnConsent(t *testing.T) {
 		wantDone(t, w.deploy(stack(table)))
 		p := w.planDestroy()
 		if o := w.run(deploy.Request{Plan: p, Approvals: without(p)}); o.Exit != deploy.ExitBlocked {
-			t.Errorf("exit %d: %s", o.Exit, told(o))
+			t.Errorf("exit %d: %s", o.Exit, problems(o))
 		}
 		kept(t, w)
 	})
@@ -98,7 +96,7 @@ func TestATablesItemsNeedTheirOwnConsent(t *testing.T) {
 			t.Errorf("planned %s, which needs %v", it.Action, it.Needs)
 		}
 		if o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: without(p)}); o.Exit != deploy.ExitBlocked {
-			t.Errorf("exit %d: %s", o.Exit, told(o))
+			t.Errorf("exit %d: %s", o.Exit, problems(o))
 		}
 		kept(t, w)
 	})
@@ -177,7 +175,7 @@ func TestOneKeyInTwoSpellingsIsOneKey(t *testing.T) {
 			w := newWorld(t)
 			o := w.deploy(c.text)
 			if o.Exit == 0 || w.executed(c.create) != 0 || result(o, "Again") != event.Blocked {
-				t.Errorf("exit %d, %d made: %s", o.Exit, w.executed(c.create), told(o))
+				t.Errorf("exit %d, %d made: %s", o.Exit, w.executed(c.create), problems(o))
 			}
 		})
 	}
@@ -205,8 +203,8 @@ func TestAStrangersTargetKeepsTheRule(t *testing.T) {
 		t.Errorf("the targets are %v", got)
 	}
 	w.elapse()
-	if o := w.destroy(); o.Exit == 0 || !strings.Contains(told(o), "theirs") {
-		t.Errorf("exit %d: %s", o.Exit, told(o))
+	if o := w.destroy(); o.Exit == 0 || !strings.Contains(problems(o), "theirs") {
+		t.Errorf("exit %d: %s", o.Exit, problems(o))
 	}
 	if got := ids(); !slices.Contains(got, "theirs") || len(w.sim.State().Rules) != 1 {
 		t.Errorf("the targets are %v", got)

@@ -150,7 +150,7 @@ func TestABusyFunctionDoesNotExist(t *testing.T) {
 			"Code": map[string]any{"ZipFile": emptyZip}}}}})
 		o := w.deploy(text)
 		if o.Exit == 0 || w.executed("CreateFunction") != 0 {
-			t.Errorf("exit %d: %s", o.Exit, told(o))
+			t.Errorf("exit %d: %s", o.Exit, problems(o))
 		}
 		w.wantRow("Code", "7")
 		before := len(w.sim.Log())
@@ -175,7 +175,7 @@ func TestALogGroupThatLambdaMadeIsNotOurs(t *testing.T) {
 	w.sim.AddFault(awssim.Fault{Operation: "CreateLogGroup", Then: []awssim.Action{{Op: "Invoke", Params: map[string]any{"FunctionName": "orders"}}}})
 	o := w.deploy(text)
 	if groups := w.sim.State().LogGroups; len(groups) != 1 || len(groups[0].Tags) != 0 || o.Exit != deploy.ExitUncertain {
-		t.Fatalf("exit %d, %d groups: %s", o.Exit, len(groups), told(o))
+		t.Fatalf("exit %d, %d groups: %s", o.Exit, len(groups), problems(o))
 	}
 	w.wantRow("Logs", "7")
 	w.elapse()

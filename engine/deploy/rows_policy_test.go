@@ -89,7 +89,7 @@ func TestAPolicyIsToldByItsDocument(t *testing.T) {
 			}
 			before := len(w.sim.Log())
 			if o := w.deploy(strings.Replace(text, "PolicyName: write", "PolicyName: "+name, 1)); o.Exit != deploy.ExitBlocked || len(w.changing(before)) != 0 {
-				t.Errorf("%s: exit %d: %s", name, o.Exit, told(o))
+				t.Errorf("%s: exit %d: %s", name, o.Exit, problems(o))
 			}
 		}
 	})
@@ -135,7 +135,7 @@ func TestAPolicyIsToldByItsDocument(t *testing.T) {
 		wantDone(t, w.deploy(text))
 		w.putPolicy("write", denied)
 		if o := w.destroy(); result(o, "Policy") != event.Blocked || !slices.Contains(w.inline(), "write") {
-			t.Errorf("%s; the role has %v", told(o), w.inline())
+			t.Errorf("%s; the role has %v", problems(o), w.inline())
 		}
 		wantDone(t, w.deploy(text))
 		w.wantNoop(text)
@@ -149,21 +149,21 @@ func TestAPolicyOfTwoTypesIsOneObject(t *testing.T) {
 		w := newWorld(t)
 		text := strings.Replace(stack(role, policy, again), "Properties:\n", "Properties:\n      RoleName: app\n", 1)
 		if o := w.deploy(text); result(o, "Policy") != event.Blocked || result(o, "Again") != event.Blocked || w.executed("PutRolePolicy") != 1 {
-			t.Errorf("%d puts: %s", w.executed("PutRolePolicy"), told(o))
+			t.Errorf("%d puts: %s", w.executed("PutRolePolicy"), problems(o))
 		}
 	})
 	t.Run("named a second time later, the first stays", func(t *testing.T) {
 		w := newWorld(t)
 		wantDone(t, w.deploy(stack(role, policy)))
 		if o := w.adopting(stack(role, policy, again), "Again"); result(o, "Again") != event.Blocked || result(o, "Policy") != event.Unchanged {
-			t.Errorf("%s", told(o))
+			t.Errorf("%s", problems(o))
 		}
 	})
 	t.Run("named anew as the other type, it is not deleted", func(t *testing.T) {
 		w := newWorld(t)
 		wantDone(t, w.deploy(stack(role, policy)))
 		if o := w.deploy(stack(role, again)); result(o, "Again") != event.Blocked || result(o, "Policy") != event.Blocked || w.executed("DeleteRolePolicy") != 0 {
-			t.Errorf("%s", told(o))
+			t.Errorf("%s", problems(o))
 		}
 	})
 	t.Run("one name on two roles is two", func(t *testing.T) {
@@ -192,7 +192,7 @@ func TestAPolicyThatItsRoleNamesTooIsRefused(t *testing.T) {
 		t.Run(name+", named by both from the beginning", func(t *testing.T) {
 			w := newWorld(t)
 			if o := w.deploy(c.both); o.Exit != deploy.ExitBlocked || len(w.sim.State().Roles) != 0 {
-				t.Errorf("exit %d: %s", o.Exit, told(o))
+				t.Errorf("exit %d: %s", o.Exit, problems(o))
 			}
 		})
 		t.Run(name+", handed over to the role", func(t *testing.T) {
@@ -200,12 +200,12 @@ func TestAPolicyThatItsRoleNamesTooIsRefused(t *testing.T) {
 			wantDone(t, w.deploy(c.alone))
 			before := len(w.sim.Log())
 			if o := w.deploy(c.both); o.Exit != deploy.ExitBlocked || len(w.changing(before)) != 0 {
-				t.Errorf("named by both: exit %d: %s", o.Exit, told(o))
+				t.Errorf("named by both: exit %d: %s", o.Exit, problems(o))
 			}
 			o := w.deploy(c.only)
 			id := slices.DeleteFunc(slices.Collect(maps.Keys(w.records())), func(id string) bool { return id == "Role" })[0]
 			if !strings.Contains(reason(o, id), "state forget") || w.executed("DetachRolePolicy") != 0 {
-				t.Errorf("named by the role alone: %s", told(o))
+				t.Errorf("named by the role alone: %s", problems(o))
 			}
 			r := w.records()[id]
 			wantDone(t, w.forget(deploy.ForgetRequest{ID: id, Gen: r.Gen, Rev: r.Rev}))

@@ -137,7 +137,7 @@ func TestWhatIsOlderIsStruck(t *testing.T) {
 	w.sim.AddFault(awssim.Fault{Operation: "DescribeLogGroups", Kind: awssim.Lag, Delay: time.Hour, Times: 2}) // one read by the plan, one by the run
 	o := w.deploy(stack(logs))
 	if o.Exit != deploy.ExitUncertain || w.executed("CreateLogGroup") != 0 {
-		t.Errorf("exit %d: %s", o.Exit, told(o))
+		t.Errorf("exit %d: %s", o.Exit, problems(o))
 	}
 	w.elapse()
 	w.wantRow("Logs", "c")
@@ -183,6 +183,7 @@ func TestTheReplacedGenerationIsStruck(t *testing.T) {
 
 // Row 0: a failed read proves nothing, so nothing is sent.
 func TestALookThatFailedSaysNothing(t *testing.T) {
+	t.Parallel()
 	for _, c := range []struct{ id, look, text string }{
 		{"Role", "GetRole", stack(role)},
 		{"Table", "DescribeTable", stack(table)},
@@ -234,7 +235,7 @@ func TestWhatLagsIsWaitedFor(t *testing.T) {
 			p := w.plan(g)
 			o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Strict: true})
 			if o.Exit != deploy.ExitUncertain || result(o, c.id) != event.Unsure {
-				t.Errorf("exit %d: %s", o.Exit, told(o))
+				t.Errorf("exit %d: %s", o.Exit, problems(o))
 			}
 			w.wantRow(c.id, "10")
 			if o := w.deploy(c.text); o.Exit != 0 { // an untaggable one is equal before its window has passed
@@ -268,7 +269,7 @@ func TestAnOrphanThatNeverExisted(t *testing.T) {
 			o := w.destroy()
 			if c.row == "14" {
 				if o.Exit != deploy.ExitUncertain || w.records()[c.id].ID == "" {
-					t.Errorf("exit %d: %s", o.Exit, told(o))
+					t.Errorf("exit %d: %s", o.Exit, problems(o))
 				}
 				w.decideAs(c.id, record.Abandon, "")
 				o = w.destroy()
@@ -295,7 +296,7 @@ func TestARoleOfAnotherCaseIsFoundByTheList(t *testing.T) {
 		"AssumeRolePolicyDocument": `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":{"Service":"ec2.amazonaws.com"},"Action":"sts:AssumeRole"}]}`}}}})
 	o := w.deploy(text)
 	if o.Exit != deploy.ExitUncertain || w.executed("CreateRole") != 0 {
-		t.Errorf("exit %d: %s", o.Exit, told(o))
+		t.Errorf("exit %d: %s", o.Exit, problems(o))
 	}
 	w.elapse()
 	w.wantRow("Role", "7")
@@ -318,7 +319,7 @@ func TestWhatExistsAndCannotBeRead(t *testing.T) {
 			w := newWorld(t)
 			w.sim.AddFault(awssim.Fault{Operation: c.create, Kind: awssim.Refused, Code: c.code})
 			if o := w.deploy(c.text); o.Exit != deploy.ExitUncertain {
-				t.Errorf("exit %d: %s", o.Exit, told(o))
+				t.Errorf("exit %d: %s", o.Exit, problems(o))
 			}
 			w.elapse()
 			w.wantRow(c.id, "9")

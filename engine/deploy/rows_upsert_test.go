@@ -60,7 +60,7 @@ func TestAPutIsOursOnlyOnceARulesReadShowsIt(t *testing.T) {
 		w.sim.AddFault(awssim.Fault{Operation: "PutRule", Then: []awssim.Action{{Op: "PutRule", Params: theirRule}}})
 		o := w.deploy(text)
 		if o.Exit != deploy.ExitUncertain || !strings.Contains(reason(o, "Rule"), words.Overwrote.With().String()) {
-			t.Errorf("exit %d: %s", o.Exit, told(o))
+			t.Errorf("exit %d: %s", o.Exit, problems(o))
 		}
 		w.wantRow("Rule", "7")
 		if r := w.records()["Rule"]; r.Status != record.Acknowledged {
@@ -156,7 +156,7 @@ func TestAnAttachmentIsOursWhereNothingWasBefore(t *testing.T) {
 		w.deploy(stack(role))
 		w.stranger("AttachRolePolicy", map[string]any{"RoleName": w.sim.State().Roles[0].Name, "PolicyArn": readOnly})
 		if o := w.deploy(text); o.Exit != deploy.ExitBlocked || w.executed("AttachRolePolicy") != 0 {
-			t.Errorf("exit %d: %s", o.Exit, told(o))
+			t.Errorf("exit %d: %s", o.Exit, problems(o))
 		}
 		wantDone(t, w.adopting(text, "Attachment"))
 		w.wantNoop(text)
@@ -169,14 +169,14 @@ func TestAnAttachmentIsOursWhereNothingWasBefore(t *testing.T) {
 		w.killed(text, sending("Attachment"))
 		moved := strings.Replace(text, "Properties:\n      Assume", "Properties:\n      Path: /moved/\n      Assume", 1)
 		if o := w.deploy(moved); o.Exit != deploy.ExitUncertain || len(w.sim.State().Roles) != 2 {
-			t.Errorf("exit %d: %s", o.Exit, told(o))
+			t.Errorf("exit %d: %s", o.Exit, problems(o))
 		}
 		w.elapse()
 		wantDone(t, w.recover(deploy.RecoverRequest{Auto: true}))
 		o := w.deploy(moved)
 		for _, r := range w.sim.State().Roles {
 			if want := r.Name != old; slices.Contains(r.Attached, readOnly) != want {
-				t.Errorf("role %s has %v after %s (old %s)", r.Name, r.Attached, told(o), old)
+				t.Errorf("role %s has %v after %s (old %s)", r.Name, r.Attached, problems(o), old)
 			}
 		}
 	})
@@ -185,7 +185,7 @@ func TestAnAttachmentIsOursWhereNothingWasBefore(t *testing.T) {
 		wantDone(t, w.deploy(text))
 		o := w.deploy(stack(role, attachment, strings.Replace(attachment, "Attachment:", "Again:", 1)))
 		if result(o, "Again") != event.Blocked || result(o, "Attachment") != event.Unchanged {
-			t.Errorf("%s", told(o))
+			t.Errorf("%s", problems(o))
 		}
 	})
 }

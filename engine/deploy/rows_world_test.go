@@ -123,9 +123,7 @@ func (w *world) killed(text string, dead func(record.Record) bool) {
 	}
 	e := w.env()
 	e.Store = m
-	g := w.graph(text)
-	p := w.plan(g)
-	_, err := deploy.Run(ctx, e, deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Parallel: 1})
+	_, err := deploy.Run(ctx, e, w.request(text))
 	_ = err // only the state that it leaves matters
 	cancel()
 	w.cloud = real
@@ -164,12 +162,12 @@ func (w *world) decideAs(id string, c record.Choice, physical string) deploy.Out
 func wantDone(t *testing.T, o deploy.Outcome) {
 	t.Helper()
 	if o.Exit != 0 {
-		t.Errorf("exit %d: %s", o.Exit, told(o))
+		t.Errorf("exit %d: %s", o.Exit, problems(o))
 	}
 }
 
-// told returns the messages of unfinished resources.
-func told(o deploy.Outcome) string {
+// problems returns the messages of unfinished resources.
+func problems(o deploy.Outcome) string {
 	var out []string
 	for _, it := range o.Items {
 		if it.Result != event.Done && it.Result != event.Unchanged {

@@ -26,7 +26,7 @@ func TestARecordOfAnotherPlaceStopsChangingVerbs(t *testing.T) {
 	before := len(w.sim.Log())
 	e := w.env()
 	e.Store = badStore{e.Store}
-	if _, err := deploy.Run(t.Context(), e, deploy.Request{Plan: p, Approvals: approveAll(p)}); !errors.Is(err, plan.ErrBadRecords) {
+	if _, err := deploy.Run(t.Context(), e, approved(p, nil)); !errors.Is(err, plan.ErrBadRecords) {
 		t.Errorf("destroy: %v, want that records cannot be used", err)
 	}
 	if _, err := deploy.Recover(t.Context(), e, deploy.RecoverRequest{Stack: w.stack, Auto: true}); !errors.Is(err, plan.ErrBadRecords) {
@@ -135,7 +135,7 @@ func TestOneKeyHasOneRecord(t *testing.T) {
 		w.deploy(stack(logs))
 		w.stack = mine
 		before := len(w.sim.Log())
-		o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)})
+		o := w.run(approved(p, g))
 		if o.Exit != deploy.ExitBlocked || len(w.changing(before)) != 0 || len(w.records()) != 0 {
 			t.Errorf("exit %d, sent %v, records %v", o.Exit, w.changing(before), w.records())
 		}
@@ -255,9 +255,7 @@ func TestTheIntentIsWrittenBeforeTheCall(t *testing.T) {
 	}
 	one := strings.Replace(logs, "  Logs:", "  Logs:\n    DependsOn: File\n    DeletionPolicy: Delete\n    UpdateReplacePolicy: Delete", 1)
 	h.changing = only(h.changing, "AWS::Logs::LogGroup")
-	if o := w.deploy(stack(plainFile, one)); o.Exit != 0 {
-		t.Errorf("exit %d %+v", o.Exit, o.Items)
-	}
+	wantDone(t, w.deploy(stack(plainFile, one)))
 }
 
 func only(f func(typ, call string) error, typ string) func(typ, call string) error {
@@ -283,9 +281,7 @@ func TestAChangedTypeOrKeyResolvesTheOldCreateFirst(t *testing.T) {
 				ctx, cancel := context.WithCancel(t.Context())
 				h := w.hook()
 				h.answered = func(_, _ string, err error) error { cancel(); return err }
-				g := w.graph(stack(logs))
-				p := w.plan(g)
-				if _, err := deploy.Run(ctx, w.env(), deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)}); err != nil {
+				if _, err := deploy.Run(ctx, w.env(), w.request(stack(logs))); err != nil {
 					t.Fatal(err)
 				}
 				h.answered = nil
@@ -367,7 +363,7 @@ func TestNotReadyIsRetriedOnlyForAFreshParent(t *testing.T) {
 			if o := w.deploy(stack(role)); o.Exit != 0 {
 				t.Fatalf("exit %d", o.Exit)
 			}
-			must(t, w.clock.Sleep(t.Context(), age))
+			w.pass(age)
 			h := w.hook()
 			sent := 0
 			h.changing = only(func(string, string) error {

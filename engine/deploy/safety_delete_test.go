@@ -104,9 +104,7 @@ func TestAGivenUpCreateLeavesATombstone(t *testing.T) {
 	h := w.hook()
 	ctx, cancel := context.WithCancel(t.Context())
 	h.answered = func(_, _ string, err error) error { cancel(); return err }
-	g := w.graph(stack(role))
-	p := w.plan(g)
-	_, err := deploy.Run(ctx, w.env(), deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)})
+	_, err := deploy.Run(ctx, w.env(), w.request(stack(role)))
 	must(t, err)
 	h.answered = nil
 	nonce := w.records()["Role"].Intent.Nonce
@@ -125,9 +123,7 @@ func TestAGivenUpCreateLeavesATombstone(t *testing.T) {
 func TestARefusedCreateLeavesNoTombstone(t *testing.T) {
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.Denied})
-	g := w.graph(stack(role))
-	p := w.plan(g)
-	o, err := deploy.Run(t.Context(), w.env(), deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)})
+	o, err := deploy.Run(t.Context(), w.env(), w.request(stack(role)))
 	must(t, err)
 	if rec := w.records()["Role"]; o.Exit != deploy.ExitError || !rec.Refused() {
 		t.Fatalf("exit %d, record %+v; want a refused create", o.Exit, rec)
@@ -145,12 +141,8 @@ func TestTheNonceOfAnUnansweredAttemptOutlivesTheRecord(t *testing.T) {
 	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.NotExecutedUnanswered})
 	w.deploy(stack(api))
 	former := w.records()["Api"].Intent.Nonce
-	if o := w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(w.findings()["Api"], record.Retry, "")}}); o.Exit != 0 {
-		t.Fatalf("retry: exit %d %+v", o.Exit, o.Items)
-	}
-	if o := w.destroy(); o.Exit != 0 {
-		t.Fatalf("destroy: exit %d %+v", o.Exit, o.Items)
-	}
+	w.exits(0, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(w.findings()["Api"], record.Retry, "")}}))
+	w.exits(0, w.destroy())
 	if tombs := w.state().Tombs; len(tombs) != 1 || !slices.Contains(tombs[0].Nonces, former) {
 		t.Errorf("tombstones %+v, want one with nonce %s", tombs, former)
 	}
@@ -200,9 +192,7 @@ func TestTheOldObjectStaysWhenADependentFailed(t *testing.T) {
 func TestALeftoverGenerationNeedsItsOwnApproval(t *testing.T) {
 	two := strings.Replace(logs, "LogGroupName: /orders/app", `LogGroupName: !Sub "/orders/${Role}"`, 1)
 	w := newWorld(t)
-	if o := w.deploy(stack(role, two)); o.Exit != 0 {
-		t.Fatalf("exit %d %+v", o.Exit, o.Items)
-	}
+	w.exits(0, w.deploy(stack(role, two)))
 	h := w.hook()
 	h.changing = func(_, call string) error {
 		if call == "delete" {
@@ -255,9 +245,7 @@ func TestTheOldObjectIsKeptWhenEitherPolicySaysSo(t *testing.T) {
 				t.Fatalf("the plan says %q", it.OldFate)
 			}
 			before := len(w.sim.Log())
-			if o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)}); o.Exit != 0 {
-				t.Fatalf("exit %d %+v", o.Exit, o.Items)
-			}
+			w.exits(0, w.run(approved(p, g)))
 			for _, sent := range w.changing(before) {
 				if strings.HasPrefix(sent, "Delete") {
 					t.Errorf("sent %s", sent)
@@ -299,9 +287,7 @@ func TestRetainHoldsForAnUnfinishedCreate(t *testing.T) {
 	h := w.hook()
 	ctx, cancel := context.WithCancel(t.Context())
 	h.answered = func(string, string, error) error { cancel(); return errors.New("connection reset") }
-	g := w.graph(stack(withPolicy(role, "DeletionPolicy", "Retain")))
-	p := w.plan(g)
-	_, err := deploy.Run(ctx, w.env(), deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)})
+	_, err := deploy.Run(ctx, w.env(), w.request(stack(withPolicy(role, "DeletionPolicy", "Retain"))))
 	must(t, err)
 	h.answered = nil
 	w.elapse()
@@ -309,7 +295,7 @@ func TestRetainHoldsForAnUnfinishedCreate(t *testing.T) {
 	if it := d.Item("Role", 0); it.Action != plan.Retain {
 		t.Errorf("planned %s: %s", it.Action, it.Detail)
 	}
-	o := w.run(deploy.Request{Plan: d, Approvals: approveAll(d)})
+	o := w.run(approved(d, nil))
 	if s := w.state(); o.Exit != 0 || len(w.sim.State().Roles) != 1 || len(s.Records) != 0 || len(s.Tombs) != 1 {
 		t.Errorf("exit %d, %d roles, records %v, tombstones %v", o.Exit, len(w.sim.State().Roles), s.Records, s.Tombs)
 	}
@@ -384,9 +370,7 @@ func TestMembersOfEveryUnfinishedWriteAreOurs(t *testing.T) {
 	w.sim.AddFault(awssim.Fault{Operation: "DeleteRolePolicy", Kind: awssim.Denied})
 	w.deploy(more("second")) // removing first fails
 	w.sim.ClearFaults()
-	if o := w.deploy(more("second")); o.Exit != 0 {
-		t.Fatalf("exit %d %+v", o.Exit, o.Items)
-	}
+	w.exits(0, w.deploy(more("second")))
 	if inline := w.sim.State().Roles[0].Inline; inline["first"] != "" || inline["second"] == "" || inline["table"] == "" {
 		t.Errorf("inline policies %v; want table and second", inline)
 	}
@@ -428,14 +412,12 @@ func TestAfterAnAbandonedReplacementTheOldGenerationIsCurrentAgain(t *testing.T)
 			w.sim.AddFault(awssim.Fault{Operation: c.op, Kind: awssim.NotExecutedUnanswered})
 			g := w.graph(stack(c.next))
 			p := w.plan(g)
-			_, err := deploy.Run(ctx, w.env(), deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)})
+			_, err := deploy.Run(ctx, w.env(), approved(p, g))
 			must(t, err)
 			h.answered = nil
 			w.elapse()
 			for _, f := range w.findings() {
-				if o := w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, record.Abandon, "")}}); o.Exit != 0 {
-					t.Fatalf("abandon: exit %d %+v", o.Exit, o.Items)
-				}
+				w.exits(0, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, record.Abandon, "")}}))
 			}
 			if it := w.planDestroy().Item(p.Items[0].ID, 1); it.Action != plan.Retain {
 				t.Errorf("destroying it is planned as %s; its DeletionPolicy is Retain", it.Action)

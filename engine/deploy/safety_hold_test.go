@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"reclaim/engine/deploy"
@@ -49,8 +49,8 @@ func (w *world) dieAfter(text string, n int, faults ...awssim.Fault) {
 	e := w.env()
 	g := w.graph(text)
 	p := w.plan(g)
-	e.Store, e.Cloud = mortalStore{e.Store, m}, m.cloud(e.Cloud)
-	_, err := deploy.Run(w.t.Context(), e, deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Parallel: 1})
+	m.wrap(&e)
+	_, err := deploy.Run(w.t.Context(), e, approved(p, g))
 	must(w.t, err)
 	if w.state().Hold == nil {
 		w.t.Fatal("the dead process left no hold")
@@ -94,9 +94,7 @@ func TestATakenHoldWaitsOutWhatIsUnderWay(t *testing.T) {
 		}
 		return nil
 	}
-	if o := w.recover(deploy.RecoverRequest{TakeHold: old.Execution, Auto: true}); o.Exit != 0 {
-		t.Fatalf("exit %d %+v", o.Exit, o.Items)
-	}
+	w.exits(0, w.recover(deploy.RecoverRequest{TakeHold: old.Execution, Auto: true}))
 	if first.Before(sentAt.Add(30 * time.Second)) { // the role's call deadline
 		t.Errorf("the first call was sent %s after the dead holder's", first.Sub(sentAt))
 	}
@@ -106,9 +104,7 @@ func TestATakenHoldWaitsOutWhatIsUnderWay(t *testing.T) {
 func TestAHeldStackRefuses(t *testing.T) {
 	w := newWorld(t)
 	w.dieAfter(stack(role), 3)
-	g := w.graph(stack(role))
-	p := w.plan(g)
-	_, err := deploy.Run(t.Context(), w.env(), deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)})
+	_, err := deploy.Run(t.Context(), w.env(), w.request(stack(role)))
 	if held, ok := errors.AsType[*record.HeldError](err); !ok || held.Hold.Execution != w.state().Hold.Execution {
 		t.Errorf("deploy: %v", err)
 	}
@@ -130,9 +126,7 @@ func TestAStoreThatFailsMidRunStopsEverything(t *testing.T) {
 	}
 	e := w.env()
 	e.Store = s
-	g := w.graph(stack(role, strings.Replace(logs, "  Logs:", "  Logs:\n    DependsOn: Role", 1)))
-	p := w.plan(g)
-	o, err := deploy.Run(t.Context(), e, deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)})
+	o, err := deploy.Run(t.Context(), e, w.request(stack(role, strings.Replace(logs, "  Logs:", "  Logs:\n    DependsOn: Role", 1))))
 	must(t, err)
 	if o.Exit != deploy.ExitStore || w.executed("CreateLogGroup") != 0 || w.executed("PutRolePolicy") != 0 {
 		t.Errorf("exit %d after %v", o.Exit, w.changing(0))
@@ -166,9 +160,7 @@ func TestWhatWasMadeWasNotSkipped(t *testing.T) {
 		}
 		e := w.env()
 		e.Store = s
-		g := w.graph(stack(table, role))
-		p := w.plan(g)
-		o, err := deploy.Run(t.Context(), e, deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Parallel: 1})
+		o, err := deploy.Run(t.Context(), e, w.request(stack(table, role)))
 		must(t, err)
 		if o.Exit != c.exit || result(o, "Table") != event.Failed || result(o, "Role") != event.Skipped || len(w.sim.State().Tables) != 1 {
 			t.Errorf("%s: exit %d, %d tables, %+v", why, o.Exit, len(w.sim.State().Tables), o.Items)
@@ -259,42 +251,26 @@ func TestEventsAreNumberedWithoutGaps(t *testing.T) {
 	}
 }
 
-// S10: a hard stop during a create reports it as uncertain, unlocks and leaves nothing running.
+// S10: a hard stop during a create reports it as uncertain, unlocks and leaves nothing running (synctest checks that).
 func TestStopNowSaysWhatIsUncertain(t *testing.T) {
-	w := newWorld(t)
-	w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.AnsweredLate, Delay: time.Minute})
-	ctx, stop := context.WithCancel(t.Context())
-	go func() {
-		for w.executed("CreateRole") == 0 && t.Context().Err() == nil {
-			time.Sleep(time.Millisecond)
+	synctest.Test(t, func(t *testing.T) {
+		w := newWorld(t)
+		w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.AnsweredLate, Delay: time.Minute})
+		ctx, stop := context.WithCancel(t.Context())
+		time.AfterFunc(10*time.Second, stop)
+		o, err := deploy.Run(ctx, w.env(), w.request(whole))
+		must(t, err)
+		if o.Exit != deploy.ExitUncertain || result(o, "Role") != event.Unsure || w.state().Hold != nil {
+			t.Errorf("exit %d, %+v, hold %+v", o.Exit, o.Items, w.state().Hold)
 		}
-		stop()
-	}()
-	g := w.graph(whole)
-	p := w.plan(g)
-	runtime.GC()
-	before := runtime.NumGoroutine()
-	o, err := deploy.Run(ctx, w.env(), deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Parallel: 1})
-	must(t, err)
-	if o.Exit != deploy.ExitUncertain || result(o, "Role") != event.Unsure || w.state().Hold != nil {
-		t.Errorf("exit %d, %+v, hold %+v", o.Exit, o.Items, w.state().Hold)
-	}
-	if got := w.records()["Role"].Intent.Last().Outcome; got != record.Unsure {
-		t.Errorf("the attempt is recorded as %s", got)
-	}
-	for range 100 { // connections close asynchronously
-		if runtime.NumGoroutine() <= before+4 {
-			break
+		if got := w.records()["Role"].Intent.Last().Outcome; got != record.Unsure {
+			t.Errorf("the attempt is recorded as %s", got)
 		}
-		time.Sleep(10 * time.Millisecond)
-	}
-	if now := runtime.NumGoroutine(); now > before+4 {
-		t.Errorf("%d goroutines, %d before", now, before)
-	}
-	w.sim.ClearFaults()
-	if o := w.deploy(whole); o.Exit != 0 || len(w.sim.State().Roles) != 1 {
-		t.Errorf("the next deploy: exit %d, %d roles: %+v", o.Exit, len(w.sim.State().Roles), o.Items)
-	}
+		w.sim.ClearFaults()
+		if o := w.deploy(whole); o.Exit != 0 || len(w.sim.State().Roles) != 1 {
+			t.Errorf("the next deploy: exit %d, %d roles: %+v", o.Exit, len(w.sim.State().Roles), o.Items)
+		}
+	})
 }
 
 // S6, S8: a resource too large to record is refused before its create, since it would be lost.

@@ -33,13 +33,12 @@ var blanks = map[string]func(*record.Record){
 
 // S6, S18: no empty field makes a command panic, duplicate an object or lose track of one.
 func TestARecordInAnyStatusWithAnyFieldEmptyLosesNothing(t *testing.T) {
+	t.Parallel()
 	for _, status := range []record.Status{record.Creating, record.Adopting, record.Acknowledged, record.Made, record.Updating, record.Deleting, record.Retired} {
 		for name, blank := range blanks {
 			t.Run(fmt.Sprintf("%s without %s", status, name), func(t *testing.T) {
 				w := newWorld(t)
-				if o := w.deploy(apart); o.Exit != 0 {
-					t.Fatalf("exit %d %+v", o.Exit, o.Items)
-				}
+				w.exits(0, w.deploy(apart))
 				w.tamper(func(r *record.Record) { r.Status = status; blank(r) })
 				w.elapse()
 				w.recover(deploy.RecoverRequest{Auto: true})

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/testtool"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -28,8 +29,7 @@ func (w *world) planRollback(execution string) *plan.Plan {
 // rollback rolls an execution back with every approval that the plan asks for.
 func (w *world) rollback(execution string) deploy.Outcome {
 	w.t.Helper()
-	p := w.planRollback(execution)
-	return w.run(deploy.Request{Plan: p, Approvals: approveAll(p)})
+	return w.run(approved(w.planRollback(execution), nil))
 }
 
 // names are the names of everything in the cloud, and of the files there are.
@@ -96,9 +96,7 @@ func TestARollbackRemovesWhatTheExecutionMade(t *testing.T) {
 // S24: newest first, where nothing depends on anything.
 func TestARollbackGoesFromTheNewest(t *testing.T) {
 	w := newWorld(t)
-	g := w.graph(stack(logs, plainFile, role))
-	p := w.plan(g)
-	o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Parallel: 1})
+	o := w.run(w.request(stack(logs, plainFile, role)))
 	var made, removed []string
 	for _, it := range o.Items {
 		made = append(made, it.ID)
@@ -127,7 +125,7 @@ func TestARollbackKeepsWhatSomethingOutsideRefersTo(t *testing.T) {
 		}
 	}
 	if !slices.ContainsFunc(p.Notes, func(n string) bool {
-		return strings.HasPrefix(n, "File: changed in place") && strings.Contains(n, "restores no old values")
+		return testtool.Says(n, words.StaysChanged.With("File"))
 	}) {
 		t.Errorf("the notes say nothing of File: %q", p.Notes)
 	}
@@ -329,8 +327,12 @@ func TestWhatCannotBeRolledBack(t *testing.T) {
 	back := w.rollback(o.Execution)
 	w.deploy(stack(api))
 	gone := w.destroy()
-	for execution, want := range map[string]string{gone.Execution: "is a destroy", back.Execution: "is itself a rollback", "e-none": "no run e-none"} {
-		if _, err := plan.MakeRollback(t.Context(), w.planEnv(), w.stack, execution); err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "Next: reclaim ") {
+	for execution, want := range map[string]words.Fact{
+		gone.Execution: words.RollbackOfDestroy.With(gone.Execution, "reclaim *"),
+		back.Execution: words.RollbackOfRollback.With(back.Execution, "reclaim *"),
+		"e-none":       words.RollbackNoRun.With("e-none", "*", "reclaim *"),
+	} {
+		if _, err := plan.MakeRollback(t.Context(), w.planEnv(), w.stack, execution); err == nil || !testtool.Says(err.Error(), want) {
 			t.Errorf("%s: %v, want %q", execution, err, want)
 		}
 	}
@@ -355,9 +357,8 @@ func TestARollbackGoesOnFromWhereverItDied(t *testing.T) {
 			}
 		}
 		e, m := w.env(), &mortal{left: n}
-		e.Store, e.Cloud = mortalStore{e.Store, m}, m.cloud(e.Cloud)
-		p := w.planRollback(execution)
-		_, err := deploy.Run(t.Context(), e, deploy.Request{Plan: p, Approvals: approveAll(p), Parallel: 1})
+		m.wrap(&e)
+		_, err := deploy.Run(t.Context(), e, approved(w.planRollback(execution), nil))
 		if err != nil && !errors.Is(err, errDead) {
 			t.Fatal(err)
 		}
@@ -480,9 +481,7 @@ func TestARefusedReplacementIsGivenUpForTheFormerStackFile(t *testing.T) {
 			w := newWorld(t)
 			w.deploy(c.from)
 			w.sim.AddFault(awssim.Fault{Operation: c.op, Kind: awssim.Refused, Code: "ValidationException", Status: 400})
-			if o := w.deploy(c.to); o.Exit != deploy.ExitError {
-				t.Fatalf("exit %d %+v", o.Exit, o.Items)
-			}
+			w.exits(deploy.ExitError, w.deploy(c.to))
 			made := w.executed(c.op)
 			if c.why == "gone meanwhile" {
 				w.stranger("DeleteTable", map[string]any{"TableName": "orders"})

@@ -87,7 +87,7 @@ func (p hookedProvider) Read(ctx context.Context, key resource.Key) (*resource.O
 	if err == nil && p.c.reading != nil {
 		obs.Key = key
 	}
-	if err == nil && p.c.now != nil && p.Schema().Local {
+	if err == nil && p.c.now != nil {
 		obs.ServedAt = p.c.now()
 	}
 	return obs, err
@@ -112,6 +112,9 @@ func (p hookedProvider) Create(ctx context.Context, c resource.Create) (resource
 	out, err := p.Provider.Create(ctx, c)
 	if err = p.after("create", err); err != nil {
 		return resource.Created{}, err
+	}
+	if p.c.now != nil {
+		out.ServedAt = p.c.now()
 	}
 	return out, nil
 }
@@ -221,7 +224,7 @@ func (w *world) planDestroy() *plan.Plan {
 // elapse lets every consistency window and deadline pass.
 func (w *world) elapse() {
 	w.t.Helper()
-	must(w.t, w.clock.Sleep(w.t.Context(), 20*time.Minute))
+	w.pass(20 * time.Minute)
 }
 
 // serviceOf picks the service for operations that several have.

@@ -36,9 +36,7 @@ func TestChangesToOneObjectNeverOverlap(t *testing.T) {
 			for i, text := range []string{all, c.parent} {
 				w.elapse()
 				w.sim.AddFault(awssim.Fault{Operation: c.ops[i], Kind: c.habit, Delay: 20 * time.Millisecond, Times: -1})
-				g := w.graph(text)
-				p := w.plan(g)
-				wantDone(t, w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Parallel: 16}))
+				wantDone(t, w.deployWith(text, deploy.Request{Parallel: 16}))
 				if sent, executed := w.requests(c.ops[i]), w.executed(c.ops[i]); sent != children || executed != children {
 					t.Errorf("%s: %d sent, %d executed, want %d", c.ops[i], sent, executed, children)
 				}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"reclaim/engine/deploy"
@@ -205,7 +206,7 @@ func (w *world) deployTicket(title string) deploy.Outcome {
 	w.t.Helper()
 	g := w.bindTicket(title)
 	p := w.plan(g)
-	return w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)})
+	return w.run(approved(p, g))
 }
 
 // crashedTicket leaves a record as a process leaves it that was killed while its create was under way: what the office did with the request stands,
@@ -225,7 +226,7 @@ func (w *world) crashedTicket(o *office, title string, executed, named bool) {
 	e.Store = h
 	g := w.bindTicket(title)
 	p := w.plan(g)
-	_, err := deploy.Run(w.t.Context(), e, deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)})
+	_, err := deploy.Run(w.t.Context(), e, approved(p, g))
 	_ = err // only the state that it leaves matters
 	if r := w.records()["Ticket"]; r.Status != record.Creating || r.Intent.Last().Outcome != record.Going || (r.Intent.Request() != "") != named {
 		w.t.Errorf("left at %s, %+v", r.Status, r.Intent.Last())
@@ -282,7 +283,7 @@ func TestATokenIsReplayedWithTheIdenticalRequestOnly(t *testing.T) {
 				first, want = "first/one", "14"
 			}
 			w.crashedTicket(o, first, c.executed, false)
-			must(t, w.clock.Sleep(t.Context(), c.after))
+			w.pass(c.after)
 			if f := w.findings()["Ticket"]; f.Row != want {
 				t.Fatalf("row %s, want %s: %s", f.Row, want, f.Summary)
 			}
@@ -329,7 +330,7 @@ func TestTheServiceIsAskedForARequestByItsName(t *testing.T) {
 			w.crashedTicket(o, "first", c.executed, true)
 			r := o.requests[o.sent[0]]
 			r.said = c.said
-			must(t, w.clock.Sleep(t.Context(), c.after))
+			w.pass(c.after)
 			if why == "it is not known" {
 				r.name = "another"
 			}
@@ -369,7 +370,7 @@ func TestARemovalSendsNoCreateAgain(t *testing.T) {
 			w, o := withOffice(t)
 			w.crashedTicket(o, "first", true, c.named)
 			must(t, w.store.ClearHold(t.Context(), w.stack, w.heldBy()))
-			must(t, w.clock.Sleep(t.Context(), time.Minute))
+			w.pass(time.Minute)
 			out := w.destroy()
 			if got := result(out, "Ticket"); got != c.want || len(o.sent) != 1 || len(o.tickets) != c.left {
 				t.Errorf("%s (%s), %d creates, %d tickets", got, reason(out, "Ticket"), len(o.sent), len(o.tickets))
@@ -388,7 +389,7 @@ func TestARequestThatCannotBeAskedForKeepsItsToken(t *testing.T) {
 			w, o := withOffice(t)
 			w.crashedTicket(o, "first", true, true)
 			o.deaf = err
-			must(t, w.clock.Sleep(t.Context(), time.Minute))
+			w.pass(time.Minute)
 			w.wantRow("Ticket", "0")
 			w.recover(deploy.RecoverRequest{TakeHold: w.heldBy(), Auto: true})
 			w.deployTicket("first")
@@ -470,15 +471,17 @@ func TestAHalfMadeObjectIsRemoved(t *testing.T) {
 
 // A create whose request the service has taken is waited for longer than a call may take.
 func TestACreateThatTheServiceHasTakenMayTakeLong(t *testing.T) {
-	s := *ticketSchema
-	s.Deadlines = resource.Deadlines{Call: 200 * time.Millisecond, Settle: time.Minute}
-	w, o := withOffice(t)
-	o.schema = &s
-	o.next = func(*request) error { time.Sleep(400 * time.Millisecond); return nil }
-	wantDone(t, w.deployTicket("first"))
-	if len(o.sent) != 1 {
-		t.Errorf("%d creates", len(o.sent))
-	}
+	synctest.Test(t, func(t *testing.T) {
+		s := *ticketSchema
+		s.Deadlines = resource.Deadlines{Call: 200 * time.Millisecond, Settle: time.Minute}
+		w, o := withOffice(t)
+		o.schema = &s
+		o.next = func(*request) error { time.Sleep(400 * time.Millisecond); return nil }
+		wantDone(t, w.deployTicket("first"))
+		if len(o.sent) != 1 {
+			t.Errorf("%d creates", len(o.sent))
+		}
+	})
 }
 
 // S22: an update that turns out to need another object is a replacement, which is made only where that was approved.

@@ -9,6 +9,8 @@ import (
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
+	"reclaim/engine/testtool"
+	"reclaim/engine/words"
 )
 
 const allowReads = `{"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "s3:GetObject", "Resource": "*"}]}`
@@ -30,9 +32,9 @@ func TestARoleWithAStrangersPolicyIsNotStripped(t *testing.T) {
 				t.Errorf("the replacement is planned as %s", it.Action)
 			}
 			for _, p := range []*plan.Plan{earlier, w.planDestroy()} {
-				o := w.run(deploy.Request{Plan: p, Approvals: approveAll(p)})
-				if o.Exit != deploy.ExitBlocked || !strings.Contains(told(o), c.name) || len(w.changing(before)) > 0 {
-					t.Errorf("exit %d, sent %v: %s", o.Exit, w.changing(before), told(o))
+				o := w.run(approved(p, nil))
+				if o.Exit != deploy.ExitBlocked || !strings.Contains(problems(o), c.name) || len(w.changing(before)) > 0 {
+					t.Errorf("exit %d, sent %v: %s", o.Exit, w.changing(before), problems(o))
 				}
 			}
 			w.stranger(c.remove, params)
@@ -70,12 +72,12 @@ func TestWhatComesBackAfterItsDeleteIsAnOrphan(t *testing.T) {
 			warnings = append(warnings, ev.Text)
 		}
 	})
-	o, err := deploy.Run(t.Context(), env, deploy.Request{Plan: p, Approvals: approveAll(p)})
+	o, err := deploy.Run(t.Context(), env, approved(p, nil))
 	must(t, err)
 	wantDone(t, o)
 	state, err := plan.ReadState(t.Context(), w.store, w.stack)
 	must(t, err)
-	if len(warnings) != 1 || !strings.Contains(warnings[0], "another one of that name") || len(state.Records) != 0 || len(state.Tombs) != 1 {
+	if len(warnings) != 1 || !testtool.Says(warnings[0], words.CameBack.With()) || len(state.Records) != 0 || len(state.Tombs) != 1 {
 		t.Fatalf("warnings %q, %d records, %d tombstones", warnings, len(state.Records), len(state.Tombs))
 	}
 	orphan := &recovery.Orphan{Stack: w.stack, Tombstone: &state.Tombs[0]}

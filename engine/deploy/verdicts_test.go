@@ -9,6 +9,7 @@ import (
 
 	"reclaim/engine/diff"
 	"reclaim/engine/plan"
+	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
@@ -53,7 +54,7 @@ func TestEveryFieldVerdictIsMetInARealRead(t *testing.T) {
 			item: "Fn", path: "Role", verdict: diff.Unknown, action: plan.Update},
 		"match: no read returns it, and the hash that is made from it is equal": {change: swap("Timeout: 10", "Timeout: 20"), item: "Fn", path: "Code", verdict: diff.Match, reason: words.FieldProven.With("CodeSha256").String(), action: plan.Update},
 		"unverified: the service does not return it":                            {change: swap("Name: socket", "Name: plug"), item: "Socket", path: "DisableSchemaValidation", verdict: diff.Unverified, reason: "not returned", action: plan.Update},
-		"unverified: the cloud filled it in":                                    {change: swap("Timeout: 10", "Timeout: 20"), item: "Fn", path: "MemorySize", verdict: diff.Unverified, reason: "filled in", action: plan.Update},
+		"unverified: the cloud filled it in":                                    {change: swap("Timeout: 10", "Timeout: 20"), item: "Fn", path: "MemorySize", verdict: diff.Unverified, reason: words.FieldFilled.With().String(), action: plan.Update},
 		"changed: it cannot be read, and config says something else": {change: swap("DisableSchemaValidation: true", "DisableSchemaValidation: false"),
 			item: "Socket", path: "DisableSchemaValidation", verdict: diff.Changed, action: plan.Update},
 		"removed: config no longer sets what is there": {change: swap("      Environment: {Variables: {COLOUR: red}}\n", ""), item: "Fn", path: "Environment", verdict: diff.Removed, action: plan.Update},
@@ -66,9 +67,7 @@ func TestEveryFieldVerdictIsMetInARealRead(t *testing.T) {
 	} {
 		t.Run(why, func(t *testing.T) {
 			w := newWorld(t)
-			if o := w.deploy(everything); o.Exit != 0 {
-				t.Fatalf("deploy: %s", told(o))
-			}
+			w.exits(0, w.deploy(everything))
 			w.elapse()
 			text := everything
 			if c.change != nil {
@@ -110,7 +109,7 @@ func TestEachReasonForUnverifiedIsMetInARealRead(t *testing.T) {
 		calls  int // expected for other fields
 	}{
 		"write-only": {text: stack("  A: {Type: \"Std::FS::File\", Properties: {Path: out/a, Content: one}}\n  B: {Type: \"Std::FS::File\", Properties: {Path: out/b, Source: !GetAtt A.Path}}\n"),
-			do: func(w *world) { must(w.t, os.WriteFile(filepath.Join(w.dir, "out/b"), []byte("edited"), 0o644)) }, item: "B", path: "Source", reason: "write-only", calls: 1},
+			do: func(w *world) { must(w.t, os.WriteFile(filepath.Join(w.dir, "out/b"), []byte("edited"), 0o644)) }, item: "B", path: "Source", reason: string(resource.GapWriteOnly), calls: 1},
 		"a member that nobody recorded as ours": {text: stack(api), do: func(w *world) {
 			must(w.t, w.sim.Do(awssim.Action{Service: "apigateway", Op: "TagResource", Region: "eu-west-1",
 				Params: map[string]any{"resourceArn": "arn:aws:apigateway:eu-west-1::/apis/" + w.records()["Api"].Physical, "tags": map[string]any{"scanner": "seen"}}}))
@@ -119,7 +118,7 @@ func TestEachReasonForUnverifiedIsMetInARealRead(t *testing.T) {
 			w.stranger("UpdateStage", map[string]any{"apiId": w.records()["Api"].Physical, "stageName": "live", "defaultRouteSettings": map[string]any{"throttlingBurstLimit": 0}})
 		}, item: "Stage", path: "DefaultRouteSettings", reason: "somebody set it"},
 		"an alias, of which a read shows the key": {text: stack(strings.Replace(table, "BillingMode:", "SSESpecification: {SSEEnabled: true, KMSMasterKeyId: alias/orders}\n      BillingMode:", 1)),
-			item: "Table", path: "SSESpecification.KMSMasterKeyId", reason: "an alias"},
+			item: "Table", path: "SSESpecification.KMSMasterKeyId", reason: words.FieldAlias.With().String()},
 		"a secret, and the key of the hashes is gone": {text: "Parameters: {Key: {Type: String, NoEcho: true, Default: swordfish}}\n" + stack("  Secret: {Type: \"Std::FS::File\", Properties: {Path: out/key, Content: !Ref Key}}\n"),
 			do: func(w *world) { must(w.t, os.Remove(filepath.Join(w.dir, ".reclaim/hash.key"))) }, item: "Secret", path: "Content", reason: words.FieldNoKey.With().String()},
 		"a principal shown as an ID that could not be looked up": {text: stack(trusting), first: func(w *world) {

@@ -14,14 +14,6 @@ import (
 	"reclaim/providers/awssim"
 )
 
-func (w *customWorld) deployWith(text string, r deploy.Request) deploy.Outcome {
-	w.t.Helper()
-	r.Graph = w.graph(text)
-	r.Plan = w.plan(r.Graph)
-	r.Approvals = approveAll(r.Plan)
-	return w.run(r)
-}
-
 var noWait = deploy.Request{NoWait: func(string) bool { return true }}
 
 const slowVPC = "  Vpc: {Type: AWS::EC2::VPC, Properties: {CidrBlock: 10.0.0.0/16, EnableDnsHostnames: false}}\n"
@@ -37,7 +29,7 @@ func TestNoWaitSkipsOnlyWhatNothingNeeds(t *testing.T) {
 		w.sim.AddFault(awssim.Fault{Operation: "UpdateFunctionCode", Kind: awssim.NeverReady}) // only a deploy that waits sees it fail
 		text = strings.Replace(text, "pass", "x = 1", 1)
 		w.exits(exit, w.deployWith(text, noWait))
-		must(t, w.clock.Sleep(t.Context(), time.Minute))
+		w.pass(time.Minute)
 		if it := w.plan(w.graph(text)).Item("Fn", 0); it.Incomplete == "" {
 			t.Errorf("%s: the next plan hides the failure: %+v", more, it)
 		}
@@ -45,6 +37,7 @@ func TestNoWaitSkipsOnlyWhatNothingNeeds(t *testing.T) {
 }
 
 func TestNoWaitLeavesASlowCreateToTheNextDeploy(t *testing.T) {
+	t.Parallel()
 	for kind, exit := range map[awssim.FaultKind]int{awssim.Slow: 0, awssim.HalfMade: 1} {
 		w, text := newCustomWorld(t), stack(slowVPC, "Outputs: {A: {Value: !GetAtt Vpc.DefaultNetworkAcl}}")
 		w.sim.AddFault(awssim.Fault{Operation: "CreateResource", Kind: kind, Code: "NotStabilized", Delay: 10 * time.Minute})
@@ -82,10 +75,8 @@ func TestFullWaitWaitsForDNSAndConfirmsDeletes(t *testing.T) {
 }
 
 func TestATimeoutSetsTheDeadlineOfItsType(t *testing.T) {
-	w := &customWorld{world: newWorld(t, func(c *awssim.Config) { c.Scale = 100 })}
-	var err error
-	w.cloud, err = providers.Open(t.Context(), providers.Config{Timeouts: map[string]time.Duration{"AWS::DynamoDB::Table": time.Second}}, awsTypes)
-	must(t, err)
+	w := newWorld(t, func(c *awssim.Config) { c.Scale = 100 })
+	w.cloud = w.connect(providers.Config{Timeouts: map[string]time.Duration{"AWS::DynamoDB::Table": time.Second}})
 	w.exits(1, w.deploy(stack("  T: {Type: AWS::DynamoDB::Table, Properties: {BillingMode: PAY_PER_REQUEST, "+
 		"AttributeDefinitions: [{AttributeName: id, AttributeType: S}], KeySchema: [{AttributeName: id, KeyType: HASH}]}}")))
 	if w.executed("CreateTable") != 1 || w.records()["T"].Physical == "" {
@@ -103,7 +94,7 @@ Outputs: {Data: {Value: !GetAtt Wait.Data}}`)
 	signal := func(id, status string) {
 		put, err := http.NewRequest(http.MethodPut, url, strings.NewReader(fmt.Sprintf(`{"Status": %q, "UniqueId": %q, "Data": "d"}`, status, id)))
 		must(t, err)
-		answer, err := http.DefaultClient.Do(put)
+		answer, err := w.RoundTrip(put)
 		must(t, err)
 		answer.Body.Close()
 	}

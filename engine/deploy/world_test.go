@@ -1,10 +1,16 @@
 package deploy_test
 
 import (
+	"bytes"
 	"cmp"
 	"context"
+	"flag"
+	"fmt"
+	"io"
+	"net/http"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -18,12 +24,13 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/template"
+	"reclaim/engine/testtool"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 	"reclaim/store"
 )
 
-// world is a real store, real providers over HTTP, and the simulated cloud. Its clock jumps instead of sleeping.
+// world is a real store, real providers, and the simulated cloud. Its clock jumps instead of sleeping.
 type world struct {
 	t     tester
 	sim   *awssim.Server
@@ -46,17 +53,22 @@ type tester interface {
 	Context() context.Context
 }
 
-// jumpClock is the real clock, moved forward by every sleep.
+// jumpClock moves only with sleeps and requests, so that no test depends on the machine's speed.
 type jumpClock struct {
 	mu   sync.Mutex
-	skew time.Duration
-	wake func() // what happens during the next sleep; nil: nothing
+	base time.Time     // without the sleeps
+	skew time.Duration // the sum of the sleeps
+	wake func()        // what happens during the next sleep; nil: nothing
 }
 
-func (c *jumpClock) Now() time.Time {
+// Now never returns the same time twice.
+func (c *jumpClock) Now() time.Time { return c.tick(time.Microsecond) }
+
+func (c *jumpClock) tick(d time.Duration) time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return time.Now().Add(c.skew)
+	c.base = c.base.Add(d)
+	return c.base.Add(c.skew)
 }
 
 func (c *jumpClock) Sleep(ctx context.Context, d time.Duration) error {
@@ -73,40 +85,84 @@ func (c *jumpClock) Sleep(ctx context.Context, d time.Duration) error {
 	return ctx.Err()
 }
 
-// awsTypes forces an AWS session for any template.
-var awsTypes = []string{"AWS::IAM::Role"}
+func TestMain(m *testing.M) {
+	flag.Set("rapid.checks", "60")
+	flag.Set("rapid.nofailfile", "true")
+	for name, value := range map[string]string{"AWS_ENDPOINT_URL": "http://127.0.0.1:9", "AWS_REGION": "eu-west-1", "AWS_PROFILE": "",
+		"AWS_ACCESS_KEY_ID": "AKIDEXAMPLE", "AWS_SECRET_ACCESS_KEY": "secret",
+		"AWS_CONFIG_FILE": os.DevNull, "AWS_SHARED_CREDENTIALS_FILE": os.DevNull} {
+		os.Setenv(name, value)
+	}
+	testtool.Run(m)
+}
 
-func newWorld(t *testing.T, with ...func(*awssim.Config)) *world { return openWorld(t, t, with...) }
-
-// openWorld makes a world for t inside of test, which owns the environment and the folder.
-func openWorld(t tester, test *testing.T, with ...func(*awssim.Config)) *world {
+func newWorld(t tester, with ...func(*awssim.Config)) *world {
 	t.Helper()
-	w := &world{t: t, clock: &jumpClock{}, dir: test.TempDir()}
-	var err error
+	dir, err := os.MkdirTemp("", "world-")
+	must(t, err)
+	t.Cleanup(func() { os.RemoveAll(dir) })
+	// AWS reports whole seconds, so every test starts at the beginning of one.
+	w := &world{t: t, clock: &jumpClock{base: time.Now().Truncate(time.Second)}, dir: dir}
 	c := awssim.Config{Account: "123456789012", Region: "eu-west-1", ID: "test", Now: w.clock.Now}
 	for _, f := range with {
 		f(&c)
 	}
 	w.sim, err = awssim.New(c)
 	must(t, err)
-	url, err := w.sim.Listen("127.0.0.1:0")
-	must(t, err)
 	t.Cleanup(func() { w.sim.Close() })
-	test.Setenv("AWS_ENDPOINT_URL", url)
-	test.Setenv("AWS_ACCESS_KEY_ID", "AKIDEXAMPLE")
-	test.Setenv("AWS_SECRET_ACCESS_KEY", "secret")
-	test.Setenv("AWS_REGION", "eu-west-1")
-	test.Setenv("AWS_CONFIG_FILE", filepath.Join(w.dir, "none"))
-	test.Setenv("AWS_SHARED_CREDENTIALS_FILE", filepath.Join(w.dir, "none"))
 	w.store, err = store.Open(filepath.Join(w.dir, ".reclaim"), store.Options{Create: true})
 	must(t, err)
 	t.Cleanup(func() { w.store.Close() })
-	w.cloud, err = providers.Open(t.Context(), providers.Config{Region: "eu-west-1", Machine: store.MachineID()}, awsTypes)
-	must(t, err)
+	w.cloud = w.connect(providers.Config{Machine: store.MachineID()})
 	scope, err := w.cloud.Verify(t.Context())
 	must(t, err)
 	w.stack = record.StackID{Name: "orders", Scope: scope}
 	return w
+}
+
+// connect opens the providers on the world's cloud and clock.
+func (w *world) connect(c providers.Config) resource.Cloud {
+	w.t.Helper()
+	c.Transport = w
+	cloud, err := providers.Open(w.t.Context(), c, []string{"AWS::IAM::Role"}) // any AWS type opens the session
+	must(w.t, err)
+	return clockedCloud{cloud, w.clock}
+}
+
+var retryAfter = regexp.MustCompile(`"RetryAfter":[^,}]+`)
+
+// RoundTrip hands a request to the simulated cloud.
+// Providers pause between polls on the real clock. So a poll moves the world's clock, and its answer asks for the next one at once.
+func (w *world) RoundTrip(r *http.Request) (*http.Response, error) {
+	switch _, operation, _ := strings.Cut(r.Header.Get("X-Amz-Target"), "."); {
+	case operation == "GetResourceRequestStatus", strings.Contains(r.URL.Path, "/change/"):
+		w.clock.tick(5 * time.Second)
+	case operation == "DescribeTable":
+		w.clock.tick(500 * time.Millisecond)
+	default:
+		w.clock.tick(time.Millisecond)
+	}
+	resp, err := w.sim.RoundTrip(r)
+	if err != nil {
+		return nil, err
+	}
+	body, err := io.ReadAll(resp.Body)
+	body = retryAfter.ReplaceAll(body, fmt.Appendf(nil, `"RetryAfter":%.3f`, float64(time.Now().UnixMilli()+10)/1000))
+	resp.Body, resp.ContentLength = io.NopCloser(bytes.NewReader(body)), int64(len(body))
+	return resp, err
+}
+
+// clockedCloud puts local types on the world's clock.
+type clockedCloud struct {
+	*providers.Cloud
+	clock *jumpClock
+}
+
+func (c clockedCloud) Provider(typ string) (resource.Provider, bool) {
+	if strings.HasPrefix(typ, "Std::") {
+		return (&hookedCloud{Cloud: c.Cloud, now: c.clock.Now}).Provider(typ)
+	}
+	return c.Cloud.Provider(typ)
 }
 
 func must(t tester, err error) {
@@ -162,6 +218,18 @@ func approveAll(p *plan.Plan) []deploy.Approval {
 	return out
 }
 
+// approved is the serial request that runs all of a plan.
+func approved(p *plan.Plan, g *template.Graph) deploy.Request {
+	return deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Parallel: 1}
+}
+
+// request plans text and approves all of it.
+func (w *world) request(text string) deploy.Request {
+	w.t.Helper()
+	g := w.graph(text)
+	return approved(w.plan(g), g)
+}
+
 // yes gives what --yes gives.
 func yes(p *plan.Plan) []deploy.Approval {
 	var out []deploy.Approval
@@ -176,9 +244,22 @@ func yes(p *plan.Plan) []deploy.Approval {
 // deploy plans text and runs the plan with every approval it asks for.
 func (w *world) deploy(text string) deploy.Outcome {
 	w.t.Helper()
-	g := w.graph(text)
-	p := w.plan(g)
-	return w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p)})
+	return w.run(w.request(text))
+}
+
+func (w *world) deployWith(text string, r deploy.Request) deploy.Outcome {
+	w.t.Helper()
+	r.Graph = w.graph(text)
+	r.Plan = w.plan(r.Graph)
+	r.Approvals = approveAll(r.Plan)
+	return w.run(r)
+}
+
+func (w *world) exits(code int, o deploy.Outcome) {
+	w.t.Helper()
+	if o.Exit != code {
+		w.t.Fatal(fmt.Sprintf("exit %d, want %d: %+v", o.Exit, code, o.Items))
+	}
 }
 
 // run is serial by default, because one resource's sleep moves the clock past another's deadline.
@@ -192,9 +273,7 @@ func (w *world) run(r deploy.Request) deploy.Outcome {
 
 func (w *world) destroy() deploy.Outcome {
 	w.t.Helper()
-	p, err := plan.MakeDestroy(w.t.Context(), w.planEnv(), w.stack)
-	must(w.t, err)
-	return w.run(deploy.Request{Plan: p, Approvals: approveAll(p)})
+	return w.run(approved(w.planDestroy(), nil))
 }
 
 func (w *world) recover(r deploy.RecoverRequest) deploy.Outcome {
@@ -225,10 +304,8 @@ func decide(f recovery.Finding, c record.Choice, physical string) record.Decisio
 
 func (w *world) records() map[string]record.Record {
 	w.t.Helper()
-	s, err := plan.ReadState(w.t.Context(), w.store, w.stack)
-	must(w.t, err)
 	out := map[string]record.Record{}
-	for _, r := range s.Records {
+	for _, r := range w.state().Records {
 		out[r.ID] = r
 	}
 	return out
