@@ -9,7 +9,7 @@ import (
 )
 
 // S40
-func TestResourcesRetryOutOfStep(t *testing.T) {
+func TestRetriesHaveJitter(t *testing.T) {
 	pauses := map[time.Duration]bool{}
 	for i := range 20 {
 		route := &task{shared: &shared{}, planned: &plan.Item{ID: "Route" + strconv.Itoa(i)}}

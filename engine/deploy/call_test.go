@@ -65,7 +65,7 @@ func (w *world) takeOver() {
 }
 
 // S33: a process that wakes after a call's deadline does not send it. If it still has the lock, it records the create again.
-func TestACallThatWasWrittenDownTooLongAgoIsNotSent(t *testing.T) {
+func TestACallPastItsDeadlineIsNotSent(t *testing.T) {
 	t.Run("the hold is taken", func(t *testing.T) {
 		w := newWorld(t)
 		o := w.stalled(stack(role), func() { w.takeOver(); w.pass(31 * time.Second) })
@@ -97,7 +97,7 @@ func TestACallThatWasWrittenDownTooLongAgoIsNotSent(t *testing.T) {
 }
 
 // S33: a local call that has waited checks the lock again.
-func TestALocalCallThatWaitedReadsTheEpochAgain(t *testing.T) {
+func TestALocalCallThatWaitedRechecksTheLock(t *testing.T) {
 	file := stack("  File:\n    Type: Std::FS::File\n    Properties: {Path: ./out/a, Content: a}\n")
 	for name, taken := range map[string]bool{"the hold is taken": true, "nobody took the hold": false} {
 		t.Run(name, func(t *testing.T) {

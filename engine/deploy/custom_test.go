@@ -15,6 +15,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
@@ -99,7 +100,7 @@ func (w *customWorld) interrupt(text, requestType string) *awssim.CustomRequest 
 }
 
 // decides checks the verdict's row, and carries a choice out.
-func (w *customWorld) decides(row string, c record.Choice) deploy.Outcome {
+func (w *customWorld) decides(row string, c action.Kind) deploy.Outcome {
 	w.t.Helper()
 	f := w.findings()["Thing"]
 	if f.Row != row {
@@ -163,7 +164,7 @@ func TestCustomResourceWithANewIDIsReplaced(t *testing.T) {
 	w.exits(0, w.deploy(sized("a")))
 	w.exits(0, w.deploy(sized("b")))
 	w.got("Create", "Update") // the Delete was not approved
-	if it := w.plan(w.graph(sized("b"))).Item("Thing", 1); it == nil || it.Action != plan.Delete {
+	if it := w.plan(w.graph(sized("b"))).Item("Thing", 1); it == nil || it.Action != action.Delete {
 		t.Fatalf("the old generation: %+v", it)
 	}
 
@@ -268,18 +269,18 @@ func TestCustomTimeout(t *testing.T) {
 			t.Error(w.shown())
 		}
 		r.Answer(nil)
-		w.exits(0, w.decides("r1", record.Reclaim))
+		w.exits(0, w.decides("r1", action.Reclaim))
 		w.wantNoop(text)
 	})
 	t.Run("retry keeps the request ID", func(t *testing.T) {
 		w, r := silent(t)
-		if w.exits(0, w.decides("r6", record.Retry)); w.got("Create")[0].RequestID != r.RequestID {
+		if w.exits(0, w.decides("r6", action.Retry)); w.got("Create")[0].RequestID != r.RequestID {
 			t.Error("another request ID")
 		}
 	})
 	t.Run("delete", func(t *testing.T) {
 		w, r := silent(t)
-		if w.exits(0, w.decides("r6", record.DeleteIt)); w.got("Delete")[0].PhysicalID != r.RequestID || len(w.records()) != 2 {
+		if w.exits(0, w.decides("r6", action.Delete)); w.got("Delete")[0].PhysicalID != r.RequestID || len(w.records()) != 2 {
 			t.Error(w.records())
 		}
 	})
@@ -288,7 +289,7 @@ func TestCustomTimeout(t *testing.T) {
 		w.exits(0, w.deploy(customStack("Size: 1")))
 		w.got("Create")
 		w.interrupt(customStack("Size: 2"), "Update")
-		w.exits(0, w.decides("r4", record.Abandon))
+		w.exits(0, w.decides("r4", action.Abandon))
 		w.exits(0, w.deploy(customStack("Size: 2")))
 		w.got("Update")
 	})
@@ -302,7 +303,7 @@ func TestCustomInvokeIsRepeatedOnlyWhenRefused(t *testing.T) {
 			w, text := newCustomWorld(t), customStack("ServiceTimeout: 200")
 			w.sim.AddFault(awssim.Fault{Operation: "Invoke", Kind: kind})
 			if w.exits(exit, w.deploy(text)); exit == 3 {
-				w.exits(0, w.decides("r5", record.Retry))
+				w.exits(0, w.decides("r5", action.Retry))
 			}
 			w.exits(0, w.deploy(text))
 			w.got("Create")
@@ -411,7 +412,7 @@ func TestCustomDefaultGroupIsRestrictedNatively(t *testing.T) {
 `)
 	w.sim.AddFault(awssim.Fault{Operation: "RevokeSecurityGroupIngress", Kind: awssim.Denied})
 	w.exits(3, w.deploy(text))
-	w.exits(0, w.decides("r3", record.Retry))
+	w.exits(0, w.decides("r3", action.Retry))
 	w.exits(0, w.deploy(strings.Replace(text, "Thing", "Renamed", 1)))
 	if w.executed("RevokeSecurityGroupIngress")+w.executed("RevokeSecurityGroupEgress") != 2 || w.executed("AuthorizeSecurityGroupEgress") > 0 {
 		t.Error(w.changing(0))

@@ -9,11 +9,12 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
-	"reclaim/engine/recovery"
+	"reclaim/engine/verdict"
 	"reclaim/providers/awssim"
 )
 
@@ -31,7 +32,7 @@ func TestDeployThenNoop(t *testing.T) {
 		t.Fatalf("cloud holds %d roles, %d log groups, %d APIs; want one of each", len(state.Roles), len(state.LogGroups), len(state.Apis))
 	}
 	for id, r := range w.records() {
-		if r.Status != record.Made || r.Pending != nil || r.InFlight != nil {
+		if r.Status != record.Created || r.Pending != nil || r.InFlight != nil {
 			t.Errorf("record of %s is %s, pending %v, in flight %v", id, r.Status, r.Pending, r.InFlight)
 		}
 	}
@@ -105,7 +106,7 @@ func TestAnAssignedCreateThatMayHaveArrivedWaitsForAnOperator(t *testing.T) {
 		t.Fatalf("row %s, auto %v", f.Row, f.Auto)
 	}
 	old := w.records()["Api"].Intent.Nonce
-	w.exits(0, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, record.Retry, "")}}))
+	w.exits(0, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, action.Retry, "")}}))
 	rec := w.records()["Api"]
 	if rec.Intent.Nonce == old || len(rec.Former) != 1 || rec.Former[0].Nonce != old { // S15
 		t.Errorf("a retry in row 14 is a new intent with a new nonce, the old one stays searchable: %q, former %+v", rec.Intent.Nonce, rec.Former)
@@ -131,10 +132,10 @@ func TestAStrangersLogGroupIsLeftAlone(t *testing.T) {
 		t.Fatalf("recover --yes sent %v to a stranger's log group", sent)
 	}
 	f := w.findings()["Logs"]
-	if f.Auto || f.Verdict != recovery.VerdictUnproven && f.Verdict != recovery.VerdictForeign {
+	if f.Auto || f.Verdict != verdict.Unproven && f.Verdict != verdict.Foreign {
 		t.Fatalf("verdict %q, row %s, auto %v", f.Verdict, f.Row, f.Auto)
 	}
-	w.exits(0, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, record.Abandon, "")}}))
+	w.exits(0, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, action.Abandon, "")}}))
 	if _, still := w.records()["Logs"]; still {
 		t.Error("the abandoned record is still there")
 	}
@@ -147,7 +148,7 @@ func TestAStrangersLogGroupIsLeftAlone(t *testing.T) {
 		t.Errorf("abandoning sent %v", sent)
 	}
 	it := w.plan(w.graph(whole)).Item("Logs", 0)
-	if it.Action != plan.Blocked || it.Reason != plan.Foreign || !strings.Contains(it.Detail, "--take-over Logs=/orders/app") {
+	if it.Action != action.Blocked || it.Reason != verdict.Foreign || !strings.Contains(it.Detail, "--take-over Logs=/orders/app") {
 		t.Errorf("next plan: %s %s %q; want blocked as foreign, with the way to opt in", it.Action, it.Reason, it.Detail)
 	}
 }
@@ -160,7 +161,7 @@ func TestAdoptionTagsAndThenSyncs(t *testing.T) {
 	adopt := map[string]string{"Logs": "/orders/app"}
 	p, err := plan.Make(t.Context(), w.planEnv(), g, w.stack, plan.Options{Adopt: adopt})
 	must(t, err)
-	if it := p.Item("Logs", 0); it.Action != plan.Adopt || !slices.Contains(it.Needs, plan.GrantAdopt) {
+	if it := p.Item("Logs", 0); it.Action != action.Adopt || !slices.Contains(it.Needs, plan.GrantAdopt) {
 		t.Fatalf("planned %s %v: %s", it.Action, it.Needs, it.Detail)
 	}
 	w.exits(0, w.run(deploy.Request{Plan: p, Graph: g, Adopt: adopt, Approvals: approveAll(p)}))
@@ -168,7 +169,7 @@ func TestAdoptionTagsAndThenSyncs(t *testing.T) {
 	if group.Tags["reclaim:store"] != w.store.ID() || group.Tags["reclaim:nonce"] != "" || group.Tags["owner"] != "them" {
 		t.Errorf("tags %v; want ours without a nonce, and the stranger's kept", group.Tags)
 	}
-	if r := w.records()["Logs"]; r.Origin != record.ByAdopt || r.Status != record.Made {
+	if r := w.records()["Logs"]; r.Origin != record.ByAdopt || r.Status != record.Created {
 		t.Errorf("record %s, origin %s", r.Status, r.Origin)
 	}
 }
@@ -188,7 +189,7 @@ func TestARefusedCreateIsSentAgainByTheNextDeploy(t *testing.T) {
 }
 
 // Retries after throttling belong to the same intent.
-func TestAThrottledCreateComesAgain(t *testing.T) {
+func TestAThrottledCreateIsRetried(t *testing.T) {
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.Throttled, Times: 2})
 	if o := w.deploy(whole); o.Exit != 0 || w.executed("CreateApi") != 1 {
@@ -251,7 +252,7 @@ func TestReplaceCreateFirst(t *testing.T) {
 	g := w.graph(moved)
 	p := w.plan(g)
 	it := p.Item("Role", 0)
-	if it.Action != plan.Replace || it.Order != plan.CreateFirst || len(it.Cause) == 0 {
+	if it.Action != action.Replace || it.Order != plan.CreateFirst || len(it.Cause) == 0 {
 		t.Fatalf("planned %s %s: %s", it.Action, it.Order, it.Detail)
 	}
 	before := len(w.sim.Log())
@@ -275,7 +276,7 @@ func TestReplaceCreateFirst(t *testing.T) {
 }
 
 // S22, S25: deleting first and losing data each need their own approval.
-func TestReplaceDeleteFirstNeedsEveryWord(t *testing.T) {
+func TestReplaceDeleteFirstNeedsEveryApproval(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(whole)
 	moved := strings.Replace(whole, "RetentionInDays: 14", "RetentionInDays: 14, LogGroupClass: INFREQUENT_ACCESS", 1)
@@ -351,19 +352,19 @@ func TestRetainKeepsTheObject(t *testing.T) {
 }
 
 // S2: a missing object is recreated after its window. A denied read does not prove it missing.
-func TestGoneSinceIsMadeAgainAndDeniedIsNotGone(t *testing.T) {
+func TestAMissingObjectIsRecreatedButADeniedOneIsNot(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(whole)
 	w.clock.Sleep(t.Context(), time.Hour)
 	w.sim.AddFault(awssim.Fault{Operation: "GetRole", Kind: awssim.Denied, Times: -1})
-	if it := w.plan(w.graph(whole)).Item("Role", 0); it.Action != plan.Blocked || it.Reason != plan.Denied {
+	if it := w.plan(w.graph(whole)).Item("Role", 0); it.Action != action.Blocked || it.Reason != verdict.Denied {
 		t.Errorf("a denied look plans %s (%s)", it.Action, it.Detail)
 	}
 	w.sim.ClearFaults()
 	name := w.records()["Role"].Physical
 	must(t, w.sim.Do(awssim.Action{Op: "DeleteRolePolicy", Params: map[string]any{"RoleName": name, "PolicyName": "table"}}))
 	must(t, w.sim.Do(awssim.Action{Op: "DeleteRole", Params: map[string]any{"RoleName": name}}))
-	if it := w.plan(w.graph(whole)).Item("Role", 0); it.Action != plan.Create || it.Gen != 2 {
+	if it := w.plan(w.graph(whole)).Item("Role", 0); it.Action != action.Create || it.Gen != 2 {
 		t.Fatalf("planned %s generation %d: %s", it.Action, it.Gen, it.Detail)
 	}
 	if o := w.deploy(whole); o.Exit != 0 || len(w.sim.State().Roles) != 1 {
@@ -373,7 +374,7 @@ func TestGoneSinceIsMadeAgainAndDeniedIsNotGone(t *testing.T) {
 }
 
 // A resource that changed after the plan stops as stale, without a call.
-func TestWhatMovedSinceThePlanIsStale(t *testing.T) {
+func TestAChangeSinceThePlanMakesItStale(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(whole)
 	changed := strings.Replace(whole, "RetentionInDays: 14", "RetentionInDays: 30", 1)
@@ -388,7 +389,7 @@ func TestWhatMovedSinceThePlanIsStale(t *testing.T) {
 }
 
 // S33, S34: a run that lost its lock sends nothing more and saves its results as evidence.
-func TestAStaleHolderStopsAndItsAcknowledgementIsKept(t *testing.T) {
+func TestARunThatLostItsLockStopsAndSavesItsAnswer(t *testing.T) {
 	w := newWorld(t)
 	w.hook().answered = func(_, _ string, err error) error { w.takeOver(); return err }
 	o := w.deploy(stack(role, strings.Replace(logs, "  Logs:", "  Logs:\n    DependsOn: Role", 1)))
@@ -406,7 +407,7 @@ func TestAStaleHolderStopsAndItsAcknowledgementIsKept(t *testing.T) {
 }
 
 // S17: a decision expires when its facts change.
-func TestADecisionIsVoidWhenItsFactsMoved(t *testing.T) {
+func TestADecisionIsStaleWhenItsFactsChange(t *testing.T) {
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.NotExecutedUnanswered})
 	w.deploy(stack(api))
@@ -414,7 +415,7 @@ func TestADecisionIsVoidWhenItsFactsMoved(t *testing.T) {
 	nonce := w.records()["Api"].Intent.Nonce
 	must(t, w.sim.Do(awssim.Action{Op: "CreateApi", Region: "eu-west-1", Params: map[string]any{"name": "orders", "protocolType": "HTTP", "tags": map[string]any{"reclaim:nonce": nonce}}}))
 	before := len(w.sim.Log())
-	o := w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, record.Retry, "")}})
+	o := w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, action.Retry, "")}})
 	if result(o, "Api") != event.Stale || len(w.changing(before)) != 0 {
 		t.Errorf("%+v, sent %v; want the decision void and nothing sent", o.Items, w.changing(before))
 	}

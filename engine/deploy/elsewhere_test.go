@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
@@ -23,14 +24,14 @@ func (w *world) switchTo(machine, dir string) {
 }
 
 // deployNote deploys with --yes alone, and checks the planned action.
-func deployNote(t *testing.T, w *world, text string, want plan.Action) {
+func deployNote(t *testing.T, w *world, text string, want action.Kind) {
 	t.Helper()
 	g := w.graph(note(text))
 	p := w.plan(g)
 	if len(p.Items) != 1 || p.Items[0].Action != want {
 		t.Fatalf("want one %s, got %+v", want, p.Items)
 	}
-	if want != plan.Blocked {
+	if want != action.Blocked {
 		wantDone(t, w.run(deploy.Request{Plan: p, Graph: g, Approvals: yes(p)}))
 		w.wantNoop(note(text))
 	}
@@ -49,18 +50,18 @@ func TestEachCheckoutWritesItsOwnFiles(t *testing.T) {
 		t.Run(machine, func(t *testing.T) {
 			w, first, second := newWorld(t), t.TempDir(), t.TempDir()
 			w.switchTo("laptop", first)
-			deployNote(t, w, "one", plan.Create)
+			deployNote(t, w, "one", action.Create)
 			w.switchTo(machine, second)
-			deployNote(t, w, "two", plan.Create)
+			deployNote(t, w, "two", action.Create)
 			wantNote(t, first, "one")
 			w.switchTo("laptop", first)
-			deployNote(t, w, "three", plan.Reclaim)
+			deployNote(t, w, "three", action.Reclaim)
 			wantNote(t, first, "three")
 			wantNote(t, second, "two")
 
 			must(t, os.WriteFile(filepath.Join(second, "out/note"), []byte("edited"), 0o644))
 			w.switchTo(machine, second)
-			deployNote(t, w, "three", plan.Blocked)
+			deployNote(t, w, "three", action.Blocked)
 		})
 	}
 }
@@ -69,10 +70,10 @@ func TestEachCheckoutWritesItsOwnFiles(t *testing.T) {
 func TestAMovedCheckoutKeepsItsFiles(t *testing.T) {
 	w, before, after := newWorld(t), t.TempDir(), filepath.Join(t.TempDir(), "moved")
 	w.switchTo("laptop", before)
-	deployNote(t, w, "one", plan.Create)
+	deployNote(t, w, "one", action.Create)
 	must(t, os.Rename(before, after))
 	w.switchTo("laptop", after)
-	deployNote(t, w, "one", plan.Reclaim)
+	deployNote(t, w, "one", action.Reclaim)
 	wantDone(t, w.destroy())
 	wantNote(t, after, "")
 }
@@ -80,7 +81,7 @@ func TestAMovedCheckoutKeepsItsFiles(t *testing.T) {
 // S58
 func TestAnotherMachinesFileStopsNeitherDriftNorDestroy(t *testing.T) {
 	w := newWorld(t)
-	deployNote(t, w, "one", plan.Create)
+	deployNote(t, w, "one", action.Create)
 	w.switchTo("runner", w.dir)
 	d, err := plan.FindDrift(t.Context(), w.planEnv(), w.stack)
 	if must(t, err); len(d.Items) != 0 || len(d.Notes) != 1 {
@@ -98,7 +99,7 @@ func TestRecoverLeavesAnUnfinishedFileThatIsOutOfReach(t *testing.T) {
 		t.Run(machine, func(t *testing.T) {
 			w, lost := newWorld(t), t.TempDir()
 			w.switchTo("runner", lost)
-			deployNote(t, w, "one", plan.Create)
+			deployNote(t, w, "one", action.Create)
 			lock, err := w.store.Acquire(t.Context(), record.Hold{Stack: w.stack, Execution: "e-dead"})
 			must(t, err)
 			must(t, w.store.Write(t.Context(), record.Fence{Stack: w.stack, Execution: "e-dead", Epoch: lock.Epoch}, func(tx record.Tx) error {
@@ -112,7 +113,7 @@ func TestRecoverLeavesAnUnfinishedFileThatIsOutOfReach(t *testing.T) {
 			must(t, err)
 			wantDone(t, o)
 			wantNote(t, lost, "")
-			deployNote(t, w, "one", plan.Create)
+			deployNote(t, w, "one", action.Create)
 		})
 	}
 }

@@ -8,10 +8,12 @@ import (
 	"strings"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -193,7 +195,7 @@ func (x *explorer) tidy() {
 func (x *explorer) resolve(e deploy.Env) {
 	var ds []record.Decision
 	for _, f := range x.sorted() {
-		for _, c := range []record.Choice{record.Reclaim, record.Retry, record.DeleteIt, record.Abandon} {
+		for _, c := range []action.Kind{action.Reclaim, action.Retry, action.Delete, action.Abandon} {
 			o, ok := f.Option(c, "")
 			if f.Auto || !ok {
 				continue
@@ -210,7 +212,7 @@ func (x *explorer) resolve(e deploy.Env) {
 func (x *explorer) settled() bool {
 	p := x.plan(x.graph(x.text()))
 	for _, it := range p.Items {
-		if it.Action != plan.Noop {
+		if it.Action != action.Noop {
 			x.note("  next: %s %d %s: %s", it.ID, it.Gen, it.Action, it.Detail)
 			x.unblock(it)
 			return false
@@ -224,17 +226,17 @@ var needAnotherName = []words.Code{words.ChooseAnotherName, words.UseOldAgain, w
 // unblock does the manual steps: rename around a retained object, choose among several, remove an ownerless file.
 func (x *explorer) unblock(it plan.Item) {
 	switch {
-	case it.Action == plan.Blocked && slices.ContainsFunc(needAnotherName, it.Why.Has):
+	case it.Action == action.Blocked && slices.ContainsFunc(needAnotherName, it.Why.Has):
 		x.res[it.ID].place += 2
-	case it.Action == plan.Blocked && it.Reason == plan.Uncertain && it.Why.Has(words.SeveralTagged):
+	case it.Action == action.Blocked && it.Reason == verdict.Uncertain && it.Why.Has(words.SeveralTagged):
 		for _, a := range x.sim.State().Apis {
 			if a.Tags[resource.TagResource] == it.ID {
 				x.adopt = map[string]string{it.ID: a.ID}
 			}
 		}
-	case it.Action == plan.Blocked && it.Reason == plan.Foreign && strings.HasPrefix(it.Type, "Std::FS::"):
+	case it.Action == action.Blocked && it.Reason == verdict.Foreign && strings.HasPrefix(it.Type, "Std::FS::"):
 		must(x.rt, os.Remove(it.Physical))
-	case it.Action == plan.Blocked && it.Reason == plan.Foreign: // strangers' objects are gone by now: it is ours, without its tags
+	case it.Action == action.Blocked && it.Reason == verdict.Foreign: // strangers' objects are gone by now: it is ours, without its tags
 		x.adopt = map[string]string{it.ID: it.Physical}
 	}
 }

@@ -12,6 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -313,7 +314,7 @@ func (x *explorer) decideOne(e deploy.Env) {
 	var ds []record.Decision
 	for _, f := range x.sorted() {
 		options := slices.DeleteFunc(slices.Clone(f.Offered), func(o recovery.Option) bool {
-			return o.Choice == record.LookAgain || o.Choice == record.EnterID || o.Choice == record.Later || o.Choice == record.Adopt
+			return o.Choice == action.Recheck || o.Choice == action.EnterID || o.Choice == action.Later || o.Choice == action.Adopt
 		})
 		if len(options) == 0 {
 			continue

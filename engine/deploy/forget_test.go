@@ -10,6 +10,7 @@ import (
 
 	bolt "go.etcd.io/bbolt"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -122,7 +123,7 @@ func (w *world) abandoned() record.Tombstone {
 	w.deploy(stack(api))
 	w.tamper(func(r *record.Record) { r.Status = record.Creating })
 	f := w.findings()["Api"]
-	w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, record.Abandon, "")}})
+	w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, action.Abandon, "")}})
 	tombs := w.state().Tombs
 	if len(tombs) != 1 || len(w.records()) != 0 {
 		w.t.Fatal("abandoning left", w.records(), tombs)
@@ -153,7 +154,7 @@ func TestATombstoneBecomesARecordAgain(t *testing.T) {
 		t.Fatalf("exit %d %+v, sent %v", o.Exit, o.Items, sent)
 	}
 	r := w.records()["Api"]
-	if r.Status != record.Made || r.Physical == "" || r.Nonce != tomb.Nonces[0] || r.Claim == "" {
+	if r.Status != record.Created || r.Physical == "" || r.Nonce != tomb.Nonces[0] || r.Claim == "" {
 		b, _ := json.Marshal(r)
 		t.Errorf("record %s", b)
 	}
@@ -162,7 +163,7 @@ func TestATombstoneBecomesARecordAgain(t *testing.T) {
 	}
 	p, err := plan.MakeRemoval(t.Context(), w.planEnv(), w.stack, r.Ref())
 	must(t, err)
-	if it := p.Item("Api", 1); len(p.Items) != 1 || it.Action != plan.Delete || it.Needs[0] != plan.GrantDelete {
+	if it := p.Item("Api", 1); len(p.Items) != 1 || it.Action != action.Delete || it.Needs[0] != plan.GrantDelete {
 		t.Fatalf("planned %+v", p.Items)
 	}
 	if o := w.run(approved(p, nil)); o.Exit != 0 || len(w.sim.State().Apis) != 0 || len(w.records()) != 0 {
@@ -177,7 +178,7 @@ func TestATombstoneBecomesARecordAgain(t *testing.T) {
 
 // S2, S21: a tombstone's object is absent only in the verified scope and outside the window, and is found however many
 // there are.
-func TestWhatATombstoneLooksFor(t *testing.T) {
+func TestHowATombstoneFindsItsObject(t *testing.T) {
 	w := newWorld(t)
 	tomb := w.abandoned()
 	api := w.sim.State().Apis[0]
@@ -217,7 +218,7 @@ func TestAnOrphanThatIsUsedStays(t *testing.T) {
 }
 
 // Resuming the removal of an old generation must not destroy the current one.
-func TestWhatGoesOnWithARunThatWasCutOff(t *testing.T) {
+func TestTheNextCommandAfterAnInterruptedRun(t *testing.T) {
 	for want, run := range map[string]record.Execution{
 		"":                          {Verb: "deploy"},
 		"destroy orders":            {Verb: "destroy"},

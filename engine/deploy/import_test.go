@@ -6,6 +6,7 @@ import (
 	"path"
 	"testing"
 
+	"reclaim/engine/action"
 	"reclaim/engine/cfn"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
@@ -46,7 +47,7 @@ func TestAnImportFindsResourcesByTheirRef(t *testing.T) {
 			im := &plan.Import{Stacks: []*cfn.Stack{{ID: g.StackID, Resources: listed}}, Graph: g}
 			must(t, im.Make(t.Context(), w.planEnv(), w.stack))
 			for _, it := range im.Plan.Items {
-				if it.Action != plan.Noop || it.Physical != deployed[it.ID].Physical {
+				if it.Action != action.Noop || it.Physical != deployed[it.ID].Physical {
 					t.Errorf("%s %s, was %s: %s", it.Action, it.Physical, deployed[it.ID].Physical, it.Detail)
 				}
 			}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 )
@@ -65,7 +66,7 @@ func TestAnotherKeyTypeReplacesTheTable(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(table)))
 	text := stack(strings.Replace(table, "AttributeType: S", `AttributeType: "N"`, 1))
-	if it := w.plan(w.graph(text)).Item("Table", 0); it.Action != plan.Replace || !slices.Contains(it.Needs, plan.GrantDataLoss) {
+	if it := w.plan(w.graph(text)).Item("Table", 0); it.Action != action.Replace || !slices.Contains(it.Needs, plan.GrantDataLoss) {
 		t.Fatalf("%s, needs %v: %s", it.Action, it.Needs, it.Detail)
 	}
 	wantDone(t, w.deploy(text))

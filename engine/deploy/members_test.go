@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/action"
 	"reclaim/engine/event"
-	"reclaim/engine/plan"
 	"reclaim/providers/awssim"
 )
 
@@ -107,7 +107,7 @@ func TestRecordsChangeInOneBatch(t *testing.T) {
 		w := newWorld(t, quickCloud)
 		for i, properties := range versions {
 			text := stack(zone, "  DNS: {Type: AWS::Route53::"+typ+", Properties: {HostedZoneId: !Ref Zone, "+properties+"}}\n")
-			if it := w.plan(w.graph(text)).Item("DNS", 0); i > 0 && (it.Action != plan.Update || len(it.Calls) != 1) {
+			if it := w.plan(w.graph(text)).Item("DNS", 0); i > 0 && (it.Action != action.Update || len(it.Calls) != 1) {
 				t.Errorf("%s: %s with %v, want one call", properties, it.Action, it.Calls)
 			}
 			wantDone(t, w.deploy(text))

@@ -3,8 +3,8 @@ package deploy_test
 import (
 	"testing"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
-	"reclaim/engine/plan"
 )
 
 func wantDestroySendsNothing(t *testing.T, w *world) {
@@ -23,7 +23,7 @@ func TestARoleInAStrangersInstanceProfileKeepsItsPolicies(t *testing.T) {
 	w.stranger("CreateInstanceProfile", profile)
 	w.stranger("AddRoleToInstanceProfile", profile)
 	wantDestroySendsNothing(t, w)
-	if it := w.plan(w.graph(stack(role+"      Path: /moved/\n", attachment, policy))).Items[0]; it.Action != plan.Blocked {
+	if it := w.plan(w.graph(stack(role+"      Path: /moved/\n", attachment, policy))).Items[0]; it.Action != action.Blocked {
 		t.Errorf("the replacement is planned as %s", it.Action)
 	}
 }

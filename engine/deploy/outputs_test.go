@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/action"
 	"reclaim/engine/diff"
-	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
 
@@ -42,7 +42,7 @@ func TestOnlyWhatMayFollowIsPlanned(t *testing.T) {
 			w := newWorld(t)
 			wantDone(t, w.deploy(c.text))
 			p := w.plan(w.graph(strings.Replace(c.text, c.old, c.new, 1)))
-			if it := p.Item(c.still, 0); it.Action != plan.Noop || p.Counts()[plan.Update] != 1 {
+			if it := p.Item(c.still, 0); it.Action != action.Noop || p.Counts()[action.Update] != 1 {
 				t.Errorf("%s is planned as %s: %s %+v", c.still, it.Action, it.Detail, it.Fields)
 			}
 		})
@@ -60,11 +60,11 @@ const streaming = `  Table:
 `
 
 // A property that the service cannot unset stays unverified, not removed.
-func TestWhatNoCallTakesAwayStays(t *testing.T) {
+func TestASettingThatCannotBeRemovedStays(t *testing.T) {
 	w := newWorld(t)
 	text := stack(api, endpoint)
 	wantDone(t, w.deploy(text))
-	want := func(text string, action plan.Action) {
+	want := func(text string, action action.Kind) {
 		t.Helper()
 		it := w.plan(w.graph(text)).Item("Endpoint", 0)
 		i := slices.IndexFunc(it.Fields, func(f diff.Field) bool { return f.Path == "IntegrationMethod" })
@@ -73,9 +73,9 @@ func TestWhatNoCallTakesAwayStays(t *testing.T) {
 		}
 	}
 	text = strings.Replace(text, "IntegrationMethod: POST, ", "", 1)
-	want(text, plan.Noop)
+	want(text, action.Noop)
 	text = strings.Replace(text, "PayloadFormatVersion", "TimeoutInMillis: 6000, PayloadFormatVersion", 1)
-	want(text, plan.Update)
+	want(text, action.Update)
 	wantDone(t, w.deploy(text))
-	want(text, plan.Noop)
+	want(text, action.Noop)
 }

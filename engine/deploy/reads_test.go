@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -78,7 +79,7 @@ func TestAnEarlyReadIsJudgedByItsOwnTime(t *testing.T) {
 	env := w.planEnv()
 	env.Parallel = 1
 	p, err := plan.Make(t.Context(), env, w.graph(text), w.stack, plan.Options{})
-	if must(t, err); p.Items[0].Action != plan.Wait {
+	if must(t, err); p.Items[0].Action != action.Wait {
 		t.Errorf("absence inside the window leads to %s", p.Items[0].Action)
 	}
 }

@@ -9,12 +9,14 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/providers/awssim"
 )
 
@@ -75,7 +77,7 @@ func TestAFixedNameIsDeletedFirst(t *testing.T) {
 	w.elapse()
 	next := stack(strings.Replace(named(role, "worker"), "RoleName:", "Path: /orders/\n      RoleName:", 1))
 	it := w.plan(w.graph(next)).Item("Role", 0)
-	if it.Action != plan.Replace || it.Order != plan.DeleteFirst || !slices.Contains(it.Needs, plan.GrantDeleteFirst) || it.Reason == plan.Foreign {
+	if it.Action != action.Replace || it.Order != plan.DeleteFirst || !slices.Contains(it.Needs, plan.GrantDeleteFirst) || it.Reason == verdict.Foreign {
 		t.Errorf("planned %s %s %v: %s", it.Action, it.Order, it.Needs, it.Detail)
 	}
 	wantDone(t, w.deploy(next))
@@ -108,7 +110,7 @@ func TestAnEqualRoleWithoutOurNonceIsNotOurs(t *testing.T) {
 			if sent := w.changing(before); len(sent) != 1 || len(w.sim.State().Roles) != 1 || len(w.sim.State().Roles[0].Tags) != 0 {
 				t.Errorf("sent %v, want the first create only; roles %+v", sent, w.sim.State().Roles)
 			}
-			wantDone(t, w.decideAs("Role", record.Adopt, "worker"))
+			wantDone(t, w.decideAs("Role", action.Adopt, "worker"))
 			w.wantNoop(stack(plain))
 			if n := w.executed("CreateRole"); n != 0 || len(w.sim.State().Roles) != 1 {
 				t.Errorf("%d creates of ours were carried out, and there are %d roles", n, len(w.sim.State().Roles))
@@ -139,7 +141,7 @@ func TestAQuotaEndsTheRun(t *testing.T) {
 }
 
 // S8: an acknowledged create stays recorded while reads are denied, and resumes later.
-func TestWhatMayNotBeReadAfterItsCreateIsKept(t *testing.T) {
+func TestAnUnreadableNewObjectIsKept(t *testing.T) {
 	for _, c := range []struct{ id, create, read, text string }{
 		{"Table", "CreateTable", "DescribeTable", stack(table)},
 		{"Role", "CreateRole", "GetRole", stack(role)},
@@ -175,7 +177,7 @@ func TestWhatMayNotBeReadAfterItsCreateIsKept(t *testing.T) {
 }
 
 // S8, S12: an object that stays invisible longer than a run waits keeps its record, and is found by the next run.
-func TestWhatIsInvisibleForTheWholeRunIsNotMadeAgain(t *testing.T) {
+func TestAnInvisibleObjectIsNotCreatedTwice(t *testing.T) {
 	for _, c := range []struct{ id, create, text string }{{"Api", "CreateApi", stack(api)}, {"Table", "CreateTable", stack(table)}, {"Rule", "PutRule", stack(rule)}} {
 		t.Run(c.id, func(t *testing.T) {
 			w := newWorld(t)
@@ -243,7 +245,7 @@ func TestARenamedLogicalIDDeletesNothing(t *testing.T) {
 			w.elapse()
 			p := w.plan(w.graph(stack(c.next)))
 			for _, it := range p.Items {
-				if it.ID != "Api" && (it.CanRun() || it.Reason != plan.ClaimedTwice) {
+				if it.ID != "Api" && (it.CanRun() || it.Reason != verdict.ClaimedTwice) {
 					t.Errorf("%s is %s (%s): %s", it.ID, it.Action, it.Reason, it.Detail)
 				}
 			}
@@ -269,7 +271,7 @@ func TestARenamedLogicalIDDeletesNothing(t *testing.T) {
 }
 
 // The next deploy recognizes an object that a rollback retained.
-func TestWhatARollbackKeptIsTakenUpAgain(t *testing.T) {
+func TestAnObjectThatARollbackKeptIsReused(t *testing.T) {
 	w := newWorld(t)
 	text := stack(withPolicy(logs, "DeletionPolicy", "Retain"))
 	o := w.deploy(text)
@@ -277,7 +279,7 @@ func TestWhatARollbackKeptIsTakenUpAgain(t *testing.T) {
 		t.Fatalf("rollback: exit %d, tombstones %v", back.Exit, w.state().Tombs)
 	}
 	w.elapse()
-	if it := w.plan(w.graph(text)).Item("Logs", 0); it.Action != plan.Reclaim {
+	if it := w.plan(w.graph(text)).Item("Logs", 0); it.Action != action.Reclaim {
 		t.Errorf("planned %s: %s", it.Action, it.Detail)
 	}
 	wantDone(t, w.deploy(text))
@@ -313,7 +315,7 @@ func TestARefusedUpdateIsNoReplacement(t *testing.T) {
 }
 
 // S25: a retained object loses no data, so it needs no such approval.
-func TestAKeptObjectNeedsNoWordForItsData(t *testing.T) {
+func TestARetainedObjectNeedsNoDataLossApproval(t *testing.T) {
 	renamed := strings.Replace(logs, "/orders/app", "/orders/next", 1)
 	for policy, want := range map[string][]plan.Grant{
 		"Retain": {plan.GrantReplace}, "Delete": {plan.GrantReplace, plan.GrantDataLoss},

@@ -9,17 +9,19 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/providers/awssim"
 )
 
 // S1: a record whose key and body name different scopes blocks all changes.
-func TestARecordOfAnotherPlaceStopsChangingVerbs(t *testing.T) {
+func TestARecordOfAnotherScopeBlocksChanges(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(logs))
 	p := w.planDestroy()
@@ -71,7 +73,7 @@ func TestAnotherAccountNeverReadsAsGone(t *testing.T) {
 	elsewhere.Account = "999999999999"
 	w.hook().verify = func() (resource.Scope, error) { return elsewhere, nil }
 	before, records := len(w.sim.Log()), len(w.records())
-	if it := w.plan(w.graph(apart)).Item("Logs", 0); it.Action != plan.Blocked || it.Reason != plan.Denied {
+	if it := w.plan(w.graph(apart)).Item("Logs", 0); it.Action != action.Blocked || it.Reason != verdict.Denied {
 		t.Errorf("planned %s: %s", it.Action, it.Detail)
 	}
 	w.deploy(apart)
@@ -112,7 +114,7 @@ func TestOneKeyHasOneRecord(t *testing.T) {
 		w := newWorld(t)
 		w.deploy(stack(logs))
 		p := w.plan(w.graph(stack(logs, strings.Replace(logs, "Logs:", "Twin:", 1))))
-		if p.Item("Logs", 0).Action != plan.Noop || p.Item("Twin", 0).Reason != plan.ClaimedTwice {
+		if p.Item("Logs", 0).Action != action.Noop || p.Item("Twin", 0).Reason != verdict.ClaimedTwice {
 			t.Errorf("Logs %s, Twin %s %s", p.Item("Logs", 0).Action, p.Item("Twin", 0).Action, p.Item("Twin", 0).Reason)
 		}
 	})
@@ -147,11 +149,11 @@ func TestOneKeyHasOneRecord(t *testing.T) {
 func TestFoundWithoutARecord(t *testing.T) {
 	for name, c := range map[string]struct {
 		store  string
-		action plan.Action
+		action action.Kind
 	}{
-		"our tags: reclaim, to be approved":         {"", plan.Reclaim},
-		"another store's tags: foreign":             {"s-other", plan.Blocked},
-		"no tags of ours, equal in every other way": {"none", plan.Blocked},
+		"our tags: reclaim, to be approved":         {"", action.Reclaim},
+		"another store's tags: foreign":             {"s-other", action.Blocked},
+		"no tags of ours, equal in every other way": {"none", action.Blocked},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
@@ -172,7 +174,7 @@ func TestFoundWithoutARecord(t *testing.T) {
 			if o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: yes(p)}); o.Exit != deploy.ExitBlocked || len(w.changing(before)) != 0 {
 				t.Errorf("--yes: exit %d, sent %v", o.Exit, w.changing(before))
 			}
-			if o := w.deploy(stack(logs)); (o.Exit == 0) != (c.action == plan.Reclaim) || w.executed("CreateLogGroup") != 0 {
+			if o := w.deploy(stack(logs)); (o.Exit == 0) != (c.action == action.Reclaim) || w.executed("CreateLogGroup") != 0 {
 				t.Errorf("exit %d, %d made", o.Exit, w.executed("CreateLogGroup"))
 			}
 		})
@@ -180,7 +182,7 @@ func TestFoundWithoutARecord(t *testing.T) {
 }
 
 // S5: every new intent first reads its target, even if the record has another key.
-func TestANewPlaceIsLookedAtFirst(t *testing.T) {
+func TestANewKeyIsReadBeforeTheCreate(t *testing.T) {
 	moved := strings.Replace(logs, "/orders/app", "/orders/moved", 1)
 	t.Run("recorded, gone since, and renamed to where a stranger is", func(t *testing.T) {
 		w := newWorld(t)
@@ -198,7 +200,7 @@ func TestANewPlaceIsLookedAtFirst(t *testing.T) {
 		w := newWorld(t)
 		w.deploy(stack(logs))
 		w.stranger("CreateLogGroup", map[string]any{"logGroupName": "/orders/moved"})
-		if it := w.plan(w.graph(stack(moved))).Item("Logs", 0); it.Action != plan.Blocked || it.Reason != plan.Foreign {
+		if it := w.plan(w.graph(stack(moved))).Item("Logs", 0); it.Action != action.Blocked || it.Reason != verdict.Foreign {
 			t.Errorf("planned %s: %s", it.Action, it.Detail)
 		}
 		before := len(w.sim.Log())
@@ -248,7 +250,7 @@ func TestTheIntentIsWrittenBeforeTheCall(t *testing.T) {
 		in := r.Intent
 		if r.Status != record.Creating || r.Type == "" || r.Gen != 1 || r.Key["LogGroupName"] == "" || r.Origin != record.ByCreate || r.DeletionPolicy != "Delete" ||
 			r.UpdateReplacePolicy != "Delete" || len(r.DependsOn) != 1 || in == nil || in.Nonce == "" || in.Params.Text("LogGroupName") == "" || !in.Preflight.Absent ||
-			in.Preflight.At.IsZero() || len(in.Attempts) != 1 || in.Attempts[0].Outcome != record.Going {
+			in.Preflight.At.IsZero() || len(in.Attempts) != 1 || in.Attempts[0].Outcome != record.Sent {
 			t.Errorf("the record is %+v with the intent %+v", r, in)
 		}
 		return nil
@@ -344,7 +346,7 @@ func TestNotVisibleYetIsNotGone(t *testing.T) {
 			}
 			w.sim.AddFault(awssim.Fault{Operation: c.read, Kind: awssim.Lag, Delay: time.Hour, Times: 1})
 			for _, it := range w.plan(w.graph(stack(c.text))).Items {
-				if it.Action != plan.Wait {
+				if it.Action != action.Wait {
 					t.Errorf("planned %s inside the window: %s", it.Action, it.Detail)
 				}
 			}
@@ -388,7 +390,7 @@ func TestStateIsNoObservation(t *testing.T) {
 	w.wantNoop(stack(logs))
 	w.tamper(func(r *record.Record) { r.Params = r.Params.With("RetentionInDays", value.Of(14)) })
 	w.stranger("PutRetentionPolicy", map[string]any{"logGroupName": "/orders/app", "retentionInDays": 7})
-	if it := w.plan(w.graph(stack(logs))).Item("Logs", 0); it.Action != plan.Update {
+	if it := w.plan(w.graph(stack(logs))).Item("Logs", 0); it.Action != action.Update {
 		t.Errorf("planned %s: %s", it.Action, it.Detail)
 	}
 }
@@ -406,7 +408,7 @@ func TestARetryStopsOnlyForWhatAppeared(t *testing.T) {
 	t.Run("what it replaces was not visible", func(t *testing.T) {
 		w := uncertain(t)
 		w.elapse() // a service's Date has whole seconds: the run may have ended a moment before the window
-		if o := w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(w.findings()["Api"], record.Retry, "")}}); o.Exit != 0 || w.executed("CreateApi") != 2 {
+		if o := w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(w.findings()["Api"], action.Retry, "")}}); o.Exit != 0 || w.executed("CreateApi") != 2 {
 			t.Errorf("exit %d, %d made: %+v", o.Exit, w.executed("CreateApi"), o.Items)
 		}
 	})
@@ -422,7 +424,7 @@ func TestARetryStopsOnlyForWhatAppeared(t *testing.T) {
 			}
 			return w.stack.Scope, nil
 		}
-		w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, record.Retry, "")}})
+		w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, action.Retry, "")}})
 		if sent := w.changing(before); len(sent) != 0 {
 			t.Errorf("sent %v", sent)
 		}

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
@@ -35,7 +36,7 @@ func TestAnEditedFileIsNotDeleted(t *testing.T) {
 	w.deploy(stack(plainFile))
 	path := filepath.Join(w.dir, "out", "plain.env")
 	must(t, os.WriteFile(path, []byte("somebody's work"), 0o644))
-	if it := w.planDestroy().Item("File", 0); it.Action != plan.Blocked {
+	if it := w.planDestroy().Item("File", 0); it.Action != action.Blocked {
 		t.Errorf("planned %s: %s", it.Action, it.Detail)
 	}
 	w.destroy()
@@ -87,7 +88,7 @@ func TestNotFoundInsideTheWindowEndsNoDelete(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(logs))
 	w.sim.AddFault(awssim.Fault{Operation: "DescribeLogGroups", Kind: awssim.Lag, Delay: time.Hour, Times: 1})
-	if it := w.planDestroy().Item("Logs", 0); it.Action != plan.Wait {
+	if it := w.planDestroy().Item("Logs", 0); it.Action != action.Wait {
 		t.Errorf("planned %s inside the window: %s", it.Action, it.Detail)
 	}
 	w.sim.AddFault(awssim.Fault{Operation: "DescribeLogGroups", Kind: awssim.Lag, Delay: time.Hour, Times: 1})
@@ -141,7 +142,7 @@ func TestTheNonceOfAnUnansweredAttemptOutlivesTheRecord(t *testing.T) {
 	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.NotExecutedUnanswered})
 	w.deploy(stack(api))
 	former := w.records()["Api"].Intent.Nonce
-	w.exits(0, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(w.findings()["Api"], record.Retry, "")}}))
+	w.exits(0, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(w.findings()["Api"], action.Retry, "")}}))
 	w.exits(0, w.destroy())
 	if tombs := w.state().Tombs; len(tombs) != 1 || !slices.Contains(tombs[0].Nonces, former) {
 		t.Errorf("tombstones %+v, want one with nonce %s", tombs, former)
@@ -149,7 +150,7 @@ func TestTheNonceOfAnUnansweredAttemptOutlivesTheRecord(t *testing.T) {
 }
 
 // S22: --only skips the dependents, so the old object stays until a full deploy.
-func TestOnlyLeavesTheOldObjectToWhoStillDependsOnIt(t *testing.T) {
+func TestOnlyKeepsAnOldObjectThatIsStillUsed(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(whole)
 	old := w.records()["Role"].Physical
@@ -267,11 +268,11 @@ func TestASnapshotPolicyInARecordBlocks(t *testing.T) {
 		r.DeletionPolicy, r.UpdateReplacePolicy = record.PolicySnapshot, record.PolicySnapshot
 	})
 	for _, it := range w.planDestroy().Items {
-		if it.Action != plan.Blocked {
+		if it.Action != action.Blocked {
 			t.Errorf("%s is planned to %s", it.ID, it.Action)
 		}
 	}
-	if it := w.plan(w.graph(pathed(whole))).Item("Role", 0); it.Action != plan.Blocked {
+	if it := w.plan(w.graph(pathed(whole))).Item("Role", 0); it.Action != action.Blocked {
 		t.Errorf("its replacement is planned as %s", it.Action)
 	}
 	before := len(w.sim.Log())
@@ -282,7 +283,7 @@ func TestASnapshotPolicyInARecordBlocks(t *testing.T) {
 }
 
 // S23: an unfinished create whose object is there is kept by DeletionPolicy Retain like any other.
-func TestRetainHoldsForAnUnfinishedCreate(t *testing.T) {
+func TestRetainAppliesToAnUnfinishedCreate(t *testing.T) {
 	w := newWorld(t)
 	h := w.hook()
 	ctx, cancel := context.WithCancel(t.Context())
@@ -292,7 +293,7 @@ func TestRetainHoldsForAnUnfinishedCreate(t *testing.T) {
 	h.answered = nil
 	w.elapse()
 	d := w.planDestroy()
-	if it := d.Item("Role", 0); it.Action != plan.Retain {
+	if it := d.Item("Role", 0); it.Action != action.Retain {
 		t.Errorf("planned %s: %s", it.Action, it.Detail)
 	}
 	o := w.run(approved(d, nil))
@@ -328,7 +329,7 @@ func TestADecisionToDeleteNeedsConsentForData(t *testing.T) {
 		t.Fatalf("--strict reclaimed by itself: %+v", w.records()["Logs"]) // S19
 	}
 	deleteIt := func(consent ...string) deploy.Outcome {
-		return w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(w.findings()["Logs"], record.DeleteIt, "")}, AllowDataLoss: consent})
+		return w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(w.findings()["Logs"], action.Delete, "")}, AllowDataLoss: consent})
 	}
 	if o := deleteIt(); len(w.sim.State().LogGroups) != 1 || len(w.records()) != 1 {
 		t.Fatalf("without consent: %+v", o.Items)
@@ -417,9 +418,9 @@ func TestAfterAnAbandonedReplacementTheOldGenerationIsCurrentAgain(t *testing.T)
 			h.answered = nil
 			w.elapse()
 			for _, f := range w.findings() {
-				w.exits(0, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, record.Abandon, "")}}))
+				w.exits(0, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, action.Abandon, "")}}))
 			}
-			if it := w.planDestroy().Item(p.Items[0].ID, 1); it.Action != plan.Retain {
+			if it := w.planDestroy().Item(p.Items[0].ID, 1); it.Action != action.Retain {
 				t.Errorf("destroying it is planned as %s; its DeletionPolicy is Retain", it.Action)
 			}
 			before := len(w.sim.Log())
@@ -440,7 +441,7 @@ func named(role, name string) string {
 }
 
 // S20: after an unfinished update, a delete removes both recorded and pending members.
-func TestDeletingAfterAnUnfinishedUpdateTakesAllMembersOfOursAway(t *testing.T) {
+func TestADeleteAfterAnUnfinishedUpdateRemovesAllOurMembers(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(role))
 	w.sim.AddFault(awssim.Fault{Operation: "PutRolePolicy", Kind: awssim.NotExecutedUnanswered, Times: -1})
@@ -468,7 +469,7 @@ func TestADecisionToDeleteAPresumedFile(t *testing.T) {
 	if f.Row != "5" {
 		t.Fatalf("row %s: %s", f.Row, f.Summary)
 	}
-	o := w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, record.DeleteIt, f.Physical)}})
+	o := w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, action.Delete, f.Physical)}})
 	if _, err := os.Lstat(f.Physical); !errors.Is(err, os.ErrNotExist) || o.Exit != 0 || len(w.records()) != 0 {
 		t.Errorf("exit %d, %v: %+v", o.Exit, err, o.Items)
 	}
@@ -517,18 +518,18 @@ func TestReplacedResourcesWhoseDependencyIsReversedGo(t *testing.T) {
 }
 
 // S18: the plan's instructions lead back to a retained object.
-func TestTheWayBackToWhatWasKeptIsNamed(t *testing.T) {
+func TestAPlanSaysHowToReuseARetainedObject(t *testing.T) {
 	w := newWorld(t)
 	before := stack(withPolicy(table, "UpdateReplacePolicy", "Retain"))
 	w.deploy(before)
 	w.deploy(strings.Replace(before, "TableName: orders", "TableName: orders-2", 1))
 	it := w.plan(w.graph(before)).Item("Table", 0)
 	forget, with := "reclaim state forget "+w.stack.String()+" Table --gen 2,", "--decide Table=reclaim:orders"
-	if it.Action != plan.Blocked || !strings.Contains(it.Detail, forget) || !strings.Contains(it.Detail, with) {
+	if it.Action != action.Blocked || !strings.Contains(it.Detail, forget) || !strings.Contains(it.Detail, with) {
 		t.Fatalf("%s: %s; want %q and %q", it.Action, it.Detail, forget, with)
 	}
 	w.forget(deploy.ForgetRequest{ID: "Table", Gen: 2, Rev: w.records()["Table"].Rev})
-	if it := w.plan(w.graph(before)).Item("Table", 0); it.Action != plan.Reclaim || it.Physical != "orders" || !slices.Equal(it.Needs, []plan.Grant{plan.GrantReclaim}) {
+	if it := w.plan(w.graph(before)).Item("Table", 0); it.Action != action.Reclaim || it.Physical != "orders" || !slices.Equal(it.Needs, []plan.Grant{plan.GrantReclaim}) {
 		t.Errorf("then %s %s, which needs %v", it.Action, it.Physical, it.Needs)
 	}
 	if o := w.deploy(before); o.Exit != 0 || len(w.sim.State().Tables) != 2 || w.executed("CreateTable") != 2 {
@@ -538,7 +539,7 @@ func TestTheWayBackToWhatWasKeptIsNamed(t *testing.T) {
 }
 
 // S12, S21, S33: the old template recreates an object whose delete was interrupted, but only once it is gone and no delete can arrive.
-func TestWhatWasReplacedAndDeletedIsMadeAnew(t *testing.T) {
+func TestAReplacedAndDeletedObjectIsRecreated(t *testing.T) {
 	second := strings.Replace(stack(logs), "/orders/app", "/orders/second", 1)
 	for _, c := range []struct {
 		kind  awssim.FaultKind
@@ -562,7 +563,7 @@ func TestWhatWasReplacedAndDeletedIsMadeAnew(t *testing.T) {
 		}
 		p := w.plan(w.graph(stack(logs)))
 		if !c.gone {
-			if it := p.Item("Logs", 0); it.Action != plan.Blocked || !it.Why.Has(words.OldOneHalfDeleted) {
+			if it := p.Item("Logs", 0); it.Action != action.Blocked || !it.Why.Has(words.OldOneHalfDeleted) {
 				t.Errorf("still there: %s %s", it.Action, it.Detail)
 			}
 			continue

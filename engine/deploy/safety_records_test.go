@@ -34,7 +34,7 @@ var blanks = map[string]func(*record.Record){
 // S6, S18: no empty field makes a command panic, duplicate an object or lose track of one.
 func TestARecordInAnyStatusWithAnyFieldEmptyLosesNothing(t *testing.T) {
 	t.Parallel()
-	for _, status := range []record.Status{record.Creating, record.Adopting, record.Acknowledged, record.Made, record.Updating, record.Deleting, record.Retired} {
+	for _, status := range []record.Status{record.Creating, record.Adopting, record.Acknowledged, record.Created, record.Updating, record.Deleting, record.Retired} {
 		for name, blank := range blanks {
 			t.Run(fmt.Sprintf("%s without %s", status, name), func(t *testing.T) {
 				w := newWorld(t)

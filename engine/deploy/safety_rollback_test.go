@@ -9,12 +9,13 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
-	"reclaim/engine/recovery"
 	"reclaim/engine/testtool"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -78,7 +79,7 @@ func TestARollbackRemovesWhatTheExecutionMade(t *testing.T) {
 	before := len(w.sim.Log())
 	w.wantNames("Api", "Logs", "Logs", "Role", "where.env")
 	back := w.rollback(o.Execution)
-	if back.Exit != 0 || len(w.records()) != 1 || w.records()["Role"].Status != record.Made {
+	if back.Exit != 0 || len(w.records()) != 1 || w.records()["Role"].Status != record.Created {
 		t.Fatalf("exit %d %+v, records %v", back.Exit, back.Items, w.records())
 	}
 	w.wantNames("Logs", "Role")
@@ -94,7 +95,7 @@ func TestARollbackRemovesWhatTheExecutionMade(t *testing.T) {
 }
 
 // S24: newest first, where nothing depends on anything.
-func TestARollbackGoesFromTheNewest(t *testing.T) {
+func TestARollbackDeletesTheNewestFirst(t *testing.T) {
 	w := newWorld(t)
 	o := w.run(w.request(stack(logs, plainFile, role)))
 	var made, removed []string
@@ -120,7 +121,7 @@ func TestARollbackKeepsWhatSomethingOutsideRefersTo(t *testing.T) {
 	}
 	p := w.planRollback(o.Execution)
 	for _, id := range []string{"Role", "Api"} {
-		if it := p.Item(id, 0); it.Action != plan.Blocked || it.Reason != plan.StillUsed || !strings.Contains(it.Detail, "File") {
+		if it := p.Item(id, 0); it.Action != action.Blocked || it.Reason != verdict.StillUsed || !strings.Contains(it.Detail, "File") {
 			t.Errorf("%s is planned to %s: %s", id, it.Action, it.Detail)
 		}
 	}
@@ -165,7 +166,7 @@ func TestRollingAReplacementBackMakesTheOldGenerationCurrentFirst(t *testing.T) 
 		deletes++
 		s := w.state()
 		ix := s.Index()
-		if c := ix.Current("Api"); c == nil || c.Gen != 1 || c.Status != record.Made {
+		if c := ix.Current("Api"); c == nil || c.Gen != 1 || c.Status != record.Created {
 			t.Errorf("at the delete the current generation is %+v", c)
 		}
 		return nil
@@ -189,7 +190,7 @@ func TestRollingAReplacementBackRefuses(t *testing.T) {
 		o := w.deploy(stack(pathed(role)))
 		before := len(w.sim.Log())
 		p := w.planRollback(o.Execution)
-		if it := p.Item("Role", 0); it.Action != plan.Blocked || !it.Why.Has(words.OldOneGone) {
+		if it := p.Item("Role", 0); it.Action != action.Blocked || !it.Why.Has(words.OldOneGone) {
 			t.Errorf("planned %s: %s", it.Action, it.Detail)
 		}
 		if back := w.rollback(o.Execution); back.Exit != deploy.ExitBlocked || len(w.changing(before)) != 0 || len(w.sim.State().Roles) != 1 {
@@ -200,7 +201,7 @@ func TestRollingAReplacementBackRefuses(t *testing.T) {
 		w := newWorld(t)
 		w.deploy(stack(logs))
 		o := w.deploy(stack(strings.Replace(logs, "RetentionInDays", "LogGroupClass: INFREQUENT_ACCESS, RetentionInDays", 1)))
-		if it := w.planRollback(o.Execution).Item("Logs", 0); o.Exit != 0 || it.Action != plan.Blocked || !it.Why.Has(words.OldOneGone) {
+		if it := w.planRollback(o.Execution).Item("Logs", 0); o.Exit != 0 || it.Action != action.Blocked || !it.Why.Has(words.OldOneGone) {
 			t.Errorf("exit %d, planned %+v", o.Exit, it)
 		}
 	})
@@ -217,7 +218,7 @@ func TestRollingAReplacementBackRefuses(t *testing.T) {
 		})
 		w.stranger("DeleteLogGroup", map[string]any{"logGroupName": "/orders/app"})
 		w.elapse()
-		if it := w.planRollback(o.Execution).Item("Logs", 0); it.Gen != 2 || it.Action != plan.Blocked || !it.Why.Has(words.OldOneGone) {
+		if it := w.planRollback(o.Execution).Item("Logs", 0); it.Gen != 2 || it.Action != action.Blocked || !it.Why.Has(words.OldOneGone) {
 			t.Errorf("planned %+v", it)
 		}
 	})
@@ -227,7 +228,7 @@ func TestRollingAReplacementBackRefuses(t *testing.T) {
 		w.sim.AddFault(awssim.Fault{Operation: "DeleteRolePolicy", Kind: awssim.Denied, Times: 9})
 		o := w.deploy(pathed(whole))
 		w.sim.ClearFaults()
-		if it := w.planRollback(o.Execution).Item("Role", 0); it.Gen != 2 || it.Action != plan.Blocked || it.Reason != plan.StillUsed {
+		if it := w.planRollback(o.Execution).Item("Role", 0); it.Gen != 2 || it.Action != action.Blocked || it.Reason != verdict.StillUsed {
 			t.Errorf("planned %+v", it)
 		}
 		w.rollback(o.Execution)
@@ -278,7 +279,7 @@ func TestARollbackOfUnfinishedCreates(t *testing.T) {
 	p := w.plan(g)
 	o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Strict: true})
 	w.elapse()
-	if f := w.findings(); f["Api"].Verdict != recovery.VerdictOurs || f["Role"].Verdict != recovery.VerdictNotCreated {
+	if f := w.findings(); f["Api"].Verdict != verdict.Ours || f["Role"].Verdict != verdict.NotCreated {
 		t.Fatalf("%+v", f)
 	}
 	back := w.rollback(o.Execution)
@@ -288,7 +289,7 @@ func TestARollbackOfUnfinishedCreates(t *testing.T) {
 }
 
 // S25: approving deletes does not approve data loss.
-func TestARollbackAsksForDataApart(t *testing.T) {
+func TestARollbackNeedsApprovalForDataLoss(t *testing.T) {
 	w := newWorld(t)
 	o := w.deploy(stack(logs, api))
 	p := w.planRollback(o.Execution)
@@ -339,7 +340,7 @@ func TestWhatCannotBeRolledBack(t *testing.T) {
 }
 
 // S23, S24: a rollback resumes from records after a crash at any step.
-func TestARollbackGoesOnFromWhereverItDied(t *testing.T) {
+func TestARollbackResumesAfterACrashAnywhere(t *testing.T) {
 	for n := 0; ; n++ {
 		w := newWorld(t)
 		w.deploy(stack(api))
@@ -464,7 +465,7 @@ func TestAnInterruptedRunIsNotRolledBack(t *testing.T) {
 }
 
 // S23: after a refused replacement, the old template makes the old generation current again.
-func TestARefusedReplacementIsGivenUpForTheFormerStackFile(t *testing.T) {
+func TestTheOldTemplateCancelsARefusedReplacement(t *testing.T) {
 	second := strings.Replace(table, "TableName: orders", "TableName: second", 1)
 	byKind := strings.Replace(stack(role), "Properties:", "Properties:\n      Path: /second/", 1) // its name is generated
 	for _, c := range []struct {
@@ -512,7 +513,7 @@ func TestAPlanNeverDeletesTheFormerGenerationThatItWants(t *testing.T) {
 		w.dieAfter(second, 3, awssim.Fault{Operation: "CreateLogGroup", Kind: kind})
 		for range 2 {
 			for _, it := range w.plan(w.graph(stack(logs))).Items {
-				if it.Action != plan.Blocked {
+				if it.Action != action.Blocked {
 					t.Errorf("%s: it is planned to %s %s: %s", kind, it.Action, it.Physical, it.Detail)
 				}
 			}

@@ -5,9 +5,11 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -17,7 +19,7 @@ func (w *world) ours(id string) map[string]any {
 }
 
 // S5: if the recorded object is gone and another has its tags, the plan offers that one instead of a create.
-func TestWhatTookTheRecordedPlaceIsNotMadeTwice(t *testing.T) {
+func TestAnUnrecordedSuccessorIsNotCreatedTwice(t *testing.T) {
 	moved := strings.Replace(logs, "/orders/app", "/orders/moved", 1)
 	for name, c := range map[string]struct {
 		id, before, after string
@@ -51,7 +53,7 @@ func TestWhatTookTheRecordedPlaceIsNotMadeTwice(t *testing.T) {
 			there := c.there(w)
 			g := w.graph(stack(c.after))
 			p := w.plan(g)
-			if it := p.Item(c.id, 0); it.Action != plan.Reclaim || !slices.Contains(it.Needs, plan.GrantReclaim) || it.Physical != there[0] {
+			if it := p.Item(c.id, 0); it.Action != action.Reclaim || !slices.Contains(it.Needs, plan.GrantReclaim) || it.Physical != there[0] {
 				t.Fatalf("planned %s of %s, which needs %v: %s", it.Action, it.Physical, it.Needs, it.Detail)
 			}
 			if o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: yes(p)}); o.Exit != deploy.ExitBlocked || len(c.there(w)) != 1 {
@@ -70,7 +72,7 @@ func TestWhatTookTheRecordedPlaceIsNotMadeTwice(t *testing.T) {
 }
 
 // An object with a tombstone is no successor, so the missing one is recreated.
-func TestWhatWasKeptTakesNoPlace(t *testing.T) {
+func TestARetainedObjectIsNoSuccessor(t *testing.T) {
 	w := newWorld(t)
 	kept := strings.Replace(api, "    Properties", "    UpdateReplacePolicy: Retain\n    Properties", 1)
 	next := strings.Replace(kept, "HTTP", "WEBSOCKET, RouteSelectionExpression: $request.body.action", 1)
@@ -80,7 +82,7 @@ func TestWhatWasKeptTakesNoPlace(t *testing.T) {
 	}
 	w.elapse()
 	w.stranger("DeleteApi", map[string]any{"apiId": w.records()["Api"].Physical})
-	if it := w.plan(w.graph(stack(next))).Item("Api", 0); it.Action != plan.Create {
+	if it := w.plan(w.graph(stack(next))).Item("Api", 0); it.Action != action.Create {
 		t.Errorf("planned %s: %s", it.Action, it.Detail)
 	}
 }
@@ -126,7 +128,7 @@ func TestSwappedNamesAreNoStrangers(t *testing.T) {
 	other := strings.NewReplacer("  Logs:\n", "  Other:\n", "/orders/app", "/orders/other").Replace(logs)
 	w.deploy(stack(logs, other))
 	it := w.plan(w.graph(stack(strings.Replace(logs, "/orders/app", "/orders/other", 1), strings.Replace(other, "/orders/other", "/orders/app", 1)))).Item("Logs", 0)
-	if it.Action != plan.Blocked || it.Reason != plan.ClaimedTwice || !it.Why.Has(words.InStack) || it.Why[0].Args[1] != "Other" {
+	if it.Action != action.Blocked || it.Reason != verdict.ClaimedTwice || !it.Why.Has(words.InStack) || it.Why[0].Args[1] != "Other" {
 		t.Errorf("planned %s, %s: %s", it.Action, it.Reason, it.Detail)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
@@ -228,7 +229,7 @@ func (w *world) crashedTicket(o *office, title string, executed, named bool) {
 	p := w.plan(g)
 	_, err := deploy.Run(w.t.Context(), e, approved(p, g))
 	_ = err // only the state that it leaves matters
-	if r := w.records()["Ticket"]; r.Status != record.Creating || r.Intent.Last().Outcome != record.Going || (r.Intent.Request() != "") != named {
+	if r := w.records()["Ticket"]; r.Status != record.Creating || r.Intent.Last().Outcome != record.Sent || (r.Intent.Request() != "") != named {
 		w.t.Errorf("left at %s, %+v", r.Status, r.Intent.Last())
 	}
 }
@@ -303,7 +304,7 @@ func TestATokenIsReplayedWithTheIdenticalRequestOnly(t *testing.T) {
 					t.Errorf("%s is %v", id, made.params)
 				}
 			}
-			if it := w.plan(w.bindTicket(c.title)).Item("Ticket", 0); it.Action != plan.Noop {
+			if it := w.plan(w.bindTicket(c.title)).Item("Ticket", 0); it.Action != action.Noop {
 				t.Errorf("the next plan: %s %s", it.Action, it.Detail)
 			}
 		})
@@ -430,7 +431,7 @@ var unstable = &resource.Error{Kind: resource.Uncertain, Code: "NotStabilized", 
 
 // S15: what a failed create left is ours and half made, whether the create said so or the service was asked: the run fails, the next plan says why and
 // finishes it, or, with approvals of its own, deletes it and makes it again.
-func TestAHalfMadeObjectIsOursToFinishOrToMakeAgain(t *testing.T) {
+func TestAHalfCreatedObjectIsFinishedOrRecreated(t *testing.T) {
 	for why, c := range map[string]struct {
 		grants []plan.Grant
 		id     string
@@ -446,13 +447,13 @@ func TestAHalfMadeObjectIsOursToFinishOrToMakeAgain(t *testing.T) {
 			}
 			g := w.bindTicket("first")
 			p := w.plan(g)
-			if it := p.Item("Ticket", 0); it.Action != plan.Update || !strings.Contains(it.Incomplete, "NotStabilized") {
+			if it := p.Item("Ticket", 0); it.Action != action.Update || !strings.Contains(it.Incomplete, "NotStabilized") {
 				t.Fatalf("the next plan: %s %q %s", it.Action, it.Incomplete, it.Detail)
 			}
 			approved := approveAll(p)
 			approved[0].Grants = append(approved[0].Grants, c.grants...)
 			wantDone(t, w.run(deploy.Request{Plan: p, Graph: g, Approvals: approved}))
-			if r := w.records()["Ticket"]; len(o.tickets) != 1 || r.Physical != c.id || r.Incomplete != "" || r.Status != record.Made {
+			if r := w.records()["Ticket"]; len(o.tickets) != 1 || r.Physical != c.id || r.Incomplete != "" || r.Status != record.Created {
 				t.Errorf("%d tickets, the record says %s, %s, %q", len(o.tickets), r.Physical, r.Status, r.Incomplete)
 			}
 		})
@@ -470,7 +471,7 @@ func TestAHalfMadeObjectIsRemoved(t *testing.T) {
 }
 
 // A create whose request the service has taken is waited for longer than a call may take.
-func TestACreateThatTheServiceHasTakenMayTakeLong(t *testing.T) {
+func TestAnAcceptedCreateMayOutlastTheCallDeadline(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := *ticketSchema
 		s.Deadlines = resource.Deadlines{Call: 200 * time.Millisecond, Settle: time.Minute}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
@@ -28,7 +29,7 @@ func TestARoleWithAStrangersPolicyIsNotStripped(t *testing.T) {
 			params := map[string]any{"RoleName": w.records()["Role"].Physical, c.member: c.name, "PolicyDocument": allowReads}
 			w.stranger(c.add, params)
 			before := len(w.sim.Log())
-			if it := w.plan(w.graph(stack(role + "      Path: /moved/\n"))).Items[0]; it.Action != plan.Blocked {
+			if it := w.plan(w.graph(stack(role + "      Path: /moved/\n"))).Items[0]; it.Action != action.Blocked {
 				t.Errorf("the replacement is planned as %s", it.Action)
 			}
 			for _, p := range []*plan.Plan{earlier, w.planDestroy()} {
@@ -84,7 +85,7 @@ func TestWhatComesBackAfterItsDeleteIsAnOrphan(t *testing.T) {
 	g := recovery.Gatherer{Store: w.store, Cloud: w.cloud, Sealer: env.Sealer, Now: w.clock.Now}
 	seen, err := g.Sight(t.Context(), orphan)
 	must(t, err)
-	if seen.State != recovery.SightAnother || slices.Contains(orphan.Resolutions(&seen), recovery.ToDelete) {
+	if seen.State != recovery.SightAnother || slices.Contains(orphan.Resolutions(&seen), action.Delete) {
 		t.Errorf("%s, offered %v", seen.State, orphan.Resolutions(&seen))
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/action"
 	"reclaim/engine/diff"
-	"reclaim/engine/plan"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
@@ -43,27 +43,27 @@ func TestEveryFieldVerdictIsMetInARealRead(t *testing.T) {
 		path    value.Path
 		verdict diff.Verdict
 		reason  string
-		action  plan.Action // expected for the resource
+		action  action.Kind // expected for the resource
 	}{
 		"match: a list of one is its item": {change: swap(`Action: "dynamodb:GetItem"`, `Action: ["dynamodb:GetItem"]`, "      Policies:\n", "      MaxSessionDuration: 7200\n      Policies:\n"),
-			item: "Role", path: "Policies", verdict: diff.Match, action: plan.Update},
+			item: "Role", path: "Policies", verdict: diff.Match, action: action.Update},
 		"differs: somebody changed it": {do: func(w *world) {
 			w.stranger("PutRetentionPolicy", map[string]any{"logGroupName": "/orders/app", "retentionInDays": 30})
-		}, item: "Logs", path: "RetentionInDays", verdict: diff.Differs, action: plan.Update},
+		}, item: "Logs", path: "RetentionInDays", verdict: diff.Differs, action: action.Update},
 		"unknown: it waits for what is not made yet": {change: swap("Description: none", "x", "Role: !GetAtt Role.Arn", "Role: !GetAtt Second.Arn", "Resources:\n", "Resources:\n"+strings.Replace(role, "  Role:", "  Second:", 1)),
-			item: "Fn", path: "Role", verdict: diff.Unknown, action: plan.Update},
-		"match: no read returns it, and the hash that is made from it is equal": {change: swap("Timeout: 10", "Timeout: 20"), item: "Fn", path: "Code", verdict: diff.Match, reason: words.FieldProven.With("CodeSha256").String(), action: plan.Update},
-		"unverified: the service does not return it":                            {change: swap("Name: socket", "Name: plug"), item: "Socket", path: "DisableSchemaValidation", verdict: diff.Unverified, reason: "not returned", action: plan.Update},
-		"unverified: the cloud filled it in":                                    {change: swap("Timeout: 10", "Timeout: 20"), item: "Fn", path: "MemorySize", verdict: diff.Unverified, reason: words.FieldFilled.With().String(), action: plan.Update},
+			item: "Fn", path: "Role", verdict: diff.Unknown, action: action.Update},
+		"match: no read returns it, and the hash that is made from it is equal": {change: swap("Timeout: 10", "Timeout: 20"), item: "Fn", path: "Code", verdict: diff.Match, reason: words.FieldProven.With("CodeSha256").String(), action: action.Update},
+		"unverified: the service does not return it":                            {change: swap("Name: socket", "Name: plug"), item: "Socket", path: "DisableSchemaValidation", verdict: diff.Unverified, reason: "not returned", action: action.Update},
+		"unverified: the cloud filled it in":                                    {change: swap("Timeout: 10", "Timeout: 20"), item: "Fn", path: "MemorySize", verdict: diff.Unverified, reason: words.FieldFilled.With().String(), action: action.Update},
 		"changed: it cannot be read, and config says something else": {change: swap("DisableSchemaValidation: true", "DisableSchemaValidation: false"),
-			item: "Socket", path: "DisableSchemaValidation", verdict: diff.Changed, action: plan.Update},
-		"removed: config no longer sets what is there": {change: swap("      Environment: {Variables: {COLOUR: red}}\n", ""), item: "Fn", path: "Environment", verdict: diff.Removed, action: plan.Update},
+			item: "Socket", path: "DisableSchemaValidation", verdict: diff.Changed, action: action.Update},
+		"removed: config no longer sets what is there": {change: swap("      Environment: {Variables: {COLOUR: red}}\n", ""), item: "Fn", path: "Environment", verdict: diff.Removed, action: action.Update},
 		"blocked: its own call was denied": {do: func(w *world) {
 			w.sim.AddFault(awssim.Fault{Operation: "ListRolePolicies", Kind: awssim.Denied, Times: -1})
-		}, change: swap(`Action: "dynamodb:GetItem"`, `Action: "dynamodb:PutItem"`), item: "Role", path: "Policies", verdict: diff.Blocked, reason: "denied", action: plan.Noop},
+		}, change: swap(`Action: "dynamodb:GetItem"`, `Action: "dynamodb:PutItem"`), item: "Role", path: "Policies", verdict: diff.Blocked, reason: "denied", action: action.Noop},
 		"invalid: it came back in a form that cannot be read": {do: func(w *world) {
 			w.sim.AddFault(awssim.Fault{Operation: "GetRolePolicy", Kind: awssim.Malformed, Times: -1})
-		}, item: "Role", path: "Policies", verdict: diff.Invalid, action: plan.Blocked},
+		}, item: "Role", path: "Policies", verdict: diff.Invalid, action: action.Blocked},
 	} {
 		t.Run(why, func(t *testing.T) {
 			w := newWorld(t)

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/providers"
@@ -54,7 +55,7 @@ func TestNoWaitLeavesASlowCreateToTheNextDeploy(t *testing.T) {
 		if exit == 0 {
 			w.sim.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.HandlerFails, Code: "NotStabilized", Delay: time.Minute})
 			text = strings.Replace(text, "false", "true", 1)
-			if w.exits(0, w.deployWith(text, noWait)); w.plan(w.graph(text)).Items[0].Action != plan.Update {
+			if w.exits(0, w.deployWith(text, noWait)); w.plan(w.graph(text)).Items[0].Action != action.Update {
 				t.Error("the next plan hides the failed update")
 			}
 		}

@@ -17,6 +17,7 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
@@ -298,7 +299,7 @@ func (w *world) findings() map[string]recovery.Finding {
 	return out
 }
 
-func decide(f recovery.Finding, c record.Choice, physical string) record.Decision {
+func decide(f recovery.Finding, c action.Kind, physical string) record.Decision {
 	return record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, Facts: f.Facts, Verdict: string(f.Verdict), Choice: c, Physical: physical, Entered: f.Entered, Who: "ops"}
 }
 
@@ -336,7 +337,7 @@ func (w *world) changing(since int) []string {
 func (w *world) wantNoop(text string) {
 	w.t.Helper()
 	for _, it := range w.plan(w.graph(text)).Items {
-		if it.Action != plan.Noop {
+		if it.Action != action.Noop {
 			w.t.Errorf("the next plan wants to %s %s: %s %+v", it.Action, it.ID, it.Detail, it.Fields)
 		}
 	}

@@ -466,7 +466,7 @@ func TestDecisions(t *testing.T) {
 }
 
 // Invariants of every decision.
-func TestEveryDecisionIsWhole(t *testing.T) {
+func TestEveryDecisionIsComplete(t *testing.T) {
 	for known, list := range decisions() {
 		for why, c := range list {
 			t.Run(known+"/"+why, func(t *testing.T) {
@@ -535,7 +535,7 @@ func TestEveryActionReasonAndVerdictIsReached(t *testing.T) {
 }
 
 // S17: facts cover existence, identity and compared fields, but no volatile values.
-func TestFactsMoveWithWhatWasUsed(t *testing.T) {
+func TestFactsChangeWithTheirInputs(t *testing.T) {
 	base := Decide(recorded(named)).Facts
 	for why, c := range map[string]struct {
 		of    Subject

@@ -15,7 +15,7 @@ import (
 )
 
 // S29: only a real difference counts as drift.
-func TestWhatDriftSays(t *testing.T) {
+func TestDriftStates(t *testing.T) {
 	reached := map[verdict.Kind]bool{verdict.DriftUnfinished: true} // needs no read
 	withVariables := *named
 	withVariables.Params = append(slices.Clone(named.Params), resource.Field{Name: "Variables", Type: resource.TMap, Mode: resource.Mutable})

@@ -61,7 +61,7 @@ func TestAPlanHoldsNoSecret(t *testing.T) {
 	}
 }
 
-func TestAPlanComesBackAsItWas(t *testing.T) {
+func TestAPlanSurvivesEncoding(t *testing.T) {
 	p := secretPlan(t)
 	b := encode(t, p)
 	back, err := Decode(b)

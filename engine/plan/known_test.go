@@ -123,7 +123,7 @@ func (ExpanderFns) Expand(_ context.Context, m value.Map) (value.Map, error) {
 	return m.With("Label", value.Of("hash of "+m.Text("Note"))).With("Size", value.Of("small")), nil
 }
 
-func TestWhatIsComputedFromFilesWaitsForWhoeverWritesThem(t *testing.T) {
+func TestAValueFromFilesWaitsForTheirWriter(t *testing.T) {
 	w := &world{t: t}
 	computed := class("Test::Named", resource.Named, resource.TagList, "Name", func(s *resource.Schema) { s.Derived = map[string][]string{"Label": {"Note"}} })
 	tpl, err := template.Parse("/srv/orders.yaml", []byte(resources(thing("B", "Test::Named", "Name: b"), thing("A", "Test::Named", "Note: /x", "DependsOn: B"))))

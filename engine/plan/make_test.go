@@ -204,13 +204,13 @@ func TestWhatIsFoundWhileItsDependencyIsAbsentIsBlocked(t *testing.T) {
 }
 
 // S2: a read from another account proves no absence.
-func TestALookElsewhereSaysNothing(t *testing.T) {
+func TestAReadInAnotherScopeProvesNothing(t *testing.T) {
 	elsewhere := stack.Scope
 	elsewhere.Account = "999999999999"
 	w := &world{t: t, verify: func() (resource.Scope, error) { return elsewhere, nil }}
 	p := w.plan(resources(thing("A", "Test::Named", "Name: a"), thing("B", "Test::Assigned", "Name: b")))
 	for _, it := range p.Items {
-		if it.Reason != Denied || !regexp.MustCompile("999999999999/eu-west-1.*123456789012/eu-west-1").MatchString(it.Detail) {
+		if it.Reason != verdict.Denied || !regexp.MustCompile("999999999999/eu-west-1.*123456789012/eu-west-1").MatchString(it.Detail) {
 			t.Errorf("%s is %s %s: %s", it.ID, it.Action, it.Reason, it.Detail)
 		}
 	}

@@ -15,7 +15,7 @@ import (
 	"reclaim/engine/verdict"
 )
 
-func TestAStaleApprovalIsToldWhatMoved(t *testing.T) { // S17
+func TestAStaleApprovalNamesTheChange(t *testing.T) { // S17
 	secret := func(s string) value.Value { return sealer().Seal(value.Of(s).AsSensitive()) }
 	field := func(path string, observed value.Value) diff.Field {
 		return diff.Field{Path: value.Path(path), By: diff.ByConfig, Verdict: diff.Differs, Desired: value.Of("want"), Observed: observed}

@@ -224,7 +224,7 @@ func TestEveryNonceIsSearched(t *testing.T) {
 }
 
 // A denied read does not prove absence.
-func TestDeniedLook(t *testing.T) {
+func TestDeniedRead(t *testing.T) {
 	for class := range classes {
 		r, rec := newRig(t, class)
 		r.err = &resource.Error{Kind: resource.AccessDenied, Op: "GetThing"}
@@ -356,7 +356,7 @@ func TestEnteredIDIsJudged(t *testing.T) {
 }
 
 // S37: from the store alone, nothing is asked.
-func TestWithoutALook(t *testing.T) {
+func TestWithoutARead(t *testing.T) {
 	r, rec := newRig(t, "Named taggable", candidate(classes["Named taggable"], "X1", ourNonce))
 	r.verify = func() (resource.Scope, error) { t.Error("the cloud was asked"); return scope, nil }
 	e, err := r.gatherer(t).Gather(t.Context(), rec, false)

@@ -103,7 +103,7 @@ func TestATombstoneIsAnOrphan(t *testing.T) {
 }
 
 // S2, S12, S21: a nonce or unique ID proves ownership. Absence counts only in the verified scope, after the window.
-func TestWhatALookForAnOrphanSays(t *testing.T) {
+func TestResultsOfAnOrphanCheck(t *testing.T) {
 	elsewhere := func() (resource.Scope, error) { s := scope; s.Account = "999999999999"; return s, nil }
 	tomb := func(changes ...func(*record.Tombstone)) *record.Tombstone {
 		t := &record.Tombstone{Stack: stack, ID: "Orders", Gen: 1, Nonces: []string{"former", nonce}, At: t0}
@@ -162,7 +162,7 @@ func TestWhatALookForAnOrphanSays(t *testing.T) {
 }
 
 // The verdict table also judges unfinished creates in the orphan list.
-func TestALookForAnUnfinishedCreateGivesTheVerdict(t *testing.T) {
+func TestCheckingAnUnfinishedCreateGivesItsVerdict(t *testing.T) {
 	s := classes["Named taggable"]
 	for why, c := range map[string]struct {
 		there []resource.Candidate

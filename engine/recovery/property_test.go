@@ -68,7 +68,7 @@ func anyCandidate(t *rapid.T, s *resource.Schema, id string) resource.Candidate 
 	return c
 }
 
-func TestWhateverTheEvidence(t *testing.T) {
+func TestInvariantsForAnyEvidence(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		e := drawn(rt, t)
 		f := Judge(e)
@@ -120,7 +120,7 @@ func TestWhateverTheEvidence(t *testing.T) {
 }
 
 // S17
-func TestFactsMoveOnlyWithFacts(t *testing.T) {
+func TestFactsChangeOnlyWithTheEvidence(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		e := drawn(rt, t)
 		before := Judge(e).Facts

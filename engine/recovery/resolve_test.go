@@ -44,7 +44,7 @@ func TestWhatCanBeDoneAboutAnOrphan(t *testing.T) {
 }
 
 // S17: a decision carries the revision and facts, and must be one of the options.
-func TestADecisionAboutAnOrphanIsBoundToItsLook(t *testing.T) {
+func TestADecisionAboutAnOrphanIsBoundToItsCheck(t *testing.T) {
 	o := Orphan{Kind: OrphanUnfinished, Record: &record.Record{}}
 	seen := &Sighting{Finding: &Finding{ID: "Api", Gen: 2, Rev: 7, Facts: "f00", Verdict: verdict.Ours, Looks: []record.Look{{Call: "GetApis"}},
 		Offered: []Option{{Choice: action.Reclaim, Physical: "a1"}}}}

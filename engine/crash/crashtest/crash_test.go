@@ -259,7 +259,7 @@ func (w *simWorld) wantIntentBeforeCall(point string) {
 			newest = r
 		}
 	}
-	if newest.Gen != last.Gen || newest.Status != record.Creating || newest.Intent.Last() == nil || newest.Intent.Last().Outcome != record.Going {
+	if newest.Gen != last.Gen || newest.Status != record.Creating || newest.Intent.Last() == nil || newest.Intent.Last().Outcome != record.Sent {
 		w.t.Fatalf("killed at %s, and the newest record of %s does not say that its create is under way: %+v", point, id, newest)
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"syscall"
 	"testing"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
@@ -350,7 +351,7 @@ func (w *world) rightChoice(f recovery.Finding, after answer) string {
 	if there := w.cloud.made(w.t, f.ID); len(there) > 0 {
 		w.t.Fatalf("the cloud holds %v for %s and recover did not find it", there, f.ID)
 	}
-	return string(record.Retry)
+	return string(action.Retry)
 }
 
 // waited reports whether a run stopped only because it needs a new plan after a wait.

@@ -103,7 +103,7 @@ func putIn(db, bucket, key, value string) error {
 }
 
 // A damaged record blocks changes but not reads, and the remedy that state check prints works.
-func TestAByteOfARecordThatChangedStopsOnlyChanges(t *testing.T) {
+func TestADamagedRecordBlocksOnlyChanges(t *testing.T) {
 	t.Parallel()
 	w, execution := deployedFiles(t)
 	db := w.path(".reclaim/store.db")

@@ -100,7 +100,7 @@ func byLines(t *testing.T, dir string, typed ...string) (int, string) {
 }
 
 // Several changes need their number typed, and a delete its ID.
-func TestApprovalsByLinesAreAsStrict(t *testing.T) {
+func TestLineModeApprovalsAreStrict(t *testing.T) {
 	dir := t.TempDir()
 	file := write(t, dir, "site.yaml", `Resources:
   A: {Type: Std::FS::File, Properties: {Path: ./a, Content: x}}
@@ -196,7 +196,7 @@ func TestARolledBackStackIsDeployedAgainByLines(t *testing.T) {
 	}
 }
 
-func TestEveryPlaceIsReadByLines(t *testing.T) {
+func TestLineModeShowsEveryPage(t *testing.T) {
 	dir := deployedSite(t)
 	for what, c := range map[string]struct {
 		typed []string

@@ -132,7 +132,7 @@ func TestAWindowThatIsClosedDrainsALiveRun(t *testing.T) {
 }
 
 // Suspending restores the terminal. Resuming redraws the same state at the new size.
-func TestTheInterfaceIsSuspendedAndGoesOn(t *testing.T) {
+func TestTheInterfaceIsSuspendedAndResumed(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.crash()

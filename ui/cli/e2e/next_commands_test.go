@@ -7,7 +7,7 @@ import (
 )
 
 // Printed commands run as they are, and none chooses an answer for the user.
-func TestTheCommandsThatGoOnChooseNothing(t *testing.T) {
+func TestNextCommandsChooseNothing(t *testing.T) {
 	t.Parallel()
 	w := newSlowWorld(t)
 	made, copied := w.crash()
@@ -67,7 +67,7 @@ func TestTheCommandsThatGoOnChooseNothing(t *testing.T) {
 	}
 }
 
-func TestWhatIsDoneIsSaidOnceWhereBothStreamsGo(t *testing.T) {
+func TestAResultIsPrintedOnceInACombinedLog(t *testing.T) {
 	t.Parallel()
 	for why, redirect := range map[string]string{"both in one log": ">log 2>&1", "stdout alone, which must be whole": ">log 2>notes"} {
 		t.Run(why, func(t *testing.T) {

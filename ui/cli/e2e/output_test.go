@@ -28,7 +28,7 @@ func TestAClosedPipeEndsWithoutPanicAndWithoutHanging(t *testing.T) {
 }
 
 // The output is longer than a pipe's 64 KiB buffer.
-func TestALongAnswerIsWholeForASlowReader(t *testing.T) {
+func TestASlowReaderGetsAllOutput(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	var text strings.Builder

@@ -244,7 +244,7 @@ func TestSomeOfSeveralChangesAreApprovedByTheirIDs(t *testing.T) {
 }
 
 // S25
-func TestADecisionToDeleteAsksForTheDataApart(t *testing.T) {
+func TestADecisionToDeleteAsksAboutDataLoss(t *testing.T) {
 	w := newWorld(t).enter()
 	w.file("logs.yaml", "Resources:\n  Logs:\n    Type: AWS::Logs::LogGroup\n    Properties: {LogGroupName: /orders}\n")
 	w.cloud.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.ExecutedUnanswered})

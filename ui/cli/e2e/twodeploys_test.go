@@ -9,7 +9,7 @@ import (
 )
 
 // S33: of two deploys at once, one gets the lock. Of two recoveries, one takes it. Nothing is created twice.
-func TestOfTwoAtOnceOneGetsTheStack(t *testing.T) {
+func TestOneOfTwoConcurrentRunsGetsTheLock(t *testing.T) {
 	t.Parallel()
 	w := newSlowWorld(t)
 	w.example("checkout.yaml")

@@ -124,7 +124,7 @@ func (w *world) group(choice string) {
 }
 
 // The last question warns if the credentials would expire during the deploy.
-func TestAShortLifetimeIsToldBeforeTheDeployByKeys(t *testing.T) {
+func TestTheUIWarnsOfExpiringCredentials(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.file("creds.sh", `echo '{"Version": 1, "AccessKeyId": "simulated", "SecretAccessKey": "simulated", "SessionToken": "t", "Expiration": "'$(date -u -d "+$(cat life) seconds" +%Y-%m-%dT%H:%M:%SZ)'"}'`)

@@ -90,7 +90,7 @@ func TestFollowingARunThatIsKilledSaysSo(t *testing.T) {
 }
 
 // A log without a terminal has a bounded number of lines, however many resources there are.
-func TestAThousandResourcesAreNoThousandLines(t *testing.T) {
+func TestTheLogOfALargeDeployIsBounded(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	var stack strings.Builder

@@ -12,16 +12,18 @@ import (
 	"testing/synctest"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 	"reclaim/providers/awssim"
 )
 
 // S19: --strict turns automatic recovery off.
-func TestStrictCarriesNothingOut(t *testing.T) {
+func TestStrictRecoversNothingByItself(t *testing.T) {
 	for _, kind := range []awssim.FaultKind{awssim.ExecutedUnanswered, awssim.NotExecutedUnanswered} {
 		t.Run(string(kind), func(t *testing.T) {
 			w := newWorld(t)
@@ -68,7 +70,7 @@ func TestReclaimThenReplaceAreTwoApprovals(t *testing.T) {
 		t.Fatalf("exit %d %+v", o.Exit, o.Items)
 	}
 	p := w.plan(w.graph(pathed(stack(role))))
-	if it := p.Item("Role", 0); it.Action != plan.Replace || it.Needs[0] != plan.GrantReplace {
+	if it := p.Item("Role", 0); it.Action != action.Replace || it.Needs[0] != plan.GrantReplace {
 		t.Errorf("planned %s %v", it.Action, it.Needs)
 	}
 	for _, sent := range w.changing(before) {
@@ -79,7 +81,7 @@ func TestReclaimThenReplaceAreTwoApprovals(t *testing.T) {
 }
 
 // S33: taking over a lock raises the epoch and waits out calls that may be in flight.
-func TestATakenHoldWaitsOutWhatIsUnderWay(t *testing.T) {
+func TestTakingALockWaitsForCallsInFlight(t *testing.T) {
 	w := newWorld(t)
 	w.dieAfter(stack(role), 1) // the intent is committed; the create is not sent
 	old := w.state().Hold
@@ -101,7 +103,7 @@ func TestATakenHoldWaitsOutWhatIsUnderWay(t *testing.T) {
 }
 
 // S33: a locked stack refuses all changes and names the lock's owner.
-func TestAHeldStackRefuses(t *testing.T) {
+func TestALockedStackRefusesChanges(t *testing.T) {
 	w := newWorld(t)
 	w.dieAfter(stack(role), 3)
 	_, err := deploy.Run(t.Context(), w.env(), w.request(stack(role)))
@@ -142,7 +144,7 @@ func TestAStoreThatFailsMidRunStopsEverything(t *testing.T) {
 }
 
 // S8, S36: a created table is not reported as skipped if the store or lock is lost while it gets ready.
-func TestWhatWasMadeWasNotSkipped(t *testing.T) {
+func TestACreatedResourceIsNotReportedAsSkipped(t *testing.T) {
 	for why, c := range map[string]struct {
 		err  error
 		exit int
@@ -194,7 +196,7 @@ func TestFoundWithoutARecordWhileItsDependencyIsAbsent(t *testing.T) {
 	after := "\n    DependsOn: "
 	text := stack(api, strings.Replace(logs, "  Logs:", "  Logs:"+after+"Api", 1), strings.Replace(plainFile, "  File:", "  File:"+after+"Logs", 1))
 	p := w.plan(w.graph(text))
-	if logs, file := p.Item("Logs", 0), p.Item("File", 0); logs.Reason != plan.DependencyAbsent || file.Reason != plan.DependencyBlocked {
+	if logs, file := p.Item("Logs", 0), p.Item("File", 0); logs.Reason != verdict.DependencyAbsent || file.Reason != verdict.DependencyBlocked {
 		t.Errorf("Logs %s %s, File %s %s", logs.Action, logs.Reason, file.Action, file.Reason)
 	}
 	o := w.deploy(text)
@@ -203,7 +205,7 @@ func TestFoundWithoutARecordWhileItsDependencyIsAbsent(t *testing.T) {
 	}
 	w.elapse() // and a recorded dependency that is gone is planned as a create
 	w.stranger("DeleteApi", map[string]any{"apiId": w.records()["Api"].Physical})
-	if it := w.plan(w.graph(text)).Item("Api", 0); it.Action != plan.Create {
+	if it := w.plan(w.graph(text)).Item("Api", 0); it.Action != action.Create {
 		t.Errorf("Api is planned to %s", it.Action)
 	}
 }

@@ -78,7 +78,7 @@ func TestARoleAndAPolicyOnItLeaveEachOtherAlone(t *testing.T) {
 }
 
 // S5, S9, S20: a policy has no tags or identity. The evidence is its earlier absence and its document.
-func TestAPolicyIsToldByItsDocument(t *testing.T) {
+func TestAPolicyIsIdentifiedByItsDocument(t *testing.T) {
 	text := stack(role, policy)
 	t.Run("one that was there before is foreign, the role's own too", func(t *testing.T) {
 		for _, name := range []string{"write", "table"} {
@@ -246,7 +246,7 @@ const cdk = `  Logs:
       LoggingConfig: {LogGroup: {Ref: Logs}}
 `
 
-func TestAStackOfTheCDKLives(t *testing.T) {
+func TestTheLifeCycleOfACDKStack(t *testing.T) {
 	const id = "HandlerServiceRoleDefaultPolicyD1F6A9C2"
 	text := stack(cdk)
 	for name, begin := range map[string]func(*world){

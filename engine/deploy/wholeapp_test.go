@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 	"reclaim/providers/awssim"
 )
 
@@ -78,7 +78,7 @@ func (w *world) settle(text string) deploy.Outcome {
 		}
 		for _, f := range w.findings() {
 			if f.Row == "14" { // here an unanswered call was never executed
-				r.Decide = append(r.Decide, decide(f, record.Retry, ""))
+				r.Decide = append(r.Decide, decide(f, action.Retry, ""))
 			}
 		}
 		w.recover(r)
@@ -183,7 +183,7 @@ func worldBeforeMove(t *testing.T, deployed bool) *world {
 }
 
 // After a crash anywhere, the stack can go forward, back or be destroyed. Nothing is lost or duplicated, and strangers are untouched.
-func TestTheWholeAppSurvivesADeathAnywhere(t *testing.T) {
+func TestTheWholeAppSurvivesACrashAnywhere(t *testing.T) {
 	t.Parallel()
 	for name, m := range moves {
 		t.Run(name, func(t *testing.T) {

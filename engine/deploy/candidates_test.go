@@ -7,11 +7,12 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
-	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/verdict"
 	"reclaim/providers/awssim"
 )
 
@@ -47,7 +48,7 @@ func (w *world) wantNothing(text string) {
 }
 
 // S15: the run must read a typed ID again, or the decision's facts would not match.
-func TestAnObjectThatOnlyItsIDLeadsToIsTakenOver(t *testing.T) {
+func TestAnObjectIsTakenOverByItsID(t *testing.T) {
 	w, text := newWorld(t), stack(api)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.ExecutedUnanswered})
 	w.killed(text, sending("Api"))
@@ -56,7 +57,7 @@ func TestAnObjectThatOnlyItsIDLeadsToIsTakenOver(t *testing.T) {
 		Params: map[string]any{"resourceArn": "arn:aws:apigateway:eu-west-1::/apis/" + made.ID, "tagKeys": slices.Collect(maps.Keys(made.Tags))}}))
 	w.elapse()
 	w.wantRow("Api", "14")
-	wantDone(t, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(w.entered("Api", made.ID), record.Adopt, made.ID)}}))
+	wantDone(t, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(w.entered("Api", made.ID), action.Adopt, made.ID)}}))
 	wantDone(t, w.deploy(text))
 	w.wantNoop(text)
 	if apis := w.sim.State().Apis; len(apis) != 1 || apis[0].ID != made.ID {
@@ -65,7 +66,7 @@ func TestAnObjectThatOnlyItsIDLeadsToIsTakenOver(t *testing.T) {
 }
 
 // Strike a: what another live record claims is never a candidate, nor adopted when its ID is typed.
-func TestWhatAnotherRecordClaimsIsStruck(t *testing.T) {
+func TestACandidateOfAnotherRecordIsRuledOut(t *testing.T) {
 	text := stack(api, endpoint, twin)
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(api, endpoint)))
@@ -78,11 +79,11 @@ func TestWhatAnotherRecordClaimsIsStruck(t *testing.T) {
 		t.Errorf("the strikes are %v", got)
 	}
 	f := w.entered("Twin", has)
-	if _, adopt := f.Option(record.Adopt, has); f.Row != "a" || f.Verdict != recovery.VerdictForeign || adopt {
+	if _, adopt := f.Option(action.Adopt, has); f.Row != "a" || f.Verdict != verdict.Foreign || adopt {
 		t.Errorf("typed, it is judged by row %s (%s), adopt offered: %t", f.Row, f.Verdict, adopt)
 	}
 	w.wantNothing(text)
-	wantDone(t, w.decideAs("Twin", record.Retry, ""))
+	wantDone(t, w.decideAs("Twin", action.Retry, ""))
 	wantDone(t, w.deploy(text))
 	if r := w.records(); len(w.integrations()) != 2 || r["Twin"].Physical == has || r["Endpoint"].Physical != has {
 		t.Errorf("%d integrations; Twin has %s, Endpoint %s", len(w.integrations()), r["Twin"].Physical, r["Endpoint"].Physical)
@@ -91,7 +92,7 @@ func TestWhatAnotherRecordClaimsIsStruck(t *testing.T) {
 }
 
 // Strike b: an object tagged by CloudFormation or another store needs an explicit take-over.
-func TestAnotherToolsMarksAreStruck(t *testing.T) {
+func TestACandidateWithAnotherToolsTagsIsRuledOut(t *testing.T) {
 	for name, c := range map[string]struct {
 		text, id, op, typed string
 		params              map[string]any
@@ -117,12 +118,12 @@ func TestAnotherToolsMarksAreStruck(t *testing.T) {
 			w.elapse()
 			w.wantRow(c.id, "b")
 			f := w.findings()[c.id]
-			o, ok := f.Option(record.Adopt, c.typed)
-			if f.Verdict != recovery.VerdictForeign || f.Auto || !ok || !strings.Contains(o.Typed, c.owner) {
+			o, ok := f.Option(action.Adopt, c.typed)
+			if f.Verdict != verdict.Foreign || f.Auto || !ok || !strings.Contains(o.Typed, c.owner) {
 				t.Errorf("%s, by itself: %t, adopting it asks to type %q", f.Verdict, f.Auto, o.Typed)
 			}
 			w.wantNothing(c.text)
-			w.decideAs(c.id, record.Adopt, c.typed)
+			w.decideAs(c.id, action.Adopt, c.typed)
 			wantDone(t, w.deploy(c.text))
 			w.wantNoop(c.text)
 		})
@@ -130,7 +131,7 @@ func TestAnotherToolsMarksAreStruck(t *testing.T) {
 }
 
 // Strike c: an object older than the intent is not ours, even if the earlier read missed it.
-func TestWhatIsOlderIsStruck(t *testing.T) {
+func TestAnOlderCandidateIsRuledOut(t *testing.T) {
 	w := newWorld(t)
 	w.stranger("CreateLogGroup", map[string]any{"logGroupName": "/orders/app"})
 	w.elapse()
@@ -142,14 +143,14 @@ func TestWhatIsOlderIsStruck(t *testing.T) {
 	w.elapse()
 	w.wantRow("Logs", "c")
 	w.wantNothing(stack(logs))
-	wantDone(t, w.decideAs("Logs", record.Abandon, ""))
-	if it := w.plan(w.graph(stack(logs))).Item("Logs", 0); it.Action != plan.Blocked || it.Reason != plan.Foreign {
+	wantDone(t, w.decideAs("Logs", action.Abandon, ""))
+	if it := w.plan(w.graph(stack(logs))).Item("Logs", 0); it.Action != action.Blocked || it.Reason != verdict.Foreign {
 		t.Errorf("given up, it is planned as %s %s", it.Action, it.Reason)
 	}
 }
 
 // Strike d: the old generation has our tags, but is no candidate for the new one.
-func TestTheReplacedGenerationIsStruck(t *testing.T) {
+func TestTheReplacedGenerationIsRuledOut(t *testing.T) {
 	next := stack(strings.Replace(api, "ProtocolType: HTTP", `ProtocolType: WEBSOCKET, RouteSelectionExpression: "$request.body.a"`, 1))
 	for name, executed := range map[string]bool{"the next was made": true, "the next was not made": false} {
 		t.Run(name, func(t *testing.T) {
@@ -168,7 +169,7 @@ func TestTheReplacedGenerationIsStruck(t *testing.T) {
 			}
 			if !executed {
 				w.wantNothing(next)
-				wantDone(t, w.decideAs("Api", record.Retry, ""))
+				wantDone(t, w.decideAs("Api", action.Retry, ""))
 			}
 			wantDone(t, w.deploy(next))
 			w.elapse()
@@ -182,7 +183,7 @@ func TestTheReplacedGenerationIsStruck(t *testing.T) {
 }
 
 // Row 0: a failed read proves nothing, so nothing is sent.
-func TestALookThatFailedSaysNothing(t *testing.T) {
+func TestAFailedReadProvesNothing(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ id, look, text string }{
 		{"Role", "GetRole", stack(role)},
@@ -217,7 +218,7 @@ func TestALookThatFailedSaysNothing(t *testing.T) {
 }
 
 // Row 10: inside the window, the run waits for a missing object.
-func TestWhatLagsIsWaitedFor(t *testing.T) {
+func TestRecoveryWaitsForALaggingRead(t *testing.T) {
 	for _, c := range []struct{ id, create, text string }{
 		{"Role", "CreateRole", stack(role)},
 		{"Table", "CreateTable", stack(table)},
@@ -271,7 +272,7 @@ func TestAnOrphanThatNeverExisted(t *testing.T) {
 				if o.Exit != deploy.ExitUncertain || w.records()[c.id].ID == "" {
 					t.Errorf("exit %d: %s", o.Exit, problems(o))
 				}
-				w.decideAs(c.id, record.Abandon, "")
+				w.decideAs(c.id, action.Abandon, "")
 				o = w.destroy()
 			}
 			wantDone(t, o)
@@ -301,7 +302,7 @@ func TestARoleOfAnotherCaseIsFoundByTheList(t *testing.T) {
 	w.elapse()
 	w.wantRow("Role", "7")
 	w.wantNothing(text)
-	w.decideAs("Role", record.Adopt, "ORDERS-role")
+	w.decideAs("Role", action.Adopt, "ORDERS-role")
 	wantDone(t, w.deploy(text))
 	w.wantNoop(text)
 	if roles := w.sim.State().Roles; len(roles) != 1 || roles[0].Name != "ORDERS-role" || roles[0].Tags["reclaim:nonce"] != "" {
@@ -310,7 +311,7 @@ func TestARoleOfAnotherCaseIsFoundByTheList(t *testing.T) {
 }
 
 // Row 9: "exists", but nothing is found. Only the user can retry, which reads again and starts a new intent.
-func TestWhatExistsAndCannotBeRead(t *testing.T) {
+func TestAnObjectThatExistsAndCannotBeRead(t *testing.T) {
 	for _, c := range []struct{ id, create, code, text string }{
 		{"Role", "CreateRole", "EntityAlreadyExists", stack(role)},
 		{"Logs", "CreateLogGroup", "ResourceAlreadyExistsException", stack(logs)},
@@ -324,7 +325,7 @@ func TestWhatExistsAndCannotBeRead(t *testing.T) {
 			w.elapse()
 			w.wantRow(c.id, "9")
 			w.wantNothing(c.text)
-			wantDone(t, w.decideAs(c.id, record.Retry, ""))
+			wantDone(t, w.decideAs(c.id, action.Retry, ""))
 			wantDone(t, w.deploy(c.text))
 			if n := w.executed(c.create); n != 1 {
 				t.Errorf("%d creates", n)

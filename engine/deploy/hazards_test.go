@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 	"reclaim/providers/awssim"
 )
 
@@ -55,7 +55,7 @@ func TestAnAPIIsGoneWhileItsChildIsUncertain(t *testing.T) {
 	w.elapse()
 	w.wantRow("Endpoint", "14")
 	w.deploy(text)
-	wantDone(t, w.decideAs("Endpoint", record.Abandon, ""))
+	wantDone(t, w.decideAs("Endpoint", action.Abandon, ""))
 	wantDone(t, w.deploy(text))
 	if len(w.integrations()) != 1 {
 		t.Errorf("%d integrations are there", len(w.integrations()))
@@ -92,7 +92,7 @@ func TestATablesItemsNeedTheirOwnConsent(t *testing.T) {
 		wantDone(t, w.deploy(stack(table)))
 		g := w.graph(stack(strings.ReplaceAll(table, "AttributeName: id", "AttributeName: key")))
 		p := w.plan(g)
-		if it := p.Item("Table", 0); it.Action != plan.Replace || !slices.Contains(it.Needs, plan.GrantDataLoss) {
+		if it := p.Item("Table", 0); it.Action != action.Replace || !slices.Contains(it.Needs, plan.GrantDataLoss) {
 			t.Errorf("planned %s, which needs %v", it.Action, it.Needs)
 		}
 		if o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: without(p)}); o.Exit != deploy.ExitBlocked {
@@ -114,7 +114,7 @@ func TestATablesItemsNeedTheirOwnConsent(t *testing.T) {
 		w := newWorld(t)
 		w.killed(stack(table), sending("Table"))
 		w.elapse()
-		if o := w.decideAs("Table", record.DeleteIt, "orders"); o.Exit == 0 {
+		if o := w.decideAs("Table", action.Delete, "orders"); o.Exit == 0 {
 			t.Errorf("exit %d", o.Exit)
 		}
 		kept(t, w)
@@ -135,7 +135,7 @@ func TestATablesItemsNeedTheirOwnConsent(t *testing.T) {
 }
 
 // A destroy deletes dependents first, and a rule's targets before the rule.
-func TestADestroyGoesFromTheLeaves(t *testing.T) {
+func TestADestroyDeletesDependentsFirst(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.to(w.env(), wholeApp))
 	w.elapse()

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
-	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/providers/awssim"
 )
@@ -86,7 +86,7 @@ func TestATableThatIsInUseAfterAFailureIsOurs(t *testing.T) {
 			if n := w.executed("CreateTable"); n != 1 || len(w.sim.State().Tables) != 1 {
 				t.Errorf("%d creates carried out, %d tables", n, len(w.sim.State().Tables))
 			}
-			if r := w.records()["Table"]; r.Origin != record.ByCreate || r.Status != record.Made {
+			if r := w.records()["Table"]; r.Origin != record.ByCreate || r.Status != record.Created {
 				t.Errorf("the record is %s by %s", r.Status, r.Origin)
 			}
 			w.wantNoop(text)
@@ -185,19 +185,19 @@ func TestALogGroupThatLambdaMadeIsNotOurs(t *testing.T) {
 	if sent := w.changing(before); len(sent) != 0 {
 		t.Errorf("sent %v", sent)
 	}
-	w.decideAs("Logs", record.Adopt, "/aws/lambda/orders")
+	w.decideAs("Logs", action.Adopt, "/aws/lambda/orders")
 	wantDone(t, w.deploy(text))
 	if r := w.records()["Logs"]; r.Origin != record.ByAdopt {
 		t.Errorf("the record is by %s", r.Origin)
 	}
 	w.wantNoop(text)
-	if it := w.planDestroy().Item("Logs", 0); it.Action != plan.Delete || len(it.Needs) < 2 {
+	if it := w.planDestroy().Item("Logs", 0); it.Action != action.Delete || len(it.Needs) < 2 {
 		t.Errorf("destroying it is %s and needs %v", it.Action, it.Needs)
 	}
 }
 
 // A code change and other changes take one run, for each kind of code source.
-func TestNewCodeIsOneRun(t *testing.T) {
+func TestNewCodeIsDeployedInOneRun(t *testing.T) {
 	zip := "  Bundle:\n    Type: Std::FS::Zip\n    Properties: {Path: ./out/PATH.zip, Source: ./code}\n"
 	from := func(where string) string {
 		return strings.Replace(code, `Code: {ZipFile: "exports.handler = async () => null"}`, "Code: "+where, 1)
@@ -225,7 +225,7 @@ func TestNewCodeIsOneRun(t *testing.T) {
 			was := w.sim.State().Functions[0].CodeSha256
 			source("exports.handler = async () => 2")
 			next := strings.NewReplacer(c.replace...).Replace(c.text)
-			if it := w.plan(w.graph(next)).Item("Code", 0); it.Action != plan.Update {
+			if it := w.plan(w.graph(next)).Item("Code", 0); it.Action != action.Update {
 				t.Errorf("planned %s: %s", it.Action, it.Detail)
 			}
 			wantDone(t, w.deploy(next))

@@ -7,18 +7,20 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 	"reclaim/providers/awssim"
 )
 
 // Regression tests for bugs that the schedule explorer found.
 
 // Another run has already removed the resource, so its record is nil.
-func TestARemovalThatAnotherRunHasMade(t *testing.T) {
+func TestADeleteThatAnotherRunFinished(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(logs))
 	p := w.planDestroy()
@@ -83,7 +85,7 @@ func TestAnAdoptionWritesOnlyWhatItsPlanShowed(t *testing.T) {
 }
 
 // S20: an interrupted take-over of a type without identity leaves no evidence, so the plan must not delete.
-func TestWhatNothingIsRecordedOfIsNotPlannedToBeDeleted(t *testing.T) {
+func TestAnUnrecordedObjectIsNotPlannedForDeletion(t *testing.T) {
 	w := newWorld(t)
 	w.stranger("PutRule", map[string]any{"Name": "nightly", "ScheduleExpression": "rate(1 day)"})
 	g := w.graph(stack(rule))
@@ -96,7 +98,7 @@ func TestWhatNothingIsRecordedOfIsNotPlannedToBeDeleted(t *testing.T) {
 	must(t, err)
 	w.recover(deploy.RecoverRequest{TakeHold: w.heldBy()})
 	w.elapse()
-	if it := w.planDestroy().Item("Rule", 0); it.Action != plan.Blocked || it.Reason != plan.Foreign {
+	if it := w.planDestroy().Item("Rule", 0); it.Action != action.Blocked || it.Reason != verdict.Foreign {
 		t.Errorf("planned %s (%s): %s", it.Action, it.Reason, it.Detail)
 	}
 }
@@ -132,7 +134,7 @@ func TestAReplacedParentGoesAfterAChildThatIsRemoved(t *testing.T) {
 
 // S23: a rollback keeps an object that an unanswered update may refer to. A refused update does not count.
 func TestARollbackKeepsWhatAnUnansweredUpdateMayReferTo(t *testing.T) {
-	for executed, want := range map[resource.Tri]plan.Action{resource.Perhaps: plan.Blocked, resource.No: plan.Delete} {
+	for executed, want := range map[resource.Tri]action.Kind{resource.Perhaps: action.Blocked, resource.No: action.Delete} {
 		w := newWorld(t)
 		wantDone(t, w.deploy(stack(strings.Replace(file, `!Sub "url=${Api.ApiEndpoint} role=${Role.Arn}"`, "none", 1))))
 		h := w.hook()
@@ -179,29 +181,29 @@ func TestOfSeveralObjectsTheOneWithTheNonceIsReclaimed(t *testing.T) {
 }
 
 // The result of a planned wait names the action taken.
-func TestAWaitIsToldAsWhatItLedTo(t *testing.T) {
+func TestAWaitIsReportedAsItsFinalAction(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(logs))
 	w.stranger("DeleteLogGroup", map[string]any{"logGroupName": "/orders/app"})
 	g := w.graph(stack(logs))
 	p := w.plan(g)
-	if it := p.Item("Logs", 0); it.Action != plan.Wait {
+	if it := p.Item("Logs", 0); it.Action != action.Wait {
 		t.Fatalf("planned %s (%s)", it.Action, it.Detail)
 	}
 	o := w.run(approved(p, g))
-	if len(o.Items) != 1 || o.Items[0].Action != string(plan.Create) || o.Items[0].Result != event.Done {
+	if len(o.Items) != 1 || o.Items[0].Action != string(action.Create) || o.Items[0].Result != event.Done {
 		t.Errorf("%s, want one create that is done", problems(o))
 	}
 }
 
 // A planned wait shows no fields, so drift found after it is left to the next plan.
-func TestWhatChangedWhileItCouldNotBeSeenIsNotWrittenOver(t *testing.T) {
+func TestAChangeToAnInvisibleObjectIsNotOverwritten(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(logs))
 	w.sim.AddFault(awssim.Fault{Operation: "DescribeLogGroups", Kind: awssim.Lag, Delay: time.Hour})
 	g := w.graph(stack(logs))
 	p := w.plan(g)
-	if it := p.Item("Logs", 0); it.Action != plan.Wait {
+	if it := p.Item("Logs", 0); it.Action != action.Wait {
 		t.Fatalf("planned %s (%s)", it.Action, it.Detail)
 	}
 	w.sim.ClearFaults()
@@ -217,7 +219,7 @@ func TestWhatChangedWhileItCouldNotBeSeenIsNotWrittenOver(t *testing.T) {
 }
 
 // S19: equal settings were the only evidence of ownership, so reverting drift needs approval.
-func TestWhatIsPresumedOursIsNotChangedBackUnasked(t *testing.T) {
+func TestAPresumedObjectIsNotRevertedWithoutApproval(t *testing.T) {
 	w := newWorld(t)
 	text := stack(api, endpoint)
 	w.deploy(stack(api))
@@ -244,7 +246,7 @@ func TestWhatIsPresumedOursIsNotChangedBackUnasked(t *testing.T) {
 }
 
 // A refused create made nothing, so a new name needs no recovery first.
-func TestARefusedCreateDoesNotHoldUpAnotherName(t *testing.T) {
+func TestARefusedCreateDoesNotBlockARename(t *testing.T) {
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.Refused, Code: "MalformedPolicyDocument"})
 	if o := w.deploy(stack(named(role, "one"))); result(o, "Role") != event.Failed {
@@ -258,14 +260,14 @@ func TestARefusedCreateDoesNotHoldUpAnotherName(t *testing.T) {
 }
 
 // Our object is gone and a stranger has the new name, so the plan blocks and offers a take-over.
-func TestWhatIsInTheWayOfWhatIsGoneCanBeAdopted(t *testing.T) {
+func TestAnObjectThatBlocksARecreateCanBeAdopted(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(logs))
 	w.elapse()
 	moved := stack(strings.Replace(logs, "/orders/app", "/orders/new", 1))
 	w.stranger("DeleteLogGroup", map[string]any{"logGroupName": "/orders/app"})
 	w.stranger("CreateLogGroup", map[string]any{"logGroupName": "/orders/new"})
-	if it := w.plan(w.graph(moved)).Item("Logs", 0); it.Action != plan.Blocked || !strings.Contains(it.Detail, "--take-over Logs=/orders/new") {
+	if it := w.plan(w.graph(moved)).Item("Logs", 0); it.Action != action.Blocked || !strings.Contains(it.Detail, "--take-over Logs=/orders/new") {
 		t.Errorf("planned %s: %s", it.Action, it.Detail)
 	}
 	wantDone(t, w.adopting(moved, "Logs"))

@@ -6,10 +6,11 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
-	"reclaim/engine/plan"
 	"reclaim/engine/record"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -31,7 +32,7 @@ func TestAPutIsOursOnlyOnceARulesReadShowsIt(t *testing.T) {
 			if waited := w.clock.Now().Sub(began); waited > 5*time.Second {
 				t.Errorf("it took %s, as if a window had been waited out", waited)
 			}
-			if r := w.records()["Rule"]; r.Status != record.Made || r.Origin != record.ByCreate || r.Intent != nil && len(r.Intent.Attempts) > 0 && r.AckedAt.IsZero() {
+			if r := w.records()["Rule"]; r.Status != record.Created || r.Origin != record.ByCreate || r.Intent != nil && len(r.Intent.Attempts) > 0 && r.AckedAt.IsZero() {
 				t.Errorf("the record is %s by %s", r.Status, r.Origin)
 			}
 			if n := w.executed("PutRule"); n != 1 {
@@ -43,7 +44,7 @@ func TestAPutIsOursOnlyOnceARulesReadShowsIt(t *testing.T) {
 	t.Run("S5: one that existed before is foreign, and not overwritten", func(t *testing.T) {
 		w := newWorld(t)
 		w.stranger("PutRule", theirRule)
-		if it := w.plan(w.graph(text)).Item("Rule", 0); it.Action != plan.Blocked || it.Reason != plan.Foreign {
+		if it := w.plan(w.graph(text)).Item("Rule", 0); it.Action != action.Blocked || it.Reason != verdict.Foreign {
 			t.Errorf("planned %s %s: %s", it.Action, it.Reason, it.Detail)
 		}
 		if o := w.deploy(text); o.Exit != deploy.ExitBlocked || w.executed("PutRule") != 0 || w.sim.State().Rules[0].Description != "theirs" {
@@ -76,7 +77,7 @@ func TestAPutIsOursOnlyOnceARulesReadShowsIt(t *testing.T) {
 		if sent := w.changing(before); len(sent) != 0 || len(w.sim.State().Rules) != 1 {
 			t.Errorf("sent %v", sent)
 		}
-		w.decideAs("Rule", record.Adopt, "default|nightly")
+		w.decideAs("Rule", action.Adopt, "default|nightly")
 		wantDone(t, w.deploy(text))
 		if r := w.records()["Rule"]; r.Origin != record.ByAdopt {
 			t.Errorf("the record is by %s", r.Origin)
@@ -126,7 +127,7 @@ func TestAnAttachmentIsOursWhereNothingWasBefore(t *testing.T) {
 	t.Run("in one run it is created, and by us", func(t *testing.T) {
 		w := newWorld(t)
 		wantDone(t, w.deploy(text))
-		if r := w.records()["Attachment"]; r.Status != record.Made || r.Origin != record.ByCreate || !slices.Equal(attached(w), []string{readOnly}) {
+		if r := w.records()["Attachment"]; r.Status != record.Created || r.Origin != record.ByCreate || !slices.Equal(attached(w), []string{readOnly}) {
 			t.Errorf("the record is %s by %s; attached: %v", r.Status, r.Origin, attached(w))
 		}
 		w.wantNoop(text)

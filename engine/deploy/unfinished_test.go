@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
@@ -13,7 +14,7 @@ import (
 )
 
 // Rows 1 and 1b: an interrupted take-over resumes only with the approved object.
-func TestAnAdoptionThatWasCutOff(t *testing.T) {
+func TestAnInterruptedAdoption(t *testing.T) {
 	cut := func(t *testing.T) *world {
 		w := newWorld(t)
 		w.stranger("CreateLogGroup", map[string]any{"logGroupName": "/orders/app"})
@@ -27,7 +28,7 @@ func TestAnAdoptionThatWasCutOff(t *testing.T) {
 		w := cut(t)
 		w.wantRow("Logs", "1")
 		wantDone(t, w.deploy(stack(logs)))
-		if r := w.records()["Logs"]; r.Origin != record.ByAdopt || r.Status != record.Made || w.executed("CreateLogGroup") != 0 {
+		if r := w.records()["Logs"]; r.Origin != record.ByAdopt || r.Status != record.Created || w.executed("CreateLogGroup") != 0 {
 			t.Errorf("it is %s by %s; %d were made", r.Status, r.Origin, w.executed("CreateLogGroup"))
 		}
 		w.wantNoop(stack(logs))
@@ -39,7 +40,7 @@ func TestAnAdoptionThatWasCutOff(t *testing.T) {
 		w.stranger("CreateLogGroup", map[string]any{"logGroupName": "/orders/app"})
 		w.wantRow("Logs", "1b")
 		w.wantNothing(stack(logs))
-		wantDone(t, w.decideAs("Logs", record.Abandon, ""))
+		wantDone(t, w.decideAs("Logs", action.Abandon, ""))
 		if len(w.records()) != 0 || len(w.sim.State().LogGroups) != 1 {
 			t.Errorf("records %v, %d groups", w.records(), len(w.sim.State().LogGroups))
 		}
@@ -79,7 +80,7 @@ func TestOurTagsOnWhatThisAttemptMayNotHaveMade(t *testing.T) {
 			w.wantRow("Api", c.row)
 			w.wantNothing(stack(api))
 			before := len(w.sim.State().Apis)
-			wantDone(t, w.decideAs("Api", record.Reclaim, theirs))
+			wantDone(t, w.decideAs("Api", action.Reclaim, theirs))
 			wantDone(t, w.deploy(stack(api)))
 			if got := w.records()["Api"].Physical; got != theirs || len(w.sim.State().Apis) != before {
 				t.Errorf("the record has %s, want %s; %d of %d are there", got, theirs, len(w.sim.State().Apis), before)
@@ -90,7 +91,7 @@ func TestOurTagsOnWhatThisAttemptMayNotHaveMade(t *testing.T) {
 }
 
 // Row 11: a rule that is deleted between its put and the first read is planned as a create.
-func TestWhatWasAcknowledgedAndIsGoneIsMadeAgain(t *testing.T) {
+func TestAnAcknowledgedObjectThatIsGoneIsRecreated(t *testing.T) {
 	w := newWorld(t)
 	w.killed(stack(rule), func(r record.Record) bool { return r.ID == "Rule" && r.Status == record.Acknowledged })
 	w.stranger("DeleteRule", map[string]any{"Name": "nightly"})

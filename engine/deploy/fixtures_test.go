@@ -8,6 +8,7 @@ import (
 	"sync"
 	"testing"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
@@ -104,7 +105,7 @@ func (m *doomed) Write(ctx context.Context, f record.Fence, fn func(record.Tx) e
 func sending(id string) func(record.Record) bool {
 	return func(r record.Record) bool {
 		last := r.Intent.Last()
-		return r.ID == id && r.Status == record.Creating && last != nil && last.Outcome == record.Going
+		return r.ID == id && r.Status == record.Creating && last != nil && last.Outcome == record.Sent
 	}
 }
 
@@ -138,7 +139,7 @@ func (w *world) killed(text string, dead func(record.Record) bool) {
 // underWay reports whether the record at which a process died has a call under way.
 func underWay(records map[string]record.Record, dead func(record.Record) bool) bool {
 	for _, r := range records {
-		if last := r.Intent.Last(); dead(r) && last != nil && last.Outcome == record.Going {
+		if last := r.Intent.Last(); dead(r) && last != nil && last.Outcome == record.Sent {
 			return true
 		}
 	}
@@ -154,7 +155,7 @@ func (w *world) wantRow(id, row string) {
 }
 
 // decideAs refreshes the evidence and applies one decision.
-func (w *world) decideAs(id string, c record.Choice, physical string) deploy.Outcome {
+func (w *world) decideAs(id string, c action.Kind, physical string) deploy.Outcome {
 	w.t.Helper()
 	return w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(w.findings()[id], c, physical)}})
 }

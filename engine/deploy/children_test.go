@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/command"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
@@ -13,6 +14,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/template"
 	"reclaim/engine/testtool"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -30,7 +32,7 @@ func TestALostIntegrationIsPresumedOrChosen(t *testing.T) {
 		if sent := w.changing(before); len(sent) != 0 || len(w.integrations()) != 1 {
 			t.Errorf("sent %v, %d integrations are there", sent, len(w.integrations()))
 		}
-		if r := w.records()["Endpoint"]; r.Origin != record.Presumed || r.Status != record.Made {
+		if r := w.records()["Endpoint"]; r.Origin != record.Presumed || r.Status != record.Created {
 			t.Errorf("its origin is %s and its status %s", r.Origin, r.Status)
 		}
 		w.wantNoop(text)
@@ -81,7 +83,7 @@ func TestALostIntegrationIsPresumedOrChosen(t *testing.T) {
 			t.Errorf("exit %d: %s", o.Exit, problems(o))
 		}
 		chosen := w.findings()["Endpoint"].Candidates[1].Physical
-		wantDone(t, w.decideAs("Endpoint", record.Reclaim, chosen))
+		wantDone(t, w.decideAs("Endpoint", action.Reclaim, chosen))
 		if r := w.records()["Endpoint"]; r.Physical != chosen || r.Origin != record.Presumed {
 			t.Errorf("the record has %s by %s, want %s presumed", r.Physical, r.Origin, chosen)
 		}
@@ -121,7 +123,7 @@ func TestALostIntegrationIsPresumedOrChosen(t *testing.T) {
 		if o := w.deploy(text); o.Exit != deploy.ExitUncertain || len(w.changing(before)) != 0 {
 			t.Errorf("exit %d, sent %v", o.Exit, w.changing(before))
 		}
-		wantDone(t, w.decideAs("Endpoint", record.Retry, ""))
+		wantDone(t, w.decideAs("Endpoint", action.Retry, ""))
 		wantDone(t, w.deploy(text))
 		if len(w.integrations()) != 2 {
 			t.Errorf("%d integrations are there", len(w.integrations()))
@@ -131,11 +133,11 @@ func TestALostIntegrationIsPresumedOrChosen(t *testing.T) {
 }
 
 // S5: a similar unrecorded object does not block a create. The plan mentions it unless it has an owner.
-func TestWhatMayBeMeantInsteadOfANewObjectIsNamed(t *testing.T) {
+func TestAPlanNamesAPossibleDuplicate(t *testing.T) {
 	named := func(t *testing.T, w *world, text, id, physical string) {
 		t.Helper()
 		it := w.plan(w.graph(text)).Item(id, 0)
-		if it.Action != plan.Create || !slices.Equal(it.Needs, []plan.Grant{plan.GrantChange}) {
+		if it.Action != action.Create || !slices.Equal(it.Needs, []plan.Grant{plan.GrantChange}) {
 			t.Errorf("planned as %s, which needs %v", it.Action, it.Needs)
 		}
 		if says := strings.Contains(it.Detail, command.Shell("--take-over", id+"="+physical)); says != (physical != "") {
@@ -269,7 +271,7 @@ func TestEqualSiblingsAreMadeOneAtATime(t *testing.T) {
 		if p.Item(first, 0).Finding == nil {
 			first, second = second, first
 		}
-		if it := p.Item(second, 0); it.Action != plan.Blocked || !strings.Contains(it.Detail, first) {
+		if it := p.Item(second, 0); it.Action != action.Blocked || !strings.Contains(it.Detail, first) {
 			t.Errorf("%s is planned as %s: %s", second, it.Action, it.Detail)
 		}
 		before := w.executed("CreateIntegration")
@@ -277,14 +279,14 @@ func TestEqualSiblingsAreMadeOneAtATime(t *testing.T) {
 		if w.executed("CreateIntegration") != before {
 			t.Error("an equal one was made beside an unresolved create")
 		}
-		wantDone(t, w.decideAs(first, record.Retry, ""))
+		wantDone(t, w.decideAs(first, action.Retry, ""))
 		wantDone(t, run(w))
 		w.wantNoop(text)
 	})
 }
 
 // A route's key is unique in its API.
-func TestARouteIsToldByItsNaturalKey(t *testing.T) {
+func TestARouteIsIdentifiedByItsNaturalKey(t *testing.T) {
 	text := stack(api, route)
 	theirs := func(w *world) {
 		w.stranger("CreateRoute", map[string]any{"apiId": w.sim.State().Apis[0].ID, "routeKey": "POST /orders", "operationName": "theirs"})
@@ -293,7 +295,7 @@ func TestARouteIsToldByItsNaturalKey(t *testing.T) {
 		w := newWorld(t)
 		w.deploy(stack(api))
 		theirs(w)
-		if it := w.plan(w.graph(text)).Item("Route", 0); it.Action != plan.Blocked || it.Reason != plan.Foreign {
+		if it := w.plan(w.graph(text)).Item("Route", 0); it.Action != action.Blocked || it.Reason != verdict.Foreign {
 			t.Errorf("planned %s %s: %s", it.Action, it.Reason, it.Detail)
 		}
 		before := len(w.sim.Log())
@@ -326,7 +328,7 @@ func TestARouteIsToldByItsNaturalKey(t *testing.T) {
 			t.Errorf("exit %d: %s; %d routes", o.Exit, problems(o), len(w.routes()))
 		}
 		wantDone(t, w.deploy(text))
-		if it := w.plan(w.graph(both)).Item("Again", 0); it.Reason != plan.ClaimedTwice || !strings.Contains(it.Detail, w.records()["Route"].Physical) {
+		if it := w.plan(w.graph(both)).Item("Again", 0); it.Reason != verdict.ClaimedTwice || !strings.Contains(it.Detail, w.records()["Route"].Physical) {
 			t.Errorf("planned %s %s: %s", it.Action, it.Reason, it.Detail)
 		}
 		if o := w.deploy(both); result(o, "Again") != event.Blocked || result(o, "Route") != event.Unchanged || len(w.routes()) != 1 {
@@ -366,7 +368,7 @@ func TestARouteIsToldByItsNaturalKey(t *testing.T) {
 }
 
 // S25: deleting an API deletes its retained children too, so it needs a data-loss approval.
-func TestAnAPIIsNotDeletedUnderWhatIsToBeKept(t *testing.T) {
+func TestAnAPIWithARetainedChildIsNotDeleted(t *testing.T) {
 	kept := strings.Replace(endpoint, "Properties", "DeletionPolicy: Retain\n    UpdateReplacePolicy: Retain\n    Properties", 1)
 	without := func(p *plan.Plan) []deploy.Approval {
 		all := approveAll(p)
@@ -416,7 +418,7 @@ func TestAnAPIIsNotDeletedUnderWhatIsToBeKept(t *testing.T) {
 }
 
 // S3, S25: deleting an API that contains another stack's route needs approval.
-func TestWhatAnotherStackHasInsideIsAskedAbout(t *testing.T) {
+func TestDeletingAnotherStacksChildrenNeedsApproval(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(api)))
 	w.stack.Name = "partner"
