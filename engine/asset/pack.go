@@ -60,20 +60,29 @@ func newEntry(at, name string, info os.FileInfo) entry {
 	return e
 }
 
-// isState reports whether a path is a store, a saved plan or git's folder.
+// isState reports whether a path is a store, a saved plan, an --events file or git's folder.
 // "CodeUri: ." must not upload them: they have keys and change all the time.
 func isState(at string) bool {
 	_, err := os.Stat(filepath.Join(at, "hash.key"))
 	if err == nil {
 		_, err = os.Stat(filepath.Join(at, "store.db"))
 	}
-	return err == nil || filepath.Base(at) == ".reclaim" || filepath.Base(at) == ".git" || IsPlanFile(at)
+	return err == nil || filepath.Base(at) == ".reclaim" || filepath.Base(at) == ".git" || IsPlanFile(at) || isEventFile(at)
 }
 
 var planHeader = regexp.MustCompile(`^\s*\{\s*"schema":\s*\d+,\s*"fingerprint":`)
 
 // IsPlanFile reports whether a file starts like a saved plan.
-func IsPlanFile(path string) bool {
+func IsPlanFile(path string) bool { return startsLike(path, planHeader) }
+
+// eventHeader also matches an empty file, because a deploy opens its event file before it uploads.
+var eventHeader = regexp.MustCompile(`^($|\{"n":1,"at":"[^"]*","execution":)`)
+
+func isEventFile(path string) bool {
+	return filepath.Ext(path) == ".ndjson" && startsLike(path, eventHeader)
+}
+
+func startsLike(path string, header *regexp.Regexp) bool {
 	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() { // reading a pipe would consume it
 		return false
 	}
@@ -82,7 +91,7 @@ func IsPlanFile(path string) bool {
 		return false
 	}
 	defer f.Close()
-	return planHeader.MatchReader(bufio.NewReader(f))
+	return header.MatchReader(bufio.NewReader(f))
 }
 
 // Hash identifies a file or folder by its names, executable bits and bytes.

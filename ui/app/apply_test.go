@@ -3,6 +3,7 @@ package app
 import (
 	"bytes"
 	"context"
+	"encoding/json"
 	"errors"
 	"maps"
 	"os"
@@ -49,13 +50,15 @@ func deployAfterRebuild(t *testing.T) {
 	}
 }
 
-func TestAPlanFileIsNoPartOfTheCodeAroundIt(t *testing.T) {
+func TestPlanAndEventFilesAreNoPartOfTheCodeAroundThem(t *testing.T) {
 	w := newWorld(t)
 	p := w.plan(strings.Replace(function, "{ZipFile: pass}", ".", 1)).Plan
 	w.write("ci.plan", string(must(plan.Encode(p))))
+	w.write("new.ndjson", "")
+	w.write("old.ndjson", string(must(json.Marshal(event.Envelope{N: 1, Execution: "e-1", Event: event.Began{}}))))
 	_, err := w.Reopen(w.ctx, p, PlanRequest{})
 	w.check(err)
-	w.write("data.json", `{"schema": 1}`)
+	w.write("data.ndjson", `{"schema": 1}`)
 	if _, err := w.Reopen(w.ctx, p, PlanRequest{}); ExitCode(err) != deploy.ExitBlocked {
 		t.Errorf("after a change of the code: %v", err)
 	}
