@@ -1,6 +1,7 @@
 package deploy
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -60,7 +61,7 @@ const lockRecheck = 100 * time.Millisecond
 func (t *task) sendInTime(ctx context.Context, op string, at time.Time, send func(context.Context) error) error {
 	schema := t.provider.Schema()
 	since := t.now().Sub(at)
-	remaining := crash.Scale(schema.Deadlines.Call) - since
+	remaining := schema.Deadlines.Call - since // not scaled: a kill test would time out on a busy machine
 	if remaining <= 0 {
 		return &resource.Error{Kind: resource.Busy, Op: op, Executed: resource.No,
 			Err: words.RunSendTooLate.With(since.Round(time.Millisecond))}
@@ -122,15 +123,21 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 		}
 		rec.InFlight = nil
 		if end := retries.await(ctx, err); end.ended() {
-			if t.oldDependencies != nil {
-				rec.DependsOn = *t.oldDependencies
-			}
-			if werr := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCall(rec.ID, c.Name, "rejected"), err.Error()); werr != nil {
-				return t.commitFailed(werr)
-			}
-			return end
+			return cmp.Or(t.recordRejection(ctx, rec, c, err.Error()), end)
 		}
 	}
+}
+
+// recordRejection commits that a call was not executed, and will not be sent again.
+func (t *task) recordRejection(ctx context.Context, rec *record.Record, c resource.Call, why string) ending {
+	rec.InFlight = nil
+	if t.oldDependencies != nil {
+		rec.DependsOn, t.oldDependencies = *t.oldDependencies, nil
+	}
+	if err := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCall(rec.ID, c.Name, "rejected"), why); err != nil {
+		return t.commitFailed(err)
+	}
+	return proceed
 }
 
 // sendCall makes one journaled call.

@@ -115,17 +115,10 @@ func (t *task) replaceDeleteFirst(ctx context.Context, s *plan.Subject, it *plan
 
 // replaceInstead records that the service refused an update in place. The replacement needs its own approval.
 func (t *task) replaceInstead(ctx context.Context, rec *record.Record, c resource.Call) ending {
-	rec.InFlight = nil
-	if t.oldDependencies != nil {
-		rec.DependsOn, t.oldDependencies = *t.oldDependencies, nil
-	}
 	for _, p := range c.Params {
 		t.fixed = append(t.fixed, value.Path(p))
 	}
-	if err := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCall(rec.ID, c.Name, "rejected"), string(resource.NeedsReplacement)); err != nil {
-		return t.commitFailed(err)
-	}
-	return replan
+	return cmp.Or(t.recordRejection(ctx, rec, c, string(resource.NeedsReplacement)), replan)
 }
 
 // removeReplaced removes the generation that a replacement of this run retired, as its policy says.

@@ -49,17 +49,6 @@ func (w *walker) matchDerived(s *resource.Schema) {
 	}
 }
 
-// param returns the i-th param, made case-insensitive if it is part of such a key.
-func param(s *resource.Schema, i int) *resource.Field {
-	f := &s.Params[i]
-	if s.FoldKey && f.Mode == resource.KeyParam && f.Equal == resource.Exact {
-		c := *f
-		c.Equal = resource.FoldCase
-		return &c
-	}
-	return f
-}
-
 // order sorts the template's fields before those that the cloud filled in.
 func order(f Field) int {
 	if f.By == ByCloud {

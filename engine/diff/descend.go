@@ -60,16 +60,6 @@ func (w *walker) object(p place) bool {
 	return true
 }
 
-// inheritEmpty passes EmptyIsNil on to an object's members.
-func inheritEmpty(parent, f *resource.Field) *resource.Field {
-	if parent.Equal != resource.EmptyIsNil || f.Equal != resource.Exact {
-		return f
-	}
-	c := *f
-	c.Equal = resource.EmptyIsNil
-	return &c
-}
-
 // memberNames returns the schema's fields in order, then unknown ones.
 func memberNames(p place) []string {
 	var out []string

@@ -38,14 +38,16 @@ func Equal(f *resource.Field, desired, observed value.Value, s value.Sealer) boo
 
 // EqualParams reports whether observed is what a create with these params makes. because lists the fields that are not proven equal, and
 // unsent values that are not defaults. Fields that the type never returns do not count.
-func EqualParams(schema *resource.Schema, sent, observed value.Map, gaps map[value.Path]resource.Gap, s value.Sealer) (equal bool, because []value.Path) {
+func EqualParams(schema *resource.Schema, sent, observed value.Map, gaps map[value.Path]resource.Gap,
+	s value.Sealer) (equal bool, because []value.Path) {
 	res := Compare(Input{Schema: schema, Desired: sent, Recorded: sent, Sealer: s,
 		Observed: &resource.Observation{Params: observed, Gaps: gaps}})
 	for _, f := range res.Fields {
 		if p := schema.Param(f.Path.Top()); p != nil && p.Mode == resource.MemberParam {
 			continue // it shows the progress of a change, not who owns the object
 		}
-		if f.Verdict != Match && !f.Folded && f.Code != words.FieldAdded && !neverReturned(schema, gaps, f) { // words.FieldAdded is likely, and no evidence
+		// A service may have added a member itself, so FieldAdded is no evidence.
+		if f.Verdict != Match && !f.Folded && f.Code != words.FieldAdded && !neverReturned(schema, gaps, f) {
 			because = append(because, f.Path)
 		}
 	}
@@ -232,48 +234,6 @@ func document(v value.Value) value.Value {
 		d = d.AsSensitive()
 	}
 	return d
-}
-
-// elem describes the items of a list or the values of a map. Items inherit the list's equivalence.
-func elem(f *resource.Field) *resource.Field {
-	if f.Elem == nil && f.Loose {
-		return loose
-	}
-	if f.Elem == nil {
-		return &resource.Field{Type: resource.TString, Equal: itemEqual(f.Equal)}
-	}
-	if f.Elem.Equal != resource.Exact || itemEqual(f.Equal) == resource.Exact {
-		return f.Elem
-	}
-	e := *f.Elem
-	e.Equal = f.Equal
-	return &e
-}
-
-func itemEqual(e resource.Equivalence) resource.Equivalence {
-	if e == resource.FoldCase || e == resource.ARNStar {
-		return e
-	}
-	return resource.Exact
-}
-
-// free describes a field outside the schema, which is compared literally.
-var free = &resource.Field{}
-
-// loose describes an undocumented member of a Loose field.
-var loose = &resource.Field{Loose: true}
-
-func member(f *resource.Field, key string) *resource.Field {
-	if f.Type == resource.TMap {
-		return elem(f)
-	}
-	if m := f.Lookup(key); m != nil {
-		return m
-	}
-	if f.Loose {
-		return loose
-	}
-	return free
 }
 
 // switchedOff reports whether v is switched off (resource.OffIsNil). An unknown or hashed switch does not count.

@@ -15,7 +15,8 @@ import (
 
 // Bind builds a stack's graph and answers the template's lookups. The stack ID and zones stay as in the last run. planned is the basis of
 // a saved plan, or nil for a new plan.
-func Bind(ctx context.Context, env Env, t *template.Template, in template.Binding, stack record.StackID, planned *record.Basis) (*template.Graph, error) {
+func Bind(ctx context.Context, env Env, t *template.Template, in template.Binding, stack record.StackID,
+	planned *record.Basis) (*template.Graph, error) {
 	if stack.Scope.IsLocal() {
 		g, err := t.Bind(in)
 		if err == nil && len(g.Lookups) > 0 {

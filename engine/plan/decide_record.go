@@ -34,7 +34,8 @@ func (s Subject) outputsDiffer() bool {
 	})
 }
 
-// newlyOwnedMembers names a readable collection in which the template now lists members that already exist. The resource owns them from now on (S26).
+// newlyOwnedMembers names a readable collection in which the template now lists members that already exist.
+// The resource owns them from now on (S26).
 func (s Subject) newlyOwnedMembers(fields []diff.Field) string {
 	for _, f := range s.Provider.Schema().Params {
 		if !f.Shared || slices.ContainsFunc(fields, func(d diff.Field) bool { return d.Path.Top() == f.Name && d.Verdict == diff.Blocked }) {

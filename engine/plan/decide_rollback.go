@@ -40,7 +40,8 @@ func (u *Undo) readOld(ctx context.Context, env Env, scope resource.Scope) error
 	return nil
 }
 
-// decideRollback handles a record in a rollback. Only its nonce, or without tags its acknowledged key, proves that the run created the object (S24).
+// decideRollback handles a record in a rollback.
+// Only its nonce, or without tags its acknowledged key, proves that the run created the object (S24).
 func (s Subject) decideRollback(it *Item) {
 	r, u := s.Record, s.Undo
 	switch in := r.Made(); {

@@ -17,7 +17,8 @@ import (
 
 // Actions returns the actions of a plan in display order.
 func Actions() []action.Kind {
-	return []action.Kind{action.Blocked, action.Reclaim, action.Adopt, action.Wait, action.Replace, action.Delete, action.Update, action.Create, action.Retain, action.Noop}
+	return []action.Kind{action.Blocked, action.Reclaim, action.Adopt, action.Wait, action.Replace,
+		action.Delete, action.Update, action.Create, action.Retain, action.Noop}
 }
 
 // Order of a replacement.

@@ -72,7 +72,8 @@ func refersTo(by, holder *record.Record) bool {
 	return by.Type != holder.Type && slices.ContainsFunc(append(scalars(value.OfMap(holder.Output)), holder.Physical), namedIn(values(by)))
 }
 
-// addsMember reports whether a resource of the same service names both the holder and its member, as a role's policy or a topic's subscription does.
+// addsMember reports whether a resource of the same service names both the holder and its member,
+// as a role's policy or a topic's subscription does.
 func addsMember(by, holder *record.Record, member value.Value) bool {
 	if service(by.Type) != service(holder.Type) || !refersTo(by, holder) {
 		return false

@@ -18,7 +18,8 @@ type Resolved struct {
 
 // Resolve evaluates a resource's params and expands computed ones. name is its generated name, or "" to make a new one. writers are the
 // dependencies that may still write files; params computed from files wait for them.
-func Resolve(ctx context.Context, p resource.Provider, r *template.Resource, f template.Facts, stack, name string, writers []string) (Resolved, error) {
+func Resolve(ctx context.Context, p resource.Provider, r *template.Resource, f template.Facts,
+	stack, name string, writers []string) (Resolved, error) {
 	params, err := r.Resolve(f)
 	if err != nil {
 		return Resolved{}, err

@@ -3,14 +3,8 @@ package record
 import (
 	"encoding/json"
 	"errors"
-	"fmt"
-	"maps"
-	"slices"
-	"strconv"
-	"time"
 
 	"reclaim/engine/resource"
-	"reclaim/engine/value"
 )
 
 // Append appends exactly what json.Marshal writes, in about half the time. Every commit of a run waits for it.
@@ -30,25 +24,8 @@ func appendJSON(b []byte, write func(*printer)) ([]byte, error) {
 	return append(b, p.b...), p.err // copies nothing if it was printed in place
 }
 
-// printer appends JSON. It omits empty optional members.
-type printer struct {
-	b   []byte
-	err error
-}
-
 func (p *printer) record(r *Record) {
-	p.name("stack")
-	p.stack(r.Stack)
-	p.text("id", r.ID)
-	p.text("type", r.Type)
-	p.integer("gen", int64(r.Gen))
-	p.unsigned("rev", r.Rev)
-	p.unsigned("seq", r.Seq)
-	p.text("status", string(r.Status))
-	p.optional("origin", string(r.Origin))
-	p.key("key", r.Key)
-	p.optional("physical", r.Physical)
-	p.optional("claim", r.Claim)
+	p.head(r)
 	if !r.Identity.IsZero() {
 		p.identity("identity", r.Identity)
 	}
@@ -70,11 +47,7 @@ func (p *printer) record(r *Record) {
 	}
 	if r.InFlight != nil {
 		p.name("inFlight")
-		p.text("call", r.InFlight.Call)
-		p.text("execution", r.InFlight.Execution)
-		p.time("sentAt", r.InFlight.SentAt)
-		p.integer("deadline", int64(r.InFlight.Deadline))
-		p.end()
+		p.inFlight(r.InFlight)
 	}
 	if len(r.DependsOn) > 0 {
 		p.name("dependsOn")
@@ -99,6 +72,22 @@ func (p *printer) record(r *Record) {
 		p.b, p.err = append(p.b, text...), errors.Join(p.err, err)
 	}
 	p.end()
+}
+
+// head writes the members that DecodeHead reads.
+func (p *printer) head(r *Record) {
+	p.name("stack")
+	p.stack(r.Stack)
+	p.text("id", r.ID)
+	p.text("type", r.Type)
+	p.integer("gen", int64(r.Gen))
+	p.unsigned("rev", r.Rev)
+	p.unsigned("seq", r.Seq)
+	p.text("status", string(r.Status))
+	p.optional("origin", string(r.Origin))
+	p.key("key", r.Key)
+	p.optional("physical", r.Physical)
+	p.optional("claim", r.Claim)
 }
 
 func (p *printer) step(s *Step) {
@@ -185,145 +174,10 @@ func (p *printer) attempt(a Attempt) {
 	p.end()
 }
 
-// name begins a member, and opens the object if this is its first.
-func (p *printer) name(name string) {
-	switch n := len(p.b); {
-	case n == 0 || p.b[n-1] == ':' || p.b[n-1] == '[' || p.b[n-1] == ',':
-		p.b = append(p.b, '{')
-	case p.b[n-1] != '{':
-		p.b = append(p.b, ',')
-	}
-	p.b = append(append(append(p.b, '"'), name...), '"', ':')
-}
-
-func (p *printer) end() { p.b = append(p.b, '}') }
-
-func (p *printer) text(name, text string) {
-	p.name(name)
-	p.str(text)
-}
-
-func (p *printer) optional(name, text string) {
-	if text != "" {
-		p.text(name, text)
-	}
-}
-
-func (p *printer) integer(name string, n int64) {
-	p.name(name)
-	p.b = strconv.AppendInt(p.b, n, 10)
-}
-
-func (p *printer) unsigned(name string, n uint64) {
-	p.name(name)
-	p.b = strconv.AppendUint(p.b, n, 10)
-}
-
-func (p *printer) boolean(name string, is bool) {
-	p.name(name)
-	p.b = strconv.AppendBool(p.b, is)
-}
-
-func (p *printer) time(name string, t time.Time) {
-	p.name(name)
-	b, err := t.AppendText(append(p.b, '"'))
-	if err != nil {
-		p.raw(nil, fmt.Errorf("%s: %w", name, err))
-		return
-	}
-	p.b = append(b, '"')
-}
-
-func (p *printer) optionalTime(name string, t time.Time) {
-	if !t.IsZero() {
-		p.time(name, t)
-	}
-}
-
-func (p *printer) key(name string, k resource.Key) {
-	if len(k) == 0 {
-		return
-	}
-	p.name(name)
-	members := p.begin()
-	names := slices.AppendSeq(make([]string, 0, 4), maps.Keys(k))
-	slices.Sort(names)
-	for _, name := range names {
-		members(name)
-		p.str(k[name])
-	}
+func (p *printer) inFlight(f *InFlight) {
+	p.text("call", f.Call)
+	p.text("execution", f.Execution)
+	p.time("sentAt", f.SentAt)
+	p.integer("deadline", int64(f.Deadline))
 	p.end()
-}
-
-// Size returns how many bytes values take in a record.
-func Size(m value.Map) (int, error) {
-	var p printer
-	p.object(m)
-	return len(p.b), p.err
-}
-
-func (p *printer) values(name string, m value.Map) {
-	p.name(name)
-	p.object(m)
-}
-
-func (p *printer) optionalValues(name string, m value.Map) {
-	if len(m) > 0 {
-		p.values(name, m)
-	}
-}
-
-func (p *printer) object(m value.Map) {
-	if m == nil {
-		p.b = append(p.b, "null"...)
-		return
-	}
-	members := p.begin()
-	for _, name := range m.Keys() {
-		members(name)
-		if v := m[name]; v.Kind() == value.String && !v.Sensitive() {
-			p.str(v.Reveal())
-		} else {
-			p.raw(v.MarshalJSON())
-		}
-	}
-	p.end()
-}
-
-// begin opens an object with arbitrary member names.
-func (p *printer) begin() (member func(name string)) {
-	p.b = append(p.b, '{')
-	first := len(p.b)
-	return func(name string) {
-		if len(p.b) > first {
-			p.b = append(p.b, ',')
-		}
-		p.str(name)
-		p.b = append(p.b, ':')
-	}
-}
-
-// each writes an array, calling one for each item.
-func each[V any](p *printer, all []V, one func(V)) {
-	if all == nil {
-		p.b = append(p.b, "null"...)
-		return
-	}
-	p.b = append(p.b, '[')
-	for i, v := range all {
-		if i > 0 {
-			p.b = append(p.b, ',')
-		}
-		one(v)
-	}
-	p.b = append(p.b, ']')
-}
-
-func (p *printer) str(s string) { p.b = value.AppendText(p.b, s) }
-
-func (p *printer) raw(b []byte, err error) {
-	p.b = append(p.b, b...)
-	if p.err == nil {
-		p.err = err
-	}
 }

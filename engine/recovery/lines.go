@@ -63,19 +63,7 @@ func (q *inquiry) tagLines(o *object, tags Line) []Line {
 	case o.Owner == nil:
 		return []Line{tags.with(Missing, words.SignTagsUnread)}
 	}
-	var out []Line
-	switch nonce := o.Owner[resource.TagNonce]; {
-	case nonce == "":
-		out = append(out, tags.with(Missing, words.SignNoTag))
-	case o.nonce:
-		out = append(out, tags.with(For, words.SignSameTag, shortNonce(nonce)))
-	case o.former:
-		out = append(out, tags.with(For, words.SignEarlierTag, shortNonce(nonce)))
-	case slices.ContainsFunc(q.Tombstones, func(t record.Tombstone) bool { return slices.Contains(t.Nonces, nonce) }):
-		out = append(out, tags.with(Neutral, words.SignLetGoTag, shortNonce(nonce)))
-	default:
-		out = append(out, tags.with(Against, words.SignOtherTag, shortNonce(nonce)))
-	}
+	out := []Line{q.nonceLine(o, tags)}
 	switch store := o.Owner[resource.TagStore]; {
 	case store != "" && store != q.StoreID && slices.Contains(q.Ancestors, store):
 		out = append(out, tags.with(Neutral, words.SignParentStore, store))
@@ -97,6 +85,21 @@ func (q *inquiry) tagLines(o *object, tags Line) []Line {
 		out = append(out, tags.with(Against, words.SignExtraTags, strings.Join(own, ", ")))
 	}
 	return out
+}
+
+func (q *inquiry) nonceLine(o *object, l Line) Line {
+	nonce := o.Owner[resource.TagNonce]
+	switch {
+	case nonce == "":
+		return l.with(Missing, words.SignNoTag)
+	case o.nonce:
+		return l.with(For, words.SignSameTag, shortNonce(nonce))
+	case o.former:
+		return l.with(For, words.SignEarlierTag, shortNonce(nonce))
+	case slices.ContainsFunc(q.Tombstones, func(t record.Tombstone) bool { return slices.Contains(t.Nonces, nonce) }):
+		return l.with(Neutral, words.SignLetGoTag, shortNonce(nonce))
+	}
+	return l.with(Against, words.SignOtherTag, shortNonce(nonce))
 }
 
 // unsentTags lists the tags that the create did not send. They may identify the real owner.
