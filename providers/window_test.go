@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/providers"
 	"reclaim/providers/providertest"
 )
@@ -78,13 +79,13 @@ func TestARaisedWindowIsWaitedFor(t *testing.T) {
 		return recovery.Judge(recovery.Evidence{Schema: s, Looked: true, Now: now, Looks: []record.Look{{Call: "GetRole", At: now, Result: "absent"}},
 			Record: record.Record{ID: "Role", Type: s.Type, Gen: 1, Status: record.Creating, Intent: &record.Intent{Nonce: "n", At: sent,
 				Key: resource.Key{"RoleName": "orders"}, Params: value.Map{"RoleName": value.Of("orders")},
-				Preflight: record.Preflight{At: sent, Absent: true}, Attempts: []record.Attempt{{N: 1, SentAt: sent, Outcome: record.Going}}}}})
+				Preflight: record.Preflight{At: sent, Absent: true}, Attempts: []record.Attempt{{N: 1, SentAt: sent, Outcome: record.Sent}}}}})
 	}
-	if f := judge(0); f.Verdict != recovery.VerdictNotCreated || !f.Until.IsZero() {
+	if f := judge(0); f.Verdict != verdict.NotCreated || !f.Until.IsZero() {
 		t.Errorf("in the type's own window: %s until %v, want not created", f.Verdict, f.Until)
 	}
 	f := judge(5 * time.Minute)
-	if want := sent.Add(crash.Scale(5 * time.Minute)); f.Verdict != recovery.VerdictNotVisible || !f.Until.Equal(want) {
+	if want := sent.Add(crash.Scale(5 * time.Minute)); f.Verdict != verdict.NotVisible || !f.Until.Equal(want) {
 		t.Errorf("in a raised one: %s until %v, want not visible yet until %v", f.Verdict, f.Until, want)
 	}
 }

@@ -40,7 +40,7 @@ func TestCheckFindsEachKindOfDamage(t *testing.T) {
 		"record: changed key":         {moveTo("records", second, "x"+second), record.FlawUnusable, "checksum"},
 		"record: no one-time tag":     {creating(&record.Intent{}), record.FlawNonce, second},
 		"record: no request":          {creating(nil), record.FlawNonce, second},
-		"record: no key":              {editRecord(func(r *record.Record) { r.Status, r.Key = record.Made, nil }), record.FlawKeyless, second},
+		"record: no key":              {editRecord(func(r *record.Record) { r.Status, r.Key = record.Created, nil }), record.FlawKeyless, second},
 		"record: missing dependency":  {dependOn("Role", 2), record.FlawDependency, "Role"},
 		"record: unknown type":        {editRecord(func(r *record.Record) { r.Type = "AWS::Not::Yet" }), record.FlawType, "AWS::Not::Yet"},
 		"record: missing step":        {editRecord(func(r *record.Record) { r.Seq = 4000 }), record.FlawJournal, "4000"},

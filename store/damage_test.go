@@ -124,7 +124,7 @@ func TestOneBadRecordIsToldAndDoesNotHideTheOthers(t *testing.T) { // S1
 			if err != nil || len(found) != 1 || !strings.Contains(found[0].Where, "Bad") || found[0].Remedy == "" {
 				t.Errorf("check says %+v, %v", found, err)
 			}
-			bad := record.Record{Stack: stack, ID: "Bad", Type: "T", Gen: 1, Status: record.Made}
+			bad := record.Record{Stack: stack, ID: "Bad", Type: "T", Gen: 1, Status: record.Created}
 			err = s.Write(ctx, f, func(t record.Tx) error { return t.PutRecord(&bad, record.Step{Name: "s"}) })
 			if strings.Contains(c.key, "/") && !errors.Is(err, record.ErrDamaged) {
 				t.Errorf("it was written over: %v", err)

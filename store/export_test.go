@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
@@ -42,7 +43,7 @@ func storeWithHistory(t *testing.T) *store.Store {
 				Nonces: []string{"n"}, Why: "abandoned"}, record.Step{Name: "drop"})
 		}),
 		s.AddEvidence(ctx, record.Evidence{Stack: other, ID: "Role", Gen: 2, Nonce: "5f0e"}),
-		s.SaveDecision(ctx, record.Decision{Stack: other, ID: "Role", Gen: 2, Choice: record.Reclaim, Who: "ops", At: time.Now().UTC()}),
+		s.SaveDecision(ctx, record.Decision{Stack: other, ID: "Role", Gen: 2, Choice: action.Reclaim, Who: "ops", At: time.Now().UTC()}),
 		s.SavePlan(ctx, stack, "p", []byte("plan")),
 		s.Release(ctx, f, record.Execution{ID: "x1", Stack: stack, Verb: "deploy", Result: "3 done"}))
 	return s

@@ -79,7 +79,7 @@ func fileRecord(s record.StackID, i int) record.Record {
 		Pending: params, DeletionPolicy: record.PolicyDelete, UpdateReplacePolicy: record.PolicyDelete,
 		Intent: &record.Intent{Nonce: "0011223344556677", Execution: "x1", At: time.Now(), Name: path,
 			Params: params, Preflight: record.Preflight{Absent: true, Source: "lstat", At: time.Now()},
-			Attempts: []record.Attempt{{N: 1, Execution: "x1", SentAt: time.Now(), Outcome: record.Going}}},
+			Attempts: []record.Attempt{{N: 1, Execution: "x1", SentAt: time.Now(), Outcome: record.Sent}}},
 		UpdatedAt: time.Now()}
 }
 

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"reclaim/engine/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/store"
@@ -72,7 +73,7 @@ func TestAReleasedPlanIsRead(t *testing.T) {
 	t.Parallel()
 	p, err := plan.Decode(readReleased(t, "plan.json"))
 	must(t, err)
-	if it := p.Item("CheckoutRole", 0); it == nil || it.Action != plan.Reclaim || it.Finding == nil || it.Finding.Verdict != "ours" {
+	if it := p.Item("CheckoutRole", 0); it == nil || it.Action != action.Reclaim || it.Finding == nil || it.Finding.Verdict != "ours" {
 		t.Errorf("%+v", it)
 	}
 }

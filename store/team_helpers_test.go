@@ -112,7 +112,7 @@ func lock(t *testing.T, s *store.Store, name string) locked {
 }
 
 func (l locked) put(id string) error {
-	r := record.Record{Stack: l.Stack, ID: id, Gen: 1, Type: "T", Status: record.Made, Key: resource.Key{"Name": id}, Claim: id}
+	r := record.Record{Stack: l.Stack, ID: id, Gen: 1, Type: "T", Status: record.Created, Key: resource.Key{"Name": id}, Claim: id}
 	return l.Write(ctx, l.Fence, func(tx record.Tx) error { return tx.PutRecord(&r, record.Step{Name: "put"}) })
 }
 

@@ -2,6 +2,7 @@
 package action
 
 // Kind is one action. Stores, plans and events keep these values, so they never change.
+// A run without a plan, such as a rebuild, reports its verb as the action of its items.
 type Kind string
 
 // Actions that a plan chooses. A recovery can offer Replace to Wait too.

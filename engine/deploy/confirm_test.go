@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/plan"
+	"reclaim/engine/action"
 	"reclaim/engine/resource"
 )
 
@@ -110,7 +110,7 @@ func TestADeployRightAfterADestroyWaitsForReadsToCatchUp(t *testing.T) {
 	h.read = func(*resource.Observation, error) (*resource.Observation, error) { return stale, nil }
 	w.clock.wake = func() { h.read = nil }
 	wantDone(t, w.destroy())
-	if it := w.plan(w.graph(stack(logs))).Items[0]; it.Action != plan.Create {
+	if it := w.plan(w.graph(stack(logs))).Items[0]; it.Action != action.Create {
 		t.Fatalf("the plan says %s", it.Action)
 	}
 	w.clock.skew += time.Second // so that the new one has another creation time

@@ -61,7 +61,7 @@ func (t *task) applyVerdict(ctx context.Context, s *plan.Subject, it *plan.Item)
 func (t *task) applyDecision(ctx context.Context, s *plan.Subject, it *plan.Item, d *record.Decision) ending {
 	f := s.Finding
 	//seed:decision-facts
-	if d.Rev != f.Rev || d.Facts != f.Facts || d.Verdict != string(f.Verdict) {
+	if d.Rev != f.Rev || d.Facts != f.Facts || d.Verdict != f.Verdict {
 		return ends(event.Stale, words.RunDecisionVoid.With(words.Choice(string(d.Choice)), listChanges(changesSince(d, f)), f.Summary))
 	}
 	if _, ok := f.Option(d.Choice, d.Physical); !ok {
@@ -124,8 +124,8 @@ func listChanges(moved []string) string {
 // changesSince lists what changed since a decision (S17).
 func changesSince(d *record.Decision, f *recovery.Finding) []string {
 	var out []string
-	if d.Verdict != string(f.Verdict) {
-		out = append(out, words.RunFindingMoved.With(words.Verdict(d.Verdict), words.Verdict(string(f.Verdict))).String())
+	if d.Verdict != f.Verdict {
+		out = append(out, words.RunFindingMoved.With(words.Verdict(string(d.Verdict)), words.Verdict(string(f.Verdict))).String())
 	}
 	if d.Rev != f.Rev {
 		out = append(out, words.RunRevisionMoved.With(d.Rev, f.Rev).String())
@@ -150,7 +150,7 @@ func changesSince(d *record.Decision, f *recovery.Finding) []string {
 func (t *task) keepUnchosen(ctx context.Context) ending {
 	d := t.decision
 	if d == nil || d.Choice != action.Reclaim || d.Physical == "" ||
-		d.Verdict != string(verdict.Ambiguous) && d.Verdict != string(verdict.OtherAttempt) || !t.provider.Schema().Taggable() {
+		d.Verdict != verdict.Ambiguous && d.Verdict != verdict.OtherAttempt || !t.provider.Schema().Taggable() {
 		return proceed
 	}
 	if end := t.mayContinue(ctx, 0); end.ended() {

@@ -52,5 +52,5 @@ func (t *task) emitVerdict(f *recovery.Finding, c action.Kind, by string) {
 	if c != "" {
 		t.choice = c
 	}
-	t.out.emit(event.Judged{ID: f.ID, Gen: f.Gen, Row: f.Row, Verdict: string(f.Verdict), Choice: c, By: by})
+	t.out.emit(event.Judged{ID: f.ID, Gen: f.Gen, Row: f.Row, Verdict: f.Verdict, Choice: c, By: by})
 }

@@ -19,7 +19,7 @@ func TestDriftTellsFilledInFromSetOutside(t *testing.T) {
 		for _, f := range plan.Outside(d.Items[0].Fields) {
 			got += string(f.Path)
 		}
-		if got != paths || d.Items[0].State.Drifted() != (paths != "") {
+		if got != paths || d.Items[0].Drifted() != (paths != "") {
 			t.Errorf("%s: %q set outside, want %q", d.Items[0].State, got, paths)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/event"
 	"reclaim/engine/record"
 	"reclaim/engine/words"
@@ -27,7 +28,7 @@ type ForgetRequest struct {
 
 // Forget runs a ForgetRequest under the lock. It returns an error only if the run did not start.
 func Forget(ctx context.Context, env Env, r ForgetRequest) (Outcome, error) {
-	item := event.Item{ID: r.ID, Gen: r.Gen, Action: "forget"}
+	item := event.Item{ID: r.ID, Gen: r.Gen, Action: action.Forget}
 	return runStoreChange(ctx, env, r.Stack, "forget", item, func(ctx context.Context, s *shared) (ending, event.Item) {
 		err := s.env.Store.Write(ctx, s.journal.fence, func(tx record.Tx) (err error) {
 			item, err = r.forget(tx, s.step)
@@ -42,7 +43,7 @@ func Forget(ctx context.Context, env Env, r ForgetRequest) (Outcome, error) {
 
 // forget drops what the request names, unless it has changed since.
 func (r *ForgetRequest) forget(tx record.Tx, step func(name, detail string) record.Step) (event.Item, error) {
-	item := event.Item{ID: r.ID, Gen: r.Gen, Action: "forget"}
+	item := event.Item{ID: r.ID, Gen: r.Gen, Action: action.Forget}
 	stepFor := func(what string) record.Step {
 		s := step(record.StepForget(r.ID, r.Gen), words.RunForgottenBy.With(what, r.Who, r.Why).String())
 		s.ID, s.Gen = r.ID, r.Gen

@@ -35,7 +35,7 @@ func NoChanges(p *plan.Plan) Outcome {
 	}
 	for i := range p.Items {
 		it := &p.Items[i]
-		r := ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: string(it.Action), Result: event.Unchanged, Physical: it.Physical}
+		r := ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Result: event.Unchanged, Physical: it.Physical}
 		if it.Action == action.Blocked {
 			r.Result, r.Reason = event.Blocked, BlockedReason(it)
 			o.Exits = append(o.Exits, BlockedExit(it))

@@ -74,7 +74,7 @@ func (s *shared) recordImport(ctx context.Context, im *plan.Import) error {
 func (s *shared) tagImport(ctx context.Context, records []record.Record) []ItemResult {
 	began := event.Began{Stack: s.stack, Verb: record.VerbImport, Owner: s.hold.Owner, Epoch: s.hold.Epoch}
 	for _, r := range records {
-		began.Items = append(began.Items, event.Item{ID: r.ID, Gen: r.Gen, Type: r.Type, Action: string(action.Adopt), Physical: r.Physical})
+		began.Items = append(began.Items, event.Item{ID: r.ID, Gen: r.Gen, Type: r.Type, Action: action.Adopt, Physical: r.Physical})
 	}
 	s.out.emit(began)
 	items := make([]ItemResult, len(records))

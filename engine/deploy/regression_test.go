@@ -191,7 +191,7 @@ func TestAWaitIsReportedAsItsFinalAction(t *testing.T) {
 		t.Fatalf("planned %s (%s)", it.Action, it.Detail)
 	}
 	o := w.run(approved(p, g))
-	if len(o.Items) != 1 || o.Items[0].Action != string(action.Create) || o.Items[0].Result != event.Done {
+	if len(o.Items) != 1 || o.Items[0].Action != action.Create || o.Items[0].Result != event.Done {
 		t.Errorf("%s, want one create that is done", problems(o))
 	}
 }

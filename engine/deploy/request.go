@@ -6,6 +6,7 @@ package deploy
 import (
 	"context"
 
+	"reclaim/engine/action"
 	"reclaim/engine/command"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
@@ -87,7 +88,7 @@ type ItemResult struct {
 	ID       string       `json:"id"`
 	Gen      int          `json:"gen"`
 	Type     string       `json:"type"`
-	Action   string       `json:"action"`
+	Action   action.Kind  `json:"action"`
 	Result   event.Result `json:"result"`
 	Physical string       `json:"physical,omitempty"`
 	Reason   string       `json:"reason,omitempty"`

@@ -115,7 +115,7 @@ func (d *deployment) emitBegan() {
 	for i := range d.req.Plan.Items {
 		it := &d.req.Plan.Items[i]
 		if it.Action != action.Noop {
-			b.Items = append(b.Items, event.Item{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: string(it.Action), Physical: it.Physical})
+			b.Items = append(b.Items, event.Item{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Physical: it.Physical})
 		}
 	}
 	d.out.emit(b)
@@ -150,7 +150,7 @@ func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func())
 
 // publishUnchanged publishes an unchanged resource's outputs. It reads the object only for secret ones, which are not stored.
 func (d *deployment) publishUnchanged(ctx context.Context, it *plan.Item) {
-	d.addResult(it, ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: string(it.Action), Result: event.Unchanged, Physical: it.Physical})
+	d.addResult(it, ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Result: event.Unchanged, Physical: it.Physical})
 	t, err := d.newTask(it)
 	rec := d.journal.current(it.ID)
 	if err != nil || rec == nil || t.wanted == nil {

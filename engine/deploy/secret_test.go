@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/plan"
+	"reclaim/engine/action"
 	"reclaim/providers/awssim"
 )
 
@@ -45,7 +45,7 @@ func TestASecretGoesToTheServiceAndNowhereElse(t *testing.T) {
 		t.Errorf("the secret was read %d times, once for the create", read)
 	}
 	p := w.plan(w.graph(strings.Replace(secretive, "with ", "also ", 1)))
-	if it := p.Item("Api", 0); it.Action != plan.Update {
+	if it := p.Item("Api", 0); it.Action != action.Update {
 		t.Errorf("another text is planned as %s", it.Action)
 	}
 	wantDone(t, w.deploy(strings.Replace(secretive, "with ", "also ", 1)))

@@ -190,13 +190,13 @@ func (t *task) end(e ending) ItemResult {
 	if e.result == event.Skipped && t.acted && t.halt.stopped() != nil {
 		e = failed(words.RunCutShort.With(e.reason))
 	}
-	r := ItemResult{ID: t.planned.ID, Gen: t.planned.Gen, Type: t.planned.Type, Action: string(t.planned.Action),
+	r := ItemResult{ID: t.planned.ID, Gen: t.planned.Gen, Type: t.planned.Type, Action: t.planned.Action,
 		Result: e.result, Physical: t.planned.Physical, Reason: e.reason}
 	switch {
 	case t.recovers:
-		r.Action = cmp.Or(string(t.choice), recoverVerb)
+		r.Action = cmp.Or(t.choice, recoverVerb)
 	case t.planned.Action == action.Wait:
-		r.Action = string(cmp.Or(t.afterWait, action.Wait))
+		r.Action = cmp.Or(t.afterWait, action.Wait)
 	}
 	if rec := t.record(); rec != nil && rec.Physical != "" {
 		r.Physical, r.Gen = rec.Physical, rec.Gen

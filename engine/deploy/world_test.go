@@ -300,7 +300,7 @@ func (w *world) findings() map[string]recovery.Finding {
 }
 
 func decide(f recovery.Finding, c action.Kind, physical string) record.Decision {
-	return record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, Facts: f.Facts, Verdict: string(f.Verdict), Choice: c, Physical: physical, Entered: f.Entered, Who: "ops"}
+	return record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, Facts: f.Facts, Verdict: f.Verdict, Choice: c, Physical: physical, Entered: f.Entered, Who: "ops"}
 }
 
 func (w *world) records() map[string]record.Record {

@@ -9,6 +9,7 @@ import (
 
 	"reclaim/engine/action"
 	"reclaim/engine/record"
+	"reclaim/engine/verdict"
 )
 
 // Event is one of the types of this file; the set is closed.
@@ -44,11 +45,11 @@ type Began struct {
 
 // Item is one line of the run's list.
 type Item struct {
-	ID       string `json:"id"`
-	Gen      int    `json:"gen"`
-	Type     string `json:"type"`
-	Action   string `json:"action"`
-	Physical string `json:"physical,omitempty"`
+	ID       string      `json:"id"`
+	Gen      int         `json:"gen"`
+	Type     string      `json:"type"`
+	Action   action.Kind `json:"action"`
+	Physical string      `json:"physical,omitempty"`
 }
 
 // Phase says what the run is doing with a resource.
@@ -88,22 +89,22 @@ const (
 
 // Settled is the end of one item.
 type Settled struct {
-	ID       string `json:"id"`
-	Gen      int    `json:"gen"`
-	Action   string `json:"action"`
-	Result   Result `json:"result"`
-	Physical string `json:"physical,omitempty"`
-	Reason   string `json:"reason,omitempty"` // for a person: what happened and what to do next
+	ID       string      `json:"id"`
+	Gen      int         `json:"gen"`
+	Action   action.Kind `json:"action"`
+	Result   Result      `json:"result"`
+	Physical string      `json:"physical,omitempty"`
+	Reason   string      `json:"reason,omitempty"` // for a person: what happened and what to do next
 }
 
 // Judged is a verdict reached during a run.
 type Judged struct {
-	ID      string      `json:"id"`
-	Gen     int         `json:"gen"`
-	Row     string      `json:"row"`
-	Verdict string      `json:"verdict"`
-	Choice  action.Kind `json:"choice,omitempty"` // the run's response
-	By      string      `json:"by,omitempty"`     // "beyond doubt", "decided by ops"; "" where nothing is decided yet
+	ID      string       `json:"id"`
+	Gen     int          `json:"gen"`
+	Row     string       `json:"row"`
+	Verdict verdict.Kind `json:"verdict"`
+	Choice  action.Kind  `json:"choice,omitempty"` // the run's response
+	By      string       `json:"by,omitempty"`     // "beyond doubt", "decided by ops"; "" where nothing is decided yet
 }
 
 // Warning is something the user should read.

@@ -64,7 +64,7 @@ func appendData(b []byte, e Event) ([]byte, error) {
 	case Settled:
 		text(`{"id":`, e.ID)
 		integer(`,"gen":`, int64(e.Gen))
-		text(`,"action":`, e.Action)
+		text(`,"action":`, string(e.Action))
 		text(`,"result":`, string(e.Result))
 		optional(`,"physical":`, e.Physical)
 		optional(`,"reason":`, e.Reason)

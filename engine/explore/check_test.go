@@ -63,7 +63,7 @@ func (x *run) trackedAs(s *plan.State, o *object) string {
 // checkRecords checks that finished records match the cloud, unless a stranger changed it.
 func (x *run) checkRecords(s *plan.State) {
 	for _, r := range s.Records {
-		if r.Status != record.Made || r.InFlight != nil {
+		if r.Status != record.Created || r.InFlight != nil {
 			continue
 		}
 		o := x.cloud.at(r.Type, r.Key)
@@ -100,7 +100,7 @@ func (x *run) end() {
 	has := map[*object]string{} // the resource of each object
 	for _, r := range x.text {
 		rec := s.Index().Current(r.id)
-		if rec == nil || rec.Type != r.typ || rec.Status != record.Made {
+		if rec == nil || rec.Type != r.typ || rec.Status != record.Created {
 			x.broken("no finished record stands for %s", r.id)
 			continue
 		}

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
@@ -17,6 +18,7 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 )
 
 // makePlan returns the process's plan, or nil if planning failed.
@@ -123,9 +125,9 @@ func (x *run) runRecovery(p *process) {
 	}
 	for _, f := range found {
 		if o, ok := x.decide(p, &f); ok {
-			r.Decide = append(r.Decide, record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, Facts: f.Facts, Verdict: string(f.Verdict),
+			r.Decide = append(r.Decide, record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, Facts: f.Facts, Verdict: f.Verdict,
 				Choice: o.Choice, Physical: o.Physical, Who: "ops", At: x.clock.now, Looks: f.Looks})
-			p.decided = append(p.decided, decided{id: f.ID, typ: f.Type, gen: f.Gen, deletes: o.Choice == record.DeleteIt})
+			p.decided = append(p.decided, decided{id: f.ID, typ: f.Type, gen: f.Gen, deletes: o.Choice == action.Delete})
 			d := &p.decided[len(p.decided)-1]
 			for _, r := range x.state().Records {
 				if r.ID == f.ID && r.Gen == f.Gen {
@@ -156,13 +158,13 @@ func (x *run) runRecovery(p *process) {
 // decide returns the user's decision: the sensible option, unless the schedule picks another.
 func (x *run) decide(p *process, f *recovery.Finding) (recovery.Option, bool) {
 	options := slices.DeleteFunc(slices.Clone(f.Offered), func(o recovery.Option) bool {
-		return slices.Contains([]record.Choice{record.LookAgain, record.EnterID, record.Later, record.Adopt, record.Replace, record.Wait}, o.Choice)
+		return slices.Contains([]action.Kind{action.Recheck, action.EnterID, action.Later, action.Adopt, action.Replace, action.Wait}, o.Choice)
 	})
 	x.note("%s: %s %d: row %s, %s", p.name, f.ID, f.Gen, f.Row, f.Verdict)
 	if o := x.liveObject(f.ID); o != nil && o.typ == f.Type && o.last().shown.After(x.clock.now) && slices.Contains([]string{"11", "12", "14"}, f.Row) {
 		x.broken("S12: %s is judged absent inside its window (row %s), and it is there", f.ID, f.Row)
 	}
-	if o := x.liveObject(f.ID); o != nil && o.typ == f.Type && o.tagsHidden(x.clock.now) && (f.Verdict == recovery.VerdictForeign || f.Verdict == recovery.VerdictUnproven) {
+	if o := x.liveObject(f.ID); o != nil && o.typ == f.Type && o.tagsHidden(x.clock.now) && (f.Verdict == verdict.Foreign || f.Verdict == verdict.Unproven) {
 		x.broken("row 7w: %s is judged %s while its tags are not visible yet", f.ID, f.Verdict)
 	}
 	x.checkAutomatic(p, f)
@@ -172,8 +174,8 @@ func (x *run) decide(p *process, f *recovery.Finding) (recovery.Option, bool) {
 		}
 		return recovery.Option{}, false
 	}
-	rank := func(c record.Choice) int {
-		return slices.Index([]record.Choice{record.Abandon, record.DeleteIt, record.Retry, record.GoOn, record.Reclaim}, c)
+	rank := func(c action.Kind) int {
+		return slices.Index([]action.Kind{action.Abandon, action.Delete, action.Retry, action.Continue, action.Reclaim}, c)
 	}
 	slices.SortStableFunc(options, func(a, b recovery.Option) int { return rank(b.Choice) - rank(a.Choice) })
 	var others []string
@@ -194,7 +196,7 @@ func (x *run) decide(p *process, f *recovery.Finding) (recovery.Option, bool) {
 	case i >= 0:
 		o = options[(i+1)%len(options)]
 	case x.unwanted[f.ID]:
-		o = options[slices.IndexFunc(options, func(o recovery.Option) bool { return o.Choice == record.Abandon })]
+		o = options[slices.IndexFunc(options, func(o recovery.Option) bool { return o.Choice == action.Abandon })]
 	case f.Auto:
 		return o, false
 	}
@@ -203,14 +205,14 @@ func (x *run) decide(p *process, f *recovery.Finding) (recovery.Option, bool) {
 		if c.Observation == nil {
 			continue
 		}
-		if taken := x.cloud.at(f.Type, c.Observation.Key); taken != nil && taken.stranger && o.Choice != record.Abandon && cmp.Or(o.Physical, c.Physical) == c.Physical {
+		if taken := x.cloud.at(f.Type, c.Observation.Key); taken != nil && taken.stranger && o.Choice != action.Abandon && cmp.Or(o.Physical, c.Physical) == c.Physical {
 			taken.adopted = true // the user saw its tags and took it
 		}
 	}
 	switch {
-	case o.Choice == record.Retry && !f.Auto:
+	case o.Choice == action.Retry && !f.Auto:
 		x.risked[f.ID] = true
-	case o.Choice == record.Abandon:
+	case o.Choice == action.Abandon:
 		x.gaveUp[f.ID] = true
 	}
 	return o, true
@@ -268,26 +270,26 @@ func (x *run) tidy() {
 // unblock resolves blocked items as an informed user would: by adopting or deleting the object.
 func (x *run) unblock(made *plan.Plan) {
 	for _, it := range made.Items {
-		if it.Action == plan.Delete {
+		if it.Action == action.Delete {
 			x.deleteStrays(x.cloud.at(it.Type, it.Key))
 		}
-		drifted := it.Action == plan.Replace && it.Type == typeGroup // its delete is refused while it differs from its record (S20)
+		drifted := it.Action == action.Replace && it.Type == typeGroup // its delete is refused while it differs from its record (S20)
 		if o := x.liveObject(it.ID); drifted && o != nil && o.last().stranger {
 			x.cloud.remove(o, false)
 		}
-		if it.Action != plan.Blocked {
+		if it.Action != action.Blocked {
 			continue
 		}
 		o := x.liveObject(it.ID)
 		switch {
-		case it.Reason == plan.DependencyBlocked:
+		case it.Reason == verdict.DependencyBlocked:
 			continue
 		case it.Removal:
 			o = x.cloud.at(it.Type, it.Key)
 		}
 		if o == nil {
 			delete(x.adopt, it.ID)
-			x.unwanted[it.ID] = it.Reason == plan.Uncertain // nothing exists, so the user lets it go
+			x.unwanted[it.ID] = it.Reason == verdict.Uncertain // nothing exists, so the user lets it go
 			continue
 		}
 		if physical := schemas[o.typ].Physical(o.key()); !it.Removal && x.adopt[it.ID] != physical {

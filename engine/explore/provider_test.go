@@ -76,7 +76,7 @@ func (b provider) Read(ctx context.Context, key resource.Key) (*resource.Observa
 		for _, o := range x.cloud.objects {
 			if v := o.seen(x.clock.now); v != nil && o.typ == b.schema.Type && o.key().Equal(key) {
 				obs := x.cloud.observe(o, v)
-				if obs.Failed && resource.Brief(ctx) && b.p.lastCall != "delete" {
+				if obs.Failed && resource.NeedOf(ctx).Brief && b.p.lastCall != "delete" {
 					if b.p.sawFailed++; b.p.sawFailed > 1 {
 						x.broken("S41: the run waits for %s, which has failed", o.id)
 					}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -277,7 +278,7 @@ func (x *run) finished(verb string) bool {
 		}
 		idle = !x.unfinished()
 		for _, it := range made.Items {
-			if it.Action != plan.Noop {
+			if it.Action != action.Noop {
 				idle = false
 				x.note("left: %s %d %s (%s) %s", it.ID, it.Gen, it.Action, it.Reason, it.Detail)
 			}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
@@ -227,7 +228,7 @@ func (x *run) checkWrite(p *process, o *object, call string) {
 
 // completes reports whether the plan waits for an unfinished create.
 func (p *process) completes(id string) bool {
-	return slices.ContainsFunc(p.plan.Items, func(it plan.Item) bool { return it.ID == id && it.Action == plan.Wait && it.Status != record.Made })
+	return slices.ContainsFunc(p.plan.Items, func(it plan.Item) bool { return it.ID == id && it.Action == action.Wait && it.Status != record.Created })
 }
 
 // shows reports whether the plan of the process shows what a call writes.

@@ -5,25 +5,26 @@ import (
 
 	"reclaim/engine/action"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 )
 
 // Decision is the user's answer for one uncertain record. It is valid only for this revision and these facts (S17).
 type Decision struct {
-	Stack     StackID     `json:"stack"`
-	ID        string      `json:"id"`
-	Gen       int         `json:"gen"`
-	Rev       uint64      `json:"rev"`
-	Facts     string      `json:"facts"` // hash of Finding.Facts
-	Verdict   string      `json:"verdict"`
-	Choice    action.Kind `json:"choice"`
-	Physical  string      `json:"physical,omitempty"` // which candidate
-	Entered   string      `json:"entered,omitempty"`  // an ID that the user typed
-	Note      string      `json:"note,omitempty"`
-	Who       string      `json:"who"`
-	At        time.Time   `json:"at"`
-	Looks     []Look      `json:"looks"`
-	Execution string      `json:"execution,omitempty"` // that carried it out
-	Outcome   string      `json:"outcome,omitempty"`
+	Stack     StackID      `json:"stack"`
+	ID        string       `json:"id"`
+	Gen       int          `json:"gen"`
+	Rev       uint64       `json:"rev"`
+	Facts     string       `json:"facts"` // hash of Finding.Facts
+	Verdict   verdict.Kind `json:"verdict"`
+	Choice    action.Kind  `json:"choice"`
+	Physical  string       `json:"physical,omitempty"` // which candidate
+	Entered   string       `json:"entered,omitempty"`  // an ID that the user typed
+	Note      string       `json:"note,omitempty"`
+	Who       string       `json:"who"`
+	At        time.Time    `json:"at"`
+	Looks     []Look       `json:"looks"`
+	Execution string       `json:"execution,omitempty"` // that carried it out
+	Outcome   string       `json:"outcome,omitempty"`
 }
 
 // Look is one read of the cloud and its result.

@@ -10,8 +10,8 @@ func TestWhoMadeAnObject(t *testing.T) {
 		want     string
 	}{
 		"what was acknowledged is its sender's":               {[]Attempt{by("e-1", Unsure), by("e-2", Confirmed)}, "e-2"},
-		"one unanswered attempt is its sender's":              {[]Attempt{by("e-2", Going)}, "e-2"},
-		"several of one execution are too":                    {[]Attempt{by("e-2", Unsure), by("e-2", Going)}, "e-2"},
+		"one unanswered attempt is its sender's":              {[]Attempt{by("e-2", Sent)}, "e-2"},
+		"several of one execution are too":                    {[]Attempt{by("e-2", Unsure), by("e-2", Sent)}, "e-2"},
 		"a refused one made nothing":                          {[]Attempt{by("e-1", Refused), by("e-2", Unsure)}, "e-2"},
 		"nor one that was answered exists":                    {[]Attempt{by("e-1", Exists), by("e-2", Unsure)}, "e-2"},
 		"of two that may have been executed nobody can tell":  {[]Attempt{by("e-1", Unsure), by("e-2", Unsure)}, ""},

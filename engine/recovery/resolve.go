@@ -47,6 +47,6 @@ func (o *Orphan) Decision(to action.Kind, seen *Sighting) (record.Decision, bool
 		return record.Decision{}, false
 	}
 	f := seen.Finding
-	return record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, Facts: f.Facts, Verdict: string(f.Verdict), Choice: opt.Choice,
+	return record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, Facts: f.Facts, Verdict: f.Verdict, Choice: opt.Choice,
 		Physical: opt.Physical, Entered: f.Entered, Looks: f.Looks}, true
 }

@@ -49,7 +49,7 @@ func TestADecisionAboutAnOrphanIsBoundToItsCheck(t *testing.T) {
 	seen := &Sighting{Finding: &Finding{ID: "Api", Gen: 2, Rev: 7, Facts: "f00", Verdict: verdict.Ours, Looks: []record.Look{{Call: "GetApis"}},
 		Offered: []Option{{Choice: action.Reclaim, Physical: "a1"}}}}
 	got, ok := o.Decision(action.Reclaim, seen)
-	want := record.Decision{ID: "Api", Gen: 2, Rev: 7, Facts: "f00", Verdict: string(verdict.Ours), Choice: action.Reclaim, Physical: "a1", Looks: []record.Look{{Call: "GetApis"}}}
+	want := record.Decision{ID: "Api", Gen: 2, Rev: 7, Facts: "f00", Verdict: verdict.Ours, Choice: action.Reclaim, Physical: "a1", Looks: []record.Look{{Call: "GetApis"}}}
 	if d := cmp.Diff(want, got); d != "" || !ok {
 		t.Errorf("%v %s", ok, d)
 	}

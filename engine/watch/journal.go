@@ -17,14 +17,14 @@ type journalWatch struct {
 	lock    record.Hold
 	next    uint64 // step to read
 	events  []event.Envelope
-	actions map[string]string // planned, by ID
+	actions map[string]action.Kind // planned, by ID
 	done    map[record.Ref]bool
 	locked  bool
 }
 
 // Journal derives events from the journal of the run that has a lock.
 func Journal(st record.Store, lock record.Hold) Source {
-	w := &journalWatch{lock: lock, actions: map[string]string{}, done: map[record.Ref]bool{}}
+	w := &journalWatch{lock: lock, actions: map[string]action.Kind{}, done: map[record.Ref]bool{}}
 	sent := 0
 	return Source{500 * time.Millisecond, func(ctx context.Context, emit func(event.Envelope)) (bool, error) {
 		err := st.Read(ctx, w.read)
@@ -63,8 +63,8 @@ func (w *journalWatch) begin(v record.View) {
 	if p, _ := plan.Load(v, w.lock.Plan); p != nil { // a recovery has no plan
 		for _, it := range p.Items {
 			if it.CanRun() {
-				began.Items = append(began.Items, event.Item{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: string(it.Action)})
-				w.actions[it.ID] = string(it.Action)
+				began.Items = append(began.Items, event.Item{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action})
+				w.actions[it.ID] = it.Action
 			}
 		}
 	}
@@ -78,7 +78,7 @@ func (w *journalWatch) step(v record.View, s record.Step) {
 	ref := record.Ref{ID: s.ID, Gen: s.Gen}
 	switch r, found, err := v.Record(s.Stack, s.ID, s.Gen); {
 	case err != nil, w.done[ref], found && r.Seq != s.Seq, r.Status == record.Retired:
-	case !found && w.actions[s.ID] != string(action.Delete): // an old version, or a create that was undone
+	case !found && w.actions[s.ID] != action.Delete: // an old version, or a create that was undone
 	case !found, r.Status == record.Created:
 		w.done[ref] = true
 		w.add(s.At, event.Settled{ID: s.ID, Gen: s.Gen, Action: w.actions[s.ID], Result: event.Done, Physical: r.Physical})

@@ -35,10 +35,10 @@ var (
 	}
 )
 
-// Verdict is what people call a recovery.Verdict.
+// Verdict is what people call a verdict.Kind.
 func Verdict(code string) string { return cmp.Or(verdicts[code], code) }
 
-// Choice is what people call a record.Choice.
+// Choice is what people call an action.Kind in a recovery.
 func Choice(code string) string { return cmp.Or(choices[code], code) }
 
 // WhyDropped is what people call a record.Tombstone's reason.

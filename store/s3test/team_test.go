@@ -136,7 +136,7 @@ func takeLock(s *store.Store, name string) (record.Fence, error) {
 
 // put writes a record that claims the resource of the same name.
 func put(s *store.Store, fence record.Fence, id string) error {
-	r := record.Record{Stack: fence.Stack, ID: id, Gen: 1, Type: "AWS::IAM::Role", Status: record.Made,
+	r := record.Record{Stack: fence.Stack, ID: id, Gen: 1, Type: "AWS::IAM::Role", Status: record.Created,
 		Key: resource.Key{"Name": id}, Claim: id}
 	return s.Write(ctx, fence, func(tx record.Tx) error { return tx.PutRecord(&r, record.Step{Name: "put"}) })
 }

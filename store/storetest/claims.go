@@ -30,7 +30,7 @@ var claims = map[string]func(*fixture){
 		fence := f.acquire(orders, "x1")
 		r := role(orders, "A", 1, "k")
 		f.must(f.put(fence, &r))
-		r.Status = record.Made
+		r.Status = record.Created
 		f.must(f.put(fence, &r))
 	},
 	"a tombstone has no key": func(f *fixture) {

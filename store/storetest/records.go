@@ -30,7 +30,7 @@ var records = map[string]func(*fixture){
 	},
 	"a record in any status with nothing filled in loads": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
-		all := []record.Status{record.Creating, record.Adopting, record.Acknowledged, record.Made, record.Updating,
+		all := []record.Status{record.Creating, record.Adopting, record.Acknowledged, record.Created, record.Updating,
 			record.Deleting, record.Retired}
 		for i, status := range all {
 			r := record.Record{Stack: orders, ID: "A", Type: "T", Gen: i + 1, Status: status}
@@ -65,11 +65,11 @@ var records = map[string]func(*fixture){
 		r := role(orders, "A", 1, "")
 		f.must(f.put(fence, &r))
 		seen, late := r, role(orders, "A", 1, "")
-		r.Status = record.Made
+		r.Status = record.Created
 		f.must(f.put(fence, &r))
 		f.refused(f.put(fence, &seen), record.ErrConflict)
 		f.refused(f.put(fence, &late), record.ErrConflict)
-		if got := f.records(orders); len(got) != 1 || got[0].Status != record.Made || got[0].Rev != 2 {
+		if got := f.records(orders); len(got) != 1 || got[0].Status != record.Created || got[0].Rev != 2 {
 			f.Errorf("got %+v", got)
 		}
 	},

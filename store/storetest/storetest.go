@@ -76,7 +76,7 @@ func role(s record.StackID, id string, gen int, claim string) record.Record {
 	return record.Record{Stack: s, ID: id, Type: "AWS::IAM::Role", Gen: gen, Status: record.Creating, Origin: record.ByCreate,
 		Key: resource.Key{"RoleName": id}, Physical: id, Claim: claim, UpdatedAt: now,
 		Intent: &record.Intent{Nonce: "n-" + id, At: now, Key: resource.Key{"RoleName": id},
-			Attempts: []record.Attempt{{N: 1, SentAt: now, Outcome: record.Going}}},
+			Attempts: []record.Attempt{{N: 1, SentAt: now, Outcome: record.Sent}}},
 		Pending: value.Map{"RoleName": value.Of(id), "MaxSessionDuration": value.Of(3600)}}
 }
 

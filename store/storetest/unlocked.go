@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
 )
 
@@ -66,11 +67,11 @@ var unlocked = map[string]func(*fixture){
 		})
 	},
 	"a decision is kept without a lock, and its outcome with one": func(f *fixture) { // S17
-		d := record.Decision{Stack: orders, ID: "A", Gen: 1, Rev: 3, Facts: "f", Verdict: "ours", Choice: record.Reclaim,
+		d := record.Decision{Stack: orders, ID: "A", Gen: 1, Rev: 3, Facts: "f", Verdict: "ours", Choice: action.Reclaim,
 			Who: "ann", At: now, Looks: []record.Look{{Call: "GetRole", At: now, Result: "found"}}}
 		f.must(f.s.SaveDecision(ctx, d))
 		later := d
-		later.At, later.Choice = now.Add(1), record.Abandon
+		later.At, later.Choice = now.Add(1), action.Abandon
 		f.must(f.s.SaveDecision(ctx, later))
 		d.Execution, d.Outcome = "x1", "reclaimed"
 		f.must(f.s.Write(ctx, f.acquire(orders, "x1"), func(t record.Tx) error { return t.PutDecision(d) }))

@@ -182,7 +182,7 @@ func remaining(p *plan.Plan, o *deploy.Outcome) *plan.Plan {
 func (a *App) forgetCommands(stack record.StackID, items []deploy.ItemResult) []string {
 	var lines []string
 	for _, it := range items {
-		if it.Action == string(action.Delete) && it.Result == event.Failed && len(lines) < maxListed {
+		if it.Action == action.Delete && it.Result == event.Failed && len(lines) < maxListed {
 			lines = append(lines, a.Line("state", "forget", stack.String(), it.ID, "--gen", strconv.Itoa(it.Gen))+
 				"  # only if it can never be deleted: the resource stays")
 		}

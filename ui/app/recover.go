@@ -54,7 +54,7 @@ func (a *App) Identify(ctx context.Context, f *recovery.Finding, physical string
 
 // Decision binds one of a finding's options to the facts that the user saw. Recover refuses it if they change.
 func (a *App) Decision(f *recovery.Finding, o recovery.Option) record.Decision {
-	return record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, Facts: f.Facts, Verdict: string(f.Verdict),
+	return record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, Facts: f.Facts, Verdict: f.Verdict,
 		Choice: o.Choice, Physical: o.Physical, Entered: f.Entered, Who: a.Who(), At: a.Now().UTC(), Looks: f.Looks}
 }
 

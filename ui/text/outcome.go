@@ -70,6 +70,6 @@ var resultTones = map[event.Result]tone{event.Done: good, event.Kept: good, even
 func resultTone(r event.Result) tone { return cmp.Or(resultTones[r], bad) }
 
 // tried is the column of the action beside its result; empty for what the plan had blocked already.
-func tried(what string, r event.Result) string {
-	return fit(when(what != string(r) && r != event.Unchanged, describe.Action(action.Kind(what))), 8)
+func tried(what action.Kind, r event.Result) string {
+	return fit(when(string(what) != string(r) && r != event.Unchanged, describe.Action(what)), 8)
 }

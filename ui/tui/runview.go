@@ -58,7 +58,7 @@ func (r *runScreen) partOf(t *task) part {
 		return omitted
 	case t.result == event.Blocked || t.result == event.Stale:
 		return refused
-	case t.Action == string(action.Noop):
+	case t.Action == action.Noop:
 		return untouched
 	case t.result == event.Unchanged:
 		return done
@@ -111,7 +111,7 @@ func (r *runScreen) arrange() {
 		}
 		rows = append(rows, group(style.role, style.title, len(tasks), when(folded, "x shows them"),
 			collect(pick(folded, nil, tasks), func(t *task) widget.Row {
-				sign := cmp.Or(r.asked[t.key].sign, describe.Sign(&plan.Item{Action: action.Kind(t.Action)}))
+				sign := cmp.Or(r.asked[t.key].sign, describe.Sign(&plan.Item{Action: t.Action}))
 				return widget.Row{Key: t.key, Role: style.role, Mark: fmt.Sprintf("%s %-2s", style.sign, sign), Name: t.ID, Type: words.Noun(t.Type),
 					Text: r.taskText(t, p), Urgent: p < active, Data: t}
 			}))...)
@@ -288,7 +288,7 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 	}
 	add("D", pick(r.verb == verbRecover, "plan the rest", "try again"), "shows what is left, and asks before it sends anything",
 		pick(r.replan == nil, func() { r.openRest(r.stack) }, func() { r.openPlan(r.stack, r.replan) }))
-	created := func(t *task) bool { return t.Action == string(action.Create) || t.Action == string(action.Replace) }
+	created := func(t *task) bool { return t.Action == action.Create || t.Action == action.Replace }
 	if r.outcome.Execution != "" && (slices.ContainsFunc(r.parts[done], created) || slices.ContainsFunc(r.parts[broken], created)) {
 		add("Z", "undo creates", "plans to delete what this deploy created; other changes stay", func() { r.openRollback(r.stack, r.outcome.Execution) })
 	}

@@ -97,7 +97,7 @@ func (p *tally) apply(env event.Envelope) {
 func (p *tally) settle(e event.Settled) *task {
 	// A replacement that never started ends under the version of the old resource.
 	t := p.byKey[refKey(p.began.Stack, e.ID, e.Gen+1)]
-	if t == nil || t.Action != string(action.Replace) || e.Action != t.Action {
+	if t == nil || t.Action != action.Replace || e.Action != t.Action {
 		t = p.task(e.ID, e.Gen)
 	}
 	t.result, t.reason = e.Result, cmp.Or(e.Reason, t.reason)

@@ -44,7 +44,7 @@ func (p *Provider) neededParts(ctx context.Context, o *resource.Observation, ans
 	}
 	return slices.DeleteFunc(parts, func(part Part) bool {
 		return part.If != nil && !part.If(answer) ||
-			resource.Brief(ctx) && !(part.Settles && o.Ready) ||
+			resource.NeedOf(ctx).Brief && !(part.Settles && o.Ready) ||
 			!slices.ContainsFunc(part.Params, resource.NeedOf(ctx).Param)
 	})
 }
@@ -57,7 +57,7 @@ func (p *Provider) readParts(ctx context.Context, o *resource.Observation, at, a
 		wg.Go(func() { answers[i], errs[i] = p.All(ctx, part.Op, at) })
 	}
 	// A brief read needs no tags if the create returned an identity to compare with.
-	if !resource.Brief(ctx) || p.SilentCreate || o.Identity.IsZero() {
+	if !resource.NeedOf(ctx).Brief || p.SilentCreate || o.Identity.IsZero() {
 		failures = p.readTags(ctx, o)
 	}
 	wg.Wait()

@@ -11,6 +11,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
@@ -64,7 +65,7 @@ func TestAStackIsPlannedAsItWasDeployed(t *testing.T) {
 	w, a, id := deployedPage(t, "--parameters", "Text=bye")
 	for code, theirs := range map[int][]string{4: {"destroy", "page", "--yes"}, 0: {"plan", "page.yaml", "--parameters", "Text=theirs"}} {
 		w.exits(code, theirs...)
-		if c, err := a.PlanStack(t.Context(), id); err != nil || c.Plan.Counts()[plan.Noop] != 2 {
+		if c, err := a.PlanStack(t.Context(), id); err != nil || c.Plan.Counts()[action.Noop] != 2 {
 			t.Errorf("after %v: %+v, %v", theirs, c, err)
 		}
 	}
@@ -116,7 +117,7 @@ func TestCountsKnowWhatIsMissingAndPlanned(t *testing.T) {
 
 func TestADecisionThatCameTooLateIsStale(t *testing.T) {
 	_, a, id := deployedPage(t)
-	late := record.Decision{Stack: id, ID: "Page", Gen: 1, Choice: record.Abandon}
+	late := record.Decision{Stack: id, ID: "Page", Gen: 1, Choice: action.Abandon}
 	r, err := a.Recover(t.Context(), deploy.RecoverRequest{Stack: id, Decide: []record.Decision{late}}, app.Control{})
 	if err != nil || r.Exit != deploy.ExitBlocked || len(r.Items) != 1 || r.Items[0].Result != event.Stale {
 		t.Errorf("got %+v, %v", r, err)

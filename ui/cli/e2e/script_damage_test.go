@@ -26,7 +26,7 @@ func makeKeyless(ts *testscript.TestScript, _ bool, args []string) {
 	h, err := s.Acquire(context.Background(), record.Hold{Stack: id, Execution: "e-keyless", Verb: "deploy", Owner: store.Owner()})
 	ts.Check(err)
 	fence := record.Fence{Stack: id, Execution: h.Execution, Epoch: h.Epoch}
-	r := record.Record{Stack: id, ID: args[1], Type: "Std::FS::File", Gen: 1, Status: record.Made}
+	r := record.Record{Stack: id, ID: args[1], Type: "Std::FS::File", Gen: 1, Status: record.Created}
 	if len(args) > 2 {
 		r.Status = record.Status(args[2])
 	}

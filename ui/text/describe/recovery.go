@@ -10,16 +10,17 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
 // Finding says whose the resource of an uncertain create is.
 func Finding(f *recovery.Finding) Text {
-	return Text{cmp.Or(f.Why.Row(), Verdict(string(f.Verdict))), f.Summary}
+	return Text{cmp.Or(f.Why.Row(), Verdict(f.Verdict)), f.Summary}
 }
 
-// Verdict is the word for a recovery.Verdict, as events and decisions store it.
-func Verdict(code string) string { return words.Verdict(code) }
+// Verdict is the word for a verdict.
+func Verdict(v verdict.Kind) string { return words.Verdict(string(v)) }
 
 // Choice is the word for a choice.
 func Choice(c action.Kind) string { return words.Choice(string(c)) }
