@@ -221,7 +221,7 @@ func (x *explorer) settled() bool {
 	return x.state().Hold == nil
 }
 
-var needAnotherName = []words.Code{words.ChooseAnotherName, words.UseOldAgain, words.OldOneHasName}
+var needAnotherName = []words.Code{words.ChooseAnotherName, words.UseOldAgain, words.OldOneHasName, words.OldOneMustStay}
 
 // unblock does the manual steps: rename around a retained object, choose among several, remove an ownerless file.
 func (x *explorer) unblock(it plan.Item) {
