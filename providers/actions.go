@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"reclaim/engine/resource"
 	"reclaim/providers/aws/catalog"
 	"reclaim/providers/aws/registry"
 )
@@ -39,6 +40,9 @@ func oneWrite(write string, reads ...string) map[string][]string {
 // Actions returns a type's sorted IAM actions by "create", "read", "update", "delete" and "list". Local types have none.
 // A policy can omit the actions of unused properties.
 func Actions(typ string) map[string][]string {
+	if resource.IsCustom(typ) {
+		return customActions(typ)
+	}
 	out := map[string][]string{}
 	add := func(more map[string][]string) {
 		for call, actions := range more {
@@ -60,4 +64,23 @@ func Actions(typ string) map[string][]string {
 		out[call] = slices.Compact(out[call])
 	}
 	return out
+}
+
+// customActions are those of the types that answer through a bucket, which is created on first use.
+func customActions(typ string) map[string][]string {
+	switch typ {
+	case resource.WaitHandle:
+		return map[string][]string{
+			"create": {"s3:CreateBucket", "s3:GetBucketVersioning", "s3:ListBucket", "s3:PutBucketVersioning", "s3:PutObject"},
+			"delete": {"s3:DeleteObjectVersion", "s3:ListBucketVersions"},
+		}
+	case resource.WaitCondition:
+		return map[string][]string{"create": {"s3:DeleteObjectVersion", "s3:GetObjectVersion", "s3:ListBucketVersions"}}
+	}
+	request := []string{
+		"lambda:GetFunctionConfiguration", "lambda:InvokeFunction", "logs:FilterLogEvents",
+		"s3:CreateBucket", "s3:DeleteObject", "s3:GetLifecycleConfiguration", "s3:GetObject", "s3:ListBucket", "s3:ListBucketVersions",
+		"s3:PutBucketPolicy", "s3:PutLifecycleConfiguration", "s3:PutObject", "sns:Publish",
+	}
+	return map[string][]string{"create": request, "update": request, "delete": request}
 }

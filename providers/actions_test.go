@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/resource"
 	"reclaim/providers"
 )
 
@@ -42,5 +43,16 @@ func TestTypesWithoutAProviderNeedCloudControlToo(t *testing.T) {
 	}
 	if got := providers.Actions("Std::FS::File"); len(got) > 0 {
 		t.Errorf("a file needs %v", got)
+	}
+}
+
+func TestCustomResourcesNeedNoCloudControl(t *testing.T) {
+	for typ, want := range map[string]string{
+		"Custom::Seed": "lambda:InvokeFunction", resource.WaitHandle: "s3:PutObject", resource.WaitCondition: "s3:GetObjectVersion",
+	} {
+		got := providers.Actions(typ)["create"]
+		if !slices.Contains(got, want) || slices.Contains(got, "cloudformation:CreateResource") || !slices.IsSorted(got) {
+			t.Errorf("%s needs %q; want them sorted, with %s and without Cloud Control", typ, got, want)
+		}
 	}
 }
