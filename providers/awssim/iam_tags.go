@@ -23,9 +23,7 @@ func (c *call) tagList(name string) []tagXML {
 	if !ok && c.params[name] != "" {
 		c.breaks(name, c.params[name], "Member must be a list")
 	}
-	if len(items) > maxRoleTags {
-		c.breaks(name, fmt.Sprintf("%d tags", len(items)), fmt.Sprintf("Member must have length less than or equal to %d", maxRoleTags))
-	}
+	c.atMost(name, len(items), maxRoleTags, "tags")
 	var out []tagXML
 	for i, item := range items {
 		m, _ := item.(map[string]any)
@@ -90,9 +88,7 @@ func (s *Server) tagRole(c *call) (any, *failure) {
 func (s *Server) untagRole(c *call) (any, *failure) {
 	c.require("TagKeys")
 	keys := c.list("TagKeys", tagKeyShape)
-	if len(keys) > maxRoleTags {
-		c.breaks("TagKeys", fmt.Sprintf("%d keys", len(keys)), fmt.Sprintf("Member must have length less than or equal to %d", maxRoleTags))
-	}
+	c.atMost("TagKeys", len(keys), maxRoleTags, "keys")
 	r, f := s.changeRole(c)
 	if f != nil {
 		return nil, f

@@ -1,9 +1,6 @@
 package awssim
 
-import (
-	"fmt"
-	"strings"
-)
+import "strings"
 
 // checkGroupTags refuses reserved keys from callers, and more tags in all than a group may have.
 func (c *call) checkGroupTags(add map[string]string, arn string, total int) *failure {
@@ -53,9 +50,7 @@ func (s *Server) tagLogGroup(c *call) (any, *failure) {
 func (s *Server) untagLogGroup(c *call) (any, *failure) {
 	c.require("tagKeys")
 	keys := c.list("tagKeys", tagKeyShape)
-	if len(keys) > maxGroupTags {
-		c.breaks("tagKeys", fmt.Sprintf("%d keys", len(keys)), fmt.Sprintf("Member must have length less than or equal to %d", maxGroupTags))
-	}
+	c.atMost("tagKeys", len(keys), maxGroupTags, "keys")
 	g, f := s.taggedGroup(c)
 	if f != nil {
 		return nil, f

@@ -221,3 +221,10 @@ func (c *call) oneOf(name, v string, values ...string) {
 		c.breaks(name, v, "Member must satisfy enum value set: ["+strings.Join(values, ", ")+"]")
 	}
 }
+
+// atMost checks the length of a list.
+func (c *call) atMost(name string, length, limit int, items string) {
+	if length > limit {
+		c.breaks(name, fmt.Sprintf("%d %s", length, items), fmt.Sprintf("Member must have length less than or equal to %d", limit))
+	}
+}

@@ -118,10 +118,7 @@ func (c *Client) send(ctx context.Context, r *Request) (value.Map, error) {
 	}
 	var retryer aws.Retryer = aws.NopRetryer{}
 	if !r.Once {
-		retryer = retry.NewStandard()
-		if make := c.Session.AWS().Retryer; make != nil {
-			retryer = make()
-		}
+		retryer = c.Session.AWS().Retryer()
 	}
 	attempts := retry.NewAttemptMiddleware(retryer, smithyhttp.RequestCloner)
 	out, _, err := attempts.HandleFinalize(ctx, middleware.FinalizeInput{Request: req}, middleware.FinalizeHandlerFunc(func(ctx context.Context, in middleware.FinalizeInput) (middleware.FinalizeOutput, middleware.Metadata, error) {

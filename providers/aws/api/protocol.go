@@ -146,16 +146,16 @@ func (p Protocol) decode(text []byte) (value.Map, error) {
 // refusal decodes an error response.
 func (p Protocol) refusal(h http.Header, text []byte) error {
 	p.bytes = false
-	said, _ := p.decode(text)
+	decoded, _ := p.decode(text)
 	e := &smithy.GenericAPIError{}
 	if p.xml {
-		for at := said; at != nil && e.Code == ""; at = inner(at, "Error", "Errors", "member") {
+		for at := decoded; at != nil && e.Code == ""; at = inner(at, "Error", "Errors", "member") {
 			e.Code, e.Message = at.Text("Code"), at.Text("Message")
 		}
 		return e
 	}
-	e.Code = cmp.Or(h.Get("X-Amzn-Errortype"), said.Text("__type"), said.Text("code"))
-	e.Message = cmp.Or(said.Text("message"), said.Text("Message"))
+	e.Code = cmp.Or(h.Get("X-Amzn-Errortype"), decoded.Text("__type"), decoded.Text("code"))
+	e.Message = cmp.Or(decoded.Text("message"), decoded.Text("Message"))
 	_, after, ok := strings.Cut(e.Code, "#")
 	if ok {
 		e.Code = after

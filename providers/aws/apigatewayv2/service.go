@@ -100,13 +100,13 @@ func usedBy(routes *native.Provider, uses func(route value.Map, key resource.Key
 	return func(ctx context.Context, err error, key resource.Key) error {
 		return native.Retype(err, conflict, func(e *resource.Error) {
 			var users []string
-			look := routes.Each(ctx, key, func(o *resource.Observation) error {
+			listErr := routes.Each(ctx, key, func(o *resource.Observation) error {
 				if uses(o.Params, key) {
 					users = append(users, "route "+o.Params.Text("RouteKey"))
 				}
 				return nil
 			})
-			if look == nil && len(users) > 0 {
+			if listErr == nil && len(users) > 0 {
 				e.Kind, e.Blockers = resource.InUse, users
 			}
 		})

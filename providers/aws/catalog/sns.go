@@ -187,22 +187,18 @@ func without(a, b []value.Value) []value.Value {
 
 // subscriptionARN finds a subscription by topic, protocol and endpoint, of which there is one at most.
 func subscriptionARN(ctx context.Context, c *api.Client, like value.Map) (arn string, err error) {
-	err = session.Pages("ListSubscriptionsByTopic", func(token *string) (*string, error) {
-		in := value.Map{"TopicArn": like["TopicArn"]}
-		if token != nil {
-			in["NextToken"] = value.Of(*token)
-		}
+	topic := value.Map{"TopicArn": like["TopicArn"]}
+	err = session.Pages("ListSubscriptionsByTopic", "NextToken", topic, func(in value.Map) (string, error) {
 		answer, _, err := c.Call(ctx, api.Request{Operation: "ListSubscriptionsByTopic", Members: in})
 		if err != nil {
-			return nil, err
+			return "", err
 		}
 		for _, s := range api.Items(answer["Subscriptions"]) {
 			if value.Equal(s.Get("Protocol"), like["Protocol"]) && value.Equal(s.Get("Endpoint"), like["Endpoint"]) {
 				arn = s.Fields().Text("SubscriptionArn")
 			}
 		}
-		next := answer.Text("NextToken")
-		return &next, nil
+		return answer.Text("NextToken"), nil
 	})
 	if err == nil && !strings.HasPrefix(arn, "arn:") { // an unconfirmed one has no ARN here, and expires by itself
 		err = &resource.Error{Kind: resource.NotFound, Code: "NotFound", Op: "ListSubscriptionsByTopic", Executed: resource.No, Err: errors.New("the topic has no such subscription")}

@@ -194,7 +194,7 @@ func (c *comparison) differences(t *testing.T, live map[string]any) []diff.Field
 	if err != nil {
 		t.Fatal(err)
 	}
-	o, err := observe(c.schema, c.typ, c.identifier(), text, time.Time{})
+	o, err := observe(c.schema, c.identifier(), text, time.Time{})
 	if err != nil {
 		t.Fatalf("%s: %v", c.a.Type, err)
 	}

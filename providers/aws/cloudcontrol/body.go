@@ -8,13 +8,14 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/wire"
 )
 
 // Body implements resource.Bodied. Keys are sorted at every depth, so the same create always has the same bytes.
 func (p *provider) Body(c resource.Create) ([]byte, error) {
 	state := map[string]any{}
 	for name, v := range c.Params {
-		if set(v) {
+		if wire.Set(v) {
 			state[name] = typed(p.schema.Param(name), v)
 		}
 	}
@@ -82,7 +83,7 @@ func typed(f *resource.Field, v value.Value) any {
 			if f.Type == resource.TMap {
 				member = f.Elem
 			}
-			if set(e) {
+			if wire.Set(e) {
 				all[name] = typed(member, e)
 			}
 		}

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/value"
 	"reclaim/engine/words"
 	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/wire"
 )
 
 // Delete implements resource.Provider.
@@ -67,7 +68,7 @@ func (p *provider) asRecorded(recorded value.Map, o *resource.Observation) bool 
 	compared := false
 	for i := range p.schema.Params {
 		f := &p.schema.Params[i]
-		if _, gap := o.Gaps[value.Path("").Child(f.Name)]; gap || f.WriteOnly || !set(recorded[f.Name]) {
+		if _, gap := o.Gaps[value.Path("").Child(f.Name)]; gap || f.WriteOnly || !wire.Set(recorded[f.Name]) {
 			continue
 		}
 		if compared = true; !same(f, recorded[f.Name], o.Params[f.Name]) {

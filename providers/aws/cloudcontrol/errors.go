@@ -72,8 +72,8 @@ func (p *provider) failed(operation string, s status) *resource.Error {
 		f = failure{kind: resource.Uncertain, done: resource.Perhaps}
 	}
 	var why error = words.NoReason.With()
-	if said := e.Text("StatusMessage"); said != "" {
-		why = errors.New(said)
+	if message := e.Text("StatusMessage"); message != "" {
+		why = errors.New(message)
 	}
 	if e.Text("OperationStatus") == "CANCEL_COMPLETE" {
 		why = words.Cancelled.With(e.Text("RequestToken"))
@@ -105,29 +105,22 @@ func (p *provider) permissions(operation string) []string {
 	return p.facts.Handlers[strings.ToLower(handler)].Permissions
 }
 
-var named = regexp.MustCompile(`RequestToken ([-A-Za-z0-9+/=]+)`)
+var tokenInMessage = regexp.MustCompile(`RequestToken ([-A-Za-z0-9+/=]+)`)
 
-// other returns the conflicting request that an error names, or "".
-func other(err error, code string) string {
-	if codeOf(err) != code {
+// conflictingRequest returns the conflicting request that an error names, or "".
+func conflictingRequest(err error, code string) string {
+	if session.Code(err) != code {
 		return ""
 	}
-	if m := named.FindStringSubmatch(err.Error()); m != nil {
+	if m := tokenInMessage.FindStringSubmatch(err.Error()); m != nil {
 		return m[1]
-	}
-	return ""
-}
-
-func codeOf(err error) string {
-	if e, ok := errors.AsType[*resource.Error](err); ok {
-		return e.Code
 	}
 	return ""
 }
 
 // unsupported reports whether a region, or an emulator, does not have the operation at all.
 func unsupported(err error) bool {
-	return slices.Contains([]string{"UnsupportedActionException", "TypeNotFoundException", "UnknownOperationException", "NotImplemented", "InvalidAction"}, codeOf(err))
+	return slices.Contains([]string{"UnsupportedActionException", "TypeNotFoundException", "UnknownOperationException", "NotImplemented", "InvalidAction"}, session.Code(err))
 }
 
 // uncertain is the error of a request with an unknown outcome.

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/aws/aws-sdk-go-v2/aws"
 	"golang.org/x/sync/errgroup"
 
 	"reclaim/engine/resource"
@@ -72,7 +71,7 @@ func (p *provider) parents(q resource.Query) (string, bool) {
 	model := map[string]any{}
 	for _, name := range list.Parents {
 		text := q.Key[name]
-		if v := q.Like[name]; text == "" && set(v) {
+		if v := q.Like[name]; text == "" && wire.Set(v) {
 			text = v.Reveal()
 		}
 		if text == "" {
@@ -87,24 +86,24 @@ func (p *provider) parents(q resource.Query) (string, bool) {
 // list returns the identifiers under the parents. An endpoint that cannot list returns none.
 func (p *provider) list(ctx context.Context, parents string) ([]string, error) {
 	var all []string
-	err := session.Pages("ListResources", func(token *string) (*string, error) {
+	first := wire.Compact(value.Map{"ResourceModel": value.Of(parents), "MaxResults": value.Of(perPage)})
+	err := session.Pages("ListResources", "NextToken", first, func(in value.Map) (string, error) {
 		if err := p.pace.read(ctx); err != nil {
-			return nil, err
+			return "", err
 		}
-		in := value.Map{"ResourceModel": value.Of(parents), "NextToken": value.Of(aws.ToString(token)), "MaxResults": value.Of(perPage)}
-		answer, _, err := p.call(ctx, "ListResources", wire.Compact(in))
+		answer, _, err := p.call(ctx, "ListResources", in)
 		if err != nil {
-			return nil, err
+			return "", err
 		}
 		if answer["ResourceDescriptions"].Kind() != value.List {
-			return nil, session.Invalid("ListResources", "the answer has no list")
+			return "", session.Invalid("ListResources", "the answer has no list")
 		}
 		for _, d := range answer["ResourceDescriptions"].Items() {
 			if id := d.Fields().Text("Identifier"); !slices.Contains(all, id) {
 				all = append(all, id)
 			}
 		}
-		return wire.Text(answer["NextToken"]), nil
+		return answer.Text("NextToken"), nil
 	})
 	if unsupported(err) || session.Gone(err) { // a deleted parent has no children
 		return nil, nil
@@ -119,7 +118,7 @@ func (p *provider) namesake(q resource.Query, o *resource.Observation) bool {
 	}
 	kind := p.schema.Type[strings.LastIndexByte(p.schema.Type, ':')+1:] + "Name"
 	for name, v := range q.Like {
-		if strings.HasSuffix(name, "Name") && strings.HasSuffix(kind, name) && set(v) && v.Reveal() == o.Params.Text(name) {
+		if strings.HasSuffix(name, "Name") && strings.HasSuffix(kind, name) && wire.Set(v) && v.Reveal() == o.Params.Text(name) {
 			return true
 		}
 	}

@@ -25,7 +25,7 @@ func nameRule(s *resource.Schema, q quirk) *resource.NameRule {
 			param = f
 		}
 	}
-	if param == nil || len(param.Enum) > 0 || !strings.HasSuffix(param.Name, "Name") && param.Name != q.named {
+	if param == nil || len(param.Enum) > 0 || !strings.HasSuffix(param.Name, "Name") && param.Name != q.nameKey {
 		return nil
 	}
 	longest := cmp.Or(q.longest, usualNameLength)

@@ -9,12 +9,13 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
-	"reclaim/providers/aws/registry"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/wire"
 )
 
 // observe converts a read to an observation. It changes nothing except to separate the ownership tags.
-func observe(s *resource.Schema, t *registry.Type, identifier string, properties []byte, served time.Time) (*resource.Observation, error) {
+func observe(s *resource.Schema, identifier string, properties []byte, served time.Time) (*resource.Observation, error) {
 	doc, err := value.ParseJSON(properties)
 	if err != nil || doc.Kind() != value.Object {
 		return nil, session.Invalid("GetResource", "the properties are not a JSON object")
@@ -26,13 +27,13 @@ func observe(s *resource.Schema, t *registry.Type, identifier string, properties
 	o := &resource.Observation{Key: key, Params: value.Map{}, Output: value.Map{}, Gaps: map[value.Path]resource.Gap{}, ServedAt: served,
 		Ready: true, Sources: map[string]string{"object": "GetResource", "tags": "GetResource"}}
 	for _, out := range s.Outputs {
-		if v := at(doc, out.Name); set(v) {
+		if v := native.Get(doc.Fields(), out.Name); wire.Set(v) {
 			o.Output[out.Name] = conceal(s, out.Name, v)
 		}
 	}
 	for i := range s.Params {
 		f := &s.Params[i]
-		if v := doc.Get(f.Name); set(v) {
+		if v := doc.Get(f.Name); wire.Set(v) {
 			o.Params[f.Name] = v
 		} else if f.WriteOnly {
 			o.Gaps[value.Path("").Child(f.Name)] = resource.Gap{Kind: resource.GapWriteOnly}
@@ -46,7 +47,7 @@ func observe(s *resource.Schema, t *registry.Type, identifier string, properties
 // address fills in values from the identifier, because a read may omit them.
 func address(s *resource.Schema, o *resource.Observation, identifier string) {
 	for name, text := range o.Key {
-		if s.Param(name) != nil && !set(o.Params[name]) {
+		if s.Param(name) != nil && !wire.Set(o.Params[name]) {
 			o.Params[name] = value.Of(text)
 		}
 	}
@@ -93,16 +94,6 @@ func splitTags(s *resource.Schema, o *resource.Observation) {
 		})...)
 	}
 }
-
-// at returns the value of an output: "Endpoint.Address" lies in the object Endpoint.
-func at(doc value.Value, name string) value.Value {
-	for _, step := range strings.Split(name, ".") {
-		doc = doc.Get(step)
-	}
-	return doc
-}
-
-func set(v value.Value) bool { return v.IsSet() && v.Kind() != value.Null }
 
 // conceal marks an output that is a secret by its name, or repeats a secret param.
 func conceal(s *resource.Schema, name string, v value.Value) value.Value {

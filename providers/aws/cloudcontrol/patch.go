@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/wire"
 )
 
 // patch builds a JSON Patch (RFC 6902). The service applies it to a read and takes the result as the whole object.
@@ -37,12 +38,12 @@ func (p *provider) build(c resource.Change) *patch {
 			b.tags(f)
 		case fixed(f) || !slices.Contains(c.Write, f.Name):
 			continue
-		case set(want):
+		case wire.Set(want):
 			b.put(pointer("", f.Name), f, was, want, is)
 		default:
 			b.drop(pointer("", f.Name), f, was, is)
 		}
-		if len(b.steps) > before || f.WriteOnly && !set(want) {
+		if len(b.steps) > before || f.WriteOnly && !wire.Set(want) {
 			b.params = append(b.params, f.Name)
 		}
 	}
@@ -92,9 +93,9 @@ func (b *patch) put(path string, f *resource.Field, was, want, is value.Value) {
 			was, want, is := was.Get(m.Name), want.Get(m.Name), is.Get(m.Name)
 			switch {
 			case fixed(m):
-			case set(want):
+			case wire.Set(want):
 				b.put(pointer(path, m.Name), m, was, want, is)
-			case set(was): // undeclared values belong to the service
+			case wire.Set(was): // undeclared values belong to the service
 				b.drop(pointer(path, m.Name), m, was, is)
 			}
 		}
@@ -120,18 +121,18 @@ func (b *patch) expect(path string, was, want, is value.Value) {
 // drop removes a value that left the template. Only values that a read shows can be removed, and the service may silently keep a default.
 func (b *patch) drop(path string, f *resource.Field, was, is value.Value) {
 	switch {
-	case f.Stays || !set(is):
+	case f.Stays || !wire.Set(is):
 	case f.Shared:
 		if rest := merged(f, was, value.Value{}, is); len(rest.Items())+len(rest.Fields()) == 0 {
 			b.remove(path)
 		} else if !same(f, rest, is) {
 			b.add(path, typed(f, rest))
 		}
-	case set(f.Default):
+	case wire.Set(f.Default):
 		if !same(f, f.Default, is) {
 			b.add(path, typed(f, f.Default))
 		}
-	case f.Type == resource.TObject && slices.ContainsFunc(f.Fields, func(m resource.Field) bool { return (fixed(&m) || set(m.Default)) && set(is.Get(m.Name)) }):
+	case f.Type == resource.TObject && slices.ContainsFunc(f.Fields, func(m resource.Field) bool { return (fixed(&m) || wire.Set(m.Default)) && wire.Set(is.Get(m.Name)) }):
 		for i := range f.Fields {
 			if m := &f.Fields[i]; !fixed(m) {
 				b.drop(pointer(path, m.Name), m, was.Get(m.Name), is.Get(m.Name))
@@ -145,7 +146,7 @@ func (b *patch) drop(path string, f *resource.Field, was, is value.Value) {
 // resendWriteOnly repeats write-only values that the update would lose, unless writing them has side effects.
 func (b *patch) resendWriteOnly(path string, f *resource.Field, want, is value.Value) {
 	switch {
-	case !set(want) || fixed(f) || sideEffects[b.p.schema.Type+path]:
+	case !wire.Set(want) || fixed(f) || sideEffects[b.p.schema.Type+path]:
 	case f.WriteOnly:
 		b.add(path, payload(f, want))
 	case f.Type == resource.TObject && is.Kind() == value.Object:
@@ -153,7 +154,7 @@ func (b *patch) resendWriteOnly(path string, f *resource.Field, want, is value.V
 			m := &f.Fields[i]
 			b.resendWriteOnly(pointer(path, m.Name), m, want.Get(m.Name), is.Get(m.Name))
 		}
-	case (!f.Shared || !set(is)) && hasWriteOnly(f, want):
+	case (!f.Shared || !wire.Set(is)) && hasWriteOnly(f, want):
 		b.add(path, payload(f, want))
 	}
 }
@@ -167,7 +168,7 @@ var sideEffects = map[string]bool{
 
 // hasWriteOnly reports whether a value contains write-only parts that an update would lose.
 func hasWriteOnly(f *resource.Field, v value.Value) bool {
-	if f == nil || !set(v) || fixed(f) {
+	if f == nil || !wire.Set(v) || fixed(f) {
 		return false
 	}
 	for name, e := range v.Fields() {
@@ -181,8 +182,8 @@ func hasWriteOnly(f *resource.Field, v value.Value) bool {
 // dropEmpty removes the empty objects and lists that reads add and updates refuse.
 func (b *patch) dropEmpty(path string, f *resource.Field, want, is value.Value) {
 	switch {
-	case f.Required || fixed(f) || f.Shared || set(want) && is.Kind() != value.Object || slices.ContainsFunc(b.steps, func(s step) bool { return s.Path == path }):
-	case !set(want) && set(is) && onlyEmpty(is):
+	case f.Required || fixed(f) || f.Shared || wire.Set(want) && is.Kind() != value.Object || slices.ContainsFunc(b.steps, func(s step) bool { return s.Path == path }):
+	case !wire.Set(want) && wire.Set(is) && onlyEmpty(is):
 		b.remove(path)
 	case f.Type == resource.TObject && is.Kind() == value.Object:
 		for i := range f.Fields {
@@ -212,19 +213,19 @@ func payload(f *resource.Field, v value.Value) any {
 	if f.Type != resource.TObject || v.Kind() != value.Object {
 		return typed(f, v)
 	}
-	left := map[string]any{}
+	out := map[string]any{}
 	for name, e := range v.Fields() {
 		m := f.Lookup(name)
-		if m != nil && (m.ReadOnly || m.WriteOnly && fixed(m)) || !set(e) {
+		if m != nil && (m.ReadOnly || m.WriteOnly && fixed(m)) || !wire.Set(e) {
 			continue
 		}
 		if m == nil {
-			left[name] = e.Plain()
+			out[name] = e.Plain()
 		} else {
-			left[name] = payload(m, e)
+			out[name] = payload(m, e)
 		}
 	}
-	return left
+	return out
 }
 
 // merged combines our members of a shared collection with those that others added (S26).
@@ -259,7 +260,7 @@ func covers(declared, read value.Value) bool {
 		return strings.EqualFold(declared.Reveal(), read.Reveal()) && declared.Reveal() != "" || value.Equal(declared, read)
 	}
 	for name, v := range declared.Fields() {
-		if set(v) && !covers(v, read.Get(name)) {
+		if wire.Set(v) && !covers(v, read.Get(name)) {
 			return false
 		}
 	}
@@ -268,8 +269,8 @@ func covers(declared, read value.Value) bool {
 
 // same compares two values as they would be sent, ignoring order in sets.
 func same(f *resource.Field, a, b value.Value) bool {
-	if !set(a) || !set(b) {
-		return set(a) == set(b)
+	if !wire.Set(a) || !wire.Set(b) {
+		return wire.Set(a) == wire.Set(b)
 	}
 	if f != nil && f.Set && a.Kind() == value.List && b.Kind() == value.List {
 		return slices.Equal(texts(f.Elem, a), texts(f.Elem, b))

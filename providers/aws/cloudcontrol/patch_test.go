@@ -52,7 +52,7 @@ func TestPatchDocuments(t *testing.T) {
 
 func TestTheValueOfAnAPIKeyIsSecret(t *testing.T) {
 	facts, _ := registry.Lookup("AWS::ApiGateway::ApiKey")
-	o, err := observe(schemaOf(facts), facts, "k1", []byte(`{"Value":"generated"}`), time.Time{})
+	o, err := observe(schemaOf(facts), "k1", []byte(`{"Value":"generated"}`), time.Time{})
 	if err != nil || !o.Output["Value"].Sensitive() {
 		t.Errorf("read %+v, %v", o, err)
 	}

@@ -66,7 +66,7 @@ func (p *provider) get(ctx context.Context, identifier string) (*resource.Observ
 	if found.Text("Identifier") == "" {
 		return nil, session.Invalid("GetResource", "the answer has no resource")
 	}
-	return observe(p.schema, p.facts, found.Text("Identifier"), []byte(found.Text("Properties")), reply.ServedAt)
+	return observe(p.schema, found.Text("Identifier"), []byte(found.Text("Properties")), reply.ServedAt)
 }
 
 // Create implements resource.Provider. With a reused token, the service reports on the earlier create, which may have ended long ago.
@@ -117,7 +117,7 @@ func (p *provider) create(ctx context.Context, c resource.Create) (resource.Crea
 // send sends a create once. If its token was used with another body, it returns that request and sets differs.
 func (p *provider) send(ctx context.Context, body []byte, token string) (s status, differs bool, err error) {
 	s, err = p.submit(ctx, "CreateResource", token, value.Map{"DesiredState": value.Of(string(body))})
-	if first := other(err, tokenConflict); first != "" && token != "" {
+	if first := conflictingRequest(err, tokenConflict); first != "" && token != "" {
 		if s, err = p.poll(ctx, first); err != nil {
 			return status{}, true, unanswered(err)
 		}
@@ -130,7 +130,7 @@ func (p *provider) send(ctx context.Context, body []byte, token string) (s statu
 func (p *provider) mutable(params value.Map) []string {
 	var names []string
 	for _, f := range p.schema.Params {
-		if set(params[f.Name]) && (f.Mode == resource.Mutable || f.Mode == resource.MaybeMutable) {
+		if wire.Set(params[f.Name]) && (f.Mode == resource.Mutable || f.Mode == resource.MaybeMutable) {
 			names = append(names, f.Name)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
+	"reclaim/providers/aws/wire"
 )
 
 // quirk corrects or completes the registry's schema of a type.
@@ -15,7 +16,7 @@ type quirk struct {
 	identity resource.Class // what a second create does
 	space    resource.NameSpace
 
-	named   string // the key param that can be generated although it is not called a name
+	nameKey string // the key param that can be generated although it is not called a name
 	given   bool   // the name has to be given
 	longest int    // of a name
 	lower   bool   // names are in lower case
@@ -132,7 +133,7 @@ var quirks = map[string]quirk{
 	"AWS::ECS::Service":                            {ref: "ServiceArn"},
 	"AWS::ElastiCache::CacheCluster":               {fold: true, longest: 50},
 	"AWS::ElastiCache::ParameterGroup":             {fold: true},
-	"AWS::ElastiCache::ReplicationGroup":           {fold: true, named: "ReplicationGroupId", longest: 40},
+	"AWS::ElastiCache::ReplicationGroup":           {fold: true, nameKey: "ReplicationGroupId", longest: 40},
 	"AWS::ElastiCache::SubnetGroup":                {fold: true},
 	"AWS::ElastiCache::User":                       {fields: map[string]field{"AccessString": {adds: "-@all"}}},
 	"AWS::ElasticBeanstalk::ApplicationVersion":    {ref: "Id"},
@@ -160,16 +161,16 @@ var quirks = map[string]quirk{
 	"AWS::Logs::MetricFilter":                      {ref: "FilterName"},
 	"AWS::Logs::SubscriptionFilter":                {ref: "FilterName"},
 	"AWS::MemoryDB::User":                          {fields: map[string]field{"AccessString": {adds: "-@all"}}},
-	"AWS::Neptune::DBCluster":                      {fold: true, named: "DBClusterIdentifier", fields: map[string]field{"AssociatedRoles": shared}},
+	"AWS::Neptune::DBCluster":                      {fold: true, nameKey: "DBClusterIdentifier", fields: map[string]field{"AssociatedRoles": shared}},
 	"AWS::Neptune::DBClusterParameterGroup":        {fold: true},
-	"AWS::Neptune::DBInstance":                     {fold: true, named: "DBInstanceIdentifier"},
+	"AWS::Neptune::DBInstance":                     {fold: true, nameKey: "DBInstanceIdentifier"},
 	"AWS::Neptune::DBParameterGroup":               {fold: true},
 	"AWS::Neptune::DBSubnetGroup":                  {fold: true},
-	"AWS::Neptune::GlobalCluster":                  {fold: true, named: "GlobalClusterIdentifier"},
+	"AWS::Neptune::GlobalCluster":                  {fold: true, nameKey: "GlobalClusterIdentifier"},
 	"AWS::OpenSearchService::Domain":               {lower: true, longest: 28},
-	"AWS::RDS::DBCluster":                          {fold: true, named: "DBClusterIdentifier", fields: map[string]field{"AssociatedRoles": shared}},
+	"AWS::RDS::DBCluster":                          {fold: true, nameKey: "DBClusterIdentifier", fields: map[string]field{"AssociatedRoles": shared}},
 	"AWS::RDS::DBClusterParameterGroup":            {fold: true},
-	"AWS::RDS::DBInstance": {fold: true, named: "DBInstanceIdentifier", fields: map[string]field{
+	"AWS::RDS::DBInstance": {fold: true, nameKey: "DBInstanceIdentifier", fields: map[string]field{
 		"AutoMinorVersionUpgrade": {empty: true},
 		"BackupRetentionPeriod":   {empty: 1},
 		"DeletionProtection":      {empty: false},
@@ -178,11 +179,11 @@ var quirks = map[string]quirk{
 		"AssociatedRoles":         shared,
 	}},
 	"AWS::RDS::DBParameterGroup":                 {fold: true},
-	"AWS::RDS::DBShardGroup":                     {fold: true, named: "DBShardGroupIdentifier"},
+	"AWS::RDS::DBShardGroup":                     {fold: true, nameKey: "DBShardGroupIdentifier"},
 	"AWS::RDS::DBSubnetGroup":                    {fold: true},
-	"AWS::RDS::GlobalCluster":                    {fold: true, named: "GlobalClusterIdentifier"},
+	"AWS::RDS::GlobalCluster":                    {fold: true, nameKey: "GlobalClusterIdentifier"},
 	"AWS::RDS::OptionGroup":                      {fold: true},
-	"AWS::Redshift::Cluster":                     {fold: true, named: "ClusterIdentifier"},
+	"AWS::Redshift::Cluster":                     {fold: true, nameKey: "ClusterIdentifier"},
 	"AWS::Redshift::ClusterParameterGroup":       {fold: true},
 	"AWS::Redshift::ClusterSubnetGroup":          {fold: true},
 	"AWS::Route53::HostedZone":                   {fields: map[string]field{"VPCs": shared}},
@@ -204,7 +205,7 @@ var quirks = map[string]quirk{
 
 // defaultGroup refuses a schedule that could be created but never found again.
 func defaultGroup(params value.Map) []resource.Problem {
-	if !set(params["GroupName"]) || params.Text("GroupName") == "default" {
+	if !wire.Set(params["GroupName"]) || params.Text("GroupName") == "default" {
 		return nil
 	}
 	return []resource.Problem{{Param: "GroupName", Text: words.ScheduleElsewhere.With().String(), Hint: "Remove GroupName"}}

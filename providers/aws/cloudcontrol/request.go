@@ -64,7 +64,7 @@ func (p *provider) await(ctx context.Context, operation string, s status, limit 
 		switch {
 		case err == nil:
 			s = next
-		case codeOf(err) == unknownRequest:
+		case session.Code(err) == unknownRequest:
 			return s, uncertain(operation, s.reply, words.RequestLost.With(request))
 		case resource.Is(err, resource.Expired), resource.Is(err, resource.AccessDenied), resource.Is(err, resource.Rejected):
 			return s, unanswered(err)
@@ -79,9 +79,9 @@ func unanswered(err error) error {
 	if !ok {
 		return err
 	}
-	left := *e
-	left.Executed = resource.Perhaps
-	return &left
+	unsure := *e
+	unsure.Executed = resource.Perhaps
+	return &unsure
 }
 
 // pause follows the service's RetryAfter. Otherwise it grows by half from 1 s to 10 s, and is 30 s after ten minutes.
@@ -96,10 +96,10 @@ func pause(n int, waited time.Duration, retryAfter time.Time) time.Duration {
 		d = later
 	}
 	d = crash.Scale(d)
-	switch said := time.Until(retryAfter); {
-	case retryAfter.IsZero() || said > later || said < -later: // ignore it if the clocks disagree
-	case said > 0:
-		d = said
+	switch wait := time.Until(retryAfter); {
+	case retryAfter.IsZero() || wait > later || wait < -later: // ignore it if the clocks disagree
+	case wait > 0:
+		d = wait
 	case n == 0:
 		d = soon
 	}
@@ -109,7 +109,7 @@ func pause(n int, waited time.Duration, retryAfter time.Time) time.Duration {
 // Request implements resource.Requester.
 func (p *provider) Request(ctx context.Context, name string) (resource.Request, error) {
 	s, err := p.poll(ctx, name)
-	if codeOf(err) == unknownRequest {
+	if session.Code(err) == unknownRequest {
 		return resource.Request{State: resource.RequestUnknown}, nil
 	}
 	if err != nil {

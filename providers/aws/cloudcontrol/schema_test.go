@@ -47,8 +47,8 @@ func TestQuirksAreOfWhatThereIs(t *testing.T) {
 				t.Errorf("%s has no %s", name, path)
 			}
 		}
-		if s := schemaOf(facts); q.named != "" && (s.Name == nil || s.Name.Param != q.named) {
-			t.Errorf("%s: no name is made for %s", name, q.named)
+		if s := schemaOf(facts); q.nameKey != "" && (s.Name == nil || s.Name.Param != q.named) {
+			t.Errorf("%s: no name is made for %s", name, q.nameKey)
 		}
 	}
 	for name := range data {
@@ -159,8 +159,7 @@ func TestAnIdentifierIsTakenApartByWhatIsKnown(t *testing.T) {
 
 func TestAReadIsTakenApartAndNothingIsLost(t *testing.T) {
 	s, _ := Schema("AWS::RDS::DBInstance")
-	facts, _ := registry.Lookup(s.Type)
-	o, err := observe(s, facts, "orders", []byte(`{"Engine":"postgres","Endpoint":{"Address":"orders.example.com","Port":"5432"},
+	o, err := observe(s, "orders", []byte(`{"Engine":"postgres","Endpoint":{"Address":"orders.example.com","Port":"5432"},
 		"Tags":[{"Key":"reclaim:nonce","Value":"0a"},{"Key":"aws:x","Value":"y"},{"Key":"team","Value":"shop"}]}`), time.Unix(1, 0))
 	if err != nil {
 		t.Fatal(err)
@@ -181,7 +180,7 @@ func TestAReadIsTakenApartAndNothingIsLost(t *testing.T) {
 		t.Errorf("key %v, served at %v", s.Key, o.ServedAt)
 	}
 	for _, bad := range []string{`[]`, `{`, ``} {
-		if _, err := observe(s, facts, "orders", []byte(bad), time.Time{}); err == nil {
+		if _, err := observe(s, "orders", []byte(bad), time.Time{}); err == nil {
 			t.Errorf("%q passes for the properties of an object", bad)
 		}
 	}

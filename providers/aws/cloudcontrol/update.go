@@ -85,7 +85,7 @@ func (p *provider) finish(ctx context.Context, operation string, s status, limit
 
 // awaitConflict waits for the conflicting request that an error names, so that the retry finds the object free.
 func (p *provider) awaitConflict(ctx context.Context, refused error) error {
-	request := other(refused, underWay)
+	request := conflictingRequest(refused, underWay)
 	if request == "" {
 		return refused
 	}

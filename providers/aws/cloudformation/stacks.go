@@ -2,13 +2,11 @@ package cloudformation
 
 import (
 	"context"
-	"errors"
 	"maps"
 	"slices"
 	"strings"
 
 	"reclaim/engine/cfn"
-	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/session"
@@ -51,13 +49,10 @@ func pairs(list value.Value, key, text string) map[string]string {
 
 // list returns a member's items from all pages, and the last page.
 func (c *Client) list(ctx context.Context, operation, member string, request map[string]any) (all []value.Value, page value.Map, err error) {
-	err = session.Pages(operation, func(token *string) (next *string, err error) {
-		if token != nil {
-			request["NextToken"] = *token
-		}
-		page, err = c.Call(ctx, operation, request)
+	err = session.Pages(operation, "NextToken", value.Of(request).Fields(), func(in value.Map) (string, error) {
+		page, err = c.send(ctx, operation, in)
 		all = append(all, api.Items(page[member])...)
-		return new(page.Text("NextToken")), err
+		return page.Text("NextToken"), err
 	})
 	return all, page, err
 }
@@ -87,7 +82,7 @@ func (c *Client) Inspect(ctx context.Context, s *cfn.Stack) error {
 func (c *Client) importers(ctx context.Context, export string) ([]string, error) {
 	all, _, err := c.list(ctx, "ListImports", "Imports", map[string]any{"ExportName": export})
 	// An export without importers is an error that has no code of its own.
-	if e, ok := errors.AsType[*resource.Error](err); ok && e.Code == "ValidationError" && strings.Contains(e.Error(), "is not imported") {
+	if session.Code(err) == "ValidationError" && strings.Contains(err.Error(), "is not imported") {
 		return nil, nil
 	}
 	return texts(all), session.SkipGone(err)

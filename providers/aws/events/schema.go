@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/prop"
 	"reclaim/providers/aws/wire"
 )
@@ -43,7 +44,7 @@ func ruleSchema() *resource.Schema {
 		Tags:      resource.TagList,
 		TagParam:  "Tags",
 		Window:    10 * time.Second,
-		Deadlines: resource.Deadlines{Call: 30 * time.Second, Settle: 30 * time.Second, Delete: time.Minute},
+		Deadlines: native.ShortDeadlines,
 	}
 }
 

@@ -31,7 +31,7 @@ func attachmentSchema() *resource.Schema {
 			prop.Text("PolicyArn", "Exact ARN of the managed policy.").Key().Required().Between(20, 2048).Pattern(`arn:[^|\s]+`),
 		),
 		Window:    30 * time.Second,
-		Deadlines: resource.Deadlines{Call: 30 * time.Second, Settle: 30 * time.Second, Delete: time.Minute},
+		Deadlines: native.ShortDeadlines,
 	}
 }
 

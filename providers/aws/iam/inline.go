@@ -44,7 +44,7 @@ func inlineSchema(typ, doc string, role prop.Prop) *resource.Schema {
 		Ref:       "PolicyName",
 		Params:    params,
 		Window:    30 * time.Second,
-		Deadlines: resource.Deadlines{Call: 30 * time.Second, Settle: 30 * time.Second, Delete: time.Minute},
+		Deadlines: native.ShortDeadlines,
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"reclaim/engine/resource"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/prop"
 )
 
@@ -40,7 +41,7 @@ func roleSchema() *resource.Schema {
 		Tags:      resource.TagList,
 		TagParam:  "Tags",
 		Window:    30 * time.Second,
-		Deadlines: resource.Deadlines{Call: 30 * time.Second, Settle: 30 * time.Second, Delete: time.Minute},
+		Deadlines: native.ShortDeadlines,
 	}
 }
 

@@ -61,14 +61,11 @@ func listTagged(ctx context.Context, s *session.Session, stack string) (out []re
 }
 
 func pages(ctx context.Context, c *api.Client, operation, token string, in value.Map, visit func(value.Map)) error {
-	return session.Pages(operation, func(at *string) (*string, error) {
-		if at != nil {
-			in = in.With(token, value.Of(*at))
-		}
+	return session.Pages(operation, token, in, func(in value.Map) (string, error) {
 		ctx, cancel := context.WithTimeout(ctx, pageTimeout)
 		defer cancel()
 		page, _, err := c.Call(ctx, api.Request{Operation: operation, Members: in, Once: true})
 		visit(page)
-		return new(page.Text(token)), err
+		return page.Text(token), err
 	})
 }

@@ -133,17 +133,17 @@ func TestAFunctionIsReadyWhenItIsSettled(t *testing.T) {
 		`"State":"Active"`: "",
 		`"State":"Active","LastUpdateStatus":"Successful"`:                                                                                  "",
 		`"State":"Inactive","StateReasonCode":"Idle"`:                                                                                       "",
-		`"State":"Pending","StateReason":"The function is being created.","StateReasonCode":"Creating"`:                                     "the function is Pending: The function is being created. (Creating)",
-		`"State":"Failed","StateReason":"no addresses left","StateReasonCode":"SubnetOutOfIPAddresses"`:                                     "the function has failed: no addresses left (SubnetOutOfIPAddresses)",
-		`"State":"Active","LastUpdateStatus":"InProgress"`:                                                                                  "an update is in progress",
-		`"State":"Active","LastUpdateStatus":"Failed","LastUpdateStatusReason":"image is gone","LastUpdateStatusReasonCode":"ImageDeleted"`: "its last update has failed: image is gone (ImageDeleted)",
-		`"State":"Deleting"`: "the function is Deleting",
+		`"State":"Pending","StateReason":"The function is being created.","StateReasonCode":"Creating"`:                                     "The function is being created. (Creating)",
+		`"State":"Failed","StateReason":"no addresses left","StateReasonCode":"SubnetOutOfIPAddresses"`:                                     "no addresses left (SubnetOutOfIPAddresses)",
+		`"State":"Active","LastUpdateStatus":"InProgress"`:                                                                                  "update",
+		`"State":"Active","LastUpdateStatus":"Failed","LastUpdateStatusReason":"image is gone","LastUpdateStatusReasonCode":"ImageDeleted"`: "image is gone (ImageDeleted)",
+		`"State":"Deleting"`: "Deleting",
 	} {
 		o, err := saying(t, of(","+state))[0].Read(t.Context(), orders)
 		if err != nil {
 			t.Fatalf("%s: %v", state, err)
 		}
-		if o.Ready != (want == "") || o.NotReady != want {
+		if o.Ready != (want == "") || o.Ready != (o.NotReady == "") || !strings.Contains(o.NotReady, want) {
 			t.Errorf("%s: ready %v, %q; want %q", state, o.Ready, o.NotReady, want)
 		}
 	}

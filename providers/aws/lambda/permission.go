@@ -53,7 +53,7 @@ func permissionSchema() *resource.Schema {
 		Tags:      resource.NonceOnly,
 		Serial:    resource.Serial{Of: FunctionType, By: []string{"FunctionName"}, ReadBack: true},
 		Window:    10 * time.Second,
-		Deadlines: resource.Deadlines{Call: 30 * time.Second, Settle: 30 * time.Second, Delete: time.Minute},
+		Deadlines: native.ShortDeadlines,
 	}
 }
 

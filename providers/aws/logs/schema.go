@@ -5,6 +5,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/prop"
 )
 
@@ -40,7 +41,7 @@ func groupSchema() *resource.Schema {
 		Data:        "log events",
 		Losses:      []resource.Loss{{Param: "RetentionInDays", What: "older log events", When: resource.Shorter}},
 		Window:      10 * time.Second,
-		Deadlines:   resource.Deadlines{Call: 30 * time.Second, Settle: 30 * time.Second, Delete: time.Minute},
+		Deadlines:   native.ShortDeadlines,
 	}
 }
 

@@ -159,11 +159,8 @@ func (r *Reader) zones(ctx context.Context, region string) (resource.Answer, err
 	}
 	texts := func(operation, name string, members value.Map) ([]string, error) {
 		var out []string
-		err := session.Pages(operation, func(token *string) (*string, error) {
-			if token != nil {
-				members = members.With("NextToken", value.Of(*token))
-			}
-			reply, _, err := r.call(ctx, ec2, api.Request{Operation: operation, Members: members})
+		err := session.Pages(operation, "NextToken", members, func(in value.Map) (string, error) {
+			reply, _, err := r.call(ctx, ec2, api.Request{Operation: operation, Members: in})
 			for _, v := range reply {
 				for _, item := range api.Items(v) {
 					if text := item.Fields().Text(name); text != "" {
@@ -171,8 +168,7 @@ func (r *Reader) zones(ctx context.Context, region string) (resource.Answer, err
 					}
 				}
 			}
-			next := reply.Text("nextToken")
-			return &next, err
+			return reply.Text("nextToken"), err
 		})
 		slices.Sort(out)
 		return slices.Compact(out), err
@@ -196,14 +192,10 @@ func (r *Reader) exports(ctx context.Context, asked []resource.Lookup, out map[r
 	for _, q := range asked {
 		out[q] = resource.Answer{}
 	}
-	return session.Pages("ListExports", func(token *string) (*string, error) {
-		members := value.Map{}
-		if token != nil {
-			members["NextToken"] = value.Of(*token)
-		}
-		reply, _, err := r.call(ctx, stacks, api.Request{Operation: "ListExports", Members: members})
+	return session.Pages("ListExports", "NextToken", value.Map{}, func(in value.Map) (string, error) {
+		reply, _, err := r.call(ctx, stacks, api.Request{Operation: "ListExports", Members: in})
 		if err != nil {
-			return nil, err
+			return "", err
 		}
 		for _, e := range api.Items(reply["Exports"]) {
 			q := resource.Lookup{Kind: resource.LookupExport, Name: e.Fields().Text("Name")}
@@ -211,8 +203,7 @@ func (r *Reader) exports(ctx context.Context, asked []resource.Lookup, out map[r
 				out[q] = resource.Answer{Value: e.Get("Value"), From: stackName(e.Fields().Text("ExportingStackId"))}
 			}
 		}
-		next := reply.Text("NextToken")
-		return &next, nil
+		return reply.Text("NextToken"), nil
 	})
 }
 
@@ -233,7 +224,7 @@ func (r *Reader) output(ctx context.Context, q resource.Lookup) (resource.Answer
 		return resource.Answer{}, err
 	}
 	reply, _, err := r.call(ctx, stacks, api.Request{Operation: "DescribeStacks", Members: value.Map{"StackName": value.Of(q.Name)}})
-	if e, ok := errors.AsType[*resource.Error](err); ok && e.Code == "ValidationError" { // the code for a stack that does not exist
+	if session.Code(err) == "ValidationError" { // the code for a stack that does not exist
 		return resource.Answer{}, nil
 	}
 	if err != nil {

@@ -3,6 +3,7 @@ package native
 import (
 	"context"
 	"errors"
+	"time"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
@@ -34,13 +35,6 @@ func Rejected(operation, why string) error { return NotSent(resource.Rejected, o
 // Missing is the error of a read that found nothing.
 func Missing(operation, why string) error { return NotSent(resource.NotFound, operation, why) }
 
-func code(err error) string {
-	if e, ok := asError(err); ok {
-		return e.Code
-	}
-	return ""
-}
-
 // explain applies the type's knowledge to the error of a create or a write, and hides secrets in it.
 func (t *Type) explain(ctx context.Context, err error, reply session.Reply, params value.Map) error {
 	for _, young := range t.RetryCodes {
@@ -50,4 +44,11 @@ func (t *Type) explain(ctx context.Context, err error, reply session.Reply, para
 		err = t.Refused(ctx, err, reply.Status, params)
 	}
 	return wire.Conceal(err, params)
+}
+
+// MissingAt is Missing for a successful response, which has a time.
+func MissingAt(served time.Time, operation, why string) error {
+	e := NotSent(resource.NotFound, operation, why)
+	e.ServedAt = served
+	return e
 }

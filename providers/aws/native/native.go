@@ -9,6 +9,7 @@ package native
 
 import (
 	"context"
+	"time"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
@@ -134,6 +135,9 @@ type Step struct {
 
 // Provider implements resource.Provider, resource.Finder and resource.Expander.
 type Provider struct{ Type }
+
+// ShortDeadlines suit a type whose calls take effect at once.
+var ShortDeadlines = resource.Deadlines{Call: 30 * time.Second, Settle: 30 * time.Second, Delete: time.Minute}
 
 // New returns the provider of a type.
 func New(t Type) *Provider { return &Provider{t} }

@@ -3,7 +3,6 @@ package native
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"strings"
 
@@ -78,7 +77,7 @@ func (t *Type) call(ctx context.Context, op Op, params value.Map, once bool) (va
 		answer, reply, err = t.send(ctx, op, params, once)
 	}
 	switch {
-	case slices.Contains(op.None, code(err)):
+	case slices.Contains(op.None, session.Code(err)):
 		return value.Map{}, reply, nil
 	case err != nil:
 	case op.Needs != "" && wire.Empty(Get(answer, op.Needs)):
@@ -111,25 +110,22 @@ func (t *Type) send(ctx context.Context, op Op, params value.Map, once bool) (va
 // pages visits each page of a read until visit is done.
 func (t *Type) pages(ctx context.Context, op Op, in value.Map, visit func(value.Map, session.Reply) (done bool, err error)) error {
 	name := cmp.Or(op.Token, "NextToken")
-	return session.Pages(op.Name, func(token *string) (*string, error) {
-		if token != nil {
-			in = in.With(name, value.Of(*token))
-		}
+	return session.Pages(op.Name, name, in, func(in value.Map) (string, error) {
 		answer, reply, err := t.call(ctx, op, in, false)
 		if err != nil {
-			return nil, err
+			return "", err
 		}
 		if needed := cmp.Or(op.In, op.Items); needed != "" && !wire.Set(answer[needed]) {
-			return nil, session.Invalid(op.Name, "the response has no "+needed)
+			return "", session.Invalid(op.Name, "the response has no "+needed)
 		}
 		if done, err := visit(answer, reply); done || err != nil {
-			return nil, err
+			return "", err
 		}
 		next := answer.Text(t.spell(cmp.Or(op.Next, name)))
 		if next == "" && answer["IsTruncated"].IsTrue() {
-			return nil, session.Invalid(op.Name, "there is another page, but no token to ask for it")
+			return "", session.Invalid(op.Name, "there is another page, but no token to ask for it")
 		}
-		return &next, nil
+		return next, nil
 	})
 }
 
@@ -142,7 +138,7 @@ func (t *Type) one(ctx context.Context, op Op, at value.Map) (object value.Map, 
 		return found, nil
 	})
 	if err == nil && !found {
-		err = &resource.Error{Kind: resource.NotFound, Op: op.Name, Executed: resource.No, ServedAt: last.ServedAt, Err: errors.New("the response does not list it")}
+		err = MissingAt(last.ServedAt, op.Name, "the response does not list it")
 	}
 	return object, last, err
 }

@@ -2,7 +2,6 @@ package native
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"strings"
 
@@ -100,8 +99,7 @@ func (p *spread) Read(ctx context.Context, key resource.Key) (*resource.Observat
 		}
 	}
 	if !o.Params[p.Document].IsSet() {
-		return nil, &resource.Error{Kind: resource.NotFound, Op: "read " + p.Spread.Schema.Type, Executed: resource.No, ServedAt: o.ServedAt,
-			Err: errors.New("none of its targets has it")}
+		return nil, MissingAt(o.ServedAt, "read "+p.Spread.Schema.Type, "none of its targets has it")
 	}
 	return o, nil
 }
@@ -126,8 +124,8 @@ func (p *spread) Sync(c resource.Change) (calls []resource.Call, err error) {
 		want = c.Key // a plan does not know all targets yet
 	}
 	for _, at := range p.places(want) {
-		lacksRequired := slices.Contains(c.Write, at.Over) && !slices.Contains(wire.Strings(c.Observed.Params[at.Over]), at.Name)
-		if put, _ := p.names(at); lacksRequired || slices.Contains(c.Write, p.Document) {
+		added := slices.Contains(c.Write, at.Over) && !slices.Contains(wire.Strings(c.Observed.Params[at.Over]), at.Name)
+		if put, _ := p.names(at); added || slices.Contains(c.Write, p.Document) {
 			calls = append(calls, resource.Call{Name: put, Detail: at.Name, Params: c.Write, Run: func(ctx context.Context) error {
 				_, err := p.put(ctx, at, c.Desired)
 				return err

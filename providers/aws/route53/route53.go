@@ -189,7 +189,7 @@ func (p *provider) Read(ctx context.Context, key resource.Key) (*resource.Observ
 		return nil, err
 	}
 	if len(found) == 0 {
-		return nil, &resource.Error{Kind: resource.NotFound, Op: list, Executed: resource.No, ServedAt: served, Err: errors.New("the zone has no such record")}
+		return nil, native.MissingAt(served, list, "the zone has no such record")
 	}
 	o := &resource.Observation{Key: key, Params: value.Map{"Zone": value.Of(key["Zone"]), "Records": value.Of(key["Records"])}, Output: value.Map{}, ServedAt: served,
 		Ready: true, Gaps: map[value.Path]resource.Gap{"Comment": {Kind: resource.GapWriteOnly}}, Sources: map[string]string{"object": list}}
@@ -279,7 +279,7 @@ func (p *provider) Delete(ctx context.Context, d resource.Delete) error {
 		return err
 	}
 	if len(found) == 0 {
-		return &resource.Error{Kind: resource.NotFound, Op: change, Executed: resource.No, ServedAt: served, Err: errors.New("the zone has no such record")}
+		return native.MissingAt(served, change, "the zone has no such record")
 	}
 	recorded := map[string]value.Map{}
 	for _, r := range p.records(d.Recorded) {

@@ -110,14 +110,11 @@ func (c *Client) Size(ctx context.Context, bucket, key string) (size int64, exis
 
 // Versions calls visit with each page of the versions and delete markers under a prefix.
 func (c *Client) Versions(ctx context.Context, bucket, prefix string, visit func([]Version) error) error {
-	return session.Pages("ListObjectVersions", func(markers *string) (*string, error) {
-		query := "versions&prefix=" + url.QueryEscape(prefix)
-		if markers != nil {
-			query += "&" + *markers
-		}
+	return session.Pages("ListObjectVersions", "markers", nil, func(in value.Map) (string, error) {
+		query := "versions&prefix=" + url.QueryEscape(prefix) + in.Text("markers")
 		out, err := c.onBucket(ctx, "ListObjectVersions", http.MethodGet, bucket, query, nil)
 		if err != nil {
-			return nil, err
+			return "", err
 		}
 		var page []Version
 		for _, kind := range []string{"Version", "DeleteMarker"} {
@@ -126,10 +123,9 @@ func (c *Client) Versions(ctx context.Context, bucket, prefix string, visit func
 			}
 		}
 		if err := visit(page); err != nil || !out["IsTruncated"].IsTrue() {
-			return nil, err
+			return "", err
 		}
-		next := url.Values{"key-marker": {out.Text("NextKeyMarker")}, "version-id-marker": {out.Text("NextVersionIdMarker")}}.Encode()
-		return &next, nil
+		return "&" + url.Values{"key-marker": {out.Text("NextKeyMarker")}, "version-id-marker": {out.Text("NextVersionIdMarker")}}.Encode(), nil
 	})
 }
 

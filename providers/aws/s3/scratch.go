@@ -2,11 +2,11 @@ package s3
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"net/http"
 
 	"reclaim/engine/resource"
+	"reclaim/providers/aws/session"
 )
 
 const (
@@ -19,7 +19,7 @@ const (
 // EnsureScratchBucket sets up a private bucket whose objects under prefix expire. The expiry comes last and marks the setup as finished.
 func (c *Client) EnsureScratchBucket(ctx context.Context, bucket, partition, prefix string, days int) error {
 	_, err := c.onBucket(ctx, "GetBucketLifecycleConfiguration", http.MethodGet, bucket, "lifecycle", nil)
-	if e, ok := errors.AsType[*resource.Error](err); !ok || e.Kind != resource.NotFound && e.Code != "NoSuchLifecycleConfiguration" {
+	if !resource.Is(err, resource.NotFound) && session.Code(err) != "NoSuchLifecycleConfiguration" {
 		return err
 	}
 	if err := c.CreateBucket(ctx, bucket); err != nil {

@@ -15,6 +15,7 @@ import (
 
 	"reclaim/engine/crash"
 	"reclaim/engine/resource"
+	"reclaim/engine/value"
 )
 
 // Service is what Call needs to know of a service.
@@ -134,22 +135,19 @@ func reads(operation string) bool {
 	return false
 }
 
-// Pages calls page for each token. A repeated token is an error: going on would never end, and stopping would look like absence.
-func Pages(operation string, page func(token *string) (next *string, err error)) error {
+// Pages calls page with the request for each page, which has the token in member, until page returns no token.
+// A repeated token is an error: going on would never end, and stopping would look like absence.
+func Pages(operation, member string, in value.Map, page func(in value.Map) (next string, err error)) error {
 	seen := map[string]bool{}
-	var token *string
 	for {
-		next, err := page(token)
-		if err != nil {
+		next, err := page(in)
+		if err != nil || next == "" {
 			return err
 		}
-		if aws.ToString(next) == "" {
-			return nil
-		}
-		if seen[*next] {
+		if seen[next] {
 			return Invalid(operation, "the same page token came back twice")
 		}
-		seen[*next] = true
-		token = next
+		seen[next] = true
+		in = in.With(member, value.Of(next))
 	}
 }

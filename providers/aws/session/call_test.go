@@ -16,6 +16,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"reclaim/engine/resource"
+	"reclaim/engine/value"
 	"reclaim/providers/aws/session"
 )
 
@@ -249,9 +250,9 @@ func TestExpiredCredentialsNameTheNextStep(t *testing.T) {
 
 func TestPagesThatGoRoundAreNoList(t *testing.T) {
 	calls := 0
-	err := session.Pages("ListThings", func(*string) (*string, error) {
+	err := session.Pages("ListThings", "NextToken", nil, func(in value.Map) (string, error) {
 		calls++
-		return aws.String([]string{"b", "c", "b"}[calls-1]), nil
+		return []string{"b", "c", "b"}[calls-1], nil
 	})
 	if !resource.Is(err, resource.ReadInvalid) || calls != 3 {
 		t.Errorf("pages: %v after %d calls, want read invalid after 3", err, calls)

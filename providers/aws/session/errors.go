@@ -180,3 +180,11 @@ func SkipGone(err error) error {
 	}
 	return err
 }
+
+// Code returns the service's code for an error, or "".
+func Code(err error) string {
+	if e, ok := errors.AsType[*resource.Error](err); ok {
+		return e.Code
+	}
+	return ""
+}

@@ -48,7 +48,7 @@ func TestAReadWithoutAnAnswerEnds(t *testing.T) {
 		return inner.Do(r)
 	}), 20 * time.Millisecond}
 	_, err := s.Verify(t.Context())
-	if !resource.Is(err, resource.Uncertain) || !strings.Contains(err.Error(), "timed out after") || attempts.Load() != 2 {
+	if !resource.Is(err, resource.Uncertain) || !strings.Contains(err.Error(), "20ms") || attempts.Load() != 2 {
 		t.Errorf("after %d attempts: %v", attempts.Load(), err)
 	}
 }
@@ -56,7 +56,7 @@ func TestAReadWithoutAnAnswerEnds(t *testing.T) {
 func TestADeadlineKeepsTheLastThrottle(t *testing.T) {
 	w := &watch{}
 	ctx := context.WithValue(t.Context(), watchKey{}, w)
-	if _, err := newPatient("", 0).GetRetryToken(ctx, &smithy.GenericAPIError{Code: "Throttling", Message: "Rate exceeded"}); err != nil {
+	if _, err := newRetryer("", 0).GetRetryToken(ctx, &smithy.GenericAPIError{Code: "Throttling", Message: "Rate exceeded"}); err != nil {
 		t.Fatal(err)
 	}
 	err := new(Service).classify(&smithy.OperationError{OperationName: "GetRole", Err: context.DeadlineExceeded}, w)
@@ -70,7 +70,7 @@ func TestTheSDKsSettingsApply(t *testing.T) {
 	t.Setenv("AWS_MAX_ATTEMPTS", "5")
 	t.Setenv("AWS_DEFAULTS_MODE", "in-region")
 	s := openAt(t, http.NotFound)
-	r := s.cfg.Retryer().(patient)
+	r := s.cfg.Retryer().(retryer)
 	if _, adaptive := r.RetryerV2.(*retry.AdaptiveMode); !adaptive || r.MaxAttempts() != 5 {
 		t.Errorf("%T with %d attempts", r.RetryerV2, r.MaxAttempts())
 	}

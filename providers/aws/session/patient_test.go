@@ -8,7 +8,7 @@ import (
 )
 
 func TestOnlyWhatIsThrottledIsAskedForMoreOftenThanTheSDKDoes(t *testing.T) {
-	p := newPatient("", 0)
+	p := newRetryer("", 0)
 	for code, often := range map[string]bool{"ThrottlingException": true, "TooManyRequestsException": true, "InternalServerError": false} {
 		err := &smithy.GenericAPIError{Code: code}
 		if _, gaveUp := p.RetryDelay(retry.DefaultMaxAttempts-1, err); gaveUp != nil {

@@ -64,7 +64,7 @@ func Open(ctx context.Context, c Config) (*Session, error) {
 	if c.Transport != nil {
 		cfg.HTTPClient = &http.Client{Transport: c.Transport}
 	}
-	cfg.Retryer = func() aws.Retryer { return newPatient(cfg.RetryMode, cfg.RetryMaxAttempts) }
+	cfg.Retryer = func() aws.Retryer { return newRetryer(cfg.RetryMode, cfg.RetryMaxAttempts) }
 	s := &Session{cfg: cfg, endpoints: map[string]string{}}
 	s.creds = newCredentials(c, cfg)
 	s.cfg.Credentials = s.creds

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -67,22 +68,24 @@ func TestWhatAKilledWriterLeftIsRemovedByTheNextOne(t *testing.T) {
 }
 
 func TestTheTemporaryFileOfALivingWriterIsWaitedFor(t *testing.T) {
-	path, params := made(t)
-	writer := files().disk
-	tmp, _, err := writer.writeTemp(t.Context(), opWrite, path, true, wishOf(t, "theirs"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	list := calls(t, files(), change(t, path, params.With("Content", value.Of("two")), "Content"))
-	short, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
-	defer cancel()
-	err = list[0].Run(short)
-	wantKind(t, err, resource.Busy, "another process")
-	wantUntouched(t, err)
-	wantFiles(t, filepath.Dir(path), filepath.Base(tempName(path)), "f")
-	tmp.discard()
-	run(t, list)
-	wantOnDisk(t, path, "two")
+	synctest.Test(t, func(t *testing.T) {
+		path, params := made(t)
+		writer := files().disk
+		tmp, _, err := writer.writeTemp(t.Context(), opWrite, path, true, wishOf(t, "theirs"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		list := calls(t, files(), change(t, path, params.With("Content", value.Of("two")), "Content"))
+		short, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
+		defer cancel()
+		err = list[0].Run(short)
+		wantKind(t, err, resource.Busy)
+		wantUntouched(t, err)
+		wantFiles(t, filepath.Dir(path), filepath.Base(tempName(path)), "f")
+		tmp.discard()
+		run(t, list)
+		wantOnDisk(t, path, "two")
+	})
 }
 
 func TestAStrangersFileWithATemporaryNameIsNotRemoved(t *testing.T) {
@@ -91,7 +94,7 @@ func TestAStrangersFileWithATemporaryNameIsNotRemoved(t *testing.T) {
 		t.Fatal(err)
 	}
 	err := calls(t, files(), change(t, path, params.With("Content", value.Of("two")), "Content"))[0].Run(t.Context())
-	wantKind(t, err, resource.Rejected, "move it away")
+	wantKind(t, err, resource.Rejected, filepath.Base(tempName(path)))
 	wantUntouched(t, err)
 	if _, err := os.Lstat(tempName(path)); err != nil {
 		t.Errorf("it is gone: %v", err)

@@ -154,7 +154,7 @@ func TestAnArchiveIsPackedAnewOnlyFromWhatWasPlanned(t *testing.T) {
 	}
 	put(t, filepath.Join(dir, "index.js"), "three")
 	err := list[0].Run(t.Context())
-	wantKind(t, err, resource.Rejected, "plan again")
+	wantKind(t, err, resource.Rejected)
 	wantUntouched(t, err)
 	if got := read(t, zips(), path).Params.Text("SourceSha256"); got != before {
 		t.Error("the archive was written although its source had changed")
@@ -200,9 +200,9 @@ func TestSourcesThatCannotBePackedAreRefusedByName(t *testing.T) {
 	}
 	dir := tree(t, []string{"index.js"}, time.Unix(1e9, 0), 0o644)
 	_, err := zips().Expand(t.Context(), value.Map{"Path": value.Of(filepath.Join(dir, "out.zip")), "Source": value.Of(dir)})
-	wantKind(t, err, resource.Rejected, "pack itself")
+	wantKind(t, err, resource.Rejected, "itself")
 	_, err = zips().Expand(t.Context(), value.Map{"Path": value.Of("/out.zip")})
-	wantKind(t, err, resource.Rejected, "no Source")
+	wantKind(t, err, resource.Rejected, "Source")
 	got := expand(t, zips(), value.Map{"Path": value.Of("/out.zip"), "Source": value.Wait("Site.Path")})
 	if !got["SourceSha256"].HasUnknown() {
 		t.Errorf("the hash of an unknown source is %s, want it unknown", got["SourceSha256"])

@@ -12,9 +12,9 @@ import (
 	"reclaim/engine/resource"
 )
 
-// patient is the SDK's retryer with two changes. It retries a throttled read more often, because a large stack reads faster than some
+// retryer is the SDK's retryer with two changes. It retries a throttled read more often, because a large stack reads faster than some
 // quotas allow. It leaves a throttled change to the engine, whose retries no call deadline cuts off (S40).
-type patient struct {
+type retryer struct {
 	aws.RetryerV2
 	unthrottled int // attempts for other errors
 }
@@ -24,8 +24,8 @@ const (
 	longestPause      = 3 * time.Second // between two of them
 )
 
-// newPatient follows AWS_RETRY_MODE and AWS_MAX_ATTEMPTS; zero values mean that they are not set.
-func newPatient(mode aws.RetryMode, attempts int) aws.Retryer {
+// newRetryer follows AWS_RETRY_MODE and AWS_MAX_ATTEMPTS; zero values mean that they are not set.
+func newRetryer(mode aws.RetryMode, attempts int) aws.Retryer {
 	throttled := attempts
 	if attempts == 0 {
 		attempts, throttled = retry.DefaultMaxAttempts, throttledAttempts
@@ -34,11 +34,11 @@ func newPatient(mode aws.RetryMode, attempts int) aws.Retryer {
 		o.MaxAttempts, o.MaxBackoff, o.RateLimiter = throttled, longestPause, ratelimit.None
 	}
 	if mode == aws.RetryModeAdaptive {
-		return patient{retry.NewAdaptiveMode(func(o *retry.AdaptiveModeOptions) {
+		return retryer{retry.NewAdaptiveMode(func(o *retry.AdaptiveModeOptions) {
 			o.StandardOptions = append(o.StandardOptions, standard)
 		}), attempts}
 	}
-	return patient{retry.NewStandard(standard), attempts}
+	return retryer{retry.NewStandard(standard), attempts}
 }
 
 func throttled(err error) bool {
@@ -46,7 +46,7 @@ func throttled(err error) bool {
 }
 
 // GetRetryToken implements aws.Retryer: its error ends the retries.
-func (p patient) GetRetryToken(ctx context.Context, err error) (func(error) error, error) {
+func (r retryer) GetRetryToken(ctx context.Context, err error) (func(error) error, error) {
 	if throttled(err) {
 		if resource.InRun(ctx) && !reads(middleware.GetOperationName(ctx)) {
 			return nil, err
@@ -55,13 +55,13 @@ func (p patient) GetRetryToken(ctx context.Context, err error) (func(error) erro
 			w.throttle(err)
 		}
 	}
-	return p.RetryerV2.GetRetryToken(ctx, err)
+	return r.RetryerV2.GetRetryToken(ctx, err)
 }
 
 // RetryDelay implements aws.Retryer: its error ends the retries.
-func (p patient) RetryDelay(attempt int, err error) (time.Duration, error) {
-	if attempt >= p.unthrottled && !throttled(err) {
+func (r retryer) RetryDelay(attempt int, err error) (time.Duration, error) {
+	if attempt >= r.unthrottled && !throttled(err) {
 		return 0, err
 	}
-	return p.RetryerV2.RetryDelay(attempt, err)
+	return r.RetryerV2.RetryDelay(attempt, err)
 }
