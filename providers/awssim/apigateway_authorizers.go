@@ -208,5 +208,6 @@ func (c *call) checkJWT(p *Api, z AuthorizerSpec) *failure {
 	case len(z.IdentitySource) != 1 || !tokenSource().MatchString(z.IdentitySource[0]):
 		return badRequest("A JWT authorizer needs one identity source, a header or a query parameter")
 	}
-	return c.notFor("JWT authorizers of HTTP", "authorizerUri", "authorizerCredentialsArn", "authorizerPayloadFormatVersion", "authorizerResultTtlInSeconds", "enableSimpleResponses")
+	return c.notFor("JWT authorizers of HTTP", "authorizerUri", "authorizerCredentialsArn", "authorizerPayloadFormatVersion",
+		"authorizerResultTtlInSeconds", "enableSimpleResponses")
 }

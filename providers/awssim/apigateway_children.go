@@ -98,7 +98,8 @@ func (k collection[T]) list(s *Server, c *call) (any, *failure) {
 // add puts a new child into its API. Over the quota the service answers 429 with the code of a conflict.
 func (k collection[T]) add(p *Api, e T) *failure {
 	if len(*k.in(p)) >= k.most {
-		return fail("ConflictException", http.StatusTooManyRequests, "Maximum number of %ss for this API has been reached. Please contact AWS if you need additional %ss.", k.what, k.what)
+		return fail("ConflictException", http.StatusTooManyRequests,
+			"Maximum number of %ss for this API has been reached. Please contact AWS if you need additional %ss.", k.what, k.what)
 	}
 	*k.in(p) = append(*k.in(p), e)
 	return nil

@@ -120,7 +120,8 @@ func (s *Server) deleteIntegration(c *call) (any, *failure) {
 		}
 	}
 	if len(users) > 0 {
-		return nil, fail("ConflictException", http.StatusConflict, "Cannot delete Integration because it is referenced by the following Routes with Ids: [%s]", strings.Join(users, ", "))
+		return nil, fail("ConflictException", http.StatusConflict,
+			"Cannot delete Integration because it is referenced by the following Routes with Ids: [%s]", strings.Join(users, ", "))
 	}
 	integrations.remove(p, i)
 	s.autoDeploy(c, p)

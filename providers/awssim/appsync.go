@@ -49,8 +49,9 @@ func (s *Server) graph(c *call) (*Resource, *failure) {
 }
 
 func (s *Server) getGraph(c *call, r *Resource) (any, *failure) {
-	return map[string]any{"graphqlApi": map[string]any{"apiId": r.ID, "name": r.Model["Name"], "arn": r.Model["Arn"], "authenticationType": r.Model["AuthenticationType"],
-		"uris": map[string]any{"GRAPHQL": r.Model["GraphQLUrl"], "REALTIME": r.Model["RealtimeUrl"]}}}, nil
+	return map[string]any{"graphqlApi": map[string]any{"apiId": r.ID, "name": r.Model["Name"], "arn": r.Model["Arn"],
+		"authenticationType": r.Model["AuthenticationType"],
+		"uris":               map[string]any{"GRAPHQL": r.Model["GraphQLUrl"], "REALTIME": r.Model["RealtimeUrl"]}}}, nil
 }
 
 // keyDays is a key's default lifetime.

@@ -122,7 +122,8 @@ func (s *Server) replay(c *call, operation string) (any, *failure) {
 func (s *Server) busy(c *call, typeName, id string) *failure {
 	for _, r := range s.state.Requests {
 		if r.Type == typeName && r.Identifier == id && r.Account == c.account && r.Region == c.region && !r.over(c.now) {
-			return fail("ConcurrentOperationException", http.StatusConflict, "Another operation is in progress on resource '%s' of type '%s' with RequestToken %s",
+			return fail("ConcurrentOperationException", http.StatusConflict,
+				"Another operation is in progress on resource '%s' of type '%s' with RequestToken %s",
 				id, typeName, r.Token)
 		}
 	}
@@ -253,7 +254,8 @@ func (s *Server) getResourceRequestStatus(c *call, r *ResourceRequest) (any, *fa
 // cancelResourceRequest cancels only a request that has not started, and undoes nothing.
 func (s *Server) cancelResourceRequest(c *call, r *ResourceRequest) (any, *failure) {
 	if r.over(c.now) {
-		return nil, fail("ConcurrentModificationException", http.StatusInternalServerError, "Request %s is %s and cannot be cancelled", r.Token, r.status(c.now))
+		return nil, fail("ConcurrentModificationException", http.StatusInternalServerError, "Request %s is %s and cannot be cancelled", r.Token,
+			r.status(c.now))
 	}
 	if r.Cancelled.IsZero() {
 		r.Cancelled = c.now

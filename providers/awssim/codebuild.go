@@ -20,7 +20,8 @@ func buildOperations() []operation {
 const projectType = "AWS::CodeBuild::Project"
 
 func showProject(c *call, r *Resource) map[string]any {
-	out := map[string]any{"arn": "arn:aws:codebuild:" + c.region + ":" + c.account + ":project/" + r.ID, "created": seconds(r.CreatedAt), "lastModified": seconds(r.CreatedAt),
+	out := map[string]any{"arn": "arn:aws:codebuild:" + c.region + ":" + c.account + ":project/" + r.ID, "created": seconds(r.CreatedAt),
+		"lastModified":     seconds(r.CreatedAt),
 		"timeoutInMinutes": 60, "queuedTimeoutInMinutes": 480, "encryptionKey": "arn:aws:kms:" + c.region + ":" + c.account + ":alias/aws/s3",
 		"badge": map[string]any{"badgeEnabled": r.Parts["badgeEnabled"] == true}, "cache": map[string]any{"type": "NO_CACHE"}, "projectVisibility": "PRIVATE"}
 	for k, v := range r.Parts {
@@ -111,7 +112,8 @@ func (s *Server) putWebhook(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
-	hook := merged(map[string]any{"url": "https://api.github.com/hooks/" + randomHex(4), "payloadUrl": "https://codebuild." + c.region + ".amazonaws.com/webhooks"}, c.params)
+	hook := merged(map[string]any{"url": "https://api.github.com/hooks/" + randomHex(4),
+		"payloadUrl": "https://codebuild." + c.region + ".amazonaws.com/webhooks"}, c.params)
 	delete(hook, "projectName")
 	r.Parts = merged(r.Parts, map[string]any{"webhook": map[string]any(hook)})
 	return map[string]any{"webhook": hook}, nil

@@ -60,7 +60,8 @@ func (x Capacity) check(of string, onDemand bool) *failure {
 		return badParams("OnDemandThroughput needs MaxReadRequestUnits or MaxWriteRequestUnits (%s)", of)
 	}
 	reads, writes := x.base(onDemand)
-	if w := x.Warm; w != nil && (w.ReadUnitsPerSecond != nil && *w.ReadUnitsPerSecond < reads || w.WriteUnitsPerSecond != nil && *w.WriteUnitsPerSecond < writes) {
+	if w := x.Warm; w != nil && (w.ReadUnitsPerSecond != nil && *w.ReadUnitsPerSecond < reads ||
+		w.WriteUnitsPerSecond != nil && *w.WriteUnitsPerSecond < writes) {
 		return badParams("Requested units per second for WarmThroughput for %s are lower than what it has", of)
 	}
 	return nil

@@ -99,7 +99,8 @@ func (t *Table) updateCapacity(in updateIn) *failure {
 		if g == nil {
 			return noResource("Requested resource not found: Index: %s not found", u.Update.IndexName)
 		}
-		if f := g.Capacity.update("index "+g.IndexName, was.onDemand(), u.Update.ProvisionedThroughput, u.Update.OnDemandThroughput, u.Update.WarmThroughput); f != nil {
+		if f := g.Capacity.update("index "+g.IndexName, was.onDemand(), u.Update.ProvisionedThroughput, u.Update.OnDemandThroughput,
+			u.Update.WarmThroughput); f != nil {
 			return f
 		}
 	}

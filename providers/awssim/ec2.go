@@ -62,8 +62,9 @@ func (s *Server) describeZones(c *call) (any, *failure) {
 		all = append(all, tree{"zoneName": zone, "zoneState": "available", "regionName": c.region, "zoneId": fmt.Sprintf("%s-az%d", c.region, i+1),
 			"zoneType": "availability-zone", "optInStatus": "opt-in-not-required"})
 	}
-	found, f := selected(c, "ZoneName", "zoneName", "InvalidParameterValue", map[string]string{"zone-name": "zoneName", "state": "zoneState", "region-name": "regionName",
-		"zone-type": "zoneType", "opt-in-status": "optInStatus"}, all)
+	found, f := selected(c, "ZoneName", "zoneName", "InvalidParameterValue",
+		map[string]string{"zone-name": "zoneName", "state": "zoneState", "region-name": "regionName",
+			"zone-type": "zoneType", "opt-in-status": "optInStatus"}, all)
 	return tree{"availabilityZoneInfo": list{"item", found}}, f
 }
 
@@ -72,7 +73,8 @@ func (s *Server) describeVpcs(c *call) (any, *failure) {
 	for _, r := range s.visible(c, "AWS::EC2::VPC") {
 		all = append(all, tree{"vpcId": r.ID, "cidrBlock": r.Model["CidrBlock"], "isDefault": "false", "state": "available", "ownerId": c.account})
 	}
-	found, f := selected(c, "VpcId", "vpcId", "InvalidVpcID.NotFound", map[string]string{"vpc-id": "vpcId", "is-default": "isDefault", "isDefault": "isDefault", "cidr": "cidrBlock"}, all)
+	found, f := selected(c, "VpcId", "vpcId", "InvalidVpcID.NotFound",
+		map[string]string{"vpc-id": "vpcId", "is-default": "isDefault", "isDefault": "isDefault", "cidr": "cidrBlock"}, all)
 	return tree{"vpcSet": list{"item", found}}, f
 }
 
@@ -87,8 +89,9 @@ func (s *Server) describeSubnets(c *call) (any, *failure) {
 		all = append(all, tree{"subnetId": r.ID, "vpcId": r.Model["VpcId"], "availabilityZone": r.Model["AvailabilityZone"], "defaultForAz": "false",
 			"cidrBlock": r.Model["CidrBlock"], "state": "available", "mapPublicIpOnLaunch": r.Model["MapPublicIpOnLaunch"], "ownerId": c.account})
 	}
-	found, f := selected(c, "SubnetId", "subnetId", "InvalidSubnetID.NotFound", map[string]string{"default-for-az": "defaultForAz", "defaultForAz": "defaultForAz", "vpc-id": "vpcId",
-		"availability-zone": "availabilityZone", "availabilityZone": "availabilityZone", "subnet-id": "subnetId", "state": "state"}, all)
+	found, f := selected(c, "SubnetId", "subnetId", "InvalidSubnetID.NotFound",
+		map[string]string{"default-for-az": "defaultForAz", "defaultForAz": "defaultForAz", "vpc-id": "vpcId",
+			"availability-zone": "availabilityZone", "availabilityZone": "availabilityZone", "subnet-id": "subnetId", "state": "state"}, all)
 	return tree{"subnetSet": list{"item", found}}, f
 }
 
@@ -176,15 +179,18 @@ func (s *Server) describeNetworkAcls(c *call) (any, *failure) {
 			}
 			entries = append(entries, tree{"ruleNumber": 32767, "ruleAction": "deny", "protocol": "-1", "egress": egress, "cidrBlock": "0.0.0.0/0"})
 		}
-		all = append(all, tree{"networkAclId": id, "vpcId": r.Model["VpcId"], "default": isDefault, "ownerId": c.account, "entrySet": list{"item", entries}})
+		all = append(all, tree{"networkAclId": id, "vpcId": r.Model["VpcId"], "default": isDefault, "ownerId": c.account,
+			"entrySet": list{"item", entries}})
 	}
-	found, f := selected(c, "NetworkAclId", "networkAclId", "InvalidNetworkAclID.NotFound", map[string]string{"network-acl-id": "networkAclId", "vpc-id": "vpcId", "default": "default"}, all)
+	found, f := selected(c, "NetworkAclId", "networkAclId", "InvalidNetworkAclID.NotFound",
+		map[string]string{"network-acl-id": "networkAclId", "vpc-id": "vpcId", "default": "default"}, all)
 	return tree{"networkAclSet": list{"item", found}}, f
 }
 
 func shownEntry(entry map[string]any) tree {
 	out := tree{"egress": orText(entry["Egress"], "false")}
-	for from, to := range map[string]string{"RuleNumber": "ruleNumber", "RuleAction": "ruleAction", "Protocol": "protocol", "CidrBlock": "cidrBlock", "Ipv6CidrBlock": "ipv6CidrBlock"} {
+	for from, to := range map[string]string{"RuleNumber": "ruleNumber", "RuleAction": "ruleAction", "Protocol": "protocol",
+		"CidrBlock": "cidrBlock", "Ipv6CidrBlock": "ipv6CidrBlock"} {
 		out[to] = entry[from]
 	}
 	if icmp, ok := entry["Icmp"].(map[string]any); ok {

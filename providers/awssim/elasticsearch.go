@@ -26,7 +26,9 @@ func domainOperations() []operation {
 	})
 	return []operation{
 		{"CreateElasticsearchDomain", name, (*Server).createDomain},
-		{"DescribeElasticsearchDomain", name, on((*Server).domain, func(_ *Server, c *call, r *Resource) (any, *failure) { return showDomain(c, r, false), nil })},
+		{"DescribeElasticsearchDomain", name, on((*Server).domain, func(_ *Server, c *call, r *Resource) (any, *failure) {
+			return showDomain(c, r, false), nil
+		})},
 		{"DeleteElasticsearchDomain", name, on((*Server).domain, func(s *Server, c *call, r *Resource) (any, *failure) {
 			return showDomain(c, r, true), s.dropResource(c, r, c.now)
 		})},

@@ -99,7 +99,8 @@ func (s *Server) putRule(c *call) (any, *failure) {
 		Targets: []EventTarget{}}
 	for param, to := range map[string]*string{"Description": &next.Description, "EventPattern": &next.Pattern,
 		"ScheduleExpression": &next.Schedule, "RoleArn": &next.RoleARN} {
-		if v := c.opt(param, shape{max: map[string]int{"Description": 512, "EventPattern": 4096, "ScheduleExpression": 256, "RoleArn": 1600}[param]}); v != nil {
+		if v := c.opt(param, shape{max: map[string]int{"Description": 512, "EventPattern": 4096, "ScheduleExpression": 256,
+			"RoleArn": 1600}[param]}); v != nil {
 			*to = *v
 		}
 	}

@@ -56,12 +56,14 @@ var (
 	apigatewayErrors = restFailures("Too Many Requests", "InternalServerErrorException", "Internal server error")
 	lambdaErrors     = restFailures("Rate exceeded", "ServiceException", "Service encountered an internal error.")
 	dynamodbErrors   = map[string]failure{
-		"missing":   {Code: "MissingAuthenticationTokenException", Status: 400, Message: "Request must contain either a valid (registered) AWS access key ID or X.509 certificate."},
+		"missing": {Code: "MissingAuthenticationTokenException", Status: 400,
+			Message: "Request must contain either a valid (registered) AWS access key ID or X.509 certificate."},
 		"unsigned":  {Code: "IncompleteSignatureException", Status: 400, Message: "The request signature does not conform to AWS standards."},
 		"expired":   {Code: "ExpiredTokenException", Status: 400, Message: "The security token included in the request is expired"},
 		"denied":    {Code: "AccessDeniedException", Status: 400},
 		"throttled": {Code: "ThrottlingException", Status: 400, Message: "Rate of requests exceeds the allowed throughput."},
-		"internal":  {Code: "InternalServerError", Status: 500, Message: "The request processing has failed because of an unknown error, exception or failure."},
+		"internal": {Code: "InternalServerError", Status: 500,
+			Message: "The request processing has failed because of an unknown error, exception or failure."},
 	}
 	s3Errors = map[string]failure{
 		"missing":   {Code: "AccessDenied", Status: 403, Message: "Access Denied"},

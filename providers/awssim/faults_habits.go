@@ -67,7 +67,8 @@ func overlapFailure(service string) *failure {
 	case "lambda":
 		return fail("ResourceConflictException", http.StatusConflict, "The function could not be updated due to a concurrent update operation.")
 	case "iam":
-		return fail("ConcurrentModification", http.StatusConflict, "The request was rejected because multiple requests to change this object were submitted simultaneously.")
+		return fail("ConcurrentModification", http.StatusConflict,
+			"The request was rejected because multiple requests to change this object were submitted simultaneously.")
 	}
 	return reject("ConcurrentModificationException", "Another change is in progress.")
 }

@@ -49,8 +49,9 @@ func (s *Server) getGlueTable(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
-	return map[string]any{"Table": merged(r.Parts, map[string]any{"DatabaseName": c.str("DatabaseName"), "CatalogId": c.account, "CreateTime": seconds(r.CreatedAt),
-		"UpdateTime": seconds(r.CreatedAt), "VersionId": "0", "IsRegisteredWithLakeFormation": false})}, nil
+	return map[string]any{"Table": merged(r.Parts,
+		map[string]any{"DatabaseName": c.str("DatabaseName"), "CatalogId": c.account, "CreateTime": seconds(r.CreatedAt),
+			"UpdateTime": seconds(r.CreatedAt), "VersionId": "0", "IsRegisteredWithLakeFormation": false})}, nil
 }
 
 // updateGlueTable replaces the whole table, so omitted fields are removed.

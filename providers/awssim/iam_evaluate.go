@@ -116,7 +116,9 @@ func (s *Server) trustsCaller(policy string, c *call) bool {
 		if json.Unmarshal(st["Effect"], &effect) != nil || effect != "Allow" {
 			return false
 		}
-		if actions, _ := oneOrMore(st["Action"]); !slices.ContainsFunc(actions, func(a string) bool { return a == "*" || a == "sts:*" || a == "sts:AssumeRole" }) {
+		if actions, _ := oneOrMore(st["Action"]); !slices.ContainsFunc(actions, func(a string) bool {
+			return a == "*" || a == "sts:*" || a == "sts:AssumeRole"
+		}) {
 			return false
 		}
 		if json.Unmarshal(st["Principal"], &everyone) == nil {

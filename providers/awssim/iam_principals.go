@@ -21,7 +21,8 @@ func principalOperations() []operation {
 		op := func(name string, run func(*Server, *call, principal) (any, *failure)) operation {
 			return operation{name, target, func(s *Server, c *call) (any, *failure) { return run(s, c, p) }}
 		}
-		out = append(out, op("Create"+p.kind, (*Server).createPrincipal), op("Get"+p.kind, (*Server).getPrincipal), op("Delete"+p.kind, (*Server).deletePrincipal),
+		out = append(out, op("Create"+p.kind, (*Server).createPrincipal), op("Get"+p.kind, (*Server).getPrincipal),
+			op("Delete"+p.kind, (*Server).deletePrincipal),
 			op("Put"+p.kind+"Policy", (*Server).putPrincipalPolicy), op("Get"+p.kind+"Policy", (*Server).getPrincipalPolicy),
 			op("Delete"+p.kind+"Policy", (*Server).deletePrincipalPolicy), op("List"+p.kind+"Policies", (*Server).listPrincipalPolicies))
 	}
@@ -41,8 +42,9 @@ func (s *Server) principal(c *call, p principal) (*Resource, *failure) {
 }
 
 func showPrincipal(r *Resource, p principal) tree {
-	return tree{p.kind: tree{p.param: r.ID, "Arn": r.Model["Arn"], "Path": r.Model["Path"], p.kind + "Id": p.prefix + "SIMULATED" + strings.ToUpper(r.ID),
-		"CreateDate": xmlTime(r.CreatedAt)}}
+	return tree{p.kind: tree{p.param: r.ID, "Arn": r.Model["Arn"], "Path": r.Model["Path"],
+		p.kind + "Id": p.prefix + "SIMULATED" + strings.ToUpper(r.ID),
+		"CreateDate":  xmlTime(r.CreatedAt)}}
 }
 
 func (s *Server) createPrincipal(c *call, p principal) (any, *failure) {

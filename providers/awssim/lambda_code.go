@@ -73,7 +73,8 @@ func (f *Function) setCode(in CodeInput) *failure {
 }
 
 func (f *Function) showCode() map[string]any {
-	out := map[string]any{"RepositoryType": "S3", "Location": "https://awslambda-" + f.Region + "-tasks.s3." + f.Region + ".amazonaws.com/snapshots/" + f.Account + "/" + f.Name}
+	out := map[string]any{"RepositoryType": "S3",
+		"Location": "https://awslambda-" + f.Region + "-tasks.s3." + f.Region + ".amazonaws.com/snapshots/" + f.Account + "/" + f.Name}
 	if f.PackageType == "Image" {
 		repository, _, _ := strings.Cut(f.ImageURI, "@")
 		if i := strings.LastIndex(repository, ":"); i > strings.LastIndex(repository, "/") {

@@ -149,7 +149,8 @@ func (f *Function) setLogging(in *LoggingConfig) *failure {
 		return nil
 	}
 	l := f.LoggingConfig
-	for to, from := range map[*string]string{&l.LogFormat: in.LogFormat, &l.ApplicationLogLevel: in.ApplicationLogLevel, &l.SystemLogLevel: in.SystemLogLevel, &l.LogGroup: in.LogGroup} {
+	for to, from := range map[*string]string{&l.LogFormat: in.LogFormat, &l.ApplicationLogLevel: in.ApplicationLogLevel,
+		&l.SystemLogLevel: in.SystemLogLevel, &l.LogGroup: in.LogGroup} {
 		if from != "" {
 			*to = from
 		}
@@ -194,7 +195,8 @@ func (f *Function) checkPackage() *failure {
 	case f.Handler == "" || f.Runtime == "":
 		return badFunction("Runtime and Handler are mandatory parameters for functions created with deployment packages.")
 	case !slices.Contains(lambdaRuntimes, f.Runtime):
-		return badFunction("Value %s at 'runtime' failed to satisfy constraint: Member must satisfy enum value set: %v or be a valid ARN", f.Runtime, lambdaRuntimes)
+		return badFunction("Value %s at 'runtime' failed to satisfy constraint: Member must satisfy enum value set: %v or be a valid ARN",
+			f.Runtime, lambdaRuntimes)
 	case f.ImageConfig != nil:
 		return badFunction("Please don't provide ImageConfig when the intended function PackageType is Zip.")
 	case f.SnapStart.ApplyOn != "None" && !slices.ContainsFunc(snapStarts, func(p string) bool { return strings.HasPrefix(f.Runtime, p) }):

@@ -238,7 +238,8 @@ func (s *Server) checkFunctionRole(c *call, arn string) *failure {
 		return fail("AccessDeniedException", http.StatusForbidden, "Cross-account pass role is not allowed.")
 	}
 	r := find(s.state.Roles, func(r *Role) bool { return r.ARN == arn })
-	if r == nil || c.now.Before(r.VisibleAt) || c.now.Before(r.CreatedAt.Add(s.scaled(roleAssumable))) || !trustsService(r.Trust, "lambda.amazonaws.com") {
+	if r == nil || c.now.Before(r.VisibleAt) || c.now.Before(r.CreatedAt.Add(s.scaled(roleAssumable))) ||
+		!trustsService(r.Trust, "lambda.amazonaws.com") {
 		return cannot
 	}
 	return nil

@@ -101,7 +101,8 @@ func (f *Function) policy(c *call) (text string, statements int) {
 }
 
 func (s *Server) addPermission(c *call) (any, *failure) {
-	p := &Permission{Birth: c.born(), On: c.qualified(), Sid: c.need("StatementId", statementShape), Action: c.need("Action", grantShape), Principal: c.need("Principal", principalShape)}
+	p := &Permission{Birth: c.born(), On: c.qualified(), Sid: c.need("StatementId", statementShape), Action: c.need("Action", grantShape),
+		Principal: c.need("Principal", principalShape)}
 	put(&p.SourceARN, c.opt("SourceArn", sourceARNShape))
 	put(&p.SourceOwner, c.opt("SourceAccount", accountIDShape))
 	put(&p.EventToken, c.opt("EventSourceToken", eventTokenShape))

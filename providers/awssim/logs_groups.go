@@ -217,7 +217,8 @@ func (s *Server) putRetentionPolicy(c *call) (any, *failure) {
 		return nil, f
 	}
 	if !slices.Contains(retentionDays, days) {
-		return nil, badParameter("Value '%d' at 'retentionInDays' failed to satisfy constraint: Member must satisfy enum value set: %v", days, retentionDays)
+		return nil, badParameter("Value '%d' at 'retentionInDays' failed to satisfy constraint: Member must satisfy enum value set: %v", days,
+			retentionDays)
 	}
 	if g.Class == "DELIVERY" {
 		return nil, badParameter("The retention of a log group of class DELIVERY cannot be changed.")

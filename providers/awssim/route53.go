@@ -48,7 +48,8 @@ func (s *Server) zone(c *call) (*Resource, *failure) {
 }
 
 func showZone(r *Resource) tree {
-	return tree{"Id": "/hostedzone/" + r.ID, "Name": r.Model["Name"], "CallerReference": r.CreatedAt.Format(time.RFC3339Nano), "Config": tree{"PrivateZone": r.Model["VPCs"] != nil}}
+	return tree{"Id": "/hostedzone/" + r.ID, "Name": r.Model["Name"], "CallerReference": r.CreatedAt.Format(time.RFC3339Nano),
+		"Config": tree{"PrivateZone": r.Model["VPCs"] != nil}}
 }
 
 func (s *Server) createZone(c *call) (any, *failure) {
@@ -61,12 +62,15 @@ func (s *Server) createZone(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
-	return reply{status: http.StatusCreated, root: "CreateHostedZoneResponse", header: map[string]string{"Location": "https://route53.amazonaws.com/2013-04-01/hostedzone/" + r.ID},
-		body: tree{"HostedZone": showZone(r), "ChangeInfo": changeInfo(c, "C"+randomID(roleIDAlphabet, 20), c.now, "PENDING"), "DelegationSet": tree{"NameServers": list{"NameServer", anyList(texts(r.Model["NameServers"]))}}}}, nil
+	return reply{status: http.StatusCreated, root: "CreateHostedZoneResponse",
+		header: map[string]string{"Location": "https://route53.amazonaws.com/2013-04-01/hostedzone/" + r.ID},
+		body: tree{"HostedZone": showZone(r), "ChangeInfo": changeInfo(c, "C"+randomID(roleIDAlphabet, 20), c.now, "PENDING"),
+			"DelegationSet": tree{"NameServers": list{"NameServer", anyList(texts(r.Model["NameServers"]))}}}}, nil
 }
 
 func (s *Server) getZone(c *call, r *Resource) (any, *failure) {
-	return reply{root: "GetHostedZoneResponse", body: tree{"HostedZone": showZone(r), "DelegationSet": tree{"NameServers": list{"NameServer", anyList(texts(r.Model["NameServers"]))}}}}, nil
+	return reply{root: "GetHostedZoneResponse", body: tree{"HostedZone": showZone(r),
+		"DelegationSet": tree{"NameServers": list{"NameServer", anyList(texts(r.Model["NameServers"]))}}}}, nil
 }
 
 func (s *Server) deleteZone(c *call, r *Resource) (any, *failure) {
@@ -88,7 +92,8 @@ func (s *Server) listZones(c *call) (any, *failure) {
 			shown = append(shown, showZone(r))
 		}
 	}
-	return reply{root: "ListHostedZonesByNameResponse", body: tree{"HostedZones": list{"HostedZone", shown}, "DNSName": c.str("dnsname"), "IsTruncated": false, "MaxItems": 100}}, nil
+	return reply{root: "ListHostedZonesByNameResponse",
+		body: tree{"HostedZones": list{"HostedZone", shown}, "DNSName": c.str("dnsname"), "IsTruncated": false, "MaxItems": 100}}, nil
 }
 
 // dnsName normalizes as Route 53 does: lower case, a final dot, and an escaped asterisk.
@@ -130,7 +135,9 @@ func (s *Server) changeRecords(c *call, zone *Resource) (any, *failure) {
 			return nil, f
 		}
 	}
-	s.state.Resources = slices.DeleteFunc(s.state.Resources, func(r *Resource) bool { return r.Type == recordType && r.Model["HostedZoneId"] == any(zone.ID) })
+	s.state.Resources = slices.DeleteFunc(s.state.Resources, func(r *Resource) bool {
+		return r.Type == recordType && r.Model["HostedZoneId"] == any(zone.ID)
+	})
 	for _, id := range sortedKeys(records) {
 		s.state.Resources = append(s.state.Resources, records[id])
 	}
@@ -201,7 +208,8 @@ func (s *Server) getChange(c *call) (any, *failure) {
 func (s *Server) listRecords(c *call, zone *Resource) (any, *failure) {
 	name := models.Text(zone.Model, "Name")
 	shown := []tree{{"Name": name, "Type": "NS", "TTL": 172800, "ResourceRecords": list{"ResourceRecord", valuesXML(texts(zone.Model["NameServers"]))}},
-		{"Name": name, "Type": "SOA", "TTL": 900, "ResourceRecords": list{"ResourceRecord", valuesXML([]string{"ns-1.awsdns-1.com. awsdns-hostmaster.amazon.com. 1 7200 900 1209600 86400"})}}}
+		{"Name": name, "Type": "SOA", "TTL": 900, "ResourceRecords": list{"ResourceRecord",
+			valuesXML([]string{"ns-1.awsdns-1.com. awsdns-hostmaster.amazon.com. 1 7200 900 1209600 86400"})}}}
 	for _, r := range s.resources(c, recordType) {
 		if r.Model["HostedZoneId"] != any(zone.ID) || !c.sees(r.Birth) {
 			continue

@@ -77,7 +77,8 @@ func (s *Server) bucket(c *call) (*Resource, *failure) {
 	case r.Account != c.account:
 		return nil, fail("AccessDenied", http.StatusForbidden, "Access Denied")
 	case r.Region != c.region:
-		f := fail("PermanentRedirect", http.StatusMovedPermanently, "The bucket you are attempting to access must be addressed using the specified endpoint.")
+		f := fail("PermanentRedirect", http.StatusMovedPermanently,
+			"The bucket you are attempting to access must be addressed using the specified endpoint.")
 		f.Fields = map[string]string{"region": r.Region}
 		return nil, f
 	}
@@ -109,9 +110,11 @@ func (s *Server) createBucket(c *call) (any, *failure) {
 	if r := s.anyBucket(c, name); r != nil {
 		switch {
 		case r.Account != c.account:
-			return nil, fail("BucketAlreadyExists", http.StatusConflict, "The requested bucket name is not available. The bucket namespace is shared by all users of the system.")
+			return nil, fail("BucketAlreadyExists", http.StatusConflict,
+				"The requested bucket name is not available. The bucket namespace is shared by all users of the system.")
 		case c.region != "us-east-1" || r.Region != c.region:
-			return nil, fail("BucketAlreadyOwnedByYou", http.StatusConflict, "Your previous request to create the named bucket succeeded and you already own it.")
+			return nil, fail("BucketAlreadyOwnedByYou", http.StatusConflict,
+				"Your previous request to create the named bucket succeeded and you already own it.")
 		}
 		return reply{header: map[string]string{"Location": "/" + name}}, nil
 	}

@@ -38,8 +38,10 @@ func topicOperations() []operation {
 }
 
 var (
-	topicAttributes        = []string{"ArchivePolicy", "ContentBasedDeduplication", "DisplayName", "FifoThroughputScope", "FifoTopic", "KmsMasterKeyId", "SignatureVersion", "TracingConfig"}
-	subscriptionAttributes = []string{"DeliveryPolicy", "FilterPolicy", "FilterPolicyScope", "RawMessageDelivery", "RedrivePolicy", "ReplayPolicy", "SubscriptionRoleArn"}
+	topicAttributes = []string{"ArchivePolicy", "ContentBasedDeduplication", "DisplayName", "FifoThroughputScope", "FifoTopic",
+		"KmsMasterKeyId", "SignatureVersion", "TracingConfig"}
+	subscriptionAttributes = []string{"DeliveryPolicy", "FilterPolicy", "FilterPolicyScope", "RawMessageDelivery", "RedrivePolicy",
+		"ReplayPolicy", "SubscriptionRoleArn"}
 )
 
 // entries reads Query's map: a list of key and value.
@@ -125,7 +127,8 @@ func (s *Server) setTopicAttributes(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
-	if f := setAttributes(r, map[string]any{c.str("AttributeName"): c.str("AttributeValue")}, append([]string{"DeliveryPolicy"}, topicAttributes...)); f != nil {
+	if f := setAttributes(r, map[string]any{c.str("AttributeName"): c.str("AttributeValue")},
+		append([]string{"DeliveryPolicy"}, topicAttributes...)); f != nil {
 		return nil, reject("InvalidParameter", "Invalid parameter: AttributeName Reason: %s", f.Message)
 	}
 	return nil, nil
@@ -239,7 +242,8 @@ func pending(r *Resource) bool {
 func (s *Server) subscription(c *call) (*Resource, *failure) {
 	arn := c.str("SubscriptionArn")
 	if len(strings.Split(arn, ":")) != 7 {
-		return nil, reject("InvalidParameter", "Invalid parameter: SubscriptionArn Reason: An ARN must have at least 6 elements, not %d", len(strings.Split(arn, ":")))
+		return nil, reject("InvalidParameter", "Invalid parameter: SubscriptionArn Reason: An ARN must have at least 6 elements, not %d",
+			len(strings.Split(arn, ":")))
 	}
 	if r := s.resource(c, subscriptionType, arn); r != nil && c.finds(r.Birth) {
 		return r, nil
@@ -259,7 +263,8 @@ func (s *Server) unsubscribe(c *call) (any, *failure) {
 }
 
 func (s *Server) getSubscriptionAttributes(c *call, r *Resource) (any, *failure) {
-	all := map[string]any{"SubscriptionArn": r.ID, "Owner": c.account, "PendingConfirmation": pending(r), "ConfirmationWasAuthenticated": !pending(r), "RawMessageDelivery": "false"}
+	all := map[string]any{"SubscriptionArn": r.ID, "Owner": c.account, "PendingConfirmation": pending(r),
+		"ConfirmationWasAuthenticated": !pending(r), "RawMessageDelivery": "false"}
 	for _, name := range append([]string{"TopicArn", "Protocol", "Endpoint"}, subscriptionAttributes...) {
 		if v := models.Text(r.Model, name); v != "" {
 			all[name] = v
@@ -288,7 +293,8 @@ func (s *Server) listSubscriptions(c *call) (any, *failure) {
 		if pending(r) {
 			arn = "PendingConfirmation"
 		}
-		found = append(found, tree{"SubscriptionArn": arn, "Owner": c.account, "Protocol": r.Model["Protocol"], "Endpoint": r.Model["Endpoint"], "TopicArn": r.Model["TopicArn"]})
+		found = append(found, tree{"SubscriptionArn": arn, "Owner": c.account, "Protocol": r.Model["Protocol"], "Endpoint": r.Model["Endpoint"],
+			"TopicArn": r.Model["TopicArn"]})
 	}
 	return tree{"Subscriptions": found}, nil
 }

@@ -65,7 +65,8 @@ func (s *Server) queueNamed(c *call, name string) (*Resource, *failure) {
 
 // queueAttributes are the properties that are attributes too; Policy alone is no property of a queue.
 var queueAttributes = []string{"ContentBasedDeduplication", "DeduplicationScope", "DelaySeconds", "FifoQueue", "FifoThroughputLimit",
-	"KmsDataKeyReusePeriodSeconds", "KmsMasterKeyId", "MaximumMessageSize", "MessageRetentionPeriod", "ReceiveMessageWaitTimeSeconds", "RedriveAllowPolicy",
+	"KmsDataKeyReusePeriodSeconds", "KmsMasterKeyId", "MaximumMessageSize", "MessageRetentionPeriod", "ReceiveMessageWaitTimeSeconds",
+	"RedriveAllowPolicy",
 	"RedrivePolicy", "SqsManagedSseEnabled", "VisibilityTimeout"}
 
 // setAttributes converts string attributes to typed properties. An empty string removes one.

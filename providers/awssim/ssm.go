@@ -51,7 +51,8 @@ func (s *Server) putParameter(c *call) (any, *failure) {
 	r := s.resource(c, parameterType, name)
 	switch {
 	case r != nil && !overwrite:
-		return nil, reject("ParameterAlreadyExists", "The parameter already exists. To overwrite this value, set the overwrite option in the request to true.")
+		return nil, reject("ParameterAlreadyExists",
+			"The parameter already exists. To overwrite this value, set the overwrite option in the request to true.")
 	case r != nil && c.params["Tags"] != nil:
 		return nil, validation("Invalid request: tags and overwrite can't be used together.")
 	case r != nil:
@@ -91,7 +92,8 @@ func publicParameter(c *call, name string) map[string]any {
 	if strings.HasSuffix(name, "/recommended") {
 		image = string(mustJSON(map[string]string{"image_id": image}))
 	}
-	return map[string]any{"Name": name, "Type": "String", "Value": image, "Version": 1, "DataType": "text", "ARN": "arn:aws:ssm:" + c.region + "::parameter" + name,
+	return map[string]any{"Name": name, "Type": "String", "Value": image, "Version": 1, "DataType": "text",
+		"ARN":              "arn:aws:ssm:" + c.region + "::parameter" + name,
 		"LastModifiedDate": seconds(c.now)}
 }
 
@@ -113,8 +115,9 @@ func (s *Server) shownParameter(c *call, asked string) map[string]any {
 	if decrypt := c.params["WithDecryption"]; r.Model["Type"] == "SecureString" && decrypt != true {
 		value = "AQICAH" + hex.EncodeToString([]byte(r.ID)) // imitates KMS ciphertext
 	}
-	return map[string]any{"Name": r.ID, "Type": r.Model["Type"], "Value": value, "Version": max(versionOf(r), 1), "DataType": orText(r.Model["DataType"], "text"),
-		"ARN": parameterARN(c, r.ID), "LastModifiedDate": seconds(r.CreatedAt)}
+	return map[string]any{"Name": r.ID, "Type": r.Model["Type"], "Value": value, "Version": max(versionOf(r), 1),
+		"DataType": orText(r.Model["DataType"], "text"),
+		"ARN":      parameterARN(c, r.ID), "LastModifiedDate": seconds(r.CreatedAt)}
 }
 
 func parameterARN(c *call, name string) string {
@@ -183,7 +186,8 @@ func (s *Server) describeParameters(c *call) (any, *failure) {
 	}
 	out := []any{}
 	for _, r := range all {
-		p := map[string]any{"Name": r.ID, "Version": max(versionOf(r), 1), "Tier": "Standard", "DataType": "text", "Policies": []any{}, "ARN": parameterARN(c, r.ID)}
+		p := map[string]any{"Name": r.ID, "Version": max(versionOf(r), 1), "Tier": "Standard", "DataType": "text", "Policies": []any{},
+			"ARN": parameterARN(c, r.ID)}
 		for _, key := range []string{"Type", "Description", "AllowedPattern", "Tier", "DataType"} {
 			if v := r.Model[key]; v != nil {
 				p[key] = v

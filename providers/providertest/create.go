@@ -177,7 +177,8 @@ func refusedCreate(t *testing.T, c *Case) {
 	if !c.simulated() {
 		return
 	}
-	for kind, want := range map[awssim.FaultKind]resource.Kind{awssim.Denied: resource.AccessDenied, awssim.Throttled: resource.Throttled, awssim.Expired: resource.Expired} {
+	for kind, want := range map[awssim.FaultKind]resource.Kind{awssim.Denied: resource.AccessDenied, awssim.Throttled: resource.Throttled,
+		awssim.Expired: resource.Expired} {
 		c.run(t, string(kind), func(t *testing.T) {
 			n, params := c.sample(t)
 			before := c.sent(c.CreateOp)

@@ -24,7 +24,8 @@ func deleteTwice(t *testing.T, c *Case) {
 	} else if _, err := c.Provider.Read(t.Context(), o.key); !session.Gone(err) {
 		t.Errorf("read after the delete: %v, want not found", err)
 	}
-	err := c.Provider.Delete(t.Context(), resource.Delete{Key: o.key, Expect: was.Identity, Nonce: c.owned(o.n)[resource.TagNonce], Recorded: o.params, Consent: true})
+	err := c.Provider.Delete(t.Context(), resource.Delete{Key: o.key, Expect: was.Identity, Nonce: c.owned(o.n)[resource.TagNonce],
+		Recorded: o.params, Consent: true})
 	if !resource.Is(err, resource.NotFound) {
 		t.Errorf("delete again: %v, want not found", err)
 	}

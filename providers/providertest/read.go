@@ -22,7 +22,8 @@ func failedReads(t *testing.T, c *Case) {
 	if !c.simulated() {
 		return
 	}
-	for kind, want := range map[awssim.FaultKind]resource.Kind{awssim.Denied: resource.AccessDenied, awssim.Expired: resource.Expired, awssim.Malformed: resource.ReadInvalid} {
+	for kind, want := range map[awssim.FaultKind]resource.Kind{awssim.Denied: resource.AccessDenied, awssim.Expired: resource.Expired,
+		awssim.Malformed: resource.ReadInvalid} {
 		c.run(t, string(kind), func(t *testing.T) {
 			o := c.make(t)
 			c.arm(c.ReadOp, kind)
@@ -78,7 +79,8 @@ func fromElsewhere(t *testing.T, c *Case) {
 		t.Errorf("read: %v, want not found", err)
 	}
 	before := c.changes()
-	err := away.Delete(t.Context(), resource.Delete{Key: o.key, Expect: was.Identity, Nonce: was.Owner[resource.TagNonce], Recorded: o.params, Consent: true})
+	err := away.Delete(t.Context(), resource.Delete{Key: o.key, Expect: was.Identity, Nonce: was.Owner[resource.TagNonce], Recorded: o.params,
+		Consent: true})
 	if !resource.Is(err, resource.NotFound) || c.changes() != before {
 		t.Errorf("delete: %v, %d changing requests; want not found and none", err, c.changes()-before)
 	}
@@ -123,7 +125,8 @@ func findOverPages(t *testing.T, c *Case) {
 		t.Errorf("found %d by tags, want %d: a page and two more", len(byTags), c.Page+2)
 	}
 	for _, found := range byTags {
-		if !found.ByTags || found.ByNonce || found.Identity.IsZero() != identity.IsZero() || found.Owner == nil || !found.Params[c.Provider.Schema().TagParam].IsSet() {
+		if !found.ByTags || found.ByNonce || found.Identity.IsZero() != identity.IsZero() || found.Owner == nil ||
+			!found.Params[c.Provider.Schema().TagParam].IsSet() {
 			t.Errorf("candidate %v is incomplete or was not found by its tags", found.Key)
 		}
 	}
@@ -151,11 +154,13 @@ func findByNonceOnly(t *testing.T, c *Case, finder resource.Finder) {
 		made = append(made, c.create(t))
 	}
 	for _, o := range []object{made[0], made[len(made)-1]} {
-		found, err := finder.Find(t.Context(), resource.Query{Nonce: nonce(o.n), Stack: "stack-1", Resource: "Thing", Key: schema.Place(o.params), Like: o.params})
+		found, err := finder.Find(t.Context(), resource.Query{Nonce: nonce(o.n), Stack: "stack-1", Resource: "Thing", Key: schema.Place(o.params),
+			Like: o.params})
 		if err != nil {
 			t.Fatalf("find by nonce: %v", err)
 		}
-		if len(found) != 1 || !found[0].Key.Equal(o.key) || !found[0].ByNonce || found[0].ByTags || found[0].ServedAt.IsZero() || found[0].Identity.IsZero() {
+		if len(found) != 1 || !found[0].Key.Equal(o.key) || !found[0].ByNonce || found[0].ByTags || found[0].ServedAt.IsZero() ||
+			found[0].Identity.IsZero() {
 			t.Errorf("found %d by nonce, want only %v, as a whole", len(found), o.key)
 		}
 	}

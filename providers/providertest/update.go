@@ -65,7 +65,8 @@ func immutableIsFlagged(t *testing.T, c *Case) {
 		}
 		desired := o.params.With(f.Name, another(o.params[f.Name]))
 		c.forcesReplacement(t, &f, o, desired)
-		calls, err := c.Provider.Sync(resource.Change{Key: o.key, Desired: desired, Recorded: o.params, Observed: c.read(t, o.key), Write: []string{f.Name}})
+		calls, err := c.Provider.Sync(resource.Change{Key: o.key, Desired: desired, Recorded: o.params, Observed: c.read(t, o.key),
+			Write: []string{f.Name}})
 		if err == nil && len(calls) > 0 {
 			t.Errorf("%s is %s, but writing it led to %s", f.Name, f.Mode, calls[0].Name)
 		}

@@ -121,9 +121,10 @@ func (c *Client) send(ctx context.Context, r *Request) (value.Map, error) {
 		retryer = c.Session.AWS().Retryer()
 	}
 	attempts := retry.NewAttemptMiddleware(retryer, smithyhttp.RequestCloner)
-	out, _, err := attempts.HandleFinalize(ctx, middleware.FinalizeInput{Request: req}, middleware.FinalizeHandlerFunc(func(ctx context.Context, in middleware.FinalizeInput) (middleware.FinalizeOutput, middleware.Metadata, error) {
+	attempt := func(ctx context.Context, in middleware.FinalizeInput) (middleware.FinalizeOutput, middleware.Metadata, error) {
 		return c.attempt(ctx, in, region)
-	}))
+	}
+	out, _, err := attempts.HandleFinalize(ctx, middleware.FinalizeInput{Request: req}, middleware.FinalizeHandlerFunc(attempt))
 	if err != nil {
 		return nil, err
 	}
@@ -155,7 +156,8 @@ func (c *Client) request(r *Request, at string) (*smithyhttp.Request, error) {
 	if err != nil {
 		return nil, err
 	}
-	plain, err := http.NewRequest(cmp.Or(r.Method, http.MethodPost), strings.TrimSuffix(at, "/")+"/"+strings.TrimPrefix(r.Path, "/")+c.Speaks.query(r), nil)
+	plain, err := http.NewRequest(cmp.Or(r.Method, http.MethodPost),
+		strings.TrimSuffix(at, "/")+"/"+strings.TrimPrefix(r.Path, "/")+c.Speaks.query(r), nil)
 	if err != nil {
 		return nil, err
 	}
@@ -175,7 +177,9 @@ func (c *Client) request(r *Request, at string) (*smithyhttp.Request, error) {
 }
 
 // attempt signs the request, sends it and reads the response.
-func (c *Client) attempt(ctx context.Context, in middleware.FinalizeInput, region string) (out middleware.FinalizeOutput, meta middleware.Metadata, err error) {
+func (c *Client) attempt(
+	ctx context.Context, in middleware.FinalizeInput, region string,
+) (out middleware.FinalizeOutput, meta middleware.Metadata, err error) {
 	req := in.Request.(*smithyhttp.Request)
 	creds, err := c.Session.AWS().Credentials.Retrieve(ctx)
 	if err != nil {

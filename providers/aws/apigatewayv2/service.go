@@ -56,7 +56,8 @@ func Schemas() []*resource.Schema {
 func Providers(s *session.Session) []resource.Provider {
 	c := api.Open(s, service)
 	apis, routes := native.New(apiType(c)), native.New(routeType(c))
-	return []resource.Provider{apis, native.New(authorizerType(c, routes)), native.New(integrationType(c, apis, routes)), routes, native.New(stageType(c, apis))}
+	return []resource.Provider{apis, native.New(authorizerType(c, routes)), native.New(integrationType(c, apis, routes)), routes,
+		native.New(stageType(c, apis))}
 }
 
 // operations returns the standard REST operations under path.

@@ -40,7 +40,8 @@ func checkStage(m value.Map) []resource.Problem {
 	if !m["AutoDeploy"].IsTrue() || !m["DeploymentId"].IsSet() {
 		return nil
 	}
-	return []resource.Problem{{Param: "DeploymentId", Text: "DeploymentId and AutoDeploy exclude each other: AutoDeploy chooses the deployment", Hint: "Leave one of them out"}}
+	return []resource.Problem{{Param: "DeploymentId",
+		Text: "DeploymentId and AutoDeploy exclude each other: AutoDeploy chooses the deployment", Hint: "Leave one of them out"}}
 }
 
 func stageParams() []resource.Field {
@@ -73,10 +74,12 @@ func stageType(c *api.Client, apis *native.Provider) native.Type {
 	t.Created = "CreatedDate"
 	t.ExistsCodes = []string{conflict}
 	t.Merges = []string{"DefaultRouteSettings", "StageVariables"}
-	t.Clear = map[string]native.Op{"AccessLogSettings": {Name: "DeleteAccessLogSettings", Method: http.MethodDelete, Path: t.Read.Path + "/accesslogsettings"}}
+	t.Clear = map[string]native.Op{"AccessLogSettings": {Name: "DeleteAccessLogSettings", Method: http.MethodDelete,
+		Path: t.Read.Path + "/accesslogsettings"}}
 	t.Writes[0].Check = keptThrottle
 	t.Tags = tags(c, func(key value.Map) string { return key.Text("ApiId") + "/stages/" + key.Text("StageName") })
-	t.Drops = map[string]native.Op{"RouteSettings": {Name: "DeleteRouteSettings", Method: http.MethodDelete, Path: t.Read.Path + "/routesettings/{Member}"}}
+	t.Drops = map[string]native.Op{"RouteSettings": {Name: "DeleteRouteSettings", Method: http.MethodDelete,
+		Path: t.Read.Path + "/routesettings/{Member}"}}
 	t.Adjust = func(o *resource.Observation, _ value.Map) {
 		if o.Params["AutoDeploy"].IsTrue() {
 			delete(o.Params, "DeploymentId")

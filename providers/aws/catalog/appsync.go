@@ -70,7 +70,8 @@ func withDefinition(ctx context.Context, c *api.Client, params value.Map) (value
 	if !ok {
 		return nil, native.Rejected("StartSchemaCreation", "DefinitionS3Location must be s3://BUCKET/KEY")
 	}
-	answer, _, err := api.Open(c.Session, s3Bytes).Call(ctx, api.Request{Operation: "GetObject", Method: http.MethodGet, Path: (&url.URL{Path: object}).EscapedPath()})
+	answer, _, err := api.Open(c.Session, s3Bytes).Call(ctx,
+		api.Request{Operation: "GetObject", Method: http.MethodGet, Path: (&url.URL{Path: object}).EscapedPath()})
 	return params.With("Definition", answer["Body"]), err
 }
 
@@ -86,7 +87,9 @@ func apiKeySchema(s *resource.Schema) {
 
 func apiKey(c *api.Client) native.Type {
 	const all, one = "/v1/apis/{ApiId}/apikeys", "/v1/apis/{ApiId}/apikeys/{ApiKeyId}"
-	list := native.Op{Name: "ListApiKeys", Method: http.MethodGet, Path: all, Items: "apiKeys", Members: func(m value.Map) value.Map { return m.Without("fingerprint") }}
+	list := native.Op{Name: "ListApiKeys", Method: http.MethodGet, Path: all, Items: "apiKeys", Members: func(m value.Map) value.Map {
+		return m.Without("fingerprint")
+	}}
 	read := list
 	read.Pick = func(answer, at value.Map) value.Map {
 		return native.First(answer["apiKeys"], func(key value.Map) bool { return fingerprint(key["id"]) == at.Text("Fingerprint") })

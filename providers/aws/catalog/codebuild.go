@@ -19,8 +19,9 @@ func projectSchema(s *resource.Schema) {
 	keyedBy(s, "Name")
 	mutable(s)
 	s.Name, s.Tags, s.TagParam = &resource.NameRule{Param: "Name", Max: 100, NoDot: true}, resource.TagList, "Tags"
-	defaults(s, map[string]any{"TimeoutInMinutes": 60, "QueuedTimeoutInMinutes": 480, "BadgeEnabled": false, "Visibility": "PRIVATE", "AutoRetryLimit": 0,
-		"Description": "", "SourceVersion": "", "Cache": map[string]any{"Type": "NO_CACHE"}, "Triggers.Webhook": false})
+	defaults(s, map[string]any{"TimeoutInMinutes": 60, "QueuedTimeoutInMinutes": 480, "BadgeEnabled": false, "Visibility": "PRIVATE",
+		"AutoRetryLimit": 0,
+		"Description":    "", "SourceVersion": "", "Cache": map[string]any{"Type": "NO_CACHE"}, "Triggers.Webhook": false})
 	// The registry calls a filter group an object. It is a list of filters.
 	filter := &resource.Field{Type: resource.TObject, Loose: true, Fields: []resource.Field{{Name: "Type", Type: resource.TString, Loose: true},
 		{Name: "Pattern", Type: resource.TString, Loose: true}, {Name: "ExcludeMatchedPattern", Type: resource.TBool, Loose: true}}}
@@ -40,7 +41,8 @@ func project(c *api.Client) native.Type {
 		Delete: native.Op{Name: "DeleteProject"},
 		Writes: []native.Write{
 			{Op: update},
-			{Op: native.Op{Name: "UpdateProjectVisibility", Members: native.Rename("name", "projectArn")}, Params: visibility, Together: visibility, AfterCreate: true, Steps: visibilitySteps},
+			{Op: native.Op{Name: "UpdateProjectVisibility", Members: native.Rename("name", "projectArn")}, Params: visibility, Together: visibility,
+				AfterCreate: true, Steps: visibilitySteps},
 			{Op: webhook("Create"), Others: []native.Op{webhook("Update")}, Params: []string{"Triggers"}, AfterCreate: true, Steps: webhookSteps},
 		},
 		Clear: map[string]native.Op{"Triggers": webhook("Delete")},

@@ -10,7 +10,8 @@ import (
 )
 
 var ec2 = api.Service{ID: "EC2", Host: "ec2", Speaks: api.EC2Query("2016-11-15"), Codes: map[string]resource.Kind{
-	"InvalidNetworkAclID.NotFound": resource.NotFound, "InvalidNetworkAclEntry.NotFound": resource.NotFound, "NetworkAclEntryAlreadyExists": resource.AlreadyExists,
+	"InvalidNetworkAclID.NotFound": resource.NotFound, "InvalidNetworkAclEntry.NotFound": resource.NotFound,
+	"NetworkAclEntryAlreadyExists": resource.AlreadyExists,
 }}
 
 func init() { define("AWS::EC2::NetworkAclEntry", ec2, aclEntrySchema, aclEntry) }

@@ -28,7 +28,8 @@ func streamSchema(s *resource.Schema) {
 
 func stream(c *api.Client) native.Type {
 	byARN := func(operation, param string) native.Write {
-		return native.Write{Op: native.Op{Name: operation, Members: func(m value.Map) value.Map { return m.Without("StreamName") }}, Params: []string{param},
+		return native.Write{Op: native.Op{Name: operation, Members: func(m value.Map) value.Map { return m.Without("StreamName") }},
+			Params: []string{param},
 			Steps: func(c resource.Change, _ []string) []native.Step {
 				return []native.Step{{Detail: param, Members: value.Map{param: c.Desired[param], "Arn": c.Observed.Output["Arn"]}}}
 			}}
@@ -51,7 +52,8 @@ func stream(c *api.Client) native.Type {
 		},
 		Tags: native.Tags{Read: native.Op{Name: "ListTagsForStream", Items: "Tags", Members: with("Limit", 50)}, // the most tags that a stream can have
 			Add: native.Op{Name: "AddTagsToStream"}, Remove: native.Op{Name: "RemoveTagsFromStream"}},
-		SilentCreate: true, Identify: true, ExistsCodes: []string{"ResourceInUseException"}, Created: "StreamCreationTimestamp", FromAPI: streamFromAPI, Normalize: everyMetric,
+		SilentCreate: true, Identify: true, ExistsCodes: []string{"ResourceInUseException"}, Created: "StreamCreationTimestamp",
+		FromAPI: streamFromAPI, Normalize: everyMetric,
 		Ready: func(m value.Map) (bool, string) { return m.Text("StreamStatus") == "ACTIVE", m.Text("StreamStatus") },
 	}
 }

@@ -19,8 +19,9 @@ func init() { define("AWS::Lambda::EventSourceMapping", lambda, mappingSchema, m
 
 func mappingSchema(s *resource.Schema) {
 	s.Doc, s.Parent = "Invokes a function with the records of a queue, stream or topic.", []string{"FunctionName"}
-	defaults(s, map[string]any{"Enabled": true, "BisectBatchOnFunctionError": false, "MaximumBatchingWindowInSeconds": 0, "MaximumRecordAgeInSeconds": -1,
-		"MaximumRetryAttempts": -1, "ParallelizationFactor": 1, "TumblingWindowInSeconds": 0, "KmsKeyArn": ""})
+	defaults(s, map[string]any{"Enabled": true, "BisectBatchOnFunctionError": false, "MaximumBatchingWindowInSeconds": 0,
+		"MaximumRecordAgeInSeconds": -1,
+		"MaximumRetryAttempts":      -1, "ParallelizationFactor": 1, "TumblingWindowInSeconds": 0, "KmsKeyArn": ""})
 	s.Param("Topics").Mode, s.Param("Queues").Mode = resource.Immutable, resource.Immutable // no update takes them
 	s.DeleteFirst = true                                                                    // a source and a function have at most one mapping
 }
@@ -37,11 +38,13 @@ func mapping(c *api.Client) native.Type {
 		Renames: map[string]string{"Id": "UUID", "KmsKeyArn": "KMSKeyArn", "KafkaBootstrapServers": "KAFKA_BOOTSTRAP_SERVERS", "TagKeys": "tagKeys"},
 		Create:  native.Op{Name: "CreateEventSourceMapping", Method: http.MethodPost, Path: all},
 		Read:    native.Op{Name: "GetEventSourceMapping", Method: http.MethodGet, Path: one},
-		List:    native.Op{Name: "ListEventSourceMappings", Method: http.MethodGet, Path: all, Items: "EventSourceMappings", Token: "Marker", Next: "NextMarker"},
-		Delete:  native.Op{Name: "DeleteEventSourceMapping", Method: http.MethodDelete, Path: one},
-		Writes:  []native.Write{{Op: native.Op{Name: "UpdateEventSourceMapping", Method: http.MethodPut, Path: one}}},
+		List: native.Op{Name: "ListEventSourceMappings", Method: http.MethodGet, Path: all, Items: "EventSourceMappings", Token: "Marker",
+			Next: "NextMarker"},
+		Delete: native.Op{Name: "DeleteEventSourceMapping", Method: http.MethodDelete, Path: one},
+		Writes: []native.Write{{Op: native.Op{Name: "UpdateEventSourceMapping", Method: http.MethodPut, Path: one}}},
 		Tags: native.Tags{Read: native.Op{Name: "ListTags", Method: http.MethodGet, Path: tags},
-			Add: native.Op{Name: "TagResource", Method: http.MethodPost, Path: tags}, Remove: native.Op{Name: "UntagResource", Method: http.MethodDelete, Path: tags},
+			Add:    native.Op{Name: "TagResource", Method: http.MethodPost, Path: tags},
+			Remove: native.Op{Name: "UntagResource", Method: http.MethodDelete, Path: tags},
 			Address: func(ctx context.Context, m value.Map) (value.Map, error) {
 				arn, err := arnOf(ctx, c, "event-source-mapping:"+m.Text("Id"))
 				return value.Map{"Resource": value.Of(arn)}, err

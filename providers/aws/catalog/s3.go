@@ -19,8 +19,9 @@ import (
 )
 
 var (
-	s3Codes = map[string]resource.Kind{"NoSuchBucket": resource.NotFound, "NoSuchBucketPolicy": resource.NotFound, "BucketAlreadyOwnedByYou": resource.AlreadyExists,
-		"OperationAborted": resource.Busy, "PermanentRedirect": resource.Rejected}
+	s3Codes = map[string]resource.Kind{"NoSuchBucket": resource.NotFound, "NoSuchBucketPolicy": resource.NotFound,
+		"BucketAlreadyOwnedByYou": resource.AlreadyExists,
+		"OperationAborted":        resource.Busy, "PermanentRedirect": resource.Rejected}
 	s3      = api.Service{ID: "S3", Host: "s3", Speaks: api.RESTXML, Codes: s3Codes}
 	s3Bytes = api.Service{ID: "S3", Host: "s3", Speaks: api.Bytes, Codes: s3Codes}
 )
@@ -35,8 +36,10 @@ func init() {
 // bucketSchema: in us-east-1 a second create by the owner succeeds, so only our nonce proves a create (S9).
 func bucketSchema(s *resource.Schema) {
 	s.Doc, s.Identity = "A bucket of objects. Its name is unique across all accounts. Only an empty bucket can be deleted.", resource.Upsert
-	s.Serial, s.Losses = perBucket, []resource.Loss{{Param: "LifecycleConfiguration", What: "objects that the new lifecycle rules expire", When: expiresMore}}
-	refuse(s, "it is not supported yet; leave it out", "AbacStatus", "MetadataConfiguration", "MetadataTableConfiguration", "BucketNamePrefix", "BucketNamespace")
+	s.Serial, s.Losses = perBucket, []resource.Loss{{Param: "LifecycleConfiguration", What: "objects that the new lifecycle rules expire",
+		When: expiresMore}}
+	refuse(s, "it is not supported yet; leave it out", "AbacStatus", "MetadataConfiguration", "MetadataTableConfiguration", "BucketNamePrefix",
+		"BucketNamespace")
 	defaults(s, map[string]any{"AccessControl": "Private", "ObjectLockEnabled": false, "PublicAccessBlockConfiguration": value.OfMap(publicAccess(true)),
 		"VersioningConfiguration": map[string]any{"Status": "Suspended"}, "AccelerateConfiguration": map[string]any{"AccelerationStatus": "Suspended"},
 		"OwnershipControls": map[string]any{"Rules": []any{map[string]any{"ObjectOwnership": "BucketOwnerEnforced"}}}})
@@ -107,17 +110,18 @@ func ownedBucket(c *api.Client) func(context.Context, value.Map) (value.Map, err
 
 // s3Op is an operation on a bucket. build sets its body and headers, or nil if it has none.
 func s3Op(name, method, query string, build func(*api.Request)) native.Op {
-	return native.Op{Name: name, Method: method, Path: strings.TrimSuffix("/{Bucket}?"+query, "?"), Next: "NextContinuationToken", Request: func(r *api.Request) {
-		r.Header = map[string]string{"X-Amz-Expected-Bucket-Owner": r.Members.Text("Owner")}
-		if token := r.Members.Text("NextToken"); token != "" {
-			r.Path += "&continuation-token=" + url.QueryEscape(token)
-		}
-		if build != nil {
-			build(r)
-			sum := md5.Sum(r.Body)
-			r.Header["Content-MD5"] = base64.StdEncoding.EncodeToString(sum[:])
-		}
-	}}
+	return native.Op{Name: name, Method: method, Path: strings.TrimSuffix("/{Bucket}?"+query, "?"), Next: "NextContinuationToken",
+		Request: func(r *api.Request) {
+			r.Header = map[string]string{"X-Amz-Expected-Bucket-Owner": r.Members.Text("Owner")}
+			if token := r.Members.Text("NextToken"); token != "" {
+				r.Path += "&continuation-token=" + url.QueryEscape(token)
+			}
+			if build != nil {
+				build(r)
+				sum := md5.Sum(r.Body)
+				r.Header["Content-MD5"] = base64.StdEncoding.EncodeToString(sum[:])
+			}
+		}}
 }
 
 func newBucket(r *api.Request, region string) {
@@ -138,7 +142,8 @@ func newBucket(r *api.Request, region string) {
 }
 
 // dashedWebsites are the old regions, whose website endpoints have a dash before the region.
-var dashedWebsites = []string{"us-east-1", "us-west-1", "us-west-2", "eu-west-1", "ap-southeast-1", "ap-southeast-2", "ap-northeast-1", "sa-east-1", "us-gov-west-1"}
+var dashedWebsites = []string{"us-east-1", "us-west-1", "us-west-2", "eu-west-1", "ap-southeast-1", "ap-southeast-2", "ap-northeast-1",
+	"sa-east-1", "us-gov-west-1"}
 
 // addresses computes a bucket's attributes, which no call returns.
 func addresses(ctx context.Context, c *api.Client, o *resource.Observation) error {
@@ -168,8 +173,9 @@ func bucketPolicy(c *api.Client) native.Type {
 		r.Body, r.Header["Content-Type"] = []byte(r.Members["Body"].Reveal()), "application/json"
 	})
 	return native.Type{
-		Client: c, SilentCreate: true, Keyless: true, Required: []string{"PolicyDocument"}, Renames: map[string]string{"PolicyDocument": "Body"}, Address: ownedBucket(c),
-		Create: put, Writes: []native.Write{{Op: put}},
+		Client: c, SilentCreate: true, Keyless: true, Required: []string{"PolicyDocument"}, Renames: map[string]string{"PolicyDocument": "Body"},
+		Address: ownedBucket(c),
+		Create:  put, Writes: []native.Write{{Op: put}},
 		Read:       s3Op("GetBucketPolicy", http.MethodGet, "policy", nil),
 		Delete:     s3Op("DeleteBucketPolicy", http.MethodDelete, "policy", nil),
 		RetryCodes: []string{"MalformedPolicy"}, // also the code for a principal that S3 does not see yet

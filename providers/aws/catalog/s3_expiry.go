@@ -31,5 +31,6 @@ func sooner(old, rule value.Map) bool {
 	keeps, _ := native.Get(rule, versions).Int()
 	was, date := old.Text("ExpirationDate"), rule.Text("ExpirationDate")
 	return rule.Text("Status") != "Disabled" && (resource.Shorter(old["ExpirationInDays"], rule["ExpirationInDays"]) ||
-		resource.Shorter(native.Get(old, days), native.Get(rule, days)) || native.Get(rule, days).IsSet() && keeps < kept || date != "" && (was == "" || date < was))
+		resource.Shorter(native.Get(old, days), native.Get(rule, days)) || native.Get(rule, days).IsSet() && keeps < kept ||
+		date != "" && (was == "" || date < was))
 }

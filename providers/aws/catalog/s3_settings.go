@@ -29,18 +29,23 @@ var versioning = setting{param: "VersioningConfiguration", query: "versioning", 
 func settings() []setting {
 	return []setting{
 		{param: "OwnershipControls", query: "ownershipControls", name: "BucketOwnershipControls", none: []string{"OwnershipControlsNotFoundError"}},
-		{param: "PublicAccessBlockConfiguration", query: "publicAccessBlock", name: "PublicAccessBlock", none: []string{"NoSuchPublicAccessBlockConfiguration"}},
+		{param: "PublicAccessBlockConfiguration", query: "publicAccessBlock", name: "PublicAccessBlock",
+			none: []string{"NoSuchPublicAccessBlockConfiguration"}},
 		{param: "BucketEncryption", query: "encryption", name: "BucketEncryption", root: "ServerSideEncryptionConfiguration",
 			none: []string{"ServerSideEncryptionConfigurationNotFoundError"}, remove: "DeleteBucketEncryption"},
-		{param: "AccelerateConfiguration", query: "accelerate", name: "BucketAccelerateConfiguration", none: []string{"MethodNotAllowed", "UnsupportedArgument"}},
-		{param: "CorsConfiguration", query: "cors", name: "BucketCors", root: "CORSConfiguration", none: []string{"NoSuchCORSConfiguration"}, remove: "DeleteBucketCors"},
+		{param: "AccelerateConfiguration", query: "accelerate", name: "BucketAccelerateConfiguration",
+			none: []string{"MethodNotAllowed", "UnsupportedArgument"}},
+		{param: "CorsConfiguration", query: "cors", name: "BucketCors", root: "CORSConfiguration", none: []string{"NoSuchCORSConfiguration"},
+			remove: "DeleteBucketCors"},
 		{param: "LifecycleConfiguration", query: "lifecycle", name: "BucketLifecycleConfiguration", none: []string{"NoSuchLifecycleConfiguration"},
 			remove: "DeleteBucketLifecycle", request: minimumSize, send: sendLifecycle, got: lifecycleFromAPI},
 		{param: "LoggingConfiguration", query: "logging", name: "BucketLogging", root: "BucketLoggingStatus", request: sendLogging, got: loggingFromAPI},
-		{param: "NotificationConfiguration", query: "notification", name: "BucketNotificationConfiguration", send: emptyElement("EventBridgeConfiguration"), got: notificationsFromAPI},
+		{param: "NotificationConfiguration", query: "notification", name: "BucketNotificationConfiguration",
+			send: emptyElement("EventBridgeConfiguration"), got: notificationsFromAPI},
 		{param: "ReplicationConfiguration", query: "replication", name: "BucketReplication", none: []string{"ReplicationConfigurationNotFoundError"},
 			remove: "DeleteBucketReplication", send: sendReplication},
-		{param: "WebsiteConfiguration", query: "website", name: "BucketWebsite", none: []string{"NoSuchWebsiteConfiguration"}, remove: "DeleteBucketWebsite"},
+		{param: "WebsiteConfiguration", query: "website", name: "BucketWebsite", none: []string{"NoSuchWebsiteConfiguration"},
+			remove: "DeleteBucketWebsite"},
 	}
 }
 
@@ -75,16 +80,17 @@ func (s setting) read() native.Op {
 }
 
 func (s setting) write() native.Write {
-	return native.Write{Params: []string{s.param}, AfterCreate: true, Everything: true, Op: s3Op("Put"+s.name, http.MethodPut, s.query, func(r *api.Request) {
-		if s.request != nil {
-			s.request(r)
-		}
-		doc := r.Members[s.param].Fields()
-		if s.send != nil {
-			doc = s.send(doc)
-		}
-		r.Body = api.XML(cmp.Or(s.root, s.param), s3Namespace, doc)
-	})}
+	return native.Write{Params: []string{s.param}, AfterCreate: true, Everything: true,
+		Op: s3Op("Put"+s.name, http.MethodPut, s.query, func(r *api.Request) {
+			if s.request != nil {
+				s.request(r)
+			}
+			doc := r.Members[s.param].Fields()
+			if s.send != nil {
+				doc = s.send(doc)
+			}
+			r.Body = api.XML(cmp.Or(s.root, s.param), s3Namespace, doc)
+		})}
 }
 
 // aclSteps puts a canned ACL. Those that are meant for objects leave a bucket private.
@@ -131,14 +137,15 @@ func addList(t *native.Type, root, query string) {
 	remove := s3Op("DeleteBucket"+root, http.MethodDelete, query+"&id={Id}", nil)
 	remove.None = []string{"NoSuchConfiguration"}
 	t.Parts = append(t.Parts, native.Part{Op: list, Params: []string{param}})
-	t.Writes = append(t.Writes, native.Write{Op: put, Params: []string{param}, AfterCreate: true, Steps: func(c resource.Change, _ []string) (steps []native.Step) {
-		items, ids := native.ListChange(c, param, func(v value.Value) value.Value { return v.Get("Id") }, value.Equal)
-		for _, item := range items {
-			steps = append(steps, native.Step{Detail: wire.Shown(item.Get("Id")), Members: value.Map{"Id": item.Get("Id"), param: value.ListOf(item)}})
-		}
-		for _, id := range ids {
-			steps = append(steps, native.Step{Op: remove, Detail: id, Members: value.Map{"Id": value.Of(id)}})
-		}
-		return steps
-	}})
+	t.Writes = append(t.Writes, native.Write{Op: put, Params: []string{param}, AfterCreate: true,
+		Steps: func(c resource.Change, _ []string) (steps []native.Step) {
+			items, ids := native.ListChange(c, param, func(v value.Value) value.Value { return v.Get("Id") }, value.Equal)
+			for _, item := range items {
+				steps = append(steps, native.Step{Detail: wire.Shown(item.Get("Id")), Members: value.Map{"Id": item.Get("Id"), param: value.ListOf(item)}})
+			}
+			for _, id := range ids {
+				steps = append(steps, native.Step{Op: remove, Detail: id, Members: value.Map{"Id": value.Of(id)}})
+			}
+			return steps
+		}})
 }

@@ -15,7 +15,8 @@ var s3Renames = map[string]string{
 
 	"ServerSideEncryptionConfiguration": "Rule", "ServerSideEncryptionByDefault": "ApplyServerSideEncryptionByDefault",
 
-	"CorsRules": "CORSRule", "CorsRules.Id": "ID", "AllowedHeaders": "AllowedHeader", "AllowedMethods": "AllowedMethod", "AllowedOrigins": "AllowedOrigin",
+	"CorsRules": "CORSRule", "CorsRules.Id": "ID", "AllowedHeaders": "AllowedHeader", "AllowedMethods": "AllowedMethod",
+	"AllowedOrigins": "AllowedOrigin",
 	"ExposedHeaders": "ExposeHeader", "MaxAge": "MaxAgeSeconds",
 
 	"ExpirationDate": "Expiration.Date", "ExpirationInDays": "Expiration.Days", "ExpiredObjectDeleteMarker": "Expiration.ExpiredObjectDeleteMarker",
@@ -24,7 +25,8 @@ var s3Renames = map[string]string{
 	// modernRule rewrites these two. They must not read the elements of the lists above.
 	"Transition": "-", "NoncurrentVersionTransition": "-",
 
-	"DestinationBucketName": "LoggingEnabled.TargetBucket", "LogFilePrefix": "LoggingEnabled.TargetPrefix", "TargetObjectKeyFormat": "LoggingEnabled.TargetObjectKeyFormat",
+	"DestinationBucketName": "LoggingEnabled.TargetBucket", "LogFilePrefix": "LoggingEnabled.TargetPrefix",
+	"TargetObjectKeyFormat": "LoggingEnabled.TargetObjectKeyFormat",
 
 	"LambdaConfigurations": "CloudFunctionConfiguration", "QueueConfigurations": "QueueConfiguration", "TopicConfigurations": "TopicConfiguration",
 	"Function": "CloudFunction", "S3Key.Rules": "FilterRule",
@@ -32,8 +34,9 @@ var s3Renames = map[string]string{
 	"ErrorDocument": "ErrorDocument.Key", "IndexDocument": "IndexDocument.Suffix", "RoutingRules": "RoutingRules.RoutingRule",
 	"RedirectRule": "Redirect", "RoutingRuleCondition": "Condition",
 
-	"DataExport.Destination": "Destination.S3BucketDestination", "InventoryConfigurations.Destination": "Destination.S3BucketDestination", "BucketArn": "Bucket",
-	"Enabled": "IsEnabled", "OptionalFields": "OptionalFields.Field", "ScheduleFrequency": "Schedule.Frequency", "Tierings": "Tiering",
+	"DataExport.Destination": "Destination.S3BucketDestination", "InventoryConfigurations.Destination": "Destination.S3BucketDestination",
+	"BucketArn": "Bucket",
+	"Enabled":   "IsEnabled", "OptionalFields": "OptionalFields.Field", "ScheduleFrequency": "Schedule.Frequency", "Tierings": "Tiering",
 }
 
 func publicAccess(blocked bool) value.Map {
@@ -131,7 +134,8 @@ func listedFromAPI(m value.Map) value.Map {
 func sendLogging(r *api.Request) {
 	bucket, _, _ := strings.Cut(strings.TrimPrefix(r.Path, "/"), "?")
 	r.Members = native.Edit(r.Members, "LoggingConfiguration.LoggingEnabled", func(target value.Map) value.Map {
-		return native.Join(value.Map{"TargetBucket": value.Of(bucket), "TargetPrefix": value.Of("")}, native.Edit(target, "TargetObjectKeyFormat", emptyElement("SimplePrefix")))
+		return native.Join(value.Map{"TargetBucket": value.Of(bucket), "TargetPrefix": value.Of("")},
+			native.Edit(target, "TargetObjectKeyFormat", emptyElement("SimplePrefix")))
 	})
 }
 

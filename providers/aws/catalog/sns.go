@@ -32,7 +32,8 @@ func withTopic(s api.Service) api.Service {
 func init() {
 	define("AWS::SNS::Topic", sns, topicSchema, topic)
 	define("AWS::SNS::Subscription", withTopic(sns), subscriptionSchema, subscription)
-	definePolicy("AWS::SNS::TopicPolicy", sns, policyOn("Topics", resource.Serial{}, "SetTopicAttributes", "Who may publish to topics and subscribe to them. It takes the place of a topic's default policy."), topicPolicy)
+	definePolicy("AWS::SNS::TopicPolicy", sns, policyOn("Topics", resource.Serial{}, "SetTopicAttributes",
+		"Who may publish to topics and subscribe to them. It takes the place of a topic's default policy."), topicPolicy)
 }
 
 // topicSchema allows for a repeated, identical create, which returns the existing topic.
@@ -61,9 +62,10 @@ func topic(c *api.Client) native.Type {
 		Writes: []native.Write{
 			{Op: native.Op{Name: "SetTopicAttributes"}, Steps: setAttributes(topicAttributes)},
 			{Op: native.Op{Name: "PutDataProtectionPolicy", Members: resourceARN}, Params: []string{"DataProtectionPolicy"}},
-			{Op: native.Op{Name: "Subscribe"}, Params: []string{"Subscription"}, AfterCreate: true, Steps: func(change resource.Change, _ []string) []native.Step {
-				return subscribers(c, change)
-			}},
+			{Op: native.Op{Name: "Subscribe"}, Params: []string{"Subscription"}, AfterCreate: true,
+				Steps: func(change resource.Change, _ []string) []native.Step {
+					return subscribers(c, change)
+				}},
 		},
 		Tags: native.Tags{List: true,
 			Read: native.Op{Name: "ListTagsForResource", Members: resourceARN},
@@ -98,7 +100,8 @@ func newTopic(m value.Map) value.Map {
 }
 
 // logged are the protocols whose deliveries are logged, as attributes name them.
-var logged = map[string]string{"http/s": "HTTP", "http": "HTTP", "https": "HTTP", "sqs": "SQS", "lambda": "Lambda", "firehose": "Firehose", "application": "Application"}
+var logged = map[string]string{"http/s": "HTTP", "http": "HTTP", "https": "HTTP", "sqs": "SQS", "lambda": "Lambda", "firehose": "Firehose",
+	"application": "Application"}
 
 // topicAttributes converts params to string attributes, with one for each logging setting.
 func topicAttributes(m value.Map) value.Map {
@@ -201,7 +204,8 @@ func subscriptionARN(ctx context.Context, c *api.Client, like value.Map) (arn st
 		return answer.Text("NextToken"), nil
 	})
 	if err == nil && !strings.HasPrefix(arn, "arn:") { // an unconfirmed one has no ARN here, and expires by itself
-		err = &resource.Error{Kind: resource.NotFound, Code: "NotFound", Op: "ListSubscriptionsByTopic", Executed: resource.No, Err: errors.New("the topic has no such subscription")}
+		err = &resource.Error{Kind: resource.NotFound, Code: "NotFound", Op: "ListSubscriptionsByTopic", Executed: resource.No,
+			Err: errors.New("the topic has no such subscription")}
 	}
 	return arn, err
 }
@@ -240,7 +244,8 @@ func subscription(c *api.Client) native.Type {
 			if q.Key["TopicArn"] == "" {
 				return nil, nil
 			}
-			arn, err := subscriptionARN(ctx, c, value.Map{"TopicArn": value.Of(q.Key["TopicArn"]), "Protocol": value.Of(q.Key["Protocol"]), "Endpoint": value.Of(q.Key["Endpoint"])})
+			arn, err := subscriptionARN(ctx, c, value.Map{"TopicArn": value.Of(q.Key["TopicArn"]), "Protocol": value.Of(q.Key["Protocol"]),
+				"Endpoint": value.Of(q.Key["Endpoint"])})
 			return []resource.Key{{"Arn": arn}}, err
 		},
 	}
@@ -278,11 +283,13 @@ func topicPolicy(c *api.Client) native.Spread {
 
 // defaultPolicy lets the topic's account do everything with it, as the service writes it for a new topic.
 func defaultPolicy(topic string) string {
-	actions := []string{"SNS:GetTopicAttributes", "SNS:SetTopicAttributes", "SNS:AddPermission", "SNS:RemovePermission", "SNS:DeleteTopic", "SNS:Subscribe",
+	actions := []string{"SNS:GetTopicAttributes", "SNS:SetTopicAttributes", "SNS:AddPermission", "SNS:RemovePermission", "SNS:DeleteTopic",
+		"SNS:Subscribe",
 		"SNS:ListSubscriptionsByTopic", "SNS:Publish"}
 	account := value.Map{"AWS:SourceOwner": value.Of(strings.Split(topic+"::::", ":")[4])}
 	statement := value.Map{"Sid": value.Of("__default_statement_ID"), "Effect": value.Of("Allow"), "Principal": value.Of(map[string]string{"AWS": "*"}),
 		"Action": value.Of(actions), "Resource": value.Of(topic), "Condition": value.OfMap(value.Map{"StringEquals": value.OfMap(account)})}
-	text, _ := wire.Document(value.OfMap(value.Map{"Version": value.Of("2008-10-17"), "Id": value.Of(ownPolicy), "Statement": value.ListOf(value.OfMap(statement))}))
+	text, _ := wire.Document(value.OfMap(value.Map{"Version": value.Of("2008-10-17"), "Id": value.Of(ownPolicy),
+		"Statement": value.ListOf(value.OfMap(statement))}))
 	return text
 }

@@ -21,7 +21,8 @@ var perQueue = resource.Serial{Of: "AWS::SQS::Queue", By: []string{"QueueUrl", "
 
 func init() {
 	define("AWS::SQS::Queue", sqs, queueSchema, queue)
-	definePolicy("AWS::SQS::QueuePolicy", sqs, policyOn("Queues", perQueue, "SetQueueAttributes", "Who may send to queues and receive from them. A queue has one policy."), queuePolicy)
+	definePolicy("AWS::SQS::QueuePolicy", sqs, policyOn("Queues", perQueue, "SetQueueAttributes",
+		"Who may send to queues and receive from them. A queue has one policy."), queuePolicy)
 }
 
 // queueSchema allows for a repeated, identical create, which returns the existing queue.
@@ -34,8 +35,9 @@ func queueSchema(s *resource.Schema) {
 	s.Serial = perQueue
 	documents(s, "RedrivePolicy", "RedriveAllowPolicy")
 	defaults(s, map[string]any{"DelaySeconds": 0, "MaximumMessageSize": 1048576, "MessageRetentionPeriod": 345600, "ReceiveMessageWaitTimeSeconds": 0,
-		"VisibilityTimeout": 30, "KmsMasterKeyId": "", "KmsDataKeyReusePeriodSeconds": 300, "SqsManagedSseEnabled": true, "ContentBasedDeduplication": false,
-		"DeduplicationScope": "queue", "FifoThroughputLimit": "perQueue", "RedrivePolicy": "", "RedriveAllowPolicy": ""})
+		"VisibilityTimeout": 30, "KmsMasterKeyId": "", "KmsDataKeyReusePeriodSeconds": 300, "SqsManagedSseEnabled": true,
+		"ContentBasedDeduplication": false,
+		"DeduplicationScope":        "queue", "FifoThroughputLimit": "perQueue", "RedrivePolicy": "", "RedriveAllowPolicy": ""})
 }
 
 func queue(c *api.Client) native.Type {

@@ -11,7 +11,8 @@ import (
 )
 
 var ssm = api.Service{ID: "SSM", Host: "ssm", Speaks: api.JSON("1.1", "AmazonSSM"), Codes: map[string]resource.Kind{
-	"ParameterNotFound": resource.NotFound, "InvalidResourceId": resource.NotFound, "ParameterAlreadyExists": resource.AlreadyExists, "TooManyUpdates": resource.Busy,
+	"ParameterNotFound": resource.NotFound, "InvalidResourceId": resource.NotFound, "ParameterAlreadyExists": resource.AlreadyExists,
+	"TooManyUpdates": resource.Busy,
 }}
 
 func init() { define("AWS::SSM::Parameter", ssm, parameterSchema, parameter) }

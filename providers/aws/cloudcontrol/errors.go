@@ -52,8 +52,9 @@ const (
 // codes classifies immediate errors, both those of handlers and Cloud Control's own.
 func codes() map[string]resource.Kind {
 	all := map[string]resource.Kind{
-		"ResourceNotFoundException": resource.NotFound, "HandlerInternalFailureException": resource.Uncertain, "HandlerFailureException": resource.Uncertain,
-		underWay: resource.Busy, "ConcurrentModificationException": resource.Busy, tokenConflict: resource.Uncertain,
+		"ResourceNotFoundException": resource.NotFound, "HandlerInternalFailureException": resource.Uncertain,
+		"HandlerFailureException": resource.Uncertain,
+		underWay:                  resource.Busy, "ConcurrentModificationException": resource.Busy, tokenConflict: resource.Uncertain,
 	}
 	for code, f := range failures {
 		all[strings.TrimSuffix(code, "Exception")+"Exception"] = f.kind
@@ -120,7 +121,8 @@ func conflictingRequest(err error, code string) string {
 
 // unsupported reports whether a region, or an emulator, does not have the operation at all.
 func unsupported(err error) bool {
-	return slices.Contains([]string{"UnsupportedActionException", "TypeNotFoundException", "UnknownOperationException", "NotImplemented", "InvalidAction"}, session.Code(err))
+	return slices.Contains([]string{"UnsupportedActionException", "TypeNotFoundException", "UnknownOperationException", "NotImplemented",
+		"InvalidAction"}, session.Code(err))
 }
 
 // uncertain is the error of a request with an unknown outcome.

@@ -102,7 +102,8 @@ func (b *fields) field(path, name string, p *registry.Property) resource.Field {
 	switch {
 	case kmsKey.MatchString(name) && f.Type == resource.TString:
 		f.Equal = resource.KMSKey
-	case strings.HasSuffix(name, "Attributes") && f.Type == resource.TList && f.Elem != nil && f.Elem.Lookup("Key") != nil && f.Elem.Lookup("Value") != nil:
+	case strings.HasSuffix(name, "Attributes") && f.Type == resource.TList && f.Elem != nil && f.Elem.Lookup("Key") != nil &&
+		f.Elem.Lookup("Value") != nil:
 		f.Shared = true // reads return all of them
 	}
 	if q, ok := b.q.fields[path]; ok {

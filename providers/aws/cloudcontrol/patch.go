@@ -132,7 +132,9 @@ func (b *patch) drop(path string, f *resource.Field, was, is value.Value) {
 		if !same(f, f.Default, is) {
 			b.add(path, typed(f, f.Default))
 		}
-	case f.Type == resource.TObject && slices.ContainsFunc(f.Fields, func(m resource.Field) bool { return (fixed(&m) || wire.Set(m.Default)) && wire.Set(is.Get(m.Name)) }):
+	case f.Type == resource.TObject && slices.ContainsFunc(f.Fields, func(m resource.Field) bool {
+		return (fixed(&m) || wire.Set(m.Default)) && wire.Set(is.Get(m.Name))
+	}):
 		for i := range f.Fields {
 			if m := &f.Fields[i]; !fixed(m) {
 				b.drop(pointer(path, m.Name), m, was.Get(m.Name), is.Get(m.Name))
@@ -182,7 +184,8 @@ func hasWriteOnly(f *resource.Field, v value.Value) bool {
 // dropEmpty removes the empty objects and lists that reads add and updates refuse.
 func (b *patch) dropEmpty(path string, f *resource.Field, want, is value.Value) {
 	switch {
-	case f.Required || fixed(f) || f.Shared || wire.Set(want) && is.Kind() != value.Object || slices.ContainsFunc(b.steps, func(s step) bool { return s.Path == path }):
+	case f.Required || fixed(f) || f.Shared || wire.Set(want) && is.Kind() != value.Object ||
+		slices.ContainsFunc(b.steps, func(s step) bool { return s.Path == path }):
 	case !wire.Set(want) && wire.Set(is) && onlyEmpty(is):
 		b.remove(path)
 	case f.Type == resource.TObject && is.Kind() == value.Object:

@@ -146,7 +146,8 @@ func (p *provider) createResult(ctx context.Context, c resource.Create, s status
 	if !ok {
 		return resource.Created{}, uncertain("CreateResource", s.reply, words.NoIdentifier.With())
 	}
-	created := resource.Created{Key: key, Identity: p.identity(key), Output: keyOutputs(p.schema, key, s.event.Text("Identifier")), ServedAt: s.reply.ServedAt}
+	created := resource.Created{Key: key, Identity: p.identity(key), Output: keyOutputs(p.schema, key, s.event.Text("Identifier")),
+		ServedAt: s.reply.ServedAt}
 	if old := s.reply.ServedAt.Sub(wire.Time(s.event["EventTime"])) > crash.Scale(p.schema.Window); !replayed || !old {
 		return created, nil
 	}

@@ -53,7 +53,8 @@ func (q field) apply(f *resource.Field) {
 var shared = field{shared: true}
 
 // accountWide lists services whose names are unique across the regions of an account.
-var accountWide = []string{"Billing", "Budgets", "CE", "CUR", "Chatbot", "CloudFront", "GlobalAccelerator", "IAM", "NetworkManager", "Organizations", "Route53",
+var accountWide = []string{"Billing", "Budgets", "CE", "CUR", "Chatbot", "CloudFront", "GlobalAccelerator", "IAM", "NetworkManager",
+	"Organizations", "Route53",
 	"Route53RecoveryControl", "Route53RecoveryReadiness", "SSO", "Shield"}
 
 // spaceOf says where the key of a type is unique.
@@ -101,14 +102,15 @@ var quirks = map[string]quirk{
 	"AWS::Cassandra::Keyspace":                   {under: true, longest: 48},
 	"AWS::Cassandra::Table":                      {under: true, longest: 48},
 	"AWS::CodeDeploy::DeploymentGroup":           {ref: "DeploymentGroupName"},
-	"AWS::Cognito::UserPool":                     {fields: map[string]field{"DeletionProtection": {empty: "INACTIVE"}, "MfaConfiguration": {empty: "OFF"}, "Schema": shared}},
-	"AWS::Cognito::UserPoolClient":               {ref: "ClientId"},
-	"AWS::Cognito::UserPoolDomain":               {ref: "Domain"},
-	"AWS::Cognito::UserPoolGroup":                {ref: "GroupName"},
-	"AWS::Cognito::UserPoolIdentityProvider":     {ref: "ProviderName"},
-	"AWS::Cognito::UserPoolResourceServer":       {ref: "Identifier"},
-	"AWS::Cognito::UserPoolUser":                 {ref: "Username"},
-	"AWS::EC2::EIP":                              {ref: "PublicIp"},
+	"AWS::Cognito::UserPool": {fields: map[string]field{"DeletionProtection": {empty: "INACTIVE"},
+		"MfaConfiguration": {empty: "OFF"}, "Schema": shared}},
+	"AWS::Cognito::UserPoolClient":           {ref: "ClientId"},
+	"AWS::Cognito::UserPoolDomain":           {ref: "Domain"},
+	"AWS::Cognito::UserPoolGroup":            {ref: "GroupName"},
+	"AWS::Cognito::UserPoolIdentityProvider": {ref: "ProviderName"},
+	"AWS::Cognito::UserPoolResourceServer":   {ref: "Identifier"},
+	"AWS::Cognito::UserPoolUser":             {ref: "Username"},
+	"AWS::EC2::EIP":                          {ref: "PublicIp"},
 	"AWS::EC2::Instance": {fields: map[string]field{
 		"MetadataOptions":     {stays: true},
 		"Volumes":             shared,

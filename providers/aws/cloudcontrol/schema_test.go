@@ -47,7 +47,7 @@ func TestQuirksAreOfWhatThereIs(t *testing.T) {
 				t.Errorf("%s has no %s", name, path)
 			}
 		}
-		if s := schemaOf(facts); q.nameKey != "" && (s.Name == nil || s.Name.Param != q.named) {
+		if s := schemaOf(facts); q.nameKey != "" && (s.Name == nil || s.Name.Param != q.nameKey) {
 			t.Errorf("%s: no name is made for %s", name, q.nameKey)
 		}
 	}

@@ -15,7 +15,8 @@ import (
 
 // snapshots maps the types that support a final snapshot to RDS's name for it. Other types refuse the policy.
 // Cloud Control cannot take snapshots. Neptune uses RDS's endpoint.
-var snapshots = map[string]string{"AWS::RDS::DBInstance": "DBSnapshot", "AWS::RDS::DBCluster": "DBClusterSnapshot", "AWS::Neptune::DBCluster": "DBClusterSnapshot"}
+var snapshots = map[string]string{"AWS::RDS::DBInstance": "DBSnapshot", "AWS::RDS::DBCluster": "DBClusterSnapshot",
+	"AWS::Neptune::DBCluster": "DBClusterSnapshot"}
 
 var rds = api.Service{ID: "RDS", Host: "rds", Speaks: api.Query("2014-10-31"), Codes: map[string]resource.Kind{
 	"DBSnapshotNotFound": resource.NotFound, "DBClusterSnapshotNotFoundFault": resource.NotFound,

@@ -179,24 +179,24 @@ func TestWhatCannotBeChangedInPlaceIsRefusedWithAWayOut(t *testing.T) {
 	for why, c := range map[string]struct {
 		desired value.Map
 		write   []string
-		names   string // in the refusal
+		says    string
 	}{
-		"another key of an index":                  {value.Map{"AttributeDefinitions": attrs("pk", "b"), "GlobalSecondaryIndexes": value.ListOf(local("by-a", keys("b"), "ALL"))}, []string{"AttributeDefinitions", "GlobalSecondaryIndexes"}, "by-a"},
-		"another projection of an index":           {value.Map{"GlobalSecondaryIndexes": value.ListOf(local("by-a", keys("a"), "KEYS_ONLY"))}, []string{"GlobalSecondaryIndexes"}, "by-a"},
-		"an attribute that no key uses":            {value.Map{"AttributeDefinitions": attrs("pk", "a", "idle"), "GlobalSecondaryIndexes": byA}, []string{"AttributeDefinitions"}, "idle"},
-		"another type of a key":                    {value.Map{"AttributeDefinitions": value.ListOf(value.Of(map[string]string{"AttributeName": "pk", "AttributeType": "N"}), attrs("a").Items()[0])}, []string{"AttributeDefinitions"}, "pk"},
-		"provisioned capacity without any":         {value.Map{"BillingMode": value.Value{}}, []string{"BillingMode"}, "ProvisionedThroughput"},
-		"units of an on-demand table":              {value.Map{"ProvisionedThroughput": capacity(1, 1)}, []string{"ProvisionedThroughput"}, "ProvisionedThroughput"},
+		"another key of an index":                  {value.Map{"AttributeDefinitions": attrs("pk", "b"), "GlobalSecondaryIndexes": value.ListOf(local("by-a", keys("b"), "ALL"))}, []string{"AttributeDefinitions", "GlobalSecondaryIndexes"}, "another name"},
+		"another projection of an index":           {value.Map{"GlobalSecondaryIndexes": value.ListOf(local("by-a", keys("a"), "KEYS_ONLY"))}, []string{"GlobalSecondaryIndexes"}, "another name"},
+		"an attribute that no key uses":            {value.Map{"AttributeDefinitions": attrs("pk", "a", "idle"), "GlobalSecondaryIndexes": byA}, []string{"AttributeDefinitions"}, "take it out"},
+		"another type of a key":                    {value.Map{"AttributeDefinitions": value.ListOf(value.Of(map[string]string{"AttributeName": "pk", "AttributeType": "N"}), attrs("a").Items()[0])}, []string{"AttributeDefinitions"}, "type of pk"},
+		"provisioned capacity without any":         {value.Map{"BillingMode": value.Value{}}, []string{"BillingMode"}, "needs ProvisionedThroughput"},
+		"units of an on-demand table":              {value.Map{"ProvisionedThroughput": capacity(1, 1)}, []string{"ProvisionedThroughput"}, "take it out"},
 		"time to live without an attribute":        {value.Map{"TimeToLiveSpecification": value.Of(map[string]any{"Enabled": true})}, []string{"TimeToLiveSpecification"}, "AttributeName"},
-		"a value that nobody has at hand any more": {value.Map{"TableClass": value.Wait("Other.Class")}, []string{"TableClass"}, "TableClass"},
+		"a value that nobody has at hand any more": {value.Map{"TableClass": value.Wait("Other.Class")}, []string{"TableClass"}, "not available"},
 	} {
 		t.Run(why, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				s := start(t)
 				s.make(t, "orders", value.Map{"AttributeDefinitions": attrs("pk", "a"), "GlobalSecondaryIndexes": byA})
 				calls, err := s.p.Sync(resource.Change{Key: keyOf("orders"), Desired: plain(c.desired), Observed: s.read(t, "orders"), Write: c.write})
-				if !resource.Is(err, resource.Rejected) || !strings.Contains(err.Error(), c.names) {
-					t.Errorf("%d calls, %v; want a refusal that names %q", len(calls), err, c.names)
+				if !resource.Is(err, resource.Rejected) || !strings.Contains(err.Error(), c.says) {
+					t.Errorf("%d calls, %v; want a refusal that says %q", len(calls), err, c.says)
 				}
 			})
 		})

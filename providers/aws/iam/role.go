@@ -40,8 +40,9 @@ func role(c *api.Client) native.Type {
 			{Op: native.Op{Name: "PutRolePolicy", Members: native.Texts}, Params: []string{"Policies"}, AfterCreate: true, Steps: inlineSteps},
 			{Op: native.Op{Name: "AttachRolePolicy"}, Params: []string{"ManagedPolicyArns"}, AfterCreate: true, Steps: attachSteps},
 		},
-		Clear:    map[string]native.Op{"PermissionsBoundary": removal("DeleteRolePermissionsBoundary")},
-		Tags:     native.Tags{List: true, Fold: true, Read: list("ListRoleTags", "Tags"), Add: native.Op{Name: "TagRole"}, Remove: native.Op{Name: "UntagRole"}},
+		Clear: map[string]native.Op{"PermissionsBoundary": removal("DeleteRolePermissionsBoundary")},
+		Tags: native.Tags{List: true, Fold: true, Read: list("ListRoleTags", "Tags"), Add: native.Op{Name: "TagRole"},
+			Remove: native.Op{Name: "UntagRole"}},
 		UniqueID: "RoleId", Created: "CreateDate", Required: []string{"RoleId"},
 		FromAPI: roleFromAPI, Refused: dependency,
 		Adjust: func(o *resource.Observation, _ value.Map) { decodeIn(o, o.Params, trust, trust) },
@@ -122,7 +123,8 @@ func inlineSteps(c resource.Change, _ []string) (steps []native.Step) {
 		steps = append(steps, native.Step{Detail: "inline policy " + wire.Shown(name(p)), Members: p.Fields()})
 	}
 	for _, name := range remove {
-		steps = append(steps, native.Step{Op: removal("DeleteRolePolicy"), Detail: "inline policy " + name, Members: value.Map{"PolicyName": value.Of(name)}})
+		steps = append(steps, native.Step{Op: removal("DeleteRolePolicy"), Detail: "inline policy " + name,
+			Members: value.Map{"PolicyName": value.Of(name)}})
 	}
 	return steps
 }

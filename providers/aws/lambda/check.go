@@ -22,7 +22,8 @@ func checkHandler(m value.Map) []resource.Problem {
 	if !known || !wire.Set(m["Code"].Get("ZipFile")) || !wire.Empty(m["Layers"]) || strings.HasPrefix(path.Clean(handler), "index.") {
 		return nil
 	}
-	return []resource.Problem{{Param: "Handler", Text: "inline code is stored as the module index, and Handler names another", Hint: "Write index.NAME", Warning: true}}
+	return []resource.Problem{{Param: "Handler", Text: "inline code is stored as the module index, and Handler names another",
+		Hint: "Write index.NAME", Warning: true}}
 }
 
 const maxVariables = 4096 // bytes of all names and values
@@ -30,7 +31,8 @@ const maxVariables = 4096 // bytes of all names and values
 var variableName = regexp.MustCompile(`^[a-zA-Z][a-zA-Z0-9_]+$`)
 
 var reservedVariables = []string{"AWS_ACCESS_KEY", "AWS_ACCESS_KEY_ID", "AWS_DEFAULT_REGION", "AWS_EXECUTION_ENV", "AWS_LAMBDA_FUNCTION_MEMORY_SIZE",
-	"AWS_LAMBDA_FUNCTION_NAME", "AWS_LAMBDA_FUNCTION_VERSION", "AWS_LAMBDA_INITIALIZATION_TYPE", "AWS_LAMBDA_LOG_GROUP_NAME", "AWS_LAMBDA_LOG_STREAM_NAME",
+	"AWS_LAMBDA_FUNCTION_NAME", "AWS_LAMBDA_FUNCTION_VERSION", "AWS_LAMBDA_INITIALIZATION_TYPE", "AWS_LAMBDA_LOG_GROUP_NAME",
+	"AWS_LAMBDA_LOG_STREAM_NAME",
 	"AWS_LAMBDA_RUNTIME_API", "AWS_REGION", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN", "LAMBDA_RUNTIME_DIR", "LAMBDA_TASK_ROOT"}
 
 func checkVariables(variables value.Value) (out []resource.Problem) {
@@ -47,7 +49,8 @@ func checkVariables(variables value.Value) (out []resource.Problem) {
 		}
 	}
 	if size > maxVariables {
-		out = append(out, resource.Problem{Param: "Environment", Text: fmt.Sprintf("the variables take %d bytes, and Lambda allows %d", size, maxVariables)})
+		out = append(out, resource.Problem{Param: "Environment",
+			Text: fmt.Sprintf("the variables take %d bytes, and Lambda allows %d", size, maxVariables)})
 	}
 	return out
 }

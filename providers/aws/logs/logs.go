@@ -28,7 +28,8 @@ var codes = map[string]resource.Kind{
 
 // Providers returns the providers of this package's types.
 func Providers(s *session.Session) []resource.Provider {
-	return []resource.Provider{native.New(group(api.Open(s, api.Service{ID: "CloudWatch Logs", Host: "logs", Speaks: api.JSON("1.1", "Logs_20140328"), Codes: codes})))}
+	return []resource.Provider{native.New(group(api.Open(s,
+		api.Service{ID: "CloudWatch Logs", Host: "logs", Speaks: api.JSON("1.1", "Logs_20140328"), Codes: codes})))}
 }
 
 func group(c *api.Client) native.Type {
@@ -47,8 +48,10 @@ func group(c *api.Client) native.Type {
 			{Op: protection("Put"), Params: []string{"DataProtectionPolicy"}, AfterCreate: true},
 			{Op: native.Op{Name: "PutRetentionPolicy"}, Params: []string{"RetentionInDays"}, AfterCreate: true, Unless: delivers},
 		},
-		Clear: map[string]native.Op{"KmsKeyId": {Name: "DisassociateKmsKey"}, "DataProtectionPolicy": protection("Delete"), "RetentionInDays": {Name: "DeleteRetentionPolicy"}},
-		Tags: native.Tags{Read: native.Op{Name: "ListTagsForResource", Items: "tags"}, Add: native.Op{Name: "TagResource"}, Remove: native.Op{Name: "UntagResource"},
+		Clear: map[string]native.Op{"KmsKeyId": {Name: "DisassociateKmsKey"}, "DataProtectionPolicy": protection("Delete"),
+			"RetentionInDays": {Name: "DeleteRetentionPolicy"}},
+		Tags: native.Tags{Read: native.Op{Name: "ListTagsForResource", Items: "tags"}, Add: native.Op{Name: "TagResource"},
+			Remove: native.Op{Name: "UntagResource"},
 			Address: func(_ context.Context, g value.Map) (value.Map, error) {
 				return value.Map{"ResourceArn": value.Of(bareARN(g))}, nil
 			}},

@@ -94,7 +94,8 @@ func member(v value.Value, s secret) (string, error) {
 }
 
 func (r *Reader) secure(ctx context.Context, name string) (string, error) {
-	reply, _, err := r.call(ctx, ssm, api.Request{Operation: "GetParameter", Members: value.Map{"Name": value.Of(name), "WithDecryption": value.Of(true)}})
+	reply, _, err := r.call(ctx, ssm, api.Request{Operation: "GetParameter",
+		Members: value.Map{"Name": value.Of(name), "WithDecryption": value.Of(true)}})
 	if err != nil {
 		return "", fmt.Errorf("read the SSM parameter %s: %w", name, err)
 	}

@@ -9,7 +9,9 @@ import (
 
 // ListChange compares a list whose items are written one by one. It returns the items to put, and the IDs to remove: only ones that
 // are recorded as ours (S26).
-func ListChange(c resource.Change, param string, id func(value.Value) value.Value, same func(a, b value.Value) bool) (put []value.Value, remove []string) {
+func ListChange(
+	c resource.Change, param string, id func(value.Value) value.Value, same func(a, b value.Value) bool,
+) (put []value.Value, remove []string) {
 	there, wanted := map[string]value.Value{}, map[string]bool{}
 	for _, e := range c.Observed.Params[param].Items() {
 		there[id(e).Reveal()] = e

@@ -80,7 +80,8 @@ func (s *Spread) unsent(params value.Map) (lists []string) {
 
 // Read implements resource.Provider. The document is the first one found; the lists name the objects that have that document.
 func (p *spread) Read(ctx context.Context, key resource.Key) (*resource.Observation, error) {
-	o := &resource.Observation{Key: key, Params: KeyParams(key).Without(p.Over...), Output: value.Map{}, Gaps: map[value.Path]resource.Gap{}, Ready: true,
+	o := &resource.Observation{Key: key, Params: KeyParams(key).Without(p.Over...), Output: value.Map{},
+		Gaps: map[value.Path]resource.Gap{}, Ready: true,
 		Sources: map[string]string{"object": p.Spread.Schema.Create}}
 	for _, at := range p.places(key) {
 		doc, reply, err := p.Get(ctx, at)

@@ -149,7 +149,9 @@ func batch(changes []recordChange, comment string) []byte {
 	for _, c := range changes {
 		r := c.record.Without("ResourceRecords")
 		if texts := c.record["ResourceRecords"]; !wire.Empty(texts) {
-			r = native.Put(r, "ResourceRecords.ResourceRecord", native.MapItems(texts, func(v value.Value) value.Value { return value.OfMap(value.Map{"Value": v}) }))
+			r = native.Put(r, "ResourceRecords.ResourceRecord", native.MapItems(texts, func(v value.Value) value.Value {
+				return value.OfMap(value.Map{"Value": v})
+			}))
 		}
 		if alias := r["AliasTarget"]; wire.Set(alias) {
 			r = native.Put(r, "AliasTarget.EvaluateTargetHealth", value.Of(alias.Get("EvaluateTargetHealth").IsTrue()))

@@ -191,7 +191,8 @@ func (p *provider) Read(ctx context.Context, key resource.Key) (*resource.Observ
 	if len(found) == 0 {
 		return nil, native.MissingAt(served, list, "the zone has no such record")
 	}
-	o := &resource.Observation{Key: key, Params: value.Map{"Zone": value.Of(key["Zone"]), "Records": value.Of(key["Records"])}, Output: value.Map{}, ServedAt: served,
+	o := &resource.Observation{Key: key, Params: value.Map{"Zone": value.Of(key["Zone"]), "Records": value.Of(key["Records"])},
+		Output: value.Map{}, ServedAt: served,
 		Ready: true, Gaps: map[value.Path]resource.Gap{"Comment": {Kind: resource.GapWriteOnly}}, Sources: map[string]string{"object": list}}
 	o.Params["HostedZoneId"] = value.Of(key["Zone"])
 	if isName(key["Zone"]) {

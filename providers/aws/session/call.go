@@ -33,7 +33,8 @@ type Reply struct {
 }
 
 // Call sends one operation and classifies its error. ctx limits the time, retries included.
-func Call[In, Out, Opt any](ctx context.Context, s *Service, do func(context.Context, *In, ...func(*Opt)) (*Out, error), in *In, opts ...func(*Opt)) (*Out, Reply, error) {
+func Call[In, Out, Opt any](ctx context.Context, s *Service, do func(context.Context, *In, ...func(*Opt)) (*Out, error), in *In,
+	opts ...func(*Opt)) (*Out, Reply, error) {
 	w := &watch{}
 	out, err := do(context.WithValue(ctx, watchKey{}, w), in, opts...)
 	reply := w.reply()

@@ -31,5 +31,6 @@ var unserved = []string{"UnknownOperationException", "InvalidAction", "NotImplem
 // Unserved reports whether the endpoint lacks the operation: it says so, or fails without an error code.
 func Unserved(err error) bool {
 	e, ok := errors.AsType[*resource.Error](err)
-	return ok && (slices.Contains(unserved, e.Code) || e.Kind == resource.Uncertain && e.Code == "" && !e.ServedAt.IsZero() && !resource.Interrupted(err))
+	return ok && (slices.Contains(unserved, e.Code) ||
+		e.Kind == resource.Uncertain && e.Code == "" && !e.ServedAt.IsZero() && !resource.Interrupted(err))
 }

@@ -35,7 +35,8 @@ func (m *maker) invent(p *registry.Property, name string) any {
 // finalState picks the state of a finished object from an enum.
 func finalState(states []string) string {
 	for _, s := range states {
-		if slices.Contains([]string{"ACTIVE", "AVAILABLE", "READY", "ENABLED", "RUNNING", "CREATED", "COMPLETE", "COMPLETED", "DEPLOYED", "SUCCEEDED"}, strings.ToUpper(s)) {
+		if slices.Contains([]string{"ACTIVE", "AVAILABLE", "READY", "ENABLED", "RUNNING", "CREATED", "COMPLETE", "COMPLETED", "DEPLOYED",
+			"SUCCEEDED"}, strings.ToUpper(s)) {
 			return s
 		}
 	}
@@ -100,13 +101,17 @@ func (m *maker) service() string {
 }
 
 var arnServices = map[string]string{
-	"certificatemanager": "acm", "cognito": "cognito-idp", "efs": "elasticfilesystem", "kinesisfirehose": "firehose", "msk": "kafka", "stepfunctions": "states",
-	"elasticloadbalancingv2": "elasticloadbalancing", "opensearchservice": "es", "docdb": "rds", "neptune": "rds", "servicecatalogappregistry": "servicecatalog",
-	"eventschemas": "schemas", "networkfirewall": "network-firewall", "redshiftserverless": "redshift-serverless", "emrserverless": "emr-serverless",
+	"certificatemanager": "acm", "cognito": "cognito-idp", "efs": "elasticfilesystem", "kinesisfirehose": "firehose", "msk": "kafka",
+	"stepfunctions":          "states",
+	"elasticloadbalancingv2": "elasticloadbalancing", "opensearchservice": "es", "docdb": "rds", "neptune": "rds",
+	"servicecatalogappregistry": "servicecatalog",
+	"eventschemas":              "schemas", "networkfirewall": "network-firewall", "redshiftserverless": "redshift-serverless", "emrserverless": "emr-serverless",
 	"emrcontainers": "emr-containers", "codeguruprofiler": "codeguru-profiler", "opensearchserverless": "aoss", "accessanalyzer": "access-analyzer",
 	"applicationautoscaling": "application-autoscaling", "applicationsignals": "application-signals", "codestarconnections": "codestar-connections",
-	"codestarnotifications": "codestar-notifications", "resourcegroups": "resource-groups", "resourceexplorer2": "resource-explorer-2", "location": "geo",
-	"timestream": "timestream", "vpclattice": "vpc-lattice", "managedblockchain": "managedblockchain", "pcaconnectorad": "pca-connector-ad", "acmpca": "acm-pca",
+	"codestarnotifications": "codestar-notifications", "resourcegroups": "resource-groups", "resourceexplorer2": "resource-explorer-2",
+	"location":   "geo",
+	"timestream": "timestream", "vpclattice": "vpc-lattice", "managedblockchain": "managedblockchain", "pcaconnectorad": "pca-connector-ad",
+	"acmpca": "acm-pca",
 }
 
 // arn names the object by its own name or ID, as most services do: arn:aws:service:region:account:kind/name.
