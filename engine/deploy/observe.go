@@ -50,7 +50,7 @@ func (t *task) subject(ctx context.Context, rec *record.Record) (plan.Subject, e
 		if !t.recovers {
 			s.Template = t.hold.Template
 		}
-		s.Wanted, s.Resolved = true, res
+		s.Wanted, s.Resolved, s.InPlace = true, res, t.wanted.inPlace
 		s.DependsOn, s.Policies, s.Refs = t.wanted.dependsOn, t.wanted.policies, t.refs(t.wanted.dependsOn)
 	}
 	s.Inside = t.keptChildren(rec)

@@ -224,7 +224,7 @@ func (d *deployment) newTask(it *plan.Item) (*task, error) {
 func (d *deployment) source(it *plan.Item) *source {
 	r := d.req.Graph.Resource(it.ID)
 	return &source{dependsOn: r.DependsOn, policies: plan.Policies{Deletion: r.DeletionPolicy, UpdateReplace: r.UpdateReplacePolicy},
-		stackID: r.StackID(),
+		inPlace: r.KeptInPlace(), stackID: r.StackID(),
 		resolve: func(ctx context.Context, rec *record.Record) (plan.Resolved, error) {
 			name := plan.PinnedName(rec, r.Schema)
 			if name == "" {

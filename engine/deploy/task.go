@@ -19,6 +19,7 @@ type source struct {
 	resolve   func(ctx context.Context, rec *record.Record) (plan.Resolved, error)
 	dependsOn []string
 	policies  plan.Policies
+	inPlace   bool   // see plan.Goal
 	stackID   string // AWS::StackId
 }
 

@@ -494,16 +494,18 @@ func TestAnUpdateBecomesAReplacementOnlyWhereThatIsApproved(t *testing.T) {
 		grants []plan.Grant
 		want   event.Result
 		id     string
+		policy string
 	}{
-		"not approved": {nil, event.Blocked, "t-1"},
-		"approved":     {[]plan.Grant{plan.GrantReplace}, event.Done, "t-2"},
+		"not approved":  {nil, event.Blocked, "t-1", ""},
+		"approved":      {[]plan.Grant{plan.GrantReplace}, event.Done, "t-2", ""},
+		"kept in place": {[]plan.Grant{plan.GrantReplace}, event.Blocked, "t-1", "\n    UpdatePolicy: {EnableVersionUpgrade: true}"},
 	} {
 		t.Run(why, func(t *testing.T) {
 			w, o := withOffice(t)
 			o.schema = &s
 			wantDone(t, w.deployTicket("first"))
 			o.fixed = true
-			g := w.bindTicket("second")
+			g := w.bindTicket("second" + c.policy)
 			p := w.plan(g)
 			approved := approveAll(p)
 			approved[0].Grants = append(approved[0].Grants, c.grants...)
