@@ -121,7 +121,7 @@ func (s *scanner) record(r *Record) {
 		r.DependsOn = list(s, s.ref)
 	}
 	s.strings(member{"deletionPolicy", &r.DeletionPolicy}, member{"updateReplacePolicy", &r.UpdateReplacePolicy}, member{"createdBy", &r.CreatedBy})
-	s.times(moment{"ackedAt", &r.AckedAt}, moment{"touchedAt", &r.TouchedAt}, moment{"updatedAt", &r.UpdatedAt}, moment{"deleteSent", &r.DeleteSent})
+	s.times(moment{"ackedAt", &r.AckedAt}, moment{"touchedAt", &r.TouchedAt}, moment{"updatedAt", &r.UpdatedAt})
 	s.strings(member{"incomplete", &r.Incomplete})
 	if s.has("rolledBack") {
 		r.RolledBack = s.boolean()

@@ -59,7 +59,6 @@ func (p *printer) record(r *Record) {
 	p.optionalTime("ackedAt", r.AckedAt)
 	p.optionalTime("touchedAt", r.TouchedAt)
 	p.time("updatedAt", r.UpdatedAt)
-	p.optionalTime("deleteSent", r.DeleteSent)
 	p.optional("incomplete", r.Incomplete)
 	if r.RolledBack {
 		p.boolean("rolledBack", true)

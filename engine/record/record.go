@@ -115,11 +115,10 @@ type Record struct {
 	DeletionPolicy      string `json:"deletionPolicy,omitempty"`
 	UpdateReplacePolicy string `json:"updateReplacePolicy,omitempty"`
 
-	CreatedBy  string    `json:"createdBy,omitempty"` // execution that made or adopted it
-	AckedAt    time.Time `json:"ackedAt,omitzero"`    // when the create was acknowledged, local clock
-	TouchedAt  time.Time `json:"touchedAt,omitzero"`  // last changing call sent or acknowledged
-	UpdatedAt  time.Time `json:"updatedAt"`
-	DeleteSent time.Time `json:"deleteSent,omitzero"`
+	CreatedBy string    `json:"createdBy,omitempty"` // execution that made or adopted it
+	AckedAt   time.Time `json:"ackedAt,omitzero"`    // when the create was acknowledged, local clock
+	TouchedAt time.Time `json:"touchedAt,omitzero"`  // last changing call sent or acknowledged
+	UpdatedAt time.Time `json:"updatedAt"`
 	// Incomplete is the service's reason, if the object is half made.
 	Incomplete string `json:"incomplete,omitempty"`
 	// RolledBack is set once the previous generation is current again and this one awaits deletion (S23).

@@ -156,7 +156,10 @@ func claimed(e *Evidence) {
 func retired(policy string, deleteSent time.Time) func(*Evidence) {
 	return func(e *Evidence) {
 		e.Retired = []record.Record{{ID: "Orders", Gen: 1, Status: record.Retired, Identity: resource.Identity{UniqueID: "X1"},
-			UpdateReplacePolicy: policy, DeleteSent: deleteSent}}
+			UpdateReplacePolicy: policy, TouchedAt: deleteSent}}
+		if !deleteSent.IsZero() {
+			e.Retired[0].Status = record.Deleting
+		}
 	}
 }
 

@@ -309,8 +309,8 @@ func TestTwinsFitOneObject(t *testing.T) {
 
 func TestRetiredGenerationIsKnown(t *testing.T) {
 	r, rec := newRig(t, "Named taggable", candidate(classes["Named taggable"], "X1", ourTags))
-	r.view.records = append(r.view.records, record.Record{Stack: stack, ID: "Orders", Gen: 1, Status: record.Retired,
-		Identity: resource.Identity{UniqueID: "X1"}, DeleteSent: hourLater})
+	r.view.records = append(r.view.records, record.Record{Stack: stack, ID: "Orders", Gen: 1, Status: record.Deleting,
+		Identity: resource.Identity{UniqueID: "X1"}, TouchedAt: hourLater})
 	if f := judged(t, r, rec); f.Row != "d" || !f.Auto {
 		t.Errorf("row %s", f.Row)
 	}

@@ -8,7 +8,7 @@ import (
 	"reclaim/engine/record"
 )
 
-// clockTolerance is the clock tolerance: a smaller difference proves nothing (S12).
+// A difference between clocks below clockTolerance proves nothing (S12).
 const clockTolerance = 5 * time.Minute
 
 // serviceNow is the service's Date of the last read; without one, the local clock corrected by the preflight's offset.
@@ -54,10 +54,10 @@ func (q *inquiry) window() time.Duration {
 
 // deletionWindow is window for the deletion of a retired generation.
 func (q *inquiry) deletionWindow(r *record.Record) time.Duration {
-	if r.DeleteSent.IsZero() {
+	if r.Status != record.Deleting {
 		return 0
 	}
-	return r.DeleteSent.Add(q.intent.Offset + crash.Scale(q.schema.Window)).Sub(q.serviceNow())
+	return r.TouchedAt.Add(q.intent.Offset + crash.Scale(q.schema.Window)).Sub(q.serviceNow())
 }
 
 // tagsLag reports whether our create may have made what is there, and its tags may still appear.
