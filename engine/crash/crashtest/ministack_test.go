@@ -27,7 +27,6 @@ const pythonHandler = `"import json, urllib.request\ndef handler(e, c):\n` +
 	`  urllib.request.urlopen(urllib.request.Request(e['ResponseURL'], json.dumps(a).encode(), {'Content-Type': ''}, method='PUT'))\n"`
 
 func TestOnMinistack(t *testing.T) {
-	t.Parallel()
 	b := providertest.Ministack(t)
 	scope, err := b.Session.Verify(t.Context())
 	must(t, err)
