@@ -1,13 +1,3 @@
-// Package awssim is a simulated AWS: one loopback HTTP server that speaks each service's protocol.
-//
-// Call [New] and [Server.Listen], and point AWS_ENDPOINT_URL at the result. [Server.AddFault] breaks requests, [Server.Do] acts as
-// a stranger, and [Server.State] and [Server.Log] show what really happened. Every response has the header X-Reclaim-Sim.
-//
-// Cloud Control serves every registry type, and services.go lists the services with their own operations. Both see the same objects,
-// except IAM roles, Lambda functions, log groups, rules, tables and HTTP APIs, which have dedicated structs.
-//
-// It must be at least as strict as AWS: real codes, statuses and paging, no extra data, and a refusal when in doubt.
-// docs/aws.md lists where it guesses.
 package awssim
 
 import (
