@@ -22,7 +22,7 @@ type Asset struct {
 	Name  string // for messages
 	Path  string // absolute
 	Zip   bool   // pack Path first
-	Hash  string // what Hash gave at plan time; empty for the CDK, whose assets are copies that do not change
+	Sum          // at plan time; empty for the CDK, whose assets are copies that do not change
 	Image *Image // nil for a file
 
 	Store, Key       string // bucket and object key, or repository and tag

@@ -84,6 +84,26 @@ func TestAFolderIsZippedTheSameWayEachTimeAndUploadedOnce(t *testing.T) {
 	}
 }
 
+func TestOnlyLocalCodeLosesFilesAndOnlyReclaimsOwn(t *testing.T) {
+	dir, b := t.TempDir(), &bucket{}
+	write(t, dir, "ci.plan", `{"schema":2,"fingerprint":"ab12","stack":{}}`, 0o644)
+	write(t, dir, "run.ndjson", "", 0o600)
+	write(t, dir, "cert.json", `{"schema": 1, "fingerprint": "ab12"}`, 0o644)
+	write(t, dir, "seed.ndjson", "", 0o644)
+	must(t, os.Chmod(filepath.Join(dir, "seed.ndjson"), 0o644)) // whatever the umask is
+	sum, err := SumOf(dir)
+	must(t, err, b.publish(t, Asset{Path: dir, Zip: true, Key: "local", Sum: sum}, Asset{Path: dir, Zip: true, Key: "cdk"}))
+	if sum.LeftOut != "ci.plan, run.ndjson" {
+		t.Errorf("left out %q", sum.LeftOut)
+	}
+	for key, want := range map[string]int{"local": 2, "cdk": 4} {
+		z, err := zip.NewReader(bytes.NewReader(b.get(key)), int64(len(b.get(key))))
+		if must(t, err); len(z.File) != want {
+			t.Errorf("%s has %d files, want %d", key, len(z.File), want)
+		}
+	}
+}
+
 // S51
 func TestNothingIsUploadedIfAnAssetCannotBeMade(t *testing.T) {
 	t.Setenv("PATH", t.TempDir())
@@ -94,7 +114,7 @@ func TestNothingIsUploadedIfAnAssetCannotBeMade(t *testing.T) {
 	wantCode(t, b.publish(t, good, Asset{Path: loop, Zip: true}), words.CodeUnreadable)
 	wantCode(t, b.publish(t, good, Asset{Path: broken, Zip: true}), words.CodeUnreadable)
 	wantCode(t, b.publish(t, good, Asset{Path: loop, Image: &Image{}}), words.AssetNoDocker)
-	good.Hash, _ = Hash(good.Path)
+	good.Sum, _ = SumOf(good.Path)
 	write(t, good.Path, "new.js", "", 0o644)
 	wantCode(t, b.publish(t, good), words.AssetChanged)
 	if b.get("good") != nil {

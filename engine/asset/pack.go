@@ -2,7 +2,6 @@ package asset
 
 import (
 	"archive/zip"
-	"bufio"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -11,7 +10,6 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"time"
 
@@ -60,64 +58,41 @@ func newEntry(at, name string, info os.FileInfo) entry {
 	return e
 }
 
-// isState reports whether a path is a store, a saved plan, an --events file or git's folder.
-// "CodeUri: ." must not upload them: they have keys and change all the time.
-func isState(at string) bool {
-	_, err := os.Stat(filepath.Join(at, "hash.key"))
-	if err == nil {
-		_, err = os.Stat(filepath.Join(at, "store.db"))
-	}
-	return err == nil || filepath.Base(at) == ".reclaim" || filepath.Base(at) == ".git" || IsPlanFile(at) || isEventFile(at)
+// Sum describes a source as it was read.
+type Sum struct {
+	Hash    string // of its names, executable bits and bytes
+	LeftOut string // the plan and event files in it, for a message
 }
 
-var planHeader = regexp.MustCompile(`^\s*\{\s*"schema":\s*\d+,\s*"fingerprint":`)
-
-// IsPlanFile reports whether a file starts like a saved plan.
-func IsPlanFile(path string) bool { return startsLike(path, planHeader) }
-
-// eventHeader also matches an empty file, because a deploy opens its event file before it uploads.
-var eventHeader = regexp.MustCompile(`^($|\{"n":1,"at":"[^"]*","execution":)`)
-
-func isEventFile(path string) bool {
-	return filepath.Ext(path) == ".ndjson" && startsLike(path, eventHeader)
+// SumOf reads a file or folder of local code.
+func SumOf(source string) (Sum, error) {
+	return read(source, true, func(entry) (io.Writer, error) { return io.Discard, nil })
 }
 
-func startsLike(path string, header *regexp.Regexp) bool {
-	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() { // reading a pipe would consume it
-		return false
-	}
-	f, err := os.Open(path)
-	if err != nil {
-		return false
-	}
-	defer f.Close()
-	return header.MatchReader(bufio.NewReader(f))
-}
-
-// Hash identifies a file or folder by its names, executable bits and bytes.
-func Hash(source string) (string, error) {
-	return read(source, func(entry) (io.Writer, error) { return io.Discard, nil })
-}
-
-// read copies each file of a source to the writer that next gives for it, and returns the hash of what it copied.
-func read(source string, next func(entry) (io.Writer, error)) (string, error) {
+// read copies each file of a source to the writer that next gives for it. Local code goes without Reclaim's own output.
+func read(source string, local bool, next func(entry) (io.Writer, error)) (Sum, error) {
 	entries, err := list(source)
 	if err != nil {
-		return "", err
+		return Sum{}, err
 	}
+	var leftOut []string
 	all := sha256.New()
 	for _, e := range entries {
+		if local && e.path != source && (IsPlanFile(e.path) || isEventFile(e.path)) {
+			leftOut = append(leftOut, e.name)
+			continue
+		}
 		w, err := next(e)
 		if err != nil {
-			return "", err
+			return Sum{}, err
 		}
 		one := sha256.New()
 		if err := copyFile(io.MultiWriter(w, one), e.path); err != nil {
-			return "", err
+			return Sum{}, err
 		}
 		fmt.Fprintf(all, "%q %o %x\n", e.name, e.mode, one.Sum(nil))
 	}
-	return hex.EncodeToString(all.Sum(nil)), nil
+	return Sum{hex.EncodeToString(all.Sum(nil)), words.Some(leftOut, 10)}, nil
 }
 
 func copyFile(w io.Writer, from string) error {
@@ -137,8 +112,8 @@ func (a Asset) pack(ctx context.Context) (*os.File, error) {
 		return nil, err
 	}
 	os.Remove(f.Name())
-	hash, err := a.write(ctx, f)
-	if err == nil && a.Hash != "" && hash != a.Hash {
+	sum, err := a.write(ctx, f)
+	if err == nil && a.Hash != "" && sum.Hash != a.Hash {
 		err = words.AssetChanged.With(a.Path)
 	}
 	if err == nil {
@@ -154,9 +129,10 @@ func (a Asset) pack(ctx context.Context) (*os.File, error) {
 // zipTime is fixed so that equal sources give equal archives. No time zone takes it back before 1980, which zip cannot express.
 var zipTime = time.Date(1980, 1, 2, 0, 0, 0, 0, time.UTC)
 
-func (a Asset) write(ctx context.Context, w io.Writer) (hash string, err error) {
+func (a Asset) write(ctx context.Context, w io.Writer) (Sum, error) {
+	local := a.Hash != ""
 	if !a.Zip {
-		return read(a.Path, func(e entry) (io.Writer, error) {
+		return read(a.Path, local, func(e entry) (io.Writer, error) {
 			if e.path != a.Path {
 				return nil, words.AssetNotAFile.With(a.Path)
 			}
@@ -164,7 +140,7 @@ func (a Asset) write(ctx context.Context, w io.Writer) (hash string, err error) 
 		})
 	}
 	z := zip.NewWriter(w)
-	hash, err = read(a.Path, func(e entry) (io.Writer, error) {
+	sum, err := read(a.Path, local, func(e entry) (io.Writer, error) {
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
@@ -173,7 +149,7 @@ func (a Asset) write(ctx context.Context, w io.Writer) (hash string, err error) 
 		return z.CreateHeader(header)
 	})
 	if err != nil {
-		return "", err
+		return Sum{}, err
 	}
-	return hash, z.Close()
+	return sum, z.Close()
 }

@@ -80,10 +80,10 @@ func (b *binder) localAsset(path string, zip bool) (asset.Asset, error) {
 	if err != nil || b.Scope.Region == "" {
 		return a, err
 	}
-	if b.hashes[a.Path] == "" {
-		b.hashes[a.Path], err = asset.Hash(a.Path)
+	if b.sums[a.Path].Hash == "" {
+		b.sums[a.Path], err = asset.SumOf(a.Path)
 	}
-	a.Hash, a.Key = b.hashes[a.Path], b.hashes[a.Path]
+	a.Sum, a.Key = b.sums[a.Path], b.sums[a.Path].Hash
 	if a.Zip = zip && (info.IsDir() || !slices.Contains([]string{".zip", ".jar"}, filepath.Ext(path))); a.Zip {
 		a.Key += ".zip"
 	}

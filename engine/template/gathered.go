@@ -13,17 +13,17 @@ import (
 // gathered is what one Bind collects over a template and all its nested stacks.
 type gathered struct {
 	asked   map[resource.Lookup]asking
-	sources []string          // hashes of nested templates and local code
-	hashes  map[string]string // of local code, by path
-	assets  []asset.Asset     // local code
-	inlined map[string]bool   // keys of assets that are nested templates
+	sources []string             // hashes of nested templates and local code
+	sums    map[string]asset.Sum // of local code, by path
+	assets  []asset.Asset        // local code
+	inlined map[string]bool      // keys of assets that are nested templates
 	unread  []string
 	stacks  int
 	err     error // of Binding.Expand
 }
 
 func newGathered() *gathered {
-	return &gathered{asked: map[resource.Lookup]asking{}, hashes: map[string]string{}, inlined: map[string]bool{}}
+	return &gathered{asked: map[resource.Lookup]asking{}, sums: map[string]asset.Sum{}, inlined: map[string]bool{}}
 }
 
 // finish puts what was gathered into the top graph.

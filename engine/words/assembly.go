@@ -41,6 +41,7 @@ var (
 	AssetChanged   = define("asset.changed", "%1 changed after the plan was made. Plan again")
 	AssetLinkLoop  = define("asset.link-loop", "%1 links to a folder that contains it")
 	AssetNotAFile  = define("asset.not-a-file", "%1 is not a regular file")
+	AssetLeftOut   = define("asset.left-out", "plans and event files are left out of the code in %1: %2")
 	AssetsToUpload = define("asset.to-upload", "the deploy first uploads %1 to %2")
 	AssetUploading = define("asset.uploading", "uploading %1")
 	AssetBuilding  = define("asset.building", "building and pushing the image %1")

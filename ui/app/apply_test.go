@@ -58,6 +58,10 @@ func TestPlanAndEventFilesAreNoPartOfTheCodeAroundThem(t *testing.T) {
 	w.write("old.ndjson", string(must(json.Marshal(event.Envelope{N: 1, Execution: "e-1", Event: event.Began{}}))))
 	_, err := w.Reopen(w.ctx, p, PlanRequest{})
 	w.check(err)
+	notes := must(w.Plan(w.ctx, PlanRequest{Target: "app.yaml"})).Plan.Notes
+	if !strings.Contains(strings.Join(notes, " "), "ci.plan, new.ndjson, old.ndjson") {
+		t.Errorf("the plan does not name them: %q", notes)
+	}
 	w.write("data.ndjson", `{"schema": 1}`)
 	if _, err := w.Reopen(w.ctx, p, PlanRequest{}); ExitCode(err) != deploy.ExitBlocked {
 		t.Errorf("after a change of the code: %v", err)

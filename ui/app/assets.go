@@ -3,6 +3,7 @@ package app
 import (
 	"context"
 	"slices"
+	"strconv"
 	"strings"
 
 	"reclaim/engine/asset"
@@ -37,6 +38,17 @@ func (w *workspace) assetNotes(ctx context.Context) []string {
 		return nil
 	}
 	return []string{words.AssetsToUpload.With(words.Plural(len(missing), "asset", "assets"), strings.Join(stores, ", ")).String()}
+}
+
+// leftOutNotes name the files that local code goes without, since only their form says that they are Reclaim's.
+func (w *workspace) leftOutNotes() (notes []string) {
+	for _, a := range w.graph.Assets {
+		if a.LeftOut != "" {
+			notes = append(notes, words.AssetLeftOut.With(strconv.Quote(a.Name), a.LeftOut).String())
+		}
+	}
+	slices.Sort(notes)
+	return slices.Compact(notes)
 }
 
 // publishAssets runs before the stack is locked, so a kill leaves nothing to recover (S51).

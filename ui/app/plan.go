@@ -74,7 +74,7 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, o plan.
 	}
 	o.StoreDir, o.Set = a.storeAnchor(ctx, w), slices.Collect(maps.Keys(t.params.Values))
 	o.Listed = append(o.Listed, t.params.ListedArgs(w.graph.Parameters)...)
-	o.Notes, o.Expansions, o.CDK = append(o.Notes, w.assetNotes(ctx)...), t.expansions, t.cdkBasis()
+	o.Notes, o.Expansions, o.CDK = slices.Concat(o.Notes, w.assetNotes(ctx), w.leftOutNotes()), t.expansions, t.cdkBasis()
 	p, err := plan.Make(ctx, a.planEnv(w), w.graph, w.stack, o)
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.stack, err)

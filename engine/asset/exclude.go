@@ -1,0 +1,46 @@
+package asset
+
+import (
+	"bufio"
+	"os"
+	"path/filepath"
+	"regexp"
+)
+
+// isState reports whether a path is a store or git's folder. "CodeUri: ." must not upload them: they have keys and change all the time.
+func isState(at string) bool {
+	_, err := os.Stat(filepath.Join(at, "hash.key"))
+	if err == nil {
+		_, err = os.Stat(filepath.Join(at, "store.db"))
+	}
+	return err == nil || filepath.Base(at) == ".reclaim" || filepath.Base(at) == ".git"
+}
+
+var (
+	planHeader  = regexp.MustCompile(`^\s*\{\s*"schema":\s*\d+,\s*"fingerprint":\s*"\w*",\s*"stack":\s*\{`)
+	eventHeader = regexp.MustCompile(`^\{"n":1,"at":"[^"]*","execution":"e-`)
+)
+
+// IsPlanFile reports whether a file starts like a saved plan.
+func IsPlanFile(path string) bool { return startsLike(path, planHeader) }
+
+// isEventFile also accepts an empty, private file, because --events creates one before the upload.
+func isEventFile(path string) bool {
+	if filepath.Ext(path) != ".ndjson" {
+		return false
+	}
+	info, err := os.Stat(path)
+	return err == nil && info.Size() == 0 && info.Mode() == 0o600 || startsLike(path, eventHeader)
+}
+
+func startsLike(path string, header *regexp.Regexp) bool {
+	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() { // reading a pipe would consume it
+		return false
+	}
+	f, err := os.Open(path)
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	return header.MatchReader(bufio.NewReader(f))
+}
