@@ -5,12 +5,10 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/ui/text"
-	"reclaim/ui/text/describe"
 )
 
 // History lists the runs of a stack.
@@ -96,8 +94,8 @@ func (a *App) FindRun(ctx context.Context, run string) (record.StackID, error) {
 
 // Outputs are a stack's outputs as of its last deploy.
 type Outputs struct {
-	Run   *record.Execution // has the values
-	Since []string          // later runs, as "VERB ID"; they may have changed the stack
+	Run   *record.Execution  // has the values
+	Since []record.Execution // later runs; they may have changed the stack
 }
 
 // Outputs reads only the store.
@@ -116,8 +114,7 @@ func (a *App) Outputs(ctx context.Context, id record.StackID) (Outputs, error) {
 		}
 		for _, run := range runs {
 			if run.Began.After(out.Run.Began) {
-				verb, _, _ := strings.Cut(describe.Verb(&run), " ")
-				out.Since = append(out.Since, verb+" "+run.ID)
+				out.Since = append(out.Since, run)
 			}
 		}
 		return out, nil

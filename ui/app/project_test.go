@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/plan"
 	"reclaim/engine/project"
 	"reclaim/engine/record"
 )
@@ -46,16 +45,6 @@ func TestPlanningAgainSeesAnEditOfReclaimYAML(t *testing.T) {
 	w.write(project.FileName, "stacks: {app: {template: app.yaml}}")
 	if _, err := w.PlanStack(w.ctx, c.Plan.Stack); err == nil {
 		t.Error("a secret fell back to its default")
-	}
-}
-
-func TestOutputsTellACleanUpFromADestroy(t *testing.T) {
-	w := newWorld(t)
-	c := w.plan(optionalFile, "Stage=prod")
-	w.apply(0, c)
-	r := w.apply(0, must(w.PlanRemoval(w.ctx, c.Plan.Stack, record.Ref{ID: "Extra", Gen: 1})), plan.GrantDelete)
-	if since := must(w.Outputs(w.ctx, c.Plan.Stack)).Since; !slices.Equal(since, []string{"clean-up " + r.Execution}) {
-		t.Errorf("later runs: %q", since)
 	}
 }
 

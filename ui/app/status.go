@@ -15,10 +15,13 @@ import (
 )
 
 // Stacks returns the status of every stack, sorted by name, except those that were planned by mistake. It reads only the store.
-func (a *App) Stacks(ctx context.Context) ([]text.Stack, error) {
+func (a *App) Stacks(ctx context.Context) ([]text.Stack, error) { return a.ListStacks(ctx, false) }
+
+// ListStacks is Stacks, but can include the mistakes: they are only a guess, which must not hide a stack from a script.
+func (a *App) ListStacks(ctx context.Context, mistakes bool) ([]text.Stack, error) {
 	stacks, err := read(ctx, a, func(v record.View) ([]text.Stack, error) {
 		all, err := v.Stacks()
-		ids := slices.DeleteFunc(slices.Clone(all), func(id record.StackID) bool { return plannedByMistake(v, id, all) })
+		ids := slices.DeleteFunc(slices.Clone(all), func(id record.StackID) bool { return !mistakes && plannedByMistake(v, id, all) })
 		slices.SortFunc(ids, func(x, y record.StackID) int { return cmp.Compare(x.String(), y.String()) })
 		stacks := make([]text.Stack, len(ids))
 		for i := 0; i < len(ids) && err == nil; i++ {

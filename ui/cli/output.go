@@ -12,6 +12,7 @@ import (
 	"reclaim/ui/app"
 	"reclaim/ui/text"
 	"reclaim/ui/text/clean"
+	"reclaim/ui/text/describe"
 )
 
 var outputCommand = spec{
@@ -40,13 +41,15 @@ func (s *session) output(ctx context.Context, id record.StackID) error {
 	if err != nil {
 		return err
 	}
-	j := outputsJSON{Run: outputs.Run.ID, Outputs: []outputValueJSON{}, Since: orEmpty(outputs.Since)}
+	j := outputsJSON{Run: outputs.Run.ID, Outputs: []outputValueJSON{}}
+	j.Since = each(outputs.Since, func(e record.Execution) string { return e.Verb + " " + e.ID })
 	for _, o := range outputs.Run.Outputs {
 		why := text.WhyNotKnown(o.Value)
 		j.Outputs = append(j.Outputs, outputValueJSON{o, why == "", why})
 	}
 	if len(j.Since) > 0 {
-		s.note("these are the outputs of %s; later runs: %s", j.Run, strings.Join(j.Since, ", "))
+		later := each(outputs.Since, func(e record.Execution) string { return describe.Verb(&e) + " " + e.ID })
+		s.note("these are the outputs of %s; later runs: %s", j.Run, strings.Join(later, ", "))
 	}
 	if len(s.args) == 2 {
 		return s.oneOutput(j.Outputs, s.args[1])

@@ -53,7 +53,7 @@ func (s *session) status(ctx context.Context) error {
 	case len(s.args) > 0:
 		return onStack((*session).stackStatus)(s, ctx)
 	}
-	stacks, err := s.app.Stacks(ctx)
+	stacks, err := s.app.ListStacks(ctx, s.json)
 	if err != nil {
 		return err
 	}
