@@ -21,4 +21,5 @@ var (
 	OrphanGone          = define("orphan.gone", "Nothing has its name or its one-time tag.")
 	OrphanPartial       = define("orphan.partial-template",
 		"only a plan can list the resources of %1, which has a macro or a template in S3. Plan it, then leave out --file")
+	OrphanSecret = define("orphan.secret-needed", "a condition may depend on the NoEcho parameter %1. Give its value with --parameters")
 )

@@ -3,6 +3,7 @@ package app
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -15,6 +16,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/value"
 	"reclaim/engine/words"
 	"reclaim/ui/text"
 )
@@ -127,7 +129,7 @@ func (a *App) namedByFile(ctx context.Context, id record.StackID, q OrphanQuery)
 	if err != nil {
 		return nil, nil, t.relabel(err)
 	}
-	_, lastErr := a.keepParameters(ctx, id, t)
+	last, lastErr := a.keepParameters(ctx, id, t)
 	g, err := t.template.Bind(a.binding(t, id.Scope))
 	if err := cmp.Or(lastErr, err); err != nil {
 		return nil, nil, t.relabel(err)
@@ -139,7 +141,24 @@ func (a *App) namedByFile(ctx context.Context, id record.StackID, q OrphanQuery)
 	for i := range g.Resources {
 		named.IDs[g.Resources[i].ID] = true
 	}
-	return named, t.params.GivenArgs(g.Parameters, filepath.Clean), nil
+	return named, t.params.GivenArgs(g.Parameters, filepath.Clean), a.checkConditions(ctx, id, t, last, named)
+}
+
+// checkConditions refuses a list in which a secret's default may have switched a recorded resource off (S52).
+func (a *App) checkConditions(ctx context.Context, id record.StackID, t *target, last value.Map, named *recovery.Named) error {
+	state, err := a.Records(ctx, id)
+	switchedOff := func(r record.Record) bool { return !named.IDs[r.ID] && t.template.Line(r.ID) > 0 }
+	if err != nil || !slices.ContainsFunc(state.Records, switchedOff) {
+		return err
+	}
+	w, err := a.newWorkspace(ctx, id)
+	if err != nil {
+		return err
+	}
+	if secret, needed := errors.AsType[words.Fact](t.params.CheckSecrets(t.template.Parameters(), last, w.sealer)); needed {
+		return words.OrphanSecret.With(secret.Args[0])
+	}
+	return nil
 }
 
 // CheckArgs are the arguments of the command that lists the same orphans and asks AWS about them.

@@ -75,3 +75,19 @@ func TestAPrefixOfTwoPlansChoosesNeither(t *testing.T) {
 	}
 	must(w.LoadPlan(w.ctx, p.Fingerprint[:20]))
 }
+
+// S52
+func TestASecretsDefaultMakesNoOrphan(t *testing.T) {
+	w := newWorld(t)
+	w.apply(0, w.plan(strings.Replace(optionalFile, "[!Ref Stage,", "[!Ref Key,", 1), "Key=prod"))
+	if list, err := w.Orphans(w.ctx, OrphanQuery{File: "app.yaml"}); err == nil {
+		t.Errorf("without the secret: %d orphans", len(list.Orphans))
+	}
+	if list := must(w.Orphans(w.ctx, OrphanQuery{File: "app.yaml", Parameters: []string{"Key=prod"}})); len(list.Orphans) > 0 {
+		t.Errorf("with the secret: %+v", list.Orphans)
+	}
+	w.write("app.yaml", strings.Replace(optionalFile, "Extra:", "Other:", 1))
+	if list := must(w.Orphans(w.ctx, OrphanQuery{File: "app.yaml"})); len(list.Orphans) != 1 {
+		t.Errorf("a removed resource needs no secret: %+v", list.Orphans)
+	}
+}
