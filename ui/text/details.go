@@ -2,8 +2,6 @@ package text
 
 import (
 	"cmp"
-	"slices"
-	"strings"
 
 	"reclaim/engine/action"
 	"reclaim/engine/command"
@@ -70,16 +68,7 @@ func (pg Page) effects(g describe.Group, verb plan.Verb) (out []detail) {
 		out = append(out, detail{label: "calls", text: calls})
 	}
 	askedOnce := map[plan.Grant]bool{plan.GrantDelete: verb != plan.VerbDeploy}
-	return append(out, detail{label: "needs", text: strings.Join(NeedFlags(it, askedOnce), " "), flags: true})
-}
-
-// NeedFlags are the command-line flags for the grants that an item needs beyond --yes and that are not in given.
-func NeedFlags(it *plan.Item, given map[plan.Grant]bool) []string {
-	var flags []string
-	for pair := range slices.Chunk(it.Approvals(given), 2) {
-		flags = append(flags, command.Shell(pair...))
-	}
-	return flags
+	return append(out, detail{label: "needs", text: command.Shell(it.Approvals(askedOnce)...), flags: true})
 }
 
 // fields lists blocked settings, then changes, then unverified settings. Unless all is shown, it only counts the rest.

@@ -3,7 +3,6 @@ package text
 import (
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -308,7 +307,8 @@ func TestTheEndOfARunWrapsInOneColumn(t *testing.T) {
 // The parts of an ID are joined by "|", which a shell takes for a pipe.
 func TestFlagsCanBePasted(t *testing.T) {
 	for g, want := range map[plan.Grant]string{plan.GrantAdopt: "--take-over 'Web=a1|b2'", plan.GrantReclaim: "--decide 'Web=reclaim:a1|b2'"} {
-		if got := NeedFlags(&plan.Item{ID: "Web", Physical: "a1|b2", Needs: []plan.Grant{g}}, nil); !slices.Equal(got, []string{want}) {
+		p := &plan.Plan{Items: []plan.Item{{ID: "Web", Action: action.Adopt, Physical: "a1|b2", Needs: []plan.Grant{g}}}}
+		if got := (Page{}).Plan(p, nil); !strings.Contains(got, want+"\n") {
 			t.Errorf("%s: %q, want %q", g, got, want)
 		}
 	}

@@ -182,7 +182,7 @@ func (s *recoveryScreen) request() deploy.RecoverRequest {
 
 // decision spells a decision as --decide takes it.
 func decision(d record.Decision) string {
-	return d.ID + "=" + describe.Typed(d.Choice) + when(d.Physical != "", ":"+d.Physical)
+	return d.ID + "=" + text.Choice(d.Choice, d.Physical)
 }
 
 func (s *recoveryScreen) commandLine() string {
