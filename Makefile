@@ -46,14 +46,13 @@ emulators:
 
 # The concurrent packages, without tests that only drive other tools, compare output or repeat one run. The tmux stories would time out.
 RACING  := ./engine/deploy ./engine/plan ./engine/schedule ./store ./providers ./providers/aws/session ./providers/awssim ./providers/std/fs \
-	./ui/cli/... ./ui/text ./ui/tui
+	./engine/watch ./ui/cli/... ./ui/text ./ui/tui
 DRAWN   := TestHostile|TestScreens|TestNoLowerCaseKey|TestRandomKeys|TestAPageAsMarkdown
 PRINTED := TestReadingCommands|TestNextCommands|TestTextFromOutside|TestTextAndJSON|TestEveryCommandNames|TestEveryCommandOfThePages
 # On resume, bubbletea v2.1.1 sets its terminal again (initInput) while its own resize listener reads it. `make test` still runs this one.
 UPSTREAM := TestTheInterfaceIsSuspendedAndResumed
-# Subtests come last, because -skip takes the first alternative that may match.
 race:
-	$(GO) test -race -vet=off -timeout 15m -skip '$(EMULATED)|TestTheWholeAppSurvives|TestExplore|TestStory|TestScripts|TestARecordInAnyStatus|$(DRAWN)|$(PRINTED)|$(UPSTREAM)|/^moto$$' $(RACING)
+	$(GO) test -race -vet=off -timeout 15m -skip '$(EMULATED)|TestTheWholeAppSurvives|TestExplore|TestStory|TestScripts|TestARecordInAnyStatus|$(DRAWN)|$(PRINTED)|$(UPSTREAM)' $(RACING)
 
 # Checks format, vet with and without crash points, staticcheck and the import rules.
 lint:

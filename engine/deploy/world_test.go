@@ -89,7 +89,7 @@ func (c *jumpClock) Sleep(ctx context.Context, d time.Duration) error {
 func TestMain(m *testing.M) {
 	flag.Set("rapid.checks", "60")
 	flag.Set("rapid.nofailfile", "true")
-	for name, value := range map[string]string{"AWS_ENDPOINT_URL": "http://127.0.0.1:9", "AWS_REGION": "eu-west-1", "AWS_PROFILE": "",
+	for name, value := range map[string]string{"AWS_ENDPOINT_URL": "http://127.0.0.1:0", "AWS_REGION": "eu-west-1", "AWS_PROFILE": "",
 		"AWS_ACCESS_KEY_ID": "AKIDEXAMPLE", "AWS_SECRET_ACCESS_KEY": "secret",
 		"AWS_CONFIG_FILE": os.DevNull, "AWS_SHARED_CREDENTIALS_FILE": os.DevNull} {
 		os.Setenv(name, value)

@@ -34,7 +34,7 @@ func newShell(t *testing.T) *shell {
 		t.Fatal(err)
 	}
 	c := exec.Command("sh")
-	c.Dir, c.Env = s.dir, append(newWorld(t).env, "HOME="+s.home, "XDG_CACHE_HOME=", "SETUP="+setup)
+	c.Dir, c.Env = s.dir, append(newSlowWorld(t).env, "HOME="+s.home, "XDG_CACHE_HOME=", "SETUP="+setup)
 	c.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	stdin, err := c.StdinPipe()
 	if err != nil {
