@@ -1,11 +1,11 @@
 package providers
 
 import (
-	"maps"
 	"slices"
 
 	"reclaim/engine/resource"
 	"reclaim/providers/aws/catalog"
+	"reclaim/providers/aws/custom"
 	"reclaim/providers/aws/registry"
 )
 
@@ -20,15 +20,21 @@ var ownActions = map[string][]string{
 
 // moreActions are those of native types that the registry does not name.
 var moreActions = map[string]map[string][]string{
-	"AWS::IAM::Role":               {"read": {"iam:ListRoleTags"}},
-	"AWS::IAM::Policy":             {"read": {"iam:GetRolePolicy", "iam:GetUserPolicy", "iam:GetGroupPolicy"}},
-	"AWS::Route53::RecordSet":      recordActions,
-	"AWS::Route53::RecordSetGroup": recordActions,
-	"AWS::SNS::TopicPolicy":        oneWrite("sns:SetTopicAttributes", "sns:GetTopicAttributes"),
-	"AWS::SQS::QueuePolicy":        oneWrite("sqs:SetQueueAttributes", "sqs:GetQueueAttributes"),
+	"AWS::AppSync::GraphQLSchema":        {"create": {"s3:GetObject"}, "update": {"s3:GetObject"}},
+	"AWS::CodeBuild::Project":            passRole,
+	"AWS::Config::ConfigurationRecorder": passRole,
+	"AWS::DLM::LifecyclePolicy":          passRole,
+	"AWS::IAM::Role":                     {"read": {"iam:ListRoleTags"}},
+	"AWS::IAM::Policy":                   {"read": {"iam:GetRolePolicy", "iam:GetUserPolicy", "iam:GetGroupPolicy"}},
+	"AWS::Route53::RecordSet":            recordActions,
+	"AWS::Route53::RecordSetGroup":       recordActions,
+	"AWS::SNS::TopicPolicy":              oneWrite("sns:SetTopicAttributes", "sns:GetTopicAttributes"),
+	"AWS::SQS::QueuePolicy":              oneWrite("sqs:SetQueueAttributes", "sqs:GetQueueAttributes"),
 	"Reclaim::IAM::RolePolicyAttachment": {
 		"create": {"iam:AttachRolePolicy"}, "read": {"iam:ListAttachedRolePolicies"}, "delete": {"iam:DetachRolePolicy"}},
 }
+
+var passRole = map[string][]string{"create": {"iam:PassRole"}, "update": {"iam:PassRole"}}
 
 var recordActions = oneWrite("route53:ChangeResourceRecordSets", "route53:ListResourceRecordSets", "route53:ListHostedZonesByName")
 
@@ -41,7 +47,7 @@ func oneWrite(write string, reads ...string) map[string][]string {
 // A policy can omit the actions of unused properties.
 func Actions(typ string) map[string][]string {
 	if resource.IsCustom(typ) {
-		return customActions(typ)
+		return custom.Actions(typ)
 	}
 	out := map[string][]string{}
 	add := func(more map[string][]string) {
@@ -59,28 +65,9 @@ func Actions(typ string) map[string][]string {
 	}
 	add(catalog.Actions(typ))
 	add(moreActions[typ])
-	for _, call := range slices.Collect(maps.Keys(out)) {
+	for call := range out {
 		slices.Sort(out[call])
 		out[call] = slices.Compact(out[call])
 	}
 	return out
-}
-
-// customActions are those of the types that answer through a bucket, which is created on first use.
-func customActions(typ string) map[string][]string {
-	switch typ {
-	case resource.WaitHandle:
-		return map[string][]string{
-			"create": {"s3:CreateBucket", "s3:GetBucketVersioning", "s3:ListBucket", "s3:PutBucketVersioning", "s3:PutObject"},
-			"delete": {"s3:DeleteObjectVersion", "s3:ListBucketVersions"},
-		}
-	case resource.WaitCondition:
-		return map[string][]string{"create": {"s3:DeleteObjectVersion", "s3:GetObjectVersion", "s3:ListBucketVersions"}}
-	}
-	request := []string{
-		"lambda:GetFunctionConfiguration", "lambda:InvokeFunction", "logs:FilterLogEvents",
-		"s3:CreateBucket", "s3:DeleteObject", "s3:GetLifecycleConfiguration", "s3:GetObject", "s3:ListBucket", "s3:ListBucketVersions",
-		"s3:PutBucketPolicy", "s3:PutLifecycleConfiguration", "s3:PutObject", "sns:Publish",
-	}
-	return map[string][]string{"create": request, "update": request, "delete": request}
 }

@@ -56,3 +56,22 @@ func TestCustomResourcesNeedNoCloudControl(t *testing.T) {
 		}
 	}
 }
+
+func TestActionsGoBeyondTheMainOperation(t *testing.T) {
+	for _, c := range []struct{ typ, call, action string }{
+		{"Custom::VpcRestrictDefaultSG", "create", "ec2:RevokeSecurityGroupIngress"},
+		{"Custom::VpcRestrictDefaultSG", "delete", "ec2:AuthorizeSecurityGroupEgress"},
+		{"Custom::LogRetention", "update", "logs:PutRetentionPolicy"},
+		{"Custom::LogRetention", "read", "logs:DescribeLogGroups"},
+		{"Custom::S3AutoDeleteObjects", "delete", "s3:DeleteObjectVersion"},
+		{"AWS::Budgets::Budget", "create", "budgets:ModifyBudget"},
+		{"AWS::Budgets::Budget", "read", "budgets:ViewBudget"},
+		{"AWS::Config::ConfigurationRecorder", "create", "config:StartConfigurationRecorder"},
+		{"AWS::CodeBuild::Project", "create", "iam:PassRole"},
+		{"AWS::AppSync::GraphQLSchema", "update", "s3:GetObject"},
+	} {
+		if got := providers.Actions(c.typ)[c.call]; !slices.Contains(got, c.action) {
+			t.Errorf("%s of %s needs %q, without %s", c.call, c.typ, got, c.action)
+		}
+	}
+}

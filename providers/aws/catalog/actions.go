@@ -8,6 +8,12 @@ import (
 	"reclaim/providers/aws/native"
 )
 
+// iamNames has the operations that IAM knows by another name.
+var iamNames = map[string]string{
+	"budgets:CreateBudget": "budgets:ModifyBudget", "budgets:UpdateBudget": "budgets:ModifyBudget",
+	"budgets:DeleteBudget": "budgets:ModifyBudget", "budgets:DescribeBudget": "budgets:ViewBudget",
+}
+
 // Actions returns the IAM actions of a table's operations, by "create", "read", "update", "delete" and "list".
 func Actions(name string) map[string][]string {
 	d, ok := definitions[name]
@@ -25,12 +31,16 @@ func Actions(name string) map[string][]string {
 	}
 	for _, w := range p.Writes {
 		ops["update"] = append(append(ops["update"], w.Op), w.Others...)
+		if w.AfterCreate {
+			ops["create"] = append(ops["create"], w.Op)
+		}
 	}
 	actions := map[string][]string{}
 	for call, all := range ops {
 		for _, op := range all {
 			if op.Name != "" {
-				actions[call] = append(actions[call], cmp.Or(d.service.Signing, d.service.Host)+":"+op.Name)
+				action := cmp.Or(d.service.Signing, d.service.Host) + ":" + op.Name
+				actions[call] = append(actions[call], cmp.Or(iamNames[action], action))
 			}
 		}
 	}
