@@ -20,8 +20,8 @@ func projectSchema(s *resource.Schema) {
 	mutable(s)
 	s.Name, s.Tags, s.TagParam = &resource.NameRule{Param: "Name", Max: 100, NoDot: true}, resource.TagList, "Tags"
 	defaults(s, map[string]any{"TimeoutInMinutes": 60, "QueuedTimeoutInMinutes": 480, "BadgeEnabled": false, "Visibility": "PRIVATE",
-		"AutoRetryLimit": 0,
-		"Description":    "", "SourceVersion": "", "Cache": map[string]any{"Type": "NO_CACHE"}, "Triggers.Webhook": false})
+		"AutoRetryLimit": 0, "Description": "", "SourceVersion": "",
+		"Cache": map[string]any{"Type": "NO_CACHE"}, "Triggers.Webhook": false})
 	// The registry calls a filter group an object. It is a list of filters.
 	filter := &resource.Field{Type: resource.TObject, Loose: true, Fields: []resource.Field{{Name: "Type", Type: resource.TString, Loose: true},
 		{Name: "Pattern", Type: resource.TString, Loose: true}, {Name: "ExcludeMatchedPattern", Type: resource.TBool, Loose: true}}}

@@ -20,10 +20,11 @@ func init() { define("AWS::Lambda::EventSourceMapping", lambda, mappingSchema, m
 func mappingSchema(s *resource.Schema) {
 	s.Doc, s.Parent = "Invokes a function with the records of a queue, stream or topic.", []string{"FunctionName"}
 	defaults(s, map[string]any{"Enabled": true, "BisectBatchOnFunctionError": false, "MaximumBatchingWindowInSeconds": 0,
-		"MaximumRecordAgeInSeconds": -1,
-		"MaximumRetryAttempts":      -1, "ParallelizationFactor": 1, "TumblingWindowInSeconds": 0, "KmsKeyArn": ""})
+		"MaximumRecordAgeInSeconds": -1, "MaximumRetryAttempts": -1, "ParallelizationFactor": 1,
+		"TumblingWindowInSeconds": 0, "KmsKeyArn": ""})
 	s.Param("Topics").Mode, s.Param("Queues").Mode = resource.Immutable, resource.Immutable // no update takes them
-	s.DeleteFirst = true                                                                    // a source and a function have at most one mapping
+	// A source and a function have at most one mapping.
+	s.DeleteFirst = true
 }
 
 func mapping(c *api.Client) native.Type {

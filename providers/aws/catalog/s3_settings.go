@@ -14,13 +14,13 @@ import (
 
 // setting is a bucket param that S3 stores as a separate document.
 type setting struct {
-	param, query string
-	name         string             // of its operations, after Get, Put and Delete
-	root         string             // of the document, or "" if that is the param's name
-	none         []string           // codes for a bucket that has none
-	remove       string             // the operation that removes it, or "" if a put of the default does
-	request      func(*api.Request) // prepares a put
-	send, got    func(value.Map) value.Map
+	param, query   string
+	name           string             // of its operations, after Get, Put and Delete
+	root           string             // of the document, or "" if that is the param's name
+	none           []string           // codes for a bucket that has none
+	remove         string             // the operation that removes it, or "" if a put of the default does
+	request        func(*api.Request) // prepares a put
+	toAPI, fromAPI func(value.Map) value.Map
 }
 
 var versioning = setting{param: "VersioningConfiguration", query: "versioning", name: "BucketVersioning"}
@@ -38,12 +38,12 @@ func settings() []setting {
 		{param: "CorsConfiguration", query: "cors", name: "BucketCors", root: "CORSConfiguration", none: []string{"NoSuchCORSConfiguration"},
 			remove: "DeleteBucketCors"},
 		{param: "LifecycleConfiguration", query: "lifecycle", name: "BucketLifecycleConfiguration", none: []string{"NoSuchLifecycleConfiguration"},
-			remove: "DeleteBucketLifecycle", request: minimumSize, send: sendLifecycle, got: lifecycleFromAPI},
-		{param: "LoggingConfiguration", query: "logging", name: "BucketLogging", root: "BucketLoggingStatus", request: sendLogging, got: loggingFromAPI},
+			remove: "DeleteBucketLifecycle", request: minimumSize, toAPI: sendLifecycle, fromAPI: lifecycleFromAPI},
+		{param: "LoggingConfiguration", query: "logging", name: "BucketLogging", root: "BucketLoggingStatus", request: sendLogging, fromAPI: loggingFromAPI},
 		{param: "NotificationConfiguration", query: "notification", name: "BucketNotificationConfiguration",
-			send: emptyElement("EventBridgeConfiguration"), got: notificationsFromAPI},
+			toAPI: emptyElement("EventBridgeConfiguration"), fromAPI: notificationsFromAPI},
 		{param: "ReplicationConfiguration", query: "replication", name: "BucketReplication", none: []string{"ReplicationConfigurationNotFoundError"},
-			remove: "DeleteBucketReplication", send: sendReplication},
+			remove: "DeleteBucketReplication", toAPI: sendReplication},
 		{param: "WebsiteConfiguration", query: "website", name: "BucketWebsite", none: []string{"NoSuchWebsiteConfiguration"},
 			remove: "DeleteBucketWebsite"},
 	}
@@ -71,8 +71,8 @@ func (s setting) read() native.Op {
 		if len(answer) == 0 {
 			return value.Map{}
 		}
-		if s.got != nil {
-			answer = s.got(answer)
+		if s.fromAPI != nil {
+			answer = s.fromAPI(answer)
 		}
 		return value.Map{s.param: value.OfMap(answer)}
 	}
@@ -86,8 +86,8 @@ func (s setting) write() native.Write {
 				s.request(r)
 			}
 			doc := r.Members[s.param].Fields()
-			if s.send != nil {
-				doc = s.send(doc)
+			if s.toAPI != nil {
+				doc = s.toAPI(doc)
 			}
 			r.Body = api.XML(cmp.Or(s.root, s.param), s3Namespace, doc)
 		})}
@@ -107,7 +107,7 @@ func aclSteps(c resource.Change, _ []string) []native.Step {
 // addObjectLock: one document holds the switch, which cannot be turned off, and the default retention.
 func addObjectLock(t *native.Type) {
 	const on, config = "ObjectLockEnabled", "ObjectLockConfiguration"
-	s := setting{param: config, query: "object-lock", name: config, none: []string{"ObjectLockConfigurationNotFoundError"}, send: with(on, "Enabled")}
+	s := setting{param: config, query: "object-lock", name: config, none: []string{"ObjectLockConfigurationNotFoundError"}, toAPI: with(on, "Enabled")}
 	read, write := s.read(), s.write()
 	read.Pick = func(answer, _ value.Map) value.Map {
 		return value.Map{on: value.Of(answer.Text(on) == "Enabled"), config: value.OfMap(answer)}

@@ -16,8 +16,7 @@ var s3Renames = map[string]string{
 	"ServerSideEncryptionConfiguration": "Rule", "ServerSideEncryptionByDefault": "ApplyServerSideEncryptionByDefault",
 
 	"CorsRules": "CORSRule", "CorsRules.Id": "ID", "AllowedHeaders": "AllowedHeader", "AllowedMethods": "AllowedMethod",
-	"AllowedOrigins": "AllowedOrigin",
-	"ExposedHeaders": "ExposeHeader", "MaxAge": "MaxAgeSeconds",
+	"AllowedOrigins": "AllowedOrigin", "ExposedHeaders": "ExposeHeader", "MaxAge": "MaxAgeSeconds",
 
 	"ExpirationDate": "Expiration.Date", "ExpirationInDays": "Expiration.Days", "ExpiredObjectDeleteMarker": "Expiration.ExpiredObjectDeleteMarker",
 	"Transitions": "Transition", "TransitionDate": "Date", "TransitionInDays": "Days",
@@ -35,8 +34,8 @@ var s3Renames = map[string]string{
 	"RedirectRule": "Redirect", "RoutingRuleCondition": "Condition",
 
 	"DataExport.Destination": "Destination.S3BucketDestination", "InventoryConfigurations.Destination": "Destination.S3BucketDestination",
-	"BucketArn": "Bucket",
-	"Enabled":   "IsEnabled", "OptionalFields": "OptionalFields.Field", "ScheduleFrequency": "Schedule.Frequency", "Tierings": "Tiering",
+	"BucketArn": "Bucket", "Enabled": "IsEnabled",
+	"OptionalFields": "OptionalFields.Field", "ScheduleFrequency": "Schedule.Frequency", "Tierings": "Tiering",
 }
 
 func publicAccess(blocked bool) value.Map {

@@ -41,11 +41,18 @@ func topicSchema(s *resource.Schema) {
 	s.Doc = "A topic that sends published messages to its subscribers. Its name is unique in the account and region."
 	s.Identity, s.Natural, s.Parent = resource.Upsert, []string{"TopicName"}, nil
 	s.Name = &resource.NameRule{Param: "TopicName", Max: 256, NoDot: true, Ends: map[string]string{"FifoTopic": ".fifo"}}
-	s.Data = ""
+	s.Data, s.Losses = "", []resource.Loss{{Param: "ArchivePolicy", What: "archived messages", When: archivesLess}}
 	documents(s, "ArchivePolicy", "DataProtectionPolicy")
 	defaults(s, map[string]any{"DisplayName": "", "KmsMasterKeyId": "", "SignatureVersion": "1", "TracingConfig": "PassThrough",
 		"ContentBasedDeduplication": false, "FifoThroughputScope": "Topic", "FifoTopic": false})
 	s.Param("Subscription").Set, s.Param("Subscription").Shared = true, true
+}
+
+// archivesLess also counts turning the archive off, which deletes it.
+func archivesLess(have, want value.Value) bool {
+	from, _ := wire.Parsed(have).Get("MessageRetentionPeriod").Int()
+	to, _ := wire.Parsed(want).Get("MessageRetentionPeriod").Int()
+	return to < from
 }
 
 func topic(c *api.Client) native.Type {
@@ -71,7 +78,7 @@ func topic(c *api.Client) native.Type {
 			Read: native.Op{Name: "ListTagsForResource", Members: resourceARN},
 			Add:  native.Op{Name: "TagResource", Members: resourceARN}, Remove: native.Op{Name: "UntagResource", Members: resourceARN}},
 		Reset:       resets(map[string]any{"ArchivePolicy": "{}", "DataProtectionPolicy": ""}),
-		FromAPI:     seenTopic,
+		FromAPI:     topicFromAPI,
 		ExistsCodes: []string{"InvalidParameter"},
 		Lookup: func(ctx context.Context, q resource.Query) ([]resource.Key, error) {
 			arn, err := arnOf(ctx, c, q.Key["TopicName"])
@@ -84,12 +91,7 @@ func topic(c *api.Client) native.Type {
 }
 
 func newTopic(m value.Map) value.Map {
-	out := value.Map{"Name": m["TopicName"]}
-	for _, name := range []string{"Tags", "DataProtectionPolicy"} {
-		if m[name].IsSet() {
-			out[name] = m[name]
-		}
-	}
+	out := value.Map{"Name": m["TopicName"]}.With("Tags", m["Tags"]).With("DataProtectionPolicy", m["DataProtectionPolicy"])
 	if !m["FifoTopic"].IsTrue() {
 		m = m.Without("FifoTopic", "ContentBasedDeduplication", "FifoThroughputScope")
 	}
@@ -114,7 +116,7 @@ func topicAttributes(m value.Map) value.Map {
 	return out
 }
 
-func seenTopic(answer value.Map) value.Map {
+func topicFromAPI(answer value.Map) value.Map {
 	if list, ok := answer["Subscriptions"]; ok {
 		return value.Map{"Subscription": value.ListOf(api.Items(list)...)}
 	}
@@ -221,7 +223,7 @@ func subscriptionSchema(s *resource.Schema) {
 func subscription(c *api.Client) native.Type {
 	besides := []string{"TopicArn", "Protocol", "Endpoint", "Region"}
 	return native.Type{
-		Client: c,
+		Client: c, Renames: map[string]string{"Arn": "SubscriptionArn"},
 		Create: native.Op{Name: "Subscribe", Members: func(m value.Map) value.Map {
 			out := wire.Pick(m, besides[:3]).With("ReturnSubscriptionArn", value.Of(true))
 			if texts := native.Texts(m.Without(besides...)); len(texts) > 0 {
@@ -229,9 +231,9 @@ func subscription(c *api.Client) native.Type {
 			}
 			return out
 		}},
-		Read:   native.Op{Name: "GetSubscriptionAttributes", Members: subscriptionOnly},
-		Delete: native.Op{Name: "Unsubscribe", Members: subscriptionOnly},
-		Writes: []native.Write{{Op: native.Op{Name: "SetSubscriptionAttributes", Members: subscriptionOnly}, Steps: setAttributes(native.Texts)}},
+		Read:   native.Op{Name: "GetSubscriptionAttributes"},
+		Delete: native.Op{Name: "Unsubscribe"},
+		Writes: []native.Write{{Op: native.Op{Name: "SetSubscriptionAttributes"}, Steps: subscriptionSteps}},
 		FromAPI: func(answer value.Map) value.Map {
 			if m := answer["Attributes"].Fields(); m != nil {
 				answer = m
@@ -244,52 +246,18 @@ func subscription(c *api.Client) native.Type {
 			if q.Key["TopicArn"] == "" {
 				return nil, nil
 			}
-			arn, err := subscriptionARN(ctx, c, value.Map{"TopicArn": value.Of(q.Key["TopicArn"]), "Protocol": value.Of(q.Key["Protocol"]),
-				"Endpoint": value.Of(q.Key["Endpoint"])})
+			arn, err := subscriptionARN(ctx, c, native.KeyParams(q.Key))
 			return []resource.Key{{"Arn": arn}}, err
 		},
 	}
 }
 
-func subscriptionOnly(m value.Map) value.Map {
-	return m.Without("Arn").With("SubscriptionArn", m["Arn"])
-}
-
-// ownPolicy is the ID of a topic's default policy. A topic always has a policy.
-const ownPolicy = "__default_policy_ID"
-
-func topicPolicy(c *api.Client) native.Spread {
-	put := func(ctx context.Context, at native.Place, document string) (session.Reply, error) {
-		_, reply, err := c.Call(ctx, api.Request{Operation: "SetTopicAttributes", Once: true,
-			Members: value.Map{"TopicArn": value.Of(at.Name), "AttributeName": value.Of("Policy"), "AttributeValue": value.Of(document)}})
-		return reply, err
+// subscriptionSteps sets the scope MessageBody first, because only that scope accepts a nested filter.
+func subscriptionSteps(c resource.Change, params []string) []native.Step {
+	steps := setAttributes(native.Texts)(c, params)
+	scope := slices.IndexFunc(steps, func(s native.Step) bool { return s.Detail == "FilterPolicyScope" })
+	if scope > 0 && c.Desired.Text("FilterPolicyScope") == "MessageBody" {
+		steps[0], steps[scope] = steps[scope], steps[0]
 	}
-	return native.Spread{
-		Get: func(ctx context.Context, at native.Place) (value.Value, session.Reply, error) {
-			answer, reply, err := c.Call(ctx, api.Request{Operation: "GetTopicAttributes", Members: value.Map{"TopicArn": value.Of(at.Name)}})
-			policy := document(answer["Attributes"].Get("Policy"))
-			if policy.Get("Id").Reveal() == ownPolicy {
-				policy = value.Value{}
-			}
-			return policy, reply, err
-		},
-		Put: put,
-		Drop: func(ctx context.Context, at native.Place) error {
-			_, err := put(ctx, at, defaultPolicy(at.Name))
-			return err
-		},
-	}
-}
-
-// defaultPolicy lets the topic's account do everything with it, as the service writes it for a new topic.
-func defaultPolicy(topic string) string {
-	actions := []string{"SNS:GetTopicAttributes", "SNS:SetTopicAttributes", "SNS:AddPermission", "SNS:RemovePermission", "SNS:DeleteTopic",
-		"SNS:Subscribe",
-		"SNS:ListSubscriptionsByTopic", "SNS:Publish"}
-	account := value.Map{"AWS:SourceOwner": value.Of(strings.Split(topic+"::::", ":")[4])}
-	statement := value.Map{"Sid": value.Of("__default_statement_ID"), "Effect": value.Of("Allow"), "Principal": value.Of(map[string]string{"AWS": "*"}),
-		"Action": value.Of(actions), "Resource": value.Of(topic), "Condition": value.OfMap(value.Map{"StringEquals": value.OfMap(account)})}
-	text, _ := wire.Document(value.OfMap(value.Map{"Version": value.Of("2008-10-17"), "Id": value.Of(ownPolicy),
-		"Statement": value.ListOf(value.OfMap(statement))}))
-	return text
+	return steps
 }

@@ -2,10 +2,12 @@ package catalog_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/catalog"
 	"reclaim/providers/providertest"
 )
 
@@ -79,4 +81,62 @@ func testTopicPolicy(t *testing.T, b *providertest.Backend) {
 	}
 	cases := policyCases("Topics", "sns", "GetTopicAttributes", arns)
 	run(t, b, "AWS::SNS::TopicPolicy", nil, nil, cases...)
+}
+
+// S5: the console and AddPermission edit the default policy and keep its ID, and templates copy it.
+func TestAnEditedDefaultTopicPolicyIsSeen(t *testing.T) {
+	const typ = "AWS::SNS::TopicPolicy"
+	b := providertest.Sim(t)
+	p, _ := catalog.Provider(b.Session, typ)
+	arn := makeOne(t, b, "AWS::SNS::Topic", params("TopicName", "ledger"))["TopicArn"]
+	owner := params("Sid", "__default_statement_ID", "Effect", "Allow", "Principal", object("AWS", "*"), "Resource", arn,
+		"Action", []string{"SNS:Publish", "SNS:Receive"}, "Condition", object("StringEquals", object("AWS:SourceOwner", "123456789012")))
+	for name, statements := range map[string][]any{
+		"a second statement": {owner, owner.With("Sid", value.Of("more"))},
+		"no condition":       {owner.Without("Condition")},
+		"fewer actions":      {owner.With("Action", value.Of("SNS:Publish"))},
+	} {
+		key := parent(t, b, typ, params("Topics", list(arn), "PolicyDocument", object("Id", "__default_policy_ID", "Statement", statements)))
+		if _, err := p.Read(t.Context(), key); err != nil {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}
+
+func TestSubscriptionAttributesAreSetAsSNSAcceptsThem(t *testing.T) {
+	p, _ := catalog.Provider(providertest.Sim(t).Session, "AWS::SNS::Subscription")
+	for scope, want := range map[string][]string{
+		"MessageBody":       {"FilterPolicyScope", "FilterPolicy"},
+		"MessageAttributes": {"FilterPolicy", "FilterPolicyScope"},
+	} {
+		desired := params("FilterPolicyScope", scope, "FilterPolicy", object("kind", []string{"order"}))
+		calls, err := p.Sync(resource.Change{Desired: desired, Write: desired.Keys(), Observed: &resource.Observation{}})
+		var got []string
+		for _, call := range calls {
+			got = append(got, call.Detail)
+		}
+		if err != nil || !slices.Equal(got, want) {
+			t.Errorf("to %s: sets %q, want %q: %v", scope, got, want, err)
+		}
+	}
+}
+
+// S25
+func TestATopicLosesDataByArchivingLess(t *testing.T) {
+	s, _ := catalog.Schema("AWS::SNS::Topic")
+	days := func(n any) value.Value { return object("MessageRetentionPeriod", n) }
+	for name, c := range map[string]struct {
+		have, want value.Value
+		loses      bool
+	}{
+		"turned on":       {value.Value{}, days(7), false},
+		"longer":          {days("7"), days(30), false},
+		"longer, as text": {days("7"), value.Of(`{"MessageRetentionPeriod": "30"}`), false},
+		"shorter":         {days("30"), days(7), true},
+		"turned off":      {days("30"), value.Value{}, true},
+	} {
+		if got := slices.ContainsFunc(s.Losses, func(l resource.Loss) bool { return l.When(c.have, c.want) }); got != c.loses {
+			t.Errorf("%s: loses data: %v", name, got)
+		}
+	}
 }

@@ -36,8 +36,8 @@ func queueSchema(s *resource.Schema) {
 	documents(s, "RedrivePolicy", "RedriveAllowPolicy")
 	defaults(s, map[string]any{"DelaySeconds": 0, "MaximumMessageSize": 1048576, "MessageRetentionPeriod": 345600, "ReceiveMessageWaitTimeSeconds": 0,
 		"VisibilityTimeout": 30, "KmsMasterKeyId": "", "KmsDataKeyReusePeriodSeconds": 300, "SqsManagedSseEnabled": true,
-		"ContentBasedDeduplication": false,
-		"DeduplicationScope":        "queue", "FifoThroughputLimit": "perQueue", "RedrivePolicy": "", "RedriveAllowPolicy": ""})
+		"ContentBasedDeduplication": false, "DeduplicationScope": "queue", "FifoThroughputLimit": "perQueue",
+		"RedrivePolicy": "", "RedriveAllowPolicy": ""})
 }
 
 func queue(c *api.Client) native.Type {
@@ -48,7 +48,7 @@ func queue(c *api.Client) native.Type {
 		Delete:  native.Op{Name: "DeleteQueue"},
 		Writes:  []native.Write{{Op: native.Op{Name: "SetQueueAttributes", Members: attributes("QueueUrl")}}},
 		Tags:    native.Tags{Read: native.Op{Name: "ListQueueTags"}, Add: native.Op{Name: "TagQueue"}, Remove: native.Op{Name: "UntagQueue"}},
-		FromAPI: seenQueue, Keyless: true, Required: []string{"Arn"}, Created: "CreatedTimestamp",
+		FromAPI: queueFromAPI, Keyless: true, Required: []string{"Arn"}, Created: "CreatedTimestamp",
 		Lookup: func(ctx context.Context, q resource.Query) ([]resource.Key, error) {
 			if q.Key["QueueName"] == "" {
 				return nil, nil
@@ -80,14 +80,10 @@ func newQueue(m value.Map) value.Map {
 	if !m["FifoQueue"].IsTrue() {
 		m = m.Without("FifoQueue", "ContentBasedDeduplication", "DeduplicationScope", "FifoThroughputLimit")
 	}
-	out := attributes("QueueName", "Tags")(m)
-	if tags, ok := out["Tags"]; ok {
-		out = out.Without("Tags").With("tags", tags)
-	}
-	return out
+	return native.Rename("Tags", "tags")(attributes("QueueName", "Tags")(m))
 }
 
-func seenQueue(answer value.Map) value.Map {
+func queueFromAPI(answer value.Map) value.Map {
 	m := answer["Attributes"].Fields()
 	if m == nil {
 		return answer
