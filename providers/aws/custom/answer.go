@@ -34,7 +34,7 @@ func (c *Client) DeleteAnswer(ctx context.Context, bucket, requestID string) err
 
 // parseAnswer never quotes the body, which may contain secrets.
 func parseAnswer(body []byte, requestID string) *resource.CustomAnswer {
-	doc, _ := value.ParseJSON(body) // what is no JSON is no object either
+	doc, _ := value.ParseJSON(body) // invalid JSON fails below, as not an object
 	m := doc.Fields()
 	a := &resource.CustomAnswer{RequestID: cmp.Or(m.Text("RequestId"), requestID), Physical: m.Text(resource.PhysicalID)}
 	if len(a.Physical) > maxPhysical {

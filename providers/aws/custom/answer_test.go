@@ -34,3 +34,14 @@ func TestTheLogShowsOnlyTheRequestsOwnRun(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+// S49: Python's print makes each line of an indented answer a log event.
+func TestANoEchoAnswerOverSeveralEventsIsNotShown(t *testing.T) {
+	var events []value.Value
+	for _, line := range []string{"START RequestId: id", "{", `"Status": "FAILED",`, `"NoEcho": true,`, `"Data": {"Key": "hunter2"}`, "}"} {
+		events = append(events, value.Of(map[string]string{"message": line}))
+	}
+	if shown := strings.Join(linesOf(events, []string{"id"}), "\n"); strings.Contains(shown, "hunter2") {
+		t.Errorf("the log shows the secret:\n%s", shown)
+	}
+}

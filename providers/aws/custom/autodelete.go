@@ -89,6 +89,9 @@ func (b autoDelete) empty(ctx context.Context, d resource.Delete) error {
 	if err != nil {
 		return session.SkipGone(err)
 	}
+	if !mayEmpty(o.Params) {
+		return rejected(fmt.Errorf("the bucket no longer shows its tag %s. Set it again, or empty the bucket yourself", autoDeleteTag))
+	}
 	began := time.Now()
 	return b.s3.Versions(ctx, d.Key["BucketName"], "", func(page []s3.Version) error {
 		if err := b.s3.DeleteVersions(ctx, d.Key["BucketName"], page); err != nil {

@@ -3,10 +3,12 @@ package custom_test
 import (
 	"context"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
 	"reclaim/engine/resource"
+	"reclaim/engine/value"
 	"reclaim/providers/aws/catalog"
 	"reclaim/providers/aws/custom"
 	"reclaim/providers/aws/s3"
@@ -54,4 +56,22 @@ func TestABucketIsEmptiedOverSeveralPages(t *testing.T) {
 	}
 	must(t, empty(ctx, true, "1102 objects"))
 	do("DeleteBucket", "", "")
+}
+
+// S20: a bucket that was taken over has no one-time tag, so only the auto-delete tag tells it from a stranger's.
+func TestABucketThatLostItsTagIsNotEmptied(t *testing.T) {
+	b, ctx := providertest.Sim(t), t.Context()
+	objects := s3.Open(b.Session)
+	must(t, objects.CreateBucket(ctx, "pages"))
+	must(t, objects.Put(ctx, "pages", "index", strings.NewReader("x"), nil))
+	tagged := value.Map{"Tags": value.ListOf(providertest.Tag("aws-cdk:auto-delete-objects", "true"))}
+	buckets, _ := catalog.Provider(b.Session, "AWS::S3::Bucket")
+	d := resource.Delete{Key: resource.Key{"BucketName": "pages"}, Recorded: tagged, Consent: true}
+	calls, err := custom.AutoDelete(b.Session, buckets).Unmake(d, &resource.Observation{Params: tagged})
+	must(t, err)
+	if err := calls[0].Run(ctx); !resource.Is(err, resource.Rejected) {
+		t.Errorf("emptying ended with %v", err)
+	}
+	_, err = objects.Get(ctx, "pages", "index", "")
+	must(t, err)
 }

@@ -73,7 +73,7 @@ func run(ctx context.Context, c *api.Client, steps []step) error {
 			continue
 		}
 		if typed && i > 0 {
-			e.Executed = resource.Perhaps // the steps before it were
+			e.Executed = resource.Perhaps // the earlier steps took effect
 		}
 		return err
 	}

@@ -78,7 +78,7 @@ func (c *Client) noSecrets(ctx context.Context, bucket string) bool {
 func linesOf(events []value.Value, ids []string) (lines []string) {
 	for _, run := range runs(events) {
 		text := strings.Join(run, "\n")
-		if !slices.ContainsFunc(ids, func(id string) bool { return strings.Contains(text, id) }) {
+		if slices.ContainsFunc(run, partOfSecretAnswer) || !slices.ContainsFunc(ids, func(id string) bool { return strings.Contains(text, id) }) {
 			continue
 		}
 		for line := range strings.Lines(strings.Join(slices.DeleteFunc(run, noEcho().MatchString), "\n")) {
@@ -88,6 +88,11 @@ func linesOf(events []value.Value, ids []string) (lines []string) {
 		}
 	}
 	return lines[max(0, len(lines)-logLines):]
+}
+
+// partOfSecretAnswer reports whether a message is one line of a NoEcho answer, whose Data may be in any other message.
+func partOfSecretAnswer(message string) bool {
+	return noEcho().MatchString(message) && !(strings.Contains(message, "{") && strings.Contains(message, "}"))
 }
 
 // runs groups messages by the run that wrote them. A stream has one run at a time, and each ends with a report.
