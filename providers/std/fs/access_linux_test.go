@@ -35,7 +35,7 @@ func TestDeniedIsNotAbsent(t *testing.T) {
 	dir := t.TempDir()
 	locked, open := filepath.Join(dir, "locked"), filepath.Join(dir, "open")
 	params := value.Map{"Path": value.Of(filepath.Join(locked, "f")), "Content": value.Of("one")}
-	make1(t, files(), params)
+	mustCreate(t, files(), params)
 	put(t, open, "theirs")
 	if err := os.Chmod(open, 0); err != nil {
 		t.Fatal(err)

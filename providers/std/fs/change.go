@@ -79,7 +79,7 @@ func (d *disk) chmod(ctx context.Context, path string, expect func(*fileState) e
 		return failed(opChmod, resource.No, err)
 	}
 	if !os.SameFile(now, before.info) {
-		return moved(opChmod, path)
+		return changedMeanwhile(opChmod, path)
 	}
 	if err := f.Chmod(mode); err != nil {
 		return failed(opChmod, resource.No, err)
@@ -160,11 +160,11 @@ func checkUnchanged(op, path string, before *fileState) error {
 	}
 	was := before.info
 	if !os.SameFile(now, was) || now.Size() != was.Size() || !now.ModTime().Equal(was.ModTime()) || now.Mode() != was.Mode() {
-		return moved(op, path)
+		return changedMeanwhile(op, path)
 	}
 	return nil
 }
 
-func moved(op, path string) error {
+func changedMeanwhile(op, path string) error {
 	return mismatch(op, "%s changed while it was read; plan again", path)
 }

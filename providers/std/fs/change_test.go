@@ -19,7 +19,7 @@ func made(t *testing.T) (path string, params value.Map) {
 	t.Helper()
 	path = filepath.Join(t.TempDir(), "f")
 	params = value.Map{"Path": value.Of(path), "Content": value.Of("one"), "Mode": value.Of("0644")}
-	make1(t, files(), params)
+	mustCreate(t, files(), params)
 	return path, params
 }
 

@@ -48,10 +48,23 @@ func checkPath(op, path string) error {
 		return refuse(op, "Path %q is not the plain path of a file; write %q", path, filepath.Clean(path))
 	case strings.HasPrefix(filepath.Base(path), tempPrefix):
 		return refuse(op, "Path %q has the name of one of Reclaim's temporary files; choose another", path)
-	case slices.Contains(strings.Split(path, "/"), storeFolder): // a plan would show hash.key, and an adoption overwrite it
+	case inStore(path): // a plan would show hash.key, and an adoption overwrite it
 		return refuse(op, "Path %q is in Reclaim's own state; choose another", path)
 	}
 	return nil
+}
+
+func inStore(path string) bool { return slices.Contains(strings.Split(path, "/"), storeFolder) }
+
+// resolve follows the links in the part of a path that exists.
+func resolve(path string) string {
+	if resolved, err := filepath.EvalSymlinks(path); err == nil {
+		return resolved
+	}
+	if dir := filepath.Dir(path); dir != path {
+		return filepath.Join(resolve(dir), filepath.Base(path))
+	}
+	return path
 }
 
 // fileState is the result of reading a regular file.

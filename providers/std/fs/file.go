@@ -10,13 +10,13 @@ import (
 	"reclaim/engine/value"
 )
 
-type fileProvider struct{ disk *disk }
+type fileProvider struct{ *disk }
 
 func (p *fileProvider) Schema() *resource.Schema { return fileSchema }
 
 // Read returns both text and hash, because a file does not show whether it came from Content or Source.
 func (p *fileProvider) Read(ctx context.Context, key resource.Key) (*resource.Observation, error) {
-	return p.disk.read(ctx, key, fileParams)
+	return p.read(ctx, key, fileParams)
 }
 
 func (d *disk) read(ctx context.Context, key resource.Key, params func(*fileState) value.Map) (*resource.Observation, error) {
@@ -41,13 +41,13 @@ func fileParams(s *fileState) value.Map {
 
 // Create writes the file. It fails if the path exists.
 func (p *fileProvider) Create(ctx context.Context, c resource.Create) (resource.Created, error) {
-	return p.disk.created(ctx, fileSchema, c, fileSpec)
+	return p.createFrom(ctx, fileSchema, c, fileSpec)
 }
 
 type paramParser func(operation string, params value.Map) (spec, error)
 
-// created runs a create and acknowledges it.
-func (d *disk) created(ctx context.Context, schema *resource.Schema, c resource.Create, parse paramParser) (resource.Created, error) {
+// createFrom creates the file that params describe, and returns its outputs.
+func (d *disk) createFrom(ctx context.Context, schema *resource.Schema, c resource.Create, parse paramParser) (resource.Created, error) {
 	path, err := d.locate(opCreate, c.Key)
 	if err != nil {
 		return resource.Created{}, err
@@ -66,7 +66,7 @@ func (d *disk) created(ctx context.Context, schema *resource.Schema, c resource.
 
 // Sync rewrites the file with its mode if the bytes change. Otherwise it changes only the mode.
 func (p *fileProvider) Sync(c resource.Change) ([]resource.Call, error) {
-	path, err := p.disk.locate(opWrite, c.Key)
+	path, err := p.locate(opWrite, c.Key)
 	if err != nil {
 		return nil, err
 	}
@@ -80,12 +80,12 @@ func (p *fileProvider) Sync(c resource.Change) ([]resource.Call, error) {
 	}
 	switch {
 	case w.changesBytes(c):
-		return []resource.Call{p.disk.rewriting(opWrite, path, c, w)}, nil
+		return []resource.Call{p.rewriteCall(opWrite, path, c, w)}, nil
 	case modeToo:
 		return []resource.Call{{
 			Name: opChmod, Detail: "mode " + octal(w.mode), Params: []string{pMode},
 			Run: func(ctx context.Context) error {
-				return p.disk.chmod(ctx, path, expectObserved(opChmod, path, c.Observed), w.mode)
+				return p.chmod(ctx, path, expectObserved(opChmod, path, c.Observed), w.mode)
 			},
 		}}, nil
 	}
@@ -98,8 +98,8 @@ func (w spec) changesBytes(c resource.Change) bool {
 		(w.want == "" || w.want != c.Observed.Output[oSha256].Reveal())
 }
 
-// rewriting returns the call that replaces the observed file.
-func (d *disk) rewriting(name, path string, c resource.Change, w spec) resource.Call {
+// rewriteCall returns the call that replaces the observed file.
+func (d *disk) rewriteCall(name, path string, c resource.Change, w spec) resource.Call {
 	var params []string
 	for _, p := range append(sourceParams(), pMode) {
 		if slices.Contains(c.Write, p) {
@@ -115,17 +115,17 @@ func (d *disk) rewriting(name, path string, c resource.Change, w spec) resource.
 }
 
 // Unmake has nothing to do before a file is deleted.
-func (p *fileProvider) Unmake(resource.Delete, *resource.Observation) ([]resource.Call, error) {
+func (*disk) Unmake(resource.Delete, *resource.Observation) ([]resource.Call, error) {
 	return nil, nil
 }
 
 // Delete removes the file if it is as recorded. The folders above it stay.
 func (p *fileProvider) Delete(ctx context.Context, d resource.Delete) error {
-	path, err := p.disk.locate(opDelete, d.Key)
+	path, err := p.locate(opDelete, d.Key)
 	if err != nil {
 		return err
 	}
-	return p.disk.remove(ctx, path, expectRecorded(path, normalFile(d.Recorded), fileParams))
+	return p.remove(ctx, path, expectRecorded(path, normalFile(d.Recorded), fileParams))
 }
 
 // Expand adds the hash of what Source names, and spells Mode as a read does.

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"syscall"
@@ -24,7 +25,7 @@ func files() *fileProvider { return Providers(machine)[0].(*fileProvider) }
 
 func keyOf(path string) resource.Key { return resource.Key{"Machine": machine, "Path": path} }
 
-func make1(t *testing.T, p resource.Provider, params value.Map) resource.Created {
+func mustCreate(t *testing.T, p resource.Provider, params value.Map) resource.Created {
 	t.Helper()
 	params = expand(t, p, params)
 	done, err := p.Create(t.Context(), resource.Create{Key: keyOf(params.Text("Path")), Params: params})
@@ -85,12 +86,13 @@ func wantFiles(t *testing.T, dir string, names ...string) {
 	}
 }
 
-func wantKind(t *testing.T, err error, k resource.Kind, words ...string) {
+// wantKind also checks that the error names some facts: paths and codes.
+func wantKind(t *testing.T, err error, k resource.Kind, facts ...string) {
 	t.Helper()
 	if resource.KindOf(err) != k {
 		t.Fatalf("error is %q (%v), want %q", resource.KindOf(err), err, k)
 	}
-	for _, w := range words {
+	for _, w := range facts {
 		if !strings.Contains(err.Error(), w) {
 			t.Errorf("error %q does not say %q", err, w)
 		}
@@ -111,7 +113,7 @@ func TestACreatedFileReadsBackAsConfigSaysIt(t *testing.T) {
 	dir := t.TempDir()
 	path := filepath.Join(dir, "made", "on the way", "hello.txt")
 	params := value.Map{"Path": value.Of(path), "Content": value.Of("hello\n"), "Mode": value.Of("640")}
-	done := make1(t, files(), params)
+	done := mustCreate(t, files(), params)
 	wantOut := value.Map{"Path": value.Of(path), "Sha256": value.Of(helloSha), "Size": value.Of(6)}
 	if diff := cmp.Diff(resource.Created{Key: keyOf(path), Output: wantOut, ServedAt: done.ServedAt}, done); diff != "" {
 		t.Errorf("acknowledgement (-want +got):\n%s", diff)
@@ -137,7 +139,7 @@ func TestModeIsExactWhateverTheUmask(t *testing.T) {
 	old := syscall.Umask(0o077)
 	defer syscall.Umask(old)
 	path := filepath.Join(t.TempDir(), "f")
-	make1(t, files(), value.Map{"Path": value.Of(path), "Content": value.Of("")})
+	mustCreate(t, files(), value.Map{"Path": value.Of(path), "Content": value.Of("")})
 	if got := read(t, files(), path).Params.Text("Mode"); got != "0644" {
 		t.Errorf("mode is %s, want the default 0644", got)
 	}
@@ -145,10 +147,12 @@ func TestModeIsExactWhateverTheUmask(t *testing.T) {
 
 // S3: a stranger's file is never overwritten.
 func TestCreateRefusesWhateverIsAtThePath(t *testing.T) {
+	elsewhere := filepath.Join(t.TempDir(), "theirs")
+	put(t, elsewhere, "theirs")
 	for what, place := range map[string]func(path string) error{
 		"a file":                       func(p string) error { return os.WriteFile(p, []byte("theirs"), 0o600) },
 		"a folder":                     func(p string) error { return os.Mkdir(p, 0o700) },
-		"a link to a file":             func(p string) error { return os.Symlink("/etc/hosts", p) },
+		"a link to a file":             func(p string) error { return os.Symlink(elsewhere, p) },
 		"a link that leads nowhere":    func(p string) error { return os.Symlink(p+".gone", p) },
 		"a FIFO that nobody writes to": func(p string) error { return unix.Mkfifo(p, 0o600) },
 	} {
@@ -216,30 +220,29 @@ func TestReadSaysAbsentOnlyWhenNothingIsThere(t *testing.T) {
 	for why, c := range map[string]struct {
 		key  resource.Key
 		kind resource.Kind
-		word string
 	}{
-		"no such file":                             {keyOf(filepath.Join(dir, "none")), resource.NotFound, ""},
-		"no such folder":                           {keyOf(filepath.Join(dir, "no", "ne")), resource.NotFound, ""},
-		"below a file nothing can be":              {keyOf(filepath.Join(dir, "file", "none")), resource.NotFound, ""},
-		"a link is not followed":                   {keyOf(link), resource.ReadInvalid, "a symbolic link"},
-		"a FIFO is not waited for":                 {keyOf(fifo), resource.ReadInvalid, "a FIFO"},
-		"a folder is no file":                      {keyOf(dir), resource.ReadInvalid, "a folder"},
-		"a device is not opened":                   {keyOf("/dev/null"), resource.ReadInvalid, "a device"},
-		"another machine's path is denied (S2)":    {resource.Key{"Machine": "other", "Path": filepath.Join(dir, "none")}, resource.AccessDenied, `machine "other"`},
-		"a key without a machine is not ours (S2)": {resource.Key{"Path": filepath.Join(dir, "none")}, resource.AccessDenied, "machine"},
-		"a relative path has no place":             {keyOf("none"), resource.Rejected, "not absolute"},
-		"a path that is not plain":                 {keyOf(dir + "/../x"), resource.Rejected, "plain path"},
-		"the store's own files":                    {keyOf(dir + "/.reclaim/hash.key"), resource.Rejected, "own state"},
-		"the root":                                 {keyOf("/"), resource.Rejected, "plain path"},
-		"a NUL ends no path":                       {keyOf(dir + "/a\x00b"), resource.Rejected, "control"},
-		"an escape sequence is no name":            {keyOf(dir + "/a\x1b[2Jb"), resource.Rejected, "control"},
-		"not UTF-8":                                {keyOf(dir + "/a\xffb"), resource.Rejected, "UTF-8"},
-		"a name of our temporary files":            {keyOf(tempName(filepath.Join(dir, "f"))), resource.Rejected, "temporary"},
-		"a name longer than the system takes":      {keyOf(filepath.Join(dir, strings.Repeat("n", 300))), resource.Rejected, "ENAMETOOLONG"},
+		"no such file":                             {keyOf(filepath.Join(dir, "none")), resource.NotFound},
+		"no such folder":                           {keyOf(filepath.Join(dir, "no", "ne")), resource.NotFound},
+		"below a file nothing can be":              {keyOf(filepath.Join(dir, "file", "none")), resource.NotFound},
+		"a link is not followed":                   {keyOf(link), resource.ReadInvalid},
+		"a FIFO is not waited for":                 {keyOf(fifo), resource.ReadInvalid},
+		"a folder is no file":                      {keyOf(dir), resource.ReadInvalid},
+		"a device is not opened":                   {keyOf("/dev/null"), resource.ReadInvalid},
+		"another machine's path is denied (S2)":    {resource.Key{"Machine": "other", "Path": filepath.Join(dir, "none")}, resource.AccessDenied},
+		"a key without a machine is not ours (S2)": {resource.Key{"Path": filepath.Join(dir, "none")}, resource.AccessDenied},
+		"a relative path has no place":             {keyOf("none"), resource.Rejected},
+		"a path that is not plain":                 {keyOf(dir + "/../x"), resource.Rejected},
+		"the store's own files":                    {keyOf(dir + "/.reclaim/hash.key"), resource.Rejected},
+		"the root":                                 {keyOf("/"), resource.Rejected},
+		"a NUL ends no path":                       {keyOf(dir + "/a\x00b"), resource.Rejected},
+		"an escape sequence is no name":            {keyOf(dir + "/a\x1b[2Jb"), resource.Rejected},
+		"not UTF-8":                                {keyOf(dir + "/a\xffb"), resource.Rejected},
+		"a name of our temporary files":            {keyOf(tempName(filepath.Join(dir, "f"))), resource.Rejected},
+		"a name longer than the system takes":      {keyOf(filepath.Join(dir, strings.Repeat("n", 300))), resource.Rejected},
 	} {
 		t.Run(why, func(t *testing.T) {
 			_, err := files().Read(t.Context(), c.key)
-			wantKind(t, err, c.kind, c.word)
+			wantKind(t, err, c.kind, strings.Trim(strconv.Quote(c.key["Path"]), `"`))
 			if strings.ContainsAny(err.Error(), "\x00\x1b") {
 				t.Errorf("the message emits what it should show: %q", err)
 			}
@@ -296,7 +299,7 @@ func TestParamsThatCannotBeWrittenAreRefusedBeforeAnything(t *testing.T) {
 func TestWhatIsDerivedFromASecretIsSecret(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "f")
 	params := value.Map{"Path": value.Of(path), "Content": value.Of("hunter2").AsSensitive()}
-	done := make1(t, files(), params)
+	done := mustCreate(t, files(), params)
 	wantOnDisk(t, path, "hunter2")
 	o := read(t, files(), path)
 	for _, m := range []value.Map{done.Output, fileSchema.Conceal(o.Output, params), fileSchema.Conceal(o.Params, nil, params)} {
@@ -336,7 +339,7 @@ func TestALongSourceIsCopiedWhole(t *testing.T) {
 	link := filepath.Join(dir, "link")
 	os.Symlink(src, link)
 	params := expand(t, files(), value.Map{"Path": value.Of(path), "Source": value.Of(link)})
-	done := make1(t, files(), params)
+	done := mustCreate(t, files(), params)
 	if got, _ := os.ReadFile(path); !bytes.Equal(got, long) {
 		t.Errorf("copied %d bytes, want the %d of the source", len(got), len(long))
 	}
@@ -371,7 +374,7 @@ func TestExpandSpellsParamsAsAReadDoes(t *testing.T) {
 			value.Map{"Content": value.Num("42").AsSensitive()}, value.Map{"Content": value.Of("42").AsSensitive()}},
 		"a source gets the hash of its bytes": {
 			value.Map{"Source": value.Of(src)}, value.Map{"Source": value.Of(src), "SourceSha256": value.Of(helloSha)}},
-		"an old hash is computed anew": {
+		"an old hash is computed again": {
 			value.Map{"Source": value.Of(src), "SourceSha256": value.Of("old")}, value.Map{"Source": value.Of(src), "SourceSha256": value.Of(helloSha)}},
 		"the hash of an unknown source is unknown": {
 			value.Map{"Source": value.Wait("Bundle.Path")}, value.Map{"Source": value.Wait("Bundle.Path"), "SourceSha256": value.Wait("Bundle.Path")}},
@@ -413,7 +416,7 @@ func TestEveryParamAndOutputIsInTheSchema(t *testing.T) {
 			t.Errorf("provider %d has another schema than Schemas lists", i)
 		}
 		path := filepath.Join(dir, "f"+s.Type[9:])
-		done := make1(t, p, value.Map{"Path": value.Of(path), "Source": value.Of(src)})
+		done := mustCreate(t, p, value.Map{"Path": value.Of(path), "Source": value.Of(src)})
 		o := read(t, p, path)
 		for name := range o.Params {
 			if s.Param(name) == nil {

@@ -18,11 +18,11 @@ import (
 type folders struct {
 	mu     sync.Mutex
 	groups map[string][]*entryChange // waiting changes by folder; an empty entry means that a commit is running
-	// making is locked while folders are created and synced, so that no file is acknowledged below a folder that is not durable.
-	making sync.RWMutex
-	made   map[string]bool // by this process; under making
+	// creating is locked while folders are created and synced, so that no file is acknowledged below a folder that is not durable.
+	creating sync.RWMutex
+	created  map[string]bool // by this process; under creating
 
-	alone atomic.Bool // sync each file separately from now on
+	separately atomic.Bool // sync each file separately from now on
 }
 
 // entryChange is a pending change to one directory entry.
@@ -91,8 +91,8 @@ func (s *folders) commitAll(dir string, group []*entryChange) {
 }
 
 const (
-	syncers = 16                     // concurrent single-file syncs, and the smallest group worth a file system sync
-	longest = 500 * time.Millisecond // a slower file system sync is not tried again
+	syncers  = 16                     // concurrent single-file syncs, and the smallest group worth a file system sync
+	slowSync = 500 * time.Millisecond // a slower file system sync is not tried again
 )
 
 // syncFiles syncs the group's files. all reports that it synced their whole file system.
@@ -103,8 +103,8 @@ func (s *folders) syncFiles(group []*entryChange) (all bool) {
 			files = append(files, n)
 		}
 	}
-	if began := time.Now(); len(files) >= syncers && !s.alone.Load() && syncTogether(files) {
-		s.alone.Store(time.Since(began) > longest)
+	if began := time.Now(); len(files) >= syncers && !s.separately.Load() && syncTogether(files) {
+		s.separately.Store(time.Since(began) > slowSync)
 		return true
 	}
 	var next atomic.Int64
@@ -122,14 +122,14 @@ func (s *folders) syncFiles(group []*entryChange) (all bool) {
 
 // awaitFolders waits for folders that are being created. Call the result when done.
 func (s *folders) awaitFolders() (done func()) {
-	s.making.RLock()
-	return s.making.RUnlock
+	s.creating.RLock()
+	return s.creating.RUnlock
 }
 
 // make creates dir and its missing parents with mode 0755 less the umask, each durable before the next.
 func (s *folders) make(dir string) error {
-	s.making.Lock()
-	defer s.making.Unlock()
+	s.creating.Lock()
+	defer s.creating.Unlock()
 	return s.makeAll(dir)
 }
 
@@ -148,10 +148,10 @@ func (s *folders) makeAll(dir string) error {
 	if err != nil {
 		return err
 	}
-	if s.made == nil {
-		s.made = map[string]bool{}
+	if s.created == nil {
+		s.created = map[string]bool{}
 	}
-	s.made[dir] = true
+	s.created[dir] = true
 	return syncFolder(filepath.Dir(dir))
 }
 

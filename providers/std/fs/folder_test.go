@@ -17,7 +17,7 @@ func TestWhatIsCommittedTogetherIsAnsweredOneByOne(t *testing.T) {
 	for name, alone := range map[string]bool{"all files at once, where the system can do that": false, "each file by itself": true} {
 		t.Run(name, func(t *testing.T) {
 			var s folders
-			s.alone.Store(alone)
+			s.separately.Store(alone)
 			source, dirs := t.TempDir(), []string{t.TempDir(), t.TempDir(), filepath.Join(t.TempDir(), "gone")}
 			var wg sync.WaitGroup
 			for i := range 300 {

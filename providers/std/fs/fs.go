@@ -54,7 +54,7 @@ var fileSchema = local(resource.Schema{
 	Params: []resource.Field{
 		pathField("Path of the file. Missing parent folders are created, and never removed."),
 		{
-			Name: pContent, Type: resource.TString, Mode: resource.Mutable, Max: bound(MaxContent),
+			Name: pContent, Type: resource.TString, Mode: resource.Mutable, Max: new(int64(MaxContent)),
 			Doc: "The file's text, at most 256 KiB. Set either Content or Source.",
 		},
 		{
@@ -123,5 +123,3 @@ func sourceSha256Field(of string) resource.Field {
 		Doc: "The SHA-256 of " + of + ", in base64. Computed; a template cannot set it.",
 	}
 }
-
-func bound(n int64) *int64 { return &n }

@@ -27,7 +27,7 @@ func TestWhatIsAcknowledgedSurvivesAPowerCut(t *testing.T) {
 				command(t, "mkfs.ext4", "-q", "-O", journal, disk)
 				root := mounted(t, disk)
 				p := files()
-				p.disk.folders.alone.Store(alone)
+				p.disk.folders.separately.Store(alone)
 				want := map[string]string{}
 				for i := range 1000 {
 					want[fmt.Sprint("d/", i)] = fmt.Sprint("first ", i)

@@ -77,6 +77,8 @@ func checkSource(op string, params value.Map) error {
 		return refuse(op, "Source of %s comes from a NoEcho parameter; a path is shown and cannot be secret", at)
 	case !ok || !filepath.IsAbs(path):
 		return refuse(op, "Source of %s is %s, not an absolute path", at, source)
+	case inStore(path) || inStore(resolve(path)):
+		return refuse(op, "Source %s is in Reclaim's own state; choose another", path)
 	}
 	return nil
 }

@@ -112,7 +112,7 @@ func (d *disk) tryTemp(ctx context.Context, op, target string, named bool, mode 
 	if !named {
 		f, err := openUnnamed(filepath.Dir(target), mode)
 		if err == nil {
-			if !d.folders.made[filepath.Dir(target)] { // a killed process has left nothing in it
+			if !d.folders.created[filepath.Dir(target)] { // a killed process has left nothing in it
 				sweep(op, target)
 			}
 			return &temp{f: f}, nil

@@ -54,7 +54,7 @@ func TestWhatAKilledWriterLeftIsRemovedByTheNextOne(t *testing.T) {
 				t.Fatal(err)
 			}
 			put(t, tempName(path), "left again")
-			make1(t, files(), params)
+			mustCreate(t, files(), params)
 		},
 	} {
 		t.Run(when, func(t *testing.T) {

@@ -12,25 +12,25 @@ import (
 // opZip is the call that packs an archive again.
 const opZip = "WriteZip"
 
-type zipProvider struct{ disk *disk }
+type zipProvider struct{ *disk }
 
 func (p *zipProvider) Schema() *resource.Schema { return zipSchema }
 
 // Read returns the archive's hash, which stands for its contents.
 func (p *zipProvider) Read(ctx context.Context, key resource.Key) (*resource.Observation, error) {
-	return p.disk.read(ctx, key, zipParams)
+	return p.read(ctx, key, zipParams)
 }
 
 func zipParams(s *fileState) value.Map { return value.Map{pSourceSha256: value.Of(s.sha)} }
 
 // Create packs the archive. It fails if the path exists.
 func (p *zipProvider) Create(ctx context.Context, c resource.Create) (resource.Created, error) {
-	return p.disk.created(ctx, zipSchema, c, zipSpec)
+	return p.createFrom(ctx, zipSchema, c, zipSpec)
 }
 
 // Sync packs it again when its bytes are to change.
 func (p *zipProvider) Sync(c resource.Change) ([]resource.Call, error) {
-	path, err := p.disk.locate(opZip, c.Key)
+	path, err := p.locate(opZip, c.Key)
 	if err != nil {
 		return nil, err
 	}
@@ -38,21 +38,16 @@ func (p *zipProvider) Sync(c resource.Change) ([]resource.Call, error) {
 	if err != nil || !w.changesBytes(c) {
 		return nil, err
 	}
-	return []resource.Call{p.disk.rewriting(opZip, path, c, w)}, nil
-}
-
-// Unmake has nothing to do before an archive is deleted.
-func (p *zipProvider) Unmake(resource.Delete, *resource.Observation) ([]resource.Call, error) {
-	return nil, nil
+	return []resource.Call{p.rewriteCall(opZip, path, c, w)}, nil
 }
 
 // Delete removes the archive if it is as recorded. The folders above it stay.
 func (p *zipProvider) Delete(ctx context.Context, d resource.Delete) error {
-	path, err := p.disk.locate(opDelete, d.Key)
+	path, err := p.locate(opDelete, d.Key)
 	if err != nil {
 		return err
 	}
-	return p.disk.remove(ctx, path, expectRecorded(path, d.Recorded, zipParams))
+	return p.remove(ctx, path, expectRecorded(path, d.Recorded, zipParams))
 }
 
 // Expand adds the hash of the archive that Source gives.
@@ -77,8 +72,8 @@ func zipSpec(op string, params value.Map) (spec, error) {
 	if source == "" {
 		return spec{}, refuse(op, "%s of %s sets no Source; add the file or folder to pack", ZipType, params.Text(pPath))
 	}
-	if within(params.Text(pPath), source) {
-		return spec{}, refuse(op, "Path %s is inside of Source %s, so the archive would pack itself; move it out", params.Text(pPath), source)
+	if path := params.Text(pPath); path != "" && within(resolve(path), resolve(source)) {
+		return spec{}, refuse(op, "Path %s is inside of Source %s, so the archive would pack itself; move it out", path, source)
 	}
 	return spec{mode: modePlain, want: params.Text(pSourceSha256), write: archiveOf(op, source)}, nil
 }

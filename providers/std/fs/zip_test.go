@@ -2,6 +2,7 @@ package fs
 
 import (
 	"archive/zip"
+	"errors"
 	"io"
 	"os"
 	"path/filepath"
@@ -57,7 +58,7 @@ func TestTheSameInputGivesTheSameBytesAlways(t *testing.T) {
 		"with an empty folder":             withFolder(t, tree(t, order, time.Unix(1e9, 0), 0o644)),
 	} {
 		path := filepath.Join(t.TempDir(), "out.zip")
-		done := make1(t, zips(), value.Map{"Path": value.Of(path), "Source": value.Of(dir)})
+		done := mustCreate(t, zips(), value.Map{"Path": value.Of(path), "Source": value.Of(dir)})
 		if got := done.Output.Text("Sha256"); got != goldenSha {
 			t.Errorf("%s: hash is %s, want %s", why, got, goldenSha)
 		}
@@ -107,7 +108,7 @@ func TestASingleFileIsPackedUnderItsOwnName(t *testing.T) {
 	link := filepath.Join(dir, "index.js")
 	os.Symlink("real", link)
 	path := filepath.Join(dir, "out.zip")
-	make1(t, zips(), value.Map{"Path": value.Of(path), "Source": value.Of(link)})
+	mustCreate(t, zips(), value.Map{"Path": value.Of(path), "Source": value.Of(link)})
 	wantEntries(t, path, map[string]string{"index.js": "-rw-r--r--"}, []string{"index.js"})
 }
 
@@ -136,11 +137,11 @@ func TestAnyChangeOfTheInputIsSeen(t *testing.T) {
 	}
 }
 
-func TestAnArchiveIsPackedAnewOnlyFromWhatWasPlanned(t *testing.T) {
+func TestAnArchiveIsRepackedOnlyFromWhatWasPlanned(t *testing.T) {
 	dir := tree(t, []string{"index.js"}, time.Unix(1e9, 0), 0o644)
 	path := filepath.Join(t.TempDir(), "out.zip")
 	params := value.Map{"Path": value.Of(path), "Source": value.Of(dir)}
-	make1(t, zips(), params)
+	mustCreate(t, zips(), params)
 	before := read(t, zips(), path).Params.Text("SourceSha256")
 	if list := calls(t, zips(), change(t, path, expand(t, zips(), params), "Source")); len(list) != 0 {
 		t.Errorf("calls are %v for the same bytes, want none", list)
@@ -172,16 +173,16 @@ func TestAnArchiveIsPackedAnewOnlyFromWhatWasPlanned(t *testing.T) {
 
 func TestSourcesThatCannotBePackedAreRefusedByName(t *testing.T) {
 	for why, c := range map[string]struct {
-		place func(dir string) error
-		word  string
+		place   func(dir string) error
+		culprit string // below the source
 	}{
-		"a link in it, even to a file": {func(d string) error { return os.Symlink("index.js", filepath.Join(d, "ln")) }, "/ln is a symbolic link"},
-		"a FIFO in it":                 {func(d string) error { return unix.Mkfifo(filepath.Join(d, "pipe"), 0o600) }, "/pipe is a FIFO"},
+		"a link in it, even to a file": {func(d string) error { return os.Symlink("index.js", filepath.Join(d, "ln")) }, "/ln"},
+		"a FIFO in it":                 {func(d string) error { return unix.Mkfifo(filepath.Join(d, "pipe"), 0o600) }, "/pipe"},
 		"a store in it":                {func(d string) error { return os.Mkdir(filepath.Join(d, ".reclaim"), 0o700) }, "/.reclaim"},
-		"a name with a backslash":      {func(d string) error { return os.WriteFile(filepath.Join(d, `a\b`), nil, 0o600) }, "backslash"},
-		"a name that is not UTF-8":     {func(d string) error { return os.WriteFile(filepath.Join(d, "a\xff"), nil, 0o600) }, "UTF-8"},
-		"more than the bound":          {func(d string) error { return os.Truncate(filepath.Join(d, "index.js"), MaxSource+1) }, "more than 256 MiB"},
-		"not there":                    {os.RemoveAll, "not there"},
+		"a name with a backslash":      {func(d string) error { return os.WriteFile(filepath.Join(d, `a\b`), nil, 0o600) }, `/a\\b`},
+		"a name that is not UTF-8":     {func(d string) error { return os.WriteFile(filepath.Join(d, "a\xff"), nil, 0o600) }, `/a\xff`},
+		"more than the bound":          {func(d string) error { return os.Truncate(filepath.Join(d, "index.js"), MaxSource+1) }, ""},
+		"not there":                    {os.RemoveAll, ""},
 	} {
 		t.Run(why, func(t *testing.T) {
 			dir := tree(t, []string{"index.js"}, time.Unix(1e9, 0), 0o644)
@@ -191,18 +192,18 @@ func TestSourcesThatCannotBePackedAreRefusedByName(t *testing.T) {
 			out := t.TempDir()
 			params := value.Map{"Path": value.Of(filepath.Join(out, "out.zip")), "Source": value.Of(dir)}
 			_, err := zips().Expand(t.Context(), params)
-			wantKind(t, err, resource.Rejected, c.word)
+			wantKind(t, err, resource.Rejected, dir+c.culprit)
 			_, err = zips().Create(t.Context(), resource.Create{Key: keyOf(params.Text("Path")), Params: params})
-			wantKind(t, err, resource.Rejected, c.word)
+			wantKind(t, err, resource.Rejected, dir+c.culprit)
 			wantUntouched(t, err)
 			wantFiles(t, out)
 		})
 	}
 	dir := tree(t, []string{"index.js"}, time.Unix(1e9, 0), 0o644)
 	_, err := zips().Expand(t.Context(), value.Map{"Path": value.Of(filepath.Join(dir, "out.zip")), "Source": value.Of(dir)})
-	wantKind(t, err, resource.Rejected, "itself")
+	wantKind(t, err, resource.Rejected, dir)
 	_, err = zips().Expand(t.Context(), value.Map{"Path": value.Of("/out.zip")})
-	wantKind(t, err, resource.Rejected, "Source")
+	wantKind(t, err, resource.Rejected, "/out.zip")
 	got := expand(t, zips(), value.Map{"Path": value.Of("/out.zip"), "Source": value.Wait("Site.Path")})
 	if !got["SourceSha256"].HasUnknown() {
 		t.Errorf("the hash of an unknown source is %s, want it unknown", got["SourceSha256"])
@@ -217,5 +218,32 @@ func TestTemporaryFilesAreNotPacked(t *testing.T) {
 	put(t, tempName(filepath.Join(dir, "index.js")), "half")
 	if diff := cmp.Diff(before, expand(t, zips(), params)); diff != "" {
 		t.Errorf("a leftover changed the archive:\n%s", diff)
+	}
+}
+
+func TestAnArchiveCannotPackItselfThroughALink(t *testing.T) {
+	dir, link := t.TempDir(), filepath.Join(t.TempDir(), "link")
+	if err := os.Symlink(dir, link); err != nil {
+		t.Fatal(err)
+	}
+	for source, path := range map[string]string{link: dir + "/out.zip", dir: link + "/new/out.zip"} {
+		_, err := zips().Expand(t.Context(), value.Map{"Path": value.Of(path), "Source": value.Of(source)})
+		wantKind(t, err, resource.Rejected, path)
+	}
+}
+
+// S32: a copy of the hash key would be readable by all.
+func TestTheStoreIsNoSource(t *testing.T) {
+	dir := t.TempDir()
+	key, link := filepath.Join(dir, storeFolder, "hash.key"), filepath.Join(dir, "link")
+	if err := errors.Join(os.Mkdir(filepath.Dir(key), 0o700), os.Symlink(key, link)); err != nil {
+		t.Fatal(err)
+	}
+	put(t, key, "secret")
+	for _, p := range []resource.Expander{files(), zips()} {
+		for _, source := range []string{key, link} {
+			_, err := p.Expand(t.Context(), value.Map{"Path": value.Of(dir + "/out"), "Source": value.Of(source)})
+			wantKind(t, err, resource.Rejected, source)
+		}
 	}
 }
