@@ -191,7 +191,7 @@ func (s *Server) runCreate(c *call, t *registry.Type, r *ResourceRequest) *failu
 	}
 	half := r.Fate != nil && (r.Fate.Kind == HalfMade || r.Fate.Kind == HalfMadeUnnamed)
 	if half {
-		models.Halve(t, model)
+		models.StripSettings(t, model)
 	}
 	made, f := s.makeResource(c, t, model)
 	if made != nil && (r.Fate == nil || r.Fate.Kind != HalfMadeUnnamed) {
@@ -212,8 +212,8 @@ func (s *Server) runUpdate(c *call, t *registry.Type, r *ResourceRequest) *failu
 	if changed := models.Changed(t.MaybeCreateOnly, s.shown(c, t, at), after); len(changed) > 0 && models.Set(at.Model, changed[0]) {
 		return fail("NotUpdatable", 0, "Resource handler returned message: %s cannot be updated in place", changed[0])
 	}
-	if husk := models.Husked(t, after); husk != "" {
-		return fail("InvalidRequest", 0, "%s must have a value that is not empty", husk)
+	if blank := models.RefusedBlank(t, after); blank != "" {
+		return fail("InvalidRequest", 0, "%s must have a value that is not empty", blank)
 	}
 	s.separate(c, t, at, after)
 	models.Keep(t, at.Model, after)

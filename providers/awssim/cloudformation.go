@@ -184,6 +184,15 @@ func (s *Server) exports(c *call) []any {
 	return exports
 }
 
+func (s *Server) export(c *call, name string) tree {
+	for _, e := range s.exports(c) {
+		if e.(tree)["Name"] == any(name) {
+			return e.(tree)
+		}
+	}
+	return nil
+}
+
 func (s *Server) listExports(c *call) (any, *failure) { return tree{"Exports": s.exports(c)}, nil }
 
 func (s *Server) importers(c *call, export any) (names []any) {

@@ -101,7 +101,7 @@ func (s *Server) createChangeSet(c *call) (any, *failure) {
 	if processed, err := s.transform(c, body); err != nil {
 		set["Status"], set["StatusReason"] = "FAILED", err.Error()
 	} else if set["Processed"] = processed; kind == "UPDATE" {
-		template, _ := models.Decode(processed) // what is no JSON has no resources
+		template, _ := models.Decode(processed) // invalid JSON has no resources
 		s.compareStack(c, r, set, template, stackParameters(c, asObject(r.Parts["Parameters"])))
 	}
 	r.Parts = merged(r.Parts, map[string]any{changeSetPrefix + name: set})

@@ -9,7 +9,7 @@ import (
 	"reclaim/providers/awssim/models"
 )
 
-var subVariable = pattern(`\$\{[^}!]+\}`)
+var subVariable = pattern(`\$\{[^}]+\}`)
 
 // stackRun evaluates a stack's template. It knows Ref, Fn::GetAtt, Fn::Join, Fn::ImportValue and Fn::Sub of a text, and no conditions.
 type stackRun struct {
@@ -38,7 +38,12 @@ func (s *Server) buildStack(c *call, name, original string, parameters map[strin
 	}
 	for _, key := range sortedKeys(run.section("Outputs")) {
 		o := asObject(run.eval(run.section("Outputs")[key]))
-		run.note("Outputs", map[string]any{"OutputKey": key, "OutputValue": o["Value"], "ExportName": asObject(o["Export"])["Name"]})
+		name := asObject(o["Export"])["Name"]
+		if name != nil && s.export(c, fmt.Sprint(name)) != nil {
+			run.fail("export with name %v is already exported", name)
+			break
+		}
+		run.note("Outputs", map[string]any{"OutputKey": key, "OutputValue": o["Value"], "ExportName": name})
 	}
 	if r.Model["StackStatus"] = "CREATE_COMPLETE"; run.err != nil {
 		r.Model["StackStatus"] = "CREATE_FAILED"
@@ -96,13 +101,18 @@ func (r *stackRun) function(name string, arg any) any {
 	case name == "Fn::Join" && len(list) == 2:
 		return strings.Join(texts(list[1]), fmt.Sprint(list[0]))
 	case name == "Fn::Sub" && text != "":
-		return subVariable().ReplaceAllStringFunc(text, func(v string) string { return fmt.Sprint(r.reference(v[2 : len(v)-1])) })
-	case name == "Fn::ImportValue":
-		for _, e := range r.s.exports(r.c) {
-			if e.(tree)["Name"] == any(text) {
-				r.note("Imports", text)
-				return e.(tree)["Value"]
+		return subVariable().ReplaceAllStringFunc(text, func(v string) string {
+			if literal, escaped := strings.CutPrefix(v, "${!"); escaped {
+				return "${" + literal
 			}
+			return fmt.Sprint(r.reference(v[2 : len(v)-1]))
+		})
+	case name == "Fn::ImportValue":
+		if e := r.s.export(r.c, text); e != nil {
+			if r.creates { // a change set imports nothing yet
+				r.note("Imports", text)
+			}
+			return e["Value"]
 		}
 	}
 	return r.fail("the simulated cloud cannot evaluate %s of %v", name, arg)
@@ -133,6 +143,9 @@ func (r *stackRun) reference(name string) any {
 // resource returns what the stack keeps of a resource: Type, Properties, Ref and Attributes.
 func (r *stackRun) resource(id string) map[string]any {
 	all, declared := asObject(r.stack.Parts["Resources"]), asObject(r.section("Resources")[id])
+	if r.creates && all[id] != nil && asObject(all[id])["Ref"] == nil {
+		r.fail("circular dependency between resources: %s", id)
+	}
 	if all[id] != nil || !r.creates {
 		return asObject(all[id])
 	}

@@ -20,17 +20,17 @@ import (
 func Check(t *registry.Type, model map[string]any) []string {
 	c := checker{assigned: t.ReadOnly}
 	c.check(&t.Root, model, "#")
-	return c.wrong
+	return c.problems
 }
 
 type checker struct {
 	assigned []string
-	wrong    []string
+	problems []string
 }
 
-func (c *checker) say(at, format string, args ...any) {
+func (c *checker) fail(at, format string, args ...any) {
 	if !c.isAssigned(at) {
-		c.wrong = append(c.wrong, at+": "+fmt.Sprintf(format, args...))
+		c.problems = append(c.problems, at+": "+fmt.Sprintf(format, args...))
 	}
 }
 
@@ -51,24 +51,24 @@ func (c *checker) check(p *registry.Property, value any, at string) {
 		return
 	}
 	if kind := kindOf(value); p.Kind != 0 && p.Kind&kind == 0 {
-		c.say(at, "expected type: %s, found: %s", name(p.Kind), name(kind))
+		c.fail(at, "expected type: %s, found: %s", name(p.Kind), name(kind))
 		return
 	}
 	if p.Kind == 0 && len(p.Any) > 0 && !fitsOne(p.Any, value, at) {
-		c.say(at, "no subschema matched out of the total %d subschemas", len(p.Any))
+		c.fail(at, "no subschema matched out of the total %d subschemas", len(p.Any))
 		return
 	}
 	if len(p.Enum) > 0 && !slices.Contains(p.Enum, text(value)) {
-		c.say(at, "%s is not a valid enum value", text(value))
+		c.fail(at, "%s is not a valid enum value", text(value))
 	}
 	switch v := value.(type) {
 	case string:
 		c.size(p, float64(utf8.RuneCountInString(v)), at, "length", v)
 		if re := ecma(p.Pattern); re != nil && !re.MatchString(v) {
-			c.say(at, "string [%s] does not match pattern %s", v, p.Pattern)
+			c.fail(at, "string [%s] does not match pattern %s", v, p.Pattern)
 		}
 	case json.Number:
-		n, _ := v.Float64() //nolint:errcheck // the decoder took it for a number
+		n, _ := v.Float64() // the decoder took it for a number
 		c.size(p, n, at, "value", v.String())
 	case []any:
 		c.size(p, float64(len(v)), at, "item count", fmt.Sprint(len(v)))
@@ -80,10 +80,10 @@ func (c *checker) check(p *registry.Property, value any, at string) {
 
 func (c *checker) size(p *registry.Property, n float64, at, what, shown string) {
 	if p.Min != nil && n < *p.Min {
-		c.say(at, "expected minimum %s: %g, found: %s", what, *p.Min, shown)
+		c.fail(at, "expected minimum %s: %g, found: %s", what, *p.Min, shown)
 	}
 	if p.Max != nil && n > *p.Max {
-		c.say(at, "expected maximum %s: %g, found: %s", what, *p.Max, shown)
+		c.fail(at, "expected maximum %s: %g, found: %s", what, *p.Max, shown)
 	}
 }
 
@@ -92,7 +92,7 @@ func (c *checker) items(p *registry.Property, items []any, at string) {
 	for i, item := range items {
 		c.check(p.Elem, item, fmt.Sprintf("%s/%d", at, i))
 		if key := encode(item); p.Unique && seen[key] {
-			c.say(at, "array items are not unique")
+			c.fail(at, "array items are not unique")
 		} else {
 			seen[key] = true
 		}
@@ -105,7 +105,7 @@ func (c *checker) fields(p *registry.Property, object map[string]any, at string)
 	fixed := collect(p, known, 0)
 	for _, key := range p.Required {
 		if _, ok := object[key]; !ok && !c.isAssigned(at+"/"+key) {
-			c.say(at, "required key [%s] not found", key)
+			c.fail(at, "required key [%s] not found", key)
 		}
 	}
 	for _, key := range Keys(object) {
@@ -116,7 +116,7 @@ func (c *checker) fields(p *registry.Property, object map[string]any, at string)
 		case p.Elem != nil:
 			c.check(p.Elem, object[key], at+"/"+key)
 		case fixed:
-			c.say(at, "extraneous key [%s] is not permitted", key)
+			c.fail(at, "extraneous key [%s] is not permitted", key)
 		}
 	}
 }
@@ -138,11 +138,11 @@ func collect(p *registry.Property, into map[string]*registry.Property, depth int
 	return fixed && len(into) > 0
 }
 
-func fitsOne(any []*registry.Property, value any, at string) bool {
-	return slices.ContainsFunc(any, func(p *registry.Property) bool {
+func fitsOne(alternatives []*registry.Property, value any, at string) bool {
+	return slices.ContainsFunc(alternatives, func(p *registry.Property) bool {
 		var c checker
 		c.check(p, value, at)
-		return len(c.wrong) == 0
+		return len(c.problems) == 0
 	})
 }
 
@@ -190,10 +190,7 @@ func ecma(pattern string) *regexp.Regexp {
 	if known, ok := patterns.Load(pattern); ok {
 		return known.(*regexp.Regexp)
 	}
-	re, err := regexp.Compile(pattern)
-	if err != nil {
-		re = nil
-	}
+	re, _ := regexp.Compile(pattern) // nil on an error
 	patterns.Store(pattern, re)
 	return re
 }

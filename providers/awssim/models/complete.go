@@ -35,14 +35,14 @@ func Complete(t *registry.Type, model map[string]any, p Place) {
 			m.inItems(path)
 		}
 	}
-	m.restate()
+	m.normalize()
 }
 
 // Renew restores the defaults of an updated model.
 func Renew(t *registry.Type, model map[string]any, p Place) {
 	m := maker{Place: p, t: t, model: model, habits: Of(t.Name), busy: map[string]bool{}}
 	m.fill()
-	m.restate()
+	m.normalize()
 }
 
 type maker struct {
@@ -69,8 +69,8 @@ func (m *maker) fill() {
 	}
 }
 
-// restate converts properties to the form that the service stores.
-func (m *maker) restate() {
+// normalize converts properties to the form that the service stores.
+func (m *maker) normalize() {
 	for _, kept := range m.habits.Kept {
 		head, _, _ := strings.Cut(kept.Value, "{")
 		tail := kept.Value[strings.LastIndex(kept.Value, "}")+1:]
@@ -176,17 +176,17 @@ func Value(t *registry.Type, property, text string) any {
 	return literal(p, text)
 }
 
-var holes = regexp.MustCompile(`(/?)\{(/?)([A-Za-z][A-Za-z0-9]*)\}`)
+var placeholders = regexp.MustCompile(`(/?)\{(/?)([A-Za-z][A-Za-z0-9]*)\}`)
 
 // expand fills in a form's placeholders, which habits.txt lists.
 func (m *maker) expand(form string) string {
-	return holes.ReplaceAllStringFunc(form, func(hole string) string {
-		parts := holes.FindStringSubmatch(hole)
-		return parts[1] + strings.TrimPrefix(m.hole(parts[3], parts[2] != ""), parts[1]) // a name may begin with the slash before it
+	return placeholders.ReplaceAllStringFunc(form, func(placeholder string) string {
+		parts := placeholders.FindStringSubmatch(placeholder)
+		return parts[1] + strings.TrimPrefix(m.placeholder(parts[3], parts[2] != ""), parts[1]) // a name may begin with the slash before it
 	})
 }
 
-func (m *maker) hole(what string, last bool) string {
+func (m *maker) placeholder(what string, last bool) string {
 	switch what {
 	case "account":
 		return m.Account
@@ -219,7 +219,7 @@ var alphabets = map[byte]string{
 
 func random(alphabet string, n int) string {
 	b := make([]byte, n)
-	rand.Read(b) //nolint:errcheck // never fails since Go 1.24
+	rand.Read(b) // never fails since Go 1.24
 	for i := range b {
 		b[i] = alphabet[int(b[i])%len(alphabet)]
 	}

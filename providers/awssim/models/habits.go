@@ -17,7 +17,7 @@ type Habits struct {
 	Made   []Pair // read-only property → its form, in the order in which they are created
 	Filled []Pair // property → the value that it gets when none is given
 	Kept   []Pair // property → the form in which the service keeps it
-	Husks  []Pair // property → an empty value that reads add, and updates refuse
+	Blanks []Pair // property → an empty value that reads add, and updates refuse
 	HeldBy []Pair // type → its property; an object that such a property names cannot be deleted
 	Gather []Sibling
 	Unique []string // properties that must be unique together
@@ -51,8 +51,8 @@ var habits = sync.OnceValue(func() map[string]*Habits {
 			h.Filled = append(h.Filled, Pair{first, value})
 		case word == ":":
 			h.Kept = append(h.Kept, Pair{first, value})
-		case first == "husk":
-			h.Husks = append(h.Husks, Pair{word, value})
+		case first == "blank":
+			h.Blanks = append(h.Blanks, Pair{word, value})
 		case first == "gathers":
 			typeName, key, _ := strings.Cut(value, " ")
 			h.Gather = append(h.Gather, Sibling{word, typeName, key})

@@ -44,24 +44,26 @@ func finalState(states []string) string {
 }
 
 func (m *maker) inventText(p *registry.Property, name string) string {
-	lower := strings.ToLower(name)
+	endsIn := func(ends ...string) bool {
+		return slices.ContainsFunc(ends, func(end string) bool { return strings.HasSuffix(strings.ToLower(name), end) })
+	}
 	var candidates []string
 	switch {
-	case strings.HasSuffix(lower, "arn"):
+	case endsIn("arn"):
 		candidates = []string{m.arn(strings.TrimSuffix(strings.TrimSuffix(strings.TrimSuffix(name, "Arn"), "ARN"), "arn"))}
-	case strings.HasSuffix(lower, "accountid") || strings.HasSuffix(lower, "account") || strings.HasSuffix(lower, "owner"):
+	case endsIn("accountid", "account", "owner"):
 		candidates = []string{m.Account}
-	case strings.HasSuffix(lower, "id"):
+	case endsIn("id"):
 		candidates = []string{random(alphabets['a'], 10), m.expand("{uuid}")}
-	case strings.HasSuffix(lower, "url"):
+	case endsIn("url"):
 		candidates = []string{"https://" + random(alphabets['a'], 10) + "." + m.service() + "." + m.Region + ".amazonaws.com"}
-	case strings.HasSuffix(lower, "endpoint") || strings.HasSuffix(lower, "dnsname") || strings.HasSuffix(lower, "domain"):
+	case endsIn("endpoint", "dnsname", "domain"):
 		candidates = []string{random(alphabets['a'], 10) + "." + m.service() + "." + m.Region + ".amazonaws.com"}
-	case strings.HasSuffix(lower, "at") || strings.HasSuffix(lower, "time") || strings.HasSuffix(lower, "date") || strings.HasSuffix(lower, "timestamp"):
+	case endsIn("at", "time", "date", "timestamp"):
 		candidates = []string{m.expand("{now}")}
-	case strings.HasSuffix(lower, "status") || strings.HasSuffix(lower, "state"):
+	case endsIn("status", "state"):
 		candidates = []string{"ACTIVE"}
-	case strings.HasSuffix(lower, "version"):
+	case endsIn("version"):
 		candidates = []string{"1"}
 	}
 	length := 12
@@ -88,7 +90,7 @@ func (m *maker) inventText(p *registry.Property, name string) string {
 func fits(p *registry.Property, text string) bool {
 	var c checker
 	c.check(p, text, "")
-	return len(c.wrong) == 0
+	return len(c.problems) == 0
 }
 
 // service is the name that ARNs give to the type's service: nearly always its own in lower case.
@@ -101,17 +103,16 @@ func (m *maker) service() string {
 }
 
 var arnServices = map[string]string{
-	"certificatemanager": "acm", "cognito": "cognito-idp", "efs": "elasticfilesystem", "kinesisfirehose": "firehose", "msk": "kafka",
-	"stepfunctions":          "states",
-	"elasticloadbalancingv2": "elasticloadbalancing", "opensearchservice": "es", "docdb": "rds", "neptune": "rds",
-	"servicecatalogappregistry": "servicecatalog",
-	"eventschemas":              "schemas", "networkfirewall": "network-firewall", "redshiftserverless": "redshift-serverless", "emrserverless": "emr-serverless",
-	"emrcontainers": "emr-containers", "codeguruprofiler": "codeguru-profiler", "opensearchserverless": "aoss", "accessanalyzer": "access-analyzer",
-	"applicationautoscaling": "application-autoscaling", "applicationsignals": "application-signals", "codestarconnections": "codestar-connections",
-	"codestarnotifications": "codestar-notifications", "resourcegroups": "resource-groups", "resourceexplorer2": "resource-explorer-2",
-	"location":   "geo",
-	"timestream": "timestream", "vpclattice": "vpc-lattice", "managedblockchain": "managedblockchain", "pcaconnectorad": "pca-connector-ad",
-	"acmpca": "acm-pca",
+	"accessanalyzer": "access-analyzer", "acmpca": "acm-pca", "applicationautoscaling": "application-autoscaling",
+	"applicationsignals": "application-signals", "certificatemanager": "acm", "codeguruprofiler": "codeguru-profiler",
+	"codestarconnections": "codestar-connections", "codestarnotifications": "codestar-notifications", "cognito": "cognito-idp",
+	"docdb": "rds", "efs": "elasticfilesystem", "emrcontainers": "emr-containers",
+	"emrserverless": "emr-serverless", "eventschemas": "schemas", "kinesisfirehose": "firehose",
+	"location": "geo", "msk": "kafka", "neptune": "rds",
+	"networkfirewall": "network-firewall", "opensearchserverless": "aoss", "opensearchservice": "es",
+	"pcaconnectorad": "pca-connector-ad", "redshiftserverless": "redshift-serverless", "resourceexplorer2": "resource-explorer-2",
+	"resourcegroups": "resource-groups", "servicecatalogappregistry": "servicecatalog", "stepfunctions": "states",
+	"vpclattice": "vpc-lattice",
 }
 
 // arn names the object by its own name or ID, as most services do: arn:aws:service:region:account:kind/name.

@@ -55,7 +55,7 @@ func TestHabitsNameTypesAndPropertiesThatAreThere(t *testing.T) {
 				t.Errorf("%s: %s", name, wrong)
 			}
 		}
-		for _, p := range slices.Concat(h.Made, h.Filled, h.Kept, h.Husks) {
+		for _, p := range slices.Concat(h.Made, h.Filled, h.Kept, h.Blanks) {
 			there(name, p.Name)
 		}
 		for _, path := range slices.Concat(h.Unique, h.Lower, h.Sticky, h.Roles) {
@@ -91,5 +91,13 @@ func TestAReadHidesWhatIsWriteOnly(t *testing.T) {
 	got := Shown(typ, m)
 	if got["MasterUserPassword"] != nil || got["DBInstanceIdentifier"] != "orders" || m["MasterUserPassword"] != "secret" {
 		t.Errorf("shown: %v", got)
+	}
+}
+
+func TestOnlyOneJSONObjectIsAModel(t *testing.T) {
+	for _, text := range []string{"null", "{}}", "{} {}", "[]", ""} {
+		if _, err := Decode(text); err == nil {
+			t.Errorf("%q was accepted", text)
+		}
 	}
 }

@@ -2,6 +2,7 @@ package models
 
 import (
 	"encoding/json"
+	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -101,6 +102,9 @@ func Decode(raw string) (map[string]any, error) {
 	var model map[string]any
 	if err := d.Decode(&model); err != nil {
 		return nil, err
+	}
+	if model == nil || strings.TrimSpace(raw[d.InputOffset():]) != "" {
+		return nil, errors.New("not one JSON object")
 	}
 	return model, nil
 }

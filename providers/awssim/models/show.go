@@ -38,9 +38,9 @@ func Shown(t *registry.Type, model map[string]any) map[string]any {
 			put(out, path, strings.ToLower(s))
 		}
 	}
-	for _, husk := range h.Husks {
-		if out[husk.Name] == nil {
-			out[husk.Name] = literal(nil, husk.Value)
+	for _, blank := range h.Blanks {
+		if out[blank.Name] == nil {
+			out[blank.Name] = literal(nil, blank.Value)
 		}
 	}
 	reorder(&t.Root, out, 0)
@@ -87,18 +87,18 @@ func Set(model map[string]any, pointer string) bool {
 	return at(model, strings.TrimPrefix(pointer, "/properties/")) != "null"
 }
 
-// Husked returns the first empty value of a model that its service adds to reads and refuses in updates, "" for none.
-func Husked(t *registry.Type, model map[string]any) string {
-	for _, husk := range Of(t.Name).Husks {
-		if v := model[husk.Name]; v != nil && encode(v) == encode(literal(nil, husk.Value)) {
-			return husk.Name
+// RefusedBlank returns the first empty value of a model that its service adds to reads and refuses in updates, "" for none.
+func RefusedBlank(t *registry.Type, model map[string]any) string {
+	for _, blank := range Of(t.Name).Blanks {
+		if v := model[blank.Name]; v != nil && encode(v) == encode(literal(nil, blank.Value)) {
+			return blank.Name
 		}
 	}
 	return ""
 }
 
-// Halve reduces a model to what a handler leaves if it fails halfway: name and tags, without later settings.
-func Halve(t *registry.Type, model map[string]any) {
+// StripSettings reduces a model to what a handler leaves if it fails halfway: name and tags, without later settings.
+func StripSettings(t *registry.Type, model map[string]any) {
 	for _, name := range Keys(model) {
 		if name != t.Tags.Property && !slices.Contains(t.Root.Required, name) && !slices.Contains(t.Identifier, name) && !strings.HasSuffix(name, "Name") {
 			delete(model, name)
