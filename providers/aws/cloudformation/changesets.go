@@ -2,6 +2,7 @@ package cloudformation
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"path"
 	"slices"
@@ -18,19 +19,23 @@ func (c *Client) CreateChangeSet(ctx context.Context, s *cfn.Stack, name string,
 	for _, key := range slices.Sorted(maps.Keys(s.Parameters)) {
 		parameters = append(parameters, map[string]any{"ParameterKey": key, "UsePreviousValue": true})
 	}
-	request := map[string]any{"StackName": s.ID, "ChangeSetName": name, "ChangeSetType": "UPDATE", "ClientToken": name + "-" + path.Base(s.ID),
-		"Parameters": parameters, "IncludeNestedStacks": true,
-		"Capabilities": []string{"CAPABILITY_IAM", "CAPABILITY_NAMED_IAM", "CAPABILITY_AUTO_EXPAND"}}
+	if len(template) > maxInlineBody {
+		defer c.unstage(context.WithoutCancel(ctx), name) // CloudFormation reads it during the call
+	}
+	out, err := c.createChangeSet(ctx, name, template, map[string]any{"StackName": s.ID, "ChangeSetName": name, "ChangeSetType": "UPDATE",
+		"ClientToken": name + "-" + path.Base(s.ID), "Parameters": parameters, "IncludeNestedStacks": true})
+	return out.Text("Id"), err
+}
+
+// createChangeSet adds the template to a request and sends it. A large template is staged under key, for the caller to remove.
+func (c *Client) createChangeSet(ctx context.Context, key string, template []byte, request map[string]any) (_ value.Map, err error) {
+	request["Capabilities"] = []string{"CAPABILITY_IAM", "CAPABILITY_NAMED_IAM", "CAPABILITY_AUTO_EXPAND"}
 	if len(template) <= maxInlineBody {
 		request["TemplateBody"] = string(template)
-	} else {
-		defer c.unstage(context.WithoutCancel(ctx), name) // CloudFormation reads it during the call
-		if request["TemplateURL"], err = c.stage(ctx, name, template); err != nil {
-			return "", err
-		}
+	} else if request["TemplateURL"], err = c.stage(ctx, key, template); err != nil {
+		return nil, fmt.Errorf("upload the template, which is too large to send inline: %w", err)
 	}
-	out, err := c.Call(ctx, "CreateChangeSet", request)
-	return out.Text("Id"), err
+	return c.Call(ctx, "CreateChangeSet", request)
 }
 
 // DescribeChangeSet implements cfn.Service.

@@ -30,19 +30,11 @@ func (c *Client) Transform(ctx context.Context, stack string, body []byte, param
 		list = append(list, map[string]string{"ParameterKey": name, "ParameterValue": parameters[name]})
 	}
 	request := map[string]any{"StackName": stack, "ChangeSetName": expandChangeSet, "ChangeSetType": "CREATE", "ClientToken": stack,
-		"Description":  "Reclaim reads the expanded template and deletes this stack. Do not execute.",
-		"Capabilities": []string{"CAPABILITY_IAM", "CAPABILITY_NAMED_IAM", "CAPABILITY_AUTO_EXPAND"}, "Parameters": list}
-	if len(body) <= maxInlineBody {
-		request["TemplateBody"] = string(body)
-	} else {
+		"Description": "Reclaim reads the expanded template and deletes this stack. Do not execute.", "Parameters": list}
+	if len(body) > maxInlineBody {
 		defer c.unstage(context.WithoutCancel(ctx), stack)
-		url, err := c.stage(ctx, stack, body)
-		if err != nil {
-			return nil, "", fmt.Errorf("upload the template, which is too large to send inline: %w", err)
-		}
-		request["TemplateURL"] = url
 	}
-	created, err := c.Call(ctx, "CreateChangeSet", request)
+	created, err := c.createChangeSet(ctx, stack, body, request)
 	if err != nil {
 		return nil, "", err
 	}
@@ -96,7 +88,7 @@ func (c *Client) Discard(ctx context.Context, stack string) (bool, error) {
 		switch status := found.Fields().Text("StackStatus"); status {
 		case "DELETE_IN_PROGRESS", "DELETE_COMPLETE":
 		case "REVIEW_IN_PROGRESS":
-			_, err = c.Call(ctx, "DeleteStack", map[string]any{"StackName": found.Fields().Text("StackId")})
+			err = c.DeleteStack(ctx, found.Fields().Text("StackId"))
 		default:
 			err = words.MacroExecuted.With(status)
 		}
