@@ -122,7 +122,8 @@ func (s *Server) deleteAuthorizer(c *call) (any, *failure) {
 	}
 	for _, r := range p.Routes {
 		if r.AuthorizerID == z.ID {
-			return nil, fail("ConflictException", http.StatusConflict, "Cannot delete authorizer '%s', is referenced in route: %s", z.Name, r.RouteKey)
+			return nil, fail("ConflictException", http.StatusConflict,
+				"Cannot delete authorizer '%s', is referenced in route: %s", z.Name, r.RouteKey)
 		}
 	}
 	authorizers.remove(p, z)

@@ -48,7 +48,8 @@ var routes = collection[*Route]{
 }
 
 // httpRouteKey is a method and a path, whose last part alone may be greedy.
-var httpRouteKey = pattern(`^(GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS|ANY) ((/[^/{}+ ]*|/\{[A-Za-z0-9._:-]+\})+(/\{[A-Za-z0-9._:-]+\+\})?|/\{[A-Za-z0-9._:-]+\+\})$`)
+var httpRouteKey = pattern(`^(GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS|ANY) ` +
+	`((/[^/{}+ ]*|/\{[A-Za-z0-9._:-]+\})+(/\{[A-Za-z0-9._:-]+\+\})?|/\{[A-Za-z0-9._:-]+\+\})$`)
 
 const anyRoute = "$default"
 
@@ -187,7 +188,8 @@ func (c *call) checkRoute(p *Api, r RouteSpec) *failure {
 		return nil
 	}
 	if r.RouteKey != anyRoute && !httpRouteKey().MatchString(r.RouteKey) {
-		return badRequest("The provided route key is not formatted properly for HTTP protocol. Format should be \"<HTTP METHOD> /<RESOURCE PATH>\" or \"$default\"")
+		return badRequest("The provided route key is not formatted properly for HTTP protocol. Format should be \"<HTTP METHOD> " +
+			"/<RESOURCE PATH>\" or \"$default\"")
 	}
 	return c.notFor("HTTP", "apiKeyRequired", "modelSelectionExpression", "requestModels", "requestParameters", "routeResponseSelectionExpression")
 }

@@ -66,7 +66,8 @@ var (
 	stageNameShape    = newShape(1, 128, `\$default|[A-Za-z0-9_-]+`)
 	stageVariable     = pattern(`^[A-Za-z0-9-._~:/?#&=,]*$`)
 	stageVariableName = pattern(`^[A-Za-z0-9_]+$`)
-	logDestination    = pattern(`^arn:aws:(logs:[a-z0-9-]+:\d{12}:log-group:[^:]+|firehose:[a-z0-9-]+:\d{12}:deliverystream/amazon-apigateway-.+)(:\*)?$`)
+	logDestination    = pattern(`^arn:aws:(logs:[a-z0-9-]+:\d{12}:log-group:[^:]+|` +
+		`firehose:[a-z0-9-]+:\d{12}:deliverystream/amazon-apigateway-.+)(:\*)?$`)
 )
 
 func stageOperations() []operation {

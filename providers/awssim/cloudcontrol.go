@@ -205,7 +205,8 @@ func (s *Server) listResources(c *call) (any, *failure) {
 	for _, parent := range t.Handlers["list"].Parents {
 		if models.Text(within, parent) == "" {
 			return nil, reject("InvalidRequestException",
-				"Missing or invalid ResourceModel property in %s list handler request input. Required property: [#: required key [%s] not found]", t.Name, parent)
+				"Missing or invalid ResourceModel property in %s list handler request input. Required property: [#: required key "+
+					"[%s] not found]", t.Name, parent)
 		}
 	}
 	found := filter(s.resources(c, t.Name), func(r *Resource) bool {

@@ -23,7 +23,8 @@ func showProject(c *call, r *Resource) map[string]any {
 	out := map[string]any{"arn": "arn:aws:codebuild:" + c.region + ":" + c.account + ":project/" + r.ID, "created": seconds(r.CreatedAt),
 		"lastModified":     seconds(r.CreatedAt),
 		"timeoutInMinutes": 60, "queuedTimeoutInMinutes": 480, "encryptionKey": "arn:aws:kms:" + c.region + ":" + c.account + ":alias/aws/s3",
-		"badge": map[string]any{"badgeEnabled": r.Parts["badgeEnabled"] == true}, "cache": map[string]any{"type": "NO_CACHE"}, "projectVisibility": "PRIVATE"}
+		"badge": map[string]any{"badgeEnabled": r.Parts["badgeEnabled"] == true},
+		"cache": map[string]any{"type": "NO_CACHE"}, "projectVisibility": "PRIVATE"}
 	for k, v := range r.Parts {
 		if k != "badgeEnabled" {
 			out[k] = v
@@ -95,7 +96,8 @@ func (s *Server) publishProject(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
-	r.Parts = merged(r.Parts, map[string]any{"projectVisibility": c.params["projectVisibility"], "resourceAccessRole": c.params["resourceAccessRole"]})
+	r.Parts = merged(r.Parts, map[string]any{"projectVisibility": c.params["projectVisibility"],
+		"resourceAccessRole": c.params["resourceAccessRole"]})
 	return map[string]any{}, nil
 }
 

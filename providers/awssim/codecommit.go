@@ -24,7 +24,9 @@ func repositoryOperations() []operation {
 		{"UpdateRepositoryDescription", name, onRepository(change)},
 		{"UpdateRepositoryEncryptionKey", name, onRepository(change)},
 		{"PutRepositoryTriggers", name, onRepository(change)},
-		{"GetRepositoryTriggers", name, onRepository(func(_ *call, r *Resource) map[string]any { return map[string]any{"triggers": r.Parts["triggers"]} })},
+		{"GetRepositoryTriggers", name, onRepository(func(_ *call, r *Resource) map[string]any {
+			return map[string]any{"triggers": r.Parts["triggers"]}
+		})},
 		{"ListTagsForResource", name, onRepository(func(_ *call, r *Resource) map[string]any { return map[string]any{"tags": tagsOf(r)} })},
 		{"TagResource", name, onRepository(tag)},
 		{"UntagResource", name, onRepository(tag)},

@@ -68,7 +68,8 @@ func (s *Server) updateTimeToLive(c *call) (any, *failure) {
 	spec := in.TimeToLiveSpecification
 	switch {
 	case spec == nil || spec.Enabled == nil || spec.AttributeName == "" || len(spec.AttributeName) > 255:
-		return nil, validation("1 validation error detected: Value at 'timeToLiveSpecification' failed to satisfy constraint: AttributeName and Enabled must be given")
+		return nil, validation("1 validation error detected: Value at 'timeToLiveSpecification' failed to satisfy constraint: " +
+			"AttributeName and Enabled must be given")
 	case c.now.Before(t.TTL.Till):
 		return nil, validation("Time to live has been modified multiple times within a fixed interval")
 	case *spec.Enabled && t.TTL.On && spec.AttributeName != t.TTL.Attribute:
@@ -126,9 +127,11 @@ func (s *Server) updateBackups(c *call) (any, *failure) {
 	spec := in.PointInTimeRecoverySpecification
 	switch {
 	case spec == nil || spec.PointInTimeRecoveryEnabled == nil:
-		return nil, validation("1 validation error detected: Value null at 'pointInTimeRecoverySpecification.pointInTimeRecoveryEnabled' failed to satisfy constraint: Member must not be null")
+		return nil, validation("1 validation error detected: Value null at " +
+			"'pointInTimeRecoverySpecification.pointInTimeRecoveryEnabled' failed to satisfy constraint: Member must not be null")
 	case spec.RecoveryPeriodInDays != nil && (*spec.RecoveryPeriodInDays < 1 || *spec.RecoveryPeriodInDays > 35):
-		return nil, validation("1 validation error detected: Value at 'recoveryPeriodInDays' failed to satisfy constraint: Member must be between 1 and 35")
+		return nil, validation("1 validation error detected: Value at 'recoveryPeriodInDays' failed to satisfy constraint: Member " +
+			"must be between 1 and 35")
 	case spec.RecoveryPeriodInDays != nil && !*spec.PointInTimeRecoveryEnabled:
 		return nil, validation("RecoveryPeriodInDays cannot be given when point in time recovery is disabled")
 	case t.status(c.now) == "CREATING" || t.status(c.now) == "DELETING":

@@ -27,7 +27,8 @@ func (t *Table) applyCapacity(in tableIn) *failure {
 	case "PAY_PER_REQUEST":
 		t.Billing = in.BillingMode
 	default:
-		return validation("1 validation error detected: Value '%s' at 'billingMode' failed to satisfy constraint: Member must satisfy enum value set: [PROVISIONED, PAY_PER_REQUEST]", in.BillingMode)
+		return validation("1 validation error detected: Value '%s' at 'billingMode' failed to satisfy constraint: Member must "+
+			"satisfy enum value set: [PROVISIONED, PAY_PER_REQUEST]", in.BillingMode)
 	}
 	t.Capacity = Capacity{in.ProvisionedThroughput, in.OnDemandThroughput, in.WarmThroughput}
 	return t.checkCapacity()
@@ -55,7 +56,8 @@ func (x Capacity) check(of string, onDemand bool) *failure {
 	case !onDemand && x.OnDemand != nil:
 		return badParams("OnDemandThroughput can only be specified when BillingMode is PAY_PER_REQUEST (%s)", of)
 	case x.Provisioned != nil && (x.Provisioned.ReadCapacityUnits < 1 || x.Provisioned.WriteCapacityUnits < 1):
-		return validation("1 validation error detected: Value at 'provisionedThroughput' failed to satisfy constraint: Member must have value greater than or equal to 1 (%s)", of)
+		return validation("1 validation error detected: Value at 'provisionedThroughput' failed to satisfy constraint: Member must "+
+			"have value greater than or equal to 1 (%s)", of)
 	case x.OnDemand != nil && x.OnDemand.MaxReadRequestUnits == nil && x.OnDemand.MaxWriteRequestUnits == nil:
 		return badParams("OnDemandThroughput needs MaxReadRequestUnits or MaxWriteRequestUnits (%s)", of)
 	}
@@ -112,7 +114,8 @@ func (t *Table) applySettings(c *call, in tableIn) *failure {
 
 func (t *Table) applyClass(class string) *failure {
 	if !slices.Contains(tableClasses, class) {
-		return validation("1 validation error detected: Value '%s' at 'tableClass' failed to satisfy constraint: Member must satisfy enum value set: %v", class, tableClasses)
+		return validation("1 validation error detected: Value '%s' at 'tableClass' failed to satisfy constraint: Member must "+
+			"satisfy enum value set: %v", class, tableClasses)
 	}
 	t.Class = class
 	return nil
@@ -147,7 +150,8 @@ func (t *Table) applySSE(in sseIn) *failure {
 func (t *Table) applyStream(c *call, in streamIn) *failure {
 	switch {
 	case in.StreamEnabled == nil:
-		return validation("1 validation error detected: Value null at 'streamSpecification.streamEnabled' failed to satisfy constraint: Member must not be null")
+		return validation("1 validation error detected: Value null at 'streamSpecification.streamEnabled' failed to satisfy " +
+			"constraint: Member must not be null")
 	case !*in.StreamEnabled && in.StreamViewType != "":
 		return badParams("StreamViewType cannot be given when StreamEnabled is false")
 	case !*in.StreamEnabled && t.StreamView == "":

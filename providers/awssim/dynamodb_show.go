@@ -73,7 +73,8 @@ func (s *Server) showTable(t *Table, now time.Time) tableJSON {
 }
 
 func (t *Table) showIndex(i LocalIndex) map[string]any {
-	return map[string]any{"IndexName": i.IndexName, "KeySchema": i.KeySchema, "Projection": i.Projection, "IndexArn": t.arn() + "/index/" + i.IndexName,
+	return map[string]any{"IndexName": i.IndexName, "KeySchema": i.KeySchema, "Projection": i.Projection,
+		"IndexArn":  t.arn() + "/index/" + i.IndexName,
 		"ItemCount": 0, "IndexSizeBytes": 0}
 }
 

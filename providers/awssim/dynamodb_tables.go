@@ -261,7 +261,8 @@ func checkKeySchema(keys []TableKey, hashes, ranges int) *failure {
 		case k.KeyType == "RANGE" && h > 0:
 			r++
 		case k.KeyType != "HASH" && k.KeyType != "RANGE":
-			return validation("1 validation error detected: Value '%s' at 'keySchema.member.keyType' failed to satisfy constraint: Member must satisfy enum value set: [HASH, RANGE]", k.KeyType)
+			return validation("1 validation error detected: Value '%s' at 'keySchema.member.keyType' failed to satisfy constraint: "+
+				"Member must satisfy enum value set: [HASH, RANGE]", k.KeyType)
 		default:
 			return validation("Invalid KeySchema: The first KeySchemaElement is not a HASH key type, or a HASH follows a RANGE")
 		}
@@ -271,7 +272,8 @@ func checkKeySchema(keys []TableKey, hashes, ranges int) *failure {
 		seen[k.AttributeName] = true
 	}
 	if h == 0 || h > hashes || r > ranges {
-		return validation("1 validation error detected: Value at 'keySchema' failed to satisfy constraint: Member must have length between 1 and %d", hashes+ranges)
+		return validation("1 validation error detected: Value at 'keySchema' failed to satisfy constraint: Member must have length "+
+			"between 1 and %d", hashes+ranges)
 	}
 	return nil
 }
@@ -281,7 +283,8 @@ func (t *Table) checkAttributes() *failure {
 	used, defined := t.keyNames(), map[string]bool{}
 	for _, d := range t.Attributes {
 		if !slices.Contains([]string{"S", "N", "B"}, d.AttributeType) {
-			return validation("1 validation error detected: Value '%s' at 'attributeDefinitions.member.attributeType' failed to satisfy constraint: Member must satisfy enum value set: [B, N, S]", d.AttributeType)
+			return validation("1 validation error detected: Value '%s' at 'attributeDefinitions.member.attributeType' failed to "+
+				"satisfy constraint: Member must satisfy enum value set: [B, N, S]", d.AttributeType)
 		}
 		if defined[d.AttributeName] {
 			return badParams("Cannot redefine attribute '%s'", d.AttributeName)
@@ -330,7 +333,8 @@ func (s *Server) deleteTable(c *call, t *Table) (any, *failure) {
 	case status == "ACTIVE":
 		t.DeletedTill = c.now.Add(s.scaled(tableDeletes))
 	}
-	return map[string]any{"TableDescription": map[string]any{"TableName": t.Name, "TableArn": t.arn(), "TableId": t.ID, "TableStatus": "DELETING"}}, nil
+	return map[string]any{"TableDescription": map[string]any{"TableName": t.Name, "TableArn": t.arn(),
+		"TableId": t.ID, "TableStatus": "DELETING"}}, nil
 }
 
 // epoch is how awsJson writes a time: seconds, to the millisecond.

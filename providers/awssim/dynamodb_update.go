@@ -39,7 +39,8 @@ func (s *Server) updateTable(c *call) (any, *failure) {
 	add("stream", in.StreamSpecification != nil, func() *failure { return next.applyStream(c, *in.StreamSpecification) })
 	switch len(changes) {
 	case 0:
-		return nil, validation("At least one of ProvisionedThroughput, BillingMode, StreamSpecification, GlobalSecondaryIndexUpdates, SSESpecification, TableClass, DeletionProtectionEnabled, OnDemandThroughput or WarmThroughput is required")
+		return nil, validation("At least one of ProvisionedThroughput, BillingMode, StreamSpecification, " +
+			"GlobalSecondaryIndexUpdates, SSESpecification, TableClass, DeletionProtectionEnabled, OnDemandThroughput or WarmThroughput is required")
 	case 1:
 	default:
 		return nil, badParams("Only one kind of change can be made at once, not %v", sortedKeys(changes))
@@ -89,7 +90,8 @@ func (t *Table) updateCapacity(in updateIn) *failure {
 			}
 		}
 	default:
-		return validation("1 validation error detected: Value '%s' at 'billingMode' failed to satisfy constraint: Member must satisfy enum value set: [PROVISIONED, PAY_PER_REQUEST]", in.BillingMode)
+		return validation("1 validation error detected: Value '%s' at 'billingMode' failed to satisfy constraint: Member must "+
+			"satisfy enum value set: [PROVISIONED, PAY_PER_REQUEST]", in.BillingMode)
 	}
 	if f := t.Capacity.update("table "+t.Name, was.onDemand(), in.ProvisionedThroughput, in.OnDemandThroughput, in.WarmThroughput); f != nil {
 		return f

@@ -82,7 +82,8 @@ func (s *Server) describeVpcs(c *call) (any, *failure) {
 func (s *Server) describeSubnets(c *call) (any, *failure) {
 	var all []tree
 	for i, zone := range zones(c) {
-		all = append(all, tree{"subnetId": stableID(c, "subnet", zone), "vpcId": stableID(c, "vpc", ""), "availabilityZone": zone, "defaultForAz": "true",
+		all = append(all, tree{"subnetId": stableID(c, "subnet", zone), "vpcId": stableID(c, "vpc", ""),
+			"availabilityZone": zone, "defaultForAz": "true",
 			"cidrBlock": fmt.Sprintf("172.31.%d.0/20", i*16), "state": "available", "mapPublicIpOnLaunch": "true", "ownerId": c.account})
 	}
 	for _, r := range s.visible(c, "AWS::EC2::Subnet") {
@@ -175,7 +176,8 @@ func (s *Server) describeNetworkAcls(c *call) (any, *failure) {
 		}
 		for _, egress := range []string{"true", "false"} {
 			if isDefault {
-				entries = append(entries, tree{"ruleNumber": 100, "ruleAction": "allow", "protocol": "-1", "egress": egress, "cidrBlock": "0.0.0.0/0"})
+				entries = append(entries,
+					tree{"ruleNumber": 100, "ruleAction": "allow", "protocol": "-1", "egress": egress, "cidrBlock": "0.0.0.0/0"})
 			}
 			entries = append(entries, tree{"ruleNumber": 32767, "ruleAction": "deny", "protocol": "-1", "egress": egress, "cidrBlock": "0.0.0.0/0"})
 		}

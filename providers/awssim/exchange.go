@@ -41,7 +41,8 @@ type wire interface {
 var (
 	accountShape    = pattern(`^\d{12}$`)
 	keyWithAccount  = pattern(`^AKIA(\d{12})`)
-	credentialShape = pattern(`^AWS4-HMAC-SHA256 Credential=([^/,\s]+)/\d{8}/([^/,\s]+)/([^/,\s]+)/aws4_request, ?SignedHeaders=[^,\s]+, ?Signature=[0-9a-f]+$`)
+	credentialShape = pattern(`^AWS4-HMAC-SHA256 Credential=([^/,\s]+)/\d{8}/([^/,\s]+)/([^/,\s]+)/aws4_request, ?` +
+		`SignedHeaders=[^,\s]+, ?Signature=[0-9a-f]+$`)
 )
 
 // readExchange reads, authenticates and decodes a request. Any error is left in refused.
@@ -94,7 +95,8 @@ func (s *Server) authenticate(r *http.Request, c *call) (key string, f *failure)
 	c.service = guessService(r)
 	header := r.Header.Get("Authorization")
 	if q := r.URL.Query(); q.Get("X-Amz-Credential") != "" { // a presigned URL
-		header = "AWS4-HMAC-SHA256 Credential=" + q.Get("X-Amz-Credential") + ", SignedHeaders=" + q.Get("X-Amz-SignedHeaders") + ", Signature=" + q.Get("X-Amz-Signature")
+		header = "AWS4-HMAC-SHA256 Credential=" + q.Get("X-Amz-Credential") + ", SignedHeaders=" +
+			q.Get("X-Amz-SignedHeaders") + ", Signature=" + q.Get("X-Amz-Signature")
 	}
 	if header == "" {
 		return "", common(c.service, "missing")

@@ -49,7 +49,8 @@ var (
 		"expired":   {Code: "ExpiredToken", Status: 403, Message: "The security token included in the request is expired"},
 		"denied":    {Code: "AccessDenied", Status: 403},
 		"throttled": {Code: "Throttling", Status: 400, Message: "Rate exceeded"},
-		"internal":  {Code: "InternalFailure", Status: 500, Message: "The request processing has failed because of an unknown error, exception or failure."},
+		"internal": {Code: "InternalFailure", Status: 500,
+			Message: "The request processing has failed because of an unknown error, exception or failure."},
 	}
 	jsonErrors       = jsonFailures(400, "InternalFailure", "Internal failure.")
 	eventsErrors     = jsonFailures(400, "InternalException", "This exception occurs due to unexpected causes.")
@@ -66,8 +67,9 @@ var (
 			Message: "The request processing has failed because of an unknown error, exception or failure."},
 	}
 	s3Errors = map[string]failure{
-		"missing":   {Code: "AccessDenied", Status: 403, Message: "Access Denied"},
-		"unsigned":  {Code: "SignatureDoesNotMatch", Status: 403, Message: "The request signature we calculated does not match the signature you provided."},
+		"missing": {Code: "AccessDenied", Status: 403, Message: "Access Denied"},
+		"unsigned": {Code: "SignatureDoesNotMatch", Status: 403,
+			Message: "The request signature we calculated does not match the signature you provided."},
 		"expired":   {Code: "ExpiredToken", Status: 400, Message: "The provided token has expired."},
 		"denied":    {Code: "AccessDenied", Status: 403},
 		"throttled": {Code: "SlowDown", Status: 503, Message: "Please reduce your request rate."},

@@ -27,9 +27,10 @@ const (
 	Malformed             FaultKind = "malformed"               // executes, answers 200 with a body that cannot be decoded
 	Lag                   FaultKind = "lag"                     // the consistency window: see Fault.Delay
 	Untagged              FaultKind = "untagged"                // on a read: what is younger than Delay shows no tags yet
-	OverlapRefused        FaultKind = "overlap-refused"         // a change takes Delay; another one of the same API, function or role is refused meanwhile
-	OverlapLost           FaultKind = "overlap-lost"            // the same, but the other one is answered with success, and lost
-	NeverReady            FaultKind = "never-ready"             // executes; the function that was created or changed ends in state Failed
+	// a change takes Delay; another one of the same API, function or role is refused meanwhile
+	OverlapRefused FaultKind = "overlap-refused"
+	OverlapLost    FaultKind = "overlap-lost" // the same, but the other one is answered with success, and lost
+	NeverReady     FaultKind = "never-ready"  // executes; the function that was created or changed ends in state Failed
 
 	// Outcomes of an accepted Cloud Control request. Delay makes it take longer.
 	HandlerFails    FaultKind = "handler-fails"     // FAILED with Code, and nothing was done

@@ -107,7 +107,8 @@ func (s *Server) listStreams(c *call) (any, *failure) {
 func (s *Server) idleStream(c *call) (*Resource, *failure) {
 	r, f := s.stream(c)
 	if f == nil && streamStatus(c, r) != "ACTIVE" {
-		return nil, reject("ResourceInUseException", "Stream %s under account %s not ACTIVE, instead in state %s", r.ID, c.account, streamStatus(c, r))
+		return nil, reject("ResourceInUseException", "Stream %s under account %s not ACTIVE, instead in state %s",
+			r.ID, c.account, streamStatus(c, r))
 	}
 	return r, f
 }

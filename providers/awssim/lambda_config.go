@@ -15,11 +15,12 @@ var (
 	layerShape       = newShape(1, 140, `arn:aws[a-zA-Z-]*:lambda:[a-z0-9-]+:\d{12}:layer:[a-zA-Z0-9-_]+:[0-9]+`)
 	mountShape       = newShape(0, 160, `/mnt/[a-zA-Z0-9-_.]+`)
 	lambdaGroupShape = newShape(1, 512, `[\.\-_/#A-Za-z0-9]+`)
-	signingShape     = newShape(0, 200, `arn:(aws[a-zA-Z-]*)?:lambda:[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\d{1}:\d{12}:code-signing-config:csc-[a-z0-9]{17}`)
-	subnetShape      = newShape(0, 1024, `subnet-[0-9a-z]*`)
-	groupShape       = newShape(0, 1024, `sg-[0-9a-zA-Z]*`)
-	variableName     = pattern(`^[a-zA-Z][a-zA-Z0-9_]+$`)
-	imageReference   = pattern(`^\d{12}\.dkr\.ecr\.[a-z0-9-]+\.amazonaws\.com/[a-z0-9._/-]+(:[\w.-]+|@sha256:[0-9a-f]{64})$`)
+	signingShape     = newShape(0, 200,
+		`arn:(aws[a-zA-Z-]*)?:lambda:[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\d{1}:\d{12}:code-signing-config:csc-[a-z0-9]{17}`)
+	subnetShape    = newShape(0, 1024, `subnet-[0-9a-z]*`)
+	groupShape     = newShape(0, 1024, `sg-[0-9a-zA-Z]*`)
+	variableName   = pattern(`^[a-zA-Z][a-zA-Z0-9_]+$`)
+	imageReference = pattern(`^\d{12}\.dkr\.ecr\.[a-z0-9-]+\.amazonaws\.com/[a-z0-9._/-]+(:[\w.-]+|@sha256:[0-9a-f]{64})$`)
 )
 
 // lambdaRuntimes are those that functions can be created with or moved to; older ones are refused.
@@ -94,7 +95,8 @@ type (
 
 func newFunctionConfig(name string) FunctionConfig {
 	return FunctionConfig{Timeout: 3, MemorySize: 128, PackageType: "Zip", Architectures: []string{"x86_64"}, TracingConfig: Tracing{"PassThrough"},
-		EphemeralStorage: Storage{512}, SnapStart: SnapStart{"None"}, LoggingConfig: LoggingConfig{LogFormat: "Text", LogGroup: "/aws/lambda/" + name}}
+		EphemeralStorage: Storage{512}, SnapStart: SnapStart{"None"},
+		LoggingConfig: LoggingConfig{LogFormat: "Text", LogGroup: "/aws/lambda/" + name}}
 }
 
 // set applies the sent members and validates the result.
@@ -226,12 +228,14 @@ func (f *Function) checkParts() *failure {
 			return validation("1 validation error detected: Value at 'environment.variables' failed to satisfy constraint: " +
 				"Map keys must satisfy regular expression pattern: [a-zA-Z]([a-zA-Z0-9_])+")
 		case slices.Contains(reservedVariables, k):
-			return badFunction("Lambda was unable to configure your environment variables because the environment variables you have provided contains reserved "+
+			return badFunction("Lambda was unable to configure your environment variables because the environment variables you "+
+				"have provided contains reserved "+
 				"keys that are currently not supported for modification. Reserved keys used in this request: %s", k)
 		}
 	}
 	if size > maxVariables {
-		return badFunction("Lambda was unable to configure your environment variables because the environment variables you have provided exceeded the 4KB limit.")
+		return badFunction("Lambda was unable to configure your environment variables because the environment variables you have " +
+			"provided exceeded the 4KB limit.")
 	}
 	return nil
 }

@@ -120,7 +120,8 @@ func (s *Server) addPermission(c *call) (any, *failure) {
 		return nil, conflict("The operation cannot be performed at this time. The function is currently in the following state: %s", state)
 	}
 	if find(fn.Policy, func(o *Permission) bool { return o.Sid == p.Sid }) != nil {
-		return nil, conflict("The statement id (%s) provided already exists. Please provide a new statement id, or remove the existing statement.", p.Sid)
+		return nil, conflict("The statement id (%s) provided already exists. Please provide a new statement id, or remove the "+
+			"existing statement.", p.Sid)
 	}
 	changed := *fn
 	changed.Policy = append(changed.Policy[:len(changed.Policy):len(changed.Policy)], p)

@@ -40,7 +40,8 @@ func (s *Server) putFunctionConcurrency(c *call) (any, *failure) {
 		}
 	}
 	if n > 0 && left < leastUnreserved {
-		return nil, badFunction("Specified ReservedConcurrentExecutions for function decreases account's UnreservedConcurrentExecution below its minimum value of [%d].", leastUnreserved)
+		return nil, badFunction("Specified ReservedConcurrentExecutions for function decreases account's "+
+			"UnreservedConcurrentExecution below its minimum value of [%d].", leastUnreserved)
 	}
 	fn.Reserved = &n
 	return map[string]any{"ReservedConcurrentExecutions": n}, nil

@@ -69,7 +69,8 @@ func (s *Server) createMapping(c *call, fn *Function) (any, *failure) {
 	}
 	for _, r := range s.resources(c, mappingType) {
 		if source != "" && r.Model["EventSourceArn"] == any(source) && r.Model["FunctionName"] == any(fn.arn()) {
-			return nil, conflict("An event source mapping with event source arn (\" %s \") and function (\" %s \") already exists. Please update or delete the existing mapping with UUID %s",
+			return nil, conflict("An event source mapping with event source arn (\" %s \") and function (\" %s \") already exists. "+
+				"Please update or delete the existing mapping with UUID %s",
 				source, fn.Name, r.ID)
 		}
 	}

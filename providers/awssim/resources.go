@@ -55,7 +55,8 @@ func (s *Server) resources(c *call, typeName string) []*Resource {
 func (s *Server) resource(c *call, typeName, id string) *Resource {
 	region, folds := c.regionOf(typeName), len(models.Of(typeName).Lower) > 0
 	return find(s.state.Resources, func(r *Resource) bool {
-		return (r.ID == id || folds && strings.EqualFold(r.ID, id)) && r.Type == typeName && r.Account == c.account && r.Region == region && r.exists(c.now)
+		return (r.ID == id || folds && strings.EqualFold(r.ID, id)) && r.Type == typeName &&
+			r.Account == c.account && r.Region == region && r.exists(c.now)
 	})
 }
 
@@ -80,7 +81,8 @@ func (s *Server) makeResource(c *call, t *registry.Type, model map[string]any) (
 		case other.exists(c.now):
 			return other, fail("AlreadyExists", 0, "Resource of type '%s' with identifier '%s' already exists.", t.Name, other.ID)
 		case c.now.Before(other.GoneAt.Add(s.scaled(nameCooldown[t.Name]))):
-			return nil, fail("InvalidRequest", 0, "The name of '%s' was deleted recently, or is scheduled for deletion, and cannot be used again yet.", other.ID)
+			return nil, fail("InvalidRequest", 0,
+				"The name of '%s' was deleted recently, or is scheduled for deletion, and cannot be used again yet.", other.ID)
 		}
 	}
 	s.pruneDeleted(c.now)
@@ -134,7 +136,8 @@ func (s *Server) seen(c *call, typeName, id string) *Resource {
 func (s *Server) dropResource(c *call, r *Resource, at time.Time) *failure {
 	for _, holder := range models.Of(r.Type).HeldBy {
 		for _, other := range s.state.Resources {
-			if other != r && other.Type == holder.Name && other.Account == r.Account && other.exists(c.now) && refersTo(other.Model[holder.Value], r.ID) {
+			if other != r && other.Type == holder.Name && other.Account == r.Account && other.exists(c.now) &&
+				refersTo(other.Model[holder.Value], r.ID) {
 				return fail("InvalidRequest", 0, "resource %s has a dependent object: %s %s", r.ID, other.Type, other.ID)
 			}
 		}

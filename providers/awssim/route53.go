@@ -157,7 +157,8 @@ func (s *Server) changeRecord(c *call, zone *Resource, records map[string]*Resou
 		return badBatch("RRSet with DNS name %s is not permitted in zone %s", name, suffix)
 	}
 	if wanted["AliasTarget"] == nil && (wanted["TTL"] == nil || wanted["ResourceRecords"] == nil) {
-		return reject("InvalidInput", "Invalid request: Expected exactly one of [AliasTarget, all of [TTL, and ResourceRecords], or TrafficPolicyInstanceId], but found none in Change with [Action=%s, Name=%s, Type=%s, SetIdentifier=null]",
+		return reject("InvalidInput", "Invalid request: Expected exactly one of [AliasTarget, all of [TTL, and ResourceRecords], or "+
+			"TrafficPolicyInstanceId], but found none in Change with [Action=%s, Name=%s, Type=%s, SetIdentifier=null]",
 			models.Text(change, "Action"), name, kind)
 	}
 	id := recordID(zone.ID, wanted)
@@ -168,14 +169,16 @@ func (s *Server) changeRecord(c *call, zone *Resource, records map[string]*Resou
 	case action == "DELETE" && known == nil:
 		return badBatch("Tried to delete resource record set [name='%s', type='%s'] but it was not found", name, kind)
 	case action == "DELETE" && string(mustJSON(known.Parts)) != string(mustJSON(wanted)):
-		return badBatch("Tried to delete resource record set [name='%s', type='%s'] but the values provided do not match the current values", name, kind)
+		return badBatch("Tried to delete resource record set [name='%s', type='%s'] but the values provided do not match the "+
+			"current values", name, kind)
 	case action == "DELETE":
 		delete(records, id)
 		return nil
 	}
 	for _, other := range records {
 		if alias := other.Model["Type"] == any("CNAME"); other.Model["Name"] == any(name) && other.ID != id && alias != (kind == "CNAME") {
-			return badBatch("RRSet of type %s with DNS name %s is not permitted because a conflicting RRSet of type %s with the same DNS name already exists in zone %s",
+			return badBatch("RRSet of type %s with DNS name %s is not permitted because a conflicting RRSet of type %s with the "+
+				"same DNS name already exists in zone %s",
 				kind, name, other.Model["Type"], suffix)
 		}
 	}
@@ -207,7 +210,8 @@ func (s *Server) getChange(c *call) (any, *failure) {
 // listRecords starts at a name and type and continues past them. Every zone has NS and SOA records.
 func (s *Server) listRecords(c *call, zone *Resource) (any, *failure) {
 	name := models.Text(zone.Model, "Name")
-	shown := []tree{{"Name": name, "Type": "NS", "TTL": 172800, "ResourceRecords": list{"ResourceRecord", valuesXML(texts(zone.Model["NameServers"]))}},
+	shown := []tree{{"Name": name, "Type": "NS", "TTL": 172800,
+		"ResourceRecords": list{"ResourceRecord", valuesXML(texts(zone.Model["NameServers"]))}},
 		{"Name": name, "Type": "SOA", "TTL": 900, "ResourceRecords": list{"ResourceRecord",
 			valuesXML([]string{"ns-1.awsdns-1.com. awsdns-hostmaster.amazon.com. 1 7200 900 1209600 86400"})}}}
 	for _, r := range s.resources(c, recordType) {

@@ -102,9 +102,11 @@ func topicPolicy(c *call, r *Resource) string {
 	if policy := orText(r.Parts["Policy"], ""); policy != "" {
 		return policy
 	}
-	return `{"Version":"2008-10-17","Id":"__default_policy_ID","Statement":[{"Sid":"__default_statement_ID","Effect":"Allow","Principal":{"AWS":"*"},` +
+	return `{"Version":"2008-10-17","Id":"__default_policy_ID",` +
+		`"Statement":[{"Sid":"__default_statement_ID","Effect":"Allow","Principal":{"AWS":"*"},` +
 		`"Action":["SNS:GetTopicAttributes","SNS:SetTopicAttributes","SNS:AddPermission","SNS:RemovePermission","SNS:DeleteTopic","SNS:Subscribe",` +
-		`"SNS:ListSubscriptionsByTopic","SNS:Publish"],"Resource":"` + r.ID + `","Condition":{"StringEquals":{"AWS:SourceOwner":"` + c.account + `"}}}]}`
+		`"SNS:ListSubscriptionsByTopic","SNS:Publish"],"Resource":"` + r.ID +
+		`","Condition":{"StringEquals":{"AWS:SourceOwner":"` + c.account + `"}}}]}`
 }
 
 func (s *Server) getTopicAttributes(c *call) (any, *failure) {

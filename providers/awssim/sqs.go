@@ -50,7 +50,8 @@ func (s *Server) queue(c *call) (*Resource, *failure) {
 	if f := c.violations(); f != nil {
 		return nil, f
 	}
-	return s.queueNamed(c, strings.TrimPrefix(url[max(strings.Index(url, "/"+c.account+"/"), 0):], "/"+c.account+"/")) // the host may be this server's own
+	// the host may be this server's own
+	return s.queueNamed(c, strings.TrimPrefix(url[max(strings.Index(url, "/"+c.account+"/"), 0):], "/"+c.account+"/"))
 }
 
 func (s *Server) queueNamed(c *call, name string) (*Resource, *failure) {
@@ -99,7 +100,8 @@ func (s *Server) createQueue(c *call) (any, *failure) {
 	}
 	attributes, _ := c.params["Attributes"].(map[string]any)
 	if fifo := attributes["FifoQueue"] == "true"; fifo != strings.HasSuffix(name, ".fifo") {
-		return nil, reject("InvalidParameterValue", "The name of a FIFO queue can only include alphanumeric characters, hyphens, or underscores, must end with .fifo suffix and be 1 to 80 in length.")
+		return nil, reject("InvalidParameterValue", "The name of a FIFO queue can only include alphanumeric characters, hyphens, or "+
+			"underscores, must end with .fifo suffix and be 1 to 80 in length.")
 	}
 	wanted := &Resource{Type: queueType, Model: properties{"QueueName": name}}
 	if f := setAttributes(wanted, attributes, queueAttributes); f != nil {
@@ -115,7 +117,8 @@ func (s *Server) createQueue(c *call) (any, *failure) {
 	}
 	r, f := s.createModel(c, queueType, wanted.Model, nil)
 	if f != nil {
-		return nil, reject("QueueDeletedRecently", "You must wait 60 seconds after deleting a queue before you can create another with the same name.")
+		return nil, reject("QueueDeletedRecently",
+			"You must wait 60 seconds after deleting a queue before you can create another with the same name.")
 	}
 	r.Parts = wanted.Parts
 	retag(r, asObject(c.params["tags"]), nil)

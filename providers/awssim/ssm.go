@@ -82,7 +82,8 @@ func versionOf(r *Resource) int { return number(r.Parts["Version"]) }
 
 // publicParameters is the prefix of AWS's public parameters. Here each is a stable image ID.
 var publicParameters = []string{"/aws/service/ami-", "/aws/service/bottlerocket/", "/aws/service/canonical/ubuntu/", "/aws/service/debian/release/",
-	"/aws/service/deeplearning/ami/", "/aws/service/ecs/optimized-ami/", "/aws/service/eks/optimized-ami/", "/aws/service/redhat/", "/aws/service/suse/"}
+	"/aws/service/deeplearning/ami/", "/aws/service/ecs/optimized-ami/", "/aws/service/eks/optimized-ami/",
+	"/aws/service/redhat/", "/aws/service/suse/"}
 
 func publicParameter(c *call, name string) map[string]any {
 	if !slices.ContainsFunc(publicParameters, func(p string) bool { return strings.HasPrefix(name, p) }) {

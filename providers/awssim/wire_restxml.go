@@ -49,6 +49,7 @@ func encodeReply(out any, namespace, requestID string) answer {
 }
 
 func (x xmlWire) encodeFailure(f *failure, requestID string) answer {
-	body := document("ErrorResponse", x.namespace, tree{"Error": tree{"Type": "Sender", "Code": f.Code, "Message": f.Message}, "RequestId": requestID})
+	body := document("ErrorResponse", x.namespace,
+		tree{"Error": tree{"Type": "Sender", "Code": f.Code, "Message": f.Message}, "RequestId": requestID})
 	return answer{status: f.Status, header: queryHeader(requestID), body: body}
 }

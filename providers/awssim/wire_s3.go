@@ -19,7 +19,8 @@ func (s3Wire) decode(r *http.Request, body []byte) (operation, map[string]any, *
 	if strings.Contains(r.Header.Get("Content-Encoding"), "aws-chunked") {
 		body = unchunk(body)
 	}
-	params := map[string]any{"Bucket": pathSegment(bucket), "Key": pathSegment(key), "Body": string(body), "ContentType": r.Header.Get("Content-Type")}
+	params := map[string]any{"Bucket": pathSegment(bucket), "Key": pathSegment(key), "Body": string(body),
+		"ContentType": r.Header.Get("Content-Type")}
 	for k, v := range r.URL.Query() {
 		params[textproto.CanonicalMIMEHeaderKey(k)] = v[0]
 	}
@@ -52,7 +53,8 @@ func s3Operation(method, bucket, key string, query map[string][]string) (string,
 		target = "bucket"
 	}
 	name, ok := map[string]string{
-		"GET ": "ListBuckets", "PUT bucket": "CreateBucket", "HEAD bucket": "HeadBucket", "DELETE bucket": "DeleteBucket", "GET bucket": "ListObjectsV2",
+		"GET ": "ListBuckets", "PUT bucket": "CreateBucket", "HEAD bucket": "HeadBucket",
+		"DELETE bucket": "DeleteBucket", "GET bucket": "ListObjectsV2",
 		"POST bucket": "DeleteObjects", "PUT key": "PutObject", "GET key": "GetObject", "HEAD key": "HeadObject", "DELETE key": "DeleteObject",
 	}[method+" "+target]
 	if _, asked := query["versions"]; asked {

@@ -55,7 +55,8 @@ func deniedParts(t *testing.T, c *Case) {
 				if err != nil {
 					t.Fatalf("read: %v", err)
 				}
-				if !slices.ContainsFunc(slices.Collect(maps.Keys(got.Gaps)), func(p value.Path) bool { return p.Top() == param && got.Gaps[p].Kind == want }) {
+				if !slices.ContainsFunc(slices.Collect(maps.Keys(got.Gaps)),
+					func(p value.Path) bool { return p.Top() == param && got.Gaps[p].Kind == want }) {
 					t.Errorf("gaps are %v, want %s for %s", got.Gaps, want, param)
 				}
 				if param == c.Provider.Schema().TagParam && got.Owner != nil {

@@ -23,8 +23,9 @@ const (
 
 func integrationSchema() *resource.Schema {
 	return inAPI(&resource.Schema{
-		Type:     IntegrationType,
-		Doc:      "The backend of a route: a function, an HTTP endpoint or an AWS service. It has no name or tags, so a second create makes a second one.",
+		Type: IntegrationType,
+		Doc: "The backend of a route: a function, an HTTP endpoint or an AWS service. It has no name or tags, so a second " +
+			"create makes a second one.",
 		Identity: resource.Assigned,
 		Key:      []string{"ApiId", "IntegrationId"},
 		Ref:      "IntegrationId",

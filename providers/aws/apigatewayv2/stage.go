@@ -102,7 +102,8 @@ func keptThrottle(c resource.Change, now value.Map) error {
 		kept := wire.Set(now["defaultRouteSettings"].Get(native.Lower(name))) && !wire.Set(c.Desired["DefaultRouteSettings"].Get(name))
 		if kept && strings.HasPrefix(name, "Throttling") {
 			return &resource.Error{Kind: resource.Rejected, Op: "UpdateStage", Executed: resource.Yes,
-				Err: errors.New("the service keeps DefaultRouteSettings." + name + " once it is set; set it to the value it should have, or replace the stage")}
+				Err: errors.New("the service keeps DefaultRouteSettings." + name +
+					" once it is set; set it to the value it should have, or replace the stage")}
 		}
 	}
 	return nil

@@ -24,7 +24,8 @@ func Actions(name string) map[string][]string {
 	if !ok {
 		return nil
 	}
-	ops := map[string][]native.Op{"create": {p.Type.Create, p.Tags.Add}, "read": {p.Type.Read, p.Tags.Read}, "delete": {p.Type.Delete}, "list": {p.List},
+	ops := map[string][]native.Op{"create": {p.Type.Create, p.Tags.Add}, "read": {p.Type.Read, p.Tags.Read},
+		"delete": {p.Type.Delete}, "list": {p.List},
 		"update": append(slices.Collect(maps.Values(p.Clear)), p.Tags.Add, p.Tags.Remove)}
 	for _, part := range p.Parts {
 		ops["read"] = append(ops["read"], part.Op)

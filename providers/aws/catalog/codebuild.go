@@ -31,8 +31,9 @@ func projectSchema(s *resource.Schema) {
 func project(c *api.Client) native.Type {
 	update := native.Op{Name: "UpdateProject"}
 	return native.Type{
-		Client: c, Spell: native.Lower, Renames: map[string]string{"BuildSpec": "buildspec", "Visibility": "projectVisibility", "Triggers": "webhook"},
-		Create: native.Op{Name: "CreateProject", In: "project"},
+		Client: c, Spell: native.Lower,
+		Renames: map[string]string{"BuildSpec": "buildspec", "Visibility": "projectVisibility", "Triggers": "webhook"},
+		Create:  native.Op{Name: "CreateProject", In: "project"},
 		Read: native.Op{Name: "BatchGetProjects", Items: "projects",
 			Members: func(m value.Map) value.Map { return value.Map{"names": value.ListOf(m["name"])} },
 			Pick: func(answer, at value.Map) value.Map {

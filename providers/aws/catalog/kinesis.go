@@ -46,11 +46,13 @@ func stream(c *api.Client) native.Type {
 			{Op: native.Op{Name: "UpdateShardCount", Members: func(m value.Map) value.Map {
 				return native.Rename("ShardCount", "TargetShardCount")(m).With("ScalingType", value.Of("UNIFORM_SCALING"))
 			}}, Params: []string{"ShardCount"}},
-			{Op: native.Op{Name: "IncreaseStreamRetentionPeriod"}, Params: []string{"RetentionPeriodHours"}, AfterCreate: true, Steps: retentionSteps},
+			{Op: native.Op{Name: "IncreaseStreamRetentionPeriod"}, Params: []string{"RetentionPeriodHours"},
+				AfterCreate: true, Steps: retentionSteps},
 			{Op: native.Op{Name: "StartStreamEncryption"}, Params: []string{"StreamEncryption"}, AfterCreate: true, Steps: encryptionSteps},
 			{Op: native.Op{Name: "EnableEnhancedMonitoring"}, Params: []string{shardMetrics}, AfterCreate: true, Steps: metricSteps},
 		},
-		Tags: native.Tags{Read: native.Op{Name: "ListTagsForStream", Items: "Tags", Members: with("Limit", 50)}, // the most tags that a stream can have
+		// A stream has at most 50 tags.
+		Tags: native.Tags{Read: native.Op{Name: "ListTagsForStream", Items: "Tags", Members: with("Limit", 50)},
 			Add: native.Op{Name: "AddTagsToStream"}, Remove: native.Op{Name: "RemoveTagsFromStream"}},
 		SilentCreate: true, Identify: true, ExistsCodes: []string{"ResourceInUseException"}, Created: "StreamCreationTimestamp",
 		FromAPI: streamFromAPI, Normalize: everyMetric,
@@ -102,7 +104,8 @@ func metricSteps(c resource.Change, _ []string) (steps []native.Step) {
 		steps = append(steps, native.Step{Members: value.Map{"ShardLevelMetrics": value.ListOf(on...)}})
 	}
 	if off := without(have, want); len(off) > 0 {
-		steps = append(steps, native.Step{Op: native.Op{Name: "DisableEnhancedMonitoring"}, Members: value.Map{"ShardLevelMetrics": value.ListOf(off...)}})
+		steps = append(steps, native.Step{Op: native.Op{Name: "DisableEnhancedMonitoring"},
+			Members: value.Map{"ShardLevelMetrics": value.ListOf(off...)}})
 	}
 	return steps
 }

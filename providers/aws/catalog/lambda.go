@@ -29,7 +29,8 @@ func mappingSchema(s *resource.Schema) {
 
 func mapping(c *api.Client) native.Type {
 	const all, one, tags = "/2015-03-31/event-source-mappings", "/2015-03-31/event-source-mappings/{Id}", "/2017-03-31/tags/{Resource}"
-	reset := resets(map[string]any{"FilterCriteria": noFields, "ScalingConfig": noFields, "ProvisionedPollerConfig": noFields, "LoggingConfig": noFields,
+	reset := resets(map[string]any{"FilterCriteria": noFields, "ScalingConfig": noFields,
+		"ProvisionedPollerConfig": noFields, "LoggingConfig": noFields,
 		"DocumentDBEventSourceConfig": noFields, "AmazonManagedKafkaEventSourceConfig": noFields, "SelfManagedKafkaEventSourceConfig": noFields,
 		"DestinationConfig": map[string]any{"OnFailure": noFields}, "MetricsConfig": map[string]any{"Metrics": noItems},
 		"FunctionResponseTypes": noItems, "SourceAccessConfigurations": noItems})

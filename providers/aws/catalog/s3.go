@@ -40,9 +40,11 @@ func bucketSchema(s *resource.Schema) {
 		When: expiresMore}}
 	refuse(s, "it is not supported yet; leave it out", "AbacStatus", "MetadataConfiguration", "MetadataTableConfiguration", "BucketNamePrefix",
 		"BucketNamespace")
-	defaults(s, map[string]any{"AccessControl": "Private", "ObjectLockEnabled": false, "PublicAccessBlockConfiguration": value.OfMap(publicAccess(true)),
-		"VersioningConfiguration": map[string]any{"Status": "Suspended"}, "AccelerateConfiguration": map[string]any{"AccelerationStatus": "Suspended"},
-		"OwnershipControls": map[string]any{"Rules": []any{map[string]any{"ObjectOwnership": "BucketOwnerEnforced"}}}})
+	defaults(s, map[string]any{"AccessControl": "Private", "ObjectLockEnabled": false,
+		"PublicAccessBlockConfiguration": value.OfMap(publicAccess(true)),
+		"VersioningConfiguration":        map[string]any{"Status": "Suspended"},
+		"AccelerateConfiguration":        map[string]any{"AccelerationStatus": "Suspended"},
+		"OwnershipControls":              map[string]any{"Rules": []any{map[string]any{"ObjectOwnership": "BucketOwnerEnforced"}}}})
 	s.Param("ObjectLockEnabled").Stays = true
 	field(s, "LifecycleConfiguration.TransitionDefaultMinimumObjectSize").WriteOnly = true // it is sent as a header
 	for _, path := range []string{"LifecycleConfiguration.Rules.ExpiredObjectDeleteMarker", "ReplicationConfiguration.Rules.Prefix"} {
@@ -81,7 +83,8 @@ func bucket(c *api.Client) native.Type {
 func objectsInTheWay(c *api.Client) func(context.Context, value.Map) []resource.Obstacle {
 	return func(ctx context.Context, at value.Map) []resource.Obstacle {
 		page, _, _ := c.Call(ctx, api.Request{Operation: "ListObjectVersions", Method: http.MethodGet,
-			Path: "/" + url.PathEscape(at.Text("Bucket")) + "?versions&max-keys=1", Header: map[string]string{"X-Amz-Expected-Bucket-Owner": at.Text("Owner")}})
+			Path:   "/" + url.PathEscape(at.Text("Bucket")) + "?versions&max-keys=1",
+			Header: map[string]string{"X-Amz-Expected-Bucket-Owner": at.Text("Owner")}})
 		if !page["Version"].IsSet() && !page["DeleteMarker"].IsSet() {
 			return nil
 		}

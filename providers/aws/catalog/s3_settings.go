@@ -39,7 +39,8 @@ func settings() []setting {
 			remove: "DeleteBucketCors"},
 		{param: "LifecycleConfiguration", query: "lifecycle", name: "BucketLifecycleConfiguration", none: []string{"NoSuchLifecycleConfiguration"},
 			remove: "DeleteBucketLifecycle", request: minimumSize, toAPI: sendLifecycle, fromAPI: lifecycleFromAPI},
-		{param: "LoggingConfiguration", query: "logging", name: "BucketLogging", root: "BucketLoggingStatus", request: sendLogging, fromAPI: loggingFromAPI},
+		{param: "LoggingConfiguration", query: "logging", name: "BucketLogging", root: "BucketLoggingStatus",
+			request: sendLogging, fromAPI: loggingFromAPI},
 		{param: "NotificationConfiguration", query: "notification", name: "BucketNotificationConfiguration",
 			toAPI: emptyElement("EventBridgeConfiguration"), fromAPI: notificationsFromAPI},
 		{param: "ReplicationConfiguration", query: "replication", name: "BucketReplication", none: []string{"ReplicationConfigurationNotFoundError"},
@@ -107,7 +108,8 @@ func aclSteps(c resource.Change, _ []string) []native.Step {
 // addObjectLock: one document holds the switch, which cannot be turned off, and the default retention.
 func addObjectLock(t *native.Type) {
 	const on, config = "ObjectLockEnabled", "ObjectLockConfiguration"
-	s := setting{param: config, query: "object-lock", name: config, none: []string{"ObjectLockConfigurationNotFoundError"}, toAPI: with(on, "Enabled")}
+	s := setting{param: config, query: "object-lock", name: config, none: []string{"ObjectLockConfigurationNotFoundError"},
+		toAPI: with(on, "Enabled")}
 	read, write := s.read(), s.write()
 	read.Pick = func(answer, _ value.Map) value.Map {
 		return value.Map{on: value.Of(answer.Text(on) == "Enabled"), config: value.OfMap(answer)}
@@ -141,7 +143,8 @@ func addList(t *native.Type, root, query string) {
 		Steps: func(c resource.Change, _ []string) (steps []native.Step) {
 			items, ids := native.ListChange(c, param, func(v value.Value) value.Value { return v.Get("Id") }, value.Equal)
 			for _, item := range items {
-				steps = append(steps, native.Step{Detail: wire.Shown(item.Get("Id")), Members: value.Map{"Id": item.Get("Id"), param: value.ListOf(item)}})
+				steps = append(steps,
+					native.Step{Detail: wire.Shown(item.Get("Id")), Members: value.Map{"Id": item.Get("Id"), param: value.ListOf(item)}})
 			}
 			for _, id := range ids {
 				steps = append(steps, native.Step{Op: remove, Detail: id, Members: value.Map{"Id": value.Of(id)}})

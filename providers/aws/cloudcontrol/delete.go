@@ -15,7 +15,8 @@ import (
 // Delete implements resource.Provider.
 func (p *provider) Delete(ctx context.Context, d resource.Delete) error {
 	if p.schema.DataBearing && !d.Consent {
-		return &resource.Error{Kind: resource.Rejected, Op: "DeleteResource", Executed: resource.No, Err: words.DataWithoutConsent.With(p.schema.Data)}
+		return &resource.Error{Kind: resource.Rejected, Op: "DeleteResource", Executed: resource.No,
+			Err: words.DataWithoutConsent.With(p.schema.Data)}
 	}
 	o, err := p.Read(ctx, d.Key)
 	if err != nil {

@@ -127,5 +127,6 @@ func unsupported(err error) bool {
 
 // uncertain is the error of a request with an unknown outcome.
 func uncertain(operation string, r session.Reply, why error) error {
-	return &resource.Error{Kind: resource.Uncertain, Op: operation, RequestID: r.RequestID, ServedAt: r.ServedAt, Executed: resource.Perhaps, Err: why}
+	return &resource.Error{Kind: resource.Uncertain, Op: operation, RequestID: r.RequestID,
+		ServedAt: r.ServedAt, Executed: resource.Perhaps, Err: why}
 }

@@ -73,7 +73,8 @@ func (b *fields) params() []resource.Field {
 			f.Mode = resource.KeyParam
 		case !updates && f.Mode == "":
 			f.Mode = resource.Immutable
-		case f.Mode == "" && f.Type == resource.TList && b.fixedWithin(name): // items can be added and removed even if some of their parts are immutable
+		// items can be added and removed even if some of their parts are immutable
+		case f.Mode == "" && f.Type == resource.TList && b.fixedWithin(name):
 			f.Mode = resource.MaybeMutable
 		case f.Mode == "":
 			f.Mode = resource.Mutable

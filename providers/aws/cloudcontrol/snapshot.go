@@ -48,7 +48,8 @@ func (p *provider) Unmake(d resource.Delete, observed *resource.Observation) ([]
 		ctx, cancel := context.WithTimeout(resource.Taken(ctx), crash.Scale(p.schema.Deadlines.Delete))
 		defer cancel()
 		if err := awaitSnapshot(ctx, client, kind, snapshot); err != nil {
-			return &resource.Error{Kind: resource.Uncertain, Op: "Create" + kind, Executed: resource.Perhaps, Err: words.SnapshotNotWhole.With(name, err)}
+			return &resource.Error{Kind: resource.Uncertain, Op: "Create" + kind, Executed: resource.Perhaps,
+				Err: words.SnapshotNotWhole.With(name, err)}
 		}
 		return nil
 	}}}, nil

@@ -54,11 +54,13 @@ func check(m value.Map) []resource.Problem {
 	case wire.Empty(m["EventPattern"]) && !scheduled:
 		return []resource.Problem{{Text: "a rule needs an EventPattern, a ScheduleExpression, or both", Hint: "Add one of them"}}
 	case scheduled && bus != "" && bus != defaultBus && !strings.HasSuffix(bus, ":event-bus/"+defaultBus):
-		return []resource.Problem{{Param: "ScheduleExpression", Text: "only rules on the default bus can have a schedule", Hint: "Remove EventBusName"}}
+		return []resource.Problem{{Param: "ScheduleExpression", Text: "only rules on the default bus can have a schedule",
+			Hint: "Remove EventBusName"}}
 	}
 	if schedule := m.Text("ScheduleExpression"); schedule != "" {
 		if why := scheduleProblem(schedule); why != "" {
-			return []resource.Problem{{Param: "ScheduleExpression", Text: why, Hint: "Write it like rate(1 hour), rate(5 minutes) or cron(0 12 * * ? *)"}}
+			return []resource.Problem{{Param: "ScheduleExpression", Text: why,
+				Hint: "Write it like rate(1 hour), rate(5 minutes) or cron(0 12 * * ? *)"}}
 		}
 	}
 	return nil

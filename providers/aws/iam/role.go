@@ -135,7 +135,8 @@ func attachSteps(c resource.Change, _ []string) (steps []native.Step) {
 		steps = append(steps, native.Step{Detail: "managed policy " + wire.Shown(arn), Members: value.Map{"PolicyArn": arn}})
 	}
 	for _, arn := range detach {
-		steps = append(steps, native.Step{Op: removal("DetachRolePolicy"), Detail: "managed policy " + arn, Members: value.Map{"PolicyArn": value.Of(arn)}})
+		steps = append(steps, native.Step{Op: removal("DetachRolePolicy"), Detail: "managed policy " + arn,
+			Members: value.Map{"PolicyArn": value.Of(arn)}})
 	}
 	return steps
 }

@@ -42,7 +42,8 @@ func checkVariables(variables value.Value) (out []resource.Problem) {
 		size += len(name) + len(text)
 		switch {
 		case slices.Contains(reservedVariables, name):
-			out = append(out, resource.Problem{Param: "Environment", Text: "Lambda sets the variable " + name + " itself", Hint: "Remove or rename it"})
+			out = append(out, resource.Problem{Param: "Environment", Text: "Lambda sets the variable " + name + " itself",
+				Hint: "Remove or rename it"})
 		case !variableName.MatchString(name):
 			out = append(out, resource.Problem{Param: "Environment", Text: fmt.Sprintf("Lambda refuses the variable name %q", name),
 				Hint: "Use a letter, then one or more letters, digits or underscores"})

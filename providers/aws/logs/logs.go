@@ -39,7 +39,8 @@ func group(c *api.Client) native.Type {
 	return native.Type{
 		Schema: groupSchema(), Client: c, Spell: native.Lower, Renames: map[string]string{"DataProtectionPolicy": "policyDocument"},
 		Create: native.Op{Name: "CreateLogGroup"},
-		Read:   native.Op{Name: "DescribeLogGroups", Items: "logGroups", Members: native.Rename("logGroupName", "logGroupNamePrefix"), Pick: exactName},
+		Read: native.Op{Name: "DescribeLogGroups", Items: "logGroups",
+			Members: native.Rename("logGroupName", "logGroupNamePrefix"), Pick: exactName},
 		List:   native.Op{Name: "DescribeLogGroups", Items: "logGroups"},
 		Delete: native.Op{Name: "DeleteLogGroup"},
 		Parts:  []native.Part{{Op: protection("Get"), Params: []string{"DataProtectionPolicy"}, If: protected}},

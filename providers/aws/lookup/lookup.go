@@ -217,7 +217,8 @@ func stackName(id string) string {
 
 func (r *Reader) output(ctx context.Context, q resource.Lookup) (resource.Answer, error) {
 	if q.Role != "" {
-		return resource.Answer{}, errors.New("RoleArn in Fn::GetStackOutput is not supported: choose credentials of that account with --profile, and pass the value as a parameter")
+		return resource.Answer{}, errors.New("RoleArn in Fn::GetStackOutput is not supported: choose credentials of that account " +
+			"with --profile, and pass the value as a parameter")
 	}
 	r, err := r.in(ctx, q.Region)
 	if err != nil {

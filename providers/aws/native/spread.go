@@ -139,7 +139,9 @@ func (p *spread) Sync(c resource.Change) (calls []resource.Call, err error) {
 	leaving, _ := p.Spread.Schema.Beyond(c.Key, want)
 	for _, at := range p.places(leaving) {
 		_, drop := p.names(at)
-		calls = append(calls, resource.Call{Name: drop, Detail: at.Name, Run: func(ctx context.Context) error { return session.SkipGone(p.Drop(ctx, at)) }})
+		calls = append(calls, resource.Call{Name: drop, Detail: at.Name, Run: func(ctx context.Context) error {
+			return session.SkipGone(p.Drop(ctx, at))
+		}})
 	}
 	return calls, nil
 }

@@ -72,7 +72,8 @@ func (s *Service) classify(err error, w *watch) error {
 		e.Op, e.Err = op.OperationName, op.Err
 	}
 	read := reads(e.Op)
-	if w.throttled != nil && errors.Is(err, context.DeadlineExceeded) && (read || w.answered && w.last.Status/100 == 4) { // keep the service's last response
+	// keep the service's last response
+	if w.throttled != nil && errors.Is(err, context.DeadlineExceeded) && (read || w.answered && w.last.Status/100 == 4) {
 		err, e.Err, w.answered = w.throttled, w.throttled, true
 	}
 	if _, ok := errors.AsType[*credentialsError](err); ok && !w.unanswered {

@@ -65,7 +65,8 @@ var fileSchema = local(resource.Schema{
 		{
 			Name: pMode, Type: resource.TString, Mode: resource.Mutable, Default: value.Of(DefaultMode),
 			Pattern: `0?[4-7][0-7][0-7]`,
-			Doc:     "Permissions as three octal digits, a leading 0 allowed. The owner must be able to read. Without it, secret Content is written with 0600.",
+			Doc: "Permissions as three octal digits, a leading 0 allowed. The owner must be able to read. Without it, secret " +
+				"Content is written with 0600.",
 		},
 	},
 	Derived: map[string][]string{
