@@ -20,7 +20,11 @@ func (b *Bucket) Provision(ctx context.Context) (notes []string, err error) {
 	case !errors.Is(err, errNoBucket):
 		return nil, err
 	}
-	if err := b.attempt(ctx, "s3:CreateBucket", "", b.create); err != nil {
+	err = b.attempt(ctx, "s3:CreateBucket", "", b.create)
+	if _, raced := errors.AsType[*types.BucketAlreadyOwnedByYou](err); raced {
+		return b.checkVersioning(ctx), nil
+	}
+	if err != nil {
 		return nil, fmt.Errorf("create bucket %s: %w", b.at.Bucket, err)
 	}
 	notes = append(notes, "created bucket "+b.at.Bucket)

@@ -94,3 +94,21 @@ func TestProvisionWarnsAboutABucketWithoutVersioning(t *testing.T) {
 		}
 	}
 }
+
+func TestProvisionAcceptsABucketThatAColleagueJustCreated(t *testing.T) {
+	for code, accepted := range map[string]bool{"BucketAlreadyOwnedByYou": true, "BucketAlreadyExists": false} {
+		b := servedBy(t, func(w http.ResponseWriter, r *http.Request) {
+			switch {
+			case r.Method == http.MethodGet:
+				http.Error(w, "<Error><Code>NoSuchBucket</Code></Error>", http.StatusNotFound)
+			case r.URL.RawQuery == "":
+				http.Error(w, "<Error><Code>"+code+"</Code></Error>", http.StatusConflict)
+			default:
+				t.Errorf("%s: changed the bucket's %s", code, r.URL.RawQuery)
+			}
+		})
+		if _, err := b.Provision(t.Context()); (err == nil) != accepted {
+			t.Errorf("%s: %v", code, err)
+		}
+	}
+}
