@@ -77,7 +77,8 @@ func (s *planScreen) question() *question {
 		q.dangers.Section("OUTPUTS", outputText(s.plan.Outputs))
 	}
 	removed := filter(s.ready, func(it *plan.Item) bool { return it.Action == action.Delete || it.Action == action.Retain })
-	q.typed = when(len(removed) == len(s.plan.Items) && s.plan.Verb != plan.VerbRollback, s.stack.Name)
+	destroys := s.plan.Verb == plan.VerbDestroy && len(s.plan.Only) == 0
+	q.typed = when(destroys || len(removed) == len(s.plan.Items) && s.plan.Verb != plan.VerbRollback, s.stack.Name)
 	return q
 }
 

@@ -41,6 +41,9 @@ func (s *historyScreen) tick() {
 func (m *model) runRow(e *record.Execution, lock *text.Hold) widget.Row {
 	row := widget.Row{Key: e.ID, Mark: "✓", Name: m.ago(e.Began), Type: describe.Who(e.Owner), Text: describe.Ending(describe.Verb(e), e.Exit),
 		Data: e, Values: func() string { return e.ID + " " + e.Verb + " " + e.Template + " " + e.Result }}
+	if e.Exit != deploy.ExitDone && e.Verb != "deploy" { // only a good ending names its verb
+		row.Text = describe.Verb(e) + " " + row.Text
+	}
 	switch {
 	case lock != nil && lock.Execution == e.ID:
 		row.Mark, row.Role, row.Text = pick(lock.Alive == resource.Yes, "*", "?"), theme.Warn, describe.Lock(&lock.Hold, lock.Alive).Row

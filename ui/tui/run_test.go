@@ -72,6 +72,14 @@ func TestADestroyedStackHasNoOutputs(t *testing.T) {
 	})
 }
 
+func TestAPartialDestroyNeedsTheStacksName(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", role("Pay", ""), logs("PayLogs", 7))
+		u := w.open("").press("X").on("PayRole").press("space D Y enter").sees("Not the same").sent()
+		u.enters("shop").finish().sent("DeleteRole").press("esc").sees("destroy left 1 resource")
+	})
+}
+
 func TestARunThatWasLeftSaysWhyItDidNotStart(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("shop.yaml", role("Pay", ""))

@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
+	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/words"
@@ -135,6 +136,8 @@ func (m *model) pendingWork(s *stack) string {
 	case s.plannedLast():
 		return count(c.Changes+c.Blocked, "change") + when(c.Losses > 0, ", "+words.Plural(c.Losses, "loses data", "lose data")) +
 			", planned " + m.ago(c.PlannedAt)
+	case s.Last != nil && describe.Verb(s.Last) == string(plan.VerbDestroy) && s.resources() > 0:
+		return "destroy left " + count(s.resources(), "resource") + ", " + m.ago(cmp.Or(s.Last.Ended, s.Last.Began))
 	case c.Missing > 0:
 		return count(s.resources(), "resource") + fmt.Sprintf(", %d not created yet", c.Missing)
 	case s.Last == nil:

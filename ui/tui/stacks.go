@@ -264,7 +264,7 @@ func (s *stacksScreen) stackDetail(st *stack) widget.Detail {
 	d.Facts.Fact("template", s.shortPath(st.Template))
 	d.Facts.Fact("where", whereExactly(st.ID))
 	d.Facts.Fact("orphans", counted("%d: o lists them", st.planned.Orphans))
-	d.Facts.Section("LAST DEPLOYS", s.recentRuns(history))
+	d.Facts.Section("LAST RUNS", s.recentRuns(history))
 	d.Facts.Section("OUTPUTS", outputText(s.outputs(st.ID)))
 	return d
 }
