@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"reclaim/engine/record"
 )
@@ -16,6 +17,7 @@ type journal struct {
 	fence record.Fence
 	clock Clock
 	halt  *halt
+	wrote atomic.Bool // a record was committed, as it is before every changing call
 
 	mu      sync.Mutex
 	records map[record.Ref]*record.Record
@@ -226,6 +228,7 @@ func (j *journal) commit(ctx context.Context, changes ...change) error {
 		j.halt.onWrite(err)
 		return fmt.Errorf("write %s: %w", changes[0].step, err)
 	}
+	j.wrote.Store(true)
 	for i, c := range changes {
 		*c.rec = written[i]
 		j.cache(c, &written[i])

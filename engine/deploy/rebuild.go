@@ -17,7 +17,9 @@ func Rebuild(ctx context.Context, env Env, sv *plan.Survey) (Outcome, error) {
 		items = append(items, event.Item{ID: r.ID, Gen: r.Gen, Type: r.Type, Physical: r.Physical, Action: record.VerbRebuild})
 	}
 	slices.SortFunc(items, func(a, b event.Item) int { return strings.Compare(a.ID, b.ID) })
-	return runStoreChanges(ctx, env, sv.Stack, record.VerbRebuild, items, func(ctx context.Context, s *shared) ending {
+	hold := env.newHold(sv.Stack, record.VerbRebuild)
+	hold.Basis.Parameters = env.Sealer.SealMap(sv.Parameters)
+	return runStoreChanges(ctx, env, hold, items, func(ctx context.Context, s *shared) ending {
 		err := s.env.Store.Write(ctx, s.journal.fence, func(tx record.Tx) error {
 			for _, r := range sv.Records {
 				r.CreatedBy = s.hold.Execution

@@ -13,25 +13,25 @@ import (
 func runStoreChange(ctx context.Context, env Env, stack record.StackID, verb string, item event.Item,
 	do func(context.Context, *shared) (ending, event.Item)) (Outcome, error) {
 	items := []event.Item{item}
-	return runStoreChanges(ctx, env, stack, verb, items, func(ctx context.Context, s *shared) (end ending) {
+	return runStoreChanges(ctx, env, env.newHold(stack, verb), items, func(ctx context.Context, s *shared) (end ending) {
 		end, items[0] = do(ctx, s)
 		return end
 	})
 }
 
 // runStoreChanges changes the store under the lock; all items end alike. It ignores unusable records, because it may be dropping one.
-func runStoreChanges(ctx context.Context, env Env, stack record.StackID, verb string, items []event.Item,
+func runStoreChanges(ctx context.Context, env Env, hold record.Hold, items []event.Item,
 	do func(context.Context, *shared) ending) (Outcome, error) {
-	hold, err := env.Store.Acquire(ctx, env.newHold(stack, verb))
+	hold, err := env.Store.Acquire(ctx, hold)
 	if err != nil {
 		return Outcome{}, err
 	}
-	state, err := plan.ReadState(ctx, env.Store, stack)
+	state, err := plan.ReadState(ctx, env.Store, hold.Stack)
 	if err != nil {
 		return Outcome{}, abort(ctx, env, hold, err)
 	}
 	s := newShared(env, hold, state, 1)
-	s.out.emit(event.Began{Stack: stack, Verb: verb, Owner: hold.Owner, Epoch: hold.Epoch, Items: slices.Clone(items)})
+	s.out.emit(event.Began{Stack: hold.Stack, Verb: hold.Verb, Owner: hold.Owner, Epoch: hold.Epoch, Items: slices.Clone(items)})
 	end := do(ctx, s)
 	counts := map[event.Result]int{end.result: len(items)}
 	o := Outcome{Execution: hold.Execution, Summary: summary(counts, s.halt.draining()), Exits: s.exits(counts, nil)}

@@ -27,10 +27,10 @@ func (p *Plan) SetParameters() value.Map {
 	return out
 }
 
-// LastParameters are the SetParameters of a stack's last deploy.
+// LastParameters are the SetParameters of a stack's last deploy or rebuild.
 func LastParameters(v record.View, stack record.StackID) (value.Map, error) {
 	runs, err := v.Executions(stack)
-	last := record.LastDeploy(runs)
+	last := record.LastWithParameters(runs)
 	if err != nil || last == nil {
 		return nil, err
 	}

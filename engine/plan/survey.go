@@ -26,6 +26,8 @@ type Survey struct {
 
 	// Records stand for Found. The next deploy compares their objects with the template.
 	Records []record.Record `json:"-"`
+	// Parameters are kept for the next plan. They are not sealed, because the store that has the key may not exist yet.
+	Parameters value.Map `json:"-"`
 }
 
 // Surveyed is one resource of a Survey.

@@ -28,7 +28,18 @@ type CDK struct {
 }
 
 // LastDeploy returns the newest deploy that was not rolled back, however it ended; nil where the stack was destroyed since.
-func LastDeploy(runs []Execution) *Execution {
+func LastDeploy(runs []Execution) *Execution { return lastInEffect(runs, (*Execution).deploys) }
+
+// LastWithParameters returns the run whose parameters the stack has. Unlike LastDeploy, it counts a rebuild but no refused deploy.
+func LastWithParameters(runs []Execution) *Execution {
+	return lastInEffect(runs, func(e *Execution) bool {
+		return e.deploys() && !e.Refused || e.Verb == VerbRebuild && e.Exit == 0 && e.Basis.Parameters != nil
+	})
+}
+
+func (e *Execution) deploys() bool { return e.Verb == "deploy" || e.completed(VerbImport) }
+
+func lastInEffect(runs []Execution, fits func(*Execution) bool) *Execution {
 	undone := map[string]bool{}
 	for i, e := range slices.Backward(runs) {
 		switch {
@@ -36,7 +47,7 @@ func LastDeploy(runs []Execution) *Execution {
 			return nil
 		case e.completed("rollback"):
 			undone[e.Of] = true
-		case e.Verb == "deploy" && !undone[e.ID], e.completed(VerbImport):
+		case fits(&runs[i]) && (e.Verb != "deploy" || !undone[e.ID]): // a rollback undoes only creates
 			return &runs[i]
 		}
 	}

@@ -56,6 +56,8 @@ type Execution struct {
 	Only     []string  `json:"only,omitempty"`   // IDs that it was limited to; empty: all
 	Gen      int       `json:"gen,omitempty"`    // set if the run removes one generation
 	Basis    Basis     `json:"basis,omitzero"`
+	// Refused is set if the run changed nothing, because its changes were stale, blocked or not approved.
+	Refused bool `json:"refused,omitempty"`
 	// Counts says how many items had each result, by the result's word.
 	Counts map[string]int `json:"counts,omitempty"`
 	// Outputs are the stack's outputs after the run, sealed. If nil, those of an earlier run still apply.

@@ -96,7 +96,9 @@ func (a *App) addLastRun(v record.View, s *text.Stack) error {
 	}
 	for i, r := range runs {
 		s.Last = &runs[i]
-		use(r.Template, r.Plan)
+		if !r.Refused || s.Template == "" {
+			use(r.Template, r.Plan)
+		}
 		switch {
 		case r.Plan == "":
 		case r.Ended.IsZero(), r.Verb == string(plan.VerbDestroy) && len(r.Only) == 0 && r.Exit != deploy.ExitDone && len(s.Counts) > 0:
