@@ -26,7 +26,7 @@ type ApplyRequest struct {
 
 // Apply runs the approved part of a change.
 func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control) (Result, error) {
-	c, err := a.bind(ctx, c)
+	c, err := a.Bind(ctx, c)
 	if err != nil {
 		return Result{}, err
 	}
@@ -79,8 +79,8 @@ func (a *App) beforeFirstChange(ctx context.Context, c *Change, part *plan.Plan,
 	return err
 }
 
-// bind gives a workspace to a change that has only a saved plan.
-func (a *App) bind(ctx context.Context, c *Change) (*Change, error) {
+// Bind gives a workspace to a change that has only a saved plan.
+func (a *App) Bind(ctx context.Context, c *Change) (*Change, error) {
 	switch {
 	case c.workspace != nil:
 		return c, nil

@@ -126,7 +126,7 @@ func (a *App) Preflight(ctx context.Context, r PlanRequest) (resource.Scope, err
 	if err = cmp.Or(err, t.cdk.CheckScope(w.stack.Scope)); err == nil && w.publisher() != nil {
 		_, err = asset.Missing(ctx, w.publisher(), w.assets())
 	}
-	return w.stack.Scope, t.relabel(err)
+	return w.stack.Scope, a.askable(t, t.relabel(err))
 }
 
 // resolveCDK points t at one stack of a CDK app, if the request means one.

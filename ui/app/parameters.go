@@ -30,7 +30,7 @@ func (a *App) parameterKey(t *target, name string) parameterKey {
 	return parameterKey{t.name, cmp.Or(t.region, a.Region, a.Getenv("AWS_REGION")), absolute(t.file), name}
 }
 
-// ParameterError means that a plan needs a value that a UI can ask for.
+// ParameterError means that a plan needs a value that the user can be asked for.
 type ParameterError struct {
 	error
 	Name   string
@@ -44,6 +44,9 @@ func (e ParameterError) Unwrap() error { return e.error }
 // Supply answers a ParameterError. The value stays in memory until the program ends.
 func (a *App) Supply(e ParameterError, value string) { a.supplied.Store(e.key, value) }
 
+// forgetParameter drops a mistyped secret, so that the next try asks for it.
+func (a *App) forgetParameter(t *target, name string) { a.supplied.Delete(a.parameterKey(t, name)) }
+
 // recallParameters remembers a UI's secrets, and fills in what it was given earlier.
 func (a *App) recallParameters(t *target) {
 	for _, p := range t.template.Parameters() {
@@ -53,13 +56,14 @@ func (a *App) recallParameters(t *target) {
 			a.supplied.Store(a.parameterKey(t, p.Name), v)
 		case known && t.params.Omits(p.Name):
 			t.params.Values[p.Name] = earlier.(string)
+			t.params.Given = append(slices.Clip(t.params.Given), p.Name+"="+t.params.Values[p.Name]) // for suggested commands
 		}
 	}
 }
 
 // askable turns the lack of a parameter, or a supplied value that is refused, into a ParameterError.
 func (a *App) askable(t *target, err error) error {
-	if !a.StaysOpen || t.template == nil {
+	if t.template == nil {
 		return err
 	}
 	problems, _ := errors.AsType[template.Problems](err)
@@ -69,7 +73,7 @@ func (a *App) askable(t *target, err error) error {
 		_, supplied := a.supplied.Load(a.parameterKey(t, p.Name))
 		refused := slices.ContainsFunc(problems, func(x template.Problem) bool { return strings.TrimPrefix(x.Where, "Parameters.") == p.Name })
 		if refused && (supplied || !given && !p.Default.IsSet()) || fact.Code == words.SecretNeeded && slices.Contains(fact.Args, p.Name) ||
-			err == nil && !given && t.planned[p.Name].HasSensitive() {
+			err == nil && a.StaysOpen && !given && t.planned[p.Name].HasSensitive() {
 			return ParameterError{cmp.Or[error](err, words.SecretNeeded.With(p.Name)), p.Name, p.NoEcho, a.parameterKey(t, p.Name)}
 		}
 	}

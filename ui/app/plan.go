@@ -128,7 +128,8 @@ func (a *App) ReplanTakingOver(ctx context.Context, c *Change, more map[string]s
 	}
 	for _, name := range t.planned.Keys() {
 		if now := w.graph.Parameters[name]; set[name].HasSensitive() && now.IsSet() && !value.Equal(set[name], w.sealer.Seal(now)) {
-			return nil, fmt.Errorf("parameter %s is NoEcho and must be given again. Next: %s", name, a.Line(a.planArgs(p)...))
+			a.forgetParameter(t, name)
+			return nil, fmt.Errorf("parameter %s (NoEcho) differs from the last plan's. To change it: %s", name, a.Line(a.planArgs(p)...))
 		}
 	}
 	takeOver := p.TakeOvers()

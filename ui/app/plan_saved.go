@@ -77,7 +77,7 @@ func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change,
 	if was := p.Basis.CDK.Stack; was != "" && was != t.cdkBasis().Stack {
 		return nil, Blocked("%w", words.AssemblyMoved.With(t.file, was))
 	}
-	if err := cmp.Or(a.checkPlanFits(p, w), a.CheckUnlocked(ctx, w.stack)); err != nil {
+	if err := cmp.Or(a.checkPlanFits(p, w, t), a.CheckUnlocked(ctx, w.stack)); err != nil {
 		return nil, err
 	}
 	changed, err := plan.Overtaken(ctx, a.planEnv(w), p)
@@ -114,7 +114,7 @@ func (a *App) checkTemplateUnchanged(p *plan.Plan) error {
 
 func digest(b []byte) string { return fmt.Sprintf("%x", sha256.Sum256(b)) }
 
-func (a *App) checkPlanFits(p *plan.Plan, w *workspace) error {
+func (a *App) checkPlanFits(p *plan.Plan, w *workspace, t *target) error {
 	if p.StoreID != w.store.ID() {
 		return Blocked("the plan was made with another store (ID %s; %s has ID %s). Name that store with --store, or plan again",
 			p.StoreID, w.store.Dir(), w.store.ID())
@@ -127,6 +127,7 @@ func (a *App) checkPlanFits(p *plan.Plan, w *workspace) error {
 		switch planned := p.Template.Parameters[name]; {
 		case value.Equal(now[name], planned):
 		case now[name].HasSensitive():
+			a.forgetParameter(t, name)
 			return Blocked("parameter %s (NoEcho) differs from the plan's. Plans do not store secrets: give it again with --parameters %s",
 				name, command.Secret(name))
 		default:

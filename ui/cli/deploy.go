@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/asset"
 	"reclaim/engine/plan"
+	"reclaim/engine/resource"
 	"reclaim/engine/words"
 	"reclaim/ui/app"
 )
@@ -67,7 +68,7 @@ func (s *session) preflight(ctx context.Context, cdk *cdkApp) error {
 	for _, stack := range cdk.stacks {
 		r, err := cdk.options[stack.Path].request(nil)
 		if err == nil {
-			cdk.scopes[stack.Path], err = s.app.Preflight(ctx, r)
+			cdk.scopes[stack.Path], err = withParameters(ctx, s, func() (resource.Scope, error) { return s.app.Preflight(ctx, r) })
 		}
 		if err != nil {
 			return err
@@ -124,7 +125,7 @@ func (s *session) reopen(ctx context.Context, r app.PlanRequest) (*app.Change, e
 	if r.Stack != "" && !p.Stack.Matches(r.Stack) {
 		return nil, fmt.Errorf("--stack says %s, but the plan is for %s. Nothing was changed", r.Stack, p.Stack)
 	}
-	return s.app.Reopen(ctx, p, r)
+	return withParameters(ctx, s, func() (*app.Change, error) { return s.app.Reopen(ctx, p, r) })
 }
 
 // checkSameFile stops an unattended deploy if two templates share a stack only because their files have one name.

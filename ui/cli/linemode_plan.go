@@ -36,32 +36,35 @@ func (s *session) lastDeployPlan(ctx context.Context, id record.StackID) (*app.C
 			return &app.Change{Plan: p}, err
 		}
 	}
-	return s.app.PlanStack(ctx, id)
+	return withParameters(ctx, s, func() (*app.Change, error) { return s.app.PlanStack(ctx, id) })
 }
 
 // planMenu stays with its own change, whatever others plan meanwhile.
 func (s *session) planMenu(c *app.Change) menu {
 	refresh := func(ctx context.Context) error {
-		fresh, err := s.app.Replan(ctx, c)
+		fresh, err := withParameters(ctx, s, func() (*app.Change, error) { return s.app.Replan(ctx, c) })
 		c = cmp.Or(fresh, c)
 		return err
 	}
 	apply := func(ctx context.Context) error {
 		locked := s.app.CheckUnlocked(ctx, c.Plan.Stack)
 		if locked == nil {
-			return s.apply(ctx, c, true)
+			return s.applyShown(ctx, c)
 		}
 		if err := s.resume(ctx, locked, true); err != nil {
 			return err
 		}
 		return refresh(ctx)
 	}
+	var shown *app.Change
 	return func(ctx context.Context) ([]entry, error) {
 		part, err := c.Plan.Select(nil)
 		if err != nil {
 			return nil, err
 		}
-		s.rep.text = s.page().Plan(part, nil)
+		if shown != c { // repeating the plan would scroll an error or a result away
+			s.rep.text, shown = s.page().Plan(part, nil), c
+		}
 		entries := []entry{
 			{"refresh: plan again", refresh},
 			{"one resource in full", func(ctx context.Context) error { return s.showItem(ctx, c.Plan) }},
@@ -73,6 +76,15 @@ func (s *session) planMenu(c *app.Change) menu {
 		}
 		return append(entries, entry{"deploy: asks first", apply}), cmp.Or(err, s.reportSince(ctx, c.Plan))
 	}
+}
+
+// applyShown first asks for the secrets that a saved plan lacks.
+func (s *session) applyShown(ctx context.Context, c *app.Change) error {
+	bound, err := withParameters(ctx, s, func() (*app.Change, error) { return s.app.Bind(ctx, c) })
+	if err != nil {
+		return err
+	}
+	return s.apply(ctx, bound, true)
 }
 
 func (s *session) reportSince(ctx context.Context, p *plan.Plan) error {

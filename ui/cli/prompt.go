@@ -4,8 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
+	"os"
 	"slices"
 	"strings"
+
+	"golang.org/x/term"
 
 	"reclaim/engine/command"
 	"reclaim/engine/project"
@@ -16,21 +20,55 @@ import (
 
 var errNotApproved = errors.New("nothing was approved, and nothing was changed")
 
-// ask reads one line, in the background so that a signal can end the question. The end of input counts as an empty line.
+// ask reads one line. The end of input counts as an empty line.
 func (s *session) ask(ctx context.Context, prompt string) (string, error) {
+	line, err := s.askWith(ctx, prompt, func() (string, bool) {
+		ok := s.in.Scan()
+		return s.in.Text(), ok
+	})
+	return strings.TrimSpace(line), err
+}
+
+// askSecret is ask without echo. Ctrl-C ends the input.
+func (s *session) askSecret(ctx context.Context, prompt string) (string, error) {
+	in, ok := s.Stdin.(*os.File)
+	if !ok {
+		return s.ask(ctx, prompt)
+	}
+	s.flushText()
+	before, err := term.MakeRaw(int(in.Fd())) // term.ReadPassword would leave the echo off after a signal
+	if err != nil {
+		return "", fmt.Errorf("turn off the terminal's echo: %w", err)
+	}
+	defer fmt.Fprintln(s.Stderr)
+	defer term.Restore(int(in.Fd()), before)
+	return s.askWith(ctx, prompt, func() (string, bool) {
+		line, err := term.NewTerminal(struct {
+			io.Reader
+			io.Writer
+		}{in, io.Discard}, "").ReadPassword("")
+		return line, err == nil
+	})
+}
+
+// askWith reads in the background, so that a signal can end the question.
+func (s *session) askWith(ctx context.Context, prompt string, read func() (line string, ok bool)) (string, error) {
 	if err := ctx.Err(); err != nil { // the last question may still be reading
 		return "", err
 	}
 	s.flushText()
 	fmt.Fprint(s.Stderr, s.page().Wrap(prompt)+" ")
-	ended := make(chan bool, 1)
-	go func() { ended <- !s.in.Scan() }()
-	select {
-	case s.inputEnded = <-ended:
-		if s.inputEnded {
-			return "", nil
+	answer := make(chan string, 1)
+	go func() {
+		defer close(answer)
+		if line, ok := read(); ok {
+			answer <- line
 		}
-		return strings.TrimSpace(s.in.Text()), nil
+	}()
+	select {
+	case line, ok := <-answer:
+		s.inputEnded = !ok
+		return line, nil
 	case <-ctx.Done():
 		fmt.Fprintln(s.Stderr)
 		return "", ctx.Err()

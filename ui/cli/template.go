@@ -41,9 +41,10 @@ func (s *session) request() (app.PlanRequest, error) {
 	return r, err
 }
 
-// planAsking plans, and asks for the project's consent if the template has macros.
+// planAsking plans. It asks for missing parameters, and for the project's consent if the template has macros.
 func (s *session) planAsking(ctx context.Context, r app.PlanRequest) (*app.Change, error) {
-	c, err := s.app.Plan(ctx, r)
+	makePlan := func() (*app.Change, error) { return s.app.Plan(ctx, r) }
+	c, err := withParameters(ctx, s, makePlan)
 	question, needed := app.TransformQuestion(err)
 	if !needed {
 		return c, err
@@ -54,5 +55,5 @@ func (s *session) planAsking(ctx context.Context, r app.PlanRequest) (*app.Chang
 	if err := s.app.AllowTransform(); err != nil {
 		return nil, err
 	}
-	return s.app.Plan(ctx, r)
+	return withParameters(ctx, s, makePlan)
 }

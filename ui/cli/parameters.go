@@ -1,0 +1,39 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"reclaim/ui/app"
+	"reclaim/ui/text/clean"
+)
+
+// withParameters repeats try, and asks for each parameter that it lacks. An empty answer gives up.
+func withParameters[T any](ctx context.Context, s *session, try func() (T, error)) (T, error) {
+	attended := s.interactive() && !s.opt.yes && (s.app.StaysOpen || s.Getenv("CI") == "") // some CI jobs have a terminal
+	for asked := ""; ; {
+		result, err := try()
+		missing, ok := errors.AsType[app.ParameterError](err)
+		if !ok || !attended {
+			return result, err
+		}
+		if missing.Name == asked {
+			s.note("%s", err)
+		}
+		answer, askErr := s.askParameter(ctx, missing)
+		if answer == "" {
+			return result, cmp.Or(askErr, err)
+		}
+		s.app.Supply(missing, answer)
+		asked = missing.Name
+	}
+}
+
+func (s *session) askParameter(ctx context.Context, missing app.ParameterError) (string, error) {
+	prompt := "Parameter " + clean.Clean(missing.Name)
+	if missing.Secret {
+		return s.askSecret(ctx, prompt+" (hidden; empty cancels): ")
+	}
+	return s.ask(ctx, prompt+" (empty cancels): ")
+}
