@@ -75,7 +75,8 @@ func (s *shared) step(name, detail string) record.Step {
 
 func (s *shared) tombstone(rec *record.Record, why, note string) *record.Tombstone {
 	return &record.Tombstone{Stack: s.stack, ID: rec.ID, Type: rec.Type, Gen: rec.Gen, Key: rec.Key, Identity: rec.Identity, Nonce: rec.Nonce,
-		Nonces: rec.Nonces(), Why: why, Note: note, Who: s.env.Owner.User, At: s.now().UTC()}
+		Nonces: rec.Nonces(), Why: why, Note: note, Who: s.env.Owner.User, At: s.now().UTC(),
+		DeletionPolicy: rec.DeletionPolicy, UpdateReplacePolicy: rec.UpdateReplacePolicy}
 }
 
 // lateCreateTombstone returns a tombstone if an unanswered create may still produce an object, else nil (S18, S21).

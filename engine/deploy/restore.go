@@ -15,6 +15,7 @@ import (
 type RestoreRequest struct {
 	Tombstone record.Tombstone // as it was seen
 	Who       string
+	ToDelete  bool // the user asked to delete this object, which overrides its policies
 }
 
 // Restore runs a RestoreRequest if exactly one object is proven to be the tombstone's. It changes only the store.
@@ -27,6 +28,9 @@ func Restore(ctx context.Context, env Env, r RestoreRequest) (Outcome, error) {
 		if end.ended() {
 			return end, item
 		}
+		if !r.ToDelete {
+			rec.DeletionPolicy, rec.UpdateReplacePolicy = policiesOf(&tomb)
+		}
 		item.Gen, item.Physical = rec.Gen, rec.Physical
 		err := s.env.Store.Write(ctx, s.journal.fence, func(tx record.Tx) error {
 			step := s.step(record.StepRestore(tomb.ID, rec.Gen), words.RunNoteRestored.With(r.Who).String())
@@ -38,6 +42,14 @@ func Restore(ctx context.Context, env Env, r RestoreRequest) (Outcome, error) {
 		}
 		return ends(event.Done, words.RunRestored.With(tomb.ID)), item
 	})
+}
+
+// policiesOf returns the policies of a dropped record. Tombstones of older versions only say that the object was retained.
+func policiesOf(tomb *record.Tombstone) (deletion, updateReplace string) {
+	if tomb.Why == record.WhyRetained && tomb.DeletionPolicy == "" && tomb.UpdateReplacePolicy == "" {
+		return record.PolicyRetain, ""
+	}
+	return tomb.DeletionPolicy, tomb.UpdateReplacePolicy
 }
 
 // findTombstoned finds the tombstone's object and returns its record. That is retired if the resource has a newer one.

@@ -91,12 +91,12 @@ func (it *Item) takesKey() bool {
 }
 
 // blockRenamed blocks the delete of an object that the template now has under another logical ID. That would destroy the renamed
-// resource.
+// resource. The new ID gets the same advice, because another name would give it an empty resource.
 func (m *maker) blockRenamed(items []Item) {
 	for i := range items {
 		it := &items[i]
 		p, ok := m.env.Cloud.Provider(it.Type)
-		if !ok || !it.Removal || it.Action != action.Delete || len(it.Key) == 0 {
+		if !ok || !it.Removal || it.Action != action.Delete && it.Action != action.Retain || len(it.Key) == 0 {
 			continue
 		}
 		claim := p.Schema().Claim(m.stack.Scope, it.Key)
@@ -107,6 +107,12 @@ func (m *maker) blockRenamed(items []Item) {
 		if j < 0 {
 			continue
 		}
-		it.block(verdict.ClaimedTwice, words.Renamed.With(it.Physical, items[j].ID, it.ID, m.env.Flags.Line("state", "forget", m.stack.String(), it.ID)))
+		renamed, forget := &items[j], m.env.Flags.Line("state", "forget", m.stack.String(), it.ID)
+		if it.Action == action.Delete {
+			it.block(verdict.ClaimedTwice, words.Renamed.With(it.Physical, renamed.ID, it.ID, forget))
+		}
+		if renamed.Why.Has(words.InStack) {
+			renamed.explain(words.RenamedFrom.With(it.Physical, it.ID, forget, approvalLine(GrantAdopt, renamed.ID, it.Physical)))
+		}
 	}
 }

@@ -23,6 +23,10 @@ type Tombstone struct {
 	Who      string            `json:"who"`
 	At       time.Time         `json:"at"`
 	Seq      uint64            `json:"seq"`
+
+	// The record's policies, which apply again once the object is reclaimed.
+	DeletionPolicy      string `json:"deletionPolicy,omitempty"`
+	UpdateReplacePolicy string `json:"updateReplacePolicy,omitempty"`
 }
 
 // Values of Tombstone.Why that change how a tombstone is treated.

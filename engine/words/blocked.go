@@ -55,6 +55,8 @@ var (
 	Renamed = defineRow("blocked.renamed", "renamed",
 		"The template now calls %1 %2, not %3. To keep it, use the name %3 again, or run %4 and deploy with --take-over %2. "+
 			"To delete it, first deploy without %2.")
+	RenamedFrom = defineRow("blocked.renamed-from", "renamed from %2",
+		"%1 is recorded as %2. To keep it, use the logical ID %2 again, or run %3 and deploy with %4")
 	WaitsForTwin = defineRow("blocked.waits-for-twin", "waits for %1",
 		"An interrupted deploy may have created one just like it for %1. Recover that first.")
 	WantsSnapshot = defineRow("blocked.wants-snapshot", "wants a snapshot",

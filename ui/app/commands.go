@@ -18,6 +18,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/engine/verdict"
+	"reclaim/engine/words"
 	"reclaim/ui/text"
 )
 
@@ -55,6 +56,16 @@ func takeOverArgs(takeOver map[string]string) []string {
 		args = append(args, "--take-over", strings.TrimSuffix(id+"="+takeOver[id], "="))
 	}
 	return args
+}
+
+// withoutRenamed drops the take-overs that cannot work while the old logical ID has its record.
+func withoutRenamed(takeOver map[string]string, p *plan.Plan) map[string]string {
+	takeOver = maps.Clone(takeOver)
+	maps.DeleteFunc(takeOver, func(id, _ string) bool {
+		it := p.Item(id, 0)
+		return it != nil && it.Why.Has(words.RenamedFrom)
+	})
+	return takeOver
 }
 
 func fileArgs(file, stack string) []string {
@@ -134,7 +145,7 @@ func (a *App) NextAfterPlan(ctx context.Context, c *Change, file string) []strin
 	return next
 }
 
-// retryArgs continue after a run that ended early. The engine provides those of a rollback.
+// retryArgs continue after a run that ended early.
 func (a *App) retryArgs(c *Change, only []string) []string {
 	switch p := c.Plan; {
 	case len(p.Only) > 0 && c.args != nil:
@@ -143,10 +154,8 @@ func (a *App) retryArgs(c *Change, only []string) []string {
 		return []string{"orphans", "--check", "--stack", p.Stack.String()}
 	case p.Verb == plan.VerbDeploy:
 		return a.planArgs(p)
-	case p.Verb == plan.VerbDestroy:
-		return append(verbArgs(p), command.Each("--only", only)...)
 	default:
-		return nil
+		return append(verbArgs(p), command.Each("--only", only)...)
 	}
 }
 

@@ -71,11 +71,12 @@ func (a *App) checkKeepable(ctx context.Context, note *recovery.Orphan) error {
 	return err
 }
 
-// Restore turns a note back into a record.
-func (a *App) Restore(ctx context.Context, note *recovery.Orphan, ctl Control) (Result, error) {
+// Restore turns a note back into a record, in order to reclaim or delete its resource.
+func (a *App) Restore(ctx context.Context, note *recovery.Orphan, to action.Kind, ctl Control) (Result, error) {
 	w, err := a.connect(ctx, note.Stack)
 	if err != nil {
 		return Result{}, err
 	}
-	return execute(ctx, a, w, ctl, deploy.Restore, deploy.RestoreRequest{Tombstone: *note.Tombstone, Who: a.Who()})
+	request := deploy.RestoreRequest{Tombstone: *note.Tombstone, Who: a.Who(), ToDelete: to == action.Delete}
+	return execute(ctx, a, w, ctl, deploy.Restore, request)
 }

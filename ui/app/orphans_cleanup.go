@@ -145,9 +145,9 @@ func (cl *cleaner) resolveNotes(ctx context.Context, w *workspace, group []Answe
 	case c.Found == nil || c.Found.Tombstone.Seq != group[0].Tombstone.Seq:
 		return Result{}, refuseAnswer(&notes[0], to)
 	case to == action.Delete: // only the delete is reported
-		return cl.Restore(ctx, c.Found, Control{Stop: cl.ctl.Stop})
+		return cl.Restore(ctx, c.Found, to, Control{Stop: cl.ctl.Stop})
 	default:
-		return cl.Restore(ctx, c.Found, cl.ctl)
+		return cl.Restore(ctx, c.Found, to, cl.ctl)
 	}
 }
 

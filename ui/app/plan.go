@@ -56,7 +56,7 @@ func (a *App) Plan(ctx context.Context, r PlanRequest) (*Change, error) {
 	c, err := a.planTemplate(ctx, w, t, plan.Options{Adopt: r.TakeOver, Given: t.params.GivenArgs(w.graph.Parameters, absolute),
 		Kept: t.params.Kept, Reset: r.Reset, NamedByFile: t.namedByFile, Selected: r.Only})
 	if c != nil {
-		c.args = append(a.requestArgs(t, w.graph.Parameters, r.TakeOver), command.Each("--only", c.Plan.Selected)...)
+		c.args = append(a.requestArgs(t, w.graph.Parameters, withoutRenamed(r.TakeOver, c.Plan)), command.Each("--only", c.Plan.Selected)...)
 	}
 	return c, err
 }

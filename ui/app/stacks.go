@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/template"
+	"reclaim/engine/words"
 )
 
 // StackIDs lists the stacks in the store.
@@ -117,7 +118,8 @@ func plannedByMistake(v record.View, id record.StackID, all []record.StackID) bo
 	})
 }
 
-// RemoveIfOnlyPlanned removes a stack that was never deployed, and reports whether it did.
+// RemoveIfOnlyPlanned removes a stack that this store never deployed, and reports whether it did.
+// If another store did, it also returns an error, because the resources are still there.
 func (a *App) RemoveIfOnlyPlanned(ctx context.Context, id record.StackID) (bool, error) {
 	st, err := a.Store()
 	if err != nil {
@@ -126,7 +128,30 @@ func (a *App) RemoveIfOnlyPlanned(ctx context.Context, id record.StackID) (bool,
 	if planned, err := read(ctx, a, func(v record.View) (bool, error) { return onlyPlanned(v, id) }); !planned || err != nil {
 		return false, err
 	}
-	return true, st.ForgetPlans(ctx, id)
+	last, _ := read(ctx, a, func(v record.View) (*plan.Plan, error) { return plan.Last(v, id) }) // an unreadable plan goes too
+	if err := st.ForgetPlans(ctx, id); err != nil {
+		return false, err
+	}
+	if other := deployedBy(last); other != "" {
+		return true, Blocked("no resource was deleted: store %s deployed %s. This store had only plans of it, which are now removed. "+
+			"If you have that store, open it with --store. If it is lost, run state rebuild, then destroy again", other, id)
+	}
+	return true, nil
+}
+
+// deployedBy returns the store whose tags for this stack a plan has found, or "".
+func deployedBy(p *plan.Plan) string {
+	if p == nil {
+		return ""
+	}
+	for i := range p.Items {
+		for _, why := range p.Items[i].Why {
+			if why.Code == words.OwnerStore && slices.Contains(why.Args, p.Stack.String()) {
+				return why.Args[0]
+			}
+		}
+	}
+	return ""
 }
 
 // ShortName returns the shortest name that identifies a stack on a command line.

@@ -73,6 +73,7 @@ var commandHints = map[string]string{
 	"list":            "Did you mean status?",
 	"ls":              "Did you mean status?",
 	"rm":              "Did you mean destroy?",
+	"state mv":        "To rename a resource, change its logical ID, run state forget STACK OLD, and deploy with --take-over NEW=PHYSICAL",
 	"state pull":      "Did you mean state export?",
 	"state push":      "Did you mean state import?",
 	"state rm":        "Did you mean state forget?",

@@ -106,6 +106,8 @@ func (s *session) grants(p *plan.Plan) (deploy.Grants, error) {
 		for _, grant := range slices.Sorted(maps.Keys(given[id])) {
 			switch {
 			case used[id][grant]:
+			case grantEffects[grant] != "" && p.Any(func(it *plan.Item) bool { return it.ID == id && it.Action == action.Blocked }):
+				s.note("%s %s has no effect while %s is blocked", grant.Flag(), id, id)
 			case grantEffects[grant] != "":
 				s.note("%s %s has no effect: this plan does not %s", grant.Flag(), id, grantEffects[grant])
 			case grant == plan.GrantDeleteFirst && used[id][plan.GrantReplace]:

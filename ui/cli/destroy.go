@@ -25,7 +25,8 @@ not the recorded one. Data is deleted only with --allow-data-loss ID.
 "destroy --throwaway NAME@ACCOUNT/REGION" stands for --yes, --scope and
 --allow-delete '*'.
 
-A stack that was never deployed is removed together with its plans.` + cdkHelp,
+A stack that this store never deployed is removed together with its plans. If
+its last plan found that another store deployed it, the exit code is 4.` + cdkHelp,
 	flags:   deleteFlags + "allow-probably-yours only throwaway context ignore-protection full-wait timeout",
 	anyArgs: true,
 	writes:  true,
@@ -94,7 +95,7 @@ func (s *session) destroyStack(ctx context.Context, typed string) error {
 		if removed, err := s.app.RemoveIfOnlyPlanned(ctx, id); err != nil {
 			return err
 		} else if removed {
-			summary := "Removed " + id.String() + " and its plans. It was never deployed."
+			summary := "Removed " + id.String() + " and its plans. This store never deployed it, so no resource was deleted."
 			s.reportResult(&app.Result{Outcome: deploy.Outcome{Items: []deploy.ItemResult{}, Summary: summary}})
 			return nil
 		}

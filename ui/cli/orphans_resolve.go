@@ -20,7 +20,7 @@ var resolveCommand = spec{
 	use:   "resolve STACK ID reclaim|delete|forget",
 	short: "Reclaim, delete or forget one orphan",
 	long: `Checks the orphan in AWS, and then:
-  reclaim  makes it part of the stack again
+  reclaim  makes it part of the stack again, with the DeletionPolicy it had
   delete   deletes it like destroy; if it is gone, only its record or note goes
   forget   drops its note, if the resource is gone or is somebody else's
 Without a terminal it needs --yes, and --allow-delete ID for a delete.`,
@@ -112,12 +112,12 @@ func (s *session) resolveNotes(ctx context.Context, list *app.OrphanList, to act
 	if err := approve("Reclaim it as " + id + "?"); err != nil {
 		return err
 	}
-	_, err = s.restore(ctx, check.Found)
+	_, err = s.restore(ctx, check.Found, to)
 	return err
 }
 
-func (s *session) restore(ctx context.Context, note *recovery.Orphan) (app.Result, error) {
-	return s.execute(func(ctl app.Control) (app.Result, error) { return s.app.Restore(ctx, note, ctl) })
+func (s *session) restore(ctx context.Context, note *recovery.Orphan, to action.Kind) (app.Result, error) {
+	return s.execute(func(ctl app.Control) (app.Result, error) { return s.app.Restore(ctx, note, to, ctl) })
 }
 
 // deleteNoted turns a note back into a record and deletes that. It asks first, so that a no leaves the note as it is.
@@ -137,7 +137,7 @@ func (s *session) deleteNoted(ctx context.Context, list *app.OrphanList, note *r
 		}
 		s.opt.deletes = append(s.opt.deletes, id)
 	}
-	r, err := s.restore(ctx, note)
+	r, err := s.restore(ctx, note, action.Delete)
 	if err != nil || r.Exit != deploy.ExitDone || len(r.Items) == 0 {
 		return err
 	}

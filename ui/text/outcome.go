@@ -71,5 +71,5 @@ func resultTone(r event.Result) tone { return cmp.Or(resultTones[r], bad) }
 
 // tried is the column of the action beside its result; empty for what the plan had blocked already.
 func tried(what action.Kind, r event.Result) string {
-	return fit(when(string(what) != string(r) && r != event.Unchanged, describe.Action(what)), 8)
+	return fit(when(what != action.Blocked && r != event.Unchanged, describe.Action(what)), 8)
 }

@@ -38,6 +38,9 @@ func Changes(it *plan.Item) []Change {
 		}
 		return out
 	}
+	if it.Why.Has(words.FinishesOnly) { // its fields differ only from the incomplete record
+		return nil
+	}
 	out := FieldChanges(it.Fields)
 	for i := range out {
 		// After an interrupted write, a difference from the record may be our own.

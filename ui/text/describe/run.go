@@ -51,8 +51,8 @@ var results = map[event.Result]Text{
 	event.Failed:    {"failed", "It failed."},
 	event.Unsure:    {"uncertain", "No answer was recorded, so it may exist or not."},
 	event.Blocked:   {"blocked", "It is blocked."},
-	event.Stale:     {"changed meanwhile", "It changed after you planned. Plan again."},
-	event.Skipped:   {"not started", "The run did not get to it."},
+	event.Stale:     {"stale", "It changed after you planned. Plan again."},
+	event.Skipped:   {"skipped", "The run did not get to it."},
 	event.Kept:      {"kept", "It stays, and Reclaim no longer manages it."},
 }
 
