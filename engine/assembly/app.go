@@ -94,7 +94,7 @@ func (a *App) command(app any) string {
 	return command
 }
 
-// run runs the app once. It deletes the old manifest first, so an app that writes nothing cannot pass off its last assembly.
+// run runs the app once. It hides the old manifest first, so an app that writes nothing cannot pass off its last assembly.
 func (a *App) run(ctx context.Context, command string, s *settings, answers map[string]json.RawMessage) (*Assembly, error) {
 	values, err := a.context(s, answers)
 	if err != nil {
@@ -104,8 +104,7 @@ func (a *App) run(ctx context.Context, command string, s *settings, answers map[
 	if a.Account == "" { // without an account the templates may differ, so they must not replace the real ones
 		out = filepath.Join(out, "offline")
 	}
-	manifest := filepath.Join(out, manifestName)
-	if err := errors.Join(os.MkdirAll(out, 0o755), optional(os.Remove(manifest))); err != nil {
+	if err := os.MkdirAll(out, 0o755); err != nil {
 		return nil, err
 	}
 	env := map[string]string{"CDK_OUTDIR": out, "CDK_CONTEXT_JSON": string(values),
@@ -118,11 +117,15 @@ func (a *App) run(ctx context.Context, command string, s *settings, answers map[
 		defer os.Remove(overflow)
 		env["CDK_CONTEXT_JSON"], env["CONTEXT_OVERFLOW_LOCATION_ENV"] = "{}", overflow
 	}
-	if err := a.shell(ctx, command, env); err != nil {
-		return nil, errors.Join(err, optional(os.Remove(manifest)))
+	undo, err := hideManifest(out)
+	if err != nil {
+		return nil, err
 	}
-	if !exists(manifest) {
-		return nil, words.AppWroteNothing.With(command, out)
+	if err = a.shell(ctx, command, env); err == nil && !exists(filepath.Join(out, manifestName)) {
+		err = words.AppWroteNothing.With(command, out)
+	}
+	if err != nil {
+		return nil, errors.Join(err, undo())
 	}
 	return Read(out)
 }

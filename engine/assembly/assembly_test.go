@@ -116,12 +116,28 @@ func TestAnAppRunsAgainWithItsLookups(t *testing.T) {
 	}
 }
 
-func TestAFailedAppLeavesNoAssembly(t *testing.T) {
-	for command, code := range map[string]words.Code{"true": words.AppWroteNothing, "touch cdk.out/manifest.json; false": words.AppFailed} {
-		dir := folder(t, map[string]string{projectFile: `{'app': '` + command + `'}`, "cdk.out/" + manifestName: `{'artifacts': {'A': {STACK}}}`})
+func TestAFailedAppLeavesNoHalfWrittenAssembly(t *testing.T) {
+	for command, code := range map[string]words.Code{
+		"touch cdk.out/new.json": words.AppWroteNothing, "touch cdk.out/manifest.json; false": words.AppFailed,
+		"echo more >>cdk.out/stage/t.json; false": words.AppFailed, "rm cdk.out/stage/t.json; false": words.AppFailed,
+	} {
+		dir := folder(t, map[string]string{projectFile: `{'app': '` + command + `'}`, "cdk.out/stage/t.json": "{}",
+			"cdk.out/" + manifestName: `{'artifacts': {'A': {STACK}}}`})
 		_, err := (&App{Dir: dir, Home: dir, Account: "1"}).Synthesize(t.Context())
 		wantCode(t, err, code)
 		_, err = Read(filepath.Join(dir, "cdk.out"))
 		wantCode(t, err, words.NoAssembly)
+	}
+}
+
+// S52: the last assembly stays usable, but is not taken for the app's output.
+func TestAnAppThatWritesNothingFailsAndKeepsTheLastAssembly(t *testing.T) {
+	for command, code := range map[string]words.Code{"true": words.AppWroteNothing, "false": words.AppFailed} {
+		dir := folder(t, map[string]string{projectFile: `{'app': '` + command + `'}`, "cdk.out/" + manifestName: `{'artifacts': {'A': {STACK}}}`})
+		_, err := (&App{Dir: dir, Home: dir, Account: "1"}).Synthesize(t.Context())
+		wantCode(t, err, code)
+		if _, err := Read(filepath.Join(dir, "cdk.out")); err != nil {
+			t.Errorf("after %s: %v", command, err)
+		}
 	}
 }

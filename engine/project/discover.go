@@ -114,8 +114,11 @@ func (f File) FindCDK(args []string) (dir string, stacks []string, ok bool) {
 		return filepath.Dir(first), args[1:], true
 	case assembly.IsApp(first) || isFile(filepath.Join(first, "manifest.json")):
 		return first, args[1:], true
+	case !isFile(first) && filepath.Ext(first) == "" && assembly.IsApp("."):
+		return ".", args, true
 	}
-	return ".", args, !isFile(first) && filepath.Ext(first) == "" && assembly.IsApp(".")
+	info, err := os.Stat(first)
+	return first, args[1:], len(args) > 1 && err == nil && info.IsDir() // an assembly without its manifest: reading it says so
 }
 
 // Root returns the nearest folder with a reclaim.yaml or a repository, or else the current one.
