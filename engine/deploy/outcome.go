@@ -75,8 +75,19 @@ func (s *shared) finish(ctx context.Context, items []ItemResult, outputs []plan.
 	uncertain := s.journal.uncertain()
 	o.Exits = s.exits(counts, uncertain)
 	o.Summary = summary(counts, s.halt.draining())
+	if ids := s.unfinishedDeletes(); s.hold.Verb == recoverVerb && len(items)+len(o.Exits) == 0 && len(ids) > 0 {
+		o.Summary = words.RunDeletesLeft.With(words.Some(ids, 5)).String()
+	}
 	o.Next = s.nextCommands(o.Exits, counts, uncertain)
 	return s.conclude(ctx, o, counts)
+}
+
+func (s *shared) unfinishedDeletes() (ids []string) {
+	for _, r := range s.journal.find(func(r *record.Record) bool { return r.Status == record.Deleting }) {
+		ids = append(ids, r.ID)
+	}
+	slices.Sort(ids)
+	return ids
 }
 
 // conclude ends a run and reports it.

@@ -110,7 +110,11 @@ func (s Subject) visibleFrom() time.Time {
 }
 
 func (s Subject) wait(it *Item, why words.Fact) {
-	it.act(action.Wait, GrantChange, why, words.CheckedAgainAt.With(words.Clock(s.visibleFrom())))
+	until := s.visibleFrom()
+	if c := s.Record.InFlight; c != nil && c.SentAt.Add(c.Deadline).After(until) { // a run also waits for an unanswered call (S33)
+		until = c.SentAt.Add(c.Deadline)
+	}
+	it.act(action.Wait, GrantChange, why, words.CheckedAgainAt.With(words.Clock(until)))
 }
 
 var readErrors = map[verdict.Kind]words.Code{

@@ -406,7 +406,11 @@ func removals() map[string]decision {
 		"S21: gone outside the window is gone":              {of: removed(named, gone), action: action.Delete, needs: change, says: words.GoneAlready.With(), check: calls()},
 		"S21: absent inside of it is not":                   {of: removed(named, gone, recently), action: action.Wait, needs: change, says: words.CheckedAgainAt.With("15:00:29 UTC")},
 		"S21: nor after a deletion":                         {of: removed(named, status(record.Deleting), gone, recently), action: action.Wait, needs: change},
-		"a deletion that did not happen is sent again":      {of: removed(named, status(record.Deleting)), action: action.Delete, needs: del, check: calls("delete")},
+		"an absent one that was being deleted says so":      {of: removed(named, status(record.Deleting), gone, recently), action: action.Wait, needs: change, says: words.BeingDeleted.With()},
+		"S33: the wait includes an unanswered call": {of: removed(named, status(record.Deleting), gone, recently, func(s *Subject) {
+			s.Record.InFlight = &record.InFlight{SentAt: s.Now, Deadline: time.Minute}
+		}), action: action.Wait, needs: change, says: words.CheckedAgainAt.With("15:01:00 UTC")},
+		"a deletion that did not happen is sent again": {of: removed(named, status(record.Deleting)), action: action.Delete, needs: del, check: calls("delete")},
 		"S20: another object is left alone": {of: removed(named, there(identity("U9"))), action: action.Delete, needs: change, says: words.LeftAlone.With(),
 			check: calls()},
 		"S4: so is one with another store's tags": {of: removed(named, there(owner(resource.TagStore, "store-9"))), action: action.Delete, needs: change, says: words.LeftAlone.With(),

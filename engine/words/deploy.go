@@ -146,6 +146,7 @@ var (
 	RunUnknownOnly     = define("run.unknown-only", "--only %1: the plan has no such resource")
 	RunOutputsFailed   = define("run.outputs-failed", "The outputs cannot be resolved: %1")
 	RunOutputsTooLarge = define("run.outputs-too-large", "The outputs take %1 bytes and are not kept; the limit is %2.")
+	RunDeletesLeft     = define("run.deletes-left", "nothing is uncertain, but the delete of %1 is not finished")
 	RunNothingToDo     = define("run.nothing-to-do", "nothing to do")
 	RunStoppedEarly    = define("run.stopped-early", "%1; stopped early: %2")
 	RunEmergencyFailed = define("run.emergency-failed", "%1; the emergency file could not be written either: %2; not recorded: %3")

@@ -27,7 +27,11 @@ not the recorded one. Data is deleted only with --allow-data-loss ID.
 
 A stack that this store never deployed is removed together with its plans. If
 its last plan found that another store deployed it, the exit code is 4.` + cdkHelp,
-	flags:   deleteFlags + "allow-probably-yours only throwaway context ignore-protection full-wait timeout",
+	flags: deleteFlags + "allow-probably-yours only throwaway context ignore-protection full-wait timeout resume take-lock",
+	flagHelp: flagHelp{
+		"resume":    "take a dead run's lock, then destroy",
+		"take-lock": "like --resume, for a `RUN` elsewhere that you know has ended",
+	},
 	anyArgs: true,
 	writes:  true,
 	run:     (*session).destroy,
