@@ -6,8 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 	"slices"
+	"strings"
 
 	"reclaim/engine/assembly"
 	"reclaim/engine/params"
@@ -46,9 +46,10 @@ func (a *App) Templates(ctx context.Context) ([]project.Template, error) {
 // A target is a resolved request: one template, one stack name, and parameters.
 type target struct {
 	file, name  string
-	region      string   // used unless a flag or reclaim.yaml names one
-	namedByFile bool     // the name comes from the file's name alone
-	args        []string // name this file and stack on a command line
+	region      string         // used unless a flag or reclaim.yaml names one
+	namedByFile bool           // the name comes from the file's name alone
+	args        []string       // name this file and stack on a command line
+	recorded    record.StackID // set if the request named a stack in the store
 
 	template *template.Template // nil until it is loaded
 	params   params.Set
@@ -61,7 +62,7 @@ type target struct {
 	expansions map[string][]byte
 }
 
-// resolveTarget decides whether a request means a template file, a stack in reclaim.yaml or a stack of a CDK app.
+// resolveTarget decides whether a request means a template file, a stack in reclaim.yaml or the store, or a stack of a CDK app.
 func (a *App) resolveTarget(ctx context.Context, r PlanRequest) (*target, error) {
 	values, parseErr := params.Parse(r.Parameters)
 	file, err := a.Project()
@@ -83,7 +84,10 @@ func (a *App) resolveTarget(ctx context.Context, r PlanRequest) (*target, error)
 	}
 	listed, err := file.Pick(r.Target, r.Stack)
 	if err == nil && listed.Name == "" {
-		err = a.resolveFile(ctx, t, r, file)
+		if stack, ok := a.recordedTarget(ctx, r.Target); ok {
+			return t, a.resolveRecorded(ctx, t, r, stack)
+		}
+		err = t.resolveFile(r, file)
 		listed = file.Stacks[t.name]
 	}
 	if err != nil || listed.Name == "" {
@@ -96,12 +100,13 @@ func (a *App) resolveTarget(ctx context.Context, r PlanRequest) (*target, error)
 }
 
 // resolveFile points t at a template file.
-func (a *App) resolveFile(ctx context.Context, t *target, r PlanRequest, file project.File) error {
+func (t *target) resolveFile(r PlanRequest, file project.File) error {
 	t.file, t.name, t.namedByFile = r.Target, cmp.Or(r.Stack, stem(r.Target)), r.Stack == ""
 	t.args = append([]string{r.Target}, optional("--stack", r.Stack)...)
-	switch listed, err := file.Stacks[t.name].Template, a.checkIsTemplate(ctx, t.file); {
-	case err != nil:
-		return err
+	info, err := os.Stat(t.file)
+	switch listed := file.Stacks[t.name].Template; {
+	case err == nil && info.IsDir():
+		return fmt.Errorf("%s is a folder with no cdk.json or manifest.json: name a template FILE in it", t.file)
 	case !project.ValidStackName(t.name):
 		return fmt.Errorf("invalid stack name %q: use letters, digits, '.', '_' and '-'. Set the name with --stack", t.name)
 	case listed != "" && listed != absolute(t.file):
@@ -147,19 +152,33 @@ func (a *App) soleTarget(ctx context.Context, listed []string) (file, stack stri
 	return paths[0], "", nil
 }
 
-// checkIsTemplate explains two common mistakes: naming a folder, and naming a recorded stack.
-func (a *App) checkIsTemplate(ctx context.Context, arg string) error {
-	info, err := os.Stat(arg)
-	switch {
-	case err == nil && info.IsDir():
-		return fmt.Errorf("%s is a folder with no cdk.json or manifest.json: name a template FILE in it", arg)
-	case err == nil || !project.ValidStackName(arg) || filepath.Ext(arg) != "":
-		return nil
+// recordedTarget returns the stack that an argument names, if it names no file and the stack's template is known.
+func (a *App) recordedTarget(ctx context.Context, arg string) (stack text.Stack, ok bool) {
+	if _, err := os.Stat(arg); err == nil || !project.ValidStackName(arg) {
+		return stack, false
 	}
-	if id, err := a.FindStack(ctx, arg); err == nil {
-		if status, err := a.Status(ctx, id); err == nil && status.PlanArgs != nil {
-			return fmt.Errorf("%s is a stack, not a template. Next: %s", arg, a.Line(status.PlanArgs...))
-		}
+	id, err := a.FindStack(ctx, arg)
+	if err == nil {
+		stack, err = a.Status(ctx, id)
 	}
+	return stack, err == nil && stack.PlanArgs != nil
+}
+
+// resolveRecorded points t at the template of a stack's last deploy.
+// It never picks one in a colleague's checkout, or in an assembly that may be stale (S52).
+func (a *App) resolveRecorded(ctx context.Context, t *target, r PlanRequest, stack text.Stack) error {
+	last, err := a.lastDeploy(ctx, stack.ID)
+	switch name := stack.ID.Name; {
+	case err != nil:
+		return err
+	case r.Stack != "" && r.Stack != name:
+		return fmt.Errorf("%s is a stack; --stack cannot rename it", name)
+	case !isInside(absolute("."), stack.Template) || last.Basis.CDK.Stack != "":
+		_, args, _ := strings.Cut(a.Line(stack.PlanArgs...), " plan ")
+		return fmt.Errorf("name the template of stack %s. In place of %[1]s, write: %s", name, args)
+	}
+	t.file, t.name, t.args = relative(stack.Template), stack.ID.Name, []string{r.Target}
+	t.recorded, t.region = stack.ID, stack.ID.Scope.Region
+	a.notify("using %s, the template of stack %s", t.file, t.name)
 	return nil
 }

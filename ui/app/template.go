@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"sync"
 
 	"reclaim/engine/plan"
@@ -128,10 +129,14 @@ func (a *App) typesOf(t *target) []string {
 
 // bindToStack binds again if the stack's scope, lookups or kept parameters change the graph.
 func (a *App) bindToStack(ctx context.Context, w *workspace, t *target) error {
+	if t.recorded.Name != "" && t.recorded != w.stack { // a stack's name alone must not create a second one elsewhere
+		return wrongScope(t.recorded, w.stack.Scope)
+	}
 	if err := a.checkCDKStack(ctx, w, t); err != nil {
 		return err
 	}
 	a.warnOfNamesake(ctx, w.stack)
+	a.warnOfListed(ctx, w.stack, t)
 	last, err := a.keepParameters(ctx, w.stack, t)
 	if err := cmp.Or(err, t.params.CheckSecrets(t.template.Parameters(), last, w.sealer)); err != nil {
 		return err
@@ -156,9 +161,36 @@ func (a *App) warnOfNamesake(ctx context.Context, stack record.StackID) {
 		}
 		history, _ := a.History(ctx, stack) // the plan reports an unreadable store
 		if state, _ := a.Records(ctx, id); len(history.Runs) == 0 && len(state.Records)+len(state.Unreadable) > 0 {
-			a.notify("%s is a new stack; if you mean %s, choose it with --region or --profile", stack, id)
+			a.notify("%s is a new stack; if you mean %s, %s", stack, id, howToReach(id.Scope, stack.Scope))
 			return
 		}
+	}
+}
+
+func howToReach(wanted, current resource.Scope) string {
+	switch {
+	case wanted.Endpoint == current.Endpoint:
+		return "choose it with --region or --profile"
+	case strings.HasPrefix(wanted.Endpoint, "sim-"):
+		return "that is in another simulated cloud. Each one starts empty, unless you keep it with: reclaim sim --state FILE"
+	default:
+		return "choose it with --region, --profile or AWS_ENDPOINT_URL"
+	}
+}
+
+// warnOfListed warns if a file's name starts a new stack although reclaim.yaml has stacks for that file.
+func (a *App) warnOfListed(ctx context.Context, stack record.StackID, t *target) {
+	if !t.namedByFile {
+		return
+	}
+	file, _ := a.Project() // resolveTarget has reported its problems
+	names := slices.DeleteFunc(file.Names(), func(name string) bool { return file.Stacks[name].Template != absolute(t.file) })
+	if len(names) == 0 {
+		return
+	}
+	if state, _ := a.Records(ctx, stack); len(state.Records) == 0 {
+		a.notify("%s is a new stack with its own resources; if you mean %s from %s, write that name in place of %s",
+			stack.Name, ShortList(names), relative(file.Path), t.file)
 	}
 }
 

@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -93,6 +94,25 @@ func onStack(run func(*session, context.Context, record.StackID) error) body {
 		if err != nil {
 			return err
 		}
+		return run(s, ctx, id)
+	}
+}
+
+const inferredHelp = `
+
+STACK can also be its template file. With only one stack, you can leave it out.`
+
+// onInferredStack is onStack for a command that changes nothing, and so may infer its stack.
+func onInferredStack(run func(*session, context.Context, record.StackID) error) body {
+	return func(s *session, ctx context.Context) error {
+		if len(s.args) > 0 && s.args[0] == "" { // an unset shell variable must not mean "the only stack"
+			return errors.New("expected a STACK, got an empty argument")
+		}
+		id, err := s.app.InferStack(ctx, s.arg(0))
+		if err != nil {
+			return err
+		}
+		s.rep.stack = id.String()
 		return run(s, ctx, id)
 	}
 }

@@ -27,6 +27,7 @@ A parameter comes from --parameters, else from $RECLAIM_PARAM_Name, else from
 reclaim.yaml. If reclaim.yaml lists none for the stack, an omitted parameter
 keeps its last value. NoEcho parameters must be given each time.
 
+STACK is a name in reclaim.yaml. If that lists none, it is a deployed stack.
 If the stack was last deployed from another file, --yes needs --stack too.` + cdkHelp,
 	example: `  reclaim deploy orders.yaml
   reclaim deploy orders.yaml --stack orders-prod --parameters Stage=prod Size=2

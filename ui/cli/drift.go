@@ -10,16 +10,16 @@ import (
 )
 
 var driftCommand = spec{
-	use:     "drift STACK",
+	use:     "drift [STACK]",
 	aliases: []string{"refresh"},
 	short:   "Find changes made outside Reclaim",
 	long: `Compares each resource with what was last deployed. It needs no template and
 changes nothing. Fields that AWS does not return count as unverified, not drift.
 
-Exits 3 if resources are uncertain, and 4 if one could not be read.`,
+Exits 3 if resources are uncertain, and 4 if one could not be read.` + inferredHelp,
 	flags:    "detailed-exitcode all parallel",
 	flagHelp: flagHelp{"detailed-exitcode": "exit 2 if there is drift"},
-	run:      onStack((*session).drift),
+	run:      onInferredStack((*session).drift),
 }
 
 type driftJSON struct {

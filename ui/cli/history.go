@@ -9,13 +9,13 @@ import (
 )
 
 var historyCommand = spec{
-	use:     "history STACK [RUN]",
+	use:     "history [STACK] [RUN]",
 	aliases: []string{"events"},
 	short:   "List a stack's runs, or the steps of one run",
 	long: `Lists who ran what and how it ended, newest first. With RUN it lists that run's
-steps and decisions. It reads only the store.`,
+steps and decisions. It reads only the store.` + inferredHelp,
 	flags: "all",
-	run:   onStack((*session).history),
+	run:   onInferredStack((*session).history),
 }
 
 // runJSON has a null exit code until the run has ended.

@@ -16,12 +16,12 @@ import (
 )
 
 var outputCommand = spec{
-	use:   "output STACK [NAME]",
+	use:   "output [STACK] [NAME]",
 	short: "Show a stack's outputs",
 	long: `Shows the outputs of the last deploy. With NAME it prints only that value, for
-scripts. It reads only the store, which never has values derived from secrets.`,
+scripts. It reads only the store, which never has values derived from secrets.` + inferredHelp,
 	completes: "STACK OUTPUT",
-	run:       onStack((*session).output),
+	run:       onInferredStack((*session).output),
 }
 
 type outputsJSON struct {
