@@ -37,6 +37,12 @@ func LastWithParameters(runs []Execution) *Execution {
 	})
 }
 
+// Protected reports whether the stack has termination protection. A refused deploy can set it, but not lift it.
+func Protected(runs []Execution) bool {
+	last := lastInEffect(runs, func(e *Execution) bool { return e.deploys() && (!e.Refused || e.Basis.CDK.Protected) })
+	return last != nil && last.Basis.CDK.Protected
+}
+
 func (e *Execution) deploys() bool { return e.Verb == "deploy" || e.completed(VerbImport) }
 
 func lastInEffect(runs []Execution, fits func(*Execution) bool) *Execution {

@@ -211,10 +211,10 @@ func (a *App) lastDeploy(ctx context.Context, id record.StackID) (record.Executi
 	})
 }
 
-// CheckUnprotected refuses a stack whose last deploy had termination protection.
+// CheckUnprotected refuses a stack with termination protection.
 func (a *App) CheckUnprotected(ctx context.Context, id record.StackID) error {
-	last, err := a.lastDeploy(ctx, id)
-	if last.Basis.CDK.Protected && !a.IgnoreProtection {
+	runs, err := read(ctx, a, func(v record.View) ([]record.Execution, error) { return v.Executions(id) })
+	if record.Protected(runs) && !a.IgnoreProtection {
 		return words.StackProtected.With(id.Name)
 	}
 	return err
