@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"reclaim/engine/command"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
@@ -172,7 +173,8 @@ func howToReach(wanted, current resource.Scope) string {
 	case wanted.Endpoint == current.Endpoint:
 		return "choose it with --region or --profile"
 	case strings.HasPrefix(wanted.Endpoint, "sim-"):
-		return "that is in another simulated cloud. Each one starts empty, unless you keep it with: reclaim sim --state FILE"
+		return "that is in another simulated cloud. Each one starts empty, unless you keep it with: " +
+			command.Flags(nil).Line("sim", "--state", "FILE")
 	default:
 		return "choose it with --region, --profile or AWS_ENDPOINT_URL"
 	}

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/command"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
@@ -48,7 +49,7 @@ func (s *session) apply(ctx context.Context, c *app.Change, reviewed bool) error
 	_, err = s.execute(func(ctl app.Control) (app.Result, error) {
 		r, err := s.app.Apply(ctx, c, request, ctl)
 		for i, line := range r.Next {
-			if s.opt.throwaway != "" && strings.HasPrefix(line, "reclaim destroy ") {
+			if s.opt.throwaway != "" && strings.HasPrefix(line, command.Flags(nil).Line("destroy")) {
 				r.Next[i] = s.throwawayLine(*part, r.Items)
 			}
 		}
