@@ -57,9 +57,10 @@ type tester interface {
 // jumpClock moves only with sleeps and requests, so that no test depends on the machine's speed.
 type jumpClock struct {
 	mu   sync.Mutex
-	base time.Time     // without the sleeps
-	skew time.Duration // the sum of the sleeps
-	wake func()        // what happens during the next sleep; nil: nothing
+	base time.Time      // without the sleeps
+	skew time.Duration  // the sum of the sleeps
+	wake func()         // what happens during the next sleep; nil: nothing
+	sim  *awssim.Server // its handlers finish before each jump
 }
 
 // Now never returns the same time twice.
@@ -73,6 +74,7 @@ func (c *jumpClock) tick(d time.Duration) time.Time {
 }
 
 func (c *jumpClock) Sleep(ctx context.Context, d time.Duration) error {
+	c.sim.AwaitHandlers()
 	c.mu.Lock()
 	if d > 0 {
 		c.skew += d
@@ -110,6 +112,7 @@ func newWorld(t tester, with ...func(*awssim.Config)) *world {
 	}
 	w.sim, err = awssim.New(c)
 	must(t, err)
+	w.clock.sim = w.sim
 	t.Cleanup(func() { w.sim.Close() })
 	w.store, err = store.Open(filepath.Join(w.dir, ".reclaim"), store.Options{Create: true})
 	must(t, err)

@@ -8,6 +8,7 @@ import (
 	"maps"
 	"net/http"
 	"strings"
+	"time"
 
 	"reclaim/providers/awssim/models"
 )
@@ -30,6 +31,13 @@ type CustomRequest struct {
 // for. The handler may also keep the request and answer later.
 func (s *Server) HandleCustomResources(handler func(*CustomRequest)) { s.customHandler.Store(&handler) }
 
+// AwaitHandlers returns once no handler runs. A clock that jumps must call it first, or a handler's time runs out before it has started.
+func (s *Server) AwaitHandlers() {
+	for s.handling.Load() > 0 {
+		time.Sleep(time.Millisecond)
+	}
+}
+
 // deliver starts a run of a function if the event is a CustomRequest.
 func (s *Server) deliver(fn *Function, event, run string) {
 	r := &CustomRequest{server: s, function: fn, run: run}
@@ -40,7 +48,9 @@ func (s *Server) deliver(fn *Function, event, run string) {
 	if own := s.customHandler.Load(); own != nil {
 		handler = *own
 	}
+	s.handling.Add(1)
 	s.late.Go(func() {
+		defer s.handling.Add(-1)
 		r.Log("START RequestId: " + run)
 		handler(r)
 		r.Log("REPORT RequestId: " + run)

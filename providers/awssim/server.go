@@ -49,6 +49,7 @@ type Server struct {
 	saveErr  error                // the first failure to save, returned by Close
 
 	customHandler atomic.Pointer[func(*CustomRequest)]
+	handling      atomic.Int32 // handlers that are running
 
 	closing chan struct{}
 	once    sync.Once
