@@ -24,9 +24,11 @@ func TestOurTemplatesSurviveAKill(t *testing.T) {
 		paths []string
 	}{
 		{"sim", true, []string{stacks + "native", stacks + "typical", stacks + "cdk", stacks + "sam"}},
-		{"ministack", true, []string{stacks + "native/uploads.yaml", stacks + "orders.yaml"}},
+		{"ministack", true, []string{stacks + "native/uploads.yaml"}},
 		// ministack ignores Cloud Control's tokens and a new stream's tags, so nothing can recover those creates there.
-		{"ministack", false, []string{stacks + "native/clicks.yaml", stacks + "typical/invoice-run.yaml", stacks + "typical/static-site.json"}},
+		// It also gives a JWT authorizer settings that nobody sent, so recovery cannot prove it ours. crashtest kills orders.yaml on moto.
+		{"ministack", false, []string{stacks + "orders.yaml", stacks + "native/clicks.yaml",
+			stacks + "typical/invoice-run.yaml", stacks + "typical/static-site.json"}},
 	} {
 		t.Run(c.cloud, func(t *testing.T) {
 			files, err := templates(c.paths)
