@@ -320,7 +320,7 @@ func replacements() map[string]decision {
 			s.Next.Obs.Key, s.Next.Obs.Identity = resource.Key{"Name": "before"}, resource.Identity{UniqueID: "U9"}
 		}), action: action.Blocked, reason: verdict.Foreign, says: words.LetGoBefore.With("before")},
 		"another object at the key is replaced by nobody": {of: recorded(named, renamed, there(identity("U9"))), action: action.Blocked, reason: verdict.Foreign},
-		"what is taken over is not replaced in one go": {of: recorded(named, renamed, there(identity("U9")), adopt("")), action: action.Adopt, needs: []Grant{GrantAdopt},
+		"a take-over does not also replace": {of: recorded(named, renamed, there(identity("U9")), adopt("")), action: action.Adopt, needs: []Grant{GrantAdopt},
 			says: words.ReplacedNext.With()},
 	}
 }
@@ -349,12 +349,12 @@ func unfinished() map[string]decision {
 				}
 			}},
 		"what can be replayed is sent again": {of: recorded(named, judged(verdict.Replayable)), action: action.Create, needs: change},
-		"what is gone since is made anew": {of: recorded(named, judged(verdict.Gone)), action: action.Create, needs: change, check: func(t *testing.T, it Item) {
+		"a deleted object is created again": {of: recorded(named, judged(verdict.Gone)), action: action.Create, needs: change, check: func(t *testing.T, it Item) {
 			if it.Gen != 3 {
 				t.Errorf("generation %d, want the next, 3", it.Gen)
 			}
 		}},
-		"what is not visible yet is waited for":    {of: recorded(named, judged(verdict.NotVisible)), action: action.Wait, needs: change},
+		"waits until the object is visible":        {of: recorded(named, judged(verdict.NotVisible)), action: action.Wait, needs: change},
 		"a deletion under way is waited for":       {of: recorded(named, judged(verdict.Deleting)), action: action.Wait, needs: change},
 		"one that should be over is for a person":  {of: recorded(named, judged(verdict.Deleting), func(s *Subject) { s.Finding.Auto = false }), action: action.Blocked, reason: verdict.Uncertain},
 		"S9: an acknowledged Upsert is judged too": {of: recorded(upsert, judged(verdict.Unproven), status(record.Acknowledged)), action: action.Blocked, reason: verdict.Uncertain},
@@ -440,7 +440,7 @@ func unfinishedRemovals() map[string]decision {
 		"of what was not created the record goes": {of: removed(named, judged(verdict.NotCreated)), action: action.Delete, needs: change, says: words.NothingToDelete.With(), check: calls()},
 		"so of what is gone":                      {of: removed(named, judged(verdict.Gone)), action: action.Delete, needs: change, check: calls()},
 		"S4: what was being adopted stays":        {of: removed(named, judged(verdict.Adopting, observation())), action: action.Retain, needs: change, says: words.TakeOverDropped.With()},
-		"what is not visible yet is waited for":   {of: removed(named, judged(verdict.NotVisible)), action: action.Wait, needs: change},
+		"waits until the object is visible":       {of: removed(named, judged(verdict.NotVisible)), action: action.Wait, needs: change},
 		"a deletion under way is waited for":      {of: removed(named, judged(verdict.Deleting)), action: action.Wait, needs: change},
 	}
 	for _, v := range []verdict.Kind{verdict.Unknown, verdict.Changed, verdict.Ambiguous, verdict.OtherAttempt, verdict.HalfMade,

@@ -55,8 +55,8 @@ func undos() map[string]decision {
 		"S24: nor what one of two may have made":  {of: undone(named, attempts(unsure, record.Attempt{Execution: "e-2", Outcome: record.Unsure})), action: action.Blocked, reason: verdict.NotRolledBack},
 		"S24: what another execution sent again is its": {of: undone(named, attempts(record.Attempt{Execution: "e-1", Outcome: record.Refused}, sure)), action: action.Blocked,
 			reason: verdict.NotRolledBack},
-		"S4: what was adopted is never removed":              {of: undone(named, rec(func(r *record.Record) { r.Origin = record.ByAdopt })), action: action.Blocked, reason: verdict.NotRolledBack},
-		"what was found by its tags was not made":            {of: undone(named, rec(func(r *record.Record) { r.Intent = nil })), action: action.Blocked, reason: verdict.NotRolledBack},
+		"S4: an adopted object is never removed":             {of: undone(named, rec(func(r *record.Record) { r.Origin = record.ByAdopt })), action: action.Blocked, reason: verdict.NotRolledBack},
+		"an object found by its tags stays":                  {of: undone(named, rec(func(r *record.Record) { r.Intent = nil })), action: action.Blocked, reason: verdict.NotRolledBack},
 		"S24: what is only presumed ours is never removed":   {of: undone(holding, nameless, rec(func(r *record.Record) { r.Origin = record.Presumed })), action: action.Blocked, reason: verdict.NotRolledBack, says: words.RollbackNoProof.With()},
 		"S24: without tags it takes an acknowledged key":     {of: undone(holding, nameless, attempts(unsure)), action: action.Blocked, reason: verdict.NotRolledBack, says: words.RollbackNoProof.With()},
 		"S24: with tags it takes the nonce":                  {of: undone(named, there(owner(resource.TagStore, store))), action: action.Blocked, reason: verdict.NotRolledBack, says: words.TagGone.With()},
@@ -85,7 +85,7 @@ func undos() map[string]decision {
 		"an unfinished create with its nonce is deleted":     {of: undone(named, asked(verdict.Ours, observation())), action: action.Delete, needs: deletes},
 		"S24: an unfinished one that is presumed ours stays": {of: undone(holding, asked(verdict.Presumed, observation())), action: action.Blocked, reason: verdict.NotRolledBack, says: words.RollbackNoProof.With()},
 		"of what was not created the record goes":            {of: undone(named, asked(verdict.NotCreated)), action: action.Delete, needs: change, check: calls()},
-		"what is not visible yet is waited for":              {of: undone(named, asked(verdict.NotVisible)), action: action.Wait, needs: change},
+		"waits until the object is visible":                  {of: undone(named, asked(verdict.NotVisible)), action: action.Wait, needs: change},
 		"what nobody can judge is for a person":              {of: undone(named, asked(verdict.Uncertain)), action: action.Blocked, reason: verdict.Uncertain},
 	}
 	return out
