@@ -15,7 +15,7 @@ import (
 type RestoreRequest struct {
 	Tombstone record.Tombstone // as it was seen
 	Who       string
-	ToDelete  bool // the user asked to delete this object, which overrides its policies
+	ToDelete  bool // plan.MakeRemoval may override its policies; no other plan may
 }
 
 // Restore runs a RestoreRequest if exactly one object is proven to be the tombstone's. It changes only the store.
@@ -28,9 +28,8 @@ func Restore(ctx context.Context, env Env, r RestoreRequest) (Outcome, error) {
 		if end.ended() {
 			return end, item
 		}
-		if !r.ToDelete {
-			rec.DeletionPolicy, rec.UpdateReplacePolicy = policiesOf(&tomb)
-		}
+		rec.DeletionPolicy, rec.UpdateReplacePolicy = policiesOf(&tomb)
+		rec.ToDelete = r.ToDelete
 		item.Gen, item.Physical = rec.Gen, rec.Physical
 		err := s.env.Store.Write(ctx, s.journal.fence, func(tx record.Tx) error {
 			step := s.step(record.StepRestore(tomb.ID, rec.Gen), words.RunNoteRestored.With(r.Who).String())

@@ -36,7 +36,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	if err != nil {
 		return Outcome{}, abort(ctx, env, hold, err)
 	}
-	sh.resumeArgs = r.NextArgs
+	sh.resumeArgs, sh.atStart.Only = r.NextArgs, r.Plan.Only
 	d := &deployment{shared: sh, req: r, results: map[string]event.Result{}, approvals: map[string][]Approval{}, users: users(r.Plan),
 		finished: map[string]chan struct{}{}}
 	for _, a := range r.Approvals {

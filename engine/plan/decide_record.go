@@ -15,7 +15,7 @@ func (s Subject) recordOnly(it *Item) string {
 	switch {
 	case r == nil:
 		return ""
-	case r.DeletionPolicy != s.Policies.Deletion:
+	case r.DeletionPolicy != s.Policies.Deletion, r.ToDelete:
 		return "DeletionPolicy"
 	case r.UpdateReplacePolicy != s.Policies.UpdateReplace:
 		return "UpdateReplacePolicy"

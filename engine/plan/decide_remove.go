@@ -18,6 +18,9 @@ func (s Subject) decideRemoval(it *Item) {
 	if s.replaced() && (s.isCustom() || !NeedsVerdict(s.Record, s.Provider.Schema())) {
 		policy = s.Record.UpdateReplacePolicy
 	}
+	if s.State.overridesPolicy(s.Record) {
+		policy, it.PolicyDelete, it.PolicyReplace = record.PolicyDelete, "", ""
+	}
 	s.remove(it, policy)
 }
 

@@ -39,7 +39,9 @@ func (s Subject) Unmake(d resource.Delete, obs *resource.Observation) ([]resourc
 // goesFirst reports whether a matching record of this stack is deleted or moved before the subject is deleted.
 func (s Subject) goesFirst(match func(record.Record) bool) bool {
 	moves := s.Wanted || s.replaced()
-	return slices.ContainsFunc(s.State.Records, func(r record.Record) bool { return (moves || !Keeps(r.DeletionPolicy)) && match(r) })
+	return slices.ContainsFunc(s.State.Records, func(r record.Record) bool {
+		return (moves || !Keeps(r.DeletionPolicy) || s.State.overridesPolicy(&r)) && match(r)
+	})
 }
 
 // clears reports whether deleting a record may remove an obstacle. A custom resource may empty what it depends on.

@@ -189,8 +189,10 @@ func newMaker(ctx context.Context, env Env, stack record.StackID) (*maker, error
 		return nil, err
 	}
 	state.ClampTimes(env.Now().UTC())
-	return &maker{env: env, stack: stack, state: state, index: state.Index(), nests: NewNests(env.Cloud.Provider, &state),
-		known: NewKnown(), items: map[string]*Item{}, restored: map[record.Ref]bool{}}, nil
+	m := &maker{env: env, stack: stack, state: state, index: state.Index(),
+		known: NewKnown(), items: map[string]*Item{}, restored: map[record.Ref]bool{}}
+	m.nests = NewNests(env.Cloud.Provider, &m.state)
+	return m, nil
 }
 
 func (m *maker) parallel() int { return cmp.Or(m.env.Parallel, DefaultParallel) }

@@ -26,6 +26,7 @@ func makeRemovals(ctx context.Context, env Env, stack record.StackID, only []rec
 	if err != nil {
 		return nil, err
 	}
+	m.state.Only = only
 	var records []*record.Record
 	for i := range m.state.Records {
 		if r := &m.state.Records[i]; len(only) == 0 || slices.Contains(only, r.Ref()) {

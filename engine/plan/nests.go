@@ -13,12 +13,12 @@ type Nests struct {
 	provider func(typ string) (resource.Provider, bool)
 	inside   map[string][]string // by type: the params that name its parent
 	parents  map[string]bool     // those params, so that most objects need no search
-	others   []record.Record     // of other stacks
+	state    *State
 }
 
 // NewNests returns the nests of a stack.
 func NewNests(provider func(typ string) (resource.Provider, bool), s *State) *Nests {
-	n := &Nests{provider, map[string][]string{}, map[string]bool{}, s.Others}
+	n := &Nests{provider, map[string][]string{}, map[string]bool{}, s}
 	for _, list := range [][]record.Record{s.Records, s.Others} {
 		for i := range list {
 			n.addType(list[i].Type)
@@ -57,11 +57,11 @@ func (n *Nests) Kept(r *record.Record, records func() []record.Record, tombs fun
 		if c.Status == record.Retired || wanted(c.ID) {
 			policy = c.UpdateReplacePolicy
 		}
-		if Keeps(policy) && within(c.Type, c.Key) {
+		if Keeps(policy) && !n.state.overridesPolicy(&c) && within(c.Type, c.Key) {
 			out = append(out, words.InsideToKeep.With(c.ID, c.Physical).String())
 		}
 	}
-	for _, c := range n.others {
+	for _, c := range n.state.Others {
 		if within(c.Type, c.Key) {
 			out = append(out, words.InsideOfStack.With(c.ID, c.Physical, c.Stack.Name).String())
 		}

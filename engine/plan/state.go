@@ -21,7 +21,15 @@ type State struct {
 
 	Unconfirmed []record.Tombstone // acknowledged deletes that no read has confirmed; not in Tombs
 
+	// Only is Plan.Only: the generations that the user removes by name.
+	Only []record.Ref
+
 	templateDirs map[string]string // by execution
+}
+
+// overridesPolicy reports whether this is the delete for which r was made from a tombstone (S23).
+func (s *State) overridesPolicy(r *record.Record) bool {
+	return r.ToDelete && slices.Contains(s.Only, r.Ref())
 }
 
 // ReadState reads a stack's state.

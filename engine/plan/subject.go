@@ -90,6 +90,7 @@ func NewSubject(env Env, stack record.StackID, state *State, id string, p resour
 // Annotate copies into a record what a destroy needs without a template: dependencies and policies (S6).
 func (g *Goal) Annotate(r *record.Record) {
 	r.DependsOn, r.DeletionPolicy, r.UpdateReplacePolicy = g.Refs, g.Policies.Deletion, g.Policies.UpdateReplace
+	r.ToDelete = false // it is wanted again
 }
 
 // forgetCommand is the command line that drops the subject's record.

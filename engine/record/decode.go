@@ -126,6 +126,9 @@ func (s *scanner) record(r *Record) {
 	if s.has("rolledBack") {
 		r.RolledBack = s.boolean()
 	}
+	if s.has("toDelete") {
+		r.ToDelete = s.boolean()
+	}
 	s.strings(member{"note", &r.Note}, member{"running", &r.Running})
 	if s.has("custom") {
 		r.Custom = new(Custom)

@@ -63,6 +63,9 @@ func (p *printer) record(r *Record) {
 	if r.RolledBack {
 		p.boolean("rolledBack", true)
 	}
+	if r.ToDelete {
+		p.boolean("toDelete", true)
+	}
 	p.optional("note", r.Note)
 	p.optional("running", r.Running)
 	if r.Custom != nil {

@@ -123,6 +123,8 @@ type Record struct {
 	Incomplete string `json:"incomplete,omitempty"`
 	// RolledBack is set once the previous generation is current again and this one awaits deletion (S23).
 	RolledBack bool `json:"rolledBack,omitempty"`
+	// ToDelete is set if the record was made from a tombstone in order to delete its object.
+	ToDelete bool `json:"toDelete,omitempty"`
 	// Note says why a destroy let the record go without deleting its object.
 	Note string `json:"note,omitempty"`
 	// Running names a create request that no run has waited for yet (--no-wait).

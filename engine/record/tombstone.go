@@ -35,6 +35,7 @@ const (
 	WhyNotChosen   = "not chosen"               // a recovery chose another candidate (S18)
 	WhyElsewhere   = "left in another checkout" // a local file, after a deploy from another checkout (S58)
 	WhyUnconfirmed = "deleted, to be confirmed" // the service acknowledged the delete, and no read has confirmed it (S21)
+	WhyStoreLost   = "lost with its store"      // a rebuild cannot tell whether this custom resource exists (S59)
 )
 
 // Unconfirmed reports whether the tombstone only waits for a read that confirms its delete. It is no orphan.

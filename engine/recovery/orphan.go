@@ -137,6 +137,8 @@ func (f *orphanFinder) orphan(r *record.Record, versions []*record.Record) (Orph
 		o.Kind, o.Why = OrphanReplaced, words.OrphanReplaced.With().String()
 	case r.RolledBack && r.Status == record.Retired:
 		o.Kind, o.Why = OrphanReplaced, words.OrphanRolledBack.With().String()
+	case r.ToDelete:
+		o.Kind, o.Why = OrphanDeleting, words.OrphanNotDeleted.With().String()
 	case f.destroyed != "":
 		o.Kind, o.Why = OrphanLeft, words.OrphanLeft.With(f.destroyed).String()
 	case f.named != nil && !f.named.IDs[r.ID]:

@@ -8,6 +8,7 @@ var (
 	OrphanReplaced      = define("orphan.replaced", "It was replaced. This old one was not deleted.")
 	OrphanRolledBack    = define("orphan.rolled-back", "It was rolled back. This newer one was not deleted.")
 	OrphanLeft          = define("orphan.left", "Destroy %1 ended and left it.")
+	OrphanNotDeleted    = define("orphan.not-deleted", "Somebody asked to delete it, and the delete did not run.")
 	OrphanUnused        = define("orphan.unused", "The template no longer names it (%1).")
 	OrphanDropped       = define("orphan.dropped", "Its record was dropped by %1: %2.")
 	OrphanNote          = define("orphan.note", "Note: %1")

@@ -9,4 +9,6 @@ var (
 		"several objects have the tags of %1: %2. Choose a store with --from ID, or remove the reclaim:* tags from those you do not want")
 	RebuildNothing  = define("rebuild.nothing", "nothing in AWS has the tags of %1. Check --stack, --region and --profile")
 	RebuildStranger = define("rebuild.stranger", "this store does not come from store %1. Name a new folder with --store: %2")
+	RebuildCustom   = defineRow("rebuild.custom", "may exist already",
+		"The store was rebuilt, so its handler may have had a Create already. If a second one is harmless, allow it: %1")
 )
