@@ -50,7 +50,7 @@ func deployAfterRebuild(t *testing.T) {
 	}
 }
 
-func TestPlanAndEventFilesAreNoPartOfTheCodeAroundThem(t *testing.T) {
+func TestPlanAndEventFilesAreNotPackagedAsCode(t *testing.T) {
 	w := newWorld(t)
 	p := w.plan(strings.Replace(function, "{ZipFile: pass}", ".", 1)).Plan
 	w.write("ci.plan", string(must(plan.Encode(p))))

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"path/filepath"
-	"strings"
 	"testing"
 	"time"
 
@@ -16,9 +15,10 @@ import (
 	"reclaim/engine/resource"
 )
 
-func TestAnErrorEndsWithTheCodeOfWhatItSays(t *testing.T) {
+func TestErrorsMapToExitCodes(t *testing.T) {
 	for want, err := range map[int]error{
-		deploy.ExitHeld: &record.HeldError{}, deploy.ExitStore: record.ErrWrite, deploy.ExitBlocked: record.ErrConflict, deploy.ExitError: record.ErrNoStore,
+		deploy.ExitHeld: &record.HeldError{}, deploy.ExitStore: record.ErrWrite, deploy.ExitBlocked: record.ErrConflict,
+		deploy.ExitError: record.ErrNoStore,
 	} {
 		if got := ExitCode(err); got != want {
 			t.Errorf("%v: code %d, want %d", err, got, want)
@@ -26,14 +26,14 @@ func TestAnErrorEndsWithTheCodeOfWhatItSays(t *testing.T) {
 	}
 }
 
-func TestASectionOfAPlanTakesWhatItNeeds(t *testing.T) {
+func TestSelectIncludesDependencies(t *testing.T) {
 	p := &plan.Plan{Items: []plan.Item{{ID: "A"}, {ID: "B", DependsOn: []string{"A", "Elsewhere"}}, {ID: "C"}}}
 	part, err := p.Select([]string{"B"})
 	if err != nil || len(part.Items) != 2 || part.Items[0].ID != "A" || part.Items[1].ID != "B" || len(p.Items) != 3 {
 		t.Errorf("got %v, %v", part, err)
 	}
 	if _, err := p.Select([]string{"D"}); err == nil {
-		t.Error("an ID that is not there was taken")
+		t.Error("an unknown ID was accepted")
 	}
 }
 
@@ -57,8 +57,9 @@ func TestPrintedCommandsCanBePasted(t *testing.T) {
 	}
 }
 
-func TestATemplateThatIsWrongCostsNoMigration(t *testing.T) {
+func TestAnInvalidTemplateDoesNotMigrateTheStore(t *testing.T) {
 	dir := t.TempDir()
+	errMigrated := errors.New("migrated")
 	var opened []StoreOptions
 	a := &App{Env: Env{
 		Getwd: func() (string, error) { return dir, nil }, Getenv: func(string) string { return "" },
@@ -68,14 +69,14 @@ func TestATemplateThatIsWrongCostsNoMigration(t *testing.T) {
 			if o.AsItIs {
 				return nil, record.ErrOlder
 			}
-			return nil, errors.New("brought up to date")
+			return nil, errMigrated
 		}}}
 	_, err := a.openTemplate(t.Context(), &target{file: filepath.Join(dir, "none.yaml"), name: "none"})
 	if err == nil || len(opened) != 1 || !opened[0].AsItIs || opened[0].ReadOnly || opened[0].Create {
 		t.Fatalf("the store was opened %+v, %v", opened, err)
 	}
-	if _, err := a.Store(); err == nil || !strings.Contains(err.Error(), "brought up to date") {
-		t.Errorf("got %v, want the store opened again, and brought up to date", err)
+	if _, err := a.Store(); !errors.Is(err, errMigrated) {
+		t.Errorf("got %v, want the store reopened and migrated", err)
 	}
 }
 

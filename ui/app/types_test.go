@@ -9,7 +9,8 @@ import (
 func TestTypesAreFoundByAnyPartOfTheirName(t *testing.T) {
 	native := []string{"AWS::Lambda::Function", "AWS::Logs::LogGroup"}
 	types := Types{Native: func() []string { return native }, Names: func() []string {
-		return []string{"AWS::CloudFront::Function", "AWS::EC2::Instance", "AWS::Lambda::Function", "AWS::Logs::LogGroup", "AWS::RDS::DBInstance", "AWS::S3::Bucket", "AWS::S3::BucketPolicy"}
+		return []string{"AWS::CloudFront::Function", "AWS::EC2::Instance", "AWS::Lambda::Function", "AWS::Logs::LogGroup",
+			"AWS::RDS::DBInstance", "AWS::S3::Bucket", "AWS::S3::BucketPolicy"}
 	}}
 	type found struct {
 		One    string

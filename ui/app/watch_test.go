@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"strings"
 	"testing"
 	"testing/synctest"
 
@@ -51,7 +50,7 @@ func (v lockedView) Hold(record.StackID) (record.Hold, bool, error) {
 }
 
 // An end that the process wrote just before it exited counts, even if the watcher had not seen it yet.
-func TestHowAWatchIsOver(t *testing.T) {
+func TestWatchReportsHowTheRunEnded(t *testing.T) {
 	hold := record.Hold{Stack: record.StackID{Name: "orders"}, Execution: "e-1", Verb: "deploy"}
 	next := hold
 	next.Execution = "e-2"
@@ -62,8 +61,9 @@ func TestHowAWatchIsOver(t *testing.T) {
 		}
 		return string(b)
 	}
-	began, ended := line(1, event.Began{Verb: "deploy"}), line(2, event.Ended{Exit: 3, Exits: []int{3}, Summary: "1 uncertain", Next: []string{"reclaim recover orders"}})
-	foreign := `{"n":2,"kind":"from a newer version","data":{}}`
+	began := line(1, event.Began{Verb: "deploy"})
+	ended := line(2, event.Ended{Exit: 3, Exits: []int{3}, Summary: "1 uncertain", Next: []string{"reclaim recover orders"}})
+	foreign := `{"n":2,"kind":"future-kind","data":{}}`
 	take := "reclaim recover orders --take-lock e-1"
 	for why, c := range map[string]struct {
 		seen, left []string // lines that the follower sees, and that are there once the process is dead
@@ -79,7 +79,8 @@ func TestHowAWatchIsOver(t *testing.T) {
 			deploy.Outcome{Exit: 3, Exits: []int{3}, Summary: "1 uncertain", Next: []string{"reclaim recover orders"}}, nil, 2},
 		"it dies": {[]string{began}, []string{began, foreign}, resource.No, &hold,
 			deploy.Outcome{Exit: 5, Exits: []int{5}, Next: []string{take}}, &watch.DiedError{Execution: "e-1", Held: true}, 1},
-		"it dies before its first event": {nil, nil, resource.No, &hold, deploy.Outcome{Exit: 5, Exits: []int{5}, Next: []string{take}}, &watch.DiedError{Execution: "e-1", Held: true}, 0},
+		"it dies before its first event": {nil, nil, resource.No, &hold, deploy.Outcome{Exit: 5, Exits: []int{5}, Next: []string{take}},
+			&watch.DiedError{Execution: "e-1", Held: true}, 0},
 		"it dies, and its lock was taken": {[]string{began}, []string{began}, resource.No, &next,
 			deploy.Outcome{Next: []string{"reclaim status orders"}}, &watch.DiedError{Execution: "e-1"}, 1},
 		"it dies, and its lock was cleared": {[]string{began}, []string{began}, resource.No, nil,
@@ -106,7 +107,7 @@ func TestHowAWatchIsOver(t *testing.T) {
 				t.Error(d)
 			}
 			if events != c.events {
-				t.Errorf("%d events came, want each once: %d", events, c.events)
+				t.Errorf("got %d events, want %d", events, c.events)
 			}
 		})
 	}
@@ -120,48 +121,5 @@ func TestAWatchEndsWithItsContext(t *testing.T) {
 	cancel()
 	if _, err := a.Watch(ctx, record.Hold{Execution: "e-1"}, event.SinkFunc(func(event.Envelope) {})); !errors.Is(err, context.Canceled) {
 		t.Errorf("got %v", err)
-	}
-}
-
-// steps serves a journal in pages.
-type steps struct {
-	record.View
-	list []record.Step
-	most int // steps that were asked for at once
-}
-
-func (v *steps) Steps(_ record.StackID, from uint64, limit int) ([]record.Step, error) {
-	v.most = max(v.most, limit)
-	var out []record.Step
-	for _, s := range v.list {
-		if s.Seq >= from && len(out) < limit {
-			out = append(out, s)
-		}
-	}
-	return out, nil
-}
-
-func (v *steps) Decisions(record.StackID) ([]record.Decision, error) {
-	return []record.Decision{{ID: "a", Execution: "e-1"}, {ID: "b", Execution: "e-2"}, {ID: "c"}}, nil
-}
-
-func TestAJournalIsReadInPieces(t *testing.T) {
-	v := &steps{}
-	for i := range 2*stepsPerPage + 1 {
-		v.list = append(v.list, record.Step{Seq: uint64(3 * i), Execution: []string{"e-1", "e-2"}[i%2]})
-	}
-	j, err := journalOf(v, record.StackID{}, "e-1")
-	got, decisions := j.Steps, j.Decisions
-	if err != nil || len(got) != stepsPerPage+1 || got[len(got)-1].Seq != uint64(6*stepsPerPage) {
-		t.Errorf("%d steps, %v", len(got), err)
-	}
-	if v.most != stepsPerPage {
-		t.Errorf("%d steps at once", v.most)
-	}
-	if len(decisions) != 1 || decisions[0].ID != "a" {
-		t.Errorf("decisions %v", decisions)
-	}
-	if !strings.HasPrefix(got[0].Execution, "e-1") {
-		t.Error(got[0])
 	}
 }

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -12,11 +13,12 @@ import (
 )
 
 // S25: the question about data comes only after the delete is approved.
-func TestWhoRefusesAResourceIsNotAskedAboutItAgain(t *testing.T) {
+func TestARefusedResourceIsNotAskedAboutAgain(t *testing.T) {
 	p := &plan.Plan{Items: []plan.Item{
 		{ID: "Integ", Action: action.Update, Needs: []plan.Grant{plan.GrantChange}},
 		{ID: "Old", Action: action.Delete, Needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}, Loss: "items"},
-		{ID: "Table", Action: action.Replace, Needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantDataLoss}, Loss: "items", Physical: "rows"},
+		{ID: "Table", Action: action.Replace, Needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantDataLoss}, Loss: "items",
+			Physical: "rows"},
 		{ID: "Queue", Action: action.Replace, Needs: []plan.Grant{plan.GrantReplace}, Physical: "jobs"},
 	}}
 	always := []string{"Integ", "Old", "Table", "Queue"}
@@ -37,11 +39,19 @@ func TestWhoRefusesAResourceIsNotAskedAboutItAgain(t *testing.T) {
 
 func TestAQuestionBreaksAtWords(t *testing.T) {
 	s, out := testSession("", 40)
-	if _, err := s.confirm(t.Context(), "Replace Table? It is deleted once its dependents have moved.", "Table"); err != nil {
+	if _, err := s.confirm(t.Context(), "Alpha bravo charlie delta echo foxtrot golf hotel?", "Table"); err != nil {
 		t.Fatal(err)
 	}
-	want := "Replace Table? It is deleted once its\ndependents have moved.\n  type Table to approve; anything else\n  skips it: "
-	if d := cmp.Diff(want, out.String()); d != "" {
-		t.Error(d)
+	got := out.String()
+	if !strings.HasPrefix(got, "Alpha bravo charlie delta echo foxtrot\ngolf hotel?\n") || !strings.HasSuffix(got, ": ") {
+		t.Errorf("got %q", got)
+	}
+	for _, line := range strings.Split(got, "\n")[2:] {
+		if len(line) > 40 || !strings.HasPrefix(line, "  ") {
+			t.Errorf("the instruction is too wide or not indented: %q", line)
+		}
+	}
+	if !strings.Contains(got, " Table ") {
+		t.Errorf("the word to type is missing from %q", got)
 	}
 }

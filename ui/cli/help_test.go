@@ -44,7 +44,7 @@ func TestEveryCommandAndFlagIsInTheManual(t *testing.T) {
 	}
 }
 
-func TestEveryExampleOfTheHelpIsACallOfItsCommand(t *testing.T) {
+func TestEveryHelpExampleParses(t *testing.T) {
 	_, root := tree()
 	examples := 0
 	for _, c := range visibleCommands(root) {
@@ -78,7 +78,8 @@ func TestNoHelpHasABannedWord(t *testing.T) {
 }
 
 func TestOnlyHarmlessWordsAreOfferedToAShell(t *testing.T) {
-	for w, want := range map[string]bool{"orders-prod": true, "a@123456789012/eu-west-1+x": true, "": false, "$(rm)": false, "a b": false, "`x`": false, "a\x1b": false} {
+	for w, want := range map[string]bool{"orders-prod": true, "a@123456789012/eu-west-1+x": true, "": false, "$(rm)": false, "a b": false,
+		"`x`": false, "a\x1b": false} {
 		var c completion
 		c.add(w, "\x1b[2J\n")
 		if got := strings.Join(c.words, ""); (got != "") != want || strings.ContainsAny(got, "\x1b\n") {

@@ -23,7 +23,7 @@ func began(n int) event.Began {
 	return event.Began{Stack: stack, Verb: "deploy", Items: make([]event.Item, n)}
 }
 
-func TestALogOfASmallRunHasALinePerThingThatMatters(t *testing.T) {
+func TestTheLogOfASmallRun(t *testing.T) {
 	var out strings.Builder
 	l := NewLive(&out, Page{})
 	run(l, began(4),
@@ -48,19 +48,19 @@ func TestALogOfASmallRunHasALinePerThingThatMatters(t *testing.T) {
 }
 
 // Only the first retry is logged. The heartbeat covers the rest.
-func TestWhatIsTriedAgainIsLoggedOnce(t *testing.T) {
+func TestARetryIsLoggedOnce(t *testing.T) {
 	var out strings.Builder
 	l := NewLive(&out, Page{})
 	run(l, began(2))
 	for range 5 {
-		run(l, event.Called{ID: "Fn", Call: "CreateFunction", Outcome: "dependency not ready", Code: "InvalidParameterValueException"},
-			event.Phase{ID: "Fn", Phase: "wait", Detail: "the service said to come again"})
+		run(l, event.Called{ID: "Fn", Call: "CreateFunction", Outcome: "early", Code: "InvalidParameterValueException"},
+			event.Phase{ID: "Fn", Phase: "wait", Detail: "first-wait"})
 	}
-	run(l, event.Called{ID: "Fn", Call: "CreateFunction", Outcome: "throttled"}, event.Phase{ID: "Fn", Phase: "wait", Detail: "a window is open"})
+	run(l, event.Called{ID: "Fn", Call: "CreateFunction", Outcome: "throttled"}, event.Phase{ID: "Fn", Phase: "wait", Detail: "second-wait"})
 	l.pulse()
 	l.Close()
 	got := out.String()
-	for line, want := range map[string]int{"dependency not ready": 1, "come again": 1, "throttled": 1, "a window is open": 1, "Fn: waiting": 1} {
+	for line, want := range map[string]int{"early": 1, "first-wait": 1, "throttled": 1, "second-wait": 1, "Fn: waiting": 1} {
 		if n := strings.Count(got, line); n != want {
 			t.Errorf("%q appears %d times, want %d:\n%s", line, n, want, got)
 		}
@@ -84,11 +84,11 @@ func TestOnlyASilentRunHasAHeartbeat(t *testing.T) {
 }
 
 // A rollback after a failed run shares its log but has its own counts.
-func TestARunAfterAnotherCountsForItself(t *testing.T) {
+func TestASecondRunResetsTheCounts(t *testing.T) {
 	var out strings.Builder
 	l := NewLive(&out, Page{})
-	run(l, began(3), event.Settled{ID: "A", Result: event.Done}, event.Settled{ID: "B", Result: event.Failed}, event.Settled{ID: "C", Result: event.Skipped},
-		event.Phase{ID: "D", Phase: "create"}, began(1))
+	run(l, began(3), event.Settled{ID: "A", Result: event.Done}, event.Settled{ID: "B", Result: event.Failed},
+		event.Settled{ID: "C", Result: event.Skipped}, event.Phase{ID: "D", Phase: "create"}, began(1))
 	l.pulse()
 	l.Close()
 	if got := out.String(); !strings.Contains(got, "0 of 1") || strings.Contains(got, "D:") {
@@ -96,17 +96,18 @@ func TestARunAfterAnotherCountsForItself(t *testing.T) {
 	}
 }
 
-func TestWhatARunDoesAboutAVerdictIsLoggedInWords(t *testing.T) {
+func TestVerdictsAreLoggedInWords(t *testing.T) {
 	var out strings.Builder
 	l := NewLive(&out, Page{})
-	run(l, event.Judged{ID: "A", Verdict: "ours", Row: "2", Choice: action.Reclaim, By: "beyond doubt"}, event.Judged{ID: "B", Verdict: "unproven", Row: "7"})
+	run(l, event.Judged{ID: "A", Verdict: "ours", Row: "2", Choice: action.Reclaim, By: "beyond doubt"},
+		event.Judged{ID: "B", Verdict: "unproven", Row: "7"})
 	l.Close()
 	if d := cmp.Diff("  checked    A: yours: reclaim, beyond doubt\n  checked    B: no proof that it is yours\n", out.String()); d != "" {
 		t.Error(d)
 	}
 }
 
-func TestALogOfALargeRunCountsWhatSucceedsAndListsTrouble(t *testing.T) {
+func TestTheLogOfALargeRunCountsSuccessesAndListsProblems(t *testing.T) {
 	var out strings.Builder
 	l := NewLive(&out, Page{})
 	run(l, began(10_000))

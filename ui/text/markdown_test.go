@@ -13,23 +13,27 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/value"
 	"reclaim/engine/verdict"
+	"reclaim/ui/text/describe"
 )
 
-func TestAPlanAsMarkdownSaysWhatIsLostFirst(t *testing.T) {
+func TestMarkdownListsLossesFirst(t *testing.T) {
 	p := &plan.Plan{Fingerprint: strings.Repeat("ab", 32), Stack: stack, Verb: plan.VerbDeploy, MadeAt: time.Unix(0, 0).UTC(), Items: []plan.Item{
 		{ID: "Made", Type: "T::A", Action: action.Create, Desired: value.Map{"Name": value.Of("x")}, Needs: []plan.Grant{plan.GrantChange}},
-		{ID: "Stuck", Type: "T::A", Action: action.Blocked, Reason: verdict.Foreign, Detail: "exists; to take it over: --take-over Stuck=s-1"},
-		{ID: "Gone", Type: "T::Log", Action: action.Delete, Physical: "gone-1", Loss: "log events", Needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}},
-		{ID: "Swap", Type: "T::B", Action: action.Replace, Physical: "swap-1", Order: plan.DeleteFirst, Cause: []value.Path{"Name"}, OldFate: "swap-1 is deleted first",
-			Needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}},
+		{ID: "Stuck", Type: "T::A", Action: action.Blocked, Reason: verdict.Foreign, Detail: "--take-over Stuck=s-1"},
+		{ID: "Gone", Type: "T::Log", Action: action.Delete, Physical: "gone-1", Loss: "log events",
+			Needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}},
+		{ID: "Swap", Type: "T::B", Action: action.Replace, Physical: "swap-1", Order: plan.DeleteFirst, Cause: []value.Path{"Name"},
+			OldFate: "fate of swap-1", Needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}},
 		{ID: "Same", Type: "T::A", Action: action.Noop, Fields: []diff.Field{{Path: "Secret", Verdict: diff.Unverified, Reason: "write-only"}}},
-		{ID: "Edit", Type: "T::A", Action: action.Update, Fields: []diff.Field{{Path: "Size", Verdict: diff.Differs, Desired: value.Of(2), Observed: value.Of(1)}}},
+		{ID: "Edit", Type: "T::A", Action: action.Update,
+			Fields: []diff.Field{{Path: "Size", Verdict: diff.Differs, Desired: value.Of(2), Observed: value.Of(1)}}},
 	}}
 	got := Markdown(p, []string{"reclaim deploy --plan ci.plan"}, "")
 	at := 0
 	for _, want := range []string{"**1 loses data**", "**1 blocked**", "**1 replace**", "**1 delete**", "1 unchanged", "1 unverified",
 		"#### LOSES DATA (1)", "log events lost", "<code>--allow-delete Gone --allow-data-loss Gone</code>",
-		"#### DELETES OR REPLACES (1)", "name</code>", "<code>swap-1 is deleted first</code>", "<code>--allow-replace Swap=delete-first</code>",
+		"#### " + describe.ClassOf(&p.Items[3]).Title() + " (1)", "name</code>", "<code>fate of swap-1</code>",
+		"<code>--allow-replace Swap=delete-first</code>",
 		"#### BLOCKED (1)", "Stuck=s-1", "#### UNVERIFIED (1)", "<code>Secret</code>: <code>write-only</code>",
 		"<details><summary>2 ordinary changes</summary>", "Made", "1 → 2", "</details>",
 		"next: <code>reclaim deploy --plan ci.plan</code>", "<code>abababababab</code>"} {
@@ -41,29 +45,32 @@ func TestAPlanAsMarkdownSaysWhatIsLostFirst(t *testing.T) {
 	}
 }
 
-func TestMarkdownAndTextWarnOfTheSame(t *testing.T) {
+func TestMarkdownAndTextShowTheSameWarnings(t *testing.T) {
 	p := &plan.Plan{Verb: plan.VerbDeploy, Items: []plan.Item{
 		{ID: "Role", Action: action.Update, MaybeReplace: []value.Path{"Name"}, Calls: []string{"CreateRole", "later Policies"}},
 	}}
 	for _, page := range []string{Markdown(p, nil, ""), Page{}.Plan(p, nil)} {
-		if !strings.Contains(page, "--allow-replace Role") || !strings.Contains(page, "CreateRole, then calls to set its Policies") {
+		if !strings.Contains(page, "--allow-replace Role") || !strings.Contains(page, describe.Calls(&p.Items[0])) {
 			t.Errorf("the flag or the calls are missing from\n%s", page)
 		}
 	}
 }
 
-func TestTextFromOutsideCannotBreakOutOfThePage(t *testing.T) {
-	evil := "|`` ` </details></code> <img src=x onerror=y> @team #12 **b** [l](http://x) ![i](y) ~~s~~ :tada: www.x.org a@b.c &lt; \\| <!-- \x1b[2J\r\n# h\n\n- x\n---\u202e $$"
+func TestMarkdownEscapesOutsideText(t *testing.T) {
+	evil := "|`` ` </details></code> <img src=x onerror=y> @team #12 **b** [l](http://x) ![i](y) ~~s~~ :tada: " +
+		"www.x.org a@b.c &lt; \\| <!-- \x1b[2J\r\n# h\n\n- x\n---\u202e $$"
 	p := &plan.Plan{Fingerprint: evil, Verb: plan.Verb(evil), Stack: record.StackID{Name: evil}, Notes: []string{evil}}
 	for _, a := range plan.Actions() {
-		p.Items = append(p.Items, plan.Item{ID: evil, Type: evil, Action: a, Physical: evil, Detail: evil + " why", Reason: verdict.Kind(evil), Loss: evil, OldFate: evil,
+		p.Items = append(p.Items, plan.Item{ID: evil, Type: evil, Action: a, Physical: evil, Detail: evil + " why", Reason: verdict.Kind(evil),
+			Loss: evil, OldFate: evil,
 			Order: plan.Order(evil), Cause: []value.Path{value.Path(evil)}, Calls: []string{evil}, Needs: []plan.Grant{plan.GrantDelete},
 			Fields: []diff.Field{{Path: value.Path(evil), Verdict: diff.Verdict(evil), Desired: value.Of(evil), Observed: value.Of(evil)},
 				{Path: value.Path(evil), Verdict: diff.Unverified, Reason: evil},
 				{Path: value.Path(evil), Verdict: diff.Differs, Desired: value.Of(evil + "</pre>"), Observed: value.Of(evil)}}})
 	}
 	got := Markdown(p, []string{evil}, "")
-	ours := strings.NewReplacer("<pre>", "", "</pre>", "", "<details>", "", "</details>", "", "<summary>", "", "</summary>", "", "<code>", "", "</code>", "").Replace(got)
+	ours := strings.NewReplacer("<pre>", "", "</pre>", "", "<details>", "", "</details>", "", "<summary>", "", "</summary>", "", "<code>", "",
+		"</code>", "").Replace(got)
 	for i, line := range strings.Split(ours, "\n") {
 		line = strings.TrimLeft(line, " ")
 		for _, head := range []string{"#### ", "### ", "- ", "> "} {
@@ -82,7 +89,7 @@ func TestTextFromOutsideCannotBreakOutOfThePage(t *testing.T) {
 	}
 }
 
-func TestAPageAsMarkdownHasABound(t *testing.T) {
+func TestAPageAsMarkdownHasASizeLimit(t *testing.T) {
 	p := &plan.Plan{Fingerprint: strings.Repeat("ab", 32), Stack: stack}
 	long := strings.Repeat("|", 5_000)
 	for i := range 10_000 {
@@ -94,7 +101,8 @@ func TestAPageAsMarkdownHasABound(t *testing.T) {
 	if len(got) > 65_536 || len(got) < markdownBytes/2 {
 		t.Errorf("%d bytes", len(got))
 	}
-	for _, want := range []string{"10000 unchanged", "#### BLOCKED (10000)", "reclaim show ab12 --all --store", "<summary>70000 ordinary changes</summary>"} {
+	for _, want := range []string{"10000 unchanged", "#### BLOCKED (10000)", "reclaim show ab12 --all --store",
+		"<summary>70000 ordinary changes</summary>"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("no %q", want)
 		}

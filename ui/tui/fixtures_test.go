@@ -93,7 +93,8 @@ func (w *world) small() {
 
 // crash leaves four uncertain creates: a table that is ours, a role that is not there, an API with a copy, and a stranger's log group.
 func (w *world) crash() {
-	w.write("orders.yaml", table("Orders", "id"), role("Orders", ""), api("OrdersApi", origin), logs("TrailLogs", 14), function("Orders", 128, "pass"))
+	w.write("orders.yaml", table("Orders", "id"), role("Orders", ""), api("OrdersApi", origin), logs("TrailLogs", 14),
+		function("Orders", 128, "pass"))
 	w.cloud.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.AnsweredLate, Delay: time.Hour,
 		Then: []awssim.Action{{Op: "CreateLogGroup", Params: named("/shop/trail"), Tags: auditTeam}}})
 	w.fault(awssim.NotExecutedUnanswered, "CreateRole", 1)

@@ -9,7 +9,7 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// S25: what is known only by a note is deleted by its typed name, and never in bulk.
+// S25: a resource that has only a note is deleted by its typed name, and never in bulk.
 func TestARetainedResourceIsDeletedByName(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("auth.yaml", with(retain, table("A", "id")), with(retain, table("B", "id")))
@@ -59,7 +59,7 @@ func TestARecoveryLeavesNoMisleadingOrphans(t *testing.T) {
 		w.crash()
 		time.Sleep(time.Hour)
 		u := w.open("").press("enter 1 tab 1").on("Orders").press("3").enters("shop-orders").press("D Y").finish()
-		u.press("o").on("OrdersApi").sees("somebody's copy", "1 of 3 answered").seesNo("YOURS, LEFT OVER", "reclaim it")
+		u.press("o").on("OrdersApi").sees("somebody's copy", "1 of 3 answered").seesNo(orphanHeadings[leftOver].Name, "reclaim it")
 	})
 }
 
@@ -67,7 +67,7 @@ func TestAnOrphanInUseCannotBeDeleted(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", api("Api", origin), role("Pay", "Description: !Ref Api"))
 		w.write("shop.yaml", role("Pay", ""))
-		w.open("shop.yaml").press("o 3").sees("still used by PayRole", "0 of 1 answered")
+		w.open("shop.yaml").press("o").refused("3").sees("PayRole", "0 of 1 answered")
 	})
 }
 

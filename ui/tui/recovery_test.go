@@ -5,11 +5,12 @@ import (
 	"time"
 
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
 
-// S19: only what is beyond doubt is answered from the start.
-func TestWhatIsNotAnsweredStaysUncertain(t *testing.T) {
+// S19: only certain findings are answered in advance.
+func TestUnansweredResourcesStayUncertain(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.crash()
 		time.Sleep(time.Hour)
@@ -44,11 +45,11 @@ func TestTakingALock(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("orders.yaml", role("Orders", ""))
 		w.kill("orders.yaml", "CreateRole")
-		w.open("orders.yaml").press("D").sees("Not now").seesNo("Go back")
+		w.open("orders.yaml").press("D").sees("Not now").asked(false)
 		w.alive.Store("ci", resource.Yes)
 		u := w.open("").press("R").sees("Not now")
 		w.alive.Store("ci", resource.Perhaps)
-		u.wait(6 * time.Second).seesNo("died").press("R D Y enter").sees("Not the same").enters("runner-7").finish().sees("recovered")
+		u.wait(6 * time.Second).seesNo("died").press("R D Y").refused("enter").enters("runner-7").finish().sees("recovered")
 	})
 }
 
@@ -67,14 +68,15 @@ func TestATypedIDIsCheckedFirst(t *testing.T) {
 		w.deploy("shop.yaml", api("Api", origin))
 		w.byHand("CreateApi", map[string]any{"name": "other", "protocolType": "HTTP"}, nil)
 		id := w.cloud.State().Apis[0].ID
-		u := w.open("").press("enter").picture("recovery-cannot-tell").press("1").enters(id).sees(id, "0 of 1 answered", "take it over")
-		u.press("r").sees(id).press("D").seesNo("Go back").sent()
+		u := w.open("").press("enter").picture("recovery-cannot-tell").press("1").enters(id).sees(id, "0 of 1 answered",
+			words.TakesOverAs.With().Row())
+		u.press("r").sees(id).press("D").asked(false).sent()
 	})
 }
 
 func TestARecoveryChecksAgainWhenAWaitIsOver(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.crash()
-		w.open("").press("enter").sees("not visible yet").wait(3 * time.Minute).sees("not created").sent()
+		w.open("").press("enter").sees(words.NothingYet.With().Row()).wait(3 * time.Minute).sees("not created").sent()
 	})
 }

@@ -55,7 +55,7 @@ func TestARollbackFromTheHistoryIsReviewedFirst(t *testing.T) {
 }
 
 func TestThePaletteDoesNotStopARunThatHasEnded(t *testing.T) {
-	inWorld(t, func(w *world) { w.deploying().press("esc :").finish().enters("stop your deploy").seesNo("Go back") })
+	inWorld(t, func(w *world) { w.deploying().press("esc :").finish().enters("stop deploy").asked(false) })
 }
 
 func TestASlowReadOpensNoScreenOverAnother(t *testing.T) {
@@ -75,7 +75,7 @@ func TestADestroyedStackHasNoOutputs(t *testing.T) {
 func TestAPartialDestroyNeedsTheStacksName(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", role("Pay", ""), logs("PayLogs", 7))
-		u := w.open("").press("X").on("PayRole").press("space D Y enter").sees("Not the same").sent()
+		u := w.open("").press("X").on("PayRole").press("space D Y").refused("enter").sent()
 		u.enters("shop").finish().sent("DeleteRole").press("esc").sees("destroy left 1 resource")
 	})
 }

@@ -164,7 +164,8 @@ func (u *user) size(width, height int) *user {
 // screen returns the text on the screen. Every screen that a test reads is checked for banned words.
 func (u *user) screen() string {
 	u.Helper()
-	text := strings.Join(collect(strings.Split(ansi.Strip(u.m.View().Content), "\n"), func(l string) string { return strings.TrimRight(l, " ") }), "\n")
+	text := strings.Join(collect(strings.Split(ansi.Strip(u.m.View().Content), "\n"),
+		func(l string) string { return strings.TrimRight(l, " ") }), "\n")
 	if found := words.Banned(text); len(found) > 0 {
 		u.Errorf("banned words %q in\n%s", found, text)
 	}
@@ -198,6 +199,26 @@ func (u *user) sent(want ...string) *user {
 	slices.Sort(got)
 	if slices.Sort(want); !slices.Equal(got, want) {
 		u.Fatalf("sent %q, want %q\n%s", got, want, u.screen())
+	}
+	return u
+}
+
+// asked checks whether a question waits for a yes.
+func (u *user) asked(want bool) *user {
+	u.Helper()
+	if q, ok := u.m.top().(*question); (ok && q.refusal() == "") != want {
+		u.Fatalf("a question is open: want %v\n%s", want, u.screen())
+	}
+	return u
+}
+
+// refused presses a key, and checks that it shows a message and leaves the same screen and text field open.
+func (u *user) refused(key string) *user {
+	u.Helper()
+	top, field := u.m.top(), u.m.top().base().field
+	u.m.notice = ""
+	if u.press(key); u.m.top() != top || top.base().field != field || u.m.notice == "" {
+		u.Fatalf("%s was not refused:\n%s", key, u.screen())
 	}
 	return u
 }

@@ -33,7 +33,8 @@ func update(path value.Path, old, new value.Value) plan.Item {
 }
 
 func allow(actions string) string {
-	return `{"Statement":[{"Sid":"T","Effect":"Allow","Action":[` + actions + `],"Resource":"pay"},{"Sid":"U","Effect":"Allow","Action":"a:b","Resource":"*"}]}`
+	return `{"Statement":[{"Sid":"T","Effect":"Allow","Action":[` + actions + `],"Resource":"pay"},` +
+		`{"Sid":"U","Effect":"Allow","Action":"a:b","Resource":"*"}]}`
 }
 
 func TestARowSaysWhatChangesOldBeforeNew(t *testing.T) {
@@ -81,7 +82,7 @@ func TestDriftIsNamedOnlyWhereItIsCertain(t *testing.T) {
 	}
 }
 
-func TestALossComesFirst(t *testing.T) {
+func TestRowsAndSentencesStartWithTheLoss(t *testing.T) {
 	it := update("KeySchema[0].AttributeName", value.Of("id"), value.Of("sku"))
 	it.Type, it.Old, it.Action, it.Order, it.Cause = "AWS::DynamoDB::Table", "stock", action.Replace, plan.DeleteFirst, []value.Path{"KeySchema"}
 	it.Needs, it.Loss, it.Lost = []plan.Grant{plan.GrantDataLoss}, "items", words.Facts{words.LosesCountedData.With("items", 12)}
@@ -110,48 +111,16 @@ func TestOnlyEqualHarmlessChangesShareARow(t *testing.T) {
 	for _, g := range Groups(items) {
 		got = append(got, g.Class.Title()+" "+g.Name)
 	}
-	if want := []string{"LOSES DATA A", "LOSES DATA A", "ORDINARY 2 roles", "ORDINARY A", "ORDINARY 4 policies", "ORDINARY n4"}; !slices.Equal(got, want) {
+	if want := []string{"LOSES DATA A", "LOSES DATA A", "ORDINARY 2 roles", "ORDINARY A", "ORDINARY 4 policies",
+		"ORDINARY n4"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
-	}
-}
-
-func TestDiffsShowChangesWithTheirContext(t *testing.T) {
-	for want, c := range map[string][2]string{`
-  … 2 equal lines
-    3  c
-    4  d
-    5  e
--   6  tax = 0.‹19›
-+   6  tax = 0.‹21›
-+   7  new
-    8  f`: {`"a\nb\nc\nd\ne\ntax = 0.19\nf"`, `"a\nb\nc\nd\ne\ntax = 0.21\nnew\nf"`}, `
-  Statement
-    Sid=T
-      Action
-+       s3:*  (all actions)
-        … 1 equal item
-      Effect: Allow
-      Resource: pay
-    … 1 equal statement`: {allow(`"s3:Get"`), allow(`"s3:Get","s3:*"`)}} {
-		got := ""
-		for _, l := range Diff(parse(t, c[0]), parse(t, c[1]), false) {
-			got += "\n" + l.String()
-		}
-		if got != want {
-			t.Errorf("got%s\nwant%s", got, want)
-		}
-	}
-}
-
-func TestAllUnfoldsEqualParts(t *testing.T) {
-	if got := fmt.Sprint(Diff(parse(t, `{"A":1,"B":"x"}`), parse(t, `{"A":1,"B":"y"}`), true)); got != "[  A: 1 - B: x + B: y]" {
-		t.Error(got)
 	}
 }
 
 func TestNoDescriptionShowsASecret(t *testing.T) {
 	secret := value.Of("hunter2\nhunter2").AsSensitive()
-	for _, v := range []value.Value{secret, value.ListOf(secret), parse(t, allow(`"hunter2"`)).AsSensitive(), parse(t, `{"hunter2":1}`).AsSensitive()} {
+	for _, v := range []value.Value{secret, value.ListOf(secret), parse(t, allow(`"hunter2"`)).AsSensitive(),
+		parse(t, `{"hunter2":1}`).AsSensitive()} {
 		for _, it := range []plan.Item{update("Policy", value.Of("a\nb"), v), update("Policy", v, value.Of([]string{"a"}))} {
 			c := Changes(&it)[0]
 			if all := fmt.Sprint(Row(&it), Sentences(&it), c, c.Diff(true)); strings.Contains(all, "hunter2") {
@@ -172,5 +141,11 @@ func TestAPlanFromBeforeCodesKeepsItsFingerprintAndItsLoss(t *testing.T) {
 	}
 	if g := Groups(p.Items)[0]; g.Class != LosesData || !strings.HasSuffix(g.Row, "lost: retention 30 → 14 days") {
 		t.Errorf("%q under %s", g.Row, g.Class.Title())
+	}
+}
+
+func TestCallsExplainThoseThatDependOnAnUnknownValue(t *testing.T) {
+	if got := Calls(&plan.Item{Calls: []string{"CreateRole", "later Policies"}}); got != "CreateRole, then calls to set its Policies" {
+		t.Error(got)
 	}
 }

@@ -20,8 +20,8 @@ var xterm = [16]uint32{0x000000, 0xcd0000, 0x00cd00, 0xcdcd00, 0x0000ee, 0xcd00c
 
 func rgb(hex uint32) color.Color { return lipgloss.Color(fmt.Sprintf("#%06x", hex)) }
 
-// looks are the ways in which terminals draw a colour.
-func looks(name string) []color.Color {
+// renderings are the ways in which terminals draw a colour.
+func renderings(name string) []color.Color {
 	c := lipgloss.Color(name)
 	if b, ok := c.(ansi.BasicColor); ok {
 		return []color.Color{c, rgb(xterm[b])}
@@ -47,9 +47,9 @@ func TestEveryTextColourKeepsAAContrast(t *testing.T) {
 				}
 				behind := against
 				if key == "selected-text" {
-					behind = looks(p[selectedBack][d])
+					behind = renderings(p[selectedBack][d])
 				}
-				for _, text := range looks(v[d]) {
+				for _, text := range renderings(v[d]) {
 					for _, back := range behind {
 						if got := contrast(text, back); got < leastContrast {
 							t.Errorf("%s %s at depth %d on %v: contrast %.2f, want %.1f", name, key, d, back, got, leastContrast)
@@ -67,13 +67,14 @@ var (
 )
 
 // Each style is explicit at each colour depth.
-func TestThemesUseTheColoursThatThereAre(t *testing.T) {
+func TestThemesKeepToTheTerminalsColourDepth(t *testing.T) {
 	for _, name := range []string{"auto", "dark", "light", "none"} {
 		th, err := Load(name)
 		if err != nil {
 			t.Fatal(err)
 		}
-		for p, bad := range map[colorprofile.Profile]*regexp.Regexp{colorprofile.ANSI256: ofAllText, colorprofile.ANSI: regexp.MustCompile(`[34]8[;:]`)} {
+		for p, bad := range map[colorprofile.Profile]*regexp.Regexp{colorprofile.ANSI256: ofAllText,
+			colorprofile.ANSI: regexp.MustCompile(`[34]8[;:]`)} {
 			for r := range roles {
 				if out := th.At(p).Style(r, "word"); bad.MatchString(out) {
 					t.Errorf("%s, role %d, %s: %q", name, r, p, out)
@@ -105,7 +106,7 @@ func TestThemeNoneHasNoColour(t *testing.T) {
 	}
 }
 
-func TestLoadNamesWhatItTakes(t *testing.T) {
+func TestAnUnknownThemeListsTheValidOnes(t *testing.T) {
 	if _, err := Load("solarized"); err == nil || !strings.Contains(err.Error(), "auto, dark, light, none or the name of a file") {
 		t.Errorf("got %v", err)
 	}
@@ -128,10 +129,10 @@ func TestThemeFileSetsColours(t *testing.T) {
 		}
 	}
 	if th.Style(Good, "x") != plain.Style(Good, "x") {
-		t.Error("what the file does not set comes from its base")
+		t.Error("an unset colour differs from the base's")
 	}
 	if out := th.At(colorprofile.ANSI256).Style(Bad, "x"); !of256Text.MatchString(out) || out == plain.At(colorprofile.ANSI256).Style(Bad, "x") {
-		t.Errorf("of 256 colours the nearest is taken: %q", out)
+		t.Errorf("want the nearest of 256 colours, got %q", out)
 	}
 }
 
@@ -155,17 +156,17 @@ func TestThemesAreDocumented(t *testing.T) {
 
 func TestBadThemeFileNamesTheLine(t *testing.T) {
 	for why, c := range map[string]struct{ text, want string }{
-		"a key that there is not":           {"base: dark\nhighlight: #ffffff\n", `f:2: no key "highlight": want base, background, bad, change`},
-		"no colon":                          {"\nbad #ffffff", `f:2: "bad #ffffff": want a key, a colon and a value`},
-		"a colour by name":                  {"bad: red", `f:1: bad: colour "red": want #rrggbb`},
-		"a short colour":                    {"bad: #fff", `want #rrggbb`},
-		"a base that there is not":          {"base: dim", `f:1: base "dim": want dark or light`},
-		"a key set twice":                   {"bad: #ff9999\nbad: #ffaaaa", "f:2: bad was set on line 1 already"},
-		"what cannot be read":               {"base: dark\ndim: #333333", "f:2: dim on background has contrast 1.7"},
-		"nor on the background there is":    {"# mine\nbackground: #808080", "f:2: "},
-		"nor selected":                      {"selected-text: #000000", "f:1: selected-text on selected-background"},
-		"an escape sequence is shown":       {"\x1b[31m: x", `f:1: no key "\x1b[31m"`},
-		"light colours for a dark terminal": {"base: light\nbackground: #000000", "f:2: "},
+		"an unknown key":                      {"base: dark\nhighlight: #ffffff\n", `f:2: no key "highlight": want base, background, bad, change`},
+		"no colon":                            {"\nbad #ffffff", `f:2: "bad #ffffff": want a key, a colon and a value`},
+		"a colour by name":                    {"bad: red", `f:1: bad: colour "red": want #rrggbb`},
+		"a short colour":                      {"bad: #fff", `want #rrggbb`},
+		"an unknown base":                     {"base: dim", `f:1: base "dim": want dark or light`},
+		"a key set twice":                     {"bad: #ff9999\nbad: #ffaaaa", "f:2: bad was set on line 1 already"},
+		"low contrast":                        {"base: dark\ndim: #333333", "f:2: dim on background has contrast 1.7"},
+		"low contrast on a custom background": {"# mine\nbackground: #808080", "f:2: "},
+		"low contrast when selected":          {"selected-text: #000000", "f:1: selected-text on selected-background"},
+		"an escape sequence is shown":         {"\x1b[31m: x", `f:1: no key "\x1b[31m"`},
+		"light colours for a dark terminal":   {"base: light\nbackground: #000000", "f:2: "},
 	} {
 		if _, err := read("f", strings.NewReader(c.text)); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s: got %v, want %q", why, err, c.want)

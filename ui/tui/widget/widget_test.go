@@ -41,7 +41,7 @@ func TestAnyTextFitsAndWrappingLosesNothing(t *testing.T) {
 	})
 }
 
-func TestTheCursorStaysOnItsThingAndInView(t *testing.T) {
+func TestTheCursorStaysOnItsRowAndInView(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		rows := []Row{{}, {}, {}, {}}
 		for _, name := range strings.Split("abcdefgh", "") {
@@ -54,7 +54,8 @@ func TestTheCursorStaysOnItsThingAndInView(t *testing.T) {
 			was := l.Current().Key
 			l.Set(rapid.Permutation(rows).Draw(t, "rows"))
 			height := rapid.IntRange(1, 20).Draw(t, "height")
-			if text, _ := l.view(40, height, true); was == "" || l.Current().Key != was || l.at < l.top || l.at >= l.top+height || len(text) > height {
+			if text, _ := l.view(40, height, true); was == "" || l.Current().Key != was || l.at < l.top || l.at >= l.top+height ||
+				len(text) > height {
 				t.Fatalf("was on %q; now at %d, with %d lines from %d", was, l.at, len(text), l.top)
 			}
 		}

@@ -1,0 +1,73 @@
+package text
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/event"
+	"reclaim/engine/record"
+	"reclaim/engine/recovery"
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+)
+
+// golden compares got with testdata/name. RECLAIM_GOLDEN=1 writes it.
+func golden(t *testing.T, name, got string) {
+	t.Helper()
+	path := filepath.Join("testdata", name)
+	if os.Getenv("RECLAIM_GOLDEN") != "" {
+		if err := os.WriteFile(path, []byte(got), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	want, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if d := cmp.Diff(string(want), got); d != "" {
+		t.Errorf("%s (-want +got):\n%s", name, d)
+	}
+}
+
+func TestPagesMatchTheirGoldenFiles(t *testing.T) {
+	pg := Page{Now: noon}
+	hold := sampleHold()
+	for name, got := range map[string]string{
+		"plan.golden":       pg.Plan(samplePlan(), []string{"reclaim recover orders-prod", "reclaim deploy /srv/orders.yaml"}),
+		"plan-all.golden":   Page{Now: noon, All: true, Width: 120}.Plan(samplePlan(), nil),
+		"plan-color.golden": Page{Now: noon, Color: true}.Plan(samplePlan(), nil),
+		"findings.golden": pg.Findings(stack, &hold, []recovery.Finding{sampleFinding()},
+			[]string{"reclaim recover orders-prod --take-lock e-9c41"}),
+		"lock.golden": pg.Lock(hold, record.Owner{Host: "ci-7"}, []string{"reclaim recover orders-prod --take-lock e-9c41"}),
+		"status.golden": pg.Status([]Stack{{ID: stack, Hold: &hold, Counts: map[record.Status]int{record.Creating: 1, record.Created: 4},
+			Uncertain: []string{"OrdersRole"}, Tombs: 1, Bad: []record.BadRecord{{Key: "OrdersOld/1", Reason: "scope"}},
+			Last: &record.Execution{ID: "e-9c41", Verb: "deploy", Began: noon.Add(-time.Hour)},
+			Next: []string{"reclaim recover orders-prod --take-lock e-9c41"}},
+			{ID: record.StackID{Name: "site", Scope: resource.Scope{Partition: "local", Account: "m1"}}}}),
+		"outcome.golden": pg.Outcome(&deploy.Outcome{Execution: "e-77", Exit: 6, Exits: []int{6, 3},
+			Summary: "Stopped: the store could not be written.",
+			Items: []deploy.ItemResult{{ID: "A", Type: "Std::FS::File", Action: "create", Result: event.Done, Physical: "/tmp/a"},
+				{ID: "B", Type: "AWS::IAM::Role", Action: "create", Result: event.Unsure, Reason: "CreateRole was sent, no answer recorded"},
+				{ID: "C", Type: "Std::FS::File", Action: "noop", Result: event.Unchanged}},
+			Next: []string{"reclaim recover orders-prod"}, Emergency: "/srv/.reclaim/emergency-e-77.json"}),
+		"record.golden": pg.Record(&record.Record{Stack: stack, ID: "OrdersRole", Type: "AWS::IAM::Role", Gen: 1, Rev: 4, Seq: 119,
+			Status: record.Creating, Intent: &record.Intent{Nonce: "5f0ea1", Execution: "e-9c41", At: noon,
+				Attempts: []record.Attempt{{N: 1, Execution: "e-9c41", SentAt: noon, Outcome: record.Sent}}},
+			Params: value.Map{"Path": value.Of("/"), "Secret": value.HashOf("ff")}, DependsOn: []record.Ref{{ID: "Bundle", Gen: 2}}}),
+		"types.golden": pg.Types([]*resource.Schema{sampleSchema()}, 8),
+		"type.golden":  pg.Type(sampleSchema()),
+	} {
+		t.Run(name, func(t *testing.T) {
+			golden(t, name, got)
+			if found := words.Banned(got); len(found) > 0 {
+				t.Errorf("banned words %q", found)
+			}
+		})
+	}
+}

@@ -1,0 +1,34 @@
+package text
+
+import (
+	"strings"
+	"testing"
+	"unicode"
+
+	"reclaim/engine/record"
+	"reclaim/engine/testtool"
+)
+
+func TestHistoryRowsNameTheirVerb(t *testing.T) {
+	for want, run := range map[string]record.Execution{
+		"deploy":           {Verb: "deploy"},
+		"destroy":          {Verb: "destroy", Exit: 1},
+		"recover":          {Verb: "recover"},
+		"rollback of e-0":  {Verb: "rollback", Of: "e-0"},
+		"clean-up of A, B": {Verb: "destroy", Only: []string{"A", "B"}},
+	} {
+		run.ID, run.Began, run.Ended = "e-1", noon, noon
+		got := Page{}.History(stack, []record.Execution{run}, nil)
+		if !strings.Contains(testtool.Unwrap(got), "e-1 "+want+" "+Stamp(noon)) {
+			t.Errorf("want %q in\n%s", want, got)
+		}
+	}
+}
+
+func TestAHistoryRowWrapsInOneColumn(t *testing.T) {
+	runs := []record.Execution{{ID: "e-1", Verb: "deploy", Ended: noon, Result: strings.Repeat("long ", 20)}}
+	lines := strings.Split(Page{}.History(stack, runs, nil), "\n")
+	if strings.IndexFunc(lines[2], unicode.IsLetter) != strings.IndexFunc(lines[3], unicode.IsLetter) {
+		t.Errorf("not aligned: %q", lines)
+	}
+}

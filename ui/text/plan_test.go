@@ -1,0 +1,59 @@
+package text
+
+import (
+	"strings"
+	"testing"
+
+	"reclaim/engine/action"
+	"reclaim/engine/diff"
+	"reclaim/engine/plan"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
+)
+
+func TestDeletesAreNeverFolded(t *testing.T) {
+	p := samplePlan()
+	for i := range foldAbove + 30 {
+		p.Items = append(p.Items, plan.Item{ID: "F", Type: "Std::FS::File", Action: action.Create, Desired: value.Map{"Content": value.Of(i)}},
+			plan.Item{ID: "D", Type: "Std::FS::File", Action: action.Delete, Needs: []plan.Grant{plan.GrantDelete}})
+	}
+	got := Page{}.Plan(p, nil)
+	if n := strings.Count(got, "-  delete   D"); n != foldAbove+30 {
+		t.Errorf("%d of %d deletions are listed", n, foldAbove+30)
+	}
+	// A create and an update come before the 230.
+	if !strings.Contains(got, " 32 ") {
+		t.Errorf("the creates beyond %d are not counted:\n%s", foldAbove, got[len(got)-500:])
+	}
+	if blocked, replace := strings.Index(got, "!  blocked"), strings.Index(got, "-+ replace"); replace < 0 || blocked < replace {
+		t.Errorf("blocked is at %d, replace at %d: want the loss first", blocked, replace)
+	}
+}
+
+func TestASensitiveValueIsNeverShown(t *testing.T) { // S32
+	got := Page{All: true}.Plan(samplePlan(), nil)
+	if strings.Contains(got, "hunter2") || !strings.Contains(got, "(sensitive)") {
+		t.Errorf("want (sensitive) in the place of the password:\n%s", got)
+	}
+}
+
+// The parts of an ID are joined by "|", which a shell takes for a pipe.
+func TestFlagsCanBePasted(t *testing.T) {
+	for g, want := range map[plan.Grant]string{plan.GrantAdopt: "--take-over 'Web=a1|b2'", plan.GrantReclaim: "--decide 'Web=reclaim:a1|b2'"} {
+		p := &plan.Plan{Items: []plan.Item{{ID: "Web", Action: action.Adopt, Physical: "a1|b2", Needs: []plan.Grant{g}}}}
+		if got := (Page{}).Plan(p, nil); !strings.Contains(got, want+"\n") {
+			t.Errorf("%s: %q, want %q", g, got, want)
+		}
+	}
+}
+
+func TestARowThatSendsNothingListsNoChange(t *testing.T) {
+	code := diff.Field{Path: "Code", Verdict: diff.Changed, Desired: value.Of("pass")}
+	for why, listed := range map[words.Code]bool{words.ChangesSettings: true, words.FinishesOnly: false} {
+		row := describe.Row(&plan.Item{Action: action.Update, Fields: []diff.Field{code}, Why: words.Facts{{Code: why}}})
+		if strings.Contains(row, "pass") != listed {
+			t.Errorf("%s: %q", why, row)
+		}
+	}
+}

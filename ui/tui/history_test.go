@@ -1,0 +1,23 @@
+package tui
+
+import (
+	"testing"
+
+	"reclaim/providers/awssim"
+)
+
+func TestHistoryRowsNameTheirVerb(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", role("Pay", ""))
+		w.deploy("shop.yaml", role("Pay", ""), role("Cart", ""))
+		w.fault(awssim.Denied, "DeleteRole", 1)
+		w.open("").press("h Z space D Y").finish()
+		w.open("").press("h down Z space D Y").finish()
+		w.fault(awssim.Denied, "DeleteRole", 1)
+		for range 2 {
+			w.open("").press("X space D Y").enters("shop").finish()
+		}
+		w.open("").press("h").sees("destroyed: 1 done", "destroy failed: 1 failed", "rolled back: 1 done", "rollback failed: 1 failed",
+			"deployed: 1 done")
+	})
+}
