@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"os"
 	"testing"
 
 	"reclaim/providers/awssim"
@@ -19,5 +20,15 @@ func TestHistoryRowsNameTheirVerb(t *testing.T) {
 		}
 		w.open("").press("h").sees("destroyed: 1 done", "destroy failed: 1 failed", "rolled back: 1 done", "rollback failed: 1 failed",
 			"deployed: 1 done")
+	})
+}
+
+func TestAHistoryWithoutRunsOrEventsPlaysNothing(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("shop.yaml", role("Pay", ""))
+		w.open("shop.yaml").press("h").refused("p").refused("enter").refused("Z")
+		w.deploy("shop.yaml", role("Pay", ""))
+		w.must(os.RemoveAll(".reclaim/events"))
+		w.open("").press("h").refused("p").press("enter").sees("PayRole")
 	})
 }

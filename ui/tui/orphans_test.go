@@ -95,3 +95,15 @@ func TestATypedNameCountsOnlyForTheRowThatAsked(t *testing.T) {
 		u.enters("shop-sessions").press("D Y").sent("DeleteTable")
 	})
 }
+
+func TestACleanUpNeedsAnAnswerAndCanBeStopped(t *testing.T) {
+	inWorld(t, func(w *world) {
+		for _, file := range []string{"one.yaml", "two.yaml"} {
+			w.deploy(file, api("Api", origin))
+			w.write(file, role("Pay", ""))
+			w.plan(w.as("ops"), file)
+		}
+		w.slow(20*time.Second, "DeleteApi")
+		w.open("").press("o").refused("D").press("3 B").sees("2 of 2 answered").press("D Y S Y").sent("DeleteApi")
+	})
+}

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	tea "charm.land/bubbletea/v2"
+
+	"reclaim/providers/awssim"
 )
 
 const retention = "PutRetentionPolicy"
@@ -149,5 +151,21 @@ func TestAFailedRefreshShowsNoEscapedLineEnds(t *testing.T) {
 		u := w.open("shop.yaml")
 		w.write("shop.yaml", role("Pay", "First: 1"), role("Cart", "Second: 1"))
 		u.press("r").sees("First").seesNo(`\n`).press("z").sees("Second")
+	})
+}
+
+func TestAPlanShowsWhyASettingCannotBeRead(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", role("Pay", policy(`"s3:GetObject"`)))
+		w.fault(awssim.Denied, "ListRolePolicies", -1)
+		w.open("shop.yaml").on("PayRole").sees("ListRolePolicies").press("enter").sees("ListRolePolicies", "PolicyDocument")
+	})
+}
+
+func TestConsentToAPossibleReplacementCanBeTakenBack(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", "Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: old}}")
+		w.write("shop.yaml", api("Api", origin), "Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: !Ref Api}}")
+		w.open("shop.yaml").on("Logs").press("2").enters("old").on("Logs").press("1 D Y").sent("CreateApi")
 	})
 }

@@ -80,3 +80,22 @@ func TestARecoveryChecksAgainWhenAWaitIsOver(t *testing.T) {
 		w.open("").press("enter").sees(words.NothingYet.With().Row()).wait(3 * time.Minute).sees("not created").sent()
 	})
 }
+
+func TestABlockedRowOpensItsRecoveryWhereAnAnswerCanBeTakenBack(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.crash()
+		time.Sleep(time.Hour)
+		u := w.open("orders.yaml").on("TrailLogs").press("R").sees("/shop/trail", "2 of 4 answered")
+		u.refused("U").press("1").sees("3 of 4 answered").press("U").sees("2 of 4 answered").sent()
+	})
+}
+
+func TestALockWithNothingUncertainCanBeReleased(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.small()
+		w.kill("shop.yaml", retention)
+		time.Sleep(time.Hour)
+		w.open("").sees("died").press("R D").asked(true).press("Y").sent()
+		w.open("shop.yaml").press("D").asked(true)
+	})
+}

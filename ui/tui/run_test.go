@@ -89,3 +89,15 @@ func TestARunThatWasLeftSaysWhyItDidNotStart(t *testing.T) {
 		u.types("Yq").settle().sees("shop: not started:").sent()
 	})
 }
+
+func TestARunCanBeStoppedFromAnotherScreen(t *testing.T) {
+	inWorld(t, func(w *world) { w.deploying().press("esc t S").asked(true).press("Y").sent("CreateRole") })
+}
+
+func TestARefreshedRollbackIsStillARollback(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", logs("PayLogs", 7))
+		w.deploy("shop.yaml", logs("PayLogs", 7), role("Pay", ""))
+		w.open("").press("h Z r").sees("0 of 1 ticked").press("space").sees("reclaim rollback").press("D Y").sent("DeleteRole")
+	})
+}

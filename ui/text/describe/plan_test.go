@@ -149,3 +149,19 @@ func TestCallsExplainThoseThatDependOnAnUnknownValue(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestEveryWayToAllowMoreCountsAsWider(t *testing.T) {
+	policy := func(members string) value.Value { return parse(t, `{"Statement":[{"Action":"a:b",`+members+`}]}`) }
+	const allows = `"Effect":"Allow","Principal":{"AWS":`
+	for word, it := range map[string]plan.Item{
+		"removed":    update("PermissionsBoundary", value.Of("a"), value.Value{}),
+		"replaced":   update("PermissionsBoundary", value.Of("a"), value.Of("b")),
+		"denies":     update("PolicyDocument", policy(`"Effect":"Deny","Resource":"*"`), policy(`"Effect":"Deny","Resource":"x"`)),
+		"anyone":     update("PolicyDocument", policy(allows+`"me"}`), policy(allows+`"*"},"Condition":{"Bool":{"k":"true"}}`)),
+		"Policy.Arn": update("ManagedPolicyArns", value.ListOf(), value.ListOf(value.Wait("Policy.Arn"))),
+	} {
+		if ClassOf(&it) != Wider || !strings.Contains(Row(&it), word) {
+			t.Errorf("%s: %q under %s", word, Row(&it), ClassOf(&it).Title())
+		}
+	}
+}
