@@ -1,11 +1,13 @@
 package providers
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 
 	"reclaim/engine/resource"
-	"reclaim/providers/aws/catalog"
 	"reclaim/providers/aws/custom"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/registry"
 )
 
@@ -24,14 +26,11 @@ var moreActions = map[string]map[string][]string{
 	"AWS::CodeBuild::Project":            passRole,
 	"AWS::Config::ConfigurationRecorder": passRole,
 	"AWS::DLM::LifecyclePolicy":          passRole,
-	"AWS::IAM::Role":                     {"read": {"iam:ListRoleTags"}},
 	"AWS::IAM::Policy":                   {"read": {"iam:GetRolePolicy", "iam:GetUserPolicy", "iam:GetGroupPolicy"}},
 	"AWS::Route53::RecordSet":            recordActions,
 	"AWS::Route53::RecordSetGroup":       recordActions,
 	"AWS::SNS::TopicPolicy":              oneWrite("sns:SetTopicAttributes", "sns:GetTopicAttributes"),
 	"AWS::SQS::QueuePolicy":              oneWrite("sqs:SetQueueAttributes", "sqs:GetQueueAttributes"),
-	"Reclaim::IAM::RolePolicyAttachment": {
-		"create": {"iam:AttachRolePolicy"}, "read": {"iam:ListAttachedRolePolicies"}, "delete": {"iam:DetachRolePolicy"}},
 }
 
 var passRole = map[string][]string{"create": {"iam:PassRole"}, "update": {"iam:PassRole"}}
@@ -59,15 +58,56 @@ func Actions(typ string) map[string][]string {
 		for call, h := range t.Handlers {
 			add(map[string][]string{call: h.Permissions})
 		}
-		if _, own := native(typ); !own {
+		if _, own := nativeSchema(typ); !own {
 			add(ownActions)
 		}
 	}
-	add(catalog.Actions(typ))
+	add(tableActions(typ))
 	add(moreActions[typ])
 	for call := range out {
 		slices.Sort(out[call])
 		out[call] = slices.Compact(out[call])
 	}
 	return out
+}
+
+// iamNames has the operations that IAM knows by another name.
+var iamNames = map[string]string{
+	"budgets:CreateBudget": "budgets:ModifyBudget", "budgets:UpdateBudget": "budgets:ModifyBudget",
+	"budgets:DeleteBudget": "budgets:ModifyBudget", "budgets:DescribeBudget": "budgets:ViewBudget",
+}
+
+// tableActions returns the IAM actions of a table's operations, by "create", "read", "update", "delete" and "list".
+func tableActions(name string) map[string][]string {
+	d, ok := native.Types[name]
+	if !ok || d.Service.Host == "s3" || d.Service.Host == "apigateway" { // their actions are not named after operations, and the registry has them
+		return nil
+	}
+	tabled, ok := d.Open(nil).(interface{ Table() *native.Type })
+	if !ok {
+		return nil
+	}
+	p := tabled.Table()
+	ops := map[string][]native.Op{"create": {p.Create, p.Tags.Add}, "read": {p.Read, p.Tags.Read},
+		"delete": {p.Delete}, "list": {p.List},
+		"update": append(slices.Collect(maps.Values(p.Clear)), p.Tags.Add, p.Tags.Remove)}
+	for _, part := range p.Parts {
+		ops["read"] = append(ops["read"], part.Op)
+	}
+	for _, w := range p.Writes {
+		ops["update"] = append(append(ops["update"], w.Op), w.Others...)
+		if w.AfterCreate {
+			ops["create"] = append(ops["create"], w.Op)
+		}
+	}
+	actions := map[string][]string{}
+	for call, all := range ops {
+		for _, op := range all {
+			if op.Name != "" {
+				action := cmp.Or(d.Service.Signing, d.Service.Host) + ":" + op.Name
+				actions[call] = append(actions[call], cmp.Or(iamNames[action], action))
+			}
+		}
+	}
+	return actions
 }

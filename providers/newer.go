@@ -14,7 +14,7 @@ var _ resource.Learner = (*Cloud)(nil)
 
 // Learn implements resource.Learner.
 func (c *Cloud) Learn(ctx context.Context, typ string) (bool, error) {
-	if _, own := native(typ); own || c.aws == nil {
+	if _, own := nativeSchema(typ); own || c.aws == nil {
 		return false, nil
 	}
 	schema, err := c.lookup.Type(ctx, typ)

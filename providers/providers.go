@@ -9,85 +9,29 @@ import (
 	"errors"
 	"net/http"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
 	"reclaim/engine/resource"
-	"reclaim/providers/aws/apigatewayv2"
-	"reclaim/providers/aws/catalog"
 	"reclaim/providers/aws/cloudcontrol"
 	"reclaim/providers/aws/custom"
-	"reclaim/providers/aws/dynamodb"
-	"reclaim/providers/aws/events"
-	"reclaim/providers/aws/iam"
 	"reclaim/providers/aws/inventory"
-	"reclaim/providers/aws/lambda"
-	"reclaim/providers/aws/logs"
 	"reclaim/providers/aws/lookup"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/registry"
-	"reclaim/providers/aws/route53"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/std/fs"
 )
 
-// service makes the native types of one AWS service.
-type service struct {
-	schemas   func() []*resource.Schema
-	providers func(*session.Session) []resource.Provider
-}
-
-// services is keyed by type prefix, so that a lookup builds only one service's schemas.
-var services = map[string]service{
-	"AWS::ApiGatewayV2": {sync.OnceValue(apigatewayv2.Schemas), apigatewayv2.Providers},
-	"AWS::DynamoDB":     {sync.OnceValue(dynamodb.Schemas), dynamodb.Providers},
-	"AWS::Events":       {sync.OnceValue(events.Schemas), events.Providers},
-	"AWS::IAM":          {iamSchemas, iam.Providers},
-	"AWS::Lambda":       {sync.OnceValue(lambda.Schemas), lambda.Providers},
-	"AWS::Logs":         {sync.OnceValue(logs.Schemas), logs.Providers},
-	"AWS::Route53":      {sync.OnceValue(route53.Schemas), route53.Providers},
-	"Reclaim::IAM":      {iamSchemas, iam.Providers},
-	"Std::FS":           {schemas: fs.Schemas}, // its providers are always there
-}
-
-var iamSchemas = sync.OnceValue(iam.Schemas)
-
-// serviceOf is the service that a type's name begins with.
-func serviceOf(typ string) service { return services[typ[:max(strings.LastIndex(typ, "::"), 0)]] }
-
 // Lookup returns a type's shared, read-only schema, or false if it is unsupported. Types that are not native use Cloud Control.
 func Lookup(typ string) (*resource.Schema, bool) {
-	if s, ok := native(typ); ok {
+	if s, ok := nativeSchema(typ); ok {
 		return s, true
 	}
 	if resource.IsCustom(typ) {
 		return custom.Schema(typ)
 	}
 	return cloudcontrol.Schema(typ)
-}
-
-// native returns the schema of a type that has its own provider.
-func native(typ string) (*resource.Schema, bool) {
-	if list := serviceOf(typ).schemas; list != nil {
-		for _, s := range list() {
-			if s.Type == typ {
-				return s, true
-			}
-		}
-	}
-	return catalog.Schema(typ)
-}
-
-// Native returns the names of the types that have their own provider, sorted.
-func Native() []string {
-	names := catalog.Names()
-	for _, service := range services {
-		for _, s := range service.schemas() {
-			names = append(names, s.Type)
-		}
-	}
-	slices.Sort(names)
-	return slices.Compact(names) // a service may have two prefixes
 }
 
 // Names returns the name of every supported type, sorted.
@@ -140,7 +84,7 @@ type Cloud struct {
 func Open(ctx context.Context, c Config, types []string) (*Cloud, error) {
 	out := &Cloud{machine: c.Machine, minWindow: c.MinWindow, timeouts: c.Timeouts,
 		providers: map[string]resource.Provider{}, asked: map[string]bool{}}
-	out.add(fs.Providers(c.Machine))
+	out.add(fs.Providers(c.Machine)...)
 	if !slices.ContainsFunc(types, inAWS) {
 		return out, nil
 	}
@@ -158,7 +102,7 @@ func inAWS(typ string) bool {
 	return !ok || !s.Local
 }
 
-func (c *Cloud) add(all []resource.Provider) {
+func (c *Cloud) add(all ...resource.Provider) {
 	for _, p := range all {
 		c.providers[p.Schema().Type] = raise(withSchema(p, timed(p.Schema(), c.timeouts)), c.minWindow)
 	}
@@ -186,13 +130,12 @@ func (c *Cloud) Provider(typ string) (resource.Provider, bool) {
 			c.custom = custom.Open(c.aws)
 		}
 		c.providers[typ] = c.custom.Provider(timed(s, c.timeouts))
-	} else if p, ok := catalog.Provider(c.aws, typ); ok {
+	} else if _, ok := native.Types[typ]; ok {
+		p := native.Open(c.aws, typ)
 		if typ == "AWS::S3::Bucket" {
 			p = custom.AutoDelete(c.aws, p)
 		}
-		c.add([]resource.Provider{p})
-	} else if _, ok := native(typ); ok {
-		c.add(serviceOf(typ).providers(c.aws))
+		c.add(p)
 	} else {
 		c.providers[typ] = cloudcontrol.Provider(c.aws, widened(timed(s, c.timeouts), c.minWindow))
 	}

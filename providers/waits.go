@@ -47,7 +47,7 @@ func Wait(typ string) resource.Wait {
 	if w, listed := waits[typ]; listed {
 		return w
 	}
-	switch s, own := native(typ); {
+	switch s, own := nativeSchema(typ); {
 	case own && s.Settles:
 		return resource.Wait{Until: "ready"}
 	case own, typ == resource.WaitHandle:

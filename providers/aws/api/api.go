@@ -76,21 +76,15 @@ type Request struct {
 // Call sends a request and returns the members of the response.
 func (c *Client) Call(ctx context.Context, r Request) (value.Map, session.Reply, error) {
 	out, reply, err := session.Call(ctx, c.svc, c.do, &r)
-	if err != nil {
-		return nil, reply, c.byMessage(err)
+	if err == nil {
+		return *out, reply, nil
 	}
-	return *out, reply, nil
-}
-
-func (c *Client) byMessage(err error) error {
-	if e, ok := errors.AsType[*resource.Error](err); ok && e.Kind == resource.Rejected {
-		for part, kind := range c.Messages {
-			if strings.Contains(e.Error(), part) {
-				e.Kind = kind
-			}
+	for part, kind := range c.Messages {
+		if e := session.Typed(err); e.Kind == resource.Rejected && strings.Contains(e.Error(), part) {
+			e.Kind = kind
 		}
 	}
-	return err
+	return nil, reply, err
 }
 
 // EntryError classifies an entry that failed inside a successful response. done says whether other entries took effect.
@@ -121,14 +115,13 @@ func (c *Client) send(ctx context.Context, r *Request) (value.Map, error) {
 		retryer = c.Session.AWS().Retryer()
 	}
 	attempts := retry.NewAttemptMiddleware(retryer, smithyhttp.RequestCloner)
-	attempt := func(ctx context.Context, in middleware.FinalizeInput) (middleware.FinalizeOutput, middleware.Metadata, error) {
-		return c.attempt(ctx, in, region)
+	var answer value.Map
+	attempt := func(ctx context.Context, in middleware.FinalizeInput) (_ middleware.FinalizeOutput, _ middleware.Metadata, err error) {
+		answer, err = c.attempt(ctx, in.Request.(*smithyhttp.Request), region)
+		return
 	}
-	out, _, err := attempts.HandleFinalize(ctx, middleware.FinalizeInput{Request: req}, middleware.FinalizeHandlerFunc(attempt))
-	if err != nil {
-		return nil, err
-	}
-	return out.Result.(value.Map), nil
+	_, _, err = attempts.HandleFinalize(ctx, middleware.FinalizeInput{Request: req}, middleware.FinalizeHandlerFunc(attempt))
+	return answer, err
 }
 
 // locate returns where a request goes, and the region to sign for.
@@ -177,41 +170,37 @@ func (c *Client) request(r *Request, at string) (*smithyhttp.Request, error) {
 }
 
 // attempt signs the request, sends it and reads the response.
-func (c *Client) attempt(
-	ctx context.Context, in middleware.FinalizeInput, region string,
-) (out middleware.FinalizeOutput, meta middleware.Metadata, err error) {
-	req := in.Request.(*smithyhttp.Request)
+func (c *Client) attempt(ctx context.Context, req *smithyhttp.Request, region string) (value.Map, error) {
 	creds, err := c.Session.AWS().Credentials.Retrieve(ctx)
 	if err != nil {
-		return out, meta, err
+		return nil, err
 	}
 	hash, err := hashOf(req)
 	if err != nil {
-		return out, meta, err
+		return nil, err
 	}
 	req.Header.Set("X-Amz-Content-Sha256", hash)
 	if err := c.signer.SignHTTP(ctx, creds, req.Request, hash, cmp.Or(c.Signing, c.Host), region, time.Now()); err != nil {
-		return out, meta, err
+		return nil, err
 	}
-	got, meta, err := c.sender.Handle(ctx, req)
+	got, _, err := c.sender.Handle(ctx, req)
 	if err != nil {
-		return out, meta, err
+		return nil, err
 	}
 	resp := got.(*smithyhttp.Response)
 	defer resp.Body.Close()
 	text, err := io.ReadAll(resp.Body)
 	if err != nil {
-		return out, meta, &smithy.DeserializationError{Err: err}
+		return nil, &smithy.DeserializationError{Err: err}
 	}
 	if resp.StatusCode >= 300 {
-		return out, meta, &smithyhttp.ResponseError{Response: resp, Err: c.Speaks.refusal(resp.Header, text)}
+		return nil, &smithyhttp.ResponseError{Response: resp, Err: c.Speaks.refusal(resp.Header, text)}
 	}
 	answer, err := c.Speaks.decode(text)
 	if err != nil {
-		return out, meta, &smithy.DeserializationError{Err: err}
+		return nil, &smithy.DeserializationError{Err: err}
 	}
-	out.Result = answer
-	return out, meta, nil
+	return answer, nil
 }
 
 var errNoObject = errors.New("the answer is not an object")

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
 	"io"
 	"net/http"
 	"net/url"
@@ -16,6 +15,7 @@ import (
 	smithyhttp "github.com/aws/smithy-go/transport/http"
 
 	"reclaim/engine/value"
+	"reclaim/providers/aws/wire"
 )
 
 // Protocol is a wire format.
@@ -68,13 +68,8 @@ func (p Protocol) encode(h http.Header, r *Request) ([]byte, error) {
 		return nil, nil
 	}
 	h.Set("Content-Type", p.json)
-	var b bytes.Buffer
-	enc := json.NewEncoder(&b)
-	enc.SetEscapeHTML(false) // it would count against size limits
-	if err := enc.Encode(value.OfMap(r.Members).Plain()); err != nil {
-		return nil, err
-	}
-	return bytes.TrimSuffix(b.Bytes(), []byte("\n")), nil
+	text, err := wire.Document(value.OfMap(r.Members))
+	return []byte(text), err
 }
 
 // query puts the members of a REST request without a body into the query string.
@@ -156,11 +151,7 @@ func (p Protocol) refusal(h http.Header, text []byte) error {
 	}
 	e.Code = cmp.Or(h.Get("X-Amzn-Errortype"), decoded.Text("__type"), decoded.Text("code"))
 	e.Message = cmp.Or(decoded.Text("message"), decoded.Text("Message"))
-	_, after, ok := strings.Cut(e.Code, "#")
-	if ok {
-		e.Code = after
-	}
-	e.Code, _, _ = strings.Cut(e.Code, ":")
+	e.Code, _, _ = strings.Cut(e.Code[strings.Index(e.Code, "#")+1:], ":") // namespace#Code:URL
 	return e
 }
 

@@ -3,7 +3,6 @@ package api
 import (
 	"bytes"
 	"encoding/xml"
-	"io"
 	"strings"
 
 	"reclaim/engine/value"
@@ -30,13 +29,9 @@ func decodeXML(text []byte) (value.Map, error) {
 
 func element(d *xml.Decoder) (value.Value, error) {
 	var text strings.Builder
-	var names []string
 	children := map[string][]value.Value{}
 	for {
 		t, err := d.Token()
-		if err == io.EOF {
-			err = io.ErrUnexpectedEOF
-		}
 		if err != nil {
 			return value.Value{}, err
 		}
@@ -48,16 +43,15 @@ func element(d *xml.Decoder) (value.Value, error) {
 			if err != nil {
 				return v, err
 			}
-			names = append(names, t.Name.Local)
 			children[t.Name.Local] = append(children[t.Name.Local], v)
 		case xml.EndElement:
-			return whole(names, children, text.String()), nil
+			return whole(children, text.String()), nil
 		}
 	}
 }
 
-func whole(names []string, children map[string][]value.Value, text string) value.Value {
-	if len(names) == 0 {
+func whole(children map[string][]value.Value, text string) value.Value {
+	if len(children) == 0 {
 		if strings.Contains(text, "\n") && strings.TrimSpace(text) == "" {
 			text = "" // the indentation of an empty element
 		}
@@ -83,15 +77,8 @@ func whole(names []string, children map[string][]value.Value, text string) value
 
 // Items reads a list from XML, where one item looks like a single value and none like an empty string.
 func Items(v value.Value) []value.Value {
-	switch v.Kind() {
-	case value.List:
-		return v.Items()
-	case value.Object:
+	if v.Kind() == value.Object || v.Reveal() != "" {
 		return []value.Value{v}
-	default:
-		if v.Reveal() != "" {
-			return []value.Value{v}
-		}
 	}
-	return nil
+	return v.Items()
 }

@@ -2,7 +2,6 @@ package apigatewayv2
 
 import (
 	"net/http"
-	"time"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
@@ -18,15 +17,10 @@ func apiSchema() *resource.Schema {
 	const quick = "quick create adds untracked integrations, routes and stages; declare them as resources"
 	const imported = "an import adds untracked integrations and routes; use Body, or declare them as resources"
 	return &resource.Schema{
-		Type:     APIType,
 		Doc:      "An HTTP or WebSocket API of API Gateway. Names are not unique: a second create makes a second API.",
 		Identity: resource.Assigned,
-		Space:    resource.PerRegion,
-		Create:   "CreateApi",
-		Delete:   "DeleteApi",
 		Check:    checkAPI,
 		Key:      []string{"ApiId"},
-		Ref:      "ApiId",
 		Params:   apiParams(),
 		Outputs: []resource.Output{
 			{Name: "ApiId", Doc: "ID of the API."},
@@ -43,9 +37,7 @@ func apiSchema() *resource.Schema {
 			"Target":         quick,
 		},
 		Tags:      resource.TagMap,
-		TagParam:  "Tags",
 		Serial:    perAPI,
-		Window:    30 * time.Second,
 		Deadlines: deadlines,
 	}
 }
@@ -80,7 +72,7 @@ func apiParams() []resource.Field {
 }
 
 func apiType(c *api.Client) native.Type {
-	t := operations(c, apiSchema(), "Api", "/v2/apis", "ApiId")
+	t := operations("Api", "/v2/apis", "ApiId")
 	t.UniqueID, t.Created = "ApiId", "CreatedDate"
 	t.Hidden = []string{"DisableSchemaValidation"}
 	t.Clear = map[string]native.Op{"CorsConfiguration": {Name: "DeleteCorsConfiguration", Method: http.MethodDelete, Path: "/v2/apis/{ApiId}/cors"}}

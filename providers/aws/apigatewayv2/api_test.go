@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/apigatewayv2"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/awssim"
 	"reclaim/providers/providertest"
 )
@@ -22,7 +23,7 @@ type sim struct {
 func start(t *testing.T) sim {
 	t.Helper()
 	b := providertest.Sim(t)
-	return sim{b.Sim, apigatewayv2.Providers(b.Session)[0]}
+	return sim{b.Sim, native.Open(b.Session, apigatewayv2.APIType)}
 }
 
 func (s sim) create(t *testing.T, params value.Map, tags resource.Tags) resource.Key {

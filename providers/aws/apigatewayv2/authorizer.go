@@ -16,12 +16,10 @@ const defaultTTL = 300 // seconds; the default with an identity source
 
 func authorizerSchema() *resource.Schema {
 	return inAPI(&resource.Schema{
-		Type:     AuthorizerType,
 		Doc:      "Controls who may call a route, with a function or a token issuer. Its name is unique within the API.",
 		Identity: resource.Named,
 		Key:      []string{"ApiId", "AuthorizerId"},
 		Natural:  []string{"ApiId", "Name"},
-		Ref:      "AuthorizerId",
 		Params:   authorizerParams(),
 		Outputs:  []resource.Output{{Name: "AuthorizerId", Doc: "ID of the authorizer."}},
 	})
@@ -45,8 +43,8 @@ func authorizerParams() []resource.Field {
 	)
 }
 
-func authorizerType(c *api.Client, routes *native.Provider) native.Type {
-	t := operations(c, authorizerSchema(), "Authorizer", "/v2/apis/{ApiId}/authorizers", "AuthorizerId")
+func authorizerType(c *api.Client) native.Type {
+	t := operations("Authorizer", "/v2/apis/{ApiId}/authorizers", "AuthorizerId")
 	t.UniqueID = "AuthorizerId"
 	t.Hidden = []string{"IdentityValidationExpression"}
 	t.ExistsCodes = []string{conflict, badRequest}
@@ -62,6 +60,6 @@ func authorizerType(c *api.Client, routes *native.Provider) native.Type {
 		}
 		return value.Of(defaultTTL)
 	}}
-	t.InUse = usedBy(routes, func(route value.Map, key resource.Key) bool { return route.Text("AuthorizerId") == key["AuthorizerId"] })
+	t.InUse = usedBy(c, func(route value.Map, key resource.Key) bool { return route.Text("AuthorizerId") == key["AuthorizerId"] })
 	return t
 }

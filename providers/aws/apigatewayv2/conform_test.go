@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/apigatewayv2"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/providertest"
 )
 
@@ -24,7 +25,7 @@ func cors(origin string, age int) value.Value {
 func httpCase(b *providertest.Backend) providertest.Case {
 	return providertest.Case{
 		Name:     b.Name + " HTTP",
-		Provider: apigatewayv2.Providers(b.Session)[0],
+		Provider: native.Open(b.Session, apigatewayv2.APIType),
 		Sample: func(n int) value.Map {
 			return value.Map{
 				"Name":                      value.Of(fmt.Sprintf("ledger-%03d", n)),

@@ -7,22 +7,23 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/apigatewayv2"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/providertest"
 )
 
 // answering returns the provider of APIs against a service that answers everything with body.
 func answering(t *testing.T, body string) resource.Provider {
 	t.Helper()
-	return answeringAll(t, body)[0]
+	return answeringAll(t, apigatewayv2.APIType, body)
 }
 
-func answeringAll(t *testing.T, body string) []resource.Provider {
+func answeringAll(t *testing.T, typ, body string) resource.Provider {
 	t.Helper()
 	s := providertest.Serving(t, func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
 		w.Write([]byte(body))
 	})
-	return apigatewayv2.Providers(s)
+	return native.Open(s, typ)
 }
 
 // S2: an empty success proves neither absence nor a create.
@@ -53,8 +54,8 @@ func TestAnAnswerThatHoldsNothingProvesNothing(t *testing.T) {
 func TestAnAnswerAboutAChildThatHoldsNothingProvesNothing(t *testing.T) {
 	create := value.Map{"ApiId": value.Of("a1"), "RouteKey": value.Of("$default"), "Name": value.Of("z"), "StageName": value.Of("s"),
 		"IntegrationType": value.Of("MOCK"), "AuthorizerType": value.Of("JWT")}
-	for i, typ := range []string{apigatewayv2.AuthorizerType, apigatewayv2.IntegrationType, apigatewayv2.RouteType, apigatewayv2.StageType} {
-		child := func(body string) resource.Provider { return answeringAll(t, body)[i+1] }
+	for _, typ := range []string{apigatewayv2.AuthorizerType, apigatewayv2.IntegrationType, apigatewayv2.RouteType, apigatewayv2.StageType} {
+		child := func(body string) resource.Provider { return answeringAll(t, typ, body) }
 		key := resource.Key{"ApiId": "a1"}
 		for _, k := range child(`{}`).Schema().Key[1:] {
 			key[k] = "c1"

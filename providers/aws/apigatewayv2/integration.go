@@ -19,16 +19,15 @@ const (
 	defaultPassthrough = "WHEN_NO_MATCH"
 	httpTimeout        = 30000 // milliseconds
 	webSocketTimeout   = 29000
+	protocolTimeout    = "default" // stands for one of the two until the update is sent
 )
 
 func integrationSchema() *resource.Schema {
 	return inAPI(&resource.Schema{
-		Type: IntegrationType,
 		Doc: "The backend of a route: a function, an HTTP endpoint or an AWS service. It has no name or tags, so a second " +
 			"create makes a second one.",
 		Identity: resource.Assigned,
 		Key:      []string{"ApiId", "IntegrationId"},
-		Ref:      "IntegrationId",
 		Params:   integrationParams(),
 		Outputs:  []resource.Output{{Name: "IntegrationId", Doc: "ID of the integration."}},
 	})
@@ -64,69 +63,60 @@ func integrationParams() []resource.Field {
 	)
 }
 
-func integrationType(c *api.Client, apis, routes *native.Provider) native.Type {
-	t := operations(c, integrationSchema(), "Integration", "/v2/apis/{ApiId}/integrations", "IntegrationId")
+func integrationType(c *api.Client) native.Type {
+	t := operations("Integration", "/v2/apis/{ApiId}/integrations", "IntegrationId")
 	t.UniqueID = "IntegrationId"
 	t.Merges = []string{"RequestParameters", "RequestTemplates", "ResponseParameters"}
-	t.ToAPI, t.FromAPI = responsesAsMaps, responsesAsLists
+	t.ToAPI, t.FromAPI = eachResponse(changesAsMap), eachResponse(changesAsList)
 	t.Reset = map[string]func(value.Map) value.Value{
 		"ConnectionId":        func(value.Map) value.Value { return value.Of("") },
 		"PassthroughBehavior": func(value.Map) value.Value { return value.Of(defaultPassthrough) },
+		"TimeoutInMillis":     func(value.Map) value.Value { return value.Of(protocolTimeout) },
 	}
-	t.FetchDefault = map[string]func(context.Context, resource.Key) (value.Value, error){
-		"TimeoutInMillis": func(ctx context.Context, key resource.Key) (value.Value, error) {
-			return defaultTimeout(ctx, apis, key)
-		},
-	}
-	t.InUse = usedBy(routes, func(route value.Map, key resource.Key) bool {
+	t.Writes[0].Fill = func(ctx context.Context, m value.Map) (value.Map, error) { return fillTimeout(ctx, c, m) }
+	t.InUse = usedBy(c, func(route value.Map, key resource.Key) bool {
 		return route.Text("Target") == "integrations/"+key["IntegrationId"]
 	})
 	return t
 }
 
-// defaultTimeout reads the API's protocol, because the default depends on it and an update cannot ask for "the default".
-func defaultTimeout(ctx context.Context, apis *native.Provider, key resource.Key) (value.Value, error) {
-	o, err := apis.Read(ctx, resource.Key{"ApiId": key["ApiId"]})
+// fillTimeout reads the API's protocol, because the default depends on it and an update cannot ask for "the default".
+func fillTimeout(ctx context.Context, c *api.Client, m value.Map) (value.Map, error) {
+	if m.Text("TimeoutInMillis") != protocolTimeout {
+		return m, nil
+	}
+	o, err := sibling(c, APIType).Read(ctx, resource.Key{"ApiId": m.Text("ApiId")})
 	if err != nil {
-		return value.Value{}, err
+		return nil, err
 	}
-	switch o.Params.Text("ProtocolType") {
-	case "HTTP":
-		return value.Of(httpTimeout), nil
-	case "WEBSOCKET":
-		return value.Of(webSocketTimeout), nil
+	if timeout, ok := map[string]int{"HTTP": httpTimeout, "WEBSOCKET": webSocketTimeout}[o.Params.Text("ProtocolType")]; ok {
+		return m.With("TimeoutInMillis", value.Of(timeout)), nil
 	}
-	return value.Value{}, session.Invalid("GetApi", "the answer does not say which protocol the API speaks")
+	return nil, session.Invalid("GetApi", "the response does not name the API's protocol")
 }
 
-// responsesAsMaps turns CloudFormation's lists into {status: {destination: source}}.
-func responsesAsMaps(m value.Map) value.Map {
-	if !m["ResponseParameters"].IsSet() {
+// eachResponse converts the changes for each status code.
+func eachResponse(convert func(value.Map) value.Map) func(value.Map) value.Map {
+	return func(m value.Map) value.Map {
+		for status := range m["ResponseParameters"].Fields() {
+			m = native.Edit(m, "ResponseParameters."+status, convert)
+		}
 		return m
 	}
-	out := value.Map{}
-	for status, params := range m["ResponseParameters"].Fields() {
-		changes := value.Map{}
-		for _, e := range params.Get("responseParameters").Items() {
-			changes[e.Get("destination").Reveal()] = e.Get("source")
-		}
-		out[status] = value.OfMap(changes)
-	}
-	return m.With("ResponseParameters", value.OfMap(out))
 }
 
-// responsesAsLists is the reverse of responsesAsMaps.
-func responsesAsLists(m value.Map) value.Map {
-	if !m["ResponseParameters"].IsSet() {
-		return m
+// changesAsMap turns CloudFormation's list into {destination: source}.
+func changesAsMap(m value.Map) (changes value.Map) {
+	for _, e := range m["responseParameters"].Items() {
+		changes = changes.With(e.Get("destination").Reveal(), e.Get("source"))
 	}
-	out := value.Map{}
-	for status, changes := range m["ResponseParameters"].Fields() {
-		var list []value.Value
-		for _, destination := range changes.Fields().Keys() {
-			list = append(list, value.OfMap(value.Map{"destination": value.Of(destination), "source": changes.Get(destination)}))
-		}
-		out[status] = value.OfMap(value.Map{"responseParameters": value.ListOf(list...)})
+	return changes
+}
+
+func changesAsList(changes value.Map) value.Map {
+	var list []value.Value
+	for _, destination := range changes.Keys() {
+		list = append(list, value.OfMap(value.Map{"destination": value.Of(destination), "source": changes[destination]}))
 	}
-	return m.With("ResponseParameters", value.OfMap(out))
+	return value.Map{"responseParameters": value.ListOf(list...)}
 }

@@ -21,13 +21,11 @@ const defaultAuthorization = "NONE" // what the service fills in
 
 func routeSchema() *resource.Schema {
 	return inAPI(&resource.Schema{
-		Type:     RouteType,
 		Doc:      "Sends matching requests to an integration. Its route key is unique within the API.",
 		Identity: resource.Named,
 		Check:    checkRoute,
 		Key:      []string{"ApiId", "RouteId"},
 		Natural:  []string{"ApiId", "RouteKey"},
-		Ref:      "RouteId",
 		Params:   routeParams(),
 		Outputs:  []resource.Output{{Name: "RouteId", Doc: "ID of the route."}},
 	})
@@ -64,13 +62,13 @@ func routeParams() []resource.Field {
 }
 
 func routeType(c *api.Client) native.Type {
-	t := operations(c, routeSchema(), "Route", "/v2/apis/{ApiId}/routes", "RouteId")
+	t := operations("Route", "/v2/apis/{ApiId}/routes", "RouteId")
 	t.UniqueID = "RouteId"
 	t.ExistsCodes = []string{conflict}
 	t.Merges = []string{"RequestModels"}
 	t.Writes[0].Together = []string{"AuthorizationType", "AuthorizerId"} // the service takes an authorizer only with the type
 	t.Drops = map[string]native.Op{"RequestParameters": {Name: "DeleteRouteRequestParameter", Method: http.MethodDelete,
-		Path: t.Read.Path + "/requestparameters/{Member}"}}
+		Path: t.Read.Path + "/requestparameters/{Member}", None: []string{notFound}}}
 	t.Refused = func(ctx context.Context, err error, status int, route value.Map) error {
 		return dangling(ctx, c, overQuota(err, status), route)
 	}

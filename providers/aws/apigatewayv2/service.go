@@ -7,7 +7,6 @@ package apigatewayv2
 import (
 	"context"
 	"net/http"
-	"strings"
 	"time"
 
 	"reclaim/engine/resource"
@@ -15,17 +14,17 @@ import (
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/prop"
-	"reclaim/providers/aws/session"
 )
 
 const (
+	notFound   = "NotFoundException"
 	conflict   = "ConflictException"
 	badRequest = "BadRequestException"
 )
 
 // service has one code for "exists", "in use" and "busy". It counts as busy unless a read shows otherwise.
 var service = api.Service{ID: "ApiGatewayV2", Host: "apigateway", Speaks: api.RESTJSON,
-	Codes: map[string]resource.Kind{"NotFoundException": resource.NotFound, conflict: resource.Busy}}
+	Codes: map[string]resource.Kind{notFound: resource.NotFound, conflict: resource.Busy}}
 
 // perAPI is shared by an API and its parts, because the service refuses overlapping changes to one API.
 var perAPI = resource.Serial{Of: "AWS::ApiGatewayV2::Api", By: []string{"ApiId"}}
@@ -34,9 +33,7 @@ var deadlines = resource.Deadlines{Call: 30 * time.Second, Settle: 2 * time.Minu
 
 // inAPI adds what the schemas of an API's children have in common.
 func inAPI(s *resource.Schema) *resource.Schema {
-	name := strings.TrimPrefix(s.Type, "AWS::ApiGatewayV2::")
-	s.Create, s.Delete = "Create"+name, "Delete"+name
-	s.Space, s.Parent, s.Serial = resource.PerRegion, []string{"ApiId"}, perAPI
+	s.Parent, s.Serial = []string{"ApiId"}, perAPI
 	s.Window, s.Deadlines = 10*time.Second, deadlines
 	return s
 }
@@ -47,23 +44,22 @@ func tagMap() prop.Prop {
 	return prop.Text("Tags", "Tags. Those that others add are kept.").Max(256).Map().Shared()
 }
 
-// Schemas returns the types of this package.
-func Schemas() []*resource.Schema {
-	return []*resource.Schema{apiSchema(), authorizerSchema(), integrationSchema(), routeSchema(), stageSchema()}
+func init() {
+	native.Define(APIType, service, apiSchema, native.Table(apiType))
+	native.Define(AuthorizerType, service, authorizerSchema, native.Table(authorizerType))
+	native.Define(IntegrationType, service, integrationSchema, native.Table(integrationType))
+	native.Define(RouteType, service, routeSchema, native.Table(routeType))
+	native.Define(StageType, service, stageSchema, native.Table(stageType))
 }
 
-// Providers returns the providers of this package's types.
-func Providers(s *session.Session) []resource.Provider {
-	c := api.Open(s, service)
-	apis, routes := native.New(apiType(c)), native.New(routeType(c))
-	return []resource.Provider{apis, native.New(authorizerType(c, routes)), native.New(integrationType(c, apis, routes)), routes,
-		native.New(stageType(c, apis))}
+func sibling(c *api.Client, typ string) *native.Provider {
+	return native.Types[typ].Open(c).(*native.Provider)
 }
 
 // operations returns the standard REST operations under path.
-func operations(c *api.Client, s *resource.Schema, name, path, id string) native.Type {
+func operations(name, path, id string) native.Type {
 	one := path + "/{" + id + "}"
-	return native.Type{Schema: s, Client: c, Spell: native.Lower,
+	return native.Type{Spell: native.Lower,
 		Create: native.Op{Name: "Create" + name, Method: http.MethodPost, Path: path},
 		Read:   native.Op{Name: "Get" + name, Method: http.MethodGet, Path: one},
 		List:   native.Op{Name: "Get" + name + "s", Method: http.MethodGet, Path: path},
@@ -97,11 +93,11 @@ func tags(c *api.Client, path func(key value.Map) string) native.Tags {
 }
 
 // usedBy names the routes that block a delete. The service reports them with the code of a concurrent change.
-func usedBy(routes *native.Provider, uses func(route value.Map, key resource.Key) bool) func(context.Context, error, resource.Key) error {
+func usedBy(c *api.Client, uses func(route value.Map, key resource.Key) bool) func(context.Context, error, resource.Key) error {
 	return func(ctx context.Context, err error, key resource.Key) error {
 		return native.Retype(err, conflict, func(e *resource.Error) {
 			var users []string
-			listErr := routes.Each(ctx, key, func(o *resource.Observation) error {
+			listErr := sibling(c, RouteType).Each(ctx, key, func(o *resource.Observation) error {
 				if uses(o.Params, key) {
 					users = append(users, "route "+o.Params.Text("RouteKey"))
 				}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"net/http"
-	"slices"
 	"strings"
 
 	"reclaim/engine/resource"
@@ -12,6 +11,7 @@ import (
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/prop"
+	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
 
@@ -20,18 +20,15 @@ const StageType = "AWS::ApiGatewayV2::Stage"
 
 func stageSchema() *resource.Schema {
 	return inAPI(&resource.Schema{
-		Type:     StageType,
 		Doc:      "Serves a deployment of an API under a name in its URL.",
 		Identity: resource.Named,
 		Key:      []string{"ApiId", "StageName"},
-		Ref:      "StageName",
 		Params:   stageParams(),
 		Check:    checkStage,
 		Unsupported: map[string]string{
 			"AccessPolicyId": "not supported by the service: CloudFormation reserves the name, and no API call accepts it",
 		},
-		Tags:     resource.TagMap,
-		TagParam: "Tags",
+		Tags: resource.TagMap,
 	})
 }
 
@@ -69,8 +66,8 @@ func stageParams() []resource.Field {
 	)
 }
 
-func stageType(c *api.Client, apis *native.Provider) native.Type {
-	t := operations(c, stageSchema(), "Stage", "/v2/apis/{ApiId}/stages", "StageName")
+func stageType(c *api.Client) native.Type {
+	t := operations("Stage", "/v2/apis/{ApiId}/stages", "StageName")
 	t.Created = "CreatedDate"
 	t.ExistsCodes = []string{conflict}
 	t.Merges = []string{"DefaultRouteSettings", "StageVariables"}
@@ -79,7 +76,7 @@ func stageType(c *api.Client, apis *native.Provider) native.Type {
 	t.Writes[0].Check = keptThrottle
 	t.Tags = tags(c, func(key value.Map) string { return key.Text("ApiId") + "/stages/" + key.Text("StageName") })
 	t.Drops = map[string]native.Op{"RouteSettings": {Name: "DeleteRouteSettings", Method: http.MethodDelete,
-		Path: t.Read.Path + "/routesettings/{Member}"}}
+		Path: t.Read.Path + "/routesettings/{Member}", None: []string{notFound}}}
 	t.Adjust = func(o *resource.Observation, _ value.Map) {
 		if o.Params["AutoDeploy"].IsTrue() {
 			delete(o.Params, "DeploymentId")
@@ -87,19 +84,16 @@ func stageType(c *api.Client, apis *native.Provider) native.Type {
 		}
 	}
 	t.Parents = func(ctx context.Context) (all []resource.Key, err error) {
-		err = apis.Each(ctx, nil, func(o *resource.Observation) error { all = append(all, o.Key); return nil })
+		err = sibling(c, APIType).Each(ctx, nil, func(o *resource.Observation) error { all = append(all, o.Key); return nil })
 		return all, err
 	}
 	return t
 }
 
 // keptThrottle fails an update that could not remove a default throttle. Otherwise the API would stay throttled unnoticed.
-func keptThrottle(c resource.Change, now value.Map) error {
-	if !slices.Contains(c.Write, "DefaultRouteSettings") {
-		return nil
-	}
-	for name := range c.Recorded["DefaultRouteSettings"].Fields() {
-		kept := wire.Set(now["defaultRouteSettings"].Get(native.Lower(name))) && !wire.Set(c.Desired["DefaultRouteSettings"].Get(name))
+func keptThrottle(sent, now value.Map, _ session.Reply) error {
+	for name, v := range sent["DefaultRouteSettings"].Fields() {
+		kept := !v.IsSet() && wire.Set(now["defaultRouteSettings"].Get(native.Lower(name)))
 		if kept && strings.HasPrefix(name, "Throttling") {
 			return &resource.Error{Kind: resource.Rejected, Op: "UpdateStage", Executed: resource.Yes,
 				Err: errors.New("the service keeps DefaultRouteSettings." + name +

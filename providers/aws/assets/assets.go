@@ -86,7 +86,7 @@ func exists(ctx context.Context, s *session.Session, a asset.Asset) (bool, error
 	}
 	members := value.Map{"repositoryName": value.Of(a.Store), "imageIds": value.ListOf(value.Of(map[string]string{"imageTag": a.Key}))}
 	out, _, err := api.Open(s, ecr).Call(ctx, api.Request{Operation: "DescribeImages", Members: members})
-	if session.Code(err) == "ImageNotFoundException" {
+	if session.Typed(err).Code == "ImageNotFoundException" {
 		return false, nil
 	}
 	return len(out["imageDetails"].Items()) > 0, err

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
 
@@ -21,8 +22,8 @@ var appSync = api.Service{ID: "AppSync", Host: "appsync", Speaks: api.RESTJSON, 
 }}
 
 func init() {
-	define("AWS::AppSync::GraphQLSchema", appSync, graphQLSchema, graphQL)
-	define("AWS::AppSync::ApiKey", appSync, apiKeySchema, apiKey)
+	define("AWS::AppSync::GraphQLSchema", appSync, graphQLSchema, native.Table(graphQL))
+	define("AWS::AppSync::ApiKey", appSync, apiKeySchema, native.Table(apiKey))
 }
 
 func graphQLSchema(s *resource.Schema) {
@@ -47,14 +48,14 @@ func graphQL(c *api.Client) native.Type {
 			return value.Map{"definition": value.Of(base64.StdEncoding.EncodeToString([]byte(m["Definition"].Reveal())))}
 		}}
 	return native.Type{
-		Client: c, SilentCreate: true, Keyless: true, Create: start, Writes: []native.Write{{Op: start, Everything: true}},
+		SilentCreate: true, Keyless: true, Create: start, Writes: []native.Write{{Op: start, Everything: true}},
 		Read: native.Op{Name: "GetSchemaCreationStatus", Method: http.MethodGet, Path: path, Pick: func(answer, _ value.Map) value.Map {
 			if answer.Text("status") == "NOT_APPLICABLE" {
 				return nil
 			}
 			return answer
 		}},
-		Failed: func(m value.Map) bool { return m.Text("status") == "FAILED" },
+		Adjust: func(o *resource.Observation, m value.Map) { o.Failed = m.Text("status") == "FAILED" },
 		Ready: func(m value.Map) (bool, string) {
 			return m.Text("status") == "SUCCESS" || m.Text("status") == "ACTIVE", strings.TrimSpace(m.Text("status") + " " + m.Text("details"))
 		},
@@ -98,12 +99,12 @@ func apiKey(c *api.Client) native.Type {
 		keys := native.Type{Client: c, Schema: &resource.Schema{}, Spell: native.Lower}
 		key, err := keys.All(ctx, read, wire.Pick(params, []string{"ApiId", "Fingerprint"}))
 		if err == nil && len(key) == 0 {
-			err = native.Missing(list.Name, "the API has no such key")
+			err = session.NotSent(resource.NotFound, list.Name, "the API has no such key")
 		}
 		return params.Without("Fingerprint").With("ApiKeyId", key["id"].AsSensitive()), err
 	}
 	return native.Type{
-		Client: c, Spell: native.Lower, UniqueID: "Fingerprint", FromAPI: apiKeyFromAPI, Normalize: fullHour, Read: read, List: list,
+		Spell: native.Lower, UniqueID: "Fingerprint", FromAPI: apiKeyFromAPI, Normalize: fullHour, Read: read, List: list,
 		Create: native.Op{Name: "CreateApiKey", Method: http.MethodPost, Path: all, In: "apiKey"},
 		Delete: native.Op{Name: "DeleteApiKey", Method: http.MethodDelete, Path: one, Fill: byID},
 		Writes: []native.Write{{Op: native.Op{Name: "UpdateApiKey", Method: http.MethodPost, Path: one, Fill: byID}, Everything: true}},

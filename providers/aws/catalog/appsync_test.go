@@ -9,7 +9,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
-	"reclaim/providers/aws/catalog"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/awssim"
 	"reclaim/providers/providertest"
 )
@@ -31,7 +31,7 @@ func TestApiKey(t *testing.T) {
 // S32
 func TestAnApiKeyIsNeverShown(t *testing.T) {
 	b := providertest.Sim(t)
-	p, _ := catalog.Provider(b.Session, "AWS::AppSync::ApiKey")
+	p := native.Open(b.Session, "AWS::AppSync::ApiKey")
 	o, err := p.Read(t.Context(), parent(t, b, p.Schema().Type, params("ApiId", graphQLAPI(t, b))))
 	if err != nil {
 		t.Fatal(err)
@@ -45,7 +45,7 @@ func TestASchemaInS3IsSentAsText(t *testing.T) {
 	const definition = "type Query { total: Int }"
 	b := providertest.Sim(t)
 	key := resource.Key{"ApiId": graphQLAPI(t, b)}
-	p, _ := catalog.Provider(b.Session, "AWS::AppSync::GraphQLSchema")
+	p := native.Open(b.Session, "AWS::AppSync::GraphQLSchema")
 	if _, err := p.Read(t.Context(), key); !resource.Is(err, resource.NotFound) {
 		t.Errorf("read of an API without a schema: %v, want not found", err)
 	}

@@ -22,7 +22,7 @@ func budgetsEndpoint(region string, _, _ bool) (host, signing string) {
 	return "budgets.amazonaws.com", "us-east-1"
 }
 
-func init() { define("AWS::Budgets::Budget", budgets, budgetSchema, budget) }
+func init() { define("AWS::Budgets::Budget", budgets, budgetSchema, native.Table(budget)) }
 
 const budgetName = "Budget.BudgetName"
 
@@ -46,7 +46,7 @@ func budgetSchema(s *resource.Schema) {
 func budget(c *api.Client) native.Type {
 	named := nameFrom(budgetName, "BudgetName")
 	return native.Type{
-		Client: c, SilentCreate: true, Normalize: named, FromAPI: named,
+		SilentCreate: true, Normalize: named, FromAPI: named,
 		Address: func(ctx context.Context, key value.Map) (value.Map, error) {
 			scope, err := c.Session.Verify(ctx)
 			return key.With("AccountId", value.Of(scope.Account)), err

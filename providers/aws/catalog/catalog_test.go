@@ -8,7 +8,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
-	"reclaim/providers/aws/catalog"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/providertest"
 )
 
@@ -42,7 +42,7 @@ func runEmulated(t *testing.T, b *providertest.Backend, reset string) {
 
 // run puts cases of a type through the conformance suite.
 func run(t *testing.T, b *providertest.Backend, typ string, without, disagrees lacks, cases ...providertest.Case) {
-	p, _ := catalog.Provider(b.Session, typ)
+	p := native.Open(b.Session, typ)
 	for i := range cases {
 		c := &cases[i]
 		c.Name, c.Provider, c.Backend, c.CreateOp, c.DeleteOp = cmp.Or(c.Name, b.Name), p, b, p.Schema().Create, p.Schema().Delete
@@ -68,7 +68,7 @@ func both[M ~map[string]V, V any](a, b M) M {
 // makeOne creates an object that others refer to, and returns its outputs.
 func makeOne(t *testing.T, b *providertest.Backend, typ string, params value.Map) value.Map {
 	t.Helper()
-	p, _ := catalog.Provider(b.Session, typ)
+	p := native.Open(b.Session, typ)
 	made, err := p.Create(t.Context(), resource.Create{Params: params})
 	if err != nil {
 		t.Fatalf("create %s: %v", typ, err)
@@ -77,9 +77,9 @@ func makeOne(t *testing.T, b *providertest.Backend, typ string, params value.Map
 }
 
 func TestEveryTypeHasASchemaOfItsOwn(t *testing.T) {
-	for _, name := range catalog.Names() {
-		s, ok := catalog.Schema(name)
-		if !ok || s.Type != name || len(s.Params) == 0 || len(s.Key) == 0 || s.Create == "" || (s.Delete == "") != s.Undeletable {
+	for name, d := range native.Types {
+		s := d.Schema()
+		if s.Type != name || len(s.Params) == 0 || len(s.Key) == 0 || s.Create == "" || (s.Delete == "") != s.Undeletable {
 			t.Errorf("%s: %+v", name, s)
 		}
 		if s.Identity == resource.Assigned && !s.Taggable() && len(s.Parent) == 0 {

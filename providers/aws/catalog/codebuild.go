@@ -12,13 +12,13 @@ var codeBuild = api.Service{ID: "CodeBuild", Host: "codebuild", Speaks: api.JSON
 	"ResourceNotFoundException": resource.NotFound, "ResourceAlreadyExistsException": resource.AlreadyExists,
 }}
 
-func init() { define("AWS::CodeBuild::Project", codeBuild, projectSchema, project) }
+func init() { define("AWS::CodeBuild::Project", codeBuild, projectSchema, native.Table(project)) }
 
 func projectSchema(s *resource.Schema) {
 	s.Doc, s.Data = "A build project: its source, environment and artifacts.", ""
 	keyedBy(s, "Name")
 	mutable(s)
-	s.Name, s.Tags, s.TagParam = &resource.NameRule{Param: "Name", Max: 100, NoDot: true}, resource.TagList, "Tags"
+	s.Name, s.Tags = &resource.NameRule{Param: "Name", Max: 100, NoDot: true}, resource.TagList
 	defaults(s, map[string]any{"TimeoutInMinutes": 60, "QueuedTimeoutInMinutes": 480, "BadgeEnabled": false, "Visibility": "PRIVATE",
 		"AutoRetryLimit": 0, "Description": "", "SourceVersion": "",
 		"Cache": map[string]any{"Type": "NO_CACHE"}, "Triggers.Webhook": false})
@@ -28,10 +28,10 @@ func projectSchema(s *resource.Schema) {
 	field(s, "Triggers.FilterGroups").Elem = &resource.Field{Type: resource.TList, Loose: true, Elem: filter}
 }
 
-func project(c *api.Client) native.Type {
+func project(*api.Client) native.Type {
 	update := native.Op{Name: "UpdateProject"}
 	return native.Type{
-		Client: c, Spell: native.Lower,
+		Spell:   native.Lower,
 		Renames: map[string]string{"BuildSpec": "buildspec", "Visibility": "projectVisibility", "Triggers": "webhook"},
 		Create:  native.Op{Name: "CreateProject", In: "project"},
 		Read: native.Op{Name: "BatchGetProjects", Items: "projects",

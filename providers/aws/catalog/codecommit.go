@@ -11,21 +11,23 @@ var codeCommit = api.Service{ID: "CodeCommit", Host: "codecommit", Speaks: api.J
 	"RepositoryDoesNotExistException": resource.NotFound, "RepositoryNameExistsException": resource.AlreadyExists,
 }}
 
-func init() { define("AWS::CodeCommit::Repository", codeCommit, repositorySchema, repository) }
+func init() {
+	define("AWS::CodeCommit::Repository", codeCommit, repositorySchema, native.Table(repository))
+}
 
 func repositorySchema(s *resource.Schema) {
 	s.Doc, s.Data = "A git repository. Unlike in CloudFormation, a new name replaces it.", "commits and pull requests"
 	s.Identity, s.Key, s.Ref, s.Parent = resource.Named, []string{"RepositoryName"}, "Id", nil
-	s.Param("RepositoryName").Mode, s.Tags, s.TagParam = resource.KeyParam, resource.TagList, "Tags"
+	s.Param("RepositoryName").Mode, s.Tags = resource.KeyParam, resource.TagList
 	mutable(s)
 	refuse(s, "push the first commit with git after the deploy", "Code")
 	defaults(s, map[string]any{"RepositoryDescription": ""})
 	s.Param("KmsKeyId").Equal, s.Param("KmsKeyId").Stays = resource.KMSKey, true
 }
 
-func repository(c *api.Client) native.Type {
+func repository(*api.Client) native.Type {
 	return native.Type{
-		Client: c, Spell: native.Lower, Renames: map[string]string{"Id": "repositoryId", ".Name": "repositoryName", "Arn": "Arn"},
+		Spell: native.Lower, Renames: map[string]string{"Id": "repositoryId", ".Name": "repositoryName", "Arn": "Arn"},
 		Create: native.Op{Name: "CreateRepository", In: "repositoryMetadata"},
 		Read:   native.Op{Name: "GetRepository", In: "repositoryMetadata"},
 		Delete: native.Op{Name: "DeleteRepository"},

@@ -17,8 +17,8 @@ var configService = api.Service{ID: "Config Service", Host: "config", Speaks: ap
 	}}
 
 func init() {
-	define("AWS::Config::ConfigurationRecorder", configService, recorderSchema, recorder)
-	define("AWS::Config::DeliveryChannel", configService, channelSchema, channel)
+	define("AWS::Config::ConfigurationRecorder", configService, recorderSchema, native.Table(recorder))
+	define("AWS::Config::DeliveryChannel", configService, channelSchema, native.Table(channel))
 }
 
 func onePerRegion(s *resource.Schema, doc string) {
@@ -29,12 +29,12 @@ func onePerRegion(s *resource.Schema, doc string) {
 }
 
 // configObject is the table that recorder and channel share: operations and members are named after the noun.
-func configObject(c *api.Client, noun string, retry ...string) native.Type {
+func configObject(noun string, retry ...string) native.Type {
 	put := native.Op{Name: "Put" + noun, Members: func(m value.Map) value.Map {
 		return value.Map{noun: value.OfMap(m.Without("Tags"))}.With("Tags", m["Tags"])
 	}}
 	return native.Type{
-		Client: c, Spell: native.Lower, SilentCreate: true, RetryCodes: retry,
+		Spell: native.Lower, SilentCreate: true, RetryCodes: retry,
 		Create: put, Writes: []native.Write{{Op: put, Everything: true}},
 		Read:   describeByName("Describe"+noun+"s", noun+"Names", noun+"s"),
 		Delete: native.Op{Name: "Delete" + noun, Members: native.Rename("name", noun+"Name")},
@@ -55,12 +55,12 @@ func recorderSchema(s *resource.Schema) {
 	// The registry lacks its tags. A put sets them only on a new recorder, so they prove the create (S9).
 	s.Params = append(s.Params, resource.Field{Name: "Tags", Type: resource.TMap, Elem: &resource.Field{Type: resource.TString},
 		Equal: resource.EmptyIsNil, Shared: true, Doc: "Its tags."})
-	s.Tags, s.TagParam, s.Outputs = resource.TagMap, "Tags", append(s.Outputs, resource.Output{Name: "Arn"})
+	s.Tags, s.Outputs = resource.TagMap, append(s.Outputs, resource.Output{Name: "Arn"})
 	onePerRegion(s, "Records changes to resources, once there is a delivery channel.")
 }
 
-func recorder(c *api.Client) native.Type {
-	t := configObject(c, "ConfigurationRecorder", "InvalidRoleException")
+func recorder(*api.Client) native.Type {
+	t := configObject("ConfigurationRecorder", "InvalidRoleException")
 	recording := []string{"Recording"}
 	start := native.Op{Name: "StartConfigurationRecorder", Members: t.Delete.Members}
 	stop := native.Op{Name: "StopConfigurationRecorder", Members: t.Delete.Members}
@@ -82,6 +82,6 @@ func recorder(c *api.Client) native.Type {
 
 func channelSchema(s *resource.Schema) { onePerRegion(s, "Where AWS Config delivers what it records.") }
 
-func channel(c *api.Client) native.Type {
-	return configObject(c, "DeliveryChannel", "InsufficientDeliveryPolicyException", "NoSuchBucketException", "InvalidSNSTopicARNException")
+func channel(*api.Client) native.Type {
+	return configObject("DeliveryChannel", "InsufficientDeliveryPolicyException", "NoSuchBucketException", "InvalidSNSTopicARNException")
 }

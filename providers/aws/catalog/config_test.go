@@ -5,7 +5,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
-	"reclaim/providers/aws/catalog"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/providertest"
 )
 
@@ -19,7 +19,7 @@ type singleton struct {
 }
 
 func newSingleton(t *testing.T, b *providertest.Backend, typ string) *singleton {
-	p, _ := catalog.Provider(b.Session, typ)
+	p := native.Open(b.Session, typ)
 	c := fullCase(typ, "", func(int) value.Map { return params("Name", "default") })
 	return &singleton{p, t, resource.Key{"Name": "default"}, c.Sample(0), c.Changed}
 }

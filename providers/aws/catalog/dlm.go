@@ -14,11 +14,13 @@ import (
 var dlm = api.Service{ID: "DLM", Host: "dlm", Speaks: api.RESTJSON,
 	Codes: map[string]resource.Kind{"ResourceNotFoundException": resource.NotFound}}
 
-func init() { define("AWS::DLM::LifecyclePolicy", dlm, snapshotPolicySchema, snapshotPolicy) }
+func init() {
+	define("AWS::DLM::LifecyclePolicy", dlm, snapshotPolicySchema, native.Table(snapshotPolicy))
+}
 
 func snapshotPolicySchema(s *resource.Schema) {
 	s.Doc, s.Data = "Takes and expires EBS snapshots or images. They stay when it is deleted.", ""
-	s.Identity, s.Parent, s.Tags, s.TagParam = resource.Assigned, nil, resource.TagList, "Tags"
+	s.Identity, s.Parent, s.Tags = resource.Assigned, nil, resource.TagList
 	mutable(s)
 	refuse(s, "it is for default policies; write schedules in PolicyDetails",
 		"DefaultPolicy", "CreateInterval", "RetainInterval", "CopyTags", "ExtendDeletion", "CrossRegionCopyTargets", "Exclusions")
@@ -30,10 +32,10 @@ func snapshotPolicySchema(s *resource.Schema) {
 	s.Losses = []resource.Loss{{Param: "PolicyDetails", What: "older snapshots and images", When: retainsLess}}
 }
 
-func snapshotPolicy(c *api.Client) native.Type {
+func snapshotPolicy(*api.Client) native.Type {
 	const all, one, tags = "/policies", "/policies/{Id}", "/tags/{ResourceArn}"
 	return native.Type{
-		Client: c, UniqueID: "Id", Created: "DateCreated", Summaries: true,
+		UniqueID: "Id", Created: "DateCreated", Summaries: true,
 		Renames: map[string]string{"Id": "PolicyId", "Arn": "PolicyArn", "TagKeys": "tagKeys"},
 		FromAPI: func(m value.Map) value.Map { return m.With("Tags", wire.TagList(wire.Tags(m["Tags"]))) },
 		Create:  native.Op{Name: "CreateLifecyclePolicy", Method: http.MethodPost, Path: all},

@@ -5,7 +5,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
-	"reclaim/providers/aws/catalog"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/providertest"
 )
 
@@ -18,7 +18,7 @@ func TestSnapshotPolicy(t *testing.T) {
 }
 
 func TestSnapshotPolicyLosesDataByRetainingLess(t *testing.T) {
-	s, _ := catalog.Schema(snapshotPolicy)
+	s := native.Types[snapshotPolicy].Schema()
 	keep := func(name string, rule ...any) value.Value {
 		return object("Schedules", list(object("Name", name, "RetainRule", object(rule...))))
 	}

@@ -14,7 +14,7 @@ var ec2 = api.Service{ID: "EC2", Host: "ec2", Speaks: api.EC2Query("2016-11-15")
 	"NetworkAclEntryAlreadyExists": resource.AlreadyExists,
 }}
 
-func init() { define("AWS::EC2::NetworkAclEntry", ec2, aclEntrySchema, aclEntry) }
+func init() { define("AWS::EC2::NetworkAclEntry", ec2, aclEntrySchema, native.Table(aclEntry)) }
 
 func aclEntrySchema(s *resource.Schema) {
 	s.Doc, s.Data = "One rule of a network ACL. An ACL has at most one rule of a number in each direction.", ""
@@ -22,9 +22,9 @@ func aclEntrySchema(s *resource.Schema) {
 	s.Param("RuleAction").Equal = resource.FoldCase
 }
 
-func aclEntry(c *api.Client) native.Type {
+func aclEntry(*api.Client) native.Type {
 	return native.Type{
-		Client: c, SilentCreate: true, Normalize: effectiveEntry,
+		SilentCreate: true, Normalize: effectiveEntry,
 		Create: native.Op{Name: "CreateNetworkAclEntry"},
 		Read: native.Op{Name: "DescribeNetworkAcls", Items: "networkAclSet", Pick: pickEntry,
 			Members: func(m value.Map) value.Map { return value.Map{"NetworkAclId": value.ListOf(m["NetworkAclId"])} }},

@@ -15,14 +15,14 @@ var elasticsearch = api.Service{ID: "Elasticsearch Service", Host: "es", Speaks:
 	"ResourceNotFoundException": resource.NotFound, "ResourceAlreadyExistsException": resource.AlreadyExists,
 }}
 
-func init() { define("AWS::Elasticsearch::Domain", elasticsearch, domainSchema, domain) }
+func init() { define("AWS::Elasticsearch::Domain", elasticsearch, domainSchema, native.Table(domain)) }
 
 func domainSchema(s *resource.Schema) {
 	s.Doc, s.Data = "An Elasticsearch cluster. A setting that the template drops keeps its value, except AccessPolicies.", "indexes"
 	keyedBy(s, "DomainName")
 	mutable(s)
 	s.Identity = resource.Upsert // a create under a used name can succeed
-	s.Name, s.Tags, s.TagParam = &resource.NameRule{Param: "DomainName", Max: 28, Lower: true, NoDot: true}, resource.TagList, "Tags"
+	s.Name, s.Tags = &resource.NameRule{Param: "DomainName", Max: 28, Lower: true, NoDot: true}, resource.TagList
 	s.Deadlines.Settle, s.Deadlines.Delete = 90*time.Minute, 90*time.Minute
 	documents(s, "AccessPolicies")
 	s.Param("AccessPolicies").Equal, s.Param("ElasticsearchVersion").Mode = resource.IAMPolicy, resource.Immutable
@@ -37,14 +37,14 @@ func domainSchema(s *resource.Schema) {
 	}
 }
 
-func domain(c *api.Client) native.Type {
+func domain(*api.Client) native.Type {
 	const root, one = "/2015-01-01", "/2015-01-01/es/domain/{DomainName}"
 	return native.Type{
-		Client: c, Renames: map[string]string{"Arn": "ARN", "DomainArn": "ARN", "DomainEndpoint": "Endpoint", "Tags": "TagList"},
-		Create: native.Op{Name: "CreateElasticsearchDomain", Method: http.MethodPost, Path: root + "/es/domain", In: "DomainStatus"},
-		Read:   native.Op{Name: "DescribeElasticsearchDomain", Method: http.MethodGet, Path: one, In: "DomainStatus"},
-		Delete: native.Op{Name: "DeleteElasticsearchDomain", Method: http.MethodDelete, Path: one},
-		Writes: []native.Write{{Op: native.Op{Name: "UpdateElasticsearchDomainConfig", Method: http.MethodPost, Path: one + "/config"}}},
+		Renames: map[string]string{"Arn": "ARN", "DomainArn": "ARN", "DomainEndpoint": "Endpoint", "Tags": "TagList"},
+		Create:  native.Op{Name: "CreateElasticsearchDomain", Method: http.MethodPost, Path: root + "/es/domain", In: "DomainStatus"},
+		Read:    native.Op{Name: "DescribeElasticsearchDomain", Method: http.MethodGet, Path: one, In: "DomainStatus"},
+		Delete:  native.Op{Name: "DeleteElasticsearchDomain", Method: http.MethodDelete, Path: one},
+		Writes:  []native.Write{{Op: native.Op{Name: "UpdateElasticsearchDomainConfig", Method: http.MethodPost, Path: one + "/config"}}},
 		Tags: native.Tags{List: true, Address: native.ARNAs("ARN"),
 			Read: native.Op{Name: "ListTags", Method: http.MethodGet, Path: root + "/tags/",
 				Items: "TagList", Members: native.Rename("ARN", "arn")},

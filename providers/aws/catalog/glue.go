@@ -12,7 +12,7 @@ var glue = api.Service{ID: "Glue", Host: "glue", Speaks: api.JSON("1.1", "AWSGlu
 	"EntityNotFoundException": resource.NotFound, "AlreadyExistsException": resource.AlreadyExists, "ConcurrentModificationException": resource.Busy,
 }}
 
-func init() { define("AWS::Glue::Table", glue, glueTableSchema, glueTable) }
+func init() { define("AWS::Glue::Table", glue, glueTableSchema, native.Table(glueTable)) }
 
 func glueTableSchema(s *resource.Schema) {
 	s.Doc, s.Data, s.FoldKey = "The definition of a table in the Glue Data Catalog.", "partitions and table versions", true
@@ -28,10 +28,10 @@ func glueTableSchema(s *resource.Schema) {
 	}
 }
 
-func glueTable(c *api.Client) native.Type {
+func glueTable(*api.Client) native.Type {
 	named := nameInto("Name", "TableInput.Name")
 	return native.Type{
-		Client: c, SilentCreate: true, Created: "CreateTime", Normalize: nameFrom("TableInput.Name", "Name"),
+		SilentCreate: true, Created: "CreateTime", Normalize: nameFrom("TableInput.Name", "Name"),
 		Renames: map[string]string{"IcebergTableInput": "CreateIcebergTableInput"},
 		Create:  native.Op{Name: "CreateTable", Members: named},
 		Read: native.Op{Name: "GetTable", In: "Table", Pick: func(table, _ value.Map) value.Map {

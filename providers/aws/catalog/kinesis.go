@@ -14,7 +14,7 @@ var kinesis = api.Service{ID: "Kinesis", Host: "kinesis", Speaks: api.JSON("1.1"
 	"ResourceNotFoundException": resource.NotFound, "ResourceInUseException": resource.Busy, "LimitExceededException": resource.Throttled,
 }}
 
-func init() { define("AWS::Kinesis::Stream", kinesis, streamSchema, stream) }
+func init() { define("AWS::Kinesis::Stream", kinesis, streamSchema, native.Table(stream)) }
 
 const shardMetrics = "DesiredShardLevelMetrics"
 
@@ -26,7 +26,7 @@ func streamSchema(s *resource.Schema) {
 	refuse(s, "it changes by itself while the stream scales; use WarmThroughputMiBps", "WarmThroughputObject")
 }
 
-func stream(c *api.Client) native.Type {
+func stream(*api.Client) native.Type {
 	byARN := func(operation, param string) native.Write {
 		return native.Write{Op: native.Op{Name: operation, Members: func(m value.Map) value.Map { return m.Without("StreamName") }},
 			Params: []string{param},
@@ -35,10 +35,10 @@ func stream(c *api.Client) native.Type {
 			}}
 	}
 	return native.Type{
-		Client: c, Renames: map[string]string{"Name": "StreamName", "Arn": "StreamARN"},
-		Create: native.Op{Name: "CreateStream"},
-		Read:   native.Op{Name: "DescribeStreamSummary", In: "StreamDescriptionSummary"},
-		Delete: native.Op{Name: "DeleteStream"},
+		Renames: map[string]string{"Name": "StreamName", "Arn": "StreamARN"},
+		Create:  native.Op{Name: "CreateStream"},
+		Read:    native.Op{Name: "DescribeStreamSummary", In: "StreamDescriptionSummary"},
+		Delete:  native.Op{Name: "DeleteStream"},
 		Writes: []native.Write{
 			byARN("UpdateStreamMode", "StreamModeDetails"),
 			byARN("UpdateMaxRecordSize", "MaxRecordSizeInKiB"),

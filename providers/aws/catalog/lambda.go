@@ -15,7 +15,7 @@ var lambda = api.Service{ID: "Lambda", Host: "lambda", Speaks: api.RESTJSON, Cod
 	"ResourceNotFoundException": resource.NotFound, "ResourceInUseException": resource.Busy,
 }}
 
-func init() { define("AWS::Lambda::EventSourceMapping", lambda, mappingSchema, mapping) }
+func init() { define("AWS::Lambda::EventSourceMapping", lambda, mappingSchema, native.Table(mapping)) }
 
 func mappingSchema(s *resource.Schema) {
 	s.Doc, s.Parent = "Invokes a function with the records of a queue, stream or topic.", []string{"FunctionName"}
@@ -36,7 +36,6 @@ func mapping(c *api.Client) native.Type {
 		"FunctionResponseTypes": noItems, "SourceAccessConfigurations": noItems})
 	reset["BatchSize"] = defaultBatch
 	return native.Type{
-		Client:  c,
 		Renames: map[string]string{"Id": "UUID", "KmsKeyArn": "KMSKeyArn", "KafkaBootstrapServers": "KAFKA_BOOTSTRAP_SERVERS", "TagKeys": "tagKeys"},
 		Create:  native.Op{Name: "CreateEventSourceMapping", Method: http.MethodPost, Path: all},
 		Read:    native.Op{Name: "GetEventSourceMapping", Method: http.MethodGet, Path: one},

@@ -29,8 +29,8 @@ var (
 var perBucket = resource.Serial{Of: "AWS::S3::Bucket", By: []string{"BucketName", "Bucket"}}
 
 func init() {
-	define("AWS::S3::Bucket", s3, bucketSchema, bucket)
-	define("AWS::S3::BucketPolicy", s3Bytes, bucketPolicySchema, bucketPolicy)
+	define("AWS::S3::Bucket", s3, bucketSchema, native.Table(bucket))
+	define("AWS::S3::BucketPolicy", s3Bytes, bucketPolicySchema, native.Table(bucketPolicy))
 }
 
 // bucketSchema: in us-east-1 a second create by the owner succeeds, so only our nonce proves a create (S9).
@@ -65,7 +65,7 @@ func bucket(c *api.Client) native.Type {
 		return value.Map{"Tags": value.ListOf(api.Items(native.Get(answer, "TagSet.Tag"))...)}
 	}
 	t := native.Type{
-		Client: c, SilentCreate: true, Keyless: true, Renames: s3Renames, Normalize: modernBucket, Address: ownedBucket(c),
+		SilentCreate: true, Keyless: true, Renames: s3Renames, Normalize: modernBucket, Address: ownedBucket(c),
 		Create: s3Op("CreateBucket", http.MethodPut, "", func(r *api.Request) { newBucket(r, c.Session.Region()) }),
 		Read:   versioning.read(), // HeadBucket would refuse without saying why
 		Delete: s3Op("DeleteBucket", http.MethodDelete, "", nil),
@@ -176,7 +176,7 @@ func bucketPolicy(c *api.Client) native.Type {
 		r.Body, r.Header["Content-Type"] = []byte(r.Members["Body"].Reveal()), "application/json"
 	})
 	return native.Type{
-		Client: c, SilentCreate: true, Keyless: true, Required: []string{"PolicyDocument"}, Renames: map[string]string{"PolicyDocument": "Body"},
+		SilentCreate: true, Keyless: true, Required: []string{"PolicyDocument"}, Renames: map[string]string{"PolicyDocument": "Body"},
 		Address: ownedBucket(c),
 		Create:  put, Writes: []native.Write{{Op: put}},
 		Read:       s3Op("GetBucketPolicy", http.MethodGet, "policy", nil),

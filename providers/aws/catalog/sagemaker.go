@@ -15,7 +15,7 @@ var sageMaker = api.Service{ID: "SageMaker", Host: "api.sagemaker", Signing: "sa
 	}}
 
 func init() {
-	define("AWS::SageMaker::EndpointConfig", sageMaker, endpointConfigSchema, endpointConfig)
+	define("AWS::SageMaker::EndpointConfig", sageMaker, endpointConfigSchema, native.Table(endpointConfig))
 }
 
 func endpointConfigSchema(s *resource.Schema) {
@@ -23,16 +23,16 @@ func endpointConfigSchema(s *resource.Schema) {
 	s.Doc, s.Data = "The models and instances behind an endpoint. Only its tags change in place.", ""
 	s.Identity, s.Key, s.FoldKey, s.Ref, s.Parent = resource.Named, []string{name}, true, "Id", nil
 	s.Param(name).Mode, s.Name = resource.KeyParam, &resource.NameRule{Param: name, Max: 63, NoDot: true}
-	s.Tags, s.TagParam, s.Param("Tags").Mode = resource.TagList, "Tags", resource.Mutable
+	s.Tags, s.Param("Tags").Mode = resource.TagList, resource.Mutable
 	defaults(s, map[string]any{"EnableNetworkIsolation": false})
 	for _, list := range []string{"FeatureHeaders", "FeatureTypes", "LabelHeaders"} { // the registry calls their items objects
 		field(s, "ExplainerConfig.ClarifyExplainerConfig.InferenceConfig."+list).Elem = &resource.Field{Type: resource.TString}
 	}
 }
 
-func endpointConfig(c *api.Client) native.Type {
+func endpointConfig(*api.Client) native.Type {
 	return native.Type{
-		Client: c, SilentCreate: true, Created: "CreationTime", Renames: map[string]string{"Id": "EndpointConfigArn"},
+		SilentCreate: true, Created: "CreationTime", Renames: map[string]string{"Id": "EndpointConfigArn"},
 		Create: native.Op{Name: "CreateEndpointConfig"},
 		Read:   native.Op{Name: "DescribeEndpointConfig"},
 		Delete: native.Op{Name: "DeleteEndpointConfig"},

@@ -8,7 +8,6 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
-	"reclaim/providers/aws/catalog"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/providertest"
 )
@@ -48,7 +47,7 @@ func filled(f *resource.Field, variant int, above ...*resource.Field) value.Valu
 
 // fullCase sets and changes every property of a type. own says, by dotted path, what the n-th object has instead.
 func fullCase(typ, readOp string, own func(n int) value.Map) providertest.Case {
-	s, _ := catalog.Schema(typ)
+	s := native.Types[typ].Schema()
 	c, all := providertest.Case{ReadOp: readOp, Changed: value.Map{}, Stranger: value.Map{}}, value.Map{}
 	for i := range s.Params {
 		f := &s.Params[i]

@@ -11,8 +11,8 @@ var ses = api.Service{ID: "SES", Host: "email", Signing: "ses", Speaks: api.Quer
 }}
 
 func init() {
-	define("AWS::SES::ReceiptRuleSet", ses, ruleSetSchema, ruleSet)
-	define("AWS::SES::ReceiptRule", ses, receiptRuleSchema, receiptRule)
+	define("AWS::SES::ReceiptRuleSet", ses, ruleSetSchema, native.Table(ruleSet))
+	define("AWS::SES::ReceiptRule", ses, receiptRuleSchema, native.Table(receiptRule))
 }
 
 func ruleSetSchema(s *resource.Schema) {
@@ -21,9 +21,9 @@ func ruleSetSchema(s *resource.Schema) {
 	s.Name = &resource.NameRule{Param: "RuleSetName", Max: 63}
 }
 
-func ruleSet(c *api.Client) native.Type {
+func ruleSet(*api.Client) native.Type {
 	return native.Type{
-		Client: c, SilentCreate: true, Keyless: true, Created: "CreatedTimestamp",
+		SilentCreate: true, Keyless: true, Created: "CreatedTimestamp",
 		Create: native.Op{Name: "CreateReceiptRuleSet"},
 		Read:   native.Op{Name: "DescribeReceiptRuleSet", In: "Metadata"},
 		Delete: native.Op{Name: "DeleteReceiptRuleSet"},
@@ -40,10 +40,10 @@ func receiptRuleSchema(s *resource.Schema) {
 	s.Param("After").WriteOnly = true
 }
 
-func receiptRule(c *api.Client) native.Type {
+func receiptRule(*api.Client) native.Type {
 	named := nameInto("RuleName", "Rule.Name")
 	return native.Type{
-		Client: c, SilentCreate: true, Normalize: nameFrom("Rule.Name", "RuleName"), FromAPI: nameFrom("Rule.Name", "RuleName"),
+		SilentCreate: true, Normalize: nameFrom("Rule.Name", "RuleName"), FromAPI: nameFrom("Rule.Name", "RuleName"),
 		Create: native.Op{Name: "CreateReceiptRule", Members: named},
 		Read:   native.Op{Name: "DescribeReceiptRule"},
 		Delete: native.Op{Name: "DeleteReceiptRule"},

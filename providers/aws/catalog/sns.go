@@ -30,10 +30,10 @@ func withTopic(s api.Service) api.Service {
 }
 
 func init() {
-	define("AWS::SNS::Topic", sns, topicSchema, topic)
-	define("AWS::SNS::Subscription", withTopic(sns), subscriptionSchema, subscription)
-	definePolicy("AWS::SNS::TopicPolicy", sns, policyOn("Topics", resource.Serial{}, "SetTopicAttributes",
-		"Who may publish to topics and subscribe to them. It takes the place of a topic's default policy."), topicPolicy)
+	define("AWS::SNS::Topic", sns, topicSchema, native.Table(topic))
+	define("AWS::SNS::Subscription", withTopic(sns), subscriptionSchema, native.Table(subscription))
+	define("AWS::SNS::TopicPolicy", sns, policyOn("Topics", resource.Serial{}, "SetTopicAttributes",
+		"Who may publish to topics and subscribe to them. It takes the place of a topic's default policy."), topicPolicy.Open)
 }
 
 // topicSchema allows for a repeated, identical create, which returns the existing topic.
@@ -58,7 +58,6 @@ func archivesLess(have, want value.Value) bool {
 func topic(c *api.Client) native.Type {
 	resourceARN := native.Rename("TopicArn", "ResourceArn")
 	return native.Type{
-		Client: c,
 		Create: native.Op{Name: "CreateTopic", Members: newTopic},
 		Read:   native.Op{Name: "GetTopicAttributes"},
 		Delete: native.Op{Name: "DeleteTopic"},
@@ -80,12 +79,12 @@ func topic(c *api.Client) native.Type {
 		Reset:       resets(map[string]any{"ArchivePolicy": "{}", "DataProtectionPolicy": ""}),
 		FromAPI:     topicFromAPI,
 		ExistsCodes: []string{"InvalidParameter"},
-		Lookup: func(ctx context.Context, q resource.Query) ([]resource.Key, error) {
+		Lookup: func(ctx context.Context, q resource.Query) (resource.Key, error) {
 			arn, err := arnOf(ctx, c, q.Key["TopicName"])
 			if err != nil || q.Key["TopicName"] == "" {
 				return nil, err
 			}
-			return []resource.Key{{"TopicArn": arn}}, nil
+			return resource.Key{"TopicArn": arn}, nil
 		},
 	}
 }
@@ -223,7 +222,7 @@ func subscriptionSchema(s *resource.Schema) {
 func subscription(c *api.Client) native.Type {
 	besides := []string{"TopicArn", "Protocol", "Endpoint", "Region"}
 	return native.Type{
-		Client: c, Renames: map[string]string{"Arn": "SubscriptionArn"},
+		Renames: map[string]string{"Arn": "SubscriptionArn"},
 		Create: native.Op{Name: "Subscribe", Members: func(m value.Map) value.Map {
 			out := wire.Pick(m, besides[:3]).With("ReturnSubscriptionArn", value.Of(true))
 			if texts := native.Texts(m.Without(besides...)); len(texts) > 0 {
@@ -242,12 +241,12 @@ func subscription(c *api.Client) native.Type {
 		},
 		UniqueID: "Arn",
 		Reset:    resets(map[string]any{"FilterPolicy": "{}"}),
-		Lookup: func(ctx context.Context, q resource.Query) ([]resource.Key, error) {
+		Lookup: func(ctx context.Context, q resource.Query) (resource.Key, error) {
 			if q.Key["TopicArn"] == "" {
 				return nil, nil
 			}
 			arn, err := subscriptionARN(ctx, c, native.KeyParams(q.Key))
-			return []resource.Key{{"Arn": arn}}, err
+			return resource.Key{"Arn": arn}, err
 		},
 	}
 }

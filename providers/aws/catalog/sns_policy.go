@@ -1,43 +1,39 @@
 package catalog
 
 import (
-	"context"
 	"slices"
 	"strings"
 
 	"reclaim/engine/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
-	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
 
 const defaultPolicyID = "__default_policy_ID"
 
 // topicPolicy treats the default policy as none, because a topic always has a policy.
-func topicPolicy(c *api.Client) native.Spread {
-	put := func(ctx context.Context, at native.Place, document string) (session.Reply, error) {
-		_, reply, err := c.Call(ctx, api.Request{Operation: "SetTopicAttributes", Once: true,
-			Members: value.Map{"TopicArn": value.Of(at.Name), "AttributeName": value.Of("Policy"), "AttributeValue": value.Of(document)}})
-		return reply, err
-	}
-	return native.Spread{
-		Get: func(ctx context.Context, at native.Place) (value.Value, session.Reply, error) {
-			answer, reply, err := c.Call(ctx, api.Request{Operation: "GetTopicAttributes", Members: value.Map{"TopicArn": value.Of(at.Name)}})
-			policy := document(answer["Attributes"].Get("Policy"))
-			if isDefaultPolicy(policy, at.Name) {
-				policy = value.Value{}
-			}
-			return policy, reply, err
-		},
-		Put: put,
-		Drop: func(ctx context.Context, at native.Place) error {
-			policy := map[string]any{"Version": "2008-10-17", "Id": defaultPolicyID, "Statement": []any{defaultStatement(at.Name)}}
-			text, _ := wire.Document(value.Of(policy)) // strings always encode
-			_, err := put(ctx, at, text)
-			return err
-		},
-	}
+var topicPolicy = native.Spread{
+	Get: func(at native.Place) api.Request {
+		return api.Request{Operation: "GetTopicAttributes", Members: value.Map{"TopicArn": value.Of(at.Name)}}
+	},
+	Put: putTopicPolicy,
+	Drop: func(at native.Place) api.Request {
+		policy := map[string]any{"Version": "2008-10-17", "Id": defaultPolicyID, "Statement": []any{defaultStatement(at.Name)}}
+		text, _ := wire.Document(value.Of(policy)) // strings always encode
+		return putTopicPolicy(at, text)
+	},
+	Document: func(at native.Place, answer value.Map) (value.Value, error) {
+		if policy := document(answer["Attributes"].Get("Policy")); !isDefaultPolicy(policy, at.Name) {
+			return policy, nil
+		}
+		return value.Value{}, nil
+	},
+}
+
+func putTopicPolicy(at native.Place, document string) api.Request {
+	return api.Request{Operation: "SetTopicAttributes",
+		Members: value.Map{"TopicArn": value.Of(at.Name), "AttributeName": value.Of("Policy"), "AttributeValue": value.Of(document)}}
 }
 
 // defaultStatement lets the topic's account do everything with it, as SNS writes it for a new topic.

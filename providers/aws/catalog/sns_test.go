@@ -7,7 +7,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
-	"reclaim/providers/aws/catalog"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/providertest"
 )
 
@@ -87,7 +87,7 @@ func testTopicPolicy(t *testing.T, b *providertest.Backend) {
 func TestAnEditedDefaultTopicPolicyIsSeen(t *testing.T) {
 	const typ = "AWS::SNS::TopicPolicy"
 	b := providertest.Sim(t)
-	p, _ := catalog.Provider(b.Session, typ)
+	p := native.Open(b.Session, typ)
 	arn := makeOne(t, b, "AWS::SNS::Topic", params("TopicName", "ledger"))["TopicArn"]
 	owner := params("Sid", "__default_statement_ID", "Effect", "Allow", "Principal", object("AWS", "*"), "Resource", arn,
 		"Action", []string{"SNS:Publish", "SNS:Receive"}, "Condition", object("StringEquals", object("AWS:SourceOwner", "123456789012")))
@@ -104,7 +104,7 @@ func TestAnEditedDefaultTopicPolicyIsSeen(t *testing.T) {
 }
 
 func TestSubscriptionAttributesAreSetAsSNSAcceptsThem(t *testing.T) {
-	p, _ := catalog.Provider(providertest.Sim(t).Session, "AWS::SNS::Subscription")
+	p := native.Open(providertest.Sim(t).Session, "AWS::SNS::Subscription")
 	for scope, want := range map[string][]string{
 		"MessageBody":       {"FilterPolicyScope", "FilterPolicy"},
 		"MessageAttributes": {"FilterPolicy", "FilterPolicyScope"},
@@ -123,7 +123,7 @@ func TestSubscriptionAttributesAreSetAsSNSAcceptsThem(t *testing.T) {
 
 // S25
 func TestATopicLosesDataByArchivingLess(t *testing.T) {
-	s, _ := catalog.Schema("AWS::SNS::Topic")
+	s := native.Types["AWS::SNS::Topic"].Schema()
 	days := func(n any) value.Value { return object("MessageRetentionPeriod", n) }
 	for name, c := range map[string]struct {
 		have, want value.Value

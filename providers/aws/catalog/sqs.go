@@ -8,7 +8,7 @@ import (
 	"reclaim/engine/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
-	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/wire"
 )
 
 var sqs = api.Service{ID: "SQS", Host: "sqs", Speaks: api.JSON("1.0", "AmazonSQS"), Codes: map[string]resource.Kind{
@@ -20,9 +20,9 @@ var sqs = api.Service{ID: "SQS", Host: "sqs", Speaks: api.JSON("1.0", "AmazonSQS
 var perQueue = resource.Serial{Of: "AWS::SQS::Queue", By: []string{"QueueUrl", "Queues"}}
 
 func init() {
-	define("AWS::SQS::Queue", sqs, queueSchema, queue)
-	definePolicy("AWS::SQS::QueuePolicy", sqs, policyOn("Queues", perQueue, "SetQueueAttributes",
-		"Who may send to queues and receive from them. A queue has one policy."), queuePolicy)
+	define("AWS::SQS::Queue", sqs, queueSchema, native.Table(queue))
+	define("AWS::SQS::QueuePolicy", sqs, policyOn("Queues", perQueue, "SetQueueAttributes",
+		"Who may send to queues and receive from them. A queue has one policy."), queuePolicy.Open)
 }
 
 // queueSchema allows for a repeated, identical create, which returns the existing queue.
@@ -42,19 +42,18 @@ func queueSchema(s *resource.Schema) {
 
 func queue(c *api.Client) native.Type {
 	return native.Type{
-		Client:  c,
 		Create:  native.Op{Name: "CreateQueue", Members: newQueue},
 		Read:    native.Op{Name: "GetQueueAttributes", Members: with("AttributeNames", []string{"All"})},
 		Delete:  native.Op{Name: "DeleteQueue"},
 		Writes:  []native.Write{{Op: native.Op{Name: "SetQueueAttributes", Members: attributes("QueueUrl")}}},
 		Tags:    native.Tags{Read: native.Op{Name: "ListQueueTags"}, Add: native.Op{Name: "TagQueue"}, Remove: native.Op{Name: "UntagQueue"}},
 		FromAPI: queueFromAPI, Keyless: true, Required: []string{"Arn"}, Created: "CreatedTimestamp",
-		Lookup: func(ctx context.Context, q resource.Query) ([]resource.Key, error) {
+		Lookup: func(ctx context.Context, q resource.Query) (resource.Key, error) {
 			if q.Key["QueueName"] == "" {
 				return nil, nil
 			}
 			got, _, err := c.Call(ctx, api.Request{Operation: "GetQueueUrl", Members: value.Map{"QueueName": value.Of(q.Key["QueueName"])}})
-			return []resource.Key{{"QueueUrl": got.Text("QueueUrl")}}, err
+			return resource.Key{"QueueUrl": got.Text("QueueUrl")}, err
 		},
 	}
 }
@@ -92,19 +91,19 @@ func queueFromAPI(answer value.Map) value.Map {
 	return m.With("Arn", m["QueueArn"]).With("QueueName", value.Of(arn[strings.LastIndexByte(arn, ':')+1:]))
 }
 
-func queuePolicy(c *api.Client) native.Spread {
-	put := func(ctx context.Context, at native.Place, document string) (session.Reply, error) {
-		_, reply, err := c.Call(ctx, api.Request{Operation: "SetQueueAttributes", Once: true,
-			Members: value.Map{"QueueUrl": value.Of(at.Name), "Attributes": value.Of(map[string]string{"Policy": document})}})
-		return reply, err
-	}
-	return native.Spread{
-		Get: func(ctx context.Context, at native.Place) (value.Value, session.Reply, error) {
-			answer, reply, err := c.Call(ctx, api.Request{Operation: "GetQueueAttributes",
-				Members: value.Map{"QueueUrl": value.Of(at.Name), "AttributeNames": value.Of([]string{"Policy"})}})
-			return document(answer["Attributes"].Get("Policy")), reply, err
-		},
-		Put:  put,
-		Drop: func(ctx context.Context, at native.Place) error { _, err := put(ctx, at, ""); return err },
-	}
+var queuePolicy = native.Spread{
+	Get: func(at native.Place) api.Request {
+		return api.Request{Operation: "GetQueueAttributes",
+			Members: value.Map{"QueueUrl": value.Of(at.Name), "AttributeNames": value.Of([]string{"Policy"})}}
+	},
+	Put:  putQueuePolicy,
+	Drop: func(at native.Place) api.Request { return putQueuePolicy(at, "") },
+	Document: func(_ native.Place, answer value.Map) (value.Value, error) {
+		return document(answer["Attributes"].Get("Policy")), nil
+	},
+}
+
+func putQueuePolicy(at native.Place, document string) api.Request {
+	return api.Request{Operation: "SetQueueAttributes",
+		Members: value.Map{"QueueUrl": value.Of(at.Name), "Attributes": wire.Object("Policy", document)}}
 }

@@ -15,7 +15,7 @@ var ssm = api.Service{ID: "SSM", Host: "ssm", Speaks: api.JSON("1.1", "AmazonSSM
 	"TooManyUpdates": resource.Busy,
 }}
 
-func init() { define("AWS::SSM::Parameter", ssm, parameterSchema, parameter) }
+func init() { define("AWS::SSM::Parameter", ssm, parameterSchema, native.Table(parameter)) }
 
 // described are the params that only DescribeParameters returns.
 var described = []string{"Description", "AllowedPattern"}
@@ -30,7 +30,7 @@ func parameterSchema(s *resource.Schema) {
 	s.Param("Tier").Stays = true
 }
 
-func parameter(c *api.Client) native.Type {
+func parameter(*api.Client) native.Type {
 	describe := native.Op{Name: "DescribeParameters", Items: "Parameters",
 		Members: func(m value.Map) value.Map {
 			filter := value.Map{"Key": value.Of("Name"), "Values": value.ListOf(m["Name"])}
@@ -41,7 +41,7 @@ func parameter(c *api.Client) native.Type {
 		},
 	}
 	return native.Type{
-		Client: c, Renames: map[string]string{"Arn": "ARN"}, SilentCreate: true, Keyless: true,
+		Renames: map[string]string{"Arn": "ARN"}, SilentCreate: true, Keyless: true,
 		Create: native.Op{Name: "PutParameter"},
 		Read:   native.Op{Name: "GetParameter", In: "Parameter"},
 		Delete: native.Op{Name: "DeleteParameter"},

@@ -110,7 +110,7 @@ var tokenInMessage = regexp.MustCompile(`RequestToken ([-A-Za-z0-9+/=]+)`)
 
 // conflictingRequest returns the conflicting request that an error names, or "".
 func conflictingRequest(err error, code string) string {
-	if session.Code(err) != code {
+	if session.Typed(err).Code != code {
 		return ""
 	}
 	if m := tokenInMessage.FindStringSubmatch(err.Error()); m != nil {
@@ -122,7 +122,7 @@ func conflictingRequest(err error, code string) string {
 // unsupported reports whether a region, or an emulator, does not have the operation at all.
 func unsupported(err error) bool {
 	return slices.Contains([]string{"UnsupportedActionException", "TypeNotFoundException", "UnknownOperationException", "NotImplemented",
-		"InvalidAction"}, session.Code(err))
+		"InvalidAction"}, session.Typed(err).Code)
 }
 
 // uncertain is the error of a request with an unknown outcome.

@@ -64,7 +64,7 @@ func (p *provider) await(ctx context.Context, operation string, s status, limit 
 		switch {
 		case err == nil:
 			s = next
-		case session.Code(err) == unknownRequest:
+		case session.Typed(err).Code == unknownRequest:
 			return s, uncertain(operation, s.reply, words.RequestLost.With(request))
 		case resource.Is(err, resource.Expired), resource.Is(err, resource.AccessDenied), resource.Is(err, resource.Rejected):
 			return s, unanswered(err)
@@ -109,7 +109,7 @@ func pause(n int, waited time.Duration, retryAfter time.Time) time.Duration {
 // Request implements resource.Requester.
 func (p *provider) Request(ctx context.Context, name string) (resource.Request, error) {
 	s, err := p.poll(ctx, name)
-	if session.Code(err) == unknownRequest {
+	if session.Typed(err).Code == unknownRequest {
 		return resource.Request{State: resource.RequestUnknown}, nil
 	}
 	if err != nil {

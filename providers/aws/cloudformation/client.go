@@ -3,7 +3,6 @@ package cloudformation
 
 import (
 	"context"
-	"errors"
 	"strings"
 
 	"reclaim/engine/resource"
@@ -29,7 +28,7 @@ func (c *Client) Call(ctx context.Context, operation string, members map[string]
 func (c *Client) send(ctx context.Context, operation string, members value.Map) (value.Map, error) {
 	out, _, err := c.api.Call(ctx, api.Request{Operation: operation, Members: members})
 	// CloudFormation has no error code for a missing stack.
-	if e, ok := errors.AsType[*resource.Error](err); ok && e.Code == "ValidationError" && strings.Contains(e.Error(), "does not exist") {
+	if e := session.Typed(err); e.Code == "ValidationError" && strings.Contains(e.Error(), "does not exist") {
 		e.Kind = resource.NotFound
 	}
 	return out, err

@@ -82,7 +82,7 @@ func (c *Client) Inspect(ctx context.Context, s *cfn.Stack) error {
 func (c *Client) importers(ctx context.Context, export string) ([]string, error) {
 	all, _, err := c.list(ctx, "ListImports", "Imports", map[string]any{"ExportName": export})
 	// An export without importers is an error that has no code of its own.
-	if session.Code(err) == "ValidationError" && strings.Contains(err.Error(), "is not imported") {
+	if session.Typed(err).Code == "ValidationError" && strings.Contains(err.Error(), "is not imported") {
 		return nil, nil
 	}
 	return texts(all), session.SkipGone(err)

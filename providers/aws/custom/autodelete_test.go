@@ -9,8 +9,8 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
-	"reclaim/providers/aws/catalog"
 	"reclaim/providers/aws/custom"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/s3"
 	"reclaim/providers/awssim"
 	"reclaim/providers/providertest"
@@ -36,7 +36,7 @@ func TestABucketIsEmptiedOverSeveralPages(t *testing.T) {
 	}
 	do("DeleteObject", "from before versioning", "")
 
-	buckets, _ := catalog.Provider(b.Session, "AWS::S3::Bucket")
+	buckets := native.Open(b.Session, "AWS::S3::Bucket")
 	p, key := custom.AutoDelete(b.Session, buckets), resource.Key{"BucketName": "pages"}
 	empty := func(during context.Context, consent bool, holds string) error {
 		t.Helper()
@@ -65,7 +65,7 @@ func TestABucketThatLostItsTagIsNotEmptied(t *testing.T) {
 	must(t, objects.CreateBucket(ctx, "pages"))
 	must(t, objects.Put(ctx, "pages", "index", strings.NewReader("x"), nil))
 	tagged := value.Map{"Tags": value.ListOf(providertest.Tag("aws-cdk:auto-delete-objects", "true"))}
-	buckets, _ := catalog.Provider(b.Session, "AWS::S3::Bucket")
+	buckets := native.Open(b.Session, "AWS::S3::Bucket")
 	d := resource.Delete{Key: resource.Key{"BucketName": "pages"}, Recorded: tagged, Consent: true}
 	calls, err := custom.AutoDelete(b.Session, buckets).Unmake(d, &resource.Observation{Params: tagged})
 	must(t, err)

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/dynamodb"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/providertest"
 )
 
@@ -98,7 +99,7 @@ func onDemandCase(b *providertest.Backend) providertest.Case {
 	watch := value.Map{"OnDemandThroughput": most(40, 20), "ContributorInsightsSpecification": insights("THROTTLED_KEYS")}
 	return providertest.Case{
 		Name:     b.Name + " on demand",
-		Provider: dynamodb.Providers(b.Session)[0],
+		Provider: native.Open(b.Session, dynamodb.TableType),
 		Sample: func(n int) value.Map {
 			return value.Map{
 				"TableName":                        value.Of(fmt.Sprintf("ledger-%03d", n)),

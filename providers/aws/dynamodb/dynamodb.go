@@ -27,29 +27,26 @@ var service = api.Service{ID: "DynamoDB", Host: "dynamodb", Speaks: api.JSON("1.
 	"ProvisionedThroughputExceededException": resource.Throttled,
 }}
 
-// Providers returns the providers of this package's types.
-func Providers(s *session.Session) []resource.Provider {
-	return []resource.Provider{newTable(api.Open(s, service))}
-}
+func init() { native.Define(TableType, service, tableSchema, newTable) }
 
 type table struct{ *native.Provider }
 
-func newTable(c *api.Client) *table {
+func newTable(c *api.Client, s *resource.Schema) resource.Provider {
 	p := &table{}
-	p.Provider = native.New(native.Type{
-		Schema: tableSchema(), Client: c, Normalize: dropZeroCapacity,
-		Create: native.Op{Name: "CreateTable", In: "TableDescription", Fill: fillCreate},
-		Read:   native.Op{Name: "DescribeTable", In: "Table", Needs: "Table.TableStatus"},
-		List:   native.Op{Name: "ListTables", Items: "TableNames", Token: "ExclusiveStartTableName", Next: "LastEvaluatedTableName"},
-		Delete: native.Op{Name: "DeleteTable"},
-		Parts:  parts, PartsOf: partsOf, Writes: p.writes(), ListsNames: true,
+	p.Provider = native.New(c, s, native.Type{
+		Normalize: dropZeroCapacity,
+		Create:    native.Op{Name: "CreateTable", In: "TableDescription", Fill: fillCreate},
+		Read:      native.Op{Name: "DescribeTable", In: "Table", Needs: "Table.TableStatus"},
+		List:      native.Op{Name: "ListTables", Items: "TableNames", Token: "ExclusiveStartTableName", Next: "LastEvaluatedTableName"},
+		Delete:    native.Op{Name: "DeleteTable"},
+		Parts:     parts, PartsOf: partsOf, Writes: p.writes(), ListsNames: true,
 		Tags: native.Tags{List: true, Address: native.ARNAs("ResourceArn"), Read: native.Op{Name: "ListTagsOfResource", Items: "Tags"},
 			Add: native.Op{Name: "TagResource"}, Remove: native.Op{Name: "UntagResource"}},
 		UniqueID: "TableId", Created: "CreationDateTime", Required: []string{"Arn", "CreationDateTime"},
-		FromAPI: fromAPI, ToAPI: toAPI, Ready: ready, Holds: itemCount, Unavailable: unavailable,
+		FromAPI: fromAPI, ToAPI: toAPI, Ready: ready, Adjust: countItems, Unavailable: unavailable,
 		Validate: validate, Refused: p.refused, BeforeDelete: p.beforeDelete,
 		InUse: func(_ context.Context, err error, _ resource.Key) error { return overQuota(err) },
-	}.Described())
+	})
 	return p
 }
 
@@ -99,7 +96,7 @@ func (p *table) beforeDelete(ctx context.Context, o *resource.Observation, answe
 	case answer.Text("TableStatus") == "DELETING":
 		return true, nil
 	case answer[protection].IsTrue():
-		e := native.NotSent(resource.InUse, "DeleteTable",
+		e := session.NotSent(resource.InUse, "DeleteTable",
 			"the table is protected against deletion and nothing was sent; set DeletionProtectionEnabled to false, deploy, then delete it")
 		e.Blockers = []string{protection}
 		return false, e
@@ -115,8 +112,8 @@ func (p *table) awaitIdle(ctx context.Context, operation string, key resource.Ke
 		if err != nil {
 			return "", err
 		}
-		if same, known := o.Identity.Same(expect); known && !same {
-			return "", native.NotSent(resource.IdentityMismatch, operation, "another table has this name now; nothing was sent")
+		if o.Identity.Differs(expect) {
+			return "", session.NotSent(resource.IdentityMismatch, operation, "another table has this name now; nothing was sent")
 		}
 		return o.NotReady, nil
 	})
@@ -148,6 +145,6 @@ func await(ctx context.Context, operation string, poll func() (busy string, err 
 			case <-ctx.Done():
 			}
 		}
-		return native.NotSent(resource.Busy, operation, busy+", so nothing was sent; deploy again to continue")
+		return session.NotSent(resource.Busy, operation, busy+", so nothing was sent; deploy again to continue")
 	}
 }

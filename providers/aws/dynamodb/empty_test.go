@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/dynamodb"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/providertest"
 )
 
@@ -28,7 +29,7 @@ func silent(t *testing.T, full map[string]string) resource.Provider {
 		}
 		w.Write([]byte(body))
 	})
-	return dynamodb.Providers(s)[0]
+	return native.Open(s, dynamodb.TableType)
 }
 
 // S2: an empty success proves neither absence nor a create.

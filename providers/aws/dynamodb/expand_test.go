@@ -3,6 +3,7 @@ package dynamodb
 import (
 	"testing"
 
+	"reclaim/engine/resource"
 	"reclaim/engine/value"
 )
 
@@ -10,7 +11,7 @@ func TestNoCapacityIsSaidInTwoWays(t *testing.T) {
 	zero := map[string]any{"ReadCapacityUnits": 0, "WriteCapacityUnits": "0"}
 	m := value.Map{"BillingMode": value.Of(onDemand), capacity: value.Of(zero),
 		"GlobalSecondaryIndexes": value.Of([]any{map[string]any{"IndexName": "a", capacity: zero}})}
-	got, err := newTable(nil).Expand(t.Context(), m)
+	got, err := newTable(nil, nil).(resource.Expander).Expand(t.Context(), m)
 	want := value.Map{"BillingMode": value.Of(onDemand), "GlobalSecondaryIndexes": value.Of([]any{map[string]any{"IndexName": "a"}})}
 	if err != nil || !value.Equal(value.OfMap(want), value.OfMap(got)) {
 		t.Errorf("got %v, %v", got, err)

@@ -170,9 +170,8 @@ func ready(answer value.Map) (bool, string) {
 	return true, ""
 }
 
-func itemCount(answer value.Map) string {
-	if n, _ := answer["ItemCount"].Int(); n == 0 {
-		return "" // the count may be older than the first item
+func countItems(o *resource.Observation, answer value.Map) {
+	if n, _ := answer["ItemCount"].Int(); n != 0 { // a count of zero may be older than the first item
+		o.Holds = answer.Text("ItemCount")
 	}
-	return answer.Text("ItemCount")
 }

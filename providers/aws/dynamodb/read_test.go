@@ -10,6 +10,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/providers/aws/dynamodb"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/providertest"
 )
 
@@ -32,7 +33,7 @@ func TestTagsAndPartsAreReadInOneRound(t *testing.T) {
 		}
 		io.WriteString(w, `{"Table":{`+tableAnswer+`}}`)
 	})
-	if _, err := dynamodb.Providers(s)[0].Read(t.Context(), keyOf("orders")); err != nil {
+	if _, err := native.Open(s, dynamodb.TableType).Read(t.Context(), keyOf("orders")); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -43,19 +43,13 @@ const (
 
 var noLimits = value.Map{"MaxReadRequestUnits": value.Of(-1), "MaxWriteRequestUnits": value.Of(-1)}
 
-// Schemas returns the types of this package.
-func Schemas() []*resource.Schema { return []*resource.Schema{newTable(nil).Schema()} }
-
 func tableSchema() *resource.Schema {
 	return &resource.Schema{
-		Type:     TableType,
 		Doc:      "A DynamoDB table with its indexes, capacity, backups and streams.",
 		Identity: resource.Named,
-		Space:    resource.PerRegion,
 		Unsent:   afterCreate,
 		Check:    check,
 		Key:      []string{"TableName"},
-		Ref:      "TableName",
 		Params:   slices.Concat(keyAndCapacityParams(), settingParams()),
 		Outputs: []resource.Output{
 			{Name: "Arn", Doc: "ARN of the table."},
@@ -66,14 +60,11 @@ func tableSchema() *resource.Schema {
 		Unsupported: map[string]string{
 			"ImportSourceSpecification": "an interrupted import cannot be recovered; import with the AWS CLI, then take over the table",
 		},
-		Tags:        resource.TagList,
-		TagParam:    "Tags",
-		DataBearing: true,
-		Data:        "items",
-		Losses:      losses,
-		Replaces:    retypedKeys,
-		Window:      30 * time.Second,
-		Deadlines:   resource.Deadlines{Call: time.Minute, Settle: 30 * time.Minute, Delete: 10 * time.Minute},
+		Tags:      resource.TagList,
+		Data:      "items",
+		Losses:    losses,
+		Replaces:  retypedKeys,
+		Deadlines: resource.Deadlines{Call: time.Minute, Settle: 30 * time.Minute, Delete: 10 * time.Minute},
 	}
 }
 

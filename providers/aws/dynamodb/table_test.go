@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/dynamodb"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/awssim"
 	"reclaim/providers/providertest"
 )
@@ -27,7 +28,7 @@ type sim struct {
 func start(t *testing.T) sim {
 	t.Helper()
 	b := providertest.Sim(t)
-	return sim{b.Sim, dynamodb.Providers(b.Session)[0]}
+	return sim{b.Sim, native.Open(b.Session, dynamodb.TableType)}
 }
 
 func keyOf(name string) resource.Key { return resource.Key{"TableName": name} }

@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/events"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/awssim"
 	"reclaim/providers/providertest"
 )
@@ -55,7 +56,7 @@ const everyTarget = `[
 func ruleCase(t *testing.T, b *providertest.Backend) providertest.Case {
 	return providertest.Case{
 		Name:     b.Name,
-		Provider: events.Providers(b.Session)[0],
+		Provider: native.Open(b.Session, events.RuleType),
 		Sample: func(n int) value.Map {
 			return value.Map{
 				"Name":               value.Of(fmt.Sprintf("ledger-tick-%03d", n)),

@@ -6,7 +6,6 @@ package events
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"strings"
 
@@ -29,14 +28,11 @@ var service = api.Service{ID: "EventBridge", Host: "events", Speaks: api.JSON("1
 // settings are the params of PutRule. It resets each one that it is not given.
 var settings = []string{"Description", "EventPattern", "ScheduleExpression", "State", "RoleArn"}
 
-// Providers returns the providers of this package's types.
-func Providers(s *session.Session) []resource.Provider {
-	return []resource.Provider{newRule(api.Open(s, service))}
-}
+func init() { native.Define(RuleType, service, ruleSchema, newRule) }
 
 type rule struct{ *native.Provider }
 
-func newRule(c *api.Client) *rule {
+func newRule(c *api.Client, s *resource.Schema) resource.Provider {
 	p := &rule{}
 	put := native.Op{Name: "PutRule",
 		Fill: func(_ context.Context, params value.Map) (value.Map, error) { return wire.Compact(params), nil },
@@ -44,13 +40,13 @@ func newRule(c *api.Client) *rule {
 			return value.Map{"Name": sent["Name"], "Arn": answer["RuleArn"]}
 		},
 	}
-	p.Provider = native.New(native.Type{
-		Schema: ruleSchema(), Client: c, Renames: targetRenames,
-		Create: put,
-		Read:   native.Op{Name: "DescribeRule"},
-		List:   native.Op{Name: "ListRules", Items: "Rules"},
-		Delete: native.Op{Name: "DeleteRule"},
-		Parts:  []native.Part{{Op: listTargets, Params: []string{"Targets"}}},
+	p.Provider = native.New(c, s, native.Type{
+		Renames: targetRenames,
+		Create:  put,
+		Read:    native.Op{Name: "DescribeRule"},
+		List:    native.Op{Name: "ListRules", Items: "Rules"},
+		Delete:  native.Op{Name: "DeleteRule"},
+		Parts:   []native.Part{{Op: listTargets, Params: []string{"Targets"}}},
 		Writes: []native.Write{
 			{Op: put, Params: settings, Steps: settingSteps},
 			{Op: p.targetOp("PutTargets", "Targets"), Params: []string{"Targets"}, AfterCreate: true, Steps: p.targetSteps},
@@ -60,7 +56,7 @@ func newRule(c *api.Client) *rule {
 		FromAPI: func(m value.Map) value.Map { return m.Without("EventBusName") }, // it may be an ARN; the key has the name
 		Within:  []string{"EventBusName"}, Parents: p.buses, Required: []string{"Arn"}, Adjust: checkPattern, ReadMore: markManaged,
 		Validate: validate, Matches: p.matches, Refused: dependency, InUse: p.nameTargets,
-	}.Described())
+	})
 	return p
 }
 
@@ -145,10 +141,7 @@ func settingSteps(c resource.Change, changed []string) []native.Step {
 
 // dependency recognizes a bus or role that is not visible yet. A role gets the code of any bad value, so the request must name one.
 func dependency(_ context.Context, err error, _ int, params value.Map) error {
-	e, ok := errors.AsType[*resource.Error](err)
-	if !ok {
-		return err
-	}
+	e := session.Typed(err)
 	hasRole := func(m value.Map) bool { return !wire.Empty(m["RoleArn"]) }
 	namesRole := e.Op == "PutRule" && hasRole(params) || e.Op == "PutTargets" && native.First(params["Targets"], hasRole) != nil
 	if e.Kind == resource.NotFound && e.Op == "PutRule" || e.Code == "ValidationException" && namesRole {

@@ -5,11 +5,12 @@ import (
 
 	"reclaim/engine/value"
 	"reclaim/providers/aws/events"
+	"reclaim/providers/aws/native"
 )
 
 func TestRefNamesACustomBus(t *testing.T) {
 	for bus, want := range map[string]string{"default": "nightly", "orders": "orders|nightly"} {
-		got, known := events.Schemas()[0].RefOf(value.Map{"EventBusName": value.Of(bus), "Name": value.Of("nightly")})
+		got, known := native.Types[events.RuleType].Schema().RefOf(value.Map{"EventBusName": value.Of(bus), "Name": value.Of("nightly")})
 		if !known || got.Reveal() != want {
 			t.Errorf("on bus %s: got %s, want %s", bus, got, want)
 		}

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/events"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/awssim"
 	"reclaim/providers/providertest"
 )
@@ -26,7 +27,7 @@ func start(t *testing.T) sim {
 	t.Helper()
 	b := providertest.Sim(t)
 	furnish(t, b.Sim)
-	return sim{b.Sim, events.Providers(b.Session)[0]}
+	return sim{b.Sim, native.Open(b.Session, events.RuleType)}
 }
 
 func keyOf(name string) resource.Key {
@@ -469,7 +470,7 @@ func TestTargetsAreReadOverAllPages(t *testing.T) {
 
 // silent answers 200 to everything, with {} or what is in full.
 func silent(t *testing.T, full map[string]string) resource.Provider {
-	return events.Providers(providertest.Canned(t, full))[0]
+	return native.Open(providertest.Canned(t, full), events.RuleType)
 }
 
 // S2: an empty success proves neither absence nor a create.

@@ -6,7 +6,6 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
-	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/prop"
 	"reclaim/providers/aws/wire"
 )
@@ -24,27 +23,19 @@ const (
 // defaultBus is the bus of a rule that names none.
 const defaultBus = "default"
 
-// Schemas returns the types of this package.
-func Schemas() []*resource.Schema { return []*resource.Schema{newRule(nil).Schema()} }
-
 func ruleSchema() *resource.Schema {
 	return &resource.Schema{
-		Type: RuleType,
 		Doc: "An EventBridge rule that calls targets on events or a schedule. Ref gives the name, or bus|name on a custom bus. " +
 			"A rule on a bus of another account belongs to that account and is refused.",
-		Identity:  resource.Upsert,
-		Space:     resource.PerRegion,
-		Check:     check,
-		Key:       []string{"EventBusName", "Name"},
-		Ref:       "Name",
-		RefOf:     ruleRef,
-		Params:    ruleParams(),
-		Outputs:   []resource.Output{{Name: "Arn", Doc: "ARN of the rule."}},
-		Name:      &resource.NameRule{Param: "Name", Max: ruleNameMax},
-		Tags:      resource.TagList,
-		TagParam:  "Tags",
-		Window:    10 * time.Second,
-		Deadlines: native.ShortDeadlines,
+		Identity: resource.Upsert,
+		Check:    check,
+		Key:      []string{"EventBusName", "Name"},
+		RefOf:    ruleRef,
+		Params:   ruleParams(),
+		Outputs:  []resource.Output{{Name: "Arn", Doc: "ARN of the rule."}},
+		Name:     &resource.NameRule{Param: "Name", Max: ruleNameMax},
+		Tags:     resource.TagList,
+		Window:   10 * time.Second,
 	}
 }
 
@@ -90,9 +81,5 @@ func ruleRef(params value.Map) (value.Value, bool) {
 	if !bus.IsSet() || bus.Reveal() == defaultBus {
 		return name, true
 	}
-	ref := value.Of(bus.Reveal() + "|" + name.Reveal())
-	if bus.Sensitive() || name.Sensitive() {
-		ref = ref.AsSensitive()
-	}
-	return ref, true
+	return wire.Like(bus, wire.Like(name, value.Of(bus.Reveal()+"|"+name.Reveal()))), true
 }

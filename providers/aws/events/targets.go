@@ -91,7 +91,7 @@ func (p *rule) Unmake(d resource.Delete, o *resource.Observation) ([]resource.Ca
 	if len(others) == 0 {
 		return p.Sync(c)
 	}
-	e := native.NotSent(resource.InUse, "DeleteRule",
+	e := session.NotSent(resource.InUse, "DeleteRule",
 		"the rule has targets that this stack did not add, so nothing is sent; remove them, or keep the rule with a Retain policy")
 	if !native.MapItems(d.Recorded["Targets"], targetID).HasSensitive() { // otherwise one of these IDs may be a secret
 		for _, id := range others.Keys() {

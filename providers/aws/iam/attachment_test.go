@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/iam"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/awssim"
 	"reclaim/providers/providertest"
 )
@@ -19,11 +20,11 @@ var policies = []string{"ReadOnlyAccess", "SecurityAudit", "PowerUserAccess"}
 
 // attachmentCase attaches each policy to each of many roles, which are created first.
 func attachmentCase(t *testing.T, b *providertest.Backend) providertest.Case {
-	roles := iam.Providers(b.Session)[0]
+	roles := native.Open(b.Session, iam.RoleType)
 	made := map[string]bool{}
 	return providertest.Case{
 		Name:     b.Name,
-		Provider: iam.Providers(b.Session)[1],
+		Provider: native.Open(b.Session, iam.AttachmentType),
 		Sample: func(n int) value.Map {
 			name := fmt.Sprintf("holder-%03d", n/len(policies))
 			if !made[name] {
@@ -54,8 +55,7 @@ type pair struct {
 func startPair(t *testing.T) pair {
 	t.Helper()
 	b := providertest.Sim(t)
-	p := iam.Providers(b.Session)
-	s := pair{b.Sim, p[0], p[1]}
+	s := pair{b.Sim, native.Open(b.Session, iam.RoleType), native.Open(b.Session, iam.AttachmentType)}
 	params := value.Map{"AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com")}
 	if _, err := s.role.Create(t.Context(), resource.Create{Key: keyOf("app"), Params: params}); err != nil {
 		t.Fatalf("create role: %v", err)
@@ -236,5 +236,5 @@ func paged(t *testing.T, pages []string) resource.Provider {
 			pages = pages[1:]
 		}
 	})
-	return iam.Providers(s)[1]
+	return native.Open(s, iam.AttachmentType)
 }

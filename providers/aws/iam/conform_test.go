@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/iam"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/providertest"
 )
 
@@ -39,7 +40,7 @@ const managed = "arn:aws:iam::aws:policy/"
 func roleCase(t *testing.T, b *providertest.Backend) providertest.Case {
 	return providertest.Case{
 		Name:     b.Name,
-		Provider: iam.Providers(b.Session)[0],
+		Provider: native.Open(b.Session, iam.RoleType),
 		Sample: func(n int) value.Map {
 			return value.Map{
 				"RoleName":                 value.Of(fmt.Sprintf("ledger-worker-%03d", n)),

@@ -8,19 +8,22 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/iam"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/providertest"
 )
 
-func silent(t *testing.T, full map[string]string) resource.Provider { return answered(t, full)[0] }
+func silent(t *testing.T, full map[string]string) resource.Provider {
+	return answered(t, iam.RoleType, full)
+}
 
 // answered returns providers for a service that responds only with the results in full.
-func answered(t *testing.T, full map[string]string) []resource.Provider {
+func answered(t *testing.T, typ string, full map[string]string) resource.Provider {
 	t.Helper()
 	s := providertest.Serving(t, func(w http.ResponseWriter, r *http.Request) {
 		op := r.FormValue("Action")
 		fmt.Fprintf(w, `<%sResponse xmlns="https://iam.amazonaws.com/doc/2010-05-08/"><%sResult>%s</%sResult></%sResponse>`, op, op, full[op], op, op)
 	})
-	return iam.Providers(s)
+	return native.Open(s, typ)
 }
 
 const bare = `<Role><RoleName>app</RoleName><RoleId>AROA1</RoleId><Arn>arn:aws:iam::111122223333:role/app</Arn><Path>/</Path></Role>`

@@ -5,7 +5,6 @@ package iam
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"reclaim/engine/resource"
@@ -27,10 +26,11 @@ var codes = map[string]resource.Kind{
 // Service says how IAM is called.
 var Service = api.Service{ID: "IAM", Host: "iam", Speaks: api.Query("2010-05-08"), Codes: codes, Global: endpoint}
 
-// Providers returns the providers of this package's types.
-func Providers(s *session.Session) []resource.Provider {
-	c := api.Open(s, Service)
-	return []resource.Provider{native.New(role(c)), native.New(attachment(c)), native.New(rolePolicy(c)), native.NewSpread(policy(c))}
+func init() {
+	native.Define(RoleType, Service, roleSchema, newRole)
+	native.Define(AttachmentType, Service, attachmentSchema, native.Table(attachment))
+	native.Define(RolePolicyType, Service, rolePolicySchema, native.Table(rolePolicy))
+	native.Define(PolicyType, Service, policySchema, policy.Open)
 }
 
 func list(name, items string) native.Op { return native.Op{Name: name, Items: items, Token: "Marker"} }
@@ -40,9 +40,7 @@ func removal(name string) native.Op { return native.Op{Name: name, None: []strin
 
 // dependency marks refusals about something else that is not visible yet. A missing principal has the code of a malformed document.
 func dependency(_ context.Context, err error, _ int, params value.Map) error {
-	e, ok := errors.AsType[*resource.Error](err)
-	switch {
-	case !ok:
+	switch e := session.Typed(err); {
 	case e.Kind == resource.NotFound && slices.Contains([]string{"PutRolePermissionsBoundary", "AttachRolePolicy", "PutRolePolicy"}, e.Op),
 		e.Code == "MalformedPolicyDocument" && e.Op != "PutRolePolicy" && namesPrincipal(params["AssumeRolePolicyDocument"]):
 		e.Kind = resource.NotReady

@@ -1,8 +1,6 @@
 package iam
 
 import (
-	"time"
-
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/api"
@@ -17,7 +15,7 @@ const (
 )
 
 func rolePolicySchema() *resource.Schema {
-	return inlineSchema(RolePolicyType, "One inline policy of one role, which may be outside this stack. "+inlineNote,
+	return inlineSchema("One inline policy of one role, which may be outside this stack. "+inlineNote,
 		entityName("RoleName", "Name of the role.", roleNameMax).Key().Required())
 }
 
@@ -25,33 +23,30 @@ func rolePolicySchema() *resource.Schema {
 const inlineNote = "It leaves the role's own Policies alone. A name that both use is refused."
 
 // inlineSchema serves both types, which differ only in how they name the role.
-func inlineSchema(typ, doc string, role prop.Prop) *resource.Schema {
+func inlineSchema(doc string, role prop.Prop) *resource.Schema {
 	params := prop.All(
 		role,
 		entityName("PolicyName", "Name of the inline policy.", policyNameMax).Key().Required(),
 		document("PolicyDocument", "What the policy allows and denies."),
 	)
 	return &resource.Schema{
-		Type:      typ,
-		Doc:       doc,
-		Identity:  resource.Upsert,
-		Space:     resource.PerAccount,
-		Create:    "PutRolePolicy",
-		Delete:    "DeleteRolePolicy",
-		Key:       []string{params[0].Name, "PolicyName"},
-		FoldKey:   true,
-		MemberOf:  &resource.Member{Type: RoleType, Param: "Policies"},
-		Ref:       "PolicyName",
-		Params:    params,
-		Window:    30 * time.Second,
-		Deadlines: native.ShortDeadlines,
+		Doc:      doc,
+		Identity: resource.Upsert,
+		Space:    resource.PerAccount,
+		Create:   "PutRolePolicy",
+		Delete:   "DeleteRolePolicy",
+		Key:      []string{params[0].Name, "PolicyName"},
+		FoldKey:  true,
+		MemberOf: &resource.Member{Type: RoleType, Param: "Policies"},
+		Ref:      "PolicyName",
+		Params:   params,
 	}
 }
 
 // rolePolicy has neither tags nor identity: only its document tells it from another policy of the same name.
-func rolePolicy(c *api.Client) native.Type {
+func rolePolicy(*api.Client) native.Type {
 	put := native.Op{Name: "PutRolePolicy"}
-	return native.Type{Schema: rolePolicySchema(), Client: c, SilentCreate: true, Keyless: true, Required: []string{"PolicyDocument"},
+	return native.Type{SilentCreate: true, Keyless: true, Required: []string{"PolicyDocument"},
 		Create: put, Read: native.Op{Name: "GetRolePolicy"}, Delete: native.Op{Name: "DeleteRolePolicy"}, Writes: []native.Write{{Op: put}},
 		Adjust:  func(o *resource.Observation, _ value.Map) { decodeIn(o, o.Params, "PolicyDocument", "PolicyDocument") },
 		Refused: dependency,

@@ -2,7 +2,6 @@ package iam_test
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
@@ -12,16 +11,16 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/iam"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/awssim"
 	"reclaim/providers/providertest"
 )
 
 // inlineCase puts many policies on one role, which is created first. Both types do the same, and name the role in their own way.
 func inlineCase(t *testing.T, b *providertest.Backend, typ string) providertest.Case {
-	all := iam.Providers(b.Session)
-	p := all[slices.IndexFunc(all, func(p resource.Provider) bool { return p.Schema().Type == typ })]
+	p := native.Open(b.Session, typ)
 	name := "of-" + strings.ReplaceAll(typ, "::", "-")
-	_, err := all[0].Create(t.Context(), resource.Create{Key: keyOf(name), Params: value.Map{"AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com")}})
+	_, err := native.Open(b.Session, iam.RoleType).Create(t.Context(), resource.Create{Key: keyOf(name), Params: value.Map{"AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com")}})
 	if err != nil {
 		t.Fatalf("create role: %v", err)
 	}
@@ -77,7 +76,7 @@ func inlinePolicies(t *testing.T, b *providertest.Backend) {
 
 // S2: without the role, the policy is absent.
 func TestAPolicyOfARoleThatIsNotThereIsNotThere(t *testing.T) {
-	p := iam.Providers(providertest.Sim(t).Session)[2]
+	p := native.Open(providertest.Sim(t).Session, iam.RolePolicyType)
 	key, params := resource.Key{"RoleName": "gone", "PolicyName": "write"}, value.Map{"PolicyDocument": allow(t, "s3:PutObject", "*")}
 	if _, err := p.Read(t.Context(), key); !resource.Is(err, resource.NotFound) {
 		t.Errorf("read: %v, want not found", err)
@@ -109,7 +108,7 @@ func TestAPolicyIsDeletedOnlyAsItWasRecorded(t *testing.T) {
 }
 
 func TestAnAnswerWithoutAPolicyIsInvalid(t *testing.T) {
-	if _, err := answered(t, nil)[2].Read(t.Context(), resource.Key{"RoleName": "app", "PolicyName": "write"}); !resource.Is(err, resource.ReadInvalid) {
+	if _, err := answered(t, iam.RolePolicyType, nil).Read(t.Context(), resource.Key{"RoleName": "app", "PolicyName": "write"}); !resource.Is(err, resource.ReadInvalid) {
 		t.Errorf("read: %v, want read invalid", err)
 	}
 }

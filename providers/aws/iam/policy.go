@@ -1,7 +1,6 @@
 package iam
 
 import (
-	"context"
 	"strings"
 
 	"reclaim/engine/resource"
@@ -17,7 +16,7 @@ func policySchema() *resource.Schema {
 	names := func(name, doc string) prop.Prop {
 		return entityName(name, doc, roleNameMax).Set().Equal(resource.FoldCase)
 	}
-	s := inlineSchema(PolicyType, "One inline policy, shared by several roles, users and groups. "+inlineNote, names("Roles", "Names of roles."))
+	s := inlineSchema("One inline policy, shared by several roles, users and groups. "+inlineNote, names("Roles", "Names of roles."))
 	s.Params = append(s.Params, prop.All(names("Users", "Names of users."), names("Groups", "Names of groups."))...)
 	s.Key = append(s.Key, "Users", "Groups")
 	s.AnyOf = []string{"Roles", "Users", "Groups"}
@@ -40,35 +39,21 @@ func checkPolicy(params value.Map) []resource.Problem {
 }
 
 // policy puts one document on every role, user and group that the key names.
-func policy(c *api.Client) native.Spread {
-	kind := func(at native.Place) string { return strings.TrimSuffix(at.Over, "s") }
-	call := func(ctx context.Context, verb string, at native.Place, document value.Value) (value.Map, session.Reply, error) {
-		return c.Call(ctx, api.Request{Operation: verb + kind(at) + "Policy", Once: verb != "Get",
-			Members: value.Map{kind(at) + "Name": value.Of(at.Name), "PolicyName": value.Of(at.Key["PolicyName"]), "PolicyDocument": document}})
-	}
-	return native.Spread{
-		Schema: policySchema(), Document: "PolicyDocument", Over: []string{"Roles", "Users", "Groups"},
-		Names: func(at native.Place) (put, drop string) {
-			return "Put" + kind(at) + "Policy", "Delete" + kind(at) + "Policy"
-		},
-		Get: func(ctx context.Context, at native.Place) (value.Value, session.Reply, error) {
-			answer, reply, err := call(ctx, "Get", at, value.Value{})
-			if err != nil {
-				return value.Value{}, reply, err
-			}
-			doc, err := decodeDocument(answer.Text("PolicyDocument"))
-			if err != nil {
-				err = session.Invalid("read the policy of "+at.Name, "it is not a URL-encoded JSON document")
-			}
-			return doc, reply, err
-		},
-		Put: func(ctx context.Context, at native.Place, document string) (session.Reply, error) {
-			_, reply, err := call(ctx, "Put", at, value.Of(document))
-			return reply, err
-		},
-		Drop: func(ctx context.Context, at native.Place) error {
-			_, _, err := call(ctx, "Delete", at, value.Value{})
-			return err
-		},
-	}.Described()
+var policy = native.Spread{
+	Get:  func(at native.Place) api.Request { return policyRequest("Get", at, nil) },
+	Put:  func(at native.Place, document string) api.Request { return policyRequest("Put", at, document) },
+	Drop: func(at native.Place) api.Request { return policyRequest("Delete", at, nil) },
+	Document: func(at native.Place, answer value.Map) (value.Value, error) {
+		doc, err := decodeDocument(answer.Text("PolicyDocument"))
+		if err != nil {
+			err = session.Invalid("read the policy of "+at.Name, "it is not a URL-encoded JSON document")
+		}
+		return doc, err
+	},
+}
+
+func policyRequest(verb string, at native.Place, document any) api.Request {
+	kind := strings.TrimSuffix(at.Over, "s")
+	return api.Request{Operation: verb + kind + "Policy", Members: value.Map{
+		kind + "Name": value.Of(at.Name), "PolicyName": value.Of(at.Key["PolicyName"]), "PolicyDocument": value.Of(document)}}
 }

@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/wire"
 )
@@ -16,7 +17,7 @@ var uniqueID = regexp.MustCompile(`\bAROA[A-Z0-9]{12,}\b`)
 
 // readPrincipals resolves the role IDs in a trust policy, because a recreated role has the same ARN and a new ID.
 // They stay unknown if the list is denied. User IDs (AIDA…) are not resolved.
-func readPrincipals(ctx context.Context, t *native.Type, o *resource.Observation) error {
+func readPrincipals(ctx context.Context, t *native.Provider, o *resource.Observation) error {
 	ids := uniqueID.FindAllString(principalsIn(o.Params["AssumeRolePolicyDocument"]), -1)
 	if len(ids) == 0 {
 		return nil
@@ -32,14 +33,9 @@ func readPrincipals(ctx context.Context, t *native.Type, o *resource.Observation
 	if parts := strings.Split(o.Output.Text("Arn"), ":"); len(parts) > 4 {
 		found.Account = parts[4]
 	}
+	roles := wire.Index(answer["Roles"], "RoleId")
 	for _, id := range ids {
-		found.Live[id] = ""
-	}
-	for _, r := range answer["Roles"].Items() {
-		id := r.Fields().Text("RoleId")
-		if _, asked := found.Live[id]; asked {
-			found.Live[id] = r.Fields().Text("Arn")
-		}
+		found.Live[id] = roles[id].Fields().Text("Arn")
 	}
 	o.Principals = found
 	return nil
@@ -48,12 +44,7 @@ func readPrincipals(ctx context.Context, t *native.Type, o *resource.Observation
 // principalsIn is the text of the principals of a trust policy.
 func principalsIn(doc value.Value) string {
 	var text strings.Builder
-	statements := doc.Get("Statement")
-	list := statements.Items()
-	if statements.Kind() == value.Object {
-		list = []value.Value{statements}
-	}
-	for _, s := range list {
+	for _, s := range api.Items(doc.Get("Statement")) {
 		text.WriteString(s.Get("Principal").String() + " " + s.Get("NotPrincipal").String() + " ")
 	}
 	return text.String()

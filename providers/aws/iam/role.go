@@ -25,9 +25,8 @@ var (
 
 const trust = "AssumeRolePolicyDocument"
 
-func role(c *api.Client) native.Type {
-	t := native.Type{
-		Schema: roleSchema(), Client: c,
+func newRole(c *api.Client, s *resource.Schema) resource.Provider {
+	t := native.New(c, s, native.Type{
 		Create: native.Op{Name: "CreateRole", In: "Role"},
 		Read:   native.Op{Name: "GetRole", In: "Role"},
 		List:   list("ListRoles", "Roles"),
@@ -46,12 +45,12 @@ func role(c *api.Client) native.Type {
 		UniqueID: "RoleId", Created: "CreateDate", Required: []string{"RoleId"},
 		FromAPI: roleFromAPI, Refused: dependency,
 		Adjust: func(o *resource.Observation, _ value.Map) { decodeIn(o, o.Params, trust, trust) },
-	}
+	})
 	t.ReadMore = func(ctx context.Context, o *resource.Observation, _ value.Map) error {
-		if err := readDocuments(ctx, &t, o); err != nil {
+		if err := readDocuments(ctx, t, o); err != nil {
 			return err
 		}
-		return readPrincipals(ctx, &t, o)
+		return readPrincipals(ctx, t, o)
 	}
 	t.Obstacles = func(ctx context.Context, at value.Map) (all []resource.Obstacle) {
 		answer, _ := t.All(ctx, listProfiles, at)
@@ -63,9 +62,9 @@ func role(c *api.Client) native.Type {
 		return all
 	}
 	t.InUse = func(ctx context.Context, err error, key resource.Key) error {
-		return native.Retype(err, "DeleteConflict", func(e *resource.Error) { e.Blockers = blockers(ctx, &t, key["RoleName"]) })
+		return native.Retype(err, "DeleteConflict", func(e *resource.Error) { e.Blockers = blockers(ctx, t, key["RoleName"]) })
 	}
-	return t.Described()
+	return t
 }
 
 func roleFromAPI(m value.Map) value.Map {
@@ -79,7 +78,7 @@ func roleFromAPI(m value.Map) value.Map {
 }
 
 // readDocuments adds its document to each inline policy: the list has only names.
-func readDocuments(ctx context.Context, t *native.Type, o *resource.Observation) error {
+func readDocuments(ctx context.Context, t *native.Provider, o *resource.Observation) error {
 	policies := slices.Clone(o.Params["Policies"].Items())
 	answers, errs := make([]value.Map, len(policies)), make([]error, len(policies))
 	var wg sync.WaitGroup
@@ -142,7 +141,7 @@ func attachSteps(c resource.Change, _ []string) (steps []native.Step) {
 }
 
 // blockers names what keeps a role from being deleted, and what could not be listed.
-func blockers(ctx context.Context, t *native.Type, role string) (all []string) {
+func blockers(ctx context.Context, t *native.Provider, role string) (all []string) {
 	for _, kind := range []struct {
 		what string
 		op   native.Op

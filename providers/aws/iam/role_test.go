@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/iam"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/awssim"
 	"reclaim/providers/providertest"
 )
@@ -24,7 +25,7 @@ type sim struct {
 func start(t *testing.T) sim {
 	t.Helper()
 	b := providertest.Sim(t)
-	return sim{b.Sim, iam.Providers(b.Session)[0]}
+	return sim{b.Sim, native.Open(b.Session, iam.RoleType)}
 }
 
 func keyOf(name string) resource.Key { return resource.Key{"RoleName": name} }

@@ -1,10 +1,7 @@
 package iam
 
 import (
-	"time"
-
 	"reclaim/engine/resource"
-	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/prop"
 )
 
@@ -17,31 +14,21 @@ const (
 	policyNameMax = 128
 )
 
-// Schemas returns the types of this package.
-func Schemas() []*resource.Schema {
-	return []*resource.Schema{role(nil).Schema, attachmentSchema(), rolePolicySchema(), policy(nil).Schema}
-}
-
 func roleSchema() *resource.Schema {
 	return &resource.Schema{
-		Type:     RoleType,
 		Doc:      "An IAM role: who may assume it, and what it may do through inline and managed policies.",
 		Identity: resource.Named,
 		Space:    resource.PerAccount,
 		Key:      []string{"RoleName"},
 		FoldKey:  true,
-		Ref:      "RoleName",
 		Params:   roleParams(),
 		Detaches: []string{"Policies", "ManagedPolicyArns"},
 		Outputs: []resource.Output{
 			{Name: "Arn", Doc: "ARN of the role."},
 			{Name: "RoleId", Doc: "Unique ID of the role; a role created again under the same name has another."},
 		},
-		Name:      &resource.NameRule{Param: "RoleName", Max: roleNameMax},
-		Tags:      resource.TagList,
-		TagParam:  "Tags",
-		Window:    30 * time.Second,
-		Deadlines: native.ShortDeadlines,
+		Name: &resource.NameRule{Param: "RoleName", Max: roleNameMax},
+		Tags: resource.TagList,
 	}
 }
 

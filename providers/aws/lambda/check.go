@@ -65,12 +65,9 @@ func checkCode(m value.Map) []resource.Problem {
 	if why := sourceProblem(code); why != "" {
 		return []resource.Problem{{Param: "Code", Text: why}}
 	}
-	if wire.Set(code.Get("ImageUri")) {
-		return nil
-	}
 	var out []resource.Problem
 	for _, name := range []string{"Runtime", "Handler"} {
-		if !wire.Set(m[name]) {
+		if !wire.Set(m[name]) && !wire.Set(code.Get("ImageUri")) {
 			out = append(out, resource.Problem{Text: fmt.Sprintf("a function with an archive needs a %s", name), Hint: "Add " + name})
 		}
 	}
@@ -82,12 +79,9 @@ func isPath(source string) bool { return strings.HasPrefix(source, "/") && path.
 
 // sourceProblem says what is wrong with the sources of code; "" for nothing.
 func sourceProblem(code value.Value) string {
-	var set []string
-	for _, name := range []string{"LocalPath", "ZipFile", "S3Bucket", "ImageUri"} {
-		if wire.Set(code.Get(name)) {
-			set = append(set, name)
-		}
-	}
+	set := slices.DeleteFunc([]string{"LocalPath", "ZipFile", "S3Bucket", "ImageUri"}, func(name string) bool {
+		return !wire.Set(code.Get(name))
+	})
 	switch {
 	case len(set) != 1:
 		return fmt.Sprintf("Code sets %d of LocalPath, ZipFile, S3Bucket and ImageUri; keep one of them", len(set))

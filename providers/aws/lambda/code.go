@@ -62,18 +62,18 @@ func archive(op string, params value.Map) ([]byte, error) {
 	return nil, nil
 }
 
-// local reads a local archive and checks it against Code.Sha256.
+// local reads a local archive and checks it against Code.Sha256. It unwraps file errors, because their path may be a secret.
 func local(op string, code value.Value) ([]byte, error) {
 	path, shown := wire.Name(code.Get("LocalPath")), wire.Shown(code.Get("LocalPath"))
 	f, err := os.Open(path)
 	if err != nil {
-		return nil, native.Rejected(op, fmt.Sprintf("the archive at %s: %v; build it, or correct Code.LocalPath", shown, cause(err)))
+		return nil, native.Rejected(op, fmt.Sprintf("the archive at %s: %v; build it, or correct Code.LocalPath", shown, errors.Unwrap(err)))
 	}
 	defer f.Close()
 	content, err := io.ReadAll(io.LimitReader(f, maxArchive+1))
 	switch want := wire.Name(code.Get("Sha256")); {
 	case err != nil:
-		return nil, native.Rejected(op, fmt.Sprintf("the archive at %s: %v", shown, cause(err)))
+		return nil, native.Rejected(op, fmt.Sprintf("the archive at %s: %v", shown, errors.Unwrap(err)))
 	case len(content) > maxArchive:
 		return nil, native.Rejected(op, fmt.Sprintf("the archive at %s is over the upload limit of 50 MB; put it in S3", shown))
 	case want != "" && !isHash(want):
@@ -89,14 +89,6 @@ func local(op string, code value.Value) ([]byte, error) {
 func isHash(text string) bool {
 	sum, err := base64.StdEncoding.DecodeString(text)
 	return err == nil && len(sum) == sha256.Size && base64.StdEncoding.EncodeToString(sum) == text
-}
-
-// cause strips the path, which may be a secret.
-func cause(err error) error {
-	if e, ok := errors.AsType[*os.PathError](err); ok {
-		return e.Err
-	}
-	return err
 }
 
 // inline packs source as CloudFormation does. It uses no compression and a fixed date, so the bytes are always the same.

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/value"
 	"reclaim/providers/aws/iam"
 	"reclaim/providers/aws/lambda"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/providertest"
 	"reclaim/providers/std/fs"
 )
@@ -30,7 +31,7 @@ var tag = providertest.Tag
 // role creates a role that Lambda can assume, and returns its ARN.
 func role(t *testing.T, b *providertest.Backend, name string) value.Value {
 	t.Helper()
-	p := iam.Providers(b.Session)[0]
+	p := native.Open(b.Session, iam.RoleType)
 	made, err := p.Create(t.Context(), resource.Create{Key: resource.Key{"RoleName": name},
 		Params: value.Map{"RoleName": value.Of(name), "AssumeRolePolicyDocument": value.Of(trust)}})
 	if err != nil {
@@ -45,7 +46,7 @@ const together = "subnets and security groups come together"
 func inlineCase(b *providertest.Backend, first, second value.Value) providertest.Case {
 	return providertest.Case{
 		Name:     b.Name + " inline",
-		Provider: lambda.Providers(b.Session)[0],
+		Provider: native.Open(b.Session, lambda.FunctionType),
 		Sample: func(n int) value.Map {
 			return value.Map{
 				"FunctionName":      value.Of(fmt.Sprintf("ledger-%03d", n)),

@@ -10,11 +10,12 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/lambda"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/providertest"
 )
 
 // saying answers 200 with {}, or with the entry of full that matches the path's end.
-func saying(t *testing.T, full map[string]string) []resource.Provider {
+func saying(t *testing.T, typ string, full map[string]string) resource.Provider {
 	t.Helper()
 	s := providertest.Serving(t, func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
@@ -28,7 +29,7 @@ func saying(t *testing.T, full map[string]string) []resource.Provider {
 		}
 		w.Write([]byte(body))
 	})
-	return lambda.Providers(s)
+	return native.Open(s, typ)
 }
 
 const arn = `"FunctionName":"orders","FunctionArn":"arn:aws:lambda:eu-west-1:111122223333:function:orders"`
@@ -44,14 +45,14 @@ func TestAnAnswerThatHoldsNothingProvesNothing(t *testing.T) {
 		"no fields": nil, "another function": {"orders": `{"Configuration":{"FunctionName":"carts","FunctionArn":"a"}}`}, "no ARN": {"orders": `{"Configuration":{"FunctionName":"orders"}}`},
 	} {
 		t.Run("read a function: "+why, func(t *testing.T) {
-			if o, err := saying(t, full)[0].Read(t.Context(), orders); !resource.Is(err, resource.ReadInvalid) {
+			if o, err := saying(t, lambda.FunctionType, full).Read(t.Context(), orders); !resource.Is(err, resource.ReadInvalid) {
 				t.Errorf("read: %v, %v; want read invalid", o, err)
 			}
 		})
 	}
 	for why, body := range map[string]string{"no list": `{}`, "a function without an ARN": `{"Functions":[{"FunctionName":"a"}]}`, "pages that go round": `{"Functions":[],"NextMarker":"a"}`} {
 		t.Run("find: "+why, func(t *testing.T) {
-			found, err := saying(t, map[string]string{"functions": body})[0].(resource.Finder).Find(t.Context(), resource.Query{Nonce: "n1"})
+			found, err := saying(t, lambda.FunctionType, map[string]string{"functions": body}).(resource.Finder).Find(t.Context(), resource.Query{Nonce: "n1"})
 			if !resource.Is(err, resource.ReadInvalid) {
 				t.Errorf("find: %v, %v; want read invalid", found, err)
 			}
@@ -68,20 +69,20 @@ func TestAnAnswerThatHoldsNothingProvesNothing(t *testing.T) {
 		"a condition with several values": statement(`"Effect":"Allow","Action":"lambda:InvokeFunction","Principal":"*","Condition":{"ArnLike":{"aws:SourceArn":["arn:a","arn:b"]}}`),
 	} {
 		t.Run("read a permission: "+why, func(t *testing.T) {
-			if o, err := saying(t, map[string]string{"policy": policy})[1].Read(t.Context(), ours); !resource.Is(err, resource.ReadInvalid) {
+			if o, err := saying(t, lambda.PermissionType, map[string]string{"policy": policy}).Read(t.Context(), ours); !resource.Is(err, resource.ReadInvalid) {
 				t.Errorf("read: %v, %v; want read invalid", o, err)
 			}
 		})
 	}
 	t.Run("create a function: it says another name", func(t *testing.T) {
-		_, err := saying(t, map[string]string{"functions": `{"FunctionName":"carts","FunctionArn":"a"}`})[0].Create(t.Context(), resource.Create{Key: orders,
+		_, err := saying(t, lambda.FunctionType, map[string]string{"functions": `{"FunctionName":"carts","FunctionArn":"a"}`}).Create(t.Context(), resource.Create{Key: orders,
 			Params: value.Map{"FunctionName": value.Of("orders"), "Role": value.Of("r"), "Code": object(map[string]any{"ImageUri": "r:1"})}})
 		if !resource.Is(err, resource.Uncertain) || resource.DefinitelyNotExecuted(err) {
 			t.Errorf("create: %v, want uncertain", err)
 		}
 	})
 	t.Run("create a permission: it says no statement", func(t *testing.T) {
-		_, err := saying(t, nil)[1].Create(t.Context(), resource.Create{Params: ticks("orders"), Tags: resource.Tags{resource.TagNonce: "n1"}})
+		_, err := saying(t, lambda.PermissionType, nil).Create(t.Context(), resource.Create{Params: ticks("orders"), Tags: resource.Tags{resource.TagNonce: "n1"}})
 		if !resource.Is(err, resource.Uncertain) || resource.DefinitelyNotExecuted(err) {
 			t.Errorf("create: %v, want uncertain", err)
 		}
@@ -109,7 +110,7 @@ func TestWhatCannotBeReadIsAGap(t *testing.T) {
 		"an archive's place":                    {of(``), "Code", resource.GapNotReturned},
 	} {
 		t.Run(why, func(t *testing.T) {
-			o, err := saying(t, c.full)[0].Read(t.Context(), orders)
+			o, err := saying(t, lambda.FunctionType, c.full).Read(t.Context(), orders)
 			if err != nil {
 				t.Fatalf("read: %v", err)
 			}
@@ -121,7 +122,7 @@ func TestWhatCannotBeReadIsAGap(t *testing.T) {
 			}
 		})
 	}
-	o, err := saying(t, map[string]string{"orders": `{"Configuration":{` + arn + `}}`, "tags": `{"Tags":{}}`})[0].Read(t.Context(), orders)
+	o, err := saying(t, lambda.FunctionType, map[string]string{"orders": `{"Configuration":{` + arn + `}}`, "tags": `{"Tags":{}}`}).Read(t.Context(), orders)
 	if err != nil || o.Owner == nil || !o.Params["Tags"].IsSet() {
 		t.Errorf("no tags, asked for apart: owner %v, tags %v, %v; want none, and known", o.Owner, o.Params["Tags"], err)
 	}
@@ -139,7 +140,7 @@ func TestAFunctionIsReadyWhenItIsSettled(t *testing.T) {
 		`"State":"Active","LastUpdateStatus":"Failed","LastUpdateStatusReason":"image is gone","LastUpdateStatusReasonCode":"ImageDeleted"`: "image is gone (ImageDeleted)",
 		`"State":"Deleting"`: "Deleting",
 	} {
-		o, err := saying(t, of(","+state))[0].Read(t.Context(), orders)
+		o, err := saying(t, lambda.FunctionType, of(","+state)).Read(t.Context(), orders)
 		if err != nil {
 			t.Fatalf("%s: %v", state, err)
 		}
@@ -152,7 +153,7 @@ func TestAFunctionIsReadyWhenItIsSettled(t *testing.T) {
 // Empty variables, VPC lists and layers read as absent.
 func TestWhatIsEmptyIsAbsent(t *testing.T) {
 	plain := func(more string) any {
-		o, err := saying(t, of(more))[0].Read(t.Context(), orders)
+		o, err := saying(t, lambda.FunctionType, of(more)).Read(t.Context(), orders)
 		if err != nil {
 			t.Fatalf("read: %v", err)
 		}

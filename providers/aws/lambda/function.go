@@ -2,12 +2,12 @@ package lambda
 
 import (
 	"context"
-	"errors"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
 
@@ -24,10 +24,9 @@ const (
 // function adds the hash of the code to the native provider. Deleting a function leaves the log group that Lambda created.
 type function struct{ *native.Provider }
 
-func newFunction(c *api.Client) *function {
+func newFunction(c *api.Client, s *resource.Schema) resource.Provider {
 	p := &function{}
-	p.Provider = native.New(native.Type{
-		Schema: functionSchema(), Client: c,
+	p.Provider = native.New(c, s, native.Type{
 		Renames: map[string]string{".Arn": "FunctionArn", "KmsKeyArn": "KMSKeyArn", "TagKeys": "tagKeys"},
 		Create:  native.Op{Name: "CreateFunction", Method: "POST", Path: functions, Fill: fillCreate},
 		Read:    native.Op{Name: "GetFunction", Method: "GET", Path: oneFunction, Pick: flatten},
@@ -46,15 +45,15 @@ func newFunction(c *api.Client) *function {
 			Remove:  native.Op{Name: "UntagResource", Method: "DELETE", Path: tags},
 			Address: native.ARNAs("Resource"),
 		},
-		Required: []string{"Arn"}, FromAPI: fromAPI, Adjust: markGaps, Ready: ready, Failed: failed, Unavailable: unavailable,
+		Required: []string{"Arn"}, FromAPI: fromAPI, Adjust: adjust, Ready: ready, Unavailable: unavailable,
 		Validate: validate, Matches: sameScalars, Refused: p.refused,
-	}.Described())
+	})
 	return p
 }
 
 func (p *function) refused(ctx context.Context, err error, _ int, params value.Map) error {
 	err = notReadyIf(err, "role")
-	if e, ok := errors.AsType[*resource.Error](err); !ok || e.Op != "CreateFunction" {
+	if session.Typed(err).Op != "CreateFunction" {
 		return err
 	}
 	err = native.Retype(err, "CodeSigningConfigNotFoundException", func(e *resource.Error) { e.Kind = resource.NotReady })

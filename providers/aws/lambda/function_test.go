@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/lambda"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/awssim"
 	"reclaim/providers/providertest"
 )
@@ -31,7 +32,7 @@ type sim struct {
 func start(t *testing.T) sim {
 	t.Helper()
 	b := providertest.Sim(t)
-	return sim{b.Sim, b, lambda.Providers(b.Session)[0], role(t, b, "ledger-worker")}
+	return sim{b.Sim, b, native.Open(b.Session, lambda.FunctionType), role(t, b, "ledger-worker")}
 }
 
 var orders = resource.Key{"FunctionName": "orders"}
@@ -106,7 +107,7 @@ func TestAConflictIsExistsOnlyWhereTheLookFindsIt(t *testing.T) {
 func TestARoleThatCannotBeAssumedYetIsADependencyThatIsNotReady(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		b := providertest.Sim(t)
-		s := sim{b.Sim, b, lambda.Providers(b.Session)[0], value.Of("arn:aws:iam::111122223333:role/fresh")}
+		s := sim{b.Sim, b, native.Open(b.Session, lambda.FunctionType), value.Of("arn:aws:iam::111122223333:role/fresh")}
 		s.AddFault(awssim.Fault{Operation: "CreateFunction", Then: []awssim.Action{ // the role is created in the very moment of the request
 			{Op: "CreateRole", Params: map[string]any{"RoleName": "fresh", "AssumeRolePolicyDocument": trust}}}})
 		if err := s.create(t, nil, nil); !resource.Is(err, resource.NotReady) || !resource.DefinitelyNotExecuted(err) {

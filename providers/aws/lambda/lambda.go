@@ -22,15 +22,9 @@ var service = api.Service{ID: "Lambda", Host: "lambda", Speaks: api.RESTJSON, Co
 	"ResourceNotFoundException":   resource.NotFound,
 }}
 
-// Schemas returns the types of this package.
-func Schemas() []*resource.Schema {
-	return []*resource.Schema{newFunction(nil).Schema(), permissionSchema()}
-}
-
-// Providers returns the providers of this package's types.
-func Providers(s *session.Session) []resource.Provider {
-	c := api.Open(s, service)
-	return []resource.Provider{newFunction(c), &permission{c, permissionSchema()}}
+func init() {
+	native.Define(FunctionType, service, functionSchema, newFunction)
+	native.Define(PermissionType, service, permissionSchema, newPermission)
 }
 
 // notReadyIf recognizes a role or principal that Lambda cannot see yet. Only the message tells that from any other bad value.
@@ -56,7 +50,7 @@ func existsIf(err error, read func() error) error {
 func sameScalars(recorded value.Map, o *resource.Observation) bool {
 	compared := false
 	for name, v := range recorded {
-		if wire.Text(v) == nil {
+		if !wire.Scalar(v) {
 			continue
 		}
 		if live := o.Params[name]; live.IsSet() && live.Reveal() != v.Reveal() {

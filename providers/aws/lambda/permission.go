@@ -27,17 +27,16 @@ type permission struct {
 	schema *resource.Schema
 }
 
+func newPermission(c *api.Client, s *resource.Schema) resource.Provider { return &permission{c, s} }
+
 // permissionSchema needs no tags, because the nonce in the statement ID proves ownership.
 func permissionSchema() *resource.Schema {
 	return &resource.Schema{
-		Type:     PermissionType,
 		Doc:      "Lets a service or account call a function. It is one statement of the function's policy. Any change replaces it.",
 		Identity: resource.Named,
-		Space:    resource.PerRegion,
 		Create:   "AddPermission",
 		Delete:   "RemovePermission",
 		Key:      []string{"FunctionName", "Id"},
-		Ref:      "Id",
 		Params: prop.All(
 			prop.Text("FunctionName", "Name or ARN of the function, version or alias.").Immutable().Required().Pattern(functionForm),
 			prop.Text("Action", "Such as lambda:InvokeFunction.").Immutable().Required().Pattern(`lambda:[*]|lambda:[a-zA-Z]+|[*]`),
@@ -49,11 +48,10 @@ func permissionSchema() *resource.Schema {
 			prop.Text("PrincipalOrgID", "Organization of the callers, with the principal * only.").Immutable().Pattern(`o-[a-z0-9]{10,32}`),
 			prop.Bool("InvokedViaFunctionUrl", "Allows only calls through the function's URL.").Immutable(),
 		),
-		Outputs:   []resource.Output{{Name: "Id", Doc: "The statement ID."}},
-		Tags:      resource.NonceOnly,
-		Serial:    resource.Serial{Of: FunctionType, By: []string{"FunctionName"}, ReadBack: true},
-		Window:    10 * time.Second,
-		Deadlines: native.ShortDeadlines,
+		Outputs: []resource.Output{{Name: "Id", Doc: "The statement ID."}},
+		Tags:    resource.NonceOnly,
+		Serial:  resource.Serial{Of: FunctionType, By: []string{"FunctionName"}, ReadBack: true},
+		Window:  10 * time.Second,
 	}
 }
 
@@ -91,12 +89,7 @@ func (p *permission) Expand(_ context.Context, params value.Map) (value.Map, err
 }
 
 // bareAccount reduces a root ARN to its account number.
-func bareAccount(principal string) string {
-	if m := accountRoot.FindStringSubmatch(principal); m != nil {
-		return m[1]
-	}
-	return principal
-}
+func bareAccount(principal string) string { return accountRoot.ReplaceAllString(principal, "$1") }
 
 // Create implements resource.Provider.
 func (p *permission) Create(ctx context.Context, c resource.Create) (resource.Created, error) {
@@ -109,10 +102,8 @@ func (p *permission) Create(ctx context.Context, c resource.Create) (resource.Cr
 	}
 	key := resource.Key{"FunctionName": wire.Name(c.Params["FunctionName"]), "Id": sidPrefix + nonce}
 	sid := value.Of(key["Id"])
-	members := value.Map{"StatementId": sid}
-	for name, v := range wire.Compact(c.Params).Without("FunctionName") {
-		members[name] = native.Encode(p.schema.Param(name), v)
-	}
+	params := value.OfMap(wire.Compact(c.Params).Without("FunctionName").With("StatementId", sid))
+	members := native.Encode(&resource.Field{Type: resource.TObject, Fields: p.schema.Params}, params).Fields()
 	path := policyPath(key["FunctionName"], "")
 	answer, reply, err := p.client.Call(ctx, api.Request{Operation: "AddPermission", Method: "POST", Path: path, Members: members, Once: true})
 	if err != nil {

@@ -7,13 +7,14 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/lambda"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/providertest"
 )
 
 // plainFunction creates a function with little more than its name, and waits until it takes changes.
 func plainFunction(t *testing.T, b *providertest.Backend, runs value.Value, name string) resource.Key {
 	t.Helper()
-	p := lambda.Providers(b.Session)[0]
+	p := native.Open(b.Session, lambda.FunctionType)
 	params, err := p.(resource.Expander).Expand(t.Context(), value.Map{"FunctionName": value.Of(name), "Role": runs, "Runtime": value.Of("python3.12"),
 		"Handler": value.Of("index.handler"), "Code": object(map[string]any{"ZipFile": sourceCode})})
 	if err != nil {
@@ -31,7 +32,7 @@ func plainFunction(t *testing.T, b *providertest.Backend, runs value.Value, name
 func gatewayCase(b *providertest.Backend) providertest.Case {
 	return providertest.Case{
 		Name:     b.Name + " service",
-		Provider: lambda.Providers(b.Session)[1],
+		Provider: native.Open(b.Session, lambda.PermissionType),
 		Sample: func(n int) value.Map {
 			return value.Map{
 				"FunctionName":     value.Of("ledger"),

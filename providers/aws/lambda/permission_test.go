@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/lambda"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/awssim"
 )
 
@@ -18,7 +19,7 @@ func permitted(t *testing.T) sim {
 	t.Helper()
 	s := start(t)
 	s.made(t, nil, nil)
-	s.p = lambda.Providers(s.b.Session)[1]
+	s.p = native.Open(s.b.Session, lambda.PermissionType)
 	return s
 }
 
@@ -55,7 +56,7 @@ func TestAFunctionIsNamedByItsName(t *testing.T) {
 	if _, err := s.b.Session.Verify(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	p := lambda.Providers(s.b.Session)[1].(resource.Expander)
+	p := native.Open(s.b.Session, lambda.PermissionType).(resource.Expander)
 	for given, want := range map[string]string{
 		"orders":                       "orders",
 		"111122223333:function:orders": "orders",

@@ -60,8 +60,10 @@ func fromAPI(m value.Map) value.Map {
 	return withoutEmpty(m)
 }
 
-// markGaps keeps what Lambda could not return from reading as empty (S30).
-func markGaps(o *resource.Observation, answer value.Map) {
+// adjust marks a function that Lambda has given up on (S41), and keeps what it could not return from reading as empty (S30).
+func adjust(o *resource.Observation, answer value.Map) {
+	state, update := answer.Text("State"), answer.Text("LastUpdateStatus")
+	o.Failed = state != "Pending" && update != "InProgress" && (state == "Failed" || update == "Failed")
 	if !o.Params["Code"].IsSet() {
 		o.Gaps["Code"] = resource.Gap{Kind: resource.GapNotReturned, Reason: "Lambda returns only the hash of an archive"}
 	}
@@ -95,9 +97,4 @@ func ready(answer value.Map) (bool, string) {
 		why += " (" + code + ")"
 	}
 	return false, why
-}
-
-func failed(answer value.Map) bool {
-	state, update := answer.Text("State"), answer.Text("LastUpdateStatus")
-	return state != "Pending" && update != "InProgress" && (state == "Failed" || update == "Failed")
 }

@@ -17,13 +17,10 @@ const noManagedInstances = "a capacity provider needs published versions, which 
 
 func functionSchema() *resource.Schema {
 	return &resource.Schema{
-		Type:     FunctionType,
 		Doc:      "A Lambda function with its code, settings and role.",
 		Identity: resource.Named,
-		Space:    resource.PerRegion,
 		Check:    checkFunction,
 		Key:      []string{"FunctionName"},
-		Ref:      "FunctionName",
 		Params:   slices.Concat(functionParams(), settingParams()),
 		Outputs: []resource.Output{
 			{Name: "Arn", Doc: "ARN of the function."},
@@ -38,7 +35,6 @@ func functionSchema() *resource.Schema {
 			"PublishToLatestPublished": noManagedInstances,
 		},
 		Tags:      resource.TagList,
-		TagParam:  "Tags",
 		Derived:   map[string][]string{"CodeSha256": {"Code"}},
 		Losses:    []resource.Loss{{Param: "DurableConfig", What: "older execution history", When: shorterHistory}},
 		Serial:    resource.Serial{Of: FunctionType, By: []string{"FunctionName"}},

@@ -10,7 +10,6 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/api"
-	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
@@ -61,7 +60,7 @@ func (p *permission) Read(ctx context.Context, key resource.Key) (*resource.Obse
 	}
 	s, ok := all[key["Id"]]
 	if !ok {
-		e := native.NotSent(resource.NotFound, "GetPolicy", "the function's policy has no statement with this ID")
+		e := session.NotSent(resource.NotFound, "GetPolicy", "the function's policy has no statement with this ID")
 		e.RequestID, e.ServedAt = reply.RequestID, reply.ServedAt
 		return nil, e
 	}

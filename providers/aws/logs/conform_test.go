@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/logs"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/providertest"
 )
 
@@ -27,7 +28,7 @@ func masks(identifier string) value.Value {
 func groupCase(b *providertest.Backend) providertest.Case {
 	return providertest.Case{
 		Name:     b.Name,
-		Provider: logs.Providers(b.Session)[0],
+		Provider: native.Open(b.Session, logs.LogGroupType),
 		Sample: func(n int) value.Map {
 			return value.Map{
 				"LogGroupName":         value.Of(fmt.Sprintf("/ledger/worker-%03d", n)),

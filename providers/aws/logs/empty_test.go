@@ -5,12 +5,13 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/providers/aws/logs"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/providertest"
 )
 
 // silent answers 200 to everything, with {} or what is in full.
 func silent(t *testing.T, full map[string]string) resource.Provider {
-	return logs.Providers(providertest.Canned(t, full))[0]
+	return native.Open(providertest.Canned(t, full), logs.LogGroupType)
 }
 
 // S2: an empty success does not prove absence.

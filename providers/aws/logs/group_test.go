@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/logs"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/awssim"
 	"reclaim/providers/providertest"
 )
@@ -24,7 +25,7 @@ type sim struct {
 func start(t *testing.T) sim {
 	t.Helper()
 	b := providertest.Sim(t)
-	return sim{b.Sim, logs.Providers(b.Session)[0]}
+	return sim{b.Sim, native.Open(b.Session, logs.LogGroupType)}
 }
 
 func keyOf(name string) resource.Key { return resource.Key{"LogGroupName": name} }
@@ -160,7 +161,7 @@ func TestAGroupMadeAgainIsNotDeleted(t *testing.T) {
 // S2: a group of another region is missing, and the scope says why.
 func TestAnotherRegionHoldsOtherGroups(t *testing.T) {
 	b := providertest.Sim(t)
-	s := sim{b.Sim, logs.Providers(b.Session)[0]}
+	s := sim{b.Sim, native.Open(b.Session, logs.LogGroupType)}
 	s.do(t, "CreateLogGroup", map[string]any{"logGroupName": "g"})
 	s.read(t, "g")
 	home, err := b.Session.Verify(t.Context())
@@ -168,7 +169,7 @@ func TestAnotherRegionHoldsOtherGroups(t *testing.T) {
 		t.Fatalf("verify: %v", err)
 	}
 	away := b.InRegion(t, "us-west-2")
-	if _, err := logs.Providers(away)[0].Read(t.Context(), keyOf("g")); !resource.Is(err, resource.NotFound) {
+	if _, err := native.Open(away, logs.LogGroupType).Read(t.Context(), keyOf("g")); !resource.Is(err, resource.NotFound) {
 		t.Errorf("read from another region: %v, want not found", err)
 	}
 	if scope, err := away.Verify(t.Context()); err != nil || scope == home || scope.Region != "us-west-2" {

@@ -13,31 +13,26 @@ import (
 	"reclaim/engine/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
-	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
 
 // classDelivery is the class with a fixed retention.
 const classDelivery = "DELIVERY"
 
-var codes = map[string]resource.Kind{
+var service = api.Service{ID: "CloudWatch Logs", Host: "logs", Speaks: api.JSON("1.1", "Logs_20140328"), Codes: map[string]resource.Kind{
 	"ResourceAlreadyExistsException": resource.AlreadyExists,
 	"ResourceNotFoundException":      resource.NotFound,
 	"OperationAbortedException":      resource.Busy,
-}
+}}
 
-// Providers returns the providers of this package's types.
-func Providers(s *session.Session) []resource.Provider {
-	return []resource.Provider{native.New(group(api.Open(s,
-		api.Service{ID: "CloudWatch Logs", Host: "logs", Speaks: api.JSON("1.1", "Logs_20140328"), Codes: codes})))}
-}
+func init() { native.Define(LogGroupType, service, groupSchema, native.Table(group)) }
 
-func group(c *api.Client) native.Type {
+func group(*api.Client) native.Type {
 	protection := func(verb string) native.Op {
 		return native.Op{Name: verb + "DataProtectionPolicy", Members: native.Rename("logGroupName", "logGroupIdentifier")}
 	}
 	return native.Type{
-		Schema: groupSchema(), Client: c, Spell: native.Lower, Renames: map[string]string{"DataProtectionPolicy": "policyDocument"},
+		Spell: native.Lower, Renames: map[string]string{"DataProtectionPolicy": "policyDocument"},
 		Create: native.Op{Name: "CreateLogGroup"},
 		Read: native.Op{Name: "DescribeLogGroups", Items: "logGroups",
 			Members: native.Rename("logGroupName", "logGroupNamePrefix"), Pick: exactName},
@@ -56,8 +51,8 @@ func group(c *api.Client) native.Type {
 			Address: func(_ context.Context, g value.Map) (value.Map, error) {
 				return value.Map{"ResourceArn": value.Of(bareARN(g))}, nil
 			}},
-		SilentCreate: true, Created: "CreationTime", Required: []string{"CreationTime"}, Holds: size, Adjust: adjust,
-	}.Described()
+		SilentCreate: true, Created: "CreationTime", Required: []string{"CreationTime"}, Adjust: adjust,
+	}
 }
 
 // exactName picks the group from a search, which the service only does by prefix.
@@ -74,7 +69,8 @@ func delivers(params value.Map) bool { return wire.Name(params["LogGroupClass"])
 // bareARN is the ARN without ":*", as the tagging operations take it.
 func bareARN(output value.Map) string { return strings.TrimSuffix(output.Text("Arn"), ":*") }
 
-func adjust(o *resource.Observation, _ value.Map) {
+func adjust(o *resource.Observation, answer value.Map) {
+	o.Holds = size(answer)
 	if arn := bareARN(o.Output); arn != "" {
 		o.Output["Arn"] = value.Of(arn + ":*")
 	}

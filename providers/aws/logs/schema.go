@@ -5,7 +5,6 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
-	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/prop"
 )
 
@@ -15,17 +14,11 @@ const LogGroupType = "AWS::Logs::LogGroup"
 // retentions are the allowed days. 0 means never, which the service stores as no retention.
 var retentions = []int64{0, 1, 3, 5, 7, 14, 30, 60, 90, 120, 150, 180, 365, 400, 545, 731, 1096, 1827, 2192, 2557, 2922, 3288, 3653}
 
-// Schemas returns the types of this package.
-func Schemas() []*resource.Schema { return []*resource.Schema{group(nil).Schema} }
-
 func groupSchema() *resource.Schema {
 	return &resource.Schema{
-		Type:     LogGroupType,
 		Doc:      "A CloudWatch log group: where log events are kept, how long, and under which key.",
 		Identity: resource.Named,
-		Space:    resource.PerRegion,
 		Key:      []string{"LogGroupName"},
-		Ref:      "LogGroupName",
 		Params:   groupParams(),
 		Outputs:  []resource.Output{{Name: "Arn", Doc: `ARN of the group, ending in ":*", as GetAtt gives it.`}},
 		Name:     &resource.NameRule{Param: "LogGroupName", Max: 512},
@@ -35,13 +28,10 @@ func groupSchema() *resource.Schema {
 			"FieldIndexPolicies":               "index policies are not supported yet; leave it out",
 			"ResourcePolicyDocument":           "resource policies are not supported yet; leave it out",
 		},
-		Tags:        resource.TagList,
-		TagParam:    "Tags",
-		DataBearing: true,
-		Data:        "log events",
-		Losses:      []resource.Loss{{Param: "RetentionInDays", What: "older log events", When: resource.Shorter}},
-		Window:      10 * time.Second,
-		Deadlines:   native.ShortDeadlines,
+		Tags:   resource.TagList,
+		Data:   "log events",
+		Losses: []resource.Loss{{Param: "RetentionInDays", What: "older log events", When: resource.Shorter}},
+		Window: 10 * time.Second,
 	}
 }
 

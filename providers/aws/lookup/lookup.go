@@ -225,7 +225,7 @@ func (r *Reader) output(ctx context.Context, q resource.Lookup) (resource.Answer
 		return resource.Answer{}, err
 	}
 	reply, _, err := r.call(ctx, stacks, api.Request{Operation: "DescribeStacks", Members: value.Map{"StackName": value.Of(q.Name)}})
-	if session.Code(err) == "ValidationError" { // the code for a stack that does not exist
+	if session.Typed(err).Code == "ValidationError" { // the code for a stack that does not exist
 		return resource.Answer{}, nil
 	}
 	if err != nil {

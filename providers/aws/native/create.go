@@ -3,6 +3,7 @@ package native
 import (
 	"cmp"
 	"context"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -32,7 +33,8 @@ func (p *Provider) Create(ctx context.Context, c resource.Create) (resource.Crea
 	}
 	if s.TagParam != "" {
 		in = in.Without(s.TagParam)
-		if tags := wire.Join(wire.Tags(c.Params[s.TagParam]), c.Tags); len(tags) > 0 {
+		tags := wire.Tags(c.Params[s.TagParam])
+		if maps.Copy(tags, c.Tags); len(tags) > 0 { // services refuse an empty list
 			in = in.With(s.TagParam, p.Tags.write(tags))
 		}
 	}
@@ -41,10 +43,7 @@ func (p *Provider) Create(ctx context.Context, c resource.Create) (resource.Crea
 		return resource.Created{}, p.refused(ctx, err, reply, c)
 	}
 	got := p.params(op.object(answer, in))
-	made := resource.Created{Key: resource.Key{}, Output: value.Map{}, ServedAt: reply.ServedAt}
-	if s.Unsent != nil {
-		made.Unsent = s.Unsent(c.Params)
-	}
+	made := resource.Created{Key: resource.Key{}, Output: value.Map{}, ServedAt: reply.ServedAt, Unsent: s.Unsent(c.Params)}
 	for _, name := range s.Key {
 		text := got.Text(name)
 		if text == "" && (p.SilentCreate || name != p.id()) {
@@ -119,17 +118,15 @@ func (t *Type) unsent(params value.Map) (names []string) {
 // refused classifies a create's error. "Not found" is about a dependency, which may not be visible yet.
 // One of ExistsCodes means "exists" only if a search finds the object.
 func (p *Provider) refused(ctx context.Context, err error, reply session.Reply, c resource.Create) error {
-	if e, ok := asError(err); ok && e.Executed == resource.No {
-		typed := *e
+	if e := session.Typed(err); e.Executed == resource.No {
 		switch {
 		case e.Kind == resource.NotFound:
-			typed.Kind = resource.NotReady
+			e.Kind = resource.NotReady
 		case reply.Status != http.StatusTooManyRequests && slices.Contains(p.ExistsCodes, e.Code):
 			if found, err := p.Find(ctx, resource.Query{Key: p.Type.Schema.Place(c.Params)}); err == nil && len(found) > 0 {
-				typed.Kind = resource.AlreadyExists
+				e.Kind = resource.AlreadyExists
 			}
 		}
-		err = &typed
 	}
 	return p.explain(ctx, err, reply, Join(KeyParams(c.Key), c.Params))
 }

@@ -23,11 +23,11 @@ func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
 	if err != nil {
 		return err
 	}
-	o, answer, err := p.head(ctx, d.Key, at)
+	o, answer, err := p.Head(ctx, d.Key)
 	if err != nil {
 		return err
 	}
-	if err := p.confirm(ctx, d, o, at, answer); err != nil {
+	if err := p.confirm(ctx, d, o, answer); err != nil {
 		return err
 	}
 	if p.BeforeDelete != nil {
@@ -43,7 +43,7 @@ func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
 }
 
 // confirm checks that this is the object to delete: by identity, else by our nonce, else by its params (S20).
-func (p *Provider) confirm(ctx context.Context, d resource.Delete, o *resource.Observation, at, answer value.Map) error {
+func (p *Provider) confirm(ctx context.Context, d resource.Delete, o *resource.Observation, answer value.Map) error {
 	op := p.Type.Delete.Name
 	marked := d.Nonce != "" && p.Type.Schema.Taggable()
 	if _, known := d.Expect.Same(o.Identity); !known && marked {
@@ -54,7 +54,7 @@ func (p *Provider) confirm(ctx context.Context, d resource.Delete, o *resource.O
 	if marked || !o.Identity.IsZero() {
 		return session.Confirm(op, d, o)
 	}
-	if err := p.complete(ctx, o, at, answer); err != nil {
+	if err := p.complete(ctx, o, d.Key, answer); err != nil {
 		return err
 	}
 	if !p.asRecorded(d.Recorded, o) {
@@ -81,7 +81,7 @@ func (t *Type) asRecorded(recorded value.Map, o *resource.Observation) bool {
 }
 
 func changed(operation string) error {
-	return NotSent(resource.IdentityMismatch, operation, "the resource differs from its record; nothing was deleted")
+	return session.NotSent(resource.IdentityMismatch, operation, "the resource differs from its record; nothing was deleted")
 }
 
 // Unmake implements resource.Provider: it removes our members from shared lists. Those of others stay (S26).

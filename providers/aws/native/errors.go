@@ -2,7 +2,6 @@ package native
 
 import (
 	"context"
-	"errors"
 	"time"
 
 	"reclaim/engine/resource"
@@ -13,8 +12,8 @@ import (
 
 // Retype returns an edited copy of err if the service refused the request with code. Other errors pass through.
 func Retype(err error, code string, change func(*resource.Error)) error {
-	e, ok := asError(err)
-	if !ok || e.Code != code || e.Executed != resource.No {
+	e := session.Typed(err)
+	if e.Code != code || e.Executed != resource.No {
 		return err
 	}
 	c := *e
@@ -22,18 +21,8 @@ func Retype(err error, code string, change func(*resource.Error)) error {
 	return &c
 }
 
-func asError(err error) (*resource.Error, bool) { return errors.AsType[*resource.Error](err) }
-
-// NotSent returns an error that is sure to have changed nothing.
-func NotSent(kind resource.Kind, operation, why string) *resource.Error {
-	return &resource.Error{Kind: kind, Op: operation, Executed: resource.No, Err: errors.New(why)}
-}
-
 // Rejected is the error of a call that is invalid and was not sent.
-func Rejected(operation, why string) error { return NotSent(resource.Rejected, operation, why) }
-
-// Missing is the error of a read that found nothing.
-func Missing(operation, why string) error { return NotSent(resource.NotFound, operation, why) }
+func Rejected(operation, why string) error { return session.NotSent(resource.Rejected, operation, why) }
 
 // explain applies the type's knowledge to the error of a create or a write, and hides secrets in it.
 func (t *Type) explain(ctx context.Context, err error, reply session.Reply, params value.Map) error {
@@ -46,9 +35,9 @@ func (t *Type) explain(ctx context.Context, err error, reply session.Reply, para
 	return wire.Conceal(err, params)
 }
 
-// MissingAt is Missing for a successful response, which has a time.
+// MissingAt is the error of a successful read that did not list the object.
 func MissingAt(served time.Time, operation, why string) error {
-	e := NotSent(resource.NotFound, operation, why)
+	e := session.NotSent(resource.NotFound, operation, why)
 	e.ServedAt = served
 	return e
 }

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/wire"
 )
 
 // Find implements resource.Finder.
@@ -19,7 +20,11 @@ func (p *Provider) Find(ctx context.Context, q resource.Query) ([]resource.Candi
 	case named && s.KeyByParams():
 		return p.findByName(ctx, q, key)
 	case p.Lookup != nil:
-		return p.lookup(ctx, q)
+		key, err := p.Lookup(ctx, q)
+		if err != nil || key == nil {
+			return nil, session.SkipGone(err)
+		}
+		return p.candidateAt(ctx, q, resource.Candidate{ByKey: true}, key)
 	case p.List.Name == "", s.KeyByParams() && s.Taggable() && q.Nonce == "" && q.Resource == "":
 		return nil, nil
 	}
@@ -60,13 +65,7 @@ func (p *Provider) findByName(ctx context.Context, q resource.Query, key resourc
 			return nil, err
 		}
 	}
-	o, err := p.Read(ctx, key)
-	if err != nil {
-		return nil, session.SkipGone(err)
-	}
-	c := resource.Candidate{Observation: *o, ByName: true}
-	c.ByNonce, c.ByTags = session.Match(q, o.Owner)
-	return []resource.Candidate{c}, nil
+	return p.candidateAt(ctx, q, resource.Candidate{ByName: true}, key)
 }
 
 // candidate reads a listed object fully if it matches the query. Unreadable tags are an error, because the object may be ours.
@@ -88,41 +87,28 @@ func (p *Provider) candidate(ctx context.Context, q resource.Query, o *resource.
 	return &c, nil
 }
 
-func (p *Provider) lookup(ctx context.Context, q resource.Query) ([]resource.Candidate, error) {
-	keys, err := p.Lookup(ctx, q)
+// candidateAt completes c with the object at key, if there is one.
+func (p *Provider) candidateAt(ctx context.Context, q resource.Query, c resource.Candidate, key resource.Key) ([]resource.Candidate, error) {
+	o, err := p.Read(ctx, key)
 	if err != nil {
 		return nil, session.SkipGone(err)
 	}
-	var found []resource.Candidate
-	for _, key := range keys {
-		o, err := p.Read(ctx, key)
-		if session.Gone(err) {
-			continue
-		}
-		if err != nil {
-			return nil, err
-		}
-		c := resource.Candidate{Observation: *o, ByKey: true}
-		c.ByNonce, c.ByTags = session.Match(q, o.Owner)
-		found = append(found, c)
-	}
-	return found, nil
+	c.Observation = *o
+	c.ByNonce, c.ByTags = session.Match(q, o.Owner)
+	return []resource.Candidate{c}, nil
 }
 
 func (t *Type) within() []string { return slices.Concat(t.Schema.Parent, t.Within) }
 
 // parents returns the parents to search.
 func (p *Provider) parents(ctx context.Context, key resource.Key) ([]resource.Key, error) {
-	for _, name := range slices.Concat(p.within(), p.Type.Schema.Natural) {
-		if key[name] != "" {
-			continue
-		}
-		if p.Parents == nil {
-			return nil, nil
-		}
+	switch {
+	case !slices.ContainsFunc(slices.Concat(p.within(), p.Type.Schema.Natural), func(name string) bool { return key[name] == "" }):
+		return []resource.Key{key}, nil
+	case p.Parents != nil:
 		return p.Parents(ctx)
 	}
-	return []resource.Key{key}, nil
+	return nil, nil
 }
 
 // match reports whether and how a listed object matches a query.
@@ -143,12 +129,7 @@ func (p *Provider) match(q resource.Query, o *resource.Observation) (resource.Ca
 
 // Each visits every object, or every one in a parent, over all pages.
 func (p *Provider) Each(ctx context.Context, parent resource.Key, visit func(*resource.Observation) error) error {
-	in := value.Map{}
-	for _, name := range p.within() {
-		if parent[name] != "" {
-			in[name] = value.Of(parent[name])
-		}
-	}
+	in := wire.Compact(wire.Pick(KeyParams(parent), p.within()))
 	op := p.List
 	op.Items = cmp.Or(op.Items, p.spell("Items"))
 	return p.pages(ctx, op, in, func(answer value.Map, reply session.Reply) (bool, error) {

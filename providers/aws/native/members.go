@@ -119,19 +119,14 @@ func (t *Type) params(answer value.Map) value.Map {
 
 // names lists everything that is taken from a response.
 func (t *Type) names() []string {
-	names := slices.Concat(t.Schema.Key, t.Required)
-	for _, name := range []string{t.Created, t.UniqueID} {
-		if name != "" {
-			names = append(names, name)
-		}
-	}
+	names := slices.Concat(t.Schema.Key, t.Required, []string{t.Created, t.UniqueID})
 	for i := range t.Schema.Params {
 		names = append(names, t.Schema.Params[i].Name)
 	}
 	for _, o := range t.Schema.Outputs {
 		names = append(names, o.Name)
 	}
-	return names
+	return slices.DeleteFunc(names, func(name string) bool { return name == "" })
 }
 
 // decode is the reverse of encode.
@@ -201,13 +196,7 @@ func Texts(m value.Map) value.Map {
 }
 
 // KeyParams returns a key as params.
-func KeyParams(key resource.Key) value.Map {
-	m := value.Map{}
-	for name, text := range key {
-		m[name] = value.Of(text)
-	}
-	return m
-}
+func KeyParams(key resource.Key) value.Map { return value.Of(map[string]string(key)).Fields() }
 
 // Edit converts each object at a dotted path, which may lead through lists. Where nothing is there, nothing changes.
 func Edit(m value.Map, path string, convert func(value.Map) value.Map) value.Map {

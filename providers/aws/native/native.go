@@ -1,6 +1,6 @@
-// Package native implements resource types from tables. Fill in a [Type] and pass it to [New].
+// Package native implements resource types from tables. Pass a schema and a [Table] to [Define].
 //
-// A table has the schema, the service's operations, and only what is unusual about them. By default, API members have the names
+// A table has the service's operations, and only what is unusual about them. By default, API members have the names
 // of properties, and a removed property goes back to its default. Package logs is a small example.
 //
 // A read sends Type.Read, then the tags and each [Part] at the same time. An update sends ownership tags, removals, each [Write]
@@ -9,7 +9,6 @@ package native
 
 import (
 	"context"
-	"time"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
@@ -18,7 +17,7 @@ import (
 
 // Type is one resource type. Params are what a template says; members are what the service's API calls them.
 type Type struct {
-	Schema *resource.Schema
+	Schema *resource.Schema // set by New, like Client
 	Client *api.Client
 
 	// List returns all objects, or all in a parent. A type without it is only looked up by its key.
@@ -43,8 +42,8 @@ type Type struct {
 
 	// Address converts a key to the members that operations need. The default is the key itself.
 	Address func(ctx context.Context, key value.Map) (value.Map, error)
-	// Lookup returns the possible keys for a natural key. The default is to search List.
-	Lookup func(context.Context, resource.Query) ([]resource.Key, error)
+	// Lookup returns the key for a natural key, or nil. The default is to search List.
+	Lookup func(context.Context, resource.Query) (resource.Key, error)
 	// Within names the params that List takes besides Schema.Parent.
 	Within     []string
 	ListsNames bool // List returns names, not objects
@@ -61,13 +60,9 @@ type Type struct {
 	Hidden   []string // params that a response may leave out although they are set
 	// Unavailable says why a part that failed with err cannot be read for now; "" treats err as usual.
 	Unavailable func(answer value.Map, part value.Path, err error) string
-	// Holds says how much data is in the object.
-	Holds func(answer value.Map) string
 	// Ready reports whether the service has finished its work. It is nil if changes are immediate.
 	Ready func(answer value.Map) (ready bool, why string)
-	// Failed says that the service has given up on it (S41).
-	Failed func(answer value.Map) bool
-	// Adjust corrects an observation before its parts are read; ReadMore adds what no Part can describe.
+	// Adjust completes an observation, such as its Holds or Failed, before its parts are read; ReadMore adds what no Part can describe.
 	Adjust   func(o *resource.Observation, answer value.Map)
 	ReadMore func(ctx context.Context, o *resource.Observation, answer value.Map) error
 	// Obstacles finds what would make the delete fail. It ignores errors, because the delete itself will tell.
@@ -91,9 +86,8 @@ type Type struct {
 	// Clear has the operation that removes a param, and Drops the one that removes one Member of it.
 	Clear, Drops map[string]Op
 	Merges       []string // params whose members an update merges instead of replacing
-	// Reset is written for an unset param without a default; FetchDefault gets that value from the service.
-	Reset        map[string]func(desired value.Map) value.Value
-	FetchDefault map[string]func(context.Context, resource.Key) (value.Value, error)
+	// Reset is written for an unset param without a default.
+	Reset map[string]func(desired value.Map) value.Value
 }
 
 // Part is a separate read for some params.
@@ -121,8 +115,6 @@ type Write struct {
 	Steps func(c resource.Change, params []string) []Step
 	// Others are further operations that Steps may name, for the list of IAM actions.
 	Others []Op
-	// Check verifies the response.
-	Check func(c resource.Change, answer value.Map) error
 }
 
 // Step is one call of a write that takes several.
@@ -136,11 +128,19 @@ type Step struct {
 // Provider implements resource.Provider, resource.Finder and resource.Expander.
 type Provider struct{ Type }
 
-// ShortDeadlines suit a type whose calls take effect at once.
-var ShortDeadlines = resource.Deadlines{Call: 30 * time.Second, Settle: 30 * time.Second, Delete: time.Minute}
+// New returns the provider of a table, for types that override some of its methods.
+func New(c *api.Client, s *resource.Schema, t Type) *Provider {
+	t.Client, t.Schema = c, s
+	return &Provider{t}
+}
 
-// New returns the provider of a type.
-func New(t Type) *Provider { return &Provider{t} }
+// Table opens a type that its table describes in full.
+func Table(table func(*api.Client) Type) Opener {
+	return func(c *api.Client, s *resource.Schema) resource.Provider { return New(c, s, table(c)) }
+}
+
+// Table returns the table, also of a provider that embeds this one.
+func (p *Provider) Table() *Type { return &p.Type }
 
 // Schema implements resource.Provider.
 func (p *Provider) Schema() *resource.Schema { return p.Type.Schema }
@@ -153,13 +153,12 @@ func (p *Provider) Expand(_ context.Context, params value.Map) (value.Map, error
 	return p.Normalize(params), nil
 }
 
-// Described completes the schema with what the table says about calls.
-func (t Type) Described() Type {
+// describe completes the schema with what the table says about calls.
+func (t *Type) describe() {
 	s := t.Schema
 	s.Create, s.Delete, s.Settles = t.Create.Name, t.Delete.Name, t.Ready != nil
 	if s.Unsent == nil {
 		s.Unsent = t.unsent
 	}
 	s.Obstacles = t.Obstacles != nil
-	return t
 }

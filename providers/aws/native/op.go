@@ -77,7 +77,7 @@ func (t *Type) call(ctx context.Context, op Op, params value.Map, once bool) (va
 		answer, reply, err = t.send(ctx, op, params, once)
 	}
 	switch {
-	case slices.Contains(op.None, session.Code(err)):
+	case slices.Contains(op.None, session.Typed(err).Code):
 		return value.Map{}, reply, nil
 	case err != nil:
 	case op.Needs != "" && wire.Empty(Get(answer, op.Needs)):

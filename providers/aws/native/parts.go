@@ -13,7 +13,11 @@ import (
 )
 
 // complete reads tags, parts and obstacles at the same time. A denied or unsupported call leaves a gap (S30).
-func (p *Provider) complete(ctx context.Context, o *resource.Observation, at, answer value.Map) error {
+func (p *Provider) complete(ctx context.Context, o *resource.Observation, key resource.Key, answer value.Map) error {
+	at, err := p.address(ctx, key)
+	if err != nil {
+		return err
+	}
 	if p.Obstacles != nil && resource.NeedOf(ctx).Obstacles {
 		var wg sync.WaitGroup
 		wg.Go(func() { o.Obstacles = p.Obstacles(ctx, at) })
@@ -23,7 +27,7 @@ func (p *Provider) complete(ctx context.Context, o *resource.Observation, at, an
 	if err := p.leaveGaps(ctx, o, answer, failures); err != nil || p.ReadMore == nil {
 		return err
 	}
-	err := p.ReadMore(ctx, o, answer)
+	err = p.ReadMore(ctx, o, answer)
 	if session.Gone(err) {
 		return p.leaveGaps(ctx, o, answer, []failure{{err: err}})
 	}
@@ -93,7 +97,7 @@ func (p *Provider) leaveGaps(ctx context.Context, o *resource.Observation, answe
 			}
 		}
 		if session.Gone(f.err) {
-			return NotSent(resource.NotReady, p.Type.Read.Name, "it changed during the read; try again")
+			return session.NotSent(resource.NotReady, p.Type.Read.Name, "it changed during the read; try again")
 		}
 		if err := session.Gap(o, f.path, f.err); err != nil {
 			return err

@@ -14,13 +14,9 @@ import (
 
 // Read implements resource.Provider.
 func (p *Provider) Read(ctx context.Context, key resource.Key) (*resource.Observation, error) {
-	at, err := p.address(ctx, key)
-	if err != nil {
-		return nil, err
-	}
-	o, answer, err := p.head(ctx, key, at)
+	o, answer, err := p.Head(ctx, key)
 	if err == nil {
-		err = p.complete(ctx, o, at, answer)
+		err = p.complete(ctx, o, key, answer)
 	}
 	if err != nil {
 		return nil, err
@@ -34,10 +30,6 @@ func (p *Provider) Head(ctx context.Context, key resource.Key) (*resource.Observ
 	if err != nil {
 		return nil, nil, err
 	}
-	return p.head(ctx, key, at)
-}
-
-func (p *Provider) head(ctx context.Context, key resource.Key, at value.Map) (*resource.Observation, value.Map, error) {
 	op := p.Type.Read
 	answer, reply, err := p.one(ctx, op, at)
 	if err != nil {
@@ -99,10 +91,6 @@ func (t *Type) observe(answer value.Map, parent resource.Key, served time.Time, 
 	}
 	if t.Ready != nil {
 		o.Ready, o.NotReady = t.Ready(answer)
-	}
-	o.Failed = t.Failed != nil && t.Failed(answer)
-	if t.Holds != nil {
-		o.Holds = t.Holds(answer)
 	}
 	if t.Adjust != nil {
 		t.Adjust(o, answer)

@@ -7,23 +7,20 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
 
-// Spread is a type that puts one document on several targets, such as a policy on queues, topics or roles.
+const document = "PolicyDocument"
+
+// Spread is a type that puts its PolicyDocument on several targets, such as queues, topics or roles. Its member params list them.
 // The create writes the first target, and Sync the others.
 type Spread struct {
-	Schema   *resource.Schema
-	Document string   // the param that holds the document
-	Over     []string // the params that list what it is put on
-
-	// Get returns the document of one object, absent for none. Put and Drop change it.
-	Get  func(context.Context, Place) (value.Value, session.Reply, error)
-	Put  func(ctx context.Context, at Place, document string) (session.Reply, error)
-	Drop func(context.Context, Place) error
-	// Names returns the operations of Put and Drop for a target. The default is the schema's Create and Delete.
-	Names func(Place) (put, drop string)
+	Get, Drop func(Place) api.Request
+	Put       func(at Place, document string) api.Request
+	// Document takes the document out of the response to Get. It is absent if the target has none.
+	Document func(at Place, answer value.Map) (value.Value, error)
 }
 
 // Place is one object that has the document.
@@ -33,33 +30,42 @@ type Place struct {
 	Key  resource.Key
 }
 
-// NewSpread returns the provider of a type.
-func NewSpread(s Spread) resource.Provider {
-	return &spread{s}
+// Open is an Opener.
+func (t Spread) Open(c *api.Client, s *resource.Schema) resource.Provider {
+	over := slices.DeleteFunc(slices.Clone(s.Key), func(name string) bool { return s.Param(name).Mode != resource.MemberParam })
+	return &spread{t, c, s, over}
 }
 
-// Described completes the schema with what the table says about calls.
-func (s Spread) Described() Spread {
-	s.Schema.Unsent = s.unsent
-	return s
+type spread struct {
+	Spread
+	client *api.Client
+	schema *resource.Schema
+	over   []string // the params that list targets
 }
 
-type spread struct{ Spread }
+func (p *spread) describe() { p.schema.Unsent = p.unsent }
 
 // Schema implements resource.Provider.
-func (p *spread) Schema() *resource.Schema { return p.Spread.Schema }
+func (p *spread) Schema() *resource.Schema { return p.schema }
 
-func (s *Spread) names(at Place) (put, drop string) {
-	if s.Names == nil {
-		return s.Schema.Create, s.Schema.Delete
+func (p *spread) get(ctx context.Context, at Place) (doc value.Value, reply session.Reply, err error) {
+	answer, reply, err := p.client.Call(ctx, p.Get(at))
+	if err == nil {
+		doc, err = p.Document(at, answer)
 	}
-	return s.Names(at)
+	return doc, reply, err
+}
+
+func (p *spread) sendOnce(ctx context.Context, r api.Request) (session.Reply, error) {
+	r.Once = true
+	_, reply, err := p.client.Call(ctx, r)
+	return reply, err
 }
 
 // places are the objects that a key names.
-func (s *Spread) places(key resource.Key) []Place {
+func (p *spread) places(key resource.Key) []Place {
 	var out []Place
-	for _, over := range s.Over {
+	for _, over := range p.over {
 		for _, name := range strings.Fields(key[over]) {
 			out = append(out, Place{over, name, key})
 		}
@@ -68,9 +74,9 @@ func (s *Spread) places(key resource.Key) []Place {
 }
 
 // unsent are the lists with objects that the create does not reach.
-func (s *Spread) unsent(params value.Map) (lists []string) {
+func (p *spread) unsent(params value.Map) (lists []string) {
 	n := 0
-	for _, over := range s.Over {
+	for _, over := range p.over {
 		if n += len(params[over].Items()); n > 1 && !wire.Empty(params[over]) {
 			lists = append(lists, over)
 		}
@@ -80,11 +86,11 @@ func (s *Spread) unsent(params value.Map) (lists []string) {
 
 // Read implements resource.Provider. The document is the first one found; the lists name the objects that have that document.
 func (p *spread) Read(ctx context.Context, key resource.Key) (*resource.Observation, error) {
-	o := &resource.Observation{Key: key, Params: KeyParams(key).Without(p.Over...), Output: value.Map{},
+	o := &resource.Observation{Key: key, Params: KeyParams(key).Without(p.over...), Output: value.Map{},
 		Gaps: map[value.Path]resource.Gap{}, Ready: true,
-		Sources: map[string]string{"object": p.Spread.Schema.Create}}
+		Sources: map[string]string{"object": p.schema.Create}}
 	for _, at := range p.places(key) {
-		doc, reply, err := p.Get(ctx, at)
+		doc, reply, err := p.get(ctx, at)
 		if err := session.SkipGone(err); err != nil {
 			return nil, err
 		}
@@ -92,15 +98,15 @@ func (p *spread) Read(ctx context.Context, key resource.Key) (*resource.Observat
 		if !wire.Set(doc) {
 			continue
 		}
-		if !o.Params[p.Document].IsSet() {
-			o.Params[p.Document] = wire.Parsed(doc)
+		if !o.Params[document].IsSet() {
+			o.Params[document] = wire.Parsed(doc)
 		}
-		if wire.SameDocument(o.Params[p.Document], doc) {
+		if wire.SameDocument(o.Params[document], doc) {
 			o.Params[at.Over] = value.Of(append(wire.Strings(o.Params[at.Over]), at.Name))
 		}
 	}
-	if !o.Params[p.Document].IsSet() {
-		return nil, MissingAt(o.ServedAt, "read "+p.Spread.Schema.Type, "none of its targets has it")
+	if !o.Params[document].IsSet() {
+		return nil, MissingAt(o.ServedAt, "read "+p.schema.Type, "none of its targets has it")
 	}
 	return o, nil
 }
@@ -109,7 +115,7 @@ func (p *spread) Read(ctx context.Context, key resource.Key) (*resource.Observat
 func (p *spread) Create(ctx context.Context, c resource.Create) (resource.Created, error) {
 	places := p.places(c.Key)
 	if len(places) == 0 {
-		return resource.Created{}, Rejected(p.Spread.Schema.Create, "it has no target")
+		return resource.Created{}, Rejected(p.schema.Create, "it has no target")
 	}
 	reply, err := p.put(ctx, places[0], c.Params)
 	if err != nil {
@@ -120,13 +126,13 @@ func (p *spread) Create(ctx context.Context, c resource.Create) (resource.Create
 
 // Sync implements resource.Provider. Puts come first, so that a mistyped target fails before any other loses the document.
 func (p *spread) Sync(c resource.Change) (calls []resource.Call, err error) {
-	want, ok := p.Spread.Schema.KeyOf(c.Desired, "")
+	want, ok := p.schema.KeyOf(c.Desired, "")
 	if !ok {
 		want = c.Key // a plan does not know all targets yet
 	}
 	for _, at := range p.places(want) {
 		added := slices.Contains(c.Write, at.Over) && !slices.Contains(wire.Strings(c.Observed.Params[at.Over]), at.Name)
-		if put, _ := p.names(at); added || slices.Contains(c.Write, p.Document) {
+		if put := p.Put(at, "").Operation; added || slices.Contains(c.Write, document) {
 			calls = append(calls, resource.Call{Name: put, Detail: at.Name, Params: c.Write, Run: func(ctx context.Context) error {
 				_, err := p.put(ctx, at, c.Desired)
 				return err
@@ -136,11 +142,11 @@ func (p *spread) Sync(c resource.Change) (calls []resource.Call, err error) {
 	if len(c.Recorded) == 0 { // nothing is recorded as ours (S26)
 		return calls, nil
 	}
-	leaving, _ := p.Spread.Schema.Beyond(c.Key, want)
+	leaving, _ := p.schema.Beyond(c.Key, want)
 	for _, at := range p.places(leaving) {
-		_, drop := p.names(at)
-		calls = append(calls, resource.Call{Name: drop, Detail: at.Name, Run: func(ctx context.Context) error {
-			return session.SkipGone(p.Drop(ctx, at))
+		calls = append(calls, resource.Call{Name: p.Drop(at).Operation, Detail: at.Name, Run: func(ctx context.Context) error {
+			_, err := p.sendOnce(ctx, p.Drop(at))
+			return session.SkipGone(err)
 		}})
 	}
 	return calls, nil
@@ -148,31 +154,30 @@ func (p *spread) Sync(c resource.Change) (calls []resource.Call, err error) {
 
 // put writes the document on one object. If that is not found, it may not be visible yet.
 func (p *spread) put(ctx context.Context, at Place, params value.Map) (session.Reply, error) {
-	op, _ := p.names(at)
+	op := p.Put(at, "").Operation
 	if err := wire.Whole(op, params); err != nil {
 		return session.Reply{}, err
 	}
-	text, err := wire.Document(params[p.Document])
+	text, err := wire.Document(params[document])
 	if err != nil {
-		return session.Reply{}, Rejected(op, p.Document+" is not a JSON document")
+		return session.Reply{}, Rejected(op, document+" is not a JSON document")
 	}
-	reply, err := p.Put(ctx, at, text)
-	if resource.Is(err, resource.NotFound) {
-		err = retyped(err, resource.NotReady)
+	reply, err := p.sendOnce(ctx, p.Put(at, text))
+	if session.Gone(err) {
+		session.Typed(err).Kind = resource.NotReady
 	}
 	return reply, wire.Conceal(err, params)
 }
 
 // Unmake implements resource.Provider. It clears all targets but the last, which Delete clears.
 func (p *spread) Unmake(d resource.Delete, o *resource.Observation) ([]resource.Call, error) {
-	if err := p.confirm(d, o); err != nil {
-		return nil, err
+	if !wire.SameDocument(d.Recorded[document], o.Params[document]) {
+		return nil, changed(p.schema.Delete)
 	}
 	var calls []resource.Call
 	places := p.places(d.Key)
 	for _, at := range places[:len(places)-1] {
-		_, drop := p.names(at)
-		calls = append(calls, resource.Call{Name: drop, Detail: at.Name, Run: func(ctx context.Context) error {
+		calls = append(calls, resource.Call{Name: p.Drop(at).Operation, Detail: at.Name, Run: func(ctx context.Context) error {
 			return session.SkipGone(p.remove(ctx, d, at))
 		}})
 	}
@@ -187,34 +192,16 @@ func (p *spread) Delete(ctx context.Context, d resource.Delete) error {
 
 // remove takes the document from one object, if it still is the recorded one there.
 func (p *spread) remove(ctx context.Context, d resource.Delete, at Place) error {
-	doc, _, err := p.Get(ctx, at)
+	doc, _, err := p.get(ctx, at)
 	if err != nil {
 		return err
 	}
 	if !wire.Set(doc) {
-		return NotSent(resource.NotFound, p.Spread.Schema.Delete, "it has none")
+		return session.NotSent(resource.NotFound, p.schema.Delete, "it has none")
 	}
-	if err := p.confirm(d, &resource.Observation{Params: value.Map{p.Document: doc}}); err != nil {
-		return err
+	if !wire.SameDocument(d.Recorded[document], doc) {
+		return changed(p.schema.Delete)
 	}
-	return p.Drop(ctx, at)
-}
-
-// confirm reports whether the document is the one that was recorded.
-func (p *spread) confirm(d resource.Delete, o *resource.Observation) error {
-	doc := o.Params[p.Document]
-	if wire.SameDocument(d.Recorded[p.Document], doc) {
-		return nil
-	}
-	return changed(p.Spread.Schema.Delete)
-}
-
-func retyped(err error, kind resource.Kind) error {
-	e, ok := asError(err)
-	if !ok {
-		return err
-	}
-	c := *e
-	c.Kind = kind
-	return &c
+	_, err = p.sendOnce(ctx, p.Drop(at))
+	return err
 }

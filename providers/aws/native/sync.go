@@ -2,13 +2,11 @@ package native
 
 import (
 	"context"
-	"maps"
 	"slices"
 	"strings"
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
-	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
 
@@ -33,10 +31,14 @@ func (p *Provider) Sync(c resource.Change) ([]resource.Call, error) {
 		}
 	}
 	calls := p.retag(c, "ownership tags", c.Own, nil, nil)
-	c, cleared := p.clear(c)
-	calls = append(calls, cleared...)
-	c, dropped := p.drop(c)
-	calls = append(calls, dropped...)
+	for _, name := range slices.Clone(c.Write) {
+		if op, ok := p.Clear[name]; ok && p.blank(name, c.Desired[name]) {
+			calls = append(calls, p.change(c, Step{Op: op, Detail: name, Params: []string{name}}))
+			c.Write = slices.DeleteFunc(c.Write, func(other string) bool { return other == name })
+		}
+	}
+	calls = append(calls, p.drop(c)...)
+	c.Write = slices.DeleteFunc(c.Write, func(name string) bool { return p.Drops[name].Name != "" && wire.Empty(c.Desired[name]) })
 	for _, w := range p.Writes {
 		calls = append(calls, p.write(w, c)...)
 	}
@@ -58,7 +60,7 @@ func (p *Provider) write(w Write, c resource.Change) []resource.Call {
 	in, params := value.Map{}, []string(nil)
 	for _, name := range own {
 		v := p.wanted(name, c)
-		if (w.Everything || slices.Contains(write, name)) && (wire.Set(v) || p.FetchDefault[name] != nil) {
+		if (w.Everything || slices.Contains(write, name)) && wire.Set(v) {
 			in[name], params = v, append(params, name)
 		}
 	}
@@ -68,7 +70,7 @@ func (p *Provider) write(w Write, c resource.Change) []resource.Call {
 	if len(params) == 0 {
 		return nil
 	}
-	return []resource.Call{p.change(w.Op, c, in, params, w.Check)}
+	return []resource.Call{p.change(c, Step{w.Op, strings.Join(params, ", "), params, in})}
 }
 
 func (p *Provider) steps(w Write, c resource.Change, write []string) []resource.Call {
@@ -78,73 +80,29 @@ func (p *Provider) steps(w Write, c resource.Change, write []string) []resource.
 	}
 	var calls []resource.Call
 	for _, s := range w.Steps(filled, write) {
-		op := s.Op
-		if op.Name == "" {
-			op = w.Op
+		if s.Op.Name == "" {
+			s.Op = w.Op
 		}
 		if s.Params == nil {
 			s.Params = write
 		}
-		calls = append(calls, resource.Call{Name: op.Name, Detail: s.Detail, Params: s.Params, Run: func(ctx context.Context) error {
-			at, err := p.address(ctx, c.Key)
-			if err != nil {
-				return err
-			}
-			maps.Copy(at, s.Members)
-			_, reply, err := p.call(ctx, op, at, false)
-			return wire.Conceal(p.explain(ctx, err, reply, Join(c.Desired, s.Members)), c.Desired)
-		}})
+		calls = append(calls, p.change(c, s))
 	}
 	return calls
 }
 
-// clear returns the Clear calls for params that left the template, and the rest of the change.
-func (p *Provider) clear(c resource.Change) (resource.Change, []resource.Call) {
-	var calls []resource.Call
-	for _, name := range c.Write {
-		op, ok := p.Clear[name]
-		if !ok || !p.blank(name, c.Desired[name]) {
-			continue
-		}
-		calls = append(calls, p.change(op, c, nil, []string{name}, nil))
-		c.Write = slices.DeleteFunc(slices.Clone(c.Write), func(s string) bool { return s == name })
-	}
-	return c, calls
-}
-
 // drop removes the members that left the template or lost a part, for params that an update only adds to.
-func (p *Provider) drop(c resource.Change) (resource.Change, []resource.Call) {
-	var calls []resource.Call
+func (p *Provider) drop(c resource.Change) (calls []resource.Call) {
 	for _, param := range c.Write {
-		op, ok := p.Drops[param]
-		if !ok {
-			continue
-		}
-		desired, recorded := c.Desired[param], c.Recorded[param]
-		for _, name := range recorded.Fields().Keys() {
-			if wire.Set(desired.Get(name)) && !shrinks(desired.Get(name), recorded.Get(name)) {
-				continue
+		for _, name := range c.Recorded[param].Fields().Keys() {
+			desired, parts := c.Desired[param].Get(name), c.Recorded[param].Get(name).Fields().Keys()
+			shrinks := !wire.Set(desired) || slices.ContainsFunc(parts, func(part string) bool { return !wire.Set(desired.Get(part)) })
+			if op, ok := p.Drops[param]; ok && shrinks {
+				calls = append(calls, p.change(c, Step{op, param + ": " + name, []string{param}, value.Map{"Member": value.Of(name)}}))
 			}
-			call := p.change(op, c, value.Map{"Member": value.Of(name)}, []string{param}, nil)
-			run := call.Run
-			call.Detail, call.Run = param+": "+name, func(ctx context.Context) error { return session.SkipGone(run(ctx)) }
-			calls = append(calls, call)
-		}
-		if wire.Empty(desired) {
-			c.Write = slices.DeleteFunc(slices.Clone(c.Write), func(s string) bool { return s == param })
 		}
 	}
-	return c, calls
-}
-
-// shrinks reports whether a member of recorded is not in desired.
-func shrinks(desired, recorded value.Value) bool {
-	for name := range recorded.Fields() {
-		if !wire.Set(desired.Get(name)) {
-			return true
-		}
-	}
-	return false
+	return calls
 }
 
 // unclaimed are the mutable params that no write names.
@@ -182,12 +140,10 @@ func (t *Type) wanted(name string, c resource.Change) value.Value {
 func merged(f *resource.Field, desired, recorded value.Value) value.Value {
 	m := Join(desired.Fields(), nil)
 	for name := range recorded.Fields() {
-		if wire.Set(m[name]) {
-			continue
-		}
 		switch {
+		case wire.Set(m[name]):
 		case f.Type == resource.TObject && f.Lookup(name) != nil:
-			m[name] = f.Lookup(name).Default
+			m[name] = f.Lookup(name).Default // an absent one is not sent, but Op.Check sees it
 		case f.Elem != nil && f.Elem.Type == resource.TObject:
 			m[name] = value.OfMap(nil)
 		default:
@@ -197,27 +153,14 @@ func merged(f *resource.Field, desired, recorded value.Value) value.Value {
 	return value.OfMap(m)
 }
 
-func (p *Provider) change(op Op, c resource.Change, in value.Map, params []string, check func(resource.Change, value.Map) error) resource.Call {
-	return resource.Call{Name: op.Name, Detail: strings.Join(params, ", "), Params: params, Run: func(ctx context.Context) error {
+// change turns a step into a call.
+func (p *Provider) change(c resource.Change, s Step) resource.Call {
+	return resource.Call{Name: s.Op.Name, Detail: s.Detail, Params: s.Params, Run: func(ctx context.Context) error {
 		at, err := p.address(ctx, c.Key)
 		if err != nil {
 			return err
 		}
-		for name, v := range in {
-			if !wire.Set(v) {
-				if v, err = p.FetchDefault[name](ctx, c.Key); err != nil {
-					return err
-				}
-			}
-			at[name] = v
-		}
-		answer, reply, err := p.call(ctx, op, at, false)
-		if err != nil {
-			return p.explain(ctx, err, reply, c.Desired)
-		}
-		if check != nil {
-			return check(c, answer)
-		}
-		return nil
+		_, reply, err := p.call(ctx, s.Op, Join(at, s.Members), false)
+		return wire.Conceal(p.explain(ctx, err, reply, Join(c.Desired, s.Members)), c.Desired)
 	}}
 }

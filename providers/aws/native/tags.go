@@ -91,8 +91,11 @@ func (p *Provider) syncTags(c resource.Change) []resource.Call {
 	if name == "" || !slices.Contains(c.Write, name) {
 		return nil
 	}
-	wanted := wire.Tags(c.Desired[name])
-	set, remove := wire.TagChange(wanted, wire.Tags(c.Recorded[name]), wire.Observed(c.Observed, name))
+	wanted, observed := wire.Tags(c.Desired[name]), wire.Tags(c.Observed.Params[name])
+	if !c.Observed.Params[name].IsSet() {
+		observed = nil
+	}
+	set, remove := wire.TagChange(wanted, wire.Tags(c.Recorded[name]), observed)
 	for kept := range wanted {
 		remove = slices.DeleteFunc(remove, func(old string) bool { return p.Tags.Fold && strings.EqualFold(kept, old) })
 	}
@@ -129,7 +132,7 @@ func (p *Provider) replaceTags(ctx context.Context, c resource.Change, set map[s
 		return err
 	}
 	all := map[string]string(o.Owner)
-	maps.Copy(all, wire.Observed(o, p.Type.Schema.TagParam))
+	maps.Copy(all, wire.Tags(o.Params[p.Type.Schema.TagParam]))
 	maps.Copy(all, set)
 	for _, name := range remove {
 		delete(all, name)

@@ -35,30 +35,24 @@ func fields(props []Prop) []resource.Field {
 	return all
 }
 
-// Text declares a string.
-func Text(name, doc string) Prop {
-	return Prop{resource.Field{Name: name, Doc: doc, Type: resource.TString}}
+func of(typ resource.ValueType, name, doc string) Prop {
+	return Prop{resource.Field{Name: name, Doc: doc, Type: typ}}
 }
+
+// Text declares a string.
+func Text(name, doc string) Prop { return of(resource.TString, name, doc) }
 
 // Int declares an integer.
-func Int(name, doc string) Prop {
-	return Prop{resource.Field{Name: name, Doc: doc, Type: resource.TInt}}
-}
+func Int(name, doc string) Prop { return of(resource.TInt, name, doc) }
 
 // Number declares a number that may have a fraction.
-func Number(name, doc string) Prop {
-	return Prop{resource.Field{Name: name, Doc: doc, Type: resource.TNumber}}
-}
+func Number(name, doc string) Prop { return of(resource.TNumber, name, doc) }
 
 // Bool declares a boolean.
-func Bool(name, doc string) Prop {
-	return Prop{resource.Field{Name: name, Doc: doc, Type: resource.TBool}}
-}
+func Bool(name, doc string) Prop { return of(resource.TBool, name, doc) }
 
 // JSON declares a document, written as an object or as text.
-func JSON(name, doc string) Prop {
-	return Prop{resource.Field{Name: name, Doc: doc, Type: resource.TJSON}}
-}
+func JSON(name, doc string) Prop { return of(resource.TJSON, name, doc) }
 
 // Object declares an object with fixed members.
 func Object(name, doc string, members ...Prop) Prop {

@@ -9,7 +9,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/api"
-	"reclaim/providers/aws/route53"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/providertest"
 )
 
@@ -25,15 +25,6 @@ func zone(t *testing.T, b *providertest.Backend, name string) string {
 	return strings.TrimPrefix(answer["HostedZone"].Fields().Text("Id"), "/hostedzone/")
 }
 
-func providerOf(b *providertest.Backend, typ string) resource.Provider {
-	for _, p := range route53.Providers(b.Session) {
-		if p.Schema().Type == typ {
-			return p
-		}
-	}
-	panic(typ)
-}
-
 // variant is a record with what this kind of routing has.
 func variant(b *providertest.Backend, id, name string, own, changed value.Map) providertest.Case {
 	needs := map[string]string{}
@@ -41,7 +32,7 @@ func variant(b *providertest.Backend, id, name string, own, changed value.Map) p
 		needs[param] = "this kind of record has it"
 	}
 	return providertest.Case{
-		Name: b.Name + " " + name, Provider: providerOf(b, "AWS::Route53::RecordSet"),
+		Name: b.Name + " " + name, Provider: native.Open(b.Session, "AWS::Route53::RecordSet"),
 		Sample: func(n int) value.Map {
 			m := value.Map{"HostedZoneId": value.Of(id), "Name": value.Of(fmt.Sprintf("%s%d.example.com", name, n)), "Type": value.Of("A"), "Comment": value.Of("made by a test")}
 			for param, v := range own {
@@ -60,7 +51,7 @@ var params = providertest.Params
 
 func TestAGroupChangesWhole(t *testing.T) {
 	b := providertest.Sim(t)
-	p := providerOf(b, "AWS::Route53::RecordSetGroup")
+	p := native.Open(b.Session, "AWS::Route53::RecordSetGroup")
 	record := func(name, address string) map[string]any {
 		return map[string]any{"Name": name, "Type": "A", "TTL": "300", "ResourceRecords": []string{address}}
 	}

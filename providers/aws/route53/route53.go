@@ -44,8 +44,12 @@ func endpoint(region string, fips, _ bool) (host, signing string) {
 	return "route53.amazonaws.com", "us-east-1"
 }
 
-// Schemas returns the schemas of this service's types.
-func Schemas() []*resource.Schema { return []*resource.Schema{schemaOf(single), schemaOf(group)} }
+func init() {
+	open := func(c *api.Client, s *resource.Schema) resource.Provider { return &provider{s, c} }
+	for _, name := range []string{single, group} {
+		native.Define(name, service, func() *resource.Schema { return schemaOf(name) }, open)
+	}
+}
 
 func schemaOf(name string) *resource.Schema {
 	known, ok := cloudcontrol.Described(name)
@@ -58,7 +62,7 @@ func schemaOf(name string) *resource.Schema {
 	s.Serial = resource.Serial{Of: "AWS::Route53::HostedZone", By: []string{"Zone"}}
 	s.Key = []string{"Zone", "Records"}
 	s.Window, s.Deadlines = 30*time.Second, resource.Deadlines{Call: 30 * time.Second, Settle: time.Minute, Delete: time.Minute}
-	s.DataBearing, s.Data = false, ""
+	s.Data = ""
 	s.Derived = map[string][]string{"Zone": {"HostedZoneId", "HostedZoneName"}, "Records": {"Name", "Type", "SetIdentifier"}}
 	s.Unsupported = map[string]string{"Id": "only CloudFormation provides it"}
 	s.Doc, s.Ref = "A DNS record of a hosted zone.", "Name"
@@ -96,12 +100,6 @@ func annotate(fields []resource.Field) {
 	}
 }
 
-// Providers returns the providers of this service's types.
-func Providers(s *session.Session) []resource.Provider {
-	c := api.Open(s, service)
-	return []resource.Provider{&provider{schemaOf(single), c}, &provider{schemaOf(group), c}}
-}
-
 // provider implements resource.Provider and resource.Expander.
 type provider struct {
 	schema *resource.Schema
@@ -119,7 +117,7 @@ func (p *provider) Expand(_ context.Context, params value.Map) (value.Map, error
 		zone = params["HostedZoneName"]
 	}
 	if !wire.Set(zone) {
-		return nil, native.NotSent(resource.Rejected, "read "+p.schema.Type, "a record needs HostedZoneId or HostedZoneName")
+		return nil, session.NotSent(resource.Rejected, "read "+p.schema.Type, "a record needs HostedZoneId or HostedZoneName")
 	}
 	params = params.With("Zone", zone)
 	var ids []string
@@ -289,7 +287,7 @@ func (p *provider) Delete(ctx context.Context, d resource.Delete) error {
 	var changes []recordChange
 	for _, r := range found {
 		if !sameRecord(recorded[idOf(r)], r) {
-			return native.NotSent(resource.IdentityMismatch, change, idOf(r)+" is not what was recorded; nothing was deleted")
+			return session.NotSent(resource.IdentityMismatch, change, idOf(r)+" is not what was recorded; nothing was deleted")
 		}
 		changes = append(changes, recordChange{"DELETE", r})
 	}

@@ -19,7 +19,7 @@ const (
 // EnsureScratchBucket sets up a private bucket whose objects under prefix expire. The expiry comes last and marks the setup as finished.
 func (c *Client) EnsureScratchBucket(ctx context.Context, bucket, partition, prefix string, days int) error {
 	_, err := c.onBucket(ctx, "GetBucketLifecycleConfiguration", http.MethodGet, bucket, "lifecycle", nil)
-	if !resource.Is(err, resource.NotFound) && session.Code(err) != "NoSuchLifecycleConfiguration" {
+	if !resource.Is(err, resource.NotFound) && session.Typed(err).Code != "NoSuchLifecycleConfiguration" {
 		return err
 	}
 	if err := c.CreateBucket(ctx, bucket); err != nil {

@@ -1,10 +1,12 @@
 package session
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"net/http"
 	"net/http/httptrace"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -37,11 +39,12 @@ func Call[In, Out, Opt any](ctx context.Context, s *Service, do func(context.Con
 	opts ...func(*Opt)) (*Out, Reply, error) {
 	w := &watch{}
 	out, err := do(context.WithValue(ctx, watchKey{}, w), in, opts...)
-	reply := w.reply()
+	w.mu.Lock()
+	defer w.mu.Unlock()
 	if err != nil {
-		return nil, reply, s.classify(err, w)
+		return nil, w.last, s.classify(err, w)
 	}
-	return out, reply, nil
+	return out, w.last, nil
 }
 
 // watch observes all attempts of one call.
@@ -54,12 +57,6 @@ type watch struct {
 }
 
 type watchKey struct{}
-
-func (w *watch) reply() Reply {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	return w.last
-}
 
 func (w *watch) throttle(err error) {
 	w.mu.Lock()
@@ -79,19 +76,11 @@ func (w *watch) attempt(connected bool, resp *http.Response) {
 	if w.last.Status >= 500 {
 		w.unanswered = true // an earlier attempt has an unknown outcome
 	}
-	w.last = Reply{Status: resp.StatusCode, Header: resp.Header, RequestID: requestID(resp.Header)}
+	id := cmp.Or(resp.Header.Get("X-Amzn-Requestid"), resp.Header.Get("X-Amz-Request-Id"), resp.Header.Get("Apigw-Requestid"))
+	w.last = Reply{Status: resp.StatusCode, Header: resp.Header, RequestID: id}
 	if at, err := http.ParseTime(resp.Header.Get("Date")); err == nil {
 		w.last.ServedAt = at.UTC()
 	}
-}
-
-func requestID(h http.Header) string {
-	for _, name := range []string{"X-Amzn-Requestid", "X-Amz-Request-Id", "Apigw-Requestid"} {
-		if id := h.Get(name); id != "" {
-			return id
-		}
-	}
-	return ""
 }
 
 // client wraps the SDK's HTTP client to observe each attempt, and has the crash points around changing calls.
@@ -128,12 +117,8 @@ type body struct{ io.ReadCloser }
 
 // reads reports whether an operation changes nothing, by its name.
 func reads(operation string) bool {
-	for _, verb := range []string{"Get", "List", "Describe", "Filter", "BatchGet"} {
-		if strings.HasPrefix(operation, verb) {
-			return true
-		}
-	}
-	return false
+	verbs := []string{"Get", "List", "Describe", "Filter", "BatchGet"}
+	return slices.ContainsFunc(verbs, func(verb string) bool { return strings.HasPrefix(operation, verb) })
 }
 
 // Pages calls page with the request for each page, which has the token in member, until page returns no token.

@@ -5,7 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
@@ -27,9 +27,8 @@ type credentials struct {
 	root    string // the first profile of a role chain, which is the one to sign in to
 	signIn  string // the root's sign-in command, if any: "aws sso login"
 
-	mu     sync.Mutex
-	source string          // provider that gave the last credentials; "" before the first
-	spare  aws.Credentials // used until they expire, during an early renewal and after a failed one
+	source atomic.Value                    // name of the provider that gave the last credentials
+	spare  atomic.Pointer[aws.Credentials] // used until they expire, during an early renewal and after a failed one
 }
 
 func newCredentials(c Config, cfg aws.Config) *credentials {
@@ -40,7 +39,10 @@ func newCredentials(c Config, cfg aws.Config) *credentials {
 			out.profile = cmp.Or(out.profile, src.SharedConfigProfile)
 		case config.SharedConfig:
 			out.profile = cmp.Or(out.profile, src.Profile)
-			root := rootOf(&src)
+			root := &src
+			for root.Source != nil { // follow source_profile to the profile that has its own credentials
+				root = root.Source
+			}
 			switch out.root = root.Profile; {
 			case root.SSOSessionName != "" || root.SSOStartURL != "":
 				out.signIn = "aws sso login"
@@ -53,14 +55,6 @@ func newCredentials(c Config, cfg aws.Config) *credentials {
 	return out
 }
 
-// rootOf follows source_profile to the profile that has its own credentials.
-func rootOf(p *config.SharedConfig) *config.SharedConfig {
-	for p.Source != nil {
-		p = p.Source
-	}
-	return p
-}
-
 // credentialsError is a failure to get credentials: nothing was sent.
 type credentialsError struct{ err error }
 
@@ -69,19 +63,14 @@ func (e *credentialsError) Unwrap() error { return e.err }
 
 // Retrieve implements aws.CredentialsProvider.
 func (c *credentials) Retrieve(ctx context.Context) (aws.Credentials, error) {
-	c.mu.Lock()
-	spare := c.spare
-	c.mu.Unlock()
-	if spare.HasKeys() && !spare.Expired() {
-		return spare, nil
+	if spare := c.spare.Load(); spare != nil && spare.HasKeys() && !spare.Expired() {
+		return *spare, nil
 	}
 	creds, err := c.next.Retrieve(ctx)
 	if err != nil {
 		return creds, &credentialsError{err}
 	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.source = creds.Source
+	c.source.Store(creds.Source)
 	return creds, nil
 }
 
@@ -94,13 +83,11 @@ func (c *credentials) explain(err error) error {
 	if resource.Interrupted(err) {
 		return err
 	}
-	c.mu.Lock()
-	had := c.source != ""
-	c.mu.Unlock()
+	source, _ := c.source.Load().(string)
 	api, answered := errors.AsType[smithy.APIError](err)
 	_, process := errors.AsType[*processcreds.ProviderError](err)
 	switch {
-	case had, answered && expiredCodes[api.ErrorCode()], c.signIn != "" && !answered:
+	case source != "", answered && expiredCodes[api.ErrorCode()], c.signIn != "" && !answered:
 		return &resource.Error{Kind: resource.Expired, Executed: resource.No, Err: fmt.Errorf("%w; next: %s", err, c.renew())}
 	case answered:
 		return &resource.Error{Kind: resource.AccessDenied, Code: api.ErrorCode(), Executed: resource.No,
@@ -114,10 +101,8 @@ func (c *credentials) explain(err error) error {
 
 // renew tells the user how to renew the credentials.
 func (c *credentials) renew() string {
-	c.mu.Lock()
-	defer c.mu.Unlock()
 	signIn, profile := c.signIn, c.root
-	switch c.source {
+	switch source, _ := c.source.Load().(string); source {
 	case ssocreds.ProviderName:
 		signIn = "aws sso login"
 	case logincreds.ProviderName:
@@ -147,15 +132,9 @@ func (s *Session) RenewBefore(ctx context.Context, d time.Duration) {
 	if err != nil || !cached || !old.CanExpire || time.Until(old.Expires) >= d {
 		return
 	}
-	s.creds.setSpare(old)
+	s.creds.spare.Store(&old)
 	cache.Invalidate()
 	if _, err := cache.Retrieve(ctx); err == nil {
-		s.creds.setSpare(aws.Credentials{})
+		s.creds.spare.Store(nil)
 	}
-}
-
-func (c *credentials) setSpare(spare aws.Credentials) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.spare = spare
 }

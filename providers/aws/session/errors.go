@@ -53,20 +53,21 @@ var common = map[string]resource.Kind{
 // noCode lists the SDK's placeholders for an error without a code, such as a proxy's.
 var noCode = map[string]bool{"": true, "UnknownError": true}
 
-// Invalid is the error for a response that cannot be understood.
-func Invalid(operation, why string) error {
-	return &resource.Error{Kind: resource.ReadInvalid, Op: operation, Executed: resource.No, Err: errors.New(why)}
+// NotSent returns an error that is sure to have changed nothing.
+func NotSent(kind resource.Kind, operation, why string) *resource.Error {
+	return &resource.Error{Kind: kind, Op: operation, Executed: resource.No, Err: errors.New(why)}
 }
+
+// Invalid is the error for a response that cannot be understood.
+func Invalid(operation, why string) error { return NotSent(resource.ReadInvalid, operation, why) }
 
 // Unacknowledged is the error of a successful change whose response does not name the result.
 func Unacknowledged(operation string, r Reply, why string) error {
 	return &resource.Error{Kind: resource.Uncertain, Op: operation, RequestID: r.RequestID, Executed: resource.Perhaps, Err: errors.New(why)}
 }
 
-// classify derives an error's kind from its code and from what happened on the wire.
+// classify derives an error's kind from its code and from what happened on the wire. The caller locks w.
 func (s *Service) classify(err error, w *watch) error {
-	w.mu.Lock()
-	defer w.mu.Unlock()
 	e := &resource.Error{RequestID: w.last.RequestID, ServedAt: w.last.ServedAt, Err: err}
 	if op, ok := errors.AsType[*smithy.OperationError](err); ok {
 		e.Op, e.Err = op.OperationName, op.Err
@@ -78,10 +79,7 @@ func (s *Service) classify(err error, w *watch) error {
 	}
 	if _, ok := errors.AsType[*credentialsError](err); ok && !w.unanswered {
 		e.Kind, e.Executed = resource.Expired, resource.No
-		e.Err = fmt.Errorf("%w; next: %s", e.Err, s.renew())
-		return e
-	}
-	if api, ok := errors.AsType[smithy.APIError](err); ok && w.answered {
+	} else if api, ok := errors.AsType[smithy.APIError](err); ok && w.answered {
 		e.Kind, e.Executed = s.kindOf(api.ErrorCode(), w.last.Status)
 		if !noCode[api.ErrorCode()] {
 			e.Code = api.ErrorCode()
@@ -122,24 +120,13 @@ func (s *serviceError) Error() string {
 
 // kindOf classifies an error response.
 func (s *Service) kindOf(code string, status int) (resource.Kind, resource.Tri) {
-	if kind, ok := s.codes[code]; ok {
-		return kind, executed(kind)
-	}
-	if kind, ok := common[code]; ok {
+	switch kind := cmp.Or(s.codes[code], common[code]); {
+	case kind != "" && kind != resource.Uncertain:
 		return kind, resource.No
-	}
-	if status >= 400 && status < 500 && status != 408 && !noCode[code] {
+	case kind == "" && status >= 400 && status < 500 && status != 408 && !noCode[code]:
 		return resource.Rejected, resource.No
 	}
 	return resource.Uncertain, resource.Perhaps
-}
-
-// executed reports whether a failed request may have taken effect.
-func executed(kind resource.Kind) resource.Tri {
-	if kind == resource.Uncertain {
-		return resource.Perhaps
-	}
-	return resource.No
 }
 
 // Entry classifies an entry that failed inside a successful response. done says whether other entries took effect.
@@ -182,10 +169,8 @@ func SkipGone(err error) error {
 	return err
 }
 
-// Code returns the service's code for an error, or "".
-func Code(err error) string {
-	if e, ok := errors.AsType[*resource.Error](err); ok {
-		return e.Code
-	}
-	return ""
+// Typed returns the *resource.Error in err, or an empty one.
+func Typed(err error) *resource.Error {
+	e, _ := errors.AsType[*resource.Error](err)
+	return cmp.Or(e, &resource.Error{})
 }

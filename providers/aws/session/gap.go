@@ -1,7 +1,6 @@
 package session
 
 import (
-	"errors"
 	"slices"
 
 	"reclaim/engine/resource"
@@ -30,7 +29,7 @@ var unserved = []string{"UnknownOperationException", "InvalidAction", "NotImplem
 
 // Unserved reports whether the endpoint lacks the operation: it says so, or fails without an error code.
 func Unserved(err error) bool {
-	e, ok := errors.AsType[*resource.Error](err)
-	return ok && (slices.Contains(unserved, e.Code) ||
-		e.Kind == resource.Uncertain && e.Code == "" && !e.ServedAt.IsZero() && !resource.Interrupted(err))
+	e := Typed(err)
+	return slices.Contains(unserved, e.Code) ||
+		e.Kind == resource.Uncertain && e.Code == "" && !e.ServedAt.IsZero() && !resource.Interrupted(err)
 }

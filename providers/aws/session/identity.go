@@ -1,34 +1,24 @@
 package session
 
-import (
-	"errors"
-
-	"reclaim/engine/resource"
-)
+import "reclaim/engine/resource"
 
 // Confirm checks that this is the object to delete: by unique ID or creation time, else by our nonce. Without any, it fails (S20).
 func Confirm(operation string, d resource.Delete, o *resource.Observation) error {
-	if same, known := d.Expect.Same(o.Identity); known {
-		if same {
-			return nil
-		}
-		return mismatch(operation, "another resource has this name now; nothing was deleted")
+	refuse := func(kind resource.Kind, why string) error {
+		return NotSent(kind, operation, why+"; nothing was deleted")
 	}
-	if d.Nonce == "" {
-		return mismatch(operation, "no recorded ID or tag proves that it is yours; nothing was deleted")
-	}
-	if o.Owner == nil {
-		return &resource.Error{Kind: resource.AccessDenied, Op: operation, Executed: resource.No,
-			Err: errors.New("the ownership tags could not be read; nothing was deleted")}
-	}
-	if o.Owner[resource.TagNonce] != d.Nonce {
-		return mismatch(operation, "it does not carry the one-time tag of your deploy; nothing was deleted")
+	switch {
+	case d.Expect.Matches(o.Identity):
+	case d.Expect.Differs(o.Identity):
+		return refuse(resource.IdentityMismatch, "another resource has this name now")
+	case d.Nonce == "":
+		return refuse(resource.IdentityMismatch, "no recorded ID or tag proves that it is yours")
+	case o.Owner == nil:
+		return refuse(resource.AccessDenied, "the ownership tags could not be read")
+	case o.Owner[resource.TagNonce] != d.Nonce:
+		return refuse(resource.IdentityMismatch, "it does not carry the one-time tag of your deploy")
 	}
 	return nil
-}
-
-func mismatch(operation, why string) error {
-	return &resource.Error{Kind: resource.IdentityMismatch, Op: operation, Executed: resource.No, Err: errors.New(why)}
 }
 
 // Match compares tags with a query's nonce, and with its stack and resource.

@@ -5,6 +5,7 @@
 package session
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -162,17 +163,10 @@ func oneHost(endpoints map[string]string) (string, error) {
 	for _, name := range slices.Sorted(maps.Keys(endpoints)) {
 		if endpoints[name] != host {
 			return "", fmt.Errorf("verify AWS scope: %s goes to %s but STS to %s; set AWS_ENDPOINT_URL alone, so that all services go to one place",
-				name, orAWS(endpoints[name]), orAWS(host))
+				name, cmp.Or(endpoints[name], "AWS"), cmp.Or(host, "AWS"))
 		}
 	}
 	return host, nil
-}
-
-func orAWS(host string) string {
-	if host == "" {
-		return "AWS"
-	}
-	return host
 }
 
 // awsDomains end the host names of AWS's own endpoints, VPC endpoints included.

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"maps"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -34,21 +35,15 @@ func Empty(v value.Value) bool {
 	}
 }
 
-// Text returns the text of a scalar, sensitive or not, or nil if it is absent. For requests only.
-func Text(v value.Value) *string {
-	switch v.Kind() {
-	case value.String, value.Number, value.Bool:
-		s := v.Reveal()
-		return &s
-	default:
-		return nil
-	}
+// Scalar reports whether v is a string, a number or a boolean.
+func Scalar(v value.Value) bool {
+	return slices.Contains([]value.Kind{value.String, value.Number, value.Bool}, v.Kind())
 }
 
-// Name is Text with "" for an absent value.
+// Name returns the text of a scalar, sensitive or not, or else "". For requests only.
 func Name(v value.Value) string {
-	if s := Text(v); s != nil {
-		return *s
+	if Scalar(v) {
+		return v.Reveal()
 	}
 	return ""
 }
@@ -108,8 +103,8 @@ func Tags(v value.Value) map[string]string {
 		tags[name] = Name(e)
 	}
 	for _, e := range v.Items() {
-		if name := Text(e.Get("Key")); name != nil {
-			tags[*name] = Name(e.Get("Value"))
+		if name := e.Get("Key"); Scalar(name) {
+			tags[name.Reveal()] = Name(e.Get("Value"))
 		}
 	}
 	return tags
@@ -142,26 +137,6 @@ func TagChange(desired, recorded, observed map[string]string) (set map[string]st
 		}
 	}
 	return set, remove
-}
-
-// Observed returns the tags as read, or nil if they could not be read.
-func Observed(o *resource.Observation, param string) map[string]string {
-	v, ok := o.Params[param]
-	if !ok {
-		return nil
-	}
-	return Tags(v)
-}
-
-// Join overlays the template's tags with the ownership tags. It returns nil for none, because services refuse an empty list.
-func Join(own map[string]string, marks resource.Tags) map[string]string {
-	if len(own)+len(marks) == 0 {
-		return nil
-	}
-	all := map[string]string{}
-	maps.Copy(all, own)
-	maps.Copy(all, marks)
-	return all
 }
 
 // Pick returns the named params.

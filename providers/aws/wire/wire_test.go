@@ -48,15 +48,12 @@ func TestTagsOfEitherStyleAreRead(t *testing.T) {
 			t.Errorf("%s (-want +got):\n%s", why, d)
 		}
 	}
-	if got := wire.Join(nil, nil); got != nil {
-		t.Errorf("no tags are %v, want nil: services refuse an empty list", got)
-	}
 }
 
 // Unset values are not sent, not even as zeros.
 func TestWhatIsAbsentStaysAbsent(t *testing.T) {
 	for why, v := range map[string]value.Value{"absent": {}, "null": value.Of(nil)} {
-		if wire.Text(v) != nil || wire.Strings(v) != nil {
+		if wire.Scalar(v) || wire.Strings(v) != nil {
 			t.Errorf("%s becomes a value", why)
 		}
 	}
