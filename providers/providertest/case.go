@@ -107,11 +107,17 @@ func (c *Case) createTagged(t *testing.T, differ resource.Tags) object {
 	return object{n: n, key: made.Key, params: params, made: made}
 }
 
-// settle waits until the object is ready, if its type takes time.
+// settle waits until the object is ready, if its type takes time. Like the engine, it polls with brief reads.
 func (c *Case) settle(t *testing.T, key resource.Key) {
 	t.Helper()
 	if c.Provider.Schema().Settles {
-		AwaitReady(t, c.Provider, key)
+		Eventually(t, "ready", func() bool {
+			o, err := c.Provider.Read(resource.Briefly(t.Context()), key)
+			if err != nil {
+				t.Fatalf("read %v: %v", key, err)
+			}
+			return o.Ready
+		})
 	}
 }
 
@@ -275,8 +281,8 @@ func canonical(f *resource.Field, v value.Value) value.Value {
 	return v
 }
 
-// check compares each readable param with the expected one.
-func (c *Case) check(t *testing.T, key resource.Key, want value.Map) {
+// check compares each readable param with the expected one, and returns what it read.
+func (c *Case) check(t *testing.T, key resource.Key, want value.Map) *resource.Observation {
 	t.Helper()
 	o := c.read(t, key)
 	for name, v := range want {
@@ -288,4 +294,5 @@ func (c *Case) check(t *testing.T, key resource.Key, want value.Map) {
 			t.Errorf("%s is %v, want %v", name, o.Params[name], v)
 		}
 	}
+	return o
 }

@@ -1,14 +1,17 @@
-"""Checks requests against AWS's API models in botocore. Reads the simulated cloud's log as JSON; prints what does not fit."""
+"""Checks requests against AWS's API models in botocore. Each line of input is a JSON list of requests, and each answer lists their problems."""
 import json
 import sys
+from functools import cache
 from xml.etree import ElementTree
 
 from botocore.loaders import Loader
 from botocore.model import ServiceModel
 
 SCALARS = {"string": str, "boolean": bool, "integer": int, "long": int}
+LOADER = Loader()
 
 
+@cache
 def wire_names(shape):
     return {member.serialization.get("name", name): name for name, member in shape.members.items()}
 
@@ -53,8 +56,12 @@ def check_xml(shape, element, at):
         yield f"{at} is no text"
 
 
-def check(model, request):
-    name, params = request["operation"], request.get("params", {})
+@cache
+def load(service):
+    return ServiceModel(LOADER.load_service_model(service, "service-2"), service)
+
+
+def check(model, name, params):
     if model.service_name != "s3":
         yield from check_members(model.operation_model(name).input_shape, params, name, "json" in model.protocol)
     elif params["Body"].startswith("<"):
@@ -66,13 +73,11 @@ def check(model, request):
 
 
 def main():
-    models, problems = {}, set()
-    for request in json.load(sys.stdin):
-        service = request["service"]
-        if service not in models:
-            models[service] = ServiceModel(Loader().load_service_model(service, "service-2"), service)
-        problems.update(check(models[service], request))
-    sys.exit("\n".join(sorted(problems)) or 0)
+    for line in sys.stdin:
+        problems = set()
+        for service, name, params in json.loads(line):
+            problems.update(check(load(service), name, params or {}))
+        print(json.dumps(sorted(problems)), flush=True)
 
 
 main()

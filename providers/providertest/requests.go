@@ -1,11 +1,13 @@
 package providertest
 
 import (
-	"bytes"
 	_ "embed"
 	"encoding/json"
+	"errors"
+	"os"
 	"os/exec"
 	"path/filepath"
+	"sync"
 	"testing"
 
 	"reclaim/engine/testtool"
@@ -17,19 +19,48 @@ var checkScript string
 
 // CheckRequests validates member names and types against AWS's API models, since no generated client does.
 func CheckRequests(t *testing.T, log []awssim.Request) {
-	t.Run("every request fits the API", func(t *testing.T) { checkRequests(t, log) })
+	t.Run("every request fits the API", func(t *testing.T) {
+		for _, problem := range misfits(t, log) {
+			t.Error(problem)
+		}
+	})
 }
 
-func checkRequests(t *testing.T, log []awssim.Request) {
+// checker is one Python process for all tests of a package, since its start costs more than a check. It ends when its input closes.
+var checker struct {
+	sync.Mutex
+	in  *json.Encoder
+	out *json.Decoder
+}
+
+func startChecker(t *testing.T) {
 	ministack, _ := filepath.EvalSymlinks(testtool.Need(t, "ministack")) // it brings a botocore that is as new as our facts
-	python := testtool.Need(t, filepath.Dir(ministack)+"/python3")
-	text, err := json.Marshal(log)
-	if err != nil {
+	cmd := exec.Command(testtool.Need(t, filepath.Dir(ministack)+"/python3"), "-c", checkScript)
+	cmd.Stderr = os.Stderr
+	in, inErr := cmd.StdinPipe()
+	out, outErr := cmd.StdoutPipe()
+	if err := errors.Join(inErr, outErr, cmd.Start()); err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.Command(python, "-c", checkScript)
-	cmd.Stdin = bytes.NewReader(text)
-	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Errorf("%v\n%s", err, out)
+	checker.in, checker.out = json.NewEncoder(in), json.NewDecoder(out)
+}
+
+// misfits returns what is wrong with the requests.
+func misfits(t *testing.T, log []awssim.Request) (problems []string) {
+	checker.Lock()
+	defer checker.Unlock()
+	if checker.in == nil {
+		startChecker(t)
 	}
+	requests := [][]any{}
+	for _, r := range log {
+		requests = append(requests, []any{r.Service, r.Operation, r.Params})
+	}
+	if err := checker.in.Encode(requests); err != nil {
+		t.Fatal(err)
+	}
+	if err := checker.out.Decode(&problems); err != nil {
+		t.Fatal(err)
+	}
+	return problems
 }

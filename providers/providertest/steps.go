@@ -37,7 +37,7 @@ func Read(t *testing.T, p resource.Provider, key resource.Key) *resource.Observa
 // Eventually polls until done, and fails the test after a minute.
 func Eventually(t *testing.T, what string, done func() bool) {
 	t.Helper()
-	for began := time.Now(); !done(); time.Sleep(20 * time.Millisecond) {
+	for began := time.Now(); !done(); time.Sleep(20*time.Millisecond + time.Since(began)/2) {
 		if time.Since(began) > time.Minute {
 			t.Fatalf("not %s after a minute", what)
 		}

@@ -27,8 +27,7 @@ func changedInPlace(t *testing.T, c *Case) {
 			if calls := c.sync(t, o.key, desired, o.params, c.differing(o.params, desired)...); len(calls) == 0 {
 				t.Fatal("no call was made")
 			}
-			c.check(t, o.key, desired)
-			is := c.read(t, o.key)
+			is := c.check(t, o.key, desired)
 			for _, out := range c.Provider.Schema().Outputs {
 				follows := slices.ContainsFunc(out.Follows, func(p value.Path) bool { return p.Top() == f.Name })
 				if was, is := was.Output[out.Name], is.Output[out.Name]; !follows && !value.Equal(was, is) {
@@ -124,7 +123,7 @@ func removedIsRestored(t *testing.T, c *Case) {
 			if len(calls) == 0 {
 				t.Fatal("no call was made")
 			}
-			got := c.read(t, o.key)
+			got := c.check(t, o.key, desired)
 			if _, gap := got.Gaps[value.Path(f.Name)]; gap {
 				return
 			}
@@ -135,7 +134,6 @@ func removedIsRestored(t *testing.T, c *Case) {
 			if v := got.Params[f.Name]; !restored(&f, v, filledIn) {
 				t.Errorf("%s is %v, want the service's default %v", f.Name, v, filledIn)
 			}
-			c.check(t, o.key, desired)
 		})
 	}
 }
@@ -157,14 +155,13 @@ func partIsRestored(t *testing.T, c *Case) {
 				o := c.make(t)
 				desired := c.with(t, o.params, f.Name, value.OfMap(o.params[f.Name].Fields().Without(name)))
 				calls := c.sync(t, o.key, desired, o.params, f.Name)
-				was, is := o.params[f.Name].Get(name), c.read(t, o.key).Params[f.Name].Get(name)
+				was, is := o.params[f.Name].Get(name), c.check(t, o.key, desired.Without(f.Name)).Params[f.Name].Get(name)
 				switch {
 				case part.Default.IsSet() && !restored(part, is, part.Default):
 					t.Errorf("it is %v after %v, want the service's default %v", is, calls, part.Default)
 				case !part.Default.IsSet() && same(part, was, is) != part.Stays:
 					t.Errorf("it was %v and is %v after %v; the schema says that it stays: %v", was, is, calls, part.Stays)
 				}
-				c.check(t, o.key, desired.Without(f.Name))
 			})
 		}
 	}
