@@ -69,10 +69,11 @@ var rules = map[string][]string{
 	"store/s3test":    {"engine/testtool"},
 	"store/storetest": {"engine/record", "engine/resource", "engine/value"},
 
-	"ui/app":      {"engine/...", "ui/text/..."}, // gets stores and providers from main
+	"ui/app":      {"engine/...", "ui/lists"}, // gets stores and providers from main
+	"ui/lists":    nil,
 	"ui/cli/...":  {"engine/...", "ui/..."},
-	"ui/text/...": {"engine/...", "ui/text/..."},
-	"ui/tui/...":  {"engine/...", "ui/app", "ui/text/...", "ui/tui/..."},
+	"ui/text/...": {"engine/...", "ui/app", "ui/lists", "ui/text/..."},
+	"ui/tui/...":  {"engine/...", "ui/app", "ui/lists", "ui/text/...", "ui/tui/..."},
 
 	"engine/bench/...":           {"..."},
 	"engine/crash/crashtest/...": {"..."},

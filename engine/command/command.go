@@ -34,6 +34,14 @@ func IsSecret(word string) bool {
 	return ok && v == Placeholder
 }
 
+// Optional is a flag with its value, or nothing without one.
+func Optional(flag, value string) []string {
+	if value == "" {
+		return nil
+	}
+	return []string{flag, value}
+}
+
 // Each puts a flag before each of several values.
 func Each(flag string, values []string) []string {
 	var out []string

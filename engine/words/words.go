@@ -7,8 +7,8 @@ package words
 
 import (
 	"fmt"
+	"slices"
 	"strings"
-	"time"
 )
 
 // Plural is "1 resource", "2 resources", "0 resources".
@@ -19,22 +19,16 @@ func Plural(n int, one, many string) string {
 	return fmt.Sprintf("%d %s", n, many)
 }
 
-// Span formats a duration: "40s", "3m", "2h5m". It drops seconds from one hour on.
-func Span(d time.Duration) string {
-	if d >= time.Hour {
-		d = d.Round(time.Minute)
-	}
-	text := d.Round(time.Second).String()
-	for _, nothing := range []string{"m0s", "h0m"} {
-		if strings.HasSuffix(text, nothing) {
-			text = text[:len(text)-2]
-		}
-	}
-	return text
+// Count is Plural for a noun that takes an s.
+func Count(n int, noun string) string { return Plural(n, noun, noun+"s") }
+
+// Join joins the parts that are not empty.
+func Join(separator string, parts ...string) string {
+	return strings.Join(slices.DeleteFunc(slices.Clone(parts), func(s string) bool { return s == "" }), separator)
 }
 
-// Clock is a time of day: "18:58:42 UTC".
-func Clock(t time.Time) string { return t.UTC().Format("15:04:05 UTC") }
+// Short is the part of a fingerprint that people see.
+func Short(fingerprint string) string { return fingerprint[:min(len(fingerprint), 12)] }
 
 // Some lists at most limit names and counts the rest: "a, b and 3 more".
 func Some[S ~string](names []S, limit int) string {

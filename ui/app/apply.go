@@ -98,7 +98,7 @@ func (w *workspace) missingRuns(ctx context.Context) (*words.Fact, error) {
 		return nil, err
 	}
 	move := command.Shell(slices.Concat([]string{"mv"}, files, []string{w.store.Dir() + string(filepath.Separator)})...)
-	fact := words.OlderCopy.With(words.Plural(len(files), "run", "runs"), w.stack, move)
+	fact := words.OlderCopy.With(words.Count(len(files), "run"), w.stack, move)
 	return &fact, nil
 }
 

@@ -37,7 +37,7 @@ func (w *workspace) assetNotes(ctx context.Context) []string {
 	if stores == nil {
 		return nil
 	}
-	return []string{words.AssetsToUpload.With(words.Plural(len(missing), "asset", "assets"), strings.Join(stores, ", ")).String()}
+	return []string{words.AssetsToUpload.With(words.Count(len(missing), "asset"), strings.Join(stores, ", ")).String()}
 }
 
 // leftOutNotes name the files that local code goes without, since only their form says that they are Reclaim's.

@@ -12,21 +12,11 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/project"
 	"reclaim/engine/record"
+	"reclaim/ui/lists"
 )
 
 // A team store knows a template by its path within the project, because every machine has its own checkout.
 // Two projects can have the same path, so the template must also fit the stack.
-
-// most reports whether more than half of a list matches.
-func most[T any](list []T, match func(T) bool) bool {
-	n := 0
-	for _, item := range list {
-		if match(item) {
-			n++
-		}
-	}
-	return 2*n > len(list)
-}
 
 // storeAnchor returns plan.Options.StoreDir. For a team store that is where the project's local store would be.
 func (a *App) storeAnchor(ctx context.Context, w *workspace) string {
@@ -34,7 +24,7 @@ func (a *App) storeAnchor(ctx context.Context, w *workspace) string {
 		return w.store.Dir()
 	}
 	state, _ := a.State(ctx, w.stack) // the plan reports an unreadable stack
-	if len(state.Records) > 0 && !most(state.Records, func(r record.Record) bool { return w.graph.Resource(r.ID) != nil }) {
+	if len(state.Records) > 0 && !lists.Most(state.Records, func(r *record.Record) bool { return w.graph.Resource(r.ID) != nil }) {
 		return w.store.Dir()
 	}
 	return filepath.Join(project.Root(filepath.Dir(w.graph.Path)), storeFolder)
@@ -64,8 +54,8 @@ func (a *App) templateFits(p *plan.Plan) bool {
 		return listed.Template == p.Template.Path
 	}
 	text, err := os.ReadFile(p.Template.Path)
-	declared := func(it plan.Item) bool {
+	declared := func(it *plan.Item) bool {
 		return bytes.Contains(text, []byte(" "+it.ID+":")) || bytes.Contains(text, []byte(`"`+it.ID+`"`))
 	}
-	return err == nil && (digest(text) == p.Template.SHA256 || most(p.Items, declared))
+	return err == nil && (digest(text) == p.Template.SHA256 || lists.Most(p.Items, declared))
 }

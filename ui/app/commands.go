@@ -19,25 +19,17 @@ import (
 	"reclaim/engine/value"
 	"reclaim/engine/verdict"
 	"reclaim/engine/words"
-	"reclaim/ui/text"
 )
 
 // Line formats a command for the user to copy. It repeats the flags that select the store and the cloud.
 func (a *App) Line(args ...string) string { return a.flags().Line(args...) }
 
 func (a *App) flags() command.Flags {
-	flags := slices.Concat(optional("--store", a.StorePath), optional("--region", a.Region), optional("--profile", a.Profile))
+	flags := slices.Concat(command.Optional("--store", a.StorePath), command.Optional("--region", a.Region), command.Optional("--profile", a.Profile))
 	if a.VisibilityDelay != 0 {
 		flags = append(flags, "--visibility-delay", a.VisibilityDelay.String())
 	}
 	return flags
-}
-
-func optional(flag, v string) []string {
-	if v == "" {
-		return nil
-	}
-	return []string{flag, v}
 }
 
 // requestArgs repeat a request in the same folder, after "plan" or "deploy".
@@ -118,7 +110,7 @@ func (a *App) applyArgs(c *Change, file string) []string {
 		return append([]string{"deploy"}, c.args...)
 	}
 	_, params := a.sourceArgs(p)
-	return slices.Concat([]string{"deploy", "--plan", cmp.Or(file, text.Short(p.Fingerprint))},
+	return slices.Concat([]string{"deploy", "--plan", cmp.Or(file, words.Short(p.Fingerprint))},
 		command.Each("--parameters", p.Secrets(params)), takeOverArgs(p.TakeOvers()))
 }
 
@@ -203,7 +195,7 @@ func (a *App) forgetCommands(stack record.StackID, items []deploy.ItemResult) []
 func (a *App) ApplyCommand(c *Change, approvals []deploy.Approval) string {
 	p, find := c.Plan, c.Plan.Finder()
 	if len(approvals) == 0 {
-		return a.Line("show", text.Short(p.Fingerprint))
+		return a.Line("show", words.Short(p.Fingerprint))
 	}
 	line := func(args []string, items ...plan.Item) string {
 		args = slices.Concat(args, []string{"--yes"}, ScopeArgs(p.Stack.Scope))
@@ -226,7 +218,7 @@ func (a *App) ApplyCommand(c *Change, approvals []deploy.Approval) string {
 	args := verbArgs(p)
 	if p.Verb == plan.VerbDeploy {
 		secrets := p.Secrets(slices.Concat(p.Template.Listed, p.Template.Given))
-		args = append([]string{"deploy", "--plan", text.Short(p.Fingerprint)}, command.Each("--parameters", secrets)...)
+		args = append([]string{"deploy", "--plan", words.Short(p.Fingerprint)}, command.Each("--parameters", secrets)...)
 	}
 	approved := deploy.GrantsOf(approvals)
 	if p.Any(func(it *plan.Item) bool { return it.CanRun() && approved[it.ID] == nil && it.Approvals(nil) == nil }) { // --yes would run it

@@ -11,7 +11,6 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/words"
-	"reclaim/ui/text"
 )
 
 // Identity returns the ARN of the signed-in user or role. It is "" for a local stack, or if AWS cannot be asked.
@@ -47,7 +46,7 @@ func (a *App) CredentialsWarning(ctx context.Context, c *Change, approvals []dep
 	approved := deploy.GrantsOf(approvals)
 	part := c.Plan.Filter(func(it *plan.Item) bool { return approved[it.ID] != nil })
 	left, span := max(0, at.Sub(a.Now())), plan.Estimate(part, a.Types.Lookup, cmp.Or(a.Parallel, plan.DefaultParallel))
-	message := fmt.Sprintf("the credentials expire at %s, in %s", text.Stamp(at), words.Span(left))
+	message := fmt.Sprintf("the credentials expire at %s, in %s", words.Stamp(at), words.Span(left))
 	switch {
 	case left < span.Least:
 		message = "warning: " + message + ", and this plan takes at least " + words.Span(span.Least)

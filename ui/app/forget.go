@@ -11,7 +11,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
 	"reclaim/engine/words"
-	"reclaim/ui/text"
+	"reclaim/ui/lists"
 )
 
 // ForgetRequest names what to remove from the store.
@@ -25,8 +25,20 @@ type ForgetRequest struct {
 
 // Forgetting describes what Forget would remove, and what would be lost with it.
 type Forgetting struct {
-	text.Forgets
+	Stack record.StackID `json:"stack"`
+	ID    string         `json:"id"`
+	Gen   int            `json:"gen"`
+	What  string         `json:"what"` // "record", "unusable record", "2 notes"
+	Facts []Fact         `json:"facts"`
+	Lost  []string       `json:"lost"`
+
 	request deploy.ForgetRequest
+}
+
+// Fact is one labelled thing that the store knows.
+type Fact struct {
+	Name string `json:"name"`
+	Text string `json:"text"`
 }
 
 // PrepareForget finds what a request means. It changes nothing.
@@ -62,7 +74,7 @@ func (r *ForgetRequest) matches(id string, gen int) bool {
 func (r *ForgetRequest) candidates(state State) (found []*Forgetting) {
 	if r.Note {
 		notes := slices.DeleteFunc(state.Notes, func(t record.Tombstone) bool { return !r.matches(t.ID, t.Gen) })
-		for _, version := range groupBy(notes, func(t record.Tombstone) int { return t.Gen }) {
+		for _, version := range lists.GroupBy(notes, func(t record.Tombstone) int { return t.Gen }) {
 			found = append(found, forgettingNotes(r.Stack, version))
 		}
 		return found
@@ -85,7 +97,7 @@ func (r *ForgetRequest) candidates(state State) (found []*Forgetting) {
 }
 
 func newForgetting(what string, r deploy.ForgetRequest) *Forgetting {
-	return &Forgetting{text.Forgets{Stack: r.Stack, ID: r.ID, Gen: r.Gen, What: what}, r}
+	return &Forgetting{Stack: r.Stack, ID: r.ID, Gen: r.Gen, What: what, request: r}
 }
 
 func forgettingRecord(r *record.Record, all []record.Record) *Forgetting {
@@ -114,11 +126,11 @@ func forgettingRecord(r *record.Record, all []record.Record) *Forgetting {
 }
 
 func forgettingNotes(stack record.StackID, notes []record.Tombstone) *Forgetting {
-	f := newForgetting(words.Plural(len(notes), "note", "notes"),
+	f := newForgetting(words.Count(len(notes), "note"),
 		deploy.ForgetRequest{Stack: stack, ID: notes[0].ID, Gen: notes[0].Gen, Tombstones: notes})
 	for _, t := range notes {
 		f.addFact("type", t.Type)
-		f.addFact("why", fmt.Sprintf("%s, by %s, %s", words.WhyDropped(t.Why), t.Who, text.Stamp(t.At)))
+		f.addFact("why", fmt.Sprintf("%s, by %s, %s", words.WhyDropped(t.Why), t.Who, words.Stamp(t.At)))
 		f.addFact("tags", strings.Join(t.Nonces, ", "))
 	}
 	f.Lost = []string{"its one-time tags: if the resource exists or appears later, nothing proves that it is yours"}
@@ -127,7 +139,7 @@ func forgettingNotes(stack record.StackID, notes []record.Tombstone) *Forgetting
 
 func (f *Forgetting) addFact(name, what string) {
 	if what != "" {
-		f.Facts = append(f.Facts, text.Fact{Name: name, Text: what})
+		f.Facts = append(f.Facts, Fact{Name: name, Text: what})
 	}
 }
 

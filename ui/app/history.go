@@ -8,13 +8,12 @@ import (
 
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
-	"reclaim/ui/text"
 )
 
 // History lists the runs of a stack.
 type History struct {
 	Runs []record.Execution // newest first
-	Lock *text.Hold         // nil if the stack is not locked
+	Lock *Lock              // nil if the stack is not locked
 	Name string             // see ShortName
 }
 

@@ -5,15 +5,35 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"time"
 
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
-	"reclaim/ui/text"
+	"reclaim/engine/words"
 )
+
+// Lock is a stack's lock, and whether its process is alive.
+type Lock struct {
+	record.Hold
+	Alive     resource.Tri `json:"alive"`
+	LastWrite time.Time    `json:"lastWrite,omitzero"` // of its run, in a team store
+}
+
+// Liveness says whether the lock's process is alive.
+func (l Lock) Liveness() string {
+	switch l.Alive {
+	case resource.Yes:
+		return "running"
+	case resource.No:
+		return "dead"
+	default:
+		return "maybe dead: this machine cannot see whether it still runs"
+	}
+}
 
 // LockedError means that another run has locked the stack.
 type LockedError struct {
-	Lock *text.Hold
+	Lock *Lock
 	Next []string
 }
 
@@ -27,21 +47,21 @@ func (e *LockedError) Error() string {
 		next = "See its job (" + l.Owner.Job + "). " + next
 	}
 	if !l.LastWrite.IsZero() {
-		next = "It last wrote at " + text.Stamp(l.LastWrite) + ". " + next
+		next = "It last wrote at " + words.Stamp(l.LastWrite) + ". " + next
 	}
 	return fmt.Sprintf("%s is locked by %s %s (%s on %s, pid %d) since %s; its process is %s. %s: %s", l.Stack, l.Verb, l.Execution,
-		l.Owner.User, l.Owner.Host, l.Owner.PID, text.Stamp(l.Since), l.Liveness(), next, strings.Join(e.Next, "; "))
+		l.Owner.User, l.Owner.Host, l.Owner.PID, words.Stamp(l.Since), l.Liveness(), next, strings.Join(e.Next, "; "))
 }
 
 // Unwrap returns the engine's error.
 func (e *LockedError) Unwrap() error { return &record.HeldError{Hold: e.Lock.Hold} }
 
 // Locked returns the error for a lock.
-func (a *App) Locked(ctx context.Context, lock *text.Hold) *LockedError {
+func (a *App) Locked(ctx context.Context, lock *Lock) *LockedError {
 	return &LockedError{lock, a.nextAfterLock(a.ShortName(ctx, lock.Stack), lock)}
 }
 
-func (a *App) nextAfterLock(stack string, lock *text.Hold) []string {
+func (a *App) nextAfterLock(stack string, lock *Lock) []string {
 	if lock.Alive == resource.Yes {
 		return []string{a.Line("status", stack, "--follow")}
 	}
@@ -49,8 +69,8 @@ func (a *App) nextAfterLock(stack string, lock *text.Hold) []string {
 }
 
 // Lock returns a stack's lock, or nil.
-func (a *App) Lock(ctx context.Context, id record.StackID) (*text.Hold, error) {
-	return read(ctx, a, func(v record.View) (*text.Hold, error) { return a.lockOf(v, id) })
+func (a *App) Lock(ctx context.Context, id record.StackID) (*Lock, error) {
+	return read(ctx, a, func(v record.View) (*Lock, error) { return a.lockOf(v, id) })
 }
 
 // CheckUnlocked returns a *LockedError if the stack is locked.
@@ -62,7 +82,7 @@ func (a *App) CheckUnlocked(ctx context.Context, id record.StackID) error {
 	return a.Locked(ctx, lock)
 }
 
-func (a *App) lockOf(v record.View, id record.StackID) (*text.Hold, error) {
+func (a *App) lockOf(v record.View, id record.StackID) (*Lock, error) {
 	h, locked, err := v.Hold(id)
 	if !locked || err != nil {
 		return nil, err
@@ -70,8 +90,8 @@ func (a *App) lockOf(v record.View, id record.StackID) (*text.Hold, error) {
 	return a.withLiveness(h), nil
 }
 
-func (a *App) withLiveness(h record.Hold) *text.Hold {
-	lock := &text.Hold{Hold: h, Alive: a.alive(h.Owner)}
+func (a *App) withLiveness(h record.Hold) *Lock {
+	lock := &Lock{Hold: h, Alive: a.alive(h.Owner)}
 	if st := a.teamStore(); st != nil {
 		lock.LastWrite = st.LastWrite(h.Stack)
 	}
@@ -90,8 +110,8 @@ func (e *UnreadableLockError) Error() string {
 }
 
 // Locks returns the locks of a run or stack, or all locks if typed is "". Another stack's unreadable lock is no error.
-func (a *App) Locks(ctx context.Context, typed string) ([]*text.Hold, error) {
-	return read(ctx, a, func(v record.View) (locks []*text.Hold, _ error) {
+func (a *App) Locks(ctx context.Context, typed string) ([]*Lock, error) {
+	return read(ctx, a, func(v record.View) (locks []*Lock, _ error) {
 		ids, err := v.Stacks()
 		for _, id := range ids {
 			matches := typed == "" || id.Matches(typed)
@@ -107,7 +127,7 @@ func (a *App) Locks(ctx context.Context, typed string) ([]*text.Hold, error) {
 }
 
 // ClearLock removes a run's lock, or an unreadable lock if run is "". It returns the lock that the stack has afterwards.
-func (a *App) ClearLock(ctx context.Context, id record.StackID, run string) (*text.Hold, error) {
+func (a *App) ClearLock(ctx context.Context, id record.StackID, run string) (*Lock, error) {
 	st, err := a.Store()
 	if err != nil {
 		return nil, err

@@ -9,7 +9,6 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
-	"reclaim/ui/text"
 )
 
 // A note (record.Tombstone) is what the store keeps of a resource that the user let go.
@@ -22,7 +21,7 @@ type NoteCheck struct {
 }
 
 // CheckNotes asks AWS about the notes of one version of a resource, and fills in their Seen. It fails if they do not allow the answer.
-func (a *App) CheckNotes(ctx context.Context, notes []text.Orphan, to action.Kind) (c NoteCheck, _ error) {
+func (a *App) CheckNotes(ctx context.Context, notes []Orphan, to action.Kind) (c NoteCheck, _ error) {
 	w, err := a.connect(ctx, notes[0].Stack)
 	if err != nil {
 		return c, err
@@ -55,7 +54,7 @@ func (a *App) CheckNotes(ctx context.Context, notes []text.Orphan, to action.Kin
 	return c, err
 }
 
-func refuseAnswer(note *text.Orphan, to action.Kind) error {
+func refuseAnswer(note *Orphan, to action.Kind) error {
 	next := ""
 	if len(note.Next) > 0 {
 		next = ". Next: " + note.Next[0]

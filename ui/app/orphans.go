@@ -18,8 +18,14 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
-	"reclaim/ui/text"
 )
+
+// Orphan is an orphaned resource, and what a check found.
+type Orphan struct {
+	recovery.Orphan
+	Seen *recovery.Sighting // nil: the cloud was not asked
+	Next []string           // commands
+}
 
 // OrphanQuery selects orphans. The zero value selects all.
 type OrphanQuery struct {
@@ -34,11 +40,11 @@ type OrphanQuery struct {
 
 // OrphanList is the answer to an OrphanQuery.
 type OrphanList struct {
-	Orphans []text.Orphan
+	Orphans []Orphan
 	Hidden  int            // left out by Type, Status or Age
 	Stack   record.StackID // zero unless the query names one
 
-	Unconfirmed []text.Orphan // accepted deletes that no read has confirmed; see ConfirmDeletes
+	Unconfirmed []Orphan // accepted deletes that no read has confirmed; see ConfirmDeletes
 	Confirmed   int
 
 	query OrphanQuery // with secrets redacted
@@ -75,8 +81,8 @@ func (a *App) Orphans(ctx context.Context, q OrphanQuery) (*OrphanList, error) {
 }
 
 // orphansOf includes unconfirmed deletes.
-func (a *App) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...record.StackID) ([]text.Orphan, error) {
-	return read(ctx, a, func(v record.View) (all []text.Orphan, _ error) {
+func (a *App) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...record.StackID) ([]Orphan, error) {
+	return read(ctx, a, func(v record.View) (all []Orphan, _ error) {
 		for _, id := range ids {
 			last, _ := plan.Last(v, id) // "state check" reports an unreadable plan
 			found, err := recovery.Orphans(v, id, cmp.Or(wanted, a.namedByPlan(last)), a.alive)
@@ -88,7 +94,7 @@ func (a *App) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...reco
 				if schema, ok := a.Types.Lookup(o.Type); ok && o.Tombstone != nil && len(o.Tombstone.Key) > 0 {
 					o.Physical = schema.Physical(o.Tombstone.Key)
 				}
-				all = append(all, text.Orphan{Orphan: o})
+				all = append(all, Orphan{Orphan: o})
 			}
 		}
 		return all, nil
@@ -105,7 +111,7 @@ func (a *App) namedByPlan(p *plan.Plan) *recovery.Named {
 	if p == nil || p.Verb != plan.VerbDeploy {
 		return nil
 	}
-	source := fmt.Sprintf("plan %s of %s, made %s", text.Short(p.Fingerprint), filepath.Base(p.Template.Path), text.Age(a.Now(), p.MadeAt))
+	source := fmt.Sprintf("plan %s of %s, made %s", words.Short(p.Fingerprint), filepath.Base(p.Template.Path), words.Age(a.Now(), p.MadeAt))
 	named := &recovery.Named{IDs: map[string]bool{}, Source: source}
 	for i := range p.Items {
 		if !p.Items[i].Removal {
@@ -164,8 +170,8 @@ func (a *App) checkConditions(ctx context.Context, id record.StackID, t *target,
 // CheckArgs are the arguments of the command that lists the same orphans and asks AWS about them.
 func (l *OrphanList) CheckArgs() []string {
 	q := &l.query
-	args := slices.Concat([]string{"orphans", "--check"}, optional("--stack", q.Stack), optional("--file", q.File),
-		optional("--type", q.Type), optional("--status", q.Status))
+	args := slices.Concat([]string{"orphans", "--check"}, command.Optional("--stack", q.Stack), command.Optional("--file", q.File),
+		command.Optional("--type", q.Type), command.Optional("--status", q.Status))
 	if q.Age != 0 {
 		args = append(args, "--age", q.Age.String())
 	}
@@ -174,7 +180,7 @@ func (l *OrphanList) CheckArgs() []string {
 
 func (q *OrphanQuery) resolveArgs(stack record.StackID, ref record.Ref, to action.Kind) []string {
 	return slices.Concat([]string{"orphans", "resolve", stack.String(), ref.ID, string(to), "--gen", strconv.Itoa(ref.Gen)},
-		optional("--file", q.File), command.Each("--parameters", q.Parameters))
+		command.Optional("--file", q.File), command.Each("--parameters", q.Parameters))
 }
 
 // PlanOrphanRemoval is PlanRemoval for one orphan of a list. If the run ends early, it suggests the same query.

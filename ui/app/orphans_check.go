@@ -17,7 +17,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
-	"reclaim/ui/text"
+	"reclaim/ui/lists"
 )
 
 // CheckOrphans asks AWS about each orphan and fills in Seen and Next. progress may be nil; its calls never overlap.
@@ -51,7 +51,7 @@ func (a *App) CheckOrphans(ctx context.Context, list *OrphanList, progress func(
 	return checks.Wait()
 }
 
-func (a *App) checkOrphan(ctx context.Context, w *workspace, o *text.Orphan, q *OrphanQuery) error {
+func (a *App) checkOrphan(ctx context.Context, w *workspace, o *Orphan, q *OrphanQuery) error {
 	seen, err := a.gatherer(w).Sight(ctx, &o.Orphan)
 	if err != nil {
 		return fmt.Errorf("check %s of %s: %w", o.ID, o.Stack, err)
@@ -62,7 +62,7 @@ func (a *App) checkOrphan(ctx context.Context, w *workspace, o *text.Orphan, q *
 }
 
 // nextAfterCheck never suggests touching a resource that is not proven to be the orphan's.
-func (a *App) nextAfterCheck(o *text.Orphan, q *OrphanQuery) (next []string) {
+func (a *App) nextAfterCheck(o *Orphan, q *OrphanQuery) (next []string) {
 	switch state := o.Seen.State; {
 	case o.Tombstone != nil && resource.IsCustom(o.Type): // no check will ever clear it
 		return []string{a.Line("state", "forget", o.Stack.String(), o.ID, "--note")}
@@ -84,8 +84,8 @@ func (a *App) nextAfterCheck(o *text.Orphan, q *OrphanQuery) (next []string) {
 // ConfirmDeletes reads the list's unconfirmed deletes. What still exists joins the orphans.
 // It does not write the store: the stack's next run drops the notes.
 func (a *App) ConfirmDeletes(ctx context.Context, list *OrphanList) error {
-	due, open := &OrphanList{query: list.query}, []text.Orphan(nil)
-	for _, notes := range groupBy(list.Unconfirmed, func(o text.Orphan) record.StackID { return o.Stack }) {
+	due, open := &OrphanList{query: list.query}, []Orphan(nil)
+	for _, notes := range lists.GroupBy(list.Unconfirmed, func(o Orphan) record.StackID { return o.Stack }) {
 		w, err := a.openOffline(ctx, notes[0].Stack) // deletes in an unreachable stack stay unconfirmed
 		for _, o := range notes {
 			if err == nil && deploy.Confirmable(w.cloud, o.Tombstone, a.Now()) {
@@ -129,7 +129,7 @@ func (a *App) AllOrphans(ctx context.Context, check bool) (all []*plan.CheckedOr
 	if !check {
 		return all, nil
 	}
-	for _, orphans := range groupBy(all, func(o *plan.CheckedOrphan) record.StackID { return o.Stack }) {
+	for _, orphans := range lists.GroupBy(all, func(o *plan.CheckedOrphan) record.StackID { return o.Stack }) {
 		state, err := a.Records(ctx, orphans[0].Stack)
 		if err != nil {
 			return nil, err

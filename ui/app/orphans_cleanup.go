@@ -13,7 +13,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
-	"reclaim/ui/text"
+	"reclaim/ui/lists"
 )
 
 // Answer is what the user chose for an orphan. A delete runs only on the resource of its Removal, and with no more than those grants.
@@ -25,7 +25,7 @@ type Answer struct {
 // CleanUp applies answers for orphans, one stack after another. It checks each orphan again first. A stack that fails does not stop
 // the others. Logical IDs repeat across stacks, so the result of each orphan goes to ctl.Sink, which must be set.
 func (a *App) CleanUp(ctx context.Context, answers []Answer, ctl Control) (all Result, failures error) {
-	for _, own := range groupBy(answers, func(c Answer) record.StackID { return c.Stack }) {
+	for _, own := range lists.GroupBy(answers, func(c Answer) record.StackID { return c.Stack }) {
 		began := event.Began{Stack: own[0].Stack}
 		for _, c := range own {
 			if c.To != action.Delete || c.Tombstone == nil { // a deleted note is reported under its new version
@@ -65,7 +65,7 @@ func (cl *cleaner) run(ctx context.Context, id record.StackID, answers []Answer)
 		return err
 	}
 	notes := slices.DeleteFunc(answers, func(c Answer) bool { return c.Tombstone == nil })
-	for _, group := range groupBy(notes, func(c Answer) [3]any { return [3]any{c.ID, c.Gen, c.To} }) {
+	for _, group := range lists.GroupBy(notes, func(c Answer) [3]any { return [3]any{c.ID, c.Gen, c.To} }) {
 		first := group[0]
 		if cl.skips(ctx, first) {
 			continue
@@ -113,7 +113,7 @@ func (cl *cleaner) resolveRecords(ctx context.Context, id record.StackID, answer
 			request.Decide = append(request.Decide, cl.Decision(c.Seen.Finding, option))
 		case c.To != action.Delete:
 			return fmt.Errorf("that answer is not offered for %s. Nothing was changed", c.ID)
-		case slices.ContainsFunc(current, func(o text.Orphan) bool { return o.Record != nil && o.Record.Ref() == c.Record.Ref() }):
+		case slices.ContainsFunc(current, func(o Orphan) bool { return o.Record != nil && o.Record.Ref() == c.Record.Ref() }):
 			cl.deleteLater(c, c.Gen)
 		default:
 			cl.outcomes = append(cl.outcomes, notStarted(&c.Orphan, event.Stale, deploy.ExitBlocked, "it is no longer an orphan"))
@@ -152,7 +152,7 @@ func (cl *cleaner) resolveNotes(ctx context.Context, w *workspace, group []Answe
 }
 
 // currentNotes reads a group's notes again, and fails if they are not the ones that the user answered for (S17).
-func (cl *cleaner) currentNotes(ctx context.Context, group []Answer) (notes []text.Orphan, _ error) {
+func (cl *cleaner) currentNotes(ctx context.Context, group []Answer) (notes []Orphan, _ error) {
 	first := group[0]
 	all, err := cl.orphansOf(ctx, nil, first.Stack)
 	if err != nil {
@@ -202,17 +202,4 @@ func (cl *cleaner) deleteAsConsented(ctx context.Context, id record.StackID) err
 		}
 	}
 	return cl.add(cl.Apply(ctx, c, r, cl.ctl))
-}
-
-// groupBy keeps the order in which keys first appear.
-func groupBy[T any, K comparable](list []T, key func(T) K) (groups [][]T) {
-	index := map[K]int{}
-	for _, item := range list {
-		i, seen := index[key(item)]
-		if !seen {
-			i, groups = len(groups), append(groups, nil)
-		}
-		index[key(item)], groups[i] = i, append(groups[i], item)
-	}
-	return groups
 }

@@ -162,7 +162,7 @@ func (a *App) PlanStack(ctx context.Context, id record.StackID) (*Change, error)
 		if status.Template == "" {
 			return plan.Last(v, id)
 		}
-		if p, err := plan.Load(v, status.Made); p != nil || err != nil {
+		if p, err := plan.Load(v, status.fingerprint); p != nil || err != nil {
 			return p, err
 		}
 		set, err := plan.LastParameters(v, id)

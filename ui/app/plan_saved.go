@@ -17,7 +17,6 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
-	"reclaim/ui/text"
 )
 
 var fingerprintPrefix = regexp.MustCompile(`^[0-9a-f]{4,}$`)
@@ -58,7 +57,7 @@ func (a *App) LastPlan(ctx context.Context, ids ...record.StackID) (*plan.Plan, 
 // r provides what a plan file cannot: secret Parameters, and the consent to TakeOver.
 func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change, error) {
 	if p.Verb != plan.VerbDeploy {
-		return nil, fmt.Errorf("plan %s is for a %s. Next: %s", text.Short(p.Fingerprint), p.Verb, a.Line(verbArgs(p)...))
+		return nil, fmt.Errorf("plan %s is for a %s. Next: %s", words.Short(p.Fingerprint), p.Verb, a.Line(verbArgs(p)...))
 	}
 	t, err := a.targetOfPlan(p, p.Template.Parameters)
 	if err != nil {

@@ -39,7 +39,6 @@ func (a *App) Records(ctx context.Context, id record.StackID) (State, error) {
 // StoreCheck is the result of CheckStore.
 type StoreCheck struct {
 	Flaws           []record.Flaw
-	Opened          bool
 	Stacks, Records int
 }
 
@@ -66,7 +65,7 @@ func (a *App) CheckStore(ctx context.Context) (StoreCheck, error) {
 	}
 	return read(ctx, a, func(v record.View) (StoreCheck, error) {
 		ids, err := v.Stacks()
-		c := StoreCheck{Flaws: flaws, Opened: true, Stacks: len(ids)}
+		c := StoreCheck{Flaws: flaws, Stacks: len(ids)}
 		for _, id := range ids {
 			records, _, recordErr := v.Records(id)
 			c.Records += len(records)

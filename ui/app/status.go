@@ -11,19 +11,41 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
-	"reclaim/ui/text"
+	"reclaim/engine/watch"
 )
 
+// Status is how one stack stands, from the store alone.
+type Status struct {
+	ID       record.StackID
+	Lock     *Lock           // nil if it is not locked
+	Progress *watch.Progress // of the run that has the lock, or nil
+	Last     *record.Execution
+
+	Counts      map[record.Status]int
+	Uncertain   []string // logical IDs
+	Refused     []string // those whose create was refused
+	Notes       int
+	Unconfirmed int // accepted deletes that no read has confirmed
+	Unreadable  []record.BadRecord
+
+	Template   string
+	PlanArgs   []string // plan it again; nil if no template is known
+	ResumeArgs []string // resume an unfinished destroy or rollback, or nil
+	Next       []string // commands
+
+	fingerprint string // of the last plan of Template, or ""
+}
+
 // Stacks returns the status of every stack, sorted by name, except those that were planned by mistake. It reads only the store.
-func (a *App) Stacks(ctx context.Context) ([]text.Stack, error) { return a.ListStacks(ctx, false) }
+func (a *App) Stacks(ctx context.Context) ([]Status, error) { return a.ListStacks(ctx, false) }
 
 // ListStacks is Stacks, but can include the mistakes: they are only a guess, which must not hide a stack from a script.
-func (a *App) ListStacks(ctx context.Context, mistakes bool) ([]text.Stack, error) {
-	stacks, err := read(ctx, a, func(v record.View) ([]text.Stack, error) {
+func (a *App) ListStacks(ctx context.Context, mistakes bool) ([]Status, error) {
+	stacks, err := read(ctx, a, func(v record.View) ([]Status, error) {
 		all, err := v.Stacks()
 		ids := slices.DeleteFunc(slices.Clone(all), func(id record.StackID) bool { return !mistakes && plannedByMistake(v, id, all) })
 		slices.SortFunc(ids, func(x, y record.StackID) int { return cmp.Compare(x.String(), y.String()) })
-		stacks := make([]text.Stack, len(ids))
+		stacks := make([]Status, len(ids))
 		for i := 0; i < len(ids) && err == nil; i++ {
 			stacks[i], err = a.status(v, ids[i])
 		}
@@ -36,26 +58,25 @@ func (a *App) ListStacks(ctx context.Context, mistakes bool) ([]text.Stack, erro
 }
 
 // Status returns the status of one stack. It reads only the store.
-func (a *App) Status(ctx context.Context, id record.StackID) (text.Stack, error) {
-	s, err := read(ctx, a, func(v record.View) (text.Stack, error) { return a.status(v, id) })
+func (a *App) Status(ctx context.Context, id record.StackID) (Status, error) {
+	s, err := read(ctx, a, func(v record.View) (Status, error) { return a.status(v, id) })
 	if err == nil {
 		err = a.addProgress(&s)
 	}
 	return s, err
 }
 
-func (a *App) status(v record.View, id record.StackID) (text.Stack, error) {
+func (a *App) status(v record.View, id record.StackID) (Status, error) {
 	records, bad, recordErr := v.Records(id)
 	lock, lockErr := a.lockOf(v, id)
 	notes, noteErr := v.Tombstones(id)
 	notes, unconfirmed := record.SplitTombstones(notes)
-	s := text.Stack{ID: id, Hold: lock, Bad: bad, Tombs: len(notes), Unconfirmed: len(unconfirmed), Counts: map[record.Status]int{}}
+	s := Status{ID: id, Lock: lock, Unreadable: bad, Notes: len(notes), Unconfirmed: len(unconfirmed), Counts: map[record.Status]int{}}
 	for i := range records {
 		r := &records[i]
 		s.Counts[r.Status]++
 		switch {
-		case r.Uncertain() && inProgress(r, lock):
-			s.UnderWay++
+		case r.Uncertain() && inProgress(r, lock): // its run will finish it
 		case r.Refused():
 			s.Refused = append(s.Refused, r.ID)
 		case r.Uncertain():
@@ -70,7 +91,7 @@ func (a *App) status(v record.View, id record.StackID) (text.Stack, error) {
 }
 
 // inProgress reports whether a running process is creating or taking over the resource.
-func inProgress(r *record.Record, lock *text.Hold) bool {
+func inProgress(r *record.Record, lock *Lock) bool {
 	if lock == nil || lock.Alive != resource.Yes {
 		return false
 	}
@@ -84,14 +105,14 @@ func inProgress(r *record.Record, lock *text.Hold) bool {
 }
 
 // addLastRun fills in the last run, the last template, and the commands that continue from there.
-func (a *App) addLastRun(v record.View, s *text.Stack) error {
+func (a *App) addLastRun(v record.View, s *Status) error {
 	runs, err := v.Executions(s.ID)
 	if err != nil {
 		return err
 	}
 	use := func(file, fingerprint string) { // a recovery names a template but no plan
 		if file != "" && (fingerprint != "" || file != s.Template) {
-			s.Template, s.Made = file, fingerprint
+			s.Template, s.fingerprint = file, fingerprint
 		}
 	}
 	for i, r := range runs {
@@ -107,8 +128,8 @@ func (a *App) addLastRun(v record.View, s *text.Stack) error {
 			s.ResumeArgs = nil
 		}
 	}
-	if s.Hold != nil {
-		use(s.Hold.Template, s.Hold.Plan)
+	if s.Lock != nil {
+		use(s.Lock.Template, s.Lock.Plan)
 	}
 	s.PlanArgs = a.replanArgs(v, s)
 	return nil
@@ -116,14 +137,14 @@ func (a *App) addLastRun(v record.View, s *text.Stack) error {
 
 // replanArgs plan a stack again, and point s at this checkout's template. They are nil if no template is known.
 // Unreadable plans are left for "state check" to report.
-func (a *App) replanArgs(v record.View, s *text.Stack) []string {
+func (a *App) replanArgs(v record.View, s *Status) []string {
 	if s.Template == "" {
 		if p, err := plan.Last(v, s.ID); err == nil && p != nil && p.Verb == plan.VerbDeploy {
 			return a.planArgs(p)
 		}
 		return nil
 	}
-	p, err := plan.Load(v, s.Made)
+	p, err := plan.Load(v, s.fingerprint)
 	if err != nil || p == nil || p.Template.Path != s.Template {
 		return slices.Concat([]string{"plan"}, fileArgs(s.Template, s.ID.Name), a.regionArgs(s.ID.Scope))
 	}
@@ -137,12 +158,12 @@ func takenOver(v record.View, id record.StackID, it *plan.Item) bool {
 	return ok && err == nil && r.Origin == record.ByAdopt && r.Rev != it.Rev
 }
 
-func (a *App) nextAfterStatus(name string, s *text.Stack) []string {
+func (a *App) nextAfterStatus(name string, s *Status) []string {
 	switch {
-	case len(s.Bad) > 0: // every run would refuse to start
+	case len(s.Unreadable) > 0: // every run would refuse to start
 		return []string{a.Line("state", "check")}
-	case s.Hold != nil:
-		return a.nextAfterLock(name, s.Hold)
+	case s.Lock != nil:
+		return a.nextAfterLock(name, s.Lock)
 	case len(s.Uncertain) > 0:
 		return []string{a.Line("recover", name)}
 	case s.ResumeArgs != nil:

@@ -10,13 +10,13 @@ import (
 	"strings"
 
 	"reclaim/engine/assembly"
+	"reclaim/engine/command"
 	"reclaim/engine/params"
 	"reclaim/engine/plan"
 	"reclaim/engine/project"
 	"reclaim/engine/record"
 	"reclaim/engine/template"
 	"reclaim/engine/value"
-	"reclaim/ui/text"
 )
 
 // Project returns the nearest reclaim.yaml. It reads the file each time, since the user may edit it while a UI is open.
@@ -102,7 +102,7 @@ func (a *App) resolveTarget(ctx context.Context, r PlanRequest) (*target, error)
 // resolveFile points t at a template file.
 func (t *target) resolveFile(r PlanRequest, file project.File) error {
 	t.file, t.name, t.namedByFile = r.Target, cmp.Or(r.Stack, stem(r.Target)), r.Stack == ""
-	t.args = append([]string{r.Target}, optional("--stack", r.Stack)...)
+	t.args = append([]string{r.Target}, command.Optional("--stack", r.Stack)...)
 	info, err := os.Stat(t.file)
 	switch listed := file.Stacks[t.name].Template; {
 	case err == nil && info.IsDir():
@@ -127,7 +127,7 @@ func (a *App) soleTarget(ctx context.Context, listed []string) (file, stack stri
 	if err != nil && !errors.Is(err, record.ErrNoStore) {
 		return "", "", err
 	}
-	stacks = slices.DeleteFunc(stacks, func(s text.Stack) bool { return s.Template == "" })
+	stacks = slices.DeleteFunc(stacks, func(s Status) bool { return s.Template == "" })
 	if len(stacks) == 1 && isInside(absolute("."), stacks[0].Template) { // never a colleague's checkout
 		file = relative(stacks[0].Template)
 		a.notify("using %s, the template of stack %s", file, stacks[0].ID.Name)
@@ -153,7 +153,7 @@ func (a *App) soleTarget(ctx context.Context, listed []string) (file, stack stri
 }
 
 // recordedTarget returns the stack that an argument names, if it names no file and the stack's template is known.
-func (a *App) recordedTarget(ctx context.Context, arg string) (stack text.Stack, ok bool) {
+func (a *App) recordedTarget(ctx context.Context, arg string) (stack Status, ok bool) {
 	if _, err := os.Stat(arg); err == nil || !project.ValidStackName(arg) {
 		return stack, false
 	}
@@ -166,7 +166,7 @@ func (a *App) recordedTarget(ctx context.Context, arg string) (stack text.Stack,
 
 // resolveRecorded points t at the template of a stack's last deploy.
 // It never picks one in a colleague's checkout, or in an assembly that may be stale (S52).
-func (a *App) resolveRecorded(ctx context.Context, t *target, r PlanRequest, stack text.Stack) error {
+func (a *App) resolveRecorded(ctx context.Context, t *target, r PlanRequest, stack Status) error {
 	last, err := a.lastDeploy(ctx, stack.ID)
 	switch name := stack.ID.Name; {
 	case err != nil:

@@ -9,7 +9,6 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/watch"
-	"reclaim/ui/text"
 )
 
 // Events returns the events that a run has written so far. Those of old runs are deleted.
@@ -26,11 +25,12 @@ func (a *App) eachEvent(run string, visit func(event.Envelope)) error {
 	return watch.Replay(st, run, visit)
 }
 
-func (a *App) addProgress(s *text.Stack) (err error) {
-	if s.Hold == nil {
+func (a *App) addProgress(s *Status) (err error) {
+	if s.Lock == nil {
 		return nil
 	}
-	if p := text.ProgressOf(func(yield func(event.Envelope)) { err = a.eachEvent(s.Hold.Execution, yield) }); p.Events > 0 {
+	p := watch.NewProgress()
+	if err = a.eachEvent(s.Lock.Execution, p.Add); p.Events > 0 {
 		s.Progress = p
 	}
 	return err

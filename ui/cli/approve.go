@@ -8,7 +8,9 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
+	"reclaim/engine/words"
 	"reclaim/ui/app"
+	"reclaim/ui/lists"
 )
 
 // approve asks for the grants that the flags do not give. It fails if nothing would run.
@@ -63,19 +65,19 @@ func (s *session) askGrants(ctx context.Context, p *plan.Plan, g deploy.Grants) 
 }
 
 func (s *session) askForAll(ctx context.Context, p *plan.Plan, g deploy.Grants, grant plan.Grant) error {
-	ids := each(g.Lacking(p, grant), func(it *plan.Item) string { return it.ID })
+	ids := lists.Map(g.Lacking(p, grant), func(it *plan.Item) string { return it.ID })
 	n := len(ids)
 	if n == 0 {
 		return nil
 	}
 	slices.Sort(ids)
 	ids = slices.Compact(ids)
-	question, all := fmt.Sprintf("Apply %s?", count(n, "change")), "yes"
+	question, all := fmt.Sprintf("Apply %s?", words.Count(n, "change")), "yes"
 	switch {
 	case grant == plan.GrantDelete:
-		question, all = fmt.Sprintf("Delete %s (%s)? This cannot be undone.", count(n, "resource"), app.ShortList(ids)), ids[0]
+		question, all = fmt.Sprintf("Delete %s (%s)? This cannot be undone.", words.Count(n, "resource"), app.ShortList(ids)), ids[0]
 	case g.MissingFlags(p) != "":
-		question = fmt.Sprintf("Apply %s (%s)? Questions about the risky ones follow.", count(n, "change"), app.ShortList(ids))
+		question = fmt.Sprintf("Apply %s (%s)? Questions about the risky ones follow.", words.Count(n, "change"), app.ShortList(ids))
 	}
 	if n > 1 && (s.plain || grant == plan.GrantDelete) { // typing the number shows that the user knows how many
 		all = strconv.Itoa(n)

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/project"
 	"reclaim/engine/resource"
 	"reclaim/ui/app"
+	"reclaim/ui/lists"
 )
 
 // cdkHelp ends the help of the commands that take a CDK app.
@@ -52,7 +53,7 @@ func (s *session) findCDK(ctx context.Context, use cdkUse) (*cdkApp, error) {
 	if !ok || o.file != "" || o.plan != "" || slices.Contains(names, "") {
 		return nil, nil
 	}
-	if slices.Contains(each(o.parameters, assigns), false) {
+	if slices.Contains(lists.Map(o.parameters, assigns), false) {
 		return nil, errors.New("--parameters takes NAME=VALUE") // or the value, perhaps a secret, would be shown as a stack's name
 	}
 	stacks, err := s.app.CDKStacks(ctx, app.CDKRequest{Dir: dir, Stacks: patterns, Exclusively: o.exclusively || use.exclusively,
@@ -126,7 +127,7 @@ func nameOf(assignment string) string {
 }
 
 func stackList(stacks []assembly.Stack) string {
-	return app.ShortList(each(stacks, func(stack assembly.Stack) string { return stack.Path }))
+	return app.ShortList(lists.Map(stacks, func(stack assembly.Stack) string { return stack.Path }))
 }
 
 // eachStack runs a command for each stack with its own options, and merges the replies. Without an app it just runs the command.

@@ -16,7 +16,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"reclaim/engine/words"
 	"reclaim/ui/app"
 	"reclaim/ui/text"
 	"reclaim/ui/text/clean"
@@ -116,16 +115,4 @@ func (s *session) interactive() bool { return s.Terminal.In && s.Terminal.Out &&
 // note writes a message to stderr.
 func (s *session) note(format string, args ...any) {
 	fmt.Fprintln(s.Stderr, "reclaim: "+strings.Join(clean.Lines(fmt.Sprintf(format, args...)), "\n"))
-}
-
-// count is "1 stack", "2 stacks".
-func count(n int, noun string) string { return words.Plural(n, noun, noun+"s") }
-
-// each never returns nil, so that JSON has [] instead of null.
-func each[T, R any](list []T, f func(T) R) []R {
-	out := make([]R, len(list))
-	for i := range list {
-		out[i] = f(list[i])
-	}
-	return out
 }

@@ -13,6 +13,7 @@ import (
 
 	"reclaim/engine/params"
 	"reclaim/engine/record"
+	"reclaim/ui/lists"
 )
 
 // A spec declares a command.
@@ -74,7 +75,7 @@ func (s *session) setArgs(c *cobra.Command, args []string) {
 		args = append([]string{f.Value.String()}, args...)
 	}
 	s.args, s.opt.parameters = splitParameters(args, s.opt.parameters, params.IsArgument)
-	s.opt.parameters = slices.Concat(each(s.opt.parameters, splitSAMPairs)...)
+	s.opt.parameters = slices.Concat(lists.Map(s.opt.parameters, splitSAMPairs)...)
 }
 
 // arg returns an optional argument.

@@ -13,7 +13,6 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/words"
-	"reclaim/ui/text"
 	"reclaim/ui/text/clean"
 )
 
@@ -136,7 +135,7 @@ func (c *completion) addFromStack(kind string, id record.StackID) {
 		}
 	case "FINGERPRINT", "DEPLOY":
 		if p, _ := c.app.LastPlan(c.ctx, id); p != nil && (kind != "DEPLOY" || p.Verb == plan.VerbDeploy) {
-			c.add(text.Short(p.Fingerprint), string(p.Verb)+of+", "+text.Stamp(p.MadeAt))
+			c.add(words.Short(p.Fingerprint), string(p.Verb)+of+", "+words.Stamp(p.MadeAt))
 		}
 	case "CHANGE":
 		p, _ := c.app.LastPlan(c.ctx, id)

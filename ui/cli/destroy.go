@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/ui/app"
+	"reclaim/ui/lists"
 )
 
 var destroyCommand = spec{
@@ -120,7 +121,7 @@ func (s *session) throwawayLine(p plan.Plan, results []deploy.ItemResult) string
 	p.Items = slices.DeleteFunc(slices.Clone(p.Items), func(it plan.Item) bool { return gone[record.Ref{ID: it.ID, Gen: it.Gen}] })
 	args := []string{"destroy", "--throwaway", p.Stack.String()}
 	if len(s.opt.Only) > 0 {
-		left := each(p.Items, func(it plan.Item) string { return it.ID })
+		left := lists.Map(p.Items, func(it plan.Item) string { return it.ID })
 		args = append(args, "--only", cmp.Or(strings.Join(left, ","), s.opt.Only[0])) // an empty list would mean all
 	}
 	if s.app.IgnoreProtection {

@@ -10,8 +10,9 @@ import (
 	"reclaim/engine/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
+	"reclaim/engine/words"
 	"reclaim/ui/app"
-	"reclaim/ui/text"
+	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 )
 
@@ -20,7 +21,7 @@ func (s *session) stacksMenu(ctx context.Context) (entries []entry, _ error) {
 	if err != nil && !errors.Is(err, record.ErrNoStore) {
 		return nil, err
 	}
-	s.printf("Reclaim. %s.", count(len(stacks), "stack"))
+	s.printf("Reclaim. %s.", words.Count(len(stacks), "stack"))
 	for _, stack := range stacks {
 		entries = append(entries, entry{stackLabel(&stack), s.stackMenu(stack.ID)})
 	}
@@ -36,16 +37,16 @@ func (s *session) stacksMenu(ctx context.Context) (entries []entry, _ error) {
 	return entries, nil
 }
 
-func stackLabel(stack *text.Stack) string {
+func stackLabel(stack *app.Status) string {
 	label := "stack " + stack.ID.String()
 	if n := len(stack.Uncertain); n > 0 {
 		label += fmt.Sprintf(", %d uncertain", n)
 	}
-	if n := len(stack.Bad); n > 0 {
+	if n := len(stack.Unreadable); n > 0 {
 		label += fmt.Sprintf(", %d unreadable", n)
 	}
-	if stack.Hold != nil {
-		label += ", " + describe.Lock(&stack.Hold.Hold, stack.Hold.Alive).Row
+	if stack.Lock != nil {
+		label += ", " + describe.Lock(&stack.Lock.Hold, stack.Lock.Alive).Row
 	}
 	return label
 }
@@ -56,7 +57,7 @@ func (s *session) templatesMenu(ctx context.Context) (entries []entry, _ error) 
 		s.printf("This folder has no template. To see an example, run: %s", s.app.Line("demo", "--plain"))
 	}
 	for _, t := range templates {
-		label := fmt.Sprintf("plan %s, %s", cmp.Or(t.Stack, t.Path), count(t.Resources, "resource"))
+		label := fmt.Sprintf("plan %s, %s", cmp.Or(t.Stack, t.Path), words.Count(t.Resources, "resource"))
 		entries = append(entries, entry{label, s.openTemplate(app.PlanRequest{Target: t.Path, Stack: t.Stack})})
 	}
 	return entries, err
@@ -91,17 +92,17 @@ func (s *session) orphansMenu(stack string) step {
 		if check = false; len(j.Orphans) == 0 {
 			return nil
 		}
-		return append(each(j.Orphans, s.orphanEntry), entry{"check each one in AWS", func(context.Context) error { check = true; return nil }})
+		return append(lists.Map(j.Orphans, s.orphanEntry), entry{"check each one in AWS", func(context.Context) error { check = true; return nil }})
 	})
 }
 
 func (s *session) orphanEntry(o orphanJSON) entry {
-	answers := each(resolutions, func(to string) entry {
+	answers := lists.Map(resolutions, func(to string) entry {
 		resolve := s.call(resolveCommand, options{gen: o.Gen}, o.Stack, o.ID, to)
 		return entry{describe.Resolution(action.Kind(to)).Row, func(ctx context.Context) error { return cmp.Or(resolve(ctx), errBack) }}
 	})
 	return entry{fmt.Sprintf("resolve %s, version %d", o.ID, o.Gen), s.submenu(func(context.Context) ([]entry, error) {
-		s.rep.text = s.page().Orphans([]text.Orphan{{Orphan: o.Orphan, Seen: o.Seen, Next: o.Next}}, 0, nil)
+		s.rep.text = s.page().Orphans([]app.Orphan{{Orphan: o.Orphan, Seen: o.Seen, Next: o.Next}}, 0, nil)
 		return answers, nil
 	})}
 }
@@ -121,12 +122,12 @@ func (s *session) historyMenu(stack string) step {
 func (s *session) resourcesMenu(stack string) step {
 	return listing(s, s.call(stateListCommand, options{}, stack), func(j recordsJSON) []entry {
 		records := slices.CompactFunc(j.Records, func(a, b record.Record) bool { return a.ID == b.ID }) // one entry shows all versions
-		return each(records, func(r record.Record) entry { return s.entry(r.ID+", "+r.Type, stateShowCommand, stack, r.ID) })
+		return lists.Map(records, func(r record.Record) entry { return s.entry(r.ID+", "+r.Type, stateShowCommand, stack, r.ID) })
 	})
 }
 
 func (s *session) typesMenu(ctx context.Context) ([]entry, error) {
-	entries := each(s.Types.Native(), func(name string) entry { return s.entry(name, typesCommand, name) })
+	entries := lists.Map(s.Types.Native(), func(name string) entry { return s.entry(name, typesCommand, name) })
 	search := func(ctx context.Context) error {
 		query, err := s.ask(ctx, "Type: ")
 		if err != nil {

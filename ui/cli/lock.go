@@ -5,38 +5,23 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/ui/app"
-	"reclaim/ui/text"
 )
 
 var lockCommand = spec{use: "lock", short: "Show or clear a stack's lock", subcommands: []spec{lockShowCommand, lockClearCommand}}
 
-type lockJSON struct {
-	record.Hold
-	Alive     resource.Tri `json:"alive"`
-	LastWrite time.Time    `json:"lastWrite,omitzero"` // in a team store
-}
-
 type lockedJSON struct {
-	Lock *lockJSON `json:"hold"`
+	Lock *app.Lock `json:"hold"`
 	Next []string  `json:"next"`
 }
 
 type clearedJSON struct {
-	Removed *lockJSON `json:"removed"`
-	Lock    *lockJSON `json:"hold"` // the stack's lock afterwards
-}
-
-func lockToJSON(lock *text.Hold) *lockJSON {
-	if lock == nil {
-		return nil
-	}
-	return &lockJSON{lock.Hold, lock.Alive, lock.LastWrite}
+	Removed *app.Lock `json:"removed"`
+	Lock    *app.Lock `json:"hold"` // the stack's lock afterwards
 }
 
 var lockShowCommand = spec{
@@ -68,7 +53,7 @@ func (s *session) lockShow(ctx context.Context) error {
 	list := []lockedJSON{}
 	for _, lock := range locks {
 		next := s.app.Locked(ctx, lock).Next
-		list = append(list, lockedJSON{lockToJSON(lock), next})
+		list = append(list, lockedJSON{lock, next})
 		s.rep.text += s.page().Lock(*lock, s.Owner(), next)
 	}
 	s.rep.result = list
@@ -103,12 +88,12 @@ func (s *session) lockClear(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	i := slices.IndexFunc(locks, func(l *text.Hold) bool { return l.Execution == run })
+	i := slices.IndexFunc(locks, func(l *app.Lock) bool { return l.Execution == run })
 	if i < 0 {
 		return fmt.Errorf("no run %s has a lock. Next: %s", run, s.app.Line("lock", "show"))
 	}
 	lock := locks[i]
-	s.rep.stack, s.rep.result, s.rep.text = lock.Stack.String(), clearedJSON{Lock: lockToJSON(lock)}, s.page().Lock(*lock, s.Owner(), nil)
+	s.rep.stack, s.rep.result, s.rep.text = lock.Stack.String(), clearedJSON{Lock: lock}, s.page().Lock(*lock, s.Owner(), nil)
 	risk := fmt.Sprintf("%s may still be changing things: its process (pid %d on %s) is %s",
 		run, lock.Owner.PID, lock.Owner.Host, lock.Liveness())
 	if err := s.confirmClear(ctx, force || lock.Alive == resource.No, risk, run); err != nil {
@@ -125,11 +110,11 @@ func (s *session) confirmClear(ctx context.Context, allowed bool, risk, name str
 	return s.require(ctx, risk+". Remove the lock anyway?", name, app.WithExit(deploy.ExitHeld, refused))
 }
 
-func (s *session) removeLock(ctx context.Context, id record.StackID, run string, lock *text.Hold) error {
+func (s *session) removeLock(ctx context.Context, id record.StackID, run string, lock *app.Lock) error {
 	left, err := s.app.ClearLock(ctx, id, run)
-	j := clearedJSON{Lock: lockToJSON(left)}
+	j := clearedJSON{Lock: left}
 	if err == nil && (left == nil || left.Execution != run) {
-		j.Removed = lockToJSON(lock)
+		j.Removed = lock
 		s.printf("Removed the lock of %s. Its records are unchanged.", id)
 		s.printf("next: %s", s.app.Line("recover", id.String()))
 	}

@@ -14,6 +14,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/cobra/doc"
+
+	"reclaim/engine/words"
 )
 
 var manCommand = spec{
@@ -57,7 +59,7 @@ func (s *session) writeManPages(root *cobra.Command, dir string) error {
 		names = append(names, name)
 	}
 	s.rep.result = names
-	s.printf("wrote %s to %s", count(len(names), "page"), dir)
+	s.printf("wrote %s to %s", words.Count(len(names), "page"), dir)
 	return nil
 }
 

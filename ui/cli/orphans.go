@@ -110,7 +110,7 @@ func orphanStatuses() (out []string) {
 const progressInterval = 5 * time.Second
 
 func (s *session) checkOrphans(ctx context.Context, list *app.OrphanList) error {
-	s.note("checking %s", count(len(list.Orphans), "orphan"))
+	s.note("checking %s", words.Count(len(list.Orphans), "orphan"))
 	last := time.Now()
 	return s.app.CheckOrphans(ctx, list, func(done int) {
 		if time.Since(last) >= progressInterval {

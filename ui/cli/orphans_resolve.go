@@ -13,7 +13,6 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/ui/app"
-	"reclaim/ui/text"
 )
 
 var resolveCommand = spec{
@@ -41,7 +40,7 @@ func (s *session) resolveOrphan(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	i := slices.IndexFunc(list.Orphans, func(one text.Orphan) bool { return one.Tombstone == nil })
+	i := slices.IndexFunc(list.Orphans, func(one app.Orphan) bool { return one.Tombstone == nil })
 	if i < 0 {
 		return s.resolveNotes(ctx, list, to)
 	}
@@ -72,14 +71,14 @@ func (s *session) findOrphan(ctx context.Context, stack, id string) (*app.Orphan
 	if err != nil {
 		return nil, err
 	}
-	other := func(one text.Orphan) bool { return one.ID != id || s.opt.gen > 0 && one.Gen != s.opt.gen }
+	other := func(one app.Orphan) bool { return one.ID != id || s.opt.gen > 0 && one.Gen != s.opt.gen }
 	if list.Orphans = slices.DeleteFunc(list.Orphans, other); len(list.Orphans) == 0 {
 		list.Orphans = slices.DeleteFunc(list.Unconfirmed, other)
 	}
 	switch {
 	case len(list.Orphans) == 0:
 		return nil, fmt.Errorf("%s is not an orphan of %s. Next: %s", id, list.Stack, s.app.Line("orphans", "--stack", list.Stack.String()))
-	case slices.ContainsFunc(list.Orphans, func(one text.Orphan) bool { return one.Gen != list.Orphans[0].Gen }):
+	case slices.ContainsFunc(list.Orphans, func(one app.Orphan) bool { return one.Gen != list.Orphans[0].Gen }):
 		return nil, fmt.Errorf("%s has several versions. Choose one with --gen", id)
 	}
 	return list, nil

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/template"
 	"reclaim/ui/app"
+	"reclaim/ui/lists"
 	"reclaim/ui/text"
 	"reclaim/ui/text/clean"
 	"reclaim/ui/text/describe"
@@ -42,13 +43,13 @@ func (s *session) output(ctx context.Context, id record.StackID) error {
 		return err
 	}
 	j := outputsJSON{Run: outputs.Run.ID, Outputs: []outputValueJSON{}}
-	j.Since = each(outputs.Since, func(e record.Execution) string { return e.Verb + " " + e.ID })
+	j.Since = lists.Map(outputs.Since, func(e record.Execution) string { return e.Verb + " " + e.ID })
 	for _, o := range outputs.Run.Outputs {
 		why := text.WhyNotKnown(o.Value)
 		j.Outputs = append(j.Outputs, outputValueJSON{o, why == "", why})
 	}
 	if len(j.Since) > 0 {
-		later := each(outputs.Since, func(e record.Execution) string { return describe.Verb(&e) + " " + e.ID })
+		later := lists.Map(outputs.Since, func(e record.Execution) string { return describe.Verb(&e) + " " + e.ID })
 		s.note("these are the outputs of %s; later runs: %s", j.Run, strings.Join(later, ", "))
 	}
 	if len(s.args) == 2 {
@@ -60,7 +61,7 @@ func (s *session) output(ctx context.Context, id record.StackID) error {
 
 // oneOutput escapes control characters for a terminal. A script gets the exact value.
 func (s *session) oneOutput(outputs []outputValueJSON, name string) error {
-	names := each(outputs, func(o outputValueJSON) string { return o.Name })
+	names := lists.Map(outputs, func(o outputValueJSON) string { return o.Name })
 	i := slices.Index(names, name)
 	if i < 0 {
 		return fmt.Errorf("no output %s; the stack has %s%s", name, cmp.Or(app.ShortList(names), "none"), template.DidYouMean(name, names))

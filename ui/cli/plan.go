@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/asset"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
+	"reclaim/engine/words"
 	"reclaim/ui/app"
 	"reclaim/ui/text"
 )
@@ -96,7 +97,7 @@ func (s *session) reportPlan(p *plan.Plan, next []string) error {
 	}
 	s.rep.stack, s.rep.result = p.Stack.String(), planJSON{p, orEmpty(next)}
 	if s.opt.markdown {
-		s.rep.text += text.Markdown(p, next, s.app.Line("show", text.Short(p.Fingerprint), "--all"))
+		s.rep.text += text.Markdown(p, next, s.app.Line("show", words.Short(p.Fingerprint), "--all"))
 	} else if !s.json {
 		s.rep.text += s.page().Plan(p, next)
 	}

@@ -12,7 +12,6 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/ui/app"
-	"reclaim/ui/text"
 )
 
 var recoverCommand = spec{
@@ -36,13 +35,13 @@ for resources that may not be visible yet.`,
 // evidence is what recover knows before anything is decided.
 type evidence struct {
 	stack       record.StackID
-	lock        *text.Hold
+	lock        *app.Lock
 	findings    []recovery.Finding
 	unreachable error // why AWS could not be asked
 }
 
 type evidenceJSON struct {
-	Lock     *lockJSON          `json:"hold"`
+	Lock     *app.Lock          `json:"hold"`
 	Checked  bool               `json:"looked"` // false: from the store alone
 	Findings []recovery.Finding `json:"findings"`
 	Next     []string           `json:"next"`
@@ -77,11 +76,11 @@ func (s *session) gatherEvidence(ctx context.Context, id record.StackID, check b
 	if err != nil {
 		return nil, err
 	}
-	for _, bad := range status.Bad {
+	for _, bad := range status.Unreadable {
 		s.rep.problem(Problem{Exit: deploy.ExitBlocked, ID: bad.ID, Message: fmt.Sprintf(
 			"record %q cannot be read, so it may be uncertain too: %s. Next: %s", bad.Key, bad.Reason, s.app.Line("state", "check"))})
 	}
-	e := &evidence{stack: id, lock: status.Hold}
+	e := &evidence{stack: id, lock: status.Lock}
 	e.findings, err = s.app.Findings(ctx, id, check)
 	if _, ok := errors.AsType[app.UnreachableError](err); ok {
 		e.unreachable = err
@@ -101,7 +100,7 @@ func (s *session) reportEvidence(ctx context.Context, e *evidence) {
 	if e.unreachable != nil {
 		s.fail(fmt.Errorf("AWS was not checked: %w", e.unreachable))
 	}
-	s.rep.result = evidenceJSON{lockToJSON(e.lock), e.unreachable == nil, orEmpty(e.findings), orEmpty(next)}
+	s.rep.result = evidenceJSON{e.lock, e.unreachable == nil, orEmpty(e.findings), orEmpty(next)}
 	s.rep.text += s.page().Findings(e.stack, e.lock, e.findings, next)
 }
 
@@ -146,7 +145,7 @@ func (s *session) decideAndRecover(ctx context.Context, e *evidence) (err error)
 }
 
 // checkTakeLock never lets recover take the lock of a running process, or one that nobody named.
-func (s *session) checkTakeLock(ctx context.Context, lock *text.Hold) error {
+func (s *session) checkTakeLock(ctx context.Context, lock *app.Lock) error {
 	switch {
 	case lock == nil && s.opt.takeLock != "":
 		s.note("the lock of %s is already gone; continuing", s.opt.takeLock)

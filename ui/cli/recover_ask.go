@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/recovery"
+	"reclaim/engine/words"
 	"reclaim/ui/app"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
@@ -24,7 +25,7 @@ func (s *session) askRecovery(ctx context.Context, e *evidence, r *deploy.Recove
 	if len(e.findings) == 0 {
 		s.rep.text = s.page().Findings(e.stack, e.lock, nil, nil)
 	} else {
-		s.printf("Recover %s. AWS gave no answer for %s.", e.stack, count(len(e.findings), "resource"))
+		s.printf("Recover %s. AWS gave no answer for %s.", e.stack, words.Count(len(e.findings), "resource"))
 	}
 	var answers []string
 	for i := range e.findings {
@@ -51,7 +52,7 @@ func (s *session) confirmRecovery(ctx context.Context, e *evidence, r *deploy.Re
 		return undecided
 	}
 	if e.lock != nil && r.TakeHold == "" {
-		question := "The stack is locked: " + e.lock.HoldLine() + ". Take the lock?"
+		question := "The stack is locked: " + text.LockLine(e.lock) + ". Take the lock?"
 		if err := s.require(ctx, question, e.lock.Execution, app.WithExit(deploy.ExitHeld, errUndecided)); err != nil {
 			return err
 		}

@@ -18,6 +18,7 @@ import (
 	"reclaim/engine/template"
 	"reclaim/engine/words"
 	"reclaim/ui/app"
+	"reclaim/ui/lists"
 	"reclaim/ui/text/clean"
 )
 
@@ -65,7 +66,7 @@ func (r *reply) shown(exit int, id, message string) {
 }
 
 func (r *reply) exitCode() int {
-	return deploy.FirstExit(append(each(r.problems, func(p Problem) int { return p.Exit }), r.codes...))
+	return deploy.FirstExit(append(lists.Map(r.problems, func(p Problem) int { return p.Exit }), r.codes...))
 }
 
 // fail adds an error, if any, to the reply.
@@ -91,7 +92,7 @@ func (s *session) fail(err error) {
 		p.Code = f.Code
 	}
 	if locked, ok := errors.AsType[*app.LockedError](err); ok {
-		s.rep.stack, s.rep.result = locked.Lock.Stack.String(), lockedJSON{lockToJSON(locked.Lock), locked.Next}
+		s.rep.stack, s.rep.result = locked.Lock.Stack.String(), lockedJSON{locked.Lock, locked.Next}
 	}
 	if code := s.interrupt.Code(); code != 0 && p.Exit == deploy.ExitError && errors.Is(err, context.Canceled) {
 		p.Exit, p.Message = code, "interrupted"

@@ -9,7 +9,9 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
+	"reclaim/engine/words"
 	"reclaim/ui/app"
+	"reclaim/ui/lists"
 	"reclaim/ui/text/clean"
 )
 
@@ -72,7 +74,7 @@ func (s *session) stateShow(ctx context.Context) error {
 	}
 	found, err := s.records(ctx, stack, func(record.StackID, app.State) {})
 	found.Records = slices.DeleteFunc(found.Records, func(r record.Record) bool { return r.ID != name })
-	stacks := slices.Compact(each(found.Records, func(r record.Record) string { return r.Stack.String() }))
+	stacks := slices.Compact(lists.Map(found.Records, func(r record.Record) string { return r.Stack.String() }))
 	switch {
 	case err != nil:
 		return err
@@ -120,7 +122,7 @@ func (s *session) stateCheck(ctx context.Context) error {
 	for _, f := range c.Flaws {
 		s.rep.shown(deploy.ExitError, f.ID, string(f.Kind)+": "+f.Text)
 	}
-	checked := fmt.Sprintf("%s, %s, with their journal, locks, plans and decisions", count(c.Stacks, "stack"), count(c.Records, "record"))
+	checked := fmt.Sprintf("%s, %s, with their journal, locks, plans and decisions", words.Count(c.Stacks, "stack"), words.Count(c.Records, "record"))
 	location, _, err := s.app.StoreLocation()
 	s.rep.result, s.rep.text = checkJSON{location, orEmpty(c.Flaws)}, "store "+clean.Clean(location)+"\n"+s.page().Flaws(c.Flaws, checked)
 	return err

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"reclaim/engine/words"
 	"reclaim/ui/app"
 )
 
@@ -95,7 +96,7 @@ func (s *session) stateExport(ctx context.Context) error {
 		return err
 	}
 	if bad > 0 {
-		s.fail(fmt.Errorf("%s could not be exported; see leftOut. Next: %s", count(bad, "record"), s.app.Line("state", "check")))
+		s.fail(fmt.Errorf("%s could not be exported; see leftOut. Next: %s", words.Count(bad, "record"), s.app.Line("state", "check")))
 	}
 	out, content := s.opt.out, escapeJSON(string(b))
 	if out == "" {
@@ -110,7 +111,7 @@ func (s *session) stateExport(ctx context.Context) error {
 	}
 	j := &copyJSON{Path: out, Bytes: int64(len(content)), Store: export.Store, LeftOut: export.LeftOut}
 	s.rep.result = j
-	s.printf("exported %s to %s (%d bytes). Left out:", count(len(export.Stacks), "stack"), out, len(content))
+	s.printf("exported %s to %s (%d bytes). Left out:", words.Count(len(export.Stacks), "stack"), out, len(content))
 	for _, what := range export.LeftOut {
 		s.printf("  %s", what)
 	}
@@ -135,7 +136,7 @@ func (s *session) stateImport(ctx context.Context) error {
 	j := importedJSON{imported, []string{s.app.Line("state", "check"), s.app.Line("status")}}
 	s.rep.result = j
 	location, _, err := s.app.StoreLocation()
-	s.printf("imported %s with %s into %s", count(len(j.Stacks), "stack"), count(j.Records, "record"), location)
+	s.printf("imported %s with %s into %s", words.Count(len(j.Stacks), "stack"), words.Count(j.Records, "record"), location)
 	s.printf("store ID %s; ancestor %s", j.Store, j.Ancestors[0])
 	for _, stack := range j.Locked {
 		s.printf("%s is still locked, as it was in the export. See: %s", stack, s.app.Line("lock", "show"))

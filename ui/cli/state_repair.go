@@ -10,8 +10,8 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
+	"reclaim/engine/words"
 	"reclaim/ui/app"
-	"reclaim/ui/text"
 )
 
 var stateForgetCommand = spec{
@@ -29,8 +29,8 @@ Try "reclaim recover" or "reclaim orphans resolve" first: they check AWS.`,
 
 type forgottenJSON struct {
 	deploy.Outcome
-	Forgotten text.Forgets `json:"forgotten"`
-	Backup    string       `json:"backup"`
+	Forgotten *app.Forgetting `json:"forgotten"`
+	Backup    string          `json:"backup"`
 }
 
 func (s *session) stateForget(ctx context.Context, id record.StackID) error {
@@ -38,7 +38,7 @@ func (s *session) stateForget(ctx context.Context, id record.StackID) error {
 	if err != nil {
 		return err
 	}
-	s.rep.result, s.rep.text = forgottenJSON{Forgotten: f.Forgets}, s.page().Forgets(f.Forgets)
+	s.rep.result, s.rep.text = forgottenJSON{Forgotten: f}, s.page().Forgets(f)
 	if err := s.requireName(ctx, "--allow-forget", fmt.Sprintf("Forget %s %s for good?", f.What, f.ID), f.ID); err != nil {
 		return err
 	}
@@ -48,7 +48,7 @@ func (s *session) stateForget(ctx context.Context, id record.StackID) error {
 func (s *session) forget(ctx context.Context, f *app.Forgetting) error {
 	r, err := s.execute(func(ctl app.Control) (app.Result, error) { return s.app.Forget(ctx, f, ctl) })
 	if r.Execution != "" {
-		s.rep.result = forgottenJSON{r.Outcome, f.Forgets, r.Backup}
+		s.rep.result = forgottenJSON{r.Outcome, f, r.Backup}
 	}
 	return err
 }
@@ -140,7 +140,7 @@ func (s *session) stateEvidence(ctx context.Context) error {
 	if j.Evidence, err = st.ImportLog(ctx, log); err != nil {
 		return fmt.Errorf("%s: %w", from, err)
 	}
-	s.printf("The store now has the evidence for %s.", count(len(j.Evidence), "resource"))
+	s.printf("The store now has the evidence for %s.", words.Count(len(j.Evidence), "resource"))
 	for _, e := range j.Evidence {
 		if next := s.app.Line("recover", s.app.ShortName(ctx, e.Stack)); !slices.Contains(j.Next, next) {
 			j.Next = append(j.Next, next)

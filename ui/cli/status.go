@@ -8,6 +8,9 @@ import (
 
 	"reclaim/engine/record"
 	"reclaim/engine/watch"
+	"reclaim/engine/words"
+	"reclaim/ui/app"
+	"reclaim/ui/lists"
 	"reclaim/ui/text"
 )
 
@@ -22,7 +25,7 @@ recover STACK" for an exit code. With --json the result is always a list.`,
 
 type stackJSON struct {
 	Stack       string                `json:"stack"`
-	Lock        *lockJSON             `json:"hold"`
+	Lock        *app.Lock             `json:"hold"`
 	Last        *runJSON              `json:"last"`
 	Counts      map[record.Status]int `json:"counts"`
 	Uncertain   []string              `json:"uncertain"`
@@ -31,14 +34,14 @@ type stackJSON struct {
 	Unconfirmed int                   `json:"unconfirmed,omitempty"` // deletes
 	Unreadable  []record.BadRecord    `json:"unusable"`
 	Template    string                `json:"template,omitempty"`
-	Progress    *text.Progress        `json:"progress"` // of the run that has the lock
+	Progress    *watch.Progress       `json:"progress"` // of the run that has the lock
 	Next        []string              `json:"next"`
 	Records     []record.Record       `json:"records,omitempty"` // only with STACK
 }
 
-func stackToJSON(s *text.Stack, records []record.Record) stackJSON {
-	return stackJSON{Stack: s.ID.String(), Lock: lockToJSON(s.Hold), Last: runToJSON(s.Last), Counts: s.Counts,
-		Uncertain: orEmpty(s.Uncertain), Refused: orEmpty(s.Refused), Notes: s.Tombs, Unconfirmed: s.Unconfirmed, Unreadable: orEmpty(s.Bad),
+func stackToJSON(s *app.Status, records []record.Record) stackJSON {
+	return stackJSON{Stack: s.ID.String(), Lock: s.Lock, Last: runToJSON(s.Last), Counts: s.Counts,
+		Uncertain: orEmpty(s.Uncertain), Refused: orEmpty(s.Refused), Notes: s.Notes, Unconfirmed: s.Unconfirmed, Unreadable: orEmpty(s.Unreadable),
 		Template: s.Template, Progress: s.Progress, Next: orEmpty(s.Next), Records: records}
 }
 
@@ -59,11 +62,11 @@ func (s *session) status(ctx context.Context) error {
 	}
 	location, _, err := s.app.StoreLocation()
 	if c := s.app.StoreCopy(); c != nil {
-		location = c.URL + ", refreshed " + text.Age(s.app.Now(), c.AsOf)
+		location = c.URL + ", refreshed " + words.Age(s.app.Now(), c.AsOf)
 	}
 	s.printf("store %s", location)
 	s.rep.text += "\n" + s.page().Status(stacks)
-	s.rep.result = each(stacks, func(stack text.Stack) stackJSON { return stackToJSON(&stack, nil) })
+	s.rep.result = lists.Map(stacks, func(stack app.Status) stackJSON { return stackToJSON(&stack, nil) })
 	return err
 }
 
@@ -74,7 +77,7 @@ func (s *session) stackStatus(ctx context.Context, id record.StackID) error {
 		return err
 	}
 	s.rep.result = []stackJSON{stackToJSON(&status, state.Records)}
-	s.rep.text = s.page().Status([]text.Stack{status}) + "\n" +
+	s.rep.text = s.page().Status([]app.Status{status}) + "\n" +
 		s.page().RecordsOfNote(state.Records, state.Unreadable, s.app.Line("state", "list", s.app.ShortName(ctx, id)))
 	return nil
 }

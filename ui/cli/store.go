@@ -11,6 +11,7 @@ import (
 
 	"reclaim/engine/command"
 	"reclaim/engine/record"
+	"reclaim/engine/words"
 	"reclaim/ui/app"
 )
 
@@ -61,7 +62,7 @@ func (s *session) reportStore(location string, changed bool, ifChanged, otherwis
 
 func (s *session) reportTransfer(verb string, t record.Transfer) {
 	s.rep.result = t
-	s.printf("%s %s from %s to %s.", verb, count(len(t.Stacks), "stack"), t.From, t.To)
+	s.printf("%s %s from %s to %s.", verb, words.Count(len(t.Stacks), "stack"), t.From, t.To)
 	s.suggestStore()
 }
 

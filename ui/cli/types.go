@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/ui/lists"
 )
 
 var typesCommand = spec{
@@ -43,7 +44,7 @@ func (s *session) types(context.Context) error {
 // listTypes prints all types with --json, and only the shown ones without.
 func (s *session) listTypes(all, shown []string) {
 	if s.json {
-		s.rep.result = each(s.Types.Schemas(all), s.typeToJSON)
+		s.rep.result = lists.Map(s.Types.Schemas(all), s.typeToJSON)
 	} else {
 		s.rep.text = s.page().Types(s.Types.Schemas(shown), len(all))
 	}
@@ -127,7 +128,7 @@ type fieldJSON struct {
 func (s *session) typeToJSON(sc *resource.Schema) typeJSON {
 	t := typeJSON{Type: sc.Type, Doc: sc.Doc, Local: sc.Local, Identity: sc.Identity, Key: sc.Key, Space: sc.Space, Ref: sc.Ref,
 		Tags: sc.Tags, Window: sc.Window.String(), Data: sc.Data, Properties: fieldsOf(sc.Params, nil), Actions: s.Types.Actions(sc.Type),
-		Outputs: each(sc.Outputs, func(o resource.Output) outputJSON { return outputJSON{o.Name, o.Doc} }), Unsupported: map[string]string{}}
+		Outputs: lists.Map(sc.Outputs, func(o resource.Output) outputJSON { return outputJSON{o.Name, o.Doc} }), Unsupported: map[string]string{}}
 	maps.Copy(t.Unsupported, sc.Unsupported)
 	return t
 }

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/template"
 	"reclaim/ui/app"
+	"reclaim/ui/lists"
 )
 
 // checkArgs checks the number of arguments against the command's usage line.
@@ -30,7 +31,7 @@ func (s *session) checkArgs(c *cobra.Command) error {
 		return nil
 	case required[n] == "STACK":
 		if ids, _ := s.app.StackIDs(c.Context()); len(ids) > 0 {
-			known := each(ids, func(id record.StackID) string { return s.app.ShortName(c.Context(), id) })
+			known := lists.Map(ids, func(id record.StackID) string { return s.app.ShortName(c.Context(), id) })
 			return fmt.Errorf("STACK is missing; the store has %s. Usage: %s", app.ShortList(known), usage)
 		}
 	}

@@ -74,7 +74,7 @@ func (s *session) validateStack(ctx context.Context) error {
 		s.note("%s:%d:%d: %s", file, n.Line, n.Col, n)
 	}
 	s.rep.result = v
-	s.printf("valid: %s, %s, %s, sha256 %s", filepath.Base(file), count(len(v.Resources), "resource"),
-		count(len(v.Outputs), "output"), g.SHA256[:12])
+	s.printf("valid: %s, %s, %s, sha256 %s", filepath.Base(file), words.Count(len(v.Resources), "resource"),
+		words.Count(len(v.Outputs), "output"), g.SHA256[:12])
 	return nil
 }

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/verdict"
 	"reclaim/engine/words"
+	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 )
 
@@ -19,9 +20,9 @@ func (pg Page) Drift(d *plan.Drift, next []string) string {
 	var counts []string
 	var outside []outsider
 	for _, state := range plan.DriftStates() {
-		items := filter(d.Items, func(it *plan.DriftItem) bool { return it.State == state })
+		items := lists.Where(d.Items, func(it *plan.DriftItem) bool { return it.State == state })
 		for _, it := range items {
-			w.drifted(&it)
+			w.drifted(it)
 			outside = addOutsider(outside, it.ID, it.Type, it.Fields)
 		}
 		count := fmt.Sprint(len(items), " ", state)
@@ -31,7 +32,7 @@ func (pg Page) Drift(d *plan.Drift, next []string) string {
 		counts = append(counts, when(len(items) > 0, count))
 	}
 	w.outside(outside)
-	w.section(plain, cmp.Or(join(", ", counts...), "Nothing is recorded")+".")
+	w.section(plain, cmp.Or(words.Join(", ", counts...), "Nothing is recorded")+".")
 	w.next(next)
 	return w.String()
 }
@@ -43,10 +44,10 @@ func (w *page) drifted(it *plan.DriftItem) {
 		return
 	}
 	w.blank()
-	w.line(cmp.Or(driftTones[it.State], bad), fit(string(it.State), 16), join("  ", it.ID, it.Type, it.Physical))
+	w.line(cmp.Or(driftTones[it.State], bad), fit(string(it.State), 16), words.Join("  ", it.ID, it.Type, it.Physical))
 	w.para(3, plain, it.Detail)
 	// Drift goes from what was deployed to what is there now, the reverse of a plan.
-	reversed := each(describe.FieldChanges(it.Fields), func(c describe.Change) describe.Change {
+	reversed := lists.Map(describe.FieldChanges(it.Fields), func(c describe.Change) describe.Change {
 		f := *c.Field
 		f.Observed, f.Desired = f.Recorded, f.Observed
 		return describe.ChangeOf(&f)
@@ -62,7 +63,7 @@ type outsider struct {
 
 // OutsideCount is "2 values set outside the template".
 func OutsideCount(n int) string {
-	return words.Plural(n, "value", "values") + " set outside the template"
+	return words.Count(n, "value") + " set outside the template"
 }
 
 func outsideOf(p *plan.Plan) (list []outsider) {
@@ -73,7 +74,7 @@ func outsideOf(p *plan.Plan) (list []outsider) {
 }
 
 func addOutsider(list []outsider, id, typ string, fields []diff.Field) []outsider {
-	if settings := each(plan.Outside(fields), setting); len(settings) > 0 {
+	if settings := lists.Map(plan.Outside(fields), setting); len(settings) > 0 {
 		return append(list, outsider{id, typ, settings})
 	}
 	return list

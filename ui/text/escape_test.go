@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
+	"reclaim/ui/app"
 )
 
 // Every page escapes terminal controls in outside text.
@@ -50,7 +51,7 @@ func TestNothingFromOutsideReachesTheTerminalRaw(t *testing.T) {
 		"plan": pg.Plan(p, []string{evil}), "findings": pg.Findings(stack, &h, []recovery.Finding{f}, []string{evil}),
 		"held": pg.Lock(h, record.Owner{}, nil), "record": pg.Record(&rec),
 		"records": pg.Records([]record.Record{rec}, []record.BadRecord{{Key: evil, Reason: evil}}),
-		"status":  pg.Status([]Stack{{ID: stack, Hold: &h, Uncertain: []string{evil}, Template: evil}}),
+		"status":  pg.Status([]app.Status{{ID: stack, Lock: &h, Uncertain: []string{evil}, Template: evil}}),
 		"outcome": pg.Outcome(&deploy.Outcome{Summary: evil, Emergency: evil,
 			Items: []deploy.ItemResult{{ID: evil, Reason: evil, Result: event.Failed}}}),
 		"types":    pg.Types([]*resource.Schema{{Type: evil}}, 0) + pg.Type(&resource.Schema{Type: evil}),
@@ -59,8 +60,8 @@ func TestNothingFromOutsideReachesTheTerminalRaw(t *testing.T) {
 		"flaws": pg.Flaws([]record.Flaw{{Kind: record.FlawKey, Stack: evil, ID: evil, Where: evil, Text: evil, Remedy: evil,
 			Next: []string{evil}}}, ""),
 		"process": pg.Lock(h, record.Owner{Host: evil}, nil),
-		"forgets": pg.Forgets(Forgets{ID: evil, What: evil, Facts: []Fact{{evil, evil}}, Lost: []string{evil}}),
-		"orphans": pg.Orphans([]Orphan{{Orphan: recovery.Orphan{ID: evil, Type: evil, Why: evil, Physical: evil},
+		"forgets": pg.Forgets(&app.Forgetting{ID: evil, What: evil, Facts: []app.Fact{{Name: evil, Text: evil}}, Lost: []string{evil}}),
+		"orphans": pg.Orphans([]app.Orphan{{Orphan: recovery.Orphan{ID: evil, Type: evil, Why: evil, Physical: evil},
 			Seen: &recovery.Sighting{Summary: evil}, Next: []string{evil}}}, 1, nil),
 	} {
 		if strings.ContainsAny(got, "\x1b\u202e\u009b") {

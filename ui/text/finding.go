@@ -9,15 +9,17 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/words"
+	"reclaim/ui/app"
+	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 )
 
 // Findings shows each uncertain create with its evidence and options, and then what --yes would do. lock may be nil.
-func (pg Page) Findings(stack record.StackID, lock *Hold, list []recovery.Finding, next []string) string {
+func (pg Page) Findings(stack record.StackID, lock *app.Lock, list []recovery.Finding, next []string) string {
 	w := pg.open()
 	w.line(bold, "recover  "+stack.String())
 	if lock != nil {
-		w.para(0, warn, "lock: "+lock.HoldLine())
+		w.para(0, warn, "lock: "+LockLine(lock))
 	} else {
 		w.linef("lock: none")
 	}
@@ -25,7 +27,7 @@ func (pg Page) Findings(stack record.StackID, lock *Hold, list []recovery.Findin
 	rule := w.sign(strings.Repeat("-", w.width()), "")
 	summary := [][]string{{"RESOURCE", "FINDING", "WITH --yes"}}
 	for _, group := range foldFindings(list) {
-		f, ids := &list[group[0]], each(group, func(i int) string { return list[i].ID })
+		f, ids := &list[group[0]], lists.Map(group, func(i int) string { return list[i].ID })
 		w.line(plain, rule)
 		w.b.WriteString(pg.Finding(f, group[0]+1, len(list)))
 		if len(ids) > 1 {
@@ -76,7 +78,7 @@ func (pg Page) Finding(f *recovery.Finding, n, total int) string {
 	w.line(bold, f.ID, fmt.Sprintf("  %s  %s  (%d of %d)", words.Noun(f.Type), describe.Finding(f).Row, n, total))
 	w.para(2, bold, f.Summary)
 	w.facts(2, 9).add("name", f.Physical)
-	w.para(2, plain, when(!f.Until.IsZero(), "It is checked again after "+Stamp(f.Until)+"."))
+	w.para(2, plain, when(!f.Until.IsZero(), "It is checked again after "+words.Stamp(f.Until)+"."))
 	w.section(plain, "IS IT YOURS?")
 	w.evidence(f)
 	w.candidates(f)
@@ -99,9 +101,9 @@ func (pg Page) Question(f *recovery.Finding, n, total int, inFull bool) string {
 	} else {
 		w.linef("%d of %d. %s, %s. %s", n, total, f.ID, words.Noun(f.Type), f.Summary)
 		for _, c := range f.Candidates {
-			differences := each(describe.FieldChanges(c.Fields), func(c describe.Change) string { return c.Label + " is different" })
-			against := join(", ", append(differences, strings.TrimSuffix(c.StrikeWhy, "."))...)
-			w.linef("  Number %d, %s: %s.", c.N, c.Physical, join(", ", created(c), cmp.Or(against, "no difference from your template was found")))
+			differences := lists.Map(describe.FieldChanges(c.Fields), func(c describe.Change) string { return c.Label + " is different" })
+			against := words.Join(", ", append(differences, strings.TrimSuffix(c.StrikeWhy, "."))...)
+			w.linef("  Number %d, %s: %s.", c.N, c.Physical, words.Join(", ", created(c), cmp.Or(against, "no difference from your template was found")))
 		}
 	}
 	for _, a := range describe.Answers(f) {
@@ -116,10 +118,10 @@ var sideTones = map[recovery.Side]tone{recovery.For: good, recovery.Against: bad
 // evidence shows an empty side too, so that its absence is noticed.
 func (w *page) evidence(f *recovery.Finding) {
 	for _, side := range []recovery.Side{recovery.For, recovery.Neutral, recovery.Against, recovery.Missing} {
-		lines := filter(f.Lines, func(l *recovery.Line) bool { return l.Side == side })
+		lines := lists.Filter(f.Lines, func(l recovery.Line) bool { return l.Side == side })
 		for _, l := range lines {
 			about := when(l.Candidate > 0, fmt.Sprintf("number %d: ", l.Candidate))
-			source := join(", ", describe.Source(l), when(!l.At.IsZero(), Age(w.Now, l.At)))
+			source := words.Join(", ", describe.Source(l), when(!l.At.IsZero(), words.Age(w.Now, l.At)))
 			w.facts(2, 9).toned(sideTones[side], string(side), about+l.Text+"  ["+source+"]")
 		}
 		w.facts(2, 9).add(string(side), when(len(lines) == 0 && side != recovery.Neutral, w.or("")))
@@ -128,7 +130,7 @@ func (w *page) evidence(f *recovery.Finding) {
 
 func (w *page) candidates(f *recovery.Finding) {
 	for _, c := range f.Candidates {
-		w.para(2, plain, join(", ", fmt.Sprintf("number %d: %s", c.N, c.Physical), labelled("found by ", describe.FoundBy(&c)), created(c)))
+		w.para(2, plain, words.Join(", ", fmt.Sprintf("number %d: %s", c.N, c.Physical), labelled("found by ", describe.FoundBy(&c)), created(c)))
 		w.para(4, bad, when(c.Strike != "", "Not the one: "+c.StrikeWhy))
 		w.details(w.fields(c.Fields, describe.FieldChanges(c.Fields))...)
 	}
@@ -139,12 +141,12 @@ func (w *page) candidates(f *recovery.Finding) {
 }
 
 func created(c recovery.Candidate) string {
-	return when(!c.CreatedAt.IsZero(), "created "+Stamp(c.CreatedAt))
+	return when(!c.CreatedAt.IsZero(), "created "+words.Stamp(c.CreatedAt))
 }
 
 // Choice is an answer as the user types it: CHOICE[:PHYSICAL].
 func Choice(choice action.Kind, physical string) string {
-	return join(":", describe.Typed(choice), physical)
+	return words.Join(":", describe.Typed(choice), physical)
 }
 
 // option shows what to type for an option, and what it does.
@@ -154,7 +156,7 @@ func (w *page) option(f *recovery.Finding, o recovery.Option) {
 	} else {
 		w.line(bold, "  "+typed)
 	}
-	w.para(4, plain, join(" ", describe.Option(f, o).Full,
+	w.para(4, plain, words.Join(" ", describe.Option(f, o).Full,
 		when(o.Choice == action.Replace, "Deletes "+o.Loss+"."),
 		when(o.Call != recovery.NoCall, "Calls: "+o.Call+"."),
 		labelled("Asks you to type: ", o.Typed)))

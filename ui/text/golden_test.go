@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
+	"reclaim/ui/app"
 )
 
 // golden compares got with testdata/name. RECLAIM_GOLDEN=1 writes it.
@@ -45,8 +46,8 @@ func TestPagesMatchTheirGoldenFiles(t *testing.T) {
 		"findings.golden": pg.Findings(stack, &hold, []recovery.Finding{sampleFinding()},
 			[]string{"reclaim recover orders-prod --take-lock e-9c41"}),
 		"lock.golden": pg.Lock(hold, record.Owner{Host: "ci-7"}, []string{"reclaim recover orders-prod --take-lock e-9c41"}),
-		"status.golden": pg.Status([]Stack{{ID: stack, Hold: &hold, Counts: map[record.Status]int{record.Creating: 1, record.Created: 4},
-			Uncertain: []string{"OrdersRole"}, Tombs: 1, Bad: []record.BadRecord{{Key: "OrdersOld/1", Reason: "scope"}},
+		"status.golden": pg.Status([]app.Status{{ID: stack, Lock: &hold, Counts: map[record.Status]int{record.Creating: 1, record.Created: 4},
+			Uncertain: []string{"OrdersRole"}, Notes: 1, Unreadable: []record.BadRecord{{Key: "OrdersOld/1", Reason: "scope"}},
 			Last: &record.Execution{ID: "e-9c41", Verb: "deploy", Began: noon.Add(-time.Hour)},
 			Next: []string{"reclaim recover orders-prod --take-lock e-9c41"}},
 			{ID: record.StackID{Name: "site", Scope: resource.Scope{Partition: "local", Account: "m1"}}}}),

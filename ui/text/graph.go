@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
+	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 )
 
@@ -28,12 +29,12 @@ type GraphNode struct {
 // GraphOf draws all resources of a plan, or only those that change and their direct dependencies.
 func GraphOf(p *plan.Plan, changesOnly bool) Graph {
 	needed := map[string]bool{}
-	for _, it := range pick(p, changes) {
+	for _, it := range lists.Where(p.Items, changes) {
 		for _, dep := range it.DependsOn {
 			needed[dep] = true
 		}
 	}
-	items := pick(p, func(it *plan.Item) bool { return !changesOnly || changes(it) || needed[it.ID] })
+	items := lists.Where(p.Items, func(it *plan.Item) bool { return !changesOnly || changes(it) || needed[it.ID] })
 	g, index := Graph{[]GraphNode{}, [][2]int{}}, map[string]int{}
 	for i, it := range items {
 		g.Nodes = append(g.Nodes, GraphNode{it.ID, it.Type, it.Action, losesData(it)})
@@ -53,7 +54,7 @@ func GraphOf(p *plan.Plan, changesOnly bool) Graph {
 
 // caption says in words what the colour shows.
 func (n GraphNode) caption() string {
-	return join(", ", words.Noun(n.Type), when(n.Action != action.Noop, describe.Action(n.Action)), when(n.LosesData, "LOSES DATA"))
+	return words.Join(", ", words.Noun(n.Type), when(n.Action != action.Noop, describe.Action(n.Action)), when(n.LosesData, "LOSES DATA"))
 }
 
 var graphColors = map[tone]string{bad: "#cf222e", warn: "#bf8700", good: "#1a7f37", faint: "#8c959f"}

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"reclaim/engine/record"
+	"reclaim/engine/words"
+	"reclaim/ui/app"
 	"reclaim/ui/text/describe"
 )
 
@@ -12,22 +14,22 @@ import (
 const historyFold = 200
 
 // History lists a stack's runs. lock may be nil.
-func (pg Page) History(stack record.StackID, runs []record.Execution, lock *Hold) string {
+func (pg Page) History(stack record.StackID, runs []record.Execution, lock *app.Lock) string {
 	w := pg.open()
 	w.line(bold, stack.String())
 	w.para(0, plain, when(len(runs) == 0, "No runs yet."))
 	folded(w, runs, historyFold, "and %d older ones; --all lists them", func(e *record.Execution) {
-		w.linef("%-11s %-9s %s  %s", e.ID, verbOf(e), Stamp(e.Began), describe.Who(e.Owner))
+		w.linef("%-11s %-9s %s  %s", e.ID, verbOf(e), words.Stamp(e.Began), describe.Who(e.Owner))
 		end, t := endOf(e, lock)
 		w.para(12, t, end)
 	})
 	return w.String()
 }
 
-func verbOf(e *record.Execution) string { return join(" of ", describe.Verb(e), e.Of) }
+func verbOf(e *record.Execution) string { return words.Join(" of ", describe.Verb(e), e.Of) }
 
 // endOf says how a run ended, as far as that is known.
-func endOf(e *record.Execution, lock *Hold) (string, tone) {
+func endOf(e *record.Execution, lock *app.Lock) (string, tone) {
 	ending, took := describe.Ending(describe.Verb(e), e.Exit), e.Ended.Sub(e.Began).Round(100*time.Millisecond)
 	switch {
 	case !e.Ended.IsZero() && e.Exit == 0:
@@ -44,22 +46,22 @@ func endOf(e *record.Execution, lock *Hold) (string, tone) {
 }
 
 // Execution shows one run: its summary, the decisions that it applied, and its steps in order.
-func (pg Page) Execution(e *record.Execution, lock *Hold, steps []record.Step, decisions []record.Decision) string {
+func (pg Page) Execution(e *record.Execution, lock *app.Lock, steps []record.Step, decisions []record.Decision) string {
 	w := pg.open()
-	w.line(bold, join("  ", e.ID, verbOf(e), e.Stack.String()))
+	w.line(bold, words.Join("  ", e.ID, verbOf(e), e.Stack.String()))
 	f := w.facts(2, 10)
 	f.addf("by", "%s, pid %d", describe.Who(e.Owner), e.Owner.PID)
-	f.add("began", Stamp(e.Began))
+	f.add("began", words.Stamp(e.Began))
 	end, t := endOf(e, lock)
 	f.toned(t, "end", end)
 	f.add("template", e.Template)
-	f.add("plan", Short(e.Plan))
+	f.add("plan", words.Short(e.Plan))
 
 	w.section(plain, "decisions")
 	w.para(2, plain, when(len(decisions) == 0, "none"))
 	for _, d := range decisions {
 		w.para(2, plain, fmt.Sprintf("%s: %s, by %s at %s; the finding was %q",
-			d.ID, Choice(d.Choice, d.Physical), d.Who, Stamp(d.At), describe.Verdict(d.Verdict)))
+			d.ID, Choice(d.Choice, d.Physical), d.Who, words.Stamp(d.At), describe.Verdict(d.Verdict)))
 		w.facts(4, 9).add("note", d.Note)
 		w.facts(4, 9).add("result", d.Outcome)
 	}
@@ -67,7 +69,7 @@ func (pg Page) Execution(e *record.Execution, lock *Hold, steps []record.Step, d
 	w.section(plain, "steps")
 	w.para(2, plain, when(len(steps) == 0, "none: nothing was written"))
 	folded(w, steps, historyFold, "  and %d more; --all lists them", func(s *record.Step) {
-		w.linef("  %-5d %-14s%s", s.Seq, clock(s.At), join(": ", s.ID, describe.Step(*s)))
+		w.linef("  %-5d %-14s%s", s.Seq, clock(s.At), words.Join(": ", s.ID, describe.Step(*s)))
 		w.para(22, faint, s.Detail)
 	})
 	return w.String()

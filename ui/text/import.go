@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/words"
+	"reclaim/ui/lists"
 )
 
 // Import is the review of a take-over. p is the plan of the first deploy after it, or nil if the resources are recorded already.
@@ -26,14 +27,14 @@ func (pg Page) Import(stack record.StackID, p *plan.Plan, files []string, letsGo
 
 func (w *page) imported(p *plan.Plan) {
 	w.blank()
-	w.table(2, each(p.Items, func(it plan.Item) []string { return []string{it.ID, words.Noun(it.Type), it.There()} }))
+	w.table(2, lists.Map(p.Items, func(it plan.Item) []string { return []string{it.ID, words.Noun(it.Type), it.There()} }))
 	w.blank()
 	if p.Counts()[action.Noop] < len(p.Items) {
 		w.write("The next deploy would do this:\n" + w.Plan(p, nil))
 		return
 	}
 	w.notes(p.Notes)
-	w.linef("%s to take over. A deploy would change nothing.", words.Plural(len(p.Items), "resource", "resources"))
+	w.linef("%s to take over. A deploy would change nothing.", words.Count(len(p.Items), "resource"))
 }
 
 // Survey shows what a rebuild would record. s has found something.
@@ -42,7 +43,7 @@ func (pg Page) Survey(s *plan.Survey) string {
 	f, newest := w.facts(0, 12), s.Found[0]
 	f.toned(bold, "stack", s.Stack.String())
 	f.add("lost store", strings.Join(s.Stores, ", "))
-	f.add("newest", when(!newest.CreatedAt.IsZero(), newest.ID+", created "+Stamp(newest.CreatedAt)))
+	f.add("newest", when(!newest.CreatedAt.IsZero(), newest.ID+", created "+words.Stamp(newest.CreatedAt)))
 	w.surveyed("Found by their tags:", s.Found)
 	w.surveyed("No tags to find them by. Take over each one that is yours, or a deploy may create a second:", s.Untagged)
 	w.surveyed("Not found. The next deploy creates them:", s.Missing)
@@ -57,6 +58,6 @@ func (pg Page) Survey(s *plan.Survey) string {
 func (w *page) surveyed(title string, list []plan.Surveyed) {
 	if len(list) > 0 {
 		w.section(bold, title)
-		w.table(2, each(list, func(s plan.Surveyed) []string { return []string{s.Type, s.ID, s.Physical} }))
+		w.table(2, lists.Map(list, func(s plan.Surveyed) []string { return []string{s.Type, s.ID, s.Physical} }))
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"reclaim/engine/event"
+	"reclaim/engine/watch"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
@@ -26,7 +27,7 @@ type Live struct {
 	mu       sync.Mutex
 	w        io.Writer
 	page     Page
-	progress *Progress
+	progress *watch.Progress
 	printed  map[string]int  // lines by their kind
 	seen     map[string]bool // retries and waits that have had their line
 	beat     *time.Timer     // nil after Close
@@ -43,7 +44,7 @@ func NewLive(w io.Writer, pg Page) *Live {
 }
 
 func (l *Live) reset() {
-	l.progress, l.printed, l.seen = newProgress(), map[string]int{}, map[string]bool{}
+	l.progress, l.printed, l.seen = watch.NewProgress(), map[string]int{}, map[string]bool{}
 }
 
 // Close ends the output.
@@ -57,7 +58,7 @@ func (l *Live) Close() {
 func (l *Live) pulse() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.print(plain, l.page.sign("  … ", "  still running: ")+join("; ", l.progress.Far(), l.progress.Doing(time.Now())))
+	l.print(plain, l.page.sign("  … ", "  still running: ")+words.Join("; ", howFar(l.progress), underWay(l.progress, time.Now())))
 }
 
 // Emit writes the line of an event, if it has one.
@@ -67,13 +68,13 @@ func (l *Live) Emit(e event.Envelope) {
 	switch ev := e.Event.(type) {
 	case event.Began:
 		l.reset() // a rollback after a failed run has its own counts
-		l.print(bold, fmt.Sprintf("%s %s: %s, run %s", ev.Verb, ev.Stack, words.Plural(len(ev.Items), "resource", "resources"), e.Execution))
+		l.print(bold, fmt.Sprintf("%s %s: %s, run %s", ev.Verb, ev.Stack, words.Count(len(ev.Items), "resource"), e.Execution))
 		if !ev.Waits.IsZero() {
-			l.print(warn, "  waiting until "+Stamp(ev.Waits)+": a last request of the earlier run could still reach AWS")
+			l.print(warn, "  waiting until "+words.Stamp(ev.Waits)+": a last request of the earlier run could still reach AWS")
 		}
 	case event.Phase:
 		if ev.Phase == "wait" && l.first("wait", ev.ID, ev.Detail) {
-			l.entry(warn, "wait", fmt.Sprintf("%s until %s: %s", ev.ID, Stamp(ev.Until), ev.Detail))
+			l.entry(warn, "wait", fmt.Sprintf("%s until %s: %s", ev.ID, words.Stamp(ev.Until), ev.Detail))
 		}
 	case event.Called:
 		if ev.Outcome != "ok" && l.first("call", ev.ID, ev.Call, ev.Outcome, ev.Code) {
@@ -81,20 +82,20 @@ func (l *Live) Emit(e event.Envelope) {
 		}
 	case event.Judged:
 		if l.first("checked", ev.ID, ev.Row, string(ev.Choice)) {
-			decision := when(ev.Choice != "", join(", ", describe.Choice(ev.Choice), ev.By))
-			l.entry(plain, "checked", join(": ", ev.ID, describe.Verdict(ev.Verdict), decision))
+			decision := when(ev.Choice != "", words.Join(", ", describe.Choice(ev.Choice), ev.By))
+			l.entry(plain, "checked", words.Join(": ", ev.ID, describe.Verdict(ev.Verdict), decision))
 		}
 	case event.Settled:
 		if r := ev.Result; r != event.Unchanged && (resultTone(r) == bad || l.progress.Total <= liveFold) {
-			what := join(": ", join("  ", ev.ID, ev.Physical), when(r != event.Done, ev.Reason))
+			what := words.Join(": ", words.Join("  ", ev.ID, ev.Physical), when(r != event.Done, ev.Reason))
 			l.entry(resultTone(r), describe.Result(r).Row, tried(ev.Action, r)+what)
 		}
 	case event.Warning:
-		l.entry(warn, "warning", join(": ", ev.ID, ev.Text))
+		l.entry(warn, "warning", words.Join(": ", ev.ID, ev.Text))
 	case event.Draining:
 		l.entry(warn, "stopping", describe.Stopping(ev).Full)
 	}
-	l.progress.add(e)
+	l.progress.Add(e)
 }
 
 // first reports whether a line is new. Repeats show only in the heartbeat.

@@ -8,45 +8,27 @@ import (
 
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
+	"reclaim/ui/app"
 	"reclaim/ui/text/describe"
 )
 
-// Hold is a stack's lock, and whether its process is alive.
-type Hold struct {
-	record.Hold
-	Alive resource.Tri
-	// LastWrite is when its run last wrote to the store; zero if unknown.
-	LastWrite time.Time `json:",omitzero"`
-}
-
-// Liveness says whether the lock's process is alive.
-func (h Hold) Liveness() string {
-	switch h.Alive {
-	case resource.Yes:
-		return "running"
-	case resource.No:
-		return "dead"
-	default:
-		return "maybe dead: this machine cannot see whether it still runs"
-	}
-}
-
-// HoldLine describes the lock in one line.
-func (h Hold) HoldLine() string {
-	return fmt.Sprintf("%s, %s, pid %d, %s since %s: %s", h.Execution, describe.Who(h.Owner), h.Owner.PID, h.Verb, Stamp(h.Since), h.Liveness())
+// LockLine describes a lock in one line.
+func LockLine(h *app.Lock) string {
+	return fmt.Sprintf("%s, %s, pid %d, %s since %s: %s", h.Execution, describe.Who(h.Owner), h.Owner.PID, h.Verb, words.Stamp(h.Since), h.Liveness())
 }
 
 // Lock shows a lock and its process, as seen from the process here.
-func (pg Page) Lock(h Hold, here record.Owner, next []string) string {
+func (pg Page) Lock(h app.Lock, here record.Owner, next []string) string {
 	w := pg.open()
 	w.line(bad, "locked "+h.Stack.String())
 	f := w.facts(2, 11)
 	f.add("run", h.Execution)
 	f.add("command", h.Verb)
-	f.add("since", Stamp(h.Since))
+	f.add("since", words.Stamp(h.Since))
 	f.add("template", h.Template)
 	w.linef("process that has the lock")
-	host, boot := h.machine(here)
+	host, boot := machineOf(h, here)
 	f.add("user", h.Owner.User)
 	f.add("host", host)
 	f.addf("pid", "%d", h.Owner.PID)
@@ -59,7 +41,7 @@ func (pg Page) Lock(h Hold, here record.Owner, next []string) string {
 }
 
 // machine compares the lock's host and boot with those here. CI runners can share a host name.
-func (h Hold) machine(here record.Owner) (host, boot string) {
+func machineOf(h app.Lock, here record.Owner) (host, boot string) {
 	o := h.Owner
 	otherBoot := o.BootID != "" && here.BootID != "" && o.BootID != here.BootID
 	switch host = o.Host + ", this machine"; {
@@ -80,7 +62,7 @@ func startOf(o record.Owner) string {
 }
 
 // signsOfLife helps to judge a run on another machine.
-func (w *page) signsOfLife(h Hold) {
-	w.facts(2, 11).add("last wrote", when(!h.LastWrite.IsZero(), Age(w.Now, h.LastWrite)))
+func (w *page) signsOfLife(h app.Lock) {
+	w.facts(2, 11).add("last wrote", when(!h.LastWrite.IsZero(), words.Age(w.Now, h.LastWrite)))
 	w.facts(2, 11).add("job", h.Owner.Job)
 }

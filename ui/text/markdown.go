@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
+	"reclaim/ui/lists"
 	"reclaim/ui/text/clean"
 	"reclaim/ui/text/describe"
 )
@@ -27,7 +28,7 @@ const (
 // next are the commands to suggest, and all is the one that lists the whole plan.
 func Markdown(p *plan.Plan, next []string, all string) string {
 	m, classes := &markdown{all: all}, byClass(p, false)
-	unverified := pick(p, func(it *plan.Item) bool { return len(describe.Unverified(it.Fields)) > 0 })
+	unverified := lists.Where(p.Items, func(it *plan.Item) bool { return len(describe.Unverified(it.Fields)) > 0 })
 	m.linef("### reclaim %s: %s\n\n%s", inert(string(p.Verb)), code(p.Stack.String()), markdownCounts(p, len(unverified)))
 	for _, note := range p.Notes {
 		m.linef("\n> note: %s", code(note))
@@ -48,14 +49,14 @@ func Markdown(p *plan.Plan, next []string, all string) string {
 		}
 	})
 	if groups := classes[describe.Ordinary]; len(groups) > 0 {
-		list(m, "<details><summary>"+words.Plural(countItems(groups), "ordinary change", "ordinary changes")+"</summary>", groups, m.group)
+		list(m, "<details><summary>"+words.Count(countItems(groups), "ordinary change")+"</summary>", groups, m.group)
 		m.linef("\n</details>")
 	}
 	m.graph(p)
 	for _, c := range next {
 		m.linef("\nnext: <code>%s</code>", inertUpTo(c, commandRunes))
 	}
-	m.linef("\nplan %s, made %s", code(Short(p.Fingerprint)), inert(Stamp(p.MadeAt)))
+	m.linef("\nplan %s, made %s", code(words.Short(p.Fingerprint)), inert(words.Stamp(p.MadeAt)))
 	return m.b.String()
 }
 
@@ -68,11 +69,11 @@ func (m *markdown) linef(format string, a ...any) { fmt.Fprintf(&m.b, format+"\n
 
 // markdownCounts summarizes the plan, losses first.
 func markdownCounts(p *plan.Plan, unverified int) string {
-	losses, outside := len(pick(p, losesData)), p.CountOutside()
+	losses, outside := len(lists.Where(p.Items, losesData)), p.CountOutside()
 	actions := countActions(p, func(a action.Kind, count string) string {
 		return cmp.Or(when(a == action.Noop, count), "**"+count+"**")
 	})
-	return join(" · ",
+	return words.Join(" · ",
 		when(losses > 0, "**"+words.Plural(losses, "loses", "lose")+" data**"),
 		cmp.Or(strings.Join(actions, " · "), "No resources."),
 		when(outside > 0, "**"+OutsideCount(outside)+"**"),
@@ -104,11 +105,11 @@ func (m *markdown) group(g describe.Group) {
 		if d.level == ofSetting && d.label != "" {
 			d.label = code(d.label)
 		}
-		m.linef("  %s- %s", when(d.level == ofValue, "  "), join(": ", d.label, code(d.text)))
+		m.linef("  %s- %s", when(d.level == ofValue, "  "), words.Join(": ", d.label, code(d.text)))
 		if n := len(d.diff); n > 0 {
-			lines := each(d.diff[:min(n, diffLimit)], func(l describe.Line) string { return inert(l.String()) })
+			lines := lists.Map(d.diff[:min(n, diffLimit)], func(l describe.Line) string { return inert(l.String()) })
 			more := when(n > diffLimit, fmt.Sprintf("and %d more lines", n-diffLimit))
-			m.linef("    <pre>\n    %s\n    </pre>", join("\n    ", append(lines, more)...))
+			m.linef("    <pre>\n    %s\n    </pre>", words.Join("\n    ", append(lines, more)...))
 		}
 	}
 }

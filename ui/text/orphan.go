@@ -5,15 +5,9 @@ import (
 
 	"reclaim/engine/recovery"
 	"reclaim/engine/words"
+	"reclaim/ui/app"
 	"reclaim/ui/text/describe"
 )
-
-// Orphan is one line of the list of orphans.
-type Orphan struct {
-	recovery.Orphan
-	Seen *recovery.Sighting // nil: the cloud was not asked
-	Next []string           // commands
-}
 
 // sightTone highlights results that need attention.
 var sightTone = map[recovery.Sight]tone{
@@ -22,14 +16,14 @@ var sightTone = map[recovery.Sight]tone{
 }
 
 // Orphans lists orphans with their reasons and check results. hidden counts those that filters left out.
-func (pg Page) Orphans(list []Orphan, hidden int, next []string) string {
+func (pg Page) Orphans(list []app.Orphan, hidden int, next []string) string {
 	w := pg.open()
 	w.para(0, plain, when(len(list) == 0, "No orphans."))
 	f := w.facts(2, 7)
 	for _, o := range list {
 		w.line(bold, o.ID, fmt.Sprintf("  version %d  %s  %s  %s", o.Gen, words.Noun(o.Type), describe.Orphan(&o.Orphan, o.Seen).Row, o.Stack))
 		f.add("why", o.Why)
-		f.add("since", Age(w.Now, o.Since))
+		f.add("since", words.Age(w.Now, o.Since))
 		f.add("name", o.Physical)
 		if o.Seen == nil {
 			continue

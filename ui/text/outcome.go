@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
+	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
 
@@ -60,7 +61,7 @@ func (w *page) results(r event.Result, items []deploy.ItemResult, runSize int) {
 	}
 	head := "  " + fit(describe.Result(r).Row, 10)
 	folded(w, items, resultFold, head+"and %d more", func(it *deploy.ItemResult) {
-		w.line(resultTone(r), head, tried(it.Action, r), join("  ", it.ID, it.Type, it.Physical))
+		w.line(resultTone(r), head, tried(it.Action, r), words.Join("  ", it.ID, it.Type, it.Physical))
 		w.para(12, plain, when(r != event.Done, it.Reason))
 	})
 }

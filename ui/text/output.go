@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // WhyNotKnown says why an output has no value to show; "" when it has one.
@@ -24,7 +25,7 @@ func WhyNotKnown(v value.Value) string {
 // Outputs shows the outputs that a deploy left.
 func (pg Page) Outputs(e *record.Execution) string {
 	w := pg.open()
-	w.line(bold, e.Stack.String(), "  as of ", e.ID, ", ", Stamp(e.Ended))
+	w.line(bold, e.Stack.String(), "  as of ", e.ID, ", ", words.Stamp(e.Ended))
 	w.para(0, plain, when(len(e.Outputs) == 0, "No outputs."))
 	for _, o := range e.Outputs {
 		why := WhyNotKnown(o.Value)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"reclaim/ui/lists"
 	"reclaim/ui/text/clean"
 )
 
@@ -136,7 +137,7 @@ func fit(s string, width int) string {
 func (w *page) table(indent int, rows [][]string) {
 	columns := tabwriter.NewWriter(&w.b, 0, 0, 2, ' ', 0)
 	for _, row := range rows {
-		line := strings.Join(each(row, clean.Clean), w.sign("\t", ", "))
+		line := strings.Join(lists.Map(row, clean.Clean), w.sign("\t", ", "))
 		fmt.Fprintf(columns, "%*s%s\n", indent, "", line)
 	}
 	columns.Flush()

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/command"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
+	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 )
 
@@ -42,10 +43,10 @@ func (pg Page) Plan(p *plan.Plan, next []string) string {
 // PlanHead shows a plan's heading and counts.
 func (pg Page) PlanHead(p *plan.Plan) string {
 	w := pg.open()
-	w.line(bold, fmt.Sprintf("plan %s  %s  %s", Short(p.Fingerprint), p.Stack, join(" of ", string(p.Verb), p.Of)))
-	w.linef("made %s%s", Stamp(p.MadeAt), when(!w.Now.IsZero(), " ("+Age(w.Now, p.MadeAt)+")"))
+	w.line(bold, fmt.Sprintf("plan %s  %s  %s", words.Short(p.Fingerprint), p.Stack, words.Join(" of ", string(p.Verb), p.Of)))
+	w.linef("made %s%s", words.Stamp(p.MadeAt), when(!w.Now.IsZero(), " ("+words.Age(w.Now, p.MadeAt)+")"))
 	if p.Template.Path != "" {
-		w.linef("template %s  sha256 %s", p.Template.Path, Short(p.Template.SHA256))
+		w.linef("template %s  sha256 %s", p.Template.Path, words.Short(p.Template.SHA256))
 	}
 	counts := countActions(p, func(a action.Kind, count string) string {
 		hint := when(a == action.Noop && !w.All, " (show --all lists them)")
@@ -71,7 +72,7 @@ func countActions(p *plan.Plan, format func(a action.Kind, count string) string)
 // NotBegun is the heading of a run that did not begin, since nothing of its plan can run.
 func (pg Page) NotBegun(p *plan.Plan) string {
 	w := pg.open()
-	w.line(bold, join(" of ", string(p.Verb), p.Of)+"  "+p.Stack.String())
+	w.line(bold, words.Join(" of ", string(p.Verb), p.Of)+"  "+p.Stack.String())
 	w.notes(p.Notes)
 	w.outside(outsideOf(p))
 	return w.String()
@@ -87,7 +88,7 @@ func (w *page) notes(notes []string) {
 func byClass(p *plan.Plan, withUnchanged bool) (out [describe.Unchanged + 1][]describe.Group) {
 	items := p.Items
 	if !withUnchanged && p.Counts()[action.Noop] > len(items)/2 { // then copying the rest takes less memory than describing all
-		items = filter(items, changes)
+		items = p.Filter(changes).Items
 	}
 	for _, g := range describe.Groups(items) {
 		if withUnchanged || g.Class != describe.Unchanged {
@@ -100,16 +101,6 @@ func byClass(p *plan.Plan, withUnchanged bool) (out [describe.Unchanged + 1][]de
 func changes(it *plan.Item) bool { return it.Action != action.Noop }
 
 func losesData(it *plan.Item) bool { return slices.Contains(it.Needs, plan.GrantDataLoss) }
-
-func pick(p *plan.Plan, is func(*plan.Item) bool) []*plan.Item {
-	var out []*plan.Item
-	for i := range p.Items {
-		if is(&p.Items[i]) {
-			out = append(out, &p.Items[i])
-		}
-	}
-	return out
-}
 
 func countItems(groups []describe.Group) (n int) {
 	for _, g := range groups {
@@ -147,7 +138,7 @@ func (w *page) class(groups []describe.Group, verb plan.Verb) {
 
 func (w *page) group(g describe.Group, verb plan.Verb, detailed bool) {
 	it := g.Items[0]
-	w.line(actionTones[it.Action], w.sign(fit(g.Sign, 3), "")+fit(describe.Action(it.Action), 9), join("  ", g.Name, g.Noun, w.spoken(g.Row)))
+	w.line(actionTones[it.Action], w.sign(fit(g.Sign, 3), "")+fit(describe.Action(it.Action), 9), words.Join("  ", g.Name, g.Noun, w.spoken(g.Row)))
 	if it.Action == action.Noop {
 		w.details(w.fields(it.Fields, nil)...)
 		return
@@ -159,14 +150,14 @@ func (w *page) group(g describe.Group, verb plan.Verb, detailed bool) {
 }
 
 func total(p *plan.Plan) string {
-	switch run, blocked := len(pick(p, (*plan.Item).CanRun)), p.Counts()[action.Blocked]; {
+	switch run, blocked := len(lists.Where(p.Items, (*plan.Item).CanRun)), p.Counts()[action.Blocked]; {
 	case run == 0 && blocked == 0:
 		outside := p.CountOutside()
 		return "No changes." + when(outside > 0, " "+OutsideCount(outside)+".")
 	case run == 0:
 		return "Nothing can run: " + words.Plural(blocked, "resource is", "resources are") + " blocked."
 	default:
-		return words.Plural(run, "change", "changes") + when(blocked > 0, fmt.Sprintf(" can run, %d blocked", blocked)) + "."
+		return words.Count(run, "change") + when(blocked > 0, fmt.Sprintf(" can run, %d blocked", blocked)) + "."
 	}
 }
 
@@ -176,7 +167,7 @@ func (pg Page) OnFailure(p *plan.Plan, dataOf func(typ string) string, losses []
 	creates := func(it *plan.Item) bool {
 		return it.Action == action.Create || it.Action == action.Replace || it.Action == action.Wait
 	}
-	for _, it := range pick(p, creates) {
+	for _, it := range lists.Where(p.Items, creates) {
 		if data := dataOf(it.Type); data != "" && !slices.Contains(losses, it.ID) {
 			kept = append(kept, it.ID+" (has "+data+": "+command.Shell(it.Approval(plan.GrantDataLoss)...)+")")
 		} else {

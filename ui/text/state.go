@@ -7,6 +7,8 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
+	"reclaim/ui/app"
+	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 )
 
@@ -18,7 +20,7 @@ func (pg Page) RecordsOfNote(list []record.Record, unusable []record.BadRecord, 
 	if len(list) <= recordFold {
 		return pg.Records(list, unusable)
 	}
-	some := filter(list, func(r *record.Record) bool { return statusOf(r) != describe.Status(record.Created) })
+	some := lists.Filter(list, func(r record.Record) bool { return statusOf(&r) != describe.Status(record.Created) })
 	w := pg.open()
 	w.records(some, unusable)
 	w.linef("%d created; %s lists them", len(list)-len(some), all)
@@ -47,7 +49,7 @@ func (w *page) records(list []record.Record, unusable []record.BadRecord) {
 }
 
 func statusOf(r *record.Record) string {
-	return join(", ", describe.Status(r.Status), when(r.Origin == record.Presumed, describe.Origin(r.Origin)), when(r.RolledBack, "rolled back"))
+	return words.Join(", ", describe.Status(r.Status), when(r.Origin == record.Presumed, describe.Origin(r.Origin)), when(r.RolledBack, "rolled back"))
 }
 
 // Record shows all of one version of a resource.
@@ -63,9 +65,9 @@ func (pg Page) Record(r *record.Record) string {
 	f.add("unique ID", r.Identity.UniqueID)
 	f.add("one-time tag", r.Nonce)
 	f.addf("revision", "%d (step %d)", r.Rev, r.Seq)
-	f.add("updated", when(!r.UpdatedAt.IsZero(), Stamp(r.UpdatedAt)))
+	f.add("updated", when(!r.UpdatedAt.IsZero(), words.Stamp(r.UpdatedAt)))
 	f.add("made by", r.CreatedBy)
-	f.add("depends on", join(", ", each(r.DependsOn, func(d record.Ref) string { return fmt.Sprintf("%s (version %d)", d.ID, d.Gen) })...))
+	f.add("depends on", words.Join(", ", lists.Map(r.DependsOn, func(d record.Ref) string { return fmt.Sprintf("%s (version %d)", d.ID, d.Gen) })...))
 	f.add("on delete", r.DeletionPolicy)
 	f.add("on replace", r.UpdateReplacePolicy)
 	f.add("note", r.Note)
@@ -73,12 +75,12 @@ func (pg Page) Record(r *record.Record) string {
 	w.values("being written", r.Pending)
 	w.values("output", r.Output)
 	if c := r.InFlight; c != nil {
-		f.toned(warn, "in flight", fmt.Sprintf("%s, sent %s by %s, no answer recorded", c.Call, Stamp(c.SentAt), c.Execution))
+		f.toned(warn, "in flight", fmt.Sprintf("%s, sent %s by %s, no answer recorded", c.Call, words.Stamp(c.SentAt), c.Execution))
 	}
 	if create := r.Intent; create != nil {
-		f.addf("create", "one-time tag %s, written %s by %s", create.Nonce, Stamp(create.At), create.Execution)
+		f.addf("create", "one-time tag %s, written %s by %s", create.Nonce, words.Stamp(create.At), create.Execution)
 		for _, a := range create.Attempts {
-			f.addf("request", "%d, sent %s by %s: %s", a.N, Stamp(a.SentAt), a.Execution, answerTo(a))
+			f.addf("request", "%d, sent %s by %s: %s", a.N, words.Stamp(a.SentAt), a.Execution, answerTo(a))
 		}
 		f.add("earlier creates", when(len(r.Former) > 0, fmt.Sprint(len(r.Former))))
 	}
@@ -107,35 +109,19 @@ func (pg Page) Flaws(list []record.Flaw, checked string) string {
 	w.para(0, good, when(len(list) == 0, "Nothing is wrong: "+checked+"."))
 	f := w.facts(2, 8)
 	for _, flaw := range list {
-		about := join("  ", when(flaw.ID != "", fmt.Sprintf("%s version %d", flaw.ID, flaw.Gen)), flaw.Stack)
+		about := words.Join("  ", when(flaw.ID != "", fmt.Sprintf("%s version %d", flaw.ID, flaw.Gen)), flaw.Stack)
 		w.line(bad, fit(cmp.Or(flawWords[flaw.Kind], string(flaw.Kind)), 15), cmp.Or(about, flaw.Where))
 		w.para(2, plain, flaw.Text)
 		f.toned(faint, "where", when(about != "", flaw.Where))
 		f.add("do", flaw.Remedy)
 		f.commands("next", flaw.Next...)
 	}
-	w.para(0, plain, when(len(list) > 0, words.Plural(len(list), "finding", "findings")))
+	w.para(0, plain, when(len(list) > 0, words.Count(len(list), "finding")))
 	return w.String()
 }
 
-// Forgets describes a record or note, and what forgetting it loses.
-type Forgets struct {
-	Stack record.StackID `json:"stack"`
-	ID    string         `json:"id"`
-	Gen   int            `json:"gen"`
-	What  string         `json:"what"` // "record", "unusable record", "2 notes"
-	Facts []Fact         `json:"facts"`
-	Lost  []string       `json:"lost"`
-}
-
-// Fact is one thing that is known.
-type Fact struct {
-	Name string `json:"name"`
-	Text string `json:"text"`
-}
-
 // Forgets shows what is about to be forgotten.
-func (pg Page) Forgets(gone Forgets) string {
+func (pg Page) Forgets(gone *app.Forgetting) string {
 	w := pg.open()
 	w.line(bad, "forget", fmt.Sprintf("  %s  %s  version %d", gone.What, gone.ID, gone.Gen))
 	f := w.facts(2, 11)

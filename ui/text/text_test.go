@@ -3,7 +3,6 @@ package text
 import (
 	"strings"
 	"testing"
-	"time"
 
 	"reclaim/engine/action"
 	"reclaim/engine/diff"
@@ -27,18 +26,6 @@ func TestTheStatusOfALargeStackListsOnlyUnusualRecords(t *testing.T) {
 	}
 	if got := (Page{}).RecordsOfNote(list[:recordFold], nil, ""); strings.Count(got, "Good") != recordFold-2 {
 		t.Errorf("a small stack is folded:\n%s", got)
-	}
-}
-
-func TestAgesUseOneUnit(t *testing.T) {
-	for want, ago := range map[string]time.Duration{"just now": -time.Second, "0s ago": 0, "59s ago": 59 * time.Second, "1m ago": 61 * time.Second,
-		"23h ago": 23*time.Hour + 59*time.Minute, "2d ago": 49 * time.Hour} {
-		if got := Age(noon, noon.Add(-ago)); got != want {
-			t.Errorf("%s: got %q, want %q", ago, got, want)
-		}
-	}
-	if got := Age(noon, time.Time{}); got != "never" {
-		t.Errorf("no time: got %q", got)
 	}
 }
 

@@ -100,7 +100,7 @@ func fieldTraits(f *resource.Field, top bool) string {
 	if text, ok := f.Default.Str(); ok && text == "" {
 		byDefault = "empty by default"
 	}
-	return join(", ", typeWord(f), when(top, string(f.Mode)),
+	return words.Join(", ", typeWord(f), when(top, string(f.Mode)),
 		when(f.Required, "required"), when(f.Sensitive, "sensitive"), when(f.WriteOnly, "write-only"),
 		when(f.Stays, "stays once it is set"), when(f.Set, "order does not count"), when(f.Shared, "shared with others"),
 		when(f.LocalPath, "local path"), labelled("items by ", f.ItemKey), when(f.Equal != resource.Exact, "compared as "+string(f.Equal)),

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/words"
 	"reclaim/ui/app"
+	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -42,7 +43,7 @@ func (s *planScreen) askDeploy() {
 		s.tell("Nothing is ticked. space ticks a row, B all ordinary ones.")
 		return
 	}
-	change, approvals, stale := s.change, collect(s.ready, s.approval), len(s.stale)
+	change, approvals, stale := s.change, lists.Map(s.ready, s.approval), len(s.stale)
 	q := s.question()
 	q.yes = func() { s.deploy(change, approvals) }
 	q.refusal = func() string {
@@ -60,7 +61,7 @@ func (s *planScreen) askDeploy() {
 
 func (s *planScreen) question() *question {
 	q := &question{verb: s.verb(), facts: s.circumstances(""),
-		title: fmt.Sprintf("%s %s?   %d of %s", capital(s.verb()), s.stack.Name, len(s.ready), count(s.runnable, "change"))}
+		title: fmt.Sprintf("%s %s?   %d of %s", capital(s.verb()), s.stack.Name, len(s.ready), words.Count(s.runnable, "change"))}
 	lines, items := s.entries()
 	harmless := len(lines[describe.LosesData])+len(lines[describe.Deletes]) == 0 &&
 		!slices.ContainsFunc(s.ready, func(it *plan.Item) bool { return it.Action == action.Delete })
@@ -76,7 +77,7 @@ func (s *planScreen) question() *question {
 		q.title = "Save the outputs and parameters of " + s.stack.Name + "?"
 		q.dangers.Section("OUTPUTS", outputText(s.plan.Outputs))
 	}
-	removed := filter(s.ready, func(it *plan.Item) bool { return it.Action == action.Delete || it.Action == action.Retain })
+	removed := lists.Filter(s.ready, func(it *plan.Item) bool { return it.Action == action.Delete || it.Action == action.Retain })
 	destroys := s.plan.Verb == plan.VerbDestroy && len(s.plan.Only) == 0
 	q.typed = when(destroys || len(removed) == len(s.plan.Items) && s.plan.Verb != plan.VerbRollback, s.stack.Name)
 	return q
@@ -89,7 +90,7 @@ func (s *planScreen) entries() (lines [describe.Unchanged]widget.Text, items [de
 		items[c] = append(items[c], same...)
 	}
 	for _, g := range s.groups {
-		same := filter(g.Items, s.sends)
+		same := lists.Filter(g.Items, s.sends)
 		if len(same) == 0 {
 			continue
 		}
@@ -118,8 +119,8 @@ func (s *planScreen) circumstances(user string) widget.Text {
 }
 
 func byType(items []*plan.Item) (out widget.Text) {
-	for _, same := range partition(items, func(it *plan.Item) action.Kind { return it.Action }) {
-		nouns := collect(partition(same, func(it *plan.Item) string { return it.Type }),
+	for _, same := range lists.GroupBy(items, func(it *plan.Item) action.Kind { return it.Action }) {
+		nouns := lists.Map(lists.GroupBy(same, func(it *plan.Item) string { return it.Type }),
 			func(of []*plan.Item) string { return words.Nouns(len(of), of[0].Type) })
 		entry(&out, theme.Plain, describe.Sign(same[0]), describe.Action(same[0].Action), strings.Join(nouns, ", "))
 	}
@@ -132,7 +133,7 @@ func (s *planScreen) wouldSend() widget.Detail {
 		for _, it := range s.ready[:min(len(s.ready), 100)] {
 			entry(&calls, roleOf(s.rowOf[it].Class), s.rowOf[it].Sign, it.ID, describe.Calls(it))
 		}
-		s.preview.Say(theme.Plain, count(len(s.ready), "change"))
+		s.preview.Say(theme.Plain, words.Count(len(s.ready), "change"))
 		s.preview.Section("", calls)
 		s.preview.Section("", s.leftOut())
 	}
@@ -140,16 +141,16 @@ func (s *planScreen) wouldSend() widget.Detail {
 }
 
 func (s *planScreen) leftOut() (out widget.Text) {
-	left := collect(s.itemsWhere(s.omits), itemID)
+	left := lists.Map(s.itemsWhere(s.omits), itemID)
 	waiting := s.itemsWhere(s.waits)
 	out.Fact(fmt.Sprint("LEFT OUT ", len(left)), when(len(left) > 0, some(left)+": listed again next time"))
-	out.Say(theme.Warn, when(len(waiting) > 0, "Ticked, but waits for what is left out: "+some(collect(waiting, itemID))))
+	out.Say(theme.Warn, when(len(waiting) > 0, "Ticked, but waits for what is left out: "+some(lists.Map(waiting, itemID))))
 	return out
 }
 
 func (s *planScreen) spellCommand() {
 	if s.command == "" {
-		s.command = s.app.ApplyCommand(s.change, collect(s.ready, s.approval))
+		s.command = s.app.ApplyCommand(s.change, lists.Map(s.ready, s.approval))
 	}
 }
 

@@ -6,6 +6,8 @@ import (
 	"reclaim/engine/diff"
 	"reclaim/engine/recovery"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
+	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -37,7 +39,7 @@ func (m *model) why(f *recovery.Finding, sources bool) widget.Text {
 		timeline.Fact(m.clock(check.At), "checked: "+check.Result)
 	}
 	out.Section("WHAT HAPPENED", timeline)
-	out.Section("SAME NAME, LEFT ALONE", collect(f.Namesakes, func(c recovery.Candidate) widget.Line { return line(plain(c.Physical)) }))
+	out.Section("SAME NAME, LEFT ALONE", lists.Map(f.Namesakes, func(c recovery.Candidate) widget.Line { return line(plain(c.Physical)) }))
 	return out
 }
 
@@ -45,7 +47,7 @@ func (m *model) why(f *recovery.Finding, sources bool) widget.Text {
 func (m *model) candidates(f *recovery.Finding) widget.Text {
 	var out widget.Text
 	for _, c := range f.Candidates {
-		differs := collect(describe.FieldChanges(c.Fields), func(c describe.Change) string {
+		differs := lists.Map(describe.FieldChanges(c.Fields), func(c describe.Change) string {
 			return c.Label + when(len(c.Old+c.New) < 16, " is "+c.Old+" instead of "+c.New)
 		})
 		facts := when(!c.CreatedAt.IsZero(), "created "+m.clock(c.CreatedAt)+", ")
@@ -76,12 +78,12 @@ func comparison(f *recovery.Finding, width int, all bool) widget.Text {
 	if len(paths) == 0 {
 		return nil
 	}
-	shown := filter(paths, func(p value.Path) bool { return all || differs[p] })
+	shown := lists.Filter(paths, func(p value.Path) bool { return all || differs[p] })
 	out := tableRow(head, width)
 	for _, path := range shown {
 		out = append(out, tableRow(cells[path], width)...)
 	}
-	out.Say(theme.Dim, when(len(shown) < len(paths), "… "+count(len(paths)-len(shown), "equal setting")+": x shows them"))
+	out.Say(theme.Dim, when(len(shown) < len(paths), "… "+words.Count(len(paths)-len(shown), "equal setting")+": x shows them"))
 	return out
 }
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"reclaim/providers/awssim"
+	"reclaim/ui/lists"
 )
 
 func logs(id string, days int) string {
@@ -104,7 +105,7 @@ func (w *world) crash() {
 }
 
 func (w *world) copyAPI(name string) {
-	original := filter(w.cloud.State().Apis, func(a *awssim.Api) bool { return a.Name == name })[0]
+	original := lists.Filter(w.cloud.State().Apis, func(a *awssim.Api) bool { return a.Name == name })[0]
 	w.byHand("CreateApi", map[string]any{"name": name, "protocolType": "HTTP"}, original.Tags)
 }
 

@@ -10,7 +10,7 @@ import (
 
 	"reclaim/engine/record"
 	"reclaim/engine/words"
-	"reclaim/ui/text"
+	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -42,8 +42,6 @@ func pick[T any](condition bool, yes, no T) T {
 
 func when(condition bool, s string) string { return pick(condition, s, "") }
 
-func count(n int, noun string) string { return words.Plural(n, noun, noun+"s") }
-
 // counted formats a number, unless it is zero.
 func counted(format string, n int) string { return when(n > 0, fmt.Sprintf(format, n)) }
 
@@ -58,12 +56,9 @@ func some(names []string) string { return words.Some(names, 6) }
 // rowName names one resource, or counts those that share a row.
 func rowName(n int, id, typ string) string { return pick(n > 1, words.Nouns(n, typ), id) }
 
-// flag is a flag with its value, or nothing without one.
-func flag(name, value string) []string { return pick(value == "", nil, []string{name, value}) }
-
 // ago counts in minutes at the finest, so that an idle screen stays still.
 func (m *model) ago(at time.Time) string {
-	return pick(m.now().Sub(at) < time.Minute, "just now", text.Age(m.now(), at))
+	return pick(m.now().Sub(at) < time.Minute, "just now", words.Age(m.now(), at))
 }
 
 // clock is a local time, with its day unless that is today.
@@ -128,7 +123,7 @@ func outputText(outputs []record.Output) widget.Text {
 }
 
 func outputClips(outputs []record.Output) []clip {
-	return collect(outputs, func(o record.Output) clip { return clip{o.Name, describe.Value(o.Value)} })
+	return lists.Map(outputs, func(o record.Output) clip { return clip{o.Name, describe.Value(o.Value)} })
 }
 
 // titled adds a counted heading and its lines, unless the count is zero.

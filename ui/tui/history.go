@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/ui/app"
+	"reclaim/ui/lists"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
@@ -33,12 +34,12 @@ func (s *historyScreen) tick() {
 	poll(&s.view, &s.reads, func(ctx context.Context) (app.History, error) { return s.app.History(ctx, s.stack) }, func(h app.History, err error) {
 		if s.err = err; err == nil {
 			s.history = h
-			s.list.Set(collect(h.Runs, func(e record.Execution) widget.Row { return s.runRow(&e, h.Lock) }))
+			s.list.Set(lists.Map(h.Runs, func(e record.Execution) widget.Row { return s.runRow(&e, h.Lock) }))
 		}
 	})
 }
 
-func (m *model) runRow(e *record.Execution, lock *text.Hold) widget.Row {
+func (m *model) runRow(e *record.Execution, lock *app.Lock) widget.Row {
 	row := widget.Row{Key: e.ID, Mark: "✓", Name: m.ago(e.Began), Type: describe.Who(e.Owner), Text: describe.Ending(describe.Verb(e), e.Exit),
 		Data: e, Values: func() string { return e.ID + " " + e.Verb + " " + e.Template + " " + e.Result }}
 	if e.Exit != deploy.ExitDone && e.Verb != "deploy" { // only a good ending names its verb

@@ -108,7 +108,7 @@ func (m *model) placeKeys(s screen) widget.Keys {
 			Do: func() { cmp.Or(m.runOf(id), m.runs[0]).askStop() }},
 		{Names: "h", Word: when(first, "history"), Help: "history of this stack", Off: none, Do: func() { m.openHistory(id) }},
 		{Names: "w", Help: "watch the running deploy", Do: func() { m.watch(st) },
-			Off: cmp.Or(none, when(st.Hold == nil && m.runOf(id) == nil, "Nobody is deploying "+id.Name+". h shows what ran."))},
+			Off: cmp.Or(none, when(st.Lock == nil && m.runOf(id) == nil, "Nobody is deploying "+id.Name+". h shows what ran."))},
 		{Names: "o", Word: when(first, "orphans"), Help: "orphans of all stacks", Do: m.openOrphans},
 		{Names: "t", Help: "types for templates", Do: m.openTypes},
 		{Names: "esc", Word: "back", Help: "one step back", Off: when(first, "This is the first screen. q quits."), Do: m.back},

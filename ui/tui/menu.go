@@ -8,6 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/sahilm/fuzzy"
 
+	"reclaim/ui/lists"
 	"reclaim/ui/text/clean"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -81,14 +82,14 @@ func (m *model) openPalette() {
 
 // narrow keeps the rows whose name has the letters of text in order. Those that start with it come first, then those that contain it.
 func (s *menu) narrow(text string) {
-	matches := fuzzy.Find(text, collect(s.rows, func(r widget.Row) string { return clean.Clean(r.Name) }))
+	matches := fuzzy.Find(text, lists.Map(s.rows, func(r widget.Row) string { return clean.Clean(r.Name) }))
 	rank := func(m fuzzy.Match) int {
 		at := strings.Index(strings.ToLower(m.Str), strings.ToLower(text))
 		return pick(at < 0, 2, min(at, 1))
 	}
 	slices.SortStableFunc(matches, func(a, b fuzzy.Match) int { return rank(a) - rank(b) })
 	s.list = widget.List{}
-	s.list.Set(pick(text == "", s.rows, collect(matches, func(m fuzzy.Match) widget.Row { return s.rows[m.Index] })))
+	s.list.Set(pick(text == "", s.rows, lists.Map(matches, func(m fuzzy.Match) widget.Row { return s.rows[m.Index] })))
 }
 
 func (v *view) goTo(key string) {

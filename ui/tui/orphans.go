@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/words"
 	"reclaim/ui/app"
+	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -70,7 +71,7 @@ func (s *orphansScreen) refresh() {
 }
 
 func (s *orphansScreen) tick() {
-	if s.idle() && s.runsSeen != s.runsEnded || s.refreshDue(collect(s.topics, func(t *topic) time.Time { return t.orphan.Seen.Until })) {
+	if s.idle() && s.runsSeen != s.runsEnded || s.refreshDue(lists.Map(s.topics, func(t *topic) time.Time { return t.orphan.Seen.Until })) {
 		s.refresh()
 	}
 }
@@ -78,9 +79,9 @@ func (s *orphansScreen) tick() {
 func (s *orphansScreen) read(check bool) func(context.Context) ([]*topic, error) {
 	return func(ctx context.Context) (topics []*topic, _ error) {
 		orphans, err := s.app.AllOrphans(ctx, check)
-		topics = collect(orphans, s.topicOf)
-		notes := filter(topics, func(t *topic) bool { return t.orphan.Tombstone != nil })
-		for _, siblings := range partition(notes, func(t *topic) string { return t.task }) {
+		topics = lists.Map(orphans, s.topicOf)
+		notes := lists.Filter(topics, func(t *topic) bool { return t.orphan.Tombstone != nil })
+		for _, siblings := range lists.GroupBy(notes, func(t *topic) string { return t.task }) {
 			for _, t := range siblings {
 				t.siblings, t.facts = siblings, fmt.Sprint(t.facts, len(siblings))
 			}
@@ -192,7 +193,7 @@ func (s *orphansScreen) keys() widget.Keys {
 }
 
 func (s *orphansScreen) commandLine() string {
-	lines := collect(s.decided(), func(t *topic) string {
+	lines := lists.Map(s.decided(), func(t *topic) string {
 		o, to, stack := t.orphan, t.chosen.Option.Choice, s.home.lookup(t.orphan.Stack).word
 		if d, ok := o.Decision(to, &o.Seen); ok {
 			return s.app.Line("recover", stack, "--decide", decision(d))
@@ -208,12 +209,12 @@ func (s *orphansScreen) askCleanUp() {
 		s.tell("No answer changes anything yet. Choose with a number.")
 		return
 	}
-	answers := collect(decided, func(t *topic) app.Answer { return app.Answer{CheckedOrphan: t.orphan, To: t.chosen.Option.Choice} })
-	q := s.question("Clean up "+count(len(decided), "orphan")+"?", func(t *topic) string { return "stack " + s.home.lookup(t.orphan.Stack).word },
+	answers := lists.Map(decided, func(t *topic) app.Answer { return app.Answer{CheckedOrphan: t.orphan, To: t.chosen.Option.Choice} })
+	q := s.question("Clean up "+words.Count(len(decided), "orphan")+"?", func(t *topic) string { return "stack " + s.home.lookup(t.orphan.Stack).word },
 		func(ctx context.Context, ctl app.Control) (app.Result, error) {
 			return s.app.CleanUp(ctx, answers, ctl)
 		})
-	q.refusal = func() string { return cmp.Or(collect(decided, s.whyLocked)...) }
+	q.refusal = func() string { return cmp.Or(lists.Map(decided, s.whyLocked)...) }
 	q.facts.Fact("first", "checks each one again; what has changed by then is left alone")
 	s.confirm(q)
 }

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 	"reclaim/ui/app"
+	"reclaim/ui/lists"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
@@ -106,7 +107,7 @@ func (s *planScreen) ticksChanged() {
 
 // notes name files relative to the working folder.
 func (s *planScreen) notes() []string {
-	return collect(s.plan.Notes, strings.NewReplacer(" "+s.folder+"/", " ").Replace)
+	return lists.Map(s.plan.Notes, strings.NewReplacer(" "+s.folder+"/", " ").Replace)
 }
 
 func (s *planScreen) byClass(all bool) []widget.Row {
@@ -160,9 +161,9 @@ func (s *planScreen) frame() widget.Frame {
 		return f
 	}
 	f.Place = place(s.stack.Name, s.scope(), plain(widget.CutMiddle(s.shortPath(s.plan.Template.Path), s.canvas.Width/3)))
-	f.Title = pick(s.plan.Verb == plan.VerbDeploy, "Plan", capital(s.verb())) + ": " + count(s.changes, "change")
+	f.Title = pick(s.plan.Verb == plan.VerbDeploy, "Plan", capital(s.verb())) + ": " + words.Count(s.changes, "change")
 	if s.changes == 0 || s.onlyOutputs {
-		f.Title = pick(s.onlyOutputs, "Only outputs or parameters change", "Nothing to change: "+count(len(s.plan.Items), "resource"))
+		f.Title = pick(s.onlyOutputs, "Only outputs or parameters change", "Nothing to change: "+words.Count(len(s.plan.Items), "resource"))
 	}
 	f.Count, f.Status, f.Detail = when(s.outside > 0, text.OutsideCount(s.outside)), s.status(), s.detail()
 	if s.runnable > 0 {
@@ -173,7 +174,7 @@ func (s *planScreen) frame() widget.Frame {
 
 func (s *planScreen) status() widget.Span {
 	switch st := s.home.lookup(s.stack); {
-	case st.Hold != nil:
+	case st.Lock != nil:
 		return warn(st.lock().Row + st.howFar())
 	case s.since.Edited:
 		return warn("template edited: r plans again")

@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/value"
 	"reclaim/engine/verdict"
 	"reclaim/engine/words"
+	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -57,7 +58,7 @@ func (s *planScreen) groupDetail(g *describe.Group) widget.Detail {
 	if it.Reason == verdict.Foreign { // its tags may say whom to ask
 		d.Facts = settings(it.Fields, func(f diff.Field) bool { return !matches(f) && !f.Folded }, false)
 	} else if hidden := describe.Unverified(it.Fields); len(hidden) > 0 {
-		names := collect(hidden, func(c describe.Change) string { return c.Label + " (" + strings.TrimSuffix(c.Why, ".") + ")" })
+		names := lists.Map(hidden, func(c describe.Change) string { return c.Label + " (" + strings.TrimSuffix(c.Why, ".") + ")" })
 		d.Facts.Say(theme.Dim, fmt.Sprintf("unverified %d: %s", len(hidden), some(names)))
 	}
 	d.Facts.Section("", s.relations(it))
@@ -84,7 +85,7 @@ func valueText(values value.Map) (out widget.Text) {
 func attributes(r *record.Record) []clip {
 	arn := describe.Value(r.Output["Arn"])
 	link := when(strings.HasPrefix(arn, "arn:aws:"), "https://console.aws.amazon.com/go/view?arn="+url.QueryEscape(arn))
-	return append(collect(r.Output.Keys(), func(name string) clip { return clip{name, describe.Value(r.Output[name])} }), clip{"console link", link})
+	return append(lists.Map(r.Output.Keys(), func(name string) clip { return clip{name, describe.Value(r.Output[name])} }), clip{"console link", link})
 }
 
 func setByOthers(f diff.Field) bool { return f.Outside }
@@ -124,7 +125,7 @@ func (s *planScreen) relations(it *plan.Item) widget.Text {
 
 // settings lists the values that some fields have now.
 func settings(fields []diff.Field, wanted func(diff.Field) bool, reveal bool) (out widget.Text) {
-	for _, f := range filter(fields, wanted) {
+	for _, f := range lists.Filter(fields, wanted) {
 		out.Pair(dim(describe.Label(f.Path)), 22, pick(reveal || !describe.MayBeSecret(&f), plain(describe.Observed(&f)), dim("… enter shows it")))
 	}
 	return out
@@ -166,7 +167,7 @@ func (s *planScreen) itemText(it *plan.Item, all bool) widget.Text {
 		out.Section("GIVEN BY AWS", valueText(s.recordOf(it).Output))
 		out.Section("DEFAULTS", settings(it.Fields, func(f diff.Field) bool { return f.By == diff.ByCloud && !f.Outside && !matches(f) }, true))
 	} else if len(equal) > 0 {
-		out.Section("", widget.Text{line(dim("… " + count(len(equal), "equal setting") + ": x shows them"))})
+		out.Section("", widget.Text{line(dim("… " + words.Count(len(equal), "equal setting") + ": x shows them"))})
 	}
 	out.Section("", s.relations(it))
 	out.Fact("type", it.Type)
@@ -185,7 +186,7 @@ func reasons(changes []describe.Change) widget.Text {
 // diffText draws a diff. Code stands side by side where there is room.
 func diffText(lines []describe.Line, width int) widget.Text {
 	if width < widget.ThreePanes || !slices.ContainsFunc(lines, func(l describe.Line) bool { return l.Number > 0 }) {
-		return collect(lines, diffLine)
+		return lists.Map(lines, diffLine)
 	}
 	half := width/2 - 1
 	var out, left, right widget.Text

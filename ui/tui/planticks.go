@@ -13,7 +13,9 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 	"reclaim/ui/app"
+	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )
@@ -78,7 +80,7 @@ func (s *planScreen) tickAll() {
 	deletes, harmless := inView(plainDelete), inView(ordinary)
 	switch {
 	case len(deletes) > 0 && (plainDelete(s.item()) || s.plan.Verb != plan.VerbDeploy):
-		s.askName("Tick "+count(len(deletes), "delete"), "Deletes "+some(collect(deletes, itemID))+". Losses of data are ticked one by one.",
+		s.askName("Tick "+words.Count(len(deletes), "delete"), "Deletes "+some(lists.Map(deletes, itemID))+". Losses of data are ticked one by one.",
 			strconv.Itoa(len(deletes)),
 			func() { s.setTicks(deletes, true) })
 	case len(harmless) == 0:
@@ -104,7 +106,7 @@ func (s *planScreen) setTicks(items []*plan.Item, on bool) {
 
 // saveTicks saves in the background. Saves run one after another, and the program waits for the last.
 func (s *planScreen) saveTicks() {
-	p, unticked := s.plan, collect(s.itemsWhere(func(it *plan.Item) bool { return ordinary(it) && !s.ticked[it] }), itemID)
+	p, unticked := s.plan, lists.Map(s.itemsWhere(func(it *plan.Item) bool { return ordinary(it) && !s.ticked[it] }), itemID)
 	before, done := s.saved, make(chan struct{})
 	s.saved = done
 	var err error
@@ -142,7 +144,7 @@ func (s *planScreen) carryTicks(old *review) {
 	s.saveTicks()
 	if len(lost) > 0 {
 		s.list.Seek(1, func(r *widget.Row) bool { return r.Data == s.rowOf[lost[0]] })
-		s.tell("Planned again. Needs a new tick: " + some(collect(lost, itemID)) + ".")
+		s.tell("Planned again. Needs a new tick: " + some(lists.Map(lost, itemID)) + ".")
 	}
 }
 

@@ -13,7 +13,9 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
+	"reclaim/engine/words"
 	"reclaim/ui/app"
+	"reclaim/ui/lists"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
@@ -54,14 +56,14 @@ func (s *recoveryScreen) refresh() {
 		return found, err
 	}, func(found []recovery.Finding) {
 		slices.SortStableFunc(found, func(a, b recovery.Finding) int { return cmp.Compare(a.ID, b.ID) })
-		s.take(collect(found, s.topicOf))
+		s.take(lists.Map(found, s.topicOf))
 		s.list.Seek(1, func(r *widget.Row) bool { return r.Name == s.first })
 		s.first = ""
 	})
 }
 
 func (s *recoveryScreen) tick() {
-	if s.refreshDue(collect(s.topics, func(t *topic) time.Time { return t.finding.Until })) {
+	if s.refreshDue(lists.Map(s.topics, func(t *topic) time.Time { return t.finding.Until })) {
 		s.refresh()
 	}
 }
@@ -124,7 +126,7 @@ func (s *recoveryScreen) askID() {
 
 func (s *recoveryScreen) frame() widget.Frame {
 	f := s.sheet.frame()
-	f.Title = pick(len(s.topics) == 0, "Recover", count(len(s.topics), "uncertain resource"))
+	f.Title = pick(len(s.topics) == 0, "Recover", words.Count(len(s.topics), "uncertain resource"))
 	f.Place = place(s.stack.Name, plain("recover"), s.scope())
 	d := &f.Detail
 	switch _, t := s.selected(); {
@@ -147,7 +149,7 @@ func (s *recoveryScreen) frame() widget.Frame {
 func (s *recoveryScreen) copies() []clip {
 	_, t := s.selected()
 	candidates := cmp.Or(t.finding, &recovery.Finding{}).Candidates
-	return append(collect(candidates, func(c recovery.Candidate) clip { return clip{fmt.Sprint("ID ", c.N), c.Physical} }), clip{"name", t.id})
+	return append(lists.Map(candidates, func(c recovery.Candidate) clip { return clip{fmt.Sprint("ID ", c.N), c.Physical} }), clip{"name", t.id})
 }
 
 func (s *recoveryScreen) keys() widget.Keys {
@@ -166,7 +168,7 @@ func (s *recoveryScreen) whyNotNow() string {
 }
 
 func (s *recoveryScreen) lockedRun() string {
-	return cmp.Or(s.home.lookup(s.stack).Hold, &text.Hold{}).Execution
+	return cmp.Or(s.home.lookup(s.stack).Lock, &app.Lock{}).Execution
 }
 
 func (s *recoveryScreen) request() deploy.RecoverRequest {
@@ -187,17 +189,17 @@ func decision(d record.Decision) string {
 
 func (s *recoveryScreen) commandLine() string {
 	r := s.request()
-	return s.app.Line(slices.Concat([]string{"recover", s.home.lookup(s.stack).word}, flag("--take-lock", r.TakeHold),
-		command.Each("--decide", collect(r.Decide, decision)), command.Each("--allow-data-loss", r.AllowDataLoss))...)
+	return s.app.Line(slices.Concat([]string{"recover", s.home.lookup(s.stack).word}, command.Optional("--take-lock", r.TakeHold),
+		command.Each("--decide", lists.Map(r.Decide, decision)), command.Each("--allow-data-loss", r.AllowDataLoss))...)
 }
 
 func (s *recoveryScreen) askRecover() {
 	request, st := s.request(), s.home.lookup(s.stack)
-	if len(request.Decide) == 0 && st.Hold == nil {
+	if len(request.Decide) == 0 && st.Lock == nil {
 		s.tell(pick(len(s.topics) == 0, "Nothing to recover in "+s.stack.Name+".", "Nothing is answered. Choose with a number."))
 		return
 	}
-	q := s.question("Recover "+s.stack.Name+"?   "+count(len(request.Decide), "answer"), func(t *topic) string { return t.chosen.Row },
+	q := s.question("Recover "+s.stack.Name+"?   "+words.Count(len(request.Decide), "answer"), func(t *topic) string { return t.chosen.Row },
 		func(ctx context.Context, ctl app.Control) (app.Result, error) {
 			return s.app.Recover(ctx, request, ctl)
 		})
@@ -208,16 +210,16 @@ func (s *recoveryScreen) askRecover() {
 		return cmp.Or(s.whyNotNow(), when(s.lockedRun() != request.TakeHold, "The lock changed meanwhile. Go back and press r."))
 	}
 	var later widget.Text
-	for _, t := range filter(s.topics, func(t *topic) bool { return !t.decided() }) {
+	for _, t := range lists.Filter(s.topics, func(t *topic) bool { return !t.decided() }) {
 		entry(&later, theme.Plain, "?", t.id, "stays uncertain")
 	}
 	titled(&q.rest, theme.Strong, "LATER", len(later), later)
-	if st.Hold != nil {
-		q.facts.Fact("first", "takes the lock from "+describe.Who(st.Hold.Owner)+", and waits until no request of that run can still arrive")
+	if st.Lock != nil {
+		q.facts.Fact("first", "takes the lock from "+describe.Who(st.Lock.Owner)+", and waits until no request of that run can still arrive")
 	}
-	if st.Hold != nil && !st.lockedBy(resource.No) {
+	if st.Lock != nil && !st.lockedBy(resource.No) {
 		q.dangers = slices.Insert(q.dangers, 0, line(bad(st.lock().Full+" If it still runs, two runs change one stack.")))
-		q.typed = cmp.Or(st.Hold.Owner.Host, st.Hold.Execution)
+		q.typed = cmp.Or(st.Lock.Owner.Host, st.Lock.Execution)
 	}
 	q.facts.Fact("then", "checks each one again; what has changed by then is left alone")
 	s.confirm(q)

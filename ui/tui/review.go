@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/ui/app"
+	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )
@@ -56,9 +57,9 @@ func itemID(it *plan.Item) string { return it.ID }
 
 func (r *review) newRow(g describe.Group) *planRow {
 	row := &planRow{Group: g, key: fmt.Sprint(g.Items[0].ID, "/", g.Items[0].Gen, len(g.Items) > 1),
-		values: sync.OnceValue(func() string { return strings.Join(collect(g.Items, searchText), "\n") })}
+		values: sync.OnceValue(func() string { return strings.Join(lists.Map(g.Items, searchText), "\n") })}
 	if len(g.Items) > 1 {
-		row.members = collect(g.Members(), r.newRow)
+		row.members = lists.Map(g.Members(), r.newRow)
 	} else {
 		r.rowOf[g.Items[0]] = row
 	}
@@ -127,13 +128,8 @@ func (r *review) allTicked(items []*plan.Item) bool {
 	return !slices.ContainsFunc(items, func(it *plan.Item) bool { return !r.ticked[it] })
 }
 
-func (r *review) itemsWhere(match func(*plan.Item) bool) (items []*plan.Item) {
-	for i := range r.plan.Items {
-		if it := &r.plan.Items[i]; match(it) {
-			items = append(items, it)
-		}
-	}
-	return items
+func (r *review) itemsWhere(match func(*plan.Item) bool) []*plan.Item {
+	return lists.Where(r.plan.Items, match)
 }
 
 // sortOut divides the ticked items into those that are ready and those that need something that is left out.

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/watch"
 	"reclaim/ui/app"
+	"reclaim/ui/lists"
 	"reclaim/ui/tui/widget"
 )
 
@@ -79,10 +80,10 @@ func (m *model) watch(st *stack) {
 		m.open(r)
 		return
 	}
-	r := m.newRun(st.ID, st.Hold.Verb, m.app.Line("status", st.word, "--follow"))
-	r.began.Owner, r.since = st.Hold.Owner, st.Hold.Since
+	r := m.newRun(st.ID, st.Lock.Verb, m.app.Line("status", st.word, "--follow"))
+	r.began.Owner, r.since = st.Lock.Owner, st.Lock.Since
 	r.follow(func(sink event.Sink) (app.Result, error) {
-		outcome, err := m.app.Watch(r.ctx, st.Hold.Hold, sink)
+		outcome, err := m.app.Watch(r.ctx, st.Lock.Hold, sink)
 		return app.Result{Outcome: outcome}, err
 	})
 }
@@ -219,5 +220,5 @@ func (r *runScreen) enter() {
 func (r *runScreen) copies() []clip {
 	t := cmp.Or(current[*task](&r.view), &task{})
 	return slices.Concat(outputClips(r.outcome.Outputs), []clip{{"ID", t.Physical}, {"reason", t.reason}, {"run", r.outcome.Execution}},
-		collect(r.outcome.Next, func(command string) clip { return clip{"next", command} }))
+		lists.Map(r.outcome.Next, func(command string) clip { return clip{"next", command} }))
 }

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
+	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -110,13 +111,13 @@ func (r *runScreen) arrange() {
 			style.title, style.sign = "SENT, NO ANSWER YET", "?"
 		}
 		rows = append(rows, group(style.role, style.title, len(tasks), when(folded, "x shows them"),
-			collect(pick(folded, nil, tasks), func(t *task) widget.Row {
+			lists.Map(pick(folded, nil, tasks), func(t *task) widget.Row {
 				sign := cmp.Or(r.asked[t.key].sign, describe.Sign(&plan.Item{Action: t.Action}))
 				return widget.Row{Key: t.key, Role: style.role, Mark: fmt.Sprintf("%s %-2s", style.sign, sign), Name: t.ID, Type: words.Noun(t.Type),
 					Text: r.taskText(t, p), Urgent: p < active, Data: t}
 			}))...)
 	}
-	r.list.Set(append(rows, group(theme.Warn, "WARNINGS", len(r.warnings), "", collect(r.warnings, func(w string) widget.Row {
+	r.list.Set(append(rows, group(theme.Warn, "WARNINGS", len(r.warnings), "", lists.Map(r.warnings, func(w string) widget.Row {
 		return widget.Row{Key: w, Mark: "!   ", Name: "warning", Text: w, Data: w}
 	}))...))
 }
@@ -260,7 +261,7 @@ func (r *runScreen) endDetail(t *task) widget.Detail {
 		d.Title = "Result"
 		d.Lead.Say(theme.Plain, "All done."+when(len(r.leftOut) > 0, " The next plan lists what you left out."))
 	}
-	d.Lead.Say(theme.Plain, when(r.missing > 0, "The stack is not complete yet: it lacks "+count(r.missing, "resource")+"."))
+	d.Lead.Say(theme.Plain, when(r.missing > 0, "The stack is not complete yet: it lacks "+words.Count(r.missing, "resource")+"."))
 	d.Facts.Fact("saved in", r.outcome.Emergency)
 	d.Facts.Section("OUTPUTS (y copies)", outputText(r.outcome.Outputs))
 	_, d.Choices = r.nextSteps()

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/engine/words"
+	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -74,7 +75,7 @@ func topicID(t *topic) string { return t.id }
 
 // answerTo returns the only answer with an action, or nil. physical may be "" for any resource.
 func (t *topic) answerTo(to action.Kind, physical string) *answer {
-	same := filter(t.answers, func(a *answer) bool {
+	same := lists.Filter(t.answers, func(a *answer) bool {
 		return a.Option.Choice == to && (physical == "" || a.Option.Physical == physical)
 	})
 	if len(same) != 1 {
@@ -127,14 +128,14 @@ func (s *sheet) take(topics []*topic) {
 func (s *sheet) arrange() {
 	var rows []widget.Row
 	for i, h := range s.headings {
-		members := filter(s.topics, func(t *topic) bool { return t.group == i })
-		folded := partition(members, func(t *topic) string {
+		members := lists.Filter(s.topics, func(t *topic) bool { return t.group == i })
+		folded := lists.GroupBy(members, func(t *topic) string {
 			return pick(t.fold == "" || s.showsAll(), t.key, t.fold+cmp.Or(t.chosen, &answer{}).Row)
 		})
-		rows = append(rows, group(h.Role, h.Name, len(members), h.Note, collect(folded, s.row))...)
+		rows = append(rows, group(h.Role, h.Name, len(members), h.Note, lists.Map(folded, s.row))...)
 	}
 	s.list.Set(rows)
-	s.command, s.answered = s.sameAs(), len(filter(s.topics, func(t *topic) bool { return t.chosen != nil }))
+	s.command, s.answered = s.sameAs(), len(lists.Filter(s.topics, func(t *topic) bool { return t.chosen != nil }))
 }
 
 func (s *sheet) row(same []*topic) widget.Row {
@@ -157,7 +158,7 @@ func (s *sheet) selected() (row []*topic, first *topic) {
 	return row, row[0]
 }
 
-func (s *sheet) decided() []*topic { return filter(s.topics, (*topic).decided) }
+func (s *sheet) decided() []*topic { return lists.Filter(s.topics, (*topic).decided) }
 
 // whyLocked refuses answers for the orphans of a locked stack. A recovery takes the lock instead.
 func (s *sheet) whyLocked(t *topic) string {
@@ -174,7 +175,7 @@ func (s *sheet) frame() widget.Frame {
 	f.Detail = widget.Detail{Title: pick(len(row) == 1, t.title(), s.list.Current().Name), Choices: choiceText(s.choices())}
 	f.Detail.Lead.Say(theme.Plain, t.Full)
 	f.Detail.Lead.Say(theme.Warn, s.whyLocked(t))
-	f.Detail.Facts.Fact("names", when(len(row) > 1, some(collect(row, topicID))))
+	f.Detail.Facts.Fact("names", when(len(row) > 1, some(lists.Map(row, topicID))))
 	return f
 }
 
@@ -183,7 +184,7 @@ func (s *sheet) choices() []choice {
 	if s.whyLocked(t) != "" {
 		return nil
 	}
-	return collect(t.answers, func(a *answer) choice {
+	return lists.Map(t.answers, func(a *answer) choice {
 		c := choice{number: a.Key, name: a.Row, effect: a.Full, risky: a.typed != "" || a.section == deletes, chosen: a == t.chosen,
 			alias: a.alias, do: pick(a.instead != nil, a.instead, func() { s.choose(row, a) })}
 		if a.typed != "" {
@@ -242,7 +243,7 @@ func (s *sheet) question(title string, explain func(*topic) string, work work) *
 	s.command = s.sameAs()
 	q, run := &question{title: title, verb: strings.ReplaceAll(s.verb, "-", " ")}, s.newRun(s.stack, s.verb, s.command)
 	for _, section := range []string{deletes, sendsCalls, sendsNothing, changesOwner, dropsNotes} {
-		topics := filter(s.decided(), func(t *topic) bool { return t.chosen.section == section })
+		topics := lists.Filter(s.decided(), func(t *topic) bool { return t.chosen.section == section })
 		role := pick(section == deletes, theme.Bad, theme.Plain)
 		var lines widget.Text
 		for _, t := range topics {
@@ -250,7 +251,7 @@ func (s *sheet) question(title string, explain func(*topic) string, work work) *
 			run.asked[t.task] = intention{t.chosen.sign, t.chosen.Row}
 		}
 		if section == dropsNotes {
-			lines = widget.Text{line(plain(" .  " + some(collect(topics, topicID))))}
+			lines = widget.Text{line(plain(" .  " + some(lists.Map(topics, topicID))))}
 		}
 		q.rest.Say(theme.Plain, when(section == deletes && len(topics) == 0, "No resource is deleted."))
 		titled(pick(section == deletes, &q.dangers, &q.rest), role, section, len(topics), lines)

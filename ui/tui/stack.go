@@ -11,13 +11,12 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/words"
 	"reclaim/ui/app"
-	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 )
 
 // stack is what the store says about one stack.
 type stack struct {
-	text.Stack
+	app.Status
 	word    string // names it in a command
 	planned app.Counts
 }
@@ -38,13 +37,13 @@ const (
 
 func (s *stack) state() state {
 	switch {
-	case len(s.Bad) > 0:
+	case len(s.Unreadable) > 0:
 		return damaged
 	case s.lockedBy(resource.Yes):
 		return running
-	case s.Hold != nil && !s.lockedBy(resource.No):
+	case s.Lock != nil && !s.lockedBy(resource.No):
 		return elsewhere
-	case s.Hold != nil || len(s.Uncertain) > 0:
+	case s.Lock != nil || len(s.Uncertain) > 0:
 		return uncertain
 	case s.Last != nil && (s.Last.Exit == deploy.ExitError || s.Last.Exit == deploy.ExitStore) && !s.plannedLast():
 		return failed
@@ -56,7 +55,7 @@ func (s *stack) state() state {
 	return deployed
 }
 
-func (s *stack) lockedBy(alive resource.Tri) bool { return s.Hold != nil && s.Hold.Alive == alive }
+func (s *stack) lockedBy(alive resource.Tri) bool { return s.Lock != nil && s.Lock.Alive == alive }
 
 // plannedLast reports whether a plan was made after the last run.
 func (s *stack) plannedLast() bool {
@@ -72,7 +71,7 @@ func total[K comparable](counts map[K]int) (n int) {
 	return n
 }
 
-func (s *stack) lock() describe.Text { return describe.Lock(&s.Hold.Hold, s.Hold.Alive) }
+func (s *stack) lock() describe.Text { return describe.Lock(&s.Lock.Hold, s.Lock.Alive) }
 
 // howFar says how much the run that has the lock has done.
 func (s *stack) howFar() string {
@@ -87,59 +86,59 @@ func (m *model) lastSign(s *stack) string {
 	if s.Progress != nil {
 		return m.ago(s.Progress.At)
 	}
-	return m.ago(cmp.Or(s.Hold.LastWrite, s.Hold.Since))
+	return m.ago(cmp.Or(s.Lock.LastWrite, s.Lock.Since))
 }
 
 // whyLocked refuses a change while another run has the lock.
 func (s *stack) whyLocked() string {
 	switch {
-	case s.Hold == nil:
+	case s.Lock == nil:
 		return ""
 	case s.lockedBy(resource.Yes):
 		return "Not now: " + s.lock().Row + " this stack. w watches."
 	case s.lockedBy(resource.No):
-		return "Not now: a " + s.Hold.Verb + " died here. R recovers it."
+		return "Not now: a " + s.Lock.Verb + " died here. R recovers it."
 	}
-	return "Not now: " + describe.Who(s.Hold.Owner) + " has the lock. If that run is dead, R takes it."
+	return "Not now: " + describe.Who(s.Lock.Owner) + " has the lock. If that run is dead, R takes it."
 }
 
 func (s *stack) whyNoRecovery() string {
 	return cmp.Or(when(s.lockedBy(resource.Yes), s.whyLocked()),
-		when(s.Hold == nil && len(s.Uncertain)+len(s.Refused)+s.Counts[record.Acknowledged] == 0, "Nothing to recover in "+s.ID.Name+"."))
+		when(s.Lock == nil && len(s.Uncertain)+len(s.Refused)+s.Counts[record.Acknowledged] == 0, "Nothing to recover in "+s.ID.Name+"."))
 }
 
 // summary is the stack's row.
 func (m *model) summary(s *stack) string {
-	unsure := when(len(s.Uncertain) > 0, count(len(s.Uncertain), "resource")+" uncertain")
+	unsure := when(len(s.Uncertain) > 0, words.Count(len(s.Uncertain), "resource")+" uncertain")
 	switch s.state() {
 	case damaged:
-		return count(len(s.Bad), "record") + " cannot be read"
+		return words.Count(len(s.Unreadable), "record") + " cannot be read"
 	case uncertain:
-		if s.Hold == nil {
+		if s.Lock == nil {
 			return unsure
 		}
 		return s.lock().Row + " " + m.lastSign(s) + when(unsure != "", ", "+unsure)
 	case failed:
 		return fmt.Sprintf("%s failed %s on %d of %d", s.Last.Verb, m.ago(s.Last.Ended), s.Last.Counts[string(event.Failed)], total(s.Last.Counts))
 	case elsewhere:
-		return "locked by " + describe.Who(s.Hold.Owner) + ", last heard of " + m.lastSign(s)
+		return "locked by " + describe.Who(s.Lock.Owner) + ", last heard of " + m.lastSign(s)
 	case running:
-		return s.lock().Row + s.howFar() + ", " + describe.Stopwatch(m.now().Sub(s.Hold.Since))
+		return s.lock().Row + s.howFar() + ", " + describe.Stopwatch(m.now().Sub(s.Lock.Since))
 	case planned:
 		return m.pendingWork(s)
 	}
-	return count(s.resources(), "resource") + ", " + m.ago(cmp.Or(s.Last.Ended, s.Last.Began))
+	return words.Count(s.resources(), "resource") + ", " + m.ago(cmp.Or(s.Last.Ended, s.Last.Began))
 }
 
 func (m *model) pendingWork(s *stack) string {
 	switch c := s.planned; {
 	case s.plannedLast():
-		return count(c.Changes+c.Blocked, "change") + when(c.Losses > 0, ", "+words.Plural(c.Losses, "loses data", "lose data")) +
+		return words.Count(c.Changes+c.Blocked, "change") + when(c.Losses > 0, ", "+words.Plural(c.Losses, "loses data", "lose data")) +
 			", planned " + m.ago(c.PlannedAt)
 	case s.Last != nil && describe.Verb(s.Last) == string(plan.VerbDestroy) && s.resources() > 0:
-		return "destroy left " + count(s.resources(), "resource") + ", " + m.ago(cmp.Or(s.Last.Ended, s.Last.Began))
+		return "destroy left " + words.Count(s.resources(), "resource") + ", " + m.ago(cmp.Or(s.Last.Ended, s.Last.Began))
 	case c.Missing > 0:
-		return count(s.resources(), "resource") + fmt.Sprintf(", %d not created yet", c.Missing)
+		return words.Count(s.resources(), "resource") + fmt.Sprintf(", %d not created yet", c.Missing)
 	case s.Last == nil:
 		return "not deployed yet"
 	}

@@ -11,13 +11,13 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"reclaim/engine/command"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/project"
 	"reclaim/engine/record"
 	"reclaim/engine/words"
 	"reclaim/ui/app"
-	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -78,7 +78,7 @@ func (s *stacksScreen) lookup(id record.StackID) *stack {
 	if st := s.byID[id]; st != nil {
 		return st
 	}
-	return &stack{Stack: text.Stack{ID: id}, word: id.String()}
+	return &stack{Status: app.Status{ID: id}, word: id.String()}
 }
 
 func (s *stacksScreen) refresh() {
@@ -96,7 +96,7 @@ func (s *stacksScreen) refresh() {
 // snapshot is one read of the store.
 type snapshot struct {
 	revision string // "" if it cannot be reused
-	stacks   []text.Stack
+	stacks   []app.Status
 	teamCopy *record.Copy // nil for a local store
 }
 
@@ -121,20 +121,20 @@ func (s *stacksScreen) tick() {
 	})
 }
 
-func (s *stacksScreen) take(list []text.Stack) {
+func (s *stacksScreen) take(list []app.Status) {
 	named := map[string]int{}
 	for i := range list {
 		named[list[i].ID.Name]++
 	}
 	s.stacks, s.byID = nil, map[record.StackID]*stack{}
 	for _, st := range list {
-		s.byID[st.ID] = &stack{Stack: st, word: pick(named[st.ID.Name] == 1, st.ID.Name, st.ID.String())}
+		s.byID[st.ID] = &stack{Status: st, word: pick(named[st.ID.Name] == 1, st.ID.Name, st.ID.String())}
 		s.stacks = append(s.stacks, s.byID[st.ID])
 	}
 	s.arrange()
 }
 
-func (s *stacksScreen) readExtras(list []text.Stack, revision string) {
+func (s *stacksScreen) readExtras(list []app.Status, revision string) {
 	poll(&s.view, &s.extraPoll, func(ctx context.Context) (map[record.StackID]stackExtra, error) {
 		extras, failure := map[record.StackID]stackExtra{}, error(nil)
 		for i := range list {
@@ -192,7 +192,7 @@ func (s *stacksScreen) starters() (rows []widget.Row) {
 		}
 		name := cmp.Or(t.Stack, t.Path)
 		rows = append(rows, widget.Row{Key: "file " + name, Mark: "+", Name: name, Data: t,
-			Text: count(t.Resources, "resource") + when(t.Local, ", on this machine only")})
+			Text: words.Count(t.Resources, "resource") + when(t.Local, ", on this machine only")})
 	}
 	if len(s.stacks) == 0 && s.options.Demo != nil {
 		rows = append(rows, widget.Heading(theme.Strong, "PRACTISE", ""),
@@ -209,7 +209,7 @@ func (s *stacksScreen) frame() widget.Frame {
 		states[st.state()]++
 	}
 	needy := states[damaged] + states[uncertain] + states[failed]
-	f := widget.Frame{Title: "Stacks", Status: dim("updates by itself"), Place: place("reclaim", plain(count(len(s.stacks), "stack")),
+	f := widget.Frame{Title: "Stacks", Status: dim("updates by itself"), Place: place("reclaim", plain(words.Count(len(s.stacks), "stack")),
 		warn(when(needy > 0, words.Plural(needy, "needs you", "need you"))), plain(counted("%d deploying", states[running])))}
 	switch {
 	case s.byID == nil:
@@ -224,7 +224,7 @@ func (s *stacksScreen) frame() widget.Frame {
 	return f
 }
 
-func (s *stacksScreen) detail() (d widget.Detail, command string) {
+func (s *stacksScreen) detail() (d widget.Detail, sameAs string) {
 	d.Title = s.list.Current().Name
 	d.Lead.Say(theme.Plain, when(len(s.stacks) == 0, "A stack is what one template has deployed. You have none yet."))
 	d.Lead.Say(theme.Plain, when(len(s.stacks)+len(s.templates) == 0, "This folder has no template. To plan one, run: "+s.app.Line("FILE")))
@@ -236,7 +236,7 @@ func (s *stacksScreen) detail() (d widget.Detail, command string) {
 			" and shows what a deploy would do. It only reads.")
 		d.Facts.Fact("profile", when(!row.Local, cmp.Or(s.app.Profile, s.app.Getenv("AWS_PROFILE"))))
 		d.Choices.Say(theme.Plain, "Nothing is ever changed before you have seen a list of it and pressed Y.")
-		return d, s.app.Line(append([]string{"plan", row.Path}, flag("--stack", row.Stack)...)...)
+		return d, s.app.Line(append([]string{"plan", row.Path}, command.Optional("--stack", row.Stack)...)...)
 	case func() *exec.Cmd:
 		d.Facts.Say(theme.Plain, "enter kills a real deploy half way, and lets you recover it. "+
 			"It needs no AWS account, and creates the folder reclaim-demo.")
@@ -248,14 +248,14 @@ func (s *stacksScreen) detail() (d widget.Detail, command string) {
 func (s *stacksScreen) stackDetail(st *stack) widget.Detail {
 	d, history := widget.Detail{Title: st.ID.Name}, s.extras[st.ID].history
 	switch {
-	case s.options.AfterDemo && st.state() == uncertain && st.Hold != nil:
+	case s.options.AfterDemo && st.state() == uncertain && st.Lock != nil:
 		d.Title = "What just happened"
 		d.Lead.Say(theme.Plain, demoStory)
 	case st.state() == damaged:
 		d.Lead.Say(theme.Bad, "The store has records that cannot be read, so nothing can be deployed. Run: "+s.app.Line("state", "check"))
-	case st.Hold != nil:
+	case st.Lock != nil:
 		d.Lead.Say(theme.Plain, st.lock().Full)
-		d.Facts.Fact("job", st.Hold.Owner.Job)
+		d.Facts.Fact("job", st.Lock.Owner.Job)
 	default:
 		d.Lead.Say(theme.Plain, capital(s.summary(st))+".")
 	}

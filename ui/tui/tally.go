@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/action"
 	"reclaim/engine/event"
 	"reclaim/engine/record"
+	"reclaim/ui/lists"
 )
 
 const (
@@ -136,5 +137,5 @@ func (p *tally) silentSince() (since time.Time) {
 }
 
 func (p *tally) underWay() []string {
-	return collect(filter(p.tasks, (*task).busy), func(t *task) string { return t.ID })
+	return lists.Map(lists.Filter(p.tasks, (*task).busy), func(t *task) string { return t.ID })
 }

@@ -23,6 +23,7 @@ import (
 
 	"reclaim/engine/project"
 	"reclaim/engine/record"
+	"reclaim/engine/words"
 	"reclaim/ui/app"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -116,7 +117,7 @@ func newModel(ctx context.Context, a *app.App, o Options) (*model, error) {
 	if o.Plan != nil && o.Plan.Stack == "" {
 		if stacks := project.AssemblyStacks(o.Plan.Target); len(stacks) > 1 {
 			m.openStacks(o, stacks)
-			m.tell(o.Plan.Target + " has " + count(len(stacks), "stack") + ". Choose one.")
+			m.tell(o.Plan.Target + " has " + words.Count(len(stacks), "stack") + ". Choose one.")
 			return m, nil
 		}
 	}

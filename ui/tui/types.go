@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/words"
+	"reclaim/ui/lists"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
@@ -27,13 +28,13 @@ func (m *model) openTypes() {
 		others := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return slices.Contains(native, name) })
 		row := func(name string) widget.Row { return widget.Row{Key: name, Name: name, Text: words.Noun(name)} }
 		s.total = len(names)
-		s.list.Set(append(group(theme.Strong, "BUILT IN", len(native), "", collect(native, row)),
-			group(theme.Strong, "THROUGH CLOUD CONTROL", len(others), "", collect(others, row))...))
+		s.list.Set(append(group(theme.Strong, "BUILT IN", len(native), "", lists.Map(native, row)),
+			group(theme.Strong, "THROUGH CLOUD CONTROL", len(others), "", lists.Map(others, row))...))
 	})
 }
 
 func (s *typesScreen) frame() widget.Frame {
-	f := widget.Frame{Title: "Types", Place: place("types", plain("what templates can contain")), Status: dim(count(s.total, "type"))}
+	f := widget.Frame{Title: "Types", Place: place("types", plain("what templates can contain")), Status: dim(words.Count(s.total, "type"))}
 	schema, ok := s.app.Types.Lookup(s.list.Current().Key)
 	if !ok {
 		return f

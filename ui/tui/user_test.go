@@ -12,6 +12,7 @@ import (
 
 	"reclaim/engine/words"
 	"reclaim/ui/app"
+	"reclaim/ui/lists"
 )
 
 // user sits in front of the UI.
@@ -164,7 +165,7 @@ func (u *user) size(width, height int) *user {
 // screen returns the text on the screen. Every screen that a test reads is checked for banned words.
 func (u *user) screen() string {
 	u.Helper()
-	text := strings.Join(collect(strings.Split(ansi.Strip(u.m.View().Content), "\n"),
+	text := strings.Join(lists.Map(strings.Split(ansi.Strip(u.m.View().Content), "\n"),
 		func(l string) string { return strings.TrimRight(l, " ") }), "\n")
 	if found := words.Banned(text); len(found) > 0 {
 		u.Errorf("banned words %q in\n%s", found, text)

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
+	"reclaim/ui/lists"
 )
 
 // Change is one setting of a resource, as it is now and as it will be.
@@ -105,13 +106,8 @@ func PlainProperty(f *diff.Field) bool {
 
 var units = map[value.Path]string{"RetentionInDays": " days"}
 
-func pick(fields []diff.Field, match func(*diff.Field) bool) (out []Change) {
-	for i := range fields {
-		if match(&fields[i]) {
-			out = append(out, ChangeOf(&fields[i]))
-		}
-	}
-	return out
+func pick(fields []diff.Field, match func(*diff.Field) bool) []Change {
+	return lists.Map(lists.Where(fields, match), ChangeOf)
 }
 
 func isChecksum(p value.Path) bool { return p == "CodeSha256" || p == "Sha256" || p == "Code.Sha256" }
@@ -199,7 +195,7 @@ func (c *Change) summary(old, new value.Value) string {
 		return c.Label + " " + c.Old + " → " + c.New + unit
 	case delta.IsCode(old, new):
 		added, gone, changed := delta.Count(delta.Lines(old, new))
-		return c.Label + ": " + words.Plural(max(added+changed, gone+changed, 1), "line", "lines")
+		return c.Label + ": " + words.Count(max(added+changed, gone+changed, 1), "line")
 	case newScalar && strings.Contains(c.Old+c.New, " ") && !strings.HasPrefix(c.New, "{"): // a part of a sentence says nothing
 		return c.Label + " changes"
 	}
@@ -223,11 +219,11 @@ func nestedSummary(leaves []delta.Node) string {
 		}
 		switch n.Op {
 		case delta.Added:
-			parts = append(parts, joined(" ", "+", name, new))
+			parts = append(parts, words.Join(" ", "+", name, new))
 		case delta.Gone:
-			parts = append(parts, joined(" ", "-", name, old))
+			parts = append(parts, words.Join(" ", "-", name, old))
 		default:
-			parts = append(parts, joined(" ", name, old, "→", new))
+			parts = append(parts, words.Join(" ", name, old, "→", new))
 		}
 	}
 	return " " + strings.Join(parts, " ")

@@ -6,7 +6,6 @@
 package describe
 
 import (
-	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -49,9 +48,4 @@ func shorten(text string) string {
 		return "…" + string(runes[len(runes)-shortValue+1:])
 	}
 	return text
-}
-
-// joined joins the parts that are not empty.
-func joined(separator string, parts ...string) string {
-	return strings.Join(slices.DeleteFunc(slices.Clone(parts), func(s string) bool { return s == "" }), separator)
 }

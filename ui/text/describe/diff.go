@@ -152,7 +152,7 @@ func (d *differ) fold(depth int, noun string) {
 	}
 	l := &d.lines[len(d.lines)-1]
 	l.Folded++
-	l.Pieces[0].Text = "… " + words.Plural(l.Folded, "equal "+noun, "equal "+noun+"s")
+	l.Pieces[0].Text = "… " + words.Count(l.Folded, "equal "+noun)
 }
 
 // pieces marks the changed words, unless the texts have nothing in common.

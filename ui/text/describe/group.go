@@ -108,7 +108,7 @@ func Groups(items []plan.Item) []Group {
 			}
 			g.Items, g.Name = same, words.Nouns(len(same), it.Type)
 			if it.Action == action.Create {
-				g.Row = cmp.Or(joined(": ", it.Why.Row(), changesRow(rowChanges(it))), "new, equal but for the name")
+				g.Row = cmp.Or(words.Join(": ", it.Why.Row(), changesRow(rowChanges(it))), "new, equal but for the name")
 			}
 		}
 		byClass[g.Class] = append(byClass[g.Class], g)

@@ -58,22 +58,22 @@ func row(it *plan.Item, changes []Change) string {
 		return cmp.Or(name, "does not change")
 	case action.Blocked:
 		if it.Why.Has(words.NameTaken) {
-			return joined(": ", why, name)
+			return words.Join(": ", why, name)
 		}
 		return cmp.Or(why, it.Detail)
 	case action.Create:
 		parts := []string{why, cmp.Or(changesRow(changes), name, it.Desired.Text("Name"))}
-		return cmp.Or(joined(": ", slices.Compact(parts)...), "new")
+		return cmp.Or(words.Join(": ", slices.Compact(parts)...), "new")
 	case action.Delete:
-		return cmp.Or(loss, joined(": ", why, name), "deleted")
+		return cmp.Or(loss, words.Join(": ", why, name), "deleted")
 	case action.Replace:
 		causes := slices.DeleteFunc(slices.Clone(changes), func(c Change) bool { return !slices.ContainsFunc(it.Cause, c.Field.Path.Within) })
-		return joined(": ", cmp.Or(loss, "new one"), cmp.Or(changesRow(causes), why, words.Settings(it.Cause)))
+		return words.Join(": ", cmp.Or(loss, "new one"), cmp.Or(changesRow(causes), why, words.Settings(it.Cause)))
 	}
 	if len(it.MaybeReplace) > 0 {
 		why = cmp.Or(why, "may be replaced")
 	}
-	return cmp.Or(joined(": ", cmp.Or(loss, why), changesRow(changes)), it.Detail)
+	return cmp.Or(words.Join(": ", cmp.Or(loss, why), changesRow(changes)), it.Detail)
 }
 
 // changesRow names the first changes, those that can hurt before the others.

@@ -136,7 +136,7 @@ func Orphan(o *recovery.Orphan, seen *recovery.Sighting) Text {
 	case !seen.Unproven:
 		t.Row = cmp.Or(sightRows[seen.State], t.Row)
 	}
-	t.Full = joined(" ", seen.Summary, o.Why)
+	t.Full = words.Join(" ", seen.Summary, o.Why)
 	return t
 }
 

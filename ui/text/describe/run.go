@@ -28,7 +28,7 @@ var phases = map[string]Text{
 func Phase(p event.Phase, now time.Time) Text {
 	t := cmp.Or(phases[p.Phase], Text{Row: p.Phase})
 	if p.Phase != "confirm" { // its detail says the same
-		t.Full = joined(" ", t.Full, p.Detail)
+		t.Full = words.Join(" ", t.Full, p.Detail)
 	}
 	if left := p.Until.Sub(now); p.Phase == "wait" && left > 0 {
 		t.Row = "waits " + Countdown(left)

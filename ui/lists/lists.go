@@ -1,0 +1,47 @@
+// Package lists has what package slices lacks. No function changes its argument.
+package lists
+
+// Map converts each element. It never returns nil, so that JSON has [] instead of null.
+func Map[T, R any](list []T, convert func(T) R) []R {
+	out := make([]R, len(list))
+	for i := range list {
+		out[i] = convert(list[i])
+	}
+	return out
+}
+
+// Filter returns the elements that match, or nil.
+func Filter[T any](list []T, match func(T) bool) (out []T) {
+	for _, v := range list {
+		if match(v) {
+			out = append(out, v)
+		}
+	}
+	return out
+}
+
+// Where is Filter without copies: it returns pointers into the list.
+func Where[T any](list []T, match func(*T) bool) (out []*T) {
+	for i := range list {
+		if match(&list[i]) {
+			out = append(out, &list[i])
+		}
+	}
+	return out
+}
+
+// Most reports whether more than half of the elements match.
+func Most[T any](list []T, match func(*T) bool) bool { return 2*len(Where(list, match)) > len(list) }
+
+// GroupBy groups elements by a key, in the order in which keys first appear.
+func GroupBy[T any, K comparable](list []T, key func(T) K) (groups [][]T) {
+	index := map[K]int{}
+	for _, v := range list {
+		k := key(v)
+		if _, known := index[k]; !known {
+			index[k], groups = len(groups), append(groups, nil)
+		}
+		groups[index[k]] = append(groups[index[k]], v)
+	}
+	return groups
+}
