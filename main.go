@@ -18,7 +18,6 @@ import (
 	"golang.org/x/term"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/resource"
 	"reclaim/providers"
 	"reclaim/providers/awssim/sandbox"
 	"reclaim/store"
@@ -166,7 +165,7 @@ func storeAdmin(o app.StoreOptions) locate.Admin {
 		Log: func(format string, a ...any) { o.Note(fmt.Sprintf(format, a...)) }}
 }
 
-func openCloud(ctx context.Context, c app.CloudConfig, types []string) (resource.Cloud, error) {
+func openCloud(ctx context.Context, c app.CloudConfig, types []string) (app.Cloud, error) {
 	return providers.Open(ctx, providers.Config{Region: c.Region, Profile: c.Profile, Machine: c.Machine, MinWindow: c.MinWindow,
 		Timeouts: c.Timeouts}, types)
 }

@@ -44,7 +44,7 @@ type Env struct {
 	Discover func(start string) (dir string, ok bool)
 
 	Types     Types
-	OpenCloud func(ctx context.Context, c CloudConfig, types []string) (resource.Cloud, error)
+	OpenCloud func(ctx context.Context, c CloudConfig, types []string) (Cloud, error)
 
 	MachineID func() string
 	Owner     func() record.Owner
@@ -64,6 +64,7 @@ type Options struct {
 	Parallel         int           // concurrent calls
 	Transform        bool          // plans may expand macros through CloudFormation
 	IgnoreProtection bool          // destroy stacks that have termination protection
+	Throwaway        bool          // suggested destroys use --throwaway
 	// Timeouts replace the deadlines of types.
 	Timeouts map[string]time.Duration
 }

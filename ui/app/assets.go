@@ -8,23 +8,22 @@ import (
 
 	"reclaim/engine/asset"
 	"reclaim/engine/words"
+	"reclaim/ui/lists"
 )
 
-// publisher returns nil if the stack has no assets.
-func (w *workspace) publisher() asset.Publisher {
-	if cloud, ok := w.cloud.(interface{ Publisher() asset.Publisher }); ok && w.graph != nil && len(w.graph.Assets) > 0 {
-		return cloud.Publisher()
+func (w *workspace) hasAssets() bool { return w.graph != nil && len(w.graph.Assets) > 0 }
+
+// missingAssets returns what a deploy would upload.
+func (w *workspace) missingAssets(ctx context.Context) ([]asset.Asset, error) {
+	if !w.hasAssets() {
+		return nil, nil
 	}
-	return nil
+	return asset.Missing(ctx, w.cloud.Publisher(), w.assets())
 }
 
 // assetNotes tell a plan's reader what the deploy will upload, or why it cannot. Another machine may run that deploy.
 func (w *workspace) assetNotes(ctx context.Context) []string {
-	p := w.publisher()
-	if p == nil {
-		return nil
-	}
-	missing, err := asset.Missing(ctx, p, w.assets())
+	missing, err := w.missingAssets(ctx)
 	if err != nil {
 		return []string{err.Error()}
 	}
@@ -53,8 +52,7 @@ func (w *workspace) leftOutNotes() (notes []string) {
 
 // publishAssets runs before the stack is locked, so a kill leaves nothing to recover (S51).
 func (a *App) publishAssets(ctx context.Context, w *workspace, ctl Control) error {
-	p := w.publisher()
-	if p == nil {
+	if !w.hasAssets() {
 		return nil
 	}
 	ctx, cancel := context.WithCancel(ctx)
@@ -66,13 +64,9 @@ func (a *App) publishAssets(ctx context.Context, w *workspace, ctl Control) erro
 		case <-ctx.Done():
 		}
 	}()
-	return asset.Publish(ctx, p, w.assets(), a.notifyFact)
+	return asset.Publish(ctx, w.cloud.Publisher(), w.assets(), a.notifyFact)
 }
 
 func (w *workspace) assets() []asset.Asset {
-	var out []asset.Asset
-	for _, a := range w.graph.Assets {
-		out = append(out, a.In(w.stack.Scope))
-	}
-	return out
+	return lists.Map(w.graph.Assets, func(a asset.Asset) asset.Asset { return a.In(w.stack.Scope) })
 }

@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	"reclaim/engine/assembly"
-	"reclaim/engine/asset"
 	"reclaim/engine/project"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
@@ -68,10 +67,7 @@ func (a *App) synthesize(ctx context.Context, r CDKRequest) (*assembly.Assembly,
 		if err != nil {
 			return nil, err
 		}
-		cdk.Account, cdk.Region = caller.Scope.Account, caller.Scope.Region
-		if resolver, ok := cloud.(assembly.Resolver); ok {
-			cdk.Lookup = resolver.ContextValue
-		}
+		cdk.Account, cdk.Region, cdk.Lookup = caller.Scope.Account, caller.Scope.Region, cloud.ContextValue
 	}
 	a.notify("running the app of %s", filepath.Join(r.Dir, "cdk.json"))
 	return cdk.Synthesize(ctx)
@@ -123,8 +119,8 @@ func (a *App) Preflight(ctx context.Context, r PlanRequest) (resource.Scope, err
 	if err == nil {
 		w.cloud, w.stack, err = a.locate(ctx, t.name, t.region, a.Types.anyCloudType())
 	}
-	if err = cmp.Or(err, t.cdk.CheckScope(w.stack.Scope)); err == nil && w.publisher() != nil {
-		_, err = asset.Missing(ctx, w.publisher(), w.assets())
+	if err = cmp.Or(err, t.cdk.CheckScope(w.stack.Scope)); err == nil {
+		_, err = w.missingAssets(ctx)
 	}
 	return w.stack.Scope, a.askable(t, t.relabel(err))
 }

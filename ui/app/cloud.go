@@ -7,6 +7,10 @@ import (
 	"slices"
 	"time"
 
+	"reclaim/engine/assembly"
+	"reclaim/engine/asset"
+	"reclaim/engine/cfn"
+	"reclaim/engine/macro"
 	"reclaim/engine/plan"
 	"reclaim/engine/project"
 	"reclaim/engine/record"
@@ -15,6 +19,19 @@ import (
 	"reclaim/engine/template"
 	"reclaim/engine/value"
 )
+
+// Cloud is the engine's cloud plus what assets, macros, CDK apps and imports need.
+type Cloud interface {
+	resource.Cloud
+	resource.Expirer
+	resource.Learner
+	assembly.Resolver
+	// Caller returns the ARN of the signed-in user or role, once Verify has run.
+	Caller() string
+	Publisher() asset.Publisher
+	Macros() macro.Service
+	CloudFormation() cfn.Service
+}
 
 // CloudConfig selects the cloud. The AWS SDK's own configuration provides the rest.
 type CloudConfig struct {
@@ -28,7 +45,7 @@ type CloudConfig struct {
 type workspace struct {
 	store   Store
 	sealer  value.Sealer
-	cloud   resource.Cloud
+	cloud   Cloud
 	stack   record.StackID
 	graph   *template.Graph // nil without a template
 	earlier plan.Earlier
@@ -85,7 +102,7 @@ func wrongScope(id record.StackID, actual resource.Scope) error {
 	return UnreachableError{fmt.Errorf("the stack is %s, but calls go to %s. %s", id, actual, project.ScopeHint)}
 }
 
-func verify(ctx context.Context, cloud resource.Cloud) (resource.Scope, error) {
+func verify(ctx context.Context, cloud Cloud) (resource.Scope, error) {
 	scope, err := cloud.Verify(ctx)
 	if err != nil {
 		return scope, UnreachableError{fmt.Errorf("verify the account and region: %w", err)}
@@ -117,7 +134,7 @@ func (a *App) openOffline(ctx context.Context, id record.StackID) (*workspace, e
 }
 
 // openCloud takes profile and region from the flags, then from reclaim.yaml. region is the fallback.
-func (a *App) openCloud(ctx context.Context, listed project.Stack, region string, types []string) (resource.Cloud, error) {
+func (a *App) openCloud(ctx context.Context, listed project.Stack, region string, types []string) (Cloud, error) {
 	cloud, err := a.OpenCloud(ctx, CloudConfig{Region: cmp.Or(a.Region, listed.Region, region), Profile: cmp.Or(a.Profile, listed.Profile),
 		Machine: a.MachineID(), MinWindow: a.VisibilityDelay, Timeouts: a.Timeouts}, types)
 	if err != nil {
@@ -127,7 +144,7 @@ func (a *App) openCloud(ctx context.Context, listed project.Stack, region string
 }
 
 // locate opens the cloud for a template's types, and finds the scope that its stack would have. It needs no store.
-func (a *App) locate(ctx context.Context, name, region string, types []string) (cloud resource.Cloud, id record.StackID, _ error) {
+func (a *App) locate(ctx context.Context, name, region string, types []string) (cloud Cloud, id record.StackID, _ error) {
 	id = record.StackID{Name: name, Scope: a.localScope()}
 	listed, err := a.listed(name)
 	if err == nil {

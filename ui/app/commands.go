@@ -12,7 +12,6 @@ import (
 	"reclaim/engine/action"
 	"reclaim/engine/command"
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
@@ -93,11 +92,18 @@ func (a *App) planArgs(p *plan.Plan) []string {
 }
 
 // verbArgs run a plan that has no template.
-func verbArgs(p *plan.Plan) []string {
+func (a *App) verbArgs(p *plan.Plan) []string {
 	if p.Verb == plan.VerbRollback {
 		return []string{"rollback", p.Of}
 	}
-	return []string{string(p.Verb), p.Stack.String()}
+	args := []string{string(p.Verb), p.Stack.String()}
+	if a.Throwaway {
+		args = slices.Insert(args, 1, "--throwaway")
+	}
+	if a.IgnoreProtection {
+		args = append(args, "--ignore-protection")
+	}
+	return args
 }
 
 // applyArgs run a change. file is where its plan was written, or "".
@@ -105,7 +111,7 @@ func (a *App) applyArgs(c *Change, file string) []string {
 	p := c.Plan
 	switch {
 	case p.Verb != plan.VerbDeploy:
-		return verbArgs(p)
+		return a.verbArgs(p)
 	case file == "" && c.args != nil:
 		return append([]string{"deploy"}, c.args...)
 	}
@@ -118,6 +124,9 @@ func (a *App) applyArgs(c *Change, file string) []string {
 func (a *App) lineAllowing(args []string, p *plan.Plan) string {
 	given := deploy.Grants{}
 	given.GiveAll(p, plan.GrantAdopt)
+	if a.Throwaway { // it covers no data (S25)
+		given.GiveAll(p, plan.GrantDelete)
+	}
 	return strings.TrimSpace(a.Line(args...) + " " + given.MissingFlags(p))
 }
 
@@ -135,60 +144,6 @@ func (a *App) NextAfterPlan(ctx context.Context, c *Change, file string) []strin
 		next = append(next, a.lineAllowing(a.applyArgs(c, file), part))
 	}
 	return next
-}
-
-// retryArgs continue after a run that ended early.
-func (a *App) retryArgs(c *Change, only []string) []string {
-	switch p := c.Plan; {
-	case len(p.Only) > 0 && c.args != nil:
-		return c.args
-	case len(p.Only) > 0:
-		return []string{"orphans", "--check", "--stack", p.Stack.String()}
-	case p.Verb == plan.VerbDeploy:
-		return a.planArgs(p)
-	default:
-		return append(verbArgs(p), command.Each("--only", only)...)
-	}
-}
-
-// refineRetry rewrites the retry command after a run: it drops flags that are done and adds missing approvals.
-func (a *App) refineRetry(o *deploy.Outcome, r *deploy.Request, part *plan.Plan, given deploy.Grants) {
-	i := slices.Index(o.Next, a.Line(r.NextArgs...))
-	if i < 0 || o.Rollback != nil || len(part.Only) > 0 {
-		return
-	}
-	args, left := a.retryArgs(&Change{Plan: remaining(r.Plan, o)}, r.Only), remaining(part, o)
-	if given.MissingFlags(left) == "" {
-		o.Next[i] = a.Line(args...)
-		return
-	}
-	if part.Verb == plan.VerbDeploy {
-		args = slices.Concat([]string{"deploy"}, args[1:], command.Each("--only", r.Only))
-	}
-	o.Next[i] = a.lineAllowing(args, left)
-}
-
-// remaining returns the part of a plan that a run has not done.
-func remaining(p *plan.Plan, o *deploy.Outcome) *plan.Plan {
-	done := map[record.Ref]bool{}
-	for _, it := range o.Items {
-		done[record.Ref{ID: it.ID, Gen: it.Gen}] = it.Result == event.Done || it.Result == event.Kept
-	}
-	left := p.Filter(func(it *plan.Item) bool { return !done[record.Ref{ID: it.ID, Gen: it.Gen}] })
-	left.Template.Reset, left.Selected = nil, nil // these were for that run only
-	return left
-}
-
-// forgetCommands offer a way out of failed deletes that may never succeed.
-func (a *App) forgetCommands(stack record.StackID, items []deploy.ItemResult) []string {
-	var lines []string
-	for _, it := range items {
-		if it.Action == action.Delete && it.Result == event.Failed && len(lines) < maxListed {
-			lines = append(lines, a.Line("state", "forget", stack.String(), it.ID, "--gen", strconv.Itoa(it.Gen))+
-				"  # only if it can never be deleted: the resource stays")
-		}
-	}
-	return lines
 }
 
 // ApplyCommand returns the command that does the same as Apply with these approvals. It does no I/O.
@@ -215,7 +170,7 @@ func (a *App) ApplyCommand(c *Change, approvals []deploy.Approval) string {
 	if len(removals) > 0 {
 		return strings.Join(removals, " && ")
 	}
-	args := verbArgs(p)
+	args := a.verbArgs(p)
 	if p.Verb == plan.VerbDeploy {
 		secrets := p.Secrets(slices.Concat(p.Template.Listed, p.Template.Given))
 		args = append([]string{"deploy", "--plan", words.Short(p.Fingerprint)}, command.Each("--parameters", secrets)...)

@@ -9,7 +9,6 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
-	"reclaim/engine/resource"
 	"reclaim/engine/words"
 )
 
@@ -19,10 +18,7 @@ func (a *App) Identity(ctx context.Context, id record.StackID) string {
 	if err != nil {
 		return ""
 	}
-	if cloud, ok := w.cloud.(interface{ Caller() string }); ok {
-		return cloud.Caller()
-	}
-	return ""
+	return w.cloud.Caller()
 }
 
 // CredentialsWarning returns a warning if the credentials may expire before the approved items are done, or else "".
@@ -35,11 +31,7 @@ func (a *App) CredentialsWarning(ctx context.Context, c *Change, approvals []dep
 			return "" // Apply reports it
 		}
 	}
-	cloud, ok := w.cloud.(resource.Expirer)
-	if !ok {
-		return ""
-	}
-	at, known := cloud.Expires(ctx)
+	at, known := w.cloud.Expires(ctx)
 	if !known {
 		return ""
 	}
@@ -55,5 +47,5 @@ func (a *App) CredentialsWarning(ctx context.Context, c *Change, approvals []dep
 	case span.Most == 0 || left >= span.Most+time.Minute: // a prompt or a retry can take a minute
 		return ""
 	}
-	return message + ". If the SDK cannot renew them, the run records what it has done and stops. To renew them first: " + cloud.Renew()
+	return message + ". If the SDK cannot renew them, the run records what it has done and stops. To renew them first: " + w.cloud.Renew()
 }

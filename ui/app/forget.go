@@ -53,10 +53,7 @@ func (a *App) PrepareForget(ctx context.Context, r ForgetRequest) (*Forgetting, 
 		found[0].request.Why = cmp.Or(r.Why, "no reason given")
 		return found[0], a.CheckUnlocked(ctx, r.Stack)
 	case len(found) > 1:
-		var gens []string
-		for _, f := range found {
-			gens = append(gens, strconv.Itoa(f.Gen))
-		}
+		gens := lists.Map(found, func(f *Forgetting) string { return strconv.Itoa(f.Gen) })
 		return nil, fmt.Errorf("%s has %d versions. Choose one with --gen: %s", r.ID, len(found), strings.Join(gens, ", "))
 	case r.Note:
 		return nil, fmt.Errorf("no note of %s in %s. Next: %s", r.ID, stack, a.Line("orphans", "--stack", stack))

@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
+	"reclaim/ui/lists"
 )
 
 // History lists the runs of a stack.
@@ -111,11 +112,7 @@ func (a *App) Outputs(ctx context.Context, id record.StackID) (Outputs, error) {
 		case len(records)+len(bad) == 0:
 			return out, fmt.Errorf("%s has no outputs: it has no resources left. Next: %s", id, a.Line("history", shortName(v, id)))
 		}
-		for _, run := range runs {
-			if run.Began.After(out.Run.Began) {
-				out.Since = append(out.Since, run)
-			}
-		}
+		out.Since = lists.Filter(runs, func(run record.Execution) bool { return run.Began.After(out.Run.Began) })
 		return out, nil
 	})
 }

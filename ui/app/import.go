@@ -85,8 +85,7 @@ func (a *App) openImport(ctx context.Context, name string) (*Import, error) {
 	if err != nil {
 		return nil, err
 	}
-	service := w.cloud.(interface{ CloudFormation() cfn.Service }).CloudFormation()
-	return &Import{Stack: w.stack, workspace: w, service: service}, a.CheckUnlocked(ctx, w.stack)
+	return &Import{Stack: w.stack, workspace: w, service: w.cloud.CloudFormation()}, a.CheckUnlocked(ctx, w.stack)
 }
 
 // alreadyImported reports whether an earlier import recorded all that CloudFormation's stacks have now.

@@ -15,11 +15,10 @@ import (
 
 // expander returns nil for a stack outside AWS.
 func (a *App) expander(w *workspace) *macro.Expander {
-	cloud, ok := w.cloud.(interface{ Macros() macro.Service })
-	if !ok || w.stack.Scope.IsLocal() {
+	if w.stack.Scope.IsLocal() {
 		return nil
 	}
-	return &macro.Expander{Service: cloud.Macros, Scope: w.stack.Scope, Dir: filepath.Join(w.store.Dir(), "macros"), Sealer: w.sealer,
+	return &macro.Expander{Service: w.cloud.Macros, Scope: w.stack.Scope, Dir: filepath.Join(w.store.Dir(), "macros"), Sealer: w.sealer,
 		Owner: a.Owner, Alive: a.alive, Now: a.Now, Notify: a.notifyFact, Results: map[string][]byte{}}
 }
 

@@ -57,7 +57,7 @@ func (a *App) LastPlan(ctx context.Context, ids ...record.StackID) (*plan.Plan, 
 // r provides what a plan file cannot: secret Parameters, and the consent to TakeOver.
 func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change, error) {
 	if p.Verb != plan.VerbDeploy {
-		return nil, fmt.Errorf("plan %s is for a %s. Next: %s", words.Short(p.Fingerprint), p.Verb, a.Line(verbArgs(p)...))
+		return nil, fmt.Errorf("plan %s is for a %s. Next: %s", words.Short(p.Fingerprint), p.Verb, a.Line(a.verbArgs(p)...))
 	}
 	t, err := a.targetOfPlan(p, p.Template.Parameters)
 	if err != nil {
@@ -81,7 +81,7 @@ func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change,
 	}
 	changed, err := plan.Overtaken(ctx, a.planEnv(w), p)
 	for _, fact := range changed {
-		a.notify("%s", fact)
+		a.notifyFact(fact)
 	}
 	return &Change{Plan: p, workspace: w, params: t.params.Values, takeOver: r.TakeOver}, err
 }

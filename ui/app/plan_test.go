@@ -12,7 +12,6 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/project"
 	"reclaim/engine/record"
-	"reclaim/engine/resource"
 )
 
 func TestErrorsMapToExitCodes(t *testing.T) {
@@ -84,7 +83,7 @@ func TestAnInvalidTemplateDoesNotMigrateTheStore(t *testing.T) {
 func TestTheVisibilityDelayReachesTheCloudAndPrintedCommands(t *testing.T) {
 	var got CloudConfig
 	a := &App{Options: Options{VisibilityDelay: 2 * time.Minute}, Env: Env{MachineID: func() string { return "m1" },
-		OpenCloud: func(_ context.Context, c CloudConfig, _ []string) (resource.Cloud, error) { got = c; return nil, nil }}}
+		OpenCloud: func(_ context.Context, c CloudConfig, _ []string) (Cloud, error) { got = c; return nil, nil }}}
 	if _, err := a.openCloud(t.Context(), project.Stack{}, "eu-west-1", nil); err != nil || got.MinWindow != 2*time.Minute {
 		t.Errorf("got %+v, %v", got, err)
 	}

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/template"
 	"reclaim/engine/words"
+	"reclaim/ui/lists"
 )
 
 // StackIDs lists the stacks in the store.
@@ -29,7 +30,7 @@ func (a *App) named(ctx context.Context, name string) []record.StackID {
 func (a *App) FindStack(ctx context.Context, typed string) (record.StackID, error) {
 	return read(ctx, a, func(v record.View) (none record.StackID, _ error) {
 		all, err := v.Stacks()
-		matches := slices.DeleteFunc(slices.Clone(all), func(id record.StackID) bool { return !id.Matches(typed) })
+		matches := lists.Filter(all, func(id record.StackID) bool { return id.Matches(typed) })
 		if err == nil && len(matches) > 1 {
 			matches, err = a.narrow(v, matches)
 		}
@@ -50,18 +51,12 @@ func (a *App) unknownStack(typed string, all []record.StackID) error {
 	if len(all) == 0 {
 		return fmt.Errorf("no stack %s: the store is empty. Next: %s", typed, a.Line("plan", "FILE"))
 	}
-	var names []string
-	for _, id := range all {
-		names = append(names, id.Name)
-	}
+	names := lists.Map(all, func(id record.StackID) string { return id.Name })
 	return fmt.Errorf("no stack %s in this store%s", typed, cmp.Or(template.DidYouMean(typed, names), "; it has "+ShortList(fullNames(all))))
 }
 
 func fullNames(ids []record.StackID) []string {
-	var names []string
-	for _, id := range ids {
-		names = append(names, id.String())
-	}
+	names := lists.Map(ids, record.StackID.String)
 	slices.Sort(names)
 	return names
 }

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"os"
 	"slices"
-	"strings"
 
 	"reclaim/engine/assembly"
 	"reclaim/engine/command"
@@ -17,6 +16,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/template"
 	"reclaim/engine/value"
+	"reclaim/ui/lists"
 )
 
 // Project returns the nearest reclaim.yaml. It reads the file each time, since the user may edit it while a UI is open.
@@ -134,10 +134,7 @@ func (a *App) soleTarget(ctx context.Context, listed []string) (file, stack stri
 		return file, stacks[0].ID.Name, nil
 	}
 	templates, err := a.Templates(ctx)
-	var paths []string
-	for _, t := range templates {
-		paths = append(paths, t.Path)
-	}
+	paths := lists.Map(templates, func(t project.Template) string { return t.Path })
 	switch {
 	case err != nil:
 		return "", "", err
@@ -174,8 +171,7 @@ func (a *App) resolveRecorded(ctx context.Context, t *target, r PlanRequest, sta
 	case r.Stack != "" && r.Stack != name:
 		return fmt.Errorf("%s is a stack; --stack cannot rename it", name)
 	case !isInside(absolute("."), stack.Template) || last.Basis.CDK.Stack != "":
-		_, args, _ := strings.Cut(a.Line(stack.PlanArgs...), " plan ")
-		return fmt.Errorf("name the template of stack %s. In place of %[1]s, write: %s", name, args)
+		return fmt.Errorf("name the template of stack %s. In place of %[1]s, write: %s", name, command.Shell(stack.PlanArgs[1:]...))
 	}
 	t.file, t.name, t.args = relative(stack.Template), stack.ID.Name, []string{r.Target}
 	t.recorded, t.region = stack.ID, stack.ID.Scope.Region

@@ -42,7 +42,7 @@ func (a *App) Ticks(p *plan.Plan) (unticked []string, err error) {
 		return nil, nil
 	}
 	if err = cmp.Or(err, json.Unmarshal(b, &unticked)); err != nil {
-		return nil, fmt.Errorf("read %s: %w", path, err)
+		return nil, fmt.Errorf("read your saved ticks: %w. To start without them, delete %s", err, path)
 	}
 	find := p.Finder()
 	return slices.DeleteFunc(unticked, func(id string) bool { return find(id, 0) == nil || !find(id, 0).CanRun() }), nil

@@ -12,6 +12,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/template"
+	"reclaim/ui/lists"
 )
 
 // Types describes the resource types that a template can use.
@@ -38,6 +39,12 @@ func (t Types) Schemas(names []string) []*resource.Schema {
 	return out
 }
 
+// Generic returns the types that go through Cloud Control.
+func (t Types) Generic() []string {
+	native := t.Native()
+	return lists.Filter(t.Names(), func(name string) bool { return !slices.Contains(native, name) })
+}
+
 // Data names the data that is lost when a resource of this type is deleted, or returns "".
 func (t Types) Data(typ string) string {
 	if schema, ok := t.Lookup(typ); ok && schema.DataBearing {
@@ -57,8 +64,7 @@ func (t Types) Find(query string) (best string, others []string) {
 		return "", nil
 	}
 	native := t.Native()
-	rest := slices.DeleteFunc(slices.Clone(t.Names()), func(n string) bool { return slices.Contains(native, n) })
-	for _, name := range slices.Concat(native, rest) {
+	for _, name := range slices.Concat(native, t.Generic()) {
 		if strings.EqualFold(name, query) {
 			return name, nil
 		}
@@ -76,7 +82,7 @@ func (t Types) Find(query string) (best string, others []string) {
 
 func soleWithSuffix(names []string, suffix string) string {
 	suffix = "::" + strings.ToLower(suffix)
-	names = slices.DeleteFunc(slices.Clone(names), func(n string) bool { return !strings.HasSuffix(strings.ToLower(n), suffix) })
+	names = lists.Filter(names, func(n string) bool { return strings.HasSuffix(strings.ToLower(n), suffix) })
 	if len(names) != 1 {
 		return ""
 	}
@@ -141,10 +147,9 @@ func (a *App) fetchSchemas(ctx context.Context, t *target, types []string) (upda
 		return false // locate reports it
 	}
 	cloud, err := a.openCloud(ctx, listed, t.region, types)
-	learner, ok := cloud.(resource.Learner)
-	for i := 0; ok && err == nil && i < len(types); i++ {
+	for i := 0; err == nil && i < len(types); i++ {
 		var learned bool
-		learned, err = learner.Learn(ctx, types[i])
+		learned, err = cloud.Learn(ctx, types[i])
 		updated = updated || learned
 	}
 	if err != nil {

@@ -8,7 +8,6 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
-	"reclaim/engine/resource"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 	"reclaim/store"
@@ -35,7 +34,7 @@ func newWorld(t *testing.T) *world {
 		OpenStore: func(dir string, o StoreOptions) (Store, error) {
 			return store.Open(dir, store.Options{Create: o.Create, Import: o.Import})
 		},
-		OpenCloud: func(ctx context.Context, c CloudConfig, types []string) (resource.Cloud, error) {
+		OpenCloud: func(ctx context.Context, c CloudConfig, types []string) (Cloud, error) {
 			return providers.Open(ctx, providers.Config{Region: c.Region, Machine: c.Machine, Transport: w.cloud}, types)
 		},
 	}}

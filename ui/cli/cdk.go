@@ -111,7 +111,7 @@ func (a *cdkApp) owners(flag, v string, has func(assembly.Stack, string) bool) (
 	if parameter {
 		has = assembly.Stack.Takes
 	}
-	owners := slices.DeleteFunc(slices.Clone(a.stacks), func(stack assembly.Stack) bool { return !has(stack, v) })
+	owners := lists.Filter(a.stacks, func(stack assembly.Stack) bool { return has(stack, v) })
 	switch {
 	case len(owners) == 0: // its VALUE may be a secret
 		return nil, "", fmt.Errorf("%s %s fits none of the stacks: %s", flag, nameOf(v), stackList(a.stacks))

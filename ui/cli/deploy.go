@@ -37,13 +37,10 @@ If the stack was last deployed from another file, --yes needs --stack too.` + cd
   reclaim deploy orders.yaml --resume`,
 	flags: planFlags + deleteFlags + "allow-replace allow-probably-yours decide plan strict on-failure resume take-lock " +
 		"no-wait full-wait timeout",
-	flagHelp: flagHelp{
-		"decide":    "confirm a resource that the plan found: `ID=reclaim`[:PHYSICAL]",
-		"take-lock": "like --resume, for a `RUN` elsewhere that you know has ended",
-	},
-	anyArgs: true,
-	writes:  true,
-	run:     (*session).deploy,
+	flagHelp: flagHelp{"decide": "confirm a resource that the plan found: `ID=reclaim`[:PHYSICAL]"},
+	anyArgs:  true,
+	writes:   true,
+	run:      (*session).deploy,
 }
 
 func (s *session) deploy(ctx context.Context) error {

@@ -9,11 +9,8 @@ import (
 
 	"reclaim/engine/assembly"
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
-	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/ui/app"
-	"reclaim/ui/lists"
 )
 
 var destroyCommand = spec{
@@ -28,14 +25,11 @@ not the recorded one. Data is deleted only with --allow-data-loss ID.
 
 A stack that this store never deployed is removed together with its plans. If
 its last plan found that another store deployed it, the exit code is 4.` + cdkHelp,
-	flags: deleteFlags + "allow-probably-yours only throwaway context ignore-protection full-wait timeout resume take-lock",
-	flagHelp: flagHelp{
-		"resume":    "take a dead run's lock, then destroy",
-		"take-lock": "like --resume, for a `RUN` elsewhere that you know has ended",
-	},
-	anyArgs: true,
-	writes:  true,
-	run:     (*session).destroy,
+	flags:    deleteFlags + "allow-probably-yours only throwaway context ignore-protection full-wait timeout resume take-lock",
+	flagHelp: flagHelp{"resume": "take a dead run's lock, then destroy"},
+	anyArgs:  true,
+	writes:   true,
+	run:      (*session).destroy,
 }
 
 func (s *session) destroy(ctx context.Context) error {
@@ -86,12 +80,16 @@ func (s *session) destroyStack(ctx context.Context, typed string) error {
 	if err != nil {
 		return err
 	}
+	if len(s.opt.context) > 0 && s.opt.cdk == nil {
+		s.note("--context has no effect: %s is in the store, so no CDK app was run", id.Name)
+	}
 	if name := s.opt.throwaway; name != "" {
 		if name != typed {
 			return fmt.Errorf("--throwaway names %s, not %s. Nothing was changed", name, typed)
 		}
 		_, scope, _ := strings.Cut(name, "@")
-		s.app.Scope, s.opt.yes, s.opt.deletes = cmp.Or(s.app.Scope, scope), true, []string{"*"}
+		s.app.Scope, s.app.Throwaway = cmp.Or(s.app.Scope, scope), true
+		s.opt.yes, s.opt.deletes = true, []string{"*"}
 	}
 	if err := s.resume(ctx, s.app.CheckUnlocked(ctx, id), false); err != nil {
 		return err
@@ -108,59 +106,6 @@ func (s *session) destroyStack(ctx context.Context, typed string) error {
 	c, err := s.app.PlanDestroy(ctx, id)
 	if err != nil {
 		return err
-	}
-	return s.apply(ctx, c, false)
-}
-
-// throwawayLine is the whole command that destroys what a run has left of a plan. It names each loss of data (S25).
-func (s *session) throwawayLine(p plan.Plan, results []deploy.ItemResult) string {
-	gone := map[record.Ref]bool{}
-	for _, it := range results {
-		gone[record.Ref{ID: it.ID, Gen: it.Gen}] = it.Result == event.Done || it.Result == event.Kept
-	}
-	p.Items = slices.DeleteFunc(slices.Clone(p.Items), func(it plan.Item) bool { return gone[record.Ref{ID: it.ID, Gen: it.Gen}] })
-	args := []string{"destroy", "--throwaway", p.Stack.String()}
-	if len(s.opt.Only) > 0 {
-		left := lists.Map(p.Items, func(it plan.Item) string { return it.ID })
-		args = append(args, "--only", cmp.Or(strings.Join(left, ","), s.opt.Only[0])) // an empty list would mean all
-	}
-	if s.app.IgnoreProtection {
-		args = append(args, "--ignore-protection")
-	}
-	implied := deploy.Grants{}
-	implied.GiveAll(&p, plan.GrantDelete)
-	return strings.TrimSpace(s.app.Line(args...) + " " + implied.MissingFlags(&p))
-}
-
-var rollbackCommand = spec{
-	use:   "rollback RUN",
-	short: "Delete what one run created",
-	long: `Deletes the resources that a run created, newest first. It skips those that were
-taken over, are only probably yours, or are still in use. If the run replaced a
-resource, the old one becomes current again; this fails if the old one is gone.
-
-It does not undo updates or deletes. For those, deploy the earlier template.
-
-If a rollback is cut off, run it again. "reclaim history STACK" lists the runs.`,
-	flags:  deleteFlags + "only",
-	writes: true,
-	run:    (*session).rollback,
-}
-
-func (s *session) rollback(ctx context.Context) error {
-	id, err := s.app.FindRun(ctx, s.arg(0))
-	if err == nil {
-		err = s.resume(ctx, s.app.CheckUnlocked(ctx, id), false)
-	}
-	if err != nil {
-		return err
-	}
-	c, err := s.app.PlanRollback(ctx, id, s.arg(0))
-	if err != nil {
-		return err
-	}
-	if len(c.Plan.Items) == 0 {
-		s.opt = options{} // a repeated rollback still names resources that are gone by now
 	}
 	return s.apply(ctx, c, false)
 }

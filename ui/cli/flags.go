@@ -85,7 +85,7 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringVar(&o.throwaway, "throwaway", "", "destroy `STACK` without asking; data must still be named")
 	f.BoolVar(&s.app.IgnoreProtection, "ignore-protection", false, "also destroy CDK stacks that have termination protection")
 	f.BoolVar(&o.resume, "resume", false, "take a dead run's lock, recover what is certain, then deploy")
-	f.StringVar(&o.takeLock, "take-lock", "", "take the lock of `RUN`; make sure that its process has ended")
+	f.StringVar(&o.takeLock, "take-lock", "", "like --resume, for a `RUN` elsewhere that you know has ended")
 	f.BoolVar(&o.force, "force", false, "remove it even if the process may be running")
 
 	// How to run.

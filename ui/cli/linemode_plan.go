@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
 
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -103,14 +102,13 @@ func (s *session) showItem(ctx context.Context, p *plan.Plan) error {
 	if err != nil {
 		return err
 	}
-	part := *p
+	part := p.Filter(func(it *plan.Item) bool { return it.ID == id })
 	part.Notes, part.Outputs = nil, nil
-	part.Items = slices.DeleteFunc(slices.Clone(p.Items), func(it plan.Item) bool { return it.ID != id })
 	if len(part.Items) == 0 {
 		return fmt.Errorf("the plan has no resource %s", id)
 	}
 	pg := s.page()
 	pg.All = true
-	s.rep.text = pg.Plan(&part, nil)
+	s.rep.text = pg.Plan(part, nil)
 	return nil
 }

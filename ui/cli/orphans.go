@@ -57,6 +57,9 @@ func (s *session) findOrphans(ctx context.Context, stack string) (*app.OrphanLis
 	q := s.opt.orphans
 	typ, _ := s.Types.Find(q.Type)
 	q.Stack, q.Parameters, q.Type = stack, s.opt.parameters, cmp.Or(typ, q.Type)
+	if q.File == "" && len(q.Parameters) > 0 {
+		s.note("--parameters has no effect without --file")
+	}
 	if note := string(recovery.OrphanTombstone); q.Status == statusNote || q.Status == note {
 		q.Status = note
 	} else if err := oneOf("--status", q.Status, orphanStatuses()...); q.Status != "" && err != nil {

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"reclaim/engine/action"
-	"reclaim/engine/asset"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
@@ -124,75 +123,5 @@ func (s *session) writePlan(path string, p *plan.Plan) error {
 		return fmt.Errorf("write plan %s: %w", path, err)
 	}
 	s.note("wrote the plan to %s", path)
-	return nil
-}
-
-var showCommand = spec{
-	use:      "show [FINGERPRINT|FILE]",
-	short:    "Show a saved plan, by default the last one",
-	flags:    "stack all",
-	flagHelp: flagHelp{"stack": "show the last plan of `STACK`"},
-	run:      (*session).show,
-}
-
-func (s *session) show(ctx context.Context) error {
-	p, err := s.findPlan(ctx, s.arg(0), s.opt.stack)
-	if err != nil {
-		return err
-	}
-	err = s.reportPlan(p, s.app.NextAfterPlan(ctx, &app.Change{Plan: p}, s.arg(0)))
-	for i := range s.rep.problems { // showing a blocked plan is no failure
-		s.rep.problems[i].Exit = deploy.ExitDone
-	}
-	return err
-}
-
-func (s *session) findPlan(ctx context.Context, name, stack string) (*plan.Plan, error) {
-	if name != "" {
-		return s.app.LoadPlan(ctx, name)
-	}
-	ids, err := s.stackOrAll(ctx, stack)
-	if err != nil {
-		return nil, err
-	}
-	p, err := s.app.LastPlan(ctx, ids...)
-	if err == nil && p == nil {
-		err = fmt.Errorf("there is no plan yet. Next: %s", s.app.Line("plan", "FILE"))
-	}
-	return p, err
-}
-
-var graphCommand = spec{
-	use:   "graph [FILE|STACK]",
-	short: "Draw resources, dependencies and changes",
-	long: `Plans a template, or reads a plan file, and prints it as a diagram. An arrow
-points from a resource to one that waits for it.`,
-	example: `  reclaim graph orders.yaml --changes
-  reclaim graph ci.plan --format dot`,
-	flags:   templateFlags + "transform format changes",
-	anyArgs: true,
-	writes:  true,
-	run:     (*session).graph,
-}
-
-func (s *session) graph(ctx context.Context) error {
-	r, err := s.opt.request(s.args)
-	c := &app.Change{}
-	switch err = cmp.Or(err, oneOf("--format", s.opt.format, "mermaid", "dot")); {
-	case err != nil:
-	case asset.IsPlanFile(r.Target):
-		c.Plan, err = s.app.LoadPlan(ctx, r.Target)
-	default:
-		c, err = s.planAsking(ctx, r)
-	}
-	if err == nil {
-		c.Plan, err = c.Plan.Select(nil)
-	}
-	if err != nil {
-		return err
-	}
-	g := text.GraphOf(c.Plan, s.opt.changes)
-	draw := map[string]func() string{"mermaid": g.Mermaid, "dot": g.DOT}[s.opt.format]
-	s.rep.stack, s.rep.result, s.rep.text = c.Plan.Stack.String(), g, draw()
 	return nil
 }

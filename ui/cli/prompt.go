@@ -12,6 +12,7 @@ import (
 	"golang.org/x/term"
 
 	"reclaim/engine/command"
+	"reclaim/engine/deploy"
 	"reclaim/engine/project"
 	"reclaim/engine/resource"
 	"reclaim/ui/app"
@@ -29,7 +30,7 @@ func (s *session) ask(ctx context.Context, prompt string) (string, error) {
 	return strings.TrimSpace(line), err
 }
 
-// askSecret is ask without echo. Ctrl-C ends the input.
+// askSecret is ask without echo. The terminal is raw, so Ctrl-C arrives as the end of input.
 func (s *session) askSecret(ctx context.Context, prompt string) (string, error) {
 	in, ok := s.Stdin.(*os.File)
 	if !ok {
@@ -42,13 +43,17 @@ func (s *session) askSecret(ctx context.Context, prompt string) (string, error) 
 	}
 	defer fmt.Fprintln(s.Stderr)
 	defer term.Restore(int(in.Fd()), before)
-	return s.askWith(ctx, prompt, func() (string, bool) {
+	secret, err := s.askWith(ctx, prompt, func() (string, bool) {
 		line, err := term.NewTerminal(struct {
 			io.Reader
 			io.Writer
 		}{in, io.Discard}, "").ReadPassword("")
 		return line, err == nil
 	})
+	if err == nil && s.inputEnded {
+		err = app.WithExit(deploy.ExitInterrupted, errors.New("interrupted"))
+	}
+	return secret, err
 }
 
 // askWith reads in the background, so that a signal can end the question.

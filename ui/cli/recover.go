@@ -27,9 +27,10 @@ for resources that may not be visible yet.`,
 	example: `  reclaim recover orders
   reclaim recover orders --take-lock e-9c41a0b2 --yes --scope 123456789012/eu-west-1
   reclaim recover orders --decide Api=reclaim:a1b2c3 --decide Logs=let-go`,
-	flags:  runFlags + "allow-data-loss take-lock decide",
-	writes: true,
-	run:    onStack((*session).recover),
+	flags:    runFlags + "allow-data-loss take-lock decide",
+	flagHelp: flagHelp{"take-lock": "take the lock of `RUN`; make sure that its process has ended"},
+	writes:   true,
+	run:      onStack((*session).recover),
 }
 
 // evidence is what recover knows before anything is decided.

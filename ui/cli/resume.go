@@ -54,7 +54,7 @@ func (s *session) approveResume(ctx context.Context, locked *app.LockedError, fi
 		return locked
 	case o.yes || !s.interactive():
 		if s.cmd.Flag("resume") != nil {
-			s.note("add --resume to take the dead run's lock and %s in one step", s.cmd.Name())
+			s.note("add --resume to take the dead run's lock and continue")
 		}
 		return locked
 	}

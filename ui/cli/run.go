@@ -7,9 +7,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
-	"strings"
 
-	"reclaim/engine/command"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
@@ -39,22 +37,14 @@ func (s *session) apply(ctx context.Context, c *app.Change, reviewed bool) error
 		s.rep.text += s.page().NotBegun(part)
 	}
 	if err != nil {
-		if s.rep.result = c.Plan; s.opt.throwaway != "" && s.checkScope(part.Stack.Scope) == nil {
-			return fmt.Errorf("%w. Next: %s", err, s.throwawayLine(*part, nil))
+		if s.rep.result = c.Plan; s.app.Throwaway && s.checkScope(part.Stack.Scope) == nil {
+			return fmt.Errorf("%w. Next: %s", err, s.app.DestroyCommand(part, s.opt.Only))
 		}
 		return err
 	}
 	request := s.opt.ApplyRequest
 	request.Approvals, request.AllowDataLoss = grants.Approvals(part), s.opt.losses
-	_, err = s.execute(func(ctl app.Control) (app.Result, error) {
-		r, err := s.app.Apply(ctx, c, request, ctl)
-		for i, line := range r.Next {
-			if s.opt.throwaway != "" && strings.HasPrefix(line, command.Flags(nil).Line("destroy")) {
-				r.Next[i] = s.throwawayLine(*part, r.Items)
-			}
-		}
-		return r, err
-	})
+	_, err = s.execute(func(ctl app.Control) (app.Result, error) { return s.app.Apply(ctx, c, request, ctl) })
 	return err
 }
 

@@ -47,14 +47,12 @@ func stackToJSON(s *app.Status, records []record.Record) stackJSON {
 
 func (s *session) status(ctx context.Context) error {
 	switch {
-	case s.opt.follow && s.arg(0) == "":
-		return errors.New("--follow needs a STACK")
 	case s.opt.follow && s.json:
 		return errors.New("--follow has no JSON form. Use deploy --events FILE, or poll status --json")
 	case s.opt.follow:
-		return onStack((*session).follow)(s, ctx)
+		return onInferredStack((*session).follow)(s, ctx)
 	case len(s.args) > 0:
-		return onStack((*session).stackStatus)(s, ctx)
+		return onInferredStack((*session).stackStatus)(s, ctx)
 	}
 	stacks, err := s.app.ListStacks(ctx, s.json)
 	if err != nil {

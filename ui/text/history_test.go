@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/record"
 	"reclaim/engine/testtool"
+	"reclaim/engine/words"
 )
 
 func TestHistoryRowsNameTheirVerb(t *testing.T) {
@@ -19,7 +20,7 @@ func TestHistoryRowsNameTheirVerb(t *testing.T) {
 	} {
 		run.ID, run.Began, run.Ended = "e-1", noon, noon
 		got := Page{}.History(stack, []record.Execution{run}, nil)
-		if !strings.Contains(testtool.Unwrap(got), "e-1 "+want+" "+Stamp(noon)) {
+		if !strings.Contains(testtool.Unwrap(got), "e-1 "+want+" "+words.Stamp(noon)) {
 			t.Errorf("want %q in\n%s", want, got)
 		}
 	}

@@ -2,7 +2,6 @@ package tui
 
 import (
 	"context"
-	"slices"
 
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
@@ -23,11 +22,10 @@ type typesScreen struct {
 func (m *model) openTypes() {
 	s := &typesScreen{view: m.newView(record.StackID{})}
 	m.open(s)
-	load(&s.view, "reading", func(context.Context) ([]string, error) { return m.app.Types.Names(), nil }, func(names []string) {
+	load(&s.view, "reading", func(context.Context) ([]string, error) { return m.app.Types.Generic(), nil }, func(others []string) {
 		native := m.app.Types.Native()
-		others := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return slices.Contains(native, name) })
 		row := func(name string) widget.Row { return widget.Row{Key: name, Name: name, Text: words.Noun(name)} }
-		s.total = len(names)
+		s.total = len(native) + len(others)
 		s.list.Set(append(group(theme.Strong, "BUILT IN", len(native), "", lists.Map(native, row)),
 			group(theme.Strong, "THROUGH CLOUD CONTROL", len(others), "", lists.Map(others, row))...))
 	})

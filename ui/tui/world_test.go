@@ -81,7 +81,7 @@ func (w *world) as(user string) *app.App {
 		Discover:  func(string) (string, bool) { return filepath.Join(w.dir, ".reclaim"), true },
 		OpenStore: w.openStore,
 		Types:     app.Types{Lookup: providers.Lookup, Names: names, Native: names, Refused: providers.Refused, Actions: providers.Actions},
-		OpenCloud: func(ctx context.Context, c app.CloudConfig, types []string) (resource.Cloud, error) {
+		OpenCloud: func(ctx context.Context, c app.CloudConfig, types []string) (app.Cloud, error) {
 			cloud, err := providers.Open(ctx, providers.Config{Region: c.Region, Machine: c.Machine, Transport: w.cloud}, types)
 			return expiring{cloud, w.expires}, err
 		},

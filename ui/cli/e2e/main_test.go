@@ -13,7 +13,6 @@ import (
 	"testing"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/resource"
 	"reclaim/engine/testtool"
 	"reclaim/providers"
 	"reclaim/store"
@@ -60,7 +59,7 @@ func wired() *cli.App {
 			Discover: store.Discover,
 			Types: app.Types{Lookup: providers.Lookup, Slow: providers.Slow, Wait: providers.Wait,
 				Names: providers.Names, Native: providers.Native, Refused: providers.Refused, Actions: providers.Actions},
-			OpenCloud: func(ctx context.Context, c app.CloudConfig, types []string) (resource.Cloud, error) {
+			OpenCloud: func(ctx context.Context, c app.CloudConfig, types []string) (app.Cloud, error) {
 				return providers.Open(ctx, providers.Config{Region: c.Region, Profile: c.Profile, Machine: c.Machine, MinWindow: c.MinWindow}, types)
 			},
 			MachineID: store.MachineID,

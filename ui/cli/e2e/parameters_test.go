@@ -21,7 +21,7 @@ func TestADeployAsksForParametersAndHidesSecrets(t *testing.T) {
 	s.command("reclaim deploy site.yaml --parameters Stage=dev")
 	s.asks("Parameter Key", "")
 	s.press("C-c")
-	s.restored(1)
+	s.restored(130)
 
 	s.command("reclaim deploy site.yaml")
 	s.asks("Parameter Stage", "")

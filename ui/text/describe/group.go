@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
+	"reclaim/ui/lists"
 )
 
 // Class sorts a plan's items by how much they can hurt.
@@ -69,12 +70,7 @@ type Group struct {
 }
 
 // IDs returns the logical IDs of the group.
-func (g Group) IDs() (ids []string) {
-	for _, it := range g.Items {
-		ids = append(ids, it.ID)
-	}
-	return ids
-}
+func (g Group) IDs() []string { return lists.Map(g.Items, func(it *plan.Item) string { return it.ID }) }
 
 // Members returns one row for each item of the group.
 func (g Group) Members() (rows []Group) {

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
+	"reclaim/ui/lists"
 )
 
 var signs = map[action.Kind]string{
@@ -67,7 +68,7 @@ func row(it *plan.Item, changes []Change) string {
 	case action.Delete:
 		return cmp.Or(loss, words.Join(": ", why, name), "deleted")
 	case action.Replace:
-		causes := slices.DeleteFunc(slices.Clone(changes), func(c Change) bool { return !slices.ContainsFunc(it.Cause, c.Field.Path.Within) })
+		causes := lists.Filter(changes, func(c Change) bool { return slices.ContainsFunc(it.Cause, c.Field.Path.Within) })
 		return words.Join(": ", cmp.Or(loss, "new one"), cmp.Or(changesRow(causes), why, words.Settings(it.Cause)))
 	}
 	if len(it.MaybeReplace) > 0 {

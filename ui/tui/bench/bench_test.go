@@ -17,7 +17,6 @@ import (
 	"github.com/creack/pty"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/resource"
 	"reclaim/providers"
 	"reclaim/store"
 	"reclaim/ui/app"
@@ -53,7 +52,7 @@ func review(b *testing.B, n int) func(tea.Msg) {
 		OpenStore: func(dir string, o app.StoreOptions) (app.Store, error) {
 			return store.Open(dir, store.Options{Create: o.Create})
 		},
-		OpenCloud: func(ctx context.Context, c app.CloudConfig, types []string) (resource.Cloud, error) {
+		OpenCloud: func(ctx context.Context, c app.CloudConfig, types []string) (app.Cloud, error) {
 			return providers.Open(ctx, providers.Config{Machine: c.Machine}, types)
 		},
 	}}

@@ -7,10 +7,6 @@ package widget
 import (
 	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
-
-	"github.com/charmbracelet/x/ansi"
 
 	"reclaim/ui/text/clean"
 	"reclaim/ui/tui/theme"
@@ -37,64 +33,6 @@ func L(spans ...Span) Line { return Line{Spans: spans} }
 
 // T makes a span.
 func T(r theme.Role, text string) Span { return Span{Role: r, Text: text} }
-
-// Width returns the most cells that s can take on a screen.
-func Width(s string) int {
-	_, _, n := split(clean.Clean(s), 1<<30)
-	return n
-}
-
-// first returns the first character of a clean text and its width. Terminals disagree about clusters, so the wider reading counts.
-func first(text string) (cluster string, width int) {
-	if text[0] < utf8.RuneSelf && (len(text) == 1 || text[1] < utf8.RuneSelf) {
-		return text[:1], 1
-	}
-	cluster, width = ansi.FirstGraphemeCluster(text, ansi.GraphemeWidth)
-	return cluster, max(width, ansi.StringWidthWc(cluster))
-}
-
-// split divides a clean text after at most width cells.
-func split(text string, width int) (head, tail string, used int) {
-	at := 0
-	for at < len(text) {
-		cluster, n := first(text[at:])
-		if used+n > width {
-			break
-		}
-		used, at = used+n, at+len(cluster)
-	}
-	return text[:at], text[at:], used
-}
-
-// Cut cleans text and shortens it to width cells, with an ellipsis.
-func Cut(text string, width int) string {
-	if width <= 0 {
-		return ""
-	}
-	text = clean.Clean(text[:min(len(text), 32*width+64)]) // a megabyte costs no more than a line
-	if _, tail, _ := split(text, width); tail == "" {
-		return text
-	}
-	head, _, _ := split(text, width-1)
-	return head + "…"
-}
-
-// CutMiddle keeps both ends, where generated names and paths differ.
-func CutMiddle(text string, width int) string {
-	if Width(text) <= width {
-		return text
-	}
-	_, tail, _ := split(clean.Clean(text), Width(text)-width/2+1)
-	return Cut(text, width-Width(tail)) + tail
-}
-
-// Cell makes a span of exactly width cells.
-func Cell(r theme.Role, text string, width int) Span {
-	text = Cut(text, width)
-	return T(r, text+spaces(width-Width(text)))
-}
-
-func spaces(n int) string { return strings.Repeat(" ", max(n, 0)) }
 
 // Width returns how many cells the line takes.
 func (l Line) Width() int {
@@ -226,39 +164,6 @@ func (t *Text) Section(heading string, part Text) {
 }
 
 func blank(l Line) bool { return len(l.Spans) == 0 }
-
-// Contains reports whether part is in text, whatever the case.
-func Contains(text, part string) bool {
-	return strings.Contains(strings.ToLower(text), strings.ToLower(part))
-}
-
-// highlight marks the first match in each span.
-func (l Line) highlight(part string) Line {
-	if part == "" {
-		return l
-	}
-	var out Line
-	for _, s := range l.Spans {
-		i := strings.Index(strings.ToLower(s.Text), strings.ToLower(part))
-		end := i + len(part)
-		if i < 0 || end > len(s.Text) || !strings.EqualFold(s.Text[i:end], part) || strings.IndexFunc(s.Text[end:], unicode.IsMark) == 0 {
-			out.Spans = append(out.Spans, s)
-			continue
-		}
-		out.Spans = append(out.Spans, T(s.Role, s.Text[:i]), T(theme.Selected, s.Text[i:end]), T(s.Role, s.Text[end:]))
-	}
-	return out
-}
-
-// next returns the first of count places after at that matches, going round in direction dir.
-func next(count, at, dir int, match func(int) bool) (int, bool) {
-	for n := 1; n <= count; n++ {
-		if i := (at + n*dir + 2*count) % count; match(i) {
-			return i, true
-		}
-	}
-	return at, false
-}
 
 // Beside puts two texts next to each other. They keep their roles, which a pager needs and lipgloss's joins would lose.
 func Beside(left, right Text, width int) Text {

@@ -1,0 +1,82 @@
+package app
+
+import (
+	"slices"
+	"strconv"
+
+	"reclaim/engine/action"
+	"reclaim/engine/command"
+	"reclaim/engine/deploy"
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/ui/lists"
+)
+
+// retryArgs continue after a run that ended early.
+func (a *App) retryArgs(c *Change, only []string) []string {
+	switch p := c.Plan; {
+	case len(p.Only) > 0 && c.args != nil:
+		return c.args
+	case len(p.Only) > 0:
+		return []string{"orphans", "--check", "--stack", p.Stack.String()}
+	case p.Verb == plan.VerbDeploy:
+		return a.planArgs(p)
+	default:
+		return append(a.verbArgs(p), command.Each("--only", only)...)
+	}
+}
+
+// refineRetry rewrites the retry command after a run: it drops flags that are done and adds missing approvals.
+func (a *App) refineRetry(o *deploy.Outcome, r *deploy.Request, part *plan.Plan, given deploy.Grants) {
+	i := slices.Index(o.Next, a.Line(r.NextArgs...))
+	if i < 0 || o.Rollback != nil || len(part.Only) > 0 {
+		return
+	}
+	left := remaining(part, o)
+	args := a.retryArgs(&Change{Plan: remaining(r.Plan, o)}, stillNamed(r.Only, left))
+	if given.MissingFlags(left) == "" && !a.Throwaway {
+		o.Next[i] = a.Line(args...)
+		return
+	}
+	if part.Verb == plan.VerbDeploy {
+		args = slices.Concat([]string{"deploy"}, args[1:], command.Each("--only", stillNamed(r.Only, left)))
+	}
+	o.Next[i] = a.lineAllowing(args, left)
+}
+
+// stillNamed drops the --only IDs that are done, since a deleted one would be refused. It never returns none, which would mean all.
+func stillNamed(only []string, left *plan.Plan) []string {
+	if open := lists.Filter(only, func(id string) bool { return left.Item(id, 0) != nil }); open != nil {
+		return open
+	}
+	return only
+}
+
+// DestroyCommand returns the command for a part of a destroy plan, with all the approvals that it needs.
+func (a *App) DestroyCommand(part *plan.Plan, only []string) string {
+	return a.lineAllowing(a.retryArgs(&Change{Plan: part}, only), part)
+}
+
+// remaining returns the part of a plan that a run has not done.
+func remaining(p *plan.Plan, o *deploy.Outcome) *plan.Plan {
+	done := map[record.Ref]bool{}
+	for _, it := range o.Items {
+		done[record.Ref{ID: it.ID, Gen: it.Gen}] = it.Result == event.Done || it.Result == event.Kept
+	}
+	left := p.Filter(func(it *plan.Item) bool { return !done[record.Ref{ID: it.ID, Gen: it.Gen}] })
+	left.Template.Reset, left.Selected = nil, nil // these were for that run only
+	return left
+}
+
+// forgetCommands offer a way out of failed deletes that may never succeed.
+func (a *App) forgetCommands(stack record.StackID, items []deploy.ItemResult) []string {
+	var lines []string
+	for _, it := range items {
+		if it.Action == action.Delete && it.Result == event.Failed && len(lines) < maxListed {
+			lines = append(lines, a.Line("state", "forget", stack.String(), it.ID, "--gen", strconv.Itoa(it.Gen))+
+				"  # only if it can never be deleted: the resource stays")
+		}
+	}
+	return lines
+}
