@@ -26,7 +26,7 @@ func TestEveryFailureNamesTestsThatExist(t *testing.T) {
 		cells := strings.Split(strings.Trim(line, "| "), " | ")
 		named := testName.FindAllStringSubmatch(cells[len(cells)-1], -1)
 		if len(cells) != 4 || len(named) == 0 || strings.Count(cells[len(cells)-1], "`") != 2*len(named) {
-			t.Errorf("line %d is no failure with its tests: %s", n+1, line)
+			t.Errorf("line %d: want four cells, the last with test names: %s", n+1, line)
 		}
 		for _, m := range named {
 			dir, test, of := m[1], m[2], strings.TrimPrefix(m[3], "/")
@@ -60,7 +60,7 @@ func (s *source) lacks(test, of string) string {
 			return err.Error()
 		}
 	case of != "" && !s.texts[of]:
-		return "no text of its package is the name of this case"
+		return "the package has no case of this name"
 	}
 	return ""
 }

@@ -14,9 +14,6 @@ import (
 	"testing"
 )
 
-// notBuilt explains why a rule cannot be tested on real types.
-var notBuilt = map[string]string{}
-
 // A test names a rule in a comment or a case name.
 func TestEverySafetyRuleIsNamedByATest(t *testing.T) {
 	rules := safetyRules(t)
@@ -25,18 +22,13 @@ func TestEverySafetyRuleIsNamedByATest(t *testing.T) {
 	}
 	named := namedInTests(t)
 	for _, r := range rules {
-		if len(named[r]) == 0 && notBuilt[r] == "" {
-			t.Errorf("%s is named by no test", r)
+		if len(named[r]) == 0 {
+			t.Errorf("no test names %s", r)
 		}
 	}
 	for r := range named {
 		if !slices.Contains(rules, r) {
-			t.Errorf("%s is named by %s and is no rule", r, named[r][0])
-		}
-	}
-	for r := range notBuilt {
-		if !slices.Contains(rules, r) {
-			t.Errorf("%s is said to be not built and is no rule", r)
+			t.Errorf("%s is named by %s but is not a rule", r, named[r][0])
 		}
 	}
 }

@@ -84,7 +84,7 @@ func TestAFolderIsZippedTheSameWayEachTimeAndUploadedOnce(t *testing.T) {
 	}
 }
 
-func TestOnlyLocalCodeLosesFilesAndOnlyReclaimsOwn(t *testing.T) {
+func TestReclaimsOwnFilesAreLeftOutOfLocalCodeOnly(t *testing.T) {
 	dir, b := t.TempDir(), &bucket{}
 	write(t, dir, "ci.plan", `{"schema":2,"fingerprint":"ab12","stack":{}}`, 0o644)
 	write(t, dir, "run.ndjson", "", 0o600)

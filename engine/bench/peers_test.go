@@ -27,7 +27,7 @@ func BenchmarkPeers(b *testing.B) {
 }
 
 func compareWithPeer(b *testing.B, peer string, n int) {
-	dir := kept(b)
+	dir := lastingDir(b)
 	var config []byte
 	for i := range n {
 		config = fmt.Appendf(config, "resource \"terraform_data\" \"file%05d\" {\n  input = %q\n}\n", i, content(i))

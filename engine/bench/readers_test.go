@@ -14,7 +14,7 @@ func BenchmarkReaders(b *testing.B) {
 	const files, readers = 4000, 100
 	bin := binary(b)
 	deploy := func(n int) float64 {
-		dir := kept(b)
+		dir := lastingDir(b)
 		write(b, filepath.Join(dir, "files.yaml"), filesTemplate(files))
 		var all sync.WaitGroup
 		all.Go(func() {

@@ -7,17 +7,19 @@ import (
 
 // S50
 func TestRetainIsTheOnlyEdit(t *testing.T) {
+	const inJSON = `{"Resources": {"A": {"Properties": {"Z": 1.10, "B": [null, true, "<\ud83d\ude00\/"]}}, "B": {"DeletionPolicy": "Retain"}}}`
 	for template, kept := range map[string]string{
-		`{"Resources": {"A": {"Properties": {"Z": 1.10, "B": [null, true, "<\ud83d\ude00\/"]}}, "B": {"DeletionPolicy": "Retain"}}}`: `"Z":1.10,"B":[null,true,"<😀/"]`,
-		"Resources:\n  A: &a\n    Properties: {Z: 010, B: !Ref yes}\n  B: *a\n":                                                      "{Z:010,B:!Refyes}",
-		"Resources: {A: {DeletionPolicy: !Ref Retain, Type: T}, B: {DeletionPolicy: Retain}}":                                        "Type:T",
+		inJSON: `"Z":1.10,"B":[null,true,"<😀/"]`,
+		"Resources:\n  A: &a\n    Properties: {Z: 010, B: !Ref yes}\n  B: *a\n":               "{Z:010,B:!Refyes}",
+		"Resources: {A: {DeletionPolicy: !Ref Retain, Type: T}, B: {DeletionPolicy: Retain}}": "Type:T",
 	} {
 		s := &Stack{Template: []byte(template), Resources: map[string]Resource{"A": {}, "B": {}}}
 		if s.Retained() {
 			t.Errorf("counts as retained: %s", template)
 		}
 		var err error
-		if s.Template, err = s.WithRetain(); err != nil || !s.Retained() || !strings.Contains(strings.Join(strings.Fields(string(s.Template)), ""), kept) {
+		if s.Template, err = s.WithRetain(); err != nil || !s.Retained() ||
+			!strings.Contains(strings.Join(strings.Fields(string(s.Template)), ""), kept) {
 			t.Errorf("%v\n%s", err, s.Template)
 		}
 		if s.Resources["C"] = (Resource{}); s.Retained() {

@@ -20,15 +20,16 @@ import (
 )
 
 // A printed command must survive pasting into a shell.
-func TestShellWordsComeBackAsTheyWere(t *testing.T) {
+func TestQuotedWordsSurviveAShell(t *testing.T) {
 	bash, err := exec.LookPath("bash")
 	if err != nil {
 		t.Skip("skipped: needs bash")
 	}
-	for _, word := range []string{"orders-prod", "a b", "it's", "$(reboot)", "`id`", "", "a\x1b[31m", "role\u202egpj", "größe", "Secret=…", "a\nb", `\x41`} {
+	for _, word := range []string{"orders-prod", "a b", "it's", "$(reboot)", "`id`", "", "a\x1b[31m", "role\u202egpj", "größe",
+		"Secret=…", "a\nb", `\x41`} {
 		line := command.Shell("printf", "%s", word)
 		if d := cmp.Diff(line, clean.Clean(line)); d != "" {
-			t.Errorf("%q: the line holds control characters: %s", word, d)
+			t.Errorf("%q: the line has control characters: %s", word, d)
 		}
 		out, err := exec.Command(bash, "-c", line).Output()
 		if err != nil || string(out) != word {
@@ -47,7 +48,7 @@ func TestPathsInAnyScriptNeedOnlyPlainQuotes(t *testing.T) {
 	}
 }
 
-func TestShellNeverHoldsControls(t *testing.T) {
+func TestShellLinesHaveNoControlCharacters(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		word := string(rapid.SliceOf(rapid.Byte()).Draw(t, "word"))
 		if line := command.Shell("reclaim", word); clean.Clean(line) != line {
@@ -56,21 +57,22 @@ func TestShellNeverHoldsControls(t *testing.T) {
 	})
 }
 
-func TestALineCarriesTheFlagsOfItsCall(t *testing.T) {
+func TestALineRepeatsTheGlobalFlags(t *testing.T) {
 	f := command.Flags{"--store", "/a b", "--region", "eu-west-1"}
 	if got, want := f.Line("recover", "orders"), "reclaim recover orders --store '/a b' --region eu-west-1"; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 	if got, want := command.Flags(nil).Line("plan", command.Secret("Key")), "reclaim plan 'Key=…'"; got != want || !command.IsSecret("Key=…") {
-		t.Errorf("got %s, want %s, known again as a placeholder", got, want)
+		t.Errorf("got %s, want %s, recognized as a placeholder", got, want)
 	}
 }
 
 // handwritten matches a full command inside a string.
-var handwritten = regexp.MustCompile(`\breclaim (validate|plan|show|deploy|recover|rollback|drift|output|history|destroy|status|orphans|hold|state|types|sim|demo|completion|man|version)\b`)
+var handwritten = regexp.MustCompile(`\breclaim (validate|plan|show|deploy|recover|rollback|drift|output|history|destroy|` +
+	`status|orphans|hold|state|types|sim|demo|completion|man|version)\b`)
 
 // A hard-coded command would lack flags and quoting. Help texts in backquotes are exempt.
-func TestNoTextHoldsACommandThatWasWrittenByHand(t *testing.T) {
+func TestNoStringHardCodesACommand(t *testing.T) {
 	root := "../.."
 	read := 0
 	err := filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {

@@ -63,7 +63,7 @@ func policyOf(statements ...any) map[string]any {
 	return map[string]any{"Version": "2012-10-17", "Statement": statements}
 }
 
-func TestDeltaSaysWhereTwoValuesPart(t *testing.T) {
+func TestBetweenFindsTheDifferences(t *testing.T) {
 	type m = map[string]any
 	table := func(actions any) m {
 		return m{"Sid": "table", "Effect": "Allow", "Action": actions, "Resource": "*"}
@@ -72,34 +72,38 @@ func TestDeltaSaysWhereTwoValuesPart(t *testing.T) {
 		old, new any
 		want     []string
 	}{
-		"what is the same is a count": {m{"A": 1, "B": 2, "C": 3}, m{"A": 1, "B": 2, "C": 4},
+		"equal members are counted": {m{"A": 1, "B": 2, "C": 3}, m{"A": 1, "B": 2, "C": 4},
 			[]string{"~ P", "  ~ C 3 -> 4", "  = 2"}},
-		"a member comes and one goes": {m{"A": "x", "B": "y"}, m{"B": "y", "C": []any{"z"}},
+		"added and removed members": {m{"A": "x", "B": "y"}, m{"B": "y", "C": []any{"z"}},
 			[]string{"~ P", "  - A \"x\" -> -", "  + C", "    +  - -> \"z\"", "  = 1"}},
-		"items are told apart by their name, wherever they stand": {
+		"named items are matched by name": {
 			[]any{m{"Name": "a", "V": 1}, m{"Name": "b", "V": 2}}, []any{m{"Name": "b", "V": 3}, m{"Name": "a", "V": 1}},
 			[]string{"~ P", "  ~ Name=b", "    ~ V 2 -> 3", "    = 1", "  = 1"}},
-		"items without one keep their order": {[]any{"a", "b", "c"}, []any{"b", "c", "d"},
+		"unnamed items keep their order": {[]any{"a", "b", "c"}, []any{"b", "c", "d"},
 			[]string{"~ P", "  -  \"a\" -> -", "  = 2", "  +  - -> \"d\""}},
-		"of a policy, order and a list of one say nothing": {policyOf(table([]any{"s3:Put", "s3:Get"})), policyOf(table([]any{"s3:Get", "s3:Put", "s3:List"})),
-			[]string{"~ P", "  ~ Statement", "    ~ Sid=table", "      ~ Action", "        = 1", "        +  - -> \"s3:List\"", "        = 1", "      = 3", "  = 1"}},
-		"nor does a statement that stands alone": {m{"Statement": table("s3:Get")}, policyOf(table([]any{"s3:Get"})),
+		"the order of actions is ignored": {policyOf(table([]any{"s3:Put", "s3:Get"})), policyOf(table([]any{"s3:Get", "s3:Put", "s3:List"})),
+			[]string{"~ P", "  ~ Statement", "    ~ Sid=table", "      ~ Action", "        = 1", "        +  - -> \"s3:List\"", "        = 1",
+				"      = 3", "  = 1"}},
+		"a single statement equals a list of one": {m{"Statement": table("s3:Get")}, policyOf(table([]any{"s3:Get"})),
 			[]string{"~ P", "  + Version - -> \"2012-10-17\"", "  = 1"}},
-		"a text that holds JSON is taken apart": {`{"a":1,"b":[1,2]}`, "{ \"b\": [1, 3],\n \"a\": 1 }",
+		"JSON text is compared by member": {`{"a":1,"b":[1,2]}`, "{ \"b\": [1, 3],\n \"a\": 1 }",
 			[]string{"~ P (text)", "  ~ b", "    = 1", "    -  2 -> -", "    +  - -> 3", "  = 1"}},
-		"a text of lines is compared by lines": {"one\ntwo words here\nthree\n", "one\ntwo words there\nthree\n",
+		"multi-line text is compared by line": {"one\ntwo words here\nthree\n", "one\ntwo words there\nthree\n",
 			[]string{"~ P (text)", "  = 1", "  ~  two words <here> -> two words <there>", "  = 1"}},
-		"of a long text the part that changed is marked": {"arn:aws:iam::123456789012:role/orders", "arn:aws:iam::123456789012:role/shared-lambda",
+		"the changed part of a long text is marked": {"arn:aws:iam::123456789012:role/orders", "arn:aws:iam::123456789012:role/shared-lambda",
 			[]string{"~ P arn:aws:iam::123456789012:role/<orders> -> arn:aws:iam::123456789012:role/<shared-lambda>"}},
 		"texts with nothing in common are shown whole": {"go1.x", "provided.al2023", []string{"~ P \"go1.x\" -> \"provided.al2023\""}},
 		"an object in the place of a text":             {"x", m{"A": 1}, []string{"- P \"x\" -> -", "+ P", "  + A - -> 1"}},
-		"what is not known yet says what it waits for": {m{"Role": "old"}, m{"Role": value.Wait("Role.Arn")},
+		"an unknown value names its source": {m{"Role": "old"}, m{"Role": value.Wait("Role.Arn")},
 			[]string{"~ P", "  ? Role \"old\" -> (known after Role.Arn)"}},
-		"nothing was there yet":               {nil, m{"A": value.Wait("X.Arn"), "B": 1}, []string{"+ P", "  ? A - -> (known after X.Arn)", "  + B - -> 1"}},
-		"a number and its text are the same":  {m{"A": "10", "B": true}, m{"A": 10, "B": "true"}, []string{"= 1"}},
-		"a sensitive value shows nothing":     {m{"A": value.Of("hunter2").AsSensitive()}, m{"A": value.Of("hunter3").AsSensitive()}, []string{"~ P", "  ~ A (sensitive) -> (sensitive)"}},
-		"nor does a sensitive value's inside": {value.Of(m{"K": "a"}).AsSensitive(), value.Of(m{"K": "b"}).AsSensitive(), []string{"~ P (sensitive) -> (sensitive)"}},
-		"a name that must not be shown is none": {
+		"a new value": {nil, m{"A": value.Wait("X.Arn"), "B": 1},
+			[]string{"+ P", "  ? A - -> (known after X.Arn)", "  + B - -> 1"}},
+		"a number and its text are the same": {m{"A": "10", "B": true}, m{"A": 10, "B": "true"}, []string{"= 1"}},
+		"a sensitive value is hidden": {m{"A": value.Of("hunter2").AsSensitive()}, m{"A": value.Of("hunter3").AsSensitive()},
+			[]string{"~ P", "  ~ A (sensitive) -> (sensitive)"}},
+		"a sensitive object's members are hidden": {value.Of(m{"K": "a"}).AsSensitive(), value.Of(m{"K": "b"}).AsSensitive(),
+			[]string{"~ P (sensitive) -> (sensitive)"}},
+		"a sensitive name is not used as a label": {
 			[]any{m{"Name": value.Of("a").AsSensitive(), "V": 1}}, []any{m{"Name": value.Of("a").AsSensitive(), "V": 2}},
 			[]string{"~ P", "  ~ ", "    ~ V 1 -> 2", "    = 1"}},
 		"a text that only looks like JSON": {"{{name}} a", "{{name}} b", []string{"~ P {{name}} <a> -> {{name}} <b>"}},
@@ -109,13 +113,6 @@ func TestDeltaSaysWhereTwoValuesPart(t *testing.T) {
 				t.Error(d)
 			}
 		})
-	}
-}
-
-func TestLinesAreCountedByKind(t *testing.T) {
-	added, gone, changed := Count(Lines(value.Of("gone\na\nsize = 1\nb"), value.Of("a\nsize = 2\nb\nnew")))
-	if added != 1 || gone != 1 || changed != 1 {
-		t.Errorf("got +%d -%d ~%d, want 1 of each", added, gone, changed)
 	}
 }
 
@@ -165,7 +162,7 @@ func sideOf(n Node, other Op) (value.Value, bool) {
 }
 
 // Both sides can be rebuilt from the delta, except for the order of named items.
-func TestBothSidesAreWhole(t *testing.T) {
+func TestBothSidesCanBeRebuilt(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		old, new := anyValue(3).Draw(t, "old"), anyValue(3).Draw(t, "new")
 		for _, side := range []struct {
@@ -208,68 +205,7 @@ func sorted(v value.Value) string {
 	return v.String()
 }
 
-func TestPiecesAreTheText(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		text := rapid.OneOf(rapid.String(), rapid.StringOf(rapid.RuneFrom([]rune("ab é注-: ")))).Draw
-		old, new := text(t, "old"), text(t, "new")
-		if rapid.Bool().Draw(t, "long") {
-			long := strings.Repeat("ab-注 ", longestText/6)
-			old, new = long+old, long+new
-		}
-		was, is := Pieces(old, new)
-		for _, side := range []struct {
-			pieces []Piece
-			want   string
-		}{{was, old}, {is, new}} {
-			got := ""
-			for i, p := range side.pieces {
-				got += p.Text
-				if p.Text == "" || i > 0 && side.pieces[i-1].Changed == p.Changed {
-					t.Fatalf("piece %d of %d is empty or could be one with its neighbour", i, len(side.pieces))
-				}
-			}
-			if got != side.want {
-				t.Fatalf("%d pieces are not the text they were made of", len(side.pieces))
-			}
-		}
-	})
-}
-
-func TestAlignIsTheLongestRun(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		draw := rapid.SliceOfN(rapid.SampledFrom([]string{"a", "b", "c", "d"}), 0, 12)
-		a, b := draw.Draw(t, "a"), draw.Draw(t, "b")
-		got := align(a, b)
-		last := pair{-1, -1}
-		for _, p := range got {
-			if p.a <= last.a || p.b <= last.b || a[p.a] != b[p.b] {
-				t.Fatalf("pair %v after %v of %v and %v", p, last, a, b)
-			}
-			last = p
-		}
-		if want := longestRun(a, b); len(got) != want {
-			t.Fatalf("%d pairs of %v and %v, want %d", len(got), a, b, want)
-		}
-	})
-}
-
-func longestRun(a, b []string) int {
-	best := make([][]int, len(a)+1)
-	for i := range best {
-		best[i] = make([]int, len(b)+1)
-	}
-	for i := range a {
-		for j := range b {
-			best[i+1][j+1] = max(best[i][j+1], best[i+1][j])
-			if a[i] == b[j] {
-				best[i+1][j+1] = best[i][j] + 1
-			}
-		}
-	}
-	return best[len(a)][len(b)]
-}
-
-func TestDocumentsWithNothingInCommonEndSoon(t *testing.T) {
+func TestLargeUnrelatedDocumentsAreComparedQuickly(t *testing.T) {
 	a, b := make([]string, 20_000), make([]string, 20_000)
 	for i := range a {
 		a[i], b[i] = fmt.Sprint("a", i), fmt.Sprint("b", i)

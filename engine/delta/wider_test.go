@@ -1,9 +1,7 @@
 package delta
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 	"testing"
 
 	"reclaim/engine/value"
@@ -26,29 +24,18 @@ func TestWiderFindsWhatIsNewlyAllowed(t *testing.T) {
 		old, new string
 		want     []Permission
 	}{
-		"reordered":         {get + "," + deny, deny + "," + get, nil},
-		"narrower":          {anyGet, get, nil},
-		"a new condition":   {get, guarded, nil},
-		"a new deny":        {get, get + "," + deny, nil},
-		"wildcards":         {get, anyGet, []Permission{{Action: "S3:get*", Resource: "b/*"}}},
-		"a condition goes":  {guarded, get, []Permission{{Action: "s3:GetObject", Resource: "b/x"}}},
-		"a deny goes":       {get + "," + deny, get, []Permission{{Action: "s3:*", Resource: "*", Denied: true}}},
-		"an exception goes": {notTwo, notOne, []Permission{{Action: "all but iam:*", Resource: "*"}}},
-		"anyone":            {trusts("me"), trusts("*"), []Permission{{Action: "a:b", Principal: "*"}}},
+		"reordered":               {get + "," + deny, deny + "," + get, nil},
+		"narrower":                {anyGet, get, nil},
+		"a new condition":         {get, guarded, nil},
+		"a new deny":              {get, get + "," + deny, nil},
+		"wildcards":               {get, anyGet, []Permission{{Action: "S3:get*", Resource: "b/*"}}},
+		"a condition is removed":  {guarded, get, []Permission{{Action: "s3:GetObject", Resource: "b/x"}}},
+		"a deny is removed":       {get + "," + deny, get, []Permission{{Action: "s3:*", Resource: "*", Denied: true}}},
+		"an exception is removed": {notTwo, notOne, []Permission{{Action: "all but iam:*", Resource: "*"}}},
+		"anyone":                  {trusts("me"), trusts("*"), []Permission{{Action: "a:b", Principal: "*"}}},
 	} {
 		if got := Wider(policy(c.old), policy(c.new)); !slices.Equal(got, c.want) {
 			t.Errorf("%s: got %v, want %v", why, got, c.want)
 		}
-	}
-}
-
-func TestManyChangedLinesAreFoundOneByOne(t *testing.T) {
-	var old, new strings.Builder
-	for i := range 300 {
-		fmt.Fprintf(&old, "a%d\nb%[1]d\nc%[1]d\n", i)
-		fmt.Fprintf(&new, "a%d\nb%[1]d\nnew%[1]d\nc%[1]d\n", i)
-	}
-	if added, gone, changed := Count(Lines(value.Of(old.String()), value.Of(new.String()))); added != 300 || gone+changed > 0 {
-		t.Errorf("%d added, %d gone, %d changed", added, gone, changed)
 	}
 }

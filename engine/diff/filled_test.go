@@ -11,14 +11,15 @@ import (
 )
 
 // S29
-func TestOnlyWhatCameAfterTheCreateIsSetOutside(t *testing.T) {
+func TestOnlyChangesAfterTheCreateAreSetOutside(t *testing.T) {
 	schema := &resource.Schema{Params: []resource.Field{
 		{Name: "Mode", Type: resource.TString, Loose: true},
 		{Name: "Note", Type: resource.TString, Loose: true},
 		{Name: "Denied", Type: resource.TString, Loose: true},
 		{Name: "Password", Type: resource.TString, Loose: true, Sensitive: true},
 		{Name: "Zones", Type: resource.TList, Loose: true},
-		{Name: "Config", Type: resource.TObject, Loose: true, Fields: []resource.Field{{Name: "State", Type: resource.TString, Loose: true, ReadOnly: true}}},
+		{Name: "Config", Type: resource.TObject, Loose: true,
+			Fields: []resource.Field{{Name: "State", Type: resource.TString, Loose: true, ReadOnly: true}}},
 	}}
 	keyed := func(b byte) value.Sealer {
 		s, err := value.NewSealer(bytes.Repeat([]byte{b}, 32))
@@ -28,7 +29,8 @@ func TestOnlyWhatCameAfterTheCreateIsSetOutside(t *testing.T) {
 		return s
 	}
 	first := value.Of(map[string]any{"Mode": "a", "Zones": []any{"x", "y"}, "Password": "one"}).Fields()
-	filled := diff.FilledIn(schema, nil, &resource.Observation{Params: first, Gaps: map[value.Path]resource.Gap{"Denied": {Kind: resource.GapDenied}}}, keyed(1))
+	filled := diff.FilledIn(schema, nil,
+		&resource.Observation{Params: first, Gaps: map[value.Path]resource.Gap{"Denied": {Kind: resource.GapDenied}}}, keyed(1))
 	if len(filled) != 5 {
 		t.Errorf("%d hashes, want the key, Mode, Denied and two zones", len(filled))
 	}
@@ -49,7 +51,8 @@ func TestOnlyWhatCameAfterTheCreateIsSetOutside(t *testing.T) {
 		"another key":           {"Mode", "b", keyed(2), false},
 		"no key":                {"Mode", "b", value.Sealer{}, false},
 	} {
-		res := diff.Compare(diff.Input{Schema: schema, Filled: filled, Sealer: c.sealer, Observed: &resource.Observation{Params: first.With(c.param, value.Of(c.now))}})
+		res := diff.Compare(diff.Input{Schema: schema, Filled: filled, Sealer: c.sealer,
+			Observed: &resource.Observation{Params: first.With(c.param, value.Of(c.now))}})
 		if got := slices.ContainsFunc(res.Fields, func(f diff.Field) bool { return f.Outside }); got != c.outside {
 			t.Errorf("%s: set outside is %v", name, got)
 		}

@@ -114,7 +114,7 @@ func TestComparedWithItselfEverythingMatches(t *testing.T) {
 		for _, f := range res.Fields {
 			seen[f.Path.Top()] = true
 			if f.Verdict != Match && f.Code != words.FieldWriteOnly {
-				t.Fatalf("%s", told(f))
+				t.Fatalf("%s", formatField(f))
 			}
 		}
 		for name := range x {

@@ -82,11 +82,11 @@ func fill(v reflect.Value, n *int) {
 		v.Set(reflect.MakeMap(v.Type()))
 		v.SetMapIndex(k, e)
 	default:
-		panic("nothing is known of " + v.Type().String())
+		panic("cannot fill " + v.Type().String())
 	}
 }
 
-func TestEveryEventComesBackFromItsLine(t *testing.T) {
+func TestEveryEventSurvivesJSON(t *testing.T) {
 	seen := map[string]bool{}
 	for _, empty := range Kinds() {
 		t.Run(empty.event(), func(t *testing.T) {
@@ -120,7 +120,7 @@ func TestEveryEventComesBackFromItsLine(t *testing.T) {
 	}
 }
 
-func TestALineSaysItsKindFirst(t *testing.T) {
+func TestTheKindComesBeforeTheData(t *testing.T) {
 	line, err := json.Marshal(Envelope{N: 3, At: time.Date(2026, 3, 1, 14, 1, 7, 0, time.UTC), Execution: "e-1", Event: Warning{Text: "x"}})
 	if err != nil {
 		t.Fatal(err)
@@ -131,7 +131,7 @@ func TestALineSaysItsKindFirst(t *testing.T) {
 	}
 }
 
-func TestWhatIsNoEventIsRefused(t *testing.T) {
+func TestInvalidLinesAreRefused(t *testing.T) {
 	for why, c := range map[string]struct{ line, says string }{
 		"an unknown kind is named, with its place": {`{"n":4,"kind":"exploded","data":{}}`, `event 4: unknown kind "exploded"`},
 		"no kind at all":                {`{"n":5,"data":{}}`, `event 5: unknown kind ""`},

@@ -13,24 +13,26 @@ import (
 	"reclaim/engine/value"
 )
 
-func TestParameterFiles(t *testing.T) {
+func TestParameterFilesAreParsedOrExplained(t *testing.T) {
 	for why, c := range map[string]struct {
 		file string
 		want map[string]string
 		err  string
 	}{
-		"an object":                          {file: `{"A": "1", "N": 7, "B": true, "L": ["x", "y"]}`, want: map[string]string{"A": "1", "N": "7", "B": "true", "L": "x,y"}},
+		"an object": {file: `{"A": "1", "N": 7, "B": true, "L": ["x", "y"]}`,
+			want: map[string]string{"A": "1", "N": "7", "B": "true", "L": "x,y"}},
 		"CloudFormation's list":              {file: `[{"ParameterKey": "A", "ParameterValue": "1"}]`, want: map[string]string{"A": "1"}},
 		"a value keeps its = and its spaces": {file: `{"A": " a=b "}`, want: map[string]string{"A": " a=b "}},
 		"a list of pairs":                    {file: `["A=1=2"]`, want: map[string]string{"A": "1=2"}},
 		"a CodePipeline file":                {file: `{"Parameters": {"A": "1"}}`, want: map[string]string{"A": "1"}},
-		"a name twice":                       {file: `[{"ParameterKey": "A", "ParameterValue": "1"}, {"ParameterKey": "A", "ParameterValue": "2"}]`, err: "given twice"},
-		"a nested object":                    {file: `{"A": {"b": "swordfish"}}`, err: "found object"},
-		"UsePreviousValue":                   {file: `[{"ParameterKey": "A", "UsePreviousValue": true}]`, err: "leave the parameter out"},
-		"no object and no list":              {file: `"A"`, err: "expected an object"},
-		"broken":                             {file: `{`, err: "line 1, column 1"},
-		"empty":                              {err: "line 1, column 1"},
-		"a trailing comma":                   {file: "{\"A\": \"swordfish\",\n }", err: "line 2, column 2"},
+		"a name twice": {file: `[{"ParameterKey": "A", "ParameterValue": "1"}, {"ParameterKey": "A", "ParameterValue": "2"}]`,
+			err: "given twice"},
+		"a nested object":  {file: `{"A": {"b": "swordfish"}}`, err: "found object"},
+		"UsePreviousValue": {file: `[{"ParameterKey": "A", "UsePreviousValue": true}]`, err: "leave the parameter out"},
+		"a string":         {file: `"A"`, err: "expected an object"},
+		"broken":           {file: `{`, err: "line 1, column 1"},
+		"empty":            {err: "line 1, column 1"},
+		"a trailing comma": {file: "{\"A\": \"swordfish\",\n }", err: "line 2, column 2"},
 	} {
 		path := filepath.Join(t.TempDir(), "p.json")
 		if err := os.WriteFile(path, []byte(c.file), 0o600); err != nil {

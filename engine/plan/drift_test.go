@@ -25,22 +25,30 @@ func TestDriftStates(t *testing.T) {
 		says    words.Fact // one of Why, with at least these arguments
 		differs []string
 	}{
-		"as recorded":                                 {of: removed(named), state: verdict.DriftNone},
-		"somebody changed a field":                    {of: removed(named, there(read("Size", 9))), state: verdict.DriftDiffers, says: words.DriftChanged.With("1 setting"), differs: []string{"Size"}},
-		"S29: an unreturned field is not drift":       {of: removed(named, there(unread("Size", resource.GapNotReturned))), state: verdict.DriftNone},
-		"S29: nor is what is never returned":          {of: removed(named, rec(func(r *record.Record) { r.Params = r.Params.With("Seed", value.Of("s")) })), state: verdict.DriftNone},
-		"nor what the service filled in":              {of: removed(named, there(read("Note", "theirs"))), state: verdict.DriftNone},
-		"S30: a field that was denied is said":        {of: removed(named, there(unread("Size", resource.GapDenied))), state: verdict.DriftNone, says: words.SettingsBlocked.With("1 setting")},
-		"an undecodable field is no evidence":         {of: removed(named, there(unread("Size", resource.GapUndecodable))), state: verdict.InvalidRead},
-		"a value that cannot be right is none either": {of: removed(named, there(read("Shape", "blue"))), state: verdict.InvalidRead},
-		"somebody added a variable":                   {of: removed(&withVariables, there(read("Variables", map[string]string{"A": "1"}))), state: verdict.DriftOutside},
-		"nothing is there":                            {of: removed(named, gone), state: verdict.DriftGone},
-		"S12: absence inside the window is not gone":  {of: removed(named, gone, recently), state: verdict.NotVisible},
-		"another object is in its place":              {of: removed(named, there(identity("U9"))), state: verdict.DriftAnother, says: words.AnotherOneNow.With()},
-		"S2: a denied look is not gone":               {of: removed(named, failing(resource.AccessDenied)), state: verdict.Denied},
-		"an answer nobody understands":                {of: removed(named, failing(resource.ReadInvalid)), state: verdict.InvalidRead},
-		"a look that failed":                          {of: removed(named, failing(resource.Throttled)), state: verdict.ReadFailed},
-		"an unfinished update may be why": {of: removed(named, there(read("Size", 9)), rec(func(r *record.Record) { r.Pending = params() })), state: verdict.DriftDiffers,
+		"as recorded": {of: removed(named), state: verdict.DriftNone},
+		"somebody changed a field": {of: removed(named, there(read("Size", 9))),
+			state: verdict.DriftDiffers, says: words.DriftChanged.With("1 setting"), differs: []string{"Size"}},
+		"S29: an unreturned field is not drift": {of: removed(named, there(unread("Size", resource.GapNotReturned))),
+			state: verdict.DriftNone},
+		"S29: a write-only field is not drift": {of: removed(named,
+			rec(func(r *record.Record) { r.Params = r.Params.With("Seed", value.Of("s")) })), state: verdict.DriftNone},
+		"a value that the service filled in is not drift": {of: removed(named, there(read("Note", "theirs"))), state: verdict.DriftNone},
+		"S30: a denied field is reported": {of: removed(named, there(unread("Size", resource.GapDenied))),
+			state: verdict.DriftNone, says: words.SettingsBlocked.With("1 setting")},
+		"an undecodable field": {of: removed(named, there(unread("Size", resource.GapUndecodable))),
+			state: verdict.InvalidRead},
+		"an invalid value": {of: removed(named, there(read("Shape", "blue"))), state: verdict.InvalidRead},
+		"somebody added a variable": {of: removed(&withVariables, there(read("Variables", map[string]string{"A": "1"}))),
+			state: verdict.DriftOutside},
+		"nothing is there":                           {of: removed(named, gone), state: verdict.DriftGone},
+		"S12: absence inside the window is not gone": {of: removed(named, gone, recently), state: verdict.NotVisible},
+		"another object is in its place": {of: removed(named, there(identity("U9"))),
+			state: verdict.DriftAnother, says: words.AnotherOneNow.With()},
+		"S2: a denied read is not gone": {of: removed(named, failing(resource.AccessDenied)), state: verdict.Denied},
+		"an invalid answer":             {of: removed(named, failing(resource.ReadInvalid)), state: verdict.InvalidRead},
+		"a read that failed":            {of: removed(named, failing(resource.Throttled)), state: verdict.ReadFailed},
+		"an unfinished update is named as a cause": {of: removed(named, there(read("Size", 9)),
+			rec(func(r *record.Record) { r.Pending = params() })), state: verdict.DriftDiffers,
 			says: words.DriftHalfUpdated.With(), differs: []string{"Size"}},
 	} {
 		t.Run(why, func(t *testing.T) {
@@ -75,7 +83,7 @@ func TestDriftStates(t *testing.T) {
 }
 
 // S32: a secret is compared by its hash, and neither side of it is shown.
-func TestDriftOfASecretShowsNoSide(t *testing.T) {
+func TestDriftOfASecretShowsNeitherValue(t *testing.T) {
 	for found, want := range map[string]verdict.Kind{"hunter2": verdict.DriftNone, "changed": verdict.DriftDiffers} {
 		s := removed(named, there(read("Note", found)), rec(func(r *record.Record) {
 			r.Params = r.Params.With("Note", sealer().Seal(value.Of("hunter2").AsSensitive()))
@@ -95,7 +103,7 @@ func TestDriftOfASecretShowsNoSide(t *testing.T) {
 }
 
 // S12: an object that is not visible yet shows when to check again.
-func TestDriftWindowIsNamed(t *testing.T) {
+func TestDriftSaysWhenToCheckAgain(t *testing.T) {
 	s := removed(named, gone, recently)
 	var it DriftItem
 	s.judgeDrift(&it)

@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"context"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -19,78 +18,6 @@ import (
 	"reclaim/engine/words"
 )
 
-// ProviderFns is a fake provider. Sync sends Size and Label in one call and each other field separately.
-type ProviderFns struct {
-	schema *resource.Schema
-	read   func(resource.Key) (*resource.Observation, error)
-	sync   func(resource.Change) ([]resource.Call, error)
-	unmake func() ([]resource.Call, error)
-}
-
-func (p ProviderFns) Schema() *resource.Schema { return p.schema }
-func (p ProviderFns) Read(_ context.Context, k resource.Key) (*resource.Observation, error) {
-	return p.read(k)
-}
-func (p ProviderFns) Create(context.Context, resource.Create) (resource.Created, error) {
-	panic("a plan creates nothing")
-}
-func (p ProviderFns) Delete(context.Context, resource.Delete) error {
-	panic("a plan deletes nothing")
-}
-
-func (p ProviderFns) Sync(c resource.Change) ([]resource.Call, error) {
-	if p.sync != nil {
-		return p.sync(c)
-	}
-	var calls []resource.Call
-	both := false
-	for _, w := range c.Write {
-		if w != "Size" && w != "Label" {
-			calls = append(calls, resource.Call{Name: "Put" + w, Params: []string{w}})
-			continue
-		}
-		if !both {
-			calls = append(calls, resource.Call{Name: "Update", Detail: "size and label", Params: []string{"Size", "Label"}})
-		}
-		both = true
-	}
-	return calls, nil
-}
-
-func (p ProviderFns) Unmake(resource.Delete, *resource.Observation) ([]resource.Call, error) {
-	if p.unmake != nil {
-		return p.unmake()
-	}
-	return nil, nil
-}
-
-// FinderFns can be searched too.
-type FinderFns struct {
-	ProviderFns
-	find func(resource.Query) ([]resource.Candidate, error)
-}
-
-func (p FinderFns) Find(_ context.Context, q resource.Query) ([]resource.Candidate, error) {
-	return p.find(q)
-}
-
-type CloudFns struct {
-	providers map[string]resource.Provider
-	verify    func() (resource.Scope, error)
-}
-
-func (c CloudFns) Provider(typ string) (resource.Provider, bool) {
-	p, ok := c.providers[typ]
-	return p, ok
-}
-func (c CloudFns) Machine() string { return "m1" }
-func (c CloudFns) Verify(context.Context) (resource.Scope, error) {
-	if c.verify != nil {
-		return c.verify()
-	}
-	return stack.Scope, nil
-}
-
 var (
 	now   = time.Date(2026, 3, 1, 15, 0, 0, 0, time.UTC)
 	stack = record.StackID{Name: "orders", Scope: resource.Scope{Partition: "aws", Account: "123456789012", Region: "eu-west-1"}}
@@ -106,7 +33,8 @@ const (
 // One type for each kind of decision.
 var (
 	named    = class("Test::Named", resource.Named, resource.TagList, "Name")
-	holding  = class("Test::Holding", resource.Named, resource.NoTags, "Name", func(s *resource.Schema) { s.DataBearing, s.Data = true, "log events" })
+	withData = class("Test::Holding", resource.Named, resource.NoTags, "Name",
+		func(s *resource.Schema) { s.DataBearing, s.Data = true, "log events" })
 	upsert   = class("Test::Upsert", resource.Upsert, resource.TagList, "Name")
 	assigned = class("Test::Assigned", resource.Assigned, resource.TagList, "Id")
 )
@@ -147,7 +75,7 @@ func sealer() value.Sealer {
 
 // wanted is a new resource, with no record or object.
 func wanted(s *resource.Schema, changes ...func(*Subject)) Subject {
-	sub := Subject{ID: "Orders", Provider: ProviderFns{schema: s}, Stores: []string{store, ancestor}, Sealer: sealer(), Now: now, Stack: stack,
+	sub := Subject{ID: "Orders", Provider: fakeProvider{schema: s}, Stores: []string{store, ancestor}, Sealer: sealer(), Now: now, Stack: stack,
 		Goal: Goal{Wanted: true, Resolved: Resolved{Desired: params()}}, Observed: Observed{Look: Look{Machine: "m1", At: now}}}
 	for _, f := range changes {
 		f(&sub)
@@ -155,7 +83,7 @@ func wanted(s *resource.Schema, changes ...func(*Subject)) Subject {
 	return sub
 }
 
-// recorded is a resource that was created an hour ago, and is there, as recorded.
+// recorded is a resource that was created an hour ago and has not changed.
 func recorded(s *resource.Schema, changes ...func(*Subject)) Subject {
 	key := resource.Key{"Name": "orders"}
 	if s == assigned {
@@ -171,7 +99,7 @@ func recorded(s *resource.Schema, changes ...func(*Subject)) Subject {
 	}}, changes...)...)
 }
 
-// removed is the same, with no template that names it.
+// removed is a recorded resource that the template no longer has.
 func removed(s *resource.Schema, changes ...func(*Subject)) Subject {
 	return recorded(s, append([]func(*Subject){func(sub *Subject) { sub.Wanted, sub.Desired = false, nil }}, changes...)...)
 }
@@ -237,7 +165,7 @@ var presumed = rec(func(r *record.Record) { r.Origin = record.Presumed })
 
 func status(st record.Status) func(*Subject) { return rec(func(r *record.Record) { r.Status = st }) }
 
-// policies of the template and of the record.
+// policies sets the policies in the template and the record.
 func policies(del, replace string) func(*Subject) {
 	return func(s *Subject) {
 		s.Policies = Policies{del, replace}
@@ -253,7 +181,7 @@ func failing(k resource.Kind) func(*Subject) {
 	return func(s *Subject) { s.Look.Obs, s.Look.Err = nil, &resource.Error{Kind: k, Op: "GetThing"} }
 }
 
-// judged is a create that was never acknowledged, with the verdict on it. Candidates are what was found.
+// judged is an unanswered create with its verdict and the objects that were found.
 func judged(v verdict.Kind, candidates ...*resource.Observation) func(*Subject) {
 	return func(s *Subject) {
 		s.Look.Obs = nil

@@ -9,7 +9,7 @@ import (
 	"reclaim/engine/recovery"
 )
 
-func TestOrphansAllowOnlyWhatTheirStackCanBear(t *testing.T) {
+func TestOrphanAnswersRespectTheStacksOtherRecords(t *testing.T) {
 	records := []record.Record{{ID: "Old", Gen: 1, Status: record.Retired}, {ID: "Free", Gen: 1},
 		{ID: "User", Gen: 1, DependsOn: []record.Ref{{ID: "Old", Gen: 1}}}}
 	orphan := func(id string, r *record.Record, note *record.Tombstone) *CheckedOrphan {

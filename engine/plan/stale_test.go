@@ -34,25 +34,25 @@ func TestAStaleApprovalNamesTheChange(t *testing.T) { // S17
 		was, now Item
 		want     []string
 	}{
-		"nothing moved": {Item{Seen: seen(there("a")), Fields: []diff.Field{field("Path", value.Of("/"))}},
+		"no change": {Item{Seen: seen(there("a")), Fields: []diff.Field{field("Path", value.Of("/"))}},
 			Item{Seen: seen(there("a")), Fields: []diff.Field{field("Path", value.Of("/"))}}, nil},
 		"a field": {Item{Fields: []diff.Field{field("Path", value.Of("/")), field("Age", value.Of(1))}},
 			Item{Fields: []diff.Field{field("Path", value.Of("/x")), field("Age", value.Of(1))}}, []string{`Path was "/", is "/x"`}},
-		"a field went": {Item{Fields: []diff.Field{field("Path", value.Of("/"))}}, Item{Fields: []diff.Field{field("Path", value.Value{})}},
+		"a removed field": {Item{Fields: []diff.Field{field("Path", value.Of("/"))}}, Item{Fields: []diff.Field{field("Path", value.Value{})}},
 			[]string{`Path was "/", is not there`}},
 		"a secret is not shown": {Item{Fields: []diff.Field{field("Key", secret("swordfish"))}},
 			Item{Fields: []diff.Field{field("Key", secret("marlin"))}}, []string{"Key (sensitive) has another value now"}},
 		"another object": {Item{Seen: seen(there("a"))}, Item{Seen: seen(there("b"))},
 			[]string{"its identity was ID a, is ID b", "its marking was reclaim:nonce=n-a, is reclaim:nonce=n-b"}},
-		"an object came": {Item{Action: action.Create}, Item{Seen: seen(there("a"))},
+		"a new object": {Item{Action: action.Create}, Item{Seen: seen(there("a"))},
 			[]string{"the object was absent, is there", "its identity was none, is ID a", "its marking was none, is reclaim:nonce=n-a"}},
-		"nobody could look": {Item{Seen: seen(there("a"))}, Item{Seen: seen(Look{Err: &resource.Error{Kind: resource.AccessDenied}})},
+		"a denied read": {Item{Seen: seen(there("a"))}, Item{Seen: seen(Look{Err: &resource.Error{Kind: resource.AccessDenied}})},
 			[]string{"the object was there, is not readable"}},
-		"the object went": {Item{Seen: seen(there("a"))}, Item{}, []string{"the object was there, is absent"}},
+		"a deleted object": {Item{Seen: seen(there("a"))}, Item{}, []string{"the object was there, is absent"}},
 		"the verdict": {Item{Finding: found(verdict.Ours, "a")}, Item{Finding: found(verdict.Ambiguous, "a", "b")},
 			[]string{`the finding was "yours", is "several fit"`, "the list of candidates was [a], is [a, b]"}},
 	} {
-		b, err := json.Marshal(c.was) // as it comes back from a plan's file
+		b, err := json.Marshal(c.was) // as in a saved plan
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -65,7 +65,7 @@ func TestAStaleApprovalNamesTheChange(t *testing.T) { // S17
 			t.Errorf("%s (-want +got):\n%s", why, d)
 		}
 		if strings.Contains(strings.Join(got, ""), "swordfish") {
-			t.Errorf("%s: a secret is in it", why)
+			t.Errorf("%s: the secret is shown", why)
 		}
 	}
 }

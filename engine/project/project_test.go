@@ -21,7 +21,8 @@ func configuredStacks(t *testing.T, text string) (File, error) {
 }
 
 func TestValuesOfReclaimYAMLAreTakenAsWritten(t *testing.T) {
-	f, err := configuredStacks(t, "stacks:\n  a:\n    template: /a/../t.yaml\n    parameters: {Mode: 0644, Big: 1e3, On: yes, List: [a, 2], Empty: ''}\n")
+	f, err := configuredStacks(t,
+		"stacks:\n  a:\n    template: /a/../t.yaml\n    parameters: {Mode: 0644, Big: 1e3, On: yes, List: [a, 2], Empty: ''}\n")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -31,15 +32,15 @@ func TestValuesOfReclaimYAMLAreTakenAsWritten(t *testing.T) {
 	}
 }
 
-func TestReclaimYAMLIsRefusedByNameAndPlace(t *testing.T) {
+func TestMessagesForAnInvalidReclaimYAML(t *testing.T) {
 	for why, c := range map[string]struct{ text, want string }{
 		"empty":              {"", "1:1: the file is empty"},
 		"a list":             {"- a\n", "1:1: the file must be a map, found a list"},
 		"another key":        {"stack: {}\n", `1:1: "stack" is not supported here. Did you mean stacks?`},
 		"no stacks":          {"stacks: {}\n", "1:1: it lists no stacks"},
-		"one twice":          {"stacks:\n  a: {template: x}\n  a: {template: y}\n", `3:3: stacks: "a" appears twice`},
+		"a duplicate stack":  {"stacks:\n  a: {template: x}\n  a: {template: y}\n", `3:3: stacks: "a" appears twice`},
 		"no template":        {"stacks:\n  a: {profile: x}\n", "2:3: stacks.a: the stack has no template"},
-		"nothing":            {"stacks:\n  a:\n", `2:5: stacks.a: stacks.a must be a map, found nothing`},
+		"an empty stack":     {"stacks:\n  a:\n", `2:5: stacks.a: stacks.a must be a map, found nothing`},
 		"an alias":           {"stacks:\n  a: &a {template: x}\n  b: *a\n", "3:6: stacks.b: stacks.b must be a map, found an alias"},
 		"a region alone":     {"stacks:\n  a: {template: x, scope: eu-west-1}\n", `2:27: stacks.a.scope: invalid scope`},
 		"a map as a value":   {"stacks:\n  a: {template: x, parameters: {K: {b: swordfish}}}\n", "2:36: stacks.a.parameters.K:"},
@@ -47,7 +48,7 @@ func TestReclaimYAMLIsRefusedByNameAndPlace(t *testing.T) {
 	} {
 		_, err := configuredStacks(t, c.text)
 		if err == nil {
-			t.Errorf("%s: taken", why)
+			t.Errorf("%s: accepted", why)
 			continue
 		}
 		_, at, _ := strings.Cut(err.Error(), FileName+":")
@@ -85,10 +86,11 @@ func TestTheScopeOfReclaimYAMLIsChecked(t *testing.T) {
 		sc    resource.Scope
 		ok    bool
 	}{
-		"none": {"", sim, true}, "in full": {"123456789012/eu-west-1+sim-1", sim, true}, "without the endpoint": {"123456789012/eu-west-1", sim, true},
-		"another endpoint": {"123456789012/eu-west-1+sim-2", sim, false}, "another account": {"999999999999/eu-west-1", sim, false},
+		"none": {"", sim, true}, "in full": {"123456789012/eu-west-1+sim-1", sim, true},
+		"without the endpoint": {"123456789012/eu-west-1", sim, true},
+		"another endpoint":     {"123456789012/eu-west-1+sim-2", sim, false}, "another account": {"999999999999/eu-west-1", sim, false},
 		"local": {"local", local, true}, "this machine": {"local/m1", local, true}, "another machine": {"local/m2", local, false},
-		"local, and it is a cloud": {"local", sim, false}, "a cloud, and it is local": {"123456789012/eu-west-1", local, false},
+		"local for a cloud stack": {"local", sim, false}, "an account for a local stack": {"123456789012/eu-west-1", local, false},
 	} {
 		if err := (Stack{scope: c.scope}).CheckScope(c.sc); (err == nil) != c.ok {
 			t.Errorf("%s: %v", why, err)

@@ -1,7 +1,6 @@
 package record
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"reflect"
@@ -15,7 +14,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// filled returns a Record in which every field, of every depth, has a value that is not its zero.
+// filled returns a Record with no zero field at any depth.
 func filled(t *testing.T) Record {
 	var r Record
 	fill(t, reflect.ValueOf(&r).Elem(), "Record")
@@ -63,67 +62,13 @@ func fill(t *testing.T, v reflect.Value, at string) {
 	}
 }
 
-// encode checks that Append matches json.Marshal.
-func encode(t rapid.TB, r Record) string {
-	t.Helper()
-	want, err := json.Marshal(r)
-	if err != nil {
-		t.Fatal(err)
-	}
-	const before = `{"before":1}`
-	for _, room := range []int{0, 1, len(want) / 2, len(want) - 3, len(want), 2 * len(want)} {
-		got, err := r.Append(append(make([]byte, 0, len(before)+max(0, room)), before...))
-		if got = bytes.TrimPrefix(got, []byte(before)); err != nil || string(got) != string(want) {
-			t.Fatalf("Append with room for %d gives\n%s, %v; want\n%s", room, got, err, want)
-		}
-	}
-	return string(want)
-}
-
-func TestAppendIsMarshal(t *testing.T) {
-	empty := Record{Intent: &Intent{Preflight: Preflight{Identity: &resource.Identity{}}}, InFlight: &InFlight{}, Former: []Intent{{}, {}},
-		DependsOn: []Ref{{}}, Output: value.Map{"": value.Value{}}}
-	nothing := Record{Key: resource.Key{}, Output: value.Map{}, Params: value.Map{}, Former: []Intent{}, DependsOn: []Ref{},
-		Intent: &Intent{Params: value.Map{}, Attempts: []Attempt{}, Preflight: Preflight{Existing: []string{}}}}
-	elsewhere := Record{UpdatedAt: time.Date(2031, 2, 3, 4, 5, 6, 7, time.FixedZone("", 3600)), Identity: resource.Identity{CreatedAt: time.Unix(9, 0)}}
-	for _, r := range []Record{filled(t), {}, empty, nothing, elsewhere} {
-		encode(t, r)
-	}
-	if _, err := (&Record{UpdatedAt: time.Date(10000, 1, 1, 0, 0, 0, 0, time.UTC)}).Append(nil); err == nil {
-		t.Error("a time that JSON does not have is written")
-	}
-}
-
-func TestAppendOfAStepIsMarshal(t *testing.T) {
-	var full Step
-	fill(t, reflect.ValueOf(&full).Elem(), "Step")
-	for _, s := range []Step{full, {}} {
-		want, err := json.Marshal(s)
-		got, gotErr := s.Append(make([]byte, 0, 4096))
-		if err != nil || gotErr != nil || string(got) != string(want) {
-			t.Errorf("Append gives\n%s, %v; want\n%s, %v", got, gotErr, want, err)
-		}
-	}
-}
-
-// Encoding a time needs extra room briefly, so any buffer capacity must work.
-func TestAppendInAnyRoom(t *testing.T) {
-	r := Record{ID: "A", UpdatedAt: time.Date(2031, 2, 3, 4, 5, 6, 40_000_000, time.UTC)}
-	want := encode(t, r)
-	for room := range len(want) + 20 {
-		if got, err := r.Append(make([]byte, 0, room)); err != nil || string(got) != want {
-			t.Errorf("in room for %d, Append gives\n%s, %v; want\n%s", room, got, err, want)
-		}
-	}
-}
-
 // The fast read of a head agrees with the full decode for any valid text.
 func TestDecodeHead(t *testing.T) {
 	full, empty := encode(t, filled(t)), encode(t, Record{})
 	for _, text := range []string{full, empty} {
 		s := scanner{text: text}
 		if s.head(new(Head)); s.bad {
-			t.Errorf("it stops before %q", text[s.at:])
+			t.Errorf("the scanner stops before %q", text[s.at:])
 		}
 	}
 	rapid.Check(t, func(t *rapid.T) {
@@ -154,7 +99,7 @@ func TestEveryFieldIsReadTheFastWay(t *testing.T) {
 		s := scanner{text: text}
 		var got Record
 		if s.record(&got); !s.ended() {
-			t.Errorf("%s: it stops before %q", why, text[s.at:])
+			t.Errorf("%s: the scanner stops before %q", why, text[s.at:])
 		}
 	}
 }
@@ -169,7 +114,7 @@ func same(t rapid.TB, text string) {
 	}
 }
 
-func TestDecodeIsUnmarshal(t *testing.T) {
+func TestDecodeMatchesJSONUnmarshal(t *testing.T) {
 	full := encode(t, filled(t))
 	for why, text := range map[string]string{
 		"all fields":                   full,
@@ -177,28 +122,28 @@ func TestDecodeIsUnmarshal(t *testing.T) {
 		"an empty object":              "{}",
 		"null":                         "null",
 		"spaces":                       ` { "id" : "A" } `,
-		"more after it":                `{"id":"A"}{}`,
+		"trailing data":                `{"id":"A"}{}`,
 		"another order":                `{"type":"T","id":"A"}`,
 		"a member twice":               `{"id":"A","id":"B"}`,
 		"another case":                 `{"ID":"A"}`,
-		"a member nobody knows":        `{"id":"A","new":{"a":[1]}}`,
+		"an unknown member":            `{"id":"A","new":{"a":[1]}}`,
 		"a null string":                `{"id":null}`,
 		"a null object":                `{"stack":null,"id":"A"}`,
 		"null maps, lists and intents": `{"key":null,"output":null,"intent":null,"former":null,"dependsOn":null}`,
 		"empty maps and lists":         `{"key":{},"output":{},"former":[],"dependsOn":[]}`,
 		"values of every kind":         `{"params":{"a":null,"b":true,"c":false,"d":-0,"e":12,"f":"x","g":[],"h":{},"i":[{"$sensitive":"s"}]}}`,
 		"numbers that are not whole":   `{"params":{"a":1.5,"b":1e3,"c":-2E-7}}`,
-		"a number with a zero before":  `{"params":{"a":01}}`,
+		"a leading zero":               `{"params":{"a":01}}`,
 		"a lone minus":                 `{"gen":-}`,
-		"a fraction for a whole":       `{"gen":1.0}`,
+		"a fraction for an integer":    `{"gen":1.0}`,
 		"a number too large":           `{"rev":18446744073709551616}`,
 		"a negative revision":          `{"rev":-1}`,
 		"a member twice in a map":      `{"params":{"a":1,"a":{"b":2}}}`,
-		"a comma too many":             `{"params":{"a":1,}}`,
-		"a comma too early":            `{,"id":"A"}`,
+		"a trailing comma":             `{"params":{"a":1,}}`,
+		"a leading comma":              `{,"id":"A"}`,
 		"a comma in a list":            `{"dependsOn":[{"id":"A","gen":1},]}`,
-		"a nested value that is none":  `{"params":{"a":{"b":x}}}`,
-		"a nested value without end":   `{"params":{"a":{"b":[1}}`,
+		"an invalid nested value":      `{"params":{"a":{"b":x}}}`,
+		"an unclosed nested value":     `{"params":{"a":{"b":[1}}`,
 		"brackets that do not match":   `{"params":{"a":[1}}}`,
 		"braces in strings":            `{"params":{"a":{"}]\"":"{["}},"note":"}"}`,
 		"escapes that JSON has":        `{"id":"\"\\\/\b\f\n\r\t\u0041\ud83d\ude00"}`,
@@ -207,19 +152,18 @@ func TestDecodeIsUnmarshal(t *testing.T) {
 		"a control character":          "{\"id\":\"a\nb\"}",
 		"bytes that are not UTF-8":     "{\"id\":\"a\xffb\"}",
 		"an escape at the end":         `{"id":"\`,
-		"a string without end":         `{"id":"A`,
+		"an unclosed string":           `{"id":"A`,
 		"a time in another zone":       `{"ackedAt":"2031-02-03T04:05:06+02:00"}`,
-		"a time that is none":          `{"ackedAt":"2031-02-30T04:05:06Z"}`,
+		"an invalid date":              `{"ackedAt":"2031-02-30T04:05:06Z"}`,
 		"a time with a one-digit hour": `{"ackedAt":"2031-02-03T4:05:06Z"}`,
 		"a null time":                  `{"ackedAt":null}`,
-		"a boolean that is none":       `{"intent":{"deleteFirst":1}}`,
+		"an invalid boolean":           `{"intent":{"deleteFirst":1}}`,
 	} {
 		t.Run(why, func(t *testing.T) { same(t, text) })
 	}
 }
 
-// Decode matches json.Unmarshal on damaged input too.
-func TestDecodeIsUnmarshalOfDamagedText(t *testing.T) {
+func TestDecodeMatchesJSONUnmarshalOnDamagedText(t *testing.T) {
 	full := encode(t, filled(t))
 	rapid.Check(t, func(t *rapid.T) {
 		text := []byte(full)
@@ -240,7 +184,7 @@ func TestDecodeIsUnmarshalOfDamagedText(t *testing.T) {
 	})
 }
 
-func TestDecodeIsUnmarshalOfAnyValues(t *testing.T) {
+func TestDecodeMatchesJSONUnmarshalOnAnyValues(t *testing.T) {
 	text := rapid.OneOf(rapid.String(), rapid.SampledFrom([]string{"", "\u2028", "a/b", "<&>", strings.Repeat("é", 40)}))
 	rapid.Check(t, func(t *rapid.T) {
 		r := Record{ID: text.Draw(t, "id"), Claim: text.Draw(t, "claim"), Params: value.Map{}}
@@ -260,10 +204,13 @@ func TestDecodeIsUnmarshalOfAnyValues(t *testing.T) {
 func BenchmarkRecord(b *testing.B) {
 	path, at := "/srv/site/out/file-00007.txt", time.Date(2031, 2, 3, 4, 5, 6, 789, time.UTC)
 	r := Record{Stack: StackID{Name: "site", Scope: resource.Scope{Partition: resource.LocalPartition, Account: "0123456789abcdef"}}, ID: "File00007",
-		Type: "Std::FS::File", Gen: 1, Rev: 2, Seq: 22, Status: Created, Origin: ByCreate, Key: resource.Key{"Machine": "0123456789abcdef", "Path": path},
-		Physical: path, Claim: "Std::FS::File\x1fmachine\x1f" + path, Nonce: "0011223344556677", Output: value.Map{"Path": value.Of(path), "Size": value.Of(37)},
+		Type: "Std::FS::File", Gen: 1, Rev: 2, Seq: 22, Status: Created, Origin: ByCreate,
+		Key:      resource.Key{"Machine": "0123456789abcdef", "Path": path},
+		Physical: path, Claim: "Std::FS::File\x1fmachine\x1f" + path, Nonce: "0011223344556677",
+		Output: value.Map{"Path": value.Of(path), "Size": value.Of(37)},
 		Params: value.Map{"Path": value.Of(path), "Content": value.Of("some text\n")}, CreatedBy: "e-1", AckedAt: at, TouchedAt: at, UpdatedAt: at,
-		Intent: &Intent{Nonce: "0011223344556677", Execution: "e-1", At: at, Attempts: []Attempt{{N: 1, Execution: "e-1", SentAt: at, Outcome: Confirmed}}}}
+		Intent: &Intent{Nonce: "0011223344556677", Execution: "e-1", At: at,
+			Attempts: []Attempt{{N: 1, Execution: "e-1", SentAt: at, Outcome: Confirmed}}}}
 	text, err := r.Append(nil)
 	if err != nil {
 		b.Fatal(err)

@@ -3,20 +3,20 @@ package record
 import "testing"
 
 // S24: only the attempts say which run created an object.
-func TestWhoMadeAnObject(t *testing.T) {
+func TestWhichRunCreatedAnObject(t *testing.T) {
 	by := func(execution string, o Outcome) Attempt { return Attempt{Execution: execution, Outcome: o} }
 	for why, c := range map[string]struct {
 		attempts []Attempt
 		want     string
 	}{
-		"what was acknowledged is its sender's":               {[]Attempt{by("e-1", Unsure), by("e-2", Confirmed)}, "e-2"},
-		"one unanswered attempt is its sender's":              {[]Attempt{by("e-2", Sent)}, "e-2"},
-		"several of one execution are too":                    {[]Attempt{by("e-2", Unsure), by("e-2", Sent)}, "e-2"},
-		"a refused one made nothing":                          {[]Attempt{by("e-1", Refused), by("e-2", Unsure)}, "e-2"},
-		"nor one that was answered exists":                    {[]Attempt{by("e-1", Exists), by("e-2", Unsure)}, "e-2"},
-		"of two that may have been executed nobody can tell":  {[]Attempt{by("e-1", Unsure), by("e-2", Unsure)}, ""},
-		"where nothing was made it is who wrote the intent's": {[]Attempt{by("e-2", Refused)}, "e-1"},
-		"so it is before the first attempt":                   {nil, "e-1"},
+		"the acknowledged attempt wins":          {[]Attempt{by("e-1", Unsure), by("e-2", Confirmed)}, "e-2"},
+		"one unanswered attempt":                 {[]Attempt{by("e-2", Sent)}, "e-2"},
+		"several attempts of one run":            {[]Attempt{by("e-2", Unsure), by("e-2", Sent)}, "e-2"},
+		"a refused attempt does not count":       {[]Attempt{by("e-1", Refused), by("e-2", Unsure)}, "e-2"},
+		"an already-exists error does not count": {[]Attempt{by("e-1", Exists), by("e-2", Unsure)}, "e-2"},
+		"uncertain attempts of two runs":         {[]Attempt{by("e-1", Unsure), by("e-2", Unsure)}, ""},
+		"only refusals: the intent's run":        {[]Attempt{by("e-2", Refused)}, "e-1"},
+		"no attempts: the intent's run":          {nil, "e-1"},
 	} {
 		if got := (&Intent{Execution: "e-1", Attempts: c.attempts}).Maker(); got != c.want {
 			t.Errorf("%s: %q, want %q", why, got, c.want)

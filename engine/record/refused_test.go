@@ -3,7 +3,7 @@ package record
 import "testing"
 
 // A create is certain to have failed only if every attempt was refused and there is no former intent.
-func TestACreateIsRefusedWhenEveryAttemptWas(t *testing.T) {
+func TestACreateIsRefusedOnlyIfEveryAttemptWasRefused(t *testing.T) {
 	tried := func(list ...Outcome) *Intent {
 		i := &Intent{}
 		for _, o := range list {
@@ -15,17 +15,17 @@ func TestACreateIsRefusedWhenEveryAttemptWas(t *testing.T) {
 		r    Record
 		want bool
 	}{
-		"once":                              {Record{Status: Creating, Intent: tried(Refused)}, true},
-		"twice":                             {Record{Status: Creating, Intent: tried(Refused, Refused)}, true},
-		"and not answered before":           {Record{Status: Creating, Intent: tried(Unsure, Refused)}, false},
-		"and answered that it exists":       {Record{Status: Creating, Intent: tried(Refused, Exists)}, false},
-		"and on its way":                    {Record{Status: Creating, Intent: tried(Refused, Sent)}, false},
-		"a former intent was not answered":  {Record{Status: Creating, Intent: tried(Refused), Former: []Intent{*tried(Unsure)}}, false},
-		"a former intent was refused too":   {Record{Status: Creating, Intent: tried(Refused), Former: []Intent{*tried(Refused)}}, true},
-		"it was never sent, as far as told": {Record{Status: Creating, Intent: tried()}, false},
-		"there is no intent":                {Record{Status: Creating}, false},
-		"it is an adoption":                 {Record{Status: Adopting, Intent: tried(Refused)}, false},
-		"it was made since":                 {Record{Status: Created, Intent: tried(Refused)}, false},
+		"one refusal":                      {Record{Status: Creating, Intent: tried(Refused)}, true},
+		"two refusals":                     {Record{Status: Creating, Intent: tried(Refused, Refused)}, true},
+		"an earlier unanswered attempt":    {Record{Status: Creating, Intent: tried(Unsure, Refused)}, false},
+		"a later already-exists error":     {Record{Status: Creating, Intent: tried(Refused, Exists)}, false},
+		"a later attempt in flight":        {Record{Status: Creating, Intent: tried(Refused, Sent)}, false},
+		"a former intent was not answered": {Record{Status: Creating, Intent: tried(Refused), Former: []Intent{*tried(Unsure)}}, false},
+		"a former intent was refused too":  {Record{Status: Creating, Intent: tried(Refused), Former: []Intent{*tried(Refused)}}, true},
+		"no attempts":                      {Record{Status: Creating, Intent: tried()}, false},
+		"there is no intent":               {Record{Status: Creating}, false},
+		"a take-over":                      {Record{Status: Adopting, Intent: tried(Refused)}, false},
+		"a finished create":                {Record{Status: Created, Intent: tried(Refused)}, false},
 	} {
 		if got := c.r.Refused(); got != c.want {
 			t.Errorf("%s: %v", why, got)

@@ -23,7 +23,7 @@ const (
 	window = 30 * time.Second
 )
 
-// classes are the identity classes that the table distinguishes. Creates of the last three go out under a token.
+// classes are the identity classes that the table distinguishes. The last three use a token.
 var classes = map[string]*resource.Schema{
 	"Named taggable":      class(resource.Named, resource.TagList, "Name"),
 	"Named untaggable":    class(resource.Named, resource.NoTags, "Name"),
@@ -32,12 +32,12 @@ var classes = map[string]*resource.Schema{
 	"Upsert untaggable":   class(resource.Upsert, resource.NoTags, "Name"),
 	"Assigned taggable":   class(resource.Assigned, resource.TagList, "Id"),
 	"Assigned untaggable": class(resource.Assigned, resource.NoTags, "Id"),
-	"Token":               tokened(class(resource.Assigned, resource.TagList, "Id")),
-	"Ticket":              tokened(class(resource.Assigned, resource.NoTags, "Id")),
-	"Ticket by name":      tokened(class(resource.Named, resource.TagList, "Name")),
+	"Token":               withToken(class(resource.Assigned, resource.TagList, "Id")),
+	"Ticket":              withToken(class(resource.Assigned, resource.NoTags, "Id")),
+	"Ticket by name":      withToken(class(resource.Named, resource.TagList, "Name")),
 }
 
-func tokened(s *resource.Schema) *resource.Schema { s.TokenLife = 36 * time.Hour; return s }
+func withToken(s *resource.Schema) *resource.Schema { s.TokenLife = 36 * time.Hour; return s }
 
 func class(c resource.Class, tags resource.TagStyle, key string) *resource.Schema {
 	return &resource.Schema{Type: "Test::" + string(c), Identity: c, Tags: tags, Key: []string{key}, Window: window,
@@ -60,7 +60,7 @@ func params() value.Map {
 	return value.Map{"Name": value.Of("orders"), "Size": value.Of(3), "Shape": value.Of("round")}
 }
 
-// evidence is an unanswered create of which nothing is found an hour later.
+// evidence is an unanswered create with nothing found an hour later.
 func evidence(t testing.TB, s *resource.Schema, changes ...func(*Evidence)) Evidence {
 	t.Helper()
 	intent := &record.Intent{Nonce: nonce, Execution: "e-1", At: t0, Params: params(),
@@ -81,7 +81,7 @@ func evidence(t testing.TB, s *resource.Schema, changes ...func(*Evidence)) Evid
 	return e
 }
 
-// candidate is what a read of the class returned; made half a minute after the intent, equal to what was sent.
+// candidate is an object with the requested properties, created 30 seconds after the intent.
 func candidate(s *resource.Schema, id string, changes ...func(*resource.Candidate)) resource.Candidate {
 	c := resource.Candidate{Observation: resource.Observation{Params: params(), Identity: resource.Identity{UniqueID: id},
 		CreatedAt: t0.Add(30 * time.Second), ServedAt: hourLater, Owner: resource.Tags{}, Ready: true,
@@ -192,16 +192,16 @@ func denied(e *Evidence) {
 	e.LookErr = &resource.Error{Kind: resource.AccessDenied, Op: "GetThing", Code: "AccessDenied"}
 }
 
-// theObject is the key of the first candidate.
-func theObject(e *Evidence) resource.Key {
+// firstKey is the key of the first candidate.
+func firstKey(e *Evidence) resource.Key {
 	if e.Schema.KeyByParams() {
 		return resource.Key{"Name": "orders"}
 	}
 	return resource.Key{"Id": "X1"}
 }
 
-// says is what the service says of the create by its own name of it, and of which object; key nil: of none.
-func says(state resource.RequestState, key func(*Evidence) resource.Key) func(*Evidence) {
+// requestStatus sets the status that the service reports for the create. key names its object and may be nil.
+func requestStatus(state resource.RequestState, key func(*Evidence) resource.Key) func(*Evidence) {
 	return func(e *Evidence) {
 		r := Request{Nonce: nonce, Name: "r-1", Request: resource.Request{State: state, EndedAt: t0.Add(time.Minute)}}
 		if state == resource.RequestFailed {

@@ -1,11 +1,10 @@
 package recovery
 
 import (
-	"context"
 	"errors"
 	"slices"
+	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -15,155 +14,6 @@ import (
 	"reclaim/engine/value"
 	"reclaim/engine/words"
 )
-
-// ProviderFns is a read-only fake. Unset functions must not be called.
-type ProviderFns struct {
-	resource.Provider
-	schema *resource.Schema
-	read   func(resource.Key) (*resource.Observation, error)
-}
-
-func (p ProviderFns) Schema() *resource.Schema { return p.schema }
-func (p ProviderFns) Read(_ context.Context, k resource.Key) (*resource.Observation, error) {
-	return p.read(k)
-}
-
-// FinderFns can search as well.
-type FinderFns struct {
-	ProviderFns
-	find func(resource.Query) ([]resource.Candidate, error)
-}
-
-func (p FinderFns) Find(_ context.Context, q resource.Query) ([]resource.Candidate, error) {
-	return p.find(q)
-}
-
-// CloudFns has one provider.
-type CloudFns struct {
-	provider resource.Provider
-	verify   func() (resource.Scope, error)
-}
-
-func (c CloudFns) Provider(typ string) (resource.Provider, bool) {
-	return c.provider, typ == c.provider.Schema().Type
-}
-func (c CloudFns) Verify(context.Context) (resource.Scope, error) {
-	if c.verify == nil {
-		return scope, nil
-	}
-	return c.verify()
-}
-func (c CloudFns) Machine() string { return "machine-1" }
-
-// memory is a store that can only be read.
-type memory struct {
-	record.Store
-	view memoryView
-	err  error
-}
-
-func (m memory) Read(_ context.Context, f func(record.View) error) error {
-	if m.err != nil {
-		return m.err
-	}
-	return f(m.view)
-}
-
-type memoryView struct {
-	record.View
-	records    []record.Record
-	tombstones []record.Tombstone
-	evidence   []record.Evidence
-	steps      []record.Step
-}
-
-func (memoryView) StoreID() string                   { return store }
-func (memoryView) Ancestors() []string               { return nil }
-func (memoryView) Stacks() ([]record.StackID, error) { return []record.StackID{stack}, nil }
-func (v memoryView) Records(record.StackID) ([]record.Record, []record.BadRecord, error) {
-	return slices.Clone(v.records), nil, nil
-}
-func (v memoryView) Record(_ record.StackID, id string, gen int) (record.Record, bool, error) {
-	for _, r := range v.records {
-		if r.ID == id && r.Gen == gen {
-			return r, true, nil
-		}
-	}
-	return record.Record{}, false, nil
-}
-func (v memoryView) Claimant(claim string) (record.Record, bool, error) {
-	for _, r := range v.records {
-		if r.Claim != "" && r.Claim == claim {
-			return r, true, nil
-		}
-	}
-	return record.Record{}, false, nil
-}
-func (v memoryView) Tombstones(record.StackID) ([]record.Tombstone, error) {
-	return slices.Clone(v.tombstones), nil
-}
-func (v memoryView) Evidence(record.StackID) ([]record.Evidence, error) {
-	return slices.Clone(v.evidence), nil
-}
-func (v memoryView) Steps(record.StackID, uint64, int) ([]record.Step, error) { return v.steps, nil }
-
-// rig is a Gatherer with what it reads.
-type rig struct {
-	schema *resource.Schema
-	view   memoryView
-	there  []resource.Candidate // readable at their keys
-	finds  []resource.Query
-	reads  []resource.Key
-	err    error // of reads and searches
-	verify func() (resource.Scope, error)
-	store  error
-}
-
-func (r *rig) gatherer(t *testing.T) *Gatherer {
-	p := ProviderFns{schema: r.schema, read: func(k resource.Key) (*resource.Observation, error) {
-		r.reads = append(r.reads, k)
-		if r.err != nil {
-			return nil, r.err
-		}
-		for _, c := range r.there {
-			if c.Key.Equal(k) {
-				return &c.Observation, nil
-			}
-		}
-		return nil, &resource.Error{Kind: resource.NotFound, Op: "GetThing", ServedAt: hourLater}
-	}}
-	var provider resource.Provider = p
-	if !r.schema.KeyByParams() {
-		provider = FinderFns{ProviderFns: p, find: func(q resource.Query) ([]resource.Candidate, error) {
-			r.finds = append(r.finds, q)
-			var out []resource.Candidate
-			for _, c := range r.there {
-				c.ByNonce, c.ByName = q.Nonce != "" && c.Owner[resource.TagNonce] == q.Nonce, q.Like != nil
-				if c.ByNonce || c.ByName {
-					out = append(out, c)
-				}
-			}
-			return out, r.err
-		}}
-	}
-	return &Gatherer{Store: memory{view: r.view, err: r.store}, Cloud: CloudFns{provider: provider, verify: r.verify}, Sealer: sealer(t),
-		Now: func() time.Time { return hourLater }}
-}
-
-func newRig(t *testing.T, class string, there ...resource.Candidate) (*rig, record.Record) {
-	s := classes[class]
-	rec := evidence(t, s).Record
-	return &rig{schema: s, there: there, view: memoryView{records: []record.Record{rec}}}, rec
-}
-
-func judged(t *testing.T, r *rig, rec record.Record) Finding {
-	t.Helper()
-	e, err := r.gatherer(t).Gather(t.Context(), rec, true)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return Judge(e)
-}
 
 func TestGatherReadsAtTheKey(t *testing.T) {
 	r, rec := newRig(t, "Named taggable", candidate(classes["Named taggable"], "X1", ourTags, ourNonce))
@@ -198,13 +48,14 @@ func TestAssignedIsFoundByNonce(t *testing.T) {
 	}
 }
 
-// S15, S18: what earlier intents and tombstones of the resource sent stays searchable.
+// S15, S18: the nonces of earlier intents and tombstones are searched too.
 func TestEveryNonceIsSearched(t *testing.T) {
 	r, rec := newRig(t, "Assigned taggable")
 	rec.Former = []record.Intent{{Nonce: "former"}}
-	r.view.tombstones = []record.Tombstone{{ID: "Orders", Type: rec.Type, Nonces: []string{"buried", "former"}}, {ID: "Else", Type: rec.Type, Nonces: []string{"not mine"}}}
+	r.view.tombstones = []record.Tombstone{{ID: "Orders", Type: rec.Type, Nonces: []string{"buried", "former"}},
+		{ID: "Else", Type: rec.Type, Nonces: []string{"not mine"}}}
 	f := judged(t, r, rec)
-	var nonces, status []string
+	var nonces []string
 	for _, q := range r.finds {
 		nonces = append(nonces, q.Nonce)
 	}
@@ -214,12 +65,13 @@ func TestEveryNonceIsSearched(t *testing.T) {
 	if q := r.finds[0]; q.Stack != stack.String() || q.Resource != "Orders" || !value.Equal(value.OfMap(q.Like), value.OfMap(params())) {
 		t.Errorf("first query %+v", q)
 	}
-	for _, l := range f.Looks {
-		status = append(status, l.Call+": "+l.Result)
+	if len(f.Looks) != len(nonces) {
+		t.Fatalf("want one entry for each search, got %v", f.Looks)
 	}
-	want := []string{"search: nothing found by one-time tag 5f0e…a1, tags, settings", "search: nothing found by one-time tag former", "search: nothing found by one-time tag buried"}
-	if d := cmp.Diff(want, status); d != "" {
-		t.Errorf("what each search asked for: %s", d)
+	for i, asked := range []string{"5f0e…a1, tags, settings", "former", "buried"} {
+		if l := f.Looks[i]; l.Call != "search" || !strings.HasPrefix(l.Result, "nothing") || !strings.HasSuffix(l.Result, asked) {
+			t.Errorf("search %d is reported as %+v, want no result for %s", i, l, asked)
+		}
 	}
 }
 
@@ -236,7 +88,7 @@ func TestDeniedRead(t *testing.T) {
 }
 
 // S2
-func TestAnotherPlace(t *testing.T) {
+func TestAbsenceInAnotherScopeProvesNothing(t *testing.T) {
 	elsewhere := resource.Scope{Partition: "aws", Account: "123456789012", Region: "us-east-1"}
 	calls := 0
 	for name, verify := range map[string]func() (resource.Scope, error){
@@ -276,8 +128,9 @@ func TestAnotherMachine(t *testing.T) {
 func TestClaimedByAnother(t *testing.T) {
 	s := classes["Named taggable"]
 	r, rec := newRig(t, "Named taggable", candidate(s, "X1"))
-	r.view.records = append(r.view.records, record.Record{Stack: record.StackID{Name: "y", Scope: scope}, ID: "Theirs", Gen: 1, Status: record.Created,
-		Claim: s.Claim(scope, resource.Key{"Name": "orders"})})
+	r.view.records = append(r.view.records,
+		record.Record{Stack: record.StackID{Name: "y", Scope: scope}, ID: "Theirs", Gen: 1, Status: record.Created,
+			Claim: s.Claim(scope, resource.Key{"Name": "orders"})})
 	if f := judged(t, r, rec); f.Row != "a" {
 		t.Errorf("row %s", f.Row)
 	}
@@ -323,10 +176,10 @@ func TestStrayAcknowledgement(t *testing.T) {
 	r.view.evidence = []record.Evidence{{ID: "Orders", Gen: 2, Key: resource.Key{"Id": "X7"}, Identity: resource.Identity{UniqueID: "X7"},
 		Execution: "e-1", Source: "stale holder"}}
 	find := r.gatherer(t)
-	cloud := find.Cloud.(CloudFns)
-	orphanFinder := cloud.provider.(FinderFns)
+	cloud := find.Cloud.(fakeCloud)
+	orphanFinder := cloud.provider.(fakeFinder)
 	orphanFinder.find = func(resource.Query) ([]resource.Candidate, error) { return nil, nil } // the index lags
-	find.Cloud = CloudFns{provider: orphanFinder}
+	find.Cloud = fakeCloud{provider: orphanFinder}
 	e, err := find.Gather(t.Context(), rec, true)
 	if err != nil {
 		t.Fatal(err)
@@ -351,11 +204,11 @@ func TestEnteredIDIsJudged(t *testing.T) {
 		}
 	}
 	if _, err := r.gatherer(t).Enter(t.Context(), rec, "a|b"); err == nil {
-		t.Error("a text that is no ID was looked up")
+		t.Error("an invalid ID was accepted")
 	}
 }
 
-// S37: from the store alone, nothing is asked.
+// S37: without a check, the cloud is not called.
 func TestWithoutARead(t *testing.T) {
 	r, rec := newRig(t, "Named taggable", candidate(classes["Named taggable"], "X1", ourNonce))
 	r.verify = func() (resource.Scope, error) { t.Error("the cloud was asked"); return scope, nil }
@@ -394,7 +247,7 @@ func TestSurveyInJournalOrder(t *testing.T) {
 		t.Error(d)
 	}
 	if m := list[0].Timeline[0]; m.Seq != 12 {
-		t.Errorf("the journal's number of the intent: %+v", m)
+		t.Errorf("want the intent's journal number, got %+v", m)
 	}
 }
 

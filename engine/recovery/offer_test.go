@@ -1,8 +1,11 @@
 package recovery
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
+	"reclaim/engine/action"
 	"reclaim/engine/diff"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
@@ -11,7 +14,8 @@ import (
 
 func TestAReclaimNamesTheUpdateThatFollowsIt(t *testing.T) {
 	q := &inquiry{schema: &resource.Schema{}}
-	for verdict, want := range map[diff.Verdict]string{diff.Match: "none", diff.Invalid: "none", diff.Differs: "an update", diff.Changed: "an update"} {
+	for verdict, want := range map[diff.Verdict]string{diff.Match: "none", diff.Invalid: "none", diff.Differs: "an update",
+		diff.Changed: "an update"} {
 		if got := q.keepOptions(&object{fields: []diff.Field{{Verdict: verdict}}})[0].Call; got != want {
 			t.Errorf("a field that is %s: call %q, want %q", verdict, got, want)
 		}
@@ -27,5 +31,54 @@ func TestATakeOverNamesTheDataThatItsSettingsDelete(t *testing.T) {
 		if effect := q.adopt(&o, "").Effect; effect.Has(words.ThenLoses) != want {
 			t.Errorf("from %d days: %s", days, effect)
 		}
+	}
+}
+
+func TestAdoptionNamesTheOwner(t *testing.T) {
+	f := Judge(evidence(t, classes["Named taggable"], one(otherStore)))
+	o, _ := f.Option(action.Adopt, "orders")
+	if o.Typed != "store store-9" {
+		t.Errorf("typed %q", o.Typed)
+	}
+}
+
+func TestDeletingDataIsTyped(t *testing.T) {
+	s := *classes["Named taggable"]
+	s.DataBearing, s.Data = true, "log events"
+	o, _ := (func() *Finding { f := Judge(evidence(t, &s, one(ourNonce))); return &f }()).Option(action.Delete, "")
+	if o.Typed != "orders" || o.Data != "log events" || !strings.Contains(o.Loss, "log events") {
+		t.Errorf("delete: %+v", o)
+	}
+}
+
+// S16: an option shows its consequences before it is chosen.
+func TestAReclaimShowsItsEffect(t *testing.T) {
+	s := *classes["Named taggable"]
+	s.Params = slices.Clone(s.Params)
+	s.Params[1].Ints = []int64{3, 9}
+	impossible := func(c *resource.Candidate) { c.Params = c.Params.With("Size", value.Of(4)) }
+	for follows, moved := range map[words.Code][]func(*resource.Candidate){
+		words.ThenNothing:  nil,
+		words.ThenUpdated:  {resized},
+		words.ReplacedNext: {resized, reshaped},
+		words.ThenBlocked:  {impossible},
+	} {
+		f := Judge(evidence(t, &s, one(append(moved, ourNonce)...)))
+		if o, ok := f.Option(action.Reclaim, "orders"); !ok || !o.Effect.Has(words.KeepsAs) || !o.Effect.Has(follows) {
+			t.Errorf("offered %v, follows %q, want %q", ok, o.Follows, follows)
+		}
+		if _, replace := f.Option(action.Replace, "orders"); replace != (len(moved) == 2) {
+			t.Errorf("%s: replace is offered: %v", follows, replace)
+		}
+	}
+}
+
+func TestARetrySaysThatItNeedsSecrets(t *testing.T) {
+	e := evidence(t, classes["Named taggable"])
+	e.Record.Intent.Params = e.Sealer.SealMap(value.Map{"Name": value.Of("orders"), "Size": value.Of(1).AsSensitive()})
+	f := Judge(e)
+	o, _ := f.Option(action.Retry, "")
+	if !o.Effect.Has(words.NeedsSecrets) {
+		t.Errorf("follows: %s", o.Follows)
 	}
 }

@@ -14,8 +14,8 @@ import (
 	"reclaim/engine/value"
 )
 
-// drawn is any evidence at all, of any class.
-func drawn(t *rapid.T, tb testing.TB) Evidence {
+// anyEvidence draws evidence of any class.
+func anyEvidence(t *rapid.T, tb testing.TB) Evidence {
 	names := make([]string, 0, len(classes))
 	for name := range classes {
 		names = append(names, name)
@@ -35,15 +35,17 @@ func drawn(t *rapid.T, tb testing.TB) Evidence {
 			e.Candidates = append(e.Candidates, c)
 		}},
 		{"outcomes", func(e *Evidence) {
-			outcomes(rapid.SliceOfN(rapid.SampledFrom([]record.Outcome{record.Sent, record.Refused, record.Exists, record.Unsure, record.Confirmed}), 0, 3).Draw(t, "of")...)(e)
+			outcomes(rapid.SliceOfN(rapid.SampledFrom([]record.Outcome{record.Sent, record.Refused, record.Exists, record.Unsure,
+				record.Confirmed}), 0, 3).Draw(t, "of")...)(e)
 		}},
 		{"acknowledged", acknowledged}, {"recorded ID", recordedID}, {"former", former}, {"rival", rival}, {"denied", denied},
 		{"claimed", claimed}, {"seen", seen("X1")}, {"retired", retired(record.PolicyDelete, hourLater)},
 		{"not looked", func(e *Evidence) { e.Looked = false }},
 		{"wrong place", func(e *Evidence) { e.Wrong = "elsewhere" }},
 		{"entered", func(e *Evidence) { e.Entered = e.Schema.Physical(resource.Key{"Id": "X1", "Name": "orders"}) }},
-		{"running", says(resource.RequestRunning, nil)}, {"failed", says(resource.RequestFailed, nil)}, {"half made", says(resource.RequestFailed, theObject)},
-		{"done", says(resource.RequestDone, theObject)}, {"lost for good", func(e *Evidence) { e.Repeatable = false }},
+		{"running", requestStatus(resource.RequestRunning, nil)}, {"failed", requestStatus(resource.RequestFailed, nil)},
+		{"half made", requestStatus(resource.RequestFailed, firstKey)},
+		{"done", requestStatus(resource.RequestDone, firstKey)}, {"lost for good", func(e *Evidence) { e.Repeatable = false }},
 		{"early", at(t0.Add(time.Second))},
 		{"adopting", adopting("X1")}, // last: it drops the intent
 	} {
@@ -70,37 +72,37 @@ func anyCandidate(t *rapid.T, s *resource.Schema, id string) resource.Candidate 
 
 func TestInvariantsForAnyEvidence(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		e := drawn(rt, t)
+		e := anyEvidence(rt, t)
 		f := Judge(e)
 		if d := cmp.Diff(f, Judge(e)); d != "" {
 			rt.Fatalf("not deterministic: %s", d)
 		}
-		auto := map[string]action.Kind{"1": action.Continue, "2": action.Reclaim, "5": action.Reclaim, "8": action.Retry, "5w": action.Wait, "7w": action.Wait, "10": action.Wait, "10r": action.Wait,
-			"12": action.Retry, "13": action.Retry, "d": action.Wait}
+		auto := map[string]action.Kind{"1": action.Continue, "2": action.Reclaim, "5": action.Reclaim, "8": action.Retry, "5w": action.Wait,
+			"7w": action.Wait, "10": action.Wait, "10r": action.Wait, "12": action.Retry, "13": action.Retry, "d": action.Wait}
 		if f.Auto && auto[f.Row] != f.Default { // S19
-			rt.Fatalf("row %s carries out %q by itself", f.Row, f.Default)
+			rt.Fatalf("row %s runs %q automatically", f.Row, f.Default)
 		}
-		decidingObject := map[string]string{}
+		ruledOut := map[string]string{}
 		for _, c := range f.Candidates {
-			decidingObject[c.Physical] = c.Strike
+			ruledOut[c.Physical] = c.Strike
 			if c.Strike != "" && c.Owner[resource.TagNonce] == nonce && e.Record.Intent != nil {
-				rt.Fatalf("%s carries our nonce and is struck (%s)", c.Physical, c.Strike)
+				rt.Fatalf("%s carries our nonce and is ruled out (%s)", c.Physical, c.Strike)
 			}
 		}
 		for _, o := range f.Offered {
-			ruledOutBy := decidingObject[o.Physical]
+			ruledOutBy := ruledOut[o.Physical]
 			switch o.Choice {
 			case action.Adopt:
 				if ruledOutBy == "a" || o.Typed == "" {
-					rt.Fatalf("adopt of %s: strike %q, typed %q", o.Physical, ruledOutBy, o.Typed)
+					rt.Fatalf("adopt of %s: ruled out by %q, typed %q", o.Physical, ruledOutBy, o.Typed)
 				}
 			case action.Reclaim, action.Replace:
 				if ruledOutBy != "" {
-					rt.Fatalf("%s of %s, struck %s", o.Choice, o.Physical, ruledOutBy)
+					rt.Fatalf("%s of %s, ruled out by %s", o.Choice, o.Physical, ruledOutBy)
 				}
 			case action.Delete:
 				if ruledOutBy != "" && ruledOutBy != "d" {
-					rt.Fatalf("delete of %s, struck %s", o.Physical, ruledOutBy)
+					rt.Fatalf("delete of %s, ruled out by %s", o.Physical, ruledOutBy)
 				}
 			case action.Retry:
 				if slices.ContainsFunc(f.Candidates, func(c Candidate) bool {
@@ -110,11 +112,12 @@ func TestInvariantsForAnyEvidence(t *testing.T) {
 				}
 			}
 		}
-		if f.Auto && (f.Default == action.Reclaim || f.Default == action.Continue) && (f.Offered[0].Choice != f.Default || f.Offered[0].Physical == "") {
+		if f.Auto && (f.Default == action.Reclaim || f.Default == action.Continue) &&
+			(f.Offered[0].Choice != f.Default || f.Offered[0].Physical == "") {
 			rt.Fatalf("row %s does not say which object: %+v", f.Row, f.Offered[0])
 		}
 		if f.Auto && (e.LookErr != nil || !e.Looked || e.Wrong != "") {
-			rt.Fatalf("row %s acts by itself on no look", f.Row)
+			rt.Fatalf("row %s acts automatically without a read", f.Row)
 		}
 	})
 }
@@ -122,7 +125,7 @@ func TestInvariantsForAnyEvidence(t *testing.T) {
 // S17
 func TestFactsChangeOnlyWithTheEvidence(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		e := drawn(rt, t)
+		e := anyEvidence(rt, t)
 		before := Judge(e).Facts
 		by := time.Duration(rapid.IntRange(1, 1e6).Draw(rt, "seconds")) * time.Second
 		e.Now = e.Now.Add(by)
@@ -132,7 +135,7 @@ func TestFactsChangeOnlyWithTheEvidence(t *testing.T) {
 			e.Candidates[i].ServedAt = e.Now
 		}
 		if Judge(e).Facts != before {
-			rt.Fatal("the facts moved with time alone")
+			rt.Fatal("the facts changed with time alone")
 		}
 	})
 	for name, changes := range map[string][2][]func(*Evidence){
@@ -155,13 +158,13 @@ func TestFactsChangeOnlyWithTheEvidence(t *testing.T) {
 }
 
 // S32: no finding contains a secret, whether sent or read.
-func TestFindingsHoldNoSecrets(t *testing.T) {
+func TestFindingsContainNoSecrets(t *testing.T) {
 	e := evidence(t, classes["Named taggable"], one(ourNonce))
 	e.Record.Intent.Params = e.Sealer.SealMap(params().With("Parent", value.Of("hunter2").AsSensitive()))
 	e.Candidates[0].Params = params().With("Parent", value.Of("hunter2"))
 	for _, f := range Judge(e).Candidates[0].Fields {
 		if f.Desired.Reveal() == "hunter2" || f.Observed.Reveal() == "hunter2" {
-			t.Errorf("%s shows it", f.Path)
+			t.Errorf("%s shows the secret", f.Path)
 		}
 		if f.Path == "Parent" && f.Verdict != "match" {
 			t.Errorf("the same secret: %s", f.Verdict)

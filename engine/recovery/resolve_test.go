@@ -11,7 +11,7 @@ import (
 )
 
 // An orphan's options depend on the read. Without one, only a removal can be planned.
-func TestWhatCanBeDoneAboutAnOrphan(t *testing.T) {
+func TestResolutionsOfAnOrphan(t *testing.T) {
 	reclaim, abandon := Option{Choice: action.Reclaim, Physical: "a1"}, Option{Choice: action.Abandon}
 	tomb := Orphan{Kind: OrphanTombstone, Tombstone: &record.Tombstone{}}
 	half, old := Orphan{Kind: OrphanUnfinished, Record: &record.Record{}}, Orphan{Kind: OrphanReplaced, Record: &record.Record{}}
@@ -21,21 +21,24 @@ func TestWhatCanBeDoneAboutAnOrphan(t *testing.T) {
 		seen   *Sighting
 		want   []action.Kind
 	}{
-		"a tombstone that was not looked at":             {tomb, nil, nil},
-		"a tombstone whose object is there":              {tomb, &Sighting{State: SightFound}, []action.Kind{action.Reclaim, action.Delete}},
-		"a tombstone whose object is gone":               {tomb, &Sighting{State: SightAbsent}, []action.Kind{action.Forget}},
-		"a tombstone whose object another record has":    {tomb, &Sighting{State: SightClaimed}, []action.Kind{action.Forget}},
-		"a tombstone whose object may be hidden yet":     {tomb, &Sighting{State: SightEarly}, nil},
-		"a tombstone with two objects":                   {tomb, &Sighting{State: SightSeveral}, nil},
-		"a tombstone with something else in its place":   {tomb, &Sighting{State: SightAnother}, []action.Kind{action.Forget}},
-		"a tombstone of which the look gave no answer":   {tomb, &Sighting{State: SightUnknown}, nil},
-		"a create that was not looked at":                {half, nil, []action.Kind{action.Delete}},
-		"a create that is ours":                          {half, offers(reclaim, abandon), []action.Kind{action.Reclaim, action.Abandon, action.Delete}},
-		"a create with two objects to choose from":       {half, offers(reclaim, Option{Choice: action.Reclaim, Physical: "b2"}, abandon), []action.Kind{action.Abandon, action.Delete}},
-		"a create that must be waited for":               {half, offers(Option{Choice: action.Wait}), []action.Kind{action.Delete}},
-		"a create that somebody else's object stands in": {half, offers(Option{Choice: action.Adopt}, abandon), []action.Kind{action.Abandon, action.Delete}},
-		"a record that was replaced":                     {old, &Sighting{State: SightFound}, []action.Kind{action.Delete}},
-		"a record whose verdict offers to keep it":       {old, offers(reclaim), []action.Kind{action.Delete}},
+		"a tombstone that was not checked":             {tomb, nil, nil},
+		"a tombstone whose object is there":            {tomb, &Sighting{State: SightFound}, []action.Kind{action.Reclaim, action.Delete}},
+		"a tombstone whose object is gone":             {tomb, &Sighting{State: SightAbsent}, []action.Kind{action.Forget}},
+		"a tombstone whose object another record has":  {tomb, &Sighting{State: SightClaimed}, []action.Kind{action.Forget}},
+		"a tombstone inside the window":                {tomb, &Sighting{State: SightEarly}, nil},
+		"a tombstone with two objects":                 {tomb, &Sighting{State: SightSeveral}, nil},
+		"a tombstone with something else in its place": {tomb, &Sighting{State: SightAnother}, []action.Kind{action.Forget}},
+		"a tombstone whose check failed":               {tomb, &Sighting{State: SightUnknown}, nil},
+		"a create that was not checked":                {half, nil, []action.Kind{action.Delete}},
+		"a create that is ours": {half, offers(reclaim, abandon),
+			[]action.Kind{action.Reclaim, action.Abandon, action.Delete}},
+		"a create with two objects to choose from": {half, offers(reclaim, Option{Choice: action.Reclaim, Physical: "b2"}, abandon),
+			[]action.Kind{action.Abandon, action.Delete}},
+		"a create that must be waited for": {half, offers(Option{Choice: action.Wait}), []action.Kind{action.Delete}},
+		"a create whose name a stranger has": {half, offers(Option{Choice: action.Adopt}, abandon),
+			[]action.Kind{action.Abandon, action.Delete}},
+		"a record that was replaced":               {old, &Sighting{State: SightFound}, []action.Kind{action.Delete}},
+		"a record whose verdict offers to keep it": {old, offers(reclaim), []action.Kind{action.Delete}},
 	} {
 		if d := cmp.Diff(c.want, c.orphan.Resolutions(c.seen)); d != "" {
 			t.Errorf("%s: %s", why, d)
@@ -49,7 +52,8 @@ func TestADecisionAboutAnOrphanIsBoundToItsCheck(t *testing.T) {
 	seen := &Sighting{Finding: &Finding{ID: "Api", Gen: 2, Rev: 7, Facts: "f00", Verdict: verdict.Ours, Looks: []record.Look{{Call: "GetApis"}},
 		Offered: []Option{{Choice: action.Reclaim, Physical: "a1"}}}}
 	got, ok := o.Decision(action.Reclaim, seen)
-	want := record.Decision{ID: "Api", Gen: 2, Rev: 7, Facts: "f00", Verdict: verdict.Ours, Choice: action.Reclaim, Physical: "a1", Looks: []record.Look{{Call: "GetApis"}}}
+	want := record.Decision{ID: "Api", Gen: 2, Rev: 7, Facts: "f00", Verdict: verdict.Ours, Choice: action.Reclaim, Physical: "a1",
+		Looks: []record.Look{{Call: "GetApis"}}}
 	if d := cmp.Diff(want, got); d != "" || !ok {
 		t.Errorf("%v %s", ok, d)
 	}
@@ -59,6 +63,6 @@ func TestADecisionAboutAnOrphanIsBoundToItsCheck(t *testing.T) {
 		}
 	}
 	if d, ok := o.Decision(action.Reclaim, nil); ok {
-		t.Errorf("without a look: %+v", d)
+		t.Errorf("without a check: %+v", d)
 	}
 }

@@ -1,11 +1,13 @@
 package template
 
 import (
+	"pgregory.net/rapid"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // head declares what the expressions of these tests use.
@@ -59,11 +61,11 @@ func TestFunctions(t *testing.T) {
 		"GetAtt in long form":                             {`{"Fn::GetAtt": [A, Arn]}`, value.Wait("A.Arn")},
 		"GetAtt of an attribute with dots":                {`!GetAtt A.Deep.Name`, value.Wait("A.Deep.Name")},
 		"GetAtt of an attribute with dots, as a list":     {`{"Fn::GetAtt": [A, Deep.Name]}`, value.Wait("A.Deep.Name")},
-		"Sub puts parameters in":                          {`!Sub "${Name}-${AWS::Region}"`, value.Of("orders-eu-west-1")},
-		"Sub with variables, which win":                   {`!Sub ["${Name}/${X}", {X: !Ref Days, Name: n}]`, value.Of("n/14")},
+		"Sub substitutes parameters":                      {`!Sub "${Name}-${AWS::Region}"`, value.Of("orders-eu-west-1")},
+		"Sub's variables win over parameters":             {`!Sub ["${Name}/${X}", {X: !Ref Days, Name: n}]`, value.Of("n/14")},
 		"Sub keeps an escaped name":                       {`!Sub "${!Name} is ${Name}"`, value.Of("${Name} is orders")},
-		"Sub keeps dollars and what is not closed":        {`!Sub "$5 ${Name} ${"`, value.Of("$5 orders ${")},
-		"Sub of nothing":                                  {`!Sub ""`, value.Of("")},
+		"Sub keeps dollars and unclosed braces":           {`!Sub "$5 ${Name} ${"`, value.Of("$5 orders ${")},
+		"Sub of an empty string":                          {`!Sub ""`, value.Of("")},
 		"Sub waits for an attribute":                      {`!Sub "x ${A.Arn} ${A}"`, value.Wait("A", "A.Arn")},
 		"Join of texts":                                   {`!Join ["-", [a, !Ref Name, 3, true]]`, value.Of("a-orders-3-true")},
 		"Join of a list parameter":                        {`!Join [":", !Ref Many]`, value.Of("a:b:c")},
@@ -75,7 +77,7 @@ func TestFunctions(t *testing.T) {
 		"Select by text":                                  {`!Select ["2", !Ref Many]`, value.Of("c")},
 		"Select does not wait for other items":            {`!Select [0, [a, !GetAtt A.Arn]]`, value.Of("a")},
 		"Select waits for its own item":                   {`!Select [1, [a, !GetAtt A.Arn]]`, value.Wait("A.Arn")},
-		"Select counts what NoValue left":                 {`!Select [0, [!Ref "AWS::NoValue", b]]`, value.Of("b")},
+		"Select skips NoValue":                            {`!Select [0, [!Ref "AWS::NoValue", b]]`, value.Of("b")},
 		"Split":                                           {`!Split [",", "a,b,,c"]`, value.Of([]string{"a", "b", "", "c"})},
 		"Split of an unknown":                             {`!Split [":", !GetAtt A.Arn]`, value.Wait("A.Arn")},
 		"Select of a split unknown":                       {`!Select [4, !Split [":", !GetAtt A.Arn]]`, value.Wait("A.Arn")},
@@ -135,8 +137,8 @@ func plain(v value.Value) string {
 func TestConditions(t *testing.T) {
 	const params = "Parameters: {P: {Type: String, Default: x}, N: {Type: Number, Default: 5}, S: {Type: String, Default: k, NoEcho: true}}\n" +
 		"Conditions: {T: !Equals [a, a], F: !Equals [a, b], U: !Equals [!Ref AWS::Region, x], C: %s}\n" +
-		"Resources: {R: {Type: Test::Any, Properties: {Doc: {V: !If [C, yes it is, no it is not]}}}}\n"
-	yes, no, wait := value.Of("yes it is"), value.Of("no it is not"), value.Wait("AWS::Region")
+		"Resources: {R: {Type: Test::Any, Properties: {Doc: {V: !If [C, first, second]}}}}\n"
+	yes, no, wait := value.Of("first"), value.Of("second"), value.Wait("AWS::Region")
 	tests := map[string]struct {
 		cond string
 		want value.Value
@@ -149,19 +151,19 @@ func TestConditions(t *testing.T) {
 		"FALSE is false":                      {`!Equals ["false", FALSE]`, yes},
 		"True in quotes is a text":            {`!Equals ["true", "True"]`, no},
 		"lists by their items":                {`!Equals [!Split [",", "a,b"], [a, b]]`, yes},
-		"and of true ones":                    {`!And [!Condition T, {Condition: T}]`, yes},
-		"and with one false":                  {`!And [!Condition T, !Condition F]`, no},
-		"or with one true":                    {`!Or [!Condition F, !Condition T]`, yes},
-		"or of false ones":                    {`{"Fn::Or": [{Condition: F}, {Condition: F}]}`, no},
+		"And with all true":                   {`!And [!Condition T, {Condition: T}]`, yes},
+		"And with one false":                  {`!And [!Condition T, !Condition F]`, no},
+		"Or with one true":                    {`!Or [!Condition F, !Condition T]`, yes},
+		"Or with all false":                   {`{"Fn::Or": [{Condition: F}, {Condition: F}]}`, no},
 		"not":                                 {`!Not [!Condition F]`, yes},
 		"nested":                              {`!Not [!And [!Condition T, !Not [!Condition F]]]`, no},
 		"a reference to another":              {`!Condition T`, yes},
 		"an unknown region is unknown":        {`!Condition U`, wait},
 		"not unknown is unknown":              {`!Not [!Condition U]`, wait},
-		"false settles and":                   {`!And [!Condition U, !Condition F]`, no},
-		"true settles or":                     {`!Or [!Condition U, !Condition T]`, yes},
-		"true does not settle and":            {`!And [!Condition U, !Condition T]`, wait},
-		"false does not settle or":            {`!Or [!Condition U, !Condition F]`, wait},
+		"unknown and false is false":          {`!And [!Condition U, !Condition F]`, no},
+		"unknown or true is true":             {`!Or [!Condition U, !Condition T]`, yes},
+		"unknown and true is unknown":         {`!And [!Condition U, !Condition T]`, wait},
+		"unknown or false is unknown":         {`!Or [!Condition U, !Condition F]`, wait},
 		"a secret makes the choice sensitive": {`!Or [!Equals [!Ref S, k], !Condition F]`, yes.AsSensitive()},
 	}
 	for name, tt := range tests {
@@ -187,7 +189,7 @@ func TestUnknownScopeWaitsForPseudoParameters(t *testing.T) {
 	}
 }
 
-func TestFactsTakeThePlaceOfUnknowns(t *testing.T) {
+func TestFactsReplaceUnknowns(t *testing.T) {
 	facts := func(id, attr string) (value.Value, bool) {
 		switch id + "." + attr {
 		case "A.":
@@ -206,7 +208,7 @@ func TestFactsTakeThePlaceOfUnknowns(t *testing.T) {
 		want string
 	}{
 		"Ref asks with an empty attribute":              {`!Ref A`, plain(value.Of("a-1"))},
-		"Sub puts both in":                              {`!Sub "${A} ${A.Arn}"`, plain(value.Of("a-1 arn:a"))},
+		"Sub substitutes Ref and GetAtt":                {`!Sub "${A} ${A.Arn}"`, plain(value.Of("a-1 arn:a"))},
 		"a sensitive output stays sensitive":            {`!Join ["", !GetAtt A.List]`, plain(secret("xy"))},
 		"a hash passes through":                         {`!GetAtt A.Deep.Name`, plain(value.HashOf("abc"))},
 		"a hash inside a text makes it unknown, secret": {`!Sub "x${A.Deep.Name}"`, plain(value.Wait("A.Deep.Name").AsSensitive())},
@@ -225,7 +227,7 @@ func TestAFactWithoutValueIsAnErrorAndNeverEmpty(t *testing.T) {
 	for _, v := range []value.Value{{}, value.Of(nil)} {
 		_, err := g.Resource("R").Resolve(func(string, string) (value.Value, bool) { return v, true })
 		if err == nil {
-			t.Errorf("a fact without value (%v) was taken", v)
+			t.Errorf("a fact without value (%v) was accepted", v)
 		}
 	}
 }
@@ -236,5 +238,35 @@ func TestNoValueRemovesProperties(t *testing.T) {
 	want := value.Map{"LogGroupName": value.Of("x")}
 	if d := cmp.Diff(want, resolve(t, g, "L", nil)); d != "" {
 		t.Error(d)
+	}
+}
+
+func TestJoinUndoesSplit(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		text := rapid.StringMatching(`[a-c,;{}$: ]{0,20}`).Draw(t, "text")
+		by := rapid.SampledFrom([]string{",", ";", "ab", "$"}).Draw(t, "by")
+		src := format(`{"Parameters": {"T": {"Type": "String"}}, "Resources": {"R": {"Type": "Test::Any",
+			"Properties": {"Text": {"Fn::Join": [%q, {"Fn::Split": [%q, {"Ref": "T"}]}]}}}}}`, by, by)
+		tpl, err := Parse("t.json", []byte(src))
+		if err != nil {
+			t.Fatal(err)
+		}
+		in := binding()
+		in.Parameters = map[string]string{"T": text}
+		g, err := tpl.Bind(in)
+		if err != nil {
+			t.Fatal(err)
+		}
+		m, err := g.Resource("R").Resolve(nil)
+		if err != nil || m.Text("Text") != text {
+			t.Fatalf("got %v, %v", m, err)
+		}
+	})
+}
+
+func TestLocalStacksHaveNoAccount(t *testing.T) {
+	ps := problems(t, head+"!Ref AWS::AccountId\n", func(b *Binding) { b.Scope.Partition = "local" })
+	if !says(ps, words.NoCloudValue.With("AWS::AccountId")) {
+		t.Error(ps)
 	}
 }

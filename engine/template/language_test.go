@@ -4,7 +4,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -26,21 +25,21 @@ func TestLanguage(t *testing.T) {
 		expr string
 		want any
 	}{
-		"GetAZs gives the zones":                        {`!GetAZs ""`, []string{"eu-west-1a", "eu-west-1b"}},
-		"GetAZs of the stack's own region":              {`!Select [1, !GetAZs {Ref: "AWS::Region"}]`, "eu-west-1b"},
-		"ImportValue gives an export":                   {`!ImportValue {"Fn::Sub": "net-${Name}"}`, "vpc-1"},
-		"an output of another stack":                    {`!GetStackOutput {StackName: net, OutputName: Vpc}`, "vpc-2"},
-		"an output in another region":                   {`!GetStackOutput {StackName: net, OutputName: Vpc, Region: us-x-1}`, "vpc-3"},
-		"a reference to an SSM parameter":               {`!Sub "${Name}-{{resolve:ssm:/size:3}}"`, "orders-large"},
-		"a reference to a secret stays text":            {`["{{resolve:secretsmanager:db}}"]`, []string{"{{resolve:secretsmanager:db}}"}},
-		"the stack's ID":                                {`!Select [2, !Split ["/", !Ref "AWS::StackId"]]`, "0a1b-2c"},
-		"no notification ARNs":                          {`!Ref AWS::NotificationARNs`, []string{}},
-		"Cidr counts from the start of the block":       {`!Cidr [10.0.0.0/16, 3, 8]`, []string{"10.0.0.0/24", "10.0.1.0/24", "10.0.2.0/24"}},
-		"Cidr makes blocks of 256 by itself":            {`!Cidr [10.1.2.3/16, "1"]`, []string{"10.1.0.0/24"}},
-		"Cidr of IPv6":                                  {`!Cidr ["2001:db8::/56", 2, 64]`, []string{"2001:db8::/64", "2001:db8:0:1::/64"}},
-		"FindInMap may have a default":                  {`!FindInMap [Zones, eu-west-1, Short, {DefaultValue: IE}]`, "IE"},
-		"a default is not taken where there is a value": {`!FindInMap [Zones, eu-west-1, Long, {DefaultValue: IE}]`, "Ireland"},
-		"names in Sub may have spaces around them":      {`!Sub "${ Name }"`, "orders"},
+		"GetAZs gives the zones":                   {`!GetAZs ""`, []string{"eu-west-1a", "eu-west-1b"}},
+		"GetAZs of the stack's own region":         {`!Select [1, !GetAZs {Ref: "AWS::Region"}]`, "eu-west-1b"},
+		"ImportValue gives an export":              {`!ImportValue {"Fn::Sub": "net-${Name}"}`, "vpc-1"},
+		"an output of another stack":               {`!GetStackOutput {StackName: net, OutputName: Vpc}`, "vpc-2"},
+		"an output in another region":              {`!GetStackOutput {StackName: net, OutputName: Vpc, Region: us-x-1}`, "vpc-3"},
+		"a reference to an SSM parameter":          {`!Sub "${Name}-{{resolve:ssm:/size:3}}"`, "orders-large"},
+		"a reference to a secret stays text":       {`["{{resolve:secretsmanager:db}}"]`, []string{"{{resolve:secretsmanager:db}}"}},
+		"the stack's ID":                           {`!Select [2, !Split ["/", !Ref "AWS::StackId"]]`, "0a1b-2c"},
+		"no notification ARNs":                     {`!Ref AWS::NotificationARNs`, []string{}},
+		"Cidr counts from the start of the block":  {`!Cidr [10.0.0.0/16, 3, 8]`, []string{"10.0.0.0/24", "10.0.1.0/24", "10.0.2.0/24"}},
+		"Cidr defaults to blocks of 256":           {`!Cidr [10.1.2.3/16, "1"]`, []string{"10.1.0.0/24"}},
+		"Cidr of IPv6":                             {`!Cidr ["2001:db8::/56", 2, 64]`, []string{"2001:db8::/64", "2001:db8:0:1::/64"}},
+		"FindInMap may have a default":             {`!FindInMap [Zones, eu-west-1, Short, {DefaultValue: IE}]`, "IE"},
+		"a value wins over the default":            {`!FindInMap [Zones, eu-west-1, Long, {DefaultValue: IE}]`, "Ireland"},
+		"names in Sub may have spaces around them": {`!Sub "${ Name }"`, "orders"},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -54,73 +53,7 @@ func TestLanguage(t *testing.T) {
 	}
 }
 
-const extended = "Transform: AWS::LanguageExtensions\nParameters:\n  Names: {Type: CommaDelimitedList, Default: 'a-1,b'}\n  Attr: {Type: String, Default: Arn}\n  Keep: {Type: String, Default: Retain}\n"
-
-func TestLanguageExtensions(t *testing.T) {
-	facts := func(id, attr string) (value.Value, bool) { return value.Of(id + ">" + attr), true }
-	tests := map[string]struct {
-		expr string
-		want any
-	}{
-		"Length of a list parameter":           {`{"Fn::Length": !Ref Names}`, 2},
-		"ToJsonString keeps the order of keys": {`{"Fn::ToJsonString": {b: 1, a: [x, !GetAtt A.Arn], c: "<"}}`, `{"b":1,"a":["x","A>Arn"],"c":"<"}`},
-		"GetAtt with a parameter as attribute": {`{"Fn::GetAtt": [A, !Ref Attr]}`, "A>Arn"},
-		"Ref with a function that is known":    {`{Ref: !Select [0, [A]]}`, "A>"},
-		"a loop among the members of a property": {`{z: 1, "Fn::ForEach::L": [N, !Ref Names, {"k&{N}": {v: !Ref N, t: "${N}", s: !Sub "<${N}>"}}]}`,
-			map[string]any{"z": 1, "ka1": map[string]any{"v": "a-1", "t": "${N}", "s": "<a-1>"}, "kb": map[string]any{"v": "b", "t": "${N}", "s": "<b>"}}},
-	}
-	for name, tt := range tests {
-		t.Run(name, func(t *testing.T) {
-			g := bind(t, extended+"Resources:\n  A: {Type: Test::Any}\n  R: {Type: Test::Any, DeletionPolicy: !Ref Keep, Properties: {Doc: {V: "+tt.expr+"}}}\n")
-			if d := cmp.Diff(plain(value.Of(tt.want)), plain(resolve(t, g, "R", facts)["Doc"].Get("V"))); d != "" {
-				t.Error(d)
-			}
-			if g.Resource("R").DeletionPolicy != "Retain" {
-				t.Error("the computed DeletionPolicy is not Retain")
-			}
-		})
-	}
-}
-
-func TestLoopsMakeConditionsResourcesAndOutputs(t *testing.T) {
-	src := extended + `Conditions:
-  Fn::ForEach::C: [N, !Ref Names, {"Is&{N}": !Equals [!Ref N, b]}]
-Resources:
-  Fn::ForEach::Outer:
-    - N
-    - !Ref Names
-    - Fn::ForEach::Inner:
-        - M
-        - [X, Y]
-        - "R&{N}${M}":
-            Type: Test::Any
-            Condition: "Is&{N}"
-            Properties: {Text: !Sub "${N}/${M}"}
-Outputs:
-  Fn::ForEach::O: [M, [X, Y], {"O${M}": {Value: !GetAtt ["Rb${M}", Arn]}}]
-`
-	tpl, err := Parse("t.yaml", []byte(src))
-	if err != nil || !slices.Equal(tpl.Types(), []string{"Test::Any"}) {
-		t.Fatalf("types %v, error %v", tpl.Types(), err)
-	}
-	g := bind(t, src)
-	var got []string
-	for _, r := range g.Resources {
-		got = append(got, r.ID+"="+resolve(t, g, r.ID, nil)["Text"].Reveal())
-	}
-	for _, o := range g.Outputs {
-		got = append(got, o.Name)
-	}
-	if d := cmp.Diff([]string{"RbX=b/X", "RbY=b/Y", "OX", "OY"}, got); d != "" {
-		t.Error(d)
-	}
-	ps := problems(t, extended+"Resources:\n  Fn::ForEach::L: [N, [a-1, a1], {'R&{N}': {Type: Test::Any}}]\n")
-	if len(ps) != 1 || !strings.Contains(ps[0].Text, `makes "Ra1" twice`) {
-		t.Error(ps)
-	}
-}
-
-func TestWhatIsNotAnsweredIsListedAndUnknown(t *testing.T) {
+func TestUnansweredLookupsAreListedAndUnknown(t *testing.T) {
 	src := `Parameters:
   Vpc: {Type: 'AWS::SSM::Parameter::Value<AWS::EC2::VPC::Id>', Default: /net/vpc, AllowedValues: [/net/vpc]}
   Subnets: {Type: 'AWS::SSM::Parameter::Value<List<String>>', Default: /net/subnets}
@@ -130,7 +63,8 @@ Resources:
   A: {Type: Test::Any, Condition: One, Properties: {Text: !Join ["+", !Ref Subnets]}}
   B: {Type: Test::Any, Properties: {Text: !ImportValue {"Fn::If": [One, x, y]}}}
 `
-	vpc, subnets := resource.Lookup{Kind: resource.LookupParameter, Name: "/net/vpc"}, resource.Lookup{Kind: resource.LookupParameter, Name: "/net/subnets"}
+	vpc := resource.Lookup{Kind: resource.LookupParameter, Name: "/net/vpc"}
+	subnets := resource.Lookup{Kind: resource.LookupParameter, Name: "/net/subnets"}
 	g := bind(t, src)
 	if d := cmp.Diff([]resource.Lookup{subnets, vpc}, g.Lookups); d != "" {
 		t.Error(d)
@@ -143,7 +77,7 @@ Resources:
 		t.Errorf("the list is %q", got)
 	}
 	if d := cmp.Diff([]resource.Lookup{{Kind: resource.LookupExport, Name: "x"}}, g.Lookups); d != "" || len(g.Answers) != 2 {
-		t.Errorf("the answers lead to another question: %s\nused %v", d, g.Answers)
+		t.Errorf("lookups after the first answers: %s\nused %v", d, g.Answers)
 	}
 	if g.Parameters["Vpc"].Reveal() != "/net/vpc" {
 		t.Error("the parameter is not what was given")
@@ -154,7 +88,7 @@ Resources:
 	}
 }
 
-func TestRulesHoldOrSayWhatIsNotChecked(t *testing.T) {
+func TestRulesAreCheckedOrReportedAsUnchecked(t *testing.T) {
 	src := `Parameters:
   Stage: {Type: String, Default: dev}
   Version: {Type: 'AWS::SSM::Parameter::Value<String>', Default: /bootstrap}
@@ -194,12 +128,12 @@ Rules:
 		}
 	}
 	ps := problems(t, src, func(b *Binding) { b.Parameters = map[string]string{"Stage": "prod"} })
-	if len(ps) != 1 || !strings.Contains(ps[0].Text, `the rule Prod is not met: "never"`) {
+	if len(ps) != 1 || !says(ps, words.RuleBroken.With("Prod", `"never"`)) {
 		t.Error(ps)
 	}
 }
 
-func TestIncludePutsTheMembersOfAFileInItsPlace(t *testing.T) {
+func TestIncludeInsertsAFilesMembers(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "api.yaml"), []byte("title: !Ref Name\nbad: !Ref Nope\n"), 0o600); err != nil {
 		t.Fatal(err)
@@ -214,7 +148,7 @@ func TestIncludePutsTheMembersOfAFileInItsPlace(t *testing.T) {
 	}
 	at := resource.Lookup{Kind: resource.LookupObject, Name: "s3://b/k"}
 	if g := bind(t, include("s3://b/k")); !slices.Equal(g.Lookups, []resource.Lookup{at}) {
-		t.Errorf("asked is %v", g.Lookups)
+		t.Errorf("lookups are %v", g.Lookups)
 	}
 	g := bind(t, include("s3://b/k"), func(b *Binding) {
 		b.Answers = map[resource.Lookup]resource.Answer{at: {Value: value.Of("title: !Ref Name\n")}}
@@ -224,7 +158,7 @@ func TestIncludePutsTheMembersOfAFileInItsPlace(t *testing.T) {
 	}
 }
 
-func TestWhatIsNotCarriedOutIsNamed(t *testing.T) {
+func TestIgnoredAttributesGetANotice(t *testing.T) {
 	g := bind(t, `Resources:
   Meta: {Type: AWS::CDK::Metadata, Properties: {Analytics: x}}
   Handle: {Type: AWS::CloudFormation::WaitConditionHandle}
@@ -252,24 +186,5 @@ Outputs:
 	out, err := g.ResolveOutputs(nil)
 	if err != nil || out[0].Export != g.Stack+"-arn" {
 		t.Errorf("the export is %q, %v", out[0].Export, err)
-	}
-}
-
-func TestOfAKeyThatStandsTwiceTheLastCounts(t *testing.T) {
-	for name, src := range map[string]string{
-		"t.yaml": "Resources:\n  R: {Type: Test::Any, Properties: {Text: a, Text: b, Text: c}}\n",
-		"t.json": `{"Resources": {"R": {"Type": "Gone"}, "R": {"Type": "Test::Any", "Properties": {"Text": "a", "Text": "c"}}}}`,
-	} {
-		tpl, err := Parse(name, []byte(src))
-		if err != nil {
-			t.Fatal(err)
-		}
-		g, err := tpl.Bind(binding())
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got := resolve(t, g, "R", nil)["Text"].Reveal(); got != "c" || len(g.Notices) != 2 || g.Notices[0].Code != words.KeyTwice {
-			t.Errorf("%s: %q, notices %v", name, got, g.Notices)
-		}
 	}
 }

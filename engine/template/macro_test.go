@@ -65,7 +65,7 @@ func TestAMacroThatWasNotRunIsRefused(t *testing.T) {
 		_, err := bindFiles(t, fileSet{"main.yaml": main}, func(b *Binding) {
 			b.Expand = func(x Expansion) ([]byte, error) {
 				if x.Repeatable {
-					t.Error("the code of a user's macro can change")
+					t.Error("a user's macro is marked as repeatable")
 				}
 				return x.Body, nil
 			}

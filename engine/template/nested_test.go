@@ -96,7 +96,8 @@ Outputs: {First: {Value: !Ref A, Export: {Name: !Ref "AWS::StackName"}}, Private
 	}, func(b *Binding) { b.Tags = map[string]string{"team": "shop", "env": "prod"} })
 	var got []string
 	for _, r := range g.Resources {
-		got = append(got, strings.Join([]string{r.ID, strings.Join(r.DependsOn, ","), r.DeletionPolicy, resolve(t, g, r.ID, echo)["V"].Reveal()}, "|"))
+		got = append(got, strings.Join([]string{r.ID, strings.Join(r.DependsOn, ","), r.DeletionPolicy,
+			resolve(t, g, r.ID, echo)["V"].Reveal()}, "|"))
 	}
 	want := []string{"A|||", "Kid/A|A|Retain|swordfish", "Kid/Deep/A|A,Kid/A|Retain|A>Arn 3 b", "User|Kid/A,Kid/Deep/A||Kid/A>"}
 	if d := cmp.Diff(want, got); d != "" {

@@ -1,10 +1,6 @@
 package template
 
 import (
-	"maps"
-	"slices"
-	"testing"
-
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 )
@@ -14,7 +10,7 @@ func at(n int64) *int64 { return &n }
 var tagList = resource.Field{Name: "Tags", Type: resource.TList, ItemKey: "Key", Elem: &resource.Field{Type: resource.TObject, Name: "Tags",
 	Fields: []resource.Field{{Name: "Key", Type: resource.TString, Required: true}, {Name: "Value", Type: resource.TString, Required: true}}}}
 
-// schemas are small types of the tests' own.
+// schemas are small types for these tests.
 var schemas = map[string]*resource.Schema{
 	"Std::FS::File": {
 		Type: "Std::FS::File", Local: true, Ref: "Path",
@@ -61,10 +57,11 @@ var schemas = map[string]*resource.Schema{
 			{Name: "MaxSessionDuration", Type: resource.TInt, Min: at(3600), Max: at(43200)},
 			{Name: "ManagedPolicyArns", Type: resource.TList, Elem: &resource.Field{Type: resource.TString}, Max: at(20)},
 			{Name: "PermissionsBoundary", Type: resource.TString},
-			{Name: "Policies", Type: resource.TList, ItemKey: "PolicyName", Elem: &resource.Field{Name: "Policies", Type: resource.TObject, Fields: []resource.Field{
-				{Name: "PolicyName", Type: resource.TString, Required: true},
-				{Name: "PolicyDocument", Type: resource.TJSON, Required: true, Equal: resource.IAMPolicy},
-			}}},
+			{Name: "Policies", Type: resource.TList, ItemKey: "PolicyName",
+				Elem: &resource.Field{Name: "Policies", Type: resource.TObject, Fields: []resource.Field{
+					{Name: "PolicyName", Type: resource.TString, Required: true},
+					{Name: "PolicyDocument", Type: resource.TJSON, Required: true, Equal: resource.IAMPolicy},
+				}}},
 			tagList,
 		},
 		Outputs: []resource.Output{{Name: "Arn"}, {Name: "RoleId"}}, Tags: resource.TagList, TagParam: "Tags",
@@ -99,57 +96,4 @@ var schemas = map[string]*resource.Schema{
 func lookup(typ string) (*resource.Schema, bool) {
 	s, ok := schemas[typ]
 	return s, ok
-}
-
-var cloud = resource.Scope{Partition: "aws", Account: "123456789012", Region: "eu-west-1"}
-
-// binding is complete: scope known, no parameters.
-func binding() Binding {
-	return Binding{Stack: "orders", Scope: cloud, Base: "/base", Schemas: lookup, Known: func() []string { return slices.Sorted(maps.Keys(schemas)) }}
-}
-
-// bind parses and binds a template that must be good.
-func bind(t *testing.T, src string, change ...func(*Binding)) *Graph {
-	t.Helper()
-	tpl, err := Parse("t.yaml", []byte(src))
-	if err != nil {
-		t.Fatalf("parse:\n%v", err)
-	}
-	in := binding()
-	for _, c := range change {
-		c(&in)
-	}
-	g, err := tpl.Bind(in)
-	if err != nil {
-		t.Fatalf("bind:\n%v", err)
-	}
-	return g
-}
-
-// problems parses and binds a template that must be refused, and returns the messages.
-func problems(t *testing.T, src string, change ...func(*Binding)) Problems {
-	t.Helper()
-	tpl, err := Parse("t.yaml", []byte(src))
-	if tpl != nil {
-		in := binding()
-		for _, c := range change {
-			c(&in)
-		}
-		_, err = tpl.Bind(in)
-	}
-	ps, ok := err.(Problems)
-	if !ok || len(ps) == 0 {
-		t.Fatalf("not refused with Problems: %v\n%s", err, src)
-	}
-	return ps
-}
-
-// resolve returns the params of one resource.
-func resolve(t *testing.T, g *Graph, id string, f Facts) value.Map {
-	t.Helper()
-	m, err := g.Resource(id).Resolve(f)
-	if err != nil {
-		t.Fatalf("resolve %s: %v", id, err)
-	}
-	return m
 }

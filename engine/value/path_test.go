@@ -9,7 +9,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-func TestPathsAreWrittenAsTheyAreShown(t *testing.T) {
+func TestPathFormatting(t *testing.T) {
 	for want, got := range map[Path]Path{
 		"Policies[0].PolicyName": Path("").Child("Policies").At(0).Child("PolicyName"),
 		"Tags[Key=team].Value":   Path("Tags").Item("Key", "team").Child("Value"),
@@ -23,7 +23,7 @@ func TestPathsAreWrittenAsTheyAreShown(t *testing.T) {
 		"A.é":                    Path("A").Child("é"),
 	} {
 		if got != want {
-			t.Errorf("%s is written %s", want, got)
+			t.Errorf("want %s, got %s", want, got)
 		}
 	}
 }
@@ -45,7 +45,7 @@ func steps(t *rapid.T) (p Path, top string) {
 	return p, top
 }
 
-func TestPathsSayWhereTheyLie(t *testing.T) {
+func TestPathTopAndWithin(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		p, top := steps(t)
 		if p.Top() != top {
@@ -68,12 +68,13 @@ func TestPathsSayWhereTheyLie(t *testing.T) {
 	}
 }
 
-func TestTwoPlacesHaveTwoPaths(t *testing.T) {
+func TestDifferentPlacesHaveDifferentPaths(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		a, b := texts.Draw(t, "a"), texts.Draw(t, "b")
 		all := map[Path]string{}
 		for _, s := range []string{a, b} {
-			for how, p := range map[string]Path{"child": Path("P").Child(s), "item": Path("P").Item("Key", s), "grandchild": Path("P").Child(s).Child("x")} {
+			for how, p := range map[string]Path{"child": Path("P").Child(s), "item": Path("P").Item("Key", s),
+				"grandchild": Path("P").Child(s).Child("x")} {
 				if other, taken := all[p]; taken && other != how+" "+s {
 					t.Fatalf("%s is %s and %s", p, other, how+" "+s)
 				}
@@ -84,7 +85,7 @@ func TestTwoPlacesHaveTwoPaths(t *testing.T) {
 }
 
 // Paths are printed unescaped, so they must have no control characters.
-func TestPathsHoldOnlyWhatCanBePrinted(t *testing.T) {
+func TestPathsArePrintable(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := string(rapid.SliceOf(rapid.Byte()).Draw(t, "key"))
 		p := string(Path("").Child(s).Item("Key", s))

@@ -7,7 +7,7 @@ import (
 
 const password = "{{resolve:secretsmanager:db:SecretString:password}}"
 
-func TestASecretStandsOnlyWhereItIsSentTo(t *testing.T) {
+func TestWithSecretsReplacesOnlyTheReferences(t *testing.T) {
 	v := Of(map[string]any{"Url": "pg://u:" + password + "@h", "Port": 5432, "Tags": []string{"a", "{{resolve:ssm:x}}"}})
 	if refs := v.References(); len(refs) != 1 || refs[0] != password {
 		t.Fatalf("references are %q", refs)
@@ -17,7 +17,7 @@ func TestASecretStandsOnlyWhereItIsSentTo(t *testing.T) {
 		t.Errorf("sent is %q, shown as %s", got.Reveal(), sent)
 	}
 	if sent.Get("Port").Sensitive() || sent.Get("Tags").Sensitive() {
-		t.Error("what has no secret is sensitive")
+		t.Error("a value without a secret is sensitive")
 	}
 }
 
@@ -28,12 +28,12 @@ func TestAReadSecretIsComparedByItsReference(t *testing.T) {
 		read  map[string]any
 		equal bool
 	}{
-		"as it was sent":        {map[string]any{"P": "s3cret", "Env": []any{env("A", "1"), env("P", "s3cret")}, "Doc": "s3cret"}, true},
-		"in another order":      {map[string]any{"P": "s3cret", "Env": []any{env("P", "s3cret"), env("A", "1")}, "Doc": "s3cret"}, false},
-		"beside what differs":   {map[string]any{"P": "s3cret", "Env": []any{env("A", "2"), env("P", "s3cret")}, "Doc": "s3cret"}, false},
-		"in another shape":      {map[string]any{"P": "s3cret", "Env": []any{}, "Doc": map[string]any{"x": "s3cret"}}, false},
-		"with an item unknown":  {map[string]any{"P": "s3cret", "Env": []any{env("Q", "s3cret")}, "Doc": "s3cret"}, false},
-		"without what was sent": {map[string]any{"Env": []any{env("A", "1"), env("P", "s3cret")}}, false},
+		"as it was sent":       {map[string]any{"P": "s3cret", "Env": []any{env("A", "1"), env("P", "s3cret")}, "Doc": "s3cret"}, true},
+		"in another order":     {map[string]any{"P": "s3cret", "Env": []any{env("P", "s3cret"), env("A", "1")}, "Doc": "s3cret"}, false},
+		"another item differs": {map[string]any{"P": "s3cret", "Env": []any{env("A", "2"), env("P", "s3cret")}, "Doc": "s3cret"}, false},
+		"in another shape":     {map[string]any{"P": "s3cret", "Env": []any{}, "Doc": map[string]any{"x": "s3cret"}}, false},
+		"an unexpected item":   {map[string]any{"P": "s3cret", "Env": []any{env("Q", "s3cret")}, "Doc": "s3cret"}, false},
+		"missing members":      {map[string]any{"Env": []any{env("A", "1"), env("P", "s3cret")}}, false},
 	} {
 		got := Covered(Of(tt.read), sent)
 		if Equal(got, sent) != tt.equal || strings.Contains(got.String(), "s3cret") {

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -21,19 +20,19 @@ const secret = "hunter2-7f3a9c21"
 // secrets are values that hold the secret, in every shape.
 func secrets() map[string]Value {
 	return map[string]Value{
-		"text":                Of(secret).AsSensitive(),
-		"list":                Of([]string{"a", secret}).AsSensitive(),
-		"item":                ListOf(Of("a"), Of(secret).AsSensitive()),
-		"object":              Of(map[string]string{"Password": secret}).AsSensitive(),
-		"key of an object":    Of(map[string]string{secret: "x"}).AsSensitive(),
-		"member":              OfMap(Map{"Deep": OfMap(Map{"Password": Of(secret).AsSensitive()})}),
-		"number":              Num(strings.Repeat("7", 16)).AsSensitive(),
-		"beside what unknown": ListOf(Of(secret), Wait("R.Arn")).AsSensitive(),
+		"text":              Of(secret).AsSensitive(),
+		"list":              Of([]string{"a", secret}).AsSensitive(),
+		"item":              ListOf(Of("a"), Of(secret).AsSensitive()),
+		"object":            Of(map[string]string{"Password": secret}).AsSensitive(),
+		"key of an object":  Of(map[string]string{secret: "x"}).AsSensitive(),
+		"member":            OfMap(Map{"Deep": OfMap(Map{"Password": Of(secret).AsSensitive()})}),
+		"number":            Num(strings.Repeat("7", 16)).AsSensitive(),
+		"beside an unknown": ListOf(Of(secret), Wait("R.Arn")).AsSensitive(),
 	}
 }
 
-// ways lists how a value could be printed by accident.
-func ways(v Value) map[string]string {
+// renderings lists how a value could be printed by accident.
+func renderings(v Value) map[string]string {
 	out := map[string]string{"String": v.String(), "GoString": v.GoString()}
 	type inside struct {
 		exported struct{ V Value }
@@ -73,11 +72,11 @@ func ways(v Value) map[string]string {
 }
 
 // S32: sealed or not.
-func TestASecretIsNeverWrittenDown(t *testing.T) {
+func TestASecretIsNeverPrintedOrEncoded(t *testing.T) {
 	for what, v := range secrets() {
 		sealed := keyed(t, "k").Seal(v)
 		for when, v := range map[string]Value{"unsealed": v, "sealed": sealed, "sealed without a key": (Sealer{}).Seal(v)} {
-			for way, text := range ways(v) {
+			for way, text := range renderings(v) {
 				if strings.Contains(text, secret) || strings.Contains(text, strings.Repeat("7", 16)) ||
 					strings.Contains(text, fmt.Sprintf("%x", secret)) {
 					t.Errorf("%s, %s: %s writes %s", what, when, way, text)
@@ -94,16 +93,17 @@ func TestASecretIsNeverWrittenDown(t *testing.T) {
 }
 
 // The test above would pass if nothing were ever written.
-func TestWhatIsNotSecretIsWrittenDown(t *testing.T) {
-	v := OfMap(Map{"Name": Of("orders"), "Arn": Wait("R.Arn", "S.Arn"), "Key": Of(secret).AsSensitive(), "N": Num("1.50"), "L": ListOf(Of(true), Of(nil))})
+func TestPlainValuesArePrintedAndEncoded(t *testing.T) {
+	v := OfMap(Map{"Name": Of("orders"), "Arn": Wait("R.Arn", "S.Arn"), "Key": Of(secret).AsSensitive(), "N": Num("1.50"),
+		"L": ListOf(Of(true), Of(nil))})
 	const want = `{"Arn":(known after R.Arn, S.Arn),"Key":(sensitive),"L":[true,null],"N":1.50,"Name":"orders"}`
 	for _, way := range []string{"String", "GoString", "%v of a value", "%+v of a value", "%#v of a value", "%s of a value", "%q of a value"} {
-		if got := ways(v)[way]; got != want {
+		if got := renderings(v)[way]; got != want {
 			t.Errorf("%s gives %s, want %s", way, got, want)
 		}
 	}
 	const stored = `{"Arn":{"$unknown":["R.Arn","S.Arn"]},"Key":{"$sensitive":""},"L":[true,null],"N":1.50,"Name":"orders"}`
-	if got := ways(v)["JSON of a value"]; got != stored {
+	if got := renderings(v)["JSON of a value"]; got != stored {
 		t.Errorf("JSON is %s, want %s", got, stored)
 	}
 	if (Value{}).String() != "-" {
@@ -111,7 +111,7 @@ func TestWhatIsNotSecretIsWrittenDown(t *testing.T) {
 	}
 }
 
-func TestAHashMatchesWhatItWasMadeFromAndNothingElse(t *testing.T) {
+func TestAHashMatchesOnlyItsValue(t *testing.T) {
 	s := keyed(t, "k")
 	rapid.Check(t, func(t *rapid.T) {
 		a, b := plainValues().Draw(t, "a"), plainValues().Draw(t, "b")
@@ -127,7 +127,7 @@ func TestAHashMatchesWhatItWasMadeFromAndNothingElse(t *testing.T) {
 		}
 	})
 	if equal, _ := s.Matches(s.Seal(Of("a\xff").AsSensitive()), Of("a\xfe")); equal {
-		t.Error("bytes that are not UTF-8 are all one")
+		t.Error("different invalid UTF-8 has the same hash")
 	}
 }
 
@@ -142,17 +142,17 @@ func TestAHashWithoutAKeyCannotBeCompared(t *testing.T) {
 		s    Sealer
 		h, p Value
 	}{
-		"the key is gone":                   {Sealer{}, s.Seal(v), v},
-		"it was sealed without a key":       {s, Sealer{}.Seal(v), v},
-		"both were sealed without a key":    {s, Sealer{}.Seal(v), Sealer{}.Seal(v)},
-		"the other was":                     {s, s.Seal(v), Sealer{}.Seal(v)},
-		"it was stored and never sealed":    {s, unsealed, v},
-		"the other was stored and not":      {s, s.Seal(v), unsealed},
-		"it is no hash":                     {s, v, v},
-		"neither hash nor anything at hand": {s, Value{}, v},
+		"the key is gone":                    {Sealer{}, s.Seal(v), v},
+		"it was sealed without a key":        {s, Sealer{}.Seal(v), v},
+		"both were sealed without a key":     {s, Sealer{}.Seal(v), Sealer{}.Seal(v)},
+		"the other was sealed without a key": {s, s.Seal(v), Sealer{}.Seal(v)},
+		"it was stored and never sealed":     {s, unsealed, v},
+		"the other was stored unsealed":      {s, s.Seal(v), unsealed},
+		"it is not a hash":                   {s, v, v},
+		"it is absent":                       {s, Value{}, v},
 	} {
 		if equal, ok := c.s.Matches(c.h, c.p); ok {
-			t.Errorf("%s: equal %v is taken for an answer", why, equal)
+			t.Errorf("%s: comparable with equal %v, want incomparable", why, equal)
 		}
 	}
 	if _, err := NewSealer([]byte("too short")); err == nil {
@@ -160,7 +160,7 @@ func TestAHashWithoutAKeyCannotBeCompared(t *testing.T) {
 	}
 }
 
-func TestSealingKeepsWhatIsNotSecret(t *testing.T) {
+func TestSealingKeepsPlainValues(t *testing.T) {
 	s := keyed(t, "k")
 	rapid.Check(t, func(t *rapid.T) {
 		v := anyValues().Draw(t, "value")
@@ -176,48 +176,6 @@ func TestSealingKeepsWhatIsNotSecret(t *testing.T) {
 		}
 	})
 	if s.SealMap(nil) != nil {
-		t.Error("a nil map became another")
-	}
-}
-
-func TestADigestDoesNotDependOnTheOrderOfAMap(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		m := rapid.MapOfN(texts, anyValues(), 0, 20).Draw(t, "map")
-		keys := rapid.Permutation(slices.Sorted(maps.Keys(m))).Draw(t, "order")
-		again := Map{}
-		for _, k := range keys {
-			again[k] = m[k]
-		}
-		if DigestMap(m) != DigestMap(again) {
-			t.Fatalf("%v has two digests", Map(m))
-		}
-	})
-}
-
-func TestADigestTellsValuesApart(t *testing.T) {
-	list := []Value{
-		{}, Of(true), Of("true"), Num("1"), Of("1"), Num("1.0"), ListOf(), ListOf(ListOf()), OfMap(nil), Of([]string{"a", "b"}),
-		Of([]string{"a,b"}), Of([]string{`a","b`}), Of(map[string]string{"a": "b"}), Of(map[string]string{`a":"b`: ""}), Wait("R"), Wait("S"),
-		HashOf("aa"), HashOf("bb"), Of("aa"), Of(map[string]string{"$sensitive": "aa"}), Of(map[string]any{"$unknown": []any{"R"}}), Of("null"),
-		Of("\xff"), Of("\xfe"),
-	}
-	for i, a := range list {
-		for _, b := range list[:i] {
-			if Digest(a) == Digest(b) {
-				t.Errorf("%s and %s have one digest", a, b)
-			}
-		}
-	}
-}
-
-func TestAppendTextWritesWhatJSONDoes(t *testing.T) {
-	for _, s := range []string{"", "orders", "one\ntwo\n", "\n", "a\tb", `"quoted" \`, "<b>&", "é\u2028\u202e", "\xff\x00\x7f", "\n\xff", strings.Repeat("x\n", 300)} {
-		want, err := json.Marshal(s)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got := string(AppendText([]byte("["), s)); got != "["+string(want) {
-			t.Errorf("%q: got %s, want [%s", s, got, want)
-		}
+		t.Error("SealMap(nil) is not nil")
 	}
 }

@@ -10,49 +10,6 @@ import (
 	"pgregory.net/rapid"
 )
 
-// texts are tricky strings: markers, separators, escapes and look-alikes of other kinds.
-var texts = rapid.OneOf(rapid.StringN(0, 8, 24), rapid.SampledFrom([]string{
-	"", "true", "null", "0", "1e3", "a.b", "[0]", `"`, "\x1b[2J", "é", "$sensitive", "$unknown", "$plain", "(sensitive)", "no-key",
-}))
-
-// numbers are JSON's.
-var numbers = rapid.OneOf(
-	rapid.Map(rapid.Int64(), func(n int64) string { return Of(n).Reveal() }),
-	rapid.StringMatching(`-?(0|[1-9][0-9]{0,24})(\.[0-9]{1,6})?([eE][+-]?[0-9]{1,3})?`),
-)
-
-// plainValues are representable in JSON.
-func plainValues() *rapid.Generator[Value] {
-	return tree(rapid.OneOf(
-		rapid.Just(Of(nil)),
-		rapid.Map(rapid.Bool(), func(b bool) Value { return Of(b) }),
-		rapid.Map(numbers, Num),
-		rapid.Map(texts, func(s string) Value { return Of(s) }),
-	), 3)
-}
-
-// anyValues may be sensitive or unknown, as a whole or in parts.
-func anyValues() *rapid.Generator[Value] {
-	leaf := rapid.OneOf(plainValues(), rapid.Map(rapid.SliceOfN(texts, 0, 3), func(refs []string) Value { return Wait(refs...) }))
-	return tree(rapid.Custom(func(t *rapid.T) Value {
-		v := leaf.Draw(t, "leaf")
-		if rapid.Bool().Draw(t, "sensitive") {
-			v = v.AsSensitive()
-		}
-		return v
-	}), 2)
-}
-
-func tree(leaf *rapid.Generator[Value], depth int) *rapid.Generator[Value] {
-	if depth == 0 {
-		return leaf
-	}
-	below := tree(leaf, depth-1)
-	return rapid.OneOf(leaf,
-		rapid.Map(rapid.SliceOfN(below, 0, 3), func(l []Value) Value { return ListOf(l...) }),
-		rapid.Map(rapid.MapOfN(texts, below, 0, 3), func(m map[string]Value) Value { return OfMap(m) }))
-}
-
 func marshal(t interface{ Fatal(...any) }, v any) []byte {
 	b, err := json.Marshal(v)
 	if err != nil {
@@ -67,22 +24,6 @@ func keyed(t interface{ Fatal(...any) }, key string) Sealer {
 		t.Fatal(err)
 	}
 	return s
-}
-
-func TestWhatIsSealedComesBackFromJSONAsItWas(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		v := keyed(t, "k").Seal(anyValues().Draw(t, "value"))
-		var back Value
-		if err := json.Unmarshal(marshal(t, v), &back); err != nil {
-			t.Fatal(err)
-		}
-		if !alike(v, back) {
-			t.Fatalf("%s came back as %s", marshal(t, v), marshal(t, back))
-		}
-		if Digest(v) != Digest(back) { // decisions and retries compare what was stored with what was not
-			t.Fatalf("the digest of %v moved", v)
-		}
-	})
 }
 
 // alike also equates Unknowns that wait for the same resources.
@@ -117,89 +58,6 @@ func TestEqualIsReflexiveAndSymmetric(t *testing.T) {
 	})
 }
 
-func TestNumbersAreEqualWhenTheyAreTheSameNumber(t *testing.T) {
-	for why, c := range map[string]struct {
-		a, b string
-		want bool
-	}{
-		"a fraction of zeros adds nothing":                {"1.0", "1", true},
-		"an exponent is a way to write it":                {"1e3", "1000", true},
-		"a negative exponent too":                         {"25E-1", "2.50", true},
-		"zero has no sign":                                {"-0", "0.0", true},
-		"signs count":                                     {"-1", "1", false},
-		"integers that one float stands for are not one":  {"9007199254740993", "9007199254740992", false},
-		"integers beyond 64 bits compare exactly":         {"18446744073709551617", "18446744073709551616", false},
-		"and are equal to themselves in another spelling": {"18446744073709551617", "18446744073709551617.00", true},
-		"text that is no number is compared as text":      {"x", "x", true},
-		"and equals no number":                            {"", "0", false},
-		"hexadecimal is no number of JSON":                {"0x10", "16", false},
-		"an exponent without bound costs nothing":         {"1e999999999999", "1e999999999998", false},
-	} {
-		t.Run(why, func(t *testing.T) {
-			if EqualNumber(c.a, c.b) != c.want || EqualNumber(c.b, c.a) != c.want {
-				t.Errorf("%q and %q: want equal %v, in both orders", c.a, c.b, c.want)
-			}
-		})
-	}
-}
-
-func TestIntegers(t *testing.T) {
-	for why, c := range map[string]struct {
-		v    Value
-		want int64
-		ok   bool
-	}{
-		"a number":                         {Num("14"), 14, true},
-		"a number written as text":         {Of("14"), 14, true},
-		"a sensitive one":                  {Num("14").AsSensitive(), 14, true},
-		"a number with an exponent":        {Num("1e2"), 100, true},
-		"a fraction of zeros":              {Num("3600.0"), 3600, true},
-		"zero in another spelling":         {Num("0.0"), 0, true},
-		"the largest":                      {Num("9223372036854775807"), 9223372036854775807, true},
-		"one beyond it is none":            {Num("9223372036854775808"), 0, false},
-		"far beyond it is none":            {Num("1e300"), 0, false},
-		"a fraction is none":               {Num("1.5"), 0, false},
-		"infinity is none":                 {Of("Inf"), 0, false},
-		"a boolean is none":                {Of(true), 0, false},
-		"the hash of a secret number none": {HashOf("14"), 0, false},
-	} {
-		t.Run(why, func(t *testing.T) {
-			if n, ok := c.v.Int(); n != c.want || ok != c.ok {
-				t.Errorf("%d, %v; want %d, %v", n, ok, c.want, c.ok)
-			}
-		})
-	}
-}
-
-// ParseJSON reads outside documents, so it ignores our markers.
-func TestParsedDocumentsHaveNoMarkers(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		v := plainValues().Draw(t, "document")
-		text := string(marshalData(t, v))
-		got, err := ParseJSON([]byte(text))
-		if err != nil || !alike(got, v) {
-			t.Fatalf("%s was read as %v, %v", text, got, err)
-		}
-	})
-	for why, text := range map[string]string{
-		"nothing":             ``,
-		"half a document":     `{"a":`,
-		"two documents":       `{} {}`,
-		"words after a value": `1 x`,
-	} {
-		if _, err := ParseJSON([]byte(text)); err == nil {
-			t.Errorf("%s is accepted", why)
-		}
-		var v Value
-		if err := v.UnmarshalJSON([]byte(text)); err == nil {
-			t.Errorf("%s is accepted from a store", why)
-		}
-	}
-}
-
-// marshalData writes v as a service would: an object is an object, whatever its keys.
-func marshalData(t *rapid.T, v Value) []byte { return marshal(t, v.Plain()) }
-
 func TestWalkVisitsEverythingOnceInOrder(t *testing.T) {
 	v := OfMap(Map{"b": ListOf(Of(1), Wait("R.Arn")), "a": Of("x").AsSensitive(), "c d": OfMap(Map{"e": Of(nil)}).AsSensitive()})
 	var got []string
@@ -211,11 +69,11 @@ func TestWalkVisitsEverythingOnceInOrder(t *testing.T) {
 	got = nil
 	v.Walk("", func(p Path, _ Value) bool { got = append(got, string(p)); return p == "" })
 	if d := cmp.Diff([]string{"", "a", "b", `["c d"]`}, got); d != "" {
-		t.Errorf("where visit says no, it does not go on inside (-want +got):\n%s", d)
+		t.Errorf("returning false must skip the children (-want +got):\n%s", d)
 	}
 }
 
-func TestWhatIsInsideIsSeenFromOutside(t *testing.T) {
+func TestContainersReportUnknownAndSensitiveParts(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		v := anyValues().Draw(t, "value")
 		var unknown, sensitive bool
@@ -247,7 +105,7 @@ func TestWhatIsInsideIsSeenFromOutside(t *testing.T) {
 	})
 }
 
-func TestWhatIsNotThereCannotBeSensitive(t *testing.T) {
+func TestAnAbsentValueCannotBeSensitive(t *testing.T) {
 	if v := (Value{}).AsSensitive(); v.Sensitive() || v.IsSet() || keyed(t, "k").Seal(v).IsSet() {
 		t.Errorf("absent became %v", v)
 	}
@@ -268,6 +126,6 @@ func TestMapsAreCopiedOnChange(t *testing.T) {
 		t.Errorf("the first map changed (-want +got):\n%s", d)
 	}
 	if m.Text("a") != "1" || m.Text("x") != "" || (Map{"s": Of("x").AsSensitive()}).Text("s") != "" {
-		t.Error("Text gives what is plain and set, and nothing else")
+		t.Error("Text must return only plain values that are set")
 	}
 }

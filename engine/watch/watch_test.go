@@ -11,11 +11,11 @@ import (
 	"reclaim/store"
 )
 
-type broken struct{}
+type fullDisk struct{}
 
-func (broken) Write([]byte) (int, error) { return 0, errors.New("disk full") }
+func (fullDisk) Write([]byte) (int, error) { return 0, errors.New("disk full") }
 
-func TestEventsAreOneEnvelopeALine(t *testing.T) {
+func TestEachEventIsOneLine(t *testing.T) {
 	var out strings.Builder
 	s := NewWriter(&out)
 	for i, e := range event.Kinds() {
@@ -50,23 +50,23 @@ func TestTheFirstEventIsWrittenAtOnce(t *testing.T) {
 }
 
 func TestALostEventFileIsReported(t *testing.T) {
-	s := NewWriter(broken{})
+	s := NewWriter(fullDisk{})
 	s.Emit(event.Envelope{Event: event.Warning{}})
 	if err := s.Close(); err == nil || !strings.Contains(err.Error(), "disk full") {
 		t.Errorf("got %v", err)
 	}
 }
 
-// heard records each write.
-type heard chan string
+// writeLog records each write.
+type writeLog chan string
 
-func (h heard) Write(p []byte) (int, error) { h <- string(p); return len(p), nil }
+func (h writeLog) Write(p []byte) (int, error) { h <- string(p); return len(p), nil }
 
 // The first line after a pause is flushed at once, in case of a kill. Later ones are batched.
 func TestAnEventAfterAPauseIsWrittenAtOnce(t *testing.T) { synctest.Test(t, writesAfterAPause) }
 
 func writesAfterAPause(t *testing.T) {
-	out := make(heard, 10)
+	out := make(writeLog, 10)
 	s := NewWriter(out)
 	emit := func(n uint64) { s.Emit(event.Envelope{N: n, Event: event.Warning{Text: "x"}}) }
 	emit(1)
@@ -76,7 +76,7 @@ func writesAfterAPause(t *testing.T) {
 			t.Errorf("the first write is %q, want one line", got)
 		}
 	default:
-		t.Fatal("the first event waits for a flush that a killed process never makes")
+		t.Fatal("the first event was not flushed")
 	}
 	emit(2)
 	emit(3)
@@ -88,7 +88,7 @@ func writesAfterAPause(t *testing.T) {
 	}
 }
 
-func TestEachRunIsRecordedAndFollowedByItself(t *testing.T) {
+func TestEachRunHasItsOwnEventFile(t *testing.T) {
 	st, err := store.Open(t.TempDir(), store.Options{Create: true})
 	if err != nil {
 		t.Fatal(err)

@@ -7,11 +7,11 @@ import (
 
 var full = define("test.full", "%2 is full: %1 of %1, 100%%")
 
-func TestAFactIsACodeForProgramsAndASentenceForPeople(t *testing.T) {
+func TestAFactPrintsAsASentenceAndEncodesAsACode(t *testing.T) {
 	for want, f := range map[string]Fact{
 		"The queue is full: 3 of 3, 100%":    full.With(3, "The queue"),
 		"The queue %1 is full: 3 of 3, 100%": full.With(3, "The queue %1"),
-		"code.of.tomorrow a b":               {Code: "code.of.tomorrow", Args: []string{"a", "b"}},
+		"future.code a b":                    {Code: "future.code", Args: []string{"a", "b"}},
 	} {
 		if f.String() != want || f.Error() != want {
 			t.Errorf("got %q, want %q", f, want)

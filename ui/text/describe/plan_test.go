@@ -111,8 +111,8 @@ func TestOnlyEqualHarmlessChangesShareARow(t *testing.T) {
 	for _, g := range Groups(items) {
 		got = append(got, g.Class.Title()+" "+g.Name)
 	}
-	if want := []string{"LOSES DATA A", "LOSES DATA A", "ORDINARY 2 roles", "ORDINARY A", "ORDINARY 4 policies",
-		"ORDINARY n4"}; !slices.Equal(got, want) {
+	want := []string{"LOSES DATA A", "LOSES DATA A", "ORDINARY 2 roles", "ORDINARY A", "ORDINARY 4 policies", "ORDINARY n4"}
+	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

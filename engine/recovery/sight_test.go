@@ -1,0 +1,123 @@
+package recovery
+
+import (
+	"testing"
+	"time"
+
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+)
+
+// S2, S12, S21: a nonce or unique ID proves ownership. Absence counts only in the verified scope, after the window.
+func TestResultsOfAnOrphanCheck(t *testing.T) {
+	elsewhere := func() (resource.Scope, error) { s := scope; s.Account = "999999999999"; return s, nil }
+	tomb := func(changes ...func(*record.Tombstone)) *record.Tombstone {
+		t := &record.Tombstone{Stack: stack, ID: "Orders", Gen: 1, Nonces: []string{"former", nonce}, At: t0}
+		for _, f := range changes {
+			f(t)
+		}
+		return t
+	}
+	byKey := func(k resource.Key, id string) func(*record.Tombstone) {
+		return func(t *record.Tombstone) { t.Key, t.Identity = k, resource.Identity{UniqueID: id} }
+	}
+	name, assigned := resource.Key{"Name": "orders"}, classes["Assigned taggable"]
+	named := classes["Named taggable"]
+	for why, c := range map[string]struct {
+		class  string
+		there  []resource.Candidate
+		tomb   *record.Tombstone
+		rig    func(*rig)
+		want   Sight
+		object string
+	}{
+		"its nonce under an unrecorded ID": {"Assigned taggable", []resource.Candidate{candidate(assigned, "a1", ourNonce)}, tomb(), nil,
+			SightFound, "a1"},
+		"another's nonce": {"Assigned taggable", []resource.Candidate{candidate(assigned, "a1", tags(resource.TagNonce, "other"))}, tomb(), nil,
+			SightAbsent, ""},
+		"a copy with the same tags": {"Assigned taggable",
+			[]resource.Candidate{candidate(assigned, "a1", ourNonce), candidate(assigned, "a2", ourNonce)}, tomb(), nil, SightSeveral, ""},
+		"no key and no nonce":      {"Assigned taggable", nil, tomb(func(t *record.Tombstone) { t.Nonces = nil }), nil, SightUnknown, ""},
+		"untaggable without a key": {"Assigned untaggable", nil, tomb(), nil, SightUnknown, ""},
+		"at its name, with its nonce": {"Named taggable", []resource.Candidate{candidate(named, "X1", ourNonce)}, tomb(byKey(name, "")), nil,
+			SightFound, "orders"},
+		"at its name, with its unique ID": {"Named taggable", []resource.Candidate{candidate(named, "X1")}, tomb(byKey(name, "X1")), nil,
+			SightFound, "orders"},
+		"at its name, a successor": {"Named taggable", []resource.Candidate{candidate(named, "X2")}, tomb(byKey(name, "X1")), nil,
+			SightAnother, ""},
+		"at its name, a successor that has a copy of its tags": {"Named taggable", []resource.Candidate{candidate(named, "X2", ourNonce)},
+			tomb(byKey(name, "X1"), func(t *record.Tombstone) { t.Nonce = nonce }), nil, SightAnother, ""},
+		"at its name, a late object of an earlier attempt": {"Named taggable",
+			[]resource.Candidate{candidate(named, "X2", tags(resource.TagNonce, "former"))},
+			tomb(byKey(name, "X1"), func(t *record.Tombstone) { t.Nonce = nonce }), nil, SightFound, "orders"},
+		"at its name, with unreadable tags": {"Named taggable", []resource.Candidate{candidate(named, "", ownerless)}, tomb(byKey(name, "")),
+			nil, SightAnother, ""},
+		"nothing at its name": {"Named taggable", nil, tomb(byKey(name, "X1")), nil, SightAbsent, ""},
+		"nothing, inside the window": {"Named taggable", nil,
+			tomb(byKey(name, "X1"), func(t *record.Tombstone) { t.At = hourLater.Add(-time.Second) }), nil, SightEarly, ""},
+		"the read was denied": {"Named taggable", nil, tomb(byKey(name, "X1")),
+			func(r *rig) { r.err = &resource.Error{Kind: resource.AccessDenied} }, SightUnknown, ""},
+		"the credentials lead to another account": {"Named taggable", nil, tomb(byKey(name, "X1")), func(r *rig) { r.verify = elsewhere },
+			SightUnknown, ""},
+		"a type that this version does not know": {"Named taggable", nil, tomb(func(t *record.Tombstone) { t.Type = "T::Newer" }), nil,
+			SightUnknown, ""},
+		"a record of the same resource has it again": {"Named taggable", []resource.Candidate{candidate(named, "X1", ourNonce)},
+			tomb(byKey(name, "")), func(r *rig) {
+				r.view.records = []record.Record{{Stack: stack, ID: "Orders", Gen: 2, Claim: r.schema.Claim(scope, name)}}
+			}, SightClaimed, ""},
+	} {
+		r := &rig{schema: classes[c.class], there: c.there}
+		if c.tomb.Type == "" {
+			c.tomb.Type = r.schema.Type
+		}
+		if c.rig != nil {
+			c.rig(r)
+		}
+		s, err := r.gatherer(t).Sight(t.Context(), &Orphan{Stack: stack, ID: "Orders", Gen: 1, Type: c.tomb.Type, Tombstone: c.tomb})
+		if err != nil || s.State != c.want || s.Summary == "" || (s.Object != nil) != (c.want == SightFound) || c.object != "" &&
+			s.Physical != c.object {
+			t.Errorf("%s: %v, got %+v; want %s %s", why, err, s, c.want, c.object)
+		}
+	}
+}
+
+// The verdict table also judges unfinished creates in the orphan list.
+func TestCheckingAnUnfinishedCreateGivesItsVerdict(t *testing.T) {
+	s := classes["Named taggable"]
+	for why, c := range map[string]struct {
+		there []resource.Candidate
+		want  Sight
+	}{
+		"ours":     {[]resource.Candidate{candidate(s, "X1", ourTags, ourNonce)}, SightFound},
+		"foreign":  {[]resource.Candidate{candidate(s, "X1", otherStore)}, SightAnother},
+		"not made": {nil, SightAbsent},
+	} {
+		r, rec := newRig(t, "Named taggable", c.there...)
+		got, err := r.gatherer(t).Sight(t.Context(), &Orphan{Stack: stack, ID: rec.ID, Gen: rec.Gen, Type: rec.Type, Record: &rec})
+		if err != nil || got.State != c.want || got.Verdict == "" || len(got.Looks) == 0 {
+			t.Errorf("%s: %v, %+v", why, err, got)
+		}
+	}
+}
+
+func TestARetainedObjectIsUnprovenOnlyWithoutEvidenceAgainstIt(t *testing.T) {
+	for _, c := range []struct {
+		class, why, was, is string
+		want                bool
+	}{
+		{"Named untaggable", record.WhyRetained, "", "", true},
+		{"Named untaggable", record.WhyRetained, "X1", "X2", false},
+		{"Named untaggable", "abandoned", "", "", false},
+		{"Named taggable", record.WhyRetained, "", "", false},
+	} {
+		schema := classes[c.class]
+		there := candidate(schema, c.is)
+		note := &record.Tombstone{Stack: stack, ID: "Orders", Type: schema.Type, Why: c.why, Key: there.Key}
+		note.Identity.UniqueID = c.was
+		r := &rig{schema: schema, there: []resource.Candidate{there}}
+		s, err := r.gatherer(t).Sight(t.Context(), &Orphan{Stack: stack, ID: "Orders", Type: schema.Type, Tombstone: note})
+		if err != nil || s.State != SightAnother || s.Unproven != c.want {
+			t.Errorf("%+v: %v, got %+v", c, err, s)
+		}
+	}
+}
