@@ -43,7 +43,8 @@ var rules = map[string][]string{
 	"engine/diff":     {"engine/value", "engine/resource", "engine/words"},
 	"engine/cfn":      {"engine/words"},
 	"engine/look":     {"engine/resource"},
-	"engine/recovery": {"engine/schedule", "engine/look", "engine/words", "engine/value", "engine/resource", "engine/record", "engine/diff", "engine/crash"},
+	"engine/recovery": {"engine/schedule", "engine/look", "engine/words", "engine/value", "engine/resource", "engine/record",
+		"engine/diff", "engine/crash"},
 	"engine/plan": {
 		"engine/cfn", "engine/value", "engine/resource", "engine/record", "engine/template", "engine/diff", "engine/look", "engine/recovery",
 		"engine/schedule", "engine/crash", "engine/command", "engine/words",
@@ -53,7 +54,8 @@ var rules = map[string][]string{
 		"engine/plan", "engine/event", "engine/schedule", "engine/crash", "engine/command", "engine/words",
 	},
 
-	"providers": {"engine/cfn", "engine/resource", "engine/value", "engine/crash", "engine/asset", "engine/assembly", "engine/macro", "providers/..."},
+	"providers": {"engine/cfn", "engine/resource", "engine/value", "engine/crash", "engine/asset", "engine/assembly",
+		"engine/macro", "providers/..."},
 	"providers/aws/...": {"engine/cfn", "engine/resource", "engine/value", "engine/words", "engine/crash", "engine/command",
 		"engine/asset", "engine/assembly", "providers/aws/..."},
 	"providers/std/...":      {"engine/resource", "engine/value", "engine/crash"},
@@ -147,33 +149,33 @@ func complaints(pkg string, allowed []string, f file, imported string) (list []s
 	return list
 }
 
-func TestTheRulesRefuse(t *testing.T) {
+func TestTheImportRulesCatchViolations(t *testing.T) {
 	for why, c := range map[string]struct {
 		pkg, imported string
 		test, refused bool
 	}{
-		"the engine knows no provider":                  {"engine/deploy", "reclaim/providers/std/fs", false, true},
-		"the engine knows no store":                     {"engine/plan", "reclaim/store", false, true},
-		"the engine knows no screen":                    {"engine/event", "reclaim/ui/text", false, true},
-		"values know nothing of ours":                   {"engine/value", "reclaim/engine/resource", false, true},
-		"values know nothing of ours in tests either":   {"engine/value", "reclaim/engine/resource", true, true},
-		"the commands get providers, they know none":    {"ui/cli", "reclaim/providers", false, true},
-		"the commands get a store, they know none":      {"ui/cli", "reclaim/store", false, true},
-		"the simulated cloud knows no engine":           {"providers/awssim", "reclaim/engine/crash", false, true},
-		"providers know no record":                      {"providers/aws/iam", "reclaim/engine/record", false, true},
-		"the store knows no plan":                       {"store", "reclaim/engine/plan", false, true},
+		"the engine may not import the provider":        {"engine/deploy", "reclaim/providers/std/fs", false, true},
+		"the engine may not import the store":           {"engine/plan", "reclaim/store", false, true},
+		"the engine may not import the screen":          {"engine/event", "reclaim/ui/text", false, true},
+		"value imports none of our packages":            {"engine/value", "reclaim/engine/resource", false, true},
+		"value's tests import none of our packages":     {"engine/value", "reclaim/engine/resource", true, true},
+		"commands may not import providers":             {"ui/cli", "reclaim/providers", false, true},
+		"commands may not import the store":             {"ui/cli", "reclaim/store", false, true},
+		"the simulated cloud may not import the engine": {"providers/awssim", "reclaim/engine/crash", false, true},
+		"providers may not import the record":           {"providers/aws/iam", "reclaim/engine/record", false, true},
+		"the store may not import the plan":             {"store", "reclaim/engine/plan", false, true},
 		"a conformance suite is for tests":              {"store", "reclaim/store/storetest", false, true},
 		"the AWS SDK stays with its providers":          {"engine/recovery", "github.com/aws/smithy-go", false, true},
 		"the terminal library stays in the UI":          {"engine/event", "charm.land/lipgloss/v2", false, true},
 		"bubbles stay in the terminal UI":               {"ui/cli", "charm.land/bubbles/v2/textinput", false, true},
-		"widgets are made of it":                        {"ui/tui/widget", "charm.land/bubbles/v2/textinput", false, false},
+		"widgets may import bubbles":                    {"ui/tui/widget", "charm.land/bubbles/v2/textinput", false, false},
 		"bbolt stays in the store":                      {"engine/record", "go.etcd.io/bbolt", false, true},
-		"screens ask the engine":                        {"ui/tui", "reclaim/engine/deploy", false, false},
+		"screens may import the engine":                 {"ui/tui", "reclaim/engine/deploy", false, false},
 		"providers fulfil the engine's contract":        {"providers/std/fs", "reclaim/engine/resource", false, false},
 		"the store fulfils the engine's port":           {"store", "reclaim/engine/record", false, false},
-		"main wires":                                    {".", "reclaim/providers", false, false},
-		"tests wire":                                    {"ui/cli", "reclaim/providers", true, false},
-		"a name that only begins alike is not the same": {"providers/std/fs", "reclaim/engine/resourceful", false, true},
+		"main may import anything":                      {".", "reclaim/providers", false, false},
+		"tests may import anything":                     {"ui/cli", "reclaim/providers", true, false},
+		"a shared prefix is not a match":                {"providers/std/fs", "reclaim/engine/resourceful", false, true},
 	} {
 		allowed, ok := ruleOf(c.pkg)
 		if !ok {
@@ -184,7 +186,7 @@ func TestTheRulesRefuse(t *testing.T) {
 		}
 	}
 	if _, ok := ruleOf("engine/new"); ok {
-		t.Error("a package that nobody thought of has a rule")
+		t.Error("an unlisted package has a rule")
 	}
 }
 
