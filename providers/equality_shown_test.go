@@ -6,25 +6,27 @@ import (
 
 	"reclaim/engine/diff"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // A value that a stranger set is never shown as a service default: a throttle of 0 stops an API.
 func TestWhatSomebodyElseSetIsShown(t *testing.T) {
 	const fn, stage = "AWS::Lambda::Function", "AWS::ApiGatewayV2::Stage"
+	unfilled := words.FieldUnfilled.With().String()
 	for why, c := range map[string]struct {
 		typ, desired, observed string
 		path                   value.Path // what is shown; "" for nothing
 		reason                 string
 	}{
 		"a throttle of 0 beside what config sets": {stage, `{"DefaultRouteSettings":{"DetailedMetricsEnabled":true}}`,
-			`{"DefaultRouteSettings":{"DetailedMetricsEnabled":true,"ThrottlingBurstLimit":0}}`, "DefaultRouteSettings.ThrottlingBurstLimit", "somebody set it"},
+			`{"DefaultRouteSettings":{"DetailedMetricsEnabled":true,"ThrottlingBurstLimit":0}}`, "DefaultRouteSettings.ThrottlingBurstLimit", unfilled},
 		"a rate of 0 too": {stage, `{"DefaultRouteSettings":{"DetailedMetricsEnabled":true}}`,
-			`{"DefaultRouteSettings":{"DetailedMetricsEnabled":true,"ThrottlingRateLimit":0}}`, "DefaultRouteSettings.ThrottlingRateLimit", "somebody set it"},
+			`{"DefaultRouteSettings":{"DetailedMetricsEnabled":true,"ThrottlingRateLimit":0}}`, "DefaultRouteSettings.ThrottlingRateLimit", unfilled},
 		"a throttle where config sets nothing": {stage, `{}`, `{"DefaultRouteSettings":{"DetailedMetricsEnabled":false,"ThrottlingBurstLimit":0}}`,
-			"DefaultRouteSettings", "ThrottlingBurstLimit: somebody set it"},
+			"DefaultRouteSettings", "ThrottlingBurstLimit: " + unfilled},
 		"a throttle of one route":             {stage, `{}`, `{"RouteSettings":{"GET /a":{"ThrottlingBurstLimit":0}}}`, "RouteSettings", "GET /a: ThrottlingBurstLimit"},
 		"settings as the service has them":    {stage, `{}`, `{"DefaultRouteSettings":{"DetailedMetricsEnabled":false},"RouteSettings":{}}`, "", ""},
-		"a function that somebody stopped":    {fn, `{}`, `{"ReservedConcurrentExecutions":0}`, "ReservedConcurrentExecutions", "somebody set it"},
+		"a function that somebody stopped":    {fn, `{}`, `{"ReservedConcurrentExecutions":0}`, "ReservedConcurrentExecutions", unfilled},
 		"a function with more memory":         {fn, `{}`, `{"MemorySize":256}`, "MemorySize", "the default 128"},
 		"a function with another timeout":     {fn, `{}`, `{"Timeout":60}`, "Timeout", "the default 3"},
 		"a function with more disk":           {fn, `{}`, `{"EphemeralStorage":{"Size":1024}}`, "EphemeralStorage", "the default"},

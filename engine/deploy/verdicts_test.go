@@ -116,7 +116,7 @@ func TestEachReasonForUnverifiedIsMetInARealRead(t *testing.T) {
 		}, item: "Api", path: "Tags.scanner", reason: words.FieldNotOurs.With().String()},
 		"more than the service fills in": {text: stack(api, "  Stage: {Type: \"AWS::ApiGatewayV2::Stage\", Properties: {ApiId: !Ref Api, StageName: live}}\n"), do: func(w *world) {
 			w.stranger("UpdateStage", map[string]any{"apiId": w.records()["Api"].Physical, "stageName": "live", "defaultRouteSettings": map[string]any{"throttlingBurstLimit": 0}})
-		}, item: "Stage", path: "DefaultRouteSettings", reason: "somebody set it"},
+		}, item: "Stage", path: "DefaultRouteSettings", reason: words.FieldUnfilled.With().String()},
 		"an alias, of which a read shows the key": {text: stack(strings.Replace(table, "BillingMode:", "SSESpecification: {SSEEnabled: true, KMSMasterKeyId: alias/orders}\n      BillingMode:", 1)),
 			item: "Table", path: "SSESpecification.KMSMasterKeyId", reason: words.FieldAlias.With().String()},
 		"a secret, and the key of the hashes is gone": {text: "Parameters: {Key: {Type: String, NoEcho: true, Default: swordfish}}\n" + stack("  Secret: {Type: \"Std::FS::File\", Properties: {Path: out/key, Content: !Ref Key}}\n"),

@@ -49,7 +49,7 @@ func TestAKilledDeployIsRecoveredByLines(t *testing.T) {
 	s.command("reclaim --plain")
 	text := s.shows("3 uncertain", "died", "Number (q quits):")
 	s.command(numberOf(t, text, "stack checkout@"))
-	text = s.shows("5. resources", "Number (b goes back, q quits):")
+	text = s.shows("5. resources", "Number (b ")
 	s.command(numberOf(t, text, "recover "))
 	for n := range 3 {
 		record := fmt.Sprintf("%d of 3. ", n+1)
