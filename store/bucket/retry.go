@@ -28,6 +28,8 @@ type Retrying struct {
 
 	mu      sync.Mutex
 	pending int       // requests
+	signIns int       // in progress
+	paused  time.Time // when the first of them began
 	heard   time.Time // when the current silence began
 	failure error     // of the last attempt
 	gaveUp  time.Time

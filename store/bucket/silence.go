@@ -8,7 +8,7 @@ import (
 )
 
 // UntilSilent runs f, and cancels it with ErrUnreachable once requests have waited for limit without a sign from the server.
-// Local work and a download that makes progress may take any time.
+// Local work, a sign-in and a download that makes progress may take any time.
 func (r *Retrying) UntilSilent(ctx context.Context, limit time.Duration, f func(context.Context) error) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -35,7 +35,7 @@ func (r *Retrying) awaitSilence(ctx context.Context, limit time.Duration) error 
 func (r *Retrying) silence() (time.Duration, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.pending == 0 {
+	if r.pending == 0 || r.signIns > 0 {
 		return 0, nil
 	}
 	return time.Since(r.heard), r.failure
@@ -71,4 +71,26 @@ func ReadBody(ctx context.Context, body io.Reader) ([]byte, error) {
 		body = io.TeeReader(body, p)
 	}
 	return io.ReadAll(body)
+}
+
+// SigningIn stops UntilSilent's clock until done is called. A sign-in may wait for a person, and says nothing about the server.
+func SigningIn(ctx context.Context) (done func()) {
+	p, ok := ctx.Value(progressKey{}).(progress)
+	if !ok {
+		return func() {}
+	}
+	r := p.of
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.signIns++; r.signIns == 1 {
+		r.paused = time.Now()
+	}
+	return func() {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		if r.signIns--; r.signIns == 0 {
+			silentBefore := max(0, r.paused.Sub(r.heard))
+			r.heard = time.Now().Add(-silentBefore)
+		}
+	}
 }

@@ -28,6 +28,7 @@ const (
 	// S3 answers small requests in tens of milliseconds, so it is quicker to repeat a slow one than to wait.
 	attemptTimeout = 5 * time.Second
 	slowestRate    = 32 << 10 // bytes a second
+	signInTimeout  = 2 * time.Minute
 )
 
 // Bucket is a prefix of an S3 bucket.
@@ -158,6 +159,9 @@ func (b *Bucket) attempt(ctx context.Context, permission, key string, send func(
 
 // signIn gets or renews the credentials. Once it has worked, a network error is an outage like any other.
 func (b *Bucket) signIn(ctx context.Context) error {
+	defer bucket.SigningIn(ctx)()
+	ctx, cancel := context.WithTimeout(ctx, signInTimeout)
+	defer cancel()
 	_, err := b.client.Load().Options().Credentials.Retrieve(ctx)
 	if err == nil {
 		b.signedIn.Store(true)
@@ -165,6 +169,9 @@ func (b *Bucket) signIn(ctx context.Context) error {
 	}
 	if network, ok := errors.AsType[*url.Error](err); ok && b.signedIn.Load() {
 		return fmt.Errorf("renew credentials: %w", network.Err)
+	}
+	if ctx.Err() != nil {
+		return badCredentials("the sign-in did not finish in time")
 	}
 	return badCredentials(err.Error())
 }

@@ -11,10 +11,12 @@ import (
 	"os"
 	"slices"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/service/s3"
+	smithyhttp "github.com/aws/smithy-go/transport/http"
 
 	"reclaim/store/bucket"
 )
@@ -110,5 +112,31 @@ func TestProvisionAcceptsABucketThatAColleagueJustCreated(t *testing.T) {
 		if _, err := b.Provision(t.Context()); (err == nil) != accepted {
 			t.Errorf("%s: %v", code, err)
 		}
+	}
+}
+
+func TestASlowSignInIsNoOutage(t *testing.T) {
+	b := servedBy(t, nil)
+	for takes, want := range map[time.Duration]error{50 * time.Second: nil, time.Hour: bucket.ErrCredentials} {
+		synctest.Test(t, func(t *testing.T) {
+			signedIn, finish := context.WithTimeout(t.Context(), takes)
+			defer finish()
+			b.signedIn.Store(false)
+			b.client.Store(s3.New(b.client.Load().Options(), func(o *s3.Options) {
+				o.HTTPClient = smithyhttp.ClientDoFunc(func(*http.Request) (*http.Response, error) { return httptest.NewRecorder().Result(), nil })
+				o.Credentials = aws.CredentialsProviderFunc(func(ctx context.Context) (aws.Credentials, error) {
+					select {
+					case <-signedIn.Done():
+					case <-ctx.Done():
+					}
+					return aws.Credentials{AccessKeyID: "test", SecretAccessKey: "test"}, ctx.Err()
+				})
+			}))
+			r := bucket.Retry(b, 30*time.Second)
+			err := r.UntilSilent(t.Context(), 10*time.Second, func(ctx context.Context) error { return r.Create(ctx, "key", nil) })
+			if !errors.Is(err, want) {
+				t.Errorf("a sign-in of %s: got %v, want %v", takes, err, want)
+			}
+		})
 	}
 }
