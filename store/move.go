@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"strings"
 
 	"reclaim/engine/record"
 )
@@ -15,6 +16,11 @@ type move struct {
 	ID    string `json:"id"`
 	To    string `json:"to"`
 	Stage string `json:"stage"`
+
+	// Rest lists the keys of the stacks that a destination refused. All others have arrived. Empty means all stacks.
+	Rest string `json:"rest,omitempty"`
+	// Stuck is set while none of Rest is on its way, so they may go to another destination.
+	Stuck bool `json:"stuck,omitempty"`
 }
 
 const (
@@ -39,9 +45,13 @@ func Move(ctx context.Context, from, to Place, log Logf) (record.Transfer, error
 	if err == nil {
 		err = m.advance(ctx, moveDone)
 	}
-	if errors.Is(err, ErrStackExists) { // no retry helps, and stacks that have arrived must not be in use here too
-		return result, fmt.Errorf("%w. Someone deployed it to %s during the move. Nothing is lost: run state export on %s, "+
-			"import that into a new folder, and deploy from there only the stacks that did not arrive", err, to, from)
+	if refused, ok := errors.AsType[*refusedError](err); ok { // the seal stays, or the stacks that arrived would be in use twice
+		stuck := m.state
+		stuck.Rest, stuck.Stuck = strings.Join(refused.stacks, " "), true
+		if err = m.set(ctx, stuck); err == nil {
+			return result, fmt.Errorf("%w. Someone deployed to %s during the move. All other stacks have arrived. "+
+				"Run store move with a new prefix or folder for the rest", refused, to)
+		}
 	}
 	if err != nil {
 		return result, fmt.Errorf("%w. The move is unfinished and nothing is lost: run the same command again", err)
@@ -62,8 +72,10 @@ func (m *mover) begin(ctx context.Context) (err error) {
 	if m.keys, err = m.source.keys(ctx); err != nil {
 		return err
 	}
-	m.state, m.id = m.origin.Move, m.origin.Move.ID
+	m.state, m.id, m.only = m.origin.Move, m.origin.Move.ID, strings.Fields(m.origin.Move.Rest)
 	switch {
+	case m.state.Stuck:
+		return m.redirect(ctx)
 	case m.origin.Filling != "", m.state.Stage == moveDone, m.state.Stage == moveCopying && m.state.To != m.to.String():
 		return m.origin.admits(Options{})
 	case m.state.Stage == moveCopying:
@@ -82,8 +94,19 @@ func (m *mover) begin(ctx context.Context) (err error) {
 	return m.advance(ctx, moveCopying)
 }
 
+// redirect continues a stuck move to a destination that takes the remaining stacks.
+func (m *mover) redirect(ctx context.Context) error {
+	if err := m.to.prepare(ctx, m.log); err != nil {
+		return err
+	}
+	if err := m.checkDestination(ctx); err != nil {
+		return err
+	}
+	return m.advance(ctx, moveCopying)
+}
+
 func (m *mover) advance(ctx context.Context, stage string) error {
-	return m.set(ctx, move{ID: m.id, To: m.to.String(), Stage: stage})
+	return m.set(ctx, move{ID: m.id, To: m.to.String(), Stage: stage, Rest: m.state.Rest})
 }
 
 func (m *mover) set(ctx context.Context, next move) error {
@@ -108,6 +131,10 @@ func (m *mover) check(ctx context.Context) error {
 	if err := m.source.eachStack(ctx, checkReadable); err != nil {
 		return err
 	}
+	return m.checkDestination(ctx)
+}
+
+func (m *mover) checkDestination(ctx context.Context) error {
 	dest, err := m.to.openSealed(m.log)
 	if errors.Is(err, record.ErrNoStore) {
 		return nil
@@ -129,7 +156,7 @@ func (m *mover) check(ctx context.Context) error {
 		return fmt.Errorf("%s: %w. Run reclaim store upgrade on it first", m.to, record.ErrOlder)
 	}
 	return dest.readSnapshot(ctx, func(into *view) error {
-		return m.source.eachStack(ctx, func(from *view, id record.StackID) error { return checkMerge(from, into, id) })
+		return m.eachStack(ctx, func(from *view, id record.StackID) error { return checkMerge(from, into, id) })
 	})
 }
 

@@ -7,6 +7,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 
@@ -149,5 +150,50 @@ func TestMoveTakesEmergencyFilesAlong(t *testing.T) { // S36
 	must(t, err, move(t, folder(local), dest))
 	if got := importedEvidence(t, openPlace(t, dest)); len(got) != 1 {
 		t.Errorf("the new store has the evidence %q", got)
+	}
+}
+
+func TestMoveBesideDeploysOfOtherStacks(t *testing.T) { // S57
+	t.Parallel()
+	local, team := deployed(t, newStore(t), "a"), newShared(t)
+	other, runs := team.machine(t), 0
+	busy := shared{team.Folder, func(write bool, key string) error {
+		if !write || strings.HasPrefix(key, "probes/") {
+			return nil
+		}
+		runs++
+		return tryLock(other, fmt.Sprint("other", runs))
+	}}
+	must(t, move(t, folder(local), busy.place(t)))
+	if got := len(stacksOf(t, team.machine(t))); got != runs+1 {
+		t.Errorf("%d stacks after %d runs", got, runs)
+	}
+}
+
+func TestMoveThatLosesARaceFinishesElsewhere(t *testing.T) { // S57
+	t.Parallel()
+	for _, rival := range []string{"a", "other"} { // takes the stack's name, or its resource
+		local, team := deployed(t, newStore(t), "a", "b"), newShared(t)
+		want, other := stacksOf(t, local), team.machine(t)
+		var deploy sync.Once
+		racing := shared{team.Folder, func(write bool, key string) (err error) {
+			if write && key == "hash.key" {
+				deploy.Do(func() { err = lock(t, other, rival).put("a") })
+			}
+			return err
+		}}
+		if move(t, folder(local), racing.place(t)) == nil || move(t, folder(local), team.place(t)) == nil {
+			t.Fatal("moved in spite of", rival)
+		}
+		if !slices.ContainsFunc(stacksOf(t, other), func(s record.StackExport) bool { return s.Stack.Name == "b" }) {
+			t.Error("b did not arrive")
+		}
+		if move(t, folder(local), folder(deployed(t, newStore(t), "a"))) == nil {
+			t.Fatal("merged two histories")
+		}
+		wantError(t, openError(folder(local)), record.ErrMoved)
+		rest := store.Place{Dir: t.TempDir()}
+		must(t, move(t, folder(local), rest))
+		wantStacks(t, openPlace(t, rest), want[:1])
 	}
 }

@@ -22,13 +22,22 @@ type transfer struct {
 	origin  manifest // of the source
 	keys    keyring  // of the source
 	to      Place
-	onlyNew bool // refuse a destination that exists
+	onlyNew bool     // refuse a destination that exists
+	only    []string // keys of the stacks to copy; empty for all
 	log     Logf
 }
 
+// refusedError names the stacks that clash with what the destination has. All others were copied.
+type refusedError struct {
+	error
+	stacks []string // their keys
+}
+
+func (e *refusedError) Unwrap() error { return e.error }
+
 // copy fills the destination. If there is none, it creates one with the ID and ancestors of identity.
 func (x *transfer) copy(ctx context.Context, identity manifest) (record.Transfer, error) {
-	result := record.Transfer{From: x.source.Name(), To: x.to.String(), Stacks: []record.StackID{}}
+	result := record.Transfer{From: x.source.Name(), To: x.to.String()}
 	fresh := newManifest()
 	fresh.ID, fresh.Ancestors, fresh.Filling = identity.ID, identity.Ancestors, x.id
 	if _, err := x.to.create(ctx, fresh, x.keys); err != nil {
@@ -46,11 +55,7 @@ func (x *transfer) copy(ctx context.Context, identity manifest) (record.Transfer
 	if err := dest.addKeys(ctx, x.keys); err != nil {
 		return result, err
 	}
-	err = x.source.eachStack(ctx, func(from *view, id record.StackID) error {
-		result.Stacks = append(result.Stacks, id)
-		return x.copyStack(ctx, from, dest, id)
-	})
-	if err != nil {
+	if result.Stacks, err = x.copyStacks(ctx, dest); err != nil {
 		return result, err
 	}
 	return result, dest.editManifest(ctx, func(m *manifest) error {
@@ -69,6 +74,37 @@ func (x *transfer) inherit(dest *manifest) error {
 	all := union(dest.Ancestors, append([]string{x.origin.ID}, x.origin.Ancestors...))
 	dest.Ancestors = slices.DeleteFunc(all, func(id string) bool { return id == dest.ID })
 	return nil
+}
+
+// eachStack visits the stacks to copy.
+func (x *transfer) eachStack(ctx context.Context, visit func(*view, record.StackID) error) error {
+	return x.source.eachStack(ctx, func(v *view, id record.StackID) error {
+		if len(x.only) > 0 && !slices.Contains(x.only, stackKey(id)) {
+			return nil
+		}
+		return visit(v, id)
+	})
+}
+
+// copyStacks goes on after a stack that the destination refuses, so that it does not block the others.
+func (x *transfer) copyStacks(ctx context.Context, dest *Store) ([]record.StackID, error) {
+	copied, refused := []record.StackID{}, &refusedError{}
+	err := x.eachStack(ctx, func(from *view, id record.StackID) error {
+		err := x.copyStack(ctx, from, dest, id)
+		switch _, claimed := errors.AsType[*record.ClaimedError](err); {
+		case claimed, errors.Is(err, ErrStackExists):
+			refused.error, refused.stacks = errors.Join(refused.error, err), append(refused.stacks, stackKey(id))
+		case err != nil:
+			return err
+		default:
+			copied = append(copied, id)
+		}
+		return nil
+	})
+	if err == nil && refused.error != nil {
+		err = refused
+	}
+	return copied, err
 }
 
 func (x *transfer) copyStack(ctx context.Context, from *view, dest *Store, id record.StackID) error {
