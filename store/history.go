@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -56,6 +57,14 @@ func (t *tx) putExecution(e record.Execution) error {
 func (v *view) Executions(s record.StackID) ([]record.Execution, error) {
 	out, err := list(v, bucketExecutions, s, "", 0, func(e *record.Execution) record.StackID { return e.Stack })
 	slices.SortStableFunc(out, func(a, b record.Execution) int { return a.Began.Compare(b.Began) })
+	// Clocks can disagree, so lock numbers decide (S12). Runs of older versions have none, and keep their place.
+	numbered := slices.DeleteFunc(slices.Clone(out), func(e record.Execution) bool { return e.Epoch == 0 })
+	slices.SortStableFunc(numbered, func(a, b record.Execution) int { return cmp.Compare(a.Epoch, b.Epoch) })
+	for i := range out {
+		if out[i].Epoch != 0 {
+			out[i], numbered = numbered[0], numbered[1:]
+		}
+	}
 	return out, err
 }
 

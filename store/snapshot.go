@@ -174,7 +174,7 @@ func stableMeta(f io.ReaderAt) (m meta, err error) {
 }
 
 // copyPages copies the state m of f into a nameless file and returns it with its memory. The other meta page is left
-// checkEmpty: it may belong to a transaction whose pages are not in the copy.
+// empty: it may belong to a transaction whose pages are not in the copy.
 func copyPages(f *os.File, m meta) (copied *os.File, data []byte, err error) {
 	info, err := f.Stat()
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"reclaim/engine/record"
+	"reclaim/store/bucket"
 	"reclaim/store/teamlog"
 )
 
@@ -173,6 +174,8 @@ func (t *team) explain(err error) error {
 		return fmt.Errorf("%w. Were objects in %s deleted or rolled back? Restore their newest versions. "+
 			"To accept a rollback of the whole store, save this machine's copy with state export --offline, then delete %s",
 			err, t.URL, t.store.dir)
+	case errors.Is(err, bucket.ErrCase): // an older version may have copied one log under both names
+		return fmt.Errorf("%w. If this stops other stacks too, delete this machine's copy, %s", err, t.store.dir)
 	case errors.Is(err, teamlog.ErrCorrupt):
 		return fmt.Errorf("%w. Restore its previous version in %s", err, t.URL)
 	}

@@ -21,7 +21,7 @@ type batch struct {
 	// checked caches checked fences until a job writes a lock or meta. nil means that the store's ID is unchecked too.
 	checked map[record.Fence]bool
 
-	// buffer is the buffer for encoded values. bbolt refers to it until the commit.
+	// buffer has the encoded values. bbolt refers to it until the commit.
 	buffer []byte
 
 	capture *capture // set for a trial on the copy of a team store

@@ -25,7 +25,7 @@ type Hold struct {
 	Plan      string    `json:"plan,omitempty"`     // fingerprint
 	Of        string    `json:"of,omitempty"`       // of a rollback: the execution that is rolled back
 	Only      []string  `json:"only,omitempty"`     // IDs that the run was limited to, to say what to run next; nil for all
-	Gen       int       `json:"gen,omitempty"`      // set if the run removes one generation
+	Gen       int       `json:"gen,omitempty"`      // of Only[0], if the run removes single generations
 	Basis     Basis     `json:"basis,omitzero"`
 	// Taken is the lock that this one replaced. Its owner may still send calls until their deadline.
 	Taken *Hold `json:"taken,omitempty"`
@@ -34,7 +34,7 @@ type Hold struct {
 // Begun is the summary of the lock's run while it is unfinished.
 func (h Hold) Begun() Execution {
 	return Execution{ID: h.Execution, Stack: h.Stack, Verb: h.Verb, Of: h.Of, Plan: h.Plan, Template: h.Template,
-		Only: h.Only, Gen: h.Gen, Owner: h.Owner, Began: h.Since, Basis: h.Basis}
+		Only: h.Only, Gen: h.Gen, Epoch: h.Epoch, Owner: h.Owner, Began: h.Since, Basis: h.Basis}
 }
 
 // Fence is what the writes under the lock are checked against.
@@ -54,8 +54,10 @@ type Execution struct {
 	Result   string    `json:"result,omitempty"` // for a person
 	Exit     int       `json:"exit"`             // once it has ended
 	Only     []string  `json:"only,omitempty"`   // IDs that it was limited to; empty: all
-	Gen      int       `json:"gen,omitempty"`    // set if the run removes one generation
+	Gen      int       `json:"gen,omitempty"`    // of Only[0], if the run removes single generations
 	Basis    Basis     `json:"basis,omitzero"`
+	// Epoch is that of its lock. It is 0 where an older version wrote the run.
+	Epoch uint64 `json:"epoch,omitempty"`
 	// Refused is set if the run changed nothing, because its changes were stale, blocked or not approved.
 	Refused bool `json:"refused,omitempty"`
 	// Counts says how many items had each result, by the result's word.

@@ -37,6 +37,28 @@ func (f Folder) checkMounted(key string) error {
 	return nil
 }
 
+// ErrCase means that the disk takes two names for one.
+var ErrCase = fmt.Errorf("%w: this disk ignores case", ErrRejected)
+
+// checkCase refuses a key whose folder exists under another spelling. Two stacks would otherwise share one log.
+func (f Folder) checkCase(key string) error {
+	parent, name := filepath.Split(filepath.Dir(key))
+	if parent == "" { // the names at the top are fixed
+		return nil
+	}
+	entries, err := os.ReadDir(f.path(parent))
+	for _, e := range entries {
+		switch {
+		case !e.IsDir():
+		case e.Name() == name:
+			return nil
+		case strings.EqualFold(e.Name(), name):
+			err = fmt.Errorf("%w, and already has %s%s. Spell the stack that way, or choose another name", ErrCase, parent, e.Name())
+		}
+	}
+	return err
+}
+
 // hasEntry reports whether any name in a folder matches. It stops at the first, because a log can be long.
 func hasEntry(path string, match func(name string) bool) bool {
 	dir, err := os.Open(path)
@@ -84,6 +106,9 @@ func (f Folder) write(key string, body []byte, publish func(from, to string) err
 	if err := os.MkdirAll(filepath.Dir(f.path(key)), 0o770); err != nil {
 		return err
 	}
+	if err := f.checkCase(key); err != nil { // only now, so that the disk has decided between two writers
+		return err
+	}
 	tmp, err := os.OpenFile(f.path(key)+"."+rand.Text(), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o660)
 	if err != nil {
 		return err
@@ -120,7 +145,7 @@ func (f Folder) Get(_ context.Context, key string) (Object, error) {
 		return Object{}, cmp.Or(f.checkMounted(key), classify(err))
 	}
 	info, err := os.Stat(f.path(key))
-	if err != nil {
+	if err := cmp.Or(err, f.checkCase(key)); err != nil {
 		return Object{}, classify(err)
 	}
 	tag := fmt.Sprintf("%x", sha256.Sum256(body))
