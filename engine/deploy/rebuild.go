@@ -20,18 +20,26 @@ func Rebuild(ctx context.Context, env Env, sv *plan.Survey) (Outcome, error) {
 	hold := env.newHold(sv.Stack, record.VerbRebuild)
 	hold.Basis.Parameters = env.Sealer.SealMap(sv.Parameters)
 	return runStoreChanges(ctx, env, hold, items, func(ctx context.Context, s *shared) ending {
-		err := s.env.Store.Write(ctx, s.journal.fence, func(tx record.Tx) error {
-			for _, r := range sv.Records {
-				r.CreatedBy = s.hold.Execution
-				if err := tx.PutRecord(&r, s.step(record.StepPersist(r.ID), record.VerbRebuild)); err != nil {
-					return err
-				}
-			}
-			return nil
-		})
-		if err != nil {
+		if err := s.env.Store.Write(ctx, s.journal.fence, func(tx record.Tx) error { return s.recordSurvey(tx, sv) }); err != nil {
 			return s.writeFailed(err)
 		}
 		return done("")
 	})
+}
+
+// recordSurvey writes the records, and for each custom resource a tombstone that blocks its next Create.
+func (s *shared) recordSurvey(tx record.Tx, sv *plan.Survey) error {
+	for _, r := range sv.Records {
+		r.CreatedBy = s.hold.Execution
+		if err := tx.PutRecord(&r, s.step(record.StepPersist(r.ID), record.VerbRebuild)); err != nil {
+			return err
+		}
+	}
+	for _, c := range sv.Custom {
+		tomb := s.tombstone(&record.Record{ID: c.ID, Type: c.Type, Gen: max(1, s.journal.lastGen(c.ID))}, record.WhyStoreLost, "")
+		if err := tx.PutTombstone(*tomb, s.step(record.StepDropped(c.ID), record.WhyStoreLost)); err != nil {
+			return err
+		}
+	}
+	return nil
 }

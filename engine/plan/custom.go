@@ -95,6 +95,8 @@ func (s Subject) decideCustom(it *Item) {
 		it.block(verdict.ReadFailed, words.CustomCannotPlan.With(s.Look.Err))
 	case r == nil && s.Adopt != nil:
 		it.block(verdict.Unsupported, words.CustomUnreadable.With())
+	case r == nil && s.lostWithStore():
+		it.block(verdict.Unsupported, words.RebuildCustom.With(s.Flags.Line("state", "forget", s.Stack.String(), s.ID, "--note")))
 	case s.Finding != nil:
 		s.finishRequest(it)
 	case r == nil:
@@ -110,6 +112,11 @@ func (s Subject) decideCustom(it *Item) {
 		it.Action = action.Noop
 		it.explain(words.CustomSame.With())
 	}
+}
+
+// lostWithStore reports whether a lost store may have sent this resource's Create (S59).
+func (s Subject) lostWithStore() bool {
+	return slices.ContainsFunc(s.State.Tombs, func(t record.Tombstone) bool { return t.ID == s.ID && t.Why == record.WhyStoreLost })
 }
 
 // planRequest fills in an item that sends the next request.

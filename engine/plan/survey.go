@@ -18,11 +18,12 @@ import (
 // Survey is what a stack's tags say after its store was lost (S59).
 type Survey struct {
 	Stack    record.StackID `json:"stack"`
-	Stores   []string       `json:"stores"`   // IDs in the tags of Found
-	Found    []Surveyed     `json:"found"`    // newest first
-	Untagged []Surveyed     `json:"untagged"` // no tags tell whose they are; Physical names an object that fits
-	Missing  []Surveyed     `json:"missing"`  // the next deploy creates them
-	Unnamed  []string       `json:"unnamed"`  // ARNs with the stack's tags that are not in Found
+	Stores   []string       `json:"stores"`           // IDs in the tags of Found
+	Found    []Surveyed     `json:"found"`            // newest first
+	Untagged []Surveyed     `json:"untagged"`         // no tags tell whose they are; Physical names an object that fits
+	Missing  []Surveyed     `json:"missing"`          // the next deploy creates them
+	Custom   []Surveyed     `json:"custom,omitempty"` // no search finds what their handlers made
+	Unnamed  []string       `json:"unnamed"`          // ARNs with the stack's tags that are not in Found
 
 	// Records stand for Found. The next deploy compares their objects with the template.
 	Records []record.Record `json:"-"`
@@ -61,7 +62,7 @@ func MakeSurvey(ctx context.Context, env Env, g *template.Graph, stack record.St
 	}
 	slices.Sort(sv.Stores)
 	sv.Stores = slices.Compact(sv.Stores)
-	for _, list := range [][]Surveyed{sv.Found, sv.Untagged, sv.Missing} {
+	for _, list := range [][]Surveyed{sv.Found, sv.Untagged, sv.Missing, sv.Custom} {
 		slices.SortFunc(list, func(a, b Surveyed) int {
 			return cmp.Or(b.CreatedAt.Compare(a.CreatedAt), strings.Compare(a.Type, b.Type), strings.Compare(a.ID, b.ID))
 		})
@@ -108,6 +109,8 @@ func (m *maker) addToSurvey(sv *Survey, s *Subject) error {
 		entry.Physical, entry.CreatedAt = schema.Physical(obs.Key), obs.CreatedAt
 		sv.Found, sv.Records = append(sv.Found, entry), append(sv.Records, s.rebuilt(obs, m.lastParams(s, obs)))
 		sv.Stores = append(sv.Stores, obs.Owner[resource.TagStore])
+	case s.isCustom() && !resource.Native(s.Desired): // a native one is safe to repeat
+		sv.Custom = append(sv.Custom, entry)
 	case schema.HasTags() || s.isCustom(): // it cannot be taken over
 		sv.Missing = append(sv.Missing, entry)
 	default:
