@@ -54,7 +54,9 @@ func ResumeArgs(run record.Execution, stack string) []string {
 		return []string{"import", "--from-cloudformation", run.Stack.Name}
 	case run.Of != "":
 		return append([]string{"rollback", run.Of}, only...)
-	case run.Gen > 0: // another generation may be the live one
+	case run.Gen > 0 && len(run.Only) > 1: // never a destroy: other generations may be the live ones
+		return []string{"orphans", "--check", "--stack", stack}
+	case run.Gen > 0:
 		return []string{"orphans", "resolve", stack, run.Only[0], "delete", "--gen", strconv.Itoa(run.Gen)}
 	case run.Verb == string(plan.VerbDestroy):
 		return append([]string{"destroy", stack}, only...)

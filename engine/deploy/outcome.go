@@ -164,11 +164,19 @@ func (s *shared) unlock(ctx context.Context, o *Outcome, counts map[event.Result
 	if err := s.env.Store.Release(ctx, s.journal.fence, e); err != nil {
 		o.Summary = words.RunStillLocked.With(o.Summary, err).String()
 		s.halt.onWrite(err)
-		o.Exits = append(o.Exits, ExitStore)
+		o.Exits = append(o.Exits, storeExit(err))
 		o.Exit = FirstExit(o.Exits)
 		return false
 	}
 	return true
+}
+
+// storeExit is the exit code for a write that halted the run.
+func storeExit(err error) int {
+	if errors.Is(err, record.ErrStale) {
+		return ExitHeld
+	}
+	return ExitStore
 }
 
 func physicals(lost []record.Evidence) string {

@@ -16,11 +16,11 @@ import (
 
 // replace creates the next generation, in the approved order.
 func (t *task) replace(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
-	if it.Order == plan.DeleteFirst {
-		return t.replaceDeleteFirst(ctx, s, it)
-	}
 	if waits := value.OfMap(s.Desired).Waits(); len(waits) > 0 {
 		return failed(words.RunMissingValue.With(waits))
+	}
+	if it.Order == plan.DeleteFirst {
+		return t.replaceDeleteFirst(ctx, s, it)
 	}
 	if end := t.awaitFreeKey(ctx, s); end.ended() {
 		return end
@@ -105,6 +105,8 @@ func (t *task) replaceDeleteFirst(ctx context.Context, s *plan.Subject, it *plan
 	if end := t.confirmGone(ctx, old, visible); end.ended() {
 		return end
 	}
+	_, unlock := t.siblings.lock(t.provider.Schema(), s.Desired)
+	defer unlock()
 	next, end := t.nextGeneration(ctx, s, it)
 	if end.ended() {
 		return end

@@ -25,7 +25,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	}
 	hold := env.newHold(r.Plan.Stack, string(r.Plan.Verb))
 	hold.Template, hold.Plan, hold.Of, hold.Only, hold.Basis = r.Plan.Template.Path, r.Plan.Fingerprint, r.Plan.Of, r.Only, r.Plan.Basis
-	if len(r.Plan.Only) == 1 {
+	if len(r.Plan.Only) > 0 {
 		hold.Gen = r.Plan.Only[0].Gen
 	}
 	hold, err := env.Store.Acquire(ctx, hold)

@@ -1,0 +1,35 @@
+package deploy_test
+
+import (
+	"testing"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+)
+
+// A destroy of the same IDs would take their current versions too.
+func TestACleanUpOfSeveralOrphansIsNotResumedAsADestroy(t *testing.T) {
+	w := newWorld(t)
+	w.deploy(stack(role, api))
+	p, err := plan.MakeRemoval(t.Context(), w.planEnv(), w.stack, record.Ref{ID: "Role", Gen: 1}, record.Ref{ID: "Api", Gen: 1})
+	must(t, err)
+	w.run(deploy.Request{Plan: p})
+	if args := deploy.ResumeArgs(w.executions()[1], "orders"); args[0] != "orphans" {
+		t.Errorf("it suggests %q", args)
+	}
+}
+
+func TestALockLostAfterTheLastChangeIsNoFailureOfTheStore(t *testing.T) {
+	w := newWorld(t)
+	env := w.env()
+	env.Sink = event.SinkFunc(func(e event.Envelope) {
+		if _, last := e.Event.(event.Settled); last {
+			must(t, w.store.ClearHold(t.Context(), w.stack, e.Execution))
+		}
+	})
+	o, err := deploy.Run(t.Context(), env, w.request(stack(api)))
+	must(t, err)
+	w.exits(deploy.ExitHeld, o)
+}
