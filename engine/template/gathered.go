@@ -13,7 +13,7 @@ import (
 // gathered is what one Bind collects over a template and all its nested stacks.
 type gathered struct {
 	asked   map[resource.Lookup]asking
-	sources []string             // hashes of nested templates and local code
+	sources []string             // hashes of nested templates, included files and local code
 	sums    map[string]asset.Sum // of local code, by path
 	assets  []asset.Asset        // local code
 	inlined map[string]bool      // keys of assets that are nested templates

@@ -41,7 +41,7 @@ type Notice struct {
 // and may be used by several goroutines.
 type Graph struct {
 	Path, SHA256 string // the template's path as given, and the hex digest of its bytes
-	Sources      string // digest of nested templates, local code and stack tags; "" without any
+	Sources      string // digest of nested templates, included files, local code and stack tags; "" without any
 	Base, Stack  string // Base is absolute
 	StackID      string // AWS::StackId
 	Scope        resource.Scope

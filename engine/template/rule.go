@@ -114,7 +114,7 @@ func (b *binder) rules(g *Graph) {
 			switch v := e.decide(a.holds); {
 			case v.Kind() == value.Unknown:
 				open = true
-			case isFalse(v) && !open:
+			case isFalse(v) && when.IsTrue():
 				b.fail(a.holds, words.HintOtherParameters, words.RuleBroken.With(r.name, quote(a.text)))
 			}
 		}

@@ -1,6 +1,7 @@
 package template
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"io"
 	"os"
@@ -83,6 +84,12 @@ func (p *parser) include(n, call *node) {
 		p.unread(n, call, path)
 		return
 	}
+	p.binder.sources = append(p.binder.sources, fmt.Sprintf("%x", sha256.Sum256(src)))
+	p.addMembers(n, path, src)
+}
+
+// addMembers reads an included file into n.
+func (p *parser) addMembers(n *node, path string, src []byte) {
 	inner := &parser{path: path}
 	root := inner.read(src)
 	p.problems, p.notices = append(p.problems, inner.problems...), append(p.notices, inner.notices...)

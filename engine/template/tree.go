@@ -176,6 +176,9 @@ func includedFrom(from map[*node]string, n *node) string {
 
 // refuse reports an unsupported feature once, with the number of places that use it.
 func (p *parser) refuse(n *node, feature, hint string) {
+	if p.problems.full() {
+		return
+	}
 	if i, ok := p.count[feature]; ok {
 		p.problems[i].Count++
 		return
