@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync"
 
 	"reclaim/engine/action"
 	"reclaim/engine/command"
@@ -16,7 +17,7 @@ import (
 
 // blockClaimed blocks creates of a physical key that another live record, or another item of this plan, has.
 func (m *maker) blockClaimed(ctx context.Context, items []Item) error {
-	first := map[string]int{}
+	first := make(map[string]int, len(items))
 	err := m.env.Store.Read(ctx, func(v record.View) error {
 		clear(first)
 		for i := range items {
@@ -93,21 +94,19 @@ func (it *Item) takesKey() bool {
 // blockRenamed blocks the delete of an object that the template now has under another logical ID. That would destroy the renamed
 // resource. The new ID gets the same advice, because another name would give it an empty resource.
 func (m *maker) blockRenamed(items []Item) {
+	wanted := sync.OnceValue(func() map[string][]*Item { return m.wantedByClaim(items) })
 	for i := range items {
 		it := &items[i]
 		p, ok := m.env.Cloud.Provider(it.Type)
 		if !ok || !it.Removal || it.Action != action.Delete && it.Action != action.Retain || len(it.Key) == 0 {
 			continue
 		}
-		claim := p.Schema().Claim(m.stack.Scope, it.Key)
-		j := slices.IndexFunc(items, func(o Item) bool {
-			other, ok := m.env.Cloud.Provider(o.Type)
-			return ok && !o.Removal && o.ID != it.ID && len(o.Key) > 0 && other.Schema().Claim(m.stack.Scope, o.Key) == claim
-		})
+		same := wanted()[p.Schema().Claim(m.stack.Scope, it.Key)]
+		j := slices.IndexFunc(same, func(o *Item) bool { return o.ID != it.ID })
 		if j < 0 {
 			continue
 		}
-		renamed, forget := &items[j], m.env.Flags.Line("state", "forget", m.stack.String(), it.ID)
+		renamed, forget := same[j], m.env.Flags.Line("state", "forget", m.stack.String(), it.ID)
 		if it.Action == action.Delete {
 			it.block(verdict.ClaimedTwice, words.Renamed.With(it.Physical, renamed.ID, it.ID, forget))
 		}
@@ -115,4 +114,17 @@ func (m *maker) blockRenamed(items []Item) {
 			renamed.explain(words.RenamedFrom.With(it.Physical, it.ID, forget, approvalLine(GrantAdopt, renamed.ID, it.Physical)))
 		}
 	}
+}
+
+// wantedByClaim indexes the template's items whose key is known.
+func (m *maker) wantedByClaim(items []Item) map[string][]*Item {
+	out := map[string][]*Item{}
+	for i := range items {
+		it := &items[i]
+		if p, ok := m.env.Cloud.Provider(it.Type); ok && !it.Removal && len(it.Key) > 0 {
+			claim := p.Schema().Claim(m.stack.Scope, it.Key)
+			out[claim] = append(out[claim], it)
+		}
+	}
+	return out
 }

@@ -106,11 +106,10 @@ func (s Subject) replacementCauses(fields []diff.Field, obs *resource.Observatio
 	return cause
 }
 
-// willReplace reports whether the object that was read is to be replaced. Most have no cause for that, and need no full decision.
-func (s Subject) willReplace() bool {
+// mustReplace reports whether the object that was read cannot be updated in place.
+func (s Subject) mustReplace() bool {
 	obs := s.Look.Obs
-	hasCause := s.oldProvider != nil || s.Remake || len(s.replacementCauses(s.compare(obs).Fields, obs)) > 0
-	return hasCause && Decide(s).Action == action.Replace
+	return s.oldProvider != nil || s.Remake || len(s.replacementCauses(s.compare(obs).Fields, obs)) > 0
 }
 
 // maybeReplacing lists the changed fields for which only the service knows whether they need a replacement.

@@ -137,7 +137,7 @@ func (s Subject) asRead(params value.Map, obs *resource.Observation) value.Map {
 
 // findObstacles reads what would stop the delete of an object that must be replaced. If that read fails, the delete will tell.
 func (s *Subject) findObstacles(ctx context.Context, env Env, p resource.Provider) {
-	if !s.Wanted || s.Record == nil || s.Look.Obs == nil || !p.Schema().Obstacles || !s.willReplace() {
+	if !s.Wanted || s.Record == nil || s.Look.Obs == nil || !p.Schema().Obstacles || !s.mustReplace() {
 		return
 	}
 	ctx = resource.Needing(ctx, resource.Need{Obstacles: true, Param: func(string) bool { return false }})

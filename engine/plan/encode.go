@@ -20,14 +20,16 @@ import (
 // Encode writes a plan as JSON, as json.Marshal does. Sensitive values are keyed hashes in it.
 func Encode(p *Plan) ([]byte, error) {
 	head := *p
-	head.Items = nil
+	if len(p.Items) > 0 {
+		head.Items = nil
+	}
 	text, err := json.Marshal(&head)
 	if err != nil {
 		return nil, fmt.Errorf("encode plan: %w", err)
 	}
 	// A string value would have escaped quotes, so this can only match the member.
 	before, after, found := bytes.Cut(text, []byte(noItems))
-	if !found || p.Items == nil {
+	if !found || len(p.Items) == 0 {
 		return append(text, '\n'), nil
 	}
 	parts, err := eachChunk(p.Items, func(items []Item) ([]byte, error) {
@@ -37,8 +39,9 @@ func Encode(p *Plan) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("encode plan: %w", err)
 	}
-	out := slices.Concat(before, []byte(`"items":[`), bytes.Join(parts, []byte(",")), []byte("]"), after, []byte("\n"))
-	return out, nil
+	parts[0] = slices.Concat(before, []byte(`"items":[`), parts[0])
+	parts[len(parts)-1] = slices.Concat(parts[len(parts)-1], []byte("]"), after, []byte("\n"))
+	return bytes.Join(parts, []byte(",")), nil
 }
 
 // noItems is how nil items are encoded.

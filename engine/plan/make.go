@@ -10,7 +10,6 @@ import (
 	"sync"
 	"time"
 
-	"reclaim/engine/action"
 	"reclaim/engine/command"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
@@ -74,9 +73,10 @@ type maker struct {
 	unsearched map[string]bool    // errors of inventory searches; guarded by mu
 
 	prefetched map[string]*Prefetched // by ID
+	items      map[string]*Item       // by ID; each is complete before its dependents are planned
+	referenced map[string]bool        // see referenced
 
 	mu       sync.Mutex
-	items    map[string]*Item
 	restored map[record.Ref]bool  // replaced generations that are current again; see Subject.dropRefusedCreate
 	writes   map[string]bool      // see writers
 	holder   map[string]bool      // see holders
@@ -86,16 +86,11 @@ type maker struct {
 	err      error
 }
 
-// nearest suggests a similar ID, for the end of an error.
-func nearest(id string, g *template.Graph) string {
-	var known []string
+func idsOf(g *template.Graph) (ids []string) {
 	for _, r := range g.Resources {
-		known = append(known, r.ID)
+		ids = append(ids, r.ID)
 	}
-	if near := template.Nearest(id, known); near != "" {
-		return ". Did you mean " + near + "?"
-	}
-	return ""
+	return ids
 }
 
 // Make plans a deploy. It reads every resource that the template or the stack's records name.
@@ -122,7 +117,7 @@ func newTemplateMaker(ctx context.Context, env Env, g *template.Graph, stack rec
 	}
 	for id := range o.Adopt {
 		if g.Resource(id) == nil {
-			return nil, fmt.Errorf("--take-over %s: the template has no such resource%s", id, nearest(id, g))
+			return nil, fmt.Errorf("--take-over %s: the template has no such resource%s", id, template.DidYouMean(id, idsOf(g)))
 		}
 	}
 	return m, nil
@@ -189,32 +184,20 @@ func newMaker(ctx context.Context, env Env, stack record.StackID) (*maker, error
 		return nil, err
 	}
 	state.ClampTimes(env.Now().UTC())
-	m := &maker{env: env, stack: stack, state: state, index: state.Index(),
-		known: NewKnown(), items: map[string]*Item{}, restored: map[record.Ref]bool{}}
+	m := &maker{env: env, stack: stack, state: state, index: state.Index(), known: NewKnown(), restored: map[record.Ref]bool{}}
 	m.nests = NewNests(env.Cloud.Provider, &m.state)
 	return m, nil
 }
 
 func (m *maker) parallel() int { return cmp.Or(m.env.Parallel, DefaultParallel) }
 
-func (m *maker) addItem(it *Item, err error) {
+// fail keeps the first error.
+func (m *maker) fail(err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if err != nil && m.err == nil {
+	if m.err == nil {
 		m.err = err
 	}
-	if it != nil {
-		m.items[it.ID] = it
-		s, _ := m.env.Cloud.Provider(it.Type)
-		m.writes[it.ID] = s != nil && s.Schema().Local && it.Action != action.Noop ||
-			slices.ContainsFunc(it.DependsOn, func(id string) bool { return m.writes[id] })
-	}
-}
-
-func (m *maker) item(id string) *Item {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	return m.items[id]
 }
 
 // keptChildren names the children of a record's object that should stay.
@@ -231,6 +214,7 @@ func (m *maker) newPlan(v Verb, items []Item) *Plan {
 		p.note(words.BadRecord.With(b.Key, b.Reason))
 	}
 	if h := m.state.Hold; h != nil {
+		p.Locked = true
 		p.note(words.PlanLocked.With(h.Execution, h.Verb, h.Owner.User, h.Owner.Host, h.Owner.PID))
 	}
 	return p

@@ -15,33 +15,34 @@ import (
 	"reclaim/engine/words"
 )
 
-// templateItems decides about the template's resources in dependency order.
-func (m *maker) templateItems(ctx context.Context, decide func(context.Context, *template.Resource) (*Item, error)) []Item {
-	g := m.graph
-	nodes := make([]schedule.Node, 0, len(g.Resources))
-	m.items, m.writes = make(map[string]*Item, len(g.Resources)), make(map[string]bool, len(g.Resources))
-	for _, r := range g.Resources {
-		nodes = append(nodes, schedule.Node{Name: r.ID, After: slices.Concat(r.DependsOn, m.siblings(r.ID))})
+// templateItems decides about the template's resources in dependency order. The items count only if m.err is nil.
+func (m *maker) templateItems(ctx context.Context, decide func(context.Context, *template.Resource) (Item, error)) []Item {
+	g, n := m.graph, len(m.graph.Resources)
+	nodes, items := make([]schedule.Node, n), make([]Item, n)
+	m.items, m.writes = make(map[string]*Item, n), map[string]bool{}
+	for i, r := range g.Resources {
+		nodes[i], m.items[r.ID] = schedule.Node{Name: r.ID, After: slices.Concat(r.DependsOn, m.siblings(r.ID))}, &items[i]
 	}
-	m.holder, m.desired = m.holders(), map[string]value.Map{}
+	m.holder, m.desired, m.referenced = m.holders(), map[string]value.Map{}, referenced(g)
 	m.prefetched = m.prefetch(ctx)
 	schedule.Run(ctx, nodes, m.parallel(), func(ctx context.Context, id string) {
-		m.addItem(decide(ctx, g.Resource(id)))
-	})
-	items := make([]Item, 0, len(g.Resources))
-	for _, r := range g.Resources {
-		if it := m.items[r.ID]; it != nil {
-			items = append(items, *it)
+		it, err := decide(ctx, g.Resource(id))
+		m.fail(err)
+		*m.items[id] = it
+		if g.Resource(id).Schema.Local && it.Action != action.Noop || len(m.writers(it.DependsOn)) > 0 {
+			m.mu.Lock()
+			defer m.mu.Unlock()
+			m.writes[id] = true
 		}
-	}
+	})
 	return items
 }
 
 // planResource reads one resource of the template and decides about it.
-func (m *maker) planResource(ctx context.Context, r *template.Resource) (*Item, error) {
+func (m *maker) planResource(ctx context.Context, r *template.Resource) (Item, error) {
 	s, err := m.observe(ctx, r)
 	if err != nil {
-		return nil, err
+		return Item{}, err
 	}
 	return m.makeItem(ctx, &s)
 }
@@ -85,10 +86,10 @@ func (m *maker) goal(r *template.Resource, res Resolved) Goal {
 }
 
 // makeItem decides about a subject, and fits the item to the rest of the plan.
-func (m *maker) makeItem(ctx context.Context, s *Subject) (*Item, error) {
+func (m *maker) makeItem(ctx context.Context, s *Subject) (Item, error) {
 	it, err := m.decide(ctx, s)
 	if err != nil {
-		return nil, err
+		return Item{}, err
 	}
 	m.attributeOutside(s.Record, s.Provider.Schema(), it.Fields)
 	m.orderAfterSiblings(&it, s.Provider.Schema())
@@ -100,7 +101,7 @@ func (m *maker) makeItem(ctx context.Context, s *Subject) (*Item, error) {
 		m.twins = append(m.twins, it.ID)
 		m.mu.Unlock()
 	}
-	return &it, nil
+	return it, nil
 }
 
 // writers returns the dependencies that may still write local files, directly or through their own dependencies.
@@ -120,9 +121,7 @@ func (m *maker) writers(ids []string) []string {
 func (m *maker) refs(ids []string) []record.Ref {
 	var out []record.Ref
 	for _, id := range ids {
-		if it := m.item(id); it != nil {
-			out = append(out, record.Ref{ID: id, Gen: it.Gen})
-		}
+		out = append(out, record.Ref{ID: id, Gen: m.items[id].Gen})
 	}
 	return out
 }
@@ -131,7 +130,7 @@ func (m *maker) refs(ids []string) []record.Ref {
 func (m *maker) absent(ids []string) []string {
 	var out []string
 	for _, id := range ids {
-		if it := m.item(id); it != nil && it.Action == action.Create && m.index.Current(id) == nil {
+		if m.items[id].Action == action.Create && m.index.Current(id) == nil {
 			out = append(out, id)
 		}
 	}
@@ -144,7 +143,7 @@ func (m *maker) inheritBlock(it *Item) {
 		return
 	}
 	for _, id := range it.DependsOn {
-		if d := m.item(id); d != nil && d.Action == action.Blocked {
+		if m.items[id].Action == action.Blocked {
 			it.block(verdict.DependencyBlocked, words.WaitsForBlocked.With(id))
 			return
 		}
@@ -160,7 +159,9 @@ func blockDependents(items []Item) {
 		if it.Removal && replacedNext[it.ID] && it.CanRun() {
 			it.block(verdict.DependencyBlocked, words.WaitsForReplacement.With(it.ID))
 		}
-		replacedNext[it.ID] = replacedNext[it.ID] || len(it.Cause) > 0 && (it.Action == action.Reclaim || it.Action == action.Adopt)
+		if len(it.Cause) > 0 && (it.Action == action.Reclaim || it.Action == action.Adopt) {
+			replacedNext[it.ID] = true
+		}
 		if j := slices.IndexFunc(it.DependsOn, func(id string) bool { return blocked[id] }); j >= 0 && it.CanRun() {
 			it.block(verdict.DependencyBlocked, words.WaitsForBlocked.With(it.DependsOn[j]))
 		}

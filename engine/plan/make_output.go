@@ -10,13 +10,30 @@ import (
 	"reclaim/engine/value"
 )
 
+// referenced returns the IDs that a resource or output depends on. Keeping the values of the others would only cost memory.
+func referenced(g *template.Graph) map[string]bool {
+	ids := map[string]bool{}
+	for _, r := range g.Resources {
+		for _, id := range r.DependsOn {
+			ids[id] = true
+		}
+	}
+	_, _ = g.ResolveOutputs(func(id, _ string) (value.Value, bool) { // assemble reports an error
+		ids[id] = true
+		return value.Value{}, false
+	})
+	return ids
+}
+
 // publish makes the item's values available to its dependents.
 func (m *maker) publish(it *Item, s Subject) {
 	desired := s.Desired
 	if it.Name != s.Name && it.Name != "" {
 		desired = desired.With(s.Provider.Schema().Name.Param, value.Of(it.Name))
 	}
-	m.known.Set(it.ID, s.Provider.Schema(), desired, PlannedOutput(it, s))
+	if m.referenced[it.ID] {
+		m.known.Set(it.ID, s.Provider.Schema(), desired, PlannedOutput(it, s))
+	}
 	if m.holder[it.Type] {
 		m.mu.Lock()
 		m.desired[it.ID] = desired
@@ -35,8 +52,8 @@ func PlannedOutput(it *Item, s Subject) value.Map {
 		return nil
 	case it.Action == action.Update && slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Immutable && f.Verdict == diff.Unknown }):
 		return nil // it may be replaced once that field is known
-	case len(s.Look.Ours) == 1 && (it.Action == action.Adopt || s.ownTags(s.Look.Ours[0].Owner)): // so that its children are looked for in this plan
-		out = s.Look.Ours[0].Output
+	case len(s.Look.Ours) == 1 && (it.Action == action.Adopt || s.ownTags(s.Look.Ours[0].Owner)):
+		out = s.Look.Ours[0].Output // so that this plan searches for its children
 	case s.Look.Obs != nil:
 		out = s.Look.Obs.Output
 	case s.Finding != nil:

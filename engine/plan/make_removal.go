@@ -65,7 +65,7 @@ func (m *maker) removals(ctx context.Context, records []*record.Record) []Item {
 	items := make([]*Item, len(records))
 	schedule.Each(ctx, len(records), m.parallel(), func(i int) {
 		it, err := m.remove(ctx, records[i])
-		m.addItem(nil, err)
+		m.fail(err)
 		items[i] = it
 	})
 	keepParts(records, items)
@@ -89,8 +89,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*Item, error) {
 	s.Record, s.Current, s.LastGen = r, m.index.Current(r.ID) == r, m.index.Last(r.ID)
 	s.DependsOn, s.Inside = it.DependsOn, m.keptChildren(r)
 	if m.undo != nil {
-		s.Undo = m.undo.undoOf(&m.state, r)
-		s.DependsOn = m.undo.dependents(&m.state, r)
+		s.Undo, s.DependsOn = m.undo.undoOf(&m.state, r)
 	}
 	if err := Observe(ctx, m.env, &s); err != nil {
 		return nil, err

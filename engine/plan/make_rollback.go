@@ -18,29 +18,35 @@ import (
 type rollback struct {
 	execution string
 	made      map[record.Ref]bool
+	related   map[string][]*record.Record // by ID: its generations, and the records that depend on any of them
 }
 
-// undoOf returns a record's Undo.
-func (b *rollback) undoOf(state *State, r *record.Record) *Undo {
-	u := UndoOf(b.execution, r, state.Records)
-	for i := range state.Records {
-		if o := &state.Records[i]; o.ID != r.ID && state.Uses(o, r.Ref()) && !b.made[o.Ref()] {
+// add indexes a record, and reports whether the run created it.
+func (b *rollback) add(r *record.Record) bool {
+	b.related[r.ID] = append(b.related[r.ID], r)
+	for _, d := range r.DependsOn {
+		b.related[d.ID] = append(b.related[d.ID], r)
+	}
+	b.made[r.Ref()] = r.Made() != nil && r.Made().Maker() == b.execution
+	return b.made[r.Ref()]
+}
+
+// undoOf returns a record's Undo, and its dependents that the same run created. They are deleted first.
+func (b *rollback) undoOf(state *State, r *record.Record) (u *Undo, dependents []string) {
+	u = &Undo{Execution: b.execution}
+	for _, o := range b.related[r.ID] {
+		switch {
+		case o.ID == r.ID:
+			u.addGeneration(o, r)
+		case !state.Uses(o, r.Ref()):
+		case b.made[o.Ref()]:
+			dependents = append(dependents, o.ID)
+		default:
 			u.UsedBy = o.ID
 		}
 	}
-	return u
-}
-
-// dependents returns the dependents of r that the same run created. They are deleted first.
-func (b *rollback) dependents(state *State, r *record.Record) []string {
-	var out []string
-	for i := range state.Records {
-		if o := &state.Records[i]; o.ID != r.ID && b.made[o.Ref()] && state.Uses(o, r.Ref()) {
-			out = append(out, o.ID)
-		}
-	}
-	slices.Sort(out)
-	return slices.Compact(out)
+	slices.Sort(dependents)
+	return u, slices.Compact(dependents)
 }
 
 // MakeRollback plans to remove what a run created, newest first, from records and journal alone. It restores only replaced generations
@@ -57,17 +63,14 @@ func MakeRollback(ctx context.Context, env Env, stack record.StackID, execution 
 	if err != nil {
 		return nil, err
 	}
-	m.undo = &rollback{execution, map[record.Ref]bool{}}
+	m.undo = &rollback{execution, map[record.Ref]bool{}, map[string][]*record.Record{}}
 	var made []*record.Record
 	for i := range m.state.Records {
-		r := &m.state.Records[i]
-		if in := r.Made(); in != nil && in.Maker() == execution {
-			made, m.undo.made[r.Ref()] = append(made, r), true
+		if r := &m.state.Records[i]; m.undo.add(r) {
+			made = append(made, r)
 		}
 	}
-	slices.SortFunc(made, func(a, b *record.Record) int {
-		return cmp.Or(cmp.Compare(firstStep(steps, a), firstStep(steps, b)), cmp.Compare(a.ID, b.ID))
-	})
+	sortByFirstStep(made, steps)
 	items := m.removals(ctx, made)
 	if m.err != nil {
 		return nil, m.err
@@ -117,14 +120,14 @@ func stepsOf(ctx context.Context, st record.Store, stack record.StackID, executi
 	return out, nil
 }
 
-// firstStep is the journal's number of a record's first step in the execution.
-func firstStep(steps []record.Step, r *record.Record) uint64 {
-	for _, s := range steps {
-		if s.ID == r.ID && s.Gen == r.Gen {
-			return s.Seq
-		}
+func sortByFirstStep(records []*record.Record, steps []record.Step) {
+	first := map[record.Ref]uint64{}
+	for _, s := range slices.Backward(steps) {
+		first[record.Ref{ID: s.ID, Gen: s.Gen}] = s.Seq
 	}
-	return 0
+	slices.SortFunc(records, func(a, b *record.Record) int {
+		return cmp.Or(cmp.Compare(first[a.Ref()], first[b.Ref()]), cmp.Compare(a.ID, b.ID))
+	})
 }
 
 // keepUsed blocks the dependencies of retained resources.

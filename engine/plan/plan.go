@@ -50,6 +50,8 @@ type Plan struct {
 	Basis record.Basis `json:"basis,omitzero"`
 	// Selected limits a deploy to these resources and their dependencies. Items still has all.
 	Selected []string `json:"selected,omitempty"`
+	// Locked says that a run had the stack's lock while this process made the plan.
+	Locked bool `json:"-"`
 }
 
 // FormatVersion is Plan.Schema of this program.
@@ -69,7 +71,7 @@ type TemplateRef struct {
 	Reset []string `json:"reset,omitempty"`
 	// Displaces is the stack's previous template, if only an equal file name ties this one to the stack.
 	Displaces string `json:"displaces,omitempty"`
-	// Sources is the digest of nested templates, local code and stack tags.
+	// Sources is the digest of nested templates, included files, local code and stack tags.
 	Sources string `json:"sources,omitempty"`
 	// Expansions are the encrypted results of macros.
 	Expansions map[string][]byte `json:"expansions,omitempty"`

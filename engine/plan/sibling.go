@@ -30,7 +30,8 @@ func (m *maker) siblings(id string) []string {
 	var out []string
 	for i := range m.state.Records {
 		r := &m.state.Records[i]
-		if r.ID != id && r.Type == own.Type && r.Status == record.Creating && m.graph.Resource(r.ID) != nil && !m.waitsFor(r.ID, id) {
+		if r.ID != id && r.Type == own.Type && r.Status == record.Creating && m.graph.Resource(r.ID) != nil &&
+			!m.waitsFor(r.ID, id, map[string]bool{}) {
 			out = append(out, r.ID)
 		}
 	}
@@ -38,9 +39,13 @@ func (m *maker) siblings(id string) []string {
 }
 
 // waitsFor reports whether one resource of the template depends on another, directly or not.
-func (m *maker) waitsFor(id, on string) bool {
+func (m *maker) waitsFor(id, on string, seen map[string]bool) bool {
+	if seen[id] {
+		return false
+	}
+	seen[id] = true
 	r := m.graph.Resource(id)
-	return r != nil && slices.ContainsFunc(r.DependsOn, func(d string) bool { return d == on || m.waitsFor(d, on) })
+	return r != nil && slices.ContainsFunc(r.DependsOn, func(d string) bool { return d == on || m.waitsFor(d, on, seen) })
 }
 
 // orderAfterSiblings orders a create behind equal unresolved ones, or blocks it if that is impossible.

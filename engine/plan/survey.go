@@ -53,7 +53,7 @@ func MakeSurvey(ctx context.Context, env Env, g *template.Graph, stack record.St
 	}
 	m.state.Stores, m.ownStoreOnly = []string{from}, true // the lost store's tags count as ours
 	sv := &Survey{Stack: stack}
-	m.templateItems(ctx, func(ctx context.Context, r *template.Resource) (*Item, error) { return m.surveyResource(ctx, sv, r) })
+	m.templateItems(ctx, func(ctx context.Context, r *template.Resource) (Item, error) { return m.surveyResource(ctx, sv, r) })
 	if m.err != nil {
 		return nil, m.err
 	}
@@ -71,17 +71,17 @@ func MakeSurvey(ctx context.Context, env Env, g *template.Graph, stack record.St
 }
 
 // surveyResource is planResource with a wider search. It adds the result to sv.
-func (m *maker) surveyResource(ctx context.Context, sv *Survey, r *template.Resource) (*Item, error) {
+func (m *maker) surveyResource(ctx context.Context, sv *Survey, r *template.Resource) (Item, error) {
 	s, err := m.observe(ctx, r)
 	if err != nil {
-		return nil, err
+		return Item{}, err
 	}
 	if err := m.findUnderOtherNames(ctx, &s); err != nil {
-		return nil, err
+		return Item{}, err
 	}
 	it, err := m.makeItem(ctx, &s)
 	if err != nil {
-		return nil, err
+		return Item{}, err
 	}
 	return it, m.addToSurvey(sv, &s)
 }

@@ -29,6 +29,9 @@ func (e *evaluation) findInMap(n *node) result {
 		keys[i] = e.scalar(&m, e.eval(k), "Fn::FindInMap")
 	}
 	if m.unknown {
+		if len(n.items) == 4 { // the default may be used, so what it refers to is a dependency
+			(&evaluation{bound: e.bound, facts: e.facts, needs: e.needs, problems: &Problems{}}).eval(n.items[3])
+		}
 		return result{v: m.apply(value.Value{}), at: n}
 	}
 	found := e.mappings[keys[0]]

@@ -109,7 +109,7 @@ func (v Value) keyed() bool { return v.kind == Hash && v.text != "" && v.text !=
 // Digest returns the SHA-256 over v with sorted keys, numbers as written. Seal first: sensitive parts enter only as the
 // marker they are stored as.
 func Digest(v Value) [32]byte {
-	return sha256.Sum256(appendCanonical(nil, v, false))
+	return sha256.Sum256(appendCanonical(make([]byte, 0, 128), v, false))
 }
 
 // DigestMap is Digest of an object.

@@ -218,6 +218,9 @@ func (v Value) Get(key string) Value { return v.Fields()[key] }
 
 // Waits returns what the Unknowns in v wait for, sorted, without repeats.
 func (v Value) Waits() []string {
+	if !v.HasUnknown() { // much cheaper than the walk
+		return nil
+	}
 	var out []string
 	v.Walk("", func(_ Path, e Value) bool {
 		if e.kind == Unknown {

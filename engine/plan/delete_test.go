@@ -1,0 +1,20 @@
+package plan
+
+import (
+	"testing"
+
+	"reclaim/engine/resource"
+)
+
+func TestAReplacementIsDecidedOnce(t *testing.T) {
+	schema := class("T::Full", resource.Named, resource.TagMap, "Name", func(s *resource.Schema) { s.Obstacles, s.Local = true, true })
+	s := recorded(schema, func(s *Subject) { s.Remake = true })
+	p, planned := ProviderFns{schema: schema}, 0
+	p.unmake = func() ([]resource.Call, error) { planned++; return nil, nil }
+	p.read = func(resource.Key) (*resource.Observation, error) { return observation(), nil }
+	s.Provider = p
+	s.findObstacles(t.Context(), Env{Cloud: CloudFns{}}, p)
+	if Decide(s); planned != 1 {
+		t.Errorf("its delete was planned %d times", planned)
+	}
+}
