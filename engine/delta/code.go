@@ -4,17 +4,17 @@ import "reclaim/engine/value"
 
 // IsCode reports whether two values are best compared with Lines: plain texts, at least one of several lines.
 func IsCode(old, new value.Value) bool {
-	plain := func(v value.Value) bool { _, ok := v.Str(); return ok && !parsed(v).text || unset(v) }
+	plain := func(v value.Value) bool { _, ok := v.Str(); return ok && !parsed(v).text || v.IsNil() }
 	return (isMultiline(old) || isMultiline(new)) && plain(old) && plain(new)
 }
 
 // Lines compares two texts. It returns one node for each line, or for each pair of an old and a similar new line.
 func Lines(old, new value.Value) []Node {
 	var a, b []value.Value
-	if !unset(old) {
+	if !old.IsNil() {
 		a = split(old).Items()
 	}
-	if !unset(new) {
+	if !new.IsNil() {
 		b = split(new).Items()
 	}
 	var out []Node

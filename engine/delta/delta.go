@@ -40,20 +40,20 @@ func Between(name string, old, new value.Value) []Node { return between(Node{Nam
 
 func between(at Node, old, new value.Value) []Node {
 	x, y := parsed(old), parsed(new)
-	at.Text = x.text && unset(y.Value) || y.text && unset(x.Value) || x.text && y.text
+	at.Text = x.text && y.Value.IsNil() || y.text && x.Value.IsNil() || x.text && y.text
 	a, b := x.Value, y.Value
 	if isPolicy(a) || isPolicy(b) {
 		a, b = normalized(a), normalized(b)
 	}
 	switch {
-	case unset(old) && unset(new):
+	case old.IsNil() && new.IsNil():
 		return nil
-	case unset(old):
+	case old.IsNil():
 		return []Node{oneSided(at, b, Added)}
 	case new.Kind() == value.Unknown:
 		at.Op, at.Old, at.New, at.Text = Waits, old, new, false
 		return []Node{at}
-	case unset(new):
+	case new.IsNil():
 		return []Node{oneSided(at, a, Gone)}
 	case same(a, b):
 		at.Old, at.New = a, b
@@ -131,9 +131,6 @@ func same(a, b value.Value) bool {
 	y, okB := b.Str()
 	return okA && okB && x == y
 }
-
-// unset includes Null, because a stored plan writes absent values as null.
-func unset(v value.Value) bool { return v.Kind() == value.Absent || v.Kind() == value.Null }
 
 // hasMembers reports whether a value has members that may be shown.
 func hasMembers(v value.Value) bool {

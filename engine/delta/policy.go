@@ -12,7 +12,7 @@ func isPolicy(v value.Value) bool {
 	if v.Sensitive() {
 		return false
 	}
-	statements := asList(v.Get("Statement"))
+	statements := v.Get("Statement").AsList()
 	return len(statements) > 0 && !slices.ContainsFunc(statements, func(s value.Value) bool { return !s.Get("Effect").IsSet() })
 }
 
@@ -22,7 +22,7 @@ func normalized(v value.Value) value.Value {
 		return v
 	}
 	var list []value.Value
-	for _, s := range asList(v.Get("Statement")) {
+	for _, s := range v.Get("Statement").AsList() {
 		m := value.Map{}
 		for name, e := range s.Fields() {
 			if text, ok := e.Str(); name == "Sid" && ok && text == "" {
@@ -63,7 +63,7 @@ func set(v value.Value) value.Value {
 	if v.Sensitive() || v.Kind() == value.Object {
 		return v
 	}
-	list := slices.Clone(asList(v))
+	list := slices.Clone(v.AsList())
 	slices.SortStableFunc(list, func(a, b value.Value) int {
 		x, _ := a.Str()
 		y, _ := b.Str()
@@ -73,14 +73,4 @@ func set(v value.Value) value.Value {
 		return list[0]
 	}
 	return value.ListOf(list...)
-}
-
-func asList(v value.Value) []value.Value {
-	switch v.Kind() {
-	case value.List:
-		return v.Items()
-	case value.Absent, value.Null:
-		return nil
-	}
-	return []value.Value{v}
 }

@@ -89,7 +89,8 @@ func uncovered(list, others []statement, effect string) (out []Permission) {
 		condition := s.source.Get("Condition")
 		actions, resources := len(s.actions), len(s.resources)
 		for i := range min(actions*resources*len(s.principals), maxPermissions) {
-			p := Permission{s.actions[i%actions], s.resources[i/actions%resources], s.principals[i/actions/resources], effect == "Deny", !unset(condition)}
+			p := Permission{s.actions[i%actions], s.resources[i/actions%resources], s.principals[i/actions/resources],
+				effect == "Deny", !condition.IsNil()}
 			if !slices.ContainsFunc(others, func(o statement) bool { return o.effect == effect && o.includes(p, condition) }) {
 				out = append(out, p)
 			}
@@ -100,7 +101,7 @@ func uncovered(list, others []statement, effect string) (out []Permission) {
 
 func (s statement) includes(p Permission, condition value.Value) bool {
 	own := s.source.Get("Condition")
-	return (unset(own) || value.Equal(own, condition) || condition.HasUnknown()) &&
+	return (own.IsNil() || value.Equal(own, condition) || condition.HasUnknown()) &&
 		slices.ContainsFunc(s.actions, func(a string) bool { return matches(strings.ToLower(a), strings.ToLower(p.Action)) }) &&
 		slices.ContainsFunc(s.resources, func(r string) bool { return matches(r, p.Resource) }) &&
 		slices.ContainsFunc(s.principals, func(who string) bool { return matches(who, p.Principal) })

@@ -51,7 +51,7 @@ func (t *task) journalAndSend(ctx context.Context, op string, note func() (at ti
 		t.slots <- struct{}{}
 		defer leave()
 	}
-	return t.sendInTime(resource.WithPlace(ctx, leave), op, at, send)
+	return t.sendInTime(resource.WithSlot(ctx, leave), op, at, send)
 }
 
 // lockRecheck is how long a journaled local call may wait before the lock is checked again.

@@ -126,7 +126,8 @@ func (s *shared) exits(counts map[event.Result]int, uncertain []record.Record) [
 
 func summary(counts map[event.Result]int, why string) string {
 	var parts []string
-	for _, r := range []event.Result{event.Done, event.Kept, event.Unchanged, event.Failed, event.Unsure, event.Blocked, event.Stale, event.Skipped} {
+	for _, r := range []event.Result{event.Done, event.Kept, event.Unchanged,
+		event.Failed, event.Unsure, event.Blocked, event.Stale, event.Skipped} {
 		if counts[r] > 0 {
 			parts = append(parts, fmt.Sprintf("%d %s", counts[r], r))
 		}
@@ -146,7 +147,7 @@ func (s *shared) unlock(ctx context.Context, o *Outcome, counts map[event.Result
 	if lost := s.halt.lostEvidence(); len(lost) > 0 {
 		path, err := s.env.Store.Emergency(lost)
 		if err != nil {
-			o.Summary = words.RunEmergencyFailed.With(o.Summary, err, physicals(lost)).String()
+			o.Summary = words.RunEmergencyFailed.With(o.Summary, err, describeEvidence(lost)).String()
 		}
 		o.Emergency = path
 	}
@@ -179,7 +180,7 @@ func storeExit(err error) int {
 	return ExitStore
 }
 
-func physicals(lost []record.Evidence) string {
+func describeEvidence(lost []record.Evidence) string {
 	var out []string
 	for _, e := range lost {
 		text := words.RunLostCreate.With(e.Type, e.ID, e.Nonce).String()

@@ -108,7 +108,8 @@ func (r *retrier) await(ctx context.Context, refusal error) ending {
 		switch kind := resource.KindOf(refusal); {
 		case kind == resource.Busy && schema.Settles: // the earlier change may take longer than the budget
 			var end ending
-			if obs, end = t.awaitReady(ctx, r.rec); end.ended() && (obs == nil || r.rec.Status != record.Deleting) { // a failed object can still be deleted
+			// A failed object can still be deleted.
+			if obs, end = t.awaitReady(ctx, r.rec); end.ended() && (obs == nil || r.rec.Status != record.Deleting) {
 				return end
 			}
 		case kind == resource.NotFound || kind == resource.NotReady: // it may really be gone, and its name taken

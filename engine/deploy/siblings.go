@@ -1,9 +1,7 @@
 package deploy
 
 import (
-	"maps"
-	"slices"
-	"strings"
+	"fmt"
 	"sync"
 
 	"reclaim/engine/plan"
@@ -13,8 +11,7 @@ import (
 
 // siblings serializes creates of children that differ only in their params (S13). The zero value is ready to use.
 type siblings struct {
-	mu      sync.Mutex
-	parents map[string]*parent
+	parents sync.Map // type and place → *parent
 }
 
 type parent struct {
@@ -27,26 +24,9 @@ func (s *siblings) lock(schema *resource.Schema, params value.Map) (first bool, 
 	if !plan.Alike(schema) {
 		return true, func() {}
 	}
-	p := s.parent(schema, params)
+	entry, _ := s.parents.LoadOrStore(fmt.Sprint(schema.Type, schema.Place(params)), &parent{})
+	p := entry.(*parent)
 	p.turn.Lock()
 	first, p.sent = !p.sent, true
 	return first, p.turn.Unlock
-}
-
-func (s *siblings) parent(schema *resource.Schema, params value.Map) *parent {
-	place := schema.Place(params)
-	parts := []string{schema.Type}
-	for _, name := range slices.Sorted(maps.Keys(place)) {
-		parts = append(parts, place[name])
-	}
-	key := strings.Join(parts, "\x1f")
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.parents[key] == nil {
-		if s.parents == nil {
-			s.parents = map[string]*parent{}
-		}
-		s.parents[key] = &parent{}
-	}
-	return s.parents[key]
 }

@@ -29,7 +29,7 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 			return failed(err)
 		}
 	}
-	calls, held, err := plan.SyncCalls(t.provider, change, it.Fields)
+	calls, withheld, err := plan.SyncCalls(t.provider, change, it.Fields)
 	if err != nil {
 		return failed(err)
 	}
@@ -48,11 +48,11 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 		return end
 	}
 	t.dropMembers(rec, s.Desired)
-	return t.finishUpdate(ctx, s, it, write, held, len(calls) > 0)
+	return t.finishUpdate(ctx, s, it, write, withheld, len(calls) > 0)
 }
 
-// finishUpdate waits until the object is ready and records it. held are the params that could not be written (S30).
-func (t *task) finishUpdate(ctx context.Context, s *plan.Subject, it *plan.Item, write, held []string, sent bool) ending {
+// finishUpdate waits until the object is ready and records it. withheld are the params that could not be written (S30).
+func (t *task) finishUpdate(ctx context.Context, s *plan.Subject, it *plan.Item, write, withheld []string, sent bool) ending {
 	rec, obs := s.Record, s.Look.Obs
 	output, read, end := t.awaitResult(ctx, s, sent)
 	if end.ended() {
@@ -66,7 +66,7 @@ func (t *task) finishUpdate(ctx context.Context, s *plan.Subject, it *plan.Item,
 	if rec.Identity.IsZero() {
 		rec.Identity = obs.Identity // not every create returns it
 	}
-	params := t.recorded(s, it, held)
+	params := t.recorded(s, it, withheld)
 	unread := read == nil && creating(rec)
 	rec.Filled = t.newBaseline(rec, params, write, read)
 	rec.Params, rec.Pending, rec.InFlight = params, nil, nil
@@ -86,9 +86,9 @@ func (t *task) finishUpdate(ctx context.Context, s *plan.Subject, it *plan.Item,
 }
 
 // recorded returns the params to record. Fields that could not be written or removed keep their recorded values.
-func (t *task) recorded(s *plan.Subject, it *plan.Item, held []string) value.Map {
+func (t *task) recorded(s *plan.Subject, it *plan.Item, withheld []string) value.Map {
 	out := t.env.Sealer.SealMap(s.Desired)
-	for _, name := range held {
+	for _, name := range withheld {
 		out = out.With(name, s.Record.Params[name])
 	}
 	for _, f := range it.Fields {

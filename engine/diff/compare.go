@@ -22,11 +22,11 @@ func Compare(in Input) Result {
 	for i := range in.Schema.Params {
 		f := param(in.Schema, i)
 		w.visit(place{path: value.Path("").Child(f.Name), f: f, immutable: f.Mode == resource.Immutable || f.Mode == resource.KeyParam,
-			d: in.Desired[f.Name], r: in.Recorded[f.Name], s: in.Sending[f.Name], o: read[f.Name]})
+			want: in.Desired[f.Name], last: in.Recorded[f.Name], sent: in.Sending[f.Name], read: read[f.Name]})
 	}
 	for _, name := range in.Desired.Keys() {
 		if in.Schema.Param(name) == nil {
-			w.emit(place{path: value.Path("").Child(name), f: free, d: in.Desired[name]}, Unverified, words.FieldUnknown.With())
+			w.emit(place{path: value.Path("").Child(name), f: free, want: in.Desired[name]}, Unverified, words.FieldUnknown.With())
 		}
 	}
 	w.matchDerived(in.Schema)
@@ -57,30 +57,36 @@ func order(f Field) int {
 	return 0
 }
 
-// place is one position in desired (d), recorded (r), sending (s) and observed (o) at the same time.
+// place is one position in all the values that are compared.
 type place struct {
-	path       value.Path
-	f          *resource.Field
-	immutable  bool
-	sensitive  bool // an outer field is sensitive, or a neighbour that could be this one
-	shared     bool // a member of a shared collection
-	item       bool // a collection member, which differs if it is missing even while parts are unknown
-	writeOnly  bool // inherited from an outer field
-	loose      bool // inherited from an outer field
-	d, r, s, o value.Value
+	path      value.Path
+	f         *resource.Field
+	immutable bool
+	sensitive bool // an outer field is sensitive, or a neighbour that could be this one
+	shared    bool // a member of a shared collection
+	item      bool // a collection member, which differs if it is missing even while parts are unknown
+	writeOnly bool // inherited from an outer field
+	loose     bool // inherited from an outer field
+
+	want, last, sent, read value.Value // Input's Desired, Recorded, Sending and Observed
 }
 
 func (p place) hidden() bool {
-	return p.sensitive || p.f.Sensitive || p.d.HasSensitive() || p.r.HasSensitive() || p.s.HasSensitive()
+	return p.sensitive || p.f.Sensitive || p.want.HasSensitive() || p.last.HasSensitive() || p.sent.HasSensitive()
 }
 
 // ours reports whether we recorded it, or an unfinished write was sending it.
-func (p place) ours() bool { return !unset(p.r) || !unset(p.s) }
+func (p place) ours() bool { return !p.last.IsNil() || !p.sent.IsNil() }
 
 // at returns the place of a member, described by f.
 func (p place) at(path value.Path, f *resource.Field, d, r, s, o value.Value) place {
 	return place{path: path, f: f, immutable: f.Mode == resource.Immutable || p.immutable && f.Mode == "", sensitive: p.sensitive || p.f.Sensitive,
-		writeOnly: p.writeOnly || p.f.WriteOnly, loose: p.loose || p.f.Loose, d: d, r: r, s: s, o: o}
+		writeOnly: p.writeOnly || p.f.WriteOnly, loose: p.loose || p.f.Loose, want: d, last: r, sent: s, read: o}
+}
+
+// child returns the place of an object's member.
+func (p place) child(name string) place {
+	return p.at(p.path.Child(name), member(p.f, name), p.want.Get(name), p.last.Get(name), p.sent.Get(name), p.read.Get(name))
 }
 
 type walker struct {
@@ -92,12 +98,12 @@ type walker struct {
 
 // emit adds one Field, sealed. Where one side is sensitive, all are.
 func (w *walker) emit(p place, v Verdict, reason words.Fact) {
-	d, o, r := p.d, p.o, p.r
-	if unset(r) {
-		r = p.s
+	d, o, r := p.want, p.read, p.last
+	if r.IsNil() {
+		r = p.sent
 	}
 	if p.hidden() {
-		d, o, r = markSensitive(d), markSensitive(o), markSensitive(r)
+		d, o, r = d.AsSensitive(), o.AsSensitive(), r.AsSensitive()
 	} else if secretInside(p.f) {
 		d, o, r = markParts(p.f, d), markParts(p.f, o), markParts(p.f, r)
 	}
@@ -122,16 +128,16 @@ func (w *walker) emitMember(p place, reason words.Fact) {
 
 func (w *walker) visit(p place) {
 	if p.f.ReadOnly { // no call sends it, so the template's value is irrelevant
-		p.d, p.r, p.s = value.Value{}, value.Value{}, value.Value{}
+		p.want, p.last, p.sent = value.Value{}, value.Value{}, value.Value{}
 	}
 	switch {
-	case unset(p.d):
-		if _, gap := gapFor(w.gaps, p.path); gap || !p.f.Shared || unset(p.o) || !w.descend(p) {
+	case p.want.IsNil():
+		if _, gap := gapFor(w.gaps, p.path); gap || !p.f.Shared || p.read.IsNil() || !w.descend(p) {
 			w.notSet(p)
 		}
 	case w.gapped(p):
-	case p.d.Kind() == value.Unknown:
-		w.emit(p, Unknown, waits(p.d))
+	case p.want.Kind() == value.Unknown:
+		w.emit(p, Unknown, waits(p.want))
 	case !w.descend(p):
 		w.leaf(p)
 	}
@@ -140,35 +146,35 @@ func (w *walker) visit(p place) {
 // leaf compares one value as a whole.
 func (w *walker) leaf(p place) {
 	if p.hidden() {
-		p.o = markSensitive(p.o)
+		p.read = p.read.AsSensitive()
 	} else if secretInside(p.f) {
-		p.o = markParts(p.f, p.o)
+		p.read = markParts(p.f, p.read)
 	}
-	if p.d.HasUnknown() && !(p.item && unset(p.o)) {
-		w.emit(p, Unknown, waits(p.d))
+	if p.want.HasUnknown() && !(p.item && p.read.IsNil()) {
+		w.emit(p, Unknown, waits(p.want))
 		return
 	}
 	if g, ok := gapInside(w.gaps, p.path); ok {
 		w.gap(p, g)
 		return
 	}
-	if why := invalid(p.f, p.o); !why.IsZero() {
+	if why := invalid(p.f, p.read); !why.IsZero() {
 		w.emit(p, Invalid, why)
 		return
 	}
 	c := w.compare
 	c.written = w.written(p)
-	switch a, why := c.same(p.f, p.d, p.o); {
-	case a == yes && p.d.HasReference():
+	switch a, why := c.same(p.f, p.want, p.read); {
+	case a == yes && p.want.HasReference():
 		w.emit(p, Unverified, words.FieldReference.With())
 	case a == yes:
 		w.emit(p, Match, words.Fact{})
 	case a == unsure:
 		w.unread(p, why.With())
-	case unset(p.o):
+	case p.read.IsNil():
 		w.emit(p, Differs, words.FieldMissing.With())
 	default:
-		w.emit(p, Differs, w.compare.unresolved(p.f, p.o).With())
+		w.emit(p, Differs, w.compare.unresolved(p.f, p.read).With())
 	}
 }
 

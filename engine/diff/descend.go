@@ -12,7 +12,7 @@ import (
 // descend compares a value member by member, and reports whether it did. It skips documents, secrets and unexpected shapes.
 func (w *walker) descend(p place) bool {
 	if p.f.Equal == resource.IAMPolicy || p.f.Equal == resource.JSONDoc || p.sensitive || p.f.Sensitive ||
-		p.d.Sensitive() || p.r.Sensitive() || p.s.Sensitive() || switchedOff(p.f, p.d) || switchedOff(p.f, p.o) {
+		p.want.Sensitive() || p.last.Sensitive() || p.sent.Sensitive() || switchedOff(p.f, p.want) || switchedOff(p.f, p.read) {
 		return false
 	}
 	switch p.f.Type {
@@ -26,7 +26,7 @@ func (w *walker) descend(p place) bool {
 			return w.looseList(p)
 		case p.f.Shared:
 			return w.members(p)
-		case !p.f.Set && !unset(p.d):
+		case !p.f.Set && !p.want.IsNil():
 			return w.indexed(p)
 		}
 	}
@@ -34,21 +34,21 @@ func (w *walker) descend(p place) bool {
 }
 
 func fits(k value.Kind, v ...value.Value) bool {
-	return !slices.ContainsFunc(v, func(v value.Value) bool { return !unset(v) && v.Kind() != k })
+	return !slices.ContainsFunc(v, func(v value.Value) bool { return !v.IsNil() && v.Kind() != k })
 }
 
 func (w *walker) object(p place) bool {
-	if !fits(value.Object, p.d, p.o) || len(p.d.Fields()) == 0 && unset(p.o) && !p.f.Shared {
+	if !fits(value.Object, p.want, p.read) || len(p.want.Fields()) == 0 && p.read.IsNil() && !p.f.Shared {
 		return false
 	}
 	before := len(w.fields)
 	for _, k := range memberNames(p) {
-		c := p.at(p.path.Child(k), member(p.f, k), p.d.Get(k), p.r.Get(k), p.s.Get(k), p.o.Get(k))
+		c := p.child(k)
 		c.f = inheritEmpty(p.f, c.f)
-		if unset(c.d) && (p.f.Type == resource.TMap || p.f.Lookup(k) == nil) {
+		if c.want.IsNil() && (p.f.Type == resource.TMap || p.f.Lookup(k) == nil) {
 			c.shared = p.f.Shared
 			c.sensitive = c.sensitive || p.hidden() && !c.ours()
-			if !p.f.Shared && !c.ours() && c.o.IsSet() {
+			if !p.f.Shared && !c.ours() && c.read.IsSet() {
 				c.loose = c.loose || p.f.Type != resource.TMap // a member that is newer than the schema
 				w.emitMember(c, words.FieldNotSet.With())
 				continue
@@ -66,7 +66,7 @@ func memberNames(p place) []string {
 	for i := range p.f.Fields {
 		out = append(out, p.f.Fields[i].Name)
 	}
-	for _, k := range keys(p.d.Fields(), p.r.Fields(), p.s.Fields(), p.o.Fields()) {
+	for _, k := range keys(p.want.Fields(), p.last.Fields(), p.sent.Fields(), p.read.Fields()) {
 		if !slices.Contains(out, k) {
 			out = append(out, k)
 		}
@@ -76,7 +76,7 @@ func memberNames(p place) []string {
 
 // matchWhole reports a collection as matching if none of its members was reported.
 func (w *walker) matchWhole(p place, before int) {
-	if unset(p.d) || slices.ContainsFunc(w.fields[before:], func(f Field) bool { return f.By == ByConfig }) {
+	if p.want.IsNil() || slices.ContainsFunc(w.fields[before:], func(f Field) bool { return f.By == ByConfig }) {
 		return
 	}
 	w.emit(p, Match, words.Fact{})
@@ -84,16 +84,16 @@ func (w *walker) matchWhole(p place, before int) {
 
 // keyed compares lists whose items have an identity.
 func (w *walker) keyed(p place) bool {
-	if !fits(value.List, p.d, p.o) || invalidKeys(p.f, p.o) || unclearKeys(p.f, p.d) {
+	if !fits(value.List, p.want, p.read) || invalidKeys(p.f, p.read) || unclearKeys(p.f, p.want) {
 		return false
 	}
-	if len(p.d.Items()) == 0 && !p.f.Shared && len(p.o.Items()) == 0 {
+	if len(p.want.Items()) == 0 && !p.f.Shared && len(p.read.Items()) == 0 {
 		return false
 	}
 	before, el := len(w.fields), elem(p.f)
-	rec, sent, obs := byID(p.f, p.r), byID(p.f, p.s), byID(p.f, p.o)
+	rec, sent, obs := byID(p.f, p.last), byID(p.f, p.sent), byID(p.f, p.read)
 	wanted := map[string]bool{}
-	for i, d := range p.d.Items() {
+	for i, d := range p.want.Items() {
 		id, ok := itemID(p.f, d)
 		if !ok {
 			w.leaf(p.at(p.path.At(i), el, d, value.Value{}, value.Value{}, value.Value{}))
@@ -103,7 +103,7 @@ func (w *walker) keyed(p place) bool {
 		w.item(p.at(p.path.Item(p.f.ItemKey, id), el, d, rec.first(id), sent.first(id), obs.take(id)), p.f.ItemKey)
 	}
 	for _, id := range names(rec, sent, obs) {
-		for o := obs.take(id); !unset(o) || !wanted[id]; o = obs.take(id) {
+		for o := obs.take(id); !o.IsNil() || !wanted[id]; o = obs.take(id) {
 			w.extra(p, p.at(p.path.Item(p.f.ItemKey, id), el, value.Value{}, rec.first(id), sent.first(id), o))
 			wanted[id] = true
 		}
@@ -117,7 +117,7 @@ func (w *walker) item(p place, key string) {
 	if w.gapped(p) {
 		return
 	}
-	if unset(p.o) || p.d.Kind() != value.Object || p.o.Kind() != value.Object || len(p.f.Fields) == 0 {
+	if p.read.IsNil() || p.want.Kind() != value.Object || p.read.Kind() != value.Object || len(p.f.Fields) == 0 {
 		p.item = true
 		w.leaf(p)
 		return
@@ -125,7 +125,7 @@ func (w *walker) item(p place, key string) {
 	before := len(w.fields)
 	for _, k := range memberNames(p) {
 		if k != key {
-			w.visit(p.at(p.path.Child(k), member(p.f, k), p.d.Get(k), p.r.Get(k), p.s.Get(k), p.o.Get(k)))
+			w.visit(p.child(k))
 		}
 	}
 	w.matchWhole(p, before)
@@ -136,7 +136,7 @@ func (w *walker) extra(list, p place) {
 	p.shared = list.f.Shared
 	p.sensitive = p.sensitive || list.hidden() && !p.ours()
 	switch {
-	case p.ours() || p.shared || unset(p.o):
+	case p.ours() || p.shared || p.read.IsNil():
 		w.notSet(p)
 	default:
 		w.emit(p, Differs, words.FieldExtra.With())
@@ -145,42 +145,42 @@ func (w *walker) extra(list, p place) {
 
 // members compares a shared set of scalars member by member.
 func (w *walker) members(p place) bool {
-	if !fits(value.List, p.d, p.o, p.r, p.s) {
+	if !fits(value.List, p.want, p.read, p.last, p.sent) {
 		return false
 	}
 	before, el := len(w.fields), elem(p.f)
-	rest, hidden, compare := p.o.Items(), p.hidden(), w.compare
+	rest, hidden, compare := p.read.Items(), p.hidden(), w.compare
 	compare.written = w.written(p)
 	find := func(l []value.Value, v value.Value) int {
 		return slices.IndexFunc(l, func(e value.Value) bool { a, _ := compare.same(el, v, e); return a == yes })
 	}
-	for i, d := range p.d.Items() {
+	for i, d := range p.want.Items() {
 		c := p.at(memberPath(p.path, i, d, hidden), el, d, value.Value{}, value.Value{}, value.Value{})
 		c.item, c.sensitive = true, c.sensitive || hidden
-		if j := find(p.r.Items(), d); j >= 0 {
-			c.r = p.r.Items()[j]
+		if j := find(p.last.Items(), d); j >= 0 {
+			c.last = p.last.Items()[j]
 		}
 		if d.Kind() == value.Unknown {
 			w.emit(c, Unknown, waits(d))
 			continue
 		}
 		if j := find(rest, d); j >= 0 {
-			c.o = rest[j]
+			c.read = rest[j]
 			rest = slices.Delete(slices.Clone(rest), j, j+1)
 		}
 		w.leaf(c)
 	}
 	for i, o := range rest {
-		if find(p.d.Items(), o) >= 0 {
+		if find(p.want.Items(), o) >= 0 {
 			continue // a repeat of what the template wants
 		}
 		c := p.at(memberPath(p.path, i, o, hidden), el, value.Value{}, value.Value{}, value.Value{}, o)
 		c.shared, c.sensitive = true, c.sensitive || hidden
-		if j := find(p.r.Items(), o); j >= 0 {
-			c.r = p.r.Items()[j]
+		if j := find(p.last.Items(), o); j >= 0 {
+			c.last = p.last.Items()[j]
 		}
-		if j := find(p.s.Items(), o); j >= 0 {
-			c.s = p.s.Items()[j]
+		if j := find(p.sent.Items(), o); j >= 0 {
+			c.sent = p.sent.Items()[j]
 		}
 		w.notSet(c)
 	}
@@ -198,19 +198,19 @@ func memberPath(list value.Path, i int, v value.Value, hidden bool) value.Path {
 // indexed compares two lists of objects by position. Lists of scalars or of different lengths are compared whole.
 func (w *walker) indexed(p place) bool {
 	el := elem(p.f)
-	if el.Type != resource.TObject || p.d.Kind() != value.List || p.o.Kind() != value.List ||
-		len(p.d.Items()) != len(p.o.Items()) || len(p.d.Items()) == 0 {
+	if el.Type != resource.TObject || p.want.Kind() != value.List || p.read.Kind() != value.List ||
+		len(p.want.Items()) != len(p.read.Items()) || len(p.want.Items()) == 0 {
 		return false
 	}
 	at := func(v value.Value, i int) value.Value {
-		if len(v.Items()) != len(p.d.Items()) {
+		if len(v.Items()) != len(p.want.Items()) {
 			return value.Value{}
 		}
 		return v.Items()[i]
 	}
 	hidden := p.hidden()
-	for i, d := range p.d.Items() {
-		c := p.at(p.path.At(i), el, d, at(p.r, i), at(p.s, i), p.o.Items()[i])
+	for i, d := range p.want.Items() {
+		c := p.at(p.path.At(i), el, d, at(p.last, i), at(p.sent, i), p.read.Items()[i])
 		c.sensitive = c.sensitive || hidden // items may have moved
 		w.visit(c)
 	}
@@ -270,6 +270,6 @@ func invalidKeys(f *resource.Field, list value.Value) bool {
 func unclearKeys(f *resource.Field, list value.Value) bool {
 	return slices.ContainsFunc(list.Items(), func(e value.Value) bool {
 		k := e.Get(f.ItemKey)
-		return k.Sensitive() || e.Kind() == value.Hash || !isScalar(k) && !e.HasUnknown()
+		return k.Sensitive() || e.Kind() == value.Hash || !k.IsScalar() && !e.HasUnknown()
 	})
 }

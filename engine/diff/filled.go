@@ -99,7 +99,7 @@ func (w *walker) markAddedLater(p place) {
 		return
 	}
 	later, inList := false, true
-	eachScalar(p.f, p.path, p.o, func(path value.Path, text string) {
+	eachScalar(p.f, p.path, p.read, func(path value.Path, text string) {
 		if !w.atCreate.has(s, text) {
 			later, inList = true, inList && strings.Contains(string(path), "[")
 		}

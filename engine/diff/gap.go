@@ -14,7 +14,7 @@ func (w *walker) gapped(p place) bool {
 	switch {
 	case ok:
 		w.gap(p, g)
-	case (p.f.WriteOnly || p.writeOnly || p.f.Loose && p.f.Sensitive) && unset(p.o): // no service returns a secret
+	case (p.f.WriteOnly || p.writeOnly || p.f.Loose && p.f.Sensitive) && p.read.IsNil():
 		w.unread(p, words.FieldWriteOnly.With())
 	default:
 		return false
@@ -36,11 +36,11 @@ func (w *walker) gap(p place, g resource.Gap) {
 // unread handles a field that cannot be compared. It is unverified, unless the template changed it since the last write (S29).
 func (w *walker) unread(p place, why words.Fact) {
 	switch {
-	case p.d.HasUnknown():
-		w.emit(p, Unknown, waits(p.d))
-	case unset(p.d) && p.f.Stays:
+	case p.want.HasUnknown():
+		w.emit(p, Unknown, waits(p.want))
+	case p.want.IsNil() && p.f.Stays:
 		w.emit(p, Unverified, why)
-	case unset(p.d):
+	case p.want.IsNil():
 		w.emit(p, Removed, words.FieldOnce.With())
 	case why.Code == words.FieldNoKey || !w.changedSinceWrite(p):
 		w.emit(p, Unverified, why)
@@ -57,11 +57,11 @@ func (w *walker) changedSinceWrite(p place) bool {
 		return true
 	}
 	strict := comparer{sealer: w.compare.sealer}
-	for _, written := range []value.Value{p.r, p.s} {
-		if unset(written) {
+	for _, written := range []value.Value{p.last, p.sent} {
+		if written.IsNil() {
 			continue
 		}
-		if a, _ := strict.same(p.f, p.d, written); a == no {
+		if a, _ := strict.same(p.f, p.want, written); a == no {
 			return true
 		}
 	}

@@ -14,7 +14,7 @@ import (
 // invalid says why a read value breaks its schema, or is zero. The reason never contains the value. Loose schemas are too inexact to
 // check.
 func invalid(f *resource.Field, v value.Value) words.Fact {
-	if f.Loose || unset(v) || v.Kind() == value.Hash || v.Kind() == value.Unknown {
+	if f.Loose || v.IsNil() || v.Kind() == value.Hash || v.Kind() == value.Unknown {
 		return words.Fact{}
 	}
 	if f.Equal == resource.IAMPolicy {
@@ -48,7 +48,7 @@ func invalid(f *resource.Field, v value.Value) words.Fact {
 }
 
 func invalidString(f *resource.Field, v value.Value) words.Fact {
-	if !isScalar(v) {
+	if !v.IsScalar() {
 		return words.FieldWrongKind.With(article(value.String), article(v.Kind()))
 	}
 	text := v.Reveal()
@@ -89,7 +89,7 @@ func invalidList(f *resource.Field, v value.Value) words.Fact {
 		return why
 	}
 	for i, e := range v.Items() {
-		if f.ItemKey != "" && !isScalar(e.Get(f.ItemKey)) {
+		if f.ItemKey != "" && !e.Get(f.ItemKey).IsScalar() {
 			return words.FieldItemWithoutKey.With(i, f.ItemKey)
 		}
 		if why := invalid(elem(f), e); !why.IsZero() {

@@ -19,10 +19,10 @@ import (
 func (c comparer) sameLoose(f *resource.Field, a, b value.Value) (answer, words.Code) {
 	switch {
 	case f.Type != resource.TList && both(a, b, value.List), f.Type == resource.TList && (a.Kind() == value.List || b.Kind() == value.List):
-		return c.sameLooseList(f, asList(a), asList(b))
+		return c.sameLooseList(f, a.AsList(), b.AsList())
 	case both(a, b, value.Object):
 		return c.sameLooseObject(f, a, b)
-	case isScalar(a) && isScalar(b):
+	case a.IsScalar() && b.IsScalar():
 		return c.sameText(f, a, b)
 	case c.empty(f, a) && c.empty(f, b):
 		return yes, ""
@@ -36,7 +36,7 @@ func (c comparer) sameLoose(f *resource.Field, a, b value.Value) (answer, words.
 
 // sameSingle compares one value with a list of one.
 func (c comparer) sameSingle(f *resource.Field, a, b value.Value) (answer, words.Code) {
-	if x, y := asList(a), asList(b); len(x) == 1 && len(y) == 1 && (a.Kind() == value.List) != (b.Kind() == value.List) {
+	if x, y := a.AsList(), b.AsList(); len(x) == 1 && len(y) == 1 && (a.Kind() == value.List) != (b.Kind() == value.List) {
 		return c.same(elem(f), x[0], y[0])
 	}
 	return no, ""
@@ -50,8 +50,8 @@ func (c comparer) sameLooseObject(f *resource.Field, a, b value.Value) (answer, 
 	for _, k := range keys(a.Fields(), b.Fields()) {
 		m, x, y := member(f, k), a.Get(k), b.Get(k)
 		switch {
-		case m.ReadOnly || c.sub && unset(x) && f.Type != resource.TJSON && f.Type != "":
-		case m.WriteOnly && unset(y):
+		case m.ReadOnly || c.sub && x.IsNil() && f.Type != resource.TJSON && f.Type != "":
+		case m.WriteOnly && y.IsNil():
 			all, why = and(all, why)(unsure, words.FieldWriteOnly)
 		default:
 			all, why = and(all, why)(c.same(m, x, y))
@@ -164,11 +164,11 @@ func texts(list value.Value, name string) []string {
 
 // looseList compares items by identity if they have one, by position if the order is unchanged, and otherwise as one value.
 func (w *walker) looseList(p place) bool {
-	if !fits(value.List, p.d, p.o, p.r, p.s) || unset(p.d) && !p.f.Shared {
+	if !fits(value.List, p.want, p.read, p.last, p.sent) || p.want.IsNil() && !p.f.Shared {
 		return false
 	}
 	anyOrder := p.f.Set || p.f.Shared || w.written(p)
-	if key := identityOf(p.f, p.d, p.o); key != "" && anyOrder {
+	if key := identityOf(p.f, p.want, p.read); key != "" && anyOrder {
 		f := *p.f
 		f.ItemKey, p.f = key, &f
 		return w.keyed(p)
@@ -176,7 +176,7 @@ func (w *walker) looseList(p place) bool {
 	if p.f.Shared {
 		return w.members(p)
 	}
-	if p.f.Set || anyOrder && w.changedSinceWrite(place{f: p.f, d: p.d, r: p.o}) && w.equal(p) {
+	if p.f.Set || anyOrder && w.changedSinceWrite(place{f: p.f, want: p.want, last: p.read}) && w.equal(p) {
 		return false
 	}
 	return w.indexed(p)
@@ -189,6 +189,6 @@ func (w *walker) written(p place) bool { return p.f.Loose && p.ours() && !w.chan
 func (w *walker) equal(p place) bool {
 	c := w.compare
 	c.written = w.written(p)
-	a, _ := c.same(p.f, p.d, p.o)
+	a, _ := c.same(p.f, p.want, p.read)
 	return a == yes
 }

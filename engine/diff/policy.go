@@ -29,7 +29,7 @@ func (c comparer) samePolicy(a, b value.Value) (answer, words.Code) {
 	all, why := yes, noReason
 	for _, k := range keys(a.Fields(), b.Fields()) {
 		if k == "Statement" {
-			all, why = and(all, why)(c.sameSet(asList(a.Get(k)), asList(b.Get(k)), c.sameStatement))
+			all, why = and(all, why)(c.sameSet(a.Get(k).AsList(), b.Get(k).AsList(), c.sameStatement))
 			continue
 		}
 		all, why = and(all, why)(c.sameJSON(a.Get(k), b.Get(k)))
@@ -86,7 +86,8 @@ func (c comparer) sameAction(a, b value.Value) (answer, words.Code) {
 
 // sameResource compares resources. API Gateway fills in which API is meant by execute-api:/path.
 func (c comparer) sameResource(a, b value.Value) (answer, words.Code) {
-	if isScalar(a) && isScalar(b) && apiARN.ReplaceAllString(a.Reveal(), "execute-api:/") == apiARN.ReplaceAllString(b.Reveal(), "execute-api:/") {
+	if a.IsScalar() && b.IsScalar() &&
+		apiARN.ReplaceAllString(a.Reveal(), "execute-api:/") == apiARN.ReplaceAllString(b.Reveal(), "execute-api:/") {
 		return yes, ""
 	}
 	return c.sameJSON(a, b)
@@ -103,7 +104,7 @@ func (c comparer) sameSid(a, b value.Value) (answer, words.Code) {
 }
 
 func noSid(v value.Value) bool {
-	return unset(v) || v.Kind() == value.String && v.Reveal() == ""
+	return v.IsNil() || v.Kind() == value.String && v.Reveal() == ""
 }
 
 // sameMembers compares two objects of the same member names; anything else as written ("*" for all principals).
@@ -125,7 +126,7 @@ func (c comparer) sameMembers(a, b value.Value, eq func(name string, x, y value.
 
 // sameScalars compares a value or a list of values as sets. A list that was hashed as a whole cannot be taken apart.
 func (c comparer) sameScalars(a, b value.Value, eq itemsEqual) (answer, words.Code) {
-	if unset(a) != unset(b) {
+	if a.IsNil() != b.IsNil() {
 		return no, ""
 	}
 	if a.Kind() == value.Hash && b.Kind() == value.List || a.Kind() == value.List && b.Kind() == value.Hash {
@@ -133,12 +134,12 @@ func (c comparer) sameScalars(a, b value.Value, eq itemsEqual) (answer, words.Co
 			return res, why
 		}
 	}
-	return c.sameSet(asList(a), asList(b), eq)
+	return c.sameSet(a.AsList(), b.AsList(), eq)
 }
 
 // sameQuoted compares condition values: false and "false", 10 and "10" are equal.
 func (c comparer) sameQuoted(a, b value.Value) (answer, words.Code) {
-	if isScalar(a) && isScalar(b) {
+	if a.IsScalar() && b.IsScalar() {
 		return answerOf(sameScalar(&resource.Field{Type: resource.TString}, a, b)), ""
 	}
 	return c.sameJSON(a, b)
@@ -147,7 +148,7 @@ func (c comparer) sameQuoted(a, b value.Value) (answer, words.Code) {
 // samePrincipal compares AWS principals. IAM shows a deleted role or user as an AROA… or AIDA… ID, which equals an ARN only if that has
 // this ID now.
 func (c comparer) samePrincipal(a, b value.Value) (answer, words.Code) {
-	if !isScalar(a) || !isScalar(b) {
+	if !a.IsScalar() || !b.IsScalar() {
 		return c.sameJSON(a, b)
 	}
 	x, y := account(a.Reveal()), account(b.Reveal())
@@ -201,14 +202,4 @@ func account(principal string) string {
 		return m[1]
 	}
 	return principal
-}
-
-func asList(v value.Value) []value.Value {
-	switch v.Kind() {
-	case value.List:
-		return v.Items()
-	case value.Absent, value.Null:
-		return nil
-	}
-	return []value.Value{v}
 }

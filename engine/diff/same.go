@@ -69,7 +69,7 @@ func (c comparer) same(f *resource.Field, a, b value.Value) (res answer, why wor
 	switch {
 	case a.Kind() == value.Unknown || b.Kind() == value.Unknown:
 		return no, ""
-	case unset(a) || unset(b):
+	case a.IsNil() || b.IsNil():
 		return c.sameUnset(f, a, b)
 	case !c.sealer.HasKey() && (a.HasSensitive() || b.HasSensitive()):
 		return unsure, words.FieldNoKey
@@ -79,7 +79,7 @@ func (c comparer) same(f *resource.Field, a, b value.Value) (res answer, why wor
 	switch {
 	case switchedOff(f, a) || switchedOff(f, b):
 		return answerOf(switchedOff(f, a) && switchedOff(f, b)), ""
-	case f.Equal == resource.KMSKey && isScalar(a) && isScalar(b):
+	case f.Equal == resource.KMSKey && a.IsScalar() && b.IsScalar():
 		return sameKey(a.Reveal(), b.Reveal())
 	case f.Equal == resource.IAMPolicy:
 		return c.samePolicy(document(a), document(b))
@@ -93,7 +93,7 @@ func (c comparer) same(f *resource.Field, a, b value.Value) (res answer, why wor
 		return c.sameList(f, a.Items(), b.Items())
 	case (f.Type == resource.TObject || f.Type == resource.TMap) && both(a, b, value.Object):
 		return c.sameObject(f, a.Fields(), b.Fields())
-	case isScalar(a) && isScalar(b):
+	case a.IsScalar() && b.IsScalar():
 		return answerOf(sameScalar(f, a, b)), ""
 	}
 	return answerOf(c.empty(f, a) && c.empty(f, b)), ""
@@ -105,10 +105,10 @@ func (c comparer) sameUnset(f *resource.Field, a, b value.Value) (answer, words.
 		return yes, ""
 	}
 	set := a
-	if unset(a) {
+	if a.IsNil() {
 		set = b
 	}
-	if unset(set) || unset(f.Default) {
+	if set.IsNil() || f.Default.IsNil() {
 		return no, ""
 	}
 	return c.same(f, f.Default, set)
@@ -131,7 +131,7 @@ func (c comparer) sameHash(f *resource.Field, a, b value.Value) (answer, words.C
 	switch {
 	case !ok:
 		return unsure, words.FieldUnkeyed
-	case other.Kind() == value.Hash || isScalar(other) && f.Type != resource.TJSON &&
+	case other.Kind() == value.Hash || other.IsScalar() && f.Type != resource.TJSON &&
 		(f.Equal == resource.Exact || f.Equal == resource.EmptyIsNil):
 		return no, ""
 	}
@@ -140,7 +140,7 @@ func (c comparer) sameHash(f *resource.Field, a, b value.Value) (answer, words.C
 
 // spellings are the ways in which the template may have written the value before it was hashed.
 func spellings(v value.Value) []value.Value {
-	if !isScalar(v) {
+	if !v.IsScalar() {
 		return []value.Value{v}
 	}
 	text := v.Reveal()
@@ -196,7 +196,7 @@ func sameScalar(f *resource.Field, a, b value.Value) bool {
 
 // empty reports whether v counts as absent under the field's equivalence.
 func (c comparer) empty(f *resource.Field, v value.Value) bool {
-	if unset(v) || switchedOff(f, v) {
+	if v.IsNil() || switchedOff(f, v) {
 		return true
 	}
 	return (f.Loose || f.Equal == resource.EmptyIsNil) && isEmpty(v)
@@ -261,12 +261,6 @@ func sameKey(a, b string) (answer, words.Code) {
 		return unsure, words.FieldAlias
 	}
 	return no, ""
-}
-
-func unset(v value.Value) bool { return v.Kind() == value.Absent || v.Kind() == value.Null }
-
-func isScalar(v value.Value) bool {
-	return v.Kind() == value.String || v.Kind() == value.Number || v.Kind() == value.Bool
 }
 
 func both(a, b value.Value, k value.Kind) bool { return a.Kind() == k && b.Kind() == k }

@@ -48,8 +48,8 @@ func secretWithin(f *resource.Field, seen map[*resource.Field]bool) bool {
 // markParts marks the parts of v that the schema calls sensitive, or all of v if its shape is unexpected.
 func markParts(f *resource.Field, v value.Value) value.Value {
 	switch {
-	case f.Sensitive || unset(v):
-		return markSensitive(v)
+	case f.Sensitive || v.IsNil():
+		return v.AsSensitive()
 	case !secretInside(f):
 		return v
 	case f.Type == resource.TList && v.Kind() == value.List:
@@ -65,12 +65,5 @@ func markParts(f *resource.Field, v value.Value) value.Value {
 		}
 		return value.OfMap(members)
 	}
-	return markSensitive(v)
-}
-
-func markSensitive(v value.Value) value.Value {
-	if v.IsSet() {
-		return v.AsSensitive()
-	}
-	return v
+	return v.AsSensitive()
 }

@@ -10,7 +10,7 @@ import (
 
 // notSet handles a field that the template does not set: removed if we set it before, otherwise filled in.
 func (w *walker) notSet(p place) {
-	if !w.compare.empty(p.f, p.r) || !w.compare.empty(p.f, p.s) {
+	if !w.compare.empty(p.f, p.last) || !w.compare.empty(p.f, p.sent) {
 		if !w.gapped(p) {
 			w.removed(p)
 		}
@@ -20,7 +20,7 @@ func (w *walker) notSet(p place) {
 		w.emitCloud(p, reasonOf(g), true)
 		return
 	}
-	if unset(p.o) {
+	if p.read.IsNil() {
 		return
 	}
 	w.filled(p)
@@ -28,15 +28,15 @@ func (w *walker) notSet(p place) {
 
 // removed handles a value that we set and the template no longer does (S31).
 func (w *walker) removed(p place) {
-	if w.compare.empty(p.f, p.o) {
+	if w.compare.empty(p.f, p.read) {
 		return
 	}
-	if why := invalid(p.f, p.o); !why.IsZero() {
+	if why := invalid(p.f, p.read); !why.IsZero() {
 		w.emit(p, Invalid, why)
 		return
 	}
 	if p.f.Default.IsSet() {
-		if a, _ := (comparer{sealer: w.compare.sealer}).same(p.f, p.f.Default, p.o); a == yes {
+		if a, _ := (comparer{sealer: w.compare.sealer}).same(p.f, p.f.Default, p.read); a == yes {
 			w.filled(p)
 			return
 		}
@@ -54,12 +54,12 @@ func (w *walker) filled(p place) {
 		w.emitMember(p, words.FieldNotOurs.With())
 		return
 	}
-	if why := invalid(p.f, p.o); !why.IsZero() {
+	if why := invalid(p.f, p.read); !why.IsZero() {
 		w.emitCloud(p, why, false)
 		return
 	}
-	why := w.whyNotFilled(p.f, p.o)
-	if why.IsZero() && w.added(p.f, p.o) {
+	why := w.whyNotFilled(p.f, p.read)
+	if why.IsZero() && w.added(p.f, p.read) {
 		why = words.FieldAdded.With()
 	}
 	if !why.IsZero() {

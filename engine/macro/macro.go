@@ -124,10 +124,8 @@ func reveal(parameters value.Map) map[string]string {
 
 // hideSecrets removes NoEcho values from an error: a failing macro may quote its input.
 func hideSecrets(err error, parameters value.Map) error {
-	for _, v := range parameters {
-		if secret := v.Reveal(); v.Sensitive() && secret != "" && strings.Contains(err.Error(), secret) {
-			err = errors.New(strings.ReplaceAll(err.Error(), secret, "(sensitive)"))
-		}
+	if masked := value.OfMap(parameters).Mask(err.Error(), "(sensitive)"); masked != err.Error() {
+		return errors.New(masked)
 	}
 	return err
 }

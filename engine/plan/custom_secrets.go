@@ -8,7 +8,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"reclaim/engine/record"
@@ -66,21 +65,7 @@ func (s *Secrets) Unseal(m value.Map) value.Map {
 }
 
 // Mask hides the secrets in a text that a handler wrote.
-func (s *Secrets) Mask(text string) string {
-	var secrets []string
-	value.OfMap(s.byHash).Walk("", func(_ value.Path, v value.Value) bool {
-		if v.Reveal() != "" {
-			secrets = append(secrets, v.Reveal())
-		}
-		return true
-	})
-	// Longest first: masking a part of a longer secret would leave the rest of it readable.
-	slices.SortFunc(secrets, func(a, b string) int { return len(b) - len(a) })
-	for _, secret := range secrets {
-		text = strings.ReplaceAll(text, secret, "****")
-	}
-	return text
-}
+func (s *Secrets) Mask(text string) string { return value.OfMap(s.byHash).Mask(text, "****") }
 
 // Save keeps the secrets that r needs, and notes in r where. It never overwrites what the committed record needs.
 func (s *Secrets) Save(ctx context.Context, r *record.Record) (err error) {

@@ -43,13 +43,13 @@ func (s Subject) planSync(it *Item, obs *resource.Observation) {
 		s.planReplace(it, cause)
 		return
 	}
-	calls, held, err := SyncCalls(s.Provider, s.Change(obs, write), res.Fields)
+	calls, withheld, err := SyncCalls(s.Provider, s.Change(obs, write), res.Fields)
 	if err != nil {
 		it.block(verdict.Unsupported, words.CannotDo.With(err))
 		return
 	}
-	if len(held) > 0 && len(calls) == 0 && it.Action == "" {
-		it.block(verdict.Denied, words.PartUnreadable.With(strings.Join(held, ", ")))
+	if len(withheld) > 0 && len(calls) == 0 && it.Action == "" {
+		it.block(verdict.Denied, words.PartUnreadable.With(strings.Join(withheld, ", ")))
 		return
 	}
 	it.Calls = append(it.Calls, callNames(calls)...)

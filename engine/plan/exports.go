@@ -3,6 +3,7 @@ package plan
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	"reclaim/engine/record"
@@ -71,7 +72,8 @@ func (m *maker) checkExports(ctx context.Context, p *Plan) error {
 
 // checkImporters refuses to remove or change an export that another stack imports.
 func (m *maker) checkImporters(verb Verb, current map[string]record.Exported, planned value.Map, users map[string][]record.StackID) error {
-	for name, export := range current {
+	for _, name := range slices.Sorted(maps.Keys(current)) {
+		export := current[name]
 		if export.Stack != m.stack {
 			continue
 		}

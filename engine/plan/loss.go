@@ -42,7 +42,7 @@ func (s Subject) partOfCreate(param string) bool {
 }
 
 func orDefault(v value.Value, f *resource.Field) value.Value {
-	if v.IsSet() && v.Kind() != value.Null {
+	if !v.IsNil() {
 		return v
 	}
 	return f.Default

@@ -12,15 +12,20 @@ const shortestSecret = 6
 
 // hideSecrets hides what was read and has the value of a NoEcho parameter. Without a record, nothing else says that it is secret (S32).
 func (m *maker) hideSecrets(fields []diff.Field) {
-	for _, p := range m.graph.Parameters {
-		if !p.Sensitive() || len(p.Reveal()) < shortestSecret {
-			continue
-		}
-		for i := range fields {
-			f := &fields[i]
-			if slices.ContainsFunc(scalars(f.Observed), func(text string) bool { return strings.Contains(text, p.Reveal()) }) {
-				f.Observed = m.env.Sealer.Seal(f.Observed.AsSensitive())
+	for _, parameter := range m.graph.Parameters {
+		for _, v := range parameter.AsList() {
+			if v.Sensitive() && len(v.Reveal()) >= shortestSecret {
+				m.hide(fields, v.Reveal())
 			}
+		}
+	}
+}
+
+func (m *maker) hide(fields []diff.Field, secret string) {
+	for i := range fields {
+		f := &fields[i]
+		if slices.ContainsFunc(scalars(f.Observed), func(text string) bool { return strings.Contains(text, secret) }) {
+			f.Observed = m.env.Sealer.Seal(f.Observed.AsSensitive())
 		}
 	}
 }

@@ -27,7 +27,8 @@ func (m *maker) blockDoubleMembers(items []Item) {
 		owner, param := &items[j], schema.MemberOf.Param
 		if it.Removal {
 			if it.Action == action.Delete && len(it.Calls) > 0 {
-				it.block(verdict.ClaimedTwice, words.NowInList.With(it.Physical, owner.ID, param, m.env.Flags.Line("state", "forget", m.stack.String(), it.ID)))
+				forget := m.env.Flags.Line("state", "forget", m.stack.String(), it.ID)
+				it.block(verdict.ClaimedTwice, words.NowInList.With(it.Physical, owner.ID, param, forget))
 			}
 			continue
 		}

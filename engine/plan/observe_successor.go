@@ -18,7 +18,8 @@ func (s *Subject) readNextKey(ctx context.Context, env Env, key resource.Key) {
 		s.Next = At(ctx, env.Cloud, s.Provider, s.Stack.Scope, next)
 	}
 	gone := s.Look.Err == nil && s.Look.Obs == nil
-	if len(schema.Natural) > 0 && s.Look.Err == nil && (gone || rec.Type != schema.Type || !schema.Place(s.Desired).Equal(schema.Place(rec.Params))) ||
+	natural := len(schema.Natural) > 0 && s.Look.Err == nil
+	if natural && (gone || rec.Type != schema.Type || !schema.Place(s.Desired).Equal(schema.Place(rec.Params))) ||
 		gone && schema.Taggable() && !schema.KeyByParams() {
 		s.Next = s.search(ctx, env)
 	}

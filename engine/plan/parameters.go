@@ -37,13 +37,12 @@ func LastParameters(v record.View, stack record.StackID) (value.Map, error) {
 	if last.Basis.Parameters != nil {
 		return last.Basis.Parameters, nil
 	}
-	text, found, err := v.Plan(last.Plan)
-	if err != nil || !found {
-		return nil, err
-	}
-	p, err := Decode(text)
+	p, err := Load(v, last.Plan)
 	if err != nil {
 		return nil, fmt.Errorf("read the parameters of the last deploy of %s: %w", stack, err)
+	}
+	if p == nil {
+		return nil, nil
 	}
 	return p.SetParameters(), nil
 }

@@ -12,8 +12,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// dropRefusedCreate drops a create that the service always refused and that the template no longer asks for. The dropped record becomes Void. The
-// generation that it was to replace becomes the subject again. Without one, a new name or type starts from no record.
+// dropRefusedCreate drops a create that the service always refused and that the template no longer asks for. It becomes Void.
+// The generation that it was to replace becomes the subject again. Without one, a new name or type starts from no record.
 func (s *Subject) dropRefusedCreate(ctx context.Context, env Env) error {
 	r, schema := s.Record, s.Provider.Schema()
 	if !s.Wanted || !r.Refused() || s.Finding.Verdict != verdict.NotCreated ||

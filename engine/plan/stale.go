@@ -135,7 +135,7 @@ func sameJSON(a, b value.Value) bool {
 const maxMoved = 120
 
 func observedWords(v value.Value) string {
-	if !v.IsSet() || v.Kind() == value.Null {
+	if v.IsNil() {
 		return "not there"
 	}
 	s := v.String()

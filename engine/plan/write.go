@@ -60,9 +60,9 @@ func Sort(fields []diff.Field) (write []string, cause, maybe []value.Path) {
 	return slices.Compact(write), cause, maybe
 }
 
-// SyncCalls returns the calls of a change, except those that carry a blocked param (S30). held lists the params that this leaves
+// SyncCalls returns the calls of a change, except those that carry a blocked param (S30). withheld lists the params that this leaves
 // unwritten.
-func SyncCalls(p resource.Provider, c resource.Change, fields []diff.Field) (calls []resource.Call, held []string, err error) {
+func SyncCalls(p resource.Provider, c resource.Change, fields []diff.Field) (calls []resource.Call, withheld []string, err error) {
 	if len(c.Write) == 0 && len(c.Own) == 0 && !p.Schema().Shrinks(c.Key, c.Desired) {
 		return nil, nil, nil
 	}
@@ -78,14 +78,14 @@ func SyncCalls(p resource.Provider, c resource.Change, fields []diff.Field) (cal
 	}
 	for _, call := range all {
 		if slices.ContainsFunc(call.Params, func(p string) bool { return slices.Contains(blocked, p) }) {
-			held = append(held, call.Params...)
+			withheld = append(withheld, call.Params...)
 		} else {
 			calls = append(calls, call)
 		}
 	}
-	held = slices.DeleteFunc(held, func(p string) bool { return !slices.Contains(c.Write, p) })
-	slices.Sort(held)
-	return calls, slices.Compact(held), nil
+	withheld = slices.DeleteFunc(withheld, func(p string) bool { return !slices.Contains(c.Write, p) })
+	slices.Sort(withheld)
+	return calls, slices.Compact(withheld), nil
 }
 
 // createCalls names the create and the calls that complete it. For a param that is not known yet, it names the param instead.

@@ -123,12 +123,8 @@ func (s *scanner) record(r *Record) {
 	s.strings(member{"deletionPolicy", &r.DeletionPolicy}, member{"updateReplacePolicy", &r.UpdateReplacePolicy}, member{"createdBy", &r.CreatedBy})
 	s.times(moment{"ackedAt", &r.AckedAt}, moment{"touchedAt", &r.TouchedAt}, moment{"updatedAt", &r.UpdatedAt})
 	s.strings(member{"incomplete", &r.Incomplete})
-	if s.has("rolledBack") {
-		r.RolledBack = s.boolean()
-	}
-	if s.has("toDelete") {
-		r.ToDelete = s.boolean()
-	}
+	r.RolledBack = s.has("rolledBack") && s.boolean()
+	r.ToDelete = s.has("toDelete") && s.boolean()
 	s.strings(member{"note", &r.Note}, member{"running", &r.Running})
 	if s.has("custom") {
 		r.Custom = new(Custom)
@@ -176,9 +172,7 @@ func (s *scanner) intent(i *Intent) {
 	if s.has("attempts") {
 		i.Attempts = list(s, s.attempt)
 	}
-	if s.has("deleteFirst") {
-		i.DeleteFirst = s.boolean()
-	}
+	i.DeleteFirst = s.has("deleteFirst") && s.boolean()
 	if s.has("replaces") {
 		i.Replaces = int(s.integer())
 	}
@@ -188,9 +182,7 @@ func (s *scanner) intent(i *Intent) {
 func (s *scanner) preflight(p *Preflight) {
 	s.want("{")
 	s.times(moment{"at", &p.At})
-	if s.has("absent") {
-		p.Absent = s.boolean()
-	}
+	p.Absent = s.has("absent") && s.boolean()
 	if s.has("existing") {
 		p.Existing = list(s, s.str)
 	}
@@ -211,9 +203,7 @@ func (s *scanner) attempt() (a Attempt) {
 	s.times(moment{"sentAt", &a.SentAt})
 	s.strings(member{"outcome", (*string)(&a.Outcome)}, member{"code", &a.Code}, member{"requestId", &a.RequestID},
 		member{"message", &a.Message}, member{"request", &a.Request})
-	if s.has("spent") {
-		a.Spent = s.boolean()
-	}
+	a.Spent = s.has("spent") && s.boolean()
 	s.want("}")
 	return a
 }

@@ -60,12 +60,8 @@ func (p *printer) record(r *Record) {
 	p.optionalTime("touchedAt", r.TouchedAt)
 	p.time("updatedAt", r.UpdatedAt)
 	p.optional("incomplete", r.Incomplete)
-	if r.RolledBack {
-		p.boolean("rolledBack", true)
-	}
-	if r.ToDelete {
-		p.boolean("toDelete", true)
-	}
+	p.flag("rolledBack", r.RolledBack)
+	p.flag("toDelete", r.ToDelete)
 	p.optional("note", r.Note)
 	p.optional("running", r.Running)
 	if r.Custom != nil {
@@ -152,9 +148,7 @@ func (p *printer) intent(i *Intent) {
 	p.end()
 	p.name("attempts")
 	each(p, i.Attempts, p.attempt)
-	if i.DeleteFirst {
-		p.boolean("deleteFirst", true)
-	}
+	p.flag("deleteFirst", i.DeleteFirst)
 	if i.Replaces != 0 {
 		p.integer("replaces", int64(i.Replaces))
 	}
@@ -170,9 +164,7 @@ func (p *printer) attempt(a Attempt) {
 	p.optional("requestId", a.RequestID)
 	p.optional("message", a.Message)
 	p.optional("request", a.Request)
-	if a.Spent {
-		p.boolean("spent", true)
-	}
+	p.flag("spent", a.Spent)
 	p.end()
 }
 

@@ -56,6 +56,12 @@ func (p *printer) boolean(name string, is bool) {
 	p.b = strconv.AppendBool(p.b, is)
 }
 
+func (p *printer) flag(name string, is bool) {
+	if is {
+		p.boolean(name, true)
+	}
+}
+
 func (p *printer) time(name string, t time.Time) {
 	p.name(name)
 	b, err := t.AppendText(append(p.b, '"'))

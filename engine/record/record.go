@@ -125,7 +125,7 @@ type Record struct {
 	RolledBack bool `json:"rolledBack,omitempty"`
 	// ToDelete is set if the record was made from a tombstone in order to delete its object.
 	ToDelete bool `json:"toDelete,omitempty"`
-	// Note says why a destroy let the record go without deleting its object.
+	// Note is free text. No run writes it, but an imported store may have it.
 	Note string `json:"note,omitempty"`
 	// Running names a create request that no run has waited for yet (--no-wait).
 	Running string `json:"running,omitempty"`

@@ -57,10 +57,8 @@ func HandlerLog(ctx context.Context, h resource.Handler, q *record.Request) []wo
 
 // TimedOut says what to check when a handler has not answered.
 func TimedOut(q *record.Request) words.Fact {
-	return words.CustomTimedOut.With(q.Type, deadlineOf(q), q.Bucket)
+	return words.CustomTimedOut.With(q.Type, words.Clock(q.Deadline), q.Bucket)
 }
-
-func deadlineOf(q *record.Request) string { return q.Deadline.UTC().Format("15:04:05 UTC") }
 
 func (g *Gatherer) gatherReply(ctx context.Context, e Evidence, p resource.Provider, entered string) Evidence {
 	q := e.Record.OpenRequest()
@@ -97,9 +95,9 @@ func judgeRequest(e Evidence) Finding {
 	case resource.Native(q.Properties):
 		conclude("r3", verdict.Replayable, action.Retry, words.CustomRepeatable.With(q.Type), resend(q), giveUp(q))
 	case early && q.Delivery == "":
-		conclude("r4", verdict.NotVisible, action.Wait, words.CustomMaybeSent.With(q.Type, deadlineOf(q)), withoutAnswer(e)...)
+		conclude("r4", verdict.NotVisible, action.Wait, words.CustomMaybeSent.With(q.Type, words.Clock(q.Deadline)), withoutAnswer(e)...)
 	case early:
-		conclude("r4", verdict.NotVisible, action.Wait, words.CustomRunning.With(q.Type, deadlineOf(q)), withoutAnswer(e)...)
+		conclude("r4", verdict.NotVisible, action.Wait, words.CustomRunning.With(q.Type, words.Clock(q.Deadline)), withoutAnswer(e)...)
 	case q.Delivery == "":
 		conclude("r5", verdict.Uncertain, "", words.CustomNeverSent.With(q.Type), withoutAnswer(e)...)
 	default:

@@ -70,8 +70,8 @@ func (q *inquiry) endedRecently() bool {
 	return q.serviceNow().Before(ended.Add(crash.Scale(q.schema.Window)))
 }
 
-// matchRequests matches the service's request results with an object. An assigned ID or generated name is proof. A name from the template is not,
-// because somebody else may have used it before or since.
+// matchRequests matches the service's request results with an object. An assigned ID or generated name is proof.
+// A name from the template is not, because somebody else may have used it before or since.
 func (q *inquiry) matchRequests(o *object) {
 	for i := range q.Requests {
 		r := &q.Requests[i]

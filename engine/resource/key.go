@@ -57,7 +57,7 @@ func (s *Schema) Complete(key Key) bool {
 }
 
 func isEmpty(v value.Value) bool {
-	return !v.IsSet() || v.Kind() == value.Null || v.Kind() == value.List && len(v.Items()) == 0
+	return v.IsNil() || v.Kind() == value.List && len(v.Items()) == 0
 }
 
 // keyPart returns a param as a key part. A list is sorted and joined.

@@ -2,16 +2,16 @@ package resource
 
 import "context"
 
-type placeKey struct{}
+type slotKey struct{}
 
-// WithPlace marks a call that occupies one of a run's parallel slots. leave frees the slot, and may be called more than once.
-func WithPlace(ctx context.Context, leave func()) context.Context {
-	return context.WithValue(ctx, placeKey{}, leave)
+// WithSlot marks a call that occupies one of a run's parallel slots. leave frees the slot, and may be called more than once.
+func WithSlot(ctx context.Context, leave func()) context.Context {
+	return context.WithValue(ctx, slotKey{}, leave)
 }
 
-// LeavePlace frees the call's slot early, when all that remains is waiting.
-func LeavePlace(ctx context.Context) {
-	if leave, ok := ctx.Value(placeKey{}).(func()); ok {
+// LeaveSlot frees the call's slot early, when all that remains is waiting.
+func LeaveSlot(ctx context.Context) {
+	if leave, ok := ctx.Value(slotKey{}).(func()); ok {
 		leave()
 	}
 }
@@ -26,7 +26,7 @@ func WithRun(ctx, run context.Context) context.Context {
 // Taken is called once the service has accepted an asynchronous request. It frees the slot, and returns a context without the call's
 // deadline.
 func Taken(ctx context.Context) context.Context {
-	LeavePlace(ctx)
+	LeaveSlot(ctx)
 	if run, ok := ctx.Value(runKey{}).(context.Context); ok {
 		return run
 	}

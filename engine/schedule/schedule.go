@@ -5,7 +5,6 @@ package schedule
 
 import (
 	"context"
-	"slices"
 	"sync"
 	"sync/atomic"
 )
@@ -22,28 +21,8 @@ type Node struct {
 // Run calls work for every node, at most parallel at once, and waits for all. Ready nodes start in list order. Nodes in a cycle, which
 // only damaged state has, run last and one at a time.
 func Run(ctx context.Context, nodes []Node, parallel int, work func(ctx context.Context, name string)) {
-	if parallel < 1 {
-		parallel = 1
-	}
-	index := make(map[string]int, len(nodes))
-	for i, n := range nodes {
-		index[n.Name] = i
-	}
-	waits := make([]int, len(nodes))
-	next := make([][]int, len(nodes))
-	var ready Queue
-	for i, n := range nodes {
-		for _, a := range n.After {
-			if j, ok := index[a]; ok && j != i {
-				waits[i]++
-				next[j] = append(next[j], i)
-			}
-		}
-		if waits[i] == 0 {
-			ready.Push(i)
-		}
-	}
-
+	parallel = max(parallel, 1)
+	g := newGraph(nodes)
 	start, ended := make(chan int, parallel), make(chan int, parallel)
 	var workers sync.WaitGroup
 	for range min(parallel, len(nodes)) { // reuse workers, since each new goroutine would have to grow its stack
@@ -55,29 +34,16 @@ func Run(ctx context.Context, nodes []Node, parallel int, work func(ctx context.
 		})
 	}
 	count := begin(ctx, len(nodes))
-	for left, active := len(nodes), 0; left > 0; {
-		for active < parallel && ready.Len() > 0 {
-			start <- ready.Pop()
-			active++
+	for left, active := len(nodes), 0; left > 0; left-- {
+		if active == 0 && g.ready.Len() == 0 {
+			g.breakCycle()
 		}
-		if active == 0 {
-			first := slices.IndexFunc(waits, func(w int) bool { return w > 0 })
-			waits[first] = 0
-			ready.Push(first)
-			continue
+		for ; active < parallel && g.ready.Len() > 0; active++ {
+			start <- g.ready.Pop()
 		}
-		i := <-ended
+		g.end(<-ended)
 		active--
-		left--
 		count.done.Add(1)
-		for _, j := range next[i] {
-			if waits[j] == 0 {
-				continue // was started to break a cycle
-			}
-			if waits[j]--; waits[j] == 0 {
-				ready.Push(j)
-			}
-		}
 	}
 	close(start)
 	workers.Wait()

@@ -1,6 +1,7 @@
 package template
 
 import (
+	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -90,6 +91,7 @@ func (b *binder) bind(t *Template) *Graph {
 	b.convertOpenAPI()
 	b.nest(g)
 	b.graph(g)
+	b.addOutputs(g)
 	b.flatten(g)
 	return g
 }
@@ -109,7 +111,7 @@ func (b *binder) folder() {
 // parameters assigns the values. A missing or bad one counts as unknown, so that the rest of the template is still checked.
 func (b *binder) parameters() value.Map {
 	out := value.Map{}
-	for _, name := range slices.Sorted(slices.Values(keys(b.Parameters))) {
+	for _, name := range slices.Sorted(maps.Keys(b.Parameters)) {
 		if b.paramByName[name] == nil {
 			b.fail(b.at("Parameters").atKey(), didYouMean(name, keys(b.paramByName)), words.UnknownParameter.With(quote(name)))
 		}
@@ -245,7 +247,7 @@ func (b *binder) graph(g *Graph) {
 			g.Notices = append(g.Notices, e.warnings...)
 		}
 		needs[d.id], ids = e.needs, append(ids, d.id)
-		r.DependsOn = slices.Sorted(slices.Values(keys(e.needs)))
+		r.DependsOn = slices.Sorted(maps.Keys(e.needs))
 		g.byID[d.id] = r
 	}
 	b.keepHandlers(g, ids, needs)
@@ -255,6 +257,10 @@ func (b *binder) graph(g *Graph) {
 	for _, id := range order(ids, needs) {
 		g.Resources = append(g.Resources, g.byID[id])
 	}
+}
+
+// addOutputs checks and adds the outputs that exist.
+func (b *binder) addOutputs(g *Graph) {
 	e := b.evaluation()
 	exported := map[string]string{}
 	for _, o := range b.Template.outputs {

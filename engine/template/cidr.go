@@ -17,10 +17,7 @@ func (p *parser) cidr(n, arg *node, in context) {
 
 func (e *evaluation) cidr(n *node) result {
 	var m mix
-	var texts [3]string
-	for i, item := range n.items {
-		texts[i] = e.scalar(&m, e.eval(item), "Fn::Cidr")
-	}
+	texts := e.scalars(&m, n.items, "Fn::Cidr")
 	if m.unknown {
 		return result{v: m.apply(value.Value{}), at: n}
 	}

@@ -194,14 +194,10 @@ func (e *evaluation) connective(n *node) value.Value {
 
 // same compares as CloudFormation does: scalars by their text.
 func same(a, b value.Value) bool {
-	if scalarKind(a) && scalarKind(b) {
+	if a.IsScalar() && b.IsScalar() {
 		return a.Reveal() == b.Reveal()
 	}
 	return value.Equal(a, b)
-}
-
-func scalarKind(v value.Value) bool {
-	return v.Kind() == value.String || v.Kind() == value.Number || v.Kind() == value.Bool
 }
 
 func isFalse(v value.Value) bool { return v.Kind() == value.Bool && v.Reveal() == "false" }

@@ -1,6 +1,7 @@
 package template
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -59,7 +60,7 @@ func (b *binder) keepHandlers(g *Graph, ids []string, needs map[string]map[strin
 		for grew := true; grew; {
 			grew = slices.ContainsFunc(ids, func(other string) bool { return g.attached(other, handler) && add(other) })
 		}
-		r.DependsOn = slices.Sorted(slices.Values(keys(needs[id])))
+		r.DependsOn = slices.Sorted(maps.Keys(needs[id]))
 	}
 }
 
@@ -79,7 +80,7 @@ func (b *binder) serviceToken(r *Resource) *node {
 func (b *binder) handlersOf(g *Graph, ids []string, token *node) []string {
 	e := &evaluation{bound: b.bound, problems: new(Problems), needs: map[string]*node{}}
 	arn, _ := e.eval(token).v.Str()
-	out := slices.Sorted(slices.Values(keys(e.needs)))
+	out := slices.Sorted(maps.Keys(e.needs))
 	for _, id := range ids {
 		if r := g.byID[id]; arn != "" && r.Type == "AWS::Lambda::Function" && !r.declared.badProps {
 			if strings.Contains(arn+":", ":function:"+e.properties(r).Text("FunctionName")+":") {

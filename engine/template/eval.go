@@ -12,12 +12,12 @@ import (
 // evaluation computes a bound template's values. An error becomes an Unknown that waits for nothing, so that it is reported only once.
 type evaluation struct {
 	*bound
-	facts    Facts                      // nil: nothing is known
-	problems *Problems                  // filled
-	warnings []Notice                   // filled
-	asked    map[resource.Lookup]asking // filled; nil when nobody asks
-	lenient  bool                       // treat missing values as unknown, not as problems
-	needs    map[string]*node           // the first reference to each resource; nil if not needed
+	facts    Facts                         // nil: nothing is known
+	problems *Problems                     // filled
+	warnings []Notice                      // filled
+	asked    map[resource.Lookup]retention // filled; nil when nobody asks
+	lenient  bool                          // treat missing values as unknown, not as problems
+	needs    map[string]*node              // the first reference to each resource; nil if not needed
 }
 
 func (e *evaluation) fail(n *node, hint string, f words.Fact) {
@@ -140,7 +140,7 @@ func (e *evaluation) parameter(n *node, v value.Value) result {
 		r.v = p.value(r.v.Reveal())
 	}
 	if p.NoEcho && e.asked != nil {
-		e.asked[q] = secretly
+		e.asked[q] = keepSealed
 	}
 	r.at = n
 	return r
@@ -176,7 +176,7 @@ func (e *evaluation) fact(n *node) result {
 			if !v.IsSet() && resource.IsCustom(e.byID[n.text].typ) {
 				return e.bad(n, words.HintCustomAttribute, words.CustomNoAttribute.With(n.text, quote(n.attr)))
 			}
-			if !v.IsSet() || v.Kind() == value.Null {
+			if v.IsNil() {
 				return e.bad(n, words.HintReadAgain, words.ValueNotRead.With(n.source()))
 			}
 			return result{v: v, at: n}
@@ -202,6 +202,14 @@ func (e *evaluation) scalar(m *mix, r result, name string) string {
 		m.add(e.bad(r.at, "", words.WantsText.With(name, show(r.v))).v)
 	}
 	return ""
+}
+
+// scalars returns the texts of several parts.
+func (e *evaluation) scalars(m *mix, parts []*node, name string) (texts []string) {
+	for _, n := range parts {
+		texts = append(texts, e.scalar(m, e.eval(n), name))
+	}
+	return texts
 }
 
 // list returns the items of a list part. Their own unknowns and secrets are not in m yet.
@@ -232,7 +240,7 @@ func (e *evaluation) exportName(n *node) string {
 	if r.v.Kind() == value.Unknown {
 		return ""
 	}
-	if !scalarKind(r.v) || r.v.Reveal() == "" || r.v.Sensitive() {
+	if !r.v.IsScalar() || r.v.Reveal() == "" || r.v.Sensitive() {
 		e.fail(n, "", words.ExportNameNoText.With(show(r.v)))
 		return ""
 	}

@@ -86,7 +86,7 @@ func (p *parser) compile(n *node, in context) {
 		p.fail(n, "", words.OnlyInRules.With(name))
 	case f.condition && in != inCondition && in != inRule:
 		p.fail(n, words.HintNameCondition, words.OnlyInConditions.With(name))
-	case f.extension && !p.features.extensions:
+	case f.extension && !p.extensions:
 		p.fail(n, "Add Transform: AWS::LanguageExtensions", words.NeedsExtensions.With(name))
 	default:
 		f.compile(p, n, arg, in)
@@ -115,7 +115,8 @@ func (p *parser) call(n *node, in context) (string, *node) {
 	}
 	for _, m := range n.items {
 		switch {
-		case m.op == opUnread, !strings.HasPrefix(m.key, "Fn::") && m.key != "Ref" && (m.key != conditionFunction || in != inCondition && in != inRule):
+		case m.op == opUnread,
+			!strings.HasPrefix(m.key, "Fn::") && m.key != "Ref" && (m.key != conditionFunction || in != inCondition && in != inRule):
 			continue
 		case len(n.items) > 1:
 			p.failKey(m, words.HintOneKey, words.FunctionWithNeighbours.With(quote(m.key)))
@@ -196,7 +197,7 @@ func describe(arg *node) string {
 }
 
 func (p *parser) ref(n, arg *node, in context) {
-	if !arg.isText() && !p.features.extensions {
+	if !arg.isText() && !p.extensions {
 		p.fail(n, "", words.RefWantsName.With(arg.what()))
 		return
 	}
@@ -227,7 +228,7 @@ func (p *parser) getAtt(n, arg *node, in context) {
 	switch {
 	case arg.isText():
 		id, attr, _ = strings.Cut(arg.text, ".")
-	case arg.tag == "" && arg.op == opList && len(arg.items) == 2 && (arg.items[0].isText() || p.features.extensions):
+	case arg.tag == "" && arg.op == opList && len(arg.items) == 2 && (arg.items[0].isText() || p.extensions):
 		var named, known bool
 		id, named = p.constant(arg.items[0], "Fn::GetAtt")
 		if attr, known = p.constant(arg.items[1], "Fn::GetAtt"); !named || !known {

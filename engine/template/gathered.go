@@ -12,7 +12,7 @@ import (
 
 // gathered is what one Bind collects over a template and all its nested stacks.
 type gathered struct {
-	asked   map[resource.Lookup]asking
+	asked   map[resource.Lookup]retention
 	sources []string             // hashes of nested templates, included files and local code
 	sums    map[string]asset.Sum // of local code, by path
 	assets  []asset.Asset        // local code
@@ -23,19 +23,19 @@ type gathered struct {
 }
 
 func newGathered() *gathered {
-	return &gathered{asked: map[resource.Lookup]asking{}, sums: map[string]asset.Sum{}, inlined: map[string]bool{}}
+	return &gathered{asked: map[resource.Lookup]retention{}, sums: map[string]asset.Sum{}, inlined: map[string]bool{}}
 }
 
 // finish puts what was gathered into the top graph.
 func (b *binder) finish(g *Graph) {
 	for _, q := range slices.SortedFunc(maps.Keys(b.asked), resource.Lookup.Compare) {
 		a, answered := b.answers[q]
-		if b.asked[q] == secretly && a.Value.IsSet() {
+		if b.asked[q] == keepSealed && a.Value.IsSet() {
 			a.Value = a.Value.AsSensitive()
 		}
 		if !answered {
 			g.Lookups = append(g.Lookups, q)
-		} else if b.asked[q] != briefly {
+		} else if b.asked[q] != keepHash {
 			g.Answers = append(g.Answers, resource.Answered{Lookup: q, Answer: a})
 		}
 	}

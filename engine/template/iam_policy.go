@@ -20,9 +20,9 @@ func policyProblems(doc value.Value) []words.Fact {
 		return nil
 	}
 	problems := slices.Concat(strayMembers(doc, policyMembers), notOneOf(doc, "Version", "2012-10-17", "2008-10-17"))
-	for _, st := range oneOrMore(doc.Get("Statement")) {
+	for _, st := range doc.Get("Statement").AsList() {
 		problems = slices.Concat(problems, strayMembers(st, statementMembers), notOneOf(st, "Effect", "Allow", "Deny"))
-		for _, action := range slices.Concat(oneOrMore(st.Get("Action")), oneOrMore(st.Get("NotAction"))) {
+		for _, action := range slices.Concat(st.Get("Action").AsList(), st.Get("NotAction").AsList()) {
 			if text, ok := plainText(action); ok && text != "*" && strings.Count(text, ":") != 1 {
 				problems = append(problems, words.PolicyAction.With(show(action)))
 			}
@@ -34,13 +34,6 @@ func policyProblems(doc value.Value) []words.Fact {
 func plainText(v value.Value) (string, bool) {
 	text, ok := v.Str()
 	return text, ok && !v.HasReference()
-}
-
-func oneOrMore(v value.Value) []value.Value {
-	if v.Kind() == value.List {
-		return v.Items()
-	}
-	return []value.Value{v}
 }
 
 func strayMembers(object value.Value, known []string) (problems []words.Fact) {

@@ -38,7 +38,7 @@ func (p *parser) loop(n, call *node) []*node {
 		body = call.items[2]
 	}
 	switch {
-	case !p.features.extensions:
+	case !p.extensions:
 		p.failKey(call, "Add Transform: AWS::LanguageExtensions", words.NeedsExtensions.With("Fn::ForEach"))
 		return nil
 	case !named || !isLogicalID(name):
@@ -52,12 +52,18 @@ func (p *parser) loop(n, call *node) []*node {
 	if !ok {
 		p.types = append(p.types, loopTypes(body)...)
 		if !isSection(n) && p.known != nil {
-			return []*node{{op: opUnread, text: call.key, line: call.line, col: call.col, up: n, key: call.key, keyLine: call.keyLine, keyCol: call.keyCol}}
+			return []*node{{op: opUnread, text: call.key, line: call.line, col: call.col, up: n,
+				key: call.key, keyLine: call.keyLine, keyCol: call.keyCol}}
 		}
 		p.open = true
 		return nil
 	}
-	var out []*node
+	return p.repeat(n, call, body, items)
+}
+
+// repeat copies the members of a loop's body for each item.
+func (p *parser) repeat(n, call, body *node, items []string) (out []*node) {
+	seen := map[string]bool{}
 	for _, item := range items {
 		for _, m := range body.items {
 			if p.looped += size(m); p.looped > maxLooped {
@@ -67,14 +73,16 @@ func (p *parser) loop(n, call *node) []*node {
 			s := substitution{name: call.items[0].text, item: item}
 			c := s.member(m, n)
 			if strings.HasPrefix(c.key, "Fn::ForEach") {
-				out = append(out, p.loop(n, c)...)
+				for _, inner := range p.loop(n, c) {
+					out, seen[inner.key] = append(out, inner), true
+				}
 				continue
 			}
-			if slices.ContainsFunc(out, func(o *node) bool { return o.key == c.key }) {
+			if seen[c.key] {
 				p.failKey(call, words.HintLoopKey, words.LoopKeyTwice.With(call.key, quote(c.key), quote(item)))
 				return nil
 			}
-			out = append(out, c)
+			out, seen[c.key] = append(out, c), true
 		}
 	}
 	return out
@@ -97,7 +105,7 @@ func (p *parser) loopItems(n *node, name string) ([]string, bool) {
 			texts = item.Items()
 		}
 		for _, m := range texts {
-			if !scalarKind(m) {
+			if !m.IsScalar() {
 				p.fail(n, "", words.LoopWantsTexts.With(name, show(m)))
 				return nil, false
 			}

@@ -24,10 +24,7 @@ func (p *parser) findInMap(n, arg *node, in context) {
 
 func (e *evaluation) findInMap(n *node) result {
 	var m mix
-	var keys [3]string
-	for i, k := range n.items[:3] {
-		keys[i] = e.scalar(&m, e.eval(k), "Fn::FindInMap")
-	}
+	keys := e.scalars(&m, n.items[:3], "Fn::FindInMap")
 	if m.unknown {
 		if len(n.items) == 4 { // the default may be used, so what it refers to is a dependency
 			(&evaluation{bound: e.bound, facts: e.facts, needs: e.needs, problems: &Problems{}}).eval(n.items[3])

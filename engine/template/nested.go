@@ -85,7 +85,7 @@ func (b *binder) child(d *declared) *Graph {
 	in.Stack, in.StackID, in.Base, in.Parameters, in.Tags = b.Stack+"-"+d.id, nestedStackID(b.StackID, d.id), "", nil, nil
 	imported := resource.Lookup{Kind: resource.LookupNestedID, Name: b.prefix + d.id + "/"}
 	if a, ok := b.answers[imported]; ok { // it keeps the name and ID that CloudFormation gave it
-		in.StackID, b.asked[imported] = a.Value.Reveal(), openly
+		in.StackID, b.asked[imported] = a.Value.Reveal(), keepPlain
 		in.Stack = filepath.Base(filepath.Dir(in.StackID))
 	}
 	inner := newBinder(in, nesting{parent: b.bound, prefix: b.prefix + d.id + "/", args: args, tagsNode: d.props.get("Tags")}, b.gathered)
@@ -163,7 +163,7 @@ func (b *binder) nestedSource(location *node) (path string, src []byte, ok bool)
 		return "", nil, false
 	}
 	q := resource.Lookup{Kind: resource.LookupObject, Name: path}
-	b.asked[q] = max(b.asked[q], briefly)
+	b.asked[q] = max(b.asked[q], keepHash)
 	a, answered := b.answers[q]
 	if answered && !a.Value.IsSet() {
 		b.fail(location, "", words.NothingThere.With(printable(path)))

@@ -2,10 +2,15 @@ package template
 
 import "reclaim/engine/words"
 
+// notice places a notice at n's key. id is the resource that it is about, or "".
+func (n *node) notice(id string, f words.Fact) Notice {
+	return Notice{Fact: f, ID: id, Line: int(n.keyLine), Col: int(n.keyCol)}
+}
+
 // notices lists the resource's features that are not carried out.
 func (g *Graph) notices(d *declared) {
 	note := func(n *node, c words.Code) {
-		g.Notices = append(g.Notices, Notice{Fact: c.With(d.id), ID: d.id, Line: int(n.keyLine), Col: int(n.keyCol)})
+		g.Notices = append(g.Notices, n.notice(d.id, c.With(d.id)))
 	}
 	if signal := d.creationPolicy.get("ResourceSignal"); signal != nil {
 		note(d.creationPolicy, words.SignalsNotAwaited)
@@ -18,14 +23,6 @@ func (g *Graph) notices(d *declared) {
 			note(d.updatePolicy, words.AliasMovedAtOnce)
 		}
 	}
-}
-
-// members are the members of an object, none for nil.
-func (n *node) members() []*node {
-	if n == nil || n.op != opObject {
-		return nil
-	}
-	return n.items
 }
 
 // KeptInPlace reports whether the template asks for an upgrade or reshard in place. Reclaim cannot do that, and replacing would lose data.

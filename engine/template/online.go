@@ -6,20 +6,20 @@ import (
 	"reclaim/engine/words"
 )
 
-// asking says how a lookup's answer may be kept.
-type asking uint8
+// retention says how a lookup's answer may be kept.
+type retention uint8
 
 const (
-	briefly asking = iota + 1 // a nested template, of which the graph keeps only the hash
-	openly
-	secretly // a NoEcho parameter has it
+	keepHash retention = iota + 1 // a nested template, of which the graph keeps only the hash
+	keepPlain
+	keepSealed // a NoEcho parameter has it
 )
 
 // lookup returns a lookup's answer. Without one the value is unknown, and the graph lists the lookup.
 func (e *evaluation) lookup(n *node, q resource.Lookup) result {
 	a, ok := e.answers[q]
 	if e.asked != nil {
-		e.asked[q] = max(e.asked[q], openly)
+		e.asked[q] = max(e.asked[q], keepPlain)
 	}
 	if !ok || !a.Value.IsSet() && e.lenient {
 		return result{v: value.Wait(q.String()), at: n}
@@ -95,10 +95,7 @@ func (p *parser) stackOutput(n, arg *node, _ context) {
 
 func (e *evaluation) stackOutput(n *node) result {
 	var m mix
-	var texts [4]string
-	for i, item := range n.items {
-		texts[i] = e.scalar(&m, e.eval(item), "Fn::GetStackOutput")
-	}
+	texts := e.scalars(&m, n.items, "Fn::GetStackOutput")
 	if m.unknown {
 		return result{v: m.apply(value.Value{}), at: n}
 	}

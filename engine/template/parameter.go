@@ -161,7 +161,7 @@ func (p *parser) allowedPattern(n *node, d *parameter) {
 		return
 	}
 	if d.pattern = compilePattern(d.AllowedPattern); d.pattern == nil {
-		p.notices = append(p.notices, Notice{Fact: words.PatternNotChecked.With(d.Name), Line: int(n.keyLine), Col: int(n.keyCol)})
+		p.notices = append(p.notices, n.notice("", words.PatternNotChecked.With(d.Name)))
 	}
 }
 

@@ -61,9 +61,7 @@ func (r result) parts() []result {
 
 // secret marks everything in r sensitive.
 func (r result) secret() result {
-	if r.v.IsSet() {
-		r.v = r.v.AsSensitive()
-	}
+	r.v = r.v.AsSensitive()
 	if r.items != nil {
 		items := make([]result, len(r.items))
 		for i, m := range r.items {

@@ -119,7 +119,7 @@ func (b *binder) rules(g *Graph) {
 			}
 		}
 		if open && len(b.problems) == before {
-			g.Notices = append(g.Notices, Notice{Fact: b.notChecked(r), Line: int(r.node.keyLine), Col: int(r.node.keyCol)})
+			g.Notices = append(g.Notices, r.node.notice("", b.notChecked(r)))
 		}
 	}
 }

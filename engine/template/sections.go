@@ -1,24 +1,10 @@
 package template
 
 import (
-	"slices"
 	"strings"
 
 	"reclaim/engine/words"
 )
-
-// declared is a resource as the template declares it.
-type declared struct {
-	id, typ                             string
-	line, col                           int32
-	node, typeNode, props               *node
-	condition                           *node // literal name; nil without
-	dependsOn                           []*node
-	deletionPolicy, updateReplacePolicy string
-	creationPolicy, updatePolicy        *node // nil without
-	badType, badProps                   bool  // already reported, so its consequences are not
-	signalled                           bool  // a handle in a template that has a wait condition
-}
 
 // outputDecl is an output as the template declares it.
 type outputDecl struct {
@@ -34,26 +20,6 @@ var sections = map[string]string{
 	"Resources": "", "Outputs": "",
 	"Transform": "", "Rules": "", "Globals": "", // of SAM
 	"Hooks": words.HintHooks,
-}
-
-// attributes of a resource, with the reason for those that are refused.
-var attributes = map[string]string{
-	"Type": "", "Properties": "", "DependsOn": "", "Condition": "", "DeletionPolicy": "", "UpdateReplacePolicy": "", "Metadata": "",
-	"Description": "", "CreationPolicy": "", "UpdatePolicy": "",
-	"Version": "", // AWS's early examples of custom resources have it, and it has no effect
-}
-
-// refusedTypes lists unsupported special types, by name or by prefix with "*".
-var refusedTypes = []struct{ name, feature, hint string }{
-	{"AWS::CloudFormation::Macro", "defining a macro is", words.HintDeployMacro},
-}
-
-// makesNothing reports whether the resource is there for CloudFormation alone.
-func (d *declared) makesNothing() bool { return MakesNothing(d.typ) && !d.signalled }
-
-// MakesNothing reports whether a graph may leave out the resources of a type.
-func MakesNothing(typ string) bool {
-	return typ == "AWS::CDK::Metadata" || typ == "AWS::CloudFormation::WaitConditionHandle"
 }
 
 // template reads the sections of a root object.
@@ -123,10 +89,7 @@ func isLogicalID(s string) bool {
 
 // eachNamed calls visit for each member of a section that has a good name.
 func (p *parser) eachNamed(section *node, what string, visit func(*node)) {
-	if section == nil {
-		return
-	}
-	if !p.isMap(section, section.key) {
+	if section == nil || !p.isMap(section, section.key) {
 		return
 	}
 	p.transformed(section)
@@ -182,120 +145,6 @@ func (p *parser) isMap(n *node, what string) bool {
 func (p *parser) condition(n *node) {
 	p.compile(n, inCondition)
 	p.wantConditions([]*node{n}, "Conditions")
-}
-
-func (p *parser) resources(t *Template, root *node) {
-	n := root.get("Resources")
-	switch {
-	case n == nil:
-		p.fail(root, words.HintResources, words.NoResources.With())
-		return
-	case n.op == opObject && n.tag == "" && len(n.items) == 0:
-		p.fail(n, words.HintDeclareOne, words.NoResources.With())
-	case len(n.items) > maxResources:
-		p.fail(n, words.HintSplitStack, words.TooManyResources.With(len(n.items), maxResources))
-		return
-	}
-	t.resources = make([]*declared, 0, len(n.items))
-	p.eachNamed(n, "resource", func(m *node) {
-		if d := p.resource(m); d != nil {
-			t.resources = append(t.resources, d)
-			t.byID[d.id] = d
-		}
-	})
-}
-
-func (p *parser) resource(n *node) *declared {
-	if !p.isMap(n, "a resource") {
-		return nil
-	}
-	p.members(n, attributes, "a resource")
-	d := &declared{id: n.key, line: n.keyLine, col: n.keyCol, node: n, typeNode: n.get("Type"), props: n.get("Properties")}
-	p.resourceType(d)
-	p.localCode(d.typ, d.props)
-	if d.props != nil {
-		d.badProps = !p.isMap(d.props, "Properties") || !p.properties(d.props)
-	}
-	if d.typ == stackType && d.props != nil && !d.badProps {
-		p.members(d.props, stackProperties, "a nested stack")
-	}
-	p.late = p.late || d.hasOpenAPI()
-	d.condition = n.get("Condition")
-	d.dependsOn = p.dependsOn(n.get("DependsOn"))
-	d.deletionPolicy = p.policy(n.get("DeletionPolicy"), "Delete", "Retain", "RetainExceptOnCreate", "Snapshot")
-	d.updateReplacePolicy = p.policy(n.get("UpdateReplacePolicy"), "Delete", "Retain", "Snapshot")
-	d.creationPolicy, d.updatePolicy = n.get("CreationPolicy"), n.get("UpdatePolicy")
-	return d
-}
-
-// properties compiles the members. It returns false if the whole object is a function, which is not allowed.
-func (p *parser) properties(n *node) bool {
-	members := true
-	p.transformed(n)
-	p.loops(n)
-	for _, m := range n.items {
-		if m.op == opUnread && strings.HasPrefix(m.key, "Fn::") { // more properties will come
-			p.open, members = true, false
-			continue
-		}
-		if strings.HasPrefix(m.key, "Fn::") {
-			p.failKey(m, words.HintSingleProperties, words.ComputedProperties.With(quote(m.key)))
-			members = false
-			continue
-		}
-		p.compile(m, inValue)
-	}
-	return members
-}
-
-func (p *parser) resourceType(d *declared) {
-	switch {
-	case d.typeNode == nil:
-		d.badType = true
-		p.failKey(d.node, words.HintType, words.ResourceWithoutType.With())
-		return
-	case !d.typeNode.isText() || d.typeNode.text == "":
-		d.badType = true
-		p.fail(d.typeNode, "", words.TypeWantsName.With(d.typeNode.what()))
-		return
-	}
-	d.typ = d.typeNode.text
-	if d.badType = strings.HasPrefix(d.typ, samPrefix); d.badType {
-		p.fail(d.typeNode, "Add Transform: "+samMacro, words.SAMWithoutTransform.With(quote(d.typ)))
-	}
-	for _, r := range refusedTypes {
-		prefix, wild := strings.CutSuffix(r.name, "*")
-		if d.typ == r.name || wild && strings.HasPrefix(d.typ, prefix) {
-			d.badType = true
-			p.refuse(d.typeNode, r.feature, r.hint)
-			return
-		}
-	}
-}
-
-func (p *parser) dependsOn(n *node) []*node {
-	switch {
-	case n == nil:
-		return nil
-	case n.isText():
-		return []*node{n}
-	case n.op == opList && n.tag == "" && !slices.ContainsFunc(n.items, func(m *node) bool { return !m.isText() }):
-		return n.items
-	}
-	p.fail(n, "", words.DependsOnArguments.With(n.what()))
-	return nil
-}
-
-func (p *parser) policy(n *node, allowed ...string) string {
-	if n == nil {
-		return ""
-	}
-	text, ok := p.constant(n, n.key)
-	if ok && !slices.Contains(allowed, text) {
-		p.fail(n, "Use "+strings.Join(allowed, ", "), words.BadChoice.With(quote(text), n.key))
-		return ""
-	}
-	return text
 }
 
 func (p *parser) output(n *node) *outputDecl {

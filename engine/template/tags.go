@@ -16,7 +16,7 @@ func (e *evaluation) stackTags() value.Map {
 	tags := outer.stackTags()
 	if e.tagsNode != nil {
 		for _, tag := range outer.resolved(outer.eval(e.tagsNode)).value().Items() {
-			if key, v := tag.Get("Key"), tag.Get("Value"); scalarKind(key) && v.IsSet() {
+			if key, v := tag.Get("Key"), tag.Get("Value"); key.IsScalar() && v.IsSet() {
 				var m mix
 				tags = tags.With(key.Reveal(), m.apply(value.Of(outer.scalar(&m, result{v: v, at: e.tagsNode}, "a tag"))))
 			}
@@ -28,7 +28,7 @@ func (e *evaluation) stackTags() value.Map {
 // addStackTags gives a taggable resource the stack's tags. Its own tags win.
 func (e *evaluation) addStackTags(r *Resource, params value.Map) {
 	s := r.Schema
-	if s.Tags != resource.TagList && s.Tags != resource.TagMap {
+	if !s.HasTags() {
 		return
 	}
 	tags, own, field := e.stackTags(), params[s.TagParam], s.Param(s.TagParam)

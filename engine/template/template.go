@@ -18,6 +18,7 @@ import (
 	"io"
 	"os"
 	"slices"
+	"strings"
 
 	"reclaim/engine/words"
 )
@@ -138,4 +139,13 @@ func (t *Template) Types() []string {
 	out = append(out, t.looped...)
 	slices.Sort(out)
 	return slices.Compact(out)
+}
+
+// Line returns the line that declares a resource, or the nested stack that it is in. It is 0 if the template has neither.
+func (t *Template) Line(id string) int {
+	id, _, _ = strings.Cut(id, "/")
+	if d := t.byID[id]; d != nil {
+		return int(d.line)
+	}
+	return 0
 }

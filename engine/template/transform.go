@@ -12,11 +12,6 @@ import (
 	"reclaim/engine/words"
 )
 
-// features are what the Transform section turns on.
-type features struct {
-	extensions bool // AWS::LanguageExtensions
-}
-
 // transforms reads the Transform section.
 func (p *parser) transforms(root *node) {
 	for _, m := range root.get("Transform").oneOrMore() {
@@ -26,7 +21,7 @@ func (p *parser) transforms(root *node) {
 		case !m.isText() || m.text == includeMacro:
 			p.fail(m, "", words.TransformArguments.With(m.what()))
 		case m.text == extensionsMacro:
-			p.features.extensions = true
+			p.extensions = true
 		}
 	}
 }
@@ -62,7 +57,7 @@ func (p *parser) include(n, call *node) {
 		return
 	}
 	if name.text != includeMacro {
-		p.features.extensions = p.features.extensions || name.text == extensionsMacro
+		p.extensions = p.extensions || name.text == extensionsMacro
 		return
 	}
 	if location == nil {
@@ -162,7 +157,7 @@ func (p *parser) constant(n *node, what string) (text string, ok bool) {
 	if !ok {
 		return "", false
 	}
-	if !scalarKind(v) {
+	if !v.IsScalar() {
 		p.fail(n, "", words.WantsText.With(what, show(v)))
 		return "", false
 	}

@@ -77,6 +77,14 @@ func (n *node) get(key string) *node {
 	return nil
 }
 
+// members are the members of an object, none for nil.
+func (n *node) members() []*node {
+	if n == nil || n.op != opObject {
+		return nil
+	}
+	return n.items
+}
+
 // isText reports whether n is a literal string, number or boolean.
 func (n *node) isText() bool {
 	return n.op == opLiteral && n.tag == "" && n.kind != value.Null
@@ -136,11 +144,11 @@ func (n *node) atKey() *node {
 
 // parser collects the problems of one file.
 type parser struct {
-	path     string
-	problems Problems
-	refs     []*node // Ref, GetAtt, FindInMap and condition names, checked once everything is declared
-	features features
-	binder   *binder // nil until the parameters are given
+	path       string
+	problems   Problems
+	refs       []*node // Ref, GetAtt, FindInMap and condition names, checked once everything is declared
+	extensions bool    // AWS::LanguageExtensions is on
+	binder     *binder // nil until the parameters are given
 	// known evaluates loops, includes and computed logical IDs. It is nil before the parameters are given; whatever needs it then sets
 	// late.
 	known   *evaluation
@@ -197,27 +205,19 @@ func (p *parser) failKey(n *node, hint string, f words.Fact) {
 }
 
 func (p *parser) failAt(line, col int, where, hint string, f words.Fact) {
-	p.problems = append(p.problems, Problem{File: p.path, Line: max(line, 1), Col: max(col, 1), Where: where, Code: f.Code, Text: f.String(), Hint: hint})
+	p.problems = append(p.problems, Problem{File: p.path, Line: max(line, 1), Col: max(col, 1), Where: where,
+		Code: f.Code, Text: f.String(), Hint: hint})
 }
 
-// object checks an object for repeated keys, merge keys and the markers of stored values.
+// object checks an object for the markers of stored values, and for repeated keys. As in CloudFormation, the last of those counts.
 func (p *parser) object(n *node) {
 	if len(n.items) == 1 && (n.items[0].key == "$sensitive" || n.items[0].key == "$unknown") {
 		p.failKey(n.items[0], words.HintRenameKey, words.MarkAsKey.With(quote(n.items[0].key)))
 	}
-	if len(n.items) <= 8 { // a map is slower for the usual few members
-		for i := len(n.items) - 1; i > 0; i-- {
-			if at := slices.IndexFunc(n.items[:i], func(m *node) bool { return m.key == n.items[i].key }); at >= 0 {
-				p.duplicate(n.items[i], n.items[at])
-				n.items = slices.Delete(n.items, at, at+1)
-			}
-		}
-		return
-	}
 	last := make(map[string]int, len(n.items))
 	for i, m := range n.items {
 		if at, ok := last[m.key]; ok {
-			p.duplicate(m, n.items[at])
+			p.notices = append(p.notices, m.notice("", words.KeyTwice.With(quote(m.key), m.keyLine, n.items[at].keyLine)))
 		}
 		last[m.key] = i
 	}
@@ -230,9 +230,4 @@ func (p *parser) object(n *node) {
 		}
 		n.items = kept
 	}
-}
-
-// duplicate notes a key that appears twice. As in CloudFormation, the last one counts.
-func (p *parser) duplicate(second, first *node) {
-	p.notices = append(p.notices, Notice{Fact: words.KeyTwice.With(quote(second.key), second.keyLine, first.keyLine), Line: int(second.keyLine), Col: int(second.keyCol)})
 }

@@ -219,7 +219,8 @@ func (r *yamlReader) plain(n *node) {
 // booleans are the boolean words of YAML 1.1.
 var booleans = map[string]string{
 	"true": "true", "True": "true", "TRUE": "true", "yes": "true", "Yes": "true", "YES": "true", "on": "true", "On": "true", "ON": "true",
-	"false": "false", "False": "false", "FALSE": "false", "no": "false", "No": "false", "NO": "false", "off": "false", "Off": "false", "OFF": "false",
+	"false": "false", "False": "false", "FALSE": "false", "no": "false", "No": "false", "NO": "false",
+	"off": "false", "Off": "false", "OFF": "false",
 }
 
 // scalar is a literal's text as a value. As a name it stays as written, since a condition may be called Yes.

@@ -53,5 +53,6 @@ func (p Path) Within(q Path) bool {
 
 // plain reports whether s can stand in a Path as it is: it has no separators and nothing that a terminal would act on.
 func plain(s string) bool {
-	return s != "" && utf8.ValidString(s) && !strings.ContainsAny(s, ".[]=\" ") && strings.IndexFunc(s, func(r rune) bool { return !unicode.IsPrint(r) }) < 0
+	return s != "" && utf8.ValidString(s) && !strings.ContainsAny(s, ".[]=\" ") &&
+		!strings.ContainsFunc(s, func(r rune) bool { return !unicode.IsPrint(r) })
 }

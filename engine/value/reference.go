@@ -44,14 +44,6 @@ func (v Value) WithSecrets(secrets map[string]string) Value {
 	})
 }
 
-// like marks o sensitive where v is.
-func (v Value) like(o Value) Value {
-	if v.sensitive {
-		return o.AsSensitive()
-	}
-	return o
-}
-
 // Covered replaces secrets in a read with the references that known has there. Anything that might be a secret is marked sensitive.
 func Covered(read, known Value) Value {
 	switch {

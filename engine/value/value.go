@@ -83,32 +83,18 @@ func Of(v any) Value {
 	case []Value:
 		return ListOf(v...)
 	case []string:
-		l := make([]Value, len(v))
-		for i, s := range v {
-			l[i] = Of(s)
-		}
-		return ListOf(l...)
+		return ListOf(mapItems(v, of)...)
 	case []any:
-		l := make([]Value, len(v))
-		for i, e := range v {
-			l[i] = Of(e)
-		}
-		return ListOf(l...)
+		return ListOf(mapItems(v, of)...)
 	case map[string]string:
-		m := make(Map, len(v))
-		for k, s := range v {
-			m[k] = Of(s)
-		}
-		return OfMap(m)
+		return OfMap(mapFields(v, of))
 	case map[string]any:
-		m := make(Map, len(v))
-		for k, e := range v {
-			m[k] = Of(e)
-		}
-		return OfMap(m)
+		return OfMap(mapFields(v, of))
 	}
 	panic("value.Of: unsupported type")
 }
+
+func of[T any](v T) Value { return Of(v) }
 
 // Num makes a Number from decimal text, kept as written.
 func Num(text string) Value { return Value{kind: Number, text: text} }
@@ -141,6 +127,12 @@ func (v Value) Kind() Kind { return v.kind }
 // IsSet reports whether the value is anything but Absent.
 func (v Value) IsSet() bool { return v.kind != Absent }
 
+// IsNil reports whether the value is Absent or Null. Stored JSON has null for both.
+func (v Value) IsNil() bool { return v.kind == Absent || v.kind == Null }
+
+// IsScalar reports whether the value is a String, Number or Bool.
+func (v Value) IsScalar() bool { return v.kind == String || v.kind == Number || v.kind == Bool }
+
 // Sensitive reports whether the value itself is marked; see HasSensitive for what is inside.
 func (v Value) Sensitive() bool { return v.sensitive }
 
@@ -149,17 +141,9 @@ func (v Value) AsSensitive() Value {
 	text, data := v.content()
 	switch d := data.(type) {
 	case []Value:
-		l := make([]Value, len(d))
-		for i := range d {
-			l[i] = d[i].AsSensitive()
-		}
-		data = l
+		data = mapItems(d, Value.AsSensitive)
 	case Map:
-		m := make(Map, len(d))
-		for k, e := range d {
-			m[k] = e.AsSensitive()
-		}
-		data = m
+		data = mapFields(d, Value.AsSensitive)
 	}
 	switch v.kind {
 	case Absent:
@@ -178,7 +162,7 @@ func (v Value) Reveal() string { text, _ := v.content(); return text }
 
 // Str returns the text of a String, Number or Bool that is not sensitive, and whether there was one.
 func (v Value) Str() (string, bool) {
-	if v.sensitive || (v.kind != String && v.kind != Number && v.kind != Bool) {
+	if v.sensitive || !v.IsScalar() {
 		return "", false
 	}
 	return v.text, true
@@ -209,6 +193,14 @@ func (v Value) Int() (int64, bool) {
 
 // Items returns the elements of a List, else nil. Do not change them.
 func (v Value) Items() []Value { _, data := v.content(); l, _ := data.([]Value); return l }
+
+// AsList is Items where a single value stands for a list of one, as in a policy.
+func (v Value) AsList() []Value {
+	if v.kind == List || v.IsNil() {
+		return v.Items()
+	}
+	return []Value{v}
+}
 
 // Fields returns the members of an Object, else nil. Do not change them.
 func (v Value) Fields() Map { _, data := v.content(); m, _ := data.(Map); return m }

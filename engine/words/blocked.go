@@ -16,11 +16,12 @@ var (
 		"You asked to take over %1, and it does not exist. Correct the ID, or leave out --take-over to create it.")
 	ParentMissing = defineRow("blocked.parent-missing", "parent is missing",
 		"%1 exists without a record, but %2, which it depends on, does not. Somebody may have deleted one of them by hand.")
-	NameTaken        = defineRow("blocked.name-taken", "the name is taken", "%1 exists, and nothing shows that it is yours.")
-	TakeOverWith     = define("blocked.take-over-with", "To take it over: %1")
-	OwnerUntaggable  = define("blocked.owner-untaggable", "This type has no tags.")
-	OwnerUnreadable  = define("blocked.owner-unreadable", "Its tags cannot be read.")
-	OwnerStore       = define("blocked.owner-store", "Store %1 tagged it for %2 of %3. If you have that store, open it with --store. If it is lost, run state rebuild.")
+	NameTaken       = defineRow("blocked.name-taken", "the name is taken", "%1 exists, and nothing shows that it is yours.")
+	TakeOverWith    = define("blocked.take-over-with", "To take it over: %1")
+	OwnerUntaggable = define("blocked.owner-untaggable", "This type has no tags.")
+	OwnerUnreadable = define("blocked.owner-unreadable", "Its tags cannot be read.")
+	OwnerStore      = define("blocked.owner-store",
+		"Store %1 tagged it for %2 of %3. If you have that store, open it with --store. If it is lost, run state rebuild.")
 	OwnerTags        = define("blocked.owner-tags", "It is tagged %1.")
 	OwnerNone        = define("blocked.owner-none", "It has no tags of Reclaim.")
 	UncertainRenamed = defineRow("blocked.uncertain-renamed", "uncertain, renamed",

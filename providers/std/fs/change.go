@@ -125,7 +125,7 @@ func (d *disk) finish(ctx context.Context, op, path string, file *os.File, chang
 
 // commit changes path durably as part of a group, and frees the call's worker slot meanwhile. It changes nothing after the deadline.
 func (d *disk) commit(ctx context.Context, path string, file *os.File, change func() error) (changed bool, err error) {
-	resource.LeavePlace(ctx)
+	resource.LeaveSlot(ctx)
 	changed, err = d.folders.commit(filepath.Dir(path), file, func() error {
 		if err := ctx.Err(); err != nil {
 			return err
