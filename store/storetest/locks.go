@@ -115,11 +115,11 @@ var locks = map[string]func(*fixture){
 		h.Verb, h.Of = "rollback", "x0"
 		fence, err := f.s.Acquire(ctx, h)
 		f.must(err)
-		begun := h.Begun()
+		begun := fence.Begun()
 		want("while it runs", begun)
 		later := hold(orders, "x2")
 		later.Since = now.Add(1)
-		_, err = f.s.Take(ctx, fence.Execution, later)
+		later, err = f.s.Take(ctx, fence.Execution, later)
 		f.must(err)
 		begun.Result = "its lock was taken by x2 (deploy)"
 		want("after its lock was taken", begun, later.Begun())

@@ -47,6 +47,7 @@ func (pg Page) Survey(s *plan.Survey) string {
 	w.surveyed("Found by their tags:", s.Found)
 	w.surveyed("No tags to find them by. Take over each one that is yours, or a deploy may create a second:", s.Untagged)
 	w.surveyed("Not found. The next deploy creates them:", s.Missing)
+	w.surveyed("Custom resources cannot be found. A deploy sends no second Create until you allow it:", s.Custom)
 	if len(s.Unnamed) > 0 {
 		w.section(warn, "Tagged for this stack, but not matched to this template. They are left alone:")
 		w.facts(2, 0).lines(plain, "", s.Unnamed)
