@@ -20,7 +20,8 @@ var storedCodes = map[string]string{
 		Foreign=foreign; Deleting=deletion pending; Denied=access denied; InvalidRead=invalid read; ReadFailed=read failed;
 		DependencyBlocked=dependency blocked; DependencyAbsent=dependency absent; ClaimedTwice=claimed twice;
 		NotRolledBack=not rolled back; StillUsed=still used; Unsupported=unsupported; DriftNone=as recorded; DriftDiffers=differs;
-		DriftOutside=set outside; DriftGone=gone; DriftAnother=another object; DriftUnfinished=unfinished`,
+		DriftOutside=set outside; DriftGone=gone; DriftAnother=another object; DriftUnfinished=unfinished; OrphanFound=found;
+		OrphanSeveral=several; OrphanClaimed=claimed; OrphanAnother=another; OrphanAbsent=absent`,
 	"record/record.go Status": `Creating=creating; Adopting=adopting; Acknowledged=acknowledged; Created=created; Updating=updating;
 		Deleting=deleting; Retired=retired`,
 	"event/event.go Result": `Done=done; Unchanged=unchanged; Failed=failed; Unsure=uncertain; Blocked=blocked; Stale=stale;

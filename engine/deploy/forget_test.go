@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 	"reclaim/store"
 )
 
@@ -144,7 +145,7 @@ func (w *world) sight(tomb record.Tombstone) recovery.Sighting {
 func TestATombstoneBecomesARecordAgain(t *testing.T) {
 	w := newWorld(t)
 	tomb := w.abandoned()
-	if s := w.sight(tomb); s.State != recovery.SightFound {
+	if s := w.sight(tomb); s.State != verdict.OrphanFound {
 		t.Fatalf("seen: %+v", s)
 	}
 	before := len(w.sim.Log())
@@ -183,15 +184,15 @@ func TestHowATombstoneFindsItsObject(t *testing.T) {
 	tomb := w.abandoned()
 	api := w.sim.State().Apis[0]
 	w.stranger("CreateApi", map[string]any{"name": "orders", "protocolType": "HTTP"})
-	if s := w.sight(tomb); s.State != recovery.SightFound || s.Physical != api.ID {
+	if s := w.sight(tomb); s.State != verdict.OrphanFound || s.Physical != api.ID {
 		t.Errorf("a stranger of the same name: %+v", s)
 	}
 	w.stranger("DeleteApi", map[string]any{"apiId": api.ID})
-	if s := w.sight(tomb); s.State != recovery.SightEarly || s.Until.IsZero() {
+	if s := w.sight(tomb); s.State != verdict.NotVisible || s.Until.IsZero() {
 		t.Errorf("absent inside the window: %+v", s)
 	}
 	w.elapse()
-	if s := w.sight(tomb); s.State != recovery.SightAbsent {
+	if s := w.sight(tomb); s.State != verdict.OrphanAbsent {
 		t.Errorf("absent: %+v", s)
 	}
 	o, err := deploy.Restore(t.Context(), w.env(), deploy.RestoreRequest{Tombstone: tomb})
@@ -200,7 +201,7 @@ func TestHowATombstoneFindsItsObject(t *testing.T) {
 	}
 	h := w.hook()
 	h.verify = func() (resource.Scope, error) { s := w.stack.Scope; s.Account = "999999999999"; return s, nil }
-	if s := w.sight(tomb); s.State != recovery.SightUnknown {
+	if s := w.sight(tomb); s.State != verdict.Unknown {
 		t.Errorf("in another account: %+v", s)
 	}
 }

@@ -147,7 +147,7 @@ func (s *shared) unlock(ctx context.Context, o *Outcome, counts map[event.Result
 	if lost := s.halt.lostEvidence(); len(lost) > 0 {
 		path, err := s.env.Store.Emergency(lost)
 		if err != nil {
-			o.Summary = words.RunEmergencyFailed.With(o.Summary, err, describeEvidence(lost)).String()
+			o.Summary = words.RunEmergencyFailed.With(o.Summary, err, physicals(lost)).String()
 		}
 		o.Emergency = path
 	}
@@ -180,7 +180,7 @@ func storeExit(err error) int {
 	return ExitStore
 }
 
-func describeEvidence(lost []record.Evidence) string {
+func physicals(lost []record.Evidence) string {
 	var out []string
 	for _, e := range lost {
 		text := words.RunLostCreate.With(e.Type, e.ID, e.Nonce).String()

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/engine/testtool"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -85,7 +86,7 @@ func TestWhatComesBackAfterItsDeleteIsAnOrphan(t *testing.T) {
 	g := recovery.Gatherer{Store: w.store, Cloud: w.cloud, Sealer: env.Sealer, Now: w.clock.Now}
 	seen, err := g.Sight(t.Context(), orphan)
 	must(t, err)
-	if seen.State != recovery.SightAnother || slices.Contains(orphan.Resolutions(&seen), action.Delete) {
+	if seen.State != verdict.OrphanAnother || slices.Contains(orphan.Resolutions(&seen), action.Delete) {
 		t.Errorf("%s, offered %v", seen.State, orphan.Resolutions(&seen))
 	}
 }

@@ -3,6 +3,7 @@ package recovery
 import (
 	"reclaim/engine/action"
 	"reclaim/engine/record"
+	"reclaim/engine/verdict"
 )
 
 // Resolutions lists what can be done about an orphan. seen is nil before a check. Only deleting a record needs none: its plan checks by
@@ -24,9 +25,9 @@ func (o *Orphan) afterTombstone(seen *Sighting) []action.Kind {
 	switch {
 	case seen == nil:
 		return nil
-	case seen.State == SightFound:
+	case seen.State == verdict.OrphanFound:
 		return []action.Kind{action.Reclaim, action.Delete}
-	case seen.State == SightAbsent, seen.State == SightClaimed, seen.State == SightAnother:
+	case seen.State == verdict.OrphanAbsent, seen.State == verdict.OrphanClaimed, seen.State == verdict.OrphanAnother:
 		return []action.Kind{action.Forget}
 	}
 	return nil

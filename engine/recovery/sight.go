@@ -14,28 +14,15 @@ import (
 	"reclaim/engine/words"
 )
 
-// Sight is the result of checking for an orphan's object.
-type Sight string
-
-const (
-	SightFound   Sight = "found"           // one object, proven by nonce, unique ID or recorded params
-	SightSeveral Sight = "several"         // more than one that carries its nonce
-	SightClaimed Sight = "claimed"         // a live record has the object
-	SightAnother Sight = "another"         // an object is at the key, without proof of ownership
-	SightEarly   Sight = "not visible yet" // absent, inside the consistency window (S12)
-	SightAbsent  Sight = "absent"          // absent, in the verified scope, outside the window (S2, S21)
-	SightUnknown Sight = "unknown"         // the read failed or went elsewhere, or there is nothing to search by
-)
-
-// Sighting is a Sight with its details.
+// Sighting is the result of checking for an orphan's object.
 type Sighting struct {
-	State    Sight         `json:"state"`
+	State    verdict.Kind  `json:"state"`
 	Physical string        `json:"physical,omitempty"`
 	Summary  string        `json:"summary"`
 	Verdict  verdict.Kind  `json:"verdict,omitempty"` // of an unfinished create
 	Until    time.Time     `json:"until,omitzero"`    // when absence counts, local clock
 	Looks    []record.Look `json:"looks"`
-	// Unproven qualifies SightAnother: the object was retained, and nothing speaks for or against its being the same one.
+	// Unproven qualifies verdict.OrphanAnother: the object was retained, and nothing speaks for or against its being the same one.
 	Unproven bool `json:"unproven,omitempty"`
 
 	// Object is the one that was found; nil otherwise.
@@ -58,7 +45,7 @@ func (g *Gatherer) Sight(ctx context.Context, o *Orphan) (Sighting, error) {
 		return Sighting{}, err
 	}
 	s := sight(&e)
-	if s.State == SightAnother && o.Tombstone != nil && o.Tombstone.Why == record.WhyRetained && unprovable(&e) {
+	if s.State == verdict.OrphanAnother && o.Tombstone != nil && o.Tombstone.Why == record.WhyRetained && unprovable(&e) {
 		s.Unproven, s.Summary = true, words.OrphanUnproven.With(s.Physical).String()
 	}
 	if s.Object == nil {
@@ -72,7 +59,7 @@ func (g *Gatherer) Sight(ctx context.Context, o *Orphan) (Sighting, error) {
 		return Sighting{}, fmt.Errorf("read who claims what was found for %s: %w", o.ID, err)
 	}
 	if by != nil && (o.Record == nil || by.Stack != o.Stack || by.ID != o.ID || by.Gen != o.Gen) {
-		s.State, s.Object = SightClaimed, nil
+		s.State, s.Object = verdict.OrphanClaimed, nil
 		s.Summary = words.OrphanUsedAgain.With(s.Physical, by.ID, by.Stack.Name).String()
 	}
 	return s, nil
@@ -98,17 +85,17 @@ func sightOf(f Finding) Sighting {
 		Looks: append([]record.Look{}, f.Looks...), Finding: &f}
 	switch f.Verdict {
 	case verdict.Ours, verdict.Presumed, verdict.OtherAttempt, verdict.HalfMade, verdict.Adopting:
-		s.State = SightFound
+		s.State = verdict.OrphanFound
 	case verdict.Ambiguous:
-		s.State = SightSeveral
+		s.State = verdict.OrphanSeveral
 	case verdict.Foreign, verdict.Unproven, verdict.Changed, verdict.Deleting:
-		s.State = SightAnother
+		s.State = verdict.OrphanAnother
 	case verdict.NotVisible:
-		s.State = SightEarly
+		s.State = verdict.NotVisible
 	case verdict.NotCreated, verdict.Gone:
-		s.State = SightAbsent
+		s.State = verdict.OrphanAbsent
 	default:
-		s.State = SightUnknown
+		s.State = verdict.Unknown
 	}
 	return s
 }
@@ -116,7 +103,7 @@ func sightOf(f Finding) Sighting {
 // sight judges the search result for an acknowledged or abandoned object.
 func sight(e *Evidence) Sighting {
 	r := &e.Record
-	s := Sighting{State: SightUnknown, Looks: append([]record.Look{}, e.Looks...)}
+	s := Sighting{State: verdict.Unknown, Looks: append([]record.Look{}, e.Looks...)}
 	switch {
 	case e.Schema == nil:
 		s.Summary = words.TypeUnknown.With(r.Type).String()
@@ -148,20 +135,20 @@ func (s Sighting) conclude(e *Evidence, proven, others []*resource.Candidate) Si
 	visible := slices.MaxFunc([]time.Time{e.Record.TouchedAt, e.Record.AckedAt}, time.Time.Compare).Add(crash.Scale(e.Schema.Window))
 	switch {
 	case len(proven) == 1:
-		s.State, s.Object, s.Physical = SightFound, proven[0], e.Schema.Physical(proven[0].Key)
+		s.State, s.Object, s.Physical = verdict.OrphanFound, proven[0], e.Schema.Physical(proven[0].Key)
 		s.Summary = words.OrphanFound.With(s.Physical).String()
 	case len(proven) > 1:
-		s.State, s.Summary = SightSeveral, words.OrphanSeveral.With(len(proven)).String()
+		s.State, s.Summary = verdict.OrphanSeveral, words.OrphanSeveral.With(len(proven)).String()
 	case len(others) > 0:
-		s.State, s.Physical = SightAnother, e.Schema.Physical(others[0].Key)
+		s.State, s.Physical = verdict.OrphanAnother, e.Schema.Physical(others[0].Key)
 		s.Summary = words.NameTaken.With(s.Physical).String()
 	case !searchable(e):
 		s.Summary = words.OrphanUnsearchable.With().String()
 	case e.Now.Before(visible):
-		s.State, s.Until = SightEarly, visible
+		s.State, s.Until = verdict.NotVisible, visible
 		s.Summary = words.OrphanEarly.With(words.Clock(visible)).String()
 	default:
-		s.State, s.Summary = SightAbsent, words.OrphanGone.With().String()
+		s.State, s.Summary = verdict.OrphanAbsent, words.OrphanGone.With().String()
 	}
 	return s
 }

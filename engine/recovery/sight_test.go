@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 )
 
 // S2, S12, S21: a nonce or unique ID proves ownership. Absence counts only in the verified scope, after the window.
@@ -28,43 +29,43 @@ func TestResultsOfAnOrphanCheck(t *testing.T) {
 		there  []resource.Candidate
 		tomb   *record.Tombstone
 		rig    func(*rig)
-		want   Sight
+		want   verdict.Kind
 		object string
 	}{
 		"its nonce under an unrecorded ID": {"Assigned taggable", []resource.Candidate{candidate(assigned, "a1", ourNonce)}, tomb(), nil,
-			SightFound, "a1"},
+			verdict.OrphanFound, "a1"},
 		"another's nonce": {"Assigned taggable", []resource.Candidate{candidate(assigned, "a1", tags(resource.TagNonce, "other"))}, tomb(), nil,
-			SightAbsent, ""},
+			verdict.OrphanAbsent, ""},
 		"a copy with the same tags": {"Assigned taggable",
-			[]resource.Candidate{candidate(assigned, "a1", ourNonce), candidate(assigned, "a2", ourNonce)}, tomb(), nil, SightSeveral, ""},
-		"no key and no nonce":      {"Assigned taggable", nil, tomb(func(t *record.Tombstone) { t.Nonces = nil }), nil, SightUnknown, ""},
-		"untaggable without a key": {"Assigned untaggable", nil, tomb(), nil, SightUnknown, ""},
+			[]resource.Candidate{candidate(assigned, "a1", ourNonce), candidate(assigned, "a2", ourNonce)}, tomb(), nil, verdict.OrphanSeveral, ""},
+		"no key and no nonce":      {"Assigned taggable", nil, tomb(func(t *record.Tombstone) { t.Nonces = nil }), nil, verdict.Unknown, ""},
+		"untaggable without a key": {"Assigned untaggable", nil, tomb(), nil, verdict.Unknown, ""},
 		"at its name, with its nonce": {"Named taggable", []resource.Candidate{candidate(named, "X1", ourNonce)}, tomb(byKey(name, "")), nil,
-			SightFound, "orders"},
+			verdict.OrphanFound, "orders"},
 		"at its name, with its unique ID": {"Named taggable", []resource.Candidate{candidate(named, "X1")}, tomb(byKey(name, "X1")), nil,
-			SightFound, "orders"},
+			verdict.OrphanFound, "orders"},
 		"at its name, a successor": {"Named taggable", []resource.Candidate{candidate(named, "X2")}, tomb(byKey(name, "X1")), nil,
-			SightAnother, ""},
+			verdict.OrphanAnother, ""},
 		"at its name, a successor that has a copy of its tags": {"Named taggable", []resource.Candidate{candidate(named, "X2", ourNonce)},
-			tomb(byKey(name, "X1"), func(t *record.Tombstone) { t.Nonce = nonce }), nil, SightAnother, ""},
+			tomb(byKey(name, "X1"), func(t *record.Tombstone) { t.Nonce = nonce }), nil, verdict.OrphanAnother, ""},
 		"at its name, a late object of an earlier attempt": {"Named taggable",
 			[]resource.Candidate{candidate(named, "X2", tags(resource.TagNonce, "former"))},
-			tomb(byKey(name, "X1"), func(t *record.Tombstone) { t.Nonce = nonce }), nil, SightFound, "orders"},
+			tomb(byKey(name, "X1"), func(t *record.Tombstone) { t.Nonce = nonce }), nil, verdict.OrphanFound, "orders"},
 		"at its name, with unreadable tags": {"Named taggable", []resource.Candidate{candidate(named, "", ownerless)}, tomb(byKey(name, "")),
-			nil, SightAnother, ""},
-		"nothing at its name": {"Named taggable", nil, tomb(byKey(name, "X1")), nil, SightAbsent, ""},
+			nil, verdict.OrphanAnother, ""},
+		"nothing at its name": {"Named taggable", nil, tomb(byKey(name, "X1")), nil, verdict.OrphanAbsent, ""},
 		"nothing, inside the window": {"Named taggable", nil,
-			tomb(byKey(name, "X1"), func(t *record.Tombstone) { t.At = hourLater.Add(-time.Second) }), nil, SightEarly, ""},
+			tomb(byKey(name, "X1"), func(t *record.Tombstone) { t.At = hourLater.Add(-time.Second) }), nil, verdict.NotVisible, ""},
 		"the read was denied": {"Named taggable", nil, tomb(byKey(name, "X1")),
-			func(r *rig) { r.err = &resource.Error{Kind: resource.AccessDenied} }, SightUnknown, ""},
+			func(r *rig) { r.err = &resource.Error{Kind: resource.AccessDenied} }, verdict.Unknown, ""},
 		"the credentials lead to another account": {"Named taggable", nil, tomb(byKey(name, "X1")), func(r *rig) { r.verify = elsewhere },
-			SightUnknown, ""},
+			verdict.Unknown, ""},
 		"a type that this version does not know": {"Named taggable", nil, tomb(func(t *record.Tombstone) { t.Type = "T::Newer" }), nil,
-			SightUnknown, ""},
+			verdict.Unknown, ""},
 		"a record of the same resource has it again": {"Named taggable", []resource.Candidate{candidate(named, "X1", ourNonce)},
 			tomb(byKey(name, "")), func(r *rig) {
 				r.view.records = []record.Record{{Stack: stack, ID: "Orders", Gen: 2, Claim: r.schema.Claim(scope, name)}}
-			}, SightClaimed, ""},
+			}, verdict.OrphanClaimed, ""},
 	} {
 		r := &rig{schema: classes[c.class], there: c.there}
 		if c.tomb.Type == "" {
@@ -74,7 +75,7 @@ func TestResultsOfAnOrphanCheck(t *testing.T) {
 			c.rig(r)
 		}
 		s, err := r.gatherer(t).Sight(t.Context(), &Orphan{Stack: stack, ID: "Orders", Gen: 1, Type: c.tomb.Type, Tombstone: c.tomb})
-		if err != nil || s.State != c.want || s.Summary == "" || (s.Object != nil) != (c.want == SightFound) || c.object != "" &&
+		if err != nil || s.State != c.want || s.Summary == "" || (s.Object != nil) != (c.want == verdict.OrphanFound) || c.object != "" &&
 			s.Physical != c.object {
 			t.Errorf("%s: %v, got %+v; want %s %s", why, err, s, c.want, c.object)
 		}
@@ -86,11 +87,11 @@ func TestCheckingAnUnfinishedCreateGivesItsVerdict(t *testing.T) {
 	s := classes["Named taggable"]
 	for why, c := range map[string]struct {
 		there []resource.Candidate
-		want  Sight
+		want  verdict.Kind
 	}{
-		"ours":     {[]resource.Candidate{candidate(s, "X1", ourTags, ourNonce)}, SightFound},
-		"foreign":  {[]resource.Candidate{candidate(s, "X1", otherStore)}, SightAnother},
-		"not made": {nil, SightAbsent},
+		"ours":     {[]resource.Candidate{candidate(s, "X1", ourTags, ourNonce)}, verdict.OrphanFound},
+		"foreign":  {[]resource.Candidate{candidate(s, "X1", otherStore)}, verdict.OrphanAnother},
+		"not made": {nil, verdict.OrphanAbsent},
 	} {
 		r, rec := newRig(t, "Named taggable", c.there...)
 		got, err := r.gatherer(t).Sight(t.Context(), &Orphan{Stack: stack, ID: rec.ID, Gen: rec.Gen, Type: rec.Type, Record: &rec})
@@ -116,7 +117,7 @@ func TestARetainedObjectIsUnprovenOnlyWithoutEvidenceAgainstIt(t *testing.T) {
 		note.Identity.UniqueID = c.was
 		r := &rig{schema: schema, there: []resource.Candidate{there}}
 		s, err := r.gatherer(t).Sight(t.Context(), &Orphan{Stack: stack, ID: "Orders", Type: schema.Type, Tombstone: note})
-		if err != nil || s.State != SightAnother || s.Unproven != c.want {
+		if err != nil || s.State != verdict.OrphanAnother || s.Unproven != c.want {
 			t.Errorf("%+v: %v, got %+v", c, err, s)
 		}
 	}

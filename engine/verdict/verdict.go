@@ -1,4 +1,5 @@
-// Package verdict names what a check found out about a resource: in a recovery, in a plan that it blocks, or in a search for drift.
+// Package verdict names what a check found out about a resource: in a recovery, in a plan that it blocks, or in a search for drift
+// or orphans.
 package verdict
 
 import "reclaim/engine/resource"
@@ -52,6 +53,15 @@ const (
 	DriftGone       Kind = "gone"
 	DriftAnother    Kind = "another object" // something else is at the recorded key
 	DriftUnfinished Kind = "unfinished"     // its create is uncertain and needs recovery
+)
+
+// What is left of an orphan. A check may also find NotVisible or Unknown.
+const (
+	OrphanFound   Kind = "found"   // one object that fits
+	OrphanSeveral Kind = "several" // more than one that carries its nonce
+	OrphanClaimed Kind = "claimed" // a live record has the object
+	OrphanAnother Kind = "another" // an object is at the key, without proof of ownership
+	OrphanAbsent  Kind = "absent"  // in the verified scope, after the window (S2, S21)
 )
 
 // OfError classifies a failed read.

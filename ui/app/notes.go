@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/verdict"
 )
 
 // A note (record.Tombstone) is what the store keeps of a resource that the user let go.
@@ -38,7 +39,7 @@ func (a *App) CheckNotes(ctx context.Context, notes []Orphan, to action.Kind) (c
 		} else if slices.Contains(offered, action.Forget) {
 			gone = append(gone, *note.Tombstone)
 		}
-		if note.Seen.State == recovery.SightAnother {
+		if note.Seen.State == verdict.OrphanAnother {
 			c.stranger, why = true, "checked: nothing proves that the resource with its name is yours"
 		}
 	}

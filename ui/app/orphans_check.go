@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 	"reclaim/ui/lists"
 )
 
@@ -35,7 +36,7 @@ func (a *App) CheckOrphans(ctx context.Context, list *OrphanList, progress func(
 		}
 		w, err := workspaces[o.Stack], unreachable[o.Stack]
 		if err != nil {
-			o.Seen = &recovery.Sighting{State: recovery.SightUnknown, Summary: err.Error(), Looks: []record.Look{}}
+			o.Seen = &recovery.Sighting{State: verdict.Unknown, Summary: err.Error(), Looks: []record.Look{}}
 			continue
 		}
 		checks.Go(func() error {
@@ -66,11 +67,11 @@ func (a *App) nextAfterCheck(o *Orphan, q *OrphanQuery) (next []string) {
 	switch state := o.Seen.State; {
 	case o.Tombstone != nil && resource.IsCustom(o.Type): // no check will ever clear it
 		return []string{a.Line("state", "forget", o.Stack.String(), o.ID, "--note")}
-	case state == recovery.SightUnknown, state == recovery.SightEarly, o.Seen.Unproven:
+	case state == verdict.Unknown, state == verdict.NotVisible, o.Seen.Unproven:
 		return nil
-	case o.Kind == recovery.OrphanUnfinished && state != recovery.SightAbsent:
+	case o.Kind == recovery.OrphanUnfinished && state != verdict.OrphanAbsent:
 		return []string{a.Line("recover", o.Stack.String())}
-	case state == recovery.SightSeveral, state == recovery.SightAnother && o.Tombstone == nil:
+	case state == verdict.OrphanSeveral, state == verdict.OrphanAnother && o.Tombstone == nil:
 		return nil
 	}
 	for _, to := range o.Resolutions(o.Seen) {
@@ -100,9 +101,9 @@ func (a *App) ConfirmDeletes(ctx context.Context, list *OrphanList) error {
 	}
 	for _, o := range due.Orphans {
 		switch o.Seen.State {
-		case recovery.SightAbsent, recovery.SightClaimed:
+		case verdict.OrphanAbsent, verdict.OrphanClaimed:
 			list.Confirmed++
-		case recovery.SightUnknown, recovery.SightEarly:
+		case verdict.Unknown, verdict.NotVisible:
 			open = append(open, o)
 		default:
 			list.Orphans = append(list.Orphans, o)

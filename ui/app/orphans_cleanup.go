@@ -12,7 +12,7 @@ import (
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
-	"reclaim/engine/recovery"
+	"reclaim/engine/verdict"
 	"reclaim/ui/lists"
 )
 
@@ -136,7 +136,7 @@ func (cl *cleaner) resolveNotes(ctx context.Context, w *workspace, group []Answe
 	if err != nil {
 		return Result{}, err
 	}
-	to, sawStranger := group[0].To, slices.ContainsFunc(group, func(r Answer) bool { return r.Seen.State == recovery.SightAnother })
+	to, sawStranger := group[0].To, slices.ContainsFunc(group, func(r Answer) bool { return r.Seen.State == verdict.OrphanAnother })
 	switch c, err := cl.CheckNotes(ctx, notes, to); {
 	case err != nil:
 		return Result{}, err

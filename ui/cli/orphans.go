@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 	"reclaim/ui/app"
 )
@@ -73,7 +74,7 @@ func (s *session) reportOrphans(list *app.OrphanList, checked bool) {
 		Confirmed: list.Confirmed, Unconfirmed: len(list.Unconfirmed)}
 	for _, o := range list.Orphans {
 		j.Orphans = append(j.Orphans, orphanJSON{o.Orphan, o.Stack.String(), o.Seen, orEmpty(o.Next)})
-		if o.Seen != nil && o.Seen.State == recovery.SightUnknown {
+		if o.Seen != nil && o.Seen.State == verdict.Unknown {
 			s.rep.shown(deploy.ExitError, o.ID, o.ID+": "+o.Seen.Summary)
 		}
 	}

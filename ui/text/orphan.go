@@ -3,16 +3,16 @@ package text
 import (
 	"fmt"
 
-	"reclaim/engine/recovery"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 	"reclaim/ui/app"
 	"reclaim/ui/text/describe"
 )
 
 // sightTone highlights results that need attention.
-var sightTone = map[recovery.Sight]tone{
-	recovery.SightFound: warn, recovery.SightSeveral: bad, recovery.SightAnother: bad, recovery.SightUnknown: bad,
-	recovery.SightAbsent: good, recovery.SightClaimed: good,
+var sightTone = map[verdict.Kind]tone{
+	verdict.OrphanFound: warn, verdict.OrphanSeveral: bad, verdict.OrphanAnother: bad, verdict.Unknown: bad,
+	verdict.OrphanAbsent: good, verdict.OrphanClaimed: good,
 }
 
 // Orphans lists orphans with their reasons and check results. hidden counts those that filters left out.

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 	"reclaim/ui/app"
 	"reclaim/ui/lists"
@@ -95,7 +96,7 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 	t := &topic{orphan: o, Text: describe.Orphan(&o.Orphan, &o.Seen), key: fmt.Sprint(task, "/", note.Seq), task: task,
 		id: o.ID, typ: o.Type, physical: o.Name(), group: unclear, facts: o.Facts(), answers: s.answersOf(o),
 		terms: fmt.Sprintf("stack:%s status:%s seen:%s", o.Stack, o.Status, state),
-		fold:  when(state == recovery.SightAbsent && slices.Contains(o.Allowed, action.Forget), fmt.Sprint(o.Stack, o.Type))}
+		fold:  when(state == verdict.OrphanAbsent && slices.Contains(o.Allowed, action.Forget), fmt.Sprint(o.Stack, o.Type))}
 	if len(o.Users) > 0 {
 		t.Row, t.Full = "still used by "+some(o.Users), "Still used by "+some(o.Users)+". Deploy the stack first."
 	}
@@ -104,14 +105,14 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 		t.group = unfinished
 	case copied(o):
 		t.group, t.Row, t.Full = strangers, "probably a copy", "Probably somebody's copy: "+note.Who+" chose another one as "+o.ID+"."
-	case strings.HasPrefix(note.Why, "deleted") && (state == recovery.SightEarly || state == recovery.SightAbsent):
+	case strings.HasPrefix(note.Why, "deleted") && (state == verdict.NotVisible || state == verdict.OrphanAbsent):
 		t.group, t.Row, t.Full = gone, "deleted", note.Who+" deleted it. Nothing to do: this note only watches for a late create."
 		t.chosen = t.answerTo(action.Later, "")
-	case state == recovery.SightFound:
+	case state == verdict.OrphanFound:
 		t.group = leftOver
-	case state == recovery.SightAnother && !o.Seen.Unproven:
+	case state == verdict.OrphanAnother && !o.Seen.Unproven:
 		t.group = strangers
-	case state == recovery.SightAbsent || state == recovery.SightClaimed:
+	case state == verdict.OrphanAbsent || state == verdict.OrphanClaimed:
 		t.group = gone
 	}
 	t.kind = string(o.Kind) + t.Row
@@ -120,7 +121,7 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 
 // copied reports a candidate that the user did not choose. Its tags prove nothing, since they were copied.
 func copied(o *plan.CheckedOrphan) bool {
-	return o.Tombstone != nil && o.Tombstone.Why == record.WhyNotChosen && o.Seen.State == recovery.SightFound
+	return o.Tombstone != nil && o.Tombstone.Why == record.WhyNotChosen && o.Seen.State == verdict.OrphanFound
 }
 
 func (s *orphansScreen) answersOf(o *plan.CheckedOrphan) (out []*answer) {

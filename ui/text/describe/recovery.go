@@ -113,13 +113,13 @@ var orphanRows = map[recovery.OrphanKind]string{
 	recovery.OrphanTombstone:  "let go",
 }
 
-var sightRows = map[recovery.Sight]string{
-	recovery.SightSeveral: "several fit",
-	recovery.SightClaimed: "used again",
-	recovery.SightAnother: "probably not yours",
-	recovery.SightEarly:   "not visible yet",
-	recovery.SightAbsent:  "gone",
-	recovery.SightUnknown: "cannot tell",
+var sightRows = map[verdict.Kind]string{
+	verdict.OrphanSeveral: "several fit",
+	verdict.OrphanClaimed: "used again",
+	verdict.OrphanAnother: "probably not yours",
+	verdict.NotVisible:    "not visible yet",
+	verdict.OrphanAbsent:  "gone",
+	verdict.Unknown:       "cannot tell",
 }
 
 // Orphan says why something is an orphan, and what a check found. seen is nil before the check.
