@@ -24,17 +24,23 @@ func IsArgument(arg string) bool {
 	return assignment.MatchString(arg) || strings.HasPrefix(arg, FilePrefix)
 }
 
-var errPreviousValue = errors.New("leave the parameter out instead of setting UsePreviousValue: it then keeps its last value")
+var errPreviousValue = errors.New("leave the parameter out instead of setting UsePreviousValue. " +
+	"It then keeps its last value, unless reclaim.yaml lists parameters for the stack")
 
 // plainAssignment turns the aws CLI's ParameterKey=NAME,ParameterValue=VALUE into NAME=VALUE.
 func plainAssignment(arg string) string {
-	rest, ok := strings.CutPrefix(arg, "ParameterKey=")
+	rest, ok := strings.CutPrefix(strings.TrimSuffix(arg, ",UsePreviousValue=false"), "ParameterKey=")
 	name, v, both := strings.Cut(rest, ",ParameterValue=")
 	if !ok || !both || !assignment.MatchString(name+"=") {
 		return arg
 	}
+	if isQuoted(v) {
+		return name + "=" + strings.ReplaceAll(v[1:len(v)-1], `\`+v[:1], v[:1])
+	}
 	return name + "=" + strings.ReplaceAll(v, `\,`, ",")
 }
+
+var isQuoted = regexp.MustCompile(`^("(\\.|[^"\\])*"|'(\\.|[^'\\])*')$`).MatchString
 
 // parsed collects parameters. Its errors never quote a value, which may be a secret.
 type parsed map[string]string

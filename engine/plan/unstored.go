@@ -14,20 +14,28 @@ import (
 
 // OutputsDiffer reports whether a deploy without changes must still run, to store new outputs or parameters.
 func (p *Plan) OutputsDiffer(v record.View) (bool, error) {
-	if p.Verb != VerbDeploy || !p.Unchanged() || slices.ContainsFunc(p.Outputs, func(o Output) bool { return o.Value.HasUnknown() }) {
+	if !p.outputsAreFinal() {
 		return false, nil
 	}
 	runs, err := v.Executions(p.Stack)
 	if last := record.LastDeploy(runs); last != nil && basisDiffers(last.Basis, p.Basis) {
 		return true, err
 	}
-	stored := cmp.Or(LastWithOutputs(runs), &record.Execution{}).Outputs
-	if differ := !slices.EqualFunc(stored, p.Outputs, sameOutput); differ || err != nil || len(p.Template.Parameters) == 0 {
+	if differ := p.OnlyOutputsChange(runs); differ || err != nil || len(p.Template.Parameters) == 0 {
 		return differ, err
 	}
 	last, err := LastParameters(v, p.Stack)
 	same := func(x, y value.Value) bool { return x.HasSensitive() && y.HasSensitive() || value.Equal(x, y) }
 	return !maps.EqualFunc(last, p.SetParameters(), same), err
+}
+
+// OnlyOutputsChange reports whether a deploy would change no resource, but an output or export.
+func (p *Plan) OnlyOutputsChange(runs []record.Execution) bool {
+	return p.outputsAreFinal() && !slices.EqualFunc(cmp.Or(LastWithOutputs(runs), &record.Execution{}).Outputs, p.Outputs, sameOutput)
+}
+
+func (p *Plan) outputsAreFinal() bool {
+	return p.Verb == VerbDeploy && p.Unchanged() && !slices.ContainsFunc(p.Outputs, func(o Output) bool { return o.Value.HasUnknown() })
 }
 
 // LastWithOutputs returns the newest run that stored outputs, or nil.

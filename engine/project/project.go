@@ -99,7 +99,7 @@ func (f File) Pick(arg, stack string) (none Stack, _ error) {
 		return none, nil
 	case !listed:
 		return none, fmt.Errorf("%s has no stack %s%s", f.Path, name,
-			cmp.Or(template.DidYouMean(name, f.Names()), "; it has "+words.Some(f.Names(), 10)))
+			cmp.Or(template.DidYouMean(name, f.Names()), "; it has "+words.Some(f.Names(), 10)+". For another stack, name its template FILE"))
 	case isFile(arg):
 		return none, fmt.Errorf("%s is both a file and a stack in %s. Write ./%s for the file", arg, f.Path, arg)
 	case stack != "" && stack != name:

@@ -2,6 +2,7 @@ package app
 
 import (
 	"context"
+	"maps"
 	"path/filepath"
 	"slices"
 
@@ -50,7 +51,7 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 		return Result{}, err
 	}
 	request := deploy.Request{Plan: c.Plan, Graph: w.graph, Approvals: r.Approvals, Only: r.Only, Parallel: a.Parallel,
-		Strict: r.Strict, Adopt: c.takeOver, NextArgs: a.retryArgs(c, r.Only), FullWait: r.FullWait}
+		Strict: r.Strict, Adopt: c.takeOvers(grants), NextArgs: a.retryArgs(c, r.Only), FullWait: r.FullWait}
 	if r.NoWait {
 		request.NoWait = func(typ string) bool { return a.Types.Wait(typ).Skippable }
 	}
@@ -61,6 +62,14 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 	result, err := execute(ctx, a, w, ctl, deploy.Run, request)
 	a.refineRetry(&result.Outcome, &request, part, grants)
 	return result, err
+}
+
+// takeOvers are those that the request named, and those of a saved plan that the user approved when asked.
+func (c *Change) takeOvers(grants deploy.Grants) map[string]string {
+	approved := c.Plan.TakeOvers()
+	maps.DeleteFunc(approved, func(id, _ string) bool { return !grants[id][plan.GrantAdopt] })
+	maps.Copy(approved, c.takeOver)
+	return approved
 }
 
 // beforeFirstChange runs after approval and before the engine starts. An error leaves the stack untouched.
@@ -85,7 +94,7 @@ func (a *App) Bind(ctx context.Context, c *Change) (*Change, error) {
 	case c.workspace != nil:
 		return c, nil
 	case c.Plan.Verb == plan.VerbDeploy:
-		return a.Reopen(ctx, c.Plan, PlanRequest{TakeOver: c.Plan.TakeOvers()})
+		return a.Reopen(ctx, c.Plan, PlanRequest{})
 	}
 	w, err := a.connect(ctx, c.Plan.Stack)
 	return &Change{Plan: c.Plan, workspace: w}, err

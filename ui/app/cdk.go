@@ -201,15 +201,13 @@ func (t *target) cdkBasis() record.CDK {
 
 // lastDeploy returns an empty run for a stack that has none.
 func (a *App) lastDeploy(ctx context.Context, id record.StackID) (record.Execution, error) {
-	return read(ctx, a, func(v record.View) (record.Execution, error) {
-		runs, err := v.Executions(id)
-		return *cmp.Or(record.LastDeploy(runs), &record.Execution{}), err
-	})
+	runs, err := a.runs(ctx, id)
+	return *cmp.Or(record.LastDeploy(runs), &record.Execution{}), err
 }
 
 // CheckUnprotected refuses a stack with termination protection.
 func (a *App) CheckUnprotected(ctx context.Context, id record.StackID) error {
-	runs, err := read(ctx, a, func(v record.View) ([]record.Execution, error) { return v.Executions(id) })
+	runs, err := a.runs(ctx, id)
 	if record.Protected(runs) && !a.IgnoreProtection {
 		return words.StackProtected.With(id.Name)
 	}

@@ -140,7 +140,7 @@ func (a *App) NextAfterPlan(ctx context.Context, c *Change, file string) []strin
 	if part.Any(func(it *plan.Item) bool { return it.Action == action.Blocked && it.Reason == verdict.Uncertain }) {
 		next = append(next, a.Line("recover", a.ShortName(ctx, c.Plan.Stack)))
 	}
-	if part.HasChanges() {
+	if part.HasChanges() || c.OnlyOutputs {
 		next = append(next, a.lineAllowing(a.applyArgs(c, file), part))
 	}
 	return next

@@ -33,6 +33,11 @@ func (a *App) History(ctx context.Context, id record.StackID) (History, error) {
 	})
 }
 
+// runs returns the oldest run first.
+func (a *App) runs(ctx context.Context, id record.StackID) ([]record.Execution, error) {
+	return read(ctx, a, func(v record.View) ([]record.Execution, error) { return v.Executions(id) })
+}
+
 // runsOf returns the newest run first.
 func runsOf(v record.View, id record.StackID) ([]record.Execution, error) {
 	runs, err := v.Executions(id)

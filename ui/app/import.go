@@ -90,7 +90,7 @@ func (a *App) openImport(ctx context.Context, name string) (*Import, error) {
 
 // alreadyImported reports whether an earlier import recorded all that CloudFormation's stacks have now.
 func (a *App) alreadyImported(ctx context.Context, im *Import, name string) (bool, error) {
-	runs, err := read(ctx, a, func(v record.View) ([]record.Execution, error) { return v.Executions(im.Stack) })
+	runs, err := a.runs(ctx, im.Stack)
 	imported := record.Imported(runs)
 	if err != nil || len(imported) == 0 {
 		return false, err

@@ -6,6 +6,7 @@ import (
 	"os"
 
 	"reclaim/engine/record"
+	"reclaim/ui/lists"
 )
 
 // InferStack is FindStack for commands that change nothing. It also takes a stack's template file, and "" for the only stack.
@@ -15,6 +16,9 @@ func (a *App) InferStack(ctx context.Context, typed string) (record.StackID, err
 		return id, notFound
 	}
 	stacks, err := a.Stacks(ctx)
+	if deployed := lists.Filter(stacks, func(s Status) bool { return s.Last != nil }); typed == "" && deployed != nil {
+		stacks = deployed
+	}
 	var names []string
 	for _, s := range stacks {
 		if typed == "" || s.Template == absolute(typed) {

@@ -41,6 +41,9 @@ type ParameterError struct {
 // Unwrap returns the cause.
 func (e ParameterError) Unwrap() error { return e.error }
 
+// Stack names the stack that needs the value.
+func (e ParameterError) Stack() string { return e.key.stack }
+
 // Supply answers a ParameterError. The value stays in memory until the program ends.
 func (a *App) Supply(e ParameterError, value string) { a.supplied.Store(e.key, value) }
 

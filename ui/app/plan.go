@@ -32,7 +32,8 @@ type PlanRequest struct {
 // A Change is a plan, bound to the template and parameters it was made from. Other people's plans never affect it.
 // &Change{Plan: saved} is valid too: Apply then loads the template and checks that it is unchanged.
 type Change struct {
-	Plan *plan.Plan
+	Plan        *plan.Plan
+	OnlyOutputs bool // no resource changes, but an output or export does
 
 	workspace *workspace
 	params    map[string]string // includes secrets, which the plan lacks
@@ -82,7 +83,11 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, o plan.
 	if _, err := p.Select(nil); err != nil {
 		return nil, err
 	}
-	c := &Change{Plan: p, workspace: w, params: t.params.Values, takeOver: o.Adopt}
+	runs, err := a.runs(ctx, w.stack)
+	if err != nil {
+		return nil, err
+	}
+	c := &Change{Plan: p, OnlyOutputs: p.OnlyOutputsChange(runs), workspace: w, params: t.params.Values, takeOver: o.Adopt}
 	return c, c.save(ctx)
 }
 

@@ -103,7 +103,8 @@ func (a *App) stalePlan(p *plan.Plan, format string, args ...any) error {
 func (a *App) checkTemplateUnchanged(p *plan.Plan) error {
 	b, err := os.ReadFile(p.Template.Path)
 	if err != nil {
-		return a.stalePlan(p, "its template cannot be read: %w", err)
+		return Blocked("the plan needs its template at the same path: %w. Put it there, or plan again: %s", err,
+			a.Line("plan", "FILE", "--stack", p.Stack.Name))
 	}
 	if digest(b) != p.Template.SHA256 {
 		return a.stalePlan(p, "the template %s has changed", p.Template.Path)

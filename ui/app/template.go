@@ -5,12 +5,9 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 	"sync"
 
-	"reclaim/engine/command"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/template"
 	"reclaim/engine/words"
@@ -27,6 +24,9 @@ func (a *App) loadTemplate(t *target) (err error) {
 	variables, err := t.params.Merge(t.template.Parameters(), a.Getenv)
 	if len(variables) > 0 {
 		a.notify("using %s from the environment", ShortList(variables))
+	}
+	for _, doubt := range t.params.Doubts(t.template.Parameters(), a.Getenv) {
+		a.notifyFact(doubt)
 	}
 	a.recallParameters(t)
 	return err
@@ -137,7 +137,7 @@ func (a *App) bindToStack(ctx context.Context, w *workspace, t *target) error {
 		return err
 	}
 	a.warnOfNamesake(ctx, w.stack)
-	a.warnOfListed(ctx, w.stack, t)
+	a.warnOfSameFile(ctx, w.stack, t)
 	last, err := a.keepParameters(ctx, w.stack, t)
 	if err := cmp.Or(err, t.params.CheckSecrets(t.template.Parameters(), last, w.sealer)); err != nil {
 		return err
@@ -152,48 +152,6 @@ func (a *App) bindToStack(ctx context.Context, w *workspace, t *target) error {
 		a.notifyFact(words.ParametersKept.With(ShortList(t.params.Kept)))
 	}
 	return err
-}
-
-// warnOfNamesake warns if a new stack has the name of one deployed elsewhere: the region or profile may be a mistake.
-func (a *App) warnOfNamesake(ctx context.Context, stack record.StackID) {
-	for _, id := range a.named(ctx, stack.Name) {
-		if id == stack {
-			continue
-		}
-		history, _ := a.History(ctx, stack) // the plan reports an unreadable store
-		if state, _ := a.Records(ctx, id); len(history.Runs) == 0 && len(state.Records)+len(state.Unreadable) > 0 {
-			a.notify("%s is a new stack; if you mean %s, %s", stack, id, howToReach(id.Scope, stack.Scope))
-			return
-		}
-	}
-}
-
-func howToReach(wanted, current resource.Scope) string {
-	switch {
-	case wanted.Endpoint == current.Endpoint:
-		return "choose it with --region or --profile"
-	case strings.HasPrefix(wanted.Endpoint, "sim-"):
-		return "that is in another simulated cloud. Each one starts empty, unless you keep it with: " +
-			command.Flags(nil).Line("sim", "--state", "FILE")
-	default:
-		return "choose it with --region, --profile or AWS_ENDPOINT_URL"
-	}
-}
-
-// warnOfListed warns if a file's name starts a new stack although reclaim.yaml has stacks for that file.
-func (a *App) warnOfListed(ctx context.Context, stack record.StackID, t *target) {
-	if !t.namedByFile {
-		return
-	}
-	file, _ := a.Project() // resolveTarget has reported its problems
-	names := slices.DeleteFunc(file.Names(), func(name string) bool { return file.Stacks[name].Template != absolute(t.file) })
-	if len(names) == 0 {
-		return
-	}
-	if state, _ := a.Records(ctx, stack); len(state.Records) == 0 {
-		a.notify("%s is a new stack with its own resources; if you mean %s from %s, write that name in place of %s",
-			stack.Name, ShortList(names), relative(file.Path), t.file)
-	}
 }
 
 // relabel makes a template's problems name the file as the user typed it.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
@@ -65,7 +66,8 @@ func (s *session) askGrants(ctx context.Context, p *plan.Plan, g deploy.Grants) 
 }
 
 func (s *session) askForAll(ctx context.Context, p *plan.Plan, g deploy.Grants, grant plan.Grant) error {
-	ids := lists.Map(g.Lacking(p, grant), func(it *plan.Item) string { return it.ID })
+	items := g.Lacking(p, grant)
+	ids := lists.Map(items, func(it *plan.Item) string { return it.ID })
 	n := len(ids)
 	if n == 0 {
 		return nil
@@ -76,6 +78,8 @@ func (s *session) askForAll(ctx context.Context, p *plan.Plan, g deploy.Grants, 
 	switch {
 	case grant == plan.GrantDelete:
 		question, all = fmt.Sprintf("Delete %s (%s)? This cannot be undone.", words.Count(n, "resource"), app.ShortList(ids)), ids[0]
+	case !slices.ContainsFunc(items, func(it *plan.Item) bool { return it.Action != action.Retain }):
+		question = fmt.Sprintf("Stop managing %s? This deletes nothing.", app.ShortList(ids))
 	case g.MissingFlags(p) != "":
 		question = fmt.Sprintf("Apply %s (%s)? Questions about the risky ones follow.", words.Count(n, "change"), app.ShortList(ids))
 	}

@@ -90,6 +90,7 @@ func (a *App) Run(ctx context.Context, args []string) int {
 	root, args := s.root(), doubleDashes(args)
 	root.SetArgs(args)
 	root.SetOut(&help)
+	root.SetFlagErrorFunc(func(c *cobra.Command, err error) error { return unknownFlag(c, args, err) })
 	root.PersistentPreRunE = func(c *cobra.Command, _ []string) error { return missingValue(c, args) }
 	cmd, err := root.ExecuteContextC(ctx)
 	if s.cmd == nil {

@@ -113,12 +113,14 @@ func (s *session) reopen(ctx context.Context, r app.PlanRequest) (*app.Change, e
 		return nil, errors.New("deploy takes FILE or --plan, not both: the plan names its template")
 	case len(r.Reset) > 0:
 		return nil, errors.New("--reset-parameter cannot change a saved plan: give it to plan")
-	case s.opt.resume || s.opt.takeLock != "":
-		return nil, errors.New("--resume and --take-lock need a template: a saved plan is stale after a recovery")
 	}
 	p, err := s.app.LoadPlan(ctx, s.opt.plan)
 	if err != nil {
 		return nil, err
+	}
+	if s.opt.resume || s.opt.takeLock != "" {
+		return nil, fmt.Errorf("--resume and --take-lock need a template: a saved plan is stale after a recovery. "+
+			"Recover first, then plan and review again. Next: %s", s.app.Line("recover", p.Stack.String()))
 	}
 	if r.Stack != "" && !p.Stack.Matches(r.Stack) {
 		return nil, fmt.Errorf("--stack says %s, but the plan is for %s. Nothing was changed", r.Stack, p.Stack)

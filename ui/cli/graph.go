@@ -28,6 +28,9 @@ func (s *session) graph(ctx context.Context) error {
 	switch err = cmp.Or(err, oneOf("--format", s.opt.format, "mermaid", "dot")); {
 	case err != nil:
 	case asset.IsPlanFile(r.Target):
+		if r.Stack != "" || len(r.Parameters) > 0 {
+			s.note("--stack and --parameters have no effect on a saved plan")
+		}
 		c.Plan, err = s.app.LoadPlan(ctx, r.Target)
 	default:
 		c, err = s.planAsking(ctx, r)

@@ -15,7 +15,7 @@ var historyCommand = spec{
 	long: `Lists who ran what and how it ended, newest first. With RUN it lists that run's
 steps and decisions. It reads only the store.` + inferredHelp,
 	flags: "all",
-	run:   onInferredStack((*session).history),
+	run:   (*session).history,
 }
 
 // runJSON has a null exit code until the run has ended.
@@ -46,7 +46,14 @@ func runToJSON(e *record.Execution) *runJSON {
 	}
 }
 
-func (s *session) history(ctx context.Context, id record.StackID) error {
+func (s *session) history(ctx context.Context) error {
+	if id, err := s.app.FindRun(ctx, s.arg(0)); err == nil && len(s.args) == 1 {
+		s.args = []string{id.String(), s.arg(0)}
+	}
+	return onInferredStack((*session).stackHistory)(s, ctx)
+}
+
+func (s *session) stackHistory(ctx context.Context, id record.StackID) error {
 	h, err := s.app.History(ctx, id)
 	if err != nil {
 		return err

@@ -89,6 +89,9 @@ func (s *session) lockClear(ctx context.Context) error {
 		return err
 	}
 	i := slices.IndexFunc(locks, func(l *app.Lock) bool { return l.Execution == run })
+	if i < 0 && len(locks) == 1 {
+		return fmt.Errorf("%s is locked: name the run, not the stack. Next: %s", locks[0].Stack, s.app.Line("lock", "clear", locks[0].Execution))
+	}
 	if i < 0 {
 		return fmt.Errorf("no run %s has a lock. Next: %s", run, s.app.Line("lock", "show"))
 	}

@@ -22,7 +22,7 @@ var outputCommand = spec{
 	long: `Shows the outputs of the last deploy. With NAME it prints only that value, for
 scripts. It reads only the store, which never has values derived from secrets.` + inferredHelp,
 	completes: "STACK OUTPUT",
-	run:       onInferredStack((*session).output),
+	run:       (*session).output,
 }
 
 type outputsJSON struct {
@@ -37,7 +37,18 @@ type outputValueJSON struct {
 	Why   string `json:"why,omitempty"` // why there is no value
 }
 
-func (s *session) output(ctx context.Context, id record.StackID) error {
+func (s *session) output(ctx context.Context) error {
+	if _, notStack := s.app.FindStack(ctx, s.arg(0)); notStack != nil && len(s.args) == 1 {
+		only, _ := s.app.InferStack(ctx, "") // if there is none, the argument is reported as an unknown stack
+		named := func(o record.Output) bool { return o.Name == s.arg(0) }
+		if outputs, err := s.app.Outputs(ctx, only); err == nil && slices.ContainsFunc(outputs.Run.Outputs, named) {
+			s.args = []string{only.String(), s.arg(0)}
+		}
+	}
+	return onInferredStack((*session).stackOutput)(s, ctx)
+}
+
+func (s *session) stackOutput(ctx context.Context, id record.StackID) error {
 	outputs, err := s.app.Outputs(ctx, id)
 	if err != nil {
 		return err

@@ -31,7 +31,7 @@ func withParameters[T any](ctx context.Context, s *session, try func() (T, error
 }
 
 func (s *session) askParameter(ctx context.Context, missing app.ParameterError) (string, error) {
-	prompt := "Parameter " + clean.Clean(missing.Name)
+	prompt := "Parameter " + clean.Clean(missing.Name+" of "+missing.Stack())
 	if missing.Secret {
 		return s.askSecret(ctx, prompt+" (hidden; empty cancels): ")
 	}

@@ -13,7 +13,6 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 	"reclaim/ui/app"
-	"reclaim/ui/text"
 )
 
 var planCommand = spec{
@@ -39,7 +38,8 @@ Exits 3 if resources are uncertain, and 4 if a change is blocked.` + cdkHelp,
 
 type planJSON struct {
 	*plan.Plan
-	Next []string `json:"next"`
+	OnlyOutputs bool     `json:"onlyOutputs,omitempty"`
+	Next        []string `json:"next"`
 }
 
 // plan plans each stack of a CDK app with the exports that the plans before it will leave.
@@ -86,26 +86,28 @@ func (s *session) planStack(ctx context.Context, earlier plan.Earlier) error {
 	} else if lock != nil {
 		next = s.app.Locked(ctx, lock).Next
 	}
-	return cmp.Or(s.reportPlan(c.Plan, next), saveErr) // reading a plan needs no write access, so it is shown anyway
+	return cmp.Or(s.reportPlan(c, next), saveErr) // reading a plan needs no write access, so it is shown anyway
 }
 
-func (s *session) reportPlan(p *plan.Plan, next []string) error {
-	p, err := p.Select(nil)
+func (s *session) reportPlan(c *app.Change, next []string) error {
+	p, err := c.Plan.Select(nil)
 	if err != nil {
 		return err
 	}
-	s.rep.stack, s.rep.result = p.Stack.String(), planJSON{p, orEmpty(next)}
+	s.rep.stack, s.rep.result = p.Stack.String(), planJSON{p, c.OnlyOutputs, orEmpty(next)}
+	pg := s.page()
+	pg.OnlyOutputs = c.OnlyOutputs
 	if s.opt.markdown {
-		s.rep.text += text.Markdown(p, next, s.app.Line("show", words.Short(p.Fingerprint), "--all"))
+		s.rep.text += pg.Markdown(p, next, s.app.Line("show", words.Short(p.Fingerprint), "--all"))
 	} else if !s.json {
-		s.rep.text += s.page().Plan(p, next)
+		s.rep.text += pg.Plan(p, next)
 	}
 	for i := range p.Items {
 		if it := &p.Items[i]; it.Action == action.Blocked {
 			s.rep.shown(deploy.BlockedExit(it), it.ID, deploy.BlockedReason(it))
 		}
 	}
-	if s.opt.detailedExit && p.HasChanges() {
+	if s.opt.detailedExit && (p.HasChanges() || c.OnlyOutputs) {
 		s.rep.codes = append(s.rep.codes, deploy.ExitChanges)
 	}
 	return nil

@@ -117,6 +117,9 @@ func (s *session) nextAfterEvidence(ctx context.Context, e *evidence) []string {
 		args = append(args, "--take-lock", e.lock.Execution)
 	}
 	next, scope := []string{s.app.Line(args...)}, app.ScopeArgs(e.stack.Scope)
+	if s.opt.takeLock != "" && !s.interactive() { // or it would suggest what was just run
+		next[0] += "  # on a terminal, where it asks"
+	}
 	if len(e.findings) == 0 || slices.ContainsFunc(e.findings, func(f recovery.Finding) bool { return f.Auto }) {
 		next = append(next, s.app.Line(slices.Concat(args, []string{"--yes"}, scope)...))
 	}

@@ -113,7 +113,7 @@ func (s *session) askChoice(ctx context.Context, f *recovery.Finding) (choice ac
 func (s *session) confirmChoice(ctx context.Context, f *recovery.Finding, choice action.Kind, physical string) (*recovery.Option, error) {
 	o, err := findOption(f, choice, physical)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("type the number of an answer. %w", err)
 	}
 	if choice == action.Replace { // keeping and replacing are approved separately (S16)
 		if yes, err := s.confirm(ctx, fmt.Sprintf("1 of 2: keep %s as %s first?", o.Physical, f.ID), "yes"); !yes {

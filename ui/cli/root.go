@@ -49,7 +49,6 @@ func (s *session) root() *cobra.Command {
 	root := s.build(rootCommand, flags)
 	root.Version, root.SilenceUsage, root.SilenceErrors, root.DisableAutoGenTag = s.Build.Version, true, true, true
 	root.SetErr(s.Stderr)
-	root.SetFlagErrorFunc(unknownFlag)
 	root.SetGlobalNormalizationFunc(resolveFlagAlias)
 	s.globalFlags(root.PersistentFlags())
 	group := func(title string, specs ...spec) {

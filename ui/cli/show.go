@@ -12,7 +12,7 @@ import (
 var showCommand = spec{
 	use:      "show [FINGERPRINT|FILE]",
 	short:    "Show a saved plan, by default the last one",
-	flags:    "stack all",
+	flags:    "stack all markdown",
 	flagHelp: flagHelp{"stack": "show the last plan of `STACK`"},
 	run:      (*session).show,
 }
@@ -22,7 +22,8 @@ func (s *session) show(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	err = s.reportPlan(p, s.app.NextAfterPlan(ctx, &app.Change{Plan: p}, s.arg(0)))
+	c := &app.Change{Plan: p}
+	err = s.reportPlan(c, s.app.NextAfterPlan(ctx, c, s.arg(0)))
 	for i := range s.rep.problems { // showing a blocked plan is no failure
 		s.rep.problems[i].Exit = deploy.ExitDone
 	}

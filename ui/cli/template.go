@@ -21,7 +21,7 @@ func (o *options) request(args []string) (app.PlanRequest, error) {
 	switch {
 	case o.cdk != nil:
 	case len(o.context) > 0 || o.exclusively:
-		err = errors.New("--context and --exclusively are for CDK apps")
+		err = errors.New("--context and --exclusively are for CDK apps. A template takes --parameters NAME=VALUE")
 	case len(args) > 1:
 		err = fmt.Errorf("expected one template FILE or STACK, got %d arguments", len(args))
 	case slices.Contains(args, ""): // an unset shell variable must not mean "the only stack"

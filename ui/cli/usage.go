@@ -57,7 +57,7 @@ func unknownCommand(c *cobra.Command, args []string) error {
 }
 
 // unknownFlag adds a suggestion to the parser's error.
-func unknownFlag(c *cobra.Command, err error) error {
+func unknownFlag(c *cobra.Command, args []string, err error) error {
 	if missing, ok := errors.AsType[*pflag.ValueRequiredError](err); ok {
 		placeholder, _ := pflag.UnquoteUsage(missing.GetFlag())
 		return fmt.Errorf("%w %s", err, placeholder)
@@ -73,7 +73,7 @@ func unknownFlag(c *cobra.Command, err error) error {
 	}
 	name, _, _ := strings.Cut(cmp.Or(unknown.GetSpecifiedShortnames(), unknown.GetSpecifiedName()), "=")
 	if hint := flagHints[name]; hint != "" {
-		return fmt.Errorf("%w. %s", err, hint)
+		return fmt.Errorf("%w. %s%s", err, hint, otherHints(c, args, name))
 	}
 	var names []string
 	c.Flags().VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })

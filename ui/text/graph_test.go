@@ -23,7 +23,7 @@ func TestAGraphOfChangesKeepsTheirDependencies(t *testing.T) {
 	if all := GraphOf(p, false); len(all.Nodes) != 3 {
 		t.Errorf("the whole graph is %v", all)
 	}
-	if page := Markdown(p, nil, ""); !strings.Contains(page, want.Mermaid()) {
+	if page := new(Page).Markdown(p, nil, ""); !strings.Contains(page, want.Mermaid()) {
 		t.Errorf("the picture is missing from\n%s", page)
 	}
 }

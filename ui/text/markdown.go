@@ -26,10 +26,13 @@ const (
 
 // Markdown is a plan for a pull request: losses first, ordinary changes folded. Text from outside is inert in Markdown and HTML.
 // next are the commands to suggest, and all is the one that lists the whole plan.
-func Markdown(p *plan.Plan, next []string, all string) string {
+func (pg Page) Markdown(p *plan.Plan, next []string, all string) string {
 	m, classes := &markdown{all: all}, byClass(p, false)
 	unverified := lists.Where(p.Items, func(it *plan.Item) bool { return len(describe.Unverified(it.Fields)) > 0 })
 	m.linef("### reclaim %s: %s\n\n%s", inert(string(p.Verb)), code(p.Stack.String()), markdownCounts(p, len(unverified)))
+	if pg.OnlyOutputs {
+		m.linef("\n**%s**", onlyOutputs)
+	}
 	for _, note := range p.Notes {
 		m.linef("\n> note: %s", code(note))
 	}

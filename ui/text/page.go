@@ -1,6 +1,6 @@
 // Package text prints plans, findings, status and outcomes as lines, for commands, logs and screen readers.
 //
-// The methods of [Page] return one page each. [Live] follows a running deploy, and [Markdown] formats a plan for a pull request.
+// The methods of [Page] return one page each. [Live] follows a running deploy, and [Page.Markdown] formats a plan for a pull request.
 // The wording comes from package describe. A page escapes every line that it writes, so its callers need not.
 package text
 
@@ -24,6 +24,7 @@ type Page struct {
 	Words         bool      // for screen readers: words instead of signs
 	All           bool      // unfold what is unchanged or filled in by the cloud
 	AfterProgress bool      // progress on the same terminal has listed what was done
+	OnlyOutputs   bool      // see app.Change
 	Now           time.Time // for ages; zero leaves ages out
 }
 

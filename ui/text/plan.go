@@ -35,7 +35,7 @@ func (pg Page) Plan(p *plan.Plan, next []string) string {
 	}
 	w.outside(outsideOf(p))
 	w.outputs(p.Outputs)
-	w.section(plain, total(p))
+	w.section(plain, pg.total(p))
 	w.next(next)
 	return pg.PlanHead(p) + w.String()
 }
@@ -149,11 +149,13 @@ func (w *page) group(g describe.Group, verb plan.Verb, detailed bool) {
 	}
 }
 
-func total(p *plan.Plan) string {
+const onlyOutputs = "Only outputs change. A deploy saves them."
+
+func (pg Page) total(p *plan.Plan) string {
 	switch run, blocked := len(lists.Where(p.Items, (*plan.Item).CanRun)), p.Counts()[action.Blocked]; {
 	case run == 0 && blocked == 0:
 		outside := p.CountOutside()
-		return "No changes." + when(outside > 0, " "+OutsideCount(outside)+".")
+		return cmp.Or(when(pg.OnlyOutputs, onlyOutputs), "No changes.") + when(outside > 0, " "+OutsideCount(outside)+".")
 	case run == 0:
 		return "Nothing can run: " + words.Plural(blocked, "resource is", "resources are") + " blocked."
 	default:

@@ -62,6 +62,7 @@ func (s *planScreen) askDeploy() {
 func (s *planScreen) question() *question {
 	q := &question{verb: s.verb(), facts: s.circumstances(""),
 		title: fmt.Sprintf("%s %s?   %d of %s", capital(s.verb()), s.stack.Name, len(s.ready), words.Count(s.runnable, "change"))}
+	q.title += counted(", %d more blocked", s.changes-s.runnable)
 	lines, items := s.entries()
 	harmless := len(lines[describe.LosesData])+len(lines[describe.Deletes]) == 0 &&
 		!slices.ContainsFunc(s.ready, func(it *plan.Item) bool { return it.Action == action.Delete })

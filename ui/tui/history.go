@@ -94,7 +94,7 @@ func (s *historyScreen) keys() widget.Keys {
 	off := cmp.Or(s.waiting(), when(e == nil, "No run is chosen."))
 	return widget.Keys{
 		{Names: "enter", Word: "steps", Help: "every step, with its time", Off: off, Do: func() { s.openSteps(e) }},
-		{Names: "p", Word: "play again", Help: "play the run again", Off: off, Do: func() { s.openPast(e, true) }},
+		{Names: "p", Word: "watch again", Help: "watch its recording", Off: off, Do: func() { s.openPast(e, true) }},
 		{Names: "Z B", Word: "undo creates…", Help: "delete what it created", Effect: widget.Acts,
 			Off: cmp.Or(off, s.home.lookup(s.stack).whyLocked()), Do: func() { s.openRollback(s.stack, e.ID) }},
 		{Names: "r l h", Help: "refresh", Do: s.tick},

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"slices"
 
 	tea "charm.land/bubbletea/v2"
@@ -41,8 +42,9 @@ type page struct {
 	overlay
 	content func(*page) widget.Detail
 	own     widget.Keys
-	live    bool // the content changes with time
-	raw     bool // v: as JSON
+	sameAs  string // its command, if not that of the screen below
+	live    bool   // the content changes with time
+	raw     bool   // v: as JSON
 
 	title string
 	text  widget.Text // kept, since diffs are costly
@@ -86,7 +88,7 @@ func (p *page) frame() widget.Frame {
 		p.title, p.text, p.width = d.Title, d.All(), p.canvas.Width
 	}
 	f := p.titled(p.title)
-	f.Text, p.command = p.text, p.below.base().command
+	f.Text, p.command = p.text, cmp.Or(p.sameAs, p.below.base().command)
 	return f
 }
 

@@ -150,7 +150,7 @@ func (s *planScreen) row(r *planRow) widget.Row {
 		box = pick(slices.ContainsFunc(r.Items, s.sends), "[.] ", "[ ] ")
 	}
 	return widget.Row{Key: r.key, Role: roleOf(r.Class), Mark: box + (r.Sign + " ")[:2], Name: r.Name, Type: r.Noun, Values: r.values, Data: r,
-		Text:   when(s.waits(it), "waits for "+s.waitsFor[it]+": ") + r.Row + when(s.was[it] != "", "; was "+s.was[it]),
+		Text:   when(s.waits(it), "waits for "+s.waitsFor[it]+": ") + r.Row + when(s.was[it] != "", "; last plan: "+s.was[it]),
 		Urgent: box != "[x] " && r.Class != describe.Unchanged}
 }
 
@@ -180,7 +180,7 @@ func (s *planScreen) status() widget.Span {
 		return warn("template edited: r plans again")
 	case len(s.since.Runs) > 0:
 		e := &s.since.Runs[0]
-		return warn(e.Owner.User + " " + describe.Ending(e.Verb, 0) + " " + s.ago(cmp.Or(e.Ended, e.Began)))
+		return warn(e.Owner.User + " " + describe.Ending(describe.Verb(e), 0) + " " + s.ago(cmp.Or(e.Ended, e.Began)))
 	}
 	return dim("planned " + s.ago(s.plan.MadeAt))
 }

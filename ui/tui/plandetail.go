@@ -118,8 +118,9 @@ func changeTable(it *plan.Item) widget.Text {
 func (s *planScreen) relations(it *plan.Item) widget.Text {
 	var out widget.Text
 	out.Fact("calls", describe.Calls(it))
-	out.Fact(pick(it.Action == action.Delete, "goes after", "needs"), some(it.DependsOn))
-	out.Fact("needed by", when(it.Action != action.Delete, some(s.users[it.ID])))
+	leaves := it.Removal || it.Action == action.Delete || s.plan.Verb != plan.VerbDeploy // then the order is reversed
+	out.Fact(pick(leaves, "goes after", "needs"), some(it.DependsOn))
+	out.Fact("needed by", when(!leaves, some(s.users[it.ID])))
 	return out
 }
 

@@ -54,7 +54,7 @@ func TestASavedTakeOverNeedsMoreThanYes(t *testing.T) {
 	file := w.file("site.yaml", "Resources: {Page: {Type: Std::FS::File, Properties: {Path: ./page, Content: ours}}}")
 	w.answering("", 0, "plan", file, "--take-over", "Page", "--out", w.path("site.plan"))
 	w.answering("yes", 1, "deploy", w.path("site.plan"))
-	w.answering("", 0, "deploy", w.path("site.plan"), "--take-over", "Page")
+	w.answering("Page", 0, "deploy", w.path("site.plan"))
 	w.answering("", 0, "plan", file, "--detailed-exitcode")
 }
 

@@ -223,6 +223,9 @@ func nestedSummary(leaves []delta.Node) string {
 		case delta.Gone:
 			parts = append(parts, words.Join(" ", "-", name, old))
 		default:
+			if old == new { // the difference was cut off
+				return " changes"
+			}
 			parts = append(parts, words.Join(" ", name, old, "→", new))
 		}
 	}

@@ -93,7 +93,8 @@ var endings = map[int]string{
 // Ending is the word for how a whole run ended.
 func Ending(verb string, exit int) string {
 	if exit == deploy.ExitDone {
-		return cmp.Or(verbs[verb].done, "done")
+		verb, what, _ := strings.Cut(verb, " of ") // see Verb
+		return words.Join(" ", cmp.Or(verbs[verb].done, "done"), what)
 	}
 	return cmp.Or(endings[exit], "failed")
 }

@@ -1,0 +1,62 @@
+package app
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"reclaim/engine/command"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/ui/lists"
+)
+
+// warnOfNamesake warns if a new stack has the name of one deployed elsewhere: the region or profile may be a mistake.
+func (a *App) warnOfNamesake(ctx context.Context, stack record.StackID) {
+	for _, id := range a.named(ctx, stack.Name) {
+		if id == stack {
+			continue
+		}
+		history, _ := a.History(ctx, stack) // the plan reports an unreadable store
+		if state, _ := a.Records(ctx, id); len(history.Runs) == 0 && len(state.Records)+len(state.Unreadable) > 0 {
+			a.notify("%s is a new stack; if you mean %s, %s", stack, id, howToReach(id.Scope, stack.Scope))
+			return
+		}
+	}
+}
+
+func howToReach(wanted, current resource.Scope) string {
+	switch {
+	case wanted.Endpoint == current.Endpoint:
+		return "choose it with --region or --profile"
+	case strings.HasPrefix(wanted.Endpoint, "sim-"):
+		return "that is in another simulated cloud. Each one starts empty, unless you keep it with: " +
+			command.Flags(nil).Line("sim", "--state", "FILE")
+	default:
+		return "choose it with --region, --profile or AWS_ENDPOINT_URL"
+	}
+}
+
+// warnOfSameFile warns if a file's name starts a new stack although reclaim.yaml or the store has other stacks for that file.
+func (a *App) warnOfSameFile(ctx context.Context, stack record.StackID, t *target) {
+	if !t.namedByFile {
+		return
+	}
+	file, _ := a.Project() // resolveTarget has reported its problems
+	names := lists.Filter(file.Names(), func(name string) bool { return file.Stacks[name].Template == absolute(t.file) })
+	ids, _ := a.StackIDs(ctx) // the plan reports an unreadable store
+	for _, id := range ids {
+		if id.Name == stack.Name || id.Scope != stack.Scope || slices.Contains(names, id.Name) {
+			continue
+		}
+		if last, _ := a.lastDeploy(ctx, id); last.Template == absolute(t.file) {
+			names = append(names, id.Name)
+		}
+	}
+	if len(names) == 0 {
+		return
+	}
+	if state, _ := a.Records(ctx, stack); len(state.Records) == 0 {
+		a.notify("%s is a new stack with its own resources; if you mean %s, name it with --stack", stack.Name, ShortList(names))
+	}
+}
