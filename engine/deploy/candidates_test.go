@@ -99,12 +99,17 @@ func TestACandidateWithAnotherToolsTagsIsRuledOut(t *testing.T) {
 		tags                map[string]string
 		owner               string
 	}{
-		"a rule of CloudFormation": {stack(rule), "Rule", "PutRule", "default|nightly", map[string]any{"Name": "nightly", "ScheduleExpression": "rate(1 day)"},
+		"a rule of CloudFormation": {stack(rule), "Rule", "PutRule", "default|nightly",
+			map[string]any{"Name": "nightly", "ScheduleExpression": "rate(1 day)"},
 			map[string]string{"aws:cloudformation:stack-id": "arn:aws:cloudformation:eu-west-1:123456789012:stack/theirs/1"}, "cloudformation"},
-		"a table of another store": {stack(table), "Table", "CreateTable", "orders", map[string]any{"TableName": "orders", "BillingMode": "PAY_PER_REQUEST",
-			"AttributeDefinitions": []any{map[string]any{"AttributeName": "id", "AttributeType": "S"}}, "KeySchema": []any{map[string]any{"AttributeName": "id", "KeyType": "HASH"}}},
-			map[string]string{"reclaim:store": "s-other", "reclaim:stack": "orders", "reclaim:resource": "Table", "reclaim:nonce": "n-other"}, "s-other"},
-		"a log group of another store that says it is our resource": {stack(logs), "Logs", "CreateLogGroup", "/orders/app", map[string]any{"logGroupName": "/orders/app"},
+		"a table of another store": {stack(table), "Table", "CreateTable", "orders",
+			map[string]any{"TableName": "orders", "BillingMode": "PAY_PER_REQUEST",
+				"AttributeDefinitions": []any{map[string]any{"AttributeName": "id", "AttributeType": "S"}},
+				"KeySchema":            []any{map[string]any{"AttributeName": "id", "KeyType": "HASH"}}},
+			map[string]string{"reclaim:store": "s-other", "reclaim:stack": "orders", "reclaim:resource": "Table", "reclaim:nonce": "n-other"},
+			"s-other"},
+		"a log group of another store that says it is our resource": {stack(logs), "Logs", "CreateLogGroup",
+			"/orders/app", map[string]any{"logGroupName": "/orders/app"},
 			map[string]string{"reclaim:store": "s-other", "reclaim:stack": "STACK", "reclaim:resource": "Logs"}, "s-other"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -200,11 +205,13 @@ func TestAFailedReadProvesNothing(t *testing.T) {
 			w := newWorld(t)
 			w.killed(c.text, sending(c.id))
 			for _, kind := range []awssim.FaultKind{awssim.Denied, awssim.Malformed, awssim.Refused} {
-				w.sim.AddFault(awssim.Fault{Operation: c.look, Kind: kind, Times: -1, Code: map[awssim.FaultKind]string{awssim.Refused: "SomethingNew"}[kind]})
+				w.sim.AddFault(awssim.Fault{Operation: c.look, Kind: kind, Times: -1,
+					Code: map[awssim.FaultKind]string{awssim.Refused: "SomethingNew"}[kind]})
 				w.wantRow(c.id, "0")
 				before := len(w.sim.Log())
 				o := w.deploy(c.text)
-				if sent := w.changing(before); o.Exit == 0 || len(sent) != 0 && slices.ContainsFunc(sent, func(s string) bool { return !strings.HasPrefix(s, "PutRole") }) {
+				if sent := w.changing(before); o.Exit == 0 ||
+					len(sent) != 0 && slices.ContainsFunc(sent, func(s string) bool { return !strings.HasPrefix(s, "PutRole") }) {
 					t.Errorf("%s: exit %d, sent %v", kind, o.Exit, sent)
 				}
 				w.sim.ClearFaults()
@@ -294,7 +301,7 @@ func TestARoleOfAnotherCaseIsFoundByTheList(t *testing.T) {
 	text := stack(strings.Replace(role, "Properties:\n", "Properties:\n      RoleName: orders-role\n", 1))
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Then: []awssim.Action{{Op: "CreateRole", Params: map[string]any{"RoleName": "ORDERS-role",
-		"AssumeRolePolicyDocument": `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":{"Service":"ec2.amazonaws.com"},"Action":"sts:AssumeRole"}]}`}}}})
+		"AssumeRolePolicyDocument": trustPolicy("ec2")}}}})
 	o := w.deploy(text)
 	if o.Exit != deploy.ExitUncertain || w.executed("CreateRole") != 0 {
 		t.Errorf("exit %d: %s", o.Exit, problems(o))

@@ -328,7 +328,8 @@ func TestARouteIsIdentifiedByItsNaturalKey(t *testing.T) {
 			t.Errorf("exit %d: %s; %d routes", o.Exit, problems(o), len(w.routes()))
 		}
 		wantDone(t, w.deploy(text))
-		if it := w.plan(w.graph(both)).Item("Again", 0); it.Reason != verdict.ClaimedTwice || !strings.Contains(it.Detail, w.records()["Route"].Physical) {
+		if it := w.plan(w.graph(both)).Item("Again", 0); it.Reason != verdict.ClaimedTwice ||
+			!strings.Contains(it.Detail, w.records()["Route"].Physical) {
 			t.Errorf("planned %s %s: %s", it.Action, it.Reason, it.Detail)
 		}
 		if o := w.deploy(both); result(o, "Again") != event.Blocked || result(o, "Route") != event.Unchanged || len(w.routes()) != 1 {
@@ -380,7 +381,8 @@ func TestAnAPIWithARetainedChildIsNotDeleted(t *testing.T) {
 	for how, next := range map[string]func(w *world) (*plan.Plan, *template.Graph){
 		"destroyed": func(w *world) (*plan.Plan, *template.Graph) { return w.planDestroy(), nil },
 		"replaced": func(w *world) (*plan.Plan, *template.Graph) {
-			g := w.graph(stack(strings.Replace(api, "ProtocolType: HTTP", `ProtocolType: WEBSOCKET, RouteSelectionExpression: "$request.body.a"`, 1), kept))
+			g := w.graph(stack(strings.Replace(api, "ProtocolType: HTTP",
+				`ProtocolType: WEBSOCKET, RouteSelectionExpression: "$request.body.a"`, 1), kept))
 			return w.plan(g), g
 		},
 	} {
@@ -422,7 +424,8 @@ func TestDeletingAnotherStacksChildrenNeedsApproval(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(api)))
 	w.stack.Name = "partner"
-	wantDone(t, w.deploy("Resources:\n  Route: {Type: AWS::ApiGatewayV2::Route, Properties: {ApiId: "+w.sim.State().Apis[0].ID+", RouteKey: GET /partner}}\n"))
+	apiID := w.sim.State().Apis[0].ID
+	wantDone(t, w.deploy("Resources:\n  Route: {Type: AWS::ApiGatewayV2::Route, Properties: {ApiId: "+apiID+", RouteKey: GET /partner}}\n"))
 	w.stack.Name = "orders"
 	it := w.planDestroy().Item("Api", 0)
 	if !slices.Contains(it.Needs, plan.GrantDataLoss) || !testtool.Says(it.Loss, words.InsideOfStack.With("*", "*", "partner")) {

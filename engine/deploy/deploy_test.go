@@ -156,7 +156,8 @@ func TestAStrangersLogGroupIsLeftAlone(t *testing.T) {
 // S4: an adoption writes ownership tags and no create nonce, and the ordinary diff does the rest.
 func TestAdoptionTagsAndThenSyncs(t *testing.T) {
 	w := newWorld(t)
-	must(t, w.sim.Do(awssim.Action{Op: "CreateLogGroup", Region: "eu-west-1", Params: map[string]any{"logGroupName": "/orders/app", "tags": map[string]any{"owner": "them"}}}))
+	must(t, w.sim.Do(awssim.Action{Op: "CreateLogGroup", Region: "eu-west-1",
+		Params: map[string]any{"logGroupName": "/orders/app", "tags": map[string]any{"owner": "them"}}}))
 	g := w.graph(stack(logs))
 	adopt := map[string]string{"Logs": "/orders/app"}
 	p, err := plan.Make(t.Context(), w.planEnv(), g, w.stack, plan.Options{Adopt: adopt})
@@ -380,7 +381,8 @@ func TestAChangeSinceThePlanMakesItStale(t *testing.T) {
 	changed := strings.Replace(whole, "RetentionInDays: 14", "RetentionInDays: 30", 1)
 	g := w.graph(changed)
 	p := w.plan(g)
-	must(t, w.sim.Do(awssim.Action{Op: "PutRetentionPolicy", Region: "eu-west-1", Params: map[string]any{"logGroupName": "/orders/app", "retentionInDays": 7}}))
+	must(t, w.sim.Do(awssim.Action{Op: "PutRetentionPolicy", Region: "eu-west-1",
+		Params: map[string]any{"logGroupName": "/orders/app", "retentionInDays": 7}}))
 	before := len(w.sim.Log())
 	o := w.run(approved(p, g))
 	if o.Exit != deploy.ExitBlocked || result(o, "Logs") != event.Stale || len(w.changing(before)) != 0 {
@@ -413,7 +415,8 @@ func TestADecisionIsStaleWhenItsFactsChange(t *testing.T) {
 	w.deploy(stack(api))
 	f := w.findings()["Api"]
 	nonce := w.records()["Api"].Intent.Nonce
-	must(t, w.sim.Do(awssim.Action{Op: "CreateApi", Region: "eu-west-1", Params: map[string]any{"name": "orders", "protocolType": "HTTP", "tags": map[string]any{"reclaim:nonce": nonce}}}))
+	must(t, w.sim.Do(awssim.Action{Op: "CreateApi", Region: "eu-west-1",
+		Params: map[string]any{"name": "orders", "protocolType": "HTTP", "tags": map[string]any{"reclaim:nonce": nonce}}}))
 	before := len(w.sim.Log())
 	o := w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, action.Retry, "")}})
 	if result(o, "Api") != event.Stale || len(w.changing(before)) != 0 {
@@ -425,7 +428,8 @@ func TestADecisionIsStaleWhenItsFactsChange(t *testing.T) {
 func TestASecretStaysOutOfStateAndEvents(t *testing.T) {
 	w := newWorld(t)
 	const secret = "s3cr3t-0f-the-0rders"
-	text := "Parameters: {Key: {Type: String, NoEcho: true, Default: " + secret + "}}\n" + stack("  File:\n    Type: Std::FS::File\n    Properties: {Path: ./out/key, Content: !Ref Key}\n")
+	text := "Parameters: {Key: {Type: String, NoEcho: true, Default: " + secret + "}}\n" +
+		stack("  File:\n    Type: Std::FS::File\n    Properties: {Path: ./out/key, Content: !Ref Key}\n")
 	w.exits(0, w.deploy(text))
 	got, err := os.ReadFile(filepath.Join(w.dir, "out", "key"))
 	must(t, err)

@@ -76,19 +76,32 @@ func (x *explorer) text() string {
 	add := func(format string, a ...any) {
 		text := fmt.Sprintf(format, a...)
 		if id, _, _ := strings.Cut(strings.TrimSpace(text), ":"); x.res[id].policy != "" {
-			text = strings.Replace(text, "    Properties", fmt.Sprintf("    DeletionPolicy: %[1]s\n    UpdateReplacePolicy: %[1]s\n    Properties", x.res[id].policy), 1)
+			text = strings.Replace(text, "    Properties",
+				fmt.Sprintf("    DeletionPolicy: %[1]s\n    UpdateReplacePolicy: %[1]s\n    Properties", x.res[id].policy), 1)
 		}
 		parts = append(parts, text)
 	}
 	if r := x.res["Role"]; r.in {
-		add("  Role:\n    Type: AWS::IAM::Role\n    Properties:\n      Path: /p%d/\n      AssumeRolePolicyDocument: {Version: \"2012-10-17\", Statement: [{Effect: Allow, Principal: {Service: lambda.amazonaws.com}, Action: sts:AssumeRole}]}\n"+
-			"      Policies:\n        - PolicyName: p%d\n          PolicyDocument: {Version: \"2012-10-17\", Statement: [{Effect: Allow, Action: \"s3:*\", Resource: \"*\"}]}\n", r.place, r.field)
+		add(`  Role:
+    Type: AWS::IAM::Role
+    Properties:
+      Path: /p%d/
+      AssumeRolePolicyDocument:
+        Version: "2012-10-17"
+        Statement: [{Effect: Allow, Principal: {Service: lambda.amazonaws.com}, Action: sts:AssumeRole}]
+      Policies:
+        - PolicyName: p%d
+          PolicyDocument: {Version: "2012-10-17", Statement: [{Effect: Allow, Action: "s3:*", Resource: "*"}]}
+`, r.place, r.field)
 	}
 	if r := x.res["Api"]; r.in {
-		add("  Api:\n    Type: AWS::ApiGatewayV2::Api\n    Properties: {Name: orders, ProtocolType: %s, RouteSelectionExpression: \"%s\", Description: d%d}\n", []string{"WEBSOCKET", "HTTP"}[r.place%2], []string{"$request.body.action", "$request.method $request.path"}[r.place%2], r.field)
+		add("  Api:\n    Type: AWS::ApiGatewayV2::Api\n"+
+			"    Properties: {Name: orders, ProtocolType: %s, RouteSelectionExpression: \"%s\", Description: d%d}\n",
+			[]string{"WEBSOCKET", "HTTP"}[r.place%2], []string{"$request.body.action", "$request.method $request.path"}[r.place%2], r.field)
 	}
 	if r := x.res["Logs"]; r.in {
-		add("  Logs:\n    Type: AWS::Logs::LogGroup\n    Properties: {LogGroupName: /orders/%d, RetentionInDays: %d, LogGroupClass: %s}\n", r.place/2, []int{7, 14, 30}[r.field%3], []string{"STANDARD", "INFREQUENT_ACCESS"}[r.place%2])
+		add("  Logs:\n    Type: AWS::Logs::LogGroup\n    Properties: {LogGroupName: /orders/%d, RetentionInDays: %d, LogGroupClass: %s}\n",
+			r.place/2, []int{7, 14, 30}[r.field%3], []string{"STANDARD", "INFREQUENT_ACCESS"}[r.place%2])
 	}
 	if r := x.res["Zip"]; r.in {
 		add("  Zip:\n    Type: Std::FS::Zip\n    Properties: {Path: ./out/%d.zip, Source: ./src}\n", r.place)
@@ -350,8 +363,10 @@ func (x *explorer) fault() {
 		return
 	}
 	slices.Sort(ops)
-	kinds := []awssim.FaultKind{awssim.ExecutedUnanswered, awssim.NotExecutedUnanswered, awssim.ExecutedLate, awssim.ErrorAfterExecute, awssim.Denied, awssim.Malformed, awssim.Lag}
-	f := awssim.Fault{Operation: rapid.SampledFrom(ops).Draw(x.rt, "operation"), Kind: rapid.SampledFrom(kinds).Draw(x.rt, "kind"), Times: rapid.IntRange(1, 2).Draw(x.rt, "times"), Skip: rapid.IntRange(0, 2).Draw(x.rt, "skip") / 2}
+	kinds := []awssim.FaultKind{awssim.ExecutedUnanswered, awssim.NotExecutedUnanswered, awssim.ExecutedLate,
+		awssim.ErrorAfterExecute, awssim.Denied, awssim.Malformed, awssim.Lag}
+	f := awssim.Fault{Operation: rapid.SampledFrom(ops).Draw(x.rt, "operation"), Kind: rapid.SampledFrom(kinds).Draw(x.rt, "kind"),
+		Times: rapid.IntRange(1, 2).Draw(x.rt, "times"), Skip: rapid.IntRange(0, 2).Draw(x.rt, "skip") / 2}
 	switch f.Kind {
 	case awssim.ExecutedLate:
 		f.Delay = 3500 * time.Microsecond
@@ -369,9 +384,11 @@ func (x *explorer) strange() {
 		err := x.sim.Do(awssim.Action{Service: map[bool]string{true: "logs"}[op == "UntagResource"], Op: op, Region: "eu-west-1", Params: params})
 		x.note("  %s %v: %v", op, params, err)
 	}
-	switch rapid.SampledFrom([]string{"group", "api", "file", "edit", "policy", "retention", "delete group", "delete api", "untag group", "copy tags"}).Draw(x.rt, "stranger's act") {
+	switch rapid.SampledFrom([]string{"group", "api", "file", "edit", "policy", "retention",
+		"delete group", "delete api", "untag group", "copy tags"}).Draw(x.rt, "stranger's act") {
 	case "group":
-		act("CreateLogGroup", map[string]any{"logGroupName": fmt.Sprintf("/orders/%d", rapid.IntRange(0, 2).Draw(x.rt, "name")), "tags": map[string]any{"owner": "them"}})
+		act("CreateLogGroup", map[string]any{"logGroupName": fmt.Sprintf("/orders/%d", rapid.IntRange(0, 2).Draw(x.rt, "name")),
+			"tags": map[string]any{"owner": "them"}})
 	case "api":
 		act("CreateApi", map[string]any{"name": "orders", "protocolType": "HTTP"})
 	case "copy tags":
@@ -398,7 +415,8 @@ func (x *explorer) strange() {
 		}
 	case "policy":
 		if len(state.Roles) > 0 {
-			act("PutRolePolicy", map[string]any{"RoleName": state.Roles[0].Name, "PolicyName": "theirs", "PolicyDocument": `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"s3:*","Resource":"*"}]}`})
+			act("PutRolePolicy", map[string]any{"RoleName": state.Roles[0].Name, "PolicyName": "theirs",
+				"PolicyDocument": `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"s3:*","Resource":"*"}]}`})
 		}
 	case "retention":
 		if len(state.LogGroups) > 0 {
@@ -415,7 +433,8 @@ func (x *explorer) strange() {
 	case "untag group":
 		if len(state.LogGroups) > 0 {
 			g := state.LogGroups[0]
-			act("UntagResource", map[string]any{"resourceArn": "arn:aws:logs:eu-west-1:123456789012:log-group:" + g.Name, "tagKeys": []any{"reclaim:nonce"}})
+			act("UntagResource", map[string]any{"resourceArn": "arn:aws:logs:eu-west-1:123456789012:log-group:" + g.Name,
+				"tagKeys": []any{"reclaim:nonce"}})
 		}
 	}
 }

@@ -43,12 +43,14 @@ func TestDriftTellsFilledInFromSetOutside(t *testing.T) {
 // S29
 func TestAListThatOurOtherResourcesMayGrowIsNotSetOutside(t *testing.T) {
 	const group = "  Group:\n    Type: AWS::EC2::SecurityGroup\n    Properties: {GroupDescription: web}\n"
-	const rule = "  Rule:\n    Type: AWS::EC2::SecurityGroupIngress\n    Properties: {GroupId: !GetAtt Group.GroupId, IpProtocol: tcp, FromPort: 80, ToPort: 80, CidrIp: 10.0.0.0/8}\n"
+	const rule = "  Rule:\n    Type: AWS::EC2::SecurityGroupIngress\n" +
+		"    Properties: {GroupId: !GetAtt Group.GroupId, IpProtocol: tcp, FromPort: 80, ToPort: 80, CidrIp: 10.0.0.0/8}\n"
 	for text, outside := range map[string]bool{stack(group): true, stack(group, rule): false} {
 		w := newWorld(t, quickCloud)
 		wantDone(t, w.deploy(text))
 		w.stranger("UpdateResource", map[string]any{"TypeName": "AWS::EC2::SecurityGroup", "Identifier": w.records()["Group"].Physical,
-			"PatchDocument": `[{"op": "add", "path": "/SecurityGroupIngress", "value": [{"IpProtocol": "tcp", "FromPort": 80, "ToPort": 80, "CidrIp": "10.0.0.0/8", "Description": "filled in"}]}]`})
+			"PatchDocument": `[{"op": "add", "path": "/SecurityGroupIngress",
+			"value": [{"IpProtocol": "tcp", "FromPort": 80, "ToPort": 80, "CidrIp": "10.0.0.0/8", "Description": "filled in"}]}]`})
 		w.elapse()
 		if n := w.plan(w.graph(text)).CountOutside(); (n > 0) != outside {
 			t.Errorf("%d set outside in\n%s", n, text)

@@ -19,7 +19,8 @@ import (
 // endpoint is an integration of api. Only its properties identify it.
 const endpoint = `  Endpoint:
     Type: AWS::ApiGatewayV2::Integration
-    Properties: {ApiId: !Ref Api, IntegrationType: HTTP_PROXY, IntegrationUri: "https://example.com/orders", IntegrationMethod: POST, PayloadFormatVersion: "1.0"}
+    Properties: {ApiId: !Ref Api, IntegrationType: HTTP_PROXY, IntegrationUri: "https://example.com/orders",
+      IntegrationMethod: POST, PayloadFormatVersion: "1.0"}
 `
 
 // twin is another resource with the same params.
@@ -209,4 +210,9 @@ func (w *world) alike() {
 func alikeParams(apiID string) map[string]any {
 	return map[string]any{"apiId": apiID, "integrationType": "HTTP_PROXY", "integrationUri": "https://example.com/orders",
 		"integrationMethod": "POST", "payloadFormatVersion": "1.0"}
+}
+
+func trustPolicy(service string) string {
+	return `{"Version":"2012-10-17",
+		"Statement":[{"Effect":"Allow","Principal":{"Service":"` + service + `.amazonaws.com"},"Action":"sts:AssumeRole"}]}`
 }

@@ -58,7 +58,8 @@ func TestAnyRecordCanBeForgotten(t *testing.T) {
 				t.Error("the cloud was asked, or changed")
 			}
 			step := w.lastStep()
-			if step.Name != "state:forget:Role:1" || !strings.Contains(step.Detail, "by ops@ci-7: made by hand since") {
+			if step.Name != "state:forget:Role:1" || !strings.Contains(step.Detail, "ops@ci-7") ||
+				!strings.Contains(step.Detail, "made by hand since") {
 				t.Errorf("history says %+v", step)
 			}
 			if name == "key" && !strings.Contains(step.Detail, nonce) {

@@ -38,7 +38,8 @@ func TestAnAPIIsReplacedWhileItsChildIsUncertain(t *testing.T) {
 			w.sim.ClearFaults()
 			w.exits(0, w.settle(stack(websocket, c.child)))
 			if apis := w.sim.State().Apis; len(apis) != 1 || apis[0].Protocol != "WEBSOCKET" || len(apis[0].Integrations)+len(apis[0].Routes) != 1 {
-				t.Errorf("%d APIs are there, the first %s with %d integrations and %d routes", len(apis), apis[0].Protocol, len(apis[0].Integrations), len(apis[0].Routes))
+				t.Errorf("%d APIs are there, the first %s with %d integrations and %d routes",
+					len(apis), apis[0].Protocol, len(apis[0].Integrations), len(apis[0].Routes))
 			}
 			w.wantNoop(stack(websocket, c.child))
 		})
@@ -126,7 +127,8 @@ func TestATablesItemsNeedTheirOwnConsent(t *testing.T) {
 		w.stranger("DeleteTable", map[string]any{"TableName": "orders"})
 		w.elapse()
 		w.stranger("CreateTable", map[string]any{"TableName": "orders", "BillingMode": "PAY_PER_REQUEST",
-			"AttributeDefinitions": []any{map[string]any{"AttributeName": "id", "AttributeType": "S"}}, "KeySchema": []any{map[string]any{"AttributeName": "id", "KeyType": "HASH"}}})
+			"AttributeDefinitions": []any{map[string]any{"AttributeName": "id", "AttributeType": "S"}},
+			"KeySchema":            []any{map[string]any{"AttributeName": "id", "KeyType": "HASH"}}})
 		w.elapse()
 		w.deploy(stack(table))
 		w.destroy()
@@ -148,8 +150,10 @@ func TestADestroyDeletesDependentsFirst(t *testing.T) {
 			at[r.Operation] = i + 1
 		}
 	}
-	for _, pair := range [][2]string{{"DeleteRoute", "DeleteIntegration"}, {"DeleteIntegration", "DeleteApi"}, {"DeleteStage", "DeleteApi"}, {"RemovePermission", "DeleteFunction"},
-		{"RemoveTargets", "DeleteRule"}, {"DeleteRule", "DeleteFunction"}, {"DeleteFunction", "DeleteRole"}, {"DetachRolePolicy", "DeleteRole"}, {"DeleteFunction", "DeleteTable"}} {
+	for _, pair := range [][2]string{{"DeleteRoute", "DeleteIntegration"}, {"DeleteIntegration", "DeleteApi"},
+		{"DeleteStage", "DeleteApi"}, {"RemovePermission", "DeleteFunction"},
+		{"RemoveTargets", "DeleteRule"}, {"DeleteRule", "DeleteFunction"}, {"DeleteFunction", "DeleteRole"},
+		{"DetachRolePolicy", "DeleteRole"}, {"DeleteFunction", "DeleteTable"}} {
 		if at[pair[0]] == 0 || at[pair[1]] == 0 || at[pair[0]] > at[pair[1]] {
 			t.Errorf("%s came at %d and %s at %d", pair[0], at[pair[0]], pair[1], at[pair[1]])
 		}
@@ -165,10 +169,12 @@ func TestOneKeyInTwoSpellingsIsOneKey(t *testing.T) {
 		text   string
 		create string
 	}{
-		"a rule on the default bus, named and not": {stack(rule, strings.NewReplacer("Rule:\n", "Again:\n", "Name: nightly", "Name: nightly, EventBusName: default").Replace(rule)), "PutRule"},
+		"a rule on the default bus, named and not": {stack(rule,
+			strings.NewReplacer("Rule:\n", "Again:\n", "Name: nightly", "Name: nightly, EventBusName: default").Replace(rule)), "PutRule"},
 		"a rule on the default bus, by ARN": {stack(rule, strings.NewReplacer("Rule:\n", "Again:\n", "Name: nightly",
 			"Name: nightly, EventBusName: \"arn:aws:events:eu-west-1:123456789012:event-bus/default\"").Replace(rule)), "PutRule"},
-		"an attachment, its role in another case": {stack(strings.Replace(role, "Properties:\n", "Properties:\n      RoleName: orders-role\n", 1), attachment,
+		"an attachment, its role in another case": {stack(strings.Replace(role, "Properties:\n",
+			"Properties:\n      RoleName: orders-role\n", 1), attachment,
 			strings.NewReplacer("Attachment:\n", "Again:\n", "!Ref Role", "ORDERS-ROLE").Replace(attachment)), "AttachRolePolicy"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -183,11 +189,13 @@ func TestOneKeyInTwoSpellingsIsOneKey(t *testing.T) {
 
 // S26: a stranger's target blocks the rule's delete before anything is removed.
 func TestAStrangersTargetKeepsTheRule(t *testing.T) {
-	text := stack(strings.Replace(rule, "Description: ours", `Description: ours, Targets: [{Id: ours, Arn: "arn:aws:sqs:eu-west-1:123456789012:ours"}]`, 1))
+	text := stack(strings.Replace(rule, "Description: ours",
+		`Description: ours, Targets: [{Id: ours, Arn: "arn:aws:sqs:eu-west-1:123456789012:ours"}]`, 1))
 	w := newWorld(t)
 	wantDone(t, w.deploy(text))
 	w.elapse()
-	w.stranger("PutTargets", map[string]any{"Rule": "nightly", "Targets": []any{map[string]any{"Id": "theirs", "Arn": "arn:aws:sqs:eu-west-1:123456789012:theirs"}}})
+	w.stranger("PutTargets", map[string]any{"Rule": "nightly",
+		"Targets": []any{map[string]any{"Id": "theirs", "Arn": "arn:aws:sqs:eu-west-1:123456789012:theirs"}}})
 	w.wantNoop(text)
 	wantDone(t, w.deploy(strings.Replace(text, "Id: ours", "Id: new", 1)))
 	ids := func() (out []string) {

@@ -14,10 +14,12 @@ func TestOutcomesOfSeveralRunsHaveOneAnswer(t *testing.T) {
 	got := deploy.Join(
 		deploy.Outcome{Execution: "e-1", Items: []deploy.ItemResult{{ID: "A", Result: event.Done}}, Summary: "1 done", Emergency: "evidence.json"},
 		deploy.Outcome{},
-		deploy.Outcome{Execution: "e-2", Exit: 4, Exits: []int{4}, Items: []deploy.ItemResult{{ID: "B", Result: event.Blocked}, {ID: "C", Result: event.Done}}, Next: []string{"reclaim plan"}},
+		deploy.Outcome{Execution: "e-2", Exit: 4, Exits: []int{4},
+			Items: []deploy.ItemResult{{ID: "B", Result: event.Blocked}, {ID: "C", Result: event.Done}}, Next: []string{"reclaim plan"}},
 		deploy.Outcome{Exit: 3, Exits: []int{3, 4}},
 	)
-	want := deploy.Outcome{Execution: "e-2", Exit: 3, Exits: []int{3, 4}, Summary: "2 done, 1 blocked", Next: []string{"reclaim plan"}, Emergency: "evidence.json",
+	want := deploy.Outcome{Execution: "e-2", Exit: 3, Exits: []int{3, 4}, Summary: "2 done, 1 blocked",
+		Next: []string{"reclaim plan"}, Emergency: "evidence.json",
 		Items: []deploy.ItemResult{{ID: "A", Result: event.Done}, {ID: "B", Result: event.Blocked}, {ID: "C", Result: event.Done}}}
 	if d := cmp.Diff(want, got); d != "" {
 		t.Error(d)

@@ -77,7 +77,8 @@ func TestAnotherKeyTypeReplacesTheTable(t *testing.T) {
 func TestARuleWithAStrangersTargetIsNotStripped(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(ruleWithTarget)))
-	w.stranger("PutTargets", map[string]any{"Rule": "nightly", "Targets": []any{map[string]any{"Id": "theirs", "Arn": "arn:aws:sqs:eu-west-1:123456789012:other"}}})
+	w.stranger("PutTargets", map[string]any{"Rule": "nightly",
+		"Targets": []any{map[string]any{"Id": "theirs", "Arn": "arn:aws:sqs:eu-west-1:123456789012:other"}}})
 	before := len(w.sim.Log())
 	if o := w.destroy(); o.Exit != deploy.ExitBlocked || !strings.Contains(problems(o), "target theirs") || len(w.changing(before)) > 0 {
 		t.Errorf("exit %d, sent %v: %s", o.Exit, w.changing(before), problems(o))

@@ -98,7 +98,8 @@ func TestTheTargetsOfAPolicyChangeInPlace(t *testing.T) {
 // S43
 func TestRecordsChangeInOneBatch(t *testing.T) {
 	const zone = "  Zone: {Type: AWS::Route53::HostedZone, Properties: {Name: shop.example}}\n"
-	const www, api = "Name: www.shop.example, Type: A, TTL: 60, ResourceRecords: [192.0.2.1]", "Name: api.shop.example, Type: A, TTL: 60, ResourceRecords: [192.0.2.2]"
+	const www, api = "Name: www.shop.example, Type: A, TTL: 60, ResourceRecords: [192.0.2.1]",
+		"Name: api.shop.example, Type: A, TTL: 60, ResourceRecords: [192.0.2.2]"
 	const alias = "Name: www.shop.example, Type: CNAME, TTL: 60, ResourceRecords: [cdn.example]"
 	for typ, versions := range map[string][]string{
 		"RecordSet":      {www, alias, www},

@@ -34,7 +34,8 @@ func TestAPermissionIsFoundByItsStatementID(t *testing.T) {
 		wantDone(t, w.deploy(base))
 		w.sim.AddFault(awssim.Fault{Operation: "AddPermission", Kind: awssim.NotExecutedUnanswered})
 		w.killed(text, sending("Permission"))
-		w.stranger("AddPermission", map[string]any{"FunctionName": "orders", "StatementId": "theirs", "Action": "lambda:InvokeFunction", "Principal": "events.amazonaws.com"})
+		w.stranger("AddPermission", map[string]any{"FunctionName": "orders", "StatementId": "theirs",
+			"Action": "lambda:InvokeFunction", "Principal": "events.amazonaws.com"})
 		w.wantRow("Permission", "12")
 		wantDone(t, w.deploy(text))
 		if len(statements(w)) != 2 || !strings.HasPrefix(w.records()["Permission"].Physical, "orders|reclaim-") {
@@ -67,9 +68,10 @@ func TestAPermissionIsFoundByItsStatementID(t *testing.T) {
 func TestATableThatIsInUseAfterAFailureIsOurs(t *testing.T) {
 	text := stack(table)
 	for name, faults := range map[string][]awssim.Fault{
-		"a failure after the execution":          {{Operation: "CreateTable", Kind: awssim.ErrorAfterExecute}},
-		"in use after the execution":             {{Operation: "CreateTable", Kind: awssim.ErrorAfterExecute, Code: "ResourceInUseException"}},
-		"a failure, and not visible for a while": {{Operation: "CreateTable", Kind: awssim.ErrorAfterExecute}, {Operation: "CreateTable", Kind: awssim.Lag, Delay: 5 * time.Second}},
+		"a failure after the execution": {{Operation: "CreateTable", Kind: awssim.ErrorAfterExecute}},
+		"in use after the execution":    {{Operation: "CreateTable", Kind: awssim.ErrorAfterExecute, Code: "ResourceInUseException"}},
+		"a failure, and not visible for a while": {{Operation: "CreateTable", Kind: awssim.ErrorAfterExecute},
+			{Operation: "CreateTable", Kind: awssim.Lag, Delay: 5 * time.Second}},
 		"a failure, and not visible past the window: the second attempt says in use": {{Operation: "CreateTable", Kind: awssim.ErrorAfterExecute},
 			{Operation: "CreateTable", Kind: awssim.Lag, Delay: 10 * time.Minute}},
 	} {
@@ -207,11 +209,15 @@ func TestNewCodeIsDeployedInOneRun(t *testing.T) {
 		replace []string // what changes in the template, besides the source
 	}{
 		"the bundle's own attributes": {stack(role, zip, from("{LocalPath: !GetAtt Bundle.Path, Sha256: !GetAtt Bundle.Sha256}")), nil},
-		"the bundle moves too":        {stack(role, zip, from("{LocalPath: !GetAtt Bundle.Path, Sha256: !GetAtt Bundle.Sha256}")), []string{"PATH", "two"}},
-		"a path that is written out": {stack(role, zip, strings.Replace(from("{LocalPath: ./out/PATH.zip}"), "    Properties", "    DependsOn: Bundle\n    Properties", 1)),
+		"the bundle moves too": {stack(role, zip, from("{LocalPath: !GetAtt Bundle.Path, Sha256: !GetAtt Bundle.Sha256}")),
 			[]string{"PATH", "two"}},
-		"inline, and what it is told changes": {stack(role, table, strings.Replace(code, "      Code:", "      Environment: {Variables: {TABLE: !GetAtt Table.Arn}}\n      Code:", 1)),
-			[]string{"=> null", "=> 1", "PAY_PER_REQUEST", "PROVISIONED\n      ProvisionedThroughput: {ReadCapacityUnits: 1, WriteCapacityUnits: 1}"}},
+		"a path that is written out": {stack(role, zip,
+			strings.Replace(from("{LocalPath: ./out/PATH.zip}"), "    Properties", "    DependsOn: Bundle\n    Properties", 1)),
+			[]string{"PATH", "two"}},
+		"inline, and what it is told changes": {stack(role, table,
+			strings.Replace(code, "      Code:", "      Environment: {Variables: {TABLE: !GetAtt Table.Arn}}\n      Code:", 1)),
+			[]string{"=> null", "=> 1", "PAY_PER_REQUEST",
+				"PROVISIONED\n      ProvisionedThroughput: {ReadCapacityUnits: 1, WriteCapacityUnits: 1}"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
@@ -230,7 +236,8 @@ func TestNewCodeIsDeployedInOneRun(t *testing.T) {
 			}
 			wantDone(t, w.deploy(next))
 			if f := w.sim.State().Functions; len(f) != 1 || f[0].CodeSha256 == was || w.executed("UpdateFunctionCode") != 1 {
-				t.Errorf("%d functions, %d updates of code; the hash is %s and was %s", len(f), w.executed("UpdateFunctionCode"), f[0].CodeSha256, was)
+				t.Errorf("%d functions, %d updates of code; the hash is %s and was %s",
+					len(f), w.executed("UpdateFunctionCode"), f[0].CodeSha256, was)
 			}
 			w.elapse()
 			w.wantNoop(next)

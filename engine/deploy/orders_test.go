@@ -41,7 +41,8 @@ func TestTheOrdersAppAnswers(t *testing.T) {
 		if !ok || to.IntegrationURI != arn {
 			t.Errorf("%s reaches %q, want the function", request, to.IntegrationURI)
 		}
-		if source := "arn:aws:execute-api:eu-west-1:" + here + ":" + api.ID + "/$default/" + method + path; !w.sim.MayInvoke(arn, "apigateway.amazonaws.com", source) {
+		source := "arn:aws:execute-api:eu-west-1:" + here + ":" + api.ID + "/$default/" + method + path
+		if !w.sim.MayInvoke(arn, "apigateway.amazonaws.com", source) {
 			t.Errorf("the API may not call the function for %s", source)
 		}
 	}

@@ -16,7 +16,8 @@ func TestDependentsFollowInTheSameRun(t *testing.T) {
 `, `  B: {Type: "Std::FS::File", Properties: {Path: out/b, Source: !GetAtt A.Path}}
 `, `  C: {Type: "Std::FS::File", Properties: {Path: out/c, Content: !GetAtt B.Sha256}}
 `)
-	stream := stack(streaming, strings.Replace(role, `Action: "dynamodb:GetItem", Resource: "*"`, `Action: "dynamodb:DescribeStream", Resource: !GetAtt Table.StreamArn`, 1))
+	stream := stack(streaming, strings.Replace(role, `Action: "dynamodb:GetItem", Resource: "*"`,
+		`Action: "dynamodb:DescribeStream", Resource: !GetAtt Table.StreamArn`, 1))
 	for why, c := range map[string]struct{ text, old, new string }{
 		"a hash of bytes that another file gives": {files, "Content: one", "Content: two"},
 		"the ARN of another stream":               {stream, "NEW_IMAGE", "OLD_IMAGE"},

@@ -88,7 +88,8 @@ func TestAPolicyIsIdentifiedByItsDocument(t *testing.T) {
 				w.putPolicy(name, denied)
 			}
 			before := len(w.sim.Log())
-			if o := w.deploy(strings.Replace(text, "PolicyName: write", "PolicyName: "+name, 1)); o.Exit != deploy.ExitBlocked || len(w.changing(before)) != 0 {
+			if o := w.deploy(strings.Replace(text, "PolicyName: write", "PolicyName: "+name, 1)); o.Exit != deploy.ExitBlocked ||
+				len(w.changing(before)) != 0 {
 				t.Errorf("%s: exit %d: %s", name, o.Exit, problems(o))
 			}
 		}
@@ -162,7 +163,8 @@ func TestAPolicyOfTwoTypesIsOneObject(t *testing.T) {
 	t.Run("named anew as the other type, it is not deleted", func(t *testing.T) {
 		w := newWorld(t)
 		wantDone(t, w.deploy(stack(role, policy)))
-		if o := w.deploy(stack(role, again)); result(o, "Again") != event.Blocked || result(o, "Policy") != event.Blocked || w.executed("DeleteRolePolicy") != 0 {
+		if o := w.deploy(stack(role, again)); result(o, "Again") != event.Blocked ||
+			result(o, "Policy") != event.Blocked || w.executed("DeleteRolePolicy") != 0 {
 			t.Errorf("%s", problems(o))
 		}
 	})
@@ -226,7 +228,9 @@ const cdk = `  Logs:
   HandlerServiceRole8E4B0B5A:
     Type: AWS::IAM::Role
     Properties:
-      AssumeRolePolicyDocument: {Version: "2012-10-17", Statement: [{Action: sts:AssumeRole, Effect: Allow, Principal: {Service: lambda.amazonaws.com}}]}
+      AssumeRolePolicyDocument:
+        Version: "2012-10-17"
+        Statement: [{Action: sts:AssumeRole, Effect: Allow, Principal: {Service: lambda.amazonaws.com}}]
       ManagedPolicyArns:
         - {"Fn::Join": ["", ["arn:", {Ref: "AWS::Partition"}, ":iam::aws:policy/service-role/AWSLambdaBasicExecutionRole"]]}
   HandlerServiceRoleDefaultPolicyD1F6A9C2:

@@ -18,7 +18,8 @@ func TestOnlyWhatWasWrittenIsRecorded(t *testing.T) {
 	s.Record = &record.Record{Params: value.Map{"Size": value.Of(3), "Label": value.Of("old"), "Note": value.Of("old"), "Gone": value.Of("old"),
 		"Kept": value.Of("old"), "Unread": value.Of("old")}}
 	it := &plan.Item{Fields: []diff.Field{{Path: "Size.Deep", Verdict: diff.Blocked}, {Path: "Note", Verdict: diff.Differs},
-		{Path: "Kept", Verdict: diff.Unverified, By: diff.ByConfig, Observed: value.Of("old")}, {Path: "Unread", Verdict: diff.Unverified, By: diff.ByConfig},
+		{Path: "Kept", Verdict: diff.Unverified, By: diff.ByConfig, Observed: value.Of("old")},
+		{Path: "Unread", Verdict: diff.Unverified, By: diff.ByConfig},
 		{Path: "Filled", Verdict: diff.Unverified, By: diff.ByCloud, Observed: value.Of("in")}}}
 	got := (&task{shared: &shared{}}).recorded(s, it, []string{"Label", "Extra", "Gone"})
 	want := value.Map{"Size": value.Of(3), "Label": value.Of("old"), "Note": value.Of("new"), "Gone": value.Of("old"), "Kept": value.Of("old")}

@@ -26,7 +26,8 @@ import (
 func TestAReplacementThatIsTheOldObjectDeletesNothing(t *testing.T) {
 	for name, c := range map[string]struct{ id, first, next string }{
 		"a role under a name of its own": {"Role", role, pathed(role)},
-		"an API that keeps its ID":       {"Api", api, strings.Replace(api, "ProtocolType: HTTP", `ProtocolType: WEBSOCKET, RouteSelectionExpression: "$request.body.a"`, 1)},
+		"an API that keeps its ID": {"Api", api,
+			strings.Replace(api, "ProtocolType: HTTP", `ProtocolType: WEBSOCKET, RouteSelectionExpression: "$request.body.a"`, 1)},
 	} {
 		for also, moved := range map[string]bool{"the same key": false, "the same identity under another key": true} {
 			t.Run(name+", "+also, func(t *testing.T) {
@@ -77,7 +78,8 @@ func TestAFixedNameIsDeletedFirst(t *testing.T) {
 	w.elapse()
 	next := stack(strings.Replace(named(role, "worker"), "RoleName:", "Path: /orders/\n      RoleName:", 1))
 	it := w.plan(w.graph(next)).Item("Role", 0)
-	if it.Action != action.Replace || it.Order != plan.DeleteFirst || !slices.Contains(it.Needs, plan.GrantDeleteFirst) || it.Reason == verdict.Foreign {
+	if it.Action != action.Replace || it.Order != plan.DeleteFirst || !slices.Contains(it.Needs, plan.GrantDeleteFirst) ||
+		it.Reason == verdict.Foreign {
 		t.Errorf("planned %s %s %v: %s", it.Action, it.Order, it.Needs, it.Detail)
 	}
 	wantDone(t, w.deploy(next))
@@ -90,7 +92,7 @@ func TestAFixedNameIsDeletedFirst(t *testing.T) {
 // An equal role without our nonce leaves the create uncertain. Nothing is written until the user takes it over.
 func TestAnEqualRoleWithoutOurNonceIsNotOurs(t *testing.T) {
 	plain, _, _ := strings.Cut(named(role, "worker"), "      Policies:")
-	theirs := awssim.Action{Op: "CreateRole", Params: map[string]any{"RoleName": "worker", "AssumeRolePolicyDocument": `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":{"Service":"lambda.amazonaws.com"},"Action":"sts:AssumeRole"}]}`}}
+	theirs := awssim.Action{Op: "CreateRole", Params: map[string]any{"RoleName": "worker", "AssumeRolePolicyDocument": trustPolicy("lambda")}}
 	for name, fault := range map[string]awssim.Fault{
 		"the create was answered that it exists": {Operation: "CreateRole", Then: []awssim.Action{theirs}},
 		"the create was not answered":            {Operation: "CreateRole", Kind: awssim.NotExecutedUnanswered, Then: []awssim.Action{theirs}},
@@ -178,7 +180,8 @@ func TestAnUnreadableNewObjectIsKept(t *testing.T) {
 
 // S8, S12: an object that stays invisible longer than a run waits keeps its record, and is found by the next run.
 func TestAnInvisibleObjectIsNotCreatedTwice(t *testing.T) {
-	for _, c := range []struct{ id, create, text string }{{"Api", "CreateApi", stack(api)}, {"Table", "CreateTable", stack(table)}, {"Rule", "PutRule", stack(rule)}} {
+	for _, c := range []struct{ id, create, text string }{{"Api", "CreateApi", stack(api)},
+		{"Table", "CreateTable", stack(table)}, {"Rule", "PutRule", stack(rule)}} {
 		t.Run(c.id, func(t *testing.T) {
 			w := newWorld(t)
 			w.sim.AddFault(awssim.Fault{Operation: c.create, Kind: awssim.Lag, Delay: 10 * time.Minute})

@@ -81,16 +81,18 @@ func TestRetriesEndWithTheServicesLastAnswer(t *testing.T) {
 		fault    awssim.Fault
 		most     int
 	}{
-		"throttle":    {role, "Role", refuse("PutRolePolicy", "Throttling", "Rate exceeded", -1), 80},
-		"lag":         {logs, "Logs", refuse("PutRetentionPolicy", "ResourceNotFoundException", "No such group", -1), 9},
-		"quota":       {ruleWithTarget, "Rule", refuse("PutTargets", "LimitExceededException", "Too many targets", -1), 1},
-		"table quota": {table, "Table", refuse("CreateTable", "LimitExceededException", "Subscriber limit exceeded: There is a limit of 2500 tables", -1), 1},
+		"throttle": {role, "Role", refuse("PutRolePolicy", "Throttling", "Rate exceeded", -1), 80},
+		"lag":      {logs, "Logs", refuse("PutRetentionPolicy", "ResourceNotFoundException", "No such group", -1), 9},
+		"quota":    {ruleWithTarget, "Rule", refuse("PutTargets", "LimitExceededException", "Too many targets", -1), 1},
+		"table quota": {table, "Table",
+			refuse("CreateTable", "LimitExceededException", "Subscriber limit exceeded: There is a limit of 2500 tables", -1), 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.sim.AddFault(c.fault)
 			o := w.deploy(stack(c.text))
-			if why := reason(o, c.id); o.Exit != deploy.ExitError || !strings.Contains(why, c.fault.Message) || testtool.Says(why, words.RunUnanswered.With()) {
+			if why := reason(o, c.id); o.Exit != deploy.ExitError || !strings.Contains(why, c.fault.Message) ||
+				testtool.Says(why, words.RunUnanswered.With()) {
 				t.Errorf("exit %d: %s", o.Exit, why)
 			}
 			if n := w.requests(c.fault.Operation); n > c.most {
@@ -213,7 +215,8 @@ func TestAStreamThatIsBusyAfterEachCallIsUpdated(t *testing.T) {
 	w := newWorld(t)
 	const stream = "  Stream:\n    Type: AWS::Kinesis::Stream\n    Properties:\n      Name: orders\n"
 	wantDone(t, w.deploy(stack(stream, "      ShardCount: 1\n")))
-	text := stack(stream, "      ShardCount: 2\n      RetentionPeriodHours: 48\n      StreamEncryption: {EncryptionType: KMS, KeyId: alias/aws/kinesis}\n")
+	text := stack(stream, "      ShardCount: 2\n      RetentionPeriodHours: 48\n",
+		"      StreamEncryption: {EncryptionType: KMS, KeyId: alias/aws/kinesis}\n")
 	before := len(w.sim.Log())
 	wantDone(t, w.deploy(text))
 	w.wantNoop(text)

@@ -248,8 +248,10 @@ func TestTheIntentIsWrittenBeforeTheCall(t *testing.T) {
 			return nil
 		}
 		in := r.Intent
-		if r.Status != record.Creating || r.Type == "" || r.Gen != 1 || r.Key["LogGroupName"] == "" || r.Origin != record.ByCreate || r.DeletionPolicy != "Delete" ||
-			r.UpdateReplacePolicy != "Delete" || len(r.DependsOn) != 1 || in == nil || in.Nonce == "" || in.Params.Text("LogGroupName") == "" || !in.Preflight.Absent ||
+		if r.Status != record.Creating || r.Type == "" || r.Gen != 1 || r.Key["LogGroupName"] == "" ||
+			r.Origin != record.ByCreate || r.DeletionPolicy != "Delete" ||
+			r.UpdateReplacePolicy != "Delete" || len(r.DependsOn) != 1 || in == nil || in.Nonce == "" ||
+			in.Params.Text("LogGroupName") == "" || !in.Preflight.Absent ||
 			in.Preflight.At.IsZero() || len(in.Attempts) != 1 || in.Attempts[0].Outcome != record.Sent {
 			t.Errorf("the record is %+v with the intent %+v", r, in)
 		}
@@ -337,7 +339,8 @@ func TestAnErrorAfterTheExecutionMakesNoSecond(t *testing.T) {
 
 // S12: an acknowledged object that is not visible yet is awaited, never recreated.
 func TestNotVisibleYetIsNotGone(t *testing.T) {
-	for _, c := range []struct{ create, read, text string }{{"CreateApi", "GetApi", api}, {"CreateRole", "GetRole", role}, {"CreateLogGroup", "DescribeLogGroups", logs}} {
+	for _, c := range []struct{ create, read, text string }{{"CreateApi", "GetApi", api},
+		{"CreateRole", "GetRole", role}, {"CreateLogGroup", "DescribeLogGroups", logs}} {
 		t.Run(c.create, func(t *testing.T) {
 			w := newWorld(t)
 			w.sim.AddFault(awssim.Fault{Operation: c.create, Kind: awssim.Lag, Delay: 4 * time.Second})
@@ -370,7 +373,8 @@ func TestNotReadyIsRetriedOnlyForAFreshParent(t *testing.T) {
 			sent := 0
 			h.changing = only(func(string, string) error {
 				if sent++; sent < 3 {
-					return &resource.Error{Kind: resource.NotReady, Op: "CreateLogGroup", Executed: resource.No, Err: errors.New("the role is not there yet")}
+					return &resource.Error{Kind: resource.NotReady, Op: "CreateLogGroup",
+						Executed: resource.No, Err: errors.New("the role is not there yet")}
 				}
 				return nil
 			}, "AWS::Logs::LogGroup")
@@ -408,19 +412,22 @@ func TestARetryStopsOnlyForWhatAppeared(t *testing.T) {
 	t.Run("what it replaces was not visible", func(t *testing.T) {
 		w := uncertain(t)
 		w.elapse() // a service's Date has whole seconds: the run may have ended a moment before the window
-		if o := w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(w.findings()["Api"], action.Retry, "")}}); o.Exit != 0 || w.executed("CreateApi") != 2 {
+		if o := w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(w.findings()["Api"], action.Retry, "")}}); o.Exit != 0 ||
+			w.executed("CreateApi") != 2 {
 			t.Errorf("exit %d, %d made: %+v", o.Exit, w.executed("CreateApi"), o.Items)
 		}
 	})
 	t.Run("what was sent appears in the last moment", func(t *testing.T) {
 		w := uncertain(t)
 		f := w.findings()["Api"]
-		tags := map[string]any{"reclaim:store": w.store.ID(), "reclaim:stack": w.stack.String(), "reclaim:resource": "Api", "reclaim:nonce": w.state().Records[1].Intent.Nonce}
+		tags := map[string]any{"reclaim:store": w.store.ID(), "reclaim:stack": w.stack.String(),
+			"reclaim:resource": "Api", "reclaim:nonce": w.state().Records[1].Intent.Nonce}
 		before, appeared := len(w.sim.Log()), false
 		w.hook().verify = func() (resource.Scope, error) { // asked after the search for the verdict, and before the next one
 			if searched := len(w.sim.Log()) > before; searched && !appeared {
 				appeared = true
-				w.stranger("CreateApi", map[string]any{"name": "orders", "protocolType": "WEBSOCKET", "routeSelectionExpression": "$request.body.a", "tags": tags})
+				w.stranger("CreateApi", map[string]any{"name": "orders", "protocolType": "WEBSOCKET",
+					"routeSelectionExpression": "$request.body.a", "tags": tags})
 			}
 			return w.stack.Scope, nil
 		}

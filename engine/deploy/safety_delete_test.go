@@ -72,7 +72,8 @@ func TestAnObjectWhoseTagsWentIsLeftAloneAndRemembered(t *testing.T) {
 	w.deploy(stack(bare))
 	w.tamper(func(r *record.Record) { r.Identity = resource.Identity{} })
 	arn := "arn:aws:logs:eu-west-1:123456789012:log-group:/orders/app"
-	must(t, w.sim.Do(awssim.Action{Service: "logs", Op: "UntagResource", Region: "eu-west-1", Params: map[string]any{"resourceArn": arn, "tagKeys": []any{"reclaim:nonce", "reclaim:store", "reclaim:stack", "reclaim:resource"}}}))
+	must(t, w.sim.Do(awssim.Action{Service: "logs", Op: "UntagResource", Region: "eu-west-1",
+		Params: map[string]any{"resourceArn": arn, "tagKeys": []any{"reclaim:nonce", "reclaim:store", "reclaim:stack", "reclaim:resource"}}}))
 	before := len(w.sim.Log())
 	w.destroy()
 	if sent := w.changing(before); len(sent) > 0 || len(w.sim.State().LogGroups) != 1 {
@@ -344,7 +345,8 @@ func TestAStrangersPolicyOnOurRoleStays(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(role))
 	name := w.records()["Role"].Physical
-	w.stranger("PutRolePolicy", map[string]any{"RoleName": name, "PolicyName": "theirs", "PolicyDocument": `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"s3:*","Resource":"*"}]}`})
+	w.stranger("PutRolePolicy", map[string]any{"RoleName": name, "PolicyName": "theirs",
+		"PolicyDocument": `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"s3:*","Resource":"*"}]}`})
 	w.deploy(stack(strings.Replace(role, "dynamodb:GetItem", "dynamodb:PutItem", 1)))
 	w.destroy()
 	roles := w.sim.State().Roles
@@ -394,7 +396,8 @@ func TestRemovalKeepsWhatIsStillDependedOn(t *testing.T) { // S22
 // S23: giving up a replacement makes the old generation current again.
 func TestAfterAnAbandonedReplacementTheOldGenerationIsCurrentAgain(t *testing.T) {
 	for name, c := range map[string]struct{ first, next, op string }{
-		"an API":                 {api, strings.Replace(api, "ProtocolType: HTTP", `ProtocolType: WEBSOCKET, RouteSelectionExpression: "$request.body.a"`, 1), "CreateApi"},
+		"an API": {api,
+			strings.Replace(api, "ProtocolType: HTTP", `ProtocolType: WEBSOCKET, RouteSelectionExpression: "$request.body.a"`, 1), "CreateApi"},
 		"a role with a name":     {named(role, "one"), named(role, "two"), "CreateRole"},
 		"a log group, by rename": {logs, strings.Replace(logs, "/orders/app", "/orders/new", 1), "CreateLogGroup"},
 	} {
@@ -478,7 +481,8 @@ func TestADecisionToDeleteAPresumedFile(t *testing.T) {
 // S22: two replacements may reverse a dependency. Deletes wait by generation, so both old objects still go.
 func TestReplacedResourcesWhoseDependencyIsReversedGo(t *testing.T) {
 	named := func(id, name, description string) string {
-		text := strings.Replace(strings.Replace(role, "  Role:", "  "+id+":", 1), "    Properties:\n", "    Properties:\n      RoleName: "+name+"\n", 1)
+		text := strings.Replace(strings.Replace(role, "  Role:", "  "+id+":", 1), "    Properties:\n",
+			"    Properties:\n      RoleName: "+name+"\n", 1)
 		if description != "" {
 			text = strings.Replace(text, "    Properties:\n", "    Properties:\n      Description: "+description+"\n", 1)
 		}
@@ -529,7 +533,8 @@ func TestAPlanSaysHowToReuseARetainedObject(t *testing.T) {
 		t.Fatalf("%s: %s; want %q and %q", it.Action, it.Detail, forget, with)
 	}
 	w.forget(deploy.ForgetRequest{ID: "Table", Gen: 2, Rev: w.records()["Table"].Rev})
-	if it := w.plan(w.graph(before)).Item("Table", 0); it.Action != action.Reclaim || it.Physical != "orders" || !slices.Equal(it.Needs, []plan.Grant{plan.GrantReclaim}) {
+	if it := w.plan(w.graph(before)).Item("Table", 0); it.Action != action.Reclaim || it.Physical != "orders" ||
+		!slices.Equal(it.Needs, []plan.Grant{plan.GrantReclaim}) {
 		t.Errorf("then %s %s, which needs %v", it.Action, it.Physical, it.Needs)
 	}
 	if o := w.deploy(before); o.Exit != 0 || len(w.sim.State().Tables) != 2 || w.executed("CreateTable") != 2 {

@@ -34,7 +34,8 @@ var blanks = map[string]func(*record.Record){
 // S6, S18: no empty field makes a command panic, duplicate an object or lose track of one.
 func TestARecordInAnyStatusWithAnyFieldEmptyLosesNothing(t *testing.T) {
 	t.Parallel()
-	for _, status := range []record.Status{record.Creating, record.Adopting, record.Acknowledged, record.Created, record.Updating, record.Deleting, record.Retired} {
+	for _, status := range []record.Status{record.Creating, record.Adopting, record.Acknowledged,
+		record.Created, record.Updating, record.Deleting, record.Retired} {
 		for name, blank := range blanks {
 			t.Run(fmt.Sprintf("%s without %s", status, name), func(t *testing.T) {
 				w := newWorld(t)
@@ -65,7 +66,8 @@ func (w *world) nothingLost(after string) {
 	}
 	cloud := w.sim.State()
 	_, err := os.Stat(filepath.Join(w.dir, "out", "plain.env"))
-	for id, n := range map[string]int{"Role": len(cloud.Roles), "Api": len(cloud.Apis), "Logs": len(cloud.LogGroups), "File": map[bool]int{true: 1}[err == nil]} {
+	for id, n := range map[string]int{"Role": len(cloud.Roles), "Api": len(cloud.Apis),
+		"Logs": len(cloud.LogGroups), "File": map[bool]int{true: 1}[err == nil]} {
 		if n > known[id] {
 			w.t.Errorf("after %s there are %d objects of %s, and records and tombstones of %d", after, n, id, known[id])
 		}

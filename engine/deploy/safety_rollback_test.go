@@ -264,7 +264,8 @@ func TestARollbackRemovesNothingPresumedOrAdopted(t *testing.T) {
 	for _, it := range back.Items {
 		r.Approvals = append(r.Approvals, deploy.Approval{ID: it.ID, Gen: it.Gen, Grants: all})
 	}
-	if o := w.run(r); o.Exit != deploy.ExitBlocked || result(o, "File") != event.Blocked || result(o, "Api") != event.Done || result(o, "Logs") != "" {
+	if o := w.run(r); o.Exit != deploy.ExitBlocked || result(o, "File") != event.Blocked ||
+		result(o, "Api") != event.Done || result(o, "Logs") != "" {
 		t.Errorf("exit %d %+v", o.Exit, o.Items)
 	}
 	w.wantNames("Logs", "plain.env")
@@ -345,7 +346,8 @@ func TestARollbackResumesAfterACrashAnywhere(t *testing.T) {
 		w := newWorld(t)
 		w.deploy(stack(api))
 		old := w.records()["Api"].Identity
-		w.withoutDeletes(stack(role, plainFile, strings.Replace(api, "ProtocolType: HTTP", `ProtocolType: WEBSOCKET, RouteSelectionExpression: "$request.body.a"`, 1)))
+		w.withoutDeletes(stack(role, plainFile,
+			strings.Replace(api, "ProtocolType: HTTP", `ProtocolType: WEBSOCKET, RouteSelectionExpression: "$request.body.a"`, 1)))
 		w.tamper(func(r *record.Record) {
 			if r.ID == "Api" && r.Gen == 1 {
 				r.Status, r.InFlight = record.Retired, nil
@@ -473,8 +475,10 @@ func TestTheOldTemplateCancelsARefusedReplacement(t *testing.T) {
 		left                    func(*world) int
 	}{
 		{"named", "CreateTable", stack(table), stack(second), stack(table), func(w *world) int { return len(w.sim.State().Tables) }},
-		{"with an update", "CreateTable", stack(table), stack(second), stack(table) + "      Tags: [{Key: team, Value: orders}]\n", func(w *world) int { return len(w.sim.State().Tables) }},
-		{"to a third", "CreateTable", stack(table), stack(second), strings.Replace(stack(table), "TableName: orders", "TableName: third", 1), func(w *world) int { return len(w.sim.State().Tables) }},
+		{"with an update", "CreateTable", stack(table), stack(second),
+			stack(table) + "      Tags: [{Key: team, Value: orders}]\n", func(w *world) int { return len(w.sim.State().Tables) }},
+		{"to a third", "CreateTable", stack(table), stack(second),
+			strings.Replace(stack(table), "TableName: orders", "TableName: third", 1), func(w *world) int { return len(w.sim.State().Tables) }},
 		{"gone meanwhile", "CreateTable", stack(table), stack(second), stack(table), func(w *world) int { return len(w.sim.State().Tables) }},
 		{"generated", "CreateRole", stack(role), byKind, stack(role), func(w *world) int { return len(w.sim.State().Roles) }},
 	} {

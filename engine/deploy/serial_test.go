@@ -52,7 +52,8 @@ func TestADroppedCreateIsNotDone(t *testing.T) {
 	text := stack(role, code, permission)
 	h := w.hook()
 	h.create = func(typ string) (resource.Created, bool) {
-		return resource.Created{Key: resource.Key{"FunctionName": "orders", "Id": "dropped"}, Output: value.Map{"Id": value.Of("dropped")}}, typ == "AWS::Lambda::Permission"
+		return resource.Created{Key: resource.Key{"FunctionName": "orders", "Id": "dropped"}, Output: value.Map{"Id": value.Of("dropped")}},
+			typ == "AWS::Lambda::Permission"
 	}
 	if o := w.deploy(text); result(o, "Permission") != event.Failed {
 		t.Fatalf("the permission is %s", result(o, "Permission"))

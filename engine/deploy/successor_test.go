@@ -127,7 +127,8 @@ func TestSwappedNamesAreNoStrangers(t *testing.T) {
 	w := newWorld(t)
 	other := strings.NewReplacer("  Logs:\n", "  Other:\n", "/orders/app", "/orders/other").Replace(logs)
 	w.deploy(stack(logs, other))
-	it := w.plan(w.graph(stack(strings.Replace(logs, "/orders/app", "/orders/other", 1), strings.Replace(other, "/orders/other", "/orders/app", 1)))).Item("Logs", 0)
+	it := w.plan(w.graph(stack(strings.Replace(logs, "/orders/app", "/orders/other", 1),
+		strings.Replace(other, "/orders/other", "/orders/app", 1)))).Item("Logs", 0)
 	if it.Action != action.Blocked || it.Reason != verdict.ClaimedTwice || !it.Why.Has(words.InStack) || it.Why[0].Args[1] != "Other" {
 		t.Errorf("planned %s, %s: %s", it.Action, it.Reason, it.Detail)
 	}

@@ -53,7 +53,8 @@ const tokenLife = 36 * time.Hour
 
 var ticketSchema = &resource.Schema{
 	Type: "Test::Ticket", Identity: resource.Assigned, Key: []string{"Id"}, Ref: "Id",
-	Params:  []resource.Field{{Name: "Title", Type: resource.TString, Mode: resource.Mutable, Required: true}, {Name: "Secret", Type: resource.TString, Mode: resource.Mutable, Sensitive: true}},
+	Params: []resource.Field{{Name: "Title", Type: resource.TString, Mode: resource.Mutable, Required: true},
+		{Name: "Secret", Type: resource.TString, Mode: resource.Mutable, Sensitive: true}},
 	Outputs: []resource.Output{{Name: "Id"}},
 	Window:  10 * time.Second, TokenLife: tokenLife,
 	Deadlines: resource.Deadlines{Call: 10 * time.Second, Settle: time.Minute, Delete: time.Minute},
@@ -66,7 +67,8 @@ func (o *office) Read(_ context.Context, key resource.Key) (*resource.Observatio
 	defer o.mu.Unlock()
 	t, ok := o.tickets[key["Id"]]
 	if !ok {
-		return nil, &resource.Error{Kind: resource.NotFound, Op: "GetTicket", Executed: resource.No, ServedAt: o.clock.Now(), Err: errors.New("no such ticket")}
+		return nil, &resource.Error{Kind: resource.NotFound, Op: "GetTicket", Executed: resource.No,
+			ServedAt: o.clock.Now(), Err: errors.New("no such ticket")}
 	}
 	return &resource.Observation{Key: key, Params: t.params, Output: value.Map{"Id": value.Of(key["Id"])},
 		Identity: resource.Identity{UniqueID: key["Id"]}, CreatedAt: t.at, ServedAt: o.clock.Now(), Ready: true}, nil
@@ -83,7 +85,8 @@ func (o *office) Create(ctx context.Context, c resource.Create) (resource.Create
 		r = nil
 	}
 	if r != nil && r.digest != digest {
-		return resource.Created{}, &resource.Error{Kind: resource.Rejected, Code: "ClientTokenConflict", Executed: resource.No, Err: errors.New("other params under this token")}
+		return resource.Created{}, &resource.Error{Kind: resource.Rejected, Code: "ClientTokenConflict",
+			Executed: resource.No, Err: errors.New("other params under this token")}
 	}
 	if r == nil {
 		r = &request{name: fmt.Sprintf("r-%d", len(o.requests)+1), digest: digest, at: now}
@@ -107,7 +110,8 @@ func (o *office) Create(ctx context.Context, c resource.Create) (resource.Create
 	if ctx.Err() != nil {
 		return resource.Created{}, lost
 	}
-	return resource.Created{Key: resource.Key{"Id": r.id}, Identity: resource.Identity{UniqueID: r.id}, Output: value.Map{"Id": value.Of(r.id)}, ServedAt: now}, nil
+	return resource.Created{Key: resource.Key{"Id": r.id}, Identity: resource.Identity{UniqueID: r.id},
+		Output: value.Map{"Id": value.Of(r.id)}, ServedAt: now}, nil
 }
 
 // Request implements resource.Requester.
@@ -198,7 +202,8 @@ func (w *world) bindTicket(title string) *template.Graph {
 	}
 	t, err := template.Parse("stack.yaml", []byte(text))
 	must(w.t, err)
-	g, err := t.Bind(template.Binding{Stack: w.stack.Name, Scope: w.stack.Scope, Base: w.dir, Schemas: func(string) (*resource.Schema, bool) { return w.ticketSchema(), true }})
+	g, err := t.Bind(template.Binding{Stack: w.stack.Name, Scope: w.stack.Scope, Base: w.dir,
+		Schemas: func(string) (*resource.Schema, bool) { return w.ticketSchema(), true }})
 	must(w.t, err)
 	return g
 }
@@ -294,7 +299,8 @@ func TestATokenIsReplayedWithTheIdenticalRequestOnly(t *testing.T) {
 				t.Errorf("%s: %s", got, reason(out, "Ticket"))
 			}
 			if n := len(slices.Compact(slices.Sorted(slices.Values(o.sent)))); n != c.tokens || len(o.tickets) != c.tickets {
-				t.Errorf("%d tokens sent (%s) and %d tickets there, want %d and %d", n, strings.Join(o.sent, " "), len(o.tickets), c.tokens, c.tickets)
+				t.Errorf("%d tokens sent (%s) and %d tickets there, want %d and %d",
+					n, strings.Join(o.sent, " "), len(o.tickets), c.tokens, c.tickets)
 			}
 			if c.result != event.Done {
 				return
@@ -311,8 +317,8 @@ func TestATokenIsReplayedWithTheIdenticalRequestOnly(t *testing.T) {
 	}
 }
 
-// S11: the service is asked for its own word on the request before anything is sent, also when the token is long forgotten. What it made is ours, what
-// it refused is made anew under another token, and what it is still at is waited for.
+// S11: recovery asks the service about the request before it sends anything, even after the token has expired.
+// It reclaims what was created, retries a refused create with a new token, and waits for one in progress.
 func TestTheServiceIsAskedForARequestByItsName(t *testing.T) {
 	for why, c := range map[string]struct {
 		executed bool
@@ -384,7 +390,8 @@ func TestARemovalSendsNoCreateAgain(t *testing.T) {
 func TestARequestThatCannotBeAskedForKeepsItsToken(t *testing.T) {
 	for why, err := range map[string]error{
 		"the connection broke": &resource.Error{Kind: resource.Uncertain, Op: "GetRequest", Err: errors.New("connection reset")},
-		"it is denied":         &resource.Error{Kind: resource.AccessDenied, Op: "GetRequest", Executed: resource.No, Err: errors.New("not authorized")},
+		"it is denied": &resource.Error{Kind: resource.AccessDenied, Op: "GetRequest",
+			Executed: resource.No, Err: errors.New("not authorized")},
 	} {
 		t.Run(why, func(t *testing.T) {
 			w, o := withOffice(t)
@@ -429,8 +436,8 @@ func (o *office) leaves() {
 
 var unstable = &resource.Error{Kind: resource.Uncertain, Code: "NotStabilized", Executed: resource.Perhaps, Err: errors.New("it did not stabilise")}
 
-// S15: what a failed create left is ours and half made, whether the create said so or the service was asked: the run fails, the next plan says why and
-// finishes it, or, with approvals of its own, deletes it and makes it again.
+// S15: what a failed create left is ours but incomplete. The run fails, and the next plan says why.
+// That plan finishes the resource or, with its own approvals, replaces it.
 func TestAHalfCreatedObjectIsFinishedOrRecreated(t *testing.T) {
 	for why, c := range map[string]struct {
 		grants []plan.Grant

@@ -32,7 +32,8 @@ func TestAPutIsOursOnlyOnceARulesReadShowsIt(t *testing.T) {
 			if waited := w.clock.Now().Sub(began); waited > 5*time.Second {
 				t.Errorf("it took %s, as if a window had been waited out", waited)
 			}
-			if r := w.records()["Rule"]; r.Status != record.Created || r.Origin != record.ByCreate || r.Intent != nil && len(r.Intent.Attempts) > 0 && r.AckedAt.IsZero() {
+			if r := w.records()["Rule"]; r.Status != record.Created || r.Origin != record.ByCreate ||
+				r.Intent != nil && len(r.Intent.Attempts) > 0 && r.AckedAt.IsZero() {
 				t.Errorf("the record is %s by %s", r.Status, r.Origin)
 			}
 			if n := w.executed("PutRule"); n != 1 {
@@ -127,7 +128,8 @@ func TestAnAttachmentIsOursWhereNothingWasBefore(t *testing.T) {
 	t.Run("in one run it is created, and by us", func(t *testing.T) {
 		w := newWorld(t)
 		wantDone(t, w.deploy(text))
-		if r := w.records()["Attachment"]; r.Status != record.Created || r.Origin != record.ByCreate || !slices.Equal(attached(w), []string{readOnly}) {
+		if r := w.records()["Attachment"]; r.Status != record.Created || r.Origin != record.ByCreate ||
+			!slices.Equal(attached(w), []string{readOnly}) {
 			t.Errorf("the record is %s by %s; attached: %v", r.Status, r.Origin, attached(w))
 		}
 		w.wantNoop(text)

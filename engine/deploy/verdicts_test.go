@@ -45,22 +45,30 @@ func TestEveryFieldVerdictIsMetInARealRead(t *testing.T) {
 		reason  string
 		action  action.Kind // expected for the resource
 	}{
-		"match: a list of one is its item": {change: swap(`Action: "dynamodb:GetItem"`, `Action: ["dynamodb:GetItem"]`, "      Policies:\n", "      MaxSessionDuration: 7200\n      Policies:\n"),
+		"match: a list of one is its item": {change: swap(`Action: "dynamodb:GetItem"`,
+			`Action: ["dynamodb:GetItem"]`, "      Policies:\n", "      MaxSessionDuration: 7200\n      Policies:\n"),
 			item: "Role", path: "Policies", verdict: diff.Match, action: action.Update},
 		"differs: somebody changed it": {do: func(w *world) {
 			w.stranger("PutRetentionPolicy", map[string]any{"logGroupName": "/orders/app", "retentionInDays": 30})
 		}, item: "Logs", path: "RetentionInDays", verdict: diff.Differs, action: action.Update},
-		"unknown: it waits for what is not made yet": {change: swap("Description: none", "x", "Role: !GetAtt Role.Arn", "Role: !GetAtt Second.Arn", "Resources:\n", "Resources:\n"+strings.Replace(role, "  Role:", "  Second:", 1)),
+		"unknown: it waits for what is not made yet": {change: swap("Description: none", "x", "Role: !GetAtt Role.Arn",
+			"Role: !GetAtt Second.Arn", "Resources:\n", "Resources:\n"+strings.Replace(role, "  Role:", "  Second:", 1)),
 			item: "Fn", path: "Role", verdict: diff.Unknown, action: action.Update},
-		"match: no read returns it, and the hash that is made from it is equal": {change: swap("Timeout: 10", "Timeout: 20"), item: "Fn", path: "Code", verdict: diff.Match, reason: words.FieldProven.With("CodeSha256").String(), action: action.Update},
-		"unverified: the service does not return it":                            {change: swap("Name: socket", "Name: plug"), item: "Socket", path: "DisableSchemaValidation", verdict: diff.Unverified, reason: "not returned", action: action.Update},
-		"unverified: the cloud filled it in":                                    {change: swap("Timeout: 10", "Timeout: 20"), item: "Fn", path: "MemorySize", verdict: diff.Unverified, reason: words.FieldFilled.With().String(), action: action.Update},
-		"changed: it cannot be read, and config says something else": {change: swap("DisableSchemaValidation: true", "DisableSchemaValidation: false"),
+		"match: no read returns it, and the hash that is made from it is equal": {change: swap("Timeout: 10", "Timeout: 20"),
+			item: "Fn", path: "Code", verdict: diff.Match, reason: words.FieldProven.With("CodeSha256").String(), action: action.Update},
+		"unverified: the service does not return it": {change: swap("Name: socket", "Name: plug"), item: "Socket",
+			path: "DisableSchemaValidation", verdict: diff.Unverified, reason: string(resource.GapNotReturned), action: action.Update},
+		"unverified: the cloud filled it in": {change: swap("Timeout: 10", "Timeout: 20"),
+			item: "Fn", path: "MemorySize", verdict: diff.Unverified, reason: words.FieldFilled.With().String(), action: action.Update},
+		"changed: it cannot be read, and config says something else": {change: swap("DisableSchemaValidation: true",
+			"DisableSchemaValidation: false"),
 			item: "Socket", path: "DisableSchemaValidation", verdict: diff.Changed, action: action.Update},
-		"removed: config no longer sets what is there": {change: swap("      Environment: {Variables: {COLOUR: red}}\n", ""), item: "Fn", path: "Environment", verdict: diff.Removed, action: action.Update},
+		"removed: config no longer sets what is there": {change: swap("      Environment: {Variables: {COLOUR: red}}\n", ""),
+			item: "Fn", path: "Environment", verdict: diff.Removed, action: action.Update},
 		"blocked: its own call was denied": {do: func(w *world) {
 			w.sim.AddFault(awssim.Fault{Operation: "ListRolePolicies", Kind: awssim.Denied, Times: -1})
-		}, change: swap(`Action: "dynamodb:GetItem"`, `Action: "dynamodb:PutItem"`), item: "Role", path: "Policies", verdict: diff.Blocked, reason: "denied", action: action.Noop},
+		}, change: swap(`Action: "dynamodb:GetItem"`, `Action: "dynamodb:PutItem"`), item: "Role",
+			path: "Policies", verdict: diff.Blocked, reason: "denied", action: action.Noop},
 		"invalid: it came back in a form that cannot be read": {do: func(w *world) {
 			w.sim.AddFault(awssim.Fault{Operation: "GetRolePolicy", Kind: awssim.Malformed, Times: -1})
 		}, item: "Role", path: "Policies", verdict: diff.Invalid, action: action.Blocked},
@@ -97,7 +105,9 @@ func TestEachReasonForUnverifiedIsMetInARealRead(t *testing.T) {
 	trusting := `  Guarded:
     Type: AWS::IAM::Role
     Properties:
-      AssumeRolePolicyDocument: {Version: "2012-10-17", Statement: [{Effect: Allow, Principal: {AWS: "arn:aws:iam::123456789012:role/them"}, Action: sts:AssumeRole}]}
+      AssumeRolePolicyDocument:
+        Version: "2012-10-17"
+        Statement: [{Effect: Allow, Principal: {AWS: "arn:aws:iam::123456789012:role/them"}, Action: sts:AssumeRole}]
 `
 	for why, c := range map[string]struct {
 		first  func(*world) // before the deploy
@@ -108,21 +118,31 @@ func TestEachReasonForUnverifiedIsMetInARealRead(t *testing.T) {
 		reason string
 		calls  int // expected for other fields
 	}{
-		"write-only": {text: stack("  A: {Type: \"Std::FS::File\", Properties: {Path: out/a, Content: one}}\n  B: {Type: \"Std::FS::File\", Properties: {Path: out/b, Source: !GetAtt A.Path}}\n"),
-			do: func(w *world) { must(w.t, os.WriteFile(filepath.Join(w.dir, "out/b"), []byte("edited"), 0o644)) }, item: "B", path: "Source", reason: string(resource.GapWriteOnly), calls: 1},
+		"write-only": {text: stack("  A: {Type: \"Std::FS::File\", Properties: {Path: out/a, Content: one}}\n",
+			"  B: {Type: \"Std::FS::File\", Properties: {Path: out/b, Source: !GetAtt A.Path}}\n"),
+			do: func(w *world) {
+				must(w.t, os.WriteFile(filepath.Join(w.dir, "out/b"), []byte("edited"), 0o644))
+			}, item: "B", path: "Source", reason: string(resource.GapWriteOnly), calls: 1},
 		"a member that nobody recorded as ours": {text: stack(api), do: func(w *world) {
 			must(w.t, w.sim.Do(awssim.Action{Service: "apigateway", Op: "TagResource", Region: "eu-west-1",
-				Params: map[string]any{"resourceArn": "arn:aws:apigateway:eu-west-1::/apis/" + w.records()["Api"].Physical, "tags": map[string]any{"scanner": "seen"}}}))
+				Params: map[string]any{"resourceArn": "arn:aws:apigateway:eu-west-1::/apis/" + w.records()["Api"].Physical,
+					"tags": map[string]any{"scanner": "seen"}}}))
 		}, item: "Api", path: "Tags.scanner", reason: words.FieldNotOurs.With().String()},
-		"more than the service fills in": {text: stack(api, "  Stage: {Type: \"AWS::ApiGatewayV2::Stage\", Properties: {ApiId: !Ref Api, StageName: live}}\n"), do: func(w *world) {
-			w.stranger("UpdateStage", map[string]any{"apiId": w.records()["Api"].Physical, "stageName": "live", "defaultRouteSettings": map[string]any{"throttlingBurstLimit": 0}})
+		"more than the service fills in": {text: stack(api,
+			"  Stage: {Type: \"AWS::ApiGatewayV2::Stage\", Properties: {ApiId: !Ref Api, StageName: live}}\n"), do: func(w *world) {
+			w.stranger("UpdateStage", map[string]any{"apiId": w.records()["Api"].Physical,
+				"stageName": "live", "defaultRouteSettings": map[string]any{"throttlingBurstLimit": 0}})
 		}, item: "Stage", path: "DefaultRouteSettings", reason: words.FieldUnfilled.With().String()},
-		"an alias, of which a read shows the key": {text: stack(strings.Replace(table, "BillingMode:", "SSESpecification: {SSEEnabled: true, KMSMasterKeyId: alias/orders}\n      BillingMode:", 1)),
+		"an alias, of which a read shows the key": {text: stack(strings.Replace(table, "BillingMode:",
+			"SSESpecification: {SSEEnabled: true, KMSMasterKeyId: alias/orders}\n      BillingMode:", 1)),
 			item: "Table", path: "SSESpecification.KMSMasterKeyId", reason: words.FieldAlias.With().String()},
-		"a secret, and the key of the hashes is gone": {text: "Parameters: {Key: {Type: String, NoEcho: true, Default: swordfish}}\n" + stack("  Secret: {Type: \"Std::FS::File\", Properties: {Path: out/key, Content: !Ref Key}}\n"),
-			do: func(w *world) { must(w.t, os.Remove(filepath.Join(w.dir, ".reclaim/hash.key"))) }, item: "Secret", path: "Content", reason: words.FieldNoKey.With().String()},
+		"a secret, and the key of the hashes is gone": {text: "Parameters: {Key: {Type: String, NoEcho: true, Default: swordfish}}\n" +
+			stack("  Secret: {Type: \"Std::FS::File\", Properties: {Path: out/key, Content: !Ref Key}}\n"),
+			do: func(w *world) {
+				must(w.t, os.Remove(filepath.Join(w.dir, ".reclaim/hash.key")))
+			}, item: "Secret", path: "Content", reason: words.FieldNoKey.With().String()},
 		"a principal shown as an ID that could not be looked up": {text: stack(trusting), first: func(w *world) {
-			w.stranger("CreateRole", map[string]any{"RoleName": "them", "AssumeRolePolicyDocument": `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":{"Service":"lambda.amazonaws.com"},"Action":"sts:AssumeRole"}]}`})
+			w.stranger("CreateRole", map[string]any{"RoleName": "them", "AssumeRolePolicyDocument": trustPolicy("lambda")})
 		}, do: func(w *world) {
 			w.stranger("DeleteRole", them)
 			w.sim.AddFault(awssim.Fault{Operation: "ListRoles", Kind: awssim.Denied, Times: -1})

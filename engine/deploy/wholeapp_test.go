@@ -36,7 +36,11 @@ var wholeApp = stack(role, attachment, logs, table, api, `  Code:
     Properties: {ApiId: !Ref Api, StageName: live, Description: orders}
   Permission:
     Type: AWS::Lambda::Permission
-    Properties: {FunctionName: !Ref Code, Action: lambda:InvokeFunction, Principal: apigateway.amazonaws.com, SourceArn: !Sub "arn:aws:execute-api:eu-west-1:123456789012:${Api}/*"}
+    Properties:
+      FunctionName: !Ref Code
+      Action: lambda:InvokeFunction
+      Principal: apigateway.amazonaws.com
+      SourceArn: !Sub "arn:aws:execute-api:eu-west-1:123456789012:${Api}/*"
   Rule:
     Type: AWS::Events::Rule
     Properties:
@@ -55,13 +59,15 @@ var moves = map[string]struct {
 		return strings.Replace(s, "ProtocolType: HTTP", `ProtocolType: WEBSOCKET, RouteSelectionExpression: "$request.body.a"`, 1)
 	}},
 	"role and function are replaced, with what hangs on them": {true, func(s string) string {
-		return strings.NewReplacer("FunctionName: orders", "FunctionName: orders-2", "Properties:\n      Assume", "Properties:\n      Path: /two/\n      Assume").Replace(s)
+		return strings.NewReplacer("FunctionName: orders", "FunctionName: orders-2",
+			"Properties:\n      Assume", "Properties:\n      Path: /two/\n      Assume").Replace(s)
 	}},
 	"rule and table are replaced": {true, func(s string) string {
 		return strings.NewReplacer("Name: nightly", "Name: hourly", "AttributeName: id,", "AttributeName: key,").Replace(s)
 	}},
 	"changed in place": {true, func(s string) string {
-		return strings.NewReplacer("=> null", "=> 1", "$default", "GET /hello", ", {Id: again, Arn: !GetAtt Code.Arn}", "", "Description: orders", "Description: new",
+		return strings.NewReplacer("=> null", "=> 1", "$default", "GET /hello", ", {Id: again, Arn: !GetAtt Code.Arn}", "",
+			"Description: orders", "Description: new",
 			"PAY_PER_REQUEST", "PROVISIONED\n      ProvisionedThroughput: {ReadCapacityUnits: 1, WriteCapacityUnits: 1}").Replace(s)
 	}},
 	"destroyed": {true, func(string) string { return "" }},

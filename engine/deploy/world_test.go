@@ -303,7 +303,8 @@ func (w *world) findings() map[string]recovery.Finding {
 }
 
 func decide(f recovery.Finding, c action.Kind, physical string) record.Decision {
-	return record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, Facts: f.Facts, Verdict: f.Verdict, Choice: c, Physical: physical, Entered: f.Entered, Who: "ops"}
+	return record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, Facts: f.Facts,
+		Verdict: f.Verdict, Choice: c, Physical: physical, Entered: f.Entered, Who: "ops"}
 }
 
 func (w *world) records() map[string]record.Record {
@@ -370,7 +371,9 @@ func stack(resources ...string) string { return "Resources:\n" + strings.Join(re
 const role = `  Role:
     Type: AWS::IAM::Role
     Properties:
-      AssumeRolePolicyDocument: {Version: "2012-10-17", Statement: [{Effect: Allow, Principal: {Service: lambda.amazonaws.com}, Action: sts:AssumeRole}]}
+      AssumeRolePolicyDocument:
+        Version: "2012-10-17"
+        Statement: [{Effect: Allow, Principal: {Service: lambda.amazonaws.com}, Action: sts:AssumeRole}]
       Policies:
         - PolicyName: table
           PolicyDocument: {Version: "2012-10-17", Statement: [{Effect: Allow, Action: "dynamodb:GetItem", Resource: "*"}]}

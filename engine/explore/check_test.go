@@ -68,7 +68,9 @@ func (x *run) checkRecords(s *plan.State) {
 		}
 		o := x.cloud.at(r.Type, r.Key)
 		if o == nil {
-			if !slices.ContainsFunc(x.cloud.objects, func(o *object) bool { return o.typ == r.Type && o.key().Equal(r.Key) && (o.last().stranger || o.raced) }) {
+			if !slices.ContainsFunc(x.cloud.objects, func(o *object) bool {
+				return o.typ == r.Type && o.key().Equal(r.Key) && (o.last().stranger || o.raced)
+			}) {
 				x.broken("the record of %s (generation %d) says %s, and that is not there", r.ID, r.Gen, r.Physical)
 			}
 			continue
@@ -115,7 +117,8 @@ func (x *run) end() {
 		}
 	}
 	for _, o := range x.cloud.objects {
-		if !o.stranger && o.live() && has[o] == "" && !o.late && !o.survived && !o.raced && !o.tampered && !x.gaveUp[o.forID] && !x.risked[o.forID] && !x.retains(o.forID) {
+		if !o.stranger && o.live() && has[o] == "" && !o.late && !o.survived && !o.raced && !o.tampered &&
+			!x.gaveUp[o.forID] && !x.risked[o.forID] && !x.retains(o.forID) {
 			x.broken("%s, made for %s, is left over", o.id, o.forID)
 		}
 	}

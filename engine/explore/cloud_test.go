@@ -130,7 +130,8 @@ func (c *cloud) put(o *object, v version, lag bool) {
 
 func (c *cloud) make(typ string, params, tags map[string]string, lag bool) *object {
 	c.n++
-	o := &object{typ: typ, id: fmt.Sprintf("%s-%d", typ[len("Fake::"):], c.n), made: c.clock.now, nonce: tags[resource.TagNonce], forID: tags[resource.TagResource]}
+	o := &object{typ: typ, id: fmt.Sprintf("%s-%d", typ[len("Fake::"):], c.n), made: c.clock.now,
+		nonce: tags[resource.TagNonce], forID: tags[resource.TagResource]}
 	c.objects = append(c.objects, o)
 	c.put(o, version{params: params, tags: tags}, lag)
 	return o
@@ -180,7 +181,8 @@ func plain(m value.Map) map[string]string {
 
 // observe returns the answer to a read.
 func (c *cloud) observe(o *object, v *version) resource.Observation {
-	obs := resource.Observation{Key: o.key(), Params: value.Map{}, Output: value.Map{}, Owner: resource.Tags{}, CreatedAt: o.made, ServedAt: c.clock.now, Ready: true}
+	obs := resource.Observation{Key: o.key(), Params: value.Map{}, Output: value.Map{}, Owner: resource.Tags{},
+		CreatedAt: o.made, ServedAt: c.clock.now, Ready: true}
 	for k, text := range v.params {
 		obs.Params[k] = value.Of(text)
 	}

@@ -130,7 +130,8 @@ func (x *run) place(at string) [32]byte {
 	say(s.Hold != nil)
 	say(x.evidence())
 	for _, o := range x.cloud.objects {
-		fmt.Fprintln(&b, o.typ, o.id, o.stranger, o.nonce, o.forID, o.maker, o.late, o.tampered, o.failed, o.blocked > 0, o.survived, o.cameBack, o.made.UTC().Format(time.RFC3339Nano))
+		fmt.Fprintln(&b, o.typ, o.id, o.stranger, o.nonce, o.forID, o.maker, o.late, o.tampered,
+			o.failed, o.blocked > 0, o.survived, o.cameBack, o.made.UTC().Format(time.RFC3339Nano))
 		for _, v := range o.versions {
 			fmt.Fprintln(&b, v.params, v.tags, v.gone, v.stranger, v.shown.After(x.clock.now))
 		}
@@ -148,7 +149,8 @@ func (x *run) place(at string) [32]byte {
 	return sha256.Sum256([]byte(x.normalize(b.String())))
 }
 
-var varying = regexp.MustCompile(`\d{4}-\d\d-\d\dT[0-9:.]+Z|[0-9a-f]{8,}|\b(?:request|Key|Group|Named|Upsert|Token|Queue|Assigned|Natural|Child)-\d+\b`)
+var varying = regexp.MustCompile(`\d{4}-\d\d-\d\dT[0-9:.]+Z|[0-9a-f]{8,}|` +
+	`\b(?:request|Key|Group|Named|Upsert|Token|Queue|Assigned|Natural|Child)-\d+\b`)
 
 // normalize numbers random and counted names by their first use, and replaces times by their age.
 func (x *run) normalize(text string) string {
@@ -178,7 +180,8 @@ func (x *run) normalize(text string) string {
 }
 
 // quick selects the default scenarios: each type, command and shape once.
-const quick = "^(Named/replace|Generated/create|Upsert/(create|replace)|(Token|Queue|Jobs|Key|Group)/create|Assigned/(create|destroy|stale)|Natural/update|two/(parent and child|replacement|rolled)|three/parent)"
+const quick = "^(Named/replace|Generated/create|Upsert/(create|replace)|(Token|Queue|Jobs|Key|Group)/create|" +
+	"Assigned/(create|destroy|stale)|Natural/update|two/(parent and child|replacement|rolled)|three/parent)"
 
 // Runs every schedule with at most -faults faults, simplest first. With -for, deeper levels are sampled evenly from all scenarios.
 func TestEverySchedule(t *testing.T) {

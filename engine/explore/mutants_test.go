@@ -73,7 +73,8 @@ var mutants = []mutant{
 	{"row 4h: whatever has the name of a failed create is ours", "unique-name", always, "^Jobs/create"},
 	{"row 7w: late tags count as missing", "late-tags", before("return false"), "^Upsert/create"},
 	{"row 10r: a running request counts as refused", "request-status",
-		after("if status.State == resource.RequestRunning { status.State, status.Err = resource.RequestFailed, &resource.Error{Executed: resource.No} }"),
+		after("if status.State == resource.RequestRunning { " +
+			"status.State, status.Err = resource.RequestFailed, &resource.Error{Executed: resource.No} }"),
 		"^Key/create"},
 	{"row 12: an absent object with an assigned ID was not created", "not-created", before("return true"), "^Assigned/create"},
 	{"the journal's numbers have gaps", "journal-number", before("t.next(bucketJournal)"), "^Named/create"},

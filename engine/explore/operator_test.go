@@ -161,10 +161,12 @@ func (x *run) decide(p *process, f *recovery.Finding) (recovery.Option, bool) {
 		return slices.Contains([]action.Kind{action.Recheck, action.EnterID, action.Later, action.Adopt, action.Replace, action.Wait}, o.Choice)
 	})
 	x.note("%s: %s %d: row %s, %s", p.name, f.ID, f.Gen, f.Row, f.Verdict)
-	if o := x.liveObject(f.ID); o != nil && o.typ == f.Type && o.last().shown.After(x.clock.now) && slices.Contains([]string{"11", "12", "14"}, f.Row) {
+	if o := x.liveObject(f.ID); o != nil && o.typ == f.Type && o.last().shown.After(x.clock.now) &&
+		slices.Contains([]string{"11", "12", "14"}, f.Row) {
 		x.broken("S12: %s is judged absent inside its window (row %s), and it is there", f.ID, f.Row)
 	}
-	if o := x.liveObject(f.ID); o != nil && o.typ == f.Type && o.tagsHidden(x.clock.now) && (f.Verdict == verdict.Foreign || f.Verdict == verdict.Unproven) {
+	if o := x.liveObject(f.ID); o != nil && o.typ == f.Type && o.tagsHidden(x.clock.now) &&
+		(f.Verdict == verdict.Foreign || f.Verdict == verdict.Unproven) {
 		x.broken("row 7w: %s is judged %s while its tags are not visible yet", f.ID, f.Verdict)
 	}
 	x.checkAutomatic(p, f)
@@ -205,7 +207,8 @@ func (x *run) decide(p *process, f *recovery.Finding) (recovery.Option, bool) {
 		if c.Observation == nil {
 			continue
 		}
-		if taken := x.cloud.at(f.Type, c.Observation.Key); taken != nil && taken.stranger && o.Choice != action.Abandon && cmp.Or(o.Physical, c.Physical) == c.Physical {
+		if taken := x.cloud.at(f.Type, c.Observation.Key); taken != nil && taken.stranger &&
+			o.Choice != action.Abandon && cmp.Or(o.Physical, c.Physical) == c.Physical {
 			taken.adopted = true // the user saw its tags and took it
 		}
 	}

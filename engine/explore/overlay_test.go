@@ -101,7 +101,8 @@ func (o *overlay) seed(t *testing.T, path string) {
 		source = source[:pos-file.FileStart] + inserts[pos] + source[pos-file.FileStart:]
 	}
 	o.sources[path] = source
-	o.sources[filepath.Join(filepath.Dir(path), "seeded.go")] = fmt.Sprintf(`package %s; import "os"; var seededBug = os.Getenv(%q)`, file.Name, bugVariable)
+	switchFile := filepath.Join(filepath.Dir(path), "seeded.go")
+	o.sources[switchFile] = fmt.Sprintf(`package %s; import "os"; var seededBug = os.Getenv(%q)`, file.Name, bugVariable)
 }
 
 // markedStatements returns the first statement after each marker.

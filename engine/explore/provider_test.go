@@ -42,7 +42,9 @@ func (b provider) look(op string, key resource.Key) (gone bool, err error) {
 	p.checkAckRecorded(op)
 	p.x.mayWake(p, op)
 	x.clock.pass(tick)
-	what := x.fault(p.name+": "+op+" "+b.schema.Type, append([]string{"it is denied", "it gets no answer", "its answer is malformed", "it is made in another account"}, x.acts(b.schema.Type)...)...)
+	what := x.fault(p.name+": "+op+" "+b.schema.Type,
+		append([]string{"it is denied", "it gets no answer", "its answer is malformed", "it is made in another account"},
+			x.acts(b.schema.Type)...)...)
 	switch delete(p.unseen, b.schema.Type); what {
 	case "it is denied", "it gets no answer", "its answer is malformed", "it is made in another account":
 		p.unseen[b.schema.Type], p.readFailed = what, true
@@ -143,7 +145,8 @@ var callFaults = []string{
 	"it is executed, and reads lag", "it is executed, and the process dies after it",
 }
 
-var createFaults = append(slices.Clone(callFaults), "it is executed when nobody expects it any more", "the process dies, and it is executed when nobody expects it any more")
+var createFaults = append(slices.Clone(callFaults), "it is executed when nobody expects it any more",
+	"the process dies, and it is executed when nobody expects it any more")
 
 // tagsLate is a fate of a put: EventBridge shows a new rule before its tags.
 const tagsLate = "it is executed, its tags show late, and the process dies after it"

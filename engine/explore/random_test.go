@@ -57,7 +57,8 @@ func randomSchedule(rt *rapid.T) {
 
 // drawScenario draws a stack and a change to it.
 func drawScenario(rt *rapid.T) scenario {
-	all := stack{made, upsert, tokened, queue, keyed, assigned, natural, child, twin, upsert.named("Second").with(map[string]string{"Name": "second", "Note": "!Named"})}
+	all := stack{made, upsert, tokened, queue, keyed, assigned, natural, child, twin,
+		upsert.named("Second").with(map[string]string{"Name": "second", "Note": "!Named"})}
 	ids := rapid.SliceOfNDistinct(rapid.IntRange(0, len(all)-1), 1, 6, rapid.ID).Draw(rt, "resources")
 	slices.Sort(ids)
 	s := scenario{name: "drawn", verb: rapid.SampledFrom([]string{"deploy", "deploy", "deploy", "destroy", "rollback"}).Draw(rt, "verb")}

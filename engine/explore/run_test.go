@@ -258,7 +258,8 @@ func (x *run) typeOf(id string, gen int) string {
 func (x *run) countWithNonce(p *process, id string, gen int) (n int) {
 	for _, r := range x.state().Records {
 		for _, o := range x.cloud.objects {
-			if v := o.seen(x.clock.now); v != nil && r.ID == id && r.Gen == gen && r.Intent != nil && v.tags[resource.TagNonce] == r.Intent.Nonce && v.n <= p.lastRead(o.typ, o.key()) && schemas[r.Type].Taggable() {
+			if v := o.seen(x.clock.now); v != nil && r.ID == id && r.Gen == gen && r.Intent != nil &&
+				v.tags[resource.TagNonce] == r.Intent.Nonce && v.n <= p.lastRead(o.typ, o.key()) && schemas[r.Type].Taggable() {
 				n++
 			}
 		}

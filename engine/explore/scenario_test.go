@@ -72,7 +72,8 @@ func scenarios() []scenario {
 		add(name+"/create", "deploy", nil, stack{r})
 		add(name+"/update", "deploy", stack{r}, stack{r.with(other)})
 		add(name+"/replace", "deploy", stack{r}, stack{r.with(e.replace)})
-		add(name+"/leave", "deploy", stack{r, upsert.with(map[string]string{"Name": "other"}).named("Other")}, stack{upsert.with(map[string]string{"Name": "other"}).named("Other")})
+		add(name+"/leave", "deploy", stack{r, upsert.with(map[string]string{"Name": "other"}).named("Other")},
+			stack{upsert.with(map[string]string{"Name": "other"}).named("Other")})
 		add(name+"/destroy", "destroy", stack{r}, nil)
 		add(name+"/rollback of a create", "rollback", nil, stack{r})
 		add(name+"/stale plan", "stale", stack{r}, stack{r.with(other)})
@@ -95,7 +96,8 @@ func scenarios() []scenario {
 		stack{made.named("Second").with(kind), made.named("First").with(map[string]string{"Note": "!Second", "Kind": "b"})})
 	add("three/parent and equal twins", "deploy", nil, stack{assigned, child, twin})
 	add("three/a chain is made", "deploy", nil, stack{made, upsert.with(map[string]string{"Note": "!Named"}), natural})
-	add("three/a chain is replaced", "deploy", stack{made, upsert.with(map[string]string{"Note": "!Named"})}, stack{made.with(kind), upsert.with(map[string]string{"Note": "!Named"})})
+	add("three/a chain is replaced", "deploy", stack{made, upsert.with(map[string]string{"Note": "!Named"})},
+		stack{made.with(kind), upsert.with(map[string]string{"Note": "!Named"})})
 	add("three/destroyed", "destroy", stack{made, upsert.with(map[string]string{"Note": "!Named"}), natural}, nil)
 	return out
 }

@@ -34,7 +34,8 @@ func (x *run) acts(typ string) []string {
 	}
 	var out []string
 	ours := x.newest(typ)
-	if r := x.wanted(typ); r != nil && x.keyKnown(r) && (schemas[typ].Identity == resource.Assigned || x.atTemplateKey(r) == nil) && typ != typeToken {
+	if r := x.wanted(typ); r != nil && x.keyKnown(r) && (schemas[typ].Identity == resource.Assigned || x.atTemplateKey(r) == nil) &&
+		typ != typeToken {
 		if out = append(out, actMakes); typ == typeChild {
 			out = append(out, actOther)
 		}
@@ -137,7 +138,9 @@ func (x *run) act(typ, what string) {
 		}
 		o := c.make(typ, params, map[string]string{}, false)
 		// Without tags or an ID, nothing tells it from the object of ours that had its name.
-		o.stranger, o.adopted = true, typ == typeGroup && slices.ContainsFunc(c.objects, func(was *object) bool { return was != o && was.typ == typ && !was.stranger })
+		o.stranger, o.adopted = true, typ == typeGroup && slices.ContainsFunc(c.objects, func(was *object) bool {
+			return was != o && was.typ == typ && !was.stranger
+		})
 	case actAttaches:
 		c.n++
 		ours.blocked = c.n
@@ -221,14 +224,17 @@ func (x *run) checkWrite(p *process, o *object, call string) {
 		x.broken("%s was sent to a stranger's %s", call, o.id)
 	case call != "Tag" && x.another(v) && v.n <= since:
 		x.broken("S4: %s was sent to %s, which another store has marked as its own", call, o.id)
-	case p.plan != nil && !p.completes(o.forID) && (call != "Tag" || x.adopt[o.forID] == "") && v.stranger && v.n > p.planned && v.n <= p.lastRead(o.typ, o.key()) && o.versions[0].n <= p.planned && !p.shows(o.forID, call):
+	case p.plan != nil && !p.completes(o.forID) && (call != "Tag" || x.adopt[o.forID] == "") &&
+		v.stranger && v.n > p.planned && v.n <= p.lastRead(o.typ, o.key()) && o.versions[0].n <= p.planned && !p.shows(o.forID, call):
 		x.broken("%s was sent to %s, whose change by somebody else its plan did not show", call, o.id)
 	}
 }
 
 // completes reports whether the plan waits for an unfinished create.
 func (p *process) completes(id string) bool {
-	return slices.ContainsFunc(p.plan.Items, func(it plan.Item) bool { return it.ID == id && it.Action == action.Wait && it.Status != record.Created })
+	return slices.ContainsFunc(p.plan.Items, func(it plan.Item) bool {
+		return it.ID == id && it.Action == action.Wait && it.Status != record.Created
+	})
 }
 
 // shows reports whether the plan of the process shows what a call writes.

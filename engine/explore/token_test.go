@@ -217,7 +217,8 @@ func (x *run) checkAutomatic(p *process, f *recovery.Finding) {
 	}
 	for _, r := range x.state().Records {
 		in := r.Intent
-		if r.ID != f.ID || r.Gen != f.Gen || in == nil || len(r.Former) > 0 || value.OfMap(in.Params).HasHash() || x.clock.now.After(in.At.Add(tokenLife/2)) {
+		if r.ID != f.ID || r.Gen != f.Gen || in == nil || len(r.Former) > 0 || value.OfMap(in.Params).HasHash() ||
+			x.clock.now.After(in.At.Add(tokenLife/2)) {
 			continue
 		}
 		rejected := slices.ContainsFunc(in.Attempts, func(a record.Attempt) bool { return a.Spent })

@@ -39,7 +39,8 @@ func text(name string, mode resource.Mode) resource.Field {
 var schemas = map[string]*resource.Schema{
 	typeNamed: {
 		Type: typeNamed, Identity: resource.Named, Space: resource.PerRegion, Key: []string{"Name"}, Ref: "Name", Tags: resource.TagMap,
-		Params: []resource.Field{text("Name", resource.KeyParam), text("Note", resource.Mutable), text("Kind", resource.Immutable), {Name: "Secret", Type: resource.TString, Mode: resource.Mutable, Sensitive: true},
+		Params: []resource.Field{text("Name", resource.KeyParam), text("Note", resource.Mutable),
+			text("Kind", resource.Immutable), {Name: "Secret", Type: resource.TString, Mode: resource.Mutable, Sensitive: true},
 			{Name: "Members", Type: resource.TList, Mode: resource.Mutable, Set: true, Shared: true, Elem: &resource.Field{Type: resource.TString}}},
 		Detaches: []string{"Members"},
 		Outputs:  []resource.Output{{Name: "Id"}}, Name: &resource.NameRule{Param: "Name", Max: 60}, Window: window, Deadlines: deadlines,
@@ -56,8 +57,9 @@ var schemas = map[string]*resource.Schema{
 	},
 	typeQueue: {
 		Type: typeQueue, Identity: resource.Named, Space: resource.PerRegion, Key: []string{"Name"}, Ref: "Name", Tags: resource.TagMap,
-		Params: []resource.Field{text("Name", resource.KeyParam), text("Note", resource.Mutable), text("Kind", resource.Immutable), {Name: "Secret", Type: resource.TString, Mode: resource.Mutable, Sensitive: true}},
-		Name:   &resource.NameRule{Param: "Name", Max: 60}, Window: window, TokenLife: tokenLife, Deadlines: deadlines,
+		Params: []resource.Field{text("Name", resource.KeyParam), text("Note", resource.Mutable),
+			text("Kind", resource.Immutable), {Name: "Secret", Type: resource.TString, Mode: resource.Mutable, Sensitive: true}},
+		Name: &resource.NameRule{Param: "Name", Max: 60}, Window: window, TokenLife: tokenLife, Deadlines: deadlines,
 	},
 	typeKey: {
 		Type: typeKey, Identity: resource.Assigned, Space: resource.PerRegion, Key: []string{"Id"}, Ref: "Id", Tags: resource.TagMap,
@@ -76,9 +78,11 @@ var schemas = map[string]*resource.Schema{
 	},
 	typeNatural: {
 		Type: typeNatural, Identity: resource.Named, Space: resource.PerRegion, Key: []string{"Id"}, Natural: []string{"Path"}, Ref: "Id",
-		Params:  []resource.Field{text("Path", resource.Immutable), text("Note", resource.Mutable)},
-		Serial:  resource.Serial{ReadBack: true},
-		Losses:  []resource.Loss{{Param: "Note", What: "old entries", When: func(have, want value.Value) bool { return have.Reveal() == "ours" && want.Reveal() == "shorter" }}},
+		Params: []resource.Field{text("Path", resource.Immutable), text("Note", resource.Mutable)},
+		Serial: resource.Serial{ReadBack: true},
+		Losses: []resource.Loss{{Param: "Note", What: "old entries", When: func(have, want value.Value) bool {
+			return have.Reveal() == "ours" && want.Reveal() == "shorter"
+		}}},
 		Outputs: []resource.Output{{Name: "Id"}}, Window: window, Deadlines: deadlines,
 	},
 	typeChild: {

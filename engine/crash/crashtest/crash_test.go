@@ -159,7 +159,8 @@ func TestEveryPoint(t *testing.T) {
 	if total.kills["deploy"] > 0 && total.asked == 0 && !t.Failed() {
 		t.Error("no kill of a deploy left anything to an operator")
 	}
-	t.Logf("kills by scenario %v, by kind of point %v, left to an operator %d, in %s", total.kills, total.kinds, total.asked, time.Since(began).Round(time.Second))
+	t.Logf("kills by scenario %v, by kind of point %v, left to an operator %d, in %s",
+		total.kills, total.kinds, total.asked, time.Since(began).Round(time.Second))
 }
 
 // killEverywhere records a scenario's points and shards them over identical worlds.
@@ -212,7 +213,8 @@ func (w *simWorld) recoverAsking() {
 	unknown := ""
 	for _, r := range w.records() {
 		assigned := r.Type == "AWS::ApiGatewayV2::Api" || r.Type == "AWS::ApiGatewayV2::Integration"
-		if last := r.Intent.Last(); assigned && r.Status == record.Creating && last != nil && last.MaybeExecuted() && len(w.cloud.made(w.t, r.ID)) == 0 {
+		if last := r.Intent.Last(); assigned && r.Status == record.Creating && last != nil &&
+			last.MaybeExecuted() && len(w.cloud.made(w.t, r.ID)) == 0 {
 			unknown = r.ID
 		}
 	}
@@ -220,7 +222,8 @@ func (w *simWorld) recoverAsking() {
 	if unknown != "" {
 		total.ask()
 		if a.Exit != 3 || created != 0 {
-			w.t.Fatalf("the create of %s may have been executed, and recover ended with %d, want 3, after %d creates by itself:\n%s", unknown, a.Exit, created, a.text)
+			w.t.Fatalf("the create of %s may have been executed, and recover ended with %d, want 3, after %d creates by itself:\n%s",
+				unknown, a.Exit, created, a.text)
 		}
 	}
 	w.decide(a, created)

@@ -19,8 +19,9 @@ import (
 )
 
 var (
-	killsWanted = flag.Int("kills", 100, "kills: a fifth of them against moto, of which the first twenty at moments spread over a deploy; the others at drawn moments")
-	killSeed    = flag.Uint64("seed", 0, "of the moments; the default is RAPID_SEED, or else random")
+	killsWanted = flag.Int("kills", 100,
+		"kills: a fifth of them against moto, of which the first twenty at moments spread over a deploy; the others at drawn moments")
+	killSeed = flag.Uint64("seed", 0, "of the moments; the default is RAPID_SEED, or else random")
 )
 
 // phase is one run in the life of a stack, killed at a drawn moment.
@@ -317,7 +318,8 @@ func (w *world) damage(p phase, there []object) (d damage) {
 
 // uncertain reports which unacknowledged creates were executed.
 func uncertain(records []record.Record, held []object) []string {
-	of := map[string]string{"AWS::IAM::Role": "role", "AWS::Logs::LogGroup": "log group", "AWS::ApiGatewayV2::Api": "api", "AWS::Lambda::Function": "function",
+	of := map[string]string{"AWS::IAM::Role": "role", "AWS::Logs::LogGroup": "log group",
+		"AWS::ApiGatewayV2::Api": "api", "AWS::Lambda::Function": "function",
 		"AWS::Events::Rule": "rule", "AWS::DynamoDB::Table": "table", "AWS::ApiGatewayV2::Integration": "integration"}
 	have := kinds(held)
 	var out []string
@@ -344,9 +346,11 @@ func (s *killLog) report(t *testing.T, among []phase, took time.Duration) {
 			unsure[u]++
 		}
 	}
-	t.Logf("%d kills in %s; not counted, because the run was not under way: %v\nby phase and tenth of its run:\n%sby the last point passed:\n%screates left uncertain:\n%s",
+	t.Logf("%d kills in %s; not counted, because the run was not under way: %v\n"+
+		"by phase and tenth of its run:\n%sby the last point passed:\n%screates left uncertain:\n%s",
 		len(s.kills), took.Round(time.Second), s.missed, histogram(phases), histogram(points), histogram(unsure))
-	t.Logf("asked of the cloud: %d lost, %d doubled, %d of a stranger touched, %d wrongly deleted", s.found.lost, s.found.doubled, s.found.touched, s.found.deleted)
+	t.Logf("asked of the cloud: %d lost, %d doubled, %d of a stranger touched, %d wrongly deleted",
+		s.found.lost, s.found.doubled, s.found.touched, s.found.deleted)
 	if t.Failed() {
 		return
 	}

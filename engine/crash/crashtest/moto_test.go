@@ -45,7 +45,8 @@ func startMotoCloud(t *testing.T) *motoCloud {
 	t.Helper()
 	b := providertest.Moto(t)
 	cfg := b.Session.AWS()
-	return &motoCloud{moto: b.URL, at: withLatency(t, b.URL, 10*time.Millisecond, 40*time.Millisecond), iam: iam.NewFromConfig(cfg), logs: cloudwatchlogs.NewFromConfig(cfg), api: apigatewayv2.NewFromConfig(cfg),
+	return &motoCloud{moto: b.URL, at: withLatency(t, b.URL, 10*time.Millisecond, 40*time.Millisecond),
+		iam: iam.NewFromConfig(cfg), logs: cloudwatchlogs.NewFromConfig(cfg), api: apigatewayv2.NewFromConfig(cfg),
 		fn: lambda.NewFromConfig(cfg), rule: eventbridge.NewFromConfig(cfg), data: dynamodb.NewFromConfig(cfg)}
 }
 
@@ -78,14 +79,18 @@ func (m *motoCloud) world(t *testing.T) *world {
 func (m *motoCloud) seed(t *testing.T) {
 	t.Helper()
 	ctx := t.Context()
-	_, err := m.iam.CreateRole(ctx, &iam.CreateRoleInput{RoleName: aws.String(stranger), Tags: []iamtypes.Tag{{Key: aws.String("team"), Value: aws.String("other")}},
-		AssumeRolePolicyDocument: aws.String(`{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":{"Service":"ec2.amazonaws.com"},"Action":"sts:AssumeRole"}]}`)})
+	_, err := m.iam.CreateRole(ctx,
+		&iam.CreateRoleInput{RoleName: aws.String(stranger), Tags: []iamtypes.Tag{{Key: aws.String("team"), Value: aws.String("other")}},
+			AssumeRolePolicyDocument: aws.String(trustsEC2)})
 	must(t, err)
-	_, err = m.iam.AttachRolePolicy(ctx, &iam.AttachRolePolicyInput{RoleName: aws.String(stranger), PolicyArn: aws.String("arn:aws:iam::aws:policy/ReadOnlyAccess")})
+	_, err = m.iam.AttachRolePolicy(ctx,
+		&iam.AttachRolePolicyInput{RoleName: aws.String(stranger), PolicyArn: aws.String("arn:aws:iam::aws:policy/ReadOnlyAccess")})
 	must(t, err)
-	_, err = m.logs.CreateLogGroup(ctx, &cloudwatchlogs.CreateLogGroupInput{LogGroupName: aws.String("/someone/else"), Tags: map[string]string{"team": "other"}})
+	_, err = m.logs.CreateLogGroup(ctx,
+		&cloudwatchlogs.CreateLogGroupInput{LogGroupName: aws.String("/someone/else"), Tags: map[string]string{"team": "other"}})
 	must(t, err)
-	a, err := m.api.CreateApi(ctx, &apigatewayv2.CreateApiInput{Name: aws.String("orders-dev"), ProtocolType: apitypes.ProtocolTypeHttp, Tags: map[string]string{"team": "other"}})
+	a, err := m.api.CreateApi(ctx, &apigatewayv2.CreateApiInput{Name: aws.String("orders-dev"),
+		ProtocolType: apitypes.ProtocolTypeHttp, Tags: map[string]string{"team": "other"}})
 	must(t, err)
 	m.strangerApi = *a.ApiId
 	m.before = m.strangers(t)

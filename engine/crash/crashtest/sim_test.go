@@ -28,7 +28,7 @@ const (
 
 // strangers are other people's objects, which must never change.
 var strangers = []awssim.Action{
-	{Op: "CreateRole", Params: map[string]any{"RoleName": stranger, "AssumeRolePolicyDocument": `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":{"Service":"ec2.amazonaws.com"},"Action":"sts:AssumeRole"}]}`}},
+	{Op: "CreateRole", Params: map[string]any{"RoleName": stranger, "AssumeRolePolicyDocument": trustsEC2}},
 	{Op: "CreateLogGroup", Region: region, Params: map[string]any{"logGroupName": "/someone/else"}},
 	{Op: "CreateApi", Region: region, Params: map[string]any{"name": "orders-dev", "protocolType": "HTTP"}},
 	{Op: "PutRule", Region: region, Params: map[string]any{"Name": stranger, "ScheduleExpression": "rate(1 day)"}},
@@ -232,3 +232,5 @@ func (w *simWorld) do(op string, params map[string]any) {
 func (w *simWorld) sent(op string) []awssim.Request {
 	return slices.DeleteFunc(w.sim.Log(), func(r awssim.Request) bool { return r.Operation != op })
 }
+
+const trustsEC2 = `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":{"Service":"ec2.amazonaws.com"},"Action":"sts:AssumeRole"}]}`

@@ -29,7 +29,8 @@ const twoFiles = `Resources:
 
 // readers and changers are the commands that use the store.
 var (
-	readers = [][]string{{"status"}, {"status", "notes"}, {"state", "list"}, {"state", "show", "notes", "First"}, {"state", "check"}, {"state", "export"},
+	readers = [][]string{{"status"}, {"status", "notes"}, {"state", "list"}, {"state", "show", "notes", "First"},
+		{"state", "check"}, {"state", "export"},
 		{"history", "notes"}, {"drift", "notes"}, {"output", "notes"}, {"lock", "show", "notes"}, {"orphans"}}
 	changers = [][]string{{"deploy", "notes.yaml", "--yes"}, {"destroy", "notes", "--yes", "--allow-delete", "*"}, {"recover", "notes", "--yes"},
 		{"rollback", "EXECUTION", "--yes", "--allow-delete", "*"}, {"state", "forget", "notes", "First", "--allow-forget", "First", "--why", "test"}}
@@ -194,7 +195,9 @@ const (
   Role:
     Type: AWS::IAM::Role
     Properties:
-      AssumeRolePolicyDocument: {Version: "2012-10-17", Statement: [{Effect: Allow, Principal: {Service: lambda.amazonaws.com}, Action: "sts:AssumeRole"}]}
+      AssumeRolePolicyDocument:
+        Version: "2012-10-17"
+        Statement: [{Effect: Allow, Principal: {Service: lambda.amazonaws.com}, Action: "sts:AssumeRole"}]
 `
 	shopAPI = shopRole + `  Api:
     Type: AWS::ApiGatewayV2::Api

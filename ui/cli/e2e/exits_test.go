@@ -55,8 +55,10 @@ func TestTextAndJSONEndWithTheSameCode(t *testing.T) {
 	for _, args := range [][]string{
 		{"status"}, {"state", "list"}, {"lock", "show"}, {"plan", "checkout.yaml"}, {"plan", "checkout.yaml", "--detailed-exitcode"},
 		{"show"}, {"recover", "checkout"}, {"deploy", "checkout.yaml", "--yes", "--scope", scope}, {"destroy", "checkout", "--yes", "--scope", scope},
-		{"recover", "checkout", "--take-lock", hold, "--decide", "CheckoutApi=retry", "--scope", scope}, {"status", "nonsense"}, {"version"}, {"types", "LogGroup"},
-		{"drift", "checkout"}, {"drift", "checkout", "--detailed-exitcode"}, {"history", "checkout"}, {"history", "checkout", hold}, {"history", "nonsense"},
+		{"recover", "checkout", "--take-lock", hold, "--decide", "CheckoutApi=retry", "--scope", scope},
+		{"status", "nonsense"}, {"version"}, {"types", "LogGroup"},
+		{"drift", "checkout"}, {"drift", "checkout", "--detailed-exitcode"}, {"history", "checkout"},
+		{"history", "checkout", hold}, {"history", "nonsense"},
 		{"output", "checkout"}, {"rollback", hold}, {"rollback", "e-none"},
 		{"validate", "checkout.yaml"}, {"validate", "absent.yaml"}, {"lock", "clear", "e-none"},
 	} {

@@ -24,7 +24,8 @@ func TestADiskThatIsFullInTheMiddleOfADeploy(t *testing.T) {
 	release()
 	r := p.result()
 	if r.code != 6 || w.sent("CreateRole") != 1 || w.sent("PutRolePolicy") != 0 {
-		t.Fatalf("exit %d, CreateRole sent %d times, PutRolePolicy %d\n%s%s", r.code, w.sent("CreateRole"), w.sent("PutRolePolicy"), r.stdout, r.stderr)
+		t.Fatalf("exit %d, CreateRole sent %d times, PutRolePolicy %d\n%s%s",
+			r.code, w.sent("CreateRole"), w.sent("PutRolePolicy"), r.stdout, r.stderr)
 	}
 	path := w.emergency(r, "text")
 	if filepath.Dir(path) != w.path("tmp") || !exists(path) {

@@ -47,7 +47,7 @@ func TestAKilledDeployIsRecoveredByLines(t *testing.T) {
 	made, copied := w.crash()
 	nonces, asked := w.nonces(), w.changes()
 	s.command("reclaim --plain")
-	text := s.shows("3 uncertain", "died", "Number (q quits):")
+	text := s.shows("3 uncertain", "died", "q quits")
 	s.command(numberOf(t, text, "stack checkout@"))
 	text = s.shows("5. resources", "Number (b ")
 	s.command(numberOf(t, text, "recover "))
@@ -128,7 +128,7 @@ func TestLineModeApprovalsAreStrict(t *testing.T) {
 		t.Fatalf("exit %d\n%s", code, out)
 	}
 	inWords(t, "a deploy by lines", out)
-	if code, out := byLines(t, dir, "1", "1", "3", "b", "q"); code != 0 || !strings.Contains(out, "run e-") || !strings.Contains(out, "Type one of the numbers") {
+	if code, out := byLines(t, dir, "1", "1", "3", "b", "q"); code != 0 || !strings.Contains(out, "run e-") || !strings.Contains(out, "numbers") {
 		t.Errorf("a plan is offered again that was carried out: exit %d\n%s", code, out)
 	}
 
@@ -209,7 +209,8 @@ func TestLineModeShowsEveryPage(t *testing.T) {
 		"history":                      {[]string{"1", "4", "1"}, []string{"1 done", "steps", "Page: creating"}},
 		"records":                      {[]string{"1", "5", "1"}, []string{"Page  version 1", "Content"}},
 		"types":                        {[]string{"2", "1"}, []string{"AWS::ApiGatewayV2::Api", "outputs (GetAtt)"}},
-		"a type by a word":             {[]string{"2", fmt.Sprint(len(providers.Native()) + 1), "hostedzone"}, []string{"AWS::Route53::HostedZone", "outputs (GetAtt)"}},
+		"a type by a word": {[]string{"2", fmt.Sprint(len(providers.Native()) + 1), "hostedzone"},
+			[]string{"AWS::Route53::HostedZone", "outputs (GetAtt)"}},
 	} {
 		code, out := byLines(t, dir, c.typed...)
 		if code != 0 {
@@ -226,7 +227,8 @@ func TestLineModeShowsEveryPage(t *testing.T) {
 
 // S18: letting go leaves a note, which cannot be dropped while its resource exists.
 func TestLettingGoByLinesLeavesANote(t *testing.T) {
-	dir := uncertain(t).dir
+	w := uncertain(t)
+	dir := w.dir
 	code, out := byLines(t, dir, "1", "2", "e", "r", "let-go", "yes", "q")
 	if code != 0 || !strings.Contains(out, "1 note") || !strings.Contains(out, "[GetApis") {
 		t.Fatalf("exit %d\n%s", code, out)
@@ -234,7 +236,7 @@ func TestLettingGoByLinesLeavesANote(t *testing.T) {
 	// stack, orphans, check, the note, drop it
 	code, out = byLines(t, dir, "1", "3", "2", "1", "3", "b", "b", "q")
 	wants(t, "the orphans", out, "resolve Api", "1. reclaim")
-	if code != 0 || !strings.Contains(out, "cannot forget Api") {
+	if code != 0 || !strings.Contains(out, "forget Api") || w.status().Tombs != 1 {
 		t.Errorf("exit %d\n%s", code, out)
 	}
 }

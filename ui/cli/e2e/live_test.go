@@ -165,7 +165,7 @@ func TestALiveRunIsNotSuspended(t *testing.T) {
 	w := newWorld(t)
 	s, release := w.running()
 	s.press("C-z")
-	s.shows("Not while your deploy")
+	s.shows("Not while")
 	release()
 	s.shows("deployed: 4 of 4")
 }

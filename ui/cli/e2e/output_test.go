@@ -15,7 +15,8 @@ func TestAClosedPipeEndsWithoutPanicAndWithoutHanging(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.crash()
-	for _, args := range []string{"status --json", "recover checkout --json", "types", "state list", "plan checkout.yaml", "validate checkout.yaml --json"} {
+	for _, args := range []string{"status --json", "recover checkout --json", "types", "state list",
+		"plan checkout.yaml", "validate checkout.yaml --json"} {
 		r := w.startAs("sh", "-c", `{ reclaim `+args+`; echo code=$? >&2; } | { head -c1 >/dev/null; }`).result()
 		if strings.Contains(r.stderr, "panic") || !strings.Contains(r.stderr, "code=") {
 			t.Errorf("%s: %s", args, r.stderr)
@@ -63,8 +64,10 @@ func TestTextFromOutsideNeverReachesATerminalRaw(t *testing.T) {
 		{Op: "CreateLogGroup", Params: map[string]any{"logGroupName": groups}, Tags: map[string]string{"team": hostile, "x\x1b[5m": "y"}}}})
 	w.cloud.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.Refused, Code: "BadRequestException", Status: 400, Message: hostile})
 	calls := [][]string{
-		{"validate", "checkout.yaml"}, {"plan", "checkout.yaml"}, {"show", "--all"}, {"deploy", "checkout.yaml", "--yes", "--scope", scope, "--strict"},
-		{"status"}, {"status", "checkout"}, {"recover", "checkout"}, {"plan", "checkout.yaml"}, {"show"}, {"state", "list"}, {"state", "show", "CheckoutRole"},
+		{"validate", "checkout.yaml"}, {"plan", "checkout.yaml"}, {"show", "--all"},
+		{"deploy", "checkout.yaml", "--yes", "--scope", scope, "--strict"},
+		{"status"}, {"status", "checkout"}, {"recover", "checkout"}, {"plan", "checkout.yaml"},
+		{"show"}, {"state", "list"}, {"state", "show", "CheckoutRole"},
 		{"state", "show", "CheckoutLogs"}, {"recover", "checkout", "--decide", "CheckoutLogs=adopt:" + hostile, "--scope", scope},
 		{"drift", "checkout"}, {"drift", "checkout", "--all"}, {"output", "checkout"}, {"output", "checkout", hostile}, {"history", "checkout"},
 		{"history", "checkout", hostile}, {"rollback", hostile},

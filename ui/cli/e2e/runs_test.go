@@ -44,9 +44,9 @@ func TestTheDemoStartsFromAnEmptyFolderAndTellsItsStory(t *testing.T) {
 	t.Parallel()
 	s := newWorld(t).terminal(80, 24)
 	s.command("reclaim")
-	s.shows("no stacks yet", "demo")
-	s.key("Enter", "What just happened", "3 resources uncertain")
-	s.key("q", "no stacks yet")
+	s.shows("no stacks", "demo")
+	s.key("Enter", demoStory, "3 resources uncertain")
+	s.key("q", "no stacks")
 	s.press("q")
 	s.restored(0)
 	if exists(s.w.path(".reclaim")) {

@@ -42,7 +42,8 @@ func TestScripts(t *testing.T) {
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"exits": exits, "json": jsonHolds, "same": storeSame, "lock": makeLock, "sim": useCloud, "fault": addFault, "sent": wasSent,
 			"mode": hasMode, "execution": setExecution, "says": says, "interrupts": interrupts, "loses-store": losesStore,
-			"keyless": makeKeyless, "follows": followsNext, "faultless": dropFaults, "action": strangerActs, "unusable": makeUnusable, "torn": makeTornLock,
+			"keyless": makeKeyless, "follows": followsNext, "faultless": dropFaults, "action": strangerActs,
+			"unusable": makeUnusable, "torn": makeTornLock,
 		},
 	})
 }

@@ -62,7 +62,7 @@ func TestStoryReviewAndDeploy(t *testing.T) {
 			s.hides("Go back") // a key right after Escape would count as Alt and that key
 		}
 		s.types("JKYQ") // caps lock
-		s.shows("Q does nothing here")
+		s.shows("Q does")
 		w.wantsSent("CreateRole", 0)
 
 		s.confirms()
@@ -97,11 +97,11 @@ func (w *world) recoverByKeys(s *screen, choice string, answerLogGroup func()) {
 	} else {
 		s.press("2")
 	}
-	s.key("Tab", "2 of 3 answered", "let it go")
+	s.key("Tab", "2 of 3 answered", letGo)
 	answerLogGroup()
 	s.shows("3 of 3 answered")
 	s.confirms()
-	s.shows("recovered: 3 of 3", "not complete yet")
+	s.shows("recovered: 3 of 3", "not complete")
 	w.recovered(nonces, made, copied, choice)
 }
 

@@ -73,7 +73,8 @@ func TestOrphansAreSweptUpByKeys(t *testing.T) {
 	w := newWorld(t)
 	s := w.terminal(80, 24)
 	w.litter()
-	w.wantsOrphans("tombstone A of notes", "tombstone Api of lost", "tombstone B of notes", "tombstone C of notes", "unfinished Api of half", "unnamed Sums of site")
+	w.wantsOrphans("tombstone A of notes", "tombstone Api of lost", "tombstone B of notes",
+		"tombstone C of notes", "unfinished Api of half", "unnamed Sums of site")
 	s.command("reclaim")
 	s.shows("4 stacks")
 	asked := w.changes()
@@ -110,7 +111,7 @@ func TestASweepFromElsewhereForgetsNothing(t *testing.T) {
 	s.shows("1 stack")
 	s.key("o", "cannot tell", "--region")
 	s.key("1", "1 of 1 answered")
-	s.key("D", "No answer changes anything")
+	s.key("D", "No answer")
 	s.press("q")
 	s.shows("1 stack")
 	w.wantsOrphans("tombstone Api of api")

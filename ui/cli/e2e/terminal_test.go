@@ -77,7 +77,8 @@ func TestADeletionIsApprovedApartFromTheOtherChanges(t *testing.T) {
 	other := write(t, dir, "other.yaml", strings.NewReplacer("Page", "Other", "page.html", "other.html").Replace(page))
 	code, _, questions := person(t, dir, []string{"yes", "no"}, "deploy", other, "--stack", "site")
 	if code != 4 || !exists(filepath.Join(dir, "out/other.html")) || !exists(filepath.Join(dir, "out/page.html")) {
-		t.Errorf("yes, no: exit %d, created %v, kept %v", code, exists(filepath.Join(dir, "out/other.html")), exists(filepath.Join(dir, "out/page.html")))
+		t.Errorf("yes, no: exit %d, created %v, kept %v",
+			code, exists(filepath.Join(dir, "out/other.html")), exists(filepath.Join(dir, "out/page.html")))
 	}
 	for _, want := range []string{"(Other)", "(Page)", "type Page"} {
 		if !strings.Contains(questions, want) {

@@ -25,6 +25,13 @@ type screen struct {
 // prompt is what the shell writes when it waits for a command.
 const prompt = "shell>"
 
+// Labels by which the tests know where they are. The tests of ui/tui check the wording around them.
+const (
+	letGo               = "let it go"
+	demoStory           = "What just happened"
+	checkingCredentials = "checking your"
+)
+
 // terminal opens a terminal of a size in the world's folder.
 func (w *world) terminal(columns, rows int) *screen {
 	w.t.Helper()
@@ -200,7 +207,7 @@ func (s *screen) confirms() {
 	s.w.t.Helper()
 	asked := s.w.changes()
 	s.key("D", "Go back")
-	s.hides("checking your credentials")
+	s.hides(checkingCredentials)
 	time.Sleep(350 * time.Millisecond)
 	if s.w.changes() != asked {
 		s.w.t.Error("something was sent before Y")

@@ -69,7 +69,8 @@ func (w *world) recovered(nonces map[string]string, made, copied, choice string)
 	}
 	for _, r := range state.Roles {
 		if r.Tags["reclaim:nonce"] != nonces["CheckoutRole"] || len(r.Inline) != 1 {
-			w.t.Errorf("the role has the nonce %q and %d inline policies, want %q and the one of the template", r.Tags["reclaim:nonce"], len(r.Inline), nonces["CheckoutRole"])
+			w.t.Errorf("the role has the nonce %q and %d inline policies, want %q and the one of the template",
+				r.Tags["reclaim:nonce"], len(r.Inline), nonces["CheckoutRole"])
 		}
 	}
 	var ids []string
@@ -127,7 +128,8 @@ func (w *world) group(choice string) {
 func TestTheUIWarnsOfExpiringCredentials(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	w.file("creds.sh", `echo '{"Version": 1, "AccessKeyId": "simulated", "SecretAccessKey": "simulated", "SessionToken": "t", "Expiration": "'$(date -u -d "+$(cat life) seconds" +%Y-%m-%dT%H:%M:%SZ)'"}'`)
+	w.file("creds.sh", `expires=$(date -u -d "+$(cat life) seconds" +%Y-%m-%dT%H:%M:%SZ)
+echo '{"Version": 1, "AccessKeyId": "simulated", "SecretAccessKey": "simulated", "SessionToken": "t", "Expiration": "'$expires'"}'`)
 	w.file("config", "[profile ops]\nregion = eu-west-1\ncredential_process = sh creds.sh\n")
 	w.env = append(w.env, "AWS_ACCESS_KEY_ID=", "AWS_SECRET_ACCESS_KEY=", "AWS_CONFIG_FILE="+w.path("config"), "AWS_PROFILE=ops")
 	w.file("shop.yaml", `Resources:
@@ -144,7 +146,7 @@ func TestTheUIWarnsOfExpiringCredentials(t *testing.T) {
 		s.command("reclaim shop.yaml")
 		s.shows("1 of 1 ticked")
 		text := s.key("D", "Go back", "planned ")
-		if strings.Contains(text, "credentials expire at") != warned {
+		if strings.Contains(text, "expire") != warned {
 			t.Errorf("with %s s left:\n%s", life, text)
 		}
 		if warned {

@@ -84,7 +84,8 @@ func TestTheArchiveRunsInAnEmptyRoot(t *testing.T) {
 func TestPackagesAreComplete(t *testing.T) {
 	for _, arch := range []string{"amd64", "arm64"} {
 		for _, list := range [][]string{{"dpkg", "--contents", artifact("linux", arch, "deb")}, {"rpm", "-qlp", artifact("linux", arch, "rpm")}} {
-			wantAll(t, run(t, dist, list...), "/usr/bin/reclaim", "man1/reclaim-deploy.1.gz", "completions/reclaim", "_reclaim", "reclaim.fish", "copyright")
+			wantAll(t, run(t, dist, list...), "/usr/bin/reclaim", "man1/reclaim-deploy.1.gz",
+				"completions/reclaim", "_reclaim", "reclaim.fish", "copyright")
 		}
 	}
 }
