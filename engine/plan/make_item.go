@@ -44,25 +44,25 @@ func (m *maker) planResource(ctx context.Context, r *template.Resource) (Item, e
 	if err != nil {
 		return Item{}, err
 	}
-	return m.makeItem(ctx, &s)
+	return m.makeItem(ctx, s)
 }
 
 // observe resolves a resource's params and reads its object.
-func (m *maker) observe(ctx context.Context, r *template.Resource) (s Subject, err error) {
+func (m *maker) observe(ctx context.Context, r *template.Resource) (*Subject, error) {
 	p, ok := m.env.Cloud.Provider(r.Type)
 	if !ok {
-		return s, fmt.Errorf("%s (line %d): type %s is not supported", r.ID, r.Line, r.Type)
+		return nil, fmt.Errorf("%s (line %d): type %s is not supported", r.ID, r.Line, r.Type)
 	}
 	rec := m.index.Current(r.ID)
 	res, err := Resolve(ctx, p, r, m.known.Facts, m.stack.Name, PinnedName(rec, r.Schema), m.writers(r.DependsOn))
 	if err != nil {
-		return s, err
+		return nil, err
 	}
-	s = NewSubject(m.env, m.stack, &m.state, r.ID, p)
+	s := NewSubject(m.env, m.stack, &m.state, r.ID, p)
 	s.Goal, s.AbsentDeps, s.Prefetched = m.goal(r, res), m.absent(r.DependsOn), m.prefetched[r.ID]
 	s.Record, s.LastGen, s.Retired, s.Inside = rec, m.index.Last(r.ID), m.index.retired[r.ID], m.keptChildren(rec)
 	if err := Observe(ctx, m.env, &s); err != nil {
-		return s, err
+		return nil, err
 	}
 	if s.Void != nil && s.Record != nil {
 		s.Inside = m.keptChildren(s.Record)
@@ -70,7 +70,7 @@ func (m *maker) observe(ctx context.Context, r *template.Resource) (s Subject, e
 		m.restored[s.Record.Ref()] = true
 		m.mu.Unlock()
 	}
-	return s, nil
+	return &s, nil
 }
 
 func (m *maker) goal(r *template.Resource, res Resolved) Goal {

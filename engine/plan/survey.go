@@ -76,14 +76,14 @@ func (m *maker) surveyResource(ctx context.Context, sv *Survey, r *template.Reso
 	if err != nil {
 		return Item{}, err
 	}
-	if err := m.findUnderOtherNames(ctx, &s); err != nil {
+	if err := m.findUnderOtherNames(ctx, s); err != nil {
 		return Item{}, err
 	}
-	it, err := m.makeItem(ctx, &s)
+	it, err := m.makeItem(ctx, s)
 	if err != nil {
 		return Item{}, err
 	}
-	return it, m.addToSurvey(sv, &s)
+	return it, m.addToSurvey(sv, s)
 }
 
 // addToSurvey notes one resource. It fails rather than call something missing that it could not search for.

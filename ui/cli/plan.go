@@ -81,10 +81,12 @@ func (s *session) planStack(ctx context.Context, earlier plan.Earlier) error {
 		return err
 	}
 	next := s.app.NextAfterPlan(ctx, c, s.opt.out)
-	if lock, err := s.app.Lock(ctx, c.Plan.Stack); err != nil {
-		return err
-	} else if lock != nil {
-		next = s.app.Locked(ctx, lock).Next
+	if c.Plan.Locked { // otherwise not worth it: a read after the plan was saved copies the whole store again
+		if lock, err := s.app.Lock(ctx, c.Plan.Stack); err != nil {
+			return err
+		} else if lock != nil {
+			next = s.app.Locked(ctx, lock).Next
+		}
 	}
 	return cmp.Or(s.reportPlan(c, next), saveErr) // reading a plan needs no write access, so it is shown anyway
 }
