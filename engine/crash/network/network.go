@@ -63,7 +63,7 @@ func Start(cloud string, carry func(*Call)) (*httptest.Server, error) {
 			w.Header()[name] = values
 		}
 		w.WriteHeader(c.answer.Code)
-		w.Write(c.answer.Body.Bytes()) //nolint:errcheck // its sender may be gone
+		w.Write(c.answer.Body.Bytes()) // its sender may be gone
 	})), nil
 }
 

@@ -47,7 +47,8 @@ func (p *place) createBucket(ctx context.Context, name string) error {
 
 // send needs no real signature: emulators only read the account from it.
 func (p *place) send(req *http.Request, service string) error {
-	req.Header.Set("Authorization", "AWS4-HMAC-SHA256 Credential="+p.key+"/20260101/"+region+"/"+service+"/aws4_request, SignedHeaders=host, Signature=0")
+	req.Header.Set("Authorization",
+		"AWS4-HMAC-SHA256 Credential="+p.key+"/20260101/"+region+"/"+service+"/aws4_request, SignedHeaders=host, Signature=0")
 	resp, err := http.DefaultClient.Do(req)
 	if err != nil {
 		return err

@@ -54,7 +54,7 @@ func onThisMachine(address string) error {
 		return fmt.Errorf("the cloud's address: %w", err)
 	}
 	if ip, err := netip.ParseAddr(u.Hostname()); err != nil || !ip.IsLoopback() {
-		return fmt.Errorf("%s is not a loopback address: templates live and die on this machine only", address)
+		return fmt.Errorf("%s is not a loopback address: these tests run on this machine only", address)
 	}
 	return nil
 }

@@ -56,7 +56,7 @@ func (l *life) live(ctx context.Context) error {
 	defer srv.Close()
 	l.at.via = srv.URL
 	l.cut = &cut{}
-	return l.steps(ctx, step{"plan", l.plan}, step{"killed deploy", l.dies}, step{"recover", l.recover}, step{"deploy to the end", l.deploy},
+	return l.steps(ctx, step{"plan", l.plan}, step{"killed deploy", l.killedDeploy}, step{"recover", l.recover}, step{"deploy to the end", l.deploy},
 		step{"plan without changes", l.unchanged}, step{"destroy", l.destroy})
 }
 
@@ -98,8 +98,7 @@ func (l *life) plan(ctx context.Context) error {
 	return nil
 }
 
-// dies deploys, and is killed.
-func (l *life) dies(ctx context.Context) error {
+func (l *life) killedDeploy(ctx context.Context) error {
 	r, err := l.start(ctx, l.with("deploy", l.consent()...)...)
 	if err != nil {
 		return err
@@ -127,7 +126,7 @@ func (l *life) recover(ctx context.Context) error {
 	}
 	args := append([]string{"recover", l.stack}, l.consent()...)
 	if h := a.Result.Hold; h != nil {
-		args = append(args, "--take-hold", h.Execution)
+		args = append(args, "--take-lock", h.Execution)
 	}
 	if a, err = l.reclaim(ctx, args...); err != nil || a.Exit != 3 {
 		return err // the next deploy shows whether a failure matters
@@ -143,7 +142,7 @@ func (l *life) recover(ctx context.Context) error {
 			l.asked = append(l.asked, f.ID)
 			args = append(args, "--decide", f.ID+"=retry")
 		default:
-			return fmt.Errorf("%s %s wants a person: %s: %s", f.Type, f.ID, f.Verdict, f.Summary)
+			return fmt.Errorf("%s %s needs a decision: %s: %s", f.Type, f.ID, f.Verdict, f.Summary)
 		}
 	}
 	_, err = l.reclaim(ctx, args...)
@@ -242,15 +241,15 @@ func (c *cut) carry(call *network.Call) {
 	}
 	c.mu.Unlock()
 	if now && ways[c.how] == "lost" {
-		process.Kill() //nolint:errcheck // it may have ended
+		process.Kill() // it may have ended
 		return
 	}
 	call.Deliver()
 	switch {
 	case !now:
 	case ways[c.how] == "answered":
-		time.AfterFunc(c.after, func() { process.Kill() }) //nolint:errcheck // it may have ended
+		time.AfterFunc(c.after, func() { process.Kill() }) // it may have ended
 	default:
-		process.Kill() //nolint:errcheck // it may have ended
+		process.Kill() // it may have ended
 	}
 }

@@ -96,7 +96,7 @@ func (o options) one(ctx context.Context, cloud cloud, dir, file string, n int) 
 	}
 	defer log.Close()
 	name := fnv.New64()
-	name.Write([]byte(filepath.Base(file))) //nolint:errcheck // it cannot fail
+	name.Write([]byte(filepath.Base(file))) // it cannot fail
 	l := &life{result: r, program: o.program, template: filepath.Join(sourceDir, filepath.Base(file)), at: at, log: log, kill: o.kill,
 		dice: rand.New(rand.NewPCG(o.seed, name.Sum64()))}
 	live := l.live

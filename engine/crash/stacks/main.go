@@ -24,7 +24,7 @@ func main() {
 	o := options{}
 	flag.StringVar(&o.cloud, "cloud", "sim", "sim, the simulated cloud, or ministack, which has to be installed")
 	flag.Uint64Var(&o.seed, "seed", uint64(time.Now().UnixNano()), "of the moments at which the deploys are killed")
-	flag.IntVar(&o.parallel, "parallel", 4*runtime.NumCPU(), "lives at a time; most of a life is waiting")
+	flag.IntVar(&o.parallel, "parallel", 4*runtime.NumCPU(), "templates at a time; most of a test is waiting")
 	flag.BoolVar(&o.kill, "kill", true, "kill the first deploy")
 	flag.Parse()
 	if err := run(o, flag.Args()); err != nil {
@@ -47,13 +47,13 @@ func run(o options, args []string) error {
 	if o.program, err = build(ctx, dir); err != nil {
 		return err
 	}
-	fmt.Printf("%d templates on %s, again with: -seed %d; what is broken stays in %s\n", len(files), o.cloud, o.seed, dir)
+	fmt.Printf("%d templates on %s, repeat with: -seed %d; what is broken stays in %s\n", len(files), o.cloud, o.seed, dir)
 	results, err := o.live(ctx, dir, files)
 	if err != nil {
 		return err
 	}
 	if broken := report(os.Stdout, results); broken > 0 {
-		return fmt.Errorf("%d of %d lives are broken", broken, len(files))
+		return fmt.Errorf("%d of %d templates failed", broken, len(files))
 	}
 	return os.RemoveAll(dir)
 }

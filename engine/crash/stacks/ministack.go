@@ -23,7 +23,7 @@ import (
 type ministack struct {
 	cmd *exec.Cmd
 	url string
-	dir string // of what it holds
+	dir string // of its saved state
 
 	mu     sync.Mutex
 	places map[string]*place // by account
@@ -40,12 +40,14 @@ func startMinistack(ctx context.Context, dir string) (*ministack, error) {
 	if err != nil {
 		return nil, err
 	}
-	m := &ministack{cmd: exec.CommandContext(ctx, program), url: "http://" + address, dir: filepath.Join(dir, "ministack"), places: map[string]*place{}}
+	m := &ministack{cmd: exec.CommandContext(ctx, program), url: "http://" + address,
+		dir: filepath.Join(dir, "ministack"), places: map[string]*place{}}
 	if err := onThisMachine(m.url); err != nil {
 		return nil, err
 	}
 	host, port, _ := net.SplitHostPort(address)
-	m.cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + dir, "BIND_HOST=" + host, "GATEWAY_PORT=" + port, "PERSIST_STATE=1", "STATE_DIR=" + m.dir,
+	m.cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + dir, "BIND_HOST=" + host, "GATEWAY_PORT=" + port,
+		"PERSIST_STATE=1", "STATE_DIR=" + m.dir,
 		"DOCKER_HOST=unix://" + filepath.Join(dir, "no-docker"), "IOT_MTLS_ENABLED=0", "SFTP_ENABLED=0"}
 	log, err := os.Create(filepath.Join(dir, "ministack.log"))
 	if err != nil {
@@ -62,8 +64,8 @@ func startMinistack(ctx context.Context, dir string) (*ministack, error) {
 		}
 		time.Sleep(100 * time.Millisecond)
 	}
-	m.cmd.Process.Kill() //nolint:errcheck // it may have ended
-	return nil, fmt.Errorf("ministack did not start; what it said is in %s", log.Name())
+	m.cmd.Process.Kill() // it may have ended
+	return nil, fmt.Errorf("ministack did not start; its output is in %s", log.Name())
 }
 
 func (m *ministack) open(_ string, n int) (*place, error) {
@@ -79,7 +81,7 @@ func (m *ministack) left() (map[*place][]string, error) {
 	if err := m.cmd.Process.Signal(syscall.SIGTERM); err != nil {
 		return nil, err
 	}
-	m.cmd.Wait() //nolint:errcheck // a signal ended it
+	m.cmd.Wait() // a signal ended it
 	files, err := filepath.Glob(filepath.Join(m.dir, "*.json"))
 	if err != nil || len(files) == 0 {
 		return nil, errors.Join(err, fmt.Errorf("ministack wrote nothing to %s", m.dir))
@@ -117,7 +119,7 @@ func (m *ministack) left() (map[*place][]string, error) {
 	return out, nil
 }
 
-// isObject tells what a deploy made from ministack's bookkeeping: empty containers, counters at zero, and the default event bus and parameter groups.
+// isObject is false for ministack's own entries: empty containers, counters at zero, and defaults.
 func isObject(name string, saved json.RawMessage) bool {
 	if strings.Contains(name, "-0000000") || bytes.Contains(saved, []byte(`"DELETE_COMPLETE"`)) { // the default VPC; a deleted stack
 		return false

@@ -12,21 +12,26 @@ import (
 
 // ids are sample AWS IDs.
 var ids = map[string]string{
-	"AWS::EC2::VPC::Id": "vpc-0a1b2c3d4e5f60718", "AWS::EC2::Subnet::Id": "subnet-0a1b2c3d4e5f60718", "AWS::EC2::SecurityGroup::Id": "sg-0a1b2c3d4e5f60718",
-	"AWS::EC2::Image::Id": "ami-0a1b2c3d4e5f60718", "AWS::EC2::Instance::Id": "i-0a1b2c3d4e5f60718", "AWS::EC2::Volume::Id": "vol-0a1b2c3d4e5f60718",
+	"AWS::EC2::VPC::Id": "vpc-0a1b2c3d4e5f60718", "AWS::EC2::Subnet::Id": "subnet-0a1b2c3d4e5f60718",
+	"AWS::EC2::SecurityGroup::Id": "sg-0a1b2c3d4e5f60718",
+	"AWS::EC2::Image::Id":         "ami-0a1b2c3d4e5f60718", "AWS::EC2::Instance::Id": "i-0a1b2c3d4e5f60718",
+	"AWS::EC2::Volume::Id":       "vol-0a1b2c3d4e5f60718",
 	"AWS::EC2::KeyPair::KeyName": "deploy", "AWS::EC2::SecurityGroup::GroupName": "default", "AWS::EC2::AvailabilityZone::Name": "eu-west-1a",
 	"AWS::Route53::HostedZone::Id": "Z0123456789ABCDEFGHIJ",
 }
 
 // texts are tried in order until one fits the parameter's constraints.
-var texts = []string{"example", "Example123", "team@example.com", "10.0.0.0/16", "123456789012", "example.com", "https://example.com/shop", "Example-1-password!",
-	"exampleexample16", "1", "12:00", "1.0.0", "s3://example/shop", "arn:aws:iam::123456789012:role/example", "arn:aws:s3:::example", "vpc-0a1b2c3d4e5f60718",
+var texts = []string{"example", "Example123", "team@example.com", "10.0.0.0/16", "123456789012", "example.com",
+	"https://example.com/shop", "Example-1-password!",
+	"exampleexample16", "1", "12:00", "1.0.0", "s3://example/shop",
+	"arn:aws:iam::123456789012:role/example", "arn:aws:s3:::example", "vpc-0a1b2c3d4e5f60718",
 	"subnet-0a1b2c3d4e5f60718", "ami-0a1b2c3d4e5f60718", "rate(1 hour)", "AKIAIOSFODNN7EXAMPLE", "/example", "true", "t3.micro"}
 
 // hints are texts for parameters whose name says what they are.
 var hints = []struct{ in, text string }{
 	{"arn", "arn:aws:iam::123456789012:role/example"}, {"mail", "team@example.com"}, {"cidr", "10.0.0.0/16"}, {"vpc", "vpc-0a1b2c3d4e5f60718"},
-	{"subnet", "subnet-0a1b2c3d4e5f60718"}, {"securitygroup", "sg-0a1b2c3d4e5f60718"}, {"domain", "example.com"}, {"url", "https://example.com/shop"},
+	{"subnet", "subnet-0a1b2c3d4e5f60718"}, {"securitygroup", "sg-0a1b2c3d4e5f60718"},
+	{"domain", "example.com"}, {"url", "https://example.com/shop"},
 	{"port", "8080"}, {"days", "7"}, {"password", "Example-1-password!"},
 }
 

@@ -84,13 +84,14 @@ type command struct {
 func (l *life) start(ctx context.Context, args ...string) (*command, error) {
 	c := &command{life: l, cmd: exec.CommandContext(ctx, l.program, append(args, "--json")...)}
 	c.cmd.Dir = l.dir
-	c.cmd.Env = append(l.at.env(), "PATH="+os.Getenv("PATH"), "HOME="+l.dir, "RECLAIM_STORE="+filepath.Join(l.dir, "store"), fmt.Sprint("RECLAIM_TIME_SCALE=", scale))
+	c.cmd.Env = append(l.at.env(), "PATH="+os.Getenv("PATH"), "HOME="+l.dir,
+		"RECLAIM_STORE="+filepath.Join(l.dir, "store"), fmt.Sprint("RECLAIM_TIME_SCALE=", scale))
 	c.cmd.Stdout, c.cmd.Stderr = &c.out, &c.notes
 	return c, c.cmd.Start()
 }
 
 func (c *command) wait() (*answer, error) {
-	late := time.AfterFunc(patience, func() { c.cmd.Process.Signal(syscall.SIGQUIT) }) //nolint:errcheck // it may have ended
+	late := time.AfterFunc(patience, func() { c.cmd.Process.Signal(syscall.SIGQUIT) }) // it may have ended
 	err := c.cmd.Wait()
 	fmt.Fprintf(c.life.log, "\n$ reclaim %s\n%s%s", strings.Join(c.cmd.Args[1:], " "), c.notes.String(), c.out.String())
 	if !late.Stop() {

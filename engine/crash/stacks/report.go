@@ -21,12 +21,13 @@ func report(w io.Writer, results []*result) (broken int) {
 		if isAssembly(r.file) { // most are called cdk.out
 			name = filepath.Join(filepath.Base(filepath.Dir(r.file)), name)
 		}
+		head := fmt.Sprintf("%-40s %2d types %3d resources %6s", name, r.types, r.resources, r.took.Round(100*time.Millisecond))
 		if r.step == "" {
 			lived++
-			fmt.Fprintf(w, "lived   %-40s %2d types %3d resources %6s  %s\n", name, r.types, r.resources, r.took.Round(100*time.Millisecond), cmp.Or(r.killed, "not killed"))
+			fmt.Fprintf(w, "lived   %s  %s\n", head, cmp.Or(r.killed, "not killed"))
 		} else {
 			broken++
-			fmt.Fprintf(w, "BROKEN  %-40s %2d types %3d resources %6s  %s: %s\n%8sread %s\n", name, r.types, r.resources, r.took.Round(100*time.Millisecond), r.step, r.why, "",
+			fmt.Fprintf(w, "BROKEN  %s  %s: %s\n%8sread %s\n", head, r.step, r.why, "",
 				filepath.Join(r.dir, "log"))
 			class := r.step + ": " + alike(r.why)
 			classes[class] = append(classes[class], name)
@@ -45,7 +46,8 @@ func report(w io.Writer, results []*result) (broken int) {
 			fmt.Fprintf(w, "%8sonly a person could decide about %s: the call was lost without a trace\n", "", strings.Join(r.asked, ", "))
 		}
 	}
-	fmt.Fprintf(w, "\n%d of %d lived, %d of them with four types or more; %d were killed, %d of these asked a person\n", lived, len(results), typical, killed, asked)
+	fmt.Fprintf(w, "\n%d of %d lived, %d of them with four types or more; %d were killed, %d of these asked a person\n",
+		lived, len(results), typical, killed, asked)
 	for _, class := range slices.SortedFunc(maps.Keys(classes), func(a, b string) int {
 		return cmp.Or(cmp.Compare(len(classes[b]), len(classes[a])), cmp.Compare(a, b))
 	}) {
