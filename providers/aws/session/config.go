@@ -18,6 +18,10 @@ func Load(ctx context.Context, c Config, opts ...func(*config.LoadOptions) error
 	if missing, ok := errors.AsType[config.SharedConfigProfileNotExistError](err); ok {
 		return cfg, fmt.Errorf("read AWS configuration: %w; give an existing one with --profile or AWS_PROFILE", missing)
 	}
+	if errors.Is(err, config.AssumeRoleTokenProviderNotSetError{}) {
+		return cfg, errors.New("the profile has mfa_serial, and Reclaim cannot ask for the code. " +
+			"Use the credentials that this prints instead: aws configure export-credentials --format env --profile NAME")
+	}
 	if err != nil {
 		return cfg, fmt.Errorf("read AWS configuration: %w", err)
 	}
