@@ -129,3 +129,12 @@ func (v *view) LastPlan(s record.StackID) (fingerprint string, err error) {
 	})
 	return fingerprint, err
 }
+
+// Fingerprints returns those of the saved plans that begin with prefix, in order.
+func (v *view) Fingerprints(prefix string) (found []string, err error) {
+	err = v.scan(bucketPlanIndex, prefix, "", func(fingerprint string, _ []byte) error {
+		found = append(found, fingerprint)
+		return nil
+	})
+	return found, err
+}

@@ -1,9 +1,7 @@
 package plan
 
 import (
-	"cmp"
 	"fmt"
-	"strings"
 
 	"reclaim/engine/record"
 )
@@ -29,23 +27,17 @@ func Last(v record.View, id record.StackID) (*Plan, error) {
 	return Load(v, fingerprint)
 }
 
-// Find returns a saved plan by its fingerprint. A prefix finds only a stack's last plan.
-func Find(v record.View, prefix string) (*Plan, error) {
-	ids, err := v.Stacks()
-	fingerprint := prefix
-	for _, id := range ids {
-		last, lastErr := v.LastPlan(id)
-		if err = cmp.Or(err, lastErr); !strings.HasPrefix(last, prefix) {
-			continue
-		}
-		if fingerprint != prefix {
-			return nil, fmt.Errorf("several plans begin with %s. Give more digits: %.12s, %.12s", prefix, fingerprint, last)
-		}
-		fingerprint = last
+// Find returns the saved plan whose fingerprint begins with prefix.
+func Find(v record.View, prefix string) (p *Plan, err error) {
+	found, err := v.Fingerprints(prefix)
+	if len(found) > 1 {
+		return nil, fmt.Errorf("several plans begin with %s. Give more digits: %.12s, %.12s", prefix, found[0], found[1])
 	}
-	p, loadErr := Load(v, fingerprint)
-	if err = cmp.Or(err, loadErr); err == nil && p == nil {
-		err = fmt.Errorf("no plan %s in this store. For an older plan, give all 64 digits of its fingerprint", prefix)
+	if err == nil && len(found) == 1 {
+		p, err = Load(v, found[0])
+	}
+	if err == nil && p == nil {
+		err = fmt.Errorf("no plan %s in this store, which keeps only the newest ones. Plan again", prefix)
 	}
 	return p, err
 }

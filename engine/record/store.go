@@ -80,6 +80,8 @@ type View interface {
 	Decisions(StackID) ([]Decision, error)
 	Evidence(StackID) ([]Evidence, error)
 	Plan(fingerprint string) ([]byte, bool, error)
+	// Fingerprints returns those of the saved plans that begin with prefix, in order.
+	Fingerprints(prefix string) ([]string, error)
 	// LastPlan returns the fingerprint of the last plan made of a stack, "" when there is none.
 	LastPlan(StackID) (string, error)
 }

@@ -26,6 +26,11 @@ var unlocked = map[string]func(*fixture){
 			if _, found, _ := v.Plan("p3"); found {
 				f.Error("a plan nobody saved was found")
 			}
+			for prefix, want := range map[string]int{"p": 2, "p1": 1, "p3": 0} {
+				if got, err := v.Fingerprints(prefix); len(got) != want || err != nil {
+					f.Errorf("%s finds %q, %v", prefix, got, err)
+				}
+			}
 			last, lastErr := v.LastPlan(orders)
 			if last != "p2" {
 				f.Errorf("the last plan is %q", last)

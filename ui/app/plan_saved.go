@@ -21,7 +21,7 @@ import (
 
 var fingerprintPrefix = regexp.MustCompile(`^[0-9a-f]{4,}$`)
 
-// LoadPlan reads a plan from a file, or from the store by its fingerprint. A prefix finds only a stack's last plan.
+// LoadPlan reads a plan from a file, or from the store by the start of its fingerprint.
 func (a *App) LoadPlan(ctx context.Context, name string) (*plan.Plan, error) {
 	b, err := os.ReadFile(name)
 	if errors.Is(err, fs.ErrNotExist) && fingerprintPrefix.MatchString(name) {
