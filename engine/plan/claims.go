@@ -4,13 +4,12 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
-	"sync"
 
 	"reclaim/engine/action"
 	"reclaim/engine/command"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/value"
 	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
@@ -26,7 +25,7 @@ func (m *maker) blockClaimed(ctx context.Context, items []Item) error {
 			if !ok || it.Action == action.Blocked || it.Action == action.Delete || it.Action == action.Retain {
 				continue
 			}
-			claim := m.claim(p.Schema(), it)
+			claim := claimOf(p.Schema(), m.stack.Scope, it.Key, it.Desired)
 			if claim == "" || it.freesKey() {
 				continue
 			}
@@ -62,12 +61,12 @@ func (it *Item) blockClaimedBy(by *record.Record, stack record.StackID) {
 	}
 }
 
-// claim returns the item's key as a claim, or its natural key if it has no ID yet. It is "" while neither is known.
-func (m *maker) claim(schema *resource.Schema, it *Item) string {
-	if len(it.Key) > 0 {
-		return schema.Claim(m.stack.Scope, it.Key)
+// claimOf returns a key as a claim, or the natural key of params if there is no ID yet. It is "" while neither is known.
+func claimOf(schema *resource.Schema, scope resource.Scope, key resource.Key, params value.Map) string {
+	if len(key) > 0 {
+		return schema.Claim(scope, key)
 	}
-	return schema.ClaimNatural(m.stack.Scope, schema.Place(it.Desired))
+	return schema.ClaimNatural(scope, schema.Place(params))
 }
 
 // collide resolves two items with one key: it blocks the newcomer, or both if neither has priority.
@@ -89,42 +88,4 @@ func (it *Item) freesKey() bool {
 // takesKey reports whether the item would take a key that it does not have.
 func (it *Item) takesKey() bool {
 	return it.Action == action.Create || it.Action == action.Adopt || it.Action == action.Replace && it.Order == CreateFirst
-}
-
-// blockRenamed blocks the delete of an object that the template now has under another logical ID. That would destroy the renamed
-// resource. The new ID gets the same advice, because another name would give it an empty resource.
-func (m *maker) blockRenamed(items []Item) {
-	wanted := sync.OnceValue(func() map[string][]*Item { return m.wantedByClaim(items) })
-	for i := range items {
-		it := &items[i]
-		p, ok := m.env.Cloud.Provider(it.Type)
-		if !ok || !it.Removal || it.Action != action.Delete && it.Action != action.Retain || len(it.Key) == 0 {
-			continue
-		}
-		same := wanted()[p.Schema().Claim(m.stack.Scope, it.Key)]
-		j := slices.IndexFunc(same, func(o *Item) bool { return o.ID != it.ID })
-		if j < 0 {
-			continue
-		}
-		renamed, forget := same[j], m.env.Flags.Line("state", "forget", m.stack.String(), it.ID)
-		if it.Action == action.Delete {
-			it.block(verdict.ClaimedTwice, words.Renamed.With(it.Physical, renamed.ID, it.ID, forget))
-		}
-		if renamed.Why.Has(words.InStack) {
-			renamed.explain(words.RenamedFrom.With(it.Physical, it.ID, forget, approvalLine(GrantAdopt, renamed.ID, it.Physical)))
-		}
-	}
-}
-
-// wantedByClaim indexes the template's items whose key is known.
-func (m *maker) wantedByClaim(items []Item) map[string][]*Item {
-	out := map[string][]*Item{}
-	for i := range items {
-		it := &items[i]
-		if p, ok := m.env.Cloud.Provider(it.Type); ok && !it.Removal && len(it.Key) > 0 {
-			claim := p.Schema().Claim(m.stack.Scope, it.Key)
-			out[claim] = append(out[claim], it)
-		}
-	}
-	return out
 }

@@ -22,8 +22,8 @@ func (s Subject) decideNew(it *Item) {
 	case s.Look.Err != nil:
 		s.blockUnread(it)
 	case s.Claimant != nil:
-		if len(it.Key) == 0 {
-			it.Key = s.Claimant.Key // found by its natural key
+		if obs := s.Look.Obs; obs != nil { // a natural key or a take-over may have found it
+			it.Key, it.Physical = obs.Key, schema.Physical(obs.Key)
 		}
 		it.blockClaimedBy(s.Claimant, s.Stack)
 	case len(s.Look.Ours) > 1:

@@ -48,7 +48,7 @@ func unrecorded() map[string]decision {
 			action: action.Blocked, reason: verdict.Foreign, says: words.OwnerStore.With("store-0")},
 		"our tags for another resource block": {of: wanted(named, there(owner(resource.TagStore, store,
 			resource.TagStack, stack.String(), resource.TagResource, "Else"))),
-			action: action.Blocked, reason: verdict.Foreign, says: words.OwnerStore.With("Else")},
+			action: action.Blocked, reason: verdict.Foreign, says: words.OwnerThisStore.With("Else")},
 		"another tool's marks are shown": {of: wanted(named, there(owner("aws:cloudformation:stack-name", "old"))),
 			action: action.Blocked, reason: verdict.Foreign, says: words.OwnerTags.With("aws:cloudformation:stack-name=old")},
 		"unreadable tags block": {of: wanted(named, there(func(o *resource.Observation) { o.Owner = nil })), action: action.Blocked,

@@ -29,7 +29,11 @@ func (s Subject) decideFound(it *Item, obs *resource.Observation) {
 	case s.adopts(it.Physical):
 		it.act(action.Adopt, GrantAdopt, words.TakenOver.With(), s.owner(obs))
 	default:
-		it.block(verdict.Foreign, words.NameTaken.With(it.Physical), s.owner(obs), takeOver(s.ID, it.Physical))
+		taken := words.NameTaken
+		if obs.Owner[resource.TagStore] == s.Stores[0] {
+			taken = words.LetGoBefore
+		}
+		it.block(verdict.Foreign, taken.With(it.Physical), s.owner(obs), takeOver(s.ID, it.Physical))
 		it.Fields = s.compare(obs).Fields
 		return
 	}
@@ -64,6 +68,8 @@ func (s Subject) owner(o *resource.Observation) words.Fact {
 		return words.OwnerUntaggable.With()
 	case o.Owner == nil:
 		return words.OwnerUnreadable.With()
+	case o.Owner[resource.TagStore] == s.Stores[0]:
+		return words.OwnerThisStore.With(o.Owner[resource.TagResource], o.Owner[resource.TagStack])
 	case o.Owner[resource.TagStore] != "":
 		return words.OwnerStore.With(o.Owner[resource.TagStore], o.Owner[resource.TagResource], o.Owner[resource.TagStack])
 	case len(o.Owner.Foreign()) > 0:

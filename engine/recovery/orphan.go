@@ -2,6 +2,7 @@ package recovery
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"time"
 
@@ -47,6 +48,13 @@ type Orphan struct {
 type Named struct {
 	IDs    map[string]bool
 	Source string // "plan 7f3a91c2 of orders.yaml, made 2 h ago"
+	// IDOf returns the logical ID under which the template has an object, or "". It may be nil.
+	IDOf func(typ string, key resource.Key) string
+}
+
+// renamed reports whether the template has an object under another logical ID. Deleting it would lose its data (S3).
+func (n *Named) renamed(id, typ string, key resource.Key) bool {
+	return n != nil && n.IDOf != nil && cmp.Or(n.IDOf(typ, key), id) != id
 }
 
 // Orphans lists a stack's orphans from the store alone, by ID and generation. named is nil if the template is unknown. While the lock's
@@ -82,16 +90,32 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 			out = append(out, o)
 		}
 	}
-	tombs, _ = record.SplitTombstones(tombs)
+	tombs, _ = record.SplitTombstones(withoutRepeats(tombs))
 	for i := range tombs {
 		t := &tombs[i]
 		if t.Why == record.WhyElsewhere && versions[t.ID] != nil {
 			continue // the next deploy from that checkout uses it again
 		}
+		if onlyRetained(t) && named.renamed(t.ID, t.Type, t.Key) {
+			continue
+		}
 		out = append(out, OrphanOf(t))
 	}
 	slices.SortStableFunc(out, func(a, b Orphan) int { return cmp.Or(cmp.Compare(a.ID, b.ID), cmp.Compare(a.Gen, b.Gen)) })
 	return out, nil
+}
+
+// onlyRetained reports whether a tombstone stands for one kept object, and for no earlier request that may still create another.
+func onlyRetained(t *record.Tombstone) bool { return t.Why == record.WhyRetained && len(t.Nonces) <= 1 }
+
+// withoutRepeats keeps only the newest tombstone of an object that was retained, taken over and retained again.
+func withoutRepeats(tombs []record.Tombstone) []record.Tombstone {
+	object := func(t record.Tombstone) string { return fmt.Sprintln(t.Why, t.Type, t.Key, t.Identity) }
+	newest := map[string]uint64{}
+	for _, t := range tombs {
+		newest[object(t)] = max(newest[object(t)], t.Seq)
+	}
+	return slices.DeleteFunc(tombs, func(t record.Tombstone) bool { return onlyRetained(&t) && t.Seq < newest[object(t)] })
 }
 
 // unfinished has the reason for each uncertain status.
@@ -146,7 +170,8 @@ func (f *orphanFinder) orphan(r *record.Record, versions []*record.Record) (Orph
 	default:
 		return o, false
 	}
-	return o, true
+	interrupted := r.Uncertain() || r.Status == record.Deleting
+	return o, interrupted || !f.named.renamed(r.ID, r.Type, r.Key)
 }
 
 func whyDropped(t *record.Tombstone) string {

@@ -22,6 +22,7 @@ var (
 	OwnerUnreadable = define("blocked.owner-unreadable", "Its tags cannot be read.")
 	OwnerStore      = define("blocked.owner-store",
 		"Store %1 tagged it for %2 of %3. If you have that store, open it with --store. If it is lost, run state rebuild.")
+	OwnerThisStore   = define("blocked.owner-this-store", "This store tagged it for %1 of %2.")
 	OwnerTags        = define("blocked.owner-tags", "It is tagged %1.")
 	OwnerNone        = define("blocked.owner-none", "It has no tags of Reclaim.")
 	UncertainRenamed = defineRow("blocked.uncertain-renamed", "uncertain, renamed",
@@ -54,17 +55,17 @@ var (
 	AlsoInList = defineRow("blocked.also-in-list", "in a list of %4",
 		"%1 is the resource %2, and %4 lists it in its %3 too. Take it out of one of them.")
 	Renamed = defineRow("blocked.renamed", "renamed",
-		"The template now calls %1 %2, not %3. To keep it, use the name %3 again, or run %4 and deploy with --take-over %2. "+
-			"To delete it, first deploy without %2.")
+		"The template now calls %1 %2, not %3. To keep it, forget %3 and take it over as %2, or undo the rename. "+
+			"To remove it, first deploy without %2.")
 	RenamedFrom = defineRow("blocked.renamed-from", "renamed from %2",
-		"%1 is recorded as %2. To keep it, use the logical ID %2 again, or run %3 and deploy with %4")
+		"%1 is recorded as %2. To keep it, forget %2 and take it over, or undo the rename.")
 	WaitsForTwin = defineRow("blocked.waits-for-twin", "waits for %1",
 		"An interrupted deploy may have created one just like it for %1. Recover that first.")
 	WantsSnapshot = defineRow("blocked.wants-snapshot", "wants a snapshot",
 		"The template asks for a snapshot before the deletion, and Reclaim cannot take one of %1.")
 	NothingToTellBy = defineRow("blocked.nothing-to-tell-by", "not sure it is yours",
 		"It has no ID of its own and no recorded settings, so it is not deleted. Delete it by hand, or set DeletionPolicy: Retain.")
-	EditedSince = defineRow("blocked.edited-since", "not sure it is yours",
+	EditedSince = defineRow("blocked.edited-since", "somebody changed its %1",
 		"Somebody changed its %1, and it has no ID of its own, so it is not deleted. "+
-			"Deploy to restore it first, or set DeletionPolicy: Retain.")
+			"Delete it by hand, deploy to restore it first, or set DeletionPolicy: Retain.")
 )

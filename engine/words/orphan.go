@@ -19,8 +19,10 @@ var (
 	OrphanSeveral       = define("orphan.several", "%1 carry its one-time tag, and nothing tells the copy from the original.")
 	OrphanUnsearchable  = define("orphan.unsearchable", "It has no name and no one-time tag to search for. Check by hand.")
 	OrphanEarly         = define("orphan.early", "Nothing is there yet. It could still appear until %1.")
+	OrphanDeletedEarly  = define("orphan.deleted-early", "It was deleted, and nothing is there. A check after %1 can confirm that.")
 	OrphanGone          = define("orphan.gone", "Nothing has its name or its one-time tag.")
 	OrphanPartial       = define("orphan.partial-template",
 		"only a plan can list the resources of %1, which has a macro or a template in S3. Plan it, then leave out --file")
-	OrphanSecret = define("orphan.secret-needed", "a condition may depend on the NoEcho parameter %1. Give its value with --parameters")
+	OrphanMaybeRenamed = define("orphan.maybe-renamed", "only a plan can tell whether %1 is %2 renamed. Plan it, then leave out --file")
+	OrphanSecret       = define("orphan.secret-needed", "a condition may depend on the NoEcho parameter %1. Give its value with --parameters")
 )

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"reclaim/engine/action"
 	"reclaim/engine/command"
@@ -140,10 +141,39 @@ func (a *App) NextAfterPlan(ctx context.Context, c *Change, file string) []strin
 	if part.Any(func(it *plan.Item) bool { return it.Action == action.Blocked && it.Reason == verdict.Uncertain }) {
 		next = append(next, a.Line("recover", a.ShortName(ctx, c.Plan.Stack)))
 	}
+	if renames := a.renameCommands(ctx, c, part); renames != nil {
+		return append(next, renames...)
+	}
 	if part.HasChanges() || c.OnlyOutputs {
 		next = append(next, a.lineAllowing(a.applyArgs(c, file), part))
 	}
 	return next
+}
+
+// renameCommands move resources to their new logical IDs, and deploy the rest. They are nil if nothing was renamed.
+func (a *App) renameCommands(ctx context.Context, c *Change, part *plan.Plan) (lines []string) {
+	takeOver, name := map[string]string{}, sync.OnceValue(func() string { return a.ShortName(ctx, part.Stack) })
+	for i := range c.Plan.Items {
+		if old := &c.Plan.Items[i]; old.RenamedTo() != "" && part.Item(old.RenamedTo(), 0) != nil {
+			lines, takeOver[old.RenamedTo()] = append(lines, a.ForgetCommand(name(), old)), old.Physical
+		}
+	}
+	if lines == nil {
+		return nil
+	}
+	args := c.args
+	if args == nil { // a saved plan is stale after the forget
+		args = a.planArgs(c.Plan)[1:]
+	}
+	return append(lines, a.lineAllowing(slices.Concat([]string{"deploy"}, args, takeOverArgs(takeOver)), part))
+}
+
+// ForgetCommand returns the command that drops an item's record. It does no I/O.
+func (a *App) ForgetCommand(stack string, it *plan.Item) string {
+	if it.Gen == 1 && it.Status != record.Retired { // the only version
+		return a.Line("state", "forget", stack, it.ID)
+	}
+	return a.Line("state", "forget", stack, it.ID, "--gen", strconv.Itoa(it.Gen))
 }
 
 // ApplyCommand returns the command that does the same as Apply with these approvals. It does no I/O.

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"sync"
 	"time"
 
 	"reclaim/engine/action"
@@ -16,8 +17,11 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/resource"
+	"reclaim/engine/template"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
+	"reclaim/ui/lists"
 )
 
 // Orphan is an orphaned resource, and what a check found.
@@ -112,13 +116,30 @@ func (a *App) namedByPlan(p *plan.Plan) *recovery.Named {
 		return nil
 	}
 	source := fmt.Sprintf("plan %s of %s, made %s", words.Short(p.Fingerprint), filepath.Base(p.Template.Path), words.Age(a.Now(), p.MadeAt))
-	named := &recovery.Named{IDs: map[string]bool{}, Source: source}
-	for i := range p.Items {
-		if !p.Items[i].Removal {
-			named.IDs[p.Items[i].ID] = true
-		}
+	return a.namedByItems(p.Stack.Scope, p.Items, source)
+}
+
+// namedByItems returns the logical IDs and the objects that a template's items stand for.
+func (a *App) namedByItems(scope resource.Scope, items []plan.Item, source string) *recovery.Named {
+	wanted, ids := lists.Where(items, func(it *plan.Item) bool { return !it.Removal }), map[string]bool{}
+	for _, it := range wanted {
+		ids[it.ID] = true
 	}
-	return named
+	claim := func(typ string, key resource.Key) string {
+		if schema, ok := a.Types.Lookup(typ); ok && len(key) > 0 {
+			return schema.Claim(scope, key)
+		}
+		return ""
+	}
+	byClaim := sync.OnceValue(func() map[string]string { // most stacks have no orphan to ask about
+		out := map[string]string{}
+		for _, it := range wanted {
+			out[claim(it.Type, it.Key)] = it.ID
+		}
+		delete(out, "")
+		return out
+	})
+	return &recovery.Named{IDs: ids, Source: source, IDOf: func(typ string, key resource.Key) string { return byClaim()[claim(typ, key)] }}
 }
 
 // namedByFile takes parameters as a plan does: with their defaults, a condition could turn a resource in use into an orphan.
@@ -143,28 +164,24 @@ func (a *App) namedByFile(ctx context.Context, id record.StackID, q OrphanQuery)
 	if len(g.Unread) > 0 { // resources in use would be offered for deletion (S52)
 		return nil, nil, words.OrphanPartial.With(q.File)
 	}
-	named = &recovery.Named{IDs: map[string]bool{}, Source: q.File}
-	for i := range g.Resources {
-		named.IDs[g.Resources[i].ID] = true
-	}
-	return named, t.params.GivenArgs(g.Parameters, filepath.Clean), a.checkConditions(ctx, id, t, last, named)
+	named, err = a.namedByGraph(ctx, id, t, g, last)
+	return named, t.params.GivenArgs(g.Parameters, filepath.Clean), t.relabel(err)
 }
 
-// checkConditions refuses a list in which a secret's default may have switched a recorded resource off (S52).
-func (a *App) checkConditions(ctx context.Context, id record.StackID, t *target, last value.Map, named *recovery.Named) error {
+func (a *App) namedByGraph(ctx context.Context, id record.StackID, t *target, g *template.Graph, last value.Map) (*recovery.Named, error) {
+	w, openErr := a.openOffline(ctx, id)
 	state, err := a.Records(ctx, id)
-	switchedOff := func(r record.Record) bool { return !named.IDs[r.ID] && t.template.Line(r.ID) > 0 }
-	if err != nil || !slices.ContainsFunc(state.Records, switchedOff) {
-		return err
+	if err := cmp.Or(openErr, err); err != nil {
+		return nil, err
 	}
-	w, err := a.newWorkspace(ctx, id)
-	if err != nil {
-		return err
+	// A secret's default may have switched a recorded resource off (S52).
+	if slices.ContainsFunc(state.Records, func(r record.Record) bool { return g.Resource(r.ID) == nil && t.template.Line(r.ID) > 0 }) {
+		if secret, needed := errors.AsType[words.Fact](t.params.CheckSecrets(t.template.Parameters(), last, w.sealer)); needed {
+			return nil, words.OrphanSecret.With(secret.Args[0])
+		}
 	}
-	if secret, needed := errors.AsType[words.Fact](t.params.CheckSecrets(t.template.Parameters(), last, w.sealer)); needed {
-		return words.OrphanSecret.With(secret.Args[0])
-	}
-	return nil
+	items, err := plan.Outline(ctx, w.cloud, g, state.Records)
+	return a.namedByItems(id.Scope, items, t.file), err
 }
 
 // CheckArgs are the arguments of the command that lists the same orphans and asks AWS about them.

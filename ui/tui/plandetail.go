@@ -32,7 +32,7 @@ func itemTitle(it *plan.Item) string {
 }
 
 // lead says what happens to an item. Blocked fields stand above everything else.
-func lead(it *plan.Item) widget.Text {
+func (s *planScreen) lead(it *plan.Item) widget.Text {
 	var out widget.Text
 	for _, c := range describe.BlockedFields(it.Fields) {
 		out.Say(theme.Warn, "blocked "+c.Label+": "+c.Why)
@@ -40,7 +40,23 @@ func lead(it *plan.Item) widget.Text {
 	for i, sentence := range describe.Sentences(it) {
 		out.Say(pick(i == 0, roleOf(describe.ClassOf(it)), theme.Plain), sentence)
 	}
+	if forget := s.forgetCommand(it); forget != "" {
+		out.Say(theme.Plain, "Run this (y copies it). Then r plans again, and 3 takes it over.")
+		out.Say(theme.Strong, forget)
+	}
 	return out
+}
+
+// forgetCommand unblocks a rename, from the row of its old or new ID. It is "" for other items.
+func (s *planScreen) forgetCommand(it *plan.Item) string {
+	if it.Reason != verdict.ClaimedTwice {
+		return ""
+	}
+	old := s.itemsWhere(func(o *plan.Item) bool { return o.RenamedTo() == it.ID || o == it && o.RenamedTo() != "" })
+	if len(old) == 0 {
+		return ""
+	}
+	return s.app.ForgetCommand(s.home.lookup(s.stack).word, old[0])
 }
 
 // groupDetail describes a row of the plan.
@@ -53,7 +69,7 @@ func (s *planScreen) groupDetail(g *describe.Group) widget.Detail {
 		d.Facts.Say(theme.Dim, "enter opens the group, to read or untick single ones.")
 		return d
 	}
-	d := widget.Detail{Title: itemTitle(it), Lead: lead(it), Facts: changeTable(it)}
+	d := widget.Detail{Title: itemTitle(it), Lead: s.lead(it), Facts: changeTable(it)}
 	d.Facts.Section("SET BY OTHERS", settings(it.Fields, setByOthers, false))
 	if it.Reason == verdict.Foreign { // its tags may say whom to ask
 		d.Facts = settings(it.Fields, func(f diff.Field) bool { return !matches(f) && !f.Folded }, false)
@@ -154,7 +170,7 @@ func (s *planScreen) openItem(it *plan.Item) {
 }
 
 func (s *planScreen) itemText(it *plan.Item, all bool) widget.Text {
-	out := lead(it)
+	out := s.lead(it)
 	out.Section("", choiceText(s.waysOut(it)))
 	for _, c := range describe.Changes(it) {
 		out.Section(c.Label, diffText(c.Diff(all), s.canvas.Width))
