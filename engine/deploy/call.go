@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"reclaim/engine/action"
 	"reclaim/engine/crash"
 	"reclaim/engine/event"
 	"reclaim/engine/record"
@@ -102,7 +103,7 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 		err := t.journalAndSend(ctx, c.Name, func() (time.Time, bool) {
 			end = t.journalCall(ctx, rec, c.Name)
 			return rec.TouchedAt, !end.ended()
-		}, func(ctx context.Context) error { return t.sendCall(ctx, c) })
+		}, func(ctx context.Context) error { return t.sendCall(ctx, rec, c) })
 		release()
 		if end.ended() {
 			return end
@@ -141,8 +142,12 @@ func (t *task) recordRejection(ctx context.Context, rec *record.Record, c resour
 }
 
 // sendCall makes one journaled call.
-func (t *task) sendCall(ctx context.Context, c resource.Call) error {
-	t.phase("sync", strings.TrimSpace(c.Name+" "+c.Detail), time.Time{})
+func (t *task) sendCall(ctx context.Context, rec *record.Record, c resource.Call) error {
+	phase := "sync"
+	if rec.Status == record.Deleting && t.afterWait != action.Update { // a deploy may want a half-deleted one back
+		phase = "delete"
+	}
+	t.phase(phase, strings.TrimSpace(c.Name+" "+c.Detail), time.Time{})
 	began := t.now()
 	err := c.Run(ctx)
 	t.emitCall(c.Name, c.Detail, began, err)

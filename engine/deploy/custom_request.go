@@ -98,7 +98,7 @@ func (c *customStep) sendOnce(ctx context.Context, q *record.Request) (answer *r
 		end = c.open(ctx, *q)
 		return c.rec.TouchedAt, !end.ended()
 	}, func(ctx context.Context) error {
-		return c.sendCall(ctx, resource.Call{Name: string(q.Type), Run: func(ctx context.Context) (err error) {
+		return c.sendCall(ctx, c.rec, resource.Call{Name: string(q.Type), Run: func(ctx context.Context) (err error) {
 			if resource.Native(q.Properties) {
 				answer, err = c.handler.Run(ctx, r)
 			} else {

@@ -157,7 +157,7 @@ func (s *shared) unlock(ctx context.Context, o *Outcome, counts map[event.Result
 	e := s.hold.Begun()
 	e.Ended, e.Result, e.Exit, e.Outputs = s.now().UTC(), o.Summary, o.Exit, s.keptOutputs(o.Outputs)
 	e.Refused = e.Plan != "" && slices.Contains(o.Exits, ExitBlocked) && counts[event.Failed] == 0 && !s.journal.wrote.Load()
-	e.Counts = map[string]int{}
+	e.Counts, e.LeftOut = map[string]int{}, int(s.leftOut.Load())
 	for r, n := range counts {
 		e.Counts[string(r)] = n
 	}

@@ -23,6 +23,17 @@ func (d *deployment) outputs() []plan.Output {
 	return plan.AppendOutputs([]plan.Output{}, resolved, d.env.Sealer)
 }
 
+// outputsAfter resolves the outputs again, without the resources that a rollback deleted.
+func (d *deployment) outputsAfter(rollback *Outcome) []plan.Output {
+	for _, it := range rollback.Items {
+		if it.Result == event.Done {
+			d.known.Forget(it.ID)
+		}
+	}
+	resolved, _ := d.req.Graph.ResolveOutputs(d.known.Facts) // the run has warned of an error
+	return plan.AppendOutputs(nil, resolved, d.env.Sealer)
+}
+
 // publishRecorded publishes the recorded outputs of resources that the run did not reach.
 func (d *deployment) publishRecorded() {
 	for _, r := range d.req.Graph.Resources {

@@ -45,6 +45,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	o := d.run(ctx)
 	if r.OnFailure != nil && d.needsRollback(ctx, &o) {
 		o.addRollback(rollBack(ctx, env, r, o.Execution), sh.rollbackLine())
+		o.Outputs = d.outputsAfter(o.Rollback)
 	}
 	return o, nil
 }
@@ -142,6 +143,7 @@ func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func())
 	case it.Action == action.Blocked:
 		d.addResult(it, t.end(ending{event.Blocked, it.Detail}))
 	case len(t.grants) == 0:
+		d.leftOut.Add(1)
 		d.addResult(it, t.end(notApproved(it, it.Needs)))
 	default:
 		d.addResult(it, t.reconcile(d.withPatience(ctx, it)))

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"sync/atomic"
 
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
@@ -30,6 +31,7 @@ type shared struct {
 	hosts      map[string]record.Owner // of earlier runs; see loadHosts
 	slots      chan struct{}           // one slot for each of --parallel
 
+	leftOut  atomic.Int64 // see record.Execution
 	siblings siblings
 	turns    sync.Map // shared object → *sync.Mutex
 	used     sync.Map // record.Ref → when this run last changed something that depends on it

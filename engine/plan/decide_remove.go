@@ -138,6 +138,9 @@ func (s Subject) removeUnfinished(it *Item, policy string) {
 		}
 	case verdict.NotCreated, verdict.Gone:
 		it.act(action.Delete, GrantChange, words.NothingToDelete.With())
+		if s.Record.Refused() {
+			it.explain(words.NeverCreated.With())
+		}
 	case verdict.Adopting:
 		it.act(action.Retain, GrantChange, words.TakeOverDropped.With())
 	case verdict.NotVisible, verdict.Deleting:

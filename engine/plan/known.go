@@ -30,6 +30,13 @@ func (k *Known) Set(id string, s *resource.Schema, params, output value.Map) {
 	k.m[id] = known{s, params, output}
 }
 
+// Forget makes a resource unknown again.
+func (k *Known) Forget(id string) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	delete(k.m, id)
+}
+
 // Has reports whether anything was set for a resource.
 func (k *Known) Has(id string) bool {
 	k.mu.Lock()

@@ -62,6 +62,8 @@ type Execution struct {
 	Refused bool `json:"refused,omitempty"`
 	// Counts says how many items had each result, by the result's word.
 	Counts map[string]int `json:"counts,omitempty"`
+	// LeftOut is how many of the blocked items could have run, but were not approved.
+	LeftOut int `json:"leftOut,omitempty"`
 	// Outputs are the stack's outputs after the run, sealed. If nil, those of an earlier run still apply.
 	Outputs []Output `json:"outputs"`
 }

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"strings"
 	"time"
 
 	"reclaim/engine/resource"
@@ -40,6 +41,9 @@ const (
 
 // Unconfirmed reports whether the tombstone only waits for a read that confirms its delete. It is no orphan.
 func (t Tombstone) Unconfirmed() bool { return t.Why == WhyUnconfirmed }
+
+// Deleted reports whether the record was dropped because its object was deleted.
+func (t Tombstone) Deleted() bool { return strings.HasPrefix(t.Why, "deleted") }
 
 // SplitTombstones separates orphans from unconfirmed deletes.
 func SplitTombstones(all []Tombstone) (orphans, unconfirmed []Tombstone) {

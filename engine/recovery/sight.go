@@ -48,6 +48,9 @@ func (g *Gatherer) Sight(ctx context.Context, o *Orphan) (Sighting, error) {
 	if s.State == verdict.OrphanAnother && o.Tombstone != nil && o.Tombstone.Why == record.WhyRetained && unprovable(&e) {
 		s.Unproven, s.Summary = true, words.OrphanUnproven.With(s.Physical).String()
 	}
+	if s.State == verdict.NotVisible && o.Tombstone != nil && o.Tombstone.Deleted() {
+		s.Summary = words.OrphanDeletedEarly.With(words.Clock(s.Until)).String()
+	}
 	if s.Object == nil {
 		return s, nil
 	}

@@ -11,6 +11,7 @@ var (
 	ReclaimedThenDeleted = define("change.reclaimed-then-deleted", "It will be reclaimed, then deleted.")
 	NothingToDelete      = defineRow("change.nothing-to-delete", "nothing to delete",
 		"Nothing is there. Its record is dropped, and a note stays under orphans.")
+	NeverCreated    = defineRow("change.never-created", "nothing to delete", "Its create was refused. Only its record is dropped.")
 	TakeOverDropped = defineRow("change.take-over-dropped", "stays, unmanaged",
 		"It was only half taken over. It stays, and its record is dropped.")
 	EarlierCreateRefused = define("change.earlier-create-refused", "An earlier create was refused, and created nothing.")
@@ -24,7 +25,7 @@ var (
 	YoursByTags = defineRow("change.yours-by-tags", "yours by its tags",
 		"It exists and has the tags of this resource, but no record. Reclaiming keeps it.")
 	RecordedOneGone      = define("change.recorded-one-gone", "The recorded one, %1, is gone.")
-	TakenOver            = defineRow("change.taken-over", "taken over", "It is taken over, as you asked.")
+	TakenOver            = defineRow("change.taken-over", "to take over", "Once you approve, this stack manages it.")
 	DeletedOutside       = defineRow("change.deleted-outside", "deleted since, drift", "Somebody deleted it. It is created again.")
 	BeingDeleted         = defineRow("change.being-deleted", "being deleted", "Its deletion was sent, and may still take effect.")
 	CheckedAgainAt       = define("change.checked-again-at", "It is checked again after %1.")

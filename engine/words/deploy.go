@@ -68,8 +68,8 @@ var (
 	RunNotTagged          = define("run.not-tagged", "It cannot be tagged as yours: %1")
 	RunFinishNeedsSecrets = define("run.finish-needs-secrets",
 		"It is kept. Finishing it needs secrets that are not stored. Deploy from the template.")
-	RunUnanswered       = define("run.unanswered", "%1. It may have been carried out. The next deploy checks and continues.")
-	RunNeverReady       = define("run.never-ready", "It was not ready in time (%1). The next deploy continues.")
+	RunUnanswered       = define("run.unanswered", "%1. It may have been carried out. A retry checks first, and continues.")
+	RunNeverReady       = define("run.never-ready", "It was not ready in time (%1). A retry continues.")
 	RunUnknownSuccessor = define("run.unknown-successor",
 		"%1 has this resource's tags but no record, so this store may be an old copy. Nothing was sent. Restore the newer store, or remove its tag %2.")
 	RunSendTooLate = define("run.send-too-late", "not sent: the process stalled for %1, and another run may have taken over")

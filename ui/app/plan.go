@@ -9,8 +9,6 @@ import (
 
 	"reclaim/engine/assembly"
 	"reclaim/engine/command"
-	"reclaim/engine/deploy"
-	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/value"
@@ -186,16 +184,12 @@ func (a *App) PlanStack(ctx context.Context, id record.StackID) (*Change, error)
 
 // PlanRest plans what is left to do: an unfinished destroy or rollback, or else the stack's template.
 func (a *App) PlanRest(ctx context.Context, id record.StackID) (*Change, error) {
-	h, err := a.History(ctx, id)
+	status, err := a.Status(ctx, id)
 	if err != nil {
 		return nil, err
 	}
-	if i := slices.IndexFunc(h.Runs, func(e record.Execution) bool { return e.Plan != "" }); i >= 0 {
-		e := h.Runs[i]
-		cutShort := e.Ended.IsZero() || e.Exit == deploy.ExitInterrupted || e.Counts[string(event.Failed)] > 0
-		if verb := plan.Verb(e.Verb); cutShort && len(e.Only) == 0 && (verb == plan.VerbDestroy || verb == plan.VerbRollback) {
-			return a.Replan(ctx, &Change{Plan: &plan.Plan{Stack: id, Verb: verb, Of: e.Of}})
-		}
+	if e := status.Unfinished; e != nil {
+		return a.Replan(ctx, &Change{Plan: &plan.Plan{Stack: id, Verb: plan.Verb(e.Verb), Of: e.Of}})
 	}
 	return a.PlanStack(ctx, id)
 }

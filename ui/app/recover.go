@@ -83,6 +83,10 @@ func (a *App) Recover(ctx context.Context, r deploy.RecoverRequest, ctl Control)
 	result, err := execute(ctx, a, w, ctl, deploy.Recover, r)
 	if err == nil && ctx.Err() == nil {
 		result.Outcome = a.reportOvertaken(result.Outcome, r)
+		if len(result.Next) == 0 { // the interrupted run may have had more to do
+			after, _ := a.Status(ctx, r.Stack) // the recovery counts even if this read fails
+			result.Next = after.Next
+		}
 	}
 	return result, err
 }

@@ -20,10 +20,13 @@ type Status struct {
 	Lock     *Lock           // nil if it is not locked
 	Progress *watch.Progress // of the run that has the lock, or nil
 	Last     *record.Execution
+	// Unfinished is the destroy or rollback that still has resources to delete, or nil.
+	Unfinished *record.Execution
 
 	Counts      map[record.Status]int
 	Uncertain   []string // logical IDs
 	Refused     []string // those whose create was refused
+	Deleting    []string // those whose delete has begun
 	Notes       int
 	Unconfirmed int // accepted deletes that no read has confirmed
 	Unreadable  []record.BadRecord
@@ -77,6 +80,8 @@ func (a *App) status(v record.View, id record.StackID) (Status, error) {
 		s.Counts[r.Status]++
 		switch {
 		case r.Uncertain() && inProgress(r, lock): // its run will finish it
+		case r.Status == record.Deleting:
+			s.Deleting = append(s.Deleting, r.ID)
 		case r.Refused():
 			s.Refused = append(s.Refused, r.ID)
 		case r.Uncertain():
@@ -115,24 +120,35 @@ func (a *App) addLastRun(v record.View, s *Status) error {
 			s.Template, s.fingerprint = file, fingerprint
 		}
 	}
+	var planned *record.Execution
 	for i, r := range runs {
 		s.Last = &runs[i]
 		if !r.Refused || s.Template == "" {
 			use(r.Template, r.Plan)
 		}
-		switch {
-		case r.Plan == "":
-		case r.Ended.IsZero(), r.Verb == string(plan.VerbDestroy) && len(r.Only) == 0 && r.Exit != deploy.ExitDone && len(s.Counts) > 0:
-			s.ResumeArgs = deploy.ResumeArgs(r, shortName(v, s.ID))
-		default:
-			s.ResumeArgs = nil
+		if r.Plan != "" {
+			planned = &runs[i]
 		}
+	}
+	if planned != nil {
+		s.addRest(planned, shortName(v, s.ID))
 	}
 	if s.Lock != nil {
 		use(s.Lock.Template, s.Lock.Plan)
 	}
 	s.PlanArgs = a.replanArgs(v, s)
 	return nil
+}
+
+// addRest notes what the last run of a plan has left to resume.
+func (s *Status) addRest(r *record.Execution, name string) {
+	deletesAll := (r.Verb == string(plan.VerbDestroy) || r.Of != "") && len(r.Only) == 0
+	if deletesAll && len(s.Counts) > 0 && (r.Ended.IsZero() || r.Exit != deploy.ExitDone) {
+		s.Unfinished = r
+	}
+	if r.Ended.IsZero() || s.Unfinished != nil {
+		s.ResumeArgs = deploy.ResumeArgs(*r, name)
+	}
 }
 
 // replanArgs plan a stack again, and point s at this checkout's template. They are nil if no template is known.

@@ -47,6 +47,8 @@ func stackLabel(stack *app.Status) string {
 	}
 	if stack.Lock != nil {
 		label += ", " + describe.Lock(&stack.Lock.Hold, stack.Lock.Alive).Row
+	} else if stack.Unfinished != nil {
+		label += ", " + describe.Unfinished(stack.Unfinished)
 	}
 	return label
 }

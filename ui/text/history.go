@@ -1,6 +1,7 @@
 package text
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -28,14 +29,18 @@ func (pg Page) History(stack record.StackID, runs []record.Execution, lock *app.
 
 func verbOf(e *record.Execution) string { return words.Join(" of ", describe.Verb(e), e.Of) }
 
+func resultOf(e *record.Execution) string {
+	return cmp.Or(when(e.LeftOut > 0, describe.RunCounts(e)), e.Result)
+}
+
 // endOf says how a run ended, as far as that is known.
 func endOf(e *record.Execution, lock *app.Lock) (string, tone) {
-	ending, took := describe.Ending(describe.Verb(e), e.Exit), e.Ended.Sub(e.Began).Round(100*time.Millisecond)
+	ending, took := describe.Ended(e), e.Ended.Sub(e.Began).Round(100*time.Millisecond)
 	switch {
 	case !e.Ended.IsZero() && e.Exit == 0:
 		return fmt.Sprintf("%s in %s: %s", ending, took, e.Result), good
 	case !e.Ended.IsZero():
-		return fmt.Sprintf("%s (exit %d) after %s: %s", ending, e.Exit, took, e.Result), bad
+		return fmt.Sprintf("%s (exit %d) after %s: %s", ending, e.Exit, took, resultOf(e)), bad
 	case lock != nil && lock.Execution == e.ID:
 		return "has the lock; its process is " + lock.Liveness(), warn
 	case e.Result != "":

@@ -56,6 +56,6 @@ func (pg Page) lastRun(e *record.Execution) string {
 	case e.Ended.IsZero():
 		return fmt.Sprintf("%s %s began %s, no end recorded", e.Verb, e.ID, words.Age(pg.Now, e.Began))
 	default:
-		return fmt.Sprintf("%s %s ended %s: %s", e.Verb, e.ID, words.Age(pg.Now, e.Ended), e.Result)
+		return fmt.Sprintf("%s %s ended %s: %s", e.Verb, e.ID, words.Age(pg.Now, e.Ended), resultOf(e))
 	}
 }

@@ -40,7 +40,7 @@ func (s *historyScreen) tick() {
 }
 
 func (m *model) runRow(e *record.Execution, lock *app.Lock) widget.Row {
-	row := widget.Row{Key: e.ID, Mark: "✓", Name: m.ago(e.Began), Type: describe.Who(e.Owner), Text: describe.Ending(describe.Verb(e), e.Exit),
+	row := widget.Row{Key: e.ID, Mark: "✓", Name: m.ago(e.Began), Type: describe.Who(e.Owner), Text: describe.Ended(e),
 		Data: e, Values: func() string { return e.ID + " " + e.Verb + " " + e.Template + " " + e.Result }}
 	if e.Exit != deploy.ExitDone && e.Verb != "deploy" { // only a good ending names its verb
 		row.Text = describe.Verb(e) + " " + row.Text
@@ -50,12 +50,12 @@ func (m *model) runRow(e *record.Execution, lock *app.Lock) widget.Row {
 		row.Mark, row.Role, row.Text = pick(lock.Alive == resource.Yes, "*", "?"), theme.Warn, describe.Lock(&lock.Hold, lock.Alive).Row
 	case e.Ended.IsZero():
 		row.Mark, row.Text = "?", e.Verb+" did not end"
-	case e.Exit == deploy.ExitError:
+	case describe.Failed(e):
 		row.Mark, row.Role = "x", theme.Bad
 	case e.Exit != deploy.ExitDone:
 		row.Mark = "!"
 	}
-	row.Text, row.Urgent = row.Text+when(total(e.Counts) > 0, ": "+describe.Counts(e.Counts)), row.Mark != "✓"
+	row.Text, row.Urgent = row.Text+when(total(e.Counts) > 0, ": "+describe.RunCounts(e)), row.Mark != "✓"
 	return row
 }
 
@@ -95,8 +95,8 @@ func (s *historyScreen) keys() widget.Keys {
 	return widget.Keys{
 		{Names: "enter", Word: "steps", Help: "every step, with its time", Off: off, Do: func() { s.openSteps(e) }},
 		{Names: "p", Word: "watch again", Help: "watch its recording", Off: off, Do: func() { s.openPast(e, true) }},
-		{Names: "Z B", Word: "undo creates…", Help: "delete what it created", Effect: widget.Acts,
-			Off: cmp.Or(off, s.home.lookup(s.stack).whyLocked()), Do: func() { s.openRollback(s.stack, e.ID) }},
+		{Names: "Z B", Word: pick(e != nil && e.Of != "", "resume…", "undo creates…"), Help: "delete what it created", Effect: widget.Acts,
+			Off: cmp.Or(off, s.home.lookup(s.stack).whyLocked()), Do: func() { s.openRollback(s.stack, cmp.Or(e.Of, e.ID)) }},
 		{Names: "r l h", Help: "refresh", Do: s.tick},
 	}
 }

@@ -105,7 +105,7 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 		t.group = unfinished
 	case copied(o):
 		t.group, t.Row, t.Full = strangers, "probably a copy", "Probably somebody's copy: "+note.Who+" chose another one as "+o.ID+"."
-	case strings.HasPrefix(note.Why, "deleted") && (state == verdict.NotVisible || state == verdict.OrphanAbsent):
+	case note.Deleted() && (state == verdict.NotVisible || state == verdict.OrphanAbsent):
 		t.group, t.Row, t.Full = gone, "deleted", note.Who+" deleted it. Nothing to do: this note only watches for a late create."
 		t.chosen = t.answerTo(action.Later, "")
 	case state == verdict.OrphanFound:
@@ -196,10 +196,13 @@ func (s *orphansScreen) keys() widget.Keys {
 func (s *orphansScreen) commandLine() string {
 	lines := lists.Map(s.decided(), func(t *topic) string {
 		o, to, stack := t.orphan, t.chosen.Option.Choice, s.home.lookup(t.orphan.Stack).word
+		args := []string{"orphans", "resolve", stack, o.ID, string(to), "--gen", strconv.Itoa(o.Gen), "--yes"}
 		if d, ok := o.Decision(to, &o.Seen); ok {
-			return s.app.Line("recover", stack, "--decide", decision(d))
+			args = []string{"recover", stack, "--decide", decision(d)}
+		} else if to == action.Delete {
+			args = append(args, o.Removal.Approvals(nil)...)
 		}
-		return s.app.Line("orphans", "resolve", stack, o.ID, string(to), "--gen", strconv.Itoa(o.Gen))
+		return s.app.Line(append(args, app.ScopeArgs(o.Stack.Scope)...)...)
 	})
 	return cmp.Or(strings.Join(slices.Compact(lines), " && "), s.app.Line("orphans", "--check"))
 }

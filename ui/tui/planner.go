@@ -30,6 +30,10 @@ func (m *model) openSavedPlan(id record.StackID) {
 	})
 }
 
+func (m *model) openStackPlan(id record.StackID) {
+	m.openPlan(id, func(ctx context.Context) (*app.Change, error) { return m.app.PlanStack(ctx, id) })
+}
+
 func (m *model) openDestroy(id record.StackID) {
 	m.openPlan(id, func(ctx context.Context) (*app.Change, error) { return m.app.PlanDestroy(ctx, id) })
 }

@@ -29,7 +29,7 @@ type recoveryScreen struct {
 }
 
 var recoveryHeadings = []widget.Row{
-	widget.Heading(theme.Warn, "NEEDS YOU", "choose with a number"), widget.Heading(theme.Strong, "CLEAR", "answered from the start"),
+	widget.Heading(theme.Warn, "NEEDS YOU", "choose with a number"), widget.Heading(theme.Strong, "CERTAIN", "answered from the start"),
 }
 
 var answerSigns = map[action.Kind]string{action.Retry: "+", action.Delete: "-", action.Replace: "+-", action.Abandon: ".", action.Wait: "?"}
@@ -133,7 +133,8 @@ func (s *recoveryScreen) frame() widget.Frame {
 	case s.checkedAt.IsZero():
 		d.Lead.Say(theme.Plain, "Checking what became of each request. This only reads.")
 	case len(s.topics) == 0:
-		d.Lead.Say(theme.Plain, "No resource is uncertain."+when(s.lockedRun() != "", " D releases the lock, and asks first."))
+		d.Lead.Say(theme.Plain, cmp.Or(s.home.lookup(s.stack).openDeletes(), "No resource is uncertain.")+
+			when(s.lockedRun() != "", " D releases the lock, and asks first."))
 	case t.finding != nil:
 		left := t.finding.Until.Sub(s.now())
 		d.Lead.Say(theme.Info, when(left > 0, "Checks again by itself in "+describe.Countdown(left)+"."))
@@ -188,9 +189,10 @@ func decision(d record.Decision) string {
 }
 
 func (s *recoveryScreen) commandLine() string {
-	r := s.request()
+	r, onlyLock := s.request(), len(s.topics) == 0 // with topics, --yes would answer those that were left for later
 	return s.app.Line(slices.Concat([]string{"recover", s.home.lookup(s.stack).word}, command.Optional("--take-lock", r.TakeHold),
-		command.Each("--decide", lists.Map(r.Decide, decision)), command.Each("--allow-data-loss", r.AllowDataLoss))...)
+		command.Each("--decide", lists.Map(r.Decide, decision)), command.Each("--allow-data-loss", r.AllowDataLoss),
+		pick(onlyLock, []string{"--yes"}, nil), app.ScopeArgs(s.stack.Scope))...)
 }
 
 func (s *recoveryScreen) askRecover() {

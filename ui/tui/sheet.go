@@ -25,6 +25,7 @@ type sheet struct {
 	sameAs    func() string
 	topics    []*topic
 	answered  int
+	mixed     bool // the topics are of several stacks
 	checkedAt time.Time
 }
 
@@ -126,6 +127,7 @@ func (s *sheet) take(topics []*topic) {
 }
 
 func (s *sheet) arrange() {
+	s.mixed = slices.ContainsFunc(s.topics, func(t *topic) bool { return t.orphan != nil && t.orphan.Stack != s.topics[0].orphan.Stack })
 	var rows []widget.Row
 	for i, h := range s.headings {
 		members := lists.Filter(s.topics, func(t *topic) bool { return t.group == i })
@@ -142,6 +144,9 @@ func (s *sheet) row(same []*topic) widget.Row {
 	t := same[0]
 	row := widget.Row{Key: t.key, Mark: "?", Name: rowName(len(same), t.id, t.typ), Type: words.Noun(t.typ), Text: t.Row, Note: "what to do?",
 		Urgent: t.chosen == nil, Data: same, Values: func() string { return strings.Join([]string{t.physical, t.Full, t.terms, typeTerms(t.typ)}, " ") }}
+	if s.mixed {
+		row.Text = s.home.lookup(t.orphan.Stack).word + ": " + row.Text
+	}
 	if t.chosen != nil {
 		row.Role, row.Mark, row.Note = pick(t.chosen.section == deletes, theme.Bad, theme.Plain), pick(t.decided(), "✓", "."), t.chosen.Row
 	} else if t.finding != nil {

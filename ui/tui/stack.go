@@ -6,7 +6,6 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
-	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/words"
@@ -28,9 +27,11 @@ const (
 	damaged state = iota
 	uncertain
 	failed
+	cutShort  // a destroy or rollback
 	elsewhere // locked by a run on another machine, which may be alive or not
 	running
 	planned
+	partlyDeleted // on purpose
 	deployed
 	empty
 )
@@ -45,8 +46,10 @@ func (s *stack) state() state {
 		return elsewhere
 	case s.Lock != nil || len(s.Uncertain) > 0:
 		return uncertain
-	case s.Last != nil && (s.Last.Exit == deploy.ExitError || s.Last.Exit == deploy.ExitStore) && !s.plannedLast():
+	case s.Last != nil && (describe.Failed(s.Last) || s.Last.Exit == deploy.ExitStore) && !s.plannedLast():
 		return failed
+	case s.Unfinished != nil && !s.plannedLast():
+		return pick(describe.Partial(s.Unfinished), partlyDeleted, cutShort)
 	case s.planned.Changes+s.planned.Missing+s.planned.Blocked > 0 || s.Last == nil || s.ResumeArgs != nil || s.Last.Exit != 0 && !s.plannedLast():
 		return planned
 	case s.resources() == 0:
@@ -107,6 +110,11 @@ func (s *stack) whyNoRecovery() string {
 		when(s.Lock == nil && len(s.Uncertain)+len(s.Refused)+s.Counts[record.Acknowledged] == 0, "Nothing to recover in "+s.ID.Name+"."))
 }
 
+// openDeletes names the deletes that a run began and did not finish.
+func (s *stack) openDeletes() string {
+	return when(len(s.Deleting) > 0, "The delete of "+some(s.Deleting)+" did not finish. The next plan checks what is left.")
+}
+
 // summary is the stack's row.
 func (m *model) summary(s *stack) string {
 	unsure := when(len(s.Uncertain) > 0, words.Count(len(s.Uncertain), "resource")+" uncertain")
@@ -120,6 +128,8 @@ func (m *model) summary(s *stack) string {
 		return s.lock().Row + " " + m.lastSign(s) + when(unsure != "", ", "+unsure)
 	case failed:
 		return fmt.Sprintf("%s failed %s on %d of %d", s.Last.Verb, m.ago(s.Last.Ended), s.Last.Counts[string(event.Failed)], total(s.Last.Counts))
+	case cutShort, partlyDeleted:
+		return describe.Unfinished(s.Unfinished) + ", " + m.ago(cmp.Or(s.Unfinished.Ended, s.Unfinished.Began))
 	case elsewhere:
 		return "locked by " + describe.Who(s.Lock.Owner) + ", last heard of " + m.lastSign(s)
 	case running:
@@ -135,8 +145,6 @@ func (m *model) pendingWork(s *stack) string {
 	case s.plannedLast():
 		return words.Count(c.Changes+c.Blocked, "change") + when(c.Losses > 0, ", "+words.Plural(c.Losses, "loses data", "lose data")) +
 			", planned " + m.ago(c.PlannedAt)
-	case s.Last != nil && describe.Verb(s.Last) == string(plan.VerbDestroy) && s.resources() > 0:
-		return "destroy left " + words.Count(s.resources(), "resource") + ", " + m.ago(cmp.Or(s.Last.Ended, s.Last.Began))
 	case c.Missing > 0:
 		return words.Count(s.resources(), "resource") + fmt.Sprintf(", %d not created yet", c.Missing)
 	case s.Last == nil:

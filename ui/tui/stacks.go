@@ -150,6 +150,7 @@ func (s *stacksScreen) keys() widget.Keys {
 	return widget.Keys{
 		{Names: "enter", Word: "open", Help: "open what the row needs", Do: s.enter},
 		{Names: "p", Help: "the last saved plan", Off: none, Do: func() { s.openSavedPlan(id) }},
+		{Names: "P", Help: "plan its template", Off: none, Do: func() { s.openStackPlan(id) }},
 		{Names: "d", Help: "check for drift", Off: cmp.Or(none, s.waiting()), Do: func() { s.openDrift(id) }},
 		s.switchKey("v", "", "sort by name or age", &s.byAge),
 		{Names: "r l", Help: "refresh", Do: s.refresh},

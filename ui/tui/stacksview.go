@@ -5,9 +5,11 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"reclaim/engine/command"
+	"reclaim/engine/event"
 	"reclaim/engine/project"
 	"reclaim/engine/record"
 	"reclaim/engine/words"
@@ -18,18 +20,22 @@ import (
 // manyStacks is the number from which quiet stacks form one group, so that each is always in the same place.
 const manyStacks = 30
 
+const resumeHint = "enter shows what is left to delete. P plans a deploy instead. Both only read."
+
 var stateStyles = [...]struct {
 	group, sign, enter string
 	role               theme.Role
 }{
-	damaged:   {"NEEDS YOU", "!", "", theme.Bad},
-	uncertain: {"NEEDS YOU", "?", "enter checks AWS and shows what to do. It only reads.", theme.Warn},
-	failed:    {"NEEDS YOU", "x", "enter shows what failed, and how to go on.", theme.Bad},
-	elsewhere: {"LOCKED FROM ANOTHER MACHINE", "*", "enter watches it. If it is dead, R takes its lock.", theme.Warn},
-	running:   {"DEPLOYING NOW", "*", "enter watches it.", theme.Plain},
-	planned:   {"CHANGES PENDING", "~", "enter shows the plan. It only reads.", theme.Plain},
-	deployed:  {"DEPLOYED", "=", "enter compares it with its template. It only reads.", theme.Plain},
-	empty:     {"EMPTY", ".", "enter plans it again. It only reads.", theme.Dim},
+	damaged:       {"NEEDS YOU", "!", "", theme.Bad},
+	uncertain:     {"NEEDS YOU", "?", "enter checks AWS and shows what to do. It only reads.", theme.Warn},
+	failed:        {"NEEDS YOU", "x", "enter shows what failed, and how to go on.", theme.Bad},
+	cutShort:      {"NEEDS YOU", "!", resumeHint, theme.Warn},
+	elsewhere:     {"LOCKED FROM ANOTHER MACHINE", "*", "enter watches it. If it is dead, R takes its lock.", theme.Warn},
+	running:       {"DEPLOYING NOW", "*", "enter watches it.", theme.Plain},
+	planned:       {"CHANGES PENDING", "~", "enter shows the plan. It only reads.", theme.Plain},
+	partlyDeleted: {"PARTLY DELETED", "-", resumeHint, theme.Plain},
+	deployed:      {"DEPLOYED", "=", "enter compares it with its template. It only reads.", theme.Plain},
+	empty:         {"EMPTY", ".", "enter plans it again. It only reads.", theme.Dim},
 }
 
 func (s *stacksScreen) arrange() {
@@ -89,7 +95,7 @@ func (s *stacksScreen) frame() widget.Frame {
 	for _, st := range s.stacks {
 		states[st.state()]++
 	}
-	needy := states[damaged] + states[uncertain] + states[failed]
+	needy := states[damaged] + states[uncertain] + states[failed] + states[cutShort]
 	f := widget.Frame{Title: "Stacks", Status: dim("updates by itself"), Place: place("reclaim", plain(words.Count(len(s.stacks), "stack")),
 		warn(when(needy > 0, words.Plural(needy, "needs you", "need you"))), plain(counted("%d deploying", states[running])))}
 	switch {
@@ -141,11 +147,25 @@ func (s *stacksScreen) stackDetail(st *stack) widget.Detail {
 		d.Lead.Say(theme.Plain, capital(s.summary(st))+".")
 	}
 	d.Lead.Say(theme.Plain, when(len(st.Uncertain) > 0, "These may exist or not: "+some(st.Uncertain)+"."))
+	d.Lead.Say(theme.Plain, when(st.state() < elsewhere, st.openDeletes()))
 	d.Lead.Say(theme.Plain, stateStyles[st.state()].enter)
 	d.Facts.Fact("template", s.shortPath(st.Template))
 	d.Facts.Fact("where", whereExactly(st.ID))
 	d.Facts.Fact("orphans", counted("%d: o lists them", st.planned.Orphans))
 	d.Facts.Section("LAST RUNS", s.recentRuns(history))
-	d.Facts.Section("OUTPUTS", outputText(s.outputs(st.ID)))
+	d.Facts.Section(outputsTitle(history.Runs), outputText(s.outputs(st.ID)))
 	return d
+}
+
+// outputsTitle warns if a run without a template has deleted resources since. runs has the newest first.
+func outputsTitle(runs []record.Execution) string {
+	for _, e := range runs {
+		if e.Outputs != nil {
+			break
+		}
+		if e.Plan != "" && e.Counts[string(event.Done)] > 0 {
+			return "OUTPUTS BEFORE THE " + strings.ToUpper(e.Verb) + ": may be gone"
+		}
+	}
+	return "OUTPUTS"
 }

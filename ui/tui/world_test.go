@@ -82,7 +82,8 @@ func (w *world) as(user string) *app.App {
 		OpenStore: w.openStore,
 		Types:     app.Types{Lookup: providers.Lookup, Names: names, Native: names, Refused: providers.Refused, Actions: providers.Actions},
 		OpenCloud: func(ctx context.Context, c app.CloudConfig, types []string) (app.Cloud, error) {
-			cloud, err := providers.Open(ctx, providers.Config{Region: c.Region, Machine: c.Machine, Transport: w.cloud}, types)
+			cloud, err := providers.Open(ctx, providers.Config{Region: c.Region, Machine: c.Machine, Transport: w.cloud,
+				MinWindow: c.MinWindow}, types)
 			return expiring{cloud, w.expires}, err
 		},
 		MachineID: func() string { return "51ab70c2d9e84f16" },
@@ -137,15 +138,19 @@ func (w *world) plan(a *app.App, file string) *app.Change {
 // begin starts a colleague's deploy, with everything approved. The function that it returns waits for the end.
 func (w *world) begin(ctx context.Context, user, file string) (wait func()) {
 	w.Helper()
-	a, r := w.as(user), app.ApplyRequest{Strict: true}
-	c := w.plan(a, file)
+	a := w.as(user)
+	return w.apply(ctx, a, w.plan(a, file))
+}
+
+func (w *world) apply(ctx context.Context, a *app.App, c *app.Change) (wait func()) {
+	r := app.ApplyRequest{Strict: true}
 	for _, it := range c.Plan.Items {
 		r.Approvals = append(r.Approvals, deploy.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
 	}
 	var running sync.WaitGroup
 	running.Go(func() {
 		if _, err := a.Apply(ctx, c, r, app.Control{}); err != nil && ctx.Err() == nil {
-			w.Errorf("deploy %s: %v", file, err)
+			w.Errorf("%s %s: %v", c.Plan.Verb, c.Plan.Stack, err)
 		}
 	})
 	w.Cleanup(running.Wait)
@@ -163,9 +168,13 @@ func (w *world) deploy(file string, resources ...string) {
 
 // kill deploys until these operations are executed but not answered, and leaves the store as SIGKILL would at that moment.
 func (w *world) kill(file string, operations ...string) {
+	w.killRun(func(ctx context.Context) func() { return w.begin(ctx, "ci", file) }, operations...)
+}
+
+func (w *world) killRun(begin func(context.Context) (wait func()), operations ...string) {
 	w.slow(time.Hour, operations...)
 	ctx, cancel := context.WithCancel(w.Context())
-	wait := w.begin(ctx, "ci", file)
+	wait := begin(ctx)
 	time.Sleep(2 * time.Second)
 	synctest.Wait()
 	w.must(os.CopyFS("killed", os.DirFS(".reclaim")))

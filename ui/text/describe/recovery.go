@@ -92,7 +92,7 @@ func Option(f *recovery.Finding, o recovery.Option) Text {
 		return t
 	}
 	if i := slices.IndexFunc(f.Candidates, func(c recovery.Candidate) bool { return c.Physical == o.Physical }); i >= 0 {
-		t.Row = fmt.Sprintf("%s %d", Choice(o.Choice), f.Candidates[i].N)
+		t.Row = fmt.Sprintf("%s no. %d", Choice(o.Choice), f.Candidates[i].N)
 		if len(f.Candidates) == 2 {
 			t.Full += fmt.Sprintf(" Number %d is left alone.", f.Candidates[1-i].N)
 		} else {
@@ -128,11 +128,18 @@ func Orphan(o *recovery.Orphan, seen *recovery.Sighting) Text {
 	if o.Tombstone != nil && o.Tombstone.Why == record.WhyRetained {
 		t.Row = words.WhyDropped(record.WhyRetained)
 	}
+	deleted := o.Tombstone != nil && o.Tombstone.Deleted()
+	if deleted {
+		t.Row = "deleted"
+	}
 	switch {
 	case seen == nil:
 		return t
 	case seen.Finding != nil:
 		t.Row = Finding(seen.Finding).Row
+	case deleted && seen.State == verdict.OrphanFound:
+		t.Row = "there after its delete"
+	case deleted && seen.State == verdict.NotVisible:
 	case !seen.Unproven:
 		t.Row = cmp.Or(sightRows[seen.State], t.Row)
 	}

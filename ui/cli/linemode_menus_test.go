@@ -1,0 +1,15 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+
+	"reclaim/engine/record"
+	"reclaim/ui/app"
+)
+
+func TestAStacksLabelNamesItsUnfinishedRun(t *testing.T) {
+	if label := stackLabel(&app.Status{Unfinished: &record.Execution{Verb: "destroy"}}); !strings.Contains(label, "destroy") {
+		t.Error(label)
+	}
+}

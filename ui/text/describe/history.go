@@ -1,0 +1,56 @@
+package describe
+
+import (
+	"fmt"
+	"maps"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/event"
+	"reclaim/engine/record"
+	"reclaim/engine/words"
+)
+
+func count(e *record.Execution, r event.Result) int { return e.Counts[string(r)] }
+
+// Failed reports whether a run failed. Its exit code alone does not tell, because "blocked" outranks "failed".
+func Failed(e *record.Execution) bool {
+	return e.Exit == deploy.ExitError || e.Exit == deploy.ExitBlocked && count(e, event.Failed) > 0
+}
+
+// Partial reports whether a run stopped short only because some changes were not approved.
+func Partial(e *record.Execution) bool {
+	return e.Exit == deploy.ExitBlocked && !Failed(e) && e.LeftOut > 0 && e.LeftOut == count(e, event.Blocked)+count(e, event.Stale)
+}
+
+// Ended is Ending for a stored run.
+func Ended(e *record.Execution) string {
+	switch {
+	case e.Ended.IsZero():
+		return "did not finish"
+	case Failed(e):
+		return Ending(e.Verb, deploy.ExitError)
+	case Partial(e) && e.Refused:
+		return "not approved"
+	case Partial(e):
+		return "done in part"
+	}
+	return Ending(Verb(e), e.Exit)
+}
+
+// RunCounts is Counts for a stored run. It tells what was left out from what was blocked.
+func RunCounts(e *record.Execution) string {
+	if e.LeftOut == 0 || e.Counts == nil {
+		return Counts(e.Counts)
+	}
+	counts := maps.Clone(e.Counts)
+	counts[string(event.Blocked)] -= e.LeftOut
+	return words.Join(", ", Counts(counts), fmt.Sprint(e.LeftOut, " left out"))
+}
+
+// Unfinished says why a destroy or rollback still has resources to delete.
+func Unfinished(e *record.Execution) string {
+	if Partial(e) {
+		return e.Verb + " left " + words.Count(e.LeftOut+count(e, event.Skipped), "resource")
+	}
+	return e.Verb + " " + Ended(e)
+}

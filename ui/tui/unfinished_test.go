@@ -1,0 +1,95 @@
+package tui
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"reclaim/engine/recovery"
+	"reclaim/engine/testtool"
+	"reclaim/engine/words"
+	"reclaim/providers/awssim"
+	"reclaim/ui/text/describe"
+)
+
+// S3: a renamed resource is no orphan, and its row has the command that keeps it.
+func TestARenameOffersItsCommandAndNoDelete(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", logs("Pay", 7))
+		w.write("shop.yaml", logs("PayLogs", 7))
+		const forget = "reclaim state forget shop Pay"
+		u := w.open("shop.yaml").press("o").sees("No orphans").press("esc")
+		u.on("Pay").sees(forget).on("PayLogs").sees(forget).press("y").on("forget").sees(forget)
+	})
+}
+
+func TestAFailedDestroyNeedsYouAlthoughARowWasLeftOut(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", api("Api", origin), logs("PayLogs", 7))
+		w.fault(awssim.NotExecutedUnanswered, "DeleteApi", -1)
+		u := w.open("").press("X").on("Api").press("space D Y").enters("shop").finish().seesNo("deploy")
+		u.press("esc").sees("NEEDS YOU", "destroy failed").seesNo("blocked").press("enter D").sees("Destroy: 2")
+	})
+}
+
+func TestAKilledDestroyNamesItsDeleteAndIsResumed(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", api("Api", origin))
+		a := w.as("ci")
+		c, err := a.PlanDestroy(w.Context(), w.open("").m.home.subject())
+		w.must(err)
+		w.killRun(func(ctx context.Context) func() { return w.apply(ctx, a, c) }, "DeleteApi")
+		time.Sleep(time.Hour)
+		u := w.open("").size(200, 50).press("enter").sees("Api", "--yes --scope").press("D Y").finish()
+		u.press("esc").sees("NEEDS YOU", "destroy did not finish").press("enter").sees("Destroy: 1")
+	})
+}
+
+func TestAPartialRollbackCanBeResumed(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", api("Api", origin), role("Pay", "")+"\nOutputs: {Payer: {Value: !GetAtt PayRole.Arn}}")
+		w.open("").press("h Z").on("PayRole").press("space D Y").sent("DeleteRole")
+		u := w.open("").size(120, 40).sees("rollback left 1", "BEFORE THE ROLLBACK").seesNo("NEEDS YOU", "PENDING")
+		u.press("enter").sees("Roll back: 1").press("esc P").sees("Plan: 1")
+		u.press("esc h Z space D Y").sent("DeleteApi")
+	})
+}
+
+func TestHistoryTellsLeftOutFromBlocked(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("shop.yaml", api("Api", origin), role("Pay", "Description: !Ref Api"), logs("PayLogs", 7))
+		w.open("shop.yaml").on("Api").press("space D Y").finish().press("h").sees("1 left out").seesNo("blocked")
+		w.byHand("CreateLogGroup", named("/shop/audit"), auditTeam)
+		w.write("shop.yaml", role("Cart", ""), logs("AuditLogs", 7))
+		w.open("shop.yaml").press("D Y").finish().press("h").sees("partly blocked", "1 blocked")
+	})
+}
+
+func TestOrphansNameTheirStackAndACommandThatNeedsNoTerminal(t *testing.T) {
+	inWorld(t, func(w *world) {
+		for _, file := range []string{"one.yaml", "two.yaml"} {
+			w.deploy(file, api("Api", origin))
+			w.write(file, role("Pay", ""))
+			w.plan(w.as("ops"), file)
+		}
+		w.open("").size(200, 50).press("o").sees("one: ", "two: ").press("3 D").sees("--yes", "--scope", "--allow-delete Api")
+	})
+}
+
+func TestTheNoteOfADeletedResourceSaysSo(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("shop.yaml", api("Api", origin))
+		w.kill("shop.yaml", "CreateApi")
+		w.open("").press("enter D Y").finish()
+		w.open("").press("X space D Y").enters("shop").sent("DeleteApi")
+		a := w.as("dev")
+		a.VisibilityDelay = time.Hour
+		notes, err := a.AllOrphans(w.Context(), true)
+		w.must(err)
+		for _, seen := range []*recovery.Sighting{nil, &notes[0].Seen} {
+			if got := describe.Orphan(&notes[0].Orphan, seen); got.Row != "deleted" || testtool.Says(got.Full, words.OrphanEarly.With()) {
+				t.Error(got)
+			}
+		}
+	})
+}
