@@ -197,20 +197,32 @@ func (v objectVersion) listed(key string) tree {
 }
 
 func (s *Server) listObjects(c *call, r *Resource) (any, *failure) {
+	prefix, delimiter := c.str("Prefix"), c.str("Delimiter")
 	keys := filter(objectKeys(r), func(key string) bool {
 		_, exists := r.object(key, "")
-		return exists && strings.HasPrefix(key, c.str("Prefix"))
+		return exists && strings.HasPrefix(key, prefix)
 	})
-	keys, next, ok := page(keys, itself, c.str("Continuation-Token"), pageSize(c))
+	isFolder := map[string]bool{}
+	for i, key := range keys {
+		if name, _, ok := strings.Cut(key[len(prefix):], delimiter); ok && delimiter != "" {
+			keys[i] = prefix + name + delimiter
+			isFolder[keys[i]] = true
+		}
+	}
+	keys, next, ok := page(slices.Compact(keys), itself, c.str("Continuation-Token"), pageSize(c))
 	if !ok {
 		return nil, reject("InvalidArgument", "The continuation token provided is incorrect")
 	}
-	var found flat
+	var found, folders flat
 	for _, key := range keys {
-		found = append(found, r.versions(key)[0].listed(key))
+		if isFolder[key] {
+			folders = append(folders, tree{"Prefix": key})
+		} else {
+			found = append(found, r.versions(key)[0].listed(key))
+		}
 	}
-	body := tree{"Name": r.ID, "Prefix": c.str("Prefix"), "KeyCount": len(found), "MaxKeys": pageSize(c), "IsTruncated": next != "",
-		"Contents": found}
+	body := tree{"Name": r.ID, "Prefix": prefix, "KeyCount": len(keys), "MaxKeys": pageSize(c), "IsTruncated": next != "",
+		"Contents": found, "CommonPrefixes": folders}
 	if next != "" {
 		body["NextContinuationToken"] = next
 	}

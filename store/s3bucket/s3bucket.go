@@ -10,6 +10,8 @@ import (
 	"net/http"
 	"net/url"
 	"path"
+	"slices"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -118,10 +120,16 @@ func (b *Bucket) List(ctx context.Context, folder string) (names []string, err e
 			for _, p := range page.CommonPrefixes {
 				names = append(names, path.Base(aws.ToString(p.Prefix)))
 			}
+			for _, o := range page.Contents { // a server that ignores Delimiter must not look empty (S56)
+				if name, _, nested := strings.Cut(strings.TrimPrefix(aws.ToString(o.Key), *in.Prefix), "/"); nested {
+					names = append(names, name)
+				}
+			}
 		}
 		return nil
 	})
-	return names, err
+	slices.Sort(names)
+	return slices.Compact(names), err
 }
 
 // request is a client with the timer that ends one attempt.

@@ -51,6 +51,19 @@ func TestListReadsAllPages(t *testing.T) {
 	}
 }
 
+func TestListFindsFoldersIfTheServerIgnoresTheDelimiter(t *testing.T) { // S56
+	b := servedBy(t, func(w http.ResponseWriter, _ *http.Request) {
+		fmt.Fprint(w, "<ListBucketResult>")
+		for _, key := range []string{"", "a/1", "a/2", "b/c/1", "file"} {
+			fmt.Fprintf(w, "<Contents><Key>log/%s</Key></Contents>", key)
+		}
+		fmt.Fprint(w, "</ListBucketResult>")
+	})
+	if names, err := b.List(t.Context(), "log"); err != nil || !slices.Equal(names, []string{"a", "b"}) {
+		t.Errorf("got %q, %v", names, err)
+	}
+}
+
 func TestWrongClockIsCorrected(t *testing.T) {
 	b := servedBy(t, func(w http.ResponseWriter, r *http.Request) {
 		now := time.Now().UTC().Add(time.Hour)
