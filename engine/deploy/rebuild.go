@@ -18,8 +18,10 @@ func Rebuild(ctx context.Context, env Env, sv *plan.Survey) (Outcome, error) {
 	}
 	slices.SortFunc(items, func(a, b event.Item) int { return strings.Compare(a.ID, b.ID) })
 	hold := env.newHold(sv.Stack, record.VerbRebuild)
-	hold.Basis.Parameters = env.Sealer.SealMap(sv.Parameters)
-	return runStoreChanges(ctx, env, hold, items, func(ctx context.Context, s *shared) ending {
+	hold.Basis = sv.Basis
+	hold.Basis.Parameters = env.Sealer.SealMap(sv.Basis.Parameters)
+	outputs := plan.AppendOutputs([]plan.Output{}, sv.Outputs, env.Sealer)
+	return runStoreChanges(ctx, env, hold, items, outputs, func(ctx context.Context, s *shared) ending {
 		if err := s.env.Store.Write(ctx, s.journal.fence, func(tx record.Tx) error { return s.recordSurvey(tx, sv) }); err != nil {
 			return s.writeFailed(err)
 		}

@@ -13,14 +13,14 @@ import (
 func runStoreChange(ctx context.Context, env Env, stack record.StackID, verb string, item event.Item,
 	do func(context.Context, *shared) (ending, event.Item)) (Outcome, error) {
 	items := []event.Item{item}
-	return runStoreChanges(ctx, env, env.newHold(stack, verb), items, func(ctx context.Context, s *shared) (end ending) {
+	return runStoreChanges(ctx, env, env.newHold(stack, verb), items, nil, func(ctx context.Context, s *shared) (end ending) {
 		end, items[0] = do(ctx, s)
 		return end
 	})
 }
 
 // runStoreChanges changes the store under the lock; all items end alike. It ignores unusable records, because it may be dropping one.
-func runStoreChanges(ctx context.Context, env Env, hold record.Hold, items []event.Item,
+func runStoreChanges(ctx context.Context, env Env, hold record.Hold, items []event.Item, outputs []plan.Output,
 	do func(context.Context, *shared) ending) (Outcome, error) {
 	hold, err := env.Store.Acquire(ctx, hold)
 	if err != nil {
@@ -35,6 +35,9 @@ func runStoreChanges(ctx context.Context, env Env, hold record.Hold, items []eve
 	end := do(ctx, s)
 	counts := map[event.Result]int{end.result: len(items)}
 	o := Outcome{Execution: hold.Execution, Summary: summary(counts, s.halt.draining()), Exits: s.exits(counts, nil)}
+	if end.result == event.Done {
+		o.Outputs = outputs
+	}
 	for _, it := range items {
 		s.out.emit(event.Settled{ID: it.ID, Gen: it.Gen, Action: it.Action, Result: end.result, Physical: it.Physical, Reason: end.reason})
 		o.Items = append(o.Items, ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action,

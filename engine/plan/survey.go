@@ -27,8 +27,11 @@ type Survey struct {
 
 	// Records stand for Found. The next deploy compares their objects with the template.
 	Records []record.Record `json:"-"`
-	// Parameters are kept for the next plan. They are not sealed, because the store that has the key may not exist yet.
-	Parameters value.Map `json:"-"`
+	// Basis and Outputs are kept as after a deploy. They are not sealed, because the store that has the key may not exist yet.
+	Basis   record.Basis              `json:"-"`
+	Outputs []template.ResolvedOutput `json:"-"`
+
+	proven *Known // the objects that outputs may use
 }
 
 // Surveyed is one resource of a Survey.
@@ -42,22 +45,24 @@ type Surveyed struct {
 // anyStore stands for a store ID that is not known yet.
 const anyStore = ""
 
+func (s *State) canRebuild() bool { return len(s.Records)+len(s.Bad) == 0 }
+
 // MakeSurvey finds the objects of a stack that has no records. from is the ID of the lost store, or "" for any. It only reads.
 func MakeSurvey(ctx context.Context, env Env, g *template.Graph, stack record.StackID, from string) (*Survey, error) {
 	m, err := newTemplateMaker(ctx, env, g, stack, Options{})
 	if err != nil {
 		return nil, err
 	}
-	if len(m.state.Records)+len(m.state.Bad) > 0 {
+	if !m.state.canRebuild() {
 		return nil, words.RebuildRecorded.With(stack.Name)
 	}
 	m.state.Stores, m.ownStoreOnly = []string{from}, true // the lost store's tags count as ours
-	sv := &Survey{Stack: stack}
+	sv := &Survey{Stack: stack, proven: NewKnown()}
 	m.templateItems(ctx, func(ctx context.Context, r *template.Resource) (Item, error) { return m.surveyResource(ctx, sv, r) })
 	if m.err != nil {
 		return nil, m.err
 	}
-	if err := cmp.Or(ctx.Err(), m.addUnnamed(sv)); err != nil {
+	if err := cmp.Or(ctx.Err(), m.addUnnamed(sv), m.addExports(ctx, sv)); err != nil {
 		return nil, err
 	}
 	slices.Sort(sv.Stores)
@@ -109,6 +114,9 @@ func (m *maker) addToSurvey(sv *Survey, s *Subject) error {
 		entry.Physical, entry.CreatedAt = schema.Physical(obs.Key), obs.CreatedAt
 		sv.Found, sv.Records = append(sv.Found, entry), append(sv.Records, s.rebuilt(obs, m.lastParams(s, obs)))
 		sv.Stores = append(sv.Stores, obs.Owner[resource.TagStore])
+		if !value.Of(s.Desired).HasUnknown() { // otherwise the next plan may replace it, which an importer would block
+			sv.proven.Set(s.ID, schema, s.Desired, schema.Conceal(obs.Output, s.Desired))
+		}
 	case s.isCustom() && !resource.Native(s.Desired): // a native one is safe to repeat
 		sv.Custom = append(sv.Custom, entry)
 	case schema.HasTags() || s.isCustom(): // it cannot be taken over
@@ -127,6 +135,18 @@ func (m *maker) addToSurvey(sv *Survey, s *Subject) error {
 		m.known.Set(s.ID, schema, s.Desired, obs.Output)
 	}
 	return nil
+}
+
+// addExports adds what the stack imports, and the outputs that the found objects prove. The others return with the next deploy.
+func (m *maker) addExports(ctx context.Context, sv *Survey) error {
+	sv.Basis.Answers = slices.DeleteFunc(slices.Clone(m.graph.Answers), func(a resource.Answered) bool { return a.Kind != resource.LookupExport })
+	outputs, err := m.graph.ResolveOutputs(sv.proven.Facts)
+	if err != nil {
+		return err
+	}
+	sv.Outputs = slices.DeleteFunc(outputs, func(o template.ResolvedOutput) bool { return o.Value.HasUnknown() })
+	m.importing = true // the CloudFormation stack that it was imported from may still have these exports
+	return m.checkExports(ctx, &Plan{Outputs: AppendOutputs(nil, sv.Outputs, m.env.Sealer)})
 }
 
 // addUnnamed adds the stack's other objects, so that none goes unmentioned.

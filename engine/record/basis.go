@@ -37,9 +37,11 @@ func LastWithParameters(runs []Execution) *Execution {
 	})
 }
 
-// Protected reports whether the stack has termination protection. A refused deploy can set it, but not lift it.
+// Protected reports whether the stack has termination protection. A refused deploy or a rebuild can set it, but not lift it.
 func Protected(runs []Execution) bool {
-	last := lastInEffect(runs, func(e *Execution) bool { return e.deploys() && (!e.Refused || e.Basis.CDK.Protected) })
+	last := lastInEffect(runs, func(e *Execution) bool {
+		return (e.deploys() && !e.Refused) || (e.deploys() || e.Verb == VerbRebuild) && e.Basis.CDK.Protected
+	})
 	return last != nil && last.Basis.CDK.Protected
 }
 

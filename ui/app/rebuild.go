@@ -40,8 +40,9 @@ func (a *App) PrepareRebuild(ctx context.Context, r PlanRequest, from string) (*
 	if len(survey.Found) == 0 {
 		return nil, words.RebuildNothing.With(w.stack)
 	}
+	survey.Basis.CDK = t.cdkBasis()
 	for name := range t.params.Values {
-		survey.Parameters = survey.Parameters.With(name, w.graph.Parameters[name])
+		survey.Basis.Parameters = survey.Basis.Parameters.With(name, w.graph.Parameters[name])
 	}
 	takeOver := map[string]string{}
 	for _, u := range survey.Untagged {
