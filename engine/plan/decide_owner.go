@@ -33,7 +33,11 @@ func (s Subject) decideFound(it *Item, obs *resource.Observation) {
 		if obs.Owner[resource.TagStore] == s.Stores[0] {
 			taken = words.LetGoBefore
 		}
-		it.block(verdict.Foreign, taken.With(it.Physical), s.owner(obs), takeOver(s.ID, it.Physical))
+		it.block(verdict.Foreign, taken.With(it.Physical), s.owner(obs))
+		if s.taggedByAStore(obs.Owner) && s.State != nil && s.State.canRebuild() {
+			it.also(words.RebuildAdvised.With())
+		}
+		it.also(takeOver(s.ID, it.Physical))
 		it.Fields = s.compare(obs).Fields
 		return
 	}

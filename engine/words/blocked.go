@@ -21,7 +21,7 @@ var (
 	OwnerUntaggable = define("blocked.owner-untaggable", "This type has no tags.")
 	OwnerUnreadable = define("blocked.owner-unreadable", "Its tags cannot be read.")
 	OwnerStore      = define("blocked.owner-store",
-		"Store %1 tagged it for %2 of %3. If you have that store, open it with --store. If it is lost, run state rebuild.")
+		"Store %1 tagged it for %2 of %3. If you have that store, open it with --store.")
 	OwnerThisStore   = define("blocked.owner-this-store", "This store tagged it for %1 of %2.")
 	OwnerTags        = define("blocked.owner-tags", "It is tagged %1.")
 	OwnerNone        = define("blocked.owner-none", "It has no tags of Reclaim.")
