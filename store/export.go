@@ -48,6 +48,9 @@ func (s *Store) Export(ctx context.Context) (e record.Export, bad int, err error
 		}
 		return nil
 	})
+	if err == nil {
+		e.UnknownRuns, err = s.exportUnknownRuns(ctx)
+	}
 	if err != nil {
 		return e, bad, fmt.Errorf("export store: %w", err)
 	}

@@ -34,8 +34,8 @@ func (s *Store) Import(ctx context.Context, e *record.Export, keyFile []byte) er
 				return fmt.Errorf("stack %s: %w", e.Stacks[i].Stack, err)
 			}
 		}
-		if keyFile == nil {
-			return nil
+		if err := s.importUnknownRuns(e.UnknownRuns); err != nil || keyFile == nil {
+			return err
 		}
 		return s.writeKeyFile(keys) // the store is empty, so this does no harm if the commit fails
 	}})

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -37,25 +38,61 @@ func spools(dir string) (runs []string) {
 	return runs
 }
 
-// UnknownRuns returns the event files of a stack's runs that the store lacks. They show that it is an older copy.
+// UnknownRuns returns the event files of runs that the store lacks. They show that it is an older copy. The zero stack means all stacks.
 func (s *Store) UnknownRuns(ctx context.Context, stack record.StackID) (files []string, err error) {
-	runs := spools(s.dir) // before the read: a run is recorded before its first event
-	err = s.Read(ctx, func(v record.View) error {
-		known, err := v.Executions(stack)
-		for _, e := range known {
-			runs = slices.DeleteFunc(runs, func(run string) bool { return run == e.ID || s.beforeRebuild(run, e) })
+	var all record.StackID
+	byStack := map[record.StackID][]string{}
+	for _, run := range spools(s.dir) { // before the read: a run is recorded before its first event
+		if id := spoolStack(filepath.Join(s.dir, spoolDir, run+spoolExt)); id != all && (stack == all || stack == id) {
+			byStack[id] = append(byStack[id], run)
 		}
-		return err
+	}
+	err = s.Read(ctx, func(v record.View) error {
+		for id, runs := range byStack {
+			known, err := v.Executions(id)
+			if err != nil {
+				return err
+			}
+			for _, run := range runs {
+				if !slices.ContainsFunc(known, func(e record.Execution) bool { return run == e.ID || s.beforeRebuild(run, e) }) {
+					files = append(files, filepath.Join(s.dir, spoolDir, run+spoolExt))
+				}
+			}
+		}
+		return nil
 	})
-	if err != nil {
+	slices.Sort(files)
+	return files, err
+}
+
+// exportUnknownRuns returns the events of the runs that the store lacks, so that its import is known as an older copy too (S35).
+func (s *Store) exportUnknownRuns(ctx context.Context) (map[string]string, error) {
+	files, err := s.UnknownRuns(ctx, record.StackID{})
+	if err != nil || len(files) == 0 {
 		return nil, err
 	}
-	for _, run := range runs {
-		if path := filepath.Join(s.dir, spoolDir, run+spoolExt); spoolStack(path) == stack {
-			files = append(files, path)
+	events := map[string]string{}
+	for _, path := range files {
+		b, err := os.ReadFile(path)
+		if err != nil {
+			return nil, err
+		}
+		events[strings.TrimSuffix(filepath.Base(path), spoolExt)] = string(b)
+	}
+	return events, nil
+}
+
+func (s *Store) importUnknownRuns(events map[string]string) error {
+	for run, text := range events {
+		path, err := spoolPath(s.dir, run)
+		if err != nil {
+			return err
+		}
+		if err := cmp.Or(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(text), 0o600)); err != nil {
+			return err
 		}
 	}
-	return files, nil
+	return nil
 }
 
 // beforeRebuild reports whether e rebuilt the stack after a run's last event, and so found what that run created.

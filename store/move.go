@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"reclaim/engine/record"
+	"reclaim/engine/words"
 )
 
 // move is the state of a move, kept in its source.
@@ -130,6 +131,11 @@ func (m *mover) check(ctx context.Context) error {
 	}
 	if err := m.source.eachStack(ctx, checkReadable); err != nil {
 		return err
+	}
+	if files, err := m.source.UnknownRuns(ctx, record.StackID{}); err != nil {
+		return err
+	} else if len(files) > 0 {
+		return words.OlderCopyMoved.With(strings.Join(files, ", "))
 	}
 	return m.checkDestination(ctx)
 }

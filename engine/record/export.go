@@ -23,6 +23,8 @@ type Export struct {
 	JournalSeq  uint64        `json:"journalSeq"`
 	EvidenceSeq uint64        `json:"evidenceSeq"`
 	Stacks      []StackExport `json:"stacks"` // in the order of the store
+	// UnknownRuns has the events of the runs that an older copy lacks, by run ID (S35).
+	UnknownRuns map[string]string `json:"unknownRuns,omitempty"`
 }
 
 // StackExport is one stack of an Export.

@@ -8,10 +8,13 @@ var (
 		"stack %1 was last deployed from %2, and only the file name says that %3 is the same stack. Nothing was changed. "+
 			"If it is another stack, name it with --stack NAME; if it is the same, add --stack %1")
 	OlderCopy = define("store.older-copy",
-		"this store is an older copy: it lacks %1 of %2, so a deploy may only reclaim and take over. "+
+		"this store is an older copy: it lacks %1 of %2, so it may only reclaim and take over. "+
 			"Put a newer copy in its place if you have one. "+
-			"Otherwise compare the plan's creates with the event files, and take over what exists with --take-over ID=PHYSICAL. "+
+			"Otherwise compare the plan with the event files, and take over what exists with --take-over ID=PHYSICAL. "+
 			"To allow other changes, move the files away: %3")
+	OlderCopyMoved = define("store.older-copy-moved",
+		"this store is an older copy, and after a move nothing would stop a second create. Put a newer copy in its place if you have one. "+
+			"Otherwise take over what the missing runs created, then move their event files away: %1")
 	ParametersKept = define("parameter.kept", "kept from the last deploy: %1")
 	ParametersLeft = define("parameter.reset", "back to the default: the last deploy had %1")
 	SecretNeeded   = define("parameter.secret-needed",

@@ -74,12 +74,9 @@ func (c *Change) takeOvers(grants deploy.Grants) map[string]string {
 
 // beforeFirstChange runs after approval and before the engine starts. An error leaves the stack untouched.
 func (a *App) beforeFirstChange(ctx context.Context, c *Change, part *plan.Plan, grants deploy.Grants, ctl Control) error {
-	dropsRecord := func(it *plan.Item) bool {
-		return grants.Covers(it) && (it.Removal || it.Action == action.Delete || it.Action == action.Replace || it.Action == action.Retain)
-	}
 	c.workspace.backup = "" // of an earlier try
 	err := c.CheckStoreCurrent(ctx)
-	if err == nil && part.Any(dropsRecord) {
+	if err == nil && part.Any(func(it *plan.Item) bool { return grants.Covers(it) && dropsRecord(it) }) {
 		err = c.workspace.backUp(ctx, string(part.Verb))
 	}
 	if err == nil && grants.CoversAny(part) {
@@ -100,29 +97,54 @@ func (a *App) Bind(ctx context.Context, c *Change) (*Change, error) {
 	return &Change{Plan: c.Plan, workspace: w}, err
 }
 
-// missingRuns detects a store that was restored from an old backup. It returns nil if no run is missing.
-func (w *workspace) missingRuns(ctx context.Context) (*words.Fact, error) {
-	files, err := w.store.UnknownRuns(ctx, w.stack)
+// missingRuns detects a store that was restored from an old backup. It returns nil if no run is missing. The zero stack means all stacks.
+func missingRuns(ctx context.Context, st Store, stack record.StackID) (*words.Fact, error) {
+	files, err := st.UnknownRuns(ctx, stack)
 	if err != nil || len(files) == 0 {
 		return nil, err
 	}
-	move := command.Shell(slices.Concat([]string{"mv"}, files, []string{w.store.Dir() + string(filepath.Separator)})...)
-	fact := words.OlderCopy.With(words.Count(len(files), "run"), w.stack, move)
-	return &fact, nil
+	whose := stack.String()
+	if stack == (record.StackID{}) {
+		whose = "this stack or one that may import from it"
+	}
+	move := command.Shell(slices.Concat([]string{"mv"}, files, []string{st.Dir() + string(filepath.Separator)})...)
+	return new(words.OlderCopy.With(words.Count(len(files), "run"), whose, move)), nil
 }
 
-// CheckStoreCurrent lets a deploy from an old backup only take resources back: no search finds all that the missing runs created.
+// checkNoRunMissing is missingRuns as a refusal.
+func checkNoRunMissing(ctx context.Context, st Store, stack record.StackID) error {
+	outdated, err := missingRuns(ctx, st, stack)
+	if outdated == nil {
+		return err
+	}
+	return WithExit(deploy.ExitBlocked, *outdated)
+}
+
+// CheckStoreCurrent lets an old backup only take resources back: the missing runs may have created, retained or imported anything (S35).
 // Apply checks this too. Call it earlier to fail before asking the user.
 func (c *Change) CheckStoreCurrent(ctx context.Context) error {
 	changes := func(it *plan.Item) bool {
 		return it.CanRun() && it.Action != action.Reclaim && it.Action != action.Adopt
 	}
-	if c.workspace == nil || c.Plan.Verb != plan.VerbDeploy || !c.Plan.Any(changes) {
+	if c.workspace == nil || c.Plan.Verb == plan.VerbDeploy && !c.Plan.Any(changes) {
 		return nil
 	}
-	outdated, err := c.workspace.missingRuns(ctx)
-	if outdated == nil {
-		return err
+	st, stack := c.workspace.store, c.Plan.Stack
+	if c.Plan.Any(dropsRecord) {
+		err := st.Read(ctx, func(v record.View) error {
+			exports, err := record.HasExports(v, c.Plan.Stack)
+			if exports {
+				stack = record.StackID{}
+			}
+			return err
+		})
+		if err != nil {
+			return err
+		}
 	}
-	return WithExit(deploy.ExitBlocked, *outdated)
+	return checkNoRunMissing(ctx, st, stack)
+}
+
+func dropsRecord(it *plan.Item) bool {
+	return it.Removal || it.Action == action.Delete || it.Action == action.Replace || it.Action == action.Retain
 }

@@ -74,6 +74,9 @@ func (a *App) checkKeepable(ctx context.Context, note *recovery.Orphan) error {
 // Restore turns a note back into a record, in order to reclaim or delete its resource.
 func (a *App) Restore(ctx context.Context, note *recovery.Orphan, to action.Kind, ctl Control) (Result, error) {
 	w, err := a.connect(ctx, note.Stack)
+	if err == nil && to == action.Delete {
+		err = checkNoRunMissing(ctx, w.store, w.stack)
+	}
 	if err != nil {
 		return Result{}, err
 	}

@@ -61,7 +61,7 @@ func (a *App) Plan(ctx context.Context, r PlanRequest) (*Change, error) {
 }
 
 func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, o plan.Options) (*Change, error) {
-	outdated, err := w.missingRuns(ctx)
+	outdated, err := missingRuns(ctx, w.store, w.stack)
 	if err != nil {
 		return nil, err
 	}

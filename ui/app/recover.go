@@ -64,6 +64,9 @@ func (a *App) Recover(ctx context.Context, r deploy.RecoverRequest, ctl Control)
 	if err != nil {
 		return Result{}, err
 	}
+	if err := a.limitOlderCopy(ctx, w, &r); err != nil {
+		return Result{}, err
+	}
 	a.cleanUpMacros(ctx, w)
 	status, err := a.Status(ctx, r.Stack)
 	if err != nil {
@@ -89,6 +92,24 @@ func (a *App) Recover(ctx context.Context, r deploy.RecoverRequest, ctl Control)
 		}
 	}
 	return result, err
+}
+
+// limitOlderCopy allows no retry or delete of a create that a missing run may have finished (S35). Taking the lock stays possible.
+func (a *App) limitOlderCopy(ctx context.Context, w *workspace, r *deploy.RecoverRequest) error {
+	outdated, err := missingRuns(ctx, w.store, w.stack)
+	if outdated == nil {
+		return err
+	}
+	for _, d := range r.Decide {
+		if d.Choice == action.Retry || d.Choice == action.Delete || d.Choice == action.Replace {
+			return WithExit(deploy.ExitBlocked, *outdated)
+		}
+	}
+	if r.Auto {
+		r.Auto = false
+		a.notify("nothing is recovered automatically: %s", outdated)
+	}
+	return nil
 }
 
 // reportOvertaken marks a decision as stale if another run resolved its resource first.

@@ -123,6 +123,9 @@ func (a *App) RemoveIfOnlyPlanned(ctx context.Context, id record.StackID) (bool,
 	if planned, err := read(ctx, a, func(v record.View) (bool, error) { return onlyPlanned(v, id) }); !planned || err != nil {
 		return false, err
 	}
+	if err := checkNoRunMissing(ctx, st, id); err != nil {
+		return false, err
+	}
 	last, _ := read(ctx, a, func(v record.View) (*plan.Plan, error) { return plan.Last(v, id) }) // an unreadable plan goes too
 	if err := st.ForgetPlans(ctx, id); err != nil {
 		return false, err

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -78,7 +77,7 @@ func (s *session) preflight(ctx context.Context, cdk *cdkApp) error {
 func (s *session) deployStack(ctx context.Context) error {
 	c, err := s.planDeploy(ctx)
 	if err == nil {
-		err = cmp.Or(c.CheckStoreCurrent(ctx), s.checkSameFile(c.Plan))
+		err = s.checkSameFile(c.Plan)
 	}
 	if err != nil {
 		return err

@@ -18,6 +18,9 @@ import (
 
 // apply shows a plan, has it approved, and runs it. A plan that was already reviewed gets only its heading.
 func (s *session) apply(ctx context.Context, c *app.Change, reviewed bool) error {
+	if err := c.CheckStoreCurrent(ctx); err != nil {
+		return err
+	}
 	part, err := c.Plan.Select(s.opt.Only)
 	if err != nil {
 		return err

@@ -31,7 +31,7 @@ during a deploy. It never overwrites a file. The key that compares secrets goes
 to FILE.key; in another folder, restore that as hash.key.
 
 To restore it, stop everything that uses the store and copy it over store.db.
-If a stack was deployed after the backup, plan warns, and deploy only takes
+If a stack was deployed after the backup, plan warns, and you can only take
 existing resources back.`,
 	run: (*session).stateBackup,
 }
