@@ -27,7 +27,7 @@ func (m *maker) findUnderOtherNames(ctx context.Context, s *Subject) error {
 	}
 	var found Look
 	listed, failure := m.inventory(schema.Type)
-	for _, name := range s.namesIn(listed) {
+	for _, name := range s.namesIn(listed, s.resembles) {
 		at := *s
 		at.Desired, at.Prefetched, at.Preflight = s.Desired.With(param, value.Of(name)), nil, true
 		if err := Observe(ctx, m.env, &at); err != nil {
@@ -69,21 +69,37 @@ func nameParam(schema *resource.Schema) string {
 }
 
 // namesIn guesses the subject's name from ARNs. Roles are listed without tags, so only those with a likely name are read.
-func (s *Subject) namesIn(listed []resource.Listed) (names []string) {
-	start := func(text string) string { return strings.ToLower(text[:min(len(text), cfnNameKept)]) }
+func (s *Subject) namesIn(listed []resource.Listed, likely func(lowerName string) bool) (names []string) {
 	for _, l := range listed {
 		fields := strings.SplitN(strings.TrimSuffix(l.ARN, ":*"), ":", 6)
 		tail := fields[len(fields)-1] // NAME, KIND:NAME, KIND/NAME or KIND/PATH/NAME
-		switch last := strings.ToLower(lastPart(tail)); {
+		switch {
 		case l.Resource == s.ID:
 			name := tail[strings.IndexAny(tail, ":/")+1:]
 			if names = append(names, name, lastPart(tail)); strings.HasPrefix(tail, "parameter/") {
 				names = append(names, "/"+name)
 			}
-		case l.Resource == "" && strings.HasPrefix(last, start(s.Stack.Name)) && strings.Contains(last, start(path.Base(s.ID))):
+		case l.Resource == "" && likely(strings.ToLower(lastPart(tail))):
 			names = append(names, lastPart(tail))
 		}
 	}
 	slices.Sort(names)
 	return slices.Compact(names)
+}
+
+// resembles reports whether a name in lower case has the starts of the stack's name and of the logical ID.
+func (s *Subject) resembles(name string) bool {
+	start := func(text string) string { return strings.ToLower(text[:min(len(text), cfnNameKept)]) }
+	return strings.HasPrefix(name, start(s.Stack.Name)) && strings.Contains(name, start(path.Base(s.ID)))
+}
+
+// namedByCloudFormation narrows resembles to STACK-ID-RANDOM, so that a plan of "shop" does not read the roles of "shop-test".
+func (s *Subject) namedByCloudFormation(name string) bool {
+	parts := strings.Split(name, "-")
+	if len(parts) < 3 || !s.resembles(name) {
+		return false
+	}
+	stack, id := strings.Join(parts[:len(parts)-2], "-"), parts[len(parts)-2]
+	nested := strings.Contains(s.ID, "/") // its stack's name has a random part too
+	return strings.HasPrefix(strings.ToLower(path.Base(s.ID)), id) && (nested || strings.HasPrefix(strings.ToLower(s.Stack.Name), stack))
 }

@@ -43,12 +43,16 @@ func (m *maker) decide(ctx context.Context, s *Subject) (Item, error) {
 
 // findUnrecorded reads the listed names. Ours of the result has this resource's objects that no record or tombstone explains.
 func (m *maker) findUnrecorded(ctx context.Context, s *Subject) (found Look, err error) {
-	for _, name := range m.listedNames(s) {
+	generated, guessed := m.listedNames(s)
+	for i, name := range slices.Concat(generated, guessed) {
 		at := *s
 		at.Record, at.Adopt, at.Preflight = nil, nil, true
 		at.rename(name)
-		if err := Observe(ctx, m.env, &at); err != nil || at.Look.Err != nil {
+		if err := Observe(ctx, m.env, &at); err != nil || at.Look.Err != nil && i < len(generated) {
 			return at.Look, err
+		}
+		if !resource.Is(at.Look.Err, resource.Rejected) { // a wrong guess may be no valid name
+			m.noteUnsearched(at.Look.Err)
 		}
 		obs := at.Look.Object()
 		anyOwner := s.Record == nil && !m.ownStoreOnly // the other store may be lost, and this one its successor
@@ -59,7 +63,7 @@ func (m *maker) findUnrecorded(ctx context.Context, s *Subject) (found Look, err
 		if err != nil {
 			return found, err
 		}
-		if !known {
+		if !known && !slices.ContainsFunc(keysOf(found.Ours), obs.Key.Equal) {
 			at.Look.Ours = append(found.Ours, resource.Candidate{Observation: *obs, ByTags: true})
 			found = at.Look
 		}
@@ -67,15 +71,11 @@ func (m *maker) findUnrecorded(ctx context.Context, s *Subject) (found Look, err
 	return found, nil
 }
 
-// listedNames are the other names in the inventory that may have been generated for s. A failed search becomes a note.
-func (m *maker) listedNames(s *Subject) (names []string) {
+// listedNames are the other names in the inventory that s may have: those that Reclaim generates, and those that an import kept.
+func (m *maker) listedNames(s *Subject) (generated, guessed []string) {
 	schema := s.Provider.Schema()
 	listed, err := m.inventory(schema.Type)
-	if err != nil {
-		m.mu.Lock()
-		m.unsearched[err.Error()] = true
-		m.mu.Unlock()
-	}
+	m.noteUnsearched(err)
 	head, end := nameParts(s.Stack.Name, s.ID, schema.Name.For(s.Desired))
 	for _, l := range listed {
 		if l.Resource != "" && l.Resource != s.ID {
@@ -83,12 +83,24 @@ func (m *maker) listedNames(s *Subject) (names []string) {
 		}
 		for part := range strings.FieldsFuncSeq(l.ARN, func(r rune) bool { return r == ':' || r == '/' }) {
 			if len(part) == len(head)+nameDigits+len(end) && strings.HasPrefix(part, head) && strings.HasSuffix(part, end) && part != s.Name {
-				names = append(names, part)
+				generated = append(generated, part)
 			}
 		}
 	}
-	slices.Sort(names)
-	return slices.Compact(names)
+	if len(generated) == 0 && s.Record == nil && !m.ownStoreOnly { // a survey has made these guesses already
+		guessed = s.namesIn(listed, s.namedByCloudFormation)
+	}
+	slices.Sort(generated)
+	return slices.Compact(generated), guessed
+}
+
+// noteUnsearched turns a failed search into a note.
+func (m *maker) noteUnsearched(err error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if err != nil {
+		m.unsearched[err.Error()] = true
+	}
 }
 
 // takeFoundName gives s the name of the object that was found for it. A new name would call for a replacement.
