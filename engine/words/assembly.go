@@ -29,7 +29,8 @@ var (
 	AppLookupEmpty  = define("app.lookup-empty", "the lookup %1 found nothing")
 	AppLookup       = define("app.lookup-failed", "the lookup %1 failed: %2")
 	NoBootstrap     = define("assembly.no-bootstrap", "this account and region have no CDK bootstrap. Only stacks with assets need one")
-	PlanIsAPreview  = define("assembly.preview", "some values come from %1, so this plan is a preview. Deploy that stack first")
+	PlanIsAPreview  = define("assembly.preview", "some values come from %1, so this plan is a preview. Plan again once that stack is deployed")
+	StackRemoved    = define("assembly.stack-removed", "%1 is no longer in the app, but is still deployed. If you removed it for good: %2")
 )
 
 // Assets.
@@ -39,6 +40,7 @@ var (
 	AssetNoDocker  = define("asset.no-docker",
 		"the image %1 needs %2, which is not installed. Install it, or name another program in CDK_DOCKER")
 	AssetChanged   = define("asset.changed", "%1 changed after the plan was made. Plan again")
+	AssetStale     = define("asset.stale", "the plan is stale: the asset %1 has changed. Run cdk synth, and plan again")
 	AssetLinkLoop  = define("asset.link-loop", "%1 links to a folder that contains it")
 	AssetNotAFile  = define("asset.not-a-file", "%1 is not a regular file")
 	AssetLeftOut   = define("asset.left-out", "plans and event files are left out of the code in %1: %2")

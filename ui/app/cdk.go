@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/words"
+	"reclaim/ui/lists"
 )
 
 // CDKRequest selects stacks of a CDK app.
@@ -42,6 +43,9 @@ func (a *App) CDKStacks(ctx context.Context, r CDKRequest) (stacks []assembly.St
 	for _, s := range selected {
 		stacks, notes = append(stacks, *s), append(notes, s.Notes...)
 	}
+	if !r.Offline && (err != nil || len(selected) == len(all.Stacks)) {
+		notes = append(notes, a.removedStacks(ctx, all)...)
+	}
 	for _, note := range notes {
 		a.notifyFact(note)
 	}
@@ -49,6 +53,35 @@ func (a *App) CDKStacks(ctx context.Context, r CDKRequest) (stacks []assembly.St
 		err = all.Check(selected...)
 	}
 	return stacks, err
+}
+
+// removedStacks names the stacks that were deployed from an assembly and have left it.
+func (a *App) removedStacks(ctx context.Context, all *assembly.Assembly) (notes []words.Fact) {
+	ids, _ := a.StackIDs(ctx) // the plan reports an unreadable store
+	apps := assembly.Cache{all.Dir: all}
+	for _, id := range lists.Filter(ids, func(id record.StackID) bool { return !all.Has(id.Name) }) {
+		if last, _ := a.lastDeploy(ctx, id); assembly.Root(last.Template) != all.Dir {
+			continue
+		}
+		if s, _ := read(ctx, a, func(v record.View) (Status, error) { return a.status(v, id, apps) }); s.destroyArgs != nil {
+			notes = append(notes, words.StackRemoved.With(id.Name, a.Line(s.destroyArgs...)))
+		}
+	}
+	return notes
+}
+
+// markRemoved offers a destroy in place of a plan, if the stack has left its CDK app.
+func (s *Status) markRemoved(v record.View, runs []record.Execution, apps assembly.Cache) {
+	for _, r := range runs {
+		if r.Template == s.Template && r.Plan != "" {
+			s.Removed = r.Basis.CDK.Stack != "" && apps.Removed(r.Template, r.Basis.CDK.Stack)
+		}
+	}
+	if s.Removed && len(s.Counts) > 0 {
+		if s.destroyArgs = []string{"destroy", shortName(v, s.ID)}; record.Protected(runs) {
+			s.destroyArgs = append(s.destroyArgs, "--ignore-protection")
+		}
+	}
 }
 
 func (a *App) synthesize(ctx context.Context, r CDKRequest) (*assembly.Assembly, error) {

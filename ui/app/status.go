@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"reclaim/engine/action"
+	"reclaim/engine/assembly"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -31,12 +32,16 @@ type Status struct {
 	Unconfirmed int // accepted deletes that no read has confirmed
 	Unreadable  []record.BadRecord
 
+	HalfImported bool // CloudFormation has not let go yet
+	Removed      bool // its CDK app no longer has it
+
 	Template   string
 	PlanArgs   []string // plan it again; nil if no template is known
-	ResumeArgs []string // resume an unfinished destroy or rollback, or nil
+	ResumeArgs []string // resume an unfinished destroy, rollback or import, or nil
 	Next       []string // commands
 
-	fingerprint string // of the last plan of Template, or ""
+	fingerprint string   // of the last plan of Template, or ""
+	destroyArgs []string // set if it is Removed and has records
 }
 
 // Stacks returns the status of every stack, sorted by name, except those that were planned by mistake. It reads only the store.
@@ -48,9 +53,9 @@ func (a *App) ListStacks(ctx context.Context, mistakes bool) ([]Status, error) {
 		all, err := v.Stacks()
 		ids := slices.DeleteFunc(slices.Clone(all), func(id record.StackID) bool { return !mistakes && plannedByMistake(v, id, all) })
 		slices.SortFunc(ids, func(x, y record.StackID) int { return cmp.Compare(x.String(), y.String()) })
-		stacks := make([]Status, len(ids))
+		stacks, apps := make([]Status, len(ids)), assembly.Cache{}
 		for i := 0; i < len(ids) && err == nil; i++ {
-			stacks[i], err = a.status(v, ids[i])
+			stacks[i], err = a.status(v, ids[i], apps)
 		}
 		return stacks, err
 	})
@@ -62,14 +67,14 @@ func (a *App) ListStacks(ctx context.Context, mistakes bool) ([]Status, error) {
 
 // Status returns the status of one stack. It reads only the store.
 func (a *App) Status(ctx context.Context, id record.StackID) (Status, error) {
-	s, err := read(ctx, a, func(v record.View) (Status, error) { return a.status(v, id) })
+	s, err := read(ctx, a, func(v record.View) (Status, error) { return a.status(v, id, assembly.Cache{}) })
 	if err == nil {
 		err = a.addProgress(&s)
 	}
 	return s, err
 }
 
-func (a *App) status(v record.View, id record.StackID) (Status, error) {
+func (a *App) status(v record.View, id record.StackID, apps assembly.Cache) (Status, error) {
 	records, bad, recordErr := v.Records(id)
 	lock, lockErr := a.lockOf(v, id)
 	notes, noteErr := v.Tombstones(id)
@@ -88,7 +93,7 @@ func (a *App) status(v record.View, id record.StackID) (Status, error) {
 			s.Uncertain = append(s.Uncertain, r.ID)
 		}
 	}
-	if err := cmp.Or(recordErr, lockErr, noteErr, a.addLastRun(v, &s)); err != nil {
+	if err := cmp.Or(recordErr, lockErr, noteErr, a.addLastRun(v, &s, apps)); err != nil {
 		return s, err
 	}
 	s.Next = a.nextAfterStatus(shortName(v, id), &s)
@@ -110,7 +115,7 @@ func inProgress(r *record.Record, lock *Lock) bool {
 }
 
 // addLastRun fills in the last run, the last template, and the commands that continue from there.
-func (a *App) addLastRun(v record.View, s *Status) error {
+func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 	runs, err := v.Executions(s.ID)
 	if err != nil {
 		return err
@@ -136,7 +141,11 @@ func (a *App) addLastRun(v record.View, s *Status) error {
 	if s.Lock != nil {
 		use(s.Lock.Template, s.Lock.Plan)
 	}
+	if s.HalfImported = record.HalfImported(runs); s.HalfImported && s.ResumeArgs == nil {
+		s.ResumeArgs = append([]string{"import", "--from-cloudformation", s.ID.Name}, a.regionArgs(s.ID.Scope)...)
+	}
 	s.PlanArgs = a.replanArgs(v, s)
+	s.markRemoved(v, runs, apps)
 	return nil
 }
 
@@ -184,7 +193,9 @@ func (a *App) nextAfterStatus(name string, s *Status) []string {
 		return []string{a.Line("recover", name)}
 	case s.ResumeArgs != nil:
 		return []string{a.Line(s.ResumeArgs...)}
-	case s.PlanArgs != nil:
+	case s.destroyArgs != nil: // other context values may bring it back
+		return []string{a.Line(s.destroyArgs...) + "  # only if you removed it for good"}
+	case s.PlanArgs != nil && !s.Removed:
 		return []string{a.Line(s.PlanArgs...)}
 	default:
 		return nil

@@ -24,25 +24,27 @@ recover STACK" for an exit code. With --json the result is always a list.`,
 }
 
 type stackJSON struct {
-	Stack       string                `json:"stack"`
-	Lock        *app.Lock             `json:"hold"`
-	Last        *runJSON              `json:"last"`
-	Counts      map[record.Status]int `json:"counts"`
-	Uncertain   []string              `json:"uncertain"`
-	Refused     []string              `json:"refused"` // AWS refused to create these
-	Notes       int                   `json:"tombstones"`
-	Unconfirmed int                   `json:"unconfirmed,omitempty"` // deletes
-	Unreadable  []record.BadRecord    `json:"unusable"`
-	Template    string                `json:"template,omitempty"`
-	Progress    *watch.Progress       `json:"progress"` // of the run that has the lock
-	Next        []string              `json:"next"`
-	Records     []record.Record       `json:"records,omitempty"` // only with STACK
+	Stack        string                `json:"stack"`
+	Lock         *app.Lock             `json:"hold"`
+	Last         *runJSON              `json:"last"`
+	Counts       map[record.Status]int `json:"counts"`
+	Uncertain    []string              `json:"uncertain"`
+	Refused      []string              `json:"refused"` // AWS refused to create these
+	Notes        int                   `json:"tombstones"`
+	Unconfirmed  int                   `json:"unconfirmed,omitempty"` // deletes
+	Unreadable   []record.BadRecord    `json:"unusable"`
+	Template     string                `json:"template,omitempty"`
+	HalfImported bool                  `json:"halfImported,omitempty"`
+	Removed      bool                  `json:"removed,omitempty"` // from its CDK app
+	Progress     *watch.Progress       `json:"progress"`          // of the run that has the lock
+	Next         []string              `json:"next"`
+	Records      []record.Record       `json:"records,omitempty"` // only with STACK
 }
 
 func stackToJSON(s *app.Status, records []record.Record) stackJSON {
 	return stackJSON{Stack: s.ID.String(), Lock: s.Lock, Last: runToJSON(s.Last), Counts: s.Counts,
 		Uncertain: orEmpty(s.Uncertain), Refused: orEmpty(s.Refused), Notes: s.Notes, Unconfirmed: s.Unconfirmed, Unreadable: orEmpty(s.Unreadable),
-		Template: s.Template, Progress: s.Progress, Next: orEmpty(s.Next), Records: records}
+		Template: s.Template, HalfImported: s.HalfImported, Removed: s.Removed, Progress: s.Progress, Next: orEmpty(s.Next), Records: records}
 }
 
 func (s *session) status(ctx context.Context) error {

@@ -142,6 +142,8 @@ func (m *model) summary(s *stack) string {
 
 func (m *model) pendingWork(s *stack) string {
 	switch c := s.planned; {
+	case s.HalfImported:
+		return "import unfinished"
 	case s.plannedLast():
 		return words.Count(c.Changes+c.Blocked, "change") + when(c.Losses > 0, ", "+words.Plural(c.Losses, "loses data", "lose data")) +
 			", planned " + m.ago(c.PlannedAt)
