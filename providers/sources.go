@@ -22,6 +22,14 @@ func (c *Cloud) Macros() macro.Service { return cloudformation.Open(c.aws) }
 // CloudFormation returns the service from which stacks are taken over.
 func (c *Cloud) CloudFormation() cfn.Service { return cloudformation.Open(c.aws) }
 
+// InCloudFormation reports whether CloudFormation has deployed a stack. One at another endpoint is in another scope (S1).
+func (c *Cloud) InCloudFormation(ctx context.Context, stack string) (bool, error) {
+	if !c.aws.SharesEndpoint(cloudformation.Service.ID) {
+		return false, nil
+	}
+	return cloudformation.Open(c.aws).Deployed(ctx, stack)
+}
+
 // ContextValue implements assembly.Resolver.
 func (c *Cloud) ContextValue(ctx context.Context, l assembly.Lookup) (any, error) {
 	return c.lookup.ContextValue(ctx, l)

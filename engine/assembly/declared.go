@@ -44,13 +44,15 @@ func ImporterFirst(stacks []Stack, err error) ([]Stack, bool) {
 	if f.Code != words.ExportInUse {
 		return nil, false
 	}
-	export, importer := f.Args[0], f.Args[1]
+	dropped, importer, added := f.Args[0], f.Args[1], f.Args[2:]
 	i := slices.IndexFunc(stacks, func(s Stack) bool { return s.Name == importer && s.Region == stacks[0].Region })
 	needed := func(s Stack) bool { return slices.Contains(Paths(stacks[i].Needs), s.Path) }
 	if i < 1 || stacks[i].postponed || slices.ContainsFunc(stacks[1:i], needed) {
 		return nil, false
 	}
-	if text, err := os.ReadFile(stacks[i].Template); err != nil || bytes.Contains(text, []byte(strconv.Quote(export))) {
+	text, err := os.ReadFile(stacks[i].Template)
+	uses := func(export string) bool { return bytes.Contains(text, []byte(strconv.Quote(export))) }
+	if err != nil || uses(dropped) || slices.ContainsFunc(added, uses) {
 		return nil, false
 	}
 	out := slices.Concat(stacks[i:i+1], stacks[:i], stacks[i+1:])

@@ -22,8 +22,10 @@ type Asset struct {
 	Name  string // for messages
 	Path  string // absolute
 	Zip   bool   // pack Path first
-	Sum          // at plan time; empty for the CDK, whose assets are copies that do not change
+	Sum          // of local code, when its template was read; empty for the CDK
 	Image *Image // nil for a file
+	// Planned is a CDK asset's entry in the plan's Hashes, or "".
+	Planned string
 
 	Store, Key       string // bucket and object key, or repository and tag
 	Region           string
@@ -51,15 +53,18 @@ func (a Asset) In(sc resource.Scope) Asset {
 	return a
 }
 
+// Destination identifies an asset among those of a stack.
+func (a Asset) Destination() string { return a.Region + "/" + a.Store + "/" + a.Key }
+
 const parallel = 8
 
 // Missing returns the assets that are not published yet, each once. It fails if this machine cannot produce one of them.
 func Missing(ctx context.Context, p Publisher, assets []Asset) ([]Asset, error) {
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(parallel)
-	seen, missing := map[[3]string]bool{}, make([]bool, len(assets))
+	seen, missing := map[string]bool{}, make([]bool, len(assets))
 	for i, a := range assets {
-		at := [3]string{a.Region, a.Store, a.Key}
+		at := a.Destination()
 		if seen[at] {
 			continue
 		}
@@ -93,10 +98,30 @@ func (a Asset) check() error {
 	if err != nil {
 		return words.CodeUnreadable.With(a.Name, err)
 	}
+	if a.Planned != "" && a.Planned != a.currentHash() {
+		return words.AssetStale.With(a.Path)
+	}
 	if a.Image != nil {
 		return a.checkDocker()
 	}
 	return nil
+}
+
+// Hashes returns the hashes of CDK assets by Destination. The app chose their keys, so an edited one keeps its key (S51).
+func Hashes(assets []Asset) map[string]string {
+	hashes := map[string]string{}
+	for _, a := range assets {
+		if a.Hash == "" {
+			hashes[a.Destination()] = a.currentHash()
+		}
+	}
+	return hashes
+}
+
+// currentHash is "" if the source cannot be read: it may exist only on the machine that deploys.
+func (a Asset) currentHash() string {
+	sum, _ := SumOf(a.Path)
+	return sum.Hash
 }
 
 // Publish uploads what is missing (S51). It never calls progress concurrently.

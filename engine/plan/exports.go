@@ -25,7 +25,7 @@ func basis(env Env, g *template.Graph) record.Basis {
 
 // Refusals are the codes of plans that are refused to protect other stacks.
 var Refusals = []words.Code{words.ExportTaken, words.ExportInUse, words.ExportMoves, words.StackImported, words.ImportStale,
-	words.PlanIsAPreview, words.StackProtected, words.MacroNotPlanned,
+	words.PlanIsAPreview, words.StackProtected, words.MacroNotPlanned, words.AssetStale, words.ImportFirst,
 	words.ImportDiffers, words.ImportExportUsed, words.ImportNameTaken, words.ImportNotFound, words.ImportOutput, words.ImportOwned,
 	words.ImportProtected, words.ImportUnmatched, words.ImportUnstable}
 
@@ -84,13 +84,24 @@ func (m *maker) checkImporters(verb Verb, current map[string]record.Exported, pl
 			case verb == VerbDestroy:
 				return words.StackImported.With(name, user.Name)
 			case !stays:
-				return words.ExportInUse.With(name, user.Name)
+				return exportInUse(name, user.Name, current, planned)
 			case !value.Equal(now, export.Value):
 				return words.ExportMoves.With(name, user.Name)
 			}
 		}
 	}
 	return nil
+}
+
+// exportInUse has the plan's new exports as further arguments: an importer that needs one of them cannot go first.
+func exportInUse(name, importer string, current map[string]record.Exported, planned value.Map) words.Fact {
+	f := words.ExportInUse.With(name, importer)
+	for _, export := range planned.Keys() {
+		if _, exists := current[export]; !exists {
+			f.Args = append(f.Args, export)
+		}
+	}
+	return f
 }
 
 // checkRollbackExports refuses a rollback if another stack imports an export that this run or a later one added or changed.

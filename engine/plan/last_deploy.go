@@ -31,7 +31,7 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *Plan) error {
 		return fmt.Errorf("read the last deploy of %s: %w", m.stack, err)
 	}
 	if halfImported {
-		p.note(words.ImportUnfinished.With(m.env.Flags.Line("import", "--from-cloudformation", m.stack.Name)))
+		p.note(words.ImportUnfinished.With(m.importCommand()))
 	}
 	p.Basis.Template = besideStore(m.opts.StoreDir, p.Template.Path)
 	changes := slices.ContainsFunc(p.Items, func(it Item) bool { return it.Action != action.Noop })

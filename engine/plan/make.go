@@ -49,9 +49,12 @@ type Options struct {
 	Notes []string
 	// Selected is copied into the plan.
 	Selected []string
-	// Expansions become TemplateRef's, and CDK becomes Basis's.
+	// Expansions and Assets become TemplateRef's, and CDK becomes Basis's.
 	Expansions map[string][]byte
+	Assets     map[string]string
 	CDK        record.CDK
+	// InCloudFormation reports whether CloudFormation has deployed a stack. Nil skips that check.
+	InCloudFormation func(ctx context.Context, stack string) (bool, error)
 }
 
 // maker is the state of making one plan.
@@ -99,6 +102,9 @@ func Make(ctx context.Context, env Env, g *template.Graph, stack record.StackID,
 	if err != nil {
 		return nil, err
 	}
+	if o.InCloudFormation != nil && !stack.Scope.IsLocal() && len(m.state.Records)+len(m.state.Bad) == 0 {
+		return m.planFirstDeploy(ctx)
+	}
 	return m.planDeploy(ctx)
 }
 
@@ -124,6 +130,14 @@ func newTemplateMaker(ctx context.Context, env Env, g *template.Graph, stack rec
 }
 
 func (m *maker) planDeploy(ctx context.Context) (*Plan, error) {
+	items, err := m.deployItems(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return m.assemble(ctx, items)
+}
+
+func (m *maker) deployItems(ctx context.Context) ([]Item, error) {
 	items := m.templateItems(ctx, m.planResource)
 	items = append(items, m.removals(ctx, m.unwanted())...)
 	if m.err != nil {
@@ -135,7 +149,7 @@ func (m *maker) planDeploy(ctx context.Context) (*Plan, error) {
 	m.blockRenamed(items)
 	m.blockDoubleMembers(items)
 	blockDependents(items)
-	return m.assemble(ctx, items)
+	return items, nil
 }
 
 // assemble adds the template's inputs, outputs and notes to the items.
@@ -149,7 +163,7 @@ func (m *maker) assemble(ctx context.Context, items []Item) (*Plan, error) {
 	p.Template = TemplateRef{Path: g.Path, SHA256: g.SHA256, Parameters: env.Sealer.SealMap(g.Parameters),
 		Given: o.Given, Listed: o.Listed, Kept: o.Kept, Reset: o.Reset}
 	p.Basis, p.Notes = basis(env, g), append(p.Notes, o.Notes...)
-	p.Selected = o.Selected
+	p.Selected, p.Template.Assets = o.Selected, o.Assets
 	p.Template.Sources, p.Template.Expansions, p.Basis.CDK = g.Sources, o.Expansions, o.CDK
 	if first := p.Awaits(); first != "" {
 		p.note(words.PlanIsAPreview.With(first))

@@ -73,6 +73,8 @@ type TemplateRef struct {
 	Displaces string `json:"displaces,omitempty"`
 	// Sources is the digest of nested templates, included files, local code and stack tags.
 	Sources string `json:"sources,omitempty"`
+	// Assets has the hashes of the CDK assets that were still to upload, by destination.
+	Assets map[string]string `json:"assets,omitempty"`
 	// Expansions are the encrypted results of macros.
 	Expansions map[string][]byte `json:"expansions,omitempty"`
 }

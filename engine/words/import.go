@@ -7,7 +7,8 @@ var (
 	ImportUnstable   = define("import.unstable", "stack %1 is %2. Let CloudFormation finish, or repair the stack there first")
 	ImportProtected  = define("import.protected", "stack %1 has termination protection. Turn it off in CloudFormation first")
 	ImportExportUsed = define("import.export-used", "the export %1 is imported by %2. Take over the stacks that import it first")
-	ImportNameTaken  = define("import.name-taken", "Reclaim already manages a stack named %1 here, and an import keeps the stack's name")
+	ImportNameTaken  = define("import.name-taken", "Reclaim already manages a stack named %1 here, and an import keeps the stack's name. "+
+		"If Reclaim's is an unwanted copy, destroy it and import again")
 	ImportFileExists = define("import.file-exists", "%1 exists and is not the stack's template. Move it, or choose another folder with --out")
 	ImportNoEcho     = define("import.no-echo", "CloudFormation hides the parameter %1. Give its present value with --parameters %1=…")
 	ImportParameter  = define("import.parameter", "an import keeps the stack's parameters, and %1 is not one of its NoEcho parameters")
@@ -25,6 +26,10 @@ var (
 
 // Taking a stack over.
 var (
+	ImportFirst = define("import.first", "CloudFormation has a stack named %1, so a deploy would create its resources a second time. "+
+		"If you want that, add --ignore-cloudformation. To take the stack over: %2")
+	NamesakeUnchecked = define("import.namesake-unchecked",
+		"could not check whether CloudFormation has deployed %1 already. That needs access to cloudformation:DescribeStacks")
 	ImportRecorded   = define("import.recorded", "taken over from CloudFormation")
 	ImportNotTagged  = define("import.not-tagged", "taken over without Reclaim's tags: %1")
 	ImportUnfinished = define("import.unfinished", "CloudFormation still manages this stack too. Finish the import before you deploy: %1")

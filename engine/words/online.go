@@ -8,7 +8,8 @@ var (
 	ExportTaken = define("export.taken",
 		"the export %1 exists already, in stack %2: a name is exported once per account and region. Choose another one")
 	ExportInUse = define("export.in-use",
-		"the export %1 would go, and stack %2 imports it: take the import out of that template and deploy it first")
+		"the export %1 would go, and stack %2 imports it: take the import out of that template and deploy it first. "+
+			"If it switches to a new export, keep both exports for one deploy (in the CDK, with exportValue)")
 	ExportMoves = define("export.moves",
 		"the export %1 would have another value, and stack %2 imports it: export the new value under another name, deploy the importing "+
 			"stack with that, then take the old one out")

@@ -65,6 +65,8 @@ type Options struct {
 	Transform        bool          // plans may expand macros through CloudFormation
 	IgnoreProtection bool          // destroy stacks that have termination protection
 	Throwaway        bool          // suggested destroys use --throwaway
+	// IgnoreCloudFormation plans a new stack although CloudFormation has one of its name.
+	IgnoreCloudFormation bool
 	// Timeouts replace the deadlines of types.
 	Timeouts map[string]time.Duration
 }

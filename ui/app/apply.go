@@ -80,7 +80,7 @@ func (a *App) beforeFirstChange(ctx context.Context, c *Change, part *plan.Plan,
 		err = c.workspace.backUp(ctx, string(part.Verb))
 	}
 	if err == nil && grants.CoversAny(part) {
-		err = a.publishAssets(ctx, c.workspace, ctl)
+		err = a.publishAssets(ctx, c.workspace, c.Plan.Template.Assets, ctl)
 	}
 	return err
 }

@@ -21,11 +21,11 @@ func (w *workspace) missingAssets(ctx context.Context) ([]asset.Asset, error) {
 	return asset.Missing(ctx, w.cloud.Publisher(), w.assets())
 }
 
-// assetNotes tell a plan's reader what the deploy will upload, or why it cannot. Another machine may run that deploy.
-func (w *workspace) assetNotes(ctx context.Context) []string {
+// planAssets hashes what the deploy will upload, and notes that or why it cannot. Another machine may run that deploy.
+func (w *workspace) planAssets(ctx context.Context) (hashes map[string]string, notes []string) {
 	missing, err := w.missingAssets(ctx)
 	if err != nil {
-		return []string{err.Error()}
+		return asset.Hashes(w.assets()), []string{err.Error()}
 	}
 	var stores []string
 	for _, a := range missing {
@@ -34,9 +34,9 @@ func (w *workspace) assetNotes(ctx context.Context) []string {
 		}
 	}
 	if stores == nil {
-		return nil
+		return nil, nil
 	}
-	return []string{words.AssetsToUpload.With(words.Count(len(missing), "asset"), strings.Join(stores, ", ")).String()}
+	return asset.Hashes(missing), []string{words.AssetsToUpload.With(words.Count(len(missing), "asset"), strings.Join(stores, ", ")).String()}
 }
 
 // leftOutNotes name the files that local code goes without, since only their form says that they are Reclaim's.
@@ -51,7 +51,7 @@ func (w *workspace) leftOutNotes() (notes []string) {
 }
 
 // publishAssets runs before the stack is locked, so a kill leaves nothing to recover (S51).
-func (a *App) publishAssets(ctx context.Context, w *workspace, ctl Control) error {
+func (a *App) publishAssets(ctx context.Context, w *workspace, planned map[string]string, ctl Control) error {
 	if !w.hasAssets() {
 		return nil
 	}
@@ -64,7 +64,11 @@ func (a *App) publishAssets(ctx context.Context, w *workspace, ctl Control) erro
 		case <-ctx.Done():
 		}
 	}()
-	return asset.Publish(ctx, w.cloud.Publisher(), w.assets(), a.notifyFact)
+	assets := w.assets()
+	for i := range assets {
+		assets[i].Planned = planned[assets[i].Destination()]
+	}
+	return asset.Publish(ctx, w.cloud.Publisher(), assets, a.notifyFact)
 }
 
 func (w *workspace) assets() []asset.Asset {

@@ -31,6 +31,7 @@ type Cloud interface {
 	Publisher() asset.Publisher
 	Macros() macro.Service
 	CloudFormation() cfn.Service
+	InCloudFormation(ctx context.Context, stack string) (bool, error)
 }
 
 // CloudConfig selects the cloud. The AWS SDK's own configuration provides the rest.

@@ -11,6 +11,7 @@ import (
 	"sync"
 
 	"reclaim/engine/action"
+	"reclaim/engine/asset"
 	"reclaim/engine/command"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
@@ -35,7 +36,7 @@ func (a *App) flags() command.Flags {
 // requestArgs repeat a request in the same folder, after "plan" or "deploy".
 func (a *App) requestArgs(t *target, bound value.Map, takeOver map[string]string) []string {
 	args := slices.Concat(t.args, command.Each("--parameters", t.params.GivenArgs(bound, filepath.Clean)),
-		command.Each("--reset-parameter", t.params.Reset), takeOverArgs(takeOver), a.transformArgs(t.expansions))
+		command.Each("--reset-parameter", t.params.Reset), takeOverArgs(takeOver), a.cloudFormationArgs(t.expansions))
 	if a.Parallel != 0 && a.Parallel != plan.DefaultParallel {
 		args = append(args, "--parallel", strconv.Itoa(a.Parallel))
 	}
@@ -89,7 +90,7 @@ func (a *App) planArgs(p *plan.Plan) []string {
 	source, params := a.sourceArgs(p)
 	return slices.Concat([]string{"plan"}, source, command.Each("--parameters", params),
 		command.Each("--reset-parameter", p.Template.Reset), takeOverArgs(p.TakeOvers()), command.Each("--only", p.Selected),
-		a.regionArgs(p.Stack.Scope), a.transformArgs(p.Template.Expansions))
+		a.regionArgs(p.Stack.Scope), a.cloudFormationArgs(p.Template.Expansions))
 }
 
 // verbArgs run a plan that has no template.
@@ -133,6 +134,13 @@ func (a *App) lineAllowing(args []string, p *plan.Plan) string {
 
 // NextAfterPlan returns the commands to run after reading a plan. file is where the plan was written, or "".
 func (a *App) NextAfterPlan(ctx context.Context, c *Change, file string) []string {
+	if saved := file != "" || c.args == nil; saved && c.Plan.Awaits() != "" { // a preview can never be deployed
+		args := a.planArgs(c.Plan)
+		if asset.IsPlanFile(file) {
+			args = append(args, "--out", file)
+		}
+		return []string{a.Line(args...)}
+	}
 	part, err := c.Plan.Select(nil)
 	if err != nil {
 		part = c.Plan // it is already a part

@@ -64,10 +64,13 @@ func (a *App) AllowTransform() error {
 	return file.AllowTransform()
 }
 
-// transformArgs repeat --transform in a suggested command.
-func (a *App) transformArgs(expansions map[string][]byte) []string {
+// cloudFormationArgs repeat the flags about CloudFormation in a suggested command.
+func (a *App) cloudFormationArgs(expansions map[string][]byte) (args []string) {
 	if a.Transform && len(expansions) > 0 {
-		return []string{"--transform"}
+		args = append(args, "--transform")
 	}
-	return nil
+	if a.IgnoreCloudFormation {
+		args = append(args, "--ignore-cloudformation")
+	}
+	return args
 }

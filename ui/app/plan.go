@@ -73,7 +73,11 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, o plan.
 	}
 	o.StoreDir, o.Set = a.storeAnchor(ctx, w), slices.Collect(maps.Keys(t.params.Values))
 	o.Listed = append(o.Listed, t.params.ListedArgs(w.graph.Parameters)...)
-	o.Notes, o.Expansions, o.CDK = slices.Concat(o.Notes, w.assetNotes(ctx), w.leftOutNotes()), t.expansions, t.cdkBasis()
+	hashes, uploads := w.planAssets(ctx)
+	o.Notes, o.Assets, o.Expansions, o.CDK = slices.Concat(o.Notes, uploads, w.leftOutNotes()), hashes, t.expansions, t.cdkBasis()
+	if !a.IgnoreCloudFormation {
+		o.InCloudFormation = w.cloud.InCloudFormation
+	}
 	p, err := plan.Make(ctx, a.planEnv(w), w.graph, w.stack, o)
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.stack, err)

@@ -39,7 +39,7 @@ type options struct {
 // Flags that several commands share.
 const (
 	templateFlags = "stack parameters template-file "
-	planFlags     = templateFlags + "context exclusively transform reset-parameter take-over only "
+	planFlags     = templateFlags + "context exclusively transform reset-parameter take-over only ignore-cloudformation "
 	runFlags      = "yes scope events parallel "
 	deleteFlags   = runFlags + "allow-delete allow-data-loss "
 )
@@ -84,6 +84,7 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringArrayVar(&o.decide, "decide", nil, "answer for one resource: `ID=CHOICE`[:PHYSICAL]")
 	f.StringVar(&o.throwaway, "throwaway", "", "destroy `STACK` without asking; data must still be named")
 	f.BoolVar(&s.app.IgnoreProtection, "ignore-protection", false, "also destroy CDK stacks that have termination protection")
+	f.BoolVar(&s.app.IgnoreCloudFormation, "ignore-cloudformation", false, "go on although CloudFormation has a stack of this name")
 	f.BoolVar(&o.resume, "resume", false, "take a dead run's lock, recover what is certain, then deploy")
 	f.StringVar(&o.takeLock, "take-lock", "", "like --resume, for a `RUN` elsewhere that you know has ended")
 	f.BoolVar(&o.force, "force", false, "remove it even if the process may be running")

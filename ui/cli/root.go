@@ -38,7 +38,7 @@ STACK is NAME or NAME@ACCOUNT/REGION. If several stacks have one name, --region
 and --scope choose; without them, the one that has resources is meant.
 
 ` + exitHelp,
-	flags:       templateFlags + "theme",
+	flags:       templateFlags + "theme ignore-cloudformation",
 	writes:      true,
 	run:         (*session).ui,
 	subcommands: []spec{hiddenAs("hold", lockCommand), hiddenAs("force-unlock RUN", lockClearCommand)},

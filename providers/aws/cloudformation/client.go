@@ -22,11 +22,11 @@ func Open(s *session.Session) *Client { return &Client{api.Open(s, Service)} }
 
 // Call sends one operation. A stack that does not exist is an error of kind NotFound.
 func (c *Client) Call(ctx context.Context, operation string, members map[string]any) (value.Map, error) {
-	return c.send(ctx, operation, value.Of(members).Fields())
+	return c.send(ctx, api.Request{Operation: operation, Members: value.Of(members).Fields()})
 }
 
-func (c *Client) send(ctx context.Context, operation string, members value.Map) (value.Map, error) {
-	out, _, err := c.api.Call(ctx, api.Request{Operation: operation, Members: members})
+func (c *Client) send(ctx context.Context, r api.Request) (value.Map, error) {
+	out, _, err := c.api.Call(ctx, r)
 	// CloudFormation has no error code for a missing stack.
 	if e := session.Typed(err); e.Code == "ValidationError" && strings.Contains(e.Error(), "does not exist") {
 		e.Kind = resource.NotFound

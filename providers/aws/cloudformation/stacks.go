@@ -37,6 +37,14 @@ func (c *Client) Describe(ctx context.Context, stack string) (*cfn.Stack, error)
 	}, nil
 }
 
+// Deployed reports whether a stack exists and keeps resources. It does not retry, since a deploy can go on without the answer.
+func (c *Client) Deployed(ctx context.Context, stack string) (bool, error) {
+	out, err := c.send(ctx, api.Request{Operation: "DescribeStacks", Members: value.Map{"StackName": value.Of(stack)}, Once: true})
+	status, found := pairs(out["Stacks"], "StackName", "StackStatus")[stack]
+	empty := []string{"REVIEW_IN_PROGRESS", "ROLLBACK_COMPLETE", "DELETE_IN_PROGRESS", "DELETE_COMPLETE"}
+	return found && !slices.Contains(empty, status), session.SkipGone(err)
+}
+
 func pairs(list value.Value, key, text string) map[string]string {
 	out := map[string]string{}
 	for _, item := range api.Items(list) {
@@ -50,7 +58,7 @@ func pairs(list value.Value, key, text string) map[string]string {
 // list returns a member's items from all pages, and the last page.
 func (c *Client) list(ctx context.Context, operation, member string, request map[string]any) (all []value.Value, page value.Map, err error) {
 	err = session.Pages(operation, "NextToken", value.Of(request).Fields(), func(in value.Map) (string, error) {
-		page, err = c.send(ctx, operation, in)
+		page, err = c.send(ctx, api.Request{Operation: operation, Members: in})
 		all = append(all, api.Items(page[member])...)
 		return page.Text("NextToken"), err
 	})
