@@ -22,6 +22,9 @@ func (t *task) observe(ctx context.Context) (plan.Subject, error) {
 	t.phase("look", "", time.Time{})
 	s.Prefetched, t.lastRead = t.lastRead, nil
 	err = t.refresh(ctx, &s)
+	if rec != nil && rec.CreatedBy != t.hold.Execution {
+		t.withSlot(func() { s.CheckParents(ctx, t.env.forPlan(), t.recordedHere) })
+	}
 	broken := s.Look.Obs != nil && s.Look.Obs.Failed && t.planned.Incomplete != "" && !t.acted // a new one that fails too is kept
 	s.Remake = rec != nil && (rec.Incomplete != "" || broken) && slices.Contains(t.grants, plan.GrantDeleteFirst)
 	t.drainExpired(s.Look.Err)
@@ -29,6 +32,12 @@ func (t *task) observe(ctx context.Context) (plan.Subject, error) {
 		s.Inside = t.keptChildren(s.Record)
 	}
 	return s, err
+}
+
+// recordedHere reports whether this run created, took over or changed the object that now has an earlier record's key.
+func (t *task) recordedHere(earlier *record.Record) bool {
+	r := t.journal.current(earlier.ID)
+	return r != nil && r.Seq != earlier.Seq && r.Claim == earlier.Claim
 }
 
 // subject returns what is wanted and recorded now.
@@ -53,7 +62,7 @@ func (t *task) subject(ctx context.Context, rec *record.Record) (plan.Subject, e
 		s.Wanted, s.Resolved, s.InPlace = true, res, t.wanted.inPlace
 		s.DependsOn, s.Policies, s.Refs = t.wanted.dependsOn, t.wanted.policies, t.refs(t.wanted.dependsOn)
 	}
-	s.Inside = t.keptChildren(rec)
+	s.Inside, s.Nests = t.keptChildren(rec), t.nests
 	if t.decision != nil {
 		s.Entered = t.decision.Entered
 	}

@@ -37,6 +37,8 @@ func Decide(s Subject) Item {
 	default:
 		s.decideExisting(&it)
 	}
+	s.blockIfParent(&it)
+	s.spareStrangersChild(&it)
 	if s.Void != nil && it.Action != action.Blocked {
 		if s.Record == nil {
 			it.also(words.EarlierCreateRefused.With())

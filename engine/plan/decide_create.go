@@ -161,6 +161,8 @@ func (s Subject) blockIfKeyTaken(it *Item) bool {
 			return true
 		}
 		switch {
+		case s.Provider.Schema().Claim(s.Stack.Scope, s.Next.Obs.Key) == s.Record.Claim && s.Record.Type != it.Type:
+			it.block(verdict.Foreign, words.OnlyTypeChanged.With(physical, s.Record.Type, s.forgetCommand(), approvalLine(GrantAdopt, s.ID, physical)))
 		case !s.ownTags(s.Next.Obs.Owner):
 			it.block(verdict.Foreign, words.NameTaken.With(physical), s.owner(s.Next.Obs), words.ChooseAnotherName.With())
 		case s.Provider.Schema().KeyByParams():

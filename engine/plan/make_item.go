@@ -64,6 +64,10 @@ func (m *maker) observe(ctx context.Context, r *template.Resource) (*Subject, er
 	if err := Observe(ctx, m.env, &s); err != nil {
 		return nil, err
 	}
+	s.Nests = m.nests
+	s.CheckParents(ctx, m.env, func(p *record.Record) bool { // a blocked dependency blocks this item too
+		return slices.Contains(r.DependsOn, p.ID) && m.index.Current(p.ID) == p
+	})
 	if s.Void != nil && s.Record != nil {
 		s.Inside = m.keptChildren(s.Record)
 		m.mu.Lock()

@@ -87,13 +87,14 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*Item, error) {
 	}
 	s := NewSubject(m.env, m.stack, &m.state, r.ID, p)
 	s.Record, s.Current, s.LastGen = r, m.index.Current(r.ID) == r, m.index.Last(r.ID)
-	s.DependsOn, s.Inside = it.DependsOn, m.keptChildren(r)
+	s.DependsOn, s.Inside, s.Nests = it.DependsOn, m.keptChildren(r), m.nests
 	if m.undo != nil {
 		s.Undo, s.DependsOn = m.undo.undoOf(&m.state, r)
 	}
 	if err := Observe(ctx, m.env, &s); err != nil {
 		return nil, err
 	}
+	s.CheckParents(ctx, m.env, func(*record.Record) bool { return false })
 	it = Decide(s)
 	return &it, nil
 }

@@ -2,50 +2,72 @@ package plan
 
 import (
 	"slices"
+	"strings"
 
 	"reclaim/engine/action"
+	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
-// blockDoubleMembers blocks an object that the template names both as a resource and as a member of another, such as a role's policy. The two
-// would overwrite each other, and deleting one would take it from the other (S26).
+// blockDoubleMembers guards an object that is both a resource and a member of another's list, such as a role's policy, or that moves
+// between the two. They would overwrite each other, and removing one would take it from the other (S26).
 func (m *maker) blockDoubleMembers(items []Item) {
 	for i := range items {
-		it := &items[i]
-		p, ok := m.env.Cloud.Provider(it.Type)
-		if !ok || p.Schema().MemberOf == nil || len(it.Key) == 0 {
+		p, ok := m.env.Cloud.Provider(items[i].Type)
+		if !ok || p.Schema().MemberOf == nil {
 			continue
 		}
-		schema := p.Schema()
-		j := slices.IndexFunc(items, func(o Item) bool { return !o.Removal && m.hasMember(&o, schema, it.Key) })
-		if j < 0 {
-			continue
-		}
-		owner, param := &items[j], schema.MemberOf.Param
-		if it.Removal {
-			if it.Action == action.Delete && len(it.Calls) > 0 {
-				forget := m.env.Flags.Line("state", "forget", m.stack.String(), it.ID)
-				it.block(verdict.ClaimedTwice, words.NowInList.With(it.Physical, owner.ID, param, forget))
-			}
-			continue
-		}
-		for _, o := range []*Item{it, owner} {
-			if o.CanRun() {
-				o.block(verdict.ClaimedTwice, words.AlsoInList.With(schema.Physical(it.Key), it.ID, param, owner.ID))
+		for j := range items {
+			if owner := &items[j]; !owner.Removal && owner.Type == p.Schema().MemberOf.Type {
+				m.blockDoubleMember(&items[i], owner, p.Schema())
 			}
 		}
 	}
 }
 
-// holders returns the types that can list one of this stack's resources as a member.
+func (m *maker) blockDoubleMember(it, owner *Item, schema *resource.Schema) {
+	param := schema.MemberOf.Param
+	listed := func(params, ownerParams value.Map) bool {
+		return m.hasMember(owner, ownerParams[param], schema, params)
+	}
+	switch creates := it.Action == action.Create || it.Action == action.Replace; {
+	case !it.Removal && listed(m.desired[it.ID], m.desired[owner.ID]):
+		for _, o := range []*Item{it, owner} {
+			if o.CanRun() {
+				o.block(verdict.ClaimedTwice, words.AlsoInList.With(it.There(), it.ID, param, owner.ID))
+			}
+		}
+	case len(it.Calls) > 0 && it.Action != action.Create && listed(m.recordedParams(it), m.desired[owner.ID]):
+		forget := m.env.Flags.Line("state", "forget", m.stack.String(), it.ID)
+		it.block(verdict.ClaimedTwice, words.NowInList.With(it.There(), owner.ID, param, forget))
+	case !it.Removal && !creates && owner.CanRun() && owner.Action != action.Create && listed(m.desired[it.ID], m.recordedParams(owner)):
+		for _, o := range []*Item{it, owner} {
+			o.block(verdict.ClaimedTwice, words.LeavesList.With(it.ID, owner.ID, param))
+		}
+	}
+}
+
+// recordedParams returns what was sent for an item's existing object.
+func (m *maker) recordedParams(it *Item) value.Map {
+	r := m.index.Current(it.ID)
+	if i := slices.IndexFunc(m.index.retired[it.ID], func(r record.Record) bool { return r.Gen == it.Gen }); i >= 0 {
+		r = &m.index.retired[it.ID][i]
+	}
+	if r == nil {
+		return nil
+	}
+	return sentParams(r)
+}
+
+// holders returns this stack's types that can be members, and the types that can list them.
 func (m *maker) holders() map[string]bool {
 	out := map[string]bool{}
 	add := func(s *resource.Schema) {
 		if s.MemberOf != nil {
-			out[s.MemberOf.Type] = true
+			out[s.Type], out[s.MemberOf.Type] = true, true
 		}
 	}
 	for _, r := range m.graph.Resources {
@@ -59,18 +81,23 @@ func (m *maker) holders() map[string]bool {
 	return out
 }
 
-// hasMember reports whether o lists the object at key as a member. s is that object's schema.
-func (m *maker) hasMember(o *Item, s *resource.Schema, key resource.Key) bool {
-	p, ok := m.env.Cloud.Provider(o.Type)
-	if !ok || o.Type != s.MemberOf.Type || len(o.Key) == 0 {
+// hasMember reports whether a list of owner has the object with these params and schema.
+func (m *maker) hasMember(owner *Item, list value.Value, s *resource.Schema, params value.Map) bool {
+	same := func(a, b value.Value) bool {
+		x, isText := a.Str()
+		y, _ := b.Str()
+		return isText && s.FoldKey && strings.EqualFold(x, y) || !a.HasUnknown() && m.env.Sealer.Seal(a).Equal(m.env.Sealer.Seal(b))
+	}
+	if !slices.ContainsFunc(params[s.MemberOf.Owner].AsList(), func(v value.Value) bool { return same(v, value.Of(owner.Physical)) }) {
 		return false
 	}
-	param, claim := p.Schema().Param(s.MemberOf.Param), s.Claim(m.stack.Scope, key)
-	return slices.ContainsFunc(m.desired[o.ID][param.Name].Items(), func(member value.Value) bool {
-		if param.ItemKey != "" {
-			member = member.Get(param.ItemKey)
-		}
-		name, ok := member.Str()
-		return ok && s.Claim(m.stack.Scope, resource.Key{s.Key[0]: o.Key[p.Schema().Key[0]], s.Key[1]: name}) == claim
+	return slices.ContainsFunc(list.Items(), func(member value.Value) bool {
+		return !slices.ContainsFunc(s.MemberOf.By, func(name string) bool {
+			v := member
+			if member.Kind() == value.Object {
+				v = member.Get(name)
+			}
+			return !same(params[name], v)
+		})
 	})
 }

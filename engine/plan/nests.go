@@ -2,6 +2,7 @@ package plan
 
 import (
 	"slices"
+	"sync"
 
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
@@ -14,11 +15,12 @@ type Nests struct {
 	inside   map[string][]string // by type: the params that name its parent
 	parents  map[string]bool     // those params, so that most objects need no search
 	state    *State
+	reads    sync.Map // by record.Ref; see CheckParents
 }
 
 // NewNests returns the nests of a stack.
 func NewNests(provider func(typ string) (resource.Provider, bool), s *State) *Nests {
-	n := &Nests{provider, map[string][]string{}, map[string]bool{}, s}
+	n := &Nests{provider: provider, inside: map[string][]string{}, parents: map[string]bool{}, state: s}
 	for _, list := range [][]record.Record{s.Records, s.Others} {
 		for i := range list {
 			n.addType(list[i].Type)

@@ -56,6 +56,7 @@ type Stored struct {
 	Inside  []string        // children that should stay but would be deleted with the record's object
 	// State is from the start of the plan or run, because a read may still show members that a since deleted resource added.
 	State *State
+	Nests *Nests // of State
 
 	// Observe moves Record to one of these if it no longer stands for the resource.
 	Void      *record.Record // it created nothing; see dropRefusedCreate
@@ -76,6 +77,9 @@ type Observed struct {
 	AbsentDeps []string          // dependencies without a record that do not exist (S38)
 	Fixed      []value.Path      // fields that the service refused to change in place during this run
 	DeleteLags bool              // a read still showed an object that the stack has just deleted
+
+	lostParents []string // IDs of parents that are no longer ours
+	parentErr   error    // why a parent could not be read
 }
 
 // Policies are a resource's DeletionPolicy and UpdateReplacePolicy.

@@ -33,6 +33,16 @@ func (s *Schema) Shrinks(key Key, params value.Map) bool {
 	return known && some
 }
 
+// CountMembers returns how many members a key lists.
+func (s *Schema) CountMembers(key Key) (n int) {
+	for part, names := range key {
+		if s.listsMembers(part) {
+			n += len(strings.Fields(names))
+		}
+	}
+	return n
+}
+
 func (s *Schema) listsMembers(part string) bool {
 	return s.Param(part) != nil && s.Param(part).Mode == MemberParam
 }

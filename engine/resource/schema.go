@@ -135,8 +135,12 @@ type Schema struct {
 	Deadlines   Deadlines
 }
 
-// Member names a list in another type that can contain this object. The object's key is the owner's key, then its name in the list.
-type Member struct{ Type, Param string }
+// Member names a list in another type that can contain this object.
+type Member struct {
+	Type, Param string
+	Owner       string   // this object's param that has the physical ID of the list's owner
+	By          []string // its params that tell members apart; a member has fields of these names, or is the value of the only one
+}
 
 // Problem is what Schema.Check found.
 type Problem struct {

@@ -52,6 +52,20 @@ func (q field) apply(f *resource.Field) {
 
 var shared = field{shared: true}
 
+// memberOf has the types whose objects another type can list too.
+var memberOf = map[string]*resource.Member{
+	"AWS::EC2::SecurityGroupEgress":  groupRule("SecurityGroupEgress", "DestinationSecurityGroupId", "DestinationPrefixListId"),
+	"AWS::EC2::SecurityGroupIngress": groupRule("SecurityGroupIngress", "SourceSecurityGroupId", "SourceSecurityGroupName", "SourcePrefixListId"),
+	"AWS::IAM::GroupPolicy":          {Type: "AWS::IAM::Group", Param: "Policies", Owner: "GroupName", By: []string{"PolicyName"}},
+	"AWS::IAM::UserPolicy":           {Type: "AWS::IAM::User", Param: "Policies", Owner: "UserName", By: []string{"PolicyName"}},
+	"AWS::SNS::Subscription":         {Type: "AWS::SNS::Topic", Param: "Subscription", Owner: "TopicArn", By: []string{"Protocol", "Endpoint"}},
+}
+
+func groupRule(list string, peer ...string) *resource.Member {
+	return &resource.Member{Type: "AWS::EC2::SecurityGroup", Param: list, Owner: "GroupId",
+		By: append(peer, "IpProtocol", "FromPort", "ToPort", "CidrIp", "CidrIpv6")}
+}
+
 // accountWide lists services whose names are unique across the regions of an account.
 var accountWide = []string{"Billing", "Budgets", "CE", "CUR", "Chatbot", "CloudFront", "GlobalAccelerator", "IAM", "NetworkManager",
 	"Organizations", "Route53",

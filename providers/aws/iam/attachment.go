@@ -19,7 +19,7 @@ func attachmentSchema() *resource.Schema {
 		Space:    resource.PerAccount,
 		Key:      []string{"RoleName", "PolicyArn"},
 		FoldKey:  true,
-		MemberOf: &resource.Member{Type: RoleType, Param: "ManagedPolicyArns"},
+		MemberOf: &resource.Member{Type: RoleType, Param: "ManagedPolicyArns", Owner: "RoleName", By: []string{"PolicyArn"}},
 		Params: prop.All(
 			entityName("RoleName", "Name of the role.", roleNameMax).Key().Required(),
 			prop.Text("PolicyArn", "Exact ARN of the managed policy.").Key().Required().Between(20, 2048).Pattern(`arn:[^|\s]+`),

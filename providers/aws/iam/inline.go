@@ -37,7 +37,7 @@ func inlineSchema(doc string, role prop.Prop) *resource.Schema {
 		Delete:   "DeleteRolePolicy",
 		Key:      []string{params[0].Name, "PolicyName"},
 		FoldKey:  true,
-		MemberOf: &resource.Member{Type: RoleType, Param: "Policies"},
+		MemberOf: &resource.Member{Type: RoleType, Param: "Policies", Owner: params[0].Name, By: []string{"PolicyName"}},
 		Ref:      "PolicyName",
 		Params:   params,
 	}
