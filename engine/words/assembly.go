@@ -40,7 +40,7 @@ var (
 	AssetNoDocker  = define("asset.no-docker",
 		"the image %1 needs %2, which is not installed. Install it, or name another program in CDK_DOCKER")
 	AssetChanged   = define("asset.changed", "%1 changed after the plan was made. Plan again")
-	AssetStale     = define("asset.stale", "the plan is stale: the asset %1 has changed. Run cdk synth, and plan again")
+	AssetStale     = define("asset.stale", "the plan is stale: the asset %1 has changed. Restore it, or plan again")
 	AssetLinkLoop  = define("asset.link-loop", "%1 links to a folder that contains it")
 	AssetNotAFile  = define("asset.not-a-file", "%1 is not a regular file")
 	AssetLeftOut   = define("asset.left-out", "plans and event files are left out of the code in %1: %2")

@@ -193,8 +193,8 @@ func (a *App) nextAfterStatus(name string, s *Status) []string {
 		return []string{a.Line("recover", name)}
 	case s.ResumeArgs != nil:
 		return []string{a.Line(s.ResumeArgs...)}
-	case s.destroyArgs != nil: // other context values may bring it back
-		return []string{a.Line(s.destroyArgs...) + "  # only if you removed it for good"}
+	case s.destroyArgs != nil:
+		return []string{a.Line(s.destroyArgs...)}
 	case s.PlanArgs != nil && !s.Removed:
 		return []string{a.Line(s.PlanArgs...)}
 	default:

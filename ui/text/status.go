@@ -41,7 +41,7 @@ func (pg Page) stack(s app.Status) string {
 	f.toned(bad, "uncertain", strings.Join(s.Uncertain, ", "))
 	f.toned(warn, "refused", when(len(s.Refused) > 0, strings.Join(s.Refused, ", ")+": not created; the next deploy tries again"))
 	f.toned(warn, "import", when(s.HalfImported, "unfinished: CloudFormation still manages this stack too"))
-	f.toned(warn, "app", when(s.Removed, "the CDK app no longer has this stack"))
+	f.toned(warn, "app", when(s.Removed, "no longer has this stack, unless other context values add it"))
 	f.add("deleted", when(s.Unconfirmed > 0, words.Count(s.Unconfirmed, "resource")+", to be confirmed by the next run"))
 	f.add("orphans", when(s.Notes > 0, words.Count(s.Notes, "note")))
 	for _, b := range s.Unreadable {
