@@ -5,7 +5,17 @@ STATICCHECK := honnef.co/go/tools/cmd/staticcheck@v0.8.2
 GORELEASER  := github.com/goreleaser/goreleaser/v2@v2.17.0
 RELEASE     := v0.1.0
 
-.PHONY: install dist test-dist publish-as build test emulators race lint facts answers golden screens crash stacks explore bench demo check
+# Most of a first `make test` is compiling, and half of that is inlining and debug data. The flags go in GOFLAGS, so that the
+# programs which tests build share the cache. What is kept or timed inlines our code; a release uses Go's defaults.
+USER_FLAGS := $(shell $(GO) env GOFLAGS)
+LEAN       := -trimpath -gcflags=all=-dwarf=false '-gcflags=github.com/aws/aws-sdk-go-v2/service/...=-dwarf=false -l'
+export GOFLAGS := $(LEAN) '-gcflags=work=-dwarf=false -l' $(USER_FLAGS)
+export CGO_ENABLED := 0
+build install bench explore: GOFLAGS := $(LEAN) $(USER_FLAGS)
+dist test-dist: GOFLAGS := $(USER_FLAGS)
+race: CGO_ENABLED := 1
+
+.PHONY: install dist test-dist publish-as build test emulators race lint facts answers golden screens crash stacks explore bench demo commands check
 
 build:
 	$(GO) build -ldflags '-X main.version=$(RELEASE)' -o bin/reclaim .
@@ -18,7 +28,7 @@ dist: build
 	rm -rf bin/share && mkdir -p bin/share/completions
 	bin/reclaim man --dir bin/share/man && gzip -n bin/share/man/*
 	for shell in bash zsh fish; do bin/reclaim completion $$shell > bin/share/completions/reclaim.$$shell || exit 1; done
-	VERSION=$(RELEASE) ADDRESS=$$($(GO) list -m) CGO_ENABLED=0 $(GO) run $(GORELEASER) release --snapshot --clean
+	VERSION=$(RELEASE) ADDRESS=$$($(GO) list -m) $(GO) run $(GORELEASER) release --snapshot --clean
 
 test-dist: dist
 	VERSION=$(RELEASE) $(GO) test -tags release -count=1 -timeout 20m ./ui/cli/release
@@ -35,9 +45,10 @@ publish-as:
 # Tests against other people's emulators and the aws CLI, all in Python, are too slow for every run.
 EMULATED := Moto|Ministack|AWSCommandLine
 # lint runs vet. Many tests wait, so more of them run at once than there are cores.
-TEST := $(GO) test -vet=off -p 4 -parallel 8
+# The collector and the parsing of certificates would only cost time.
+TEST := GOGC=400 GOMEMLIMIT=1GiB AWS_CA_BUNDLE= $(GO) test -vet=off -p 4 -parallel 8
 
-# The package that waits longest goes first. It builds the program with the flags of `make build`, so the two share what they compile.
+# The package that waits longest goes first.
 test:
 	$(TEST) -skip '$(EMULATED)' ./ui/cli/e2e ./...
 
@@ -65,7 +76,7 @@ lint:
 
 # Rewrites the golden files.
 golden:
-	RECLAIM_GOLDEN=1 $(GO) test -count=1 ./ui/...
+	RECLAIM_GOLDEN=1 $(GO) test -count=1 ./ui/text ./ui/tui
 	RECLAIM_GOLDEN=1 $(GO) test -count=1 -run TableOfCalls ./engine/deploy
 
 # Writes what is known of AWS's types anew, from a folder of their schemas: *.json, *.jsonl or *.jsonl.gz. AWS publishes them, one archive a region:
@@ -111,10 +122,16 @@ explore:
 	$(GO) test -count=1 -timeout 3h -v -run TestWhateverHappensToAByte ./store -flips $(FLIPS)
 	$(GO) test -tags crash,powercut -count=1 -v -run PowerCut ./providers/std/fs | grep --line-buffered -v '=== '
 
+bench: BENCH ?= .
 bench:
-	$(GO) test -run '^$$' -bench . -benchtime 1x -timeout 30m ./engine/bench/... ./ui/tui/bench
+	$(GO) test -run '^$$' -bench '$(BENCH)' -benchtime 1x -timeout 30m ./engine/bench/... ./ui/tui/bench
 
-demo: build
-	./bin/reclaim demo
+demo:
+	$(GO) build -ldflags '-X main.version=$(RELEASE)' -o bin/demo/reclaim .
+	bin/demo/reclaim demo
 
-check: test emulators race lint crash
+# Runs the manual's make and go commands.
+commands:
+	.ci/commands
+
+check: test emulators race lint crash commands

@@ -45,7 +45,7 @@ var flagsByCommand = sync.OnceValues(func() (map[string][]string, error) {
 	return flags, err
 })
 
-// checkMention fails if inline code names a command, flag, make target or source file that does not exist.
+// checkMention fails if inline code names a command, flag or source file that does not exist, or a build command that nothing runs.
 func checkMention(code string) error {
 	commands, err := flagsByCommand()
 	code, _, _ = strings.Cut(code, " #")
@@ -59,12 +59,8 @@ func checkMention(code string) error {
 		return checkCommand(commands, words)
 	case strings.HasPrefix(code, "--"):
 		return checkLoneFlag(commands, flagName.FindString(code))
-	case words[0] == "make" && len(words) > 1:
-		makefile, err := os.ReadFile(checkout + "/Makefile")
-		if err == nil && !strings.Contains(string(makefile), "\n"+words[1]+":") {
-			return errors.New("no such target")
-		}
-		return err
+	case slices.Contains([]string{"make", "go", "unzip"}, words[0]) && len(words) > 1:
+		return checkRunsInCI(strings.Join(words, " "))
 	}
 	for _, word := range words {
 		if found, _ := filepath.Glob(filepath.Join(checkout, strings.TrimSuffix(word, "..."))); sourcePath.MatchString(word) && found == nil {
@@ -72,6 +68,33 @@ func checkMention(code string) error {
 		}
 	}
 	return nil
+}
+
+// runElsewhere has the build commands that .ci does not spell out.
+var runElsewhere = regexp.MustCompile(`^(` +
+	`make publish-as \S+|go install( \S+@latest)?|` + // TestGoInstallWorksAfterPublishAs
+	`make (dist|test-dist|explore)` + // too slow for CI
+	`)$`)
+
+// checkRunsInCI accepts `make check`, its parts, and the commands of .ci/commands.
+func checkRunsInCI(command string) error {
+	makefile, err := os.ReadFile(checkout + "/Makefile")
+	if err != nil {
+		return err
+	}
+	if words := strings.Fields(command); words[0] == "make" && !strings.Contains(string(makefile), "\n"+words[1]+":") {
+		return errors.New("no such target")
+	}
+	for target := range strings.FieldsSeq(regexp.MustCompile(`(?m)^check:.*`).FindString(string(makefile))) {
+		if command == "make "+strings.TrimSuffix(target, ":") {
+			return nil
+		}
+	}
+	script, err := os.ReadFile(checkout + "/.ci/commands")
+	if err == nil && !runElsewhere.MatchString(command) && !regexp.MustCompile(`(?m)^`+regexp.QuoteMeta(command)+`( |$)`).Match(script) {
+		return errors.New("nothing runs it; add it to .ci/commands")
+	}
+	return err
 }
 
 func checkCommand(commands map[string][]string, words []string) error {
@@ -115,7 +138,9 @@ func TestAPageCannotMentionWhatDoesNotExist(t *testing.T) {
 		"--throwaway STACK":        "--throw STACK",
 		"--auto-approve":           "--auto-deny",
 		"make test":                "make tea",
-		"go test ./engine/...":     "go test ./engine/fly",
+		"make demo":                "make demo GO=other",
+		"make check":               "go test ./engine",
+		"./engine/...":             "./engine/fly",
 	} {
 		if err := checkMention(right); err != nil {
 			t.Errorf("%s: %v", right, err)

@@ -19,7 +19,7 @@ import (
 //	<!-- diagram -->         before a drawing
 //
 // A command must exit 0, or end in "# exit N". One that ends in "# answer WORD" runs on a terminal, where that word is typed.
-// make and go test would start these tests again, so they are only checked like the commands in the prose.
+// make and go need a checkout, so .ci/commands runs them, also those in the prose.
 type docPage struct {
 	steps    []docStep
 	mentions []docStep
@@ -116,7 +116,7 @@ func (p *docPage) addCommands(line int, block []string, withOutput bool) error {
 			}
 			last := &p.steps[len(p.steps)-1]
 			last.output = append(last.output, strings.TrimRight(text, " "))
-		case strings.HasPrefix(command, "make "), strings.HasPrefix(command, "go test "):
+		case strings.HasPrefix(command, "make "), strings.HasPrefix(command, "go "):
 			p.mentions = append(p.mentions, s)
 		default:
 			if !withOutput {
