@@ -46,6 +46,8 @@ func (t *task) deleteAndDrop(ctx context.Context, s *plan.Subject, tomb *record.
 	visible := windowEnd(rec, schema)
 	acknowledged, end := t.sendDelete(ctx, s)
 	switch {
+	case t.expiring: // somebody may still confirm it, so a tombstone keeps it in sight (S18)
+		return t.dropRecord(ctx, rec, t.tombstone(rec, "left to expire", ""), words.LeftToExpire.With().String(), event.Kept)
 	case end.ended():
 		return end
 	//seed:confirm-delete
@@ -109,6 +111,7 @@ func (t *task) sendDelete(ctx context.Context, s *plan.Subject) (acknowledged bo
 	}
 	del := resource.Call{Name: t.provider.Schema().DeleteCall(), Run: func(ctx context.Context) error {
 		err := t.provider.Delete(ctx, d)
+		t.expiring = resource.Is(err, resource.Expiring)
 		if acknowledged = err == nil; resource.Is(err, resource.NotFound) {
 			return nil // a read must confirm it
 		}

@@ -49,6 +49,7 @@ type task struct {
 	oldDependencies *[]record.Ref // dependencies to restore if no call of the update is executed
 	fixed           []value.Path  // fields that the service refused to change in place
 	keyReused       bool          // the read after the delete found another object at the key
+	expiring        bool          // the delete was refused as resource.Expiring
 	attempts        int
 	polls           int // reads that did not show the new object yet
 

@@ -26,6 +26,8 @@ const (
 	Uncertain     Kind = "uncertain" // it may or may not have been executed
 	// NeedsReplacement means that the service cannot make the update in place (see MaybeMutable). Nothing was changed.
 	NeedsReplacement Kind = "needs replacement"
+	// Expiring means that the service refuses a delete because nobody has confirmed the object, and will remove it by itself.
+	Expiring Kind = "not confirmed"
 	// IdentityMismatch means that an unexpected object is at the key (S20). Nothing was changed.
 	IdentityMismatch Kind = "another object"
 )

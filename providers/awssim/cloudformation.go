@@ -1,6 +1,7 @@
 package awssim
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
 	"time"
@@ -40,7 +41,7 @@ func (s *Server) createStack(c *call) (any, *failure) {
 		return nil, reject("AlreadyExistsException", "Stack [%s] already exists", name)
 	}
 	body, f := s.templateOf(c)
-	if f != nil {
+	if f = cmp.Or(f, checkMacros(c, body), checkIAM(c, body)); f != nil {
 		return nil, f
 	}
 	r, err := s.buildStack(c, name, body, stackParameters(c, nil))

@@ -1,6 +1,8 @@
 package awssim
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"net/url"
 	"strings"
@@ -76,7 +78,7 @@ func (s *Server) createChangeSet(c *call) (any, *failure) {
 		return nil, f
 	}
 	body, f := s.templateOf(c)
-	if f != nil {
+	if f = cmp.Or(f, checkIAM(c, body)); f != nil {
 		return nil, f
 	}
 	r, f := s.stack(c)
@@ -134,6 +136,9 @@ func (s *Server) transform(c *call, body string) (string, error) {
 		if body, err = macro.(Macro)(body, parameters); err != nil {
 			return "", fmt.Errorf("transform %v failed with: %w", name, err)
 		}
+	}
+	if f := checkIAM(c, body); f != nil { // a macro may add IAM resources
+		return "", errors.New(f.Message)
 	}
 	return body, nil
 }

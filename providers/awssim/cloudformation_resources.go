@@ -137,6 +137,9 @@ func (r *stackRun) createNested(name string, p map[string]any) (string, map[stri
 	if f != nil || body == r.stack.Parts["Original"] || len(r.s.resources(r.c, stackType)) >= maxStacks {
 		return name, asObject(r.fail("cannot nest %s", path.Base(c.str("TemplateURL"))))
 	}
+	if f := checkMacros(r.c, body); f != nil {
+		return name, asObject(r.fail("%s", f.Message))
+	}
 	child, err := r.s.buildStack(r.c, name, body, asObject(p["Parameters"]))
 	if err != nil {
 		return name, asObject(r.fail("%w", err))

@@ -1,6 +1,7 @@
 package awssim
 
 import (
+	"fmt"
 	"net/http"
 	"net/url"
 	"strings"
@@ -30,6 +31,31 @@ func TestStacksFollowCloudFormationsRules(t *testing.T) {
 		status, answer := say(t, at, step{service: "cloudformation", ask: c.action, body: c.body})
 		if status != c.status || !strings.Contains(answer, c.shows) {
 			t.Errorf("%s: %d %s", c.why, status, answer)
+		}
+	}
+}
+
+func TestStacksNeedCapabilities(t *testing.T) {
+	const user, macro = `{"Resources": {"U": {"Type": "AWS::IAM::User"}}}`, `{"Transform": "AddUser"}`
+	const named = `{"Resources": {"U": {"Type": "AWS::IAM::User", "Properties": {"UserName": "u"}}}}`
+	s, at := newCloud(t, Config{})
+	s.AddMacro("AddUser", func(string, map[string]string) (string, error) { return user, nil })
+	for i, c := range []struct{ action, template, given, lacks string }{
+		{"CreateStack", user, "AUTO_EXPAND", "IAM"},
+		{"CreateStack", user, "IAM", ""},
+		{"CreateStack", named, "IAM", "NAMED_IAM"},
+		{"CreateStack", macro, "IAM", "AUTO_EXPAND"},
+		{"CreateStack", macro, "AUTO_EXPAND", "IAM"},
+		{"CreateChangeSet", named, "IAM", "NAMED_IAM"},
+		{"CreateChangeSet", named, "NAMED_IAM", ""},
+		{"CreateChangeSet", user, "NAMED_IAM", ""},
+		{"CreateChangeSet", macro, "IAM", ""},
+	} {
+		form := url.Values{"StackName": {fmt.Sprint("s", i)}, "ChangeSetName": {"c"}, "ChangeSetType": {"CREATE"},
+			"TemplateBody": {c.template}, "Capabilities.member.1": {"CAPABILITY_" + c.given}}
+		status, answer := say(t, at, step{service: "cloudformation", ask: c.action, body: form.Encode()})
+		if c.lacks == "" && status != http.StatusOK || c.lacks != "" && !strings.Contains(answer, "[CAPABILITY_"+c.lacks+"]") {
+			t.Errorf("%+v: %d %s", c, status, answer)
 		}
 	}
 }

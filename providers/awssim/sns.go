@@ -29,6 +29,7 @@ func topicOperations() []operation {
 		{"ListTagsForResource", arn, (*Server).listTopicTags},
 		{"Publish", topic, (*Server).publish},
 		{"Subscribe", topic, (*Server).subscribe},
+		{"ConfirmSubscription", topic, (*Server).confirmSubscription},
 		{"Unsubscribe", subscription, (*Server).unsubscribe},
 		{"GetSubscriptionAttributes", subscription, on((*Server).subscription, (*Server).getSubscriptionAttributes)},
 		{"SetSubscriptionAttributes", subscription, on((*Server).subscription, (*Server).setSubscriptionAttributes)},
@@ -237,8 +238,22 @@ func (s *Server) subscribe(c *call) (any, *failure) {
 	return tree{"SubscriptionArn": r.ID}, nil
 }
 
+// confirmSubscription takes the endpoint as its token, since the simulated cloud sends no mail.
+func (s *Server) confirmSubscription(c *call) (any, *failure) {
+	topic, f := s.topic(c, "TopicArn")
+	if f != nil {
+		return nil, f
+	}
+	r := find(s.subscriptions(c, topic.ID), func(r *Resource) bool { return models.Text(r.Model, "Endpoint") == c.str("Token") })
+	if r == nil {
+		return nil, reject("InvalidParameter", "Invalid token")
+	}
+	r.Parts = merged(r.Parts, map[string]any{"Confirmed": true})
+	return tree{"SubscriptionArn": r.ID}, nil
+}
+
 func pending(r *Resource) bool {
-	return slices.Contains([]string{"email", "email-json", "http", "https"}, models.Text(r.Model, "Protocol"))
+	return r.Parts["Confirmed"] == nil && slices.Contains([]string{"email", "email-json", "http", "https"}, models.Text(r.Model, "Protocol"))
 }
 
 func (s *Server) subscription(c *call) (*Resource, *failure) {
@@ -260,6 +275,10 @@ func (s *Server) unsubscribe(c *call) (any, *failure) {
 	}
 	if f != nil {
 		return nil, f
+	}
+	if pending(r) {
+		return nil, reject("InvalidParameter",
+			"Invalid parameter: SubscriptionArn Reason: Cannot unsubscribe a subscription that is pending confirmation")
 	}
 	return nil, s.dropResource(c, r, c.now)
 }

@@ -16,7 +16,8 @@ import (
 func (w *simWorld) createStack(name, template string) {
 	w.t.Helper()
 	w.do("CreateStack", map[string]any{"StackName": name, "TemplateBody": template,
-		"Parameters": []any{map[string]any{"ParameterKey": "Stage", "ParameterValue": "prod"}}})
+		"Capabilities": []string{"CAPABILITY_NAMED_IAM", "CAPABILITY_AUTO_EXPAND"},
+		"Parameters":   []any{map[string]any{"ParameterKey": "Stage", "ParameterValue": "prod"}}})
 }
 
 // newShop has a CloudFormation stack with a table, a bucket and a function.

@@ -240,6 +240,7 @@ func subscription(c *api.Client) native.Type {
 			return answer.With("Arn", answer["SubscriptionArn"])
 		},
 		UniqueID: "Arn",
+		InUse:    unconfirmed,
 		Reset:    resets(map[string]any{"FilterPolicy": "{}"}),
 		Lookup: func(ctx context.Context, q resource.Query) (resource.Key, error) {
 			if q.Key["TopicArn"] == "" {
@@ -249,6 +250,15 @@ func subscription(c *api.Client) native.Type {
 			return resource.Key{"Arn": arn}, err
 		},
 	}
+}
+
+// unconfirmed recognizes a subscription that cannot be deleted. The code is that of any bad value.
+func unconfirmed(_ context.Context, err error, _ resource.Key) error {
+	return native.Retype(err, "InvalidParameter", func(e *resource.Error) {
+		if strings.Contains(e.Error(), "is pending confirmation") {
+			e.Kind = resource.Expiring
+		}
+	})
 }
 
 // subscriptionSteps sets the scope MessageBody first, because only that scope accepts a nested filter.
