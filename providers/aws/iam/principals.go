@@ -7,7 +7,6 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
-	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/wire"
 )
@@ -44,7 +43,7 @@ func readPrincipals(ctx context.Context, t *native.Provider, o *resource.Observa
 // principalsIn is the text of the principals of a trust policy.
 func principalsIn(doc value.Value) string {
 	var text strings.Builder
-	for _, s := range api.Items(doc.Get("Statement")) {
+	for _, s := range doc.Get("Statement").AsList() {
 		text.WriteString(s.Get("Principal").String() + " " + s.Get("NotPrincipal").String() + " ")
 	}
 	return text.String()

@@ -12,7 +12,6 @@ import (
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/session"
-	"reclaim/providers/aws/wire"
 )
 
 var service = api.Service{ID: "Lambda", Host: "lambda", Speaks: api.RESTJSON, Codes: map[string]resource.Kind{
@@ -50,7 +49,7 @@ func existsIf(err error, read func() error) error {
 func sameScalars(recorded value.Map, o *resource.Observation) bool {
 	compared := false
 	for name, v := range recorded {
-		if !wire.Scalar(v) {
+		if !v.IsScalar() {
 			continue
 		}
 		if live := o.Params[name]; live.IsSet() && live.Reveal() != v.Reveal() {

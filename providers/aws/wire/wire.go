@@ -9,7 +9,6 @@ import (
 	"errors"
 	"maps"
 	"math"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -19,7 +18,7 @@ import (
 )
 
 // Set reports whether v is neither absent nor null.
-func Set(v value.Value) bool { return v.IsSet() && v.Kind() != value.Null }
+func Set(v value.Value) bool { return !v.IsNil() }
 
 // Empty reports whether v is absent, null, "", [] or {}.
 func Empty(v value.Value) bool {
@@ -35,14 +34,9 @@ func Empty(v value.Value) bool {
 	}
 }
 
-// Scalar reports whether v is a string, a number or a boolean.
-func Scalar(v value.Value) bool {
-	return slices.Contains([]value.Kind{value.String, value.Number, value.Bool}, v.Kind())
-}
-
 // Name returns the text of a scalar, sensitive or not, or else "". For requests only.
 func Name(v value.Value) string {
-	if Scalar(v) {
+	if v.IsScalar() {
 		return v.Reveal()
 	}
 	return ""
@@ -103,7 +97,7 @@ func Tags(v value.Value) map[string]string {
 		tags[name] = Name(e)
 	}
 	for _, e := range v.Items() {
-		if name := e.Get("Key"); Scalar(name) {
+		if name := e.Get("Key"); name.IsScalar() {
 			tags[name.Reveal()] = Name(e.Get("Value"))
 		}
 	}
@@ -167,13 +161,12 @@ func Conceal(err error, params value.Map) error {
 	if !ok || e.Err == nil || resource.Interrupted(err) {
 		return err
 	}
-	text := e.Err.Error()
-	value.OfMap(params).Walk("", func(_ value.Path, v value.Value) bool {
-		if secret := v.Reveal(); v.Sensitive() && secret != "" {
-			text = strings.NewReplacer(secret, "(sensitive)", quoting.Replace(secret), "(sensitive)").Replace(text)
-		}
+	secrets := []value.Value{value.OfMap(params)}
+	secrets[0].Walk("", func(_ value.Path, v value.Value) bool {
+		secrets = append(secrets, Like(v, value.Of(quoting.Replace(v.Reveal()))))
 		return true
 	})
+	text := value.Of(secrets).Mask(e.Err.Error(), "(sensitive)")
 	if text == e.Err.Error() {
 		return err
 	}

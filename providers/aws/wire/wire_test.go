@@ -53,7 +53,7 @@ func TestTagsOfEitherStyleAreRead(t *testing.T) {
 // Unset values are not sent, not even as zeros.
 func TestWhatIsAbsentStaysAbsent(t *testing.T) {
 	for why, v := range map[string]value.Value{"absent": {}, "null": value.Of(nil)} {
-		if wire.Scalar(v) || wire.Strings(v) != nil {
+		if v.IsScalar() || wire.Strings(v) != nil {
 			t.Errorf("%s becomes a value", why)
 		}
 	}
@@ -102,5 +102,14 @@ func TestConcealTakesSensitiveTextsOutOfAnError(t *testing.T) {
 	}
 	if wire.Conceal(nil, nil) != nil {
 		t.Error("no error became one")
+	}
+}
+
+// S32
+func TestASecretThatContainsAnotherIsMaskedWhole(t *testing.T) {
+	params := value.Map{"A": value.Of("admin").AsSensitive(), "B": value.Of(`admin"hunter2`).AsSensitive()}
+	err := wire.Conceal(&resource.Error{Err: errors.New(`bad admin"hunter2 in "admin\"hunter2"`)}, params)
+	if strings.Contains(err.Error(), "hunter2") {
+		t.Error(err)
 	}
 }
