@@ -27,7 +27,9 @@ func TestEveryCallThatWasSeenIsAmongTheActions(t *testing.T) {
 			actions = append(actions, list...)
 		}
 		for _, call := range regexp.MustCompile(`\b[A-Z][a-z]+[A-Z]\w+`).FindAllString(row[2], -1) {
-			if !strings.HasPrefix(row[1], "AWS::ApiGatewayV2::") && !slices.ContainsFunc(actions, func(a string) bool { return strings.HasSuffix(a, ":"+call) }) {
+			if !strings.HasPrefix(row[1], "AWS::ApiGatewayV2::") && !slices.ContainsFunc(actions, func(a string) bool {
+				return strings.HasSuffix(a, ":"+call)
+			}) {
 				t.Errorf("%s calls %s, which is not among its actions", row[1], call)
 			}
 		}
@@ -73,5 +75,12 @@ func TestActionsGoBeyondTheMainOperation(t *testing.T) {
 		if got := providers.Actions(c.typ)[c.call]; !slices.Contains(got, c.action) {
 			t.Errorf("%s of %s needs %q, without %s", c.call, c.typ, got, c.action)
 		}
+	}
+}
+
+// The registry lists what CloudFormation calls, which is not all that a native type calls.
+func TestActionsIncludeThoseOfTheTable(t *testing.T) {
+	if got := providers.Actions("AWS::Lambda::Function")["read"]; !slices.Contains(got, "lambda:ListTags") {
+		t.Error(got)
 	}
 }

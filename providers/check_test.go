@@ -11,7 +11,8 @@ import (
 
 // Invalid combinations of params are reported offline, before a deploy starts.
 func TestSchemasCheckParamsTogether(t *testing.T) {
-	const fn, table, rule, api, iam = "AWS::Lambda::Function", "AWS::DynamoDB::Table", "AWS::Events::Rule", "AWS::ApiGatewayV2::Api", "AWS::IAM::Policy"
+	const fn, table, rule, api, iam = "AWS::Lambda::Function", "AWS::DynamoDB::Table",
+		"AWS::Events::Rule", "AWS::ApiGatewayV2::Api", "AWS::IAM::Policy"
 	const id = `"KeySchema":[{"AttributeName":"id","KeyType":"HASH"}],"AttributeDefinitions":[{"AttributeName":"id","AttributeType":"S"}`
 	const units = `"ProvisionedThroughput":{"ReadCapacityUnits":1,"WriteCapacityUnits":1}`
 	const byOwner = `"GlobalSecondaryIndexes":[{"IndexName":"by-owner","KeySchema":[{"AttributeName":"owner","KeyType":"HASH"}]`
@@ -30,21 +31,27 @@ func TestSchemasCheckParamsTogether(t *testing.T) {
 		"a table with capacity":                      {table, `{` + id + `],` + units + `}`, nil},
 		"a table without":                            {table, `{` + id + `]}`, []string{""}},
 		"a billing mode that is not known yet":       {table, `{` + id + `],"BillingMode":{"$unknown":["P"]}}`, nil},
-		"an index without capacity":                  {table, `{` + id + `,{"AttributeName":"owner","AttributeType":"S"}],` + units + `,` + byOwner + `}]}`, []string{"GlobalSecondaryIndexes"}},
-		"an attribute that is no key":                {table, `{` + id + `,{"AttributeName":"size","AttributeType":"N"}],` + units + `}`, []string{"AttributeDefinitions"}},
-		"a key that is not defined":                  {table, `{` + id + `],` + units + `,` + byOwner + `,` + units + `}]}`, []string{"AttributeDefinitions"}},
-		"a local index has no capacity of its own":   {table, `{` + id + `],` + units + `,"LocalSecondaryIndexes":[{"IndexName":"l","KeySchema":[{"AttributeName":"id","KeyType":"HASH"}]}]}`, nil},
-		"a rule for events":                          {rule, `{"EventPattern":{"source":["a"]},"EventBusName":"ours"}`, nil},
-		"a rule for nothing":                         {rule, `{"EventPattern":{},"ScheduleExpression":""}`, []string{""}},
-		"a schedule on another bus":                  {rule, `{"ScheduleExpression":"rate(1 day)","EventBusName":"ours"}`, []string{"ScheduleExpression"}},
-		"a schedule on the default bus, by its ARN":  {rule, `{"ScheduleExpression":"rate(1 day)","EventBusName":"arn:aws:events:eu-west-1:111122223333:event-bus/default"}`, nil},
-		"a policy on one role":                       {iam, `{"Roles":["a"]}`, nil},
-		"on one that is not known yet":               {iam, `{"Roles":[{"$unknown":["Role"]}]}`, nil},
-		"on a list that is not known yet":            {iam, `{"Roles":{"$unknown":["Role"]}}`, nil},
-		"on two":                                     {iam, `{"Roles":["a","b"]}`, nil},
-		"on none":                                    {iam, `{"Roles":[]}`, []string{"Roles"}},
-		"a WebSocket API that chooses no route":      {api, `{"ProtocolType":"WEBSOCKET"}`, []string{""}},
-		"an HTTP API does by itself":                 {api, `{"ProtocolType":"HTTP"}`, nil},
+		"an index without capacity": {table,
+			`{` + id + `,{"AttributeName":"owner","AttributeType":"S"}],` + units + `,` + byOwner + `}]}`, []string{"GlobalSecondaryIndexes"}},
+		"an attribute that is no key": {table, `{` + id + `,{"AttributeName":"size","AttributeType":"N"}],` + units + `}`,
+			[]string{"AttributeDefinitions"}},
+		"a key that is not defined": {table, `{` + id + `],` + units + `,` + byOwner + `,` + units + `}]}`,
+			[]string{"AttributeDefinitions"}},
+		"a local index has no capacity of its own": {table,
+			`{` + id + `],` + units + `,"LocalSecondaryIndexes":[{"IndexName":"l","KeySchema":[{"AttributeName":"id","KeyType":"HASH"}]}]}`, nil},
+		"a rule for events":  {rule, `{"EventPattern":{"source":["a"]},"EventBusName":"ours"}`, nil},
+		"a rule for nothing": {rule, `{"EventPattern":{},"ScheduleExpression":""}`, []string{""}},
+		"a schedule on another bus": {rule, `{"ScheduleExpression":"rate(1 day)","EventBusName":"ours"}`,
+			[]string{"ScheduleExpression"}},
+		"a schedule on the default bus, by its ARN": {rule,
+			`{"ScheduleExpression":"rate(1 day)","EventBusName":"arn:aws:events:eu-west-1:111122223333:event-bus/default"}`, nil},
+		"a policy on one role":                  {iam, `{"Roles":["a"]}`, nil},
+		"on one that is not known yet":          {iam, `{"Roles":[{"$unknown":["Role"]}]}`, nil},
+		"on a list that is not known yet":       {iam, `{"Roles":{"$unknown":["Role"]}}`, nil},
+		"on two":                                {iam, `{"Roles":["a","b"]}`, nil},
+		"on none":                               {iam, `{"Roles":[]}`, []string{"Roles"}},
+		"a WebSocket API that chooses no route": {api, `{"ProtocolType":"WEBSOCKET"}`, []string{""}},
+		"an HTTP API does by itself":            {api, `{"ProtocolType":"HTTP"}`, nil},
 	} {
 		t.Run(why, func(t *testing.T) {
 			s, _ := providers.Lookup(c.typ)

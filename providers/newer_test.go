@@ -19,7 +19,8 @@ func newRegistry(t *testing.T, asked *int) string {
 	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		*asked++
 		if r.FormValue("Action") == "DescribeType" && r.FormValue("TypeName") == "AWS::Test::Gadget" {
-			fmt.Fprintf(w, "<DescribeTypeResponse><DescribeTypeResult><Schema>%s</Schema></DescribeTypeResult></DescribeTypeResponse>", html.EscapeString(gadget))
+			fmt.Fprintf(w, "<DescribeTypeResponse><DescribeTypeResult><Schema>%s</Schema></DescribeTypeResult></DescribeTypeResponse>",
+				html.EscapeString(gadget))
 			return
 		}
 		w.WriteHeader(http.StatusNotFound)

@@ -12,8 +12,9 @@ import (
 var (
 	apiConflict = refusal{"ConflictException", 409}
 	apiQuota    = refusal{"ConflictException", 429}
-	fnURI       = aws.String("arn:aws:apigateway:eu-west-1:lambda:path/2015-03-31/functions/arn:aws:lambda:eu-west-1:123456789012:function:f/invocations")
-	noID        = aws.String("none000")
+	fnURI       = aws.String(
+		"arn:aws:apigateway:eu-west-1:lambda:path/2015-03-31/functions/arn:aws:lambda:eu-west-1:123456789012:function:f/invocations")
+	noID = aws.String("none000")
 )
 
 // webSocket creates a WebSocket API.
@@ -29,7 +30,8 @@ func (k clients) webSocket() (*string, error) {
 
 // toFunction creates an integration of a function in an HTTP API, changed by edit.
 func (k clients) toFunction(api *string, edit func(*apigw.CreateIntegrationInput)) (*apigw.CreateIntegrationOutput, error) {
-	in := &apigw.CreateIntegrationInput{ApiId: api, IntegrationType: types.IntegrationTypeAwsProxy, IntegrationUri: fnURI, PayloadFormatVersion: aws.String("2.0")}
+	in := &apigw.CreateIntegrationInput{ApiId: api, IntegrationType: types.IntegrationTypeAwsProxy,
+		IntegrationUri: fnURI, PayloadFormatVersion: aws.String("2.0")}
 	if edit != nil {
 		edit(in)
 	}
@@ -58,7 +60,8 @@ func (k clients) routed(api *string, key string) (route, integration *string, er
 }
 
 func (k clients) tokens(api *string, name string, edit func(*apigw.CreateAuthorizerInput)) (*string, error) {
-	in := &apigw.CreateAuthorizerInput{ApiId: api, Name: &name, AuthorizerType: types.AuthorizerTypeJwt, IdentitySource: []string{"$request.header.Authorization"},
+	in := &apigw.CreateAuthorizerInput{ApiId: api, Name: &name, AuthorizerType: types.AuthorizerTypeJwt,
+		IdentitySource:   []string{"$request.header.Authorization"},
 		JwtConfiguration: &types.JWTConfiguration{Audience: []string{"a"}, Issuer: aws.String("https://issuer.example")}}
 	if edit != nil {
 		edit(in)
@@ -108,7 +111,8 @@ func integrationBehaviours() []behaviour {
 			if err != nil {
 				return nil, nil, err
 			}
-			return []any{*i.TimeoutInMillis, *i.IntegrationMethod, string(i.ConnectionType), *i.PayloadFormatVersion, len(i.RequestParameters), i.Description == nil},
+			return []any{*i.TimeoutInMillis, *i.IntegrationMethod, string(i.ConnectionType), *i.PayloadFormatVersion,
+					len(i.RequestParameters), i.Description == nil},
 				[]any{int32(30000), "POST", "INTERNET", "2.0", 0, true}, nil
 		}},
 		{claim: "an integration of a WebSocket API is filled in with a shorter timeout and a pass-through", do: func(k clients) (any, any, error) {
@@ -120,7 +124,8 @@ func integrationBehaviours() []behaviour {
 			if err != nil {
 				return nil, nil, err
 			}
-			return []any{*i.TimeoutInMillis, string(i.PassthroughBehavior), *i.IntegrationResponseSelectionExpression, aws.ToString(i.PayloadFormatVersion)},
+			return []any{*i.TimeoutInMillis, string(i.PassthroughBehavior), *i.IntegrationResponseSelectionExpression,
+					aws.ToString(i.PayloadFormatVersion)},
 				[]any{int32(29000), "WHEN_NO_MATCH", "${integration.response.statuscode}", "1.0"}, nil
 		}},
 		{claim: "a repeated integration is a second one", do: func(k clients) (any, any, error) {
@@ -153,7 +158,8 @@ func integrationBehaviours() []behaviour {
 			if err != nil {
 				return nil, nil, err
 			}
-			two, err := k.apis.GetIntegrations(k.ctx, &apigw.GetIntegrationsInput{ApiId: api.ApiId, MaxResults: aws.String("2"), NextToken: one.NextToken})
+			two, err := k.apis.GetIntegrations(k.ctx,
+				&apigw.GetIntegrationsInput{ApiId: api.ApiId, MaxResults: aws.String("2"), NextToken: one.NextToken})
 			if err != nil {
 				return nil, nil, err
 			}
@@ -206,15 +212,25 @@ func integrationBehaviours() []behaviour {
 			_, err := k.apis.UpdateIntegration(k.ctx, &apigw.UpdateIntegrationInput{ApiId: id, IntegrationId: noID})
 			return err
 		})},
-		{claim: "an HTTP API's integration needs a payload format", refuse: badApi, do: refusedBy(func(in *apigw.CreateIntegrationInput) { in.PayloadFormatVersion = nil })},
-		{claim: "an HTTP API has no mock integration", refuse: badApi, do: refusedBy(func(in *apigw.CreateIntegrationInput) { in.IntegrationType = types.IntegrationTypeMock })},
-		{claim: "an HTTP API has no request templates", refuse: badApi, do: refusedBy(func(in *apigw.CreateIntegrationInput) { in.RequestTemplates = map[string]string{"a/b": "x"} })},
-		{claim: "an integration's timeout is at least 50 ms", refuse: badApi, do: refusedBy(func(in *apigw.CreateIntegrationInput) { in.TimeoutInMillis = aws.Int32(49) })},
+		{claim: "an HTTP API's integration needs a payload format", refuse: badApi, do: refusedBy(func(in *apigw.CreateIntegrationInput) {
+			in.PayloadFormatVersion = nil
+		})},
+		{claim: "an HTTP API has no mock integration", refuse: badApi, do: refusedBy(func(in *apigw.CreateIntegrationInput) {
+			in.IntegrationType = types.IntegrationTypeMock
+		})},
+		{claim: "an HTTP API has no request templates", refuse: badApi, do: refusedBy(func(in *apigw.CreateIntegrationInput) {
+			in.RequestTemplates = map[string]string{"a/b": "x"}
+		})},
+		{claim: "an integration's timeout is at least 50 ms", refuse: badApi, do: refusedBy(func(in *apigw.CreateIntegrationInput) {
+			in.TimeoutInMillis = aws.Int32(49)
+		})},
 		{claim: "a private integration needs a link", refuse: badApi, do: refusedBy(func(in *apigw.CreateIntegrationInput) {
-			in.IntegrationType, in.ConnectionType, in.PayloadFormatVersion, in.IntegrationMethod = types.IntegrationTypeHttpProxy, types.ConnectionTypeVpcLink, aws.String("1.0"), aws.String("GET")
+			in.IntegrationType, in.ConnectionType, in.PayloadFormatVersion, in.IntegrationMethod = types.IntegrationTypeHttpProxy,
+				types.ConnectionTypeVpcLink, aws.String("1.0"), aws.String("GET")
 		})},
 		{claim: "a WebSocket API's integration may not take 30 seconds", refuse: badApi, do: onSocket(func(k clients, id *string) error {
-			_, err := k.apis.CreateIntegration(k.ctx, &apigw.CreateIntegrationInput{ApiId: id, IntegrationType: types.IntegrationTypeMock, TimeoutInMillis: aws.Int32(30000)})
+			_, err := k.apis.CreateIntegration(k.ctx,
+				&apigw.CreateIntegrationInput{ApiId: id, IntegrationType: types.IntegrationTypeMock, TimeoutInMillis: aws.Int32(30000)})
 			return err
 		})},
 	}
@@ -289,7 +305,8 @@ func routeBehaviours() []behaviour {
 			if err != nil {
 				return nil, nil, err
 			}
-			up, err := k.apis.UpdateRoute(k.ctx, &apigw.UpdateRouteInput{ApiId: api.ApiId, RouteId: r.RouteId, AuthorizationType: types.AuthorizationTypeNone})
+			up, err := k.apis.UpdateRoute(k.ctx,
+				&apigw.UpdateRouteInput{ApiId: api.ApiId, RouteId: r.RouteId, AuthorizationType: types.AuthorizationTypeNone})
 			if err != nil {
 				return nil, nil, err
 			}
@@ -305,8 +322,14 @@ func routeBehaviours() []behaviour {
 			})
 			return err
 		})},
-		{claim: "an HTTP route's key is a method and a path", refuse: badApi, do: onApi(func(k clients, id *string) error { _, err := k.addRoute(id, "READ /a", nil); return err })},
-		{claim: "a greedy variable ends a path", refuse: badApi, do: onApi(func(k clients, id *string) error { _, err := k.addRoute(id, "GET /{all+}/a", nil); return err })},
+		{claim: "an HTTP route's key is a method and a path", refuse: badApi, do: onApi(func(k clients, id *string) error {
+			_, err := k.addRoute(id, "READ /a", nil)
+			return err
+		})},
+		{claim: "a greedy variable ends a path", refuse: badApi, do: onApi(func(k clients, id *string) error {
+			_, err := k.addRoute(id, "GET /{all+}/a", nil)
+			return err
+		})},
 		{claim: "an HTTP route needs no API key", refuse: badApi, do: onApi(func(k clients, id *string) error {
 			_, err := k.addRoute(id, "GET /a", func(in *apigw.CreateRouteInput) { in.ApiKeyRequired = aws.Bool(true) })
 			return err
@@ -317,10 +340,12 @@ func routeBehaviours() []behaviour {
 				return nil, nil, err
 			}
 			r, err := k.addRoute(api, "kind", func(in *apigw.CreateRouteInput) {
-				in.RequestParameters = map[string]types.ParameterConstraints{"route.request.querystring.a": {Required: aws.Bool(true)}, "route.request.querystring.b": {Required: aws.Bool(false)}}
+				in.RequestParameters = map[string]types.ParameterConstraints{"route.request.querystring.a": {Required: aws.Bool(true)},
+					"route.request.querystring.b": {Required: aws.Bool(false)}}
 			})
 			if err == nil {
-				_, err = k.apis.DeleteRouteRequestParameter(k.ctx, &apigw.DeleteRouteRequestParameterInput{ApiId: api, RouteId: r.RouteId, RequestParameterKey: aws.String("route.request.querystring.a")})
+				_, err = k.apis.DeleteRouteRequestParameter(k.ctx, &apigw.DeleteRouteRequestParameterInput{ApiId: api,
+					RouteId: r.RouteId, RequestParameterKey: aws.String("route.request.querystring.a")})
 			}
 			if err != nil {
 				return nil, nil, err
@@ -335,7 +360,8 @@ func routeBehaviours() []behaviour {
 		{claim: "a request parameter that is not there", refuse: noApi, do: onApi(func(k clients, id *string) error {
 			r, err := k.addRoute(id, "GET /a", nil)
 			if err == nil {
-				_, err = k.apis.DeleteRouteRequestParameter(k.ctx, &apigw.DeleteRouteRequestParameterInput{ApiId: id, RouteId: r.RouteId, RequestParameterKey: aws.String("route.request.querystring.a")})
+				_, err = k.apis.DeleteRouteRequestParameter(k.ctx, &apigw.DeleteRouteRequestParameterInput{ApiId: id,
+					RouteId: r.RouteId, RequestParameterKey: aws.String("route.request.querystring.a")})
 			}
 			return err
 		})},
@@ -375,7 +401,8 @@ func routeBehaviours() []behaviour {
 
 func authorizerBehaviours() []behaviour {
 	asksFunction := func(in *apigw.CreateAuthorizerInput) {
-		in.AuthorizerType, in.JwtConfiguration, in.AuthorizerUri, in.AuthorizerPayloadFormatVersion = types.AuthorizerTypeRequest, nil, fnURI, aws.String("2.0")
+		in.AuthorizerType, in.JwtConfiguration, in.AuthorizerUri, in.AuthorizerPayloadFormatVersion = types.AuthorizerTypeRequest,
+			nil, fnURI, aws.String("2.0")
 	}
 	return []behaviour{
 		{claim: "an authorizer by tokens comes back with its issuer", do: func(k clients) (any, any, error) {
@@ -391,24 +418,27 @@ func authorizerBehaviours() []behaviour {
 			if err != nil {
 				return nil, nil, err
 			}
-			return []any{*z.Name, string(z.AuthorizerType), z.IdentitySource, z.JwtConfiguration.Audience, *z.JwtConfiguration.Issuer, z.AuthorizerUri == nil},
+			return []any{*z.Name, string(z.AuthorizerType), z.IdentitySource, z.JwtConfiguration.Audience,
+					*z.JwtConfiguration.Issuer, z.AuthorizerUri == nil},
 				[]any{"z", "JWT", []string{"$request.header.Authorization"}, []string{"a"}, "https://issuer.example", true}, nil
 		}},
-		{claim: "a function's answers are kept for 300 s where an identity source is given, and its URI comes back", do: func(k clients) (any, any, error) {
-			api, err := k.api(nil)
-			if err != nil {
-				return nil, nil, err
-			}
-			id, err := k.tokens(api.ApiId, "z", asksFunction)
-			if err != nil {
-				return nil, nil, err
-			}
-			z, err := k.apis.GetAuthorizer(k.ctx, &apigw.GetAuthorizerInput{ApiId: api.ApiId, AuthorizerId: id})
-			if err != nil {
-				return nil, nil, err
-			}
-			return []any{*z.AuthorizerUri, *z.AuthorizerResultTtlInSeconds, aws.ToBool(z.EnableSimpleResponses)}, []any{*fnURI, int32(300), false}, nil
-		}},
+		{claim: "a function's answers are kept for 300 s where an identity source is given, and its URI comes back",
+			do: func(k clients) (any, any, error) {
+				api, err := k.api(nil)
+				if err != nil {
+					return nil, nil, err
+				}
+				id, err := k.tokens(api.ApiId, "z", asksFunction)
+				if err != nil {
+					return nil, nil, err
+				}
+				z, err := k.apis.GetAuthorizer(k.ctx, &apigw.GetAuthorizerInput{ApiId: api.ApiId, AuthorizerId: id})
+				if err != nil {
+					return nil, nil, err
+				}
+				return []any{*z.AuthorizerUri, *z.AuthorizerResultTtlInSeconds, aws.ToBool(z.EnableSimpleResponses)},
+					[]any{*fnURI, int32(300), false}, nil
+			}},
 		{claim: "a second authorizer of one name is a bad request", refuse: badApi, do: onApi(func(k clients, id *string) error {
 			_, err := k.tokens(id, "z", nil)
 			if err == nil {
@@ -465,7 +495,10 @@ func authorizerBehaviours() []behaviour {
 			_, err := k.tokens(id, "z", func(in *apigw.CreateAuthorizerInput) { in.JwtConfiguration = nil })
 			return err
 		})},
-		{claim: "a WebSocket API takes no tokens", refuse: badApi, do: onSocket(func(k clients, id *string) error { _, err := k.tokens(id, "z", nil); return err })},
+		{claim: "a WebSocket API takes no tokens", refuse: badApi, do: onSocket(func(k clients, id *string) error {
+			_, err := k.tokens(id, "z", nil)
+			return err
+		})},
 		{claim: "a function that authorizes an HTTP API needs a payload format", refuse: badApi, do: onApi(func(k clients, id *string) error {
 			_, err := k.tokens(id, "z", func(in *apigw.CreateAuthorizerInput) { asksFunction(in); in.AuthorizerPayloadFormatVersion = nil })
 			return err

@@ -31,7 +31,8 @@ func stageAfter(k clients, edit func(*apigw.CreateStageInput), then func(k clien
 
 var (
 	st        = aws.String("st")
-	accessLog = &types.AccessLogSettings{DestinationArn: aws.String("arn:aws:logs:eu-west-1:123456789012:log-group:l:*"), Format: aws.String("$context.requestId")}
+	accessLog = &types.AccessLogSettings{DestinationArn: aws.String("arn:aws:logs:eu-west-1:123456789012:log-group:l:*"),
+		Format: aws.String("$context.requestId")}
 )
 
 func stageBehaviours() []behaviour {
@@ -45,15 +46,20 @@ func stageBehaviours() []behaviour {
 				return nil, nil, err
 			}
 			d := s.DefaultRouteSettings
-			return []any{aws.ToBool(d.DetailedMetricsEnabled), d.ThrottlingBurstLimit == nil, d.ThrottlingRateLimit == nil, len(s.RouteSettings), s.DeploymentId == nil,
-				aws.ToBool(s.AutoDeploy), s.AccessLogSettings == nil, s.CreatedDate.IsZero(), len(s.Tags)}, []any{false, true, true, 0, true, false, true, false, 0}, nil
+			return []any{aws.ToBool(d.DetailedMetricsEnabled), d.ThrottlingBurstLimit == nil,
+					d.ThrottlingRateLimit == nil, len(s.RouteSettings), s.DeploymentId == nil,
+					aws.ToBool(s.AutoDeploy), s.AccessLogSettings == nil, s.CreatedDate.IsZero(), len(s.Tags)},
+				[]any{false, true, true, 0, true, false, true, false, 0}, nil
 		}},
-		{claim: "a second stage of one name conflicts", refuse: apiConflict, do: onStage(nil, func(k clients, id *string) error { return k.stage(id, "st", nil) })},
+		{claim: "a second stage of one name conflicts", refuse: apiConflict, do: onStage(nil, func(k clients, id *string) error {
+			return k.stage(id, "st", nil)
+		})},
 		{claim: "an update merges settings, and a throttle that was set stays", do: func(k clients) (any, any, error) {
 			s, err := stageAfter(k, func(in *apigw.CreateStageInput) {
 				in.DefaultRouteSettings = &types.RouteSettings{ThrottlingBurstLimit: aws.Int32(5)}
 			}, func(k clients, id *string) error {
-				_, err := k.apis.UpdateStage(k.ctx, &apigw.UpdateStageInput{ApiId: id, StageName: st, DefaultRouteSettings: &types.RouteSettings{ThrottlingRateLimit: aws.Float64(2.5)}})
+				_, err := k.apis.UpdateStage(k.ctx, &apigw.UpdateStageInput{ApiId: id, StageName: st,
+					DefaultRouteSettings: &types.RouteSettings{ThrottlingRateLimit: aws.Float64(2.5)}})
 				return err
 			})
 			if err != nil {
@@ -82,14 +88,18 @@ func stageBehaviours() []behaviour {
 			return s.AccessLogSettings == nil, true, nil
 		}},
 		{claim: "an access log's destination comes back without :*", do: func(k clients) (any, any, error) {
-			s, err := stageAfter(k, func(in *apigw.CreateStageInput) { in.AccessLogSettings = accessLog }, func(clients, *string) error { return nil })
+			s, err := stageAfter(k, func(in *apigw.CreateStageInput) {
+				in.AccessLogSettings = accessLog
+			}, func(clients, *string) error { return nil })
 			if err != nil {
 				return nil, nil, err
 			}
 			return *s.AccessLogSettings.DestinationArn, "arn:aws:logs:eu-west-1:123456789012:log-group:l", nil
 		}},
 		{claim: "a stage variable that is set to nothing goes", do: func(k clients) (any, any, error) {
-			s, err := stageAfter(k, func(in *apigw.CreateStageInput) { in.StageVariables = map[string]string{"a": "1", "b": "2"} }, func(k clients, id *string) error {
+			s, err := stageAfter(k, func(in *apigw.CreateStageInput) {
+				in.StageVariables = map[string]string{"a": "1", "b": "2"}
+			}, func(k clients, id *string) error {
 				_, err := k.apis.UpdateStage(k.ctx, &apigw.UpdateStageInput{ApiId: id, StageName: st, StageVariables: map[string]string{"a": ""}})
 				return err
 			})
@@ -99,7 +109,9 @@ func stageBehaviours() []behaviour {
 			return s.StageVariables, map[string]string{"b": "2"}, nil
 		}},
 		{claim: "a stage's tags are set and taken away by its ARN", do: func(k clients) (any, any, error) {
-			s, err := stageAfter(k, func(in *apigw.CreateStageInput) { in.Tags = map[string]string{"a": "1", "b": "2"} }, func(k clients, id *string) error {
+			s, err := stageAfter(k, func(in *apigw.CreateStageInput) {
+				in.Tags = map[string]string{"a": "1", "b": "2"}
+			}, func(k clients, id *string) error {
 				arn := aws.String(*apiARN(id) + "/stages/st")
 				_, err := k.apis.TagResource(k.ctx, &apigw.TagResourceInput{ResourceArn: arn, Tags: map[string]string{"c": "3"}})
 				if err == nil {
@@ -144,14 +156,18 @@ func stageBehaviours() []behaviour {
 			}
 			return []any{aws.ToBool(s.AutoDeploy), aws.ToString(s.DeploymentId) != ""}, []any{true, true}, nil
 		}},
-		{claim: "a stage that deploys by itself is given no deployment", refuse: badApi, do: onStage(func(in *apigw.CreateStageInput) { in.AutoDeploy = aws.Bool(true) }, func(k clients, id *string) error {
+		{claim: "a stage that deploys by itself is given no deployment", refuse: badApi, do: onStage(func(in *apigw.CreateStageInput) {
+			in.AutoDeploy = aws.Bool(true)
+		}, func(k clients, id *string) error {
 			d, err := k.apis.CreateDeployment(k.ctx, &apigw.CreateDeploymentInput{ApiId: id})
 			if err == nil {
 				_, err = k.apis.UpdateStage(k.ctx, &apigw.UpdateStageInput{ApiId: id, StageName: st, DeploymentId: d.DeploymentId})
 			}
 			return err
 		})},
-		{claim: "settings of a route that is not there", refuse: noApi, do: onApi(func(k clients, id *string) error { return k.stage(id, "st", slow) })},
+		{claim: "settings of a route that is not there", refuse: noApi, do: onApi(func(k clients, id *string) error {
+			return k.stage(id, "st", slow)
+		})},
 		{claim: "taking away settings that are not there", refuse: noApi, do: onStage(nil, func(k clients, id *string) error {
 			_, err := k.apis.DeleteRouteSettings(k.ctx, &apigw.DeleteRouteSettingsInput{ApiId: id, StageName: st, RouteKey: aws.String("GET /a")})
 			return err
@@ -166,7 +182,9 @@ func stageBehaviours() []behaviour {
 		{claim: "an access log's format has the request's ID", refuse: badApi, do: onStage(func(in *apigw.CreateStageInput) {
 			in.AccessLogSettings = &types.AccessLogSettings{DestinationArn: accessLog.DestinationArn, Format: aws.String("$context.status")}
 		}, nil)},
-		{claim: "a stage's name has letters, digits, - and _ only", refuse: badApi, do: onApi(func(k clients, id *string) error { return k.stage(id, "a.b", nil) })},
+		{claim: "a stage's name has letters, digits, - and _ only", refuse: badApi, do: onApi(func(k clients, id *string) error {
+			return k.stage(id, "a.b", nil)
+		})},
 		{claim: "a second delete of a stage finds nothing", refuse: noApi, do: onStage(nil, func(k clients, id *string) error {
 			_, err := k.apis.DeleteStage(k.ctx, &apigw.DeleteStageInput{ApiId: id, StageName: st})
 			if err == nil {
@@ -238,7 +256,8 @@ func deploymentLife(k clients) (any, any, error) {
 	}
 	d, err := k.apis.CreateDeployment(k.ctx, &apigw.CreateDeploymentInput{ApiId: api.ApiId})
 	if err == nil {
-		_, err = k.apis.UpdateDeployment(k.ctx, &apigw.UpdateDeploymentInput{ApiId: api.ApiId, DeploymentId: d.DeploymentId, Description: aws.String("first")})
+		_, err = k.apis.UpdateDeployment(k.ctx,
+			&apigw.UpdateDeploymentInput{ApiId: api.ApiId, DeploymentId: d.DeploymentId, Description: aws.String("first")})
 	}
 	if err != nil {
 		return nil, nil, err
@@ -254,5 +273,6 @@ func deploymentLife(k clients) (any, any, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	return []any{string(get.DeploymentStatus), *get.Description, aws.ToBool(get.AutoDeployed), len(list.Items)}, []any{"DEPLOYED", "first", false, 0}, nil
+	return []any{string(get.DeploymentStatus), *get.Description, aws.ToBool(get.AutoDeployed), len(list.Items)},
+		[]any{"DEPLOYED", "first", false, 0}, nil
 }

@@ -99,7 +99,8 @@ func apiBehaviours() []behaviour {
 		{claim: "a WebSocket API without a selection expression is refused", refuse: badApi,
 			do: createsApi(func(in *apigw.CreateApiInput) { in.ProtocolType = types.ProtocolTypeWebsocket })},
 		{claim: "a WebSocket API has no CORS", refuse: badApi, do: createsApi(func(in *apigw.CreateApiInput) {
-			in.ProtocolType, in.RouteSelectionExpression, in.CorsConfiguration = types.ProtocolTypeWebsocket, aws.String("$request.body.action"), corsSample
+			in.ProtocolType, in.RouteSelectionExpression, in.CorsConfiguration = types.ProtocolTypeWebsocket,
+				aws.String("$request.body.action"), corsSample
 		})},
 		{claim: "an HTTP API selects by method and path only", refuse: badApi,
 			do: createsApi(func(in *apigw.CreateApiInput) { in.RouteSelectionExpression = aws.String("$request.body.action") })},
@@ -204,7 +205,8 @@ func wholeApi(k clients) (any, any, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	return []any{*out.Name, *out.Description, *out.Version, aws.ToBool(out.DisableExecuteApiEndpoint), string(out.IpAddressType), out.Tags, *out.ApiEndpoint,
+	return []any{*out.Name, *out.Description, *out.Version, aws.ToBool(out.DisableExecuteApiEndpoint),
+			string(out.IpAddressType), out.Tags, *out.ApiEndpoint,
 			string(out.ProtocolType), out.CreatedDate.IsZero()},
 		[]any{name, "orders", "1", true, "dualstack", map[string]string{"reclaim:nonce": "n1"},
 			"https://" + *made.ApiId + ".execute-api.eu-west-1.amazonaws.com", "HTTP", false}, nil
@@ -235,7 +237,8 @@ func corsAsRead(k clients) (any, any, error) {
 	}
 	c := out.CorsConfiguration
 	return []any{c.AllowHeaders, c.AllowMethods, c.AllowOrigins, c.ExposeHeaders, *c.MaxAge, *c.AllowCredentials},
-		[]any{[]string{"content-type", "x-custom"}, []string{"GET", "POST"}, []string{"https://example.com"}, []string{"x-seen"}, int32(600), true}, nil
+		[]any{[]string{"content-type", "x-custom"}, []string{"GET", "POST"}, []string{"https://example.com"},
+			[]string{"x-seen"}, int32(600), true}, nil
 }
 
 func listApis(k clients) (any, any, error) {
@@ -283,7 +286,8 @@ func updateApi(k clients) (any, any, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	return []any{*out.Name, aws.ToString(out.Description), aws.ToString(out.Version), out.CorsConfiguration != nil}, []any{"renamed", "", "1", true}, nil
+	return []any{*out.Name, aws.ToString(out.Description), aws.ToString(out.Version), out.CorsConfiguration != nil},
+		[]any{"renamed", "", "1", true}, nil
 }
 
 func apiTagLife(k clients) (any, any, error) {

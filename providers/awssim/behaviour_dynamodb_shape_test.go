@@ -51,12 +51,20 @@ func tableShapeBehaviours() []behaviour {
 			}
 			return *byARN.TableName, *t.TableName, nil
 		}},
-		{claim: "a table name of two characters is invalid", refuse: invalidTable, do: makesTable(func(in *tableInput) { in.TableName = aws.String("ab") })},
-		{claim: "a table name with a slash is invalid", refuse: invalidTable, do: makesTable(func(in *tableInput) { in.TableName = aws.String("a/bcd") })},
+		{claim: "a table name of two characters is invalid", refuse: invalidTable, do: makesTable(func(in *tableInput) {
+			in.TableName = aws.String("ab")
+		})},
+		{claim: "a table name with a slash is invalid", refuse: invalidTable, do: makesTable(func(in *tableInput) {
+			in.TableName = aws.String("a/bcd")
+		})},
 		{claim: "an attribute that no key uses is refused", refuse: invalidTable,
 			do: makesTable(func(in *tableInput) { in.AttributeDefinitions = append(in.AttributeDefinitions, text("idle")) })},
-		{claim: "a key attribute without a definition is refused", refuse: invalidTable, do: makesTable(func(in *tableInput) { in.KeySchema[0] = hash("other") })},
-		{claim: "a key that begins with a sort key is refused", refuse: invalidTable, do: makesTable(func(in *tableInput) { in.KeySchema[0].KeyType = types.KeyTypeRange })},
+		{claim: "a key attribute without a definition is refused", refuse: invalidTable, do: makesTable(func(in *tableInput) {
+			in.KeySchema[0] = hash("other")
+		})},
+		{claim: "a key that begins with a sort key is refused", refuse: invalidTable, do: makesTable(func(in *tableInput) {
+			in.KeySchema[0].KeyType = types.KeyTypeRange
+		})},
 		{claim: "provisioned capacity needs units", refuse: invalidTable, do: makesTable(func(in *tableInput) { in.BillingMode = "" })},
 		{claim: "an on-demand table has no provisioned units", refuse: invalidTable, do: makesTable(func(in *tableInput) {
 			provisioned(in)
@@ -77,12 +85,17 @@ func tableShapeBehaviours() []behaviour {
 				g.Projection = &types.Projection{ProjectionType: types.ProjectionTypeInclude}
 			}))},
 		{claim: "a local index without a table's sort key is refused", refuse: invalidTable, do: makesTable(func(in *tableInput) {
-			in.LocalSecondaryIndexes = []types.LocalSecondaryIndex{{IndexName: aws.String("local"), KeySchema: []types.KeySchemaElement{hash("pk")}, Projection: all}}
+			in.LocalSecondaryIndexes = []types.LocalSecondaryIndex{{IndexName: aws.String("local"),
+				KeySchema: []types.KeySchemaElement{hash("pk")}, Projection: all}}
 		})},
-		{claim: "a table class that does not exist is refused", refuse: invalidTable, do: makesTable(func(in *tableInput) { in.TableClass = "GLACIAL" })},
+		{claim: "a table class that does not exist is refused", refuse: invalidTable, do: makesTable(func(in *tableInput) {
+			in.TableClass = "GLACIAL"
+		})},
 		{claim: "a caller cannot create a table with an aws: tag", refuse: invalidTable,
 			do: makesTable(func(in *tableInput) { in.Tags = []types.Tag{{Key: aws.String("aws:x"), Value: aws.String("v")}} })},
-		{claim: "a policy that names nobody is refused", refuse: invalidTable, do: makesTable(func(in *tableInput) { in.ResourcePolicy = aws.String(`{"Statement":[]}`) })},
+		{claim: "a policy that names nobody is refused", refuse: invalidTable, do: makesTable(func(in *tableInput) {
+			in.ResourcePolicy = aws.String(`{"Statement":[]}`)
+		})},
 
 		{claim: "an index is made and removed, and its attribute goes with it", do: func(k clients) (any, any, error) {
 			t, err := k.table(nil)
@@ -90,7 +103,8 @@ func tableShapeBehaviours() []behaviour {
 				return nil, nil, err
 			}
 			remove := func(in *updateInput) {
-				in.GlobalSecondaryIndexUpdates = []types.GlobalSecondaryIndexUpdate{{Delete: &types.DeleteGlobalSecondaryIndexAction{IndexName: aws.String("by-owner")}}}
+				in.GlobalSecondaryIndexUpdates = []types.GlobalSecondaryIndexUpdate{
+					{Delete: &types.DeleteGlobalSecondaryIndexAction{IndexName: aws.String("by-owner")}}}
 			}
 			var got []int
 			for _, edit := range []func(*updateInput){byOwner, remove} {
@@ -114,7 +128,8 @@ func tableShapeBehaviours() []behaviour {
 		})},
 		{claim: "an index that is there already is refused", refuse: invalidTable, do: updates(byOwner, byOwner)},
 		{claim: "removing an index that is not there", refuse: noSuchTable, do: updates(func(in *updateInput) {
-			in.GlobalSecondaryIndexUpdates = []types.GlobalSecondaryIndexUpdate{{Delete: &types.DeleteGlobalSecondaryIndexAction{IndexName: aws.String("none")}}}
+			in.GlobalSecondaryIndexUpdates = []types.GlobalSecondaryIndexUpdate{
+				{Delete: &types.DeleteGlobalSecondaryIndexAction{IndexName: aws.String("none")}}}
 		})},
 		{claim: "an update that changes nothing is refused", refuse: invalidTable, do: updates(func(*updateInput) {})},
 		{claim: "units that are the old ones are refused", refuse: invalidTable, do: func(k clients) (any, any, error) {
@@ -126,8 +141,12 @@ func tableShapeBehaviours() []behaviour {
 			}
 			return nil, nil, err
 		}},
-		{claim: "provisioned capacity without units is refused", refuse: invalidTable, do: updates(func(in *updateInput) { in.BillingMode = types.BillingModeProvisioned })},
-		{claim: "a table does not cool down", refuse: invalidTable, do: updates(func(in *updateInput) { in.WarmThroughput = &types.WarmThroughput{ReadUnitsPerSecond: aws.Int64(2)} })},
+		{claim: "provisioned capacity without units is refused", refuse: invalidTable, do: updates(func(in *updateInput) {
+			in.BillingMode = types.BillingModeProvisioned
+		})},
+		{claim: "a table does not cool down", refuse: invalidTable, do: updates(func(in *updateInput) {
+			in.WarmThroughput = &types.WarmThroughput{ReadUnitsPerSecond: aws.Int64(2)}
+		})},
 		{claim: "a second stream is refused while there is one", refuse: invalidTable, do: updates(streamOn, streamOn)},
 		{claim: "no stream is turned off where there is none", refuse: invalidTable,
 			do: updates(func(in *updateInput) {

@@ -20,7 +20,8 @@ var (
 	noTableName  = aws.String("no-such-table")
 	noTableARN   = aws.String("arn:aws:dynamodb:eu-west-1:123456789012:table/no-such-table")
 	kinesisARN   = aws.String("arn:aws:kinesis:eu-west-1:123456789012:stream/changes")
-	letsRead     = `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":{"AWS":"arn:aws:iam::444455556666:root"},"Action":"dynamodb:GetItem","Resource":"*"}]}`
+	letsRead     = `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":{"AWS":"arn:aws:iam::444455556666:root"},` +
+		`"Action":"dynamodb:GetItem","Resource":"*"}]}`
 )
 
 type (
@@ -68,7 +69,9 @@ func (k clients) active(name *string) (*types.TableDescription, error) {
 		if err != nil {
 			return nil, err
 		}
-		busy := slices.ContainsFunc(out.Table.GlobalSecondaryIndexes, func(g types.GlobalSecondaryIndexDescription) bool { return g.IndexStatus != "ACTIVE" })
+		busy := slices.ContainsFunc(out.Table.GlobalSecondaryIndexes, func(g types.GlobalSecondaryIndexDescription) bool {
+			return g.IndexStatus != "ACTIVE"
+		})
 		if out.Table.TableStatus == "ACTIVE" && !busy {
 			return out.Table, nil
 		}
@@ -131,7 +134,8 @@ func item(pk string) map[string]types.AttributeValue {
 }
 
 func expiry(name *string, attribute string, on bool) *dynamodb.UpdateTimeToLiveInput {
-	return &dynamodb.UpdateTimeToLiveInput{TableName: name, TimeToLiveSpecification: &types.TimeToLiveSpecification{AttributeName: &attribute, Enabled: &on}}
+	return &dynamodb.UpdateTimeToLiveInput{TableName: name,
+		TimeToLiveSpecification: &types.TimeToLiveSpecification{AttributeName: &attribute, Enabled: &on}}
 }
 
 func tableBehaviours() []behaviour {
@@ -149,8 +153,10 @@ func tableLifeBehaviours() []behaviour {
 			if err != nil {
 				return nil, nil, err
 			}
-			return []any{t.TableStatus, aws.ToString(t.TableId) != "", *t.TableArn, now.TableStatus, *now.TableId == *t.TableId, now.CreationDateTime.Equal(*t.CreationDateTime)},
-				[]any{types.TableStatusCreating, true, "arn:aws:dynamodb:" + region + ":" + account + ":table/" + *t.TableName, types.TableStatusActive, true, true}, nil
+			return []any{t.TableStatus, aws.ToString(t.TableId) != "", *t.TableArn, now.TableStatus,
+					*now.TableId == *t.TableId, now.CreationDateTime.Equal(*t.CreationDateTime)},
+				[]any{types.TableStatusCreating, true, "arn:aws:dynamodb:" + region + ":" + account + ":table/" + *t.TableName,
+					types.TableStatusActive, true, true}, nil
 		}},
 		{claim: "a second table of the same name is in use", refuse: tableInUse, do: onTable(func(k clients, t *types.TableDescription) error {
 			_, err := k.newTable(func(in *tableInput) { in.TableName = t.TableName })
@@ -192,13 +198,14 @@ func tableLifeBehaviours() []behaviour {
 			}
 			return append(got, out.Table.TableStatus), []any{types.TableStatusDeleting, types.TableStatusDeleting, types.TableStatusDeleting}, nil
 		}},
-		{claim: "the name of a table that is being deleted is in use", refuse: tableInUse, do: onTable(func(k clients, t *types.TableDescription) error {
-			if _, err := k.dynamo.DeleteTable(k.ctx, &dynamodb.DeleteTableInput{TableName: t.TableName}); err != nil {
+		{claim: "the name of a table that is being deleted is in use", refuse: tableInUse,
+			do: onTable(func(k clients, t *types.TableDescription) error {
+				if _, err := k.dynamo.DeleteTable(k.ctx, &dynamodb.DeleteTableInput{TableName: t.TableName}); err != nil {
+					return err
+				}
+				_, err := k.newTable(func(in *tableInput) { in.TableName = t.TableName })
 				return err
-			}
-			_, err := k.newTable(func(in *tableInput) { in.TableName = t.TableName })
-			return err
-		})},
+			})},
 		{claim: "a table that is being made is not deleted", refuse: tableInUse, do: func(k clients) (any, any, error) {
 			t, err := k.newTable(nil)
 			if err == nil {
@@ -249,7 +256,8 @@ func tableLifeBehaviours() []behaviour {
 		})},
 		{claim: "items are put, got, scanned and deleted by their key", do: itemsComeAndGo},
 		{claim: "an item without its key is refused", refuse: invalidTable, do: onTable(func(k clients, t *types.TableDescription) error {
-			_, err := k.dynamo.PutItem(k.ctx, &dynamodb.PutItemInput{TableName: t.TableName, Item: map[string]types.AttributeValue{"a": &types.AttributeValueMemberS{Value: "b"}}})
+			_, err := k.dynamo.PutItem(k.ctx, &dynamodb.PutItemInput{TableName: t.TableName,
+				Item: map[string]types.AttributeValue{"a": &types.AttributeValueMemberS{Value: "b"}}})
 			return err
 		})},
 		{claim: "the count of items trails, so 0 means nothing", do: func(k clients) (any, any, error) {
@@ -321,7 +329,8 @@ func noTableBehaviours() []behaviour {
 			return err
 		}},
 		{"tagging", noSuchTable, func(k clients) error {
-			_, err := k.dynamo.TagResource(k.ctx, &dynamodb.TagResourceInput{ResourceArn: noTableARN, Tags: []types.Tag{{Key: aws.String("a"), Value: aws.String("b")}}})
+			_, err := k.dynamo.TagResource(k.ctx,
+				&dynamodb.TagResourceInput{ResourceArn: noTableARN, Tags: []types.Tag{{Key: aws.String("a"), Value: aws.String("b")}}})
 			return err
 		}},
 		{"untagging", noSuchTable, func(k clients) error {
@@ -345,7 +354,8 @@ func noTableBehaviours() []behaviour {
 			return err
 		}},
 		{"turning on the contributor insights of", noSuchTable, func(k clients) error {
-			_, err := k.dynamo.UpdateContributorInsights(k.ctx, &dynamodb.UpdateContributorInsightsInput{TableName: noTableName, ContributorInsightsAction: "ENABLE"})
+			_, err := k.dynamo.UpdateContributorInsights(k.ctx,
+				&dynamodb.UpdateContributorInsightsInput{TableName: noTableName, ContributorInsightsAction: "ENABLE"})
 			return err
 		}},
 		{"putting a policy on", noSuchTable, func(k clients) error {
@@ -361,15 +371,18 @@ func noTableBehaviours() []behaviour {
 			return err
 		}},
 		{"turning on a Kinesis stream of", noSuchTable, func(k clients) error {
-			_, err := k.dynamo.EnableKinesisStreamingDestination(k.ctx, &dynamodb.EnableKinesisStreamingDestinationInput{TableName: noTableName, StreamArn: kinesisARN})
+			_, err := k.dynamo.EnableKinesisStreamingDestination(k.ctx,
+				&dynamodb.EnableKinesisStreamingDestinationInput{TableName: noTableName, StreamArn: kinesisARN})
 			return err
 		}},
 		{"turning off a Kinesis stream of", noSuchTable, func(k clients) error {
-			_, err := k.dynamo.DisableKinesisStreamingDestination(k.ctx, &dynamodb.DisableKinesisStreamingDestinationInput{TableName: noTableName, StreamArn: kinesisARN})
+			_, err := k.dynamo.DisableKinesisStreamingDestination(k.ctx,
+				&dynamodb.DisableKinesisStreamingDestinationInput{TableName: noTableName, StreamArn: kinesisARN})
 			return err
 		}},
 		{"changing a Kinesis stream of", noSuchTable, func(k clients) error {
-			_, err := k.dynamo.UpdateKinesisStreamingDestination(k.ctx, &dynamodb.UpdateKinesisStreamingDestinationInput{TableName: noTableName, StreamArn: kinesisARN})
+			_, err := k.dynamo.UpdateKinesisStreamingDestination(k.ctx,
+				&dynamodb.UpdateKinesisStreamingDestinationInput{TableName: noTableName, StreamArn: kinesisARN})
 			return err
 		}},
 		{"getting an item of", noSuchTable, func(k clients) error {

@@ -88,7 +88,9 @@ func eventBehaviours() []behaviour {
 		{claim: "a rule comes back with its ARN, bus, schedule, pattern, state and role, and its tags by their own call", do: wholeRule},
 		{claim: "a put resets what it leaves out, and keeps targets", do: ruleReset},
 		{claim: "a put ignores tags on a rule that is there", do: ruleTagsStay},
-		{claim: "a rule needs a pattern or a schedule", refuse: eventBad, do: putsRule(func(in *events.PutRuleInput) { in.ScheduleExpression = nil })},
+		{claim: "a rule needs a pattern or a schedule", refuse: eventBad, do: putsRule(func(in *events.PutRuleInput) {
+			in.ScheduleExpression = nil
+		})},
 		{claim: "a rule name with a slash is invalid", refuse: eventBad, do: putsRule(func(in *events.PutRuleInput) { in.Name = aws.String("a/b") })},
 		{claim: "a rule name of 65 characters is invalid", refuse: eventBad,
 			do: putsRule(func(in *events.PutRuleInput) { in.Name = aws.String(strings.Repeat("x", 65)) })},
@@ -137,10 +139,11 @@ func eventBehaviours() []behaviour {
 		{claim: "a rule on a bus that is not there is not found", refuse: noRule, do: putsRule(func(in *events.PutRuleInput) {
 			in.EventBusName, in.ScheduleExpression, in.EventPattern = aws.String("no-such-bus"), nil, byLedger
 		})},
-		{claim: "a bus that is there already exists", refuse: refusal{"ResourceAlreadyExistsException", 400}, do: onBus(func(k clients, bus *string) error {
-			_, err := k.events.CreateEventBus(k.ctx, &events.CreateEventBusInput{Name: bus})
-			return err
-		})},
+		{claim: "a bus that is there already exists", refuse: refusal{"ResourceAlreadyExistsException", 400},
+			do: onBus(func(k clients, bus *string) error {
+				_, err := k.events.CreateEventBus(k.ctx, &events.CreateEventBusInput{Name: bus})
+				return err
+			})},
 		{claim: "a bus with rules is not deleted", refuse: eventBad, do: onBus(func(k clients, bus *string) error {
 			_, err := k.rule(func(in *events.PutRuleInput) {
 				in.EventBusName, in.ScheduleExpression, in.EventPattern = bus, nil, byLedger
@@ -165,7 +168,8 @@ func eventBehaviours() []behaviour {
 		})},
 		{claim: "rule tags are set, replaced, removed and read", do: ruleTagLife},
 		{claim: "an aws: tag cannot be put on a rule", refuse: eventBad, do: onRule(func(k clients, rule *string) error {
-			_, err := k.events.TagResource(k.ctx, &events.TagResourceInput{ResourceARN: ruleARN(*rule), Tags: []types.Tag{{Key: aws.String("aws:x"), Value: aws.String("v")}}})
+			_, err := k.events.TagResource(k.ctx,
+				&events.TagResourceInput{ResourceARN: ruleARN(*rule), Tags: []types.Tag{{Key: aws.String("aws:x"), Value: aws.String("v")}}})
 			return err
 		})},
 	}
@@ -313,7 +317,8 @@ func ruleTagLife(k clients) (any, any, error) {
 		in.Tags = []types.Tag{{Key: aws.String("a"), Value: aws.String("old")}, {Key: aws.String("gone"), Value: aws.String("x")}}
 	})
 	if err == nil {
-		_, err = k.events.TagResource(k.ctx, &events.TagResourceInput{ResourceARN: ruleARN(name), Tags: []types.Tag{{Key: aws.String("a"), Value: aws.String("new")}}})
+		_, err = k.events.TagResource(k.ctx,
+			&events.TagResourceInput{ResourceARN: ruleARN(name), Tags: []types.Tag{{Key: aws.String("a"), Value: aws.String("new")}}})
 	}
 	if err == nil {
 		_, err = k.events.UntagResource(k.ctx, &events.UntagResourceInput{ResourceARN: ruleARN(name), TagKeys: []string{"gone", "never"}})

@@ -75,12 +75,14 @@ func stsBehaviours() []behaviour {
 // trusting creates a role that trusts a principal of kind AWS.
 func (k clients) trusting(principal string) (string, error) {
 	return k.role(func(in *iam.CreateRoleInput) {
-		in.AssumeRolePolicyDocument = aws.String(`{"Version":"2012-10-17","Statement":{"Effect":"Allow","Action":"sts:AssumeRole","Principal":{"AWS":"` + principal + `"}}}`)
+		in.AssumeRolePolicyDocument = aws.String(`{"Version":"2012-10-17","Statement":{"Effect":"Allow",` +
+			`"Action":"sts:AssumeRole","Principal":{"AWS":"` + principal + `"}}}`)
 	})
 }
 
 func (k clients) assumes(role string) (*sts.AssumeRoleOutput, error) {
-	return k.sts.AssumeRole(k.ctx, &sts.AssumeRoleInput{RoleArn: aws.String("arn:aws:iam::" + account + ":role/" + role), RoleSessionName: aws.String("ops")})
+	return k.sts.AssumeRole(k.ctx,
+		&sts.AssumeRoleInput{RoleArn: aws.String("arn:aws:iam::" + account + ":role/" + role), RoleSessionName: aws.String("ops")})
 }
 
 // role creates a role, changed by edit, and returns its name.
@@ -143,8 +145,9 @@ func roleBehaviours() []behaviour {
 		{claim: "a role comes back from GetRole with all that it was created with", do: wholeRole},
 		{claim: "a role without options has a session of an hour, no description, boundary or tags", do: bareRole},
 		{claim: "CreateRole's answer leaves out description and session, which only a read gives", do: func(k clients) (any, any, error) {
-			out, err := k.iam.CreateRole(k.ctx, &iam.CreateRoleInput{RoleName: aws.String(k.name("r")), AssumeRolePolicyDocument: aws.String(trustJSON),
-				Description: aws.String("d"), MaxSessionDuration: aws.Int32(7200)})
+			out, err := k.iam.CreateRole(k.ctx,
+				&iam.CreateRoleInput{RoleName: aws.String(k.name("r")), AssumeRolePolicyDocument: aws.String(trustJSON),
+					Description: aws.String("d"), MaxSessionDuration: aws.Int32(7200)})
 			if err != nil {
 				return nil, nil, err
 			}
@@ -347,7 +350,8 @@ func wholeRole(k clients) (any, any, error) {
 	r := out.Role
 	trust, err := url.PathUnescape(*r.AssumeRolePolicyDocument)
 	got := []any{*r.Path, *r.RoleName, *r.Arn, *r.Description, *r.MaxSessionDuration, *r.PermissionsBoundary.PermissionsBoundaryArn,
-		string(r.PermissionsBoundary.PermissionsBoundaryType), trust, strings.Contains(*r.AssumeRolePolicyDocument, "+"), tagMap(r.Tags), r.CreateDate.IsZero()}
+		string(r.PermissionsBoundary.PermissionsBoundaryType), trust, strings.Contains(*r.AssumeRolePolicyDocument, "+"),
+		tagMap(r.Tags), r.CreateDate.IsZero()}
 	want := []any{"/team/", name, "arn:aws:iam::" + account + ":role/team/" + name, "reads orders", int32(7200), readARN,
 		"PermissionsBoundaryPolicy", trustJSON, false, map[string]string{"a": "1", "b": "2"}, false}
 	return got, want, err
@@ -378,7 +382,8 @@ func bareRole(k clients) (any, any, error) {
 func boundaryLife(k clients) (any, any, error) {
 	role, err := k.role(nil)
 	if err == nil {
-		_, err = k.iam.PutRolePermissionsBoundary(k.ctx, &iam.PutRolePermissionsBoundaryInput{RoleName: &role, PermissionsBoundary: aws.String(readARN)})
+		_, err = k.iam.PutRolePermissionsBoundary(k.ctx,
+			&iam.PutRolePermissionsBoundaryInput{RoleName: &role, PermissionsBoundary: aws.String(readARN)})
 	}
 	if err != nil {
 		return nil, nil, err

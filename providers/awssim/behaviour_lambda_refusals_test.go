@@ -40,21 +40,25 @@ func functionRefusals() []behaviour {
 		{claim: "a function that is pending takes no update: a conflict too", refuse: functionBusy, do: func(k clients) (any, any, error) {
 			out, err := k.function(nil)
 			if err == nil {
-				_, err = k.fns.UpdateFunctionConfiguration(k.ctx, &lambda.UpdateFunctionConfigurationInput{FunctionName: out.FunctionName, Timeout: aws.Int32(4)})
+				_, err = k.fns.UpdateFunctionConfiguration(k.ctx,
+					&lambda.UpdateFunctionConfigurationInput{FunctionName: out.FunctionName, Timeout: aws.Int32(4)})
 			}
 			return nil, nil, err
 		}},
 		{claim: "a function takes one update at a time", refuse: functionBusy, do: changing(func(k clients, name *string) error {
-			if _, err := k.fns.UpdateFunctionConfiguration(k.ctx, &lambda.UpdateFunctionConfigurationInput{FunctionName: name, Timeout: aws.Int32(4)}); err != nil {
+			_, err := k.fns.UpdateFunctionConfiguration(k.ctx, &lambda.UpdateFunctionConfigurationInput{FunctionName: name, Timeout: aws.Int32(4)})
+			if err != nil {
 				return err
 			}
-			_, err := k.fns.UpdateFunctionCode(k.ctx, &lambda.UpdateFunctionCodeInput{FunctionName: name, ZipFile: archiveTwo})
+			_, err = k.fns.UpdateFunctionCode(k.ctx, &lambda.UpdateFunctionCodeInput{FunctionName: name, ZipFile: archiveTwo})
 			return err
 		})},
-		{claim: "an update of an old revision is refused", refuse: refusal{"PreconditionFailedException", 412}, do: changing(func(k clients, name *string) error {
-			_, err := k.fns.UpdateFunctionConfiguration(k.ctx, &lambda.UpdateFunctionConfigurationInput{FunctionName: name, Timeout: aws.Int32(4), RevisionId: aws.String("old")})
-			return err
-		})},
+		{claim: "an update of an old revision is refused", refuse: refusal{"PreconditionFailedException", 412},
+			do: changing(func(k clients, name *string) error {
+				_, err := k.fns.UpdateFunctionConfiguration(k.ctx,
+					&lambda.UpdateFunctionConfigurationInput{FunctionName: name, Timeout: aws.Int32(4), RevisionId: aws.String("old")})
+				return err
+			})},
 		{claim: "a role that is not there cannot be assumed", refuse: badFunctionArg,
 			do: createsFunction(func(in *lambda.CreateFunctionInput) { in.Role = aws.String("arn:aws:iam::" + account + ":role/nobody") })},
 		{claim: "a role that trusts somebody else cannot be assumed", refuse: badFunctionArg, do: func(k clients) (any, any, error) {
@@ -64,30 +68,44 @@ func functionRefusals() []behaviour {
 			}
 			return createsFunction(func(in *lambda.CreateFunctionInput) { in.Role = role })(k)
 		}},
-		{claim: "a role that was made a moment ago cannot be assumed yet, and nothing is made", refuse: badFunctionArg, do: func(k clients) (any, any, error) {
-			if _, err := k.runsAs(); err != nil { // once slept for, it takes no time
-				return nil, nil, err
-			}
-			role, err := k.newRole(trustJSON)
-			if err != nil {
-				return nil, nil, err
-			}
-			return createsFunction(func(in *lambda.CreateFunctionInput) { in.Role = role })(k)
-		}},
+		{claim: "a role that was made a moment ago cannot be assumed yet, and nothing is made",
+			refuse: badFunctionArg, do: func(k clients) (any, any, error) {
+				if _, err := k.runsAs(); err != nil { // once slept for, it takes no time
+					return nil, nil, err
+				}
+				role, err := k.newRole(trustJSON)
+				if err != nil {
+					return nil, nil, err
+				}
+				return createsFunction(func(in *lambda.CreateFunctionInput) { in.Role = role })(k)
+			}},
 		{claim: "a role of another account cannot be passed", refuse: refusal{"AccessDeniedException", 403},
 			do: createsFunction(func(in *lambda.CreateFunctionInput) { in.Role = aws.String("arn:aws:iam::999988887777:role/r") })},
-		{claim: "what is no role's ARN is out of bounds", refuse: outOfBounds, do: createsFunction(func(in *lambda.CreateFunctionInput) { in.Role = aws.String("worker") })},
+		{claim: "what is no role's ARN is out of bounds", refuse: outOfBounds, do: createsFunction(func(in *lambda.CreateFunctionInput) {
+			in.Role = aws.String("worker")
+		})},
 		{claim: "a memory of 64 MB is out of bounds", refuse: outOfBounds, do: createsFunction(sized(64))},
-		{claim: "a timeout of 901 seconds is out of bounds", refuse: outOfBounds, do: createsFunction(func(in *lambda.CreateFunctionInput) { in.Timeout = aws.Int32(901) })},
-		{claim: "a function name with a dot is out of bounds", refuse: outOfBounds, do: createsFunction(func(in *lambda.CreateFunctionInput) { in.FunctionName = aws.String("a.b") })},
+		{claim: "a timeout of 901 seconds is out of bounds", refuse: outOfBounds, do: createsFunction(func(in *lambda.CreateFunctionInput) {
+			in.Timeout = aws.Int32(901)
+		})},
+		{claim: "a function name with a dot is out of bounds", refuse: outOfBounds, do: createsFunction(func(in *lambda.CreateFunctionInput) {
+			in.FunctionName = aws.String("a.b")
+		})},
 		{claim: "two architectures are out of bounds", refuse: outOfBounds,
 			do: createsFunction(func(in *lambda.CreateFunctionInput) { in.Architectures = []types.Architecture{"x86_64", "arm64"} })},
-		{claim: "a function of an archive needs a handler", refuse: badFunctionArg, do: createsFunction(func(in *lambda.CreateFunctionInput) { in.Handler = nil })},
-		{claim: "a runtime that there is not is refused", refuse: badFunctionArg, do: createsFunction(func(in *lambda.CreateFunctionInput) { in.Runtime = "cobol68" })},
-		{claim: "an image has no handler", refuse: badFunctionArg, do: createsFunction(func(in *lambda.CreateFunctionInput) {
-			in.PackageType, in.Code = types.PackageTypeImage, &types.FunctionCode{ImageUri: aws.String(account + ".dkr.ecr." + region + ".amazonaws.com/o:v1")}
+		{claim: "a function of an archive needs a handler", refuse: badFunctionArg, do: createsFunction(func(in *lambda.CreateFunctionInput) {
+			in.Handler = nil
 		})},
-		{claim: "code that is no archive is refused", refuse: badFunctionArg, do: createsFunction(func(in *lambda.CreateFunctionInput) { in.Code.ZipFile = []byte("no archive") })},
+		{claim: "a runtime that there is not is refused", refuse: badFunctionArg, do: createsFunction(func(in *lambda.CreateFunctionInput) {
+			in.Runtime = "cobol68"
+		})},
+		{claim: "an image has no handler", refuse: badFunctionArg, do: createsFunction(func(in *lambda.CreateFunctionInput) {
+			in.PackageType, in.Code = types.PackageTypeImage,
+				&types.FunctionCode{ImageUri: aws.String(account + ".dkr.ecr." + region + ".amazonaws.com/o:v1")}
+		})},
+		{claim: "code that is no archive is refused", refuse: badFunctionArg, do: createsFunction(func(in *lambda.CreateFunctionInput) {
+			in.Code.ZipFile = []byte("no archive")
+		})},
 		{claim: "code from two places is refused", refuse: badFunctionArg, do: createsFunction(func(in *lambda.CreateFunctionInput) {
 			in.Code.ImageUri = aws.String(account + ".dkr.ecr." + region + ".amazonaws.com/o:v1")
 		})},
@@ -101,7 +119,8 @@ func functionRefusals() []behaviour {
 			in.VpcConfig = &types.VpcConfig{SubnetIds: []string{"subnet-01"}, SecurityGroupIds: []string{}}
 		})},
 		{claim: "a file system outside of a VPC is refused", refuse: badFunctionArg, do: createsFunction(func(in *lambda.CreateFunctionInput) {
-			in.FileSystemConfigs = []types.FileSystemConfig{{Arn: aws.String("arn:aws:elasticfilesystem:" + region + ":" + account + ":access-point/fsap-1"), LocalMountPath: aws.String("/mnt/a")}}
+			in.FileSystemConfigs = []types.FileSystemConfig{{Arn: aws.String("arn:aws:elasticfilesystem:" + region + ":" +
+				account + ":access-point/fsap-1"), LocalMountPath: aws.String("/mnt/a")}}
 		})},
 		{claim: "a log level of a log in plain text is refused", refuse: badFunctionArg, do: createsFunction(func(in *lambda.CreateFunctionInput) {
 			in.LoggingConfig = &types.LoggingConfig{LogFormat: types.LogFormatText, ApplicationLogLevel: types.ApplicationLogLevelDebug}
@@ -110,7 +129,8 @@ func functionRefusals() []behaviour {
 		{claim: "a variable's name with a dash is out of bounds", refuse: outOfBounds, do: createsFunction(vars("A-B", "x"))},
 		{claim: "variables over 4 KB are refused", refuse: badFunctionArg, do: createsFunction(vars("BIG", strings.Repeat("x", 4096)))},
 		{claim: "a function that was not made for it never gets durable", refuse: badFunctionArg, do: changing(func(k clients, name *string) error {
-			_, err := k.fns.UpdateFunctionConfiguration(k.ctx, &lambda.UpdateFunctionConfigurationInput{FunctionName: name, DurableConfig: &types.DurableConfig{ExecutionTimeout: aws.Int32(60)}})
+			_, err := k.fns.UpdateFunctionConfiguration(k.ctx, &lambda.UpdateFunctionConfigurationInput{FunctionName: name,
+				DurableConfig: &types.DurableConfig{ExecutionTimeout: aws.Int32(60)}})
 			return err
 		})},
 		{claim: "a caller cannot create a function with an aws: tag", refuse: badFunctionArg,
@@ -134,7 +154,8 @@ func functionRefusals() []behaviour {
 			return err
 		})},
 		{claim: "a function of another region is not found by its ARN", refuse: noFunction, do: changing(func(k clients, name *string) error {
-			_, err := k.fns.GetFunction(k.ctx, &lambda.GetFunctionInput{FunctionName: aws.String("arn:aws:lambda:us-east-2:" + account + ":function:" + *name)})
+			_, err := k.fns.GetFunction(k.ctx,
+				&lambda.GetFunctionInput{FunctionName: aws.String("arn:aws:lambda:us-east-2:" + account + ":function:" + *name)})
 			return err
 		})},
 	}
@@ -181,7 +202,8 @@ func absentFunctionBehaviours() []behaviour {
 			return err
 		},
 		"allowing the loops of a function that is not there": func(k clients) error {
-			_, err := k.fns.PutFunctionRecursionConfig(k.ctx, &lambda.PutFunctionRecursionConfigInput{FunctionName: nobody, RecursiveLoop: types.RecursiveLoopAllow})
+			_, err := k.fns.PutFunctionRecursionConfig(k.ctx,
+				&lambda.PutFunctionRecursionConfigInput{FunctionName: nobody, RecursiveLoop: types.RecursiveLoopAllow})
 			return err
 		},
 		"the runtime updates of a function that is not there": func(k clients) error {
@@ -193,7 +215,8 @@ func absentFunctionBehaviours() []behaviour {
 			return err
 		},
 		"signing the code of a function that is not there": func(k clients) error {
-			_, err := k.fns.PutFunctionCodeSigningConfig(k.ctx, &lambda.PutFunctionCodeSigningConfigInput{FunctionName: nobody, CodeSigningConfigArn: signingARN})
+			_, err := k.fns.PutFunctionCodeSigningConfig(k.ctx,
+				&lambda.PutFunctionCodeSigningConfigInput{FunctionName: nobody, CodeSigningConfigArn: signingARN})
 			return err
 		},
 		"no longer signing the code of a function that is not there": func(k clients) error {
@@ -201,8 +224,9 @@ func absentFunctionBehaviours() []behaviour {
 			return err
 		},
 		"permitting to call a function that is not there": func(k clients) error {
-			_, err := k.fns.AddPermission(k.ctx, &lambda.AddPermissionInput{FunctionName: nobody, StatementId: aws.String("s"), Action: aws.String("lambda:InvokeFunction"),
-				Principal: aws.String("events.amazonaws.com")})
+			_, err := k.fns.AddPermission(k.ctx,
+				&lambda.AddPermissionInput{FunctionName: nobody, StatementId: aws.String("s"), Action: aws.String("lambda:InvokeFunction"),
+					Principal: aws.String("events.amazonaws.com")})
 			return err
 		},
 	} {

@@ -9,7 +9,8 @@ import (
 func functionSettingBehaviours() []behaviour {
 	return []behaviour{
 		{claim: "concurrency is reserved, read with the function, and freed", do: onFunction(nil, func(k clients, name *string) (any, any, error) {
-			_, err := k.fns.PutFunctionConcurrency(k.ctx, &lambda.PutFunctionConcurrencyInput{FunctionName: name, ReservedConcurrentExecutions: aws.Int32(5)})
+			_, err := k.fns.PutFunctionConcurrency(k.ctx,
+				&lambda.PutFunctionConcurrencyInput{FunctionName: name, ReservedConcurrentExecutions: aws.Int32(5)})
 			if err != nil {
 				return nil, nil, err
 			}
@@ -27,13 +28,15 @@ func functionSettingBehaviours() []behaviour {
 			return []any{*get.Concurrency.ReservedConcurrentExecutions, own.ReservedConcurrentExecutions == nil}, []any{int32(5), true}, nil
 		})},
 		{claim: "the last 100 executions of an account cannot be reserved", refuse: badFunctionArg, do: changing(func(k clients, name *string) error {
-			_, err := k.fns.PutFunctionConcurrency(k.ctx, &lambda.PutFunctionConcurrencyInput{FunctionName: name, ReservedConcurrentExecutions: aws.Int32(901)})
+			_, err := k.fns.PutFunctionConcurrency(k.ctx,
+				&lambda.PutFunctionConcurrencyInput{FunctionName: name, ReservedConcurrentExecutions: aws.Int32(901)})
 			return err
 		})},
 		{claim: "loops end, unless they are allowed", do: onFunction(nil, func(k clients, name *string) (any, any, error) {
 			before, err := k.fns.GetFunctionRecursionConfig(k.ctx, &lambda.GetFunctionRecursionConfigInput{FunctionName: name})
 			if err == nil {
-				_, err = k.fns.PutFunctionRecursionConfig(k.ctx, &lambda.PutFunctionRecursionConfigInput{FunctionName: name, RecursiveLoop: types.RecursiveLoopAllow})
+				_, err = k.fns.PutFunctionRecursionConfig(k.ctx,
+					&lambda.PutFunctionRecursionConfigInput{FunctionName: name, RecursiveLoop: types.RecursiveLoopAllow})
 			}
 			if err != nil {
 				return nil, nil, err
@@ -44,27 +47,31 @@ func functionSettingBehaviours() []behaviour {
 			}
 			return []any{before.RecursiveLoop, after.RecursiveLoop}, []any{types.RecursiveLoopTerminate, types.RecursiveLoopAllow}, nil
 		})},
-		{claim: "a runtime is updated by itself, unless it is held at a version", do: onFunction(nil, func(k clients, name *string) (any, any, error) {
-			before, err := k.fns.GetRuntimeManagementConfig(k.ctx, &lambda.GetRuntimeManagementConfigInput{FunctionName: name})
-			if err == nil {
-				_, err = k.fns.PutRuntimeManagementConfig(k.ctx, &lambda.PutRuntimeManagementConfigInput{FunctionName: name, UpdateRuntimeOn: types.UpdateRuntimeOnManual, RuntimeVersionArn: runtimeVersions})
-			}
-			if err != nil {
-				return nil, nil, err
-			}
-			after, err := k.fns.GetRuntimeManagementConfig(k.ctx, &lambda.GetRuntimeManagementConfigInput{FunctionName: name})
-			if err != nil {
-				return nil, nil, err
-			}
-			return []any{before.UpdateRuntimeOn, before.RuntimeVersionArn == nil, after.UpdateRuntimeOn, *after.RuntimeVersionArn},
-				[]any{types.UpdateRuntimeOnAuto, true, types.UpdateRuntimeOnManual, *runtimeVersions}, nil
-		})},
+		{claim: "a runtime is updated by itself, unless it is held at a version",
+			do: onFunction(nil, func(k clients, name *string) (any, any, error) {
+				before, err := k.fns.GetRuntimeManagementConfig(k.ctx, &lambda.GetRuntimeManagementConfigInput{FunctionName: name})
+				if err == nil {
+					_, err = k.fns.PutRuntimeManagementConfig(k.ctx, &lambda.PutRuntimeManagementConfigInput{FunctionName: name,
+						UpdateRuntimeOn: types.UpdateRuntimeOnManual, RuntimeVersionArn: runtimeVersions})
+				}
+				if err != nil {
+					return nil, nil, err
+				}
+				after, err := k.fns.GetRuntimeManagementConfig(k.ctx, &lambda.GetRuntimeManagementConfigInput{FunctionName: name})
+				if err != nil {
+					return nil, nil, err
+				}
+				return []any{before.UpdateRuntimeOn, before.RuntimeVersionArn == nil, after.UpdateRuntimeOn, *after.RuntimeVersionArn},
+					[]any{types.UpdateRuntimeOnAuto, true, types.UpdateRuntimeOnManual, *runtimeVersions}, nil
+			})},
 		{claim: "a runtime is held at a version that is named", refuse: badFunctionArg, do: changing(func(k clients, name *string) error {
-			_, err := k.fns.PutRuntimeManagementConfig(k.ctx, &lambda.PutRuntimeManagementConfigInput{FunctionName: name, UpdateRuntimeOn: types.UpdateRuntimeOnManual})
+			_, err := k.fns.PutRuntimeManagementConfig(k.ctx,
+				&lambda.PutRuntimeManagementConfigInput{FunctionName: name, UpdateRuntimeOn: types.UpdateRuntimeOnManual})
 			return err
 		})},
 		{claim: "code signing is set, read and taken away", do: onFunction(nil, func(k clients, name *string) (any, any, error) {
-			_, err := k.fns.PutFunctionCodeSigningConfig(k.ctx, &lambda.PutFunctionCodeSigningConfigInput{FunctionName: name, CodeSigningConfigArn: signingARN})
+			_, err := k.fns.PutFunctionCodeSigningConfig(k.ctx,
+				&lambda.PutFunctionCodeSigningConfigInput{FunctionName: name, CodeSigningConfigArn: signingARN})
 			if err != nil {
 				return nil, nil, err
 			}
@@ -86,7 +93,8 @@ func functionSettingBehaviours() []behaviour {
 
 // allow adds a permission with the statement ID "s", changed by edit.
 func allow(k clients, name *string, edit func(*lambda.AddPermissionInput)) error {
-	in := &lambda.AddPermissionInput{FunctionName: name, StatementId: aws.String("s"), Action: aws.String("lambda:InvokeFunction"), Principal: aws.String("events.amazonaws.com")}
+	in := &lambda.AddPermissionInput{FunctionName: name, StatementId: aws.String("s"),
+		Action: aws.String("lambda:InvokeFunction"), Principal: aws.String("events.amazonaws.com")}
 	if edit != nil {
 		edit(in)
 	}
@@ -105,8 +113,9 @@ func permissionBehaviours() []behaviour {
 				return nil, nil, err
 			}
 			st, err := policyOf(k, name)
-			return st, map[string]any{"Sid": "s", "Effect": "Allow", "Action": "lambda:InvokeFunction", "Principal": map[string]any{"Service": "events.amazonaws.com"},
-				"Resource": "arn:aws:lambda:" + region + ":" + account + ":function:" + *name, "Condition": map[string]any{
+			return st, map[string]any{"Sid": "s", "Effect": "Allow", "Action": "lambda:InvokeFunction",
+				"Principal": map[string]any{"Service": "events.amazonaws.com"},
+				"Resource":  "arn:aws:lambda:" + region + ":" + account + ":function:" + *name, "Condition": map[string]any{
 					"ArnLike":      map[string]any{"AWS:SourceArn": "arn:aws:events:" + region + ":" + account + ":rule/tick"},
 					"StringEquals": map[string]any{"AWS:SourceAccount": account, "lambda:EventSourceToken": "token"}}}, err
 		})},
@@ -145,9 +154,10 @@ func permissionBehaviours() []behaviour {
 				in.Principal = aws.String("arn:aws:iam::" + account + ":role/nobody")
 			})
 		})},
-		{claim: "a function URL's kind of callers goes with its own action only", refuse: badFunctionArg, do: changing(func(k clients, name *string) error {
-			return allow(k, name, func(in *lambda.AddPermissionInput) { in.FunctionUrlAuthType = types.FunctionUrlAuthTypeNone })
-		})},
+		{claim: "a function URL's kind of callers goes with its own action only", refuse: badFunctionArg,
+			do: changing(func(k clients, name *string) error {
+				return allow(k, name, func(in *lambda.AddPermissionInput) { in.FunctionUrlAuthType = types.FunctionUrlAuthTypeNone })
+			})},
 		{claim: "a statement ID with a dot is out of bounds", refuse: outOfBounds, do: changing(func(k clients, name *string) error {
 			return allow(k, name, func(in *lambda.AddPermissionInput) { in.StatementId = aws.String("a.b") })
 		})},

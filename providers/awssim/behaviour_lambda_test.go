@@ -64,7 +64,8 @@ func (k clients) runsAs(policies ...string) (*string, error) {
 
 // function creates a function of an archive, changed by edit, and does not wait for it.
 func (k clients) function(edit func(*lambda.CreateFunctionInput)) (*lambda.CreateFunctionOutput, error) {
-	in := &lambda.CreateFunctionInput{FunctionName: aws.String(k.functionName()), Runtime: types.RuntimeNodejs22x, Handler: aws.String("index.handler"),
+	in := &lambda.CreateFunctionInput{FunctionName: aws.String(k.functionName()),
+		Runtime: types.RuntimeNodejs22x, Handler: aws.String("index.handler"),
 		Code: &types.FunctionCode{ZipFile: archiveOne}}
 	var err error
 	if in.Role, err = k.runsAs(); err != nil {
@@ -168,7 +169,8 @@ func functionBehaviours() []behaviour {
 			return *out.CodeSha256, base64.StdEncoding.EncodeToString(sum[:]), nil
 		})},
 		{claim: "an architecture is changed with the code", do: onFunction(nil, func(k clients, name *string) (any, any, error) {
-			_, err := k.fns.UpdateFunctionCode(k.ctx, &lambda.UpdateFunctionCodeInput{FunctionName: name, ZipFile: archiveTwo, Architectures: []types.Architecture{types.ArchitectureArm64}})
+			_, err := k.fns.UpdateFunctionCode(k.ctx, &lambda.UpdateFunctionCodeInput{FunctionName: name, ZipFile: archiveTwo,
+				Architectures: []types.Architecture{types.ArchitectureArm64}})
 			if err != nil {
 				return nil, nil, err
 			}
@@ -179,7 +181,9 @@ func functionBehaviours() []behaviour {
 			return out.Architectures, []types.Architecture{types.ArchitectureArm64}, nil
 		})},
 		{claim: "an image says its URI, and an archive's place is no bucket of the caller's", do: imageFunction},
-		{claim: "an update changes what is sent and leaves what is not", do: onFunction(func(in *lambda.CreateFunctionInput) { in.Description, in.Timeout = aws.String("old"), aws.Int32(9) },
+		{claim: "an update changes what is sent and leaves what is not", do: onFunction(func(in *lambda.CreateFunctionInput) {
+			in.Description, in.Timeout = aws.String("old"), aws.Int32(9)
+		},
 			func(k clients, name *string) (any, any, error) {
 				out, err := updated(k, &lambda.UpdateFunctionConfigurationInput{FunctionName: name, Timeout: aws.Int32(10)})
 				if err != nil {
@@ -191,7 +195,8 @@ func functionBehaviours() []behaviour {
 			in.Environment = &types.Environment{Variables: map[string]string{"AA": "1"}}
 		},
 			func(k clients, name *string) (any, any, error) {
-				out, err := updated(k, &lambda.UpdateFunctionConfigurationInput{FunctionName: name, Environment: &types.Environment{Variables: map[string]string{}}})
+				out, err := updated(k,
+					&lambda.UpdateFunctionConfigurationInput{FunctionName: name, Environment: &types.Environment{Variables: map[string]string{}}})
 				if err != nil {
 					return nil, nil, err
 				}
@@ -202,7 +207,8 @@ func functionBehaviours() []behaviour {
 				in.VpcConfig = &types.VpcConfig{SubnetIds: []string{"subnet-01"}, SecurityGroupIds: []string{"sg-01"}}
 			},
 			func(k clients, name *string) (any, any, error) {
-				out, err := updated(k, &lambda.UpdateFunctionConfigurationInput{FunctionName: name, VpcConfig: &types.VpcConfig{SubnetIds: []string{}, SecurityGroupIds: []string{}}})
+				out, err := updated(k, &lambda.UpdateFunctionConfigurationInput{FunctionName: name,
+					VpcConfig: &types.VpcConfig{SubnetIds: []string{}, SecurityGroupIds: []string{}}})
 				if err != nil || out.VpcConfig == nil {
 					return nil, "a VpcConfig", err
 				}
@@ -217,12 +223,14 @@ func functionBehaviours() []behaviour {
 					return nil, "a LoggingConfig", err
 				}
 				l := out.LoggingConfig
-				return []any{l.ApplicationLogLevel, l.SystemLogLevel, *l.LogGroup}, []any{types.ApplicationLogLevelInfo, types.SystemLogLevelInfo, "/aws/lambda/" + *name}, nil
+				return []any{l.ApplicationLogLevel, l.SystemLogLevel, *l.LogGroup},
+					[]any{types.ApplicationLogLevelInfo, types.SystemLogLevelInfo, "/aws/lambda/" + *name}, nil
 			})},
 		{claim: "functions are listed page by page, without their state", do: listFunctions},
 		{claim: "a function is named by name, by account and name, and by ARN", do: onFunction(nil, func(k clients, name *string) (any, any, error) {
 			var got []string
-			for _, n := range []string{*name, account + ":function:" + *name, "arn:aws:lambda:" + region + ":" + account + ":function:" + *name, *name + ":$LATEST"} {
+			for _, n := range []string{*name, account + ":function:" + *name,
+				"arn:aws:lambda:" + region + ":" + account + ":function:" + *name, *name + ":$LATEST"} {
 				out, err := k.fns.GetFunctionConfiguration(k.ctx, &lambda.GetFunctionConfigurationInput{FunctionName: &n})
 				if err != nil {
 					return nil, nil, err
@@ -238,7 +246,8 @@ func functionBehaviours() []behaviour {
 			if err != nil {
 				return nil, nil, err
 			}
-			out, err := k.logs.DescribeLogGroups(k.ctx, &cloudwatchlogs.DescribeLogGroupsInput{LogGroupNamePrefix: aws.String("/aws/lambda/" + *name)})
+			out, err := k.logs.DescribeLogGroups(k.ctx,
+				&cloudwatchlogs.DescribeLogGroupsInput{LogGroupNamePrefix: aws.String("/aws/lambda/" + *name)})
 			if err != nil {
 				return nil, nil, err
 			}
@@ -251,7 +260,8 @@ func wholeFunction(k clients) (any, any, error) {
 	made, err := k.function(func(in *lambda.CreateFunctionInput) {
 		in.Description, in.MemorySize, in.Timeout = aws.String("orders"), aws.Int32(256), aws.Int32(7)
 		in.Environment = &types.Environment{Variables: map[string]string{"STAGE": "test"}}
-		in.LoggingConfig = &types.LoggingConfig{LogFormat: types.LogFormatJson, ApplicationLogLevel: types.ApplicationLogLevelWarn, LogGroup: aws.String("/claims/f")}
+		in.LoggingConfig = &types.LoggingConfig{LogFormat: types.LogFormatJson,
+			ApplicationLogLevel: types.ApplicationLogLevelWarn, LogGroup: aws.String("/claims/f")}
 		in.TracingConfig = &types.TracingConfig{Mode: types.TracingModeActive}
 		in.EphemeralStorage = &types.EphemeralStorage{Size: aws.Int32(1024)}
 		in.DeadLetterConfig = &types.DeadLetterConfig{TargetArn: aws.String("arn:aws:sqs:" + region + ":" + account + ":dead")}
@@ -268,7 +278,8 @@ func wholeFunction(k clients) (any, any, error) {
 	if c.LoggingConfig == nil || c.DeadLetterConfig == nil {
 		return nil, "a LoggingConfig and a DeadLetterConfig", nil
 	}
-	return []any{*c.Description, *c.MemorySize, *c.Timeout, c.Environment.Variables, c.LoggingConfig.ApplicationLogLevel, *c.LoggingConfig.LogGroup, c.TracingConfig.Mode,
+	return []any{*c.Description, *c.MemorySize, *c.Timeout, c.Environment.Variables, c.LoggingConfig.ApplicationLogLevel,
+			*c.LoggingConfig.LogGroup, c.TracingConfig.Mode,
 			*c.EphemeralStorage.Size, *c.DeadLetterConfig.TargetArn, out.Tags, *c.FunctionArn},
 		[]any{"orders", int32(256), int32(7), map[string]string{"STAGE": "test"}, types.ApplicationLogLevelWarn, "/claims/f", types.TracingModeActive,
 			int32(1024), "arn:aws:sqs:" + region + ":" + account + ":dead", map[string]string{"reclaim:nonce": "n1"},
@@ -288,9 +299,11 @@ func bareFunction(k clients) (any, any, error) {
 	if c.LoggingConfig == nil {
 		return nil, "a LoggingConfig", nil
 	}
-	return []any{*c.MemorySize, *c.Timeout, c.Architectures, c.PackageType, *c.EphemeralStorage.Size, c.TracingConfig.Mode, aws.ToString(c.Description), c.LoggingConfig.LogFormat,
+	return []any{*c.MemorySize, *c.Timeout, c.Architectures, c.PackageType, *c.EphemeralStorage.Size,
+			c.TracingConfig.Mode, aws.ToString(c.Description), c.LoggingConfig.LogFormat,
 			c.Environment == nil, c.VpcConfig == nil, c.SnapStart.ApplyOn, len(out.Tags), out.Concurrency == nil},
-		[]any{int32(128), int32(3), []types.Architecture{types.ArchitectureX8664}, types.PackageTypeZip, int32(512), types.TracingModePassThrough, "", types.LogFormatText,
+		[]any{int32(128), int32(3), []types.Architecture{types.ArchitectureX8664}, types.PackageTypeZip,
+			int32(512), types.TracingModePassThrough, "", types.LogFormatText,
 			true, true, types.SnapStartApplyOnNone, 0, true}, nil
 }
 
@@ -313,7 +326,8 @@ func imageFunction(k clients) (any, any, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	return []any{*image.Code.ImageUri, *archive.Code.RepositoryType, archive.Code.ImageUri == nil, archive.Code.ResolvedS3Object == nil}, []any{uri, "S3", true, true}, nil
+	return []any{*image.Code.ImageUri, *archive.Code.RepositoryType, archive.Code.ImageUri == nil, archive.Code.ResolvedS3Object == nil},
+		[]any{uri, "S3", true, true}, nil
 }
 
 func listFunctions(k clients) (any, any, error) {

@@ -19,7 +19,8 @@ var (
 	noGroupName  = aws.String("none")
 	noGroupARN   = aws.String("arn:aws:logs:eu-west-1:123456789012:log-group:none")
 	protectsData = `{"Name":"p","Version":"2021-06-01","Statement":[` +
-		`{"Sid":"audit","DataIdentifier":["arn:aws:dataprotection::aws:data-identifier/EmailAddress"],"Operation":{"Audit":{"FindingsDestination":{}}}},` +
+		`{"Sid":"audit","DataIdentifier":["arn:aws:dataprotection::aws:data-identifier/EmailAddress"],` +
+		`"Operation":{"Audit":{"FindingsDestination":{}}}},` +
 		`{"Sid":"mask","DataIdentifier":["arn:aws:dataprotection::aws:data-identifier/EmailAddress"],"Operation":{"Deidentify":{"MaskConfig":{}}}}]}`
 )
 
@@ -133,25 +134,27 @@ func logBehaviours() []behaviour {
 		})},
 		{claim: "log group tags are set, replaced, removed and read", do: groupTagLife},
 		{claim: "an ARN with :* cannot be tagged", refuse: badParam, do: onGroup(func(k clients, group *string) error {
-			_, err := k.logs.TagResource(k.ctx, &logs.TagResourceInput{ResourceArn: aws.String(*groupARN(*group) + ":*"), Tags: map[string]string{"k": "v"}})
+			_, err := k.logs.TagResource(k.ctx,
+				&logs.TagResourceInput{ResourceArn: aws.String(*groupARN(*group) + ":*"), Tags: map[string]string{"k": "v"}})
 			return err
 		})},
 		{claim: "an aws: tag cannot be put on a log group", refuse: badParam, do: onGroup(func(k clients, group *string) error {
 			_, err := k.logs.TagResource(k.ctx, &logs.TagResourceInput{ResourceArn: groupARN(*group), Tags: map[string]string{"aws:x": "v"}})
 			return err
 		})},
-		{claim: "more than 50 tags on a log group are too many", refuse: refusal{"TooManyTagsException", 400}, do: onGroup(func(k clients, group *string) error {
-			for _, from := range []int{0, 30} {
-				tags := map[string]string{}
-				for i := range 30 {
-					tags[fmt.Sprint("k", from+i)] = "v"
+		{claim: "more than 50 tags on a log group are too many", refuse: refusal{"TooManyTagsException", 400},
+			do: onGroup(func(k clients, group *string) error {
+				for _, from := range []int{0, 30} {
+					tags := map[string]string{}
+					for i := range 30 {
+						tags[fmt.Sprint("k", from+i)] = "v"
+					}
+					if _, err := k.logs.TagResource(k.ctx, &logs.TagResourceInput{ResourceArn: groupARN(*group), Tags: tags}); err != nil {
+						return err
+					}
 				}
-				if _, err := k.logs.TagResource(k.ctx, &logs.TagResourceInput{ResourceArn: groupARN(*group), Tags: tags}); err != nil {
-					return err
-				}
-			}
-			return nil
-		})},
+				return nil
+			})},
 		{claim: "a KMS key is associated and taken away", do: keyLife},
 		{claim: "a data protection policy is put, read, deleted, and stays known as deleted", do: protectionLife},
 		{claim: "a data protection policy of one statement is invalid", refuse: badParam, do: onGroup(func(k clients, group *string) error {
@@ -159,14 +162,15 @@ func logBehaviours() []behaviour {
 				PolicyDocument: aws.String(`{"Name":"p","Version":"2021-06-01","Statement":[{}]}`)})
 			return err
 		})},
-		{claim: "a log group under deletion protection is not deleted", refuse: refusal{"ValidationException", 400}, do: onGroup(func(k clients, group *string) error {
-			_, err := k.logs.PutLogGroupDeletionProtection(k.ctx, &logs.PutLogGroupDeletionProtectionInput{LogGroupIdentifier: group,
-				DeletionProtectionEnabled: aws.Bool(true)})
-			if err == nil {
-				_, err = k.logs.DeleteLogGroup(k.ctx, &logs.DeleteLogGroupInput{LogGroupName: group})
-			}
-			return err
-		})},
+		{claim: "a log group under deletion protection is not deleted", refuse: refusal{"ValidationException", 400},
+			do: onGroup(func(k clients, group *string) error {
+				_, err := k.logs.PutLogGroupDeletionProtection(k.ctx, &logs.PutLogGroupDeletionProtectionInput{LogGroupIdentifier: group,
+					DeletionProtectionEnabled: aws.Bool(true)})
+				if err == nil {
+					_, err = k.logs.DeleteLogGroup(k.ctx, &logs.DeleteLogGroupInput{LogGroupName: group})
+				}
+				return err
+			})},
 		{claim: "a deleted log group takes its streams along", do: deleteGroup},
 		{claim: "events in a stream show in its times, and not in storedBytes before a day", do: eventLife},
 		{claim: "a second stream of the same name exists", refuse: groupExists, do: onGroup(func(k clients, group *string) error {
@@ -228,7 +232,8 @@ func absentGroupBehaviours() []behaviour {
 			return err
 		},
 		"protecting the data of": func(k clients) error {
-			_, err := k.logs.PutDataProtectionPolicy(k.ctx, &logs.PutDataProtectionPolicyInput{LogGroupIdentifier: noGroupName, PolicyDocument: &protectsData})
+			_, err := k.logs.PutDataProtectionPolicy(k.ctx,
+				&logs.PutDataProtectionPolicyInput{LogGroupIdentifier: noGroupName, PolicyDocument: &protectsData})
 			return err
 		},
 		"reading the data protection of": func(k clients) error {
@@ -385,7 +390,8 @@ func protectionLife(k clients) (any, any, error) {
 	}
 	before, err := read()
 	if err == nil {
-		_, err = k.logs.PutDataProtectionPolicy(k.ctx, &logs.PutDataProtectionPolicyInput{LogGroupIdentifier: groupARN(name), PolicyDocument: &protectsData})
+		_, err = k.logs.PutDataProtectionPolicy(k.ctx,
+			&logs.PutDataProtectionPolicyInput{LogGroupIdentifier: groupARN(name), PolicyDocument: &protectsData})
 	}
 	if err != nil {
 		return nil, nil, err
@@ -457,7 +463,8 @@ func eventLife(k clients) (any, any, error) {
 		return g, "a group", err
 	}
 	st := streams.LogStreams[0]
-	return []any{*st.Arn, aws.ToInt64(st.FirstEventTimestamp), aws.ToInt64(st.LastEventTimestamp), aws.ToInt64(st.LastIngestionTime) > 0, *g.StoredBytes},
+	return []any{*st.Arn, aws.ToInt64(st.FirstEventTimestamp), aws.ToInt64(st.LastEventTimestamp),
+			aws.ToInt64(st.LastIngestionTime) > 0, *g.StoredBytes},
 		[]any{*groupARN(name) + ":log-stream:s", first.UnixMilli(), last.UnixMilli(), true, int64(0)}, nil
 }
 
@@ -476,7 +483,8 @@ func listStreams(k clients) (any, any, error) {
 	}
 	got := map[string]bool{}
 	pages := 0
-	p := logs.NewDescribeLogStreamsPaginator(k.logs, &logs.DescribeLogStreamsInput{LogGroupName: &name, Limit: aws.Int32(2), Descending: aws.Bool(true)})
+	p := logs.NewDescribeLogStreamsPaginator(k.logs,
+		&logs.DescribeLogStreamsInput{LogGroupName: &name, Limit: aws.Int32(2), Descending: aws.Bool(true)})
 	var first string
 	for p.HasMorePages() {
 		out, err := p.NextPage(k.ctx)

@@ -44,14 +44,15 @@ func policyBehaviours() []behaviour {
 			_, err := k.iam.ListRolePolicies(k.ctx, &iam.ListRolePoliciesInput{RoleName: none})
 			return nil, nil, err
 		}},
-		{claim: "inline policies of more than 10,240 characters in all exceed the quota", refuse: overQuota, do: onRole(func(k clients, role *string) error {
-			for i := range 2 {
-				if _, err := k.iam.PutRolePolicy(k.ctx, inline(role, fmt.Sprint("p", i), longPolicy(6000))); err != nil {
-					return err
+		{claim: "inline policies of more than 10,240 characters in all exceed the quota", refuse: overQuota,
+			do: onRole(func(k clients, role *string) error {
+				for i := range 2 {
+					if _, err := k.iam.PutRolePolicy(k.ctx, inline(role, fmt.Sprint("p", i), longPolicy(6000))); err != nil {
+						return err
+					}
 				}
-			}
-			return nil
-		})},
+				return nil
+			})},
 		{claim: "an inline policy without a resource is malformed", refuse: badDocument, do: onRole(func(k clients, role *string) error {
 			_, err := k.iam.PutRolePolicy(k.ctx, inline(role, "p", `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"s3:*"}]}`))
 			return err
@@ -135,7 +136,8 @@ func policyBehaviours() []behaviour {
 			return nil, nil, err
 		}},
 		{claim: "a managed policy over 6,144 characters exceeds the quota", refuse: overQuota, do: func(k clients) (any, any, error) {
-			_, err := k.iam.CreatePolicy(k.ctx, &iam.CreatePolicyInput{PolicyName: aws.String(k.name("p")), PolicyDocument: aws.String(longPolicy(6200))})
+			_, err := k.iam.CreatePolicy(k.ctx,
+				&iam.CreatePolicyInput{PolicyName: aws.String(k.name("p")), PolicyDocument: aws.String(longPolicy(6200))})
 			return nil, nil, err
 		}},
 	}
@@ -185,7 +187,8 @@ func attachLife(k clients) (any, any, error) {
 		}
 	}
 	if err == nil {
-		_, err = k.iam.DetachRolePolicy(k.ctx, &iam.DetachRolePolicyInput{RoleName: &role, PolicyArn: aws.String("arn:aws:iam::aws:policy/PowerUserAccess")})
+		_, err = k.iam.DetachRolePolicy(k.ctx,
+			&iam.DetachRolePolicyInput{RoleName: &role, PolicyArn: aws.String("arn:aws:iam::aws:policy/PowerUserAccess")})
 	}
 	if err != nil {
 		return nil, nil, err
@@ -203,7 +206,8 @@ func attachLife(k clients) (any, any, error) {
 			got[*a.PolicyArn] = *a.PolicyName
 		}
 	}
-	service, err := k.iam.ListAttachedRolePolicies(k.ctx, &iam.ListAttachedRolePoliciesInput{RoleName: &role, PathPrefix: aws.String("/service-role/")})
+	service, err := k.iam.ListAttachedRolePolicies(k.ctx,
+		&iam.ListAttachedRolePoliciesInput{RoleName: &role, PathPrefix: aws.String("/service-role/")})
 	if err != nil {
 		return nil, nil, err
 	}
@@ -258,8 +262,10 @@ func documentBehaviours() []behaviour {
 		{claim: "a trust policy that is no JSON is malformed", refuse: badDocument, do: trusts("not json")},
 		{claim: "a trust policy that is a list is malformed", refuse: badDocument, do: trusts("[]")},
 		{claim: "a trust policy without a statement is malformed", refuse: badDocument, do: trusts(`{"Version":"2012-10-17"}`)},
-		{claim: "a trust policy of an unknown version is malformed", refuse: badDocument, do: trusts(strings.Replace(trustJSON, "2012-10-17", "2020-01-01", 1))},
-		{claim: "a trust policy without a principal is malformed", refuse: badDocument, do: trusts(statement(`"Effect":"Allow","Action":"sts:AssumeRole"`))},
+		{claim: "a trust policy of an unknown version is malformed", refuse: badDocument,
+			do: trusts(strings.Replace(trustJSON, "2012-10-17", "2020-01-01", 1))},
+		{claim: "a trust policy without a principal is malformed", refuse: badDocument,
+			do: trusts(statement(`"Effect":"Allow","Action":"sts:AssumeRole"`))},
 		{claim: "a trust policy with a resource is malformed", refuse: badDocument,
 			do: trusts(statement(`"Effect":"Allow","Action":"sts:AssumeRole","Resource":"*",` + service))},
 		{claim: "a trust policy without an action is malformed", refuse: badDocument, do: trusts(statement(`"Effect":"Allow",` + service))},
@@ -277,11 +283,13 @@ func documentBehaviours() []behaviour {
 		{claim: "a trust policy that trusts what is no service is malformed", refuse: badDocument,
 			do: trusts(statement(`"Effect":"Allow","Action":"sts:AssumeRole","Principal":{"Service":"lambda"}`))},
 		{claim: "a trust policy over 2,048 characters exceeds the quota", refuse: overQuota,
-			do: trusts(statement(`"Effect":"Allow","Action":"sts:AssumeRole","Condition":{"StringEquals":{"aws:x":"` + strings.Repeat("x", 2048) + `"}},` + service))},
+			do: trusts(statement(`"Effect":"Allow","Action":"sts:AssumeRole","Condition":{"StringEquals":{"aws:x":"` +
+				strings.Repeat("x", 2048) + `"}},` + service))},
 		{claim: "a trust policy may be a single statement of the older version, with a condition", do: trusts(
 			`{"Version":"2008-10-17","Statement":{"Sid":"Lambda1","Effect":"Allow","Action":["sts:AssumeRole","sts:TagSession"],` + service +
 				`,"Condition":{"StringEquals":{"aws:SourceAccount":"123456789012"}}}}`)},
-		{claim: "a trust policy without a version is of the older one", do: trusts(`{"Statement":{"Effect":"Allow","Action":"sts:AssumeRole","Principal":"*"}}`)},
+		{claim: "a trust policy without a version is of the older one",
+			do: trusts(`{"Statement":{"Effect":"Allow","Action":"sts:AssumeRole","Principal":"*"}}`)},
 		{claim: "a trusted account comes back as its root's ARN, and nothing else of the policy changes", do: trustedAccount},
 		{claim: "a trusted role comes back by ARN while it lives, then by its unique ID, also when a new one has its name", do: trustedRole},
 	}

@@ -70,7 +70,8 @@ func targetLife(k clients) (any, any, error) {
 			return
 		}
 		for _, t := range out.Targets {
-			seen = append(seen, fmt.Sprint(*t.Id, aws.ToString(t.Input), t.RetryPolicy != nil && *t.RetryPolicy.MaximumRetryAttempts == 0, *t.Arn == *tickARN))
+			seen = append(seen, fmt.Sprint(*t.Id, aws.ToString(t.Input), t.RetryPolicy != nil &&
+				*t.RetryPolicy.MaximumRetryAttempts == 0, *t.Arn == *tickARN))
 		}
 		seen = append(seen, "|")
 	}

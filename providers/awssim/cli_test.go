@@ -30,7 +30,8 @@ var cliWords = map[string]string{
 var cliScripts = map[string][]cliStep{
 	"iam and sts": {
 		{words: "sts get-caller-identity", has: `"Account": "123456789012"`},
-		{words: "iam create-role --role-name r --path /cli/ --assume-role-policy-document {trust} --tags Key=a,Value=1 Key=b,Value=2", has: `"RoleId": "AROA`},
+		{words: "iam create-role --role-name r --path /cli/ --assume-role-policy-document {trust} --tags Key=a,Value=1 Key=b,Value=2",
+			has: `"RoleId": "AROA`},
 		{words: "iam create-role --role-name R --assume-role-policy-document {trust}", has: "(EntityAlreadyExists)", refuse: true},
 		{words: "iam list-role-tags --role-name r --page-size 1", has: `"Key": "b"`},
 		{words: "iam put-role-policy --role-name r --policy-name i --policy-document {allow}"},
@@ -57,7 +58,8 @@ var cliScripts = map[string][]cliStep{
 		{words: "events delete-rule --name cli-tick"},
 	},
 	"apigatewayv2": {
-		{words: "apigatewayv2 create-api --name first --protocol-type HTTP --tags k=v --cors-configuration AllowHeaders=X-A,AllowOrigins=*", has: `"x-a"`},
+		{words: "apigatewayv2 create-api --name first --protocol-type HTTP --tags k=v --cors-configuration AllowHeaders=X-A,AllowOrigins=*",
+			has: `"x-a"`},
 		{words: "apigatewayv2 get-apis --page-size 1", has: `"Name": "first"`},
 		{words: "apigatewayv2 create-stage --api-id {api} --stage-name s --auto-deploy", has: `"AutoDeploy": true`},
 		{words: "apigatewayv2 get-api --api-id none000000", has: "(NotFoundException)", refuse: true},
@@ -66,7 +68,8 @@ var cliScripts = map[string][]cliStep{
 	"lambda": {
 		{words: "iam create-role --role-name runs --assume-role-policy-document {trust}"},
 		{words: "lambda list-functions --page-size 1", has: `"Functions": []`}, // by now the role can be assumed
-		{words: "lambda create-function --function-name f --runtime nodejs22.x --handler index.handler --role {role} --zip-file {zip} --tags a=1,b=2", has: `"State": "Pending"`},
+		{words: "lambda create-function --function-name f --runtime nodejs22.x --handler " +
+			"index.handler --role {role} --zip-file {zip} --tags a=1,b=2", has: `"State": "Pending"`},
 		{words: "lambda wait function-active-v2 --function-name f"},
 		{words: "lambda get-function --function-name f", has: `"b": "2"`},
 		{words: "lambda get-function --function-name g", has: "(ResourceNotFoundException)", refuse: true},
@@ -75,7 +78,8 @@ var cliScripts = map[string][]cliStep{
 		{words: "iam delete-role --role-name runs"},
 	},
 	"dynamodb": {
-		{words: "dynamodb create-table --table-name cli-t --key-schema AttributeName=pk,KeyType=HASH --attribute-definitions AttributeName=pk,AttributeType=S --billing-mode PAY_PER_REQUEST --tags Key=a,Value=1", has: `"TableStatus": "CREATING"`},
+		{words: "dynamodb create-table --table-name cli-t --key-schema AttributeName=pk,KeyType=HASH --attribute-definitions " +
+			"AttributeName=pk,AttributeType=S --billing-mode PAY_PER_REQUEST --tags Key=a,Value=1", has: `"TableStatus": "CREATING"`},
 		{words: "dynamodb wait table-exists --table-name cli-t"},
 		{words: "dynamodb list-tables --page-size 1", has: `"cli-t"`},
 		{words: "dynamodb put-item --table-name cli-t --item pk={S=a},n={N=1}"},

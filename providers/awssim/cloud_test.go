@@ -92,7 +92,8 @@ func clientsVia(t *testing.T, via http.RoundTripper, url, key, region string) cl
 	if len(prefix) > 32 {
 		prefix = prefix[:32]
 	}
-	return clients{context.Background(), iam.NewFromConfig(cfg), cloudwatchlogs.NewFromConfig(cfg), apigatewayv2.NewFromConfig(cfg), lambda.NewFromConfig(cfg),
+	return clients{context.Background(), iam.NewFromConfig(cfg), cloudwatchlogs.NewFromConfig(cfg),
+		apigatewayv2.NewFromConfig(cfg), lambda.NewFromConfig(cfg),
 		sts.NewFromConfig(cfg), eventbridge.NewFromConfig(cfg), dynamodb.NewFromConfig(cfg), func(key, secret, token string) *sts.Client {
 			return sts.NewFromConfig(cfg, func(o *sts.Options) { o.Credentials = credentials.NewStaticCredentialsProvider(key, secret, token) })
 		}, func(s string) string {

@@ -151,7 +151,8 @@ func TestAFailedCreateMayHaveMadeSomething(t *testing.T) {
 		k := newControl(t, Config{})
 		k.cloud.AddFault(Fault{Operation: "CreateResource", Target: queue, Kind: kind, Code: "InvalidRequest"})
 		e := k.end(k.create(queue, `{"QueueName":"orders","DelaySeconds":5}`, ""))
-		if e.OperationStatus != "FAILED" || e.ErrorCode != "InvalidRequest" || (e.Identifier != nil) != want.named || len(k.cloud.State().Resources) != want.made {
+		if e.OperationStatus != "FAILED" || e.ErrorCode != "InvalidRequest" || (e.Identifier != nil) != want.named ||
+			len(k.cloud.State().Resources) != want.made {
 			t.Errorf("%s: %s %s, identifier %v, %d made", kind, e.OperationStatus, e.ErrorCode, e.Identifier, len(k.cloud.State().Resources))
 		}
 	}
@@ -251,9 +252,12 @@ func TestAnAcceptedRequestOutlivesTheServer(t *testing.T) {
 
 func TestAListShowsWhatOtherTypesPutThere(t *testing.T) {
 	k := newControl(t, Config{})
-	group := k.end(k.create("AWS::EC2::SecurityGroup", `{"GroupDescription":"web","SecurityGroupIngress":[{"IpProtocol":"tcp","FromPort":80,"ToPort":80,"CidrIp":"10.0.0.0/8"}]}`, ""))
-	rule := k.end(k.create("AWS::EC2::SecurityGroupIngress", `{"GroupId":"`+*group.Identifier+`","IpProtocol":"tcp","FromPort":443,"ToPort":443,"CidrIp":"10.0.0.0/8"}`, ""))
-	if got := k.read("AWS::EC2::SecurityGroup", group.Identifier); !strings.Contains(got, `"FromPort":443`) || !strings.Contains(got, `"FromPort":80`) {
+	group := k.end(k.create("AWS::EC2::SecurityGroup",
+		`{"GroupDescription":"web","SecurityGroupIngress":[{"IpProtocol":"tcp","FromPort":80,"ToPort":80,"CidrIp":"10.0.0.0/8"}]}`, ""))
+	rule := k.end(k.create("AWS::EC2::SecurityGroupIngress",
+		`{"GroupId":"`+*group.Identifier+`","IpProtocol":"tcp","FromPort":443,"ToPort":443,"CidrIp":"10.0.0.0/8"}`, ""))
+	if got := k.read("AWS::EC2::SecurityGroup", group.Identifier); !strings.Contains(got, `"FromPort":443`) ||
+		!strings.Contains(got, `"FromPort":80`) {
 		t.Errorf("the group shows %s", got)
 	}
 	k.end(k.update("AWS::EC2::SecurityGroup", group.Identifier, `[{"op":"add","path":"/SecurityGroupIngress","value":[]}]`))

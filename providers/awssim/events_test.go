@@ -69,7 +69,8 @@ func TestTargetsOfARuleAreWhatItWouldCall(t *testing.T) {
 func TestAManagedRuleRefusesItsCallers(t *testing.T) {
 	s, url := newCloud(t, Config{})
 	k := newClients(t, url, plainKey, region)
-	if err := s.Do(Action{Service: "events", Op: "PutRule", Params: map[string]any{"Name": "tick", "ScheduleExpression": *daily, "ManagedBy": "states.amazonaws.com"}}); err != nil {
+	if err := s.Do(Action{Service: "events", Op: "PutRule",
+		Params: map[string]any{"Name": "tick", "ScheduleExpression": *daily, "ManagedBy": "states.amazonaws.com"}}); err != nil {
 		t.Fatal(err)
 	}
 	tick, managed := aws.String("tick"), refusal{"ManagedRuleException", 400}

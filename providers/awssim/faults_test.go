@@ -36,21 +36,22 @@ func TestEachFaultEndsACreateAsItSays(t *testing.T) {
 		NotExecutedUnanswered: {Fault{}, end{noAnswer, "", false, false, 0}},
 		ExecutedLate:          {Fault{Delay: time.Hour}, end{noAnswer, "", false, false, 0}},
 		AnsweredLate:          {Fault{Delay: time.Millisecond}, end{refusal{}, "ok", true, true, 1}},
-		Refused:               {Fault{Code: "ConcurrentModification"}, end{refusal{"ConcurrentModification", 409}, "ConcurrentModification", false, true, 0}},
-		ErrorAfterExecute:     {Fault{}, end{refusal{"InternalFailure", 500}, "ok", true, true, 1}},
-		Throttled:             {Fault{}, end{refusal{"Throttling", 400}, "Throttling", false, true, 0}},
-		Denied:                {Fault{}, end{refusal{"AccessDenied", 403}, "AccessDenied", false, true, 0}},
-		Expired:               {Fault{}, end{refusal{"ExpiredToken", 403}, "ExpiredToken", false, true, 0}},
-		Malformed:             {Fault{}, end{refusal{"no answer", 200}, "ok", true, true, 1}},
-		Lag:                   {Fault{Delay: time.Hour}, end{refusal{}, "ok", true, true, 1}},
-		Untagged:              {Fault{Delay: time.Hour}, end{refusal{}, "ok", true, true, 1}},
-		OverlapRefused:        {Fault{Delay: time.Millisecond}, end{refusal{}, "ok", true, true, 1}},
-		OverlapLost:           {Fault{Delay: time.Millisecond}, end{refusal{}, "ok", true, true, 1}},
-		NeverReady:            {Fault{}, end{refusal{}, "ok", true, true, 1}},
-		HandlerFails:          {Fault{}, end{refusal{}, "ok", true, true, 1}}, // IAM has no handlers: it answers when it is done
-		HalfMade:              {Fault{}, end{refusal{}, "ok", true, true, 1}},
-		HalfMadeUnnamed:       {Fault{}, end{refusal{}, "ok", true, true, 1}},
-		Slow:                  {Fault{}, end{refusal{}, "ok", true, true, 1}},
+		Refused: {Fault{Code: "ConcurrentModification"},
+			end{refusal{"ConcurrentModification", 409}, "ConcurrentModification", false, true, 0}},
+		ErrorAfterExecute: {Fault{}, end{refusal{"InternalFailure", 500}, "ok", true, true, 1}},
+		Throttled:         {Fault{}, end{refusal{"Throttling", 400}, "Throttling", false, true, 0}},
+		Denied:            {Fault{}, end{refusal{"AccessDenied", 403}, "AccessDenied", false, true, 0}},
+		Expired:           {Fault{}, end{refusal{"ExpiredToken", 403}, "ExpiredToken", false, true, 0}},
+		Malformed:         {Fault{}, end{refusal{"no answer", 200}, "ok", true, true, 1}},
+		Lag:               {Fault{Delay: time.Hour}, end{refusal{}, "ok", true, true, 1}},
+		Untagged:          {Fault{Delay: time.Hour}, end{refusal{}, "ok", true, true, 1}},
+		OverlapRefused:    {Fault{Delay: time.Millisecond}, end{refusal{}, "ok", true, true, 1}},
+		OverlapLost:       {Fault{Delay: time.Millisecond}, end{refusal{}, "ok", true, true, 1}},
+		NeverReady:        {Fault{}, end{refusal{}, "ok", true, true, 1}},
+		HandlerFails:      {Fault{}, end{refusal{}, "ok", true, true, 1}}, // IAM has no handlers: it answers when it is done
+		HalfMade:          {Fault{}, end{refusal{}, "ok", true, true, 1}},
+		HalfMadeUnnamed:   {Fault{}, end{refusal{}, "ok", true, true, 1}},
+		Slow:              {Fault{}, end{refusal{}, "ok", true, true, 1}},
 	}
 	for _, kind := range FaultKinds() {
 		c, ok := cases[kind]
@@ -298,7 +299,8 @@ func TestAStrangerMayDoWhatCallersMayNot(t *testing.T) {
 	if _, err := k.iam.DeleteRole(k.ctx, &iam.DeleteRoleInput{RoleName: aws.String("svc")}); refusalOf(err) != (refusal{"UnmodifiableEntity", 400}) {
 		t.Errorf("a caller deletes a service-linked role: %v", err)
 	}
-	if _, err := k.iam.UntagRole(k.ctx, &iam.UntagRoleInput{RoleName: aws.String("svc"), TagKeys: []string{"aws:cloudformation:stack-id"}}); err == nil {
+	_, err := k.iam.UntagRole(k.ctx, &iam.UntagRoleInput{RoleName: aws.String("svc"), TagKeys: []string{"aws:cloudformation:stack-id"}})
+	if err == nil {
 		t.Error("a caller removes a service's tag")
 	}
 	for name, a := range map[string]Action{
@@ -364,7 +366,8 @@ func overlap(t *testing.T, kind FaultKind) (codes map[string]int, kept int) {
 	ends := make(chan string)
 	for i := range 4 {
 		go func() {
-			_, err := k.iam.PutRolePolicy(k.ctx, &iam.PutRolePolicyInput{RoleName: &name, PolicyName: aws.String(fmt.Sprint("p", i)), PolicyDocument: aws.String(allowJSON)})
+			_, err := k.iam.PutRolePolicy(k.ctx,
+				&iam.PutRolePolicyInput{RoleName: &name, PolicyName: aws.String(fmt.Sprint("p", i)), PolicyDocument: aws.String(allowJSON)})
 			ends <- refusalOf(err).Code
 		}()
 	}

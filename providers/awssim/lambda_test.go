@@ -60,9 +60,10 @@ func TestAServiceMayInvokeWhatThePolicySays(t *testing.T) {
 		"a token that nobody sent":                   {"orders", "alexa-appkit.amazon.com.amazonaws.com", "arn:aws:x:::y", false},
 		"no source":                                  {"orders", events, "", false},
 		"another function":                           {"carts", gateway, api + "$default/GET/orders", false},
-		"a function of another region":               {"arn:aws:lambda:us-east-2:123456789012:function:orders", gateway, api + "$default/GET/orders", false},
-		"a version":                                  {"orders:1", gateway, api + "$default/GET/orders", false},
-		"what names no function":                     {"arn:aws:s3:::b", gateway, api + "$default/GET/orders", false},
+		"a function of another region": {"arn:aws:lambda:us-east-2:123456789012:function:orders",
+			gateway, api + "$default/GET/orders", false},
+		"a version":              {"orders:1", gateway, api + "$default/GET/orders", false},
+		"what names no function": {"arn:aws:s3:::b", gateway, api + "$default/GET/orders", false},
 	} {
 		t.Run(why, func(t *testing.T) {
 			if got := s.MayInvoke(c.function, c.principal, c.source); got != c.may {
@@ -92,7 +93,9 @@ func TestAFunctionOutlivesItsRole(t *testing.T) {
 	if st := s.State(); st.Functions[0].Invoked != 1 || len(st.LogGroups) != 0 {
 		t.Errorf("invoked %d times, %d log groups; want one and none", st.Functions[0].Invoked, len(st.LogGroups))
 	}
-	if _, err := k.fns.UpdateFunctionConfiguration(k.ctx, &lambda.UpdateFunctionConfigurationInput{FunctionName: out.FunctionName, Timeout: aws.Int32(4)}); err != nil {
+	_, err = k.fns.UpdateFunctionConfiguration(k.ctx,
+		&lambda.UpdateFunctionConfigurationInput{FunctionName: out.FunctionName, Timeout: aws.Int32(4)})
+	if err != nil {
 		t.Errorf("update of something else than the role: %v", err)
 	}
 }

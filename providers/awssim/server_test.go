@@ -58,7 +58,8 @@ func TestAccessKeysChooseHowTheCallerIsRefused(t *testing.T) {
 	s, url := newCloud(t, Config{})
 	for key, want := range map[string][]refusal{
 		"EXPIREDKEY": {{"ExpiredToken", 403}, {"ExpiredToken", 403}, {"ExpiredTokenException", 400}, {"ExpiredTokenException", 403}},
-		"DENIEDKEY":  {{}, {"AccessDenied", 403}, {"AccessDeniedException", 400}, {"AccessDeniedException", 403}}, // GetCallerIdentity needs no permission
+		// GetCallerIdentity needs no permission
+		"DENIEDKEY": {{}, {"AccessDenied", 403}, {"AccessDeniedException", 400}, {"AccessDeniedException", 403}},
 	} {
 		k := newClients(t, url, key, region)
 		_, identity := k.sts.GetCallerIdentity(k.ctx, &sts.GetCallerIdentityInput{})
@@ -103,21 +104,31 @@ func TestWhatReachesNoOperationIsRefusedInTheServicesOwnWords(t *testing.T) {
 		status  int
 		has     string
 	}{
-		"no credentials, IAM":          {testRequest(t, "POST", url+"/", "", "Action=ListRoles&Version=2010-05-08", form), 403, "<Code>MissingAuthenticationToken</Code>"},
-		"no credentials, Logs":         {testRequest(t, "POST", url+"/", "", "{}", target("DescribeLogGroups")), 400, `"__type":"MissingAuthenticationTokenException"`},
-		"no credentials, API Gateway":  {testRequest(t, "GET", url+"/v2/apis", "", "", nil), 403, "Missing Authentication Token"},
-		"another scheme":               {testRequest(t, "POST", url+"/", "", "", map[string]string{"Authorization": "Bearer x"}), 400, "IncompleteSignature"},
-		"an unknown service":           {testRequest(t, "POST", url+"/", "shelf", "", nil), 400, "InvalidAction"},
-		"an unknown IAM action":        {testRequest(t, "POST", url+"/", "iam", "Action=Explode&Version=2010-05-08", form), 400, "<Code>InvalidAction</Code>"},
-		"another version of IAM":       {testRequest(t, "POST", url+"/", "iam", "Action=ListRoles&Version=1999-01-01", form), 400, "<Code>InvalidAction</Code>"},
-		"an unknown Logs operation":    {testRequest(t, "POST", url+"/", "logs", "{}", target("Explode")), 400, `"__type":"UnknownOperationException"`},
-		"an unknown path":              {testRequest(t, "GET", url+"/v2/apis/x/explode", "apigateway", "", nil), 404, "No operation"},
-		"Logs with a body of no JSON":  {testRequest(t, "POST", url+"/", "logs", "<x>", target("CreateLogGroup")), 400, `"__type":"SerializationException"`},
+		"no credentials, IAM": {testRequest(t, "POST", url+"/", "", "Action=ListRoles&Version=2010-05-08", form),
+			403, "<Code>MissingAuthenticationToken</Code>"},
+		"no credentials, Logs": {testRequest(t, "POST", url+"/", "", "{}", target("DescribeLogGroups")),
+			400, `"__type":"MissingAuthenticationTokenException"`},
+		"no credentials, API Gateway": {testRequest(t, "GET", url+"/v2/apis", "", "", nil), 403, "Missing Authentication Token"},
+		"another scheme": {testRequest(t, "POST", url+"/", "", "", map[string]string{"Authorization": "Bearer x"}),
+			400, "IncompleteSignature"},
+		"an unknown service": {testRequest(t, "POST", url+"/", "shelf", "", nil), 400, "InvalidAction"},
+		"an unknown IAM action": {testRequest(t, "POST", url+"/", "iam", "Action=Explode&Version=2010-05-08", form),
+			400, "<Code>InvalidAction</Code>"},
+		"another version of IAM": {testRequest(t, "POST", url+"/", "iam", "Action=ListRoles&Version=1999-01-01", form),
+			400, "<Code>InvalidAction</Code>"},
+		"an unknown Logs operation": {testRequest(t, "POST", url+"/", "logs", "{}", target("Explode")),
+			400, `"__type":"UnknownOperationException"`},
+		"an unknown path": {testRequest(t, "GET", url+"/v2/apis/x/explode", "apigateway", "", nil), 404, "No operation"},
+		"Logs with a body of no JSON": {testRequest(t, "POST", url+"/", "logs", "<x>", target("CreateLogGroup")),
+			400, `"__type":"SerializationException"`},
 		"an API with a body of a list": {testRequest(t, "POST", url+"/v2/apis", "apigateway", "[]", nil), 400, "BadRequestException"},
-		"a body over 10 MiB":           {testRequest(t, "POST", url+"/", "logs", strings.Repeat("x", maxBody+1), target("CreateLogGroup")), 413, "RequestEntityTooLarge"},
-		"a form nested without end":    {testRequest(t, "POST", url+"/", "iam", "Action=GetRole&Version=2010-05-08&"+strings.Repeat("a.", 9)+"b=c", form), 400, "ValidationError"},
-		"a required member missing":    {testRequest(t, "POST", url+"/", "logs", "{}", target("CreateLogGroup")), 400, "InvalidParameterException"},
-		"a member of another type":     {testRequest(t, "POST", url+"/", "logs", `{"logGroupName":7}`, target("CreateLogGroup")), 400, "InvalidParameterException"},
+		"a body over 10 MiB": {testRequest(t, "POST", url+"/", "logs", strings.Repeat("x", maxBody+1), target("CreateLogGroup")),
+			413, "RequestEntityTooLarge"},
+		"a form nested without end": {testRequest(t, "POST", url+"/", "iam",
+			"Action=GetRole&Version=2010-05-08&"+strings.Repeat("a.", 9)+"b=c", form), 400, "ValidationError"},
+		"a required member missing": {testRequest(t, "POST", url+"/", "logs", "{}", target("CreateLogGroup")), 400, "InvalidParameterException"},
+		"a member of another type": {testRequest(t, "POST", url+"/", "logs", `{"logGroupName":7}`, target("CreateLogGroup")),
+			400, "InvalidParameterException"},
 	}
 	for claim, c := range cases {
 		t.Run(claim, func(t *testing.T) {
@@ -319,7 +330,8 @@ func TestTheAdminPathsTellAndSteer(t *testing.T) {
 	}
 	_, header, body := send(t, testRequest(t, "GET", url+"/_sim/log", "", "", nil))
 	var log []Request
-	if err := json.Unmarshal([]byte(body), &log); err != nil || len(log) != 1 || log[0].Fault != ExecutedUnanswered || header.Get(SimHeader) != s.ID() {
+	if err := json.Unmarshal([]byte(body), &log); err != nil || len(log) != 1 ||
+		log[0].Fault != ExecutedUnanswered || header.Get(SimHeader) != s.ID() {
 		t.Errorf("log: %s, %v", body, err)
 	}
 	_, _, body = send(t, testRequest(t, "GET", url+"/_sim/state", "", "", nil))
@@ -384,9 +396,12 @@ func TestNoParamBringsAnOperationDown(t *testing.T) {
 		"resourceIdentifier", "tags", "tagKeys", "limit", "nextToken", "kmsKeyId", "retentionInDays", "policyDocument", "logStreamName", "logEvents",
 		"deletionProtectionEnabled", "Name", "Rule", "EventBusName", "EventPattern", "ScheduleExpression", "RoleArn", "State", "Targets", "Ids",
 		"ResourceARN", "TargetArn", "NextToken", "Limit", "Force", "apiId", "name", "protocolType", "corsConfiguration", "maxResults", "description",
-		"TypeName", "Identifier", "DesiredState", "PatchDocument", "ClientToken", "RequestToken", "ResourceRequestStatusFilter", "Bucket", "Key", "Body", "Id",
-		"QueueName", "QueueUrl", "AttributeNames", "Attributes", "TopicArn", "Protocol", "Endpoint", "SubscriptionArn", "AttributeName", "AttributeValue", "Value",
-		"Type", "Names", "ParameterFilters", "ResourceType", "ResourceId", "SecretId", "Filter", "SubnetId", "NetworkAclId", "RuleNumber", "StackName", "TemplateBody",
+		"TypeName", "Identifier", "DesiredState", "PatchDocument", "ClientToken", "RequestToken",
+		"ResourceRequestStatusFilter", "Bucket", "Key", "Body", "Id",
+		"QueueName", "QueueUrl", "AttributeNames", "Attributes", "TopicArn", "Protocol", "Endpoint",
+		"SubscriptionArn", "AttributeName", "AttributeValue", "Value",
+		"Type", "Names", "ParameterFilters", "ResourceType", "ResourceId", "SecretId", "Filter", "SubnetId",
+		"NetworkAclId", "RuleNumber", "StackName", "TemplateBody",
 		"FunctionName", "UUID", "EventSourceArn", "StreamName", "RetentionPeriodHours", "ChangeBatch", "names", "projectName", "source", "TableInput",
 		"DatabaseName", "RuleSetName", "RuleName", "After", "UserName", "GroupName", "id", "expires", "definition"}
 	for _, junk := range []any{nil, "", "x", 7, true, []any{}, []any{nil, 1}, map[string]any{}, map[string]any{"a": nil, "b": []any{1}}} {

@@ -46,9 +46,13 @@ func say(t *testing.T, url string, s step) (int, string) {
 
 const (
 	inIreland = `<CreateBucketConfiguration><LocationConstraint>eu-west-1</LocationConstraint></CreateBucketConfiguration>`
-	record    = `<ChangeResourceRecordSetsRequest><ChangeBatch><Changes><Change><Action>CREATE</Action><ResourceRecordSet><Name>a.example.com</Name><Type>A</Type>` +
-		`<TTL>60</TTL><ResourceRecords><ResourceRecord><Value>10.0.0.1</Value></ResourceRecord></ResourceRecords></ResourceRecordSet></Change></Changes></ChangeBatch></ChangeResourceRecordSetsRequest>`
-	project = `{"name":"build","source":{"type":"NO_SOURCE"},"artifacts":{"type":"NO_ARTIFACTS"},"environment":{"type":"LINUX_CONTAINER"},"serviceRole":"arn:aws:iam::123456789012:role/build"}`
+	record    = `<ChangeResourceRecordSetsRequest><ChangeBatch><Changes><Change><Action>CREATE</Action>` +
+		`<ResourceRecordSet><Name>a.example.com</Name><Type>A</Type>` +
+		`<TTL>60</TTL><ResourceRecords><ResourceRecord>` +
+		`<Value>10.0.0.1</Value></ResourceRecord></ResourceRecords></ResourceRecordSet>` +
+		`</Change></Changes></ChangeBatch></ChangeResourceRecordSetsRequest>`
+	project = `{"name":"build","source":{"type":"NO_SOURCE"},"artifacts":{"type":"NO_ARTIFACTS"},` +
+		`"environment":{"type":"LINUX_CONTAINER"},"serviceRole":"arn:aws:iam::123456789012:role/build"}`
 )
 
 // stories are habits of AWS that a deploy meets, a service each.
@@ -74,7 +78,8 @@ var stories = map[string][]step{
 		{"s3", "PUT /orders/a/b", "hello", 200, ""},
 		{"s3", "GET /orders/a/b", "", 200, "hello"},
 		{"s3", "DELETE /orders", "", 409, "BucketNotEmpty"},
-		{"s3", "PUT /orders?policy", `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":"*","Action":"s3:GetObject","Resource":"*"}]}`, 403, "BlockPublicPolicy"},
+		{"s3", "PUT /orders?policy", `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":"*",` +
+			`"Action":"s3:GetObject","Resource":"*"}]}`, 403, "BlockPublicPolicy"},
 		{"s3", "GET /orders?cors", "", 404, "NoSuchCORSConfiguration"},
 		{"s3", "DELETE /orders/a/b", "", 204, ""},
 		{"s3", "DELETE /orders", "", 204, ""},
@@ -92,7 +97,8 @@ var stories = map[string][]step{
 		{"kinesis", "DeleteStream", `{"StreamName":"clicks"}`, 400, "ResourceInUseException"},
 	},
 	"a batch of records is carried out wholly or not at all": {
-		{"route53", "POST /2013-04-01/hostedzone", "<CreateHostedZoneRequest><Name>example.com</Name><CallerReference>1</CallerReference></CreateHostedZoneRequest>", 201, "<Name>example.com.</Name>"},
+		{"route53", "POST /2013-04-01/hostedzone", "<CreateHostedZoneRequest><Name>example.com</Name>" +
+			"<CallerReference>1</CallerReference></CreateHostedZoneRequest>", 201, "<Name>example.com.</Name>"},
 		{"route53", "POST /2013-04-01/hostedzone/{zone}/rrset/", record, 200, "<Status>PENDING</Status>"},
 		{"route53", "POST /2013-04-01/hostedzone/{zone}/rrset/", record, 400, "InvalidChangeBatch"},
 		{"route53", "GET /2013-04-01/hostedzone/{zone}/rrset?name=a.example.com&type=A", "", 200, "<Value>10.0.0.1</Value>"},
@@ -114,7 +120,8 @@ var stories = map[string][]step{
 		{"cloudcontrolapi", "ListResourceRequests", `{}`, 200, `"ErrorCode":"AlreadyExists"`},
 	},
 	"other stacks export values": {
-		{"cloudformation", "CreateStack", "StackName=net&TemplateBody=" + percentEncode(`{"Outputs":{"A":{"Value":"vpc-1","Export":{"Name":"net:vpc"}}}}`), 200, "stack/net/"},
+		{"cloudformation", "CreateStack", "StackName=net&TemplateBody=" +
+			percentEncode(`{"Outputs":{"A":{"Value":"vpc-1","Export":{"Name":"net:vpc"}}}}`), 200, "stack/net/"},
 		{"cloudformation", "ListExports", "", 200, "<Value>vpc-1</Value>"},
 		{"cloudformation", "DescribeType", "Type=RESOURCE&TypeName=AWS::SQS::Queue", 200, "primaryIdentifier"},
 	},

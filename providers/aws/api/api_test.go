@@ -35,7 +35,8 @@ func serve(t *testing.T, speaks api.Protocol, status int, text string) (*api.Cli
 	}))
 	t.Cleanup(srv.Close)
 	s := providertest.OpenAt(t, srv.URL)
-	return api.Open(s, api.Service{ID: "Shelf", Host: "shelf", Speaks: speaks, Codes: map[string]resource.Kind{"NoSuchBook": resource.NotFound}}), &all
+	return api.Open(s,
+		api.Service{ID: "Shelf", Host: "shelf", Speaks: speaks, Codes: map[string]resource.Kind{"NoSuchBook": resource.NotFound}}), &all
 }
 
 var book = value.Map{"Title": value.Of("a & b"), "Pages": value.Of(7), "Tags": value.Of([]string{"x", "y"}), "None": value.Value{}}
@@ -47,9 +48,11 @@ func TestAProtocolCarriesEveryMember(t *testing.T) {
 		r      api.Request
 		want   heard
 	}{
-		"JSON":      {api.JSON("1.1", "Shelf_2026"), api.Request{Operation: "PutBook"}, heard{"POST", "/", "Shelf_2026.PutBook", json, true}},
-		"REST JSON": {api.RESTJSON, api.Request{Operation: "PutBook", Method: "PUT", Path: "/books/a%2Fb"}, heard{"PUT", "/books/a%2Fb", "", json, true}},
-		"a GET":     {api.RESTJSON, api.Request{Operation: "GetBook", Method: "GET", Path: "/books"}, heard{"GET", "/books?Pages=7&Tags=x&Tags=y&Title=a%20%26%20b", "", "", true}},
+		"JSON": {api.JSON("1.1", "Shelf_2026"), api.Request{Operation: "PutBook"}, heard{"POST", "/", "Shelf_2026.PutBook", json, true}},
+		"REST JSON": {api.RESTJSON, api.Request{Operation: "PutBook", Method: "PUT", Path: "/books/a%2Fb"},
+			heard{"PUT", "/books/a%2Fb", "", json, true}},
+		"a GET": {api.RESTJSON, api.Request{Operation: "GetBook", Method: "GET", Path: "/books"},
+			heard{"GET", "/books?Pages=7&Tags=x&Tags=y&Title=a%20%26%20b", "", "", true}},
 		"a form": {api.Query("2026-01-01"), api.Request{Operation: "PutBook"},
 			heard{"POST", "/", "", "Action=PutBook&Pages=7&Tags.member.1=x&Tags.member.2=y&Title=a+%26+b&Version=2026-01-01", true}},
 		"a form of EC2": {api.EC2Query("2026-01-01"), api.Request{Operation: "PutBook"},
@@ -76,8 +79,10 @@ func TestAnswersBecomeValues(t *testing.T) {
 	}{
 		"JSON": {api.RESTJSON, `{"Id":"7","Tags":["x"],"Attributes":{"a":"1","b":""}}`},
 		"XML": {api.Query("1"), `<GetBookResponse xmlns="http://shelf"><GetBookResult><Id>7</Id><Tags><member>x</member></Tags>
-			<Attributes><entry><key>a</key><value>1</value></entry><entry><key>b</key><value/></entry></Attributes></GetBookResult><ResponseMetadata/></GetBookResponse>`},
-		"XML of EC2": {api.EC2Query("1"), `<GetBookResponse><Id>7</Id><Tags><item>x</item></Tags><Attributes><a>1</a><b></b></Attributes></GetBookResponse>`},
+			<Attributes><entry><key>a</key><value>1</value></entry><entry><key>b</key><value/></entry></Attributes></GetBookResult>
+			 <ResponseMetadata/></GetBookResponse>`},
+		"XML of EC2": {api.EC2Query("1"),
+			`<GetBookResponse><Id>7</Id><Tags><item>x</item></Tags><Attributes><a>1</a><b></b></Attributes></GetBookResponse>`},
 	} {
 		client, _ := serve(t, c.speaks, 200, c.text)
 		got, _, err := client.Call(t.Context(), api.Request{Operation: "GetBook"})

@@ -87,7 +87,8 @@ func TestALostIntegrationIsAmongTheChildrenOfItsAPI(t *testing.T) {
 	if len(found) != 2 || s.equal(found, params) != 1 {
 		t.Fatalf("found %d, %d of them equal; want 2 and 1", len(found), s.equal(found, params))
 	}
-	s.do(t, "CreateIntegration", map[string]any{"apiId": s.id, "integrationType": "AWS_PROXY", "integrationUri": functionURI, "payloadFormatVersion": "2.0", "description": "orders"})
+	s.do(t, "CreateIntegration", map[string]any{"apiId": s.id, "integrationType": "AWS_PROXY",
+		"integrationUri": functionURI, "payloadFormatVersion": "2.0", "description": "orders"})
 	if found := s.find(t, params); s.equal(found, params) != 2 {
 		t.Errorf("%d are equal, want 2: nobody can tell them apart", s.equal(found, params))
 	}
@@ -124,25 +125,38 @@ func TestALookTellsWhatARefusalMeans(t *testing.T) {
 		faults []awssim.Fault
 		want   resource.Kind
 	}{
-		"a route key that is taken":                {typ: apigatewayv2.RouteType, first: route, params: route, want: resource.AlreadyExists},
-		"a concurrent change while a route's made": {typ: apigatewayv2.RouteType, params: route, faults: []awssim.Fault{on("CreateRoute", busy)}, want: resource.Busy},
-		"a look that is denied changes nothing":    {typ: apigatewayv2.RouteType, first: route, params: route, faults: []awssim.Fault{on("GetRoutes", awssim.Fault{Kind: awssim.Denied})}, want: resource.Busy},
-		"a target that is not there yet": {typ: apigatewayv2.RouteType, params: func(s inAPI) value.Map { return route(s).With("Target", value.Of("integrations/soon000")) },
+		"a route key that is taken": {typ: apigatewayv2.RouteType, first: route, params: route, want: resource.AlreadyExists},
+		"a concurrent change while a route's made": {typ: apigatewayv2.RouteType, params: route,
+			faults: []awssim.Fault{on("CreateRoute", busy)}, want: resource.Busy},
+		"a look that is denied changes nothing": {typ: apigatewayv2.RouteType, first: route, params: route,
+			faults: []awssim.Fault{on("GetRoutes", awssim.Fault{Kind: awssim.Denied})}, want: resource.Busy},
+		"a target that is not there yet": {typ: apigatewayv2.RouteType, params: func(s inAPI) value.Map {
+			return route(s).With("Target", value.Of("integrations/soon000"))
+		},
 			want: resource.NotReady},
 		"an authorizer that is not there yet": {typ: apigatewayv2.RouteType, params: func(s inAPI) value.Map {
 			return route(s).With("AuthorizationType", value.Of("JWT")).With("AuthorizerId", value.Of("soon00"))
 		}, want: resource.NotReady},
-		"a route key that is none": {typ: apigatewayv2.RouteType, params: func(s inAPI) value.Map { return s.params("RouteKey", "READ a") }, want: resource.Rejected},
+		"a route key that is none": {typ: apigatewayv2.RouteType, params: func(s inAPI) value.Map {
+			return s.params("RouteKey", "READ a")
+		}, want: resource.Rejected},
 		"an API that is not there yet": {typ: apigatewayv2.IntegrationType, params: func(s inAPI) value.Map {
 			return s.function(s.parent.t).With("ApiId", value.Of("soon000000"))
 		}, want: resource.NotReady},
-		"a conflict of an integration is never its existence": {typ: apigatewayv2.IntegrationType, params: func(s inAPI) value.Map { return s.function(s.parent.t) },
+		"a conflict of an integration is never its existence": {typ: apigatewayv2.IntegrationType, params: func(s inAPI) value.Map {
+			return s.function(s.parent.t)
+		},
 			faults: []awssim.Fault{on("CreateIntegration", busy)}, want: resource.Busy},
-		"a name that is taken":                      {typ: apigatewayv2.AuthorizerType, first: authorizer, params: authorizer, want: resource.AlreadyExists},
-		"an authorizer without an issuer":           {typ: apigatewayv2.AuthorizerType, params: func(s inAPI) value.Map { return authorizer(s).Without("JwtConfiguration") }, want: resource.Rejected},
-		"a quota":                                   {typ: apigatewayv2.AuthorizerType, params: authorizer, faults: []awssim.Fault{on("CreateAuthorizer", awssim.Fault{Kind: awssim.Refused, Code: "ConflictException", Status: 429})}, want: resource.Rejected},
-		"a stage that is there":                     {typ: apigatewayv2.StageType, first: stage, params: stage, want: resource.AlreadyExists},
-		"a concurrent change while a stage is made": {typ: apigatewayv2.StageType, params: stage, faults: []awssim.Fault{on("CreateStage", busy)}, want: resource.Busy},
+		"a name that is taken": {typ: apigatewayv2.AuthorizerType, first: authorizer,
+			params: authorizer, want: resource.AlreadyExists},
+		"an authorizer without an issuer": {typ: apigatewayv2.AuthorizerType, params: func(s inAPI) value.Map {
+			return authorizer(s).Without("JwtConfiguration")
+		}, want: resource.Rejected},
+		"a quota": {typ: apigatewayv2.AuthorizerType, params: authorizer, faults: []awssim.Fault{
+			on("CreateAuthorizer", awssim.Fault{Kind: awssim.Refused, Code: "ConflictException", Status: 429})}, want: resource.Rejected},
+		"a stage that is there": {typ: apigatewayv2.StageType, first: stage, params: stage, want: resource.AlreadyExists},
+		"a concurrent change while a stage is made": {typ: apigatewayv2.StageType, params: stage,
+			faults: []awssim.Fault{on("CreateStage", busy)}, want: resource.Busy},
 		"settings of a route that is not there yet": {typ: apigatewayv2.StageType, params: func(s inAPI) value.Map {
 			return stage(s).With("RouteSettings", value.OfMap(value.Map{"GET /soon": object("ThrottlingBurstLimit", 1)}))
 		}, want: resource.NotReady},
@@ -189,7 +203,8 @@ func TestADeleteSaysWhichRoutesAreInTheWay(t *testing.T) {
 				key = resource.Key{"ApiId": s.id, "AuthorizerId": s.tokens("gate")}
 			}
 			d := resource.Delete{Key: key, Expect: s.read(t, key).Identity}
-			s.AddFault(awssim.Fault{Operation: "Delete" + strings.TrimPrefix(typ, "AWS::ApiGatewayV2::"), Kind: awssim.Refused, Code: "ConflictException"})
+			s.AddFault(awssim.Fault{Operation: "Delete" + strings.TrimPrefix(typ, "AWS::ApiGatewayV2::"),
+				Kind: awssim.Refused, Code: "ConflictException"})
 			if err := s.p.Delete(t.Context(), d); !resource.Is(err, resource.Busy) {
 				t.Errorf("delete beside a concurrent change: %v, want busy", err)
 			}
@@ -223,10 +238,12 @@ func TestAThrottleThatIsNotSetIsNeverSent(t *testing.T) {
 	s := within(t, "HTTP", apigatewayv2.StageType)
 	s.route("GET /a")
 	made := s.mustAdd(t, s.params("StageName", "live", "DefaultRouteSettings", object("DetailedMetricsEnabled", true)))
-	if d := cmp.Diff(any(map[string]any{"detailedMetricsEnabled": true}), providertest.LastSent(t, s.Server, "CreateStage")["defaultRouteSettings"]); d != "" {
+	if d := cmp.Diff(any(map[string]any{"detailedMetricsEnabled": true}),
+		providertest.LastSent(t, s.Server, "CreateStage")["defaultRouteSettings"]); d != "" {
 		t.Errorf("create sent (-want +got):\n%s", d)
 	}
-	desired := s.params("DefaultRouteSettings", object("DetailedMetricsEnabled", false), "RouteSettings", value.Map{"GET /a": object("ThrottlingBurstLimit", 0)})
+	desired := s.params("DefaultRouteSettings", object("DetailedMetricsEnabled", false),
+		"RouteSettings", value.Map{"GET /a": object("ThrottlingBurstLimit", 0)})
 	s.sync(t, made.Key, desired, "DefaultRouteSettings", "RouteSettings")
 	sent := providertest.LastSent(t, s.Server, "UpdateStage")
 	if d := cmp.Diff(any(map[string]any{"detailedMetricsEnabled": false}), sent["defaultRouteSettings"]); d != "" {
@@ -246,7 +263,8 @@ func TestADefaultThrottleThatStaysIsToldLoudly(t *testing.T) {
 	s := within(t, "HTTP", apigatewayv2.StageType)
 	before := s.params("StageName", "live", "DefaultRouteSettings", object("ThrottlingBurstLimit", 5))
 	key := s.mustAdd(t, before).Key
-	calls, err := s.p.Sync(resource.Change{Key: key, Desired: before.Without("DefaultRouteSettings"), Recorded: before, Observed: s.read(t, key), Write: []string{"DefaultRouteSettings"}})
+	calls, err := s.p.Sync(resource.Change{Key: key, Desired: before.Without("DefaultRouteSettings"), Recorded: before,
+		Observed: s.read(t, key), Write: []string{"DefaultRouteSettings"}})
 	if err != nil || len(calls) != 1 {
 		t.Fatalf("sync: %d calls, %v; want one", len(calls), err)
 	}
@@ -265,7 +283,8 @@ func TestAutoDeployOwnsTheDeployment(t *testing.T) {
 		t.Errorf("create with both: %v after %d requests, want a refusal before any", err, len(s.Log())-before)
 	}
 	key := s.mustAdd(t, both.Without("DeploymentId")).Key
-	if _, err := s.p.Sync(resource.Change{Key: key, Desired: both, Observed: s.read(t, key), Write: []string{"DeploymentId"}}); !resource.Is(err, resource.Rejected) {
+	_, err := s.p.Sync(resource.Change{Key: key, Desired: both, Observed: s.read(t, key), Write: []string{"DeploymentId"}})
+	if !resource.Is(err, resource.Rejected) {
 		t.Errorf("sync with both: %v, want a refusal", err)
 	}
 	was := s.read(t, key)
@@ -286,7 +305,8 @@ func TestOneSettingOfARouteIsTakenAway(t *testing.T) {
 	before := s.params("StageName", "live", "RouteSettings", settings(object("ThrottlingBurstLimit", 5, "DetailedMetricsEnabled", true)))
 	key := s.mustAdd(t, before).Key
 	after := before.With("RouteSettings", settings(object("DetailedMetricsEnabled", true)))
-	names := providertest.Sync(t, s.p, resource.Change{Key: key, Desired: after, Recorded: before, Observed: s.read(t, key), Write: []string{"RouteSettings"}})
+	names := providertest.Sync(t, s.p,
+		resource.Change{Key: key, Desired: after, Recorded: before, Observed: s.read(t, key), Write: []string{"RouteSettings"}})
 	if d := cmp.Diff([]string{"DeleteRouteSettings", "UpdateStage"}, names); d != "" {
 		t.Errorf("calls (-want +got):\n%s", d)
 	}

@@ -57,8 +57,10 @@ func (p *parent) integration() string {
 // tokens creates an authorizer by tokens, and returns its ID.
 func (p *parent) tokens(name string) string {
 	p.t.Helper()
-	out, err := p.client.CreateAuthorizer(p.t.Context(), &apigw.CreateAuthorizerInput{ApiId: &p.id, Name: &name, AuthorizerType: types.AuthorizerTypeJwt,
-		IdentitySource: []string{"$request.header.Authorization"}, JwtConfiguration: &types.JWTConfiguration{Audience: []string{"a"}, Issuer: aws.String("https://issuer.example")}})
+	out, err := p.client.CreateAuthorizer(p.t.Context(),
+		&apigw.CreateAuthorizerInput{ApiId: &p.id, Name: &name, AuthorizerType: types.AuthorizerTypeJwt,
+			IdentitySource:   []string{"$request.header.Authorization"},
+			JwtConfiguration: &types.JWTConfiguration{Audience: []string{"a"}, Issuer: aws.String("https://issuer.example")}})
 	if err != nil {
 		p.t.Fatalf("create authorizer: %v", err)
 	}
@@ -94,7 +96,8 @@ func (p *parent) conforms(typ, one, list string, page int) providertest.Case {
 		absent[k] = "nobodyhere"
 	}
 	absent["ApiId"] = p.id
-	return providertest.Case{Name: p.b.Name, Provider: provider, Absent: absent, Busy: "ConflictException", CreateOp: "Create" + one, DeleteOp: "Delete" + one, ReadOp: "Get" + one,
+	return providertest.Case{Name: p.b.Name, Provider: provider, Absent: absent, Busy: "ConflictException",
+		CreateOp: "Create" + one, DeleteOp: "Delete" + one, ReadOp: "Get" + one,
 		ListOp: list, Page: page, Backend: p.b}
 }
 
@@ -120,36 +123,44 @@ func integrationCases(t *testing.T, b *providertest.Backend) []providertest.Case
 	private.Name += " private"
 	private.Sample = func(n int) value.Map {
 		return value.Map{
-			"ApiId": value.Of(http.id), "IntegrationType": value.Of("HTTP_PROXY"), "IntegrationUri": value.Of(fmt.Sprintf("arn:aws:elasticloadbalancing:listener/%d", n)),
-			"IntegrationMethod": value.Of("PATCH"), "Description": value.Of("Counts entries"), "ConnectionType": value.Of("VPC_LINK"), "ConnectionId": value.Of("link1"),
+			"ApiId": value.Of(http.id), "IntegrationType": value.Of("HTTP_PROXY"),
+			"IntegrationUri":    value.Of(fmt.Sprintf("arn:aws:elasticloadbalancing:listener/%d", n)),
+			"IntegrationMethod": value.Of("PATCH"), "Description": value.Of("Counts entries"),
+			"ConnectionType": value.Of("VPC_LINK"), "ConnectionId": value.Of("link1"),
 			"PayloadFormatVersion": value.Of("1.0"), "TimeoutInMillis": value.Of(4321), "TlsConfig": object("ServerNameToVerify", "ledger.example"),
-			"RequestParameters":  object("append:header.trace", "$context.requestId", "overwrite:path", "/v7"),
-			"ResponseParameters": value.OfMap(value.Map{"200": changes("append:header.seen", "yes", "overwrite:statuscode", "202"), "404": changes("remove:header.why", "''")}),
+			"RequestParameters": object("append:header.trace", "$context.requestId", "overwrite:path", "/v7"),
+			"ResponseParameters": value.OfMap(value.Map{"200": changes("append:header.seen", "yes", "overwrite:statuscode", "202"),
+				"404": changes("remove:header.why", "''")}),
 		}
 	}
 	private.Changed = value.Map{
-		"IntegrationUri": value.Of("arn:aws:elasticloadbalancing:listener/new"), "IntegrationMethod": value.Of("PUT"), "Description": value.Of("Counts all"), "ConnectionType": value.Of("INTERNET"),
+		"IntegrationUri": value.Of("arn:aws:elasticloadbalancing:listener/new"), "IntegrationMethod": value.Of("PUT"),
+		"Description": value.Of("Counts all"), "ConnectionType": value.Of("INTERNET"),
 		"ConnectionId": value.Of("link2"), "TimeoutInMillis": value.Of(50), "TlsConfig": object("ServerNameToVerify", "audit.example"),
 		"RequestParameters":  object("append:header.trace", "$context.stage", "append:header.more", "1"),
 		"ResponseParameters": value.OfMap(value.Map{"200": changes("overwrite:statuscode", "201"), "500": changes("append:header.seen", "no")}),
 	}
-	private.With = map[string]value.Map{"ConnectionType": {"ConnectionId": {}, "TlsConfig": {}, "IntegrationUri": value.Of("https://public.example/")}}
+	private.With = map[string]value.Map{"ConnectionType": {"ConnectionId": {}, "TlsConfig": {},
+		"IntegrationUri": value.Of("https://public.example/")}}
 	private.Needs = map[string]string{"ConnectionId": "a private integration has a connection"}
 	private.FilledIn = value.Map{"TimeoutInMillis": value.Of(30000)}
 
 	function := http.conforms(apigatewayv2.IntegrationType, "Integration", "", 0)
 	function.Name += " function"
 	function.Sample = func(n int) value.Map {
-		return value.Map{"ApiId": value.Of(http.id), "IntegrationType": value.Of("AWS_PROXY"), "IntegrationUri": value.Of(fmt.Sprintf(functionURI, fmt.Sprint("f", n))),
+		return value.Map{"ApiId": value.Of(http.id), "IntegrationType": value.Of("AWS_PROXY"),
+			"IntegrationUri": value.Of(fmt.Sprintf(functionURI, fmt.Sprint("f", n))),
 			"CredentialsArn": value.Of(roleARN), "PayloadFormatVersion": value.Of("2.0"), "IntegrationMethod": value.Of("POST")}
 	}
-	function.Changed = value.Map{"CredentialsArn": value.Of(roleARN + "2"), "PayloadFormatVersion": value.Of("1.0"), "IntegrationUri": value.Of(fmt.Sprintf(functionURI, "g"))}
+	function.Changed = value.Map{"CredentialsArn": value.Of(roleARN + "2"), "PayloadFormatVersion": value.Of("1.0"),
+		"IntegrationUri": value.Of(fmt.Sprintf(functionURI, "g"))}
 
 	action := http.conforms(apigatewayv2.IntegrationType, "Integration", "", 0)
 	action.Name += " action of a service"
 	action.Sample = func(n int) value.Map {
 		return value.Map{"ApiId": value.Of(http.id), "IntegrationType": value.Of("AWS_PROXY"), "IntegrationSubtype": value.Of("SQS-SendMessage"),
-			"CredentialsArn": value.Of(roleARN), "PayloadFormatVersion": value.Of("1.0"), "RequestParameters": object("QueueUrl", "$request.body.q", "MessageBody", fmt.Sprint("m", n))}
+			"CredentialsArn": value.Of(roleARN), "PayloadFormatVersion": value.Of("1.0"),
+			"RequestParameters": object("QueueUrl", "$request.body.q", "MessageBody", fmt.Sprint("m", n))}
 	}
 	action.Changed = value.Map{"IntegrationSubtype": value.Of("SQS-PurgeQueue")}
 	action.Needs = map[string]string{"CredentialsArn": "a service integration has a role"}
@@ -157,13 +168,16 @@ func integrationCases(t *testing.T, b *providertest.Backend) []providertest.Case
 	socket := ws.conforms(apigatewayv2.IntegrationType, "Integration", "", 0)
 	socket.Name += " WEBSOCKET"
 	socket.Sample = func(n int) value.Map {
-		return value.Map{"ApiId": value.Of(ws.id), "IntegrationType": value.Of("HTTP"), "IntegrationUri": value.Of(fmt.Sprintf("https://n%d.example/", n)),
+		return value.Map{"ApiId": value.Of(ws.id), "IntegrationType": value.Of("HTTP"),
+			"IntegrationUri":    value.Of(fmt.Sprintf("https://n%d.example/", n)),
 			"IntegrationMethod": value.Of("GET"), "ContentHandlingStrategy": value.Of("CONVERT_TO_TEXT"), "PassthroughBehavior": value.Of("NEVER"),
-			"RequestTemplates": object("application/json", `{"a":1}`, "text/plain", "x"), "TemplateSelectionExpression": value.Of("$request.body.kind"),
-			"TimeoutInMillis": value.Of(1234)}
+			"RequestTemplates":            object("application/json", `{"a":1}`, "text/plain", "x"),
+			"TemplateSelectionExpression": value.Of("$request.body.kind"),
+			"TimeoutInMillis":             value.Of(1234)}
 	}
-	socket.Changed = value.Map{"IntegrationType": value.Of("AWS"), "ContentHandlingStrategy": value.Of("CONVERT_TO_BINARY"), "PassthroughBehavior": value.Of("WHEN_NO_TEMPLATES"),
-		"RequestTemplates": object("application/json", `{"a":2}`, "text/xml", "y"), "TemplateSelectionExpression": value.Of("$request.body.sort")}
+	socket.Changed = value.Map{"IntegrationType": value.Of("AWS"), "ContentHandlingStrategy": value.Of("CONVERT_TO_BINARY"),
+		"PassthroughBehavior": value.Of("WHEN_NO_TEMPLATES"),
+		"RequestTemplates":    object("application/json", `{"a":2}`, "text/xml", "y"), "TemplateSelectionExpression": value.Of("$request.body.sort")}
 	socket.FilledIn = value.Map{"TimeoutInMillis": value.Of(29000), "PassthroughBehavior": value.Of("WHEN_NO_MATCH")}
 	return []providertest.Case{private, function, action, socket}
 }
@@ -181,8 +195,9 @@ func routeCases(t *testing.T, b *providertest.Backend) []providertest.Case {
 	token.Name += " HTTP"
 	token.Sample = func(n int) value.Map {
 		return value.Map{"ApiId": value.Of(http.id), "RouteKey": value.Of(fmt.Sprintf("GET /entries/%d/{id}", n)), "Target": value.Of(target),
-			"AuthorizationType": value.Of("JWT"), "AuthorizerId": value.Of(first), "AuthorizationScopes": value.Of([]string{"entries.read", "entries.list"}),
-			"OperationName": value.Of("ListEntries")}
+			"AuthorizationType": value.Of("JWT"), "AuthorizerId": value.Of(first),
+			"AuthorizationScopes": value.Of([]string{"entries.read", "entries.list"}),
+			"OperationName":       value.Of("ListEntries")}
 	}
 	token.Changed = value.Map{"RouteKey": value.Of("ANY /moved/{rest+}"), "Target": value.Of(other), "AuthorizerId": value.Of(second),
 		"AuthorizationScopes": value.Of([]string{"entries.all"}), "OperationName": value.Of("AnyEntry"), "AuthorizationType": value.Of("AWS_IAM")}
@@ -195,14 +210,18 @@ func routeCases(t *testing.T, b *providertest.Backend) []providertest.Case {
 	socket.Name += " WEBSOCKET"
 	required := func(yes bool) value.Value { return value.OfMap(value.Map{"Required": value.Of(yes)}) }
 	socket.Sample = func(n int) value.Map {
-		return value.Map{"ApiId": value.Of(ws.id), "RouteKey": value.Of(fmt.Sprintf("kind%d", n)), "Target": value.Of(target2), "AuthorizationType": value.Of("AWS_IAM"),
-			"ApiKeyRequired": value.Of(true), "ModelSelectionExpression": value.Of("$request.body.kind"), "RequestModels": object("entry", "Entry", "line", "Line"),
-			"RequestParameters":                value.OfMap(value.Map{"route.request.querystring.q": required(true), "route.request.header.x": required(false)}),
+		return value.Map{"ApiId": value.Of(ws.id), "RouteKey": value.Of(fmt.Sprintf("kind%d", n)),
+			"Target": value.Of(target2), "AuthorizationType": value.Of("AWS_IAM"),
+			"ApiKeyRequired": value.Of(true), "ModelSelectionExpression": value.Of("$request.body.kind"),
+			"RequestModels": object("entry", "Entry", "line", "Line"),
+			"RequestParameters": value.OfMap(value.Map{"route.request.querystring.q": required(true),
+				"route.request.header.x": required(false)}),
 			"RouteResponseSelectionExpression": value.Of("$default")}
 	}
 	socket.Changed = value.Map{"Target": value.Of(other2), "AuthorizationType": value.Of("NONE"), "ApiKeyRequired": value.Of(false),
 		"ModelSelectionExpression": value.Of("$request.body.sort"), "RequestModels": object("entry", "Entry2", "page", "Page"),
-		"RequestParameters":                value.OfMap(value.Map{"route.request.querystring.q": required(false), "route.request.querystring.r": required(true)}),
+		"RequestParameters": value.OfMap(value.Map{"route.request.querystring.q": required(false),
+			"route.request.querystring.r": required(true)}),
 		"RouteResponseSelectionExpression": value.Of("$default2")}
 	socket.Together = token.Together
 	return []providertest.Case{token, socket}
@@ -219,11 +238,14 @@ func authorizerCases(t *testing.T, b *providertest.Backend) []providertest.Case 
 	function.Name += " REQUEST"
 	function.Sample = func(n int) value.Map {
 		return value.Map{"ApiId": value.Of(http.id), "Name": value.Of(fmt.Sprintf("gate-%d", n)), "AuthorizerType": value.Of("REQUEST"),
-			"AuthorizerUri": value.Of(fmt.Sprintf(functionURI, "gate")), "AuthorizerCredentialsArn": value.Of(roleARN), "AuthorizerPayloadFormatVersion": value.Of("2.0"),
-			"AuthorizerResultTtlInSeconds": value.Of(77), "EnableSimpleResponses": value.Of(true), "IdentitySource": value.Of([]string{"$request.header.Auth", "$request.querystring.k"}),
+			"AuthorizerUri": value.Of(fmt.Sprintf(functionURI, "gate")), "AuthorizerCredentialsArn": value.Of(roleARN),
+			"AuthorizerPayloadFormatVersion": value.Of("2.0"),
+			"AuthorizerResultTtlInSeconds":   value.Of(77), "EnableSimpleResponses": value.Of(true),
+			"IdentitySource":               value.Of([]string{"$request.header.Auth", "$request.querystring.k"}),
 			"IdentityValidationExpression": value.Of("[a-z]+")}
 	}
-	function.Changed = value.Map{"Name": value.Of("gate-renamed"), "AuthorizerUri": value.Of(fmt.Sprintf(functionURI, "door")), "AuthorizerCredentialsArn": value.Of(roleARN + "2"),
+	function.Changed = value.Map{"Name": value.Of("gate-renamed"), "AuthorizerUri": value.Of(fmt.Sprintf(functionURI, "door")),
+		"AuthorizerCredentialsArn":     value.Of(roleARN + "2"),
 		"AuthorizerResultTtlInSeconds": value.Of(5), "EnableSimpleResponses": value.Of(false), "AuthorizerPayloadFormatVersion": value.Of("1.0"),
 		"IdentitySource": value.Of([]string{"$request.header.Other"}), "IdentityValidationExpression": value.Of("[0-9]+")}
 	function.With = map[string]value.Map{"AuthorizerPayloadFormatVersion": {"EnableSimpleResponses": value.Of(false)}}
@@ -267,7 +289,8 @@ func stageCases(t *testing.T, b *providertest.Backend) []providertest.Case {
 	byHand := http.conforms(apigatewayv2.StageType, "Stage", "GetStages", 8)
 	byHand.Name += " by hand"
 	byHand.Sample = func(n int) value.Map {
-		return value.Map{"ApiId": value.Of(http.id), "StageName": value.Of(fmt.Sprintf("st-%03d", n)), "Description": value.Of("Takes entries"), "DeploymentId": value.Of(first),
+		return value.Map{"ApiId": value.Of(http.id), "StageName": value.Of(fmt.Sprintf("st-%03d", n)),
+			"Description": value.Of("Takes entries"), "DeploymentId": value.Of(first),
 			"AccessLogSettings": log(logARN), "DefaultRouteSettings": object("DetailedMetricsEnabled", true),
 			"RouteSettings": value.OfMap(value.Map{
 				"GET /a": object("DetailedMetricsEnabled", true, "ThrottlingBurstLimit", 7, "ThrottlingRateLimit", value.Num("12.5")),
@@ -288,9 +311,11 @@ func stageCases(t *testing.T, b *providertest.Backend) []providertest.Case {
 		return value.Map{"ApiId": value.Of(byItself.Absent["ApiId"]), "StageName": value.Of(fmt.Sprintf("au-%03d", n)), "AutoDeploy": value.Of(true),
 			"DefaultRouteSettings": object("DetailedMetricsEnabled", true, "ThrottlingBurstLimit", 21, "ThrottlingRateLimit", value.Num("10.5"))}
 	}
-	byItself.Changed = value.Map{"AutoDeploy": value.Of(false), "DefaultRouteSettings": object("DetailedMetricsEnabled", false, "ThrottlingBurstLimit", 0, "ThrottlingRateLimit", value.Num("0.5"))}
+	byItself.Changed = value.Map{"AutoDeploy": value.Of(false),
+		"DefaultRouteSettings": object("DetailedMetricsEnabled", false, "ThrottlingBurstLimit", 0, "ThrottlingRateLimit", value.Num("0.5"))}
 	const throttled = "nothing takes a throttle away, and the update that should says so"
-	byItself.Needs = map[string]string{"DefaultRouteSettings": throttled, "DefaultRouteSettings.ThrottlingBurstLimit": throttled, "DefaultRouteSettings.ThrottlingRateLimit": throttled}
+	byItself.Needs = map[string]string{"DefaultRouteSettings": throttled, "DefaultRouteSettings.ThrottlingBurstLimit": throttled,
+		"DefaultRouteSettings.ThrottlingRateLimit": throttled}
 
 	socket := ws.conforms(apigatewayv2.StageType, "Stage", "", 0)
 	socket.Name += " WEBSOCKET"
@@ -299,7 +324,8 @@ func stageCases(t *testing.T, b *providertest.Backend) []providertest.Case {
 			"DefaultRouteSettings": object("DataTraceEnabled", true, "DetailedMetricsEnabled", true, "LoggingLevel", "INFO"),
 			"RouteSettings":        value.OfMap(value.Map{"$connect": object("DataTraceEnabled", true, "LoggingLevel", "ERROR")})}
 	}
-	socket.Changed = value.Map{"ClientCertificateId": value.Of("cert2"), "RouteSettings": value.OfMap(value.Map{"$connect": object("LoggingLevel", "INFO")}),
+	socket.Changed = value.Map{"ClientCertificateId": value.Of("cert2"),
+		"RouteSettings":        value.OfMap(value.Map{"$connect": object("LoggingLevel", "INFO")}),
 		"DefaultRouteSettings": object("DataTraceEnabled", true, "DetailedMetricsEnabled", false, "LoggingLevel", "ERROR")}
 	socket.FilledIn = value.Map{"DefaultRouteSettings": object("DataTraceEnabled", false, "DetailedMetricsEnabled", false, "LoggingLevel", "OFF")}
 	return []providertest.Case{byHand, byItself, socket}

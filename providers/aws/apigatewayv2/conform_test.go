@@ -91,7 +91,8 @@ func TestMoto(t *testing.T) {
 		cases := routeCases(t, b)
 		const keeps = "moto does not take an empty value for it"
 		cases[0].Lacks = map[string]string{"Target": keeps, "AuthorizationScopes": keeps}
-		cases[1].Lacks = map[string]string{"Target": keeps, "ModelSelectionExpression": keeps, "RequestModels": "moto keeps a model that was taken away"}
+		cases[1].Lacks = map[string]string{"Target": keeps, "ModelSelectionExpression": keeps,
+			"RequestModels": "moto keeps a model that was taken away"}
 		for i := range cases {
 			cases[i].Disagrees = map[string]string{"second create": "moto has as many routes with one key as were made"}
 		}

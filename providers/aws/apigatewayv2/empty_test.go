@@ -35,15 +35,18 @@ func TestAnAnswerThatHoldsNothingProvesNothing(t *testing.T) {
 			}
 		})
 	}
-	for why, body := range map[string]string{"no list": `{}`, "an API without an ID": `{"items":[{"name":"orders"}]}`, "pages that go round": `{"items":[],"nextToken":"a"}`} {
+	for why, body := range map[string]string{"no list": `{}`, "an API without an ID": `{"items":[{"name":"orders"}]}`,
+		"pages that go round": `{"items":[],"nextToken":"a"}`} {
 		t.Run("find: "+why, func(t *testing.T) {
-			if got, err := answering(t, body).(resource.Finder).Find(t.Context(), resource.Query{Nonce: "n1"}); !resource.Is(err, resource.ReadInvalid) {
+			if got, err := answering(t, body).(resource.Finder).Find(t.Context(),
+				resource.Query{Nonce: "n1"}); !resource.Is(err, resource.ReadInvalid) {
 				t.Errorf("find: %v, %v; want read invalid", got, err)
 			}
 		})
 	}
 	t.Run("create: no ID", func(t *testing.T) {
-		_, err := answering(t, `{}`).Create(t.Context(), resource.Create{Params: value.Map{"Name": value.Of("orders"), "ProtocolType": value.Of("HTTP")}})
+		_, err := answering(t, `{}`).Create(t.Context(),
+			resource.Create{Params: value.Map{"Name": value.Of("orders"), "ProtocolType": value.Of("HTTP")}})
 		if !resource.Is(err, resource.Uncertain) || resource.DefinitelyNotExecuted(err) {
 			t.Errorf("create: %v, want uncertain", err)
 		}
@@ -60,19 +63,23 @@ func TestAnAnswerAboutAChildThatHoldsNothingProvesNothing(t *testing.T) {
 		for _, k := range child(`{}`).Schema().Key[1:] {
 			key[k] = "c1"
 		}
-		for why, body := range map[string]string{"no fields": `{}`, "no body": ``, "another object": `{"routeId":"c2","integrationId":"c2","authorizerId":"c2","stageName":"c2"}`} {
+		for why, body := range map[string]string{"no fields": `{}`, "no body": ``,
+			"another object": `{"routeId":"c2","integrationId":"c2","authorizerId":"c2","stageName":"c2"}`} {
 			if o, err := child(body).Read(t.Context(), key); !resource.Is(err, resource.ReadInvalid) {
 				t.Errorf("%s, read, %s: %v, %v; want read invalid", typ, why, o, err)
 			}
 		}
 		p := child(`{}`)
-		for why, body := range map[string]string{"no list": `{}`, "an item without an ID": `{"items":[{}]}`, "pages that go round": `{"items":[],"nextToken":"a"}`} {
-			if got, err := child(body).(resource.Finder).Find(t.Context(), resource.Query{Nonce: "n1", Key: p.Schema().Place(create)}); !resource.Is(err, resource.ReadInvalid) {
+		for why, body := range map[string]string{"no list": `{}`, "an item without an ID": `{"items":[{}]}`,
+			"pages that go round": `{"items":[],"nextToken":"a"}`} {
+			if got, err := child(body).(resource.Finder).Find(t.Context(),
+				resource.Query{Nonce: "n1", Key: p.Schema().Place(create)}); !resource.Is(err, resource.ReadInvalid) {
 				t.Errorf("%s, find, %s: %v, %v; want read invalid", typ, why, got, err)
 			}
 		}
 		created, _ := p.Schema().KeyOf(create, "")
-		if _, err := p.Create(t.Context(), resource.Create{Key: created, Params: create}); !resource.Is(err, resource.Uncertain) || resource.DefinitelyNotExecuted(err) {
+		if _, err := p.Create(t.Context(), resource.Create{Key: created, Params: create}); !resource.Is(err, resource.Uncertain) ||
+			resource.DefinitelyNotExecuted(err) {
 			t.Errorf("%s, create: %v, want uncertain", typ, err)
 		}
 	}

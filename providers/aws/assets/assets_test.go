@@ -19,7 +19,8 @@ func TestAnUploadUsesThePublishingRoleWhereItCan(t *testing.T) {
 	_, err := b.Session.Verify(t.Context())
 	trust := `{"Statement":[{"Effect":"Allow","Action":"sts:AssumeRole","Principal":{"AWS":"arn:aws:iam::` + ours + `:root"}}]}`
 	for _, account := range []string{ours, theirs} {
-		err = errors.Join(err, b.Sim.Do(awssim.Action{Account: account, Region: "us-east-1", Op: "CreateBucket", Params: map[string]any{"Bucket": account}}))
+		err = errors.Join(err,
+			b.Sim.Do(awssim.Action{Account: account, Region: "us-east-1", Op: "CreateBucket", Params: map[string]any{"Bucket": account}}))
 	}
 	role := map[string]any{"RoleName": "publish", "AssumeRolePolicyDocument": trust}
 	if err = errors.Join(err, b.Sim.Do(awssim.Action{Account: theirs, Op: "CreateRole", Params: role})); err != nil {

@@ -50,7 +50,8 @@ func TestASchemaInS3IsSentAsText(t *testing.T) {
 		t.Errorf("read of an API without a schema: %v, want not found", err)
 	}
 	parent(t, b, "AWS::S3::Bucket", params("BucketName", "assets"))
-	if err := b.Sim.Do(awssim.Action{Op: "PutObject", Params: map[string]any{"Bucket": "assets", "Key": "a b.graphql", "Body": definition}}); err != nil {
+	if err := b.Sim.Do(awssim.Action{Op: "PutObject",
+		Params: map[string]any{"Bucket": "assets", "Key": "a b.graphql", "Body": definition}}); err != nil {
 		t.Fatal(err)
 	}
 	parent(t, b, p.Schema().Type, params("ApiId", key["ApiId"], "DefinitionS3Location", "s3://assets/a b.graphql"))

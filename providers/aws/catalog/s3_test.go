@@ -15,7 +15,8 @@ func TestBucket(t *testing.T) {
 	c := fullCase(typ, "GetBucketVersioning", func(n int) value.Map { return both(numbered("BucketName")(n), fixed) })
 	c.Changed = override(c.Changed, fixed).Without("ObjectLockEnabled")
 	c.Unsent = map[string]string{"AccessControl": "it is spelled as a canned ACL"}
-	c.Needs = map[string]string{"ObjectLockConfiguration.ObjectLockEnabled": "it cannot be turned off", "PublicAccessBlockConfiguration.BlockPublicPolicy": "it is off already"}
+	c.Needs = map[string]string{"ObjectLockConfiguration.ObjectLockEnabled": "it cannot be turned off",
+		"PublicAccessBlockConfiguration.BlockPublicPolicy": "it is off already"}
 	c.Parts = map[string]string{"GetBucketCors": "CorsConfiguration", "GetBucketTagging": "Tags"}
 	c.Disagrees = map[string]string{"second create": "only us-east-1 answers a second create with success"}
 	plain := providertest.Case{Sample: func(n int) value.Map { return numbered("BucketName")(500 + n) }, Changed: params("ObjectLockEnabled", true),

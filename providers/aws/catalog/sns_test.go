@@ -24,7 +24,8 @@ func testTopic(t *testing.T, b *providertest.Backend) {
 	cases := []providertest.Case{{
 		Name: "standard",
 		Sample: func(n int) value.Map {
-			return params("TopicName", fmt.Sprintf("ledger-%03d", n), "DisplayName", "Ledger", "KmsMasterKeyId", "alias/orders", "SignatureVersion", "2",
+			return params("TopicName", fmt.Sprintf("ledger-%03d", n), "DisplayName", "Ledger", "KmsMasterKeyId", "alias/orders",
+				"SignatureVersion", "2",
 				"TracingConfig", "Active", "DeliveryStatusLogging", logging("50"), "Subscription", list(first), "Tags", list(tag("team", "ledger")))
 		},
 		Changed: params("DisplayName", "Audit", "KmsMasterKeyId", "alias/audit", "SignatureVersion", "1", "TracingConfig", "PassThrough",
@@ -34,7 +35,8 @@ func testTopic(t *testing.T, b *providertest.Backend) {
 	}, {
 		Name: "FIFO",
 		Sample: func(n int) value.Map {
-			return params("TopicName", fmt.Sprintf("ledger-%03d.fifo", n), "FifoTopic", true, "ContentBasedDeduplication", true, "FifoThroughputScope", "MessageGroup",
+			return params("TopicName", fmt.Sprintf("ledger-%03d.fifo", n), "FifoTopic", true,
+				"ContentBasedDeduplication", true, "FifoThroughputScope", "MessageGroup",
 				"ArchivePolicy", object("MessageRetentionPeriod", "30"), "DataProtectionPolicy", object("Name", "p", "Version", "2021-06-01"))
 		},
 		Changed: params("ContentBasedDeduplication", false, "FifoThroughputScope", "Topic", "ArchivePolicy", object("MessageRetentionPeriod", "40"),
@@ -42,8 +44,10 @@ func testTopic(t *testing.T, b *providertest.Backend) {
 		Absent: nobody, ReadOp: "GetTopicAttributes",
 	}}
 	run(t, b, "AWS::SNS::Topic", lacks{
-		"moto": {"SignatureVersion": "moto does not return it", "TracingConfig": "moto does not return it", "DeliveryStatusLogging": "moto does not return it",
-			"FifoThroughputScope": "moto does not return it", "ArchivePolicy": "moto does not return it", "DataProtectionPolicy": "moto does not serve it"},
+		"moto": {"SignatureVersion": "moto does not return it", "TracingConfig": "moto does not return it",
+			"DeliveryStatusLogging": "moto does not return it",
+			"FifoThroughputScope":   "moto does not return it", "ArchivePolicy": "moto does not return it",
+			"DataProtectionPolicy": "moto does not serve it"},
 		"ministack": {"DataProtectionPolicy": "ministack does not serve it"},
 		"awssim":    {"DataProtectionPolicy": "the simulated cloud keeps none", "DeliveryStatusLogging": "the simulated cloud logs no deliveries"},
 	}, lacks{"awssim": {"second create": "a second topic with other attributes is refused, and only with the same is it the first"}}, cases...)
@@ -60,7 +64,8 @@ func testSubscription(t *testing.T, b *providertest.Backend) {
 			return params("TopicArn", topic, "Protocol", "sqs", "Endpoint", fmt.Sprintf("arn:aws:sqs:eu-west-1:123456789012:ledger-%03d", n),
 				"FilterPolicy", object("kind", []string{"order"}), "FilterPolicyScope", "MessageBody", "RawMessageDelivery", true,
 				"RedrivePolicy", object("deadLetterTargetArn", dead), "Region", "eu-west-1", "ReplayPolicy", object("PointType", "Timestamp"),
-				"DeliveryPolicy", object("throttlePolicy", object("maxReceivesPerSecond", 5)), "SubscriptionRoleArn", "arn:aws:iam::123456789012:role/a")
+				"DeliveryPolicy", object("throttlePolicy", object("maxReceivesPerSecond", 5)),
+				"SubscriptionRoleArn", "arn:aws:iam::123456789012:role/a")
 		},
 		Changed: params("FilterPolicy", object("kind", []string{"refund"}), "FilterPolicyScope", "MessageAttributes", "RawMessageDelivery", false,
 			"RedrivePolicy", object("deadLetterTargetArn", other), "ReplayPolicy", object("PointType", "None"), "Region", "eu-west-2",

@@ -43,8 +43,9 @@ func testQueue(t *testing.T, b *providertest.Backend) {
 // policyCases are a policy on one, and one on two, of the objects that a list names. One operation writes, reads and deletes.
 func policyCases(over, service, readOp string, objects []string) []providertest.Case {
 	policy := func(action string) value.Value {
-		return object("Version", "2012-10-17", "Statement", list(object("Sid", "ours", "Effect", "Allow", "Principal", object("Service", "events.amazonaws.com"),
-			"Action", service+":"+action, "Resource", "*")))
+		return object("Version", "2012-10-17",
+			"Statement", list(object("Sid", "ours", "Effect", "Allow", "Principal", object("Service", "events.amazonaws.com"),
+				"Action", service+":"+action, "Resource", "*")))
 	}
 	on := func(name string, size int, from []string) providertest.Case {
 		return providertest.Case{

@@ -81,10 +81,12 @@ func TestAnswersAreComparedByWhatTheyMean(t *testing.T) {
 			}
 		}
 	}
-	t.Logf("%d resources, %d of unknown types: %d refused, %d with a false difference (%.1f %%), %d true ones missed; %d values changed: %d not seen (%.1f %%)",
+	t.Logf("%d resources, %d of unknown types: %d refused, %d with a false difference (%.1f %%), %d "+
+		"true ones missed; %d values changed: %d not seen (%.1f %%)",
 		len(answers), skipped, refused, wrong, percent(wrong, len(answers)-skipped), missed, values, unseen, percent(unseen, values))
 	if refused > 0 || missed > 0 || float64(wrong) > falseDifferences*float64(len(answers)) || float64(unseen) > missedChanges*float64(values) {
-		t.Errorf("want none refused, none missed, at most %.0f %% with a false difference and %.0f %% not seen", 100*falseDifferences, 100*missedChanges)
+		t.Errorf("want none refused, none missed, at most %.0f %% with a false difference and %.0f %% not seen",
+			100*falseDifferences, 100*missedChanges)
 	}
 }
 
@@ -126,7 +128,8 @@ func newComparison(a answer) (*comparison, error) {
 	schema := schemaOf(typ)
 	schema.Check = nil // what cannot be deployed can still be compared
 	optional(schema.Params, a.Declared)
-	unknown := &resource.Schema{Type: "Test::Unknown", Identity: resource.Assigned, Key: []string{"Id"}, Ref: "Id", Outputs: []resource.Output{{Name: "Id"}}}
+	unknown := &resource.Schema{Type: "Test::Unknown", Identity: resource.Assigned, Key: []string{"Id"},
+		Ref: "Id", Outputs: []resource.Output{{Name: "Id"}}}
 	src, err := json.Marshal(map[string]any{"Resources": map[string]any{
 		"Unknown": map[string]any{"Type": unknown.Type}, "It": map[string]any{"Type": a.Type, "Properties": hide(a.Declared)}}})
 	if err != nil {

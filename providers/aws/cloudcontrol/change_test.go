@@ -25,7 +25,8 @@ func created(t *testing.T) (*awssim.Server, resource.Provider, *resource.Observa
 
 func rename(t *testing.T, p resource.Provider, o *resource.Observation, to string) error {
 	t.Helper()
-	calls, err := p.Sync(resource.Change{Key: o.Key, Observed: o, Recorded: o.Params, Desired: o.Params.With("Name", value.Of(to)), Write: []string{"Name"}})
+	calls, err := p.Sync(resource.Change{Key: o.Key, Observed: o, Recorded: o.Params,
+		Desired: o.Params.With("Name", value.Of(to)), Write: []string{"Name"}})
 	if err != nil || len(calls) != 1 {
 		t.Fatalf("%d calls, %v", len(calls), err)
 	}
@@ -44,7 +45,8 @@ func TestAnUpdateDoesNotOverwriteANewerValue(t *testing.T) {
 
 func TestAnEmulatorWithoutPatchTestsIsUpdated(t *testing.T) {
 	sim, p, o := created(t)
-	sim.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.Refused, Status: 400, Code: "InvalidRequestException", Message: "Unsupported patch op: test"})
+	sim.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.Refused, Status: 400,
+		Code: "InvalidRequestException", Message: "Unsupported patch op: test"})
 	if err := rename(t, p, o, "ours"); err != nil {
 		t.Error(err)
 	}
@@ -77,7 +79,8 @@ func TestOnlyAReadSaysThatAFailedDeleteIsDone(t *testing.T) {
 func TestAMemberAddedSinceTheReadStays(t *testing.T) {
 	_, p, stale := created(t)
 	for _, name := range []string{"theirs", "ours"} {
-		calls, err := p.Sync(resource.Change{Key: stale.Key, Observed: stale, Desired: value.Map{"Tags": wire.TagList(map[string]string{name: "1"})}, Write: []string{"Tags"}})
+		calls, err := p.Sync(resource.Change{Key: stale.Key, Observed: stale,
+			Desired: value.Map{"Tags": wire.TagList(map[string]string{name: "1"})}, Write: []string{"Tags"}})
 		if err != nil || len(calls) != 1 {
 			t.Fatalf("%d calls, %v", len(calls), err)
 		}

@@ -20,12 +20,15 @@ func text(format string, n int) value.Value { return value.Of(fmt.Sprintf(format
 var types = map[string]providertest.Case{
 	"AWS::SSM::Parameter": { // named by the template; tags are a map; some settings are never read
 		Sample: func(n int) value.Map {
-			return value.Map{"Name": text("/jobs/%d", n), "Type": value.Of("String"), "Value": value.Of("on"), "DataType": value.Of("aws:ec2:image"), "Description": value.Of("a switch"),
+			return value.Map{"Name": text("/jobs/%d", n), "Type": value.Of("String"), "Value": value.Of("on"),
+				"DataType": value.Of("aws:ec2:image"), "Description": value.Of("a switch"),
 				"AllowedPattern": value.Of("^[a-z]+$"), "Tier": value.Of("Advanced"), "Policies": value.Of("[]"),
 				"Tags": value.Of(map[string]string{"team": "jobs"})}
 		},
-		Changed: value.Map{"Type": value.Of("StringList"), "Value": value.Of("off"), "DataType": value.Of("text"), "Description": value.Of("the switch"),
-			"AllowedPattern": value.Of("^[a-z,]+$"), "Tier": value.Of("Standard"), "Policies": value.Of("[ ]"), "Tags": value.Of(map[string]string{"team": "audit"})},
+		Changed: value.Map{"Type": value.Of("StringList"), "Value": value.Of("off"),
+			"DataType": value.Of("text"), "Description": value.Of("the switch"),
+			"AllowedPattern": value.Of("^[a-z,]+$"), "Tier": value.Of("Standard"), "Policies": value.Of("[ ]"),
+			"Tags": value.Of(map[string]string{"team": "audit"})},
 		Stranger: value.Map{"Tags": value.Of(map[string]string{"scanner": "seen"})},
 		FilledIn: value.Map{"DataType": value.Of("text")},
 		Absent:   resource.Key{"Name": "/none"},
@@ -42,7 +45,8 @@ var types = map[string]providertest.Case{
 	},
 	"AWS::ApiGateway::RequestValidator": { // two parts in the identifier, one of them assigned; no tags; a list wants the parent
 		Sample: func(n int) value.Map {
-			return value.Map{"RestApiId": value.Of("a1b2c3"), "Name": text("strict-%d", n), "ValidateRequestBody": value.Of(true), "ValidateRequestParameters": value.Of(true)}
+			return value.Map{"RestApiId": value.Of("a1b2c3"), "Name": text("strict-%d", n),
+				"ValidateRequestBody": value.Of(true), "ValidateRequestParameters": value.Of(true)}
 		},
 		Changed: value.Map{"ValidateRequestBody": value.Of(false), "ValidateRequestParameters": value.Of(false)},
 		Absent:  resource.Key{"RestApiId": "a1b2c3", "RequestValidatorId": "none"},
@@ -50,11 +54,13 @@ var types = map[string]providertest.Case{
 	},
 	"AWS::Cognito::UserPoolGroup": { // two parts that the template gives; no tags to tell one from another
 		Sample: func(n int) value.Map {
-			return value.Map{"UserPoolId": value.Of("eu-west-1_abcdefghi"), "GroupName": text("admins-%d", n), "Description": value.Of("may do all"), "Precedence": value.Of(3),
+			return value.Map{"UserPoolId": value.Of("eu-west-1_abcdefghi"), "GroupName": text("admins-%d", n),
+				"Description": value.Of("may do all"), "Precedence": value.Of(3),
 				"RoleArn": value.Of("arn:aws:iam::111122223333:role/admin")}
 		},
-		Changed: value.Map{"Description": value.Of("may do much"), "Precedence": value.Of(4), "RoleArn": value.Of("arn:aws:iam::111122223333:role/other")},
-		Absent:  resource.Key{"UserPoolId": "eu-west-1_abcdefghi", "GroupName": "none"},
+		Changed: value.Map{"Description": value.Of("may do much"), "Precedence": value.Of(4),
+			"RoleArn": value.Of("arn:aws:iam::111122223333:role/other")},
+		Absent: resource.Key{"UserPoolId": "eu-west-1_abcdefghi", "GroupName": "none"},
 	},
 }
 

@@ -15,7 +15,8 @@ func TestPatchDocuments(t *testing.T) {
 		"one leaf, tested first": {"EC2::VPCEndpoint", "DnsOptions", `{}`, `{"DnsOptions":{"DnsRecordIpType":"ipv6"}}`,
 			`{"DnsOptions":{"DnsRecordIpType":"ipv4","PrivateDnsPreference":"ALL_DOMAINS"}}`,
 			`[{"op":"test","path":"/DnsOptions/DnsRecordIpType","value":"ipv4"},{"op":"add","path":"/DnsOptions/DnsRecordIpType","value":"ipv6"}]`},
-		"a secret is not tested": {"AppConfig::Application", "Description", `{"Description":"{{resolve:secretsmanager:a}}"}`, `{"Description":"b"}`, `{"Description":"s"}`,
+		"a secret is not tested": {"AppConfig::Application", "Description", `{"Description":"{{resolve:secretsmanager:a}}"}`,
+			`{"Description":"b"}`, `{"Description":"s"}`,
 			`[{"op":"add","path":"/Description","value":"b"}]`},
 		"what no read shows is not removed": {"AppConfig::Application", "Description", `{"Description":"a"}`, `{}`, `{}`, `null`},
 		"members of others stay": {"IAM::User", "Groups", `{"Groups":["old"]}`, `{"Groups":["new"]}`, `{"Groups":["theirs","old"]}`,
@@ -23,11 +24,13 @@ func TestPatchDocuments(t *testing.T) {
 		"a write-only value in a list is sent again": {"ElasticLoadBalancingV2::Listener", "Port", `{}`, `{"Port":1,"DefaultActions":` + login + `}`,
 			`{"DefaultActions":[{"AuthenticateOidcConfig":{"ClientId":"a"}}]}`,
 			`[{"op":"add","path":"/Port","value":1},{"op":"add","path":"/DefaultActions","value":` + login + `}]`},
-		"a password is not generated again": {"SecretsManager::Secret", "Description", `{}`, `{"Description":"a","GenerateSecretString":{"PasswordLength":9}}`, `{}`,
+		"a password is not generated again": {"SecretsManager::Secret", "Description", `{}`,
+			`{"Description":"a","GenerateSecretString":{"PasswordLength":9}}`, `{}`,
 			`[{"op":"add","path":"/Description","value":"a"}]`},
 		"empty objects of the read go": {"Lambda::EventSourceMapping", "BatchSize", `{}`, `{"BatchSize":5}`, `{"DestinationConfig":{"OnFailure":{}}}`,
 			`[{"op":"add","path":"/BatchSize","value":5},{"op":"remove","path":"/DestinationConfig"}]`},
-		"a removal writes the nested default": {"ECR::Repository", "ImageScanningConfiguration", `{"ImageScanningConfiguration":{"ScanOnPush":true}}`, `{}`,
+		"a removal writes the nested default": {"ECR::Repository",
+			"ImageScanningConfiguration", `{"ImageScanningConfiguration":{"ScanOnPush":true}}`, `{}`,
 			`{"ImageScanningConfiguration":{"ScanOnPush":true}}`, `[{"op":"add","path":"/ImageScanningConfiguration/ScanOnPush","value":false}]`},
 		"a change of tags is never dropped": {"AppFlow::Flow", "Tags", `{}`, `{"Tags":[{"Key":"a","Value":"b"}]}`, `{}`,
 			`[{"op":"add","path":"/Tags","value":[{"Key":"a","Value":"b"}]}]`},
@@ -42,7 +45,8 @@ func TestPatchDocuments(t *testing.T) {
 			}
 			facts, _ := registry.Lookup("AWS::" + tt.typ)
 			p := &provider{schema: schemaOf(facts), facts: facts}
-			b := p.build(resource.Change{Write: []string{tt.write}, Recorded: parse(tt.was), Desired: parse(tt.want), Observed: &resource.Observation{Params: parse(tt.read)}})
+			b := p.build(resource.Change{Write: []string{tt.write}, Recorded: parse(tt.was), Desired: parse(tt.want),
+				Observed: &resource.Observation{Params: parse(tt.read)}})
 			if got, err := encode(b.steps); err != nil || string(got) != tt.patch {
 				t.Errorf("got  %s, %v\nwant %s", got, err, tt.patch)
 			}

@@ -123,7 +123,8 @@ func TestReferencesGiveWhatCloudFormationGives(t *testing.T) {
 }
 
 func TestDataIsWhatNoTemplateMakesAgain(t *testing.T) {
-	for typ, want := range map[string]bool{"AWS::S3::Bucket": true, "AWS::RDS::DBCluster": true, "AWS::EC2::SecurityGroup": false, "AWS::SNS::Topic": false,
+	for typ, want := range map[string]bool{"AWS::S3::Bucket": true, "AWS::RDS::DBCluster": true,
+		"AWS::EC2::SecurityGroup": false, "AWS::SNS::Topic": false,
 		"AWS::HealthLake::FHIRDatastore": true} { // no list names it
 		if s, _ := Schema(typ); s.DataBearing != want {
 			t.Errorf("%s holds data: %t, want %t", typ, s.DataBearing, want)

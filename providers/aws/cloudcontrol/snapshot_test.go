@@ -22,8 +22,9 @@ func TestMotoHasTheSnapshotBeforeADelete(t *testing.T) {
 		return answer
 	}
 	for of, kind := range map[string]string{"DBInstance": "DBSnapshot", "DBCluster": "DBClusterSnapshot"} {
-		call("Create"+of, map[string]string{of + "Identifier": "orders", "DBInstanceClass": "db.t3.micro", "Engine": "postgres", "AllocatedStorage": "20",
-			"MasterUsername": "root", "MasterUserPassword": "password1"})
+		call("Create"+of,
+			map[string]string{of + "Identifier": "orders", "DBInstanceClass": "db.t3.micro", "Engine": "postgres", "AllocatedStorage": "20",
+				"MasterUsername": "root", "MasterUserPassword": "password1"})
 		schema, _ := cloudcontrol.Schema("AWS::RDS::" + of)
 		d := resource.Delete{Key: resource.Key{of + "Identifier": "orders"}, Snapshot: true, Consent: true}
 		calls, err := cloudcontrol.Provider(moto.Session, schema).Unmake(d, &resource.Observation{})

@@ -89,13 +89,20 @@ func TestAFailedCreateSaysWhatItLeftBehind(t *testing.T) {
 		made  bool
 		done  resource.Tri
 	}{
-		"half made and named":                                 {application, awssim.Fault{Kind: awssim.HalfMade, Code: "InvalidRequest"}, true, resource.Yes},
-		"half made, and its name is known to us":              {parameter, awssim.Fault{Kind: awssim.HalfMadeUnnamed, Code: "GeneralServiceException"}, true, resource.Yes},
-		"half made, and nobody says where":                    {application, awssim.Fault{Kind: awssim.HalfMadeUnnamed, Code: "GeneralServiceException"}, false, resource.Perhaps},
-		"refused by the handler":                              {application, awssim.Fault{Kind: awssim.HandlerFails, Code: "InvalidRequest"}, false, resource.No},
-		"refused by the handler, under a name that is ours":   {parameter, awssim.Fault{Kind: awssim.HandlerFails, Code: "AccessDenied"}, false, resource.No},
-		"given up by the handler for a reason that it hides":  {application, awssim.Fault{Kind: awssim.HandlerFails, Code: "InternalFailure"}, false, resource.Perhaps},
-		"throttled inside the handler, which is no exception": {parameter, awssim.Fault{Kind: awssim.HandlerFails, Code: "Throttling"}, false, resource.No},
+		"half made and named": {application,
+			awssim.Fault{Kind: awssim.HalfMade, Code: "InvalidRequest"}, true, resource.Yes},
+		"half made, and its name is known to us": {parameter,
+			awssim.Fault{Kind: awssim.HalfMadeUnnamed, Code: "GeneralServiceException"}, true, resource.Yes},
+		"half made, and nobody says where": {application,
+			awssim.Fault{Kind: awssim.HalfMadeUnnamed, Code: "GeneralServiceException"}, false, resource.Perhaps},
+		"refused by the handler": {application,
+			awssim.Fault{Kind: awssim.HandlerFails, Code: "InvalidRequest"}, false, resource.No},
+		"refused by the handler, under a name that is ours": {parameter,
+			awssim.Fault{Kind: awssim.HandlerFails, Code: "AccessDenied"}, false, resource.No},
+		"given up by the handler for a reason that it hides": {application,
+			awssim.Fault{Kind: awssim.HandlerFails, Code: "InternalFailure"}, false, resource.Perhaps},
+		"throttled inside the handler, which is no exception": {parameter,
+			awssim.Fault{Kind: awssim.HandlerFails, Code: "Throttling"}, false, resource.No},
 	} {
 		t.Run(why, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

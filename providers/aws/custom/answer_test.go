@@ -30,7 +30,8 @@ func TestTheLogShowsOnlyTheRequestsOwnRun(t *testing.T) {
 		{"a", "START RequestId: ours"}, {"a", "{\"NoEcho\": true,\n\"Data\": 1}"}, {"a", "u?X-Amz-Security-Token=abc&x=1"}} {
 		events = append(events, value.Of(map[string]string{"logStreamName": e[0], "message": e[1]}))
 	}
-	if got := linesOf(events, []string{"ours"}); !slices.Equal(got, []string{"import failed", "START RequestId: ours", "u?X-Amz-Security-Token=****&x=1"}) {
+	if got := linesOf(events, []string{"ours"}); !slices.Equal(got,
+		[]string{"import failed", "START RequestId: ours", "u?X-Amz-Security-Token=****&x=1"}) {
 		t.Error(got)
 	}
 }

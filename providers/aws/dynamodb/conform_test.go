@@ -143,7 +143,8 @@ func onDemandCase(b *providertest.Backend) providertest.Case {
 			"AttributeDefinitions":   {"GlobalSecondaryIndexes": value.ListOf(index("by-kind", keys("kind"), "ALL", nil))},
 			"GlobalSecondaryIndexes": {"AttributeDefinitions": attrs("at", "kind", "pk", "sk")},
 		},
-		Instead:  map[string]value.Map{"GlobalSecondaryIndexes": {"AttributeDefinitions": attrs("at", "pk", "sk")}, "BillingMode": provisionedInstead},
+		Instead: map[string]value.Map{"GlobalSecondaryIndexes": {"AttributeDefinitions": attrs("at", "pk", "sk")},
+			"BillingMode": provisionedInstead},
 		Needs:    map[string]string{"TimeToLiveSpecification.AttributeName": "times stand somewhere"},
 		Together: []string{"AttributeDefinitions", "GlobalSecondaryIndexes", "BillingMode", "ProvisionedThroughput", "OnDemandThroughput"},
 		Stranger: value.Map{"Tags": value.ListOf(tag("scanner", "seen"))},
@@ -182,7 +183,8 @@ func provisionedCase(b *providertest.Backend) providertest.Case {
 	}
 	c.With = nil
 	c.Instead = map[string]value.Map{
-		"ProvisionedThroughput":  {"BillingMode": value.Of("PAY_PER_REQUEST"), "GlobalSecondaryIndexes": value.ListOf(index("by-owner", keys("owner"), "ALL", nil))},
+		"ProvisionedThroughput": {"BillingMode": value.Of("PAY_PER_REQUEST"),
+			"GlobalSecondaryIndexes": value.ListOf(index("by-owner", keys("owner"), "ALL", nil))},
 		"GlobalSecondaryIndexes": {"AttributeDefinitions": attrs("pk")},
 	}
 	c.Stranger, c.Parts, c.Missing = nil, nil, noStream
@@ -198,7 +200,8 @@ func plainCase(b *providertest.Backend) providertest.Case {
 			"BillingMode": value.Of("PAY_PER_REQUEST")}
 	}
 	c.Changed = value.Map{"BillingMode": value.Of("PROVISIONED"), "ProvisionedThroughput": capacity(3, 2)}
-	c.With = map[string]value.Map{"BillingMode": {"ProvisionedThroughput": capacity(3, 2)}, "ProvisionedThroughput": {"BillingMode": value.Of("PROVISIONED")}}
+	c.With = map[string]value.Map{"BillingMode": {"ProvisionedThroughput": capacity(3, 2)},
+		"ProvisionedThroughput": {"BillingMode": value.Of("PROVISIONED")}}
 	c.Instead = map[string]value.Map{"BillingMode": {"ProvisionedThroughput": capacity(3, 2)}}
 	c.Stranger, c.Parts, c.Missing = nil, nil, noStream
 	c.ListOp, c.Page = "ListTables", 100

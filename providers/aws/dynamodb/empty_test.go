@@ -12,7 +12,8 @@ import (
 	"reclaim/providers/providertest"
 )
 
-const tableAnswer = `"TableName":"orders","TableArn":"arn:aws:dynamodb:eu-west-1:111122223333:table/orders","TableStatus":"ACTIVE","CreationDateTime":1900000000.5`
+const tableAnswer = `"TableName":"orders","TableArn":"arn:aws:dynamodb:eu-west-1:111122223333:table/orders",` +
+	`"TableStatus":"ACTIVE","CreationDateTime":1900000000.5`
 
 // silent returns the response in full, or {}. "500" returns an HTML error page.
 func silent(t *testing.T, full map[string]string) resource.Provider {
@@ -41,7 +42,8 @@ func TestAnAnswerThatHoldsNothingProvesNothing(t *testing.T) {
 		"a table that does not say its state": `{"Table":{"TableName":"orders","TableArn":"arn","CreationDateTime":1}}`,
 	} {
 		t.Run("read: "+why, func(t *testing.T) {
-			if o, err := silent(t, map[string]string{"DescribeTable": body}).Read(t.Context(), keyOf("orders")); !resource.Is(err, resource.ReadInvalid) {
+			o, err := silent(t, map[string]string{"DescribeTable": body}).Read(t.Context(), keyOf("orders"))
+			if !resource.Is(err, resource.ReadInvalid) {
 				t.Errorf("read: %v, %v; want read invalid", o, err)
 			}
 		})
@@ -54,7 +56,8 @@ func TestAnAnswerThatHoldsNothingProvesNothing(t *testing.T) {
 	})
 	for why, body := range map[string]string{"no list": `{}`, "pages that go round": `{"TableNames":[],"LastEvaluatedTableName":"a"}`} {
 		t.Run("find: "+why, func(t *testing.T) {
-			if got, err := silent(t, map[string]string{"ListTables": body}).(resource.Finder).Find(t.Context(), resource.Query{Nonce: "n1"}); !resource.Is(err, resource.ReadInvalid) {
+			if got, err := silent(t, map[string]string{"ListTables": body}).(resource.Finder).Find(t.Context(),
+				resource.Query{Nonce: "n1"}); !resource.Is(err, resource.ReadInvalid) {
 				t.Errorf("find: %v, %v; want read invalid", got, err)
 			}
 		})
@@ -95,7 +98,8 @@ func TestAnOperationThatAnEndpointDoesNotServeIsAGap(t *testing.T) {
 // The data loss warning needs the item count, if there is one.
 func TestHowMuchATableHoldsIsSaidWhereItWasCounted(t *testing.T) {
 	for items, want := range map[string]string{"0": "", "1204": "1204"} {
-		o, err := silent(t, map[string]string{"DescribeTable": `{"Table":{` + tableAnswer + `,"ItemCount":` + items + `}}`}).Read(t.Context(), keyOf("orders"))
+		o, err := silent(t, map[string]string{"DescribeTable": `{"Table":{` + tableAnswer + `,"ItemCount":` + items + `}}`}).Read(t.Context(),
+			keyOf("orders"))
 		if err != nil {
 			t.Fatalf("read: %v", err)
 		}

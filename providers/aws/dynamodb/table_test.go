@@ -157,7 +157,8 @@ func TestIndexesChangeOneAtATime(t *testing.T) {
 		desired := plain(value.Map{"AttributeDefinitions": attrs("pk", "b", "c", "d"), "GlobalSecondaryIndexes": value.ListOf(
 			local("by-c", keys("c"), "ALL"), local("by-d", keys("d", "b"), "KEYS_ONLY"))})
 		got := s.sync(t, "orders", desired, "AttributeDefinitions", "GlobalSecondaryIndexes")
-		want := []string{"UpdateTable: remove index by-a", "UpdateTable: remove index by-b", "UpdateTable: add index by-c", "UpdateTable: add index by-d"}
+		want := []string{"UpdateTable: remove index by-a", "UpdateTable: remove index by-b",
+			"UpdateTable: add index by-c", "UpdateTable: add index by-d"}
 		if d := cmp.Diff(want, got); d != "" {
 			t.Errorf("calls (-want +got):\n%s", d)
 		}
@@ -182,20 +183,28 @@ func TestWhatCannotBeChangedInPlaceIsRefusedWithAWayOut(t *testing.T) {
 		write   []string
 		says    string
 	}{
-		"another key of an index":                  {value.Map{"AttributeDefinitions": attrs("pk", "b"), "GlobalSecondaryIndexes": value.ListOf(local("by-a", keys("b"), "ALL"))}, []string{"AttributeDefinitions", "GlobalSecondaryIndexes"}, "another name"},
-		"another projection of an index":           {value.Map{"GlobalSecondaryIndexes": value.ListOf(local("by-a", keys("a"), "KEYS_ONLY"))}, []string{"GlobalSecondaryIndexes"}, "another name"},
-		"an attribute that no key uses":            {value.Map{"AttributeDefinitions": attrs("pk", "a", "idle"), "GlobalSecondaryIndexes": byA}, []string{"AttributeDefinitions"}, "take it out"},
-		"another type of a key":                    {value.Map{"AttributeDefinitions": value.ListOf(value.Of(map[string]string{"AttributeName": "pk", "AttributeType": "N"}), attrs("a").Items()[0])}, []string{"AttributeDefinitions"}, "type of pk"},
-		"provisioned capacity without any":         {value.Map{"BillingMode": value.Value{}}, []string{"BillingMode"}, "needs ProvisionedThroughput"},
-		"units of an on-demand table":              {value.Map{"ProvisionedThroughput": capacity(1, 1)}, []string{"ProvisionedThroughput"}, "take it out"},
-		"time to live without an attribute":        {value.Map{"TimeToLiveSpecification": value.Of(map[string]any{"Enabled": true})}, []string{"TimeToLiveSpecification"}, "AttributeName"},
+		"another key of an index": {value.Map{"AttributeDefinitions": attrs("pk", "b"),
+			"GlobalSecondaryIndexes": value.ListOf(local("by-a", keys("b"), "ALL"))},
+			[]string{"AttributeDefinitions", "GlobalSecondaryIndexes"}, "another name"},
+		"another projection of an index": {value.Map{"GlobalSecondaryIndexes": value.ListOf(local("by-a", keys("a"), "KEYS_ONLY"))},
+			[]string{"GlobalSecondaryIndexes"}, "another name"},
+		"an attribute that no key uses": {value.Map{"AttributeDefinitions": attrs("pk", "a", "idle"), "GlobalSecondaryIndexes": byA},
+			[]string{"AttributeDefinitions"}, "take it out"},
+		"another type of a key": {value.Map{"AttributeDefinitions": value.ListOf(value.Of(map[string]string{
+			"AttributeName": "pk", "AttributeType": "N"}), attrs("a").Items()[0])}, []string{"AttributeDefinitions"}, "type of pk"},
+		"provisioned capacity without any": {value.Map{"BillingMode": value.Value{}}, []string{"BillingMode"}, "needs ProvisionedThroughput"},
+		"units of an on-demand table": {value.Map{"ProvisionedThroughput": capacity(1, 1)},
+			[]string{"ProvisionedThroughput"}, "take it out"},
+		"time to live without an attribute": {value.Map{"TimeToLiveSpecification": value.Of(map[string]any{"Enabled": true})},
+			[]string{"TimeToLiveSpecification"}, "AttributeName"},
 		"a value that nobody has at hand any more": {value.Map{"TableClass": value.Wait("Other.Class")}, []string{"TableClass"}, "not available"},
 	} {
 		t.Run(why, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				s := start(t)
 				s.make(t, "orders", value.Map{"AttributeDefinitions": attrs("pk", "a"), "GlobalSecondaryIndexes": byA})
-				calls, err := s.p.Sync(resource.Change{Key: keyOf("orders"), Desired: plain(c.desired), Observed: s.read(t, "orders"), Write: c.write})
+				calls, err := s.p.Sync(resource.Change{Key: keyOf("orders"), Desired: plain(c.desired),
+					Observed: s.read(t, "orders"), Write: c.write})
 				if !resource.Is(err, resource.Rejected) || !strings.Contains(err.Error(), c.says) {
 					t.Errorf("%d calls, %v; want a refusal that says %q", len(calls), err, c.says)
 				}
@@ -217,7 +226,8 @@ func TestACallThatWaitsInVainSendsNothing(t *testing.T) {
 		s.do(t, "DeleteTable", map[string]any{"TableName": "orders"})
 		ctx, cancel := context.WithTimeout(t.Context(), 15*time.Millisecond)
 		defer cancel()
-		if err := calls[0].Run(ctx); !resource.Is(err, resource.Busy) || !resource.DefinitelyNotExecuted(err) || !strings.Contains(err.Error(), "DELETING") {
+		if err := calls[0].Run(ctx); !resource.Is(err, resource.Busy) || !resource.DefinitelyNotExecuted(err) ||
+			!strings.Contains(err.Error(), "DELETING") {
 			t.Errorf("run: %v, want busy, because the table is DELETING", err)
 		}
 		for _, r := range s.Log() {
@@ -261,7 +271,8 @@ func TestTimeToLiveIsTurnedOffOnceByItsLiveAttribute(t *testing.T) {
 		if got := s.read(t, "orders").Params["TimeToLiveSpecification"]; !value.Equal(got, expires("until")) {
 			t.Errorf("while it is turned on it reads %v, want on", got)
 		}
-		if d := cmp.Diff([]string{"UpdateTimeToLive: off, by until"}, s.sync(t, "orders", plain(off("renamed")), "TimeToLiveSpecification")); d != "" {
+		if d := cmp.Diff([]string{"UpdateTimeToLive: off, by until"},
+			s.sync(t, "orders", plain(off("renamed")), "TimeToLiveSpecification")); d != "" {
 			t.Errorf("calls (-want +got):\n%s", d)
 		}
 		if got := s.read(t, "orders").Params["TimeToLiveSpecification"]; got.Get("Enabled").IsTrue() {
@@ -335,7 +346,8 @@ func TestATableMadeAgainIsNotDeleted(t *testing.T) {
 	}
 	providertest.AwaitGone(t, s.p, keyOf("orders"))
 	s.make(t, "orders", nil)
-	if err := s.p.Delete(t.Context(), resource.Delete{Key: keyOf("orders"), Expect: old, Consent: true}); !resource.Is(err, resource.IdentityMismatch) {
+	if err := s.p.Delete(t.Context(), resource.Delete{Key: keyOf("orders"), Expect: old, Consent: true}); !resource.Is(err,
+		resource.IdentityMismatch) {
 		t.Errorf("delete: %v, want another object", err)
 	}
 	s.read(t, "orders")

@@ -42,7 +42,8 @@ const everyTarget = `[
   "RunCommandParameters":{"RunCommandTargets":[{"Key":"tag:team","Values":["orders","audit"]}]},
   "BatchParameters":{"JobDefinition":"nightly:3","JobName":"nightly","ArrayProperties":{"Size":4},"RetryStrategy":{"Attempts":2}},
   "SageMakerPipelineParameters":{"PipelineParameterList":[{"Name":"depth","Value":"3"}]},
-  "RedshiftDataParameters":{"Database":"sales","DbUser":"loader","SecretManagerArn":"arn:aws:secretsmanager:eu-west-1:111122223333:secret:db","Sql":"call load()",
+  "RedshiftDataParameters":{"Database":"sales","DbUser":"loader",
+   "SecretManagerArn":"arn:aws:secretsmanager:eu-west-1:111122223333:secret:db","Sql":"call load()",
    "Sqls":["call a()","call b()"],"StatementName":"load","WithEvent":true},
   "AppSyncParameters":{"GraphQLOperation":"mutation M { ping }"}},
  {"Id":"task","Arn":"arn:aws:ecs:eu-west-1:111122223333:cluster/jobs","RoleArn":"arn:aws:iam::111122223333:role/caller",
@@ -50,7 +51,8 @@ const everyTarget = `[
    "CapacityProviderStrategy":[{"CapacityProvider":"FARGATE_SPOT","Weight":3,"Base":1}],
    "NetworkConfiguration":{"AwsVpcConfiguration":{"Subnets":["subnet-a","subnet-b"],"SecurityGroups":["sg-a"],"AssignPublicIp":"DISABLED"}},
    "EnableECSManagedTags":true,"EnableExecuteCommand":true,"Group":"sweepers",
-   "PlacementConstraints":[{"Type":"memberOf","Expression":"attribute:ecs.os-type == linux"}],"PlacementStrategies":[{"Type":"spread","Field":"host"}],
+   "PlacementConstraints":[{"Type":"memberOf","Expression":"attribute:ecs.os-type == linux"}],
+    "PlacementStrategies":[{"Type":"spread","Field":"host"}],
    "PlatformVersion":"1.4.0","PropagateTags":"TASK_DEFINITION","ReferenceId":"sweep-1","TagList":[{"Key":"team","Value":"orders"}]}}]`
 
 func ruleCase(t *testing.T, b *providertest.Backend) providertest.Case {
@@ -86,7 +88,8 @@ func ruleCase(t *testing.T, b *providertest.Backend) providertest.Case {
 		},
 		Together: []string{"Description", "EventPattern", "ScheduleExpression", "State", "RoleArn"},
 		Absent:   resource.Key{"EventBusName": "default", "Name": "nobody-here"},
-		Busy:     "ConcurrentModificationException", CreateOp: "PutRule", DeleteOp: "DeleteRule", ReadOp: "DescribeRule", ListOp: "ListRules", Page: 50,
+		Busy:     "ConcurrentModificationException", CreateOp: "PutRule", DeleteOp: "DeleteRule",
+		ReadOp: "DescribeRule", ListOp: "ListRules", Page: 50,
 		Parts:   map[string]string{"ListTagsForResource": "Tags", "ListTargetsByRule": "Targets"},
 		Backend: b,
 	}
@@ -98,7 +101,8 @@ func busCase(t *testing.T, b *providertest.Backend) providertest.Case {
 	c.Name += " own bus"
 	plain := c.Sample
 	c.Sample = func(n int) value.Map {
-		return plain(n).Without("ScheduleExpression").With("EventBusName", value.Of("ledger")).With("State", value.Of("ENABLED_WITH_ALL_CLOUDTRAIL_MANAGEMENT_EVENTS"))
+		return plain(n).Without("ScheduleExpression").With("EventBusName", value.Of("ledger")).With("State",
+			value.Of("ENABLED_WITH_ALL_CLOUDTRAIL_MANAGEMENT_EVENTS"))
 	}
 	c.Changed = c.Changed.Without("ScheduleExpression")
 	c.Absent = resource.Key{"EventBusName": "ledger", "Name": "nobody-here"}

@@ -68,8 +68,10 @@ func TestACreateOverARuleThatIsThereDoesNotPretend(t *testing.T) {
 	s := start(t)
 	s.put(t, map[string]any{"Name": "every-night", "EventPattern": `{"source":["bank"]}`, "Description": "theirs",
 		"Tags": []any{map[string]any{"Key": "owner", "Value": "bank"}}})
-	providertest.Stranger(t, s.Server, "events", "PutTargets", map[string]any{"Rule": "every-night", "Targets": []any{map[string]any{"Id": "a", "Arn": function + "theirs"}}})
-	params := value.Map{"Name": value.Of("every-night"), "ScheduleExpression": value.Of(everyDay), "Targets": parse(t, `[{"Id":"ours","Arn":"`+function+`f"}]`)}
+	providertest.Stranger(t, s.Server, "events",
+		"PutTargets", map[string]any{"Rule": "every-night", "Targets": []any{map[string]any{"Id": "a", "Arn": function + "theirs"}}})
+	params := value.Map{"Name": value.Of("every-night"), "ScheduleExpression": value.Of(everyDay),
+		"Targets": parse(t, `[{"Id":"ours","Arn":"`+function+`f"}]`)}
 	made, err := s.p.Create(t.Context(), resource.Create{Key: keyOf("every-night"), Params: params, Tags: resource.Tags{resource.TagNonce: "n1"}})
 	if err != nil || !made.Identity.IsZero() || !slices.Equal(made.Unsent, []string{"Targets"}) {
 		t.Fatalf("created %+v, %v; want no identity, and targets unsent", made, err)
@@ -111,7 +113,8 @@ func TestASettingThatCouldNotBeReadStopsThePut(t *testing.T) {
 	if calls, err := p.Sync(change); err == nil || !resource.DefinitelyNotExecuted(err) {
 		t.Errorf("%d calls, %v; want a refusal", len(calls), err)
 	}
-	change = resource.Change{Key: keyOf("tick"), Desired: value.Map{"EventPattern": parse(t, `{"source":["a"]}`)}, Observed: o, Write: []string{"EventPattern"}}
+	change = resource.Change{Key: keyOf("tick"), Desired: value.Map{"EventPattern": parse(t, `{"source":["a"]}`)},
+		Observed: o, Write: []string{"EventPattern"}}
 	calls, err := p.Sync(change)
 	if err != nil || len(calls) != 1 || len(calls[0].Params) != 5 {
 		t.Errorf("%v, %v; want one call in which all five settings travel", calls, err)
@@ -124,7 +127,8 @@ func TestTheStateIsChangedAlone(t *testing.T) {
 		state value.Value
 		want  string
 	}{
-		"disabled": {value.Of("DISABLED"), "DisableRule "}, "enabled": {value.Of("ENABLED"), "EnableRule "}, "no longer set": {value.Value{}, "EnableRule "},
+		"disabled": {value.Of("DISABLED"), "DisableRule "}, "enabled": {value.Of("ENABLED"), "EnableRule "},
+		"no longer set":                          {value.Value{}, "EnableRule "},
 		"the third state has no call of its own": {value.Of("ENABLED_WITH_ALL_CLOUDTRAIL_MANAGEMENT_EVENTS"), "PutRule State"},
 	} {
 		t.Run(why, func(t *testing.T) {
@@ -168,10 +172,12 @@ func TestOnlyTargetsThatDifferArePut(t *testing.T) {
 		there, recorded, desired []string
 		want                     []string
 	}{
-		"nothing differs":                    {[]string{"a", "b"}, []string{"a", "b"}, []string{"b", "a"}, nil},
-		"one is new":                         {[]string{"a"}, []string{"a"}, []string{"a", "b"}, []string{"PutTargets targets b"}},
-		"one takes the place of another":     {[]string{"a"}, []string{"a"}, []string{"b"}, []string{"PutTargets targets b", "RemoveTargets targets a"}},
-		"a full rule makes room first":       {[]string{"a", "b", "c", "d", "e"}, []string{"a"}, []string{"f"}, []string{"RemoveTargets targets a", "PutTargets targets f"}},
+		"nothing differs": {[]string{"a", "b"}, []string{"a", "b"}, []string{"b", "a"}, nil},
+		"one is new":      {[]string{"a"}, []string{"a"}, []string{"a", "b"}, []string{"PutTargets targets b"}},
+		"one takes the place of another": {[]string{"a"}, []string{"a"}, []string{"b"},
+			[]string{"PutTargets targets b", "RemoveTargets targets a"}},
+		"a full rule makes room first": {[]string{"a", "b", "c", "d", "e"}, []string{"a"}, []string{"f"},
+			[]string{"RemoveTargets targets a", "PutTargets targets f"}},
 		"a stranger's stays":                 {[]string{"a", "theirs"}, []string{"a"}, nil, []string{"RemoveTargets targets a"}},
 		"ours that somebody took stays away": {nil, []string{"a"}, nil, nil},
 	} {
@@ -199,14 +205,16 @@ func TestATargetIsComparedByWhatConfigSets(t *testing.T) {
 		there, recorded, desired string
 		puts                     bool
 	}{
-		"somebody added a retry policy":                {`,"RetryPolicy":{"MaximumRetryAttempts":3}}`, `}`, `}`, false},
-		"ours was dropped from config":                 {`,"RetryPolicy":{"MaximumRetryAttempts":3}}`, `,"RetryPolicy":{"MaximumRetryAttempts":3}}`, `}`, true},
+		"somebody added a retry policy": {`,"RetryPolicy":{"MaximumRetryAttempts":3}}`, `}`, `}`, false},
+		"ours was dropped from config": {`,"RetryPolicy":{"MaximumRetryAttempts":3}}`,
+			`,"RetryPolicy":{"MaximumRetryAttempts":3}}`, `}`, true},
 		"no attempts is not the default":               {`}`, `}`, `,"RetryPolicy":{"MaximumRetryAttempts":0}}`, true},
 		"input is compared as JSON":                    {`,"Input":"{\"a\": 1, \"b\":2}"}`, `}`, `,"Input":"{\"b\":2,\"a\":1}"}`, false},
 		"another input is another":                     {`,"Input":"{\"a\":1}"}`, `}`, `,"Input":"{\"a\":2}"}`, true},
 		"parameters with nothing in them are not none": {`}`, `}`, `,"HttpParameters":{"PathParameterValues":[]}}`, true},
-		"the order of path parameters counts":          {`,"HttpParameters":{"PathParameterValues":["a","b"]}}`, `}`, `,"HttpParameters":{"PathParameterValues":["b","a"]}}`, true},
-		"another function under the same ID is":        {`}`, `}`, `x`, true},
+		"the order of path parameters counts": {`,"HttpParameters":{"PathParameterValues":["a","b"]}}`,
+			`}`, `,"HttpParameters":{"PathParameterValues":["b","a"]}}`, true},
+		"another function under the same ID is": {`}`, `}`, `x`, true},
 	} {
 		t.Run(why, func(t *testing.T) {
 			s := start(t)
@@ -238,14 +246,15 @@ func TestFailedEntriesAreAFailure(t *testing.T) {
 		kind     resource.Kind
 		executed resource.Tri
 	}{
-		"busy, and nothing was done":                 {[]string{"a"}, entry("ConcurrentModificationException"), resource.Busy, resource.No},
-		"busy, but the other target was put":         {[]string{"a", "b"}, entry("ConcurrentModificationException"), resource.Busy, resource.Yes},
-		"what it refers to is not there":             {[]string{"a"}, entry("ResourceNotFoundException"), resource.NotFound, resource.No},
-		"managed by another service":                 {[]string{"a"}, entry("ManagedRuleException"), resource.Rejected, resource.No},
-		"throttled":                                  {[]string{"a"}, entry("ThrottlingException"), resource.Throttled, resource.No},
-		"an internal failure leaves it open":         {[]string{"a"}, entry("InternalFailure"), resource.Uncertain, resource.Perhaps},
-		"a count without entries leaves it open":     {[]string{"a"}, `{"FailedEntryCount":1}`, resource.Uncertain, resource.Perhaps},
-		"entries without a count are failures too":   {[]string{"a"}, `{"FailedEntries":[{"TargetId":"a","ErrorCode":"LimitExceededException"}]}`, resource.Rejected, resource.No},
+		"busy, and nothing was done":             {[]string{"a"}, entry("ConcurrentModificationException"), resource.Busy, resource.No},
+		"busy, but the other target was put":     {[]string{"a", "b"}, entry("ConcurrentModificationException"), resource.Busy, resource.Yes},
+		"what it refers to is not there":         {[]string{"a"}, entry("ResourceNotFoundException"), resource.NotFound, resource.No},
+		"managed by another service":             {[]string{"a"}, entry("ManagedRuleException"), resource.Rejected, resource.No},
+		"throttled":                              {[]string{"a"}, entry("ThrottlingException"), resource.Throttled, resource.No},
+		"an internal failure leaves it open":     {[]string{"a"}, entry("InternalFailure"), resource.Uncertain, resource.Perhaps},
+		"a count without entries leaves it open": {[]string{"a"}, `{"FailedEntryCount":1}`, resource.Uncertain, resource.Perhaps},
+		"entries without a count are failures too": {[]string{"a"},
+			`{"FailedEntries":[{"TargetId":"a","ErrorCode":"LimitExceededException"}]}`, resource.Rejected, resource.No},
 		"an answer without failed ones is a success": {[]string{"a"}, `{"FailedEntryCount":0,"FailedEntries":[]}`, "", ""},
 	} {
 		t.Run(why, func(t *testing.T) {
@@ -273,7 +282,8 @@ func TestFailedEntriesAreAFailure(t *testing.T) {
 	t.Run("met in the simulated cloud, beside one that was put", func(t *testing.T) {
 		s := start(t)
 		s.put(t, map[string]any{"Name": "tick", "ScheduleExpression": everyDay})
-		_, err := s.sync(t, value.Map{"Targets": parse(t, `[{"Id":"ok","Arn":"`+function+`f"},{"Id":"none","Arn":"arn:aws:events:eu-west-1:111122223333:event-bus/none"}]`)}, nil, "Targets")
+		_, err := s.sync(t, value.Map{"Targets": parse(t,
+			`[{"Id":"ok","Arn":"`+function+`f"},{"Id":"none","Arn":"arn:aws:events:eu-west-1:111122223333:event-bus/none"}]`)}, nil, "Targets")
 		if !resource.Is(err, resource.NotFound) || resource.DefinitelyNotExecuted(err) || !strings.Contains(err.Error(), "none") {
 			t.Errorf("put: %v, want a failure that names the target and is no proof of nothing", err)
 		}
@@ -288,8 +298,10 @@ func TestWhatARuleDependsOnMayNotBeReady(t *testing.T) {
 		params value.Map
 		want   resource.Kind
 	}{
-		"a role that is not there":          {keyOf("a"), value.Map{"ScheduleExpression": value.Of(everyDay), "RoleArn": value.Of(role + "later")}, resource.NotReady},
-		"a bus that is not there":           {resource.Key{"EventBusName": "later", "Name": "a"}, value.Map{"EventPattern": parse(t, `{"source":["a"]}`)}, resource.NotReady},
+		"a role that is not there": {keyOf("a"),
+			value.Map{"ScheduleExpression": value.Of(everyDay), "RoleArn": value.Of(role + "later")}, resource.NotReady},
+		"a bus that is not there": {resource.Key{"EventBusName": "later", "Name": "a"},
+			value.Map{"EventPattern": parse(t, `{"source":["a"]}`)}, resource.NotReady},
 		"a schedule that there is not":      {keyOf("a"), value.Map{"ScheduleExpression": value.Of("rate(often)")}, resource.Rejected},
 		"a pattern that matches no grammar": {keyOf("a"), value.Map{"EventPattern": parse(t, `{"source":"a"}`)}, resource.Rejected},
 	} {
@@ -330,7 +342,8 @@ func TestARuleThatAnotherServiceManagesIsForeign(t *testing.T) {
 func TestStrangersTargetsKeepARuleFromBeingDeleted(t *testing.T) {
 	s := start(t)
 	params := value.Map{"Name": value.Of("tick"), "ScheduleExpression": value.Of(everyDay)}
-	if _, err := s.p.Create(t.Context(), resource.Create{Key: keyOf("tick"), Params: params, Tags: resource.Tags{resource.TagNonce: "n1"}}); err != nil {
+	_, err := s.p.Create(t.Context(), resource.Create{Key: keyOf("tick"), Params: params, Tags: resource.Tags{resource.TagNonce: "n1"}})
+	if err != nil {
 		t.Fatal(err)
 	}
 	s.targets(t, "ours")
@@ -344,7 +357,8 @@ func TestStrangersTargetsKeepARuleFromBeingDeleted(t *testing.T) {
 		t.Fatal(err)
 	}
 	err = s.p.Delete(t.Context(), d)
-	if e, ok := errors.AsType[*resource.Error](err); !ok || e.Kind != resource.InUse || !slices.Equal(e.Blockers, []string{"target theirs (" + function + "theirs)"}) {
+	if e, ok := errors.AsType[*resource.Error](err); !ok || e.Kind != resource.InUse ||
+		!slices.Equal(e.Blockers, []string{"target theirs (" + function + "theirs)"}) {
 		t.Errorf("delete: %v, want in use by the stranger's target", err)
 	}
 	if got := s.TargetsOf("tick"); len(got) != 1 || got[0].ID != "theirs" {
@@ -354,7 +368,8 @@ func TestStrangersTargetsKeepARuleFromBeingDeleted(t *testing.T) {
 
 // S20: an adopted rule has neither identity nor nonce, so its record identifies it.
 func TestAnAdoptedRuleIsDeletedOnlyAsItWasRecorded(t *testing.T) {
-	asIs := value.Map{"EventPattern": value.Of(`{"source": ["ledger"]}`), "Description": value.Of("closes"), "Tags": value.ListOf(tag("team", "ledger"))}
+	asIs := value.Map{"EventPattern": value.Of(`{"source": ["ledger"]}`), "Description": value.Of("closes"),
+		"Tags": value.ListOf(tag("team", "ledger"))}
 	for why, c := range map[string]struct {
 		recorded value.Map
 		nonce    string
@@ -478,7 +493,8 @@ func TestAnAnswerThatHoldsNothingProvesNothing(t *testing.T) {
 	const bare = `{"Name":"tick","Arn":"arn:aws:events:eu-west-1:111122223333:rule/tick"}`
 	t.Run("a read without a rule is invalid", func(t *testing.T) {
 		for _, answer := range []string{"", `{"Name":"tick"}`, `{"Arn":"arn:aws:events:eu-west-1:111122223333:rule/tick"}`} {
-			if _, err := silent(t, map[string]string{"DescribeRule": answer}).Read(t.Context(), keyOf("tick")); !resource.Is(err, resource.ReadInvalid) {
+			_, err := silent(t, map[string]string{"DescribeRule": answer}).Read(t.Context(), keyOf("tick"))
+			if !resource.Is(err, resource.ReadInvalid) {
 				t.Errorf("read of %q: %v, want read invalid", answer, err)
 			}
 		}
@@ -494,7 +510,8 @@ func TestAnAnswerThatHoldsNothingProvesNothing(t *testing.T) {
 		if err != nil {
 			t.Fatalf("read: %v", err)
 		}
-		if o.Owner != nil || o.Params["Targets"].IsSet() || o.Gaps["Tags"].Kind != resource.GapUndecodable || o.Gaps["Targets"].Kind != resource.GapUndecodable {
+		if o.Owner != nil || o.Params["Targets"].IsSet() || o.Gaps["Tags"].Kind != resource.GapUndecodable ||
+			o.Gaps["Targets"].Kind != resource.GapUndecodable {
 			t.Errorf("owner %v, targets %v, gaps %v; want unknown", o.Owner, o.Params["Targets"], o.Gaps)
 		}
 	})
@@ -512,7 +529,8 @@ func TestAnAnswerThatHoldsNothingProvesNothing(t *testing.T) {
 		}
 	})
 	t.Run("pages that go round are invalid", func(t *testing.T) {
-		o, err := silent(t, map[string]string{"DescribeRule": bare, "ListTagsForResource": `{"Tags":[]}`, "ListTargetsByRule": `{"Targets":[],"NextToken":"a"}`}).Read(t.Context(), keyOf("tick"))
+		o, err := silent(t, map[string]string{"DescribeRule": bare, "ListTagsForResource": `{"Tags":[]}`,
+			"ListTargetsByRule": `{"Targets":[],"NextToken":"a"}`}).Read(t.Context(), keyOf("tick"))
 		if err != nil || o.Gaps["Targets"].Kind != resource.GapUndecodable {
 			t.Errorf("read %v, %v; want an undecodable gap", o, err)
 		}

@@ -29,7 +29,8 @@ func attachmentCase(t *testing.T, b *providertest.Backend) providertest.Case {
 			name := fmt.Sprintf("holder-%03d", n/len(policies))
 			if !made[name] {
 				made[name] = true
-				_, err := roles.Create(context.Background(), resource.Create{Key: keyOf(name), Params: value.Map{"AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com")}})
+				_, err := roles.Create(context.Background(),
+					resource.Create{Key: keyOf(name), Params: value.Map{"AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com")}})
 				if err != nil {
 					t.Fatalf("create role: %v", err)
 				}
@@ -92,7 +93,8 @@ func (s pair) syncRole(t *testing.T, was, now []string) []string {
 	if err != nil {
 		t.Fatalf("read role: %v", err)
 	}
-	calls, err := s.role.Sync(resource.Change{Key: keyOf("app"), Desired: list(now), Recorded: list(was), Observed: o, Write: []string{"ManagedPolicyArns"}})
+	calls, err := s.role.Sync(resource.Change{Key: keyOf("app"), Desired: list(now), Recorded: list(was),
+		Observed: o, Write: []string{"ManagedPolicyArns"}})
 	if err != nil {
 		t.Fatalf("sync role: %v", err)
 	}
@@ -142,7 +144,8 @@ func TestARoleAndAnAttachmentLeaveEachOthersPoliciesAlone(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		d := resource.Delete{Key: keyOf("app"), Expect: o.Identity, Recorded: value.Map{"ManagedPolicyArns": value.Of([]string{managed + "ReadOnlyAccess"})}}
+		d := resource.Delete{Key: keyOf("app"), Expect: o.Identity,
+			Recorded: value.Map{"ManagedPolicyArns": value.Of([]string{managed + "ReadOnlyAccess"})}}
 		calls, err := s.role.Unmake(d, o)
 		if err != nil || len(calls) != 1 {
 			t.Fatalf("unmake: %d calls, %v; want one", len(calls), err)
@@ -151,7 +154,8 @@ func TestARoleAndAnAttachmentLeaveEachOthersPoliciesAlone(t *testing.T) {
 			t.Fatal(err)
 		}
 		err = s.role.Delete(t.Context(), d)
-		if e, ok := err.(*resource.Error); !ok || e.Kind != resource.InUse || !slices.Equal(e.Blockers, []string{"attached policy " + managed + "SecurityAudit"}) {
+		if e, ok := err.(*resource.Error); !ok || e.Kind != resource.InUse ||
+			!slices.Equal(e.Blockers, []string{"attached policy " + managed + "SecurityAudit"}) {
 			t.Errorf("delete: %v, want in use by the attachment", err)
 		}
 	})
@@ -171,8 +175,9 @@ func TestAnAttachmentIsReadByItsExactARNOverAllPages(t *testing.T) {
 	}{
 		"on the second page": {[]string{page("a", "m"), page("b", "")}, "b", ""},
 		"on none":            {[]string{page("a", "m"), page("b", "")}, "c", resource.NotFound},
-		"a page that leads to no next one is invalid": {[]string{`<AttachedPolicies></AttachedPolicies><IsTruncated>true</IsTruncated>`}, "a", resource.ReadInvalid},
-		"an answer without its list is invalid":       {[]string{""}, "a", resource.ReadInvalid},
+		"a page that leads to no next one is invalid": {[]string{`<AttachedPolicies></AttachedPolicies><IsTruncated>true</IsTruncated>`},
+			"a", resource.ReadInvalid},
+		"an answer without its list is invalid": {[]string{""}, "a", resource.ReadInvalid},
 	} {
 		t.Run(why, func(t *testing.T) {
 			p := paged(t, c.pages)
@@ -224,14 +229,16 @@ func page(arn, marker string) string {
 	if marker != "" {
 		more = "<Marker>" + marker + "</Marker>"
 	}
-	return fmt.Sprintf("<AttachedPolicies><member><PolicyArn>%s</PolicyArn></member></AttachedPolicies><IsTruncated>%v</IsTruncated>%s", arn, marker != "", more)
+	return fmt.Sprintf("<AttachedPolicies><member><PolicyArn>%s</PolicyArn></member></AttachedPolicies><IsTruncated>%v</IsTruncated>%s",
+		arn, marker != "", more)
 }
 
 // paged answers the n-th list with the n-th page.
 func paged(t *testing.T, pages []string) resource.Provider {
 	t.Helper()
 	s := providertest.Serving(t, func(w http.ResponseWriter, r *http.Request) {
-		fmt.Fprintf(w, `<ListAttachedRolePoliciesResponse xmlns="https://iam.amazonaws.com/doc/2010-05-08/"><ListAttachedRolePoliciesResult>%s</ListAttachedRolePoliciesResult></ListAttachedRolePoliciesResponse>`, pages[0])
+		fmt.Fprintf(w, `<ListAttachedRolePoliciesResponse xmlns="https://iam.amazonaws.com/doc/2010-05-08/">`+
+			`<ListAttachedRolePoliciesResult>%s</ListAttachedRolePoliciesResult></ListAttachedRolePoliciesResponse>`, pages[0])
 		if len(pages) > 1 {
 			pages = pages[1:]
 		}

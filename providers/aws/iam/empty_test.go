@@ -36,12 +36,14 @@ func TestAnAnswerThatHoldsNothingProvesNothing(t *testing.T) {
 		}
 	})
 	t.Run("a list of roles that is not there is invalid", func(t *testing.T) {
-		if got, err := silent(t, nil).(resource.Finder).Find(t.Context(), resource.Query{Key: keyOf("app")}); !resource.Is(err, resource.ReadInvalid) {
+		if got, err := silent(t, nil).(resource.Finder).Find(t.Context(),
+			resource.Query{Key: keyOf("app")}); !resource.Is(err, resource.ReadInvalid) {
 			t.Errorf("find: %v, %v; want read invalid", got, err)
 		}
 	})
 	t.Run("a create without an ID is uncertain", func(t *testing.T) {
-		_, err := silent(t, nil).Create(t.Context(), resource.Create{Key: keyOf("app"), Params: value.Map{"AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com")}})
+		_, err := silent(t, nil).Create(t.Context(),
+			resource.Create{Key: keyOf("app"), Params: value.Map{"AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com")}})
 		if !resource.Is(err, resource.Uncertain) || resource.DefinitelyNotExecuted(err) {
 			t.Errorf("create: %v, want uncertain", err)
 		}

@@ -9,10 +9,12 @@ import (
 )
 
 func TestEndpointsAreThoseOfTheSDK(t *testing.T) {
-	for _, region := range []string{"eu-west-1", "cn-northwest-1", "us-gov-east-1", "us-iso-west-1", "us-isob-east-1", "eu-isoe-west-1", "us-isof-east-1", "eusc-de-east-1"} {
+	for _, region := range []string{"eu-west-1", "cn-northwest-1", "us-gov-east-1", "us-iso-west-1",
+		"us-isob-east-1", "eu-isoe-west-1", "us-isof-east-1", "eusc-de-east-1"} {
 		for variant := range 4 {
 			fips, dualStack := variant&1 != 0, variant&2 != 0
-			want, err := iam.NewDefaultEndpointResolverV2().ResolveEndpoint(t.Context(), iam.EndpointParameters{Region: &region, UseFIPS: &fips, UseDualStack: &dualStack})
+			want, err := iam.NewDefaultEndpointResolverV2().ResolveEndpoint(t.Context(),
+				iam.EndpointParameters{Region: &region, UseFIPS: &fips, UseDualStack: &dualStack})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -20,7 +20,8 @@ import (
 func inlineCase(t *testing.T, b *providertest.Backend, typ string) providertest.Case {
 	p := native.Open(b.Session, typ)
 	name := "of-" + strings.ReplaceAll(typ, "::", "-")
-	_, err := native.Open(b.Session, iam.RoleType).Create(t.Context(), resource.Create{Key: keyOf(name), Params: value.Map{"AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com")}})
+	_, err := native.Open(b.Session, iam.RoleType).Create(t.Context(),
+		resource.Create{Key: keyOf(name), Params: value.Map{"AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com")}})
 	if err != nil {
 		t.Fatalf("create role: %v", err)
 	}
@@ -32,7 +33,8 @@ func inlineCase(t *testing.T, b *providertest.Backend, typ string) providertest.
 		Name:     b.Name,
 		Provider: p,
 		Sample: func(n int) value.Map {
-			return value.Map{holder: role, "PolicyName": value.Of(fmt.Sprintf("write-%03d", n)), "PolicyDocument": allow(t, "s3:PutObject", "arn:aws:s3:::ledger/*")}
+			return value.Map{holder: role, "PolicyName": value.Of(fmt.Sprintf("write-%03d", n)),
+				"PolicyDocument": allow(t, "s3:PutObject", "arn:aws:s3:::ledger/*")}
 		},
 		Changed:  value.Map{"PolicyDocument": allow(t, "s3:GetObject", "arn:aws:s3:::ledger/*")},
 		Absent:   resource.Key{holder: name, "PolicyName": "nothing"},
@@ -96,8 +98,9 @@ func TestAPolicyIsDeletedOnlyAsItWasRecorded(t *testing.T) {
 	if _, err := c.Provider.Create(t.Context(), resource.Create{Key: key, Params: params}); err != nil {
 		t.Fatal(err)
 	}
-	err := b.Sim.Do(awssim.Action{Service: "iam", Op: "PutRolePolicy", Params: map[string]any{"RoleName": key["RoleName"], "PolicyName": key["PolicyName"],
-		"PolicyDocument": `{"Version":"2012-10-17","Statement":[{"Effect":"Deny","Action":"*","Resource":"*"}]}`}})
+	err := b.Sim.Do(awssim.Action{Service: "iam", Op: "PutRolePolicy",
+		Params: map[string]any{"RoleName": key["RoleName"], "PolicyName": key["PolicyName"],
+			"PolicyDocument": `{"Version":"2012-10-17","Statement":[{"Effect":"Deny","Action":"*","Resource":"*"}]}`}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -108,7 +111,8 @@ func TestAPolicyIsDeletedOnlyAsItWasRecorded(t *testing.T) {
 }
 
 func TestAnAnswerWithoutAPolicyIsInvalid(t *testing.T) {
-	if _, err := answered(t, iam.RolePolicyType, nil).Read(t.Context(), resource.Key{"RoleName": "app", "PolicyName": "write"}); !resource.Is(err, resource.ReadInvalid) {
+	_, err := answered(t, iam.RolePolicyType, nil).Read(t.Context(), resource.Key{"RoleName": "app", "PolicyName": "write"})
+	if !resource.Is(err, resource.ReadInvalid) {
 		t.Errorf("read: %v, want read invalid", err)
 	}
 }

@@ -77,7 +77,8 @@ func TestDocumentsAreDecodedOnce(t *testing.T) {
 func TestARoleUnderAnotherSpellingIsFoundByName(t *testing.T) {
 	s := start(t)
 	s.role(t, "Ledger-Worker", nil)
-	_, err := s.p.Create(t.Context(), resource.Create{Key: keyOf("ledger-worker"), Params: value.Map{"AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com")}})
+	_, err := s.p.Create(t.Context(),
+		resource.Create{Key: keyOf("ledger-worker"), Params: value.Map{"AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com")}})
 	if !resource.Is(err, resource.AlreadyExists) {
 		t.Fatalf("create under another case: %v, want already exists", err)
 	}
@@ -93,9 +94,11 @@ func TestARoleUnderAnotherSpellingIsFoundByName(t *testing.T) {
 // S20, S26: blockers are named, and only our recorded policies are removed.
 func TestADeleteThatIsBlockedNamesWhatIsInTheWay(t *testing.T) {
 	s := start(t)
-	ours := value.Map{"ManagedPolicyArns": value.Of([]string{managed + "ReadOnlyAccess"}), "Policies": value.ListOf(inline(t, "ours", "s3:GetObject"))}
+	ours := value.Map{"ManagedPolicyArns": value.Of([]string{managed + "ReadOnlyAccess"}),
+		"Policies": value.ListOf(inline(t, "ours", "s3:GetObject"))}
 	s.role(t, "app", nil)
-	providertest.Sync(t, s.p, resource.Change{Key: keyOf("app"), Observed: s.read(t, "app"), Write: []string{"Policies", "ManagedPolicyArns"}, Desired: ours})
+	providertest.Sync(t, s.p,
+		resource.Change{Key: keyOf("app"), Observed: s.read(t, "app"), Write: []string{"Policies", "ManagedPolicyArns"}, Desired: ours})
 	s.do(t, "AttachRolePolicy", map[string]any{"RoleName": "app", "PolicyArn": managed + "SecurityAudit"})
 	text := `{"Version":"2012-10-17","Statement":[{"Effect":"Deny","Action":"*","Resource":"*"}]}`
 	s.do(t, "PutRolePolicy", map[string]any{"RoleName": "app", "PolicyName": "theirs", "PolicyDocument": text})
@@ -123,7 +126,8 @@ func TestADeleteThatIsBlockedNamesWhatIsInTheWay(t *testing.T) {
 	if !ok || e.Kind != resource.InUse || e.Executed != resource.No {
 		t.Fatalf("delete: %v, want in use", err)
 	}
-	if d := cmp.Diff([]string{"attached policy " + managed + "SecurityAudit", "inline policy theirs", "instance profile fleet"}, e.Blockers); d != "" {
+	if d := cmp.Diff([]string{"attached policy " + managed + "SecurityAudit", "inline policy theirs", "instance profile fleet"},
+		e.Blockers); d != "" {
 		t.Errorf("in the way (-want +got):\n%s", d)
 	}
 }
@@ -141,7 +145,8 @@ func TestAPartThatIsMissingIsNoMissingRole(t *testing.T) {
 		})
 	}
 	t.Run("a role that goes while it is read is gone", func(t *testing.T) {
-		s.AddFault(awssim.Fault{Operation: "ListRoleTags", Then: []awssim.Action{{Service: "iam", Op: "DeleteRole", Params: map[string]any{"RoleName": "app"}}}})
+		s.AddFault(awssim.Fault{Operation: "ListRoleTags",
+			Then: []awssim.Action{{Service: "iam", Op: "DeleteRole", Params: map[string]any{"RoleName": "app"}}}})
 		if _, err := s.p.Read(t.Context(), keyOf("app")); !resource.Is(err, resource.NotFound) {
 			t.Errorf("read: %v, want not found", err)
 		}
@@ -152,9 +157,11 @@ func TestAPartThatIsMissingIsNoMissingRole(t *testing.T) {
 func TestASettingThatIsNotWrittenStaysAsItIs(t *testing.T) {
 	s := start(t)
 	s.role(t, "app", value.Map{"MaxSessionDuration": value.Of(7200), "Description": value.Of("old")})
-	providertest.Sync(t, s.p, resource.Change{Key: keyOf("app"), Observed: s.read(t, "app"), Write: []string{"Description"}, Desired: value.Map{"Description": value.Of("new")}})
+	providertest.Sync(t, s.p, resource.Change{Key: keyOf("app"), Observed: s.read(t, "app"),
+		Write: []string{"Description"}, Desired: value.Map{"Description": value.Of("new")}})
 	got := s.read(t, "app").Params
-	if d := cmp.Diff(value.Map{"d": value.Of("new"), "m": value.Of(7200)}, value.Map{"d": got["Description"], "m": got["MaxSessionDuration"]}); d != "" {
+	if d := cmp.Diff(value.Map{"d": value.Of("new"), "m": value.Of(7200)},
+		value.Map{"d": got["Description"], "m": got["MaxSessionDuration"]}); d != "" {
 		t.Errorf("settings (-want +got):\n%s", d)
 	}
 }
@@ -185,7 +192,8 @@ func TestATagInAnotherSpellingStays(t *testing.T) {
 		t.Fatalf("create: %v", err)
 	}
 	wanted := value.ListOf(tag("Team", "ledger"))
-	providertest.Sync(t, s.p, resource.Change{Key: keyOf("app"), Observed: s.read(t, "app"), Write: []string{"Tags"}, Desired: value.Map{"Tags": wanted}, Recorded: params})
+	providertest.Sync(t, s.p, resource.Change{Key: keyOf("app"), Observed: s.read(t, "app"),
+		Write: []string{"Tags"}, Desired: value.Map{"Tags": wanted}, Recorded: params})
 	if got := s.read(t, "app").Params["Tags"]; !value.Equal(got, wanted) {
 		t.Errorf("tags are %v, want %v", got, wanted)
 	}
@@ -202,8 +210,10 @@ func TestWhatIsNotThereYetIsADependency(t *testing.T) {
 	}{
 		"a boundary that does not exist": {value.Map{"AssumeRolePolicyDocument": trust(`{"Service":"lambda.amazonaws.com"}`),
 			"PermissionsBoundary": value.Of("arn:aws:iam::111122223333:policy/not-yet")}, resource.NotReady},
-		"a principal that does not exist": {value.Map{"AssumeRolePolicyDocument": trust(`{"AWS":"arn:aws:iam::111122223333:role/not-yet"}`)}, resource.NotReady},
-		"a document that is wrong":        {value.Map{"AssumeRolePolicyDocument": doc(t, `{"Version":"2012-10-17","Statement":[{"Effect":"Perhaps"}]}`)}, resource.Rejected},
+		"a principal that does not exist": {value.Map{"AssumeRolePolicyDocument": trust(`{"AWS":"arn:aws:iam::111122223333:role/not-yet"}`)},
+			resource.NotReady},
+		"a document that is wrong": {value.Map{"AssumeRolePolicyDocument": doc(t,
+			`{"Version":"2012-10-17","Statement":[{"Effect":"Perhaps"}]}`)}, resource.Rejected},
 	} {
 		t.Run(why, func(t *testing.T) {
 			_, err := start(t).p.Create(t.Context(), resource.Create{Key: keyOf("app"), Params: c.params})
@@ -219,7 +229,8 @@ func TestASensitiveTextIsNotRepeatedInErrors(t *testing.T) {
 	s := start(t)
 	secret := "hunter-" + strings.Repeat("2", 1000)
 	params := value.Map{"AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com"), "Description": value.Of(secret).AsSensitive()}
-	s.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.Refused, Code: "ValidationError", Message: "Value '" + secret + "' at 'description' is too long"})
+	s.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.Refused, Code: "ValidationError",
+		Message: "Value '" + secret + "' at 'description' is too long"})
 	_, err := s.p.Create(t.Context(), resource.Create{Key: keyOf("app"), Params: params})
 	if err == nil || strings.Contains(err.Error(), "hunter") || !strings.Contains(err.Error(), "ValidationError") {
 		t.Errorf("create: %v, want the refusal without the text", err)
@@ -238,7 +249,8 @@ func TestAHashIsNeverSent(t *testing.T) {
 	if len(s.Log()) != before {
 		t.Error("a request was sent")
 	}
-	if _, err := s.p.Sync(resource.Change{Key: keyOf("app"), Desired: params, Observed: &resource.Observation{}, Write: []string{"Description"}}); err == nil {
+	_, err = s.p.Sync(resource.Change{Key: keyOf("app"), Desired: params, Observed: &resource.Observation{}, Write: []string{"Description"}})
+	if err == nil {
 		t.Error("sync of a hash was planned")
 	}
 }
@@ -248,8 +260,9 @@ func TestCollectionsThatCannotBeReadAreWrittenFromTheRecord(t *testing.T) {
 	s := start(t)
 	blind := &resource.Observation{Params: value.Map{}}
 	calls, err := s.p.Sync(resource.Change{Key: keyOf("app"), Observed: blind, Write: []string{"Policies", "ManagedPolicyArns", "Tags"},
-		Desired:  value.Map{"Policies": value.ListOf(inline(t, "new", "s3:GetObject")), "Tags": value.ListOf(tag("team", "ledger"))},
-		Recorded: value.Map{"Policies": value.ListOf(inline(t, "old", "s3:GetObject")), "ManagedPolicyArns": value.Of([]string{managed + "ReadOnlyAccess"})}})
+		Desired: value.Map{"Policies": value.ListOf(inline(t, "new", "s3:GetObject")), "Tags": value.ListOf(tag("team", "ledger"))},
+		Recorded: value.Map{"Policies": value.ListOf(inline(t, "old", "s3:GetObject")),
+			"ManagedPolicyArns": value.Of([]string{managed + "ReadOnlyAccess"})}})
 	if err != nil {
 		t.Fatalf("sync: %v", err)
 	}
@@ -257,7 +270,8 @@ func TestCollectionsThatCannotBeReadAreWrittenFromTheRecord(t *testing.T) {
 	for _, c := range calls {
 		got = append(got, c.Name+": "+c.Detail)
 	}
-	want := []string{"PutRolePolicy: inline policy new", "DeleteRolePolicy: inline policy old", "DetachRolePolicy: managed policy " + managed + "ReadOnlyAccess", "TagRole: tags"}
+	want := []string{"PutRolePolicy: inline policy new", "DeleteRolePolicy: inline policy old",
+		"DetachRolePolicy: managed policy " + managed + "ReadOnlyAccess", "TagRole: tags"}
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("calls (-want +got):\n%s", d)
 	}

@@ -68,7 +68,8 @@ func (s sim) made(t *testing.T, more value.Map, tags resource.Tags) *resource.Ob
 // sync runs the calls that write params of desired, and returns their names.
 func (s sim) sync(t *testing.T, desired, recorded value.Map, write ...string) []string {
 	t.Helper()
-	return providertest.Sync(t, s.p, resource.Change{Key: orders, Desired: desired, Recorded: recorded, Observed: providertest.AwaitReady(t, s.p, orders), Write: write})
+	return providertest.Sync(t, s.p,
+		resource.Change{Key: orders, Desired: desired, Recorded: recorded, Observed: providertest.AwaitReady(t, s.p, orders), Write: write})
 }
 
 // One code for two things: a read tells them apart.
@@ -78,12 +79,16 @@ func TestAConflictIsExistsOnlyWhereTheLookFindsIt(t *testing.T) {
 		fault []awssim.Fault
 		kind  resource.Kind
 	}{
-		"there is a function":                        {true, nil, resource.AlreadyExists},
-		"there is none, so the name is busy":         {false, []awssim.Fault{{Operation: "CreateFunction", Kind: awssim.Refused, Code: "ResourceConflictException"}}, resource.Busy},
-		"the look is denied, so nothing is sent on":  {true, []awssim.Fault{{Operation: "GetFunction", Kind: awssim.Denied}}, resource.AlreadyExists},
-		"the look fails, so nothing is sent on":      {true, []awssim.Fault{{Operation: "GetFunction", Kind: awssim.Malformed}}, resource.AlreadyExists},
-		"another's function says it the same way":    {true, []awssim.Fault{{Operation: "CreateFunction", Kind: awssim.Refused, Code: "ResourceConflictException"}}, resource.AlreadyExists},
-		"a failure that was not executed is neither": {false, []awssim.Fault{{Operation: "CreateFunction", Kind: awssim.Refused}}, resource.Uncertain},
+		"there is a function": {true, nil, resource.AlreadyExists},
+		"there is none, so the name is busy": {false,
+			[]awssim.Fault{{Operation: "CreateFunction", Kind: awssim.Refused, Code: "ResourceConflictException"}}, resource.Busy},
+		"the look is denied, so nothing is sent on": {true, []awssim.Fault{{Operation: "GetFunction", Kind: awssim.Denied}}, resource.AlreadyExists},
+		"the look fails, so nothing is sent on": {true, []awssim.Fault{{Operation: "GetFunction", Kind: awssim.Malformed}},
+			resource.AlreadyExists},
+		"another's function says it the same way": {true,
+			[]awssim.Fault{{Operation: "CreateFunction", Kind: awssim.Refused, Code: "ResourceConflictException"}}, resource.AlreadyExists},
+		"a failure that was not executed is neither": {false, []awssim.Fault{{Operation: "CreateFunction", Kind: awssim.Refused}},
+			resource.Uncertain},
 	} {
 		t.Run(why, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -121,7 +126,8 @@ func TestARoleThatCannotBeAssumedYetIsADependencyThatIsNotReady(t *testing.T) {
 		if err := s.create(t, value.Map{"FunctionName": value.Of("orders"), "MemorySize": value.Of(64)}, nil); !resource.Is(err, resource.Rejected) {
 			t.Errorf("create with a bad value: %v, want rejected: it is no matter of roles", err)
 		}
-		calls, err := s.p.Sync(resource.Change{Key: orders, Desired: s.params(t, value.Map{"Role": value.Of("arn:aws:iam::111122223333:role/nobody")}),
+		calls, err := s.p.Sync(resource.Change{Key: orders,
+			Desired:  s.params(t, value.Map{"Role": value.Of("arn:aws:iam::111122223333:role/nobody")}),
 			Observed: providertest.AwaitReady(t, s.p, orders), Write: []string{"Role"}})
 		if err != nil || len(calls) != 1 {
 			t.Fatalf("sync: %d calls, %v", len(calls), err)
@@ -137,7 +143,8 @@ func TestAFunctionThatIsWorkedOnIsBusy(t *testing.T) {
 	s := start(t)
 	s.made(t, nil, nil)
 	o := providertest.AwaitReady(t, s.p, orders)
-	change := resource.Change{Key: orders, Desired: s.params(t, value.Map{"Timeout": value.Of(9), "Code": object(map[string]any{"ZipFile": "x = 1"})}), Observed: o,
+	change := resource.Change{Key: orders,
+		Desired: s.params(t, value.Map{"Timeout": value.Of(9), "Code": object(map[string]any{"ZipFile": "x = 1"})}), Observed: o,
 		Write: []string{"Timeout", "Code", "CodeSha256"}}
 	calls, err := s.p.Sync(change)
 	if err != nil || len(calls) != 2 {
@@ -209,7 +216,8 @@ func TestCodeIsToldByItsBytes(t *testing.T) {
 		if err := os.WriteFile(path, []byte("PK two"), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		_, err := s.p.Sync(resource.Change{Key: orders, Desired: desired, Recorded: was, Observed: providertest.AwaitReady(t, s.p, orders), Write: []string{"Code", "CodeSha256"}})
+		_, err := s.p.Sync(resource.Change{Key: orders, Desired: desired, Recorded: was,
+			Observed: providertest.AwaitReady(t, s.p, orders), Write: []string{"Code", "CodeSha256"}})
 		if !resource.Is(err, resource.Rejected) || !resource.DefinitelyNotExecuted(err) {
 			t.Errorf("sync: %v, want rejected", err)
 		}
@@ -219,7 +227,8 @@ func TestCodeIsToldByItsBytes(t *testing.T) {
 		if desired["CodeSha256"].IsSet() {
 			t.Errorf("the hash of what is in S3 is %v, which nobody can know", desired["CodeSha256"])
 		}
-		calls, err := s.p.Sync(resource.Change{Key: orders, Desired: desired, Recorded: was, Observed: providertest.AwaitReady(t, s.p, orders), Write: []string{"Code", "CodeSha256"}})
+		calls, err := s.p.Sync(resource.Change{Key: orders, Desired: desired, Recorded: was,
+			Observed: providertest.AwaitReady(t, s.p, orders), Write: []string{"Code", "CodeSha256"}})
 		if err != nil || len(calls) != 1 {
 			t.Fatalf("sync: %d calls, %v", len(calls), err)
 		}
@@ -227,7 +236,8 @@ func TestCodeIsToldByItsBytes(t *testing.T) {
 			t.Fatalf("run: %v", err)
 		}
 		sent := providertest.LastSent(t, s.Server, "UpdateFunctionCode")
-		if d := cmp.Diff(map[string]any{"FunctionName": "orders", "S3Bucket": "builds", "S3Key": "orders.zip", "S3ObjectVersion": "v7"}, sent); d != "" {
+		if d := cmp.Diff(map[string]any{"FunctionName": "orders", "S3Bucket": "builds", "S3Key": "orders.zip", "S3ObjectVersion": "v7"},
+			sent); d != "" {
 			t.Errorf("sent (-want +got):\n%s", d)
 		}
 	})
@@ -269,26 +279,34 @@ func TestExpandComputesTheHashOfCode(t *testing.T) {
 		want    func(value.Value) bool
 		refused bool
 	}{
-		"inline code always packs to the same bytes": {code: object(map[string]any{"ZipFile": sourceCode}), want: func(v value.Value) bool { return value.Equal(v, same) }},
-		"the file's name goes by the runtime":        {code: object(map[string]any{"ZipFile": sourceCode}), runtime: "nodejs22.x", want: func(v value.Value) bool { return v.IsSet() && !value.Equal(v, same) }},
-		"an archive has the hash that its zip says":  {code: zip, want: func(v value.Value) bool { return value.Equal(v, zip.Get("Sha256")) }},
-		"what is not known yet is not guessed":       {code: value.OfMap(value.Map{"LocalPath": value.Wait("Bundle")}), want: func(v value.Value) bool { return v.Kind() == value.Unknown }},
-		"secret source has a secret hash":            {code: value.OfMap(value.Map{"ZipFile": value.Of("k = 1").AsSensitive()}), want: func(v value.Value) bool { return v.Sensitive() }},
-		"an image has none":                          {code: object(map[string]any{"ImageUri": "r:1"}), want: func(v value.Value) bool { return !v.IsSet() }},
-		"nothing is no code":                         {code: object(map[string]any{}), refused: true},
-		"two places are one too many":                {code: object(map[string]any{"ImageUri": "r:1", "ZipFile": "x"}), refused: true},
-		"a bucket without a key":                     {code: object(map[string]any{"S3Bucket": "b"}), refused: true},
-		"inline Java":                                {code: object(map[string]any{"ZipFile": "class X {}"}), runtime: "java21", refused: true},
-		"an archive that is not there":               {code: object(map[string]any{"LocalPath": "/nowhere/app.zip"}), refused: true},
-		"an archive that is not the one meant":       {code: value.OfMap(zip.Fields().With("Sha256", value.Of("AAAA"))), refused: true},
-		"a hash without an archive":                  {code: object(map[string]any{"ZipFile": "x", "Sha256": "AAAA"}), refused: true},
+		"inline code always packs to the same bytes": {code: object(map[string]any{"ZipFile": sourceCode}), want: func(v value.Value) bool {
+			return value.Equal(v, same)
+		}},
+		"the file's name goes by the runtime": {code: object(map[string]any{"ZipFile": sourceCode}), runtime: "nodejs22.x",
+			want: func(v value.Value) bool { return v.IsSet() && !value.Equal(v, same) }},
+		"an archive has the hash that its zip says": {code: zip, want: func(v value.Value) bool { return value.Equal(v, zip.Get("Sha256")) }},
+		"what is not known yet is not guessed": {code: value.OfMap(value.Map{"LocalPath": value.Wait("Bundle")}),
+			want: func(v value.Value) bool { return v.Kind() == value.Unknown }},
+		"secret source has a secret hash": {code: value.OfMap(value.Map{"ZipFile": value.Of("k = 1").AsSensitive()}),
+			want: func(v value.Value) bool { return v.Sensitive() }},
+		"an image has none": {code: object(map[string]any{"ImageUri": "r:1"}), want: func(v value.Value) bool {
+			return !v.IsSet()
+		}},
+		"nothing is no code":                   {code: object(map[string]any{}), refused: true},
+		"two places are one too many":          {code: object(map[string]any{"ImageUri": "r:1", "ZipFile": "x"}), refused: true},
+		"a bucket without a key":               {code: object(map[string]any{"S3Bucket": "b"}), refused: true},
+		"inline Java":                          {code: object(map[string]any{"ZipFile": "class X {}"}), runtime: "java21", refused: true},
+		"an archive that is not there":         {code: object(map[string]any{"LocalPath": "/nowhere/app.zip"}), refused: true},
+		"an archive that is not the one meant": {code: value.OfMap(zip.Fields().With("Sha256", value.Of("AAAA"))), refused: true},
+		"a hash without an archive":            {code: object(map[string]any{"ZipFile": "x", "Sha256": "AAAA"}), refused: true},
 	} {
 		t.Run(why, func(t *testing.T) {
 			runtime := c.runtime
 			if runtime == "" {
 				runtime = "python3.12"
 			}
-			got, err := s.p.(resource.Expander).Expand(t.Context(), value.Map{"Code": c.code, "Runtime": value.Of(runtime), "CodeSha256": value.Of("from a template")})
+			got, err := s.p.(resource.Expander).Expand(t.Context(),
+				value.Map{"Code": c.code, "Runtime": value.Of(runtime), "CodeSha256": value.Of("from a template")})
 			if c.refused {
 				if !resource.Is(err, resource.Rejected) || !resource.DefinitelyNotExecuted(err) {
 					t.Errorf("expand: %v, %v; want a refusal", got, err)
@@ -305,7 +323,8 @@ func TestExpandComputesTheHashOfCode(t *testing.T) {
 // An update sends only changed params, and resets removed ones to their defaults.
 func TestAnUpdateMentionsOnlyWhatIsWritten(t *testing.T) {
 	s := start(t)
-	s.made(t, value.Map{"Timeout": value.Of(9), "MemorySize": value.Of(256), "Environment": object(map[string]any{"Variables": map[string]any{"STAGE": "test"}})}, nil)
+	s.made(t, value.Map{"Timeout": value.Of(9), "MemorySize": value.Of(256),
+		"Environment": object(map[string]any{"Variables": map[string]any{"STAGE": "test"}})}, nil)
 	s.sync(t, s.params(t, value.Map{"MemorySize": value.Of(256)}), nil, "Timeout", "Environment")
 	want := map[string]any{"FunctionName": "orders", "Timeout": "3", "Environment": map[string]any{"Variables": map[string]any{}}}
 	sent := providertest.LastSent(t, s.Server, "UpdateFunctionConfiguration")
@@ -323,7 +342,8 @@ func text(v any) string { s, _ := v.(interface{ String() string }); return s.Str
 // Lambda does not treat an empty environment or VPC as absent.
 func TestNothingEmptyIsSentWithACreate(t *testing.T) {
 	s := start(t)
-	s.made(t, value.Map{"Environment": object(map[string]any{"Variables": map[string]any{}}), "KmsKeyArn": value.Of(""), "VpcConfig": object(map[string]any{}),
+	s.made(t, value.Map{"Environment": object(map[string]any{"Variables": map[string]any{}}),
+		"KmsKeyArn": value.Of(""), "VpcConfig": object(map[string]any{}),
 		"DeadLetterConfig": object(map[string]any{}), "CodeSigningConfigArn": value.Of("")}, nil)
 	sent := providertest.LastSent(t, s.Server, "CreateFunction")
 	for _, name := range []string{"Environment", "KMSKeyArn", "VpcConfig", "DeadLetterConfig", "CodeSigningConfigArn", "Tags"} {
@@ -337,7 +357,8 @@ func TestNothingEmptyIsSentWithACreate(t *testing.T) {
 func TestAnErrorHoldsNoSecret(t *testing.T) {
 	s := start(t)
 	secret := value.OfMap(value.Map{"Variables": value.OfMap(value.Map{"PASSWORD": value.Of("hunter2-region").AsSensitive()})})
-	s.AddFault(awssim.Fault{Operation: "CreateFunction", Kind: awssim.Refused, Code: "InvalidParameterValueException", Message: "bad value hunter2-region"})
+	s.AddFault(awssim.Fault{Operation: "CreateFunction", Kind: awssim.Refused,
+		Code: "InvalidParameterValueException", Message: "bad value hunter2-region"})
 	if err := s.create(t, value.Map{"Environment": secret}, nil); err == nil || strings.Contains(err.Error(), "hunter2") {
 		t.Errorf("create: %v", err)
 	}
@@ -348,7 +369,8 @@ func TestADeleteLeavesTheLogs(t *testing.T) {
 	s := start(t)
 	o := s.made(t, nil, resource.Tags{resource.TagNonce: "n1"})
 	for _, a := range []awssim.Action{
-		{Op: "AttachRolePolicy", Params: map[string]any{"RoleName": "ledger-worker", "PolicyArn": "arn:aws:iam::aws:policy/service-role/AWSLambdaBasicExecutionRole"}},
+		{Op: "AttachRolePolicy",
+			Params: map[string]any{"RoleName": "ledger-worker", "PolicyArn": "arn:aws:iam::aws:policy/service-role/AWSLambdaBasicExecutionRole"}},
 		{Op: "Invoke", Params: map[string]any{"FunctionName": "orders"}},
 	} {
 		if err := s.Do(a); err != nil {
@@ -369,10 +391,12 @@ func TestAnAdoptedFunctionIsToldByItsParams(t *testing.T) {
 	s := start(t)
 	s.made(t, value.Map{"Timeout": value.Of(9)}, nil)
 	recorded := s.params(t, value.Map{"Timeout": value.Of(9)})
-	if err := s.p.Delete(t.Context(), resource.Delete{Key: orders, Recorded: recorded.With("Timeout", value.Of(10))}); !resource.Is(err, resource.IdentityMismatch) {
+	if err := s.p.Delete(t.Context(), resource.Delete{Key: orders, Recorded: recorded.With("Timeout", value.Of(10))}); !resource.Is(err,
+		resource.IdentityMismatch) {
 		t.Errorf("delete of what differs: %v, want another object", err)
 	}
-	if err := s.p.Delete(t.Context(), resource.Delete{Key: orders, Recorded: value.Map{"Tags": value.ListOf()}}); !resource.Is(err, resource.IdentityMismatch) {
+	if err := s.p.Delete(t.Context(), resource.Delete{Key: orders, Recorded: value.Map{"Tags": value.ListOf()}}); !resource.Is(err,
+		resource.IdentityMismatch) {
 		t.Errorf("delete with nothing to compare: %v, want another object", err)
 	}
 	if err := s.p.Delete(t.Context(), resource.Delete{Key: orders, Recorded: recorded}); err != nil {
@@ -385,12 +409,14 @@ func TestAFunctionBehindManyIsFoundByItsName(t *testing.T) {
 	s := start(t)
 	for n := range 55 {
 		params := s.params(t, value.Map{"FunctionName": value.Of("a-" + strings.Repeat("x", n+1))})
-		if _, err := s.p.Create(t.Context(), resource.Create{Key: resource.Key{"FunctionName": params.Text("FunctionName")}, Params: params}); err != nil {
+		_, err := s.p.Create(t.Context(), resource.Create{Key: resource.Key{"FunctionName": params.Text("FunctionName")}, Params: params})
+		if err != nil {
 			t.Fatal(err)
 		}
 	}
 	s.made(t, nil, resource.Tags{resource.TagNonce: "n1"})
-	for why, q := range map[string]resource.Query{"by name": {Key: orders}, "by params": {Like: value.Map{"FunctionName": value.Of("orders")}}, "by nonce": {Nonce: "n1"}} {
+	for why, q := range map[string]resource.Query{"by name": {Key: orders},
+		"by params": {Like: value.Map{"FunctionName": value.Of("orders")}}, "by nonce": {Nonce: "n1"}} {
 		found, err := s.p.(resource.Finder).Find(t.Context(), q)
 		if err != nil || len(found) != 1 || !found[0].Key.Equal(orders) || found[0].ByName != (q.Nonce == "") {
 			t.Errorf("%s: %d found, %v", why, len(found), err)
@@ -403,7 +429,8 @@ func TestWhatCannotBeChangedIsRefusedBeforeItIsSent(t *testing.T) {
 	s := start(t)
 	s.made(t, nil, nil)
 	for param, v := range map[string]value.Value{"DurableConfig": object(map[string]any{"ExecutionTimeout": 60}), "Handler": {}, "Runtime": {}} {
-		calls, err := s.p.Sync(resource.Change{Key: orders, Desired: s.params(t, nil).With(param, v), Observed: providertest.AwaitReady(t, s.p, orders), Write: []string{param}})
+		calls, err := s.p.Sync(resource.Change{Key: orders, Desired: s.params(t, nil).With(param, v),
+			Observed: providertest.AwaitReady(t, s.p, orders), Write: []string{param}})
 		if len(calls) > 0 || !resource.Is(err, resource.Rejected) || !strings.Contains(err.Error(), param) {
 			t.Errorf("%s: %d calls, %v; want a refusal that names it", param, len(calls), err)
 		}

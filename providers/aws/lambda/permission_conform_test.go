@@ -15,8 +15,9 @@ import (
 func plainFunction(t *testing.T, b *providertest.Backend, runs value.Value, name string) resource.Key {
 	t.Helper()
 	p := native.Open(b.Session, lambda.FunctionType)
-	params, err := p.(resource.Expander).Expand(t.Context(), value.Map{"FunctionName": value.Of(name), "Role": runs, "Runtime": value.Of("python3.12"),
-		"Handler": value.Of("index.handler"), "Code": object(map[string]any{"ZipFile": sourceCode})})
+	params, err := p.(resource.Expander).Expand(t.Context(),
+		value.Map{"FunctionName": value.Of(name), "Role": runs, "Runtime": value.Of("python3.12"),
+			"Handler": value.Of("index.handler"), "Code": object(map[string]any{"ZipFile": sourceCode})})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -65,7 +66,8 @@ func urlCase(b *providertest.Backend) providertest.Case {
 	c := gatewayCase(b)
 	c.Name, c.ListOp = b.Name+" url", ""
 	c.Sample = func(int) value.Map {
-		return value.Map{"FunctionName": value.Of("arn:aws:lambda:eu-west-1:111122223333:function:ledger"), "Action": value.Of("lambda:InvokeFunctionUrl"),
+		return value.Map{"FunctionName": value.Of("arn:aws:lambda:eu-west-1:111122223333:function:ledger"),
+			"Action":    value.Of("lambda:InvokeFunctionUrl"),
 			"Principal": value.Of("arn:aws:iam::444455556666:root"), "FunctionUrlAuthType": value.Of("AWS_IAM")}
 	}
 	return c

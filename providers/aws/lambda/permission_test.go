@@ -89,7 +89,8 @@ func TestAFunctionIsNamedByItsName(t *testing.T) {
 // The nonce in the statement ID is the proof of a create whose response was lost.
 func TestALostPermissionIsFoundByItsStatementID(t *testing.T) {
 	s := permitted(t)
-	s.stranger(t, map[string]any{"Principal": "events.amazonaws.com", "SourceArn": "arn:aws:events:eu-west-1:111122223333:rule/tick"}) // equal, and not ours
+	// equal, and not ours
+	s.stranger(t, map[string]any{"Principal": "events.amazonaws.com", "SourceArn": "arn:aws:events:eu-west-1:111122223333:rule/tick"})
 	s.AddFault(awssim.Fault{Operation: "AddPermission", Kind: awssim.ExecutedUnanswered})
 	if err := s.permit(t, ticks("orders"), "n1"); !resource.Is(err, resource.Uncertain) {
 		t.Fatalf("create: %v, want uncertain", err)
@@ -102,7 +103,8 @@ func TestALostPermissionIsFoundByItsStatementID(t *testing.T) {
 	if d := cmp.Diff(resource.Tags{resource.TagNonce: "n1"}, found[0].Owner); d != "" {
 		t.Errorf("owner (-want +got):\n%s", d)
 	}
-	for why, q := range map[string]resource.Query{"without the function": {Nonce: "n1"}, "without a nonce": {Key: place}, "by another nonce": {Nonce: "n2", Key: place}} {
+	for why, q := range map[string]resource.Query{"without the function": {Nonce: "n1"},
+		"without a nonce": {Key: place}, "by another nonce": {Nonce: "n2", Key: place}} {
 		if found, err := s.p.(resource.Finder).Find(t.Context(), q); err != nil || len(found) > 0 {
 			t.Errorf("%s: found %v, %v", why, found, err)
 		}
@@ -150,7 +152,8 @@ func TestAStrangersStatementIsReadAsItIs(t *testing.T) {
 	if err := s.p.Delete(t.Context(), resource.Delete{Key: key, Nonce: "n1"}); !resource.Is(err, resource.IdentityMismatch) {
 		t.Errorf("delete as ours: %v, want another object", err)
 	}
-	if err := s.p.Delete(t.Context(), resource.Delete{Key: key, Recorded: want.With("SourceArn", value.Of("arn:aws:s3:::old"))}); !resource.Is(err, resource.IdentityMismatch) {
+	if err := s.p.Delete(t.Context(),
+		resource.Delete{Key: key, Recorded: want.With("SourceArn", value.Of("arn:aws:s3:::old"))}); !resource.Is(err, resource.IdentityMismatch) {
 		t.Errorf("delete of another statement under the ID: %v, want another object", err)
 	}
 	if err := s.p.Delete(t.Context(), resource.Delete{Key: key, Recorded: want}); err != nil {

@@ -20,8 +20,10 @@ func key(n int) string {
 func masks(identifier string) value.Value {
 	arn := "arn:aws:dataprotection::aws:data-identifier/" + identifier
 	return value.Of(map[string]any{"Name": "mask", "Version": "2021-06-01", "Statement": []any{
-		map[string]any{"Sid": "audit", "DataIdentifier": []any{arn}, "Operation": map[string]any{"Audit": map[string]any{"FindingsDestination": map[string]any{}}}},
-		map[string]any{"Sid": "redact", "DataIdentifier": []any{arn}, "Operation": map[string]any{"Deidentify": map[string]any{"MaskConfig": map[string]any{}}}},
+		map[string]any{"Sid": "audit", "DataIdentifier": []any{arn},
+			"Operation": map[string]any{"Audit": map[string]any{"FindingsDestination": map[string]any{}}}},
+		map[string]any{"Sid": "redact", "DataIdentifier": []any{arn},
+			"Operation": map[string]any{"Deidentify": map[string]any{"MaskConfig": map[string]any{}}}},
 	}})
 }
 
@@ -46,7 +48,8 @@ func groupCase(b *providertest.Backend) providertest.Case {
 		},
 		Stranger: value.Map{"Tags": value.ListOf(tag("scanner", "seen"))},
 		Absent:   resource.Key{"LogGroupName": "/ledger/worker"},
-		Busy:     "OperationAbortedException", CreateOp: "CreateLogGroup", DeleteOp: "DeleteLogGroup", ReadOp: "DescribeLogGroups", ListOp: "DescribeLogGroups", Page: 50,
+		Busy:     "OperationAbortedException", CreateOp: "CreateLogGroup", DeleteOp: "DeleteLogGroup",
+		ReadOp: "DescribeLogGroups", ListOp: "DescribeLogGroups", Page: 50,
 		Parts:   map[string]string{"ListTagsForResource": "Tags", "GetDataProtectionPolicy": "DataProtectionPolicy"},
 		Backend: b,
 	}

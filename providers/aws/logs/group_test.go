@@ -79,7 +79,8 @@ func TestAGroupMadeBySomethingElseIsReadWithoutMarks(t *testing.T) {
 	if o.Owner == nil || len(o.Owner) > 0 {
 		t.Errorf("marks are %v, want none, and known to be none", o.Owner)
 	}
-	if d := cmp.Diff([]string{"PutRetentionPolicy"}, s.sync(t, "/aws/lambda/orders", value.Map{"RetentionInDays": value.Of(60)}, "RetentionInDays")); d != "" {
+	if d := cmp.Diff([]string{"PutRetentionPolicy"},
+		s.sync(t, "/aws/lambda/orders", value.Map{"RetentionInDays": value.Of(60)}, "RetentionInDays")); d != "" {
 		t.Errorf("calls (-want +got):\n%s", d)
 	}
 }
@@ -123,7 +124,8 @@ func TestARetentionOfZeroRemovesIt(t *testing.T) {
 // The delivery class has a fixed retention, which is neither drift nor written.
 func TestTheRetentionOfADeliveryGroupIsLeftAlone(t *testing.T) {
 	s := start(t)
-	made, err := s.p.Create(t.Context(), resource.Create{Key: keyOf("d"), Params: value.Map{"LogGroupClass": value.Of("DELIVERY"), "RetentionInDays": value.Of(30)}})
+	made, err := s.p.Create(t.Context(),
+		resource.Create{Key: keyOf("d"), Params: value.Map{"LogGroupClass": value.Of("DELIVERY"), "RetentionInDays": value.Of(30)}})
 	if err != nil || slices.Contains(made.Unsent, "RetentionInDays") {
 		t.Fatalf("create: %v unsent, %v; want no retention to send", made.Unsent, err)
 	}

@@ -50,20 +50,24 @@ func TestAnswers(t *testing.T) {
 	}{
 		"a version of a parameter": {resource.Lookup{Kind: resource.LookupParameter, Name: "/a:2"},
 			[]string{"/a:2", `{"Parameters":[{"Name":"/a","Selector":":2","Version":2,"Value":"two"}]}`}, value.Of("two")},
-		"no such parameter": {resource.Lookup{Kind: resource.LookupParameter, Name: "/a"}, []string{"/a", `{"InvalidParameters":["/a"]}`}, value.Value{}},
+		"no such parameter": {resource.Lookup{Kind: resource.LookupParameter, Name: "/a"},
+			[]string{"/a", `{"InvalidParameters":["/a"]}`}, value.Value{}},
 		"zones with a default subnet": {resource.Lookup{Kind: resource.LookupZones},
-			[]string{"zone-type", zones, "default-for-az", `<R><subnetSet><item><availabilityZone>b</availabilityZone></item></subnetSet></R>`}, value.Of([]string{"b"})},
+			[]string{"zone-type", zones, "default-for-az", `<R><subnetSet><item><availabilityZone>b</availabilityZone></item></subnetSet></R>`},
+			value.Of([]string{"b"})},
 		"all zones, sorted": {resource.Lookup{Kind: resource.LookupZones, Region: "us-west-2"},
 			[]string{"zone-type", zones, "default-for-az", `<R><subnetSet/></R>`}, value.Of([]string{"a", "b"})},
 		"an export on the second page": {resource.Lookup{Kind: resource.LookupExport, Name: "vpc"}, []string{
 			"NextToken=2", result("ListExports", `<Exports><member><Name>vpc</Name><Value>vpc-1</Value></member></Exports>`),
 			"ListExports", result("ListExports", `<Exports/><NextToken>2</NextToken>`)}, value.Of("vpc-1")},
 		"an output": {resource.Lookup{Kind: resource.LookupOutput, Name: "net", Output: "Vpc"}, []string{"StackName=net", result("DescribeStacks",
-			`<Stacks><member><Outputs><member><OutputKey>Vpc</OutputKey><OutputValue>vpc-2</OutputValue></member></Outputs></member></Stacks>`)}, value.Of("vpc-2")},
+			`<Stacks><member><Outputs><member><OutputKey>Vpc</OutputKey><OutputValue>vpc-2</OutputValue></member></Outputs></member></Stacks>`)},
+			value.Of("vpc-2")},
 		"no such stack": {resource.Lookup{Kind: resource.LookupOutput, Name: "net", Output: "Vpc"},
 			[]string{"StackName=net", `<ErrorResponse><Error><Code>ValidationError</Code></Error></ErrorResponse>`}, value.Value{}},
-		"a file":       {resource.Lookup{Kind: resource.LookupObject, Name: "s3://b/a b.yaml"}, []string{"/b/a b.yaml", "A: 1"}, value.Of("A: 1")},
-		"no such file": {resource.Lookup{Kind: resource.LookupObject, Name: "s3://b/k"}, []string{"/b/k", `<Error><Code>NoSuchKey</Code></Error>`}, value.Value{}},
+		"a file": {resource.Lookup{Kind: resource.LookupObject, Name: "s3://b/a b.yaml"}, []string{"/b/a b.yaml", "A: 1"}, value.Of("A: 1")},
+		"no such file": {resource.Lookup{Kind: resource.LookupObject, Name: "s3://b/k"},
+			[]string{"/b/k", `<Error><Code>NoSuchKey</Code></Error>`}, value.Value{}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got, err := serve(t, tt.replies...).Answer(t.Context(), []resource.Lookup{tt.ask})
@@ -85,7 +89,8 @@ func TestTheLatestVersionIsNotTakenForAPinnedOne(t *testing.T) {
 
 func TestASecureStringIsNoPlainParameter(t *testing.T) {
 	r := serve(t, "/a", `{"Parameters":[{"Name":"/a","Type":"SecureString","Value":"x"}]}`)
-	if _, err := r.Answer(t.Context(), []resource.Lookup{{Kind: resource.LookupParameter, Name: "/a"}}); err == nil || !strings.Contains(err.Error(), "ssm-secure") {
+	if _, err := r.Answer(t.Context(), []resource.Lookup{{Kind: resource.LookupParameter, Name: "/a"}}); err == nil ||
+		!strings.Contains(err.Error(), "ssm-secure") {
 		t.Errorf("got %v", err)
 	}
 }
@@ -113,7 +118,8 @@ func TestSecrets(t *testing.T) {
 			t.Errorf("%s: got %v, %v", ref, got, err)
 		}
 	}
-	if _, err := r.Secrets(t.Context(), []string{"{{resolve:secretsmanager:" + arn + ":SecretString:user}}"}); err == nil || strings.Contains(err.Error(), "hunter2") {
+	_, err := r.Secrets(t.Context(), []string{"{{resolve:secretsmanager:" + arn + ":SecretString:user}}"})
+	if err == nil || strings.Contains(err.Error(), "hunter2") {
 		t.Errorf("a missing key: %v", err)
 	}
 }

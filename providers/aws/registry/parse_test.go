@@ -16,11 +16,13 @@ const jobs = `{"typeName":"Own::Jobs::Queue","additionalProperties":false,"requi
   "Labels":{"type":"object","patternProperties":{".*":{"type":"string"}}}},
  "definitions":{
   "Login":{"type":"object","properties":{"User":{"type":"string"},"Password":{"type":"string"}}},
-  "Rule":{"type":"object","properties":{"Id":{"type":"string"},"Kind":{"enum":["all","some"]},"Below":{"type":"array","items":{"$ref":"#/definitions/Rule"}}}}},
+  "Rule":{"type":"object","properties":{"Id":{"type":"string"},"Kind":{"enum":["all","some"]},"Below":{"type":"array",
+   "items":{"$ref":"#/definitions/Rule"}}}}},
  "primaryIdentifier":["/properties/Name"],"readOnlyProperties":["/properties/Arn","/properties/Rules/*/Id"],
  "writeOnlyProperties":["/properties/Secret/Password"],"createOnlyProperties":["/properties/Name"],
  "tagging":{"taggable":true,"tagProperty":"/properties/Labels","tagUpdatable":false},"replacementStrategy":"delete_then_create",
- "handlers":{"create":{"permissions":["jobs:Make"],"timeoutInMinutes":30},"list":{"permissions":["jobs:List"],"handlerSchema":{"required":["Name"]}}}}`
+ "handlers":{"create":{"permissions":["jobs:Make"],"timeoutInMinutes":30},"list":{"permissions":["jobs:List"],
+  "handlerSchema":{"required":["Name"]}}}}`
 
 func TestASchemaIsReadWhole(t *testing.T) {
 	got, err := Parse([]byte(jobs))
@@ -29,9 +31,11 @@ func TestASchemaIsReadWhole(t *testing.T) {
 	}
 	root := got.Root
 	got.Root = Property{}
-	want := &Type{Name: "Own::Jobs::Queue", Identifier: []string{"Name"}, ReadOnly: []string{"Arn", "Rules/*/Id"}, WriteOnly: []string{"Secret/Password"},
+	want := &Type{Name: "Own::Jobs::Queue", Identifier: []string{"Name"}, ReadOnly: []string{"Arn", "Rules/*/Id"},
+		WriteOnly:  []string{"Secret/Password"},
 		CreateOnly: []string{"Name"}, DeleteFirst: true, Tags: Tagging{Property: "Labels", OnCreate: true},
-		Handlers: map[string]Handler{"create": {Permissions: []string{"jobs:Make"}, Minutes: 30}, "list": {Permissions: []string{"jobs:List"}, Parents: []string{"Name"}}}}
+		Handlers: map[string]Handler{"create": {Permissions: []string{"jobs:Make"}, Minutes: 30},
+			"list": {Permissions: []string{"jobs:List"}, Parents: []string{"Name"}}}}
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("(-want +got):\n%s", d)
 	}

@@ -18,7 +18,8 @@ func zone(t *testing.T, b *providertest.Backend, name string) string {
 	t.Helper()
 	c := api.Open(b.Session, api.Service{ID: "Route 53", Host: "route53", Speaks: api.RESTXML})
 	answer, _, err := c.Call(t.Context(), api.Request{Operation: "CreateHostedZone", Method: http.MethodPost, Path: "2013-04-01/hostedzone",
-		Body: []byte(`<CreateHostedZoneRequest xmlns="https://route53.amazonaws.com/doc/2013-04-01/"><Name>` + name + `</Name><CallerReference>` + t.Name() + name + `</CallerReference></CreateHostedZoneRequest>`)})
+		Body: []byte(`<CreateHostedZoneRequest xmlns="https://route53.amazonaws.com/doc/2013-04-01/"><Name>` + name +
+			`</Name><CallerReference>` + t.Name() + name + `</CallerReference></CreateHostedZoneRequest>`)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -34,7 +35,8 @@ func variant(b *providertest.Backend, id, name string, own, changed value.Map) p
 	return providertest.Case{
 		Name: b.Name + " " + name, Provider: native.Open(b.Session, "AWS::Route53::RecordSet"),
 		Sample: func(n int) value.Map {
-			m := value.Map{"HostedZoneId": value.Of(id), "Name": value.Of(fmt.Sprintf("%s%d.example.com", name, n)), "Type": value.Of("A"), "Comment": value.Of("made by a test")}
+			m := value.Map{"HostedZoneId": value.Of(id), "Name": value.Of(fmt.Sprintf("%s%d.example.com", name, n)),
+				"Type": value.Of("A"), "Comment": value.Of("made by a test")}
 			for param, v := range own {
 				m[param] = v
 			}
@@ -74,7 +76,9 @@ func TestAGroupChangesWhole(t *testing.T) {
 		t.Fatal(err)
 	}
 	taken := wanted.With("RecordSets", value.Of([]any{record("c.example.com", "192.0.2.3"), record("b.example.com", "192.0.2.3")}))
-	if _, err := p.Create(t.Context(), resource.Create{Key: resource.Key{"Zone": key["Zone"], "Records": "b.example.com/A c.example.com/A"}, Params: taken}); !resource.Is(err, resource.AlreadyExists) {
+	_, err = p.Create(t.Context(),
+		resource.Create{Key: resource.Key{"Zone": key["Zone"], "Records": "b.example.com/A c.example.com/A"}, Params: taken})
+	if !resource.Is(err, resource.AlreadyExists) {
 		t.Errorf("a group with a record that is there: %v", err)
 	}
 	o, err := p.Read(t.Context(), made.Key)
@@ -114,7 +118,8 @@ func records(t *testing.T, b *providertest.Backend) {
 		variant(b, id, "latency", address(params("SetIdentifier", "blue", "Region", "eu-west-1")), params("Region", "eu-central-1")),
 		variant(b, id, "failover", address(params("SetIdentifier", "blue", "Failover", "PRIMARY")), params("Failover", "SECONDARY")),
 		variant(b, id, "many", address(params("SetIdentifier", "blue", "MultiValueAnswer", true)), params("MultiValueAnswer", false)),
-		variant(b, id, "country", address(params("SetIdentifier", "blue", "GeoLocation", map[string]any{"CountryCode": "US", "SubdivisionCode": "CA"})),
+		variant(b, id, "country",
+			address(params("SetIdentifier", "blue", "GeoLocation", map[string]any{"CountryCode": "US", "SubdivisionCode": "CA"})),
 			params("GeoLocation", map[string]any{"CountryCode": "US", "SubdivisionCode": "NY"})),
 		variant(b, id, "continent", address(params("SetIdentifier", "blue", "GeoLocation", map[string]any{"ContinentCode": "EU"})),
 			params("GeoLocation", map[string]any{"ContinentCode": "AF"})),
@@ -126,11 +131,13 @@ func records(t *testing.T, b *providertest.Backend) {
 	}
 	cases = append(cases, byName)
 	cases = append(cases,
-		variant(b, id, "network", address(params("SetIdentifier", "blue", "CidrRoutingConfig", map[string]any{"CollectionId": "c1", "LocationName": "home"})),
+		variant(b, id, "network",
+			address(params("SetIdentifier", "blue", "CidrRoutingConfig", map[string]any{"CollectionId": "c1", "LocationName": "home"})),
 			params("CidrRoutingConfig", map[string]any{"CollectionId": "c1", "LocationName": "work"})),
 		variant(b, id, "near", address(params("SetIdentifier", "blue", "GeoProximityLocation", map[string]any{"AWSRegion": "eu-west-1", "Bias": 5})),
 			params("GeoProximityLocation", map[string]any{"AWSRegion": "eu-west-1", "Bias": 6})),
-		variant(b, id, "nearby", address(params("SetIdentifier", "blue", "GeoProximityLocation", map[string]any{"Coordinates": map[string]any{"Latitude": "53.3", "Longitude": "-6.2"}})),
+		variant(b, id, "nearby", address(params("SetIdentifier", "blue",
+			"GeoProximityLocation", map[string]any{"Coordinates": map[string]any{"Latitude": "53.3", "Longitude": "-6.2"}})),
 			params("GeoProximityLocation", map[string]any{"Coordinates": map[string]any{"Latitude": "53.3", "Longitude": "-6.3"}})),
 		variant(b, id, "zonal", address(params("SetIdentifier", "blue", "GeoProximityLocation", map[string]any{"LocalZoneGroup": "us-west-2-lax-1"})),
 			params("GeoProximityLocation", map[string]any{"LocalZoneGroup": "us-east-1-bos-1"})))

@@ -85,21 +85,31 @@ func TestAChangingCallSaysWhetherItWasExecuted(t *testing.T) {
 		kind     resource.Kind
 		executed resource.Tri
 	}{
-		"a refusal by code was not executed":                                   {say(400, "BadRequestException", `{}`), resource.Rejected, resource.No},
-		"a code that the SDK does not model was not executed":                  {say(400, "SomethingNewException", `{}`), resource.Rejected, resource.No},
-		"denied was not executed":                                              {say(403, "AccessDeniedException", `{}`), resource.AccessDenied, resource.No},
-		"throttled was not executed":                                           {say(429, "TooManyRequestsException", `{}`), resource.Throttled, resource.No},
-		"throttled was not executed, whatever the status":                      {say(503, "ThrottlingException", `{}`), resource.Throttled, resource.No},
-		"expired was not executed":                                             {say(403, "ExpiredTokenException", `{}`), resource.Expired, resource.No},
-		"busy is the service's own code":                                       {say(409, "ConflictException", `{}`), resource.Busy, resource.No},
-		"a server's failure is uncertain":                                      {say(500, "InternalServerErrorException", `{}`), resource.Uncertain, resource.Perhaps},
-		"a code that a service calls uncertain is no refusal":                  {say(400, "UnclearException", `{}`), resource.Uncertain, resource.Perhaps},
-		"a gateway's failure without a code is uncertain":                      {say(502, "", `<html>`), resource.Uncertain, resource.Perhaps},
-		"a refusal without a code is nobody's word":                            {say(403, "", `<html>proxy</html>`), resource.Uncertain, resource.Perhaps},
+		"a refusal by code was not executed": {say(400, "BadRequestException", `{}`),
+			resource.Rejected, resource.No},
+		"a code that the SDK does not model was not executed": {say(400, "SomethingNewException", `{}`),
+			resource.Rejected, resource.No},
+		"denied was not executed": {say(403, "AccessDeniedException", `{}`),
+			resource.AccessDenied, resource.No},
+		"throttled was not executed": {say(429, "TooManyRequestsException", `{}`),
+			resource.Throttled, resource.No},
+		"throttled was not executed, whatever the status": {say(503, "ThrottlingException", `{}`),
+			resource.Throttled, resource.No},
+		"expired was not executed": {say(403, "ExpiredTokenException", `{}`),
+			resource.Expired, resource.No},
+		"busy is the service's own code": {say(409, "ConflictException", `{}`), resource.Busy, resource.No},
+		"a server's failure is uncertain": {say(500, "InternalServerErrorException", `{}`),
+			resource.Uncertain, resource.Perhaps},
+		"a code that a service calls uncertain is no refusal": {say(400, "UnclearException", `{}`),
+			resource.Uncertain, resource.Perhaps},
+		"a gateway's failure without a code is uncertain": {say(502, "", `<html>`), resource.Uncertain, resource.Perhaps},
+		"a refusal without a code is nobody's word": {say(403, "", `<html>proxy</html>`),
+			resource.Uncertain, resource.Perhaps},
 		"a refusal in the right form without a code is no word of the service": {say(403, "", `{}`), resource.Uncertain, resource.Perhaps},
-		"a timeout told by the service is uncertain":                           {say(408, "RequestTimeoutException", `{}`), resource.Uncertain, resource.Perhaps},
-		"a success that cannot be read is uncertain":                           {say(201, "", `{"apiId": [`), resource.Uncertain, resource.Perhaps},
-		"a connection that ends without an answer is uncertain":                {hangUp, resource.Uncertain, resource.Perhaps},
+		"a timeout told by the service is uncertain": {say(408, "RequestTimeoutException", `{}`),
+			resource.Uncertain, resource.Perhaps},
+		"a success that cannot be read is uncertain":            {say(201, "", `{"apiId": [`), resource.Uncertain, resource.Perhaps},
+		"a connection that ends without an answer is uncertain": {hangUp, resource.Uncertain, resource.Perhaps},
 	} {
 		t.Run(why, func(t *testing.T) {
 			s := serve(t, c.handler)
@@ -121,8 +131,9 @@ func TestAChangingCallSaysWhetherItWasExecuted(t *testing.T) {
 // The service's message appears once.
 func TestAnErrorSaysNothingTwice(t *testing.T) {
 	for want, h := range map[string]http.HandlerFunc{
-		"CreateApi: access denied (AccessDeniedException): ops may not (request req-1)": say(403, "AccessDeniedException", `{"message": "ops may not."}`),
-		"CreateApi: uncertain: Post \"http":                                             hangUp,
+		"CreateApi: access denied (AccessDeniedException): ops may not (request req-1)": say(403,
+			"AccessDeniedException", `{"message": "ops may not."}`),
+		"CreateApi: uncertain: Post \"http": hangUp,
 	} {
 		if err := serve(t, h).create(t.Context()); !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("got  %v\nwant %s", err, want)
@@ -236,7 +247,8 @@ func TestAReplyHoldsTheServicesTimeAndRequestID(t *testing.T) {
 	if err != nil {
 		t.Fatalf("read: %v", err)
 	}
-	if d := cmp.Diff(session.Reply{ServedAt: at, RequestID: "req-1", Status: 200}, session.Reply{ServedAt: reply.ServedAt, RequestID: reply.RequestID, Status: reply.Status}); d != "" {
+	if d := cmp.Diff(session.Reply{ServedAt: at, RequestID: "req-1", Status: 200},
+		session.Reply{ServedAt: reply.ServedAt, RequestID: reply.RequestID, Status: reply.Status}); d != "" {
 		t.Errorf("reply (-want +got):\n%s", d)
 	}
 }

@@ -27,7 +27,8 @@ func configured(t *testing.T, endpoint, text string) (home string) {
 	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	env(t, map[string]string{"AWS_ACCESS_KEY_ID": "", "AWS_SECRET_ACCESS_KEY": "", "AWS_CONFIG_FILE": path, "HOME": home, "AWS_ENDPOINT_URL": endpoint})
+	env(t, map[string]string{"AWS_ACCESS_KEY_ID": "", "AWS_SECRET_ACCESS_KEY": "",
+		"AWS_CONFIG_FILE": path, "HOME": home, "AWS_ENDPOINT_URL": endpoint})
 	return home
 }
 
@@ -77,7 +78,8 @@ func TestAnEndedSignInIsNamedByTheProfileThatSignsIn(t *testing.T) {
 	} {
 		s := open(t, session.Config{Profile: profile})
 		_, err := s.Verify(t.Context())
-		if !resource.Is(err, resource.Expired) || !resource.DefinitelyNotExecuted(err) || !strings.HasSuffix(err.Error(), login) || s.Renew() != login {
+		if !resource.Is(err, resource.Expired) || !resource.DefinitelyNotExecuted(err) ||
+			!strings.HasSuffix(err.Error(), login) || s.Renew() != login {
 			t.Errorf("%s: %v, renew by %q; want %q", profile, err, s.Renew(), login)
 		}
 	}
@@ -97,7 +99,8 @@ func TestASignInThatEndsInTheMiddleNamesTheLogin(t *testing.T) {
 			w.WriteHeader(http.StatusUnauthorized)
 			fmt.Fprint(w, `{"message": "Session token not found or invalid"}`)
 		default:
-			fmt.Fprintf(w, `{"roleCredentials": {"accessKeyId": "SSO", "secretAccessKey": "x", "sessionToken": "t", "expiration": %d}}`, until.UnixMilli())
+			fmt.Fprintf(w, `{"roleCredentials": {"accessKeyId": "SSO", "secretAccessKey": "x", "sessionToken": "t", "expiration": %d}}`,
+				until.UnixMilli())
 		}
 	}))
 	t.Cleanup(portal.Close)
@@ -128,7 +131,8 @@ func simulated(t *testing.T) *awssim.Server {
 	}
 	t.Cleanup(func() { cloud.Close() })
 	for _, role := range [][2]string{{"deployer", "123456789012"}, {"last", "arn:aws:iam::123456789012:role/deployer"}} {
-		trust := fmt.Sprintf(`{\"Version\":\"2012-10-17\",\"Statement\":{\"Effect\":\"Allow\",\"Action\":\"sts:AssumeRole\",\"Principal\":{\"AWS\":\"%s\"}}}`, role[1])
+		trust := fmt.Sprintf(`{\"Version\":\"2012-10-17\",\"Statement\":{\"Effect\":\"Allow\",`+
+			`\"Action\":\"sts:AssumeRole\",\"Principal\":{\"AWS\":\"%s\"}}}`, role[1])
 		body := fmt.Sprintf(`{"op": "CreateRole", "params": {"RoleName": %q, "AssumeRolePolicyDocument": "%s"}}`, role[0], trust)
 		w := httptest.NewRecorder()
 		cloud.ServeHTTP(w, httptest.NewRequest(http.MethodPost, "/_sim/actions", bytes.NewReader([]byte(body))))

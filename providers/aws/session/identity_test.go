@@ -20,11 +20,14 @@ func TestConfirmTellsTheObjectByIdentityAndElseByNonce(t *testing.T) {
 		"the same unique ID is it": {
 			resource.Delete{Expect: resource.Identity{UniqueID: "R1"}}, resource.Observation{Identity: resource.Identity{UniqueID: "R1"}}, ""},
 		"the same unique ID is it, though the tags are gone": {
-			resource.Delete{Expect: resource.Identity{UniqueID: "R1"}, Nonce: "n1"}, resource.Observation{Identity: resource.Identity{UniqueID: "R1"}}, ""},
+			resource.Delete{Expect: resource.Identity{UniqueID: "R1"}, Nonce: "n1"},
+			resource.Observation{Identity: resource.Identity{UniqueID: "R1"}}, ""},
 		"another unique ID is another, though it carries our nonce": {
-			resource.Delete{Expect: resource.Identity{UniqueID: "R1"}, Nonce: "n1"}, resource.Observation{Identity: resource.Identity{UniqueID: "R2"}, Owner: ours}, resource.IdentityMismatch},
+			resource.Delete{Expect: resource.Identity{UniqueID: "R1"}, Nonce: "n1"},
+			resource.Observation{Identity: resource.Identity{UniqueID: "R2"}, Owner: ours}, resource.IdentityMismatch},
 		"another creation time is another": {
-			resource.Delete{Expect: resource.Identity{CreatedAt: then}}, resource.Observation{Identity: resource.Identity{CreatedAt: then.Add(time.Millisecond)}}, resource.IdentityMismatch},
+			resource.Delete{Expect: resource.Identity{CreatedAt: then}},
+			resource.Observation{Identity: resource.Identity{CreatedAt: then.Add(time.Millisecond)}}, resource.IdentityMismatch},
 		"our nonce is it, where no identity is recorded": {
 			resource.Delete{Nonce: "n1"}, resource.Observation{Identity: resource.Identity{UniqueID: "R1"}, Owner: ours}, ""},
 		"another nonce is another": {

@@ -22,7 +22,8 @@ func env(t *testing.T, more map[string]string) {
 	t.Helper()
 	all := map[string]string{
 		"AWS_REGION": "eu-north-1", "AWS_DEFAULT_REGION": "", "AWS_ACCESS_KEY_ID": "AKIDONE", "AWS_SECRET_ACCESS_KEY": "x", "AWS_SESSION_TOKEN": "",
-		"AWS_PROFILE": "", "AWS_CONFIG_FILE": os.DevNull, "AWS_SHARED_CREDENTIALS_FILE": os.DevNull, "AWS_EC2_METADATA_DISABLED": "true", "AWS_ENDPOINT_URL": "",
+		"AWS_PROFILE": "", "AWS_CONFIG_FILE": os.DevNull, "AWS_SHARED_CREDENTIALS_FILE": os.DevNull,
+		"AWS_EC2_METADATA_DISABLED": "true", "AWS_ENDPOINT_URL": "",
 		"AWS_CA_BUNDLE": "", // with one, the SDK brings an HTTP client of its own
 	}
 	for name, text := range more {
@@ -67,7 +68,8 @@ func TestOpenSaysWhatIsMissing(t *testing.T) {
 		config session.Config
 		names  []string
 	}{
-		"without a region it names flag and variable":           {map[string]string{"AWS_REGION": ""}, session.Config{}, []string{"--region", "AWS_REGION"}},
+		"without a region it names flag and variable": {map[string]string{"AWS_REGION": ""},
+			session.Config{}, []string{"--region", "AWS_REGION"}},
 		"without the profile it names the profile and the flag": {nil, session.Config{Profile: "ops"}, []string{"ops", "--profile", "AWS_PROFILE"}},
 	} {
 		t.Run(why, func(t *testing.T) {
@@ -225,7 +227,8 @@ func TestVerifyRefusesServicesAtTwoPlaces(t *testing.T) {
 	s := open(t, session.Config{})
 	elsewhere := "http://127.0.0.1:1"
 	s.Service("CloudWatch Logs", &elsewhere, nil)
-	if _, err := s.Verify(t.Context()); err == nil || !strings.Contains(err.Error(), "CloudWatch Logs") || !strings.Contains(err.Error(), "AWS_ENDPOINT_URL") {
+	if _, err := s.Verify(t.Context()); err == nil || !strings.Contains(err.Error(), "CloudWatch Logs") ||
+		!strings.Contains(err.Error(), "AWS_ENDPOINT_URL") {
 		t.Errorf("verify: %v, want the service and the variable named", err)
 	}
 	if asked.Load() != 0 {

@@ -20,12 +20,14 @@ func TestTagChangeTouchesOnlyWhatConfigNamesOrNamed(t *testing.T) {
 		set                         tags
 		remove                      []string
 	}{
-		"what is as it should be stays":                       {tags{"a": "1"}, tags{"a": "1"}, tags{"a": "1"}, tags{}, nil},
-		"another value and a new one are set":                 {tags{"a": "2", "b": "1"}, tags{"a": "1"}, tags{"a": "1"}, tags{"a": "2", "b": "1"}, nil},
+		"what is as it should be stays": {tags{"a": "1"}, tags{"a": "1"}, tags{"a": "1"}, tags{}, nil},
+		"another value and a new one are set": {tags{"a": "2", "b": "1"},
+			tags{"a": "1"}, tags{"a": "1"}, tags{"a": "2", "b": "1"}, nil},
 		"what was recorded and is not wanted is removed":      {tags{}, tags{"a": "1"}, tags{"a": "1", "theirs": "x"}, tags{}, []string{"a"}},
 		"what is gone already is not removed":                 {tags{}, tags{"a": "1"}, tags{}, tags{}, nil},
 		"what cannot be read is set and removed all the same": {tags{"a": "1"}, tags{"b": "1"}, nil, tags{"a": "1"}, []string{"b"}},
-		"marks are neither set nor removed":                   {tags{"aws:x": "1", "reclaim:nonce": "n"}, tags{"reclaim:nonce": "n", "reclaim:store": "s"}, nil, tags{}, nil},
+		"marks are neither set nor removed": {tags{"aws:x": "1", "reclaim:nonce": "n"},
+			tags{"reclaim:nonce": "n", "reclaim:store": "s"}, nil, tags{}, nil},
 	} {
 		t.Run(why, func(t *testing.T) {
 			set, remove := wire.TagChange(c.desired, c.recorded, c.observed)
@@ -88,12 +90,14 @@ func TestADocumentIsSentAsItWasWritten(t *testing.T) {
 // S32
 func TestConcealTakesSensitiveTextsOutOfAnError(t *testing.T) {
 	secret := value.OfMap(value.Map{"deep": value.ListOf(value.Of("swordfish").AsSensitive())})
-	err := wire.Conceal(&resource.Error{Kind: resource.Rejected, Code: "Bad", Executed: resource.No, Err: errors.New("no swordfish here")}, value.Map{"P": secret})
+	err := wire.Conceal(&resource.Error{Kind: resource.Rejected, Code: "Bad", Executed: resource.No, Err: errors.New("no swordfish here")},
+		value.Map{"P": secret})
 	if strings.Contains(err.Error(), "swordfish") || !resource.DefinitelyNotExecuted(err) || !strings.Contains(err.Error(), "Bad") {
 		t.Errorf("error is %v, want its code and no secret", err)
 	}
 	quoted := value.Map{"P": value.Of(`sword"fish`).AsSensitive()}
-	if err := wire.Conceal(&resource.Error{Kind: resource.Rejected, Err: errors.New(`in {"a": "sword\"fish"}`)}, quoted); strings.Contains(err.Error(), "fish") {
+	if err := wire.Conceal(&resource.Error{Kind: resource.Rejected, Err: errors.New(`in {"a": "sword\"fish"}`)},
+		quoted); strings.Contains(err.Error(), "fish") {
 		t.Errorf("error is %v, want no secret as JSON writes it", err)
 	}
 	plain := &resource.Error{Kind: resource.Rejected, Err: errors.New("no")}

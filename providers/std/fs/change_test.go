@@ -52,7 +52,8 @@ func TestSyncMakesOneCallOfWhatIsWritten(t *testing.T) {
 		"a mode that is not to be written stays (S30)": {
 			value.Map{"Content": value.Of("two"), "Mode": value.Of("0600")}, []string{"Content"}, "WriteFile", []string{"Content"}, "two", "0644"},
 		"both travel in one call": {
-			value.Map{"Content": value.Of("two"), "Mode": value.Of("0600")}, []string{"Mode", "Content"}, "WriteFile", []string{"Content", "Mode"}, "two", "0600"},
+			value.Map{"Content": value.Of("two"), "Mode": value.Of("0600")}, []string{"Mode", "Content"},
+			"WriteFile", []string{"Content", "Mode"}, "two", "0600"},
 		"a removed mode goes back to the default (S31)": {
 			value.Map{"Mode": value.Value{}}, []string{"Mode"}, "Chmod", []string{"Mode"}, "one", "0644"},
 		"the same bytes are not written again": {

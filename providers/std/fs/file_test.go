@@ -375,9 +375,11 @@ func TestExpandSpellsParamsAsAReadDoes(t *testing.T) {
 		"a source gets the hash of its bytes": {
 			value.Map{"Source": value.Of(src)}, value.Map{"Source": value.Of(src), "SourceSha256": value.Of(helloSha)}},
 		"an old hash is computed again": {
-			value.Map{"Source": value.Of(src), "SourceSha256": value.Of("old")}, value.Map{"Source": value.Of(src), "SourceSha256": value.Of(helloSha)}},
+			value.Map{"Source": value.Of(src), "SourceSha256": value.Of("old")},
+			value.Map{"Source": value.Of(src), "SourceSha256": value.Of(helloSha)}},
 		"the hash of an unknown source is unknown": {
-			value.Map{"Source": value.Wait("Bundle.Path")}, value.Map{"Source": value.Wait("Bundle.Path"), "SourceSha256": value.Wait("Bundle.Path")}},
+			value.Map{"Source": value.Wait("Bundle.Path")},
+			value.Map{"Source": value.Wait("Bundle.Path"), "SourceSha256": value.Wait("Bundle.Path")}},
 		"an unknown text has no hash": {
 			value.Map{"Content": value.Wait("Role.Arn")}, value.Map{"Content": value.Wait("Role.Arn")}},
 	} {

@@ -16,7 +16,8 @@ const (
 	queue = `{"typeName":"Own::Jobs::Queue","description":"Prose.","handlers":{"create":{},"delete":{},"read":{"permissions":["jobs:Get"]}},
  "properties":{"title":{"type":"string","description":"Prose."},"Limit":{"type":"number","default":1e400,"examples":["Prose."]}}}`
 	unmanaged = `{"typeName":"Own::Jobs::Old","properties":{"Name":{"type":"string"}}}`
-	facts     = `{"handlers":{"create":{},"delete":{},"read":{"permissions":["jobs:Get"]}},"properties":{"Limit":{"default":1e400,"type":"number"},"title":{"type":"string"}},"typeName":"Own::Jobs::Queue"}`
+	facts     = `{"handlers":{"create":{},"delete":{},"read":{"permissions":["jobs:Get"]}},` +
+		`"properties":{"Limit":{"default":1e400,"type":"number"},"title":{"type":"string"}},"typeName":"Own::Jobs::Queue"}`
 )
 
 func TestFactsAreKeptAndProseIsNot(t *testing.T) {
@@ -40,7 +41,8 @@ func TestFactsAreKeptAndProseIsNot(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := []string{z.File[0].Name, z.File[0].Comment, z.File[1].Name, z.File[1].Comment}; !slices.Equal(got, []string{"Own::Jobs::Old", registry.Unmanaged, "Own::Jobs::Queue", ""}) {
+	if got := []string{z.File[0].Name, z.File[0].Comment, z.File[1].Name, z.File[1].Comment}; !slices.Equal(got,
+		[]string{"Own::Jobs::Old", registry.Unmanaged, "Own::Jobs::Queue", ""}) {
 		t.Errorf("entries are %q", got)
 	}
 	r, err := z.Open("Own::Jobs::Queue")
