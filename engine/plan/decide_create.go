@@ -160,17 +160,12 @@ func (s Subject) blockIfKeyTaken(it *Item) bool {
 			it.block(verdict.ClaimedTwice, words.InStack.With(physical, o[resource.TagResource], stack))
 			return true
 		}
-		switch {
-		case s.Provider.Schema().Claim(s.Stack.Scope, s.Next.Obs.Key) == s.Record.Claim && s.Record.Type != it.Type:
-			it.block(verdict.Foreign, words.OnlyTypeChanged.With(physical, s.Record.Type, s.forgetCommand(), approvalLine(GrantAdopt, s.ID, physical)))
-		case !s.ownTags(s.Next.Obs.Owner):
-			it.block(verdict.Foreign, words.NameTaken.With(physical), s.owner(s.Next.Obs), words.ChooseAnotherName.With())
-		case s.Provider.Schema().KeyByParams():
+		if s.ownTags(s.Next.Obs.Owner) { // the take-over names it, since a search by tags would find the present one too
 			it.block(verdict.Foreign, words.LetGoBefore.With(physical),
-				words.UseOldAgain.With(s.forgetCommand(), s.Record.Physical, approvalLine(GrantReclaim, s.ID, physical)))
-		default: // there is no way back: a search by tags would find the present one too
-			it.block(verdict.Foreign, words.LetGoBefore.With(physical), words.ChooseAnotherName.With())
+				words.UseOldAgain.With(s.forgetCommand(), s.Record.Physical, approvalLine(GrantAdopt, s.ID, physical)))
+			return true
 		}
+		it.block(verdict.Foreign, words.NameTaken.With(physical), s.owner(s.Next.Obs), words.ChooseAnotherName.With())
 	default:
 		return false
 	}

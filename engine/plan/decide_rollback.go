@@ -53,6 +53,9 @@ func (s Subject) decideRollback(it *Item) {
 		return
 	case u.UsedBy != "":
 		it.block(verdict.StillUsed, words.StillUsed.With(u.UsedBy))
+		if u.Later == 0 && u.OldLook.Obs != nil && u.Old.Status == record.Retired {
+			it.also(s.forgetAdvice(u.Old))
+		}
 		return
 	case u.Later > 0:
 		it.block(verdict.NotRolledBack, words.NewerOneExists.With())

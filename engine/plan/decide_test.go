@@ -118,7 +118,7 @@ func TestEveryDecisionIsComplete(t *testing.T) {
 				if it.Action == action.Blocked && it.Why.Row() == "" {
 					t.Errorf("no short form of %q", it.Detail)
 				}
-				if _, ok := it.Adoptable(); ok != strings.Contains(it.Detail, approvalLine(GrantAdopt, it.ID, it.Physical)) &&
+				if _, ok := it.Adoptable(); ok != strings.Contains(it.Detail, takeOver(it.ID, it.Physical).String()) &&
 					it.Reason == verdict.Foreign {
 					t.Errorf("adoptable is %v: %s", ok, it.Detail)
 				}

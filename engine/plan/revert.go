@@ -66,7 +66,7 @@ func (s Subject) replacedAtNewKey() *record.Record {
 	return &s.Retired[i]
 }
 
-// rollbackAdvice explains how to return to a replaced generation. That takes a rollback, since a create would collide with it (S23).
+// rollbackAdvice explains how to return to a replaced generation. A create would collide with it (S23).
 func (s Subject) rollbackAdvice(old *record.Record) words.Fact {
 	if old.Status == record.Deleting {
 		return words.OldOneHalfDeleted.With(old.Physical)
@@ -75,5 +75,17 @@ func (s Subject) rollbackAdvice(old *record.Record) words.Fact {
 	if in := s.Record.Made(); in != nil {
 		run = cmp.Or(in.Maker(), run)
 	}
+	stays := func(o record.Record) bool {
+		in := o.Made()
+		return s.State.Uses(&o, s.Record.Ref()) && (in == nil || in.Maker() != run || in.Replaces > 0)
+	}
+	if s.State != nil && slices.ContainsFunc(s.State.Records, stays) { // a rollback may refuse
+		return s.forgetAdvice(old)
+	}
 	return words.OldOneInTheWay.With(old.Physical, s.Flags.Line("rollback", run))
+}
+
+// forgetAdvice is the way back once dependents have moved: without the new record, the replaced one is current again.
+func (s Subject) forgetAdvice(old *record.Record) words.Fact {
+	return words.BackByForgetting.With(old.Physical, s.forgetCommand(), s.Record.Physical)
 }

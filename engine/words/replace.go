@@ -1,0 +1,16 @@
+package words
+
+// Replacements that cannot be planned, and the ways back from one.
+var (
+	ChangeUnproven = defineRow("replace.unproven", "cannot change %1",
+		"The template changed %1. That needs a new resource, but no read proves that this one differs. "+
+			"Undo the change, or replace it: give it another logical ID, and another name if it has one.")
+	SameNameNewType = defineRow("replace.same-name-new-type", "new type, same name",
+		"%1 exists as %2, so the new type cannot create it. Choose another name, or keep it: run %3, then deploy with %4")
+	BackByForgetting = defineRow("replace.back-by-forgetting", "old one still there",
+		"%1 was replaced and is not deleted yet. To use it again, run %2, then deploy the earlier template. "+
+			"That leaves %3 unmanaged: delete it by hand afterwards.")
+	PolicyChanges   = define("replace.policy-changes", "%1 from %2 to %3")
+	ExportRecreated = define("export.recreated",
+		"the export %1 comes from a resource that is created again. If its value changes, deploy the stacks that import it")
+)
