@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/diff"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // recordOnly names a change that needs no call. It must still be recorded, because destroy works from records alone (S6).
@@ -15,16 +16,24 @@ func (s Subject) recordOnly(it *Item) string {
 	switch {
 	case r == nil:
 		return ""
-	case r.DeletionPolicy != s.Policies.Deletion, r.ToDelete:
+	case s.Policies != Policies{r.DeletionPolicy, r.UpdateReplacePolicy}:
+		return words.Join(", ", policyChange("DeletionPolicy", r.DeletionPolicy, s.Policies.Deletion),
+			policyChange("UpdateReplacePolicy", r.UpdateReplacePolicy, s.Policies.UpdateReplace))
+	case r.ToDelete:
 		return "DeletionPolicy"
-	case r.UpdateReplacePolicy != s.Policies.UpdateReplace:
-		return "UpdateReplacePolicy"
 	case !slices.Equal(r.DependsOn, s.Refs):
 		return "DependsOn"
 	case s.Look.Obs != nil && s.outputsDiffer():
 		return "outputs"
 	}
 	return cmp.Or(s.newlyOwnedMembers(it.Fields), s.newlyDeclared())
+}
+
+func policyChange(name, from, to string) string {
+	if from == to {
+		return ""
+	}
+	return words.PolicyChanges.With(name, cmp.Or(from, "none"), cmp.Or(to, "none")).String()
 }
 
 // outputsDiffer compares the recorded outputs with those read. Without the hash key, sensitive ones cannot be compared (S32).
