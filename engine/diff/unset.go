@@ -35,17 +35,20 @@ func (w *walker) removed(p place) {
 		w.emit(p, Invalid, why)
 		return
 	}
+	isDefault := unsure
 	if p.f.Default.IsSet() {
-		if a, _ := (comparer{sealer: w.compare.sealer}).same(p.f, p.f.Default, p.read); a == yes {
-			w.filled(p)
-			return
-		}
+		isDefault, _ = comparer{sealer: w.compare.sealer}.same(p.f, p.f.Default, p.read)
 	}
-	if p.f.Stays {
+	switch {
+	case isDefault == yes:
+		w.filled(p)
+	case p.f.Stays:
 		w.emit(p, Unverified, words.FieldStays.With())
-		return
+	case p.immutable && (isDefault == no || p.f.Unfilled): // a new object would not have this value (S28)
+		w.emit(p, Differs, words.FieldRemoved.With())
+	default:
+		w.emit(p, Removed, words.FieldRemoved.With())
 	}
-	w.emit(p, Removed, words.FieldRemoved.With())
 }
 
 // filled handles a value that we never set. It is folded unless somebody else must have set it.

@@ -35,7 +35,7 @@ func (s Subject) planReplace(it *Item, cause []value.Path) {
 	if sameKey || schema.DeleteFirst || s.Remake {
 		it.Order = DeleteFirst
 	}
-	if s.blockIfKeyTaken(it) {
+	if it.Order == CreateFirst && s.blockIfRetyped(it) || s.blockIfKeyTaken(it) {
 		return
 	}
 	it.explain(words.Immutable.With(words.Settings(cause)))
@@ -106,6 +106,35 @@ func (s Subject) replacementCauses(fields []diff.Field, obs *resource.Observatio
 	return cause
 }
 
+// unprovenEdits lists the template's changes to immutable fields that neither an update nor a replacement would apply (S28).
+func (s Subject) unprovenEdits(fields []diff.Field, write []string) (out []value.Path) {
+	r := s.Record
+	if r == nil || len(r.Params) == 0 || r.Incomplete != "" || r.Status != record.Created && r.Made() == nil {
+		return nil // the record does not say what the last template set
+	}
+	for _, f := range fields {
+		top := f.Path.Top()
+		if !f.Immutable || slices.Contains(write, top) || slices.Contains(s.Provider.Schema().Key, top) {
+			continue
+		}
+		ignored := f.Verdict == diff.Differs || f.Verdict == diff.Removed || f.Code == words.FieldChangedImmutable
+		if ignored && !value.Equal(f.Desired, f.Recorded) && !value.Equal(s.Sealer.Seal(s.Desired[top]), r.Params[top]) {
+			out = append(out, f.Path)
+		}
+	}
+	return out
+}
+
+// blockIfRetyped blocks a new type with the old key. Types that share a key such as TableName share their objects; "Name" says nothing.
+func (s Subject) blockIfRetyped(it *Item) bool {
+	r := s.Record
+	if r.Type == it.Type || s.Provider.Schema().Local || !it.Key.Equal(r.Key) || it.Key["Name"] != "" {
+		return false
+	}
+	it.block(verdict.ClaimedTwice, words.SameNameNewType.With(r.Physical, r.Type, s.forgetCommand(), approvalLine(GrantAdopt, s.ID, r.Physical)))
+	return true
+}
+
 // mustReplace reports whether the object that was read cannot be updated in place.
 func (s Subject) mustReplace() bool {
 	obs := s.Look.Obs
@@ -139,7 +168,7 @@ func maybeMutable(at value.Path, fields []resource.Field, above ...*resource.Fie
 
 // Perhaps says why the item may turn out to be a replacement. It is zero otherwise.
 func (i *Item) Perhaps() words.Fact {
-	if len(i.MaybeReplace) == 0 {
+	if len(i.MaybeReplace) == 0 || i.Action == action.Replace {
 		return words.Fact{}
 	}
 	if resource.IsCustom(i.Type) {

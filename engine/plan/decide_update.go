@@ -27,6 +27,7 @@ func (s Subject) compare(obs *resource.Observation) diff.Result {
 // planSync compares the template with obs and chooses update, replace or noop. A reclaim or adopt keeps its action and gains the calls.
 func (s Subject) planSync(it *Item, obs *resource.Observation) {
 	if s.Record != nil && s.Record.Type != it.Type { // it cannot be compared with params of another type
+		it.OldType = s.Record.Type
 		s.planReplace(it, []value.Path{"Type"})
 		return
 	}
@@ -41,6 +42,10 @@ func (s Subject) planSync(it *Item, obs *resource.Observation) {
 	it.MaybeReplace = append(maybe, maybeReplacing(s.Provider.Schema(), res.Fields)...)
 	if len(cause) > 0 || s.Remake {
 		s.planReplace(it, cause)
+		return
+	}
+	if edits := s.unprovenEdits(res.Fields, write); len(edits) > 0 {
+		it.block(verdict.Unsupported, words.ChangeUnproven.With(paths(edits)))
 		return
 	}
 	calls, withheld, err := SyncCalls(s.Provider, s.Change(obs, write), res.Fields)

@@ -53,8 +53,10 @@ type Item struct {
 	Order        Order        `json:"order,omitempty"`        // of a replacement
 	Cause        []value.Path `json:"cause,omitempty"`        // fields that force it
 	MaybeReplace []value.Path `json:"maybeReplace,omitempty"` // fields that may turn out to force a replacement
+	MayNeed      []Grant      `json:"mayNeed,omitempty"`      // what that replacement would need
 	Incomplete   string       `json:"incomplete,omitempty"`   // the service's reason, if the object is half made
 	Old          string       `json:"old,omitempty"`          // physical ID of the replaced object
+	OldType      string       `json:"oldType,omitempty"`      // its type, if the template has another
 	OldFate      string       `json:"oldFate,omitempty"`      // what becomes of the old object
 	Loss         string       `json:"loss,omitempty"`         // what is destroyed with it
 	Lost         words.Facts  `json:"lost,omitempty"`         // Loss as codes

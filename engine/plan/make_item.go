@@ -98,6 +98,7 @@ func (m *maker) makeItem(ctx context.Context, s *Subject) (Item, error) {
 	m.attributeOutside(s.Record, s.Provider.Schema(), it.Fields)
 	m.orderAfterSiblings(&it, s.Provider.Schema())
 	m.inheritBlock(&it)
+	m.foreseeReplacement(&it, *s)
 	m.hideSecrets(it.Fields)
 	m.publish(&it, *s)
 	if it.Action == action.Create && len(s.Twins) > 0 {

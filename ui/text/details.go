@@ -42,8 +42,8 @@ func reasons(g describe.Group) []detail {
 	for _, reason := range describe.Reasons(it, words.WaitsForBlocked) {
 		out = append(out, detail{text: reason})
 	}
-	if len(it.MaybeReplace) > 0 && it.CanRun() {
-		out = append(out, detail{tone: warn, text: "A replacement would need " + command.Shell(it.Approval(plan.GrantReplace)...)})
+	if flags := it.ReplacementFlags(); flags != nil {
+		out = append(out, detail{tone: warn, text: "A replacement would need " + command.Shell(flags...)})
 	}
 	return out
 }

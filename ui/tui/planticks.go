@@ -158,7 +158,7 @@ func sameChange(a, b *plan.Item) bool {
 
 // waysOut are the numbered choices for a name that is taken, or for a change that may need a replacement.
 func (s *planScreen) waysOut(it *plan.Item) []choice {
-	if it.CanRun() && it.MayBeReplaced() && it.Action != action.Replace {
+	if it.CanRun() && it.MayBeReplaced() && !slices.Contains(it.Needs, plan.GrantReplace) {
 		return s.replacementChoices(it)
 	}
 	if _, ok := it.Adoptable(); !ok {

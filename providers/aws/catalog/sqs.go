@@ -37,7 +37,7 @@ func queueSchema(s *resource.Schema) {
 	defaults(s, map[string]any{"DelaySeconds": 0, "MaximumMessageSize": 1048576, "MessageRetentionPeriod": 345600, "ReceiveMessageWaitTimeSeconds": 0,
 		"VisibilityTimeout": 30, "KmsMasterKeyId": "", "KmsDataKeyReusePeriodSeconds": 300, "SqsManagedSseEnabled": true,
 		"ContentBasedDeduplication": false, "DeduplicationScope": "queue", "FifoThroughputLimit": "perQueue",
-		"RedrivePolicy": "", "RedriveAllowPolicy": ""})
+		"RedrivePolicy": "", "RedriveAllowPolicy": "", "FifoQueue": false})
 }
 
 func queue(c *api.Client) native.Type {
@@ -88,6 +88,9 @@ func queueFromAPI(answer value.Map) value.Map {
 		return answer
 	}
 	arn := m.Text("QueueArn")
+	if !m["FifoQueue"].IsSet() { // only a FIFO queue has the attribute
+		m = m.With("FifoQueue", value.Of(strings.HasSuffix(arn, ".fifo")))
+	}
 	return m.With("Arn", m["QueueArn"]).With("QueueName", value.Of(arn[strings.LastIndexByte(arn, ':')+1:]))
 }
 

@@ -47,7 +47,7 @@ func classOf(it *plan.Item, changes []Change) Class {
 		return Blocked
 	case slices.Contains(it.Needs, plan.GrantDataLoss):
 		return LosesData
-	case it.Action == action.Replace || slices.Contains(it.Needs, plan.GrantDelete):
+	case it.Action == action.Replace || slices.Contains(it.Needs, plan.GrantReplace) || slices.Contains(it.Needs, plan.GrantDelete):
 		return Deletes
 	case slices.ContainsFunc(it.Needs, func(g plan.Grant) bool { return g != plan.GrantChange }):
 		return TakesOver

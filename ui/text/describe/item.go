@@ -132,7 +132,9 @@ func deed(it *plan.Item) string {
 	return ""
 }
 
-func subject(it *plan.Item) string { return "the " + words.Noun(it.Type) + " " + it.There() }
+func subject(it *plan.Item) string {
+	return "the " + words.Noun(cmp.Or(it.OldType, it.Type)) + " " + it.There()
+}
 
 func snapshot(it *plan.Item) string {
 	deletes := it.Action == action.Replace && !plan.Keeps(it.PolicyReplace) || slices.Contains(it.Needs, plan.GrantDelete)

@@ -24,6 +24,8 @@ func Loss(it *plan.Item) Text {
 		return Text{row, "Deletes " + subject(it) + " with " + what + ", then creates an empty one."}
 	case it.Action == action.Replace:
 		return Text{row, "Creates an empty one, then deletes " + subject(it) + " with " + what + "."}
+	case slices.Contains(it.Needs, plan.GrantReplace):
+		return Text{row, "A replacement deletes " + subject(it) + " with " + what + "."}
 	}
 	return Text{row, "Changing " + subject(it) + " deletes " + what + ". This cannot be undone."}
 }
