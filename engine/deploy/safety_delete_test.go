@@ -528,7 +528,7 @@ func TestAPlanSaysHowToReuseARetainedObject(t *testing.T) {
 	w.deploy(before)
 	w.deploy(strings.Replace(before, "TableName: orders", "TableName: orders-2", 1))
 	it := w.plan(w.graph(before)).Item("Table", 0)
-	forget, with := "reclaim state forget "+w.stack.String()+" Table --gen 2,", "--decide Table=reclaim:orders"
+	forget, with := "reclaim state forget "+w.stack.String()+" Table --gen 2,", "--take-over Table=orders"
 	if it.Action != action.Blocked || !strings.Contains(it.Detail, forget) || !strings.Contains(it.Detail, with) {
 		t.Fatalf("%s: %s; want %q and %q", it.Action, it.Detail, forget, with)
 	}

@@ -32,7 +32,7 @@ func newPermission(c *api.Client, s *resource.Schema) resource.Provider { return
 // permissionSchema needs no tags, because the nonce in the statement ID proves ownership.
 func permissionSchema() *resource.Schema {
 	return &resource.Schema{
-		Doc:      "Lets a service or account call a function. It is one statement of the function's policy. Any change replaces it.",
+		Doc:      "Lets a service or account call a function. It is one statement of the function's policy. It cannot be updated.",
 		Identity: resource.Named,
 		Create:   "AddPermission",
 		Delete:   "RemovePermission",
@@ -41,12 +41,13 @@ func permissionSchema() *resource.Schema {
 			prop.Text("FunctionName", "Name or ARN of the function, version or alias.").Immutable().Required().Pattern(functionForm),
 			prop.Text("Action", "Such as lambda:InvokeFunction.").Immutable().Required().Pattern(`lambda:[*]|lambda:[a-zA-Z]+|[*]`),
 			prop.Text("Principal", "A service, an account, an IAM ARN, or *.").Immutable().Required().Pattern(`[^\s]+`),
-			prop.Text("SourceArn", "ARN of the calling resource. * and ? are wildcards.").Immutable().Pattern(`arn:.+`),
-			prop.Text("SourceAccount", "Account of the calling resource.").Immutable().Pattern(`\d{12}`),
-			prop.Text("EventSourceToken", "Token that the caller must send (Alexa).").Immutable().Pattern(`[a-zA-Z0-9._\-]{0,256}`),
-			prop.Text("FunctionUrlAuthType", "Authentication, for lambda:InvokeFunctionUrl only.").Immutable().OneOf("AWS_IAM", "NONE"),
-			prop.Text("PrincipalOrgID", "Organization of the callers, with the principal * only.").Immutable().Pattern(`o-[a-z0-9]{10,32}`),
-			prop.Bool("InvokedViaFunctionUrl", "Allows only calls through the function's URL.").Immutable(),
+			prop.Text("SourceArn", "ARN of the calling resource. * and ? are wildcards.").Immutable().Unfilled().Pattern(`arn:.+`),
+			prop.Text("SourceAccount", "Account of the calling resource.").Immutable().Unfilled().Pattern(`\d{12}`),
+			prop.Text("EventSourceToken", "Token that the caller must send (Alexa).").Immutable().Unfilled().Pattern(`[a-zA-Z0-9._\-]{0,256}`),
+			prop.Text("FunctionUrlAuthType", "Authentication, for lambda:InvokeFunctionUrl only.").Immutable().Unfilled().OneOf("AWS_IAM", "NONE"),
+			prop.Text("PrincipalOrgID", "Organization of the callers, with the principal * only.").
+				Immutable().Unfilled().Pattern(`o-[a-z0-9]{10,32}`),
+			prop.Bool("InvokedViaFunctionUrl", "Allows only calls through the function's URL.").Immutable().Unfilled(),
 		),
 		Outputs: []resource.Output{{Name: "Id", Doc: "The statement ID."}},
 		Tags:    resource.NonceOnly,
