@@ -64,14 +64,14 @@ func (m *maker) checkExports(ctx context.Context, p *Plan) error {
 			added = append(added, resource.Lookup{Kind: resource.LookupExport, Name: o.Export})
 		}
 	}
-	if err := m.checkImporters(p.Verb, current, planned, users); err != nil {
+	if err := m.checkImporters(p, current, planned, users); err != nil {
 		return err
 	}
 	return m.checkCloudFormationExports(ctx, added)
 }
 
 // checkImporters refuses to remove or change an export that another stack imports.
-func (m *maker) checkImporters(verb Verb, current map[string]record.Exported, planned value.Map, users map[string][]record.StackID) error {
+func (m *maker) checkImporters(p *Plan, current map[string]record.Exported, planned value.Map, users map[string][]record.StackID) error {
 	for _, name := range slices.Sorted(maps.Keys(current)) {
 		export := current[name]
 		if export.Stack != m.stack {
@@ -81,11 +81,11 @@ func (m *maker) checkImporters(verb Verb, current map[string]record.Exported, pl
 			now, stays := planned[name]
 			switch {
 			case user == m.stack || m.env.Earlier.releases(user, name):
-			case verb == VerbDestroy:
+			case p.Verb == VerbDestroy:
 				return words.StackImported.With(name, user.Name)
 			case !stays:
 				return exportInUse(name, user.Name, current, planned)
-			case !value.Equal(now, export.Value):
+			case !value.Equal(now, export.LastKnown) && !m.repairsExport(p, export, now):
 				return words.ExportMoves.With(name, user.Name)
 			}
 		}

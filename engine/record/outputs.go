@@ -56,6 +56,19 @@ func OutputOf(v View, id StackID, name string) (Output, bool, error) {
 type Exported struct {
 	Output
 	Stack StackID
+	// LastKnown is the value that importers have. A failed deploy can leave Value unknown.
+	LastKnown value.Value
+}
+
+func lastKnown(runs []Execution, export Output) value.Value {
+	for _, e := range slices.Backward(runs) {
+		for _, o := range e.Outputs {
+			if o.Export == export.Export && !o.Value.HasUnknown() {
+				return o.Value
+			}
+		}
+	}
+	return export.Value
 }
 
 // Exports returns what the stacks of a scope export, by name.
@@ -69,7 +82,7 @@ func Exports(v View, sc resource.Scope) (map[string]Exported, error) {
 		ok, err := hasRecords(v, id)
 		for _, o := range outputs {
 			if ok {
-				out[o.Export] = Exported{o, id}
+				out[o.Export] = Exported{o, id, lastKnown(runs, o)}
 			}
 		}
 		return err

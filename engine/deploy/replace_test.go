@@ -1,0 +1,95 @@
+package deploy_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"reclaim/engine/action"
+	"reclaim/engine/deploy"
+	"reclaim/engine/plan"
+	"reclaim/engine/template"
+	"reclaim/engine/testtool"
+	"reclaim/engine/words"
+	"reclaim/providers"
+	"reclaim/providers/awssim"
+)
+
+const jobsQueue = "  Jobs: {Type: AWS::SQS::Queue, Properties: {QueueName: jobs, DelaySeconds: 1}}\n"
+
+func (w *world) deleteJobsQueue() {
+	w.stranger("DeleteQueue", map[string]any{"QueueUrl": w.records()["Jobs"].Physical})
+	w.clock.tick(time.Hour)
+}
+
+// S22
+func TestAPlanAsksForTheReplacementsThatFollow(t *testing.T) {
+	w := newWorld(t)
+	text := stack(role, fn, jobsQueue,
+		"  Source: {Type: AWS::Lambda::EventSourceMapping, Properties: {FunctionName: !Ref Fn, EventSourceArn: !GetAtt Jobs.Arn}}\n")
+	wantDone(t, w.deploy(text))
+	renamed := strings.Replace(text, "QueueName: jobs", "QueueName: tasks", 1)
+	wantDone(t, w.deploy(renamed))
+	w.wantNoop(renamed)
+
+	w.deleteJobsQueue() // it returns with the same ARN
+	it := w.plan(w.graph(renamed)).Item("Source", 0)
+	if it.Approvals(nil) != nil || !slices.Contains(it.ReplacementFlags(), "Source=delete-first") {
+		t.Errorf("needs %v, and may need %v", it.Needs, it.MayNeed)
+	}
+}
+
+// S28
+func TestAPermissionsConditionIsNeverIgnored(t *testing.T) {
+	w := newWorld(t)
+	const condition = `, SourceAccount: "123456789012"`
+	narrow := stack(role, fn, "  Call: {Type: AWS::Lambda::Permission, Properties: "+
+		`{FunctionName: !Ref Fn, Action: "lambda:InvokeFunction", Principal: s3.amazonaws.com`+condition+"}}\n")
+	wantDone(t, w.deploy(narrow))
+	wantDone(t, w.deploy(strings.Replace(narrow, condition, "", 1)))
+	if it := w.plan(w.graph(narrow)).Item("Call", 0); it.Gen != 2 || it.Action != action.Blocked {
+		t.Errorf("version %d: %s: %s", it.Gen, it.Action, it.Detail)
+	}
+	renamed := strings.Replace(narrow, "Call:", "Call2:", 1)
+	wantDone(t, w.deploy(renamed))
+	w.wantNoop(renamed)
+}
+
+func TestAnImportedExportDoesNotPreventARepair(t *testing.T) {
+	w := newWorld(t)
+	text := stack(jobsQueue) + "Outputs: {Arn: {Value: !GetAtt Jobs.Arn, Export: {Name: jobs}}}\n"
+	wantDone(t, w.deploy(text))
+	exporter := w.stack
+	w.stack.Name = "importer"
+	parsed, err := template.Parse("b.yaml",
+		[]byte(stack("  Copy: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !ImportValue jobs}}")))
+	must(t, err)
+	binding := template.Binding{Stack: w.stack.Name, Scope: w.stack.Scope, Schemas: providers.Lookup}
+	g, err := plan.Bind(t.Context(), w.planEnv(), parsed, binding, w.stack, nil)
+	must(t, err)
+	wantDone(t, w.run(approved(w.plan(g), g)))
+	w.stack = exporter
+
+	refuses := func(from, to string) {
+		t.Helper()
+		_, err := plan.Make(t.Context(), w.planEnv(), w.graph(strings.Replace(text, from, to, 1)), w.stack, plan.Options{})
+		if err == nil || !testtool.Says(err.Error(), words.ExportMoves.With("jobs", "importer")) {
+			t.Errorf("%s: %v", to, err)
+		}
+	}
+	text = strings.Replace(text, "DelaySeconds: 1", "DelaySeconds: 2", 1)
+	w.sim.AddFault(awssim.Fault{Operation: "SetQueueAttributes", Kind: awssim.Denied})
+	w.exits(deploy.ExitError, w.deploy(text))
+	refuses("QueueName: jobs", "QueueName: tasks")
+	wantDone(t, w.deploy(text))
+
+	w.deleteJobsQueue()
+	refuses("Jobs.Arn", "Jobs.QueueUrl")
+	_, err = plan.Overtaken(t.Context(), w.planEnv(), w.plan(w.graph(text)))
+	must(t, err)
+	w.sim.AddFault(awssim.Fault{Operation: "CreateQueue", Kind: awssim.Denied})
+	w.exits(deploy.ExitError, w.deploy(text))
+	wantDone(t, w.deploy(text))
+	w.wantNoop(text)
+}
