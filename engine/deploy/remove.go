@@ -127,6 +127,9 @@ func (t *task) sharesObject(rec *record.Record) bool {
 }
 
 func sameObject(a, b *record.Record) bool {
+	if a.Identity.UniqueID == "" && a.Claim != "" && b.Claim != "" && a.Claim != b.Claim {
+		return false // two objects can be created in one second
+	}
 	if same, known := a.Identity.Same(b.Identity); known {
 		return same
 	}

@@ -35,7 +35,7 @@ func (s Subject) planReplace(it *Item, cause []value.Path) {
 	if sameKey || schema.DeleteFirst || s.Remake {
 		it.Order = DeleteFirst
 	}
-	if it.Order == CreateFirst && s.blockIfRetyped(it) || s.blockIfKeyTaken(it) {
+	if s.blockIfRetyped(it, sameKey) || s.blockIfKeyTaken(it) {
 		return
 	}
 	it.explain(words.Immutable.With(words.Settings(cause)))
@@ -126,12 +126,13 @@ func (s Subject) unprovenEdits(fields []diff.Field, write []string) (out []value
 }
 
 // blockIfRetyped blocks a new type with the old key. Types that share a key such as TableName share their objects; "Name" says nothing.
-func (s Subject) blockIfRetyped(it *Item) bool {
+func (s Subject) blockIfRetyped(it *Item, sameClaim bool) bool {
 	r := s.Record
-	if r.Type == it.Type || s.Provider.Schema().Local || !it.Key.Equal(r.Key) || it.Key["Name"] != "" {
+	sameObject := sameClaim && s.Next.Obs != nil || !s.Provider.Schema().Local && it.Key.Equal(r.Key) && it.Key["Name"] == ""
+	if r.Type == it.Type || !sameObject {
 		return false
 	}
-	it.block(verdict.ClaimedTwice, words.SameNameNewType.With(r.Physical, r.Type, s.forgetCommand(), approvalLine(GrantAdopt, s.ID, r.Physical)))
+	it.block(verdict.Foreign, words.OnlyTypeChanged.With(r.Physical, r.Type, s.forgetCommand(), approvalLine(GrantAdopt, s.ID, it.Physical)))
 	return true
 }
 

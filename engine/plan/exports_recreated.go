@@ -15,7 +15,9 @@ import (
 func (m *maker) repairsExport(p *Plan, export record.Exported, planned value.Value) bool {
 	ids := awaited(planned)
 	other := func(id string) bool {
-		return !p.Any(func(it *Item) bool { return it.ID == id && it.Gen > 1 && (it.Action == action.Create || it.Finding != nil) })
+		return !p.Any(func(it *Item) bool {
+			return it.ID == id && it.Gen > 1 && (it.Action == action.Create || it.Finding != nil)
+		})
 	}
 	if len(ids) == 0 || slices.ContainsFunc(ids, other) {
 		return false

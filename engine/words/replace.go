@@ -5,8 +5,6 @@ var (
 	ChangeUnproven = defineRow("replace.unproven", "cannot change %1",
 		"The template changed %1. That needs a new resource, but no read proves that this one differs. "+
 			"Undo the change, or replace it: give it another logical ID, and another name if it has one.")
-	SameNameNewType = defineRow("replace.same-name-new-type", "new type, same name",
-		"%1 exists as %2, so the new type cannot create it. Choose another name, or keep it: run %3, then deploy with %4")
 	BackByForgetting = defineRow("replace.back-by-forgetting", "old one still there",
 		"%1 was replaced and is not deleted yet. To use it again, run %2, then deploy the earlier template. "+
 			"That leaves %3 unmanaged: delete it by hand afterwards.")
