@@ -78,9 +78,7 @@ func (s *Status) markRemoved(v record.View, runs []record.Execution, apps assemb
 		}
 	}
 	if s.Removed && len(s.Counts) > 0 {
-		if s.destroyArgs = []string{"destroy", shortName(v, s.ID)}; record.Protected(runs) {
-			s.destroyArgs = append(s.destroyArgs, "--ignore-protection")
-		}
+		s.destroyArgs = []string{"destroy", shortName(v, s.ID)} // only a guess, so it never lifts termination protection
 	}
 }
 
