@@ -36,15 +36,15 @@ func (m *maker) foreseeReplacement(it *Item, s Subject) {
 	}
 }
 
-// becomesAnother reports whether a dependency gets a new object. One that returns under its name mostly has the same attributes.
+// becomesAnother reports whether a recorded dependency gets a new object. One that returns under its name mostly has the same attributes.
 func (m *maker) becomesAnother(id string) bool {
-	it := m.items[id]
-	if it == nil || it.Action != action.Create && !slices.Contains(it.Needs, GrantReplace) {
+	it, old := m.items[id], m.index.Current(id)
+	if it == nil || old == nil || it.Action != action.Create && !slices.Contains(it.Needs, GrantReplace) {
 		return false
 	}
-	schema, old := m.graph.Resource(id).Schema, m.index.Current(id)
+	schema := m.graph.Resource(id).Schema
 	if schema.KeyByParams() {
-		return old == nil || old.Physical != it.Physical
+		return old.Physical != it.Physical
 	}
 	return len(schema.Natural) == 0 || !it.Why.Has(words.DeletedOutside)
 }
