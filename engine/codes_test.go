@@ -24,9 +24,9 @@ var storedCodes = map[string]string{
 		OrphanSeveral=several; OrphanClaimed=claimed; OrphanAnother=another; OrphanAbsent=absent`,
 	"record/record.go Status": `Creating=creating; Adopting=adopting; Acknowledged=acknowledged; Created=created; Updating=updating;
 		Deleting=deleting; Retired=retired`,
-	"event/event.go Result": `Done=done; Unchanged=unchanged; Failed=failed; Unsure=uncertain; Blocked=blocked; Stale=stale;
+	"event/event.go Result": `Done=done; Unchanged=unchanged; Failed=failed; Uncertain=uncertain; Blocked=blocked; Stale=stale;
 		Skipped=skipped; Kept=kept`,
-	"record/intent.go Outcome": `Sent=going; Refused=rejected; Exists=exists; Unsure=uncertain; Confirmed=acknowledged`,
+	"record/intent.go Outcome": `Sent=going; Refused=rejected; Exists=exists; Uncertain=uncertain; Confirmed=acknowledged`,
 	"plan/approval.go Grant": `GrantChange=change; GrantReplace=replace; GrantDeleteFirst=delete-first; GrantDelete=delete;
 		GrantDataLoss=data-loss; GrantAdopt=adopt; GrantReclaim=reclaim; GrantPresumed=presumed`,
 	"diff/field.go Verdict": `Match=match; Differs=differs; Unknown=unknown; Unverified=unverified; Changed=changed; Removed=removed;

@@ -54,24 +54,24 @@ func BenchmarkReads(b *testing.B) {
 	parallel(10000, func(i int) { create(b, s, f, i) })
 	other, err := store.Open(s.Dir(), store.Options{ReadOnly: true})
 	must(b, err)
-	hold := func(v record.View) error { _, _, err := v.Hold(f.Stack); return err }
+	lock := func(v record.View) error { _, _, err := v.Lock(f.Stack); return err }
 	read := func(b *testing.B, s *store.Store, f func(record.View) error) {
 		must(b, s.Read(context.Background(), f))
 	}
 	b.Run("holder", func(b *testing.B) {
 		for b.Loop() {
-			read(b, s, hold)
+			read(b, s, lock)
 		}
 	})
 	b.Run("other/still", func(b *testing.B) {
 		for b.Loop() {
-			read(b, other, hold)
+			read(b, other, lock)
 		}
 	})
 	b.Run("other/moved", func(b *testing.B) {
 		for i := 0; b.Loop(); i++ {
 			create(b, s, f, 10000+i)
-			read(b, other, hold)
+			read(b, other, lock)
 		}
 	})
 	b.Run("other/records", func(b *testing.B) {

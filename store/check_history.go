@@ -20,7 +20,7 @@ func checkEach[T any](c *checker, bucket string, stack func(*T) record.StackID,
 		if err == nil {
 			err = unmarshal(bucket, key, stored, &one)
 		}
-		if bucket == bucketHolds {
+		if bucket == bucketLocks {
 			f.Remedy, f.Ways = "it blocks every change; make sure that nothing is running, then clear it", [][]string{{"lock", "clear", f.Stack}}
 		}
 		if err != nil {
@@ -97,13 +97,13 @@ func (c *checker) checkStepNumbers() error {
 	return nil
 }
 
-func (c *checker) checkHolds() error {
-	return checkEach(c, bucketHolds, func(h *record.Hold) record.StackID { return h.Stack },
-		func(f record.Flaw, s record.StackID, _ string, h *record.Hold) {
+func (c *checker) checkLocks() error {
+	return checkEach(c, bucketLocks, func(h *record.Lock) record.StackID { return h.Stack },
+		func(f record.Flaw, s record.StackID, _ string, h *record.Lock) {
 			for from := h; from != nil; from = from.Taken {
 				c.runs[from.Execution] = true
 			}
-			f.Kind, f.Remedy, f.Ways = record.FlawHold, "check who has it, then clear it", [][]string{{"lock", "show", f.Stack}}
+			f.Kind, f.Remedy, f.Ways = record.FlawLock, "check who has it, then clear it", [][]string{{"lock", "show", f.Stack}}
 			var last uint64
 			if _, err := c.read(bucketEpochs, stackKey(s), &last); err != nil {
 				f.Text = err.Error()

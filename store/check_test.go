@@ -58,7 +58,7 @@ func TestCheckFindsEachKindOfDamage(t *testing.T) {
 		"journal: low counter":    {setSequence("journal", 77), record.FlawJournal, "77"},
 		"journal: huge counter":   {setSequence("journal", math.MaxUint64), record.FlawJournal, "201"},
 
-		"lock: missing counter": {removeFirst("epochs"), record.FlawHold, "holds " + prefix},
+		"lock: missing counter": {removeFirst("epochs"), record.FlawLock, "holds " + prefix},
 		"lock: changed counter": {flip("epochs", 0), record.FlawUnusable, "checksum"},
 		"lock: another stack":   {replaceInFirst("holds", `"site"`, `"sute"`), record.FlawKey, "sute@local"},
 		"lock: undecodable":     {put("holds", prefix, `{"execution":`), record.FlawUnusable, "holds " + prefix},

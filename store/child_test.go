@@ -194,7 +194,7 @@ func openAndLock(dir, name string) (*store.Store, record.Fence, error) {
 		return nil, record.Fence{}, err
 	}
 	of := named(name)
-	h, err := s.Acquire(ctx, record.Hold{Stack: of, Execution: "x1", Owner: store.Owner()})
+	h, err := s.Acquire(ctx, record.Lock{Stack: of, Execution: "x1", Owner: store.Owner()})
 	return s, record.Fence{Stack: of, Execution: "x1", Epoch: h.Epoch}, err
 }
 

@@ -54,7 +54,7 @@ func TestKillsAroundCommits(t *testing.T) {
 				t.Errorf("written: %v", got)
 			}
 			err := after.Read(ctx, func(v record.View) error {
-				_, found, err := v.Hold(of)
+				_, found, err := v.Lock(of)
 				if found != want.held {
 					t.Errorf("held: %v", found)
 				}

@@ -14,7 +14,7 @@
 //
 // A job is one caller's transaction, and a batch is the bbolt transaction that several jobs share. The session is this process's
 // handle on the file, and a snapshot is a reader's private image of it. The copy is a team store's file on this machine.
-// A lock on a stack is a record.Hold; it has nothing to do with the lock on the file.
+// A lock on a stack is a record.Lock; it has nothing to do with the lock on the file.
 //
 // # Writing
 //

@@ -64,7 +64,7 @@ func TestAnEmergencyFileIsAnnouncedAndImportedOnceAsEvidence(t *testing.T) { // 
 	}
 	// A crash between the commit and the rename leaves the file where it was.
 	must(t, os.WriteFile(path, copied, 0o600))
-	if _, err := next.Take(ctx, f.Execution, record.Hold{Stack: stack, Execution: "x2"}); err != nil {
+	if _, err := next.Take(ctx, f.Execution, record.Lock{Stack: stack, Execution: "x2"}); err != nil {
 		t.Fatal(err)
 	}
 	if got := importedEvidence(t, next); len(got) != 2 {

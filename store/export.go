@@ -62,7 +62,7 @@ func (v *view) exportStack(id record.StackID) (record.StackExport, []record.BadR
 	var epoch uint64
 	_, epochErr := v.read(bucketEpochs, stackKey(id), &epoch)
 	key, keyErr := v.keyOf(id)
-	lock, locked, lockErr := v.Hold(id)
+	lock, locked, lockErr := v.Lock(id)
 	records, bad, recordErr := v.Records(id)
 	tombstones, tombstoneErr := v.Tombstones(id)
 	steps, stepErr := v.Steps(id, 0, 0)
@@ -72,7 +72,7 @@ func (v *view) exportStack(id record.StackID) (record.StackExport, []record.BadR
 	out := record.StackExport{Stack: id, Epoch: epoch, KeyID: key, Records: emptyNotNil(records), Tombstones: emptyNotNil(tombstones),
 		Journal: emptyNotNil(steps), Executions: emptyNotNil(runs), Decisions: emptyNotNil(decisions), Evidence: emptyNotNil(evidence)}
 	if locked {
-		out.Hold = &lock
+		out.Lock = &lock
 	}
 	return out, bad, cmp.Or(epochErr, keyErr, lockErr, recordErr, tombstoneErr, stepErr, runErr, decisionErr, evidenceErr)
 }

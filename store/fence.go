@@ -68,7 +68,7 @@ func (t *tx) checkStore(s *Store) error {
 }
 
 func (t *tx) checkFence(f record.Fence) error {
-	h, found, err := t.Hold(f.Stack)
+	h, found, err := t.Lock(f.Stack)
 	switch {
 	case err != nil:
 		return err

@@ -24,7 +24,7 @@ import (
 type content struct {
 	Records    []record.Record
 	Bad        []record.BadRecord
-	Hold       record.Hold
+	Lock       record.Lock
 	Tombstones []record.Tombstone
 	Rest       []any // journal, executions, decisions, evidence, plan
 }
@@ -33,7 +33,7 @@ func readContent(s *store.Store) (all content, err error) {
 	err = s.Read(ctx, func(v record.View) (err error) {
 		var errs [3]error
 		all.Records, all.Bad, errs[0] = v.Records(stack)
-		all.Hold, _, errs[1] = v.Hold(stack)
+		all.Lock, _, errs[1] = v.Lock(stack)
 		all.Tombstones, errs[2] = v.Tombstones(stack)
 		steps, e3 := v.Steps(stack, 0, 0)
 		runs, e4 := v.Executions(stack)
@@ -57,8 +57,8 @@ func TestWhateverHappensToAByteIsHarmlessOrReported(t *testing.T) {
 	whole := usedPages(t, dir)
 	truth, err := readFile(t, whole, nil)
 	must(t, err)
-	if len(truth.Records) != 99 || len(truth.Tombstones) != 1 || truth.Hold.Execution == "" {
-		t.Fatalf("the store to be damaged has %d records, %v and %v", len(truth.Records), truth.Tombstones, truth.Hold)
+	if len(truth.Records) != 99 || len(truth.Tombstones) != 1 || truth.Lock.Execution == "" {
+		t.Fatalf("the store to be damaged has %d records, %v and %v", len(truth.Records), truth.Tombstones, truth.Lock)
 	}
 	seed, err := strconv.ParseUint(os.Getenv("RAPID_SEED"), 10, 64) // as for the other property tests
 	if err != nil {
@@ -153,7 +153,7 @@ func classifyDamage(t *testing.T, file []byte, f record.Fence, truth content, wh
 	if err != nil {
 		return "refused"
 	}
-	if len(all.Bad) == 0 && (!reflect.DeepEqual(all.Records, truth.Records) || !reflect.DeepEqual(all.Hold, truth.Hold)) {
+	if len(all.Bad) == 0 && (!reflect.DeepEqual(all.Records, truth.Records) || !reflect.DeepEqual(all.Lock, truth.Lock)) {
 		t.Errorf("%s: the records or the lock changed silently", what)
 	}
 	explained := checked != nil

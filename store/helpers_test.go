@@ -56,7 +56,7 @@ func openStore(t testing.TB, dir string, o store.Options) *store.Store {
 // lockStack locks stack.
 func lockStack(t testing.TB, s record.Store) record.Fence {
 	t.Helper()
-	h, err := s.Acquire(ctx, record.Hold{Stack: stack, Execution: "x1", Verb: "deploy", Owner: store.Owner()})
+	h, err := s.Acquire(ctx, record.Lock{Stack: stack, Execution: "x1", Verb: "deploy", Owner: store.Owner()})
 	must(t, err)
 	return record.Fence{Stack: stack, Execution: "x1", Epoch: h.Epoch}
 }

@@ -108,8 +108,8 @@ func (t *tx) importStack(e *record.StackExport, keys keyring) error {
 			return err
 		}
 	}
-	if e.Hold != nil {
-		if err := t.put(bucketHolds, stackKey(e.Stack), e.Hold); err != nil {
+	if e.Lock != nil {
+		if err := t.put(bucketLocks, stackKey(e.Stack), e.Lock); err != nil {
 			return err
 		}
 	}

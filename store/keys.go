@@ -18,7 +18,7 @@ const (
 	bucketPlans      = "plans"      // stack, number, fingerprint → plan, as it was given
 	bucketPlanIndex  = "planIndex"  // fingerprint → key of its newest plan
 	bucketDecisions  = "decisions"  // stack, ID, generation, revision, time → Decision
-	bucketHolds      = "holds"      // stack → Hold
+	bucketLocks      = "holds"      // stack → Lock
 	bucketEpochs     = "epochs"     // stack → last epoch given; never removed (S33)
 	bucketEvidence   = "evidence"   // stack, number → Evidence
 	bucketTombstones = "tombstones" // stack, ID, generation, sequence → Tombstone
@@ -27,7 +27,7 @@ const (
 )
 
 var buckets = []string{bucketMeta, bucketRecords, bucketJournal, bucketPlans, bucketPlanIndex, bucketDecisions,
-	bucketHolds, bucketEpochs, bucketEvidence, bucketTombstones, bucketExecutions, bucketClaims}
+	bucketLocks, bucketEpochs, bucketEvidence, bucketTombstones, bucketExecutions, bucketClaims}
 
 // Keys of the meta bucket.
 const (

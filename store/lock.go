@@ -10,19 +10,19 @@ import (
 )
 
 // Acquire locks a stack and imports pending emergency files.
-func (s *Store) Acquire(ctx context.Context, h record.Hold) (record.Hold, error) {
-	return s.lockStack(ctx, h, func(t *tx) (*record.Hold, error) {
-		now, found, err := t.Hold(h.Stack)
+func (s *Store) Acquire(ctx context.Context, h record.Lock) (record.Lock, error) {
+	return s.lockStack(ctx, h, func(t *tx) (*record.Lock, error) {
+		now, found, err := t.Lock(h.Stack)
 		if err == nil && found {
-			err = fmt.Errorf("lock %s: %w", h.Stack, &record.HeldError{Hold: now})
+			err = fmt.Errorf("lock %s: %w", h.Stack, &record.LockedError{Lock: now})
 		}
 		return nil, err
 	})
 }
 
 // Take replaces the lock of the run from. Taken keeps that lock, but not the one before it.
-func (s *Store) Take(ctx context.Context, from string, h record.Hold) (record.Hold, error) {
-	return s.lockStack(ctx, h, func(t *tx) (*record.Hold, error) {
+func (s *Store) Take(ctx context.Context, from string, h record.Lock) (record.Lock, error) {
+	return s.lockStack(ctx, h, func(t *tx) (*record.Lock, error) {
 		now, err := t.lockOf(h.Stack, from)
 		if err != nil {
 			return nil, fmt.Errorf("take the lock of %s: %w", h.Stack, err)
@@ -33,23 +33,23 @@ func (s *Store) Take(ctx context.Context, from string, h record.Hold) (record.Ho
 }
 
 // lockOf returns a stack's lock if it belongs to the run.
-func (t *tx) lockOf(s record.StackID, execution string) (*record.Hold, error) {
-	now, found, err := t.Hold(s)
+func (t *tx) lockOf(s record.StackID, execution string) (*record.Lock, error) {
+	now, found, err := t.Lock(s)
 	switch {
 	case err != nil:
 		return nil, err
 	case !found:
-		return nil, fmt.Errorf("run %s: %w", execution, record.ErrNoHold)
+		return nil, fmt.Errorf("run %s: %w", execution, record.ErrNoLock)
 	case now.Execution != execution:
-		return nil, &record.HeldError{Hold: now}
+		return nil, &record.LockedError{Lock: now}
 	}
 	return &now, nil
 }
 
 // lockStack writes h with the next epoch. allow may refuse, and returns the lock that h replaces.
-func (s *Store) lockStack(ctx context.Context, h record.Hold, allow func(*tx) (*record.Hold, error)) (record.Hold, error) {
+func (s *Store) lockStack(ctx context.Context, h record.Lock, allow func(*tx) (*record.Lock, error)) (record.Lock, error) {
 	if h.Stack.IsZero() || h.Execution == "" {
-		return record.Hold{}, errors.New("a lock needs a stack and a run")
+		return record.Lock{}, errors.New("a lock needs a stack and a run")
 	}
 	keys, _ := s.keyFile() // SealerOf reports a bad key file
 	err := s.commits.do(&job{ctx: ctx, stack: h.Stack, run: h.Execution, f: func(t *tx) (err error) {
@@ -63,15 +63,15 @@ func (s *Store) lockStack(ctx context.Context, h record.Hold, allow func(*tx) (*
 		if err := errors.Join(t.recordStart(h), t.pinKey(h.Stack, keys)); err != nil {
 			return err
 		}
-		return t.put(bucketHolds, stackKey(h.Stack), h)
+		return t.put(bucketLocks, stackKey(h.Stack), h)
 	}})
 	if err == nil && s.team != nil {
 		err = s.team.confirmLock(ctx, h)
 	}
 	if err != nil {
-		return record.Hold{}, err
+		return record.Lock{}, err
 	}
-	crash.At(ctx, crash.HoldTaken)
+	crash.At(ctx, crash.LockTaken)
 	s.setRunning(true)
 	if err := s.ImportEmergency(ctx); err != nil {
 		s.opts.Log("%v", err) // the lock is valid anyway, and the next run tries again
@@ -80,7 +80,7 @@ func (s *Store) lockStack(ctx context.Context, h record.Hold, allow func(*tx) (*
 }
 
 // recordStart records the start of h's run, and the fate of the run that it took the lock from.
-func (t *tx) recordStart(h record.Hold) error {
+func (t *tx) recordStart(h record.Lock) error {
 	if h.Taken != nil {
 		if err := t.recordInterruption(*h.Taken, "its lock was taken by "+h.Execution+" ("+h.Verb+")"); err != nil {
 			return err
@@ -90,7 +90,7 @@ func (t *tx) recordStart(h record.Hold) error {
 }
 
 // recordInterruption records why a run has no end.
-func (t *tx) recordInterruption(h record.Hold, why string) error {
+func (t *tx) recordInterruption(h record.Lock, why string) error {
 	e := h.Begun()
 	if _, err := t.read(bucketExecutions, executionKey(h.Stack, h.Execution), &e); err != nil {
 		return err
@@ -117,7 +117,7 @@ func (s *Store) Release(ctx context.Context, fence record.Fence, e record.Execut
 		if err := t.PutExecution(e); err != nil {
 			return err
 		}
-		return t.remove(bucketHolds, stackKey(fence.Stack))
+		return t.remove(bucketLocks, stackKey(fence.Stack))
 	}})
 	if err == nil || errors.Is(err, record.ErrStale) {
 		s.unlocked(fence.Stack)
@@ -126,7 +126,7 @@ func (s *Store) Release(ctx context.Context, fence record.Fence, e record.Execut
 		return err
 	}
 	return s.live.read(func(v *view) error {
-		h, found, err := v.Hold(fence.Stack)
+		h, found, err := v.Lock(fence.Stack)
 		if err == nil && found && h.Execution == fence.Execution && h.Epoch == fence.Epoch {
 			err = fmt.Errorf("%w: %s: %s is still locked after its release", record.ErrWrite, s.path, fence.Stack)
 		}
@@ -142,55 +142,55 @@ func (s *Store) unlocked(stack record.StackID) {
 	}
 }
 
-// ClearHold removes a dead run's lock. The epoch stays, so that run can never write again.
+// ClearLock removes a dead run's lock. The epoch stays, so that run can never write again.
 // An empty execution removes only an unreadable lock.
-func (s *Store) ClearHold(ctx context.Context, stack record.StackID, execution string) error {
+func (s *Store) ClearLock(ctx context.Context, stack record.StackID, execution string) error {
 	return s.commits.do(&job{ctx: ctx, stack: stack, f: func(t *tx) error {
 		h, err := t.lockOf(stack, execution)
 		switch {
 		case execution == "" && errors.Is(err, record.ErrDamaged): // its run is unknown, so no summary can be updated
-			return t.remove(bucketHolds, stackKey(stack))
+			return t.remove(bucketLocks, stackKey(stack))
 		case err != nil:
 			return fmt.Errorf("clear the lock of %s: %w", stack, err)
 		}
 		if err := t.recordInterruption(*h, "its lock was cleared"); err != nil {
 			return err
 		}
-		return t.remove(bucketHolds, stackKey(stack))
+		return t.remove(bucketLocks, stackKey(stack))
 	}})
 }
 
-// checkUnlocked returns a *record.HeldError if any stack is locked.
+// checkUnlocked returns a *record.LockedError if any stack is locked.
 func (s *Store) checkUnlocked(ctx context.Context) error {
 	if err := s.Refresh(ctx); err != nil {
 		return err
 	}
 	return s.eachStack(ctx, func(v *view, id record.StackID) error {
-		h, locked, err := v.Hold(id)
+		h, locked, err := v.Lock(id)
 		if locked {
-			return fmt.Errorf("%w. Wait for that run, or recover it first", &record.HeldError{Hold: h})
+			return fmt.Errorf("%w. Wait for that run, or recover it first", &record.LockedError{Lock: h})
 		}
 		return err
 	})
 }
 
-// Hold returns the stack's lock, if it has one.
-func (v *view) Hold(s record.StackID) (h record.Hold, found bool, err error) {
+// Lock returns the stack's lock, if it has one.
+func (v *view) Lock(s record.StackID) (h record.Lock, found bool, err error) {
 	key := stackKey(s)
-	found, err = v.read(bucketHolds, key, &h)
+	found, err = v.read(bucketLocks, key, &h)
 	if !found && err == nil {
-		err = v.scan(bucketHolds, "", "", func(other string, stored []byte) error {
-			if misplaced(key, bucketHolds, other, stored) {
-				return v.undecodable(bucketHolds, other, fmt.Errorf("it is the lock of %s under a damaged key", s))
+		err = v.scan(bucketLocks, "", "", func(other string, stored []byte) error {
+			if misplaced(key, bucketLocks, other, stored) {
+				return v.undecodable(bucketLocks, other, fmt.Errorf("it is the lock of %s under a damaged key", s))
 			}
 			return nil
 		})
 	}
 	switch {
 	case found && h.Stack != s:
-		return record.Hold{}, false, v.undecodable(bucketHolds, key, fmt.Errorf("it belongs to stack %s", h.Stack))
+		return record.Lock{}, false, v.undecodable(bucketLocks, key, fmt.Errorf("it belongs to stack %s", h.Stack))
 	case found && h.Execution == "":
-		return record.Hold{}, false, v.undecodable(bucketHolds, key, errors.New("it names no run"))
+		return record.Lock{}, false, v.undecodable(bucketLocks, key, errors.New("it names no run"))
 	}
 	return h, found, err
 }

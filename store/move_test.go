@@ -31,7 +31,7 @@ func TestMoveThereAndBack(t *testing.T) { // S57
 	back := openPlace(t, folder(local))
 	wantStacks(t, back, want)
 	wantError(t, openError(team.place(t)), record.ErrMoved)
-	_, err := there.Acquire(ctx, record.Hold{Stack: named("new"), Execution: "x2"})
+	_, err := there.Acquire(ctx, record.Lock{Stack: named("new"), Execution: "x2"})
 	wantError(t, err, record.ErrMoved)
 	wantError(t, there.AddEvidence(ctx, record.Evidence{Stack: named("a")}), record.ErrMoved)
 	for _, s := range []*store.Store{there, back} {
@@ -137,7 +137,7 @@ func TestMoveThatLosesARaceForAStackKeepsBoth(t *testing.T) { // S57
 	want, other := stacksOf(t, local), team.machine(t)
 	var lockErr error
 	wantError(t, move(t, folder(local), team.beforeAppend(1, func() { lockErr = tryLock(other, "a") }).place(t)), store.ErrStackExists)
-	if must(t, lockErr); stacksOf(t, other)[0].Hold == nil {
+	if must(t, lockErr); stacksOf(t, other)[0].Lock == nil {
 		t.Error("the move replaced the other stack")
 	}
 	wantStacks(t, openStore(t, local.Dir(), store.Options{ReadOnly: true}), want)

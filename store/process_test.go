@@ -46,7 +46,7 @@ func TestAKilledWriterLosesNothingItReported(t *testing.T) {
 			if n := len(recordsOf(t, s, named("writer"))); n < last+1 || n > last+2 {
 				t.Errorf("%d records after %d was reported", n, last)
 			}
-			must(t, s.ClearHold(ctx, named("writer"), "x1"), lock(t, s, "writer").drop("File00000"))
+			must(t, s.ClearLock(ctx, named("writer"), "x1"), lock(t, s, "writer").drop("File00000"))
 			wantNoFlaws(t, s)
 		})
 	}

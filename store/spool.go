@@ -40,7 +40,7 @@ func (s *Store) pruneSpools(newest string) error {
 			return err
 		}
 		for _, id := range stacks {
-			if h, ok, err := v.Hold(id); err != nil {
+			if h, ok, err := v.Lock(id); err != nil {
 				return err
 			} else if ok {
 				held[h.Execution] = true

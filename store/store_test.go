@@ -119,9 +119,9 @@ func TestAReadOnlyStoreRefusesEveryWrite(t *testing.T) {
 	s := newStore(t)
 	f := lockStack(t, s)
 	r := openStore(t, s.Dir(), store.Options{ReadOnly: true})
-	_, acquired := r.Acquire(ctx, record.Hold{Stack: stack, Execution: "x2"})
+	_, acquired := r.Acquire(ctx, record.Lock{Stack: stack, Execution: "x2"})
 	for name, err := range map[string]error{"write": putFile(r, f, 1), "acquire": acquired,
-		"plan": r.SavePlan(ctx, stack, "p", nil), "clear": r.ClearHold(ctx, stack, "x1"), "forget": r.ForgetPlans(ctx, stack)} {
+		"plan": r.SavePlan(ctx, stack, "p", nil), "clear": r.ClearLock(ctx, stack, "x1"), "forget": r.ForgetPlans(ctx, stack)} {
 		if !errors.Is(err, record.ErrWrite) {
 			t.Errorf("%s: got %v, want ErrWrite", name, err)
 		}
@@ -217,17 +217,17 @@ func TestAnUnreadableLockCanOnlyBeCleared(t *testing.T) {
 			s := newStore(t)
 			f := lockStack(t, s)
 			tamper(t, s.Dir(), spoil)
-			next := record.Hold{Stack: stack, Execution: "x2", Verb: "deploy", Owner: store.Owner()}
+			next := record.Lock{Stack: stack, Execution: "x2", Verb: "deploy", Owner: store.Owner()}
 			_, acquired := s.Acquire(ctx, next)
 			_, taken := s.Take(ctx, "x1", next)
 			_, fromNobody := s.Take(ctx, "", next)
 			for what, err := range map[string]error{"acquire": acquired, "take": taken, "take from nobody": fromNobody,
-				"write": putFile(s, f, 1), "clear": s.ClearHold(ctx, stack, "x1")} {
+				"write": putFile(s, f, 1), "clear": s.ClearLock(ctx, stack, "x1")} {
 				if !errors.Is(err, record.ErrDamaged) || !strings.Contains(err.Error(), `"holds"`) {
 					t.Errorf("%s: got %v, want ErrDamaged that says what cannot be read", what, err)
 				}
 			}
-			must(t, s.ClearHold(ctx, stack, ""))
+			must(t, s.ClearLock(ctx, stack, ""))
 			lockStack(t, s)
 		})
 	}

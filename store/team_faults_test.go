@@ -74,7 +74,7 @@ func TestTeamWriteThatRacesAMoveIsRefused(t *testing.T) { // S57
 		var moveErr error
 		s := team.beforeAppend(1, func() { moveErr = move(t, team.place(t), store.Place{Dir: t.TempDir()}) }).machine(t)
 		wantError(t, write(s), record.ErrMoved)
-		if must(t, moveErr); decoded(t, exported(t, s)).Stacks[0].Hold != nil {
+		if must(t, moveErr); decoded(t, exported(t, s)).Stacks[0].Lock != nil {
 			t.Error("the refused run left its lock")
 		}
 	}
@@ -112,7 +112,7 @@ func TestTeamCommitCountsWhenTheCopyCannotBeWritten(t *testing.T) { // S54
 	run := lock(t, openStore(t, dir, store.Options{Team: place.Team, LockWait: time.Millisecond}), "a")
 	must(t, run.release(), syscall.Flock(int(blocker.Fd()), syscall.LOCK_UN), blocker.Close())
 	unlocked := func(v record.View) error {
-		if _, found, err := v.Hold(run.Stack); !found {
+		if _, found, err := v.Lock(run.Stack); !found {
 			return err
 		}
 		return errors.New("the process does not see its own commit")
@@ -135,8 +135,8 @@ func TestTeamRunStopsItsHeartbeatAfterATakeover(t *testing.T) {
 	}}.place(t)
 	place.Team.Heartbeat = time.Millisecond
 	old := lock(t, openPlace(t, place), "a")
-	must(t, team.machine(t).ClearHold(ctx, old.Stack, old.Execution))
-	for beats.Store(0); decoded(t, exported(t, old.Store)).Stacks[0].Hold != nil; time.Sleep(time.Millisecond) {
+	must(t, team.machine(t).ClearLock(ctx, old.Stack, old.Execution))
+	for beats.Store(0); decoded(t, exported(t, old.Store)).Stacks[0].Lock != nil; time.Sleep(time.Millisecond) {
 		if beats.Load() > 5 {
 			t.Fatal("it keeps beating")
 		}

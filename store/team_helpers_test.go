@@ -106,7 +106,7 @@ type locked struct {
 
 func lock(t *testing.T, s *store.Store, name string) locked {
 	t.Helper()
-	h, err := s.Acquire(ctx, record.Hold{Stack: named(name), Execution: "x1", Owner: store.Owner()})
+	h, err := s.Acquire(ctx, record.Lock{Stack: named(name), Execution: "x1", Owner: store.Owner()})
 	must(t, err)
 	return locked{s, record.Fence{Stack: h.Stack, Execution: h.Execution, Epoch: h.Epoch}}
 }
@@ -147,7 +147,7 @@ func wantStacks(t *testing.T, s *store.Store, want []record.StackExport) {
 }
 
 func tryLock(s *store.Store, name string) error {
-	_, err := s.Acquire(ctx, record.Hold{Stack: named(name), Execution: "x2"})
+	_, err := s.Acquire(ctx, record.Lock{Stack: named(name), Execution: "x2"})
 	return err
 }
 

@@ -10,7 +10,7 @@ import (
 
 // confirmLock refreshes the whole copy after a lock was written, and starts the heartbeat.
 // A move seals the store first and looks for locks second, so either it sees this lock or this sees its seal (S57).
-func (t *team) confirmLock(ctx context.Context, h record.Hold) error {
+func (t *team) confirmLock(ctx context.Context, h record.Lock) error {
 	ctx = context.WithoutCancel(ctx) // the lock is written, and the caller must learn that
 	t.startHeartbeat(h)
 	err := t.refreshAll(ctx)
@@ -21,10 +21,10 @@ func (t *team) confirmLock(ctx context.Context, h record.Hold) error {
 	if h.Taken != nil {            // it stays, so that the next run also waits for the calls of the one before
 		return fmt.Errorf("%w: run %s took the lock and cannot continue: %w", record.ErrWrite, h.Execution, err)
 	}
-	return errors.Join(err, t.store.ClearHold(ctx, h.Stack, h.Execution))
+	return errors.Join(err, t.store.ClearLock(ctx, h.Stack, h.Execution))
 }
 
-func (t *team) startHeartbeat(h record.Hold) {
+func (t *team) startHeartbeat(h record.Lock) {
 	t.stopHeartbeat(h.Stack)
 	t.with(h.Stack, func(s *teamStack) {
 		if t.ctx.Err() != nil {
@@ -37,11 +37,11 @@ func (t *team) startHeartbeat(h record.Hold) {
 }
 
 // beat writes heartbeats for as long as the run has the lock. They are only a hint for people, so failures do not matter.
-func (t *team) beat(ctx context.Context, h record.Hold) {
+func (t *team) beat(ctx context.Context, h record.Lock) {
 	for sleep(ctx, t.Heartbeat) == nil {
 		_ = t.await(ctx, func(ctx context.Context) error { return t.refresh(ctx, h.Stack) }) // never overwrite a successor's heartbeat
-		var now record.Hold
-		err := t.store.live.read(func(v *view) (err error) { now, _, err = v.Hold(h.Stack); return err })
+		var now record.Lock
+		err := t.store.live.read(func(v *view) (err error) { now, _, err = v.Lock(h.Stack); return err })
 		if err == nil && now.Epoch != h.Epoch && ctx.Err() == nil {
 			t.stopHeartbeat(h.Stack)
 			return
@@ -61,10 +61,10 @@ func (t *team) stopHeartbeat(id record.StackID) {
 
 // refreshLock notes whether a stack is locked, and when the lock's run last showed a sign of life.
 func (t *team) refreshLock(ctx context.Context, id record.StackID) error {
-	var lock record.Hold
+	var lock record.Lock
 	var at position
 	err := t.store.live.read(func(v *view) (err error) {
-		lock, _, _ = v.Hold(id) // an unreadable lock is reported where it is used
+		lock, _, _ = v.Lock(id) // an unreadable lock is reported where it is used
 		at, err = v.position(id)
 		return err
 	})

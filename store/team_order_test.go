@@ -31,7 +31,7 @@ func TestRunsKeepTheirOrderWhateverTheClocksSay(t *testing.T) { // S12
 	t.Parallel()
 	s := newStore(t)
 	for i := range 3 {
-		h, err := s.Acquire(ctx, record.Hold{Stack: stack, Execution: fmt.Sprint(i), Since: time.Unix(int64(1000-i), 0)})
+		h, err := s.Acquire(ctx, record.Lock{Stack: stack, Execution: fmt.Sprint(i), Since: time.Unix(int64(1000-i), 0)})
 		must(t, err, s.Release(ctx, h.Fence(), h.Begun()))
 	}
 	must(t, s.Read(ctx, func(v record.View) error {

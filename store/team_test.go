@@ -40,9 +40,9 @@ func TestTeamLockCheckSeesATakeover(t *testing.T) { // S33
 	t.Parallel()
 	team := newShared(t)
 	old := lock(t, team.machine(t), "a")
-	must(t, team.machine(t).ClearHold(ctx, old.Stack, old.Execution))
+	must(t, team.machine(t).ClearLock(ctx, old.Stack, old.Execution))
 	must(t, old.Read(record.Latest(ctx), func(v record.View) error {
-		_, found, err := v.Hold(old.Stack)
+		_, found, err := v.Lock(old.Stack)
 		if found {
 			t.Error("the run still sees its lock")
 		}
@@ -68,7 +68,7 @@ func TestTeamStaleRunLeavesANewerClaimAlone(t *testing.T) { // S55
 	t.Parallel()
 	team := newShared(t)
 	old, other := lock(t, team.machine(t), "a"), team.machine(t)
-	must(t, other.ClearHold(ctx, old.Stack, old.Execution), lock(t, other, "a").put("Role"))
+	must(t, other.ClearLock(ctx, old.Stack, old.Execution), lock(t, other, "a").put("Role"))
 	before, err := os.ReadFile(team.files(t, "claims/*")[0])
 	must(t, err)
 	wantError(t, old.put("Role"), record.ErrStale)
@@ -170,7 +170,7 @@ func TestTeamLockShowsJobAndLastWrite(t *testing.T) {
 	if d.Round(time.Hour) != time.Hour || a.Round(time.Hour) != 0 {
 		t.Errorf("the dead run wrote %s ago, the waiting one %s ago", d, a)
 	}
-	if job := stacksOf(t, s)[0].Hold.Owner.Job; job != "https://ci.example.com/jobs/7" {
+	if job := stacksOf(t, s)[0].Lock.Owner.Job; job != "https://ci.example.com/jobs/7" {
 		t.Errorf("job %q", job)
 	}
 }
@@ -182,7 +182,7 @@ func TestTeamIsUpgradedOnlyOnRequest(t *testing.T) {
 	run := lock(t, openPlace(t, laptop), "a")
 	team.setManifest(t, "team", 1)
 	wantError(t, openError(laptop), record.ErrOlder)
-	if _, err := store.Upgrade(ctx, laptop, t.Logf); !errors.As(err, new(*record.HeldError)) {
+	if _, err := store.Upgrade(ctx, laptop, t.Logf); !errors.As(err, new(*record.LockedError)) {
 		t.Errorf("with a locked stack: %v", err)
 	}
 	must(t, run.release())

@@ -89,7 +89,7 @@ var sequential = map[string]bool{bucketJournal: true, bucketRecords: true, bucke
 // touch notes a write to bucket.
 func (t *tx) touch(bucket string) {
 	t.batch.dirty = true
-	if bucket == bucketHolds || bucket == bucketMeta {
+	if bucket == bucketLocks || bucket == bucketMeta {
 		t.batch.checked = nil
 	}
 }

@@ -12,7 +12,7 @@ type Point string
 
 // The crash points. Points lists them for tests.
 const (
-	HoldTaken     Point = "hold-taken"     // only the lock is committed
+	LockTaken     Point = "hold-taken"     // only the lock is committed
 	BeforeCommit  Point = "before-commit"  // a transaction is ready, not committed
 	AfterCommit   Point = "after-commit"   // a transaction is durable
 	BeforeSend    Point = "before-send"    // a changing call is about to leave
@@ -23,7 +23,7 @@ const (
 
 // Points returns every kind.
 func Points() []Point {
-	return []Point{HoldTaken, BeforeCommit, AfterCommit, BeforeSend, AfterExecuted, FileStep, BeforeRelease}
+	return []Point{LockTaken, BeforeCommit, AfterCommit, BeforeSend, AfterExecuted, FileStep, BeforeRelease}
 }
 
 type key struct{}

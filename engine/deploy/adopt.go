@@ -20,7 +20,7 @@ func (t *task) reclaim(ctx context.Context, s *plan.Subject, it *plan.Item) endi
 	}
 	c := chosen(s.Finding)
 	if c == nil {
-		return ending{event.Unsure, s.Finding.Summary}
+		return ending{event.Uncertain, s.Finding.Summary}
 	}
 	if s.Finding.Verdict == verdict.Adopting {
 		return t.adoptObject(ctx, s.Record, c.Observation)
@@ -63,7 +63,7 @@ func (t *task) takeOver(ctx context.Context, s *plan.Subject, it *plan.Item) end
 	if s.Finding != nil {
 		c := chosen(s.Finding)
 		if c == nil {
-			return ending{event.Unsure, s.Finding.Summary}
+			return ending{event.Uncertain, s.Finding.Summary}
 		}
 		return t.adoptObject(ctx, s.Record, c.Observation)
 	}
@@ -76,7 +76,7 @@ func (t *task) takeOver(ctx context.Context, s *plan.Subject, it *plan.Item) end
 
 // recordFor returns a new record for an existing object.
 func (t *task) recordFor(s *plan.Subject, it *plan.Item, obs *resource.Observation) *record.Record {
-	rec := &record.Record{Stack: t.stack, ID: it.ID, Type: it.Type, Gen: it.Gen, CreatedBy: t.hold.Execution}
+	rec := &record.Record{Stack: t.stack, ID: it.ID, Type: it.Type, Gen: it.Gen, CreatedBy: t.lock.Execution}
 	s.Annotate(rec)
 	t.attach(rec, obs)
 	return rec

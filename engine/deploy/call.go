@@ -158,7 +158,7 @@ func (t *task) sendCall(ctx context.Context, rec *record.Record, c resource.Call
 func (t *task) journalCall(ctx context.Context, rec *record.Record, call string) ending {
 	now := t.now().UTC()
 	rec.TouchedAt = now
-	rec.InFlight = &record.InFlight{Call: call, Execution: t.hold.Execution, SentAt: now, Deadline: crash.Scale(t.provider.Schema().Deadlines.Call)}
+	rec.InFlight = &record.InFlight{Call: call, Execution: t.lock.Execution, SentAt: now, Deadline: crash.Scale(t.provider.Schema().Deadlines.Call)}
 	if err := t.journal.put(ctx, rec, record.StepCall(rec.ID, call, "before"), ""); err != nil {
 		return t.commitFailed(err)
 	}

@@ -57,7 +57,7 @@ func (w *world) pass(d time.Duration) { must(w.t, w.clock.Sleep(context.Backgrou
 // takeOver gives the lock to another run.
 func (w *world) takeOver() {
 	w.t.Helper()
-	old := w.state().Hold
+	old := w.state().Lock
 	next := *old
 	next.Execution = "e-other"
 	_, err := w.store.Take(w.t.Context(), old.Execution, next)
@@ -66,14 +66,14 @@ func (w *world) takeOver() {
 
 // S33: a process that wakes after a call's deadline does not send it. If it still has the lock, it records the create again.
 func TestACallPastItsDeadlineIsNotSent(t *testing.T) {
-	t.Run("the hold is taken", func(t *testing.T) {
+	t.Run("the lock is taken", func(t *testing.T) {
 		w := newWorld(t)
 		o := w.stalled(stack(role), func() { w.takeOver(); w.pass(31 * time.Second) })
 		if sent := w.changing(0); len(sent) > 0 || o.Exit == 0 {
 			t.Errorf("exit %d, sent %v", o.Exit, sent)
 		}
 	})
-	t.Run("nobody took the hold", func(t *testing.T) {
+	t.Run("nobody took the lock", func(t *testing.T) {
 		w := newWorld(t)
 		o := w.stalled(stack(role), func() { w.pass(31 * time.Second) })
 		if o.Exit != 0 {
@@ -99,7 +99,7 @@ func TestACallPastItsDeadlineIsNotSent(t *testing.T) {
 // S33: a local call that has waited checks the lock again.
 func TestALocalCallThatWaitedRechecksTheLock(t *testing.T) {
 	file := stack("  File:\n    Type: Std::FS::File\n    Properties: {Path: ./out/a, Content: a}\n")
-	for name, taken := range map[string]bool{"the hold is taken": true, "nobody took the hold": false} {
+	for name, taken := range map[string]bool{"the lock is taken": true, "nobody took the lock": false} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			o := w.stalled(file, func() {

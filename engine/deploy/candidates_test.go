@@ -242,7 +242,7 @@ func TestRecoveryWaitsForALaggingRead(t *testing.T) {
 			g := w.graph(c.text)
 			p := w.plan(g)
 			o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Strict: true})
-			if o.Exit != deploy.ExitUncertain || result(o, c.id) != event.Unsure {
+			if o.Exit != deploy.ExitUncertain || result(o, c.id) != event.Uncertain {
 				t.Errorf("exit %d: %s", o.Exit, problems(o))
 			}
 			w.wantRow(c.id, "10")

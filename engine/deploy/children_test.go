@@ -244,7 +244,7 @@ func TestEqualSiblingsAreMadeOneAtATime(t *testing.T) {
 		if result(o, first) == event.Blocked {
 			first, second = second, first
 		}
-		if result(o, first) != event.Unsure || result(o, second) != event.Blocked || w.executed("CreateIntegration") != 1 || len(w.records()) != 2 {
+		if result(o, first) != event.Uncertain || result(o, second) != event.Blocked || w.executed("CreateIntegration") != 1 || len(w.records()) != 2 {
 			t.Fatalf("%s; %d were made", problems(o), w.executed("CreateIntegration"))
 		}
 		it := w.plan(w.graph(text)).Item(second, 0)

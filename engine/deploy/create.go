@@ -37,7 +37,7 @@ func (t *task) create(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 		}
 		return t.send(ctx, s, t.newRecord(s, it.Gen), t.dropGone(s)...)
 	}
-	if t.acted && rec.CreatedBy == t.hold.Execution && !rec.AckedAt.IsZero() {
+	if t.acted && rec.CreatedBy == t.lock.Execution && !rec.AckedAt.IsZero() {
 		return failed(words.RunNeverVisible.With(rec.Physical))
 	}
 	if end := t.awaitFreeKey(ctx, s); end.ended() {
@@ -86,7 +86,7 @@ func (t *task) newRecord(s *plan.Subject, gen int) *record.Record {
 	schema := t.provider.Schema()
 	r := &record.Record{
 		Stack: t.stack, ID: t.planned.ID, Type: schema.Type, Gen: gen, Status: record.Creating, Origin: record.ByCreate,
-		CreatedBy: t.hold.Execution,
+		CreatedBy: t.lock.Execution,
 	}
 	s.Annotate(r)
 	r.Intent = t.newIntent(s)
@@ -103,7 +103,7 @@ func (t *task) newIntent(s *plan.Subject) *record.Intent {
 	now := t.now().UTC()
 	//seed:new-nonce
 	in := &record.Intent{
-		Nonce: random(16), Execution: t.hold.Execution, At: now, Params: t.env.Sealer.SealMap(s.Desired),
+		Nonce: random(16), Execution: t.lock.Execution, At: now, Params: t.env.Sealer.SealMap(s.Desired),
 		Preflight: record.Preflight{At: s.Look.At, Absent: s.Look.Obs == nil, Existing: s.Look.Existing, Source: s.Look.Source},
 	}
 	if s.Generated {
@@ -165,7 +165,7 @@ func (t *task) send(ctx context.Context, s *plan.Subject, rec *record.Record, wi
 func (t *task) addAttempt(rec *record.Record) time.Time {
 	now := t.now().UTC()
 	rec.Intent.Attempts = append(slices.Clone(rec.Intent.Attempts), record.Attempt{
-		N: len(rec.Intent.Attempts) + 1, Execution: t.hold.Execution, SentAt: now, Outcome: record.Sent})
+		N: len(rec.Intent.Attempts) + 1, Execution: t.lock.Execution, SentAt: now, Outcome: record.Sent})
 	rec.TouchedAt = now
 	return now
 }

@@ -32,14 +32,14 @@ func (t *task) recordAnswer(ctx context.Context, s *plan.Subject, rec *record.Re
 	if e, ok := errors.AsType[*resource.Error](err); ok {
 		last.Code, last.RequestID = e.Code, e.RequestID
 	}
-	last.Spent = last.Request != "" && last.Outcome != record.Unsure || last.Outcome == record.Refused && resource.Is(err, resource.Rejected)
+	last.Spent = last.Request != "" && last.Outcome != record.Uncertain || last.Outcome == record.Refused && resource.Is(err, resource.Rejected)
 	detail := words.RunTry.With(last.N, last.Outcome, last.Code).String()
 	if werr := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCreating(rec.ID, rec.Gen), detail); werr != nil {
-		return ending{event.Unsure, werr.Error()}, false
+		return ending{event.Uncertain, werr.Error()}, false
 	}
 	switch {
-	case ctx.Err() != nil && last.Outcome == record.Unsure:
-		return ends(event.Unsure, words.RunStoppedCreating.With()), false
+	case ctx.Err() != nil && last.Outcome == record.Uncertain:
+		return ends(event.Uncertain, words.RunStoppedCreating.With()), false
 	case last.Outcome != record.Refused:
 		//seed:read-before-retry
 		return proceed, false
@@ -60,7 +60,7 @@ func outcomeOf(err error) record.Outcome {
 		return record.Refused
 	default:
 		//seed:unanswered-create
-		return record.Unsure
+		return record.Uncertain
 	}
 }
 
@@ -84,7 +84,7 @@ func (t *task) acknowledge(ctx context.Context, s *plan.Subject, rec *record.Rec
 	}
 	if err := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepPersist(rec.ID), words.RunAccepted.With().String()); err != nil {
 		t.keepEvidence(ctx, rec, err)
-		return ends(event.Unsure, words.RunCreateNotRecorded.With(err))
+		return ends(event.Uncertain, words.RunCreateNotRecorded.With(err))
 	}
 	switch {
 	case rec.Running != "":
@@ -164,7 +164,7 @@ func (t *task) verifyUpsert(ctx context.Context, rec *record.Record) ending {
 		}
 		t.phase("wait", words.RunNotVisible.With().String(), until)
 		if !t.poll(ctx, n) {
-			return ends(event.Unsure, words.RunStoppedUnverified.With())
+			return ends(event.Uncertain, words.RunStoppedUnverified.With())
 		}
 	}
 }
@@ -185,7 +185,7 @@ func hasAllOutputs(s *resource.Schema, output value.Map) bool {
 // keepEvidence saves an acknowledgement that could not be committed: as evidence (S34), or for the emergency file (S36).
 func (t *task) keepEvidence(ctx context.Context, rec *record.Record, why error) {
 	e := record.Evidence{At: t.now().UTC(), Stack: t.stack, ID: rec.ID, Type: rec.Type, Gen: rec.Gen, Nonce: rec.Intent.Nonce,
-		Key: rec.Key, Identity: rec.Identity, Execution: t.hold.Execution, Epoch: t.hold.Epoch, Source: "stale holder"}
+		Key: rec.Key, Identity: rec.Identity, Execution: t.lock.Execution, Epoch: t.lock.Epoch, Source: "stale holder"}
 	//seed:late-evidence
 	if errors.Is(why, record.ErrStale) && t.env.Store.AddEvidence(uncancelled(ctx, rec.ID), e) == nil {
 		return

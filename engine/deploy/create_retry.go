@@ -24,7 +24,7 @@ func (t *task) retry(ctx context.Context, s *plan.Subject) ending {
 		return ends(event.Blocked, words.RunNoRequest.With(t.line("recover", t.stack.String(), "--decide", rec.ID+"=let-go")))
 	}
 	if t.attempts >= maxAttempts {
-		return ends(event.Unsure, words.RunTooManyTries.With(t.attempts, s.Finding.Summary))
+		return ends(event.Uncertain, words.RunTooManyTries.With(t.attempts, s.Finding.Summary))
 	}
 	if s.Finding.Verdict == verdict.Replayable {
 		return t.replay(ctx, s)
@@ -41,7 +41,7 @@ func (t *task) retry(ctx context.Context, s *plan.Subject) ending {
 			return end
 		}
 		if c := t.newCandidate(s.Finding, s.Look.Ours); c != "" {
-			return ends(event.Unsure, words.RunAppeared.With(c, t.line("recover", t.stack.String())))
+			return ends(event.Uncertain, words.RunAppeared.With(c, t.line("recover", t.stack.String())))
 		}
 		former := rec.Intent
 		rec.Intent = t.newIntent(s)
@@ -57,7 +57,7 @@ func (t *task) retry(ctx context.Context, s *plan.Subject) ending {
 func (t *task) replay(ctx context.Context, s *plan.Subject) ending {
 	params, same := recovery.Identical(t.provider, t.env.Sealer, t.stores[0], s.Record, s.Desired)
 	if !same {
-		return ends(event.Unsure, words.TokenConflict.With())
+		return ends(event.Uncertain, words.TokenConflict.With())
 	}
 	first := *s
 	first.Desired = params

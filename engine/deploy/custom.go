@@ -111,7 +111,7 @@ func (c *customStep) resume(ctx context.Context) ending {
 	case action.Abandon:
 		return c.giveUp(ctx, q, d)
 	}
-	return ending{event.Unsure, c.s.Finding.Summary}
+	return ending{event.Uncertain, c.s.Finding.Summary}
 }
 
 // choose returns the operator's decision if it still fits (S17), else the default where that needs no approval (S19).
@@ -120,7 +120,7 @@ func (c *customStep) choose() (record.Decision, ending) {
 	if c.decision = nil; d == nil {
 		if !f.Auto || !c.auto {
 			c.emitVerdict(f, "", "")
-			return record.Decision{}, ending{event.Unsure, f.Summary}
+			return record.Decision{}, ending{event.Uncertain, f.Summary}
 		}
 		c.emitVerdict(f, f.Default, "")
 		return record.Decision{Choice: f.Default}, proceed

@@ -29,13 +29,13 @@ func (c *customStep) awaitAnswer(ctx context.Context, q record.Request) ending {
 			return c.apply(ctx, reply.Answer)
 		case err != nil && late, resource.Is(err, resource.Expired), resource.Is(err, resource.AccessDenied):
 			c.drainExpired(err)
-			return ends(event.Unsure, words.CustomUnknown.With(q.Type, err))
+			return ends(event.Uncertain, words.CustomUnknown.With(q.Type, err))
 		case late:
 			c.warn(append(reply.Notes, recovery.HandlerLog(ctx, c.handler, &q)...)...)
-			return ending{event.Unsure, recovery.TimedOut(&q).String()}
+			return ending{event.Uncertain, recovery.TimedOut(&q).String()}
 		}
 	}
-	return ends(event.Unsure, words.CustomStopped.With(q.Type))
+	return ends(event.Uncertain, words.CustomStopped.With(q.Type))
 }
 
 // apply records the answer to the open request. The answer's object is deleted last, so a kill before that loses nothing.

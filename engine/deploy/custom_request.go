@@ -116,7 +116,7 @@ func (c *customStep) sendOnce(ctx context.Context, q *record.Request) (answer *r
 
 // openMailbox sets the request's times and returns the URL for its answer. The wait never outlasts the URL.
 func (c *customStep) openMailbox(ctx context.Context, q *record.Request) (string, error) {
-	q.Execution, q.SentAt = c.hold.Execution, c.now().UTC()
+	q.Execution, q.SentAt = c.lock.Execution, c.now().UTC()
 	if q.Deadline = q.SentAt; resource.Native(q.Properties) {
 		return "", nil
 	}

@@ -40,7 +40,7 @@ func (t *task) applyVerdict(ctx context.Context, s *plan.Subject, it *plan.Item)
 	}
 	if !f.Auto || !t.auto {
 		t.emitVerdict(f, "", "")
-		return ending{event.Unsure, cmp.Or(f.Summary, string(f.Verdict))}
+		return ending{event.Uncertain, cmp.Or(f.Summary, string(f.Verdict))}
 	}
 	switch {
 	case f.Default == action.Wait:
@@ -88,7 +88,7 @@ func (t *task) applyDecision(ctx context.Context, s *plan.Subject, it *plan.Item
 		}
 		return t.deleteFound(ctx, s)
 	default:
-		return ends(event.Unsure, words.RunLeftAlone.With(f.Summary))
+		return ends(event.Uncertain, words.RunLeftAlone.With(f.Summary))
 	}
 	return proceed
 }
@@ -162,7 +162,7 @@ func (t *task) keepUnchosen(ctx context.Context) ending {
 	}
 	f := s.Finding
 	if f != nil && f.Verdict == verdict.Unknown {
-		return ending{event.Unsure, f.Summary}
+		return ending{event.Uncertain, f.Summary}
 	}
 	if f == nil || f.Rev != d.Rev || f.Facts != d.Facts {
 		return proceed // reconcile reports the void decision

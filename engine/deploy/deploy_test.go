@@ -77,7 +77,7 @@ func TestANamedCreateThatNeverArrivedIsSentAgain(t *testing.T) {
 	if o.Exit != 0 || w.executed("CreateRole") != 1 {
 		t.Fatalf("exit %d, executed %d: %+v", o.Exit, w.executed("CreateRole"), o.Items)
 	}
-	if r := w.records()["Role"]; len(r.Intent.Attempts) != 2 || r.Intent.Attempts[0].Outcome != record.Unsure {
+	if r := w.records()["Role"]; len(r.Intent.Attempts) != 2 || r.Intent.Attempts[0].Outcome != record.Uncertain {
 		t.Errorf("attempts %+v; want the uncertain one and the one that was acknowledged", r.Intent.Attempts)
 	}
 	w.wantNoop(whole)
@@ -91,7 +91,7 @@ func TestAnAssignedCreateThatMayHaveArrivedWaitsForAnOperator(t *testing.T) {
 	if o.Exit != deploy.ExitUncertain {
 		t.Fatalf("exit %d: %+v", o.Exit, o.Items)
 	}
-	want := map[string]event.Result{"Role": event.Done, "Logs": event.Done, "Api": event.Unsure, "File": event.Skipped}
+	want := map[string]event.Result{"Role": event.Done, "Logs": event.Done, "Api": event.Uncertain, "File": event.Skipped}
 	for id, r := range want {
 		if result(o, id) != r {
 			t.Errorf("%s ended %q (%s), want %q", id, result(o, id), reason(o, id), r)
@@ -123,7 +123,7 @@ func TestAStrangersLogGroupIsLeftAlone(t *testing.T) {
 	w.sim.AddFault(awssim.Fault{Operation: "CreateLogGroup", Then: []awssim.Action{
 		{Op: "CreateLogGroup", Region: "eu-west-1", Params: map[string]any{"logGroupName": "/orders/app", "tags": map[string]any{"owner": "them"}}}}})
 	o := w.deploy(whole)
-	if o.Exit != deploy.ExitUncertain || result(o, "Logs") != event.Unsure {
+	if o.Exit != deploy.ExitUncertain || result(o, "Logs") != event.Uncertain {
 		t.Fatalf("exit %d: %s", o.Exit, reason(o, "Logs"))
 	}
 	before := len(w.sim.Log())
@@ -395,7 +395,7 @@ func TestARunThatLostItsLockStopsAndSavesItsAnswer(t *testing.T) {
 	w := newWorld(t)
 	w.hook().answered = func(_, _ string, err error) error { w.takeOver(); return err }
 	o := w.deploy(stack(role, strings.Replace(logs, "  Logs:", "  Logs:\n    DependsOn: Role", 1)))
-	if !slices.Contains(o.Exits, deploy.ExitHeld) || w.executed("CreateLogGroup") != 0 {
+	if !slices.Contains(o.Exits, deploy.ExitLocked) || w.executed("CreateLogGroup") != 0 {
 		t.Fatalf("exits %v, CreateLogGroup executed %d times", o.Exits, w.executed("CreateLogGroup"))
 	}
 	err := w.store.Read(t.Context(), func(v record.View) error {

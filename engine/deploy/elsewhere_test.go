@@ -100,7 +100,7 @@ func TestRecoverLeavesAnUnfinishedFileThatIsOutOfReach(t *testing.T) {
 			w, lost := newWorld(t), t.TempDir()
 			w.switchTo("runner", lost)
 			deployNote(t, w, "one", action.Create)
-			lock, err := w.store.Acquire(t.Context(), record.Hold{Stack: w.stack, Execution: "e-dead"})
+			lock, err := w.store.Acquire(t.Context(), record.Lock{Stack: w.stack, Execution: "e-dead"})
 			must(t, err)
 			must(t, w.store.Write(t.Context(), record.Fence{Stack: w.stack, Execution: "e-dead", Epoch: lock.Epoch}, func(tx record.Tx) error {
 				r, _, _ := tx.Record(w.stack, "Note", 1)
@@ -109,7 +109,7 @@ func TestRecoverLeavesAnUnfinishedFileThatIsOutOfReach(t *testing.T) {
 			}))
 			must(t, os.RemoveAll(lost))
 			w.switchTo(machine, t.TempDir())
-			o, err := deploy.Recover(t.Context(), w.env(), deploy.RecoverRequest{Stack: w.stack, TakeHold: "e-dead", Auto: true})
+			o, err := deploy.Recover(t.Context(), w.env(), deploy.RecoverRequest{Stack: w.stack, TakeLock: "e-dead", Auto: true})
 			must(t, err)
 			wantDone(t, o)
 			wantNote(t, lost, "")

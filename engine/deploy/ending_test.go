@@ -26,10 +26,10 @@ func TestALockLostAfterTheLastChangeIsNoFailureOfTheStore(t *testing.T) {
 	env := w.env()
 	env.Sink = event.SinkFunc(func(e event.Envelope) {
 		if _, last := e.Event.(event.Settled); last {
-			must(t, w.store.ClearHold(t.Context(), w.stack, e.Execution))
+			must(t, w.store.ClearLock(t.Context(), w.stack, e.Execution))
 		}
 	})
 	o, err := deploy.Run(t.Context(), env, w.request(stack(api)))
 	must(t, err)
-	w.exits(deploy.ExitHeld, o)
+	w.exits(deploy.ExitLocked, o)
 }

@@ -146,7 +146,7 @@ func (x *explorer) converge() {
 	for round := range 12 {
 		x.tidy()
 		x.elapse()
-		if x.state().Hold != nil || len(x.findings()) > 0 {
+		if x.state().Lock != nil || len(x.findings()) > 0 {
 			x.ours(x.resolve)
 		}
 		x.ours(func(e deploy.Env) { x.deployAll(e, nil) })
@@ -218,7 +218,7 @@ func (x *explorer) settled() bool {
 			return false
 		}
 	}
-	return x.state().Hold == nil
+	return x.state().Lock == nil
 }
 
 var needAnotherName = []words.Code{words.ChooseAnotherName, words.UseOldAgain, words.OldOneHasName, words.OldOneMustStay}

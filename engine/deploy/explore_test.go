@@ -298,8 +298,8 @@ func (x *explorer) roundTrip(p *plan.Plan) {
 // recovering takes over a dead run's lock, if any.
 func (x *explorer) recovering(e deploy.Env, r deploy.RecoverRequest) {
 	s := x.state()
-	if s.Hold != nil {
-		r.TakeHold = s.Hold.Execution
+	if s.Lock != nil {
+		r.TakeLock = s.Lock.Execution
 	}
 	r.Stack, r.Parallel = x.stack, 1
 	x.outcome(deploy.Recover(x.rt.Context(), e, r))
@@ -317,7 +317,7 @@ func (x *explorer) outcome(o deploy.Outcome, err error) {
 
 func (x *explorer) mayFail(err error) {
 	x.note("  refused: %v", err)
-	if _, held := errors.AsType[*record.HeldError](err); !held && !errors.Is(err, errDead) {
+	if _, held := errors.AsType[*record.LockedError](err); !held && !errors.Is(err, errDead) {
 		x.rt.Errorf("unexpected: %v", err)
 	}
 }

@@ -132,8 +132,8 @@ func (w *world) killed(text string, dead func(record.Record) bool) {
 	if !m.died {
 		w.t.Fatal("the process did not die")
 	}
-	if w.state().Hold != nil {
-		w.recover(deploy.RecoverRequest{TakeHold: w.heldBy()})
+	if w.state().Lock != nil {
+		w.recover(deploy.RecoverRequest{TakeLock: w.lockedBy()})
 	}
 }
 

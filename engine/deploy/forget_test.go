@@ -51,7 +51,7 @@ func TestAnyRecordCanBeForgotten(t *testing.T) {
 			w.tamper(func(r *record.Record) { r.Status = record.Updating; blank(r) })
 			before := len(w.sim.Log())
 			o := w.forget(deploy.ForgetRequest{ID: "Role", Gen: 1, Rev: w.records()["Role"].Rev})
-			if o.Exit != 0 || len(w.records()) > 0 || len(w.state().Tombs) > 0 || w.state().Hold != nil {
+			if o.Exit != 0 || len(w.records()) > 0 || len(w.state().Tombs) > 0 || w.state().Lock != nil {
 				t.Errorf("exit %d %+v, records %v", o.Exit, o.Items, w.records())
 			}
 			if len(w.sim.Log()) != before || len(w.sim.State().Roles) != 1 {
@@ -114,8 +114,8 @@ func TestOnlyWhatWasSeenIsForgotten(t *testing.T) {
 	}
 	w.dieAfter(stack(role, logs), 1)
 	_, err := deploy.Forget(t.Context(), w.env(), deploy.ForgetRequest{Stack: w.stack, ID: "Role", Gen: 1, Rev: w.records()["Role"].Rev})
-	if _, held := errors.AsType[*record.HeldError](err); !held {
-		t.Errorf("under another's hold: %v", err)
+	if _, held := errors.AsType[*record.LockedError](err); !held {
+		t.Errorf("under another's lock: %v", err)
 	}
 }
 

@@ -22,21 +22,21 @@ func Import(ctx context.Context, env Env, im *plan.Import, parallel int) (Outcom
 	if err := errors.Join(im.Check(p), plan.CanImport(ctx, env.Store, p.Stack, p.Basis.StackID)); err != nil {
 		return Outcome{}, err
 	}
-	hold := env.newHold(p.Stack, record.VerbImport)
-	hold.Template, hold.Basis = p.Template.Path, p.Basis
-	hold, err := env.Store.Acquire(ctx, hold)
+	lock := env.newLock(p.Stack, record.VerbImport)
+	lock.Template, lock.Basis = p.Template.Path, p.Basis
+	lock, err := env.Store.Acquire(ctx, lock)
 	if err != nil {
 		return Outcome{}, err
 	}
-	s, err := begin(ctx, env, hold, parallel)
+	s, err := begin(ctx, env, lock, parallel)
 	if err == nil {
 		err = s.recordImport(ctx, im)
 	}
 	if err != nil {
-		return Outcome{}, abort(ctx, env, hold, err)
+		return Outcome{}, abort(ctx, env, lock, err)
 	}
 	defer s.watchDrain(ctx)()
-	s.resumeArgs = ResumeArgs(hold.Begun(), "")
+	s.resumeArgs = ResumeArgs(lock.Begun(), "")
 	items := s.tagImport(ctx, im.Records)
 	if err := im.Prove(ctx, s.env.forPlan()); err != nil {
 		s.out.emit(event.Warning{Text: err.Error()})
@@ -47,7 +47,7 @@ func Import(ctx context.Context, env Env, im *plan.Import, parallel int) (Outcom
 
 // recordImport replaces whatever an earlier import of the stack recorded.
 func (s *shared) recordImport(ctx context.Context, im *plan.Import) error {
-	if err := plan.CanImport(ctx, s.env.Store, s.stack, s.hold.Basis.StackID); err != nil {
+	if err := plan.CanImport(ctx, s.env.Store, s.stack, s.lock.Basis.StackID); err != nil {
 		return err
 	}
 	var changes []change
@@ -55,7 +55,7 @@ func (s *shared) recordImport(ctx context.Context, im *plan.Import) error {
 		changes = append(changes, change{rec: &old, step: record.StepDropped(old.ID), drop: true})
 	}
 	for _, r := range im.Records {
-		if r.CreatedBy = s.hold.Execution; r.Custom != nil {
+		if r.CreatedBy = s.lock.Execution; r.Custom != nil {
 			p, _ := s.env.Cloud.Provider(r.Type)
 			secrets := plan.NewSecrets(p.(resource.Handler), s.env.Sealer)
 			r.Params, r.Output = secrets.Seal(r.Params), secrets.Seal(r.Output)
@@ -72,7 +72,7 @@ func (s *shared) recordImport(ctx context.Context, im *plan.Import) error {
 }
 
 func (s *shared) tagImport(ctx context.Context, records []record.Record) []ItemResult {
-	began := event.Began{Stack: s.stack, Verb: record.VerbImport, Owner: s.hold.Owner, Epoch: s.hold.Epoch}
+	began := event.Began{Stack: s.stack, Verb: record.VerbImport, Owner: s.lock.Owner, Epoch: s.lock.Epoch}
 	for _, r := range records {
 		began.Items = append(began.Items, event.Item{ID: r.ID, Gen: r.Gen, Type: r.Type, Action: action.Adopt, Physical: r.Physical})
 	}

@@ -38,12 +38,12 @@ func (s *shared) loadHosts(ctx context.Context) error {
 // Another machine's clock says nothing here, so every run counts from its own lock (S46).
 func (s *shared) sentBy(run string, recorded time.Time) time.Time {
 	owner, known := s.hosts[run]
-	if !known && s.hold.Taken != nil {
-		owner, known = s.hold.Taken.Owner, true
+	if !known && s.lock.Taken != nil {
+		owner, known = s.lock.Taken.Owner, true
 	}
 	//seed:foreign-clock
-	if known && (owner.Host != s.hold.Owner.Host || owner.BootID != s.hold.Owner.BootID) { // CI runners often share a host name
-		return s.hold.Since
+	if known && (owner.Host != s.lock.Owner.Host || owner.BootID != s.lock.Owner.BootID) { // CI runners often share a host name
+		return s.lock.Since
 	}
 	return earlier(recorded, s.now()) // the clock may have been set back
 }
@@ -51,13 +51,13 @@ func (s *shared) sentBy(run string, recorded time.Time) time.Time {
 // inFlightUntil is when another run's last call on the record is certainly over.
 func (s *shared) inFlightUntil(rec *record.Record) (until time.Time) {
 	p, ok := s.env.Cloud.Provider(rec.Type)
-	if !ok || p.Schema().Local && s.hold.Taken != nil && s.env.Alive(s.hold.Taken.Owner) == resource.No { // a local call dies with its process
+	if !ok || p.Schema().Local && s.lock.Taken != nil && s.env.Alive(s.lock.Taken.Owner) == resource.No { // a local call dies with its process
 		return until
 	}
-	if c := rec.InFlight; c != nil && c.Execution != s.hold.Execution {
+	if c := rec.InFlight; c != nil && c.Execution != s.lock.Execution {
 		until = s.sentBy(c.Execution, c.SentAt).Add(c.Deadline)
 	}
-	if a := unanswered(rec); a != nil && a.Execution != s.hold.Execution {
+	if a := unanswered(rec); a != nil && a.Execution != s.lock.Execution {
 		sent := s.sentBy(a.Execution, a.SentAt)
 		if !rec.AckedAt.IsZero() { // a recovery has waited for it; the attempt stays on the record for good
 			sent = earlier(sent, a.SentAt)

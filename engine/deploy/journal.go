@@ -257,7 +257,7 @@ func (j *journal) cache(c change, written *record.Record) {
 // checkLock checks that this run still has the lock.
 func (j *journal) checkLock(ctx context.Context) error {
 	err := j.st.Read(record.Latest(ctx), func(v record.View) error {
-		h, ok, err := v.Hold(j.fence.Stack)
+		h, ok, err := v.Lock(j.fence.Stack)
 		if err == nil && (!ok || h.Execution != j.fence.Execution || h.Epoch != j.fence.Epoch) {
 			err = record.ErrStale
 		}

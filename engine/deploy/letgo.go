@@ -126,7 +126,7 @@ func (h *handover) setRetain(ctx context.Context, s *cfn.Stack) error {
 	}
 	var id string
 	err = h.change(ctx, "CreateChangeSet", s, func(ctx context.Context) (err error) {
-		id, err = h.service.CreateChangeSet(ctx, s, "reclaim-retain-"+h.hold.Execution, body)
+		id, err = h.service.CreateChangeSet(ctx, s, "reclaim-retain-"+h.lock.Execution, body)
 		return err
 	})
 	if err != nil {

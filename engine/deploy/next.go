@@ -25,22 +25,22 @@ func (s *shared) nextCommands(codes []int, counts map[event.Result]int, uncertai
 	if slices.Contains(codes, ExitUncertain) && len(uncertain) > 0 {
 		out = append(out, s.line("recover", s.stack.String()))
 	}
-	if slices.Contains(codes, ExitHeld) {
+	if slices.Contains(codes, ExitLocked) {
 		out = append(out, s.line("status", s.stack.String()))
 	}
 	switch {
 	case len(codes) == 0:
-	case s.hold.Of != "":
-		out = append(out, s.line(ResumeArgs(s.hold.Begun(), s.stack.String())...))
+	case s.lock.Of != "":
+		out = append(out, s.line(ResumeArgs(s.lock.Begun(), s.stack.String())...))
 	case len(out) == login && s.resumeArgs != nil:
 		out = append(out, s.line(s.resumeArgs...))
 	}
-	if previous := s.hold.Taken; previous != nil {
+	if previous := s.lock.Taken; previous != nil {
 		if args := ResumeArgs(previous.Begun(), s.stack.String()); args != nil {
 			out = append(out, s.line(args...))
 		}
 	}
-	if s.hold.Of == "" && counts[event.Failed] > 0 && s.halt.stopped() == nil && s.journal.createdAny() {
+	if s.lock.Of == "" && counts[event.Failed] > 0 && s.halt.stopped() == nil && s.journal.createdAny() {
 		out = append(out, s.rollbackLine())
 	}
 	return out
@@ -68,4 +68,4 @@ func ResumeArgs(run record.Execution, stack string) []string {
 // line formats a command to suggest.
 func (s *shared) line(args ...string) string { return s.env.Flags.Line(args...) }
 
-func (s *shared) rollbackLine() string { return s.line("rollback", s.hold.Execution) }
+func (s *shared) rollbackLine() string { return s.line("rollback", s.lock.Execution) }

@@ -22,7 +22,7 @@ func (t *task) observe(ctx context.Context) (plan.Subject, error) {
 	t.phase("look", "", time.Time{})
 	s.Prefetched, t.lastRead = t.lastRead, nil
 	err = t.refresh(ctx, &s)
-	if rec != nil && rec.CreatedBy != t.hold.Execution {
+	if rec != nil && rec.CreatedBy != t.lock.Execution {
 		t.withSlot(func() { s.CheckParents(ctx, t.env.forPlan(), t.recordedHere) })
 	}
 	broken := s.Look.Obs != nil && s.Look.Obs.Failed && t.planned.Incomplete != "" && !t.acted // a new one that fails too is kept
@@ -57,7 +57,7 @@ func (t *task) subject(ctx context.Context, rec *record.Record) (plan.Subject, e
 			return s, err
 		}
 		if !t.recovers {
-			s.Template = t.hold.Template
+			s.Template = t.lock.Template
 		}
 		s.Wanted, s.Resolved, s.InPlace = true, res, t.wanted.inPlace
 		s.DependsOn, s.Policies, s.Refs = t.wanted.dependsOn, t.wanted.policies, t.refs(t.wanted.dependsOn)

@@ -23,13 +23,13 @@ const (
 	ExitChanges     = 2
 	ExitUncertain   = 3
 	ExitBlocked     = 4
-	ExitHeld        = 5
+	ExitLocked      = 5
 	ExitStore       = 6
 	ExitInterrupted = 130
 )
 
 // exitOrder lists the exit codes by priority.
-var exitOrder = []int{ExitStore, ExitUncertain, ExitHeld, ExitBlocked, ExitError, ExitInterrupted, 143, ExitChanges}
+var exitOrder = []int{ExitStore, ExitUncertain, ExitLocked, ExitBlocked, ExitError, ExitInterrupted, 143, ExitChanges}
 
 // FirstExit returns the code with the highest priority, or 0.
 func FirstExit(codes []int) int {
@@ -67,7 +67,7 @@ func Join(list ...Outcome) Outcome {
 
 // finish releases the lock and builds the outcome.
 func (s *shared) finish(ctx context.Context, items []ItemResult, outputs []plan.Output) Outcome {
-	o := Outcome{Execution: s.hold.Execution, Items: items, Outputs: outputs}
+	o := Outcome{Execution: s.lock.Execution, Items: items, Outputs: outputs}
 	counts := map[event.Result]int{}
 	for _, it := range items {
 		counts[it.Result]++
@@ -75,7 +75,7 @@ func (s *shared) finish(ctx context.Context, items []ItemResult, outputs []plan.
 	uncertain := s.journal.uncertain()
 	o.Exits = s.exits(counts, uncertain)
 	o.Summary = summary(counts, s.halt.draining())
-	if ids := s.unfinishedDeletes(); s.hold.Verb == recoverVerb && len(items)+len(o.Exits) == 0 && len(ids) > 0 {
+	if ids := s.unfinishedDeletes(); s.lock.Verb == recoverVerb && len(items)+len(o.Exits) == 0 && len(ids) > 0 {
 		o.Summary = words.RunDeletesLeft.With(words.Some(ids, 5)).String()
 	}
 	o.Next = s.nextCommands(o.Exits, counts, uncertain)
@@ -95,7 +95,7 @@ func (s *shared) conclude(ctx context.Context, o Outcome, counts map[event.Resul
 	o.Exit = FirstExit(o.Exits)
 	released := s.unlock(context.WithoutCancel(ctx), &o, counts)
 	if o.Exit == ExitStore { // the lock stays, so no other command would work
-		o.Next = append(s.renewal(), s.line("recover", s.stack.String(), "--take-lock", s.hold.Execution))
+		o.Next = append(s.renewal(), s.line("recover", s.stack.String(), "--take-lock", s.lock.Execution))
 	}
 	s.out.emit(event.Ended{Counts: counts, Exit: o.Exit, Exits: o.Exits, Summary: o.Summary, Next: o.Next, Released: released})
 	return o
@@ -114,8 +114,8 @@ func (s *shared) exits(counts map[event.Result]int, uncertain []record.Record) [
 	maybe := slices.ContainsFunc(uncertain, func(r record.Record) bool {
 		return r.Intent == nil || r.Intent.MaybeExecuted()
 	})
-	add(maybe || counts[event.Unsure] > 0, ExitUncertain)
-	add(stale, ExitHeld)
+	add(maybe || counts[event.Uncertain] > 0, ExitUncertain)
+	add(stale, ExitLocked)
 	add(counts[event.Blocked]+counts[event.Stale] > 0, ExitBlocked)
 	add(counts[event.Failed] > 0, ExitError)
 	add(s.halt.draining() == whyExpired, ExitError)
@@ -127,7 +127,7 @@ func (s *shared) exits(counts map[event.Result]int, uncertain []record.Record) [
 func summary(counts map[event.Result]int, why string) string {
 	var parts []string
 	for _, r := range []event.Result{event.Done, event.Kept, event.Unchanged,
-		event.Failed, event.Unsure, event.Blocked, event.Stale, event.Skipped} {
+		event.Failed, event.Uncertain, event.Blocked, event.Stale, event.Skipped} {
 		if counts[r] > 0 {
 			parts = append(parts, fmt.Sprintf("%d %s", counts[r], r))
 		}
@@ -154,7 +154,7 @@ func (s *shared) unlock(ctx context.Context, o *Outcome, counts map[event.Result
 	if s.halt.stopped() != nil {
 		return false
 	}
-	e := s.hold.Begun()
+	e := s.lock.Begun()
 	e.Ended, e.Result, e.Exit, e.Outputs = s.now().UTC(), o.Summary, o.Exit, s.keptOutputs(o.Outputs)
 	e.Refused = e.Plan != "" && slices.Contains(o.Exits, ExitBlocked) && counts[event.Failed] == 0 && !s.journal.wrote.Load()
 	e.Counts, e.LeftOut = map[string]int{}, int(s.leftOut.Load())
@@ -175,7 +175,7 @@ func (s *shared) unlock(ctx context.Context, o *Outcome, counts map[event.Result
 // storeExit is the exit code for a write that halted the run.
 func storeExit(err error) int {
 	if errors.Is(err, record.ErrStale) {
-		return ExitHeld
+		return ExitLocked
 	}
 	return ExitStore
 }

@@ -108,9 +108,9 @@ func TestAnInterruptedTakeoverWaitIsNotSkipped(t *testing.T) {
 		r.Status = record.Updating
 		r.InFlight = &record.InFlight{Call: "PutRetentionPolicy", Execution: "e-far", SentAt: w.clock.Now().Add(-time.Hour), Deadline: time.Minute}
 	})
-	_, err := w.store.Acquire(t.Context(), record.Hold{Stack: w.stack, Execution: "e-far", Verb: "deploy", Owner: record.Owner{Host: "elsewhere"}})
+	_, err := w.store.Acquire(t.Context(), record.Lock{Stack: w.stack, Execution: "e-far", Verb: "deploy", Owner: record.Owner{Host: "elsewhere"}})
 	must(t, err)
-	wantDone(t, w.recover(deploy.RecoverRequest{TakeHold: "e-far"}))
+	wantDone(t, w.recover(deploy.RecoverRequest{TakeLock: "e-far"}))
 
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()

@@ -17,11 +17,11 @@ func Rebuild(ctx context.Context, env Env, sv *plan.Survey) (Outcome, error) {
 		items = append(items, event.Item{ID: r.ID, Gen: r.Gen, Type: r.Type, Physical: r.Physical, Action: record.VerbRebuild})
 	}
 	slices.SortFunc(items, func(a, b event.Item) int { return strings.Compare(a.ID, b.ID) })
-	hold := env.newHold(sv.Stack, record.VerbRebuild)
-	hold.Basis = sv.Basis
-	hold.Basis.Parameters = env.Sealer.SealMap(sv.Basis.Parameters)
+	lock := env.newLock(sv.Stack, record.VerbRebuild)
+	lock.Basis = sv.Basis
+	lock.Basis.Parameters = env.Sealer.SealMap(sv.Basis.Parameters)
 	outputs := plan.AppendOutputs([]plan.Output{}, sv.Outputs, env.Sealer)
-	return runStoreChanges(ctx, env, hold, items, outputs, func(ctx context.Context, s *shared) ending {
+	return runStoreChanges(ctx, env, lock, items, outputs, func(ctx context.Context, s *shared) ending {
 		if err := s.env.Store.Write(ctx, s.journal.fence, func(tx record.Tx) error { return s.recordSurvey(tx, sv) }); err != nil {
 			return s.writeFailed(err)
 		}
@@ -32,7 +32,7 @@ func Rebuild(ctx context.Context, env Env, sv *plan.Survey) (Outcome, error) {
 // recordSurvey writes the records, and for each custom resource a tombstone that blocks its next Create.
 func (s *shared) recordSurvey(tx record.Tx, sv *plan.Survey) error {
 	for _, r := range sv.Records {
-		r.CreatedBy = s.hold.Execution
+		r.CreatedBy = s.lock.Execution
 		if err := tx.PutRecord(&r, s.step(record.StepPersist(r.ID), record.VerbRebuild)); err != nil {
 			return err
 		}

@@ -23,22 +23,22 @@ const recoverVerb = "recover"
 // Recover resolves a stack's uncertain records without a template, by the user's decisions and the automatic choices of S19.
 // It returns an error only if the run did not start.
 func Recover(ctx context.Context, env Env, r RecoverRequest) (Outcome, error) {
-	hold := env.newHold(r.Stack, recoverVerb)
+	lock := env.newLock(r.Stack, recoverVerb)
 	var err error
-	if r.TakeHold != "" {
-		hold, err = env.Store.Take(ctx, r.TakeHold, hold)
+	if r.TakeLock != "" {
+		lock, err = env.Store.Take(ctx, r.TakeLock, lock)
 	} else {
-		hold, err = env.Store.Acquire(ctx, hold)
+		lock, err = env.Store.Acquire(ctx, lock)
 	}
 	if err != nil {
 		return Outcome{}, err
 	}
-	if hold.Taken != nil {
-		hold.Template = hold.Taken.Template
+	if lock.Taken != nil {
+		lock.Template = lock.Taken.Template
 	}
-	sh, err := begin(ctx, env, hold, r.Parallel)
+	sh, err := begin(ctx, env, lock, r.Parallel)
 	if err != nil {
-		return Outcome{}, abort(ctx, env, hold, err)
+		return Outcome{}, abort(ctx, env, lock, err)
 	}
 	sh.resumeArgs = r.NextArgs
 	return (&recoveryRun{shared: sh, req: r}).run(ctx), nil
@@ -57,7 +57,7 @@ func (c *recoveryRun) run(ctx context.Context) Outcome {
 	defer c.watchDrain(ctx)()
 	records := c.needingVerdict()
 	slices.SortFunc(records, func(a, b record.Record) int { return cmp.Or(cmp.Compare(a.Seq, b.Seq), cmp.Compare(a.ID, b.ID)) })
-	began := event.Began{Stack: c.stack, Verb: recoverVerb, Owner: c.hold.Owner, Epoch: c.hold.Epoch, Waits: c.earlierCallsEnd(records)}
+	began := event.Began{Stack: c.stack, Verb: recoverVerb, Owner: c.lock.Owner, Epoch: c.lock.Epoch, Waits: c.earlierCallsEnd(records)}
 	var nodes []schedule.Node
 	byName := map[string]*record.Record{}
 	for i := range records {
@@ -94,7 +94,7 @@ func (c *recoveryRun) keepDecisions(ctx context.Context) {
 	}
 	err := c.journal.st.Write(context.WithoutCancel(ctx), c.journal.fence, func(tx record.Tx) error {
 		for _, d := range c.req.Decide {
-			d.Execution = c.hold.Execution
+			d.Execution = c.lock.Execution
 			for _, it := range c.items {
 				if it.ID == d.ID {
 					d.Outcome = strings.TrimSuffix(string(it.Result)+": "+it.Reason, ": ")

@@ -58,7 +58,7 @@ func TestAnAcknowledgedPutThatIsGoneIsNotStuck(t *testing.T) {
 			must(t, err)
 			w.cloud = h.Cloud
 			w.elapse()
-			wantDone(t, w.recover(deploy.RecoverRequest{TakeHold: w.heldBy(), Auto: true}))
+			wantDone(t, w.recover(deploy.RecoverRequest{TakeLock: w.lockedBy(), Auto: true}))
 			wantDone(t, next.run(w))
 			if n := len(w.sim.State().Rules); n != next.want || len(w.records()) != next.want {
 				t.Errorf("%d rules, records %v; want %d", n, w.records(), next.want)
@@ -96,7 +96,7 @@ func TestAnUnrecordedObjectIsNotPlannedForDeletion(t *testing.T) {
 	e.Store = &doomed{Store: w.store, die: func() {}, dead: func(r record.Record) bool { return r.Status == record.Updating }}
 	_, err = deploy.Run(t.Context(), e, deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Adopt: opt, Parallel: 1})
 	must(t, err)
-	w.recover(deploy.RecoverRequest{TakeHold: w.heldBy()})
+	w.recover(deploy.RecoverRequest{TakeLock: w.lockedBy()})
 	w.elapse()
 	if it := w.planDestroy().Item("Rule", 0); it.Action != action.Blocked || it.Reason != verdict.Foreign {
 		t.Errorf("planned %s (%s): %s", it.Action, it.Reason, it.Detail)

@@ -102,7 +102,7 @@ func TestAnEqualRoleWithoutOurNonceIsNotOurs(t *testing.T) {
 			w.sim.AddFault(fault)
 			before := len(w.sim.Log())
 			o := w.deploy(stack(plain))
-			if o.Exit != deploy.ExitUncertain || result(o, "Role") != event.Unsure {
+			if o.Exit != deploy.ExitUncertain || result(o, "Role") != event.Uncertain {
 				t.Errorf("exit %d: %s", o.Exit, problems(o))
 			}
 			w.wantRow("Role", "7")

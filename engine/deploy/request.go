@@ -36,9 +36,9 @@ func (e Env) forPlan() plan.Env {
 	return plan.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: e.Clock.Now, Flags: e.Flags}
 }
 
-// newHold returns the lock that a new run asks for.
-func (e Env) newHold(stack record.StackID, verb string) record.Hold {
-	return record.Hold{Stack: stack, Execution: NewExecution(), Verb: verb, Owner: e.Owner, Since: e.Clock.Now().UTC()}
+// newLock returns the lock that a new run asks for.
+func (e Env) newLock(stack record.StackID, verb string) record.Lock {
+	return record.Lock{Stack: stack, Execution: NewExecution(), Verb: verb, Owner: e.Owner, Since: e.Clock.Now().UTC()}
 }
 
 // Approval gives one item of one plan its grants. IDs and generation must exist in the plan.
@@ -74,7 +74,7 @@ type OnFailure struct {
 // RecoverRequest resolves the uncertain records of a stack.
 type RecoverRequest struct {
 	Stack    record.StackID
-	TakeHold string            // run whose lock to take, or ""
+	TakeLock string            // run whose lock to take, or ""
 	Auto     bool              // recover automatically where that is safe (S19)
 	Decide   []record.Decision // bound to revision and facts
 	// AllowDataLoss are the IDs for which a decision to delete may destroy data (S25).

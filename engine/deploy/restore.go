@@ -84,7 +84,7 @@ func (s *shared) attachProven(rec *record.Record, schema *resource.Schema, c *re
 	rec.SetKey(schema, c.Key)
 	rec.Identity, rec.Nonce = c.Identity, c.Owner[resource.TagNonce]
 	rec.Output = s.env.Sealer.SealMap(schema.Conceal(c.Output))
-	rec.CreatedBy = s.hold.Execution
+	rec.CreatedBy = s.lock.Execution
 	if rec.Nonce != "" {
 		rec.Origin = record.ByCreate
 	}

@@ -86,8 +86,8 @@ func (f *OnFailure) covers(it *plan.Item) bool {
 func rollbackFailed(env Env, execution string, why error) Outcome {
 	o := Outcome{Items: []ItemResult{}, Exit: ExitError, Summary: words.RunRollbackFailed.With(execution, why).String(),
 		Next: []string{env.Flags.Line("rollback", execution)}}
-	if _, held := errors.AsType[*record.HeldError](why); held {
-		o.Exit = ExitHeld
+	if _, held := errors.AsType[*record.LockedError](why); held {
+		o.Exit = ExitLocked
 	}
 	o.Exits = []int{o.Exit}
 	return o

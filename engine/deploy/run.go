@@ -15,7 +15,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// Run runs a plan under the stack's lock. It returns an error only if the run did not start, such as *record.HeldError.
+// Run runs a plan under the stack's lock. It returns an error only if the run did not start, such as *record.LockedError.
 func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	if err := checkRequest(env, r); err != nil {
 		return Outcome{}, err
@@ -23,18 +23,18 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	if len(r.Only) == 0 {
 		r.Only = r.Plan.Limits() // or history would show one removal as a full destroy
 	}
-	hold := env.newHold(r.Plan.Stack, string(r.Plan.Verb))
-	hold.Template, hold.Plan, hold.Of, hold.Only, hold.Basis = r.Plan.Template.Path, r.Plan.Fingerprint, r.Plan.Of, r.Only, r.Plan.Basis
+	lock := env.newLock(r.Plan.Stack, string(r.Plan.Verb))
+	lock.Template, lock.Plan, lock.Of, lock.Only, lock.Basis = r.Plan.Template.Path, r.Plan.Fingerprint, r.Plan.Of, r.Only, r.Plan.Basis
 	if len(r.Plan.Only) > 0 {
-		hold.Gen = r.Plan.Only[0].Gen
+		lock.Gen = r.Plan.Only[0].Gen
 	}
-	hold, err := env.Store.Acquire(ctx, hold)
+	lock, err := env.Store.Acquire(ctx, lock)
 	if err != nil {
 		return Outcome{}, err
 	}
-	sh, err := begin(ctx, env, hold, r.Parallel)
+	sh, err := begin(ctx, env, lock, r.Parallel)
 	if err != nil {
-		return Outcome{}, abort(ctx, env, hold, err)
+		return Outcome{}, abort(ctx, env, lock, err)
 	}
 	sh.resumeArgs, sh.atStart.Only = r.NextArgs, r.Plan.Only
 	d := &deployment{shared: sh, req: r, results: map[string]event.Result{}, approvals: map[string][]Approval{}, users: users(r.Plan),
@@ -112,7 +112,7 @@ func (d *deployment) run(ctx context.Context) Outcome {
 }
 
 func (d *deployment) emitBegan() {
-	b := event.Began{Stack: d.stack, Verb: string(d.req.Plan.Verb), Plan: d.req.Plan.Fingerprint, Owner: d.hold.Owner, Epoch: d.hold.Epoch}
+	b := event.Began{Stack: d.stack, Verb: string(d.req.Plan.Verb), Plan: d.req.Plan.Fingerprint, Owner: d.lock.Owner, Epoch: d.lock.Epoch}
 	for i := range d.req.Plan.Items {
 		it := &d.req.Plan.Items[i]
 		if it.Action != action.Noop {
@@ -139,7 +139,7 @@ func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func())
 	case it.Removal && d.journal.user(it.ID, it.Gen) != "":
 		d.addResult(it, t.end(ends(event.Skipped, words.RunStillUsed.With(d.journal.user(it.ID, it.Gen)))))
 	case it.Action == action.Blocked && it.Finding != nil && it.Reason == verdict.Uncertain:
-		d.addResult(it, t.end(ending{event.Unsure, it.Detail}))
+		d.addResult(it, t.end(ending{event.Uncertain, it.Detail}))
 	case it.Action == action.Blocked:
 		d.addResult(it, t.end(ending{event.Blocked, it.Detail}))
 	case len(t.grants) == 0:

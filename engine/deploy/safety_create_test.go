@@ -42,8 +42,8 @@ func TestARecordOfAnotherScopeBlocksChanges(t *testing.T) {
 	if p, err := plan.MakeDestroy(t.Context(), env, w.stack); err != nil || len(p.Notes) == 0 {
 		t.Errorf("plan %+v, %v; want a note of the record", p, err)
 	}
-	if w.state().Hold != nil {
-		t.Error("the refused verbs left a hold")
+	if w.state().Lock != nil {
+		t.Error("the refused verbs left a lock")
 	}
 }
 

@@ -28,7 +28,7 @@ func TestStrictRecoversNothingByItself(t *testing.T) {
 		t.Run(string(kind), func(t *testing.T) {
 			w := newWorld(t)
 			w.dieAfter(stack(role), 2, awssim.Fault{Operation: "CreateRole", Kind: kind})
-			must(t, w.store.ClearHold(t.Context(), w.stack, w.state().Hold.Execution))
+			must(t, w.store.ClearLock(t.Context(), w.stack, w.state().Lock.Execution))
 			w.elapse()
 			before := len(w.sim.Log())
 			g := w.graph(stack(role))
@@ -54,8 +54,8 @@ func (w *world) dieAfter(text string, n int, faults ...awssim.Fault) {
 	m.wrap(&e)
 	_, err := deploy.Run(w.t.Context(), e, approved(p, g))
 	must(w.t, err)
-	if w.state().Hold == nil {
-		w.t.Fatal("the dead process left no hold")
+	if w.state().Lock == nil {
+		w.t.Fatal("the dead process left no lock")
 	}
 }
 
@@ -63,9 +63,9 @@ func (w *world) dieAfter(text string, n int, faults ...awssim.Fault) {
 func TestReclaimThenReplaceAreTwoApprovals(t *testing.T) {
 	w := newWorld(t)
 	w.dieAfter(stack(role), 4)
-	hold := w.state().Hold.Execution
+	lock := w.state().Lock.Execution
 	before := len(w.sim.Log())
-	o := w.recover(deploy.RecoverRequest{TakeHold: hold, Auto: true})
+	o := w.recover(deploy.RecoverRequest{TakeLock: lock, Auto: true})
 	if o.Exit != 0 || w.records()["Role"].Status == record.Creating {
 		t.Fatalf("exit %d %+v", o.Exit, o.Items)
 	}
@@ -84,19 +84,19 @@ func TestReclaimThenReplaceAreTwoApprovals(t *testing.T) {
 func TestTakingALockWaitsForCallsInFlight(t *testing.T) {
 	w := newWorld(t)
 	w.dieAfter(stack(role), 1) // the intent is committed; the create is not sent
-	old := w.state().Hold
+	old := w.state().Lock
 	sentAt := w.records()["Role"].Intent.Attempts[0].SentAt
 	var first time.Time
 	w.hook().changing = func(string, string) error {
 		if first.IsZero() {
 			first = w.clock.Now()
-			if now := w.state().Hold.Epoch; now <= old.Epoch {
+			if now := w.state().Lock.Epoch; now <= old.Epoch {
 				t.Errorf("epoch %d after %d", now, old.Epoch)
 			}
 		}
 		return nil
 	}
-	w.exits(0, w.recover(deploy.RecoverRequest{TakeHold: old.Execution, Auto: true}))
+	w.exits(0, w.recover(deploy.RecoverRequest{TakeLock: old.Execution, Auto: true}))
 	if first.Before(sentAt.Add(30 * time.Second)) { // the role's call deadline
 		t.Errorf("the first call was sent %s after the dead holder's", first.Sub(sentAt))
 	}
@@ -107,11 +107,11 @@ func TestALockedStackRefusesChanges(t *testing.T) {
 	w := newWorld(t)
 	w.dieAfter(stack(role), 3)
 	_, err := deploy.Run(t.Context(), w.env(), w.request(stack(role)))
-	if held, ok := errors.AsType[*record.HeldError](err); !ok || held.Hold.Execution != w.state().Hold.Execution {
+	if held, ok := errors.AsType[*record.LockedError](err); !ok || held.Lock.Execution != w.state().Lock.Execution {
 		t.Errorf("deploy: %v", err)
 	}
-	if _, err := deploy.Recover(t.Context(), w.env(), deploy.RecoverRequest{Stack: w.stack, TakeHold: "e-other", Auto: true}); err == nil {
-		t.Error("a hold was taken under another name")
+	if _, err := deploy.Recover(t.Context(), w.env(), deploy.RecoverRequest{Stack: w.stack, TakeLock: "e-other", Auto: true}); err == nil {
+		t.Error("a lock was taken under another name")
 	}
 }
 
@@ -138,8 +138,8 @@ func TestAStoreThatFailsMidRunStopsEverything(t *testing.T) {
 	if r := w.sim.State().Roles[0]; !strings.Contains(string(b), r.ID) || !strings.Contains(string(b), r.Tags["reclaim:nonce"]) {
 		t.Errorf("the emergency file holds %s", b)
 	}
-	if w.state().Hold == nil {
-		t.Error("the hold was given back over an acknowledgement that nobody recorded")
+	if w.state().Lock == nil {
+		t.Error("the lock was given back over an acknowledgement that nobody recorded")
 	}
 }
 
@@ -150,7 +150,7 @@ func TestACreatedResourceIsNotReportedAsSkipped(t *testing.T) {
 		exit int
 	}{
 		"the disk is full": {fmt.Errorf("%w: no space left on device", record.ErrWrite), deploy.ExitStore},
-		"the hold is lost": {record.ErrStale, deploy.ExitHeld},
+		"the lock is lost": {record.ErrStale, deploy.ExitLocked},
 	} {
 		w := newWorld(t)
 		s := &failingStore{Store: w.store}
@@ -262,10 +262,10 @@ func TestStopNowSaysWhatIsUncertain(t *testing.T) {
 		time.AfterFunc(10*time.Second, stop)
 		o, err := deploy.Run(ctx, w.env(), w.request(whole))
 		must(t, err)
-		if o.Exit != deploy.ExitUncertain || result(o, "Role") != event.Unsure || w.state().Hold != nil {
-			t.Errorf("exit %d, %+v, hold %+v", o.Exit, o.Items, w.state().Hold)
+		if o.Exit != deploy.ExitUncertain || result(o, "Role") != event.Uncertain || w.state().Lock != nil {
+			t.Errorf("exit %d, %+v, hold %+v", o.Exit, o.Items, w.state().Lock)
 		}
-		if got := w.records()["Role"].Intent.Last().Outcome; got != record.Unsure {
+		if got := w.records()["Role"].Intent.Last().Outcome; got != record.Uncertain {
 			t.Errorf("the attempt is recorded as %s", got)
 		}
 		w.sim.ClearFaults()
@@ -289,8 +289,8 @@ func TestAResourceTooLargeToRecordIsRefusedBeforeItIsMade(t *testing.T) {
 		if len(b) > 3 || result(o, "File") != event.Failed || o.Exit != deploy.ExitError {
 			t.Errorf("exit %d, File ended %s: %s; it holds %d bytes", o.Exit, result(o, "File"), reason(o, "File"), len(b))
 		}
-		if o.Emergency != "" || w.state().Hold != nil {
-			t.Errorf("emergency file %q, hold %+v", o.Emergency, w.state().Hold)
+		if o.Emergency != "" || w.state().Lock != nil {
+			t.Errorf("emergency file %q, hold %+v", o.Emergency, w.state().Lock)
 		}
 	}
 }

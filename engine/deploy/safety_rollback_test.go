@@ -365,7 +365,7 @@ func TestARollbackResumesAfterACrashAnywhere(t *testing.T) {
 		if err != nil && !errors.Is(err, errDead) {
 			t.Fatal(err)
 		}
-		h := w.state().Hold
+		h := w.state().Lock
 		if h == nil {
 			if n < 10 {
 				t.Errorf("it took only %d acts", n)
@@ -373,10 +373,10 @@ func TestARollbackResumesAfterACrashAnywhere(t *testing.T) {
 			return // no crash point is left
 		}
 		if h.Of != execution {
-			t.Errorf("the hold does not say what is rolled back: %+v", h)
+			t.Errorf("the lock does not say what is rolled back: %+v", h)
 		}
 		w.elapse()
-		if o := w.recover(deploy.RecoverRequest{Auto: true, TakeHold: h.Execution}); !slices.Contains(o.Next, "reclaim rollback "+execution) {
+		if o := w.recover(deploy.RecoverRequest{Auto: true, TakeLock: h.Execution}); !slices.Contains(o.Next, "reclaim rollback "+execution) {
 			t.Errorf("recover does not say how the rollback goes on: %q", o.Next)
 		}
 		if o := w.rollback(execution); o.Exit != 0 {
@@ -415,7 +415,7 @@ func TestAFailedRunIsRolledBackWhenAsked(t *testing.T) {
 			w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.Denied})
 			o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), OnFailure: c.how})
 			w.wantNames(c.left...)
-			if (o.Rollback != nil) != (c.how != nil) || !slices.Contains(o.Exits, deploy.ExitError) || w.state().Hold != nil {
+			if (o.Rollback != nil) != (c.how != nil) || !slices.Contains(o.Exits, deploy.ExitError) || w.state().Lock != nil {
 				t.Fatalf("%+v, rollback %+v", o, o.Rollback)
 			}
 			rollbackLine := slices.Contains(o.Next, "reclaim rollback "+o.Execution)

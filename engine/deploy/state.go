@@ -21,7 +21,7 @@ type shared struct {
 	stack      record.StackID
 	stores     []string // our store ID and its ancestors
 	resumeArgs []string // arguments of the command to suggest next; may be nil
-	hold       record.Hold
+	lock       record.Lock
 	journal    *journal
 	out        *emitter
 	halt       *halt
@@ -38,8 +38,8 @@ type shared struct {
 }
 
 // begin reads the stack's state under the lock.
-func begin(ctx context.Context, env Env, hold record.Hold, parallel int) (*shared, error) {
-	state, err := plan.ReadState(ctx, env.Store, hold.Stack)
+func begin(ctx context.Context, env Env, lock record.Lock, parallel int) (*shared, error) {
+	state, err := plan.ReadState(ctx, env.Store, lock.Stack)
 	if err != nil {
 		return nil, err
 	}
@@ -47,18 +47,18 @@ func begin(ctx context.Context, env Env, hold record.Hold, parallel int) (*share
 		return nil, fmt.Errorf("%w: %s: %s. Nothing was changed; see: %s",
 			plan.ErrBadRecords, state.Bad[0].Key, state.Bad[0].Reason, env.Flags.Line("state", "check"))
 	}
-	s := newShared(env, hold, state, parallel)
+	s := newShared(env, lock, state, parallel)
 	return s, s.loadHosts(ctx)
 }
 
-func newShared(env Env, hold record.Hold, state plan.State, parallel int) *shared {
-	out := &emitter{execution: hold.Execution, clock: env.Clock, sink: env.Sink}
+func newShared(env Env, lock record.Lock, state plan.State, parallel int) *shared {
+	out := &emitter{execution: lock.Execution, clock: env.Clock, sink: env.Sink}
 	h := &halt{onDrain: func(why string) { out.emit(event.Draining{Why: why}) }}
 	j := newJournal(env.Store, env.Clock, h)
-	j.fence = hold.Fence()
+	j.fence = lock.Fence()
 	state.ClampTimes(env.Clock.Now().UTC())
 	j.load(state.Records, state.Tombs)
-	s := &shared{env: env, stack: hold.Stack, stores: state.Stores, hold: hold, journal: j, out: out, halt: h, known: plan.NewKnown(),
+	s := &shared{env: env, stack: lock.Stack, stores: state.Stores, lock: lock, journal: j, out: out, halt: h, known: plan.NewKnown(),
 		atStart: &state, slots: make(chan struct{}, cmp.Or(parallel, plan.DefaultParallel))}
 	if env.Cloud != nil { // a run that changes only the store has none
 		s.nests = plan.NewNests(env.Cloud.Provider, &state)
@@ -67,10 +67,10 @@ func newShared(env Env, hold record.Hold, state plan.State, parallel int) *share
 }
 
 // abort unlocks a run that could not start, and returns why.
-func abort(ctx context.Context, env Env, hold record.Hold, why error) error {
-	e := hold.Begun()
+func abort(ctx context.Context, env Env, lock record.Lock, why error) error {
+	e := lock.Begun()
 	e.Ended, e.Result, e.Exit = env.Clock.Now().UTC(), why.Error(), ExitError
-	return errors.Join(why, env.Store.Release(context.WithoutCancel(ctx), hold.Fence(), e))
+	return errors.Join(why, env.Store.Release(context.WithoutCancel(ctx), lock.Fence(), e))
 }
 
 // NewExecution returns a new run ID.

@@ -13,28 +13,28 @@ import (
 func runStoreChange(ctx context.Context, env Env, stack record.StackID, verb string, item event.Item,
 	do func(context.Context, *shared) (ending, event.Item)) (Outcome, error) {
 	items := []event.Item{item}
-	return runStoreChanges(ctx, env, env.newHold(stack, verb), items, nil, func(ctx context.Context, s *shared) (end ending) {
+	return runStoreChanges(ctx, env, env.newLock(stack, verb), items, nil, func(ctx context.Context, s *shared) (end ending) {
 		end, items[0] = do(ctx, s)
 		return end
 	})
 }
 
 // runStoreChanges changes the store under the lock; all items end alike. It ignores unusable records, because it may be dropping one.
-func runStoreChanges(ctx context.Context, env Env, hold record.Hold, items []event.Item, outputs []plan.Output,
+func runStoreChanges(ctx context.Context, env Env, lock record.Lock, items []event.Item, outputs []plan.Output,
 	do func(context.Context, *shared) ending) (Outcome, error) {
-	hold, err := env.Store.Acquire(ctx, hold)
+	lock, err := env.Store.Acquire(ctx, lock)
 	if err != nil {
 		return Outcome{}, err
 	}
-	state, err := plan.ReadState(ctx, env.Store, hold.Stack)
+	state, err := plan.ReadState(ctx, env.Store, lock.Stack)
 	if err != nil {
-		return Outcome{}, abort(ctx, env, hold, err)
+		return Outcome{}, abort(ctx, env, lock, err)
 	}
-	s := newShared(env, hold, state, 1)
-	s.out.emit(event.Began{Stack: hold.Stack, Verb: hold.Verb, Owner: hold.Owner, Epoch: hold.Epoch, Items: slices.Clone(items)})
+	s := newShared(env, lock, state, 1)
+	s.out.emit(event.Began{Stack: lock.Stack, Verb: lock.Verb, Owner: lock.Owner, Epoch: lock.Epoch, Items: slices.Clone(items)})
 	end := do(ctx, s)
 	counts := map[event.Result]int{end.result: len(items)}
-	o := Outcome{Execution: hold.Execution, Summary: summary(counts, s.halt.draining()), Exits: s.exits(counts, nil)}
+	o := Outcome{Execution: lock.Execution, Summary: summary(counts, s.halt.draining()), Exits: s.exits(counts, nil)}
 	if end.result == event.Done {
 		o.Outputs = outputs
 	}

@@ -169,7 +169,7 @@ func (t *task) record() *record.Record {
 // blocked ends a task that may not change anything.
 func (t *task) blocked(_ context.Context, s *plan.Subject, it *plan.Item) ending {
 	if s.Finding != nil {
-		return ending{event.Unsure, it.Detail}
+		return ending{event.Uncertain, it.Detail}
 	}
 	return ending{event.Blocked, it.Detail}
 }

@@ -279,8 +279,8 @@ func TestATokenIsReplayedWithTheIdenticalRequestOnly(t *testing.T) {
 		"not carried out, config changed":  {false, "second", time.Minute, "13", 1, 1, event.Done},
 		"at once, inside the window":       {true, "first", 0, "13", 1, 1, event.Done},
 		"with the same secret":             {true, "first/one", time.Minute, "13", 1, 1, event.Done},
-		"with another secret":              {true, "first/two", time.Minute, "13", 1, 1, event.Unsure},
-		"the token has expired":            {true, "first", 36 * time.Hour, "14", 1, 1, event.Unsure},
+		"with another secret":              {true, "first/two", time.Minute, "13", 1, 1, event.Uncertain},
+		"the token has expired":            {true, "first", 36 * time.Hour, "14", 1, 1, event.Uncertain},
 	} {
 		t.Run(why, func(t *testing.T) {
 			w, o := withOffice(t)
@@ -293,7 +293,7 @@ func TestATokenIsReplayedWithTheIdenticalRequestOnly(t *testing.T) {
 			if f := w.findings()["Ticket"]; f.Row != want {
 				t.Fatalf("row %s, want %s: %s", f.Row, want, f.Summary)
 			}
-			w.recover(deploy.RecoverRequest{TakeHold: w.heldBy()})
+			w.recover(deploy.RecoverRequest{TakeLock: w.lockedBy()})
 			out := w.deployTicket(c.title)
 			if got := result(out, "Ticket"); got != c.result {
 				t.Errorf("%s: %s", got, reason(out, "Ticket"))
@@ -345,7 +345,7 @@ func TestTheServiceIsAskedForARequestByItsName(t *testing.T) {
 			if c.said.State == resource.RequestRunning {
 				w.clock.wake = func() { o.finish(r) }
 			}
-			w.recover(deploy.RecoverRequest{TakeHold: w.heldBy(), Auto: true})
+			w.recover(deploy.RecoverRequest{TakeLock: w.lockedBy(), Auto: true})
 			wantDone(t, w.deployTicket("first"))
 			if len(o.sent) != c.sent || len(o.tickets) != 1 || (c.row == "8") != (o.sent[0] != o.sent[len(o.sent)-1]) {
 				t.Errorf("tokens %v, %d tickets: want %d creates and one ticket", o.sent, len(o.tickets), c.sent)
@@ -371,12 +371,12 @@ func TestARemovalSendsNoCreateAgain(t *testing.T) {
 		want  event.Result
 	}{
 		"the request has a name":  {true, 0, event.Done},
-		"the request has no name": {false, 1, event.Unsure},
+		"the request has no name": {false, 1, event.Uncertain},
 	} {
 		t.Run(why, func(t *testing.T) {
 			w, o := withOffice(t)
 			w.crashedTicket(o, "first", true, c.named)
-			must(t, w.store.ClearHold(t.Context(), w.stack, w.heldBy()))
+			must(t, w.store.ClearLock(t.Context(), w.stack, w.lockedBy()))
 			w.pass(time.Minute)
 			out := w.destroy()
 			if got := result(out, "Ticket"); got != c.want || len(o.sent) != 1 || len(o.tickets) != c.left {
@@ -399,7 +399,7 @@ func TestARequestThatCannotBeAskedForKeepsItsToken(t *testing.T) {
 			o.deaf = err
 			w.pass(time.Minute)
 			w.wantRow("Ticket", "0")
-			w.recover(deploy.RecoverRequest{TakeHold: w.heldBy(), Auto: true})
+			w.recover(deploy.RecoverRequest{TakeLock: w.lockedBy(), Auto: true})
 			w.deployTicket("first")
 			if r := w.records()["Ticket"]; len(o.sent) != 1 || r.Intent == nil || r.Intent.Token != o.sent[0] {
 				t.Fatalf("tokens %v were sent, want the first one only, and it in the record: %+v", o.sent, r.Intent)
@@ -413,12 +413,12 @@ func TestARequestThatCannotBeAskedForKeepsItsToken(t *testing.T) {
 	}
 }
 
-// heldBy returns the run that has the lock.
-func (w *world) heldBy() string {
+// lockedBy returns the run that has the lock.
+func (w *world) lockedBy() string {
 	w.t.Helper()
 	var held string
 	must(w.t, w.store.Read(w.t.Context(), func(v record.View) error {
-		h, _, err := v.Hold(w.stack)
+		h, _, err := v.Lock(w.stack)
 		held = h.Execution
 		return err
 	}))

@@ -34,7 +34,7 @@ func (t *task) wait(ctx context.Context, s *plan.Subject, it *plan.Item) ending 
 		t.polls++
 	}
 	if err := t.env.Clock.Sleep(ctx, until.Sub(t.now())); err != nil {
-		return ends(event.Unsure, words.RunStoppedWaiting.With(it.Detail))
+		return ends(event.Uncertain, words.RunStoppedWaiting.With(it.Detail))
 	}
 	return proceed
 }
@@ -46,7 +46,7 @@ func (t *task) awaitRequest(ctx context.Context, name string) ending {
 	t.phase("wait", status, until)
 	for pause := time.Second; ; pause = min(pause*3/2, 10*time.Second) {
 		if t.env.Clock.Sleep(ctx, crash.Scale(pause)) != nil {
-			return ends(event.Unsure, words.RunStoppedWaiting.With(status))
+			return ends(event.Uncertain, words.RunStoppedWaiting.With(status))
 		}
 		var r resource.Request
 		var err error
@@ -55,7 +55,7 @@ func (t *task) awaitRequest(ctx context.Context, name string) ending {
 			return proceed
 		}
 		if !t.now().Before(until) {
-			return ends(event.Unsure, words.RunStillRunning.With(status))
+			return ends(event.Uncertain, words.RunStillRunning.With(status))
 		}
 	}
 }

@@ -79,8 +79,8 @@ func (w *world) settle(text string) deploy.Outcome {
 	for range 12 {
 		w.elapse()
 		r := deploy.RecoverRequest{Auto: true}
-		if w.state().Hold != nil {
-			r.TakeHold = w.heldBy()
+		if w.state().Lock != nil {
+			r.TakeLock = w.lockedBy()
 		}
 		for _, f := range w.findings() {
 			if f.Row == "14" { // here an unanswered call was never executed

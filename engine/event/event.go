@@ -80,7 +80,7 @@ const (
 	Done      Result = "done"
 	Unchanged Result = "unchanged"
 	Failed    Result = "failed"
-	Unsure    Result = "uncertain" // a create may or may not have been executed
+	Uncertain Result = "uncertain" // a create may or may not have been executed
 	Blocked   Result = "blocked"
 	Stale     Result = "stale"   // it changed after the plan was made
 	Skipped   Result = "skipped" // not reached, or waits for something that did not succeed

@@ -127,7 +127,7 @@ func (x *run) place(at string) [32]byte {
 	say(x.text.String())
 	say(s.Records)
 	say(s.Tombs)
-	say(s.Hold != nil)
+	say(s.Lock != nil)
 	say(x.evidence())
 	for _, o := range x.cloud.objects {
 		fmt.Fprintln(&b, o.typ, o.id, o.stranger, o.nonce, o.forID, o.maker, o.late, o.tampered,

@@ -90,9 +90,9 @@ func (x *run) apply(p *process, made *plan.Plan) {
 // checkStartError checks that a run failed to start for an expected reason.
 func (x *run) checkStartError(p *process, err error) {
 	x.note("%s: %v", p.name, err)
-	_, held := errors.AsType[*record.HeldError](err)
+	_, held := errors.AsType[*record.LockedError](err)
 	switch {
-	case held, errors.Is(err, errDead), errors.Is(err, record.ErrWrite) && p.full, errors.Is(err, record.ErrNoHold):
+	case held, errors.Is(err, errDead), errors.Is(err, record.ErrWrite) && p.full, errors.Is(err, record.ErrNoLock):
 	default:
 		x.broken("%s did not begin: %v", p.name, err)
 	}
@@ -120,8 +120,8 @@ func (x *run) runRecovery(p *process) {
 		return
 	}
 	r := deploy.RecoverRequest{Stack: stackID, Auto: true, Parallel: 1}
-	if h := x.state().Hold; h != nil {
-		r.TakeHold = h.Execution
+	if h := x.state().Lock; h != nil {
+		r.TakeLock = h.Execution
 	}
 	for _, f := range found {
 		if o, ok := x.decide(p, &f); ok {

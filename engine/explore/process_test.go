@@ -140,15 +140,15 @@ func (s processStore) Write(ctx context.Context, f record.Fence, fn func(record.
 	})
 }
 
-func (s processStore) Acquire(ctx context.Context, h record.Hold) (record.Hold, error) {
-	return s.held(h, "the commit of its hold", func() (record.Hold, error) { return s.Store.Acquire(ctx, h) })
+func (s processStore) Acquire(ctx context.Context, h record.Lock) (record.Lock, error) {
+	return s.held(h, "the commit of its lock", func() (record.Lock, error) { return s.Store.Acquire(ctx, h) })
 }
 
-func (s processStore) Take(ctx context.Context, from string, h record.Hold) (record.Hold, error) {
-	return s.held(h, "the commit of the hold that it takes", func() (record.Hold, error) { return s.Store.Take(ctx, from, h) })
+func (s processStore) Take(ctx context.Context, from string, h record.Lock) (record.Lock, error) {
+	return s.held(h, "the commit of the lock that it takes", func() (record.Lock, error) { return s.Store.Take(ctx, from, h) })
 }
 
-func (s processStore) held(h record.Hold, where string, f func() (record.Hold, error)) (out record.Hold, err error) {
+func (s processStore) held(h record.Lock, where string, f func() (record.Lock, error)) (out record.Lock, err error) {
 	err = s.p.step(where, func() (err error) {
 		if out, err = f(); err != nil {
 			return err
@@ -164,7 +164,7 @@ func (s processStore) held(h record.Hold, where string, f func() (record.Hold, e
 }
 
 func (s processStore) Release(ctx context.Context, f record.Fence, e record.Execution) error {
-	return s.p.step("the commit that releases its hold", func() error {
+	return s.p.step("the commit that releases its lock", func() error {
 		err := s.Store.Release(ctx, f, e)
 		if err == nil {
 			s.p.x.holder = ""

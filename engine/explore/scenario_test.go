@@ -236,9 +236,9 @@ func (s *scenario) round(x *run, seen func(string) bool, end stack, n int) bool 
 		}
 		x.elapse()
 	}
-	if h := x.state().Hold; x.skipRecovery && h != nil && x.asleep == nil {
-		if err := x.store.ClearHold(context.Background(), stackID, h.Execution); err != nil {
-			x.broken("a dead run's hold cannot be cleared: %v", err)
+	if h := x.state().Lock; x.skipRecovery && h != nil && x.asleep == nil {
+		if err := x.store.ClearLock(context.Background(), stackID, h.Execution); err != nil {
+			x.broken("a dead run's lock cannot be cleared: %v", err)
 		}
 		x.known = nil
 	}
@@ -261,7 +261,7 @@ func (x *run) unfinished() bool {
 			return true
 		}
 	}
-	return s.Hold != nil
+	return s.Lock != nil
 }
 
 // finished reports whether the next plan is empty, and if so runs the final checks.

@@ -227,7 +227,7 @@ func (m *maker) newPlan(v Verb, items []Item) *Plan {
 	for _, b := range m.state.Bad {
 		p.note(words.BadRecord.With(b.Key, b.Reason))
 	}
-	if h := m.state.Hold; h != nil {
+	if h := m.state.Lock; h != nil {
 		p.Locked = true
 		p.note(words.PlanLocked.With(h.Execution, h.Verb, h.Owner.User, h.Owner.Host, h.Owner.PID))
 	}

@@ -15,7 +15,7 @@ type State struct {
 	Stores  []string // our store ID, then its ancestors
 	Records []record.Record
 	Bad     []record.BadRecord
-	Hold    *record.Hold
+	Lock    *record.Lock
 	Tombs   []record.Tombstone
 	Others  []record.Record // of other stacks in the same scope, which may own children of our objects
 
@@ -41,12 +41,12 @@ func ReadState(ctx context.Context, st record.Store, stack record.StackID) (Stat
 		if s.Records, s.Bad, err = v.Records(stack); err != nil {
 			return err
 		}
-		h, held, err := v.Hold(stack)
+		h, held, err := v.Lock(stack)
 		if err != nil {
 			return err
 		}
 		if held {
-			s.Hold = &h
+			s.Lock = &h
 		}
 		if s.templateDirs, err = templateDirs(v, stack, s.Records); err != nil {
 			return err

@@ -26,7 +26,7 @@ type memoryView struct {
 	record.View
 	records []record.Record
 	tombs   []record.Tombstone
-	hold    *record.Hold
+	lock    *record.Lock
 	others  []record.Record // of other stacks
 }
 
@@ -36,11 +36,11 @@ func (v memoryView) Records(record.StackID) ([]record.Record, []record.BadRecord
 	return slices.Clone(v.records), nil, nil
 }
 func (v memoryView) Tombstones(record.StackID) ([]record.Tombstone, error) { return v.tombs, nil }
-func (v memoryView) Hold(record.StackID) (record.Hold, bool, error) {
-	if v.hold == nil {
-		return record.Hold{}, false, nil
+func (v memoryView) Lock(record.StackID) (record.Lock, bool, error) {
+	if v.lock == nil {
+		return record.Lock{}, false, nil
 	}
-	return *v.hold, true, nil
+	return *v.lock, true, nil
 }
 func (memoryView) Stacks() ([]record.StackID, error)                     { return nil, nil }
 func (memoryView) Executions(record.StackID) ([]record.Execution, error) { return nil, nil }

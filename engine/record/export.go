@@ -31,7 +31,7 @@ type Export struct {
 type StackExport struct {
 	Stack      StackID     `json:"stack"`
 	Epoch      uint64      `json:"epoch"` // the last one issued; it must never decrease (S33)
-	Hold       *Hold       `json:"hold,omitempty"`
+	Lock       *Lock       `json:"hold,omitempty"`
 	KeyID      string      `json:"keyId,omitempty"` // of its hash key, unless that is the store's first
 	Records    []Record    `json:"records"`
 	Tombstones []Tombstone `json:"tombstones"`

@@ -33,7 +33,7 @@ func (c *exportCheck) stack(at string, s *StackExport) error {
 		return fmt.Errorf("%s: it names no stack with a scope", at)
 	case c.stacks[s.Stack]:
 		return fmt.Errorf("%s: stack %s appears twice", at, s.Stack)
-	case s.Hold != nil && (s.Hold.Stack != s.Stack || s.Hold.Execution == "" || s.Hold.Epoch > s.Epoch):
+	case s.Lock != nil && (s.Lock.Stack != s.Stack || s.Lock.Execution == "" || s.Lock.Epoch > s.Epoch):
 		return fmt.Errorf("%s: its lock does not fit stack %s, which was locked %d times", at, s.Stack, s.Epoch)
 	}
 	c.stacks[s.Stack] = true

@@ -14,7 +14,7 @@ const (
 	FlawDependency FlawKind = "dependency"     // a dependency that is no longer recorded
 	FlawType       FlawKind = "type"           // a type that this program does not know
 	FlawJournal    FlawKind = "journal"        // steps are missing, repeated, or do not match the records
-	FlawHold       FlawKind = "hold"           // a lock that does not fit its stack or its epochs
+	FlawLock       FlawKind = "hold"           // a lock that does not fit its stack or its epochs
 	FlawPlan       FlawKind = "plan"           // a dangling plan or plan index
 	FlawDecision   FlawKind = "decision"       // a decision without a record
 	FlawEmergency  FlawKind = "emergency file" // an emergency file that was not imported (S36)

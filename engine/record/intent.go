@@ -58,7 +58,7 @@ const (
 	Sent      Outcome = "going"     // committed before it was sent; no answer recorded: uncertain
 	Refused   Outcome = "rejected"  // definitely not executed
 	Exists    Outcome = "exists"    // answered "already exists"
-	Unsure    Outcome = "uncertain" // timeout, reset, 5xx, unknown error
+	Uncertain Outcome = "uncertain" // timeout, reset, 5xx, unknown error
 	Confirmed Outcome = "acknowledged"
 )
 

@@ -103,7 +103,7 @@ func Importers(v View, sc resource.Scope) (map[string][]StackID, error) {
 		if len(names) == 0 {
 			return nil
 		}
-		_, held, err := v.Hold(id)
+		_, held, err := v.Lock(id)
 		if err != nil {
 			return err
 		}

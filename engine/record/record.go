@@ -2,7 +2,7 @@
 //
 // A [Record] is one generation of one resource; a replacement makes the next generation. Before a create is sent, the record gets an
 // [Intent] with a nonce, the one-time tag that later proves ownership. Each change commits with a journal [Step]. A run, or [Execution],
-// must have the stack's lock, a [Hold]. A dropped record whose object may exist leaves a [Tombstone].
+// must have the stack's lock, a [Lock]. A dropped record whose object may exist leaves a [Tombstone].
 //
 // The types only describe: nothing here reads a clock, a file or a cloud.
 package record

@@ -9,12 +9,12 @@ func TestWhichRunCreatedAnObject(t *testing.T) {
 		attempts []Attempt
 		want     string
 	}{
-		"the acknowledged attempt wins":          {[]Attempt{by("e-1", Unsure), by("e-2", Confirmed)}, "e-2"},
+		"the acknowledged attempt wins":          {[]Attempt{by("e-1", Uncertain), by("e-2", Confirmed)}, "e-2"},
 		"one unanswered attempt":                 {[]Attempt{by("e-2", Sent)}, "e-2"},
-		"several attempts of one run":            {[]Attempt{by("e-2", Unsure), by("e-2", Sent)}, "e-2"},
-		"a refused attempt does not count":       {[]Attempt{by("e-1", Refused), by("e-2", Unsure)}, "e-2"},
-		"an already-exists error does not count": {[]Attempt{by("e-1", Exists), by("e-2", Unsure)}, "e-2"},
-		"uncertain attempts of two runs":         {[]Attempt{by("e-1", Unsure), by("e-2", Unsure)}, ""},
+		"several attempts of one run":            {[]Attempt{by("e-2", Uncertain), by("e-2", Sent)}, "e-2"},
+		"a refused attempt does not count":       {[]Attempt{by("e-1", Refused), by("e-2", Uncertain)}, "e-2"},
+		"an already-exists error does not count": {[]Attempt{by("e-1", Exists), by("e-2", Uncertain)}, "e-2"},
+		"uncertain attempts of two runs":         {[]Attempt{by("e-1", Uncertain), by("e-2", Uncertain)}, ""},
 		"only refusals: the intent's run":        {[]Attempt{by("e-2", Refused)}, "e-1"},
 		"no attempts: the intent's run":          {nil, "e-1"},
 	} {

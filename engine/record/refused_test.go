@@ -17,10 +17,10 @@ func TestACreateIsRefusedOnlyIfEveryAttemptWasRefused(t *testing.T) {
 	}{
 		"one refusal":                      {Record{Status: Creating, Intent: tried(Refused)}, true},
 		"two refusals":                     {Record{Status: Creating, Intent: tried(Refused, Refused)}, true},
-		"an earlier unanswered attempt":    {Record{Status: Creating, Intent: tried(Unsure, Refused)}, false},
+		"an earlier unanswered attempt":    {Record{Status: Creating, Intent: tried(Uncertain, Refused)}, false},
 		"a later already-exists error":     {Record{Status: Creating, Intent: tried(Refused, Exists)}, false},
 		"a later attempt in flight":        {Record{Status: Creating, Intent: tried(Refused, Sent)}, false},
-		"a former intent was not answered": {Record{Status: Creating, Intent: tried(Refused), Former: []Intent{*tried(Unsure)}}, false},
+		"a former intent was not answered": {Record{Status: Creating, Intent: tried(Refused), Former: []Intent{*tried(Uncertain)}}, false},
 		"a former intent was refused too":  {Record{Status: Creating, Intent: tried(Refused), Former: []Intent{*tried(Refused)}}, true},
 		"no attempts":                      {Record{Status: Creating, Intent: tried()}, false},
 		"there is no intent":               {Record{Status: Creating}, false},

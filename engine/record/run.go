@@ -13,8 +13,8 @@ type Owner struct {
 	Job       string `json:"job,omitempty"`       // link to the CI job
 }
 
-// Hold is a stack's lock. It survives a crash and never expires.
-type Hold struct {
+// Lock is a stack's lock. It survives a crash and never expires.
+type Lock struct {
 	Stack     StackID   `json:"stack"`
 	Execution string    `json:"execution"`
 	Epoch     uint64    `json:"epoch"` // raised by every acquisition, a resume too (S33)
@@ -28,17 +28,17 @@ type Hold struct {
 	Gen       int       `json:"gen,omitempty"`      // of Only[0], if the run removes single generations
 	Basis     Basis     `json:"basis,omitzero"`
 	// Taken is the lock that this one replaced. Its owner may still send calls until their deadline.
-	Taken *Hold `json:"taken,omitempty"`
+	Taken *Lock `json:"taken,omitempty"`
 }
 
 // Begun is the summary of the lock's run while it is unfinished.
-func (h Hold) Begun() Execution {
+func (h Lock) Begun() Execution {
 	return Execution{ID: h.Execution, Stack: h.Stack, Verb: h.Verb, Of: h.Of, Plan: h.Plan, Template: h.Template,
 		Only: h.Only, Gen: h.Gen, Epoch: h.Epoch, Owner: h.Owner, Began: h.Since, Basis: h.Basis}
 }
 
 // Fence is what the writes under the lock are checked against.
-func (h Hold) Fence() Fence { return Fence{Stack: h.Stack, Execution: h.Execution, Epoch: h.Epoch} }
+func (h Lock) Fence() Fence { return Fence{Stack: h.Stack, Execution: h.Execution, Epoch: h.Epoch} }
 
 // Execution is the summary of one run. It is written when the lock is taken and when it is released, so a run that died has no end.
 type Execution struct {

@@ -17,8 +17,8 @@ type Fence struct {
 var (
 	// ErrStale means that another run took the lock. The process must stop changing anything.
 	ErrStale = errors.New("lock lost: another run took it")
-	// ErrNoHold means that the stack is not locked.
-	ErrNoHold = errors.New("no such lock")
+	// ErrNoLock means that the stack is not locked.
+	ErrNoLock = errors.New("no such lock")
 	// ErrConflict means that the record changed since the caller read it.
 	ErrConflict = errors.New("record changed since it was read")
 	// ErrNoStore means that no store exists and this command may not create one (S35).
@@ -39,13 +39,13 @@ var (
 // ErrLost is the ErrDamaged of a store whose file is gone (S35).
 var ErrLost = fmt.Errorf("%w", ErrDamaged)
 
-// HeldError says who has a stack's lock.
-type HeldError struct{ Hold Hold }
+// LockedError says who has a stack's lock.
+type LockedError struct{ Lock Lock }
 
 // Error names the lock's owner.
-func (e *HeldError) Error() string {
-	return fmt.Sprintf("%s is locked by run %s (%s, %s on %s, pid %d)", e.Hold.Stack, e.Hold.Execution,
-		e.Hold.Verb, e.Hold.Owner.User, e.Hold.Owner.Host, e.Hold.Owner.PID)
+func (e *LockedError) Error() string {
+	return fmt.Sprintf("%s is locked by run %s (%s, %s on %s, pid %d)", e.Lock.Stack, e.Lock.Execution,
+		e.Lock.Verb, e.Lock.Owner.User, e.Lock.Owner.Host, e.Lock.Owner.PID)
 }
 
 // ClaimedError says that another live record has the physical key (S3).
@@ -75,7 +75,7 @@ type View interface {
 	Tombstones(StackID) ([]Tombstone, error)
 	// Steps returns the journal of a stack from sequence number from on, at most limit (0: all).
 	Steps(s StackID, from uint64, limit int) ([]Step, error)
-	Hold(StackID) (Hold, bool, error)
+	Lock(StackID) (Lock, bool, error)
 	Executions(StackID) ([]Execution, error)
 	Decisions(StackID) ([]Decision, error)
 	Evidence(StackID) ([]Evidence, error)
@@ -123,14 +123,14 @@ type Store interface {
 	// concurrent callers may share one commit; f may run more than once and must be free of other effects.
 	Write(ctx context.Context, fence Fence, f func(Tx) error) error
 
-	// Acquire locks the stack and returns the lock with its epoch, or *HeldError.
-	Acquire(ctx context.Context, h Hold) (Hold, error)
+	// Acquire locks the stack and returns the lock with its epoch, or *LockedError.
+	Acquire(ctx context.Context, h Lock) (Lock, error)
 	// Take replaces the lock of run from with h, and raises the epoch.
-	Take(ctx context.Context, from string, h Hold) (Hold, error)
+	Take(ctx context.Context, from string, h Lock) (Lock, error)
 	// Release unlocks the stack if the fence still has the lock.
 	Release(ctx context.Context, fence Fence, e Execution) error
-	// ClearHold removes a dead run's lock. With no run given, it removes only an unreadable lock.
-	ClearHold(ctx context.Context, s StackID, execution string) error
+	// ClearLock removes a dead run's lock. With no run given, it removes only an unreadable lock.
+	ClearLock(ctx context.Context, s StackID, execution string) error
 
 	// SavePlan stores a plan. It is the only write of a read-only command (S37).
 	SavePlan(ctx context.Context, s StackID, fingerprint string, plan []byte) error

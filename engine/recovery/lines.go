@@ -225,7 +225,7 @@ func (q *inquiry) attemptLines() []Line {
 			if len(q.Record.Key) == 0 {
 				l = l.with(Neutral, words.SignConfirmedNoID, a.N)
 			}
-		case record.Unsure:
+		case record.Uncertain:
 			l = l.with(Neutral, words.SignUnsure, a.N, codeSuffix(a))
 		default:
 			l = l.with(Neutral, words.SignUnanswered, a.N)

@@ -72,11 +72,11 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 	if err != nil {
 		return nil, err
 	}
-	hold, held, err := v.Hold(stack)
+	lock, held, err := v.Lock(stack)
 	if err != nil {
 		return nil, err
 	}
-	f := orphanFinder{named: named, runs: held && alive(hold.Owner) == resource.Yes}
+	f := orphanFinder{named: named, runs: held && alive(lock.Owner) == resource.Yes}
 	if !held {
 		f.destroyed = destroyedBy(runs)
 	}

@@ -14,15 +14,15 @@ import (
 // orphanView is a stack with a lock and runs.
 type orphanView struct {
 	memoryView
-	hold *record.Hold
+	lock *record.Lock
 	runs []record.Execution
 }
 
-func (v orphanView) Hold(record.StackID) (record.Hold, bool, error) {
-	if v.hold == nil {
-		return record.Hold{}, false, nil
+func (v orphanView) Lock(record.StackID) (record.Lock, bool, error) {
+	if v.lock == nil {
+		return record.Lock{}, false, nil
 	}
-	return *v.hold, true, nil
+	return *v.lock, true, nil
 }
 func (v orphanView) Executions(record.StackID) ([]record.Execution, error) { return v.runs, nil }
 
@@ -32,32 +32,32 @@ func of(id string, gen int, s record.Status) record.Record {
 
 // Healthy records and those of an active run are not orphans.
 func TestWhichRecordsAreOrphans(t *testing.T) {
-	dead := &record.Hold{Stack: stack, Execution: "e-1", Owner: record.Owner{Host: "dead"}}
-	alive := &record.Hold{Stack: stack, Execution: "e-1", Owner: record.Owner{Host: "alive"}}
-	far := &record.Hold{Stack: stack, Execution: "e-1", Owner: record.Owner{Host: "far"}}
+	dead := &record.Lock{Stack: stack, Execution: "e-1", Owner: record.Owner{Host: "dead"}}
+	alive := &record.Lock{Stack: stack, Execution: "e-1", Owner: record.Owner{Host: "alive"}}
+	far := &record.Lock{Stack: stack, Execution: "e-1", Owner: record.Owner{Host: "far"}}
 	all := []record.Record{of("Api", 1, record.Creating), of("Fn", 1, record.Retired), of("Fn", 2, record.Created), of("Logs", 1, record.Created),
 		of("Role", 1, record.Adopting), of("Table", 1, record.Deleting), of("Tick", 1, record.Updating)}
 	unfinished := []string{"Api 1 unfinished", "Fn 1 replaced", "Role 1 unfinished", "Table 1 deleting"}
 	names := &Named{IDs: map[string]bool{"Api": true, "Fn": true, "Tick": true}, Source: "site.yaml"}
 	for why, c := range map[string]struct {
-		hold  *record.Hold
+		lock  *record.Lock
 		runs  []record.Execution
 		named *Named
 		want  []string
 	}{
 		"no run and no template":      {want: unfinished},
-		"a crash left a lock":         {hold: dead, want: unfinished},
-		"a run elsewhere may be dead": {hold: far, want: unfinished},
-		"a run is under way":          {hold: alive, named: names},
+		"a crash left a lock":         {lock: dead, want: unfinished},
+		"a run elsewhere may be dead": {lock: far, want: unfinished},
+		"a run is under way":          {lock: alive, named: names},
 		"the template names some records": {named: names,
 			want: []string{"Api 1 unfinished", "Fn 1 replaced", "Logs 1 unnamed", "Role 1 unfinished", "Table 1 deleting"}},
 		"the last run destroyed the stack": {runs: []record.Execution{{ID: "e-1", Verb: "deploy"}, {ID: "e-2", Verb: "destroy"}},
 			want: []string{"Api 1 unfinished", "Fn 1 replaced", "Fn 2 left", "Logs 1 left", "Role 1 unfinished", "Table 1 deleting", "Tick 1 left"}},
 		"a destroy was limited": {runs: []record.Execution{{ID: "e-2", Verb: "destroy", Only: []string{"Logs"}}}, want: unfinished},
 		"a deploy came after":   {runs: []record.Execution{{ID: "e-2", Verb: "destroy"}, {ID: "e-3", Verb: "deploy"}}, want: unfinished},
-		"a destroy crashed":     {hold: dead, runs: []record.Execution{{ID: "e-2", Verb: "destroy"}}, want: unfinished},
+		"a destroy crashed":     {lock: dead, runs: []record.Execution{{ID: "e-2", Verb: "destroy"}}, want: unfinished},
 	} {
-		v := orphanView{memoryView{records: all}, c.hold, c.runs}
+		v := orphanView{memoryView{records: all}, c.lock, c.runs}
 		list, err := Orphans(v, stack, c.named, func(o record.Owner) resource.Tri {
 			return map[string]resource.Tri{"dead": resource.No, "alive": resource.Yes, "far": resource.Perhaps}[o.Host]
 		})
@@ -97,7 +97,7 @@ func TestAnOldVersionWithoutASuccessorIsNotAnOrphan(t *testing.T) {
 func TestATombstoneIsAnOrphan(t *testing.T) {
 	v := orphanView{memoryView: memoryView{tombstones: []record.Tombstone{{Stack: stack, ID: "Api", Type: "T", Gen: 1, Why: "abandoned",
 		Note: "ticket 7", Who: "ann", At: t0}}},
-		hold: &record.Hold{Stack: stack}}
+		lock: &record.Lock{Stack: stack}}
 	list, err := Orphans(v, stack, nil, func(record.Owner) resource.Tri { return resource.Yes })
 	if err != nil || len(list) != 1 || list[0].Kind != OrphanTombstone ||
 		list[0].Why != (words.Facts{words.OrphanDropped.With("ann", "let go"), words.OrphanNote.With("ticket 7")}).String() ||

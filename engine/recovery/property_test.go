@@ -35,7 +35,7 @@ func anyEvidence(t *rapid.T, tb testing.TB) Evidence {
 			e.Candidates = append(e.Candidates, c)
 		}},
 		{"outcomes", func(e *Evidence) {
-			outcomes(rapid.SliceOfN(rapid.SampledFrom([]record.Outcome{record.Sent, record.Refused, record.Exists, record.Unsure,
+			outcomes(rapid.SliceOfN(rapid.SampledFrom([]record.Outcome{record.Sent, record.Refused, record.Exists, record.Uncertain,
 				record.Confirmed}), 0, 3).Draw(t, "of")...)(e)
 		}},
 		{"acknowledged", acknowledged}, {"recorded ID", recordedID}, {"former", former}, {"rival", rival}, {"denied", denied},

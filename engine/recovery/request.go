@@ -41,7 +41,7 @@ func (q *inquiry) applyRequestStatus() {
 	if q.answer == nil || q.answer.State != resource.RequestDone && q.answer.State != resource.RequestFailed {
 		return
 	}
-	outcome := record.Unsure
+	outcome := record.Uncertain
 	switch err := q.answer.Err; {
 	case q.answer.State == resource.RequestDone:
 		outcome = record.Confirmed

@@ -14,7 +14,7 @@ import (
 
 // journalWatch turns the journal of a run on another machine into events.
 type journalWatch struct {
-	lock    record.Hold
+	lock    record.Lock
 	next    uint64 // step to read
 	events  []event.Envelope
 	actions map[string]action.Kind // planned, by ID
@@ -23,7 +23,7 @@ type journalWatch struct {
 }
 
 // Journal derives events from the journal of the run that has a lock.
-func Journal(st record.Store, lock record.Hold) Source {
+func Journal(st record.Store, lock record.Lock) Source {
 	w := &journalWatch{lock: lock, actions: map[string]action.Kind{}, done: map[record.Ref]bool{}}
 	sent := 0
 	return Source{500 * time.Millisecond, func(ctx context.Context, emit func(event.Envelope)) (bool, error) {
@@ -49,7 +49,7 @@ func (w *journalWatch) read(v record.View) error {
 			w.step(v, s)
 		}
 	}
-	lock, _, lockErr := v.Hold(w.lock.Stack)
+	lock, _, lockErr := v.Lock(w.lock.Stack)
 	w.locked = lock.Execution == w.lock.Execution
 	runs, runErr := v.Executions(w.lock.Stack)
 	if i := slices.IndexFunc(runs, func(r record.Execution) bool { return r.ID == w.lock.Execution && !r.Ended.IsZero() }); i >= 0 {

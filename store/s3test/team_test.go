@@ -126,10 +126,10 @@ func (t *team) lock(s *store.Store, name string) record.Fence {
 func takeLock(s *store.Store, name string) (record.Fence, error) {
 	id := record.StackID{Name: name,
 		Scope: resource.Scope{Partition: "aws", Account: "111111111111", Region: "eu-west-1", Endpoint: "[::1]:80"}}
-	want := record.Hold{Stack: id, Execution: rand.Text(), Owner: store.Owner()}
+	want := record.Lock{Stack: id, Execution: rand.Text(), Owner: store.Owner()}
 	got, err := s.Acquire(ctx, want)
-	if held, ok := errors.AsType[*record.HeldError](err); ok {
-		got, err = s.Take(ctx, held.Hold.Execution, want)
+	if held, ok := errors.AsType[*record.LockedError](err); ok {
+		got, err = s.Take(ctx, held.Lock.Execution, want)
 	}
 	return record.Fence{Stack: id, Execution: got.Execution, Epoch: got.Epoch}, err
 }

@@ -84,7 +84,7 @@ var concurrent = map[string]func(*fixture){
 				s = f.other()
 			}
 			wg.Go(func() {
-				_, err := s.Acquire(ctx, hold(orders, fmt.Sprint("x", i)))
+				_, err := s.Acquire(ctx, lock(orders, fmt.Sprint("x", i)))
 				got <- err
 			})
 		}
@@ -92,7 +92,7 @@ var concurrent = map[string]func(*fixture){
 		close(got)
 		n := 0
 		for err := range got {
-			var held *record.HeldError
+			var held *record.LockedError
 			if err == nil {
 				n++
 			} else if !errors.As(err, &held) {

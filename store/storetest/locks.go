@@ -13,14 +13,14 @@ import (
 var locks = map[string]func(*fixture){
 	"a locked stack refuses a second lock and says who has it": func(f *fixture) {
 		f.acquire(orders, "x1")
-		_, err := f.other().Acquire(ctx, hold(orders, "x2"))
-		var held *record.HeldError
+		_, err := f.other().Acquire(ctx, lock(orders, "x2"))
+		var held *record.LockedError
 		if !errors.As(err, &held) {
-			f.Fatalf("got %v, want a HeldError", err)
+			f.Fatalf("got %v, want a LockedError", err)
 		}
-		want := hold(orders, "x1")
-		want.Epoch = held.Hold.Epoch
-		if d := cmp.Diff(want, held.Hold); d != "" {
+		want := lock(orders, "x1")
+		want.Epoch = held.Lock.Epoch
+		if d := cmp.Diff(want, held.Lock); d != "" {
 			f.Error(d)
 		}
 	},
@@ -33,7 +33,7 @@ var locks = map[string]func(*fixture){
 	},
 	"every acquisition raises the epoch, after a release, a clear and in another process too": func(f *fixture) {
 		var last uint64
-		next := func(h record.Hold, err error) record.Hold {
+		next := func(h record.Lock, err error) record.Lock {
 			f.Helper()
 			f.must(err)
 			if h.Epoch <= last {
@@ -42,19 +42,19 @@ var locks = map[string]func(*fixture){
 			last = h.Epoch
 			return h
 		}
-		h := next(f.s.Acquire(ctx, hold(orders, "x1")))
+		h := next(f.s.Acquire(ctx, lock(orders, "x1")))
 		f.must(f.s.Release(ctx, record.Fence{Stack: orders, Execution: "x1", Epoch: h.Epoch}, execution("x1")))
-		next(f.other().Acquire(ctx, hold(orders, "x2")))
-		f.must(f.s.ClearHold(ctx, orders, "x2"))
-		next(f.s.Acquire(ctx, hold(orders, "x3")))
-		next(f.s.Take(ctx, "x3", hold(orders, "x3")))
+		next(f.other().Acquire(ctx, lock(orders, "x2")))
+		f.must(f.s.ClearLock(ctx, orders, "x2"))
+		next(f.s.Acquire(ctx, lock(orders, "x3")))
+		next(f.s.Take(ctx, "x3", lock(orders, "x3")))
 	},
 	"a lock is taken only from the run that is named": func(f *fixture) {
 		f.acquire(orders, "x1")
-		_, err := f.s.Take(ctx, "x0", hold(orders, "x2"))
-		var held *record.HeldError
-		if !errors.As(err, &held) || held.Hold.Execution != "x1" {
-			f.Fatalf("got %v, want a HeldError that names x1", err)
+		_, err := f.s.Take(ctx, "x0", lock(orders, "x2"))
+		var held *record.LockedError
+		if !errors.As(err, &held) || held.Lock.Execution != "x1" {
+			f.Fatalf("got %v, want a LockedError that names x1", err)
 		}
 		if h, _ := f.holder(orders); h.Execution != "x1" {
 			f.Errorf("the lock is now %q's", h.Execution)
@@ -62,9 +62,9 @@ var locks = map[string]func(*fixture){
 	},
 	"a taken lock keeps the former one, and not the one before": func(f *fixture) {
 		f.acquire(orders, "x1")
-		_, err := f.s.Take(ctx, "x1", hold(orders, "x2"))
+		_, err := f.s.Take(ctx, "x1", lock(orders, "x2"))
 		f.must(err)
-		_, err = f.s.Take(ctx, "x2", hold(orders, "x3"))
+		_, err = f.s.Take(ctx, "x2", lock(orders, "x3"))
 		f.must(err)
 		h, _ := f.holder(orders)
 		if h.Execution != "x3" || h.Taken == nil || h.Taken.Execution != "x2" || h.Taken.Taken != nil {
@@ -72,15 +72,15 @@ var locks = map[string]func(*fixture){
 		}
 	},
 	"a missing lock cannot be taken or cleared": func(f *fixture) {
-		_, err := f.s.Take(ctx, "x1", hold(orders, "x2"))
-		f.refused(err, record.ErrNoHold)
-		f.refused(f.s.ClearHold(ctx, orders, "x1"), record.ErrNoHold)
+		_, err := f.s.Take(ctx, "x1", lock(orders, "x2"))
+		f.refused(err, record.ErrNoLock)
+		f.refused(f.s.ClearLock(ctx, orders, "x1"), record.ErrNoLock)
 	},
 	"clearing names the run, so that a newer lock is not cleared": func(f *fixture) {
 		f.acquire(orders, "x2")
-		var held *record.HeldError
-		if err := f.s.ClearHold(ctx, orders, "x1"); !errors.As(err, &held) || held.Hold.Execution != "x2" {
-			f.Errorf("got %v, want a HeldError that names x2", err)
+		var held *record.LockedError
+		if err := f.s.ClearLock(ctx, orders, "x1"); !errors.As(err, &held) || held.Lock.Execution != "x2" {
+			f.Errorf("got %v, want a LockedError that names x2", err)
 		}
 		if _, found := f.holder(orders); !found {
 			f.Error("the lock is gone")
@@ -111,19 +111,19 @@ var locks = map[string]func(*fixture){
 				return err
 			})
 		}
-		h := hold(orders, "x1")
+		h := lock(orders, "x1")
 		h.Verb, h.Of = "rollback", "x0"
 		fence, err := f.s.Acquire(ctx, h)
 		f.must(err)
 		begun := fence.Begun()
 		want("while it runs", begun)
-		later := hold(orders, "x2")
+		later := lock(orders, "x2")
 		later.Since = now.Add(1)
 		later, err = f.s.Take(ctx, fence.Execution, later)
 		f.must(err)
 		begun.Result = "its lock was taken by x2 (deploy)"
 		want("after its lock was taken", begun, later.Begun())
-		f.must(f.s.ClearHold(ctx, orders, "x2"))
+		f.must(f.s.ClearLock(ctx, orders, "x2"))
 		cleared := later.Begun()
 		cleared.Result = "its lock was cleared"
 		want("after that was cleared", begun, cleared)
@@ -168,7 +168,7 @@ var fences = map[string]func(*fixture){
 		fence := f.acquire(orders, "x1")
 		r := role(orders, "A", 1, "k")
 		f.must(f.put(fence, &r))
-		_, err := f.other().Take(ctx, "x1", hold(orders, "x2"))
+		_, err := f.other().Take(ctx, "x1", lock(orders, "x2"))
 		f.must(err)
 		before := f.steps(orders, 0, 0)
 		for name, write := range map[string]func(record.Tx) error{
@@ -189,14 +189,14 @@ var fences = map[string]func(*fixture){
 	},
 	"an old epoch of the same run cannot write": func(f *fixture) {
 		old := f.acquire(orders, "x1")
-		_, err := f.s.Take(ctx, "x1", hold(orders, "x1"))
+		_, err := f.s.Take(ctx, "x1", lock(orders, "x1"))
 		f.must(err)
 		r := role(orders, "A", 1, "")
 		f.refused(f.put(old, &r), record.ErrStale)
 	},
 	"a cleared lock is lost for good": func(f *fixture) {
 		old := f.acquire(orders, "x1")
-		f.must(f.s.ClearHold(ctx, orders, "x1"))
+		f.must(f.s.ClearLock(ctx, orders, "x1"))
 		r := role(orders, "A", 1, "")
 		f.refused(f.put(old, &r), record.ErrStale)
 		f.acquire(orders, "x1")
@@ -204,7 +204,7 @@ var fences = map[string]func(*fixture){
 	},
 	"a release under a lost lock leaves the new one": func(f *fixture) {
 		old := f.acquire(orders, "x1")
-		_, err := f.s.Take(ctx, "x1", hold(orders, "x2"))
+		_, err := f.s.Take(ctx, "x1", lock(orders, "x2"))
 		f.must(err)
 		f.refused(f.s.Release(ctx, old, execution("x1")), record.ErrStale)
 		if h, _ := f.holder(orders); h.Execution != "x2" {
@@ -213,7 +213,7 @@ var fences = map[string]func(*fixture){
 	},
 	"what a stale run learned is kept as evidence": func(f *fixture) { // S34
 		f.acquire(orders, "x1")
-		_, err := f.other().Take(ctx, "x1", hold(orders, "x2"))
+		_, err := f.other().Take(ctx, "x1", lock(orders, "x2"))
 		f.must(err)
 		for _, id := range []string{"B", "A"} {
 			f.must(f.s.AddEvidence(ctx, record.Evidence{At: now, Stack: orders, ID: id, Gen: 1, Nonce: "n", Execution: "x1",

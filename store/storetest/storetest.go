@@ -61,13 +61,13 @@ func (f *fixture) refused(err, want error) {
 // acquire locks a stack and returns its fence.
 func (f *fixture) acquire(s record.StackID, execution string) record.Fence {
 	f.Helper()
-	h, err := f.s.Acquire(ctx, hold(s, execution))
+	h, err := f.s.Acquire(ctx, lock(s, execution))
 	f.must(err)
 	return record.Fence{Stack: s, Execution: execution, Epoch: h.Epoch}
 }
 
-func hold(s record.StackID, execution string) record.Hold {
-	return record.Hold{Stack: s, Execution: execution, Verb: "deploy", Since: now, Template: "/srv/" + s.Name + ".yaml",
+func lock(s record.StackID, execution string) record.Lock {
+	return record.Lock{Stack: s, Execution: execution, Verb: "deploy", Since: now, Template: "/srv/" + s.Name + ".yaml",
 		Owner: record.Owner{User: "ann", Host: "build-1", PID: 4711}}
 }
 
@@ -113,8 +113,8 @@ func (f *fixture) steps(s record.StackID, from uint64, limit int) (list []record
 	return list
 }
 
-func (f *fixture) holder(s record.StackID) (h record.Hold, found bool) {
+func (f *fixture) holder(s record.StackID) (h record.Lock, found bool) {
 	f.Helper()
-	f.view(func(v record.View) (err error) { h, found, err = v.Hold(s); return err })
+	f.view(func(v record.View) (err error) { h, found, err = v.Lock(s); return err })
 	return h, found
 }

@@ -101,7 +101,7 @@ func TestTheRestOfAStoppedDestroyIsADestroy(t *testing.T) {
 	w.apply(0, c)
 	id := c.Plan.Stack
 	for exit, want := range map[int]plan.Verb{deploy.ExitInterrupted: plan.VerbDestroy, deploy.ExitDone: plan.VerbDeploy} {
-		lock := must(w.store.Acquire(w.ctx, record.Hold{Stack: id, Execution: deploy.NewExecution(), Verb: "destroy", Plan: "p", Since: w.Now()}))
+		lock := must(w.store.Acquire(w.ctx, record.Lock{Stack: id, Execution: deploy.NewExecution(), Verb: "destroy", Plan: "p", Since: w.Now()}))
 		run := lock.Begun()
 		run.Ended, run.Exit = w.Now(), exit
 		w.check(w.store.Release(w.ctx, record.Fence{Stack: id, Execution: lock.Execution, Epoch: lock.Epoch}, run))

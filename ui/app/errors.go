@@ -32,8 +32,8 @@ func ExitCode(err error) int {
 	if e, ok := errors.AsType[*exitError](err); ok {
 		return e.code
 	}
-	if _, ok := errors.AsType[*record.HeldError](err); ok {
-		return deploy.ExitHeld
+	if _, ok := errors.AsType[*record.LockedError](err); ok {
+		return deploy.ExitLocked
 	}
 	if f, ok := errors.AsType[words.Fact](err); ok && slices.Contains(plan.Refusals, f.Code) {
 		return deploy.ExitBlocked

@@ -14,7 +14,7 @@ import (
 
 // Lock is a stack's lock, and whether its process is alive.
 type Lock struct {
-	record.Hold
+	record.Lock
 	Alive     resource.Tri `json:"alive"`
 	LastWrite time.Time    `json:"lastWrite,omitzero"` // of its run, in a team store
 }
@@ -54,7 +54,7 @@ func (e *LockedError) Error() string {
 }
 
 // Unwrap returns the engine's error.
-func (e *LockedError) Unwrap() error { return &record.HeldError{Hold: e.Lock.Hold} }
+func (e *LockedError) Unwrap() error { return &record.LockedError{Lock: e.Lock.Lock} }
 
 // Locked returns the error for a lock.
 func (a *App) Locked(ctx context.Context, lock *Lock) *LockedError {
@@ -83,15 +83,15 @@ func (a *App) CheckUnlocked(ctx context.Context, id record.StackID) error {
 }
 
 func (a *App) lockOf(v record.View, id record.StackID) (*Lock, error) {
-	h, locked, err := v.Hold(id)
+	h, locked, err := v.Lock(id)
 	if !locked || err != nil {
 		return nil, err
 	}
 	return a.withLiveness(h), nil
 }
 
-func (a *App) withLiveness(h record.Hold) *Lock {
-	lock := &Lock{Hold: h, Alive: a.alive(h.Owner)}
+func (a *App) withLiveness(h record.Lock) *Lock {
+	lock := &Lock{Lock: h, Alive: a.alive(h.Owner)}
 	if st := a.teamStore(); st != nil {
 		lock.LastWrite = st.LastWrite(h.Stack)
 	}
@@ -132,7 +132,7 @@ func (a *App) ClearLock(ctx context.Context, id record.StackID, run string) (*Lo
 	if err != nil {
 		return nil, err
 	}
-	clearErr := st.ClearHold(ctx, id, run)
+	clearErr := st.ClearLock(ctx, id, run)
 	left, err := a.Lock(ctx, id)
 	return left, cmp.Or(clearErr, err)
 }

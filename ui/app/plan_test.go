@@ -16,7 +16,7 @@ import (
 
 func TestErrorsMapToExitCodes(t *testing.T) {
 	for want, err := range map[int]error{
-		deploy.ExitHeld: &record.HeldError{}, deploy.ExitStore: record.ErrWrite, deploy.ExitBlocked: record.ErrConflict,
+		deploy.ExitLocked: &record.LockedError{}, deploy.ExitStore: record.ErrWrite, deploy.ExitBlocked: record.ErrConflict,
 		deploy.ExitError: record.ErrNoStore,
 	} {
 		if got := ExitCode(err); got != want {

@@ -34,8 +34,8 @@ func execute[R any](ctx context.Context, a *App, w *workspace, ctl Control,
 	env := deploy.Env{Store: w.store, Cloud: w.cloud, Clock: a.Clock, Sealer: w.sealer, Owner: a.Owner(), Alive: a.alive,
 		Flags: a.flags(), Drain: ctl.Stop, Sink: watch.Tee(ctl.Sink, events)}
 	o, err := run(ctx, env, request)
-	if locked, ok := errors.AsType[*record.HeldError](err); ok {
-		err = a.Locked(ctx, a.withLiveness(locked.Hold))
+	if locked, ok := errors.AsType[*record.LockedError](err); ok {
+		err = a.Locked(ctx, a.withLiveness(locked.Lock))
 	}
 	o.Next = slices.Concat(o.Next, a.forgetCommands(w.stack, o.Items))
 	return Result{o, w.backup}, err

@@ -74,7 +74,7 @@ func (a *App) narrow(v record.View, ids []record.StackID) ([]record.StackID, err
 		if err := errors.Join(planErr, recordErr); err != nil {
 			return nil, err
 		}
-		if _, locked, err := v.Hold(id); locked || err != nil || len(records)+len(bad) > 0 { // an unreadable lock counts too
+		if _, locked, err := v.Lock(id); locked || err != nil || len(records)+len(bad) > 0 { // an unreadable lock counts too
 			live = append(live, id)
 		}
 		if !planned {

@@ -126,7 +126,7 @@ func (a *App) ImportStore(ctx context.Context, file string) (*ImportedStore, err
 		out := &ImportedStore{Store: v.StoreID(), Ancestors: v.Ancestors(), Stacks: []string{}, Locked: []string{}}
 		for _, id := range ids {
 			records, _, recordErr := v.Records(id)
-			_, locked, lockErr := v.Hold(id)
+			_, locked, lockErr := v.Lock(id)
 			out.Stacks = append(out.Stacks, id.String())
 			if out.Records += len(records); locked {
 				out.Locked = append(out.Locked, id.String())

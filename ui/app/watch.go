@@ -38,7 +38,7 @@ func (a *App) addProgress(s *Status) (err error) {
 
 // Watch sends all events of another process's run to sink, and returns its outcome. It does not slow the run down.
 // If the process dies, the error is a *watch.DiedError and the outcome has the commands to run next.
-func (a *App) Watch(ctx context.Context, lock record.Hold, sink event.Sink) (deploy.Outcome, error) {
+func (a *App) Watch(ctx context.Context, lock record.Lock, sink event.Sink) (deploy.Outcome, error) {
 	o := deploy.Outcome{Execution: lock.Execution}
 	st, err := a.Store()
 	if err != nil {
@@ -60,7 +60,7 @@ func (a *App) Watch(ctx context.Context, lock record.Hold, sink event.Sink) (dep
 	return o, err
 }
 
-func (a *App) afterDeath(ctx context.Context, dead record.Hold) (deploy.Outcome, error) {
+func (a *App) afterDeath(ctx context.Context, dead record.Lock) (deploy.Outcome, error) {
 	name := a.ShortName(ctx, dead.Stack)
 	o := deploy.Outcome{Execution: dead.Execution, Next: []string{a.Line("status", name)}}
 	lock, err := a.Lock(ctx, dead.Stack)
@@ -69,7 +69,7 @@ func (a *App) afterDeath(ctx context.Context, dead record.Hold) (deploy.Outcome,
 	}
 	stillLocked := lock != nil && lock.Execution == dead.Execution
 	if stillLocked {
-		o.Exit, o.Exits, o.Next = deploy.ExitHeld, []int{deploy.ExitHeld}, a.nextAfterLock(name, lock)
+		o.Exit, o.Exits, o.Next = deploy.ExitLocked, []int{deploy.ExitLocked}, a.nextAfterLock(name, lock)
 	}
-	return o, &watch.DiedError{Execution: dead.Execution, Held: stillLocked}
+	return o, &watch.DiedError{Execution: dead.Execution, Locked: stillLocked}
 }

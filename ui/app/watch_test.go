@@ -20,7 +20,7 @@ import (
 type lockedStore struct {
 	Store
 	lines *[]string // of the event file
-	hold  *record.Hold
+	lock  *record.Lock
 }
 
 func (s lockedStore) ReadSpool(_ string, offset int64, line func([]byte)) (int64, error) {
@@ -31,28 +31,28 @@ func (s lockedStore) ReadSpool(_ string, offset int64, line func([]byte)) (int64
 }
 
 func (s lockedStore) Read(_ context.Context, f func(record.View) error) error {
-	return f(lockedView{hold: s.hold})
+	return f(lockedView{lock: s.lock})
 }
 
 type lockedView struct {
 	record.View
-	hold *record.Hold
+	lock *record.Lock
 }
 
 func (v lockedView) Stacks() ([]record.StackID, error) {
 	return []record.StackID{{Name: "orders"}}, nil
 }
-func (v lockedView) Hold(record.StackID) (record.Hold, bool, error) {
-	if v.hold == nil {
-		return record.Hold{}, false, nil
+func (v lockedView) Lock(record.StackID) (record.Lock, bool, error) {
+	if v.lock == nil {
+		return record.Lock{}, false, nil
 	}
-	return *v.hold, true, nil
+	return *v.lock, true, nil
 }
 
 // An end that the process wrote just before it exited counts, even if the watcher had not seen it yet.
 func TestWatchReportsHowTheRunEnded(t *testing.T) {
-	hold := record.Hold{Stack: record.StackID{Name: "orders"}, Execution: "e-1", Verb: "deploy"}
-	next := hold
+	lock := record.Lock{Stack: record.StackID{Name: "orders"}, Execution: "e-1", Verb: "deploy"}
+	next := lock
 	next.Execution = "e-2"
 	line := func(n uint64, e event.Event) string {
 		b, err := json.Marshal(event.Envelope{N: n, Execution: "e-1", Event: e})
@@ -68,19 +68,19 @@ func TestWatchReportsHowTheRunEnded(t *testing.T) {
 	for why, c := range map[string]struct {
 		seen, left []string // lines that the follower sees, and that are there once the process is dead
 		alive      resource.Tri
-		hold       *record.Hold
+		lock       *record.Lock
 		want       deploy.Outcome
 		died       *watch.DiedError
 		events     int
 	}{
-		"it ends while it is followed": {[]string{began, ended}, []string{began, ended}, resource.Yes, &hold,
+		"it ends while it is followed": {[]string{began, ended}, []string{began, ended}, resource.Yes, &lock,
 			deploy.Outcome{Exit: 3, Exits: []int{3}, Summary: "1 uncertain", Next: []string{"reclaim recover orders"}}, nil, 2},
 		"its end was written just before it was gone": {[]string{began}, []string{began, ended}, resource.No, nil,
 			deploy.Outcome{Exit: 3, Exits: []int{3}, Summary: "1 uncertain", Next: []string{"reclaim recover orders"}}, nil, 2},
-		"it dies": {[]string{began}, []string{began, foreign}, resource.No, &hold,
-			deploy.Outcome{Exit: 5, Exits: []int{5}, Next: []string{take}}, &watch.DiedError{Execution: "e-1", Held: true}, 1},
-		"it dies before its first event": {nil, nil, resource.No, &hold, deploy.Outcome{Exit: 5, Exits: []int{5}, Next: []string{take}},
-			&watch.DiedError{Execution: "e-1", Held: true}, 0},
+		"it dies": {[]string{began}, []string{began, foreign}, resource.No, &lock,
+			deploy.Outcome{Exit: 5, Exits: []int{5}, Next: []string{take}}, &watch.DiedError{Execution: "e-1", Locked: true}, 1},
+		"it dies before its first event": {nil, nil, resource.No, &lock, deploy.Outcome{Exit: 5, Exits: []int{5}, Next: []string{take}},
+			&watch.DiedError{Execution: "e-1", Locked: true}, 0},
 		"it dies, and its lock was taken": {[]string{began}, []string{began}, resource.No, &next,
 			deploy.Outcome{Next: []string{"reclaim status orders"}}, &watch.DiedError{Execution: "e-1"}, 1},
 		"it dies, and its lock was cleared": {[]string{began}, []string{began}, resource.No, nil,
@@ -89,7 +89,7 @@ func TestWatchReportsHowTheRunEnded(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			t.Log(why)
 			written, checks := c.seen, 0
-			a := &App{store: lockedStore{hold: c.hold, lines: &written}, Env: Env{Alive: func(record.Owner) resource.Tri {
+			a := &App{store: lockedStore{lock: c.lock, lines: &written}, Env: Env{Alive: func(record.Owner) resource.Tri {
 				if checks++; checks == 1 {
 					return resource.Yes
 				}
@@ -97,7 +97,7 @@ func TestWatchReportsHowTheRunEnded(t *testing.T) {
 				return c.alive
 			}}}
 			events := 0
-			got, err := a.Watch(t.Context(), hold, event.SinkFunc(func(event.Envelope) { events++ }))
+			got, err := a.Watch(t.Context(), lock, event.SinkFunc(func(event.Envelope) { events++ }))
 			died, _ := errors.AsType[*watch.DiedError](err)
 			if d := cmp.Diff(c.died, died); d != "" || (err == nil) != (c.died == nil) {
 				t.Errorf("error %v: %s", err, d)
@@ -119,7 +119,7 @@ func TestAWatchEndsWithItsContext(t *testing.T) {
 	}}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, err := a.Watch(ctx, record.Hold{Execution: "e-1"}, event.SinkFunc(func(event.Envelope) {})); !errors.Is(err, context.Canceled) {
+	if _, err := a.Watch(ctx, record.Lock{Execution: "e-1"}, event.SinkFunc(func(event.Envelope) {})); !errors.Is(err, context.Canceled) {
 		t.Errorf("got %v", err)
 	}
 }

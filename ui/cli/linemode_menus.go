@@ -46,7 +46,7 @@ func stackLabel(stack *app.Status) string {
 		label += fmt.Sprintf(", %d unreadable", n)
 	}
 	if stack.Lock != nil {
-		label += ", " + describe.Lock(&stack.Lock.Hold, stack.Lock.Alive).Row
+		label += ", " + describe.Lock(&stack.Lock.Lock, stack.Lock.Alive).Row
 	} else if stack.Unfinished != nil {
 		label += ", " + describe.Unfinished(stack.Unfinished)
 	}

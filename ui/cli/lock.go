@@ -35,7 +35,7 @@ func (s *session) lockShow(ctx context.Context) error {
 	typed := s.arg(0)
 	locks, err := s.app.Locks(ctx, typed)
 	if bad, ok := errors.AsType[*app.UnreadableLockError](err); ok {
-		return app.WithExit(deploy.ExitHeld, fmt.Errorf("%w. Next: %s", bad, s.app.Line("lock", "clear", bad.Stack.String())))
+		return app.WithExit(deploy.ExitLocked, fmt.Errorf("%w. Next: %s", bad, s.app.Line("lock", "clear", bad.Stack.String())))
 	}
 	switch {
 	case err != nil:
@@ -110,7 +110,7 @@ func (s *session) confirmClear(ctx context.Context, allowed bool, risk, name str
 		return nil
 	}
 	refused := fmt.Errorf("%s. The lock stays. Once you know that the run has ended: %s", risk, s.app.Line("lock", "clear", name, "--force"))
-	return s.require(ctx, risk+". Remove the lock anyway?", name, app.WithExit(deploy.ExitHeld, refused))
+	return s.require(ctx, risk+". Remove the lock anyway?", name, app.WithExit(deploy.ExitLocked, refused))
 }
 
 func (s *session) removeLock(ctx context.Context, id record.StackID, run string, lock *app.Lock) error {
@@ -122,7 +122,7 @@ func (s *session) removeLock(ctx context.Context, id record.StackID, run string,
 		s.printf("next: %s", s.app.Line("recover", id.String()))
 	}
 	if left != nil {
-		s.rep.problem(Problem{Exit: deploy.ExitHeld, Message: fmt.Sprintf("%s is still locked, by run %s", id, left.Execution)})
+		s.rep.problem(Problem{Exit: deploy.ExitLocked, Message: fmt.Sprintf("%s is still locked, by run %s", id, left.Execution)})
 	}
 	s.rep.result = j
 	return err

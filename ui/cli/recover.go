@@ -93,7 +93,7 @@ func (s *session) gatherEvidence(ctx context.Context, id record.StackID, check b
 func (s *session) reportEvidence(ctx context.Context, e *evidence) {
 	next := s.nextAfterEvidence(ctx, e)
 	if e.lock != nil {
-		s.rep.shown(deploy.ExitHeld, "", s.app.Locked(ctx, e.lock).Error())
+		s.rep.shown(deploy.ExitLocked, "", s.app.Locked(ctx, e.lock).Error())
 	}
 	for _, f := range e.findings {
 		s.rep.shown(deploy.ExitUncertain, f.ID, f.Summary)
@@ -135,7 +135,7 @@ func (s *session) decideAndRecover(ctx context.Context, e *evidence) (err error)
 	if err := cmp.Or(s.checkTakeLock(ctx, e.lock), s.checkUnattended(true, e.stack.Scope, "")); err != nil {
 		return err
 	}
-	r := deploy.RecoverRequest{Stack: e.stack, TakeHold: s.opt.takeLock, Auto: s.opt.yes, AllowDataLoss: s.opt.losses}
+	r := deploy.RecoverRequest{Stack: e.stack, TakeLock: s.opt.takeLock, Auto: s.opt.yes, AllowDataLoss: s.opt.losses}
 	if s.opt.yes || len(s.opt.decide) > 0 {
 		r.Decide, err = s.decisionsFromFlags(ctx, s.opt.decide, e)
 	} else {

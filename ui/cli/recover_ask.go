@@ -51,12 +51,12 @@ func (s *session) confirmRecovery(ctx context.Context, e *evidence, r *deploy.Re
 	if len(answers) == 0 && len(e.findings) > 0 {
 		return undecided
 	}
-	if e.lock != nil && r.TakeHold == "" {
+	if e.lock != nil && r.TakeLock == "" {
 		question := "The stack is locked: " + text.LockLine(e.lock) + ". Take the lock?"
-		if err := s.require(ctx, question, e.lock.Execution, app.WithExit(deploy.ExitHeld, errUndecided)); err != nil {
+		if err := s.require(ctx, question, e.lock.Execution, app.WithExit(deploy.ExitLocked, errUndecided)); err != nil {
 			return err
 		}
-		r.TakeHold = e.lock.Execution
+		r.TakeLock = e.lock.Execution
 	}
 	if len(answers) == 0 {
 		return s.require(ctx, "Nothing is uncertain. Release the lock?", "yes", undecided)

@@ -24,10 +24,10 @@ func (s *session) resume(ctx context.Context, err error, finish bool) error {
 	}
 	s.rep.stack = locked.Lock.Stack.String()
 	stopped := func(r app.Result) bool {
-		return s.interrupt.Code() != 0 || r.Exit == deploy.ExitStore || r.Exit == deploy.ExitHeld
+		return s.interrupt.Code() != 0 || r.Exit == deploy.ExitStore || r.Exit == deploy.ExitLocked
 	}
 	r, err := s.execute(func(ctl app.Control) (app.Result, error) {
-		r, err := s.app.Recover(ctx, deploy.RecoverRequest{Stack: locked.Lock.Stack, TakeHold: locked.Lock.Execution, Auto: finish}, ctl)
+		r, err := s.app.Recover(ctx, deploy.RecoverRequest{Stack: locked.Lock.Stack, TakeLock: locked.Lock.Execution, Auto: finish}, ctl)
 		if !stopped(r) {
 			r.Next = nil
 		}

@@ -99,7 +99,7 @@ func (s *session) openEvents() (*os.File, error) {
 }
 
 var exitOfResult = map[event.Result]int{
-	event.Unsure: deploy.ExitUncertain, event.Blocked: deploy.ExitBlocked, event.Stale: deploy.ExitBlocked, event.Failed: deploy.ExitError,
+	event.Uncertain: deploy.ExitUncertain, event.Blocked: deploy.ExitBlocked, event.Stale: deploy.ExitBlocked, event.Failed: deploy.ExitError,
 }
 
 func (s *session) reportResult(r *app.Result) {

@@ -93,7 +93,7 @@ func (s *session) follow(ctx context.Context, id record.StackID) error {
 	}
 	live := text.NewLive(s.Stdout, s.page())
 	defer live.Close()
-	o, err := s.app.Watch(ctx, lock.Hold, live)
+	o, err := s.app.Watch(ctx, lock.Lock, live)
 	if died, ok := errors.AsType[*watch.DiedError](err); ok {
 		s.printf("%s. Next: %s", died, strings.Join(o.Next, "; "))
 		return nil

@@ -38,15 +38,15 @@ func golden(t *testing.T, name, got string) {
 
 func TestPagesMatchTheirGoldenFiles(t *testing.T) {
 	pg := Page{Now: noon}
-	hold := sampleHold()
+	lock := sampleLock()
 	for name, got := range map[string]string{
 		"plan.golden":       pg.Plan(samplePlan(), []string{"reclaim recover orders-prod", "reclaim deploy /srv/orders.yaml"}),
 		"plan-all.golden":   Page{Now: noon, All: true, Width: 120}.Plan(samplePlan(), nil),
 		"plan-color.golden": Page{Now: noon, Color: true}.Plan(samplePlan(), nil),
-		"findings.golden": pg.Findings(stack, &hold, []recovery.Finding{sampleFinding()},
+		"findings.golden": pg.Findings(stack, &lock, []recovery.Finding{sampleFinding()},
 			[]string{"reclaim recover orders-prod --take-lock e-9c41"}),
-		"lock.golden": pg.Lock(hold, record.Owner{Host: "ci-7"}, []string{"reclaim recover orders-prod --take-lock e-9c41"}),
-		"status.golden": pg.Status([]app.Status{{ID: stack, Lock: &hold, Counts: map[record.Status]int{record.Creating: 1, record.Created: 4},
+		"lock.golden": pg.Lock(lock, record.Owner{Host: "ci-7"}, []string{"reclaim recover orders-prod --take-lock e-9c41"}),
+		"status.golden": pg.Status([]app.Status{{ID: stack, Lock: &lock, Counts: map[record.Status]int{record.Creating: 1, record.Created: 4},
 			Uncertain: []string{"OrdersRole"}, Notes: 1, Unreadable: []record.BadRecord{{Key: "OrdersOld/1", Reason: "scope"}},
 			Last: &record.Execution{ID: "e-9c41", Verb: "deploy", Began: noon.Add(-time.Hour)},
 			Next: []string{"reclaim recover orders-prod --take-lock e-9c41"}},
@@ -54,7 +54,7 @@ func TestPagesMatchTheirGoldenFiles(t *testing.T) {
 		"outcome.golden": pg.Outcome(&deploy.Outcome{Execution: "e-77", Exit: 6, Exits: []int{6, 3},
 			Summary: "Stopped: the store could not be written.",
 			Items: []deploy.ItemResult{{ID: "A", Type: "Std::FS::File", Action: "create", Result: event.Done, Physical: "/tmp/a"},
-				{ID: "B", Type: "AWS::IAM::Role", Action: "create", Result: event.Unsure, Reason: "CreateRole was sent, no answer recorded"},
+				{ID: "B", Type: "AWS::IAM::Role", Action: "create", Result: event.Uncertain, Reason: "CreateRole was sent, no answer recorded"},
 				{ID: "C", Type: "Std::FS::File", Action: "noop", Result: event.Unchanged}},
 			Next: []string{"reclaim recover orders-prod"}, Emergency: "/srv/.reclaim/emergency-e-77.json"}),
 		"record.golden": pg.Record(&record.Record{Stack: stack, ID: "OrdersRole", Type: "AWS::IAM::Role", Gen: 1, Rev: 4, Seq: 119,

@@ -30,7 +30,7 @@ func TestTheLogOfASmallRun(t *testing.T) {
 		event.Phase{ID: "A", Phase: "look"}, event.Called{ID: "A", Call: "CreateRole", Outcome: "ok"},
 		event.Settled{ID: "A", Action: "create", Result: event.Done, Physical: "a-1"},
 		event.Called{ID: "B", Call: "CreateApi", Outcome: "uncertain", Code: "RequestTimeout"},
-		event.Settled{ID: "B", Action: "create", Result: event.Unsure, Reason: "no answer"},
+		event.Settled{ID: "B", Action: "create", Result: event.Uncertain, Reason: "no answer"},
 		event.Settled{ID: "C", Action: "noop", Result: event.Unchanged},
 		event.Settled{ID: "D", Action: "blocked", Result: event.Blocked, Reason: "a name is taken"},
 		event.Draining{Why: "interrupted"})

@@ -74,8 +74,8 @@ func sampleFinding() recovery.Finding {
 	}
 }
 
-func sampleHold() app.Lock {
-	return app.Lock{Alive: resource.No, Hold: record.Hold{Stack: stack, Execution: "e-9c41", Epoch: 3, Verb: "deploy", Since: noon.Add(-time.Hour),
+func sampleLock() app.Lock {
+	return app.Lock{Alive: resource.No, Lock: record.Lock{Stack: stack, Execution: "e-9c41", Epoch: 3, Verb: "deploy", Since: noon.Add(-time.Hour),
 		Owner: record.Owner{User: "ops", Host: "ci-7", PID: 48213}, Template: "/srv/orders.yaml"}}
 }
 

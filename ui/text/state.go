@@ -101,7 +101,7 @@ func answerTo(a record.Attempt) string {
 	return string(a.Outcome) + when(a.Code != "", " ("+a.Code+")")
 }
 
-var flawWords = map[record.FlawKind]string{record.FlawHold: "lock", record.FlawNonce: "no tag"}
+var flawWords = map[record.FlawKind]string{record.FlawLock: "lock", record.FlawNonce: "no tag"}
 
 // Flaws lists a store's inconsistencies with their remedies.
 func (pg Page) Flaws(list []record.Flaw, checked string) string {

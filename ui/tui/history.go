@@ -47,7 +47,7 @@ func (m *model) runRow(e *record.Execution, lock *app.Lock) widget.Row {
 	}
 	switch {
 	case lock != nil && lock.Execution == e.ID:
-		row.Mark, row.Role, row.Text = pick(lock.Alive == resource.Yes, "*", "?"), theme.Warn, describe.Lock(&lock.Hold, lock.Alive).Row
+		row.Mark, row.Role, row.Text = pick(lock.Alive == resource.Yes, "*", "?"), theme.Warn, describe.Lock(&lock.Lock, lock.Alive).Row
 	case e.Ended.IsZero():
 		row.Mark, row.Text = "?", e.Verb+" did not end"
 	case describe.Failed(e):

@@ -173,7 +173,7 @@ func (s *recoveryScreen) lockedRun() string {
 }
 
 func (s *recoveryScreen) request() deploy.RecoverRequest {
-	r := deploy.RecoverRequest{Stack: s.stack, TakeHold: s.lockedRun()}
+	r := deploy.RecoverRequest{Stack: s.stack, TakeLock: s.lockedRun()}
 	for _, t := range s.decided() {
 		r.Decide = append(r.Decide, s.app.Decision(t.finding, t.chosen.Option))
 		if t.chosen.Option.Data != "" {
@@ -190,7 +190,7 @@ func decision(d record.Decision) string {
 
 func (s *recoveryScreen) commandLine() string {
 	r, onlyLock := s.request(), len(s.topics) == 0 // with topics, --yes would answer those that were left for later
-	return s.app.Line(slices.Concat([]string{"recover", s.home.lookup(s.stack).word}, command.Optional("--take-lock", r.TakeHold),
+	return s.app.Line(slices.Concat([]string{"recover", s.home.lookup(s.stack).word}, command.Optional("--take-lock", r.TakeLock),
 		command.Each("--decide", lists.Map(r.Decide, decision)), command.Each("--allow-data-loss", r.AllowDataLoss),
 		pick(onlyLock, []string{"--yes"}, nil), app.ScopeArgs(s.stack.Scope))...)
 }
@@ -209,7 +209,7 @@ func (s *recoveryScreen) askRecover() {
 		q.title, q.verb = "Release the lock of "+s.stack.Name+"?", "release"
 	}
 	q.refusal = func() string {
-		return cmp.Or(s.whyNotNow(), when(s.lockedRun() != request.TakeHold, "The lock changed meanwhile. Go back and press r."))
+		return cmp.Or(s.whyNotNow(), when(s.lockedRun() != request.TakeLock, "The lock changed meanwhile. Go back and press r."))
 	}
 	var later widget.Text
 	for _, t := range lists.Filter(s.topics, func(t *topic) bool { return !t.decided() }) {

@@ -83,7 +83,7 @@ func (m *model) watch(st *stack) {
 	r := m.newRun(st.ID, st.Lock.Verb, m.app.Line("status", st.word, "--follow"))
 	r.began.Owner, r.since = st.Lock.Owner, st.Lock.Since
 	r.follow(func(sink event.Sink) (app.Result, error) {
-		outcome, err := m.app.Watch(r.ctx, st.Lock.Hold, sink)
+		outcome, err := m.app.Watch(r.ctx, st.Lock.Lock, sink)
 		return app.Result{Outcome: outcome}, err
 	})
 }

@@ -51,7 +51,7 @@ func (r *runScreen) partOf(t *task) part {
 	switch {
 	case t.result == event.Failed:
 		return broken
-	case t.result == event.Unsure:
+	case t.result == event.Uncertain:
 		return unsure
 	case t.result == event.Done || t.result == event.Kept:
 		return done

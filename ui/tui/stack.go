@@ -74,7 +74,7 @@ func total[K comparable](counts map[K]int) (n int) {
 	return n
 }
 
-func (s *stack) lock() describe.Text { return describe.Lock(&s.Lock.Hold, s.Lock.Alive) }
+func (s *stack) lock() describe.Text { return describe.Lock(&s.Lock.Lock, s.Lock.Alive) }
 
 // howFar says how much the run that has the lock has done.
 func (s *stack) howFar() string {

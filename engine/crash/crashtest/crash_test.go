@@ -94,7 +94,7 @@ func (w *simWorld) strand(sc scenario) {
 func (w *simWorld) command(sc scenario) []string {
 	if sc.kill == "recover" {
 		w.use(sc.verb)
-		return w.recoverArgs(w.hold())
+		return w.recoverArgs(w.lock())
 	}
 	return w.verb(sc.verb)
 }
@@ -239,15 +239,15 @@ func (w *simWorld) wantIntentBeforeCall(point string) {
 	}
 	var calls []record.Step // recorded by the killed run, one per call
 	w.reads(func(v record.View, of record.StackID) error {
-		hold, _, holdErr := v.Hold(of)
+		lock, _, lockErr := v.Lock(of)
 		steps, err := v.Steps(of, 0, 0)
 		for _, s := range steps {
 			create := s.Name == record.StepCreating(id, s.Gen) && s.Detail == ""
-			if s.ID == id && s.Execution == hold.Execution && (create || strings.HasSuffix(s.Name, ":before")) {
+			if s.ID == id && s.Execution == lock.Execution && (create || strings.HasSuffix(s.Name, ":before")) {
 				calls = append(calls, s)
 			}
 		}
-		return errors.Join(holdErr, err)
+		return errors.Join(lockErr, err)
 	})
 	if strconv.Itoa(len(calls)) != n {
 		w.t.Fatalf("killed at %s, and %d calls for %s are on disk: %+v", point, len(calls), id, calls)

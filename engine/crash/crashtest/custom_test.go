@@ -45,7 +45,7 @@ func eachRequest(t *testing.T, test func(w *simWorld, command []string, finish f
 				command = append(command, "--allow-delete", "Thing", "--allow-data-loss", "Thing")
 			}
 			test(w, command, func(when string) {
-				recovery := w.recoverArgs(w.hold())
+				recovery := w.recoverArgs(w.lock())
 				if len(w.sent("Invoke")) == before && len(w.findings()) > 0 { // only an operator can know that it never left
 					recovery = append(recovery, "--decide", "Thing=retry")
 				}

@@ -106,7 +106,7 @@ func TestImportKilledAtEveryPoint(t *testing.T) {
 				if _, stacks := w.alive(); stacks == 0 && len(w.records()) != 5 {
 					t.Fatalf("%s: nobody tracks the resources", point)
 				}
-				if hold := w.hold(); hold != nil && !strings.Contains(w.exits(0, w.recoverArgs(hold)...).text, "--from-cloudformation") {
+				if lock := w.lock(); lock != nil && !strings.Contains(w.exits(0, w.recoverArgs(lock)...).text, "--from-cloudformation") {
 					t.Errorf("%s: recover does not lead back to the import", point)
 				}
 				w.exits(0, w.importArgs()...)

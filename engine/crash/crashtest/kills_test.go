@@ -260,11 +260,11 @@ func (s *killLog) killPhase(w *world, p phase, fraction float64, after time.Dura
 	r.cmd.Process.Kill()
 	killed := r.wait().killed
 	there = append(there, w.cloud.objects(w.t)...)
-	if records, hold := w.status(); killed && hold != nil {
+	if records, lock := w.status(); killed && lock != nil {
 		points := w.passed()
 		point, _, _ := strings.Cut(points[len(points)-1], "@")
 		k := kill{phase: p.name, fraction: fraction, point: point, uncertain: uncertain(records, there)}
-		w.t.Logf("%s killed at %.2f, %s after its hold, last at %s: %q", p.name, fraction, after.Round(time.Millisecond), point, k.uncertain)
+		w.t.Logf("%s killed at %.2f, %s after its lock, last at %s: %q", p.name, fraction, after.Round(time.Millisecond), point, k.uncertain)
 		s.add(k)
 	} else {
 		s.miss(p.name)

@@ -236,20 +236,20 @@ func (w *world) reads(f func(record.View, record.StackID) error) {
 }
 
 // status returns the records and the lock, if any.
-func (w *world) status() (records []record.Record, hold *record.Hold) {
+func (w *world) status() (records []record.Record, lock *record.Lock) {
 	w.t.Helper()
 	w.reads(func(v record.View, of record.StackID) error {
 		list, bad, err := v.Records(of)
 		if len(bad) > 0 {
 			w.t.Fatalf("records that cannot be used: %+v", bad)
 		}
-		h, held, holdErr := v.Hold(of)
+		h, held, lockErr := v.Lock(of)
 		if records = list; held {
-			hold = &h
+			lock = &h
 		}
-		return errors.Join(err, holdErr)
+		return errors.Join(err, lockErr)
 	})
-	return records, hold
+	return records, lock
 }
 
 func (w *world) records() []record.Record {
@@ -258,10 +258,10 @@ func (w *world) records() []record.Record {
 	return records
 }
 
-func (w *world) hold() *record.Hold {
+func (w *world) lock() *record.Lock {
 	w.t.Helper()
-	_, hold := w.status()
-	return hold
+	_, lock := w.status()
+	return lock
 }
 
 func (w *world) findings() []recovery.Finding {
@@ -276,10 +276,10 @@ func (w *world) findings() []recovery.Finding {
 }
 
 // recoverArgs also take over a crashed run's lock.
-func (w *world) recoverArgs(hold *record.Hold) []string {
+func (w *world) recoverArgs(lock *record.Lock) []string {
 	args := append([]string{"recover", stack}, w.consent()...)
-	if hold != nil {
-		args = append(args, "--take-hold", hold.Execution)
+	if lock != nil {
+		args = append(args, "--take-hold", lock.Execution)
 	}
 	return args
 }
@@ -292,12 +292,12 @@ func (w *world) recover() {
 // recoverAlone runs the automatic recovery (S19) and counts its creates of objects with assigned IDs.
 func (w *world) recoverAlone() (a answer, created int) {
 	w.t.Helper()
-	hold := w.hold()
-	if hold == nil && len(w.findings()) == 0 {
+	lock := w.lock()
+	if lock == nil && len(w.findings()) == 0 {
 		return answer{}, 0
 	}
 	before := w.cloud.assigned(w.t)
-	a = w.reclaim(nil, w.recoverArgs(hold)...)
+	a = w.reclaim(nil, w.recoverArgs(lock)...)
 	return a, w.cloud.assigned(w.t) - before
 }
 

@@ -93,7 +93,7 @@ func (w *world) loseMachine(points int, delay time.Duration) bool {
 	records := laptop.records()
 	w.t.Logf("killed after %d points with %d records; uncertain: %q", points, len(records), uncertain(records, there))
 	if a := laptop.reclaim(nil, laptop.verb("first")...); a.Exit != 5 {
-		if laptop.hold() == nil && a.Exit == 0 { // the release was on its way
+		if laptop.lock() == nil && a.Exit == 0 { // the release was on its way
 			return false
 		}
 		w.t.Fatalf("a deploy of the locked stack ended with %d:\n%s", a.Exit, a.text)
@@ -107,14 +107,16 @@ func (w *world) loseMachine(points int, delay time.Duration) bool {
 }
 
 type shownLock struct {
-	record.Hold
+	record.Lock
 	LastWrite time.Time
 }
 
 func (w *world) shownLock() *shownLock {
-	var stacks []struct{ Hold *shownLock }
+	var stacks []struct {
+		Lock *shownLock `json:"hold"`
+	}
 	if a := w.reclaim(nil, "status"); json.Unmarshal(a.Result, &stacks) != nil || len(stacks) != 1 {
 		w.t.Fatal(a.text)
 	}
-	return stacks[0].Hold
+	return stacks[0].Lock
 }

@@ -125,7 +125,7 @@ func (l *life) recover(ctx context.Context) error {
 		return err
 	}
 	args := append([]string{"recover", l.stack}, l.consent()...)
-	if h := a.Result.Hold; h != nil {
+	if h := a.Result.Lock; h != nil {
 		args = append(args, "--take-lock", h.Execution)
 	}
 	if a, err = l.reclaim(ctx, args...); err != nil || a.Exit != 3 {

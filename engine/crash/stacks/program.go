@@ -33,8 +33,8 @@ type answer struct {
 			ID, Type, Action, Result, Reason, Detail, Physical string
 			Calls, Needs                                       []string
 		}
-		Stacks   []answer // of an assembly
-		Hold     *struct{ Execution string }
+		Stacks   []answer                    // of an assembly
+		Lock     *struct{ Execution string } `json:"hold"`
 		Findings []struct {
 			ID, Type, Row, Verdict, Summary string
 			Auto                            bool

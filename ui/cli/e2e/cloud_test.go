@@ -49,8 +49,8 @@ type gate struct {
 	open      chan struct{}
 }
 
-// hold makes the cloud execute an operation and not answer it until release is called.
-func (c *cloud) hold(operation string) (release func()) {
+// stall makes the cloud execute an operation and not answer it until release is called.
+func (c *cloud) stall(operation string) (release func()) {
 	g := &gate{operation, make(chan struct{})}
 	c.gate.Store(g)
 	return sync.OnceFunc(func() { close(g.open) })

@@ -39,7 +39,7 @@ func TestEveryExitCodeIsReached(t *testing.T) {
 			t.Errorf("exit code %s: no script reaches it", code)
 		}
 	}
-	for _, code := range []int{deploy.ExitDone, deploy.ExitError, deploy.ExitChanges, deploy.ExitUncertain, deploy.ExitBlocked, deploy.ExitHeld,
+	for _, code := range []int{deploy.ExitDone, deploy.ExitError, deploy.ExitChanges, deploy.ExitUncertain, deploy.ExitBlocked, deploy.ExitLocked,
 		deploy.ExitStore, deploy.ExitInterrupted, 143} {
 		if !slices.Contains(named, strconv.Itoa(code)) {
 			t.Errorf("--help does not name exit code %d:\n%s", code, help)
@@ -51,15 +51,15 @@ func TestTextAndJSONEndWithTheSameCode(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.crash()
-	hold := w.status().Hold.Execution
+	lock := w.status().Lock.Execution
 	for _, args := range [][]string{
 		{"status"}, {"state", "list"}, {"lock", "show"}, {"plan", "checkout.yaml"}, {"plan", "checkout.yaml", "--detailed-exitcode"},
 		{"show"}, {"recover", "checkout"}, {"deploy", "checkout.yaml", "--yes", "--scope", scope}, {"destroy", "checkout", "--yes", "--scope", scope},
-		{"recover", "checkout", "--take-lock", hold, "--decide", "CheckoutApi=retry", "--scope", scope},
+		{"recover", "checkout", "--take-lock", lock, "--decide", "CheckoutApi=retry", "--scope", scope},
 		{"status", "nonsense"}, {"version"}, {"types", "LogGroup"},
 		{"drift", "checkout"}, {"drift", "checkout", "--detailed-exitcode"}, {"history", "checkout"},
-		{"history", "checkout", hold}, {"history", "nonsense"},
-		{"output", "checkout"}, {"rollback", hold}, {"rollback", "e-none"},
+		{"history", "checkout", lock}, {"history", "nonsense"},
+		{"output", "checkout"}, {"rollback", lock}, {"rollback", "e-none"},
 		{"validate", "checkout.yaml"}, {"validate", "absent.yaml"}, {"lock", "clear", "e-none"},
 	} {
 		text, json := w.run(args...), w.run(append(args, "--json")...)

@@ -9,7 +9,7 @@ import (
 func (w *world) waiting(args ...string) (p *process, release func()) {
 	w.t.Helper()
 	w.example("checkout.yaml")
-	release = w.hold("CreateRole")
+	release = w.stall("CreateRole")
 	p = w.start(append([]string{"deploy", "checkout.yaml", "--yes", "--scope", scope, "--parallel", "1"}, args...)...)
 	w.until("CreateRole is under way", func() bool { return w.sent("CreateRole") == 1 })
 	return p, release
@@ -45,8 +45,8 @@ func TestAnInterruptDrainsARun(t *testing.T) {
 				}
 			}
 			after := w.status()
-			if after.Hold != nil || len(after.Uncertain) > 0 || after.Counts["created"] == 0 {
-				t.Errorf("after the drain status says %+v, want the role created, nothing uncertain and no hold", after)
+			if after.Lock != nil || len(after.Uncertain) > 0 || after.Counts["created"] == 0 {
+				t.Errorf("after the drain status says %+v, want the role created, nothing uncertain and no lock", after)
 			}
 			wants(t, "the last run", after.Last.Result, "interrupted")
 			w.exits(0, "deploy", "checkout.yaml", "--yes", "--scope", scope)
@@ -74,14 +74,14 @@ func TestASecondInterruptStopsNowAndNamesWhatIsUncertain(t *testing.T) {
 		t.Errorf("uncertain is %v, want the role", left.Uncertain)
 	}
 	line := []string{"recover", "checkout", "--yes", "--scope", scope}
-	if left.Hold != nil {
-		line = append(line, "--take-lock", left.Hold.Execution)
+	if left.Lock != nil {
+		line = append(line, "--take-lock", left.Lock.Execution)
 	}
 	w.exits(0, line...)
 	if n := len(w.cloud.State().Roles); n != 1 || w.sent("CreateRole") != 1 {
 		t.Errorf("%d roles and %d CreateRole, want one of each", n, w.sent("CreateRole"))
 	}
-	if after := w.status(); after.Hold != nil || len(after.Uncertain) > 0 {
+	if after := w.status(); after.Lock != nil || len(after.Uncertain) > 0 {
 		t.Errorf("after recover: %+v", after)
 	}
 }

@@ -65,11 +65,11 @@ func TestAKilledDeployIsRecoveredByLines(t *testing.T) {
 			s.command(numberOf(t, text, "let "))
 		}
 	}
-	s.shows("lock?", "type "+w.status().Hold.Execution)
+	s.shows("lock?", "type "+w.status().Lock.Execution)
 	if w.changes() != asked {
 		t.Errorf("%d changing calls were sent before anything was confirmed", w.changes()-asked)
 	}
-	s.command(w.status().Hold.Execution)
+	s.command(w.status().Lock.Execution)
 	s.shows("CheckoutLogs=let-go", "type yes")
 	s.command("yes")
 	text = s.shows("\nrun e-", "lock       none")
@@ -151,14 +151,14 @@ func TestACrashedStackIsDestroyedByLines(t *testing.T) {
 	lockForADeadRun(t, w.dir)
 	changes := w.changes()
 	// stack, destroy, take the lock, delete
-	if _, out := byLines(t, w.dir, "1", "8", "no"); w.status().Hold == nil {
+	if _, out := byLines(t, w.dir, "1", "8", "no"); w.status().Lock == nil {
 		t.Fatalf("the lock was taken without consent:\n%s", out)
 	}
 	if _, out := byLines(t, w.dir, "1", "8", "yes", "no"); w.changes() != changes {
 		t.Fatalf("something was sent without consent:\n%s", out)
 	}
 	lockForADeadRun(t, w.dir)
-	if _, out := byLines(t, w.dir, "1", "8", "yes", "Api"); len(w.cloud.State().Apis) != 0 || w.status().Hold != nil {
+	if _, out := byLines(t, w.dir, "1", "8", "yes", "Api"); len(w.cloud.State().Apis) != 0 || w.status().Lock != nil {
 		t.Errorf("the API or the lock is left:\n%s", out)
 	}
 }
@@ -171,7 +171,7 @@ func lockForADeadRun(t *testing.T, dir string) {
 		t.Fatal(err)
 	}
 	defer s.Close()
-	h := record.Hold{Execution: fmt.Sprintf("e-%x", time.Now().Nanosecond()), Verb: "deploy", Owner: store.Owner(), Since: time.Now()}
+	h := record.Lock{Execution: fmt.Sprintf("e-%x", time.Now().Nanosecond()), Verb: "deploy", Owner: store.Owner(), Since: time.Now()}
 	h.Owner.StartTick = "1"
 	err = s.Read(t.Context(), func(v record.View) error {
 		ids, err := v.Stacks()

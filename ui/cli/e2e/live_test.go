@@ -15,7 +15,7 @@ func (w *world) running() (s *screen, release func()) {
 	w.t.Helper()
 	s = w.terminal(80, 24)
 	w.example("checkout.yaml")
-	release = w.hold("CreateRole")
+	release = w.stall("CreateRole")
 	s.command("reclaim checkout.yaml")
 	s.shows("4 of 4 ticked")
 	s.confirms()
@@ -66,8 +66,8 @@ func TestCtrlCTwiceStopsNow(t *testing.T) {
 	s.press("C-c")
 	s.shows("under way: ", "CheckoutRole", prompt)
 	s.restored(130)
-	if left := w.status(); len(left.Uncertain) != 1 || left.Hold == nil || left.Hold.Alive != "no" {
-		t.Errorf("it left %+v, want the role uncertain under the hold of a dead process", left)
+	if left := w.status(); len(left.Uncertain) != 1 || left.Lock == nil || left.Lock.Alive != "no" {
+		t.Errorf("it left %+v, want the role uncertain under the lock of a dead process", left)
 	}
 }
 
@@ -112,7 +112,7 @@ func TestASignalDuringALiveRunDrainsItFirst(t *testing.T) {
 // drained checks that the stack is unlocked and nothing is uncertain.
 func (w *world) drained() {
 	w.t.Helper()
-	if after := w.status(); after.Hold != nil || len(after.Uncertain) > 0 || !strings.Contains(after.Last.Result, "interrupted") {
+	if after := w.status(); after.Lock != nil || len(after.Uncertain) > 0 || !strings.Contains(after.Last.Result, "interrupted") {
 		w.t.Errorf("after the drain: %+v", after)
 	}
 }
@@ -123,7 +123,7 @@ func TestAWindowThatIsClosedDrainsALiveRun(t *testing.T) {
 	w := newWorld(t)
 	s, release := w.running()
 	s.shows("CheckoutRole")
-	owner := w.status().Hold.Owner
+	owner := w.status().Lock.Owner
 	s.must("kill-pane")
 	w.untilDraining()
 	release()

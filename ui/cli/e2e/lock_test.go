@@ -11,9 +11,9 @@ func TestASecondRunIsRefusedWhileTheFirstLives(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	p, release := w.waiting()
-	held := w.status().Hold
+	held := w.status().Lock
 	if held == nil || held.Alive != "yes" || held.Owner.PID != p.cmd.Process.Pid {
-		t.Fatalf("the hold is %+v, want one of the living process %d", held, p.cmd.Process.Pid)
+		t.Fatalf("the lock is %+v, want one of the living process %d", held, p.cmd.Process.Pid)
 	}
 	for _, args := range [][]string{
 		{"deploy", "checkout.yaml", "--yes", "--scope", scope}, {"destroy", "checkout", "--yes", "--scope", scope},
@@ -37,7 +37,7 @@ func TestASecondRunIsRefusedWhileTheFirstLives(t *testing.T) {
 func (w *world) stalled() (p *process, release func()) {
 	w.t.Helper()
 	p, release = w.waiting("--json")
-	execution := w.status().Hold.Execution
+	execution := w.status().Lock.Execution
 	p.signal(syscall.SIGSTOP)
 	w.exits(5, "recover", "checkout", "--take-lock", execution, "--yes", "--scope", scope) // it still seems alive
 	w.exits(0, "lock", "clear", execution, "--force")
@@ -56,7 +56,7 @@ func (p *process) resume(code int) {
 		p.w.t.Errorf("the stalled process exits %d and lists %v, want %d and 5 among them\n%s", r.code, o.Exits, code, r.stderr)
 	}
 	if p.w.changes() != changes {
-		p.w.t.Errorf("it sent %d changing calls after its hold was gone", p.w.changes()-changes)
+		p.w.t.Errorf("it sent %d changing calls after its lock was gone", p.w.changes()-changes)
 	}
 }
 
@@ -67,8 +67,8 @@ func TestAStalledProcessHandsItsAnswerOverAsEvidence(t *testing.T) {
 	p, release := w.stalled()
 	release()
 	p.resume(3) // the role is uncertain by its record, and 3 comes before 5
-	if left := w.status(); len(left.Uncertain) != 1 || left.Hold != nil {
-		t.Fatalf("it left %+v, want the role uncertain, as its record says, and no hold", left)
+	if left := w.status(); len(left.Uncertain) != 1 || left.Lock != nil {
+		t.Fatalf("it left %+v, want the role uncertain, as its record says, and no lock", left)
 	}
 	wants(t, "the evidence", w.wantsOurs(), "created "+w.cloud.State().Roles[0].ID)
 }
@@ -79,11 +79,11 @@ func TestAStalledProcessChangesNothingAfterAnotherTookOver(t *testing.T) {
 	p, _ := w.stalled()
 	w.exits(0, "recover", "checkout", "--yes", "--scope", scope)
 	taken := w.status()
-	if len(taken.Uncertain) > 0 || taken.Hold != nil {
+	if len(taken.Uncertain) > 0 || taken.Lock != nil {
 		t.Fatalf("recover left %+v", taken)
 	}
 	p.resume(3) // it slept past the deadline of its call and never learns the answer
-	if after := w.status(); after.Hold != nil || len(after.Uncertain) > 0 || after.Counts["created"] != taken.Counts["created"] {
+	if after := w.status(); after.Lock != nil || len(after.Uncertain) > 0 || after.Counts["created"] != taken.Counts["created"] {
 		t.Errorf("it changed the store: %+v, before %+v", after, taken)
 	}
 }

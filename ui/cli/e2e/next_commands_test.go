@@ -11,8 +11,8 @@ func TestNextCommandsChooseNothing(t *testing.T) {
 	t.Parallel()
 	w := newSlowWorld(t)
 	made, copied := w.crash()
-	hold := w.status().Hold.Execution
-	take := "reclaim recover checkout --take-lock " + hold
+	lock := w.status().Lock.Execution
+	take := "reclaim recover checkout --take-lock " + lock
 	var e struct {
 		Next []string
 	}
@@ -62,7 +62,7 @@ func TestNextCommandsChooseNothing(t *testing.T) {
 			}
 		}
 	}
-	if after := w.status(); len(after.Uncertain) > 0 || after.Hold != nil {
+	if after := w.status(); len(after.Uncertain) > 0 || after.Lock != nil {
 		t.Errorf("after all lines: %+v", after)
 	}
 }

@@ -70,7 +70,7 @@ func losesStore(ts *testscript.TestScript, _ bool, args []string) {
 // during runs a command and calls do while the cloud holds back the answer to an operation.
 func during(ts *testscript.TestScript, code, operation string, command []string, do func(*os.Process)) {
 	cloud := cloudOf(ts)
-	before, release := cloud.sent(operation), cloud.hold(operation)
+	before, release := cloud.sent(operation), cloud.stall(operation)
 	c := exec.Command(command[0], command[1:]...)
 	c.Dir, c.Env, c.Stdout, c.Stderr = ts.MkAbs("."), cleanEnv(ts.Getenv("HOME")), ts.Stdout(), ts.Stderr()
 	cloud.export(func(name, value string) { c.Env = append(c.Env, name+"="+value) })

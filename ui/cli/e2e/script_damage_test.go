@@ -23,7 +23,7 @@ func makeKeyless(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Check(err)
 	defer s.Close()
 	id := localStack(args[0])
-	h, err := s.Acquire(context.Background(), record.Hold{Stack: id, Execution: "e-keyless", Verb: "deploy", Owner: store.Owner()})
+	h, err := s.Acquire(context.Background(), record.Lock{Stack: id, Execution: "e-keyless", Verb: "deploy", Owner: store.Owner()})
 	ts.Check(err)
 	fence := record.Fence{Stack: id, Execution: h.Execution, Epoch: h.Epoch}
 	r := record.Record{Stack: id, ID: args[1], Type: "Std::FS::File", Gen: 1, Status: record.Created}
@@ -61,7 +61,7 @@ func makeLock(ts *testscript.TestScript, _ bool, args []string) {
 	}
 	o.User = "ops"
 	id := localStack(args[0])
-	h := record.Hold{Stack: id, Execution: "e-" + args[0], Verb: "deploy", Owner: o, Since: time.Now()}
+	h := record.Lock{Stack: id, Execution: "e-" + args[0], Verb: "deploy", Owner: o, Since: time.Now()}
 	if len(args) > 3 {
 		h.Verb, h.Only, h.Plan = args[3], args[4:], "made"
 	}

@@ -43,15 +43,15 @@ func TestAStoreThatCannotBeWrittenStopsTheRun(t *testing.T) {
 			out := w.exits(0, "status")
 			wants(t, "the next command's stderr", out.stderr, filepath.Base(path))
 			left := w.status()
-			if left.Hold == nil || left.Hold.Alive != "no" || len(left.Uncertain) != 1 {
-				t.Fatalf("the store holds %+v, want the hold of the dead run and one uncertain create", left)
+			if left.Lock == nil || left.Lock.Alive != "no" || len(left.Uncertain) != 1 {
+				t.Fatalf("the store holds %+v, want the lock of the dead run and one uncertain create", left)
 			}
-			wants(t, "recover", w.wantsOurs(), "--take-lock "+left.Hold.Execution)
-			w.exits(0, "recover", "checkout", "--take-lock", left.Hold.Execution, "--yes", "--scope", scope)
+			wants(t, "recover", w.wantsOurs(), "--take-lock "+left.Lock.Execution)
+			w.exits(0, "recover", "checkout", "--take-lock", left.Lock.Execution, "--yes", "--scope", scope)
 			if exists(path) || !exists(path+".imported") {
 				t.Errorf("the emergency file waits still: %v; imported: %v", exists(path), exists(path+".imported"))
 			}
-			if after := w.status(); after.Hold != nil || len(after.Uncertain) > 0 || w.sent("CreateRole") != 1 {
+			if after := w.status(); after.Lock != nil || len(after.Uncertain) > 0 || w.sent("CreateRole") != 1 {
 				t.Errorf("after recover: %+v, CreateRole sent %d times", after, w.sent("CreateRole"))
 			}
 			if out := w.exits(0, "status"); strings.Contains(out.stderr, "emergency") {

@@ -131,7 +131,7 @@ func TestAStrangersResourceIsTakenOverByKeys(t *testing.T) {
 func TestStoryTheUIDiesWithSevenCreatesUnanswered(t *testing.T) {
 	atBothSizes(t, newSlowWorld, func(w *world, s *screen) {
 		w.file("shop.yaml", "Resources:\n"+numbered(7, roleWith("new")))
-		w.hold("CreateRole")
+		w.stall("CreateRole")
 		first := w.terminal(80, 24)
 		first.command("reclaim shop.yaml")
 		first.shows("7 of 7 ticked")
@@ -181,7 +181,7 @@ func TestStorySomebodyDeploysMeanwhile(t *testing.T) {
 		w.file("tuning.yaml", "Resources:\n"+numbered(1, roleWith("theirs")))
 		s.command("reclaim shop.yaml")
 		s.shows("2 of 2 ticked")
-		release := w.hold("UpdateRole")
+		release := w.stall("UpdateRole")
 		w.start("deploy", "tuning.yaml", "--stack", "shop", "--yes", "--scope", scope)
 		s.shows("is deploying")
 

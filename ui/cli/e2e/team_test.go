@@ -35,7 +35,7 @@ func TestTeamStore(t *testing.T) {
 	// begin returns when AWS has created the role and has not answered yet.
 	begin := func(w, runner *world) (*process, func()) {
 		runner.exits(0, "store", "init", "--yes")
-		answer := w.hold("CreateRole")
+		answer := w.stall("CreateRole")
 		p := runner.start(deploy...)
 		w.until("the create", func() bool { return w.sent("CreateRole") == 1 })
 		return p, answer

@@ -184,7 +184,7 @@ func TestWhatIsTypedAheadIsForTheShell(t *testing.T) {
 	w := newWorld(t)
 	s := w.terminal(100, 30)
 	w.example("checkout.yaml")
-	release := w.hold("CreateRole")
+	release := w.stall("CreateRole")
 	s.command("reclaim deploy checkout.yaml")
 	s.shows("type ")
 	s.types("yes")

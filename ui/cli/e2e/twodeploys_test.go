@@ -13,7 +13,7 @@ func TestOneOfTwoConcurrentRunsGetsTheLock(t *testing.T) {
 	t.Parallel()
 	w := newSlowWorld(t)
 	w.example("checkout.yaml")
-	release := w.hold("CreateRole")
+	release := w.stall("CreateRole")
 	deploy := []string{"deploy", "checkout.yaml", "--yes", "--scope", scope, "--parallel", "1"}
 	first, second := w.start(deploy...), w.start(deploy...)
 	winner, loser := first, second
@@ -30,16 +30,16 @@ func TestOneOfTwoConcurrentRunsGetsTheLock(t *testing.T) {
 	winner.kill()
 	release()
 
-	held := w.status().Hold
+	held := w.status().Lock
 	if held == nil || held.Owner.PID != winner.cmd.Process.Pid || held.Alive != "no" {
-		t.Fatalf("the hold is %+v, want one of the dead process %d", held, winner.cmd.Process.Pid)
+		t.Fatalf("the lock is %+v, want one of the dead process %d", held, winner.cmd.Process.Pid)
 	}
 	take := []string{"recover", "checkout", "--take-lock", held.Execution, "--yes", "--scope", scope}
 	one, other := w.start(take...), w.start(take...)
 	codes := []int{one.wait(), other.wait()}
 	slices.Sort(codes)
 	if !slices.Equal(codes, []int{0, 5}) {
-		t.Errorf("two who took one hold at once exit %v, want one 0 and one 5\n%s\n%s", codes, one.stderr.String(), other.stderr.String())
+		t.Errorf("two who took one lock at once exit %v, want one 0 and one 5\n%s\n%s", codes, one.stderr.String(), other.stderr.String())
 	}
 	w.exits(0, deploy...)
 	s := w.cloud.State()
@@ -47,7 +47,7 @@ func TestOneOfTwoConcurrentRunsGetsTheLock(t *testing.T) {
 		t.Errorf("CreateRole was sent %d times; the cloud holds %d roles, %d APIs and %d log groups, want one of each", w.sent("CreateRole"),
 			len(s.Roles), len(s.Apis), len(s.LogGroups))
 	}
-	if after := w.status(); after.Hold != nil || len(after.Uncertain) > 0 {
+	if after := w.status(); after.Lock != nil || len(after.Uncertain) > 0 {
 		t.Errorf("at the end: %+v", after)
 	}
 	w.exits(0, "state", "check")
@@ -58,7 +58,7 @@ func TestALockTakenUnderALiveProcess(t *testing.T) {
 	t.Parallel()
 	w := newSlowWorld(t)
 	p, release := w.waiting("--json")
-	held := w.status().Hold
+	held := w.status().Lock
 	p.signal(syscall.SIGSTOP)
 	host, err := os.Hostname()
 	must(t, err)
@@ -67,7 +67,7 @@ func TestALockTakenUnderALiveProcess(t *testing.T) {
 	must(t, editIn(w.path(".reclaim/store.db"), "holds", key, func(b []byte) []byte {
 		return bytes.Replace(b[:len(b)-checksumSize], []byte(`"host":"`+host), []byte(`"host":"far-`+host), 1)
 	}))
-	if far := w.status().Hold; far.Alive != "unknown" {
+	if far := w.status().Lock; far.Alive != "unknown" {
 		t.Fatalf("a process on another machine is %q", far.Alive)
 	}
 	w.exits(0, "recover", "checkout", "--take-lock", held.Execution, "--yes", "--scope", scope)

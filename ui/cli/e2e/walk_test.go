@@ -95,8 +95,8 @@ func (w *world) recovered(nonces map[string]string, made, copied, choice string)
 	}
 	w.group(choice)
 	after := w.status()
-	if len(after.Uncertain) != 0 || after.Hold != nil {
-		w.t.Errorf("status says %v is uncertain and the hold is %+v, want neither", after.Uncertain, after.Hold)
+	if len(after.Uncertain) != 0 || after.Lock != nil {
+		w.t.Errorf("status says %v is uncertain and the lock is %+v, want neither", after.Uncertain, after.Lock)
 	}
 	if want := 1 + map[string]int{"abandon": 1}[choice]; after.Tombs != want { // one is the copy of the API
 		w.t.Errorf("%d tombstones, want %d", after.Tombs, want)

@@ -223,11 +223,11 @@ func (r result) decode(t *testing.T, into any) answer {
 // status is what `reclaim status --json` says of the one stack there is.
 type status struct {
 	Stack string
-	Hold  *struct {
+	Lock  *struct {
 		Execution string
 		Alive     string
 		Owner     record.Owner
-	}
+	} `json:"hold"`
 	Last *struct {
 		ID, Verb, Result string
 	}

@@ -43,7 +43,7 @@ func TestEveryKindOfOrphanHasARow(t *testing.T) {
 
 func TestARunDiedOnlyWhereThatIsProven(t *testing.T) {
 	for _, alive := range []resource.Tri{resource.Yes, resource.No, resource.Perhaps, ""} {
-		if got := Lock(&record.Hold{Verb: "deploy"}, alive); strings.Contains(got.Row+got.Full, "died") != (alive == resource.No) {
+		if got := Lock(&record.Lock{Verb: "deploy"}, alive); strings.Contains(got.Row+got.Full, "died") != (alive == resource.No) {
 			t.Errorf("alive %q: %q", alive, got)
 		}
 	}

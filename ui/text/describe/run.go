@@ -49,7 +49,7 @@ var results = map[event.Result]Text{
 	event.Done:      {"done", "Done."},
 	event.Unchanged: {"unchanged", "It is as the template says."},
 	event.Failed:    {"failed", "It failed."},
-	event.Unsure:    {"uncertain", "No answer was recorded, so it may exist or not."},
+	event.Uncertain: {"uncertain", "No answer was recorded, so it may exist or not."},
 	event.Blocked:   {"blocked", "It is blocked."},
 	event.Stale:     {"stale", "It changed after you planned. Plan again."},
 	event.Skipped:   {"skipped", "The run did not get to it."},
@@ -60,7 +60,7 @@ var results = map[event.Result]Text{
 func Result(r event.Result) Text { return cmp.Or(results[r], Text{Row: string(r)}) }
 
 // ResultOrder lists problems first.
-var ResultOrder = []event.Result{event.Unsure, event.Stale, event.Blocked, event.Failed, event.Skipped, event.Kept, event.Done, event.Unchanged}
+var ResultOrder = []event.Result{event.Uncertain, event.Stale, event.Blocked, event.Failed, event.Skipped, event.Kept, event.Done, event.Unchanged}
 
 // Counts sums up results: "1 failed, 2 done".
 func Counts[Code ~string](counts map[Code]int) string {
@@ -85,7 +85,7 @@ var endings = map[int]string{
 	deploy.ExitChanges:     "changes left",
 	deploy.ExitUncertain:   "uncertain",
 	deploy.ExitBlocked:     "partly blocked",
-	deploy.ExitHeld:        "locked out",
+	deploy.ExitLocked:      "locked out",
 	deploy.ExitStore:       "store not writable",
 	deploy.ExitInterrupted: "stopped",
 }
@@ -133,7 +133,7 @@ var steps = map[string]string{"": "recorded", "settle": "waiting until ready", "
 func Who(o record.Owner) string { return o.User + " on " + o.Host }
 
 // Lock says who has a stack's lock. It says "died" only where this machine can prove it. h is nil for a stack that is not locked.
-func Lock(h *record.Hold, alive resource.Tri) Text {
+func Lock(h *record.Lock, alive resource.Tri) Text {
 	if h == nil {
 		return Text{Full: "Nobody else is deploying."}
 	}
