@@ -18,6 +18,7 @@ import (
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
+	"reclaim/engine/resource"
 	"reclaim/providers/awssim"
 )
 
@@ -92,6 +93,20 @@ func TestRecoverComesNextAfterAnOutageOfTheStore(t *testing.T) {
 		if want := w.Line("recover", c.Plan.Stack.String(), "--take-lock", r.Execution); !slices.Equal(r.Next, []string{want}) {
 			t.Errorf("%T: next is %q", c.workspace.store, r.Next)
 		}
+	}
+}
+
+// S47
+func TestAnUnansweredDeleteRequestIsUncertain(t *testing.T) {
+	w := newWorld(t)
+	id := w.plan(logGroup).Plan.Stack
+	lock := must(w.store.Acquire(w.ctx, record.Lock{Stack: id, Execution: "e-1", Verb: "destroy"}))
+	r := record.Record{Stack: id, ID: "Thing", Type: "Custom::Thing", Gen: 1, Status: record.Deleting,
+		Custom: &record.Custom{Request: record.Request{ID: "open", Type: resource.DeleteRequest}}}
+	step := record.Step{Name: record.StepPersist(r.ID)}
+	w.check(w.store.Write(w.ctx, lock.Fence(), func(tx record.Tx) error { return tx.PutRecord(&r, step) }))
+	if got := must(w.Status(w.ctx, id)).Uncertain; !slices.Equal(got, []string{r.ID}) {
+		t.Errorf("uncertain: %q", got)
 	}
 }
 

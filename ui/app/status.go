@@ -85,12 +85,12 @@ func (a *App) status(v record.View, id record.StackID, apps assembly.Cache) (Sta
 		s.Counts[r.Status]++
 		switch {
 		case r.Uncertain() && inProgress(r, lock): // its run will finish it
-		case r.Status == record.Deleting:
-			s.Deleting = append(s.Deleting, r.ID)
 		case r.Refused():
 			s.Refused = append(s.Refused, r.ID)
 		case r.Uncertain():
 			s.Uncertain = append(s.Uncertain, r.ID)
+		case r.Status == record.Deleting:
+			s.Deleting = append(s.Deleting, r.ID)
 		}
 	}
 	if err := cmp.Or(recordErr, lockErr, noteErr, a.addLastRun(v, &s, apps)); err != nil {
