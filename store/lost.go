@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"reclaim/engine/record"
 )
@@ -54,7 +55,8 @@ func (s *Store) UnknownRuns(ctx context.Context, stack record.StackID) (files []
 				return err
 			}
 			for _, run := range runs {
-				if !slices.ContainsFunc(known, func(e record.Execution) bool { return run == e.ID || s.beforeRebuild(run, e) }) {
+				if !slices.ContainsFunc(known, func(e record.Execution) bool { return run == e.ID }) &&
+					!slices.ContainsFunc(known, func(e record.Execution) bool { return s.beforeRebuild(run, e) }) {
 					files = append(files, filepath.Join(s.dir, spoolDir, run+spoolExt))
 				}
 			}
@@ -100,8 +102,10 @@ func (s *Store) beforeRebuild(run string, e record.Execution) bool {
 	if e.Verb != record.VerbRebuild || e.Ended.IsZero() || e.Exit != 0 {
 		return false
 	}
-	info, err := os.Stat(filepath.Join(s.dir, spoolDir, run+spoolExt))
-	return err == nil && info.ModTime().Before(e.Began)
+	var line []byte
+	var last struct{ At time.Time } // not the file's time, which a copy of the folder changes
+	_, err := s.ReadSpool(run, 0, func(b []byte) { line = b })
+	return err == nil && json.Unmarshal(line, &last) == nil && last.At.Before(e.Began)
 }
 
 // spoolStack returns the stack in a spool's first event, or zero if that is unreadable. Check reports such files.
