@@ -89,7 +89,8 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, o plan.
 	if err != nil {
 		return nil, err
 	}
-	c := &Change{Plan: p, OnlyOutputs: p.OnlyOutputsChange(runs), workspace: w, params: t.params.Values, takeOver: o.Adopt}
+	onlyOutputs := len(p.Selected) == 0 && p.OnlyOutputsChange(runs) // a deploy with --only cannot resolve every output
+	c := &Change{Plan: p, OnlyOutputs: onlyOutputs, workspace: w, params: t.params.Values, takeOver: o.Adopt}
 	return c, c.save(ctx)
 }
 
