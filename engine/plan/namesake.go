@@ -9,7 +9,8 @@ import (
 )
 
 // namesakeGrace is how long a finished plan waits for CloudFormation, which a private network may not reach.
-const namesakeGrace = time.Second
+// One lost packet costs a second, and must not switch the check off.
+const namesakeGrace = 5 * time.Second
 
 // planFirstDeploy is planDeploy, but refuses a stack that CloudFormation has deployed (S5). It asks beside the plan's other reads.
 func (m *maker) planFirstDeploy(ctx context.Context) (*Plan, error) {

@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"path/filepath"
+	"slices"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"reclaim/engine/command"
@@ -12,6 +14,8 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/project"
 	"reclaim/engine/record"
+	"reclaim/engine/words"
+	"reclaim/providers/awssim"
 )
 
 func TestErrorsMapToExitCodes(t *testing.T) {
@@ -90,4 +94,17 @@ func TestTheVisibilityDelayReachesTheCloudAndPrintedCommands(t *testing.T) {
 	if line := a.Line("status"); line != "reclaim status --visibility-delay 2m0s" {
 		t.Error(line)
 	}
+}
+
+// S5
+func TestAFirstPlanWaitsForASlowCloudFormationButNotForever(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := newWorld(t)
+		for delay, givesUp := range map[time.Duration]bool{3 * time.Second: false, time.Hour: true} {
+			w.cloud.AddFault(awssim.Fault{Operation: "DescribeStacks", Kind: awssim.AnsweredLate, Delay: delay})
+			if notes := w.plan(logGroup).Plan.Notes; slices.Contains(notes, words.NamesakeUnchecked.With("app").String()) != givesUp {
+				t.Errorf("with an answer after %s, the notes are %q", delay, notes)
+			}
+		}
+	})
 }
