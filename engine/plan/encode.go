@@ -76,7 +76,7 @@ func Decode(b []byte) (*Plan, error) {
 // chunkSize is how many items are hashed as one: part of the format.
 const chunkSize = 256
 
-// fingerprint is a SHA-256 of the whole plan, except the fingerprint and read times. Items are hashed in chunks so that all CPUs can help.
+// fingerprint is a SHA-256 of the whole plan, except itself, read times and advice. Items are hashed in chunks so that all CPUs can help.
 func fingerprint(p *Plan) (string, error) {
 	c := *p
 	c.Fingerprint, c.MadeAt, c.Items = "", time.Time{}, nil
@@ -110,6 +110,7 @@ func hashItems(items []Item) (sum [sha256.Size]byte, err error) {
 	for i := range items {
 		it = items[i]
 		it.ReadAt, it.Finding = time.Time{}, nil // Item.Facts covers the finding
+		it.MayNeed, it.OldType = nil, ""         // only displayed, and older versions would take the plan for damaged
 		if err := enc.Encode(&it); err != nil {
 			return sum, err
 		}

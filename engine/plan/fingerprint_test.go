@@ -16,6 +16,9 @@ func TestTheFingerprintCoversEverythingButTimes(t *testing.T) {
 	}{
 		"the plan's time":          {func(p *Plan) { p.MadeAt = now.Add(time.Hour) }, true},
 		"a read's time":            {func(p *Plan) { p.Items[1].ReadAt = now.Add(time.Hour) }, true},
+		"advice on approvals":      {func(p *Plan) { p.Items[0].MayNeed = []Grant{GrantReplace} }, true},
+		"the old type's name":      {func(p *Plan) { p.Items[0].OldType = "Old" }, true},
+		"an asset":                 {func(p *Plan) { p.Template.Assets = map[string]string{"code": "00"} }, false},
 		"the stack":                {func(p *Plan) { p.Stack.Name = "other" }, false},
 		"the account":              {func(p *Plan) { p.Stack.Scope.Account = "999999999999" }, false},
 		"the store":                {func(p *Plan) { p.StoreID = "store-9" }, false},
