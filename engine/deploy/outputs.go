@@ -1,7 +1,9 @@
 package deploy
 
 import (
+	"context"
 	"encoding/json"
+	"slices"
 
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
@@ -32,6 +34,17 @@ func (d *deployment) outputsAfter(rollback *Outcome) []plan.Output {
 	}
 	resolved, _ := d.req.Graph.ResolveOutputs(d.known.Facts) // the run has warned of an error
 	return plan.AppendOutputs(nil, resolved, d.env.Sealer)
+}
+
+// outputsLeft returns the outputs that a rollback stores, so that no stack imports what it removed. Nil keeps the stored ones.
+func (s *shared) outputsLeft(ctx context.Context) []plan.Output {
+	var runs []record.Execution
+	if err := s.env.Store.Read(ctx, func(v record.View) (err error) { runs, err = v.Executions(s.stack); return err }); err != nil {
+		s.out.emit(event.Warning{Text: words.RunOutputsFailed.With(err).String()})
+		return nil
+	}
+	stays := func(r record.Record) bool { return s.journal.generation(r.ID, r.Gen) != nil }
+	return plan.OutputsAfterRollback(runs, s.lock.Of, slices.DeleteFunc(slices.Clone(s.atStart.Records), stays))
 }
 
 // publishRecorded publishes the recorded outputs of resources that the run did not reach.

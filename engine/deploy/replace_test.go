@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
+	"reclaim/engine/record"
 	"reclaim/engine/template"
 	"reclaim/engine/testtool"
 	"reclaim/engine/words"
@@ -56,20 +57,53 @@ func TestAPermissionsConditionIsNeverIgnored(t *testing.T) {
 	w.wantNoop(renamed)
 }
 
+// importJobs deploys another stack that imports the export jobs.
+func (w *world) importJobs() {
+	defer func(name string) { w.stack.Name = name }(w.stack.Name)
+	w.stack.Name = "importer"
+	parsed, err := template.Parse("b.yaml",
+		[]byte(stack("  Copy: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !ImportValue jobs}}")))
+	must(w.t, err)
+	binding := template.Binding{Stack: w.stack.Name, Scope: w.stack.Scope, Schemas: providers.Lookup}
+	g, err := plan.Bind(w.t.Context(), w.planEnv(), parsed, binding, w.stack, nil)
+	must(w.t, err)
+	w.exits(0, w.run(approved(w.plan(g), g)))
+}
+
+func TestAnImportedExportCannotMoveToAReusedLogicalID(t *testing.T) {
+	w := newWorld(t)
+	const export = "Outputs: {Arn: {Value: !GetAtt Jobs.Arn, Export: {Name: jobs}}}\n"
+	wantDone(t, w.deploy(stack(jobsQueue, "  Other: {Type: AWS::SQS::Queue, DeletionPolicy: Retain}\n")))
+	w.exits(0, w.deploy(stack(jobsQueue)+export))
+	w.importJobs()
+	moved := stack(jobsQueue, "  Other: {Type: AWS::SQS::Queue}\n") + strings.Replace(export, "Jobs.", "Other.", 1)
+	_, err := plan.Make(t.Context(), w.planEnv(), w.graph(moved), w.stack, plan.Options{})
+	if err == nil || !testtool.Says(err.Error(), words.ExportMoves.With("jobs", "importer")) {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestARollbackWithdrawsTheExportsOfWhatItDeleted(t *testing.T) {
+	for more, want := range map[string]int{"": 0, ", Role: {Value: !GetAtt Role.Arn, Export: {Name: role}}": 1} {
+		w := newWorld(t)
+		wantDone(t, w.deploy(stack(role)))
+		o := w.deploy(stack(role, jobsQueue) + "Outputs: {Arn: {Value: !GetAtt Jobs.Arn, Export: {Name: jobs}}" + more + "}\n")
+		wantDone(t, w.run(approved(w.planRollback(o.Execution), nil)))
+		must(t, w.planEnv().Store.Read(t.Context(), func(v record.View) error {
+			exports, err := record.Exports(v, w.stack.Scope)
+			if _, stale := exports["jobs"]; stale || len(exports) != want {
+				t.Errorf("exports: %v", exports)
+			}
+			return err
+		}))
+	}
+}
+
 func TestAnImportedExportDoesNotPreventARepair(t *testing.T) {
 	w := newWorld(t)
 	text := stack(jobsQueue) + "Outputs: {Arn: {Value: !GetAtt Jobs.Arn, Export: {Name: jobs}}}\n"
 	wantDone(t, w.deploy(text))
-	exporter := w.stack
-	w.stack.Name = "importer"
-	parsed, err := template.Parse("b.yaml",
-		[]byte(stack("  Copy: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !ImportValue jobs}}")))
-	must(t, err)
-	binding := template.Binding{Stack: w.stack.Name, Scope: w.stack.Scope, Schemas: providers.Lookup}
-	g, err := plan.Bind(t.Context(), w.planEnv(), parsed, binding, w.stack, nil)
-	must(t, err)
-	wantDone(t, w.run(approved(w.plan(g), g)))
-	w.stack = exporter
+	w.importJobs()
 
 	refuses := func(from, to string) {
 		t.Helper()
@@ -86,7 +120,7 @@ func TestAnImportedExportDoesNotPreventARepair(t *testing.T) {
 
 	w.deleteJobsQueue()
 	refuses("Jobs.Arn", "Jobs.QueueUrl")
-	_, err = plan.Overtaken(t.Context(), w.planEnv(), w.plan(w.graph(text)))
+	_, err := plan.Overtaken(t.Context(), w.planEnv(), w.plan(w.graph(text)))
 	must(t, err)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateQueue", Kind: awssim.Denied})
 	w.exits(deploy.ExitError, w.deploy(text))

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
@@ -111,24 +112,48 @@ func (m *maker) checkRollbackExports(ctx context.Context, execution string) erro
 		if err != nil {
 			return err
 		}
-		var before, now []record.Output
-		for _, e := range runs {
-			if e.ID == execution {
-				before = now
-			}
-			if e.Outputs != nil {
-				now = e.Outputs
-			}
-		}
+		now, changed := outputsSince(runs, execution)
 		users, err := record.Importers(v, m.stack.Scope)
 		for _, o := range now {
-			older := slices.ContainsFunc(before, func(b record.Output) bool { return b.Export == o.Export && value.Equal(b.Value, o.Value) })
-			if !older && len(users[o.Export]) > 0 {
+			if changed(o) && len(users[o.Export]) > 0 {
 				return words.StackImported.With(o.Export, users[o.Export][0].Name)
 			}
 		}
 		return err
 	})
+}
+
+// outputsSince returns the stored outputs, and a test for those that a run or a later one added or changed.
+func outputsSince(runs []record.Execution, execution string) (now []Output, changed func(Output) bool) {
+	var before []Output
+	for _, e := range runs {
+		if e.ID == execution {
+			before = now
+		}
+		if e.Outputs != nil {
+			now = e.Outputs
+		}
+	}
+	return now, func(o Output) bool {
+		return !slices.ContainsFunc(before, func(b Output) bool { return b.Export == o.Export && value.Equal(b.Value, o.Value) })
+	}
+}
+
+// OutputsAfterRollback returns the stored outputs without those that name a removed object, or nil if all stay.
+// It compares texts, because a rollback has no template.
+func OutputsAfterRollback(runs []record.Execution, execution string, removed []record.Record) []Output {
+	var names []string
+	for _, r := range removed {
+		names = append(names, scalars(value.ListOf(value.Of(r.Physical), value.OfMap(r.Output)))...)
+	}
+	now, changed := outputsSince(runs, execution)
+	left := slices.DeleteFunc(slices.Clone(now), func(o Output) bool {
+		return changed(o) && slices.ContainsFunc(names, func(name string) bool { return strings.Contains(o.Value.Reveal(), name) })
+	})
+	if len(left) == len(now) {
+		return nil
+	}
+	return left
 }
 
 // recheckExports checks a saved plan again: other stacks may have imported or changed exports since it was made.

@@ -14,9 +14,10 @@ import (
 // A refusal would protect nobody: what the importers use is gone.
 func (m *maker) repairsExport(p *Plan, export record.Exported, planned value.Value) bool {
 	ids := awaited(planned)
+	// Without a record (Rev), nothing says that the earlier object is gone.
 	other := func(id string) bool {
 		return !p.Any(func(it *Item) bool {
-			return it.ID == id && it.Gen > 1 && (it.Action == action.Create || it.Finding != nil)
+			return it.ID == id && it.Gen > 1 && it.Rev > 0 && (it.Action == action.Create || it.Finding != nil)
 		})
 	}
 	if len(ids) == 0 || slices.ContainsFunc(ids, other) {
