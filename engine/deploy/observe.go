@@ -63,6 +63,7 @@ func (t *task) subject(ctx context.Context, rec *record.Record) (plan.Subject, e
 		s.DependsOn, s.Policies, s.Refs = t.wanted.dependsOn, t.wanted.policies, t.refs(t.wanted.dependsOn)
 	}
 	s.Inside, s.Nests = t.keptChildren(rec), t.nests
+	s.RemovedFirst = func(child *record.Record) bool { return t.journal.generation(child.ID, child.Gen) == nil }
 	if t.decision != nil {
 		s.Entered = t.decision.Entered
 	}

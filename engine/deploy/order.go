@@ -24,10 +24,11 @@ type order struct {
 	applied  map[string]string       // ID → node that creates or updates it
 	usable   map[string]string       // ID → node after which a dependent may be created
 	unlinked map[record.Ref][]string // record → nodes after which it depends on nothing
+	removed  map[record.Ref]int      // record → index of the item that removes it
 }
 
 func (d *deployment) order() order {
-	o := order{d, map[string]string{}, map[string]string{}, map[record.Ref][]string{}}
+	o := order{d, map[string]string{}, map[string]string{}, map[record.Ref][]string{}, map[record.Ref]int{}}
 	for i := range d.req.Plan.Items {
 		it, name := &d.req.Plan.Items[i], strconv.Itoa(i)
 		first := name
@@ -35,7 +36,8 @@ func (d *deployment) order() order {
 			first = released(name)
 		}
 		if it.Removal {
-			o.unlinked[record.Ref{ID: it.ID, Gen: it.Gen}] = []string{first}
+			ref := record.Ref{ID: it.ID, Gen: it.Gen}
+			o.unlinked[ref], o.removed[ref] = []string{first}, i
 			continue
 		}
 		o.applied[it.ID], o.usable[it.ID] = name, first
@@ -81,8 +83,24 @@ func (o order) before(it *plan.Item) []string {
 		return append(pick(o.applied, it.DependsOn), o.beforeRemoval(record.Ref{ID: it.ID, Gen: it.Gen})...)
 	case it.Action == action.Create:
 		return pick(o.usable, it.DependsOn)
+	case it.Order == plan.DeleteFirst:
+		return append(pick(o.applied, it.DependsOn), o.removedUsers(it.ID)...)
 	}
 	return pick(o.applied, it.DependsOn)
+}
+
+// removedUsers returns the removals of a resource's dependents. It omits those that wait for anything, which could form a cycle.
+func (o order) removedUsers(id string) (names []string) {
+	rec := o.journal.current(id)
+	if rec == nil {
+		return nil
+	}
+	for _, user := range o.journal.usersOf(rec.Ref()) {
+		if i, ok := o.removed[user]; ok && len(o.before(&o.req.Plan.Items[i])) == 0 {
+			names = append(names, strconv.Itoa(i))
+		}
+	}
+	return names
 }
 
 // beforeRemoval follows the recorded dependencies, because the template may have reversed them since (S22).

@@ -1,6 +1,7 @@
 package deploy_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -80,6 +81,30 @@ func TestTheChildOfAStrangersParentIsLeftAlone(t *testing.T) {
 	})
 }
 
+// S20
+func TestAParentOfAnotherStackIsChecked(t *testing.T) {
+	const child = `  Policy: {Type: AWS::IAM::RolePolicy, Properties: {RoleName: a, PolicyName: write, PolicyDocument:
+    {Version: "2012-10-17", Statement: [{Effect: Allow, Action: ["s3:PutObject", "s3:GetObject"], Resource: "*"}]}}}
+`
+	w := newWorld(t)
+	wantDone(t, w.deploy(stack(roleA)))
+	w.stack.Name = "child"
+	destroy := func(wantCalls int) {
+		t.Helper()
+		n := len(w.sim.Log())
+		if wantDone(t, w.run(approved(w.planDestroy(), nil))); len(w.changing(n)) != wantCalls {
+			t.Errorf("sent %v", w.changing(n))
+		}
+	}
+	wantDone(t, w.deploy(stack(child)))
+	w.elapse()
+	w.loseRoleA()
+	destroy(0)
+
+	wantDone(t, w.deploy(stack(strings.Replace(child, "write", "later", 1)))) // ours, though on the stranger's role
+	destroy(1)
+}
+
 // S22
 func TestChildrenBlockADeleteFirstReplacement(t *testing.T) {
 	const moved = roleA + "      Path: /moved/\n"
@@ -94,7 +119,12 @@ func TestChildrenBlockADeleteFirstReplacement(t *testing.T) {
 			w := newWorld(t, quickCloud)
 			wantDone(t, w.deploy(stack(c.before, c.child)))
 			w.wantStopped(w.request(stack(c.after, c.child)), c.id, words.HasChildren)
-			wantDone(t, w.deploy(stack(c.before)))
+			unapproved := w.request(stack(c.after))
+			unapproved.Approvals = slices.DeleteFunc(unapproved.Approvals, func(a deploy.Approval) bool { return a.ID != c.id })
+			if n := len(w.sim.Log()); w.run(unapproved).Exit != deploy.ExitBlocked || len(w.changing(n)) > 0 {
+				t.Errorf("the child stays, but the run sent %v", w.changing(n))
+			}
+			wantDone(t, w.deploy(stack(c.after)))
 			wantDone(t, w.deploy(stack(c.after, c.child)))
 			w.wantNoop(stack(c.after, c.child))
 		})

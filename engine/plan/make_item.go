@@ -64,7 +64,7 @@ func (m *maker) observe(ctx context.Context, r *template.Resource) (*Subject, er
 	if err := Observe(ctx, m.env, &s); err != nil {
 		return nil, err
 	}
-	s.Nests = m.nests
+	s.Nests, s.RemovedFirst = m.nests, func(child *record.Record) bool { return m.removedFirst(child, rec) }
 	s.CheckParents(ctx, m.env, func(p *record.Record) bool { // a blocked dependency blocks this item too
 		return slices.Contains(r.DependsOn, p.ID) && m.index.Current(p.ID) == p
 	})

@@ -15,14 +15,27 @@ import (
 // blockDoubleMembers guards an object that is both a resource and a member of another's list, such as a role's policy, or that moves
 // between the two. They would overwrite each other, and removing one would take it from the other (S26).
 func (m *maker) blockDoubleMembers(items []Item) {
+	owners := map[string][]*Item{} // by physical ID in lower case
 	for i := range items {
-		p, ok := m.env.Cloud.Provider(items[i].Type)
+		if it := &items[i]; !it.Removal && m.holder[it.Type] {
+			name := strings.ToLower(it.Physical)
+			owners[name] = append(owners[name], it)
+		}
+	}
+	for i := range items {
+		it := &items[i]
+		p, ok := m.env.Cloud.Provider(it.Type)
 		if !ok || p.Schema().MemberOf == nil {
 			continue
 		}
-		for j := range items {
-			if owner := &items[j]; !owner.Removal && owner.Type == p.Schema().MemberOf.Type {
-				m.blockDoubleMember(&items[i], owner, p.Schema())
+		of := p.Schema().MemberOf
+		names := slices.Concat(scalars(m.desired[it.ID][of.Owner]), scalars(m.recordedParams(it)[of.Owner]))
+		slices.Sort(names)
+		for _, name := range slices.Compact(names) {
+			for _, owner := range owners[strings.ToLower(name)] {
+				if owner.Type == of.Type {
+					m.blockDoubleMember(it, owner, p.Schema())
+				}
 			}
 		}
 	}

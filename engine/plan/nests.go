@@ -15,16 +15,15 @@ type Nests struct {
 	inside   map[string][]string // by type: the params that name its parent
 	parents  map[string]bool     // those params, so that most objects need no search
 	state    *State
-	reads    sync.Map // by record.Ref; see CheckParents
+	byName   func() map[string][]*record.Record
+	reads    sync.Map // by *record.Record; see CheckParents
 }
 
 // NewNests returns the nests of a stack.
 func NewNests(provider func(typ string) (resource.Provider, bool), s *State) *Nests {
-	n := &Nests{provider: provider, inside: map[string][]string{}, parents: map[string]bool{}, state: s}
-	for _, list := range [][]record.Record{s.Records, s.Others} {
-		for i := range list {
-			n.addType(list[i].Type)
-		}
+	n := &Nests{provider: provider, inside: map[string][]string{}, parents: map[string]bool{}, state: s, byName: sync.OnceValue(s.byName)}
+	for r := range s.all {
+		n.addType(r.Type)
 	}
 	for _, t := range s.Tombs {
 		n.addType(t.Type)

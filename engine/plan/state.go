@@ -144,6 +144,17 @@ func (s *State) Uses(o *record.Record, gen record.Ref) bool {
 	})
 }
 
+// all yields the records of this stack, then those of the others.
+func (s *State) all(yield func(*record.Record) bool) {
+	for _, list := range [][]record.Record{s.Records, s.Others} {
+		for i := range list {
+			if !yield(&list[i]) {
+				return
+			}
+		}
+	}
+}
+
 // has reports whether a record of this stack, or of another in its cloud, matches.
 func (s *State) has(match func(record.Record) bool) bool {
 	return slices.ContainsFunc(s.Records, match) || slices.ContainsFunc(s.Others, match)

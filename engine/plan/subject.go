@@ -57,6 +57,8 @@ type Stored struct {
 	// State is from the start of the plan or run, because a read may still show members that a since deleted resource added.
 	State *State
 	Nests *Nests // of State
+	// RemovedFirst reports whether a child of this stack is deleted before the record's object is replaced.
+	RemovedFirst func(child *record.Record) bool
 
 	// Observe moves Record to one of these if it no longer stands for the resource.
 	Void      *record.Record // it created nothing; see dropRefusedCreate
