@@ -144,7 +144,7 @@ func outputsSince(runs []record.Execution, execution string) (now []Output, chan
 func OutputsAfterRollback(runs []record.Execution, execution string, removed []record.Record) []Output {
 	var names []string
 	for _, r := range removed {
-		names = append(names, scalars(value.ListOf(value.Of(r.Physical), value.OfMap(r.Output)))...)
+		names = append(names, namesOf(&r)...)
 	}
 	now, changed := outputsSince(runs, execution)
 	left := slices.DeleteFunc(slices.Clone(now), func(o Output) bool {

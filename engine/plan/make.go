@@ -78,6 +78,7 @@ type maker struct {
 	prefetched map[string]*Prefetched // by ID
 	items      map[string]*Item       // by ID; each is complete before its dependents are planned
 	referenced map[string]bool        // see referenced
+	byText     func() map[string][]*record.Record
 
 	mu       sync.Mutex
 	restored map[record.Ref]bool  // replaced generations that are current again; see Subject.dropRefusedCreate
@@ -199,7 +200,7 @@ func newMaker(ctx context.Context, env Env, stack record.StackID) (*maker, error
 	}
 	state.ClampTimes(env.Now().UTC())
 	m := &maker{env: env, stack: stack, state: state, index: state.Index(), known: NewKnown(), restored: map[record.Ref]bool{}}
-	m.nests = NewNests(env.Cloud.Provider, &m.state)
+	m.nests, m.byText = NewNests(env.Cloud.Provider, &m.state), sync.OnceValue(m.state.byText)
 	return m, nil
 }
 

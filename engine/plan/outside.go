@@ -44,10 +44,29 @@ func (m *maker) attributeOutside(r *record.Record, schema *resource.Schema, fiel
 			if key := schema.Param(f.Path.Top()).ItemKey; key != "" && member.Get(key).IsSet() {
 				member = member.Get(key)
 			}
-			adds := func(by record.Record) bool { return f.ListGrew && refersTo(&by, r) || addsMember(&by, r, member) }
-			f.Outside = !m.state.has(adds)
+			adds := func(by *record.Record) bool { return f.ListGrew && refersTo(by, r) || addsMember(by, r, member) }
+			f.Outside = !slices.ContainsFunc(namesOf(r), func(name string) bool {
+				return slices.ContainsFunc(m.byText()[strings.ToLower(name)], adds)
+			})
 		}
 	}
+}
+
+// byText indexes all records by the texts in their values, in lower case.
+func (s *State) byText() map[string][]*record.Record {
+	out := map[string][]*record.Record{}
+	for r := range s.all {
+		for _, text := range scalars(values(r)) {
+			text = strings.ToLower(text)
+			out[text] = append(out[text], r)
+		}
+	}
+	return out
+}
+
+// namesOf returns the texts by which others may refer to a record's object.
+func namesOf(r *record.Record) []string {
+	return scalars(value.ListOf(value.Of(r.Physical), value.OfMap(r.Output)))
 }
 
 // values returns everything that a record sent and received.
@@ -69,7 +88,7 @@ func namedIn(v value.Value) func(string) bool {
 
 // refersTo reports whether a resource of another type names the holder.
 func refersTo(by, holder *record.Record) bool {
-	return by.Type != holder.Type && slices.ContainsFunc(append(scalars(value.OfMap(holder.Output)), holder.Physical), namedIn(values(by)))
+	return by.Type != holder.Type && slices.ContainsFunc(namesOf(holder), namedIn(values(by)))
 }
 
 // addsMember reports whether a resource of the same service names both the holder and its member,

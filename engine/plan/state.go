@@ -155,10 +155,5 @@ func (s *State) all(yield func(*record.Record) bool) {
 	}
 }
 
-// has reports whether a record of this stack, or of another in its cloud, matches.
-func (s *State) has(match func(record.Record) bool) bool {
-	return slices.ContainsFunc(s.Records, match) || slices.ContainsFunc(s.Others, match)
-}
-
 // ErrBadRecords refuses a changing verb while records cannot be used (S1).
 var ErrBadRecords = errors.New("records that cannot be used")
