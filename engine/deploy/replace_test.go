@@ -57,6 +57,20 @@ func TestAPermissionsConditionIsNeverIgnored(t *testing.T) {
 	w.wantNoop(renamed)
 }
 
+// S28
+func TestAnUnprovenEditGoesWithAReplacementThatFollows(t *testing.T) {
+	w := newWorld(t)
+	text := stack(role, fn, jobsQueue, "  Call: {Type: AWS::Lambda::Permission, Properties: "+
+		`{FunctionName: !Ref Fn, Action: "lambda:InvokeFunction", Principal: sqs.amazonaws.com, SourceArn: !GetAtt Jobs.Arn}}`+"\n")
+	wantDone(t, w.deploy(text))
+	text = strings.Replace(text, "Jobs.Arn", `Jobs.Arn, SourceAccount: "123456789012"`, 1)
+	w.deleteJobsQueue() // it returns with the same ARN, which proves nothing
+	w.exits(deploy.ExitBlocked, w.deploy(text))
+	text = strings.Replace(text, "QueueName: jobs", "QueueName: tasks", 1)
+	wantDone(t, w.deploy(text))
+	w.wantNoop(text)
+}
+
 // importJobs deploys another stack that imports the export jobs.
 func (w *world) importJobs() {
 	defer func(name string) { w.stack.Name = name }(w.stack.Name)

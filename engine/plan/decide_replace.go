@@ -113,6 +113,9 @@ func (s Subject) unprovenEdits(fields []diff.Field, write []string) (out []value
 		return nil // the record does not say what the last template set
 	}
 	for _, f := range fields {
+		if f.Immutable && f.Verdict == diff.Unknown {
+			return nil // it may prove a replacement, so the run decides
+		}
 		top := f.Path.Top()
 		if !f.Immutable || slices.Contains(write, top) || slices.Contains(s.Provider.Schema().Key, top) {
 			continue
