@@ -36,15 +36,15 @@ func (d *deployment) outputsAfter(rollback *Outcome) []plan.Output {
 	return plan.AppendOutputs(nil, resolved, d.env.Sealer)
 }
 
-// outputsLeft returns the outputs that a rollback stores, so that no stack imports what it removed. Nil keeps the stored ones.
-func (s *shared) outputsLeft(ctx context.Context) []plan.Output {
+// staleOutputs names the outputs that no stack may import after this rollback.
+func (s *shared) staleOutputs(ctx context.Context) []string {
 	var runs []record.Execution
 	if err := s.env.Store.Read(ctx, func(v record.View) (err error) { runs, err = v.Executions(s.stack); return err }); err != nil {
 		s.out.emit(event.Warning{Text: words.RunOutputsFailed.With(err).String()})
 		return nil
 	}
 	stays := func(r record.Record) bool { return s.journal.generation(r.ID, r.Gen) != nil }
-	return plan.OutputsAfterRollback(runs, s.lock.Of, slices.DeleteFunc(slices.Clone(s.atStart.Records), stays))
+	return plan.StaleOutputs(runs, s.lock.Of, slices.DeleteFunc(slices.Clone(s.atStart.Records), stays))
 }
 
 // publishRecorded publishes the recorded outputs of resources that the run did not reach.

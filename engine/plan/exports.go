@@ -139,21 +139,19 @@ func outputsSince(runs []record.Execution, execution string) (now []Output, chan
 	}
 }
 
-// OutputsAfterRollback returns the stored outputs without those that name a removed object, or nil if all stay.
-// It compares texts, because a rollback has no template.
-func OutputsAfterRollback(runs []record.Execution, execution string, removed []record.Record) []Output {
+// StaleOutputs names the stored outputs that mention what a rollback removed. It compares texts, because a rollback has no template.
+func StaleOutputs(runs []record.Execution, execution string, removed []record.Record) (stale []string) {
 	var names []string
 	for _, r := range removed {
 		names = append(names, namesOf(&r)...)
 	}
 	now, changed := outputsSince(runs, execution)
-	left := slices.DeleteFunc(slices.Clone(now), func(o Output) bool {
-		return changed(o) && slices.ContainsFunc(names, func(name string) bool { return strings.Contains(o.Value.Reveal(), name) })
-	})
-	if len(left) == len(now) {
-		return nil
+	for _, o := range now {
+		if changed(o) && slices.ContainsFunc(names, func(name string) bool { return strings.Contains(o.Value.Reveal(), name) }) {
+			stale = append(stale, o.Name)
+		}
 	}
-	return left
+	return stale
 }
 
 // recheckExports checks a saved plan again: other stacks may have imported or changed exports since it was made.

@@ -21,6 +21,11 @@ func (p *Plan) OutputsDiffer(v record.View) (bool, error) {
 	if last := record.LastDeploy(runs); last != nil && basisDiffers(last.Basis, p.Basis) {
 		return true, err
 	}
+	for i := len(runs) - 1; i >= 0 && runs[i].Outputs == nil; i-- {
+		if len(runs[i].StaleOutputs) > 0 { // an equal text may have marked one that is still valid
+			return true, err
+		}
+	}
 	if differ := p.OnlyOutputsChange(runs); differ || err != nil || len(p.Template.Parameters) == 0 {
 		return differ, err
 	}

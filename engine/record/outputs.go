@@ -15,12 +15,14 @@ type Output struct {
 	Export      string      `json:"export,omitempty"` // the name by which other stacks find it
 }
 
-// lastOutputs returns the outputs of a stack's last deploy.
+// lastOutputs returns the outputs of a stack's last deploy, without those that were rolled back.
 func lastOutputs(runs []Execution) []Output {
+	var stale []string
 	for _, e := range slices.Backward(runs) {
 		if e.completed("destroy") || e.Outputs != nil {
-			return e.Outputs
+			return slices.DeleteFunc(slices.Clone(e.Outputs), func(o Output) bool { return slices.Contains(stale, o.Name) })
 		}
+		stale = append(stale, e.StaleOutputs...)
 	}
 	return nil
 }
@@ -75,7 +77,7 @@ func lastKnown(runs []Execution, export Output) value.Value {
 func Exports(v View, sc resource.Scope) (map[string]Exported, error) {
 	out := map[string]Exported{}
 	err := eachStack(v, sc, func(id StackID, runs []Execution) error {
-		outputs := slices.DeleteFunc(slices.Clone(lastOutputs(runs)), func(o Output) bool { return o.Export == "" })
+		outputs := slices.DeleteFunc(lastOutputs(runs), func(o Output) bool { return o.Export == "" })
 		if len(outputs) == 0 {
 			return nil
 		}

@@ -66,6 +66,8 @@ type Execution struct {
 	LeftOut int `json:"leftOut,omitempty"`
 	// Outputs are the stack's outputs after the run, sealed. If nil, those of an earlier run still apply.
 	Outputs []Output `json:"outputs"`
+	// StaleOutputs names the stored outputs whose resources this rollback removed.
+	StaleOutputs []string `json:"staleOutputs,omitempty"`
 }
 
 // completed reports whether a run succeeded and covered the whole stack.
