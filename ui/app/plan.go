@@ -85,12 +85,7 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, o plan.
 	if _, err := p.Select(nil); err != nil {
 		return nil, err
 	}
-	runs, err := a.runs(ctx, w.stack)
-	if err != nil {
-		return nil, err
-	}
-	onlyOutputs := len(p.Selected) == 0 && p.OnlyOutputsChange(runs) // a deploy with --only cannot resolve every output
-	c := &Change{Plan: p, OnlyOutputs: onlyOutputs, workspace: w, params: t.params.Values, takeOver: o.Adopt}
+	c := &Change{Plan: p, OnlyOutputs: a.OnlyOutputs(ctx, p), workspace: w, params: t.params.Values, takeOver: o.Adopt}
 	return c, c.save(ctx)
 }
 

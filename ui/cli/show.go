@@ -22,7 +22,7 @@ func (s *session) show(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	c := &app.Change{Plan: p}
+	c := &app.Change{Plan: p, OnlyOutputs: s.app.OnlyOutputs(ctx, p)}
 	err = s.reportPlan(c, s.app.NextAfterPlan(ctx, c, s.arg(0)))
 	for i := range s.rep.problems { // showing a blocked plan is no failure
 		s.rep.problems[i].Exit = deploy.ExitDone
