@@ -17,12 +17,12 @@ import (
 
 	"golang.org/x/term"
 
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/providers"
 	"reclaim/providers/awssim/sandbox"
 	"reclaim/store"
 	"reclaim/store/locate"
-	"reclaim/ui/app"
 	"reclaim/ui/cli"
 )
 

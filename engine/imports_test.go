@@ -28,6 +28,7 @@ var rules = map[string][]string{
 	"engine/command":  nil,
 	"engine/crash":    nil,
 	"engine/schedule": nil,
+	"engine/lists":    nil,
 	"engine/testtool": {"engine/words"},
 	"engine/resource": {"engine/value"},
 	"engine/record":   {"engine/value", "engine/resource"},
@@ -53,6 +54,7 @@ var rules = map[string][]string{
 		"engine/cfn", "engine/value", "engine/resource", "engine/record", "engine/template", "engine/diff", "engine/look", "engine/recovery",
 		"engine/plan", "engine/event", "engine/schedule", "engine/crash", "engine/command", "engine/words",
 	},
+	"engine/app": {"engine/..."}, // gets stores and providers from main
 
 	"providers": {"engine/cfn", "engine/resource", "engine/value", "engine/crash", "engine/asset", "engine/assembly",
 		"engine/macro", "providers/..."},
@@ -71,11 +73,9 @@ var rules = map[string][]string{
 	"store/s3test":    {"engine/testtool"},
 	"store/storetest": {"engine/record", "engine/resource", "engine/value"},
 
-	"ui/app":      {"engine/...", "ui/lists"}, // gets stores and providers from main
-	"ui/lists":    nil,
 	"ui/cli/...":  {"engine/...", "ui/..."},
-	"ui/text/...": {"engine/...", "ui/app", "ui/lists", "ui/text/..."},
-	"ui/tui/...":  {"engine/...", "ui/app", "ui/lists", "ui/text/...", "ui/tui/..."},
+	"ui/text/...": {"engine/...", "ui/text/..."},
+	"ui/tui/...":  {"engine/...", "ui/text/...", "ui/tui/..."},
 
 	"engine/bench/...":           {"..."},
 	"engine/crash/crashtest/...": {"..."},
@@ -157,6 +157,7 @@ func TestTheImportRulesCatchViolations(t *testing.T) {
 		"the engine may not import the provider":        {"engine/deploy", "reclaim/providers/std/fs", false, true},
 		"the engine may not import the store":           {"engine/plan", "reclaim/store", false, true},
 		"the engine may not import the screen":          {"engine/event", "reclaim/ui/text", false, true},
+		"the application may not import the screen":     {"engine/app", "reclaim/ui/text", false, true},
 		"value imports none of our packages":            {"engine/value", "reclaim/engine/resource", false, true},
 		"value's tests import none of our packages":     {"engine/value", "reclaim/engine/resource", true, true},
 		"commands may not import providers":             {"ui/cli", "reclaim/providers", false, true},

@@ -7,11 +7,11 @@ import (
 	"strconv"
 
 	"reclaim/engine/action"
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	"reclaim/engine/lists"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
-	"reclaim/ui/lists"
 )
 
 // approve asks for the grants that the flags do not give. It fails if nothing would run.

@@ -8,12 +8,12 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/app"
 	"reclaim/engine/assembly"
 	"reclaim/engine/deploy"
+	"reclaim/engine/lists"
 	"reclaim/engine/project"
 	"reclaim/engine/resource"
-	"reclaim/ui/app"
-	"reclaim/ui/lists"
 )
 
 // cdkHelp ends the help of the commands that take a CDK app.

@@ -16,7 +16,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"reclaim/ui/app"
+	"reclaim/engine/app"
 	"reclaim/ui/text"
 	"reclaim/ui/text/clean"
 )

@@ -8,9 +8,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/params"
-	"reclaim/ui/app"
 )
 
 func TestParametersAreSplitFromOtherArguments(t *testing.T) {

@@ -11,9 +11,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"reclaim/engine/lists"
 	"reclaim/engine/params"
 	"reclaim/engine/record"
-	"reclaim/ui/lists"
 )
 
 // A spec declares a command.

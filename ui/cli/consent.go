@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"reclaim/engine/action"
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
-	"reclaim/ui/app"
 )
 
 // consent is what the flags allow. --yes covers creates, updates and safe recovery (S19); the rest has its own flags.

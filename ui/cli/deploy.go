@@ -5,11 +5,11 @@ import (
 	"errors"
 	"fmt"
 
+	"reclaim/engine/app"
 	"reclaim/engine/asset"
 	"reclaim/engine/plan"
 	"reclaim/engine/resource"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
 )
 
 var deployCommand = spec{

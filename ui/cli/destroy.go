@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/app"
 	"reclaim/engine/assembly"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
-	"reclaim/ui/app"
 )
 
 var destroyCommand = spec{

@@ -10,10 +10,10 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"reclaim/engine/app"
 	"reclaim/engine/assembly"
 	"reclaim/engine/plan"
 	"reclaim/engine/template"
-	"reclaim/ui/app"
 )
 
 // options are the values of the flags. Those that a command does not take keep their defaults.

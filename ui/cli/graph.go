@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"context"
 
+	"reclaim/engine/app"
 	"reclaim/engine/asset"
-	"reclaim/ui/app"
 	"reclaim/ui/text"
 )
 

@@ -5,7 +5,7 @@ import (
 	"context"
 	"errors"
 
-	"reclaim/ui/app"
+	"reclaim/engine/app"
 )
 
 var importCommand = spec{

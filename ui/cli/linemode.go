@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"reclaim/ui/app"
+	"reclaim/engine/app"
 )
 
 // Line mode is the UI for screen readers. Each screen prints what a command prints, and a numbered menu. Nothing is redrawn.

@@ -8,11 +8,11 @@ import (
 	"slices"
 
 	"reclaim/engine/action"
+	"reclaim/engine/app"
+	"reclaim/engine/lists"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
-	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 )
 

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/app"
 	"reclaim/engine/record"
-	"reclaim/ui/app"
 )
 
 func TestAStacksLabelNamesItsUnfinishedRun(t *testing.T) {

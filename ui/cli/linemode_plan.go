@@ -5,9 +5,9 @@ import (
 	"context"
 	"fmt"
 
+	"reclaim/engine/app"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
-	"reclaim/ui/app"
 )
 
 func (s *session) openTemplate(r app.PlanRequest) step {

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"slices"
 
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
-	"reclaim/ui/app"
 )
 
 var lockCommand = spec{use: "lock", short: "Show or clear a stack's lock", subcommands: []spec{lockShowCommand, lockClearCommand}}

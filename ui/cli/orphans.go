@@ -5,12 +5,12 @@ import (
 	"context"
 	"time"
 
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/verdict"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
 )
 
 var orphansCommand = spec{

@@ -8,11 +8,11 @@ import (
 	"strconv"
 
 	"reclaim/engine/action"
+	"reclaim/engine/app"
 	"reclaim/engine/command"
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
-	"reclaim/ui/app"
 )
 
 var resolveCommand = spec{

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/app"
+	"reclaim/engine/lists"
 	"reclaim/engine/record"
 	"reclaim/engine/template"
-	"reclaim/ui/app"
-	"reclaim/ui/lists"
 	"reclaim/ui/text"
 	"reclaim/ui/text/clean"
 	"reclaim/ui/text/describe"

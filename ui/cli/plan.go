@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"reclaim/engine/action"
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
 )
 
 var planCommand = spec{

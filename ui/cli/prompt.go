@@ -11,11 +11,11 @@ import (
 
 	"golang.org/x/term"
 
+	"reclaim/engine/app"
 	"reclaim/engine/command"
 	"reclaim/engine/deploy"
 	"reclaim/engine/project"
 	"reclaim/engine/resource"
-	"reclaim/ui/app"
 	"reclaim/ui/text/clean"
 )
 

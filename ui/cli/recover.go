@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"slices"
 
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
-	"reclaim/ui/app"
 )
 
 var recoverCommand = spec{

@@ -10,10 +10,10 @@ import (
 	"strings"
 
 	"reclaim/engine/action"
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/recovery"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 )

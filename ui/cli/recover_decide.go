@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"reclaim/engine/action"
+	"reclaim/engine/app"
 	"reclaim/engine/command"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
-	"reclaim/ui/app"
 	"reclaim/ui/text"
 )
 

@@ -12,13 +12,13 @@ import (
 	"unicode"
 	"unicode/utf16"
 
+	"reclaim/engine/app"
 	"reclaim/engine/assembly"
 	"reclaim/engine/deploy"
+	"reclaim/engine/lists"
 	"reclaim/engine/record"
 	"reclaim/engine/template"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
-	"reclaim/ui/lists"
 	"reclaim/ui/text/clean"
 )
 

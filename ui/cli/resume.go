@@ -6,9 +6,9 @@ import (
 	"errors"
 	"fmt"
 
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/resource"
-	"reclaim/ui/app"
 	"reclaim/ui/text/describe"
 )
 

@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
-	"reclaim/ui/app"
 	"reclaim/ui/tui"
 )
 

@@ -8,11 +8,11 @@ import (
 	"os"
 	"slices"
 
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/watch"
-	"reclaim/ui/app"
 	"reclaim/ui/text"
 )
 

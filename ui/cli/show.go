@@ -4,9 +4,9 @@ import (
 	"context"
 	"fmt"
 
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
-	"reclaim/ui/app"
 )
 
 var showCommand = spec{

@@ -6,8 +6,8 @@ import (
 	"os"
 	"path/filepath"
 
+	"reclaim/engine/app"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
 )
 
 type copyJSON struct {

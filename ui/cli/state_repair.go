@@ -7,11 +7,11 @@ import (
 	"os"
 	"slices"
 
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
 )
 
 var stateForgetCommand = spec{

@@ -6,11 +6,11 @@ import (
 	"errors"
 	"strings"
 
+	"reclaim/engine/app"
+	"reclaim/engine/lists"
 	"reclaim/engine/record"
 	"reclaim/engine/watch"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
-	"reclaim/ui/lists"
 	"reclaim/ui/text"
 )
 

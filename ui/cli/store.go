@@ -9,10 +9,10 @@ import (
 	"slices"
 	"time"
 
+	"reclaim/engine/app"
 	"reclaim/engine/command"
 	"reclaim/engine/record"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
 )
 
 var storeCommand = spec{

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/app"
 	"reclaim/engine/asset"
-	"reclaim/ui/app"
 )
 
 // request returns the template, stack and parameters that the command line names. Its Target may be a saved plan.

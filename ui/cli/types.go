@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/lists"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
-	"reclaim/ui/lists"
 )
 
 var typesCommand = spec{

@@ -11,10 +11,10 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"reclaim/engine/app"
+	"reclaim/engine/lists"
 	"reclaim/engine/record"
 	"reclaim/engine/template"
-	"reclaim/ui/app"
-	"reclaim/ui/lists"
 )
 
 // checkArgs checks the number of arguments against the command's usage line.

@@ -5,10 +5,10 @@ import (
 	"fmt"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/lists"
 	"reclaim/engine/plan"
 	"reclaim/engine/verdict"
 	"reclaim/engine/words"
-	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 )
 

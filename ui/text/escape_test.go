@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"reclaim/engine/action"
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
@@ -13,7 +14,6 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
 )
 
 // Every page escapes terminal controls in outside text.

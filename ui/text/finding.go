@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"reclaim/engine/action"
+	"reclaim/engine/app"
+	"reclaim/engine/lists"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
-	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 )
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/record"
@@ -15,7 +16,6 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
 )
 
 // golden compares got with testdata/name. RECLAIM_GOLDEN=1 writes it.

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"time"
 
+	"reclaim/engine/app"
 	"reclaim/engine/record"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
 	"reclaim/ui/text/describe"
 )
 

@@ -4,10 +4,10 @@ import (
 	"strings"
 
 	"reclaim/engine/action"
+	"reclaim/engine/lists"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/words"
-	"reclaim/ui/lists"
 )
 
 // Import is the review of a take-over. p is the plan of the first deploy after it, or nil if the resources are recorded already.

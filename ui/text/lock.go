@@ -6,10 +6,10 @@ import (
 	"strconv"
 	"time"
 
+	"reclaim/engine/app"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
 	"reclaim/ui/text/describe"
 )
 

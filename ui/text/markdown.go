@@ -9,9 +9,9 @@ import (
 	"unicode"
 
 	"reclaim/engine/action"
+	"reclaim/engine/lists"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
-	"reclaim/ui/lists"
 	"reclaim/ui/text/clean"
 	"reclaim/ui/text/describe"
 )

@@ -3,9 +3,9 @@ package text
 import (
 	"fmt"
 
+	"reclaim/engine/app"
 	"reclaim/engine/verdict"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
 	"reclaim/ui/text/describe"
 )
 

@@ -13,7 +13,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"reclaim/ui/lists"
+	"reclaim/engine/lists"
 	"reclaim/ui/text/clean"
 )
 

@@ -8,9 +8,9 @@ import (
 
 	"reclaim/engine/action"
 	"reclaim/engine/command"
+	"reclaim/engine/lists"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
-	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 )
 

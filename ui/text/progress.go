@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"reclaim/engine/event"
+	"reclaim/engine/lists"
 	"reclaim/engine/watch"
 	"reclaim/engine/words"
-	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 )
 

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"reclaim/engine/action"
+	"reclaim/engine/app"
 	"reclaim/engine/diff"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -13,7 +14,6 @@ import (
 	"reclaim/engine/value"
 	"reclaim/engine/verdict"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
 )
 
 var (

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"fmt"
 
+	"reclaim/engine/app"
+	"reclaim/engine/lists"
 	"reclaim/engine/record"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
-	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 )
 

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/app"
 	"reclaim/engine/event"
+	"reclaim/engine/lists"
 	"reclaim/engine/record"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
-	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 )
 

@@ -4,10 +4,10 @@ import (
 	"fmt"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/lists"
 	"reclaim/engine/recovery"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
-	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"reclaim/engine/lists"
 	"reclaim/providers/awssim"
-	"reclaim/ui/lists"
 )
 
 func logs(id string, days int) string {

@@ -5,11 +5,11 @@ import (
 	"context"
 	"fmt"
 
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	"reclaim/engine/lists"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
-	"reclaim/ui/app"
-	"reclaim/ui/lists"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"

@@ -8,7 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/sahilm/fuzzy"
 
-	"reclaim/ui/lists"
+	"reclaim/engine/lists"
 	"reclaim/ui/text/clean"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"

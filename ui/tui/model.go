@@ -14,8 +14,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/colorprofile"
 
+	"reclaim/engine/app"
 	"reclaim/engine/record"
-	"reclaim/ui/app"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )

@@ -3,8 +3,8 @@ package tui
 import (
 	"context"
 
+	"reclaim/engine/app"
 	"reclaim/engine/record"
-	"reclaim/ui/app"
 )
 
 // planner makes or reads a plan.

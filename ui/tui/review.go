@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"reclaim/engine/action"
+	"reclaim/engine/app"
+	"reclaim/engine/lists"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
-	"reclaim/ui/app"
-	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )

@@ -11,11 +11,11 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"reclaim/engine/app"
 	"reclaim/engine/event"
+	"reclaim/engine/lists"
 	"reclaim/engine/record"
 	"reclaim/engine/watch"
-	"reclaim/ui/app"
-	"reclaim/ui/lists"
 	"reclaim/ui/tui/widget"
 )
 

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"reclaim/engine/action"
+	"reclaim/engine/lists"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/engine/words"
-	"reclaim/ui/lists"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"fmt"
 
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
 	"reclaim/ui/text/describe"
 )
 

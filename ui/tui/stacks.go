@@ -9,11 +9,11 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"reclaim/engine/app"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/project"
 	"reclaim/engine/record"
-	"reclaim/ui/app"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )

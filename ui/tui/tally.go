@@ -8,8 +8,8 @@ import (
 
 	"reclaim/engine/action"
 	"reclaim/engine/event"
+	"reclaim/engine/lists"
 	"reclaim/engine/record"
-	"reclaim/ui/lists"
 )
 
 const (

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/app"
 	"reclaim/providers/awssim"
-	"reclaim/ui/app"
 )
 
 func TestHostileTextIsShownAndNeverEmitted(t *testing.T) {

@@ -21,10 +21,10 @@ import (
 	"github.com/charmbracelet/colorprofile"
 	"golang.org/x/term"
 
+	"reclaim/engine/app"
 	"reclaim/engine/project"
 	"reclaim/engine/record"
 	"reclaim/engine/words"
-	"reclaim/ui/app"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )

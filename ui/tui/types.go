@@ -3,10 +3,10 @@ package tui
 import (
 	"context"
 
+	"reclaim/engine/lists"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/words"
-	"reclaim/ui/lists"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"

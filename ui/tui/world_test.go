@@ -11,6 +11,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
@@ -18,7 +19,6 @@ import (
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 	"reclaim/store"
-	"reclaim/ui/app"
 )
 
 // world is the real application, store and providers with the simulated cloud. It runs on synctest's clock, so waits cost nothing.

@@ -12,12 +12,12 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"reclaim/engine/action"
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/project"
 	"reclaim/engine/record"
-	"reclaim/ui/app"
 )
 
 const pageTemplate = `Parameters:

@@ -3,8 +3,8 @@ package e2e
 import (
 	"testing"
 
+	"reclaim/engine/app"
 	"reclaim/providers/awssim"
-	"reclaim/ui/app"
 )
 
 func TestTheUIFindsRunsAndRerunsACDKAppWithAMacro(t *testing.T) {

@@ -12,11 +12,11 @@ import (
 	"syscall"
 	"testing"
 
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/testtool"
 	"reclaim/providers"
 	"reclaim/store"
-	"reclaim/ui/app"
 	"reclaim/ui/cli"
 )
 

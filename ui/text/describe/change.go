@@ -9,11 +9,11 @@ import (
 	"reclaim/engine/action"
 	"reclaim/engine/delta"
 	"reclaim/engine/diff"
+	"reclaim/engine/lists"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
-	"reclaim/ui/lists"
 )
 
 // Change is one setting of a resource, as it is now and as it will be.

@@ -7,10 +7,10 @@ import (
 	"slices"
 
 	"reclaim/engine/action"
+	"reclaim/engine/lists"
 	"reclaim/engine/plan"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
-	"reclaim/ui/lists"
 )
 
 // Class sorts a plan's items by how much they can hurt.

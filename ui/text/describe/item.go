@@ -7,11 +7,11 @@ import (
 
 	"reclaim/engine/action"
 	"reclaim/engine/diff"
+	"reclaim/engine/lists"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
-	"reclaim/ui/lists"
 )
 
 var signs = map[action.Kind]string{

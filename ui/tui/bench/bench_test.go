@@ -16,10 +16,10 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/creack/pty"
 
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/providers"
 	"reclaim/store"
-	"reclaim/ui/app"
 	"reclaim/ui/tui"
 )
 

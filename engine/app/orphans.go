@@ -13,6 +13,7 @@ import (
 
 	"reclaim/engine/action"
 	"reclaim/engine/command"
+	"reclaim/engine/lists"
 	"reclaim/engine/params"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
@@ -21,7 +22,6 @@ import (
 	"reclaim/engine/template"
 	"reclaim/engine/value"
 	"reclaim/engine/words"
-	"reclaim/ui/lists"
 )
 
 // Orphan is an orphaned resource, and what a check found.

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"reclaim/engine/command"
+	"reclaim/engine/lists"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
-	"reclaim/ui/lists"
 )
 
 // warnOfNamesake warns if a new stack has the name of one deployed elsewhere: the region or profile may be a mistake.

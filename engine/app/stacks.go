@@ -8,11 +8,11 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/lists"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/template"
 	"reclaim/engine/words"
-	"reclaim/ui/lists"
 )
 
 // StackIDs lists the stacks in the store.

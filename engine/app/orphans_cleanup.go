@@ -10,10 +10,10 @@ import (
 	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
+	"reclaim/engine/lists"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/verdict"
-	"reclaim/ui/lists"
 )
 
 // Answer is what the user chose for an orphan. A delete runs only on the resource of its Removal, and with no more than those grants.

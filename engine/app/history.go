@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"slices"
 
+	"reclaim/engine/lists"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
-	"reclaim/ui/lists"
 )
 
 // History lists the runs of a stack.

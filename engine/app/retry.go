@@ -8,9 +8,9 @@ import (
 	"reclaim/engine/command"
 	"reclaim/engine/deploy"
 	"reclaim/engine/event"
+	"reclaim/engine/lists"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
-	"reclaim/ui/lists"
 )
 
 // retryArgs continue after a run that ended early.

@@ -10,9 +10,9 @@ import (
 	"time"
 	"unicode"
 
+	"reclaim/engine/lists"
 	"reclaim/engine/resource"
 	"reclaim/engine/template"
-	"reclaim/ui/lists"
 )
 
 // Types describes the resource types that a template can use.

@@ -11,11 +11,11 @@ import (
 	"strings"
 
 	"reclaim/engine/assembly"
+	"reclaim/engine/lists"
 	"reclaim/engine/project"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/words"
-	"reclaim/ui/lists"
 )
 
 // CDKRequest selects stacks of a CDK app.

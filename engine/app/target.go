@@ -10,13 +10,13 @@ import (
 
 	"reclaim/engine/assembly"
 	"reclaim/engine/command"
+	"reclaim/engine/lists"
 	"reclaim/engine/params"
 	"reclaim/engine/plan"
 	"reclaim/engine/project"
 	"reclaim/engine/record"
 	"reclaim/engine/template"
 	"reclaim/engine/value"
-	"reclaim/ui/lists"
 )
 
 // Project returns the nearest reclaim.yaml. It reads the file each time, since the user may edit it while a UI is open.

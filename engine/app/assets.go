@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"reclaim/engine/asset"
+	"reclaim/engine/lists"
 	"reclaim/engine/words"
-	"reclaim/ui/lists"
 )
 
 func (w *workspace) hasAssets() bool { return w.graph != nil && len(w.graph.Assets) > 0 }

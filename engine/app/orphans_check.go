@@ -13,12 +13,12 @@ import (
 
 	"reclaim/engine/action"
 	"reclaim/engine/deploy"
+	"reclaim/engine/lists"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/verdict"
-	"reclaim/ui/lists"
 )
 
 // CheckOrphans asks AWS about each orphan and fills in Seen and Next. progress may be nil; its calls never overlap.

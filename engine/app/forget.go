@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/lists"
 	"reclaim/engine/record"
 	"reclaim/engine/words"
-	"reclaim/ui/lists"
 )
 
 // ForgetRequest names what to remove from the store.
