@@ -24,13 +24,16 @@ var (
 // IsPlanFile reports whether a file starts like a saved plan.
 func IsPlanFile(path string) bool { return startsLike(path, planHeader) }
 
-// isEventFile also accepts an empty, private file, because --events creates one before the upload.
-func isEventFile(path string) bool {
+// IsEventFile reports whether a file starts like the events of a run.
+func IsEventFile(path string) bool { return startsLike(path, eventHeader) }
+
+// isEventLog also accepts an empty, private file, because --events creates one before the upload.
+func isEventLog(path string) bool {
 	if filepath.Ext(path) != ".ndjson" {
 		return false
 	}
 	info, err := os.Stat(path)
-	return err == nil && info.Size() == 0 && info.Mode() == 0o600 || startsLike(path, eventHeader)
+	return err == nil && info.Size() == 0 && info.Mode() == 0o600 || IsEventFile(path)
 }
 
 func startsLike(path string, header *regexp.Regexp) bool {

@@ -78,7 +78,7 @@ func read(source string, local bool, next func(entry) (io.Writer, error)) (Sum, 
 	var leftOut []string
 	all := sha256.New()
 	for _, e := range entries {
-		if local && e.path != source && (IsPlanFile(e.path) || isEventFile(e.path)) {
+		if local && e.path != source && (IsPlanFile(e.path) || isEventLog(e.path)) {
 			leftOut = append(leftOut, e.name)
 			continue
 		}

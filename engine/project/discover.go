@@ -41,11 +41,21 @@ func (f File) Templates(ctx context.Context, dir string, local func(types []stri
 	entries, err := os.ReadDir(dir)
 	for _, e := range entries {
 		path := filepath.Join(dir, e.Name())
-		if ctx.Err() == nil && !seen[path] && slices.Contains([]string{".yaml", ".yml", ".json", ".template"}, filepath.Ext(path)) {
+		if ctx.Err() == nil && !seen[path] && hasSourceName(path) {
 			add(path, "")
 		}
 	}
 	return found, cmp.Or(err, ctx.Err())
+}
+
+func hasSourceName(path string) bool {
+	return slices.Contains([]string{".yaml", ".yml", ".json", ".template"}, filepath.Ext(path))
+}
+
+// IsSource reports whether a file exists and may be a template, parameters or settings that somebody wrote.
+func IsSource(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.Size() > 0 && (hasSourceName(path) || resourceTypes(path) != nil)
 }
 
 // cdkTemplates lists the stacks of a folder's app as of its last run, or else the app itself.

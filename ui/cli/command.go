@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"reclaim/engine/asset"
 	"reclaim/engine/lists"
 	"reclaim/engine/params"
 	"reclaim/engine/record"
@@ -60,6 +61,9 @@ func (s *session) build(sp spec, flags *pflag.FlagSet) *cobra.Command {
 	c.RunE = func(c *cobra.Command, _ []string) error {
 		if s.cmd, s.app.ReadOnly = c, !sp.writes; sp.run == nil {
 			return fmt.Errorf("%s needs a subcommand: %s", c.CommandPath(), strings.Join(subcommands(c), ", "))
+		}
+		if err := checkOverwrite("--events", s.opt.events, asset.IsEventFile); err != nil {
+			return err
 		}
 		return sp.run(s, c.Context())
 	}

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/assembly"
 	"reclaim/engine/plan"
+	"reclaim/engine/project"
 	"reclaim/engine/template"
 )
 
@@ -193,6 +194,14 @@ func splitParameters(args, given []string, isParameter func(string) bool) (rest,
 		}
 	}
 	return rest, parameters
+}
+
+// checkOverwrite keeps a slip such as "plan --out app.yaml" from destroying the template. isOwn recognizes the flag's earlier output.
+func checkOverwrite(flag, path string, isOwn func(string) bool) error {
+	if project.IsSource(path) && !isOwn(path) {
+		return fmt.Errorf("%s would overwrite %s, which it did not write. Name another file", flag, path)
+	}
+	return nil
 }
 
 func oneOf(what, typed string, choices ...string) error {

@@ -10,6 +10,7 @@ import (
 
 	"reclaim/engine/action"
 	"reclaim/engine/app"
+	"reclaim/engine/asset"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
@@ -66,7 +67,7 @@ func (s *session) plan(ctx context.Context) error {
 
 func (s *session) planStack(ctx context.Context, earlier plan.Earlier) error {
 	r, err := s.request()
-	if err != nil {
+	if err := cmp.Or(err, checkOverwrite("--out", s.opt.out, asset.IsPlanFile)); err != nil {
 		return err
 	}
 	r.Only, r.Earlier = s.opt.Only, earlier
