@@ -80,6 +80,8 @@ func (a *App) resolveTarget(ctx context.Context, r PlanRequest) (*target, error)
 	} else if r.Target == "" && len(file.Stacks) == 0 {
 		if sole, stack, err := a.soleTarget(ctx, nil); err == nil && cmp.Or(stack, r.Stack) == r.Stack { // a typo must not make a second stack
 			r.Target = sole
+		} else if _, ok := a.recordedTarget(ctx, r.Stack); ok {
+			r.Target = r.Stack
 		}
 	}
 	listed, err := file.Pick(r.Target, r.Stack)
@@ -128,10 +130,14 @@ func (a *App) soleTarget(ctx context.Context, listed []string) (file, stack stri
 		return "", "", err
 	}
 	stacks = slices.DeleteFunc(stacks, func(s Status) bool { return s.Template == "" })
+	stacks = slices.CompactFunc(stacks, func(x, y Status) bool { return x.ID.Name == y.ID.Name && x.Template == y.Template })
 	if len(stacks) == 1 && isInside(absolute("."), stacks[0].Template) { // never a colleague's checkout
 		file = relative(stacks[0].Template)
 		a.notify("using %s, the template of stack %s", file, stacks[0].ID.Name)
 		return file, stacks[0].ID.Name, nil
+	}
+	if len(stacks) > 1 {
+		return "", "", fmt.Errorf("name a template FILE or a STACK: %s", ShortList(lists.Map(stacks, func(s Status) string { return s.ID.Name })))
 	}
 	templates, err := a.Templates(ctx)
 	paths := lists.Map(templates, func(t project.Template) string { return t.Path })

@@ -46,6 +46,9 @@ func (s *Set) Merge(declared []template.Parameter, getenv func(string) string) (
 			s.Values[p.Name] = v
 		case getenv(envPrefix+p.Name) != "":
 			s.Values[p.Name], variables = getenv(envPrefix+p.Name), append(variables, envPrefix+p.Name)
+			if !p.NoEcho { // a suggested command must deploy what was reviewed, also if the variable was set for one command
+				s.Given = append(slices.Clip(s.Given), p.Name+"="+s.Values[p.Name])
+			}
 		}
 	}
 	for name := range s.Values {

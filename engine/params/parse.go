@@ -29,6 +29,7 @@ var errPreviousValue = errors.New("leave the parameter out instead of setting Us
 
 // plainAssignment turns the aws CLI's ParameterKey=NAME,ParameterValue=VALUE into NAME=VALUE.
 func plainAssignment(arg string) string {
+	arg = valueFirst.ReplaceAllString(arg, "$2,$1")
 	rest, ok := strings.CutPrefix(strings.TrimSuffix(arg, ",UsePreviousValue=false"), "ParameterKey=")
 	name, v, both := strings.Cut(rest, ",ParameterValue=")
 	if !ok || !both || !assignment.MatchString(name+"=") {
@@ -39,6 +40,8 @@ func plainAssignment(arg string) string {
 	}
 	return name + "=" + strings.ReplaceAll(v, `\,`, ",")
 }
+
+var valueFirst = regexp.MustCompile(`^(?s)(ParameterValue=.*),(ParameterKey=[A-Za-z0-9]+)$`)
 
 var isQuoted = regexp.MustCompile(`^("(\\.|[^"\\])*"|'(\\.|[^'\\])*')$`).MatchString
 

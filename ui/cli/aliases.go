@@ -2,12 +2,15 @@ package cli
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/spf13/pflag"
 
 	"reclaim/engine/action"
+	"reclaim/engine/lists"
 )
 
 // flagAliases are accepted but not shown in the help.
@@ -60,12 +63,23 @@ func doubleDashes(args []string) []string {
 	return args
 }
 
-var nextSAMPair = regexp.MustCompile(`\s+(ParameterKey=\w+,)`)
+var (
+	nextSAMKey = regexp.MustCompile(`\s+(ParameterKey=\w+,)`)
+	samPair    = regexp.MustCompile(`([A-Za-z0-9]+)=("(?:\\.|[^"\\])*"|'[^']*'|[^\s"']*)`)
+	samPairs   = regexp.MustCompile(fmt.Sprintf(`^\s*%s(\s+%[1]s)+\s*$`, samPair))
+)
 
-// splitSAMPairs accepts several of ParameterKey=NAME,ParameterValue=VALUE in one argument, as sam does.
-func splitSAMPairs(arg string) []string {
-	if !strings.HasPrefix(arg, "ParameterKey=") {
-		return []string{arg}
+// splitSAMPairs accepts several parameters in one argument, as sam does. Plain "A=1 B=2" counts only with sam's own flag:
+// after --parameters it has always been one value.
+func (s *session) splitSAMPairs(arg string) []string {
+	samFlag := slices.ContainsFunc(s.typed, func(word string) bool { return nameOf(word) == "--parameter-overrides" })
+	switch {
+	case strings.HasPrefix(arg, "ParameterKey="):
+		return strings.Split(nextSAMKey.ReplaceAllString(arg, "\x00$1"), "\x00") // no argument has a NUL
+	case samFlag && samPairs.MatchString(arg):
+		return lists.Map(samPair.FindAllString(arg, -1), func(pair string) string {
+			return samPair.ReplaceAllString(pair, "ParameterKey=$1,ParameterValue=$2") // this form loses its quotes
+		})
 	}
-	return strings.Split(nextSAMPair.ReplaceAllString(arg, "\x00$1"), "\x00") // no argument has a NUL
+	return []string{arg}
 }

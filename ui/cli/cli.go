@@ -6,6 +6,7 @@ package cli
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -57,10 +58,11 @@ type session struct {
 	app                  *app.App
 	json, plain, noColor bool
 
-	cmd  *cobra.Command // nil until its body runs
-	args []string
-	opt  options
-	rep  reply
+	typed []string       // the whole command line
+	cmd   *cobra.Command // nil until its body runs
+	args  []string
+	opt   options
+	rep   reply
 
 	in          *bufio.Scanner
 	out         *bufio.Writer // keeps its first error, so a closed pipe neither ends a run nor passes for success
@@ -87,17 +89,18 @@ func (a *App) Run(ctx context.Context, args []string) int {
 	go s.interrupt.listen(ctx, signals, cancel)
 
 	var help strings.Builder
-	root, args := s.root(), doubleDashes(args)
-	root.SetArgs(args)
+	s.typed = doubleDashes(args)
+	root := s.root()
+	root.SetArgs(s.typed)
 	root.SetOut(&help)
-	root.SetFlagErrorFunc(func(c *cobra.Command, err error) error { return unknownFlag(c, args, err) })
-	root.PersistentPreRunE = func(c *cobra.Command, _ []string) error { return missingValue(c, args) }
+	root.SetFlagErrorFunc(s.unknownFlag)
+	root.PersistentPreRunE = s.missingValue
 	cmd, err := root.ExecuteContextC(ctx)
 	if s.cmd == nil {
 		s.cmd = cmd
 		// Parsing may have stopped before --json. Words that a shell is completing are not flags.
-		s.json = (s.json || slices.Contains(args, "--json")) && cmd.Name() != cobra.ShellCompRequestCmd
-		if s.rep.text = help.String(); s.rep.text != "" {
+		s.json = (s.json || slices.Contains(s.typed, "--json")) && cmd.Name() != cobra.ShellCompRequestCmd
+		if s.rep.text = wrapFlags(cmd, help.String(), cmp.Or(s.Terminal.Width, 80)); s.rep.text != "" {
 			s.rep.result = s.rep.text
 		}
 	}

@@ -79,7 +79,7 @@ func (s *session) setArgs(c *cobra.Command, args []string) {
 		args = append([]string{f.Value.String()}, args...)
 	}
 	s.args, s.opt.parameters = splitParameters(args, s.opt.parameters, params.IsArgument)
-	s.opt.parameters = slices.Concat(lists.Map(s.opt.parameters, splitSAMPairs)...)
+	s.opt.parameters = slices.Concat(lists.Map(s.opt.parameters, s.splitSAMPairs)...)
 }
 
 // arg returns an optional argument.

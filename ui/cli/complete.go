@@ -64,7 +64,8 @@ func (s *session) complete(placeholder string) cobra.CompletionFunc {
 			c.addAll(kind)
 		}
 		slices.Sort(c.words)
-		return slices.Compact(c.words), c.directive
+		sameWord := func(x, y string) bool { return strings.Split(x, "\t")[0] == strings.Split(y, "\t")[0] }
+		return slices.CompactFunc(c.words, sameWord), c.directive
 	}
 }
 
@@ -87,7 +88,9 @@ func (c *completion) addAll(kind string) {
 		parent, _, _ := c.root.Find(c.args)
 		c.words = subcommands(parent)
 	case "CONFIGURED":
-		if file, _ := c.app.Project(); len(c.args) == 0 {
+		if file, _ := c.app.Project(); len(c.args) == 0 && len(file.Stacks) == 0 {
+			c.addAll("STACK")
+		} else if len(c.args) == 0 {
 			for name, listed := range file.Stacks {
 				c.add(name, listed.Template)
 			}

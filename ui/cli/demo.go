@@ -17,9 +17,9 @@ import (
 var demoCommand = spec{
 	use:   "demo [FOLDER]",
 	short: "Practise recovering a killed deploy, in the simulated cloud",
-	long: `Deploys a small stack to the simulated cloud, kills the deploy halfway, and opens
-the UI. You find a role that is yours, an API that exists twice, and a log group
-that somebody else created. Without a terminal it prints what to try next.
+	long: `Deploys a small stack to the simulated cloud, kills the deploy halfway, and
+opens the UI. You find a role that is yours, an API that exists twice, and a log
+group that somebody else created. Without a terminal it prints what to try next.
 
 Everything is in FOLDER (default: reclaim-demo). Delete it when you are done.`,
 	run: (*session).demo,

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"strings"
 	"testing"
+	"unicode/utf8"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -50,6 +51,7 @@ func TestEveryHelpExampleParses(t *testing.T) {
 	for _, c := range visibleCommands(root) {
 		for line := range strings.Lines(c.Example) {
 			examples++
+			line, _, _ = strings.Cut(line, "|")
 			words := strings.Fields(line)
 			_, fresh := tree() // with default flags
 			of, rest, err := fresh.Find(words[1:])
@@ -64,6 +66,20 @@ func TestEveryHelpExampleParses(t *testing.T) {
 	}
 	if examples < 5 {
 		t.Errorf("only %d examples", examples)
+	}
+}
+
+func TestEveryHelpFitsEightyColumns(t *testing.T) {
+	_, root := tree()
+	for _, c := range visibleCommands(root) {
+		if strings.Contains(c.CommandPath(), "completion") { // cobra's own texts
+			continue
+		}
+		for line := range strings.SplitSeq(c.Long+"\n"+wrapFlags(c, c.UsageString(), 80), "\n") {
+			if utf8.RuneCountInString(line) > 80 {
+				t.Errorf("%s: %s", c.CommandPath(), line)
+			}
+		}
 	}
 }
 

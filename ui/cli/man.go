@@ -22,6 +22,7 @@ var manCommand = spec{
 	use:     "man [COMMAND...]",
 	short:   "Write manual pages",
 	long:    `Prints the manual page of reclaim or of one command, in the format of man(1).`,
+	example: "  reclaim man deploy | man -l -",
 	flags:   "dir",
 	anyArgs: true,
 	run:     (*session).man,
@@ -36,6 +37,10 @@ func (s *session) man(context.Context) error {
 		return s.writeManPages(c, s.opt.out)
 	case err != nil || len(rest) > 0:
 		return fmt.Errorf("no command %s", strings.Join(s.args, " "))
+	}
+	if s.interactive() {
+		s.printf("This prints a page for man(1). To read it: reclaim %s | man -l -", strings.Join(s.typed, " "))
+		return nil
 	}
 	page, err := s.manPage(c)
 	s.rep.result, s.rep.text = manName(c), string(page)

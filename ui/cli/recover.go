@@ -25,7 +25,8 @@ prints the evidence and exits 3, unless --yes or --decide say what to do.
 finishes take-overs, repeats requests that AWS surely did not run, and waits
 for resources that may not be visible yet.`,
 	example: `  reclaim recover orders
-  reclaim recover orders --take-lock e-9c41a0b2 --yes --scope 123456789012/eu-west-1
+  reclaim recover orders --yes --scope 123456789012/eu-west-1
+  reclaim recover orders --take-lock e-9c41a0b2
   reclaim recover orders --decide Api=reclaim:a1b2c3 --decide Logs=let-go`,
 	flags:    runFlags + "allow-data-loss take-lock decide",
 	flagHelp: flagHelp{"take-lock": "take the lock of `RUN`; make sure that its process has ended"},

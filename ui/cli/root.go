@@ -32,7 +32,7 @@ var rootCommand = spec{
 	long: `Reclaim deploys CloudFormation templates without the CloudFormation service.
 It records each request before it sends it, so a killed deploy can be recovered.
 
-"reclaim" alone opens the terminal UI. "reclaim FILE" opens that template's plan.
+"reclaim" alone opens the terminal UI, and "reclaim FILE" a template's plan.
 
 STACK is NAME or NAME@ACCOUNT/REGION. If several stacks have one name, --region
 and --scope choose; without them, the one that has resources is meant.

@@ -26,7 +26,7 @@ type Sim interface {
 const anyPort, simRegion = "127.0.0.1:0", "eu-west-1"
 
 var simCommand = spec{
-	use:   "sim [-- COMMAND ARGS…]",
+	use:   "sim [-- COMMAND ARGS...]",
 	short: "Run the simulated cloud",
 	long: `Simulates AWS on this machine, so that you can try Reclaim without an account.
 

@@ -121,9 +121,9 @@ func (s *session) stateExport(ctx context.Context) error {
 var stateImportCommand = spec{
 	use:   "import FILE",
 	short: "Fill a new or empty store from an export",
-	long: `Checks the whole export, then imports it in one transaction. The store gets a new
-ID and remembers the old one. It takes the hash key from FILE.key. Without that
-key, every secret counts as changed once.`,
+	long: `Checks the whole export, then imports it in one transaction. The store gets a
+new ID and remembers the old one. It takes the hash key from FILE.key. Without
+that key, every secret counts as changed once.`,
 	writes: true,
 	run:    (*session).stateImport,
 }

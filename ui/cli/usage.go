@@ -50,14 +50,14 @@ func unknownCommand(c *cobra.Command, args []string) error {
 		return nil
 	}
 	typed := strings.TrimSpace(commandName(c) + " " + args[0])
-	if hint := commandHints[typed]; hint != "" {
+	if hint := hintFor(commandHints, typed); hint != "" {
 		return fmt.Errorf("unknown command %q. %s", typed, hint)
 	}
 	return fmt.Errorf("unknown command %q%s", typed, cmp.Or(template.DidYouMean(args[0], subcommands(c)), ". See: "+c.CommandPath()+" --help"))
 }
 
 // unknownFlag adds a suggestion to the parser's error.
-func unknownFlag(c *cobra.Command, args []string, err error) error {
+func (s *session) unknownFlag(c *cobra.Command, err error) error {
 	if missing, ok := errors.AsType[*pflag.ValueRequiredError](err); ok {
 		placeholder, _ := pflag.UnquoteUsage(missing.GetFlag())
 		return fmt.Errorf("%w %s", err, placeholder)
@@ -72,19 +72,38 @@ func unknownFlag(c *cobra.Command, args []string, err error) error {
 		}
 	}
 	name, _, _ := strings.Cut(cmp.Or(unknown.GetSpecifiedShortnames(), unknown.GetSpecifiedName()), "=")
-	if hint := flagHints[name]; hint != "" {
-		return fmt.Errorf("%w. %s%s", err, hint, otherHints(c, args, name))
+	err = fmt.Errorf("%w. %s", err, flagHint(c, name))
+	for _, word := range s.typed { // all at once, so that a pasted command line takes one try
+		other, long := strings.CutPrefix(nameOf(word), "--")
+		if word == "--" {
+			break
+		} else if long && other != name && c.Flags().Lookup(other) == nil {
+			err = fmt.Errorf("%w\n  also --%s. %s", err, other, flagHint(c, other))
+		}
 	}
+	return err
+}
+
+func flagHint(c *cobra.Command, name string) string {
 	var names []string
 	c.Flags().VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
-	if near := template.Nearest(name, names); near != "" {
-		return fmt.Errorf("%w. Did you mean --%s?", err, near)
+	if near := template.Nearest(name, names); near != "" && hintFor(flagHints, name) == "" {
+		return "Did you mean --" + near + "?"
 	}
-	return fmt.Errorf("%w. See: %s --help", err, c.CommandPath())
+	return cmp.Or(hintFor(flagHints, name), "See: "+c.CommandPath()+" --help")
+}
+
+// wrapFlags fits the lists of flags in a help text to the terminal. A usage template could too, but would link in every method of the SDK.
+func wrapFlags(c *cobra.Command, help string, width int) string {
+	for _, flags := range []*pflag.FlagSet{c.LocalFlags(), c.InheritedFlags()} {
+		help = strings.Replace(help, strings.TrimSpace(flags.FlagUsages()), strings.TrimSpace(flags.FlagUsagesWrapped(width)), 1)
+	}
+	return help
 }
 
 // missingValue refuses a flag that swallowed the next flag as its value.
-func missingValue(c *cobra.Command, args []string) error {
+func (s *session) missingValue(c *cobra.Command, _ []string) error {
+	args := s.typed
 	for i := 0; i+1 < len(args) && args[i] != "--"; i++ {
 		name, long := strings.CutPrefix(args[i], "--")
 		f, next := c.Flags().Lookup(name), args[i+1]
