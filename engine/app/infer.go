@@ -19,16 +19,17 @@ func (a *App) InferStack(ctx context.Context, typed string) (record.StackID, err
 	if deployed := lists.Filter(stacks, func(s Status) bool { return s.Last != nil }); typed == "" && deployed != nil {
 		stacks = deployed
 	}
-	var names []string
-	for _, s := range stacks {
-		if typed == "" || s.Template == absolute(typed) {
-			id, names = s.ID, append(names, a.ShortName(ctx, s.ID))
-		}
+	stacks = lists.Filter(stacks, func(s Status) bool { return typed == "" || s.Template == absolute(typed) })
+	if here := lists.Filter(stacks, func(s Status) bool { return a.inThisCloud(s.ID) }); here != nil {
+		stacks = here
 	}
 	switch {
-	case err != nil, len(names) == 1:
+	case err != nil:
 		return id, err
-	case len(names) > 1:
+	case len(stacks) == 1:
+		return stacks[0].ID, nil
+	case len(stacks) > 1:
+		names := lists.Map(stacks, func(s Status) string { return a.ShortName(ctx, s.ID) })
 		return record.StackID{}, fmt.Errorf("name a STACK: %s", ShortList(names))
 	case typed == "":
 		return id, fmt.Errorf("the store has no stacks. Next: %s", a.Line("plan", "FILE"))

@@ -3,7 +3,6 @@ package app
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"reclaim/engine/command"
 	"reclaim/engine/lists"
@@ -29,7 +28,7 @@ func howToReach(wanted, current resource.Scope) string {
 	switch {
 	case wanted.Endpoint == current.Endpoint:
 		return "choose it with --region or --profile"
-	case strings.HasPrefix(wanted.Endpoint, "sim-"):
+	case isSimulated(wanted):
 		return "that is in another simulated cloud. Each one starts empty, unless you keep it with: " +
 			command.Flags(nil).Line("sim", "--state", "FILE")
 	default:

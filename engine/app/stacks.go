@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/lists"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
+	"reclaim/engine/resource"
 	"reclaim/engine/template"
 	"reclaim/engine/words"
 )
@@ -40,11 +41,18 @@ func (a *App) FindStack(ctx context.Context, typed string) (record.StackID, erro
 		case len(matches) == 0:
 			return none, a.unknownStack(typed, all)
 		case len(matches) > 1:
-			return none, fmt.Errorf("several stacks are named %s. Choose with --region, or name one: %s",
-				typed, strings.Join(fullNames(matches), ", "))
+			return none, severalStacks(typed, matches)
 		}
 		return matches[0], nil
 	})
+}
+
+func severalStacks(typed string, ids []record.StackID) error {
+	how := "Name one"
+	if slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Scope.Region != ids[0].Scope.Region }) {
+		how = "Choose with --region, or name one"
+	}
+	return fmt.Errorf("several stacks are named %s. %s: %s", typed, how, strings.Join(fullNames(ids), ", "))
 }
 
 func (a *App) unknownStack(typed string, all []record.StackID) error {
@@ -61,7 +69,8 @@ func fullNames(ids []record.StackID) []string {
 	return names
 }
 
-// narrow picks among stacks of one name: by --region and --scope, then live ones before destroyed ones before planned ones.
+// narrow picks among stacks of one name: by --region and --scope, then live ones before destroyed ones before planned ones,
+// then those in this shell's cloud.
 func (a *App) narrow(v record.View, ids []record.StackID) ([]record.StackID, error) {
 	var live, deployed, selected []record.StackID
 	for _, id := range ids {
@@ -82,12 +91,25 @@ func (a *App) narrow(v record.View, ids []record.StackID) ([]record.StackID, err
 		}
 	}
 	for _, group := range [][]record.StackID{live, deployed, selected} {
-		if len(group) > 0 {
+		if here := lists.Filter(group, a.inThisCloud); here != nil {
+			return here, nil
+		} else if group != nil {
 			return group, nil
 		}
 	}
 	return ids, nil
 }
+
+// inThisCloud keeps a trial in a simulated cloud from making the real stack's name ambiguous, and the other way round.
+func (a *App) inThisCloud(id record.StackID) bool {
+	if a.Getenv("AWS_ENDPOINT_URL") == "" {
+		return !isSimulated(id.Scope)
+	}
+	sim := a.Getenv("RECLAIM_SIM")
+	return sim == "" || id.Scope.Endpoint == sim
+}
+
+func isSimulated(scope resource.Scope) bool { return strings.HasPrefix(scope.Endpoint, "sim-") }
 
 func onlyPlanned(v record.View, id record.StackID) (bool, error) {
 	runs, err := v.Executions(id)

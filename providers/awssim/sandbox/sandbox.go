@@ -33,10 +33,10 @@ func Start(address, region, stateFile string) (*Sandbox, error) {
 // URL is where the cloud serves.
 func (s *Sandbox) URL() string { return s.url }
 
-// Env points the AWS SDKs and CLI at the cloud.
+// Env points the AWS SDKs and CLI at the cloud, and tells Reclaim which cloud that is without a call.
 func (s *Sandbox) Env() []string {
 	return []string{"AWS_ENDPOINT_URL=" + s.url, "AWS_ACCESS_KEY_ID=simulated", "AWS_SECRET_ACCESS_KEY=simulated",
-		"AWS_REGION=" + s.region, "AWS_DEFAULT_REGION=" + s.region, "AWS_EC2_METADATA_DISABLED=true"}
+		"AWS_REGION=" + s.region, "AWS_DEFAULT_REGION=" + s.region, "AWS_EC2_METADATA_DISABLED=true", "RECLAIM_SIM=" + s.ID()}
 }
 
 // Command drops the user's AWS settings, since a profile or endpoint could lead to the real cloud.

@@ -1,0 +1,17 @@
+package app
+
+import (
+	"testing"
+
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+)
+
+func TestAShellOnAWSMeansNoSimulatedStack(t *testing.T) {
+	a := &App{Env: Env{Getenv: func(name string) string { return map[string]string{"RECLAIM_SIM": "sim-1"}[name] }}}
+	for endpoint, want := range map[string]bool{"": true, "sim-1": false} {
+		if got := a.inThisCloud(record.StackID{Name: "app", Scope: resource.Scope{Endpoint: endpoint}}); got != want {
+			t.Errorf("endpoint %q is in this cloud: %t", endpoint, got)
+		}
+	}
+}
