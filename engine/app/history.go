@@ -61,6 +61,23 @@ func journalOf(v record.View, id record.StackID, run string) (j Journal, _ error
 	return j, cmp.Or(stepErr, err)
 }
 
+// RemovedIDs returns the logical IDs that a stack once had and no longer has. It is empty if the store cannot be read.
+func (a *App) RemovedIDs(ctx context.Context, id record.StackID) map[string]bool {
+	removed, _ := read(ctx, a, func(v record.View) (map[string]bool, error) {
+		ids := map[string]bool{}
+		stepErr := eachStep(v, id, func(step *record.Step) { ids[step.ID] = step.ID != "" })
+		records, _, err := v.Records(id)
+		if err := cmp.Or(stepErr, err); err != nil {
+			return nil, err
+		}
+		for i := range records {
+			delete(ids, records[i].ID)
+		}
+		return ids, nil
+	})
+	return removed
+}
+
 // stepsPerPage bounds the memory that reading a journal takes.
 const stepsPerPage = 10_000
 

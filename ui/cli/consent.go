@@ -2,13 +2,16 @@ package cli
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"maps"
 	"slices"
+	"sync"
 
 	"reclaim/engine/action"
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	"reclaim/engine/lists"
 	"reclaim/engine/plan"
 )
 
@@ -84,6 +87,21 @@ func (c *consent) giveReclaims(p *plan.Plan, g deploy.Grants) error {
 		g.Give(id, plan.GrantReclaim)
 	}
 	return nil
+}
+
+// dropSpentApprovals lets the same command run again after a kill, when some of what it names is gone. A typo stays an error,
+// except for a throwaway stack, whose deploy may have ended early. This can only approve less.
+func (s *session) dropSpentApprovals(ctx context.Context, p *plan.Plan) {
+	removed := sync.OnceValue(func() map[string]bool { return s.app.RemovedIDs(ctx, p.Stack) })
+	for _, ids := range []*[]string{&s.opt.deletes, &s.opt.losses, &s.opt.probablyYours} {
+		*ids = lists.Filter(*ids, func(id string) bool {
+			spent := id != "*" && p.Item(id, 0) == nil && (s.app.Throwaway || removed()[id])
+			if spent {
+				s.note("%v", p.NoSuchItem("skipping the approval of", id))
+			}
+			return !spent
+		})
+	}
 }
 
 var grantEffects = map[plan.Grant]string{

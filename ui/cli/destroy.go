@@ -10,7 +10,6 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/assembly"
 	"reclaim/engine/deploy"
-	"reclaim/engine/plan"
 	"reclaim/engine/record"
 )
 
@@ -108,20 +107,5 @@ func (s *session) destroyStack(ctx context.Context, typed string) error {
 	if err != nil {
 		return err
 	}
-	if s.app.Throwaway {
-		s.opt.losses = s.withoutAbsent(c.Plan, s.opt.losses)
-	}
 	return s.apply(ctx, c, false)
-}
-
-// withoutAbsent lets one fixed command clean up after a deploy or destroy that ended halfway. It can only approve less.
-func (s *session) withoutAbsent(p *plan.Plan, losses []string) (present []string) {
-	for _, id := range losses {
-		if id == "*" || p.Item(id, 0) != nil { // '*' gets its refusal later
-			present = append(present, id)
-		} else {
-			s.note("%v", p.NoSuchItem("--allow-data-loss", id))
-		}
-	}
-	return present
 }

@@ -31,7 +31,7 @@ func (s *session) rollback(ctx context.Context) error {
 		return err
 	}
 	if len(c.Plan.Items) == 0 {
-		s.opt = options{} // a repeated rollback still names resources that are gone by now
+		s.opt.Only = nil // a repeated rollback still names resources that are gone by now
 	}
 	return s.apply(ctx, c, false)
 }

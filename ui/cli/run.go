@@ -25,6 +25,7 @@ func (s *session) apply(ctx context.Context, c *app.Change, reviewed bool) error
 	if err != nil {
 		return err
 	}
+	s.dropSpentApprovals(ctx, c.Plan)
 	grants, err := s.grants(part)
 	if err != nil {
 		return err

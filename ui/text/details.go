@@ -7,7 +7,6 @@ import (
 	"reclaim/engine/command"
 	"reclaim/engine/delta"
 	"reclaim/engine/diff"
-	"reclaim/engine/plan"
 	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -49,7 +48,7 @@ func reasons(g describe.Group) []detail {
 }
 
 // effects say what a row changes, by which calls, and with which approvals.
-func (pg Page) effects(g describe.Group, verb plan.Verb) (out []detail) {
+func (pg Page) effects(g describe.Group) (out []detail) {
 	it := g.Items[0]
 	if name := cmp.Or(it.Physical, it.Name); len(g.Items) == 1 && it.CanRun() && it.Action != action.Delete && g.Row != name {
 		out = append(out, detail{label: "name", text: name})
@@ -67,8 +66,7 @@ func (pg Page) effects(g describe.Group, verb plan.Verb) (out []detail) {
 	if calls := describe.Calls(it); calls != "create" && calls != "delete" { // those of local types say nothing new
 		out = append(out, detail{label: "calls", text: calls})
 	}
-	askedOnce := map[plan.Grant]bool{plan.GrantDelete: verb != plan.VerbDeploy}
-	return append(out, detail{label: "needs", text: command.Shell(it.Approvals(askedOnce)...), flags: true})
+	return append(out, detail{label: "needs", text: command.Shell(it.Approvals(nil)...), flags: true})
 }
 
 // fields lists blocked settings, then changes, then unverified settings. Unless all is shown, it only counts the rest.

@@ -101,7 +101,7 @@ func list[T any](m *markdown, heading string, items []T, write func(T)) {
 // group is one row as a list item, with its details below it.
 func (m *markdown) group(g describe.Group) {
 	m.linef("- %s %s, %s: %s", inert(describe.Action(g.Items[0].Action)), code(g.Name), inert(g.Noun), code(g.Row))
-	for _, d := range append(reasons(g), Page{}.effects(g, plan.VerbDeploy)...) {
+	for _, d := range append(reasons(g), Page{}.effects(g)...) {
 		if d.minor || d.text == "" {
 			continue
 		}

@@ -31,7 +31,7 @@ func (pg Page) Plan(p *plan.Plan, next []string) string {
 	w := pg.open()
 	w.notes(p.Notes)
 	for _, groups := range byClass(p, pg.All) {
-		w.class(groups, p.Verb)
+		w.class(groups)
 	}
 	w.outside(outsideOf(p))
 	w.outputs(p.Outputs)
@@ -111,7 +111,7 @@ func countItems(groups []describe.Group) (n int) {
 
 var classTones = map[describe.Class]tone{describe.LosesData: bad, describe.Deletes: bad, describe.Ordinary: bold, describe.Unchanged: faint}
 
-func (w *page) class(groups []describe.Group, verb plan.Verb) {
+func (w *page) class(groups []describe.Group) {
 	if len(groups) == 0 {
 		return
 	}
@@ -131,12 +131,12 @@ func (w *page) class(groups []describe.Group, verb plan.Verb) {
 			rows = g.Members()
 		}
 		for _, row := range rows {
-			w.group(row, verb, detailed)
+			w.group(row, detailed)
 		}
 	}
 }
 
-func (w *page) group(g describe.Group, verb plan.Verb, detailed bool) {
+func (w *page) group(g describe.Group, detailed bool) {
 	it := g.Items[0]
 	w.line(actionTones[it.Action], w.sign(fit(g.Sign, 3), "")+fit(describe.Action(it.Action), 9), words.Join("  ", g.Name, g.Noun, w.spoken(g.Row)))
 	if it.Action == action.Noop {
@@ -145,7 +145,7 @@ func (w *page) group(g describe.Group, verb plan.Verb, detailed bool) {
 	}
 	w.details(reasons(g)...)
 	if detailed {
-		w.details(w.effects(g, verb)...)
+		w.details(w.effects(g)...)
 	}
 }
 
