@@ -94,7 +94,7 @@ func (s *session) askForAll(ctx context.Context, p *plan.Plan, g deploy.Grants, 
 }
 
 func grantQuestion(grant plan.Grant, it *plan.Item) string {
-	name := it.ID + " " + it.There()
+	name := it.ID + " (" + it.There() + ")"
 	switch grant {
 	case plan.GrantReplace:
 		return fmt.Sprintf("Replace %s? %s", name, it.OldFate)
@@ -107,6 +107,10 @@ func grantQuestion(grant plan.Grant, it *plan.Item) string {
 	case plan.GrantPresumed:
 		return fmt.Sprintf("%s is only probably yours. Continue anyway?", name)
 	default:
-		return fmt.Sprintf("Destroy the data of %s: %s?", name, it.Loss)
+		return dataQuestion(it.ID, it.There(), it.Loss)
 	}
+}
+
+func dataQuestion(id, physical, data string) string {
+	return fmt.Sprintf("%s (%s) loses %s. Destroy this data?", id, physical, words.All(data))
 }

@@ -28,12 +28,25 @@ func TestARefusedResourceIsNotAskedAboutAgain(t *testing.T) {
 			t.Fatal(err)
 		}
 		var asked []string
-		for _, question := range regexp.MustCompile(`(Integ|Old|Table|Queue)[^:]*(: items)?\?`).FindAllStringSubmatch(out.String(), -1) {
+		for _, question := range regexp.MustCompile(`(Integ|Old|Table|Queue)[^:]*\?`).FindAllStringSubmatch(out.String(), -1) {
 			asked = append(asked, question[1])
 		}
 		if d := cmp.Diff(append(always, more...), asked); d != "" {
 			t.Errorf("after %q (-want +got): %s", typed, d)
 		}
+	}
+}
+
+func TestANearMissIsAskedOnceMoreAndApprovesNothing(t *testing.T) {
+	for typed, want := range map[string]bool{"y\nOld": true, "old\nOld": true, "yes\nyes\nOld": false, "no\nOld": false, "\nOld": false, "y": false} {
+		s, _ := testSession(typed, 80)
+		if got, err := s.confirm(t.Context(), "Delete it?", "Old"); got != want || err != nil {
+			t.Errorf("%q approves: %t, %v", typed, got, err)
+		}
+	}
+	s, _ := testSession("yes\n2", 80)
+	if got, err := s.confirmSome(t.Context(), "Delete them?", "2", []string{"A", "B"}); len(got) != 2 || err != nil {
+		t.Errorf("the count after yes approves %v, %v", got, err)
 	}
 }
 

@@ -82,8 +82,18 @@ func (s *session) askWith(ctx context.Context, prompt string, read func() (line 
 
 // confirm reports whether the user types exactly want.
 func (s *session) confirm(ctx context.Context, question, want string) (bool, error) {
-	line, err := s.ask(ctx, fmt.Sprintf("%s\n  type %s to approve; anything else skips it: ", clean.Clean(question), clean.Clean(want)))
+	line, err := s.askFor(ctx, question, want, "to approve; anything else skips it")
 	return err == nil && line == want, err
+}
+
+// askFor asks once more after a near miss, such as y for yes, which would otherwise skip what the user meant to approve.
+func (s *session) askFor(ctx context.Context, question, want, effect string) (string, error) {
+	instruction := fmt.Sprintf("\n  type %s %s: ", clean.Clean(want), effect)
+	line, err := s.ask(ctx, clean.Clean(question)+instruction)
+	if typed := strings.ToLower(line); line != want && (typed == strings.ToLower(want) || typed == "y" || typed == "yes") {
+		return s.ask(ctx, fmt.Sprintf("  %s does not count here.", clean.Clean(line))+instruction)
+	}
+	return line, err
 }
 
 // confirmSome returns the IDs that the user approves. One unknown ID approves nothing, since it may be a typo for another.
@@ -94,9 +104,12 @@ func (s *session) confirmSome(ctx context.Context, question, all string, ids []s
 		}
 		return ids, nil
 	}
-	line, err := s.ask(ctx, fmt.Sprintf("%s\n  type %s for all, or some IDs; anything else skips them: ", clean.Clean(question), all))
-	if line == all {
+	line, err := s.askFor(ctx, question, all, "for all, or some IDs; anything else skips them")
+	switch line {
+	case all:
 		return ids, nil
+	case "n", "no":
+		return nil, nil
 	}
 	picked := strings.FieldsFunc(line, func(r rune) bool { return r == ',' || r == ' ' })
 	for _, id := range picked {

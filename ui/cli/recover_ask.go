@@ -134,7 +134,7 @@ func (s *session) askDataLoss(ctx context.Context, id string, o *recovery.Option
 	if o.Data == "" || slices.Contains(r.AllowDataLoss, id) {
 		return nil
 	}
-	yes, err := s.confirm(ctx, fmt.Sprintf("Destroy the data of %s %s: %s?", id, o.Physical, o.Data), id)
+	yes, err := s.confirm(ctx, dataQuestion(id, o.Physical, o.Data), id)
 	if yes {
 		r.AllowDataLoss = append(r.AllowDataLoss, id)
 	}
