@@ -1,6 +1,9 @@
 package words
 
-import "cmp"
+import (
+	"cmp"
+	"strings"
+)
 
 // Stores and JSON keep these code values. People read the words on the right.
 var (
@@ -40,6 +43,9 @@ func Verdict(code string) string { return cmp.Or(verdicts[code], code) }
 
 // Choice is what people call an action.Kind in a recovery.
 func Choice(code string) string { return cmp.Or(choices[code], code) }
+
+// DecidedBy is what people read for an event.Judged's By. "Probably yours" is kept unasked too, so it is not beyond doubt.
+func DecidedBy(by string) string { return strings.Replace(by, "beyond doubt", "automatically", 1) }
 
 // WhyDropped is what people call a record.Tombstone's reason.
 func WhyDropped(code string) string { return cmp.Or(drops[code], code) }

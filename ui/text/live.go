@@ -3,11 +3,13 @@ package text
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"sync"
 	"time"
 
 	"reclaim/engine/event"
+	"reclaim/engine/resource"
 	"reclaim/engine/watch"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -21,6 +23,9 @@ const troubleLimit = 50
 
 // heartbeat is how often a silent run reports its progress.
 const heartbeat = 10 * time.Second
+
+// passing refusals get no line as calls: the wait or the failure that follows has their whole text.
+var passing = []resource.Kind{resource.NotReady, resource.Busy, resource.Cooldown}
 
 // Live is an event.Sink that writes lines for a log: one for each thing that matters, and a heartbeat with counts.
 type Live struct {
@@ -77,12 +82,12 @@ func (l *Live) Emit(e event.Envelope) {
 			l.entry(warn, "wait", fmt.Sprintf("%s until %s: %s", ev.ID, words.Stamp(ev.Until), ev.Detail))
 		}
 	case event.Called:
-		if ev.Outcome != "ok" && l.first("call", ev.ID, ev.Call, ev.Outcome, ev.Code) {
+		if ev.Outcome != "ok" && !slices.Contains(passing, resource.Kind(ev.Outcome)) && l.first("call", ev.ID, ev.Call, ev.Outcome, ev.Code) {
 			l.entry(warn, "call", fmt.Sprintf("%s %s: %s %s", ev.ID, ev.Call, ev.Outcome, ev.Code))
 		}
 	case event.Judged:
 		if l.first("checked", ev.ID, ev.Row, string(ev.Choice)) {
-			decision := when(ev.Choice != "", words.Join(", ", describe.Choice(ev.Choice), ev.By))
+			decision := when(ev.Choice != "", words.Join(", ", describe.Choice(ev.Choice), words.DecidedBy(ev.By)))
 			l.entry(plain, "checked", words.Join(": ", ev.ID, describe.Verdict(ev.Verdict), decision))
 		}
 	case event.Settled:

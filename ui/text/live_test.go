@@ -11,6 +11,7 @@ import (
 
 	"reclaim/engine/action"
 	"reclaim/engine/event"
+	"reclaim/engine/resource"
 )
 
 func run(l *Live, events ...event.Event) {
@@ -57,10 +58,11 @@ func TestARetryIsLoggedOnce(t *testing.T) {
 			event.Phase{ID: "Fn", Phase: "wait", Detail: "first-wait"})
 	}
 	run(l, event.Called{ID: "Fn", Call: "CreateFunction", Outcome: "throttled"}, event.Phase{ID: "Fn", Phase: "wait", Detail: "second-wait"})
+	run(l, event.Called{ID: "Fn", Call: "CreateFunction", Outcome: string(resource.Busy), Code: "ResourceConflictException"})
 	l.pulse()
 	l.Close()
 	got := out.String()
-	for line, want := range map[string]int{"early": 1, "first-wait": 1, "throttled": 1, "second-wait": 1, "Fn: waiting": 1} {
+	for line, want := range map[string]int{"Conflict": 0, "early": 1, "first-wait": 1, "throttled": 1, "second-wait": 1, "Fn: waiting": 1} {
 		if n := strings.Count(got, line); n != want {
 			t.Errorf("%q appears %d times, want %d:\n%s", line, n, want, got)
 		}
@@ -102,7 +104,7 @@ func TestVerdictsAreLoggedInWords(t *testing.T) {
 	run(l, event.Judged{ID: "A", Verdict: "ours", Row: "2", Choice: action.Reclaim, By: "beyond doubt"},
 		event.Judged{ID: "B", Verdict: "unproven", Row: "7"})
 	l.Close()
-	if d := cmp.Diff("  checked    A: yours: reclaim, beyond doubt\n  checked    B: no proof that it is yours\n", out.String()); d != "" {
+	if d := cmp.Diff("  checked    A: yours: reclaim, automatically\n  checked    B: no proof that it is yours\n", out.String()); d != "" {
 		t.Error(d)
 	}
 }

@@ -27,10 +27,13 @@ func Sign(it *plan.Item) string {
 	return signs[it.Action]
 }
 
-var actions = map[action.Kind]string{action.Noop: "unchanged", action.Adopt: "take over"}
-
 // Action is the word for an action.
-func Action(a action.Kind) string { return cmp.Or(actions[a], string(a)) }
+func Action(a action.Kind) string {
+	if a == action.Noop {
+		return "unchanged"
+	}
+	return words.Choice(string(a))
+}
 
 // Row says in a few words what an item changes. A loss comes first.
 func Row(it *plan.Item) string { return row(it, rowChanges(it)) }
