@@ -33,9 +33,16 @@ func (a *App) parameterKey(t *target, name string) parameterKey {
 // ParameterError means that a plan needs a value that the user can be asked for.
 type ParameterError struct {
 	error
-	Name   string
-	Secret bool
-	key    parameterKey
+	template.Parameter
+	key parameterKey
+}
+
+// Choices says which values the template allows, or is "". Those of a secret are secrets too.
+func (e ParameterError) Choices() string {
+	if e.NoEcho || len(e.AllowedValues) == 0 {
+		return ""
+	}
+	return "one of " + ShortList(e.AllowedValues)
 }
 
 // Unwrap returns the cause.
@@ -77,7 +84,7 @@ func (a *App) askable(t *target, err error) error {
 		refused := slices.ContainsFunc(problems, func(x template.Problem) bool { return strings.TrimPrefix(x.Where, "Parameters.") == p.Name })
 		if refused && (supplied || !given && !p.Default.IsSet()) || fact.Code == words.SecretNeeded && slices.Contains(fact.Args, p.Name) ||
 			err == nil && a.StaysOpen && !given && t.planned[p.Name].HasSensitive() {
-			return ParameterError{cmp.Or[error](err, words.SecretNeeded.With(p.Name)), p.Name, p.NoEcho, a.parameterKey(t, p.Name)}
+			return ParameterError{cmp.Or[error](err, words.SecretNeeded.With(p.Name)), p, a.parameterKey(t, p.Name)}
 		}
 	}
 	return err

@@ -6,6 +6,7 @@ import (
 	"errors"
 
 	"reclaim/engine/app"
+	"reclaim/engine/words"
 	"reclaim/ui/text/clean"
 )
 
@@ -32,8 +33,8 @@ func withParameters[T any](ctx context.Context, s *session, try func() (T, error
 
 func (s *session) askParameter(ctx context.Context, missing app.ParameterError) (string, error) {
 	prompt := "Parameter " + clean.Clean(missing.Name+" of "+missing.Stack())
-	if missing.Secret {
+	if missing.NoEcho {
 		return s.askSecret(ctx, prompt+" (hidden; empty cancels): ")
 	}
-	return s.ask(ctx, prompt+" (empty cancels): ")
+	return s.ask(ctx, prompt+" ("+words.Join("; ", clean.Clean(missing.Choices()), "empty cancels")+"): ")
 }

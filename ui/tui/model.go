@@ -175,6 +175,7 @@ func errorDetail(err error) widget.Detail {
 	d := widget.Detail{Title: "Error"}
 	d.Lead.Say(theme.Bad, err.Error())
 	if missing, ok := errors.AsType[app.ParameterError](err); ok {
+		d.Facts.Fact(missing.Name, missing.Choices())
 		offer(&d.Choices, "enter", "type it", plain(missing.Name+" is remembered until you quit"))
 	}
 	offer(&d.Choices, "r", "retry", plain("nothing was changed"))

@@ -79,7 +79,7 @@ func (s *planScreen) askParameter(missing app.ParameterError) {
 		s.refresh()
 		return true
 	})
-	f.Masked, f.Exact = missing.Secret, true
+	f.Masked, f.Exact = missing.NoEcho, true
 }
 
 // consentError means that a template cannot be planned until the user lets CloudFormation expand its macros.

@@ -40,15 +40,16 @@ func TestACDKAppAsksForEachStacksParametersBeforeAnyChange(t *testing.T) {
 		"Front": {"type": "aws:cloudformation:stack", "properties": {"templateFile": "Front.json"}, "dependencies": ["Base"]}}}`)
 	names := map[string]string{"Base": "/first", "Front": "/second"}
 	for stack := range names {
-		w.file(stack+".json", `{"Parameters": {"Name": {"Type": "String"}}, "Outputs": {"Name": {"Value": {"Ref": "Logs"}}},
+		w.file(stack+".json", `{"Parameters": {"Name": {"Type": "String", "AllowedValues": ["/first", "/second"]}},
+			"Outputs": {"Name": {"Value": {"Ref": "Logs"}}},
 			"Resources": {"Logs": {"Type": "AWS::Logs::LogGroup", "Properties": {"LogGroupName": {"Ref": "Name"}}}}}`)
 	}
 	if code, _, asked := person(t, w.dir, []string{"/first", "", "yes"}, "deploy", w.dir); code != 1 || w.changes() > 0 {
 		t.Fatalf("with the second question cancelled: exit %d, %d changes\n%s", code, w.changes(), asked)
 	}
 	code, _, asked := person(t, w.dir, []string{"/first", "/second", "yes", "yes"}, "deploy", w.dir)
-	if code != 0 || strings.Count(asked, "Parameter Name") != 2 {
-		t.Fatalf("exit %d, want 0 and one question for each stack:\n%s", code, asked)
+	if code != 0 || strings.Count(asked, "Parameter Name") != 2 || !strings.Contains(asked, "/first, /second") {
+		t.Fatalf("exit %d, want 0 and for each stack one question with the allowed values:\n%s", code, asked)
 	}
 	for stack, want := range names {
 		if _, got, _ := person(t, w.dir, nil, "output", stack, "Name"); got != want+"\n" {
