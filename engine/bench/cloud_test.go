@@ -19,7 +19,14 @@ const (
 	cloudScope  = "123456789012/eu-west-1+sim-bench"
 )
 
-// kind is a resource with the round trips that the safety rules need for it. docs/performance.md names them.
+// kind is a resource with the round trips that the safety rules need for it:
+//
+//	        role                                                log group
+//	create  read (S5), create, put the policy                   read, create; then 2 reads that nothing waits for
+//	read    the role; its tags and lists at once; the policy    the group, its tags
+//	delete  delete the policy, check identity (S20), delete     check identity, delete
+//
+// Planning a create takes one read. A delete follows a whole read (S42), and one read that nothing waits for confirms it.
 type kind struct {
 	template             string
 	create, read, delete int
