@@ -31,6 +31,9 @@ func (s *session) resume(ctx context.Context, err error, finish bool) error {
 		if !stopped(r) {
 			r.Next = nil
 		}
+		if !stopped(r) && !finish && r.Exit == deploy.ExitUncertain { // no failure: it was not asked to resolve anything
+			r.Summary = "Took the lock. The plan below deals with what is uncertain."
+		}
 		return r, err
 	})
 	if err == nil && stopped(r) {

@@ -16,10 +16,10 @@ func howFar(p *watch.Progress) string {
 	return fmt.Sprintf("%d of %d finished", p.Done(), p.Total) + when(p.Done() > 0, " ("+describe.Counts(p.Settled)+")")
 }
 
-// underWay names a few active resources: "OrdersRole: creating (5s)".
+// underWay names a few active resources: "OrdersRole: creating (0:05)".
 func underWay(p *watch.Progress, now time.Time) string {
 	return words.Some(lists.Map(p.UnderWay, func(a watch.Activity) string {
 		phase := describe.Phase(event.Phase{Phase: a.Phase}, now).Row
-		return fmt.Sprintf("%s: %s (%s)", a.ID, phase, words.Elapsed(max(0, now.Sub(a.Since)))) + when(!a.Until.IsZero(), " until "+words.Stamp(a.Until))
+		return fmt.Sprintf("%s: %s (%s)", a.ID, phase, describe.Stopwatch(now.Sub(a.Since))) + when(!a.Until.IsZero(), " until "+words.Stamp(a.Until))
 	}), 3)
 }

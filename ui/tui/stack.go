@@ -146,6 +146,7 @@ func (m *model) pendingWork(s *stack) string {
 		return "import unfinished"
 	case s.plannedLast():
 		return words.Count(c.Changes+c.Blocked, "change") + when(c.Losses > 0, ", "+words.Plural(c.Losses, "loses data", "lose data")) +
+			when(c.Changes == 0, ", blocked") +
 			", planned " + m.ago(c.PlannedAt)
 	case c.Missing > 0:
 		return words.Count(s.resources(), "resource") + fmt.Sprintf(", %d not created yet", c.Missing)
