@@ -4,7 +4,6 @@
 package providertest
 
 import (
-	"context"
 	"maps"
 	"slices"
 	"strings"
@@ -21,6 +20,7 @@ type Case struct {
 	Backend  *Backend // nil for a local type
 
 	// Sample returns the params of the n-th object: all that this variant allows, none at its default, and names unique to n.
+	// If the type has few possible keys, give all objects of a case the same one, and Absent another: each check removes its own.
 	Sample func(n int) value.Map
 	// Changed has another value for each mutable param.
 	Changed value.Map
@@ -55,7 +55,8 @@ type Case struct {
 	// Lacks names params that this backend does not keep, with the reason; they are left out of every sample.
 	Lacks map[string]string
 
-	next int // number of the next object
+	next int     // number of the next object
+	left []error // why cleanups failed
 }
 
 // tags are the ownership tags of the n-th object.
@@ -102,7 +103,7 @@ func (c *Case) createTagged(t *testing.T, differ resource.Tags) object {
 	if err != nil {
 		t.Fatalf("create: %v", err)
 	}
-	t.Cleanup(func() { c.remove(made.Key) })
+	t.Cleanup(func() { c.cleanUp(t, made.Key) })
 	c.settle(t, made.Key)
 	return object{n: n, key: made.Key, params: params, made: made}
 }
@@ -225,21 +226,6 @@ func (c *Case) delete(t *testing.T, key resource.Key, recorded value.Map) error 
 		}
 	}
 	return c.Provider.Delete(t.Context(), d)
-}
-
-// remove cleans up what it can. The rest goes with the backend.
-func (c *Case) remove(key resource.Key) {
-	ctx := context.Background() // the test's context has ended when cleanups run
-	o, err := c.Provider.Read(ctx, key)
-	if err != nil {
-		return
-	}
-	d := resource.Delete{Key: key, Expect: o.Identity, Nonce: o.Owner[resource.TagNonce], Recorded: o.Params, Consent: true}
-	calls, _ := c.Provider.Unmake(d, o)
-	for _, call := range calls {
-		_ = call.Run(ctx)
-	}
-	_ = c.Provider.Delete(ctx, d)
 }
 
 // same compares two params by their schema's rules and no others.

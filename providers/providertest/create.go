@@ -105,7 +105,7 @@ func createTwice(t *testing.T, c *Case) {
 		if err != nil {
 			t.Fatalf("create again: %v", err)
 		}
-		t.Cleanup(func() { c.remove(made.Key) })
+		t.Cleanup(func() { c.cleanUp(t, made.Key) })
 		if made.Key.Equal(o.key) {
 			t.Fatalf("the second create says key %v too", made.Key)
 		}
@@ -166,7 +166,7 @@ func unansweredCreate(t *testing.T, c *Case) {
 				t.Errorf("%s was sent %d times, want once", c.CreateOp, got)
 			}
 			if key := c.keyOf(params); len(key) > 0 {
-				c.remove(key)
+				c.cleanUp(t, key)
 			}
 		})
 	}

@@ -51,6 +51,7 @@ func Run(t *testing.T, cases ...Case) {
 					if why, ok := c.Disagrees[cl.name]; ok {
 						t.Skip("skipped: " + c.Name + " is known to disagree: " + why)
 					}
+					defer c.blameCleanup(t)
 					cl.check(t, &c)
 				})
 			}
