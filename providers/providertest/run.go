@@ -24,6 +24,7 @@ var claims = []claim{
 	{"immutable params", single(immutableIsFlagged)},
 	{"unset a param", removedIsRestored},
 	{"unset a part", partIsRestored},
+	{"hashed secrets", single(hashIsNeverSent)},
 	{"complete a create", single(halfMadeIsCompleted)},
 	{"strangers' members", strangersStay},
 	{"ownership tags", single(ownershipIsApart)},

@@ -3,7 +3,9 @@ package catalog_test
 import (
 	"testing"
 
+	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/providertest"
 )
 
@@ -14,4 +16,23 @@ func TestParameter(t *testing.T) {
 	c.Stranger["Tags"], c.Changed["DataType"] = object("scanner", "seen"), value.Of("aws:ec2:image")
 	c.Parts = map[string]string{"DescribeParameters": "Description", "ListTagsForResource": "Tags"}
 	runFull(t, b, typ, c)
+}
+
+// Every change sends the value again. A plan may list that call without the value, but it must not run.
+func TestAParameterIsNotOverwrittenWithoutItsValue(t *testing.T) {
+	b := providertest.Sim(t)
+	p, was := native.Open(b.Session, "AWS::SSM::Parameter"), params("Name", "password", "Type", "String", "Value", "secret")
+	key := parent(t, b, p.Schema().Type, was)
+	for _, missing := range []value.Value{value.HashOf("of the secret"), value.Wait("Database.Password")} {
+		calls, err := p.Sync(resource.Change{Key: key, Desired: both(was, params("Description", "new", "Value", missing)), Recorded: was,
+			Observed: providertest.Read(t, p, key), Write: []string{"Description"}})
+		if err != nil || len(calls) != 1 {
+			t.Fatalf("sync with %v: %d calls, %v; want one", missing, len(calls), err)
+		}
+		before := len(b.Sim.Log())
+		err = calls[0].Run(t.Context())
+		if sent := b.Sim.LogAfter(before); !resource.Is(err, resource.Rejected) || !resource.DefinitelyNotExecuted(err) || len(sent) > 0 {
+			t.Errorf("run with %v: %v, sent %v; want a refusal, and nothing sent", missing, err, sent)
+		}
+	}
 }

@@ -52,6 +52,18 @@ func (op Op) at(params value.Map) (path string, rest value.Map) {
 	return path, params
 }
 
+// complete returns all params of a call. Each call of a table comes here before its values turn into text, so none carries a hash.
+func (op Op) complete(ctx context.Context, params value.Map) (value.Map, error) {
+	if err := wire.Whole(op.Name, params); err != nil || op.Fill == nil {
+		return params, err
+	}
+	params, err := op.Fill(ctx, params)
+	if err != nil {
+		return nil, err
+	}
+	return params, wire.Whole(op.Name, params)
+}
+
 // object extracts the object from a response, or nil.
 func (op Op) object(answer, address value.Map) value.Map {
 	if op.In != "" {
@@ -89,11 +101,9 @@ func (t *Type) call(ctx context.Context, op Op, params value.Map, once bool) (va
 }
 
 func (t *Type) send(ctx context.Context, op Op, params value.Map, once bool) (value.Map, session.Reply, error) {
-	if op.Fill != nil {
-		var err error
-		if params, err = op.Fill(ctx, params); err != nil {
-			return nil, session.Reply{}, err
-		}
+	params, err := op.complete(ctx, params)
+	if err != nil {
+		return nil, session.Reply{}, err
 	}
 	path, rest := op.at(params)
 	r := api.Request{Operation: op.Name, Method: op.Method, Path: path, Members: t.members(rest), Once: once}

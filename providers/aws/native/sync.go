@@ -13,6 +13,7 @@ import (
 // Sync implements resource.Provider. Ownership tags come first, so that an adoption is marked before it changes anything else.
 func (p *Provider) Sync(c resource.Change) ([]resource.Call, error) {
 	s := p.Type.Schema
+	// Only the changed params must be whole here, because a plan asks for the calls before it knows the others.
 	if err := wire.Whole("sync "+s.Type, wire.Pick(c.Desired, c.Write)); err != nil {
 		return nil, err
 	}
