@@ -59,7 +59,8 @@ func field(s *resource.Schema, path string) *resource.Field {
 	return f
 }
 
-// keyedBy makes params the address of a type for which CloudFormation makes up an Id. Ref gives the last of them.
+// keyedBy makes params the key of a Named type for which CloudFormation makes up an Id. Ref gives the last of them, and Id is refused.
+// If the service returns a real Id, set Key and Ref yourself, as codecommit.go does.
 func keyedBy(s *resource.Schema, names ...string) {
 	s.Identity, s.Key, s.Ref, s.Parent = resource.Named, names, names[len(names)-1], nil
 	for _, name := range names {

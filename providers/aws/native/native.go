@@ -3,6 +3,11 @@
 // A table has the service's operations, and only what is unusual about them. By default, API members have the names
 // of properties, and a removed property goes back to its default. Package logs is a small example.
 //
+// Three things are easy to miss:
+//   - Choose Schema.Identity by what a second create does: the service refuses it (Named), overwrites (Upsert) or duplicates (Assigned).
+//   - Mark a property WriteOnly if no read returns it, and Sensitive if it is a secret.
+//   - If the service can only list, make the list Type.Read, and choose the object with Op.Pick.
+//
 // A read sends Type.Read, then the tags and each [Part] at the same time. An update sends ownership tags, removals, each [Write]
 // in order, and the template's tags. A delete first confirms that the object is ours.
 package native
