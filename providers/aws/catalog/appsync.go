@@ -13,7 +13,6 @@ import (
 	"reclaim/engine/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
-	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
 
@@ -87,7 +86,7 @@ func apiKeySchema(s *resource.Schema) {
 }
 
 func apiKey(c *api.Client) native.Type {
-	const all, one = "/v1/apis/{ApiId}/apikeys", "/v1/apis/{ApiId}/apikeys/{ApiKeyId}"
+	const all, one = "/v1/apis/{ApiId}/apikeys", "/v1/apis/{ApiId}/apikeys/{ApiKey}"
 	list := native.Op{Name: "ListApiKeys", Method: http.MethodGet, Path: all, Items: "apiKeys", Members: func(m value.Map) value.Map {
 		return m.Without("fingerprint")
 	}}
@@ -95,19 +94,11 @@ func apiKey(c *api.Client) native.Type {
 	read.Pick = func(answer, at value.Map) value.Map {
 		return native.First(answer["apiKeys"], func(key value.Map) bool { return fingerprint(key["id"]) == at.Text("Fingerprint") })
 	}
-	byID := func(ctx context.Context, params value.Map) (value.Map, error) {
-		keys := native.Type{Client: c, Schema: &resource.Schema{}, Spell: native.Lower}
-		key, err := keys.All(ctx, read, wire.Pick(params, []string{"ApiId", "Fingerprint"}))
-		if err == nil && len(key) == 0 {
-			err = session.NotSent(resource.NotFound, list.Name, "the API has no such key")
-		}
-		return params.Without("Fingerprint").With("ApiKeyId", key["id"].AsSensitive()), err
-	}
 	return native.Type{
 		Spell: native.Lower, UniqueID: "Fingerprint", FromAPI: apiKeyFromAPI, Normalize: fullHour, Read: read, List: list,
 		Create: native.Op{Name: "CreateApiKey", Method: http.MethodPost, Path: all, In: "apiKey"},
-		Delete: native.Op{Name: "DeleteApiKey", Method: http.MethodDelete, Path: one, Fill: byID},
-		Writes: []native.Write{{Op: native.Op{Name: "UpdateApiKey", Method: http.MethodPost, Path: one, Fill: byID}, Everything: true}},
+		Delete: native.Op{Name: "DeleteApiKey", Method: http.MethodDelete, Path: one, By: "ApiKey"},
+		Writes: []native.Write{{Op: native.Op{Name: "UpdateApiKey", Method: http.MethodPost, Path: one, By: "ApiKey"}, Everything: true}},
 		ReadMore: func(ctx context.Context, o *resource.Observation, _ value.Map) error {
 			arn, err := arnOf(ctx, c, "apis/"+o.Key["ApiId"]+"/apikey/"+o.Output["ApiKey"].Reveal())
 			o.Output["Arn"] = value.Of(arn).AsSensitive()

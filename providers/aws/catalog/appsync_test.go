@@ -41,6 +41,18 @@ func TestAnApiKeyIsNeverShown(t *testing.T) {
 	}
 }
 
+// S20: the delete names the key that its own read has confirmed.
+func TestAnApiKeyIsDeletedAfterOneRead(t *testing.T) {
+	b := providertest.Sim(t)
+	p := native.Open(b.Session, "AWS::AppSync::ApiKey")
+	o := providertest.Read(t, p, parent(t, b, p.Schema().Type, params("ApiId", graphQLAPI(t, b))))
+	before := len(b.Sim.Log())
+	err := p.Delete(t.Context(), resource.Delete{Key: o.Key, Expect: o.Identity})
+	if sent := b.Sim.LogAfter(before); err != nil || len(sent) != 2 || sent[1].Params["id"] != o.Output["ApiKey"].Reveal() {
+		t.Errorf("delete: %v, sent %v; want one list, and the delete of that key", err, sent)
+	}
+}
+
 func TestASchemaInS3IsSentAsText(t *testing.T) {
 	const definition = "type Query { total: Int }"
 	b := providertest.Sim(t)

@@ -42,8 +42,8 @@ func project(*api.Client) native.Type {
 		Delete: native.Op{Name: "DeleteProject"},
 		Writes: []native.Write{
 			{Op: update},
-			{Op: native.Op{Name: "UpdateProjectVisibility", Members: native.Rename("name", "projectArn")}, Params: visibility, Together: visibility,
-				AfterCreate: true, Steps: visibilitySteps},
+			{Op: native.Op{Name: "UpdateProjectVisibility", By: "Arn", Members: native.Rename("arn", "projectArn")},
+				Params: visibility, Together: visibility, AfterCreate: true},
 			{Op: webhook("Create"), Others: []native.Op{webhook("Update")}, Params: []string{"Triggers"}, AfterCreate: true, Steps: webhookSteps},
 		},
 		Clear: map[string]native.Op{"Triggers": webhook("Delete")},
@@ -68,10 +68,6 @@ func onlyWithWebhook(params value.Map) value.Map {
 }
 
 var visibility = []string{"Visibility", "ResourceAccessRole"}
-
-func visibilitySteps(c resource.Change, params []string) []native.Step {
-	return []native.Step{{Members: wire.Pick(c.Desired, params).With("Name", c.Observed.Output["Arn"])}}
-}
 
 func webhook(verb string) native.Op {
 	return native.Op{Name: verb + "Webhook", Members: func(m value.Map) value.Map {

@@ -28,11 +28,7 @@ func streamSchema(s *resource.Schema) {
 
 func stream(*api.Client) native.Type {
 	byARN := func(operation, param string) native.Write {
-		return native.Write{Op: native.Op{Name: operation, Members: func(m value.Map) value.Map { return m.Without("StreamName") }},
-			Params: []string{param},
-			Steps: func(c resource.Change, _ []string) []native.Step {
-				return []native.Step{{Detail: param, Members: value.Map{param: c.Desired[param], "Arn": c.Observed.Output["Arn"]}}}
-			}}
+		return native.Write{Op: native.Op{Name: operation, By: "Arn"}, Params: []string{param}}
 	}
 	return native.Type{
 		Renames: map[string]string{"Name": "StreamName", "Arn": "StreamARN"},

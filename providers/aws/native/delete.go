@@ -19,10 +19,6 @@ func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
 	if s.DataBearing && !d.Consent {
 		return Rejected(op.Name, "it deletes "+s.Data+"; approve that with --allow-data-loss")
 	}
-	at, err := p.address(ctx, d.Key)
-	if err != nil {
-		return err
-	}
 	o, answer, err := p.Head(ctx, d.Key)
 	if err != nil {
 		return err
@@ -34,6 +30,10 @@ func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
 		if underWay, err := p.BeforeDelete(ctx, o, answer); underWay || err != nil {
 			return err
 		}
+	}
+	at, err := p.addressFor(ctx, op, d.Key, o)
+	if err != nil {
+		return err
 	}
 	_, _, err = p.call(ctx, op, at, true)
 	if err != nil && p.InUse != nil {

@@ -19,6 +19,8 @@ import (
 type Op struct {
 	Name         string
 	Method, Path string // REST: "GET", "/v2/apis/{ApiId}"
+	// By is the output that names the object in a write or delete, in place of the key's last part. It comes from the read before the call.
+	By string
 	// Fill completes the params right before the call. It may read or wait.
 	Fill func(ctx context.Context, params value.Map) (value.Map, error)
 	// Members changes the members before they are sent. Request then sets what members cannot say: headers, an XML body.
@@ -80,6 +82,18 @@ func (t *Type) address(ctx context.Context, key resource.Key) (value.Map, error)
 		return KeyParams(key), nil
 	}
 	return t.Address(ctx, KeyParams(key))
+}
+
+// addressFor is the address for a call that changes the object that was just read.
+func (t *Type) addressFor(ctx context.Context, op Op, key resource.Key, read *resource.Observation) (value.Map, error) {
+	at, err := t.address(ctx, key)
+	switch {
+	case err != nil || op.By == "":
+		return at, err
+	case wire.Empty(read.Output[op.By]):
+		return nil, session.Invalid(op.Name, "the read before it returned no "+op.By)
+	}
+	return at.Without(t.id()).With(op.By, read.Output[op.By]), nil
 }
 
 // call sends one request and validates the response. once turns retries off (S10, S20).

@@ -157,7 +157,7 @@ func merged(f *resource.Field, desired, recorded value.Value) value.Value {
 // change turns a step into a call.
 func (p *Provider) change(c resource.Change, s Step) resource.Call {
 	return resource.Call{Name: s.Op.Name, Detail: s.Detail, Params: s.Params, Run: func(ctx context.Context) error {
-		at, err := p.address(ctx, c.Key)
+		at, err := p.addressFor(ctx, s.Op, c.Key, c.Observed)
 		if err != nil {
 			return err
 		}
