@@ -8,7 +8,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"errors"
 	"io"
 	"net/http"
 	"strings"
@@ -75,9 +74,13 @@ type Request struct {
 
 // Call sends a request and returns the members of the response.
 func (c *Client) Call(ctx context.Context, r Request) (value.Map, session.Reply, error) {
-	out, reply, err := session.Call(ctx, c.svc, c.do, &r)
+	var answer value.Map
+	reply, err := c.svc.Call(ctx, r.Operation, func(ctx context.Context) (err error) {
+		answer, err = c.send(ctx, &r)
+		return err
+	})
 	if err == nil {
-		return *out, reply, nil
+		return answer, reply, nil
 	}
 	for part, kind := range c.Messages {
 		if e := session.Typed(err); e.Kind == resource.Rejected && strings.Contains(e.Error(), part) {
@@ -90,15 +93,6 @@ func (c *Client) Call(ctx context.Context, r Request) (value.Map, session.Reply,
 // EntryError classifies an entry that failed inside a successful response. done says whether other entries took effect.
 func (c *Client) EntryError(operation, code string, r session.Reply, done resource.Tri, cause error) error {
 	return c.svc.Entry(operation, code, r, done, cause)
-}
-
-func (c *Client) do(ctx context.Context, r *Request, _ ...func(*struct{})) (*value.Map, error) {
-	ctx = middleware.WithOperationName(middleware.WithServiceID(ctx, c.ID), r.Operation)
-	out, err := c.send(ctx, r)
-	if err != nil {
-		return nil, &smithy.OperationError{ServiceID: c.ID, OperationName: r.Operation, Err: err}
-	}
-	return &out, nil
 }
 
 func (c *Client) send(ctx context.Context, r *Request) (value.Map, error) {
@@ -202,5 +196,3 @@ func (c *Client) attempt(ctx context.Context, req *smithyhttp.Request, region st
 	}
 	return answer, nil
 }
-
-var errNoObject = errors.New("the answer is not an object")

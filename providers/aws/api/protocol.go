@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
+	"errors"
 	"io"
 	"net/http"
 	"net/url"
@@ -114,6 +115,8 @@ func Entries(m value.Map) value.Value {
 	}
 	return value.OfMap(out)
 }
+
+var errNoObject = errors.New("the answer is not an object")
 
 func (p Protocol) decode(text []byte) (value.Map, error) {
 	if p.bytes {

@@ -49,7 +49,6 @@ func (s *Session) Derive(region, role, externalID string) *Session {
 		out.creds = &credentials{next: aws.NewCredentialsCache(assumed), profile: s.creds.profile, root: s.creds.root, signIn: s.creds.signIn}
 	}
 	out.cfg.Region, out.cfg.Credentials = region, out.creds
-	out.sts = sts.NewFromConfig(out.cfg)
-	out.code = out.Service("STS", out.sts.Options().BaseEndpoint, nil)
+	out.openSTS()
 	return out
 }

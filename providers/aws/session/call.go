@@ -20,7 +20,7 @@ import (
 	"reclaim/engine/value"
 )
 
-// Service is what Call needs to know of a service.
+// Service classifies the errors of one service.
 type Service struct {
 	codes map[string]resource.Kind // the service's own error codes, before the common ones
 	renew func() string            // what renews the credentials
@@ -34,17 +34,16 @@ type Reply struct {
 	Header    http.Header
 }
 
-// Call sends one operation and classifies its error. ctx limits the time, retries included.
-func Call[In, Out, Opt any](ctx context.Context, s *Service, do func(context.Context, *In, ...func(*Opt)) (*Out, error), in *In,
-	opts ...func(*Opt)) (*Out, Reply, error) {
+// Call runs send, which sends the operation with the context that it is given, and classifies its error. ctx limits the time, retries included.
+func (s *Service) Call(ctx context.Context, operation string, send func(context.Context) error) (Reply, error) {
 	w := &watch{}
-	out, err := do(context.WithValue(ctx, watchKey{}, w), in, opts...)
+	err := send(context.WithValue(middleware.WithOperationName(ctx, operation), watchKey{}, w))
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if err != nil {
-		return nil, w.last, s.classify(err, w)
+		return w.last, s.classify(operation, err, w)
 	}
-	return out, w.last, nil
+	return w.last, nil
 }
 
 // watch observes all attempts of one call.

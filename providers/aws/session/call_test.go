@@ -68,14 +68,19 @@ func once(o *apigatewayv2.Options) { o.Retryer = aws.NopRetryer{} }
 // create sends a changing call, once.
 func (s *service) create(ctx context.Context) error {
 	in := &apigatewayv2.CreateApiInput{Name: aws.String("orders"), ProtocolType: types.ProtocolTypeHttp}
-	_, _, err := session.Call(ctx, s.svc, s.api.CreateApi, in, once)
+	_, err := s.svc.Call(ctx, "CreateApi", func(ctx context.Context) error { _, err := s.api.CreateApi(ctx, in, once); return err })
 	return err
 }
 
 // read sends a call that changes nothing, once.
 func (s *service) read(ctx context.Context) error {
-	_, _, err := session.Call(ctx, s.svc, s.api.GetApi, &apigatewayv2.GetApiInput{ApiId: aws.String("a1")}, once)
+	_, err := s.get(ctx)
 	return err
+}
+
+func (s *service) get(ctx context.Context) (session.Reply, error) {
+	in := &apigatewayv2.GetApiInput{ApiId: aws.String("a1")}
+	return s.svc.Call(ctx, "GetApi", func(ctx context.Context) error { _, err := s.api.GetApi(ctx, in, once); return err })
 }
 
 // S10: the response decides whether the outcome is known.
@@ -186,7 +191,10 @@ func TestACallThatWasNeverSentWasNotExecuted(t *testing.T) {
 	}
 	t.Run("refused by the SDK's own validation", func(t *testing.T) {
 		s := serve(t, say(201, "", `{}`))
-		_, _, err := session.Call(t.Context(), s.svc, s.api.CreateApi, &apigatewayv2.CreateApiInput{}, once)
+		_, err := s.svc.Call(t.Context(), "CreateApi", func(ctx context.Context) error {
+			_, err := s.api.CreateApi(ctx, &apigatewayv2.CreateApiInput{}, once)
+			return err
+		})
 		if !resource.Is(err, resource.Rejected) || !resource.DefinitelyNotExecuted(err) || s.n.Load() != 0 {
 			t.Errorf("create: %v after %d requests, want a rejection before the first", err, s.n.Load())
 		}
@@ -229,7 +237,10 @@ func TestARefusalAfterAnUnansweredAttemptIsNoProof(t *testing.T) {
 				}
 				say(400, "BadRequestException", `{}`)(w, r)
 			})
-			_, _, err := session.Call(t.Context(), s.svc, s.api.UpdateApi, &apigatewayv2.UpdateApiInput{ApiId: aws.String("a1")})
+			_, err := s.svc.Call(t.Context(), "UpdateApi", func(ctx context.Context) error {
+				_, err := s.api.UpdateApi(ctx, &apigatewayv2.UpdateApiInput{ApiId: aws.String("a1")})
+				return err
+			})
 			if err == nil || resource.DefinitelyNotExecuted(err) || s.n.Load() != 2 {
 				t.Errorf("update: %v after %d requests, want an error that proves nothing, after 2", err, s.n.Load())
 			}
@@ -243,7 +254,7 @@ func TestAReplyHoldsTheServicesTimeAndRequestID(t *testing.T) {
 		w.Header().Set("Date", at.Format(http.TimeFormat))
 		say(200, "", `{"apiId":"a1"}`)(w, r)
 	})
-	_, reply, err := session.Call(t.Context(), s.svc, s.api.GetApi, &apigatewayv2.GetApiInput{ApiId: aws.String("a1")})
+	reply, err := s.get(t.Context())
 	if err != nil {
 		t.Fatalf("read: %v", err)
 	}

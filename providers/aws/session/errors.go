@@ -67,12 +67,12 @@ func Unacknowledged(operation string, r Reply, why string) error {
 }
 
 // classify derives an error's kind from its code and from what happened on the wire. The caller locks w.
-func (s *Service) classify(err error, w *watch) error {
-	e := &resource.Error{RequestID: w.last.RequestID, ServedAt: w.last.ServedAt, Err: err}
-	if op, ok := errors.AsType[*smithy.OperationError](err); ok {
-		e.Op, e.Err = op.OperationName, op.Err
+func (s *Service) classify(operation string, err error, w *watch) error {
+	e := &resource.Error{Op: operation, RequestID: w.last.RequestID, ServedAt: w.last.ServedAt, Err: err}
+	if sdk, ok := err.(*smithy.OperationError); ok { // STS's client adds the operation's name. A wrapped one is about credentials.
+		e.Err = sdk.Err
 	}
-	read := reads(e.Op)
+	read := reads(operation)
 	// keep the service's last response
 	if w.throttled != nil && errors.Is(err, context.DeadlineExceeded) && (read || w.answered && w.last.Status/100 == 4) {
 		err, e.Err, w.answered = w.throttled, w.throttled, true
@@ -86,7 +86,7 @@ func (s *Service) classify(err error, w *watch) error {
 			e.Err = &serviceError{e.Err, api.ErrorMessage(), w.last.RequestID}
 		}
 	} else {
-		e.Kind, e.Executed = s.withoutCode(w, read)
+		e.Kind, e.Executed = withoutCode(w, read)
 		if sent, ok := errors.AsType[*url.Error](err); ok && !w.answered && !resource.Interrupted(err) {
 			e.Err = sent // without what the SDK adds about its attempts
 		}
@@ -144,7 +144,7 @@ func (s *Service) Entry(operation, code string, r Reply, done resource.Tri, caus
 }
 
 // withoutCode classifies a failure that is not an error response.
-func (s *Service) withoutCode(w *watch, read bool) (resource.Kind, resource.Tri) {
+func withoutCode(w *watch, read bool) (resource.Kind, resource.Tri) {
 	switch {
 	case !w.answered && !w.unanswered && w.last.Status == 0: // nothing left this machine: validation, signing, DNS, connection refused
 		if read {

@@ -1,6 +1,6 @@
 // Package session connects providers to AWS.
 //
-// [Open] reads the configuration, [Session.Verify] confirms account and region, and [Call] sends an operation.
+// [Open] reads the configuration, [Session.Verify] confirms account and region, and [Service.Call] sends an operation.
 // Every error says whether the request took effect. That comes from the wire and the error code, never from the message.
 package session
 
@@ -41,10 +41,10 @@ type Config struct {
 
 // Session is a loaded AWS configuration. It is safe for concurrent use.
 type Session struct {
-	cfg   aws.Config
-	creds *credentials
-	sts   *sts.Client
-	code  *Service
+	cfg      aws.Config
+	creds    *credentials
+	sts      *sts.Client
+	stsCalls *Service
 
 	mu        sync.Mutex
 	endpoints map[string]string // service name to the host of its endpoint, or "" if it is AWS's own
@@ -71,12 +71,16 @@ func Open(ctx context.Context, c Config) (*Session, error) {
 	s.cfg.Credentials = s.creds
 	// The SDK sets its socket timeouts only on a client that is not wrapped, so let it build one first.
 	s.cfg.HTTPClient = &client{next: limited{sts.NewFromConfig(cfg).Options().HTTPClient, readLimit}}
-	s.sts = sts.NewFromConfig(s.cfg)
-	s.code = s.Service("STS", s.sts.Options().BaseEndpoint, nil)
+	s.openSTS()
 	return s, nil
 }
 
-// AWS returns the configuration that service clients are made from.
+func (s *Session) openSTS() {
+	s.sts = sts.NewFromConfig(s.cfg)
+	s.stsCalls = s.Service("STS", s.sts.Options().BaseEndpoint, nil)
+}
+
+// AWS returns the SDK's configuration: credentials, retryer and HTTP client.
 func (s *Session) AWS() aws.Config { return s.cfg }
 
 // Region returns the region calls go to.
@@ -138,7 +142,11 @@ func (s *Session) Renew() string { return s.creds.renew() }
 
 // ask reads the scope from STS. host is "" for AWS. A simulator gives a stable name instead of host and port.
 func (s *Session) ask(ctx context.Context, host string) (resource.Scope, error) {
-	out, reply, err := Call(ctx, s.code, s.sts.GetCallerIdentity, &sts.GetCallerIdentityInput{})
+	var out *sts.GetCallerIdentityOutput
+	reply, err := s.stsCalls.Call(ctx, "GetCallerIdentity", func(ctx context.Context) (err error) {
+		out, err = s.sts.GetCallerIdentity(ctx, &sts.GetCallerIdentityInput{})
+		return err
+	})
 	if e, ok := errors.AsType[*resource.Error](err); ok && host != "" && reply.Status == 0 && !resource.Interrupted(err) {
 		e.Err = fmt.Errorf("%w. Is the server at AWS_ENDPOINT_URL running?", e.Err)
 	}
