@@ -11,6 +11,7 @@ import (
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/prop"
+	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
 
@@ -78,16 +79,16 @@ func routeType(c *api.Client) native.Type {
 // dangling recognizes a route whose integration or authorizer is not visible yet. The code is that of any bad request, so it reads.
 func dangling(ctx context.Context, c *api.Client, err error, route value.Map) error {
 	return native.Retype(err, badRequest, func(e *resource.Error) {
-		integration, _ := strings.CutPrefix(wire.Name(route["Target"]), "integrations/")
-		for _, part := range [][2]string{{"Integration", integration}, {"Authorizer", wire.Name(route["AuthorizerId"])}} {
-			if part[1] == "" {
-				continue
+		integration := strings.TrimPrefix(wire.Name(route["Target"]), "integrations/")
+		missing := func(typ, param, id string) bool {
+			if id == "" {
+				return false
 			}
-			path := "/v2/apis/" + route.Text("ApiId") + "/" + strings.ToLower(part[0]) + "s/" + part[1]
-			_, _, err := c.Call(ctx, api.Request{Operation: "Get" + part[0], Method: http.MethodGet, Path: path})
-			if resource.Is(err, resource.NotFound) {
-				e.Kind = resource.NotReady
-			}
+			_, _, err := sibling(c, typ).Head(ctx, resource.Key{"ApiId": route.Text("ApiId"), param: id})
+			return session.Gone(err)
+		}
+		if missing(IntegrationType, "IntegrationId", integration) || missing(AuthorizerType, "AuthorizerId", wire.Name(route["AuthorizerId"])) {
+			e.Kind = resource.NotReady
 		}
 	})
 }

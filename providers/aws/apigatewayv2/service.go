@@ -27,7 +27,7 @@ var service = api.Service{ID: "ApiGatewayV2", Host: "apigateway", Speaks: api.RE
 	Codes: map[string]resource.Kind{notFound: resource.NotFound, conflict: resource.Busy}}
 
 // perAPI is shared by an API and its parts, because the service refuses overlapping changes to one API.
-var perAPI = resource.Serial{Of: "AWS::ApiGatewayV2::Api", By: []string{"ApiId"}}
+var perAPI = resource.Serial{Of: APIType, By: []string{"ApiId"}}
 
 var deadlines = resource.Deadlines{Call: 30 * time.Second, Settle: 2 * time.Minute, Delete: 2 * time.Minute}
 

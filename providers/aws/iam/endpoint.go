@@ -1,8 +1,6 @@
 package iam
 
-import (
-	"strings"
-)
+import "strings"
 
 // partitions lists IAM's global endpoints. Linking the SDK's client for them would cost every run a megabyte. A test compares the two.
 var partitions = []struct{ prefix, signing, plain, fips, dualStack, both string }{

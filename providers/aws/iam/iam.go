@@ -42,7 +42,7 @@ func removal(name string) native.Op { return native.Op{Name: name, None: []strin
 func dependency(_ context.Context, err error, _ int, params value.Map) error {
 	switch e := session.Typed(err); {
 	case e.Kind == resource.NotFound && slices.Contains([]string{"PutRolePermissionsBoundary", "AttachRolePolicy", "PutRolePolicy"}, e.Op),
-		e.Code == "MalformedPolicyDocument" && e.Op != "PutRolePolicy" && namesPrincipal(params["AssumeRolePolicyDocument"]):
+		e.Code == "MalformedPolicyDocument" && e.Op != "PutRolePolicy" && namesPrincipal(params[trust]):
 		e.Kind = resource.NotReady
 	}
 	return err

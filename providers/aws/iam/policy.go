@@ -11,6 +11,9 @@ import (
 	"reclaim/providers/aws/session"
 )
 
+// holders are the params that list who has the policy.
+var holders = []string{"Roles", "Users", "Groups"}
+
 // policySchema puts every role, user and group into the key (S43).
 func policySchema() *resource.Schema {
 	names := func(name, doc string) prop.Prop {
@@ -19,7 +22,7 @@ func policySchema() *resource.Schema {
 	s := inlineSchema("One inline policy, shared by several roles, users and groups. "+inlineNote, names("Roles", "Names of roles."))
 	s.Params = append(s.Params, prop.All(names("Users", "Names of users."), names("Groups", "Names of groups."))...)
 	s.Key = append(s.Key, "Users", "Groups")
-	s.AnyOf = []string{"Roles", "Users", "Groups"}
+	s.AnyOf = holders
 	for _, name := range s.AnyOf {
 		s.Param(name).Mode = resource.MemberParam
 	}
@@ -30,7 +33,7 @@ func policySchema() *resource.Schema {
 }
 
 func checkPolicy(params value.Map) []resource.Problem {
-	for _, who := range []string{"Roles", "Users", "Groups"} {
+	for _, who := range holders {
 		if v := params[who]; v.IsSet() && (v.Kind() != value.List || len(v.Items()) > 0) {
 			return nil
 		}

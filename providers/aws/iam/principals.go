@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/aws/aws-sdk-go-v2/aws/arn"
+
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
 	"reclaim/providers/aws/native"
@@ -17,7 +19,7 @@ var uniqueID = regexp.MustCompile(`\bAROA[A-Z0-9]{12,}\b`)
 // readPrincipals resolves the role IDs in a trust policy, because a recreated role has the same ARN and a new ID.
 // They stay unknown if the list is denied. User IDs (AIDA…) are not resolved.
 func readPrincipals(ctx context.Context, t *native.Provider, o *resource.Observation) error {
-	ids := uniqueID.FindAllString(principalsIn(o.Params["AssumeRolePolicyDocument"]), -1)
+	ids := uniqueID.FindAllString(principalsIn(o.Params[trust]), -1)
 	if len(ids) == 0 {
 		return nil
 	}
@@ -29,8 +31,8 @@ func readPrincipals(ctx context.Context, t *native.Provider, o *resource.Observa
 		return err
 	}
 	found := &resource.Principals{Live: map[string]string{}}
-	if parts := strings.Split(o.Output.Text("Arn"), ":"); len(parts) > 4 {
-		found.Account = parts[4]
+	if id, err := arn.Parse(o.Output.Text("Arn")); err == nil {
+		found.Account = id.AccountID
 	}
 	roles := wire.Index(answer["Roles"], "RoleId")
 	for _, id := range ids {

@@ -69,7 +69,7 @@ func newRole(c *api.Client, s *resource.Schema) resource.Provider {
 
 func roleFromAPI(m value.Map) value.Map {
 	if names, ok := m[listInline.Items]; ok {
-		m["Policies"] = native.MapItems(names, func(name value.Value) value.Value { return value.OfMap(value.Map{"PolicyName": name}) })
+		m["Policies"] = native.MapItems(names, func(name value.Value) value.Value { return wire.Object("PolicyName", name) })
 	}
 	if attached, ok := m[listAttached.Items]; ok {
 		m["ManagedPolicyArns"] = native.MapItems(attached, func(p value.Value) value.Value { return p.Get("PolicyArn") })

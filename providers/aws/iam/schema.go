@@ -36,7 +36,7 @@ func roleParams() []resource.Field {
 	return prop.All(
 		entityName("RoleName", "Name of the role, unique in the account regardless of case and path.", roleNameMax).Key(),
 		prop.Text("Path", "Path before the name in the ARN.").Immutable().Default("/").Between(1, 512).Pattern(`/|/[!-~]+/`),
-		document("AssumeRolePolicyDocument", "Trust policy: who may assume the role."),
+		document(trust, "Trust policy: who may assume the role."),
 		prop.Text("Description", "Description of the role.").Default("").Max(1000),
 		prop.Int("MaxSessionDuration", "Longest session, in seconds.").Default(3600).Between(3600, 43200),
 		prop.Text("ManagedPolicyArns", "Managed policies to attach. Those that others attach are kept.").Set().Shared(),

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"maps"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -107,7 +108,7 @@ func Tags(v value.Value) map[string]string {
 // TagList is the reverse of Tags for types that write tags as a list, sorted by name.
 func TagList(tags map[string]string) value.Value {
 	list := make([]value.Value, 0, len(tags))
-	for _, name := range value.Of(tags).Fields().Keys() {
+	for _, name := range slices.Sorted(maps.Keys(tags)) {
 		list = append(list, value.OfMap(value.Map{"Key": value.Of(name), "Value": value.Of(tags[name])}))
 	}
 	return value.ListOf(list...)
@@ -123,7 +124,7 @@ func TagChange(desired, recorded, observed map[string]string) (set map[string]st
 			set[name] = text
 		}
 	}
-	for _, name := range value.Of(recorded).Fields().Keys() {
+	for _, name := range slices.Sorted(maps.Keys(recorded)) {
 		_, wanted := desired[name]
 		_, there := observed[name]
 		if !wanted && !resource.IsMark(name) && (there || observed == nil) {
