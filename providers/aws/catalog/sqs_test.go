@@ -71,3 +71,14 @@ func testQueuePolicy(t *testing.T, b *providertest.Backend) {
 	cases := policyCases("Queues", "sqs", "GetQueueAttributes", urls)
 	run(t, b, "AWS::SQS::QueuePolicy", nil, nil, cases...)
 }
+
+// A recovery shows this as the source of its evidence.
+func TestAPolicyNamesTheReadThatFoundIt(t *testing.T) {
+	const typ = "AWS::SQS::QueuePolicy"
+	b := providertest.Sim(t)
+	url := makeOne(t, b, "AWS::SQS::Queue", params("QueueName", "ledger")).Text("QueueUrl")
+	key := parent(t, b, typ, params("Queues", []string{url}, "PolicyDocument", object("Statement", list())))
+	if got := providertest.Read(t, b.Provider(t, typ, ""), key).Sources["object"]; got != "GetQueueAttributes" {
+		t.Errorf("the source is %q, want GetQueueAttributes", got)
+	}
+}

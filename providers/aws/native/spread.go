@@ -87,8 +87,7 @@ func (p *spread) unsent(params value.Map) (lists []string) {
 // Read implements resource.Provider. The document is the first one found; the lists name the objects that have that document.
 func (p *spread) Read(ctx context.Context, key resource.Key) (*resource.Observation, error) {
 	o := &resource.Observation{Key: key, Params: KeyParams(key).Without(p.over...), Output: value.Map{},
-		Gaps: map[value.Path]resource.Gap{}, Ready: true,
-		Sources: map[string]string{"object": p.schema.Create}}
+		Gaps: map[value.Path]resource.Gap{}, Ready: true}
 	for _, at := range p.places(key) {
 		doc, reply, err := p.get(ctx, at)
 		if err := session.SkipGone(err); err != nil {
@@ -99,7 +98,7 @@ func (p *spread) Read(ctx context.Context, key resource.Key) (*resource.Observat
 			continue
 		}
 		if !o.Params[document].IsSet() {
-			o.Params[document] = wire.Parsed(doc)
+			o.Params[document], o.Sources = wire.Parsed(doc), map[string]string{"object": p.Get(at).Operation}
 		}
 		if wire.SameDocument(o.Params[document], doc) {
 			o.Params[at.Over] = value.Of(append(wire.Strings(o.Params[at.Over]), at.Name))
