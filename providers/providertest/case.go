@@ -194,7 +194,7 @@ func (c *Case) sync(t *testing.T, key resource.Key, desired, recorded value.Map,
 	for _, call := range calls {
 		for _, param := range call.Params {
 			if !slices.Contains(write, param) && !slices.Contains(c.Together, param) {
-				t.Errorf("call %s carries %s, which was not to be written", call.Name, param)
+				t.Errorf("call %s carries %s, which was not to be written; if it must, list it in Together", call.Name, param)
 			}
 		}
 		if err := call.Run(t.Context()); err != nil {

@@ -23,7 +23,7 @@ func TestApiKey(t *testing.T) {
 	b := providertest.Sim(t)
 	id, expires := graphQLAPI(t, b), time.Now().Add(72*time.Hour).Unix()
 	c := fullCase(typ, "ListApiKeys", func(int) value.Map { return params("ApiId", id, "Expires", expires) })
-	c.Changed["Expires"] = value.Of(expires + 7200)
+	c.Changed["Expires"], c.Together = value.Of(expires+7200), c.Changed.Keys()
 	c.Absent, c.ListOp, c.Page = resource.Key{"ApiId": id, "Fingerprint": "0"}, "ListApiKeys", 1
 	runFull(t, b, typ, c)
 }

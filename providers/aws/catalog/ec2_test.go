@@ -17,6 +17,7 @@ func TestNetworkAclEntry(t *testing.T) {
 			return params("NetworkAclId", acl, "RuleNumber", 1000*protocol+n, "Protocol", protocol, ignored, value.Value{})
 		})
 		c.Changed, c.Disagrees = c.Changed.Without(ignored), map[string]string{"not visible yet": "an entry is seen with its ACL"}
+		c.Together = c.Changed.Keys()
 		return c
 	}
 	runFull(t, b, typ, of(6, "Icmp"), of(1, "PortRange"))

@@ -1,6 +1,7 @@
 package catalog_test
 
 import (
+	"slices"
 	"testing"
 
 	"reclaim/engine/resource"
@@ -15,6 +16,7 @@ func TestParameter(t *testing.T) {
 	c := fullCase(typ, "GetParameter", numbered("Name"))
 	c.Stranger["Tags"], c.Changed["DataType"] = object("scanner", "seen"), value.Of("aws:ec2:image")
 	c.Parts = map[string]string{"DescribeParameters": "Description", "ListTagsForResource": "Tags"}
+	c.Together = c.Changed.Without("Tags").Keys()
 	runFull(t, b, typ, c)
 }
 
@@ -34,5 +36,17 @@ func TestAParameterIsNotOverwrittenWithoutItsValue(t *testing.T) {
 		if sent := b.Sim.LogAfter(before); !resource.Is(err, resource.Rejected) || !resource.DefinitelyNotExecuted(err) || len(sent) > 0 {
 			t.Errorf("run with %v: %v, sent %v; want a refusal, and nothing sent", missing, err, sent)
 		}
+	}
+}
+
+// S30: the engine withholds a call by the params that it names, so it must name the unchanged ones too.
+func TestAnOverwriteNamesTheDescriptionThatItSends(t *testing.T) {
+	b := providertest.Sim(t)
+	p, was := native.Open(b.Session, "AWS::SSM::Parameter"), params("Name", "size", "Type", "String", "Value", "1", "Description", "ours")
+	key := parent(t, b, p.Schema().Type, was)
+	calls, err := p.Sync(resource.Change{Key: key, Desired: both(was, params("Value", "2")), Recorded: was,
+		Observed: providertest.Read(t, p, key), Write: []string{"Value"}})
+	if err != nil || len(calls) != 1 || !slices.Contains(calls[0].Params, "Description") {
+		t.Errorf("sync: %v, %v; want one call that names Description", calls, err)
 	}
 }

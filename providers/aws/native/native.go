@@ -126,7 +126,7 @@ type Write struct {
 type Step struct {
 	Op      Op // defaults to the write's
 	Detail  string
-	Params  []string // what the call changes; nil for all changed params of the write
+	Params  []string // what the call writes; nil for the write's changed params and those in Members
 	Members value.Map
 }
 

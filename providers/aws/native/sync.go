@@ -56,7 +56,7 @@ func (p *Provider) write(w Write, c resource.Change) []resource.Call {
 		write = slices.Compact(slices.Sorted(slices.Values(append(write, w.Together...))))
 	}
 	if w.Steps != nil && len(write) > 0 {
-		return p.steps(w, c, write)
+		return p.steps(w, c, own, write)
 	}
 	in, params := value.Map{}, []string(nil)
 	for _, name := range own {
@@ -71,10 +71,15 @@ func (p *Provider) write(w Write, c resource.Change) []resource.Call {
 	if len(params) == 0 {
 		return nil
 	}
-	return []resource.Call{p.change(c, Step{w.Op, strings.Join(params, ", "), params, in})}
+	return []resource.Call{p.change(c, Step{w.Op, strings.Join(params, ", "), carried(own, params, in), in})}
 }
 
-func (p *Provider) steps(w Write, c resource.Change, write []string) []resource.Call {
+// carried are the params of a write that a call changes or sends again. One that could not be read must stop the call (S30).
+func carried(own, changed []string, members value.Map) []string {
+	return slices.DeleteFunc(slices.Clone(own), func(name string) bool { return !slices.Contains(changed, name) && !wire.Set(members[name]) })
+}
+
+func (p *Provider) steps(w Write, c resource.Change, own, write []string) []resource.Call {
 	filled := c
 	for _, name := range write {
 		filled.Desired = filled.Desired.With(name, p.wanted(name, c))
@@ -85,7 +90,7 @@ func (p *Provider) steps(w Write, c resource.Change, write []string) []resource.
 			s.Op = w.Op
 		}
 		if s.Params == nil {
-			s.Params = write
+			s.Params = carried(own, write, s.Members)
 		}
 		calls = append(calls, p.change(c, s))
 	}
