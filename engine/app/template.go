@@ -32,14 +32,16 @@ func (a *App) loadTemplate(t *target) (err error) {
 	return err
 }
 
-// Validate checks a template offline. It returns the file's name and its resources.
+// Validate checks a template offline, also without values for its parameters. It returns the file's name and its resources.
 func (a *App) Validate(ctx context.Context, r PlanRequest) (file string, g *template.Graph, err error) {
 	t, err := a.resolveTarget(ctx, r)
 	if err != nil {
 		return "", nil, err
 	}
 	if err = a.loadTemplate(t); err == nil {
-		g, err = a.bindOffline(t)
+		in := a.offlineBinding(t)
+		in.MayLackParameters = true
+		g, err = t.template.Bind(in)
 	}
 	for _, typ := range a.Types.outdated(err) {
 		if _, known := a.Types.Lookup(typ); !known {
@@ -79,9 +81,9 @@ func (a *App) openTemplate(ctx context.Context, t *target) (w *workspace, err er
 // checkTemplate binds a template before its scope is known. The graph is nil if it needs the last deploy's parameters.
 func (a *App) checkTemplate(ctx context.Context, t *target) (*template.Graph, error) {
 	bind := func(t *target) (*template.Graph, error) {
-		graph, err := a.bindOffline(t)
+		graph, err := t.template.Bind(a.offlineBinding(t))
 		if a.fetchSchemas(ctx, t, a.Types.outdated(err)) {
-			return a.bindOffline(t)
+			return t.template.Bind(a.offlineBinding(t))
 		}
 		return graph, err
 	}
@@ -102,13 +104,13 @@ func (a *App) checkTemplate(ctx context.Context, t *target) (*template.Graph, er
 	return nil, err
 }
 
-// bindOffline leaves account and region unknown.
-func (a *App) bindOffline(t *target) (*template.Graph, error) {
+// offlineBinding leaves account and region unknown.
+func (a *App) offlineBinding(t *target) template.Binding {
 	var scope resource.Scope
 	if a.Types.allLocal(a.typesOf(t)) {
 		scope = a.localScope()
 	}
-	return t.template.Bind(a.binding(t, scope))
+	return a.binding(t, scope)
 }
 
 func (a *App) binding(t *target, scope resource.Scope) template.Binding {

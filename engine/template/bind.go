@@ -80,8 +80,10 @@ func (b *binder) bind(t *Template) *Graph {
 		b.problems = slices.DeleteFunc(b.problems, func(p Problem) bool { return p.Code == words.NoResources })
 	}
 	b.folder()
+	values, missing := b.parameters()
 	g := &Graph{Path: t.path, SHA256: t.sha, Base: b.base, Stack: in.Stack, StackID: in.StackID, Scope: in.Scope,
-		Parameters: b.parameters(), Notices: slices.Clone(t.notices), bound: b.bound, byID: map[string]*Resource{}}
+		Parameters: values, Notices: slices.Clone(t.notices), bound: b.bound, byID: map[string]*Resource{}}
+	b.missing(g, missing)
 	b.pseudo = pseudoValues(in)
 	b.types()
 	b.attributes()
@@ -109,14 +111,13 @@ func (b *binder) folder() {
 }
 
 // parameters assigns the values. A missing or bad one counts as unknown, so that the rest of the template is still checked.
-func (b *binder) parameters() value.Map {
-	out := value.Map{}
+func (b *binder) parameters() (out value.Map, missing []*parameter) {
+	out = value.Map{}
 	for _, name := range slices.Sorted(maps.Keys(b.Parameters)) {
 		if b.paramByName[name] == nil {
 			b.fail(b.at("Parameters").atKey(), didYouMean(name, keys(b.paramByName)), words.UnknownParameter.With(quote(name)))
 		}
 	}
-	var missing []*parameter
 	for _, p := range b.Template.parameters {
 		text, given := b.Parameters[p.Name]
 		switch {
@@ -132,6 +133,9 @@ func (b *binder) parameters() value.Map {
 		default:
 			missing = append(missing, p)
 			b.params[p.Name] = value.Wait(p.Name)
+			if b.MayLackParameters {
+				b.params[p.Name] = value.Wait(notGiven)
+			}
 			continue
 		}
 		if wrong, hint := p.check(text); wrong != "" {
@@ -144,26 +148,7 @@ func (b *binder) parameters() value.Map {
 			b.params[p.Name], out[p.Name] = value.Of(text), value.Of(text)
 		}
 	}
-	b.missing(missing)
-	return out
-}
-
-// missing reports the parameters without a value, each at its place; the first says how to give all of them.
-func (b *binder) missing(all []*parameter) {
-	hint := words.HintGiveParameter
-	if len(all) > 1 {
-		hint = words.HintGiveParameters
-	}
-	for _, p := range all {
-		hint += " " + p.Name + "=…"
-	}
-	if b.parent != nil {
-		hint = words.HintPassDown.With(strings.TrimSuffix(b.prefix, "/")).String()
-	}
-	for _, p := range all {
-		b.fail(p.node.atKey(), hint, words.NoValue.With())
-		hint = ""
-	}
+	return out, missing
 }
 
 // at returns the named section, else the whole template.
@@ -226,7 +211,7 @@ func (b *binder) attributes() {
 
 // evaluation returns an evaluation without facts that reports to the binder.
 func (b *binder) evaluation() *evaluation {
-	return &evaluation{bound: b.bound, problems: &b.problems, asked: b.asked}
+	return &evaluation{bound: b.bound, problems: &b.problems, asked: b.asked, optional: b.optionalStack}
 }
 
 // graph evaluates each existing resource once to check it and find its dependencies, then sorts them.
@@ -240,7 +225,7 @@ func (b *binder) graph(g *Graph) {
 		g.notices(d)
 		r := &Resource{ID: d.id, Type: d.typ, Schema: b.schemas[d.typ], Line: int(d.line), Col: int(d.col),
 			DeletionPolicy: d.deletionPolicy, UpdateReplacePolicy: d.updateReplacePolicy, declared: d, bound: b.bound}
-		e := b.evaluation()
+		e := b.under(d.condition)
 		e.needs = b.explicit(d)
 		if !d.badProps {
 			e.properties(r)
@@ -251,7 +236,7 @@ func (b *binder) graph(g *Graph) {
 		g.byID[d.id] = r
 	}
 	b.keepHandlers(g, ids, needs)
-	for _, c := range cycles(ids, needs) {
+	for _, c := range b.openCycles(ids, needs) {
 		b.fail(needs[c[0]][c[1]], words.HintBreakCycle, words.ResourcesInCircle.With(draw(c)))
 	}
 	for _, id := range order(ids, needs) {
@@ -261,17 +246,20 @@ func (b *binder) graph(g *Graph) {
 
 // addOutputs checks and adds the outputs that exist.
 func (b *binder) addOutputs(g *Graph) {
-	e := b.evaluation()
 	exported := map[string]string{}
 	for _, o := range b.Template.outputs {
 		if o.condition != nil && isFalse(b.conds[o.condition.text]) {
 			continue
 		}
+		e := b.under(o.condition)
 		g.Outputs = append(g.Outputs, OutputDef{Name: o.name, Description: o.description, Line: int(o.line), Col: int(o.col),
-			value: o.value, export: o.export, bound: b.bound})
+			value: o.value, export: o.export, bound: b.bound, optional: e.optional})
 		e.output(o.value)
 		if o.export != nil {
 			name := e.exportName(o.export)
+			if e.optional { // it may exclude the other export of this name
+				continue
+			}
 			if first := exported[name]; name != "" && first != "" {
 				e.fail(o.export, words.HintRenameOne, words.ExportTwice.With(first, o.name))
 			}

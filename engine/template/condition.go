@@ -113,8 +113,11 @@ func (b *binder) exclude() {
 
 func (e *evaluation) ifElse(n *node) result {
 	cond := e.condition(n.text)
+	if e.optional {
+		cond = value.Wait(notGiven)
+	}
 	if cond.Kind() == value.Unknown {
-		branches := []result{e.eval(n.items[0]), e.eval(n.items[1])}
+		branches := e.branches(n, cond)
 		if branches[0].value().HasSensitive() || branches[1].value().HasSensitive() {
 			cond = cond.AsSensitive()
 		}

@@ -18,6 +18,9 @@ type evaluation struct {
 	asked    map[resource.Lookup]retention // filled; nil when nobody asks
 	lenient  bool                          // treat missing values as unknown, not as problems
 	needs    map[string]*node              // the first reference to each resource; nil if not needed
+	// optional is set where a missing parameter decides whether the value is used. Whoever turns it on may change other parameters too,
+	// so those and the conditions count as unknown.
+	optional bool
 }
 
 func (e *evaluation) fail(n *node, hint string, f words.Fact) {
@@ -111,6 +114,9 @@ func (e *evaluation) collection(n *node) result {
 
 func (e *evaluation) ref(n *node) result {
 	if v, ok := e.params[n.text]; ok {
+		if e.optional {
+			return result{v: value.Wait(notGiven), at: n}
+		}
 		if e.args[n.text] != nil {
 			return e.argument(n)
 		}
@@ -157,6 +163,9 @@ func (n *node) source() string {
 // fact returns a resource's Ref or attribute.
 func (e *evaluation) fact(n *node) result {
 	if cond := e.excluded[n.text]; cond != "" {
+		if e.optional {
+			return result{v: value.Wait(notGiven), at: n}
+		}
 		return e.bad(n, words.HintGuardReference, words.LeftOutByCondition.With(n.text, cond))
 	}
 	if e.byID[n.text] == nil { // reported already

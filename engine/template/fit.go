@@ -155,7 +155,7 @@ func (e *evaluation) fitList(f *resource.Field, r result) value.Value {
 		return e.wrong(f, r, words.HintList, "a list")
 	}
 	parts := r.parts()
-	if !e.within(f, r, int64(len(parts)), "items") {
+	if !slices.ContainsFunc(parts, result.mayVanish) && !e.within(f, r, int64(len(parts)), "items") {
 		return value.Wait()
 	}
 	out := make([]value.Value, len(parts))
@@ -195,7 +195,7 @@ func (e *evaluation) fitObject(f *resource.Field, r result) value.Value {
 		return e.wrong(f, r, hint, "a map")
 	}
 	parts := r.parts()
-	if !e.within(f, r, int64(len(parts)), "members") {
+	if !slices.ContainsFunc(parts, result.mayVanish) && !e.within(f, r, int64(len(parts)), "members") {
 		return value.Wait()
 	}
 	out := make(value.Map, len(parts))

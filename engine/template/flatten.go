@@ -87,13 +87,13 @@ func (b *binder) lift(g *Graph, stack *Resource) {
 		g.Notices = append(g.Notices, n)
 	}
 	for _, o := range child.Outputs {
-		if o.export == nil {
+		if o.export == nil || o.optional {
 			continue
 		}
 		o.Name, o.Line, o.Col = stack.ID+"/"+o.Name, stack.Line, stack.Col
 		name := e.in(o.bound).exportName(o.export)
 		for _, other := range g.Outputs {
-			if name != "" && other.export != nil && e.in(other.bound).exportName(other.export) == name {
+			if name != "" && other.export != nil && !other.optional && e.in(other.bound).exportName(other.export) == name {
 				e.in(o.bound).fail(o.export, words.HintRenameOne, words.ExportTwice.With(other.Name, o.Name))
 			}
 		}

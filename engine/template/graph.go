@@ -24,6 +24,9 @@ type Binding struct {
 	// Expand runs the macros of a template. Without it, what they make is Unread.
 	Expand func(Expansion) ([]byte, error)
 
+	// MayLackParameters makes a parameter without a value unknown instead of a problem. Such a graph is not to be planned.
+	MayLackParameters bool
+
 	// A CDK assembly adds these.
 	Tags       map[string]string // for every taggable resource
 	Assets     []asset.Asset
@@ -46,6 +49,7 @@ type Graph struct {
 	StackID      string // AWS::StackId
 	Scope        resource.Scope
 	Parameters   value.Map   // every parameter's value; NoEcho ones are sensitive
+	Missing      []string    // the parameters without a value; see Binding.MayLackParameters
 	Resources    []*Resource // dependencies first, otherwise in file order
 	Outputs      []OutputDef // sorted by place in the file
 	Notices      []Notice
@@ -80,6 +84,7 @@ type OutputDef struct {
 	Line, Col         int
 
 	value, export *node
+	optional      bool // see evaluation
 	bound         *bound
 }
 

@@ -32,6 +32,8 @@ type nesting struct {
 	args     map[string]*node  // its parameters, in the parent's template
 	tagsNode *node             // its Tags, in the parent's template
 	children map[string]*Graph // by logical ID; only those that were read
+
+	optionalStack bool // a missing parameter decides whether it exists
 }
 
 // nest binds the nested stacks, each after those whose outputs it takes.
@@ -75,7 +77,8 @@ func (b *binder) child(d *declared) *Graph {
 		b.fail(location, words.HintSelfNesting, words.NestedTooMany.With(maxNestedStacks))
 		return nil
 	}
-	args, known := b.arguments(d.props.get("Parameters"))
+	e := b.under(d.condition)
+	args, known := b.arguments(e, d.props.get("Parameters"))
 	t := b.nestedTemplate(location)
 	if t == nil || !known {
 		return nil
@@ -88,7 +91,8 @@ func (b *binder) child(d *declared) *Graph {
 		in.StackID, b.asked[imported] = a.Value.Reveal(), keepPlain
 		in.Stack = filepath.Base(filepath.Dir(in.StackID))
 	}
-	inner := newBinder(in, nesting{parent: b.bound, prefix: b.prefix + d.id + "/", args: args, tagsNode: d.props.get("Tags")}, b.gathered)
+	place := nesting{parent: b.bound, prefix: b.prefix + d.id + "/", args: args, tagsNode: d.props.get("Tags"), optionalStack: e.optional}
+	inner := newBinder(in, place, b.gathered)
 	g := inner.bind(t)
 	for name, arg := range args {
 		if inner.paramByName[name] == nil {
@@ -100,12 +104,11 @@ func (b *binder) child(d *declared) *Graph {
 }
 
 // arguments returns the parameters that a nested stack is given. known is false if they cannot be read.
-func (b *binder) arguments(n *node) (args map[string]*node, known bool) {
+func (b *binder) arguments(e *evaluation, n *node) (args map[string]*node, known bool) {
 	if n = b.branch(n); n != nil && n.op != opObject {
 		b.fail(n, "", words.WantsMap.With("Parameters", n.what()))
 		return nil, false
 	}
-	e := b.evaluation()
 	args = map[string]*node{}
 	for _, m := range n.members() {
 		if m.op == opUnread {

@@ -9,7 +9,7 @@ import (
 
 // in continues an evaluation in the parent or in a nested stack.
 func (e *evaluation) in(other *bound) *evaluation {
-	return &evaluation{bound: other, facts: e.facts, problems: e.problems, asked: e.asked, lenient: e.lenient}
+	return &evaluation{bound: other, facts: e.facts, problems: e.problems, asked: e.asked, lenient: e.lenient, optional: e.optional}
 }
 
 // argumentText evaluates and checks what the parent passes for a parameter.
@@ -67,7 +67,7 @@ func (e *evaluation) nestedFact(n *node) result {
 			return result{v: r.value(), at: n, isID: r.isID}
 		}
 	}
-	if child.bound.open {
+	if child.bound.open || e.optional && child.bound.root.get("Outputs").get(strings.TrimPrefix(n.attr, "Outputs.")) != nil {
 		return result{v: value.Wait(e.prefix + n.source()), at: n}
 	}
 	return e.bad(n, didYouMean(n.attr, names), words.NestedNoOutput.With(n.text, quote(n.attr)))

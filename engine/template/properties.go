@@ -1,7 +1,6 @@
 package template
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 
@@ -45,7 +44,13 @@ func (e *evaluation) properties(r *Resource) value.Map {
 // checkTogether runs the type's check of how its properties combine.
 func (e *evaluation) checkTogether(r *Resource, params value.Map) {
 	for _, p := range r.Schema.Check(params) {
-		at := cmp.Or(r.declared.props.get(p.Param), r.declared.at())
+		at, about := r.declared.props.get(p.Param), params[p.Param]
+		if at == nil {
+			at, about = r.declared.at(), value.OfMap(params)
+		}
+		if at.has(opIf) && awaitsParameter(about) {
+			continue // the check takes an unknown value as set, but it may be AWS::NoValue
+		}
 		if p.Warning {
 			e.warnings = append(e.warnings, at.notice(r.ID, words.LikelyMistake.With(r.ID, p.Text, p.Hint)))
 		} else {

@@ -12,7 +12,7 @@ var validateCommand = spec{
 	use:   "validate [FILE|STACK]",
 	short: "Check a template, offline",
 	long: `Checks a template against the schemas of its types and lists all problems at
-once. It needs no store, network or credentials.` + cdkHelp,
+once. It needs no store, network, credentials or parameter values.` + cdkHelp,
 	flags:   templateFlags + "context",
 	anyArgs: true,
 	run:     (*session).validate,
@@ -26,6 +26,8 @@ type validJSON struct {
 	// Notices list what Reclaim ignores. Lookups list what a plan will ask AWS.
 	Notices []noticeJSON      `json:"notices"`
 	Lookups []resource.Lookup `json:"lookups"`
+	// MissingParameters have no value and no default, so a first plan needs them.
+	MissingParameters []string `json:"missingParameters"`
 }
 
 type noticeJSON struct {
@@ -62,7 +64,7 @@ func (s *session) validateStack(ctx context.Context) error {
 		return err
 	}
 	v := validJSON{File: file, SHA256: g.SHA256, Resources: []resourceJSON{}, Outputs: []string{},
-		Notices: []noticeJSON{}, Lookups: orEmpty(g.Lookups)}
+		Notices: []noticeJSON{}, Lookups: orEmpty(g.Lookups), MissingParameters: orEmpty(g.Missing)}
 	for _, r := range g.Resources {
 		v.Resources = append(v.Resources, resourceJSON{r.ID, r.Type, r.Line, r.Col, orEmpty(r.DependsOn)})
 	}
