@@ -61,8 +61,8 @@ func (t *Template) Bind(in Binding) (*Graph, error) {
 	if b.err != nil {
 		return nil, b.err
 	}
-	if err := b.problems.sorted(); err != nil {
-		return nil, err
+	if len(b.problems) > 0 {
+		return nil, append(b.problems, b.repeats...).sorted()
 	}
 	b.finish(g)
 	return g, nil
@@ -73,6 +73,7 @@ func (b *binder) bind(t *Template) *Graph {
 	in := b.Binding
 	b.Template = t.reparse(newBinder(in, b.nesting, b.gathered))
 	t, b.problems = b.Template, slices.Clone(b.broken)
+	b.repeats = append(b.repeats, t.repeatedKeys()...)
 	if t.open {
 		b.unread = append(b.unread, t.path)
 	}

@@ -18,6 +18,7 @@ type gathered struct {
 	assets  []asset.Asset        // local code
 	inlined map[string]bool      // keys of assets that are nested templates
 	unread  []string
+	repeats Problems // see repeatedKeys
 	stacks  int
 	err     error // of Binding.Expand
 }

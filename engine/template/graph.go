@@ -38,6 +38,8 @@ type Notice struct {
 	words.Fact
 	ID        string // the resource, if any
 	Line, Col int
+
+	file string // of a repeated key, which may be in an included or nested template
 }
 
 // Graph is a template bound to one stack: what exists under its conditions, in dependency order. It does not change

@@ -86,7 +86,7 @@ func FuzzParse(f *testing.F) {
 func TestTheLastDuplicateKeyWins(t *testing.T) {
 	for name, src := range map[string]string{
 		"t.yaml": "Resources:\n  R: {Type: Test::Any, Properties: {Text: a, Text: b, Text: c}}\n",
-		"t.json": `{"Resources": {"R": {"Type": "Gone"}, "R": {"Type": "Test::Any", "Properties": {"Text": "a", "Text": "c"}}}}`,
+		"t.json": `{"Resources": {"R": {"Type": "Gone", "Type": "Test::Any", "Properties": {"Text": "a", "Text": "c"}}}}`,
 	} {
 		tpl, err := Parse(name, []byte(src))
 		if err != nil {

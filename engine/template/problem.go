@@ -30,10 +30,11 @@ type Problem struct {
 func (ps Problems) OfTypes() []string {
 	var out []string
 	for _, p := range ps {
-		if p.Type == "" {
+		switch {
+		case p.Code == words.KeyTwice: // no obstacle by itself
+		case p.Type == "":
 			return nil
-		}
-		if !slices.Contains(out, p.Type) {
+		case !slices.Contains(out, p.Type):
 			out = append(out, p.Type)
 		}
 	}

@@ -209,25 +209,10 @@ func (p *parser) failAt(line, col int, where, hint string, f words.Fact) {
 		Code: f.Code, Text: f.String(), Hint: hint})
 }
 
-// object checks an object for the markers of stored values, and for repeated keys. As in CloudFormation, the last of those counts.
+// object checks an object for the markers of stored values, and for repeated keys.
 func (p *parser) object(n *node) {
 	if len(n.items) == 1 && (n.items[0].key == "$sensitive" || n.items[0].key == "$unknown") {
 		p.failKey(n.items[0], words.HintRenameKey, words.MarkAsKey.With(quote(n.items[0].key)))
 	}
-	last := make(map[string]int, len(n.items))
-	for i, m := range n.items {
-		if at, ok := last[m.key]; ok {
-			p.notices = append(p.notices, m.notice("", words.KeyTwice.With(quote(m.key), m.keyLine, n.items[at].keyLine)))
-		}
-		last[m.key] = i
-	}
-	if len(last) < len(n.items) {
-		kept := make([]*node, 0, len(last))
-		for i, m := range n.items {
-			if last[m.key] == i {
-				kept = append(kept, m)
-			}
-		}
-		n.items = kept
-	}
+	p.dropRepeated(n)
 }

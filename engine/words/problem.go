@@ -99,6 +99,7 @@ var (
 	BadChoice                = define("template.bad-choice", "%1 is not a valid %2")
 	OutputWithoutMember      = define("template.output-without-member", "the output has no Value")
 	ExportWithoutName        = define("template.export-without-name", "an Export needs a Name")
+	ResourceTwice            = define("template.resource-twice", "a different resource at line %2 has the ID %1 too, and would be lost")
 	NameTakenTwice           = define("template.name-taken-twice", "%1 is the name of a parameter too")
 	UnknownDependency        = define("template.unknown-dependency", "DependsOn %1, which is not a resource")
 	TransformArguments       = define("template.transform-arguments", "Transform takes the names of macros, found %1")
