@@ -7,7 +7,6 @@ import (
 	"io"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
@@ -45,47 +44,20 @@ func (p *parser) readYAML(src []byte) *node {
 		if errors.Is(err, io.EOF) {
 			p.failAt(1, 1, "", words.HintResources, words.EmptyFile.With())
 		} else {
-			p.yamlSyntax(err)
+			p.yamlSyntax(src, err)
 		}
 		return nil
 	}
 	if err := dec.Decode(&more); err == nil {
 		p.failAt(more.Line, more.Column, "", words.HintOneTemplate, words.SecondDocument.With())
 	} else if !errors.Is(err, io.EOF) {
-		p.yamlSyntax(err)
+		p.yamlSyntax(src, err)
 	}
 	y, root := &yamlReader{parser: p}, &node{}
 	if !y.fill(root, doc.Content[0], 0) {
 		return nil
 	}
 	return root
-}
-
-// yamlLine finds the line in an error of the YAML library, which has it only in the text.
-var yamlLine = regexp.MustCompile(`^yaml: (?:line (\d+): )?`)
-
-func (p *parser) yamlSyntax(err error) {
-	m := yamlLine.FindStringSubmatch(err.Error())
-	line, text := 1, err.Error()
-	if m != nil {
-		text = text[len(m[0]):]
-		if n, err := strconv.Atoi(m[1]); err == nil {
-			line = n
-		}
-	}
-	hint := words.HintSyntax
-	for says, means := range yamlHints {
-		if strings.Contains(text, says) {
-			hint = means
-		}
-	}
-	p.failAt(line, 1, "", hint, words.NotYAML.With(printable(text)))
-}
-
-// yamlHints say what some errors of the YAML library mean, which has no codes for them.
-var yamlHints = map[string]string{
-	"did not find expected":                       words.HintIndentation,
-	"found character that cannot start any token": words.HintTabs,
 }
 
 // yamlReader copies the library's nodes into the tree.

@@ -1,0 +1,139 @@
+package template
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"io"
+	"regexp"
+	"slices"
+	"sort"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"go.yaml.in/yaml/v3"
+
+	"reclaim/engine/words"
+)
+
+// The YAML library names where a block begins or where it gave up, and no column. Reading ever shorter starts of the file finds the cause.
+
+const (
+	maxDiagnosed = 2 << 20 // bytes; a diagnosis reads the file about 25 times
+	quoteReach   = 10      // lines from the quote that wrongly closes another to the library's error
+	endsInQuote  = "found unexpected end of stream"
+)
+
+var (
+	yamlLine    = regexp.MustCompile(`^yaml: (?:line (\d+): )?`)
+	indentTab   = regexp.MustCompile(`^[ -]*(\t)`)
+	oddIndent   = regexp.MustCompile(`^(?:[ -]*|[^#:]*:)([\x{a0}\x{2000}-\x{200b}\x{202f}\x{3000}])`)
+	openQuote   = regexp.MustCompile(`(?:^|[\s\[{,:])("(?:[^"\\]|\\.)*\\?|'(?:[^']|'')*)$`)
+	openBracket = regexp.MustCompile(`([\[{])`)
+	firstWord   = regexp.MustCompile(`(\S)`)
+)
+
+// yamlHints say what some errors of the library mean, which has no codes for them.
+var yamlHints = map[string]string{
+	"did not find expected key":                             words.HintIndentation,
+	"did not find expected '-' indicator":                   words.HintIndentation,
+	"mapping values are not allowed in this context":        words.HintStrayColon,
+	"could not find expected ':'":                           words.HintColon,
+	"did not find expected ',' or ']'":                      words.HintBracket,
+	"did not find expected ',' or '}'":                      words.HintBracket,
+	"found character that cannot start any token":           words.HintQuoteText,
+	"did not find expected alphabetic or numeric character": words.HintQuoteText,
+}
+
+// yamlError is an error of the library. The zero value means none.
+type yamlError struct {
+	line int
+	text string
+}
+
+func yamlErrorOf(err error) yamlError {
+	m := yamlLine.FindStringSubmatch(err.Error())
+	if m == nil {
+		return yamlError{text: err.Error()}
+	}
+	line, _ := strconv.Atoi(m[1])
+	return yamlError{line, err.Error()[len(m[0]):]}
+}
+
+// tryYAML reads lines, of which the first is empty, so that line 1 has index 1. The library names no place in its own first line.
+func tryYAML(lines []string) yamlError {
+	for dec := yaml.NewDecoder(strings.NewReader(strings.Join(lines, "\n") + "\n")); ; {
+		if err := dec.Decode(new(yaml.Node)); errors.Is(err, io.EOF) {
+			return yamlError{}
+		} else if err != nil {
+			return yamlErrorOf(err)
+		}
+	}
+}
+
+// yamlSyntax reports the cause of the library's error, or else that error in the first line that brings it about.
+func (p *parser) yamlSyntax(src []byte, err error) {
+	got := yamlErrorOf(err)
+	hint, fact := cmp.Or(yamlHints[got.text], words.HintSyntax), words.NotYAML.With(printable(got.text))
+	if len(src) > maxDiagnosed || !utf8.Valid(src) || bytes.ContainsAny(src, "\u0085\u2028\u2029") { // the library ends lines at those too
+		p.failAt(got.line, 1, "", hint, fact)
+		return
+	}
+	text := strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(src))
+	lines := strings.Split("\n"+strings.TrimRight(text, "\n"), "\n")
+	fail := func(line int, mark *regexp.Regexp, hint string, f words.Fact) {
+		p.failAt(line, column(lines[line], mark), "", hint, f)
+	}
+	got = tryYAML(lines)
+	stop := sort.Search(len(lines)-1, func(i int) bool { return tryYAML(lines[:i+1]) == got })
+	if at := unclosedQuote(lines[:stop+1], got); at > 0 {
+		fail(at, openQuote, words.HintCloseQuote, words.QuoteNotClosed.With())
+	} else if at := oddlySpaced(lines[:stop+1], got); at > 0 {
+		fail(at, oddIndent, words.HintPlainSpaces, words.OddSpace.With(strconv.QuoteToASCII(oddIndent.FindStringSubmatch(lines[at])[1])))
+	} else if hint == words.HintBracket { // every start that ends inside the brackets fails alike
+		fail(min(got.line, stop), openBracket, hint, fact)
+	} else if indentTab.MatchString(lines[stop]) {
+		fail(stop, indentTab, words.HintPlainSpaces, words.TabIndents.With())
+	} else {
+		fail(stop, firstWord, hint, fact)
+	}
+}
+
+// column is where the group of mark begins, or 1.
+func column(line string, mark *regexp.Regexp) int {
+	if m := mark.FindStringSubmatchIndex(line); m != nil {
+		return 1 + utf8.RuneCountInString(line[:m[2]])
+	}
+	return 1
+}
+
+// unclosedQuote returns the line of a quote that runs into the error in the last line, or 0.
+func unclosedQuote(lines []string, got yamlError) int {
+	if strings.Contains(got.text, "escape") { // a proper text of several lines can have that
+		return 0
+	}
+	for end := len(lines); end > max(1, len(lines)-quoteReach); end-- {
+		switch e := tryYAML(lines[:end]); e.text {
+		case "":
+			return 0
+		case endsInQuote:
+			return min(e.line, end) - 1 // this kind of error counts the empty line
+		}
+	}
+	return 0
+}
+
+// oddlySpaced returns the first line that has another character for a space, if such lines cause the error. Otherwise it is below 1.
+func oddlySpaced(lines []string, got yamlError) int {
+	without := slices.Clone(lines)
+	for i, line := range lines {
+		if oddIndent.MatchString(line) {
+			without[i] = ""
+		}
+	}
+	if tryYAML(without) == got {
+		return 0
+	}
+	return slices.IndexFunc(lines, oddIndent.MatchString)
+}
