@@ -1,6 +1,7 @@
 package template
 
 import (
+	"cmp"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -152,7 +153,11 @@ func (e *evaluation) fitBool(f *resource.Field, r result) value.Value {
 
 func (e *evaluation) fitList(f *resource.Field, r result) value.Value {
 	if r.v.Kind() != value.List {
-		return e.wrong(f, r, words.HintList, "a list")
+		hint := words.HintList
+		if f.Elem != nil && len(f.Elem.Fields) > 0 {
+			hint = words.HintListOfMaps.With(strings.Join(fieldNames(f.Elem.Fields), ", ")).String()
+		}
+		return e.wrong(f, r, hint, "a list")
 	}
 	parts := r.parts()
 	if !slices.ContainsFunc(parts, result.mayVanish) && !e.within(f, r, int64(len(parts)), "items") {
@@ -201,21 +206,30 @@ func (e *evaluation) fitObject(f *resource.Field, r result) value.Value {
 	out := make(value.Map, len(parts))
 	given := make(map[string]bool, len(parts))
 	for _, part := range parts {
-		given[part.key] = true
 		member := f.Elem
 		if f.Type == resource.TObject && len(f.Fields) > 0 {
 			if member = f.Lookup(part.key); member == nil {
-				e.fail(part.at.atKey(), didYouMean(part.key, fieldNames(f.Fields)), words.UnknownProperty.With(f.Name, quote(part.key)))
+				given[e.unknownMember(f, r, part)] = true
 				continue
 			}
 		}
-		out[part.key] = part.value()
+		out[part.key], given[part.key] = part.value(), true
 		if member != nil {
 			out[part.key] = e.fit(member, part)
 		}
 	}
-	e.required(r.at, f.Fields, given)
+	if !r.isOtherThan(f) {
+		e.required(r.at, f.Fields, given)
+	}
 	return value.OfMap(out)
+}
+
+// unknownMember reports a member that an object cannot have. It returns the one that was probably meant, or "".
+func (e *evaluation) unknownMember(f *resource.Field, object, member result) string {
+	names := fieldNames(f.Fields)
+	hint := cmp.Or(didYouMean(member.key, names), words.HintItHas.With(strings.Join(names, ", ")).String())
+	e.fail(member.at.atKey(), hint, words.UnknownProperty.With(cmp.Or(f.Name, object.at.name()), quote(member.key)))
+	return Nearest(member.key, names)
 }
 
 // fitJSON takes a document as it is, or as a string of JSON, and returns it as data.

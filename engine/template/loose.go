@@ -17,7 +17,7 @@ func loosen(f *resource.Field, r result) result {
 	}
 	secret := r.v.Sensitive()
 	switch {
-	case f.Type == resource.TList && r.v.Kind() != value.List && r.v.IsSet():
+	case f.Type == resource.TList && r.v.Kind() != value.List && r.v.IsSet() && !r.isOtherThan(f.Elem):
 		return result{v: emptyList, at: r.at, key: r.key, items: []result{r}}
 	case (f.Type == resource.TObject || f.Type == resource.TMap) && r.v.Kind() == value.String:
 		if parsed, err := value.ParseJSON([]byte(r.v.Reveal())); err == nil && parsed.Kind() == value.Object {
@@ -39,4 +39,13 @@ func misspelled(allowed []string, text string) string {
 		return ""
 	}
 	return allowed[i]
+}
+
+// isOtherThan reports whether r is a map with members, none of which the field has. f may be nil.
+func (r result) isOtherThan(f *resource.Field) bool {
+	if f == nil || len(f.Fields) == 0 || r.v.Kind() != value.Object {
+		return false
+	}
+	parts := r.parts()
+	return len(parts) > 0 && !slices.ContainsFunc(parts, func(m result) bool { return f.Lookup(m.key) != nil })
 }

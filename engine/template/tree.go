@@ -114,6 +114,14 @@ func (n *node) plainPath() value.Path {
 	}
 }
 
+// name is the nearest key at or above n, apart from those of functions. It names an item of a list, which has no key.
+func (n *node) name() string {
+	for n.up != nil && (n.key == "" || n.up.op >= opRef) {
+		n = n.up
+	}
+	return printable(n.key)
+}
+
 // what names the shape of n for messages.
 func (n *node) what() string {
 	switch {

@@ -84,6 +84,7 @@ const (
 // Next steps that name something.
 var (
 	HintPassDown   = define("hint.pass-down", "Pass it in the Parameters of %1")
+	HintListOfMaps = define("hint.list-of-maps", "Write a list in which each item is a map with %1")
 	HintItHas      = define("hint.it-has", "It has %1")
 	HintDidYouMean = define("hint.did-you-mean", "Did you mean %1?")
 )
