@@ -27,6 +27,8 @@ func (e *evaluation) fit(f *resource.Field, r result) value.Value {
 	}
 	if v.Kind() != value.Unknown && v.Kind() != value.Hash {
 		v = e.fitKnown(f, r)
+	} else if v.Kind() == value.Unknown {
+		e.refForARN(f, r)
 	}
 	if f.Sensitive {
 		v = v.AsSensitive()
@@ -67,7 +69,7 @@ func (e *evaluation) wrong(f *resource.Field, r result, hint, want string) value
 	if name == "" {
 		name = "the value"
 	}
-	return e.bad(r.at, hint, words.WrongValue.With(name, want, show(r.v))).v
+	return e.bad(r.at, cmp.Or(hint, forgottenSub(r.at)), words.WrongValue.With(name, want, show(r.v))).v
 }
 
 func (e *evaluation) fitString(f *resource.Field, r result) value.Value {
@@ -85,6 +87,9 @@ func (e *evaluation) fitString(f *resource.Field, r result) value.Value {
 	case f.Loose && misspelled(f.Enum, text) != "":
 		return e.wrong(f, r, "Write "+misspelled(f.Enum, text), "upper and lower case as the service writes it")
 	case !f.Matches(text):
+		if e.refForARN(f, r) {
+			return value.Wait()
+		}
 		return e.wrong(f, r, "", "text that matches "+f.Pattern)
 	case f.LocalPath && text == "":
 		return e.wrong(f, r, "", "a path")

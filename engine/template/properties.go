@@ -1,6 +1,7 @@
 package template
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -54,7 +55,7 @@ func (e *evaluation) checkTogether(r *Resource, params value.Map) {
 		if p.Warning {
 			e.warnings = append(e.warnings, at.notice(r.ID, words.LikelyMistake.With(r.ID, p.Text, p.Hint)))
 		} else {
-			e.fail(at, p.Hint, words.PropertiesDisagree.With(p.Text))
+			e.fail(at, cmp.Or(forgottenSub(at), p.Hint), words.PropertiesDisagree.With(p.Text))
 		}
 	}
 }

@@ -31,6 +31,7 @@ const (
 	HintCombineConditions   = "Combine conditions with Fn::And, Fn::Or and Fn::Not"
 	HintConditionFunctions  = "Use Fn::Equals, Fn::And, Fn::Or, Fn::Not or Condition"
 	HintLiteralSub          = "Write ${!…} for a literal ${…}"
+	HintSub                 = "Write !Sub before the text to fill in ${…}"
 	HintSaveAsUTF8          = "Save the file as UTF-8"
 	HintSyntax              = "Correct the file's syntax"
 	HintSplitTemplate       = "Split the template"
@@ -85,6 +86,7 @@ const (
 var (
 	HintPassDown   = define("hint.pass-down", "Pass it in the Parameters of %1")
 	HintListOfMaps = define("hint.list-of-maps", "Write a list in which each item is a map with %1")
+	HintGetAtt     = define("hint.get-att", "Use !GetAtt %1.%2")
 	HintItHas      = define("hint.it-has", "It has %1")
 	HintDidYouMean = define("hint.did-you-mean", "Did you mean %1?")
 )

@@ -31,6 +31,7 @@ var (
 	MissingProperty          = define("template.missing-property", "the required property %1 is missing")
 	ReservedTag              = define("template.reserved-tag", "the tag %1 is reserved: tags of %2 must not start with reclaim: or aws:")
 	WrongValue               = define("template.wrong-value", "%1 wants %2, found %3")
+	RefIsNoARN               = define("template.ref-is-no-arn", "%1 wants an ARN, but Ref of %2 gives its %3")
 	ItemsAlike               = define("template.items-alike", "two items of %1 have the %2 %3")
 	MarkAsKey                = define("template.mark-as-key", "a map whose only key is %1 is reserved")
 	StatementsAlike          = define("template.statements-alike", "two statements of %1 have the Sid %2")
