@@ -149,6 +149,7 @@ type Problem struct {
 	Hint  string // the next step, if any
 	// Warning is set if the service accepts it, so that the deploy can go on.
 	Warning bool
+	Unsure  bool // of a warning: the service may refuse it, but only the service knows
 }
 
 // Deadlines bound what the engine waits for, at full scale (see crash.Scale).

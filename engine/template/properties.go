@@ -52,9 +52,12 @@ func (e *evaluation) checkTogether(r *Resource, params value.Map) {
 		if at.has(opIf) && awaitsParameter(about) {
 			continue // the check takes an unknown value as set, but it may be AWS::NoValue
 		}
-		if p.Warning {
+		switch {
+		case p.Unsure:
+			e.warnings = append(e.warnings, at.notice(r.ID, words.MayBeRefused.With(r.ID, p.Text, p.Hint)))
+		case p.Warning:
 			e.warnings = append(e.warnings, at.notice(r.ID, words.LikelyMistake.With(r.ID, p.Text, p.Hint)))
-		} else {
+		default:
 			e.fail(at, cmp.Or(forgottenSub(at), p.Hint), words.PropertiesDisagree.With(p.Text))
 		}
 	}

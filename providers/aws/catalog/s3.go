@@ -45,6 +45,7 @@ func bucketSchema(s *resource.Schema) {
 		"VersioningConfiguration":        map[string]any{"Status": "Suspended"},
 		"AccelerateConfiguration":        map[string]any{"AccelerationStatus": "Suspended"},
 		"OwnershipControls":              map[string]any{"Rules": []any{map[string]any{"ObjectOwnership": "BucketOwnerEnforced"}}}})
+	s.Check = checkBucketName
 	s.Param("ObjectLockEnabled").Stays = true
 	field(s, "LifecycleConfiguration.TransitionDefaultMinimumObjectSize").WriteOnly = true // it is sent as a header
 	for _, path := range []string{"LifecycleConfiguration.Rules.ExpiredObjectDeleteMarker", "ReplicationConfiguration.Rules.Prefix"} {

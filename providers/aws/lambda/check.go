@@ -13,7 +13,7 @@ import (
 )
 
 func checkFunction(m value.Map) []resource.Problem {
-	return slices.Concat(checkCode(m), checkHandler(m), checkVariables(m["Environment"].Get("Variables")))
+	return slices.Concat(checkCode(m), checkRuntime(m), checkHandler(m), checkVariables(m["Environment"].Get("Variables")))
 }
 
 // checkHandler catches a handler that inline code cannot have. A layer may bring its own, and placeholder code is common.
