@@ -43,8 +43,9 @@ func (a *App) Validate(ctx context.Context, r PlanRequest) (file string, g *temp
 		in.MayLackParameters = true
 		g, err = t.template.Bind(in)
 	}
+	problems, _ := errors.AsType[template.Problems](err)
 	for _, typ := range a.Types.outdated(err) {
-		if _, known := a.Types.Lookup(typ); !known {
+		if slices.ContainsFunc(problems, func(p template.Problem) bool { return p.Type == typ && p.Code == words.UnsupportedType }) {
 			a.notify("%s is not known offline; plan asks AWS for it", typ)
 		}
 	}

@@ -95,7 +95,7 @@ func (t Types) NotFound(query string) error {
 		return fmt.Errorf("type %s is not supported. %s", query, why)
 	}
 	if near := template.NearestType(query, t.Names()); near != "" {
-		return fmt.Errorf("type %s is not supported. Did you mean %s?", query, near)
+		return fmt.Errorf("there is no type %s. Did you mean %s?", query, near)
 	}
 	return fmt.Errorf("no type has %s in its name", query)
 }

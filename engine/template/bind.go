@@ -176,7 +176,8 @@ func (b *binder) types() {
 		at, known := missing[d.typ]
 		if !known {
 			at = len(b.problems)
-			b.fail(d.typeNode, b.typeHint(d.typ), words.UnsupportedType.With(quote(d.typ)))
+			hint, fact := b.typeProblem(d.typ)
+			b.fail(d.typeNode, hint, fact)
 			b.problems.about(d.typ, at)
 			missing[d.typ] = at
 		}

@@ -51,7 +51,7 @@ Outputs:
 		{2, 3, words.NoValue, "", "--parameters Key=…"},
 		{6, 18, words.UnknownProperty, `"LogGroupNam"`, "LogGroupName"},
 		{6, 51, words.WrongValue, `"soon"`, ""},
-		{8, 11, words.UnsupportedType, "AWS::IAM::Rolle", "AWS::IAM::Role"},
+		{8, 11, words.UnknownType, "AWS::IAM::Rolle", "AWS::IAM::Role"},
 		{9, 5, words.UnknownKey, "UpdatePolice", "UpdatePolicy"},
 		{12, 17, words.UnknownDependency, "Ghost", ""},
 		{12, 24, words.ResourcesInCircle, "C → D → C", "references"},

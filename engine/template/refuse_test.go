@@ -45,7 +45,7 @@ func TestMessagesForInvalidTemplates(t *testing.T) {
 		"a repeated type is reported once": {"Resources: {R: {Type: AWS::EC2::VPC}, S: {Type: AWS::EC2::VPC}}\n",
 			`1:23: Resources.R.Type: the type "AWS::EC2::VPC" is not supported (2 places)`},
 		"an unknown type": {"Resources: {R: {Type: AWS::IAM::Rolle}}\n",
-			`1:23: Resources.R.Type: the type "AWS::IAM::Rolle" is not supported. Did you mean AWS::IAM::Role?`},
+			`1:23: Resources.R.Type: there is no type "AWS::IAM::Rolle". Did you mean AWS::IAM::Role?`},
 		"an unknown type without a suggestion": {"Resources: {R: {Type: AWS::EC2::VPC}}\n",
 			`1:23: Resources.R.Type: the type "AWS::EC2::VPC" is not supported. See: reclaim types`},
 		"a name with a dash": {"Resources: {my-r: {Type: Test::Any}}\n",

@@ -46,11 +46,12 @@ func cutType(name string) (product, resource string) {
 	return name[:at], name[at+2:]
 }
 
-// typeHint suggests what to do about an unsupported type.
-func (b *binder) typeHint(typ string) string {
+// typeProblem says why a type cannot be used, and what to do. A near miss is a typo, not a limit of Reclaim.
+func (b *binder) typeProblem(typ string) (hint string, f words.Fact) {
+	f = words.UnsupportedType.With(quote(typ))
 	if b.Refused != nil {
 		if why := b.Refused(typ); why != "" {
-			return why
+			return why, f
 		}
 	}
 	var known []string
@@ -58,11 +59,11 @@ func (b *binder) typeHint(typ string) string {
 		known = b.Known()
 	}
 	if near := NearestType(typ, known); near != "" {
-		return words.HintDidYouMean.With(near).String()
+		return words.HintDidYouMean.With(near).String(), words.UnknownType.With(quote(typ))
 	}
 	words := []string{"types"}
 	if product, _ := cutType(typ); product != "" && slices.ContainsFunc(known, func(k string) bool { return strings.HasPrefix(k, product+"::") }) {
 		words = append(words, product)
 	}
-	return "See: " + command.Flags(nil).Line(words...)
+	return "See: " + command.Flags(nil).Line(words...), f
 }

@@ -7,6 +7,7 @@ var (
 	BadValue                 = define("template.bad-value", "the value %1")
 	NoValue                  = define("template.no-value", "the parameter has no value and no default")
 	UnsupportedType          = define("template.unsupported-type", "the type %1 is not supported")
+	UnknownType              = define("template.unknown-type", "there is no type %1")
 	UnknownAttribute         = define("template.unknown-attribute", "%1 has no attribute %2")
 	ConditionsInCircle       = define("template.conditions-in-circle", "the conditions need each other: %1")
 	ResourcesInCircle        = define("template.resources-in-circle", "the resources need each other: %1")
