@@ -71,6 +71,31 @@ func TestTheTargetsOfAPolicyChangeInPlace(t *testing.T) {
 			}
 		}
 	})
+	t.Run("a stranger's policy is not removed", func(t *testing.T) {
+		w := start(t)
+		w.stranger("PutRolePolicy", map[string]any{"RoleName": "b", "PolicyName": "write", "PolicyDocument": `{"Statement":` + denied + `}`})
+		w.elapse()
+		if o := w.deploy(after); result(o, "Policy") != event.Failed {
+			t.Error(problems(o))
+		}
+		w.wantPolicyOn("a", "b", "c")
+		w.stranger("DeleteRolePolicy", map[string]any{"RoleName": "b", "PolicyName": "write"})
+		w.elapse()
+		wantDone(t, w.deploy(after))
+		w.wantNoop(after)
+	})
+	t.Run("the older document of an interrupted update is removed", func(t *testing.T) {
+		w, edited := start(t), strings.Replace(after, "s3:PutObject", "s3:ListBucket", 1)
+		if edited == after {
+			t.Fatal("the document did not change")
+		}
+		w.sim.AddFault(awssim.Fault{Operation: "DeleteRolePolicy", Kind: awssim.Denied})
+		w.deploy(edited)
+		w.wantPolicyOn("a", "b", "c")
+		w.elapse()
+		wantDone(t, w.deploy(edited))
+		w.wantPolicyOn("a", "c")
+	})
 	for name, next := range map[string]func(*testing.T, *world){
 		"goes on": func(t *testing.T, w *world) {
 			wantDone(t, w.deploy(after))

@@ -144,11 +144,28 @@ func (p *spread) Sync(c resource.Change) (calls []resource.Call, err error) {
 	leaving, _ := p.schema.Beyond(c.Key, want)
 	for _, at := range p.places(leaving) {
 		calls = append(calls, resource.Call{Name: p.Drop(at).Operation, Detail: at.Name, Run: func(ctx context.Context) error {
-			_, err := p.sendOnce(ctx, p.Drop(at))
-			return session.SkipGone(err)
+			return session.SkipGone(p.leave(ctx, c, at))
 		}})
 	}
 	return calls, nil
+}
+
+// leave clears a target that is no longer wanted, unless somebody has written there (S26).
+// After an interrupted update it may have the older document, whose statements are still in the record.
+func (p *spread) leave(ctx context.Context, c resource.Change, at Place) error {
+	doc, _, err := p.get(ctx, at)
+	if err != nil || !wire.Set(doc) {
+		return err
+	}
+	ours := api.Items(wire.Parsed(c.Recorded[document]).Get("Statement"))
+	foreign := slices.ContainsFunc(api.Items(wire.Parsed(doc).Get("Statement")), func(statement value.Value) bool {
+		return !slices.ContainsFunc(ours, func(our value.Value) bool { return wire.SameDocument(our, statement) })
+	})
+	if foreign && !wire.SameDocument(c.Observed.Params[document], doc) {
+		return Rejected(p.Drop(at).Operation, "somebody changed the policy on "+at.Name+". Remove it there by hand, then deploy again")
+	}
+	_, err = p.sendOnce(ctx, p.Drop(at))
+	return err
 }
 
 // put writes the document on one object. If that is not found, it may not be visible yet.
