@@ -17,7 +17,10 @@ var bucketNameRules = []struct{ broken, text string }{
 	{`^(xn--|sthree-)|(-s3alias|--ol-s3)$`, "cannot begin with xn-- or sthree-, or end with -s3alias or --ol-s3"},
 }
 
-// checkBucketName never quotes the name, which may be sensitive.
+// legacyBucketName matches what us-east-1 allowed until 2018. Such a bucket may exist, and must stay manageable.
+var legacyBucketName = regexp.MustCompile(`^[\w.-]{3,255}$`).MatchString
+
+// checkBucketName never quotes the name, which may be sensitive. A name that an old bucket can have gets only a warning.
 func checkBucketName(params value.Map) []resource.Problem {
 	name := params["BucketName"]
 	if !name.IsScalar() || name.HasReference() {
@@ -26,7 +29,7 @@ func checkBucketName(params value.Map) []resource.Problem {
 	for _, rule := range bucketNameRules {
 		if broken, _ := regexp.MatchString(rule.broken, name.Reveal()); broken {
 			return []resource.Problem{{Param: "BucketName", Text: "the name of a bucket " + rule.text,
-				Hint: "Choose another name, or leave BucketName out for a generated one"}}
+				Hint: "Choose another name, or leave BucketName out for a generated one", Warning: legacyBucketName(name.Reveal())}}
 		}
 	}
 	return nil

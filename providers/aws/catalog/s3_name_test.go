@@ -19,6 +19,11 @@ func TestBucketNames(t *testing.T) {
 			}
 		}
 	}
+	for name, mayExist := range map[string]bool{"My_Uploads": true, "my uploads": false, "ab": false} {
+		if got := checkBucketName(value.Map{"BucketName": value.Of(name)}); got[0].Warning != mayExist {
+			t.Errorf("%s: %v", name, got)
+		}
+	}
 	if got := checkBucketName(value.Map{"BucketName": value.Wait("Name")}); got != nil {
 		t.Errorf("an unknown name: %v", got)
 	}
