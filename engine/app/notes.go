@@ -1,18 +1,27 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
 
 	"reclaim/engine/action"
 	"reclaim/engine/deploy"
+	"reclaim/engine/lists"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/resource"
 	"reclaim/engine/verdict"
+	"reclaim/engine/words"
 )
 
 // A note (record.Tombstone) is what the store keeps of a resource that the user let go.
+
+// nameInNote returns the ID of a note's resource or, if its create was never answered, the name that was asked for.
+func nameInNote(schema *resource.Schema, note *record.Tombstone) string {
+	return cmp.Or(schema.Physical(note.Key), words.Join("|", lists.Map(schema.Natural, func(part string) string { return note.Place[part] })...))
+}
 
 // NoteCheck says how to apply an answer for notes. Exactly one of Drop and Found is set.
 type NoteCheck struct {

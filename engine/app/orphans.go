@@ -95,8 +95,8 @@ func (a *App) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...reco
 				return nil, err
 			}
 			for _, o := range append(found, deleted...) {
-				if schema, ok := a.Types.Lookup(o.Type); ok && o.Tombstone != nil && len(o.Tombstone.Key) > 0 {
-					o.Physical = schema.Physical(o.Tombstone.Key)
+				if schema, ok := a.Types.Lookup(o.Type); ok && o.Tombstone != nil {
+					o.Physical = nameInNote(schema, o.Tombstone)
 				}
 				all = append(all, Orphan{Orphan: o})
 			}

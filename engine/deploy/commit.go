@@ -3,7 +3,6 @@ package deploy
 import (
 	"context"
 	"errors"
-	"slices"
 
 	"reclaim/engine/crash"
 	"reclaim/engine/event"
@@ -71,25 +70,6 @@ func (s *shared) writeFailed(err error) ending {
 // step returns a journal step of this run.
 func (s *shared) step(name, detail string) record.Step {
 	return record.Step{At: s.now().UTC(), Stack: s.stack, Name: name, Detail: detail}
-}
-
-func (s *shared) tombstone(rec *record.Record, why, note string) *record.Tombstone {
-	return &record.Tombstone{Stack: s.stack, ID: rec.ID, Type: rec.Type, Gen: rec.Gen, Key: rec.Key, Identity: rec.Identity, Nonce: rec.Nonce,
-		Nonces: rec.Nonces(), Why: why, Note: note, Who: s.env.Owner.User, At: s.now().UTC(),
-		DeletionPolicy: rec.DeletionPolicy, UpdateReplacePolicy: rec.UpdateReplacePolicy}
-}
-
-// lateCreateTombstone returns a tombstone if an unanswered create may still produce an object, else nil (S18, S21).
-func (s *shared) lateCreateTombstone(rec *record.Record) *record.Tombstone {
-	maybe := func(i record.Intent) bool {
-		return slices.ContainsFunc(i.Attempts, func(a record.Attempt) bool {
-			return a.MaybeExecuted() && a.Outcome != record.Confirmed
-		})
-	}
-	if !slices.ContainsFunc(rec.Intents(), maybe) {
-		return nil
-	}
-	return s.tombstone(rec, "deleted", words.RunEarlierUnanswered.With().String())
 }
 
 // uncancelled returns a context that survives cancellation, so that an answer is always recorded.

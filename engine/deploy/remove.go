@@ -88,7 +88,7 @@ func (t *task) dropUnwanted(ctx context.Context, s *plan.Subject) ending {
 
 // retain keeps the object and replaces its record by a tombstone.
 func (t *task) retain(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
-	return t.dropRecord(ctx, s.Record, t.tombstone(s.Record, record.WhyRetained, it.Detail), it.Detail, event.Kept, t.restoreChange(s)...)
+	return t.dropRecord(ctx, s.Record, t.stayingTombstone(s, record.WhyRetained, it.Detail), it.Detail, event.Kept, t.restoreChange(s)...)
 }
 
 // sendDelete deletes exactly the object that was read (S20). An answer of "not found" is no acknowledgement.
@@ -162,7 +162,7 @@ func (t *task) confirmGone(ctx context.Context, rec *record.Record, visible time
 
 // abandon replaces a record by a tombstone (S18).
 func (t *task) abandon(ctx context.Context, s *plan.Subject, d *record.Decision) ending {
-	tomb := t.tombstone(s.Record, "abandoned", d.Note)
+	tomb := t.stayingTombstone(s, "abandoned", d.Note)
 	tomb.Who = d.Who
 	//seed:abandon
 	return t.dropRecord(ctx, s.Record, tomb, words.RunLetGo.With().String(), event.Done)

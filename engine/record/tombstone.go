@@ -16,6 +16,7 @@ type Tombstone struct {
 	Gen      int               `json:"gen"`
 	Nonces   []string          `json:"nonces"`
 	Key      resource.Key      `json:"key,omitempty"`
+	Place    resource.Key      `json:"place,omitempty"` // where to search if the service assigns the key: a queue's name, a child's parent
 	Identity resource.Identity `json:"identity,omitzero"`
 	Nonce    string            `json:"nonce,omitempty"`  // the nonce on the object with that identity
 	Output   value.Map         `json:"output,omitempty"` // of WhyElsewhere: has the hash of the file, sealed
@@ -44,6 +45,17 @@ func (t Tombstone) Unconfirmed() bool { return t.Why == WhyUnconfirmed }
 
 // Deleted reports whether the record was dropped because its object was deleted.
 func (t Tombstone) Deleted() bool { return strings.HasPrefix(t.Why, "deleted") }
+
+// PlaceOf returns a tombstone's Place for a request of the record. in may be nil.
+func (r *Record) PlaceOf(in *Intent, s *resource.Schema) resource.Key {
+	switch {
+	case s.KeyByParams():
+		return nil
+	case in != nil && in.Params != nil:
+		return s.Place(in.Params)
+	}
+	return s.Place(r.Params)
+}
 
 // SplitTombstones separates orphans from unconfirmed deletes.
 func SplitTombstones(all []Tombstone) (orphans, unconfirmed []Tombstone) {

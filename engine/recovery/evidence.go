@@ -13,6 +13,7 @@ import (
 type Evidence struct {
 	Schema    *resource.Schema // nil: the type is not supported by this program
 	Record    record.Record
+	Place     resource.Key // of the tombstone that Record stands for
 	StoreID   string
 	Ancestors []string // stores this one was imported or restored from
 	Now       time.Time

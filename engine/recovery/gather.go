@@ -31,12 +31,12 @@ type Gatherer struct {
 // Gather collects the evidence about an unfinished record. With readCloud, it also searches the cloud by key, nonces, tags and params. Cloud
 // failures are evidence; an error means that the store could not be read.
 func (g *Gatherer) Gather(ctx context.Context, r record.Record, readCloud bool) (Evidence, error) {
-	return g.gather(ctx, r, readCloud, "", nil)
+	return g.gather(ctx, Evidence{Record: r}, readCloud, "")
 }
 
 // Enter is Gather with an ID that the user typed, which is judged like any other candidate (S15). A malformed ID is an error.
 func (g *Gatherer) Enter(ctx context.Context, r record.Record, physical string) (Evidence, error) {
-	return g.gather(ctx, r, true, physical, nil)
+	return g.gather(ctx, Evidence{Record: r}, true, physical)
 }
 
 // Survey judges every unfinished create of a stack, in the order of the journal.
@@ -67,7 +67,7 @@ func (g *Gatherer) Survey(ctx context.Context, stack record.StackID, readCloud b
 	out, errs := make([]Finding, len(list)), make([]error, len(list))
 	schedule.Each(ctx, len(list), cmp.Or(g.Parallel, schedule.DefaultParallel), func(i int) {
 		var e Evidence
-		if e, errs[i] = g.gather(ctx, list[i], readCloud, "", own[list[i].Ref()]); errs[i] == nil {
+		if e, errs[i] = g.gather(ctx, Evidence{Record: list[i], Steps: own[list[i].Ref()]}, readCloud, ""); errs[i] == nil {
 			out[i] = Judge(e)
 		}
 	})
@@ -93,8 +93,10 @@ func (g *Gatherer) provider(typ string) (resource.Provider, bool) {
 	return g.Cloud.Provider(typ)
 }
 
-func (g *Gatherer) gather(ctx context.Context, r record.Record, readCloud bool, entered string, steps []record.Step) (Evidence, error) {
-	e := Evidence{Record: r, Now: g.Now(), Sealer: g.Sealer, Steps: steps}
+// gather completes e, which has what the caller knows.
+func (g *Gatherer) gather(ctx context.Context, e Evidence, readCloud bool, entered string) (Evidence, error) {
+	r := e.Record
+	e.Now, e.Sealer = g.Now(), g.Sealer
 	p, ok := g.provider(r.Type)
 	if ok {
 		e.Schema = p.Schema()

@@ -138,11 +138,14 @@ func (s *searcher) queries() []resource.Query {
 	for _, t := range s.e.Tombstones {
 		nonces = append(nonces, t.Nonces...)
 	}
-	out := []resource.Query{first}
+	out, place := []resource.Query{first}, first.Key
+	if len(s.e.Place) > 0 { // the first query stays wide, because an object can outlive its parent
+		place = s.e.Place
+	}
 	for _, n := range nonces {
 		asked := slices.ContainsFunc(out, func(q resource.Query) bool { return q.Nonce == n })
 		if n != "" && !asked && s.e.Schema.Taggable() {
-			out = append(out, resource.Query{Nonce: n, Key: first.Key})
+			out = append(out, resource.Query{Nonce: n, Key: place})
 		}
 	}
 	return out

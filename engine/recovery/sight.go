@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"reclaim/engine/crash"
@@ -40,7 +41,7 @@ func (g *Gatherer) Sight(ctx context.Context, o *Orphan) (Sighting, error) {
 		}
 		return sightOf(Judge(e)), nil
 	}
-	e, err := g.gather(ctx, o.sought(), true, "", nil)
+	e, err := g.gather(ctx, o.sought(), true, "")
 	if err != nil {
 		return Sighting{}, err
 	}
@@ -69,9 +70,9 @@ func (g *Gatherer) Sight(ctx context.Context, o *Orphan) (Sighting, error) {
 }
 
 // sought returns the orphan's record, or one rebuilt from its tombstone.
-func (o *Orphan) sought() record.Record {
+func (o *Orphan) sought() Evidence {
 	if o.Record != nil {
-		return *o.Record
+		return Evidence{Record: *o.Record}
 	}
 	t := o.Tombstone
 	r := record.Record{Stack: t.Stack, ID: t.ID, Type: t.Type, Gen: t.Gen, Status: record.Retired,
@@ -79,7 +80,7 @@ func (o *Orphan) sought() record.Record {
 	for _, n := range t.Nonces {
 		r.Former = append(r.Former, record.Intent{Nonce: n})
 	}
-	return r
+	return Evidence{Record: r, Place: t.Place}
 }
 
 // sightOf converts a finding to a sighting.
@@ -127,7 +128,7 @@ func sight(e *Evidence) Sighting {
 		switch atKey := len(r.Key) > 0 && c.Key.Equal(r.Key); {
 		case isSought(e, c):
 			proven = append(proven, c)
-		case atKey:
+		case atKey, c.ByKey && len(e.Place) > 0:
 			others = append(others, c)
 		}
 	}
@@ -145,6 +146,8 @@ func (s Sighting) conclude(e *Evidence, proven, others []*resource.Candidate) Si
 	case len(others) > 0:
 		s.State, s.Physical = verdict.OrphanAnother, e.Schema.Physical(others[0].Key)
 		s.Summary = words.NameTaken.With(s.Physical).String()
+	case !searchable(e) && e.Schema.Taggable() && len(e.Record.Nonces()) > 0:
+		s.Summary = words.OrphanUnplaced.With(strings.Join(e.Record.Nonces(), " or ")).String()
 	case !searchable(e):
 		s.Summary = words.OrphanUnsearchable.With().String()
 	case e.Now.Before(visible):
@@ -183,8 +186,10 @@ func unprovable(e *Evidence) bool {
 	})
 }
 
-// searchable reports whether there is a key or nonce to search by.
+// searchable reports whether finding nothing is evidence. A search by nonce finds nothing without a list, or without the name or parent.
 func searchable(e *Evidence) bool {
-	complete := e.Schema.Complete(e.Record.Key)
-	return complete || e.Schema.Taggable() && !e.Schema.KeyByParams() && len(e.Record.Nonces()) > 0
+	s := e.Schema
+	unknown := func(part string) bool { return s.Param(part) != nil && e.Place[part] == "" }
+	placed := !s.Unlisted && !slices.ContainsFunc(slices.Concat(s.Key, s.Natural, s.Parent), unknown)
+	return s.Complete(e.Record.Key) || placed && s.Taggable() && !s.KeyByParams() && len(e.Record.Nonces()) > 0
 }

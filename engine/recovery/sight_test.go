@@ -13,7 +13,7 @@ import (
 func TestResultsOfAnOrphanCheck(t *testing.T) {
 	elsewhere := func() (resource.Scope, error) { s := scope; s.Account = "999999999999"; return s, nil }
 	tomb := func(changes ...func(*record.Tombstone)) *record.Tombstone {
-		t := &record.Tombstone{Stack: stack, ID: "Orders", Gen: 1, Nonces: []string{"former", nonce}, At: t0}
+		t := &record.Tombstone{Stack: stack, ID: "Orders", Gen: 1, Nonces: []string{"former", nonce}, Place: resource.Key{"Parent": "p"}, At: t0}
 		for _, f := range changes {
 			f(t)
 		}
@@ -78,6 +78,30 @@ func TestResultsOfAnOrphanCheck(t *testing.T) {
 		if err != nil || s.State != c.want || s.Summary == "" || (s.Object != nil) != (c.want == verdict.OrphanFound) || c.object != "" &&
 			s.Physical != c.object {
 			t.Errorf("%s: %v, got %+v; want %s %s", why, err, s, c.want, c.object)
+		}
+	}
+}
+
+// S18: a search that lacks the name, the parent or a list finds nothing, whatever exists.
+func TestANoteIsGoneOnlyIfItCouldBeSearchedFor(t *testing.T) {
+	natural, child := func(s *resource.Schema) { s.Natural = []string{"Name"} }, func(s *resource.Schema) { s.Parent = []string{"Name"} }
+	for why, c := range map[string]struct {
+		change func(*resource.Schema)
+		place  resource.Key
+		want   verdict.Kind
+	}{
+		"with its name":             {natural, resource.Key{"Name": "orders"}, verdict.OrphanAbsent},
+		"an older note, no name":    {natural, nil, verdict.Unknown},
+		"with its parent":           {child, resource.Key{"Name": "orders"}, verdict.OrphanAbsent},
+		"an older note, no parent":  {child, nil, verdict.Unknown},
+		"the service lists nothing": {func(s *resource.Schema) { s.Unlisted = true }, nil, verdict.Unknown},
+	} {
+		schema := *classes["Assigned taggable"]
+		schema.Parent = nil
+		c.change(&schema)
+		note := OrphanOf(&record.Tombstone{Stack: stack, ID: "Orders", Type: schema.Type, Nonces: []string{nonce}, Place: c.place, At: t0})
+		if s, err := (&rig{schema: &schema}).gatherer(t).Sight(t.Context(), &note); err != nil || s.State != c.want {
+			t.Errorf("%s: %v, got %+v; want %s", why, err, s, c.want)
 		}
 	}
 }

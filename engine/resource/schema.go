@@ -85,6 +85,8 @@ type Schema struct {
 	// Natural names params that the service keeps unique although it assigns the ID (a route's API and route key). The
 	// type is Named and Key holds the assigned ID: until that is known, a Finder looks the object up by these params.
 	Natural []string
+	// Unlisted is set if the service cannot list the objects, so that a search finds none.
+	Unlisted bool `json:"-"`
 	// FoldKey is set if the service ignores case in keys.
 	FoldKey bool
 	// Ref names the param or output that Ref gives.

@@ -23,6 +23,8 @@ var (
 	OrphanGone          = define("orphan.gone", "Nothing has its name or its one-time tag.")
 	OrphanPartial       = define("orphan.partial-template",
 		"only a plan can list the resources of %1, which has a macro or a template in S3. Plan it, then leave out --file")
+	OrphanUnplaced = define("orphan.unplaced",
+		"It may exist: this note has too little to search by. Search AWS for the one-time tag %1. If nothing has it, use state forget --note.")
 	OrphanMaybeRenamed = define("orphan.maybe-renamed", "only a plan can tell whether %1 is %2 renamed. Plan it, then leave out --file")
 	OrphanSecret       = define("orphan.secret-needed", "a condition may depend on the NoEcho parameter %1. Give its value with --parameters")
 )

@@ -53,7 +53,8 @@ func schemaOf(t *registry.Type) *resource.Schema {
 		Deadlines: resource.Deadlines{Call: 2 * time.Minute, Settle: minutes(t, "create", "update"), Delete: minutes(t, "delete")},
 	}
 	s.Identity = cmp.Or(q.identity, identity(t, s))
-	s.Name = nameRule(s, q)
+	_, listed := t.Handlers["list"]
+	s.Name, s.Unlisted = nameRule(s, q), t.Managed() && !listed
 	if s.Identity != resource.Assigned && s.Name == nil && slices.ContainsFunc(s.Key, func(k string) bool { return !s.Param(k).Required }) {
 		s.Identity = resource.Assigned // the service fills in a part of the key that a template may leave out
 	}

@@ -1,0 +1,99 @@
+package app
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"reclaim/engine/action"
+	"reclaim/engine/deploy"
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/recovery"
+	"reclaim/engine/verdict"
+	"reclaim/providers"
+	"reclaim/providers/awssim"
+)
+
+// keyedByService has a template for each native type whose tag can prove it, and whose key only the answer to its create gives.
+var keyedByService = map[string]string{
+	"AWS::SQS::Queue":        "Resources:\n  R: {Type: AWS::SQS::Queue}",
+	"AWS::SNS::Topic":        "Resources:\n  R: {Type: AWS::SNS::Topic, Properties: {TopicName: news}}",
+	"AWS::ApiGatewayV2::Api": "Resources:\n  R: {Type: AWS::ApiGatewayV2::Api, Properties: {Name: shop, ProtocolType: HTTP}}",
+	"AWS::Lambda::Permission": function +
+		"  R: {Type: AWS::Lambda::Permission, Properties: {FunctionName: !Ref Fn, Action: 'lambda:InvokeFunction', Principal: s3.amazonaws.com}}",
+	"AWS::Lambda::EventSourceMapping": function + "  Q: {Type: AWS::SQS::Queue}\n" +
+		"  R: {Type: AWS::Lambda::EventSourceMapping, Properties: {FunctionName: !Ref Fn, EventSourceArn: !GetAtt Q.Arn}}",
+	"AWS::DLM::LifecyclePolicy": "Resources:\n  R: {Type: AWS::DLM::LifecyclePolicy, Properties: {Description: d, State: ENABLED, " +
+		"ExecutionRoleArn: 'arn:aws:iam::123456789012:role/dlm', PolicyDetails: {ResourceTypes: [VOLUME]}}}",
+}
+
+// unanswered deploys a template whose resource R gets no answer to its create, and then answers the finding.
+func (w *world) unanswered(content, typ string, kind awssim.FaultKind, delay time.Duration, answer action.Kind) record.StackID {
+	w.t.Helper()
+	schema, _ := w.Types.Lookup(typ)
+	w.cloud.AddFault(awssim.Fault{Operation: schema.Create, Kind: kind, Delay: delay})
+	c, g := w.plan(content), deploy.Grants{}
+	g.GiveAll(c.Plan, plan.GrantChange)
+	must(w.Apply(w.ctx, c, ApplyRequest{Approvals: g.Approvals(c.Plan), Strict: true}, Control{}))
+	time.Sleep(10 * time.Minute)
+	f := w.onlyOrphan().Seen.Finding
+	i := slices.IndexFunc(f.Offered, func(o recovery.Option) bool { return o.Choice == answer })
+	request := deploy.RecoverRequest{Stack: f.Stack, Decide: []record.Decision{w.Decision(f, f.Offered[i])}}
+	if r := must(w.Recover(w.ctx, request, Control{})); r.Exit != 0 {
+		w.t.Fatalf("%s: %+v", answer, r)
+	}
+	time.Sleep(10 * time.Minute)
+	return f.Stack
+}
+
+func (w *world) checkedOrphans() []Orphan {
+	list := must(w.Orphans(w.ctx, OrphanQuery{}))
+	w.check(w.CheckOrphans(w.ctx, list, nil))
+	return list.Orphans
+}
+
+func (w *world) onlyOrphan() Orphan {
+	w.t.Helper()
+	all := w.checkedOrphans()
+	if len(all) != 1 {
+		w.t.Fatalf("want one orphan, got %+v", all)
+	}
+	return all[0]
+}
+
+// S18, S21: the note has no key, and the resource appears after it was written.
+func TestANoteFindsAResourceWhoseKeyWasNeverAnswered(t *testing.T) {
+	for _, typ := range providers.Native() {
+		if s, _ := providers.Lookup(typ); !s.Taggable() || s.KeyByParams() {
+			continue
+		}
+		t.Run(typ, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				w := newWorld(t)
+				w.unanswered(keyedByService[typ], typ, awssim.ExecutedLate, time.Hour, action.Abandon)
+				before := w.onlyOrphan()
+				time.Sleep(time.Hour)
+				after := w.onlyOrphan()
+				if before.Seen.State != verdict.OrphanAbsent || after.Seen.State != verdict.OrphanFound {
+					t.Errorf("before it ran: %+v\nafter: %+v", before.Seen, after.Seen)
+				}
+				if s, _ := w.Types.Lookup(typ); s.Name != nil && (before.Physical == "" || !strings.HasSuffix(after.Seen.Physical, before.Physical)) {
+					t.Errorf("the note names %q, and %q was created", before.Physical, after.Seen.Physical)
+				}
+			})
+		})
+	}
+}
+
+func TestANoteKeepsTheKeyThatItsRecoveryFound(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w, typ := newWorld(t), "AWS::SQS::Queue"
+		w.unanswered(keyedByService[typ], typ, awssim.ExecutedUnanswered, 0, action.Abandon)
+		if o := w.onlyOrphan(); o.Seen.State != verdict.OrphanFound || o.Tombstone.Key["QueueUrl"] != o.Seen.Physical {
+			t.Errorf("%+v: %+v", o.Tombstone, o.Seen)
+		}
+	})
+}

@@ -1,0 +1,48 @@
+package deploy
+
+import (
+	"slices"
+
+	"reclaim/engine/plan"
+	"reclaim/engine/record"
+	"reclaim/engine/resource"
+	"reclaim/engine/words"
+)
+
+// tombstone returns what must remain of a record so that its object can still be found (S18).
+func (s *shared) tombstone(rec *record.Record, why, note string) *record.Tombstone {
+	tomb := &record.Tombstone{Stack: s.stack, ID: rec.ID, Type: rec.Type, Gen: rec.Gen, Key: rec.Key, Identity: rec.Identity, Nonce: rec.Nonce,
+		Nonces: rec.Nonces(), Why: why, Note: note, Who: s.env.Owner.User, At: s.now().UTC(),
+		DeletionPolicy: rec.DeletionPolicy, UpdateReplacePolicy: rec.UpdateReplacePolicy}
+	if s.env.Cloud == nil { // a rebuild has none
+		return tomb
+	}
+	if p, ok := s.env.Cloud.Provider(rec.Type); ok {
+		tomb.Place = rec.PlaceOf(rec.Intent, p.Schema())
+	}
+	return tomb
+}
+
+// stayingTombstone is the tombstone of an object that stays. It has the key that an unanswered create never recorded, if a tag proves it.
+func (t *task) stayingTombstone(s *plan.Subject, why, note string) *record.Tombstone {
+	tomb := t.tombstone(s.Record, why, note)
+	if f := s.Finding; f != nil && len(tomb.Key) == 0 {
+		if c := chosen(f); c != nil && slices.Contains(tomb.Nonces, c.Owner[resource.TagNonce]) {
+			tomb.Key = c.Observation.Key
+		}
+	}
+	return tomb
+}
+
+// lateCreateTombstone returns a tombstone if an unanswered create may still produce an object, else nil (S18, S21).
+func (s *shared) lateCreateTombstone(rec *record.Record) *record.Tombstone {
+	maybe := func(i record.Intent) bool {
+		return slices.ContainsFunc(i.Attempts, func(a record.Attempt) bool {
+			return a.MaybeExecuted() && a.Outcome != record.Confirmed
+		})
+	}
+	if !slices.ContainsFunc(rec.Intents(), maybe) {
+		return nil
+	}
+	return s.tombstone(rec, "deleted", words.RunEarlierUnanswered.With().String())
+}
