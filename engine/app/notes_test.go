@@ -97,3 +97,46 @@ func TestANoteKeepsTheKeyThatItsRecoveryFound(t *testing.T) {
 		}
 	})
 }
+
+// resolve applies an answer to a note, as far as that takes no plan.
+func (w *world) resolve(o Orphan, to action.Kind) Result {
+	w.t.Helper()
+	return must(w.Restore(w.ctx, must(w.CheckNotes(w.ctx, []Orphan{o}, to)).Found, to, Control{}))
+}
+
+func TestAReclaimedResourceNeedsNoChange(t *testing.T) {
+	const content = `Resources:
+  Dead: {Type: AWS::SQS::Queue, DeletionPolicy: Retain}
+  Queue: {Type: AWS::SQS::Queue, DeletionPolicy: Retain, DependsOn: Dead, Properties: {DelaySeconds: 5}}
+  Topic: {Type: AWS::SNS::Topic, DeletionPolicy: Retain}
+  Table:
+    Type: AWS::DynamoDB::Table
+    DeletionPolicy: Retain
+    Properties:
+      BillingMode: PAY_PER_REQUEST
+      AttributeDefinitions: [{AttributeName: id, AttributeType: S}]
+      KeySchema: [{AttributeName: id, KeyType: HASH}]
+`
+	for name, older := range map[string]bool{"notes of this version": false, "notes without settings": true} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				w := newWorld(t)
+				w.apply(0, w.plan(content))
+				w.apply(0, w.plan(logGroup))
+				for _, o := range w.checkedOrphans() {
+					if older {
+						o.Tombstone.Params, o.Tombstone.DependsOn = nil, nil
+					}
+					w.resolve(o, action.Reclaim)
+				}
+				c := w.plan(content)
+				for _, it := range c.Plan.Items {
+					if !it.Removal && (len(it.Calls) > 0 || !older && it.Action != action.Noop) {
+						t.Errorf("%s: %s %v: %s", it.ID, it.Action, it.Calls, it.Detail)
+					}
+				}
+				w.apply(0, c, plan.GrantDelete, plan.GrantDataLoss)
+			})
+		})
+	}
+}

@@ -25,7 +25,11 @@ func (s *shared) tombstone(rec *record.Record, why, note string) *record.Tombsto
 
 // stayingTombstone is the tombstone of an object that stays. It has the key that an unanswered create never recorded, if a tag proves it.
 func (t *task) stayingTombstone(s *plan.Subject, why, note string) *record.Tombstone {
-	tomb := t.tombstone(s.Record, why, note)
+	rec := s.Record
+	tomb := t.tombstone(rec, why, note)
+	if provable := rec.Nonce != "" || !rec.Identity.IsZero(); provable && !rec.Status.Unfinished() && rec.Custom == nil {
+		tomb.Params, tomb.DependsOn = rec.Params, rec.DependsOn
+	}
 	if f := s.Finding; f != nil && len(tomb.Key) == 0 {
 		if c := chosen(f); c != nil && slices.Contains(tomb.Nonces, c.Owner[resource.TagNonce]) {
 			tomb.Key = c.Observation.Key

@@ -3,6 +3,7 @@ package deploy
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"reclaim/engine/event"
 	"reclaim/engine/record"
@@ -71,19 +72,24 @@ func (s *shared) findTombstoned(ctx context.Context, tomb *record.Tombstone) (*r
 	}
 	rec := &record.Record{Stack: s.stack, ID: tomb.ID, Type: tomb.Type, Gen: gen, Status: record.Created, Origin: record.ByAdopt,
 		TouchedAt: tomb.At, UpdatedAt: s.now().UTC()}
-	s.attachProven(rec, p.Schema(), seen.Object)
+	s.attachProven(rec, p.Schema(), seen.Object, tomb)
 	if now := s.journal.current(tomb.ID); now != nil && now.Status != record.Retired {
 		rec.Status = record.Retired
 		rec.RolledBack = gen > now.Gen // or it would be the current one while it is being deleted
+	} else {
+		rec.DependsOn = slices.DeleteFunc(slices.Clone(tomb.DependsOn), func(d record.Ref) bool { return s.journal.generation(d.ID, d.Gen) == nil })
 	}
 	return rec, proceed
 }
 
 // attachProven points a record at a proven object. It counts as created by us only if it has our nonce.
-func (s *shared) attachProven(rec *record.Record, schema *resource.Schema, c *resource.Candidate) {
+func (s *shared) attachProven(rec *record.Record, schema *resource.Schema, c *resource.Candidate, tomb *record.Tombstone) {
 	rec.SetKey(schema, c.Key)
 	rec.Identity, rec.Nonce = c.Identity, c.Owner[resource.TagNonce]
-	rec.Output = s.env.Sealer.SealMap(schema.Conceal(c.Output))
+	if rec.Key.Equal(tomb.Key) && rec.Nonce == tomb.Nonce { // an earlier request may have sent other params
+		rec.Params = tomb.Params
+	}
+	rec.Output = s.env.Sealer.SealMap(schema.Conceal(c.Output, tomb.Params))
 	rec.CreatedBy = s.lock.Execution
 	if rec.Nonce != "" {
 		rec.Origin = record.ByCreate

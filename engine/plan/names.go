@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"cmp"
 	"crypto/rand"
 	"encoding/hex"
 	"strings"
@@ -50,4 +51,12 @@ func PinnedName(r *record.Record, s *resource.Schema) string {
 		return name
 	}
 	return r.Params.Text(s.Name.Param) // the service addresses the object by an ID of its own
+}
+
+// pinFoundName keeps the name of a recorded object if the record lacks it, as one made from a note may. A new name would replace it.
+func (s *Subject) pinFoundName() {
+	schema, r, obs := s.Provider.Schema(), s.Record, s.Look.Obs
+	if s.Generated && r != nil && r.Type == schema.Type && obs != nil && PinnedName(r, schema) == "" && !r.Params[schema.Name.Param].IsSet() {
+		s.rename(cmp.Or(obs.Params.Text(schema.Name.Param), s.Name))
+	}
 }

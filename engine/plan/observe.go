@@ -67,6 +67,7 @@ func (s *Subject) observeObject(ctx context.Context, env Env) error {
 	case key != nil:
 		s.Look = s.read(s.narrowed(ctx), env, p, key)
 		s.conceal()
+		s.pinFoundName()
 		s.findObstacles(ctx, env, p)
 		s.readNextKey(ctx, env, key)
 		if err := s.findSuccessor(ctx, env); err != nil {

@@ -26,6 +26,10 @@ type Tombstone struct {
 	At       time.Time         `json:"at"`
 	Seq      uint64            `json:"seq"`
 
+	// Params and DependsOn are those of a retained object's last deploy, so that reclaiming it leaves nothing to change.
+	Params    value.Map `json:"params,omitempty"` // sealed
+	DependsOn []Ref     `json:"dependsOn,omitempty"`
+
 	// The record's policies, which apply again once the object is reclaimed.
 	DeletionPolicy      string `json:"deletionPolicy,omitempty"`
 	UpdateReplacePolicy string `json:"updateReplacePolicy,omitempty"`
