@@ -44,6 +44,11 @@ type Fact struct {
 // PrepareForget finds what a request means. It changes nothing.
 func (a *App) PrepareForget(ctx context.Context, r ForgetRequest) (*Forgetting, error) {
 	state, err := a.State(ctx, r.Stack)
+	if err == nil && r.Note && r.Gen > 0 { // only a check lists these, and it names the version
+		var late []record.Tombstone
+		late, err = a.lateNotes(ctx, r.Stack)
+		state.Notes = append(state.Notes, late...)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -127,7 +132,7 @@ func forgettingNotes(stack record.StackID, notes []record.Tombstone) *Forgetting
 		deploy.ForgetRequest{Stack: stack, ID: notes[0].ID, Gen: notes[0].Gen, Tombstones: notes})
 	for _, t := range notes {
 		f.addFact("type", t.Type)
-		f.addFact("why", fmt.Sprintf("%s, by %s, %s", words.WhyDropped(t.Why), t.Who, words.Stamp(t.At)))
+		f.addFact("why", words.Join(", ", words.Join(", by ", words.WhyDropped(t.Why), t.Who), words.Stamp(t.At)))
 		f.addFact("tags", strings.Join(t.Nonces, ", "))
 	}
 	f.Lost = []string{"its one-time tags: if the resource exists or appears later, nothing proves that it is yours"}

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"testing"
@@ -51,7 +52,7 @@ func (w *world) unanswered(content, typ string, kind awssim.FaultKind, delay tim
 
 func (w *world) checkedOrphans() []Orphan {
 	list := must(w.Orphans(w.ctx, OrphanQuery{}))
-	w.check(w.CheckOrphans(w.ctx, list, nil))
+	w.check(errors.Join(w.CheckOrphans(w.ctx, list, nil), w.FindDuplicates(w.ctx, list)))
 	return list.Orphans
 }
 

@@ -50,6 +50,7 @@ type OrphanList struct {
 
 	Unconfirmed []Orphan // accepted deletes that no read has confirmed; see ConfirmDeletes
 	Confirmed   int
+	Late        []Orphan // unanswered requests that a retry passed over; see FindDuplicates
 
 	query OrphanQuery // with secrets redacted
 }
@@ -72,29 +73,33 @@ func (a *App) Orphans(ctx context.Context, q OrphanQuery) (*OrphanList, error) {
 	}
 	found, err := a.orphansOf(ctx, wanted, ids...)
 	for _, o := range found {
-		switch unconfirmed, matches := o.Tombstone != nil && o.Tombstone.Unconfirmed(), q.matches(&o.Orphan, a.Now()); {
+		note := cmp.Or(o.Tombstone, &record.Tombstone{})
+		switch unconfirmed, late, matches := note.Unconfirmed(), note.Why == record.WhyLate, q.matches(&o.Orphan, a.Now()); {
+		case matches && late:
+			list.Late = append(list.Late, o)
 		case matches && unconfirmed:
 			list.Unconfirmed = append(list.Unconfirmed, o)
 		case matches:
 			list.Orphans = append(list.Orphans, o)
-		case !unconfirmed:
+		case !unconfirmed && !late:
 			list.Hidden++
 		}
 	}
 	return list, err
 }
 
-// orphansOf includes unconfirmed deletes.
+// orphansOf includes unconfirmed deletes and late requests.
 func (a *App) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...record.StackID) ([]Orphan, error) {
 	return read(ctx, a, func(v record.View) (all []Orphan, _ error) {
 		for _, id := range ids {
 			last, _ := plan.Last(v, id) // "state check" reports an unreadable plan
 			found, err := recovery.Orphans(v, id, cmp.Or(wanted, a.namedByPlan(last)), a.alive)
 			deleted, noteErr := recovery.UnconfirmedDeletes(v, id, a.Types.Lookup)
-			if err := cmp.Or(err, noteErr); err != nil {
+			late, lateErr := recovery.LateRequests(v, id, a.Types.Lookup)
+			if err := cmp.Or(err, noteErr, lateErr); err != nil {
 				return nil, err
 			}
-			for _, o := range append(found, deleted...) {
+			for _, o := range slices.Concat(found, deleted, late) {
 				if schema, ok := a.Types.Lookup(o.Type); ok && o.Tombstone != nil {
 					o.Physical = nameInNote(schema, o.Tombstone)
 				}

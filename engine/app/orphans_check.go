@@ -57,7 +57,9 @@ func (a *App) checkOrphan(ctx context.Context, w *workspace, o *Orphan, q *Orpha
 	if err != nil {
 		return fmt.Errorf("check %s of %s: %w", o.ID, o.Stack, err)
 	}
-	o.Seen = &seen
+	if o.Seen = &seen; seen.Duplicate {
+		o.Physical = seen.Physical // the note may name the one that was deleted
+	}
 	o.Next = a.nextAfterCheck(o, q)
 	return nil
 }
@@ -117,7 +119,7 @@ func (a *App) ConfirmDeletes(ctx context.Context, list *OrphanList) error {
 func (a *App) AllOrphans(ctx context.Context, check bool) (all []*plan.CheckedOrphan, _ error) {
 	list, err := a.Orphans(ctx, OrphanQuery{})
 	if err == nil && check {
-		err = a.CheckOrphans(ctx, list, nil)
+		err = cmp.Or(a.CheckOrphans(ctx, list, nil), a.FindDuplicates(ctx, list))
 	}
 	if errors.Is(err, record.ErrNoStore) {
 		return nil, nil

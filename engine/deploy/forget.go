@@ -1,6 +1,7 @@
 package deploy
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -55,7 +56,7 @@ func (r *ForgetRequest) forget(tx record.Tx, step func(name, detail string) reco
 	case len(r.Tombstones) > 0:
 		for _, t := range r.Tombstones {
 			item.Type = t.Type
-			if err := tx.DropTombstone(t, stepFor(words.RunForgottenNote.With(describeLost(t.Key, t.Identity.UniqueID, t.Nonces)).String())); err != nil {
+			if err := dropNote(tx, t, stepFor(words.RunForgottenNote.With(describeLost(t.Key, t.Identity.UniqueID, t.Nonces)).String())); err != nil {
 				return item, err
 			}
 		}
@@ -71,6 +72,24 @@ func (r *ForgetRequest) forget(tx record.Tx, step func(name, detail string) reco
 	item.Type, item.Physical = rec.Type, rec.Physical
 	what := words.RunForgottenRecord.With(string(rec.Status), describeLost(rec.Key, rec.Identity.UniqueID, rec.Nonces()))
 	return item, tx.DropRecord(&rec, nil, stepFor(what.String()))
+}
+
+// dropNote drops a tombstone, or the late request that it stands for.
+func dropNote(tx record.Tx, t record.Tombstone, step record.Step) error {
+	if t.Why != record.WhyLate {
+		return tx.DropTombstone(t, step)
+	}
+	records, _, err := tx.Records(t.Stack)
+	i := slices.IndexFunc(records, func(r record.Record) bool { return r.ID == t.ID && r.Seq == t.Seq })
+	if err != nil || i < 0 {
+		return cmp.Or(err, fmt.Errorf("forget a request of %s: %w", t.ID, record.ErrConflict))
+	}
+	rec := &records[i]
+	rest := slices.DeleteFunc(rec.Intents(), func(in record.Intent) bool { return slices.Contains(t.Nonces, in.Nonce) })
+	if rec.Intent, rec.Former = nil, nil; len(rest) > 0 {
+		rec.Intent, rec.Former = &rest[len(rest)-1], rest[:len(rest)-1]
+	}
+	return tx.PutRecord(rec, step)
 }
 
 // describeLost describes a forgotten object, so that a user can still search for it.

@@ -40,12 +40,7 @@ func (t *task) stayingTombstone(s *plan.Subject, why, note string) *record.Tombs
 
 // lateCreateTombstone returns a tombstone if an unanswered create may still produce an object, else nil (S18, S21).
 func (s *shared) lateCreateTombstone(rec *record.Record) *record.Tombstone {
-	maybe := func(i record.Intent) bool {
-		return slices.ContainsFunc(i.Attempts, func(a record.Attempt) bool {
-			return a.MaybeExecuted() && a.Outcome != record.Confirmed
-		})
-	}
-	if !slices.ContainsFunc(rec.Intents(), maybe) {
+	if !slices.ContainsFunc(rec.Intents(), record.Intent.Unanswered) {
 		return nil
 	}
 	return s.tombstone(rec, "deleted", words.RunEarlierUnanswered.With().String())

@@ -35,6 +35,9 @@ func Restore(ctx context.Context, env Env, r RestoreRequest) (Outcome, error) {
 		err := s.env.Store.Write(ctx, s.journal.fence, func(tx record.Tx) error {
 			step := s.step(record.StepRestore(tomb.ID, rec.Gen), words.RunNoteRestored.With(r.Who).String())
 			written := *rec
+			if tomb.Why == record.WhyLate { // its request stays where it is, and finds nothing once the object is deleted
+				return tx.PutRecord(&written, step)
+			}
 			return errors.Join(tx.DropTombstone(tomb, step), tx.PutRecord(&written, step))
 		})
 		if err != nil {
@@ -73,7 +76,7 @@ func (s *shared) findTombstoned(ctx context.Context, tomb *record.Tombstone) (*r
 	rec := &record.Record{Stack: s.stack, ID: tomb.ID, Type: tomb.Type, Gen: gen, Status: record.Created, Origin: record.ByAdopt,
 		TouchedAt: tomb.At, UpdatedAt: s.now().UTC()}
 	s.attachProven(rec, p.Schema(), seen.Object, tomb)
-	if now := s.journal.current(tomb.ID); now != nil && now.Status != record.Retired {
+	if now := s.journal.current(tomb.ID); now != nil && (now.Status != record.Retired || tomb.Why == record.WhyLate) {
 		rec.Status = record.Retired
 		rec.RolledBack = gen > now.Gen // or it would be the current one while it is being deleted
 	} else {

@@ -124,3 +124,8 @@ func (i *Intent) Confirmed() bool {
 
 // MaybeExecuted reports whether any attempt can have made something.
 func (i *Intent) MaybeExecuted() bool { return slices.ContainsFunc(i.Attempts, Attempt.MaybeExecuted) }
+
+// Unanswered reports whether an attempt got no answer, so that it may still run.
+func (i Intent) Unanswered() bool {
+	return slices.ContainsFunc(i.Attempts, func(a Attempt) bool { return a.MaybeExecuted() && a.Outcome != Confirmed })
+}

@@ -42,6 +42,7 @@ const (
 	WhyElsewhere   = "left in another checkout" // a local file, after a deploy from another checkout (S58)
 	WhyUnconfirmed = "deleted, to be confirmed" // the service acknowledged the delete, and no read has confirmed it (S21)
 	WhyStoreLost   = "lost with its store"      // a rebuild cannot tell whether this custom resource exists (S59)
+	WhyLate        = "an unanswered request"    // never stored: it stands for a request in the record with its Seq (S15)
 )
 
 // Unconfirmed reports whether the tombstone only waits for a read that confirms its delete. It is no orphan.

@@ -175,6 +175,9 @@ func (f *orphanFinder) orphan(r *record.Record, versions []*record.Record) (Orph
 }
 
 func whyDropped(t *record.Tombstone) string {
+	if t.Why == record.WhyLate {
+		return words.OrphanLate.With().String()
+	}
 	why := words.Facts{words.OrphanDropped.With(cmp.Or(t.Who, "somebody"), words.WhyDropped(t.Why))}
 	if t.Note != "" && t.Why != record.WhyRetained { // that note only repeats the reason
 		why = append(why, words.OrphanNote.With(t.Note))

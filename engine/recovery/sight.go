@@ -25,6 +25,8 @@ type Sighting struct {
 	Looks    []record.Look `json:"looks"`
 	// Unproven qualifies verdict.OrphanAnother: the object was retained, and nothing speaks for or against its being the same one.
 	Unproven bool `json:"unproven,omitempty"`
+	// Duplicate qualifies verdict.OrphanFound: a request that got no answer made the object, beside the one that was recorded.
+	Duplicate bool `json:"duplicate,omitempty"`
 
 	// Object is the one that was found; nil otherwise.
 	Object *resource.Candidate `json:"-"`
@@ -58,12 +60,15 @@ func (g *Gatherer) Sight(ctx context.Context, o *Orphan) (Sighting, error) {
 	if o.Tombstone != nil && o.Tombstone.Why == record.WhyNotChosen {
 		s.Summary = words.OrphanCopy.With(s.Physical, o.Tombstone.Who).String()
 	}
+	if o.Tombstone != nil && duplicates(o.Tombstone, s.Object) {
+		s.Duplicate, s.Summary = true, words.OrphanDuplicate.With(s.Physical).String()
+	}
 	by, err := record.ClaimantIn(ctx, g.Store, e.Schema.Claim(o.Stack.Scope, s.Object.Key))
 	if err != nil {
 		return Sighting{}, fmt.Errorf("read who claims what was found for %s: %w", o.ID, err)
 	}
 	if by != nil && (o.Record == nil || by.Stack != o.Stack || by.ID != o.ID || by.Gen != o.Gen) {
-		s.State, s.Object = verdict.OrphanClaimed, nil
+		s.State, s.Object, s.Duplicate = verdict.OrphanClaimed, nil, false
 		s.Summary = words.OrphanUsedAgain.With(s.Physical, by.ID, by.Stack.Name).String()
 	}
 	return s, nil

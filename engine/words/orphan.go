@@ -25,6 +25,9 @@ var (
 		"only a plan can list the resources of %1, which has a macro or a template in S3. Plan it, then leave out --file")
 	OrphanUnplaced = define("orphan.unplaced",
 		"It may exist: this note has too little to search by. Search AWS for the one-time tag %1. If nothing has it, use state forget --note.")
-	OrphanMaybeRenamed = define("orphan.maybe-renamed", "only a plan can tell whether %1 is %2 renamed. Plan it, then leave out --file")
-	OrphanSecret       = define("orphan.secret-needed", "a condition may depend on the NoEcho parameter %1. Give its value with --parameters")
+	OrphanLate          = define("orphan.late", "A request to create it got no answer, and the stack went on with another one.")
+	OrphanDuplicate     = define("orphan.duplicate", "%1 exists, and it is yours: a request ran late and made this duplicate.")
+	OrphanLateUnchecked = define("orphan.late-unchecked", "could not search for a duplicate of %1 of stack %2: %3")
+	OrphanMaybeRenamed  = define("orphan.maybe-renamed", "only a plan can tell whether %1 is %2 renamed. Plan it, then leave out --file")
+	OrphanSecret        = define("orphan.secret-needed", "a condition may depend on the NoEcho parameter %1. Give its value with --parameters")
 )

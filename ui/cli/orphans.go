@@ -46,7 +46,7 @@ type orphansJSON struct {
 func (s *session) orphans(ctx context.Context) error {
 	list, err := s.findOrphans(ctx, s.opt.stack)
 	if err == nil && s.opt.check {
-		err = cmp.Or(s.checkOrphans(ctx, list), s.app.ConfirmDeletes(ctx, list))
+		err = cmp.Or(s.checkOrphans(ctx, list), s.app.ConfirmDeletes(ctx, list), s.app.FindDuplicates(ctx, list))
 	}
 	if err == nil {
 		s.reportOrphans(list, s.opt.check)

@@ -73,9 +73,15 @@ func (s *session) findOrphan(ctx context.Context, stack, id string) (*app.Orphan
 	}
 	other := func(one app.Orphan) bool { return one.ID != id || s.opt.gen > 0 && one.Gen != s.opt.gen }
 	if list.Orphans = slices.DeleteFunc(list.Orphans, other); len(list.Orphans) == 0 {
+		list.Late = slices.DeleteFunc(list.Late, other)
+		err = s.app.FindDuplicates(ctx, list)
+	}
+	if len(list.Orphans) == 0 {
 		list.Orphans = slices.DeleteFunc(list.Unconfirmed, other)
 	}
 	switch {
+	case err != nil:
+		return nil, err
 	case len(list.Orphans) == 0:
 		return nil, fmt.Errorf("%s is not an orphan of %s. Next: %s", id, list.Stack, s.app.Line("orphans", "--stack", list.Stack.String()))
 	case slices.ContainsFunc(list.Orphans, func(one app.Orphan) bool { return one.Gen != list.Orphans[0].Gen }):

@@ -137,6 +137,8 @@ func Orphan(o *recovery.Orphan, seen *recovery.Sighting) Text {
 		return t
 	case seen.Finding != nil:
 		t.Row = Finding(seen.Finding).Row
+	case seen.Duplicate:
+		t.Row = "duplicate"
 	case deleted && seen.State == verdict.OrphanFound:
 		t.Row = "there after its delete"
 	case deleted && seen.State == verdict.NotVisible:
