@@ -58,26 +58,22 @@ func (a *App) CheckNotes(ctx context.Context, notes []Orphan, to action.Kind) (c
 		c.Drop.request.Why = why
 	case c.Found == nil || to == action.Forget:
 		err = refuseAnswer(&notes[0], to)
-	case to == action.Reclaim:
-		err = a.checkKeepable(ctx, c.Found)
+	case to == action.Reclaim && notes[0].superseded:
+		err = Blocked("cannot reclaim %s: the stack has another one now. Nothing was changed%s", c.Found.ID, nextOf(&notes[0]))
 	}
 	return c, err
 }
 
 func refuseAnswer(note *Orphan, to action.Kind) error {
-	next := ""
-	if len(note.Next) > 0 {
-		next = ". Next: " + note.Next[0]
-	}
-	return Blocked("cannot %s %s: %s. Nothing was changed%s", to, note.ID, strings.TrimSuffix(note.Seen.Summary, "."), next)
+	return Blocked("cannot %s %s: %s. Nothing was changed%s", to, note.ID, strings.TrimSuffix(note.Seen.Summary, "."), nextOf(note))
 }
 
-func (a *App) checkKeepable(ctx context.Context, note *recovery.Orphan) error {
-	state, err := a.Records(ctx, note.Stack)
-	if slices.ContainsFunc(state.Records, func(r record.Record) bool { return r.ID == note.ID }) {
-		return Blocked("the stack has a newer %s, so this one can only be deleted. Nothing was changed", note.ID)
+// nextOf ends a refusal with the commands that will work.
+func nextOf(note *Orphan) string {
+	if len(note.Next) == 0 {
+		return ""
 	}
-	return err
+	return ". Next: " + strings.Join(note.Next, ", or: ")
 }
 
 // Restore turns a note back into a record, in order to reclaim or delete its resource.

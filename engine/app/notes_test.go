@@ -2,6 +2,7 @@ package app
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -140,4 +141,28 @@ func TestAReclaimedResourceNeedsNoChange(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestANoteBesideANewerResourceSuggestsOnlyWhatWorks(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const content = "Resources: {Keep: {Type: AWS::SQS::Queue, DeletionPolicy: Retain}}"
+		w := newWorld(t)
+		w.apply(0, w.plan(content))
+		w.apply(0, w.plan(logGroup))
+		if next := w.onlyOrphan().Next; !strings.Contains(next[0], "Keep reclaim") {
+			t.Errorf("while it can be reclaimed: %q", next)
+		}
+		w.apply(0, w.plan(content), plan.GrantDelete, plan.GrantDataLoss)
+		o := w.onlyOrphan()
+		said := []string{strings.Join(o.Next, " ")}
+		for _, to := range []action.Kind{action.Reclaim, action.Forget} {
+			_, err := w.CheckNotes(w.ctx, []Orphan{o}, to)
+			said = append(said, fmt.Sprint(err))
+		}
+		for _, text := range said {
+			if strings.Contains(text, "Keep reclaim") || !strings.Contains(text, "Keep delete") || !strings.Contains(text, "Keep --note --gen 1") {
+				t.Error(text)
+			}
+		}
+	})
 }

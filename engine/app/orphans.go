@@ -29,6 +29,8 @@ type Orphan struct {
 	recovery.Orphan
 	Seen *recovery.Sighting // nil: the cloud was not asked
 	Next []string           // commands
+
+	superseded bool // the stack has a record of this note's ID, so the note cannot be reclaimed
 }
 
 // OrphanQuery selects orphans. The zero value selects all.
@@ -96,14 +98,19 @@ func (a *App) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...reco
 			found, err := recovery.Orphans(v, id, cmp.Or(wanted, a.namedByPlan(last)), a.alive)
 			deleted, noteErr := recovery.UnconfirmedDeletes(v, id, a.Types.Lookup)
 			late, lateErr := recovery.LateRequests(v, id, a.Types.Lookup)
-			if err := cmp.Or(err, noteErr, lateErr); err != nil {
+			records, _, recordErr := v.Records(id)
+			if err := cmp.Or(err, noteErr, lateErr, recordErr); err != nil {
 				return nil, err
+			}
+			recorded := map[string]bool{}
+			for i := range records {
+				recorded[records[i].ID] = true
 			}
 			for _, o := range slices.Concat(found, deleted, late) {
 				if schema, ok := a.Types.Lookup(o.Type); ok && o.Tombstone != nil {
 					o.Physical = nameInNote(schema, o.Tombstone)
 				}
-				all = append(all, Orphan{Orphan: o})
+				all = append(all, Orphan{Orphan: o, superseded: o.Tombstone != nil && recorded[o.ID]})
 			}
 		}
 		return all, nil

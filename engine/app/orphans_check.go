@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"sync"
 
 	"golang.org/x/sync/errgroup"
@@ -77,9 +78,13 @@ func (a *App) nextAfterCheck(o *Orphan, q *OrphanQuery) (next []string) {
 		return nil
 	}
 	for _, to := range o.Resolutions(o.Seen) {
-		if to != action.Abandon {
+		if to != action.Abandon && (to != action.Reclaim || !o.superseded) {
 			next = append(next, a.Line(q.resolveArgs(o.Stack, record.Ref{ID: o.ID, Gen: o.Gen}, to)...))
 		}
+	}
+	if o.Tombstone != nil && o.Seen.State == verdict.OrphanFound {
+		next = append(next, a.Line("state", "forget", o.Stack.String(), o.ID, "--note", "--gen", strconv.Itoa(o.Gen))+
+			"  # it stays in AWS, and is no longer listed")
 	}
 	return next
 }
