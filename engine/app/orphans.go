@@ -21,6 +21,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/template"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -31,6 +32,11 @@ type Orphan struct {
 	Next []string           // commands
 
 	superseded bool // the stack has a record of this note's ID, so the note cannot be reclaimed
+}
+
+// Cleared reports whether a check found nothing where a resource was deleted. Its note only watches for a late create.
+func (o Orphan) Cleared() bool {
+	return o.Tombstone != nil && o.Tombstone.Deleted() && o.Seen != nil && (o.Seen.State == verdict.OrphanAbsent || o.Seen.State == verdict.NotVisible)
 }
 
 // OrphanQuery selects orphans. The zero value selects all.

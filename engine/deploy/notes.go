@@ -6,7 +6,6 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
-	"reclaim/engine/words"
 )
 
 // tombstone returns what must remain of a record so that its object can still be found (S18).
@@ -43,5 +42,5 @@ func (s *shared) lateCreateTombstone(rec *record.Record) *record.Tombstone {
 	if !slices.ContainsFunc(rec.Intents(), record.Intent.Unanswered) {
 		return nil
 	}
-	return s.tombstone(rec, "deleted", words.RunEarlierUnanswered.With().String())
+	return s.tombstone(rec, "deleted", record.NoteUnanswered)
 }

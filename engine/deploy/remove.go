@@ -25,7 +25,7 @@ func (t *task) delete(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 			return t.dropRecord(ctx, rec, nil, words.RunNothingCreated.With().String(), event.Done, with...)
 		}
 		//seed:give-up
-		tomb := t.tombstone(rec, "not found when given up", f.Summary)
+		tomb := t.tombstone(rec, record.WhyNotFound, f.Summary)
 		return t.dropRecord(ctx, rec, tomb, words.RunNothingFound.With().String(), event.Done, with...)
 	}
 	if len(it.Calls) == 0 && s.Look.Obs != nil && !t.provider.Schema().Undeletable {

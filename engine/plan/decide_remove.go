@@ -94,7 +94,7 @@ func (s Subject) edited(obs *resource.Observation) string {
 
 func (s Subject) planDelete(it *Item, obs *resource.Observation) {
 	it.act(action.Delete, GrantDelete, words.WillBeDeleted.With())
-	if s.replaced() {
+	if s.replaced() && !s.Record.ToDelete { // a note's object is retired only because the ID has another record
 		it.explain(words.OldOneDeleted.With())
 	}
 	var err error

@@ -20,7 +20,7 @@ type Tombstone struct {
 	Identity resource.Identity `json:"identity,omitzero"`
 	Nonce    string            `json:"nonce,omitempty"`  // the nonce on the object with that identity
 	Output   value.Map         `json:"output,omitempty"` // of WhyElsewhere: has the hash of the file, sealed
-	Why      string            `json:"why"`              // "abandoned", "not found when given up", WhyRetained
+	Why      string            `json:"why"`              // "abandoned", "deleted", WhyRetained
 	Note     string            `json:"note,omitempty"`
 	Who      string            `json:"who"`
 	At       time.Time         `json:"at"`
@@ -42,8 +42,12 @@ const (
 	WhyElsewhere   = "left in another checkout" // a local file, after a deploy from another checkout (S58)
 	WhyUnconfirmed = "deleted, to be confirmed" // the service acknowledged the delete, and no read has confirmed it (S21)
 	WhyStoreLost   = "lost with its store"      // a rebuild cannot tell whether this custom resource exists (S59)
+	WhyNotFound    = "not found when given up"  // an uncertain create, which may still run late (S21)
 	WhyLate        = "an unanswered request"    // never stored: it stands for a request in the record with its Seq (S15)
 )
+
+// NoteUnanswered is the Note of a tombstone that remains only because a request may still run late.
+const NoteUnanswered = "an earlier create request was never answered"
 
 // Unconfirmed reports whether the tombstone only waits for a read that confirms its delete. It is no orphan.
 func (t Tombstone) Unconfirmed() bool { return t.Why == WhyUnconfirmed }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
@@ -53,7 +54,8 @@ func TestTimeline(t *testing.T) {
 	e := evidence(t, classes["Named taggable"])
 	e.Record.Intent.Name = "orders-1a2b3c4d"
 	e.Steps = []record.Step{{Seq: 40, ID: "Orders", Gen: 2, Name: record.StepCreating("Orders", 2), At: t0}}
-	want := []Moment{{Seq: 40, At: t0, Text: words.TimelineFree.With("orders-1a2b3c4d", "5f0e…a1").String()},
+	want := []Moment{{At: t0, Text: words.TimelineNamed.With("orders-1a2b3c4d").String()},
+		{Seq: 40, At: t0, Text: words.TimelineFree.With("5f0e…a1").String()},
 		{At: t0, Text: words.TimelineUnanswered.With(1).String()}}
 	if d := cmp.Diff(want, Judge(e).Timeline); d != "" {
 		t.Errorf("-want +got\n%s", d)
@@ -78,6 +80,15 @@ func TestTagsThatWereNotSentCountAgainstACandidate(t *testing.T) {
 		e.Record.Intent.Params = e.Record.Intent.Params.With("Tags", labels)
 		if got := formatLines(Judge(e).Lines); slices.Contains(got, against) || !Judge(e).Why.Has(words.MaybeYours) {
 			t.Errorf("%s: tags that were sent count against it: %q", style, got)
+		}
+	}
+}
+
+func TestADifferenceIsToldFromWhatCannotBeCompared(t *testing.T) {
+	for found, want := range map[diff.Verdict]words.Code{diff.Differs: words.SignUnequal, diff.Blocked: words.SignUncompared} {
+		o := &object{unequal: []value.Path{"Size"}, fields: []diff.Field{{Path: "Size", Verdict: found}}}
+		if got := equalityLine(o, Line{}).Code; got != want {
+			t.Errorf("%s: %s", found, got)
 		}
 	}
 }

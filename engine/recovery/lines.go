@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
@@ -179,7 +180,13 @@ func equalityLine(o *object, l Line) Line {
 	if o.equal {
 		return l.with(For, words.SignEqual)
 	}
-	return l.with(Neutral, words.SignUnequal, words.Settings(o.unequal))
+	differing := slices.DeleteFunc(slices.Clone(o.unequal), func(p value.Path) bool {
+		return !slices.ContainsFunc(o.fields, func(f diff.Field) bool { return f.Path == p && f.Verdict == diff.Differs })
+	})
+	if len(differing) == 0 {
+		return l.with(Neutral, words.SignUncompared, words.Settings(o.unequal))
+	}
+	return l.with(Neutral, words.SignUnequal, words.Settings(differing))
 }
 
 // absenceLines lists the reads that found no candidate.

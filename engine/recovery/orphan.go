@@ -157,12 +157,12 @@ func (f *orphanFinder) orphan(r *record.Record, versions []*record.Record) (Orph
 		o.Kind, o.Why = OrphanUnfinished, unfinished[r.Status].With().String()
 	case r.Status == record.Deleting:
 		o.Kind, o.Why = OrphanDeleting, words.OrphanHalfDeleted.With().String()
+	case r.ToDelete:
+		o.Kind, o.Why = OrphanDeleting, words.OrphanNotDeleted.With().String()
 	case replaced:
 		o.Kind, o.Why = OrphanReplaced, words.OrphanReplaced.With().String()
 	case r.RolledBack && r.Status == record.Retired:
 		o.Kind, o.Why = OrphanReplaced, words.OrphanRolledBack.With().String()
-	case r.ToDelete:
-		o.Kind, o.Why = OrphanDeleting, words.OrphanNotDeleted.With().String()
 	case f.destroyed != "":
 		o.Kind, o.Why = OrphanLeft, words.OrphanLeft.With(f.destroyed).String()
 	case f.named != nil && !f.named.IDs[r.ID]:
@@ -175,8 +175,13 @@ func (f *orphanFinder) orphan(r *record.Record, versions []*record.Record) (Orph
 }
 
 func whyDropped(t *record.Tombstone) string {
-	if t.Why == record.WhyLate {
+	switch {
+	case t.Why == record.WhyLate:
 		return words.OrphanLate.With().String()
+	case t.Why == record.WhyNotFound:
+		return words.OrphanGivenUp.With().String()
+	case t.Note == record.NoteUnanswered:
+		return words.OrphanWatched.With().String()
 	}
 	why := words.Facts{words.OrphanDropped.With(cmp.Or(t.Who, "somebody"), words.WhyDropped(t.Why))}
 	if t.Note != "" && t.Why != record.WhyRetained { // that note only repeats the reason

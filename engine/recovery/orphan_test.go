@@ -105,3 +105,15 @@ func TestATombstoneIsAnOrphan(t *testing.T) {
 		t.Errorf("%+v, %v", list, err)
 	}
 }
+
+// Stores keep these texts, which were written for the moment of the drop.
+func TestANoteThatWatchesForALateCreateSaysSo(t *testing.T) {
+	for want, note := range map[words.Code]record.Tombstone{
+		words.OrphanWatched: {Why: "deleted", Note: "an earlier create request was never answered"},
+		words.OrphanGivenUp: {Why: "not found when given up", Note: words.NotWritten.With().String()},
+	} {
+		if got := OrphanOf(&note).Why; got != want.With().String() {
+			t.Errorf("%s: %q", want, got)
+		}
+	}
+}

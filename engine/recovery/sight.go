@@ -54,6 +54,9 @@ func (g *Gatherer) Sight(ctx context.Context, o *Orphan) (Sighting, error) {
 	if s.State == verdict.NotVisible && o.Tombstone != nil && o.Tombstone.Deleted() {
 		s.Summary = words.OrphanDeletedEarly.With(words.Clock(s.Until)).String()
 	}
+	if s.State == verdict.NotVisible && o.Record != nil && o.Record.Status == record.Deleting {
+		s.Summary = words.OrphanDeleteSent.With(words.Clock(s.Until)).String()
+	}
 	if s.Object == nil {
 		return s, nil
 	}

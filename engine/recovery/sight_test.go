@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/verdict"
+	"reclaim/engine/words"
 )
 
 // S2, S12, S21: a nonce or unique ID proves ownership. Absence counts only in the verified scope, after the window.
@@ -144,5 +145,15 @@ func TestARetainedObjectIsUnprovenOnlyWithoutEvidenceAgainstIt(t *testing.T) {
 		if err != nil || s.State != verdict.OrphanAnother || s.Unproven != c.want {
 			t.Errorf("%+v: %v, got %+v", c, err, s)
 		}
+	}
+}
+
+func TestAnUnfinishedDeleteIsNotExpectedToAppear(t *testing.T) {
+	schema := classes["Named taggable"]
+	rec := &record.Record{Stack: stack, ID: "Orders", Type: schema.Type, Status: record.Deleting, Key: resource.Key{"Name": "orders"},
+		TouchedAt: hourLater}
+	s, err := (&rig{schema: schema}).gatherer(t).Sight(t.Context(), &Orphan{Stack: stack, ID: rec.ID, Record: rec})
+	if err != nil || s.State != verdict.NotVisible || s.Summary != words.OrphanDeleteSent.With(words.Clock(s.Until)).String() {
+		t.Errorf("%v, got %+v", err, s)
 	}
 }

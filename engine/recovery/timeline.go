@@ -12,6 +12,9 @@ import (
 func (q *inquiry) timeline() []Moment {
 	var out []Moment
 	if i := q.Record.Intent; i != nil {
+		if i.Name != "" {
+			out = append(out, Moment{At: i.At, Text: words.TimelineNamed.With(i.Name).String()})
+		}
 		out = append(out, Moment{Seq: q.creatingSeq(), At: i.At, Text: prepared(i).String()})
 		for _, a := range i.Attempts {
 			sent := words.TimelineAnswered.With(a.N, a.Outcome, codeSuffix(a))
@@ -48,7 +51,7 @@ func prepared(i *record.Intent) words.Fact {
 	case len(p.Existing) > 0:
 		code = words.TimelineOthers
 	}
-	return code.With(cmp.Or(i.Name, "a new one"), shortNonce(i.Nonce), len(i.Preflight.Existing))
+	return code.With(shortNonce(i.Nonce), len(i.Preflight.Existing))
 }
 
 // creatingSeq returns the intent's journal number. Without the journal, a record that is unchanged since then has it.

@@ -84,7 +84,6 @@ var (
 	RunDeleteSlow        = define("run.delete-slow", "The delete was accepted, but it is still there. The next run checks again.")
 	RunNothingToDelete   = define("run.nothing-to-delete", "There is nothing that may be deleted.")
 	RunRecordGone        = define("run.record-gone", "Its record is already gone.")
-	RunEarlierUnanswered = define("run.earlier-unanswered", "an earlier create request was never answered")
 )
 
 // Waits.

@@ -3,10 +3,12 @@ package cli
 import (
 	"cmp"
 	"context"
+	"slices"
 	"time"
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	"reclaim/engine/lists"
 	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/verdict"
@@ -84,7 +86,9 @@ func (s *session) reportOrphans(list *app.OrphanList, checked bool) {
 	if list.Stack.Name != "" {
 		s.rep.stack = list.Stack.String()
 	}
-	s.rep.result, s.rep.text = j, s.page().Orphans(list.Orphans, list.Hidden, j.Next)
+	cleared := lists.Filter(list.Orphans, app.Orphan.Cleared)
+	s.rep.result, s.rep.text = j, s.page().Orphans(slices.DeleteFunc(list.Orphans, app.Orphan.Cleared), list.Hidden, j.Next)
+	s.rep.text += s.page().ClearedNotes(cleared, len(cleared) == len(j.Orphans)+j.Hidden+j.Unconfirmed)
 	if j.Confirmed > 0 {
 		s.printf("Confirmed: %s gone.", words.Plural(j.Confirmed, "deleted resource is", "deleted resources are"))
 	}
@@ -114,7 +118,7 @@ func orphanStatuses() (out []string) {
 const progressInterval = 5 * time.Second
 
 func (s *session) checkOrphans(ctx context.Context, list *app.OrphanList) error {
-	s.note("checking %s", words.Count(len(list.Orphans), "orphan"))
+	s.note("checking AWS")
 	last := time.Now()
 	return s.app.CheckOrphans(ctx, list, func(done int) {
 		if time.Since(last) >= progressInterval {

@@ -117,12 +117,8 @@ func (s *session) resolveNotes(ctx context.Context, list *app.OrphanList, to act
 	if err := approve("Reclaim it as " + id + "?"); err != nil {
 		return err
 	}
-	_, err = s.restore(ctx, check.Found, to)
+	_, err = s.execute(func(ctl app.Control) (app.Result, error) { return s.app.Restore(ctx, check.Found, to, ctl) })
 	return err
-}
-
-func (s *session) restore(ctx context.Context, note *recovery.Orphan, to action.Kind) (app.Result, error) {
-	return s.execute(func(ctl app.Control) (app.Result, error) { return s.app.Restore(ctx, note, to, ctl) })
 }
 
 // deleteNoted turns a note back into a record and deletes that. It asks first, so that a no leaves the note as it is.
@@ -142,9 +138,13 @@ func (s *session) deleteNoted(ctx context.Context, list *app.OrphanList, note *r
 		}
 		s.opt.deletes = append(s.opt.deletes, id)
 	}
-	r, err := s.restore(ctx, note, action.Delete)
-	if err != nil || r.Exit != deploy.ExitDone || len(r.Items) == 0 {
+	r, err := s.app.Restore(ctx, note, action.Delete, app.Control{}) // unreported: "restore" reads like the opposite of a delete
+	if err != nil {
 		return err
+	}
+	if r.Exit != deploy.ExitDone || len(r.Items) == 0 {
+		s.reportResult(&r)
+		return nil
 	}
 	s.nextStep()
 	return s.deleteOrphan(ctx, list, record.Ref{ID: id, Gen: r.Items[0].Gen})

@@ -41,3 +41,14 @@ func (pg Page) Orphans(list []app.Orphan, hidden int, next []string) string {
 	w.next(next)
 	return w.String()
 }
+
+// ClearedNotes names deleted resources whose notes only watch for a late create. alone says that the check found nothing else.
+func (pg Page) ClearedNotes(notes []app.Orphan, alone bool) string {
+	w := pg.open()
+	w.para(0, good, when(alone && len(notes) > 0, "Nothing is left over, and there is nothing to do."))
+	for _, o := range notes {
+		w.para(0, plain, fmt.Sprintf("%s of %s is deleted. A note only watches in case a request to create it runs late.", o.ID, o.Stack.Name))
+		w.facts(2, 19).commands("to stop watching:", o.Next...)
+	}
+	return w.String()
+}

@@ -128,6 +128,9 @@ func Orphan(o *recovery.Orphan, seen *recovery.Sighting) Text {
 	if o.Tombstone != nil && o.Tombstone.Why == record.WhyRetained {
 		t.Row = words.WhyDropped(record.WhyRetained)
 	}
+	if o.Tombstone != nil && o.Tombstone.Why == record.WhyNotFound {
+		t.Row = "create given up"
+	}
 	deleted := o.Tombstone != nil && o.Tombstone.Deleted()
 	if deleted {
 		t.Row = "deleted"
@@ -142,6 +145,8 @@ func Orphan(o *recovery.Orphan, seen *recovery.Sighting) Text {
 	case deleted && seen.State == verdict.OrphanFound:
 		t.Row = "there after its delete"
 	case deleted && seen.State == verdict.NotVisible:
+	case o.Kind == recovery.OrphanDeleting && seen.State == verdict.NotVisible:
+		t.Row = "being deleted"
 	case !seen.Unproven:
 		t.Row = cmp.Or(sightRows[seen.State], t.Row)
 	}
