@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"flag"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -11,6 +12,7 @@ import (
 	"reclaim/engine/action"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
+	"reclaim/engine/testtool"
 	"reclaim/providers/awssim"
 )
 
@@ -191,9 +193,10 @@ func worldBeforeMove(t *testing.T, deployed bool) *world {
 // After a crash anywhere, the stack can go forward, back or be destroyed. Nothing is lost or duplicated, and strangers are untouched.
 func TestTheWholeAppSurvivesACrashAnywhere(t *testing.T) {
 	t.Parallel()
-	for name, m := range moves {
+	for _, name := range testtool.Sample(t, len(moves), slices.Sorted(maps.Keys(moves))) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
+			m := moves[name]
 			text := m.to(wholeApp)
 			want := map[string]string{}
 			for _, end := range []string{text, wholeApp, ""} {
@@ -245,7 +248,7 @@ func TestTheWholeAppWithEveryAnswerLost(t *testing.T) {
 		if !m.from {
 			kinds = append(kinds, awssim.ErrorAfterExecute, awssim.Malformed)
 		}
-		for _, kind := range kinds {
+		for _, kind := range testtool.Sample(t, len(kinds), kinds) {
 			t.Run(name+", "+string(kind), func(t *testing.T) {
 				t.Parallel()
 				text := m.to(wholeApp)

@@ -1,0 +1,29 @@
+package testtool
+
+import (
+	"math/rand/v2"
+	"os"
+	"slices"
+	"strconv"
+	"testing"
+)
+
+// Sample returns all cases, or with -short a random one in n of them. RAPID_SEED repeats the choice, as it does for the property tests.
+func Sample[T any](t testing.TB, n int, cases []T) []T {
+	t.Helper()
+	if !testing.Short() {
+		return cases
+	}
+	sample := slices.Clone(cases)
+	rand.New(rand.NewPCG(seed, 0)).Shuffle(len(sample), func(i, j int) { sample[i], sample[j] = sample[j], sample[i] })
+	sample = sample[:(len(sample)+n-1)/n]
+	t.Logf("-short: %d of %d cases; RAPID_SEED=%d repeats them", len(sample), len(cases), seed)
+	return sample
+}
+
+var seed = func() uint64 {
+	if seed, err := strconv.ParseUint(os.Getenv("RAPID_SEED"), 10, 64); err == nil {
+		return seed
+	}
+	return rand.Uint64()
+}()
