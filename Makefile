@@ -15,7 +15,7 @@ build install bench explore: GOFLAGS := $(LEAN) $(USER_FLAGS)
 dist test-dist: GOFLAGS := $(USER_FLAGS)
 race: CGO_ENABLED := 1
 
-.PHONY: install dist test-dist publish-as build test emulators race lint facts answers golden screens crash stacks explore bench demo commands check
+.PHONY: install dist test-dist publish-as build test test-full emulators race lint facts answers golden screens crash stacks explore bench demo commands check
 
 build:
 	$(GO) build -ldflags '-X main.version=$(RELEASE)' -o bin/reclaim .
@@ -48,9 +48,14 @@ EMULATED := Moto|Ministack|AWSCommandLine
 # The collector and the parsing of certificates would only cost time.
 TEST := GOGC=400 GOMEMLIMIT=1GiB AWS_CA_BUNDLE= $(GO) test -vet=off -p 4 -parallel 8
 
-# The package that waits longest goes first.
+# With -short, searches and property tests run a sample. The slowest packages go first, so that no core idles at the end.
 test:
-	$(TEST) -skip '$(EMULATED)' ./ui/cli/e2e ./...
+	$(TEST) -short -skip '$(EMULATED)' ./ui/cli/e2e ./ui/tui ./store ./...
+
+# Runs in full each package that -short cuts down. rapid draws a fifth of its cases under that flag.
+SAMPLED = $(sort $(dir $(shell grep -rlE 'testing\.Short|testtool\.Sample|pgregory.net/rapid' --include '*_test.go' .)))
+test-full:
+	$(TEST) -skip '$(EMULATED)' $(SAMPLED)
 
 emulators:
 	$(TEST) -timeout 20m -run '$(EMULATED)' ./providers/... ./store/...
@@ -134,4 +139,4 @@ demo:
 commands:
 	.ci/commands
 
-check: test emulators race lint crash commands
+check: test test-full emulators race lint crash commands

@@ -2,13 +2,16 @@ package deploy_test
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/testtool"
 )
 
 const plainFile = `  File:
@@ -34,22 +37,30 @@ var blanks = map[string]func(*record.Record){
 // S6, S18: no empty field makes a command panic, duplicate an object or lose track of one.
 func TestARecordInAnyStatusWithAnyFieldEmptyLosesNothing(t *testing.T) {
 	t.Parallel()
+	type damage struct {
+		status record.Status
+		field  string
+	}
+	var all []damage
 	for _, status := range []record.Status{record.Creating, record.Adopting, record.Acknowledged,
 		record.Created, record.Updating, record.Deleting, record.Retired} {
-		for name, blank := range blanks {
-			t.Run(fmt.Sprintf("%s without %s", status, name), func(t *testing.T) {
-				w := newWorld(t)
-				w.exits(0, w.deploy(apart))
-				w.tamper(func(r *record.Record) { r.Status = status; blank(r) })
-				w.elapse()
-				w.recover(deploy.RecoverRequest{Auto: true})
-				w.nothingLost("recover")
-				w.deploy(apart)
-				w.nothingLost("deploy")
-				w.destroy()
-				w.nothingLost("destroy")
-			})
+		for _, field := range slices.Sorted(maps.Keys(blanks)) {
+			all = append(all, damage{status, field})
 		}
+	}
+	for _, d := range testtool.Sample(t, 7, all) {
+		t.Run(fmt.Sprintf("%s without %s", d.status, d.field), func(t *testing.T) {
+			w := newWorld(t)
+			w.exits(0, w.deploy(apart))
+			w.tamper(func(r *record.Record) { r.Status = d.status; blanks[d.field](r) })
+			w.elapse()
+			w.recover(deploy.RecoverRequest{Auto: true})
+			w.nothingLost("recover")
+			w.deploy(apart)
+			w.nothingLost("deploy")
+			w.destroy()
+			w.nothingLost("destroy")
+		})
 	}
 }
 

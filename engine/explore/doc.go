@@ -5,6 +5,8 @@
 //	-run Random -rapid.seed=N                                  a failed random schedule again
 //	-run Mutants -mutants S20 -faults 2                        some seeded bugs
 //
+// `make test` runs a tenth of the schedules that `make test-full` runs, and searches for no seeded bug.
+//
 // # Schedules
 //
 // A scenario is one change of up to three resources: a create, update, replacement, removal, destroy, rollback or outdated plan.

@@ -193,6 +193,11 @@ func TestEverySchedule(t *testing.T) {
 	all, start := explorers(t, only), time.Now()
 	t.Logf("repeat with -order %d", *order)
 	for level := 0; len(all) > 0; level++ {
+		if level == 1 { // the later levels vary only these
+			for _, e := range all {
+				e.level = testtool.Sample(t, 10, e.level)
+			}
+		}
 		total := queued(all)
 		for queued(all) > 0 && !t.Failed() && (level < 2 || *long == 0 || time.Since(start) < *long) {
 			schedule.Each(t.Context(), len(all), runtime.GOMAXPROCS(0), func(i int) { all[i].turn(t, batch) })

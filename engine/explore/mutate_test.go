@@ -11,6 +11,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"reclaim/engine/testtool"
 )
 
 var (
@@ -28,12 +30,15 @@ func TestMutants(t *testing.T) {
 	}
 	t.Parallel()
 	only, o, bin := regexp.MustCompile(*which), newOverlay(t), t.TempDir()
+	if testing.Short() {
+		t.Skip("every bug fits its marker; make test-full compiles the engine again to search for them")
+	}
 	chosen := slices.DeleteFunc(slices.Clone(mutants), func(m mutant) bool { return !only.MatchString(m.name) })
 	build := []string{"test", "-c", "-vet=off", "-ldflags=-s", "-overlay", o.write(t), "-o", bin + "/", "."}
 	if slices.ContainsFunc(chosen, mutant.byTest) {
 		build = append(build, "../deploy")
 	}
-	if out, err := exec.Command("go", build...).CombinedOutput(); err != nil {
+	if out, err := testtool.Go(build...); err != nil {
 		t.Fatalf("build with the seeded bugs: %v\n%s", err, out)
 	}
 	rows := make([]string, len(chosen))

@@ -50,8 +50,15 @@ func memory() string {
 func Build(flags ...string) (string, error) {
 	program := filepath.Join(os.TempDir(), "bin", "reclaim")
 	args := slices.Concat([]string{"build", "-ldflags=-s", "-buildvcs=false"}, flags, []string{"-o", program, "reclaim"})
-	if out, err := exec.Command("go", args...).CombinedOutput(); err != nil {
+	if out, err := Go(args...); err != nil {
 		return "", fmt.Errorf("build the program: %w\n%s", err, out)
 	}
 	return program, nil
+}
+
+// Go runs the go command and returns its output. The compiler gets back the GOGC that [Run] hides from the program.
+func Go(args ...string) ([]byte, error) {
+	cmd := exec.Command("go", args...)
+	cmd.Env = append(os.Environ(), "GOGC=400")
+	return cmd.CombinedOutput()
 }

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"reclaim/engine/testtool"
 )
 
 // routes lead from the first screen to every other.
@@ -52,7 +54,7 @@ func (u *user) follow(route string) screen {
 func TestNoLowerCaseKeyChangesAnything(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u, unchanged := w.busyDay()
-		for _, route := range routes {
+		for _, route := range testtool.Sample(t, 5, routes) {
 			s := u.follow(route)
 			for _, name := range harmlessKeys {
 				u.hurry(name)
