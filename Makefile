@@ -8,11 +8,15 @@ RELEASE     := v0.1.0
 # Most of a first `make test` is compiling, and half of that is inlining and debug data. The flags go in GOFLAGS, so that the
 # programs which tests build share the cache. What is kept or timed inlines our code; a release uses Go's defaults.
 USER_FLAGS := $(shell $(GO) env GOFLAGS)
-LEAN       := -trimpath -gcflags=all=-dwarf=false '-gcflags=github.com/aws/aws-sdk-go-v2/service/...=-dwarf=false -l'
-export GOFLAGS := $(LEAN) '-gcflags=work=-dwarf=false -l' $(USER_FLAGS)
+# Packages compile side by side, so threads within one compiler (-c) only cost time. So does frequent garbage collection.
+QUICK      := -dwarf=false -c=1
+LEAN       := -trimpath '-gcflags=all=$(QUICK)' '-gcflags=github.com/aws/aws-sdk-go-v2/service/...=$(QUICK) -l'
+export GOFLAGS := $(LEAN) '-gcflags=work=$(QUICK) -l' $(USER_FLAGS)
+export GOGC := 400
 export CGO_ENABLED := 0
 build install bench explore: GOFLAGS := $(LEAN) $(USER_FLAGS)
 dist test-dist: GOFLAGS := $(USER_FLAGS)
+bench lint dist test-dist: GOGC :=
 race: CGO_ENABLED := 1
 
 .PHONY: install dist test-dist publish-as build test test-full emulators race lint facts answers golden screens crash stacks explore bench demo commands check
@@ -45,8 +49,8 @@ publish-as:
 # Tests against other people's emulators and the aws CLI, all in Python, are too slow for every run.
 EMULATED := Moto|Ministack|AWSCommandLine
 # lint runs vet. Many tests wait, so more of them run at once than there are cores.
-# The collector and the parsing of certificates would only cost time.
-TEST := GOGC=400 GOMEMLIMIT=1GiB AWS_CA_BUNDLE= $(GO) test -vet=off -p 4 -parallel 8
+# The parsing of certificates would only cost time.
+TEST := GOMEMLIMIT=1GiB AWS_CA_BUNDLE= $(GO) test -vet=off -p 4 -parallel 8
 
 # With -short, searches and property tests run a sample. The slowest packages go first, so that no core idles at the end.
 test:
