@@ -19,7 +19,8 @@ dist test-dist: GOFLAGS := $(USER_FLAGS)
 bench lint dist test-dist: GOGC :=
 race: CGO_ENABLED := 1
 
-.PHONY: install dist test-dist publish-as build test test-full emulators race lint facts answers golden screens crash stacks explore bench demo commands check
+.PHONY: install dist test-dist publish-as build test test-full emulators race lint facts answers golden screens crash stacks explore bench \
+	demo commands check
 
 build:
 	$(GO) build -ldflags '-X main.version=$(RELEASE)' -o bin/reclaim .
