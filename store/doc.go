@@ -32,7 +32,8 @@
 //
 // # Damage
 //
-// Every value has a checksum over its bucket, key and content, so a changed byte affects one record and Check names it.
+// bbolt's pages have no checksums, so every value ends in a CRC-32C of its bucket, key and content. A changed byte then affects one record,
+// and Check names it. Only Check finds a claim whose key changed, and nothing finds a file that was replaced by another valid one.
 // A record or lock under a damaged key is reported in its own stack. All pages are checked before bbolt reads them,
 // so a damaged file gives record.ErrDamaged instead of a crash or a hang. Nothing is repaired silently;
 // only the copy of a team store is downloaded again.
@@ -41,4 +42,6 @@
 //
 // With Options.Team a commit is tried on the copy, appended to the stack's log (package teamlog), and then replayed into the copy
 // like any other machine's entry. If another writer took the entry's number, the copy catches up and the commit is tried again.
+// A commit takes one round trip, or two if it names a new resource.
+// Beside the logs, the bucket has store.json with the ID and format, hash.key, and probes/ from the server test.
 package store

@@ -11,6 +11,7 @@ import (
 )
 
 // Import fills an empty store from an export in one transaction. keyFile is the export's hash.key, or nil.
+// It must be empty, because two journals cannot be joined without renumbering history.
 // The store gets a new ID, so that no two stores share one; the earlier IDs become ancestors (S4).
 // Even an epoch makes a store non-empty, so no old lock can become valid again (S33). Nothing else may use s meanwhile.
 func (s *Store) Import(ctx context.Context, e *record.Export, keyFile []byte) error {
