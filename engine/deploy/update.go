@@ -124,7 +124,7 @@ func (t *task) ignoredRemovals(ctx context.Context, s *plan.Subject, it *plan.It
 	}
 	obs := t.read(ctx, s.Record.Key).Obs
 	var kept []string
-	in := diff.Input{Schema: schema, Desired: s.Desired, Recorded: s.Record.Params, Observed: obs, Sealer: t.env.Sealer}
+	in := diff.Input{Schema: schema, Desired: s.Desired, Recorded: s.Record.Params, Observed: obs, Sealer: t.env.Sealer, Stored: true}
 	for _, after := range diff.Compare(in).Fields {
 		if slices.ContainsFunc(removed, func(before diff.Field) bool {
 			return before.Path == after.Path && value.Equal(before.Observed, after.Observed)

@@ -18,7 +18,7 @@ func Compare(in Input) Result {
 	}
 	read := maskReferences(in.Schema.Conceal(obs.Params, in.Desired, in.Recorded, in.Sending), in.Desired, in.Recorded, in.Sending)
 	w := &walker{compare: comparer{sealer: in.Sealer, sub: true, principals: obs.Principals}, gaps: obs.Gaps, atCreate: in.Filled,
-		fields: make([]Field, 0, len(in.Schema.Params))}
+		stored: in.Stored, fields: make([]Field, 0, len(in.Schema.Params))}
 	for i := range in.Schema.Params {
 		f := param(in.Schema, i)
 		w.visit(place{path: value.Path("").Child(f.Name), f: f, immutable: f.Mode == resource.Immutable || f.Mode == resource.KeyParam,
@@ -67,6 +67,7 @@ type place struct {
 	item      bool // a collection member, which differs if it is missing even while parts are unknown
 	writeOnly bool // inherited from an outer field
 	loose     bool // inherited from an outer field
+	entry     bool // a map's entry that we never set
 
 	want, last, sent, read value.Value // Input's Desired, Recorded, Sending and Observed
 }
@@ -93,6 +94,7 @@ type walker struct {
 	compare  comparer
 	gaps     map[value.Path]resource.Gap
 	atCreate Filled
+	stored   bool
 	fields   []Field
 }
 
@@ -106,6 +108,11 @@ func (w *walker) emit(p place, v Verdict, reason words.Fact) {
 		d, o, r = d.AsSensitive(), o.AsSensitive(), r.AsSensitive()
 	} else if secretInside(p.f) {
 		d, o, r = markParts(p.f, d), markParts(p.f, o), markParts(p.f, r)
+	}
+	if w.stored && p.entry {
+		o = o.AsSensitive()
+	} else if w.stored && !o.IsScalar() && !strings.HasSuffix(p.path.Top(), "Tags") {
+		o, _ = hideOthers(p.f, o, []value.Value{p.want, p.last, p.sent})
 	}
 	seal := w.compare.sealer.Seal
 	w.fields = append(w.fields, Field{Path: p.path, Verdict: v, Desired: seal(d), Observed: seal(o), Recorded: seal(r),
@@ -124,6 +131,13 @@ func (w *walker) emitMember(p place, reason words.Fact) {
 	w.emitCloud(p, reason, false)
 	w.fields[len(w.fields)-1].Outside = !p.loose || strings.HasSuffix(p.path.Top(), "Tags")
 	w.markAddedLater(p)
+	w.markKept(p)
+}
+
+// markKept marks the last field to be kept if others set it. A map's entries count even where the service may have added them.
+func (w *walker) markKept(p place) {
+	last := &w.fields[len(w.fields)-1]
+	last.Keep = !p.shared && !p.immutable && !p.f.ReadOnly && (last.Outside || p.entry || p.f.Type == resource.TMap && !isEmpty(p.read))
 }
 
 func (w *walker) visit(p place) {
@@ -132,7 +146,7 @@ func (w *walker) visit(p place) {
 	}
 	switch {
 	case p.want.IsNil():
-		if _, gap := gapFor(w.gaps, p.path); gap || !p.f.Shared || p.read.IsNil() || !w.descend(p) {
+		if _, gap := gapFor(w.gaps, p.path); gap || !p.f.Shared && !sharedWithOthers(p) || p.read.IsNil() || !w.descend(p) {
 			w.notSet(p)
 		}
 	case w.gapped(p):

@@ -50,6 +50,7 @@ func (w *walker) object(p place) bool {
 			c.sensitive = c.sensitive || p.hidden() && !c.ours()
 			if !p.f.Shared && !c.ours() && c.read.IsSet() {
 				c.loose = c.loose || p.f.Type != resource.TMap // a member that is newer than the schema
+				c.entry = p.f.Type == resource.TMap
 				w.emitMember(c, words.FieldNotSet.With())
 				continue
 			}
@@ -212,7 +213,13 @@ func (w *walker) indexed(p place) bool {
 	for i, d := range p.want.Items() {
 		c := p.at(p.path.At(i), el, d, at(p.last, i), at(p.sent, i), p.read.Items()[i])
 		c.sensitive = c.sensitive || hidden // items may have moved
+		before := len(w.fields)
 		w.visit(c)
+		if len(p.want.Items()) > 1 && slices.ContainsFunc(w.fields[before:], Field.Changes) { // it may be another item now
+			for j := before; j < len(w.fields); j++ {
+				w.fields[j].Keep = false
+			}
+		}
 	}
 	return true
 }

@@ -51,6 +51,8 @@ type Field struct {
 	Outside bool `json:"outside,omitempty"`
 	// ListGrew is set if the field is Outside only because of new list items. Resources that use the object add those too.
 	ListGrew bool `json:"-"`
+	// Keep is set if a write must repeat the value that was read: see [WithKept]. Providers keep the members of shared collections.
+	Keep bool `json:"-"`
 }
 
 // Changes reports whether a deploy writes the field, or may once its value is known.
@@ -72,6 +74,8 @@ type Input struct {
 	Filled   Filled    // nil where the read after the create was not kept
 	Observed *resource.Observation
 	Sealer   value.Sealer // compares sensitive values; without a key they are unverified
+	// Stored says that the result goes into a store, so the variables that others set are sealed too.
+	Stored bool
 }
 
 // Result of a comparison.

@@ -68,10 +68,11 @@ func (w *walker) filled(p place) {
 	if !why.IsZero() {
 		w.emitCloud(p, why, false)
 		w.fields[len(w.fields)-1].Outside = true
-		return
+	} else {
+		w.emitCloud(p, words.FieldFilled.With(), true)
+		w.markAddedLater(p)
 	}
-	w.emitCloud(p, words.FieldFilled.With(), true)
-	w.markAddedLater(p)
+	w.markKept(p)
 }
 
 // whyNotFilled says why the service cannot have filled in v by itself, or is zero. The reason never contains the value.

@@ -14,7 +14,7 @@ import (
 )
 
 func (s Subject) compare(obs *resource.Observation) diff.Result {
-	in := diff.Input{Schema: s.Provider.Schema(), Desired: s.Desired, Observed: obs, Sealer: s.Sealer}
+	in := diff.Input{Schema: s.Provider.Schema(), Desired: s.Desired, Observed: obs, Sealer: s.Sealer, Stored: true}
 	if r := s.Record; r != nil {
 		in.Recorded, in.Sending, in.Filled = r.Params, r.Pending, r.Filled
 	}

@@ -99,6 +99,7 @@ func (m *maker) makeItem(ctx context.Context, s *Subject) (Item, error) {
 	m.orderAfterSiblings(&it, s.Provider.Schema())
 	m.inheritBlock(&it)
 	m.foreseeReplacement(&it, *s)
+	noteNotKept(&it, s.Provider.Schema())
 	m.hideSecrets(it.Fields)
 	m.publish(&it, *s)
 	if it.Action == action.Create && len(s.Twins) > 0 {

@@ -4,10 +4,12 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/diff"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/words"
 )
 
 // Outside returns the fields that somebody set where the template says nothing.
@@ -40,15 +42,42 @@ func (m *maker) attributeOutside(r *record.Record, schema *resource.Schema, fiel
 		case schema.Local && value.OfMap(r.Params).HasSensitive(): // a secret file has a default mode of its own
 			f.Outside = false
 		default:
-			member := f.Observed
-			if key := schema.Param(f.Path.Top()).ItemKey; key != "" && member.Get(key).IsSet() {
-				member = member.Get(key)
+			member, addable := memberOf(f, schema.Param(f.Path.Top()))
+			adds := func(by *record.Record) bool {
+				return f.ListGrew && refersTo(by, r) || addable && addsMember(by, r, member)
 			}
-			adds := func(by *record.Record) bool { return f.ListGrew && refersTo(by, r) || addsMember(by, r, member) }
 			f.Outside = !slices.ContainsFunc(namesOf(r), func(name string) bool {
 				return slices.ContainsFunc(m.byText()[strings.ToLower(name)], adds)
 			})
 		}
+	}
+}
+
+// memberOf returns what another record would have to name to have added the field, and whether any can have.
+func memberOf(f *diff.Field, param *resource.Field) (_ value.Value, addable bool) {
+	if id := f.Observed.Get(param.ItemKey); param.ItemKey != "" && id.IsSet() {
+		return id, true
+	}
+	// A secret among our items hides the others, but not their paths.
+	if id, ok := strings.CutPrefix(string(f.Path), param.Name+"["+param.ItemKey+"="); ok && f.Code == words.FieldNotOurs {
+		return value.Of(strings.Trim(id, `"]`)), true
+	}
+	// Any record would fit a value without readable parts.
+	return f.Observed, f.Code != words.FieldNotSet && (len(scalars(f.Observed)) > 0 || param.Shared && param.Type == resource.TList)
+}
+
+// noteNotKept names what was set outside and goes with a change: all of a replaced object, and parts of a list's rewritten item.
+func noteNotKept(it *Item, schema *resource.Schema) {
+	var gone []value.Path
+	for i := range it.Fields {
+		f := &it.Fields[i]
+		rewritten := !f.Keep && !f.Immutable && !schema.Local && f.Code != words.FieldNotOurs && strings.Contains(string(f.Path), "[")
+		if f.Outside && (it.Action == action.Replace || it.Action == action.Update && rewritten) {
+			gone, f.Outside, f.Folded = append(gone, f.Path), false, true
+		}
+	}
+	if len(gone) > 0 {
+		it.also(words.OutsideNotKept.With(paths(gone)))
 	}
 }
 

@@ -12,7 +12,7 @@ import (
 
 // S30: withheld fields are named, so they are not recorded as written.
 func TestCallsWithABlockedFieldAreSkipped(t *testing.T) {
-	change := resource.Change{Write: []string{"Label", "Note", "Shape"}, Desired: params()}
+	change := resource.Change{Write: []string{"Label", "Note", "Shape"}, Desired: params(), Observed: &resource.Observation{}}
 	fields := []diff.Field{{Path: "Size.Deep", Verdict: diff.Blocked}, {Path: "Label", Verdict: diff.Differs}}
 	calls, held, err := SyncCalls(fakeProvider{schema: named}, change, fields)
 	if err != nil {

@@ -66,6 +66,9 @@ func SyncCalls(p resource.Provider, c resource.Change, fields []diff.Field) (cal
 	if len(c.Write) == 0 && len(c.Own) == 0 && !p.Schema().Shrinks(c.Key, c.Desired) {
 		return nil, nil, nil
 	}
+	if !p.Schema().Local { // a file keeps its mode by itself, unless it becomes secret
+		c.Desired = diff.WithKept(c.Desired, c.Observed.Params, fields)
+	}
 	all, err := p.Sync(c)
 	if err != nil {
 		return nil, nil, err

@@ -1,0 +1,85 @@
+package deploy_test
+
+import (
+	"bytes"
+	"encoding/json"
+	"strings"
+	"testing"
+
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+	"reclaim/providers/awssim"
+)
+
+const theirValue = "swordfish"
+
+// wantUnsaid fails if the plan of text, or a record, has the value that a stranger set.
+func (w *world) wantUnsaid(text string) {
+	w.t.Helper()
+	kept, err := json.Marshal([]any{w.plan(w.graph(text)), w.records()})
+	if must(w.t, err); bytes.Contains(kept, []byte(theirValue)) {
+		w.t.Errorf("the stranger's value would be stored for\n%s", text)
+	}
+}
+
+// S26, S29, S32
+func TestAVariableSetByHandCountsAndStays(t *testing.T) {
+	app := func(name, more string) string {
+		return "Parameters: {Key: {Type: String, NoEcho: true, Default: hidden-key}}\n" + stack(role,
+			"  Fn: {Type: AWS::Lambda::Function, Properties: {FunctionName: "+name+", Role: !GetAtt Role.Arn, Runtime: python3.13,\n"+
+				"    Handler: index.handler, Code: {ZipFile: pass}, "+more+"}}\n",
+			"  May: {Type: AWS::Lambda::Permission, Properties: {FunctionName: !Ref Fn, Action: lambda:InvokeFunction, Principal: s3.amazonaws.com}}\n")
+	}
+	w := newWorld(t, quickCloud)
+	wantDone(t, w.deploy(app("fn", "Environment: {Variables: {KEY: !Ref Key}}")))
+	must(t, w.sim.Do(awssim.Action{Service: "lambda", Op: "UpdateFunctionConfiguration", Region: "eu-west-1", Params: map[string]any{
+		"FunctionName": "fn", "Environment": map[string]any{"Variables": map[string]any{"KEY": "hidden-key", "SWITCH": theirValue}}}}))
+	w.elapse()
+	d, err := plan.FindDrift(t.Context(), w.planEnv(), w.stack)
+	if must(t, err); !d.Drifted() {
+		t.Error("no drift")
+	}
+	for _, step := range [][2]string{
+		{"Environment: {Variables: {ONE: one}}", `{"ONE":"one","SWITCH":"swordfish"}`},
+		{"Environment: {Variables: {ONE: two}}", `{"ONE":"two","SWITCH":"swordfish"}`},
+		{"", `{"SWITCH":"swordfish"}`},
+		{"Environment: {Variables: {NEW: one}}", `{"NEW":"one","SWITCH":"swordfish"}`},
+	} {
+		text := app("fn", step[0])
+		w.wantUnsaid(text)
+		wantDone(t, w.deploy(text))
+		w.elapse()
+		w.wantUnsaid(text)
+		if state, _ := json.Marshal(w.sim.State().Functions); !bytes.Contains(state, []byte(step[1])) {
+			t.Fatalf("want %s in %s", step[1], state)
+		}
+		if p := w.plan(w.graph(text)); p.HasChanges() || p.CountOutside() != 1 {
+			t.Errorf("after %q: %v, and %d set outside", step[0], p.Counts(), p.CountOutside())
+		}
+	}
+	p := w.plan(w.graph(app("other", "Environment: {Variables: {NEW: one}}")))
+	if it := p.Item("Fn", 0); !it.Why.Has(words.OutsideNotKept) || p.CountOutside() > 0 {
+		t.Errorf("a replacement says %q", it.Detail)
+	}
+}
+
+// S26, S29
+func TestCloudControlKeepsTheEntriesOfOthers(t *testing.T) {
+	const typ = "AWS::ElastiCache::ParameterGroup"
+	group := func(more string) string {
+		return stack("  Group: {Type: " + typ + ", Properties: {CacheParameterGroupFamily: redis7, Description: d, " + more + "}}\n")
+	}
+	w := newWorld(t, quickCloud)
+	wantDone(t, w.deploy(group("Properties: {ours: first}")))
+	w.stranger("UpdateResource", map[string]any{"TypeName": typ, "Identifier": w.records()["Group"].Physical,
+		"PatchDocument": `[{"op": "add", "path": "/Properties/theirs", "value": "` + theirValue + `"}]`})
+	for _, more := range []string{"Properties: {ours: second}", "Properties: {ours: third}", ""} {
+		w.elapse()
+		w.wantUnsaid(group(more))
+		wantDone(t, w.deploy(group(more)))
+		state, _ := json.Marshal(w.sim.State().Resources)
+		if !bytes.Contains(state, []byte(theirValue)) || strings.Contains(string(state), `"ours"`) != (more != "") {
+			t.Fatalf("after %q: %s", more, state)
+		}
+	}
+}

@@ -1,0 +1,123 @@
+package diff
+
+import (
+	"slices"
+
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+)
+
+// WithKept adds the values of the fields marked Keep to desired, because many services replace a whole map or object (S26, S29).
+// The result is for one call, and must not be stored.
+func WithKept(desired, read value.Map, fields []Field) value.Map {
+	for i := range fields {
+		if f := &fields[i]; f.Keep {
+			desired = graft("", f.Path, value.OfMap(desired), value.OfMap(read)).Fields()
+		}
+	}
+	return desired
+}
+
+// graft copies the value at path from read into want. Both lie at here.
+func graft(here, path value.Path, want, read value.Value) value.Value {
+	if here == path {
+		return read.Rewrite(masked)
+	}
+	for name, r := range read.Fields() {
+		if next := here.Child(name); path.Within(next) {
+			return value.OfMap(want.Fields().With(name, graft(next, path, want.Get(name), r)))
+		}
+	}
+	for i, item := range want.Items() {
+		if next, r := counterpart(here, path, i, item, read.Items()); r.IsSet() {
+			items := slices.Clone(want.Items())
+			items[i] = graft(next, path, item, r)
+			return value.ListOf(items...)
+		}
+	}
+	return want
+}
+
+// counterpart returns the path and the read of a list's i-th item, if path leads into it.
+func counterpart(list, path value.Path, i int, item value.Value, read []value.Value) (value.Path, value.Value) {
+	if path.Within(list.At(i)) && i < len(read) {
+		return list.At(i), read[i]
+	}
+	for key, v := range item.Fields() {
+		if id, ok := v.Str(); ok && path.Within(list.Item(key, id)) {
+			return list.Item(key, id), byID(&resource.Field{ItemKey: key}, value.ListOf(read...)).first(id)
+		}
+	}
+	return "", value.Value{}
+}
+
+// shortestSecret spares texts such as "on": masking those would garble a service's error and hide nothing.
+const shortestSecret = 4
+
+// masked keeps a text out of errors that quote the request.
+func masked(v value.Value) value.Value {
+	if v.Kind() == value.String && len(v.Reveal()) >= shortestSecret {
+		return v.AsSensitive()
+	}
+	return v
+}
+
+// hideOthers marks the variables in read that none of ours has, and reports whether there are any. They may be secrets (S32).
+func hideOthers(f *resource.Field, read value.Value, ours []value.Value) (_ value.Value, found bool) {
+	if read.Sensitive() || f.Shared {
+		return read, false
+	}
+	switch read.Kind() {
+	case value.List:
+		var known []value.Value
+		for _, o := range ours {
+			known = append(known, o.Items()...)
+		}
+		items := slices.Clone(read.Items())
+		for i := range items {
+			v, inside := hideOthers(elem(f), items[i], known)
+			items[i], found = v, found || inside
+		}
+		if found {
+			return value.ListOf(items...), true
+		}
+	case value.Object:
+		for name, v := range read.Fields() {
+			if v, inside := hideMember(f, read, name, v, ours); inside {
+				read, found = value.OfMap(read.Fields().With(name, v)), true
+			}
+		}
+	}
+	return read, found
+}
+
+// hideMember is hideOthers for one member. A variable is an entry of a map, or the Value beside a Name.
+// The registry calls many maps documents, such as a job's arguments.
+func hideMember(f *resource.Field, read value.Value, name string, v value.Value, ours []value.Value) (value.Value, bool) {
+	var known []value.Value
+	pair := name == "Value" && read.Get("Name").IsSet()
+	for _, o := range ours {
+		if o.Sensitive() {
+			return v, false // emit hides all of it
+		}
+		if o.Get(name).IsSet() && (!pair || value.Equal(o.Get("Name"), read.Get("Name"))) {
+			known = append(known, o.Get(name))
+		}
+	}
+	entry := f.Type == resource.TMap || f.Type == resource.TJSON && f.Loose && v.IsScalar()
+	if len(known) == 0 && (pair || entry) {
+		return v.AsSensitive(), true
+	}
+	return hideOthers(member(f, name), v, known)
+}
+
+// sharedWithOthers reports whether a value that left the template has map entries that we never set, and can stay with those alone.
+func sharedWithOthers(p place) bool {
+	if !p.ours() || p.immutable || p.f.Stays || slices.ContainsFunc(p.f.Fields, func(f resource.Field) bool { return f.Required }) {
+		return false
+	}
+	return slices.ContainsFunc(p.read.Fields().Keys(), func(name string) bool {
+		c := p.child(name)
+		return p.f.Type == resource.TMap && !c.ours() || sharedWithOthers(c)
+	})
+}
