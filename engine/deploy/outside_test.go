@@ -28,7 +28,8 @@ func TestAVariableSetByHandCountsAndStays(t *testing.T) {
 		return "Parameters: {Key: {Type: String, NoEcho: true, Default: hidden-key}}\n" + stack(role,
 			"  Fn: {Type: AWS::Lambda::Function, Properties: {FunctionName: "+name+", Role: !GetAtt Role.Arn, Runtime: python3.13,\n"+
 				"    Handler: index.handler, Code: {ZipFile: pass}, "+more+"}}\n",
-			"  May: {Type: AWS::Lambda::Permission, Properties: {FunctionName: !Ref Fn, Action: lambda:InvokeFunction, Principal: s3.amazonaws.com}}\n")
+			"  May: {Type: AWS::Lambda::Permission, Properties: {FunctionName: !Ref Fn, Action: lambda:InvokeFunction,\n"+
+				"    Principal: s3.amazonaws.com}}\n")
 	}
 	w := newWorld(t, quickCloud)
 	wantDone(t, w.deploy(app("fn", "Environment: {Variables: {KEY: !Ref Key}}")))

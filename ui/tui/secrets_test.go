@@ -48,13 +48,13 @@ func TestATypedParameterKeepsItsSpaces(t *testing.T) {
 	})
 }
 
-func TestAVariableSetByOthersIsShownOnlyOnRequest(t *testing.T) {
+func TestAPlanNamesAVariableSetByOthersWithoutItsValue(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", role("Pay", ""), function("Pay", 128, "pass"))
 		variables := map[string]any{"Variables": map[string]any{"TOKEN": "swordfish"}}
 		w.byHand("UpdateFunctionConfiguration", map[string]any{"FunctionName": "shop-pay", "Environment": variables}, nil)
 		time.Sleep(time.Minute)
 		u := w.open("shop.yaml").size(300, 100).on("PayFn").sees("env …").seesNo("swordfish")
-		u.press("y").seesNo("swordfish").press("esc enter").sees("swordfish")
+		u.press("y").seesNo("swordfish").press("esc enter").sees("TOKEN").seesNo("swordfish")
 	})
 }
