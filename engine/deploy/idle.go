@@ -42,7 +42,7 @@ func NoChanges(p *plan.Plan) Outcome {
 		}
 		o.Items = append(o.Items, r)
 	}
-	if blocked := len(o.Exits); blocked > 0 {
+	if blocked := p.CountBlocked(); blocked > 0 {
 		o.Summary = fmt.Sprintf("Nothing was changed: %s blocked.", words.Plural(blocked, "resource is", "resources are"))
 	}
 	slices.Sort(o.Exits)

@@ -168,6 +168,9 @@ func blockDependents(items []Item) {
 		if len(it.Cause) > 0 && (it.Action == action.Reclaim || it.Action == action.Adopt) {
 			replacedNext[it.ID] = true
 		}
+		if blocked[it.ID] && slices.Contains(it.DependsOn, it.ID) && it.CanRun() {
+			it.block(verdict.DependencyBlocked, words.OldOneWaits.With())
+		}
 		if j := slices.IndexFunc(it.DependsOn, func(id string) bool { return blocked[id] }); j >= 0 && it.CanRun() {
 			it.block(verdict.DependencyBlocked, words.WaitsForBlocked.With(it.DependsOn[j]))
 		}

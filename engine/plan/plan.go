@@ -143,3 +143,14 @@ func (p *Plan) Secrets(entries []string) []string {
 		return !command.IsSecret(w) && !strings.HasPrefix(w, "file://")
 	})
 }
+
+// CountBlocked is how many resources are blocked. Two versions of one count once.
+func (p *Plan) CountBlocked() int {
+	ids := map[string]bool{}
+	for i := range p.Items {
+		if it := &p.Items[i]; it.Action == action.Blocked {
+			ids[it.ID] = true
+		}
+	}
+	return len(ids)
+}

@@ -75,14 +75,27 @@ func (s Subject) rollbackAdvice(old *record.Record) words.Fact {
 	if in := s.Record.Made(); in != nil {
 		run = cmp.Or(in.Maker(), run)
 	}
-	stays := func(o record.Record) bool {
-		in := o.Made()
-		return s.State.Uses(&o, s.Record.Ref()) && (in == nil || in.Maker() != run || in.Replaces > 0)
-	}
-	if s.State != nil && slices.ContainsFunc(s.State.Records, stays) { // a rollback may refuse
+	if s.State != nil && s.State.outlasts(run, s.Record, map[record.Ref]bool{}) {
 		return s.forgetAdvice(old)
 	}
 	return words.OldOneInTheWay.With(old.Physical, s.Flags.Line("rollback", run))
+}
+
+// outlasts reports whether a rollback of run would leave a record, or something that uses it (S23, S24).
+func (s *State) outlasts(run string, r *record.Record, seen map[record.Ref]bool) bool {
+	seen[r.Ref()] = true
+	for i := range s.Records {
+		o := &s.Records[i]
+		if o.ID == r.ID || seen[o.Ref()] || !s.Uses(o, r.Ref()) {
+			continue
+		}
+		in, u := o.Made(), UndoOf(run, o, s.Records)
+		if in == nil || in.Maker() != run || u.Later > 0 || o.DeletionPolicy == record.PolicyRetain ||
+			in.Replaces > 0 && (u.Old == nil || u.Old.Status == record.Deleting) || s.outlasts(run, o, seen) {
+			return true
+		}
+	}
+	return r.Origin == record.Presumed
 }
 
 // forgetAdvice is the way back once dependents have moved: without the new record, the replaced one is current again.

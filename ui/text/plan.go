@@ -157,7 +157,7 @@ func (pg Page) total(p *plan.Plan) string {
 		outside := p.CountOutside()
 		return cmp.Or(when(pg.OnlyOutputs, onlyOutputs), "No changes.") + when(outside > 0, " "+OutsideCount(outside)+".")
 	case run == 0:
-		return "Nothing can run: " + words.Plural(blocked, "resource is", "resources are") + " blocked."
+		return "Nothing can run: " + words.Plural(p.CountBlocked(), "resource is", "resources are") + " blocked."
 	default:
 		return words.Count(run, "change") + when(blocked > 0, fmt.Sprintf(" can run, %d blocked", blocked)) + "."
 	}
