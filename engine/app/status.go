@@ -131,6 +131,11 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 		if !r.Refused || s.Template == "" {
 			use(r.Template, r.Plan)
 		}
+		if r.Of != "" { // or the next plan would repeat what was rolled back
+			if last := record.LastWithParameters(runs[:i+1]); last != nil && last.Template != "" {
+				s.Template, s.fingerprint = last.Template, last.Plan
+			}
+		}
 		if r.Plan != "" {
 			planned = &runs[i]
 		}

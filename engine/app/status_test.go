@@ -1,0 +1,31 @@
+package app
+
+import (
+	"slices"
+	"testing"
+	"testing/synctest"
+
+	"reclaim/engine/plan"
+)
+
+func TestAStackIsNotPlannedWithWhatWasRolledBack(t *testing.T) {
+	const content = `Parameters: {More: {Type: String, Default: "no"}}
+Conditions: {More: !Equals [!Ref More, "yes"]}
+Resources:
+  One: {Type: Std::FS::File, Properties: {Path: one, Content: x}}
+  Two: {Type: Std::FS::File, Condition: More, Properties: {Path: two, Content: x}}
+`
+	synctest.Test(t, func(t *testing.T) {
+		w := newWorld(t)
+		w.apply(0, w.plan(content))
+		c := w.plan(content, "More=yes")
+		id, run := c.Plan.Stack, w.apply(0, c).Execution
+		w.apply(0, must(w.PlanRollback(w.ctx, id, run)), plan.GrantDelete)
+		if args := must(w.Status(w.ctx, id)).PlanArgs; args == nil || slices.Contains(args, "More=yes") {
+			t.Errorf("status suggests %q", args)
+		}
+		if p := must(w.PlanStack(w.ctx, id)).Plan; p.HasChanges() {
+			t.Errorf("the stack's plan has %v", p.Counts())
+		}
+	})
+}
