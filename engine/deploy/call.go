@@ -109,7 +109,7 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 			return end
 		}
 		if err == nil {
-			rec.InFlight, t.oldDependencies = nil, nil
+			rec.InFlight, t.oldDependencies, t.intact = nil, nil, false
 			for _, d := range rec.DependsOn {
 				t.used.Store(d, t.now())
 			}
@@ -131,7 +131,7 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 
 // recordRejection commits that a call was not executed, and will not be sent again.
 func (t *task) recordRejection(ctx context.Context, rec *record.Record, c resource.Call, why string) ending {
-	rec.InFlight = nil
+	rec.InFlight, rec.DeleteRefused = nil, t.intact
 	if t.oldDependencies != nil {
 		rec.DependsOn, t.oldDependencies = *t.oldDependencies, nil
 	}
@@ -157,7 +157,7 @@ func (t *task) sendCall(ctx context.Context, rec *record.Record, c resource.Call
 // journalCall journals a call. The same transaction checks the lock (S33).
 func (t *task) journalCall(ctx context.Context, rec *record.Record, call string) ending {
 	now := t.now().UTC()
-	rec.TouchedAt = now
+	rec.TouchedAt, rec.DeleteRefused = now, false
 	rec.InFlight = &record.InFlight{Call: call, Execution: t.lock.Execution, SentAt: now, Deadline: crash.Scale(t.provider.Schema().Deadlines.Call)}
 	if err := t.journal.put(ctx, rec, record.StepCall(rec.ID, call, "before"), ""); err != nil {
 		return t.commitFailed(err)

@@ -101,6 +101,7 @@ func (t *task) sendDelete(ctx context.Context, s *plan.Subject) (acknowledged bo
 	if end := t.guardData(s); end.ended() {
 		return false, end
 	}
+	t.intact = rec.Status != record.Deleting || rec.DeleteRefused
 	rec.Status = record.Deleting
 	before, err := s.Unmake(d, obs)
 	if err != nil {

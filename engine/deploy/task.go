@@ -50,6 +50,7 @@ type task struct {
 	fixed           []value.Path  // fields that the service refused to change in place
 	keyReused       bool          // the read after the delete found another object at the key
 	expiring        bool          // the delete was refused as resource.Expiring
+	intact          bool          // no call of this or an earlier delete can have run
 	attempts        int
 	polls           int // reads that did not show the new object yet
 

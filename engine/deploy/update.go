@@ -74,7 +74,7 @@ func (t *task) finishUpdate(ctx context.Context, s *plan.Subject, it *plan.Item,
 	if rec.Incomplete != "" { // the update added any missing ownership tags
 		rec.Incomplete, rec.Nonce = "", cmp.Or(s.Change(obs, nil).Own[resource.TagNonce], rec.Nonce)
 	}
-	rec.Status, rec.Intent = record.Created, rec.Intent.Settled()
+	rec.Status, rec.Intent, rec.DeleteRefused = record.Created, rec.Intent.Settled(), false
 	if end := t.save(uncancelled(ctx, rec.ID), rec, words.RunInSync.With().String()); end.ended() {
 		return end
 	}

@@ -93,7 +93,7 @@ func (s Subject) decideExisting(it *Item) {
 			return
 		}
 		it.block(verdict.Foreign, s.whyStranger(obs), takeOver(s.ID, it.Physical))
-	case r.Status == record.Deleting && s.inWindow():
+	case r.Status == record.Deleting && !r.DeleteRefused && s.inWindow():
 		s.wait(it, words.BeingDeleted.With())
 	default:
 		s.planSync(it, obs)

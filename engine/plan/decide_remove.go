@@ -49,7 +49,7 @@ func (s Subject) remove(it *Item, policy string) {
 		it.act(action.Retain, GrantChange, words.OnOtherMachine.With())
 	case s.Look.Err != nil:
 		s.blockUnread(it)
-	case obs == nil && s.inWindow() && s.Record.Status == record.Deleting:
+	case obs == nil && s.inWindow() && s.Record.Status == record.Deleting && !s.Record.DeleteRefused:
 		s.wait(it, words.BeingDeleted.With())
 	case obs == nil && s.inWindow(), s.tagsLag(obs):
 		s.wait(it, words.NotVisibleYet.With())

@@ -125,6 +125,7 @@ func (s *scanner) record(r *Record) {
 	s.strings(member{"incomplete", &r.Incomplete})
 	r.RolledBack = s.has("rolledBack") && s.boolean()
 	r.ToDelete = s.has("toDelete") && s.boolean()
+	r.DeleteRefused = s.has("deleteRefused") && s.boolean()
 	s.strings(member{"note", &r.Note}, member{"running", &r.Running})
 	if s.has("custom") {
 		r.Custom = new(Custom)

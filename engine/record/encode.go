@@ -62,6 +62,7 @@ func (p *printer) record(r *Record) {
 	p.optional("incomplete", r.Incomplete)
 	p.flag("rolledBack", r.RolledBack)
 	p.flag("toDelete", r.ToDelete)
+	p.flag("deleteRefused", r.DeleteRefused)
 	p.optional("note", r.Note)
 	p.optional("running", r.Running)
 	if r.Custom != nil {

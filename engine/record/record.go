@@ -125,6 +125,8 @@ type Record struct {
 	RolledBack bool `json:"rolledBack,omitempty"`
 	// ToDelete is set if the record was made from a tombstone in order to delete its object.
 	ToDelete bool `json:"toDelete,omitempty"`
+	// DeleteRefused is set while the status is Deleting, if every call of the delete was certainly not run (S10).
+	DeleteRefused bool `json:"deleteRefused,omitempty"`
 	// Note is free text. No run writes it, but an imported store may have it.
 	Note string `json:"note,omitempty"`
 	// Running names a create request that no run has waited for yet (--no-wait).
