@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"strings"
 
+	"reclaim/engine/action"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 )
@@ -59,4 +60,11 @@ func (s *Subject) pinFoundName() {
 	if s.Generated && r != nil && r.Type == schema.Type && obs != nil && PinnedName(r, schema) == "" && !r.Params[schema.Name.Param].IsSet() {
 		s.rename(cmp.Or(obs.Params.Text(schema.Name.Param), s.Name))
 	}
+}
+
+// ProposesNames reports whether the plan shows generated names that only a deploy of this very plan uses.
+func (p *Plan) ProposesNames() bool {
+	return p.Awaits() == "" && p.Any(func(it *Item) bool {
+		return it.Name != "" && (it.Action == action.Replace || it.Action == action.Create && it.Status == "")
+	})
 }

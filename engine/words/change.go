@@ -37,6 +37,7 @@ var (
 	NotedOnly            = defineRow("change.noted-only", "nothing is sent: %1", "Nothing is sent. Only the record changes: %1.")
 	SettingsBlocked      = define("change.settings-blocked", "%1 could not be read.")
 	OutsideNotKept       = define("change.outside-not-kept", "What somebody set outside the template will be lost: %1.")
+	NamesProposed        = define("change.names-proposed", "Only deploy --plan %1 uses these generated names.")
 	ReplacedNext         = define("change.replaced-next",
 		"Its %1 cannot be changed in place. The next plan replaces it, and asks for that separately.")
 	Immutable      = define("change.immutable", "Its %1 cannot be changed in place, so a new one is needed.")

@@ -36,6 +36,9 @@ func (pg Page) Plan(p *plan.Plan, next []string) string {
 	w.outside(outsideOf(p))
 	w.outputs(p.Outputs)
 	w.section(plain, pg.total(p))
+	if len(next) > 0 && p.ProposesNames() { // a deploy shows its own plan without next
+		w.para(0, faint, words.NamesProposed.With(words.Short(p.Fingerprint)).String())
+	}
 	w.next(next)
 	return pg.PlanHead(p) + w.String()
 }
