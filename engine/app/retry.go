@@ -1,6 +1,7 @@
 package app
 
 import (
+	"context"
 	"slices"
 	"strconv"
 
@@ -28,12 +29,16 @@ func (a *App) retryArgs(c *Change, only []string) []string {
 }
 
 // refineRetry rewrites the retry command after a run: it drops flags that are done and adds missing approvals.
-func (a *App) refineRetry(o *deploy.Outcome, r *deploy.Request, part *plan.Plan, given deploy.Grants) {
+func (a *App) refineRetry(ctx context.Context, c *Change, o *deploy.Outcome, r *deploy.Request, part *plan.Plan, given deploy.Grants) {
 	i := slices.Index(o.Next, a.Line(r.NextArgs...))
 	if i < 0 || o.Rollback != nil || len(part.Only) > 0 {
 		return
 	}
 	left := remaining(part, o)
+	if renames := a.renameCommands(ctx, c, left); renames != nil { // a retry would be blocked again
+		o.Next = slices.Replace(o.Next, i, i+1, renames...)
+		return
+	}
 	args := a.retryArgs(&Change{Plan: remaining(r.Plan, o)}, stillNamed(r.Only, left))
 	if given.MissingFlags(left) == "" && !a.Throwaway {
 		o.Next[i] = a.Line(args...)

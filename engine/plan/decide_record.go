@@ -22,7 +22,7 @@ func (s Subject) recordOnly(it *Item) string {
 	case r.ToDelete:
 		return "DeletionPolicy"
 	case !slices.Equal(r.DependsOn, s.Refs):
-		return "DependsOn"
+		return words.ItsDependencies.With().String()
 	case s.Look.Obs != nil && s.outputsDiffer():
 		return "outputs"
 	}

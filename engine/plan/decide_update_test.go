@@ -71,7 +71,7 @@ func existing() map[string]decision {
 			func(s *Subject) { s.Policies.UpdateReplace = record.PolicyRetain }), action: action.Update, needs: change,
 			says: words.NotedOnly.With("UpdateReplacePolicy from none to Retain")},
 		"a new dependency updates only the record": {of: recorded(named, func(s *Subject) { s.Refs = []record.Ref{{ID: "Api", Gen: 1}} }),
-			action: action.Update, needs: change, says: words.NotedOnly.With("DependsOn")},
+			action: action.Update, needs: change, says: words.NotedOnly.With(words.ItsDependencies.With())},
 		"S12: an object missing within the delay is waited for": {of: recorded(named, gone, recently),
 			action: action.Wait, needs: change, says: words.CheckedAgainAt.With("15:00:29 UTC")},
 		"S12: an object missing after the delay is recreated": {of: recorded(named, gone),

@@ -3,6 +3,7 @@ package plan
 import (
 	"context"
 	"slices"
+	"strconv"
 	"sync"
 
 	"reclaim/engine/action"
@@ -29,9 +30,12 @@ func (m *maker) blockRenamed(items []Item) {
 		if j < 0 {
 			continue
 		}
-		it.block(verdict.ClaimedTwice, words.Renamed.With(it.Physical, same[j].ID, it.ID))
+		to := same[j].ID
+		keep := words.KeepRenamed.With(m.env.Flags.Line("state", "forget", m.stack.String(), it.ID, "--gen", strconv.Itoa(it.Gen)),
+			approvalLine(GrantAdopt, to, it.Physical))
+		it.block(verdict.ClaimedTwice, words.Renamed.With(it.Physical, to, it.ID), words.RemoveRenamed.With(to), keep)
 		if same[j].Why.Has(words.InStack) {
-			same[j].explain(words.RenamedFrom.With(it.Physical, it.ID))
+			same[j].explain(words.RenamedFrom.With(it.Physical, it.ID), keep)
 		}
 	}
 }

@@ -54,12 +54,11 @@ var (
 		"%2 now lists %1 in its %3, and would lose it. To leave it to %2: %4")
 	AlsoInList = defineRow("blocked.also-in-list", "in a list of %4",
 		"%1 is the resource %2, and %4 lists it in its %3 too. Take it out of one of them.")
-	Renamed = defineRow("blocked.renamed", "renamed",
-		"The template now calls %1 %2, not %3. To keep it, forget %3 and take it over as %2, or undo the rename. "+
-			"To remove it, first deploy without %2.")
-	RenamedFrom = defineRow("blocked.renamed-from", "renamed from %2",
-		"%1 is recorded as %2. To keep it, forget %2 and take it over, or undo the rename.")
-	WaitsForTwin = defineRow("blocked.waits-for-twin", "waits for %1",
+	Renamed       = defineRow("blocked.renamed", "renamed", "The template renames %3 to %2. Both mean %1.")
+	RenamedFrom   = defineRow("blocked.renamed-from", "renamed from %2", "%1 is still recorded as %2.")
+	KeepRenamed   = define("blocked.keep-renamed", "To keep it, undo the rename, or run %1 and then deploy with %2")
+	RemoveRenamed = define("blocked.remove-renamed", "To remove it, first deploy without %1.")
+	WaitsForTwin  = defineRow("blocked.waits-for-twin", "waits for %1",
 		"An interrupted deploy may have created one just like it for %1. Recover that first.")
 	WantsSnapshot = defineRow("blocked.wants-snapshot", "wants a snapshot",
 		"The template asks for a snapshot before the deletion, and Reclaim cannot take one of %1.")

@@ -35,6 +35,7 @@ var (
 	AsTemplateSays       = defineRow("change.as-template-says", "does not change", "It is as the template says.")
 	FinishesOnly         = defineRow("change.finishes-only", "nothing is sent", "Completes its record. Nothing is left to send.")
 	NotedOnly            = defineRow("change.noted-only", "nothing is sent: %1", "Nothing is sent. Only the record changes: %1.")
+	ItsDependencies      = define("change.its-dependencies", "which resources it uses")
 	SettingsBlocked      = define("change.settings-blocked", "%1 could not be read.")
 	OutsideNotKept       = define("change.outside-not-kept", "What somebody set outside the template will be lost: %1.")
 	NamesProposed        = define("change.names-proposed", "Only deploy --plan %1 uses these generated names.")

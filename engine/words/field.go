@@ -25,6 +25,7 @@ var (
 	FieldChangedImmutable = define("field.changed-immutable",
 		"%1; the template changed it, but a value that cannot be read never forces a replacement")
 	FieldChanged        = define("field.changed", "%1; the template changed it")
+	FieldFromRecord     = define("field.from-record", "compared with the last deploy")
 	FieldMissing        = define("field.missing", "not there")
 	FieldRemoved        = define("field.removed", "the template no longer sets it")
 	FieldNotDefault     = define("field.not-default", "differs from the default %1")

@@ -158,6 +158,9 @@ func ChangeOf(f *diff.Field) Change {
 	if f.Code == words.FieldMissing || f.Code == words.FieldWaits {
 		c.Why = "" // the values say that already
 	}
+	if f.Code == words.FieldChanged && IsSet(f.Recorded) && !IsSet(f.Observed) { // the diff is sound, so why no read shows it would only worry
+		c.Why = words.FieldFromRecord.With().String()
+	}
 	switch f.Verdict {
 	case diff.Unverified:
 		c.Row = c.Label + " cannot be compared"
