@@ -45,8 +45,12 @@ func (s *Store) readSnapshot(ctx context.Context, f func(*view) error) error {
 
 // acquireSnapshot returns a copy that the caller must release.
 func (s *Store) acquireSnapshot(ctx context.Context) (*snapshot, error) {
-	s.copying.Lock()
-	defer s.copying.Unlock()
+	select {
+	case s.copying <- struct{}{}:
+		defer func() { <-s.copying }()
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
 	s.mu.Lock()
 	cached := s.snap
 	if cached != nil {

@@ -37,11 +37,11 @@ type Store struct {
 	commits *committer
 	live    *session // for writing, and for reading while this process has a stack locked
 
-	copying sync.Mutex  // one copy at a time
-	queued  atomic.Bool // a read is in the queue of awaitTurn, or has the turn
-	mu      sync.Mutex  // guards the fields below
-	snap    *snapshot   // newest private copy, nil when there is none
-	running bool        // this process has a stack locked
+	copying chan struct{} // one copy at a time; no mutex, since a copy can wait for long
+	queued  atomic.Bool   // a read is in the queue of awaitTurn, or has the turn
+	mu      sync.Mutex    // guards the fields below
+	snap    *snapshot     // newest private copy, nil when there is none
+	running bool          // this process has a stack locked
 	closed  bool
 }
 
