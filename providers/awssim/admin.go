@@ -1,11 +1,12 @@
 package awssim
 
 import (
+	"bytes"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
 	"strings"
 )
 
@@ -74,15 +75,21 @@ func decodeEach[T any](body io.Reader) ([]T, error) {
 	if err := json.NewDecoder(body).Decode(&raw); err != nil {
 		return nil, fmt.Errorf("decode body: %w", err)
 	}
+	if raw[0] != '[' {
+		raw = slices.Concat([]byte("["), raw, []byte("]"))
+	}
 	var items []T
-	if json.Unmarshal(raw, &items) == nil {
-		return items, nil
+	if err := decodeStrictly(raw, &items); err != nil {
+		return nil, fmt.Errorf("decode body: %w", err)
 	}
-	var one T
-	if err := json.Unmarshal(raw, &one); err != nil {
-		return nil, errors.Join(errors.New("decode body: neither one value nor a list"), err)
-	}
-	return []T{one}, nil
+	return items, nil
+}
+
+// decodeStrictly refuses unknown members, since a mistyped fault would pass for one that had no effect.
+func decodeStrictly(b []byte, into any) error {
+	d := json.NewDecoder(bytes.NewReader(b))
+	d.DisallowUnknownFields()
+	return d.Decode(into)
 }
 
 func writeAdmin(w http.ResponseWriter, status int, v any) {

@@ -67,7 +67,7 @@ func (f *Fault) UnmarshalJSON(b []byte) error {
 		*plain
 		Delay json.RawMessage `json:"delay"`
 	}{plain: (*plain)(f)}
-	if err := json.Unmarshal(b, &in); err != nil {
+	if err := decodeStrictly(b, &in); err != nil {
 		return err
 	}
 	if f.Kind != "" && !slices.Contains(FaultKinds(), f.Kind) {

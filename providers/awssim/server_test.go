@@ -344,9 +344,10 @@ func TestTheAdminPathsTellAndSteer(t *testing.T) {
 	if _, err := k.role(nil); err != nil {
 		t.Errorf("the faults were not cleared: %v", err)
 	}
-	for path, body := range map[string]string{
-		"/_sim/actions": `{"op":"Explode"}`,
-		"/_sim/faults":  `{"operation":"*","kind":"explode"}`,
+	for body, path := range map[string]string{
+		`{"op":"Explode"}`:                   "/_sim/actions",
+		`{"operation":"*","kind":"explode"}`: "/_sim/faults",
+		`{"operation":"*","knid":"denied"}`:  "/_sim/faults",
 	} {
 		if status, out := post(path, body); status != 400 {
 			t.Errorf("%s: %d %s", path, status, out)
