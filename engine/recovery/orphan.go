@@ -155,6 +155,8 @@ func (f *orphanFinder) orphan(r *record.Record, versions []*record.Record) (Orph
 	switch {
 	case r.Uncertain():
 		o.Kind, o.Why = OrphanUnfinished, unfinished[r.Status].With().String()
+	case r.Status == record.Deleting && r.DeleteRefused:
+		o.Kind, o.Why = OrphanDeleting, words.OrphanDeleteRefused.With().String()
 	case r.Status == record.Deleting:
 		o.Kind, o.Why = OrphanDeleting, words.OrphanHalfDeleted.With().String()
 	case r.ToDelete:

@@ -4,6 +4,7 @@ package words
 var (
 	OrphanUncertain     = define("orphan.uncertain", "A deploy stopped while it created this.")
 	OrphanHalfTakenOver = define("orphan.half-taken-over", "A deploy stopped while it took this over.")
+	OrphanDeleteRefused = define("orphan.delete-refused", "AWS refused to delete it.")
 	OrphanHalfDeleted   = define("orphan.half-deleted", "Its deletion was started and never confirmed.")
 	OrphanReplaced      = define("orphan.replaced", "It was replaced. This old one was not deleted.")
 	OrphanRolledBack    = define("orphan.rolled-back", "It was rolled back. This newer one was not deleted.")
