@@ -17,7 +17,8 @@ var storedCodes = map[string]string{
 	"verdict/verdict.go Kind": `Unknown=unknown; Adopting=adopting; Changed=changed; Ours=ours; Ambiguous=ambiguous;
 		OtherAttempt=ours, other attempt; HalfMade=half made; Presumed=presumed ours; Unproven=unproven; NotCreated=not created;
 		Unreadable=exists but unreadable; NotVisible=not visible yet; Gone=gone since; Replayable=replayable; Uncertain=uncertain;
-		Foreign=foreign; Deleting=deletion pending; Denied=access denied; InvalidRead=invalid read; ReadFailed=read failed;
+		Foreign=foreign; Deleting=deletion pending; Sent=going; Rejected=rejected; Exists=exists; Acknowledged=acknowledged;
+		Denied=access denied; InvalidRead=invalid read; ReadFailed=read failed;
 		DependencyBlocked=dependency blocked; DependencyAbsent=dependency absent; ClaimedTwice=claimed twice;
 		NotRolledBack=not rolled back; StillUsed=still used; Unsupported=unsupported; DriftNone=as recorded; DriftDiffers=differs;
 		DriftOutside=set outside; DriftGone=gone; DriftAnother=another object; DriftUnfinished=unfinished; OrphanFound=found;
@@ -26,7 +27,6 @@ var storedCodes = map[string]string{
 		Deleting=deleting; Retired=retired`,
 	"event/event.go Result": `Done=done; Unchanged=unchanged; Failed=failed; Uncertain=uncertain; Blocked=blocked; Stale=stale;
 		Skipped=skipped; Kept=kept`,
-	"record/intent.go Outcome": `Sent=going; Refused=rejected; Exists=exists; Uncertain=uncertain; Confirmed=acknowledged`,
 	"plan/approval.go Grant": `GrantChange=change; GrantReplace=replace; GrantDeleteFirst=delete-first; GrantDelete=delete;
 		GrantDataLoss=data-loss; GrantAdopt=adopt; GrantReclaim=reclaim; GrantPresumed=presumed`,
 	"diff/field.go Verdict": `Match=match; Differs=differs; Unknown=unknown; Unverified=unverified; Changed=changed; Removed=removed;

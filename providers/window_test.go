@@ -79,7 +79,7 @@ func TestARaisedWindowIsWaitedFor(t *testing.T) {
 		return recovery.Judge(recovery.Evidence{Schema: s, Looked: true, Now: now, Looks: []record.Look{{Call: "GetRole", At: now, Result: "absent"}},
 			Record: record.Record{ID: "Role", Type: s.Type, Gen: 1, Status: record.Creating, Intent: &record.Intent{Nonce: "n", At: sent,
 				Key: resource.Key{"RoleName": "orders"}, Params: value.Map{"RoleName": value.Of("orders")},
-				Preflight: record.Preflight{At: sent, Absent: true}, Attempts: []record.Attempt{{N: 1, SentAt: sent, Outcome: record.Sent}}}}})
+				Preflight: record.Preflight{At: sent, Absent: true}, Attempts: []record.Attempt{{N: 1, SentAt: sent, Outcome: verdict.Sent}}}}})
 	}
 	if f := judge(0); f.Verdict != verdict.NotCreated || !f.Until.IsZero() {
 		t.Errorf("in the type's own window: %s until %v, want not created", f.Verdict, f.Until)

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/store"
 )
 
@@ -79,7 +80,7 @@ func fileRecord(s record.StackID, i int) record.Record {
 		Pending: params, DeletionPolicy: record.PolicyDelete, UpdateReplacePolicy: record.PolicyDelete,
 		Intent: &record.Intent{Nonce: "0011223344556677", Execution: "x1", At: time.Now(), Name: path,
 			Params: params, Preflight: record.Preflight{Absent: true, Source: "lstat", At: time.Now()},
-			Attempts: []record.Attempt{{N: 1, Execution: "x1", SentAt: time.Now(), Outcome: record.Sent}}},
+			Attempts: []record.Attempt{{N: 1, Execution: "x1", SentAt: time.Now(), Outcome: verdict.Sent}}},
 		UpdatedAt: time.Now()}
 }
 
@@ -92,7 +93,7 @@ func create(tb testing.TB, s *store.Store, f record.Fence, i int) {
 		tb.Error(err)
 	}
 	r.Status, r.Params, r.Pending = record.Acknowledged, r.Pending, nil
-	r.Intent.Attempts[0].Outcome = record.Confirmed
+	r.Intent.Attempts[0].Outcome = verdict.Acknowledged
 	step.Name = record.StepPersist(r.ID)
 	if err := s.Write(context.Background(), f, put); err != nil {
 		tb.Error(err)

@@ -151,7 +151,7 @@ func (t *task) send(ctx context.Context, s *plan.Subject, rec *record.Record, wi
 			return t.commitFailed(committed)
 		}
 		with, t.acted = nil, true
-		if outcomeOf(err) != record.Refused {
+		if outcomeOf(err) != verdict.Rejected {
 			t.attempts++
 		}
 		end, retry := t.recordAnswer(ctx, s, rec, created, err, retries)
@@ -165,7 +165,7 @@ func (t *task) send(ctx context.Context, s *plan.Subject, rec *record.Record, wi
 func (t *task) addAttempt(rec *record.Record) time.Time {
 	now := t.now().UTC()
 	rec.Intent.Attempts = append(slices.Clone(rec.Intent.Attempts), record.Attempt{
-		N: len(rec.Intent.Attempts) + 1, Execution: t.lock.Execution, SentAt: now, Outcome: record.Sent})
+		N: len(rec.Intent.Attempts) + 1, Execution: t.lock.Execution, SentAt: now, Outcome: verdict.Sent})
 	rec.TouchedAt = now
 	return now
 }

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -32,15 +33,15 @@ func (t *task) recordAnswer(ctx context.Context, s *plan.Subject, rec *record.Re
 	if e, ok := errors.AsType[*resource.Error](err); ok {
 		last.Code, last.RequestID = e.Code, e.RequestID
 	}
-	last.Spent = last.Request != "" && last.Outcome != record.Uncertain || last.Outcome == record.Refused && resource.Is(err, resource.Rejected)
+	last.Spent = last.Request != "" && last.Outcome != verdict.Uncertain || last.Outcome == verdict.Rejected && resource.Is(err, resource.Rejected)
 	detail := words.RunTry.With(last.N, last.Outcome, last.Code).String()
 	if werr := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCreating(rec.ID, rec.Gen), detail); werr != nil {
 		return ending{event.Uncertain, werr.Error()}, false
 	}
 	switch {
-	case ctx.Err() != nil && last.Outcome == record.Uncertain:
+	case ctx.Err() != nil && last.Outcome == verdict.Uncertain:
 		return ends(event.Uncertain, words.RunStoppedCreating.With()), false
-	case last.Outcome != record.Refused:
+	case last.Outcome != verdict.Rejected:
 		//seed:read-before-retry
 		return proceed, false
 	}
@@ -52,15 +53,15 @@ func (t *task) recordAnswer(ctx context.Context, s *plan.Subject, rec *record.Re
 }
 
 // outcomeOf classifies a create's error (S10).
-func outcomeOf(err error) record.Outcome {
+func outcomeOf(err error) verdict.Kind {
 	switch {
 	case resource.Is(err, resource.AlreadyExists):
-		return record.Exists
+		return verdict.Exists
 	case resource.DefinitelyNotExecuted(err):
-		return record.Refused
+		return verdict.Rejected
 	default:
 		//seed:unanswered-create
-		return record.Uncertain
+		return verdict.Uncertain
 	}
 }
 
@@ -71,7 +72,7 @@ func (t *task) acknowledge(ctx context.Context, s *plan.Subject, rec *record.Rec
 	rec.SetKey(schema, created.Key)
 	rec.Identity, rec.Output = created.Identity, t.env.Sealer.SealMap(created.Output)
 	rec.AckedAt, rec.TouchedAt, rec.Nonce = now, now, rec.Intent.Nonce
-	rec.Intent.Last().Outcome = record.Confirmed
+	rec.Intent.Last().Outcome = verdict.Acknowledged
 	rec.Params = rec.Intent.Params.Without(created.Unsent...)
 	rec.Status, rec.Pending = record.Acknowledged, rec.Intent.Params
 	rec.Incomplete, rec.Running = created.Incomplete, created.Running

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -112,7 +113,7 @@ func (c *customStep) closeRequest(a *resource.CustomAnswer) {
 	r.InFlight, r.TouchedAt = nil, c.now().UTC()
 	if q.Type == resource.CreateRequest {
 		r.Intent, r.AckedAt = r.Intent.Settled(), r.TouchedAt
-		r.Intent.Last().Outcome = record.Confirmed
+		r.Intent.Last().Outcome = verdict.Acknowledged
 	}
 	switch {
 	case a.Failure == "":

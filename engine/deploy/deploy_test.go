@@ -77,7 +77,7 @@ func TestANamedCreateThatNeverArrivedIsSentAgain(t *testing.T) {
 	if o.Exit != 0 || w.executed("CreateRole") != 1 {
 		t.Fatalf("exit %d, executed %d: %+v", o.Exit, w.executed("CreateRole"), o.Items)
 	}
-	if r := w.records()["Role"]; len(r.Intent.Attempts) != 2 || r.Intent.Attempts[0].Outcome != record.Uncertain {
+	if r := w.records()["Role"]; len(r.Intent.Attempts) != 2 || r.Intent.Attempts[0].Outcome != verdict.Uncertain {
 		t.Errorf("attempts %+v; want the uncertain one and the one that was acknowledged", r.Intent.Attempts)
 	}
 	w.wantNoop(whole)
@@ -196,7 +196,7 @@ func TestAThrottledCreateIsRetried(t *testing.T) {
 	if o := w.deploy(whole); o.Exit != 0 || w.executed("CreateApi") != 1 {
 		t.Fatalf("exit %d %+v", o.Exit, o.Items)
 	}
-	if a := w.records()["Api"].Intent.Attempts; len(a) != 3 || a[0].Outcome != record.Refused {
+	if a := w.records()["Api"].Intent.Attempts; len(a) != 3 || a[0].Outcome != verdict.Rejected {
 		t.Errorf("attempts %+v", a)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
+	"reclaim/engine/verdict"
 	"reclaim/providers/awssim"
 )
 
@@ -106,7 +107,7 @@ func (m *doomed) Write(ctx context.Context, f record.Fence, fn func(record.Tx) e
 func sending(id string) func(record.Record) bool {
 	return func(r record.Record) bool {
 		last := r.Intent.Last()
-		return r.ID == id && r.Status == record.Creating && last != nil && last.Outcome == record.Sent
+		return r.ID == id && r.Status == record.Creating && last != nil && last.Outcome == verdict.Sent
 	}
 }
 
@@ -140,7 +141,7 @@ func (w *world) killed(text string, dead func(record.Record) bool) {
 // underWay reports whether the record at which a process died has a call under way.
 func underWay(records map[string]record.Record, dead func(record.Record) bool) bool {
 	for _, r := range records {
-		if last := r.Intent.Last(); dead(r) && last != nil && last.Outcome == record.Sent {
+		if last := r.Intent.Last(); dead(r) && last != nil && last.Outcome == verdict.Sent {
 			return true
 		}
 	}

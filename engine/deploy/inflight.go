@@ -8,12 +8,13 @@ import (
 	"reclaim/engine/crash"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
 // unanswered returns the record's create attempt if it may still be on its way. One that the service has named has arrived.
 func unanswered(rec *record.Record) *record.Attempt {
-	if a := rec.Intent.Last(); a != nil && a.Outcome == record.Sent && a.Request == "" {
+	if a := rec.Intent.Last(); a != nil && a.Outcome == verdict.Sent && a.Request == "" {
 		return a
 	}
 	return nil

@@ -131,7 +131,7 @@ func TestAQuotaEndsTheRun(t *testing.T) {
 		t.Errorf("exit %d after %s: %s", o.Exit, w.clock.Now().Sub(began), problems(o))
 	}
 	attempts := w.records()["Table"].Intent.Attempts
-	if len(attempts) < 2 || slices.ContainsFunc(attempts, func(a record.Attempt) bool { return a.Outcome != record.Refused }) {
+	if len(attempts) < 2 || slices.ContainsFunc(attempts, func(a record.Attempt) bool { return a.Outcome != verdict.Rejected }) {
 		t.Errorf("attempts %+v; want several, all refused", attempts)
 	}
 	w.wantRow("Table", "8")

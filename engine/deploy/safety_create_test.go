@@ -252,7 +252,7 @@ func TestTheIntentIsWrittenBeforeTheCall(t *testing.T) {
 			r.Origin != record.ByCreate || r.DeletionPolicy != "Delete" ||
 			r.UpdateReplacePolicy != "Delete" || len(r.DependsOn) != 1 || in == nil || in.Nonce == "" ||
 			in.Params.Text("LogGroupName") == "" || !in.Preflight.Absent ||
-			in.Preflight.At.IsZero() || len(in.Attempts) != 1 || in.Attempts[0].Outcome != record.Sent {
+			in.Preflight.At.IsZero() || len(in.Attempts) != 1 || in.Attempts[0].Outcome != verdict.Sent {
 			t.Errorf("the record is %+v with the intent %+v", r, in)
 		}
 		return nil

@@ -19,6 +19,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/template"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 )
 
 // office is a service of tickets, whose IDs it assigns and which carry no tags. It remembers tokens for 36 hours, names every request that it takes,
@@ -234,7 +235,7 @@ func (w *world) crashedTicket(o *office, title string, executed, named bool) {
 	p := w.plan(g)
 	_, err := deploy.Run(w.t.Context(), e, approved(p, g))
 	_ = err // only the state that it leaves matters
-	if r := w.records()["Ticket"]; r.Status != record.Creating || r.Intent.Last().Outcome != record.Sent || (r.Intent.Request() != "") != named {
+	if r := w.records()["Ticket"]; r.Status != record.Creating || r.Intent.Last().Outcome != verdict.Sent || (r.Intent.Request() != "") != named {
 		w.t.Errorf("left at %s, %+v", r.Status, r.Intent.Last())
 	}
 }

@@ -17,7 +17,7 @@ var mutants = []mutant{
 	{"S6: a create is sent before it is recorded", "record-create", skip, "^Named/create"},
 	{"S8: the acknowledgement is recorded after a read", "acknowledge", before("t.read(ctx, rec.Key)"), "^Named/create"},
 	{"S9: an acknowledged put is ours", "acknowledge", after("trusted = trusted || schema.Identity == resource.Upsert"), "^Upsert/create"},
-	{"S10: an unanswered create counts as refused", "unanswered-create", before("return record.Refused"), "^Token/create"},
+	{"S10: an unanswered create counts as refused", "unanswered-create", before("return verdict.Rejected"), "^Token/create"},
 	{"S10: an unanswered create is retried without a read", "read-before-retry", before("return proceed, t.attempts < 2"), "^Assigned/create"},
 	{"S10: an unanswered update counts as done", "unanswered-call", before("rec.InFlight = nil; return proceed"), "^Named/update"},
 	{"S10: a failed request that names an object created nothing", "failed-request", when("resource.DefinitelyNotExecuted(err)"), "^Key/create"},

@@ -18,7 +18,7 @@ func rolledBack(s *resource.Schema, changes ...func(*Subject)) Subject {
 	return removed(s, append([]func(*Subject){func(sub *Subject) {
 		sub.Current, sub.Undo = true, &Undo{Execution: "e-1"}
 		sub.Record.Intent = &record.Intent{Nonce: nonce, Execution: "e-1",
-			Attempts: []record.Attempt{{N: 1, Execution: "e-1", Outcome: record.Confirmed}}}
+			Attempts: []record.Attempt{{N: 1, Execution: "e-1", Outcome: verdict.Acknowledged}}}
 	}}, changes...)...)
 }
 
@@ -47,7 +47,7 @@ func withoutIdentity(s *Subject) {
 
 func rollbacks() map[string]decision {
 	deletes := []Grant{GrantDelete}
-	unsure, sure := record.Attempt{Execution: "e-1", Outcome: record.Uncertain}, record.Attempt{Execution: "e-2", Outcome: record.Confirmed}
+	unsure, sure := record.Attempt{Execution: "e-1", Outcome: verdict.Uncertain}, record.Attempt{Execution: "e-2", Outcome: verdict.Acknowledged}
 	return map[string]decision{
 		"S24: an object that the run created is deleted": {of: rolledBack(named),
 			action: action.Delete, needs: deletes, says: words.CreatedByRun.With("e-1"), check: calls("delete")},
@@ -57,9 +57,9 @@ func rollbacks() map[string]decision {
 		"S24: another run's object stays": {of: rolledBack(named, attempts(sure)),
 			action: action.Blocked, reason: verdict.NotRolledBack, says: words.NotFromThatDeploy.With("e-1")},
 		"S24: an object that either of two runs created stays": {of: rolledBack(named,
-			attempts(unsure, record.Attempt{Execution: "e-2", Outcome: record.Uncertain})), action: action.Blocked, reason: verdict.NotRolledBack},
+			attempts(unsure, record.Attempt{Execution: "e-2", Outcome: verdict.Uncertain})), action: action.Blocked, reason: verdict.NotRolledBack},
 		"S24: an object from another run's retry stays": {of: rolledBack(named,
-			attempts(record.Attempt{Execution: "e-1", Outcome: record.Refused}, sure)), action: action.Blocked,
+			attempts(record.Attempt{Execution: "e-1", Outcome: verdict.Rejected}, sure)), action: action.Blocked,
 			reason: verdict.NotRolledBack},
 		"S4: an adopted object is never removed": {of: rolledBack(named, rec(func(r *record.Record) { r.Origin = record.ByAdopt })),
 			action: action.Blocked, reason: verdict.NotRolledBack},
@@ -134,7 +134,7 @@ func judgedInRun(v verdict.Kind, candidates ...*resource.Observation) func(*Subj
 	return func(s *Subject) {
 		judged(v, candidates...)(s)
 		s.Record.Intent.Execution = "e-1"
-		s.Record.Intent.Attempts = []record.Attempt{{N: 1, Execution: "e-1", Outcome: record.Sent}}
+		s.Record.Intent.Attempts = []record.Attempt{{N: 1, Execution: "e-1", Outcome: verdict.Sent}}
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 )
 
 // filled returns a Record with no zero field at any depth.
@@ -210,7 +211,7 @@ func BenchmarkRecord(b *testing.B) {
 		Output: value.Map{"Path": value.Of(path), "Size": value.Of(37)},
 		Params: value.Map{"Path": value.Of(path), "Content": value.Of("some text\n")}, CreatedBy: "e-1", AckedAt: at, TouchedAt: at, UpdatedAt: at,
 		Intent: &Intent{Nonce: "0011223344556677", Execution: "e-1", At: at,
-			Attempts: []Attempt{{N: 1, Execution: "e-1", SentAt: at, Outcome: Confirmed}}}}
+			Attempts: []Attempt{{N: 1, Execution: "e-1", SentAt: at, Outcome: verdict.Acknowledged}}}}
 	text, err := r.Append(nil)
 	if err != nil {
 		b.Fatal(err)

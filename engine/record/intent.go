@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 )
 
 // Intent is a create, written before it is sent. Only Attempts changes afterwards.
@@ -38,32 +39,23 @@ type Preflight struct {
 
 // Attempt is one try of a create.
 type Attempt struct {
-	N         int       `json:"n"`
-	Execution string    `json:"execution"`
-	SentAt    time.Time `json:"sentAt"` // local clock, corrected by Intent.Offset for comparison with the service's
-	Outcome   Outcome   `json:"outcome"`
-	Code      string    `json:"code,omitempty"`
-	RequestID string    `json:"requestId,omitempty"`
-	Message   string    `json:"message,omitempty"`
+	N         int          `json:"n"`
+	Execution string       `json:"execution"`
+	SentAt    time.Time    `json:"sentAt"`  // local clock, corrected by Intent.Offset for comparison with the service's
+	Outcome   verdict.Kind `json:"outcome"` // Sent, Rejected, Exists, Uncertain or Acknowledged
+	Code      string       `json:"code,omitempty"`
+	RequestID string       `json:"requestId,omitempty"`
+	Message   string       `json:"message,omitempty"`
 	// Request is the service's ID of an asynchronous request, once it is known.
 	Request string `json:"request,omitempty"`
 	// Spent is set once the request has ended: the token will always give the same answer.
 	Spent bool `json:"spent,omitempty"`
 }
 
-// Outcome says whether an attempt was executed (S10). It is no event.Result: a create that failed may still have made something.
-type Outcome string
-
-const (
-	Sent      Outcome = "going"     // committed before it was sent; no answer recorded: uncertain
-	Refused   Outcome = "rejected"  // definitely not executed
-	Exists    Outcome = "exists"    // answered "already exists"
-	Uncertain Outcome = "uncertain" // timeout, reset, 5xx, unknown error
-	Confirmed Outcome = "acknowledged"
-)
-
 // MaybeExecuted reports whether the attempt can have made something.
-func (a Attempt) MaybeExecuted() bool { return a.Outcome != Refused && a.Outcome != Exists }
+func (a Attempt) MaybeExecuted() bool {
+	return a.Outcome != verdict.Rejected && a.Outcome != verdict.Exists
+}
 
 // Settled returns the intent of a finished create without its key and params, which the record has.
 func (i *Intent) Settled() *Intent {
@@ -102,7 +94,7 @@ func (i *Intent) Maker() string {
 	maker := ""
 	for _, a := range i.Attempts {
 		switch {
-		case a.Outcome == Confirmed:
+		case a.Outcome == verdict.Acknowledged:
 			return a.Execution
 		case !a.MaybeExecuted():
 		case maker != "" && maker != a.Execution:
@@ -119,7 +111,7 @@ func (i *Intent) Maker() string {
 
 // Confirmed reports whether an attempt of the intent was acknowledged.
 func (i *Intent) Confirmed() bool {
-	return slices.ContainsFunc(i.Attempts, func(a Attempt) bool { return a.Outcome == Confirmed })
+	return slices.ContainsFunc(i.Attempts, func(a Attempt) bool { return a.Outcome == verdict.Acknowledged })
 }
 
 // MaybeExecuted reports whether any attempt can have made something.
@@ -127,5 +119,5 @@ func (i *Intent) MaybeExecuted() bool { return slices.ContainsFunc(i.Attempts, A
 
 // Unanswered reports whether an attempt got no answer, so that it may still run.
 func (i Intent) Unanswered() bool {
-	return slices.ContainsFunc(i.Attempts, func(a Attempt) bool { return a.MaybeExecuted() && a.Outcome != Confirmed })
+	return slices.ContainsFunc(i.Attempts, func(a Attempt) bool { return a.MaybeExecuted() && a.Outcome != verdict.Acknowledged })
 }

@@ -14,6 +14,7 @@ import (
 
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 )
 
 // StackID is name and scope (S1).
@@ -146,7 +147,7 @@ func (r *Record) Refused() bool {
 		return false
 	}
 	for _, i := range r.Intents() {
-		if slices.ContainsFunc(i.Attempts, func(a Attempt) bool { return a.Outcome != Refused }) {
+		if slices.ContainsFunc(i.Attempts, func(a Attempt) bool { return a.Outcome != verdict.Rejected }) {
 			return false
 		}
 	}

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"reclaim/engine/diff"
-	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 )
 
 // facts hashes existence, identity, ownership and the compared fields; nothing that moves with time alone (S17).
@@ -20,7 +20,7 @@ func (q *inquiry) facts() string {
 		Wrong    string
 		Nonce    string
 		Request  string
-		Outcomes []record.Outcome
+		Outcomes []verdict.Kind
 		Objects  []objectFacts
 	}{Answered: q.Looked && q.LookErr == nil, Kind: resource.KindOf(q.LookErr), Wrong: q.Wrong, Nonce: q.intent.Nonce}
 	for _, r := range q.Requests {

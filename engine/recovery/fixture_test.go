@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 )
 
 // The intent is written at t0, sent a moment later, and checked after an hour, when all windows have passed.
@@ -65,7 +66,7 @@ func evidence(t testing.TB, s *resource.Schema, changes ...func(*Evidence)) Evid
 	t.Helper()
 	intent := &record.Intent{Nonce: nonce, Execution: "e-1", At: t0, Params: params(),
 		Preflight: record.Preflight{At: t0.Add(-time.Second), Absent: true, Source: "GetThing"},
-		Attempts:  []record.Attempt{{N: 1, SentAt: t0, Outcome: record.Sent}}}
+		Attempts:  []record.Attempt{{N: 1, SentAt: t0, Outcome: verdict.Sent}}}
 	if s.KeyByParams() {
 		intent.Key = resource.Key{"Name": "orders"}
 	}
@@ -131,7 +132,7 @@ func two(changes ...func(*resource.Candidate)) func(*Evidence) {
 	}
 }
 
-func outcomes(list ...record.Outcome) func(*Evidence) {
+func outcomes(list ...verdict.Kind) func(*Evidence) {
 	return func(e *Evidence) {
 		e.Record.Intent.Attempts = nil
 		for i, o := range list {
@@ -166,7 +167,7 @@ func retired(policy string, deleteSent time.Time) func(*Evidence) {
 func acknowledged(e *Evidence) {
 	e.Record.Status, e.Record.AckedAt = record.Acknowledged, t0
 	e.Record.Key, e.Record.Physical = resource.Key{"Name": "orders", "Id": "X1"}, "orders"
-	outcomes(record.Confirmed)(e)
+	outcomes(verdict.Acknowledged)(e)
 }
 
 func adopting(id string) func(*Evidence) {

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -189,7 +190,7 @@ func (q *inquiry) allRefused() bool {
 	if q.Record.Intent == nil || q.acknowledged() {
 		return false
 	}
-	return !slices.ContainsFunc(q.attempts(), func(a record.Attempt) bool { return a.Outcome != record.Refused })
+	return !slices.ContainsFunc(q.attempts(), func(a record.Attempt) bool { return a.Outcome != verdict.Rejected })
 }
 
 // sameIdentity reports whether o is the object being adopted. Without an identity, the key decides.

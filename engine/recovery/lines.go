@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -223,16 +224,16 @@ func (q *inquiry) attemptLines() []Line {
 	for _, a := range q.intent.Attempts {
 		l := Line{Source: "journal", At: a.SentAt.Add(q.intent.Offset)}
 		switch a.Outcome {
-		case record.Refused:
+		case verdict.Rejected:
 			l = l.with(Against, words.SignRefused, a.N, codeSuffix(a))
-		case record.Exists:
+		case verdict.Exists:
 			l = l.with(Against, words.SignExists, a.N, codeSuffix(a))
-		case record.Confirmed:
+		case verdict.Acknowledged:
 			l = l.with(For, words.SignConfirmed, a.N)
 			if len(q.Record.Key) == 0 {
 				l = l.with(Neutral, words.SignConfirmedNoID, a.N)
 			}
-		case record.Uncertain:
+		case verdict.Uncertain:
 			l = l.with(Neutral, words.SignUnsure, a.N, codeSuffix(a))
 		default:
 			l = l.with(Neutral, words.SignUnanswered, a.N)

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 )
 
 // anyEvidence draws evidence of any class.
@@ -35,8 +36,8 @@ func anyEvidence(t *rapid.T, tb testing.TB) Evidence {
 			e.Candidates = append(e.Candidates, c)
 		}},
 		{"outcomes", func(e *Evidence) {
-			outcomes(rapid.SliceOfN(rapid.SampledFrom([]record.Outcome{record.Sent, record.Refused, record.Exists, record.Uncertain,
-				record.Confirmed}), 0, 3).Draw(t, "of")...)(e)
+			outcomes(rapid.SliceOfN(rapid.SampledFrom([]verdict.Kind{verdict.Sent, verdict.Rejected, verdict.Exists, verdict.Uncertain,
+				verdict.Acknowledged}), 0, 3).Draw(t, "of")...)(e)
 		}},
 		{"acknowledged", acknowledged}, {"recorded ID", recordedID}, {"former", former}, {"rival", rival}, {"denied", denied},
 		{"claimed", claimed}, {"seen", seen("X1")}, {"retired", retired(record.PolicyDelete, hourLater)},
@@ -146,7 +147,7 @@ func TestFactsChangeOnlyWithTheEvidence(t *testing.T) {
 		"another candidate":    {change(one(ourNonce)), change(one(ourNonce), two(ourNonce))},
 		"a claim":              {change(one()), change(one(), claimed)},
 		"the answer":           {nil, change(denied)},
-		"an attempt's outcome": {nil, change(outcomes(record.Refused))},
+		"an attempt's outcome": {nil, change(outcomes(verdict.Rejected))},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := classes["Named taggable"]

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 )
 
 // Marks returns the ownership tags (S4). An adopted object has no nonce.
@@ -64,7 +65,7 @@ func Identical(p resource.Provider, s value.Sealer, store string, r *record.Reco
 func (q *inquiry) tokenEnds() time.Time {
 	tried := q.intent.Attempts
 	if !q.schema.Tokened() || q.intent.Token == "" || !q.intent.MaybeExecuted() ||
-		slices.ContainsFunc(tried, func(a record.Attempt) bool { return a.Spent || a.Outcome == record.Exists }) {
+		slices.ContainsFunc(tried, func(a record.Attempt) bool { return a.Spent || a.Outcome == verdict.Exists }) {
 		return time.Time{}
 	}
 	return tried[0].SentAt.Add(q.intent.Offset + crash.Scale(q.schema.TokenLife-q.schema.TokenLife/36))

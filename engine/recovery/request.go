@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"reclaim/engine/crash"
-	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -41,22 +41,22 @@ func (q *inquiry) applyRequestStatus() {
 	if q.answer == nil || q.answer.State != resource.RequestDone && q.answer.State != resource.RequestFailed {
 		return
 	}
-	outcome := record.Uncertain
+	outcome := verdict.Uncertain
 	switch err := q.answer.Err; {
 	case q.answer.State == resource.RequestDone:
-		outcome = record.Confirmed
+		outcome = verdict.Acknowledged
 	case resource.Is(err, resource.AlreadyExists):
-		outcome = record.Exists
+		outcome = verdict.Exists
 	//seed:failed-request
 	case len(q.answer.Key) == 0 && resource.DefinitelyNotExecuted(err):
-		outcome = record.Refused
+		outcome = verdict.Rejected
 	case len(q.answer.Key) > 0 && !q.has(q.answer.Key) && !q.endedRecently():
-		outcome = record.Refused // whatever the error says, only a read after the window shows that the named object is not there
+		outcome = verdict.Rejected // whatever the error says, only a read after the window shows that the named object is not there
 	}
 	q.intent.Attempts = slices.Clone(q.intent.Attempts)
 	for i := range q.intent.Attempts {
 		if a := &q.intent.Attempts[i]; a.MaybeExecuted() {
-			a.Outcome, a.Spent = outcome, outcome != record.Confirmed || len(q.answer.Key) > 0 // otherwise a repeat can still return the ID
+			a.Outcome, a.Spent = outcome, outcome != verdict.Acknowledged || len(q.answer.Key) > 0 // otherwise a repeat can still return the ID
 		}
 	}
 }

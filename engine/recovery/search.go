@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/look"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -101,7 +102,7 @@ func (s *searcher) criteria(q resource.Query) string {
 // answeredExists returns the first attempt that was answered "already exists", or nil.
 func answeredExists(in *record.Intent) *record.Attempt {
 	for i := 0; in != nil && i < len(in.Attempts); i++ {
-		if in.Attempts[i].Outcome == record.Exists {
+		if in.Attempts[i].Outcome == verdict.Exists {
 			return &in.Attempts[i]
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"reclaim/engine/record"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -18,7 +19,7 @@ func (q *inquiry) timeline() []Moment {
 		out = append(out, Moment{Seq: q.creatingSeq(), At: i.At, Text: prepared(i).String()})
 		for _, a := range i.Attempts {
 			sent := words.TimelineAnswered.With(a.N, a.Outcome, codeSuffix(a))
-			if a.Outcome == record.Sent {
+			if a.Outcome == verdict.Sent {
 				sent = words.TimelineUnanswered.With(a.N)
 			}
 			out = append(out, Moment{At: a.SentAt, Text: sent.String()})
@@ -61,7 +62,7 @@ func (q *inquiry) creatingSeq() uint64 {
 			return s.Seq
 		}
 	}
-	if last := q.intent.Last(); q.Record.Status == record.Creating && len(q.intent.Attempts) == 1 && last.Outcome == record.Sent {
+	if last := q.intent.Last(); q.Record.Status == record.Creating && len(q.intent.Attempts) == 1 && last.Outcome == verdict.Sent {
 		return q.Record.Seq
 	}
 	return 0

@@ -10,6 +10,7 @@ import (
 
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/verdict"
 )
 
 // all stands for every class; the others are substrings of class names.
@@ -118,8 +119,8 @@ var verdicts = map[string]verdictCase{
 
 	"2: our nonce":                                   {taggable, nil, change(one(ourTags, ourNonce)), ours},
 	"2: our nonce inside the window":                 {taggable, nil, change(one(ourNonce), at(t0)), ours},
-	"2: our nonce, though every attempt was refused": {taggable, nil, change(one(ourNonce), outcomes(record.Refused)), ours},
-	"2: our nonce after an already-exists error":     {taggable, nil, change(one(ourNonce), outcomes(record.Uncertain, record.Exists)), ours},
+	"2: our nonce, though every attempt was refused": {taggable, nil, change(one(ourNonce), outcomes(verdict.Rejected)), ours},
+	"2: our nonce after an already-exists error":     {taggable, nil, change(one(ourNonce), outcomes(verdict.Uncertain, verdict.Exists)), ours},
 	"2: our nonce beside strangers": {[]string{"Assigned taggable", "Token"}, nil,
 		change(one(ourNonce), two(ourTags)), ours},
 	"2: our nonce beside a ruled-out object": {[]string{"Assigned taggable", "Token"}, nil,
@@ -150,22 +151,22 @@ var verdicts = map[string]verdictCase{
 		"7w not visible yet | wait auto | wait look abandon later"},
 	"7: untaggable, not equal": {[]string{"Named untaggable", "Upsert untaggable"}, nil,
 		change(one(resized)), unproven},
-	"7: untaggable, every attempt refused": {[]string{"untaggable"}, nil, change(one(), outcomes(record.Refused)), unproven},
+	"7: untaggable, every attempt refused": {[]string{"untaggable"}, nil, change(one(), outcomes(verdict.Rejected)), unproven},
 	"7: untaggable, no read before": {[]string{"untaggable"}, nil,
 		change(one(), func(e *Evidence) { e.Record.Intent.Preflight = record.Preflight{} }), unproven},
 	"7: taggable without tags": {[]string{"Named taggable", "Upsert taggable", "natural key"}, nil,
 		change(one()), unproven},
 	"7: equality proves nothing of a taggable type": {[]string{"Named taggable", "Upsert taggable"}, nil,
-		change(one(), outcomes(record.Uncertain, record.Exists)), unproven},
+		change(one(), outcomes(verdict.Uncertain, verdict.Exists)), unproven},
 	"7: S9: an acknowledged Upsert without our nonce":    {[]string{"Upsert taggable"}, nil, change(acknowledged, one()), unproven},
-	"8: absent, every attempt refused":                   {[]string{all}, nil, change(outcomes(record.Refused, record.Refused)), refused},
-	"8: refused inside the window":                       {[]string{all}, nil, change(outcomes(record.Refused), at(t0)), refused},
-	"not 8: an earlier intent may have been carried out": {[]string{"Assigned"}, nil, change(former, outcomes(record.Refused)), uncertain},
+	"8: absent, every attempt refused":                   {[]string{all}, nil, change(outcomes(verdict.Rejected, verdict.Rejected)), refused},
+	"8: refused inside the window":                       {[]string{all}, nil, change(outcomes(verdict.Rejected), at(t0)), refused},
+	"not 8: an earlier intent may have been carried out": {[]string{"Assigned"}, nil, change(former, outcomes(verdict.Rejected)), uncertain},
 	"8: S11: the service says that the request failed":   {tokens, nil, change(requestStatus(resource.RequestFailed, nil)), refused},
 	"8: the failed request's object is absent":           {tokens, nil, change(requestStatus(resource.RequestFailed, firstKey)), refused},
-	"9: absent after an already-exists error": {[]string{all}, nil, change(outcomes(record.Uncertain, record.Exists)),
+	"9: absent after an already-exists error": {[]string{all}, nil, change(outcomes(verdict.Uncertain, verdict.Exists)),
 		"9 exists but unreadable | - | look retry enter-id abandon later"},
-	"12: absent without an already-exists error": {[]string{"Named"}, nil, change(outcomes(record.Uncertain, record.Refused)),
+	"12: absent without an already-exists error": {[]string{"Named"}, nil, change(outcomes(verdict.Uncertain, verdict.Rejected)),
 		"12 not created | retry auto | retry abandon later"},
 	"10: absent inside the window":       {[]string{all}, tokens, change(at(t0.Add(window - time.Second))), waiting},
 	"10: the request's secrets are lost": {tokens, nil, change(secretsLost, at(t0.Add(window-time.Second))), waiting},
@@ -179,20 +180,20 @@ var verdicts = map[string]verdictCase{
 		"11 gone since | - | look later"},
 	"11: absent, acknowledged before": {[]string{all}, nil, change(acknowledged), "11 gone since | - | look later"},
 	"not 11: a success without an ID is uncertain": {[]string{"Assigned"}, nil,
-		change(outcomes(record.Confirmed), func(e *Evidence) { e.Record.AckedAt = t0 }), uncertain},
+		change(outcomes(verdict.Acknowledged), func(e *Evidence) { e.Record.AckedAt = t0 }), uncertain},
 	"12: absent at a chosen name":                           {keyed, nil, nil, "12 not created | retry auto | retry abandon later"},
 	"13: absent, the token alive":                           {tokens, nil, nil, replayed},
 	"13: absent inside the window":                          {tokens, nil, change(at(t0.Add(time.Second))), replayed},
 	"13: the object's tags are unreadable":                  {[]string{"Token", "Ticket by name"}, nil, change(one(ownerless)), replayed},
 	"13: an equal object without tags need not be presumed": {[]string{"Ticket"}, []string{"by name"}, change(one(), two()), replayed},
-	"13: a throttled attempt has not used the token":        {tokens, nil, change(outcomes(record.Refused, record.Uncertain)), replayed},
+	"13: a throttled attempt has not used the token":        {tokens, nil, change(outcomes(verdict.Rejected, verdict.Uncertain)), replayed},
 	"13: 35 hours after the first attempt":                  {tokens, nil, change(at(t0.Add(35*time.Hour - time.Second))), replayed},
 	"12: absent, the token expired": {[]string{"Ticket by name"}, nil, change(at(t0.Add(35 * time.Hour))),
 		"12 not created | retry auto | retry abandon later"},
 	"14: absent, the token expired": {tokens, []string{"by name"}, change(at(t0.Add(35 * time.Hour))), uncertain},
 	"14: its secrets are lost":      {tokens, []string{"by name"}, change(secretsLost), uncertain},
 	"14: S11: a definite failure spends the token": {tokens, []string{"by name"},
-		change(outcomes(record.Uncertain, record.Refused), spent), uncertain},
+		change(outcomes(verdict.Uncertain, verdict.Rejected), spent), uncertain},
 	// The request's status is evidence too.
 	"2: the service says that it made it": {tokens, []string{"by name"},
 		change(requestStatus(resource.RequestDone, firstKey), one()), ours},
@@ -239,7 +240,7 @@ func recordedID(e *Evidence) { e.Record.Identity = resource.Identity{UniqueID: "
 
 func former(e *Evidence) {
 	e.Record.Former = []record.Intent{{Nonce: "former", At: t0.Add(-time.Hour),
-		Attempts: []record.Attempt{{N: 1, SentAt: t0.Add(-time.Hour), Outcome: record.Uncertain}}}}
+		Attempts: []record.Attempt{{N: 1, SentAt: t0.Add(-time.Hour), Outcome: verdict.Uncertain}}}}
 }
 
 func TestVerdictTable(t *testing.T) {

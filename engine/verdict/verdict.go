@@ -1,5 +1,5 @@
-// Package verdict names what a check found out about a resource: in a recovery, in a plan that it blocks, or in a search for drift
-// or orphans.
+// Package verdict names what was found out about a resource: from the answer to its create, in a recovery, in a plan that it blocks,
+// or in a search for drift or orphans.
 package verdict
 
 import "reclaim/engine/resource"
@@ -26,6 +26,15 @@ const (
 	Uncertain    Kind = "uncertain"             // 14; also blocks a plan
 	Foreign      Kind = "foreign"               // a, b, c; also blocks a plan
 	Deleting     Kind = "deletion pending"      // d
+)
+
+// Whether one try of a create was executed (S10). After a timeout, reset, 5xx or unknown error it is Uncertain.
+// These are no event.Result, because a create that failed may still have made something.
+const (
+	Sent         Kind = "going"    // committed before it was sent, and no answer is recorded
+	Rejected     Kind = "rejected" // certainly not executed
+	Exists       Kind = "exists"   // answered "already exists"
+	Acknowledged Kind = "acknowledged"
 )
 
 // Why a plan or a search for drift could not read an object. A recovery calls all three Unknown.

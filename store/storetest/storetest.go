@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 )
 
 // Run runs the suite in parallel. create makes an empty store, and returns a function that opens it as a new process would.
@@ -76,7 +77,7 @@ func role(s record.StackID, id string, gen int, claim string) record.Record {
 	return record.Record{Stack: s, ID: id, Type: "AWS::IAM::Role", Gen: gen, Status: record.Creating, Origin: record.ByCreate,
 		Key: resource.Key{"RoleName": id}, Physical: id, Claim: claim, UpdatedAt: now,
 		Intent: &record.Intent{Nonce: "n-" + id, At: now, Key: resource.Key{"RoleName": id},
-			Attempts: []record.Attempt{{N: 1, SentAt: now, Outcome: record.Sent}}},
+			Attempts: []record.Attempt{{N: 1, SentAt: now, Outcome: verdict.Sent}}},
 		Pending: value.Map{"RoleName": value.Of(id), "MaxSessionDuration": value.Of(3600)}}
 }
 

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/lists"
 	"reclaim/engine/record"
 	"reclaim/engine/value"
+	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
@@ -95,7 +96,7 @@ func (w *page) values(title string, values value.Map) {
 }
 
 func answerTo(a record.Attempt) string {
-	if a.Outcome == record.Sent {
+	if a.Outcome == verdict.Sent {
 		return "no answer is recorded"
 	}
 	return string(a.Outcome) + when(a.Code != "", " ("+a.Code+")")

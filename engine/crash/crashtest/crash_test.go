@@ -21,6 +21,7 @@ import (
 	"reclaim/engine/crash"
 	"reclaim/engine/record"
 	"reclaim/engine/testtool"
+	"reclaim/engine/verdict"
 	"reclaim/providers/awssim"
 )
 
@@ -262,7 +263,7 @@ func (w *simWorld) wantIntentBeforeCall(point string) {
 			newest = r
 		}
 	}
-	if newest.Gen != last.Gen || newest.Status != record.Creating || newest.Intent.Last() == nil || newest.Intent.Last().Outcome != record.Sent {
+	if newest.Gen != last.Gen || newest.Status != record.Creating || newest.Intent.Last() == nil || newest.Intent.Last().Outcome != verdict.Sent {
 		w.t.Fatalf("killed at %s, and the newest record of %s does not say that its create is under way: %+v", point, id, newest)
 	}
 }
