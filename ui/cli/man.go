@@ -22,7 +22,7 @@ var manCommand = spec{
 	use:     "man [COMMAND...]",
 	short:   "Write manual pages",
 	long:    `Prints the manual page of reclaim or of one command, in the format of man(1).`,
-	example: "  reclaim man deploy | man -l -",
+	example: `  reclaim man deploy | man -l -`,
 	flags:   "dir",
 	anyArgs: true,
 	run:     (*session).man,
@@ -39,7 +39,7 @@ func (s *session) man(context.Context) error {
 		return fmt.Errorf("no command %s", strings.Join(s.args, " "))
 	}
 	if s.interactive() {
-		s.printf("This prints a page for man(1). To read it: reclaim %s | man -l -", strings.Join(s.typed, " "))
+		s.printf("This prints a page for man(1). To read it: %s | man -l -", s.app.Line(append([]string{"man"}, s.args...)...))
 		return nil
 	}
 	page, err := s.manPage(c)

@@ -251,7 +251,7 @@ func TestADecisionToDeleteAsksAboutDataLoss(t *testing.T) {
 	w.cloud.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.ExecutedUnanswered})
 	w.exits(3, "deploy", "logs.yaml", "--yes", "--scope", scope, "--strict")
 	code, _, questions := person(t, w.dir, []string{"delete", "/orders", "", "yes"}, "recover", "logs")
-	if code != 3 || w.sent("DeleteLogGroup") != 0 || !strings.Contains(questions, "/orders: log events") {
+	if code != 3 || w.sent("DeleteLogGroup") != 0 || !strings.Contains(questions, "type Logs") {
 		t.Fatalf("without consent: exit %d, deleted %d times\n%s", code, w.sent("DeleteLogGroup"), questions)
 	}
 	code, _, questions = person(t, w.dir, []string{"delete", "/orders", "Logs", "yes"}, "recover", "logs")
