@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/resource"
 	"reclaim/engine/watch"
 	"reclaim/engine/words"
+	"reclaim/ui/text/clean"
 	"reclaim/ui/text/describe"
 )
 
@@ -115,7 +116,14 @@ func (l *Live) first(about ...string) bool {
 func (l *Live) entry(t tone, kind, text string) {
 	switch l.printed[kind]++; {
 	case l.printed[kind] <= troubleLimit:
-		l.print(t, "  "+fit(kind, 11)+text)
+		head, lines := "  "+fit(kind, 11), []string{text}
+		if l.page.Width > 0 { // a terminal would break words; a log keeps one line an entry
+			lines = wrap(clean.Clean(text), l.page.width()-len(head))
+		}
+		for _, line := range lines {
+			l.print(t, head+line)
+			head = strings.Repeat(" ", len(head))
+		}
 	case l.printed[kind] == troubleLimit+1:
 		l.print(warn, fmt.Sprintf("  more       further %q lines are left out", kind))
 	}

@@ -69,6 +69,18 @@ func TestARetryIsLoggedOnce(t *testing.T) {
 	}
 }
 
+func TestOnlyATerminalGetsWrappedEntries(t *testing.T) {
+	for width, want := range map[int]int{0: 1, 40: 2} {
+		var out strings.Builder
+		l := NewLive(&out, Page{Width: width})
+		run(l, event.Warning{Text: "alpha bravo charlie delta echo foxtrot"})
+		l.Close()
+		if got := out.String(); strings.Count(got, "\n") != want || len(strings.Fields(got)) != 7 {
+			t.Errorf("at width %d: %q", width, got)
+		}
+	}
+}
+
 func TestOnlyASilentRunHasAHeartbeat(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var out strings.Builder
