@@ -103,6 +103,10 @@ func (t *team) where(match func(*teamStack) bool) (ids []record.StackID) {
 
 func (t *team) manifest(ctx context.Context) (manifest, error) {
 	o, err := t.bucket.Get(ctx, manifestName)
+	if errors.Is(err, bucket.ErrNotFound) && t.store.id != "" {
+		return manifest{}, fmt.Errorf("%w at %s, but this machine has a copy of one. Save it first, with state export --offline --out FILE",
+			record.ErrNoStore, t.URL)
+	}
 	if errors.Is(err, bucket.ErrNotFound) {
 		return manifest{}, fmt.Errorf("%w at %s. Check the URL, or create it with reclaim store init", record.ErrNoStore, t.URL)
 	}

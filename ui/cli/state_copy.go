@@ -41,6 +41,10 @@ func (s *session) stateBackup(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if s.app.StoreCopy() != nil { // this machine's copy cannot be restored as it is, and lies in a cache
+		return fmt.Errorf("to back up a team store, export it: %s. To restore that, use state import and then store move",
+			s.app.Line("state", "export", "--out", "FILE"))
+	}
 	path := s.arg(0)
 	if path != "" {
 		if path, err = filepath.Abs(path); err != nil {
