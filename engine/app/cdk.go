@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/project"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/template"
 	"reclaim/engine/words"
 )
 
@@ -208,6 +209,26 @@ func (a *App) rerunApp(ctx context.Context, t *target) error {
 	return nil
 }
 
+// blameUndeployed explains a missing export by the stacks that a CDK stack needs and that were never deployed.
+func (a *App) blameUndeployed(ctx context.Context, t *target, err error) error {
+	problems, _ := errors.AsType[template.Problems](err)
+	for i := range problems {
+		if t.cdk == nil || problems[i].Code != words.NothingThere {
+			continue
+		}
+		undeployed := lists.Filter(t.cdk.Needs, func(s *assembly.Stack) bool {
+			return !slices.ContainsFunc(a.named(ctx, s.Name), func(id record.StackID) bool {
+				last, _ := a.lastDeploy(ctx, id) // the plan reports an unreadable store
+				return last.ID != ""
+			})
+		})
+		if undeployed != nil {
+			problems[i].Hint = words.DeployFirst.With(ShortList(assembly.Paths(undeployed))).String()
+		}
+	}
+	return err
+}
+
 // checkCDKStack refuses the wrong account, and a template file that another run of the app has given to another stack.
 func (a *App) checkCDKStack(ctx context.Context, w *workspace, t *target) error {
 	if w.stack.Scope.IsLocal() {
@@ -240,7 +261,7 @@ func (a *App) lastDeploy(ctx context.Context, id record.StackID) (record.Executi
 func (a *App) CheckUnprotected(ctx context.Context, id record.StackID) error {
 	runs, err := a.runs(ctx, id)
 	if record.Protected(runs) && !a.IgnoreProtection {
-		return words.StackProtected.With(id.Name)
+		return words.StackProtected.With(id.Name, a.Line("destroy", a.ShortName(ctx, id), "--ignore-protection"))
 	}
 	return err
 }

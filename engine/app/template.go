@@ -76,7 +76,7 @@ func (a *App) openTemplate(ctx context.Context, t *target) (w *workspace, err er
 		return nil, err
 	}
 	w.graph, w.earlier = graph, t.earlier
-	return w, a.bindToStack(ctx, w, t)
+	return w, a.blameUndeployed(ctx, t, a.bindToStack(ctx, w, t))
 }
 
 // checkTemplate binds a template before its scope is known. The graph is nil if it needs the last deploy's parameters.

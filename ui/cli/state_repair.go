@@ -142,7 +142,11 @@ func (s *session) stateEvidence(ctx context.Context) error {
 	}
 	s.printf("The store now has the evidence for %s.", words.Count(len(j.Evidence), "resource"))
 	for _, e := range j.Evidence {
-		if next := s.app.Line("recover", s.app.ShortName(ctx, e.Stack)); !slices.Contains(j.Next, next) {
+		next := s.app.Line("recover", s.app.ShortName(ctx, e.Stack))
+		if lock, _ := s.app.Lock(ctx, e.Stack); lock != nil { // recover reports an unreadable lock
+			next = s.app.Locked(ctx, lock).Next[0]
+		}
+		if !slices.Contains(j.Next, next) {
 			j.Next = append(j.Next, next)
 			s.printf("next: %s", next)
 		}

@@ -75,7 +75,7 @@ func TestTeamStore(t *testing.T) {
 		}
 		wants(t, "a reader", runner.exits(0, "status", "--json").stdout, `"asOf"`, `"problem"`)
 		must(t, os.RemoveAll(runner.dir))
-		laptop.exits(0, "state", "evidence", "--from", laptop.file("job.log", p.stderr.String()))
+		wants(t, "next", laptop.exits(0, "state", "evidence", "--from", laptop.file("job.log", p.stderr.String())).stdout, "--take-lock")
 		wants(t, "recover", laptop.exits(3, "recover", "app", "--json").stdout, "job log", `"ours"`)
 	})
 }
