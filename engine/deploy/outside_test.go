@@ -84,3 +84,20 @@ func TestCloudControlKeepsTheEntriesOfOthers(t *testing.T) {
 		}
 	}
 }
+
+// S29
+func TestUndoingAChangeDropsWhatCameInItsPlace(t *testing.T) {
+	const queue = "arn:aws:sqs:eu-west-1:123456789012:q"
+	text := stack("  Rule: {Type: AWS::Events::Rule, Properties: {Name: r, ScheduleExpression: rate(1 hour),\n" +
+		"    Targets: [{Id: t, Arn: '" + queue + "', Input: '{}'}]}}\n")
+	w := newWorld(t, quickCloud)
+	wantDone(t, w.deploy(text))
+	input := map[string]any{"InputPathsMap": map[string]any{"id": "$.id"}, "InputTemplate": `"<id>"`}
+	must(t, w.sim.Do(awssim.Action{Service: "events", Op: "PutTargets", Region: "eu-west-1", Params: map[string]any{
+		"Rule": "r", "Targets": []any{map[string]any{"Id": "t", "Arn": queue, "InputTransformer": input}}}}))
+	w.elapse()
+	if it := w.plan(w.graph(text)).Item("Rule", 0); !it.Why.Has(words.OutsideNotKept) {
+		t.Errorf("the plan says %q", it.Detail)
+	}
+	wantDone(t, w.deploy(text))
+}

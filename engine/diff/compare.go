@@ -67,6 +67,7 @@ type place struct {
 	item      bool // a collection member, which differs if it is missing even while parts are unknown
 	writeOnly bool // inherited from an outer field
 	loose     bool // inherited from an outer field
+	listed    bool // a list's item, or inside one
 	entry     bool // a map's entry that we never set
 
 	want, last, sent, read value.Value // Input's Desired, Recorded, Sending and Observed
@@ -82,7 +83,8 @@ func (p place) ours() bool { return !p.last.IsNil() || !p.sent.IsNil() }
 // at returns the place of a member, described by f.
 func (p place) at(path value.Path, f *resource.Field, d, r, s, o value.Value) place {
 	return place{path: path, f: f, immutable: f.Mode == resource.Immutable || p.immutable && f.Mode == "", sensitive: p.sensitive || p.f.Sensitive,
-		writeOnly: p.writeOnly || p.f.WriteOnly, loose: p.loose || p.f.Loose, want: d, last: r, sent: s, read: o}
+		writeOnly: p.writeOnly || p.f.WriteOnly, loose: p.loose || p.f.Loose, listed: p.listed || p.f.Type == resource.TList,
+		want: d, last: r, sent: s, read: o}
 }
 
 // child returns the place of an object's member.

@@ -57,6 +57,7 @@ func (w *walker) object(p place) bool {
 		}
 		w.visit(c)
 	}
+	w.dropRivals(p, before)
 	w.matchWhole(p, before)
 	return true
 }
@@ -129,6 +130,7 @@ func (w *walker) item(p place, key string) {
 			w.visit(p.child(k))
 		}
 	}
+	w.dropRivals(p, before)
 	w.matchWhole(p, before)
 }
 

@@ -51,6 +51,29 @@ func counterpart(list, path value.Path, i int, item value.Value, read []value.Va
 	return "", value.Value{}
 }
 
+// dropRivals stops keeping what was set beside a change that the write undoes, in an object of a list. It may be that change's other half,
+// such as a target's InputTransformer in place of its Input, and the service would refuse the two. The plan names it as lost (S29).
+func (w *walker) dropRivals(p place, before int) {
+	fields := w.fields[before:]
+	if !p.listed || p.f.Type != resource.TObject || !slices.ContainsFunc(fields, func(f Field) bool { return f.Keep }) {
+		return
+	}
+	undoes := slices.ContainsFunc(p.last.Fields().Keys(), func(name string) bool {
+		c := p.child(name)
+		return slices.ContainsFunc(fields, func(f Field) bool {
+			return f.Verdict == Differs && (c.read.IsNil() && f.Path.Within(c.path) || f.Path == c.path && !w.changedSinceWrite(c))
+		})
+	})
+	if !undoes {
+		return
+	}
+	for name := range p.read.Fields() {
+		if i := slices.IndexFunc(fields, func(f Field) bool { return f.Path == p.path.Child(name) }); i >= 0 && fields[i].Outside {
+			fields[i].Keep = false
+		}
+	}
+}
+
 // shortestSecret spares texts such as "on": masking those would garble a service's error and hide nothing.
 const shortestSecret = 4
 
