@@ -136,10 +136,12 @@ func (w *walker) emitMember(p place, reason words.Fact) {
 	w.markKept(p)
 }
 
-// markKept marks the last field to be kept if others set it. A map's entries count even where the service may have added them.
+// markKept marks the last field to be kept if others set it. A map's entries count unless the service is known to have added them.
 func (w *walker) markKept(p place) {
 	last := &w.fields[len(w.fields)-1]
-	last.Keep = !p.shared && !p.immutable && !p.f.ReadOnly && (last.Outside || p.entry || p.f.Type == resource.TMap && !isEmpty(p.read))
+	entries := p.entry || p.f.Type == resource.TMap && !isEmpty(p.read)
+	last.Keep = !p.shared && !p.immutable && !p.f.ReadOnly &&
+		(last.Outside || entries && !w.atCreate.has(w.compare.sealer, entryText(p.path, p.read)))
 }
 
 func (w *walker) visit(p place) {

@@ -43,7 +43,18 @@ func FilledIn(schema *resource.Schema, recorded value.Map, obs *resource.Observa
 	if len(texts) > maxFilled {
 		return nil
 	}
+	for _, f := range Compare(Input{Schema: schema, Desired: recorded, Recorded: recorded, Observed: obs, Sealer: s}).Fields {
+		if f.Keep && !f.Outside && !f.Observed.HasSensitive() && len(texts) < maxFilled {
+			texts = append(texts, entryText(f.Path, f.Observed))
+		}
+	}
 	return Filled{}.with(s, texts)
+}
+
+// entryText stands for entries that the service put into a map. No write repeats them: it may derive them from ours, or refuse them.
+// Unlike the other hashes it stays valid after an update, because it has the exact path and never one of our values.
+func entryText(path value.Path, v value.Value) string {
+	return "entry " + string(path) + "=" + v.String()
 }
 
 // Except stops tracking these params, because the service may fill them in again after an update.

@@ -58,3 +58,23 @@ func TestOnlyChangesAfterTheCreateAreSetOutside(t *testing.T) {
 		}
 	}
 }
+
+// S26, S29
+func TestAWriteDoesNotRepeatTheEntriesOfTheService(t *testing.T) {
+	schema := &resource.Schema{Params: []resource.Field{{Name: "Details", Type: resource.TMap, Loose: true}}}
+	sealer, err := value.NewSealer(bytes.Repeat([]byte{1}, 32))
+	if err != nil {
+		t.Fatal(err)
+	}
+	details := func(entries map[string]string) value.Map { return value.Map{"Details": value.Of(entries)} }
+	first := details(map[string]string{"Metadata": "old", "Dropped": "on", "Derived": "from old", "a.b": "on", "Edited": "off"})
+	filled := diff.FilledIn(schema, details(map[string]string{"Metadata": "old", "Dropped": "on"}), &resource.Observation{Params: first}, sealer)
+	read := details(map[string]string{"Metadata": "old", "Dropped": "on", "Derived": "from old", "a.b": "on", "c.d": "on", "Edited": "on"})
+	want := details(map[string]string{"Metadata": "new"})
+	res := diff.Compare(diff.Input{Schema: schema, Desired: want, Recorded: details(map[string]string{"Metadata": "old"}), Sealer: sealer,
+		Filled: filled.Except(sealer, []string{"Details"}), Observed: &resource.Observation{Params: read}, Stored: true})
+	sent := diff.WithKept(want, read, res.Fields)["Details"].Fields().Keys()
+	if !slices.Equal(sent, []string{"Dropped", "Edited", "Metadata", "c.d"}) {
+		t.Errorf("sends %v", sent)
+	}
+}
