@@ -182,6 +182,7 @@ func (a *App) namedByFile(ctx context.Context, id record.StackID, q OrphanQuery)
 	if len(g.Unread) > 0 { // resources in use would be offered for deletion (S52)
 		return nil, nil, words.OrphanPartial.With(q.File)
 	}
+	t.params.GiveExported(g.Conceals)
 	named, err = a.namedByGraph(ctx, id, t, g, last)
 	return named, t.params.GivenArgs(g.Parameters, filepath.Clean), t.relabel(err)
 }

@@ -52,6 +52,7 @@ func (a *App) Plan(ctx context.Context, r PlanRequest) (*Change, error) {
 	if err != nil {
 		return nil, err
 	}
+	t.params.GiveExported(w.graph.Conceals)
 	c, err := a.planTemplate(ctx, w, t, plan.Options{Adopt: r.TakeOver, Given: t.params.GivenArgs(w.graph.Parameters, absolute),
 		Kept: t.params.Kept, Reset: r.Reset, NamedByFile: t.namedByFile, Selected: r.Only})
 	if c != nil {

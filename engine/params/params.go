@@ -29,6 +29,8 @@ type Set struct {
 	Listed    map[string]string // from reclaim.yaml; Merge drops those that are overridden
 	KeepLast  bool              // omitted parameters keep the last deploy's values
 	Kept      []string          // names that did
+
+	exported []string // names that got their values from the environment, except NoEcho ones
 }
 
 // Omits reports whether a parameter has no value yet, and is not being reset.
@@ -46,8 +48,8 @@ func (s *Set) Merge(declared []template.Parameter, getenv func(string) string) (
 			s.Values[p.Name] = v
 		case getenv(envPrefix+p.Name) != "":
 			s.Values[p.Name], variables = getenv(envPrefix+p.Name), append(variables, envPrefix+p.Name)
-			if !p.NoEcho { // a suggested command must deploy what was reviewed, also if the variable was set for one command
-				s.Given = append(slices.Clip(s.Given), p.Name+"="+s.Values[p.Name])
+			if !p.NoEcho {
+				s.exported = append(slices.Clip(s.exported), p.Name)
 			}
 		}
 	}
@@ -118,6 +120,16 @@ func (s *Set) Import(declared []template.Parameter, deployed map[string]string, 
 		}
 	}
 	return nil
+}
+
+// GiveExported adds the environment's values to Given, so that a suggested command deploys what was reviewed, also if a variable was set
+// for one command. It leaves out secrets, which people pass that way to keep them out of logs (S32).
+func (s *Set) GiveExported(isSecret func(text string) bool) {
+	for _, name := range s.exported {
+		if !isSecret(s.Values[name]) {
+			s.Given = append(slices.Clip(s.Given), name+"="+s.Values[name])
+		}
+	}
 }
 
 // GivenArgs returns Given in a form that is safe to print or store. bound says which are secret; path rewrites the names of files.

@@ -1,6 +1,8 @@
 package template
 
 import (
+	"strings"
+
 	"reclaim/engine/asset"
 	"reclaim/engine/resource"
 	"reclaim/engine/value"
@@ -116,6 +118,19 @@ func (r *Resource) Resolve(f Facts) (value.Map, error) {
 		return nil, err
 	}
 	return m, nil
+}
+
+// Conceals reports whether a text is part of a sensitive property, as a password is even if its parameter lacks NoEcho.
+func (g *Graph) Conceals(text string) (found bool) {
+	anything := func(string, string) (value.Value, bool) { return value.Of("-"), true } // an unknown part would hide the text around it
+	for _, r := range g.Resources {
+		e := &evaluation{bound: r.bound, facts: anything, problems: new(Problems)}
+		value.OfMap(e.properties(r)).Walk("", func(_ value.Path, v value.Value) bool {
+			found = found || v.Sensitive() && strings.Contains(v.Reveal(), text)
+			return !found
+		})
+	}
+	return found
 }
 
 // ResolveOutputs returns the outputs' values, in the order of Outputs. The error is Problems.
