@@ -68,7 +68,7 @@ func (a *App) checkOrphan(ctx context.Context, w *workspace, o *Orphan, q *Orpha
 // nextAfterCheck never suggests touching a resource that is not proven to be the orphan's.
 func (a *App) nextAfterCheck(o *Orphan, q *OrphanQuery) (next []string) {
 	switch state := o.Seen.State; {
-	case o.Tombstone != nil && resource.IsCustom(o.Type): // no check will ever clear it
+	case o.Tombstone != nil && (resource.IsCustom(o.Type) || o.Tombstone.Lost() && len(o.Tombstone.Key) == 0): // no check will ever clear it
 		return []string{a.Line("state", "forget", o.Stack.String(), o.ID, "--note")}
 	case state == verdict.Unknown, state == verdict.NotVisible, o.Seen.Unproven:
 		return nil

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
+	"reclaim/engine/value"
 	"reclaim/engine/words"
 )
 
@@ -38,6 +39,8 @@ func (t *task) custom(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 	switch {
 	case it.Action == action.Retain:
 		return c.drop(ctx, t.tombstone(c.rec, record.WhyRetained, it.Detail), ending{event.Kept, it.Detail})
+	case it.Action == action.Adopt:
+		return c.takeBack(ctx, it)
 	case s.Custom.Next.Type == "":
 		return c.updateRecord(ctx)
 	case it.Action == action.Delete && c.successor() != "":
@@ -84,6 +87,17 @@ func (c *customStep) updateRecord(ctx context.Context) ending {
 	r.Status, r.Params, r.Pending = record.Created, c.secrets.Seal(c.s.Desired), nil
 	c.s.Annotate(r)
 	return c.save(ctx, words.CustomRecordOnly.With())
+}
+
+// takeBack records a custom resource whose record was lost, under the ID that the user gave. It sends nothing (S59).
+func (c *customStep) takeBack(ctx context.Context, it *plan.Item) ending {
+	if waits := value.OfMap(c.s.Desired).Waits(); len(waits) > 0 {
+		return failed(words.RunMissingValue.With(waits))
+	}
+	c.rec = &record.Record{Stack: c.stack, ID: it.ID, Type: it.Type, Gen: it.Gen, Origin: record.ByAdopt, CreatedBy: c.lock.Execution,
+		Custom: &record.Custom{StackID: c.wanted.stackID}}
+	setPhysical(c.rec, it.Physical, nil)
+	return c.updateRecord(ctx)
 }
 
 // resume finishes a request that an earlier run left open, as the verdict or the operator says.

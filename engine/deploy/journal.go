@@ -221,6 +221,9 @@ func (j *journal) commit(ctx context.Context, changes ...change) error {
 			if err := tx.PutRecord(&written[i], step); err != nil {
 				return err
 			}
+			if err := dropLostNotes(tx, c.rec, step); err != nil {
+				return err
+			}
 		}
 		return nil
 	})

@@ -1,6 +1,7 @@
 package deploy
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -29,7 +30,21 @@ func Rebuild(ctx context.Context, env Env, sv *plan.Survey) (Outcome, error) {
 	})
 }
 
-// recordSurvey writes the records, and for each custom resource a tombstone that blocks its next Create.
+// dropLostNotes drops the notes that a take-over answers, together with the first write of its record.
+func dropLostNotes(tx record.Tx, r *record.Record, step record.Step) error {
+	if r.Rev > 0 || r.Status == record.Creating {
+		return nil
+	}
+	notes, err := tx.Tombstones(r.Stack)
+	for _, t := range notes {
+		if t.LostAs(r.ID, r.Type) && (len(t.Key) == 0 || t.Key.Equal(r.Key)) {
+			err = cmp.Or(err, tx.DropTombstone(t, step))
+		}
+	}
+	return err
+}
+
+// recordSurvey writes the records, and for each unproven resource a tombstone that blocks its next create.
 func (s *shared) recordSurvey(tx record.Tx, sv *plan.Survey) error {
 	for _, r := range sv.Records {
 		r.CreatedBy = s.lock.Execution
@@ -37,7 +52,7 @@ func (s *shared) recordSurvey(tx record.Tx, sv *plan.Survey) error {
 			return err
 		}
 	}
-	for _, c := range sv.Custom {
+	for _, c := range sv.Unproven {
 		tomb := s.tombstone(&record.Record{ID: c.ID, Type: c.Type, Gen: max(1, s.journal.lastGen(c.ID))}, record.WhyStoreLost, "")
 		if err := tx.PutTombstone(*tomb, s.step(record.StepDropped(c.ID), record.WhyStoreLost)); err != nil {
 			return err

@@ -93,10 +93,11 @@ func (s Subject) decideCustom(it *Item) {
 		it.block(verdict.Unsupported, words.CustomFixed.With("Type"))
 	case s.Look.Err != nil:
 		it.block(verdict.ReadFailed, words.CustomCannotPlan.With(s.Look.Err))
-	case r == nil && s.Adopt != nil:
+	case r == nil && s.Adopt != nil && *s.Adopt != "" && s.lostNote() != nil: // nothing can check the ID, so only where a record was lost
+		it.Physical = *s.Adopt
+		it.act(action.Adopt, GrantAdopt, words.LostTakenBack.With())
+	case r == nil && s.Adopt != nil && s.lostNote() == nil:
 		it.block(verdict.Unsupported, words.CustomUnreadable.With())
-	case r == nil && s.lostWithStore():
-		it.block(verdict.Unsupported, words.RebuildCustom.With(s.Flags.Line("state", "forget", s.Stack.String(), s.ID, "--note")))
 	case s.Finding != nil:
 		s.finishRequest(it)
 	case r == nil:
@@ -112,11 +113,6 @@ func (s Subject) decideCustom(it *Item) {
 		it.Action = action.Noop
 		it.explain(words.CustomSame.With())
 	}
-}
-
-// lostWithStore reports whether a lost store may have sent this resource's Create (S59).
-func (s Subject) lostWithStore() bool {
-	return slices.ContainsFunc(s.State.Tombs, func(t record.Tombstone) bool { return t.ID == s.ID && t.Why == record.WhyStoreLost })
 }
 
 // planRequest fills in an item that sends the next request.

@@ -37,6 +37,7 @@ func Decide(s Subject) Item {
 	default:
 		s.decideExisting(&it)
 	}
+	s.blockIfLost(&it)
 	s.blockIfParent(&it)
 	s.spareStrangersChild(&it)
 	if s.Void != nil && it.Action != action.Blocked {

@@ -174,6 +174,7 @@ func (m *maker) assemble(ctx context.Context, items []Item) (*Plan, error) {
 	}
 	p.Outputs = AppendOutputs(nil, outputs, env.Sealer)
 	m.noteSearches(p)
+	m.noteLost(p)
 	for _, n := range g.Notices {
 		p.Notes = append(p.Notes, n.String())
 	}

@@ -40,6 +40,7 @@ func makeRemovals(ctx context.Context, env Env, stack record.StackID, only []rec
 	blockDependents(items)
 	p := m.newPlan(VerbDestroy, items)
 	if p.Only = only; len(only) == 0 {
+		m.noteLost(p)
 		if err := m.checkExports(ctx, p); err != nil {
 			return nil, err
 		}

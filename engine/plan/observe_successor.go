@@ -68,7 +68,7 @@ func (s *Subject) Explained(ctx context.Context, env Env, obs *resource.Observat
 	err = env.Store.Read(ctx, func(v record.View) error {
 		tombs, err := v.Tombstones(s.Stack)
 		known = slices.ContainsFunc(tombs, func(t record.Tombstone) bool {
-			return t.ID == s.ID && (t.Key.Equal(obs.Key) || slices.Contains(t.Nonces, nonce))
+			return t.ID == s.ID && !t.Lost() && (t.Key.Equal(obs.Key) || slices.Contains(t.Nonces, nonce))
 		})
 		return err
 	})

@@ -27,6 +27,8 @@ type Survey struct {
 
 	// Records stand for Found. The next deploy compares their objects with the template.
 	Records []record.Record `json:"-"`
+	// Unproven are the resources that a create could double. Each gets a note that blocks it.
+	Unproven []Surveyed `json:"-"`
 	// Basis and Outputs are kept as after a deploy. They are not sealed, because the store that has the key may not exist yet.
 	Basis   record.Basis              `json:"-"`
 	Outputs []template.ResolvedOutput `json:"-"`
@@ -67,7 +69,7 @@ func MakeSurvey(ctx context.Context, env Env, g *template.Graph, stack record.St
 	}
 	slices.Sort(sv.Stores)
 	sv.Stores = slices.Compact(sv.Stores)
-	for _, list := range [][]Surveyed{sv.Found, sv.Untagged, sv.Missing, sv.Custom} {
+	for _, list := range [][]Surveyed{sv.Found, sv.Untagged, sv.Missing, sv.Custom, sv.Unproven} {
 		slices.SortFunc(list, func(a, b Surveyed) int {
 			return cmp.Or(b.CreatedAt.Compare(a.CreatedAt), strings.Compare(a.Type, b.Type), strings.Compare(a.ID, b.ID))
 		})
@@ -118,8 +120,8 @@ func (m *maker) addToSurvey(sv *Survey, s *Subject) error {
 			sv.proven.Set(s.ID, schema, s.Desired, schema.Conceal(obs.Output, s.Desired))
 		}
 	case s.isCustom() && !resource.Native(s.Desired): // a native one is safe to repeat
-		sv.Custom = append(sv.Custom, entry)
-	case schema.HasTags() || s.isCustom(): // it cannot be taken over
+		sv.Custom, sv.Unproven = append(sv.Custom, entry), append(sv.Unproven, entry)
+	case s.isCustom(), schema.HasTags() && !(schema.Unlisted && !schema.KeyByParams()): // a search would have found it
 		sv.Missing = append(sv.Missing, entry)
 	default:
 		if obs != nil {
@@ -129,7 +131,9 @@ func (m *maker) addToSurvey(sv *Survey, s *Subject) error {
 			i := slices.IndexFunc(s.Look.Others, func(c resource.Candidate) bool { return schema.Physical(c.Key) == entry.Physical })
 			obs = &s.Look.Others[i].Observation
 		}
-		sv.Untagged = append(sv.Untagged, entry)
+		if sv.Untagged = append(sv.Untagged, entry); s.mayDouble() {
+			sv.Unproven = append(sv.Unproven, entry)
+		}
 	}
 	if entry.Physical != "" { // so that what refers to it is found too
 		m.known.Set(s.ID, schema, s.Desired, obs.Output)

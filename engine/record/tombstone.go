@@ -37,13 +37,14 @@ type Tombstone struct {
 
 // Values of Tombstone.Why that change how a tombstone is treated.
 const (
-	WhyRetained    = "retained"                 // a policy kept the object
-	WhyNotChosen   = "not chosen"               // a recovery chose another candidate (S18)
-	WhyElsewhere   = "left in another checkout" // a local file, after a deploy from another checkout (S58)
-	WhyUnconfirmed = "deleted, to be confirmed" // the service acknowledged the delete, and no read has confirmed it (S21)
-	WhyStoreLost   = "lost with its store"      // a rebuild cannot tell whether this custom resource exists (S59)
-	WhyNotFound    = "not found when given up"  // an uncertain create, which may still run late (S21)
-	WhyLate        = "an unanswered request"    // never stored: it stands for a request in the record with its Seq (S15)
+	WhyRetained     = "retained"                 // a policy kept the object
+	WhyNotChosen    = "not chosen"               // a recovery chose another candidate (S18)
+	WhyElsewhere    = "left in another checkout" // a local file, after a deploy from another checkout (S58)
+	WhyUnconfirmed  = "deleted, to be confirmed" // the service acknowledged the delete, and no read has confirmed it (S21)
+	WhyStoreLost    = "lost with its store"      // a rebuild cannot tell whether this resource exists (S59)
+	WhyAfterRestore = "newer than its store"     // a run after the time of a store restore recorded it (S59)
+	WhyNotFound     = "not found when given up"  // an uncertain create, which may still run late (S21)
+	WhyLate         = "an unanswered request"    // never stored: it stands for a request in the record with its Seq (S15)
 )
 
 // NoteUnanswered is the Note of a tombstone that remains only because a request may still run late.
@@ -51,6 +52,14 @@ const NoteUnanswered = "an earlier create request was never answered"
 
 // Unconfirmed reports whether the tombstone only waits for a read that confirms its delete. It is no orphan.
 func (t Tombstone) Unconfirmed() bool { return t.Why == WhyUnconfirmed }
+
+// Lost reports whether only another store had the record, so that a create could make a second object.
+func (t Tombstone) Lost() bool { return t.Why == WhyStoreLost || t.Why == WhyAfterRestore }
+
+// LostAs reports whether the tombstone is Lost and stands for this resource. A handler may ignore a custom resource's type.
+func (t Tombstone) LostAs(id, typ string) bool {
+	return t.Lost() && t.ID == id && (t.Type == typ || resource.IsCustom(t.Type) && resource.IsCustom(typ))
+}
 
 // Deleted reports whether the record was dropped because its object was deleted.
 func (t Tombstone) Deleted() bool { return strings.HasPrefix(t.Why, "deleted") }

@@ -15,7 +15,7 @@ var (
 	NothingToTakeOver = defineRow("blocked.nothing-to-take-over", "not found",
 		"You asked to take over %1, and it does not exist. Correct the ID, or leave out --take-over to create it.")
 	ParentMissing = defineRow("blocked.parent-missing", "parent is missing",
-		"%1 exists without a record, but %2, which it depends on, does not. Somebody may have deleted one of them by hand.")
+		"%1 exists without a record, but it depends on %2, which is yet to be created. If that exists too, take both over.")
 	NameTaken       = defineRow("blocked.name-taken", "the name is taken", "%1 exists, and nothing shows that it is yours.")
 	TakeOverWith    = define("blocked.take-over-with", "To take it over: %1")
 	OwnerUntaggable = define("blocked.owner-untaggable", "This type has no tags.")

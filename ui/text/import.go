@@ -45,7 +45,7 @@ func (pg Page) Survey(s *plan.Survey) string {
 	f.add("lost store", strings.Join(s.Stores, ", "))
 	f.add("newest", when(!newest.CreatedAt.IsZero(), newest.ID+", created "+words.Stamp(newest.CreatedAt)))
 	w.surveyed("Found by their tags:", s.Found)
-	w.surveyed("No tags to find them by. Take over each one that is yours, or a deploy may create a second:", s.Untagged)
+	w.surveyed("Tags cannot find these. Take over each one that is yours; until then a second one is blocked:", s.Untagged)
 	w.surveyed("Not found. The next deploy creates them:", s.Missing)
 	w.surveyed("Custom resources cannot be found. A deploy sends no second Create until you allow it:", s.Custom)
 	if len(s.Unnamed) > 0 {
