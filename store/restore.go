@@ -24,7 +24,7 @@ func Restore(ctx context.Context, from, to Place, until time.Time, log Logf) (re
 	defer os.RemoveAll(dir)
 	past := newStore(dir, Options{Team: from.Team, Log: log, transfer: true})
 	defer past.Close()
-	entries, err := past.team.openAt(ctx, until)
+	entries, err := past.team.openAt(ctx, until, log)
 	if err != nil {
 		return record.Transfer{}, err
 	}
@@ -41,14 +41,17 @@ func Restore(ctx context.Context, from, to Place, until time.Time, log Logf) (re
 	return x.copy(ctx, newManifest())
 }
 
-// openAt fills a new copy with the entries up to a time, and counts them.
-func (t *team) openAt(ctx context.Context, until time.Time) (entries uint64, err error) {
+// openAt fills a new copy with the entries up to a time, and counts them. Of later entries it keeps only notes.
+func (t *team) openAt(ctx context.Context, until time.Time, log Logf) (entries uint64, err error) {
 	if err := t.openCopy(); err != nil {
 		return 0, err
 	}
 	stacks, err := t.log.Stacks(ctx)
 	for _, id := range stacks {
 		at, err := t.replayUntil(ctx, id, until)
+		if err == nil {
+			err = t.noteLater(ctx, id, at, log)
+		}
 		if err != nil {
 			return 0, err
 		}

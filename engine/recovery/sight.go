@@ -51,6 +51,9 @@ func (g *Gatherer) Sight(ctx context.Context, o *Orphan) (Sighting, error) {
 	if s.State == verdict.OrphanAnother && o.Tombstone != nil && o.Tombstone.Why == record.WhyRetained && unprovable(&e) {
 		s.Unproven, s.Summary = true, words.OrphanUnproven.With(s.Physical).String()
 	}
+	if s.State == verdict.OrphanAnother && o.Tombstone != nil && o.Tombstone.Lost() { // no clean-up may drop the note that blocks a second one
+		s.State, s.Summary = verdict.Unknown, words.OrphanLostSeen.With(s.Physical).String()
+	}
 	if s.State == verdict.NotVisible && o.Tombstone != nil && o.Tombstone.Deleted() {
 		s.Summary = words.OrphanDeletedEarly.With(words.Clock(s.Until)).String()
 	}

@@ -146,7 +146,7 @@ func (s *session) storeRestore(ctx context.Context, admin app.StoreAdmin, locati
 	restored, err := admin.Restore(ctx, location, s.arg(0), until)
 	if err == nil {
 		s.reportTransfer("Restored", restored)
-		s.printf("It does not know later runs, so check each plan for resources that already exist. Deploy from only one of the two stores.")
+		s.printf("What later runs created has only a note, which blocks a second create. Deploy from only one of the two stores.")
 	}
 	return err
 }
