@@ -132,10 +132,16 @@ func forgettingNotes(stack record.StackID, notes []record.Tombstone) *Forgetting
 		deploy.ForgetRequest{Stack: stack, ID: notes[0].ID, Gen: notes[0].Gen, Tombstones: notes})
 	for _, t := range notes {
 		f.addFact("type", t.Type)
+		if t.Lost() || t.Why == record.WhyRetained { // nobody chose that
+			t.Who = ""
+		}
 		f.addFact("why", words.Join(", ", words.Join(", by ", words.WhyDropped(t.Why), t.Who), words.Stamp(t.At)))
 		f.addFact("tags", strings.Join(t.Nonces, ", "))
 	}
 	f.Lost = []string{"its one-time tags: if the resource exists or appears later, nothing proves that it is yours"}
+	if notes[0].Lost() {
+		f.Lost = []string{"the block on its create: if the resource exists, the next deploy may make a second one"}
+	}
 	return f
 }
 

@@ -182,11 +182,17 @@ func whyDropped(t *record.Tombstone) string {
 		return words.OrphanLate.With().String()
 	case t.Why == record.WhyNotFound:
 		return words.OrphanGivenUp.With().String()
+	case t.Why == record.WhyStoreLost:
+		return words.OrphanRebuilt.With().String()
+	case t.Why == record.WhyAfterRestore:
+		return words.OrphanLater.With().String()
+	case t.Why == record.WhyRetained:
+		return words.OrphanRetained.With().String()
 	case t.Note == record.NoteUnanswered:
 		return words.OrphanWatched.With().String()
 	}
 	why := words.Facts{words.OrphanDropped.With(cmp.Or(t.Who, "somebody"), words.WhyDropped(t.Why))}
-	if t.Note != "" && t.Why != record.WhyRetained { // that note only repeats the reason
+	if t.Note != "" {
 		why = append(why, words.OrphanNote.With(t.Note))
 	}
 	return why.String()

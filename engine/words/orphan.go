@@ -12,6 +12,7 @@ var (
 	OrphanNotDeleted    = define("orphan.not-deleted", "Somebody asked to delete it, and the delete did not run.")
 	OrphanUnused        = define("orphan.unused", "The template no longer names it (%1).")
 	OrphanDropped       = define("orphan.dropped", "Its record was dropped by %1: %2.")
+	OrphanRetained      = define("orphan.retained", "Its policy kept it when the stack removed or replaced it.")
 	OrphanNote          = define("orphan.note", "Note: %1")
 	OrphanUsedAgain     = define("orphan.used-again", "%1 exists, and %2 of stack %3 has it again.")
 	OrphanCopy          = define("orphan.copy", "%1 exists with your tags. It is probably somebody's copy: %2 chose another one.")
