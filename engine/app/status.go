@@ -28,6 +28,7 @@ type Status struct {
 	Uncertain   []string // logical IDs
 	Refused     []string // those whose create was refused
 	Deleting    []string // those whose delete has begun
+	Uncompared  int      // of those that are updating; see record.Record.Uncompared
 	Notes       int
 	Unconfirmed int // accepted deletes that no read has confirmed
 	Unreadable  []record.BadRecord
@@ -89,6 +90,8 @@ func (a *App) status(v record.View, id record.StackID, apps assembly.Cache) (Sta
 			s.Refused = append(s.Refused, r.ID)
 		case r.Uncertain():
 			s.Uncertain = append(s.Uncertain, r.ID)
+		case r.Uncompared():
+			s.Uncompared++
 		case r.Status == record.Deleting:
 			s.Deleting = append(s.Deleting, r.ID)
 		}

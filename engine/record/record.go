@@ -154,6 +154,11 @@ func (r *Record) Refused() bool {
 	return true
 }
 
+// Uncompared reports whether the record is Updating only because a rebuild or a take-over found its object, and no deploy has compared it yet.
+func (r *Record) Uncompared() bool {
+	return r.Status == Updating && r.TouchedAt.IsZero() && r.Pending == nil && r.InFlight == nil
+}
+
 // Current reports whether the record is neither replaced nor rolled back.
 func (r *Record) Current() bool { return r.Status != Retired && !r.RolledBack }
 

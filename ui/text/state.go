@@ -49,8 +49,12 @@ func (w *page) records(list []record.Record, unusable []record.BadRecord) {
 	}
 }
 
+// uncompared stands for "updating" where nothing is being written.
+const uncompared = "to be compared"
+
 func statusOf(r *record.Record) string {
-	return words.Join(", ", describe.Status(r.Status), when(r.Origin == record.Presumed, describe.Origin(r.Origin)), when(r.RolledBack, "rolled back"))
+	status := cmp.Or(when(r.Uncompared(), uncompared), describe.Status(r.Status))
+	return words.Join(", ", status, when(r.Origin == record.Presumed, describe.Origin(r.Origin)), when(r.RolledBack, "rolled back"))
 }
 
 // Record shows all of one version of a resource.

@@ -36,7 +36,10 @@ func (pg Page) stack(s app.Status) string {
 		f.add("under way", underWay(p, w.Now))
 	}
 	f.add("last", pg.lastRun(s.Last))
-	count := func(status record.Status) string { return fmt.Sprint(s.Counts[status], " ", describe.Status(status)) }
+	count := func(status record.Status) string {
+		idle := status == record.Updating && s.Uncompared == s.Counts[status]
+		return fmt.Sprint(s.Counts[status], " ", cmp.Or(when(idle, uncompared), describe.Status(status)))
+	}
 	f.add("records", cmp.Or(strings.Join(lists.Map(slices.Sorted(maps.Keys(s.Counts)), count), ", "), "none"))
 	f.toned(bad, "uncertain", strings.Join(s.Uncertain, ", "))
 	f.toned(warn, "refused", when(len(s.Refused) > 0, strings.Join(s.Refused, ", ")+": not created; the next deploy tries again"))
