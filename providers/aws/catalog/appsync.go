@@ -77,7 +77,7 @@ func withDefinition(ctx context.Context, c *api.Client, params value.Map) (value
 
 // apiKeySchema: the ID of a key is the secret itself, so records address it by a fingerprint (S32).
 func apiKeySchema(s *resource.Schema) {
-	s.Doc, s.Data = "A key with which clients call a GraphQL API. The key is sensitive, and so is its ARN.", ""
+	s.Doc, s.Data = "A key with which clients call a GraphQL API. Outputs hide the key and its ARN; aws appsync list-api-keys shows them.", ""
 	s.Key, s.Parent, s.Ref = []string{"ApiId", "Fingerprint"}, []string{"ApiId"}, "Arn"
 	s.Outputs = append(s.Outputs, resource.Output{Name: "Fingerprint", Doc: "The first 16 hex digits of the key's SHA-256."})
 	s.Param("ApiId").Mode, s.Param("Expires").Stays = resource.KeyParam, true

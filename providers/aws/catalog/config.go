@@ -22,7 +22,8 @@ func init() {
 }
 
 func onePerRegion(s *resource.Schema, doc string) {
-	s.Doc, s.Data = doc+" A region has at most one.", ""
+	s.Doc, s.Data = doc+" A region has at most one. Recorder and channel wait up to 100 s for each other, so put no DependsOn between them. "+
+		"Set the recorder's Recording to false before you delete or rename only the channel.", ""
 	keyedBy(s, "Name")
 	mutable(s)
 	s.Identity, s.DeleteFirst, s.Name = resource.Upsert, true, &resource.NameRule{Param: "Name", Max: 256}

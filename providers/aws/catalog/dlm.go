@@ -19,7 +19,7 @@ func init() {
 }
 
 func snapshotPolicySchema(s *resource.Schema) {
-	s.Doc, s.Data = "Takes and expires EBS snapshots or images. They stay when it is deleted.", ""
+	s.Doc, s.Data = "Takes and expires EBS snapshots or images. They stay when it is deleted. Retaining fewer needs --allow-data-loss.", ""
 	s.Identity, s.Parent, s.Tags = resource.Assigned, nil, resource.TagList
 	mutable(s)
 	refuse(s, "it is for default policies; write schedules in PolicyDetails",

@@ -18,7 +18,8 @@ var elasticsearch = api.Service{ID: "Elasticsearch Service", Host: "es", Speaks:
 func init() { define("AWS::Elasticsearch::Domain", elasticsearch, domainSchema, native.Table(domain)) }
 
 func domainSchema(s *resource.Schema) {
-	s.Doc, s.Data = "An Elasticsearch cluster. A setting that the template drops keeps its value, except AccessPolicies.", "indexes"
+	s.Doc, s.Data = "An Elasticsearch cluster. It cannot be upgraded in place. "+
+		"A setting that the template drops keeps its value, except AccessPolicies.", "indexes"
 	keyedBy(s, "DomainName")
 	mutable(s)
 	s.Identity = resource.Upsert // a create under a used name can succeed

@@ -213,7 +213,8 @@ func subscriptionARN(ctx context.Context, c *api.Client, like value.Map) (arn st
 
 // subscriptionSchema allows for a repeated create, which returns the existing subscription.
 func subscriptionSchema(s *resource.Schema) {
-	s.Doc = "Sends a topic's messages to one endpoint. A topic has at most one for each protocol and endpoint."
+	s.Doc = "Sends a topic's messages to one endpoint. A topic has at most one for each protocol and endpoint. " +
+		"AWS cannot delete an unconfirmed one: it becomes an orphan, and expires."
 	s.Identity, s.Natural, s.Parent = resource.Upsert, []string{"TopicArn", "Protocol", "Endpoint"}, []string{"TopicArn"}
 	documents(s, "DeliveryPolicy", "FilterPolicy", "RedrivePolicy", "ReplayPolicy")
 	defaults(s, map[string]any{"FilterPolicyScope": "MessageAttributes", "RawMessageDelivery": false})
