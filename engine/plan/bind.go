@@ -70,7 +70,7 @@ func Overtaken(ctx context.Context, env Env, p *Plan) ([]words.Fact, error) {
 	now, err := cloud.Answer(ctx, questions)
 	var out []words.Fact
 	for _, q := range questions {
-		if a := now[q]; err == nil && (a.Version != planned[q].Version || a.Value.IsSet() != planned[q].Value.IsSet()) {
+		if a := now[q]; err == nil && (a.Version != planned[q].Version || a.Found() != planned[q].Found()) {
 			out = append(out, words.AnswerMoved.With(q))
 		}
 	}

@@ -58,6 +58,9 @@ type Answer struct {
 	From    string      `json:"from,omitempty"`    // who exports it
 }
 
+// Found reports whether there is such a thing. A saved plan gives Absent back as Null.
+func (a Answer) Found() bool { return !a.Value.IsNil() }
+
 // Answered is a lookup with its answer.
 type Answered struct {
 	Lookup

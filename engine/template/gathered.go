@@ -31,7 +31,7 @@ func newGathered() *gathered {
 func (b *binder) finish(g *Graph) {
 	for _, q := range slices.SortedFunc(maps.Keys(b.asked), resource.Lookup.Compare) {
 		a, answered := b.answers[q]
-		if b.asked[q] == keepSealed && a.Value.IsSet() {
+		if b.asked[q] == keepSealed && a.Found() {
 			a.Value = a.Value.AsSensitive()
 		}
 		if !answered {

@@ -21,10 +21,10 @@ func (e *evaluation) lookup(n *node, q resource.Lookup) result {
 	if e.asked != nil {
 		e.asked[q] = max(e.asked[q], keepPlain)
 	}
-	if !ok || !a.Value.IsSet() && e.lenient {
+	if !ok || !a.Found() && e.lenient {
 		return result{v: value.Wait(q.String()), at: n}
 	}
-	if !a.Value.IsSet() {
+	if !a.Found() {
 		return e.bad(n, "", words.NothingThere.With(printable(q.String())))
 	}
 	if a.Value.HasReference() {
