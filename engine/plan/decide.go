@@ -38,6 +38,7 @@ func Decide(s Subject) Item {
 		s.decideExisting(&it)
 	}
 	s.blockIfLost(&it)
+	s.blockSecretName(&it)
 	s.blockIfParent(&it)
 	s.spareStrangersChild(&it)
 	if s.Void != nil && it.Action != action.Blocked {

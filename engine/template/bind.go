@@ -135,7 +135,7 @@ func (b *binder) parameters() (out value.Map, missing []*parameter) {
 			missing = append(missing, p)
 			b.params[p.Name] = value.Wait(p.Name)
 			if b.MayLackParameters {
-				b.params[p.Name] = value.Wait(notGiven)
+				b.params[p.Name] = p.notGiven()
 			}
 			continue
 		}

@@ -11,6 +11,14 @@ import (
 // notGiven is what the value of a missing parameter waits for. No resource can have this name.
 const notGiven = "(a parameter)"
 
+// notGiven is the value of a missing parameter. That it will be a secret is known already.
+func (p *parameter) notGiven() value.Value {
+	if p.NoEcho {
+		return value.Wait(notGiven).AsSensitive()
+	}
+	return value.Wait(notGiven)
+}
+
 // awaitsParameter reports whether v is unknown because a parameter is missing.
 func awaitsParameter(v value.Value) bool { return slices.Contains(v.Waits(), notGiven) }
 

@@ -1,6 +1,10 @@
 package template
 
-import "reclaim/engine/words"
+import (
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/engine/words"
+)
 
 // notice places a notice at n's key. id is the resource that it is about, or "".
 func (n *node) notice(id string, f words.Fact) Notice {
@@ -22,6 +26,13 @@ func (g *Graph) notices(d *declared) {
 		case "CodeDeployLambdaAliasUpdate":
 			note(d.updatePolicy, words.AliasMovedAtOnce)
 		}
+	}
+}
+
+// warnOfSecretName only warns, because the resource may exist already. A plan blocks its create.
+func (e *evaluation) warnOfSecretName(r *Resource, f *resource.Field, n *node, v value.Value) {
+	if r.Schema.Exposes(f, v) && !(v.HasUnknown() && n.has(opIf)) { // an open condition may choose a plain name
+		e.warnings = append(e.warnings, n.notice(r.ID, words.NoEchoAsName.With(r.ID, n.key)))
 	}
 }
 

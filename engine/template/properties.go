@@ -27,6 +27,7 @@ func (e *evaluation) properties(r *Resource) value.Map {
 		}
 		m[n.key] = e.fit(f, res)
 		e.placeSecrets(r.Schema, n, m[n.key])
+		e.warnOfSecretName(r, f, n, m[n.key])
 		if n.key == r.Schema.TagParam {
 			e.ownTags(r.Schema, n, m[n.key])
 		}

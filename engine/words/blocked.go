@@ -47,6 +47,8 @@ var (
 	LetGoBefore       = defineRow("blocked.let-go-before", "you let it go before", "%1 was yours once, and was let go.")
 	UseOldAgain       = define("blocked.use-old-again",
 		"Choose another name, or use it again: run %1, which leaves %2 unmanaged, then deploy with %3")
+	SecretName = defineRow("blocked.secret-name", "secret in its name",
+		"Its %1 comes from a NoEcho value, which its ID would show in outputs, logs and the store. Remove NoEcho, or use another name.")
 	WaitsForBlocked     = defineRow("blocked.waits-for-blocked", "waits for %1", "It waits for %1, which is blocked.")
 	WaitsForReplacement = defineRow("blocked.waits-for-replacement", "waits for %1",
 		"%1 must be replaced first. Plan again after this deploy.")

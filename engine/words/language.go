@@ -7,7 +7,10 @@ var (
 		"{{resolve:ssm:…}} is read before the deploy, so its name cannot come from the resource %1")
 	SecureNotHere = define("template.ssm-secure-not-here", "{{resolve:ssm-secure:…}} is not allowed in %1 of %2")
 	SecretAsName  = define("template.secret-as-name", "%1 identifies the resource and is stored, so it cannot be a secret")
-	OutputSecret  = define("lookup.output-secret",
+	NoEchoAsName  = define("template.no-echo-as-name",
+		"%1 is identified by its %2, so the NoEcho value there cannot stay secret. Reclaim deploys such a resource only if it exists already. "+
+			"Remove NoEcho, or use another name")
+	OutputSecret = define("lookup.output-secret",
 		"the %1 contains a secret, and the store keeps only its hash. Pass the value as a parameter")
 	ImportStale       = define("export.import-stale", "the plan is stale: the %1 has changed or is gone. Make a new plan")
 	ScheduleElsewhere = define("schedule-group", "Cloud Control cannot read a schedule outside the default group")

@@ -1,0 +1,43 @@
+package plan
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/action"
+	"reclaim/engine/resource"
+	"reclaim/engine/value"
+	"reclaim/engine/verdict"
+	"reclaim/engine/words"
+)
+
+// blockSecretName keeps a secret out of a new identifier, which is stored and shown in clear (S32).
+func (s Subject) blockSecretName(it *Item) {
+	if !s.Wanted || s.Undo != nil || !it.CanRun() {
+		return
+	}
+	schema := s.Provider.Schema()
+	for i := range schema.Params {
+		if f := &schema.Params[i]; schema.Exposes(f, s.Desired[f.Name]) && s.givesName(it, f) {
+			*it = s.newItem() // nothing is replaced or lost now
+			it.Finding = s.Finding
+			it.block(verdict.Unsupported, words.SecretName.With(f.Name))
+			return
+		}
+	}
+}
+
+// givesName reports whether the item puts a param's secret into an identifier.
+func (s Subject) givesName(it *Item, f *resource.Field) bool {
+	name := s.Desired[f.Name]
+	switch it.Action {
+	case action.Create: // an older version's unfinished create must still end
+		return s.Finding == nil || !value.Equal(s.Sealer.Seal(name), sentParams(s.Record)[f.Name])
+	case action.Update: // a key grows with its members, such as a policy's users (S43)
+		members := strings.Fields(s.Record.Key[f.Name])
+		return slices.ContainsFunc(name.Items(), func(v value.Value) bool {
+			return v.Sensitive() && v.IsScalar() && !slices.Contains(members, v.Reveal())
+		})
+	}
+	return it.Action == action.Replace
+}
