@@ -6,10 +6,12 @@ import (
 	"crypto/rand"
 	"fmt"
 	"maps"
+	"slices"
 
 	"reclaim/engine/record"
 	"reclaim/engine/resource"
 	"reclaim/engine/template"
+	"reclaim/engine/value"
 	"reclaim/engine/words"
 )
 
@@ -36,8 +38,11 @@ func Bind(ctx context.Context, env Env, t *template.Template, in template.Bindin
 	}
 	for {
 		g, err := t.Bind(in)
-		if err != nil || len(g.Lookups) == 0 {
-			return g, err
+		if err != nil {
+			return nil, err
+		}
+		if len(g.Lookups) == 0 {
+			return g, checkHidden(env, g, basis)
 		}
 		found, err := answer(ctx, env, stack.Scope, g.Lookups)
 		if err != nil {
@@ -45,6 +50,19 @@ func Bind(ctx context.Context, env Env, t *template.Template, in template.Bindin
 		}
 		maps.Copy(in.Answers, found)
 	}
+}
+
+// checkHidden refuses a saved plan if a lookup with a secret name has another answer now. The plan has only a hash of its own answer.
+func checkHidden(env Env, g *template.Graph, planned record.Basis) error {
+	for _, was := range planned.Answers {
+		same := func(a resource.Answered) bool {
+			return a.Lookup == was.Lookup && value.Equal(env.Sealer.Seal(a.Value), was.Value)
+		}
+		if was.Name == resource.SecretName && was.Found() && !slices.ContainsFunc(g.Answers, same) {
+			return words.ImportStale.With(was.Lookup)
+		}
+	}
+	return nil
 }
 
 // Overtaken lists the lookups whose answers changed since the plan was made. It refuses a plan whose exports or imports no longer fit.
@@ -58,7 +76,7 @@ func Overtaken(ctx context.Context, env Env, p *Plan) ([]words.Fact, error) {
 	var questions []resource.Lookup
 	planned := map[resource.Lookup]resource.Answer{}
 	for _, a := range p.Basis.Answers {
-		if a.Kind == resource.LookupParameter || a.Kind == resource.LookupObject {
+		if (a.Kind == resource.LookupParameter || a.Kind == resource.LookupObject) && a.Name != resource.SecretName {
 			questions = append(questions, a.Lookup)
 			planned[a.Lookup] = a.Answer
 		}

@@ -81,6 +81,18 @@ func KindOf(err error) Kind {
 	return Uncertain
 }
 
+// Unquoted returns err without its texts, which may quote a secret of the request (S32).
+func Unquoted(err error) error {
+	e, ok := errors.AsType[*Error](err)
+	switch {
+	case err == nil || ok && e.Kind == Expired: // its text says how to renew them
+		return err
+	case ok:
+		return &Error{Kind: e.Kind, Op: e.Op, Code: e.Code, RequestID: e.RequestID, Executed: e.Executed}
+	}
+	return errors.New("it cannot be used")
+}
+
 // Is reports whether err is of kind k.
 func Is(err error, k Kind) bool { return err != nil && KindOf(err) == k }
 

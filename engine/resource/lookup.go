@@ -14,7 +14,21 @@ type Lookup struct {
 	Output string     `json:"output,omitempty"` // of a stack
 	Region string     `json:"region,omitempty"` // another one than the stack's
 	Role   string     `json:"role,omitempty"`   // to be assumed for it
+	// Secret is the real name if that has a secret. Name is then SecretName, which is all that messages and stores get (S32).
+	Secret string `json:"-"`
 }
+
+// SecretName stands for the name of a lookup that has a secret.
+const SecretName = "(sensitive)"
+
+// Hidden returns the lookup with its name kept secret.
+func (l Lookup) Hidden() Lookup {
+	l.Name, l.Secret = SecretName, l.Name
+	return l
+}
+
+// RealName is the name to ask the service for.
+func (l Lookup) RealName() string { return cmp.Or(l.Secret, l.Name) }
 
 // LookupKind says what a Lookup asks for.
 type LookupKind string
@@ -48,7 +62,7 @@ func (l Lookup) String() string {
 // Compare gives lookups a stable order.
 func (l Lookup) Compare(o Lookup) int {
 	return cmp.Or(cmp.Compare(l.Kind, o.Kind), cmp.Compare(l.Name, o.Name), cmp.Compare(l.Output, o.Output), cmp.Compare(l.Region, o.Region),
-		cmp.Compare(l.Role, o.Role))
+		cmp.Compare(l.Role, o.Role), cmp.Compare(l.Secret, o.Secret))
 }
 
 // Answer is what a Lookup found. An Absent value says that there is no such thing.

@@ -141,6 +141,9 @@ func (e *evaluation) parameter(n *node, v value.Value) result {
 		return result{v: v, at: n}
 	}
 	q := resource.Lookup{Kind: resource.LookupParameter, Name: v.Reveal()}
+	if v.Sensitive() { // a parent passed it
+		q = q.Hidden()
+	}
 	r := e.lookup(p.node.atKey(), q)
 	if r.v.Kind() == value.String {
 		r.v = p.value(r.v.Reveal())

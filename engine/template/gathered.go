@@ -31,12 +31,13 @@ func newGathered() *gathered {
 func (b *binder) finish(g *Graph) {
 	for _, q := range slices.SortedFunc(maps.Keys(b.asked), resource.Lookup.Compare) {
 		a, answered := b.answers[q]
-		if b.asked[q] == keepSealed && a.Found() {
+		if (b.asked[q] == keepSealed || q.Secret != "") && a.Found() {
 			a.Value = a.Value.AsSensitive()
 		}
 		if !answered {
 			g.Lookups = append(g.Lookups, q)
 		} else if b.asked[q] != keepHash {
+			q.Secret = ""
 			g.Answers = append(g.Answers, resource.Answered{Lookup: q, Answer: a})
 		}
 	}

@@ -166,6 +166,9 @@ func (b *binder) nestedSource(location *node) (path string, src []byte, ok bool)
 		return "", nil, false
 	}
 	q := resource.Lookup{Kind: resource.LookupObject, Name: path}
+	if m.sensitive {
+		q, path = q.Hidden(), "s3://"+resource.SecretName
+	}
 	b.asked[q] = max(b.asked[q], keepHash)
 	a, answered := b.answers[q]
 	if answered && !a.Value.IsSet() {

@@ -33,6 +33,14 @@ func (e *evaluation) lookup(n *node, q resource.Lookup) result {
 	return result{v: a.Value, at: n}
 }
 
+// storedLookup is lookup where the store needs the name: to protect an export, to order stacks or to keep zones. m made the name.
+func (e *evaluation) storedLookup(n *node, q resource.Lookup, m mix, function string) result {
+	if m.sensitive {
+		return e.bad(n, words.HintRemoveNoEcho, words.SecretInLookup.With(function))
+	}
+	return e.lookup(n, q)
+}
+
 func (p *parser) zones(n, arg *node, in context) {
 	if arg.op == opLiteral && arg.kind == value.Null { // as many templates have it
 		arg.kind = value.String
@@ -50,7 +58,8 @@ func (e *evaluation) zones(n *node) result {
 	if region == e.pseudo["AWS::Region"].Reveal() {
 		region = ""
 	}
-	return e.lookup(n, resource.Lookup{Kind: resource.LookupZones, Region: region})
+	m.sensitive = m.sensitive && region != ""
+	return e.storedLookup(n, resource.Lookup{Kind: resource.LookupZones, Region: region}, m, "Fn::GetAZs")
 }
 
 // importValue compiles Fn::ImportValue, whose name cannot depend on a resource.
@@ -65,7 +74,7 @@ func (e *evaluation) importValue(n *node) result {
 	if m.unknown {
 		return result{v: m.apply(value.Value{}), at: n}
 	}
-	return e.lookup(n, resource.Lookup{Kind: resource.LookupExport, Name: name})
+	return e.storedLookup(n, resource.Lookup{Kind: resource.LookupExport, Name: name}, m, "Fn::ImportValue")
 }
 
 // outputOf are the members of Fn::GetStackOutput, in the order of its items.
@@ -102,5 +111,6 @@ func (e *evaluation) stackOutput(n *node) result {
 	if texts[2] == e.pseudo["AWS::Region"].Reveal() {
 		texts[2] = ""
 	}
-	return e.lookup(n, resource.Lookup{Kind: resource.LookupOutput, Name: texts[0], Output: texts[1], Region: texts[2], Role: texts[3]})
+	q := resource.Lookup{Kind: resource.LookupOutput, Name: texts[0], Output: texts[1], Region: texts[2], Role: texts[3]}
+	return e.storedLookup(n, q, m, "Fn::GetStackOutput")
 }

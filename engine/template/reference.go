@@ -61,11 +61,19 @@ func (e *evaluation) parameterIn(at *node, v value.Value) value.Value {
 	var m mix
 	m.sensitive = v.Sensitive()
 	text := plainReference.ReplaceAllStringFunc(v.Reveal(), func(ref string) string {
-		name := plainReference.FindStringSubmatch(ref)[1]
-		got := e.lookup(at, resource.Lookup{Kind: resource.LookupParameter, Name: name})
-		return e.scalar(&m, got, "{{resolve:ssm}}")
+		q := resource.Lookup{Kind: resource.LookupParameter, Name: plainReference.FindStringSubmatch(ref)[1]}
+		if v.Sensitive() && !at.spells(ref) {
+			q = q.Hidden()
+		}
+		return e.scalar(&m, e.lookup(at, q), "{{resolve:ssm}}")
 	})
 	return m.apply(value.Of(text))
+}
+
+// spells reports whether the template has the text written out, so that it is no secret even beside one.
+func (n *node) spells(text string) (found bool) {
+	n.walk(func(m *node) { found = found || m.op == opLiteral && !m.secret && strings.Contains(m.text, text) })
+	return found
 }
 
 // lateName refuses a part that a resource gives, if the text before it ends inside an SSM reference.

@@ -65,6 +65,10 @@ func (p *parser) include(n, call *node) {
 		return
 	}
 	path, ok := p.constant(location, "the Location of AWS::Include")
+	if ok && !location.isText() && p.known.eval(location).v.Sensitive() {
+		p.fail(location, words.HintRemoveNoEcho, words.SecretInLookup.With("AWS::Include"))
+		ok = false
+	}
 	if !ok {
 		p.unread(n, call, "AWS::Include")
 		return

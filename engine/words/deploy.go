@@ -72,8 +72,9 @@ var (
 	RunNeverReady       = define("run.never-ready", "It was not ready in time (%1). A retry continues.")
 	RunUnknownSuccessor = define("run.unknown-successor",
 		"%1 has this resource's tags but no record, so this store may be an old copy. Nothing was sent. Restore the newer store, or remove its tag %2.")
-	RunSendTooLate = define("run.send-too-late", "not sent: the process stalled for %1, and another run may have taken over")
-	RunNoSecrets   = define("run.no-secrets", "secrets cannot be read here")
+	RunSendTooLate  = define("run.send-too-late", "not sent: the process stalled for %1, and another run may have taken over")
+	RunSecretUnread = define("run.secret-unread", "cannot read a secret: %1. Its name is hidden, because %2 has a NoEcho value")
+	RunNoSecrets    = define("run.no-secrets", "secrets cannot be read here")
 )
 
 // Deletes.

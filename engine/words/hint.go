@@ -48,6 +48,7 @@ const (
 	HintTheseFirst          = "Correct these first"
 	HintOwnParameter        = "Use Fn::GetAtt for the Value of a parameter in this stack"
 	HintNoEcho              = "Pass the secret as a NoEcho parameter"
+	HintRemoveNoEcho        = "Remove NoEcho, or use another parameter"
 	HintNoSecret            = "Use a parameter or {{resolve:ssm:…}}"
 	HintAssertions          = "Write Assertions: and a list"
 	HintAssert              = "Write Assert: and a condition"

@@ -10,7 +10,8 @@ var (
 	NoEchoAsName  = define("template.no-echo-as-name",
 		"%1 is identified by its %2, so the NoEcho value there cannot stay secret. Reclaim deploys such a resource only if it exists already. "+
 			"Remove NoEcho, or use another name")
-	OutputSecret = define("lookup.output-secret",
+	SecretInLookup = define("template.secret-in-lookup", "%1 cannot take a NoEcho value, because the name that it asks for is stored")
+	OutputSecret   = define("lookup.output-secret",
 		"the %1 contains a secret, and the store keeps only its hash. Pass the value as a parameter")
 	ImportStale       = define("export.import-stale", "the plan is stale: the %1 has changed or is gone. Make a new plan")
 	ScheduleElsewhere = define("schedule-group", "Cloud Control cannot read a schedule outside the default group")

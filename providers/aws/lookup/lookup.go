@@ -92,7 +92,8 @@ func (r *Reader) Answer(ctx context.Context, questions []resource.Lookup) (map[r
 		case resource.LookupOutput:
 			out[q], err = r.output(ctx, q)
 		case resource.LookupObject:
-			out[q], err = r.object(ctx, q.Name)
+			out[q], err = r.object(ctx, q.RealName())
+			err = discreet(err, q)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("read the %s: %w", q, err)
@@ -111,20 +112,29 @@ func (r *Reader) Answer(ctx context.Context, questions []resource.Lookup) (map[r
 	return out, nil
 }
 
+// discreet keeps a service from repeating a secret name, as a denial does.
+func discreet(err error, asked ...resource.Lookup) error {
+	if slices.ContainsFunc(asked, func(q resource.Lookup) bool { return q.Secret != "" }) {
+		return resource.Unquoted(err)
+	}
+	return err
+}
+
 func (r *Reader) parameters(ctx context.Context, asked []resource.Lookup, out map[resource.Lookup]resource.Answer) error {
 	names := make([]string, len(asked))
 	for i, q := range asked {
-		names[i], out[q] = q.Name, resource.Answer{}
+		names[i], out[q] = q.RealName(), resource.Answer{}
 	}
 	reply, _, err := r.call(ctx, ssm, api.Request{Operation: "GetParameters", Members: value.Map{"Names": value.Of(names)}})
 	if err != nil {
-		return err
+		return discreet(err, asked...)
 	}
 	for _, p := range reply["Parameters"].Items() {
 		m := p.Fields()
 		number, _ := strconv.Atoi(m.Text("Version"))
 		for _, q := range asked {
-			if name, version := cutVersion(q.Name); name != m.Text("Name") && name != m.Text("ARN") || version != "" && version != m.Text("Version") {
+			name, version := cutVersion(q.RealName())
+			if name != m.Text("Name") && name != m.Text("ARN") || version != "" && version != m.Text("Version") {
 				continue
 			}
 			if was, _ := strconv.Atoi(out[q].Version); was > number { // the same call asked for an older version too

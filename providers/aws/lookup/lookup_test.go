@@ -133,3 +133,13 @@ func TestDescribeTypeGivesASchema(t *testing.T) {
 		t.Errorf("got %v, %v", facts, err)
 	}
 }
+
+// S32: a denial repeats the name that was asked for.
+func TestErrorsHideASecretName(t *testing.T) {
+	for _, q := range []resource.Lookup{{Kind: resource.LookupParameter, Name: "/hunter2"}, {Kind: resource.LookupObject, Name: "s3://b/hunter2"}} {
+		r := serve(t, "hunter2", `<Error><Code>AccessDenied</Code><Message>not on hunter2</Message></Error>`)
+		if _, err := r.Answer(t.Context(), []resource.Lookup{q.Hidden()}); err == nil || strings.Contains(err.Error(), "hunter2") {
+			t.Errorf("%s: %v", q.Kind, err)
+		}
+	}
+}
