@@ -166,7 +166,8 @@ func (s *planScreen) waysOut(it *plan.Item) []choice {
 	}
 	change := s.change
 	return []choice{
-		{number: 1, name: "leave it", effect: pick(s.runnable > 0, "the rest can be deployed", "it stays blocked"), do: func() { s.tell(it.ID + " stays out of this deploy.") }},
+		{number: 1, name: "leave it", effect: pick(s.runnable > 0, "the rest can be deployed", "it stays blocked"),
+			do: func() { s.tell(it.ID + " stays out of this deploy.") }},
 		{number: 2, name: "other name", effect: "opens the template: rename it under " + it.ID + ", then r", do: s.editKey().Do},
 		{number: 3, name: "take it over", effect: "shows the changes; you confirm by typing its name", alias: "A", do: func() {
 			s.replan(func(ctx context.Context) (*app.Change, error) {
