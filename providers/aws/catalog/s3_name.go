@@ -28,8 +28,9 @@ func checkBucketName(params value.Map) []resource.Problem {
 	}
 	for _, rule := range bucketNameRules {
 		if broken, _ := regexp.MatchString(rule.broken, name.Reveal()); broken {
+			mayExist := legacyBucketName(name.Reveal())
 			return []resource.Problem{{Param: "BucketName", Text: "the name of a bucket " + rule.text,
-				Hint: "Choose another name, or leave BucketName out for a generated one", Warning: legacyBucketName(name.Reveal())}}
+				Hint: "Choose another name, or leave BucketName out for a generated one", Warning: mayExist, Unsure: mayExist}}
 		}
 	}
 	return nil

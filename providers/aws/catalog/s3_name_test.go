@@ -20,7 +20,7 @@ func TestBucketNames(t *testing.T) {
 		}
 	}
 	for name, mayExist := range map[string]bool{"My_Uploads": true, "my uploads": false, "ab": false} {
-		if got := checkBucketName(value.Map{"BucketName": value.Of(name)}); got[0].Warning != mayExist {
+		if got := checkBucketName(value.Map{"BucketName": value.Of(name)}); got[0].Warning != mayExist || got[0].Unsure != mayExist {
 			t.Errorf("%s: %v", name, got)
 		}
 	}
