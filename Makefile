@@ -47,8 +47,9 @@ endif
 publish-as:
 	@.ci/publish-as "$$ADDRESS"
 
-# Tests against other people's emulators and the aws CLI, all in Python, are too slow for every run.
-EMULATED := Moto|Ministack|AWSCommandLine
+# Tests against other people's servers and the aws CLI are too slow for every run.
+PYTHON   := Moto|Ministack|AWSCommandLine
+EMULATED := $(PYTHON)|MinIO
 # lint runs vet. Many tests wait, so more of them run at once than there are cores.
 # The parsing of certificates would only cost time.
 TEST := GOMEMLIMIT=1GiB AWS_CA_BUNDLE= $(GO) test -vet=off -p 4 -parallel 8
@@ -63,7 +64,7 @@ test-full:
 	$(TEST) -skip '$(EMULATED)' $(SAMPLED)
 
 emulators:
-	$(TEST) -timeout 20m -run '$(EMULATED)' ./providers/... ./store/...
+	$(TEST) -timeout 20m -run '$(EMULATED)' ./providers/... ./store/... ./ui/cli/e2e
 
 # The concurrent packages, without tests that only drive other tools, compare output or repeat one run. The tmux stories would time out.
 RACING  := ./engine/deploy ./engine/plan ./engine/schedule ./store ./providers ./providers/aws/session ./providers/awssim ./providers/std/fs \
@@ -73,7 +74,7 @@ PRINTED := TestReadingCommands|TestNextCommands|TestTextFromOutside|TestTextAndJ
 # On resume, bubbletea v2.1.1 sets its terminal again (initInput) while its own resize listener reads it. `make test` still runs this one.
 UPSTREAM := TestTheInterfaceIsSuspendedAndResumed
 race:
-	$(GO) test -race -vet=off -timeout 15m -skip '$(EMULATED)|TestTheWholeAppSurvives|TestExplore|TestStory|TestScripts|TestARecordInAnyStatus|$(DRAWN)|$(PRINTED)|$(UPSTREAM)' $(RACING)
+	$(GO) test -race -vet=off -timeout 15m -skip '$(PYTHON)|TestTheWholeAppSurvives|TestExplore|TestStory|TestScripts|TestARecordInAnyStatus|$(DRAWN)|$(PRINTED)|$(UPSTREAM)' $(RACING)
 
 # Checks format, vet with and without crash points, staticcheck and the import rules.
 lint:

@@ -28,7 +28,7 @@ func (w *world) teammate(server, prefix string) *world {
 	return m
 }
 
-func TestTeamStore(t *testing.T) {
+func TestTeamStoreOnMinIO(t *testing.T) {
 	t.Parallel()
 	server := s3test.MinIO(t)
 	deploy := []string{"deploy", "app.yaml", "--yes", "--scope", scope}
