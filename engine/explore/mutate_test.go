@@ -31,7 +31,7 @@ func TestMutants(t *testing.T) {
 	t.Parallel()
 	only, o, bin := regexp.MustCompile(*which), newOverlay(t), t.TempDir()
 	if testing.Short() {
-		t.Skip("every bug fits its marker; make test-full compiles the engine again to search for them")
+		t.Skip("-short checks only the markers, because the search needs a second build. make test-full runs it")
 	}
 	chosen := slices.DeleteFunc(slices.Clone(mutants), func(m mutant) bool { return !only.MatchString(m.name) })
 	build := []string{"test", "-c", "-vet=off", "-ldflags=-s", "-overlay", o.write(t), "-o", bin + "/", "."}

@@ -122,8 +122,8 @@ func (s *Set) Import(declared []template.Parameter, deployed map[string]string, 
 	return nil
 }
 
-// GiveExported adds the environment's values to Given, so that a suggested command deploys what was reviewed, also if a variable was set
-// for one command. It leaves out secrets, which people pass that way to keep them out of logs (S32).
+// GiveExported copies values from the environment into Given. The variable may be gone when the user runs a suggested command.
+// It leaves out secrets, which people pass that way to keep them out of logs (S32).
 func (s *Set) GiveExported(isSecret func(text string) bool) {
 	for _, name := range s.exported {
 		if !isSecret(s.Values[name]) {

@@ -18,8 +18,8 @@ type evaluation struct {
 	asked    map[resource.Lookup]retention // filled; nil when nobody asks
 	lenient  bool                          // treat missing values as unknown, not as problems
 	needs    map[string]*node              // the first reference to each resource; nil if not needed
-	// optional is set where a missing parameter decides whether the value is used. Whoever turns it on may change other parameters too,
-	// so those and the conditions count as unknown.
+	// optional means that a missing parameter decides whether this value is used.
+	// All parameters and conditions then count as unknown, because a user who enables the value may change them too.
 	optional bool
 }
 
