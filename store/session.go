@@ -32,7 +32,7 @@ type session struct {
 	dir, path string
 	wait      time.Duration
 
-	mu     sync.Mutex
+	mu     slowLock
 	idle   sync.Cond // signalled when the last user leaves
 	users  int
 	since  time.Time // when the first one entered
@@ -47,9 +47,15 @@ type session struct {
 	pace pace
 }
 
+// slowLock is a mutex whose owner may sleep. A simulated clock stands still while a goroutine waits for a sync.Mutex.
+type slowLock chan struct{}
+
+func (l slowLock) Lock()   { l <- struct{}{} }
+func (l slowLock) Unlock() { <-l }
+
 func newSession(dir string, wait time.Duration) *session {
-	s := &session{dir: dir, path: filepath.Join(dir, fileName), wait: wait}
-	s.idle.L = &s.mu
+	s := &session{dir: dir, path: filepath.Join(dir, fileName), wait: wait, mu: make(slowLock, 1)}
+	s.idle.L = s.mu
 	return s
 }
 
